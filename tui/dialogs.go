@@ -13,21 +13,13 @@ import (
 func (a *App) answer(msg tea.Msg) tea.Cmd {
 	top := a.dialogs.Top()
 	key, _ := msg.(tea.KeyPressMsg)
-	if cmd, done := a.overDialog(top, key.String()); done {
-		return cmd
+	if name, keys := dialogKeys(top); key.String() == "f1" && keys != nil {
+		a.helpWith(a.t(name), keys, nil)
+		return nil
 	}
 	_, form := top.(*dialog.Form)
 	onward := form && slices.Contains(screen.NextKeys, key.String())
 	return a.dialogs.Take(a.frame(), msg, func(answer tea.Msg, left bool) tea.Cmd {
 		return a.handle(a.led(top, answer, left, onward))
 	})
-}
-
-// overDialog does over a dialog what its keys do not: its help.
-func (a *App) overDialog(top dialog.Dialog, key string) (cmd tea.Cmd, done bool) {
-	if name, keys := dialogKeys(top); key == "f1" && keys != nil {
-		a.helpWith(a.t(name), keys, nil)
-		return nil, true
-	}
-	return nil, false
 }

@@ -73,6 +73,7 @@ func TestAFileOfScoresIsTakenUnderTheCriteria(t *testing.T) {
 	s.Unchanged(func() { s.Press("ctrl+o", "enter") })
 	s.Says(text.RosterAdds, "Vi phạm (điểm trừ, không có mức tối đa)")
 	s.Want("2 dòng: 0 lấy, 1 cập nhật, 1 bỏ (có lỗi)", "45 điểm vượt mức tối đa 40")
+	s.Unchanged(func() { s.Press("enter") }) // which asks about the row that is left out
 	s.Press("enter")
 	m := s.M()
 	points, _ := m.Score(story.Unit(1), "c1", meeting.CrossChecked)

@@ -160,9 +160,10 @@ func TestWhoMovesAMotionIsAMember(t *testing.T) {
 // A name that no member has is a slip as a rule: whose it may be is offered. A guest may move a motion all the same, and so is it
 // with who is not there.
 func TestAMoverWhoIsNoMemberIsToldOf(t *testing.T) {
-	s := story.On(t, story.Committee(4)).Press("f5", "That the rent be raised", "tab", "Peter Ahsdown", "tab")
+	s := story.On(t, story.Committee(4)).Press("f5", "That the rent be raised", "tab", "Peter Ahsdown", "tab", "whitby")
+	s.Unchanged(func() { s.Press("ctrl+s") }) // the seconder, typed without a look, has not taken the mover's place
 	s.Want("Chưa thấy ai tên “Peter Ahsdown”", "→ Peter Ashdown")
-	s.Press("right", "tab", "whitby")
+	s.Press("right")
 	s.Refuses("ctrl+s", text.ErrNotThere, "Joan Whitby")
 	s.Press("ctrl+u", "The Mayor")
 	s.Unchanged(func() { s.Press("ctrl+s", "ctrl+s", "f4") })

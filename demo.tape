@@ -20,6 +20,8 @@ Enter
 Wait+Screen /Attendance and apologies/
 Enter
 Sleep 500ms
+Enter
+Sleep 500ms
 Type "2"
 Sleep 300ms
 Ctrl+A

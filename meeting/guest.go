@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -29,6 +30,30 @@ func (m *Meeting) GuestCalled(speaker string) *Guest {
 		}
 	}
 	return nil
+}
+
+// GuestsFor are the guests who may speak at an item, the likely one first: who is named by it, then the others in protocol order. There
+// are none where it is no guest's item.
+func (m *Meeting) GuestsFor(it *Item) []Guest {
+	has := func(text, part string) bool {
+		return part != "" && strings.Contains(" "+name.Search(text)+" ", " "+name.Search(part)+" ")
+	}
+	leads := func(words ...string) bool {
+		return slices.ContainsFunc(words, func(w string) bool { return has(it.Who, w) })
+	}
+	var named, others []Guest
+	for _, g := range m.Guests {
+		if leads(g.Person.Name, g.Person.Office) || has(it.Name, g.Person.Name) {
+			named = append(named, g)
+		} else {
+			others = append(others, g)
+		}
+	}
+	directs := it.Part == Directing && !leads("chủ trì", "chair", m.Info.Head)
+	if len(named) == 0 && !directs && !leads("cấp trên", "khách mời", "guest") {
+		return nil
+	}
+	return append(named, others...)
 }
 
 // GuestAdded welcomes a guest before another in protocol order, or last.

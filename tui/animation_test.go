@@ -7,10 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
 )
 
 // filled counts the cells of the longest bar on the screen; the mark stands through it.
@@ -49,24 +47,4 @@ func TestABarGrowsSmoothly(t *testing.T) {
 	before = filled(s.Screen())
 	s.Press("1", "enter")
 	s.That(filled(s.Screen()) > before, "without motion the bar stands at %d", before)
-}
-
-// A declared result takes a moment to stand there whole in the room view, line by line.
-func TestADeclaredResultHasItsMoment(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-"))
-	s.Restart(s.WithLater)
-	s.Press("5", "enter", "f9", "ctrl+r", "f9", "enter", "f9", "enter")
-	s.WantNot(text.ElectedAre.In(lang.Vietnamese, "Văn phòng Bộ"))
-	at := map[int]bool{} // lines in which the heading has stood
-	for range 40 {
-		s.Moment(50 * time.Millisecond)
-		s.Ring()
-		for y, l := range strings.Split(s.Screen(), "\n") {
-			if strings.Contains(l, "Cờ thi đua Ngành") {
-				at[y] = true
-			}
-		}
-	}
-	s.Says(text.ElectedAre, "Văn phòng Bộ")
-	s.That(len(at) == 1, "the heading moved: %v", at)
 }

@@ -37,7 +37,10 @@ func (a *App) saveAside() tea.Cmd {
 	if left := a.proposal.unsaidWords(); left != a.ledger.Drafts[unsaidKey] {
 		return a.aside(unsaidKey, left)
 	}
-	if a.letsIn { // who was sent away needs a new code
+	if a.host.known && a.host.address != a.ledger.Drafts[hostKey] {
+		return a.aside(hostKey, a.host.address)
+	}
+	if a.host.listening { // who was sent away needs a new code
 		if guests := a.opts.Remote.Kept(); guests != a.ledger.Drafts[guestsKey] {
 			return a.aside(guestsKey, guests)
 		}

@@ -14,9 +14,6 @@ import (
 
 func TestFrames(t *testing.T) { story.KeepLooks(t, story.Frames()) }
 
-// TestRoomScreens keeps how everything the hall can see looks.
-func TestRoomScreens(t *testing.T) { story.KeepLooks(t, story.HallSights(t)) }
-
 var pictures = flag.String("pictures", "", "a folder to draw every screen into, as SVG: to be looked at")
 
 // TestPictures draws every screen for the eye: go test ./tui -run TestPictures -pictures DIR.
@@ -29,7 +26,7 @@ func TestPictures(t *testing.T) {
 		for _, th := range theme.Names()[1:] {
 			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 				s := v.See(t, lang, func(o *tui.Options) { o.Theme = th })
-				for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
+				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {200, 50}} {
 					s.Resize(size[0], size[1])
 					s.Picture(filepath.Join(*pictures, fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
 				}

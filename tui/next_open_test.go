@@ -39,7 +39,7 @@ func TestABallotBelongsToItsItem(t *testing.T) {
 	s.Want("→ F4 Begin item 3: Election of Chair")
 	s.Press("f4")
 	s.Want("→ F4 Open the vote on Chair")
-	s.Press("f4")
+	s.Press("f4", "f4")
 	s.That(s.M().Rounds[0].Item == story.Item(3), "it was held under %s", s.M().Rounds[0].Item)
 	s.Press("f4")
 	s.Fill("5")
@@ -170,4 +170,23 @@ func TestAMeetingIsHeldByTheNextStep(t *testing.T) {
 			}
 		})
 	}
+}
+
+// F4 in the first form of all, with nothing typed, was a fault of the program.
+func TestTheFirstFormSaysWhatItLacks(t *testing.T) {
+	story.On(t, nil).Press("enter", "enter").Refuses("f4", meeting.ErrEmpty)
+}
+
+// An office whose nominations were passed over comes once more, and the list that + adds to is the one that F4 is about.
+func TestAnOfficeThatWasPassedOverComesOnceMore(t *testing.T) {
+	set := story.With(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Titles = []meeting.NewTitle{s.Titles[0], s.Titles[0]}
+		s.Titles[1].ID, s.Titles[1].Name = "t9", "Bằng khen"
+	})
+	nominations := meeting.NewItem{ID: "i9", Name: "Đề cử", Part: meeting.Nomination}
+	s := story.On(t, append(set, meeting.ItemInserted{NewItem: nominations, Before: story.Item(2)}, meeting.ItemBegun{Item: "i9"}))
+	s.Press("f4", "esc").Says(text.DueNominate, "Bằng khen")
+	s.Press("+", "thanh tra", "enter", "enter")
+	s.That(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
+	s.Press("esc", "f4", "esc", "f4").Says(text.DueNominate, "Cờ thi đua Ngành")
 }

@@ -21,7 +21,7 @@ func TestOneScreenSwitchesByItself(t *testing.T) {
 	s.Press("3", "enter") // a clock comes up
 	s.WantNot("F1")
 	s.Want("Thanh tra Bộ")
-	s.Says(text.ClockLeft)
+	s.Want("còn 5:00")
 	s.Press("ctrl+n") // a note is written under the cover
 	s.WantNot(text.NoteHint[lang.Vietnamese])
 	s.Says(text.HallWriting)

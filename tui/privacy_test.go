@@ -40,7 +40,7 @@ func TestF12NeverShowsTheConsole(t *testing.T) {
 	s.Find("mot man hinh")
 	s.WantNot("F1")
 	s.Press("f12")
-	s.Want("CỤM THI ĐUA SỐ 1")
+	s.Want("Cụm thi đua số 1\n")
 	s.WantNot("F1")
 	s.Press("f12")
 	s.WantNot("F1") // the count again
@@ -91,29 +91,22 @@ func TestTheTitleSlideComesDuringASave(t *testing.T) {
 	s := story.On(t, story.Begun(13, 12))
 	s.Hold()
 	s.Press("1", "enter", "f12")
-	s.Want("CỤM THI ĐUA SỐ 1")
+	s.Want("Cụm thi đua số 1\n")
 	s.Release()
-	s.Want("CỤM THI ĐUA SỐ 1")
+	s.Want("Cụm thi đua số 1\n")
 	s.Restart() // the hall sees the slide still: it is not for a start to take it off
-	s.Want("CỤM THI ĐUA SỐ 1")
+	s.Want("Cụm thi đua số 1\n")
 	s.WantNot("F1")
 	s.Press("f9")
 	s.Want("■ " + text.HallWould.In(lang.Vietnamese, text.SceneSlide[lang.Vietnamese]))
 }
 
-// On one screen a clock, a count and a result come up by themselves; what opens under them waits for F9.
-// On one screen what is written and the draft of the minutes are covered also where nothing else holds the hall's eyes,
-// until F9 uncovers them; so is the history, in which the notes are.
-// While the meeting is prepared nobody sits in the hall: nothing is covered because of what is written. An hour before it
-// begins they come in.
-// After the closing the minutes came up before the hall, which still sat there.
-// What the secretary chooses for the hall is shown to it where this is the one screen: a message, a break, a picture.
 // F12 brings the title slide, whatever was pressed before: F9 had uncovered the console.
 func TestF12BringsTheSlideBackAfterF9(t *testing.T) {
 	s := story.On(t, story.Begun(13, 12)).Press("f12", "f9")
 	s.Want("F1")
 	s.Press("f12")
-	s.Want("CỤM THI ĐUA SỐ 1")
+	s.Want("Cụm thi đua số 1\n")
 	s.WantNot("F1")
 	s.Press("f12")
 	s.Want("F1")

@@ -36,7 +36,7 @@ func TestARehearsalLeavesTheRecordUntouched(t *testing.T) {
 func TestARehearsalBeginsUnderTheCover(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f9")
 	s.Find("dien tap")
-	s.Says(text.Rehearsal)
+	s.Says(text.RehearsalShort)
 	s.WantNot("F1 ")
 	s.Press("f9")
 	s.Want("F1 ")

@@ -119,7 +119,7 @@ func TestASeatChangesNothingElse(t *testing.T) {
 		if !reflect.DeepEqual(d.Drafts, kept) {
 			rt.Fatalf("%s left %q", seat, slices.Collect(maps.Keys(d.Drafts)))
 		}
-		if len(d.Settings)+len(d.Exported)+len(d.Shown)+len(d.Backups)+len(d.Handed) > 0 {
+		if !reflect.DeepEqual(d.Settings, story.NewDesk().Settings) || len(d.Exported)+len(d.Shown)+len(d.Backups)+len(d.Handed) > 0 {
 			rt.Fatalf("%s changed more than the record", seat)
 		}
 	})

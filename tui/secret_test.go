@@ -44,8 +44,8 @@ func guard(t testing.TB) *guarded {
 	return g
 }
 
-// frames are what the hall sees in both ways of showing it: in its window, and on the console after F9, which is pressed
-// now or, in a session that is held under the cover, was pressed before its first key.
+// frames are what the hall is told in both ways of showing it: in its window, which browsers are sent too, and on the console after F9,
+// which is pressed now or, in a session that is held under the cover, was pressed before its first key.
 func (g *guarded) frames() (window, covered string) {
 	events, _ := g.Desk.Events(story.ID)
 	for ; g.heard < len(events); g.heard++ {
@@ -55,16 +55,12 @@ func (g *guarded) frames() (window, covered string) {
 		raw, _ := json.Marshal(g.hall.Views[n-1])
 		g.window.Update(hall.News{View: raw})
 	}
-	window = g.window.View().Content
-	turn := func() {
-		if !g.held {
-			g.Program.Press("f9")
-		}
+	if !g.held {
+		g.Program.Press("f9")
+		defer g.Program.Press("f9")
 	}
-	turn()
-	covered = g.View().Content
-	turn()
-	return ansi.Strip(window), ansi.Strip(covered)
+	p, _ := g.App.Picture()
+	return fmt.Sprintf("%#v", g.window.Picture()), fmt.Sprintf("%#v\n%s", p, ansi.Strip(g.View().Content))
 }
 
 // bares reports whether Enter would choose the command that takes the cover off, or one that ends the meeting's view: what is
@@ -97,7 +93,7 @@ func TestTheHallSeesNoSecrets(t *testing.T) {
 		var trail []string
 		// Some sessions begin where it is delicate: a sealed count under way, a note half typed.
 		trail = append(trail, rapid.SampledFrom([][]string{
-			nil, {"1", "space", secret}, {"3", "enter", "ctrl+n", secret, "ctrl+s"}, {"5", "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
+			nil, {"1", "space", secret}, {"3", "enter", "ctrl+n", secret, "ctrl+s"}, {"5", "enter", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")...)
 		trail = append(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 25).Draw(rt, "keys")...)
 		for i, k := range trail {
@@ -135,20 +131,11 @@ func leaked(m *meeting.Meeting, frame string) string {
 	return unsealed(m, frame)
 }
 
-// unsealed says that a frame shows totals of a vote that are sealed until its result is declared.
+// unsealed says that a picture has totals of a vote that are sealed until its result is declared.
 func unsealed(m *meeting.Meeting, frame string) string {
 	for _, r := range m.OpenRounds() {
-		if !r.Sealed {
-			continue
-		}
-		if v, err := r.Count(); err == nil {
-			for _, n := range v.Names {
-				for line := range strings.SplitSeq(frame, "\n") {
-					if strings.Contains(line, n.Name) && (strings.Contains(line, "█") || strings.HasSuffix(strings.TrimSpace(line), fmt.Sprint(" ", n.Agree))) {
-						return "a sealed total"
-					}
-				}
-			}
+		if r.Sealed && r.Counted() && strings.Contains(frame, `State:"counting"`) {
+			return "a sealed total"
 		}
 	}
 	return ""

@@ -19,18 +19,19 @@ func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
 	t.Parallel()
 	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
 	window := start(t, program, "--db", db, "room") // before there is anything to show
+	window.resize(100, 5)                           // too low for letters of dots
 	window.awaitText(text.HallGone[lang.Vietnamese])
 	console := start(t, program, "--db", db, "demo")
 	console.awaitText("Ổn định tổ chức")
-	window.awaitText("CỤM THI ĐUA SỐ 1")
+	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
 	window.awaitText(text.HallItem.In(lang.Vietnamese, "1", 13))
 	console.press("2\x01") // all are here
-	window.awaitText("13/13")
+	window.awaitText("13 trên 13")
 
 	console.kill()
 	time.Sleep(300 * time.Millisecond) // longer than it takes the window to notice
-	if screen := window.screen(); !strings.Contains(screen, "13/13") {
+	if screen := window.screen(); !strings.Contains(screen, "13 trên 13") {
 		t.Fatalf("the picture is gone with the program:\n%s", screen)
 	}
 	console = start(t, program, "--db", db, "demo")
@@ -40,6 +41,7 @@ func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
 
 	window.kill()
 	window = start(t, program, "--db", db, "room", "2020")
+	window.resize(100, 5) // too low for letters of dots
 	window.awaitText(text.HallItem.In(lang.Vietnamese, "2", 13))
 	window.press("\x11") // Ctrl+Q closes it
 	waitEnded(t, window)
@@ -52,7 +54,11 @@ func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
 	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
 	x := start(t, program, "--db", db, "demo")
 	x.awaitText("Ổn định tổ chức")
-	x.press("\r2\x01")
+	x.press("\r")
+	x.awaitText(text.MirrorAsk[lang.Vietnamese])
+	x.press("chi toi\r")
+	x.awaitText("▶ Ổn định")
+	x.press("2\x01")
 	x.awaitText("13 trên 13")
 	x.press("1 ")
 	x.awaitText(text.NoteHint[lang.Vietnamese][:20])

@@ -3,28 +3,13 @@ package command
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"image"
-	"image/color"
-	"image/draw"
-	"math"
 	"os"
 	"os/exec"
-	"sync/atomic"
+	"strings"
 	"testing"
 	"time"
-
-	uv "github.com/charmbracelet/ultraviolet"
-
-	"thuky/data/demo"
-	"thuky/data/live"
-	"thuky/meeting/lang"
-	"thuky/tui/hall"
-	"thuky/tui/internal/teatest"
-	"thuky/tui/theme"
 )
 
 // browser is a headless Chromium, which is told what to do by its own protocol: JSON that ends with a zero byte, over two pipes.
@@ -35,6 +20,7 @@ type browser struct {
 	said  *bufio.Reader
 	asked int
 	tab   string
+	in    window
 }
 
 // browse opens a page.
@@ -121,153 +107,69 @@ type window struct {
 	phone         bool
 }
 
-// sight is what a person reads on the page: letters by their cells, and areas of colour in the units of the SVG.
+// A projector, a laptop, and a phone held upright.
+var windows = []window{{1920, 1080, false}, {1366, 768, false}, {412, 915, true}}
+
+// sight is what a person reads on the page: its texts from above, and whether it is pale since it hears nothing.
 type sight struct {
-	letters map[image.Point]letter
-	areas   *image.RGBA
+	Pale, Awake bool
+	Texts       []struct {
+		Text                           string
+		Size, Left, Top, Right, Bottom float64
+		Contrast                       float64
+	}
 }
 
-type letter struct {
-	text string
-	ink  color.RGBA
-	size float64 // of its font, as a share of a line's height
+func (s sight) String() string {
+	var texts []string
+	for _, t := range s.Texts {
+		texts = append(texts, strings.ReplaceAll(t.Text, "\u00a0", " "))
+	}
+	return strings.Join(texts, " ")
 }
 
-// look reads the page by where its parts stand on the screen, which no font changes. It expects the grid in the middle of the window, as
-// large as that lets it be. A page that is greyed because it hears nothing is empty.
+// look reads the page as it stands in a window.
 func (b *browser) look(w window) sight {
 	b.t.Helper()
-	size := map[string]any{"width": w.width, "height": w.height, "deviceScaleFactor": 1, "mobile": w.phone}
-	b.ask("Emulation.setDeviceMetricsOverride", size, nil)
-	const read = `new Promise(requestAnimationFrame).then(() => ({
-		paper: getComputedStyle(document.body).backgroundColor,
-		parts: [...document.querySelectorAll("svg:not(.alone) :is(rect, text)")].map(part => {
-			const number = name => Number(part.getAttribute(name)), style = getComputedStyle(part), screen = part.getScreenCTM()
-			const {x, y} = new DOMPoint(number("x"), number("y")).matrixTransform(screen)
-			const width = number("width") * screen.a, height = (number("height") || parseFloat(style.fontSize)) * screen.d
-			return {text: part.textContent, ink: style.fill, x, y, width, height}
-		}),
-	}))`
-	var answer struct {
-		Result struct {
-			Value struct {
-				Paper string
-				Parts []struct {
-					Text, Ink           string
-					X, Y, Width, Height float64
-				}
-			}
-		}
+	if b.in != w {
+		b.in = w
+		b.ask("Emulation.setDeviceMetricsOverride", map[string]any{"width": w.width, "height": w.height, "deviceScaleFactor": 1, "mobile": w.phone}, nil)
 	}
+	const read = `new Promise(requestAnimationFrame).then(() => {
+		const texts = [], main = document.querySelector("main"), film = document.querySelector("video")
+		const light = colour => colour.match(/[0-9.]+/g).slice(0, 3).map(c => ((c / 255 + .055) / 1.055) ** 2.4)
+			.reduce((sum, c, i) => sum + c * [.2126, .7152, .0722][i], .05)
+		for (const all = main && document.createTreeWalker(main, NodeFilter.SHOW_TEXT); all && all.nextNode(); ) {
+			const range = new Range(), style = getComputedStyle(all.currentNode.parentNode)
+			const paper = style.backgroundColor.startsWith("rgba") ? getComputedStyle(document.body) : style
+			const ratio = light(style.color) / light(paper.backgroundColor)
+			range.selectNode(all.currentNode)
+			texts.push({...range.getBoundingClientRect().toJSON(), text: all.currentNode.data, size: parseFloat(style.fontSize),
+				contrast: Math.max(ratio, 1 / ratio)})
+		}
+		return {texts, pale: !!main && getComputedStyle(main).opacity < .5, awake: !!film && !film.paused && film.videoWidth > 0}
+	})`
+	var answer struct{ Result struct{ Value sight } }
 	b.ask("Runtime.evaluate", map[string]any{"expression": read, "awaitPromise": true, "returnByValue": true}, &answer)
-
-	const width, height = pageColumns * cellWidth, pageRows * cellHeight
-	scale := min(w.width/width, w.height/height)
-	unit := func(x, y float64) image.Point {
-		return image.Pt(int(math.Round((x-w.width/2)/scale))+width/2, int(math.Round((y-w.height/2)/scale))+height/2)
-	}
-	s := sight{map[image.Point]letter{}, image.NewRGBA(image.Rect(0, 0, width, height))}
-	draw.Draw(s.areas, s.areas.Rect, image.NewUniform(colour(answer.Result.Value.Paper)), image.Point{}, draw.Src)
-	for _, part := range answer.Result.Value.Parts {
-		at, ink := unit(part.X, part.Y), colour(part.Ink)
-		cell := image.Pt(at.X/cellWidth, at.Y/cellHeight)
-		if part.Text != "" {
-			s.letters[cell] = letter{s.letters[cell].text + part.Text, ink, part.Height / scale / cellHeight}
-			continue
-		}
-		delete(s.letters, cell) // it is covered
-		draw.Draw(s.areas, image.Rectangle{at, unit(part.X+part.Width, part.Y+part.Height)}, image.NewUniform(ink), image.Point{}, draw.Src)
-	}
-	return s
+	return answer.Result.Value
 }
 
-// room is the hall's own window of the page's size, as thuky room opens it beside the program.
-type room struct {
-	*teatest.Program
-	paper color.Color
-	now   *atomic.Int64 // Unix milliseconds
-}
-
-func (s *secretary) room() room {
-	s.t.Helper()
-	now := &atomic.Int64{}
-	now.Store(time.Now().UnixMilli())
-	w := hall.NewWindow(feedOf(s.t.Context(), live.NewWatch(demo.ID, s.store.Path())), hall.WindowOptions{
-		Lang: lang.Vietnamese, Theme: theme.Dark, NoMotion: true, Now: func() time.Time { return time.UnixMilli(now.Load()) },
-	})
-	paper := w.View().BackgroundColor // before it runs
-	return room{teatest.Start(s.t, w, pageColumns, pageRows, "listen"), paper, now}
-}
-
-// cells are what it shows at a moment.
-func (r room) cells(at time.Time) uv.ScreenBuffer {
-	r.now.Store(at.UnixMilli())
-	r.Send(struct{}{})
-	cells := uv.NewScreenBuffer(pageColumns, pageRows)
-	uv.NewStyledString(r.View().Content).Draw(cells, cells.Bounds())
-	return cells
-}
-
-// seenIn waits until a person reads on the page what the room shows.
-func (r room) seenIn(b *browser, w window) {
+// await looks until the page is as it should be.
+func (b *browser) await(w window, what string, is func(sight) bool) sight {
 	b.t.Helper()
-	for late := time.Now().Add(15 * time.Second); ; {
-		wrong, begun := "", time.Now()
+	for late := time.Now().Add(20 * time.Second); ; {
 		seen := b.look(w)
-		ended := time.Now()
-		for at := begun.Add(-time.Second); !at.After(ended); at = at.Add(time.Second / 2) { // a clock may run
-			if wrong = differ(r.cells(at), r.paper, seen); wrong == "" {
-				return
-			}
+		if is(seen) {
+			return seen
 		}
-		if ended.After(late) {
-			b.t.Fatalf("at %v×%v %s\n%s", w.width, w.height, wrong, r.Screen())
+		if time.Now().After(late) {
+			b.t.Fatalf("at %v the page does not come to %q: %+v", w, what, seen)
 		}
 	}
 }
 
-// differ says what is not as in the room: every letter stands in its cell, as large as its line allows, and every figure and bar is whole.
-func differ(cells uv.ScreenBuffer, background color.Color, seen sight) string {
-	for y := range pageRows {
-		for x, cell := range cells.Line(y) {
-			ink, paper := rgb(cell.Style.Fg), rgb(cmp.Or(cell.Style.Bg, background))
-			shape, drawn := shapes[cell.Content]
-			got := seen.letters[image.Pt(x, y)]
-			if drawn && got.text != "" || !drawn && (got.text != cell.Content || got.ink != ink || got.size < 0.8 || got.size > 1) {
-				return fmt.Sprintf("line %d, column %d has the letter %v, not %q in %v", y, x, got, cell.Content, ink)
-			}
-			for at := range cellWidth * cellHeight {
-				want, at := paper, image.Pt(at%cellWidth, at/cellWidth)
-				if at.In(shape) {
-					want = ink
-				}
-				if got := seen.areas.RGBAAt(x*cellWidth+at.X, y*cellHeight+at.Y); got != want {
-					return fmt.Sprintf("line %d, column %d has %v in its %q, not %v", y, x, got, cell.Content, want)
-				}
-			}
-		}
-	}
-	return ""
-}
-
-// colour is read as a browser writes it.
-func colour(rgb string) color.RGBA {
-	c := color.RGBA{A: 255}
-	_, _ = fmt.Sscanf(rgb, "rgb(%d, %d, %d)", &c.R, &c.G, &c.B)
-	return c
-}
-
-// rgb is a colour as a browser has it.
-func rgb(c color.Color) color.RGBA {
-	if c == nil {
-		return color.RGBA{}
-	}
-	return color.RGBAModel.Convert(c).(color.RGBA) //nolint:forcetypeassert // so it is made
-}
-
-// shapes are what figures and bars fill of their cells.
-var shapes = map[string]image.Rectangle{
-	" ": {}, "█": image.Rect(0, 0, 8, 16), "▀": image.Rect(0, 0, 8, 8), "▄": image.Rect(0, 8, 8, 16), "│": image.Rect(4, 0, 5, 16),
-	"▏": image.Rect(0, 0, 1, 16), "▎": image.Rect(0, 0, 2, 16), "▍": image.Rect(0, 0, 3, 16), "▌": image.Rect(0, 0, 4, 16),
-	"▋": image.Rect(0, 0, 5, 16), "▊": image.Rect(0, 0, 6, 16), "▉": image.Rect(0, 0, 7, 16),
+// reads waits until words are read there.
+func (b *browser) reads(w window, words string) sight {
+	b.t.Helper()
+	return b.await(w, words, func(s sight) bool { return !s.Pale && strings.Contains(s.String(), words) })
 }

@@ -146,11 +146,12 @@ func TestTheConferenceByOneKey(t *testing.T) {
 	h.at(16, 16)
 	h.on(2)
 	h.at(16, 24)
-	h.on(1)
+	h.on(2) // the deputy minister is proposed
+	h.press("enter")
 	h.on(1)
 	h.fill("Phát hiện và nhân rộng các điển hình tiên tiến", "Các đơn vị thuộc Cụm", "", "31/3/2021")
 	h.at(16, 40)
-	h.on(1)
+	h.on(2)
 	h.vote("12")
 	h.at(16, 50)
 	h.on(1)
@@ -160,7 +161,7 @@ func TestTheConferenceByOneKey(t *testing.T) {
 	told(t, "DOCX", wordsOf(t, h.exported("docx")))
 
 	t.Logf("%d keys: %s", len(h.keys), strings.Join(h.keys, " "))
-	if most := 200; len(h.keys) > most {
+	if most := 205; len(h.keys) > most {
 		t.Errorf("%d keys, more than %d", len(h.keys), most)
 	}
 	m := h.meeting()

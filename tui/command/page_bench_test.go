@@ -36,7 +36,7 @@ type mark struct {
 	at   time.Time
 }
 
-const here, gone = ">✓<", ">·<"
+const here, gone = "13 trên 13", "12 trên 13"
 
 // gather returns when all of them have the picture.
 func gather(b *testing.B, address string, size int) *audience {

@@ -63,7 +63,7 @@ func (p *program) follow(c *cobra.Command, args []string) error {
 	ctx, stop := context.WithCancel(c.Context())
 	defer stop()
 	return p.fault(path, hall.RunWindow(feedOf(ctx, live.NewWatch(id, paths...)), hall.WindowOptions{
-		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, NoMotion: p.noMotion, Waits: waits,
+		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, Waits: waits,
 	}))
 }
 

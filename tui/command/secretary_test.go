@@ -37,7 +37,7 @@ func atTheTable(t *testing.T, hour, minute int) *secretary {
 	s.at(hour, minute)
 	s.open(filepath.Join(t.TempDir(), "thuky.db"))
 	events, err := demo.Planned()
-	if err := errors.Join(err, s.store.Put(demo.ID, events, false)); err != nil {
+	if err := errors.Join(err, s.store.Put(demo.ID, events, false), s.store.SaveSetting("one-screen", []byte("off"))); err != nil {
 		t.Fatal(err)
 	}
 	s.start()

@@ -22,7 +22,7 @@ func TestWhoWasSeatedStaysWhoTheyWere(t *testing.T) {
 	h := newHouse(t)
 	kept := `[{"Seat":"count","Name":"Nguyễn Thị Hoa","Code":"12345678","Known":"127.0.0.1"}]`
 	for range 2 {
-		if err := h.Open(netip.MustParseAddr(here), "meeting", kept); err != nil {
+		if err := h.Open(Usual(netip.MustParseAddr(here)), "meeting", kept); err != nil {
 			t.Fatal(err)
 		}
 		h.invites("Nguyễn Thị Hoa")

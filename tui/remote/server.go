@@ -35,9 +35,9 @@ const (
 // Options are what the server is made of.
 type Options struct {
 	Key string // the file of the key by which devices know this one again; it is made
-	// Feed brings what the hall's window is told of a meeting, until ctx ends, and Page says how that is drawn for browsers.
+	// Feed brings what the hall's window is told of a meeting, until ctx ends.
 	Feed func(ctx context.Context, id string) hall.Feed
-	Page hall.WindowOptions
+	Page PageOptions
 	// Work is what somebody at a seat works with, until ctx ends.
 	Work func(ctx context.Context, id string, g Guest) (tea.Model, error)
 }
@@ -55,15 +55,15 @@ type Server struct {
 
 // opened is what listens.
 type opened struct {
-	host  netip.Addr
-	page  *page
-	way   string // to the page: who does not know it does not see it
-	at    string // the page's address
-	ssh   *ssh.Server
-	door  *limited
-	print string // of the host's key
-	end   func() // that of the page
-	id    string // of the meeting
+	host       netip.Addr
+	page       *page
+	way        string         // to the page: who does not know it does not see it
+	at, wanted netip.AddrPort // of the page
+	ssh        *ssh.Server
+	door       *limited
+	print      string // of the host's key
+	end        func() // that of the page
+	id         string // of the meeting
 }
 
 // New makes a server, which does not listen yet.
@@ -75,9 +75,13 @@ func New(opts Options) *Server {
 	return &Server{opts: opts, changed: make(chan struct{}), gone: gone}
 }
 
-// Open begins to let others into a meeting, at one of this machine's addresses. Whoever was here when guests was told by Kept comes back
-// with the code that was given then.
-func (s *Server) Open(host netip.Addr, id, guests string) error {
+// Usual is where the page stands as a rule at one of this machine's addresses.
+func Usual(host netip.Addr) netip.AddrPort { return netip.AddrPortFrom(host, pagePort) }
+
+// Open begins to let others into a meeting, with the page at a port if that is free. Whoever was here when guests was told by Kept comes
+// back with the code that was given then.
+func (s *Server) Open(at netip.AddrPort, id, guests string) error {
+	host := at.Addr()
 	<-s.Close()
 	ctx, cancel := context.WithCancel(context.Background())
 	o := &opened{host: host, id: id}
@@ -85,7 +89,7 @@ func (s *Server) Open(host netip.Addr, id, guests string) error {
 	if host.IsLoopback() {
 		each = mostLinks
 	}
-	pages, err := listen(host, pagePort, mostLinks+8, each)
+	pages, err := listen(host, int(at.Port()), mostLinks+8, each)
 	if err != nil {
 		cancel()
 		return err
@@ -104,16 +108,17 @@ func (s *Server) Open(host netip.Addr, id, guests string) error {
 		}
 		return err
 	}
-	o.page = newPage(s.opts.Page)
+	o.page = newPage(source)
 	o.way = s.way(id)
-	o.at = "http://" + pages.Addr().String() + "/" + o.way
+	o.at = pages.Addr().(*net.TCPAddr).AddrPort() //nolint:forcetypeassert // so it listens
+	o.at, o.wanted = netip.AddrPortFrom(host, o.at.Port()), at
 	web := &http.Server{
 		Handler: http.HandlerFunc(o.answer), ReadHeaderTimeout: handshake, IdleTimeout: time.Minute, MaxHeaderBytes: 8 << 10, ErrorLog: silent(),
 		BaseContext: func(net.Listener) context.Context { return ctx }, DisableGeneralOptionsHandler: true,
 	}
 	go func() { _ = web.Serve(pages) }()
 	go func() { _ = o.ssh.Serve(o.door) }()
-	go func() { _ = o.page.follow(ctx, s.opts.Feed(ctx, id), s.opts.Page) }()
+	go o.page.follow(ctx, s.opts.Feed(ctx, id), s.opts.Page)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.open, s.guests = o, recall(guests)
@@ -192,7 +197,7 @@ func (s *Server) Address() string {
 	if s.open == nil {
 		return ""
 	}
-	return s.open.at
+	return "http://" + s.open.at.String() + "/" + s.open.way
 }
 
 // Ports are those that a firewall has to let in.
@@ -203,8 +208,17 @@ func (s *Server) Ports() string {
 		return ""
 	}
 	_, door, _ := net.SplitHostPort(s.open.door.Addr().String())
-	_, page, _ := net.SplitHostPort(strings.Split(s.open.at, "/")[2])
-	return page + ", " + door
+	return fmt.Sprint(s.open.at.Port(), ", ", door)
+}
+
+// At is where the page stands, and where it was to: another program may have that port.
+func (s *Server) At() (at, wanted netip.AddrPort) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.open == nil {
+		return at, wanted
+	}
+	return s.open.at, s.open.wanted
 }
 
 // Viewers is how many browsers show the page, and whether one on another device has ever done so.

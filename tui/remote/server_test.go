@@ -57,7 +57,7 @@ func newHouse(t *testing.T) *house {
 				}
 			}
 		},
-		Page: hall.WindowOptions{Lang: lang.English, Theme: theme.Dark, NoMotion: true, Now: time.Now},
+		Page: PageOptions{Lang: lang.English, Theme: theme.Dark, NoMotion: true, Now: time.Now},
 		Work: func(_ context.Context, _ string, g Guest) (tea.Model, error) {
 			h.seated <- g
 			return work{g.Name, h.did}, nil
@@ -70,7 +70,7 @@ func newHouse(t *testing.T) *house {
 
 func (h *house) open() {
 	h.t.Helper()
-	if err := h.Open(netip.MustParseAddr(here), "meeting", ""); err != nil {
+	if err := h.Open(Usual(netip.MustParseAddr(here)), "meeting", ""); err != nil {
 		h.t.Fatal(err)
 	}
 }
@@ -272,7 +272,7 @@ func TestNobodyIsInAfterTheEnd(t *testing.T) {
 	h.LetIn(h.finds(Waiting))
 	device.sees("<Lan>")
 	viewer := h.watches(here)
-	viewer.next()
+	viewer.sees("picture")
 	door, page, way := h.door(), strings.Split(h.Address(), "/")[2], h.Address()
 
 	h.Close()
@@ -306,7 +306,7 @@ func TestNobodyIsInAfterTheEnd(t *testing.T) {
 	if h.Address() == way {
 		t.Error("who knew the way to the last meeting's page knows that to the next one's")
 	}
-	h.watches(here).next()
+	h.watches(here).sees("picture")
 }
 
 func isLate(err error) bool {
@@ -322,7 +322,7 @@ func TestAFloodTakesNothingFromTheOthers(t *testing.T) {
 	h.LetIn(h.finds(Waiting))
 	device.sees("<Lan>")
 	viewer := h.watches(here)
-	viewer.next()
+	viewer.sees("picture")
 	page := strings.Split(h.Address(), "/")[2]
 
 	long := strings.Repeat("x", 1<<20)

@@ -10,8 +10,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/board"
 	"thuky/tui/dialog"
-	"thuky/tui/hall"
 	"thuky/tui/text"
 	"thuky/tui/widget"
 )
@@ -125,6 +125,17 @@ func (s *Speakers) pickSpeaker(c *Context) dialog.Dialog {
 		}
 		return Open{s.edit(c, n, false)}
 	}).OfMembers()
+}
+
+// pickGuest asks which guest speaks at an item, and gives him the floor. Nobody times a guest.
+func (c *Context) pickGuest(it *meeting.Item, guests []meeting.Guest) dialog.Dialog {
+	var opts []dialog.Option
+	for _, g := range guests {
+		n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String(), Topic: it.Name}
+		speaks := RecordAll{Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}}}
+		opts = append(opts, dialog.Option{Label: text.Capital(g.Person.String()), Out: speaks})
+	}
+	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
 }
 
 func (s *Speakers) edit(c *Context, n meeting.NewSpeech, known bool) dialog.Dialog {
@@ -252,7 +263,7 @@ func (s *Speakers) clock(c *Context, sp *meeting.Speech) []string {
 	if honoured(c, sp) {
 		return append(lines, widget.Rule(c.Frame, ""))
 	}
-	face := hall.FaceOf(c.Theme, sp, c.Now)
+	face := board.FaceOf(c.Theme, sp, c.Now)
 	scale := 1
 	switch {
 	case c.H >= 30:

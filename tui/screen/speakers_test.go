@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/text"
 	"thuky/tui/widget"
@@ -48,15 +47,8 @@ func TestAGuestWhoSpeaksHasNoClockInTheHall(t *testing.T) {
 		s.Press("enter")
 		s.Wait(99)
 		s.Press("up")
-		for _, size := range [][2]int{{20, 8}, {80, 24}, {160, 45}} {
-			got := strings.Join(strings.Fields(sees(size[0], size[1])), " ")
-			for _, want := range []string{"Đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp"} {
-				s.That(strings.Contains(got, want), "%s: at %v %q is missing:\n%s", name, size, want, got)
-			}
-			for _, not := range []lang.Text{text.ClockLeft, text.ClockUp, text.ClockWarn} {
-				s.That(!strings.Contains(got, not[lang.Vietnamese]), "%s: at %v the guest is timed:\n%s", name, size, got)
-			}
-		}
+		honoured := strings.HasPrefix(sees().String(), "Đồng chí\nPhan Chí Hiếu\nThứ trưởng Bộ Tư pháp") && sees().Clock == ""
+		s.That(honoured, "%s: the hall sees\n%s", name, sees())
 		s.Want("▶ đang nói", "01:4") // the secretary sees how long
 		s.Find("mot man hinh")       // and so would the hall
 		s.Press("f9")
@@ -165,7 +157,7 @@ func TestTheCursorIsOnWhoHasTheFloorAfterAStart(t *testing.T) {
 func TestWhoSpeaksForAnOfficeIsNamed(t *testing.T) {
 	_, sees := story.WithWindow(t, append(story.Begun(5, 5),
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "đồng chí Phan Chí Hiếu, Lãnh đạo Bộ Tư pháp"}}, meeting.SpeechBegun{Speech: "s1"}))
-	got := strings.Join(strings.Fields(sees(80, 24)), " ")
+	got := strings.Join(strings.Fields(sees().String()), " ")
 	if !strings.Contains(got, "Phan Chí Hiếu") || !strings.Contains(got, "Lãnh đạo Bộ Tư pháp") {
 		t.Error(got)
 	}

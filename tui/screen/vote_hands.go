@@ -52,7 +52,7 @@ func (c *Context) hands(r *meeting.Round, votes []tally.Votes) (tea.Msg, error) 
 func (c *Context) against(r *meeting.Round, votes []tally.Votes, i int) dialog.Dialog {
 	agree := strconv.Itoa(votes[i].Agree) + " "
 	return dialog.NewForm(c.T(text.AgainstAsk)+" "+r.Candidates[i].Name, []dialog.Field{{
-		Label: text.HallDisagree,
+		Label: text.HandsAgainst,
 		Hint:  c.T(text.AgainstHint, votes[i].Agree, votes[i].Uncounted),
 		Heard: func(s string) string {
 			if s == "" {

@@ -1,6 +1,7 @@
 package screen_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -80,18 +81,13 @@ func TestWhoWasNotCountedHasNotAbstained(t *testing.T) {
 	s.Says(text.HeardUncounted, 2)
 	s.Press("enter")
 	s.That(votes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", votes(s))
-	s.Press("f9")
-	s.Says(text.HallUncounted)
-	s.WantNot(text.HallNone[lang.Vietnamese], text.HallDisagree[lang.Vietnamese])
-	s.Press("f9")
+	p, _ := s.App.Picture()
+	s.That(strings.HasSuffix(p.String(), "\n11 trên 13 đơn vị đồng ý"), "the hall sees\n%s", p)
 	s.Declare()
 	s.Says(text.OthersUncounted, 2)
 	s.Says(text.MotionCarried)
 	s.WantNot("%")
-	s.Press("f9")
-	s.Says(text.HallUncounted)
-	s.WantNot("%")
-	s.Press("f9")
+	s.Hall("decided", "Đã thông qua", "11 trên 13 đơn vị đồng ý")
 	s.Minute("Đồng ý: 11; không đếm: 02. Được 11. Đạt. Hội nghị thông qua.")
 	s.Press("f3")
 	s.Want("11 đồng ý, không đếm 2")

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/text"
@@ -95,7 +96,7 @@ func TestVotesOutnumberThosePresent(t *testing.T) {
 	title := story.Conference(13).Titles[0]
 	title.Rule.Threshold, title.Rule.Strict = tally.Fraction{Num: 9, Den: 10}, false
 	s := story.On(t, append(bodies, meeting.TitleChanged{NewTitle: title})).Press("5", "enter")
-	s.Fill("3")
+	s.Fill(story.AsItIs, "3")
 	s.Press("enter", "enter")
 	for range 12 {
 		s.Enter("1")
@@ -131,14 +132,12 @@ func TestWhoIsElectedIsElected(t *testing.T) {
 func TestTheHallSeesWhatBecameOfAMotion(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s", "esc", "f5", "esc", "ctrl+e", "Mua 03 máy tính", "ctrl+s")
 	s.Hands("3 2")
-	s.Press("f9")
-	s.Says(text.MotionNext, "Mua 03 máy tính")
-	s.Press("f9", "enter")
+	s.Hall("decided", text.HallNext.In(lang.Vietnamese, "Mua 03 máy tính"))
+	s.Press("enter")
 	s.Hands("+")
 	s.Says(text.MotionCarried)
-	s.Press("f9")
-	s.Want("Mua 03 máy tính")
-	s.WantNot(text.HallAgree[0])
+	p, _ := s.App.Picture()
+	s.That(p.String() == "Mua 03 máy tính\nĐã thông qua", "the hall sees\n%s", p)
 }
 
 // A member of a body of persons is found by a part of her name, as people write names; nobody seconds her own motion, and a count

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/board"
 	"thuky/tui/dialog"
 	"thuky/tui/hall"
 	"thuky/tui/text"
@@ -312,7 +313,7 @@ func (v *Vote) paperView(c *Context, r *meeting.Round) []string {
 	if err != nil {
 		return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
 	}
-	hand, rest := &hall.Entry{Marks: p.Marks, Cursor: v.entry.at, Typing: v.entry.number > 0}, c.Inner(c.W, c.H-len(top))
+	hand, rest := &board.Entry{Marks: p.Marks, Cursor: v.entry.at, Typing: v.entry.number > 0}, c.Inner(c.W, c.H-len(top))
 	if c.Teller(r) != "" {
 		if hand = nil; hall.Hidden(r) {
 			return top
@@ -321,7 +322,7 @@ func (v *Vote) paperView(c *Context, r *meeting.Round) []string {
 	if hall.Hidden(r) {
 		return append(top, handRows(rest, r, hand)...)
 	}
-	return append(top, hall.Tally(rest, r, verdict, hand, c.Motion)...)
+	return append(top, board.Tally(rest, r, verdict, hand, c.Motion)...)
 }
 
 // paperHead says which paper is in hand, and how the pile stands.
@@ -388,14 +389,14 @@ func paperJudgement(c *Context, r *meeting.Round, p meeting.Paper) string {
 }
 
 // handRows draws the candidates with the boxes of the paper in hand alone.
-func handRows(f widget.Frame, r *meeting.Round, hand *hall.Entry) []string {
+func handRows(f widget.Frame, r *meeting.Round, hand *board.Entry) []string {
 	var names, lines []string
 	for _, cand := range r.Candidates {
 		names = append(names, cand.Name)
 	}
-	for i, name := range widget.Distinguish(names, f.W-hall.EntryWidth) {
+	for i, name := range widget.Distinguish(names, f.W-board.EntryWidth) {
 		head, style := hand.Head(f, i, f.Theme.Text)
-		lines = append(lines, head+style.Render(widget.Fit(name, f.W-hall.EntryWidth)))
+		lines = append(lines, head+style.Render(widget.Fit(name, f.W-board.EntryWidth)))
 	}
 	from := max(0, min(hand.Cursor-f.H/2, len(lines)-f.H))
 	return lines[from:min(len(lines), from+f.H)]

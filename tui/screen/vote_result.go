@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/board"
 	"thuky/tui/dialog"
 	"thuky/tui/hall"
 	"thuky/tui/text"
@@ -58,7 +59,7 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 	return open([]string{"enter"}, text.Declare, c.May(body), func() dialog.Dialog {
 		lines := c.declareWarnings(r, body.Verdict)
 		if !hall.Hidden(r) { // the box covers the result: it says it again
-			lines = append([]string{hall.Conclusion(c.Frame, c.M, r, body.Verdict), ""}, lines...)
+			lines = append([]string{board.Conclusion(c.Frame, c.M, r, body.Verdict), ""}, lines...)
 		}
 		above := func(n int) []string {
 			said := []string{hall.Heading(c.Frame, r), ""}
@@ -95,11 +96,11 @@ func (c *Context) arithmetic(r *meeting.Round, v tally.Verdict, n int) []string 
 		return nil
 	}
 	var lines []string
-	if needed := hall.NeededWords(c.Frame, r, v); needed != "" {
+	if needed := board.NeededWords(c.Frame, r, v); needed != "" {
 		lines = append(lines, needed)
 	}
 	const fewest = 2
-	return append(lines, hall.Figures(c.Frame, r, v, max(fewest, n-len(lines)))...)
+	return append(lines, board.Figures(c.Frame, r, v, max(fewest, n-len(lines)))...)
 }
 
 // resultView draws the names from most agreements to fewest, each with its arithmetic, and the conclusion.
@@ -115,7 +116,7 @@ func (v *Vote) resultView(c *Context, r *meeting.Round) []string {
 	if r.State == meeting.Void {
 		lines = append(lines, c.Theme.Bad.Render(c.T(text.VoidBecause, r.VoidReason)))
 	}
-	lines = append(lines, c.Theme.Dim.Render(hall.VotersLine(c.Frame, r)))
+	lines = append(lines, c.Theme.Dim.Render(board.VotersLine(c.Frame, r)))
 	if hall.Hidden(r) {
 		return append(lines, "", c.Theme.Warn.Render(c.T(text.SealedNote)))
 	}
@@ -123,7 +124,7 @@ func (v *Vote) resultView(c *Context, r *meeting.Round) []string {
 		return lines
 	}
 	if r.Method.Secret() && r.Issued != nil {
-		pile, why := c.T(text.PileLine, *r.Issued, verdict.Returned, verdict.Valid, verdict.Invalid), hall.InvalidWords(c.Frame, verdict)
+		pile, why := c.T(text.PileLine, *r.Issued, verdict.Returned, verdict.Valid, verdict.Invalid), board.InvalidWords(c.Frame, verdict)
 		if ansi.StringWidth(pile+why) > c.W { // the reasons are not torn apart
 			lines = append(lines, c.Theme.Text.Render(pile))
 			pile, why = "  "+strings.TrimSpace(why), ""
@@ -146,7 +147,7 @@ func (v *Vote) resultView(c *Context, r *meeting.Round) []string {
 		}
 		lines = append(lines, c.Theme.Dim.Render(word))
 	}
-	if words := hall.NeededWords(c.Frame, r, verdict); words != "" && !r.Uncounted() {
+	if words := board.NeededWords(c.Frame, r, verdict); words != "" && !r.Uncounted() {
 		lines = append(lines, widget.Styled(c.Theme.Text, widget.Wrap(words, c.W))...)
 	}
 	var foot []string
@@ -156,11 +157,11 @@ func (v *Vote) resultView(c *Context, r *meeting.Round) []string {
 	case r.State == meeting.Open && r.Cast == nil && r.Casting(): // it is not lost yet
 		foot = widget.Styled(c.Theme.Warn, widget.Wrap(c.T(text.CastingWait), c.W))
 	case final:
-		foot = hall.Concluded(c.Frame, c.M, r, verdict)
+		foot = board.Concluded(c.Frame, c.M, r, verdict)
 	default:
 		foot = []string{c.Theme.Dim.Render(c.T(text.Provisional, verdict.Returned, *r.Issued))}
 	}
-	if s := hall.SettledWords(c.Frame, r); s != "" {
+	if s := board.SettledWords(c.Frame, r); s != "" {
 		foot = append(foot, widget.Styled(c.Theme.Good, widget.Wrap(s, c.W))...)
 	}
 	if w := ceilingWarning(c, r); w != "" {
@@ -168,7 +169,7 @@ func (v *Vote) resultView(c *Context, r *meeting.Round) []string {
 	}
 	lines = append(lines, "")
 	space := c.Inner(c.W, c.H-len(lines)-len(foot)-1)
-	lines = append(lines, v.window(c, slices.Concat(hall.Verdict(space, r, verdict, final)...), space.H)...)
+	lines = append(lines, v.window(c, slices.Concat(board.Verdict(space, r, verdict, final)...), space.H)...)
 	return append(append(lines, ""), foot...)
 }
 
@@ -230,7 +231,7 @@ func (v *Vote) totalView(c *Context, r *meeting.Round) []string {
 	lines := []string{
 		roundTitle(c, r),
 	}
-	how := text.Capital(c.T(text.Methods[r.Method])) + ". " + text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". " + hall.VotersLine(c.Frame, r) + "."
+	how := text.Capital(c.T(text.Methods[r.Method])) + ". " + text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". " + board.VotersLine(c.Frame, r) + "."
 	lines = append(append(lines, widget.Styled(c.Theme.Dim, widget.Wrap(how, c.W))...), "")
 	switch {
 	case r.Method.Secret() && r.Issued == nil:
@@ -242,7 +243,7 @@ func (v *Vote) totalView(c *Context, r *meeting.Round) []string {
 		}
 		lines = append(lines, "")
 		for i, cand := range r.Candidates {
-			lines = append(lines, hall.Numbered(i+1, cand.Name, c.W)...)
+			lines = append(lines, board.Numbered(i+1, cand.Name, c.W)...)
 		}
 		return lines
 	}
@@ -254,7 +255,7 @@ func (v *Vote) totalView(c *Context, r *meeting.Round) []string {
 		return append(lines, c.Theme.Bad.Render(text.Explain(c, err)))
 	}
 	if r.Uncounted() { // there is no number to draw
-		return append(lines, hall.Concluded(c.Frame, c.M, r, verdict)...)
+		return append(lines, board.Concluded(c.Frame, c.M, r, verdict)...)
 	}
-	return append(lines, hall.Tally(c.Inner(c.W, c.H-len(lines)), r, verdict, nil, c.Motion)...)
+	return append(lines, board.Tally(c.Inner(c.W, c.H-len(lines)), r, verdict, nil, c.Motion)...)
 }

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
+	"thuky/tui/board"
 	"thuky/tui/hall"
 	"thuky/tui/text"
 	"thuky/tui/widget"
@@ -154,12 +155,12 @@ func (v *Vote) rollView(c *Context, r *meeting.Round) []string {
 	}
 	lines := []string{
 		widget.Spread(roundTitle(c, r), c.Theme.Text.Render(c.T(text.RollProgress, asked-r.UnansweredOn(v.roll.on), asked)), c.W),
-		c.Theme.Dim.Render(text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". " + hall.VotersLine(c.Frame, r)),
+		c.Theme.Dim.Render(text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". " + board.VotersLine(c.Frame, r)),
 	}
 	if r.Title != "" {
 		lines = append(lines, c.Theme.Strong.Render("◂ "+c.T(text.RollFor, on.Name)+" ▸"))
 	}
-	lines = append(lines, hall.Tally(c.Inner(c.W, max(1, min(len(r.Candidates), 3))), r, verdict, nil, c.Motion)...)
+	lines = append(lines, board.Tally(c.Inner(c.W, max(1, min(len(r.Candidates), 3))), r, verdict, nil, c.Motion)...)
 	lines = append(lines, "")
 	var rows []widget.Row
 	for i, u := range v.called(c, r) {
@@ -201,8 +202,8 @@ func (v *Vote) askActions(c *Context, r *meeting.Round) []Action {
 }
 
 func (v *Vote) askView(c *Context, r *meeting.Round) []string {
-	lines := []string{roundTitle(c, r), c.Theme.Dim.Render(hall.VotersLine(c.Frame, r)), ""}
-	lines = append(append(lines, widget.Styled(c.Theme.Strong, widget.Wrap(hall.AskWords(c.Frame, c.M, r), c.W))...), "")
+	lines := []string{roundTitle(c, r), c.Theme.Dim.Render(board.VotersLine(c.Frame, r)), ""}
+	lines = append(append(lines, widget.Styled(c.Theme.Strong, widget.Wrap(c.T(text.AskQuestion, hall.Question(c.Frame, c.M, r)), c.W))...), "")
 	switch {
 	case r.Consensus == nil:
 		return append(lines, c.Theme.Warn.Render(c.T(text.AskWait)))
@@ -212,5 +213,5 @@ func (v *Vote) askView(c *Context, r *meeting.Round) []string {
 		lines = append(lines, c.Theme.Bad.Render("✗ "+c.T(text.AskNo)))
 	}
 	verdict, _ := r.Count() // an answer is never wrong
-	return append(append(lines, ""), hall.Concluded(c.Frame, c.M, r, verdict)...)
+	return append(append(lines, ""), board.Concluded(c.Frame, c.M, r, verdict)...)
 }

@@ -35,7 +35,7 @@ func TestAFurtherRoundSaysWhy(t *testing.T) {
 	s := story.On(t, bodies).Press("5", "enter")
 	s.Declare()
 	s.Press("enter", "enter")
-	s.Fill("", "0")
+	s.Fill(story.AsItIs, "", "0")
 	s.Explains(meeting.ErrReason)
 	s.Press("Chủ trì kết luận bỏ phiếu lại", "ctrl+s")
 	s.Minute("Lý do: Chủ trì kết luận bỏ phiếu lại.")

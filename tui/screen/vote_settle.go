@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/tui/board"
 	"thuky/tui/dialog"
 	"thuky/tui/hall"
 	"thuky/tui/text"
@@ -25,7 +26,7 @@ func (v *Vote) settle(c *Context, r *meeting.Round) []Action {
 		if len(r.Verdict.Tied) > 0 {
 			label = text.RunOffOpen
 		}
-		options := []dialog.Option{{Label: text.Capital(c.T(text.Of(t.Rule.Method, label))), Why: c.why(again), Out: Open{v.openForm(c, t, again)}}}
+		options := []dialog.Option{{Label: text.Capital(c.T(text.Of(t.Rule.Method, label))), Why: c.why(again), Out: Open{c.openForm(t, again, true)}}}
 		ways := c.M.WaysFor(t.Office)
 		for _, w := range r.Ties { // what the rule says is on offer
 			if !slices.Contains(ways, w) {
@@ -67,7 +68,7 @@ func seats(r *meeting.Round, w meeting.Way) int {
 func tiedIDs(r *meeting.Round) []meeting.ID {
 	var out []meeting.ID
 	for _, c := range r.Candidates {
-		if hall.Tied(r.Verdict, c.Name) {
+		if board.Tied(r.Verdict, c.Name) {
 			out = append(out, c.ID)
 		}
 	}
@@ -109,7 +110,7 @@ func (v *Vote) settleForm(c *Context, r *meeting.Round, w meeting.Way) dialog.Di
 		}
 		return b, nil
 	}).Asking(func(decided tea.Msg) tea.Msg {
-		said := text.Capital(hall.SettledBy(c.Frame, r, &meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
+		said := text.Capital(board.SettledBy(c.Frame, r, &meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
 		lines := []string{hall.Heading(c.Frame, r), "", said, "", c.T(text.Reason) + ": " + b.Reason, "", c.T(text.SettleWarning)}
 		return Open{dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided)}
 	})
@@ -126,7 +127,7 @@ func (c *Context) byScore(r *meeting.Round) (names []string, reason string) {
 	var all []scored
 	totals := ranks(c.M)
 	for _, cand := range r.Candidates {
-		if !hall.Tied(r.Verdict, cand.Name) {
+		if !board.Tied(r.Verdict, cand.Name) {
 			continue
 		}
 		total, ok := totals[cand.Unit]

@@ -226,8 +226,8 @@ func TestATieGoesToARunOff(t *testing.T) {
 	s.Fill("Một đơn vị nhận hai phiếu") // six papers of five units
 	s.Press("enter")
 	s.That(slices.Equal(s.M().Rounds[0].Verdict.Tied, []string{"Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế"}), "tied are %v", s.M().Rounds[0].Verdict.Tied)
-	s.Press("enter", "enter") // of the ways to fill the open seat the first is a further round
-	s.Fill("0")
+	s.Press("enter", "enter", "enter") // the hall sees the tie; of the ways to settle it the first is a further round
+	s.Press("ctrl+s")
 	m := s.M()
 	s.That(len(m.Rounds) == 2 && len(m.Rounds[1].Candidates) == 2 && m.Rounds[1].Rule.Quota == 1 && m.Rounds[1].Rule.Marks == 1, "the run-off is %+v", m.Rounds[1])
 	s.Want(text.RoundNumber.In(lang.Vietnamese, 2))

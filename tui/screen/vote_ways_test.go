@@ -168,10 +168,7 @@ func TestTheHallAgreesWithoutACount(t *testing.T) {
 	s.Press("enter", "enter", "enter", "enter")
 	r := s.M().Rounds[0]
 	s.That(r.State == meeting.Declared && r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 0, "the consensus is %+v", r.Verdict)
-	s.Press("f9")
-	s.Says(text.MotionCarried)
-	s.That(strings.Count(s.Screen(), "Thông qua chương trình") == 1, "the hall reads the question twice:\n%s", s.Screen())
-	s.Press("f9")
+	s.Hall("decided", "Thông qua chương trình", "Đã thông qua")
 	s.Minute("nhất trí")
 }
 
@@ -245,9 +242,8 @@ func TestAbsentUnitsThatVoteInWritingAreVoters(t *testing.T) {
 	bodies := story.Begun(6, 4)
 	bodies = append(bodies, story.Nominated(6, 4, 2)[len(bodies):]...)
 	s := story.On(t, bodies).Press("5", "enter")
-	s.Unchanged(func() { s.Fill("3") }) // only two are absent
-	s.Press("ctrl+u")
-	s.Fill("2")
+	s.Unchanged(func() { s.Fill(story.AsItIs, "3") }) // only two are absent
+	s.Press("2", "ctrl+s")
 	r := s.M().Rounds[0]
 	s.That(r.Voters() == 6 && r.Present == 4, "the round is %+v", r)
 	s.Press("enter")

@@ -3,3 +3,6 @@
 package terminal
 
 func hasConsoleWindow() bool { return false }
+
+// StayAwake does nothing: only Windows has one call for it.
+func StayAwake() {}

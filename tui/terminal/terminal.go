@@ -3,6 +3,8 @@
 package terminal
 
 import (
+	"os"
+
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
@@ -25,11 +27,13 @@ type Terminal struct {
 	Look    theme.Name
 	Theme   *theme.Theme
 	Console bool // see isConsole
+
+	textMode bool // it is the text console of Linux, whose fonts have as few signs
 }
 
 // New is a terminal of which nothing is known yet, with the theme that was chosen.
 func New(look theme.Name) Terminal {
-	t := Terminal{Dark: true, Console: isConsole()}
+	t := Terminal{Dark: true, Console: isConsole(), textMode: os.Getenv("TERM") == "linux"}
 	t.SetTheme(look)
 	return t
 }
@@ -79,7 +83,7 @@ func Repaint() tea.Msg {
 
 // In is the whole of the terminal, to be drawn on in a language.
 func (t *Terminal) In(lang lang.Lang) widget.Frame {
-	return widget.Frame{W: t.W, H: t.H, Theme: t.Theme, Lang: lang}
+	return widget.Frame{W: t.W, H: t.H, Theme: t.Theme, Lang: lang, Coarse: t.Console || t.textMode}
 }
 
 // ownShape is the shape that the user has chosen for the terminal's cursor. Bubble Tea has no name for it, but asks for just that

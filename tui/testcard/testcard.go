@@ -16,6 +16,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
+	"thuky/tui/hall"
 	"thuky/tui/terminal"
 	"thuky/tui/text"
 	"thuky/tui/theme"
@@ -134,7 +135,7 @@ func (c *Card) draw(f widget.Frame) []string {
 		word  lang.Text
 		lines []string
 	}{{text.CardLetters, letters(f)}, {text.CardBars, bars(f, 1)}, {text.CardColours, c.colours(f)}}
-	const smallest = 3 // lines of figures
+	const smallest = 6 // lines of the hall's letters
 	least := len(top) + 1 + smallest
 	for _, p := range parts {
 		least += 1 + len(p.lines)
@@ -150,12 +151,8 @@ func (c *Card) draw(f widget.Frame) []string {
 	for _, p := range parts {
 		lines = append(append(append(lines, gap...), widget.Rule(f, f.T(p.word))), p.lines...)
 	}
-	lines = append(append(lines, gap...), widget.Rule(f, f.T(text.CardDigits)))
-	scale := 1
-	for len(widget.Digits("0", scale+1)) <= f.H-len(lines) && (scale+1)*39 <= f.W {
-		scale++
-	}
-	return append(lines, widget.Styled(t.Strong, widget.Digits("0123456789", scale))...)
+	lines = append(append(lines, gap...), widget.Rule(f, f.T(text.CardHall)))
+	return append(lines, hall.Draw(f.Inner(f.W, max(0, f.H-len(lines))+1), hall.Picture{Names: []string{f.T(text.CardSample)}}, 0)...)
 }
 
 // bars are bars of several lengths, each so many lines high, without what is missing of them.

@@ -9,11 +9,14 @@ var (
 	CardLetters = lang.Text{"mỗi chữ một ô, dấu không bị cắt", "a cell a letter, no mark cut"}
 	CardBars    = lang.Text{"thanh liền nhau, không có khe", "bars without gaps"}
 	CardColours = lang.Text{"đọc được từ cuối phòng", "legible from the back of the hall"}
-	CardDigits  = lang.Text{"chữ số", "figures"}
+	CardHall    = lang.Text{"chữ lớn cho phòng họp: nét liền, dấu rõ", "the room’s large letters: no gaps, clear accents"}
+	CardSample  = lang.Text{"Đã thông qua", "Zoë Müller"}
 	CardSize    = lang.Text{"Kích thước: %d×%d ô", "Size: %d×%d cells"}
 	CardGood    = lang.Text{
-		" ✓ đủ. Chữ nhỏ quá thì phóng to phông chữ của cửa sổ (Ctrl\u00a0và\u00a0+).",
-		" ✓ enough. If it reads too small, enlarge the window's font (Ctrl\u00a0and\u00a0+).",
+		" ✓ đủ. Chiếu màn hình của thư ký: phóng to chữ (Ctrl\u00a0và\u00a0+) đến khoảng 120×33. " +
+			"Cửa sổ riêng của phòng: mở toàn màn hình, chữ nhỏ, khoảng 200×50.",
+		" ✓ enough. Projecting your own screen: enlarge the font (Ctrl\u00a0and\u00a0+) to about 120×33. " +
+			"The room’s own window: full screen, small font, about 200×50.",
 	}
 	CardSmall = lang.Text{
 		" ! chật: nên có 80×24, thu nhỏ phông chữ (Ctrl\u00a0và\u00a0−).",

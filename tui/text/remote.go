@@ -56,8 +56,12 @@ var (
 
 	PageUnreached = lang.Text{"Chưa máy nào khác mở được.", "No other device has opened it yet."}
 	PageReached   = lang.Text{"Máy khác mở được; đang xem: %d", "Other devices reach it; watching now: %d"}
-	PageHere      = lang.Text{"Trang này chỉ mở được trên chính máy này, như ở một cửa sổ kéo sang máy chiếu.", "This page opens on this computer alone, such as in a window that is moved to the projector."}
-	PageHelp      = lang.Text{
+	PageMoved     = lang.Text{
+		"Cổng %d đang bị chương trình khác dùng: lần này trang có địa chỉ khác.",
+		"Another program has port %d: the page has another address this time.",
+	}
+	PageHere = lang.Text{"Trang này chỉ mở được trên chính máy này, như ở một cửa sổ kéo sang máy chiếu.", "This page opens on this computer alone, such as in a window that is moved to the projector."}
+	PageHelp = lang.Text{
 		"Quét mã bằng điện thoại cùng mạng, hoặc gõ địa chỉ vào trình duyệt. Nếu không mở được, nhờ kỹ thuật viên: cho thuky nhận kết nối TCP vào cổng %s trong tường lửa của máy này, và tắt chế độ cách ly thiết bị của mạng Wi-Fi.",
 		"Scan the code with a phone in the same network, or type the address into a browser. If it does not open, ask the technician to let thuky receive TCP connections on port %s in this computer's firewall, and to switch off client isolation in the Wi-Fi network.",
 	}

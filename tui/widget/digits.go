@@ -96,3 +96,25 @@ func ThinBar(value, whole, w int) string {
 	}
 	return strings.Repeat("▄", n/2) + strings.Repeat("▖", n%2) + strings.Repeat("·", w-n/2-n%2)
 }
+
+// Gauge draws votes of all there may be as a thin bar of w cells, with a mark where those that are needed stand.
+func Gauge(f Frame, votes, need, of, w int, good bool) string {
+	style := f.Theme.Bar
+	if good {
+		style = f.Theme.Good
+	}
+	cells := []rune(ThinBar(votes, of, w))
+	stretch := func(cells []rune) string {
+		come := strings.TrimRight(string(cells), "·")
+		return style.Render(come) + f.Theme.Rule.Render(string(cells)[len(come):])
+	}
+	at := (min(need, of)*w+of-1)/of - 1
+	if at < 0 {
+		return stretch(cells)
+	}
+	mark := "│"
+	if votes >= need {
+		mark = "█"
+	}
+	return stretch(cells[:at]) + f.Theme.Strong.Render(mark) + stretch(cells[at+1:])
+}

@@ -265,7 +265,7 @@ func Ruled(change func(*meeting.Rule)) []meeting.Body {
 	return append(Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title})
 }
 
-// Tied is a declared round at which the first two of three have four votes each for one seat.
+// Tied is a counted round at which the first two of three have four votes each for one seat.
 func Tied(t testing.TB) []meeting.Body {
 	t.Helper()
 	bodies := append(Ruled(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Title: Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5})

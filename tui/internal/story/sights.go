@@ -197,7 +197,7 @@ func KeepLooks(t *testing.T, all []Sight) {
 	}
 }
 
-// HallSights are all the pictures the hall can see, in the states that look different.
+// HallSights are all the pictures that the hall can see, each over the console. A name begins with the picture's state.
 func HallSights(t testing.TB) []Sight {
 	t.Helper()
 	seven := []string{"aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------", "-------------"}
@@ -211,36 +211,53 @@ func HallSights(t testing.TB) []Sight {
 	hands := append(Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
 	counted := append(hands, meeting.TotalsEntered{Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 11, Disagree: 1}}}})
 	heads := append(Begun(13, 12), meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"}, Deputies: []meeting.Person{{Honorific: "ông", Name: "Phan Anh Tuấn", Office: "Cục trưởng Cục Kế hoạch - Tài chính"}}, Number: "05/QĐ-BTP"}})
-	return []Sight{
-		{"slide", Created(13), []string{"f9"}},
-		{"roll", Begun(13, 8), []string{"f9"}},
-		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: Item(2)}), []string{"f9"}},
-		{"speaker", Queued(), []string{"3", "enter", "f9"}},
-		{"speaker-guest", append(Honoured(), meeting.SpeechBegun{Speech: "s1"}), []string{"f9"}},
-		{"scores", append(Scored(Begun(13, 12)), meeting.ItemInserted{NewItem: meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: meeting.Scores, Minutes: 10}}, meeting.ItemBegun{Item: "i9"}), []string{"f9"}},
-		{"candidates", Nominated(13, 12, 13), []string{"f9"}},
-		{"candidates-few", Nominated(13, 12, 4), []string{"f9"}},
-		{"voting", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: Ministry}), []string{"f9"}},
-		{"count", voting, []string{"f9"}},
-		{"count-few", few, []string{"f9"}},
-		{"count-sealed", append(Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")}), []string{"f9"}},
-		{"result", few, []string{"5", "enter", "-", "enter", "-", "enter", "ctrl+r", "enter", "enter", "f9"}},
-		{"result-table", few, []string{"5", "enter", "-", "enter", "-", "enter", "ctrl+r", "enter", "enter", "space", "f9"}},
-		{"result-first", two, declared("f9")},
-		{"result-second", two, declared("enter", "f9")},
-		{"result-names", two, declared("enter", "enter", "f9")},
-		{"result-tied", Tied(t), declared("f9")},
-		{"result-many", all, declared("space", "f9")},
-		{"hands-asked", hands, []string{"f9"}},
-		{"hands", counted, []string{"f9"}},
-		{"hands-declared", counted, []string{"5", "end", "enter", "ctrl+r", "enter", "enter", "f9"}},
-		{"decision", append(Begun(13, 12), meeting.DecisionMade{ID: "d1", Text: "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm."}), []string{"f9"}},
-		{"heads", heads, []string{"f9"}},
-		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{Unit(1), Unit(2)}}), []string{"f9"}},
-		{"message", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "enter", "Mời họp", "ctrl+s", "f9"}},
-		{"break", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "down", "enter", "ctrl+s", "f9"}},
-		{"ended", append(Begun(13, 12), meeting.Closed{}), []string{"f9"}},
+	sealed := append(Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: Ministry},
+		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
+	item := func(part meeting.Part) []meeting.Body {
+		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
+		return []meeting.Body{meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}}
 	}
+	task := meeting.NewDirective{ID: "k1", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31"}
+	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "2019"}}}
+	asked := HandsRule()
+	asked.Method = meeting.Consensus
+	decision := "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm."
+	sights := []Sight{
+		{"title", Created(13), nil},
+		{"roll", Begun(13, 11), nil},
+		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: Item(2)}), nil},
+		{"guest", append(Honoured(), meeting.SpeechBegun{Speech: "s1"}), nil},
+		{"member", Queued(), []string{"3", "enter"}},
+		{"time-up", Queued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)}, // a key a second
+		{"nominees", Nominated(13, 12, 4), nil},
+		{"nominees-many", Nominated(13, 12, 13), nil},
+		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: Ministry}), nil},
+		{"counting", few, nil},
+		{"counting-many", voting, nil},
+		{"sealed", sealed, nil},
+		{"unseen", Nominated(5, 5, 3), []string{"5", "enter", "up", "left", "ctrl+s", "enter", "enter", "1", "enter"}},
+		{"question", append(Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: asked}), nil},
+		{"motion", hands, nil},
+		{"motion-counted", counted, nil},
+		{"decided", counted, []string{"5", "end", "enter", "ctrl+r", "enter", "enter"}},
+		{"winner", two, declared("enter")},
+		{"winners", two, declared("enter", "enter")},
+		{"result", two, declared("space")},
+		{"result-many", all, declared("space")},
+		{"tie", Tied(t), declared()},
+		{"decision", append(Begun(13, 12), meeting.DecisionMade{ID: "d1", Text: decision}), nil},
+		{"heads", heads, nil},
+		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{Unit(1)}}, meeting.PledgeSigned{Units: []meeting.ID{Unit(2)}}), nil},
+		{"scores", append(Scored(Begun(13, 12)), item(meeting.Scores)...), nil},
+		{"tasks", append(append(Begun(13, 12), carried), item(meeting.FollowUp)...), nil},
+		{"break", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "down", "enter", "ctrl+s"}},
+		{"message", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "enter", "Mời họp", "ctrl+s"}},
+		{"closed", append(Begun(13, 12), meeting.Closed{}), nil},
+	}
+	for i := range sights {
+		sights[i].Keys = append(sights[i].Keys, "f9")
+	}
+	return sights
 }
 
 // HallPictures are the hall's sights by names of their own.

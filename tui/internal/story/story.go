@@ -72,6 +72,12 @@ func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 		s.T.Fatal(err)
 	}
 	s.App, s.Program = app, teatest.Start(s.T, app, 80, 24)
+	s.Drawn = func() string {
+		if p, covers := app.Picture(); covers {
+			return "\n" + p.String()
+		}
+		return ""
+	}
 }
 
 // WithLater gives the program a clock whose alarms the story rings itself.
@@ -279,9 +285,7 @@ func (s *Story) Enter(papers ...string) {
 // Issue opens the first vote, in which nobody votes in writing, and says how many papers are issued.
 func (s *Story) Issue(papers string) {
 	s.T.Helper()
-	s.Press("5", "enter")
-	s.Fill("0")
-	s.Press("enter")
+	s.Press("5", "enter", "ctrl+s", "enter")
 	s.Fill(papers)
 }
 

@@ -2,10 +2,9 @@ package story
 
 import (
 	"encoding/json"
+	"slices"
+	"strings"
 	"testing"
-
-	tea "charm.land/bubbletea/v2"
-	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
 	"thuky/tui"
@@ -29,16 +28,15 @@ func (h *HallWindow) Show(_ string, view json.RawMessage) error {
 
 func (h *HallWindow) Watched(string) bool { return h.Open }
 
-// WithWindow opens a console with a window for the hall; sees is what that shows at a size, without its colours.
-func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, sees func(w, h int) string) {
+// WithWindow opens a console with a window for the hall; sees is what that shows.
+func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, sees func() hall.Picture) {
 	t.Helper()
 	h := &HallWindow{Open: true}
 	s = On(t, bodies, func(o *tui.Options) { o.Hall = h })
-	return s, func(w, height int) string {
+	return s, func() hall.Picture {
 		t.Helper()
 		s.Screen() // all that was pressed has been done
-		x := hall.NewWindow(nil, hall.WindowOptions{Theme: "dark", Now: s.Now, NoMotion: true})
-		x.Update(tea.WindowSizeMsg{Width: w, Height: height})
+		x := hall.NewWindow(nil, hall.WindowOptions{Theme: "dark", Now: s.Now})
 		events, _ := s.Desk.Events(ID)
 		for _, e := range events {
 			x.Update(hall.News{Event: e})
@@ -50,6 +48,28 @@ func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, sees func(w, h i
 			}
 			x.Update(hall.News{View: raw})
 		}
-		return ansi.Strip(x.View().Content)
+		return x.Picture()
 	}
+}
+
+// Hall wants the hall to be told something, in a state: each of the lines is one of its picture, in this order.
+func (s *Story) Hall(state string, lines ...string) {
+	s.T.Helper()
+	p, _ := s.App.Picture()
+	rest := strings.Split(p.String(), "\n")
+	for _, line := range lines {
+		at := slices.Index(rest, line)
+		s.That(at >= 0, "the hall is not told %q, but\n%s", line, p)
+		rest = rest[at+1:]
+	}
+	s.That(p.State == state, "the hall sees %s, not %s:\n%s", p.State, state, p)
+}
+
+// Covered wants that on this terminal, over the console.
+func (s *Story) Covered(state string, lines ...string) {
+	s.T.Helper()
+	s.Hall(state, lines...)
+	s.WantNot("F1 ")
+	_, covers := s.App.Picture()
+	s.That(covers, "the console is not covered")
 }

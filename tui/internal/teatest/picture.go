@@ -6,6 +6,7 @@ import (
 	"html"
 	"image/color"
 	"os"
+	"slices"
 	"strings"
 
 	uv "github.com/charmbracelet/ultraviolet"
@@ -14,13 +15,13 @@ import (
 // Picture writes what is shown to an SVG file: for people to look at, not for tests to compare.
 func (p *Program) Picture(file string) {
 	p.t.Helper()
-	const cellWidth, cellHeight = 9, 19
+	const cellWidth, cellHeight = 10, 20
 	v := p.View()
 	lines := strings.Split(v.Content, "\n")
 	cells := uv.NewScreenBuffer(uv.NewStyledString(v.Content).Bounds().Dx(), len(lines))
 	uv.NewStyledString(v.Content).Draw(cells, cells.Bounds())
 	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" font-family="DejaVu Sans Mono, monospace" font-size="15">`+"\n",
+	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" font-family="DejaVu Sans Mono, monospace" font-size="16">`+"\n",
 		cells.Width()*cellWidth, cells.Height()*cellHeight)
 	rect := func(x, y, width int, c color.Color) {
 		fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n", x*cellWidth, y*cellHeight, width*cellWidth, cellHeight, hex(c))
@@ -43,12 +44,21 @@ func (p *Program) Picture(file string) {
 			if strings.TrimSpace(cell.Content) == "" {
 				continue
 			}
+			if dots := slices.Index([]rune(" ▘▖▌▝▀▞▛▗▚▄▙▐▜▟█"), []rune(cell.Content)[0]); dots > 0 { // which terminals draw themselves
+				for dot := range 4 {
+					if dots>>dot&1 == 1 {
+						fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n",
+							(2*x+dot/2)*cellWidth/2, (2*y+dot%2)*cellHeight/2, cellWidth/2, cellHeight/2, hex(ink))
+					}
+				}
+				continue
+			}
 			weight := ""
 			if cell.Style.Attrs&uv.AttrBold != 0 {
 				weight = ` font-weight="bold"`
 			}
 			fmt.Fprintf(&b, `<text x="%d" y="%d" fill="%s"%s>%s</text>`+"\n",
-				x*cellWidth, y*cellHeight+14, hex(ink), weight, html.EscapeString(cell.Content))
+				x*cellWidth, y*cellHeight+15, hex(ink), weight, html.EscapeString(cell.Content))
 		}
 	}
 	b.WriteString("</svg>\n")

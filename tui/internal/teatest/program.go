@@ -21,6 +21,9 @@ import (
 // Program is a model, and the event loop around it: Send gives it a message, runs the commands that come of it one after the other,
 // and returns when none is left.
 type Program struct {
+	// Drawn reads what stands on the screen in letters of dots; nil where nothing ever does.
+	Drawn func() string
+
 	t        testing.TB
 	model    tea.Model
 	commands []tea.Cmd // to be run
@@ -225,10 +228,18 @@ func trimmed(screen string) string {
 	return strings.Join(lines, "\n")
 }
 
+// read is all that a person reads on the screen.
+func (p *Program) read() string {
+	if p.Drawn == nil {
+		return p.Screen()
+	}
+	return p.Screen() + p.Drawn()
+}
+
 // Want fails the test unless each text is on the screen, within one line or over several.
 func (p *Program) Want(texts ...string) {
 	p.t.Helper()
-	screen := p.Screen()
+	screen := p.read()
 	for _, text := range texts {
 		if !strings.Contains(screen, text) {
 			p.t.Fatalf("the screen does not show %q\n%s", text, screen)
@@ -253,7 +264,7 @@ func (p *Program) Await(texts ...string) {
 // WantNot fails the test if one of the texts is on the screen.
 func (p *Program) WantNot(texts ...string) {
 	p.t.Helper()
-	screen := p.Screen()
+	screen := p.read()
 	if i := slices.IndexFunc(texts, func(text string) bool { return strings.Contains(screen, text) }); i >= 0 {
 		p.t.Fatalf("the screen shows %q\n%s", texts[i], screen)
 	}

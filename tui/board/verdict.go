@@ -1,0 +1,157 @@
+// Package board draws a vote and a clock for the secretary: names with their bars and arithmetic, and what they come to.
+package board
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"charm.land/lipgloss/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+	"thuky/tui/hall"
+	"thuky/tui/text"
+	"thuky/tui/widget"
+)
+
+// Conclusion says in one sentence after the other what a vote came to.
+func Conclusion(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) string {
+	var said []string
+	for _, p := range conclusions(f, m, r, v) {
+		said = append(said, p.words)
+	}
+	return strings.Join(said, " ")
+}
+
+// Concluded is Conclusion as it is drawn, a sentence after the other in lines of f.W cells: what was decided in favour
+// is what is seen first.
+func Concluded(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []string {
+	var out []string
+	for _, p := range conclusions(f, m, r, v) {
+		out = append(out, widget.Styled(p.style, widget.Wrap(p.mark+p.words, f.W))...)
+	}
+	return out
+}
+
+// conclusion is a sentence of what a vote came to, with its mark.
+type conclusion struct {
+	mark, words string
+	style       lipgloss.Style
+}
+
+func conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []conclusion {
+	good := f.Theme.Good.Bold(true)
+	if r.Title == "" {
+		carried, lost := text.MotionCarried, text.MotionLost
+		if r.Amends != "" {
+			carried, lost = text.AmendmentCarried, text.AmendmentLost
+		}
+		said := conclusion{"✗ ", f.T(lost), f.Theme.Strong}
+		if v.Names[0].Passes {
+			said = conclusion{"✓ ", f.T(carried), good}
+		}
+		if r.Cast != nil && r.Casting() {
+			said.words += " " + f.T(text.CastingGiven)
+		}
+		return []conclusion{said}
+	}
+	var out []conclusion
+	switch {
+	case len(v.Elected) > 0:
+		word := text.ElectedAre
+		if t := m.Title(r.Title); t != nil && t.Office != meeting.Award {
+			word = text.ElectedOffice
+			if r.Method == meeting.Consensus {
+				word = text.ElectedUnopposed
+			}
+		}
+		out = append(out, conclusion{"✓ ", f.T(word, strings.Join(v.Elected, "; ")), good})
+	case v.Status != tally.Tied:
+		out = append(out, conclusion{"", f.T(text.ElectedNone), f.Theme.Strong})
+	}
+	switch left := v.Unfilled(r.Rule.Quota); {
+	case v.Status == tally.Tied && r.Settlement != nil: // which is said beside it
+	case v.Status == tally.Tied:
+		out = append(out, conclusion{"= ", f.T(text.Of(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; ")), f.Theme.Warn})
+	case left > 0:
+		out = append(out, conclusion{"", f.T(text.SeatsOpen, left), f.Theme.Text})
+	}
+	return out
+}
+
+// VotersLine says how many vote: those present, or with a paper; in a round of an earlier form, who was present when it opened.
+func VotersLine(f widget.Frame, r *meeting.Round) string {
+	words, voting := text.VotersLine, r.Present
+	switch {
+	case !r.Follows:
+		words = text.FrozenLine
+	case r.Method.Secret() && r.Issued != nil:
+		words, voting = text.ServedLine, max(0, *r.Issued-r.Written)
+	}
+	s := f.T(words, r.Members, voting)
+	if r.Written > 0 {
+		s += f.T(text.Of(r.Method, text.FrozenWritten), r.Written)
+	}
+	return s
+}
+
+// InvalidWords gives the reasons of the invalid papers with their numbers, in brackets; empty where there are none.
+func InvalidWords(f widget.Frame, v tally.Verdict) string {
+	var out []string
+	for _, p := range slices.Sorted(maps.Keys(v.InvalidReasons)) {
+		out = append(out, text.Reasoned(f.Lang, p)+" "+strconv.Itoa(v.InvalidReasons[p]))
+	}
+	if len(out) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(out, ", ") + ")"
+}
+
+// Tied reports whether a name is among those that no seat is left for all of.
+func Tied(v tally.Verdict, name string) bool { return slices.Contains(v.Tied, name) }
+
+// undecided reports whether a name ties, and nobody has settled who gets the seat.
+func undecided(r *meeting.Round, v tally.Verdict, name string) bool {
+	return Tied(v, name) && (r.Settlement == nil || len(r.Settlement.Names) == 0)
+}
+
+// Figures say in plain words of the names with the most agreements, as many as fit into n lines, what each has; the
+// last line tells of how many others nothing is said.
+func Figures(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
+	d := names{f, r, v, true, true, 1}
+	list := hall.ByVotes(v)
+	var out []string
+	for i, x := range list {
+		if i == n-1 && len(list) > n {
+			return append(out, f.T(text.OtherNames, len(list)-i))
+		}
+		said := d.mark(x) + strings.TrimSuffix(x.Name, ".") + ": " + text.Got(f.Lang, x)
+		if r.Title == "" && !r.Method.Secret() { // who was against is declared too
+			said += ". " + strings.TrimSuffix(others(f, r, x), ".")
+		}
+		out = append(out, said)
+	}
+	return out
+}
+
+// SettledWords say how the open seats were settled; empty when they were not.
+func SettledWords(f widget.Frame, r *meeting.Round) string {
+	if r.Settlement == nil {
+		return ""
+	}
+	return f.T(text.Settled, SettledBy(f, r, r.Settlement), r.Settlement.Reason)
+}
+
+// SettledBy names the way, who gets the seats by it, and who witnessed it.
+func SettledBy(f widget.Frame, r *meeting.Round, s *meeting.Settlement) string {
+	words := f.T(text.Of(r.Method, text.Ways[s.Way]))
+	if len(s.Names) > 0 {
+		words += ": " + strings.Join(s.Names, "; ")
+	}
+	if s.Witnesses != "" {
+		words += " (" + f.T(text.SettleWitness) + ": " + s.Witnesses + ")"
+	}
+	return words
+}

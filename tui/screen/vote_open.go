@@ -1,0 +1,80 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/dialog"
+	"thuky/tui/hall"
+	"thuky/tui/text"
+)
+
+// openForm opens a ballot. It asks how much the hall sees of a secret count, why there is a further round, and where that is wanted how
+// many vote in writing: those who are absent rarely do.
+func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing bool) dialog.Dialog {
+	next, _ := c.M.NextRound(t) // the action is refused where there is none
+	q, further := c.M.Quorum(), c.M.LastRound(t) != nil
+	hint := c.T(text.RoundOpenHint, q.Members, q.Present, len(next.Candidates), next.Seats)
+	sights, sight := c.sightField(t.Rule)
+	sight.Aside = writing
+	fields := []dialog.Field{
+		sight,
+		{Label: text.Reason, Value: strings.TrimSuffix(c.Own(text.SeatsOpen.With(next.Seats)), "."), Hint: hint, Unasked: !further},
+		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing},
+	}
+	title := c.T(text.Of(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
+	return dialog.NewForm(title, fields, c.explain, func(val []string) (_ tea.Msg, err error) {
+		if further { // the chair has decided so
+			if body.Reason = val[1]; body.Reason == "" {
+				return nil, &meeting.Refusal{Why: meeting.ErrReason}
+			}
+		}
+		if body.Written, err = number(val[2]); err != nil {
+			return nil, err
+		}
+		if absent := len(c.M.Units) - c.M.Present(); body.Written < 0 || body.Written > absent {
+			return nil, &dialog.FieldError{Field: 2, Err: &meeting.Refusal{Why: text.ErrWritten, Details: []any{body.Written, absent}}}
+		}
+		if _, err := c.decided(body); err != nil {
+			return nil, err
+		}
+		return c.openBallot(t, body, sights[slices.Index(sight.Choices, val[0])]), nil
+	})
+}
+
+// sightField offers what a rule lets the hall see of a count, and proposes what was chosen last.
+func (c *Context) sightField(rule meeting.Rule) ([]hall.Sight, dialog.Field) {
+	sights := []hall.Sight{hall.EveryPaper, hall.PapersOnly, hall.NothingYet}
+	if rule.Sealed {
+		sights = sights[1:]
+	}
+	field := dialog.Field{Label: text.SightLabel, Hint: c.T(text.SightHint), Unasked: !rule.Method.Secret()}
+	for _, s := range sights {
+		if field.Choices = append(field.Choices, c.T(text.Sights[string(s)])); s == c.Sight {
+			field.Value = c.T(text.Sights[string(s)])
+		}
+	}
+	return sights, field
+}
+
+// openBallot opens a round. Where more stand than there are seats the title's rule may change first.
+func (c *Context) openBallot(t *meeting.Title, body meeting.RoundOpened, sight hall.Sight) tea.Msg {
+	opened := tea.Msg(func(c *Context) tea.Msg {
+		r := Record{Body: body, Then: Go{Screen: VoteScreen, Round: body.ID}}
+		if !t.Rule.Method.Secret() {
+			return r
+		}
+		if sight != hall.EveryPaper {
+			r.Body = body.Sealed(c.M)
+		}
+		return []tea.Msg{sight, r}
+	})
+	changed := t.NewTitle
+	if changed.Rule = t.Rule.Contested(); c.M.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
+		return opened
+	}
+	return Record{Body: meeting.TitleChanged{NewTitle: changed}, Then: []tea.Msg{opened, Tell{Text: c.T(text.RuleContested, t.Name)}}}
+}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"time"
@@ -17,18 +18,21 @@ import (
 	"thuky/meeting"
 )
 
-// Standby gives what brings the second place up to date, if there is one: it writes each meeting that is near, or has changed since the
-// first time, to a file that TakeOver takes, and copies the last backup. busy is for how long the first kept the processor.
+// Standby gives what brings the second place up to date, if there is one: it writes each meeting that is near, has a file there, or has
+// changed since the first time, to a file that TakeOver takes, and copies the last backup. busy is for how long the first kept the
+// processor.
 func (be Backend) Standby() func() (busy time.Duration, err error) {
 	there := map[string]meeting.Hash{} // the last event of each record, by folder and meeting; zero where it has yet to be written
+	away := false
 	return func() (busy time.Duration, err error) {
-		folder, err := be.Setting(backup.SecondPlace)
-		ids, unread := be.File().IDs()
-		if err = errors.Join(err, unread); err != nil {
-			return 0, err
-		}
+		folder, _ := be.Setting(backup.SecondPlace) // where the database cannot be read, its backup is wanted there all the more
+		ids, _ := be.File().IDs()
 		if len(folder) == 0 {
-			ids = nil
+			return 0, be.Aside()
+		}
+		was := away
+		if away = !backup.IsPlace(string(folder)); was && !away { // what it holds is looked at anew: it may be another stick
+			maps.DeleteFunc(there, func(_ string, last meeting.Hash) bool { return last != meeting.Hash{} })
 		}
 		for _, id := range ids {
 			at := filepath.Join(string(folder), id)
@@ -37,7 +41,7 @@ func (be Backend) Standby() func() (busy time.Duration, err error) {
 			if head.Hash == last {
 				continue
 			}
-			if !known && !be.isNear(id) {
+			if !known && !be.isWanted(string(folder), id) {
 				there[at] = head.Hash
 				continue
 			}
@@ -52,10 +56,21 @@ func (be Backend) Standby() func() (busy time.Duration, err error) {
 	}
 }
 
-func (be Backend) isNear(id string) bool {
+// isWanted reports whether a meeting is near, or has a file in the second place, which may be behind.
+func (be Backend) isWanted(folder, id string) bool {
 	events, _ := be.File().Events(id)
-	m, _ := meeting.Fold(events)
-	return m.Near(time.Now())
+	m, err := meeting.Fold(events)
+	if err != nil || len(events) == 0 {
+		return false
+	}
+	_, err = os.Lstat(asideName(folder, events) + handover.Extension)
+	return err == nil || m.Near(time.Now())
+}
+
+// asideName is that of a record's file without its ending. It stays when the title is changed.
+func asideName(folder string, events []meeting.Event) string {
+	created, _ := meeting.Fold(events[:1])
+	return filepath.Join(folder, export.MeetingFolder(created))
 }
 
 // putAside writes a record into the second place. A file that is there stays until all of the new one is; one that has what this record
@@ -69,8 +84,7 @@ func (be Backend) putAside(folder, id string) (busy time.Duration, err error) {
 	if !backup.IsPlace(folder) {
 		return 0, &fault.Error{Kind: fault.ErrAway, Path: folder}
 	}
-	created, _ := meeting.Fold(events[:1]) // the file keeps its name when the title is changed
-	name := filepath.Join(folder, export.MeetingFolder(created))
+	name := asideName(folder, events)
 	to := name + handover.Extension
 	for n := 2; ; n++ {
 		there, err := archive.ReadFile(to)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"testing"
@@ -203,5 +204,81 @@ func TestAStickThatDoesNotAnswerIsLeftAlone(t *testing.T) {
 	must(t, err)
 	if files, err = filepath.Glob(filepath.Join(stick, "*.thuky")); err != nil || len(files) != 2 {
 		t.Errorf("there are %v, %v", files, err)
+	}
+}
+
+// The meeting was closed while the stick was out, and the program left: the stick does not go on saying that it runs.
+func TestAStickCatchesUpWithAMeetingThatHasEnded(t *testing.T) {
+	l, stick := newLaptop(t), t.TempDir()
+	l.begin(stick)
+	l.note("một")
+	must(t, os.Rename(stick, stick+"-out"))
+	l.close()
+	l.catchUp = l.Standby()
+	_, _ = l.catchUp() // it is started without the stick
+	must(t, os.Rename(stick+"-out", stick))
+	_, err := l.catchUp()
+	must(t, err)
+	l.holds(only(t, stick))
+}
+
+// close ends the meeting; its minutes are not signed.
+func (l *laptop) close() {
+	l.t.Helper()
+	more, err := meeting.Continue(l.events, []meeting.Body{meeting.Closed{Draft: true}}, time.Now(), meeting.SecretarySeat)
+	must(l.t, err)
+	must(l.t, l.Append(demo.ID, more[0]))
+	l.events = append(l.events, more[0])
+}
+
+// only is the one meeting's file on a stick.
+func only(t *testing.T, stick string) string {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join(stick, "*.thuky"))
+	if err != nil || len(files) != 1 {
+		t.Fatalf("on the stick are %v, %v", files, err)
+	}
+	return files[0]
+}
+
+// Who takes a signed meeting from somebody's stick does not go on from it: all her own meetings would be backed up there.
+func TestAStickThatHandsOverIsNoSecondPlace(t *testing.T) {
+	first, second, stick := newLaptop(t), newLaptop(t), t.TempDir()
+	first.begin(stick)
+	first.note("một")
+	first.close()
+	signed, err := meeting.Continue(first.events, []meeting.Body{meeting.MinutesSigned{}}, time.Now(), meeting.SecretarySeat)
+	must(t, err)
+	must(t, first.Append(demo.ID, signed[0]))
+	_, err = first.catchUp()
+	must(t, err)
+	_, err = second.TakeOver(only(t, stick))
+	must(t, err)
+	if place, err := second.Setting(backup.SecondPlace); err != nil || len(place) > 0 {
+		t.Errorf("the second place is %q, %v", place, err)
+	}
+}
+
+// The backup that rescues a database that was written over gets to the stick; without a stick none is said to be behind.
+func TestTheStickGetsTheBackupOfAFileThatWasWrittenOver(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("an open database cannot be written over")
+	}
+	for _, plugged := range []bool{true, false} {
+		l, stick := newLaptop(t), t.TempDir()
+		l.begin(stick)
+		if !plugged {
+			must(t, l.SaveSetting(backup.SecondPlace, nil))
+		}
+		l.note("một")
+		other, err := os.ReadFile(newStore(t).Path())
+		must(t, err)
+		must(t, os.WriteFile(l.Path(), other, 0o600))
+		_, _ = l.IDs() // which finds it out
+		must(t, l.Backup("closing"))
+		_, err = l.catchUp()
+		if there, _ := filepath.Glob(filepath.Join(stick, "*-closing.db")); err != nil || (len(there) == 1) != plugged {
+			t.Errorf("plugged in: %v; there are %v, %v", plugged, there, err)
+		}
 	}
 }

@@ -72,3 +72,11 @@ func TestARunningMeetingGoesOnHere(t *testing.T) {
 	s.Restart(take)
 	s.Want("sau việc này: Ghi phiếu 1: Cờ thi đua Ngành ·", "thêm 1 bản ghi, tệp kia thêm 12")
 }
+
+// The laptop dies between the gavel and the signature: the minutes are finished on the next one.
+func TestMinutesThatAreNotSignedGoOnHere(t *testing.T) {
+	s := story.On(t, nil)
+	s.Desk.Handed = story.On(t, append(story.Begun(3, 3), meeting.Closed{Draft: true})).Desk.Records
+	s.Restart(func(o *tui.Options) { o.Meeting, o.Take = "", []string{"USB/" + story.ID + ".thuky"} })
+	s.Says(text.GoOnTitle)
+}

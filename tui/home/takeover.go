@@ -24,7 +24,7 @@ func (l *List) takeOver() tea.Msg {
 	})
 }
 
-// Take takes a meeting from another computer. One that has not ended goes on here; of one that was handed over the next one is offered.
+// Take takes a meeting from another computer. It goes on here until its minutes are signed; after that the next one is offered.
 // What has come of it is said whatever else is open by then.
 func (l *List) Take(path string) tea.Cmd {
 	records := l.records
@@ -51,7 +51,7 @@ func (l *List) Take(path string) tea.Cmd {
 	}
 }
 
-// taken asks what comes next: a meeting that has not ended goes on here. err is of what could not be taken.
+// taken asks what comes next. err is of what could not be taken.
 func (l *List) taken(c *screen.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
 	lines, last := []string{m.Info.Title, ""}, m.Head()
 	if apart, ok := errors.AsType[*meeting.ApartError](err); ok {
@@ -59,7 +59,7 @@ func (l *List) taken(c *screen.Context, id string, m *meeting.Meeting, err error
 	} else if err != nil { // something beside the record could not be taken
 		lines = append(append(lines, strings.Split(text.ExplainAll(c, err), "\n")...), "")
 	}
-	if m.Phase() != meeting.Ended {
+	if m.Signing.IsZero() {
 		lines = append(lines, c.T(text.RecordedLast, screen.Recorded(c.Frame, m, int(last.Seq))))
 		on := Open{ID: id}
 		if open := m.OpenRounds(); len(open) > 0 { // the other computer was in the middle of it

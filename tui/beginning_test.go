@@ -210,3 +210,27 @@ func TestAHalfMadeMeetingIsGoneOnWith(t *testing.T) {
 		s.That(len(last(s).Units) == 2, "the units are %+v", last(s).Units)
 	}
 }
+
+// The kind that the command line names is that of one meeting: the next is chosen again.
+func TestAKindThatWasAskedForIsNotForGood(t *testing.T) {
+	s := story.On(t, nil, func(o *tui.Options) { o.New, o.Kind = true, "giao-ban" })
+	s.Press("esc", "enter")
+	s.Says(text.KindPick)
+}
+
+// In a hurry a cluster, a club and a board are each at their first item after the kind, the body's name and four keys.
+func TestEveryBodyIsAtItsFirstItemInAHurry(t *testing.T) {
+	for _, c := range []struct {
+		speaks      lang.Lang
+		finds, body string
+	}{
+		{lang.Vietnamese, "tong ket", "Cụm 2"},
+		{lang.English, "annual", "Riverside Chess Club"},
+		{lang.English, "board", "Riverside Trust"},
+	} {
+		s := story.On(t, nil, func(o *tui.Options) { o.Lang = c.speaks })
+		s.Press("enter", c.finds, "enter", c.body, "f4", "enter")
+		m := last(s)
+		s.That(m.Phase() == meeting.Running && s.Presses == 4, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
+	}
+}

@@ -33,6 +33,7 @@ func (l *List) Kinds() (offer func(*screen.Context) dialog.Dialog, err error) {
 func (l *List) kinds(c *screen.Context, own []meeting.Template, earlier []byte) dialog.Dialog {
 	kinds := meeting.AllTemplates(c.Lang, own, c.Now)
 	if at := slices.IndexFunc(kinds, func(t meeting.Template) bool { return t.Key == l.Kind }); at >= 0 {
+		l.Kind = "" // the next one is chosen again
 		return l.Begin(c, l.ofKind(c, kinds[at]))
 	}
 	for _, language := range meeting.Languages() { // English as it is spoken elsewhere

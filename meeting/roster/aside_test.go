@@ -24,6 +24,8 @@ func TestWhatLooksLikePointsIsTold(t *testing.T) {
 		{"no points by what they are", "Đơn vị;Thứ;Thành lập;Liên hệ;Nhận xét;Điểm\nVụ A;1;1998;0912345679;tốt;90\nVụ B;2;2001;0912345670;5;91\nVụ C;3;2001;;khá;91\nVụ D;4;;;;\nVụ E;5;;;;\nVụ G;6;;;;", ""},
 		{"few and small", "Đơn vị;Điểm;Điểm khác\nVụ A;50;1\nVụ B;40;2", "Điểm khác: unknown"},
 		{"names, where nobody is known to represent", "Đơn vị;Người đi họp;Phòng\nVụ A;Nguyễn Văn A;2\nVụ B;Trần Thị B;1002", "Người đi họp: unknown"},
+		{"telephones", "Đơn vị;Gọi;Lập lúc\nVụ A;0912 345 678;01.02.2026\nVụ B;+84 24 3733 1131;03.02.2026", "Gọi: unknown"},
+		{"other telephones", "Đơn vị;Điện thoại;Fax\nVụ A;0912 345 678;024 3733 1131", ""},
 		{"other names", "Đơn vị;Họ tên;Quê quán\nVụ A;Nguyễn Văn A;Hà Nội\nVụ B;Trần Thị B;Nam Định", ""},
 		{"nothing in it", "Đơn vị;Điểm;Điểm phúc tra\nVụ A;50;\nVụ B;40;", ""},
 	} {
@@ -151,5 +153,14 @@ func TestWhatIsSaidOfAColumnHolds(t *testing.T) {
 	}
 	if got := roster.ParseNamed([]byte("{")); len(got) != 0 {
 		t.Errorf("%v", got)
+	}
+}
+
+// Where no column is called a unit's, the members are what the list is of.
+func TestAMemberIsCalledByItsKind(t *testing.T) {
+	for _, heading := range []string{"Phòng", "Khoa", "Ban", "Tổ", "Tỉnh"} {
+		if p := newHall(t).plan(csv("STT;" + heading + ";Điểm\n1;Một;90\n2;Hai;80")...); p.Count(roster.New) != 2 || p.Left() != nil {
+			t.Errorf("%s: %+v", heading, p.Entries)
+		}
 	}
 }

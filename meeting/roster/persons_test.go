@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -50,6 +51,36 @@ func TestPersonsAreMembers(t *testing.T) {
 		}
 		if first.Unit != "Lê Thị Bình" || first.Representative != want || p.Entries[1].Unit != "Trần Văn Cường" {
 			t.Errorf("%s: %+v", name, first)
+		}
+	}
+}
+
+// TestPeopleAsFormsAndClubsListThem: what is taken of the first row, and nothing is left to be asked.
+func TestPeopleAsFormsAndClubsListThem(t *testing.T) {
+	const microsoft = "ID;Start time;Completion time;Email;Name;Last modified time;"
+	for list, want := range map[string]string{
+		microsoft + "Phone number\n1;9:14;9:15;b@example.org;Ben Jones;;07700 900123": "Ben Jones |  |  | 07700 900123",
+		microsoft + "Full name;Post\n1;9:14;9:15;anonymous;;;Ben Jones;Chair":         "Ben Jones |  | Chair | ",
+		"Timestamp;Your name\n2026/11/02 9:14;Ben Jones":                              "Ben Jones |  |  | ",
+		"hoTen;chucVu\nLê Bình;Tổ trưởng":                                             "Lê Bình |  | Tổ trưởng | ",
+		"Name;Surname;Designation;Contact number\nBen;Jones;Chair;07700 900123":       "Ben Jones |  | Chair | 07700 900123",
+		"Title;Name;Post\nSir;Ben Jones;Chair":                                        "Ben Jones | Sir | Chair | ",
+		"STT;Đơn vị;Người đại diện;\n;;Họ và tên;Chức vụ\n1;Sở A;Lê Bình;Giám đốc":    "Lê Bình |  | Giám đốc, Sở A | ",
+	} {
+		var s Sheet
+		for i, line := range strings.Split(list, "\n") {
+			s.Lines = append(s.Lines, Line{Number: i + 1, Cells: strings.Split(line, ";")})
+		}
+		r, err := Find([]Sheet{s}, "")
+		if err != nil {
+			t.Errorf("%s: %v", list, err)
+			continue
+		}
+		p := NewPlan(&meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true}}}, r, func() string { return "x" })
+		e := p.Entries[0]
+		got := strings.Join([]string{e.Unit, e.Representative.Honorific, e.Representative.Office, e.Phone}, " | ")
+		if got != want || p.Left() != nil {
+			t.Errorf("%s: %s, %v", list, got, p.Left())
 		}
 	}
 }

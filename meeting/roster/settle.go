@@ -153,6 +153,11 @@ func onlyUnit(columns []Column) {
 	if at := slices.IndexFunc(columns, called("name")); at >= 0 && slices.ContainsFunc(columns, called("surname")) {
 		columns[at].part = 1
 	}
+	title := slices.IndexFunc(columns, func(c Column) bool { return c.Field == Office && !c.said && called("title")(c) })
+	other := func(c Column) bool { return c.Field == Office && c.part == 0 && c.At != columns[title].At }
+	if title >= 0 && slices.ContainsFunc(columns, other) {
+		columns[title].Field = Honorific // "Sir", beside "Job title"
+	}
 	first := map[Field]int{}
 	for i, c := range columns {
 		if at, taken := first[c.Field]; !taken || c.said && !columns[at].said {
@@ -163,7 +168,6 @@ func onlyUnit(columns []Column) {
 		c, of := &columns[i], columns[first[columns[i].Field]]
 		switch {
 		case of.At == c.At, c.part > 0 && of.part > 0, c.part != of.part && c.Field == Office,
-			c.Field == Office && !of.said && (called("title")(of) || called("title")(*c)), // "Dr", beside "Job title"
 			c.Field == Representative && c.Title == of.Title && columns[i-1].Title == c.Title:
 		case c.Field == Unit, c.Field == Representative:
 			c.leave(Twice)

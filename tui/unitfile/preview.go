@@ -34,6 +34,9 @@ type preview struct {
 // newPreview asks whether a plan for a file is to be taken. The cursor is on what is open first.
 func newPreview(c *screen.Context, read file, p roster.Plan) *preview {
 	v := &preview{file: read, plan: p, said: map[int]text.RosterRow{}, lines: p.Roster.Lines()}
+	if c.Public {
+		v.lines = withoutPhones(p.Roster)
+	}
 	for _, row := range text.RosterRows(c, p, c.Public) {
 		v.said[row.Line] = row
 	}
@@ -63,6 +66,21 @@ func newPreview(c *screen.Context, read file, p roster.Plan) *preview {
 	}
 	v.row = max(first, v.row)
 	return v
+}
+
+// withoutPhones are the lines as the hall may read them, also where a column is not known to be that of telephones.
+func withoutPhones(r roster.Roster) []roster.Line {
+	lines := slices.Clone(r.Lines())
+	phones := slices.IndexFunc(r.Columns, func(c roster.Column) bool { return c.Field == roster.Phone })
+	for i, l := range lines {
+		lines[i].Cells = slices.Clone(l.Cells)
+		for at, cell := range l.Cells {
+			if roster.IsTelephone(cell) || phones >= 0 && r.Columns[phones].At == at && l.Number > r.Header && cell != "" {
+				lines[i].Cells[at] = "…"
+			}
+		}
+	}
+	return lines
 }
 
 // members is the column that names them, -1 where none does.

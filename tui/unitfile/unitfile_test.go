@@ -342,3 +342,13 @@ func TestOneUnitOfAListIsOneUnit(t *testing.T) {
 }
 
 func TestFiles(t *testing.T) { story.KeepLooks(t, story.Files()) }
+
+// Where the hall sees the secretary's screen, it reads no telephone in her list.
+func TestTheHallReadsNoTelephoneInAList(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.xlsx", story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
+	s.Find("mot man hinh")
+	s.Press("2", "ctrl+o", "enter")
+	s.Want("Khoa Nội")
+	s.WantNot("0912345678")
+}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"iter"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -222,8 +223,11 @@ func fontOf(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
 		}
 	}
 	western := b.String()
-	if !strange.MatchString(western) { // "Paid £", "Seán"
-		return "", nil
+	if !strange.MatchString(western) { // "Paid £"; "Seán" is a word in VNI by chance, but several are not
+		once := slices.Compact(slices.Sorted(strings.FieldsFuncSeq(western, between)))
+		if looks(vni(strings.Join(once, " "))) < 2 {
+			return "", nil
+		}
 	}
 	return best(max(0, looks(western)), map[Encoding]string{TCVN3: tcvn3(western), VNI: vni(western)})
 }

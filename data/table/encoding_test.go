@@ -205,3 +205,14 @@ func TestOtherBytesAreNotTakenForVietnamese(t *testing.T) {
 		}
 	}
 }
+
+// A font of VNI is found where no word has two of its letters side by side; one Western name that would be a word in it is no such font.
+func TestAFontIsToldFromAWesternName(t *testing.T) {
+	for text, want := range map[string]string{
+		"Hoï vaø teân Nguyeãn Vaên An": "Họ và tên Nguyễn Văn An", "Seán Seán": "Seán Seán", "Paid £": "Paid £",
+	} {
+		if got, _, err := cellOf([]byte(text), Auto); err != nil || got != want {
+			t.Errorf("%q is %q, %v", text, got, err)
+		}
+	}
+}

@@ -175,3 +175,28 @@ func TestWhatCannotBeRead(t *testing.T) {
 		}
 	}
 }
+
+// The answers of a form are counted as they were downloaded: a row is a paper, and a fault is told in the file's own column.
+func TestTheAnswersOfAFormAreBallots(t *testing.T) {
+	for head, row := range map[string]string{
+		"Timestamp":                                "2026/11/02 9:14:03",
+		"Dấu thời gian,Email Address":              "02/11/2026 9:14:03,ben@example.org",
+		"ID,Start time,Completion time,Email,Name": "1,11/2/26 9:14,11/2/26 9:15,anonymous,",
+	} {
+		path := filepath.Join(t.TempDir(), "form.csv")
+		count := func(last string) (ballots.Result, error) {
+			if err := os.WriteFile(path, fmt.Appendf(nil, "%s,Ann,Ben\n%s,Yes,No\n%[2]s,Yes,%s\n", head, row, last), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			return ballots.CountFiles(path, "testdata/lists/rule.json")
+		}
+		if r, err := count(""); err != nil || r.Valid != 2 || len(r.Names) != 2 || r.Names[0].Agree != 2 || r.Names[1].Disagree != 1 {
+			t.Errorf("%s: %+v, %v", head, r, err)
+		}
+		_, err := count("Maybe")
+		cell := fmt.Sprintf("line 3, column %d:", strings.Count(head, ",")+3)
+		if said, _ := lang.Sentence(err); !strings.Contains(said[lang.English], cell) {
+			t.Errorf("%s: %v", head, err)
+		}
+	}
+}

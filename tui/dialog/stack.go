@@ -36,9 +36,6 @@ func (s *Stack) Ask(d Dialog) {
 	s.Open(d)
 }
 
-// OpenBelow puts a dialog under all others.
-func (s *Stack) OpenBelow(d Dialog) { s.open = slices.Insert(s.open, 0, d) }
-
 // Top is the dialog that takes the keys; nil where none is open.
 func (s *Stack) Top() Dialog {
 	if len(s.open) == 0 {

@@ -77,24 +77,3 @@ func ZoneNamed(s string) *time.Location {
 	}
 	return zone
 }
-
-// ZoneOf names the clock that t is told by, where one of Zones tells the same time all the year; else it is how far that is from UTC.
-func ZoneOf(l lang.Lang, t time.Time) string {
-	for _, z := range zones {
-		if zone, err := time.LoadLocation(z.file); err == nil && sameClock(t, zone) {
-			return z.name.In(l)
-		}
-	}
-	return Offset(t)
-}
-
-// sameClock reports whether another clock tells the time of t, and does so every week of the year that follows.
-func sameClock(t time.Time, zone *time.Location) bool {
-	for week := range 53 {
-		at := t.AddDate(0, 0, 7*week)
-		if Offset(at) != Offset(at.In(zone)) {
-			return false
-		}
-	}
-	return true
-}

@@ -2,9 +2,7 @@ package text
 
 import (
 	"testing"
-	"time"
 
-	"thuky/meeting"
 	"thuky/meeting/lang"
 )
 
@@ -26,11 +24,5 @@ func TestAClockIsKnownByItsName(t *testing.T) {
 		if ZoneNamed(named) == nil {
 			t.Errorf("%s is not found by its own name", named)
 		}
-	}
-	if got := ZoneOf(lang.English, today.In(ZoneNamed("denver"))); got != "Denver (Mountain Time)" {
-		t.Error(got)
-	}
-	if got := ZoneOf(lang.Vietnamese, today.In(meeting.Zone)) + ZoneOf(lang.English, today.In(time.FixedZone("", 45*60))); got != "Việt Nam+00:45" {
-		t.Error(got)
 	}
 }

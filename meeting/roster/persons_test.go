@@ -64,6 +64,8 @@ func TestPeopleAsFormsAndClubsListThem(t *testing.T) {
 		"Timestamp;Your name\n2026/11/02 9:14;Ben Jones":                              "Ben Jones |  |  | ",
 		"hoTen;chucVu\nLê Bình;Tổ trưởng":                                             "Lê Bình |  | Tổ trưởng | ",
 		"Name;Surname;Designation;Contact number\nBen;Jones;Chair;07700 900123":       "Ben Jones |  | Chair | 07700 900123",
+		"STT;hoTen;Khoa;Chức vụ\n1;Lê An;Nội;Bác sĩ":                                  "Lê An |  | Bác sĩ, Nội | ",
+		"Họ đệm;Tên;Tổ;Ban\nLê Văn;An;Toán;Tự nhiên":                                  "Lê Văn An |  | Toán, Tự nhiên | ",
 		"Title;Name;Post\nSir;Ben Jones;Chair":                                        "Ben Jones | Sir | Chair | ",
 		"STT;Đơn vị;Người đại diện;\n;;Họ và tên;Chức vụ\n1;Sở A;Lê Bình;Giám đốc":    "Lê Bình |  | Giám đốc, Sở A | ",
 	} {

@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting/lang"
@@ -27,6 +28,7 @@ const (
 	Adjourned     Kind = "adjourned"      // the meeting is over and takes nothing
 	OnlySum       Kind = "only-sum"       // the list's own total is Text, and there are no points that it adds up
 	OtherSum      Kind = "other-sum"      // the list's own total is Text, its columns add up to Other
+	OtherTotal    Kind = "other-total"    // a row of totals has Text, the rows above it come to Other
 )
 
 // Problem is why a row, or one cell of it, is not taken, and where.
@@ -61,6 +63,7 @@ var problems = map[Kind]lang.Text{
 	Adjourned:     {"hội nghị đã bế mạc, không sửa danh sách được nữa: ghi thành bổ sung, hoặc chọn hội nghị khác", "the meeting is over and its list stays: record a correction, or choose another meeting"},
 	OnlySum:       {"chỉ có tổng %[1]s, không có điểm ở các cột: đơn vị chưa có điểm, ghi điểm từng cột", "there is only the total %[1]s, and no points in its columns: no score is taken, fill them in"},
 	OtherSum:      {"tổng trong danh sách là %[1]s, cộng các cột được %[2]s: lấy %[2]s", "the total in the list is %[1]s, its columns add up to %[2]s: %[2]s is taken"},
+	OtherTotal:    {"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s: xem có thiếu, sai dòng nào", "the total says %[1]s, the rows above come to %[2]s: see whether one is missing or wrong"},
 }
 
 // Words say where, what and how to mend it.
@@ -74,7 +77,7 @@ func (p Problem) Why() lang.Text {
 	said := problems[p.Kind]
 	for l, s := range said {
 		what, other := short(p.Text), p.Other
-		if lang.Lang(l) == lang.English && (p.Kind == OverMaximum || p.Kind == OtherSum || p.Kind == OnlySum) { // points
+		if lang.Lang(l) == lang.English && slices.Contains([]Kind{OverMaximum, OtherSum, OnlySum, OtherTotal}, p.Kind) { // points
 			what, other = strings.Replace(what, ",", ".", 1), strings.Replace(other, ",", ".", 1)
 		}
 		said[l] = strings.NewReplacer("%[1]s", what, "%[2]s", other).Replace(s)

@@ -170,7 +170,7 @@ func TestAListThatDoesNotAddUpIsNotTakenInSilence(t *testing.T) {
 	s.Unchanged(func() { s.Press("enter") }) // that is asked
 	s.Says(text.RosterSure)
 	s.Press("enter")
-	s.Want("Không lấy: 1 cột, 1 tổng không khớp.")
+	s.Want("Không lấy: 1 cột. Có 1 tổng không khớp.")
 	s.That(len(s.M().Units) == 4, "the units are %+v", s.M().Units)
 	total, _ := s.M().Total(s.M().Units[3].ID)
 	s.That(total == 7100, "the total is %v", total)

@@ -66,6 +66,8 @@ func TestPeopleAsFormsAndClubsListThem(t *testing.T) {
 		"Name;Surname;Designation;Contact number\nBen;Jones;Chair;07700 900123":       "Ben Jones |  | Chair | 07700 900123",
 		"STT;hoTen;Khoa;Chức vụ\n1;Lê An;Nội;Bác sĩ":                                  "Lê An |  | Bác sĩ, Nội | ",
 		"Họ đệm;Tên;Tổ;Ban\nLê Văn;An;Toán;Tự nhiên":                                  "Lê Văn An |  | Toán, Tự nhiên | ",
+		"Title;Name\nLady;Jo Kelly\nMr;Al Roy":                                        "Jo Kelly | Lady |  | ",
+		"Title;Name\nChair;Jo Kelly\nDr;Al Roy\nTreasurer;Sam Day":                    "Jo Kelly |  | Chair | ",
 		"Title;Name;Post\nSir;Ben Jones;Chair":                                        "Ben Jones | Sir | Chair | ",
 		"STT;Đơn vị;Người đại diện;\n;;Họ và tên;Chức vụ\n1;Sở A;Lê Bình;Giám đốc":    "Lê Bình |  | Giám đốc, Sở A | ",
 	} {

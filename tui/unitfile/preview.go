@@ -235,14 +235,16 @@ func (v *preview) role(f widget.Frame, c roster.Column) string {
 	return f.T(c.Role())
 }
 
-// shown are the columns in sight, with their widths: the members', that of the cursor, and as many before it as there is room for.
+// shown are the columns in sight, with their widths: the members', that of the cursor, and as many before it as there is room for. Of
+// a name in several columns the first stays where there is no room for all.
 func (v *preview) shown(room int) (columns, widths []int) {
 	const least, most = 3, 22
 	unit := v.members()
-	for from := range v.wide {
+	for try := range 2 * len(v.wide) {
+		from, whole := try%len(v.wide), try < len(v.wide)
 		columns, widths = nil, nil
 		for i, left := 0, room; i < len(v.wide); i++ {
-			if i < from && i != unit {
+			if i < from && i != unit && (!whole || v.plan.Roster.Columns[i].Field != roster.Unit) {
 				continue
 			}
 			w := min(max(v.wide[i], least), most)
@@ -258,7 +260,10 @@ func (v *preview) shown(room int) (columns, widths []int) {
 	return columns, widths
 }
 
-const gap = "  "
+const (
+	gap    = "  "
+	margin = 5 + len(gap) // before the first column, where the number of the line stands
+)
 
 // View draws the sheet with the roles above it, what is said of the row under the cursor, and the keys.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
@@ -333,8 +338,15 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 			foot = foot[:min(len(foot), most)]
 		}
 	}
+	var counts []string
 	if len(v.plan.Entries)+len(v.plan.Roster.Left) > 0 {
-		add(f.Theme.Strong, text.RosterCounts(f, v.plan))
+		counts = append(counts, text.RosterCounts(f, v.plan))
+	}
+	if seen, _ := v.shown(f.W - margin); len(seen) < len(v.wide) {
+		counts = append(counts, f.T(text.RosterBeyond, len(v.wide)-len(seen)))
+	}
+	if len(counts) > 0 {
+		add(f.Theme.Strong, strings.Join(counts, " · "))
 	}
 	at := slices.IndexFunc(v.plan.LeftOut, func(c roster.LeftColumn) bool {
 		return v.column < len(v.plan.Roster.Columns) && v.plan.Roster.Columns[v.column].At == c.At

@@ -352,3 +352,14 @@ func TestTheHallReadsNoTelephoneInAList(t *testing.T) {
 	s.Want("Khoa Nội")
 	s.WantNot("0912345678")
 }
+
+// A column far to the right is asked about beside the whole name, and it is said that others are out of sight.
+func TestTheWholeNameStaysInSight(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List(
+		[]string{"Membership No.", "Title", "First Name", "Surname", "Post", "Mobile no.", "Email", "Handicap"},
+		[]string{"101", "Mr", "Seán", "Kelly", "Chair", "07700 900101", "sean@example.org", "12"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Row("Surname  ", "First Name", "Handicap")
+	s.Want("cột bị khuất")
+}

@@ -196,12 +196,12 @@ func (v *preview) means(is roster.Meaning) tea.Msg {
 // decided is the list with the row under the cursor taken or left out, or with the headings there.
 func (v *preview) decided(key string) file {
 	read, line := v.file, v.lines[v.row].Number
-	if taken := v.taken(line); key == "h" {
+	if key == "h" {
 		if headed, _ := read.roster.Headed(line); len(headed.Columns) > 1 { // else it names none
 			read.roster = headed
 		}
-	} else if key == "space" || taken == (key == "-") {
-		read.roster, _ = read.roster.Deciding(line, !taken) // without any member left it can be taken back still
+	} else { // what was proposed anyway is said now; without any member left it can be taken back still
+		read.roster, _ = read.roster.Deciding(line, key == "+" || key == "space" && !v.taken(line))
 	}
 	return read
 }

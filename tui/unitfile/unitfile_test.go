@@ -363,3 +363,15 @@ func TestTheWholeNameStaysInSight(t *testing.T) {
 	s.Row("Surname  ", "First Name", "Handicap")
 	s.Want("cột bị khuất")
 }
+
+// A row that is left out in doubt is asked about no more once somebody has left it out.
+func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Want("1 dòng có thể là đơn vị")
+	s.Press("-")
+	s.WantNot("có thể là đơn vị")
+	s.Press("enter")
+	s.Says(text.RosterTaken, 2, 0)
+}

@@ -234,3 +234,35 @@ func TestEveryBodyIsAtItsFirstItemInAHurry(t *testing.T) {
 		s.That(m.Phase() == meeting.Running && s.Presses == 4, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
 	}
 }
+
+// The box for members names the key that takes a file, and that key does so.
+func TestTheBoxOfMembersLeadsToAFile(t *testing.T) {
+	s := story.On(t, nil)
+	begins(s, "Cụm 2")
+	s.Press("f4")
+	s.Want("Ctrl+O:")
+	s.Press("ctrl+o")
+	s.Says(text.RosterPick)
+}
+
+// An agenda as it was sent round takes the place of the proposed one, whether it is pasted on its screen or in its form; what is pasted
+// after it begins a line of its own.
+func TestAPastedAgendaTakesThePlaceOfTheProposal(t *testing.T) {
+	for _, inForm := range []bool{false, true} {
+		s := story.On(t, nil)
+		begins(s, "Cụm 2")
+		if inForm {
+			s.Find("nghi trinh")
+		}
+		s.Unchanged(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
+		s.Paste("5\tBế mạc\tChủ trì")
+		s.Want("10 | Khai mạc", "10 | Báo cáo")
+		s.Press("ctrl+s")
+		items := last(s).Items
+		s.That(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì", "there are %d items", len(items))
+		s.That(inForm || !strings.Contains(s.Screen(), "nghị trình,"), "it is still to be said")
+	}
+	s := story.On(t, story.Begun(3, 3))
+	s.Paste("1. Khai mạc\n2. Báo cáo")
+	s.WantNot("10 | Khai mạc")
+}

@@ -15,12 +15,15 @@ import (
 const agendaKey = "agenda"
 
 // agendaForm has the agenda edited as lines, before the meeting.
-func (c *Context) agendaForm() dialog.Dialog {
+func (c *Context) agendaForm() dialog.Dialog { return c.AgendaForm("") }
+
+// AgendaForm is that form, with what was pasted, if anything, in place of the agenda.
+func (c *Context) AgendaForm(pasted string) dialog.Dialog {
 	var lines []string
 	for _, it := range c.M.Items {
 		lines = append(lines, strconv.Itoa(it.Minutes)+" | "+it.Name+" | "+it.Who)
 	}
-	field := dialog.Field{Label: text.AgendaLabel, Value: strings.Join(lines, "\n"), Lines: 13, Table: true, Hint: c.T(text.AgendaTip)}
+	field := dialog.Field{Label: text.AgendaLabel, Value: strings.Join(lines, "\n"), Lines: 13, Table: true, Hint: c.T(text.AgendaTip), Row: itemLine}
 	return c.form(text.Capital(c.T(text.AgendaList)), []dialog.Field{field}, func(v []string) (meeting.Body, error) {
 		known := make([]meeting.NewItem, len(c.M.Items))
 		for i, it := range c.M.Items {
@@ -28,7 +31,19 @@ func (c *Context) agendaForm() dialog.Dialog {
 		}
 		items, err := readAgenda(filled(v[0]), known, c.NewID)
 		return meeting.AgendaPlanned{Items: items}, err
-	}).Keep(agendaKey, c.Draft(agendaKey))
+	}).Keep(agendaKey, c.Draft(agendaKey)).Pasted(pasted)
+}
+
+// itemNumber stands before an item of an agenda that was written for people: "1. ", "2) ", a bullet.
+var itemNumber = regexp.MustCompile(`^(\d{1,3}[.)]|[-•*+])\s+`)
+
+// itemLine is a pasted line without its number; where it has no minutes, ten are proposed.
+func itemLine(line string) string {
+	line = itemNumber.ReplaceAllString(line, "")
+	if _, err := readAgenda([]string{line}, nil, func() meeting.ID { return "" }); err != nil {
+		return "10 | " + line
+	}
+	return line
 }
 
 // columns part what a line says of a thing: as they are typed, or come out of a spreadsheet.

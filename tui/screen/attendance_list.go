@@ -48,7 +48,7 @@ func (c *Context) listForm() dialog.Dialog {
 			said += " " + c.T(text.ListLeft, strings.Join(choices(r.Left, func(l roster.Left) string { return name.Clean(l.Text) }), "; "))
 		}
 		return RecordAll{Bodies: bodies, Then: Tell{Text: said}}, nil
-	}).Keep(listKey, c.Draft(listKey))
+	}).Keep(listKey, c.Draft(listKey)).Or("ctrl+o", TakeRoster{})
 }
 
 // typedRoster reads lines as a roster is read: those of a table by the names of its columns, others as a unit each. The

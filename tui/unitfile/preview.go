@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"charm.land/lipgloss/v2"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/dialog"
 	"thuky/tui/screen"
@@ -102,6 +103,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 		return false, nil
 	}
 	k := key.String()
+	v.turned = lang.Text{}
 	if k != "enter" && k != "ctrl+s" {
 		v.sure = false
 	}
@@ -352,6 +354,8 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 		return v.column < len(v.plan.Roster.Columns) && v.plan.Roster.Columns[v.column].At == c.At
 	})
 	switch left := v.plan.Left(); {
+	case v.turned != lang.Text{}:
+		add(f.Theme.Warn, f.T(v.turned))
 	case v.why != "":
 		add(f.Theme.Warn, v.why)
 	case v.sure:

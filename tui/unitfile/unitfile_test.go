@@ -375,3 +375,22 @@ func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
 	s.Press("enter")
 	s.Says(text.RosterTaken, 2, 0)
 }
+
+// One key leads to an encoding in which the list reads otherwise, and shows by what; all that was said of it holds.
+func TestAnotherEncodingReadsOtherwiseAndKeepsWhatWasSaid(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	list := func(heading, who string) roster.Roster {
+		return story.List([]string{"Member", heading}, []string{"Zoë", "0912345670"}, []string{who, "0912345678"})
+	}
+	western := list("Gäi", "Seán")
+	s.Desk.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western, "/a.csvtcvn3": list("Gọi", "Sến")}
+	s.Press("2", "ctrl+o", "enter", "4", "-", "ctrl+e")
+	s.Says(text.RosterReads, "Sến", "Seán")
+	s.Press("enter")
+	units := s.M().Units
+	s.That(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the units are %+v", units)
+
+	s.Desk.Rosters["/a.csvtcvn3"] = western
+	s.Press("ctrl+o", "enter", "ctrl+e")
+	s.Says(text.RosterReadsAlike)
+}

@@ -266,3 +266,19 @@ func TestAPastedAgendaTakesThePlaceOfTheProposal(t *testing.T) {
 	s.Paste("1. Khai mạc\n2. Báo cáo")
 	s.WantNot("10 | Khai mạc")
 }
+
+// Saving what is proposed accepts it, as the key for what comes next does: it is said, and nothing is recorded.
+func TestSavingAProposalAcceptsIt(t *testing.T) {
+	s := story.On(t, nil)
+	before := begins(s, "Cụm 2").Head().Seq
+	for _, topic := range []meeting.Topic{meeting.AskAgenda, meeting.AskPapers} {
+		due := text.DueSetUp[topic][lang.Vietnamese]
+		for n := 0; n < 20 && !strings.Contains(s.Screen(), "→ F4 "+due); n++ {
+			s.Press("f4", "esc")
+		}
+		s.Press("f4", "ctrl+s", "1")
+		s.WantNot("╭─", due)
+		s.That(!strings.Contains(s.Line("Chưa ghi"), text.Unsaid[string(topic)][lang.Vietnamese]), "%s is not said", topic)
+	}
+	s.That(last(s).Head().Seq == before, "something was recorded")
+}

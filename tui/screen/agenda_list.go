@@ -31,7 +31,7 @@ func (c *Context) AgendaForm(pasted string) dialog.Dialog {
 		}
 		items, err := readAgenda(filled(v[0]), known, c.NewID)
 		return meeting.AgendaPlanned{Items: items}, err
-	}).Keep(agendaKey, c.Draft(agendaKey)).Pasted(pasted)
+	}).Keep(agendaKey, c.Draft(agendaKey)).Proposed(true).Pasted(pasted)
 }
 
 // itemNumber stands before an item of an agenda that was written for people: "1. ", "2) ", a bullet.

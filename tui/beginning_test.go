@@ -37,7 +37,7 @@ func last(s *story.Story) *meeting.Meeting {
 // A meeting is there once its kind is chosen and somebody has said whose it is; it may begin at once.
 func TestAMeetingBeginsAfterAFewKeys(t *testing.T) {
 	s := story.On(t, nil).Press("enter", "enter", "Cụm thi đua số 2", "shift+tab", "enter")
-	s.Want("Chưa ghi: đơn vị, địa điểm, chủ trì, thư ký")
+	s.Want("Chưa ghi: đơn vị, chủ trì, thư ký")
 	s.Program.Press("enter") // at once: the key that made it does not open it
 	s.That(last(s).Phase() == meeting.Planned, "it was opened")
 	s.Press("enter")
@@ -281,4 +281,15 @@ func TestSavingAProposalAcceptsIt(t *testing.T) {
 		s.That(!strings.Contains(s.Line("Chưa ghi"), text.Unsaid[string(topic)][lang.Vietnamese]), "%s is not said", topic)
 	}
 	s.That(last(s).Head().Seq == before, "something was recorded")
+}
+
+// A meeting that is made in the evening is not late before it has begun, and a place that was left empty is not held against it.
+func TestANewMeetingIsNotLateAndLacksWhatComesNext(t *testing.T) {
+	s := story.On(t, nil)
+	s.Wait(4*3600 + 31*60)
+	start := begins(s, "Cụm 2", "Vụ A").Info.Start
+	s.That(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
+	s.Press("1")
+	s.Says(text.NotBegun)
+	s.Want("Chưa ghi: chủ trì", "→ F4 "+text.DueChair[lang.Vietnamese])
 }

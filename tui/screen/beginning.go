@@ -25,7 +25,8 @@ type Beginning struct {
 	Then  tea.Msg                                   // handled once it is there
 }
 
-// OfKind is a meeting as its kind proposes it: today at two in the afternoon, or now where such meetings are held more often than yearly.
+// OfKind is a meeting as its kind proposes it: today at two in the afternoon; in a few minutes where that is past, or such meetings are
+// held more often than yearly.
 func OfKind(kind meeting.Template, known []meeting.Summary, now time.Time, id func() meeting.ID) Beginning {
 	b := Beginning{Body: kind.Body}
 	for _, topic := range meeting.Topics() {
@@ -35,8 +36,8 @@ func OfKind(kind meeting.Template, known []meeting.Summary, now time.Time, id fu
 	}
 	b.Setup = func(body string, year int) meeting.Setup {
 		s := kind.For(body).Setup(year, now, id)
-		start := now.Truncate(5 * time.Minute)
-		if kind.Form.Every == meeting.Yearly {
+		start := now.Add(4 * time.Minute).Truncate(5 * time.Minute)
+		if kind.Form.Every == meeting.Yearly && now.Hour() < 14 {
 			start = time.Date(now.Year(), now.Month(), now.Day(), 14, 0, 0, 0, now.Location())
 		}
 		s.Info.Start, s.Info.Locale = onClock(start, kind.Language, now.Location())

@@ -70,7 +70,7 @@ func TestARunningMeetingGoesOnHere(t *testing.T) {
 
 	s.Desk.Apart = &meeting.ApartError{Shared: s.Desk.Count() - 1, Here: 1, There: 12}
 	s.Restart(take)
-	s.Want("sau việc này: Ghi phiếu 1: Cờ thi đua Ngành ·", "thêm 1 bản ghi, tệp kia thêm 12")
+	s.Want("sau việc này: Ghi phiếu 1: Cờ thi đua Ngành ·", "thêm 12 bản ghi, bản kia thêm 1")
 }
 
 // The laptop dies between the gavel and the signature: the minutes are finished on the next one.
@@ -79,4 +79,33 @@ func TestMinutesThatAreNotSignedGoOnHere(t *testing.T) {
 	s.Desk.Handed = story.On(t, append(story.Begun(3, 3), meeting.Closed{Draft: true})).Desk.Records
 	s.Restart(func(o *tui.Options) { o.Meeting, o.Take = "", []string{"USB/" + story.ID + ".thuky"} })
 	s.Says(text.GoOnTitle)
+}
+
+// apart is a desk on which the second of two files went on apart from the first.
+type apart struct{ *story.Desk }
+
+func (d apart) TakeOver(path string) (string, error) {
+	id, err := d.Desk.TakeOver(path)
+	if id != story.ID {
+		return id, &meeting.ApartError{Shared: 1, Here: 1, There: 2}
+	}
+	return id, err
+}
+
+// Of two files that went on apart one question says which record Enter takes, and in the list each says what it has recorded last.
+func TestTwoRecordsOfAMeetingAreToldApart(t *testing.T) {
+	for _, key := range []string{"enter", "esc"} {
+		s := story.On(t, nil)
+		s.Desk.Handed[story.ID] = story.On(t, story.Counting(5, 5, 2, "a-")).Desk.Records[story.ID]
+		s.Desk.Handed[story.ID+"-2"] = story.On(t, story.Counting(5, 5, 2, "-b", "-b")).Desk.Records[story.ID]
+		s.Run(apart{s.Desk}, tui.Options{Now: s.Now, Theme: "dark", Take: []string{story.ID + ".thuky", story.ID + "-2.thuky"}})
+		s.Want("Enter họp tiếp bản này, ghi sau cùng: Ghi phiếu 2")
+		s.WantNot("máy này có thêm")
+		if s.Press(key); key == "enter" {
+			s.Want("Đang nhập phiếu số 3")
+			continue
+		}
+		s.WantNot(text.GoOnTitle[lang.Vietnamese])
+		s.Want("Ghi phiếu 1: Cờ thi đua Ngành · 14:0", "Ghi phiếu 2: Cờ thi đua Ngành · 14:0")
+	}
 }

@@ -46,7 +46,12 @@ func (l *List) Take(path string) tea.Cmd {
 			if c.ID != "" { // another meeting was opened meanwhile
 				return []tea.Msg{screen.LoadRules{}, screen.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title}}
 			}
-			return []tea.Msg{screen.LoadRules{}, screen.Open{Dialog: l.taken(c, id, m, err)}}
+			var before tea.Msg
+			if errors.As(err, new(*meeting.ApartError)) { // one question is about both records
+				before = screen.Close{Dialog: l.asked}
+			}
+			l.asked = l.taken(c, id, m, err)
+			return []tea.Msg{screen.LoadRules{}, before, screen.Open{Dialog: l.asked}}
 		}
 	}
 }
@@ -54,13 +59,14 @@ func (l *List) Take(path string) tea.Cmd {
 // taken asks what comes next. err is of what could not be taken.
 func (l *List) taken(c *screen.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
 	lines, last := []string{m.Info.Title, ""}, m.Head()
+	recorded := text.RecordedLast
 	if apart, ok := errors.AsType[*meeting.ApartError](err); ok {
-		lines = append(lines, c.T(text.WentApart, screen.Recorded(c.Frame, m, apart.Shared), apart.Here, apart.There))
+		lines, recorded = append(lines, c.T(text.WentApart, screen.Recorded(c.Frame, m, apart.Shared), apart.There, apart.Here)), text.GoOnWith
 	} else if err != nil { // something beside the record could not be taken
 		lines = append(append(lines, strings.Split(text.ExplainAll(c, err), "\n")...), "")
 	}
 	if m.Signing.IsZero() {
-		lines = append(lines, c.T(text.RecordedLast, screen.Recorded(c.Frame, m, int(last.Seq))))
+		lines = append(lines, c.T(recorded, screen.Recorded(c.Frame, m, int(last.Seq))))
 		on := Open{ID: id}
 		if open := m.OpenRounds(); len(open) > 0 { // the other computer was in the middle of it
 			on.Round = open[len(open)-1].ID

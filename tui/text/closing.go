@@ -34,9 +34,13 @@ var (
 	GoOnTitle     = lang.Text{"Họp tiếp ở máy này?", "Go on with the meeting here?"}
 	GoOnHere      = lang.Text{"họp tiếp", "go on"}
 	RecordedLast  = lang.Text{"Ghi sau cùng: %s.", "Recorded last: %s."}
-	WentApart     = lang.Text{
-		"Hai máy đã ghi khác nhau, sau việc này: %s. Từ đó máy này có thêm %d bản ghi, tệp kia thêm %d. Cả hai còn nguyên, không trộn vào nhau.",
-		"Two computers went on apart, after this: %s. Since then this one has %d event(s) more, the file %d. Both stay as they are; nothing is merged.",
+	GoOnWith      = lang.Text{
+		"Enter họp tiếp bản này, ghi sau cùng: %s. Bản kia: Esc, rồi chọn trong danh sách.",
+		"Enter goes on with this one, recorded last: %s. For the other press Esc and choose it in the list.",
+	}
+	WentApart = lang.Text{
+		"Hai máy đã ghi khác nhau, sau việc này: %s. Từ đó bản này có thêm %d bản ghi, bản kia thêm %d. Cả hai còn nguyên, không trộn vào nhau.",
+		"Two computers went on apart, after this: %s. Since then this record has %d event(s) more, the other %d. Both stay as they are; nothing is merged.",
 	}
 	MissingWords      = lang.Text{"Biên bản còn thiếu:", "The minutes still lack:"}
 	Missing           = lang.Text{"Còn thiếu, sau khi bế mạc không bổ sung được nữa:", "Still missing, and nothing can be added once the meeting has closed:"}

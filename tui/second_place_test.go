@@ -50,6 +50,9 @@ func TestASecondPlaceThatIsBehindIsSaid(t *testing.T) {
 	behind = s.Now()
 	s.Press("down")
 	s.Says(text.StandbyBehind, behind.In(meeting.Zone).Format("15:04"))
+	s.Press("ctrl+q")
+	s.Row(text.QuitBehind[lang.Vietnamese], "Nơi sao lưu thứ hai chưa có")
+	s.Press("esc")
 	behind = time.Time{}
 	s.Press("down")
 	s.WantNot(text.StandbyBehind.In(lang.Vietnamese, "14:00"))

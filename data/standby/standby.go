@@ -68,3 +68,16 @@ func (c *Copy) run(changes func() <-chan struct{}, write func() (busy time.Durat
 		}
 	}
 }
+
+// Look has the second place looked at, and waits for that no longer than a few seconds: a stick may hang.
+func Look(files func() []string) (found []string, answered bool) {
+	const patience = 3 * time.Second
+	done := make(chan []string, 1)
+	go func() { done <- files() }()
+	select {
+	case found = <-done:
+		return found, true
+	case <-time.After(patience):
+		return nil, false
+	}
+}

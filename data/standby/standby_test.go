@@ -145,3 +145,17 @@ func TestNobodyWaitsForLong(t *testing.T) {
 		s.pass(2 * time.Minute) // it ends all the same
 	})
 }
+
+// A stick that hangs keeps nobody from starting.
+func TestAStickThatHangsIsNotWaitedFor(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		if found, answered := Look(func() []string { return []string{"a.thuky"} }); !answered || len(found) != 1 {
+			t.Errorf("%v, %t", found, answered)
+		}
+		hangs, begun := make(chan []string), time.Now()
+		defer close(hangs)
+		if _, answered := Look(func() []string { return <-hangs }); answered || time.Since(begun) > 3*time.Second {
+			t.Errorf("%t after %s", answered, time.Since(begun))
+		}
+	})
+}

@@ -39,7 +39,10 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 		opts.Warnings = append(opts.Warnings, err) // a meeting is held even where no backup can be made
 	}
 	if !opts.Demo && !opts.New && opts.Meeting == "" && len(opts.Take) == 0 {
-		opts.Take = desk.Ahead()
+		var answered bool
+		if opts.Take, answered = standby.Look(desk.Ahead); !answered {
+			opts.Warnings = append(opts.Warnings, lang.Errorf(fault.ErrAway, text.StandbySilent))
+		}
 	}
 	second := standby.Keep(file.Changes, desk.Standby())
 	opts.Behind, opts.Places = second.Behind, place.Sticks

@@ -24,7 +24,7 @@ type Keeper interface {
 	SaveSetting(key string, value []byte) error
 	Setting(key string) ([]byte, error)
 	Backup(reason string) error
-	Aside() error // brings the last backup to the second place
+	Aside() error // brings the last backup to the second place; once it has been called, Backup leaves that to it
 	Vietnamese() bool
 	Warnings() []error
 	Close() error

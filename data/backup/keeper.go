@@ -19,6 +19,7 @@ import (
 type Keeper struct {
 	*store.Store
 	moved atomic.Bool            // the file was not in its place at the last save
+	left  atomic.Bool            // the second place is left to whoever calls Aside
 	last  atomic.Pointer[copied] // the backup that the second place has yet to get; nil where it has all
 
 	mu      sync.Mutex
@@ -40,9 +41,9 @@ const kept = 20
 // copied is a backup that was made; its path is empty where it could not be.
 type copied struct{ path, reason string }
 
-// Backup makes an automatic backup for a reason: a plain word, such as "declared". Aside brings it to the second place; for the reason
-// "place" that is marked, and has it at once. Of a database without meetings no backup is made. Where the file was written over, a
-// *RescueError names the meetings of which the backup does not hold all that was saved.
+// Backup makes an automatic backup for a reason: a plain word, such as "declared". The second place gets it at once or, from the
+// first call of Aside on, by that; for the reason "place" it is marked, and has it at once. Of a database without meetings no
+// backup is made. Where the file was written over, a *RescueError names the meetings of which the backup does not hold all that was saved.
 func (k *Keeper) Backup(reason string) error {
 	if ids, err := k.IDs(); err == nil && len(ids) == 0 && !k.Overwritten() { // nothing is worth the place of an older one
 		folder, err := k.secondPlace()
@@ -56,7 +57,7 @@ func (k *Keeper) Backup(reason string) error {
 		err = k.rescueUnjoined(path)
 	}
 	made := &copied{path, reason}
-	if reason == Placing {
+	if reason == Placing || !k.left.Load() {
 		return errors.Join(err, k.copy(made))
 	}
 	k.last.Store(made)
@@ -65,6 +66,7 @@ func (k *Keeper) Backup(reason string) error {
 
 // Aside brings the last backup to the second place, if that is set and does not have it. It takes as long as a stick does.
 func (k *Keeper) Aside() error {
+	k.left.Store(true)
 	last := k.last.Load()
 	if last == nil {
 		return nil

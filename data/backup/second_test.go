@@ -311,3 +311,20 @@ func TestTheProgramIsBroughtOnce(t *testing.T) {
 		}
 	}
 }
+
+// A backup reaches the second place by itself, until somebody sees to that beside it.
+func TestABackupReachesTheSecondPlaceUnlessThatIsSeenTo(t *testing.T) {
+	t.Parallel()
+	d, folder := placed(t)
+	for i, c := range []struct {
+		do   func() error
+		more int
+	}{{func() error { return d.Backup("declared") }, 1}, {d.Aside, 0}, {func() error { return d.Backup("closing") }, 0}, {d.Aside, 1}} {
+		before := len(backupsIn(t, aside(d.Store, folder)))
+		must(t, d.SaveSetting("step", []byte{byte(i)})) // of what has not changed no backup is made
+		must(t, c.do())
+		if more := len(backupsIn(t, aside(d.Store, folder))) - before; more != c.more {
+			t.Errorf("step %d brings %d there", i, more)
+		}
+	}
+}

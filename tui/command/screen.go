@@ -35,6 +35,7 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 	opts.NoMotion = p.noMotion
 	opts.Warnings = keeper.Warnings()
 	desk := data.Backend{Keeper: keeper, Lang: p.lang}
+	_ = desk.Aside() // with nothing to bring yet: from here on no backup waits for the stick
 	if err := desk.Backup("opening"); err != nil {
 		opts.Warnings = append(opts.Warnings, err) // a meeting is held even where no backup can be made
 	}

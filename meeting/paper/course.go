@@ -50,6 +50,7 @@ func (w *minutes) course() {
 	if len(pending) > 0 && w.m.Phase() == meeting.Ended {
 		w.tell("minutes.left", "nội dung", list(pending))
 	}
+	w.unfilled("")
 }
 
 // reordered says what the chair changed in the adopted order: an item that was added, or taken before others. Those of which that has been
@@ -78,9 +79,9 @@ func place(it *meeting.Item) int {
 }
 
 // passedBy reports whether an item was over before anything could be done in it, and nothing was: neither that it was held nor
-// that it was not is known.
+// that it was not is known. English minutes give the hour of every item that has nothing else, so they have this one too.
 func (w *minutes) passedBy(it *meeting.Item) bool {
-	if it.State() != meeting.ItemDone || it.Elapsed(time.Time{}) >= passing { // every span has ended
+	if !w.vietnamese() || it.State() != meeting.ItemDone || it.Elapsed(time.Time{}) >= passing { // every span has ended
 		return false
 	}
 	return w.idle(it)
@@ -189,6 +190,9 @@ func (w *minutes) during(item meeting.ID) {
 	start := len(w.body)
 	for _, h := range all {
 		h.tell()
+	}
+	if item != "" {
+		w.unfilled(item)
 	}
 	w.counting(item, w.body[start:])
 	w.commitments(item)

@@ -33,3 +33,15 @@ func TestAnActionStandsWhereItWasAgreedOn(t *testing.T) {
 		at(19, 35, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"}})
 	h.says("Any other business", "Book the hall (Member A)", "### Election of Chair", "Tell the bank")
 }
+
+// English minutes have every item that was begun, and every office, though nothing came of it.
+func TestNothingIsMissingFromEnglishMinutes(t *testing.T) {
+	club(t).at(19, 30, meeting.ItemBegun{Item: "accounts"}, meeting.ItemBegun{Item: "elections"}).
+		at(19, 35, meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
+			meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
+			meeting.NomineeRuled{Title: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away"},
+			meeting.NominationsClosed{Title: "committee"}).
+		never("Not filled").at(19, 40, meeting.Closed{}).
+		says("4. Accounts", "Taken at 7.30 pm.", "5. Elections", "Not filled: Chair (nobody stood)", "(no election was completed).").
+		says("(withdrawn: Moving away).").never("candidate stood")
+}

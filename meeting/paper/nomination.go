@@ -79,8 +79,29 @@ func (w *minutes) nominees(t *meeting.Title) {
 		lines = append(lines, w.nominee(n, w.proposer(n)))
 	}
 	w.listed(lead, lines)
-	if standing := standing(list); closed && (w.vietnamese() || standing < len(list)) {
-		w.tell("minutes.list-closed", "số", w.number(standing), "loại", w.kindOfTitle(t))
+	if closed && w.vietnamese() {
+		w.tell("minutes.list-closed", "số", w.number(standing(list)), "loại", w.kindOfTitle(t))
+	}
+}
+
+// unfilled names, under the item of the elections or without one, the offices on which a meeting that is over has not voted.
+func (w *minutes) unfilled(item meeting.ID) {
+	if w.m.Phase() != meeting.Ended || w.m.Heads != nil || item != w.place(meeting.Balloting) { // heads that were announced are not elected
+		return
+	}
+	var offices []string
+	for _, t := range w.m.Titles {
+		if t.Office == meeting.Award || w.m.LastRound(t) != nil {
+			continue
+		}
+		why := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}
+		if len(w.m.Candidates(t)) == 0 {
+			why = lang.Text{"%s (không có ứng cử viên)", "%s (nobody stood)"}
+		}
+		offices = append(offices, w.in(why, bare(true, t.OnPaper())))
+	}
+	if len(offices) > 0 {
+		w.say("%s", w.in(lang.Text{"Chức danh còn khuyết: %s.", "Not filled: %s."}, w.names(offices)))
 	}
 }
 

@@ -259,7 +259,7 @@ func TestAPastedAgendaTakesThePlaceOfTheProposal(t *testing.T) {
 		s.Want("10 | Khai mạc", "10 | Báo cáo")
 		s.Press("ctrl+s")
 		items := last(s).Items
-		s.That(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì", "there are %d items", len(items))
+		s.That(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì", "%+v", items)
 		s.That(inForm || !strings.Contains(s.Screen(), "nghị trình,"), "it is still to be said")
 	}
 	s := story.On(t, story.Begun(3, 3))

@@ -63,7 +63,7 @@ var problems = map[Kind]lang.Text{
 	Adjourned:     {"hội nghị đã bế mạc, không sửa danh sách được nữa: ghi thành bổ sung, hoặc chọn hội nghị khác", "the meeting is over and its list stays: record a correction, or choose another meeting"},
 	OnlySum:       {"chỉ có tổng %[1]s, không có điểm ở các cột: đơn vị chưa có điểm, ghi điểm từng cột", "there is only the total %[1]s, and no points in its columns: no score is taken, fill them in"},
 	OtherSum:      {"tổng trong danh sách là %[1]s, cộng các cột được %[2]s: lấy %[2]s", "the total in the list is %[1]s, its columns add up to %[2]s: %[2]s is taken"},
-	OtherTotal:    {"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s: xem có thiếu, sai dòng nào", "the total says %[1]s, the rows above come to %[2]s: see whether one is missing or wrong"},
+	OtherTotal:    {"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s", "the total says %[1]s, the rows above come to %[2]s"},
 }
 
 // Words say where, what and how to mend it.

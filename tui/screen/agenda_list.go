@@ -23,7 +23,9 @@ func (c *Context) AgendaForm(pasted string) dialog.Dialog {
 	for _, it := range c.M.Items {
 		lines = append(lines, strconv.Itoa(it.Minutes)+" | "+it.Name+" | "+it.Who)
 	}
-	field := dialog.Field{Label: text.AgendaLabel, Value: strings.Join(lines, "\n"), Lines: 13, Table: true, Hint: c.T(text.AgendaTip), Row: itemLine}
+	field := dialog.Field{
+		Label: text.AgendaLabel, Value: strings.Join(lines, "\n"), Lines: 13, Table: true, Hint: c.T(text.AgendaTip), Row: itemLine,
+	}
 	return c.form(text.Capital(c.T(text.AgendaList)), []dialog.Field{field}, func(v []string) (meeting.Body, error) {
 		known := make([]meeting.NewItem, len(c.M.Items))
 		for i, it := range c.M.Items {

@@ -39,8 +39,8 @@ var (
 		"Enter goes on with this one, recorded last: %s. For the other press Esc and choose it in the list.",
 	}
 	WentApart = lang.Text{
-		"Hai máy đã ghi khác nhau, sau việc này: %s. Từ đó bản này có thêm %d bản ghi, bản kia thêm %d. Cả hai còn nguyên, không trộn vào nhau.",
-		"Two computers went on apart, after this: %s. Since then this record has %d event(s) more, the other %d. Both stay as they are; nothing is merged.",
+		"Hai máy đã ghi khác nhau, sau việc này: %s. Bản này có thêm %d bản ghi, bản kia thêm %d. Cả hai còn nguyên, không trộn.",
+		"Two computers went on apart, after this: %s. This record has %d event(s) since, the other %d. Both stay; nothing is merged.",
 	}
 	MissingWords      = lang.Text{"Biên bản còn thiếu:", "The minutes still lack:"}
 	Missing           = lang.Text{"Còn thiếu, sau khi bế mạc không bổ sung được nữa:", "Still missing, and nothing can be added once the meeting has closed:"}

@@ -383,7 +383,8 @@ func TestAnotherEncodingReadsOtherwiseAndKeepsWhatWasSaid(t *testing.T) {
 		return story.List([]string{"Member", heading}, []string{"Zoë", "0912345670"}, []string{who, "0912345678"})
 	}
 	western := list("Gäi", "Seán")
-	s.Desk.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western, "/a.csvtcvn3": list("Gọi", "Sến")}
+	s.Desk.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western}
+	s.Desk.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
 	s.Press("2", "ctrl+o", "enter", "4", "-", "ctrl+e")
 	s.Says(text.RosterReads, "Sến", "Seán")
 	s.Press("enter")

@@ -37,7 +37,7 @@ func last(s *story.Story) *meeting.Meeting {
 // A meeting is there once its kind is chosen and somebody has said whose it is; it may begin at once.
 func TestAMeetingBeginsAfterAFewKeys(t *testing.T) {
 	s := story.On(t, nil).Press("enter", "enter", "Cụm thi đua số 2", "shift+tab", "enter")
-	s.Want("Chưa ghi: đơn vị, địa điểm, chủ trì, thư ký")
+	s.Want("Chưa ghi: đơn vị, chủ trì, thư ký")
 	s.Program.Press("enter") // at once: the key that made it does not open it
 	s.That(last(s).Phase() == meeting.Planned, "it was opened")
 	s.Press("enter")
@@ -209,4 +209,87 @@ func TestAHalfMadeMeetingIsGoneOnWith(t *testing.T) {
 		s.Press("ctrl+s")
 		s.That(len(last(s).Units) == 2, "the units are %+v", last(s).Units)
 	}
+}
+
+// The kind that the command line names is that of one meeting: the next is chosen again.
+func TestAKindThatWasAskedForIsNotForGood(t *testing.T) {
+	s := story.On(t, nil, func(o *tui.Options) { o.New, o.Kind = true, "giao-ban" })
+	s.Press("esc", "enter")
+	s.Says(text.KindPick)
+}
+
+// In a hurry a cluster, a club and a board are each at their first item after the kind, the body's name and four keys.
+func TestEveryBodyIsAtItsFirstItemInAHurry(t *testing.T) {
+	for _, c := range []struct {
+		speaks      lang.Lang
+		finds, body string
+	}{
+		{lang.Vietnamese, "tong ket", "Cụm 2"},
+		{lang.English, "annual", "Riverside Chess Club"},
+		{lang.English, "board", "Riverside Trust"},
+	} {
+		s := story.On(t, nil, func(o *tui.Options) { o.Lang = c.speaks })
+		s.Press("enter", c.finds, "enter", c.body, "f4", "enter")
+		m := last(s)
+		s.That(m.Phase() == meeting.Running && s.Presses == 4, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
+	}
+}
+
+// The box for members names the key that takes a file, and that key does so.
+func TestTheBoxOfMembersLeadsToAFile(t *testing.T) {
+	s := story.On(t, nil)
+	begins(s, "Cụm 2")
+	s.Press("f4")
+	s.Want("Ctrl+O:")
+	s.Press("ctrl+o")
+	s.Says(text.RosterPick)
+}
+
+// An agenda as it was sent round takes the place of the proposed one, whether it is pasted on its screen or in its form; what is pasted
+// after it begins a line of its own.
+func TestAPastedAgendaTakesThePlaceOfTheProposal(t *testing.T) {
+	for _, inForm := range []bool{false, true} {
+		s := story.On(t, nil)
+		begins(s, "Cụm 2")
+		if inForm {
+			s.Find("nghi trinh")
+		}
+		s.Unchanged(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
+		s.Paste("5\tBế mạc\tChủ trì")
+		s.Want("10 | Khai mạc", "10 | Báo cáo")
+		s.Press("ctrl+s")
+		items := last(s).Items
+		s.That(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì", "%+v", items)
+		s.That(inForm || !strings.Contains(s.Screen(), "nghị trình,"), "it is still to be said")
+	}
+	s := story.On(t, story.Begun(3, 3))
+	s.Paste("1. Khai mạc\n2. Báo cáo")
+	s.WantNot("10 | Khai mạc")
+}
+
+// Saving what is proposed accepts it, as the key for what comes next does: it is said, and nothing is recorded.
+func TestSavingAProposalAcceptsIt(t *testing.T) {
+	s := story.On(t, nil)
+	before := begins(s, "Cụm 2").Head().Seq
+	for _, topic := range []meeting.Topic{meeting.AskAgenda, meeting.AskPapers} {
+		due := text.DueSetUp[topic][lang.Vietnamese]
+		for n := 0; n < 20 && !strings.Contains(s.Screen(), "→ F4 "+due); n++ {
+			s.Press("f4", "esc")
+		}
+		s.Press("f4", "ctrl+s", "1")
+		s.WantNot("╭─", due)
+		s.That(!strings.Contains(s.Line("Chưa ghi"), text.Unsaid[string(topic)][lang.Vietnamese]), "%s is not said", topic)
+	}
+	s.That(last(s).Head().Seq == before, "something was recorded")
+}
+
+// A meeting that is made in the evening is not late before it has begun, and a place that was left empty is not held against it.
+func TestANewMeetingIsNotLateAndLacksWhatComesNext(t *testing.T) {
+	s := story.On(t, nil)
+	s.Wait(4*3600 + 31*60)
+	start := begins(s, "Cụm 2", "Vụ A").Info.Start
+	s.That(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
+	s.Press("1")
+	s.Says(text.NotBegun)
+	s.Want("Chưa ghi: chủ trì", "→ F4 "+text.DueChair[lang.Vietnamese])
 }

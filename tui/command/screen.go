@@ -35,11 +35,15 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 	opts.NoMotion = p.noMotion
 	opts.Warnings = keeper.Warnings()
 	desk := data.Backend{Keeper: keeper, Lang: p.lang}
+	_ = desk.Aside() // with nothing to bring yet: from here on no backup waits for the stick
 	if err := desk.Backup("opening"); err != nil {
 		opts.Warnings = append(opts.Warnings, err) // a meeting is held even where no backup can be made
 	}
 	if !opts.Demo && !opts.New && opts.Meeting == "" && len(opts.Take) == 0 {
-		opts.Take = desk.Ahead()
+		var answered bool
+		if opts.Take, answered = standby.Look(desk.Ahead); !answered {
+			opts.Warnings = append(opts.Warnings, lang.Errorf(fault.ErrAway, text.StandbySilent))
+		}
 	}
 	second := standby.Keep(file.Changes, desk.Standby())
 	opts.Behind, opts.Places = second.Behind, place.Sticks

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"charm.land/lipgloss/v2"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/dialog"
 	"thuky/tui/screen"
@@ -34,6 +35,9 @@ type preview struct {
 // newPreview asks whether a plan for a file is to be taken. The cursor is on what is open first.
 func newPreview(c *screen.Context, read file, p roster.Plan) *preview {
 	v := &preview{file: read, plan: p, said: map[int]text.RosterRow{}, lines: p.Roster.Lines()}
+	if c.Public {
+		v.lines = withoutPhones(p.Roster)
+	}
 	for _, row := range text.RosterRows(c, p, c.Public) {
 		v.said[row.Line] = row
 	}
@@ -65,6 +69,21 @@ func newPreview(c *screen.Context, read file, p roster.Plan) *preview {
 	return v
 }
 
+// withoutPhones are the lines as the hall may read them, also where a column is not known to be that of telephones.
+func withoutPhones(r roster.Roster) []roster.Line {
+	lines := slices.Clone(r.Lines())
+	phones := slices.IndexFunc(r.Columns, func(c roster.Column) bool { return c.Field == roster.Phone })
+	for i, l := range lines {
+		lines[i].Cells = slices.Clone(l.Cells)
+		for at, cell := range l.Cells {
+			if roster.IsTelephone(cell) || phones >= 0 && r.Columns[phones].At == at && l.Number > r.Header && cell != "" {
+				lines[i].Cells[at] = "…"
+			}
+		}
+	}
+	return lines
+}
+
 // members is the column that names them, -1 where none does.
 func (v *preview) members() int {
 	return slices.IndexFunc(v.plan.Roster.Columns, func(c roster.Column) bool { return c.Field == roster.Unit })
@@ -84,6 +103,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 		return false, nil
 	}
 	k := key.String()
+	v.turned = lang.Text{}
 	if k != "enter" && k != "ctrl+s" {
 		v.sure = false
 	}
@@ -178,12 +198,12 @@ func (v *preview) means(is roster.Meaning) tea.Msg {
 // decided is the list with the row under the cursor taken or left out, or with the headings there.
 func (v *preview) decided(key string) file {
 	read, line := v.file, v.lines[v.row].Number
-	if taken := v.taken(line); key == "h" {
+	if key == "h" {
 		if headed, _ := read.roster.Headed(line); len(headed.Columns) > 1 { // else it names none
 			read.roster = headed
 		}
-	} else if key == "space" || taken == (key == "-") {
-		read.roster, _ = read.roster.Deciding(line, !taken) // without any member left it can be taken back still
+	} else { // what was proposed anyway is said now; without any member left it can be taken back still
+		read.roster, _ = read.roster.Deciding(line, key == "+" || key == "space" && !v.taken(line))
 	}
 	return read
 }
@@ -217,14 +237,16 @@ func (v *preview) role(f widget.Frame, c roster.Column) string {
 	return f.T(c.Role())
 }
 
-// shown are the columns in sight, with their widths: the members', that of the cursor, and as many before it as there is room for.
+// shown are the columns in sight, with their widths: the members', that of the cursor, and as many before it as there is room for. Of
+// a name in several columns the first stays where there is no room for all.
 func (v *preview) shown(room int) (columns, widths []int) {
 	const least, most = 3, 22
 	unit := v.members()
-	for from := range v.wide {
+	for try := range 2 * len(v.wide) {
+		from, whole := try%len(v.wide), try < len(v.wide)
 		columns, widths = nil, nil
 		for i, left := 0, room; i < len(v.wide); i++ {
-			if i < from && i != unit {
+			if i < from && i != unit && (!whole || v.plan.Roster.Columns[i].Field != roster.Unit) {
 				continue
 			}
 			w := min(max(v.wide[i], least), most)
@@ -240,7 +262,10 @@ func (v *preview) shown(room int) (columns, widths []int) {
 	return columns, widths
 }
 
-const gap = "  "
+const (
+	gap    = "  "
+	margin = 5 + len(gap) // before the first column, where the number of the line stands
+)
 
 // View draws the sheet with the roles above it, what is said of the row under the cursor, and the keys.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
@@ -315,13 +340,22 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 			foot = foot[:min(len(foot), most)]
 		}
 	}
+	var counts []string
 	if len(v.plan.Entries)+len(v.plan.Roster.Left) > 0 {
-		add(f.Theme.Strong, text.RosterCounts(f, v.plan))
+		counts = append(counts, text.RosterCounts(f, v.plan))
+	}
+	if seen, _ := v.shown(f.W - margin); len(seen) < len(v.wide) {
+		counts = append(counts, f.T(text.RosterBeyond, len(v.wide)-len(seen)))
+	}
+	if len(counts) > 0 {
+		add(f.Theme.Strong, strings.Join(counts, " · "))
 	}
 	at := slices.IndexFunc(v.plan.LeftOut, func(c roster.LeftColumn) bool {
 		return v.column < len(v.plan.Roster.Columns) && v.plan.Roster.Columns[v.column].At == c.At
 	})
 	switch left := v.plan.Left(); {
+	case v.turned != lang.Text{}:
+		add(f.Theme.Warn, f.T(v.turned))
 	case v.why != "":
 		add(f.Theme.Warn, v.why)
 	case v.sure:

@@ -170,7 +170,7 @@ func TestAListThatDoesNotAddUpIsNotTakenInSilence(t *testing.T) {
 	s.Unchanged(func() { s.Press("enter") }) // that is asked
 	s.Says(text.RosterSure)
 	s.Press("enter")
-	s.Want("Không lấy: 1 cột, 1 tổng không khớp.")
+	s.Want("Không lấy: 1 cột. Có 1 tổng không khớp.")
 	s.That(len(s.M().Units) == 4, "the units are %+v", s.M().Units)
 	total, _ := s.M().Total(s.M().Units[3].ID)
 	s.That(total == 7100, "the total is %v", total)
@@ -342,3 +342,56 @@ func TestOneUnitOfAListIsOneUnit(t *testing.T) {
 }
 
 func TestFiles(t *testing.T) { story.KeepLooks(t, story.Files()) }
+
+// Where the hall sees the secretary's screen, it reads no telephone in her list.
+func TestTheHallReadsNoTelephoneInAList(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.xlsx", story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
+	s.Find("mot man hinh")
+	s.Press("2", "ctrl+o", "enter")
+	s.Want("Khoa Nội")
+	s.WantNot("0912345678")
+}
+
+// A column far to the right is asked about beside the whole name, and it is said that others are out of sight.
+func TestTheWholeNameStaysInSight(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List(
+		[]string{"Membership No.", "Title", "First Name", "Surname", "Post", "Mobile no.", "Email", "Handicap"},
+		[]string{"101", "Mr", "Seán", "Kelly", "Chair", "07700 900101", "sean@example.org", "12"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Row("Surname  ", "First Name", "Handicap")
+	s.Want("cột bị khuất")
+}
+
+// A row that is left out in doubt is asked about no more once somebody has left it out.
+func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Want("1 dòng có thể là đơn vị")
+	s.Press("-")
+	s.WantNot("có thể là đơn vị")
+	s.Press("enter")
+	s.Says(text.RosterTaken, 2, 0)
+}
+
+// One key leads to an encoding in which the list reads otherwise, and shows by what; all that was said of it holds.
+func TestAnotherEncodingReadsOtherwiseAndKeepsWhatWasSaid(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	list := func(heading, who string) roster.Roster {
+		return story.List([]string{"Member", heading}, []string{"Zoë", "0912345670"}, []string{who, "0912345678"})
+	}
+	western := list("Gäi", "Seán")
+	s.Desk.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western}
+	s.Desk.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
+	s.Press("2", "ctrl+o", "enter", "4", "-", "ctrl+e")
+	s.Says(text.RosterReads, "Sến", "Seán")
+	s.Press("enter")
+	units := s.M().Units
+	s.That(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the units are %+v", units)
+
+	s.Desk.Rosters["/a.csvtcvn3"] = western
+	s.Press("ctrl+o", "enter", "ctrl+e")
+	s.Says(text.RosterReadsAlike)
+}

@@ -65,11 +65,12 @@ func TestTheNextStepLeadsThroughANewMeeting(t *testing.T) {
 	s.Press("f4", "f4") // as proposed
 	s.Want("10 | Ổn định tổ chức")
 	s.Press("f4")
-	s.Want("[Cờ thi đua]", "→ F4 "+text.DueSetUp[meeting.AskPapers][lang.Vietnamese])
+	s.Part("Cờ thi đua")
+	s.Want("F4  " + text.DueSetUp[meeting.AskPapers][lang.Vietnamese])
 	s.Press("f4")
 	s.Want("▸ " + text.NewQuorum[lang.Vietnamese])
 	s.Press("f4", "1")
-	s.Want("Chưa ghi: giao ước", "→ F4 In phiếu, danh sách ký")
+	s.Want("Chưa ghi: giao ước", "F4  In phiếu, danh sách ký")
 	s.WantNot("giao ước,")
 	t.Logf("all of it: %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
 
@@ -85,7 +86,7 @@ func TestAKindChosenByMistakeLeavesNothing(t *testing.T) {
 	s := story.On(t, nil).Press("enter", "enter", "ctrl+s")
 	s.Explains(meeting.ErrEmpty) // nobody's cluster is called "Cụm thi đua số"
 	s.Press("Cụm 2", "esc", "esc")
-	s.Says(text.HomeChoose)
+	s.Says(text.HomeMotto)
 	s.That(len(s.Ids()) == 0, "there is a meeting")
 }
 
@@ -273,7 +274,7 @@ func TestSavingAProposalAcceptsIt(t *testing.T) {
 	before := begins(s, "Cụm 2").Head().Seq
 	for _, topic := range []meeting.Topic{meeting.AskAgenda, meeting.AskPapers} {
 		due := text.DueSetUp[topic][lang.Vietnamese]
-		for n := 0; n < 20 && !strings.Contains(s.Screen(), "→ F4 "+due); n++ {
+		for n := 0; n < 20 && !strings.Contains(s.Screen(), "F4  "+due); n++ {
 			s.Press("f4", "esc")
 		}
 		s.Press("f4", "ctrl+s", "1")
@@ -290,6 +291,6 @@ func TestANewMeetingIsNotLateAndLacksWhatComesNext(t *testing.T) {
 	start := begins(s, "Cụm 2", "Vụ A").Info.Start
 	s.That(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
 	s.Press("1")
-	s.Says(text.NotBegun)
-	s.Want("Chưa ghi: chủ trì", "→ F4 "+text.DueChair[lang.Vietnamese])
+	s.Want("Chưa khai mạc")
+	s.Want("Chưa ghi: chủ trì", "F4  "+text.DueChair[lang.Vietnamese])
 }

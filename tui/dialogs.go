@@ -18,11 +18,8 @@ func (a *App) answer(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	_, form := top.(*dialog.Form)
-	onward := form && slices.Contains(screen.NextKeys, key.String())
-	if onward && !a.inMeeting() { // nothing comes next yet that an empty form could be left for
-		msg, onward = tea.KeyPressMsg{Code: 's', Mod: tea.ModCtrl}, false
-	}
-	return a.dialogs.Take(a.frame(), msg, func(answer tea.Msg, left bool) tea.Cmd {
+	onward := form && a.inMeeting() && slices.Contains(screen.NextKeys, key.String())
+	return a.dialogs.Take(a.dialogFrame(), msg, func(answer tea.Msg, left bool) tea.Cmd {
 		return a.handle(a.led(top, answer, left, onward))
 	})
 }

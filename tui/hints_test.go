@@ -70,8 +70,6 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.ItemFinish},
 		"a motion alone":        {story.With(begun, func(s *meeting.Setup) { s.Titles = nil }), "5", text.VotesNone, "", "f5", lang.Text{}, text.Question},
 		"an amendment":          {hands, "f5", text.AmendmentKey, "esc 5 end", "ctrl+e", lang.Text{}, text.AmendmentOpen},
-		"hands":                 {hands, "5 end enter", text.TotalsFirst, "", "enter", lang.Text{}, text.HandsHint},
-		"papers":                {voting(meeting.SecretPapers), "5 enter", text.IssueFirst, "", "enter", lang.Text{}, text.IssuedLabel},
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
 		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
 		"two counts":            {append(again, meeting.RecountEnded{Round: "r1"}), "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
@@ -102,7 +100,7 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 				}
 				s.That(shows(s, said), "it does not say %q", said)
 				for _, key := range strings.Fields(h.press) {
-					s.That(said == "" || strings.Contains(said, tui.KeyName(key)), "%q does not name %s", said, key)
+					s.That(said == "" || strings.Contains(said+s.Keys(), tui.KeyName(key)), "neither %q nor the foot names %s", said, key)
 				}
 				s.Press(strings.Fields(h.there)...).Press(strings.Fields(h.press)...)
 				if h.typed[l] != "" {

@@ -11,7 +11,7 @@ func TestAScreenExplainsItselfOnce(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	delete(s.Desk.Drafts, story.ID+"/introduced")
 	s.Restart()
-	s.Want("Nghị trình: ▶ là mục đang diễn ra")
+	s.Want("▶ là mục đang diễn ra")
 	s.Press("3")
 	s.Want("Người phát biểu: +")
 	s.Press("down")

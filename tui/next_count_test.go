@@ -19,9 +19,9 @@ func voting(method meeting.Method) []meeting.Body {
 func TestAllAreMarkedFromEveryPartOfTheAttendance(t *testing.T) {
 	s := story.On(t, append(story.Created(5), meeting.ItemBegun{Item: story.Item(1)}))
 	s.Press("2", "left", "1", "f4")
-	s.Want("[Đơn vị]")
+	s.Part("Đơn vị")
 	s.Press("left", "f4")
-	s.Want("[Đơn vị]")
+	s.Part("Đơn vị")
 	s.That(s.M().Present() == 5, "%d are present", s.M().Present())
 }
 
@@ -51,7 +51,7 @@ func TestAVoteWithoutVotersIsNoDeadEnd(t *testing.T) {
 // One paper more than were issued is entered, or its marks are taken off, before there is a result.
 func TestAPaperInHandComesBeforeTheResult(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("5", "enter", "1", "enter")
-	s.Want("→ F4 Kiểm phiếu")
+	s.Want("F4  Kiểm phiếu")
 	s.Press("f4", "enter")
 	s.That(len(s.M().Rounds[0].Papers) == 6, "%d papers are entered", len(s.M().Rounds[0].Papers))
 }
@@ -62,11 +62,11 @@ func TestTheNextStepKeepsACorrection(t *testing.T) {
 	s.Says(text.PaperMark, 4)
 	s.Enter("1", "1")
 	s.Press("pgup", "2")
-	s.Want("→ F4 Kiểm phiếu")
+	s.Want("F4  Kiểm phiếu")
 	s.Press("ctrl+r")
 	s.Refuses("enter", text.ErrHalfMarked, 5)
 	s.Press("esc", "f4")
 	s.Fill("đọc nhầm")
 	s.That(len(s.M().Rounds[0].Papers[4].Marks) == 2 && s.M().Rounds[0].Papers[4].Marks[1] == story.Marks("a")[0], "it is %v", s.M().Rounds[0].Papers[4])
-	s.Want("→ F4 Công bố kết quả")
+	s.Want("F4  Công bố kết quả")
 }

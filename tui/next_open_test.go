@@ -36,9 +36,9 @@ func board(candidates int) []meeting.Body {
 // The ballot for an office is held under the item that is named for it, and nobody puts to the hands who was elected there.
 func TestABallotBelongsToItsItem(t *testing.T) {
 	s := story.Speaking(t, lang.English, append(board(2), meeting.ItemBegun{Item: story.Item(2)}))
-	s.Want("→ F4 Begin item 3: Election of Chair")
+	s.Want("F4  Begin item 3: Election of Chair")
 	s.Press("f4")
-	s.Want("→ F4 Open the vote on Chair")
+	s.Want("F4  Open the vote on Chair")
 	s.Press("f4", "f4")
 	s.That(s.M().Rounds[0].Item == story.Item(3), "it was held under %s", s.M().Rounds[0].Item)
 	s.Press("f4")
@@ -46,18 +46,18 @@ func TestABallotBelongsToItsItem(t *testing.T) {
 	s.Enter("1", "1", "1", "2", "2")
 	s.Declare()
 	s.Press("esc", "esc")
-	s.WantNot("→ F4 Put the motion", "→ F4 Open the vote on Chair")
+	s.WantNot("F4  Put the motion", "F4  Open the vote on Chair")
 }
 
 // An office for which no more stand than there are places needs no ballot there; a Vietnamese body votes even then.
 func TestWhoIsUnopposedIsDeclaredElected(t *testing.T) {
 	s := story.Speaking(t, lang.English, append(board(1), meeting.ItemBegun{Item: story.Item(3)}))
-	s.Want("→ F4 Declare elected unopposed: Chair")
+	s.Want("F4  Declare elected unopposed: Chair")
 	s.Press("f4")
 	s.That(len(s.M().Winners(s.M().Titles[0])) == 1, "nobody is elected")
 
 	s = story.On(t, story.Nominated(5, 5, 1))
-	s.Want("→ F4 Bỏ phiếu Cờ thi đua Ngành")
+	s.Want("F4  Bỏ phiếu Cờ thi đua Ngành")
 }
 
 // A vote that was left comes once more before its item ends, and whoever closes the meeting reads of it.
@@ -67,7 +67,7 @@ func TestAVoteThatWasLeftComesOnceMore(t *testing.T) {
 	s.Hands("4 1")
 	s.Press("delete")
 	s.Fill("đếm nhầm")
-	s.Want("→ F4 Bỏ phiếu lại: Mua 02 máy tính")
+	s.Want("F4  Bỏ phiếu lại: Mua 02 máy tính")
 	s.Press("f8")
 	s.Want("Mua 02 máy tính: chưa biểu quyết")
 	s.Press("esc", "f4")
@@ -79,14 +79,14 @@ func TestAVoteThatWasLeftComesOnceMore(t *testing.T) {
 func TestMotionsArePutUntilNobodyMovesOne(t *testing.T) {
 	s := story.Speaking(t, lang.English, append(board(0)[:len(board(0))-1], meeting.ItemBegun{Item: story.Item(5)}))
 	for _, words := range []string{"That the fee be raised", "That a library be opened"} {
-		s.Want("→ F4 Put a motion to the vote")
+		s.Want("F4  Put a motion to the vote")
 		s.Press("f4")
 		s.Fill(words)
 		s.Hands("5 0 0")
 	}
 	s.Press("f4", "esc")
 	s.Press("f4", "esc")
-	s.WantNot("→ F4 Put a motion")
+	s.WantNot("F4  Put a motion")
 }
 
 // Where the director concludes nobody votes, from the first item to the last.
@@ -95,13 +95,13 @@ func TestAConclusionIsNoVote(t *testing.T) {
 	for last := "Thông qua kết luận, kết thúc"; s.M().RunningItem() == nil || s.M().RunningItem().Name != last; {
 		s.Press("f4", "esc")
 	}
-	s.Want("→ F4 Kết thúc")
+	s.Want("F4  Kết thúc")
 	s.That(len(s.M().Rounds) == 0, "there are votes: %+v", s.M().Rounds)
 }
 
 // Tellers of whom there is one are not put to the vote; a panel of several is.
 func TestOneTellerIsNotPutToTheVote(t *testing.T) {
-	for tellers, next := range map[int]string{1: "→ F4 Bắt đầu mục 2", 2: "→ F4 Biểu quyết: Bầu Tổ kiểm phiếu"} {
+	for tellers, next := range map[int]string{1: "F4  Bắt đầu mục 2", 2: "F4  Biểu quyết: Bầu Tổ kiểm phiếu"} {
 		bodies := story.With(story.Begun(5, 5), func(s *meeting.Setup) {
 			s.Items[2].Name, s.Items[2].Part = "Bầu Tổ kiểm phiếu", meeting.Tellers
 			s.Officers = nil
@@ -123,7 +123,7 @@ func TestWithoutAQuorumThereIsAWayOn(t *testing.T) {
 	s.Press("f4")
 	s.Want("Chưa đủ số đơn vị để họp: cần 4 trên 5, có 2.", text.CountAgain[0], text.Capital(text.AdjournName[0]))
 	s.Press("enter")
-	s.Want("[Đơn vị]")
+	s.Part("Đơn vị")
 	s.Press("f4", "down", "enter")
 	s.Want(text.Capital(text.AdjournName[0]) + "?")
 }
@@ -131,9 +131,9 @@ func TestWithoutAQuorumThereIsAWayOn(t *testing.T) {
 // The list on the screen is the one that is added to, by F4 and by +.
 func TestTheListThatIsAddedToIsShown(t *testing.T) {
 	s := story.Speaking(t, lang.English, append(board(0)[:len(board(0))-1], meeting.ItemBegun{Item: story.Item(4)}))
-	s.Want("→ F4 Nominate for Vice-Chair")
+	s.Want("F4  Nominate for Vice-Chair")
 	s.Press("f4")
-	s.Want("[Vice-Chair]")
+	s.Want("Nominate: Vice-Chair")
 	s.Press("enter", "enter", "esc")
 	s.That(len(s.M().Titles[1].Nominees) == 1, "the nominees are %+v", s.M().Titles[1].Nominees)
 }
@@ -151,7 +151,7 @@ func TestAMeetingIsHeldByTheNextStep(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := story.Speaking(t, lang.English, created)
 			for s.M().Phase() != meeting.Ended && s.Presses < 300 {
-				step := strings.Split(s.Screen(), "\n")[2]
+				step := s.Next()
 				s.Press("f4")
 				switch {
 				case strings.Contains(step, "Nominate for"), strings.Contains(step, "Close the meeting"):

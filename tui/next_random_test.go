@@ -77,9 +77,9 @@ func (p *typist) leads() {
 		default:
 			key = "esc"
 		}
-		p.That(strings.TrimPrefix(p.App.NextStep(), "→ F4 ") != "", "nothing comes next after %q", p.trail)
+		p.That(strings.TrimPrefix(p.App.NextStep(), "F4  ") != "", "nothing comes next after %q", p.trail)
 		p.do(teatest.Key(key))
-		p.That(key != "f4" || before != nil || covered || !strings.Contains(p.Screen(), "\n ! "), "F4 is refused after %q", p.trail)
+		p.That(key != "f4" || before != nil || covered || !p.App.Refused(), "F4 is refused after %q", p.trail)
 		if tried = key; p.top() != before {
 			tried = ""
 		}

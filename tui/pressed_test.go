@@ -20,7 +20,7 @@ func TestAKeyPressedTwiceDoesNotAnswerWhatItOpens(t *testing.T) {
 			s.Program.Press("enter")
 		}
 	})
-	s.Says(text.PickKeys)
+	s.Says(text.PickType)
 	s.Press("enter")
-	s.WantNot(text.PickKeys[lang.Vietnamese])
+	s.WantNot(text.PickType[lang.Vietnamese])
 }

@@ -60,7 +60,7 @@ func TestTheBarsOfAResultHaveOneScale(t *testing.T) {
 		columns := map[int]bool{}
 		lines := s.Frame(size[0], size[1])
 		for _, l := range lines {
-			if before, _, ok := strings.Cut(ansi.Strip(l), "│"); ok {
+			if before, _, ok := strings.Cut(ansi.Strip(l), "·│"); ok {
 				columns[ansi.StringWidth(before)] = true
 			}
 		}

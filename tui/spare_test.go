@@ -8,6 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/dialog"
+	"thuky/tui/papers"
 	"thuky/tui/terminal"
 	"thuky/tui/text"
 	"thuky/tui/widget"
@@ -30,10 +32,12 @@ func (f *frail) Update(_ widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 
 func (f *frail) View(widget.Frame) (string, *tea.Cursor) { return f.typed, nil }
 
+func (f *frail) Keys() (next dialog.Key, all []dialog.Key) { return dialog.Close, nil }
+
 // A fault in a dialog is told over it, and takes neither the program nor what was typed.
 func TestAFaultInADialogCostsNoText(t *testing.T) {
 	d := &frail{}
-	a := &App{Terminal: terminal.New("dark")}
+	a := &App{Terminal: terminal.New("dark"), papers: &papers.Export{}}
 	a.clock.day = time.Now
 	a.dialogs.Open(d)
 	a.W, a.H = 80, 24

@@ -35,9 +35,9 @@ func provinces() []meeting.Body {
 // Who has no mark beside others who have one may not have come: nothing proposes that they are there.
 func TestTheRestAreNeverProposedAsPresent(t *testing.T) {
 	s := story.On(t, append(story.Created(5), meeting.ItemBegun{Item: story.Item(1)})).Press("2")
-	s.Want("→ F4 Cả 5 đơn vị có mặt")
+	s.Want("F4  Cả 5 đơn vị có mặt")
 	s.Press("space")
-	s.Want("→ F4 Bắt đầu mục 2")
+	s.Want("F4  Bắt đầu mục 2")
 	s.Press("space", "f4")
 	s.That(s.M().Counted(meeting.Present) == 2, "%d are present", s.M().Counted(meeting.Present))
 }

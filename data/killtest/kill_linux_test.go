@@ -164,7 +164,7 @@ func (c *count) resumed(x *terminal) place {
 	screen := x.await("the paper", c.draws)
 	at, m := c.place(screen), c.meeting()
 	r := m.OpenRounds()[0]
-	if item := m.RunningItem().Name; !strings.Contains(screen, "▶ "+item) {
+	if item := m.RunningItem().Name; !runs(screen, item) {
 		c.t.Fatalf("%q runs\n%s", item, screen)
 	}
 	if !strings.Contains(screen, c.title) || at.papers != len(r.Papers) {
@@ -244,7 +244,7 @@ func (c *count) begin(x *terminal, item string) {
 	x.await("the list", func(screen string) bool { return !c.draws(screen) })
 	at := slices.IndexFunc(c.meeting().Items, func(it *meeting.Item) bool { return it.Name == item })
 	x.press("1\x1b[H" + strings.Repeat("\x1b[B", at) + "\r")
-	x.awaitText("▶ " + item)
+	x.await(item, func(screen string) bool { return runs(screen, item) })
 	x.press("5\x1b[H\r")
 }
 
@@ -294,4 +294,9 @@ func (c *count) opened() *meeting.Round {
 	r := m.OpenRounds()[0]
 	c.compare(r)
 	return r
+}
+
+// runs reports whether the foot says that of an item.
+func runs(screen, item string) bool {
+	return regexp.MustCompile(`▶ \d+ · ` + regexp.QuoteMeta(item)).MatchString(screen)
 }

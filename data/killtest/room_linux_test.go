@@ -57,7 +57,7 @@ func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
 	x.press("\r")
 	x.awaitText(text.MirrorAsk[lang.Vietnamese])
 	x.press("chi toi\r")
-	x.awaitText("▶ Ổn định")
+	x.awaitText("▶ 1 · Ổn định")
 	x.press("2\x01")
 	x.awaitText("13 trên 13")
 	x.press("1 ")

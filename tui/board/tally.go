@@ -25,7 +25,7 @@ const (
 // anything.
 func Tally(f widget.Frame, r *meeting.Round, v tally.Verdict, hand *Entry, motion Motion) []string {
 	v = hall.Ranked(r, v, false)
-	t := newRows(f, v, hand, false)
+	t := newRows(f, v, hand)
 	lines := t.draw(v, motion)
 	if len(lines) > f.H {
 		at := 0 // the line in hand
@@ -47,13 +47,11 @@ type rows struct {
 	scale               int        // of the digits; 0: plain figures
 	height, gap         int        // lines of a row at the least, and between rows
 	head, name, bar, no int        // cells
-	under               bool       // the bar and its figure stand in a line under the name
 	labels              [][]string // the names, in lines
 }
 
-// newRows deals the room of a frame out. Where the names do not fit they are cut, told apart; paged says that these would
-// rather take pages.
-func newRows(f widget.Frame, v tally.Verdict, hand *Entry, paged bool) rows {
+// newRows deals the room of a frame out. Where the names do not fit they are cut, told apart.
+func newRows(f widget.Frame, v tally.Verdict, hand *Entry) rows {
 	t := rows{Frame: f, hand: hand, whole: 1, height: 1, head: 4}
 	var names []string
 	for _, x := range v.Names {
@@ -81,16 +79,14 @@ func newRows(f widget.Frame, v tally.Verdict, hand *Entry, paged bool) rows {
 	if t.scale > 0 {
 		return t
 	}
-	if t.labels = fitted(names, t.name, f.H); paged {
-		t.labels = wholeOrFitted(names, t.name, f.H)
-	}
+	t.labels = fitted(names, t.name, f.H)
 	if same && t.bar < shortestNeed { // it is not said
 		free++
 	}
 	if t.lines()+n-1 <= free {
 		t.gap = 1
 	}
-	if t.height = 2; t.under || t.lines()+n-1 > free { // of a thick bar
+	if t.height = 2; t.lines()+n-1 > free { // of a thick bar
 		t.height = 1
 	}
 	return t
@@ -106,11 +102,10 @@ func (t rows) large(names []string, scale int) rows {
 
 // fits reports whether large figures leave room for the names and the bars, in so many lines.
 func (t rows) fits(lines int) bool {
-	return !t.under && t.no <= t.W/3 && t.lines()+(len(t.labels)-1)*t.gap <= lines
+	return t.no <= t.W/3 && t.lines()+(len(t.labels)-1)*t.gap <= lines
 }
 
-// share deals the cells of a row out: to the name, the bar and the figure. Where there is too little for them beside each
-// other, a hand has no bar, and the others have it under the name.
+// share deals the cells of a row out: to the name, the bar and the figure. Where there is too little for all, there is no bar.
 func (t *rows) share(names []string) {
 	longest := 0
 	for _, n := range names {
@@ -119,26 +114,18 @@ func (t *rows) share(names []string) {
 	const between, bare = 4, 3 // cells: before the bar, its sign, before the figures; the same without a bar
 	most := t.W - t.head - t.no - between - shortestBar
 	if most >= min(shortestName, longest+1) {
-		t.under, t.name = false, min(longest+1, most)
+		t.name = min(longest+1, most)
 		t.bar = t.W - t.head - t.name - t.no - between
 		return
 	}
-	if t.hand != nil {
-		t.name = max(1, t.W-t.head-t.no-bare)
-		return
-	}
-	t.under, t.name = true, max(1, t.W-t.head)
-	t.bar = max(0, t.name-t.no-bare)
+	t.name = max(1, t.W-t.head-t.no-bare)
 }
 
 // draw draws all rows, and where a line is left how many agreements are needed.
 func (t rows) draw(v tally.Verdict, motion Motion) []string {
 	lines := flat(t.entries(v, motion))
 	if needed, same := hall.SameNeed(v); same && needed > 0 && t.bar >= shortestNeed && len(lines) < t.H {
-		before := t.head
-		if !t.under {
-			before += t.name + 1
-		}
+		before := t.head + t.name + 1
 		words := t.T(text.HallNeeded, needed)
 		x := before + mark(needed, t.whole, t.bar) - ansi.StringWidth(words)/2
 		lines = append([]string{strings.Repeat(" ", max(0, min(x, t.W-ansi.StringWidth(words)))) + t.Theme.Dim.Render(words)}, lines...)
@@ -169,15 +156,7 @@ func (t rows) lines() int {
 }
 
 // tall is how many lines a row takes: as many as its name needs.
-func (t rows) tall(i int) int {
-	if t.under {
-		return len(t.labels[i]) + 1
-	}
-	return max(t.height, len(t.labels[i]))
-}
-
-// tallyHeight is how many lines a tally of n names takes, its figures at a scale.
-func tallyHeight(n, scale int) int { return n*(tall(scale)+scale) - scale }
+func (t rows) tall(i int) int { return max(t.height, len(t.labels[i])) }
 
 // row draws one name.
 func (t rows) row(i int, x tally.NameResult, shown int) []string {
@@ -185,9 +164,6 @@ func (t rows) row(i int, x tally.NameResult, shown int) []string {
 	head := style.Render(widget.FitRight(strconv.Itoa(i+1)+".", 3) + " ")
 	if t.hand != nil { // the whole row under the cursor is marked, up to its bar
 		head, style = t.hand.Head(t.Frame, i, style)
-	}
-	if t.under {
-		return t.over(i, x, shown, head, style)
 	}
 	label, height := t.labels[i], t.tall(i)
 	drawn := []string{strconv.Itoa(x.Agree)}
@@ -223,21 +199,6 @@ func (t rows) row(i int, x tally.NameResult, shown int) []string {
 	return out
 }
 
-// over draws a name over its bar and its figure.
-func (t rows) over(i int, x tally.NameResult, shown int, head string, style lipgloss.Style) []string {
-	var out []string
-	for _, l := range t.labels[i] {
-		out = append(out, head+style.Render(l))
-		head = widget.Fit("", t.head)
-	}
-	passed := "  "
-	if x.Passes {
-		passed = t.Theme.Good.Render(" ✓")
-	}
-	figure := t.Theme.Strong.Render(widget.FitRight(strconv.Itoa(x.Agree), t.no))
-	return append(out, head+bar(t.Frame, x, shown, t.whole, t.bar, true)+passed+" "+figure)
-}
-
 // bar draws a name's agreements, in thousandths, against the whole, with a mark where the number needed stands: the bar is
 // green once it has come as far, and the mark stands through it. A thin bar is half a line high: bars of lines that follow
 // each other are seen apart.
@@ -245,7 +206,7 @@ func bar(f widget.Frame, x tally.NameResult, shown, whole, w int, thin bool) str
 	if w < 4 {
 		return widget.Fit("", w)
 	}
-	style, draw, through := f.Theme.Bar, widget.Bar, "│"
+	style, draw, through := f.Theme.Bar, widget.ThickBar, "│"
 	if x.Passes {
 		style = f.Theme.Good
 	}

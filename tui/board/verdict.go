@@ -1,4 +1,4 @@
-// Package board draws a vote and a clock for the secretary: names with their bars and arithmetic, and what they come to.
+// Package board draws a vote for the secretary: names with their bars and arithmetic, and what they come to.
 package board
 
 import (
@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"charm.land/lipgloss/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
@@ -19,45 +17,28 @@ import (
 // Conclusion says in one sentence after the other what a vote came to.
 func Conclusion(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) string {
 	var said []string
-	for _, p := range conclusions(f, m, r, v) {
-		said = append(said, p.words)
+	for _, sentence := range Conclusions(f, m, r, v) {
+		said = append(said, strings.TrimLeft(sentence.Text, "✓✗= "))
 	}
 	return strings.Join(said, " ")
 }
 
-// Concluded is Conclusion as it is drawn, a sentence after the other in lines of f.W cells: what was decided in favour
-// is what is seen first.
-func Concluded(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []string {
-	var out []string
-	for _, p := range conclusions(f, m, r, v) {
-		out = append(out, widget.Styled(p.style, widget.Wrap(p.mark+p.words, f.W))...)
-	}
-	return out
-}
-
-// conclusion is a sentence of what a vote came to, with its mark.
-type conclusion struct {
-	mark, words string
-	style       lipgloss.Style
-}
-
-func conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []conclusion {
-	good := f.Theme.Good.Bold(true)
+// Conclusions are those sentences with their signs: what was decided in favour comes first.
+func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) (out []widget.Words) {
 	if r.Title == "" {
 		carried, lost := text.MotionCarried, text.MotionLost
 		if r.Amends != "" {
 			carried, lost = text.AmendmentCarried, text.AmendmentLost
 		}
-		said := conclusion{"✗ ", f.T(lost), f.Theme.Strong}
+		said := widget.Strong.Say("✗ " + f.T(lost))
 		if v.Names[0].Passes {
-			said = conclusion{"✓ ", f.T(carried), good}
+			said = widget.Good.Say("✓ " + f.T(carried))
 		}
 		if r.Cast != nil && r.Casting() {
-			said.words += " " + f.T(text.CastingGiven)
+			said.Text += " " + f.T(text.CastingGiven)
 		}
-		return []conclusion{said}
+		return []widget.Words{said}
 	}
-	var out []conclusion
 	switch {
 	case len(v.Elected) > 0:
 		word := text.ElectedAre
@@ -67,16 +48,16 @@ func conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.V
 				word = text.ElectedUnopposed
 			}
 		}
-		out = append(out, conclusion{"✓ ", f.T(word, strings.Join(v.Elected, "; ")), good})
+		out = append(out, widget.Good.Say("✓ "+f.T(word, strings.Join(v.Elected, "; "))))
 	case v.Status != tally.Tied:
-		out = append(out, conclusion{"", f.T(text.ElectedNone), f.Theme.Strong})
+		out = append(out, widget.Strong.Say(f.T(text.ElectedNone)))
 	}
 	switch left := v.Unfilled(r.Rule.Quota); {
 	case v.Status == tally.Tied && r.Settlement != nil: // which is said beside it
 	case v.Status == tally.Tied:
-		out = append(out, conclusion{"= ", f.T(text.Of(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; ")), f.Theme.Warn})
+		out = append(out, widget.Lacks.Say("= "+f.T(text.Of(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))))
 	case left > 0:
-		out = append(out, conclusion{"", f.T(text.SeatsOpen, left), f.Theme.Text})
+		out = append(out, widget.Plain.Say(f.T(text.SeatsOpen, left)))
 	}
 	return out
 }
@@ -120,14 +101,13 @@ func undecided(r *meeting.Round, v tally.Verdict, name string) bool {
 // Figures say in plain words of the names with the most agreements, as many as fit into n lines, what each has; the
 // last line tells of how many others nothing is said.
 func Figures(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
-	d := names{f, r, v, true, true, 1}
 	list := hall.ByVotes(v)
 	var out []string
 	for i, x := range list {
 		if i == n-1 && len(list) > n {
 			return append(out, f.T(text.OtherNames, len(list)-i))
 		}
-		said := d.mark(x) + strings.TrimSuffix(x.Name, ".") + ": " + text.Got(f.Lang, x)
+		said := widget.Fit(sign(r, v, x).Text, 2) + strings.TrimSuffix(x.Name, ".") + ": " + text.Got(f.Lang, x)
 		if r.Title == "" && !r.Method.Secret() { // who was against is declared too
 			said += ". " + strings.TrimSuffix(others(f, r, x), ".")
 		}

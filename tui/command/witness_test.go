@@ -73,7 +73,7 @@ func (w *witness) step(means string, keys ...string) {
 		return
 	}
 	for range 9 {
-		if strings.Contains(w.Screen(), "→ F4 "+means+" ") {
+		if strings.Contains(w.Next(), "F4  "+means+" ") {
 			w.Press("f4")
 			return
 		}

@@ -133,7 +133,7 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 	if c.mend() != nil {
 		note = f.T(text.ChecksMend) + " · " + note
 	}
-	foot := []string{f.Theme.Warn.Render(widget.Fit(note, f.W-4)), f.Theme.Dim.Render(f.T(text.ChecksKeys))}
+	foot := []string{f.Theme.Warn.Render(widget.Fit(note, f.W-4))}
 	if c.why != (lang.Text{}) {
 		foot[0] = f.Theme.Bad.Render("! " + f.T(c.why))
 	}
@@ -144,4 +144,10 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 	}
 	lines = append(lines, foot...)
 	return widget.Box(f.Inner(f.W, len(lines)+2), c.title, lines), nil
+}
+
+// Keys tick, and go on.
+func (c *Checks) Keys() (next Key, all []Key) {
+	next = Key{"enter", text.KeyOn}
+	return next, []Key{next, {"space", text.KeyTick}, Cancel, {"ctrl+a", text.KeyGroup}, Move}
 }

@@ -5,6 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting/lang"
 	"thuky/tui/text"
 	"thuky/tui/widget"
 )
@@ -22,6 +23,7 @@ type Confirm struct {
 	out    tea.Msg
 	opened time.Time
 	now    func() time.Time
+	leaf   int  // of a long one
 	passes bool // another key closes it, and goes to what lies under it
 	led    bool // the key for what comes next was pressed again
 	astray bool // another key came since: the Enter after it was not meant for this question either
@@ -43,6 +45,8 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 		return true, nil
 	case "f4", "ctrl+b": // which led here: only Enter decides, and it is said so
 		c.led = true
+	case "pgdown":
+		c.leaf++
 	case "enter":
 		if !c.astray && c.now().Sub(c.opened) >= Grace {
 			return true, c.out
@@ -69,28 +73,31 @@ func (c *Confirm) Above(above func(lines int) []string) *Confirm {
 	return c
 }
 
-// View draws the question and its two answers.
+// Keys are its two answers. Only Enter says yes: the key for what comes next has led here, and may be pressed once too often.
+func (c *Confirm) Keys() (next Key, all []Key) { return yesOrNo(c.yes) }
+
+func yesOrNo(yes string) (next Key, all []Key) {
+	return Key{Does: text.ConfirmLed.With(yes)}, []Key{{"enter", lang.Same(yes)}, {"esc", text.No}}
+}
+
+// View draws the question, leaf after leaf where it is long.
 func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
-	f = boxed(f, 76, f.H)
-	most := f.H - 4
-	lines := wrapped(c.lines, f.W-4)
-	if free := max(0, most-len(lines)); c.above != nil {
-		above := wrapped(c.above(free), f.W-4)
+	f = boxed(f, 78, f.H)
+	inner := f.Inner(f.W-4, f.H-3)
+	lines := wrapped(c.lines, inner.W)
+	if free := max(0, inner.H-len(lines)); c.above != nil {
+		above := wrapped(c.above(free), inner.W)
 		lines = append(above[:min(free, len(above))], lines...)
 	}
-	lines = widget.Styled(f.Theme.Text, lines)
-	if len(lines) > most { // the answers are always in sight
-		lines = append(lines[:max(0, most-1)], f.Theme.Dim.Render("…"))
-	}
+	lines, _ = widget.Leaf(f, widget.Styled(f.Theme.Text, lines), inner.H, c.leaf)
 	said := ""
 	if c.led {
-		said = f.Theme.Warn.Render(widget.Truncate(f.T(text.ConfirmLed, c.yes), f.W-4))
+		said = f.T(text.ConfirmLed, c.yes)
 	}
 	if c.astray {
-		said = f.Theme.Warn.Render(widget.Truncate(f.T(text.ConfirmAstray, c.yes), f.W-4))
+		said = f.T(text.ConfirmAstray, c.yes)
 	}
-	lines = append(lines, said, f.Theme.Key.Render("Enter")+" "+c.yes+"   "+f.Theme.Key.Render("Esc")+" "+f.T(text.No))
-	return widget.Box(f.Inner(f.W, min(f.H, len(lines)+2)), c.title, lines), nil
+	return widget.Box(f.Inner(f.W, len(lines)+3), c.title, append(lines, f.Cell(widget.Lacks, said))), nil
 }
 
 func wrapped(sentences []string, w int) []string {

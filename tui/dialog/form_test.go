@@ -84,7 +84,7 @@ func TestARefusalNamesWhatIsMissing(t *testing.T) {
 	s.That(it.Name == "Chào cờ" && it.Who == "Chủ trì" && it.Minutes == 10, "the item is %+v", it.NewItem)
 
 	s.Press("f8", "enter", "f8", "enter", "f6", "Số đơn vị là 5.", "ctrl+s")
-	s.Row("! ", text.Reason[lang.Vietnamese])
+	s.Row("│ ! ", text.Reason[lang.Vietnamese])
 }
 
 // Who has proposed a name is the one who is known where what was typed can be no other; anybody else is asked about, and stays as typed.

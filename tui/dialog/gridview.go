@@ -90,7 +90,7 @@ func (g *Grid) cursor(label, column, line int) *tea.Cursor {
 	return c
 }
 
-// foot says where the cursor is, what is wrong, and the keys.
+// foot says where the cursor is, and what is wrong.
 func (g *Grid) foot(f widget.Frame) []string {
 	where := g.sheet.Rows[g.row].Name + " · " + g.sheet.Cols[g.col].Name
 	foot := append([]string{""}, widget.Styled(f.Theme.Title, widget.Wrap(where, f.W-4))...)
@@ -100,5 +100,11 @@ func (g *Grid) foot(f widget.Frame) []string {
 	if g.leaving {
 		foot = append(foot, f.Theme.Warn.Render(f.T(text.FormLeave)))
 	}
-	return append(foot, widget.Styled(f.Theme.Dim, widget.Wrap(f.T(text.GridKeys), f.W-4))...)
+	return foot
+}
+
+// Keys are those of a spreadsheet.
+func (g *Grid) Keys() (next Key, all []Key) {
+	next = Key{"ctrl+s", text.KeySave}
+	return next, []Key{{"enter", text.Down}, Cancel, next, {"tab", text.KeyRight}, {"ctrl+v", text.KeyPaste}, {"delete", text.KeyEmpty}}
 }

@@ -38,6 +38,7 @@ type Pick struct {
 	members bool   // they are the options: a text that is none of them is asked about
 	doubted string // the text that was asked about
 	private bool
+	touched bool // something was typed, or the cursor moved
 }
 
 // NewPick makes a list to choose from. free, if not nil, makes something of a text that is none of the options.
@@ -53,6 +54,14 @@ func NewPick(title string, options []Option, free func(string) tea.Msg) *Pick {
 // OfMembers has a text asked about that names none of the members, who are the options.
 func (p *Pick) OfMembers() *Pick {
 	p.members = p.own > 0
+	return p
+}
+
+// Typed begins with what was typed before it was open.
+func (p *Pick) Typed(letters string) *Pick {
+	p.filter.set(letters)
+	p.touched = true
+	p.find()
 	return p
 }
 
@@ -160,13 +169,13 @@ func (p *Pick) Discreet() bool {
 // Update finds and chooses.
 func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 	key, ok := msg.(tea.KeyPressMsg)
-	if !ok {
+	if p.touched = true; !ok {
 		p.filter.update(msg)
 		p.find()
 		return false, nil
 	}
 	p.why = ""
-	page := max(1, f.H-8)
+	page := max(1, f.H-7)
 	switch key.String() {
 	case "esc":
 		return true, nil
@@ -229,51 +238,49 @@ func (o Option) row(w int) widget.Row {
 	return widget.Row{Cells: []string{widget.Spread(o.Label, detail, w)}, Dim: o.Why != ""}
 }
 
-// View draws the text typed, the options that match, and why the one under the cursor cannot be chosen.
-func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
-	const most, noted = 30, 2 // lines: more are scrolled; and of a note
-	notes := 0
-	if slices.ContainsFunc(p.options, func(o Option) bool { return o.Note != "" }) {
-		notes = noted
+// Keys has the key for what comes next choose as Enter does; but no member whom nobody has looked for: there it goes on without one.
+func (p *Pick) Keys() (next Key, all []Key) {
+	next = Key{"enter", text.KeyChoose}
+	all = []Key{next, Cancel, Move}
+	if p.members && !p.touched {
+		next = Key{"esc", text.KeyNobody}
 	}
-	f = boxed(f, 84, min(most, len(p.options)+7+notes))
-	inner := f.Inner(f.W-4, f.H-6-notes)
-	count := ""
-	if len(p.shown) > inner.H {
+	return next, all
+}
+
+// View draws the text typed, the options that match, and what is to be known of the one under the cursor.
+func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
+	const most = 30 // lines: more are scrolled
+	notes := 1
+	if slices.ContainsFunc(p.options, func(o Option) bool { return o.Note != "" || o.Why != "" }) {
+		notes = 2
+	}
+	f = boxed(f, 84, min(most, max(1, len(p.options))+5+notes))
+	inner := f.Inner(f.W-4, f.H-5-notes)
+	count := f.T(text.PickType)
+	if len(p.shown) > inner.H && p.touched {
 		count = f.T(text.PickCount, p.cursor+1, len(p.shown))
+	} else if p.filter.value() != "" {
+		count = ""
 	}
 	input, cursor := p.filter.view(inner.Inner(inner.W-2-ansi.StringWidth(count)-1, 1))
+	row := func(i int) widget.Row { return p.options[p.shown[i]].row(inner.W - 3) }
+	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, At: p.cursor}.Draw(inner)
+	said := widget.Faint.Say(f.T(text.PickNone))
+	switch {
+	case p.why != "":
+		said = widget.Bad.Say("! " + p.why)
+	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].Why != "":
+		said = widget.Lacks.Say("· " + p.options[p.shown[p.cursor]].Why)
+	case len(p.shown) > 0:
+		said = widget.Plain.Say(p.options[p.shown[p.cursor]].Note)
+	case p.free != nil && p.filter.value() != "":
+		said.Text = f.T(text.PickFree)
+	}
 	lines := []string{widget.Spread(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
-	list := widget.LongList(inner, []widget.Column{{}}, len(p.shown), func(row int) widget.Row { return p.options[p.shown[row]].row(inner.W - 2) }, p.cursor)
-	if len(p.shown) == 0 {
-		none := f.T(text.PickNone)
-		if p.free != nil && p.filter.value() != "" {
-			none = f.T(text.PickFree)
-		}
-		list = []string{f.Theme.Dim.Render(none)}
-	}
-	for len(list) < inner.H {
-		list = append(list, "")
-	}
-	lines = append(lines, list...)
-	var chosen Option
-	if len(p.shown) > 0 {
-		chosen = p.options[p.shown[p.cursor]]
-	}
-	foot := f.Theme.Dim.Render(f.T(text.PickKeys))
-	if p.why != "" {
-		foot = f.Theme.Bad.Render("! " + p.why)
-	} else if chosen.Why != "" {
-		foot = f.Theme.Warn.Render("· " + chosen.Why)
-	}
-	lines = append(lines, "")
-	if notes > 0 {
-		said := widget.Block(widget.Styled(f.Theme.Text, widget.Wrap(chosen.Note, inner.W)), inner.W, notes)
-		lines = append(lines, strings.Split(said, "\n")...)
-	}
-	lines = append(lines, foot)
+	lines = append(append(lines, list...), make([]string, max(0, inner.H-len(list))+1)...)
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
-	return widget.Box(f, p.title, lines), cursor
+	return widget.Box(f, p.title, append(lines, widget.Styled(f.Style(said.Tone), widget.FirstLines(said.Text, inner.W, notes))...)), cursor
 }

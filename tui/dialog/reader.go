@@ -1,7 +1,8 @@
 package dialog
 
 import (
-	"strings"
+	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -90,26 +91,36 @@ const readerWidth = 92
 
 // lines are those of the page, and for how many of them there is room.
 func (r *Reader) lines(f widget.Frame) (lines []string, room int) {
-	lines = r.pages[r.at].Build(f.Inner(f.W-4, f.H-4))
-	return lines, max(1, min(f.H-4, len(lines)))
+	lines = r.pages[r.at].Build(f.Inner(f.W-4, f.H-2))
+	if len(lines) <= f.H-2 {
+		return lines, len(lines)
+	}
+	return lines, max(1, f.H-3)
 }
 
 // View draws the lines from where it was scrolled to.
 func (r *Reader) View(f widget.Frame) (string, *tea.Cursor) {
 	f = boxed(f, readerWidth, f.H)
 	lines, room := r.lines(f)
-	from := min(r.from, len(lines)-room) // the window may have grown
-	foot := f.T(text.ReaderClose)
+	from, title := min(r.from, len(lines)-room), r.pages[r.at].Title // the window may have grown
+	if r.at > 0 {
+		title += fmt.Sprintf(" (%d/%d)", r.at, len(r.pages)-1)
+	}
+	shown := slices.Clone(lines[from : from+room])
 	if room < len(lines) {
-		foot = f.T(text.ReaderMore, from+1, from+room, len(lines))
+		shown = append(shown, widget.RuleRight(f.Inner(f.W-4, 1), "↑↓ "+f.T(text.LinesOf, from+1, from+room, len(lines))))
 	}
-	switch n := len(r.pages); {
-	case n > 1 && r.at == 0: // the last page is what is wanted in a hurry
-		_, last, _ := strings.Cut(r.pages[n-1].Title, " · ")
-		foot = "→ " + f.T(text.HandbookName) + " · ← " + last + " · " + foot
-	case n > 1:
-		foot = f.T(text.ReaderTurn, r.at, n-1) + " · " + foot
+	return widget.Box(f.Inner(f.W, len(shown)+2), title, shown), nil
+}
+
+// Keys close it, and turn its pages: the last one is what is wanted in a hurry.
+func (r *Reader) Keys() (next Key, all []Key) {
+	next = Key{"enter", text.KeyClose}
+	switch all = []Key{next, Close}; {
+	case len(r.pages) > 1 && r.at == 0:
+		return next, append(all, Key{"right", text.HandbookName}, Key{"left", text.KeyTrouble})
+	case len(r.pages) > 1:
+		return next, append(all, Key{"←→", text.KeyPages})
 	}
-	shown := append(append([]string{}, lines[from:from+room]...), "", f.Theme.Dim.Render(foot))
-	return widget.Box(f.Inner(f.W, len(shown)+2), r.pages[r.at].Title, shown), nil
+	return next, all
 }

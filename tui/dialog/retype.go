@@ -3,7 +3,6 @@ package dialog
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/text"
 	"thuky/tui/widget"
 )
 
@@ -53,7 +52,7 @@ func (r *Retype) View(f widget.Frame) (string, *tea.Cursor) {
 	inner := f.Inner(f.W-4, f.H)
 	lines := widget.Styled(f.Theme.Text, wrapped(r.lines, inner.W))
 	lines = append(append(lines, ""), widget.Styled(f.Theme.Strong, widget.Wrap(r.prompt, inner.W))...)
-	foot := []string{"", f.Theme.Key.Render("Enter") + " " + r.yes + "   " + f.Theme.Key.Render("Esc") + " " + f.T(text.No)}
+	foot := []string{""}
 	if r.said {
 		foot[0] = f.Theme.Bad.Render("! " + r.wrong)
 	}
@@ -66,3 +65,6 @@ func (r *Retype) View(f widget.Frame) (string, *tea.Cursor) {
 	lines = append(append(lines, f.Theme.Key.Render("› ")+input[0]), foot...)
 	return widget.Box(f.Inner(f.W, len(lines)+2), r.title, lines), cursor
 }
+
+// Keys are those of a question.
+func (r *Retype) Keys() (next Key, all []Key) { return yesOrNo(r.yes) }

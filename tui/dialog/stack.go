@@ -73,10 +73,7 @@ func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
 // done; left says that nothing was decided in it.
 func (s *Stack) Take(f widget.Frame, msg tea.Msg, do func(answer tea.Msg, left bool) tea.Cmd) tea.Cmd {
 	top := s.Top()
-	if msg = meant(top, msg); msg == nil {
-		return nil
-	}
-	done, answer := top.Update(f, msg)
+	done, answer := top.Update(f, meant(top, msg))
 	if !done {
 		return do(answer, false)
 	}
@@ -117,23 +114,12 @@ func (s *Stack) Left() (key string) {
 	return key
 }
 
-// meant is what the key for what comes next means in a dialog: to save it, or to leave a form in which nothing has changed.
+// meant is what the key for what comes next means in a dialog.
 func meant(d Dialog, msg tea.Msg) tea.Msg {
-	key, ok := msg.(tea.KeyPressMsg)
-	if !ok || key.String() != "f4" && key.String() != "ctrl+b" {
-		return msg
-	}
-	switch d := d.(type) {
-	case *Form:
-		if d.Leaving() { // it waits for an answer to whether what was typed may go
-			return nil
+	if key, ok := msg.(tea.KeyPressMsg); ok && (key.String() == "f4" || key.String() == "ctrl+b") {
+		if next, _ := d.Keys(); next.Name != "" {
+			return next.press()
 		}
-		if d.Idle() {
-			return tea.KeyPressMsg{Code: tea.KeyEscape}
-		}
-		return save
 	}
 	return msg
 }
-
-var save = tea.KeyPressMsg{Code: 's', Mod: tea.ModCtrl}

@@ -78,7 +78,7 @@ func TestWhatIsRefusedIsGivenBack(t *testing.T) {
 	}
 }
 
-// The key for what comes next saves a form, leaves one in which nothing has changed, and answers no question of its own.
+// The key for what comes next saves a form, also one that asks whether to leave it, and leaves one in which nothing has changed.
 func TestWhatComesNextInAForm(t *testing.T) {
 	t.Parallel()
 	var s Stack
@@ -91,7 +91,7 @@ func TestWhatComesNextInAForm(t *testing.T) {
 		t.Errorf("a form answers %v", got)
 	}
 	s.Open(asks(""))
-	if got := answers(&s, letter, escKey, onward); got != nil || s.Top() == nil {
+	if got := answers(&s, letter, escKey, onward); got != "x" || s.Top() != nil {
 		t.Errorf("a form that asks whether to leave it answers %v", got)
 	}
 }

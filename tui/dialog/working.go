@@ -3,6 +3,7 @@ package dialog
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting/lang"
 	"thuky/tui/widget"
 )
 
@@ -21,3 +22,6 @@ func (w *Working) View(f widget.Frame) (string, *tea.Cursor) {
 	f = boxed(f, 60, 3)
 	return widget.Box(f, w.title, []string{f.Theme.Warn.Render(w.what)}), nil
 }
+
+// Keys are none.
+func (w *Working) Keys() (next Key, all []Key) { return Key{Does: lang.Same(w.what)}, nil }

@@ -54,7 +54,7 @@ func (n narrator) scene(s Scene) Picture {
 	switch s.Kind {
 	case Item:
 		it := n.M.RunningItem()
-		return Picture{State: "item", About: n.place(it), Words: it.Name, Then: []string{it.Who}}
+		return Picture{State: "item", About: n.T(text.HallItem, it.Number, n.M.LastNumber()), Words: it.Name, Then: []string{it.Who}}
 	case Roll:
 		return n.roll()
 	case Speaker:
@@ -85,16 +85,6 @@ func (n narrator) scene(s Scene) Picture {
 		return n.pause()
 	}
 	return n.title()
-}
-
-// place says which item it is, of as many as the last one's number says: one that was inserted is 4a.
-func (n narrator) place(it *meeting.Item) string {
-	last := 0
-	for _, x := range n.M.Items {
-		number, _ := strconv.Atoi(x.Number) // nothing of 4a
-		last = max(last, number)
-	}
-	return n.T(text.HallItem, it.Number, last)
 }
 
 func (n narrator) title() Picture {

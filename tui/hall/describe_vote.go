@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/tally"
 	"thuky/tui/text"
+	"thuky/tui/widget"
 )
 
 // nominees are those who stand for a title. Who has withdrawn, or may not stand, and why, is not for the hall.
@@ -132,7 +133,7 @@ func rows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) (out []Ro
 	for _, x := range names {
 		row := Row{Name: x.Name}
 		if !r.Uncounted() {
-			row.Value, row.Bar = strconv.Itoa(x.Agree), Bar{x.Agree, x.Needed, most}
+			row.Value, row.Bar = strconv.Itoa(x.Agree), widget.Bar{Votes: x.Agree, Need: x.Needed, Of: most}
 		}
 		switch declared := r.State == meeting.Declared; {
 		case !declared && x.Passes:
@@ -145,6 +146,7 @@ func rows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) (out []Ro
 		case len(Winners(r)) > 0:
 			row.Tone = Faint
 		}
+		row.Bar.Good = row.Tone == Good
 		out = append(out, row)
 	}
 	return out

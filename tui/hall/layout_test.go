@@ -58,7 +58,7 @@ func TestWhatIsLargestIsWholeInEveryWindow(t *testing.T) {
 			p.Words = strings.Join(largest, " ")
 		default:
 			for i, name := range largest {
-				p.Rows = append(p.Rows, Row{Mark: fmt.Sprint(i), Name: name, Value: fmt.Sprint(i), Bar: Bar{i, 7, 15}})
+				p.Rows = append(p.Rows, Row{Mark: fmt.Sprint(i), Name: name, Value: fmt.Sprint(i), Bar: widget.Bar{Votes: i, Need: 7, Of: 15}})
 			}
 		}
 		lines := Draw(f, p, 0)
@@ -88,7 +88,7 @@ func TestALongCountShowsWhoLeadsAndNothingMovesWithAFigureMore(t *testing.T) {
 	count := func(votes int) Picture {
 		p := Picture{State: "counting", About: "Cờ thi đua", Then: []string{"Đã kiểm 12 trên 13 phiếu"}}
 		for i := range 9 {
-			p.Rows = append(p.Rows, Row{Name: fmt.Sprintf("Phòng %c", 'A'+i), Value: fmt.Sprint(i), Bar: Bar{i, 7, 13}})
+			p.Rows = append(p.Rows, Row{Name: fmt.Sprintf("Phòng %c", 'A'+i), Value: fmt.Sprint(i), Bar: widget.Bar{Votes: i, Need: 7, Of: 13}})
 		}
 		p.Rows[8].Value, p.Rows[8].Bar.Votes = fmt.Sprint(votes), votes
 		return p

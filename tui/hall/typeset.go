@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/tui/hall/letters"
+	"thuky/tui/widget"
 )
 
 // Texts are set in lines, and lines in blocks. All measures are dots: a cell has two above each other, and two beside each other where the
@@ -23,7 +24,7 @@ type run struct {
 	drawn        bool
 	x            int
 	tone         Tone
-	bar          Bar // in the place of a text
+	bar          widget.Bar // in the place of a text
 }
 
 // line is what stands on one baseline.

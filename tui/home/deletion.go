@@ -28,7 +28,7 @@ func (l *List) deleteAction(c *screen.Context) screen.Action {
 // readDoomed reads the meeting under the cursor, to say what would be lost with it. What cannot be read is not deleted: nobody could
 // say what it is.
 func (l *List) readDoomed() tea.Cmd {
-	records, id := l.records, l.Meetings[l.at].ID
+	records, id := l.records, l.shown[l.at].ID
 	return func() tea.Msg {
 		m, err := Fold(records, id)
 		return screen.Reply{Do: func(c *screen.Context) tea.Msg {
@@ -89,7 +89,7 @@ func (l *List) deleted(f widget.Frame, id, title, backup string, err error) dial
 	if backup == "" {
 		return dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))
 	}
-	l.Meetings = slices.DeleteFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id })
+	l.set(slices.DeleteFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }))
 	l.at = min(l.at, len(l.Meetings)+1)
 	archive := id + ".jsonl"
 	said := []string{

@@ -28,17 +28,17 @@ func TestAMeetingIsDeletedByItsNameAfterABackup(t *testing.T) {
 	s.That(slices.Equal(s.Ids(), []string{"2019-thu", "2021-thu"}) && slices.Equal(s.Desk.Backups, []string{"deleting"}), "%v is left, backups %v", s.Ids(), s.Desk.Backups)
 	s.Press("esc")
 	s.WantNot("Hội nghị tổng kết thi đua năm 2020")
-	s.Row("Hội nghị tổng kết thi đua năm 2021", "▸")
+	s.Row("Hội nghị tổng kết thi đua năm 2019", "▸")
 }
 
 func TestTheClustersNameWillDo(t *testing.T) {
 	s := story.On(t, story.Years()).Press("delete", "cụm thi đua số 1", "enter", "esc")
-	s.That(slices.Equal(s.Ids(), []string{"2020-thu", "2021-thu"}), "%v is left", s.Ids())
+	s.That(slices.Equal(s.Ids(), []string{"2019-thu", "2020-thu"}), "%v is left", s.Ids())
 }
 
 func TestADeletionIsLeft(t *testing.T) {
 	s := story.On(t, story.Years()).Press("delete", "Cụm thi đua số 1", "esc")
-	s.Says(text.HomeChoose)
+	s.Says(text.HomeMotto)
 	s.That(len(s.Ids()) == 3, "%v is left", s.Ids())
 }
 
@@ -89,7 +89,7 @@ func TestAQuestionThatComesTooLateIsNotAsked(t *testing.T) {
 
 func TestWhatCannotBeReadIsNotDeleted(t *testing.T) {
 	s := story.On(t, story.Years())
-	s.Desk.Records["2019-thu"][0].Kind = "created/9"
+	s.Desk.Records["2021-thu"][0].Kind = "created/9"
 	s.Press("delete")
 	s.Says(text.Failed)
 	s.That(len(s.Ids()) == 3, "%v is left", s.Ids())

@@ -31,7 +31,7 @@ func TestTheDemoCanBeLeftForOnesOwnMeetings(t *testing.T) {
 		s.Want(story.Cut(text.QuitDemo[lang.Vietnamese], 40))
 		s.Press("esc")
 		s.Find("danh sach hoi nghi")
-		s.Says(text.HomeInDemo)
+		s.Want(story.Cut(text.HomeInDemo[lang.Vietnamese], 30))
 		s.Want("‹ " + text.Capital(text.HomeOwn[lang.Vietnamese]))
 		s.WantNot(text.HomeDemo[lang.Vietnamese])
 		s.Press(keys...)
@@ -50,7 +50,7 @@ func leftForOwn(s *story.Story) {
 
 func TestTheMeetingInProgressOpensByItself(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5), story.Unnamed)
-	s.Want("▶ Ổn định tổ chức, điểm danh")
+	s.Want("▶ 1 · Ổn định")
 }
 
 func TestTheListShowsWhatThereIs(t *testing.T) {
@@ -58,20 +58,21 @@ func TestTheListShowsWhatThereIs(t *testing.T) {
 	s.Desk.Held(t, "2021-a", s.Watch, story.Begun(5, 5)...)
 	s.Desk.Held(t, "2021-b", s.Watch, story.Begun(6, 6)...)
 	s.Restart(story.Unnamed) // two are in progress: none is opened by itself
-	s.Row(text.HomeUnits.In(lang.Vietnamese, 13), "2020", text.States["planned"][lang.Vietnamese])
-	s.Row(text.HomeUnits.In(lang.Vietnamese, 6), text.States["running"][lang.Vietnamese])
-	s.Press("down", "down", "enter")
-	s.Want("▶ Ổn định tổ chức, điểm danh")
+	s.Row("▸", text.States["running"][lang.Vietnamese])
+	s.Says(text.HomeUnits, 6)
+	s.Row("hôm nay, 14:00", text.States["planned"][lang.Vietnamese])
+	s.Press("enter")
+	s.Want("▶ 1 · Ổn định")
 	s.Find("danh sach hoi nghi")
-	s.Says(text.HomeChoose)
-	s.Press("up", "up", "up", "enter")
+	s.Says(text.HomeMotto)
+	s.Press("down", "down", "enter")
 	s.Says(text.MeetingOpen)
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+c")
 	s.That(s.Ended(), "it goes on")
 }
 
-// A secretary of two bodies is told whose meeting she is about to open; one of a single body knows.
+// A secretary of two bodies is told whose meeting she is about to open.
 func TestTheListTellsWhoseMeetingItIs(t *testing.T) {
 	of := func(body string) []meeting.Body {
 		made := story.Conference(5)
@@ -80,15 +81,13 @@ func TestTheListTellsWhoseMeetingItIs(t *testing.T) {
 	}
 	s := story.On(t, of("Chi bộ 1"), story.Unnamed)
 	s.Desk.Held(t, "2021-mot", s.Watch, of("Chi bộ 1")...)
-	s.Restart(story.Unnamed)
-	s.WantNot("Chi bộ")
 	s.Desk.Held(t, "2021-hai", s.Watch, of("Chi bộ 2")...)
 	s.Restart(story.Unnamed)
 	s.Press("home")
-	s.Want("Chi bộ 1")
-	s.Press("down", "down")
 	s.Want("Chi bộ 2")
-	s.WantNot("Chi bộ 1")
+	s.Press("down", "down")
+	s.Want("Chi bộ 1")
+	s.WantNot("Chi bộ 2")
 }
 
 func TestQuittingAsksWhereAMeetingIsOpen(t *testing.T) {
@@ -115,12 +114,12 @@ func TestOneDamagedMeetingDoesNotStopTheOthers(t *testing.T) {
 	s.Desk.Held(t, "2019-thu", s.Watch, story.Created(6)...)
 	s.Desk.Records["2019-thu"][0].Kind = "created/2" // as a record is of which something has changed
 	s.Restart(story.Unnamed)
-	s.Want("2019-thu", "5 đơn vị")
+	s.Want("2019-thu", "năm 2020")
 	s.Row("2019-thu", text.States["unreadable"][lang.Vietnamese])
 	find2019(s)
 	s.Says(text.Failed)
 	s.Press("esc")
-	s.Says(text.HomeChoose)
+	s.Says(text.HomeMotto)
 }
 
 // find2019 opens the meeting of 2019, wherever it stands in the list.

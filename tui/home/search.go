@@ -139,7 +139,7 @@ func (s *search) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 		s.filter()
 		return false, nil
 	}
-	page := max(1, f.H-11)
+	page := max(1, f.H-8)
 	to := func(at int) { s.at = min(max(0, at), max(0, len(s.shown)-1)) }
 	switch key.String() {
 	case "esc":
@@ -181,38 +181,30 @@ func (s *search) choose(f widget.Frame) tea.Msg {
 	return Open{ID: x.in.id, Over: s, Found: x.Finding}
 }
 
+// Keys open what is under the cursor.
+func (s *search) Keys() (next dialog.Key, all []dialog.Key) {
+	next = dialog.Key{Name: "enter", Does: text.HomeOpen}
+	if x, ok := s.under(); ok && x.Kind == meeting.FoundUnit {
+		next.Does = text.KeyYears
+	}
+	return next, []dialog.Key{next, dialog.Close, dialog.Move}
+}
+
 // View draws what answers the query, a row each, and the whole of what is under the cursor.
 func (s *search) View(f widget.Frame) (string, *tea.Cursor) {
-	box := f.Inner(min(130, f.W-2), f.H-1)
+	box := f.Inner(min(130, f.W-2), f.H)
 	in := box.Inner(box.W-4, box.H-2)
 	input, cursor := s.find.View(in.Inner(in.W-2, 1))
-	lines := []string{f.Theme.Key.Render("› ") + input, s.state(in), ""}
-	keys := text.SearchKeys
-	if x, ok := s.under(); ok && x.Kind == meeting.FoundUnit {
-		keys = text.SearchKeysUnit
-	}
-	foot := []string{"", f.Theme.Dim.Render(widget.Fit(f.T(keys), in.W))}
-	detail := s.detail(in)
-	room := max(1, in.H-len(lines)-len(foot)-len(detail))
-	from, result := 16, 18
-	if in.W > 100 {
-		from, result = 28, 24
-	}
-	cols := []widget.Column{
-		{Head: f.T(text.SearchColYear), Width: 4},
-		{Head: f.T(text.SearchColFrom), Width: from},
-		{Head: f.T(text.SearchColWhat)},
-		{Head: f.T(text.SearchColResult), Width: result},
-	}
-	list := widget.LongList(in.Inner(in.W, room), cols, len(s.shown), func(i int) widget.Row { return s.row(f, s.found[s.shown[i]]) }, s.at)
-	for len(list) < room {
-		list = append(list, "")
-	}
-	lines = append(append(append(lines, list...), detail...), foot...)
+	lines, detail := []string{f.Theme.Key.Render("› ") + input, s.state(in), ""}, s.detail(in)
+	room := max(1, in.H-len(lines)-len(detail))
+	list := widget.Table{
+		Columns: []widget.Column{{Width: 4}, {Width: max(16, in.W/5)}, {}, {Width: max(18, in.W/5)}},
+		Len:     len(s.shown), Row: func(i int) widget.Row { return s.row(f, s.found[s.shown[i]]) }, At: s.at,
+	}.Draw(in.Inner(in.W, room))
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
-	return widget.Box(box, f.T(text.SearchName), lines), cursor
+	return widget.Box(box, f.T(text.SearchName), slices.Concat(lines, list, make([]string, room-len(list)), detail)), cursor
 }
 
 // state says how many were found, or how far the reading is.

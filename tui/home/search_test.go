@@ -13,10 +13,10 @@ func TestOneSearchFindsInEveryYear(t *testing.T) {
 	s := story.On(t, story.Years()).Press("ctrl+f")
 	s.Want(story.Cut(text.SearchHint[lang.Vietnamese], 20))
 	s.Type("thanh tra co thi dua nganh")
-	s.Row("2020 Cụm thi đua số 1 Thanh tra Bộ · Cờ thi đua Ngành", text.Outcomes["proposed"][lang.Vietnamese])
-	s.Row("2019 Cụm thi đua số 1 Thanh tra Bộ · Cờ thi đua Ngành", text.Outcomes["not-proposed"][lang.Vietnamese])
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+	s.Row("2019 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["not-proposed"][lang.Vietnamese])
 	s.Press("ctrl+u", "co thi dua nganh 2019 to chuc")
-	s.Row("2019 Cụm thi đua số 1 Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s.Row("2019 Cụm thi đua số 1  Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
 	s.WantNot("2020 Cụm")
 	s.Press("ctrl+u", "quy che cham diem")
 	s.Row("Rà soát quy chế chấm điểm", text.Outcomes["done"][lang.Vietnamese])
@@ -27,7 +27,7 @@ func TestOneSearchFindsInEveryYear(t *testing.T) {
 	s.Press("ctrl+u", "xqz")
 	s.Says(text.SearchCount, 0, 3)
 	s.Press("enter", "esc")
-	s.Says(text.HomeChoose)
+	s.Says(text.HomeMotto)
 }
 
 // What became of something is found by its words too.
@@ -35,21 +35,22 @@ func TestItIsFoundByWhatBecameOfIt(t *testing.T) {
 	s := story.On(t, story.Years()).Press("ctrl+f", "xin rut")
 	s.Row("Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
 	s.Press("ctrl+u", "de nghi tang 2020")
-	s.Row("2020 Cụm thi đua số 1 Thanh tra Bộ · Cờ thi đua Ngành", text.Outcomes["proposed"][lang.Vietnamese])
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
 }
 
 func TestWhatIsFoundIsOpenedWhereItStands(t *testing.T) {
 	s := story.On(t, story.Years()).Press("ctrl+f", "2019 thanh tra co thi dua", "enter")
-	s.Want("Hội nghị tổng kết thi đua năm 2019", "[Cờ thi đua Ngành]")
+	s.Want("Hội nghị tổng kết thi đua năm 2019")
+	s.Part("Cờ thi đua Ngành")
 	s.Row("Vụ Tổ chức cán bộ", text.Standings["withdrawn"][lang.Vietnamese])
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "quy che cham diem", "enter")
-	s.Want("[" + text.DirectivesSection[lang.Vietnamese] + "]")
-	s.Row("▸  1", "Rà soát quy chế chấm điểm")
+	s.Part(text.DirectivesSection[lang.Vietnamese])
+	s.Row("▸ ", "Rà soát quy chế chấm điểm")
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "phong tong hop", "enter")
-	s.Want("[" + text.RegisterSection[lang.Vietnamese] + "]")
-	s.Row("▸   2", "Phòng Tổng hợp")
+	s.Part(text.RegisterSection[lang.Vietnamese])
+	s.Row("▸  2", "Phòng Tổng hợp")
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "tran thi hoa", "enter")
 	s.Row("▸  4", "Thanh tra Bộ")
@@ -87,7 +88,7 @@ func TestAUnitIsFollowedOverTheYears(t *testing.T) {
 // a list and is said to have been called otherwise.
 func TestARenamedUnitHasItsEarlierYears(t *testing.T) {
 	s := story.On(t, story.Years())
-	s.Press("end", "up", "up", "up", "up", "up", "enter") // 2021
+	s.Press("enter") // 2021
 	s.Press("2", "down", "down", "down", "ctrl+e")
 	s.First()
 	s.Press("Thanh tra Bộ Tư pháp", "ctrl+s", "up", "ctrl+e")
@@ -112,7 +113,7 @@ func TestASearchIsThereBeforeEverythingIsRead(t *testing.T) {
 	s.Type("thanh tra bo")
 	s.Step()
 	s.Says(text.SearchReading, 2, 3)
-	s.Row("2021 Cụm thi đua số 1 Thanh tra Bộ", "▸")
+	s.Row("2021 Cụm thi đua số 1  Thanh tra Bộ", "▸")
 	s.WantNot("2020 Cụm")
 	s.Press("enter") // the history is as long as what has been read
 	s.Want("2021 · Hội nghị")
@@ -120,10 +121,10 @@ func TestASearchIsThereBeforeEverythingIsRead(t *testing.T) {
 	s.Step()
 	s.Want("2020 · Hội nghị")
 	s.Press("esc", "down")
-	s.Row("2020 Cụm thi đua số 1 Thanh tra Bộ", "▸")
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸")
 	s.Release()
 	s.Says(text.SearchCount, 15, 3)
-	s.Row("2020 Cụm thi đua số 1 Thanh tra Bộ", "▸") // where it was
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸") // where it was
 }
 
 func TestASearchThatIsLeftReadsNoFurther(t *testing.T) {
@@ -131,7 +132,7 @@ func TestASearchThatIsLeftReadsNoFurther(t *testing.T) {
 	s.Hold()
 	s.Press("ctrl+f", "esc")
 	s.Step()
-	s.Says(text.HomeChoose)
+	s.Says(text.HomeMotto)
 	s.That(!s.Step(), "it reads on")
 }
 
@@ -140,7 +141,7 @@ func TestASearchGoesPastWhatCannotBeRead(t *testing.T) {
 	s.Desk.Records["2020-thu"][0].Kind = "created/9"
 	s.Press("ctrl+f", "thanh tra bo")
 	s.Says(text.SearchUnread, 1)
-	s.Row("2019 Cụm thi đua số 1 Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
+	s.Row("2019 Cụm thi đua số 1  Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
 }
 
 func TestWithoutAMeetingThereIsNothingToSearchOrDelete(t *testing.T) {

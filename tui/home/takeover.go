@@ -74,5 +74,5 @@ func (l *List) taken(c *screen.Context, id string, m *meeting.Meeting, err error
 		return dialog.NewConfirm(c.Clock, c.T(text.GoOnTitle), lines, c.T(text.GoOnHere), on)
 	}
 	lines = append(lines, c.T(text.TakenOver, last.Seq, last.Hash.Fingerprint()), "", c.T(text.TakenOverNext))
-	return dialog.NewConfirm(c.Clock, c.T(text.TakenOverTitle), lines, c.T(text.HomeAfter), l.follow(id, c.NewID))
+	return dialog.NewConfirm(c.Clock, c.T(text.TakenOverTitle), lines, c.T(text.AfterName), l.follow(id, c.NewID))
 }

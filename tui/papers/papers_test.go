@@ -21,7 +21,7 @@ func TestPapersComeInSets(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	s.Desk.MorePapers = []string{"invitation", "draft", "news"}
 	s.Press("f7")
-	s.Want("▸ In trước hội nghị", "1 loại văn bản │", "Giấy mời", "+ Bổ sung: chưa có thư ký")
+	s.Want("▸ In trước hội nghị", "1 loại văn bản  │", "Giấy mời", "+ Bổ sung: chưa có thư ký")
 	s.Unchanged(func() { s.Press("enter") })
 	s.That(strings.Join(s.Desk.Wanted, " ") == "invitation ballot docx pdf", "wanted was %v", s.Desk.Wanted)
 	s.Press("esc", "1", "enter", "f8", "enter", "f7")

@@ -12,10 +12,10 @@ import (
 
 func TestTheAgendaRunsItemAfterItem(t *testing.T) {
 	s := story.On(t, story.Created(5))
-	s.Says(text.NotBegun)
+	s.Want("Chưa khai mạc")
 	s.Press("enter")
 	s.That(s.M().RunningItem().ID == story.Item(1), "the first item does not run")
-	s.Row("▶ "+"Ổn định", "14:00")
+	s.Row("▶  1 Ổn định", "14:00")
 	s.Press("enter", "enter") // it is finished, the cursor goes on to the next, that begins
 	m := s.M()
 	s.That(m.RunningItem().ID == story.Item(2) && m.Item(story.Item(1)).State() == meeting.ItemDone, "the second item does not run alone")
@@ -26,12 +26,12 @@ func TestTheAgendaRunsItemAfterItem(t *testing.T) {
 	s.Press("enter")
 	m = s.M()
 	s.That(m.RunningItem().ID == story.Item(1) && len(m.Item(story.Item(1)).Spans) == 2, "the first item was not begun again")
-	s.Row("✓ Báo cáo", "14:0")
+	s.Row("✓  2 Báo cáo", "14:0")
 }
 
 func TestTheDelayIsToldInWords(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("enter")
-	s.Says(text.OnTime)
+	s.WantNot("chậm")
 	s.WaitMinutes(25) // 15 more than planned
 	s.Press("down")
 	s.Says(text.Late, "15 phút")
@@ -44,7 +44,7 @@ func TestTheDelayIsToldInWords(t *testing.T) {
 	s.Row("Thảo luận", "–")
 	s.Press("up")
 	s.Want("hết giờ")
-	s.Says(text.Early, "34 phút")
+	s.WantNot("chậm")
 }
 
 func TestTheAgendaIsReorderedAndChanged(t *testing.T) {
@@ -104,7 +104,8 @@ func TestAnItemThatIsOverIsNotSkipped(t *testing.T) {
 // A meeting whose date is not today's is not said to be thousands of hours late: its date is told, which may be mistyped.
 func TestAMistypedDateIsSeen(t *testing.T) {
 	s := story.On(t, story.With(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(-1, 0, 0) }))
-	s.Says(text.OtherDay, "18/12/2019")
+	s.Want("14:00 18/12/2019")
+	s.Press("enter").Says(text.OtherDay, "18/12/2019")
 	s.WantNot("giờ 0", "chậm")
 }
 

@@ -13,8 +13,10 @@ import (
 
 func TestUnitsAreTickedAndTheQuorumFollows(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2")
-	quorum := func(present int) string { return text.QuorumLine.In(lang.Vietnamese, present, 5, 4, "2/3") }
-	s.Want(quorum(0)+text.QuorumMissing.In(lang.Vietnamese, 4), "✗")
+	quorum := func(present int) string {
+		return text.QuorumLine.In(lang.Vietnamese, present, 5) + "   cần 4 (2/3)   "
+	}
+	s.Want(quorum(0) + text.QuorumMissing.In(lang.Vietnamese, 4))
 	s.Press("space", "space", "space") // each goes on to the next unit
 	s.Want(quorum(3) + text.QuorumMissing.In(lang.Vietnamese, 1))
 	s.Press("ctrl+a")

@@ -98,7 +98,7 @@ func Begin(f widget.Frame, b Beginning, now time.Time, done func(Make) tea.Msg) 
 			return nil, err
 		}
 		return done(Make{Bodies: bodies, Asks: b.Asks, Then: b.Then}), nil
-	})
+	}).Needed()
 }
 
 // questions are about who meets, what the meeting is called, and when and where it is.

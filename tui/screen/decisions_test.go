@@ -69,7 +69,7 @@ func TestADecisionIsGivenToWhoCarriesItOut(t *testing.T) {
 	s.Fill("", "Thanh tra Bộ")
 	s.Explains(meeting.ErrEmpty)
 	s.Fill("Văn phòng Bộ", "Thanh tra Bộ", "31/3")
-	s.Row("Mua hai máy tính", "→ Văn phòng Bộ")
+	s.Want("Mua hai máy tính", "→ Văn phòng Bộ")
 	s.Press("ctrl+e")
 	s.Fill("Mua ba máy tính.")
 	s.Minute("Mua ba máy tính. Thực hiện: Văn phòng Bộ; phối hợp: Thanh tra Bộ; thời hạn: ngày 31 tháng 3 năm 2021.")
@@ -158,7 +158,7 @@ func TestATaskIsGivenUnderTheWordsOfItsDecision(t *testing.T) {
 	s.Press("enter")
 	s.Row("│ Thay máy chiếu", "Thay máy chiếu ở Hội trường.")
 	s.Press("thanh tra", "ctrl+s")
-	s.Want("Thay máy chiếu ở Hội trường. → Thanh tra Bộ")
+	s.Want("Thay máy chiếu ở Hội trường.", "→ Thanh tra Bộ")
 }
 
 // An action has who helps its owner as a decision's task does, and the papers name both.

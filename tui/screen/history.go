@@ -161,7 +161,7 @@ func (h *History) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 
 // View draws the list, and all that is known of the row under the cursor.
 func (h *History) View(f widget.Frame) (string, *tea.Cursor) {
-	box := f.Inner(f.W-2, f.H-1)
+	box := f.Inner(f.W-2, f.H)
 	in := box.Inner(box.W-4, box.H-2)
 	input, cursor := h.find.View(in.Inner(in.W-2, 1))
 	group, count := f.Theme.Tab.Render(text.Capital(f.T(h.groups[h.group]))), f.T(text.HistoryCount, len(h.shown), len(h.rows))
@@ -170,19 +170,24 @@ func (h *History) View(f widget.Frame) (string, *tea.Cursor) {
 		f.Theme.Key.Render("◂ ▸ ") + group + f.Theme.Dim.Render("  "+count),
 		"",
 	}
-	foot := []string{"", f.Theme.Dim.Render(f.T(text.HistoryKeys))}
 	detail := h.detail(in)
-	room := max(1, in.H-len(lines)-len(foot)-len(detail))
+	room := max(1, in.H-len(lines)-len(detail))
 	cols := []widget.Column{{Width: len(strconv.Itoa(len(h.rows))), Right: true}, {Width: text.HourWidth(f.Locale)}, {}}
-	list := widget.LongList(in.Inner(in.W, room), cols, len(h.shown), func(i int) widget.Row { return h.row(f, h.rows[h.shown[i]]) }, h.at)
+	row := func(i int) widget.Row { return h.row(f, h.rows[h.shown[i]]) }
+	list := widget.Table{Columns: cols, Len: len(h.shown), Row: row, At: h.at}.Draw(in.Inner(in.W, room))
 	for len(list) < room {
 		list = append(list, "")
 	}
-	lines = append(append(append(lines, list...), detail...), foot...)
+	lines = slices.Concat(lines, list, detail)
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
 	return widget.Box(box, f.T(text.HistoryName), lines), cursor
+}
+
+// Keys read an event whole, and choose the kind.
+func (h *History) Keys() (next dialog.Key, all []dialog.Key) {
+	return dialog.Close, []dialog.Key{{Name: "enter", Does: text.KeyWhole}, dialog.Close, {Name: "←→", Does: text.KeyKind}, dialog.Move}
 }
 
 func (h *History) row(f widget.Frame, r row) widget.Row {

@@ -71,7 +71,7 @@ func TestTheHistoryKeepsSecrets(t *testing.T) {
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
 	s := story.On(t, sealed).Press("f3")
 	s.Want("ghi phiếu 1")
-	s.WantNot("✓")
+	s.WantNot("· ✓")
 
 	note := "Ồn ào, khó nghe"
 	s = story.On(t, append(story.Counting(5, 5, 3, "aa-"), meeting.ItemNoted{Item: story.Item(1), Note: note})).Press("f3")
@@ -82,7 +82,7 @@ func TestTheHistoryKeepsSecrets(t *testing.T) {
 	s.WantNot(note, "✓", "ghi diễn biến") // it opens under the room view
 	s.Press("f9")
 	s.Want("ghi diễn biến")
-	s.WantNot(note, "✓")
+	s.WantNot(note, "· ✓")
 }
 
 // Nothing in the Vietnamese history is English.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
-	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
@@ -31,6 +30,7 @@ type drawn struct {
 	kind, doc int // what there is of it
 	docs      []paper.Document
 	lines     []string
+	high      int // of which so many are seen at once
 }
 
 // Refresh has nothing to do: what is shown is made when it is wanted, see look.
@@ -54,9 +54,17 @@ func (s *Minutes) look(c *Context) {
 	if doc < 0 || doc >= len(d.docs) {
 		doc = len(d.docs) - 1
 	}
-	if d.lines == nil || d.frame != c.Frame || d.doc != doc {
-		d.frame, d.doc, d.lines = c.Frame, doc, page(c.Frame, d.docs[doc])
+	if d.doc != doc {
+		d.doc, d.lines = doc, nil
 	}
+}
+
+// in are the lines of the document in the room there is.
+func (d *drawn) in(f widget.Frame) []string {
+	if d.high, f.H = f.H-1, 0; d.lines == nil || d.frame != f {
+		d.frame, d.lines = f, page(f.Inner(f.W-2, 0), d.docs[d.doc])
+	}
+	return d.lines
 }
 
 // turn goes to the document after the one shown, or before it; after the last come the minutes again.
@@ -103,11 +111,11 @@ type Printed struct{}
 func (s *Minutes) Actions(c *Context) []Action {
 	step := func(key string, name lang.Text, by int) Action {
 		return Action{Keys: []string{key}, Name: name, Quiet: true, Do: func() tea.Msg {
-			s.from = max(0, s.first(c)+by)
+			s.from = max(0, s.first()+by)
 			return nil
 		}}
 	}
-	page := max(1, c.H-2)
+	page := max(1, c.H-5)
 	turn := func(key string, name lang.Text, by int) Action {
 		return Action{Keys: []string{key}, Name: name, Do: func() tea.Msg { s.turn(c, by); return nil }}
 	}
@@ -120,285 +128,47 @@ func (s *Minutes) Actions(c *Context) []Action {
 }
 
 // first is the first line that is shown.
-func (s *Minutes) first(c *Context) int {
-	s.look(c)
-	return min(s.from, max(0, len(s.drawn.lines)-c.H+1))
+func (s *Minutes) first() int {
+	if s.drawn.lines == nil { // the keys were faster than the screen
+		return s.from
+	}
+	return min(s.from, max(0, len(s.drawn.lines)-s.drawn.high))
 }
 
-// View draws the page.
-func (s *Minutes) View(c *Context) []string {
-	from := s.first(c)
-	lines, doc := s.drawn.lines, s.drawn.docs[s.drawn.doc]
-	label := c.T(text.PaperNames[paper.Kinds()[s.drawn.kind].Name])
-	switch {
+// Page is the paper, and beside it what the minutes still lack.
+func (s *Minutes) Page(c *Context) widget.Page {
+	s.look(c)
+	d := &s.drawn
+	label := c.T(text.PaperNames[paper.Kinds()[d.kind].Name])
+	switch doc := d.docs[d.doc]; {
 	case doc.Blank:
 		label += " · " + c.T(text.PaperBlank)
 	case doc.Draft:
 		label += " · " + c.T(text.MinutesDraft)
-	case s.drawn.kind == 0:
+	case d.kind == 0:
 		label += " · " + c.T(text.MinutesFinal)
 	}
-	left := c.Theme.Key.Render("◂ ") + c.Theme.Badge.Render(label) + c.Theme.Key.Render(" ▸")
-	if n := len(s.drawn.docs); n > 1 {
-		left += c.Theme.Dim.Render(c.T(text.PaperOf, s.drawn.doc+1, n))
+	if len(d.docs) > 1 {
+		label += c.T(text.PaperOf, d.doc+1, len(d.docs))
 	}
-	place := c.T(text.LinesOf, from+1, min(len(lines), from+c.H-1), len(lines))
-	right := c.T(text.Fingerprint, c.M.Head().Seq, c.M.Head().Hash.Fingerprint()) + " · " + place
-	if ansi.StringWidth(left)+ansi.StringWidth(right)+1 > c.W { // which paper it is comes first
-		right = place
-	}
-	top := widget.Spread(left, c.Theme.Dim.Render(right), c.W)
-	return append([]string{top}, lines[from:min(len(lines), from+c.H-1)]...)
-}
-
-// page draws a document in the middle of the frame, as wide as is good to read.
-func page(f widget.Frame, d paper.Document) []string {
-	w := min(f.W, 100)
-	margin := strings.Repeat(" ", (f.W-w)/2)
-	inner := f.Inner(w, f.H)
-	var out []string
-	add := func(lines ...string) {
-		for _, l := range lines {
-			out = append(out, margin+l)
+	p := widget.Page{Tabs: []string{label, ""}, Least: 78, Tall: c.H, Board: func(f widget.Frame) (shown []string) {
+		lines := d.in(f)
+		from, to := s.first(), min(len(lines), s.first()+d.high)
+		for _, l := range lines[from:to] {
+			shown = append(shown, " "+l)
 		}
+		return append(shown, widget.RuleRight(f, c.T(text.LinesOf, from+1, to, len(lines))))
+	}}
+	lacks := widget.Passage{Title: c.T(text.StillMissing), Aside: true}
+	var said []string
+	for _, x := range Unsaid(c) {
+		said = append(said, x.Said)
+		lacks.Lines = append(lacks.Lines, widget.Lacks.Say("! "+x.Said))
 	}
-	add(letterhead(f, d, w)...)
-	if d.Draft {
-		add(widget.Center([]string{f.Theme.Warn.Render(paper.DraftMark.In(d.Lang))}, w)...)
+	if p.Answer.Outcome = widget.Good.Say(c.T(text.MinutesWhole)); len(lacks.Lines) > 0 {
+		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate(c.T(text.MinutesLack, strings.Join(said, ", ")), max(20, 68-ansi.StringWidth(label))))
 	}
-	add(widget.Center(widget.Styled(f.Theme.Title, widget.Wrap(d.Heading, w-4)), w)...)
-	for _, s := range d.Subject {
-		add(widget.Center(widget.Styled(f.Theme.Strong, widget.Wrap(s, w-4)), w)...)
-	}
-	if d.Notice != "" {
-		add(widget.Center(widget.Styled(f.Theme.Warn, widget.Wrap(d.Notice, w-4)), w)...)
-	}
-	add("")
-	for _, b := range d.Body {
-		add(block(inner, b)...)
-	}
-	add("")
-	add(signatures(inner, d.Signatures)...)
-	add(receivers(f, d)...)
-	return out
-}
-
-// letterhead draws the head of a paper: the body's name, in Vietnamese beside that of the state.
-func letterhead(f widget.Frame, d paper.Document, w int) []string {
-	h := d.Letterhead
-	if d.Lang == lang.Vietnamese {
-		return stateLetterhead(f, h, w)
-	}
-	var out []string
-	add := func(style lipgloss.Style, s string) {
-		if s != "" {
-			out = append(out, widget.Center(widget.Styled(style, widget.Wrap(s, w-4)), w)...)
-		}
-	}
-	add(f.Theme.Text, h.Superior)
-	add(f.Theme.Strong, h.Agency)
-	add(f.Theme.Text, h.Number)
-	add(f.Theme.Dim, h.PlaceDate)
-	if len(out) > 0 {
-		out = append(out, "")
-	}
-	return out
-}
-
-func stateLetterhead(f widget.Frame, h paper.Letterhead, w int) []string {
-	var out []string
-	if h.Agency != "" {
-		half := w / 2
-		left := widget.Center(append(append(widget.Wrap(h.Superior, half-2), widget.Styled(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...), h.Number), half)
-		right := widget.Center(append(
-			widget.Styled(f.Theme.Strong, widget.Wrap("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", w-half)),
-			f.Theme.Strong.Render("Độc lập - Tự do - Hạnh phúc"),
-		), w-half)
-		high := max(len(left), len(right))
-		out = append(strings.Split(widget.Beside(widget.Block(left, half, high), widget.Block(right, w-half, high)), "\n"), "")
-	}
-	if h.PlaceDate != "" {
-		out = append(out, f.Theme.Dim.Render(widget.FitRight(h.PlaceDate, w)), "")
-	}
-	return out
-}
-
-// receivers lists who gets the paper, in Vietnamese with the marks of a list.
-func receivers(f widget.Frame, d paper.Document) []string {
-	if len(d.Receivers) == 0 {
-		return nil
-	}
-	out := []string{"", f.Theme.Strong.Render(lang.Text{"Nơi nhận:", "Copies to:"}.In(d.Lang))}
-	for i, r := range d.Receivers {
-		r = strings.TrimRight(strings.TrimSpace(r), ";,")
-		switch {
-		case d.Lang != lang.Vietnamese:
-		case i < len(d.Receivers)-1:
-			r = "- " + r + ";"
-		case strings.HasSuffix(r, ".") || strings.HasSuffix(r, "…"):
-			r = "- " + r
-		default:
-			r = "- " + r + "."
-		}
-		out = append(out, r)
-	}
-	return out
-}
-
-func block(f widget.Frame, b paper.Block) []string {
-	switch b := b.(type) {
-	case paper.Heading:
-		style := f.Theme.Title
-		if b.Level > 1 {
-			style = f.Theme.Strong
-		}
-		return append([]string{""}, styled(f, style.Render, b.Text, "")...)
-	case paper.Paragraph:
-		if b.Center {
-			return widget.Center(widget.Styled(f.Theme.Text, widget.Wrap(runs(b.Runs), f.W)), f.W)
-		}
-		return styled(f, f.Theme.Text.Render, runs(b.Runs), "    ")
-	case paper.Item:
-		return styled(f, f.Theme.Text.Render, "- "+runs(b.Runs), "      ")
-	case paper.Table:
-		return table(f, b)
-	case paper.Sheet:
-		return sheet(f, b)
-	case paper.Plate:
-		lines := widget.Styled(f.Theme.Title, widget.Wrap(b.Name, f.W))
-		if b.Below != "" {
-			lines = append(lines, widget.Styled(f.Theme.Text, widget.Wrap(b.Below, f.W))...)
-		}
-		return append(widget.Center(lines, f.W), "")
-	case paper.Break:
-		return []string{"", f.Theme.Rule.Render(strings.Repeat("═", f.W)), ""}
-	}
-	return nil
-}
-
-// sheet draws the papers of a sheet one below the other, parted by the lines to cut along.
-func sheet(f widget.Frame, s paper.Sheet) []string {
-	var one []string
-	for _, b := range s.Paper {
-		one = append(one, block(f, b)...)
-	}
-	out := []string{f.Theme.Rule.Render(strings.Repeat("═", f.W)), ""}
-	for n := range s.Across * s.Down {
-		if n > 0 {
-			out = append(out, "", f.Theme.Rule.Render(strings.Repeat("- ", f.W/2)), "")
-		}
-		out = append(out, one...)
-	}
-	return append(out, "")
-}
-
-func runs(rs []paper.Run) string {
-	var b strings.Builder
-	for _, r := range rs {
-		b.WriteString(r.Text)
-	}
-	return b.String()
-}
-
-func styled(f widget.Frame, style func(...string) string, s, indent string) []string {
-	var out []string
-	for _, l := range widget.Wrap(indent+s, f.W) {
-		out = append(out, style(l))
-	}
-	return out
-}
-
-// pen is a style for thousands of cells on a page: each is not measured again to be written in it.
-type pen struct{ begin, end string }
-
-func penOf(style lipgloss.Style) pen {
-	begin, end, _ := strings.Cut(style.Render("x"), "x")
-	return pen{begin, end}
-}
-
-func (p pen) write(s string) string { return p.begin + s + p.end }
-
-// table draws a table, its cells wrapped.
-func table(f widget.Frame, t paper.Table) []string {
-	sum := 0
-	for _, c := range t.Columns {
-		sum += c.Width
-	}
-	w := make([]int, len(t.Columns))
-	left := f.W - 3*(len(t.Columns)-1)
-	for i, c := range t.Columns {
-		w[i] = max(3, left*c.Width/max(1, sum))
-	}
-	out := []string{""} // parted from the sentence before it
-	text, head, lines := penOf(f.Theme.Text), penOf(f.Theme.Strong), penOf(f.Theme.Rule)
-	between := lines.write(" │ ")
-	row := func(cells []string, in pen, h int) {
-		wrapped := make([][]string, len(cells))
-		for i, cell := range cells {
-			wrapped[i] = widget.Wrap(cell, w[i])
-			h = max(h, len(wrapped[i]))
-		}
-		for y := range h {
-			var parts []string
-			for i := range cells {
-				s := ""
-				if y < len(wrapped[i]) {
-					s = wrapped[i][y]
-				}
-				switch t.Columns[i].Align {
-				case paper.Right:
-					s = widget.FitRight(s, w[i])
-				case paper.Center:
-					s = widget.Fit(strings.Repeat(" ", max(0, (w[i]-ansi.StringWidth(s))/2))+s, w[i])
-				default:
-					s = widget.Fit(s, w[i])
-				}
-				if strings.TrimSpace(s) != "" { // blanks look the same in any style
-					s = in.write(s)
-				}
-				parts = append(parts, s)
-			}
-			out = append(out, strings.Join(parts, between))
-		}
-	}
-	if t.Caption != "" {
-		out = append(out, widget.Center([]string{f.Theme.Strong.Render(t.Caption)}, f.W)...)
-	}
-	var heads []string
-	for _, c := range t.Columns {
-		heads = append(heads, c.Title)
-	}
-	rule := func(cross string) string {
-		parts := make([]string, len(w))
-		for i := range w {
-			parts[i] = strings.Repeat("─", w[i])
-		}
-		return lines.write(strings.Join(parts, "─"+cross+"─"))
-	}
-	out = append(out, rule("┬"))
-	row(heads, head, 1)
-	out = append(out, rule("┼"))
-	for _, r := range t.Rows {
-		row(r, text, max(1, int(t.Tall)))
-	}
-	return append(out, rule("┴"))
-}
-
-func signatures(f widget.Frame, sigs []paper.Signature) []string {
-	if len(sigs) == 0 {
-		return nil
-	}
-	w := f.W / len(sigs)
-	above := 0 // a line for the authority, where somebody signs by one
-	for _, s := range sigs {
-		above = max(above, min(1, len(s.Authority)))
-	}
-	out := make([]string, 5+above)
-	for _, s := range sigs {
-		lines := []string{f.Theme.Strong.Render(s.Authority)}
-		for i, l := range append(lines[:above], f.Theme.Strong.Render(s.Office), f.Theme.Dim.Render(s.Hint), "", "", f.Theme.Strong.Render(s.Name)) {
-			out[i] += widget.Fit(widget.Center([]string{l}, w)[0], w)
-		}
-	}
-	return out
+	code := widget.Faint.Say(c.T(text.Fingerprint, c.M.Head().Seq, c.M.Head().Hash.Fingerprint()))
+	p.Detail = []widget.Passage{lacks, {Lines: []widget.Words{code}, Aside: true}}
+	return p
 }

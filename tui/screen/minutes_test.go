@@ -36,7 +36,7 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 	seen := map[string]bool{}
 	for range 40 {
 		for _, w := range text.PaperNames {
-			if strings.Contains(s.Line("◂"), " "+w[lang.Vietnamese]) {
+			if strings.Contains(s.Line("←→"), " "+w[lang.Vietnamese]) {
 				seen[w[lang.Vietnamese]] = true
 			}
 		}
@@ -53,10 +53,11 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 		}
 	}
 	s.Press("home")
-	for at := ""; !strings.Contains(at, text.PaperNames["programme"][lang.Vietnamese]) || strings.Contains(at, text.PaperNames["runsheet"][lang.Vietnamese]); at = s.Line("◂") {
+	for at := ""; !strings.Contains(at, text.PaperNames["programme"][lang.Vietnamese]) || strings.Contains(at, text.PaperNames["runsheet"][lang.Vietnamese]); at = s.Line("←→") {
 		s.Press("left")
 	}
-	s.Want("CHƯƠNG TRÌNH", "Ổn định tổ chức")
+	s.Want("CHƯƠNG TRÌNH")
+	s.Press("pgdown").Want("Ổn định tổ chức")
 }
 
 // An English meeting without scores turns past the table of scores, which would be empty.

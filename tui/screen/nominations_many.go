@@ -76,12 +76,3 @@ func (c *Context) knownOf(t *meeting.Title, scored map[meeting.ID]meeting.Ranked
 	}
 	return c.scoreWords(scored, unit)
 }
-
-// scoreCells are the same in a list.
-func (c *Context) scoreCells(scored map[meeting.ID]meeting.Ranked, unit meeting.ID) []string {
-	r, ok := scored[unit]
-	if !ok {
-		return []string{"", ""}
-	}
-	return []string{text.Points(c.Lang, r.Total), c.rankWords(r)}
-}

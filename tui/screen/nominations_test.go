@@ -18,16 +18,16 @@ func TestUnitsAreNominatedAndTheListIsClosed(t *testing.T) {
 	s.Fill("")
 	nominees := s.M().Title(story.Ministry).Nominees
 	s.That(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.Unit(2), "the nominees are %+v", nominees)
-	s.Says(text.ListOpen, 2)
+	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 
 	s.Press("+", "pgup", "enter") // the first again
 	s.Explains(meeting.ErrSameName, "Văn phòng Bộ")
 	s.Press("esc", "space")
 	s.That(s.M().Title(story.Ministry).Closed, "the list is open")
-	s.Says(text.ListClosed, 2)
+	s.Row(text.ListClosed[lang.Vietnamese], "2 ứng viên")
 	s.Refuses("+", meeting.ErrNominationsClosed)
 	s.Press("space")
-	s.Says(text.ListOpen, 2)
+	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 }
 
 func TestAPersonIsNominated(t *testing.T) {
@@ -56,15 +56,15 @@ func TestNomineesWithdrawAndAreFoundNotEligible(t *testing.T) {
 	s.Fill("có đơn thư đang giải quyết")
 	s.Row("Vụ Tổ chức cán bộ", "✗", text.Standings[meeting.Ineligible][lang.Vietnamese])
 	s.Want("có đơn thư đang giải quyết")
-	s.Says(text.ListOpen, 1)
+	s.Row(text.ListOpen[lang.Vietnamese], "1 ứng viên")
 	s.Press("enter") // it was a mistake
-	s.Says(text.ListOpen, 2)
+	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 	s.That(s.M().Title(story.Ministry).Nominees[1].Standing == meeting.Eligible, "the nominee does not stand again")
 }
 
 func TestTheListIsFrozenOnceVotingHasOpened(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3)).Press("4")
-	s.Says(text.ListFrozen, 3)
+	s.Row(text.ListFrozen[lang.Vietnamese], "3 ứng viên")
 	for _, k := range []string{"+", "-", "space"} {
 		s.Refuses(k, meeting.ErrListFrozen)
 	}
@@ -93,12 +93,12 @@ func TestANominationIsCorrected(t *testing.T) {
 
 func TestCandidatesAreDrawnFromTheWinnersOfAnotherTitle(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("4", "right")
-	s.Want(text.DrawnFrom.In(lang.Vietnamese, "Cờ thi đua Ngành"))
+	s.Says(text.NomineesWait, "Cờ thi đua Ngành")
 	s.Refuses("+", meeting.ErrDrawn)
 	s.Refuses("space", meeting.ErrSourcePending, "Cờ thi đua Ngành")
 
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "4")
-	s.Says(text.ListOpen, 2)
+	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 	s.Want("Văn phòng Bộ", "Vụ Tổ chức cán bộ")
 	s.Press("space")
 	s.That(s.M().Title(story.Government).Closed, "the drawn list is not closed")
@@ -132,7 +132,7 @@ func TestATitleAndItsRuleAreAdded(t *testing.T) {
 	s.That(len(s.M().Titles) == 3, "no title was added")
 	r := s.M().Titles[2].Rule
 	s.That(r.Threshold.String() == "6/10" && !r.Strict && r.Quota == 3 && r.Marks == 0, "the rule is %+v", r)
-	s.Want("6/10", "[Bằng khen]") // the title just added is shown
+	s.Want("6/10", " Bằng khen  ←→") // the title just added is shown
 	s.Press("delete")
 	s.That(len(s.M().Titles) == 2, "the title was not removed")
 	s.Unchanged(func() { s.Press("left", "delete") }) // the government's draws from it

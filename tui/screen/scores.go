@@ -46,17 +46,16 @@ func (s *Scores) all(c *Context) []Action {
 	return s.part.all(s.rankingActions(c), s.criteriaActions(c), s.registerActions(c))
 }
 
-// View draws the section.
-func (s *Scores) View(c *Context) []string {
-	top := []string{s.part.line(c, scoreSections), ""}
-	f := c.Inner(c.W, c.H-len(top))
+// Page says who leads, and whose points are missing.
+func (s *Scores) Page(c *Context) widget.Page {
+	p := s.part.page(c, scoreSections, 0, len(c.M.Criteria), len(registerLines(c.M)))
 	switch s.part.at {
 	case 1:
-		return append(top, s.criteriaView(c, f)...)
+		return s.criteriaPage(c, p)
 	case 2:
-		return append(top, s.registerView(c, f)...)
+		return s.registerPage(c, p)
 	}
-	return append(top, s.rankingView(c, f)...)
+	return s.rankingPage(c, p)
 }
 
 func (s *Scores) rankingActions(c *Context) []Action {
@@ -173,15 +172,6 @@ func (c *Context) scoreGrid(name lang.Text, stage meeting.Stage) dialog.Dialog {
 	return dialog.NewGrid(c.T(name), sheet, scoresKey(stage), c.Draft(scoresKey(stage)))
 }
 
-func criterionAt(m *meeting.Meeting, id meeting.ID) int {
-	for i, c := range m.Criteria {
-		if c.ID == id {
-			return i
-		}
-	}
-	return -1
-}
-
 // criterionHead stands for a criterion where there is no room for its name: its number, and how it counts.
 func criterionHead(i int, c meeting.Criterion) string {
 	return strconv.Itoa(i+1) + map[meeting.CriterionKind]string{meeting.Bonus: " (+)", meeting.Penalty: " (−)"}[c.Kind]
@@ -212,45 +202,16 @@ func (c *Context) rankWords(r meeting.Ranked) string {
 	return strconv.Itoa(r.Rank)
 }
 
-// shownCriteria are those for which there is room for a column each, beside one for the sum of the rest where there are
-// more.
-func (c *Context) shownCriteria(room int) (shown, rest []meeting.Criterion) {
-	const sum = 8 + 2
-	taken := 0
-	for i, x := range c.M.Criteria {
-		taken += c.criterionWidth(x) + 2
-		if taken <= room-sum {
-			shown = c.M.Criteria[:i+1]
-		}
-	}
-	if taken <= room {
-		shown = c.M.Criteria
-	}
-	return shown, c.M.Criteria[len(shown):]
-}
-
-// criterionWidth is how wide points under a criterion may be, with two decimals.
-func (c *Context) criterionWidth(x meeting.Criterion) int {
-	if x.Max == 0 {
-		return 8
-	}
-	const head, decimals = 6, 3 // "10 (+)", ",25"
-	whole := x.Max - x.Max%100
-	return max(head, len(whole.String())+decimals)
-}
-
-// rankingView lists the units from high to low, then those without a score; where there is room, with each criterion.
-func (s *Scores) rankingView(c *Context, f widget.Frame) []string {
+// rankingPage lists the units from high to low, then those without a score, and of the one under the cursor the points by criterion.
+func (s *Scores) rankingPage(c *Context, p widget.Page) widget.Page {
 	ranking := c.M.Ranking()
-	if len(ranking) == 0 {
-		none := text.ScoresNone
-		if len(c.M.Criteria) == 0 {
-			none = text.ScoresFirst
-		}
-		return widget.Styled(c.Theme.Dim, widget.Wrap(c.T(none), f.W))
+	switch {
+	case len(c.M.Criteria) == 0:
+		return c.empty(p, text.ScoresFirst)
+	case len(ranking) == 0:
+		return c.empty(p, text.ScoresNone)
 	}
-	scored := ranks(c.M)
-	units := make([]*meeting.Unit, 0, len(c.M.Units))
+	scored, units := ranks(c.M), make([]*meeting.Unit, 0, len(c.M.Units))
 	for _, r := range ranking {
 		units = append(units, r.Unit)
 	}
@@ -259,52 +220,30 @@ func (s *Scores) rankingView(c *Context, f widget.Frame) []string {
 			units = append(units, u)
 		}
 	}
-	const points = 8
-	cols := []widget.Column{{Head: c.T(text.ColRank), Width: 5, Right: true}, {Head: c.T(text.ColUnit)}}
-	criteria, rest := c.shownCriteria(f.W - 51) // what rank, unit and sums take
-	for i, x := range criteria {
-		cols = append(cols, widget.Column{Head: criterionHead(i, x), Width: c.criterionWidth(x), Right: true})
+	if p.Answer.Says = c.T(text.ScoresOf, len(ranking), len(units)); len(ranking) < len(units) {
+		p.Answer.Outcome = widget.Lacks.Say("! " + c.T(text.ScoresLack, len(units)-len(ranking)))
 	}
-	if len(rest) > 0 {
-		cols = append(cols, widget.Column{Head: "…", Width: points, Right: true})
-	}
-	cols = append(cols, widget.Column{Head: c.T(text.ColSelf), Width: points, Right: true}, widget.Column{Head: c.T(text.ColTotal), Width: points, Right: true})
-	row := func(i int) widget.Row {
-		u := units[i]
-		place := "·"
+	points := func(head lang.Text) widget.Column { return widget.Column{Head: c.T(head), Width: 8, Right: true} }
+	columns := []widget.Column{{Head: c.T(text.ColRank), Width: 5, Right: true}, {}, points(text.ColSelf), points(text.ColTotal)}
+	p.List = widget.Table{Columns: columns, Len: len(units), At: s.ranking.at, Row: func(i int) widget.Row {
+		u, place := units[i], c.Cell(widget.Lacks, "?")
 		if r, ok := scored[u.ID]; ok {
 			place = c.rankWords(r)
 		}
-		holds := func(criterion meeting.ID) (meeting.Points, bool) {
-			p, ok := c.M.Score(u.ID, criterion, meeting.CrossChecked)
-			if !ok {
-				p, ok = c.M.Score(u.ID, criterion, meeting.SelfScored)
-			}
-			return p, ok
+		return widget.Row{Cells: []string{place, u.Name, c.pointsOr(c.M.SelfTotal(u.ID)), c.pointsOr(c.M.Total(u.ID))}}
+	}}
+	var each []string
+	u := units[s.ranking.at]
+	for _, x := range c.M.Criteria {
+		given, ok := c.M.Score(u.ID, x.ID, meeting.CrossChecked)
+		if !ok {
+			given, ok = c.M.Score(u.ID, x.ID, meeting.SelfScored)
 		}
-		cells := []string{place, u.Name}
-		for _, x := range criteria {
-			cells = append(cells, c.pointsOr(holds(x.ID)))
+		if sign := map[meeting.CriterionKind]string{meeting.Bonus: "+", meeting.Penalty: "−"}[x.Kind]; ok {
+			each = append(each, x.Name+":\u00a0"+sign+text.Points(c.Lang, given))
 		}
-		if len(rest) > 0 {
-			cells = append(cells, c.pointsOr(c.M.Sum(func(criterion meeting.ID) (meeting.Points, bool) {
-				if criterionAt(c.M, criterion) < len(criteria) {
-					return 0, false
-				}
-				return holds(criterion)
-			})))
-		}
-		return widget.Row{Cells: append(cells, c.pointsOr(c.M.SelfTotal(u.ID)), c.pointsOr(c.M.Total(u.ID)))}
 	}
-	words := c.T(text.ScoresUsed)
-	if len(rest) > 0 {
-		words += " " + c.T(text.ScoresRest, len(rest))
-	}
-	for i, x := range criteria {
-		words += " " + criterionHead(i, x) + ":\u00a0" + x.Name + "."
-	}
-	note := widget.Styled(c.Theme.Dim, widget.FirstLines(words, f.W, 4))
-	wide := min(f.W, 60+(points+2)*(len(cols)-2)) // no wider than its columns need
-	list := widget.LongList(f.Inner(wide, f.H-len(note)-1), cols, len(units), row, s.ranking.at)
-	return append(append(list, ""), note...)
+	used := widget.Passage{Lines: []widget.Words{widget.Faint.Say(c.T(text.ScoresUsed))}, Aside: true}
+	p.Name, p.Detail, p.Below = u.Name, []widget.Passage{widget.Told(widget.Plain.Say(parts(each...))), used}, 2
+	return p
 }

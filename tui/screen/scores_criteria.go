@@ -108,19 +108,12 @@ func ownMaximum(line string, most meeting.Points) (string, meeting.Points) {
 	return line, most
 }
 
-func (s *Scores) criteriaView(c *Context, f widget.Frame) []string {
+func (s *Scores) criteriaPage(c *Context, p widget.Page) widget.Page {
 	if len(c.M.Criteria) == 0 {
-		return widget.Styled(c.Theme.Dim, widget.Wrap(c.T(text.CriteriaNone), f.W))
-	}
-	f = c.list(f)
-	cols := []widget.Column{
-		{Width: 2, Right: true},
-		{Head: c.T(text.CriterionName)},
-		{Head: c.T(text.CriterionKind), Width: 12},
-		{Head: c.T(text.ColMax), Width: 15, Right: true},
+		return c.empty(p, text.CriteriaNone)
 	}
 	var rows []widget.Row
-	basic := meeting.Points(0)
+	var basic meeting.Points
 	for i, x := range c.M.Criteria {
 		most := c.T(text.NoMax)
 		if x.Max > 0 {
@@ -129,11 +122,21 @@ func (s *Scores) criteriaView(c *Context, f widget.Frame) []string {
 		if x.Kind == meeting.Basic {
 			basic += x.Max
 		}
-		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), x.Name, c.T(text.CriterionKinds[x.Kind]), most}, Detail: longer(x.Name, f, cols)})
+		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), x.Name, c.T(text.CriterionKinds[x.Kind]), most}})
 	}
-	list := widget.List(f.Inner(f.W, f.H-2), cols, rows, s.criteria.at)
-	if basic == 0 { // none of them has a maximum
-		return list
+	if basic > 0 { // else none of them has a maximum
+		p.Answer.Says = c.T(text.MaxSum, text.Points(c.Lang, basic))
 	}
-	return append(list, "", c.Theme.Title.Render(c.T(text.MaxSum, text.Points(c.Lang, basic))))
+	columns := []widget.Column{ordinal(len(rows)), {}, {Width: 12}, {Head: c.T(text.ColMax), Width: 15, Right: true}}
+	p.List, p.Name = widget.Listed(columns, rows, s.criteria.at), c.M.Criteria[s.criteria.at].Name
+	return p
+}
+
+func criterionAt(m *meeting.Meeting, id meeting.ID) int {
+	for i, c := range m.Criteria {
+		if c.ID == id {
+			return i
+		}
+	}
+	return -1
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
-	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
@@ -151,43 +150,28 @@ func (c *Context) funnelWords(f meeting.Funnel) string {
 	return words
 }
 
-func (s *Scores) registerView(c *Context, f widget.Frame) []string {
+func (s *Scores) registerPage(c *Context, p widget.Page) widget.Page {
 	lines := registerLines(c.M)
 	if len(lines) == 0 {
-		return widget.Styled(c.Theme.Dim, widget.Wrap(c.T(text.RegisterNone), f.W))
+		return c.empty(p, text.RegisterNone)
 	}
 	t := s.registerTitle(c, lines)
-	var top []string
-	for _, l := range widget.Wrap(t.Name+": "+c.funnelWords(c.M.Funnel(t.ID)), f.W) {
-		top = append(top, c.Theme.Strong.Render(l))
+	funnel := widget.Told(widget.Strong.Say(t.Name + ": " + c.funnelWords(c.M.Funnel(t.ID))))
+	if w := c.M.WholeFunnel(); len(c.M.Titles) > 1 {
+		whole := c.T(text.FunnelWhole, len(c.M.Titles), c.T(text.FunnelLine, w.Registered, w.Struck, w.Remaining))
+		funnel.Lines = append(funnel.Lines, widget.Faint.Say(text.Capital(whole)))
 	}
-	if len(c.M.Titles) > 1 {
-		w := c.M.WholeFunnel()
-		whole := c.T(text.FunnelLine, w.Registered, w.Struck, w.Remaining)
-		top = append(top, c.Theme.Dim.Render(widget.Fit(text.Capital(c.T(text.FunnelWhole, len(c.M.Titles), whole)), f.W)))
-	}
-	top = append(top, "")
-	f = c.list(f)
 	var rows []widget.Row
 	for i, r := range lines {
 		state := c.T(text.RegisterStands)
 		if r.Struck {
 			state = c.T(text.RegisterStruck)
 		}
-		rows = append(rows, widget.Row{
-			Cells:  []string{strconv.Itoa(i + 1), c.M.RegisteredName(r), c.M.Title(r.Title).Name, state},
-			Detail: widget.FirstLines(c.private(r.Reason), f.W-widget.DetailIndent, 2), Dim: r.Struck,
-		})
+		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), c.M.RegisteredName(r), c.M.Title(r.Title).Name, state}, Dim: r.Struck})
 	}
-	title := f.W / 4 // or all of a name, where who has registered keeps more than it
-	for _, t := range c.M.Titles {
-		title = max(title, min(ansi.StringWidth(t.Name), f.W*2/5))
-	}
-	cols := []widget.Column{
-		{Width: 3, Right: true},
-		{Head: c.T(text.ColRegistered)},
-		{Head: c.T(text.TitleNameLabel), Width: title},
-		{Head: c.T(text.ColStanding), Width: 16},
-	}
-	return append(top, widget.List(f.Inner(f.W, f.H-len(top)), cols, rows, s.register.at)...)
+	r := lines[s.register.at]
+	p.List = widget.Listed([]widget.Column{ordinal(len(rows)), {}, {Share: 3}, {Width: 14}}, rows, s.register.at)
+	p.Head, p.Name = []widget.Passage{funnel}, c.M.RegisteredName(r)
+	p.Detail, p.Below = []widget.Passage{widget.Told(widget.Plain.Say(c.private(r.Reason)))}, 1
+	return p
 }

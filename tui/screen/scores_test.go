@@ -49,15 +49,16 @@ func TestEveryRowOfTheBoardAddsUp(t *testing.T) {
 	}}))
 	s.Resize(80, 24)
 	s.Press("8")
-	s.Row("Văn phòng Bộ", "58,25", "38", "2", "94,25")
+	s.Row("Văn phòng Bộ", "94,25")
+	s.Row("Vi phạm", "58,25", "38", "−2")
 	s.WantNot("còn lại")
 	s.Press("right", "+")
 	s.Paste("Sáng kiến (tối đa 5 điểm)\nPhong trào (tối đa 5 điểm)")
 	s.Press("ctrl+s", "left", "enter", "end")
 	s.Type("3")
 	s.Press("enter", "ctrl+s")
-	s.Row("Văn phòng Bộ", "58,25", "38", "1", "97,25") // −2 + 3
-	s.Want("…:\u00a03 tiêu chí còn lại")
+	s.Row("Văn phòng Bộ", "97,25") // −2 + 3
+	s.Row("Vi phạm", "58,25", "38", "−2", "Phong trào", "3")
 }
 
 // Scores come out of a file under the meeting's own criteria; before anything is written it is said what is refused, which
@@ -118,13 +119,13 @@ func TestTheGridOfScoresWaitsUnderTheRoomView(t *testing.T) {
 	s.WantNot("F1")
 	s.Press("enter")
 	s.Says(text.HallWaiting)
-	s.WantNot(story.Cut(text.GridKeys[lang.Vietnamese], 20))
+	s.WantNot(text.KeyRight[lang.Vietnamese])
 	s.Press("f9")
-	s.Want(story.Cut(text.GridKeys[lang.Vietnamese], 20))
+	s.Want(text.KeyRight[lang.Vietnamese])
 	s.Type("57")
 	s.Row("Văn phòng Bộ", "57")
 	s.Press("f9", "ctrl+s")
-	s.WantNot("F1", story.Cut(text.GridKeys[lang.Vietnamese], 20))
+	s.WantNot("F1", text.KeyRight[lang.Vietnamese])
 	p, _ := s.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
 	s.That(p == 5700, "the score is %v", p)
 }

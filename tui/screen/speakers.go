@@ -5,12 +5,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/board"
+	"thuky/meeting/paper"
 	"thuky/tui/dialog"
 	"thuky/tui/text"
 	"thuky/tui/widget"
@@ -184,47 +185,67 @@ func (s *Speakers) note(c *Context, sp *meeting.Speech) dialog.Dialog {
 	})
 }
 
-// View draws the clock of whoever has the floor, then the queue.
-func (s *Speakers) View(c *Context) []string {
-	var top []string
-	if now := c.M.Speaking(); now != nil {
-		top = s.clock(c, now)
-	}
-	if len(c.M.Speeches) == 0 {
-		none := text.SpeechesNone
-		if c.Seat != "" { // who only notes what is said
-			none = text.SpeechesWait
-		}
-		return append(top, c.Theme.Dim.Render(c.T(none)))
-	}
-	f := c.list(c.Inner(c.W, c.H-len(top)))
-	cols := []widget.Column{
-		{Width: 2, Right: true},
-		{Head: c.T(text.ColState), Width: 12},
-		{Head: c.T(text.Speaker)},
-		{Head: c.T(text.ColLimit), Width: 8, Right: true},
-		{Head: c.T(text.ColTook), Width: 8, Right: true},
-	}
-	if c.wide() {
-		cols = append(cols, widget.Column{Head: c.T(text.Topic), Width: f.W / 3})
+// Page says how long whoever has the floor may still speak, and who is next.
+func (s *Speakers) Page(c *Context) widget.Page {
+	switch {
+	case len(c.M.Speeches) > 0:
+	case c.Seat != "": // who only notes what is said
+		return c.empty(widget.Page{}, text.SpeechesWait)
+	default:
+		return c.empty(widget.Page{}, text.SpeechesNone)
 	}
 	var rows []widget.Row
+	var next *meeting.Speech
 	for i, sp := range c.M.Speeches {
-		took := ""
+		state, long := sp.State(), ""
 		if len(sp.Spans) > 0 {
-			took = Spoken(c, sp)
+			long = Spoken(c, sp)
+		} else if sp.Seconds > 0 && !honoured(c, sp) {
+			long = text.Clock(sp.Limit())
 		}
-		limit := "–"
-		if sp.Seconds > 0 && !honoured(c, sp) {
-			limit = text.Clock(sp.Limit())
+		if next == nil && state == meeting.SpeechQueuedUp {
+			next = sp
 		}
 		rows = append(rows, widget.Row{
-			Cells:  []string{strconv.Itoa(i + 1), c.T(text.SpeechStates[sp.State()]), sp.Speaker, limit, took, sp.Topic},
-			Detail: s.detail(c, sp),
-			Dim:    sp.State() == meeting.SpeechOver || sp.State() == meeting.SpeechDropped,
+			Cells: []string{strconv.Itoa(i + 1), sp.Speaker, c.T(text.SpeechStates[state]), long}, Under: sp.Topic,
+			Dim: state == meeting.SpeechOver || state == meeting.SpeechDropped,
 		})
 	}
-	return append(top, widget.List(f, cols, rows, s.at)...)
+	sp, columns := c.M.Speeches[s.at], []widget.Column{ordinal(len(rows)), {}, {Width: 12}, {Width: 7, Right: true}}
+	p := widget.Page{List: widget.Listed(columns, rows, s.at), Name: sp.Speaker, Below: 2}
+	p.Detail = []widget.Passage{{Lines: []widget.Words{widget.Faint.Say(sp.Topic)}, Aside: true}, c.noted(sp.Note)}
+	if next != nil {
+		p.Detail = append(p.Detail, c.cue(paper.Cue(c.M, meeting.Due{Duty: meeting.InviteSpeaker, Speech: next})))
+	}
+	if now := c.M.Speaking(); now != nil {
+		p.Head = []widget.Passage{c.speaking(now)}
+	}
+	return p
+}
+
+// speaking is who has the floor, beside the time that is left or, without a limit, taken. At the limit the clock stands at zero: by how
+// much it was passed is for the secretary alone.
+func (c *Context) speaking(sp *meeting.Speech) widget.Passage {
+	p := widget.Told(widget.Strong.Say(sp.Speaker), widget.Faint.Say(sp.Topic))
+	if honoured(c, sp) {
+		return p
+	}
+	limit, shown, word, tone := sp.Limit(), sp.Elapsed(c.Now), c.T(text.ClockUp), widget.Strong
+	if limit > 0 {
+		shown, word = limit-shown, c.T(text.ClockLeft)
+	}
+	switch {
+	case sp.State() == meeting.SpeechHeld:
+		word = c.T(text.ClockHeld)
+	case limit > 0 && shown <= 0:
+		if word, tone = c.T(text.ClockDone), widget.Bad; !c.Public && shown < 0 {
+			word += "  " + c.T(text.ClockOver, text.Clock(-shown))
+		}
+	case limit > 0 && shown <= min(time.Minute, limit/5):
+		word, tone = c.T(text.ClockWarn), widget.Lacks
+	}
+	p.Figure, p.Lines = widget.Styled(c.Style(tone), widget.Digits(text.Clock(shown), 1+min(1, c.H/17))), append(p.Lines, tone.Say(word))
+	return p
 }
 
 // Spoken says how long a speaker has spoken, as this screen may show it: where the hall sees it, no longer than the limit,
@@ -243,40 +264,4 @@ func Spoken(c *Context, sp *meeting.Speech) string {
 // honoured reports whether a speaker is not to be timed on this screen: a guest, where the hall sees it.
 func honoured(c *Context, sp *meeting.Speech) bool {
 	return c.Public && c.M.GuestCalled(sp.Speaker) != nil
-}
-
-// detail is the topic, where it has no column, and the beginning of the note.
-func (s *Speakers) detail(c *Context, sp *meeting.Speech) []string {
-	var out []string
-	if !c.wide() && sp.Topic != "" {
-		out = append(out, c.T(text.Topic)+": "+sp.Topic)
-	}
-	return append(out, widget.FirstLines(c.private(sp.Note), c.list(c.Frame).W-widget.DetailIndent, 2)...)
-}
-
-// clock draws the speaker and the time left in large digits; by how much the limit was passed is a small line.
-func (s *Speakers) clock(c *Context, sp *meeting.Speech) []string {
-	lines := []string{c.Theme.Title.Render(sp.Speaker)}
-	if sp.Topic != "" {
-		lines = append(lines, c.Theme.Dim.Render(widget.Fit(sp.Topic, c.W)))
-	}
-	if honoured(c, sp) {
-		return append(lines, widget.Rule(c.Frame, ""))
-	}
-	face := board.FaceOf(c.Theme, sp, c.Now)
-	scale := 1
-	switch {
-	case c.H >= 30:
-		scale = 3
-	case c.H >= 16:
-		scale = 2
-	}
-	for _, d := range widget.Digits(text.Clock(face.Shown), scale) {
-		lines = append(lines, "  "+face.Style.Render(d))
-	}
-	state := "  " + face.Style.Render(c.T(face.Word))
-	if face.Over > 0 && !c.Public {
-		state += "  " + c.Theme.Dim.Render(c.T(text.ClockOver, text.Clock(face.Over)))
-	}
-	return append(lines, state, widget.Rule(c.Frame, ""))
 }

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/dialog"
 	"thuky/tui/text"
+	"thuky/tui/widget"
 )
 
 // handsForm asks how many hands were counted: for every candidate agree and disagree. Of a motion the Chair may say what hands were
@@ -35,7 +36,7 @@ func (c *Context) handsForm(r *meeting.Round) dialog.Dialog {
 			}
 		}
 		return c.hands(r, votes)
-	})
+	}).Inline(func(typed dialog.Typed) widget.Page { return c.votesPage(r, typed) }).Needed()
 }
 
 // hands records votes, once it is known how many were against wherever that could change the result.
@@ -51,7 +52,8 @@ func (c *Context) hands(r *meeting.Round, votes []tally.Votes) (tea.Msg, error) 
 // against asks how many were against a candidate of whom only those in favour were counted.
 func (c *Context) against(r *meeting.Round, votes []tally.Votes, i int) dialog.Dialog {
 	agree := strconv.Itoa(votes[i].Agree) + " "
-	return dialog.NewForm(c.T(text.AgainstAsk)+" "+r.Candidates[i].Name, []dialog.Field{{
+	question := c.T(text.AgainstAsk)
+	return dialog.NewForm(question, []dialog.Field{{
 		Label: text.HandsAgainst,
 		Hint:  c.T(text.AgainstHint, votes[i].Agree, votes[i].Uncounted),
 		Heard: func(s string) string {
@@ -71,7 +73,14 @@ func (c *Context) against(r *meeting.Round, votes []tally.Votes, i int) dialog.D
 		all := slices.Clone(votes)
 		all[i] = v
 		return c.hands(r, all)
-	})
+	}).Inline(func(typed dialog.Typed) widget.Page {
+		all := dialog.Typed{Focus: i, Remarks: append([]widget.Words{widget.Strong.Say(question)}, typed.Remarks...)}
+		for _, v := range votes {
+			all.Values = append(all.Values, votesText(v))
+		}
+		all.Values[i] = agree + typed.Values[0]
+		return c.votesPage(r, all)
+	}).Needed()
 }
 
 // heard says what becomes of those who were not counted, before Enter takes it.

@@ -71,7 +71,7 @@ func TestTheRestWereAgainst(t *testing.T) {
 	s.That(votes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree}, "the votes are %+v", votes(s))
 	s.Declare()
 	s.Says(text.MotionLost)
-	s.Says(text.ComputedVotes[tally.Disagree])
+	s.Want("Không đồng ý 7, không ý kiến 0. Còn lại không")
 	s.Minute("Không đếm số không đồng ý: đó là tất cả còn lại.")
 }
 
@@ -101,7 +101,7 @@ func TestNothingIsNeededOfAnUnknownNumber(t *testing.T) {
 	s.Fill("4", "2 1", "0 5")
 	s.Press("ctrl+r")
 	s.Says(text.OthersUncounted, 1)
-	s.Want("Cần 2.")
+	s.Press("down").Want("Cần 2.")
 	s.WantNot("Cần 0.")
 }
 
@@ -166,6 +166,6 @@ func TestACountThatWasTakenBackHasNoResult(t *testing.T) {
 	s.Press("enter", "enter")
 	s.Says(text.MotionCarried)
 	s.Press("ctrl+z")
-	s.Says(text.TotalsFirst)
+	s.Says(text.CueHands)
 	s.WantNot(text.MotionLost[lang.Vietnamese])
 }

@@ -40,10 +40,11 @@ func TestAMotionIsAmendedBeforeItIsVotedOn(t *testing.T) {
 	s.Hands("3 2")
 	s.Says(text.AmendmentCarried)
 	s.Press("enter")
-	s.Says(text.HallWould, text.SceneHands[0]+" · Mua 03 máy tính")
+	s.Says(text.HallWould, text.SceneHands[0]+" · Mu")
+	s.Want("▌ Mua 03 máy tính")
 	s.Hands("5")
 	s.Says(text.MotionCarried)
-	s.Want("F9 cho phòng xem: kết quả")
+	s.Want("F9 phòng xem: kết quả")
 	s.That(len(s.M().Decisions) == 1, "the decisions are %+v", s.M().Decisions)
 	s.Minute("Nội dung đưa ra Hội nghị: “Mua 02 máy tính cho Văn phòng”. Người đề xuất: Vụ Tổ chức cán bộ.",
 		"về đề nghị sửa đổi: thay “02 máy tính” bằng “03 máy tính” và “Văn phòng” bằng “Văn phòng Cụm”.", "Đồng ý: 03; không đồng ý: 02",

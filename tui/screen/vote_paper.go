@@ -305,28 +305,32 @@ func (v *Vote) issue(c *Context, r *meeting.Round) Action {
 	})
 }
 
-// paperView draws the paper in hand at the left and the tally growing at the right, name by name on the same lines.
-func (v *Vote) paperView(c *Context, r *meeting.Round) []string {
+// paperPage has the paper in hand at the left and the tally growing at the right, name by name on the same lines.
+func (v *Vote) paperPage(c *Context, r *meeting.Round) widget.Page {
 	p := v.inHand(c, r)
 	verdict, err := r.Count()
-	top := v.paperHead(c, r, p, verdict)
-	if err != nil {
-		return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
-	}
-	hand, rest := &board.Entry{Marks: p.Marks, Cursor: v.entry.at, Typing: v.entry.number > 0}, c.Inner(c.W, c.H-len(top))
+	hand := &board.Entry{Marks: p.Marks, Cursor: v.entry.at, Typing: v.entry.number > 0}
 	if c.Teller(r) != "" {
-		if hand = nil; hall.Hidden(r) {
-			return top
+		hand = nil
+	}
+	rule := c.rule(r)
+	rule.Aside = true
+	return widget.Page{Head: []widget.Passage{c.subject(r)}, Detail: []widget.Passage{rule}, Least: 75, Tall: c.H - 1, Board: func(f widget.Frame) []string {
+		top := v.paperHead(c, f, r, p, verdict)
+		switch rest := f.Inner(f.W-1, f.H-len(top)); {
+		case err != nil:
+			return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
+		case !hall.Hidden(r):
+			return append(top, board.Tally(rest, r, verdict, hand, c.Motion)...)
+		case hand != nil:
+			return append(top, handRows(rest, r, hand)...)
 		}
-	}
-	if hall.Hidden(r) {
-		return append(top, handRows(rest, r, hand)...)
-	}
-	return append(top, board.Tally(rest, r, verdict, hand, c.Motion)...)
+		return top
+	}}
 }
 
 // paperHead says which paper is in hand, and how the pile stands.
-func (v *Vote) paperHead(c *Context, r *meeting.Round, p meeting.Paper, verdict tally.Verdict) []string {
+func (v *Vote) paperHead(c *Context, f widget.Frame, r *meeting.Round, p meeting.Paper, verdict tally.Verdict) []string {
 	head, entered := c.T(text.PaperNext, p.Number), verdict.Returned
 	switch {
 	case recounted(r, p):
@@ -350,19 +354,19 @@ func (v *Vote) paperHead(c *Context, r *meeting.Round, p meeting.Paper, verdict 
 	case hall.Hidden(r):
 		pile = c.T(text.SealedNote)
 	}
-	lines := []string{roundTitle(c, r)}
+	var lines []string
 	numbers := widget.Digits(strconv.Itoa(entered)+"/"+strconv.Itoa(*r.Issued), 1)
 	say := []string{c.Theme.Strong.Render(head), paperJudgement(c, r, p), pileStyle.Render(pile)}
 	if allIn(r, p) || recounted(r, p) || c.Teller(r) != "" {
 		say[1] = ""
 	}
 	for i, n := range numbers {
-		lines = append(lines, widget.Spread("  "+say[i], c.Theme.Strong.Render(n)+" ", c.W))
+		lines = append(lines, widget.Spread("  "+say[i], c.Theme.Strong.Render(n)+" ", f.W))
 	}
-	if len(r.Candidates) > c.H-len(lines)-1 { // rather all names than a rule
+	if len(r.Candidates) > f.H-len(lines)-1 { // rather all names than a rule
 		return lines
 	}
-	return append(lines, widget.Rule(c.Frame, ""))
+	return append(lines, widget.Rule(f, ""))
 }
 
 // allIn reports whether every paper issued has been entered, and none is in hand.

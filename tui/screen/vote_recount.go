@@ -157,19 +157,19 @@ func reading(c *Context, r *meeting.Round, p *meeting.Paper) string {
 	return strings.Join(names, ", ")
 }
 
-func (v *Vote) differView(c *Context, r *meeting.Round) []string {
-	lines := []string{roundTitle(c, r), c.Theme.Warn.Render(c.T(text.DifferHead)), ""}
+// differPage lists the papers that the two counts have read differently.
+func (v *Vote) differPage(c *Context, r *meeting.Round) widget.Page {
 	var rows []widget.Row
-	for _, d := range r.Differences() {
+	differences := r.Differences()
+	for _, d := range differences {
 		first, second := c.readings(d)
-		rows = append(rows, widget.Row{
-			Cells: []string{strconv.Itoa(d.Number), first, second},
-			Detail: append(
-				widget.Wrap(c.T(text.DifferFirst, reading(c, r, d.First)), c.W-6),
-				widget.Wrap(c.T(text.DifferSecond, reading(c, r, d.Second)), c.W-6)...,
-			),
-		})
+		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(d.Number), first, second}})
 	}
-	cols := []widget.Column{{Width: 3, Right: true}, {Head: text.Capital(c.T(text.DifferFirst, ""))}, {Head: c.T(text.DifferSecond, "")}}
-	return append(lines, widget.List(c.Inner(c.W, c.H-len(lines)), cols, rows, v.list.at)...)
+	columns := []widget.Column{{Width: 3, Right: true}, {Head: text.Capital(c.T(text.DifferFirst, ""))}, {Head: c.T(text.DifferSecond, "")}}
+	d := differences[v.list.at]
+	both := widget.Told(widget.Plain.Say(c.T(text.DifferFirst, reading(c, r, d.First))), widget.Plain.Say(c.T(text.DifferSecond, reading(c, r, d.Second))))
+	return widget.Page{
+		Head: []widget.Passage{c.subject(r), widget.Told(widget.Lacks.Say(c.T(text.DifferHead)))},
+		List: widget.Listed(columns, rows, v.list.at), Detail: []widget.Passage{both}, Below: 4,
+	}
 }

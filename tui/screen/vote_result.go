@@ -5,30 +5,27 @@ import (
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
-	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/board"
 	"thuky/tui/dialog"
 	"thuky/tui/hall"
 	"thuky/tui/text"
-	"thuky/tui/widget"
 )
 
 // resultActions are the keys while a round's result is shown; back leaves it.
 func (v *Vote) resultActions(c *Context, r *meeting.Round, back Action) []Action {
 	if r.State != meeting.Open {
-		return slices.Concat(c.reading(r), v.settle(c, r), []Action{v.void(c, r), back}, v.scrolls())
+		return slices.Concat(c.reading(r), v.settle(c, r), []Action{v.void(c, r), back}, v.list.moves(c, len(r.Candidates)))
 	}
 	declare, void := v.declare(c, r), v.void(c, r)
 	if verdict, err := r.Count(); err == nil && provisional(r, verdict) {
 		// Papers may never come back, so that it can be done; but the others are to be entered first.
 		declare.Name = text.DeclareShort
-		return append([]Action{back, void, declare}, v.scrolls()...)
+		return append([]Action{back, void, declare}, v.list.moves(c, len(r.Candidates))...)
 	}
-	return slices.Concat(c.casting(r), []Action{declare, void, back}, v.scrolls())
+	return slices.Concat(c.casting(r), []Action{declare, void, back}, v.list.moves(c, len(r.Candidates)))
 }
 
 // declare announces the result after a question; papers that do not balance need the chair's reason.
@@ -62,7 +59,7 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 			lines = append([]string{board.Conclusion(c.Frame, c.M, r, body.Verdict), ""}, lines...)
 		}
 		above := func(n int) []string {
-			said := []string{hall.Heading(c.Frame, r), ""}
+			said := []string{hall.Heading(c.Frame, r)}
 			if !hall.Hidden(r) {
 				said = append(append(said, c.arithmetic(r, body.Verdict, n-len(said)-1)...), "")
 			}
@@ -103,99 +100,9 @@ func (c *Context) arithmetic(r *meeting.Round, v tally.Verdict, n int) []string 
 	return append(lines, board.Figures(c.Frame, r, v, max(fewest, n-len(lines)))...)
 }
 
-// resultView draws the names from most agreements to fewest, each with its arithmetic, and the conclusion.
-func (v *Vote) resultView(c *Context, r *meeting.Round) []string {
-	verdict := r.Verdict
-	if r.State == meeting.Open {
-		var err error
-		if verdict, err = r.Count(); err != nil {
-			return []string{c.Theme.Bad.Render(text.Explain(c, err))}
-		}
-	}
-	lines := []string{widget.Spread(roundTitle(c, r), c.Theme.Text.Render(roundState(c, r)), c.W)}
-	if r.State == meeting.Void {
-		lines = append(lines, c.Theme.Bad.Render(c.T(text.VoidBecause, r.VoidReason)))
-	}
-	lines = append(lines, c.Theme.Dim.Render(board.VotersLine(c.Frame, r)))
-	if hall.Hidden(r) {
-		return append(lines, "", c.Theme.Warn.Render(c.T(text.SealedNote)))
-	}
-	if r.State != meeting.Open && !hall.Announced(r) { // voided before there was a result
-		return lines
-	}
-	if r.Method.Secret() && r.Issued != nil {
-		pile, why := c.T(text.PileLine, *r.Issued, verdict.Returned, verdict.Valid, verdict.Invalid), board.InvalidWords(c.Frame, verdict)
-		if ansi.StringWidth(pile+why) > c.W { // the reasons are not torn apart
-			lines = append(lines, c.Theme.Text.Render(pile))
-			pile, why = "  "+strings.TrimSpace(why), ""
-		}
-		lines = append(lines, widget.Styled(c.Theme.Text, widget.Wrap(pile+why, c.W))...)
-	}
-	if words := leftWords(c, r, verdict.Returned); words != "" {
-		lines = append(lines, widget.Styled(c.Theme.Text, widget.Wrap(words, c.W))...)
-	}
-	if !verdict.Balanced {
-		lines = append(lines, widget.Styled(c.Theme.Bad, widget.Wrap("! "+c.T(text.Unbalanced, text.Problems(c.Lang, verdict.Problems)), c.W))...)
-	}
-	if r.Reason != "" {
-		lines = append(lines, c.Theme.Warn.Render(c.T(text.ChairReason)+": "+r.Reason))
-	}
-	if r.Second != nil {
-		word := c.T(text.RecountDone, len(r.Second.Papers), len(r.Differences()))
-		if len(r.Differences()) == 0 {
-			word = c.T(text.RecountAgreed, len(r.Second.Papers))
-		}
-		lines = append(lines, c.Theme.Dim.Render(word))
-	}
-	if words := board.NeededWords(c.Frame, r, verdict); words != "" && !r.Uncounted() {
-		lines = append(lines, widget.Styled(c.Theme.Text, widget.Wrap(words, c.W))...)
-	}
-	var foot []string
-	final := !provisional(r, verdict)
-	switch {
-	case r.State == meeting.Void:
-	case r.State == meeting.Open && r.Cast == nil && r.Casting(): // it is not lost yet
-		foot = widget.Styled(c.Theme.Warn, widget.Wrap(c.T(text.CastingWait), c.W))
-	case final:
-		foot = board.Concluded(c.Frame, c.M, r, verdict)
-	default:
-		foot = []string{c.Theme.Dim.Render(c.T(text.Provisional, verdict.Returned, *r.Issued))}
-	}
-	if s := board.SettledWords(c.Frame, r); s != "" {
-		foot = append(foot, widget.Styled(c.Theme.Good, widget.Wrap(s, c.W))...)
-	}
-	if w := ceilingWarning(c, r); w != "" {
-		foot = append(foot, widget.Styled(c.Theme.Warn, widget.Wrap(w, c.W))...)
-	}
-	lines = append(lines, "")
-	space := c.Inner(c.W, c.H-len(lines)-len(foot)-1)
-	lines = append(lines, v.window(c, slices.Concat(board.Verdict(space, r, verdict, final)...), space.H)...)
-	return append(append(lines, ""), foot...)
-}
-
 // provisional reports whether papers that were issued are still to be entered: nothing is concluded from the others.
 func provisional(r *meeting.Round, v tally.Verdict) bool {
 	return r.State == meeting.Open && r.Method == meeting.SecretPapers && r.Issued != nil && v.Returned < *r.Issued
-}
-
-// window is the part of the names' lines that is in sight; where there are more, its last line says so.
-func (v *Vote) window(c *Context, lines []string, room int) []string {
-	if room < 2 || len(lines) <= room {
-		v.from = 0
-		return lines[:min(len(lines), max(0, room))]
-	}
-	shown := room - 1
-	v.from = min(v.from, len(lines)-shown)
-	more := c.Theme.Key.Render(c.T(text.MoreNames, v.from+1, v.from+shown, len(lines)))
-	return append(append([]string(nil), lines[v.from:v.from+shown]...), more)
-}
-
-// scrolls move the window over the names.
-func (v *Vote) scrolls() []Action {
-	step := func(key string, name lang.Text, by int) Action {
-		return Action{Keys: []string{key}, Name: name, Quiet: true, Do: func() tea.Msg { v.from = max(0, v.from+by); return nil }}
-	}
-	return []Action{step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -5), step("pgdown", text.PageDown, 5)}
 }
 
 // totalActions are the keys of a round whose numbers are entered as totals.
@@ -225,37 +132,4 @@ func (v *Vote) totalActions(c *Context, r *meeting.Round) []Action {
 		actions = append(actions, v.issue(c, r))
 	}
 	return append(actions, v.void(c, r))
-}
-
-func (v *Vote) totalView(c *Context, r *meeting.Round) []string {
-	lines := []string{
-		roundTitle(c, r),
-	}
-	how := text.Capital(c.T(text.Methods[r.Method])) + ". " + text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". " + board.VotersLine(c.Frame, r) + "."
-	lines = append(append(lines, widget.Styled(c.Theme.Dim, widget.Wrap(how, c.W))...), "")
-	switch {
-	case r.Method.Secret() && r.Issued == nil:
-		return append(lines, c.Theme.Warn.Render(c.T(text.IssueFirst)))
-	case !r.Counted():
-		lines = append(lines, c.Theme.Warn.Render(c.T(text.TotalsFirst)))
-		if r.Title == "" { // there is but the one, named above
-			return lines
-		}
-		lines = append(lines, "")
-		for i, cand := range r.Candidates {
-			lines = append(lines, board.Numbered(i+1, cand.Name, c.W)...)
-		}
-		return lines
-	}
-	if hall.Hidden(r) {
-		return append(lines, c.Theme.Warn.Render(c.T(text.SealedNote)))
-	}
-	verdict, err := r.Count()
-	if err != nil {
-		return append(lines, c.Theme.Bad.Render(text.Explain(c, err)))
-	}
-	if r.Uncounted() { // there is no number to draw
-		return append(lines, board.Concluded(c.Frame, c.M, r, verdict)...)
-	}
-	return append(lines, board.Tally(c.Inner(c.W, c.H-len(lines)), r, verdict, nil, c.Motion)...)
 }

@@ -146,28 +146,24 @@ func (v *Vote) rollActions(c *Context, r *meeting.Round) []Action {
 	return append(actions, moves...)
 }
 
-func (v *Vote) rollView(c *Context, r *meeting.Round) []string {
-	on := r.Candidates[v.roll.on]
-	asked := len(r.Called(v.roll.on))
-	verdict, err := r.Count()
-	if err != nil {
-		return []string{c.Theme.Bad.Render(text.Explain(c, err))}
-	}
-	lines := []string{
-		widget.Spread(roundTitle(c, r), c.Theme.Text.Render(c.T(text.RollProgress, asked-r.UnansweredOn(v.roll.on), asked)), c.W),
-		c.Theme.Dim.Render(text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". " + board.VotersLine(c.Frame, r)),
-	}
+// rollPage calls the units one by one, under what has come of it so far.
+func (v *Vote) rollPage(c *Context, r *meeting.Round) widget.Page {
+	on, asked := r.Candidates[v.roll.on], len(r.Called(v.roll.on))
+	verdict, _ := r.Count() // answers are never wrong
+	x := hall.Ranked(r, verdict, false).Names[v.roll.on]
+	p := widget.Page{Head: []widget.Passage{c.subject(r)}, Detail: []widget.Passage{c.rule(r)}, Answer: widget.Answer{
+		Says: c.T(text.HallInFavour, x.Agree), More: c.T(text.RollProgress, asked-r.UnansweredOn(v.roll.on), asked),
+		Bar: widget.Bar{Votes: x.Agree, Need: x.Needed, Of: max(1, x.Base, x.Agree), Good: x.Passes},
+	}}
 	if r.Title != "" {
-		lines = append(lines, c.Theme.Strong.Render("◂ "+c.T(text.RollFor, on.Name)+" ▸"))
+		p.Head = append(p.Head, widget.Told(widget.Strong.Say("◂ "+c.T(text.RollFor, on.Name)+" ▸")))
 	}
-	lines = append(lines, board.Tally(c.Inner(c.W, max(1, min(len(r.Candidates), 3))), r, verdict, nil, c.Motion)...)
-	lines = append(lines, "")
-	var rows []widget.Row
-	for i, u := range v.called(c, r) {
-		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), u.Name, v.answer(c, r, u, on)}})
+	units := v.called(c, r)
+	p.List = widget.Table{Columns: []widget.Column{ordinal(len(units)), {}, {Width: 26}}, Len: len(units), At: v.roll.at}
+	p.List.Row = func(i int) widget.Row {
+		return widget.Row{Cells: []string{strconv.Itoa(i + 1), units[i].Name, v.answer(c, r, units[i], on)}}
 	}
-	cols := []widget.Column{{Width: 2, Right: true}, {Head: c.T(text.ColUnit)}, {Head: c.T(text.ColState), Width: 26}}
-	return append(lines, widget.List(c.list(c.Inner(c.W, c.H-len(lines))), cols, rows, v.roll.at)...)
+	return p
 }
 
 // answer is what a unit said of a candidate.
@@ -201,17 +197,16 @@ func (v *Vote) askActions(c *Context, r *meeting.Round) []Action {
 	return []Action{v.declare(c, r), yes, no, v.showResult(r), v.void(c, r)}
 }
 
-func (v *Vote) askView(c *Context, r *meeting.Round) []string {
-	lines := []string{roundTitle(c, r), c.Theme.Dim.Render(board.VotersLine(c.Frame, r)), ""}
-	lines = append(append(lines, widget.Styled(c.Theme.Strong, widget.Wrap(c.T(text.AskQuestion, hall.Question(c.Frame, c.M, r)), c.W))...), "")
-	switch {
-	case r.Consensus == nil:
-		return append(lines, c.Theme.Warn.Render(c.T(text.AskWait)))
-	case *r.Consensus:
-		lines = append(lines, c.Theme.Good.Render("✓ "+c.T(text.AskYes)))
-	default:
-		lines = append(lines, c.Theme.Bad.Render("✗ "+c.T(text.AskNo)))
+// askPage is the chair's question where nobody is counted, and what the hall has answered.
+func (c *Context) askPage(r *meeting.Round) widget.Page {
+	question := widget.Passage{Title: c.T(text.ChairAsks), Aloud: hall.Question(c.Frame, c.M, r)}
+	answer := widget.Told(widget.Plain.Say(c.T(text.AskWait)))
+	if r.Consensus != nil {
+		if answer.Lines[0] = widget.Good.Say("✓ " + c.T(text.AskYes)); !*r.Consensus {
+			answer.Lines[0] = widget.Bad.Say("✗ " + c.T(text.AskNo))
+		}
+		verdict, _ := r.Count() // an answer is never wrong
+		answer.Lines = append(answer.Lines, board.Conclusions(c.Frame, c.M, r, verdict)...)
 	}
-	verdict, _ := r.Count() // an answer is never wrong
-	return append(append(lines, ""), board.Concluded(c.Frame, c.M, r, verdict)...)
+	return widget.Page{Head: []widget.Passage{c.subject(r), question, answer}, Detail: []widget.Passage{c.rule(r)}}
 }

@@ -71,7 +71,7 @@ func TestAQuestionIsVotedOnByHands(t *testing.T) {
 	s.Says(text.MajorityOther)
 	s.Press("shift+tab", "shift+tab", "shift+tab", "ctrl+u", "2/3", "ctrl+s")
 	s.That(s.M().Rounds[0].Rule.Threshold == tally.Fraction{Num: 2, Den: 3}, "the rule is %+v", s.M().Rounds[0].Rule)
-	s.Says(text.TotalsFirst)
+	s.Says(text.CueHands)
 	s.Press("enter")
 	s.Fill("3 2") // more than are there
 	s.Explains(text.ErrVotesMany, 5, 4)
@@ -92,7 +92,7 @@ func TestATitleIsVotedOnByTotals(t *testing.T) {
 	bodies = append(bodies, meeting.TitleChanged{NewTitle: rule})
 	s := story.On(t, bodies).Press("5", "enter")
 	s.Fill("0")
-	s.Says(text.IssueFirst)
+	s.Want("Enter " + text.IssueEdit[lang.Vietnamese])
 	s.Press("enter")
 	s.Fill("5")
 	s.Press("enter")
@@ -280,10 +280,10 @@ func TestAResultThatIsNotFinishedIsNotOfferedFirst(t *testing.T) {
 func TestWhatIsDeclaredIsSaidInTheQuestion(t *testing.T) {
 	s := story.On(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).Press("5", "enter", "ctrl+r", "enter")
 	s.Want("Cần trên 1/2 của 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)", text.DeclareQuestion[lang.Vietnamese], "Enter công bố kết quả")
-	for _, n := range story.UnitNames[2:8] {
+	for _, n := range story.UnitNames[2:6] {
 		s.Want(n + ": Được 0 (0%)")
 	}
-	s.Want("và 5 tên khác", "Sau khi công bố không hoàn tác được", text.No[lang.Vietnamese])
+	s.Want("và 7 tên khác", "Sau khi công bố không hoàn tác được", text.No[lang.Vietnamese])
 	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: story.Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
 	s = story.On(t, sealed).Press("5", "enter", "ctrl+r", "enter")

@@ -178,9 +178,9 @@ func TestAnOpenVoteStaysInSight(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
 	s.Says(text.HallWould, text.SceneRoll[lang.Vietnamese])
 	voted(s, meeting.RollCallVote)
-	s.Want("cho phòng xem: biểu quyết")
+	s.Want("F9 phòng xem: biểu quyết")
 	tick(s, 5)
-	s.Want("cho phòng xem: biểu quyết")
+	s.Want("F9 phòng xem: biểu quyết")
 }
 
 // What is typed for a box that did not open acts on nothing under it.

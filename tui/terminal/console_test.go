@@ -29,7 +29,7 @@ func TestTheConsoleHasEverySign(t *testing.T) {
 		looks++
 		look := console.Show(string(golden), nil).Content
 		for _, r := range look {
-			if r > unicode.MaxASCII && !unicode.IsLetter(r) && !strings.ContainsRune(wgl4, r) {
+			if r > unicode.MaxASCII && !unicode.IsLetter(r) && !strings.ContainsRune(wgl4+quarters, r) {
 				t.Errorf("%s has %c, %U", path, r, r)
 				break
 			}
@@ -51,3 +51,6 @@ func TestTheConsoleHasEverySign(t *testing.T) {
 
 // wgl4 is what is drawn of the signs in Windows Glyph List 4, which the fonts of every console have.
 const wgl4 = "\u00a0·×–—‘’“”•…′›»−≤≥←↑→↓─│┬┴┼═┌┐└┘▀▄█▌■□▪►◄○●◦√"
+
+// quarters are of large letters, which are set without them for a console.
+const quarters = "▘▖▝▞▛▗▚▙▐▜▟"

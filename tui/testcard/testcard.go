@@ -159,7 +159,7 @@ func (c *Card) draw(f widget.Frame) []string {
 func bars(f widget.Frame, high int) []string {
 	var out []string
 	for i, n := range []int{1, 4, 9, 13} {
-		bar := f.Theme.Bar.Render(strings.TrimRight(widget.Bar(n, 13, max(1, f.W-8)), "·"))
+		bar := f.Theme.Bar.Render(strings.TrimRight(widget.ThickBar(n, 13, max(1, f.W-8)), "·"))
 		if i > 0 {
 			out = append(out, make([]string, high-1)...)
 		}

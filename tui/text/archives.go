@@ -7,20 +7,11 @@ import (
 
 // Words of the search over all meetings.
 var (
-	SearchName      = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
-	SearchReading   = lang.Text{"đang đọc hội nghị %d trên %d…", "reading meeting %d of %d…"}
-	SearchCount     = lang.Text{"%d kết quả trong %d hội nghị", "%d found in %d meeting(s)"}
-	SearchUnread    = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
-	SearchColYear   = lang.Text{"Năm", "Year"}
-	SearchColFrom   = lang.Text{"Hội nghị", "Meeting"}
-	SearchColWhat   = lang.Text{"Nội dung", "What"}
-	SearchColResult = lang.Text{"Kết quả", "Result"}
-	SearchKeysUnit  = lang.Text{
-		"gõ để tìm · ↑↓ PgUp PgDn · Enter các năm của đơn vị · Esc đóng",
-		"type to find · ↑↓ PgUp PgDn · Enter the member over the years · Esc close",
-	}
-	SearchKeys = lang.Text{"gõ để tìm · ↑↓ PgUp PgDn · Enter mở hội nghị · Esc đóng", "type to find · ↑↓ PgUp PgDn · Enter open the meeting · Esc close"}
-	SearchHint = lang.Text{
+	SearchName    = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
+	SearchReading = lang.Text{"đang đọc hội nghị %d trên %d…", "reading meeting %d of %d…"}
+	SearchCount   = lang.Text{"%d kết quả trong %d hội nghị", "%d found in %d meeting(s)"}
+	SearchUnread  = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
+	SearchHint    = lang.Text{
 		"Tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, chủ đề phát biểu; thêm năm để thu hẹp: “thanh tra 2020”.",
 		"A member, a person, an office or award, a resolution, an action, a topic; add a year to narrow it down: “treasurer 2025”.",
 	}

@@ -10,7 +10,7 @@ var (
 	CardBars    = lang.Text{"thanh liền nhau, không có khe", "bars without gaps"}
 	CardColours = lang.Text{"đọc được từ cuối phòng", "legible from the back of the hall"}
 	CardHall    = lang.Text{"chữ lớn cho phòng họp: nét liền, dấu rõ", "the room’s large letters: no gaps, clear accents"}
-	CardSample  = lang.Text{"Đã thông qua", "Zoë Müller"}
+	CardSample  = lang.Text{"Đã thông qua", "It is carried"}
 	CardSize    = lang.Text{"Kích thước: %d×%d ô", "Size: %d×%d cells"}
 	CardGood    = lang.Text{
 		" ✓ đủ. Chiếu màn hình của thư ký: phóng to chữ (Ctrl\u00a0và\u00a0+) đến khoảng 120×33. " +

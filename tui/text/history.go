@@ -18,15 +18,11 @@ var (
 	HistoryNext  = lang.Text{"Ctrl+Z sẽ hoàn tác", "Ctrl+Z would undo"}
 	HistoryBy    = lang.Text{"người ghi: %s", "by the %s"}
 	SeatOn       = lang.Text{"%s, máy %s", "%s, on %s"}
-	HistoryKeys  = lang.Text{
-		"gõ để tìm, cả mã · ←→ loại việc · ↑↓ PgUp PgDn · Enter xem cả · Esc đóng",
-		"type to find, code too · ←→ kind · ↑↓ PgUp PgDn · Enter whole · Esc close",
-	}
-	Fingerprint = lang.Text{"%d bản ghi, mã %s", "%d event(s), code %s"}
-	EventNumber = lang.Text{"Việc số %d", "Event no. %d"}
-	EventCode   = lang.Text{"mã %s", "code %s"}
-	UndoOf      = lang.Text{"hoàn tác: %s", "undo: %s"}
-	RedoOf      = lang.Text{"làm lại: %s", "redo: %s"}
+	Fingerprint  = lang.Text{"%d bản ghi, mã %s", "%d event(s), code %s"}
+	EventNumber  = lang.Text{"Việc số %d", "Event no. %d"}
+	EventCode    = lang.Text{"mã %s", "code %s"}
+	UndoOf       = lang.Text{"hoàn tác: %s", "undo: %s"}
+	RedoOf       = lang.Text{"làm lại: %s", "redo: %s"}
 )
 
 // Words of what an event says.

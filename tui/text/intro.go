@@ -5,12 +5,12 @@ import "thuky/meeting/lang"
 // What a screen is for and what one does there, in two lines: said when it first opens in a meeting.
 var (
 	AgendaIntro = lang.Text{
-		"Nghị trình: ▶ là mục đang diễn ra, F4 làm việc tiếp theo. Space ghi diễn biến vào biên bản. Câu trong ngoặc kép là lời chủ trì.",
-		"The agenda: ▶ is the item being taken, F4 does what comes next. Space adds a note to the minutes. What is in quotes is for the chair to say.",
+		"▶ là mục đang diễn ra. Câu sau vạch ▌ là lời chủ trì. F4 làm việc tiếp theo.",
+		"▶ is the item being taken, ▌ marks the words of the chair. F4 does what is next.",
 	}
 	AttendanceIntro = lang.Text{
-		"Ai có mặt: Ctrl+A ghi tất cả, Space ghi từng dòng. Vắng có lý do hoặc có người thay: ↓ đến dòng ấy, Enter. Góc phải cho biết đã đủ để họp chưa.",
-		"Who is there: Ctrl+A marks all, Space one at a time. For apologies or a substitute, ↓ to the row and Enter. At the right is whether there is a quorum.",
+		"Ctrl+A ghi tất cả có mặt, Space ghi từng dòng. Gõ vài chữ của tên để tìm.",
+		"Ctrl+A marks all as present, Space one at a time. A few letters find a name.",
 	}
 	SpeakersIntro = lang.Text{
 		"Người phát biểu: + rồi gõ vài chữ của tên. Enter mời người ở dòng đang chọn, đồng hồ chạy; nội dung phát biểu ghi tại đây sẽ vào biên bản.",

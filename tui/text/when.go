@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"errors"
 	"strconv"
 	"strings"
@@ -216,17 +217,26 @@ func ReadMoment(in meeting.Locale, s string) (time.Time, error) {
 	return time.Time{}, why
 }
 
-// MomentNear is ReadMoment where a moment is proposed already: an hour alone is one of that day, a day alone keeps the hour.
+// MomentNear is ReadMoment where a moment is proposed already: an hour alone is one of that day, a day alone keeps the hour, and a day
+// without its year is the next such one.
 func MomentNear(in meeting.Locale, s string, near time.Time) (time.Time, error) {
 	t, err := ReadMoment(in, s)
 	if err == nil {
 		return t, nil
 	}
-	if day, notDay := readDay(in, s, false); notDay == nil {
-		return ReadHour(in, near.In(in.Zone()).Format("15:04"), day)
-	}
 	if hour, notHour := ReadHour(in, s, near); notHour == nil {
 		return hour, nil
+	}
+	words := strings.Fields(strings.ReplaceAll(s, ",", " "))
+	for i := range words {
+		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
+		for _, said := range [][2]string{{first, last}, {last, first}} {
+			figures, _ := ReadDay(in, said[1], near) // empty where that is none
+			day, notDay := time.ParseInLocation(time.DateOnly, figures, in.Zone())
+			if hour, notHour := ReadHour(in, cmp.Or(said[0], near.In(in.Zone()).Format("15:04")), day); notDay == nil && notHour == nil {
+				return hour, nil
+			}
+		}
 	}
 	return t, err
 }

@@ -267,10 +267,10 @@ const (
 	margin = 5 + len(gap) // before the first column, where the number of the line stands
 )
 
-// View draws the sheet with the roles above it, what is said of the row under the cursor, and the keys.
+// View draws the sheet with the roles above it, and what is said of the row under the cursor.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	const number = 5
-	f = f.Inner(f.W-2, f.H-1)
+	f = f.Inner(f.W-2, f.H)
 	in := f.Inner(f.W-4, f.H-2)
 	columns, widths := v.shown(in.W - number - len(gap))
 	draw := func(line string, cell func(roster.Column) string, style func(int) lipgloss.Style) string {
@@ -281,9 +281,11 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 		return out
 	}
 	const names = 3
-	lines := []string{}
+	lines, foot := []string{}, v.foot(in)
 	for _, head := range text.RosterHead(in, v.plan, names) {
-		lines = append(lines, in.Theme.Dim.Render(widget.Truncate(head, in.W)))
+		if len(lines)+len(foot)+3 < in.H { // the roles, a row and a rule come first
+			lines = append(lines, in.Theme.Dim.Render(widget.Truncate(head, in.W)))
+		}
 	}
 	lines = append(lines, draw("", func(c roster.Column) string { return v.role(in, c) }, func(i int) lipgloss.Style {
 		switch {
@@ -294,7 +296,6 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 		}
 		return in.Theme.Key
 	}))
-	foot := v.foot(in)
 	room := max(1, in.H-len(lines)-len(foot)-1)
 	from := max(0, min(v.row-room/2, len(v.lines)-room))
 	for i := from; i < min(from+room, len(v.lines)); i++ {
@@ -326,7 +327,7 @@ func (v *preview) style(f widget.Frame, row int, c roster.Column) lipgloss.Style
 	return style.Underline(row == v.row)
 }
 
-// foot says what becomes of the row and the column under the cursor, how many rows are taken, and the keys.
+// foot says what becomes of the row and the column under the cursor, how many rows are taken, and what a column may be.
 func (v *preview) foot(f widget.Frame) (foot []string) {
 	const most = 3 // lines of a row
 	add := func(style lipgloss.Style, lines ...string) {
@@ -369,7 +370,19 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 	for i, m := range roster.Meanings {
 		roles = append(roles, meant[i:i+1]+" "+f.T(m.Short))
 	}
-	return append(append(foot, v.keys(f, f.T(text.RosterMeans), roles)...), v.keys(f, "", strings.Split(f.T(text.RosterKeys), " · "))...)
+	return append(foot, v.keys(f, f.T(text.RosterMeans), roles)...)
+}
+
+// Keys take the list, and change what is proposed of its rows.
+func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
+	next = dialog.Key{Name: "enter", Does: text.KeyTake}
+	all = []dialog.Key{next, {Name: "+", Does: text.KeyTakeRow}, {Name: "-", Does: text.KeyLeaveRow}, dialog.Cancel}
+	if len(v.plan.Roster.Sheets) > 1 {
+		all = append(all, dialog.Key{Name: "tab", Does: text.KeySheet})
+	}
+	return next, append(all, []dialog.Key{
+		{Name: "n", Does: text.KeyCheck}, {Name: "h", Does: text.KeyHeadings}, {Name: "ctrl+e", Does: text.KeyEncoding}, {Name: "f1", Does: text.KeyMore},
+	}...)
 }
 
 // keys breaks no key from what it does.

@@ -24,7 +24,7 @@ func TestFilesThatComeLateAreNotOfferedToAnotherMeeting(t *testing.T) {
 	s.HoldNoMore()
 	s.Press("home", "enter") // the meeting that is there, instead
 	s.Release()
-	s.Says(text.NotBegun)
+	s.Want("Chưa khai mạc")
 	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
 }
 
@@ -48,7 +48,7 @@ func TestAListThatComesLateIsNotTakenByAnotherMeeting(t *testing.T) {
 	s.HoldNoMore()
 	s.Press("home", "enter")
 	s.Release()
-	s.Says(text.NotBegun)
+	s.Want("Chưa khai mạc")
 	s.WantNot("Đơn vị lạ")
 	s.That(len(s.Ids()) == 1 && len(s.M().Units) == 3, "there are %v with %d units", s.Ids(), len(s.M().Units))
 }
@@ -106,7 +106,7 @@ func TestANewMeetingIsAllOrNothing(t *testing.T) {
 					s.Says(text.SaveFailed)
 					s.Press("esc", way.key) // what was filled in stands there still
 				}
-				s.Says(text.NotBegun)
+				s.Want("Chưa khai mạc")
 				s.That(whole(), "there are %v", s.Ids())
 			})
 		}

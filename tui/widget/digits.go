@@ -68,8 +68,8 @@ func enlarge(lines []string, scale int) []string {
 // eighths are the ends of a bar, an eighth of a cell apart.
 var eighths = []string{"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"}
 
-// Bar draws value of whole as a bar of w cells, exact to an eighth of a cell; what is missing is dotted.
-func Bar(value, whole, w int) string {
+// ThickBar draws value of whole as a bar of w cells, exact to an eighth of a cell; what is missing is dotted.
+func ThickBar(value, whole, w int) string {
 	if w <= 0 {
 		return ""
 	}
@@ -85,7 +85,7 @@ func Bar(value, whole, w int) string {
 	return bar + strings.Repeat("·", w-filled)
 }
 
-// ThinBar is Bar half a line high, exact to half a cell.
+// ThinBar is ThickBar half a line high, exact to half a cell.
 func ThinBar(value, whole, w int) string {
 	if w <= 0 {
 		return ""
@@ -97,10 +97,18 @@ func ThinBar(value, whole, w int) string {
 	return strings.Repeat("▄", n/2) + strings.Repeat("▖", n%2) + strings.Repeat("·", w-n/2-n%2)
 }
 
-// Gauge draws votes of all there may be as a thin bar of w cells, with a mark where those that are needed stand.
-func Gauge(f Frame, votes, need, of, w int, good bool) string {
-	style := f.Theme.Bar
-	if good {
+// Bar is so many of all there may be, with a mark at those that are needed.
+type Bar struct {
+	Votes int  `json:"votes"`
+	Need  int  `json:"need,omitempty"`
+	Of    int  `json:"of"`
+	Good  bool `json:"-"`
+}
+
+// Draw draws it thin, in w cells.
+func (b Bar) Draw(f Frame, w int) string {
+	votes, need, of, style := b.Votes, b.Need, b.Of, f.Theme.Bar
+	if b.Good {
 		style = f.Theme.Good
 	}
 	cells := []rune(ThinBar(votes, of, w))

@@ -78,26 +78,6 @@ func TestWrapLosesNothingAndIsNoWiderThanAsked(t *testing.T) {
 
 func letters(s string) string { return strings.Join(strings.Fields(s), "") }
 
-func TestABlockIsExact(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		lines := strings.Split(vietnamese().Draw(t, "s"), "\n")
-		w, h := rapid.IntRange(1, 60).Draw(t, "w"), rapid.IntRange(1, 12).Draw(t, "h")
-		exact(t, Block(lines, w, h), w, h)
-		if w >= 6 && h >= 3 {
-			exact(t, Box(plain.Inner(w, h), lines[0], lines), w, h)
-		}
-		screen := Block(nil, w, h)
-		box := Box(plain.Inner(max(6, w-2), max(3, h-2)), "x", lines)
-		if w >= 8 && h >= 5 {
-			over, x, y := Over(screen, box, w, h)
-			exact(t, over, w, h)
-			if x != 1 || y != 1 {
-				t.Fatalf("a box of %d×%d on %d×%d is at %d, %d", w-2, h-2, w, h, x, y)
-			}
-		}
-	})
-}
-
 func exact(t *rapid.T, block string, w, h int) {
 	lines := strings.Split(block, "\n")
 	if len(lines) != h {
@@ -127,25 +107,25 @@ func TestABarIsExactToAnEighth(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		whole, w := rapid.IntRange(-1, 100_000).Draw(t, "whole"), rapid.IntRange(-1, 200).Draw(t, "w")
 		value := rapid.IntRange(0, max(1, whole+2)).Draw(t, "value")
-		bar := Bar(value, whole, w)
+		bar := ThickBar(value, whole, w)
 		if n := ansi.StringWidth(bar); n != max(0, w) {
-			t.Fatalf("Bar(%d, %d, %d) has %d cells", value, whole, w, n)
+			t.Fatalf("ThickBar(%d, %d, %d) has %d cells", value, whole, w, n)
 		}
 		want := 0
 		if whole > 0 && w > 0 {
 			want = min(value, whole) * w * 8 / whole
 		}
 		if got := eighthsOf(bar); got != want {
-			t.Fatalf("Bar(%d, %d, %d) is %d eighths long, not %d: %s", value, whole, w, got, want, bar)
+			t.Fatalf("ThickBar(%d, %d, %d) is %d eighths long, not %d: %s", value, whole, w, got, want, bar)
 		}
 	})
-	if got := Bar(13, 13, 20); got != strings.Repeat("█", 20) {
+	if got := ThickBar(13, 13, 20); got != strings.Repeat("█", 20) {
 		t.Errorf("all of them are %s", got)
 	}
-	if got := Bar(0, 13, 4); got != "····" {
+	if got := ThickBar(0, 13, 4); got != "····" {
 		t.Errorf("none of them is %s", got)
 	}
-	if got := Bar(1, 16, 4); got != "▎···" {
+	if got := ThickBar(1, 16, 4); got != "▎···" {
 		t.Errorf("a quarter of a cell is %s", got)
 	}
 }
@@ -190,4 +170,15 @@ func TestWrapKeepsWhatMayNotPart(t *testing.T) {
 	if got := Wrap("tặng Cờ\u00a0thi\u00a0đua năm", 12); !slices.Equal(got, []string{"tặng", "Cờ\u00a0thi\u00a0đua", "năm"}) {
 		t.Errorf("%q", got)
 	}
+}
+
+func TestABlockIsExact(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		lines := strings.Split(vietnamese().Draw(t, "s"), "\n")
+		w, h := rapid.IntRange(1, 60).Draw(t, "w"), rapid.IntRange(1, 12).Draw(t, "h")
+		exact(t, Block(lines, w, h), w, h)
+		if w >= 6 && h >= 3 {
+			exact(t, Box(plain.Inner(w, h), lines[0], lines), w, h)
+		}
+	})
 }

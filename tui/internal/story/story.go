@@ -9,6 +9,7 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -132,6 +133,9 @@ func (s *Story) First() {
 	for {
 		lines := strings.Split(s.Screen(), "\n")
 		row := slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, "│ ▸ ") })
+		if row < 0 && strings.Contains(s.Screen(), "Ctrl+S") { // it is typed in the body
+			return
+		}
 		s.That(row > 0, "there is no form")
 		if above := strings.Trim(lines[row-1], " │"); above == "" || strings.Contains(above, "╭─") {
 			return
@@ -231,7 +235,7 @@ func (s *Story) That(ok bool, format string, args ...any) {
 func (s *Story) Line(of string) string {
 	s.T.Helper()
 	for _, l := range strings.Split(s.Screen(), "\n") {
-		if strings.Contains(l, of) && !strings.Contains(l, "→ F4 ") {
+		if l = strings.Replace(l, text.AllSaved[lang.Vietnamese], "", 1); strings.Contains(l, of) && !strings.Contains(l, "F4  ") {
 			return l
 		}
 	}
@@ -254,7 +258,7 @@ func (s *Story) Row(of string, parts ...string) {
 func (s *Story) MinutesRead() string {
 	s.T.Helper()
 	s.Find(text.ScreenGo.With(text.MinutesName)[lang.Vietnamese])
-	s.Resize(110, 250)
+	s.Resize(109, 250) // in one column
 	read := strings.Join(strings.Fields(s.Screen()), " ")
 	s.Resize(80, 24)
 	return read
@@ -339,3 +343,21 @@ func (s *Story) Clock(digits string) {
 
 // Declare opens the round's result and announces it.
 func (s *Story) Declare() { s.Press("ctrl+r", "enter", "enter") }
+
+// Part wants a part of the screen to be the one that is shown.
+func (s *Story) Part(name string) {
+	s.T.Helper()
+	begin, _, _ := strings.Cut(s.App.Theme.Tab.Render(" "+name), name)
+	s.That(strings.Contains(s.App.View().Content, begin+name), "the part that is shown is not %s", name)
+}
+
+// Keys are the two lines that name them.
+func (s *Story) Keys() string { return strings.Join(s.last(2), "\n") }
+
+// Next is the line that names what comes next.
+func (s *Story) Next() string { return s.last(3)[0] }
+
+func (s *Story) last(n int) []string {
+	lines := strings.Split(ansi.Strip(s.App.View().Content), "\n")
+	return lines[len(lines)-n:]
+}

@@ -1,0 +1,269 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"charm.land/lipgloss/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/screen"
+	"thuky/tui/text"
+	"thuky/tui/widget"
+)
+
+// All that can be done stands together under the body: what was just said, what runs now, what comes next, and the keys.
+
+// noteLines are what was last said to the user, and what Ctrl+Z would take back: what is done is named before it is done. What has no
+// room beside that takes a line of the body.
+func (a *App) noteLines(c *screen.Context) []string {
+	style, said := a.said()
+	hint := a.undoHint(c)
+	if said == "" {
+		if style, said = a.Theme.Warn, a.heeded(c); said != "" { // it may stay for an hour, and takes no line
+			hint = widget.Truncate(hint, max(a.W/3, a.W-ansi.StringWidth(said)-8))
+			said = widget.Truncate(said, a.W-ansi.StringWidth(hint)-8)
+		}
+	}
+	whole, rule := widget.Wrap(said, a.W-2), widget.RuleRight(a.frame(), hint)
+	switch long := ansi.StringWidth(said) + 2; {
+	case said == "":
+		return []string{rule}
+	case len(whole) > 1:
+		return []string{" " + style.Render(whole[0]), " " + style.Render(widget.Truncate(strings.Join(whole[1:], " "), a.W-2))}
+	case hint != "" && long+ansi.StringWidth(hint)+6 > a.W:
+		return []string{" " + style.Render(said), rule}
+	default:
+		return []string{" " + style.Render(said) + " " + widget.RuleRight(a.frame().Inner(a.W-long, 1), hint)}
+	}
+}
+
+// said is what is said to the user now; empty where there is nothing.
+func (a *App) said() (lipgloss.Style, string) {
+	switch {
+	case a.saving != nil && a.saving.slow:
+		return a.Theme.Warn, a.t(text.Saving)
+	case a.note.text != "" && a.note.bad:
+		return a.Theme.Bad, "! " + a.note.text
+	case a.note.text != "":
+		return a.Theme.Text, a.note.text
+	}
+	if a.others.away != nil {
+		return a.Theme.Bad, "! " + text.Explain(a.frame(), a.others.away)
+	}
+	for _, said := range []string{a.papers.Progress(a.frame()), a.clock.warning(a.frame()), a.clockOff()} {
+		if said != "" {
+			return a.Theme.Warn, said
+		}
+	}
+	if a.opts.Seat != nil && a.ledger.M.Phase() == meeting.Ended {
+		return a.Theme.Warn, a.t(text.SeatEnding, a.frame().Hour(a.ledger.M.Adjourned.Add(lastWords)))
+	}
+	if a.opts.Behind != nil {
+		if since := a.opts.Behind(); !since.IsZero() {
+			return a.Theme.Warn, a.t(text.StandbyBehind, a.frame().Hour(since))
+		}
+	}
+	if a.unbacked {
+		return a.Theme.Warn, a.t(text.Unbacked)
+	}
+	return a.Theme.Text, a.introduction()
+}
+
+// undoHint says what Ctrl+Z would take back; empty where it would take back nothing, or a dialog has the keys. It tells
+// no more than the hall may read.
+func (a *App) undoHint(c *screen.Context) string {
+	if a.dialogs.Top() != nil || !a.inMeeting() {
+		return ""
+	}
+	if act := a.undo.Action(c, a.vote, a.at == screen.VoteScreen); act.Refused() == nil {
+		return keyName(act.Keys[0]) + " " + name.Clean(a.t(act.Name)) // on one line, whatever was written
+	}
+	return ""
+}
+
+// heeded is what needs attention on whatever screen: a speaker's time, an open vote, a quorum that is lost, that the meeting is late.
+func (a *App) heeded(c *screen.Context) string {
+	if !a.inMeeting() {
+		return ""
+	}
+	var all []string
+	if s := c.M.Speaking(); s != nil && a.at != screen.SpeakersScreen && screen.Spoken(c, s) != "" {
+		all = append(all, a.t(text.StatusSpeech, screen.Spoken(c, s)))
+	}
+	if n := len(c.M.OpenRounds()); n > 1 || n > 0 && a.at != screen.VoteScreen {
+		all = append(all, a.t(text.StatusRounds, n))
+	}
+	if q := c.M.Quorum(); !q.Met && c.M.Phase() == meeting.Running && !c.M.RollCalled().IsZero() && !c.Form.Concludes() && a.at != screen.AttendanceScreen {
+		all = append(all, a.t(text.StatusQuorum, q.Present, q.Members))
+	}
+	if late := screen.Lateness(c); late != "" {
+		all = append(all, late)
+	}
+	if all == nil {
+		return ""
+	}
+	return "! " + strings.Join(all, " · ")
+}
+
+// foot is what stands under the note.
+func (a *App) foot(c *screen.Context) []string {
+	if !a.inMeeting() {
+		actions := a.homeActions()
+		next, _ := screen.ByKey(actions, screen.NextKeys[0])
+		return append(a.banded(a.nextLine(next.Name)), a.keyLines(c, actions)...)
+	}
+	var next string
+	if s := a.opts.Seat; s != nil {
+		next = widget.Spread(" "+a.Theme.Strong.Render(a.seatLine()), a.Theme.Text.Render(a.t(text.SeatReturn, s.Code))+" ", a.W)
+	} else {
+		next = a.nextLine(a.onward(c).Name)
+	}
+	return append(a.banded(a.nowLine(c), next), a.keyLines(c, a.screens[a.at].Actions(c))...)
+}
+
+// nowLine says what runs, for how long of how long, and what the room sees.
+func (a *App) nowLine(c *screen.Context) string {
+	const bar = 8 // cells
+	left, took, sees := a.Theme.Dim.Render(a.t(text.StatusNoItem)), "", ""
+	if it := c.M.RunningItem(); it != nil {
+		if elapsed, planned := it.Elapsed(c.Now), time.Duration(it.Minutes)*time.Minute; elapsed <= planned || !c.Public { // overtime is not for the hall
+			done := min(bar, int(elapsed*bar/max(1, planned)))
+			took = " " + a.Theme.Bar.Render(strings.Repeat("━", done)) + a.Theme.Rule.Render(strings.Repeat("─", bar-done)) + " " +
+				a.Theme.Text.Render(text.Clock(elapsed)+" / "+text.Clock(planned))
+		}
+		left = a.Theme.Strong.Render("▶ ") + a.Theme.Text.Render(it.Number+" · "+it.Name)
+	} else if c.M.Phase() == meeting.Ended {
+		if left = a.Theme.Strong.Render(a.t(text.StatusEnded, c.Hour(c.M.Adjourned))); c.M.Finishing() {
+			left += a.Theme.Warn.Render(" · " + a.t(text.StatusDraft))
+		}
+	}
+	const least = 12 // cells of the item's name, which gives way first: its time is what the secretary looks for
+	room := a.W - ansi.StringWidth(took) - 4
+	if a.opts.Seat == nil {
+		if sees = a.seen(); !a.privacy.One { // else the hall reads it
+			sees = widget.Truncate(sees, a.W*2/5)
+		}
+		sees = widget.Truncate(sees, room-least)
+	}
+	return widget.Spread(" "+widget.Truncate(left, room-ansi.StringWidth(sees))+took, a.Theme.Dim.Render(sees)+" ", a.W)
+}
+
+// nextLine names what the key for what comes next does: in a dialog, what that says. It is pale where it does no more than say so.
+func (a *App) nextLine(does lang.Text) string {
+	key, field, words := screen.NextKeys[0], a.Theme.Next, a.Theme.Strong
+	top := a.dialogs.Top()
+	if top != nil {
+		next, _ := top.Keys()
+		if does = next.Does; next.Name == "" {
+			field, words = a.Theme.Dim.Padding(0, 1), a.Theme.Text
+		}
+	}
+	line := " " + field.Render(keyName(key)) + " " + words.Render(text.Capital(name.Clean(a.t(does))))
+	if top != nil {
+		return line
+	}
+	return a.frame().Mark("key "+key, line)
+}
+
+// placed are the keys that have the same place on every screen and in every dialog, so that a hand finds them where they were.
+var placed = []string{"enter", "space", "+", "-"}
+
+// offer is a key as the foot names it.
+type offer struct {
+	keys        []string
+	long, short string // what it does
+	pale        bool   // it cannot act now
+}
+
+// offers are the keys of the dialog on top, or else those of a screen; last are those that end the second line.
+func (a *App) offers(actions []screen.Action) (all, last []offer) {
+	named := func(key string, does lang.Text) offer {
+		return offer{keys: []string{key}, long: a.t(does), short: a.t(does)}
+	}
+	if top := a.dialogs.Top(); top != nil {
+		_, keys := top.Keys()
+		for _, k := range keys {
+			all = append(all, named(k.Name, k.Does))
+		}
+		if a.inMeeting() && a.opts.Seat == nil && len(all) < len(placed)+1 {
+			all = append(all, named("f12", text.HallHideKey))
+		}
+		if _, helped := dialogKeys(top); helped != nil {
+			last = append(last, named("f1", text.HelpName))
+		}
+		return all, last
+	}
+	for _, act := range actions {
+		if !act.Quiet && len(act.Keys) > 0 && !slices.Contains([]string{"f1", screen.NextKeys[0]}, act.Keys[0]) {
+			o := offer{keys: act.Keys, long: a.t(act.Name), short: a.t(act.Name), pale: act.Refused() != nil}
+			if short, ok := text.Short[act.Name]; ok {
+				o.short = a.t(short)
+			}
+			all = append(all, o)
+		}
+	}
+	if a.inMeeting() && a.opts.Seat == nil {
+		last = append(last, named("f2", text.PaletteName))
+	}
+	return all, append(last, named("f1", text.HelpName))
+}
+
+// keyLines name the keys in two lines: those that are placed; then the way back, and as many of the others as have room. All of them
+// are in the help.
+func (a *App) keyLines(c *screen.Context, actions []screen.Action) []string {
+	all, last := a.offers(actions)
+	place := min(32, (a.W-1)/len(placed))                                // cells for a key and its name
+	clicks := a.dialogs.Top() == nil && (!a.inMeeting() || !a.voting(c)) // no click marks a paper
+	draw := func(key string, o offer, room, most int) string {
+		does := o.long
+		if named := ansi.StringWidth(keyName(key)) + 2; named+ansi.StringWidth(does) > room {
+			does = widget.Truncate(o.short, most-named)
+		}
+		if !clicks {
+			return a.keyed(key, does, o.pale)
+		}
+		return a.frame().Mark("key "+key, a.keyed(key, does, o.pale))
+	}
+	first, free := "", 0 // a long name runs on into the empty places behind it
+	for _, key := range slices.Backward(placed) {
+		free += place
+		if at := slices.IndexFunc(all, func(o offer) bool { return firstPlaced(o.keys) == key }); at >= 0 {
+			first, free = widget.Fit(draw(key, all[at], free, free), free)+first, 0
+		}
+	}
+	second, end := "", ""
+	for _, o := range last {
+		end += "  " + draw(o.keys[0], o, place, place)
+	}
+	slices.SortStableFunc(all, func(x, y offer) int { return before(x.keys[0] == "esc", y.keys[0] == "esc") })
+	for _, o := range all {
+		if firstPlaced(o.keys) != "" {
+			continue
+		}
+		if said := draw(o.keys[0], o, place+2, a.W*3/5); ansi.StringWidth(second+said+end)+2 <= a.W {
+			second += said + "  "
+		}
+	}
+	return []string{strings.Repeat(" ", 1+free) + first, widget.Spread(" "+strings.TrimRight(second, " "), end[min(1, len(end)):]+" ", a.W)}
+}
+
+// firstPlaced is the one of some keys that has a place; empty where none has.
+func firstPlaced(keys []string) string {
+	if at := slices.IndexFunc(keys, func(k string) bool { return slices.Contains(placed, k) }); at >= 0 {
+		return keys[at]
+	}
+	return ""
+}
+
+// keyed is a key and what it does.
+func (a *App) keyed(key, does string, pale bool) string {
+	if pale {
+		return a.Theme.Dim.Render(keyName(key) + " " + does)
+	}
+	return a.Theme.Key.Render(keyName(key)) + " " + a.Theme.Text.Render(does)
+}

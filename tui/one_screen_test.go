@@ -179,3 +179,17 @@ func TestOneScreenCoversTheSearchThatFindsNothingAndTheListOfWhatWasRecorded(t *
 	s.Press("esc")
 	s.Want("F1")
 }
+
+// F4 leads to the count, and there uncovers no paper: the hall could add up what is sealed.
+func TestOneScreenShowsNoBallotPaper(t *testing.T) {
+	s := story.On(t, story.Nominated(5, 5, 3))
+	s.Find("mot man hinh")
+	s.Press("5", "enter").Says(text.SightLabel)
+	s.Press("up", "left", "ctrl+s", "enter", "enter")
+	for _, key := range []string{"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3"} {
+		s.Press(key).WantNot("[✓]", "phiếu 2", "phiếu số")
+	}
+	r := s.M().Rounds[0]
+	s.That(len(r.Papers) > 0 && r.Sealed, "%d papers are counted, sealed: %v", len(r.Papers), r.Sealed)
+	s.Press("f9").Want("[✓]")
+}

@@ -114,7 +114,7 @@ func (n narrator) roll() Picture {
 		p.Then = []string{n.T(text.HallNoQuorum, q.Needed-q.Present)}
 	}
 	const few = 6
-	if missing := q.Members - q.Present; missing == 0 || missing > few || q.Present == 0 {
+	if missing := q.Members - q.Present; missing == 0 || missing > few || 2*n.M.Counted(meeting.Unmarked) > q.Present { // most have not been called yet
 		return p
 	}
 	var names []string

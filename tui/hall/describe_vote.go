@@ -154,7 +154,7 @@ func rows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) (out []Ro
 
 // result is what was declared: the winners as far as they have been read out, after them a tie or all of them.
 func (n narrator) result(r *meeting.Round, read int) Picture {
-	won := Winners(r)
+	won, title := Winners(r), n.M.Title(r.Title)
 	p := Picture{State: "winners", Tone: Honour, About: Heading(n.Frame, r), Names: won}
 	switch open := r.Verdict.Unfilled(r.Rule.Quota); {
 	case r.Title == "":
@@ -164,14 +164,20 @@ func (n narrator) result(r *meeting.Round, read int) Picture {
 		for i, name := range won[:read-1] {
 			p.Rows = append(p.Rows, Row{Mark: strconv.Itoa(i + 1), Name: name, Tone: Faint})
 		}
-	case Level(r):
+	case Level(r) && n.M.LastRound(title) == r:
 		return n.tie(r, open)
-	case len(won) == 0:
+	case len(won) == 0, Level(r): // a later round has decided
 		return n.table(r)
 	case r.Settlement != nil:
 		p.Then = []string{n.way(r, r.Settlement.Way)}
 	case open > 0:
 		p.Then = []string{n.T(text.HallOpen, open)}
+	}
+	if p.State == "winners" && n.M.LastRound(title) == r { // with those of the rounds before
+		p.Names = nil
+		for _, x := range n.M.Winners(title) {
+			p.Names = append(p.Names, x.Name)
+		}
 	}
 	return p
 }

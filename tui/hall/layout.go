@@ -139,6 +139,9 @@ func (l *layout) drawn(notes []note) []block {
 			fitting, xs = append(fitting, b), append(xs, size.X)
 		}
 	}
+	if len(fitting) > 0 && !fitting[0].drawn() { // it has a letter without a shape: nothing else is to be larger
+		return nil
+	}
 	for n := min(2, len(notes)); n >= 0; n-- {
 		i := slices.IndexFunc(fitting, func(b block) bool { return l.around(b, notes, n) != nil })
 		if i < 0 || i > 0 && (2*xs[i] <= xs[0] || !l.list() && xs[i] <= l.sizes[l.small()].X) {
@@ -180,7 +183,7 @@ func (l *layout) around(main block, notes []note, drawn int) []block {
 	return blocks
 }
 
-// drawnInPart is a list that is too long for one picture: a count shows who leads and how many follow, any other turns pages. It is nil
+// drawnInPart is a list that is too long for one picture: a count shows who leads, and how many follow how closely, any other turns pages. It is nil
 // where fewer than three rows would be seen at once.
 func (l *layout) drawnInPart(notes []note) []block {
 	const least = 3
@@ -194,7 +197,7 @@ func (l *layout) drawnInPart(notes []note) []block {
 	leading := slices.SortedStableFunc(slices.Values(l.Rows), func(a, b Row) int { return cmp.Compare(b.Bar.Votes, a.Bar.Votes) })
 	entries := l.table(l.sizes[0], leading)
 	for n := len(entries) - 1; n >= least; n-- {
-		rest := note{plain: block{lines: l.wrap(plain, l.T(text.OtherNames, len(entries)-n), Faint, l.width)}}
+		rest := note{plain: block{lines: l.wrap(plain, l.T(text.HallOthers, len(entries)-n, leading[n].Bar.Votes), Faint, l.width)}}
 		if blocks := l.around(block{slices.Concat(entries[:n]...), true}, append([]note{rest}, notes...), 0); blocks != nil {
 			return blocks
 		}

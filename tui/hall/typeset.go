@@ -221,9 +221,9 @@ func (s setter) table(size letters.Size, rows []Row) (entries [][]line) {
 		if beneath {
 			lines = append(lines, s.wrap(own, r.Value, Faint, s.width-marks)...)
 		}
-		for i, l := range lines {
+		for i, l := range lines { // further lines are set in, or they would be read as further names
 			lines[i] = line{}
-			lines[i].add(l.runs[0], marks)
+			lines[i].add(l.runs[0], marks+min(i, 1)*min(2*gap, s.width-marks-l.width))
 		}
 		if mark := s.set(own, r.Mark, r.Tone); r.Mark != "" {
 			lines[0].add(mark, marks-gap-mark.Width)

@@ -23,7 +23,7 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 	fields := []dialog.Field{
 		sight,
 		{Label: text.Reason, Value: strings.TrimSuffix(c.Own(text.SeatsOpen.With(next.Seats)), "."), Hint: hint, Unasked: !further},
-		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing},
+		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing, Public: true},
 	}
 	title := c.T(text.Of(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
 	return dialog.NewForm(title, fields, c.explain, func(val []string) (_ tea.Msg, err error) {

@@ -179,6 +179,9 @@ func (v *Vote) Status(c *Context) string {
 	}
 	r := v.open(c)
 	p := v.inHand(c, r)
+	if r.Sealed && c.Sight == hall.NothingYet { // nor how many papers there are
+		return c.T(text.HallWriting)
+	}
 	if !untouched(p) {
 		return c.T(text.HallPaper, p.Number) + " ✎"
 	}

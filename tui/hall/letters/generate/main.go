@@ -19,7 +19,7 @@ import (
 
 // letters are what Vietnamese and the Latin alphabets of Europe are written with, but for accents.
 var letters = []rune("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789ĐđƠơƯưıßæÆøØœŒłŁðÐþÞ" +
-	".,:;-–—'‘’\"“”()[]/&!?%+=·…£$€#*✓")
+	".,:;-–—'‘’\"“”()[]/&!?%+=·…£$€#*✓@½§°")
 
 const (
 	narrow = 0.72 // of the font's own width: names are long
@@ -108,6 +108,11 @@ func glyph(r rune, o outline, scale float64, tall int, height func(float64) floa
 			})
 			if (r == '!' || r == '?') && tall < 10 { // too low for the gap over its point
 				rows[up-2] = 0
+			}
+			if r == '9' && tall < 8 { // its tail would close it to an 8
+				for _, y := range []int{up - 3, up - 2} {
+					rows[y] &= 0b11 << (bits.Len64(rows[y]) - 2)
+				}
 			}
 			if blur += 0.05 * math.Abs(step); blur >= least {
 				continue

@@ -5,7 +5,7 @@ Require go
 
 Set Shell bash
 Set FontFamily "JetBrains Mono"
-Set FontSize 20
+Set FontSize 15
 Set Width 1120
 Set Height 720
 Set Padding 12

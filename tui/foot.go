@@ -233,7 +233,7 @@ func (a *App) keyLines(c *screen.Context, actions []screen.Action) []string {
 	for _, key := range slices.Backward(placed) {
 		free += place
 		if at := slices.IndexFunc(all, func(o offer) bool { return firstPlaced(o.keys) == key }); at >= 0 {
-			first, free = widget.Fit(draw(key, all[at], free, free), free)+first, 0
+			first, free = widget.Fit(draw(key, all[at], free-1, free), free)+first, 0
 		}
 	}
 	second, end := "", ""

@@ -31,7 +31,7 @@ func TestTheFootSaysWhatCanBeDone(t *testing.T) {
 					t.Errorf("%s, %s:%sis out of its place:\n%s", v.Name, l, key, s.Keys())
 				}
 			}
-			if strings.TrimSpace(first) == "" || strings.Contains(strings.ReplaceAll(s.Keys(), s.App.Shortened(), ""), "…") {
+			if strings.TrimSpace(first) == "" || strings.Contains(strings.NewReplacer(s.App.Shortened(), "", "a…z", "").Replace(s.Keys()), "…") {
 				t.Errorf("%s, %s: the keys are\n%s", v.Name, l, s.Keys())
 			}
 		}
@@ -105,4 +105,19 @@ func TestAFewLettersFindANameAtTheRollCall(t *testing.T) {
 	s.Press("enter").Row("▸", "Cục Công tác phía Nam")
 	s.Press("space")
 	s.That(s.M().Present() == 1 && s.M().Unit(story.Unit(11)).Status == meeting.Present, "%d are present", s.M().Present())
+}
+
+// The boxes of a vote are gone through as a form's fields are, and what is wrong with them is seen beside the longest motion.
+func TestHandsAreTypedInTheirBoxes(t *testing.T) {
+	long := meeting.RoundOpened{ID: "m1", Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.", Rule: story.HandsRule()}
+	s := story.On(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
+	s.Explains(text.ErrNoVotes)
+	s.Press("12", "down").Row("▸", "Không đồng ý")
+	s.Press("5", "enter").Want("! Tổng cộng 17", "PgDn 1/3")
+	s.Press("up", "tab", "1", "enter")
+	s.Row("Không đồng ý", "1")
+	s.Press("*", "space", "2", "enter") // anew
+	votes := s.M().Round("m1").Totals.Names[0]
+	s.That(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
+	s.Press("f4").Want("Được 11", "Cần trên")
 }

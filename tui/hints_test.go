@@ -67,7 +67,7 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 		"an open list":          {listed[:len(listed)-1], "5 enter", meeting.ErrNominationsOpen, "", "4 space", lang.Text{}, text.ListClosed},
 		"a closed list":         {listed, "4 +", meeting.ErrNominationsClosed, "", "4 space", lang.Text{}, text.ListOpen},
 		"tellers":               {append(listed, meeting.OfficerRemoved{Officer: "o2"}), "2 left 5 enter", meeting.ErrNoTellers, "", "2", lang.Text{}, text.OfficerEdit},
-		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.ItemFinish},
+		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.Short[text.ItemFinish]},
 		"a motion alone":        {story.With(begun, func(s *meeting.Setup) { s.Titles = nil }), "5", text.VotesNone, "", "f5", lang.Text{}, text.Question},
 		"an amendment":          {hands, "f5", text.AmendmentKey, "esc 5 end", "ctrl+e", lang.Text{}, text.AmendmentOpen},
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},

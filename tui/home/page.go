@@ -5,8 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/hall"
@@ -27,12 +25,11 @@ func (l *List) Page(c *screen.Context) widget.Page {
 	}
 	p.Pinned = widget.Listed([]widget.Column{{}}, offers, 0)
 	if len(l.shown) == 0 {
-		p.Detail = []widget.Passage{widget.Told(widget.Plain.Say(c.T(text.HomeEmpty)))}
+		p.Pinned.Title = c.T(text.HomeEmpty)
 		return p
 	}
-	p.Pinned.Title, p.Below = strings.ToUpper(c.T(text.HomeOr)), 1+min(1, len(l.lacks))
-	if l.at < len(l.shown) {
-		p.Name, p.Detail = l.shown[l.at].Title, l.detail(c.Frame, l.shown[l.at])
+	if p.Pinned.Title = strings.ToUpper(c.T(text.HomeOr)); !l.Demo {
+		p.List.Title = strings.ToUpper(c.T(text.HomeYours))
 	}
 	return p
 }
@@ -62,7 +59,6 @@ func own(f widget.Frame, s meeting.Summary) widget.Frame {
 // table has the meetings: when each is, and how far.
 func (l *List) table(f widget.Frame) widget.Table {
 	var rows []widget.Row
-	wide := 4
 	for _, s := range l.shown {
 		f := own(f, s)
 		title, when, state := s.Title, text.DayOf(s), f.T(text.States[string(s.State)])
@@ -74,29 +70,21 @@ func (l *List) table(f widget.Frame) widget.Table {
 		if last, alike := l.lasts[s.ID]; alike { // first, since a title is cut short
 			title = last[f.Lang] + " · " + title
 		}
-		wide = max(wide, ansi.StringWidth(when))
-		rows = append(rows, widget.Row{Cells: []string{title, when, state}, Dim: s.State == meeting.Ended})
+		rows = append(rows, widget.Row{Cells: []string{title, when, state}, Under: l.about(f, s), Dim: s.State == meeting.Ended})
 	}
-	t := widget.Listed([]widget.Column{{}, {Width: wide}, {Width: 17, Right: true}}, rows, l.at)
-	t.Title = strings.ToUpper(f.T(text.HomeYours))
+	t := widget.Listed([]widget.Column{{}, widget.Fitting(rows, 1), widget.Fitting(rows, 2)}, rows, l.at)
+	t.Opens = true
 	return t
 }
 
-// detail says whose a meeting is, and of today's what it lacks.
-func (l *List) detail(f widget.Frame, s meeting.Summary) []widget.Passage {
-	f = own(f, s)
+// about says what a meeting of today lacks, and whose it is.
+func (l *List) about(f widget.Frame, s meeting.Summary) string {
 	facts := []string{name.Clean(s.Cluster), f.T(text.HomeUnits, s.Units)}
-	about := widget.Told(widget.Faint.Say(strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · ")))
 	if last, alike := l.lasts[s.ID]; alike {
-		about.Lines = append(about.Lines, widget.Plain.Say(f.T(text.RecordedLast, last[f.Lang])))
+		facts = []string{f.T(text.RecordedLast, last[f.Lang])}
 	}
-	dues, today := l.lacks[s.ID]
-	if !today {
-		return []widget.Passage{about}
+	if dues := l.lacks[s.ID]; len(dues) > 0 {
+		facts = slices.Insert(facts, 0, "! "+screen.Unprepared(f, dues))
 	}
-	lacks := widget.Good.Say(f.T(text.HomeReady))
-	if len(dues) > 0 {
-		lacks = widget.Lacks.Say("! " + screen.Unprepared(f, dues))
-	}
-	return []widget.Passage{about, widget.Told(lacks)}
+	return strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · ")
 }

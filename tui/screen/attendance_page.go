@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -20,7 +21,13 @@ func (a *Attendance) Page(c *Context) widget.Page {
 	if len(c.M.Units) == 0 {
 		return c.empty(p, text.UnitsNone)
 	}
-	columns := []widget.Column{ordinal(len(c.M.Units)), {}, {Width: 5 + text.HourWidth(c.Locale), Spare: true}, {Width: 16}}
+	columns := []widget.Column{ordinal(len(c.M.Units)), {}, {Width: 1}, {Width: 16}}
+	over := c.M.RollCalled()
+	if slices.ContainsFunc(c.M.Units, func(u *meeting.Unit) bool {
+		return u.Status == meeting.Left || !over.IsZero() && u.Arrived().After(over)
+	}) {
+		columns[2], p.Least = widget.Column{Width: 5 + text.HourWidth(c.Locale), Spare: true}, min(76, c.W-40)
+	}
 	row := func(i int) widget.Row { return c.unitRow(i, c.M.Units[i]) }
 	u := c.M.Units[a.units.at]
 	p.Answer, p.List = c.quorum(), widget.Table{Columns: columns, Len: len(c.M.Units), Row: row, At: a.units.at}

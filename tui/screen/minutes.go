@@ -165,8 +165,8 @@ func (s *Minutes) Page(c *Context) widget.Page {
 		said = append(said, x.Said)
 		lacks.Lines = append(lacks.Lines, widget.Lacks.Say("! "+x.Said))
 	}
-	if p.Answer.Outcome = widget.Good.Say(c.T(text.MinutesWhole)); len(lacks.Lines) > 0 {
-		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate(c.T(text.MinutesLack, strings.Join(said, ", ")), max(20, 68-ansi.StringWidth(label))))
+	if len(lacks.Lines) > 0 {
+		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate("! "+strings.Join(said, ", "), max(20, 68-ansi.StringWidth(label))))
 	}
 	code := widget.Faint.Say(c.T(text.Fingerprint, c.M.Head().Seq, c.M.Head().Hash.Fingerprint()))
 	p.Detail = []widget.Passage{lacks, {Lines: []widget.Words{code}, Aside: true}}

@@ -28,6 +28,9 @@ func (c *Context) handsForm(r *meeting.Round) dialog.Dialog {
 		if seen := val[0]; r.Title == "" && (seen == "+" || seen == "-") {
 			return c.decided(meeting.ConsensusAsked{Round: r.ID, Agreed: seen == "+"})
 		}
+		if at := slices.Index(val, ""); at >= 0 {
+			return nil, &dialog.FieldError{Field: at, Err: text.ErrNoVotes}
+		}
 		votes := make([]tally.Votes, len(val))
 		for i, s := range val {
 			var err error
@@ -93,7 +96,7 @@ func (c *Context) heard(r *meeting.Round, i int, s string) string {
 	case v.Computed == tally.Disagree:
 		return c.T(text.HeardDisagree, v.Disagree)
 	case v.Uncounted > 0 && r.Certain(i, v):
-		return c.T(text.HeardUncounted, v.Uncounted)
+		return c.T(text.HeardUncounted, v.Agree, v.Uncounted)
 	case v.Uncounted > 0:
 		return c.T(text.HeardAsked, v.Uncounted)
 	case len(typed) == 2 && v.None > 0:

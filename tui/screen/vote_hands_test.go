@@ -78,7 +78,7 @@ func TestTheRestWereAgainst(t *testing.T) {
 // Where no answer could change the result nobody is asked about the others, and nothing is said of them but that.
 func TestWhoWasNotCountedHasNotAbstained(t *testing.T) {
 	s := counted(t, 13, cast(t), "11")
-	s.Says(text.HeardUncounted, 2)
+	s.Says(text.HeardUncounted, 11, 2)
 	s.Press("enter")
 	s.That(votes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", votes(s))
 	p, _ := s.App.Picture()
@@ -120,7 +120,7 @@ func TestWhoWasNotCountedMayHaveBeenAgainst(t *testing.T) {
 // Six of thirteen present are too few, whoever was against.
 func TestTooFewAreTooFewUncounted(t *testing.T) {
 	s := counted(t, 13, 0, "6")
-	s.Says(text.HeardUncounted, 7)
+	s.Says(text.HeardUncounted, 6, 7)
 	s.Press("enter")
 	s.Declare()
 	s.Says(text.MotionLost)

@@ -31,10 +31,14 @@ func (v *Vote) Page(c *Context) widget.Page {
 		return c.askPage(r)
 	case r.Method == meeting.SecretPapers && r.Issued != nil:
 		return v.paperPage(c, r)
-	case r.Counted(): // the same, before it is asked for
+	case r.Counted() && (r.Method.Secret() || r.Uncounted()): // which has no boxes to look over
 		return v.resultPage(c, r)
 	}
-	return c.votesPage(r, dialog.Typed{Values: make([]string, len(r.Candidates)), Focus: -1})
+	typed := dialog.Typed{Values: make([]string, len(r.Candidates)), Focus: -1}
+	for i, votes := range known(r).Names {
+		typed.Values[i] = votesText(votes)
+	}
+	return c.votesPage(r, typed)
 }
 
 func (v *Vote) listPage(c *Context) widget.Page {
@@ -53,7 +57,7 @@ func (v *Vote) listPage(c *Context) widget.Page {
 	_, _, detail := c.listed(list[v.list.at])
 	return widget.Page{
 		Answer: widget.Answer{Says: c.T(text.VotesHead), More: c.T(text.VotesOver, decided, len(list))}, Detail: detail, Below: 4,
-		List: widget.Listed([]widget.Column{ordinal(len(rows)), {}, {Width: 32}}, rows, v.list.at),
+		List: widget.Listed([]widget.Column{ordinal(len(rows)), {}, widget.Fitting(rows, 2)}, rows, v.list.at),
 	}
 }
 
@@ -79,6 +83,9 @@ func (c *Context) listed(s subject) (name string, state widget.Words, detail []w
 		}
 	case meeting.Declared:
 		state, detail = widget.Good.Say("✓ "+outcome(c, r)), append(detail, widget.Told(board.Conclusions(c.Frame, c.M, r, r.Verdict)...))
+		if r.Title == "" && !r.Verdict.Names[0].Passes {
+			state = widget.Plain.Say("✗ " + outcome(c, r))
+		}
 	}
 	return hall.Heading(c.Frame, r), state, detail
 }
@@ -108,7 +115,7 @@ func (c *Context) rule(r *meeting.Round) widget.Passage {
 
 // votesPage is a round whose votes are still to be told: hands are typed in its boxes, one for each side of a motion or for each name.
 func (c *Context) votesPage(r *meeting.Round, typed dialog.Typed) widget.Page {
-	p := widget.Page{Head: []widget.Passage{c.subject(r)}, Detail: []widget.Passage{widget.Told(typed.Remarks...), c.rule(r)}}
+	p := widget.Page{Head: []widget.Passage{c.subject(r)}, Remarks: typed.Remarks, Detail: []widget.Passage{c.rule(r)}}
 	var labels []string
 	for _, x := range r.Candidates {
 		labels = append(labels, x.Name)
@@ -130,8 +137,8 @@ func (c *Context) votesPage(r *meeting.Round, typed dialog.Typed) widget.Page {
 			at = -1
 		}
 		asks := c.cue(c.Own(text.CueHands))
-		asks.Title, asks.Aside = c.T(text.ChairAsks), len(r.Subject) > 200 // a long motion comes first
-		p.Detail = append(p.Detail, asks)
+		asks.Title = c.T(text.ChairAsks)
+		p.Detail = append([]widget.Passage{asks}, p.Detail...)
 	}
 	p.Tall, p.Board = len(labels), func(f widget.Frame) []string { return board.Boxes(f, labels, boxes, wide, at) }
 	return p
@@ -160,7 +167,9 @@ func (v *Vote) resultPage(c *Context, r *meeting.Round) widget.Page {
 		p.Answer.Says = c.T(text.Provisional, verdict.Returned, *r.Issued)
 	case len(verdict.Names) > 0:
 		said = board.Conclusions(c.Frame, c.M, r, verdict)
-		p.Answer.Verdict = c.verdict(r, verdict)
+		if p.Answer.Verdict = c.verdict(r, verdict); r.State == meeting.Open {
+			p.Answer.Says = c.T(text.NotDeclared)
+		}
 	}
 	if len(verdict.Names) == 0 { // it has ended before there was a result
 		return p

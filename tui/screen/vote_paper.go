@@ -360,6 +360,9 @@ func (v *Vote) paperHead(c *Context, f widget.Frame, r *meeting.Round, p meeting
 	if allIn(r, p) || recounted(r, p) || c.Teller(r) != "" {
 		say[1] = ""
 	}
+	if say[1] != "" && p.Number == 1 && untouched(p) && entered == 0 {
+		say[1] = c.Theme.Warn.Render(c.T(text.PaperHow))
+	}
 	for i, n := range numbers {
 		lines = append(lines, widget.Spread("  "+say[i], c.Theme.Strong.Render(n)+" ", f.W))
 	}

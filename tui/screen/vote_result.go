@@ -12,6 +12,7 @@ import (
 	"thuky/tui/dialog"
 	"thuky/tui/hall"
 	"thuky/tui/text"
+	"thuky/tui/widget"
 )
 
 // resultActions are the keys while a round's result is shown; back leaves it.
@@ -59,7 +60,8 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 			lines = append([]string{board.Conclusion(c.Frame, c.M, r, body.Verdict), ""}, lines...)
 		}
 		above := func(n int) []string {
-			said := []string{hall.Heading(c.Frame, r)}
+			const figures = 3 // lines that a long motion leaves
+			said := widget.FirstLines(strings.Join(widget.Sentences(hall.Heading(c.Frame, r)), "\n"), min(74, c.W-4), max(1, n-figures))
 			if !hall.Hidden(r) {
 				said = append(append(said, c.arithmetic(r, body.Verdict, n-len(said)-1)...), "")
 			}
@@ -126,6 +128,10 @@ func (v *Vote) totalActions(c *Context, r *meeting.Round) []Action {
 		enter.Keys = append([]string{"enter"}, enter.Keys...)
 	} else {
 		actions = append(actions, Action{Keys: []string{"enter", "ctrl+r"}, Name: text.ResultShow, Do: func() tea.Msg { v.result = true; return nil }})
+	}
+	if r.Counted() && r.Method == meeting.ShowOfHands { // who types the hands anew begins with that key
+		anew := func(key string) tea.Msg { return Go{Screen: VoteScreen, Round: r.ID, Press: "space", Type: key} }
+		actions = append(actions, Action{Keys: append([]string{"*"}, digits...), Quiet: true, Each: anew})
 	}
 	actions = append(actions, enter)
 	if r.Method.Secret() {

@@ -51,6 +51,7 @@ var (
 	ErrItemLine   = errors.New("no item of an agenda")
 	ErrNoTitles   = errors.New("no titles yet")
 	ErrUnit       = errors.New("no unit of the meeting")
+	ErrNoVotes    = errors.New("no votes were typed")
 	ErrNoMeetings = errors.New("there is no meeting yet")
 	ErrNotOne     = errors.New("no meeting is under the cursor")
 )
@@ -131,6 +132,7 @@ var reasons = map[error]lang.Text{
 		"“%v” không phải là đơn vị của Hội nghị: chọn từ danh sách, hoặc để trống.",
 		"“%v” is no member: choose one of the list, or leave it empty.",
 	},
+	ErrNoVotes:    {"Hãy gõ số đồng ý trước, như 12, rồi ↓ và số không đồng ý.", "First type how many are in favour, such as 12, then ↓ and those against."},
 	ErrNoMeetings: {"Chưa có hội nghị nào.", "There is no meeting yet."},
 	ErrNotOne:     {"Chọn một hội nghị trong danh sách trước.", "Choose a meeting of the list first."},
 	ErrByHand:     {"Chuột không ghi việc này: hãy nhấn phím.", "No click records this: press the key."},

@@ -193,7 +193,8 @@ func TestAMomentIsReadAsItsCountryWritesIt(t *testing.T) {
 	}
 	for s, moment := range map[string]string{
 		"8 am": "08:00 2026-04-03", "4/5/2026": "14:30 2026-04-05", "9:15 am 4/5/2026": "09:15 2026-04-05",
-		"8h 12/23": "08:00 2026-12-23", "1/9, 7 pm": "19:00 2027-01-09", "4/5": "14:30 2026-04-05",
+		"8h 12/23": "08:00 2026-12-23", "2h chieu 12/26": "14:00 2026-12-26", "7h30 tối": "19:30 2026-04-03",
+		"1/9, 7 pm": "19:00 2027-01-09", "4/5": "14:30 2026-04-05",
 	} { // the rest as it is proposed
 		if got, err := MomentNear(boston, s, want); err != nil || got.Format("15:04 2006-01-02") != moment {
 			t.Errorf("%q is read as %v, %v", s, got, err)

@@ -175,11 +175,11 @@ func Due(l lang.Lang, in meeting.Locale, s string, now time.Time) string {
 }
 
 // hourMarks make one form of the ways in which people write an hour.
-var hourMarks = strings.NewReplacer("a.m.", "am", "p.m.", "pm", "giờ", ":", "h", ":", "g", ":", ".", ":", " ", "", "phút", "")
+var hourMarks = strings.NewReplacer("a.m.", "am", "p.m.", "pm", "sáng", "am", "sang", "am", "chiều", "pm", "chieu", "pm", "tối", "pm", "toi", "pm", "giờ", ":", "h", ":", "g", ":", ".", ":", " ", "", "phút", "")
 
 // readClock reads a time of day: "14:00", "14h05", "14 giờ 5", "2.05 pm".
 func readClock(s string) (time.Time, bool) {
-	s = strings.TrimSuffix(hourMarks.Replace(strings.ToLower(s)), ":")
+	s = strings.NewReplacer(":a", "a", ":p", "p").Replace(strings.TrimSuffix(hourMarks.Replace(strings.ToLower(s)), ":"))
 	for _, layout := range []string{"15:4", "15:4:5", "15", "3:4pm", "3pm"} {
 		if t, err := time.Parse(layout, s); err == nil {
 			return t, true

@@ -14,7 +14,7 @@ import (
 const (
 	twoColumns            = 108 // from which on the detail stands beside the list: a window of 110
 	measure               = 76  // of a text, at the most
-	roomWidth, roomHeight = 40, 8
+	roomWidth, roomHeight = 36, 8
 	leastRows             = 3 // that a long text leaves of a list
 	indent                = "  "
 )
@@ -22,9 +22,10 @@ const (
 // Draw draws a page in at most f.H lines, and says how many leaves its text has.
 func (p Page) Draw(f Frame) (lines []string, leaves int) {
 	if f.W < twoColumns || p.Name == "" && p.Detail == nil && p.Room.Draw == nil {
+		f.W = min(f.W, twoColumns)
 		return p.column(f, p.under(f), p.Below)
 	}
-	left := f.Inner(max(p.Least, min(f.W*55/100, f.W-roomWidth-7)), f.H)
+	left := f.Inner(max(p.Least, min(f.W*55/100, f.W-roomWidth-11)), f.H)
 	right := f.Inner(f.W-left.W-2, f.H)
 	lines, leaves = p.column(left, nil, 0)
 	beside, more := p.beside(right)
@@ -67,7 +68,10 @@ func (p Page) beside(f Frame) (lines []string, leaves int) {
 // column draws tabs, answer, head, list and what stands under it. Blank lines part them as far as the list leaves any.
 func (p Page) column(f Frame, under []string, below int) (lines []string, leaves int) {
 	tabs, answer, head := p.tabs(f), p.Answer.draw(f), passages(f, p.Head, false)
-	rows, pinned := p.List.Len+p.List.above(), p.Pinned.Len+p.Pinned.above()
+	pins := p.Pinned
+	pins.At = p.List.At - p.List.Len
+	last := append(pins.Draw(f), passages(f, []Passage{Told(p.Remarks...)}, false)...)
+	rows, pinned := p.List.Len+p.List.more(), len(last)
 	if p.Board != nil {
 		rows = max(p.Tall, leastRows)
 	}
@@ -75,7 +79,7 @@ func (p Page) column(f Frame, under []string, below int) (lines []string, leaves
 	if len(tabs) > 0 && len(answer) == 1 && len(tabs)+1+len(head)+rows+pinned+below+2 > f.H {
 		tabs, answer = p.joined(f, tabs, answer)
 	}
-	free := f.H - len(tabs) - len(answer) - pinned - min(rows, leastRows+p.List.above())
+	free := f.H - len(tabs) - len(answer) - pinned - min(rows, leastRows+p.List.more())
 	if leaves = 1; len(head)+len(under) > free {
 		if 2*len(head) > free {
 			head, under, below = append(head, under...), nil, 0
@@ -88,7 +92,7 @@ func (p Page) column(f Frame, under []string, below int) (lines []string, leaves
 	room := f.H - len(tabs) - len(answer) - len(head) - pinned - below // for the list, and for air
 	kept := rows                                                       // a list that is seen at once gives no row for a blank line
 	if rows > room {
-		kept = max(leastRows+p.List.above(), room-2)
+		kept = max(leastRows+p.List.more(), room-2)
 	}
 	air := func(wanted bool) []string {
 		if !wanted || room <= kept {
@@ -97,19 +101,14 @@ func (p Page) column(f Frame, under []string, below int) (lines []string, leaves
 		room--
 		return []string{""}
 	}
-	overDetail, overList := air(below > 0 && rows > 0 && pinned == 0), air(rows+pinned > 0 && len(tabs)+len(answer)+len(head) > 0)
-	overPinned, overHead, top := air(pinned > 0 && rows+below > 0), air(len(head) > 0 && len(tabs)+len(answer) > 0), air(true)
+	overDetail, overList := air(below > 0 && rows > 0), air(rows+pinned > 0 && len(tabs)+len(answer)+len(head) > 0)
+	overPinned, overHead, top := air(pinned > 0 && rows > 0), air(len(head) > 0 && len(tabs)+len(answer) > 0), air(true)
 	overAnswer := air(len(tabs) > 0 && len(answer) > 0)
 	list := p.List.Draw(f.Inner(f.W, room))
 	if p.Board != nil {
 		list = p.Board(f.Inner(f.W, room))
 	}
-	pins := p.Pinned
-	pins.At = p.List.At - p.List.Len
-	if pinned > 0 { // which keeps its place
-		under = append(under, make([]string, max(0, below-len(under)))...)
-	}
-	return slices.Concat(top, tabs, overAnswer, answer, overHead, head, overList, list, overDetail, under, overPinned, pins.Draw(f)), leaves
+	return slices.Concat(top, tabs, overAnswer, answer, overHead, head, overList, list, overPinned, last, overDetail, under), leaves
 }
 
 // joined has the answer beside the tabs, where there is room for both.
@@ -231,7 +230,8 @@ func Sentences(text string) (all []string) {
 		words, from := strings.Fields(line), 0
 		for i, word := range words {
 			first, _ := utf8.DecodeRuneInString(word)
-			ends := strings.ContainsAny(word[len(word)-1:], ".?!") && (word[len(word)-1] != '.' || unicode.IsLower(first) || len(word) > 5)
+			whole := unicode.IsLower(first) || len(word) > 5 || unicode.IsDigit(first) && i > from // no abbreviation, nor a clause's number
+			ends := strings.ContainsAny(word[len(word)-1:], "?!") || whole && strings.HasSuffix(word, ".")
 			if i+1 < len(words) {
 				next, _ := utf8.DecodeRuneInString(words[i+1])
 				ends = ends && unicode.IsUpper(next)

@@ -14,7 +14,8 @@ type Table struct {
 	Columns []Column
 	Len     int
 	Row     func(int) Row
-	At      int // the cursor; outside the rows there is none
+	Opens   bool // the row under the cursor has its second line even where the others have no room for theirs
+	At      int  // the cursor; outside the rows there is none
 }
 
 // Column is a column of a table. One without a width or a share takes what the others leave: it has the names.
@@ -62,13 +63,17 @@ func (t Table) Draw(f Frame) []string {
 		lines = append(lines, f.Theme.Dim.Render("  "+t.cells(f, widths, heads)))
 	}
 	room := max(1, f.H-len(lines))
+	under := t.roomy(room)
+	if t.Opens && !under {
+		room = max(1, room-1)
+	}
 	from := min(max(0, t.At-room/2), max(0, t.Len-room))
 	var rows []Row
 	for i := from; i < min(t.Len, from+room); i++ {
 		rows = append(rows, t.Row(i))
 	}
 	t.tellApart(rows, widths)
-	under, indent := t.roomy(room), strings.Repeat(" ", t.namesAt(widths))
+	indent := strings.Repeat(" ", t.namesAt(widths))
 	for i, r := range rows {
 		cursor, style, second := "  ", f.Theme.Text, f.Theme.Dim
 		drawn := t.cells(f, widths, r)
@@ -81,7 +86,7 @@ func (t Table) Draw(f Frame) []string {
 			lines = append(lines, "")
 		}
 		mark := RowMark + " " + strconv.Itoa(from+i-t.At)
-		if lines = append(lines, f.Mark(mark, Within(style, Fit(cursor+drawn, f.W)))); under {
+		if lines = append(lines, f.Mark(mark, Within(style, Fit(cursor+drawn, f.W)))); under || t.Opens && from+i == t.At {
 			lines = append(lines, f.Mark(mark, second.Render(Fit(indent+r.Under, f.W))))
 		}
 	}
@@ -92,15 +97,23 @@ func (t Table) headed() bool {
 	return slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Head != "" })
 }
 
-// above is how many lines stand above the rows.
-func (t Table) above() (n int) {
-	if t.Len > 0 && t.Title != "" {
-		n++
-	}
-	if t.Len > 0 && t.headed() {
-		n++
+// more is how many lines it needs besides one for each row.
+func (t Table) more() (n int) {
+	for _, has := range []bool{t.Title != "", t.headed(), t.Opens} {
+		if has && t.Len > 0 {
+			n++
+		}
 	}
 	return n
+}
+
+// Fitting is a column as wide as its widest cell in some rows.
+func Fitting(rows []Row, at int) (c Column) {
+	c.Width = 1
+	for _, r := range rows {
+		c.Width = max(c.Width, ansi.StringWidth(r.Cells[at]))
+	}
+	return c
 }
 
 // roomy reports whether the rows have second lines, and room for them in so many.

@@ -90,6 +90,7 @@ func TestASentenceHasItsLine(t *testing.T) {
 		"Đề nghị thông qua. Ai nhất trí xin giơ tay.":      "Đề nghị thông qua.|Ai nhất trí xin giơ tay.",
 		"Kính mời TS. Nguyễn Văn Mẫu phát biểu.":           "Kính mời TS. Nguyễn Văn Mẫu phát biểu.",
 		"That Mr. Sample be paid £4.50 at 9 a.m. sharp.":   "That Mr. Sample be paid £4.50 at 9 a.m. sharp.",
+		"1. Báo cáo năm 2021. Kính mời.":                   "1. Báo cáo năm 2021.|Kính mời.",
 		"Any objection? None is heard.\nIt is so decided.": "Any objection?|None is heard.|It is so decided.",
 	} {
 		if got := strings.Join(Sentences(text), "|"); got != want {

@@ -6,7 +6,7 @@ Require go
 Set Shell bash
 Set FontFamily "JetBrains Mono"
 Set FontSize 15
-Set Width 1120
+Set Width 1260
 Set Height 720
 Set Padding 12
 Set Framerate 12

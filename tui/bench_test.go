@@ -125,7 +125,7 @@ func benchKeys(b *testing.B, d *story.Desk, now *story.Watch, to, keys []string)
 	}
 	term := teatest.NewTerminal(b, 80, 24)
 	term.Run(s.App)
-	term.Want("F1")
+	term.Want("F4")
 	var painted []time.Duration
 	first := term.Written()
 	for i := 0; b.Loop(); i++ {

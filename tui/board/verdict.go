@@ -107,7 +107,11 @@ func Figures(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string 
 		if i == n-1 && len(list) > n {
 			return append(out, f.T(text.OtherNames, len(list)-i))
 		}
-		said := widget.Fit(sign(r, v, x).Text, 2) + strings.TrimSuffix(x.Name, ".") + ": " + text.Got(f.Lang, x)
+		named := strings.TrimSuffix(x.Name, ".") + ": "
+		if r.Title == "" { // which stands above, and may be long
+			named = ""
+		}
+		said := widget.Fit(sign(r, v, x).Text, 2) + named + text.Got(f.Lang, x)
 		if r.Title == "" && !r.Method.Secret() { // who was against is declared too
 			said += ". " + strings.TrimSuffix(others(f, r, x), ".")
 		}

@@ -144,7 +144,7 @@ func BenchmarkAKeyBesideBrowsers(b *testing.B) {
 	term.Type("chi may nay")
 	press("enter")
 	term.Await("http://127.0.0.1:")
-	press("esc", "1", "home", "enter", "2", "ctrl+a", "end") // the roll is called, and all are there
+	press("esc", "1", "home", "enter", "enter", "2", "ctrl+a", "end") // the roll is called, and all are there
 
 	took := map[string][]time.Duration{}
 	round := func(beside string, a *audience) {

@@ -2,7 +2,6 @@
 // each of these imports only those after it:
 //
 //	live       other programs read what the running one holds
-//	etcd       the database on a cluster, for several machines
 //	standby    the running meeting in a second place too
 //	backup     copies that are made by themselves, and what there is to go on from when the database is damaged
 //	store      the database: events, drafts and settings in one file

@@ -4,12 +4,11 @@ import (
 	"io"
 
 	"thuky/data/backup"
-	"thuky/data/etcd"
 	"thuky/data/live"
 	"thuky/meeting"
 )
 
-// Keeper is an open database as the screen needs it: a file (backup.Keeper), or a cluster with a copy on this machine (etcd.Desk).
+// Keeper is an open database as the screen needs it: a file (backup.Keeper), or one at a Place, with a copy on this machine.
 type Keeper interface {
 	Path() string // as --db takes it
 	IDs() ([]string, error)
@@ -33,52 +32,46 @@ type Keeper interface {
 	File() *Store   // on this machine: the database itself, or the copy
 }
 
-// OpenKeeper opens the database at path, a file or the address of a cluster, as Open does.
+// OpenKeeper opens the database at path, a file as Open does, or an address.
 func OpenKeeper(path string) (Keeper, error) {
-	if etcd.Is(path) {
-		return opened(etcd.OpenDesk(path))
+	switch at, err := placeOf(path); {
+	case err != nil:
+		return nil, err
+	case at != nil:
+		return at.Keep(path)
 	}
 	s, err := Open(path)
-	return opened(backup.Keep(s), err)
-}
-
-// opened has no database where there is an error.
-func opened(k Keeper, err error) (Keeper, error) {
 	if err != nil {
 		return nil, err
 	}
-	return k, nil
+	return backup.Keep(s), nil
 }
 
-// OpenSource opens the database at path for reading: a cluster, or as live.OpenSource does the file, or what the program that holds it sends
-// of it.
+// OpenSource opens the database at path for reading: an address, or as live.OpenSource does the file, or what the program that holds it
+// sends of it.
 func OpenSource(path string) (Source, io.Closer, error) {
-	if !etcd.Is(path) {
-		return live.OpenSource(path)
-	}
-	s, err := etcd.Open(path, reader)
-	if err != nil {
+	switch at, err := placeOf(path); {
+	case err != nil:
 		return nil, nil, err
+	case at != nil:
+		s, err := at.Open(path)
+		return s, s, err
 	}
-	return s, s, nil
+	return live.OpenSource(path)
 }
 
-// reader is the machine that no drafts are kept for.
-const reader = "command"
+// openShelf opens the database at path for taking a record in.
+func openShelf(path string) (Shelf, error) {
+	switch at, err := placeOf(path); {
+	case err != nil:
+		return nil, err
+	case at != nil:
+		return at.Open(path)
+	}
+	return Open(path)
+}
 
 // summarized is a Source that knows its meetings without reading their records.
 type summarized interface {
 	Summaries() ([]meeting.Summary, error)
-}
-
-// openImporter opens the database at path for taking a record in.
-func openImporter(path string) (interface {
-	importer
-	io.Closer
-}, error,
-) {
-	if etcd.Is(path) {
-		return etcd.Open(path, reader)
-	}
-	return Open(path)
 }

@@ -36,7 +36,8 @@ var walls = []struct {
 	{in: "tui", notIn: "tui/command", imports: []string{"thuky/data", "go.etcd.io"}, why: "the screen saves through an interface of its own"},
 	{in: "data", imports: []string{"thuky/tui"}, why: "what is stored does not depend on how it is shown"},
 	{in: "main.go", imports: []string{"thuky/data"}, why: "only tui/command joins the screen to the files"},
-	{notIn: "main.go", imports: []string{"thuky/tui/command"}, why: "the command line starts everything else"},
+	{in: "tui", notIn: "tui/command", imports: []string{"thuky/tui/command"}, why: "the command line starts everything else"},
+	{notIn: "main.go", imports: []string{"thuky/tui/command/extras/devices", "thuky/tui/command/extras/etcd"}, why: "an extra can be taken out"},
 	{notIn: "tui", imports: []string{"charm.land/bubbletea", "charm.land/bubbles", "github.com/charmbracelet/bubbletea"}, why: "only the screen imports Bubble Tea"},
 }
 
@@ -129,7 +130,8 @@ func TestTheImportLintSees(t *testing.T) {
 		{"tui/screen/x.go", `import "charm.land/bubbletea/v2"; import "thuky/data/demo"`, 1},
 		{"tui/command/x.go", `import "thuky/tui"; import "thuky/data"`, 0},
 		{"tui/x.go", `import "thuky/tui/command"`, 1},
-		{"data/demo/x.go", `import "thuky/tui/command"`, 2},
+		{"data/demo/x.go", `import "thuky/tui/command"`, 1},
+		{"tui/command/x.go", `import "thuky/tui/command/extras"; import "thuky/tui/command/extras/etcd"`, 1},
 		{"main.go", `import "thuky/tui/command"`, 0},
 		{"main.go", `import "thuky/tui"; import "thuky/data"`, 1},
 		{"main.go", `import "charm.land/bubbletea/v2"`, 1},

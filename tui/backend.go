@@ -10,7 +10,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
 	"thuky/meeting/roster"
-	"thuky/tui/remote"
 	"thuky/tui/theme"
 )
 
@@ -96,10 +95,8 @@ type Options struct {
 	Seat *Seat
 	// Others are the machines that write the same records; nil where this one has them to itself.
 	Others Others
-	// Remote lets other devices take part; nil where none can. Beside makes this machine one of several that write a record, for as long
-	// as they do.
-	Remote *remote.Server
-	Beside func() Others
+	// Devices lets others in the building take part; nil where none can.
+	Devices Devices
 	// Hall is where the hall's window looks; nil where there can be none.
 	Hall     Hall
 	NoMotion bool

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"maps"
 	"strconv"
 
 	tea "charm.land/bubbletea/v2"
@@ -13,6 +14,9 @@ import (
 
 // placeKey is under which it is kept where the screen stood.
 const placeKey = "place"
+
+// asideKeys are those of what is shown, in the order in which they are saved.
+var asideKeys = []string{choiceKey, seenKey, unsaidKey, HostKey, GuestsKey, placeKey}
 
 // saveAside saves beside the record what has changed of it: a note being typed, then what is shown, so that the next
 // start shows it again.
@@ -28,28 +32,17 @@ func (a *App) saveAside() tea.Cmd {
 			return a.aside(key, text)
 		}
 	}
-	if chosen := a.privacy.Save(); chosen != a.ledger.Drafts[choiceKey] {
-		return a.aside(choiceKey, chosen)
+	kept := map[string]string{
+		choiceKey: a.privacy.Save(), seenKey: a.intro.save(), unsaidKey: a.proposal.unsaidWords(),
+		placeKey: strconv.Itoa(a.at) + " " + a.vote.Place(),
 	}
-	if seen := a.intro.save(); seen != a.ledger.Drafts[seenKey] {
-		return a.aside(seenKey, seen)
-	}
-	if left := a.proposal.unsaidWords(); left != a.ledger.Drafts[unsaidKey] {
-		return a.aside(unsaidKey, left)
-	}
-	if a.host.known && a.host.address != a.ledger.Drafts[hostKey] {
-		return a.aside(hostKey, a.host.address)
-	}
-	if a.host.listening { // who was sent away needs a new code
-		if guests := a.opts.Remote.Kept(); guests != a.ledger.Drafts[guestsKey] {
-			return a.aside(guestsKey, guests)
+	maps.Copy(kept, a.opts.Devices.Kept())
+	for _, key := range asideKeys {
+		if value, known := kept[key]; known && value != a.ledger.Drafts[key] {
+			return a.aside(key, value)
 		}
 	}
-	place := strconv.Itoa(a.at) + " " + a.vote.Place()
-	if place == a.ledger.Drafts[placeKey] {
-		return nil
-	}
-	return a.aside(placeKey, place)
+	return nil
 }
 
 // aside saves a draft whose loss would be bearable. What could not be saved is not tried again as it is.

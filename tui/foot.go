@@ -61,7 +61,7 @@ func (a *App) said() (lipgloss.Style, string) {
 		}
 	}
 	if a.opts.Seat != nil && a.ledger.M.Phase() == meeting.Ended {
-		return a.Theme.Warn, a.t(text.SeatEnding, a.frame().Hour(a.ledger.M.Adjourned.Add(lastWords)))
+		return a.Theme.Warn, a.t(text.SeatEnding, a.frame().Hour(a.ledger.M.Adjourned.Add(LastWords)))
 	}
 	if a.opts.Behind != nil {
 		if since := a.opts.Behind(); !since.IsZero() {

@@ -7,7 +7,6 @@ import (
 
 	"thuky/data"
 	"thuky/data/backup"
-	"thuky/data/etcd"
 	"thuky/data/place"
 	"thuky/meeting/lang"
 	"thuky/tui"
@@ -58,14 +57,6 @@ func (p *program) openOwn(do func(data.Keeper) (tui.Next, error)) error {
 // start shows the meeting in progress, or the list of all.
 func (p *program) start(keeper data.Keeper) (tui.Next, error) {
 	return p.screen(keeper, tui.Options{})
-}
-
-// localPath is where a database lies on this machine: of a cluster its copy, which the running program serves to others.
-func localPath(path string) (string, error) {
-	if etcd.Is(path) {
-		return etcd.CopyPath(path)
-	}
-	return path, nil
 }
 
 // then shows what a screen has asked for when it closed. The database that was open is closed by now.

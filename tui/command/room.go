@@ -13,6 +13,7 @@ import (
 	"thuky/data/live"
 	"thuky/data/place"
 	"thuky/meeting/lang"
+	"thuky/tui/command/extras"
 	"thuky/tui/hall"
 )
 
@@ -41,7 +42,7 @@ func (p *program) follow(c *cobra.Command, args []string) error {
 	}
 	path, err := p.path()
 	if err == nil {
-		path, err = localPath(path)
+		path, err = data.LocalPath(path)
 	}
 	if err != nil {
 		return err
@@ -62,7 +63,7 @@ func (p *program) follow(c *cobra.Command, args []string) error {
 	}
 	ctx, stop := context.WithCancel(c.Context())
 	defer stop()
-	return p.fault(path, hall.RunWindow(feedOf(ctx, live.NewWatch(id, paths...)), hall.WindowOptions{
+	return p.fault(path, hall.RunWindow(extras.Feed(ctx, live.NewWatch(id, paths...)), hall.WindowOptions{
 		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, Waits: waits,
 	}))
 }

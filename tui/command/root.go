@@ -73,10 +73,14 @@ func (p *program) root() *cobra.Command {
 	c.Flags().BoolVar(&showLicenses, "licenses", false, p.word(lang.Text{"giấy phép của các thư viện đã dùng", "licenses of the libraries used"}))
 	all := c.PersistentFlags()
 	all.BoolP("help", "h", false, p.word(lang.Text{"hướng dẫn", "help"}))
-	all.StringVar(&p.db, "db", "", p.word(lang.Text{
-		"tệp cơ sở dữ liệu; không ghi thì là tệp trong thư mục dữ liệu của người dùng; nhiều máy cùng dùng: etcd://máy:2379,…",
-		"database file; without it, the one in the user's data folder; for several machines: etcd://host:2379,…",
-	}))
+	database := p.word(lang.Text{
+		"tệp cơ sở dữ liệu; không ghi thì là tệp trong thư mục dữ liệu của người dùng",
+		"database file; without it, the one in the user's data folder",
+	})
+	for _, at := range data.Places {
+		database += "; " + p.word(at.Usage)
+	}
+	all.StringVar(&p.db, "db", "", database)
 	all.String("lang", "", p.word(lang.Text{ // language has read it
 		"ngôn ngữ; không ghi thì theo THUKY_LANG, lần trước, hệ thống",
 		"language; without it that of THUKY_LANG, the last choice, the system",

@@ -9,7 +9,6 @@ import (
 	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/demo"
-	"thuky/data/etcd"
 	"thuky/data/fault"
 	"thuky/data/live"
 	"thuky/data/place"
@@ -17,10 +16,17 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/command/extras"
 	"thuky/tui/terminal"
 	"thuky/tui/text"
 	"thuky/tui/theme"
 )
+
+// shared is a database that other machines write too, and whose clock they all go by.
+type shared interface {
+	tui.Others
+	Now() time.Time
+}
 
 // screen runs the screen on a database, which it serves to other processes meanwhile and backs up before and after.
 func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, err error) {
@@ -29,7 +35,7 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 		defer func() { _ = server.Close() }()
 		opts.Hall = server
 	}
-	if others, ok := keeper.(*etcd.Desk); ok {
+	if others, ok := keeper.(shared); ok {
 		opts.Others, opts.Now = others, others.Now
 	}
 	opts.NoMotion = p.noMotion
@@ -67,9 +73,8 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
-	p.letsIn(desk, &opts, hostKey())
-	if opts.Remote != nil {
-		defer func() { <-opts.Remote.Close() }()
+	for _, extra := range extras.Screens {
+		defer extra(desk, &opts)()
 	}
 	next, err = tui.Run(desk, opts)
 	choosing.Lock() // for good: the last choice is kept, and none comes after the screen

@@ -1,0 +1,142 @@
+package devices
+
+import (
+	"cmp"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/dialog"
+	"thuky/tui/screen"
+	"thuky/tui/text"
+	"thuky/tui/widget"
+)
+
+// What the secretary is asked, and shown, to let others in.
+
+func (d *console) chooseAddress(c *screen.Context) dialog.Dialog {
+	var opts []dialog.Option
+	for _, at := range Addresses() {
+		label := cmp.Or(at.Network, c.T(text.RemoteHere))
+		opts = append(opts, dialog.Option{Label: label, Detail: at.Host.String(), Out: d.letIn(c, Usual(at.Host), true)})
+	}
+	return dialog.NewPick(c.T(text.RemoteWhere), opts, nil)
+}
+
+// atTheDoor asks about a device whose code was right.
+func (d *console) atTheDoor(c *screen.Context, g Guest) dialog.Dialog {
+	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.Seats[g.Seat]), g.From)}
+	return dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn), func() { d.server.LetIn(g) })
+}
+
+// othersPick lists who is here, whom one can invite, and the page.
+func (d *console) othersPick(c *screen.Context, guests []Guest) dialog.Dialog {
+	opts := []dialog.Option{{Label: c.T(text.RemotePage), Detail: d.server.Address(), Out: screen.Build(func() dialog.Dialog { return d.pageReader(c) })}}
+	for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat, meeting.ObserverSeat} {
+		opts = append(opts, dialog.Option{Label: c.T(text.InviteSeat, c.T(text.Seats[seat])), Out: screen.Build(func() dialog.Dialog { return d.inviteForm(c, seat) })})
+	}
+	for _, g := range guests {
+		opts = append(opts, dialog.Option{
+			Label: g.Name + " · " + c.T(text.Seats[g.Seat]), Detail: c.T(text.Presences[int(g.Here)]), Out: screen.Build(func() dialog.Dialog { return d.guestPick(c, g) }),
+		})
+	}
+	opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", After: true, Out: d.sendAway})
+	return dialog.NewPick(text.Capital(c.T(text.RemoteName)), opts, nil)
+}
+
+// guestPick is what can be done about one of them.
+func (d *console) guestPick(c *screen.Context, g Guest) dialog.Dialog {
+	away := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)}, c.T(text.GuestDismiss), func() { d.server.Dismiss(g) })
+	switch g.Here {
+	case Present:
+		return away
+	case Waiting:
+		return d.atTheDoor(c, g)
+	}
+	opts := []dialog.Option{
+		{Label: c.T(text.GuestCode), Out: screen.Build(func() dialog.Dialog { return d.invite(c, g.Seat, g.Name) })},
+		{Label: text.Capital(c.T(text.GuestDismiss)), Out: screen.Open{Dialog: away}},
+	}
+	return dialog.NewPick(g.Name, opts, nil)
+}
+
+// inviteForm asks who is to have a seat.
+func (d *console) inviteForm(c *screen.Context, seat string) dialog.Dialog {
+	who := ""
+	switch tellers := c.M.With(meeting.HeadTeller, meeting.Teller); {
+	case len(tellers) == 0:
+	case seat == meeting.CountSeat:
+		who = tellers[0].Person.Called()
+	case seat == meeting.TellerSeat:
+		who = tellers[len(tellers)-1].Person.Called()
+	}
+	explain := func(err error) string { return text.Explain(c.Frame, err) }
+	fields := []dialog.Field{{Label: text.GuestName, Value: who, Hint: c.T(text.GuestHint)}}
+	return dialog.NewForm(c.T(text.InviteSeat, c.T(text.Seats[seat])), fields, explain, func(v []string) (tea.Msg, error) {
+		if v[0] == "" {
+			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+		}
+		return screen.Build(func() dialog.Dialog { return d.invite(c, seat, v[0]) }), nil
+	})
+}
+
+// invite makes a seat for somebody, or a new code for one who has a seat.
+func (d *console) invite(c *screen.Context, seat, who string) dialog.Dialog {
+	g, err := d.server.Invite(seat, who)
+	if err != nil {
+		return dialog.NewMessage(c.T(text.Failed), text.Explain(c.Frame, err))
+	}
+	d.invited = d.invitation(c, g)
+	return d.invited
+}
+
+// invitation is what to do at the other device.
+func (d *console) invitation(c *screen.Context, g Guest) dialog.Dialog {
+	return private{dialog.NewReader(g.Name+" · "+c.T(text.Seats[g.Seat]), func(f widget.Frame) []string {
+		command, print := d.server.Command()
+		lines := widget.Wrap(f.T(text.InviteCommand), f.W)
+		lines = append(lines, "", "    "+f.Theme.Strong.Render(command), "")
+		lines = append(lines, widget.Wrap(f.T(text.InviteCode), f.W)...)
+		lines = append(lines, "", "    "+f.Theme.Strong.Render(g.Code[:4]+" "+g.Code[4:]), "")
+		return append(lines, widget.Styled(f.Theme.Dim, widget.Wrap(f.T(text.InvitePrint, print), f.W))...)
+	})}
+}
+
+// private is something to read that is not for the hall.
+type private struct{ *dialog.Reader }
+
+// Discreet says so.
+func (private) Discreet() bool { return true }
+
+// pageReader shows where the hall's page is, whether another device has reached it, and what to ask for where none does.
+func (d *console) pageReader(c *screen.Context) dialog.Dialog {
+	return dialog.NewReader(c.T(text.RemotePage), func(f widget.Frame) []string {
+		address := d.server.Address()
+		lines := []string{"  " + f.Theme.Strong.Render(address), ""}
+		now, reached := d.server.Viewers()
+		state, help := f.Theme.Warn.Render(f.T(text.PageUnreached)), f.T(text.PageHelp, d.server.Ports())
+		if reached {
+			state = f.Theme.Good.Render("✓ " + f.T(text.PageReached, now))
+		}
+		if strings.Contains(address, "/127.") {
+			state, help = "", f.T(text.PageHere)
+		}
+		if at, wanted := d.server.At(); at != wanted {
+			help = f.T(text.PageMoved, wanted.Port()) + "\n\n" + help
+		}
+		code, beside := Code(address), widget.Wrap(help, max(20, f.W-36))
+		beside = append([]string{state, ""}, beside...)
+		for i := range max(len(code), len(beside)) {
+			left, right := strings.Repeat(" ", CodeWidth), ""
+			if i < len(code) {
+				left = code[i]
+			}
+			if i < len(beside) {
+				right = beside[i]
+			}
+			lines = append(lines, left+"  "+right)
+		}
+		return lines
+	})
+}

@@ -78,6 +78,7 @@ func TestTodaysMeetingComesFirstWithWhatItLacks(t *testing.T) {
 	s.Desk.Held(t, "2020-som", s.Watch, story.With(story.Created(5), func(made *meeting.Setup) {
 		made.Info.Title, made.Info.Start = "Họp hôm nay", s.Now().Add(35*time.Minute)
 	})...)
+	s.Desk.Held(t, "2020-toi", s.Watch, story.With(story.Created(5), func(made *meeting.Setup) { made.Info.Start = s.Now().Add(5 * time.Hour) })...)
 	s.Restart(story.Unnamed)
 	s.Row("▸", "Họp hôm nay", "hôm nay, 14:", "sau 35 phút")
 	s.Want("! Chưa ghi: thư ký", "F4  Mở: Họp hôm nay")
@@ -114,10 +115,22 @@ func TestHandsAreTypedInTheirBoxes(t *testing.T) {
 	s.Explains(text.ErrNoVotes)
 	s.Press("12", "down").Row("▸", "Không đồng ý")
 	s.Press("5", "enter").Want("! Tổng cộng 17", "PgDn 1/3")
-	s.Press("up", "tab", "1", "enter")
+	s.Press("up").Row("▸", "Đồng ý", "12")
+	s.Press("tab", "backspace", "1", "enter")
 	s.Row("Không đồng ý", "1")
-	s.Press("*", "space", "2", "enter") // anew
+	s.Press("space", "ctrl+u", "down", "2", "enter") // anew, and of the minority alone
 	votes := s.M().Round("m1").Totals.Names[0]
 	s.That(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
 	s.Press("f4").Want("Được 11", "Cần trên")
+}
+
+// The first row of a list is nobody's choice, and a name that is asked about is kept by Enter alone.
+func TestWhatComesNextChoosesNothingUnsaid(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	for _, keys := range [][]string{{"2", "enter"}, {"4", "+", "Nguyễn Văn Lạ"}} {
+		s.Unchanged(func() { s.Press(keys...).Press("f4", "f4", "f4") })
+		s.Press("esc")
+	}
+	s.Press("+", "thanh tra", "f4", "f4")
+	s.That(len(s.M().Titles[0].Nominees) == 1, "who was looked for is not nominated")
 }

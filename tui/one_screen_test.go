@@ -186,7 +186,7 @@ func TestOneScreenShowsNoBallotPaper(t *testing.T) {
 	s.Find("mot man hinh")
 	s.Press("5", "enter").Says(text.SightLabel)
 	s.Press("up", "left", "ctrl+s", "enter", "enter")
-	for _, key := range []string{"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3"} {
+	for _, key := range []string{"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3", "ctrl+x", "f4", "esc", "ctrl+q", "esc"} {
 		s.Press(key).WantNot("[✓]", "phiếu 2", "phiếu số")
 	}
 	r := s.M().Rounds[0]

@@ -38,7 +38,7 @@ type Pick struct {
 	members bool   // they are the options: a text that is none of them is asked about
 	doubted string // the text that was asked about
 	private bool
-	touched bool // something was typed, or the cursor moved
+	moved   bool // the cursor, by hand
 }
 
 // NewPick makes a list to choose from. free, if not nil, makes something of a text that is none of the options.
@@ -60,7 +60,6 @@ func (p *Pick) OfMembers() *Pick {
 // Typed begins with what was typed before it was open.
 func (p *Pick) Typed(letters string) *Pick {
 	p.filter.set(letters)
-	p.touched = true
 	p.find()
 	return p
 }
@@ -169,7 +168,7 @@ func (p *Pick) Discreet() bool {
 // Update finds and chooses.
 func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 	key, ok := msg.(tea.KeyPressMsg)
-	if p.touched = true; !ok {
+	if !ok {
 		p.filter.update(msg)
 		p.find()
 		return false, nil
@@ -215,7 +214,9 @@ func (p *Pick) doubt(f widget.Frame) string {
 	return ""
 }
 
-func (p *Pick) step(by int) { p.cursor = min(max(0, p.cursor+by), max(0, len(p.shown)-1)) }
+func (p *Pick) step(by int) {
+	p.cursor, p.moved = min(max(0, p.cursor+by), max(0, len(p.shown)-1)), true
+}
 
 func (p *Pick) choose() (bool, tea.Msg) {
 	if len(p.shown) == 0 {
@@ -238,14 +239,19 @@ func (o Option) row(w int) widget.Row {
 	return widget.Row{Cells: []string{widget.Spread(o.Label, detail, w)}, Dim: o.Why != ""}
 }
 
-// Keys has the key for what comes next choose as Enter does; but no member whom nobody has looked for: there it goes on without one.
+// Keys has the key for what comes next take only what was looked for, and is in no doubt: the first row is nobody's choice. From a list of
+// members it goes on without one.
 func (p *Pick) Keys() (next Key, all []Key) {
-	next = Key{"enter", text.KeyChoose}
-	all = []Key{next, Cancel, Move}
-	if p.members && !p.touched {
+	choose := Key{"enter", text.KeyChoose}
+	switch sought := p.filter.value() != "" || p.moved; {
+	case sought && p.doubt(widget.Frame{}) == "":
+		next = choose
+	case p.members && !sought:
 		next = Key{"esc", text.KeyNobody}
+	default:
+		next = Key{Does: text.PickFirst}
 	}
-	return next, all
+	return next, []Key{choose, Cancel, Move}
 }
 
 // View draws the text typed, the options that match, and what is to be known of the one under the cursor.
@@ -258,7 +264,7 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	f = boxed(f, 84, min(most, max(1, len(p.options))+5+notes))
 	inner := f.Inner(f.W-4, f.H-5-notes)
 	count := f.T(text.PickType)
-	if len(p.shown) > inner.H && p.touched {
+	if len(p.shown) > inner.H && (p.moved || p.filter.value() != "") {
 		count = f.T(text.PickCount, p.cursor+1, len(p.shown))
 	} else if p.filter.value() != "" {
 		count = ""

@@ -12,7 +12,7 @@ import (
 
 // Page says where the meeting is, and what the chair says at the item under the cursor.
 func (a *Agenda) Page(c *Context) widget.Page {
-	p := widget.Page{Answer: a.answer(c), Head: []widget.Passage{widget.Told(widget.Lacks.Say(c.unsaid()))}, Below: 4}
+	p := widget.Page{Answer: a.answer(c), Head: []widget.Passage{widget.Told(widget.Lacks.Say(c.unsaid()))}, Below: 5}
 	if len(c.M.Items) == 0 {
 		return c.empty(p, text.AgendaNone)
 	}
@@ -79,7 +79,7 @@ func (a *Agenda) detail(c *Context, it *meeting.Item) []widget.Passage {
 		cue = c.cue(paper.Cue(c.M, meeting.Due{Item: it}))
 	}
 	return []widget.Passage{
-		{Lines: []widget.Words{widget.Faint.Say(parts(when...))}, Aside: cue.Aloud != ""},
+		widget.Told(widget.Faint.Say(parts(when...))),
 		widget.Told(widget.Plain.Say(parts(todo...))), cue, c.noted(it.Note),
 	}
 }

@@ -213,7 +213,7 @@ func (s *Speakers) Page(c *Context) widget.Page {
 	}
 	sp, columns := c.M.Speeches[s.at], []widget.Column{ordinal(len(rows)), {}, {Width: 12}, {Width: 7, Right: true}}
 	p := widget.Page{List: widget.Listed(columns, rows, s.at), Name: sp.Speaker, Below: 2}
-	p.Detail = []widget.Passage{{Lines: []widget.Words{widget.Faint.Say(sp.Topic)}, Aside: true}, c.noted(sp.Note)}
+	p.List.Opens, p.Detail = true, []widget.Passage{c.noted(sp.Note)}
 	if next != nil {
 		p.Detail = append(p.Detail, c.cue(paper.Cue(c.M, meeting.Due{Duty: meeting.InviteSpeaker, Speech: next})))
 	}

@@ -77,7 +77,7 @@ func (c *Context) against(r *meeting.Round, votes []tally.Votes, i int) dialog.D
 		all[i] = v
 		return c.hands(r, all)
 	}).Inline(func(typed dialog.Typed) widget.Page {
-		all := dialog.Typed{Focus: i, Remarks: append([]widget.Words{widget.Strong.Say(question)}, typed.Remarks...)}
+		all := dialog.Typed{Focus: i, Before: agree, Remarks: append([]widget.Words{widget.Strong.Say(question)}, typed.Remarks...)}
 		for _, v := range votes {
 			all.Values = append(all.Values, votesText(v))
 		}

@@ -132,7 +132,8 @@ func (c *Context) votesPage(r *meeting.Round, typed dialog.Typed) widget.Page {
 		if typed.Values[0] == "-" { // which parts numbers too
 			boxes[0] = "-"
 		}
-		at = min(at+len(votesTyped(typed.Values[0]+"0"))-1, len(labels)-1)
+		boxes[2] = strings.TrimSpace(strings.Join(boxes[2:], " ")) // a number too many is seen
+		at = min(len(votesTyped(typed.Before+"0"))-1, len(labels)-1)
 		if typed.Focus < 0 {
 			at = -1
 		}
@@ -177,10 +178,13 @@ func (v *Vote) resultPage(c *Context, r *meeting.Round) widget.Page {
 	if !r.Uncounted() {
 		var arithmetic string
 		p.List, arithmetic = board.Result(c.Frame, r, verdict, final, v.list.at)
-		said = slices.Insert(said, 0, widget.Plain.Say(arithmetic))
+		p.Detail = []widget.Passage{widget.Told(widget.Plain.Say(arithmetic))}
 	}
-	said = append(said, widget.Good.Say(board.SettledWords(c.Frame, r)), widget.Lacks.Say(ceilingWarning(c, r)))
-	p.Head, p.Detail = append(p.Head, c.grounds(r, verdict)), []widget.Passage{widget.Told(said...)}
+	if !verdict.Balanced {
+		said = slices.Insert(said, 0, widget.Bad.Say("! "+c.T(text.Unbalanced, text.Problems(c.Lang, verdict.Problems))))
+	}
+	p.Remarks = append(said, widget.Good.Say(board.SettledWords(c.Frame, r)), widget.Lacks.Say(ceilingWarning(c, r)))
+	p.Head = append(p.Head, c.grounds(r, verdict))
 	return p
 }
 
@@ -209,9 +213,6 @@ func (c *Context) grounds(r *meeting.Round, v tally.Verdict) widget.Passage {
 		voters = parts(voters, c.T(text.RecountDone, len(r.Second.Papers), len(r.Differences())))
 	}
 	p := widget.Told(widget.Faint.Say(voters), widget.Plain.Say(papers), widget.Plain.Say(leftWords(c, r, v.Returned)))
-	if !v.Balanced {
-		p.Lines = append(p.Lines, widget.Bad.Say("! "+c.T(text.Unbalanced, text.Problems(c.Lang, v.Problems))))
-	}
 	if r.Reason != "" {
 		p.Lines = append(p.Lines, widget.Lacks.Say(c.T(text.ChairReason)+": "+r.Reason))
 	}

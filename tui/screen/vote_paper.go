@@ -315,7 +315,9 @@ func (v *Vote) paperPage(c *Context, r *meeting.Round) widget.Page {
 	}
 	rule := c.rule(r)
 	rule.Aside = true
-	return widget.Page{Head: []widget.Passage{c.subject(r)}, Detail: []widget.Passage{rule}, Least: 75, Tall: c.H - 1, Board: func(f widget.Frame) []string {
+	const most = 2 // lines of a motion, which was read before: the paper in hand comes first
+	subject := widget.Told(widget.Strong.Say(strings.Join(widget.FirstLines(hall.Heading(c.Frame, r), min(c.W, 75)-2, most), "\n")))
+	return widget.Page{Head: []widget.Passage{subject}, Detail: []widget.Passage{rule}, Least: 75, Tall: c.H - 1, Board: func(f widget.Frame) []string {
 		top := v.paperHead(c, f, r, p, verdict)
 		switch rest := f.Inner(f.W-1, f.H-len(top)); {
 		case err != nil:

@@ -2,6 +2,7 @@ package widget
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -70,7 +71,11 @@ func (p Page) column(f Frame, under []string, below int) (lines []string, leaves
 	tabs, answer, head := p.tabs(f), p.Answer.draw(f), passages(f, p.Head, false)
 	pins := p.Pinned
 	pins.At = p.List.At - p.List.Len
-	last := append(pins.Draw(f), passages(f, []Passage{Told(p.Remarks...)}, false)...)
+	remarks := passages(f, []Passage{Told(p.Remarks...)}, false)
+	if len(remarks) > f.H/2 {
+		remarks = append(remarks[:f.H/2-1], indent+"…")
+	}
+	last := append(pins.Draw(f), remarks...)
 	rows, pinned := p.List.Len+p.List.more(), len(last)
 	if p.Board != nil {
 		rows = max(p.Tall, leastRows)
@@ -224,14 +229,16 @@ func (p Passage) draw(f Frame) (lines []string) {
 	return lines
 }
 
+// abbreviated is a word whose full stop ends no sentence: a title, an initial, or one with another stop or a slash in it.
+var abbreviated = regexp.MustCompile(`^(Mrs?|Ms|Dr|Prof|Assoc|Rev|Hon|Cllr|St|No|ThS|TP|Tp|\p{Lu}|[GPT]G?S|BS|KS|LS)\.$|[./]\pL+\.$`)
+
 // Sentences parts a text where it is paused in reading: not after "Mr." or "TS.", nor before a small letter or a figure.
 func Sentences(text string) (all []string) {
 	for line := range strings.Lines(text) {
 		words, from := strings.Fields(line), 0
 		for i, word := range words {
-			first, _ := utf8.DecodeRuneInString(word)
-			whole := unicode.IsLower(first) || len(word) > 5 || unicode.IsDigit(first) && i > from // no abbreviation, nor a clause's number
-			ends := strings.ContainsAny(word[len(word)-1:], "?!") || whole && strings.HasSuffix(word, ".")
+			ends := strings.ContainsAny(word[len(word)-1:], "?!") || strings.HasSuffix(word, ".") && !abbreviated.MatchString(word) &&
+				(i > from || !unicode.IsDigit(rune(word[0]))) // a clause's number
 			if i+1 < len(words) {
 				next, _ := utf8.DecodeRuneInString(words[i+1])
 				ends = ends && unicode.IsUpper(next)

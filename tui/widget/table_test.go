@@ -88,6 +88,7 @@ func TestWhatIsReadAloudIsWhole(t *testing.T) {
 func TestASentenceHasItsLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"Đề nghị thông qua. Ai nhất trí xin giơ tay.":      "Đề nghị thông qua.|Ai nhất trí xin giơ tay.",
+		"Mời PGS.TS. Lê An. Rồi đ/c. Hoa.":                 "Mời PGS.TS. Lê An.|Rồi đ/c. Hoa.",
 		"Kính mời TS. Nguyễn Văn Mẫu phát biểu.":           "Kính mời TS. Nguyễn Văn Mẫu phát biểu.",
 		"That Mr. Sample be paid £4.50 at 9 a.m. sharp.":   "That Mr. Sample be paid £4.50 at 9 a.m. sharp.",
 		"1. Báo cáo năm 2021. Kính mời.":                   "1. Báo cáo năm 2021.|Kính mời.",

@@ -188,7 +188,7 @@ func KeepLooks(t *testing.T, all []Sight) {
 			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 				s := v.See(t, lang)
 				s.Golden(lang.String() + "-80x24")
-				if lang.String() == "vi" || *Long { // in English the large window says nothing new as a rule
+				if lang.String() == "vi" { // in English the large window says nothing new
 					s.Resize(160, 45)
 					s.Golden(lang.String() + "-160x45")
 				}

@@ -20,6 +20,6 @@ func (a *App) answer(msg tea.Msg) tea.Cmd {
 	_, form := top.(*dialog.Form)
 	onward := form && a.inMeeting() && slices.Contains(screen.NextKeys, key.String())
 	return a.dialogs.Take(a.dialogFrame(), msg, func(answer tea.Msg, left bool) tea.Cmd {
-		return a.handle(a.led(top, answer, left, onward))
+		return a.handle(a.afterAnswer(top, answer, left, onward))
 	})
 }

@@ -24,7 +24,7 @@ func (a *App) noteLines(c *screen.Context) []string {
 	style, said := a.said()
 	hint := a.undoHint(c)
 	if said == "" {
-		if style, said = a.Theme.Warn, a.heeded(c); said != "" { // it may stay for an hour, and takes no line
+		if style, said = a.Theme.Warn, a.warnings(c); said != "" { // it may stay for an hour, and takes no line
 			hint = widget.Truncate(hint, max(a.W/3, a.W-ansi.StringWidth(said)-8))
 			said = widget.Truncate(said, a.W-ansi.StringWidth(hint)-8)
 		}
@@ -86,8 +86,8 @@ func (a *App) undoHint(c *screen.Context) string {
 	return ""
 }
 
-// heeded is what needs attention on whatever screen: a speaker's time, an open vote, a quorum that is lost, that the meeting is late.
-func (a *App) heeded(c *screen.Context) string {
+// warnings is what needs attention on whatever screen: a speaker's time, an open vote, a quorum that is lost, that the meeting is late.
+func (a *App) warnings(c *screen.Context) string {
 	if !a.inMeeting() {
 		return ""
 	}
@@ -145,7 +145,7 @@ func (a *App) nowLine(c *screen.Context) string {
 	const least = 12 // cells of the item's name, which gives way first: its time is what the secretary looks for
 	room := a.W - ansi.StringWidth(took) - 4
 	if a.opts.Seat == nil {
-		if sees = a.seen(); !a.privacy.One { // else the hall reads it
+		if sees = a.hallSees(); !a.privacy.One { // else the hall reads it
 			sees = widget.Truncate(sees, a.W*2/5)
 		}
 		sees = widget.Truncate(sees, room-least)

@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"strconv"
 	"testing"
+	"time"
 
 	"thuky/data/ballots"
 	"thuky/meeting/tally"
@@ -21,8 +22,8 @@ const (
 	benchNames  = 16
 )
 
-// BenchmarkCount counts a million papers of sixteen names, beside what encoding/csv alone takes to read the same
-// bytes. It reports the ratio of the two, which must stay under 3, and the memory that a count takes, of which
+// BenchmarkCount counts a million papers of sixteen names, in turns with encoding/csv, which only reads the same
+// bytes. It reports the ratio of the two, which must stay under 1.5, and the memory that a count takes, of which
 // 150 MB are allowed.
 func BenchmarkCount(b *testing.B) {
 	for _, serial := range []struct {
@@ -34,26 +35,20 @@ func BenchmarkCount(b *testing.B) {
 		{"long", func(i int) string { return fmt.Sprintf("CTĐ1-2020/%09d", i) }},
 	} {
 		data := pile(serial.of)
-		var alone, counted float64 // ns a run
-		b.Run(serial.name+"/csv", func(b *testing.B) {
-			b.SetBytes(int64(len(data)))
+		b.Run(serial.name+"/time", func(b *testing.B) {
+			var alone, counted time.Duration
 			for b.Loop() {
+				start := time.Now()
 				readAlone(b, data)
-			}
-			alone = float64(b.Elapsed().Nanoseconds()) / float64(b.N)
-		})
-		b.Run(serial.name+"/count", func(b *testing.B) {
-			b.SetBytes(int64(len(data)))
-			b.ReportAllocs()
-			rule := tally.Default(tally.Valid)
-			for b.Loop() {
-				v, err := ballots.Count("a.csv", bytes.NewReader(data), "", rule, tally.Heads{})
+				read := time.Now()
+				v, err := ballots.Count("a.csv", bytes.NewReader(data), "", tally.Default(tally.Valid), tally.Heads{})
 				if err != nil || v.Returned != benchPapers || !v.Balanced {
 					b.Fatal(v.Returned, v.Balanced, err)
 				}
+				alone, counted = alone+read.Sub(start), counted+time.Since(read)
 			}
-			counted = float64(b.Elapsed().Nanoseconds()) / float64(b.N)
-			b.ReportMetric(counted/alone, "×csv")
+			b.ReportMetric(float64(counted)/float64(b.N), "ns/op")
+			b.ReportMetric(float64(counted)/float64(alone), "×csv")
 		})
 		b.Run(serial.name+"/memory", func(b *testing.B) {
 			for b.Loop() {

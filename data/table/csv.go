@@ -24,6 +24,8 @@ type rows struct {
 	comma    string        // "\n", which no line has, where a row is one cell
 	line     int           // read so far
 	is, font Encoding      // of the file; of what its Western letters stand for, if for others
+	cells    []string      // of the line that was read last
+	unclean  []int         // which of them may need cleaning
 }
 
 func newRows(file *bufio.Reader, chosen Encoding) (*rows, error) {
@@ -71,15 +73,14 @@ var separatorMark = regexp.MustCompile(`^(?i:sep=)([^\r\n])\r?\n`)
 // encoding is what the file is in, for people.
 func (r *rows) encoding() Encoding { return cmp.Or(r.font, r.is) }
 
-// next gives the cells of the next line that is not blank, clean and as many as there are; io.EOF at the end.
+// next gives the cells of the next line that is not blank, clean and as many as there are; io.EOF at the end. The line after it
+// takes their place in the slice.
 func (r *rows) next() (roster.Line, error) {
 	line, err := r.split()
-	for i, cell := range line.Cells {
-		if cell == "" {
-			continue
-		}
-		if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.Index(inner, `"`) == len(inner)-1 { // a number that is to keep its zeros: ="0912"
-			cell = inner[:len(inner)-1]
+	for _, i := range r.unclean {
+		cell := line.Cells[i]
+		if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.Index(inner, `"`) == len(inner)-1 {
+			cell = inner[:len(inner)-1] // a number that is to keep its zeros: ="0912"
 		}
 		line.Cells[i] = name.Clean(redrawn(cell, r.font, r.is != r.font))
 	}
@@ -88,6 +89,7 @@ func (r *rows) next() (roster.Line, error) {
 
 // split parts the next line that is not blank, and those that its quotes go on in.
 func (r *rows) split() (line roster.Line, err error) {
+	r.cells, r.unclean = r.cells[:0], r.unclean[:0]
 	text := ""
 	for text == "" {
 		if text, err = r.readLine(); err != nil {
@@ -95,20 +97,40 @@ func (r *rows) split() (line roster.Line, err error) {
 		}
 	}
 	line.Number = r.line
-	line.Cells = make([]string, 0, 1+strings.Count(text, r.comma))
-	for more := true; more; {
+	for more := true; more && err == nil; {
 		var cell string
+		if text, more = r.cleanCells(text); !more {
+			break
+		}
 		if quoted, ok := strings.CutPrefix(strings.TrimLeft(text, " "), `"`); ok {
-			cell, text, more, err = r.quoted(quoted, line.Number, len(line.Cells)+1)
-			if err != nil {
-				return line, err
-			}
+			cell, text, more, err = r.quoted(quoted, line.Number, len(r.cells)+1)
 		} else {
 			cell, text, more = strings.Cut(text, r.comma)
 		}
-		line.Cells = append(line.Cells, cell)
+		r.cells, r.unclean = append(r.cells, cell), append(r.unclean, len(r.cells))
 	}
-	return line, nil
+	line.Cells = r.cells
+	return line, err
+}
+
+// cleanCells takes cells from the beginning of a text as long as they are visible ASCII without quotes, and gives the rest, if
+// there is a cell of another kind. Nearly all cells of a pile of ballots are such, and each of their bytes is looked at only here.
+func (r *rows) cleanCells(text string) (rest string, more bool) {
+	if len(r.comma) > 1 { // "sep=" may name any character
+		return text, true
+	}
+	cells, comma, start := r.cells, r.comma[0], 0
+	for i := range len(text) {
+		switch b := text[i]; {
+		case b == comma && b != '"' && b != ' ':
+			cells, start = append(cells, text[start:i]), i+1
+		case b <= '"' || b > '~':
+			r.cells = cells
+			return text[start:], true
+		}
+	}
+	r.cells = append(cells, text[start:])
+	return "", false
 }
 
 // quoted reads a cell whose opening quote has been read, and what follows its separator, if one does.

@@ -54,7 +54,7 @@ const markUTF8 = "\xef\xbb\xbf"
 // most of the plain words are no Vietnamese ones.
 func decoded(file *bufio.Reader, chosen Encoding) (text io.Reader, is Encoding, err error) {
 	head, _ := file.Peek(sampled) // an error comes again when the file is read
-	from, mark := encoding.UTF8Validator, 0
+	from, mark := transform.Transformer(validator{encoding.UTF8Validator}), 0
 	switch zeros := zeros(head); {
 	case bytes.HasPrefix(head, []byte(markUTF8)):
 		is, mark = UTF8, len(markUTF8)
@@ -85,6 +85,18 @@ func decoded(file *bufio.Reader, chosen Encoding) (text io.Reader, is Encoding, 
 	}
 	_, err = file.Discard(mark)
 	return transform.NewReader(file, from), is, err
+}
+
+// validator is encoding.UTF8Validator, which goes byte by byte, with whole lines left to the quicker utf8.Valid.
+type validator struct{ transform.Transformer }
+
+func (v validator) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+	whole := 0
+	if lines := src[:1+bytes.LastIndexByte(src[:min(len(dst), len(src))], '\n')]; utf8.Valid(lines) {
+		whole = copy(dst, lines)
+	}
+	written, read, err = v.Transformer.Transform(dst[whole:], src[whole:], atEOF)
+	return whole + written, whole + read, err
 }
 
 // isUTF8 reports whether the beginning of a file is UTF-8, but for a letter that is cut off.
@@ -235,7 +247,7 @@ func fontOf(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
 // redrawn gives a cell as a font of TCVN3 or VNI draws it, whose letters are stored as Western ones. Where both kinds
 // of cells may stand side by side (mixed), a cell that looks no better for it stays as it is.
 func redrawn(cell string, font Encoding, mixed bool) string {
-	if isASCII(cell) {
+	if font == "" || isASCII(cell) {
 		return cell
 	}
 	draw := fonts[font]

@@ -101,7 +101,7 @@ func lines(in *rows) (lines []roster.Line, err error) {
 		if err := bounded("", len(lines), line); err != nil {
 			return nil, err
 		}
-		line.Cells = slices.Clip(line.Cells)
+		line.Cells = slices.Clone(line.Cells)
 		lines = append(lines, line)
 	}
 }
@@ -142,7 +142,7 @@ func bounded(sheet string, before int, line roster.Line) error {
 
 // Rows gives one by one the rows of a table that may be larger than any roster: those of a CSV, blank lines left out, or
 // those of the sheet that was in front when a workbook was saved (see front). An error ends them, and says in a sentence
-// what is wrong with the file at path.
+// what is wrong with the file at path. The slice of a row's cells is used again for the next row.
 func Rows(path string, in io.Reader) iter.Seq2[roster.Line, error] {
 	return func(yield func(roster.Line, error) bool) {
 		sheets, rows, err := start(in, Auto)

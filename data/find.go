@@ -1,7 +1,6 @@
 package data
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 	"thuky/data/fault"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -66,7 +66,7 @@ func List(from Source) ([]meeting.Summary, error) {
 	return out, nil
 }
 
-var year = regexp.MustCompile(`^(19|20|21)\d\d$`)
+var year = lazy.Regexp(`^(19|20|21)\d\d$`)
 
 // Find gives the one meeting that its year, or, where the query is none, a prefix of its id or a word of its title names. An
 // empty query is the only meeting there is. The error is ErrNoMeeting where it names none, ErrSeveral where it names several.
@@ -85,7 +85,7 @@ func Find(from Source, query string) (string, error) {
 	fits := func(s meeting.Summary) bool {
 		return query == "" || strings.HasPrefix(s.ID, query) || name.Match(s.Title, query)
 	}
-	if year.MatchString(query) { // the one that a meeting is of, though the titles of others speak of it too
+	if year().MatchString(query) { // the one that a meeting is of, though the titles of others speak of it too
 		fits = func(s meeting.Summary) bool { return strconv.Itoa(s.Year) == query }
 	}
 	var fit []meeting.Summary

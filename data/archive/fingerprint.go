@@ -1,12 +1,12 @@
 package archive
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"thuky/data/fault"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // Fingerprint is what a paper tells of the record that it was printed from.
@@ -17,13 +17,14 @@ type Fingerprint struct {
 
 // printed finds the number and the code in what stands on paper, with or without the words around them: the last digits
 // before the code are the number.
-var printed = regexp.MustCompile(`(?:^|[^0-9a-f])([0-9]{1,18})(?: | [^0-9]*[^0-9a-f])([0-9a-f]{4}) ?([0-9a-f]{4}) ?([0-9a-f]{4}) ?([0-9a-f]{4})[^\pL\pM\pN]*$`)
+var printed = lazy.Regexp(`(?:^|[^0-9a-f])([0-9]{1,18})(?: | [^0-9]*[^0-9a-f])` +
+	`([0-9a-f]{4}) ?([0-9a-f]{4}) ?([0-9a-f]{4}) ?([0-9a-f]{4})[^\pL\pM\pN]*$`)
 
 // ParseFingerprint reads a fingerprint as it is printed: "57 1a2b 3c4d 5e6f 7a8b", or the whole sentence. The error is an
 // ErrNotFingerprint.
 func ParseFingerprint(text string) (Fingerprint, error) {
 	plain := strings.ToLower(strings.Join(strings.Fields(text), " ")) // a document may have other spaces
-	if parts := printed.FindStringSubmatch(plain); parts != nil {
+	if parts := printed().FindStringSubmatch(plain); parts != nil {
 		if n, err := strconv.ParseUint(parts[1], 10, 64); err == nil && n > 0 {
 			return Fingerprint{n, strings.Join(parts[2:], " ")}, nil
 		}

@@ -49,7 +49,7 @@ func beginning(rest io.Reader) io.Reader {
 // events gives an archive of n events of the same body, each made when it is read. Its chain holds; it has no end.
 func events(body string, n int) io.Reader {
 	var last meeting.Event
-	return beginning(&lazy{next: func() []byte {
+	return beginning(&generated{next: func() []byte {
 		if n--; n < 0 {
 			return nil
 		}
@@ -58,13 +58,13 @@ func events(body string, n int) io.Reader {
 	}})
 }
 
-// lazy is a reader whose parts are made when they are needed.
-type lazy struct {
+// generated is a reader whose parts are made when they are needed.
+type generated struct {
 	next func() []byte
 	rest bytes.Reader
 }
 
-func (l *lazy) Read(p []byte) (int, error) {
+func (l *generated) Read(p []byte) (int, error) {
 	if l.rest.Len() == 0 {
 		part := l.next()
 		if part == nil {

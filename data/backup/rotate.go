@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"thuky/data/disk"
 	"thuky/data/fault"
 	"thuky/data/store"
+	"thuky/meeting/lazy"
 )
 
 // Folder is where makeBeside keeps the backups of the database at path.
@@ -38,7 +38,7 @@ func makeBeside(s *store.Store, reason string, now time.Time, keep int) (path st
 var lasting = map[string]bool{"declared": true, "adjourned": true, deleting: true}
 
 func backUp(from store.Source, at series, reason string, now time.Time, keep int) (path string, err error) {
-	if !plainReason.MatchString(reason) {
+	if !plainReason().MatchString(reason) {
 		return "", fmt.Errorf("data: %q is no reason for a backup: lower-case letters only", reason)
 	}
 	all, err := backups(at)
@@ -138,8 +138,8 @@ type backup struct {
 }
 
 var (
-	plainReason = regexp.MustCompile(`^[a-z]{1,20}$`)
-	backupName  = regexp.MustCompile(`^(\d{6,9})-(\d{8}T\d{6})-([a-z]+)\.db$`)
+	plainReason = lazy.Regexp(`^[a-z]{1,20}$`)
+	backupName  = lazy.Regexp(`^(\d{6,9})-(\d{8}T\d{6})-([a-z]+)\.db$`)
 )
 
 // series is a folder of backups, and what the names of those of one database begin with there.
@@ -163,7 +163,7 @@ func backups(at series) ([]backup, error) {
 	var all []backup
 	for _, name := range names {
 		rest, ours := strings.CutPrefix(name.Name(), at.prefix)
-		parts := backupName.FindStringSubmatch(rest)
+		parts := backupName().FindStringSubmatch(rest)
 		if !ours || parts == nil {
 			continue
 		}

@@ -6,8 +6,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"time"
+
+	"thuky/meeting/lazy"
 )
 
 // Beside is the pattern of the names of files that are being written. One that is left was of a program that was killed.
@@ -61,14 +62,14 @@ func RemoveAll(path string) error {
 }
 
 // leftName is what the writing of a file, or the making of a database, leaves beside it when it is killed.
-var leftName = regexp.MustCompile(`^\.thuky-\d+\.(tmp|new)$`)
+var leftName = lazy.Regexp(`^\.thuky-\d+\.(tmp|new)$`)
 
 // RemoveLeft takes away what killed programs left in a folder, since a whole database may be in it. What was changed
 // within that age is let be: somebody may be at work. Whatever fails only stays.
 func RemoveLeft(dir string, age time.Duration) {
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
-		if !leftName.MatchString(e.Name()) {
+		if !leftName().MatchString(e.Name()) {
 			continue
 		}
 		if info, err := e.Info(); err == nil && time.Since(info.ModTime()) > age {

@@ -3,11 +3,11 @@ package export
 import (
 	"bufio"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"thuky/meeting/lazy"
 	"thuky/meeting/paper"
 )
 
@@ -170,7 +170,7 @@ func (m markdown) paragraph(s string) {
 func (m markdown) numbered(p paper.Paragraph, before int) int {
 	s := broken(spans(p.Runs), "")
 	number := 0
-	if begin := numbering.FindStringSubmatch(s); begin != nil {
+	if begin := numbering().FindStringSubmatch(s); begin != nil {
 		if number, _ = strconv.Atoi(begin[1]); before == 0 || number == before+1 {
 			s = begin[1] + s[len(begin[1])+1:]
 		} else {
@@ -184,7 +184,7 @@ func (m markdown) numbered(p paper.Paragraph, before int) int {
 }
 
 // numbering is a number that would begin a list, escaped.
-var numbering = regexp.MustCompile(`^(\d{1,9})\\[.)] `)
+var numbering = lazy.Regexp(`^(\d{1,9})\\[.)] `)
 
 func (m markdown) item(s string) { m.put("- " + broken(s, "  ") + "\n") }
 

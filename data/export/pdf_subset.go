@@ -2,8 +2,9 @@ package export
 
 import (
 	"hash"
-	"regexp"
 	"strings"
+
+	"thuky/meeting/lazy"
 )
 
 // A font of which a PDF has but a part is named so: six capitals of its own, a plus sign and its name (ISO 32000-1,
@@ -12,7 +13,7 @@ import (
 // each for one of the same length, so that no offset in the file changes.
 
 // fpdfName is what fpdf calls a font: its own prefix, and the family.
-var fpdfName = regexp.MustCompile(`/utf8of-[a-z-]+`)
+var fpdfName = lazy.Regexp(`/utf8of-[a-z-]+`)
 
 // family names a face for fpdf, which takes it in small letters.
 func (f *pdfFace) family() string { return "of-" + strings.ToLower(f.name) }
@@ -33,7 +34,7 @@ func withPartNames(file []byte, used map[*pdfFace]hash.Hash64) []byte {
 	for f, text := range used {
 		names["/utf8"+f.family()] = []byte("/" + partName(f, text.Sum64()))
 	}
-	return fpdfName.ReplaceAllFunc(file, func(name []byte) []byte {
+	return fpdfName().ReplaceAllFunc(file, func(name []byte) []byte {
 		if part, known := names[string(name)]; known {
 			return part
 		}

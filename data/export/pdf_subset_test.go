@@ -21,7 +21,7 @@ func TestAPDFNamesThePartsOfItsFonts(t *testing.T) {
 		if err := PDF(&b, d); err != nil {
 			t.Fatal(err)
 		}
-		if fpdfName.Match(b.Bytes()) {
+		if fpdfName().Match(b.Bytes()) {
 			t.Errorf("%s: a font has the name that fpdf gave it", d.File)
 		}
 		uses := map[string]int{}

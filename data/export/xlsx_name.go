@@ -3,12 +3,12 @@ package export
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
 
+	"thuky/meeting/lazy"
 	"thuky/meeting/paper"
 )
 
@@ -27,12 +27,12 @@ func sheetTitle(d paper.Document, t dataTable, tables int) string {
 }
 
 // leadingNumber leads a caption or a heading: "Bảng 2.", "Table 2.", "IV.", "3.1.", "a)".
-var leadingNumber = regexp.MustCompile(`^(?:(?:(?:Bảng|Table)\s+)?\d+(?:\.\d+)*|[IVX]+|\pL)[.)]\s+`)
+var leadingNumber = lazy.Regexp(`^(?:(?:(?:Bảng|Table)\s+)?\d+(?:\.\d+)*|[IVX]+|\pL)[.)]\s+`)
 
 // unnumbered is a caption or a heading without its number and its colon.
 func unnumbered(s string) string {
 	s = strings.TrimSpace(oneLine(s))
-	return strings.TrimRight(s[len(leadingNumber.FindString(s)):], ": ")
+	return strings.TrimRight(s[len(leadingNumber().FindString(s)):], ": ")
 }
 
 // tail is the end of s, whole words as far as they go into the name of a sheet. Of the name of a vote it tells most:

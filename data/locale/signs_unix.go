@@ -4,12 +4,13 @@ package locale
 
 import (
 	"os"
-	"regexp"
 	"strings"
+
+	"thuky/meeting/lazy"
 )
 
 // layouts are the keyboards in the file where Debian and its kin keep them.
-var layouts = regexp.MustCompile(`(?m)^XKBLAYOUT=.*$`)
+var layouts = lazy.Regexp(`(?m)^XKBLAYOUT=.*$`)
 
 // signs are the languages and formats in the environment, the keyboards, and the time zone, which stands for the region.
 func signs() []string {
@@ -22,5 +23,5 @@ func signs() []string {
 	}
 	zone, _ := os.Readlink("/etc/localtime") // what cannot be read is no sign
 	keyboard, _ := os.ReadFile("/etc/default/keyboard")
-	return append(all, zone, layouts.FindString(string(keyboard)))
+	return append(all, zone, layouts().FindString(string(keyboard)))
 }

@@ -8,11 +8,10 @@ import (
 // Events are tied by their own hashes. Everything else in the database is kept as a checked value: a checksum over
 // its place and its bytes, then the bytes, so that a rotten bit in either is found when it is read.
 
-var castagnoli = crc32.MakeTable(crc32.Castagnoli)
-
 const checksumSize = 4
 
 func checksum(bucket, key, value []byte) uint32 {
+	castagnoli := crc32.MakeTable(crc32.Castagnoli) // made once, at the first call
 	sum := crc32.Checksum(binary.BigEndian.AppendUint32(nil, uint32(len(bucket))), castagnoli)
 	sum = crc32.Update(sum, castagnoli, bucket)
 	sum = crc32.Update(sum, castagnoli, binary.BigEndian.AppendUint32(nil, uint32(len(key))))

@@ -2,17 +2,18 @@ package store
 
 import (
 	"crypto/rand"
-	"regexp"
 	"strings"
 
 	"go.etcd.io/bbolt"
+
+	"thuky/meeting/lazy"
 )
 
 // identityKey holds the identity of the database as a checked value: random letters that tell its backups from those of
 // another of the same name, where both go to one stick. A copy of the file has the same.
 var identityKey = []byte("identity")
 
-var identityForm = regexp.MustCompile(`^[a-z2-7]{10}$`)
+var identityForm = lazy.Regexp(`^[a-z2-7]{10}$`)
 
 // NewIdentity is 50 random bits.
 func NewIdentity() string { return strings.ToLower(rand.Text()[:10]) }
@@ -29,7 +30,7 @@ func identityOf(tx *bbolt.Tx) string {
 		return ""
 	}
 	value, ok := unpack(programBucket, identityKey, b.Get(identityKey))
-	if !ok || !identityForm.Match(value) {
+	if !ok || !identityForm().Match(value) {
 		return ""
 	}
 	return string(value)
@@ -68,4 +69,4 @@ func (s *Store) Identity() string {
 }
 
 // IsIdentity reports whether a text may be an identity.
-func IsIdentity(text string) bool { return identityForm.MatchString(text) }
+func IsIdentity(text string) bool { return identityForm().MatchString(text) }

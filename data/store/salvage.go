@@ -10,7 +10,6 @@ import (
 	"iter"
 	"maps"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,6 +20,7 @@ import (
 	"thuky/data/pages"
 	"thuky/data/regular"
 	"thuky/meeting"
+	"thuky/meeting/lazy"
 )
 
 // A rotten database is put together without believing its pages. Each event proves itself by its hash and names its
@@ -86,13 +86,13 @@ func parts(r io.ReaderAt, size int64) iter.Seq2[int64, []byte] {
 }
 
 // eventBeginning is how an event begins, and nothing in the body of one.
-var eventBeginning = regexp.MustCompile(`\{"seq":[1-9][0-9]*,"at":"[0-9TZ:.-]{24}","occurred":"`)
+var eventBeginning = lazy.Regexp(`\{"seq":[1-9][0-9]*,"at":"[0-9TZ:.-]{24}","occurred":"`)
 
 // eventsIn finds every event that proves itself: from where one begins to where the next does there is one at most.
 func eventsIn(r io.ReaderAt, size int64) map[meeting.Hash]meeting.Event {
 	found, room := map[meeting.Hash]meeting.Event{}, mostSalvaged
 	for _, part := range parts(r, size) {
-		places := append(eventBeginning.FindAllIndex(part, -1), []int{len(part)})
+		places := append(eventBeginning().FindAllIndex(part, -1), []int{len(part)})
 		for i, next := range places[1:] {
 			begin := places[i][0]
 			if begin >= meeting.MaxEventSize {

@@ -6,13 +6,13 @@ import (
 	"cmp"
 	"errors"
 	"io"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 )
@@ -47,7 +47,7 @@ func newRows(file *bufio.Reader, chosen Encoding) (*rows, error) {
 	}
 	var lost [][]int
 	if bytes.Count(head, []byte("?")) > 1 { // which is quicker told
-		lost = lostLetters.FindAllIndex(head, 2)
+		lost = lostLetters().FindAllIndex(head, 2)
 	}
 	if len(lost) == 2 {
 		at := lost[0]
@@ -56,7 +56,7 @@ func newRows(file *bufio.Reader, chosen Encoding) (*rows, error) {
 			"letters were lost when it was saved, as in “%s”: open the original in Excel and save it as .xlsx or “CSV UTF-8”",
 		}.With(strings.Trim(string(head[at[0]:at[1]]), separators+"\r\n \"")))
 	}
-	if mark := separatorMark.FindSubmatch(head); mark != nil {
+	if mark := separatorMark().FindSubmatch(head); mark != nil {
 		r.comma = string(mark[1])
 		_, err := r.readLine()
 		return r, err
@@ -66,9 +66,9 @@ func newRows(file *bufio.Reader, chosen Encoding) (*rows, error) {
 }
 
 // lostLetters finds a word in whose midst a question mark stands for a letter that an encoding does not have: "S? N?i v?".
-var lostLetters = regexp.MustCompile(`(^|[\s,;"])\pL*\?\pL[\pL?]*([\s,;"]|$)`)
+var lostLetters = lazy.Regexp(`(^|[\s,;"])\pL*\?\pL[\pL?]*([\s,;"]|$)`)
 
-var separatorMark = regexp.MustCompile(`^(?i:sep=)([^\r\n])\r?\n`)
+var separatorMark = lazy.Regexp(`^(?i:sep=)([^\r\n])\r?\n`)
 
 // encoding is what the file is in, for people.
 func (r *rows) encoding() Encoding { return cmp.Or(r.font, r.is) }
@@ -196,14 +196,14 @@ func (r *rows) readLine() (string, error) {
 const separators = "\t;,"
 
 // bracketed is what stands in brackets, as in "Đơn vị (sở,ban,ngành)".
-var bracketed = regexp.MustCompile(`\([^()]*\)`)
+var bracketed = lazy.Regexp(`\([^()]*\)`)
 
 // separator finds what parts the cells: the sign that parts the most lines into equally many, and of two that do, the one by
 // which quoted cells are whole, so that there are fewer lines. One that stands only as in text, in brackets or before a space,
 // must part most lines, and any other some; else each line is one cell.
 func separator(sample string) string {
 	best, most, fewest := "\n", 0, 0
-	bare := bracketed.ReplaceAllString(sample, "")
+	bare := bracketed().ReplaceAllString(sample, "")
 	for comma := range strings.SplitSeq(separators, "") {
 		r := &rows{in: bufio.NewReaderSize(strings.NewReader(sample), len(sample)+1), comma: comma}
 		as, alike, parted, lines := map[int]int{}, 0, 0, 0

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"io"
 	"iter"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -16,6 +15,8 @@ import (
 	"golang.org/x/text/runes"
 	"golang.org/x/text/transform"
 	"golang.org/x/text/unicode/norm"
+
+	"thuky/meeting/lazy"
 )
 
 // Encoding is how a file writes letters as bytes. Of a workbook, which is Unicode, it is what its fonts draw in the place
@@ -158,12 +159,12 @@ func detect(s string, chosen Encoding) (Encoding, error) {
 }
 
 // strange is what no Western name has: two letters side by side that English has not, or a sign beside a letter, as in "h×nh".
-var strange = regexp.MustCompile(`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
+var strange = lazy.Regexp(`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
 
 // spelling tells how a text is written: spelt as in Western Europe it may be, and foreign it is where most of its plain words are none of
 // Vietnamese, and more than have other letters: "Seán Jones".
 func spelling(text string) (western, foreign bool) {
-	western = !strange.MatchString(text)
+	western = !strange().MatchString(text)
 	foreigners, plain, others := 0, 0, 0
 	for word := range strings.FieldsFuncSeq(text, between) {
 		switch {
@@ -235,7 +236,7 @@ func fontOf(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
 		}
 	}
 	western := b.String()
-	if !strange.MatchString(western) { // "Paid £"; "Seán" is a word in VNI by chance, but several are not
+	if !strange().MatchString(western) { // "Paid £"; "Seán" is a word in VNI by chance, but several are not
 		once := slices.Compact(slices.Sorted(strings.FieldsFuncSeq(western, between)))
 		if looks(vni(strings.Join(once, " "))) < 2 {
 			return "", nil

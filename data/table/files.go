@@ -6,15 +6,16 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
+
+	"thuky/meeting/lazy"
 )
 
 var (
-	drive   = regexp.MustCompile(`^/[A-Za-z]:/`) // of Windows, in an address
-	escaped = regexp.MustCompile(`\\(.)`)        // a space, a bracket: as a shell would want it
+	drive   = lazy.Regexp(`^/[A-Za-z]:/`) // of Windows, in an address
+	escaped = lazy.Regexp(`\\(.)`)        // a space, a bracket: as a shell would want it
 )
 
 // Pasted gives the path in what a terminal pastes when a file is dragged there: quoted, or as an address. It may begin with "~".
@@ -27,12 +28,12 @@ func Pasted(path string) string {
 	}
 	if at, err := url.Parse(path); err == nil && at.Scheme == "file" {
 		path = at.Path
-		if drive.MatchString(path) {
+		if drive().MatchString(path) {
 			path = filepath.FromSlash(path[1:])
 		}
 	}
 	if runtime.GOOS != "windows" { // whose paths have backslashes of their own
-		path = escaped.ReplaceAllString(path, "$1")
+		path = escaped().ReplaceAllString(path, "$1")
 	}
 	if rest, ok := strings.CutPrefix(path, "~"+string(filepath.Separator)); ok {
 		if home, err := os.UserHomeDir(); err == nil {

@@ -5,11 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"thuky/meeting/lazy"
 )
 
 // formats are how the cells of a workbook show their numbers.
@@ -66,22 +67,22 @@ func (f *formats) begin(e xml.StartElement) {
 }
 
 var (
-	beside      = regexp.MustCompile(`"[^"]*"|\\.|[_*].|\[[^\]]*[^\]hms][^\]]*\]|(?i:general)`) // text, room, colours
-	manyZeros   = regexp.MustCompile(`^[(+ -]*0[() -]*[0#]`)
-	zerosAtHead = regexp.MustCompile(`^\D*0\W*\d`)
+	beside      = lazy.Regexp(`"[^"]*"|\\.|[_*].|\[[^\]]*[^\]hms][^\]]*\]|(?i:general)`) // text, room, colours
+	manyZeros   = lazy.Regexp(`^[(+ -]*0[() -]*[0#]`)
+	zerosAtHead = lazy.Regexp(`^\D*0\W*\d`)
 )
 
 // shownBy tells by its format what of a number is taken as it is shown.
 func (f *formats) shownBy(id int) shown {
 	code, own := f.own[id]
 	positive, _, _ := strings.Cut(code, ";")
-	signs := beside.ReplaceAllString(positive, " ")
+	signs := beside().ReplaceAllString(positive, " ")
 	switch {
 	case !own && (id >= 14 && id <= 22 || id >= 27 && id <= 36 || id >= 45 && id <= 47 || id >= 50 && id <= 58), strings.ContainsAny(signs, "dmyhsDMYHS"):
 		return date
 	case !own && (id == 9 || id == 10), strings.Contains(signs, "%"):
 		return percent
-	case manyZeros.MatchString(signs) && !strings.Contains(signs, "."), strings.HasPrefix(strings.TrimLeft(positive, " "), `"0"`):
+	case manyZeros().MatchString(signs) && !strings.Contains(signs, "."), strings.HasPrefix(strings.TrimLeft(positive, " "), `"0"`):
 		return leading
 	}
 	return nothing
@@ -102,7 +103,7 @@ func (f *formats) value(text string, styled int) (says string, isNumber bool) {
 	case percent:
 		return digits(100*n) + "%", false
 	case date, leading:
-		if as := f.show(value{n, styled}); how == date || n == math.Trunc(n) && zerosAtHead.MatchString(as) {
+		if as := f.show(value{n, styled}); how == date || n == math.Trunc(n) && zerosAtHead().MatchString(as) {
 			return as, false
 		}
 	}

@@ -2,13 +2,13 @@ package table
 
 import (
 	"encoding/xml"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
 
+	"thuky/meeting/lazy"
 	"thuky/meeting/roster"
 )
 
@@ -142,13 +142,13 @@ func unescaped(text string) string {
 	if !strings.Contains(text, "_x") {
 		return text
 	}
-	return escape.ReplaceAllStringFunc(text, func(code string) string {
+	return escape().ReplaceAllStringFunc(text, func(code string) string {
 		r, _ := strconv.ParseUint(code[2:6], 16, 16) // it is four digits
 		return string(rune(r))
 	})
 }
 
-var escape = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
+var escape = lazy.Regexp(`_x[0-9A-Fa-f]{4}_`)
 
 // number reads a number of rows, columns or styles; 0 for anything else.
 func number(s string) int {

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/phrase"
 )
@@ -57,7 +57,9 @@ func StandardPhrases(l lang.Lang) []byte {
 			table = head
 			fmt.Fprintf(&b, "\n[%s]\n", table)
 		}
-		free := slices.DeleteFunc(placeholder.FindAllString(p.Text[l], -1), func(place string) bool { return phrase.CheckText(p.Key, place, p.Free) != nil })
+		free := slices.DeleteFunc(placeholder().FindAllString(p.Text[l], -1), func(place string) bool {
+			return phrase.CheckText(p.Key, place, p.Free) != nil
+		})
 		if len(free) > 0 {
 			b.WriteString(lang.Text{"# Bỏ được: %s\n", "# May be left out: %s\n"}.In(l, strings.Join(free, ", ")))
 		}
@@ -67,4 +69,4 @@ func StandardPhrases(l lang.Lang) []byte {
 }
 
 // placeholder finds what the program fills in.
-var placeholder = regexp.MustCompile(`{[^{}]+}`)
+var placeholder = lazy.Regexp(`{[^{}]+}`)

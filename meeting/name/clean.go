@@ -3,17 +3,18 @@
 package name
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"thuky/meeting/lazy"
 )
 
 // escapes matches the control sequences a terminal would obey (ECMA-48, sections 5.3 to 5.6): CSI …, the strings
 // OSC, DCS, SOS, PM and APC up to their terminator, and any other ESC sequence. A string that is never ended
 // loses only its opening, not the text behind it.
-var escapes = regexp.MustCompile("(?:\x1b\\[|\u009b)[0-?]*[ -/]*[@-~]" +
+var escapes = lazy.Regexp("(?:\x1b\\[|\u009b)[0-?]*[ -/]*[@-~]" +
 	"|(?:\x1b[]PX^_]|[\u0090\u0098\u009d-\u009f])[^\x07\x1b\u009c]*(?:\x07|\x1b\\\\|\u009c)" +
 	"|\x1b[ -/]*[0-~]")
 
@@ -55,7 +56,7 @@ func unmended(s string) string {
 	// dropped may have stood between a letter and its mark.
 	s = norm.NFC.String(s)
 	if strings.ContainsFunc(s, unicode.IsControl) {
-		s = escapes.ReplaceAllLiteralString(s, "")
+		s = escapes().ReplaceAllLiteralString(s, "")
 	}
 	var b strings.Builder
 	b.Grow(len(s))

@@ -1,12 +1,12 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -64,7 +64,7 @@ func settle(columns []Column) {
 }
 
 // included are the words for a bonus or a penalty that is in the points already.
-var included = regexp.MustCompile(`đã (?:được )?(?:cộng|trừ|tính|gồm|bao gồm)|(?:^|[^t] |[(])incl`)
+var included = lazy.Regexp(`đã (?:được )?(?:cộng|trừ|tính|gồm|bao gồm)|(?:^|[^t] |[(])incl`)
 
 // onlyOnce leaves out points that are those of an earlier year, or would count twice.
 func onlyOnce(columns []Column) {
@@ -79,7 +79,7 @@ func onlyOnce(columns []Column) {
 		case c.Field == Sum && has(func(o Column) bool { return o.isPart() && o.Criterion == c.Criterion }): // "Phong trào" above "Cộng"
 			c.Field = Ignored
 		case slices.ContainsFunc(columns[:i], same), c.isExtra() && has(func(o Column) bool {
-			return (o.At == c.At || o.isPart() || o.isWhole()) && included.MatchString(name.Fold(o.Title))
+			return (o.At == c.At || o.isPart() || o.isWhole()) && included().MatchString(name.Fold(o.Title))
 		}), c.isPart() && has(func(o Column) bool { return o.isPart() && strings.HasPrefix(o.Criterion, c.Criterion+".") }), // "Tiêu chí 1.1"
 			c.Field == Sum && c.Criterion != TotalCriterion:
 			c.leave(Twice)
@@ -95,7 +95,7 @@ func (c Column) isBefore(o Column) bool {
 
 // year is the last one in the heading.
 func (c Column) year() string {
-	return slices.Max(append([]string{""}, year.FindAllString(c.Title, -1)...))
+	return slices.Max(append([]string{""}, year().FindAllString(c.Title, -1)...))
 }
 
 // totalled tells points from their totals. A total holds where there is nothing that it adds up, or only what the members gave

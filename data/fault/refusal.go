@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 
 	berrors "go.etcd.io/bbolt/errors"
@@ -20,8 +21,8 @@ const (
 	saving         // whatever it is
 )
 
-// kinds tell what a refusal means: the first row that fits, by what the program was at. No kind is no news.
-var kinds = []struct {
+// refusals tell what a refusal means: the first row that fits, by what the program was at. No kind is no news.
+var refusals = []struct {
 	refused func(error) bool
 	means   [saving + 1]error
 }{
@@ -34,7 +35,7 @@ var kinds = []struct {
 	{one(fs.ErrPermission), [...]error{ErrNoPermission, ErrNoPermission, nil}},
 	{isDiskFull, [...]error{ErrFull, nil, ErrFull}},
 	{one(berrors.ErrMaxSizeReached), [...]error{nil, nil, ErrFull}},
-	{isReadOnlyMedium, [...]error{ErrReadOnly, nil, ErrReadOnly}},
+	{one(readOnlyMedium), [...]error{ErrReadOnly, nil, ErrReadOnly}},
 	{one(berrors.ErrDatabaseReadOnly), [...]error{nil, nil, ErrReadOnly}},
 	{one(berrors.ErrChecksum), [...]error{ErrDamaged, nil, nil}},
 	{one(berrors.ErrInvalid, berrors.ErrVersionMismatch), [...]error{ErrNotDatabase, nil, nil}},
@@ -46,9 +47,16 @@ func one(of ...error) func(error) bool {
 	}
 }
 
+// isDiskFull reports whether err says that no more can be written. bbolt keeps only the text of some errors.
+func isDiskFull(err error) bool {
+	return slices.ContainsFunc(diskFull, func(full error) bool {
+		return errors.Is(err, full) || strings.Contains(err.Error(), full.Error())
+	})
+}
+
 // kindOf is what err means at something, or else another kind.
 func kindOf(err error, at int, otherwise error) error {
-	for _, k := range kinds {
+	for _, k := range refusals {
 		if k.means[at] != nil && k.refused(err) {
 			return k.means[at]
 		}

@@ -1,21 +1,9 @@
 package fault
 
-import (
-	"errors"
-	"strings"
+import "golang.org/x/sys/windows"
 
-	"golang.org/x/sys/windows"
+// What the system says where no more can be written, and where the whole medium refuses to be written.
+var (
+	diskFull       = []error{windows.ERROR_DISK_FULL, windows.ERROR_HANDLE_DISK_FULL, windows.ERROR_DISK_QUOTA_EXCEEDED}
+	readOnlyMedium = windows.ERROR_WRITE_PROTECT
 )
-
-// isDiskFull reports whether err says that no more can be written. bbolt keeps only the text of some errors.
-func isDiskFull(err error) bool {
-	for _, full := range []error{windows.ERROR_DISK_FULL, windows.ERROR_HANDLE_DISK_FULL, windows.ERROR_DISK_QUOTA_EXCEEDED} {
-		if errors.Is(err, full) || strings.Contains(err.Error(), full.Error()) {
-			return true
-		}
-	}
-	return false
-}
-
-// isReadOnlyMedium reports whether err says that the whole medium refuses to be written.
-func isReadOnlyMedium(err error) bool { return errors.Is(err, windows.ERROR_WRITE_PROTECT) }

@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -19,7 +18,7 @@ import (
 // that language.
 func TestEveryErrorIsASentence(t *testing.T) {
 	vietnamese := regexp.MustCompile(`[à-ỹđĐ]`)
-	for kind := range sentences {
+	for _, kind := range kinds {
 		for _, e := range []*Error{
 			{Kind: kind, Path: "/x/thuky.db", Meeting: "m"},
 			{Kind: kind, Path: "/x/thuky.db", Meeting: "m", Seq: 12, Cause: errors.New("why")},
@@ -41,9 +40,9 @@ func TestEveryErrorIsASentence(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range slices.Concat(misused, []error{ErrFull, ErrNotSaved, ErrReadOnly, ErrNoPermission, ErrInUse, ErrDamaged, ErrTooLarge}) {
-		if sentences[kind][0] == "" || sentences[kind][1] == "" {
-			t.Errorf("%v has no sentence", kind)
+	for _, err := range []error{ErrFull, ErrNotSaved, ErrReadOnly, ErrNoPermission, ErrInUse, ErrDamaged, ErrTooLarge} {
+		if !errors.As(err, new(*kind)) {
+			t.Errorf("%v has no sentence", err)
 		}
 	}
 }

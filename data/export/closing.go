@@ -12,6 +12,9 @@ func beside(d paper.Document) bool {
 	return typographyOf(d).decree && len(d.Signatures) == 1 && len(d.Receivers) > 0
 }
 
+// receiversBelow says whether receivers follow the signatures.
+func receiversBelow(d paper.Document) bool { return len(d.Receivers) > 0 && !beside(d) }
+
 // closingRows are the rows of what ends a paper, each of places side by side: the signatures, with the receivers where they
 // stand beside a single one. Any other single signatory has half of the width: the right one by the decree, else the left.
 func closingRows[P any](d paper.Document, signatory func(paper.Signature) P, receivers, empty P) [][]P {

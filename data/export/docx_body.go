@@ -9,7 +9,7 @@ func (x *docx) document() {
 		x.draftMark()
 	}
 	x.letterhead()
-	x.title()
+	x.column(textColumn{x.page.room(), titleLines(x.doc)})
 	stays := staysWithNext(x.doc)
 	for i, b := range x.doc.Body {
 		x.block(b, stays[i])

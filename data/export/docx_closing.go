@@ -32,33 +32,23 @@ func (x *docx) signatureRow(places []func(), further bool) {
 		x.closeTable(true)
 		return
 	}
-	if len(x.doc.Receivers) > 0 && !beside(x.doc) {
+	if receiversBelow(x.doc) {
 		x.frameRow(widths, x.receivers)
 	}
 	x.closeLast()
 }
 
-// signature writes a signatory's place. The style of the name keeps the room for the signature above it, also where
-// the name is left to be written by hand.
+// signature writes a signatory's place, which stays on one page, and with the receivers where they follow.
 func (x *docx) signature(s paper.Signature) {
-	if s.Authority != "" {
-		x.line(para{style: styleOffice, keepNext: true}, s.Authority)
+	for _, l := range signatureLines(s) {
+		x.line(para{style: l.style, keepNext: l.style != styleSigner || receiversBelow(x.doc)}, l.text)
 	}
-	x.line(para{style: styleOffice, keepNext: true}, s.Office)
-	if s.Hint != "" {
-		x.line(para{style: styleHint, keepNext: true}, s.Hint)
-	}
-	x.line(para{style: styleSigner, keepNext: len(x.doc.Receivers) > 0 && !beside(x.doc)}, s.Name)
 }
 
-// receivers writes the list of receivers, if there is one.
+// receivers writes the list of receivers, which stays on one page.
 func (x *docx) receivers() {
-	if len(x.doc.Receivers) == 0 {
-		return
-	}
-	x.line(para{style: styleSentTo}, x.page.look.sentTo)
-	all := x.page.look.receiverLines(x.doc.Receivers)
-	for i, s := range all {
-		x.line(para{style: styleReceivers, keepNext: i < len(all)-1}, s)
+	lines := sentToLines(x.doc)
+	for i, l := range lines {
+		x.line(para{style: l.style, keepNext: l.style == styleReceivers && i < len(lines)-1}, l.text)
 	}
 }

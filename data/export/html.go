@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"io"
+	"slices"
 	"strings"
 
 	"thuky/meeting/paper"
@@ -72,55 +73,59 @@ func (h hypertext) document(d paper.Document) {
 	if headedDraft(d) {
 		h.element("p", "draft", h.look.draft)
 	}
-	h.letterhead(d.Letterhead)
-	h.title(d)
+	h.letterhead(letterheadRows(d))
+	h.lines(titleLines(d))
 	h.body(d.Body)
 	h.closing(d)
 	h.put("</article>\n</body>\n</html>\n")
 }
 
-// letterhead writes the agency's block, beside the nation's where there is one.
-func (h hypertext) letterhead(head paper.Letterhead) {
-	if head == (paper.Letterhead{}) {
+// letterhead writes columns that stand side by side as the cells of a grid.
+func (h hypertext) letterhead(rows [][]textColumn) {
+	if len(rows) == 0 {
 		return
 	}
-	if !h.look.decree {
-		h.put("<header class=\"letterhead\">\n")
-		h.element("p", "superior", head.Superior)
-		h.element("p", "agency", head.Agency)
-		h.element("p", "number", head.Number)
-		h.element("p", "place", head.PlaceDate)
-		h.put("</header>\n")
-		return
-	}
-	h.put("<header class=\"letterhead\">\n<div>\n")
-	h.element("p", "superior", head.Superior)
-	h.element("p", "agency", head.Agency)
-	h.put("</div>\n<div>\n")
-	h.element("p", "nation", nation)
-	h.element("p", "motto", motto)
-	h.put("</div>\n")
-	if head.Number != "" || head.PlaceDate != "" {
-		h.put("<div>\n")
-		h.element("p", "number", head.Number)
-		h.put("</div>\n<div>\n")
-		h.element("p", "place", head.PlaceDate)
-		h.put("</div>\n")
+	h.put("<header class=\"letterhead\">\n")
+	for _, c := range slices.Concat(rows...) {
+		if len(rows[0]) == 1 {
+			h.lines(c.lines)
+		} else {
+			h.division("", c.lines)
+		}
 	}
 	h.put("</header>\n")
 }
 
-// title writes the name of the paper, what it is about and the notice.
-func (h hypertext) title(d paper.Document) {
-	h.element("h1", "", d.Heading)
-	for i, s := range d.Subject {
-		class := "subject"
-		if i == len(d.Subject)-1 {
-			class += " ruled"
+// division writes lines that belong together, within a div of a class.
+func (h hypertext) division(class string, lines []line) {
+	h.open("div", class)
+	h.put("\n")
+	h.lines(lines)
+	h.put("</div>\n")
+}
+
+// classes are those of the styles of lines.
+var classes = map[string]string{
+	styleSuperior: "superior", styleAgency: "agency", styleNation: "nation", styleMotto: "motto", styleNumber: "number",
+	stylePlaceDate: "place", styleSubject: "subject", styleNotice: "notice",
+	styleOffice: "office", styleHint: "hint", styleSigner: "signer", styleSentTo: "to",
+}
+
+// lines writes those that have a text. Rules are drawn by the style sheet.
+func (h hypertext) lines(lines []line) {
+	for i, l := range lines {
+		switch class := classes[l.style]; {
+		case l.style == styleTitle:
+			h.element("h1", "", l.text)
+		case l.style == styleSubject && (i == len(lines)-1 || lines[i+1].style != styleSubject):
+			h.element("p", class+" ruled", l.text)
+		case l.style == styleSigner && l.text == "": // it keeps the room for the signature
+			h.open("p", class)
+			h.put("</p>\n")
+		default:
+			h.element("p", class, l.text)
 		}
-		h.element("p", class, s)
 	}
-	h.element("p", "notice", d.Notice)
 }
 
 // body writes the blocks; items that follow one another are one list.

@@ -56,8 +56,8 @@ func (h hypertext) row(t paper.Table, row []string) {
 
 // closing writes the signatures and the receivers, in the order of the other renderings.
 func (h hypertext) closing(d paper.Document) {
-	signatory := func(s paper.Signature) func() { return func() { h.signature(s) } }
-	receivers := func() { h.receivers(d.Receivers) }
+	signatory := func(s paper.Signature) func() { return func() { h.division("signature", signatureLines(s)) } }
+	receivers := func() { h.division("receivers", sentToLines(d)) }
 	for _, places := range closingRows(d, signatory, receivers, func() { h.put("<div></div>\n") }) {
 		h.put("<footer class=\"signatures\">\n")
 		for _, write := range places {
@@ -65,29 +65,7 @@ func (h hypertext) closing(d paper.Document) {
 		}
 		h.put("</footer>\n")
 	}
-	if !beside(d) {
+	if receiversBelow(d) {
 		receivers()
 	}
-}
-
-func (h hypertext) signature(s paper.Signature) {
-	h.put("<div class=\"signature\">\n")
-	h.element("p", "office", s.Authority)
-	h.element("p", "office", s.Office)
-	h.element("p", "hint", s.Hint)
-	h.open("p", "signer")
-	h.text(s.Name)
-	h.put("</p>\n</div>\n")
-}
-
-func (h hypertext) receivers(all []string) {
-	if len(all) == 0 {
-		return
-	}
-	h.put("<div class=\"receivers\">\n")
-	h.element("p", "to", h.look.sentTo)
-	for _, s := range h.look.receiverLines(all) {
-		h.element("p", "", s)
-	}
-	h.put("</div>\n")
 }

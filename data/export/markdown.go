@@ -33,16 +33,8 @@ func (m markdown) document(d paper.Document) {
 	if headedDraft(d) {
 		m.paragraph(strong(m.look.draft))
 	}
-	m.letterhead(d.Letterhead)
-	if d.Heading != "" {
-		m.heading(1, d.Heading)
-	}
-	for _, s := range d.Subject {
-		m.paragraph(strong(s))
-	}
-	if d.Notice != "" {
-		m.paragraph(emphasis(d.Notice))
-	}
+	m.letterhead(letterheadRows(d))
+	m.lines(titleLines(d))
 	m.body(d.Body)
 	m.closing(d)
 }
@@ -68,25 +60,45 @@ func (m markdown) body(blocks []paper.Block) {
 	}
 }
 
-// letterhead writes the agency's block as paragraphs or, beside the nation's, as a column of a table; the number and the
-// date are its second row.
-func (m markdown) letterhead(h paper.Letterhead) {
-	if h == (paper.Letterhead{}) {
-		return
-	}
-	if !m.look.decree {
-		for _, l := range letterheadLines(h) {
-			m.paragraph(spans([]paper.Run{m.look.style(l.style).run(paper.Run{Text: l.text})}))
+// letterhead writes columns that stand side by side as a table.
+func (m markdown) letterhead(rows [][]textColumn) {
+	for i, row := range rows {
+		if len(row) == 1 {
+			m.lines(row[0].lines)
+			return
 		}
-		return
+		m.row(all(row, func(c textColumn) string { return m.cell(c.lines...) })...)
+		if i == 0 {
+			m.rule(slices.Repeat([]paper.Align{paper.Center}, len(row)))
+		}
 	}
-	center := []paper.Align{paper.Center, paper.Center}
-	m.row(stack(inline(h.Superior), strong(h.Agency)), stack(strong(nation), strong(motto)))
-	m.rule(center)
-	if h.Number != "" || h.PlaceDate != "" {
-		m.row(inline(h.Number), emphasis(h.PlaceDate))
+	if len(rows) > 0 {
+		m.put("\n")
 	}
-	m.put("\n")
+}
+
+// lines writes each as what it is in Markdown, which has no sizes and no places to tell the subject by.
+func (m markdown) lines(lines []line) {
+	for _, l := range lines {
+		switch l.style {
+		case styleTitle:
+			m.heading(1, l.text)
+		case styleSubject:
+			m.paragraph(strong(l.text))
+		case styleReceivers:
+			m.item(inline(strings.TrimPrefix(l.text, m.look.dash)))
+		default:
+			m.paragraph(m.cell(l))
+		}
+	}
+}
+
+// cell is lines one under the other, bold or italic as their styles are.
+func (m markdown) cell(lines ...line) (text string) {
+	for _, l := range lines {
+		text = stack(text, spans([]paper.Run{m.look.style(l.style).run(paper.Run{Text: l.text})}))
+	}
+	return text
 }
 
 func (m markdown) block(b paper.Block) {
@@ -127,29 +139,24 @@ func (m markdown) table(t paper.Table) {
 // first where the paper has them on the left.
 func (m markdown) closing(d paper.Document) {
 	if beside(d) {
-		m.receivers(d.Receivers)
+		m.receivers(d)
 	}
 	for _, row := range signatureRows(d.Signatures) {
 		m.row(all(row, func(s paper.Signature) string {
-			return stack(strong(s.Authority), stack(strong(s.Office), emphasis(s.Hint)))
+			lines := signatureLines(s)
+			return m.cell(lines[:len(lines)-1]...)
 		})...)
 		m.rule(slices.Repeat([]paper.Align{paper.Center}, len(row)))
 		m.row(all(row, func(s paper.Signature) string { return strong(s.Name) })...)
 		m.put("\n")
 	}
-	if !beside(d) {
-		m.receivers(d.Receivers)
+	if receiversBelow(d) {
+		m.receivers(d)
 	}
 }
 
-func (m markdown) receivers(all []string) {
-	if len(all) == 0 {
-		return
-	}
-	m.paragraph(spans([]paper.Run{m.look.style(styleSentTo).run(paper.Run{Text: m.look.sentTo})}))
-	for _, s := range m.look.receiverLines(all) {
-		m.item(inline(strings.TrimPrefix(s, m.look.dash)))
-	}
+func (m markdown) receivers(d paper.Document) {
+	m.lines(sentToLines(d))
 	m.put("\n")
 }
 

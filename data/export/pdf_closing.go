@@ -4,7 +4,7 @@ import "thuky/meeting/paper"
 
 // closing sets the signatures and the receivers, where the DOCX has them.
 func (p *pdf) closing() {
-	below := len(p.doc.Receivers) > 0 && !beside(p.doc)
+	below := receiversBelow(p.doc)
 	rows := closingRows(p.doc, p.signer, p.receivers, func(float64, float64) pdfCell { return nil })
 	for i, places := range rows {
 		p.signatureRow(places, i < len(rows)-1 || below)
@@ -35,20 +35,12 @@ func (p *pdf) signatureRow(places []pdfPlace, stay bool) {
 	}
 }
 
-// signer sets a signatory's place: the office, how to sign, and room for the signature above the name, also where
-// the name is left to be written by hand.
+// signer sets a signatory's place, with a line to sign on where the style of the name has one.
 func (p *pdf) signer(s paper.Signature) pdfPlace {
 	return func(left, room float64) pdfCell {
-		part := func(style, s string) []pdfBox { return p.lines(p.styled(style, paper.Run{Text: s}).in(left, room)) }
-		var cell pdfCell
-		if s.Authority != "" {
-			cell = part(styleOffice, s.Authority)
-		}
-		cell = append(cell, part(styleOffice, s.Office)...)
-		if s.Hint != "" {
-			cell = append(cell, part(styleHint, s.Hint)...)
-		}
-		signed := part(styleSigner, s.Name)
+		lines := signatureLines(s)
+		name := len(lines) - 1
+		cell, signed := p.column(lines[:name], left, room), p.column(lines[name:], left, room)
 		if look := p.page.look.style(styleSigner); look.border != "" {
 			cell = append(cell, p.signHere(signed[0].before, left, room-float64(look.right)))
 			signed[0].before = 0
@@ -63,13 +55,4 @@ func (p *pdf) signHere(above, left, room float64) pdfBox {
 }
 
 // receivers sets the list of receivers, if there is one.
-func (p *pdf) receivers(left, room float64) pdfCell {
-	if len(p.doc.Receivers) == 0 {
-		return nil
-	}
-	cell := p.lines(p.styled(styleSentTo, paper.Run{Text: p.page.look.sentTo}).in(left, room))
-	for _, s := range p.page.look.receiverLines(p.doc.Receivers) {
-		cell = append(cell, p.lines(p.styled(styleReceivers, paper.Run{Text: s}).in(left, room))...)
-	}
-	return cell
-}
+func (p *pdf) receivers(left, room float64) pdfCell { return p.column(sentToLines(p.doc), left, room) }

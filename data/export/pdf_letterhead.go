@@ -16,87 +16,56 @@ func (p *pdf) draftMark() {
 	}})
 }
 
-// letterhead sets the agency's block, in the middle or on the left of the nation's.
+// letterhead sets its rows, which stay with what follows.
 func (p *pdf) letterhead() {
-	h := p.doc.Letterhead
-	if h == (paper.Letterhead{}) {
-		return
+	rows := letterheadRows(p.doc)
+	for _, row := range rows {
+		r := pdfRow{sheet: p.sheet, edges: []float64{points(p.page.left)}}
+		for i, c := range row {
+			r.cells = append(r.cells, p.column(c.lines, r.edges[i], points(c.width)))
+			r.edges = append(r.edges, r.edges[i]+points(c.width))
+		}
+		if len(row) == 1 {
+			p.flow.add(keepAll(r.cells[0])...)
+			return
+		}
+		p.flow.add(keepAll([]pdfBox{r.box()})...)
 	}
-	if p.page.look.decree {
-		p.stateLetterhead(h)
-		return
-	}
-	for _, l := range letterheadLines(h) {
-		lines, _ := p.centred(l.style, l.text, points(p.page.left), points(p.page.room()))
-		p.flow.add(keepAll(lines)...)
+	if len(rows) > 0 {
+		p.flow.add(pdfBox{height: gapParagraph, stay: true})
 	}
 }
 
-// stateLetterhead has both blocks side by side; the number and the place and date share a line below
-// (NĐ 30/2020/NĐ-CP, Phụ lục I).
-func (p *pdf) stateLetterhead(h paper.Letterhead) {
-	leftMM, rightMM := p.page.letterhead()
-	start, left, right := points(p.page.left), points(leftMM), points(rightMM)
-	middle := start + left
-	edges := []float64{start, middle, middle + right}
-	nationBlock, _ := p.centred(styleNation, nation, middle, right)
-	mottoBlock, widest := p.centred(styleMotto, motto, middle, right)
-	nationBlock = append(nationBlock, mottoBlock...)
-	nationBlock = append(nationBlock, p.rule(widest, middle, right, 0))
-	p.row(edges, p.agency(start, left), nationBlock)
-	if h.Number != "" || h.PlaceDate != "" {
-		p.row(edges,
-			p.lines(p.styled(styleNumber, paper.Run{Text: h.Number}).in(start, left)),
-			p.lines(p.styled(stylePlaceDate, paper.Run{Text: h.PlaceDate}).in(middle, right)))
+// title sets its lines, which stay with what follows; only the notice may be too long for that.
+func (p *pdf) title() {
+	for _, l := range titleLines(p.doc) {
+		if l.style == styleNotice {
+			p.text(p.styled(l.style, paper.Run{Text: l.text}).staying(true))
+		} else {
+			p.flow.add(keepAll(p.column([]line{l}, points(p.page.left), points(p.page.room())))...)
+		}
 	}
-	p.flow.add(pdfBox{height: gapParagraph, stay: true})
 }
 
-// row places cells side by side, with what follows.
-func (p *pdf) row(edges []float64, cells ...pdfCell) {
-	b := pdfRow{sheet: p.sheet, edges: edges, cells: cells}.box()
-	b.stay = true
-	p.flow.add(b)
-}
+// ruleRoom is the height of the line that a rule stands at the foot of, as the DOCX's style has it.
+const ruleRoom = 4.0
 
-// agency is the superior and the issuing agency and the rule below.
-func (p *pdf) agency(left, room float64) pdfCell {
-	var cell pdfCell
-	h := p.doc.Letterhead
-	if h.Superior != "" {
-		lines, _ := p.centred(styleSuperior, h.Superior, left, room)
-		cell = append(cell, lines...)
-	}
-	if h.Agency != "" {
-		lines, widest := p.centred(styleAgency, h.Agency, left, room)
-		cell = append(cell, lines...)
-		cell = append(cell, p.rule(ruleShare*widest, left, room, 0))
+// column sets lines one below the other, as the DOCX does.
+func (p *pdf) column(lines []line, left, room float64) (cell pdfCell) {
+	for _, l := range lines {
+		switch l.style {
+		case styleRule:
+			draw := func(top float64) { p.sheet.rule(left, top+ruleRoom, room, l.length) }
+			cell = append(cell, pdfBox{height: ruleRoom, after: l.after, stay: true, draw: draw})
+		case styleAfterTable:
+			cell = append(cell, pdfBox{height: gapParagraph, after: l.after})
+		default:
+			narrow := room
+			if widest, broken := p.page.look.measure(l, room); l.balanced && broken {
+				narrow = min(widest+play, room)
+			}
+			cell = append(cell, p.lines(p.styled(l.style, paper.Run{Text: l.text}).in(left+(room-narrow)/2, narrow))...)
+		}
 	}
 	return cell
-}
-
-// title sets the name of the paper, what it is about with a rule below, and the notice.
-func (p *pdf) title() {
-	left, room := points(p.page.left), points(p.page.room())
-	if p.doc.Heading != "" {
-		lines, _ := p.centred(styleTitle, p.doc.Heading, left, room)
-		p.flow.add(keepAll(lines)...)
-	}
-	widest := 0.0
-	for _, s := range p.doc.Subject {
-		lines, w := p.centred(styleSubject, s, left, room)
-		p.flow.add(keepAll(lines)...)
-		widest = max(widest, w)
-	}
-	// The rule, or the room where there is nothing to underline, keeps the body at its distance.
-	const below = 12.0
-	switch {
-	case widest > 0 && p.page.look.decree:
-		p.flow.add(p.rule(ruleShare*widest, left, room, below))
-	case p.doc.Heading != "":
-		p.flow.add(pdfBox{height: gapParagraph, after: below, stay: true})
-	}
-	if p.doc.Notice != "" {
-		p.text(p.styled(styleNotice, paper.Run{Text: p.doc.Notice}).staying(true))
-	}
 }

@@ -80,27 +80,3 @@ func (p *pdf) lines(t pdfText) []pdfBox {
 	boxes[len(boxes)-1].after = t.after
 	return boxes
 }
-
-// centred sets s centred in a column, in lines of about one length, as the DOCX does, and gives the width of the
-// widest.
-func (p *pdf) centred(style, s string, left, room float64) (boxes []pdfBox, widest float64) {
-	s = clean(s)
-	t := p.styled(style, paper.Run{Text: s})
-	f, size := p.page.look.style(style).face(), t.size
-	widest = f.balance(s, size, room-2*apart)
-	narrow := min(widest+play, room)
-	if lines, _ := f.wrap(s, size, room-2*apart); lines == 1 {
-		narrow = room
-	}
-	return p.lines(t.in(left+(room-narrow)/2, narrow)), widest
-}
-
-// ruleRoom is the height of the line that a rule stands at the foot of, as the DOCX's style has it.
-const ruleRoom = 4.0
-
-// rule is a line over the middle of a column.
-func (p *pdf) rule(length, left, room, after float64) pdfBox {
-	return pdfBox{height: ruleRoom, after: after, stay: true, draw: func(top float64) {
-		p.sheet.rule(left, top+ruleRoom, room, length)
-	}}
-}

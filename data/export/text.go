@@ -4,6 +4,7 @@
 package export
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting/paper"
@@ -12,45 +13,39 @@ import (
 // Text gives the words of a Document in reading order, a line for each paragraph or row of a table, cells parted by
 // tabs. It is what a reader of any rendering reads, page numbers and repeated table heads aside.
 func Text(d paper.Document) string {
-	t := lines{look: typographyOf(d)}
+	t := transcript{look: typographyOf(d)}
 	if headedDraft(d) {
 		t.say(t.look.draft)
 	}
-	if h := d.Letterhead; h != (paper.Letterhead{}) {
-		t.say(h.Superior)
-		t.say(h.Agency)
-		if t.look.decree {
-			t.say(nation)
-			t.say(motto)
-		}
-		t.say(h.Number)
-		t.say(h.PlaceDate)
+	for _, c := range slices.Concat(letterheadRows(d)...) {
+		t.lines(c.lines)
 	}
-	t.say(d.Heading)
-	for _, s := range d.Subject {
-		t.say(s)
-	}
-	t.say(d.Notice)
+	t.lines(titleLines(d))
 	for _, b := range d.Body {
 		t.block(b)
 	}
-	t.closing(d)
+	for _, place := range slices.Concat(closingRows(d, signatureLines, sentToLines(d), nil)...) {
+		t.lines(place)
+	}
+	if receiversBelow(d) {
+		t.lines(sentToLines(d))
+	}
 	return strings.Join(t.said, "\n")
 }
 
-// lines are the lines of a text, each clean and none empty.
-type lines struct {
+// transcript is what a reader reads, line by line, each clean and none empty.
+type transcript struct {
 	look *typography
 	said []string
 }
 
-func (t *lines) say(cells ...string) {
+func (t *transcript) say(cells ...string) {
 	if line := strings.Join(all(cells, clean), "\t"); strings.TrimSpace(line) != "" {
 		t.said = append(t.said, line)
 	}
 }
 
-func (t *lines) block(b paper.Block) {
+func (t *transcript) block(b paper.Block) {
 	switch b := b.(type) {
 	case paper.Heading:
 		t.say(b.Text)
@@ -78,28 +73,9 @@ func (t *lines) block(b paper.Block) {
 	}
 }
 
-func (t *lines) closing(d paper.Document) {
-	receivers := func() {
-		if len(d.Receivers) > 0 {
-			t.say(t.look.sentTo)
-		}
-		for _, s := range t.look.receiverLines(d.Receivers) {
-			t.say(s)
-		}
-	}
-	if beside(d) {
-		receivers()
-	}
-	for _, row := range signatureRows(d.Signatures) {
-		for _, s := range row {
-			t.say(s.Authority)
-			t.say(s.Office)
-			t.say(s.Hint)
-			t.say(s.Name)
-		}
-	}
-	if !beside(d) {
-		receivers()
+func (t *transcript) lines(lines []line) {
+	for _, l := range lines {
+		t.say(l.text)
 	}
 }
 

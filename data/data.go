@@ -12,7 +12,7 @@
 //	disk       files that are whole at every moment
 //	fault      every error, with its sentence
 //
-// ballots, table and templates read people's files, export writes papers.
+// ballots, table and templates read people's files, export writes papers. Nothing here knows the screen or the command line.
 package data
 
 import (

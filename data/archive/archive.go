@@ -1,5 +1,5 @@
-// Package archive has a meeting's record on its own: written into a file to carry, read from there, and verified, wherever it
-// comes from. What was salvaged of a damaged database is a record with gaps.
+// Package archive has a meeting's record on its own: written into a file to carry, read from there, and verified, wherever it comes
+// from. What was salvaged of a damaged database is a record with gaps. It knows no database.
 package archive
 
 import (

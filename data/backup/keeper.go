@@ -1,5 +1,3 @@
-// Package backup makes the backups of a database that are made by themselves, beside it and in a second place, and finds in them
-// and in the file itself what there is to go on from when the database is damaged.
 package backup
 
 import (

@@ -44,7 +44,7 @@ func makeInto(s *store.Store, from store.Source, folder, reason string, now time
 			err = mark(folder)
 		}
 	} else {
-		err = marked(folder, s.Path())
+		err = checkMarker(folder, s.Path())
 	}
 	if err != nil {
 		return "", err
@@ -114,9 +114,9 @@ func mark(folder string) error {
 	return nil
 }
 
-// marked reports as an error that a folder is not the one that was chosen for a database. One that was never noted, in
+// checkMarker reports as an error that a folder is not the one that was chosen for a database. One that was never noted, in
 // which backups of it were made before there were markers, is marked now.
-func marked(folder, path string) error {
+func checkMarker(folder, path string) error {
 	if _, err := os.Stat(folder); err != nil {
 		return away(folder, err)
 	}

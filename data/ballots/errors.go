@@ -1,5 +1,3 @@
-// Package ballots reads a count from files: the ballots, a table, and the rule, as JSON. It also writes the verdict
-// as a table for people.
 package ballots
 
 import (

@@ -1,10 +1,10 @@
-// Package demo holds a real conference to try the program with: the one at which Cụm thi đua số 1 of the units of the
-// Ministry of Justice closed the year 2020, on 18 December 2020, as the newspaper Pháp luật Việt Nam reported it. The
-// units, the offices, the two titles and the outcome are those of the report. What it does not tell (counts, scores,
-// attendance, nominations, speeches, times, the place) is made up, and Info.Notice says so on every paper; so are the
-// quorum, the rules and the text of the pledge, since the cluster's own are not public. No person is invented: who is not
-// named in the report is known by the office alone. It is told in Vietnamese and in English, with the English names that the
-// Ministry itself uses for its units, where there are any.
+// Package demo holds a real conference to try the program with: the one at which Cụm thi đua số 1 of the units of the Ministry of
+// Justice closed the year 2020, on 18 December 2020, as the newspaper Pháp luật Việt Nam reported it. The units, the offices, the
+// two titles and the outcome are those of the report. What it does not tell (counts, scores, attendance, nominations, speeches,
+// times, the place) is made up, and Info.Notice says so on every paper; so are the quorum, the rules and the text of the pledge,
+// since the cluster's own are not public. No person is invented: who is not named in the report is known by the office alone. It is
+// told in Vietnamese and in English, with the English names that the Ministry itself uses for its units, where there are any. It
+// knows no database: it gives events, and others store them.
 package demo
 
 import "thuky/meeting/lang"

@@ -1,4 +1,5 @@
-// Package disk changes files so that each is whole at every moment, also while other programs look into them.
+// Package disk changes files so that each is whole at every moment, also while other programs look into them. It does not know what
+// they hold.
 package disk
 
 import (

@@ -53,7 +53,7 @@ var edited = lang.Text{"-da-sua", "-edited"}
 func (f *folder) write(name string, render func(io.Writer) error) error {
 	sum := sha256.New()
 	path, err := write(f.dir, name, func(w io.Writer) error { return render(io.MultiWriter(w, sum)) }, func(from, to string) error {
-		kept, err := f.keep(to, from)
+		kept, err := f.keepEdited(to, from)
 		if err != nil {
 			return err
 		}
@@ -73,9 +73,9 @@ func (f *folder) write(name string, render func(io.Writer) error) error {
 	return nil
 }
 
-// keep gives an edited file another name, and says which; a file that is as it was written, or as it will be, is left to
+// keepEdited gives an edited file another name, and says which; a file that is as it was written, or as it will be, is left to
 // be replaced.
-func (f *folder) keep(path, coming string) (kept string, err error) {
+func (f *folder) keepEdited(path, coming string) (kept string, err error) {
 	now, err := sumOf(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
@@ -119,5 +119,5 @@ func (f *folder) close() {
 	if len(f.paths) == 0 {
 		return
 	}
-	_, _ = place(f.dir, manifest, func(w io.Writer) error { return json.NewEncoder(w).Encode(f.sums) }, disk.Rename)
+	_, _ = writeAs(f.dir, manifest, func(w io.Writer) error { return json.NewEncoder(w).Encode(f.sums) }, disk.Rename)
 }

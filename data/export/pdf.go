@@ -27,10 +27,10 @@ func PDF(w io.Writer, d paper.Document) (err error) {
 	p := newPDF(d)
 	p.document()
 	var file bytes.Buffer
-	if err := p.sheet.Output(&file); err != nil {
+	if err := p.canvas.Output(&file); err != nil {
 		return err
 	}
-	_, err = w.Write(withPartNames(file.Bytes(), p.sheet.used))
+	_, err = w.Write(withPartNames(file.Bytes(), p.canvas.used))
 	return err
 }
 
@@ -38,7 +38,7 @@ func PDF(w io.Writer, d paper.Document) (err error) {
 type pdf struct {
 	doc      paper.Document
 	page     page
-	sheet    *pdfSheet
+	canvas   *pdfCanvas
 	flow     *pdfFlow
 	add      func(...pdfBox) // takes what blocks are set as: the flow, but for the papers of a sheet
 	headings []pdfHeading
@@ -70,8 +70,8 @@ func newPDF(d paper.Document) *pdf {
 	f.SetProducer(creator, true)
 	f.SetLang(look.language)
 	p := &pdf{doc: d, page: pageOf(d)}
-	p.sheet = &pdfSheet{Fpdf: f, page: p.page, draft: headedDraft(d), unpaged: d.Unpaged, used: map[*pdfFace]hash.Hash64{}}
-	p.flow = newPDFFlow(p.sheet)
+	p.canvas = &pdfCanvas{Fpdf: f, page: p.page, draft: headedDraft(d), unpaged: d.Unpaged, used: map[*pdfFace]hash.Hash64{}}
+	p.flow = newPDFFlow(p.canvas)
 	p.add = p.flow.add
 	return p
 }
@@ -108,7 +108,7 @@ func (p *pdf) block(b paper.Block, stay bool) {
 	case paper.Table:
 		p.table(b, stay)
 	case paper.Sheet:
-		p.cutSheet(b)
+		p.sheet(b)
 	case paper.Plate:
 		p.plate(b)
 	case paper.Break:
@@ -125,7 +125,7 @@ func (p *pdf) heading(h paper.Heading) {
 		if n := len(p.headings); n > 0 {
 			depth = min(p.page.look.style(headingStyle(h.Level)).outline-1, p.headings[n-1].level+1)
 		}
-		p.headings = append(p.headings, pdfHeading{oneLine(h.Text), depth, p.sheet.PageNo(), top})
+		p.headings = append(p.headings, pdfHeading{oneLine(h.Text), depth, p.canvas.PageNo(), top})
 	}
 	p.text(t)
 }
@@ -134,13 +134,13 @@ func (p *pdf) heading(h paper.Heading) {
 const fewPages = 4
 
 func (p *pdf) bookmarks() {
-	last := p.sheet.PageNo()
+	last := p.canvas.PageNo()
 	if last < fewPages {
 		return
 	}
 	for _, h := range p.headings {
-		p.sheet.SetPage(h.page)
-		p.sheet.Bookmark(h.text, h.level, h.top)
+		p.canvas.SetPage(h.page)
+		p.canvas.Bookmark(h.text, h.level, h.top)
 	}
-	p.sheet.SetPage(last)
+	p.canvas.SetPage(last)
 }

@@ -23,7 +23,7 @@ func (p *pdf) signatureRow(places []pdfPlace, stay bool) {
 	for _, w := range columnWidths(make([]paper.Column, len(places)), twips(p.page.room())) {
 		edges = append(edges, edges[len(edges)-1]+float64(w)/twipsPerPoint)
 	}
-	r := pdfRow{sheet: p.sheet, edges: edges, bottom: p.page.look.signed == "bottom"}
+	r := pdfRow{canvas: p.canvas, edges: edges, bottom: p.page.look.signed == "bottom"}
 	for i, place := range places {
 		r.cells = append(r.cells, place(edges[i], edges[i+1]-edges[i]))
 	}
@@ -51,7 +51,7 @@ func (p *pdf) signer(s paper.Signature) pdfPlace {
 
 // signHere is the line to sign on, below the room for the signature.
 func (p *pdf) signHere(above, left, room float64) pdfBox {
-	return pdfBox{before: above, after: signSpace, draw: func(top float64) { p.sheet.rule(left, top, room, room) }}
+	return pdfBox{before: above, after: signSpace, draw: func(top float64) { p.canvas.rule(left, top, room, room) }}
 }
 
 // receivers sets the list of receivers, if there is one.

@@ -14,27 +14,27 @@ type pdfBox struct {
 
 // pdfFlow puts boxes one below the other, and begins a new page where the next do not fit.
 type pdfFlow struct {
-	sheet   *pdfSheet
+	canvas  *pdfCanvas
 	y       float64
 	gap     float64  // room below what was placed last
 	top     bool     // nothing is on the page yet
 	waiting []pdfBox // each but the last to stay with the next
 }
 
-func newPDFFlow(s *pdfSheet) *pdfFlow {
-	f := &pdfFlow{sheet: s}
+func newPDFFlow(s *pdfCanvas) *pdfFlow {
+	f := &pdfFlow{canvas: s}
 	f.turn()
 	return f
 }
 
 func (f *pdfFlow) turn() {
-	f.sheet.turn()
-	f.y, f.gap, f.top = points(f.sheet.page.top), 0, true
+	f.canvas.turn()
+	f.y, f.gap, f.top = points(f.canvas.page.top), 0, true
 }
 
 // bottom is where the text of a page ends, room the height of it.
-func (f *pdfFlow) bottom() float64 { return points(f.sheet.page.height - f.sheet.page.bottom) }
-func (f *pdfFlow) room() float64   { return f.bottom() - points(f.sheet.page.top) }
+func (f *pdfFlow) bottom() float64 { return points(f.canvas.page.height - f.canvas.page.bottom) }
+func (f *pdfFlow) room() float64   { return f.bottom() - points(f.canvas.page.top) }
 
 // add takes boxes to be placed, together with those before that are to stay with them.
 func (f *pdfFlow) add(boxes ...pdfBox) {
@@ -82,7 +82,7 @@ func (f *pdfFlow) finish() {
 func (f *pdfFlow) together(group []pdfBox) (n int, height float64) {
 	height, before := group[0].height, 0.0
 	room := f.room()
-	if f.top && f.sheet.PageNo() == 1 { // where the room above the first does not fall away
+	if f.top && f.canvas.PageNo() == 1 { // where the room above the first does not fall away
 		room -= group[0].before
 	}
 	for n = 1; n < len(group); n++ {
@@ -107,7 +107,7 @@ func (f *pdfFlow) place(b pdfBox) {
 		f.turn()
 	}
 	switch {
-	case !f.top || f.sheet.PageNo() == 1:
+	case !f.top || f.canvas.PageNo() == 1:
 		f.y += max(f.gap, b.before)
 	case b.head != nil:
 		f.put(*b.head)

@@ -19,10 +19,10 @@ import (
 // sheets lays d out and gives the file with its pages uncompressed.
 var sheets = once(func(d paper.Document) ([]byte, error) {
 	p := newPDF(d)
-	p.sheet.SetCompression(false)
+	p.canvas.SetCompression(false)
 	p.document()
 	var b bytes.Buffer
-	err := p.sheet.Output(&b)
+	err := p.canvas.Output(&b)
 	return b.Bytes(), err
 })
 
@@ -160,10 +160,10 @@ func TestWidthsAreThoseOfTheFaces(t *testing.T) {
 	t.Parallel()
 	p := newPDF(paper.Document{})
 	for _, f := range pdfFaces() {
-		p.sheet.set(f, 10)
+		p.canvas.set(f, 10)
 		for r := ' '; r < 0x2200; r++ {
-			if f.has(r) && f.widths[r] > 0 && int(f.widths[r]) != p.sheet.GetStringSymbolWidth(string(r)) {
-				t.Errorf("%q in %q is %d wide, for fpdf %d", r, f.name, f.widths[r], p.sheet.GetStringSymbolWidth(string(r)))
+			if f.has(r) && f.widths[r] > 0 && int(f.widths[r]) != p.canvas.GetStringSymbolWidth(string(r)) {
+				t.Errorf("%q in %q is %d wide, for fpdf %d", r, f.name, f.widths[r], p.canvas.GetStringSymbolWidth(string(r)))
 			}
 			if f.has(r) != pdfFaces()[0].has(r) {
 				t.Errorf("%q is not in every face", r)

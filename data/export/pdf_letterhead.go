@@ -10,9 +10,9 @@ func (p *pdf) draftMark() {
 	height := pdfLineHeight*size + 2*above + 2*thick
 	p.flow.add(pdfBox{height: height, after: 12, stay: true, draw: func(top float64) {
 		left := points(p.page.left)
-		p.sheet.SetLineWidth(thick)
-		p.sheet.Rect(left, top, mark.width+2*side, height, "D")
-		p.sheet.line(mark, left+side, top+above, mark.width, size, paper.Left, false)
+		p.canvas.SetLineWidth(thick)
+		p.canvas.Rect(left, top, mark.width+2*side, height, "D")
+		p.canvas.line(mark, left+side, top+above, mark.width, size, paper.Left, false)
 	}})
 }
 
@@ -20,7 +20,7 @@ func (p *pdf) draftMark() {
 func (p *pdf) letterhead() {
 	rows := letterheadRows(p.doc)
 	for _, row := range rows {
-		r := pdfRow{sheet: p.sheet, edges: []float64{points(p.page.left)}}
+		r := pdfRow{canvas: p.canvas, edges: []float64{points(p.page.left)}}
 		for i, c := range row {
 			r.cells = append(r.cells, p.column(c.lines, r.edges[i], points(c.width)))
 			r.edges = append(r.edges, r.edges[i]+points(c.width))
@@ -55,7 +55,7 @@ func (p *pdf) column(lines []line, left, room float64) (cell pdfCell) {
 	for _, l := range lines {
 		switch l.style {
 		case styleRule:
-			draw := func(top float64) { p.sheet.rule(left, top+ruleRoom, room, l.length) }
+			draw := func(top float64) { p.canvas.rule(left, top+ruleRoom, room, l.length) }
 			cell = append(cell, pdfBox{height: ruleRoom, after: l.after, stay: true, draw: draw})
 		case styleAfterTable:
 			cell = append(cell, pdfBox{height: gapParagraph, after: l.after})

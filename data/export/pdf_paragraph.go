@@ -73,7 +73,7 @@ func (p *pdf) lines(t pdfText) []pdfBox {
 			if i == 0 && t.mark != nil {
 				t.mark(top)
 			}
-			p.sheet.line(l, x, top, room, t.size, t.align, t.full)
+			p.canvas.line(l, x, top, room, t.size, t.align, t.full)
 		}}
 	}
 	boxes[0].before = t.before

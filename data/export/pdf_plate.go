@@ -10,8 +10,8 @@ func (p *pdf) plate(b paper.Plate) {
 	fold := points(size.width / 2)
 	top, bottom := points(paper.SheetEdge), points(size.height-paper.SheetEdge)
 	side := func(angle, x, y float64) {
-		p.sheet.TransformBegin()
-		p.sheet.TransformRotate(angle, x, y)
+		p.canvas.TransformBegin()
+		p.canvas.TransformRotate(angle, x, y)
 		at := y + (room-height)/2
 		for _, t := range texts {
 			at += float64(t.gap)
@@ -20,15 +20,15 @@ func (p *pdf) plate(b paper.Plate) {
 				at += l.height
 			}
 		}
-		p.sheet.TransformEnd()
-		p.sheet.face = nil // the one before holds again
+		p.canvas.TransformEnd()
+		p.canvas.face = nil // the one before holds again
 	}
 	p.add(pdfBox{turn: true}, pdfBox{height: length, draw: func(float64) {
 		side(-90, fold-points(paper.SheetEdge), top)
-		p.sheet.SetLineWidth(0.5)
-		p.sheet.SetDashPattern([]float64{1, 4}, 0)
-		p.sheet.Line(fold, top, fold, bottom)
-		p.sheet.SetDashPattern([]float64{}, 0)
+		p.canvas.SetLineWidth(0.5)
+		p.canvas.SetDashPattern([]float64{1, 4}, 0)
+		p.canvas.Line(fold, top, fold, bottom)
+		p.canvas.SetDashPattern([]float64{}, 0)
 		side(90, fold+points(paper.SheetEdge), bottom)
 	}})
 }

@@ -19,7 +19,7 @@ func (c pdfCell) height() float64 {
 
 // pdfRow is cells side by side; it does not split between pages, unless it is higher than a page.
 type pdfRow struct {
-	sheet  *pdfSheet
+	canvas *pdfCanvas
 	edges  []float64 // of the columns from left to right, one more than there are cells
 	cells  []pdfCell
 	pad    float64 // above and below what is in the cells
@@ -49,8 +49,8 @@ func (r pdfRow) draw(top float64) {
 	height := r.height()
 	for i, c := range r.cells {
 		if r.ruled {
-			r.sheet.SetLineWidth(borderWidth)
-			r.sheet.Rect(r.edges[i], top, r.edges[i+1]-r.edges[i], height, "D")
+			r.canvas.SetLineWidth(borderWidth)
+			r.canvas.Rect(r.edges[i], top, r.edges[i+1]-r.edges[i], height, "D")
 		}
 		y := top + r.pad
 		switch {
@@ -111,7 +111,7 @@ func (p *pdf) table(t paper.Table, last bool) {
 		edges = append(edges, edges[len(edges)-1]+float64(w)/twipsPerPoint)
 	}
 	row := func(cells []string, s style) pdfRow {
-		r := pdfRow{sheet: p.sheet, edges: edges, pad: cellPad, ruled: true, middle: true}
+		r := pdfRow{canvas: p.canvas, edges: edges, pad: cellPad, ruled: true, middle: true}
 		for i, text := range cells {
 			align := t.Columns[i].Align
 			if s.align != "" {

@@ -23,7 +23,7 @@ func sheetTitle(d paper.Document, t dataTable, tables int) string {
 	if tables == 1 && whole != "" {
 		part = ""
 	}
-	return cmp.Or(tail(unnumbered(cmp.Or(t.Caption, t.Name))), tail(part), head(whole), t.name)
+	return cmp.Or(tail(unnumbered(cmp.Or(t.Caption, t.Name))), tail(part), firstWords(whole), t.name)
 }
 
 // leadingNumber leads a caption or a heading: "Bảng 2.", "Table 2.", "IV.", "3.1.", "a)".
@@ -45,8 +45,8 @@ func tail(s string) string {
 	return s
 }
 
-// head is the beginning of s, whole words likewise: "Phiếu bình xét đề nghị tặng Cờ…".
-func head(s string) string {
+// firstWords is the beginning of s, whole words likewise: "Phiếu bình xét đề nghị tặng Cờ…".
+func firstWords(s string) string {
 	words := strings.Fields(s)
 	for to := len(words) - 1; utf8.RuneCountInString(s) > excelize.MaxSheetNameLength && to > 0; to-- {
 		s = strings.Join(words[:to], " ") + "…"

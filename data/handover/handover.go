@@ -1,5 +1,6 @@
 // Package handover makes one file of all that next year's secretary needs, in another office and on another computer, and takes it
-// there: the record, the folder of papers, and the office's own kinds of meeting, rules and words.
+// there: the record, the folder of papers, and the office's own kinds of meeting, rules and words. It knows no database, and does
+// not look into the papers.
 package handover
 
 import (

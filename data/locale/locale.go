@@ -1,4 +1,4 @@
-// Package locale finds out which language the user of this system speaks.
+// Package locale finds out which language the user of this system speaks. It knows nothing of what the user has chosen.
 package locale
 
 import (

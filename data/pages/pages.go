@@ -1,6 +1,6 @@
-// Package pages reads the pages of a bbolt file without believing them: bbolt itself maps the file into memory and follows
-// what stands there, which on a rotten page ends in a panic, an endless walk or an overflowed stack. Here every number is
-// checked before it is used, and no page is entered twice.
+// Package pages reads the pages of a bbolt file without believing them: bbolt itself maps the file into memory and follows what
+// stands there, which on a rotten page ends in a panic, an endless walk or an overflowed stack. Here every number is checked before
+// it is used, and no page is entered twice. It does not know what keys and values mean.
 //
 // A page: id, flags, count, overflow, then count elements, then their keys and values, packed without a gap.
 package pages
@@ -24,7 +24,7 @@ const (
 	HeadSize   = HeaderSize + metaSize
 )
 
-// NoFreelist is the freelist of a Head that has none.
+// NoFreelist is the freelist of a HeadPage that has none.
 const NoFreelist = ^uint64(0)
 
 const (
@@ -47,24 +47,24 @@ const (
 
 var order = binary.NativeEndian // as bbolt writes
 
-// Head is one of the two pages that say where everything else is. They are written in turn.
-type Head struct {
+// HeadPage is one of the two pages that say where everything else is. They are written in turn.
+type HeadPage struct {
 	id, PageSize, Root, Freelist, Pages, Tx uint64
 }
 
 // ReadHead reads the head that stands at offset. marked says that something of bbolt's stands there at all, valid
 // that bbolt accepts it.
-func ReadHead(r io.ReaderAt, offset int64) (h Head, marked, valid bool) {
+func ReadHead(r io.ReaderAt, offset int64) (h HeadPage, marked, valid bool) {
 	var b [HeadSize]byte
 	if _, err := r.ReadAt(b[:], offset); err != nil {
-		return Head{}, false, false
+		return HeadPage{}, false, false
 	}
 	m := b[HeaderSize:]
 	sum := fnv.New64a()
 	_, _ = sum.Write(m[:metaSize-8]) // a hash never fails
 	marked = order.Uint32(m) == boltMagic
 	valid = marked && order.Uint32(m[4:]) == boltVersion && order.Uint64(m[metaSize-8:]) == sum.Sum64()
-	return Head{
+	return HeadPage{
 		id:       order.Uint64(b[:]),
 		PageSize: uint64(order.Uint32(m[8:])),
 		Root:     order.Uint64(m[16:]),
@@ -76,7 +76,7 @@ func ReadHead(r io.ReaderAt, offset int64) (h Head, marked, valid bool) {
 
 // FindHead gives the head that bbolt will go by, and whether the other one is lost: unreadable, or a copy of this
 // one in the place of another.
-func FindHead(r io.ReaderAt, size int64) (h Head, lost bool, err error) {
+func FindHead(r io.ReaderAt, size int64) (h HeadPage, lost bool, err error) {
 	first, marked, valid := ReadHead(r, 0)
 	if valid {
 		second, _, ok := ReadHead(r, int64(first.PageSize))
@@ -94,14 +94,14 @@ func FindHead(r io.ReaderAt, size int64) (h Head, lost bool, err error) {
 		}
 	}
 	if marked {
-		return Head{}, true, errors.New("both head pages are unreadable")
+		return HeadPage{}, true, errors.New("both head pages are unreadable")
 	}
-	return Head{}, true, fault.ErrNotDatabase
+	return HeadPage{}, true, fault.ErrNotDatabase
 }
 
 // Trees gives the newest tree and the one that the last save replaced, of which nothing is written over before the next;
 // lost says that there may have been a newer one.
-func Trees(r io.ReaderAt, size int64) (trees []Head, lost bool) {
+func Trees(r io.ReaderAt, size int64) (trees []HeadPage, lost bool) {
 	newest, lost, err := FindHead(r, size)
 	if err != nil || newest.PageSize < smallestPageSize {
 		return nil, true
@@ -112,7 +112,7 @@ func Trees(r io.ReaderAt, size int64) (trees []Head, lost bool) {
 			trees = append(trees, head)
 		}
 	}
-	slices.SortFunc(trees, func(a, b Head) int { return cmp.Compare(b.Tx, a.Tx) })
+	slices.SortFunc(trees, func(a, b HeadPage) int { return cmp.Compare(b.Tx, a.Tx) })
 	return trees, lost
 }
 

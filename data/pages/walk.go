@@ -23,7 +23,7 @@ func Check(r io.ReaderAt, size int64, visit Visit) (lost bool, err error) {
 type Visit func(bucket string, e Element)
 
 // Walk visits all that a head reaches, as far as it can be read, and gives what is rotten.
-func Walk(r io.ReaderAt, size int64, head Head, visit Visit) []error {
+func Walk(r io.ReaderAt, size int64, head HeadPage, visit Visit) []error {
 	x := examination{r: r, size: size, head: head, visit: visit}
 	x.run()
 	return x.faults
@@ -33,7 +33,7 @@ func Walk(r io.ReaderAt, size int64, head Head, visit Visit) []error {
 type examination struct {
 	r      io.ReaderAt
 	size   int64
-	head   Head
+	head   HeadPage
 	visit  Visit
 	seen   []bool // by page: reached, or known to be free
 	faults []error

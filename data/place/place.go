@@ -1,4 +1,4 @@
-// Package place knows where things lie on this computer, and what its user has chosen for the console.
+// Package place knows where things lie on this computer, and what its user has chosen for the console. It opens no database.
 package place
 
 import (

@@ -1,4 +1,5 @@
-// Package standby has a second place follow the record of the running meeting, for another computer to go on from.
+// Package standby has a second place follow the record of the running meeting, for another computer to go on from. It knows only
+// when to write: what is written, and where, is given to it.
 package standby
 
 import (

@@ -62,7 +62,7 @@ func (s *Store) Append(id string, e meeting.Event, drafts ...string) error {
 		return drop(tx, id, drafts)
 	})
 	if err == nil || s.hasFailed() {
-		s.keep(id, e)
+		s.noteSaved(id, e)
 	}
 	return err
 }
@@ -76,7 +76,7 @@ func (s *Store) compare(log *bbolt.Bucket, id string, seq uint64, line []byte) e
 }
 
 // extend writes events after the head that at describes; a nil log begins the record.
-func (s *Store) extend(tx *bbolt.Tx, log *bbolt.Bucket, at entry, id string, events []meeting.Event, lines [][]byte) (err error) {
+func (s *Store) extend(tx *bbolt.Tx, log *bbolt.Bucket, at indexEntry, id string, events []meeting.Event, lines [][]byte) (err error) {
 	if seq, err := verifyChain(at.head(), events); err != nil {
 		return &fault.Error{Kind: fault.ErrConflict, Path: s.path, Meeting: id, Seq: seq, Cause: err}
 	}
@@ -226,7 +226,7 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 		return s.extend(tx, log, at, id, events[at.seq:], lines[at.seq:])
 	})
 	if err == nil || s.hasFailed() {
-		s.keep(id, events...)
+		s.noteSaved(id, events...)
 	}
 	return err
 }

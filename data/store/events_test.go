@@ -235,11 +235,11 @@ func TestPutKeepsOrReplaces(t *testing.T) {
 func TestOfAFailedSaveTheNextOneCounts(t *testing.T) {
 	s := &Store{}
 	events, others := chain(meeting.Event{}, 4, ""), []meeting.Event{}
-	s.keep("m", events[:3]...)
+	s.noteSaved("m", events[:3]...)
 	others = append(others, chain(events[1], 2, "other")...)
-	s.keep("m", others[0])
-	s.keep("m", events[0])
-	s.keep("m", others[1])
+	s.noteSaved("m", others[0])
+	s.noteSaved("m", events[0])
+	s.noteSaved("m", others[1])
 	if got := s.Saved()[0].Events; !same(got, append(events[:2:2], others...)) {
 		t.Errorf("%d events", len(got))
 	}

@@ -14,9 +14,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// entry is what the index says of a meeting. It is written in the transaction of each event, so that a log that
+// indexEntry is what the index says of a meeting. It is written in the transaction of each event, so that a log that
 // has lost its end does not pass for a whole one, and that the next event need not read the last.
-type entry struct {
+type indexEntry struct {
 	id     string
 	number uint64 // order of creation, from 1
 	seq    uint64 // of the last event
@@ -26,10 +26,10 @@ type entry struct {
 const entrySize = 8 + 8 + len(meeting.Hash{})
 
 // head is as much of the last event as Follows looks at.
-func (e entry) head() meeting.Event { return meeting.Event{Seq: e.seq, Hash: e.hash} }
+func (e indexEntry) head() meeting.Event { return meeting.Event{Seq: e.seq, Hash: e.hash} }
 
 // put writes the entry of a meeting.
-func (e entry) put(tx *bbolt.Tx) error {
+func (e indexEntry) put(tx *bbolt.Tx) error {
 	value := make([]byte, 0, entrySize)
 	value = binary.BigEndian.AppendUint64(value, e.number)
 	value = binary.BigEndian.AppendUint64(value, e.seq)
@@ -39,12 +39,12 @@ func (e entry) put(tx *bbolt.Tx) error {
 }
 
 // parseEntry reads one line of the index.
-func parseEntry(key, packed []byte) (entry, error) {
+func parseEntry(key, packed []byte) (indexEntry, error) {
 	value, ok := unpack(indexBucket, key, packed)
 	if !ok || len(value) != entrySize {
-		return entry{}, &fault.Error{Kind: fault.ErrDamaged, Cause: errors.New("a line of the index of meetings is unreadable")}
+		return indexEntry{}, &fault.Error{Kind: fault.ErrDamaged, Cause: errors.New("a line of the index of meetings is unreadable")}
 	}
-	e := entry{
+	e := indexEntry{
 		id:     string(key),
 		number: binary.BigEndian.Uint64(value),
 		seq:    binary.BigEndian.Uint64(value[8:]),
@@ -54,35 +54,36 @@ func parseEntry(key, packed []byte) (entry, error) {
 }
 
 // lookup finds the log and the entry of a meeting; a nil bucket means that there is none.
-func lookup(tx *bbolt.Tx, id string) (*bbolt.Bucket, entry, error) {
+func lookup(tx *bbolt.Tx, id string) (*bbolt.Bucket, indexEntry, error) {
 	index := tx.Bucket(indexBucket)
 	if index == nil {
-		return nil, entry{}, nil
+		return nil, indexEntry{}, nil
 	}
 	log, packed := tx.Bucket([]byte(logPrefix+id)), index.Get([]byte(id))
 	switch {
 	case log == nil && packed == nil:
-		return nil, entry{}, nil
+		return nil, indexEntry{}, nil
 	case log == nil || packed == nil:
-		return nil, entry{}, &fault.Error{Kind: fault.ErrDamaged, Meeting: id, Cause: errors.New("the log and the index of meetings do not match")}
+		why := errors.New("the log and the index of meetings do not match")
+		return nil, indexEntry{}, &fault.Error{Kind: fault.ErrDamaged, Meeting: id, Cause: why}
 	}
 	e, err := parseEntry([]byte(id), packed)
 	return log, e, err
 }
 
 // entries reads the whole index in order of creation.
-func entries(tx *bbolt.Tx) ([]entry, error) {
+func entries(tx *bbolt.Tx) ([]indexEntry, error) {
 	index := tx.Bucket(indexBucket)
 	if index == nil {
 		return nil, nil
 	}
-	var all []entry
+	var all []indexEntry
 	err := index.ForEach(func(key, packed []byte) error {
 		e, err := parseEntry(key, packed)
 		all = append(all, e)
 		return err
 	})
-	slices.SortFunc(all, func(a, b entry) int { return cmp.Compare(a.number, b.number) })
+	slices.SortFunc(all, func(a, b indexEntry) int { return cmp.Compare(a.number, b.number) })
 	return all, err
 }
 
@@ -132,7 +133,7 @@ func (s *Store) checkBuckets(tx *bbolt.Tx) error {
 func (s *Store) Vietnamese() (found bool) {
 	_ = s.view(func(tx *bbolt.Tx) error {
 		all, err := entries(tx)
-		found = slices.ContainsFunc(all, func(e entry) bool {
+		found = slices.ContainsFunc(all, func(e indexEntry) bool {
 			first, _ := meeting.DecodeEvent(tx.Bucket([]byte(logPrefix + e.id)).Get(seqKey(1)))
 			body, _ := meeting.DecodeBody(first)
 			created, ok := body.(meeting.Created)

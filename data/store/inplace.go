@@ -54,10 +54,10 @@ func (s *Store) leave() {
 		s.left.modified, s.left.size = info.ModTime(), info.Size()
 		s.least.Store(info.Size())
 	}
-	s.left.heads = s.heads()
+	s.left.heads = s.headPages()
 }
 
-func (s *Store) heads() (heads [2][pages.HeadSize]byte) {
+func (s *Store) headPages() (heads [2][pages.HeadSize]byte) {
 	for i := range heads {
 		if _, err := s.file.ReadAt(heads[i][:], int64(i*s.db.Info().PageSize)); err != nil {
 			clear(heads[i][:]) // one that cannot be read is no head that was left
@@ -73,7 +73,7 @@ func (s *Store) writtenOver(now fs.FileInfo) bool {
 	if now == nil || s.readOnly || now.ModTime().Equal(s.left.modified) && now.Size() == s.left.size {
 		return false
 	}
-	if now.Size() < s.left.size || s.heads() != s.left.heads {
+	if now.Size() < s.left.size || s.headPages() != s.left.heads {
 		return true
 	}
 	s.left.modified, s.left.size = now.ModTime(), now.Size() // touched, and no more than that

@@ -21,8 +21,8 @@ import (
 // What was saved since the store was opened is kept in memory, where the screen has it anyway: should the file be written
 // over, it stands nowhere else.
 
-// keep keeps events that were saved, or may have been: after a failed save the next one tells, and takes its place.
-func (s *Store) keep(id string, events ...meeting.Event) {
+// noteSaved keeps events that were saved, or may have been: after a failed save the next one tells, and takes its place.
+func (s *Store) noteSaved(id string, events ...meeting.Event) {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
 	i := slices.IndexFunc(s.saved, func(a archive.Archive) bool { return a.ID == id })

@@ -116,9 +116,9 @@ func eventsIn(r io.ReaderAt, size int64) map[meeting.Hash]meeting.Event {
 }
 
 // linesIn finds the lines of the index, each an id and its packed entry, by the page on which they stand. Every save leaves one.
-func linesIn(r io.ReaderAt, size int64) map[uint64][]entry {
+func linesIn(r io.ReaderAt, size int64) map[uint64][]indexEntry {
 	const before = archive.MaxIDLength + checksumSize
-	found, pageSize := map[uint64][]entry{}, int64(os.Getpagesize())
+	found, pageSize := map[uint64][]indexEntry{}, int64(os.Getpagesize())
 	for offset, part := range parts(r, size) {
 		for at := before; at < before+meeting.MaxEventSize && at+entrySize <= len(part); at++ {
 			if binary.BigEndian.Uint32(part[at:])|binary.BigEndian.Uint32(part[at+8:]) != 0 {
@@ -137,9 +137,9 @@ func linesIn(r io.ReaderAt, size int64) map[uint64][]entry {
 }
 
 // logsIn tells how the record of each meeting ends, and in whose log the events stand that can still be reached.
-func logsIn(r io.ReaderAt, size int64) (ends map[string]entry, logs map[meeting.Hash]string) {
+func logsIn(r io.ReaderAt, size int64) (ends map[string]indexEntry, logs map[meeting.Hash]string) {
 	lines := linesIn(r, size)
-	ends = map[string]entry{}
+	ends = map[string]indexEntry{}
 	for _, page := range lines {
 		for _, e := range page {
 			if old := ends[e.id]; cmp.Or(cmp.Compare(e.number, old.number), cmp.Compare(e.seq, old.seq)) > 0 {
@@ -164,7 +164,7 @@ func logsIn(r io.ReaderAt, size int64) (ends map[string]entry, logs map[meeting.
 
 // walked tells which meetings are there in the first of the trees that can be read, and in whose log an event stands; an older
 // tree is asked where something in a newer one is rotten.
-func walked(r io.ReaderAt, size int64, trees []pages.Head) (there map[string]bool, logs map[meeting.Hash]string) {
+func walked(r io.ReaderAt, size int64, trees []pages.HeadPage) (there map[string]bool, logs map[meeting.Hash]string) {
 	there, logs = map[string]bool{}, map[meeting.Hash]string{}
 	for _, tree := range trees {
 		known := len(there) > 0
@@ -188,7 +188,7 @@ func walked(r io.ReaderAt, size int64, trees []pages.Head) (there map[string]boo
 
 // treeOf is the newest tree where no head tells it. While the meetings are few the index stands in the root itself: on a page of
 // which every line is the newest of its meeting, and which knows the meeting that was made last.
-func treeOf(lines map[uint64][]entry, ends map[string]entry, size uint64) pages.Head {
+func treeOf(lines map[uint64][]indexEntry, ends map[string]indexEntry, size uint64) pages.HeadPage {
 	root, last := uint64(0), uint64(0)
 	for _, page := range slices.Sorted(maps.Keys(lines)) {
 		number := uint64(0)
@@ -204,11 +204,11 @@ func treeOf(lines map[uint64][]entry, ends map[string]entry, size uint64) pages.
 		}
 	}
 	pageSize := uint64(os.Getpagesize())
-	return pages.Head{PageSize: pageSize, Root: root, Freelist: pages.NoFreelist, Pages: size / pageSize}
+	return pages.HeadPage{PageSize: pageSize, Root: root, Freelist: pages.NoFreelist, Pages: size / pageSize}
 }
 
 // recordsOf joins events into records.
-func recordsOf(events map[meeting.Hash]meeting.Event, ends map[string]entry, logs map[meeting.Hash]string) []archive.Archive {
+func recordsOf(events map[meeting.Hash]meeting.Event, ends map[string]indexEntry, logs map[meeting.Hash]string) []archive.Archive {
 	newest := slices.SortedFunc(maps.Values(events), func(a, b meeting.Event) int {
 		return cmp.Or(cmp.Compare(b.Seq, a.Seq), bytes.Compare(a.Hash[:], b.Hash[:]))
 	})

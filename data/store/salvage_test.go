@@ -91,7 +91,7 @@ func TestOfTwoThatFollowTheOneInTheLogDoes(t *testing.T) {
 	for _, e := range events {
 		logs[e.Hash] = "m"
 	}
-	found := recordsOf(all, map[string]entry{"m": {"m", 1, 10, events[9].Hash}}, logs)
+	found := recordsOf(all, map[string]indexEntry{"m": {"m", 1, 10, events[9].Hash}}, logs)
 	if len(found) != 2 || found[0].ID != "m" || found[0].Gaps != nil || !same(found[0].Events, events) {
 		t.Fatalf("%+v", found)
 	}

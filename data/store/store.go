@@ -1,4 +1,5 @@
-// Package store keeps what must not be lost: the record of each meeting, event by event, in one file.
+// Package store keeps what must not be lost: the record of each meeting, event by event, in one file. It does not ask whether an
+// event may be, which is for package meeting, and does not know where backups lie: see Newest.
 //
 // The file is a bbolt database. Every change is one transaction, on disk before the call returns. Beside the
 // record it keeps drafts and settings, which may be lost without harm to it. Everything read is checked: the

@@ -32,18 +32,18 @@ type value struct {
 // style is the format of some cells.
 type style struct {
 	id    int
-	shown shown
+	shown formatPart
 	same  int // the one in the sheet that shows the same, 0 where there is none yet
 }
 
-// shown is what of a number is taken as it is shown.
-type shown int
+// formatPart is what of a number is taken as it is shown.
+type formatPart int
 
 const (
-	nothing shown = iota
-	percent       // the sign behind a share
-	leading       // the zeros before a telephone number
-	date          // all
+	nothing formatPart = iota
+	percent            // the sign behind a share
+	leading            // the zeros before a telephone number
+	date               // all
 )
 
 // begin reads the formats as the XML of the styles is gone through.
@@ -73,7 +73,7 @@ var (
 )
 
 // shownBy tells by its format what of a number is taken as it is shown.
-func (f *formats) shownBy(id int) shown {
+func (f *formats) shownBy(id int) formatPart {
 	code, own := f.own[id]
 	positive, _, _ := strings.Cut(code, ";")
 	signs := beside().ReplaceAllString(positive, " ")

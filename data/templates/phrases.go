@@ -1,4 +1,3 @@
-// Package templates reads and writes the plain files in which an office keeps what its meetings have in common.
 package templates
 
 import (

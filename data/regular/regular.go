@@ -1,5 +1,5 @@
-// Package regular opens the files that people name. A pipe would be waited for, a device read for ever: what is no plain
-// file is refused before anything is read of it.
+// Package regular opens the files that people name. A pipe would be waited for, a device read for ever: what is no plain file is
+// refused before anything is read of it. It knows nothing else of the program.
 package regular
 
 import (

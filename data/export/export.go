@@ -1,3 +1,10 @@
+// Package export renders a paper.Document as a file: DOCX and PDF for the office, HTML and Markdown for reading, XLSX and CSV for
+// its tables; and all data of a meeting as JSON. Every renderer of a whole Document says the same words in the same order, those of
+// [Text], and follows NĐ 30/2020/NĐ-CP, Phụ lục I, where it can. What a paper says is for meeting/paper: renderers see only the
+// Document, never the meeting or which paper it is.
+//
+// A format is a row of formats and the files that begin with its name. typography.go has the look of each country, blocks.go what
+// stands around the body of a paper.
 package export
 
 import (

@@ -1,4 +1,5 @@
-// Package fault has the errors of the record and its files: kinds to ask for, and for each the sentence that a person reads.
+// Package fault has the errors of the record and its files: kinds to ask for, and for each the sentence that a person reads. A new
+// one is a value in kinds.go. All of data may import it, so it knows none of the packages that return them.
 package fault
 
 import (

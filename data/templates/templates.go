@@ -1,3 +1,5 @@
+// Package templates reads and writes the plain files in which an office keeps what its meetings have in common. What is standard is
+// for package meeting to say; this one tells what is wrong in a file, and on which line. It knows no database.
 package templates
 
 import (

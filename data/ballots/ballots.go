@@ -1,3 +1,5 @@
+// Package ballots reads a count from files: the ballots, a table, and the rule, as JSON. It also writes the verdict as a table for
+// people. It decides nothing, which is for meeting/tally, and knows no meeting and no database.
 package ballots
 
 import (
@@ -18,7 +20,7 @@ func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	var title string
 	var rule tally.Rule
 	var heads tally.Heads
-	err = reading(rulePath, func(in io.Reader) (err error) {
+	err = withFile(rulePath, func(in io.Reader) (err error) {
 		title, rule, heads, err = ReadRule(rulePath, in)
 		return err
 	})
@@ -32,11 +34,11 @@ func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	if ballotPath == StandardInput {
 		return r, count(os.Stdin)
 	}
-	return r, reading(ballotPath, count)
+	return r, withFile(ballotPath, count)
 }
 
-// reading opens a file and closes it again.
-func reading(path string, read func(io.Reader) error) error {
+// withFile opens a file and closes it again.
+func withFile(path string, read func(io.Reader) error) error {
 	f, err := regular.Open(path)
 	if err != nil {
 		return table.Unread(path, err)

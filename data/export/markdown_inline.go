@@ -17,8 +17,7 @@ var markdownEscape = strings.NewReplacer(
 // beginning of a line is left to broken.
 func inline(s string) string { return markdownEscape.Replace(clean(s)) }
 
-func strong(s string) string   { return spans([]paper.Run{{Text: s, Bold: true}}) }
-func emphasis(s string) string { return spans([]paper.Run{{Text: s, Italic: true}}) }
+func strong(s string) string { return spans([]paper.Run{{Text: s, Bold: true}}) }
 
 // broken writes the lines of s with hard breaks between them, each but the first after indent, and escapes what
 // would begin a list, a rule or a code block.

@@ -3,12 +3,12 @@ package export
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
 
+	"thuky/meeting/lazy"
 	"thuky/meeting/paper"
 )
 
@@ -23,16 +23,16 @@ func sheetTitle(d paper.Document, t dataTable, tables int) string {
 	if tables == 1 && whole != "" {
 		part = ""
 	}
-	return cmp.Or(tail(unnumbered(cmp.Or(t.Caption, t.Name))), tail(part), head(whole), t.name)
+	return cmp.Or(tail(unnumbered(cmp.Or(t.Caption, t.Name))), tail(part), firstWords(whole), t.name)
 }
 
 // leadingNumber leads a caption or a heading: "Bảng 2.", "Table 2.", "IV.", "3.1.", "a)".
-var leadingNumber = regexp.MustCompile(`^(?:(?:(?:Bảng|Table)\s+)?\d+(?:\.\d+)*|[IVX]+|\pL)[.)]\s+`)
+var leadingNumber = lazy.Regexp(`^(?:(?:(?:Bảng|Table)\s+)?\d+(?:\.\d+)*|[IVX]+|\pL)[.)]\s+`)
 
 // unnumbered is a caption or a heading without its number and its colon.
 func unnumbered(s string) string {
 	s = strings.TrimSpace(oneLine(s))
-	return strings.TrimRight(s[len(leadingNumber.FindString(s)):], ": ")
+	return strings.TrimRight(s[len(leadingNumber().FindString(s)):], ": ")
 }
 
 // tail is the end of s, whole words as far as they go into the name of a sheet. Of the name of a vote it tells most:
@@ -45,8 +45,8 @@ func tail(s string) string {
 	return s
 }
 
-// head is the beginning of s, whole words likewise: "Phiếu bình xét đề nghị tặng Cờ…".
-func head(s string) string {
+// firstWords is the beginning of s, whole words likewise: "Phiếu bình xét đề nghị tặng Cờ…".
+func firstWords(s string) string {
 	words := strings.Fields(s)
 	for to := len(words) - 1; utf8.RuneCountInString(s) > excelize.MaxSheetNameLength && to > 0; to-- {
 		s = strings.Join(words[:to], " ") + "…"

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"io"
 	"iter"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -16,6 +15,8 @@ import (
 	"golang.org/x/text/runes"
 	"golang.org/x/text/transform"
 	"golang.org/x/text/unicode/norm"
+
+	"thuky/meeting/lazy"
 )
 
 // Encoding is how a file writes letters as bytes. Of a workbook, which is Unicode, it is what its fonts draw in the place
@@ -54,7 +55,7 @@ const markUTF8 = "\xef\xbb\xbf"
 // most of the plain words are no Vietnamese ones.
 func decoded(file *bufio.Reader, chosen Encoding) (text io.Reader, is Encoding, err error) {
 	head, _ := file.Peek(sampled) // an error comes again when the file is read
-	from, mark := encoding.UTF8Validator, 0
+	from, mark := transform.Transformer(validator{encoding.UTF8Validator}), 0
 	switch zeros := zeros(head); {
 	case bytes.HasPrefix(head, []byte(markUTF8)):
 		is, mark = UTF8, len(markUTF8)
@@ -85,6 +86,18 @@ func decoded(file *bufio.Reader, chosen Encoding) (text io.Reader, is Encoding, 
 	}
 	_, err = file.Discard(mark)
 	return transform.NewReader(file, from), is, err
+}
+
+// validator is encoding.UTF8Validator, which goes byte by byte, with whole lines left to the quicker utf8.Valid.
+type validator struct{ transform.Transformer }
+
+func (v validator) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+	whole := 0
+	if lines := src[:1+bytes.LastIndexByte(src[:min(len(dst), len(src))], '\n')]; utf8.Valid(lines) {
+		whole = copy(dst, lines)
+	}
+	written, read, err = v.Transformer.Transform(dst[whole:], src[whole:], atEOF)
+	return whole + written, whole + read, err
 }
 
 // isUTF8 reports whether the beginning of a file is UTF-8, but for a letter that is cut off.
@@ -146,12 +159,12 @@ func detect(s string, chosen Encoding) (Encoding, error) {
 }
 
 // strange is what no Western name has: two letters side by side that English has not, or a sign beside a letter, as in "h×nh".
-var strange = regexp.MustCompile(`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
+var strange = lazy.Regexp(`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
 
 // spelling tells how a text is written: spelt as in Western Europe it may be, and foreign it is where most of its plain words are none of
 // Vietnamese, and more than have other letters: "Seán Jones".
 func spelling(text string) (western, foreign bool) {
-	western = !strange.MatchString(text)
+	western = !strange().MatchString(text)
 	foreigners, plain, others := 0, 0, 0
 	for word := range strings.FieldsFuncSeq(text, between) {
 		switch {
@@ -223,7 +236,7 @@ func fontOf(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
 		}
 	}
 	western := b.String()
-	if !strange.MatchString(western) { // "Paid £"; "Seán" is a word in VNI by chance, but several are not
+	if !strange().MatchString(western) { // "Paid £"; "Seán" is a word in VNI by chance, but several are not
 		once := slices.Compact(slices.Sorted(strings.FieldsFuncSeq(western, between)))
 		if looks(vni(strings.Join(once, " "))) < 2 {
 			return "", nil
@@ -235,7 +248,7 @@ func fontOf(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
 // redrawn gives a cell as a font of TCVN3 or VNI draws it, whose letters are stored as Western ones. Where both kinds
 // of cells may stand side by side (mixed), a cell that looks no better for it stays as it is.
 func redrawn(cell string, font Encoding, mixed bool) string {
-	if isASCII(cell) {
+	if font == "" || isASCII(cell) {
 		return cell
 	}
 	draw := fonts[font]

@@ -40,9 +40,9 @@ func (b AgendaPlanned) apply(m *Meeting, e Event) {
 	m.Items = nil
 	for _, n := range b.Items {
 		ItemInserted{NewItem: n, Planned: true}.apply(m, e)
-		if at := slices.IndexFunc(was, func(it *Item) bool { return it.ID == n.ID }); at >= 0 {
+		if old := find(was, n.ID); old != nil {
 			it := m.Items[len(m.Items)-1]
-			it.Note, it.Noted = was[at].Note, was[at].Noted
+			it.Note, it.Noted = old.Note, old.Noted
 		}
 	}
 }

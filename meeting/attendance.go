@@ -104,13 +104,7 @@ func (m *Meeting) Present() int { return m.Counted(Present) }
 
 // Counted counts the units of this status.
 func (m *Meeting) Counted(s Status) int {
-	n := 0
-	for _, u := range m.Units {
-		if u.Status == s {
-			n++
-		}
-	}
-	return n
+	return howMany(m.Units, func(u *Unit) bool { return u.Status == s })
 }
 
 // UnitsMarked sets the status of one unit or several at once.

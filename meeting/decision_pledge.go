@@ -17,15 +17,7 @@ type PledgeStruck struct {
 var _, _ = register[PledgeSigned](), register[PledgeStruck]()
 
 // Signed counts the units that have signed the pledge.
-func (m *Meeting) Signed() int {
-	n := 0
-	for _, u := range m.Units {
-		if u.Signed {
-			n++
-		}
-	}
-	return n
-}
+func (m *Meeting) Signed() int { return howMany(m.Units, func(u *Unit) bool { return u.Signed }) }
 
 // Kind is the body's name in the record.
 func (PledgeSigned) Kind() string { return "pledge-signed/1" }

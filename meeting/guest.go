@@ -116,4 +116,4 @@ func (b GuestChanged) check(m *Meeting, _ time.Time) error {
 	return first(refuseIf(b.Person.IsZero(), ErrEmpty), refuseIf(g == b.Guest, ErrNoChange))
 }
 
-func (b GuestChanged) apply(m *Meeting, _ Event) { m.Guests[index(m.Guests, b.ID)] = b.Guest }
+func (b GuestChanged) apply(m *Meeting, _ Event) { *ref(m.Guests, b.ID) = b.Guest }

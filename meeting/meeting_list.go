@@ -18,6 +18,7 @@ func (d *Decision) id() ID     { return d.ID }
 func (d *Directive) id() ID    { return d.ID }
 func (c Criterion) id() ID     { return c.ID }
 func (r *Registration) id() ID { return r.ID }
+func (v UnitVote) id() ID      { return v.Unit }
 
 // index is where in a list stands what bears an identity; -1 where nothing does.
 func index[T identified](list []T, id ID) int {
@@ -94,4 +95,22 @@ func where[T any](list []T, holds func(T) bool) (all []T) {
 		}
 	}
 	return all
+}
+
+// howMany counts those of which it holds.
+func howMany[T any](list []T, holds func(T) bool) (n int) {
+	for _, x := range list {
+		if holds(x) {
+			n++
+		}
+	}
+	return n
+}
+
+// ref is find for a list of values: it points into the list, or is nil.
+func ref[T identified](list []T, id ID) *T {
+	if i := index(list, id); i >= 0 {
+		return &list[i]
+	}
+	return nil
 }

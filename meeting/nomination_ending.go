@@ -79,10 +79,7 @@ func (t *Title) lost(e Ending) Outcome {
 // won.
 func (m *Meeting) results(t *Title) map[ID]Ending {
 	out := map[ID]Ending{}
-	for _, r := range m.Rounds {
-		if r.Title != t.ID || r.State != Declared {
-			continue
-		}
+	for _, r := range m.DeclaredOn(t) {
 		for i, c := range r.Candidates {
 			e := Ending{Round: r}
 			if i < len(r.Verdict.Names) { // in ballot order, as the candidates are

@@ -145,10 +145,8 @@ func (b TitleRemoved) check(m *Meeting, _ time.Time) error {
 			return refuse(ErrStillNeeded, other.Name)
 		}
 	}
-	for _, r := range m.Rounds {
-		if r.Title == t.ID {
-			return refuse(ErrListFrozen, t.Name)
-		}
+	if len(m.RoundsOn(t)) > 0 {
+		return refuse(ErrListFrozen, t.Name)
 	}
 	if lines := m.Registrations(t.ID); len(lines) > 0 {
 		return refuse(ErrStillNeeded, m.RegisteredName(lines[0]))

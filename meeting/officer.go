@@ -94,7 +94,7 @@ func (b OfficerChanged) check(m *Meeting, _ time.Time) error {
 	return first(oneOf(b.Role, roles...), refuseIf(b.Person.IsZero(), ErrEmpty), refuseIf(o == b.Officer, ErrNoChange))
 }
 
-func (b OfficerChanged) apply(m *Meeting, _ Event) { m.Officers[index(m.Officers, b.ID)] = b.Officer }
+func (b OfficerChanged) apply(m *Meeting, _ Event) { *ref(m.Officers, b.ID) = b.Officer }
 
 // Kind is the body's name in the record.
 func (OfficerMoved) Kind() string { return "officer-moved/1" }

@@ -66,12 +66,7 @@ func (b ScoresEntered) joins() bool { return b.With }
 var _, _ = register[CriteriaSet](), register[ScoresEntered]()
 
 // Criterion finds a criterion, or nil.
-func (m *Meeting) Criterion(id ID) *Criterion {
-	if i := index(m.Criteria, id); i >= 0 {
-		return &m.Criteria[i]
-	}
-	return nil
-}
+func (m *Meeting) Criterion(id ID) *Criterion { return ref(m.Criteria, id) }
 
 // most is the most that may be given under the criterion.
 func (c Criterion) most() Points {

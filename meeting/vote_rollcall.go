@@ -41,14 +41,7 @@ type ConsensusAsked struct {
 var _, _, _ = register[VoteCast](), register[AnswerGiven](), register[ConsensusAsked]()
 
 // Vote is a unit's answer in a roll call, or nil.
-func (r *Round) Vote(unit ID) *UnitVote {
-	for i := range r.Votes {
-		if r.Votes[i].Unit == unit {
-			return &r.Votes[i]
-		}
-	}
-	return nil
-}
+func (r *Round) Vote(unit ID) *UnitVote { return ref(r.Votes, unit) }
 
 // Answered reports whether a unit has answered on a candidate, by its place on the ballot.
 func (r *Round) Answered(unit ID, candidate int) bool {
@@ -68,13 +61,7 @@ func (r *Round) Unanswered() int {
 
 // UnansweredOn is Unanswered for one candidate, by its place on the ballot. Who may not vote on it is not missing.
 func (r *Round) UnansweredOn(candidate int) int {
-	n := 0
-	for _, u := range r.Called(candidate) {
-		if !r.Answered(u, candidate) {
-			n++
-		}
-	}
-	return n
+	return howMany(r.Called(candidate), func(u ID) bool { return !r.Answered(u, candidate) })
 }
 
 // Called are the units that count on a candidate, by its place on the ballot: who votes, but for those that may not vote on it,

@@ -64,11 +64,7 @@ func (m *Meeting) UnitYear(names ...string) *UnitYear {
 			y.Rank = &r
 		}
 	}
-	for _, r := range m.Register {
-		if r.Unit == u.ID {
-			y.Registered = append(y.Registered, r)
-		}
-	}
+	y.Registered = where(m.Register, func(r *Registration) bool { return r.Unit == u.ID })
 	for _, t := range m.Titles {
 		for _, e := range m.Endings(t) {
 			if e.Nominee.Unit == u.ID {
@@ -76,16 +72,8 @@ func (m *Meeting) UnitYear(names ...string) *UnitYear {
 			}
 		}
 	}
-	for _, h := range m.Headships() {
-		if m.unitOf(h.Person) == u {
-			y.Headships = append(y.Headships, h)
-		}
-	}
-	for _, d := range m.Directives {
-		if m.unitNamed(d.Owner) == u {
-			y.Directives = append(y.Directives, d)
-		}
-	}
+	y.Headships = where(m.Headships(), func(h Headship) bool { return m.unitOf(h.Person) == u })
+	y.Directives = where(m.Directives, func(d *Directive) bool { return m.unitNamed(d.Owner) == u })
 	return y
 }
 

@@ -14,7 +14,7 @@ func Counts(m *meeting.Meeting) []Document {
 	var out []Document
 	used := files{}
 	for _, t := range m.Titles {
-		all := slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool { return r.Title != t.ID })
+		all := m.RoundsOn(t)
 		ended := slices.DeleteFunc(slices.Clone(all), func(r *meeting.Round) bool { return r.State == meeting.Open })
 		if !slices.ContainsFunc(ended, func(r *meeting.Round) bool { return r.Method.Secret() }) {
 			continue

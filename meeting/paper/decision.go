@@ -43,12 +43,8 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 // outright is what all rounds of a title come to: everybody who was chosen, at once, in a further round or when a tie was
 // settled, and which places nobody has.
 func (w *minutes) outright(t *meeting.Title) string {
-	var last *meeting.Round
-	for _, r := range w.m.Rounds {
-		if r.Title == t.ID && r.State == meeting.Declared {
-			last = r
-		}
-	}
+	declared := w.m.DeclaredOn(t)
+	last := declared[len(declared)-1]
 	var names []string
 	for _, c := range w.m.Winners(t) {
 		names = append(names, c.Name)

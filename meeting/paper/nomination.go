@@ -50,10 +50,8 @@ func (w *minutes) listed(lead string, lines []string) {
 
 // firstRound is the first round of a title, or nil.
 func (w *minutes) firstRound(t *meeting.Title) *meeting.Round {
-	for _, r := range w.m.Rounds {
-		if r.Title == t.ID {
-			return r
-		}
+	if all := w.m.RoundsOn(t); len(all) > 0 {
+		return all[0]
 	}
 	return nil
 }

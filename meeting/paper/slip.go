@@ -36,8 +36,8 @@ func slips(m *meeting.Meeting) []slip {
 // heldOn are those of the rounds of a title that were held and stand.
 func heldOn(m *meeting.Meeting, t *meeting.Title) []slip {
 	var out []slip
-	for _, r := range m.Rounds {
-		if r.Title == t.ID && r.State != meeting.Void && r.Method.Secret() {
+	for _, r := range m.RoundsOn(t) {
+		if r.State != meeting.Void && r.Method.Secret() {
 			out = append(out, slip{m, t, r.Candidates, r.Rule, r.Number, true})
 		}
 	}
@@ -55,22 +55,11 @@ func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
 			rule.Marks = next.Seats
 		}
 		rule.Quota = next.Seats
-		return slip{m, t, next.Candidates, rule, rounds(m, t) + 1, true}, t.Rule.Method.Secret()
+		return slip{m, t, next.Candidates, rule, len(m.RoundsOn(t)) + 1, true}, t.Rule.Method.Secret()
 	case last != nil:
 		return slip{m, t, last.Candidates, last.Rule, last.Number, true}, last.Method.Secret()
 	}
-	return slip{m, t, m.Candidates(t), t.Rule.Rule, rounds(m, t) + 1, false}, t.Rule.Method.Secret()
-}
-
-// rounds counts the rounds of a title that were opened, voided ones too.
-func rounds(m *meeting.Meeting, t *meeting.Title) int {
-	n := 0
-	for _, r := range m.Rounds {
-		if r.Title == t.ID {
-			n++
-		}
-	}
-	return n
+	return slip{m, t, m.Candidates(t), t.Rule.Rule, len(m.RoundsOn(t)) + 1, false}, t.Rule.Method.Secret()
 }
 
 // about is what the vote is on: "đề nghị tặng Cờ thi đua của Chính phủ, lần 2".

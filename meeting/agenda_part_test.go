@@ -28,3 +28,20 @@ func TestAnItemIsToldByItsName(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatADecisionOnProcedureIs(t *testing.T) {
+	for text, want := range map[string]Part{
+		"Thông qua biên bản Hội nghị": Closing, "Nhất trí thông qua dự thảo biên bản.": Closing,
+		"Thông qua biên bản cuộc họp trước": LastTime, "Thông qua biên bản ngày 05/11/2026": LastTime,
+		"That the minutes of the last meeting be approved": LastTime, "The minutes of 5 May 2026 were accepted": LastTime,
+		"Thông qua danh sách Tổ kiểm phiếu gồm bà Lê A": Tellers, "Cử bà Lê A làm Tổ trưởng Tổ kiểm phiếu": Tellers,
+		"Bầu 03 thành viên Ban kiểm phiếu": Tellers, "That Ann Lee and Bob Ray be appointed as tellers": Tellers,
+		"Thông qua biên bản kiểm phiếu": "", "Thông qua báo cáo của Tổ kiểm phiếu": "", "Gửi biên bản Hội nghị cho các đơn vị": "",
+		"Thông qua biên bản ghi nhớ": "", "That the minutes of the Finance Committee be accepted": "",
+		"That the minutes be sent to all members": "", "That the tellers be thanked": "", "Thông qua thể lệ giải cờ": "",
+	} {
+		if got := new(Meeting).Procedure(&Decision{Text: text}); got != want {
+			t.Errorf("%s: %q", text, got)
+		}
+	}
+}

@@ -23,19 +23,19 @@ type Move struct {
 	Status Status
 }
 
-// Arrived is when the unit first came; zero if it has not. Who has come can only leave: a unit marked absent after
-// that had been marked present by mistake.
-func (u *Unit) Arrived() time.Time {
-	var t time.Time
-	for _, mv := range u.Moves {
-		switch {
-		case mv.Status == Present && t.IsZero():
-			t = mv.At
-		case mv.Status != Present && mv.Status != Left:
-			t = time.Time{}
+// Stay is how the unit came and went. Who has come can only leave: a unit marked absent after that had been marked present by mistake.
+func (u *Unit) Stay() []Move {
+	for i, mv := range slices.Backward(u.Moves) {
+		if mv.Status != Present && mv.Status != Left {
+			return u.Moves[i+1:]
 		}
 	}
-	return t
+	return u.Moves
+}
+
+// Arrived is when the unit first came; zero if it has not.
+func (u *Unit) Arrived() time.Time {
+	return which(u.Stay(), func(mv Move) bool { return mv.Status == Present }).At
 }
 
 // Late reports whether the unit came after the first roll call.
@@ -101,6 +101,9 @@ func (m *Meeting) goesOn(after time.Time) time.Time {
 
 // Present counts the units present now.
 func (m *Meeting) Present() int { return m.Counted(Present) }
+
+// Came counts the units that have come, whether or not they have left since.
+func (m *Meeting) Came() int { return m.Counted(Present) + m.Counted(Left) }
 
 // Counted counts the units of this status.
 func (m *Meeting) Counted(s Status) int {

@@ -19,7 +19,7 @@ func (m *Meeting) About(p Part) bool {
 	case NewHeads:
 		units = units || m.Heads != nil
 	}
-	return units || slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Part == p })
+	return units || m.onAgenda(p)
 }
 
 // Awards reports whether the meeting may propose somebody for an award, and not only elect to offices.

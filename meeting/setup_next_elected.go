@@ -83,12 +83,8 @@ func (h heir) left(t *Title) (rule Rule, ok bool) {
 	if h.last.Info.Form.Every == Yearly || t.Office == Award || last == nil || last.State != Declared {
 		return rule, true
 	}
-	seats := rule.Quota - len(h.last.Winners(t))
-	if rule.Marks == rule.Quota {
-		rule.Marks = seats
-	}
-	rule.Quota = seats
-	return rule, seats > 0
+	rule.Rule = rule.WithQuota(h.last.vacant(t))
+	return rule, rule.Quota > 0
 }
 
 // elected reports whether there was something to vote on and nothing is left of it.

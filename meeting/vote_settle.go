@@ -171,7 +171,7 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 	}
 	r.Settlement = s
 	if d := m.Decision(m.concluding(r)); d == nil || !d.Whole {
-		m.decide(Decision{ID: b.ID, Round: r.ID, Settles: true, Item: r.Item, At: e.Occurred})
+		m.decide(Decision{ID: b.ID, Round: r.ID, Settles: true, Settlement: s, Item: r.Item, At: e.Occurred})
 	}
 	m.draw()
 }

@@ -126,10 +126,7 @@ func (m *Meeting) foundDecision(d *Decision) Finding {
 	if r := m.Round(d.Round); r != nil {
 		won := r.Verdict.Elected
 		if t := m.Title(r.Title); t != nil && d.Whole && d.Struck == "" {
-			won = nil
-			for _, c := range m.Winners(t) {
-				won = append(won, c.Name)
-			}
+			won = Names(m.Winners(t))
 		}
 		if s := r.Settlement; d.Settles && s != nil { // it is gone from a voided round
 			won = s.Names

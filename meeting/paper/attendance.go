@@ -45,7 +45,7 @@ func (w *minutes) short() bool {
 
 // sums says how many were invited, came and stayed away.
 func (w *minutes) sums() string {
-	all, came := w.number(len(w.m.Units)), w.number(w.m.Present()+w.m.Counted(meeting.Left))
+	all, came := w.number(len(w.m.Units)), w.number(w.m.Came())
 	excused, absent := w.number(w.m.Counted(meeting.Excused)), w.number(w.m.Counted(meeting.Absent))
 	switch unmarked := w.m.Counted(meeting.Unmarked); unmarked {
 	case len(w.m.Units):
@@ -127,17 +127,10 @@ func (w *minutes) remarks(u *meeting.Unit) []string {
 	return out
 }
 
-// stay is how the unit came and went. What stood before a mark of absence was a mistake, since who has come can only
-// leave, and so is one who leaves and is back within a minute.
+// stay is the unit's Stay as minutes tell it: who leaves and is back within a minute was marked by mistake.
 func stay(u *meeting.Unit) []meeting.Move {
-	moves := u.Moves
-	for i, mv := range u.Moves {
-		if mv.Status != meeting.Present && mv.Status != meeting.Left {
-			moves = u.Moves[i+1:]
-		}
-	}
 	var out []meeting.Move
-	for _, mv := range moves {
+	for _, mv := range u.Stay() {
 		if last := len(out) - 1; last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left && mv.At.Sub(out[last].At) < time.Minute {
 			out = out[:last]
 			continue

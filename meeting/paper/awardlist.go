@@ -46,10 +46,10 @@ func (w *minutes) awardTable(titles []*meeting.Title) Table {
 		{Title: w.in(remarkHead), Width: 9},
 	}}
 	for _, title := range titles {
-		for _, x := range winners(w.m, title) {
+		for _, x := range w.m.Wins(title) {
 			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), x.candidate.Name, title.OnPaper(), w.votes(x), percent(w.Lang(), x.result()),
-				w.points(w.m.Total(x.candidate.Unit)), w.wonBy(x),
+				strconv.Itoa(len(t.Rows) + 1), x.Name, title.OnPaper(), w.votes(x), percent(w.Lang(), x.Result),
+				w.points(w.m.Total(x.Unit)), w.wonBy(x),
 			})
 		}
 	}
@@ -60,8 +60,8 @@ func (w *minutes) awardTable(titles []*meeting.Title) Table {
 func (w *minutes) votesHead(titles []*meeting.Title) string {
 	var heads []string
 	for _, t := range titles {
-		for _, x := range winners(w.m, t) {
-			if head := w.in(agreements(x.round.Method)); !slices.Contains(heads, head) {
+		for _, x := range w.m.Wins(t) {
+			if head := w.in(agreements(x.Round.Method)); !slices.Contains(heads, head) {
 				heads = append(heads, head)
 			}
 		}
@@ -74,7 +74,7 @@ func (w *minutes) bases(titles []*meeting.Title) {
 	var all, by []string
 	for _, t := range titles {
 		var own []string
-		for _, x := range winners(w.m, t) {
+		for _, x := range w.m.Wins(t) {
 			if s := w.baseOf(x); s != "" && !slices.Contains(own, s) {
 				own = append(own, s)
 			}

@@ -54,11 +54,7 @@ func (s style) candidates(r *meeting.Round) []string {
 	if r.Title == "" {
 		return []string{s.in(lang.Text{"Ý kiến", "The motion"})}
 	}
-	names := make([]string, len(r.Candidates))
-	for i, c := range r.Candidates {
-		names[i] = c.Name
-	}
-	return names
+	return meeting.Names(r.Candidates)
 }
 
 // total sums up a title after its last round: who was elected over several, and who heads the cluster next year. That
@@ -69,10 +65,7 @@ func (w *minutes) total(r *meeting.Round) {
 	if t == nil || r.State != meeting.Declared || w.m.LastRound(t) != r {
 		return
 	}
-	var winners []string
-	for _, c := range w.m.Winners(t) {
-		winners = append(winners, c.Name)
-	}
+	winners := meeting.Names(w.m.Winners(t))
 	told := r.Verdict.Elected
 	if s := r.Settlement; s != nil && len(s.Names) > 0 {
 		told = s.Names

@@ -16,7 +16,7 @@ func Conclusions(m *meeting.Meeting) []Document {
 	w := writerOf(m)
 	n := 0
 	for _, d := range m.Decisions {
-		if d.Struck == "" && !procedural(m, d) {
+		if d.Struck == "" && !m.Procedural(d) {
 			n++
 			w.decision(strconv.Itoa(n)+". ", d)
 		}
@@ -34,7 +34,7 @@ func Conclusions(m *meeting.Meeting) []Document {
 		}
 		w.say("%s, tại %s, %s đã chủ trì %s.", upperFirst(w.day(held(m))), orGap(m.Info.Place), orGap(list(chairs)), name.Clean(m.Info.Title))
 	}
-	w.say("%s", w.in(attended, w.number(m.Present()+m.Counted(meeting.Left)), w.number(len(m.Units))))
+	w.say("%s", w.in(attended, w.number(m.Came()), w.number(len(m.Units))))
 	if w.vietnamese() {
 		w.say("Kết luận như sau:")
 	}

@@ -1,7 +1,6 @@
 package paper
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -114,14 +113,7 @@ func (w *minutes) toldElsewhere(part meeting.Part) bool {
 	case meeting.NewHeads:
 		return w.m.Heads != nil
 	}
-	return slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
-		about := d.Text
-		if r := w.m.Round(d.Round); r != nil {
-			about = r.Subject
-		}
-		parts := procedure(about)
-		return len(parts) > 0 && parts[0] == part
-	})
+	return slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool { return w.m.Procedure(d) == part })
 }
 
 // inOrder sorts the items by when they began; one that never did stays behind the one before it on the agenda.
@@ -229,7 +221,7 @@ func (w *minutes) decidedIn(item meeting.ID) []happening {
 	}
 	all = append(all, w.listChanges(item)...)
 	for _, r := range w.m.Rounds {
-		if r.Amends == "" && w.votedUnder(r) == item && !w.concluded(r) { // an amendment is told with its motion
+		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.concluded(r) { // an amendment is told with its motion
 			all = append(all, happening{r.Opened, func() { w.round(r) }})
 		}
 	}
@@ -237,7 +229,7 @@ func (w *minutes) decidedIn(item meeting.ID) []happening {
 		return all
 	}
 	for _, d := range w.m.Decisions {
-		if d.Round == "" && w.toldUnder(d) == item {
+		if d.Round == "" && w.m.DecidedUnder(d) == item {
 			all = append(all, happening{d.At, func() { w.decided(d) }})
 		}
 	}
@@ -255,54 +247,10 @@ func (w *minutes) decidedIn(item meeting.ID) []happening {
 // that an English meeting agreed on stays where it was.
 func (w *minutes) directedUnder(d *meeting.Directive) meeting.ID {
 	if w.vietnamese() {
-		return w.belongs(d.Item, meeting.Directing)
+		return w.m.Belongs(d.Item, meeting.Directing)
 	}
 	return d.Item
 }
 
 // ToldUnder is the item under which the minutes tell a decision, which need not be the one that it was recorded in.
-func ToldUnder(m *meeting.Meeting, d *meeting.Decision) meeting.ID { return writerOf(m).toldUnder(d) }
-
-// toldUnder is the item under which a decision is told, or the announcement of next year's heads.
-func (w *minutes) toldUnder(d *meeting.Decision) meeting.ID {
-	if r := w.m.Round(d.Round); r != nil {
-		return w.votedUnder(r)
-	}
-	if d.Heads {
-		return w.belongs(d.Item, meeting.NewHeads)
-	}
-	return w.belongs(d.Item, procedure(d.Text)...)
-}
-
-// votedUnder is the item under which a vote is told: that of a motion may be about another one.
-func (w *minutes) votedUnder(r *meeting.Round) meeting.ID {
-	if r.Title != "" {
-		return r.Item
-	}
-	return w.belongs(r.Item, procedure(r.Subject)...)
-}
-
-// belongs is the item under which something is told that is about one of these parts: the one it was recorded in, where that is
-// too; else the first that was begun of the likeliest part on the agenda, however late it was; else the one it was recorded in all the same.
-func (w *minutes) belongs(recorded meeting.ID, parts ...meeting.Part) meeting.ID {
-	if it := w.m.Item(recorded); it != nil && slices.Contains(parts, it.Part) {
-		return recorded
-	}
-	for _, part := range parts {
-		if slices.ContainsFunc(w.m.Items, func(it *meeting.Item) bool { return it.Part == part }) {
-			return cmp.Or(w.place(part), recorded)
-		}
-	}
-	return recorded
-}
-
-// place is the first item of that part that was begun: where the minutes tell what belongs to no moment. It is empty
-// where there is none.
-func (w *minutes) place(part meeting.Part) meeting.ID {
-	for _, it := range inOrder(w.m.Items) {
-		if it.Part == part && len(it.Spans) > 0 {
-			return it.ID
-		}
-	}
-	return ""
-}
+func ToldUnder(m *meeting.Meeting, d *meeting.Decision) meeting.ID { return m.DecidedUnder(d) }

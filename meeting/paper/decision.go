@@ -33,7 +33,7 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 	case d.Whole && d.Struck == "":
 		return w.about(r) + w.outright(w.m.Title(r.Title))
 	case d.Settles:
-		return w.about(r) + w.settlement(r, settlementOf(m, d, r))
+		return w.about(r) + w.settlement(r, *d.Settlement)
 	case len(v.Elected) == 0:
 		return w.about(r) + upperFirst(w.nobody(r)) + w.openSeats(r)
 	}
@@ -45,10 +45,7 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 func (w *minutes) outright(t *meeting.Title) string {
 	declared := w.m.DeclaredOn(t)
 	last := declared[len(declared)-1]
-	var names []string
-	for _, c := range w.m.Winners(t) {
-		names = append(names, c.Name)
-	}
+	names := meeting.Names(w.m.Winners(t))
 	said := upperFirst(w.nobody(last))
 	if len(names) > 0 {
 		said = w.elected(last, names)

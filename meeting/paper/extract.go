@@ -12,7 +12,7 @@ import (
 func Extracts(m *meeting.Meeting) []Document {
 	var out []Document
 	for _, d := range m.Decisions {
-		if d.Number > 0 && d.Struck == "" && !procedural(m, d) {
+		if d.Number > 0 && d.Struck == "" && !m.Procedural(d) {
 			out = append(out, extract(m, d))
 		}
 	}

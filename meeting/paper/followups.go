@@ -89,7 +89,7 @@ func stateOf(d *meeting.Directive) lang.Text {
 // followedUp tells, under the item that went through them, what earlier meetings left to do, who had to do it, and
 // whether it is done: one meeting after the other.
 func (w *minutes) followedUp(item meeting.ID) {
-	if item == "" || w.place(meeting.FollowUp) != item {
+	if item == "" || w.m.ItemAbout(meeting.FollowUp) != item {
 		return
 	}
 	var origins []string
@@ -121,7 +121,7 @@ func (w *minutes) followedUp(item meeting.ID) {
 // commitments are what this meeting pledges that somebody must keep by some day, under the item about the pledge. Until
 // that has begun they are told nowhere, unless units sign without one.
 func (w *minutes) commitments(item meeting.ID) {
-	if w.place(meeting.Pledging) != item || item == "" && w.m.Signed() == 0 {
+	if w.m.ItemAbout(meeting.Pledging) != item || item == "" && w.m.Signed() == 0 {
 		return
 	}
 	var lines []string

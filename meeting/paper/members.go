@@ -48,7 +48,7 @@ const mostListed = 50
 // present leads to those who came, with how many they are of how many.
 func (w *minutes) present() string {
 	if w.vietnamese() {
-		came := w.number(w.m.Present() + w.m.Counted(meeting.Left))
+		came := w.number(w.m.Came())
 		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // to be filled in by hand
 			came = gap
 		}

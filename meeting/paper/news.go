@@ -1,7 +1,6 @@
 package paper
 
 import (
-	"regexp"
 	"strings"
 
 	"thuky/meeting"
@@ -16,7 +15,7 @@ func News(m *meeting.Meeting) []Document {
 	}
 	w := writerOf(m)
 	day, title, cluster := w.day(held(m)), name.Clean(m.Info.Title), name.Clean(m.Info.Cluster)
-	came := w.number(m.Present() + m.Counted(meeting.Left))
+	came := w.number(m.Came())
 	if w.vietnamese() {
 		w.say("%s, tại %s, %s tổ chức %s.", upperFirst(day), orGap(m.Info.Place), cluster, title)
 	} else {
@@ -31,10 +30,7 @@ func News(m *meeting.Meeting) []Document {
 		w.say("%s", w.in(lang.Text{"Tới dự Hội nghị có %s.", "It was attended by %s."}, w.names(guests)))
 	}
 	for _, t := range m.Titles {
-		var names []string
-		for _, c := range m.Winners(t) {
-			names = append(names, c.Name)
-		}
+		names := meeting.Names(m.Winners(t))
 		if r := m.LastRound(t); len(names) > 0 {
 			said := w.elected(r, names)
 			if w.vietnamese() {
@@ -44,7 +40,7 @@ func News(m *meeting.Meeting) []Document {
 		}
 	}
 	for _, d := range m.Decisions {
-		if r := m.Round(d.Round); d.Struck == "" && !procedural(m, d) && (r == nil || r.Title == "" && r.Carried()) {
+		if r := m.Round(d.Round); d.Struck == "" && !m.Procedural(d) && (r == nil || r.Title == "" && r.Carried()) {
 			w.note(strings.Replace(DecisionText(m, d), "RESOLVED: That ", "The meeting resolved that ", 1))
 		}
 	}
@@ -53,19 +49,6 @@ func News(m *meeting.Meeting) []Document {
 	d.Name = w.in(lang.Text{"Tin ngắn", "News item"})
 	return []Document{d}
 }
-
-// procedural reports whether a decision is only about how the meeting ran: its agenda, scores, tellers and minutes.
-func procedural(m *meeting.Meeting, d *meeting.Decision) bool {
-	said := d.Text
-	if r := m.Round(d.Round); r != nil {
-		said = r.Subject
-	}
-	return len(procedure(said)) > 0 || adopted.MatchString(said)
-}
-
-// adopted is how a meeting agrees on its own agenda and scores.
-var adopted = regexp.MustCompile(`^(?i:(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:chương trình|nghị trình|bảng điểm)\b|` +
-	`(?:that )?the (?:agenda|scores) be\b)`)
 
 // attended is how many came.
 var attended = lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}

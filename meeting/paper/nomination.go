@@ -12,7 +12,7 @@ import (
 // nominatedIn is the item under which the nominations for a title are told: the one about them or, where the list was closed
 // before that had begun, the one that ran then. It is empty where none was about nominations.
 func (w *minutes) nominatedIn(t *meeting.Title) meeting.ID {
-	place := w.place(meeting.Nomination)
+	place := w.m.ItemAbout(meeting.Nomination)
 	if place != "" && t.ClosedIn != "" {
 		return t.ClosedIn
 	}
@@ -33,7 +33,7 @@ func (w *minutes) nominations(item meeting.ID) {
 			w.nominees(t)
 		}
 	}
-	if item != "" && w.place(meeting.Nomination) == item {
+	if item != "" && w.m.ItemAbout(meeting.Nomination) == item {
 		w.registeredInAll()
 	}
 }
@@ -84,7 +84,8 @@ func (w *minutes) nominees(t *meeting.Title) {
 
 // unfilled names, under the item of the elections or without one, the offices on which a meeting that is over has not voted.
 func (w *minutes) unfilled(item meeting.ID) {
-	if w.m.Phase() != meeting.Ended || w.m.Heads != nil || item != w.place(meeting.Balloting) { // heads that were announced are not elected
+	announced := w.m.Heads != nil // then they are not elected
+	if w.m.Phase() != meeting.Ended || announced || item != w.m.ItemAbout(meeting.Balloting) {
 		return
 	}
 	var offices []string

@@ -9,7 +9,7 @@ import (
 
 // pledge says who signed the pledge for the coming year and who has not, under the item that is about it.
 func (w *minutes) pledge(item meeting.ID) {
-	if w.m.Signed() == 0 || w.place(meeting.Pledging) != item {
+	if w.m.Signed() == 0 || w.m.ItemAbout(meeting.Pledging) != item {
 		return
 	}
 	var signed, missing []string

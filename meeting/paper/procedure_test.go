@@ -52,24 +52,3 @@ func TestTheTellersAreNamedOnceUnderTheirItem(t *testing.T) {
 		t.Error(under)
 	}
 }
-
-func TestWhatADecisionOnProcedureIs(t *testing.T) {
-	for text, want := range map[string]meeting.Part{
-		"Thông qua biên bản Hội nghị": meeting.Closing, "Nhất trí thông qua dự thảo biên bản.": meeting.Closing,
-		"Thông qua biên bản cuộc họp trước": meeting.LastTime, "Thông qua biên bản ngày 05/11/2026": meeting.LastTime,
-		"That the minutes of the last meeting be approved": meeting.LastTime, "The minutes of 5 May 2026 were accepted": meeting.LastTime,
-		"Thông qua danh sách Tổ kiểm phiếu gồm bà Lê A": meeting.Tellers, "Cử bà Lê A làm Tổ trưởng Tổ kiểm phiếu": meeting.Tellers,
-		"Bầu 03 thành viên Ban kiểm phiếu": meeting.Tellers, "That Ann Lee and Bob Ray be appointed as tellers": meeting.Tellers,
-		"Thông qua biên bản kiểm phiếu": "", "Thông qua báo cáo của Tổ kiểm phiếu": "", "Gửi biên bản Hội nghị cho các đơn vị": "",
-		"Thông qua biên bản ghi nhớ": "", "That the minutes of the Finance Committee be accepted": "", "That the minutes be sent to all members": "",
-		"That the tellers be thanked": "", "Thông qua thể lệ giải cờ": "",
-	} {
-		got := meeting.Part("")
-		if parts := procedure(text); len(parts) > 0 {
-			got = parts[0]
-		}
-		if got != want {
-			t.Errorf("%s: %q", text, got)
-		}
-	}
-}

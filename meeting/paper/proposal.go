@@ -74,7 +74,7 @@ func proposalSymbol(info meeting.Info) string {
 func (w *minutes) proposes(titles []*meeting.Title) {
 	info := w.m.Info
 	how := "proposal.held-planned"
-	came := w.m.Present() + w.m.Counted(meeting.Left)
+	came := w.m.Came()
 	if came > 0 {
 		how = "proposal.held"
 	}
@@ -82,12 +82,8 @@ func (w *minutes) proposes(titles []*meeting.Title) {
 		"số", w.number(came), "tổng số", w.number(len(w.m.Units)))
 	w.tell("proposal.grounds", "số biên bản", w.numberOf(info.Number, info.Symbol), "cụm", clause(info.Cluster))
 	for i, t := range titles {
-		all := winners(w.m, t)
-		names := make([]string, len(all))
-		for i, x := range all {
-			names[i] = x.candidate.Name
-		}
-		w.say("%d. %s", i+1, w.phrase("proposal.title", "danh hiệu", t.OnPaper(), "số", w.number(len(all)), "loại", w.kindOfTitle(t)))
+		names := meeting.Names(w.m.Winners(t))
+		w.say("%d. %s", i+1, w.phrase("proposal.title", "danh hiệu", t.OnPaper(), "số", w.number(len(names)), "loại", w.kindOfTitle(t)))
 		w.dashes(names)
 	}
 	w.forwarded()

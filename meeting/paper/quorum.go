@@ -38,19 +38,18 @@ func (w *minutes) quorate() {
 	if w.m.Phase() == meeting.Planned {
 		return
 	}
-	counts, needed := w.presence(), w.m.Quorum().Needed
-	enough := func(c count) bool { return c.present >= needed && c.present > 0 }
+	counts, q := w.presence(), w.m.Quorum()
 	var said []string
 	switch {
-	case w.place(meeting.RollCall) != "":
-	case !enough(counts[0]):
+	case w.m.ItemAbout(meeting.RollCall) != "":
+	case !q.MetBy(counts[0].present):
 		said = append(said, "There was no quorum.")
 	case w.American():
 		said = append(said, "A quorum was present.")
 	}
 	for i, c := range counts[1:] {
-		switch now := enough(c); {
-		case now == enough(counts[i]):
+		switch now := q.MetBy(c.present); {
+		case now == q.MetBy(counts[i].present):
 		case now:
 			said = append(said, "A quorum was present from "+w.clock(c.at)+".")
 		default:
@@ -62,11 +61,11 @@ func (w *minutes) quorate() {
 
 // rollCall gives the result of the roll call under its item.
 func (w *minutes) rollCall(item meeting.ID) {
-	if item == "" || w.short() || w.place(meeting.RollCall) != item || w.m.Item(item).Spans[0].To.IsZero() {
+	if item == "" || w.short() || w.m.ItemAbout(meeting.RollCall) != item || w.m.Item(item).Spans[0].To.IsZero() {
 		return
 	}
 	enough, q, present := "minutes.not-enough", w.m.Quorum(), w.presence()[0].present
-	if present >= q.Needed && present > 0 {
+	if q.MetBy(present) {
 		enough = "minutes.enough"
 	}
 	w.tell(enough, "số", w.number(present), "tổng số", w.number(q.Members))

@@ -44,7 +44,7 @@ func (w *minutes) stood(r *meeting.Round) {
 	if t == nil || w.firstRound(t) != r {
 		return
 	}
-	held := w.place(meeting.Nomination) != ""
+	held := w.m.ItemAbout(meeting.Nomination) != ""
 	if !held {
 		w.registered(t)
 	}

@@ -96,7 +96,7 @@ func (w *minutes) mostPoints() string {
 // ranked tells the totals from high to low, under the item at which they were approved.
 func (w *minutes) ranked(item meeting.ID) {
 	ranking := w.m.Ranking()
-	if item == "" || w.place(meeting.Scores) != item || len(ranking) == 0 {
+	if item == "" || w.m.ItemAbout(meeting.Scores) != item || len(ranking) == 0 {
 		return
 	}
 	w.tell("minutes.scored", "số", w.number(len(ranking)))

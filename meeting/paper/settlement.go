@@ -9,7 +9,7 @@ import (
 // openSeats says which seats nobody has: for a tie, or since too few passed.
 func (w *minutes) openSeats(r *meeting.Round) string {
 	v := r.Verdict
-	switch unfilled := v.Unfilled(r.Rule.Quota); {
+	switch unfilled := r.Vacant(); {
 	case v.Status == tally.Tied:
 		return w.tied(r, v.Tied)
 	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // nobody else stood
@@ -32,7 +32,7 @@ func (w *minutes) tied(r *meeting.Round, names []string) string {
 	}
 	return " " + w.phrase("votes.tied", "số", w.number(len(names)), "loại", w.kind(r), "bằng phiếu", level(r.Method),
 		"số phiếu", w.in(lang.Same("%s %s"), w.number(votes), voices(r.Method)),
-		"số chỗ", w.seats(r, r.Verdict.Unfilled(r.Rule.Quota)), "tên", w.names(names))
+		"số chỗ", w.seats(r, r.Vacant()), "tên", w.names(names))
 }
 
 // deadlocked are more candidates than there are open seats who lead with as many votes as each other, though none has enough. In
@@ -74,7 +74,7 @@ func (w *minutes) settlement(r *meeting.Round, s meeting.Settlement) string {
 	if w.elective(r) {
 		purpose = w.title(r)
 	}
-	seats, chosen, why := w.seats(r, r.Verdict.Unfilled(r.Rule.Quota)), w.elects(r, len(s.Names)), reason(s.Reason)
+	seats, chosen, why := w.seats(r, r.Vacant()), w.elects(r, len(s.Names)), reason(s.Reason)
 	kind, tied, names := w.kind(r), w.in(level(r.Method)), w.names(s.Names)
 	said := ""
 	switch s.Way {
@@ -104,27 +104,4 @@ var chosenBy = map[meeting.Way]lang.Text{
 	meeting.ChairWay:    {"theo kết luận của chủ tọa", "decided by the Chair"},
 	meeting.HeadsWay:    {"người đứng đầu và cấp phó quyết định", "decided by the head and deputies"},
 	meeting.ChairVote:   {"theo phiếu của chủ tọa", "by the Chair's vote"},
-}
-
-// settlementOf is what a decision settled. Where its round was voided only the record still knows it.
-func settlementOf(m *meeting.Meeting, d *meeting.Decision, r *meeting.Round) meeting.Settlement {
-	if r.Settlement != nil {
-		return *r.Settlement
-	}
-	var s meeting.Settlement
-	for _, step := range m.Actions() {
-		b, ok := step.Body.(meeting.RoundSettled)
-		if !ok || b.ID != d.ID {
-			continue
-		}
-		s = meeting.Settlement{Way: b.Way, Reason: b.Reason, Witnesses: b.Witnesses}
-		for _, id := range b.Chosen {
-			for _, c := range r.Candidates {
-				if c.ID == id {
-					s.Names = append(s.Names, c.Name)
-				}
-			}
-		}
-	}
-	return s
 }

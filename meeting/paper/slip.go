@@ -50,12 +50,7 @@ func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
 	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
 	switch {
 	case coming:
-		rule := t.Rule.Rule
-		if rule.Marks == rule.Quota { // a paper may bear as many marks as there are seats, unless the rule says otherwise
-			rule.Marks = next.Seats
-		}
-		rule.Quota = next.Seats
-		return slip{m, t, next.Candidates, rule, len(m.RoundsOn(t)) + 1, true}, t.Rule.Method.Secret()
+		return slip{m, t, next.Candidates, t.Rule.WithQuota(next.Seats), len(m.RoundsOn(t)) + 1, true}, t.Rule.Method.Secret()
 	case last != nil:
 		return slip{m, t, last.Candidates, last.Rule, last.Number, true}, last.Method.Secret()
 	}
@@ -124,14 +119,10 @@ func (s slip) rows(empty int) [][]string { return numbered(s.lines(), empty) }
 // lines are the names or, where none are known, as many empty lines as names may be needed.
 func (s slip) lines() []string {
 	const unknown = 8 // as many as clusters commonly nominate
-	names := make([]string, len(s.names))
-	for i, c := range s.names {
-		names[i] = c.Name
-	}
 	if s.blank() {
-		names = make([]string, max(s.rule.Quota, min(unknown, max(1, len(s.m.Units)))))
+		return make([]string, max(s.rule.Quota, min(unknown, max(1, len(s.m.Units)))))
 	}
-	return names
+	return meeting.Names(s.names)
 }
 
 // numbered makes rows of these names with their numbers and so many empty cells.

@@ -32,18 +32,19 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 	var out []Proposed
 	for _, t := range awards(m) {
 		rank, last, round := 0, -1, (*meeting.Round)(nil)
-		for i, x := range winners(m, t) {
-			n, rule := x.result(), x.round.Rule
-			if n.Agree != last || x.settled || x.round != round {
-				rank, last, round = i+1, n.Agree, x.round
+		for i, x := range m.Wins(t) {
+			n, rule := x.Result, x.Round.Rule
+			if n.Agree != last || x.Settled || x.Round != round {
+				rank, last, round = i+1, n.Agree, x.Round
 			}
 			remark := w.wonBy(x)
-			if x.round.Method == meeting.Consensus {
+			if x.Round.Method == meeting.Consensus {
 				remark = w.votes(x)
 			}
 			out = append(out, Proposed{
-				id, m.Info.Year, name.Clean(m.Info.Cluster), name.Clean(t.OnPaper()), x.candidate.Name, rank, n.Agree, n.Base,
-				portion(w, rule.Threshold, rule.Strict, basesOf(x.round.Method)[rule.Base], strconv.Itoa), remark, m.Head().Hash.Fingerprint(),
+				id, m.Info.Year, name.Clean(m.Info.Cluster), name.Clean(t.OnPaper()), x.Name, rank, n.Agree, n.Base,
+				portion(w, rule.Threshold, rule.Strict, basesOf(x.Round.Method)[rule.Base], strconv.Itoa), remark,
+				m.Head().Hash.Fingerprint(),
 			})
 		}
 	}

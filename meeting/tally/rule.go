@@ -64,6 +64,16 @@ func Default(base Base) Rule {
 	return Rule{Base: base, Threshold: Fraction{1, 2}, Strict: true, Blank: BlankValid, Both: BothPaper}
 }
 
+// WithQuota is the rule for another number of seats. A paper may bear as many marks as there are seats, unless the rule has set the
+// two numbers apart.
+func (r Rule) WithQuota(seats int) Rule {
+	if r.Marks == r.Quota {
+		r.Marks = seats
+	}
+	r.Quota = seats
+	return r
+}
+
 // Check returns a *RuleError for the first field that is outside what Rule allows.
 func (r Rule) Check() error {
 	switch {

@@ -156,7 +156,7 @@ func rows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) (out []Ro
 func (n narrator) result(r *meeting.Round, read int) Picture {
 	won, title := Winners(r), n.M.Title(r.Title)
 	p := Picture{State: "winners", Tone: Honour, About: Heading(n.Frame, r), Names: won}
-	switch open := r.Verdict.Unfilled(r.Rule.Quota); {
+	switch open := r.Vacant(); {
 	case r.Title == "":
 		return n.decided(r)
 	case read > 0 && read <= len(won):

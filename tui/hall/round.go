@@ -44,11 +44,7 @@ func Winners(r *meeting.Round) []string {
 	if r.Title == "" || r.State != meeting.Declared {
 		return nil
 	}
-	out := slices.Clone(r.Verdict.Elected)
-	if r.Settlement != nil {
-		out = append(out, r.Settlement.Names...)
-	}
-	return out
+	return r.Winners()
 }
 
 // Level reports whether a round has ended in a tie that nobody has settled.

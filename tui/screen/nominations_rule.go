@@ -15,10 +15,7 @@ import (
 
 // withQuota gives a rule another quota, and as many marks on a paper where the two were one number.
 func withQuota(r meeting.Rule, quota int) meeting.Rule {
-	if r.Marks == r.Quota {
-		r.Marks = quota
-	}
-	r.Quota = quota
+	r.Rule = r.WithQuota(quota)
 	return r
 }
 

@@ -177,7 +177,7 @@ func (b ItemRemoved) apply(m *Meeting, _ Event) {
 }
 
 // Kind is the body's name in the record.
-func (ItemInserted) Kind() string { return "item-inserted/1" }
+func (b ItemInserted) Kind() string { return withParts("item-inserted/1", b.NewItem) }
 
 func (b ItemInserted) check(m *Meeting, _ time.Time) error {
 	return first(whyNot(place(m.Items, b.Before)), m.fresh(b.ID), b.NewItem.check(), refuseIf(b.Planned && m.Phase() != Planned, ErrPlanFixed))
@@ -196,12 +196,12 @@ func (n NewItem) check() error {
 	return first(
 		notBlank(n.Name),
 		refuseIf(n.Minutes < 0 || n.Minutes > MaxMinutes, ErrRange, n.Minutes),
-		oneOf(n.Part, parts...),
+		oneOf(n.Part, Parts()...),
 	)
 }
 
 // Kind is the body's name in the record.
-func (ItemChanged) Kind() string { return "item-changed/1" }
+func (b ItemChanged) Kind() string { return withParts("item-changed/1", b.NewItem) }
 
 func (b ItemChanged) check(m *Meeting, _ time.Time) error {
 	it, err := require(m.Items, b.ID)

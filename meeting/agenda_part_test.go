@@ -1,8 +1,14 @@
 package meeting
 
 import (
+	"errors"
+	"os"
 	"slices"
+	"strings"
 	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/phrase"
 )
 
 // Every item of the templates is told by its name alone, and so is what others call it.
@@ -43,5 +49,49 @@ func TestWhatADecisionOnProcedureIs(t *testing.T) {
 		if got := new(Meeting).Procedure(&Decision{Text: text}); got != want {
 			t.Errorf("%s: %q", text, got)
 		}
+	}
+}
+
+// TestAPartIsWhole names what a new part still lacks. A test of data/templates asks for its line in the files of an office.
+func TestAPartIsWhole(t *testing.T) {
+	ranks := map[int]Part{}
+	page, _ := os.ReadFile("../data/export/README.md")
+	_, listed, _ := strings.Cut(string(page), "| `part` |")
+	listed, _, _ = strings.Cut(listed, "\n")
+	for _, word := range wordsOfSource(t, "agenda*.go")["meeting.Part"] {
+		p := Part(word)
+		if p.Name()[lang.Vietnamese] == "" || p.Name()[lang.English] == "" || !ID(p).valid() {
+			t.Errorf("%s needs a row in parts with its name in each language, and a word of small letters and dashes", p)
+		}
+		if phrase.Text("chair."+word) == (lang.Text{}) {
+			t.Errorf("%s needs the phrase chair.%s in phrase/cues.go", p, p)
+		}
+		if !strings.Contains(listed, " "+word) {
+			t.Errorf("%s is not among the parts in data/export/README.md", p)
+		}
+		for rank := range p.row().clues {
+			if other, taken := ranks[rank]; taken {
+				t.Errorf("clues of %s and of %s have the number %d", p, other, rank)
+			}
+			ranks[rank] = p
+		}
+	}
+}
+
+// TestAnAddedPartMakesAVersionOfItsOwn, which a program without it takes for that of a newer one.
+func TestAnAddedPartMakesAVersionOfItsOwn(t *testing.T) {
+	known := parts
+	defer func() { parts = known }()
+	parts = append(slices.Clip(known), partRow{part: "tea", added: true}, partRow{part: "song", added: true})
+	r, s := newRoom(t), setup()
+	s.Items = append(s.Items, NewItem{ID: "a", Name: "A", Part: "tea"}, NewItem{ID: "b", Name: "B", Part: "song"})
+	r.do(Created{s})
+	r.sound()
+	if kind := r.events[0].Kind; kind != "created/1/song/tea" || ListedKind(kind) != "created/1" {
+		t.Errorf("%s, listed as %s", kind, ListedKind(kind))
+	}
+	parts = known
+	if _, err := Fold(r.events); !errors.Is(err, ErrUnknownKind) {
+		t.Error(err)
 	}
 }

@@ -14,7 +14,7 @@ type AgendaPlanned struct {
 var _ = register[AgendaPlanned]()
 
 // Kind is the body's name in the record.
-func (AgendaPlanned) Kind() string { return "agenda-planned/1" }
+func (b AgendaPlanned) Kind() string { return withParts("agenda-planned/1", b.Items...) }
 
 func (b AgendaPlanned) check(m *Meeting, _ time.Time) error {
 	if m.Phase() != Planned {

@@ -27,7 +27,8 @@ func TestAFoldStopsBeforeWhatCannotBe(t *testing.T) {
 }
 
 // TestAStandardAgendaCanBeSetUp: its items are in form, each with an identity, and of every part but other, and but the
-// minutes of an earlier meeting and what it left to follow up, which the first of them does not have.
+// minutes of an earlier meeting and what it left to follow up, which the first of them does not have. An
+// added part need not be there.
 func TestAStandardAgendaCanBeSetUp(t *testing.T) {
 	r := newRoom(t)
 	s := setup()
@@ -37,7 +38,7 @@ func TestAStandardAgendaCanBeSetUp(t *testing.T) {
 		t.Errorf("%q", r.m.Items[3].Name)
 	}
 	for _, p := range Parts() {
-		if p != Other && p != FollowUp && p != LastTime && !slices.ContainsFunc(r.m.Items, func(it *Item) bool { return it.Part == p }) {
+		if p != Other && p != FollowUp && p != LastTime && !p.row().added && !r.m.onAgenda(p) {
 			t.Errorf("no item for %s", p)
 		}
 	}

@@ -227,3 +227,8 @@ func (m *Meeting) AboveCeiling(t *Title, pending int) (winners, of int, above bo
 	winners = len(m.Winners(t)) + pending
 	return winners, of, int64(winners)*t.Ceiling.Share.Den > t.Ceiling.Share.Num*int64(of)
 }
+
+// Awards reports whether the meeting may propose somebody for an award, and not only elect to offices.
+func (m *Meeting) Awards() bool {
+	return !m.Info.Form.Persons || slices.ContainsFunc(m.Titles, func(t *Title) bool { return t.Office == Award })
+}

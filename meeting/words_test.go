@@ -32,7 +32,8 @@ func TestNoVersionTakesANewWord(t *testing.T) {
 		if *update && !versions[version(field)] {
 			listed[field] = words
 		} else if listed[field] != words {
-			t.Errorf("%s takes %s\nlisted are %s\nGive a new word the next version; never take one away.", field, words, listed[field])
+			t.Errorf("%s takes %s\nlisted are %s\nGive a new word the next version, a new part `added: true`; never take one away.",
+				field, words, listed[field])
 		}
 	}
 	if *update {

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -31,9 +32,9 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 	return ""
 }
 
-// cue is what is said as an item begins.
+// cue is what is said as an item begins: the phrase of its part, with whatever facts that names.
 func (w *minutes) cue(it *meeting.Item) string {
-	who, what := orGap(name.Clean(it.Who)), name.Clean(it.Name)
+	part, who, what := it.Part, orGap(name.Clean(it.Who)), name.Clean(it.Name)
 	if rest, several := strings.CutPrefix(who, "Các "); several {
 		who = "các " + rest
 	}
@@ -41,50 +42,25 @@ func (w *minutes) cue(it *meeting.Item) string {
 	if asks := w.m.Proposed(it); asks != "" {
 		motion = w.phrase("chair.motion", "nội dung", lowerFirst(asks))
 	}
+	present, all := "", ""
+	if q := w.m.Quorum(); q.Met {
+		present, all = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
+	}
+	tellers := w.tellers()
 	switch {
-	case motion != "" && (it.Part == meeting.Opening || it.Part == meeting.Other):
+	case motion != "" && (part == meeting.Opening || part == meeting.Other):
 		return motion
-	case it.Part == meeting.Other:
-		return w.phrase("chair.other", "nội dung", what)
+	case part == meeting.Tellers && len(tellers) == 1: // one is not put to the vote
+		part = meeting.Other
+	case part == meeting.Directing && (len(w.m.Guests) == 0 || strings.HasPrefix(name.Search(what), "ket luan")): // the chair speaks
+		part = meeting.Other
+	case part == meeting.Directing: // the first guest in protocol order
+		who = name.Clean(w.m.Guests[0].Person.Called())
 	}
-	switch it.Part {
-	case meeting.RollCall:
-		return w.phrase("chair.roll-call")
-	case meeting.Opening:
-		present, all := "", ""
-		if q := w.m.Quorum(); q.Met {
-			present, all = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
-		}
-		return w.phrase("chair.opening", "có mặt", present, "tổng số", all, "cụm", w.m.Info.Cluster)
-	case meeting.LastTime:
-		return w.phrase("chair.minutes")
-	case meeting.FollowUp:
-		return w.phrase("chair.follow-ups")
-	case meeting.Report:
-		return w.phrase("chair.report", "người", who, "nội dung", what)
-	case meeting.Discussion:
-		return w.phrase("chair.discussion")
-	case meeting.Scores:
-		return w.phrase("chair.scores")
-	case meeting.Nomination:
-		return w.phrase("chair.nomination")
-	case meeting.Tellers:
-		if all := w.tellers(); len(all) != 1 { // one is not put to the vote
-			return w.phrase("chair.tellers", "danh sách", orGap(list(all)))
-		}
-	case meeting.Balloting:
-		return w.phrase("chair.balloting")
-	case meeting.NewHeads:
-		return w.phrase("chair.heads", "người", who)
-	case meeting.Pledging:
-		return w.phrase("chair.pledging")
-	case meeting.Directing:
-		// The first guest in protocol order; without one, and where conclusions are drawn, it is the chair who speaks.
-		if len(w.m.Guests) > 0 && !strings.HasPrefix(name.Search(what), "ket luan") {
-			return w.phrase("chair.directing", "người", name.Clean(w.m.Guests[0].Person.Called()))
-		}
-	case meeting.Closing:
-		return strings.TrimSpace(motion + " " + w.phrase("chair.closing"))
+	said := w.phrase("chair."+string(cmp.Or(part, meeting.Other)), "nội dung", what, "người", who,
+		"có mặt", present, "tổng số", all, "cụm", w.m.Info.Cluster, "danh sách", orGap(list(tellers)))
+	if part == meeting.Closing {
+		return strings.TrimSpace(motion + " " + said)
 	}
-	return w.phrase("chair.other", "nội dung", what)
+	return said
 }

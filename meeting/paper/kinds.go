@@ -13,6 +13,9 @@ type Kind struct {
 	Build func(*meeting.Meeting) []Document
 	Lack  Lack
 	Asked bool // written only where it is asked for by its name
+
+	byHand    bool // see ByHand
+	handedOut bool // see Copies
 }
 
 // Lack is what a meeting has not where there is nothing of a kind of paper.
@@ -42,20 +45,20 @@ func Kinds() []Kind {
 		{Name: "minutes", Build: func(m *meeting.Meeting) []Document { return []Document{Minutes(m)} }},
 		{Name: "log", Build: Logs, Lack: NoPile},
 		{Name: "count", Build: Counts, Lack: NoBallot},
-		{Name: "ballot", Build: Ballots, Lack: NoTitle},
+		{Name: "ballot", Build: Ballots, Lack: NoTitle, byHand: true},
 		{Name: "proposal", Build: Proposal, Lack: NoProposed},
 		{Name: "list", Build: AwardList, Lack: NoProposed},
 		{Name: "pledge", Build: Pledge, Lack: NoPledge},
 		{Name: "follow-ups", Build: FollowUps, Lack: NoDirective},
-		{Name: "signin", Build: SignIn, Lack: NoUnits},
+		{Name: "signin", Build: SignIn, Lack: NoUnits, byHand: true},
 		{Name: "register", Build: Register, Lack: NoRegister},
 		{Name: "scores", Build: Scores, Lack: NoScores},
-		{Name: "programme", Build: Programme, Lack: NoItems},
+		{Name: "programme", Build: Programme, Lack: NoItems, handedOut: true},
 		{Name: "runsheet", Build: RunSheet, Lack: NoItems},
-		{Name: "tally", Build: TallySheets, Lack: NoTitle},
-		{Name: "blank-count", Build: BlankCounts, Lack: NoTitle},
+		{Name: "tally", Build: TallySheets, Lack: NoTitle, byHand: true},
+		{Name: "blank-count", Build: BlankCounts, Lack: NoTitle, byHand: true},
 		{Name: "draft", Build: Draft, Lack: NoDraft, Asked: true},
-		{Name: "invitation", Build: Invitation, Lack: NoItems, Asked: true},
+		{Name: "invitation", Build: Invitation, Lack: NoItems, Asked: true, handedOut: true},
 		{Name: "name-plates", Build: NamePlates, Lack: NoUnits, Asked: true},
 		{Name: "conclusions", Build: Conclusions, Lack: NoDecision, Asked: true},
 		{Name: "extract", Build: Extracts, Lack: NoDecision, Asked: true},
@@ -66,5 +69,14 @@ func Kinds() []Kind {
 // ByHand reports whether a kind of paper is one to be filled in by hand while the meeting lasts: once it is over, an empty
 // one is of no use.
 func ByHand(kind string) bool {
-	return slices.Contains([]string{"ballot", "signin", "tally", "blank-count"}, kind)
+	return slices.ContainsFunc(Kinds(), func(k Kind) bool { return k.Name == kind && k.byHand })
+}
+
+// Copies is how many of a kind of paper are printed: of what is handed out one for everybody invited. Ballot papers are in their file as
+// often as they are needed.
+func Copies(m *meeting.Meeting, kind string) int {
+	if slices.ContainsFunc(Kinds(), func(k Kind) bool { return k.Name == kind && k.handedOut }) {
+		return max(1, len(m.Units)+len(m.Guests))
+	}
+	return 1
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/phrase"
@@ -30,18 +31,25 @@ func TestEveryPhraseIsSaidWithItsFacts(t *testing.T) {
 				return true
 			}
 			f, ok := call.Fun.(*ast.SelectorExpr)
-			text := texts[literal(call.Args[0])]
-			if !ok || text == "" || (f.Sel.Name != "phrase" && f.Sel.Name != "tell" && f.Sel.Name != "Say") {
+			if !ok || (f.Sel.Name != "phrase" && f.Sel.Name != "tell" && f.Sel.Name != "Say") {
 				return true
+			}
+			keys := []string{literal(call.Args[0])}
+			if sum, ok := call.Args[0].(*ast.BinaryExpr); ok { // the phrase of a part
+				for _, part := range meeting.Parts() {
+					keys = append(keys, literal(sum.X)+string(part))
+				}
 			}
 			given := map[string]bool{}
 			for i := 1; i < len(call.Args); i += 2 {
 				given[name.Search(literal(call.Args[i]))] = true
 			}
-			for _, piece := range strings.Split(text, "{")[1:] {
-				what, _, _ := strings.Cut(piece, "}")
-				if !given[name.Search(what)] {
-					t.Errorf("%s is said without {%s}", literal(call.Args[0]), what)
+			for _, key := range keys {
+				used[key] = true
+				for _, piece := range strings.Split(texts[key], "{")[1:] {
+					if what, _, _ := strings.Cut(piece, "}"); !given[name.Search(what)] {
+						t.Errorf("%s is said without {%s}", key, what)
+					}
 				}
 			}
 			return true

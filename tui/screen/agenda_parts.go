@@ -9,8 +9,7 @@ import (
 // parts are those that an item of such a meeting may be about; now is what it is about already.
 func (c *Context) parts(now meeting.Part) []meeting.Part {
 	return slices.DeleteFunc(meeting.Parts(), func(p meeting.Part) bool {
-		seldom := p == meeting.Scores || p == meeting.Pledging || p == meeting.NewHeads
-		return seldom && p != now && !c.M.About(p)
+		return p.Rare() && p != now && !c.M.About(p)
 	})
 }
 

@@ -116,7 +116,7 @@ func StepGroups() []lang.Text {
 // StepGroup is the group that a kind of event belongs to, by its place in StepGroups; -1 for one unknown.
 func StepGroup(kind string) int {
 	for i, g := range stepGroups {
-		if _, ok := g.steps[kind]; ok {
+		if _, ok := g.steps[meeting.ListedKind(kind)]; ok {
 			return i
 		}
 	}
@@ -125,7 +125,7 @@ func StepGroup(kind string) int {
 
 // Step names what a body records.
 func Step(l lang.Speaker, b meeting.Body) string {
-	kind := b.Kind()
+	kind := meeting.ListedKind(b.Kind())
 	if i := StepGroup(kind); i >= 0 {
 		return l.T(stepGroups[i].steps[kind])
 	}

@@ -114,11 +114,6 @@ func TestEveryKindOfEventHasAName(t *testing.T) {
 }
 
 func TestEverythingThatIsChosenHasAName(t *testing.T) {
-	for _, p := range meeting.Parts() {
-		if Parts[p] == (lang.Text{}) {
-			t.Errorf("the part %s has no name", p)
-		}
-	}
 	for _, m := range meeting.Methods() {
 		if Methods[m] == (lang.Text{}) {
 			t.Errorf("the method %s has no name", m)

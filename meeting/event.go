@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"thuky/meeting/lang"
 )
 
 // Hash is the SHA-256 that ties an event to the one before it.
@@ -40,9 +42,10 @@ const timeLayout = "2006-01-02T15:04:05.000Z"
 // Errors of a record, not of a decision: what is read is not what was written.
 var (
 	// ErrEventForm is returned for a line that is not an event in its one canonical form.
-	ErrEventForm = errors.New("meeting: not an event in canonical form")
+	ErrEventForm = fault("not an event in canonical form", lang.Text{"Bản ghi bị hỏng.", "The record is damaged."})
 	// ErrChain is returned for an event that does not follow from the one before it.
-	ErrChain = errors.New("meeting: event does not follow the one before it")
+	ErrChain = fault("event does not follow the one before it",
+		lang.Text{"Bản ghi không nối tiếp nhau.", "The record's chain is broken."})
 )
 
 // SecretarySeat is the seat of who keeps the record: unless another is named, it is there that things are entered.

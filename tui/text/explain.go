@@ -56,7 +56,8 @@ var (
 	ErrNotOne     = errors.New("no meeting is under the cursor")
 )
 
-// reasons says every refusal as a sentence; its verbs take the refusal's details in order.
+// reasons are the sentences of what is wrong with typed text, of the calculator's errors, and of those refusals of a meeting that name
+// the key which helps. The others have theirs: see meeting.Wording. Verbs take a refusal's details in order.
 var reasons = map[error]lang.Text{
 	ErrPaste: {
 		"Đoạn vừa dán quá dài cho ô một dòng này: chưa dán. Xóa ô trước nếu đúng là muốn thay.",
@@ -141,114 +142,27 @@ var reasons = map[error]lang.Text{
 	ErrSeats:      {"Đủ người rồi. Cho bớt một người ra trước.", "There are no more seats: send somebody away first."},
 	ErrRehearsal:  {"Đang diễn tập: về danh sách Hội nghị trước.", "This is a rehearsal: go back to the list of meetings first."},
 
-	meeting.ErrNotCreated: {"Hội nghị chưa được lập.", "The meeting has not been set up."},
-	meeting.ErrCreated:    {"Hội nghị đã được lập.", "The meeting has been set up."},
 	meeting.ErrNotRunning: {"Hội nghị chưa khai mạc (màn hình 1, Enter).", "The meeting has not begun (screen 1, Enter)."},
-	meeting.ErrNotHeld: {
-		"Hội nghị ấy chưa họp: chỉ lập cuộc họp kế tiếp từ một hội nghị đã họp.",
-		"That meeting has not been held: the next one is begun from one that has.",
+	meeting.ErrAdjourned: {
+		"Hội nghị đã bế mạc: việc này chỉ còn có thể đính chính (F6).",
+		"The meeting is closed: this can only be corrected (F6).",
 	},
-	meeting.ErrAdjourned: {"Hội nghị đã bế mạc: việc này chỉ còn có thể đính chính (F6).", "The meeting is closed: this can only be corrected (F6)."},
-	meeting.ErrNotAdjourned: {
-		"Hội nghị chưa bế mạc: sửa trực tiếp, chưa cần đính chính.",
-		"The meeting is not closed yet: change it without a correction.",
-	},
-	meeting.ErrTimeOrder: {
-		"Giờ này sớm hơn một việc phải có trước hoặc muộn hơn việc đến sau.",
-		"That time does not fit with what came before or after.",
-	},
-	meeting.ErrFuture:        {"Giờ này chưa đến.", "That time has not come yet."},
-	meeting.ErrNothingToUndo: {"Chưa có việc nào.", "Nothing has been done yet."},
-	meeting.ErrSeat:          {"Việc này của thư ký.", "That is for the secretary."},
-	meeting.ErrNothingHere:   {"Máy này chưa ghi việc nào.", "Nothing has been recorded on this computer yet."},
-	meeting.ErrFollowed:      {"Có việc ghi sau đó dựa vào việc này.", "What was recorded after it needs it."},
-	meeting.ErrNothingToRedo: {"Chưa hoàn tác việc nào.", "Nothing has been undone."},
 	meeting.ErrDeclaredFinal: {
 		"Kết quả đã công bố: chỉ có thể đính chính (F6) hoặc hủy, có lý do.",
 		"A declared result can only be corrected (F6) or voided, with a reason.",
 	},
-	meeting.ErrSeconder:          {"%v là người đề xuất: người tán thành phải là người khác.", "%v moved it: somebody else must second it."},
 	meeting.ErrNoDuty:            {"Kết quả bình xét không phải là việc để giao: thêm quyết định riêng bằng +.", "An award is no action: add a resolution of its own with +."},
-	meeting.ErrOfDecision:        {"Việc này theo lời văn của quyết định: sửa ở mục Quyết định.", "This says what its resolution says: edit it there."},
-	meeting.ErrUnknownKind:       {"Bản ghi này do phiên bản mới hơn tạo ra (%v).", "This record was made by a newer version (%v)."},
-	meeting.ErrBody:              {"Bản ghi không đúng dạng.", "The record is not in its form."},
-	meeting.ErrUnknown:           {"Không tìm thấy.", "It does not exist."},
-	meeting.ErrTaken:             {"Mã này đã dùng.", "That identity is in use."},
-	meeting.ErrEmpty:             {"Chưa nhập nội dung.", "Something must be entered."},
-	meeting.ErrText:              {"Nội dung quá dài hoặc có ký tự không in được.", "The text is too long or has characters that cannot be printed."},
-	meeting.ErrSameName:          {"Đã có trong danh sách: %v.", "Already in the list: %v."},
-	meeting.ErrRange:             {"Giá trị không hợp lệ: %v.", "Out of range: %v."},
-	meeting.ErrAmendment:         {"Biểu quyết đề nghị sửa đổi trước: %v.", "The amendment is voted on first: %v."},
-	meeting.ErrVotedOn:           {"Đã biểu quyết, không sửa đổi, rút, hoãn nữa: %v.", "Voted on, so no longer amended, withdrawn or put off: %v."},
-	meeting.ErrUncounted:         {"Có bao nhiêu không đồng ý? Kết quả còn tùy số ấy.", "How many were against? The result depends on it."},
-	meeting.ErrStruck:            {"Quyết định này không còn hiệu lực.", "The resolution no longer holds."},
 	meeting.ErrPlanFixed:         {"Đã khai mạc thì không xóa mục: phím - để bỏ qua.", "Once the meeting has begun no item is removed: - skips it."},
-	meeting.ErrReason:            {"Cần ghi lý do.", "A reason is needed."},
-	meeting.ErrNoChange:          {"Không có gì thay đổi.", "Nothing would change."},
-	meeting.ErrItemRunning:       {"Mục này đang diễn ra.", "The item is running."},
-	meeting.ErrItemIdle:          {"Mục này không đang diễn ra.", "The item is not running."},
-	meeting.ErrItemDone:          {"Mục này đã xong.", "The item is over."},
-	meeting.ErrSpeaking:          {"%v đang phát biểu: kết thúc phát biểu trước.", "%v has the floor: end that speech first."},
-	meeting.ErrNotSpeaking:       {"%v không đang phát biểu.", "%v is not speaking."},
-	meeting.ErrSpeechDone:        {"%v đã phát biểu xong hoặc đã thôi.", "%v has finished or withdrawn."},
-	meeting.ErrRoundsOpen:        {"Còn cuộc bỏ phiếu đang mở: công bố hoặc hủy trước.", "A vote is still open: declare or void it first."},
-	meeting.ErrUnitsFixed:        {"Danh sách đơn vị không đổi được sau khi khai mạc.", "The members are fixed once the meeting has begun."},
-	meeting.ErrUnitAway:          {"%v không có mặt.", "%v is not present."},
-	meeting.ErrStillNeeded:       {"Còn nội dung khác dựa vào đây: %v.", "Something else depends on it: %v."},
-	meeting.ErrStatusTwice:       {"%v: đã ghi tình trạng này rồi.", "%v: that is recorded already."},
-	meeting.ErrPoints:            {"“%v” không phải là số điểm như 97,5.", "“%v” is not a number of points such as 97.5."},
-	meeting.ErrScore:             {"Điểm của %v ở tiêu chí “%v” phải từ 0 đến %v.", "The score of %v under “%v” must be from 0 to %v."},
-	meeting.ErrScored:            {"Đã có điểm theo tiêu chí này: xóa điểm trước.", "There are scores under it: take them away first."},
 	meeting.ErrNominationsClosed: {"Danh sách đã chốt: mở lại trước (màn hình 4, Space).", "The list is closed: reopen it first (screen 4, Space)."},
 	meeting.ErrNominationsOpen:   {"Danh sách đề cử %v chưa chốt (màn hình 4, Space).", "The nominations for %v are still open (screen 4, Space)."},
-	meeting.ErrListFrozen:        {"Danh sách và thể lệ đã khóa vì đã mở bỏ phiếu.", "The list and the rule are frozen: voting has opened."},
-	meeting.ErrDrawn:             {"Ứng viên lấy từ kết quả của danh hiệu khác.", "The candidates are those elected by another ballot."},
-	meeting.ErrSourcePending:     {"Chờ kết quả %v.", "Waiting for the result of %v."},
-	meeting.ErrNoCandidates:      {"Chưa có ứng viên.", "There is no candidate."},
-	meeting.ErrNoSeats:           {"Đã đủ chỉ tiêu.", "No seat is left."},
-	meeting.ErrNoQuorum:          {"Chưa đủ số đơn vị để họp: cần %v trên %v, có %v.", "No quorum: %v of %v needed, %v present."},
 	meeting.ErrNoTellers:         {"Chưa có Tổ kiểm phiếu (màn hình 2, phần Điều hành).", "No tellers yet (screen 2, officers)."},
-	meeting.ErrRoundOpen:         {"Đang có cuộc bỏ phiếu mở cho danh hiệu này.", "A ballot on this is open already."},
-	meeting.ErrRoundClosed:       {"Cuộc bỏ phiếu này không còn mở.", "The ballot is not open."},
-	meeting.ErrWrongMethod:       {"Không dùng cho hình thức bỏ phiếu này.", "Not for this method of voting."},
-	meeting.ErrNoCount:           {"Chưa có phiếu hay số liệu nào.", "Nothing has been counted."},
-	meeting.ErrIssuedFirst:       {"Nhập số phiếu phát ra trước.", "Say first how many ballot papers were issued."},
-	meeting.ErrSettled:           {"Chỉ tiêu còn lại đã được xử lý.", "The open seats have been settled."},
-	meeting.ErrWay:               {"Thể lệ không có cách xử lý này.", "The rule does not know this way."},
-	meeting.ErrNoTie:             {"Không có trường hợp bằng phiếu.", "There is no tie."},
-	meeting.ErrOneBallot:         {"Mới bỏ phiếu một lần: bỏ phiếu lại trước đã.", "Only one ballot has been held: hold another first."},
-	meeting.ErrSeats:             {"Cần chọn %v, đã chọn %v.", "%v must be chosen, not %v."},
-	meeting.ErrChosenTwice:       {"%v được chọn hai lần.", "%v is chosen twice."},
-	meeting.ErrScoreOrder:        {"Điểm không quyết định như vậy: chọn %v, còn lại %v.", "The scores do not decide so: %v chosen, %v left out."},
-	meeting.ErrWitness:           {"Bốc thăm cần ghi người chứng kiến.", "A lot needs witnesses."},
-	meeting.ErrRecused:           {"%v không biểu quyết về chính đơn vị mình.", "%v does not vote on itself."},
-	meeting.ErrConsensusMany: {
-		"Có %v ứng viên cho %v chỉ tiêu: không thể hỏi nhất trí chung, hãy chọn hình thức khác.",
-		"%v candidate(s) for %v seat(s) cannot be agreed on as a whole: choose another method.",
-	},
-	meeting.ErrRecount:   {"Đang hoặc đã kiểm phiếu lần hai.", "A second count has begun."},
-	meeting.ErrNoRecount: {"Không có lần kiểm thứ hai đang diễn ra.", "No second count is under way."},
-	meeting.ErrDiffer: {
-		"Hai lần kiểm còn lệch %v phiếu: thống nhất từng phiếu trước.",
-		"The two counts differ in %v ballot paper(s): settle each first.",
-	},
 	tally.ErrSecretRecusal: {
 		"Phiếu kín không cho biết ai bỏ, nên không thể loại đơn vị khỏi việc bỏ phiếu cho chính mình.",
 		"A secret ballot paper cannot be traced to a member, so nobody can be kept from voting on themselves.",
 	},
-	meeting.ErrUnbalanced: {"Số phiếu không khớp: cần kết luận của chủ trì.", "The ballot papers do not balance: the chair must decide."},
-	meeting.ErrExtraPapers: {
-		"Thu về %v phiếu, nhiều hơn %v phiếu phát ra: đếm lại phiếu giấy, rồi sửa số phát ra hoặc phiếu nhập thừa.",
-		"%v ballot papers came back, more than the %v issued: count them again, then correct the number issued or the paper entered twice.",
-	},
-	meeting.ErrHasPaper:  {"%v đã có phiếu.", "%v has a ballot paper."},
-	meeting.ErrBallot:    {"Danh sách hoặc thể lệ không phải của danh hiệu này.", "Who stands, or the rule, is not that of the title."},
-	meeting.ErrVerdict:   {"Kết quả không khớp với số phiếu.", "The result is not what the ballot papers give."},
-	tally.ErrNames:       {"Có hai tên trùng nhau.", "Two names are the same."},
-	tally.ErrRule:        {"Thể lệ chưa đúng: kiểm tra tỷ lệ, chỉ tiêu.", "The rule is not possible: check threshold and quota."},
-	tally.ErrTotals:      {"Số liệu không khớp.", "The totals do not add up."},
-	meeting.ErrEventForm: {"Bản ghi bị hỏng.", "The record is damaged."},
-	meeting.ErrChain:     {"Bản ghi không nối tiếp nhau.", "The record's chain is broken."},
+	tally.ErrNames:  {"Có hai tên trùng nhau.", "Two names are the same."},
+	tally.ErrRule:   {"Thể lệ chưa đúng: kiểm tra tỷ lệ, chỉ tiêu.", "The rule is not possible: check threshold and quota."},
+	tally.ErrTotals: {"Số liệu không khớp.", "The totals do not add up."},
 }
 
 // sums says which relation of totals does not hold.
@@ -278,12 +192,16 @@ func Explain(l lang.Speaker, err error) string {
 		}
 		return l.T(lang.Text{"Số liệu không khớp: ", "The totals do not add up: "}) + s + "."
 	}
-	for why, word := range reasons {
+	word, worded := meeting.Wording(err)
+	for why, own := range reasons {
 		if errors.Is(err, why) {
-			return l.T(word, details(l.Speaks(), err, strings.Count(word[l.Speaks()], "%v"))...)
+			word, worded = own, true
 		}
 	}
-	return err.Error()
+	if !worded {
+		return err.Error()
+	}
+	return l.T(word, details(l.Speaks(), err, strings.Count(word[l.Speaks()], "%v"))...)
 }
 
 // ExplainAll says each of several errors that were joined, a line each.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -13,25 +14,21 @@ import (
 	"thuky/meeting/tally"
 )
 
-// sentinels are the exported errors of a package, by their names.
-func sentinels(t *testing.T, dir string) []string {
+// sentinels are the exported errors of a package that have no sentence of their own, by their names, and the sentences of the others.
+func sentinels(t *testing.T, dir string) (bare []string, own []lang.Text) {
 	t.Helper()
-	var out []string
 	for _, file := range parse(t, dir) {
-		for _, decl := range file.Decls {
-			gen, ok := decl.(*ast.GenDecl)
-			if !ok {
-				continue
-			}
-			for _, spec := range gen.Specs {
-				value, ok := spec.(*ast.ValueSpec)
-				if ok && strings.HasPrefix(value.Names[0].Name, "Err") {
-					out = append(out, value.Names[0].Name)
+		ast.Inspect(file, func(n ast.Node) bool {
+			if value, ok := n.(*ast.ValueSpec); ok && strings.HasPrefix(value.Names[0].Name, "Err") {
+				said := wordsIn(value)
+				if own = append(own, said...); len(said) == 0 {
+					bare = append(bare, value.Names[0].Name)
 				}
 			}
-		}
+			return true
+		})
 	}
-	return out
+	return bare, own
 }
 
 // explained are the errors that have a sentence, as "package.Name", read from the source of the table.
@@ -61,7 +58,7 @@ func explained(t *testing.T) []string {
 func TestEveryReasonHasASentence(t *testing.T) {
 	said := explained(t)
 	for pkg, dir := range map[string]string{"meeting": "../../meeting", "text": "."} {
-		names := sentinels(t, dir)
+		names, _ := sentinels(t, dir)
 		if len(names) < 6 {
 			t.Fatalf("only %v were found in %s", names, dir)
 		}
@@ -74,6 +71,11 @@ func TestEveryReasonHasASentence(t *testing.T) {
 }
 
 func TestASentenceIsWholeWhateverItIsTold(t *testing.T) {
+	defer func(kept map[error]lang.Text) { reasons = kept }(maps.Clone(reasons))
+	_, own := sentinels(t, "../../meeting")
+	for _, w := range own { // no list has these errors, but the source has their sentences
+		reasons[errors.New(w[lang.English])] = w
+	}
 	for why, w := range reasons {
 		for n := range 5 {
 			details := []any{"Thanh tra Bộ", 3, 12, nil}[:min(n, 4)]

@@ -44,24 +44,30 @@ func parse(t *testing.T, dir string) []*ast.File {
 	return files
 }
 
-// words are all the words of this package as they stand in its source, also those in maps and in functions.
+// words are all the words of this package as they stand in its source, also those in maps and in functions, and those of
+// the meeting's refusals.
 func words(t *testing.T) []lang.Text {
 	t.Helper()
-	var out []lang.Text
+	_, out := sentinels(t, "../../meeting")
 	for _, file := range parse(t, ".") {
-		ast.Inspect(file, func(n ast.Node) bool {
-			lit, ok := n.(*ast.CompositeLit)
-			if !ok || len(lit.Elts) != 2 {
-				return true
-			}
-			vi, ok1 := literal(lit.Elts[0])
-			en, ok2 := literal(lit.Elts[1])
-			if name, named := lit.Type.(*ast.SelectorExpr); ok1 && ok2 && (lit.Type == nil || named && name.Sel.Name == "Text") {
-				out = append(out, lang.Text{vi, en})
-			}
-			return true
-		})
+		out = append(out, wordsIn(file)...)
 	}
+	return out
+}
+
+func wordsIn(source ast.Node) (out []lang.Text) {
+	ast.Inspect(source, func(n ast.Node) bool {
+		lit, ok := n.(*ast.CompositeLit)
+		if !ok || len(lit.Elts) != 2 {
+			return true
+		}
+		vi, ok1 := literal(lit.Elts[0])
+		en, ok2 := literal(lit.Elts[1])
+		if name, named := lit.Type.(*ast.SelectorExpr); ok1 && ok2 && (lit.Type == nil || named && name.Sel.Name == "Text") {
+			out = append(out, lang.Text{vi, en})
+		}
+		return true
+	})
 	return out
 }
 

@@ -49,7 +49,7 @@ func (m *Meeting) Late(u *Unit) bool {
 func (m *Meeting) RollCalled() time.Time {
 	var begun time.Time
 	for _, u := range m.Units {
-		if at := u.marked(); !at.IsZero() && (begun.IsZero() || at.Before(begun)) {
+		if at := u.firstMarked(); !at.IsZero() && (begun.IsZero() || at.Before(begun)) {
 			begun = at
 		}
 	}
@@ -68,8 +68,8 @@ func (m *Meeting) RollCalled() time.Time {
 	return m.goesOn(begun)
 }
 
-// marked is when the unit was marked for the first time; zero while it has not been.
-func (u *Unit) marked() time.Time {
+// firstMarked is when the unit was marked for the first time; zero while it has not been.
+func (u *Unit) firstMarked() time.Time {
 	if len(u.Moves) == 0 {
 		return time.Time{}
 	}

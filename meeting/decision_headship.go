@@ -34,9 +34,9 @@ func (m *Meeting) Headships() []Headship {
 	return out
 }
 
-// heads reports whether a title below that of the head is for a deputy: a treasurer or a committee is elected too, and the
+// forDeputy reports whether a title below that of the head is for a deputy: a treasurer or a committee is elected too, and the
 // title's name tells.
-func (m *Meeting) heads(t *Title) bool {
+func (m *Meeting) forDeputy(t *Title) bool {
 	if m.Info.Locale.Lang() == lang.Vietnamese && !m.Info.Form.Persons {
 		return !begins(t.Name, otherOffices)
 	}
@@ -54,7 +54,7 @@ func (m *Meeting) NextHeads() *Heads {
 			switch {
 			case t.Office == HeadOffice && h.Head.IsZero():
 				h.Head = Person{Name: w.Name}
-			case t.Office == DeputyOffice && m.heads(t):
+			case t.Office == DeputyOffice && m.forDeputy(t):
 				h.Deputies = append(h.Deputies, Person{Name: w.Name})
 			}
 		}

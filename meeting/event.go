@@ -73,7 +73,7 @@ func (e Event) EnteredBy() (seat, machine string) {
 // names none, from before the record came to several machines, is everybody's.
 func (e Event) enteredAt(machine string) bool {
 	seat, at := e.EnteredBy()
-	if _, helps := own[seat]; helps && at != "" {
+	if _, helps := seatKinds[seat]; helps && at != "" {
 		return at == machine
 	}
 	return machine == "" || at == "" || at == machine

@@ -79,7 +79,7 @@ var _, _, _, _ = register[GuestAdded](), register[GuestMoved](), register[GuestR
 func (GuestAdded) Kind() string { return "guest-added/1" }
 
 func (b GuestAdded) check(m *Meeting, _ time.Time) error {
-	return first(whyNot(place(m.Guests, b.Before)), m.fresh(b.ID), refuseIf(b.Person.IsZero(), ErrEmpty))
+	return first(whyNot(position(m.Guests, b.Before)), m.fresh(b.ID), refuseIf(b.Person.IsZero(), ErrEmpty))
 }
 
 func (b GuestAdded) apply(m *Meeting, _ Event) { m.Guests = insert(m.Guests, b.Guest, b.Before) }

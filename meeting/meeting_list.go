@@ -46,8 +46,8 @@ func require[T identified](list []T, id ID) (found T, err error) {
 	return found, refuse(ErrUnknown, id)
 }
 
-// place is the index before which something goes in a list: that of before, or the end where before is empty.
-func place[T identified](list []T, before ID) (int, error) {
+// position is the index before which something goes in a list: that of before, or the end where before is empty.
+func position[T identified](list []T, before ID) (int, error) {
 	if before == "" {
 		return len(list), nil
 	}
@@ -55,16 +55,16 @@ func place[T identified](list []T, before ID) (int, error) {
 	return i, refuseIf(i < 0, ErrUnknown, before)
 }
 
-// insert puts x where place has found that it goes.
+// insert puts x where position has found that it goes.
 func insert[T identified](list []T, x T, before ID) []T {
-	i, _ := place(list, before) // checked
+	i, _ := position(list, before) // checked
 	return slices.Insert(list, i, x)
 }
 
 // checkMove refuses to put what or before when either is not in the list, and a move to where what stands already.
 func checkMove[T identified](list []T, what, before ID) error {
-	from, err := place(list, what)
-	to, err2 := place(list, before)
+	from, err := position(list, what)
+	to, err2 := position(list, before)
 	return first(refuseIf(what == "", ErrUnknown, what), err, err2, refuseIf(to == from || to == from+1, ErrNoChange))
 }
 

@@ -14,8 +14,8 @@ const (
 	ObserverSeat = "observer"
 )
 
-// own is what is entered at a seat, by its kind without the version. Who is not in it may enter everything.
-var own = map[string][]string{
+// seatKinds is what is entered at a seat, by its kind without the version. Who is not in it may enter everything.
+var seatKinds = map[string][]string{
 	TellerSeat:   {"recount-begun", "paper-recounted", "recount-ended"},
 	CountSeat:    {"paper-sealed", "paper-mended"},
 	ObserverSeat: nil,
@@ -25,7 +25,7 @@ var own = map[string][]string{
 // MayEnter says why something is not for a seat to enter, or nil.
 func MayEnter(seat string, b Body) error {
 	seat, _, _ = strings.Cut(seat, "/")
-	kinds, bound := own[seat]
+	kinds, bound := seatKinds[seat]
 	if !bound {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (m *Meeting) entitled(e Event, b Body) error {
 		seq = b.Seq
 	}
 	seat, _ := e.EnteredBy()
-	if _, bound := own[seat]; !bound || seq == 0 || seq > uint64(len(m.history.trail)) {
+	if _, bound := seatKinds[seat]; !bound || seq == 0 || seq > uint64(len(m.history.trail)) {
 		return nil
 	}
 	return refuseIf(m.history.trail[seq-1].Event.Seat != e.Seat, ErrSeat)

@@ -74,7 +74,7 @@ func (f Form) replacer(l lang.Lang) *strings.Replacer {
 
 // words are the pairs of a word of ours and what stands for it, the longest of several first.
 func (f Form) words(l lang.Lang) []string {
-	pairs := slices.Clone(places[l])
+	pairs := slices.Clone(placeholders[l])
 	if f.Concludes() && l == lang.Vietnamese {
 		pairs = append(pairs, concluding...)
 	}
@@ -123,8 +123,8 @@ var ofCongress = []string{
 	"Tổ trưởng", "Trưởng ban", "TỔ TRƯỞNG", "TRƯỞNG BAN",
 }
 
-// places are where a paper's sentence is filled in: they keep their names.
-var places = [...][]string{
+// placeholders are where a paper's sentence is filled in: they keep their names.
+var placeholders = [...][]string{
 	lang.Vietnamese: {"{đơn vị}", "{đơn vị}", "{hội nghị}", "{hội nghị}", "{danh hiệu}", "{danh hiệu}", "{số danh hiệu}", "{số danh hiệu}"},
 	lang.English:    {"{members}", "{members}", "{membership}", "{membership}", "{meeting}", "{meeting}"},
 }

@@ -11,7 +11,7 @@ import (
 
 // amendments are what was set right by saying so (đính chính): what was recorded before stays as it is. A line of a
 // paper's head that was left open and is filled in now sets nothing right: it is read where it stands.
-func (w *minutes) amendments() {
+func (w *writer) amendments() {
 	all := slices.Clone(w.m.Amendments)
 	all = slices.DeleteFunc(all, func(a meeting.Amendment) bool {
 		return len(a.Of) > 0 && !slices.ContainsFunc(a.Of, func(c meeting.Change) bool { return c.Was != "" || changedWords[c.Field] == (lang.Text{}) })

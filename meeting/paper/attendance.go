@@ -12,7 +12,7 @@ import (
 )
 
 // attendance is who was invited and who came, as the form has it.
-func (w *minutes) attendance() {
+func (w *writer) attendance() {
 	w.part("minutes.attendance")
 	switch guests := w.m.Guests; len(guests) {
 	case 0:
@@ -39,12 +39,12 @@ func (w *minutes) attendance() {
 
 // short reports whether the minutes tell only what was concluded, and who has to do what: of a meeting of persons that elects nobody
 // and, but for those of a staff (họp giao ban), votes on nothing.
-func (w *minutes) short() bool {
+func (w *writer) short() bool {
 	return w.words.Persons && w.vietnamese() && len(w.m.Titles) == 0 && (w.words.Concludes() || len(w.m.Rounds) == 0)
 }
 
 // sums says how many were invited, came and stayed away.
-func (w *minutes) sums() string {
+func (w *writer) sums() string {
 	all, came := w.number(len(w.m.Units)), w.number(w.m.Came())
 	excused, absent := w.number(w.m.Counted(meeting.Excused)), w.number(w.m.Counted(meeting.Absent))
 	switch unmarked := w.m.Counted(meeting.Unmarked); unmarked {
@@ -57,10 +57,10 @@ func (w *minutes) sums() string {
 	}
 }
 
-func (w *minutes) units() Table {
+func (w *writer) units() Table {
 	t := Table{Columns: []Column{
 		{Title: "STT", Width: 3, Align: Center},
-		{Title: w.in(unitHead), Width: 10},
+		{Title: w.in(unitColumn), Width: 10},
 		{Title: "Người dự họp", Width: 11},
 		{Title: "Điểm danh", Width: 6},
 		{Title: "Ghi chú", Width: 7},
@@ -85,7 +85,7 @@ var statusWords = map[meeting.Status]string{
 }
 
 // attendee is who sits for the unit; nobody where the unit stayed away.
-func (w *minutes) attendee(u *meeting.Unit) string {
+func (w *writer) attendee(u *meeting.Unit) string {
 	if u.Status == meeting.Excused || u.Status == meeting.Absent {
 		return ""
 	}
@@ -93,7 +93,7 @@ func (w *minutes) attendee(u *meeting.Unit) string {
 }
 
 // remarks are what is out of the ordinary about a unit that came.
-func (w *minutes) remarks(u *meeting.Unit) []string {
+func (w *writer) remarks(u *meeting.Unit) []string {
 	moves := stay(u)
 	if len(moves) == 0 {
 		return nil

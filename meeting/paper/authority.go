@@ -13,7 +13,7 @@ import (
 // headSignature is that of the cluster's head, or of who signs in the head's place, by the authority that the office
 // gave. A name is printed where it is given or, of the head, where the record knows it. Where members are persons and nothing says
 // who heads them, who chaired signs, by the office held.
-func (w *minutes) headSignature() Signature {
+func (w *writer) headSignature() Signature {
 	info := w.m.Info
 	unknown := name.Equal(info.Head, meeting.WordsOf("", w.Lang()).Head) && name.Clean(info.Authority+info.Signatory+info.Signer) == ""
 	if w.words.Persons && unknown {
@@ -34,7 +34,7 @@ func (w *minutes) headSignature() Signature {
 }
 
 // headName is who heads the body, as far as the record knows: among persons also who chaired with that office.
-func (w *minutes) headName() string {
+func (w *writer) headName() string {
 	if heads := w.m.ClusterHeads; heads != nil {
 		for _, u := range w.m.Units { // a unit heads the cluster, and somebody signs for it
 			if name.Equal(u.Name, heads.Head.Name) && !w.words.Persons {

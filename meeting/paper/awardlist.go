@@ -31,19 +31,19 @@ func AwardList(m *meeting.Meeting) []Document {
 
 // awardTable is every proposed name. It has no column for scores where none are known, and none for remarks where
 // nothing is out of the ordinary.
-func (w *minutes) awardTable(titles []*meeting.Title) Table {
+func (w *writer) awardTable(titles []*meeting.Title) Table {
 	kind := w.kindOfTitle(titles[0])
 	if slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.kindOfTitle(t) != kind }) {
 		kind = both
 	}
 	t := Table{Columns: []Column{
-		{Title: w.in(numberHead), Width: 3, Align: Center},
-		{Title: w.namesHead(kind), Width: 15},
+		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: w.namesColumn(kind), Width: 15},
 		{Title: w.in(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}), Width: 15},
-		{Title: w.votesHead(titles), Width: 5, Align: Center},
-		{Title: w.in(shareHead), Width: 5, Align: Center},
+		{Title: w.votesColumn(titles), Width: 5, Align: Center},
+		{Title: w.in(shareColumn), Width: 5, Align: Center},
 		{Title: w.in(lang.Text{"Điểm", "Score"}), Width: 5, Align: Center},
-		{Title: w.in(remarkHead), Width: 9},
+		{Title: w.in(remarkColumn), Width: 9},
 	}}
 	for _, title := range titles {
 		for _, x := range w.m.Wins(title) {
@@ -56,8 +56,8 @@ func (w *minutes) awardTable(titles []*meeting.Title) Table {
 	return t.filled()
 }
 
-// votesHead heads the column of votes: papers, or those who agreed where hands were counted, or both.
-func (w *minutes) votesHead(titles []*meeting.Title) string {
+// votesColumn heads the column of votes: papers, or those who agreed where hands were counted, or both.
+func (w *writer) votesColumn(titles []*meeting.Title) string {
 	var heads []string
 	for _, t := range titles {
 		for _, x := range w.m.Wins(t) {
@@ -70,7 +70,7 @@ func (w *minutes) votesHead(titles []*meeting.Title) string {
 }
 
 // bases says what the shares are shares of: once where all are of the same, else title by title.
-func (w *minutes) bases(titles []*meeting.Title) {
+func (w *writer) bases(titles []*meeting.Title) {
 	var all, by []string
 	for _, t := range titles {
 		var own []string

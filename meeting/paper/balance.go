@@ -6,7 +6,7 @@ import (
 )
 
 // papers accounts for the papers of a secret ballot.
-func (w *minutes) papers(r *meeting.Round) string {
+func (w *writer) papers(r *meeting.Round) string {
 	if !r.Method.Secret() {
 		return ""
 	}
@@ -33,7 +33,7 @@ func (w *minutes) papers(r *meeting.Round) string {
 }
 
 // irregular says what does not balance, and why the result was announced all the same.
-func (w *minutes) irregular(r *meeting.Round) {
+func (w *writer) irregular(r *meeting.Round) {
 	v := r.Verdict
 	if v.Balanced {
 		return

@@ -58,11 +58,11 @@ func (s slip) sheets() []Block {
 
 // paper is one ballot paper: room for the stamp beside what is voted on and how, and the names below.
 func (s slip) paper(g grid) []Block {
-	boxes := []string{s.in(agreeHead), s.in(againstHead)}
+	boxes := []string{s.in(agreeColumn), s.in(againstColumn)}
 	if s.single() {
 		boxes = []string{"Vote"}
 	}
-	marks := Table{Rows: s.rows(len(boxes)), Tall: g.tall, Columns: []Column{{Title: s.in(numberHead), Align: Center}, {Title: s.column()}}}
+	marks := Table{Rows: s.rows(len(boxes)), Tall: g.tall, Columns: []Column{{Title: s.in(numberColumn), Align: Center}, {Title: s.column()}}}
 	for _, box := range boxes {
 		marks.Columns = append(marks.Columns, Column{Title: box, Align: Center})
 	}

@@ -28,7 +28,7 @@ var papersByHand = lang.Text{
 	"Papers issued: %s; returned: %s; valid: %s (blank: %s); invalid: %s (reasons: %s).",
 }
 
-func (s slip) record(w *minutes) {
+func (s slip) record(w *writer) {
 	w.field("minutes.begun", w.handMoment())
 	w.field("minutes.place", sentence(orGap(s.m.Info.Place)))
 	w.field("minutes.tellers", sentence(w.names(w.tellers())))
@@ -41,13 +41,13 @@ func (s slip) record(w *minutes) {
 	w.say("%s", w.in(papersByHand, gap, gap, gap, gap, gap, gap+gap+gap))
 	w.say("%s", s.needed())
 	t := Table{Tall: handLines, Columns: []Column{
-		{Title: w.in(numberHead), Width: 4, Align: Center},
-		{Title: w.in(listHead), Width: 15},
-		{Title: w.in(agreeHead), Width: 5, Align: Center},
-		{Title: w.in(againstHead), Width: 5, Align: Center},
-		{Title: w.in(blankHead), Width: 5, Align: Center},
-		{Title: w.in(shareHead), Width: 5, Align: Center},
-		{Title: w.in(resultHead), Width: 6, Align: Center},
+		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.in(listColumn), Width: 15},
+		{Title: w.in(agreeColumn), Width: 5, Align: Center},
+		{Title: w.in(againstColumn), Width: 5, Align: Center},
+		{Title: w.in(blankColumn), Width: 5, Align: Center},
+		{Title: w.in(shareColumn), Width: 5, Align: Center},
+		{Title: w.in(resultColumn), Width: 6, Align: Center},
 	}}
 	if s.single() {
 		t.Columns = slices.Delete(t.Columns, 3, 5) // against, and no mark

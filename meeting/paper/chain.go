@@ -10,7 +10,7 @@ import (
 )
 
 // again says why a title is voted on once more: for which seats, among whom, and which voided round this one replaces.
-func (w *minutes) again(r *meeting.Round) {
+func (w *writer) again(r *meeting.Round) {
 	before, voided := w.before(r)
 	if before != nil {
 		doing, seats, number := upperFirst(w.in(act(r.Method))), w.seats(r, r.Rule.Quota), w.number(len(r.Candidates))
@@ -34,7 +34,7 @@ func (w *minutes) again(r *meeting.Round) {
 
 // before is the round of the same title that r goes on from, and the last one after it that had been voided when r
 // was opened; nil where there is none.
-func (w *minutes) before(r *meeting.Round) (stood, voided *meeting.Round) {
+func (w *writer) before(r *meeting.Round) (stood, voided *meeting.Round) {
 	for _, x := range w.m.Rounds {
 		switch {
 		case x == r:
@@ -60,7 +60,7 @@ func (s style) candidates(r *meeting.Round) []string {
 // total sums up a title after its last round: who was elected over several, and who heads the cluster next year. That
 // the proposed may be more than a share set by somebody is for the hall to know, not for a paper that is signed: such a
 // share counts the whole ministry (shown on screen, never a bar).
-func (w *minutes) total(r *meeting.Round) {
+func (w *writer) total(r *meeting.Round) {
 	t := w.m.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || w.m.LastRound(t) != r {
 		return
@@ -79,7 +79,7 @@ func (w *minutes) total(r *meeting.Round) {
 // nextHeads sums up, after the last round that elects to an office, who heads the cluster next year where both the head
 // and deputies were elected. Heads that were announced are a decision of their own. In English, and among persons, who is elected takes
 // office by the body's own rules: no year is said.
-func (w *minutes) nextHeads(r *meeting.Round) {
+func (w *writer) nextHeads(r *meeting.Round) {
 	last := slices.Index(w.m.Rounds, r)
 	later := slices.ContainsFunc(w.m.Rounds[last+1:], func(x *meeting.Round) bool { return x.State == meeting.Declared && w.elective(x) })
 	h := w.m.NextHeads()

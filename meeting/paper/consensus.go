@@ -5,8 +5,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// asked tells what the chair asked the hall about a title, and its answer. Nobody was counted.
-func (w *minutes) asked(r *meeting.Round) {
+// consensus tells what the chair asked the hall about a title, and its answer. Nobody was counted.
+func (w *writer) consensus(r *meeting.Round) {
 	w.say("%s", w.in(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: %s %s"}, Question(w.m, r), w.unanimity(r)))
 }
 
@@ -20,7 +20,7 @@ func Question(m *meeting.Meeting, r *meeting.Round) string {
 }
 
 // unanimity is the hall's answer to the chair.
-func (w *minutes) unanimity(r *meeting.Round) string {
+func (w *writer) unanimity(r *meeting.Round) string {
 	if passed(r) {
 		return w.phrase("votes.unanimous")
 	}

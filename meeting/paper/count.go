@@ -27,7 +27,7 @@ func Counts(m *meeting.Meeting) []Document {
 	return out
 }
 
-func (w *minutes) count(t *meeting.Title, rounds []*meeting.Round, file string) Document {
+func (w *writer) count(t *meeting.Title, rounds []*meeting.Round, file string) Document {
 	w.field("minutes.begun", sentence(w.moment(rounds[0].Opened)))
 	w.field("minutes.place", sentence(orGap(w.m.Info.Place)))
 	w.field("minutes.tellers", sentence(orGap(w.names(w.tellers()))))
@@ -48,7 +48,7 @@ func (w *minutes) count(t *meeting.Title, rounds []*meeting.Round, file string) 
 }
 
 // tellersPaper is a paper that the tellers sign, with room for its number in Vietnamese.
-func (w *minutes) tellersPaper(file, heading, about string) Document {
+func (w *writer) tellersPaper(file, heading, about string) Document {
 	d := w.document(file, w.phrase(heading))
 	d.Letterhead.Number = w.numbered("", w.m.Info.Symbol)
 	d.Subject = append([]string{unbroken(w.m, about)}, w.subject()...)
@@ -56,8 +56,8 @@ func (w *minutes) tellersPaper(file, heading, about string) Document {
 	return d
 }
 
-// places says how many may be chosen.
-func (s style) places(r tally.Rule) string {
+// quotaWords says how many may be chosen.
+func (s style) quotaWords(r tally.Rule) string {
 	if r.Quota > 0 {
 		return s.number(r.Quota)
 	}
@@ -65,7 +65,7 @@ func (s style) places(r tally.Rule) string {
 }
 
 // pile is one round as the Tổ kiểm phiếu records it.
-func (w *minutes) pile(r *meeting.Round, several bool) {
+func (w *writer) pile(r *meeting.Round, several bool) {
 	if several {
 		w.heading(1, w.in(lang.Text{"Lần %d:", "Round %d"}, r.Number))
 	}
@@ -76,7 +76,7 @@ func (w *minutes) pile(r *meeting.Round, several bool) {
 		called = w.phrase("count.called-written", "triệu tập", members, "có mặt", present, "vắng mặt", away, "gửi văn bản", w.number(r.Written))
 	}
 	w.field("count.units", called)
-	w.field("count.quota", w.places(r.Rule)+".")
+	w.field("count.quota", w.quotaWords(r.Rule)+".")
 	w.field("count.list", w.names(w.candidates(r))+".")
 	if several {
 		w.say("%s", w.rule(r))

@@ -11,7 +11,7 @@ import (
 )
 
 // course is each item as it went, in the order in which they were begun, with the number that it has on the agenda.
-func (w *minutes) course() {
+func (w *writer) course() {
 	number := func(it *meeting.Item) { w.heading(2, it.Number+". "+it.Name) }
 	var pending []string
 	reached := 0 // in the adopted order
@@ -33,7 +33,7 @@ func (w *minutes) course() {
 				w.aside(w.spans(it))
 			}
 			w.reordered(it, reached)
-			reached = max(reached, place(it))
+			reached = max(reached, adoptedAs(it))
 			start := len(w.body)
 			w.during(it.ID)
 			if !w.vietnamese() && len(w.body) == start { // English minutes tell no hours, but no item is left empty
@@ -54,14 +54,14 @@ func (w *minutes) course() {
 
 // reordered says what the chair changed in the adopted order: an item that was added, or taken before others. Those of which that has been
 // said, up to the place that was reached, are not named again.
-func (w *minutes) reordered(it *meeting.Item, reached int) {
+func (w *writer) reordered(it *meeting.Item, reached int) {
 	if it.Inserted {
 		w.aside(w.in(lang.Text{"Nội dung được bổ sung tại Hội nghị.", "Added to the agenda at the meeting."}))
 		return
 	}
 	var later []string
 	for _, x := range w.m.Items {
-		passed := place(x) > reached && place(x) < place(it)
+		passed := adoptedAs(x) > reached && adoptedAs(x) < adoptedAs(it)
 		if passed && len(x.Spans) > 0 && x.Spans[0].From.After(it.Spans[0].From) && !w.passedBy(x) {
 			later = append(later, x.Number)
 		}
@@ -71,15 +71,15 @@ func (w *minutes) reordered(it *meeting.Item, reached int) {
 	}
 }
 
-// place is that of an item in the adopted order; 0 for one that was inserted.
-func place(it *meeting.Item) int {
+// adoptedAs is the number of an item in the adopted order; 0 for one that was inserted.
+func adoptedAs(it *meeting.Item) int {
 	n, _ := strconv.Atoi(it.Number)
 	return n
 }
 
 // passedBy reports whether an item was over before anything could be done in it, and nothing was: neither that it was held nor
 // that it was not is known. English minutes give the hour of every item that has nothing else, so they have this one too.
-func (w *minutes) passedBy(it *meeting.Item) bool {
+func (w *writer) passedBy(it *meeting.Item) bool {
 	if !w.vietnamese() || it.State() != meeting.ItemDone || it.Elapsed(time.Time{}) >= passing { // every span has ended
 		return false
 	}
@@ -87,7 +87,7 @@ func (w *minutes) passedBy(it *meeting.Item) bool {
 }
 
 // idle reports whether nothing is to be told of what happened in an item.
-func (w *minutes) idle(it *meeting.Item) bool {
+func (w *writer) idle(it *meeting.Item) bool {
 	within := writerOf(w.m)
 	within.during(it.ID)
 	return len(within.body) == 0
@@ -95,7 +95,7 @@ func (w *minutes) idle(it *meeting.Item) bool {
 
 // toldApart reports whether short minutes have nothing to say of an item that was held: they tell elsewhere who came, and all that
 // was concluded.
-func (w *minutes) toldApart(it *meeting.Item) bool {
+func (w *writer) toldApart(it *meeting.Item) bool {
 	if !w.short() || len(it.Spans) == 0 {
 		return false
 	}
@@ -104,7 +104,7 @@ func (w *minutes) toldApart(it *meeting.Item) bool {
 
 // toldElsewhere reports whether what an item is for happened all the same, though the item was never begun: it would be
 // said to be left over beside what it was about.
-func (w *minutes) toldElsewhere(part meeting.Part) bool {
+func (w *writer) toldElsewhere(part meeting.Part) bool {
 	switch part {
 	case meeting.Directing:
 		return w.short() && len(w.m.Decisions) > 0 || slices.ContainsFunc(w.m.Directives, func(d *meeting.Directive) bool { return d.Own() })
@@ -131,7 +131,7 @@ func inOrder(items []*meeting.Item) []*meeting.Item {
 	return out
 }
 
-func (w *minutes) skipped(it *meeting.Item) string {
+func (w *writer) skipped(it *meeting.Item) string {
 	if why := reason(it.Reason); why != "" {
 		return w.phrase("minutes.skipped-why", "lý do", why)
 	}
@@ -139,7 +139,7 @@ func (w *minutes) skipped(it *meeting.Item) string {
 }
 
 // spans says when the item was under way, and who was in charge of it.
-func (w *minutes) spans(it *meeting.Item) string {
+func (w *writer) spans(it *meeting.Item) string {
 	var parts []string
 	for _, s := range it.Spans {
 		parts = append(parts, w.span(s))
@@ -154,7 +154,7 @@ func (w *minutes) spans(it *meeting.Item) string {
 	return sentence(s)
 }
 
-func (w *minutes) span(s meeting.Span) string {
+func (w *writer) span(s meeting.Span) string {
 	from, to := w.clock(s.From), w.clock(s.To)
 	switch {
 	case s.To.IsZero():
@@ -166,7 +166,7 @@ func (w *minutes) span(s meeting.Span) string {
 }
 
 // during is all that happened while that item ran, or while none did, in its order, then the pledge.
-func (w *minutes) during(item meeting.ID) {
+func (w *writer) during(item meeting.ID) {
 	decided := w.decidedIn(item)
 	all := append(w.saidIn(item), decided...)
 	if it := w.m.Item(item); it != nil && clause(it.Note) != "" {
@@ -198,7 +198,7 @@ type happening struct {
 }
 
 // saidIn are the speeches of an item.
-func (w *minutes) saidIn(item meeting.ID) []happening {
+func (w *writer) saidIn(item meeting.ID) []happening {
 	var all []happening
 	speeches := w.speeches(item)
 	for _, s := range speeches {
@@ -209,7 +209,7 @@ func (w *minutes) saidIn(item meeting.ID) []happening {
 
 // decidedIn is what came of it: first what has no time, the roll call, what earlier meetings left to do, scores and nominations;
 // then votes, decisions and directives.
-func (w *minutes) decidedIn(item meeting.ID) []happening {
+func (w *writer) decidedIn(item meeting.ID) []happening {
 	var all []happening
 	untimed := writerOf(w.m)
 	untimed.rollCall(item)
@@ -245,7 +245,7 @@ func (w *minutes) decidedIn(item meeting.ID) []happening {
 
 // directedUnder is the item under which a directive is told. In Vietnamese all stand with the address of whoever directs; an action
 // that an English meeting agreed on stays where it was.
-func (w *minutes) directedUnder(d *meeting.Directive) meeting.ID {
+func (w *writer) directedUnder(d *meeting.Directive) meeting.ID {
 	if w.vietnamese() {
 		return w.m.Belongs(d.Item, meeting.Directing)
 	}

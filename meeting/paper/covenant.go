@@ -25,13 +25,13 @@ func Pledge(m *meeting.Meeting) []Document {
 
 // cells are the units' places, some to a row: a table a row, so that each unit's name heads its own place and never
 // parts from it.
-func (w *minutes) cells() {
-	const most, room = 3, 5
+func (w *writer) cells() {
+	const most, tall = 3, 5
 	caption := w.phrase("signatures.units")
 	units := w.m.Units
 	for rows := (len(units) + most - 1) / most; rows > 0; rows-- {
 		across := (len(units) + rows - 1) / rows // dealt out evenly: no unit has a row for itself
-		t := Table{Caption: caption, Rows: [][]string{make([]string, across)}, Tall: room}
+		t := Table{Caption: caption, Rows: [][]string{make([]string, across)}, Tall: tall}
 		for _, u := range units[:across] {
 			t.Columns = append(t.Columns, Column{Title: u.Name, Width: 1, Align: Center})
 		}
@@ -41,7 +41,7 @@ func (w *minutes) cells() {
 }
 
 // leaderSignature is that of the leader who attends: the first of the guests in protocol order.
-func (w *minutes) leaderSignature() Signature {
+func (w *writer) leaderSignature() Signature {
 	var leader meeting.Officer
 	if len(w.m.Guests) > 0 {
 		leader.Person = w.m.Guests[0].Person

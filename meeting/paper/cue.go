@@ -33,7 +33,7 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 }
 
 // cue is what is said as an item begins: the phrase of its part, with whatever facts that names.
-func (w *minutes) cue(it *meeting.Item) string {
+func (w *writer) cue(it *meeting.Item) string {
 	part, who, what := it.Part, orGap(name.Clean(it.Who)), name.Clean(it.Name)
 	if rest, several := strings.CutPrefix(who, "Các "); several {
 		who = "các " + rest

@@ -17,7 +17,7 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 	w := writerOf(m)
 	switch {
 	case d.Heads:
-		return w.heads(d)
+		return w.appointment(d)
 	case d.Round == "":
 		return w.agreed(d.Text)
 	}
@@ -42,7 +42,7 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 
 // outright is what all rounds of a title come to: everybody who was chosen, at once, in a further round or when a tie was
 // settled, and which places nobody has.
-func (w *minutes) outright(t *meeting.Title) string {
+func (w *writer) outright(t *meeting.Title) string {
 	declared := w.m.DeclaredOn(t)
 	last := declared[len(declared)-1]
 	names := meeting.Names(w.m.Winners(t))
@@ -72,9 +72,9 @@ func (s style) agreed(text string) string {
 	return text
 }
 
-// heads says who will head the cluster. What is not known of the Decision is left to be filled in by hand, and all of it left
+// appointment says who will head the cluster. What is not known of the Decision is left to be filled in by hand, and all of it left
 // out where nothing is known; in English what is not known is left out.
-func (w *minutes) heads(d *meeting.Decision) string {
+func (w *writer) appointment(d *meeting.Decision) string {
 	h, info := w.m.Heads, w.m.Info
 	if h == nil || h.ID != d.ID { // struck: only the last announcement is kept
 		return w.in(lang.Text{"Công bố Quyết định cử %s, %s.", "The appointment of %s and %s was announced."}, info.Head, info.Deputy)
@@ -104,7 +104,7 @@ func (w *minutes) heads(d *meeting.Decision) string {
 }
 
 // announced says who will head the cluster, where no Decision is known.
-func (w *minutes) announced(h *meeting.Heads) string {
+func (w *writer) announced(h *meeting.Heads) string {
 	said := fmt.Sprintf("Công bố %s năm %d: %s", w.m.Info.Head, h.Year, addressed(h.Head.String()))
 	if len(h.Deputies) > 0 {
 		deputies := make([]string, len(h.Deputies))
@@ -118,14 +118,14 @@ func (w *minutes) announced(h *meeting.Heads) string {
 
 // decided tells of a decision that is not the result of a vote, in its place. In Vietnamese the list of decisions says of one
 // why it no longer holds.
-func (w *minutes) decided(d *meeting.Decision) {
+func (w *writer) decided(d *meeting.Decision) {
 	if d.Struck == "" || !w.vietnamese() {
 		w.decision("", d)
 	}
 }
 
 // decision writes a decision behind its number, and why it no longer holds.
-func (w *minutes) decision(number string, d *meeting.Decision) {
+func (w *writer) decision(number string, d *meeting.Decision) {
 	text, list, _ := strings.Cut(DecisionText(w.m, d)+w.struck(d), "\n")
 	task := w.assigned(d)
 	if list == "" {
@@ -137,7 +137,7 @@ func (w *minutes) decision(number string, d *meeting.Decision) {
 }
 
 // assigned is who carries a decision out, as a sentence behind it; empty where nobody was told to.
-func (w *minutes) assigned(d *meeting.Decision) string {
+func (w *writer) assigned(d *meeting.Decision) string {
 	t := w.m.Task(d.ID)
 	if t == nil {
 		return ""
@@ -147,14 +147,14 @@ func (w *minutes) assigned(d *meeting.Decision) string {
 
 // decisions is the list at the end, by number, of what the meeting decided itself: not of what it was only told. A number
 // once given stays, with why it no longer holds.
-func (w *minutes) decisions() {
+func (w *writer) decisions() {
 	if slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool { return d.Number > 0 }) {
 		w.part("minutes.decisions")
 		w.numberedDecisions()
 	}
 }
 
-func (w *minutes) numberedDecisions() {
+func (w *writer) numberedDecisions() {
 	for _, d := range w.m.Decisions {
 		if d.Number > 0 {
 			w.decision(strconv.Itoa(d.Number)+". ", d)

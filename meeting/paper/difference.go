@@ -61,7 +61,7 @@ func phrases(l lang.Lang, text string) []string {
 	for i, word := range strings.Fields(clause(name.Clean(text))) {
 		named := i > 1 && proper.MatchString(before+" "+word)
 		worded := i > 0 && l == lang.Vietnamese && !between.MatchString(before) && !between.MatchString(word) && !figure.MatchString(word)
-		if (named || worded) && !marked.MatchString(before) {
+		if (named || worded) && !punctuated.MatchString(before) {
 			all[len(all)-1] += " " + word
 		} else {
 			all = append(all, word)
@@ -73,10 +73,10 @@ func phrases(l lang.Lang, text string) []string {
 
 // What tells where a phrase ends.
 var (
-	proper  = regexp.MustCompile(`^(?:\p{Lu}\S* [\p{Lu}\d]|\d\S* \p{Lu})`)
-	figure  = regexp.MustCompile(`^\d`)
-	marked  = regexp.MustCompile(`[.,;:!?)”]$`)
-	between = regexp.MustCompile(`^(?i:cho|của|và|hoặc|với|tại|ở|vào|trong|trước|sau|đến|về|để|do|theo|gồm|là|thành|tặng|không|được)$`)
+	proper     = regexp.MustCompile(`^(?:\p{Lu}\S* [\p{Lu}\d]|\d\S* \p{Lu})`)
+	figure     = regexp.MustCompile(`^\d`)
+	punctuated = regexp.MustCompile(`[.,;:!?)”]$`)
+	between    = regexp.MustCompile(`^(?i:cho|của|và|hoặc|với|tại|ở|vào|trong|trước|sau|đến|về|để|do|theo|gồm|là|thành|tặng|không|được)$`)
 )
 
 // edits compares two texts phrase by phrase, by the longest sequence of those that stay, and says how many they are.

@@ -10,14 +10,14 @@ import (
 )
 
 // directives are what this meeting was directed to do, as far as it is to be told here.
-func (w *minutes) directives(here func(*meeting.Directive) bool) {
+func (w *writer) directives(here func(*meeting.Directive) bool) {
 	for _, group := range w.directivesBy(here) {
 		w.directed(group)
 	}
 }
 
 // directivesBy are those in groups, each of one person.
-func (w *minutes) directivesBy(here func(*meeting.Directive) bool) [][]*meeting.Directive {
+func (w *writer) directivesBy(here func(*meeting.Directive) bool) [][]*meeting.Directive {
 	var groups [][]*meeting.Directive
 	for _, d := range w.m.Directives {
 		if !d.Own() || !here(d) {
@@ -33,7 +33,7 @@ func (w *minutes) directivesBy(here func(*meeting.Directive) bool) [][]*meeting.
 }
 
 // directed tells the directives of one person: who must do what by when. What all have in common is said once.
-func (w *minutes) directed(group []*meeting.Directive) {
+func (w *writer) directed(group []*meeting.Directive) {
 	if by := clause(group[0].By); by != "" {
 		w.tell("minutes.directed-by", "người", addressed(by))
 	} else {

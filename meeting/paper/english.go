@@ -20,7 +20,7 @@ var american = phrase.Set{
 
 // heldAs is the head of minutes: "Minutes of the Annual General Meeting", "held at the Village Hall on Tuesday 3 March 2026
 // at 7.30 pm". American ones tell the hour in their first sentence.
-func (w *minutes) heldAs(minutes string) (heading string, subject []string) {
+func (w *writer) heldAs(minutes string) (heading string, subject []string) {
 	lines := w.subject()
 	at := name.Clean(w.m.Info.Place)
 	if at != "" && !located.MatchString(at) {
@@ -43,7 +43,7 @@ var articled = regexp.MustCompile(`^(?i:the) `)
 var located = regexp.MustCompile(`^((?i:at|in|on|by|via) |online\b|Online$)`)
 
 // opening tells who ran the meeting, who came, who sent apologies, and whether that was a quorum.
-func (w *minutes) opening() {
+func (w *writer) opening() {
 	if w.American() && !w.m.Began().IsZero() {
 		w.calledToOrder()
 	}
@@ -67,7 +67,7 @@ func (w *minutes) opening() {
 	}
 }
 
-func (w *minutes) calledToOrder() {
+func (w *writer) calledToOrder() {
 	presiding := ""
 	if chairs := w.m.With(meeting.Chair); len(chairs) > 0 {
 		who := chairs[0].Person.Called()
@@ -83,7 +83,7 @@ func (w *minutes) calledToOrder() {
 var officeAlone = regexp.MustCompile(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
 
 // people names those who are meant by a word: in one paragraph while that is short, else in a line each.
-func (w *minutes) people(word string, names []string) {
+func (w *writer) people(word string, names []string) {
 	const few = 3 // names in Vietnamese, each with its office
 	if s := sentence(orGap(w.names(names))); len(s) <= longList && (len(names) <= few || !w.vietnamese()) {
 		w.label(word, s)

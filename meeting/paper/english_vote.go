@@ -12,7 +12,7 @@ import (
 )
 
 // election is a vote on candidates in English minutes: who stood, the papers, each one's votes, and who was elected.
-func (w *minutes) election(r *meeting.Round) {
+func (w *writer) election(r *meeting.Round) {
 	title := upperFirst(w.purpose(r))
 	if r.Number > 1 {
 		title += ", " + w.nth(r.Number)
@@ -42,7 +42,7 @@ func (w *minutes) election(r *meeting.Round) {
 			w.needed(r)
 		}
 	case !passed(r):
-		w.asked(r)
+		w.consensus(r)
 	}
 	w.chosen(r)
 	w.settled(r)
@@ -50,7 +50,7 @@ func (w *minutes) election(r *meeting.Round) {
 }
 
 // chosen says who was elected or chosen.
-func (w *minutes) chosen(r *meeting.Round) {
+func (w *writer) chosen(r *meeting.Round) {
 	v := r.Verdict
 	switch {
 	case r.State == meeting.Void:
@@ -66,7 +66,7 @@ func (w *minutes) chosen(r *meeting.Round) {
 
 // ranking lists the candidates by their votes: "Member A 8, Member B 7" or, where that would be unclear, "Member A: 8 for, 1
 // against; …", "Branch 1: 8; …".
-func (w *minutes) ranking(r *meeting.Round) string {
+func (w *writer) ranking(r *meeting.Round) string {
 	all := slices.Clone(r.Verdict.Names)
 	slices.SortStableFunc(all, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
 	against := r.Rule.Threshold.Num > 0 && slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Disagree > 0 })

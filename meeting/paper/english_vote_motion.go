@@ -12,7 +12,7 @@ import (
 
 // moved is a motion as minutes word it: "RESOLVED: That the accounts be approved." once it has been carried, else "MOTION:
 // That …".
-func (w *minutes) moved(r *meeting.Round) string {
+func (w *writer) moved(r *meeting.Round) string {
 	text := w.worded(r.Subject)
 	if resolved(r) {
 		return "RESOLVED: " + text
@@ -21,7 +21,7 @@ func (w *minutes) moved(r *meeting.Round) string {
 }
 
 // worded is the text of a motion as a sentence.
-func (w *minutes) worded(text string) string { return w.clean(sentence(upperFirst(name.Clean(text)))) }
+func (w *writer) worded(text string) string { return w.clean(sentence(upperFirst(name.Clean(text)))) }
 
 // resolved reports whether a motion was carried, and stands. A question is not resolved, but answered.
 func resolved(r *meeting.Round) bool {
@@ -29,7 +29,7 @@ func resolved(r *meeting.Round) bool {
 }
 
 // resolution is a motion with its outcome alone.
-func (w *minutes) resolution(r *meeting.Round) string {
+func (w *writer) resolution(r *meeting.Round) string {
 	if resolved(r) {
 		return w.moved(r)
 	}
@@ -37,7 +37,7 @@ func (w *minutes) resolution(r *meeting.Round) string {
 }
 
 // voted is a motion in English minutes: who moved it, what became of each amendment, and what was resolved by which votes.
-func (w *minutes) voted(r *meeting.Round) {
+func (w *writer) voted(r *meeting.Round) {
 	amendments := w.m.AmendmentsTo(r)
 	if w.narrates() {
 		w.narrated(r, amendments)
@@ -56,12 +56,12 @@ func (w *minutes) voted(r *meeting.Round) {
 
 // narrates reports whether motions are told in whole sentences, as minutes in the United States do, where the office has no
 // words of its own for an outcome.
-func (w *minutes) narrates() bool {
+func (w *writer) narrates() bool {
 	return w.American() && w.m.Phrases["votes.passed"] == "" && w.m.Phrases["votes.failed"] == ""
 }
 
 // narrated is such a motion: “Member A moved “That …” The motion was adopted, 5-1.” One that was withdrawn is left out.
-func (w *minutes) narrated(r *meeting.Round, amendments []*meeting.Round) {
+func (w *writer) narrated(r *meeting.Round, amendments []*meeting.Round) {
 	if r.State == meeting.Dropped {
 		return
 	}
@@ -100,7 +100,7 @@ func (w *minutes) narrated(r *meeting.Round, amendments []*meeting.Round) {
 }
 
 // poll is the vote on a motion behind what was put to it; it begins the sentence with its outcome where motions are narrated.
-func (w *minutes) poll(r *meeting.Round, motion, it string) {
+func (w *writer) poll(r *meeting.Round, motion, it string) {
 	if s := w.unfinished(r); s != "" {
 		w.say("%s %s", motion, s)
 		return
@@ -118,7 +118,7 @@ func (w *minutes) poll(r *meeting.Round, motion, it string) {
 
 // carried says how a motion was voted on: "Carried, 9 for, 2 against.", "The motion was adopted, 9-2." What was needed is said
 // where the votes alone do not explain the result.
-func (w *minutes) carried(r *meeting.Round, it string) string {
+func (w *writer) carried(r *meeting.Round, it string) string {
 	n, outcome := r.Verdict.Names[0], clause(w.outcome(r))
 	if it != "" {
 		outcome = it + " " + lowerFirst(outcome)
@@ -157,7 +157,7 @@ func (w *minutes) carried(r *meeting.Round, it string) string {
 }
 
 // sides are the votes for a motion and against it: "9 for, 2 against", or "9-2".
-func (w *minutes) sides(n tally.NameResult, inWords bool) string {
+func (w *writer) sides(n tally.NameResult, inWords bool) string {
 	switch {
 	case n.Uncounted > 0:
 		return fmt.Sprintf("%d for, the others not counted", n.Agree)
@@ -170,7 +170,7 @@ func (w *minutes) sides(n tally.NameResult, inWords bool) string {
 }
 
 // answers lists who answered what when the roll was called on a motion.
-func (w *minutes) answers(r *meeting.Round) {
+func (w *writer) answers(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}

@@ -20,10 +20,10 @@ func FollowUps(m *meeting.Meeting) []Document {
 	}
 	w := writerOf(m)
 	t := Table{Columns: []Column{
-		{Title: w.in(numberHead), Width: 3, Align: Center},
+		{Title: w.in(numberColumn), Width: 3, Align: Center},
 		{Title: w.in(lang.Text{"Nội dung", "Action"}), Width: 20},
 		{Title: w.in(lang.Text{"Người giao, nguồn", "Source"}), Width: 14},
-		{Title: w.in(whoHead), Width: 9},
+		{Title: w.in(whoColumn), Width: 9},
 		{Title: w.in(lang.Text{"Thời hạn", "Due"}), Width: 6, Align: Center},
 		{Title: w.in(lang.Text{"Trạng thái", "State"}), Width: 6, Align: Center},
 	}}
@@ -50,7 +50,7 @@ func (s style) owner(d *meeting.Directive) string {
 }
 
 // source is who gave it and, where that was not this meeting, which meeting it is from.
-func (w *minutes) source(d *meeting.Directive) string {
+func (w *writer) source(d *meeting.Directive) string {
 	var parts []string
 	if by := clause(name.Clean(d.By)); by != "" {
 		parts = append(parts, by)
@@ -88,7 +88,7 @@ func stateOf(d *meeting.Directive) lang.Text {
 
 // followedUp tells, under the item that went through them, what earlier meetings left to do, who had to do it, and
 // whether it is done: one meeting after the other.
-func (w *minutes) followedUp(item meeting.ID) {
+func (w *writer) followedUp(item meeting.ID) {
 	if item == "" || w.m.ItemAbout(meeting.FollowUp) != item {
 		return
 	}
@@ -120,7 +120,7 @@ func (w *minutes) followedUp(item meeting.ID) {
 
 // commitments are what this meeting pledges that somebody must keep by some day, under the item about the pledge. Until
 // that has begun they are told nowhere, unless units sign without one.
-func (w *minutes) commitments(item meeting.ID) {
+func (w *writer) commitments(item meeting.ID) {
 	if w.m.ItemAbout(meeting.Pledging) != item || item == "" && w.m.Signed() == 0 {
 		return
 	}

@@ -13,7 +13,7 @@ import (
 
 // document is a paper with what has been written, and what stands on every paper of the meeting. It bears no number:
 // those that do are numbered.
-func (w *minutes) document(file, heading string) Document {
+func (w *writer) document(file, heading string) Document {
 	return Document{
 		File:       file,
 		Letterhead: Letterhead{Superior: unparted(capitals(w.m.Info.Superior)), Agency: unparted(capitals(issuer(w.m.Info)))},
@@ -26,7 +26,7 @@ func (w *minutes) document(file, heading string) Document {
 }
 
 // placeDate is where and when a paper is signed.
-func (w *minutes) placeDate(day string) string {
+func (w *writer) placeDate(day string) string {
 	if city := name.Clean(w.m.Info.City); city != "" || w.vietnamese() {
 		return orGap(city) + ", " + day
 	}
@@ -80,7 +80,7 @@ func symbolOf(kind string, info meeting.Info) string {
 }
 
 // subject is what the meeting's papers are about: its title, and the cluster where the title does not name it.
-func (w *minutes) subject() []string {
+func (w *writer) subject() []string {
 	info := w.m.Info
 	if strings.Contains(name.Fold(info.Title), name.Fold(info.Cluster)) {
 		return []string{name.Clean(info.Title)}
@@ -89,10 +89,10 @@ func (w *minutes) subject() []string {
 }
 
 // yearly is what a paper of the whole year is about, which a meeting only looks at.
-func (w *minutes) yearly(year int) []string { return w.ofCluster(w.year(year)) }
+func (w *writer) yearly(year int) []string { return w.ofCluster(w.year(year)) }
 
 // ofCluster says whose something is, but in English where the head of the paper does.
-func (w *minutes) ofCluster(what string) []string {
+func (w *writer) ofCluster(what string) []string {
 	lines := []string{name.Clean(what)}
 	if w.vietnamese() || !name.Equal(issuer(w.m.Info), w.m.Info.Cluster) {
 		lines = append(lines, name.Clean(w.m.Info.Cluster))
@@ -104,7 +104,7 @@ func (s style) year(year int) string { return s.in(lang.Text{"Năm %d", "%d"}, y
 
 // receivers are the lines of Nơi nhận; in Vietnamese the block is part of every form and is printed empty where nothing is
 // known.
-func (w *minutes) receivers() []string {
+func (w *writer) receivers() []string {
 	var lines []string
 	for _, s := range w.m.Info.Receiver {
 		if s = name.Clean(s); s != "" {

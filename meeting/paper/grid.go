@@ -42,7 +42,7 @@ func (s slip) grid() grid {
 		least = handLine
 	}
 	for _, g := range []grid{{2, 2, least}, {1, 2, least}, {1, 2, 1}} {
-		if width, height := s.room(g); s.height(g, width) <= height {
+		if width, height := s.printable(g); s.height(g, width) <= height {
 			return s.heightened(g)
 		}
 	}
@@ -56,7 +56,7 @@ const handLine = 1.25
 // heightened gives the rows as much height as there is room for.
 func (s slip) heightened(g grid) grid {
 	const most, step = 3.0, 0.125 // lines to a row: higher ones are easier to mark no longer
-	width, height := s.room(g)
+	width, height := s.printable(g)
 	for g.tall < most {
 		higher := g
 		if higher.tall += step; s.height(higher, width) > height {
@@ -67,9 +67,9 @@ func (s slip) heightened(g grid) grid {
 	return g
 }
 
-// room is what a paper has room for, in points: its share of the page but for the edges. A paper that has the page to
+// printable is what a paper has room for, in points: its share of the page but for the edges. A paper that has the page to
 // itself has the margins of every Document.
-func (s slip) room(g grid) (width, height int) {
+func (s slip) printable(g grid) (width, height int) {
 	const (
 		edges             = 2 * SheetEdge * 72 * 10 / 254
 		sides, topAndFoot = 142, 166 // with what DRAFT takes of the first page
@@ -107,7 +107,7 @@ func (s slip) height(g grid, width int) int {
 	h += row(max(stampLines, lines(s.guide(), guideWidth, beside, letter))) + below
 	columns := s.columns(g)
 	whole := columns[0] + columns[1] + columns[2] + columns[3]
-	h += row(lines(s.in(againstHead), columns[3], whole, wide)) + below
+	h += row(lines(s.in(againstColumn), columns[3], whole, wide)) + below
 	for _, name := range s.lines() {
 		h += max(tall, lines(name, columns[1], whole, letter)*line) + edges
 	}

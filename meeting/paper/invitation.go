@@ -20,7 +20,7 @@ func Invitation(m *meeting.Meeting) []Document {
 		w.blank()
 		w.say("Tới dự %s.", name.Clean(m.Info.Title))
 		w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
-		w.label(w.in(timeHead), sentence(w.moment(m.Info.Start)))
+		w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
 		w.field("minutes.place", sentence(orGap(m.Info.Place)))
 		w.label("Chương trình", "")
 	}
@@ -42,7 +42,7 @@ func Invitation(m *meeting.Meeting) []Document {
 }
 
 // planned is the head of a notice: where and when the meeting is to be held, with room for a place that is not known yet.
-func (w *minutes) planned(notice string) (heading string, subject []string) {
+func (w *writer) planned(notice string) (heading string, subject []string) {
 	info := w.m.Info
 	lines, at := w.subject(), orGap(info.Place)
 	if !located.MatchString(at) {

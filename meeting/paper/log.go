@@ -29,7 +29,7 @@ func Logs(m *meeting.Meeting) []Document {
 	return out
 }
 
-func (w *minutes) log(r *meeting.Round, file string) Document {
+func (w *writer) log(r *meeting.Round, file string) Document {
 	w.label(w.in(lang.Text{"Ngày bỏ phiếu", "Date of the ballot"}), sentence(w.day(r.Opened)))
 	w.field("minutes.tellers", sentence(orGap(w.names(w.tellers()))))
 	w.say("%s", w.ruleOf(r))
@@ -56,7 +56,7 @@ func (w *minutes) log(r *meeting.Round, file string) Document {
 var logSigns = map[tally.Mark]lang.Text{tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"), tally.BothBoxes: {"ĐK", "FA"}}
 
 // entered lists every paper of the pile by its number.
-func (w *minutes) entered(r *meeting.Round) {
+func (w *writer) entered(r *meeting.Round) {
 	signs := lang.Text{"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu", "F: for; A: against; FA: both boxes marked; –: no mark"}
 	if oneBox(w, r.Rule) {
 		signs[lang.English] = "F: for; –: no mark"
@@ -72,9 +72,9 @@ func (w *minutes) entered(r *meeting.Round) {
 		}
 	}
 	w.aside(w.in(order, signs))
-	s := sheet{leads: []Column{{Title: w.in(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: Center}}, names: w.candidates(r)}
+	s := markList{leads: []Column{{Title: w.in(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: Center}}, names: w.candidates(r)}
 	for i, p := range r.Papers {
-		row := sheetRow{lead: []string{strconv.Itoa(i + 1)}}
+		row := markRow{lead: []string{strconv.Itoa(i + 1)}}
 		for _, mark := range p.Marks {
 			row.marks = append(row.marks, w.in(logSigns[mark]))
 		}
@@ -83,11 +83,11 @@ func (w *minutes) entered(r *meeting.Round) {
 		}
 		s.rows = append(s.rows, row)
 	}
-	w.sheet(s)
+	w.markTables(s)
 }
 
 // changed lists what was set right on each paper.
-func (w *minutes) changed(r *meeting.Round) {
+func (w *writer) changed(r *meeting.Round) {
 	var lines []string
 	for _, c := range r.Corrected {
 		lines = append(lines, w.in(aPaper, c.Paper, w.mend(c, w.candidates(r)), clause(c.Reason)))
@@ -99,7 +99,7 @@ func (w *minutes) changed(r *meeting.Round) {
 var resulted = lang.Text{"Kết luận", "Result"}
 
 // verdict is the result of the pile, with its arithmetic for every name.
-func (w *minutes) verdict(r *meeting.Round) {
+func (w *writer) verdict(r *meeting.Round) {
 	if len(r.Verdict.Names) == 0 {
 		w.say("%s", w.because(w.cancelled(r), r.VoidReason))
 		return
@@ -136,7 +136,7 @@ func (w *minutes) verdict(r *meeting.Round) {
 }
 
 // settledHow says how the places were filled that a tie or too few votes had left: it is not to be read from the papers.
-func (w *minutes) settledHow(r *meeting.Round) {
+func (w *writer) settledHow(r *meeting.Round) {
 	if r.State != meeting.Declared || r.Verdict.Open == 0 {
 		return
 	}
@@ -156,7 +156,7 @@ func (w *minutes) settledHow(r *meeting.Round) {
 }
 
 // fingerprint ties the paper to the record it was made from.
-func (w *minutes) fingerprint() {
+func (w *writer) fingerprint() {
 	head := w.m.Head()
 	w.tell("log.record", "số", strconv.FormatUint(head.Seq, 10), "mã", head.Hash.Fingerprint())
 }

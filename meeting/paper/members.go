@@ -11,7 +11,7 @@ import (
 )
 
 // members names who came, who sent apologies, and who did neither: persons with their offices.
-func (w *minutes) members() {
+func (w *writer) members() {
 	by := map[meeting.Status][]string{}
 	for _, u := range w.chairsFirst() {
 		status := u.Status
@@ -24,9 +24,9 @@ func (w *minutes) members() {
 		by[meeting.Present] = []string{w.in(lang.Text{"không có ai", "none"})}
 	}
 	if present := by[meeting.Present]; w.words.Persons && len(present) > mostListed {
-		w.label(w.present(), w.in(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
+		w.label(w.presentLabel(), w.in(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
 	} else {
-		w.people(w.present(), present)
+		w.people(w.presentLabel(), present)
 	}
 	excused := lang.Text{"Vắng có lý do", "Apologies"}
 	if w.American() {
@@ -45,8 +45,8 @@ func (w *minutes) members() {
 // mostListed is how many persons the minutes name: of a congress they are on the sheet that they signed.
 const mostListed = 50
 
-// present leads to those who came, with how many they are of how many.
-func (w *minutes) present() string {
+// presentLabel leads to those who came, with how many they are of how many.
+func (w *writer) presentLabel() string {
 	if w.vietnamese() {
 		came := w.number(w.m.Came())
 		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // to be filled in by hand
@@ -62,7 +62,7 @@ func (w *minutes) present() string {
 }
 
 // chairsFirst are the members in their order; among persons those who chair come first.
-func (w *minutes) chairsFirst() []*meeting.Unit {
+func (w *writer) chairsFirst() []*meeting.Unit {
 	if !w.words.Persons {
 		return w.m.Units
 	}
@@ -80,7 +80,7 @@ func (w *minutes) chairsFirst() []*meeting.Unit {
 
 // member is a member with who came for it where that is another, and what was out of the ordinary. A person has her office
 // behind her name.
-func (w *minutes) member(u *meeting.Unit) string {
+func (w *writer) member(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
 	if w.vietnamese() {
 		if away {
@@ -113,7 +113,7 @@ func bracketing(who string, about []string) string {
 
 // ran says who had a role. Among persons it is not said again of who is named with that office, or by it, nor who chaired where an
 // American meeting's first sentence has it.
-func (w *minutes) ran(key string, role meeting.Role) {
+func (w *writer) ran(key string, role meeting.Role) {
 	called, all := w.phrase(key), w.m.With(role)
 	others := slices.DeleteFunc(slices.Clone(all), func(o meeting.Officer) bool {
 		return slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool {

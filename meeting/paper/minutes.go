@@ -58,15 +58,15 @@ func Draft(m *meeting.Meeting) []Document {
 }
 
 // form is the head of the Vietnamese form: when and where, who came, and who runs the meeting.
-func (w *minutes) form() {
-	w.head()
+func (w *writer) form() {
+	w.whenAndWhere()
 	w.attendance()
 	w.officers()
 }
 
 // conclusions are what short minutes are for: what was decided, by a vote or without one, and what somebody has to do, whenever it
 // was entered. What was said to conclude stands before it, and what was said of it, as it was read out, behind.
-func (w *minutes) conclusions() {
+func (w *writer) conclusions() {
 	w.concluding(meeting.Directing)
 	for _, d := range w.m.Decisions {
 		number := strconv.Itoa(d.Number) + ". "
@@ -86,7 +86,7 @@ func (w *minutes) conclusions() {
 }
 
 // concluding tells what was said in the items of that part, without their names.
-func (w *minutes) concluding(part meeting.Part) {
+func (w *writer) concluding(part meeting.Part) {
 	for _, it := range inOrder(w.m.Items) {
 		if it.Part == part && len(it.Spans) > 0 {
 			w.during(it.ID)
@@ -95,30 +95,30 @@ func (w *minutes) concluding(part meeting.Part) {
 }
 
 // concluded reports whether short minutes tell of a vote among the conclusions, and not under its item.
-func (w *minutes) concluded(r *meeting.Round) bool {
+func (w *writer) concluded(r *meeting.Round) bool {
 	return w.short() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool { return d.Round == r.ID && d.Number > 0 && d.Struck == "" })
 }
 
 // under puts a heading over what is told, where anything is.
-func (w *minutes) under(heading string, tell func()) {
+func (w *writer) under(heading string, tell func()) {
 	start := len(w.body)
 	if tell(); len(w.body) > start {
 		w.body = slices.Insert(w.body, start, Block(Heading{Level: 1, Text: heading}))
 	}
 }
 
-// minutes is the text of one meeting's minutes as it is written.
-type minutes struct {
+// writer writes one paper of a meeting, of whatever kind.
+type writer struct {
 	writing
 	m *meeting.Meeting
 }
 
-func writerOf(m *meeting.Meeting) *minutes {
-	return &minutes{writing: writing{style: styleOf(m)}, m: m}
+func writerOf(m *meeting.Meeting) *writer {
+	return &writer{writing: writing{style: styleOf(m)}, m: m}
 }
 
 // phrase gives a standard sentence, or the office's own in its place, with what the record tells in its placeholders.
-func (w *minutes) phrase(key string, pairs ...any) string {
+func (w *writer) phrase(key string, pairs ...any) string {
 	text := w.m.Phrases[key]
 	if text == "" {
 		standard := phrase.Text(key)
@@ -131,10 +131,10 @@ func (w *minutes) phrase(key string, pairs ...any) string {
 }
 
 // tell writes one as a paragraph.
-func (w *minutes) tell(key string, pairs ...any) { w.say("%s", w.phrase(key, pairs...)) }
+func (w *writer) tell(key string, pairs ...any) { w.say("%s", w.phrase(key, pairs...)) }
 
 // part writes one as the heading of a part; English minutes have no parts, but items alone.
-func (w *minutes) part(key string) {
+func (w *writer) part(key string) {
 	if w.vietnamese() {
 		w.heading(1, w.phrase(key)+":")
 	} else {
@@ -143,9 +143,9 @@ func (w *minutes) part(key string) {
 }
 
 // field writes a line of the form, its name a phrase.
-func (w *minutes) field(key, s string) { w.label(w.phrase(key), s) }
+func (w *writer) field(key, s string) { w.label(w.phrase(key), s) }
 
-func (w *minutes) head() {
+func (w *writer) whenAndWhere() {
 	begun := w.handClock() + ", " + w.day(w.m.Info.Start)
 	if t := w.m.Began(); !t.IsZero() {
 		begun = w.moment(t)
@@ -155,7 +155,7 @@ func (w *minutes) head() {
 }
 
 // officers are who run the meeting. There may be no tellers where nothing is voted on by ballot.
-func (w *minutes) officers() {
+func (w *writer) officers() {
 	w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
 	w.field("minutes.secretaries", sentence(orGap(list(w.named(meeting.Secretary)))))
 	if tellers := w.tellers(); len(tellers) > 0 {
@@ -163,7 +163,7 @@ func (w *minutes) officers() {
 	}
 }
 
-func (w *minutes) named(role meeting.Role) []string {
+func (w *writer) named(role meeting.Role) []string {
 	bare := w.words.Persons && w.vietnamese() && slices.ContainsFunc(w.m.With(meeting.Chair, meeting.Secretary), func(o meeting.Officer) bool {
 		return o.Person.Honorific == "" && o.Person.Name != ""
 	})
@@ -178,7 +178,7 @@ func (w *minutes) named(role meeting.Role) []string {
 }
 
 // end is the last sentence of the form.
-func (w *minutes) end() {
+func (w *writer) end() {
 	ended := w.either(w.handMoment(), w.handClock())
 	if t := w.m.Adjourned; !t.IsZero() {
 		ended = w.either(w.moment(t), w.clock(t))
@@ -187,7 +187,7 @@ func (w *minutes) end() {
 }
 
 // clock writes an hour, with its date where the meeting goes on for more than a day.
-func (w *minutes) clock(t time.Time) string {
+func (w *writer) clock(t time.Time) string {
 	if w.day(t) != w.day(w.m.Began()) {
 		return w.moment(t)
 	}

@@ -11,7 +11,7 @@ import (
 
 // motion is a motion in Vietnamese minutes: what was moved and what became of each amendment, where there were any, then the
 // vote on the text as it stood in the end.
-func (w *minutes) motion(r *meeting.Round) {
+func (w *writer) motion(r *meeting.Round) {
 	amendments := w.m.AmendmentsTo(r)
 	if len(amendments) == 0 && !left(r) {
 		w.division(r, w.proposition(r, clause(r.Subject))+" "+w.movers(r))
@@ -34,14 +34,14 @@ func (w *minutes) motion(r *meeting.Round) {
 }
 
 // takenUp reports whether a motion that was put off is decided in the item that is called after it, and so says its text.
-func (w *minutes) takenUp(r *meeting.Round) bool {
+func (w *writer) takenUp(r *meeting.Round) bool {
 	it := w.m.Item(r.Item)
 	return it != nil && name.Equal(it.Motion(), r.AsMoved)
 }
 
 // division is a vote on a question: one paragraph behind what was put to it, and the units' answers where they were called by
 // name.
-func (w *minutes) division(r *meeting.Round, opening string) {
+func (w *writer) division(r *meeting.Round, opening string) {
 	if s := w.unfinished(r); s != "" {
 		w.say("%s %s %s", opening, w.electorate(r), s)
 		return
@@ -68,7 +68,7 @@ func (w *minutes) division(r *meeting.Round, opening string) {
 }
 
 // others tells of a motion in Vietnamese how those voted who were not in favour, as far as that is known.
-func (w *minutes) others(r *meeting.Round, n tally.NameResult) string {
+func (w *writer) others(r *meeting.Round, n tally.NameResult) string {
 	if n.Uncounted > 0 {
 		return "không đếm: " + w.number(n.Uncounted)
 	}
@@ -83,7 +83,7 @@ func castMark(agreed bool) tally.Mark {
 }
 
 // movers says who moved a motion and who seconded it, as far as that is known.
-func (w *minutes) movers(r *meeting.Round) string {
+func (w *writer) movers(r *meeting.Round) string {
 	mover, seconder := clause(r.Mover), clause(r.Seconder)
 	switch {
 	case mover == "" && seconder == "":
@@ -100,7 +100,7 @@ func (w *minutes) movers(r *meeting.Round) string {
 func left(r *meeting.Round) bool { return r.State == meeting.Dropped || r.State == meeting.PutOff }
 
 // leaving says what became of a motion that was.
-func (w *minutes) leaving(r *meeting.Round) string {
+func (w *writer) leaving(r *meeting.Round) string {
 	if r.State == meeting.Dropped {
 		return w.in(lang.Text{"Người đề xuất đã rút nội dung này.", "Withdrawn."})
 	}
@@ -118,7 +118,7 @@ func (w *minutes) leaving(r *meeting.Round) string {
 }
 
 // proposition says what was put to the vote, or what the chair asked the hall.
-func (w *minutes) proposition(r *meeting.Round, text string) string {
+func (w *writer) proposition(r *meeting.Round, text string) string {
 	put := r.Opened
 	for _, a := range w.m.AmendmentsTo(r) { // which were voted on first
 		if a.Ended.After(put) {
@@ -132,14 +132,14 @@ func (w *minutes) proposition(r *meeting.Round, text string) string {
 }
 
 // answer is what the meeting said to a motion that stands.
-func (w *minutes) answer(r *meeting.Round) string {
+func (w *writer) answer(r *meeting.Round) string {
 	if r.State == meeting.Void {
 		return ""
 	}
 	return w.outcome(r)
 }
 
-func (w *minutes) outcome(r *meeting.Round) string {
+func (w *writer) outcome(r *meeting.Round) string {
 	if passed(r) {
 		return w.phrase("votes.passed")
 	}
@@ -149,7 +149,7 @@ func (w *minutes) outcome(r *meeting.Round) string {
 func passed(r *meeting.Round) bool { return len(r.Verdict.Names) > 0 && r.Verdict.Names[0].Passes }
 
 // motionText says a motion as a decision, whether or not it was worded with "Thông qua" at its head.
-func (w *minutes) motionText(r *meeting.Round) string {
+func (w *writer) motionText(r *meeting.Round) string {
 	if !w.vietnamese() {
 		return w.resolution(r)
 	}

@@ -11,17 +11,17 @@ import (
 
 // nominatedIn is the item under which the nominations for a title are told: the one about them or, where the list was closed
 // before that had begun, the one that ran then. It is empty where none was about nominations.
-func (w *minutes) nominatedIn(t *meeting.Title) meeting.ID {
-	place := w.m.ItemAbout(meeting.Nomination)
-	if place != "" && t.ClosedIn != "" {
+func (w *writer) nominatedIn(t *meeting.Title) meeting.ID {
+	item := w.m.ItemAbout(meeting.Nomination)
+	if item != "" && t.ClosedIn != "" {
 		return t.ClosedIn
 	}
-	return place
+	return item
 }
 
 // nominations tells, under the item they were held in, how many registered for each title and for all of them, and who
 // was nominated freely. Where there was no such item they are told before the title's first round.
-func (w *minutes) nominations(item meeting.ID) {
+func (w *writer) nominations(item meeting.ID) {
 	for _, t := range w.m.Titles {
 		if w.nominatedIn(t) != item || item == "" && w.firstRound(t) != nil {
 			continue
@@ -39,7 +39,7 @@ func (w *minutes) nominations(item meeting.ID) {
 }
 
 // listed writes a list after the words that lead to it: a line each, but in English in one paragraph while that is short.
-func (w *minutes) listed(lead string, lines []string) {
+func (w *writer) listed(lead string, lines []string) {
 	if s := w.names(lines); !w.vietnamese() && len(s) <= longList {
 		w.say("%s %s", lead, sentence(s))
 		return
@@ -49,7 +49,7 @@ func (w *minutes) listed(lead string, lines []string) {
 }
 
 // firstRound is the first round of a title, or nil.
-func (w *minutes) firstRound(t *meeting.Title) *meeting.Round {
+func (w *writer) firstRound(t *meeting.Title) *meeting.Round {
 	if all := w.m.RoundsOn(t); len(all) > 0 {
 		return all[0]
 	}
@@ -58,7 +58,7 @@ func (w *minutes) firstRound(t *meeting.Title) *meeting.Round {
 
 // nominees is the list before the vote: who was put forward, by whom, and who does not stand. What came of it under later items is told
 // there.
-func (w *minutes) nominees(t *meeting.Title) {
+func (w *writer) nominees(t *meeting.Title) {
 	list, closed := listed(t, t.Course[:w.toldAsList(t)])
 	gone := map[meeting.ID]bool{} // which was told before
 	for i, c := range t.Course {
@@ -83,7 +83,7 @@ func (w *minutes) nominees(t *meeting.Title) {
 }
 
 // unfilled names, under the item of the elections or without one, the offices on which a meeting that is over has not voted.
-func (w *minutes) unfilled(item meeting.ID) {
+func (w *writer) unfilled(item meeting.ID) {
 	announced := w.m.Heads != nil // then they are not elected
 	if w.m.Phase() != meeting.Ended || announced || item != w.m.ItemAbout(meeting.Balloting) {
 		return
@@ -105,7 +105,7 @@ func (w *minutes) unfilled(item meeting.ID) {
 }
 
 // proposer says who put a nominee forward, where that is known.
-func (w *minutes) proposer(n *meeting.Nominee) string {
+func (w *writer) proposer(n *meeting.Nominee) string {
 	switch who := clause(n.By); {
 	case who == "":
 		return ""
@@ -122,7 +122,7 @@ func (w *minutes) proposer(n *meeting.Nominee) string {
 var oneself = regexp.MustCompile(`^(?i:tự |self\b)`)
 
 // drawn is the list of a title whose candidates are another's winners.
-func (w *minutes) drawn(t *meeting.Title, method meeting.Method) {
+func (w *writer) drawn(t *meeting.Title, method meeting.Method) {
 	source := w.m.Title(t.From)
 	if source == nil {
 		return
@@ -139,7 +139,7 @@ func (w *minutes) drawn(t *meeting.Title, method meeting.Method) {
 }
 
 // nominee names one with what is said of it: who put it forward, and why it does not stand.
-func (w *minutes) nominee(n *meeting.Nominee, by string) string {
+func (w *writer) nominee(n *meeting.Nominee, by string) string {
 	s, standing := w.m.NomineeName(n), w.standing(n)
 	if !w.vietnamese() && by != "" && standing != "" {
 		by, standing = by+"; "+standing, ""

@@ -9,15 +9,15 @@ import (
 
 // toldAsList is how many of the changes of a list of nominees are told where the list is: up to its being reopened, or to the first
 // under an item that began after that. A list that has no item of its own is told at its vote, as it stood then.
-func (w *minutes) toldAsList(t *meeting.Title) int {
-	place, vote := w.m.Item(w.nominatedIn(t)), w.firstRound(t)
+func (w *writer) toldAsList(t *meeting.Title) int {
+	listedIn, vote := w.m.Item(w.nominatedIn(t)), w.firstRound(t)
 	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
-		if place == nil {
+		if listedIn == nil {
 			return vote != nil && c.At.After(vote.Opened)
 		}
 		_, reopened := c.Body.(meeting.NominationsReopened)
 		it := w.m.Item(c.Item)
-		return reopened || it != nil && it.Spans[0].From.After(place.Spans[0].From)
+		return reopened || it != nil && it.Spans[0].From.After(listedIn.Spans[0].From)
 	})
 	if later < 0 {
 		return len(t.Course)
@@ -27,7 +27,7 @@ func (w *minutes) toldAsList(t *meeting.Title) int {
 
 // listChangeApart reports whether a change is told under its item, not with the list. Where the list is told at the vote, that is what was
 // said of a nominee under an item before.
-func (w *minutes) listChangeApart(t *meeting.Title, at int) bool {
+func (w *writer) listChangeApart(t *meeting.Title, at int) bool {
 	if at >= w.toldAsList(t) {
 		return true
 	}
@@ -71,7 +71,7 @@ func standing(list []*meeting.Nominee) int {
 }
 
 // listChanges are those that are told under the item in which they happened.
-func (w *minutes) listChanges(item meeting.ID) []happening {
+func (w *writer) listChanges(item meeting.ID) []happening {
 	var all []happening
 	for _, t := range w.m.Titles {
 		if t.From != "" {
@@ -86,7 +86,7 @@ func (w *minutes) listChanges(item meeting.ID) []happening {
 	return all
 }
 
-func (w *minutes) listChange(t *meeting.Title, at int) {
+func (w *writer) listChange(t *meeting.Title, at int) {
 	list, _ := listed(t, t.Course[:at+1])
 	said := ""
 	switch b := t.Course[at].Body.(type) {

@@ -8,7 +8,7 @@ import (
 )
 
 // pledge says who signed the pledge for the coming year and who has not, under the item that is about it.
-func (w *minutes) pledge(item meeting.ID) {
+func (w *writer) pledge(item meeting.ID) {
 	if w.m.Signed() == 0 || w.m.ItemAbout(meeting.Pledging) != item {
 		return
 	}

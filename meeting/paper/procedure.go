@@ -10,7 +10,7 @@ import (
 )
 
 // counting names the tellers under the item at which they are chosen, unless what is told there does.
-func (w *minutes) counting(item meeting.ID, told []Block) {
+func (w *writer) counting(item meeting.ID, told []Block) {
 	if item == "" || w.m.ItemAbout(meeting.Tellers) != item {
 		return
 	}

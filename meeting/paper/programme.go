@@ -17,7 +17,7 @@ func Programme(m *meeting.Meeting) []Document {
 	if len(t.Rows) == 0 {
 		return nil
 	}
-	w.label(w.in(timeHead), sentence(w.moment(m.Info.Start)))
+	w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
 	w.field("minutes.place", sentence(orGap(m.Info.Place)))
 	w.add(t.filled())
 	if !end.IsZero() {
@@ -29,12 +29,12 @@ func Programme(m *meeting.Meeting) []Document {
 }
 
 // programme are the items with their hours, and when the last one ends, where that is known.
-func (w *minutes) programme() (t Table, end time.Time) {
+func (w *writer) programme() (t Table, end time.Time) {
 	t.Columns = []Column{
-		{Title: w.in(numberHead), Width: 3, Align: Center},
-		{Title: w.in(timeHead), Width: 10},
-		{Title: w.in(itemHead), Width: 15},
-		{Title: w.in(whoHead), Width: 8},
+		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: w.in(timeColumn), Width: 10},
+		{Title: w.in(itemColumn), Width: 15},
+		{Title: w.in(whoColumn), Width: 8},
 	}
 	slots, end := schedule(w.m)
 	known := timed(w.m)

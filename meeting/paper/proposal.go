@@ -35,7 +35,7 @@ func Proposal(m *meeting.Meeting) []Document {
 }
 
 // proposalDay is the day on the Tờ trình, or room for it.
-func (w *minutes) proposalDay() string {
+func (w *writer) proposalDay() string {
 	if day, err := time.ParseInLocation(time.DateOnly, w.m.Info.ProposalDate, w.Zone()); err == nil {
 		return w.day(day)
 	}
@@ -43,7 +43,7 @@ func (w *minutes) proposalDay() string {
 }
 
 // proposalSubject is what the office has the Tờ trình be about, or what it proposes.
-func (w *minutes) proposalSubject(titles []*meeting.Title) string {
+func (w *writer) proposalSubject(titles []*meeting.Title) string {
 	if own := clause(name.Clean(w.m.Info.Proposal)); own != "" {
 		return own
 	}
@@ -51,7 +51,7 @@ func (w *minutes) proposalSubject(titles []*meeting.Title) string {
 }
 
 // proposalReceivers are whom the Tờ trình is for ("Như trên"), who is not named again, and the meeting's receivers.
-func (w *minutes) proposalReceivers() []string {
+func (w *writer) proposalReceivers() []string {
 	addressee := name.Fold(clause(name.Clean(w.m.Info.Addressee)))
 	others := slices.DeleteFunc(w.receivers(), func(s string) bool {
 		return addressee != "" && strings.Contains(name.Fold(s), addressee)
@@ -71,7 +71,7 @@ func proposalSymbol(info meeting.Info) string {
 }
 
 // proposes is the proposal in prose: the meeting, whom it proposes for each title, and what is left to the Council.
-func (w *minutes) proposes(titles []*meeting.Title) {
+func (w *writer) proposes(titles []*meeting.Title) {
 	info := w.m.Info
 	how := "proposal.held-planned"
 	came := w.m.Came()
@@ -92,7 +92,7 @@ func (w *minutes) proposes(titles []*meeting.Title) {
 }
 
 // forwarded tells of the seats that the meeting could not fill and handed on to the Council.
-func (w *minutes) forwarded() {
+func (w *writer) forwarded() {
 	for _, r := range w.m.Rounds {
 		if r.State == meeting.Declared && r.Settlement != nil && r.Settlement.Way == meeting.Council && !w.elective(r) {
 			w.say("%s%s", w.about(r), w.settlement(r, *r.Settlement))

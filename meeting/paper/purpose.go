@@ -9,7 +9,7 @@ import (
 )
 
 // title is the official name of what a round is held on, as it was when the round opened.
-func (w *minutes) title(r *meeting.Round) string {
+func (w *writer) title(r *meeting.Round) string {
 	name := r.Subject
 	if t := w.m.Title(r.Title); t != nil && t.Name == r.Subject {
 		name = t.OnPaper()
@@ -28,21 +28,21 @@ func bare(elective bool, name string) string {
 }
 
 // titlePurpose is what a title is voted on for, with its official name, before any round of it and after.
-func (w *minutes) titlePurpose(t *meeting.Title) string {
+func (w *writer) titlePurpose(t *meeting.Title) string {
 	elective := t.Office != meeting.Award
 	return w.purposeOf(elective, bare(elective, t.OnPaper()))
 }
 
 // elective reports whether a round elects to an office instead of proposing an award.
-func (w *minutes) elective(r *meeting.Round) bool {
+func (w *writer) elective(r *meeting.Round) bool {
 	t := w.m.Title(r.Title)
 	return t != nil && t.Office != meeting.Award
 }
 
 // purpose is what a round of a title is for: "đề nghị tặng Cờ thi đua của Chính phủ", "bầu Trưởng Cụm năm 2021".
-func (w *minutes) purpose(r *meeting.Round) string { return w.purposeOf(w.elective(r), w.title(r)) }
+func (w *writer) purpose(r *meeting.Round) string { return w.purposeOf(w.elective(r), w.title(r)) }
 
-func (w *minutes) purposeOf(elective bool, title string) string {
+func (w *writer) purposeOf(elective bool, title string) string {
 	if elective {
 		return w.phrase("votes.purpose-office", "chức vụ", title)
 	}
@@ -50,7 +50,7 @@ func (w *minutes) purposeOf(elective bool, title string) string {
 }
 
 // elects is what was come to, without the names: "đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị", "was elected".
-func (w *minutes) elects(r *meeting.Round, n int) string {
+func (w *writer) elects(r *meeting.Round, n int) string {
 	said := w.phrase("votes.result", "danh hiệu", w.title(r), "số", w.number(n), "loại", w.kind(r))
 	if w.elective(r) {
 		said = w.phrase("votes.result-office", "số", w.number(n), "loại", w.kind(r), "chức vụ", seat(w.title(r)))
@@ -75,7 +75,7 @@ func seat(office string) string {
 var committee = regexp.MustCompile(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
 
 // about names what a decision is about where its words do not.
-func (w *minutes) about(r *meeting.Round) string {
+func (w *writer) about(r *meeting.Round) string {
 	if w.vietnamese() {
 		return ""
 	}
@@ -83,7 +83,7 @@ func (w *minutes) about(r *meeting.Round) string {
 }
 
 // elected says who was come to: "Đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị: …", "Member A was elected."
-func (w *minutes) elected(r *meeting.Round, names []string) string {
+func (w *writer) elected(r *meeting.Round, names []string) string {
 	result, who := w.elects(r, len(names)), w.names(names)
 	if w.vietnamese() {
 		return upperFirst(result) + ": " + who + "."
@@ -95,7 +95,7 @@ func (w *minutes) elected(r *meeting.Round, names []string) string {
 }
 
 // nobody says that the round elected nobody.
-func (w *minutes) nobody(r *meeting.Round) string {
+func (w *writer) nobody(r *meeting.Round) string {
 	if w.elective(r) {
 		return w.phrase("votes.nobody-office", "chức vụ", w.title(r))
 	}
@@ -103,7 +103,7 @@ func (w *minutes) nobody(r *meeting.Round) string {
 }
 
 // seats are places to be filled: "01 chỉ tiêu", or "01 vị trí" of an office.
-func (w *minutes) seats(r *meeting.Round, n int) string {
+func (w *writer) seats(r *meeting.Round, n int) string {
 	if w.elective(r) {
 		return w.in(lang.Text{"%s vị trí", "%s place(s)"}, w.number(n))
 	}
@@ -111,7 +111,7 @@ func (w *minutes) seats(r *meeting.Round, n int) string {
 }
 
 // kind is what the candidates of a round are called.
-func (w *minutes) kind(r *meeting.Round) lang.Text {
+func (w *writer) kind(r *meeting.Round) lang.Text {
 	if t := w.m.Title(r.Title); t != nil {
 		return w.kindOfTitle(t)
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // rollCalled is when the roll had been called; who comes later is late. While it has not, that is the distant future.
-func (w *minutes) rollCalled() time.Time {
+func (w *writer) rollCalled() time.Time {
 	if called := w.m.RollCalled(); !called.IsZero() {
 		return called
 	}
@@ -18,7 +18,7 @@ func (w *minutes) rollCalled() time.Time {
 }
 
 // quorum says how many must come, and how the number present went from the roll call on: votes are counted on it.
-func (w *minutes) quorum() {
+func (w *writer) quorum() {
 	q := w.m.Quorum()
 	s := w.phrase("minutes.quorum", "tỷ lệ", portion(w, w.m.Info.Quorum, w.m.Info.Form.Over, baseWords[tally.Members], w.number),
 		"số cần", w.number(q.Needed), "tổng số", w.number(q.Members))
@@ -34,7 +34,7 @@ func (w *minutes) quorum() {
 
 // quorate says whether there was a quorum where nothing else does: British minutes give its number beside who came, and the item
 // about the roll call says it. When it was lost or reached later is always said.
-func (w *minutes) quorate() {
+func (w *writer) quorate() {
 	if w.m.Phase() == meeting.Planned {
 		return
 	}
@@ -60,7 +60,7 @@ func (w *minutes) quorate() {
 }
 
 // rollCall gives the result of the roll call under its item.
-func (w *minutes) rollCall(item meeting.ID) {
+func (w *writer) rollCall(item meeting.ID) {
 	if item == "" || w.short() || w.m.ItemAbout(meeting.RollCall) != item || w.m.Item(item).Spans[0].To.IsZero() {
 		return
 	}
@@ -71,20 +71,20 @@ func (w *minutes) rollCall(item meeting.ID) {
 	w.tell(enough, "số", w.number(present), "tổng số", w.number(q.Members))
 }
 
-// count is how many units are present from a time on.
-type count struct {
+// headCount is how many units are present from a time on.
+type headCount struct {
 	at      time.Time
 	present int
 }
 
 // presence gives the count at the roll call, which is of those who had come by then, whoever left before it was over; and each
 // later one that differs from the one before.
-func (w *minutes) presence() []count {
+func (w *writer) presence() []headCount {
 	type move struct {
 		at    time.Time
 		delta int
 	}
-	out := []count{{at: w.rollCalled()}}
+	out := []headCount{{at: w.rollCalled()}}
 	var moves []move
 	for _, u := range w.m.Units {
 		here := 0
@@ -106,8 +106,8 @@ func (w *minutes) presence() []count {
 		if last := &out[len(out)-1]; len(out) > 1 && w.moment(mv.at) == w.moment(last.at) {
 			last.present += mv.delta
 		} else {
-			out = append(out, count{mv.at, last.present + mv.delta})
+			out = append(out, headCount{mv.at, last.present + mv.delta})
 		}
 	}
-	return slices.CompactFunc(out, func(a, b count) bool { return a.present == b.present })
+	return slices.CompactFunc(out, func(a, b headCount) bool { return a.present == b.present })
 }

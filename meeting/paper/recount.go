@@ -9,7 +9,7 @@ import (
 )
 
 // checked says which papers were entered wrongly and set right, who counted the pile again, and what came of that.
-func (w *minutes) checked(r *meeting.Round) {
+func (w *writer) checked(r *meeting.Round) {
 	if len(r.Corrected) > 0 {
 		w.mended(r.Corrected)
 	}
@@ -17,7 +17,7 @@ func (w *minutes) checked(r *meeting.Round) {
 }
 
 // mended lists the papers that were entered wrongly at first, each once.
-func (w *minutes) mended(corrected []meeting.Correction) {
+func (w *writer) mended(corrected []meeting.Correction) {
 	reasons, order := map[int][]string{}, []int{}
 	for _, c := range corrected {
 		if reasons[c.Paper] == nil {
@@ -33,7 +33,7 @@ func (w *minutes) mended(corrected []meeting.Correction) {
 }
 
 // recount tells of the second count: who made it, whether it agreed, and how each paper that differed was settled.
-func (w *minutes) recount(r *meeting.Round) {
+func (w *writer) recount(r *meeting.Round) {
 	if r.Second == nil {
 		return
 	}

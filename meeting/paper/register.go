@@ -17,8 +17,8 @@ func Register(m *meeting.Meeting) []Document {
 	}
 	w := writerOf(m)
 	t := Table{Columns: []Column{
-		{Title: w.in(numberHead), Width: 3, Align: Center},
-		{Title: w.namesHead(registrants(m.Register)), Width: 18},
+		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: w.namesColumn(registrants(m.Register)), Width: 18},
 		{Title: w.in(lang.Text{"Danh hiệu đăng ký", "Entered for"}), Width: 13},
 		{Title: w.in(lang.Text{"Kết quả xét", "Result"}), Width: 11},
 		{Title: w.in(lang.Text{"Lý do không đủ điều kiện", "Why not eligible"}), Width: 13},
@@ -46,7 +46,7 @@ func Register(m *meeting.Meeting) []Document {
 
 // registered tells of a title's register how many registered, how many of them remain, and who was struck out and why:
 // before the nominations, under their item. Where there was none it is told before the title's first round.
-func (w *minutes) registered(t *meeting.Title) {
+func (w *writer) registered(t *meeting.Title) {
 	w.funnel(t)
 	var lines []string
 	for _, r := range w.m.Funnel(t.ID).Reasons {
@@ -68,7 +68,7 @@ func registrants(lines []*meeting.Registration) lang.Text {
 }
 
 // funnel tells how many registered for a title, how many of them were struck out and why, and how many remain.
-func (w *minutes) funnel(t *meeting.Title) {
+func (w *writer) funnel(t *meeting.Title) {
 	f := w.m.Funnel(t.ID)
 	if f.Registered == 0 {
 		return
@@ -89,7 +89,7 @@ func (w *minutes) funnel(t *meeting.Title) {
 }
 
 // registeredInAll tells the register of all titles together, where there is more than one.
-func (w *minutes) registeredInAll() {
+func (w *writer) registeredInAll() {
 	titles := 0
 	for _, t := range w.m.Titles {
 		if w.m.Funnel(t.ID).Registered > 0 {

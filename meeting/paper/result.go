@@ -16,11 +16,11 @@ type cell struct {
 }
 
 // result is the table of a round, a row a name in ballot order, with how many votes a name needs.
-func (w *minutes) result(r *meeting.Round) {
+func (w *writer) result(r *meeting.Round) {
 	all := r.Verdict.Names
 	w.needed(r)
 	cells := w.resultCells(r)
-	t := Table{Columns: []Column{{Title: w.in(numberHead), Width: 3, Align: Center}}}
+	t := Table{Columns: []Column{{Title: w.in(numberColumn), Width: 3, Align: Center}}}
 	for _, c := range cells {
 		t.Columns = append(t.Columns, c.column)
 	}
@@ -41,7 +41,7 @@ func (w *minutes) result(r *meeting.Round) {
 
 // needed says how many votes a name needs, and which names need fewer since their unit did not vote on itself. Where the most
 // votes elect, English papers say nothing of it.
-func (w *minutes) needed(r *meeting.Round) {
+func (w *writer) needed(r *meeting.Round) {
 	if r.Rule.Threshold.Num == 0 && !w.vietnamese() {
 		return
 	}
@@ -75,7 +75,7 @@ func alike(all []tally.NameResult) bool {
 }
 
 // resultCells are the columns that this round needs.
-func (w *minutes) resultCells(r *meeting.Round) []cell {
+func (w *writer) resultCells(r *meeting.Round) []cell {
 	all := r.Verdict.Names
 	number := func(title lang.Text, f func(tally.NameResult) int) cell {
 		return cell{Column{Title: w.in(title), Width: 4, Align: Center}, func(n tally.NameResult) string {
@@ -100,39 +100,39 @@ func (w *minutes) resultCells(r *meeting.Round) []cell {
 		return c
 	}
 	cells := []cell{
-		{Column{Title: w.in(listHead), Width: 11}, func(n tally.NameResult) string { return n.Name }},
-		counted(agreeHead, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
+		{Column{Title: w.in(listColumn), Width: 11}, func(n tally.NameResult) string { return n.Name }},
+		counted(agreeColumn, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
 	}
 	if !r.Method.Secret() || !oneBox(w, r.Rule) {
-		cells = append(cells, counted(againstHead, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }),
+		cells = append(cells, counted(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }),
 			number(unmarked(r.Method), func(n tally.NameResult) int { return n.None }))
 	}
 	if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
 		cells = append(cells, number(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted }))
 	}
 	if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Recused > 0 }) {
-		cells = append(cells, number(recusedHead, func(n tally.NameResult) int { return n.Recused }))
+		cells = append(cells, number(recusedColumn, func(n tally.NameResult) int { return n.Recused }))
 	}
 	if !alike(all) {
 		cells = append(cells, number(lang.Text{"Tính trên", "Out of"}, func(n tally.NameResult) int { return n.Base }),
 			number(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed }))
 	}
 	return append(cells,
-		cell{Column{Title: w.in(shareHead), Width: 4, Align: Center}, func(n tally.NameResult) string { return percent(w.Lang(), n) }},
-		cell{Column{Title: w.in(resultHead), Width: 5, Align: Center}, func(n tally.NameResult) string { return w.resultOf(r, n) }},
+		cell{Column{Title: w.in(shareColumn), Width: 4, Align: Center}, func(n tally.NameResult) string { return percent(w.Lang(), n) }},
+		cell{Column{Title: w.in(resultColumn), Width: 5, Align: Center}, func(n tally.NameResult) string { return w.resultOf(r, n) }},
 	)
 }
 
 // unmarked is what those are called that neither agreed nor disagreed: a ballot paper says nothing of an opinion.
 func unmarked(m meeting.Method) lang.Text {
 	if m.Secret() {
-		return blankHead
+		return blankColumn
 	}
 	return answerWords[tally.None]
 }
 
 // resultOf says whether a name passed, and why one that did is not elected.
-func (w *minutes) resultOf(r *meeting.Round, n tally.NameResult) string {
+func (w *writer) resultOf(r *meeting.Round, n tally.NameResult) string {
 	switch {
 	case !n.Passes:
 		return w.in(lang.Text{"Không đạt", "Too few votes"})
@@ -150,11 +150,11 @@ func (w *minutes) resultOf(r *meeting.Round, n tally.NameResult) string {
 
 // computed says of a number that it was not counted itself; it is empty where all were.
 func (s style) computed(mark tally.Mark) string {
-	what := agreeHead
+	what := agreeColumn
 	switch mark {
 	case tally.Agree:
 	case tally.Disagree:
-		what = againstHead
+		what = againstColumn
 	default:
 		return ""
 	}
@@ -164,7 +164,7 @@ func (s style) computed(mark tally.Mark) string {
 }
 
 // conclusion says who was elected, from high to low, and which seats stay open and why.
-func (w *minutes) conclusion(r *meeting.Round) {
+func (w *writer) conclusion(r *meeting.Round) {
 	if r.State == meeting.Void {
 		w.say("%s", w.voided(r))
 		return
@@ -189,7 +189,7 @@ func (w *minutes) conclusion(r *meeting.Round) {
 var concluded = lang.Text{"Kết luận (công bố lúc %s)", "Result (declared at %s)"}
 
 // withVotes lists the elected with their votes.
-func (w *minutes) withVotes(r *meeting.Round) []string {
+func (w *writer) withVotes(r *meeting.Round) []string {
 	v := r.Verdict
 	var out []string
 	for _, elected := range v.Elected {

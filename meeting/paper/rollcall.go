@@ -10,18 +10,18 @@ import (
 
 // How a unit's answer is shown: in words where the columns are wide enough, else by a sign.
 var (
-	answerWords = map[tally.Mark]lang.Text{tally.Agree: agreeHead, tally.Disagree: againstHead, tally.None: {"Không ý kiến", "Abstained"}}
+	answerWords = map[tally.Mark]lang.Text{tally.Agree: agreeColumn, tally.Disagree: againstColumn, tally.None: {"Không ý kiến", "Abstained"}}
 	answerSigns = map[tally.Mark]lang.Text{tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–")}
 	unanswered  = map[bool]lang.Text{false: {"Không trả lời", "No answer"}, true: lang.Same("0")}
 	missed      = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
 )
 
 // called tells how each unit answered when it was called, in the order of the list of units.
-func (w *minutes) called(r *meeting.Round) {
+func (w *writer) called(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}
-	names, shown, recused, signs := w.candidates(r), answerWords, recusedHead, false
+	names, shown, recused, signs := w.candidates(r), answerWords, recusedColumn, false
 	motion := ""
 	if r.Title == "" { // the answers to a motion stand under no heading of their own
 		motion = upperFirst(clause(r.Subject))
@@ -36,9 +36,9 @@ func (w *minutes) called(r *meeting.Round) {
 			"F: for; A: against; –: abstained; 0: no answer, counted as abstaining; X: absent when called, not counted; R: did not vote on itself.",
 		}))
 	}
-	s := sheet{name: motion, names: names, leads: []Column{{Title: w.in(numberHead), Width: 4, Align: Center}, {Title: w.in(unitHead), Width: 9}}}
+	s := markList{name: motion, names: names, leads: []Column{{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 9}}}
 	for i, id := range r.Electorate {
-		row := sheetRow{lead: []string{strconv.Itoa(i + 1), w.unitName(id)}, note: w.changedVote(r, id)}
+		row := markRow{lead: []string{strconv.Itoa(i + 1), w.unitName(id)}, note: w.changedVote(r, id)}
 		marks := make(tally.Marks, len(r.Candidates))
 		if v := r.Vote(id); v != nil {
 			marks = v.Marks
@@ -57,10 +57,10 @@ func (w *minutes) called(r *meeting.Round) {
 		}
 		s.rows = append(s.rows, row)
 	}
-	w.sheet(s)
+	w.markTables(s)
 }
 
-func (w *minutes) unitName(id meeting.ID) string {
+func (w *writer) unitName(id meeting.ID) string {
 	if u := w.m.Unit(id); u != nil {
 		return u.Name
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // round is one vote, from its rule to its result.
-func (w *minutes) round(r *meeting.Round) {
+func (w *writer) round(r *meeting.Round) {
 	switch {
 	case r.Title == "" && w.vietnamese():
 		w.motion(r)
@@ -39,7 +39,7 @@ func (w *minutes) round(r *meeting.Round) {
 }
 
 // stood tells before the first round of a title who stood, where no item did.
-func (w *minutes) stood(r *meeting.Round) {
+func (w *writer) stood(r *meeting.Round) {
 	t := w.m.Title(r.Title)
 	if t == nil || w.firstRound(t) != r {
 		return
@@ -57,11 +57,11 @@ func (w *minutes) stood(r *meeting.Round) {
 }
 
 // counted is what was counted in a round and what came of it.
-func (w *minutes) counted(r *meeting.Round) {
+func (w *writer) counted(r *meeting.Round) {
 	w.irregular(r)
 	w.checked(r)
 	if r.Method == meeting.Consensus {
-		w.asked(r)
+		w.consensus(r)
 	} else {
 		w.called(r)
 		w.result(r)
@@ -72,7 +72,7 @@ func (w *minutes) counted(r *meeting.Round) {
 }
 
 // ballotName says what the round is: "bỏ phiếu kín đề nghị tặng Cờ thi đua Ngành Tư pháp, lần 2".
-func (w *minutes) ballotName(r *meeting.Round) string {
+func (w *writer) ballotName(r *meeting.Round) string {
 	if r.Title == "" {
 		return w.in(methodWords(r.Method)) + ": " + clause(r.Subject)
 	}
@@ -87,7 +87,7 @@ func (w *minutes) ballotName(r *meeting.Round) string {
 func (s style) nth(round int) string { return s.in(lang.Text{"lần %d", "round %d"}, round) }
 
 // rule says when the round was opened and how it is decided; a rule that did not change is told once.
-func (w *minutes) rule(r *meeting.Round) string {
+func (w *writer) rule(r *meeting.Round) string {
 	opened := w.phrase("votes.opened", "giờ", w.clock(r.Opened))
 	rule := w.ruleOf(r)
 	for _, x := range w.m.Rounds {
@@ -99,7 +99,7 @@ func (w *minutes) rule(r *meeting.Round) string {
 }
 
 // ruleOf says how a round is decided, as frozen when it opened.
-func (w *minutes) ruleOf(r *meeting.Round) string {
+func (w *writer) ruleOf(r *meeting.Round) string {
 	var s string
 	switch {
 	case r.Method == meeting.Consensus:
@@ -126,7 +126,7 @@ func (w *minutes) ruleOf(r *meeting.Round) string {
 }
 
 // wins is what becomes of a name that has enough votes.
-func (w *minutes) wins(r *meeting.Round) lang.Text {
+func (w *writer) wins(r *meeting.Round) lang.Text {
 	if r.Title == "" {
 		return lang.Text{"được thông qua", "carried"}
 	}
@@ -137,7 +137,7 @@ func (w *minutes) wins(r *meeting.Round) lang.Text {
 }
 
 // electorate is the base as it was frozen when the round opened.
-func (w *minutes) electorate(r *meeting.Round) string {
+func (w *writer) electorate(r *meeting.Round) string {
 	members, present, doing := w.number(r.Members), w.number(r.Present), w.in(act(r.Method))
 	if r.Written == 0 {
 		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present)
@@ -151,7 +151,7 @@ func (w *minutes) electorate(r *meeting.Round) string {
 }
 
 // unfinished tells of a round that has no result to show; it is empty for one that has.
-func (w *minutes) unfinished(r *meeting.Round) string {
+func (w *writer) unfinished(r *meeting.Round) string {
 	switch {
 	case left(r):
 		return w.leaving(r)
@@ -166,7 +166,7 @@ func (w *minutes) unfinished(r *meeting.Round) string {
 }
 
 // handsBefore says what hands had been counted when a vote was called off: those in the room have seen them.
-func (w *minutes) handsBefore(r *meeting.Round) string {
+func (w *writer) handsBefore(r *meeting.Round) string {
 	v, err := r.Count()
 	if err != nil || r.Title != "" || r.Totals == nil || r.Method.Secret() {
 		return ""
@@ -179,7 +179,7 @@ func (w *minutes) handsBefore(r *meeting.Round) string {
 }
 
 // voided says that a round does not hold: before its result was announced, or afterwards.
-func (w *minutes) voided(r *meeting.Round) string {
+func (w *writer) voided(r *meeting.Round) string {
 	return w.because(w.cancelled(r)+w.in(lang.Text{" (lúc %s)", " at %s"}, w.clock(r.Voided)), r.VoidReason)
 }
 

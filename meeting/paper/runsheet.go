@@ -23,13 +23,13 @@ func RunSheet(m *meeting.Meeting) []Document {
 	}
 	w := writerOf(m)
 	t := Table{Columns: []Column{
-		{Title: w.in(numberHead), Width: 7, Align: Center},
+		{Title: w.in(numberColumn), Width: 7, Align: Center},
 		{Title: w.in(lang.Text{"Dự kiến", "Planned"}), Width: 17},
-		{Title: w.in(itemHead), Width: 36},
-		{Title: w.in(whoHead), Width: 20},
+		{Title: w.in(itemColumn), Width: 36},
+		{Title: w.in(whoColumn), Width: 20},
 		{Title: w.in(lang.Text{"Phút", "Min."}), Width: 7, Align: Center},
 		{Title: w.in(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 38},
-		{Title: w.in(remarkHead), Width: 11},
+		{Title: w.in(remarkColumn), Width: 11},
 	}}
 	slots, end := schedule(m)
 	total, known := 0, timed(m)
@@ -51,7 +51,7 @@ func RunSheet(m *meeting.Meeting) []Document {
 		when = w.in(lang.Text{"%s (%d phút)", "%s (%d minute(s))"}, w.slot(slot{from: m.Info.Start, to: end}), total)
 	}
 	w.middle(when + ", " + w.day(m.Info.Start) + ", " + orGap(m.Info.Place))
-	w.add(t.filled(w.in(remarkHead)))
+	w.add(t.filled(w.in(remarkColumn)))
 	w.say("%s", w.in(laptopDies))
 	d := w.document(w.in(lang.Text{"chuong-trinh-dieu-hanh", "running-order"}), w.phrase("names.runsheet"))
 	d.Letterhead = Letterhead{} // it stays in the secretary's hand

@@ -34,7 +34,7 @@ func timed(m *meeting.Meeting) bool {
 }
 
 // slot writes a planned time: "14 giờ 00 - 14 giờ 10", with the date of another day than the first.
-func (w *minutes) slot(s slot) string {
+func (w *writer) slot(s slot) string {
 	clock := func(t time.Time) string {
 		if w.day(t) != w.day(w.m.Info.Start) {
 			return w.moment(t)

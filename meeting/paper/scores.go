@@ -40,8 +40,8 @@ func Scores(m *meeting.Meeting) []Document {
 }
 
 // scoreTable is the sums of every unit, in the order of the units, and its place.
-func (w *minutes) scoreTable(ranking []meeting.Ranked) Table {
-	t := Table{Columns: []Column{{Title: w.in(numberHead), Width: 4, Align: Center}, {Title: w.in(unitHead), Width: 17}}}
+func (w *writer) scoreTable(ranking []meeting.Ranked) Table {
+	t := Table{Columns: []Column{{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 17}}}
 	for _, head := range []lang.Text{
 		{"Điểm chuẩn", "Maximum"},
 		{"Điểm tự chấm", "Own score"},
@@ -53,9 +53,9 @@ func (w *minutes) scoreTable(ranking []meeting.Ranked) Table {
 		t.Columns = append(t.Columns, Column{Title: w.in(head), Width: 7, Align: Center})
 	}
 	t.Columns = append(t.Columns, Column{Title: w.in(lang.Text{"Xếp hạng", "Rank"}), Width: 9, Align: Center})
-	places := map[meeting.ID]meeting.Ranked{}
+	ranks := map[meeting.ID]meeting.Ranked{}
 	for _, r := range ranking {
-		places[r.Unit.ID] = r
+		ranks[r.Unit.ID] = r
 	}
 	most := w.mostPoints()
 	for i, u := range w.m.Units {
@@ -63,7 +63,7 @@ func (w *minutes) scoreTable(ranking []meeting.Ranked) Table {
 			p, ok := w.m.Subtotal(u.ID, kind, stages...)
 			return w.points(p, ok)
 		}
-		r, ranked := places[u.ID]
+		r, ranked := ranks[u.ID]
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(i + 1), u.Name, most,
 			sum(meeting.Basic, meeting.SelfScored), sum(meeting.Basic, meeting.CrossChecked),
@@ -79,7 +79,7 @@ func (w *minutes) scoreTable(ranking []meeting.Ranked) Table {
 }
 
 // mostPoints is the sum of the basic criteria's maxima; empty where one of them has none.
-func (w *minutes) mostPoints() string {
+func (w *writer) mostPoints() string {
 	sum := meeting.Points(0)
 	for _, c := range w.m.Criteria {
 		if c.Kind != meeting.Basic {
@@ -94,7 +94,7 @@ func (w *minutes) mostPoints() string {
 }
 
 // ranked tells the totals from high to low, under the item at which they were approved.
-func (w *minutes) ranked(item meeting.ID) {
+func (w *writer) ranked(item meeting.ID) {
 	ranking := w.m.Ranking()
 	if item == "" || w.m.ItemAbout(meeting.Scores) != item || len(ranking) == 0 {
 		return
@@ -134,7 +134,7 @@ func (s style) rank(r meeting.Ranked) string {
 }
 
 // scoreRule says which scores the totals are of, where two stages gave some.
-func (w *minutes) scoreRule() {
+func (w *writer) scoreRule() {
 	if w.scoredIn(meeting.SelfScored) && w.scoredIn(meeting.CrossChecked) {
 		w.say("%s", w.in(lang.Text{
 			"Tổng điểm tính theo điểm thẩm định, chấm chéo; tiêu chí nào chưa thẩm định thì tính theo điểm tự chấm.",
@@ -143,10 +143,10 @@ func (w *minutes) scoreRule() {
 	}
 }
 
-func (w *minutes) scoredIn(stage meeting.Stage) bool { return len(w.scoredBy(stage)) > 0 }
+func (w *writer) scoredIn(stage meeting.Stage) bool { return len(w.scoredBy(stage)) > 0 }
 
 // scoredBy are the criteria by which a stage gave a score.
-func (w *minutes) scoredBy(stage meeting.Stage) []meeting.Criterion {
+func (w *writer) scoredBy(stage meeting.Stage) []meeting.Criterion {
 	return slices.DeleteFunc(slices.Clone(w.m.Criteria), func(c meeting.Criterion) bool {
 		return !slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool {
 			_, ok := w.m.Score(u.ID, c.ID, stage)
@@ -157,7 +157,7 @@ func (w *minutes) scoredBy(stage meeting.Stage) []meeting.Criterion {
 
 // byCriterion is every score of one stage, in several tables where there are many criteria; a column is then headed by
 // the criterion's number. Criteria without a score have no column.
-func (w *minutes) byCriterion(stage meeting.Stage, caption string) {
+func (w *writer) byCriterion(stage meeting.Stage, caption string) {
 	all := w.scoredBy(stage)
 	numbered := len(all) > mostNamed
 	if numbered {
@@ -169,7 +169,7 @@ func (w *minutes) byCriterion(stage meeting.Stage, caption string) {
 	}
 	for from := 0; from < len(all); from += mostAcross {
 		to := min(from+mostAcross, len(all))
-		t := Table{Caption: caption, Columns: []Column{{Title: w.in(numberHead), Width: 3, Align: Center}, {Title: w.in(unitHead), Width: 15}}}
+		t := Table{Caption: caption, Columns: []Column{{Title: w.in(numberColumn), Width: 3, Align: Center}, {Title: w.in(unitColumn), Width: 15}}}
 		if to-from < len(all) {
 			t.Caption += fmt.Sprintf(" (%d - %d)", from+1, to)
 		}

@@ -7,7 +7,7 @@ import (
 )
 
 // openSeats says which seats nobody has: for a tie, or since too few passed.
-func (w *minutes) openSeats(r *meeting.Round) string {
+func (w *writer) openSeats(r *meeting.Round) string {
 	v := r.Verdict
 	switch unfilled := r.Vacant(); {
 	case v.Status == tally.Tied:
@@ -23,7 +23,7 @@ func (w *minutes) openSeats(r *meeting.Round) string {
 }
 
 // tied says that these have as many votes as each other for the open seats.
-func (w *minutes) tied(r *meeting.Round, names []string) string {
+func (w *writer) tied(r *meeting.Round, names []string) string {
 	votes := 0
 	for _, n := range r.Verdict.Names {
 		if n.Name == names[0] {
@@ -56,7 +56,7 @@ func deadlocked(v tally.Verdict) []string {
 }
 
 // settled tells how the seats that a round left open were dealt with, other than by a further round.
-func (w *minutes) settled(r *meeting.Round) {
+func (w *writer) settled(r *meeting.Round) {
 	s := r.Settlement
 	if s == nil {
 		return
@@ -69,7 +69,7 @@ func (w *minutes) settled(r *meeting.Round) {
 }
 
 // settlement says how open seats were dealt with: the way, who got them, why, and who saw the lot drawn.
-func (w *minutes) settlement(r *meeting.Round, s meeting.Settlement) string {
+func (w *writer) settlement(r *meeting.Round, s meeting.Settlement) string {
 	purpose := w.purpose(r)
 	if w.elective(r) {
 		purpose = w.title(r)

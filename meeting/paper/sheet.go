@@ -8,16 +8,16 @@ import (
 	"thuky/meeting/lang"
 )
 
-// sheet is a list of marks: a row a paper or a unit, a column a name on the ballot.
-type sheet struct {
+// markList is a list of marks: a row a paper or a unit, a column a name on the ballot.
+type markList struct {
 	name  string   // what the marks are about; may be empty
 	leads []Column // of what stands before the marks
 	names []string
-	rows  []sheetRow
+	rows  []markRow
 }
 
-// sheetRow is one row: what stands before the marks, the marks as shown, and a remark.
-type sheetRow struct {
+// markRow is one row: what stands before the marks, the marks as shown, and a remark.
+type markRow struct {
 	lead  []string
 	marks []string
 	note  string
@@ -29,8 +29,8 @@ const (
 	mostNamed  = 5
 )
 
-// sheet writes the list, in several tables where there are many names; a column is then headed by the name's number.
-func (w *minutes) sheet(s sheet) {
+// markTables writes the list, in several tables where there are many names; a column is then headed by the name's number.
+func (w *writer) markTables(s markList) {
 	if len(s.names) > mostNamed {
 		var key []string
 		for i, n := range s.names {
@@ -38,7 +38,7 @@ func (w *minutes) sheet(s sheet) {
 		}
 		w.say("%s", w.in(lang.Text{"Các cột theo số thứ tự trong danh sách: %s.", "The columns are numbered: %s."}, list(key)))
 	}
-	noted := slices.ContainsFunc(s.rows, func(r sheetRow) bool { return r.note != "" })
+	noted := slices.ContainsFunc(s.rows, func(r markRow) bool { return r.note != "" })
 	for from := 0; from < len(s.names); from += mostAcross {
 		to := min(from+mostAcross, len(s.names))
 		t := Table{Name: s.name, Columns: slices.Clone(s.leads)}
@@ -47,7 +47,7 @@ func (w *minutes) sheet(s sheet) {
 		}
 		last := noted && to == len(s.names)
 		if last {
-			t.Columns = append(t.Columns, Column{Title: w.in(remarkHead), Width: 6})
+			t.Columns = append(t.Columns, Column{Title: w.in(remarkColumn), Width: 6})
 		}
 		for _, r := range s.rows {
 			row := append(slices.Clone(r.lead), r.marks[from:to]...)
@@ -60,7 +60,7 @@ func (w *minutes) sheet(s sheet) {
 	}
 }
 
-func (s sheet) column(i int) Column {
+func (s markList) column(i int) Column {
 	c := Column{Title: s.names[i], Width: 5, Align: Center}
 	if len(s.names) > mostNamed {
 		c.Title, c.Width = "("+strconv.Itoa(i+1)+")", 2

@@ -6,13 +6,13 @@ import (
 )
 
 // signature is room for one of the officers, under a phrase; nobody known by the office alone has a name printed.
-func (w *minutes) signature(office string, o meeting.Officer) Signature {
+func (w *writer) signature(office string, o meeting.Officer) Signature {
 	return w.signedBy(w.phrase(office), o.Person.Name)
 }
 
 // signedBy is a signatory's place. How to sign is said where the name is left to be written and, in English, where only the
 // date is.
-func (w *minutes) signedBy(office, signer string) Signature {
+func (w *writer) signedBy(office, signer string) Signature {
 	s := Signature{Office: name.Clean(office), Name: name.Clean(signer)}
 	if name.Equal(s.Name, s.Office) { // known by the office alone
 		s.Name = ""
@@ -30,7 +30,7 @@ func (w *minutes) signedBy(office, signer string) Signature {
 
 // signatures are those of Mẫu 1.9: the secretary on the left, the chair on the right. English minutes are signed by the
 // chair and the secretary, American ones by the secretary alone.
-func (w *minutes) signatures() []Signature {
+func (w *writer) signatures() []Signature {
 	secretary := w.secretarySignature()
 	switch {
 	case w.American():
@@ -44,7 +44,7 @@ func (w *minutes) signatures() []Signature {
 }
 
 // secretarySignature is that of the first secretary. Where none is named the room is printed all the same.
-func (w *minutes) secretarySignature() Signature {
+func (w *writer) secretarySignature() Signature {
 	var secretary meeting.Officer
 	if all := w.m.With(meeting.Secretary); len(all) > 0 {
 		secretary = all[0]
@@ -54,7 +54,7 @@ func (w *minutes) secretarySignature() Signature {
 
 // chairSignatures are those of the chair, or of two, side by side; of more, the first signs on behalf of all (TM.,
 // NĐ 30/2020/NĐ-CP, Phụ lục I).
-func (w *minutes) chairSignatures() []Signature {
+func (w *writer) chairSignatures() []Signature {
 	switch chairs := w.m.With(meeting.Chair); len(chairs) {
 	case 0:
 		return []Signature{w.signature("signatures.chair", meeting.Officer{})}

@@ -19,7 +19,7 @@ func SignIn(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := writerOf(m)
-	w.label(w.in(timeHead), sentence(w.moment(m.Info.Start)))
+	w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
 	w.field("minutes.place", sentence(orGap(m.Info.Place)))
 	w.add(w.signInUnits(), w.signInGuests())
 	w.tell("signin.sums", "tổng số", w.number(len(m.Units)), "gạch", gap)
@@ -29,16 +29,16 @@ func SignIn(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-func (w *minutes) signInUnits() Table {
+func (w *writer) signInUnits() Table {
 	if w.words.Persons {
 		return w.signInPersons()
 	}
 	t := Table{Caption: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
-		{Title: w.in(numberHead), Width: 4, Align: Center},
-		{Title: w.in(unitHead), Width: 18},
-		{Title: w.in(nameHead), Width: 11},
-		{Title: w.in(officeHead), Width: 9},
-		{Title: w.in(signHead), Width: 9},
+		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.in(unitColumn), Width: 18},
+		{Title: w.in(nameColumn), Width: 11},
+		{Title: w.in(officeColumn), Width: 9},
+		{Title: w.in(signColumn), Width: 9},
 	}}
 	for i, u := range w.m.Units {
 		p := u.Attendee()
@@ -48,12 +48,12 @@ func (w *minutes) signInUnits() Table {
 }
 
 // signInPersons has name and office of each member, who signs for herself.
-func (w *minutes) signInPersons() Table {
+func (w *writer) signInPersons() Table {
 	t := Table{Caption: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
-		{Title: w.in(numberHead), Width: 4, Align: Center},
-		{Title: w.in(nameHead), Width: 17},
-		{Title: w.in(officeHead), Width: 19},
-		{Title: w.in(signHead), Width: 9},
+		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.in(nameColumn), Width: 17},
+		{Title: w.in(officeColumn), Width: 19},
+		{Title: w.in(signColumn), Width: 9},
 	}}
 	for i, u := range w.m.Units {
 		p := u.Attendee()
@@ -85,13 +85,13 @@ func post(p meeting.Person, unit string) string {
 	return own
 }
 
-func (w *minutes) signInGuests() Table {
+func (w *writer) signInGuests() Table {
 	const spare = 2
 	t := Table{Caption: w.in(lang.Text{"Đại biểu, khách mời", "Guests"}), Tall: signLines, Columns: []Column{
-		{Title: w.in(numberHead), Width: 4, Align: Center},
-		{Title: w.in(nameHead), Width: 17},
+		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.in(nameColumn), Width: 17},
 		{Title: w.in(lang.Text{"Chức vụ, đơn vị", "Office, body"}), Width: 19},
-		{Title: w.in(signHead), Width: 9},
+		{Title: w.in(signColumn), Width: 9},
 	}}
 	for _, g := range w.m.Guests {
 		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), name.Clean(g.Person.Name), name.Clean(g.Person.Office), ""})

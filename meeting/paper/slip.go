@@ -61,7 +61,7 @@ func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
 func (s slip) about() string { return s.writer().titlePurpose(s.title) + s.again() }
 
 // writer writes the sentences of the paper.
-func (s slip) writer() *minutes { return writerOf(s.m) }
+func (s slip) writer() *writer { return writerOf(s.m) }
 
 func (s slip) in(t lang.Text, args ...any) string { return s.writer().in(t, args...) }
 
@@ -99,13 +99,13 @@ func (s slip) kind() lang.Text {
 // column is the head of the column of names.
 func (s slip) column() string {
 	if kind := s.kind(); kind != persons {
-		return s.writer().namesHead(kind)
+		return s.writer().namesColumn(kind)
 	}
-	return s.in(nameHead)
+	return s.in(nameColumn)
 }
 
 // quota says how many are to be chosen.
-func (s slip) quota() string { return s.writer().places(s.rule) }
+func (s slip) quota() string { return s.writer().quotaWords(s.rule) }
 
 // draft reports whether what the papers say may still change: not where the names are yet to be written in.
 func (s slip) draft() bool { return !s.final && !s.blank() }

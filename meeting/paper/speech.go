@@ -10,7 +10,7 @@ import (
 )
 
 // speeches are those held while that item ran.
-func (w *minutes) speeches(item meeting.ID) []*meeting.Speech {
+func (w *writer) speeches(item meeting.ID) []*meeting.Speech {
 	var out []*meeting.Speech
 	for _, s := range w.m.Speeches {
 		if s.Item == item && len(s.Spans) > 0 && !s.Withdrawn && !unspoken(s) {
@@ -30,7 +30,7 @@ func unspoken(s *meeting.Speech) bool {
 
 // speech says who spoke, about what, and what was said; one of several is a line of a list. Whether the speaker kept to the
 // time given is not for the minutes.
-func (w *minutes) speech(s *meeting.Speech, listed bool) {
+func (w *writer) speech(s *meeting.Speech, listed bool) {
 	put := func(text string) {
 		if text = name.Clean(text); listed {
 			w.add(Dash(text))
@@ -52,7 +52,7 @@ func (w *minutes) speech(s *meeting.Speech, listed bool) {
 
 // floor says who had the floor, about what and, of a conference of units, how long: from a minute up, since a clock that ran for
 // seconds timed no speech.
-func (w *minutes) floor(s *meeting.Speech) string {
+func (w *writer) floor(s *meeting.Speech) string {
 	lead := upperFirst(clause(s.Speaker))
 	u := w.m.Unit(s.Unit)
 	if u != nil {

@@ -54,7 +54,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 // Summary is the table of what many meetings propose: award by award, then by the bodies' names.
 func Summary(l lang.Lang, rows []Proposed) Document {
 	t := Table{Columns: []Column{
-		{Title: numberHead.In(l), Width: 3, Align: Center},
+		{Title: numberColumn.In(l), Width: 3, Align: Center},
 		{Title: lang.Text{"Năm", "Year"}.In(l), Width: 4, Align: Center},
 		{Title: lang.Text{"Cụm, khối", "Body"}.In(l), Width: 14},
 		{Title: lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}.In(l), Width: 14},
@@ -63,7 +63,7 @@ func Summary(l lang.Lang, rows []Proposed) Document {
 		{Title: lang.Text{"Số phiếu", "Votes"}.In(l), Width: 5, Align: Center},
 		{Title: lang.Text{"Trên", "Of"}.In(l), Width: 4, Align: Center},
 		{Title: lang.Text{"Thể lệ", "Rule"}.In(l), Width: 12},
-		{Title: remarkHead.In(l), Width: 8},
+		{Title: remarkColumn.In(l), Width: 8},
 		{Title: lang.Text{"Mã hồ sơ", "Code of the record"}.In(l), Width: 10},
 	}}
 	rows = slices.Clone(rows)

@@ -47,12 +47,12 @@ var twoBoxes = lang.Text{
 func (s slip) tally() Table {
 	boxes := fives(len(s.m.Units))
 	t := Table{Tall: signLines, Columns: []Column{
-		{Title: s.in(numberHead), Width: 6, Align: Center},
+		{Title: s.in(numberColumn), Width: 6, Align: Center},
 		{Title: s.column(), Width: 15},
-		{Title: s.in(agreeHead), Width: 19},
-		{Title: s.in(sumHead), Width: 7},
-		{Title: s.in(againstHead), Width: 19},
-		{Title: s.in(sumHead), Width: 7},
+		{Title: s.in(agreeColumn), Width: 19},
+		{Title: s.in(sumColumn), Width: 7},
+		{Title: s.in(againstColumn), Width: 19},
+		{Title: s.in(sumColumn), Width: 7},
 	}}
 	if s.single() {
 		t.Columns = t.Columns[:4]

@@ -6,7 +6,7 @@ import (
 )
 
 // tellers are the members of the Tổ kiểm phiếu with what each of them does there.
-func (w *minutes) tellers() []string {
+func (w *writer) tellers() []string {
 	names := w.named(meeting.HeadTeller)
 	for i := range names {
 		names[i] += w.in(lang.Text{" (Tổ trưởng)", " (head teller)"})
@@ -15,7 +15,7 @@ func (w *minutes) tellers() []string {
 }
 
 // tellersSignatures are those of every member of the Tổ kiểm phiếu, its head first.
-func (w *minutes) tellersSignatures() []Signature {
+func (w *writer) tellersSignatures() []Signature {
 	var out []Signature
 	for _, o := range w.m.With(meeting.HeadTeller) {
 		out = append(out, w.signature("signatures.head-teller", o))

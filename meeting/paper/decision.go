@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -33,7 +34,7 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 	case d.Whole && d.Struck == "":
 		return w.about(r) + w.outright(w.m.Title(r.Title))
 	case d.Settles:
-		return w.about(r) + w.settlement(r, *d.Settlement)
+		return w.about(r) + w.settlement(r, *cmp.Or(r.Settlement, d.Settlement))
 	case len(v.Elected) == 0:
 		return w.about(r) + upperFirst(w.nobody(r)) + w.openSeats(r)
 	}

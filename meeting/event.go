@@ -9,11 +9,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"maps"
+	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 )
 
 // Hash is the SHA-256 that ties an event to the one before it.
@@ -210,4 +216,270 @@ func plainWord(s string) bool {
 		}
 	}
 	return s != ""
+}
+
+// MaxText is the longest text, in runes, that any field of an event may hold.
+const MaxText = 20_000
+
+// Body is what happened: one of the exported types of this package that end in a past participle. A body is both
+// the question ("may the item begin?") and, once recorded, the answer.
+type Body interface {
+	// Kind is the body's name in the record, with its version. The form of a version never changes: records of earlier years
+	// must fold for ever.
+	Kind() string
+	// check says why the body may not happen to m at that time, as a Refusal, or nil.
+	check(m *Meeting, at time.Time) error
+	// apply makes it so. It cannot fail: the body has been checked, or fits.
+	apply(m *Meeting, e Event)
+}
+
+// fitter is a body whose event keeps what was decided. Its rules are asked once, by Decide; whoever reads the event only asks
+// whether it fits, and apply copies it. So a rule may change without a new version. A body that is no fitter is held to its check
+// whenever it is read: what must be stricter there becomes the next version.
+type fitter interface {
+	// fits says why apply could not make it so: what it names is not there, or a number is out of range.
+	fits(m *Meeting) error
+}
+
+// completer is a body that one asks for with less than its event keeps: the rules give the rest.
+type completer interface {
+	// complete is the body with the rest. Where the rules give none it stays as it is, and its check says why.
+	complete(m *Meeting) Body
+}
+
+// complete is a body as its event keeps it.
+func (m *Meeting) complete(b Body) Body {
+	if c, ok := b.(completer); ok {
+		return c.complete(m)
+	}
+	return b
+}
+
+// kinds decodes each kind there is.
+var kinds = map[string]func([]byte) (Body, error){}
+
+// register makes a body known under its kind, and under the kinds of the later versions of its form.
+func register[B Body](later ...string) struct{} {
+	var zero B
+	decode := func(raw []byte) (Body, error) {
+		var b B
+		dec := json.NewDecoder(bytes.NewReader(raw))
+		dec.DisallowUnknownFields()
+		if err := dec.Decode(&b); err != nil {
+			return nil, err
+		}
+		if _, err := dec.Token(); err != io.EOF {
+			return nil, fmt.Errorf("something stands after the body")
+		}
+		return b, nil
+	}
+	for _, kind := range append(later, zero.Kind()) {
+		kinds[kind] = decode
+	}
+	identify(reflect.TypeFor[B]())
+	return struct{}{}
+}
+
+// versioned is a kind in its second version where a body needs that, else in its first.
+func versioned(kind string, second bool) string {
+	if second {
+		return kind + "/2"
+	}
+	return kind + "/1"
+}
+
+// Kinds lists every kind of event, sorted.
+func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
+
+// EncodeBody writes a body as compact JSON. Text that is not clean (see name.CleanText) is refused with ErrText.
+func EncodeBody(b Body) (json.RawMessage, error) {
+	var buf bytes.Buffer
+	enc := json.NewEncoder(&buf)
+	enc.SetEscapeHTML(false)
+	if err := enc.Encode(b); err != nil {
+		return nil, refuse(ErrBody, err.Error())
+	}
+	raw := bytes.TrimSuffix(buf.Bytes(), []byte("\n"))
+	if err := checkText(raw); err != nil {
+		return nil, err
+	}
+	return raw, nil
+}
+
+// sameBody reports whether two bodies would be recorded alike.
+func sameBody(a, b Body) (bool, error) {
+	x, err := EncodeBody(a)
+	y, err2 := EncodeBody(b)
+	return bytes.Equal(x, y), first(err, err2)
+}
+
+// DecodeBody reads the body of an event: a known kind, no unknown or repeated field, clean text.
+func DecodeBody(e Event) (Body, error) {
+	decode, ok := kinds[ListedKind(e.Kind)]
+	if !ok {
+		return nil, refuse(ErrUnknownKind, e.Kind)
+	}
+	b, err := decode(e.Body)
+	if err != nil {
+		return nil, refuse(ErrBody, e.Kind, err.Error())
+	}
+	// Writing it again shows repeated fields, other spellings of a number and whatever else a lenient reader lets by.
+	again, err := EncodeBody(b)
+	if err != nil {
+		return nil, err
+	}
+	if !bytes.Equal(again, e.Body) || b.Kind() != e.Kind {
+		return nil, refuse(ErrBody, e.Kind)
+	}
+	return b, nil
+}
+
+// checkText looks at every string in raw, which encoding/json has written.
+func checkText(raw []byte) error {
+	for i := 0; i < len(raw); i++ {
+		if raw[i] != '"' {
+			continue
+		}
+		begin, plain := i, true
+		for i++; raw[i] != '"'; i++ {
+			if raw[i] <= ' ' || raw[i] >= 0x7f || raw[i] == '\\' {
+				plain = false
+			}
+			if raw[i] == '\\' {
+				i++
+			}
+		}
+		if plain && i-begin <= MaxText {
+			continue // a word of ASCII, as most are, is clean
+		}
+		var s string
+		if err := json.Unmarshal(raw[begin:i+1], &s); err != nil {
+			return refuse(ErrBody, err.Error())
+		}
+		if !name.Recordable(s) || utf8.RuneCountInString(s) > MaxText {
+			return refuse(ErrText, name.Clean(s))
+		}
+	}
+	return nil
+}
+
+// identities are, for each type of body, the fields that name a thing of the meeting.
+var identities = map[reflect.Type]map[string][]int{}
+
+// identify takes down which fields of a type do so.
+func identify(body reflect.Type) {
+	fields := map[string][]int{}
+	for _, f := range reflect.VisibleFields(body) {
+		if f.Type == reflect.TypeFor[ID]() {
+			fields[f.Name] = f.Index
+		}
+	}
+	identities[body] = fields
+}
+
+// named is the identity that a body has in a field; empty where there is no such field.
+func named(b Body, field string) ID {
+	at, ok := identities[reflect.TypeOf(b)][field]
+	if !ok {
+		return ""
+	}
+	return ID(reflect.ValueOf(b).FieldByIndex(at).String())
+}
+
+// sameThing reports whether two bodies of one type are about the same thing, as far as they name one.
+func sameThing(a, b Body) bool {
+	if reflect.TypeOf(a) != reflect.TypeOf(b) {
+		return false
+	}
+	one := false
+	for field := range identities[reflect.TypeOf(a)] {
+		id := named(a, field)
+		if id != named(b, field) {
+			return false
+		}
+		one = one || id != ""
+	}
+	return one
+}
+
+// SetsAnew reports whether a body gives something a value that another has given one: whoever decides it should have seen that.
+// What only adds, as a paper to its pile, does not.
+func SetsAnew(b, set Body) bool {
+	switch b := b.(type) {
+	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed: // there is one of each
+		return reflect.TypeOf(b) == reflect.TypeOf(set)
+	case PaperMended:
+		other, ok := set.(PaperMended)
+		return ok && b.Round == other.Round && b.Paper == other.Paper
+	case PaperSealed, PaperRecounted, PaperHanded:
+		return false
+	}
+	return sameThing(b, set)
+}
+
+// RoundOf is the round that an event is about, or nil: the one it has opened, or changed in whatever way.
+func (m *Meeting) RoundOf(b Body) *Round {
+	if r := m.Round(named(b, "Round")); r != nil {
+		return r
+	}
+	return m.Round(named(b, "ID"))
+}
+
+// DecisionOf is the decision that an event has made, or nil.
+func (m *Meeting) DecisionOf(b Body) *Decision { return m.Decision(named(b, "ID")) }
+
+// TitleOf is the title whose candidates an event has changed, or nil.
+func (m *Meeting) TitleOf(b Body) *Title { return m.Title(named(b, "Title")) }
+
+// Seats of those who help the secretary. Each enters what is its own and nothing else, and takes back only that.
+const (
+	TellerSeat = "second-teller" // the teller who counts again
+	CountSeat  = "teller"        // a teller who counts in another room
+	NotesSeat  = "deputy"        // who writes down what is said
+	// ObserverSeat is that of somebody who only reads.
+	ObserverSeat = "observer"
+)
+
+// seatKinds is what is entered at a seat, by its kind without the version. Who is not in it may enter everything.
+var seatKinds = map[string][]string{
+	TellerSeat:   {"recount-begun", "paper-recounted", "recount-ended"},
+	CountSeat:    {"paper-sealed", "paper-mended"},
+	ObserverSeat: nil,
+	NotesSeat:    {"speech-noted", "directive-given", "directive-changed"},
+}
+
+// MayEnter says why something is not for a seat to enter, or nil.
+func MayEnter(seat string, b Body) error {
+	seat, _, _ = strings.Cut(seat, "/")
+	kinds, bound := seatKinds[seat]
+	if !bound {
+		return nil
+	}
+	switch b.(type) {
+	case Undone, UndoneAlone, Redone:
+		return nil // of what, the meeting knows
+	}
+	kind, _, _ := strings.Cut(b.Kind(), "/")
+	return refuseIf(!slices.Contains(kinds, kind), ErrSeat)
+}
+
+// entitled says why an event does not belong to the seat at which it was entered, or nil.
+func (m *Meeting) entitled(e Event, b Body) error {
+	if err := MayEnter(e.Seat, b); err != nil {
+		return err
+	}
+	var seq uint64
+	switch b := b.(type) {
+	case Undone:
+		seq = b.Seq
+	case UndoneAlone:
+		seq = b.Seq
+	case Redone:
+		seq = b.Seq
+	}
+	seat, _ := e.EnteredBy()
+	if _, bound := seatKinds[seat]; !bound || seq == 0 || seq > uint64(len(m.history.trail)) {
+		return nil
+	}
+	return refuseIf(m.history.trail[seq-1].Event.Seat != e.Seat, ErrSeat)
 }

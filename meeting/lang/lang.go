@@ -1,5 +1,7 @@
 // Package lang says things to people in their language: a Text holds one thing in every language there is, and an Error
 // says itself so. It is the one place that knows which languages there are.
+//
+// It knows nothing else of the program, so that every package may use it.
 package lang
 
 import (

@@ -2,12 +2,142 @@ package paper
 
 import (
 	"fmt"
+	"math"
 	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
+
+// slip is what the papers of a title's vote by secret ballot are printed with: those in the hall's hands while a round
+// is open, else those of the round to come, else those of the last one. Once the meeting is over they are those of every
+// round that was held.
+type slip struct {
+	m      *meeting.Meeting
+	title  *meeting.Title
+	names  []meeting.Candidate // in ballot order; none while nobody has been nominated
+	rule   tally.Rule
+	number int  // of the round
+	final  bool // the list no longer changes
+}
+
+// slips are those of every title that is voted on by secret ballot.
+func slips(m *meeting.Meeting) []slip {
+	var out []slip
+	for _, t := range m.Titles {
+		if m.Phase() == meeting.Ended {
+			out = append(out, heldOn(m, t)...)
+		} else if s, secret := slipOf(m, t); secret {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// heldOn are those of the rounds of a title that were held and stand.
+func heldOn(m *meeting.Meeting, t *meeting.Title) []slip {
+	var out []slip
+	for _, r := range m.RoundsOn(t) {
+		if r.State != meeting.Void && r.Method.Secret() {
+			out = append(out, slip{m, t, r.Candidates, r.Rule, r.Number, true})
+		}
+	}
+	return out
+}
+
+func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
+	last := m.LastRound(t)
+	next, err := m.NextRound(t)
+	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
+	switch {
+	case coming:
+		return slip{m, t, next.Candidates, t.Rule.WithQuota(next.Seats), len(m.RoundsOn(t)) + 1, true}, t.Rule.Method.Secret()
+	case last != nil:
+		return slip{m, t, last.Candidates, last.Rule, last.Number, true}, last.Method.Secret()
+	}
+	return slip{m, t, m.Candidates(t), t.Rule.Rule, len(m.RoundsOn(t)) + 1, false}, t.Rule.Method.Secret()
+}
+
+// about is what the vote is on: "đề nghị tặng Cờ thi đua của Chính phủ, lần 2".
+func (s slip) about() string { return s.writer().titlePurpose(s.title) + s.again() }
+
+// writer writes the sentences of the paper.
+func (s slip) writer() *writer { return writerOf(s.m) }
+
+func (s slip) in(t lang.Text, args ...any) string { return s.writer().in(t, args...) }
+
+// count writes a number as the papers do.
+func (s slip) count(n int) string { return s.writer().number(n) }
+
+// again tells a further round from the first; it is empty for that.
+func (s slip) again() string {
+	if s.number > 1 {
+		return ", " + s.writer().nth(s.number)
+	}
+	return ""
+}
+
+// file names the file of such a paper.
+func (s slip) file(used files, kind lang.Text) string {
+	about := s.title.OnPaper()
+	if s.number > 1 {
+		about += " " + s.writer().nth(s.number)
+	}
+	return used.name(s.in(kind), about)
+}
+
+// kind is what the candidates are called; while there are none, what clusters commonly vote on.
+func (s slip) kind() lang.Text {
+	n := 0
+	for _, c := range s.names {
+		if c.Unit != "" {
+			n++
+		}
+	}
+	return s.writer().kindOf(s.title, n, len(s.names))
+}
+
+// column is the head of the column of names.
+func (s slip) column() string {
+	if kind := s.kind(); kind != persons {
+		return s.writer().namesColumn(kind)
+	}
+	return s.in(nameColumn)
+}
+
+// quota says how many are to be chosen.
+func (s slip) quota() string { return s.writer().quotaWords(s.rule) }
+
+// draft reports whether what the papers say may still change: not where the names are yet to be written in.
+func (s slip) draft() bool { return !s.final && !s.blank() }
+
+// blank reports whether no names are known yet.
+func (s slip) blank() bool { return len(s.names) == 0 }
+
+// rows gives each name its row, numbered, with empty cells after it; where no names are known, rows to write them in.
+func (s slip) rows(empty int) [][]string { return numbered(s.lines(), empty) }
+
+// lines are the names or, where none are known, as many empty lines as names may be needed.
+func (s slip) lines() []string {
+	const unknown = 8 // as many as clusters commonly nominate
+	if s.blank() {
+		return make([]string, max(s.rule.Quota, min(unknown, max(1, len(s.m.Units)))))
+	}
+	return meeting.Names(s.names)
+}
+
+// numbered makes rows of these names with their numbers and so many empty cells.
+func numbered(names []string, empty int) [][]string {
+	out := make([][]string, len(names))
+	for i, n := range names {
+		out[i] = append([]string{strconv.Itoa(i + 1), n}, make([]string, empty)...)
+	}
+	return out
+}
 
 // Ballots gives the ballot papers (phiếu bình xét, phiếu bầu), one Document for each title that is voted on by secret
 // ballot and has candidates: a paper for every unit and a sheet to spare, several to a sheet where they fit. No
@@ -162,4 +292,128 @@ func (s slip) one() string {
 		return s.in(lang.Text{kind[lang.Vietnamese], "name"})
 	}
 	return s.in(lang.Text{"tên", "name"})
+}
+
+// grid is how the papers of a title lie on a sheet, and how high the rows of their names are, in lines.
+type grid struct {
+	across, down int
+	tall         float64
+}
+
+// What stands beside what on a ballot paper, in shares of its width, and the room for the stamp, in lines of text.
+const (
+	stampWidth, guideWidth = 3, 8
+	stampLines             = 4
+)
+
+// columns are the widths of a paper's table of names: number, name, and the two boxes.
+func (s slip) columns(g grid) [4]int {
+	english := s.m.Info.Locale.Lang() == lang.English // whose two boxes have short names
+	switch {
+	case g.across > 1 && english:
+		return [...]int{6, 21, 10, 10}
+	case g.across > 1:
+		return [...]int{7, 17, 10, 13} // the words "Đồng ý" on one line
+	case english:
+		return [...]int{4, 27, 8, 8}
+	}
+	return [...]int{4, 28, 6, 9}
+}
+
+// grid finds how many papers a sheet takes: four where all that is said finds room, else two, else one, with its rows
+// as high as there is room for. It reckons in the measures which every renderer keeps, and in letters of middling width.
+func (s slip) grid() grid {
+	least := 1.0
+	if s.blank() {
+		least = handLine
+	}
+	for _, g := range []grid{{2, 2, least}, {1, 2, least}, {1, 2, 1}} {
+		if width, height := s.printable(g); s.height(g, width) <= height {
+			return s.heightened(g)
+		}
+	}
+	return s.heightened(grid{1, 1, least})
+}
+
+// handLine is the height of a row for a hand to write a name in, in lines of text: 8 mm, as ruled paper has. Where two
+// papers of a sheet have no room for that, 7 mm are enough.
+const handLine = 1.25
+
+// heightened gives the rows as much height as there is room for.
+func (s slip) heightened(g grid) grid {
+	const most, step = 3.0, 0.125 // lines to a row: higher ones are easier to mark no longer
+	width, height := s.printable(g)
+	for g.tall < most {
+		higher := g
+		if higher.tall += step; s.height(higher, width) > height {
+			break
+		}
+		g = higher
+	}
+	return g
+}
+
+// printable is what a paper has room for, in points: its share of the page but for the edges. A paper that has the page to
+// itself has the margins of every Document.
+func (s slip) printable(g grid) (width, height int) {
+	const (
+		edges             = 2 * SheetEdge * 72 * 10 / 254
+		sides, topAndFoot = 142, 166 // with what DRAFT takes of the first page
+	)
+	width, height = 595, 841 // A4
+	if s.m.Info.Locale.American() {
+		width, height = 612, 792 // Letter
+	}
+	if g.across*g.down == 1 {
+		return width - sides, height - topAndFoot
+	}
+	return width/g.across - edges, height/g.down - edges
+}
+
+// height is about how high a paper is, in points.
+func (s slip) height(g grid, width int) int {
+	const (
+		line, edges  = 15, 5 // of a row in a table
+		below        = 6     // of a table, and of a paragraph
+		sides        = 9     // of a cell
+		letter, wide = 62, 90
+		tenths       = 10
+	)
+	lines := func(text string, share, of, letter int) int {
+		return linesTaken(text, (width*share/of-sides)*tenths/letter)
+	}
+	row := func(lines int) int { return lines*line + edges }
+	tall := int(math.Ceil(g.tall * line)) // of a row of names, its edges left out
+	h := 0
+	if s.draft() {
+		h += line + 2 + below
+	}
+	const beside = stampWidth + guideWidth
+	h += row(max(lines(s.writer().phrase("ballot.stamp"), stampWidth, beside, wide), lines(s.heading(), guideWidth, beside, wide)))
+	h += row(max(stampLines, lines(s.guide(), guideWidth, beside, letter))) + below
+	columns := s.columns(g)
+	whole := columns[0] + columns[1] + columns[2] + columns[3]
+	h += row(lines(s.in(againstColumn), columns[3], whole, wide)) + below
+	for _, name := range s.lines() {
+		h += max(tall, lines(name, columns[1], whole, letter)*line) + edges
+	}
+	return h
+}
+
+// linesTaken is how many lines of so many letters the words of a text take.
+func linesTaken(text string, letters int) int {
+	lines, left := 1, letters
+	for word := range strings.FieldsSeq(text) {
+		n := utf8.RuneCountInString(word)
+		if left < letters && n+1 > left { // not the first of its line
+			lines, left = lines+1, letters
+		} else if left < letters {
+			left--
+		}
+		for ; n > letters && letters > 0; n -= letters {
+			lines++
+		}
+		left -= n
+	}
+	return lines
 }

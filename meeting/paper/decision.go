@@ -186,3 +186,144 @@ func (s style) becomes(p meeting.Person, post string) string {
 	}
 	return s.in(lang.Text{"%s làm %s", "%s as %s"}, who, post)
 }
+
+// Conclusions give what was decided, with what is to be done by whom, to those who were not there (Thông báo kết luận, NĐ 30/2020/NĐ-CP,
+// Phụ lục III, Mẫu 1.4), once there is anything. The office in charge signs them, often not who was in the chair.
+func Conclusions(m *meeting.Meeting) []Document {
+	w := writerOf(m)
+	n := 0
+	for _, d := range m.Decisions {
+		if d.Struck == "" && !m.Procedural(d) {
+			n++
+			w.decision(strconv.Itoa(n)+". ", d)
+		}
+	}
+	w.directives(func(*meeting.Directive) bool { return true })
+	if len(w.body) == 0 {
+		return nil
+	}
+	said := w.body
+	w.body = nil
+	if w.vietnamese() {
+		var chairs []string
+		for _, o := range m.With(meeting.Chair) {
+			chairs = append(chairs, addressed(o.Person.String()))
+		}
+		w.say("%s, tại %s, %s đã chủ trì %s.", upperFirst(w.day(held(m))), orGap(m.Info.Place), orGap(list(chairs)), name.Clean(m.Info.Title))
+	}
+	w.say("%s", w.in(attended, w.number(m.Came()), w.number(len(m.Units))))
+	if w.vietnamese() {
+		w.say("Kết luận như sau:")
+	}
+	d := w.document(w.in(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.phrase("names.conclusions"))
+	d.Body = slices.Concat(w.body, said)
+	if w.vietnamese() {
+		d.Body = append(d.Body, Text("Trên đây là kết luận tại "+name.Clean(m.Info.Title)+", thông báo để biết và thực hiện./."))
+	}
+	if !w.vietnamese() {
+		d.Heading, d.Subject = w.heldAs(d.Heading)
+	} else {
+		office := ""
+		if chairs := m.With(meeting.Chair); len(chairs) > 0 {
+			office = name.Clean(chairs[0].Person.Office)
+		}
+		d.Letterhead.Number = w.numbered("", symbolOf("TB", m.Info))
+		d.Letterhead.PlaceDate = w.placeDate(w.handDay())
+		d.Subject = []string{"Kết luận của " + cmp.Or(office, m.Info.Head) + " tại " + name.Clean(m.Info.Title)}
+		d.Receivers = w.receivers()
+	}
+	d.Draft = m.Phase() != meeting.Ended
+	d.Signatures = []Signature{w.headSignature()}
+	return []Document{d}
+}
+
+// Extracts give each decision that holds as a certified extract of the minutes (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25 and Phụ lục
+// I): the head of the minutes, the one part that is needed, and under a rule who certifies it.
+func Extracts(m *meeting.Meeting) []Document {
+	var out []Document
+	for _, d := range m.Decisions {
+		if d.Number > 0 && d.Struck == "" && !m.Procedural(d) {
+			out = append(out, extract(m, d))
+		}
+	}
+	return out
+}
+
+func extract(m *meeting.Meeting, decision *meeting.Decision) Document {
+	w := writerOf(m)
+	w.say("…")
+	w.decision(strconv.Itoa(decision.Number)+". ", decision)
+	w.say("…")
+	w.middle(copied)
+	if w.vietnamese() {
+		w.add(Paragraph{Runs: []Run{{Text: capitals(issuer(m.Info)), Bold: true}}, Center: true})
+		w.middle("Số: " + w.numberOf("", symbolOf("TrS", m.Info)))
+	}
+	w.add(Paragraph{Runs: []Run{{Text: w.phrase("names.extract"), Bold: true}}, Center: true})
+	if w.vietnamese() {
+		w.say("Trích từ Biên bản số %s, %s.", w.numberOf(m.Info.Number, m.Info.Symbol), w.day(held(m)))
+		w.middleAside(w.placeDate(w.handDay()))
+	} else {
+		w.say("Certified as a true extract from the minutes.")
+	}
+	d := w.document(w.in(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number), w.phrase("names.minutes"))
+	d.Letterhead.Number = w.numbered(m.Info.Number, m.Info.Symbol)
+	d.Subject = w.subject()
+	if !w.vietnamese() {
+		d.Heading, d.Subject = w.heldAs(d.Heading)
+	}
+	d.Draft = m.Signing.IsZero() // only what was signed is certified
+	d.Signatures = []Signature{w.secretarySignature()}
+	if w.vietnamese() {
+		d.Signatures = []Signature{w.signedBy(m.Info.Head, "")}
+	}
+	return d
+}
+
+// copied parts what was copied from who certifies it.
+const copied = "______________________________________________________________"
+
+// News gives a few sentences on the meeting, ready to paste into a site or a letter, once it has begun. They name nobody who lost.
+func News(m *meeting.Meeting) []Document {
+	if m.Began().IsZero() {
+		return nil
+	}
+	w := writerOf(m)
+	day, title, cluster := w.day(held(m)), name.Clean(m.Info.Title), name.Clean(m.Info.Cluster)
+	came := w.number(m.Came())
+	if w.vietnamese() {
+		w.say("%s, tại %s, %s tổ chức %s.", upperFirst(day), orGap(m.Info.Place), cluster, title)
+	} else {
+		w.say("%s held %s on %s.", cluster, the(title), day)
+	}
+	w.say("%s", w.in(attended, came, w.number(len(m.Units))))
+	if len(m.Guests) > 0 {
+		var guests []string
+		for _, g := range m.Guests {
+			guests = append(guests, addressed(g.Person.String()))
+		}
+		w.say("%s", w.in(lang.Text{"Tới dự Hội nghị có %s.", "It was attended by %s."}, w.names(guests)))
+	}
+	for _, t := range m.Titles {
+		names := meeting.Names(m.Winners(t))
+		if r := m.LastRound(t); len(names) > 0 {
+			said := w.elected(r, names)
+			if w.vietnamese() {
+				said = w.in(lang.Text{"Hội nghị %s", "%s"}, lowerFirst(said))
+			}
+			w.say("%s%s", w.about(r), said)
+		}
+	}
+	for _, d := range m.Decisions {
+		if r := m.Round(d.Round); d.Struck == "" && !m.Procedural(d) && (r == nil || r.Title == "" && r.Carried()) {
+			w.note(strings.Replace(DecisionText(m, d), "RESOLVED: That ", "The meeting resolved that ", 1))
+		}
+	}
+	d := w.document(w.in(lang.Text{"tin-ngan", "news"}), name.Clean(m.Info.Title))
+	d.Letterhead = Letterhead{}
+	d.Name = w.in(lang.Text{"Tin ngắn", "News item"})
+	return []Document{d}
+}
+
+// attended is how many came.
+var attended = lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}

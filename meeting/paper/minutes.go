@@ -1,13 +1,14 @@
 package paper
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/phrase"
 )
 
@@ -99,52 +100,6 @@ func (w *writer) concluded(r *meeting.Round) bool {
 	return w.short() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool { return d.Round == r.ID && d.Number > 0 && d.Struck == "" })
 }
 
-// under puts a heading over what is told, where anything is.
-func (w *writer) under(heading string, tell func()) {
-	start := len(w.body)
-	if tell(); len(w.body) > start {
-		w.body = slices.Insert(w.body, start, Block(Heading{Level: 1, Text: heading}))
-	}
-}
-
-// writer writes one paper of a meeting, of whatever kind.
-type writer struct {
-	writing
-	m *meeting.Meeting
-}
-
-func writerOf(m *meeting.Meeting) *writer {
-	return &writer{writing: writing{style: styleOf(m)}, m: m}
-}
-
-// phrase gives a standard sentence, or the office's own in its place, with what the record tells in its placeholders.
-func (w *writer) phrase(key string, pairs ...any) string {
-	text := w.m.Phrases[key]
-	if text == "" {
-		standard := phrase.Text(key)
-		if in, ok := american[key]; ok && w.American() {
-			standard[lang.English] = in
-		}
-		text = w.in(standard)
-	}
-	return phrase.Fill(w.Lang(), text, w.words.Worded(w.Lang(), pairs)...)
-}
-
-// tell writes one as a paragraph.
-func (w *writer) tell(key string, pairs ...any) { w.say("%s", w.phrase(key, pairs...)) }
-
-// part writes one as the heading of a part; English minutes have no parts, but items alone.
-func (w *writer) part(key string) {
-	if w.vietnamese() {
-		w.heading(1, w.phrase(key)+":")
-	} else {
-		w.heading(2, w.phrase(key))
-	}
-}
-
-// field writes a line of the form, its name a phrase.
-func (w *writer) field(key, s string) { w.label(w.phrase(key), s) }
-
 func (w *writer) whenAndWhere() {
 	begun := w.handClock() + ", " + w.day(w.m.Info.Start)
 	if t := w.m.Began(); !t.IsZero() {
@@ -186,10 +141,171 @@ func (w *writer) end() {
 	w.tell("minutes.ended", "thời gian", ended)
 }
 
-// clock writes an hour, with its date where the meeting goes on for more than a day.
-func (w *writer) clock(t time.Time) string {
-	if w.day(t) != w.day(w.m.Began()) {
-		return w.moment(t)
+// Minutes in English are no form to be filled in. They are headed by what was held where and when; then come those who
+// were there, and the business in short sentences.
+
+// american are the phrases that are worded otherwise in the United States.
+var american = phrase.Set{
+	"minutes.ended":             "The meeting was adjourned at {moment}.",
+	"votes.passed":              "Adopted.",
+	"votes.concluded-unanimous": "{names} {result} by acclamation.",
+}
+
+// heldAs is the head of minutes: "Minutes of the Annual General Meeting", "held at the Village Hall on Tuesday 3 March 2026
+// at 7.30 pm". American ones tell the hour in their first sentence.
+func (w *writer) heldAs(minutes string) (heading string, subject []string) {
+	lines := w.subject()
+	at := name.Clean(w.m.Info.Place)
+	if at != "" && !located.MatchString(at) {
+		at = "at " + at
 	}
-	return w.style.clock(t)
+	day := held(w.m)
+	when := "on " + day.In(w.Zone()).Format("Monday ") + w.day(day) + " at " + w.style.clock(day)
+	if w.American() {
+		when = "on " + w.day(day)
+	}
+	return minutes + " of " + the(lines[0]), append(lines[1:], name.Clean("held "+at+" "+when))
+}
+
+// the puts the article before a name that may have one already.
+func the(name string) string { return "the " + articled.ReplaceAllString(name, "") }
+
+var articled = regexp.MustCompile(`^(?i:the) `)
+
+// located is a place that says itself how it stands in a sentence: "in the Village Hall", "online".
+var located = regexp.MustCompile(`^((?i:at|in|on|by|via) |online\b|Online$)`)
+
+// opening tells who ran the meeting, who came, who sent apologies, and whether that was a quorum.
+func (w *writer) opening() {
+	if w.American() && !w.m.Began().IsZero() {
+		w.calledToOrder()
+	}
+	w.ran("minutes.chairs", meeting.Chair)
+	w.ran("minutes.secretaries", meeting.Secretary)
+	w.members()
+	if len(w.m.Guests) > 0 {
+		var guests []string
+		for _, g := range w.m.Guests {
+			guests = append(guests, g.Person.String())
+		}
+		w.people(w.phrase("minutes.guests"), guests)
+	}
+	if tellers := w.tellers(); len(tellers) > 0 {
+		w.people(w.phrase("minutes.tellers"), tellers)
+	}
+	if w.words.Persons {
+		w.quorate()
+	} else {
+		w.quorum()
+	}
+}
+
+func (w *writer) calledToOrder() {
+	presiding := ""
+	if chairs := w.m.With(meeting.Chair); len(chairs) > 0 {
+		who := chairs[0].Person.Called()
+		if chairs[0].Person.Name == "" || officeAlone.MatchString(who) {
+			who = the(who)
+		}
+		presiding = ", " + who + " presiding"
+	}
+	w.say("The meeting was called to order at %s%s.", w.clock(w.m.Began()), presiding)
+}
+
+// officeAlone is a person who is known by her office alone, whatever field that was typed into.
+var officeAlone = regexp.MustCompile(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
+
+// people names those who are meant by a word: in one paragraph while that is short, else in a line each.
+func (w *writer) people(word string, names []string) {
+	const few = 3 // names in Vietnamese, each with its office
+	if s := sentence(orGap(w.names(names))); len(s) <= longList && (len(names) <= few || !w.vietnamese()) {
+		w.label(word, s)
+		return
+	}
+	w.label(word, "")
+	w.dashes(names)
+}
+
+// longList is how many letters a list may have to stand in a paragraph.
+const longList = 240
+
+// amendments are what was set right by saying so (đính chính): what was recorded before stays as it is. A line of a
+// paper's head that was left open and is filled in now sets nothing right: it is read where it stands.
+func (w *writer) amendments() {
+	all := slices.Clone(w.m.Amendments)
+	all = slices.DeleteFunc(all, func(a meeting.Amendment) bool {
+		return len(a.Of) > 0 && !slices.ContainsFunc(a.Of, func(c meeting.Change) bool { return c.Was != "" || changedWords[c.Field] == (lang.Text{}) })
+	})
+	if len(all) == 0 {
+		return
+	}
+	w.part("minutes.amendments")
+	for _, a := range all {
+		when := w.moment(a.At)
+		if a.After {
+			when += w.in(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
+		}
+		w.tell("minutes.amended", "giờ", when, "người", clause(a.By), "nội dung", clause(AmendmentText(w.m, a)), "lý do", reason(a.Reason))
+	}
+}
+
+// AmendmentText says what an amendment sets right: its own words, or what it changed on the papers.
+func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
+	s := styleOf(m)
+	var parts []string
+	phrases := 0
+	for _, c := range a.Of {
+		if strings.HasPrefix(c.Field, "phrases.") {
+			phrases++
+		} else {
+			parts = append(parts, s.change(c))
+		}
+	}
+	if phrases > 0 {
+		parts = append(parts, s.in(lang.Text{"câu chữ của các văn bản (%s câu)", "the wording of the papers (%s sentence(s))"}, s.number(phrases)))
+	}
+	if len(parts) == 0 {
+		return a.Text
+	}
+	return list(parts)
+}
+
+// changedWords name what papers are headed and signed with.
+var changedWords = map[string]lang.Text{
+	"superior":        {"cơ quan chủ quản", "parent body"},
+	"agency":          {"cơ quan ban hành", "issuing body"},
+	"number":          {"số biên bản", "number of the minutes"},
+	"symbol":          {"ký hiệu biên bản", "reference of the minutes"},
+	"proposal_number": {"số Tờ trình", "number of the proposal"},
+	"proposal_date":   {"ngày của Tờ trình", "date of the proposal"},
+	"proposal":        {"trích yếu Tờ trình", "subject of the proposal"},
+	"addressee":       {"nơi Tờ trình kính gửi", "addressee of the proposal"},
+	"authority":       {"quyền hạn của người ký", "authority of the signatory"},
+	"signatory":       {"chức vụ của người ký", "office of the signatory"},
+	"signer":          {"họ tên người ký", "name of the signatory"},
+	"receiver":        {"nơi nhận", "recipients"},
+}
+
+func (s style) change(c meeting.Change) string {
+	was, now := inOneLine(c.Was), inOneLine(c.Now)
+	if strings.HasSuffix(c.Field, "number") {
+		was, now = s.figures(was), s.figures(now)
+	}
+	switch what := changedWords[c.Field]; {
+	case was == "":
+		return s.in(lang.Text{"%s ghi là “%s”", "%s: “%s”"}, what, now)
+	case now == "":
+		return s.in(lang.Text{"%s bỏ “%s”", "%s: “%s” left out"}, what, was)
+	default:
+		return s.in(lang.Text{"%s “%s” sửa thành “%s”", "%s: “%s” changed to “%s”"}, what, was, now)
+	}
+}
+
+// inOneLine joins lines by semicolons.
+func inOneLine(s string) string {
+	lines := strings.Split(s, "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimRight(name.Clean(line), ";, ")
+	}
+	return list(lines)
 }

@@ -3,6 +3,7 @@ package paper
 import (
 	"regexp"
 	"slices"
+	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -217,4 +218,210 @@ func (s style) kindOf(t *meeting.Title, members, all int) lang.Text {
 		return persons
 	}
 	return both
+}
+
+// toldAsList is how many of the changes of a list of nominees are told where the list is: up to its being reopened, or to the first
+// under an item that began after that. A list that has no item of its own is told at its vote, as it stood then.
+func (w *writer) toldAsList(t *meeting.Title) int {
+	listedIn, vote := w.m.Item(w.nominatedIn(t)), w.firstRound(t)
+	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
+		if listedIn == nil {
+			return vote != nil && c.At.After(vote.Opened)
+		}
+		_, reopened := c.Body.(meeting.NominationsReopened)
+		it := w.m.Item(c.Item)
+		return reopened || it != nil && it.Spans[0].From.After(listedIn.Spans[0].From)
+	})
+	if later < 0 {
+		return len(t.Course)
+	}
+	return later
+}
+
+// listChangeApart reports whether a change is told under its item, not with the list. Where the list is told at the vote, that is what was
+// said of a nominee under an item before.
+func (w *writer) listChangeApart(t *meeting.Title, at int) bool {
+	if at >= w.toldAsList(t) {
+		return true
+	}
+	c, vote := t.Course[at], w.firstRound(t)
+	_, ruled := c.Body.(meeting.NomineeRuled)
+	return ruled && w.nominatedIn(t) == "" && c.Item != "" && (vote == nil || vote.Item != c.Item)
+}
+
+// listed is a list of nominees after some of its changes, as it was set right since, and whether it was closed.
+func listed(t *meeting.Title, course []meeting.ListChange) (list []*meeting.Nominee, closed bool) {
+	find := func(list []*meeting.Nominee, id meeting.ID) *meeting.Nominee {
+		return list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == id })]
+	}
+	for _, c := range course {
+		switch b := c.Body.(type) {
+		case meeting.Nominated:
+			n := *find(t.Nominees, b.ID)
+			n.Standing = meeting.Eligible
+			list = append(list, &n)
+		case meeting.NomineeRuled:
+			n := find(list, b.Nominee)
+			n.Standing, n.Reason = b.Standing, b.Reason
+		case meeting.NominationsClosed:
+			closed = true
+		case meeting.NominationsReopened:
+			closed = false
+		}
+	}
+	return list, closed
+}
+
+// standing is how many of a list stand.
+func standing(list []*meeting.Nominee) int {
+	n := 0
+	for _, x := range list {
+		if x.Standing == meeting.Eligible {
+			n++
+		}
+	}
+	return n
+}
+
+// listChanges are those that are told under the item in which they happened.
+func (w *writer) listChanges(item meeting.ID) []happening {
+	var all []happening
+	for _, t := range w.m.Titles {
+		if t.From != "" {
+			continue
+		}
+		for i := range t.Course {
+			if t.Course[i].Item == item && w.listChangeApart(t, i) {
+				all = append(all, happening{t.Course[i].At, func() { w.listChange(t, i) }})
+			}
+		}
+	}
+	return all
+}
+
+func (w *writer) listChange(t *meeting.Title, at int) {
+	list, _ := listed(t, t.Course[:at+1])
+	said := ""
+	switch b := t.Course[at].Body.(type) {
+	case meeting.Nominated:
+		n := list[len(list)-1]
+		said = w.in(lang.Text{"giới thiệu thêm %s", "%s was also nominated"}, w.nominee(n, w.proposer(n)))
+	case meeting.NomineeRuled:
+		n := list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })]
+		said = w.nominee(n, "")
+		if n.Standing == meeting.Eligible {
+			said = w.in(lang.Text{"%s ở lại danh sách", "%s stands after all"}, said)
+		}
+	case meeting.NominationsClosed:
+		said = w.phrase("minutes.list-closed", "số", w.number(standing(list)), "loại", w.kindOfTitle(t))
+	case meeting.NominationsReopened:
+		said = w.in(lang.Text{"mở lại danh sách", "nominations were reopened"})
+	}
+	w.label(t.OnPaper(), sentence(upperFirst(said)))
+}
+
+// Register gives the list of who registered for which title, with who was struck out and why (Danh sách đăng ký thi đua),
+// where anybody has. Its form is custom, not regulation.
+func Register(m *meeting.Meeting) []Document {
+	if len(m.Register) == 0 {
+		return nil
+	}
+	w := writerOf(m)
+	t := Table{Columns: []Column{
+		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: w.namesColumn(registrants(m.Register)), Width: 18},
+		{Title: w.in(lang.Text{"Danh hiệu đăng ký", "Entered for"}), Width: 13},
+		{Title: w.in(lang.Text{"Kết quả xét", "Result"}), Width: 11},
+		{Title: w.in(lang.Text{"Lý do không đủ điều kiện", "Why not eligible"}), Width: 13},
+	}}
+	for _, title := range m.Titles {
+		for _, r := range m.Registrations(title.ID) {
+			standing, reason := w.in(lang.Text{"Đủ điều kiện", "Eligible"}), ""
+			if r.Struck {
+				standing, reason = w.in(lang.Text{"Không đủ điều kiện", "Not eligible"}), upperFirst(clause(name.Clean(r.Reason)))
+			}
+			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), m.RegisteredName(r), title.OnPaper(), standing, reason})
+		}
+	}
+	w.add(t.filled())
+	for _, title := range m.Titles {
+		w.funnel(title)
+	}
+	w.registeredInAll()
+	d := w.document(w.in(lang.Text{"danh-sach-dang-ky-thi-dua", "register"}), w.phrase("names.register"))
+	d.Subject = w.yearly(m.Info.Year)
+	d.Signatures = []Signature{w.secretarySignature(), w.headSignature()}
+	d.Landscape = true
+	return []Document{d}
+}
+
+// registered tells of a title's register how many registered, how many of them remain, and who was struck out and why:
+// before the nominations, under their item. Where there was none it is told before the title's first round.
+func (w *writer) registered(t *meeting.Title) {
+	w.funnel(t)
+	var lines []string
+	for _, r := range w.m.Funnel(t.ID).Reasons {
+		var names []string
+		for _, x := range r.Struck {
+			names = append(names, w.m.RegisteredName(x))
+		}
+		lines = append(lines, upperFirst(clause(name.Clean(r.Reason)))+": "+list(names))
+	}
+	w.dashes(lines)
+}
+
+// registrants says what kind of thing has registered for any title.
+func registrants(lines []*meeting.Registration) lang.Text {
+	if slices.ContainsFunc(lines, func(r *meeting.Registration) bool { return r.Name != "" }) {
+		return both
+	}
+	return units
+}
+
+// funnel tells how many registered for a title, how many of them were struck out and why, and how many remain.
+func (w *writer) funnel(t *meeting.Title) {
+	f := w.m.Funnel(t.ID)
+	if f.Registered == 0 {
+		return
+	}
+	members := 0
+	for _, r := range w.m.Registrations(t.ID) {
+		if r.Name == "" {
+			members++
+		}
+	}
+	kind := w.kindOf(t, members, f.Registered)
+	if f.Struck == 0 {
+		w.tell("minutes.registered", "danh hiệu", t.OnPaper(), "số", w.number(f.Registered), "loại", kind)
+		return
+	}
+	w.tell("minutes.registered-struck", "danh hiệu", t.OnPaper(), "số", w.number(f.Registered), "loại", kind,
+		"số không đủ", w.number(f.Struck), "lý do", w.struckReasons(f), "số còn lại", w.number(f.Remaining))
+}
+
+// registeredInAll tells the register of all titles together, where there is more than one.
+func (w *writer) registeredInAll() {
+	titles := 0
+	for _, t := range w.m.Titles {
+		if w.m.Funnel(t.ID).Registered > 0 {
+			titles++
+		}
+	}
+	if f := w.m.WholeFunnel(); titles > 1 {
+		w.tell("minutes.registered-all", "số danh hiệu", w.number(titles), "số", w.number(f.Registered), "số không đủ", w.number(f.Struck), "số còn lại", w.number(f.Remaining))
+	}
+}
+
+// struckReasons lists why registrations were struck out and how many: "chưa đủ hồ sơ: 10; chậm báo cáo: 06". Where all
+// were for one reason it stands alone.
+func (s style) struckReasons(f meeting.Funnel) string {
+	var parts []string
+	for _, r := range f.Reasons {
+		reason := lowerFirst(clause(name.Clean(r.Reason)))
+		if len(f.Reasons) > 1 {
+			reason += ": " + s.number(len(r.Struck))
+		}
+		parts = append(parts, reason)
+	}
+	return list(parts)
 }

@@ -1,5 +1,7 @@
 // Package phrase holds the standard sentences of the papers. An office may put its own words in their place: a Set,
 // which a meeting keeps in its record, so that its papers read the same wherever they are made.
+//
+// It knows no meeting and no paper: the facts of a sentence are given to it.
 package phrase
 
 import (

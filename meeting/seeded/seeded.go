@@ -1,6 +1,8 @@
 // Package seeded has the properties of a test package draw the same cases every time, so that a run that failed fails again
 // and a change is not blamed for an old fault, and few enough to be quick. Import it for its effect; -rapid.seed=0 draws new ones,
 // -rapid.checks more. Memory is collected seldom: tests throw away whole meetings after each key.
+//
+// It is for tests alone, and knows nothing of what they test.
 package seeded
 
 import (

@@ -1,5 +1,3 @@
-// Package tally is the calculator: a rule with papers, or with totals, gives a verdict. It decides on integers and
-// exact fractions; a percentage is only ever shown. It knows nothing of meetings, files, clocks or screens.
 package tally
 
 import (
@@ -7,9 +5,6 @@ import (
 	"math/bits"
 	"slices"
 )
-
-// Version is that of the calculator, recorded with every declared result. It rises when any verdict would change.
-const Version = 1
 
 // Base is what a share is a share of.
 type Base string

@@ -1,0 +1,243 @@
+package meeting
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting/lang"
+)
+
+func TestAMeetingSpeaksItsLanguageInItsOwnTime(t *testing.T) {
+	at := time.Date(2026, time.March, 3, 19, 30, 0, 0, time.UTC)
+	for _, c := range []struct {
+		locale Locale
+		lang   lang.Lang
+		hour   string
+	}{
+		{Locale{}, lang.Vietnamese, "02:30"},
+		{LocaleAt(Vietnam, at.In(Zone)), lang.Vietnamese, "02:30"},
+		{LocaleAt(Vietnam, at.In(time.FixedZone("", 3600))), lang.Vietnamese, "20:30"},
+		{LocaleAt(Britain, at), lang.English, "19:30"},
+		{LocaleAt(America, at.In(time.FixedZone("", -5*3600))), lang.English, "14:30"},
+	} {
+		if got := at.In(c.locale.Zone()).Format("15:04"); c.locale.Lang() != c.lang || got != c.hour {
+			t.Errorf("%+v: %v, %s", c.locale, c.locale.Lang(), got)
+		}
+		if err := c.locale.check(); err != nil {
+			t.Errorf("%+v: %v", c.locale, err)
+		}
+	}
+	if LocaleAt(Vietnam, at.In(Zone)) != (Locale{}) {
+		t.Error("a Vietnamese meeting is recorded in another way than until now")
+	}
+}
+
+func TestALocaleThatNoClockHasIsRefused(t *testing.T) {
+	for _, l := range []Locale{{Language: "fr"}, {Offset: 60}, {Britain, 15 * 60}, {Britain, -15 * 60}, {Vietnam, vietnamOffset}} {
+		var refusal *Refusal
+		if !errors.As(l.check(), &refusal) {
+			t.Errorf("%+v is taken", l)
+		}
+	}
+}
+
+// A form with a Locale is the second version of its kind, and no other.
+func TestALocaleHasAVersionOfItsOwn(t *testing.T) {
+	s := setup()
+	s.Info.Locale = Locale{Language: Britain}
+	raw, err := EncodeBody(Created{s})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := DecodeBody(Event{Kind: "created/1", Body: raw}); !errors.Is(err, ErrBody) {
+		t.Errorf("the first version has a locale: %v", err)
+	}
+	if b, err := DecodeBody(Event{Kind: "created/2", Body: raw}); err != nil || b.(Created).Info.Locale != s.Info.Locale {
+		t.Errorf("the second version has none: %v", err)
+	}
+}
+
+func TestEnglishTemplatesMakeEnglishMeetings(t *testing.T) {
+	day := time.Date(2026, time.March, 3, 9, 0, 0, 0, time.UTC)
+	for _, template := range EnglishTemplates() {
+		n := 0
+		r := newRoom(t)
+		r.do(Created{template.Setup(2026, day, func() ID { n++; return ID("x" + string(rune('a'+n))) })})
+		if r.m.Info.Locale.Lang() != lang.English || r.m.Info.Start.In(r.m.Info.Locale.Zone()).Hour() != 14 {
+			t.Errorf("%s: %+v at %v", template.Key, r.m.Info.Locale, r.m.Info.Start)
+		}
+		if elections := slices.ContainsFunc(r.m.Items, func(it *Item) bool { return it.Part == Balloting }); elections != (len(r.m.Titles) > 0) {
+			t.Errorf("%s has elections: %v; it elects to %d offices", template.Key, elections, len(r.m.Titles))
+		}
+		for _, title := range r.m.Titles {
+			if title.Rule.Threshold.Num != 0 || title.Rule.Quota < 1 || title.Office == Award {
+				t.Errorf("%s does not elect those with the most votes: %+v", template.Key, title.Rule)
+			}
+		}
+	}
+}
+
+// A meeting that was planned in summer time and is held in winter is minuted by the clock on the wall; one with a clock of
+// its own keeps it.
+func TestAMeetingFollowsItsClocksWhenTheyChange(t *testing.T) {
+	london, err := time.LoadLocation("Europe/London")
+	if err != nil {
+		t.Skip("this machine knows no time zones")
+	}
+	planned, held := time.Date(2027, time.June, 24, 19, 0, 0, 0, london), time.Date(2026, time.December, 18, 18, 37, 0, 0, london)
+	i := Info{Start: planned.UTC(), Locale: LocaleAt(Britain, planned)}
+	if got := held.In(i.LocaleOn(held).Zone()).Format("15:04"); got != "18:37" {
+		t.Errorf("it is minuted at %s", got)
+	}
+	i.Locale.Offset = 5 * 60
+	if i.LocaleOn(held) != i.Locale {
+		t.Error("a clock that was chosen has changed")
+	}
+	if v := (Info{Start: planned.UTC()}); v.LocaleOn(held) != (Locale{}) {
+		t.Error("a Vietnamese meeting has left Vietnam's time")
+	}
+}
+
+// TestAFormHasItsOwnWords: our texts speak as the meeting's people do, and what somebody typed stays as it is.
+func TestAFormHasItsOwnWords(t *testing.T) {
+	staff := Form{Persons: true, Called: "cuộc họp"}
+	council := Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+	board := Form{Persons: true, Member: "director", Called: "session"}
+	unit, named := lang.Text{"đơn vị", "member(s)"}, "Sở Ngoại vụ, đơn vị chủ trì Hội nghị"
+	for _, c := range []struct {
+		form Form
+		l    lang.Lang
+		text lang.Text
+		args []any
+		want string
+	}{
+		{Form{}, lang.Vietnamese, lang.Text{"Các đơn vị"}, nil, "Các đơn vị"},
+		{staff, lang.Vietnamese, lang.Text{"Các đơn vị"}, nil, "Các thành viên"},
+		{staff, lang.Vietnamese, lang.Text{"ĐẠI DIỆN CÁC ĐƠN VỊ KÝ GIAO ƯỚC"}, nil, "CÁC THÀNH VIÊN KÝ GIAO ƯỚC"},
+		{staff, lang.Vietnamese, lang.Text{"Hội nghị nhất trí."}, nil, "Cuộc họp nhất trí."},
+		{staff, lang.Vietnamese, lang.Text{"Lúc %s, Hội nghị biểu quyết"}, []any{"14 giờ"}, "Lúc 14 giờ, cuộc họp biểu quyết"},
+		{staff, lang.Vietnamese, lang.Text{"Đơn vị không biểu quyết về chính đơn vị mình: %s."}, []any{named}, "Thành viên không biểu quyết về chính mình: " + named + "."},
+		{staff, lang.Vietnamese, lang.Same(named), nil, named},
+		{council, lang.Vietnamese, lang.Text{"%d %s"}, []any{9, unit}, "9 ủy viên"},
+		{council, lang.Vietnamese, lang.Text{"từ 2/3 tổng số đơn vị thành viên trở lên"}, nil, "từ 2/3 tổng số ủy viên trở lên"},
+		{Form{Member: "chi hội"}, lang.Vietnamese, lang.Text{"{số} đơn vị: {đơn vị}, Hội nghị"}, nil, "{số} chi hội: {đơn vị}, Hội nghị"},
+		{board, lang.English, lang.Text{"", "The meeting of %d %s"}, []any{1, unit}, "The session of 1 director"},
+		{board, lang.English, lang.Text{"", "Members: {members}"}, nil, "Directors: {members}"},
+	} {
+		if got := c.form.Say(c.l, c.text, c.args...); got != c.want {
+			t.Errorf("%q, want %q", got, c.want)
+		}
+	}
+}
+
+// TestAPersonSitsForHerself, with her office, whoever may stand in for her; in any other meeting a unit sends somebody.
+func TestAPersonSitsForHerself(t *testing.T) {
+	r := newRoom(t)
+	s := setup()
+	s.Units = []NewUnit{{ID: "u1", Name: "Nguyễn Thị Hạnh", Representative: Person{Honorific: "bà", Office: "Trưởng phòng"}}, {ID: "u2", Name: "Lê Văn Bình", Representative: Person{Office: "Đại diện Lê Văn Bình"}}}
+	r.do(Created{s})
+	if got := r.m.Unit("u2").Attendee().String(); got != "Đại diện Lê Văn Bình" {
+		t.Errorf("a unit sends %q", got)
+	}
+	s.Info.Form.Persons = true
+	r.do(InfoChanged{Info: s.Info}, UnitAdded{NewUnit{ID: "u3", Name: "Đỗ An"}})
+	for id, want := range map[ID]string{"u1": "bà Nguyễn Thị Hạnh, Trưởng phòng", "u2": "Lê Văn Bình", "u3": "Đỗ An"} {
+		if got := r.m.Unit(id).Attendee().String(); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+	r.do(SubstituteNamed{"u1", Person{Name: "Trần Mai"}, ""})
+	if got := r.m.Unit("u1").Attendee().Name; got != "Trần Mai" {
+		t.Errorf("%q stands in", got)
+	}
+}
+
+// TestABodyIsToldByItsName, whatever else the name says.
+func TestABodyIsToldByItsName(t *testing.T) {
+	for body, want := range map[string]string{
+		"Cụm thi đua số 1, khối các đơn vị thuộc Bộ Tư pháp": "Trưởng Cụm, BB-CTĐ",
+		"Khối thi đua các sở, ngành":                         "Trưởng Khối, BB-KTĐ",
+		"KHOI THI DUA SO 2":                                  "Trưởng Khối, BB-KTĐ",
+		"Tỉnh Hòa Bình - Khối thi đua các cụm công nghiệp":   "Trưởng Khối, BB-KTĐ",
+		"Hội đồng Thi đua - Khen thưởng tỉnh":                "Chủ tịch Hội đồng, BB-HĐTĐKT",
+		"Hội đồng sáng kiến":                                 "Chủ tịch Hội đồng, BB-HĐ",
+		"Ban Chỉ đạo chuyển đổi số":                          "Trưởng ban, BB-BCĐ",
+		"Sở Nội vụ":                                          "Thủ trưởng, BB",
+	} {
+		if w := WordsOf(body, lang.Vietnamese); w.Head+", "+w.Symbol != want {
+			t.Errorf("%s: %+v", body, w)
+		}
+	}
+	if w := WordsOf("Riverside Cluster", lang.English); w.Head != "Chair" || w.Symbol != "" {
+		t.Errorf("%+v", w)
+	}
+}
+
+// yearEnd is a year-end conference as its template proposes it.
+func yearEnd() Setup { return Templates()[0].Setup(2026, start, numbered()) }
+
+// who lists who is in charge of the items that the body's own words name.
+func who(m *Meeting) [4]string {
+	return [4]string{m.Items[1].Who, m.Items[2].Who, m.Items[5].Who, m.Items[9].Name}
+}
+
+var (
+	ofCum  = [4]string{"Đơn vị Trưởng Cụm", "Trưởng Cụm", "Phó Trưởng Cụm", "Công bố Trưởng Cụm, Phó Trưởng Cụm năm 2027"}
+	ofKhoi = [4]string{"Đơn vị Trưởng Khối", "Trưởng Khối", "Phó Trưởng Khối", "Công bố Trưởng Khối, Phó Trưởng Khối năm 2027"}
+)
+
+// TestTheAgendaFollowsTheBody when it is called otherwise, and goes back with it; what the secretary wrote stays.
+func TestTheAgendaFollowsTheBody(t *testing.T) {
+	r := newRoom(t)
+	r.do(Created{yearEnd()})
+	if who(r.m) != ofCum || r.m.Info.Symbol != "BB-CTĐ" {
+		t.Fatalf("%q, %s", who(r.m), r.m.Info.Symbol)
+	}
+	own := r.m.Items[3].NewItem
+	own.Who = "Trưởng Cụm thi đua số 5"
+	r.do(ItemChanged{own})
+	i := r.m.Info
+	i.Cluster = "Khối thi đua số 2"
+	r.do(r.m.ChangeInfo(i))
+	if who(r.m) != ofKhoi || r.m.Info.Head != "Trưởng Khối" || r.m.Info.Symbol != "BB-KTĐ" || r.m.Items[3].Who != own.Who {
+		t.Fatalf("%q, %+v", who(r.m), r.m.Info)
+	}
+	i = r.m.Info
+	i.Head = "Khối trưởng"
+	r.do(r.m.ChangeInfo(i))
+	if got := who(r.m); got[0] != "Đơn vị Khối trưởng" || got[1] != "Khối trưởng" {
+		t.Fatalf("%q", got)
+	}
+	r.do(Undone{r.m.Head().Seq})
+	if who(r.m) != ofKhoi {
+		t.Fatalf("%q", who(r.m))
+	}
+	r.sound()
+}
+
+// TestAnEarlierKhoiKeepsItsRecord: it was made with the words of a Cụm, which its papers bear. Next year's has its own.
+func TestAnEarlierKhoiKeepsItsRecord(t *testing.T) {
+	s := yearEnd()
+	s.Info.Cluster = "Khối thi đua số 2"
+	r := newRoom(t)
+	r.do(Created{s})
+	if who(r.m) != ofCum || r.m.Info.Head != "Trưởng Cụm" {
+		t.Fatalf("%q, %+v", who(r.m), r.m.Info)
+	}
+	i := r.m.Info
+	i.Head = "Khối trưởng"
+	r.do(InfoChanged{Info: i}) // as it was once recorded: the agenda stays
+	if who(r.m) != ofCum {
+		t.Errorf("%q", who(r.m))
+	}
+	r.do(Undone{2}, ItemBegun{r.m.Items[0].ID})
+	r.sound()
+	next := begun(t, r.m).m
+	next.Items[9].Name = strings.ReplaceAll(next.Items[9].Name, "2028", "2027")
+	if next.Info.Symbol != "BB-KTĐ" || next.Info.Head != "Trưởng Khối" || who(next) != ofKhoi {
+		t.Errorf("%q, %+v", who(next), next.Info)
+	}
+}

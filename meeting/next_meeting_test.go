@@ -1,0 +1,516 @@
+package meeting
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"thuky/meeting/name"
+	"thuky/meeting/phrase"
+	"thuky/meeting/tally"
+)
+
+func TestYearsAreMoved(t *testing.T) {
+	for _, c := range []struct{ text, want string }{
+		{"", ""},
+		{"Hội nghị tổng kết", "Hội nghị tổng kết"},
+		{"Báo cáo tổng kết năm 2020, phương hướng năm 2021", "Báo cáo tổng kết năm 2021, phương hướng năm 2022"},
+		{"Việc năm 2019 để lại; năm 2018 và 2022 thì không", "Việc năm 2020 để lại; năm 2018 và 2022 thì không"},
+		{"NĂM 2020.", "NĂM 2021."},
+		{"năm học 2020 - 2021", "năm học 2021 - 2022"},
+		{"năm học 2019–2020", "năm học 2020–2021"},
+		{"Season 2020/2021, accounts for 2019-20 and 2020/21", "Season 2021/2022, accounts for 2020-21 and 2021/22"},
+		{"plan 2020-25; minutes of 3 March 2020, 3/12/2020, 2020-12-03", "plan 2020-25; minutes of 3 March 2021, 3/12/2021, 2021-12-03"},
+		{"giai đoạn 2020 - 2025", "giai đoạn 2020 - 2025"},
+		{"giai đoạn 2016-2020", "giai đoạn 2016-2020"},
+		{"Nghị định 91/2020/NĐ-CP", "Nghị định 91/2020/NĐ-CP"},
+		{"Quyết định số 05/2020", "Quyết định số 05/2020"},
+		{"trước ngày 15/11/2021", "trước ngày 15/11/2022"},
+		{"từ 18-12-2020", "từ 18-12-2021"},
+		{"tháng 12/2020, Quý I/2021", "tháng 12/2021, Quý I/2022"},
+		{"2020", "2021"},
+		{"điểm 12020, 20201, 02020, A2020, 2020B", "điểm 12020, 20201, 02020, A2020, 2020B"},
+		{"2020 2020", "2021 2021"},
+	} {
+		if got := moveYears(c.text, 2020); got != c.want {
+			t.Errorf("%q becomes %q, want %q", c.text, got, c.want)
+		}
+	}
+	if got := moveNames([]string{"Cờ 2021", "Cờ 2022"}, 2020); !slices.Equal(got, []string{"Cờ 2021", "Cờ 2022"}) {
+		t.Errorf("two names become one: %q", got)
+	}
+}
+
+// numbered gives identities of its own.
+func numbered() func() ID {
+	n := 0
+	return func() ID { n++; return ID(fmt.Sprintf("w%d", n)) }
+}
+
+// begun begins next year's meeting.
+func begun(t tb, last *Meeting) *room {
+	t.Helper()
+	bodies, err := After(last, numbered())
+	if err != nil {
+		t.Fatalf("%v", err)
+	}
+	r := newRoom(t)
+	r.do(bodies...)
+	r.sound()
+	return r
+}
+
+// heirs is a meeting with something of everything that is taken over, adjourned.
+func heirs(t tb) *room {
+	t.Helper()
+	s := setup()
+	s.Info.Title, s.Info.Pledge, s.Info.Symbol = "Hội nghị tổng kết năm 2020 và ký giao ước năm 2021", "Giao ước năm 2021.", "BB-CTĐ1"
+	s.Items[1].Name = "Báo cáo năm 2020, phương hướng năm 2021"
+	s.Titles[0].Name, s.Titles[0].Rule.Source = "Cờ thi đua Ngành năm 2020", "Quy chế năm 2020"
+	s.Titles[1].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Luật"}
+	s.Officers = append(s.Officers, Officer{"o3", Secretary, Person{Name: "Thư ký A"}}, Officer{"o4", Chair, Person{Name: "Phan Anh Tuấn"}},
+		Officer{"o5", Chair, Person{Office: "Trưởng Cụm thi đua số 1 năm 2020"}}, Officer{"o6", Chair, Person{Name: "Hồ E", Office: "Phó Trưởng Cụm"}})
+	r := newRoom(t)
+	r.do(Created{s}, CriteriaSet{Criteria: criteria()}, ScoresEntered{Scores: []Score{{"u1", "c1", SelfScored, points(1)}}})
+	r.do(RosterTaken{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{Name: "Lê D"}, "0912", ""}}}, SubstituteNamed{"u2", Person{Name: "Hồ E"}, ""})
+	r.do(PhrasesSet{phrase.Set{"votes.passed": "Hội nghị năm 2020 tán thành."}})
+	r.do(Registered{[]NewRegistration{{"q1", "flag", "u1", ""}}}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Bạch Quốc An"}}})
+	r.do(FollowUpsCarried{[]CarriedFollowUp{
+		{NewDirective{ID: "f1", Text: "Cũ, còn"}, "Hội nghị năm 2019", false, true}, {NewDirective{ID: "f2", Text: "Cũ, xong"}, "Hội nghị năm 2019", true, false},
+	}})
+	r.do(ItemBegun{"i1"}, ItemNoted{"i1", "Ghi"}, ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Part: Other, Minutes: 15}, "i3", false})
+	r.do(ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Part: Discussion, Minutes: 5}}, ItemSkipped{"i4", ""})
+	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", By: "Thứ trưởng", Text: "Mới, xong", Owner: "Các đơn vị", Due: "2021-03-31"}}, DirectiveDone{"v1", true})
+	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Mới, còn"}}, PledgeGiven{NewDirective{ID: "v3", Text: "Giao ước"}})
+	r.do(HeadsAnnounced{Heads{ID: "h1", Year: 2021, Head: Person{"ông", "Phan Anh Tuấn", "Cục trưởng"}, Deputies: []Person{{Name: "Lê D"}}}})
+	return r
+}
+
+func TestNextYearBeginsWhereThisOneEnds(t *testing.T) {
+	last := heirs(t)
+	last.do(Closed{})
+	m := begun(t, last.m).m
+	if m.Info.Title != "Hội nghị tổng kết năm 2021 và ký giao ước năm 2022" || m.Info.Year != 2021 || m.Info.Pledge != "Giao ước năm 2022." ||
+		!m.Info.Start.Equal(start.AddDate(1, 0, -1)) || m.Info.Symbol != "BB-CTĐ1" || !slices.Equal(m.Info.Receiver, setup().Info.Receiver) {
+		t.Errorf("%+v", m.Info)
+	}
+	if u := m.Units[1]; len(m.Units) != 5 || u.Name != "Vụ Tổ chức cán bộ" || u.Representative.Name != "Lê D" || u.Phone != "0912" || !u.Substitute.IsZero() || u.Status != Unmarked {
+		t.Errorf("%+v", u)
+	}
+	var officers, items []string
+	for _, o := range m.Officers {
+		officers = append(officers, string(o.Role)+" "+o.Person.String())
+	}
+	if got, want := strings.Join(officers, "; "), "chair ông Phan Anh Tuấn, Cục trưởng; chair Hồ E, Phó Trưởng Cụm; secretary Thư ký A"; got != want {
+		t.Errorf("%s\nwant %s", got, want)
+	}
+	for _, it := range m.Items {
+		items = append(items, fmt.Sprintf("%s (%s, %d)", it.Name, it.Part, it.Minutes))
+	}
+	if got, want := strings.Join(items, "; "), "Điểm danh (roll-call, 10); Báo cáo năm 2021, phương hướng năm 2022 (report, 20); "+
+		"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước (follow-ups, 10); Thảo luận (discussion, 30); Bế mạc (closing, 5)"; got != want {
+		t.Errorf("%s\nwant %s", got, want)
+	}
+	flag, state := m.Titles[0], m.Titles[1]
+	if flag.Name != "Cờ thi đua Ngành năm 2021" || flag.Rule.Source != "Quy chế năm 2020" || flag.Rule.Quota != 2 || state.From != flag.ID || state.Ceiling.Source != "Luật" {
+		t.Errorf("%+v, %+v", flag, state)
+	}
+	if h := m.ClusterHeads; h == nil || h.Head.Name != "Phan Anh Tuấn" || len(h.Deputies) != 1 || m.Heads != nil {
+		t.Errorf("%+v", h)
+	}
+	if m.Phrases["votes.passed"] != "Hội nghị năm 2020 tán thành." {
+		t.Errorf("%v", m.Phrases)
+	}
+	if len(m.Criteria) != 3 || len(m.Ranking()) != 0 || len(m.Register) != 0 || m.Criteria[1].Max != 5_00 {
+		t.Errorf("%v", m.Criteria)
+	}
+	var left []string
+	for _, d := range m.FollowUps() {
+		left = append(left, fmt.Sprintf("%s, %s, pledge %t, done %t", d.Text, d.Origin, d.Pledge, d.Done))
+	}
+	title := last.m.Info.Title
+	want := []string{
+		"Cũ, còn, Hội nghị năm 2019, pledge true, done false", "Mới, còn, " + title + ", pledge false, done false",
+		"Giao ước, " + title + ", pledge true, done false", "Mới, xong, " + title + ", pledge false, done true",
+	}
+	if !slices.Equal(left, want) {
+		t.Errorf("%q\nwant %q", left, want)
+	}
+}
+
+// TestWhatAnHeirDoesNotNeed: a meeting of which little is known begins another of which as little is known.
+func TestWhatAnHeirDoesNotNeed(t *testing.T) {
+	r := newRoom(t)
+	s := setup()
+	s.Items = append(s.Items, NewItem{ID: "i9", Name: "Việc năm trước", Part: FollowUp})
+	r.do(Created{s})
+	if _, err := After(r.m, numbered()); !errors.Is(err, ErrNotHeld) {
+		t.Errorf("before it was held: %v", err)
+	}
+	if _, err := After(&Meeting{}, numbered()); !errors.Is(err, ErrNotHeld) {
+		t.Errorf("of nothing: %v", err)
+	}
+	r.do(ItemBegun{"i1"})
+	bodies, err := After(r.m, numbered())
+	if err != nil || len(bodies) != 1 {
+		t.Fatalf("%d bodies, %v", len(bodies), err)
+	}
+	m := begun(t, r.m).m
+	if len(m.Items) != 4 || m.ClusterHeads != nil || m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
+		t.Errorf("%+v", m)
+	}
+	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm"}})
+	m = begun(t, r.m).m
+	if it := m.Items[4]; it.Part != FollowUp || it.Name != "Việc năm trước" || m.FollowUps()[0].Origin != "Hội nghị tổng kết năm 2020" {
+		t.Errorf("%+v, %+v", it, m.FollowUps()[0])
+	}
+	s.Info.Year = 9999
+	r = newRoom(t)
+	r.do(Created{s}, ItemBegun{"i1"})
+	if _, err := After(r.m, numbered()); !errors.Is(err, ErrRange) {
+		t.Errorf("after the year 9999: %v", err)
+	}
+	if _, err := After(heirs(t).m, func() ID { return "same" }); !errors.Is(err, ErrTaken) {
+		t.Errorf("with one identity for all: %v", err)
+	}
+}
+
+// TestAnElectedUnitIsHeadedByItsRepresentative.
+func TestAnElectedUnitIsHeadedByItsRepresentative(t *testing.T) {
+	s := setup()
+	s.Titles = []NewTitle{{ID: "head", Name: "Trưởng Cụm", Rule: rule(Consensus, 1), Office: HeadOffice}}
+	r := newRoom(t)
+	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"}, Nominated{"head", NewNominee{ID: "n1", Unit: "u2"}})
+	r.do(NominationsClosed{"head"}, RoundOpened{ID: "r1", Title: "head"}, ConsensusAsked{"r1", true})
+	r.declare("r1")
+	m := begun(t, r.m).m
+	if m.ClusterHeads.Head.Name != "Vụ Tổ chức cán bộ" || m.With(Chair)[0].Person.Office != "Đại diện Vụ Tổ chức cán bộ" {
+		t.Errorf("%+v, %+v", m.ClusterHeads, m.With(Chair))
+	}
+}
+
+// TestAnyMeetingHasAnHeir: whatever happened, the next meeting can begin, has the same units and nothing of the votes.
+func TestAnyMeetingHasAnHeir(t *testing.T) {
+	kinds := slices.DeleteFunc(Kinds(), func(k string) bool { return isCreated(k) })
+	rapid.Check(t, func(t *rapid.T) {
+		d := begin(t)
+		for range 30 {
+			_, _ = d.throw(kinds)
+		}
+		last := d.r.m
+		if last.Phase() == Planned {
+			if _, err := After(last, numbered()); !errors.Is(err, ErrNotHeld) {
+				t.Fatalf("%v", err)
+			}
+			return
+		}
+		before := d.r.snapshot()
+		next := begun(t, last).m
+		alike(t, last, before)
+		if next.Phase() != Planned || next.Info.Year-last.Info.Year != next.Info.Start.In(Zone).Year()-last.Info.Start.In(Zone).Year() || len(next.Rounds)+len(next.Decisions)+len(next.Speeches)+len(next.Register) > 0 {
+			t.Fatalf("%s", dump(next))
+		}
+		for i, u := range last.Units {
+			if !name.Equal(next.Units[i].Name, u.Name) || next.Units[i].Phone != u.Phone {
+				t.Fatalf("%+v follows %+v", next.Units[i], u)
+			}
+		}
+		open := 0
+		for _, f := range last.FollowUps() {
+			if !f.Done {
+				open++
+			}
+		}
+		for _, f := range next.FollowUps() {
+			if !f.Done {
+				open--
+			}
+		}
+		if open != 0 || len(next.FollowUps()) > 0 != slices.ContainsFunc(next.Items, func(it *Item) bool { return it.Part == FollowUp }) {
+			t.Fatalf("%d follow-ups are lost; %s", open, dump(next))
+		}
+	})
+}
+
+// TestAnEnglishMeetingHasAnEnglishHeir: its years move on, and what is added to it is English.
+func TestAnEnglishMeetingHasAnEnglishHeir(t *testing.T) {
+	s := EnglishTemplates()[0].Setup(2026, start, numbered())
+	s.Info.Title, s.Info.Deputy = "Annual General Meeting", "Vice-President"
+	s.Info.Head = "President"
+	s.Items = slices.DeleteFunc(s.Items, func(n NewItem) bool { return n.Part == FollowUp })
+	s.Officers = []Officer{{"o1", Chair, Person{Name: "Ann Lee", Office: "President"}}, {"o2", Chair, Person{Name: "Bob Ray", Office: "Vice President"}}}
+	r := newRoom(t)
+	r.do(Created{s}, ItemBegun{s.Items[0].ID}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Thank the hosts"}})
+	r.do(HeadsAnnounced{Heads{ID: "h1", Year: 2027, Head: Person{Name: "Tim Day"}}})
+	m := begun(t, r.m).m
+	if m.Info.Locale != s.Info.Locale || m.FollowUps()[0].Origin != "Annual General Meeting 2026" {
+		t.Errorf("%+v from %q", m.Info.Locale, m.FollowUps()[0].Origin)
+	}
+	if at := slices.IndexFunc(m.Items, func(it *Item) bool { return it.Part == FollowUp }); at < 0 || m.Items[at].Name != "Actions from the previous meeting" || m.Items[at].Who != "Secretary" {
+		t.Errorf("what is left to do has no item: %d", at)
+	}
+	if chairs := m.With(Chair); len(chairs) != 2 || chairs[0].Person.Name != "Tim Day" || chairs[1].Person.Name != "Bob Ray" {
+		t.Errorf("chaired by %+v", chairs)
+	}
+}
+
+// TestTheNextMeetingFollowsWhenItsKindDoes, at the same hour of the same weekday; its year moves only where the date's does.
+func TestTheNextMeetingFollowsWhenItsKindDoes(t *testing.T) {
+	at := func(day string) time.Time {
+		when, err := time.ParseInLocation("2006-01-02 15:04", day+" 07:30", Zone) // the day before, by UTC
+		if err != nil {
+			t.Fatal(err)
+		}
+		return when
+	}
+	for _, c := range []struct {
+		every     Period
+		day, next string
+		title     string
+	}{
+		{Weekly, "2026-12-15", "2026-12-22", "Họp giao ban năm 2026"},
+		{Weekly, "2026-12-29", "2027-01-05", "Họp giao ban năm 2027"},
+		{Monthly, "2026-01-31", "2026-02-28", "Họp giao ban năm 2026"},
+		{Monthly, "2026-12-08", "2027-01-12", "Họp giao ban năm 2027"}, // the second Tuesday,
+		{Quarterly, "2026-11-30", "2027-02-22", "Họp giao ban năm 2027"},
+		{HalfYearly, "2026-03-31", "2026-09-29", "Họp giao ban năm 2026"},
+		{Yearly, "2028-02-29", "2029-02-27", "Họp giao ban năm 2029"},
+	} {
+		s := setup()
+		s.Info.Start, s.Info.Year, s.Info.Form = at(c.day).UTC(), at(c.day).Year(), Form{Every: c.every}
+		s.Info.Title = fmt.Sprintf("Họp giao ban năm %d", s.Info.Year)
+		r := newRoom(t)
+		r.do(Created{s}, ItemBegun{"i1"})
+		m := begun(t, r.m).m
+		if !m.Info.Start.Equal(at(c.next)) || m.Info.Title != c.title || m.Info.Year != at(c.next).Year() {
+			t.Errorf("%s after %s: %v, %s, %d", c.every, c.day, m.Info.Start.In(Zone), m.Info.Title, m.Info.Year)
+		}
+	}
+}
+
+// TestTheNextMeetingBeginsWithWhatIsOpen: what was done is gone, and what is left says of which day it is.
+func TestTheNextMeetingBeginsWithWhatIsOpen(t *testing.T) {
+	k := TemplateOf("giao-ban", Templates())
+	s := k.Setup(2026, start, numbered())
+	s.Units = []NewUnit{{ID: "u1", Name: "Nguyễn Văn An", Representative: Person{Office: "Giám đốc"}}, {ID: "u2", Name: "Lê Thị Bình"}}
+	r := newRoom(t)
+	r.do(Created{s}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Nguyễn Văn An"}}}, ItemBegun{s.Items[0].ID})
+	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm xong ngay"}}, DirectiveDone{"v1", true}, DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Làm tiếp"}})
+	second := begun(t, r.m)
+	m := second.m
+	if all := m.FollowUps(); len(all) != 1 || all[0].Text != "Làm tiếp" || all[0].Origin != "Họp giao ban ngày "+start.In(Zone).Format("02/01/2006") {
+		t.Errorf("%+v", all)
+	}
+	if it := m.Items[1]; it.Part != FollowUp || m.ClusterHeads == nil || m.With(Chair)[0].Person != (Person{Name: "Nguyễn Văn An", Office: "Giám đốc"}) {
+		t.Errorf("%+v, %+v, %+v", it, m.ClusterHeads, m.With(Chair))
+	}
+	second.do(ItemBegun{m.Items[0].ID}, DirectiveDone{m.FollowUps()[0].ID, true})
+	if third := begun(t, m).m; len(third.FollowUps()) != 0 || third.Info.Form != k.Form {
+		t.Errorf("%+v", third.FollowUps())
+	}
+}
+
+// TestAMotionThatWasPutOffComesToTheNextMeeting in its words, whose years are its own, until it is put to the vote.
+func TestAMotionThatWasPutOffComesToTheNextMeeting(t *testing.T) {
+	r := newRoom(t)
+	r.do(Created{setup()}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"})
+	rule := MotionRule()
+	putOff := func(r *room, id ID, words string) {
+		r.do(RoundOpened{ID: id, Question: words, Rule: &rule, Motion: Motion{Mover: "Vụ Tổ chức cán bộ"}}, MotionLeft{id, PutOff, ""})
+	}
+	putOff(r, "m1", "Thông qua quyết toán năm 2020")
+	putOff(r, "m2", "Đổi tên Cụm")
+	r.do(RoundOpened{ID: "m3", Question: "Đổi tên Cụm", Rule: &rule}, TotalsEntered{"m3", hands(4, 0)}) // the same day
+	r.declare("m3")
+
+	waiting := func(m *Meeting) []string {
+		var out []string
+		for _, it := range m.Items {
+			if it.Motion() != "" {
+				out = append(out, it.Motion()+" ("+it.Who+")")
+			}
+		}
+		return out
+	}
+	want := []string{"Thông qua quyết toán năm 2020 (Vụ Tổ chức cán bộ)"}
+	second := begun(t, r.m)
+	if got := waiting(second.m); !slices.Equal(got, want) || second.m.Items[1].Motion() != "" || second.m.Items[2].Motion() == "" {
+		t.Errorf("%q of %s", got, dump(second.m))
+	}
+	third := begun(t, func() *Meeting { second.do(ItemBegun{second.m.Items[0].ID}); return second.m }()) // nobody came to it
+	if got := waiting(third.m); !slices.Equal(got, want) {
+		t.Errorf("%q", got)
+	}
+	third.do(UnitsMarked{[]ID{third.m.Units[0].ID, third.m.Units[1].ID, third.m.Units[2].ID, third.m.Units[3].ID}, Present}, ItemBegun{third.m.Items[2].ID})
+	putOff(third, "m4", third.m.Items[2].Motion())
+	fourth := begun(t, third.m)
+	if got := waiting(fourth.m); !slices.Equal(got, want) {
+		t.Errorf("%q", got)
+	}
+	third.do(RoundOpened{ID: "m5", Question: "Thông qua quyết toán năm 2020", Rule: &rule}, TotalsEntered{"m5", hands(1, 3)})
+	third.declare("m5")
+	if got := waiting(begun(t, third.m).m); len(got) > 0 {
+		t.Errorf("%q", got)
+	}
+}
+
+// board is a monthly board of four persons that elects to offices, by votes for each title as "3-1".
+func board(t tb, votes ...string) *Meeting {
+	t.Helper()
+	s := EnglishTemplates()[1].Setup(2026, start, numbered())
+	s.Units = []NewUnit{
+		{ID: "u1", Name: "Ann", Representative: Person{Office: "President"}},
+		{ID: "u2", Name: "Ben", Representative: Person{Office: "Treasurer"}},
+		{ID: "u3", Name: "Cara"},
+		{ID: "u4", Name: "Dan", Representative: Person{Office: "Secretary"}},
+	}
+	s.Info.Head = "President"
+	s.Officers = []Officer{{"o1", Chair, Person{Name: "Ann", Office: "President"}}, {"o2", Secretary, Person{Name: "Dan", Office: "Secretary"}}}
+	s.Items = append(s.Items, NewItem{ID: "i8", Name: "Nominations", Part: Nomination}, NewItem{ID: "i9", Name: "Elections", Part: Balloting})
+	for i, called := range []string{"President", "Secretary", "Auditors"} {
+		rule := Majorities()[0].Rule
+		rule.Method, rule.Quota, rule.Marks = SecretTotals, 1+i/2, 1+i/2
+		s.Titles = append(s.Titles, NewTitle{ID: ID(strings.ToLower(called)), Name: called, Rule: rule, Office: s.Info.OfficeOf(called, rule.Quota)})
+	}
+	r := newRoom(t)
+	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{s.Items[0].ID})
+	for i, v := range votes {
+		title, round := s.Titles[i].ID, ID(fmt.Sprint("r", i))
+		totals := tally.Totals{Returned: 4, Valid: 4}
+		for j, n := range strings.Split(v, "-") {
+			agree := int(n[0] - '0')
+			r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprintf("n%d%d", i, j)), Unit: ID(fmt.Sprintf("u%d", 2+j))}})
+			totals.Names = append(totals.Names, tally.Votes{Agree: agree, None: 4 - agree})
+		}
+		r.do(NominationsClosed{title}, RoundOpened{ID: round, Title: title}, PapersIssued{round, 4}, TotalsEntered{round, totals}) // without tellers
+		r.declare(round)
+	}
+	return begun(t, r.m).m
+}
+
+// TestWhoWasElectedHasTheOfficeInTheNextList, and whoever had it has not: she gives up her place on the platform too.
+func TestWhoWasElectedHasTheOfficeInTheNextList(t *testing.T) {
+	m := board(t, "3-1", "1-3", "4-3")
+	var list []string
+	for _, u := range m.Units {
+		list = append(list, u.Label())
+	}
+	if got := strings.Join(list, "; "); got != "Ann; Ben, President; Cara, Secretary; Dan" {
+		t.Error(got)
+	}
+	if chairs, by := m.With(Chair), m.With(Secretary); len(chairs) != 1 || chairs[0].Person.String() != "Ben, President" || len(by) != 1 || by[0].Person.String() != "Cara, Secretary" {
+		t.Errorf("%+v, %+v", chairs, by)
+	}
+}
+
+// TestOnlyWhatIsOpenIsElectedNextMonth; the whole of it a year later.
+func TestOnlyWhatIsOpenIsElectedNextMonth(t *testing.T) {
+	for _, c := range []struct {
+		votes []string
+		left  string
+	}{
+		{nil, "President 1, Secretary 1, Auditors 2, with elections"},
+		{[]string{"3-1", "1-3"}, "Auditors 2, with elections"},
+		{[]string{"3-1", "1-3", "4"}, "Auditors 1, with elections"},
+		{[]string{"3-1", "1-3", "4-3"}, ""},
+	} {
+		m := board(t, c.votes...)
+		var left []string
+		for _, title := range m.Titles {
+			left = append(left, fmt.Sprint(title.Name, " ", title.Rule.Marks))
+		}
+		if slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Part == Balloting || it.Part == Nomination }) {
+			left = append(left, "with elections")
+		}
+		if got := strings.Join(left, ", "); got != c.left {
+			t.Errorf("after %v: %s, want %s", c.votes, got, c.left)
+		}
+	}
+}
+
+// TestWhatIsOpenComesFirst but at the yearly conference of units, which hears its report before.
+func TestWhatIsOpenComesFirst(t *testing.T) {
+	for key, want := range map[string]string{
+		"hoi-dong": "roll-call opening follow-ups other report", "giao-ban": "roll-call follow-ups other report discussion", "year-end": "roll-call opening opening report follow-ups",
+	} {
+		s := TemplateOf(key, Templates()).Setup(2026, start, numbered())
+		s.Units = []NewUnit{{ID: "u1", Name: "Nguyễn Văn An"}}
+		rule := MotionRule()
+		r := newRoom(t)
+		r.do(Created{s}, UnitsMarked{[]ID{"u1"}, Present}, ItemBegun{s.Items[0].ID}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm tiếp"}})
+		r.do(RoundOpened{ID: "m1", Question: "Đổi tên", Rule: &rule}, MotionLeft{"m1", PutOff, ""})
+		var parts []string
+		for _, it := range begun(t, r.m).m.Items[:5] {
+			parts = append(parts, string(it.Part))
+		}
+		if got := strings.Join(parts, " "); got != want {
+			t.Errorf("%s: %s, want %s", key, got, want)
+		}
+	}
+}
+
+// Whoever stood in for the head has not the chair at the next meeting.
+func TestTheHeadTakesTheChairAgain(t *testing.T) {
+	next := board(t)
+	bodies, err := After(held(t, next), numbered())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if chair := bodies[0].(Created).Officers[0]; chair.Role != Chair || chair.Person.String() != "Ann, President" {
+		t.Errorf("in the chair is %+v", chair)
+	}
+}
+
+// A name that is corrected in the meeting is right at the next one, in every list.
+func TestACorrectedNameStaysCorrected(t *testing.T) {
+	m := held(t, board(t))
+	e, err := m.Decide(UnitChanged{NewUnit{ID: m.Units[3].ID, Name: "Daniel", Representative: m.Units[3].Representative}}, m.Head().At, m.Head().At, SecretarySeat)
+	if err = cmp.Or(err, m.Apply(e)); err != nil {
+		t.Fatal(err)
+	}
+	bodies, err := After(m, numbered())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if by := bodies[0].(Created).Officers[1]; by.Person.String() != "Daniel, Secretary" {
+		t.Errorf("the secretary is %+v", by)
+	}
+}
+
+// held is a meeting that somebody else has opened in the chair.
+func held(t tb, m *Meeting) *Meeting {
+	t.Helper()
+	bodies := []Body{ItemBegun{m.Items[0].ID}, OfficerChanged{Officer{m.With(Chair)[0].ID, Chair, Person{Name: "Cara"}}}}
+	steps, err := m.NextSteps(bodies, m.Head().At, SecretarySeat)
+	if err != nil {
+		t.Fatalf("%v", err)
+	}
+	for _, s := range steps {
+		if err := m.Take(s); err != nil {
+			t.Fatalf("%v", err)
+		}
+	}
+	return m
+}
+
+func TestTheMonthInATitleMovesOn(t *testing.T) {
+	last := time.Date(2026, 12, 22, 9, 0, 0, 0, Zone)
+	for was, want := range map[string]string{
+		"Họp giao ban tháng 12 năm 2026": "Họp giao ban tháng 01 năm 2026", "Giao ban Tháng 12": "Giao ban Tháng 01", "Họp giao ban": "Họp giao ban",
+		"Kết luận ngày 05 tháng 12 năm 2026": "Kết luận ngày 05 tháng 12 năm 2026", "Sơ kết 12 tháng": "Sơ kết 12 tháng", "Kế hoạch tháng 11": "Kế hoạch tháng 11",
+		"Board meeting, December": "Board meeting, January",
+	} {
+		if got := moveMonth(was, last, last.AddDate(0, 1, 0)); got != want {
+			t.Errorf("%q became %q", was, got)
+		}
+	}
+	if got := moveMonth("Họp tháng 12", last, last.AddDate(0, 0, 7)); got != "Họp tháng 12" {
+		t.Errorf("a week later it is %q", got)
+	}
+}

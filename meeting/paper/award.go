@@ -1,0 +1,305 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+)
+
+// Proposal gives the Tờ trình that hands the proposed up for their awards (văn bản có tên loại, NĐ 30/2020/NĐ-CP,
+// Phụ lục III, Mẫu 1.4), once somebody is proposed. It carries a place and a date, to be filled in when it is signed,
+// and is a draft until the meeting is adjourned. Whom it is for, what it is about and who signs it by which authority are
+// fields of the meeting; where they are empty there is room to write, the usual subject, and the cluster's head.
+func Proposal(m *meeting.Meeting) []Document {
+	titles := awards(m)
+	if len(titles) == 0 {
+		return nil
+	}
+	w := writerOf(m)
+	w.middle(w.phrase("proposal.to", "nơi nhận", cmp.Or(clause(name.Clean(m.Info.Addressee)), strings.Repeat(gap, 10))))
+	w.proposes(titles)
+	d := w.document(w.in(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
+	d.Draft = m.Phase() != meeting.Ended
+	d.Letterhead.Number = w.numbered(m.Info.ProposalNumber, proposalSymbol(m.Info))
+	d.Letterhead.PlaceDate = w.placeDate(w.proposalDay())
+	d.Subject = []string{unbroken(m, w.proposalSubject(titles))}
+	d.Signatures = []Signature{w.headSignature()}
+	d.Receivers = w.proposalReceivers()
+	return []Document{d}
+}
+
+// proposalDay is the day on the Tờ trình, or room for it.
+func (w *writer) proposalDay() string {
+	if day, err := time.ParseInLocation(time.DateOnly, w.m.Info.ProposalDate, w.Zone()); err == nil {
+		return w.day(day)
+	}
+	return w.handDay()
+}
+
+// proposalSubject is what the office has the Tờ trình be about, or what it proposes.
+func (w *writer) proposalSubject(titles []*meeting.Title) string {
+	if own := clause(name.Clean(w.m.Info.Proposal)); own != "" {
+		return own
+	}
+	return w.phrase("proposal.subject", "danh hiệu", w.conjoined(titles), "năm", strconv.Itoa(w.m.Info.Year))
+}
+
+// proposalReceivers are whom the Tờ trình is for ("Như trên"), who is not named again, and the meeting's receivers.
+func (w *writer) proposalReceivers() []string {
+	addressee := name.Fold(clause(name.Clean(w.m.Info.Addressee)))
+	others := slices.DeleteFunc(w.receivers(), func(s string) bool {
+		return addressee != "" && strings.Contains(name.Fold(s), addressee)
+	})
+	if !w.vietnamese() {
+		return others
+	}
+	return append([]string{"Như trên"}, others...)
+}
+
+// proposalSymbol is the symbol of the Tờ trình; in English its number has none.
+func proposalSymbol(info meeting.Info) string {
+	if info.Locale.Lang() != lang.Vietnamese {
+		return ""
+	}
+	return symbolOf("TTr", info)
+}
+
+// proposes is the proposal in prose: the meeting, whom it proposes for each title, and what is left to the Council.
+func (w *writer) proposes(titles []*meeting.Title) {
+	info := w.m.Info
+	how := "proposal.held-planned"
+	came := w.m.Came()
+	if came > 0 {
+		how = "proposal.held"
+	}
+	w.tell(how, "ngày", upperFirst(w.day(held(w.m))), "cụm", clause(info.Cluster), "hội nghị", clause(info.Title),
+		"số", w.number(came), "tổng số", w.number(len(w.m.Units)))
+	w.tell("proposal.grounds", "số biên bản", w.numberOf(info.Number, info.Symbol), "cụm", clause(info.Cluster))
+	for i, t := range titles {
+		names := meeting.Names(w.m.Winners(t))
+		w.say("%d. %s", i+1, w.phrase("proposal.title", "danh hiệu", t.OnPaper(), "số", w.number(len(names)), "loại", w.kindOfTitle(t)))
+		w.dashes(names)
+	}
+	w.forwarded()
+	w.tell("proposal.attached")
+	w.tell("proposal.asks", "cụm", clause(info.Cluster), "cấp trên", cmp.Or(clause(name.Clean(info.Addressee)), gap+gap))
+}
+
+// forwarded tells of the seats that the meeting could not fill and handed on to the Council.
+func (w *writer) forwarded() {
+	for _, r := range w.m.Rounds {
+		if r.State == meeting.Declared && r.Settlement != nil && r.Settlement.Way == meeting.Council && !w.elective(r) {
+			w.say("%s%s", w.about(r), w.settlement(r, *r.Settlement))
+		}
+	}
+}
+
+// conjoined are the official names of titles as part of a sentence.
+func (s style) conjoined(titles []*meeting.Title) string {
+	names := make([]string, len(titles))
+	for i, t := range titles {
+		names[i] = name.Clean(t.OnPaper())
+	}
+	if n := len(names); n > 1 {
+		return strings.Join(names[:n-1], ", ") + s.in(lang.Text{" và ", " and "}) + names[n-1]
+	}
+	return strings.Join(names, "")
+}
+
+// AwardList gives the list that goes with the Tờ trình (Danh sách đề nghị khen thưởng): every proposed name with its
+// title, votes and share. It is an attached paper (NĐ 30/2020/NĐ-CP, Phụ lục I: phụ lục kèm theo văn bản): it has no
+// number of its own and says which Tờ trình it belongs to.
+func AwardList(m *meeting.Meeting) []Document {
+	titles := awards(m)
+	if len(titles) == 0 {
+		return nil
+	}
+	w := writerOf(m)
+	w.middleAside(w.phrase("list.attached", "số tờ trình", w.numberOf(m.Info.ProposalNumber, proposalSymbol(m.Info)), "ngày", w.proposalDay(), "cơ quan", issuer(m.Info)))
+	w.add(w.awardTable(titles))
+	w.bases(titles)
+	d := w.document(w.in(lang.Text{"danh-sach-de-nghi-khen-thuong", "proposed-awards"}), w.phrase("names.list"))
+	d.Draft = m.Phase() != meeting.Ended
+	d.Subject = []string{w.year(m.Info.Year)}
+	d.Signatures = []Signature{w.headSignature()}
+	d.Landscape = true
+	return []Document{d}
+}
+
+// awardTable is every proposed name. It has no column for scores where none are known, and none for remarks where
+// nothing is out of the ordinary.
+func (w *writer) awardTable(titles []*meeting.Title) Table {
+	kind := w.kindOfTitle(titles[0])
+	if slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.kindOfTitle(t) != kind }) {
+		kind = both
+	}
+	t := Table{Columns: []Column{
+		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: w.namesColumn(kind), Width: 15},
+		{Title: w.in(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}), Width: 15},
+		{Title: w.votesColumn(titles), Width: 5, Align: Center},
+		{Title: w.in(shareColumn), Width: 5, Align: Center},
+		{Title: w.in(lang.Text{"Điểm", "Score"}), Width: 5, Align: Center},
+		{Title: w.in(remarkColumn), Width: 9},
+	}}
+	for _, title := range titles {
+		for _, x := range w.m.Wins(title) {
+			t.Rows = append(t.Rows, []string{
+				strconv.Itoa(len(t.Rows) + 1), x.Name, title.OnPaper(), w.votes(x), percent(w.Lang(), x.Result),
+				w.points(w.m.Total(x.Unit)), w.wonBy(x),
+			})
+		}
+	}
+	return t.filled()
+}
+
+// votesColumn heads the column of votes: papers, or those who agreed where hands were counted, or both.
+func (w *writer) votesColumn(titles []*meeting.Title) string {
+	var heads []string
+	for _, t := range titles {
+		for _, x := range w.m.Wins(t) {
+			if head := w.in(agreements(x.Round.Method)); !slices.Contains(heads, head) {
+				heads = append(heads, head)
+			}
+		}
+	}
+	return upperFirst(strings.Join(heads, ", "))
+}
+
+// bases says what the shares are shares of: once where all are of the same, else title by title.
+func (w *writer) bases(titles []*meeting.Title) {
+	var all, by []string
+	for _, t := range titles {
+		var own []string
+		for _, x := range w.m.Wins(t) {
+			if s := w.baseOf(x); s != "" && !slices.Contains(own, s) {
+				own = append(own, s)
+			}
+		}
+		if len(own) > 0 {
+			all, by = append(all, own...), append(by, t.OnPaper()+": "+list(own))
+		}
+	}
+	all = slices.Compact(all)
+	switch len(all) {
+	case 0:
+	case 1:
+		w.say("%s", w.in(lang.Text{"Tỷ lệ tính trên %s.", "Percentages are of %s."}, all[0]))
+	default:
+		w.say("%s", w.in(lang.Text{"Tỷ lệ tính trên tổng số, theo từng danh hiệu: %s.", "Percentages, award by award, are of: %s."}, list(by)))
+	}
+}
+
+// awards are the titles of which somebody is proposed: awards only, since an office is not proposed but elected to.
+func awards(m *meeting.Meeting) []*meeting.Title {
+	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
+		return t.Office != meeting.Award || len(m.Winners(t)) == 0
+	})
+}
+
+// votes are those of a winner.
+func (s style) votes(x meeting.Win) string {
+	if x.Round.Method == meeting.Consensus {
+		return s.in(lang.Text{"Nhất trí", "Unopposed"})
+	}
+	return strconv.Itoa(x.Result.Agree)
+}
+
+// wonBy says how a tie was settled, and which further round the votes are from.
+func (s style) wonBy(x meeting.Win) string {
+	switch {
+	case x.Settled:
+		return s.in(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.in(level(x.Round.Method))), chosenBy[x.Round.Settlement.Way])
+	case x.Round.Number > 1:
+		return s.in(lang.Text{"Kết quả lần %d", "Result of round %d"}, x.Round.Number)
+	}
+	return ""
+}
+
+// baseOf says what a winner's share is a share of: "13 đơn vị thành viên".
+func (s style) baseOf(x meeting.Win) string {
+	n := x.Result
+	if n.Percent == "" {
+		return ""
+	}
+	return s.in(lang.Same("%s %s"), s.number(n.Base), basesOf(x.Round.Method)[x.Round.Rule.Base])
+}
+
+// Proposed is somebody whom a meeting proposes for an award, with the votes that decided it: a row of the table that a council makes
+// of many meetings.
+type Proposed struct {
+	Meeting string `json:"meeting"` // its id
+	Year    int    `json:"year"`
+	Body    string `json:"body"`  // which met: the cluster
+	Award   string `json:"award"` // under its official name
+	Name    string `json:"name"`
+	Rank    int    `json:"rank"`  // among those proposed for it there; as many votes give the same
+	Votes   int    `json:"votes"` // in favour; 0 where all agreed and nobody counted
+	Of      int    `json:"of"`    // what they are a share of
+	Rule    string `json:"rule"`
+	Remark  string `json:"remark"` // how a tie was settled, or that all agreed
+	Code    string `json:"code"`   // of the record that this was read from
+}
+
+// ProposedBy lists whom a meeting proposes for awards, in its language, award by award.
+func ProposedBy(id string, m *meeting.Meeting) []Proposed {
+	w := writerOf(m)
+	var out []Proposed
+	for _, t := range awards(m) {
+		rank, last, round := 0, -1, (*meeting.Round)(nil)
+		for i, x := range m.Wins(t) {
+			n, rule := x.Result, x.Round.Rule
+			if n.Agree != last || x.Settled || x.Round != round {
+				rank, last, round = i+1, n.Agree, x.Round
+			}
+			remark := w.wonBy(x)
+			if x.Round.Method == meeting.Consensus {
+				remark = w.votes(x)
+			}
+			out = append(out, Proposed{
+				id, m.Info.Year, name.Clean(m.Info.Cluster), name.Clean(t.OnPaper()), x.Name, rank, n.Agree, n.Base,
+				portion(w, rule.Threshold, rule.Strict, basesOf(x.Round.Method)[rule.Base], strconv.Itoa), remark,
+				m.Head().Hash.Fingerprint(),
+			})
+		}
+	}
+	return out
+}
+
+// Summary is the table of what many meetings propose: award by award, then by the bodies' names.
+func Summary(l lang.Lang, rows []Proposed) Document {
+	t := Table{Columns: []Column{
+		{Title: numberColumn.In(l), Width: 3, Align: Center},
+		{Title: lang.Text{"Năm", "Year"}.In(l), Width: 4, Align: Center},
+		{Title: lang.Text{"Cụm, khối", "Body"}.In(l), Width: 14},
+		{Title: lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}.In(l), Width: 14},
+		{Title: lang.Text{"Được đề nghị", "Proposed"}.In(l), Width: 14},
+		{Title: lang.Text{"Thứ", "Rank"}.In(l), Width: 4, Align: Center},
+		{Title: lang.Text{"Số phiếu", "Votes"}.In(l), Width: 5, Align: Center},
+		{Title: lang.Text{"Trên", "Of"}.In(l), Width: 4, Align: Center},
+		{Title: lang.Text{"Thể lệ", "Rule"}.In(l), Width: 12},
+		{Title: remarkColumn.In(l), Width: 8},
+		{Title: lang.Text{"Mã hồ sơ", "Code of the record"}.In(l), Width: 10},
+	}}
+	rows = slices.Clone(rows)
+	slices.SortStableFunc(rows, func(a, b Proposed) int {
+		return cmp.Or(cmp.Compare(a.Year, b.Year), cmp.Compare(a.Award, b.Award), cmp.Compare(a.Body, b.Body), cmp.Compare(a.Rank, b.Rank))
+	})
+	for i, r := range rows {
+		votes, of := strconv.Itoa(r.Votes), strconv.Itoa(r.Of)
+		if r.Of == 0 {
+			votes, of = "", ""
+		}
+		t.Rows = append(t.Rows, []string{strconv.Itoa(i + 1), strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, of, r.Rule, r.Remark, r.Code})
+	}
+	return Document{
+		File: lang.Text{"tong-hop-de-nghi-khen-thuong", "proposed-awards-summary"}.In(l), Heading: lang.Text{"TỔNG HỢP ĐỀ NGHỊ KHEN THƯỞNG", "Proposed awards of all meetings"}.In(l),
+		Body: []Block{t}, Landscape: true, Lang: l,
+	}
+}

@@ -1,0 +1,387 @@
+package paper
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// attendance is who was invited and who came, as the form has it.
+func (w *writer) attendance() {
+	w.part("minutes.attendance")
+	switch guests := w.m.Guests; len(guests) {
+	case 0:
+	case 1:
+		w.field("minutes.guests", sentence(upperFirst(guests[0].Person.String())))
+	default:
+		w.field("minutes.guests", "")
+		lines := make([]string, len(guests))
+		for i, g := range guests {
+			lines[i] = g.Person.String()
+		}
+		w.dashes(lines)
+	}
+	if w.words.Persons {
+		w.members()
+	} else {
+		w.field("minutes.members", w.sums())
+		w.add(w.units())
+	}
+	if !w.short() {
+		w.quorum()
+	}
+}
+
+// short reports whether the minutes tell only what was concluded, and who has to do what: of a meeting of persons that elects nobody
+// and, but for those of a staff (họp giao ban), votes on nothing.
+func (w *writer) short() bool {
+	return w.words.Persons && w.vietnamese() && len(w.m.Titles) == 0 && (w.words.Concludes() || len(w.m.Rounds) == 0)
+}
+
+// sums says how many were invited, came and stayed away.
+func (w *writer) sums() string {
+	all, came := w.number(len(w.m.Units)), w.number(w.m.Came())
+	excused, absent := w.number(w.m.Counted(meeting.Excused)), w.number(w.m.Counted(meeting.Absent))
+	switch unmarked := w.m.Counted(meeting.Unmarked); unmarked {
+	case len(w.m.Units):
+		return w.phrase("minutes.sums-planned", "tổng số", all)
+	case 0:
+		return w.phrase("minutes.sums", "tổng số", all, "có mặt", came, "có lý do", excused, "không lý do", absent)
+	default:
+		return w.phrase("minutes.sums-unmarked", "tổng số", all, "chưa điểm danh", w.number(unmarked), "có mặt", came, "có lý do", excused, "không lý do", absent)
+	}
+}
+
+func (w *writer) units() Table {
+	t := Table{Columns: []Column{
+		{Title: "STT", Width: 3, Align: Center},
+		{Title: w.in(unitColumn), Width: 10},
+		{Title: "Người dự họp", Width: 11},
+		{Title: "Điểm danh", Width: 6},
+		{Title: "Ghi chú", Width: 7},
+	}}
+	for i, u := range w.m.Units {
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(i + 1), u.Name, w.attendee(u), statusWords[u.Status], upperFirst(strings.Join(w.remarks(u), "; ")),
+		})
+	}
+	if !slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool { return u.Status != meeting.Unmarked }) {
+		return t // to be filled in by hand
+	}
+	return t.filled()
+}
+
+var statusWords = map[meeting.Status]string{
+	meeting.Unmarked: "",
+	meeting.Present:  "Có mặt",
+	meeting.Left:     "Có mặt",
+	meeting.Excused:  "Vắng có lý do",
+	meeting.Absent:   "Vắng không lý do",
+}
+
+// attendee is who sits for the unit; nobody where the unit stayed away.
+func (w *writer) attendee(u *meeting.Unit) string {
+	if u.Status == meeting.Excused || u.Status == meeting.Absent {
+		return ""
+	}
+	return upperFirst(u.Attendee().String())
+}
+
+// remarks are what is out of the ordinary about a unit that came.
+func (w *writer) remarks(u *meeting.Unit) []string {
+	moves := stay(u)
+	if len(moves) == 0 {
+		return nil
+	}
+	var out []string
+	if !u.Substitute.IsZero() {
+		s := w.in(lang.Text{"được ủy quyền", "substitute"})
+		switch sent := addressed(u.Sent().Called()); {
+		case w.words.Persons:
+			s = w.either("dự thay "+sent, s)
+		case u.Representative.Name != "":
+			s = w.in(lang.Text{"dự thay %s, được ủy quyền", "for %s"}, sent)
+		}
+		if u.Authority != "" {
+			s += w.in(lang.Text{" theo %s", ", by %s"}, w.authority(u.Authority))
+		}
+		out = append(out, s)
+	}
+	called, before := w.rollCalled(), meeting.Unmarked
+	for _, mv := range moves {
+		switch {
+		case mv.Status == meeting.Left:
+			out = append(out, w.in(lang.Text{"ra về lúc %s", "left at %s"}, w.clock(mv.At)))
+		case mv.Status == meeting.Present && before == meeting.Left:
+			out = append(out, w.in(lang.Text{"trở lại lúc %s", "returned at %s"}, w.clock(mv.At)))
+		case mv.Status == meeting.Present && mv.At.After(called):
+			out = append(out, w.in(lang.Text{"đến lúc %s", "joined at %s"}, w.clock(mv.At)))
+		}
+		before = mv.Status
+	}
+	return out
+}
+
+// stay is the unit's Stay as minutes tell it: who leaves and is back within a minute was marked by mistake.
+func stay(u *meeting.Unit) []meeting.Move {
+	var out []meeting.Move
+	for _, mv := range u.Stay() {
+		if last := len(out) - 1; last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left && mv.At.Sub(out[last].At) < time.Minute {
+			out = out[:last]
+			continue
+		}
+		out = append(out, mv)
+	}
+	return out
+}
+
+// authority is the paper by which a substitute is authorised. Where only its number was typed, as the field asks for, it
+// is named, and its date written as papers do; words of the office's own stay as they are.
+func (s style) authority(typed string) string {
+	typed = clause(typed)
+	number := numberOnly.FindStringSubmatch(typed)
+	switch {
+	case number == nil:
+		return typed
+	case !s.vietnamese():
+		return "letter " + typed
+	}
+	said := "Giấy ủy quyền số " + number[1]
+	if day, err := time.ParseInLocation("2/1/2006", number[2], s.Zone()); err == nil {
+		said += " " + s.day(day)
+	} else if number[2] != "" {
+		said += " ngày " + number[2]
+	}
+	return said
+}
+
+// numberOnly is the number of a paper, which has a digit in it, and perhaps its date.
+var numberOnly = regexp.MustCompile(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
+
+// members names who came, who sent apologies, and who did neither: persons with their offices.
+func (w *writer) members() {
+	by := map[meeting.Status][]string{}
+	for _, u := range w.chairsFirst() {
+		status := u.Status
+		if status == meeting.Left {
+			status = meeting.Present
+		}
+		by[status] = append(by[status], w.member(u))
+	}
+	if len(by[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 {
+		by[meeting.Present] = []string{w.in(lang.Text{"không có ai", "none"})}
+	}
+	if present := by[meeting.Present]; w.words.Persons && len(present) > mostListed {
+		w.label(w.presentLabel(), w.in(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
+	} else {
+		w.people(w.presentLabel(), present)
+	}
+	excused := lang.Text{"Vắng có lý do", "Apologies"}
+	if w.American() {
+		excused[lang.English] = "Excused"
+	}
+	for _, away := range []struct {
+		status meeting.Status
+		label  lang.Text
+	}{{meeting.Excused, excused}, {meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}}} {
+		if len(by[away.status]) > 0 {
+			w.people(w.in(away.label), by[away.status])
+		}
+	}
+}
+
+// mostListed is how many persons the minutes name: of a congress they are on the sheet that they signed.
+const mostListed = 50
+
+// presentLabel leads to those who came, with how many they are of how many.
+func (w *writer) presentLabel() string {
+	if w.vietnamese() {
+		came := w.number(w.m.Came())
+		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // to be filled in by hand
+			came = gap
+		}
+		return w.in(lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}, came, w.number(len(w.m.Units)))
+	}
+	sums := w.sums()
+	if w.words.Persons && !w.American() {
+		sums += fmt.Sprintf("; quorum %d", w.m.Quorum().Needed)
+	}
+	return w.phrase("minutes.members") + " (" + sums + ")"
+}
+
+// chairsFirst are the members in their order; among persons those who chair come first.
+func (w *writer) chairsFirst() []*meeting.Unit {
+	if !w.words.Persons {
+		return w.m.Units
+	}
+	chairs := w.m.With(meeting.Chair)
+	var first, others []*meeting.Unit
+	for _, u := range w.m.Units {
+		if who := u.Attendee().Name; slices.ContainsFunc(chairs, func(o meeting.Officer) bool { return o.Person.Name != "" && name.Equal(o.Person.Name, who) }) {
+			first = append(first, u)
+		} else {
+			others = append(others, u)
+		}
+	}
+	return append(first, others...)
+}
+
+// member is a member with who came for it where that is another, and what was out of the ordinary. A person has her office
+// behind her name.
+func (w *writer) member(u *meeting.Unit) string {
+	away := u.Status != meeting.Present && u.Status != meeting.Left
+	if w.vietnamese() {
+		if away {
+			return upperFirst(u.Sent().String())
+		}
+		return bracketing(upperFirst(u.Attendee().String()), w.remarks(u))
+	}
+	if away {
+		return u.Name
+	}
+	var about []string
+	who := u.Attendee()
+	who.Office = post(who, u.Name)
+	if name.Equal(who.Name, u.Name) {
+		who.Name = ""
+	}
+	if !who.IsZero() {
+		about = append(about, who.String())
+	}
+	return bracketing(u.Name, append(about, w.remarks(u)...))
+}
+
+// bracketing puts what is said of somebody behind the name.
+func bracketing(who string, about []string) string {
+	if len(about) == 0 {
+		return who
+	}
+	return who + " (" + strings.Join(about, "; ") + ")"
+}
+
+// ran says who had a role. Among persons it is not said again of who is named with that office, or by it, nor who chaired where an
+// American meeting's first sentence has it.
+func (w *writer) ran(key string, role meeting.Role) {
+	called, all := w.phrase(key), w.m.With(role)
+	others := slices.DeleteFunc(slices.Clone(all), func(o meeting.Officer) bool {
+		return slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool {
+			who := u.Attendee()
+			return name.Equal(who.Name, o.Person.Name) && (name.Equal(who.Office, called) || name.Equal(who.Name, called))
+		})
+	})
+	opened := role == meeting.Chair && w.American() && !w.m.Began().IsZero()
+	if !w.words.Persons || !opened && (len(all) == 0 || len(others) > 0) {
+		w.people(called, w.named(role))
+	}
+}
+
+// rollCalled is when the roll had been called; who comes later is late. While it has not, that is the distant future.
+func (w *writer) rollCalled() time.Time {
+	if called := w.m.RollCalled(); !called.IsZero() {
+		return called
+	}
+	return time.Unix(1<<40, 0)
+}
+
+// quorum says how many must come, and how the number present went from the roll call on: votes are counted on it.
+func (w *writer) quorum() {
+	q := w.m.Quorum()
+	s := w.phrase("minutes.quorum", "tỷ lệ", portion(w, w.m.Info.Quorum, w.m.Info.Form.Over, baseWords[tally.Members], w.number),
+		"số cần", w.number(q.Needed), "tổng số", w.number(q.Members))
+	if w.m.Phase() != meeting.Planned {
+		counts := w.presence()
+		s += " " + w.phrase("minutes.came", "số", w.number(counts[0].present))
+		for _, c := range counts[1:] {
+			s += " " + w.phrase("minutes.came-later", "giờ", w.clock(c.at), "số", w.number(c.present))
+		}
+	}
+	w.say("%s", s)
+}
+
+// quorate says whether there was a quorum where nothing else does: British minutes give its number beside who came, and the item
+// about the roll call says it. When it was lost or reached later is always said.
+func (w *writer) quorate() {
+	if w.m.Phase() == meeting.Planned {
+		return
+	}
+	counts, q := w.presence(), w.m.Quorum()
+	var said []string
+	switch {
+	case w.m.ItemAbout(meeting.RollCall) != "":
+	case !q.MetBy(counts[0].present):
+		said = append(said, "There was no quorum.")
+	case w.American():
+		said = append(said, "A quorum was present.")
+	}
+	for i, c := range counts[1:] {
+		switch now := q.MetBy(c.present); {
+		case now == q.MetBy(counts[i].present):
+		case now:
+			said = append(said, "A quorum was present from "+w.clock(c.at)+".")
+		default:
+			said = append(said, "There was no quorum from "+w.clock(c.at)+".")
+		}
+	}
+	w.say("%s", strings.Join(said, " "))
+}
+
+// rollCall gives the result of the roll call under its item.
+func (w *writer) rollCall(item meeting.ID) {
+	if item == "" || w.short() || w.m.ItemAbout(meeting.RollCall) != item || w.m.Item(item).Spans[0].To.IsZero() {
+		return
+	}
+	enough, q, present := "minutes.not-enough", w.m.Quorum(), w.presence()[0].present
+	if q.MetBy(present) {
+		enough = "minutes.enough"
+	}
+	w.tell(enough, "số", w.number(present), "tổng số", w.number(q.Members))
+}
+
+// headCount is how many units are present from a time on.
+type headCount struct {
+	at      time.Time
+	present int
+}
+
+// presence gives the count at the roll call, which is of those who had come by then, whoever left before it was over; and each
+// later one that differs from the one before.
+func (w *writer) presence() []headCount {
+	type move struct {
+		at    time.Time
+		delta int
+	}
+	out := []headCount{{at: w.rollCalled()}}
+	var moves []move
+	for _, u := range w.m.Units {
+		here := 0
+		for i, mv := range stay(u) {
+			now := 0
+			if mv.Status == meeting.Present {
+				now = 1
+			}
+			if i == 0 && !mv.At.After(out[0].at) {
+				out[0].present += now
+			} else {
+				moves = append(moves, move{mv.At, now - here})
+			}
+			here = now
+		}
+	}
+	slices.SortStableFunc(moves, func(a, b move) int { return a.at.Compare(b.at) })
+	for _, mv := range moves {
+		if last := &out[len(out)-1]; len(out) > 1 && w.moment(mv.at) == w.moment(last.at) {
+			last.present += mv.delta
+		} else {
+			out = append(out, headCount{mv.at, last.present + mv.delta})
+		}
+	}
+	return slices.CompactFunc(out, func(a, b headCount) bool { return a.present == b.present })
+}

@@ -1,0 +1,211 @@
+package meeting
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting/name"
+)
+
+// TestCandidatesAreAnotherTitlesWinners and nobody else; once voted on, the list stays what its papers said.
+func TestCandidatesAreAnotherTitlesWinners(t *testing.T) {
+	r := stage(t, "short") // n1 is elected, one seat is open
+	names := func() []Candidate { return r.m.Candidates(r.m.Title("state")) }
+	if got := names(); !slices.Equal(got, []Candidate{{"n1", "Văn phòng Bộ", "u1"}}) {
+		t.Fatalf("%v", got)
+	}
+	if by := r.m.Title("state").Nominees[0].By; by != "Cờ thi đua Ngành" {
+		t.Errorf("nominated by %q", by)
+	}
+	r.refuse(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, ErrDrawn)
+	r.do(NomineeRuled{"state", "n1", Withdrawn, "nhường đơn vị khác"})
+	r.refuse(NominationsClosed{"state"}, ErrNoCandidates)
+	r.do(NomineeRuled{"state", "n1", Eligible, ""}, NominationsClosed{"state"})
+
+	// The open seat is voted on after all: who wins it is a candidate too, so the list is open again, and waited for.
+	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
+	r.refuse(RoundOpened{ID: "r3", Title: "state"}, ErrSourcePending)
+	r.seal("r2", "1.. 1.. 1.. 1..")
+	r.declare("r2")
+	if got := names(); len(got) != 2 || r.m.Title("state").Closed {
+		t.Fatalf("%v, closed %v", got, r.m.Title("state").Closed)
+	}
+	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r3", Title: "state"})
+	if got := r.m.Round("r3").Candidates; !slices.Equal(got, names()) {
+		t.Errorf("on the ballot: %v", got)
+	}
+	r.refuse(RoundVoided{"r2", "Nhầm"}, ErrStillNeeded)
+	r.refuse(NomineeRuled{"state", "n1", Withdrawn, ""}, ErrListFrozen)
+	r.sound()
+}
+
+// TestAFrozenListDoesNotGrow when the title it was drawn from has another winner later.
+func TestAFrozenListDoesNotGrow(t *testing.T) {
+	r := stage(t, "short")
+	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{"r2", 4})
+	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{"r3", 4})
+	r.seal("r3", "1.. 1.. 1.. 1..")
+	r.declare("r3")
+	if got := r.m.Title("state"); len(got.Nominees) != 1 || !got.Closed {
+		t.Errorf("%d nominees, closed %v", len(got.Nominees), got.Closed)
+	}
+}
+
+// TestATitleMayBeSetFree of the one it draws from: its list begins anew.
+func TestATitleMayBeSetFree(t *testing.T) {
+	r := stage(t, "decided")
+	r.do(NominationsClosed{"state"})
+	free := r.m.Title("state").NewTitle
+	free.From = ""
+	r.do(TitleChanged{free})
+	if got := r.m.Title("state"); len(got.Nominees) != 0 || got.Closed {
+		t.Fatalf("%+v", got)
+	}
+	r.do(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"})
+}
+
+// TestTheListIsFrozenWhenVotingOpens, and the rule with it; taking the opening back thaws them.
+func TestTheListIsFrozenWhenVotingOpens(t *testing.T) {
+	r := stage(t, "opened")
+	changed := r.m.Title("flag").NewTitle
+	changed.Rule.Quota = 1
+	r.refuse(TitleChanged{changed}, ErrListFrozen)
+	r.refuse(NominationsReopened{"flag"}, ErrListFrozen)
+	r.undo()
+	r.do(TitleChanged{changed}, NominationsReopened{"flag"}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"})
+	if got := r.m.Round("r1").Rule.Quota; got != 1 {
+		t.Errorf("quota %d", got)
+	}
+	// A unit's later change of name does not reach the papers that were printed.
+	r.do(UnitChanged{NewUnit{ID: "u1", Name: "Văn phòng"}})
+	if got := r.m.Round("r1").Candidates[0].Name; got != "Văn phòng Bộ" {
+		t.Errorf("the ballot says %q", got)
+	}
+}
+
+// TestATitleIsAnOfficeByItsName: who is elected to one is not proposed for it.
+func TestATitleIsAnOfficeByItsName(t *testing.T) {
+	vietnamese, english := Info{Head: "Trưởng Cụm"}, Info{Head: "Chair", Locale: Locale{Language: Britain}}
+	for _, c := range []struct {
+		info   Info
+		title  string
+		places int
+		want   Office
+	}{
+		{vietnamese, "Cờ thi đua", 1, Award},
+		{vietnamese, "Bằng khen của Chủ tịch", 3, Award},
+		{vietnamese, "Trường tiên tiến", 1, Award},
+		{vietnamese, "Trưởng Cụm năm 2021", 1, HeadOffice},
+		{vietnamese, "Bầu Trưởng Cụm", 1, HeadOffice},
+		{vietnamese, "Bầu người phụ trách", 1, DeputyOffice},
+		{vietnamese, "Phó Trưởng Cụm", 2, DeputyOffice},
+		{vietnamese, "Ban Chấp hành", 5, DeputyOffice},
+		{english, "Chair", 1, HeadOffice},
+		{english, "chair", 2, DeputyOffice},
+		{english, "Committee", 5, DeputyOffice},
+	} {
+		if got := c.info.OfficeOf(c.title, c.places); got != c.want {
+			t.Errorf("%s for %d: %q, want %q", c.title, c.places, got, c.want)
+		}
+	}
+}
+
+// TestSeventyTwoRegisteredAndFiftyRemained, as in one real cluster.
+func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
+	r := newRoom(t)
+	r.do(Created{setup()})
+	if f := r.m.Funnel("flag"); !reflect.DeepEqual(f, Funnel{}) {
+		t.Errorf("%+v of an empty register", f)
+	}
+	var b Registered
+	for i := range 72 {
+		b.Registrations = append(b.Registrations, NewRegistration{ID: ID(fmt.Sprint("q", i)), Title: "flag", Name: fmt.Sprint("Tập thể ", i)})
+	}
+	r.do(b)
+	for i := range 22 {
+		reason := []string{"Chậm báo cáo", "Chưa đủ hồ sơ", "chưa đủ  HỒ SƠ.", "Có đơn thư"}[i%4]
+		if i == 21 {
+			reason = "Xin rút"
+		}
+		r.do(RegistrationRuled{ID(fmt.Sprint("q", i)), true, name.Clean(reason)})
+	}
+	want := "72 22 50: Chưa đủ hồ sơ 10, Chậm báo cáo 6, Có đơn thư 5, Xin rút 1"
+	f := r.m.Funnel("flag")
+	var reasons []string
+	for _, x := range f.Reasons {
+		reasons = append(reasons, fmt.Sprint(x.Reason, " ", len(x.Struck)))
+	}
+	if got := fmt.Sprintf("%d %d %d: %s", f.Registered, f.Struck, f.Remaining, strings.Join(reasons, ", ")); got != want {
+		t.Errorf("%s\nwant %s", got, want)
+	}
+	if got := len(r.m.RegisteredFor(r.m.Title("flag"))); got != 50 {
+		t.Errorf("%d may be nominated", got)
+	}
+	r.do(Registered{[]NewRegistration{{"w1", "state", "u1", ""}}}, RegistrationRuled{"q0", false, ""})
+	if f := r.m.WholeFunnel(); f.Registered != 73 || f.Struck != 21 || f.Remaining != 52 {
+		t.Errorf("%+v", f)
+	}
+}
+
+func TestWhoMayBeNominated(t *testing.T) {
+	r := stage(t, "planned") // u1 to u4 are nominated
+	flag := r.m.Title("flag")
+	r.do(Registered{[]NewRegistration{{"q4", "flag", "u5", ""}, {"q5", "flag", "u1", "Phòng Tổ chức"}, {"q6", "flag", "u5", "Phòng Tài vụ"}, {"q7", "flag", "", "Phòng Tài vụ"}}})
+	r.do(RegistrationRuled{"q7", true, "Nhầm"})
+	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, points(7950)}, {"u3", "c1", SelfScored, points(100)}}}) // u1 79,5 and u5 too; u2 2; u3 1
+	for _, c := range []struct {
+		n    int
+		want string
+		tied bool
+	}{{0, "", false}, {1, "u5", true}, {2, "u5", false}, {9, "u5", false}} {
+		top, tied := r.m.TopByScore(flag, c.n)
+		got := ""
+		for _, u := range top {
+			got += string(u.ID)
+		}
+		if got != c.want || tied != c.tied {
+			t.Errorf("top %d: %s, tied %t", c.n, got, tied)
+		}
+	}
+	var all NominatedAll
+	got := ""
+	for i, q := range r.m.RegisteredFor(r.m.Title("flag")) {
+		n := r.m.Nominate(q, ID(fmt.Sprint("m", i)))
+		got += fmt.Sprintf("%s %s|%s; ", q.ID, n.Unit, n.Name)
+		all.Nominees = append(all.Nominees, n)
+	}
+	if want := "q2 |Phòng Tổ chức, Thanh tra Bộ; q3 |Trần Thị B; q4 u5|; q5 |Phòng Tổ chức, Văn phòng Bộ; q6 |Phòng Tài vụ, Cục Công nghệ thông tin; "; got != want {
+		t.Errorf("%s\nwant %s", got, want)
+	}
+	all.Title = "flag"
+	r.do(all)
+	if left := r.m.RegisteredFor(r.m.Title("flag")); len(left) != 0 || len(r.m.Title("flag").Nominees) != 9 {
+		t.Errorf("%d are left of %d", len(left), len(r.m.Title("flag").Nominees))
+	}
+	if top, _ := r.m.TopByScore(r.m.Title("flag"), 3); len(top) != 0 {
+		t.Errorf("%v", top)
+	}
+	r.undo()
+	if got := len(r.m.Title("flag").Nominees); got != 4 {
+		t.Errorf("%d nominees after undo", got)
+	}
+}
+
+func TestATieForTheLastPlaceIsTakenWhole(t *testing.T) {
+	r := newRoom(t)
+	r.do(Created{setup()}, CriteriaSet{Criteria: criteria()})
+	var b ScoresEntered
+	for i, p := range []Points{90_00, 80_00, 80_00, 80_00, 70_00} {
+		b.Scores = append(b.Scores, Score{ID(fmt.Sprint("u", i+1)), "c1", SelfScored, points(p)})
+	}
+	r.do(b)
+	for n, want := range []int{0, 1, 4, 4, 4, 5} {
+		top, tied := r.m.TopByScore(r.m.Title("flag"), n)
+		if len(top) != want || tied != (want > n) {
+			t.Errorf("top %d: %d units, tied %t", n, len(top), tied)
+		}
+	}
+}

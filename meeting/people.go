@@ -244,7 +244,8 @@ func (b OfficerChanged) apply(m *Meeting, _ Event) { *ref(m.Officers, b.ID) = b.
 func (OfficerMoved) Kind() string { return "officer-moved/1" }
 
 func (b OfficerMoved) check(m *Meeting, _ time.Time) error {
-	return first(whyNot(require(m.Officers, b.Officer)), whyNot(position(m.Officers, b.Before)), refuseIf(b.Officer == b.Before, ErrNoChange))
+	return first(whyNot(require(m.Officers, b.Officer)), whyNot(position(m.Officers, b.Before)),
+		refuseIf(b.Officer == b.Before, ErrNoChange))
 }
 
 func (b OfficerMoved) apply(m *Meeting, _ Event) { m.Officers = move(m.Officers, b.Officer, b.Before) }

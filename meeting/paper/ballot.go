@@ -192,7 +192,8 @@ func (s slip) paper(g grid) []Block {
 	if s.single() {
 		boxes = []string{"Vote"}
 	}
-	marks := Table{Rows: s.rows(len(boxes)), Tall: g.tall, Columns: []Column{{Title: s.in(numberColumn), Align: Center}, {Title: s.column()}}}
+	marks := Table{Rows: s.rows(len(boxes)), Tall: g.tall}
+	marks.Columns = []Column{{Title: s.in(numberColumn), Align: Center}, {Title: s.column()}}
 	for _, box := range boxes {
 		marks.Columns = append(marks.Columns, Column{Title: box, Align: Center})
 	}

@@ -169,7 +169,9 @@ func (w *writer) byCriterion(stage meeting.Stage, caption string) {
 	}
 	for from := 0; from < len(all); from += mostAcross {
 		to := min(from+mostAcross, len(all))
-		t := Table{Caption: caption, Columns: []Column{{Title: w.in(numberColumn), Width: 3, Align: Center}, {Title: w.in(unitColumn), Width: 15}}}
+		t := Table{Caption: caption, Columns: []Column{
+			{Title: w.in(numberColumn), Width: 3, Align: Center}, {Title: w.in(unitColumn), Width: 15},
+		}}
 		if to-from < len(all) {
 			t.Caption += fmt.Sprintf(" (%d - %d)", from+1, to)
 		}

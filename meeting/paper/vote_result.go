@@ -404,7 +404,9 @@ func (s style) problem(problem string, open bool) string {
 
 // How a unit's answer is shown: in words where the columns are wide enough, else by a sign.
 var (
-	answerWords = map[tally.Mark]lang.Text{tally.Agree: agreeColumn, tally.Disagree: againstColumn, tally.None: {"Không ý kiến", "Abstained"}}
+	answerWords = map[tally.Mark]lang.Text{
+		tally.Agree: agreeColumn, tally.Disagree: againstColumn, tally.None: {"Không ý kiến", "Abstained"},
+	}
 	answerSigns = map[tally.Mark]lang.Text{tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–")}
 	unanswered  = map[bool]lang.Text{false: {"Không trả lời", "No answer"}, true: lang.Same("0")}
 	missed      = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
@@ -430,7 +432,9 @@ func (w *writer) called(r *meeting.Round) {
 			"F: for; A: against; –: abstained; 0: no answer, counted as abstaining; X: absent when called, not counted; R: did not vote on itself.",
 		}))
 	}
-	s := markList{name: motion, names: names, leads: []Column{{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 9}}}
+	s := markList{name: motion, names: names, leads: []Column{
+		{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 9},
+	}}
 	for i, id := range r.Electorate {
 		row := markRow{lead: []string{strconv.Itoa(i + 1), w.unitName(id)}, note: w.changedVote(r, id)}
 		marks := make(tally.Marks, len(r.Candidates))

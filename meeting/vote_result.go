@@ -56,11 +56,10 @@ func Names(candidates []Candidate) []string {
 	return names
 }
 
-// Vacant is how many of a round's seats its votes have not filled, also those that nobody stood for.
+// Vacant is how many of a declared round's seats its votes have not filled, also those that nobody stood for.
 func (r *Round) Vacant() int { return r.Verdict.Unfilled(r.Rule.Quota) }
 
-// Unsettled reports whether a declared round has left seats open that somebody stood for, and nothing but a further round has dealt
-// with them.
+// Unsettled reports whether a declared round has left seats open that somebody stood for, and has no Settlement.
 func (r *Round) Unsettled() bool { return r.Verdict.Open > 0 && r.Settlement == nil }
 
 // vacant is how many of a title's seats nobody has, after all its rounds and what was settled.

@@ -52,7 +52,7 @@ func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.V
 	case v.Status != tally.Tied:
 		out = append(out, widget.Strong.Say(f.T(text.ElectedNone)))
 	}
-	switch left := r.Vacant(); {
+	switch left := v.Unfilled(r.Rule.Quota); {
 	case v.Status == tally.Tied && r.Settlement != nil: // which is said beside it
 	case v.Status == tally.Tied:
 		out = append(out, widget.Lacks.Say("= "+f.T(text.Of(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))))

@@ -1,8 +1,14 @@
 package meeting
 
 import (
+	"errors"
+	"os"
 	"slices"
+	"strings"
 	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/phrase"
 )
 
 // Every item of the templates is told by its name alone, and so is what others call it.
@@ -26,5 +32,66 @@ func TestAnItemIsToldByItsName(t *testing.T) {
 		if got := PartOf(name); got != want {
 			t.Errorf("%s is %s, not %s", name, got, want)
 		}
+	}
+}
+
+func TestWhatADecisionOnProcedureIs(t *testing.T) {
+	for text, want := range map[string]Part{
+		"Thông qua biên bản Hội nghị": Closing, "Nhất trí thông qua dự thảo biên bản.": Closing,
+		"Thông qua biên bản cuộc họp trước": LastTime, "Thông qua biên bản ngày 05/11/2026": LastTime,
+		"That the minutes of the last meeting be approved": LastTime, "The minutes of 5 May 2026 were accepted": LastTime,
+		"Thông qua danh sách Tổ kiểm phiếu gồm bà Lê A": Tellers, "Cử bà Lê A làm Tổ trưởng Tổ kiểm phiếu": Tellers,
+		"Bầu 03 thành viên Ban kiểm phiếu": Tellers, "That Ann Lee and Bob Ray be appointed as tellers": Tellers,
+		"Thông qua biên bản kiểm phiếu": "", "Thông qua báo cáo của Tổ kiểm phiếu": "", "Gửi biên bản Hội nghị cho các đơn vị": "",
+		"Thông qua biên bản ghi nhớ": "", "That the minutes of the Finance Committee be accepted": "",
+		"That the minutes be sent to all members": "", "That the tellers be thanked": "", "Thông qua thể lệ giải cờ": "",
+	} {
+		if got := new(Meeting).Procedure(&Decision{Text: text}); got != want {
+			t.Errorf("%s: %q", text, got)
+		}
+	}
+}
+
+// TestAPartIsWhole names what a new part still lacks. A test of data/templates asks for its line in the files of an office.
+func TestAPartIsWhole(t *testing.T) {
+	ranks := map[int]Part{}
+	page, _ := os.ReadFile("../data/export/README.md")
+	_, listed, _ := strings.Cut(string(page), "| `part` |")
+	listed, _, _ = strings.Cut(listed, "\n")
+	for _, word := range wordsOfSource(t, "agenda*.go")["meeting.Part"] {
+		p := Part(word)
+		if p.Name()[lang.Vietnamese] == "" || p.Name()[lang.English] == "" || !ID(p).valid() {
+			t.Errorf("%s needs a row in parts with its name in each language, and a word of small letters and dashes", p)
+		}
+		if phrase.Text("chair."+word) == (lang.Text{}) {
+			t.Errorf("%s needs the phrase chair.%s in phrase/cues.go", p, p)
+		}
+		if !strings.Contains(listed, " "+word) {
+			t.Errorf("%s is not among the parts in data/export/README.md", p)
+		}
+		for rank := range p.row().clues {
+			if other, taken := ranks[rank]; taken {
+				t.Errorf("clues of %s and of %s have the number %d", p, other, rank)
+			}
+			ranks[rank] = p
+		}
+	}
+}
+
+// TestAnAddedPartMakesAVersionOfItsOwn, which a program without it takes for that of a newer one.
+func TestAnAddedPartMakesAVersionOfItsOwn(t *testing.T) {
+	known := parts
+	defer func() { parts = known }()
+	parts = append(slices.Clip(known), partRow{part: "tea", added: true}, partRow{part: "song", added: true})
+	r, s := newRoom(t), setup()
+	s.Items = append(s.Items, NewItem{ID: "a", Name: "A", Part: "tea"}, NewItem{ID: "b", Name: "B", Part: "song"})
+	r.do(Created{s})
+	r.sound()
+	if kind := r.events[0].Kind; kind != "created/1/song/tea" || ListedKind(kind) != "created/1" {
+		t.Errorf("%s, listed as %s", kind, ListedKind(kind))
+	}
+	parts = known
+	if _, err := Fold(r.events); !errors.Is(err, ErrUnknownKind) {
+		t.Error(err)
 	}
 }

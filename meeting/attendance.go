@@ -23,19 +23,19 @@ type Move struct {
 	Status Status
 }
 
-// Arrived is when the unit first came; zero if it has not. Who has come can only leave: a unit marked absent after
-// that had been marked present by mistake.
-func (u *Unit) Arrived() time.Time {
-	var t time.Time
-	for _, mv := range u.Moves {
-		switch {
-		case mv.Status == Present && t.IsZero():
-			t = mv.At
-		case mv.Status != Present && mv.Status != Left:
-			t = time.Time{}
+// Stay is how the unit came and went. Who has come can only leave: a unit marked absent after that had been marked present by mistake.
+func (u *Unit) Stay() []Move {
+	for i, mv := range slices.Backward(u.Moves) {
+		if mv.Status != Present && mv.Status != Left {
+			return u.Moves[i+1:]
 		}
 	}
-	return t
+	return u.Moves
+}
+
+// Arrived is when the unit first came; zero if it has not.
+func (u *Unit) Arrived() time.Time {
+	return which(u.Stay(), func(mv Move) bool { return mv.Status == Present }).At
 }
 
 // Late reports whether the unit came after the first roll call.
@@ -49,7 +49,7 @@ func (m *Meeting) Late(u *Unit) bool {
 func (m *Meeting) RollCalled() time.Time {
 	var begun time.Time
 	for _, u := range m.Units {
-		if at := u.marked(); !at.IsZero() && (begun.IsZero() || at.Before(begun)) {
+		if at := u.firstMarked(); !at.IsZero() && (begun.IsZero() || at.Before(begun)) {
 			begun = at
 		}
 	}
@@ -68,8 +68,8 @@ func (m *Meeting) RollCalled() time.Time {
 	return m.goesOn(begun)
 }
 
-// marked is when the unit was marked for the first time; zero while it has not been.
-func (u *Unit) marked() time.Time {
+// firstMarked is when the unit was marked for the first time; zero while it has not been.
+func (u *Unit) firstMarked() time.Time {
 	if len(u.Moves) == 0 {
 		return time.Time{}
 	}
@@ -102,15 +102,12 @@ func (m *Meeting) goesOn(after time.Time) time.Time {
 // Present counts the units present now.
 func (m *Meeting) Present() int { return m.Counted(Present) }
 
+// Came counts the units that have come, whether or not they have left since.
+func (m *Meeting) Came() int { return m.Counted(Present) + m.Counted(Left) }
+
 // Counted counts the units of this status.
 func (m *Meeting) Counted(s Status) int {
-	n := 0
-	for _, u := range m.Units {
-		if u.Status == s {
-			n++
-		}
-	}
-	return n
+	return howMany(m.Units, func(u *Unit) bool { return u.Status == s })
 }
 
 // UnitsMarked sets the status of one unit or several at once.
@@ -186,4 +183,66 @@ func (b SubstituteNamed) check(m *Meeting, _ time.Time) error {
 func (b SubstituteNamed) apply(m *Meeting, _ Event) {
 	u := m.Unit(b.Unit)
 	u.Substitute, u.Authority = b.Person, b.Authority
+}
+
+// StayCorrected sets right when a unit came and, where it has left, when it did: of several that were marked at once, or
+// where it was marked as gone by mistake. Who is there now does not change by it.
+type StayCorrected struct {
+	Unit ID        `json:"unit"`
+	Came time.Time `json:"came"`          // whole milliseconds, as is the next
+	Left time.Time `json:"left,omitzero"` // zero for a unit that is there
+}
+
+var _ = register[StayCorrected]()
+
+// Kind is the body's name in the record.
+func (StayCorrected) Kind() string { return "stay-corrected/1" }
+
+func (b StayCorrected) check(m *Meeting, at time.Time) error {
+	u, err := m.findUnit(b.Unit)
+	if err != nil {
+		return err
+	}
+	for _, t := range []time.Time{b.Came, b.Left} {
+		if err := first(refuseIf(t.After(at), ErrFuture), refuseIf(!t.Equal(t.Truncate(time.Millisecond)), ErrTimeOrder)); err != nil {
+			return err
+		}
+	}
+	return first(
+		refuseIf(u.Status != Present && u.Status != Left, ErrUnitAway, u.Name),
+		refuseIf(b.Came.IsZero() || (u.Status == Left) == b.Left.IsZero(), ErrTimeOrder),
+		refuseIf(u.Status == Left && b.Left.Before(b.Came), ErrTimeOrder, b.Came),
+		refuseIf(sameStay(u.Moves, b.moves()), ErrNoChange),
+	)
+}
+
+func (b StayCorrected) apply(m *Meeting, _ Event) { m.Unit(b.Unit).Moves = b.moves() }
+
+func (b StayCorrected) moves() []Move {
+	moves := []Move{{b.Came.UTC(), Present}}
+	if !b.Left.IsZero() {
+		moves = append(moves, Move{b.Left.UTC(), Left})
+	}
+	return moves
+}
+
+func sameStay(a, b []Move) bool {
+	return slices.EqualFunc(a, b, func(a, b Move) bool { return a.Status == b.Status && a.At.Equal(b.At) })
+}
+
+// Quorum is whether enough units are present, with its arithmetic (TT 35/2015; Hà Nội's guidance of 2021: commonly 2/3).
+type Quorum struct {
+	Members, Present, Needed int // units
+	Met                      bool
+}
+
+// MetBy reports whether so many units would be enough.
+func (q Quorum) MetBy(present int) bool { return present >= q.Needed && q.Members > 0 }
+
+// Quorum counts the units present now.
+func (m *Meeting) Quorum() Quorum {
+	q := Quorum{Members: len(m.Units), Present: m.Present()}
+	q.Needed = m.Info.quorum().Needed(q.Members)
+	q.Met = q.MetBy(q.Present)
+	return q
 }

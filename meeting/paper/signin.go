@@ -1,6 +1,8 @@
 package paper
 
 import (
+	"cmp"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -19,7 +21,7 @@ func SignIn(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := writerOf(m)
-	w.label(w.in(timeHead), sentence(w.moment(m.Info.Start)))
+	w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
 	w.field("minutes.place", sentence(orGap(m.Info.Place)))
 	w.add(w.signInUnits(), w.signInGuests())
 	w.tell("signin.sums", "tổng số", w.number(len(m.Units)), "gạch", gap)
@@ -29,16 +31,16 @@ func SignIn(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-func (w *minutes) signInUnits() Table {
+func (w *writer) signInUnits() Table {
 	if w.words.Persons {
 		return w.signInPersons()
 	}
 	t := Table{Caption: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
-		{Title: w.in(numberHead), Width: 4, Align: Center},
-		{Title: w.in(unitHead), Width: 18},
-		{Title: w.in(nameHead), Width: 11},
-		{Title: w.in(officeHead), Width: 9},
-		{Title: w.in(signHead), Width: 9},
+		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.in(unitColumn), Width: 18},
+		{Title: w.in(nameColumn), Width: 11},
+		{Title: w.in(officeColumn), Width: 9},
+		{Title: w.in(signColumn), Width: 9},
 	}}
 	for i, u := range w.m.Units {
 		p := u.Attendee()
@@ -48,12 +50,12 @@ func (w *minutes) signInUnits() Table {
 }
 
 // signInPersons has name and office of each member, who signs for herself.
-func (w *minutes) signInPersons() Table {
+func (w *writer) signInPersons() Table {
 	t := Table{Caption: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
-		{Title: w.in(numberHead), Width: 4, Align: Center},
-		{Title: w.in(nameHead), Width: 17},
-		{Title: w.in(officeHead), Width: 19},
-		{Title: w.in(signHead), Width: 9},
+		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.in(nameColumn), Width: 17},
+		{Title: w.in(officeColumn), Width: 19},
+		{Title: w.in(signColumn), Width: 9},
 	}}
 	for i, u := range w.m.Units {
 		p := u.Attendee()
@@ -85,13 +87,13 @@ func post(p meeting.Person, unit string) string {
 	return own
 }
 
-func (w *minutes) signInGuests() Table {
+func (w *writer) signInGuests() Table {
 	const spare = 2
 	t := Table{Caption: w.in(lang.Text{"Đại biểu, khách mời", "Guests"}), Tall: signLines, Columns: []Column{
-		{Title: w.in(numberHead), Width: 4, Align: Center},
-		{Title: w.in(nameHead), Width: 17},
+		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.in(nameColumn), Width: 17},
 		{Title: w.in(lang.Text{"Chức vụ, đơn vị", "Office, body"}), Width: 19},
-		{Title: w.in(signHead), Width: 9},
+		{Title: w.in(signColumn), Width: 9},
 	}}
 	for _, g := range w.m.Guests {
 		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), name.Clean(g.Person.Name), name.Clean(g.Person.Office), ""})
@@ -101,3 +103,45 @@ func (w *minutes) signInGuests() Table {
 	}
 	return t
 }
+
+// NamePlates gives a plate for everybody who has a place at a table: the guests, whoever comes for each member, and the officers
+// who are none of those. Below the name stands the member's, or the person's office.
+func NamePlates(m *meeting.Meeting) []Document {
+	w := writerOf(m)
+	seated := map[string]bool{}
+	seat := func(p meeting.Person, member string) {
+		below := upperFirst(name.Clean(cmp.Or(member, p.Office)))
+		plate := Plate{Name: upperFirst(name.Clean(p.Called())), Below: below}
+		if p.Name == "" {
+			plate = Plate{Name: upperFirst(representing.ReplaceAllString(below, ""))}
+		}
+		who := name.Fold(cmp.Or(p.Name, plate.Name))
+		if !seated[who] {
+			w.add(plate)
+		}
+		seated[who], seated[name.Fold(member)] = true, true
+	}
+	for _, g := range m.Guests {
+		seat(g.Person, "")
+	}
+	for _, u := range m.Units {
+		member := u.Name
+		if m.Info.Form.Persons || name.Equal(member, u.Attendee().Name) { // who has an office of her own
+			member = ""
+		}
+		seat(u.Attendee(), member)
+	}
+	for _, o := range m.Officers {
+		seat(o.Person, "")
+	}
+	if len(w.body) == 0 {
+		return nil
+	}
+	d := w.document(w.in(lang.Text{"bien-ten", "name-plates"}), "")
+	d.Letterhead, d.Notice = Letterhead{}, ""
+	d.Name, d.Unpaged = w.in(lang.Text{"Biển tên để bàn", "Name plates"}), true
+	return []Document{d}
+}
+
+// representing is what leads the name of a body in the office of somebody who is known by it alone.
+var representing = regexp.MustCompile(`^(?i:đại diện|representative of(?: the)?) `)

@@ -1,5 +1,3 @@
-// Package tally is the calculator: a rule with papers, or with totals, gives a verdict. It decides on integers and
-// exact fractions; a percentage is only ever shown. It knows nothing of meetings, files, clocks or screens.
 package tally
 
 import (
@@ -7,9 +5,6 @@ import (
 	"math/bits"
 	"slices"
 )
-
-// Version is that of the calculator, recorded with every declared result. It rises when any verdict would change.
-const Version = 1
 
 // Base is what a share is a share of.
 type Base string
@@ -62,6 +57,16 @@ type Rule struct {
 // papers valid, both boxes spoil the paper.
 func Default(base Base) Rule {
 	return Rule{Base: base, Threshold: Fraction{1, 2}, Strict: true, Blank: BlankValid, Both: BothPaper}
+}
+
+// WithQuota is the rule for another number of seats. A paper may bear as many marks as there are seats, unless the rule has set the
+// two numbers apart.
+func (r Rule) WithQuota(seats int) Rule {
+	if r.Marks == r.Quota {
+		r.Marks = seats
+	}
+	r.Quota = seats
+	return r
 }
 
 // Check returns a *RuleError for the first field that is outside what Rule allows.

@@ -3,11 +3,11 @@ package meeting
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -292,7 +292,7 @@ func (m *Meeting) Procedure(d *Decision) Part { return cmp.Or(procedure(m.subjec
 
 // Procedural reports whether a decision is only about how the meeting ran: its agenda, scores, tellers and minutes.
 func (m *Meeting) Procedural(d *Decision) bool {
-	return m.Procedure(d) != "" || adopted.MatchString(m.subject(d))
+	return m.Procedure(d) != "" || adopted().MatchString(m.subject(d))
 }
 
 // procedure gives the parts of the agenda that a vote or a decision belongs to which says how the meeting itself runs, the likeliest
@@ -301,9 +301,9 @@ func procedure(text string) []Part {
 	switch named := func(word string) bool { return strings.Contains(text, word) }; {
 	case !slices.ContainsFunc(procedureWords, named): // long minutes ask this of each text under each item
 		return nil
-	case tellersChosen.MatchString(text):
+	case tellersChosen().MatchString(text):
 		return []Part{Tellers}
-	case !minutesApproved.MatchString(text):
+	case !minutesApproved().MatchString(text):
 		return nil
 	case PartOf(text) == LastTime:
 		return []Part{LastTime, Closing}
@@ -316,11 +316,11 @@ var procedureWords = []string{"kiểm phiếu", "biên bản", "teller", "scruti
 
 // How such decisions are worded, in Vietnamese and in English.
 var (
-	tellersChosen = regexp.MustCompile(`(?i)` +
+	tellersChosen = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*(?:thông qua|bầu|cử|chọn) (?:[^.;]* (?:làm|vào) )?` +
 		`(?:(?:danh sách|thành viên|tổ trưởng|trưởng|\d+) )*(?:tổ|ban) kiểm phiếu` +
 		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)\b`)
-	minutesApproved = regexp.MustCompile(`(?i)` +
+	minutesApproved = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:dự thảo )?biên bản` +
 		`(?: (?:họp|hội nghị|đại hội|cuộc họp|phiên họp|kỳ họp|lần trước|ngày)(?: [^.;]*)?)?\.?$` +
 		`|^(?:that )?the minutes (?:of the (?:last|previous|annual|meeting|conference)|of \d|be|were)\b` +
@@ -328,5 +328,5 @@ var (
 )
 
 // adopted is how a meeting agrees on its own agenda and scores.
-var adopted = regexp.MustCompile(`^(?i:(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:chương trình|nghị trình|bảng điểm)\b|` +
+var adopted = lazy.Regexp(`^(?i:(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:chương trình|nghị trình|bảng điểm)\b|` +
 	`(?:that )?the (?:agenda|scores) be\b)`)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -401,9 +401,9 @@ func (h heir) elected() bool {
 }
 
 var (
-	years      = regexp.MustCompile(`\b(\d{4})\s*[-–—/]\s*(\d{4}|\d\d)\b|\d+`) // two side by side, or a number
-	monthNamed = regexp.MustCompile(`(?i)(ngày \d{1,2} )?(tháng )(\d{1,2})\b|\b(?:January|February|March|April|May|June|July|August|September|October|November|December)\b`)
-	dateBefore = regexp.MustCompile(`(?i)(?:^|\D)\d{1,2}/\d{1,2}/$|(?:tháng|quý)\s+[0-9ivx]{1,3}/$`)
+	years      = lazy.Regexp(`\b(\d{4})\s*[-–—/]\s*(\d{4}|\d\d)\b|\d+`) // two side by side, or a number
+	monthNamed = lazy.Regexp(`(?i)(ngày \d{1,2} )?(tháng )(\d{1,2})\b|\b(?:January|February|March|April|May|June|July|August|September|October|November|December)\b`)
+	dateBefore = lazy.Regexp(`(?i)(?:^|\D)\d{1,2}/\d{1,2}/$|(?:tháng|quý)\s+[0-9ivx]{1,3}/$`)
 )
 
 // moveYears moves the years in a text that is about year on by one: that year, the one before and the one after. Years
@@ -419,7 +419,7 @@ func moveYears(s string, year int) string {
 		out.WriteString(s[done:from] + next[len(next)-(to-from):])
 		done = to
 	}
-	for _, at := range years.FindAllStringSubmatchIndex(s, -1) {
+	for _, at := range years().FindAllStringSubmatchIndex(s, -1) {
 		found := at[:2] // from, to
 		if at[2] >= 0 {
 			found = at[2:] // from, to, from, to
@@ -458,7 +458,7 @@ func yearsBetween(first, last string) int {
 func comesAgain(before, after string) bool {
 	last, _ := utf8.DecodeLastRuneInString(before)
 	next, _ := utf8.DecodeRuneInString(after)
-	return !unicode.IsLetter(last) && !unicode.IsLetter(next) && next != '/' && (last != '/' || dateBefore.MatchString(before))
+	return !unicode.IsLetter(last) && !unicode.IsLetter(next) && next != '/' && (last != '/' || dateBefore().MatchString(before))
 }
 
 // moveNames moves the years in names that must stay apart: where two would become one, all stay as they are.
@@ -478,8 +478,8 @@ func moveNames(names []string, year int) []string {
 // moveMonth names in a text the month of the next meeting for that of the last one: "Họp giao ban tháng 12", "Board meeting,
 // December". That of a date stays.
 func moveMonth(text string, last, next time.Time) string {
-	return monthNamed.ReplaceAllStringFunc(text, func(said string) string {
-		part := monthNamed.FindStringSubmatch(said)
+	return monthNamed().ReplaceAllStringFunc(text, func(said string) string {
+		part := monthNamed().FindStringSubmatch(said)
 		n, _ := strconv.Atoi(part[3])
 		switch {
 		case said == last.Month().String():

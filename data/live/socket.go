@@ -10,13 +10,13 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"syscall"
 	"time"
 
 	"thuky/data/disk"
 	"thuky/data/fault"
+	"thuky/meeting/lazy"
 )
 
 // longestSocket is how long a socket's path may be: 104 bytes on macOS, with the end mark.
@@ -82,7 +82,7 @@ func listenAt(at string) (net.Listener, error) {
 	return l, nil
 }
 
-var socketName = regexp.MustCompile(`^[0-9a-f]{16}\.sock$`)
+var socketName = lazy.Regexp(`^[0-9a-f]{16}\.sock$`)
 
 // removeDead takes away the sockets that killed programs left in a folder: databases that are never opened again would leave
 // theirs for ever. A socket that has just been made is let be: its program may not listen yet. Whatever fails only stays.
@@ -91,7 +91,7 @@ func removeDead(dir string, now time.Time) {
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
 		info, err := e.Info()
-		if err != nil || e.Type() != fs.ModeSocket || !socketName.MatchString(e.Name()) || now.Sub(info.ModTime()) < young {
+		if err != nil || e.Type() != fs.ModeSocket || !socketName().MatchString(e.Name()) || now.Sub(info.ModTime()) < young {
 			continue
 		}
 		at := filepath.Join(dir, e.Name())

@@ -2,19 +2,19 @@ package templates
 
 import (
 	"io"
-	"regexp"
 	"strings"
 	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // AgendaFile is the name of the file of the kinds of meeting, which lies beside the database.
 const AgendaFile = "agenda.toml"
 
 // aKey is what a kind of meeting is called in commands.
-var aKey = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,63}$`)
+var aKey = lazy.Regexp(`^[a-z0-9][a-z0-9-]{0,63}$`)
 
 // Agendas reads kinds of meeting: at least one, each with at least one item, all in the form in which a meeting takes
 // them. The rules that they name are the standard ones. path is where src is from, for the errors, which are an ErrInput and say
@@ -36,7 +36,7 @@ func readTemplate(t table, rules []meeting.Profile) meeting.Template {
 	t.only(agendaKeys...)
 	t.need("key", "name", "title", "items")
 	kind := meeting.Template{Key: t.text("key"), Name: t.text("name"), English: t.text("name-en"), Title: t.filled("title", meeting.Placeholders())}
-	if !aKey.MatchString(kind.Key) {
+	if !aKey().MatchString(kind.Key) {
 		t.blame("key", ErrForm, lang.Text{"chỉ gồm chữ thường không dấu, chữ số và dấu gạch nối, không quá 64 chữ", "consists of small letters without accents, digits and hyphens, at most 64"})
 	}
 	choice(t, "language", meeting.Languages(), &kind.Language)

@@ -6,8 +6,9 @@ package lang
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
+
+	"thuky/meeting/lazy"
 )
 
 // Lang is a language.
@@ -110,14 +111,14 @@ const plural = "\x00"
 func ours(text string) string { return strings.ReplaceAll(text, "(s)", plural) }
 
 // amount is a number with what it counts: "2 open place(s)".
-var amount = regexp.MustCompile(`\b\d[\d,.]* [A-Za-z -]*` + plural)
+var amount = lazy.Regexp(`\b\d[\d,.]* [A-Za-z -]*` + plural)
 
 // counted makes "1 paper(s)" one paper, and any other number of them papers.
 func counted(s string) string {
 	if !strings.Contains(s, plural) {
 		return s
 	}
-	s = amount.ReplaceAllStringFunc(s, func(part string) string {
+	s = amount().ReplaceAllStringFunc(s, func(part string) string {
 		if strings.HasPrefix(part, "1 ") {
 			return strings.TrimSuffix(part, plural)
 		}

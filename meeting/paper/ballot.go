@@ -3,13 +3,13 @@ package paper
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/tally"
 )
 
@@ -233,14 +233,14 @@ func (s slip) heading() string {
 		return upperFirst(what + s.again())
 	}
 	byRules := s.elective() && s.m.Info.Form.Persons // who is elected takes office by the body's own rules: no year is said
-	if !byRules && !yearNamed.MatchString(what) {
+	if !byRules && !yearNamed().MatchString(what) {
 		what += fmt.Sprintf(" năm %d", year)
 	}
 	return capitals(what + s.again())
 }
 
 // yearNamed is a title that says its year itself, such as "Trưởng Cụm năm 2021".
-var yearNamed = regexp.MustCompile(`năm \d{4}`)
+var yearNamed = lazy.Regexp(`năm \d{4}`)
 
 // guide says whose vote it is, how a paper is marked and what makes it invalid under this rule.
 func (s slip) guide() string {

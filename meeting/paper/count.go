@@ -135,7 +135,7 @@ func (w *writer) counting(item meeting.ID, told []Block) {
 	}
 	text := name.Search(said.String())
 	if slices.ContainsFunc(w.m.With(meeting.HeadTeller, meeting.Teller), func(o meeting.Officer) bool {
-		return !strings.Contains(text, name.Search(cmp.Or(o.Person.Name, representing.ReplaceAllString(o.Person.Office, ""))))
+		return !strings.Contains(text, name.Search(cmp.Or(o.Person.Name, representing().ReplaceAllString(o.Person.Office, ""))))
 	}) {
 		w.people(w.phrase("minutes.tellers"), w.tellers())
 	}

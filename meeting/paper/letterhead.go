@@ -2,7 +2,6 @@ package paper
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -147,17 +147,17 @@ func unbroken(m *meeting.Meeting, s string) string {
 
 // unparted keeps what a dash joins in the name of a body on one line: "HỘI ĐỒNG / THI ĐUA - KHEN THƯỞNG".
 func unparted(s string) string {
-	return joined.ReplaceAllStringFunc(s, func(pair string) string {
+	return joined().ReplaceAllStringFunc(s, func(pair string) string {
 		if utf8.RuneCountInString(pair) > longestPair {
-			return dash.ReplaceAllString(pair, noBreakSpace+"$1")
+			return dash().ReplaceAllString(pair, noBreakSpace+"$1")
 		}
 		return strings.ReplaceAll(pair, " ", noBreakSpace)
 	})
 }
 
 var (
-	joined = regexp.MustCompile(`(?:\S+ )?\S+ [-–] \S+(?: \S+)?`)
-	dash   = regexp.MustCompile(` ([-–])`)
+	joined = lazy.Regexp(`(?:\S+ )?\S+ [-–] \S+(?: \S+)?`)
+	dash   = lazy.Regexp(` ([-–])`)
 )
 
 // longestPair is the length of such a pair, in capitals, that the narrow half of a letterhead has room for.

@@ -1,13 +1,13 @@
 package paper
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/phrase"
 )
@@ -156,7 +156,7 @@ var american = phrase.Set{
 func (w *writer) heldAs(minutes string) (heading string, subject []string) {
 	lines := w.subject()
 	at := name.Clean(w.m.Info.Place)
-	if at != "" && !located.MatchString(at) {
+	if at != "" && !located().MatchString(at) {
 		at = "at " + at
 	}
 	day := held(w.m)
@@ -168,12 +168,12 @@ func (w *writer) heldAs(minutes string) (heading string, subject []string) {
 }
 
 // the puts the article before a name that may have one already.
-func the(name string) string { return "the " + articled.ReplaceAllString(name, "") }
+func the(name string) string { return "the " + articled().ReplaceAllString(name, "") }
 
-var articled = regexp.MustCompile(`^(?i:the) `)
+var articled = lazy.Regexp(`^(?i:the) `)
 
 // located is a place that says itself how it stands in a sentence: "in the Village Hall", "online".
-var located = regexp.MustCompile(`^((?i:at|in|on|by|via) |online\b|Online$)`)
+var located = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Online$)`)
 
 // opening tells who ran the meeting, who came, who sent apologies, and whether that was a quorum.
 func (w *writer) opening() {
@@ -204,7 +204,7 @@ func (w *writer) calledToOrder() {
 	presiding := ""
 	if chairs := w.m.With(meeting.Chair); len(chairs) > 0 {
 		who := chairs[0].Person.Called()
-		if chairs[0].Person.Name == "" || officeAlone.MatchString(who) {
+		if chairs[0].Person.Name == "" || officeAlone().MatchString(who) {
 			who = the(who)
 		}
 		presiding = ", " + who + " presiding"
@@ -213,7 +213,7 @@ func (w *writer) calledToOrder() {
 }
 
 // officeAlone is a person who is known by her office alone, whatever field that was typed into.
-var officeAlone = regexp.MustCompile(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
+var officeAlone = lazy.Regexp(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
 
 // people names those who are meant by a word: in one paragraph while that is short, else in a line each.
 func (w *writer) people(word string, names []string) {

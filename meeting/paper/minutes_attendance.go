@@ -2,7 +2,6 @@ package paper
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -147,7 +147,7 @@ func stay(u *meeting.Unit) []meeting.Move {
 // is named, and its date written as papers do; words of the office's own stay as they are.
 func (s style) authority(typed string) string {
 	typed = clause(typed)
-	number := numberOnly.FindStringSubmatch(typed)
+	number := numberOnly().FindStringSubmatch(typed)
 	switch {
 	case number == nil:
 		return typed
@@ -164,7 +164,7 @@ func (s style) authority(typed string) string {
 }
 
 // numberOnly is the number of a paper, which has a digit in it, and perhaps its date.
-var numberOnly = regexp.MustCompile(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
+var numberOnly = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
 
 // members names who came, who sent apologies, and who did neither: persons with their offices.
 func (w *writer) members() {

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -112,7 +113,7 @@ func (w *writer) proposer(n *meeting.Nominee) string {
 		return ""
 	case name.Equal(who, w.m.NomineeName(n)):
 		return w.in(lang.Text{"tự đăng ký", "self-nominated"})
-	case oneself.MatchString(who):
+	case oneself().MatchString(who):
 		return lowerFirst(who)
 	default:
 		return w.in(lang.Text{"%s đề cử", "nominated by %s"}, who)
@@ -120,7 +121,7 @@ func (w *writer) proposer(n *meeting.Nominee) string {
 }
 
 // oneself begins what is said of somebody who came forward: "tự ứng cử", "self-nominated".
-var oneself = regexp.MustCompile(`^(?i:tự |self\b)`)
+var oneself = lazy.Regexp(`^(?i:tự |self\b)`)
 
 // drawn is the list of a title whose candidates are another's winners.
 func (w *writer) drawn(t *meeting.Title, method meeting.Method) {

@@ -97,7 +97,7 @@ func Invitation(m *meeting.Meeting) []Document {
 func (w *writer) planned(notice string) (heading string, subject []string) {
 	info := w.m.Info
 	lines, at := w.subject(), orGap(info.Place)
-	if !located.MatchString(at) {
+	if !located().MatchString(at) {
 		at = "at " + at
 	}
 	day := info.Start.In(w.Zone()).Format("Monday ") + w.day(info.Start)

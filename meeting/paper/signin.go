@@ -2,12 +2,12 @@ package paper
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -113,7 +113,7 @@ func NamePlates(m *meeting.Meeting) []Document {
 		below := upperFirst(name.Clean(cmp.Or(member, p.Office)))
 		plate := Plate{Name: upperFirst(name.Clean(p.Called())), Below: below}
 		if p.Name == "" {
-			plate = Plate{Name: upperFirst(representing.ReplaceAllString(below, ""))}
+			plate = Plate{Name: upperFirst(representing().ReplaceAllString(below, ""))}
 		}
 		who := name.Fold(cmp.Or(p.Name, plate.Name))
 		if !seated[who] {
@@ -144,4 +144,4 @@ func NamePlates(m *meeting.Meeting) []Document {
 }
 
 // representing is what leads the name of a body in the office of somebody who is known by it alone.
-var representing = regexp.MustCompile(`^(?i:đại diện|representative of(?: the)?) `)
+var representing = lazy.Regexp(`^(?i:đại diện|representative of(?: the)?) `)

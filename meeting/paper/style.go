@@ -11,6 +11,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -162,7 +163,7 @@ func (s style) names(all []string) string {
 	}
 	sep, and := ", ", " and "
 	for _, n := range all {
-		n = bracketed.ReplaceAllString(n, "")
+		n = bracketed().ReplaceAllString(n, "")
 		if strings.Contains(n, ",") || last > 1 && strings.Contains(n, and) {
 			sep, and = "; ", "; and "
 			break
@@ -171,27 +172,27 @@ func (s style) names(all []string) string {
 	return strings.Join(all[:last], sep) + and + all[last]
 }
 
-var bracketed = regexp.MustCompile(`\([^)]*\)`)
+var bracketed = lazy.Regexp(`\([^)]*\)`)
 
 // sentence ends a text with a full stop unless it ends with a mark of its own, or with an address, which a full stop would
 // change. The comma behind a line of a list gives way.
 func sentence(s string) string {
 	s = strings.TrimRight(strings.TrimSpace(s), ", ")
-	if s == "" || strings.ContainsAny(s[len(s)-1:], ".!?:;") || strings.HasSuffix(s, "…") || address.MatchString(s) {
+	if s == "" || strings.ContainsAny(s[len(s)-1:], ".!?:;") || strings.HasSuffix(s, "…") || address().MatchString(s) {
 		return s
 	}
 	return s + "."
 }
 
 // address is a text that ends with the address of a page, a site, or a mailbox.
-var address = regexp.MustCompile(`(?:^|\s)(?:\S*(?:://|@)\S+|(?:[\w-]+\.)+[a-z]{2,}(?:/\S*)?)$`)
+var address = lazy.Regexp(`(?:^|\s)(?:\S*(?:://|@)\S+|(?:[\w-]+\.)+[a-z]{2,}(?:/\S*)?)$`)
 
 // finished is a text whose last sentence has ended, perhaps within a bracket or a quotation.
-var finished = regexp.MustCompile(`[.!?…][)”"]?$`)
+var finished = lazy.Regexp(`[.!?…][)”"]?$`)
 
 // own is somebody's own words as a sentence. Finished text is not corrected.
 func own(s string) string {
-	if finished.MatchString(s) {
+	if finished().MatchString(s) {
 		return s
 	}
 	return sentence(upperFirst(s))
@@ -199,7 +200,7 @@ func own(s string) string {
 
 // ownItem is a line of somebody's own list, which begins as it was typed.
 func ownItem(s string) string {
-	if finished.MatchString(s) {
+	if finished().MatchString(s) {
 		return s
 	}
 	return sentence(s)
@@ -217,14 +218,14 @@ func reason(s string) string {
 }
 
 // lettered is a line that bears its place in a list: "a) …", "đ. …", "ii) …".
-var lettered = regexp.MustCompile(`^(?:\pL|[ivx]+)[.)/] `)
+var lettered = lazy.Regexp(`^(?:\pL|[ivx]+)[.)/] `)
 
 // ordinary is a text that begins with a word in small letters: not "iPhone", "e-Office" or an address.
-var ordinary = regexp.MustCompile(`^[\p{Ll}\p{M}]+[.,:;!?…]*(?:\s|$)`)
+var ordinary = lazy.Regexp(`^[\p{Ll}\p{M}]+[.,:;!?…]*(?:\s|$)`)
 
 // upperFirst begins a text with a capital, but for a word that is written in a way of its own, and its place in a list.
 func upperFirst(s string) string {
-	if !ordinary.MatchString(s) || lettered.MatchString(s) {
+	if !ordinary().MatchString(s) || lettered().MatchString(s) {
 		return s
 	}
 	r, n := utf8.DecodeRuneInString(s)
@@ -243,7 +244,7 @@ func lowerFirst(s string) string {
 // within is what somebody typed as it stands inside a sentence: its first letter is small, but for that of a name. A name is one word,
 // has a capital in its second word too, or begins as bodies, laws and awards are called.
 func (s style) within(text string) string {
-	if phrased[s.Lang()].MatchString(text) && !titled.MatchString(text) {
+	if phrased[s.Lang()].MatchString(text) && !titled().MatchString(text) {
 		return lowerFirst(text)
 	}
 	return text
@@ -254,20 +255,20 @@ var (
 		lang.Vietnamese: regexp.MustCompile(`^\p{Lu}\p{Ll}* \p{Ll}`),
 		lang.English:    regexp.MustCompile(`^(?:A|An|The|Our|How|Why|What|Whether) `), // any other may be a name
 	}
-	titled = regexp.MustCompile(`^(?:Ban (?:Chấp hành|Chỉ đạo|Giám đốc|Thi đua|Tổ chức)|Bằng khen|Bệnh viện|Bộ|Chi cục|Chi nhánh|Chiến sĩ thi đua|Chỉ thị|Chính phủ|Cờ|Công an|Công đoàn|Công ty|Cục|Cụm|Đảng|Điều \d+|Đoàn|` +
+	titled = lazy.Regexp(`^(?:Ban (?:Chấp hành|Chỉ đạo|Giám đốc|Thi đua|Tổ chức)|Bằng khen|Bệnh viện|Bộ|Chi cục|Chi nhánh|Chiến sĩ thi đua|Chỉ thị|Chính phủ|Cờ|Công an|Công đoàn|Công ty|Cục|Cụm|Đảng|Điều \d+|Đoàn|` +
 		`Giấy khen|Hội đồng|Huân chương|Khối (?:thi đua|các)|Luật|Mặt trận|Nghị định|Nghị quyết|Quốc hội|Quyết định|Sở|Tập đoàn|Tết|Thanh tra|Thông tư|Tòa án|Tổng cục|` +
 		`Trung tâm|Trường|Ủy ban|Văn phòng|Viện|Vụ) `)
 )
 
 // addressed names a person within a sentence, where "Ông" is small.
 func addressed(person string) string {
-	if honorific.MatchString(person) {
+	if honorific().MatchString(person) {
 		return lowerFirst(person)
 	}
 	return person
 }
 
-var honorific = regexp.MustCompile(`^(?:Ông|Bà|Đồng chí) `)
+var honorific = lazy.Regexp(`^(?:Ông|Bà|Đồng chí) `)
 
 // orGap is one line of text, or room for it.
 func orGap(s string) string {

@@ -2,13 +2,13 @@ package paper
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -263,7 +263,7 @@ func (w *writer) ranking(r *meeting.Round) string {
 	slices.SortStableFunc(all, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
 	against := r.Rule.Threshold.Num > 0 && slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Disagree > 0 })
 	is, sep := " ", ", "
-	if against || slices.ContainsFunc(all, func(n tally.NameResult) bool { return unclear.MatchString(n.Name) }) {
+	if against || slices.ContainsFunc(all, func(n tally.NameResult) bool { return unclear().MatchString(n.Name) }) {
 		is, sep = ": ", "; "
 	}
 	lines := make([]string, len(all))
@@ -281,7 +281,7 @@ func (w *writer) ranking(r *meeting.Round) string {
 }
 
 // unclear is a name that a number cannot stand behind: it has a comma, or ends with a number itself.
-var unclear = regexp.MustCompile(`,|\d$`)
+var unclear = lazy.Regexp(`,|\d$`)
 
 // again says why a title is voted on once more: for which seats, among whom, and which voided round this one replaces.
 func (w *writer) again(r *meeting.Round) {
@@ -425,13 +425,13 @@ func (w *writer) elects(r *meeting.Round, n int) string {
 
 // seat is what somebody becomes who is elected: of a committee, a member.
 func seat(office string) string {
-	if committee.MatchString(office) {
+	if committee().MatchString(office) {
 		return "thành viên " + office
 	}
 	return office
 }
 
-var committee = regexp.MustCompile(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
+var committee = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
 
 // about names what a decision is about where its words do not.
 func (w *writer) about(r *meeting.Round) string {

@@ -2,12 +2,12 @@ package paper
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -400,9 +400,9 @@ func phrases(l lang.Lang, text string) []string {
 	var all []string
 	before := ""
 	for i, word := range strings.Fields(clause(name.Clean(text))) {
-		named := i > 1 && proper.MatchString(before+" "+word)
-		worded := i > 0 && l == lang.Vietnamese && !between.MatchString(before) && !between.MatchString(word) && !figure.MatchString(word)
-		if (named || worded) && !punctuated.MatchString(before) {
+		named := i > 1 && proper().MatchString(before+" "+word)
+		worded := i > 0 && l == lang.Vietnamese && !between().MatchString(before) && !between().MatchString(word) && !figure().MatchString(word)
+		if (named || worded) && !punctuated().MatchString(before) {
 			all[len(all)-1] += " " + word
 		} else {
 			all = append(all, word)
@@ -414,10 +414,10 @@ func phrases(l lang.Lang, text string) []string {
 
 // What tells where a phrase ends.
 var (
-	proper     = regexp.MustCompile(`^(?:\p{Lu}\S* [\p{Lu}\d]|\d\S* \p{Lu})`)
-	figure     = regexp.MustCompile(`^\d`)
-	punctuated = regexp.MustCompile(`[.,;:!?)”]$`)
-	between    = regexp.MustCompile(`^(?i:cho|của|và|hoặc|với|tại|ở|vào|trong|trước|sau|đến|về|để|do|theo|gồm|là|thành|tặng|không|được)$`)
+	proper     = lazy.Regexp(`^(?:\p{Lu}\S* [\p{Lu}\d]|\d\S* \p{Lu})`)
+	figure     = lazy.Regexp(`^\d`)
+	punctuated = lazy.Regexp(`[.,;:!?)”]$`)
+	between    = lazy.Regexp(`^(?i:cho|của|và|hoặc|với|tại|ở|vào|trong|trước|sau|đến|về|để|do|theo|gồm|là|thành|tặng|không|được)$`)
 )
 
 // edits compares two texts phrase by phrase, by the longest sequence of those that stay, and says how many they are.

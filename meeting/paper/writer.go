@@ -2,13 +2,13 @@ package paper
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/phrase"
 )
@@ -85,7 +85,7 @@ func (w *writing) dashes(lines []string) {
 		switch {
 		case more != "":
 			s += ":"
-		case i < len(lines)-1 && !address.MatchString(s):
+		case i < len(lines)-1 && !address().MatchString(s):
 			s += ";"
 		}
 		w.add(Dash(sentence(s)))
@@ -103,7 +103,7 @@ func (w *writing) subordinate(s string) Block {
 
 // bullet leads a line of a list. Word has its bullets under code points of its symbol fonts, from U+F020 to U+F0FF, and
 // those of the second level are an "o".
-var bullet = regexp.MustCompile(`^(?:[-–—•·▪◦+\x{f020}-\x{f0ff} ]+|o )`)
+var bullet = lazy.Regexp(`^(?:[-–—•·▪◦+\x{f020}-\x{f0ff} ]+|o )`)
 
 // note writes what the secretary noted: a paragraph a line, or a line of a list where it begins with a bullet.
 func (w *writing) note(s string) { w.list(s, func(item string) Block { return Dash(item) }) }
@@ -111,7 +111,7 @@ func (w *writing) note(s string) { w.list(s, func(item string) Block { return Da
 func (w *writing) list(s string, bulleted func(string) Block) {
 	for line := range strings.Lines(s) {
 		line = w.clean(line)
-		item := line[len(bullet.FindString(line)):]
+		item := line[len(bullet().FindString(line)):]
 		switch {
 		case clause(item) == "":
 		case item == line:

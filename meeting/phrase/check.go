@@ -46,7 +46,7 @@ func (e *Error) Unwrap() error { return e.Kind }
 // Check holds one text to its phrase: it names no placeholder that the phrase has not, and leaves out none that tells
 // a fact. The error is an *Error.
 func Check(key, text string) error {
-	p, known := byKey[key]
+	p, known := byKey()[key]
 	if !known {
 		return &Error{Kind: ErrUnknown, Key: key, Has: near(key)}
 	}
@@ -121,7 +121,7 @@ func (s Set) Check() error {
 func (s Set) Own() Set {
 	var out Set
 	for key, text := range s {
-		standard := byKey[key].Text
+		standard := byKey()[key].Text
 		if text = name.Clean(text); !slices.Contains(standard[:], text) {
 			if out == nil {
 				out = Set{}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"thuky/meeting/lang"
@@ -50,16 +51,16 @@ func accented(text string) bool {
 func Standard() []Phrase { return slices.Clone(standard) }
 
 // byKey finds a phrase.
-var byKey = func() map[string]Phrase {
+var byKey = sync.OnceValue(func() map[string]Phrase {
 	all := map[string]Phrase{}
 	for _, p := range standard {
 		all[p.Key] = p
 	}
 	return all
-}()
+})
 
 // Text gives the standard text of a phrase.
-func Text(key string) lang.Text { return byKey[key].Text }
+func Text(key string) lang.Text { return byKey()[key].Text }
 
 // Set is an office's own words by the keys of the phrases they stand for. What it does not have is standard.
 type Set map[string]string
@@ -68,7 +69,7 @@ type Set map[string]string
 func (s Set) Say(l lang.Lang, key string, pairs ...any) string {
 	text, own := s[key]
 	if !own {
-		text = byKey[key].Text[l]
+		text = byKey()[key].Text[l]
 	}
 	return Fill(l, text, pairs...)
 }

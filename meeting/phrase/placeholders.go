@@ -1,6 +1,10 @@
 package phrase
 
-import "thuky/meeting/name"
+import (
+	"sync"
+
+	"thuky/meeting/name"
+)
 
 // english are the placeholders by their English names. Texts in either language may use either, and the record keeps them
 // as they were written.
@@ -74,20 +78,20 @@ var english = map[string]string{
 }
 
 // viSearched finds the Vietnamese name of an English one, as names are searched for.
-var viSearched = func() map[string]string {
+var viSearched = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
 	for vi, en := range english {
 		all[en] = name.Search(vi)
 	}
 	return all
-}()
+})
 
 // same reports whether two placeholders stand for one thing.
 func same(a, b string) bool { return searched(a) == searched(b) }
 
 func searched(placeholder string) string {
 	s := name.Search(placeholder)
-	if vi, ok := viSearched[s]; ok {
+	if vi, ok := viSearched()[s]; ok {
 		return vi
 	}
 	return s

@@ -1,12 +1,12 @@
 package screen
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
 	"thuky/tui/dialog"
 	"thuky/tui/text"
 )
@@ -37,11 +37,11 @@ func (c *Context) AgendaForm(pasted string) dialog.Dialog {
 }
 
 // itemNumber stands before an item of an agenda that was written for people: "1. ", "2) ", a bullet.
-var itemNumber = regexp.MustCompile(`^(\d{1,3}[.)]|[-•*+])\s+`)
+var itemNumber = lazy.Regexp(`^(\d{1,3}[.)]|[-•*+])\s+`)
 
 // itemLine is a pasted line without its number; where it has no minutes, ten are proposed.
 func itemLine(line string) string {
-	line = itemNumber.ReplaceAllString(line, "")
+	line = itemNumber().ReplaceAllString(line, "")
 	if _, err := readAgenda([]string{line}, nil, func() meeting.ID { return "" }); err != nil {
 		return "10 | " + line
 	}
@@ -49,13 +49,13 @@ func itemLine(line string) string {
 }
 
 // columns part what a line says of a thing: as they are typed, or come out of a spreadsheet.
-var columns = regexp.MustCompile(`\s*[|\t]\s*`)
+var columns = lazy.Regexp(`\s*[|\t]\s*`)
 
 // readAgenda reads an item a line. One of a name that is known is that one; what part another is, its name tells.
 func readAgenda(lines []string, known []meeting.NewItem, id func() meeting.ID) (items []meeting.NewItem, err error) {
 	known = slices.Clone(known)
 	for i, line := range lines {
-		parts := append(columns.Split(line, 3), "", "")
+		parts := append(columns().Split(line, 3), "", "")
 		minutes, err := number(strings.TrimSpace(strings.TrimRight(parts[0], "'′ phútmines.")))
 		if err != nil || minutes < 0 || parts[1] == "" {
 			return nil, &meeting.Refusal{Why: text.ErrItemLine, Details: []any{i + 1, line}}

@@ -2,7 +2,6 @@ package screen
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -11,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/dialog"
@@ -57,7 +57,7 @@ func typedRoster(lines []string, persons bool) (roster.Roster, error) {
 	var sheet roster.Sheet
 	for i, line := range lines {
 		row := roster.Line{Number: i + 1}
-		for _, cell := range cells.Split(line, -1) {
+		for _, cell := range cells().Split(line, -1) {
 			row.Cells = append(row.Cells, name.Clean(cell))
 		}
 		if strings.Join(row.Cells, "") != "" {
@@ -101,7 +101,7 @@ func typedRoster(lines []string, persons bool) (roster.Roster, error) {
 // wrongLine says of a line that was typed why it cannot be taken.
 func wrongLine(line string, p roster.Problem) error {
 	const most = 40 // cells of the line that tell which one it is
-	held := widget.Truncate(strings.Trim(name.Clean(cells.ReplaceAllString(line, " | ")), " |"), most)
+	held := widget.Truncate(strings.Trim(name.Clean(cells().ReplaceAllString(line, " | ")), " |"), most)
 	return sentence(lang.Same("%s (“%s”): %s").With(p.Place(), held, p.Why()))
 }
 
@@ -119,7 +119,7 @@ func sentence(said lang.Text) error {
 }
 
 // cells part a line into what its columns hold: as they are typed, or come out of a spreadsheet.
-var cells = regexp.MustCompile(`[|\t]`)
+var cells = lazy.Regexp(`[|\t]`)
 
 // isTable reports whether a roster was found by the names of its columns: two at least, or the unit's alone. A unit whose
 // name begins as a column's may is no such line.
@@ -164,16 +164,16 @@ func tabled(typed roster.Sheet) roster.Sheet {
 // unnumbered parts the number that a list has before each name from what the line says, be it in a cell of its own.
 func unnumbered(line []string) (number string, said []string) {
 	first := line[0]
-	if len(line) > 1 && ownNumber.MatchString(first) {
+	if len(line) > 1 && ownNumber().MatchString(first) {
 		return strings.Trim(first, "(). "), line[1:]
 	}
-	mark := listMark.FindString(first)
+	mark := listMark().FindString(first)
 	return strings.Trim(mark, "()./-•*+ "), append([]string{first[len(mark):]}, line[1:]...)
 }
 
 var (
-	ownNumber = regexp.MustCompile(`^(\(?\d{1,3}\)?|[IVXLC]{1,6})?[.)]?$`)
-	listMark  = regexp.MustCompile(`^(\d{1,3}\s*[.)/-]\s*|[IVXLC]{1,6}[.)]\s+|[-•*+]\s+)`)
+	ownNumber = lazy.Regexp(`^(\(?\d{1,3}\)?|[IVXLC]{1,6})?[.)]?$`)
+	listMark  = lazy.Regexp(`^(\d{1,3}\s*[.)/-]\s*|[IVXLC]{1,6}[.)]\s+|[-•*+]\s+)`)
 )
 
 // representing is who represents a unit, the office where it stands by itself, and a telephone, which is known by being one, or

@@ -109,14 +109,14 @@ func (e earlier) into(c *Context, s meeting.Setup) meeting.Setup {
 		text.Addressee, text.SignsBy)
 	for field, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
 		for _, line := range filled(e.said(earlierPeople, field)) {
-			s.Officers = append(s.Officers, meeting.Officer{ID: c.NewID(), Role: role, Person: roster.Person(listNumber.ReplaceAllString(line, ""))})
+			s.Officers = append(s.Officers, meeting.Officer{ID: c.NewID(), Role: role, Person: roster.Person(listNumber().ReplaceAllString(line, ""))})
 			if role == meeting.HeadTeller {
 				role = meeting.Teller
 			}
 		}
 	}
 	for _, line := range filled(e.said(earlierPeople, 3)) {
-		s.Guests = append(s.Guests, meeting.Guest{ID: c.NewID(), Person: roster.Person(listNumber.ReplaceAllString(line, ""))})
+		s.Guests = append(s.Guests, meeting.Guest{ID: c.NewID(), Person: roster.Person(listNumber().ReplaceAllString(line, ""))})
 	}
 	if items, err := readAgenda(filled(e.said(earlierAgenda, 0)), s.Items, c.NewID); err == nil && len(items) > 0 {
 		s.Items = items

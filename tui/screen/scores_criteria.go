@@ -1,11 +1,11 @@
 package screen
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
 	"thuky/tui/dialog"
 	"thuky/tui/text"
 	"thuky/tui/widget"
@@ -87,7 +87,7 @@ func (c *Context) criterionForm(at int) dialog.Dialog {
 		}
 		for i, line := range names {
 			x := meeting.Criterion{ID: old.ID + meeting.ID("-"+strconv.Itoa(i)), Kind: kind}
-			x.Name, x.Max = ownMaximum(listNumber.ReplaceAllString(line, ""), most)
+			x.Name, x.Max = ownMaximum(listNumber().ReplaceAllString(line, ""), most)
 			all = append(all, x)
 		}
 		return meeting.CriteriaSet{Criteria: all}, nil
@@ -95,10 +95,10 @@ func (c *Context) criterionForm(at int) dialog.Dialog {
 }
 
 // ownMax is a maximum behind a criterion's name: "Công tác chuyên môn (60 điểm)", "… (tối đa 60)", "… : 60", "… | 60".
-var ownMax = regexp.MustCompile(`^(.*?)[\s:|–-]*(?:\(\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?\s*\)|[:|]\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?)$`)
+var ownMax = lazy.Regexp(`^(.*?)[\s:|–-]*(?:\(\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?\s*\)|[:|]\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?)$`)
 
 func ownMaximum(line string, most meeting.Points) (string, meeting.Points) {
-	found := ownMax.FindStringSubmatch(line)
+	found := ownMax().FindStringSubmatch(line)
 	if found == nil || found[1] == "" {
 		return line, most
 	}

@@ -127,7 +127,7 @@ func (c *Context) registerForm(t *meeting.Title) dialog.Dialog {
 		}
 		var b meeting.Registered
 		for _, n := range names {
-			n = listNumber.ReplaceAllString(n, "")
+			n = listNumber().ReplaceAllString(n, "")
 			b.Registrations = append(b.Registrations, meeting.NewRegistration{ID: c.NewID(), Title: title, Unit: unit, Name: n})
 		}
 		return b, nil

@@ -98,7 +98,7 @@ func (c *Context) put(title lang.Text, asks []question[motion], x motion) dialog
 // readMotion takes the text of a motion. Who moved and who seconded it may follow behind “|”, where nobody asks for them.
 func readMotion(x *motion, s string) error {
 	const parts = 3
-	said := append(columns.Split(s, parts), "", "")
+	said := append(columns().Split(s, parts), "", "")
 	x.Question, x.Mover, x.Seconder = said[0], said[1], said[2]
 	return nil
 }

@@ -1,9 +1,9 @@
 package widget
 
 import (
-	"regexp"
-
 	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting/lazy"
 )
 
 // Mark says what a click on something drawn means. It is written only where Marked asks for it: no terminal ever gets it.
@@ -14,12 +14,12 @@ func (f Frame) Mark(means, drawn string) string {
 	return "\x1b]click;" + means + "\a" + drawn + "\x1b]click;\a"
 }
 
-var marks = regexp.MustCompile("\x1b]click;([^\a]*)\a")
+var marks = lazy.Regexp("\x1b]click;([^\a]*)\a")
 
 // MarkAt is what a click on a cell of a marked line means; empty where it means nothing.
 func MarkAt(line string, cell int) (means string) {
 	at, seen := 0, 0
-	for _, m := range marks.FindAllStringSubmatchIndex(line, -1) {
+	for _, m := range marks().FindAllStringSubmatchIndex(line, -1) {
 		if at += ansi.StringWidth(line[seen:m[0]]); at > cell {
 			return means
 		}

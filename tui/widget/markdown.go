@@ -1,9 +1,10 @@
 package widget
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"thuky/meeting/lazy"
 
 	"github.com/charmbracelet/x/ansi"
 )
@@ -12,7 +13,7 @@ import (
 func Markdown(f Frame, page string) []string {
 	var out []string
 	for _, b := range blocks(page) {
-		mark := listMark.FindString(b)
+		mark := listMark().FindString(b)
 		switch {
 		case strings.HasPrefix(b, "#"):
 			out = append(out, Styled(f.Theme.Title, Wrap(strings.TrimLeft(b, "# "), f.W))...)
@@ -26,9 +27,9 @@ func Markdown(f Frame, page string) []string {
 }
 
 var (
-	alone    = regexp.MustCompile(`^($|#|\|)`) // a line that is joined to no other
-	listMark = regexp.MustCompile(`^(- |\d+\. )`)
-	link     = regexp.MustCompile(`\[([^\]]+)\]\([^)]*\)`)
+	alone    = lazy.Regexp(`^($|#|\|)`) // a line that is joined to no other
+	listMark = lazy.Regexp(`^(- |\d+\. )`)
+	link     = lazy.Regexp(`\[([^\]]+)\]\([^)]*\)`)
 )
 
 // blocks are what a page is made of: headings, paragraphs and what a list has, each in one line, tables, and what is empty
@@ -41,7 +42,7 @@ func blocks(page string) []string {
 		switch {
 		case strings.HasPrefix(last, "|") && strings.HasPrefix(l, "|"):
 			out[len(out)-1] += "\n" + l
-		case alone.MatchString(last) || alone.MatchString(l) || listMark.MatchString(l):
+		case alone().MatchString(last) || alone().MatchString(l) || listMark().MatchString(l):
 			out = append(out, l)
 		default:
 			out[len(out)-1] += " " + l
@@ -56,7 +57,7 @@ func blocks(page string) []string {
 func emphasised(f Frame, s string) string {
 	var out strings.Builder
 	strong := false
-	for i, part := range strings.Split(link.ReplaceAllString(s, "$1"), "`") {
+	for i, part := range strings.Split(link().ReplaceAllString(s, "$1"), "`") {
 		if i%2 == 1 {
 			out.WriteString(f.Theme.Key.Render(strings.ReplaceAll(part, " ", "\u00a0")))
 			continue

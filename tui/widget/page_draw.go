@@ -2,11 +2,12 @@ package widget
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"thuky/meeting/lazy"
 
 	"github.com/charmbracelet/x/ansi"
 )
@@ -230,14 +231,14 @@ func (p Passage) draw(f Frame) (lines []string) {
 }
 
 // abbreviated is a word whose full stop ends no sentence: a title, an initial, or one with another stop or a slash in it.
-var abbreviated = regexp.MustCompile(`^(Mrs?|Ms|Dr|Prof|Assoc|Rev|Hon|Cllr|St|No|ThS|TP|Tp|\p{Lu}|[GPT]G?S|BS|KS|LS)\.$|[./]\pL+\.$`)
+var abbreviated = lazy.Regexp(`^(Mrs?|Ms|Dr|Prof|Assoc|Rev|Hon|Cllr|St|No|ThS|TP|Tp|\p{Lu}|[GPT]G?S|BS|KS|LS)\.$|[./]\pL+\.$`)
 
 // Sentences parts a text where it is paused in reading: not after "Mr." or "TS.", nor before a small letter or a figure.
 func Sentences(text string) (all []string) {
 	for line := range strings.Lines(text) {
 		words, from := strings.Fields(line), 0
 		for i, word := range words {
-			ends := strings.ContainsAny(word[len(word)-1:], "?!") || strings.HasSuffix(word, ".") && !abbreviated.MatchString(word) &&
+			ends := strings.ContainsAny(word[len(word)-1:], "?!") || strings.HasSuffix(word, ".") && !abbreviated().MatchString(word) &&
 				(i > from || !unicode.IsDigit(rune(word[0]))) // a clause's number
 			if i+1 < len(words) {
 				next, _ := utf8.DecodeRuneInString(words[i+1])

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -18,6 +17,7 @@ import (
 	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/roster"
 )
 
@@ -81,12 +81,12 @@ func openDesk(url, path string) (*Desk, error) {
 	return d, nil
 }
 
-var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+var notInNames = lazy.Regexp(`[^a-z0-9]+`)
 
 // machineName tells this machine from every other, and is one that people know.
 func machineName(identity string) string {
 	host, _ := os.Hostname() // without it the letters alone tell
-	host = strings.Trim(notInNames.ReplaceAllString(strings.ToLower(host), "-"), "-")
+	host = strings.Trim(notInNames().ReplaceAllString(strings.ToLower(host), "-"), "-")
 	return cmp.Or(host, "thuky") + "-" + identity[:4]
 }
 

@@ -27,7 +27,10 @@ type Devices interface {
 }
 
 // The drafts of Devices.
-const HostKey, GuestsKey = "host", "guests"
+const (
+	HostKey   = "host"
+	GuestsKey = "guests"
+)
 
 // LastWords is how long after the meeting a note may still be finished at another device.
 const LastWords = 5 * time.Minute

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -52,7 +53,7 @@ func pdfFile(t *testing.T, d paper.Document) string {
 func TestAPDFReadsAsTheDocument(t *testing.T) {
 	t.Parallel()
 	papers := slices.Concat(samples(), demoPapers())
-	if *long {
+	if *fixture.Long {
 		papers = append(papers, english()...)
 	}
 	for _, d := range papers {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 )
@@ -23,7 +24,7 @@ func TestANameOfAnyLengthFitsOnItsPlate(t *testing.T) {
 		return strings.Join(said, " ")
 	}
 	names := 50
-	if *long {
+	if *fixture.Long {
 		names = 500
 	}
 	for range names {

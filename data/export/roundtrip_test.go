@@ -3,7 +3,6 @@ package export
 import (
 	"context"
 	"encoding/xml"
-	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -13,16 +12,15 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting/paper"
 )
-
-var long = flag.Bool("long", false, "have LibreOffice open and print the papers too")
 
 // printed renders the samples as DOCX, lets LibreOffice print them as PDF, and gives the folder of the PDFs. It skips
 // the test where a program is missing.
 func printed(t *testing.T, documents []paper.Document) string {
 	t.Helper()
-	if !*long {
+	if !*fixture.Long {
 		t.Skip("not tried without -long: LibreOffice takes seconds")
 	}
 	for _, program := range []string{"soffice", "pdftotext"} {

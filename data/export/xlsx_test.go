@@ -13,6 +13,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"thuky/data/fixture"
 	"thuky/meeting/paper"
 )
 
@@ -181,7 +182,7 @@ func TestLibreOfficeOpensTheWorkbook(t *testing.T) {
 // converted lets LibreOffice turn a file into another format. It skips the test where LibreOffice is missing.
 func converted(t *testing.T, name string, file []byte, to string) string {
 	t.Helper()
-	if !*long {
+	if !*fixture.Long {
 		t.Skip("not tried without -long: LibreOffice takes seconds")
 	}
 	if _, err := exec.LookPath("soffice"); err != nil {

@@ -25,12 +25,12 @@ var (
 func oneLanguage(t *testing.T, l lang.Lang, at string, lines []string) {
 	t.Helper()
 	foreign := map[lang.Lang]*regexp.Regexp{lang.Vietnamese: englishWord, lang.English: vietnameseLetter}[l]
+	own := []string{"Tiếng Việt", "English", "nhà/", "giấy/"} // what is called so in either
+	for _, kind := range meeting.EnglishTemplates() {
+		own = append(own, kind.Name)
+	}
 	for _, line := range lines {
 		plain := ansi.Strip(line)
-		own := []string{"Tiếng Việt", "English", "nhà/", "giấy/"} // what is called so in either
-		for _, kind := range meeting.EnglishTemplates() {
-			own = append(own, kind.Name)
-		}
 		for _, called := range own {
 			plain = strings.ReplaceAll(plain, called, "")
 		}

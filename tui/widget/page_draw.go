@@ -32,8 +32,9 @@ func (p Page) Draw(f Frame) (lines []string, leaves int) {
 	lines, leaves = p.column(left, nil, 0)
 	beside, more := p.beside(right)
 	lines, beside = append(lines, make([]string, f.H)...), append(beside, make([]string, f.H)...)
+	between := " " + f.Theme.Rule.Render("│")
 	for y := 1; y < f.H; y++ {
-		lines[y] = Fit(lines[y], left.W) + " " + f.Theme.Rule.Render("│") + beside[y]
+		lines[y] = Fit(lines[y], left.W) + between + beside[y]
 	}
 	return lines[:f.H], max(leaves, more)
 }

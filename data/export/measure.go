@@ -41,12 +41,17 @@ func breaks(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' }
 // wrap breaks s between words as a word processor does in a column of room points. It gives the number of lines and
 // the width in points of the widest.
 func (f face) wrap(s string, size, room float64) (count int, widest float64) {
-	space := f.width(" ", size)
+	return wrapped(s, room, func(word string) float64 { return f.width(word, size) })
+}
+
+// wrapped is wrap with words of these widths.
+func wrapped(s string, room float64, width func(word string) float64) (count int, widest float64) {
+	space := width(" ")
 	for paragraph := range strings.SplitSeq(s, "\n") {
 		line := 0.0
 		count++
 		for word := range strings.FieldsFuncSeq(paragraph, breaks) {
-			w := f.width(word, size)
+			w := width(word)
 			switch {
 			case line == 0:
 				line = w
@@ -65,13 +70,22 @@ func (f face) wrap(s string, size, room float64) (count int, widest float64) {
 // balance gives the narrowest width, in points, in which s takes no more lines than in room: centred lines of about
 // one length, no single word left over on the last.
 func (f face) balance(s string, size, room float64) float64 {
-	count, widest := f.wrap(s, size, room)
+	known := map[string]float64{} // the same words are broken some ten times
+	width := func(word string) float64 {
+		w, ok := known[word]
+		if !ok {
+			w = f.width(word, size)
+			known[word] = w
+		}
+		return w
+	}
+	count, widest := wrapped(s, room, width)
 	if count == 1 {
 		return widest
 	}
 	for low := 0.0; room-low > 1; {
 		middle := (low + room) / 2
-		if n, w := f.wrap(s, size, middle); n <= count && w < middle {
+		if n, w := wrapped(s, middle, width); n <= count && w < middle {
 			room, widest = middle, w
 		} else {
 			low = middle

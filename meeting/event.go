@@ -353,7 +353,9 @@ func checkText(raw []byte) error {
 			continue // a word of ASCII, as most are, is clean
 		}
 		var s string
-		if err := json.Unmarshal(raw[begin:i+1], &s); err != nil {
+		if within := raw[begin+1 : i]; bytes.IndexByte(within, '\\') < 0 && utf8.Valid(within) { // it stands for itself
+			s = string(within)
+		} else if err := json.Unmarshal(raw[begin:i+1], &s); err != nil {
 			return refuse(ErrBody, err.Error())
 		}
 		if !name.Recordable(s) || utf8.RuneCountInString(s) > MaxText {

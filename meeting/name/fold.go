@@ -3,6 +3,7 @@ package name
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -27,16 +28,24 @@ func Fold(s string) string { return fold(Clean(s)) }
 func Recorded(s string) string { return fold(unmended(s)) }
 
 func fold(s string) string {
-	s = norm.NFC.String(strings.Map(func(r rune) rune {
+	s = strings.Map(func(r rune) rune {
 		if isDash(r) {
 			return '-'
 		}
 		return unicode.ToLower(r)
-	}, s))
+	}, s)
+	if !settled(s) {
+		s = norm.NFC.String(s)
+	}
 	if strings.Contains(s, "-") {
 		s = strings.ReplaceAll(strings.ReplaceAll(s, " -", "-"), "- ", "-")
 	}
-	return tones.Replace(s)
+	for i := 1; i < len(s); i++ { // few names have a tone before one of these, and the replacer is slow to find that out
+		if s[i-1] >= utf8.RuneSelf && (s[i] == 'a' || s[i] == 'e' || s[i] == 'y') {
+			return tones.Replace(s)
+		}
+	}
+	return s
 }
 
 // Equal reports whether a and b are the same name: whether their folded forms are.

@@ -329,7 +329,7 @@ func (s slip) grid() grid {
 		least = handLine
 	}
 	for _, g := range []grid{{2, 2, least}, {1, 2, least}, {1, 2, 1}} {
-		if width, height := s.printable(g); s.height(g, width) <= height {
+		if width, height := s.printable(g); s.height(g, width)(g.tall) <= height {
 			return s.heightened(g)
 		}
 	}
@@ -344,12 +344,8 @@ const handLine = 1.25
 func (s slip) heightened(g grid) grid {
 	const most, step = 3.0, 0.125 // lines to a row: higher ones are easier to mark no longer
 	width, height := s.printable(g)
-	for g.tall < most {
-		higher := g
-		if higher.tall += step; s.height(higher, width) > height {
-			break
-		}
-		g = higher
+	for with := s.height(g, width); g.tall < most && with(g.tall+step) <= height; {
+		g.tall += step
 	}
 	return g
 }
@@ -371,8 +367,8 @@ func (s slip) printable(g grid) (width, height int) {
 	return width/g.across - edges, height/g.down - edges
 }
 
-// height is about how high a paper is, in points.
-func (s slip) height(g grid, width int) int {
+// height is about how high a paper is, in points, with rows of so many lines. Its words are measured once for all heights that are tried.
+func (s slip) height(g grid, width int) func(tall float64) int {
 	const (
 		line, edges  = 15, 5 // of a row in a table
 		below        = 6     // of a table, and of a paragraph
@@ -384,7 +380,6 @@ func (s slip) height(g grid, width int) int {
 		return linesTaken(text, (width*share/of-sides)*tenths/letter)
 	}
 	row := func(lines int) int { return lines*line + edges }
-	tall := int(math.Ceil(g.tall * line)) // of a row of names, its edges left out
 	h := 0
 	if s.draft() {
 		h += line + 2 + below
@@ -395,10 +390,17 @@ func (s slip) height(g grid, width int) int {
 	columns := s.columns(g)
 	whole := columns[0] + columns[1] + columns[2] + columns[3]
 	h += row(lines(s.in(againstColumn), columns[3], whole, wide)) + below
+	var names []int
 	for _, name := range s.lines() {
-		h += max(tall, lines(name, columns[1], whole, letter)*line) + edges
+		names = append(names, lines(name, columns[1], whole, letter)*line)
 	}
-	return h
+	return func(tall float64) int {
+		sum := h
+		for _, name := range names {
+			sum += max(int(math.Ceil(tall*line)), name) + edges
+		}
+		return sum
+	}
 }
 
 // linesTaken is how many lines of so many letters the words of a text take.

@@ -96,8 +96,9 @@ func filled(l lang.Lang, sentence string, pairs []any) []any {
 			said = append(said, words)
 			continue
 		}
+		wanted := searched(p.name)
 		for i := 0; i+1 < len(pairs); i += 2 {
-			if fact := pairs[i+1]; same(fmt.Sprint(pairs[i]), p.name) {
+			if fact := pairs[i+1]; searched(fmt.Sprint(pairs[i])) == wanted {
 				said = append(said, fact)
 				told = told || fact != "" && fact != lang.Text{}
 			}

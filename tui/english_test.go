@@ -30,12 +30,12 @@ func oneLanguage(t *testing.T, l lang.Lang, at string, lines []string) {
 		own = append(own, kind.Name)
 	}
 	for _, line := range lines {
-		plain := ansi.Strip(line)
+		plain := strings.TrimSpace(ansi.Strip(line))
 		for _, called := range own {
 			plain = strings.ReplaceAll(plain, called, "")
 		}
 		if foreign.MatchString(plain) {
-			t.Errorf("%s: %s", at, strings.TrimSpace(plain))
+			t.Errorf("%s: %s", at, plain)
 		}
 	}
 }
@@ -62,8 +62,7 @@ func TestNoCommandSpeaksTwoLanguages(t *testing.T) {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(name+"/"+l.String(), func(t *testing.T) {
 				t.Parallel()
-				last := ""
-				for n := 0; ; n++ {
+				for n, last := 0, ""; ; n++ {
 					const page = 16
 					s := v.See(t, l).Press("esc", "esc", "f2")
 					s.Press(slices.Repeat([]string{"pgdown"}, n/page)...)
@@ -105,9 +104,9 @@ func TestAnAmericanMeetingIsSpeltSo(t *testing.T) {
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
 			bodies := story.With(story.InEnglish(t, v.Bodies), func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America })
-			said := strings.Join(story.Speaking(t, lang.English, bodies).Press(v.Script(lang.English)...).Frame(160, 70), "\n")
+			m, said := folded(t, bodies), strings.Join(story.Speaking(t, lang.English, bodies).Press(v.Script(lang.English)...).Frame(160, 70), "\n")
 			for _, k := range paper.Kinds() {
-				for _, d := range k.Build(folded(t, bodies)) {
+				for _, d := range k.Build(m) {
 					said += fmt.Sprintf("\n%+v", d)
 				}
 			}

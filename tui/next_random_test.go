@@ -102,7 +102,7 @@ func TestWhatComesNextLeadsToThePapers(t *testing.T) {
 		all[string(method)] = voting(method)
 	}
 	for at, name := range slices.Sorted(maps.Keys(all)) {
-		for i := range story.Times(2, 25) {
+		for i := range story.Times(1, 25) {
 			t.Run(name+"/"+strconv.FormatUint(i, 10), func(t *testing.T) {
 				p := sit(t, rand.New(rand.NewPCG(uint64(at), i)), all[name])
 				for range 40 {

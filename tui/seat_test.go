@@ -52,13 +52,7 @@ func TestSeatsSeeNoSecrets(t *testing.T) {
 			nil, {"1", "space", secret}, {"3", "enter", "ctrl+n", secret, "ctrl+s"}, {"5", "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")
 		for _, k := range slices.Concat(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 20).Draw(rt, "keys")) {
-			if k == secret {
-				for _, c := range secret {
-					g.Program.Press(string(c))
-				}
-			} else {
-				g.Program.Press(k)
-			}
+			g.hit(k)
 		}
 		m := g.Desk.Fold(t, story.ID)
 		for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {

@@ -44,6 +44,11 @@ func guard(t testing.TB) *guarded {
 	return g
 }
 
+// hit presses a key, or those of the secret.
+func (g *guarded) hit(key string) {
+	g.Program.Press(strings.Fields(strings.Replace(key, secret, strings.Join(strings.Split(secret, ""), " "), 1))...)
+}
+
 // frames are what the hall is told in both ways of showing it: in its window, which browsers are sent too, and on the console after F9,
 // which is pressed now or, in a session that is held under the cover, was pressed before its first key.
 func (g *guarded) frames() (window, covered string) {
@@ -90,23 +95,16 @@ func TestTheHallSeesNoSecrets(t *testing.T) {
 		if g.held = rapid.Bool().Draw(rt, "held"); g.held {
 			g.Press("f9")
 		}
-		var trail []string
 		// Some sessions begin where it is delicate: a sealed count under way, a note half typed.
-		trail = append(trail, rapid.SampledFrom([][]string{
+		trail := rapid.SampledFrom([][]string{
 			nil, {"1", "space", secret}, {"3", "enter", "ctrl+n", secret, "ctrl+s"}, {"5", "enter", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
-		}).Draw(rt, "begin")...)
+		}).Draw(rt, "begin")
 		trail = append(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 25).Draw(rt, "keys")...)
 		for i, k := range trail {
 			if k == "enter" && slices.Contains(trail[:i], "f2") && g.bares() {
 				return
 			}
-			if k == secret {
-				for _, c := range secret {
-					g.Program.Press(string(c))
-				}
-			} else {
-				g.Program.Press(k)
-			}
+			g.hit(k)
 			window, covered := g.frames()
 			m := g.Desk.Fold(t, story.ID)
 			for name, frame := range map[string]string{"window": window, "console under F9": covered} {

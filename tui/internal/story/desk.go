@@ -1,12 +1,16 @@
 package story
 
 import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"thuky/meeting"
@@ -203,21 +207,26 @@ func (d *Desk) Fold(tb testing.TB, id string) *meeting.Meeting {
 func (d *Desk) Held(tb testing.TB, id string, now *Watch, bodies ...meeting.Body) {
 	tb.Helper()
 	d.Drafts[id+"/introduced"] = []byte("0 1 2 3 4 5 6 7") // a story begins with a secretary who knows the screens
-	m := d.Fold(tb, id)
+	m, key := d.Fold(tb, id), sha256.New()
+	err := json.NewEncoder(key).Encode([]any{m.Head().Hash, now.Passed, bodies})
 	for _, b := range bodies {
-		now.Wait(10)
-		e, err := m.Decide(b, now.Now(), now.Now(), "secretary")
-		if err == nil {
-			err = m.Apply(e)
+		key.Write([]byte(b.Kind()))
+	}
+	known, _ := decided.Load(string(key.Sum(nil)))
+	events, _ := known.([]meeting.Event)
+	for i, b := range bodies {
+		if now.Wait(10); known == nil {
+			e, refused := m.Decide(b, now.Now(), now.Now(), "secretary")
+			events, err = append(events, e), cmp.Or(err, refused, m.Apply(e))
 		}
-		if err == nil {
-			err = d.Append(id, e)
-		}
-		if err != nil {
+		if err = cmp.Or(err, d.Append(id, events[i])); err != nil {
 			tb.Fatalf("%s: %v", b.Kind(), err)
 		}
 	}
+	decided.Store(string(key.Sum(nil)), events)
 }
+
+var decided sync.Map // the events that came of the same bodies before: thousands of stories begin in a hundred ways
 
 // Shelve puts meetings on the desk, one after the other: each begins with its Created, and is kept under its year. Where
 // there is one only, it is kept under meetingID.

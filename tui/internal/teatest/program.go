@@ -94,7 +94,7 @@ func (p *Program) run() {
 	for len(p.commands) > 0 {
 		cmd := p.commands[0]
 		p.commands = p.commands[1:]
-		if slices.Contains(p.outside, maker(cmd)) {
+		if len(p.outside) > 0 && slices.Contains(p.outside, maker(cmd)) {
 			go func() { p.arrived <- cmd() }()
 			continue
 		}

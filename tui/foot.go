@@ -5,14 +5,12 @@ import (
 	"strings"
 	"time"
 
-	"charm.land/lipgloss/v2"
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/screen"
 	"thuky/tui/text"
+	"thuky/tui/theme"
 	"thuky/tui/widget"
 )
 
@@ -25,17 +23,17 @@ func (a *App) noteLines(c *screen.Context) []string {
 	hint := a.undoHint(c)
 	if said == "" {
 		if style, said = a.Theme.Warn, a.warnings(c); said != "" { // it may stay for an hour, and takes no line
-			hint = widget.Truncate(hint, max(a.W/3, a.W-ansi.StringWidth(said)-8))
-			said = widget.Truncate(said, a.W-ansi.StringWidth(hint)-8)
+			hint = widget.Truncate(hint, max(a.W/3, a.W-widget.Width(said)-8))
+			said = widget.Truncate(said, a.W-widget.Width(hint)-8)
 		}
 	}
 	whole, rule := widget.Wrap(said, a.W-2), widget.RuleRight(a.frame(), hint)
-	switch long := ansi.StringWidth(said) + 2; {
+	switch long := widget.Width(said) + 2; {
 	case said == "":
 		return []string{rule}
 	case len(whole) > 1:
 		return []string{" " + style.Render(whole[0]), " " + style.Render(widget.Truncate(strings.Join(whole[1:], " "), a.W-2))}
-	case hint != "" && long+ansi.StringWidth(hint)+6 > a.W:
+	case hint != "" && long+widget.Width(hint)+6 > a.W:
 		return []string{" " + style.Render(said), rule}
 	default:
 		return []string{" " + style.Render(said) + " " + widget.RuleRight(a.frame().Inner(a.W-long, 1), hint)}
@@ -43,7 +41,7 @@ func (a *App) noteLines(c *screen.Context) []string {
 }
 
 // said is what is said to the user now; empty where there is nothing.
-func (a *App) said() (lipgloss.Style, string) {
+func (a *App) said() (theme.Style, string) {
 	switch {
 	case a.saving != nil && a.saving.slow:
 		return a.Theme.Warn, a.t(text.Saving)
@@ -143,14 +141,14 @@ func (a *App) nowLine(c *screen.Context) string {
 		}
 	}
 	const least = 12 // cells of the item's name, which gives way first: its time is what the secretary looks for
-	room := a.W - ansi.StringWidth(took) - 4
+	room := a.W - widget.Width(took) - 4
 	if a.opts.Seat == nil {
 		if sees = a.hallSees(); !a.privacy.One { // else the hall reads it
 			sees = widget.Truncate(sees, a.W*2/5)
 		}
 		sees = widget.Truncate(sees, room-least)
 	}
-	return widget.Spread(" "+widget.Truncate(left, room-ansi.StringWidth(sees))+took, a.Theme.Dim.Render(sees)+" ", a.W)
+	return widget.Spread(" "+widget.Truncate(left, room-widget.Width(sees))+took, a.Theme.Dim.Render(sees)+" ", a.W)
 }
 
 // nextLine names what the key for what comes next does: in a dialog, what that says. It is pale where it does no more than say so.
@@ -160,7 +158,7 @@ func (a *App) nextLine(does lang.Text) string {
 	if top != nil {
 		next, _ := top.Keys()
 		if does = next.Does; next.Name == "" {
-			field, words = a.Theme.Dim.Padding(0, 1), a.Theme.Text
+			field, words = a.Theme.Dim.Padded(1), a.Theme.Text
 		}
 	}
 	line := " " + field.Render(keyName(key)) + " " + words.Render(text.Capital(name.Clean(a.t(does))))
@@ -221,7 +219,7 @@ func (a *App) keyLines(c *screen.Context, actions []screen.Action) []string {
 	clicks := a.dialogs.Top() == nil && (!a.inMeeting() || !a.voting(c)) // no click marks a paper
 	draw := func(key string, o offer, room, most int) string {
 		does := o.long
-		if named := ansi.StringWidth(keyName(key)) + 2; named+ansi.StringWidth(does) > room {
+		if named := widget.Width(keyName(key)) + 2; named+widget.Width(does) > room {
 			does = widget.Truncate(o.short, most-named)
 		}
 		if !clicks {
@@ -245,7 +243,7 @@ func (a *App) keyLines(c *screen.Context, actions []screen.Action) []string {
 		if firstPlaced(o.keys) != "" {
 			continue
 		}
-		if said := draw(o.keys[0], o, place+2, a.W*3/5); ansi.StringWidth(second+said+end)+2 <= a.W {
+		if said := draw(o.keys[0], o, place+2, a.W*3/5); widget.Width(second+said+end)+2 <= a.W {
 			second += said + "  "
 		}
 	}

@@ -4,9 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"charm.land/lipgloss/v2"
-
 	"thuky/meeting/tally"
+	"thuky/tui/theme"
 	"thuky/tui/widget"
 )
 
@@ -27,13 +26,13 @@ const (
 
 // Head draws what stands before the name of candidate i, and the style in which that follows: its own, or that of the row
 // under the cursor.
-func (e *Entry) Head(f widget.Frame, i int, own lipgloss.Style) (string, lipgloss.Style) {
+func (e *Entry) Head(f widget.Frame, i int, own theme.Style) (string, theme.Style) {
 	number := widget.FitRight(strconv.Itoa(i+1)+".", handNumber-1) + " "
 	mark, style := e.mark(f, i)
 	if i == e.Cursor {
 		own = f.Theme.Selected
 		if e.Typing {
-			return own.Render("▸ ") + f.Theme.Badge.Padding(0).Render(strings.TrimRight(number, ". ")+"_") + own.Render(" ["+mark+"] "), own
+			return own.Render("▸ ") + f.Theme.Badge.Padded(0).Render(strings.TrimRight(number, ". ")+"_") + own.Render(" ["+mark+"] "), own
 		}
 		return own.Render("▸ " + number + "[" + mark + "] "), own
 	}
@@ -41,7 +40,7 @@ func (e *Entry) Head(f widget.Frame, i int, own lipgloss.Style) (string, lipglos
 }
 
 // mark is what stands in the box beside a name, and its colour.
-func (e *Entry) mark(f widget.Frame, i int) (string, lipgloss.Style) {
+func (e *Entry) mark(f widget.Frame, i int) (string, theme.Style) {
 	switch e.Marks[i] {
 	case tally.Agree:
 		return "✓", f.Theme.Good

@@ -4,8 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -111,7 +109,7 @@ func others(f widget.Frame, r *meeting.Round, n tally.NameResult) string {
 func Boxes(f widget.Frame, labels, typed []string, w, at int) (lines []string) {
 	longest := 0
 	for _, l := range labels {
-		longest = max(longest, min(ansi.StringWidth(l), f.W-w-6))
+		longest = max(longest, min(widget.Width(l), f.W-w-6))
 	}
 	for i, label := range widget.Distinguish(labels, longest) {
 		cursor, style, box := "  ", f.Theme.Text, f.Theme.Strong.Render(typed[i])+f.Theme.Rule.Render(strings.Repeat(".", max(0, w-len(typed[i]))))

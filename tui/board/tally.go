@@ -4,13 +4,11 @@ import (
 	"strconv"
 	"strings"
 
-	"charm.land/lipgloss/v2"
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting"
 	"thuky/meeting/tally"
 	"thuky/tui/hall"
 	"thuky/tui/text"
+	"thuky/tui/theme"
 	"thuky/tui/widget"
 )
 
@@ -109,7 +107,7 @@ func (t rows) fits(lines int) bool {
 func (t *rows) share(names []string) {
 	longest := 0
 	for _, n := range names {
-		longest = max(longest, ansi.StringWidth(n))
+		longest = max(longest, widget.Width(n))
 	}
 	const between, bare = 4, 3 // cells: before the bar, its sign, before the figures; the same without a bar
 	most := t.W - t.head - t.no - between - shortestBar
@@ -127,8 +125,8 @@ func (t rows) draw(v tally.Verdict, motion Motion) []string {
 	if needed, same := hall.SameNeed(v); same && needed > 0 && t.bar >= shortestNeed && len(lines) < t.H {
 		before := t.head + t.name + 1
 		words := t.T(text.HallNeeded, needed)
-		x := before + mark(needed, t.whole, t.bar) - ansi.StringWidth(words)/2
-		lines = append([]string{strings.Repeat(" ", max(0, min(x, t.W-ansi.StringWidth(words)))) + t.Theme.Dim.Render(words)}, lines...)
+		x := before + mark(needed, t.whole, t.bar) - widget.Width(words)/2
+		lines = append([]string{strings.Repeat(" ", max(0, min(x, t.W-widget.Width(words)))) + t.Theme.Dim.Render(words)}, lines...)
 	}
 	return lines
 }
@@ -227,7 +225,7 @@ func bar(f widget.Frame, x tally.NameResult, shown, whole, w int, thin bool) str
 }
 
 // stretch draws a stretch of a bar: as far as it has come, and what is left.
-func stretch(f widget.Frame, style lipgloss.Style, cells string) string {
+func stretch(f widget.Frame, style theme.Style, cells string) string {
 	come := strings.TrimRight(cells, "·")
 	return style.Render(come) + f.Theme.Rule.Render(cells[len(come):])
 }

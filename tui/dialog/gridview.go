@@ -70,7 +70,7 @@ func (g *Grid) line(f widget.Frame, i int, name string, left, right int, sum boo
 		if i == g.row && j == g.col {
 			style = f.Theme.Selected
 			if g.typing != nil {
-				value = ansi.TruncateLeft(g.typing.value(), max(0, ansi.StringWidth(g.typing.value())-gridColumn+1), "") + " "
+				value = ansi.TruncateLeft(g.typing.value(), max(0, widget.Width(g.typing.value())-gridColumn+1), "") + " "
 			}
 		}
 		line += " " + style.Render(widget.FitRight(value, gridColumn))

@@ -97,7 +97,7 @@ func (in *lineInput) view(f widget.Frame) ([]string, *tea.Cursor) {
 		m.SetCursor(at)
 	}
 	s := m.Styles()
-	s.Focused.Text, s.Blurred.Text = f.Theme.Strong, f.Theme.Text
+	s.Focused.Text, s.Blurred.Text = *f.Theme.Strong.Style, *f.Theme.Text.Style
 	m.SetStyles(s)
 	return []string{m.View()}, m.Cursor()
 }
@@ -193,10 +193,10 @@ func (in *areaInput) fit(f widget.Frame) {
 func (in *areaInput) view(f widget.Frame) ([]string, *tea.Cursor) {
 	in.fit(f)
 	s := in.m.Styles()
-	s.Focused.Text, s.Blurred.Text = f.Theme.Strong, f.Theme.Text
-	s.Focused.CursorLine, s.Focused.Base = f.Theme.Strong, f.Theme.Strong
-	s.Blurred.CursorLine, s.Blurred.Base = f.Theme.Text, f.Theme.Text
-	s.Focused.EndOfBuffer, s.Blurred.EndOfBuffer = f.Theme.Dim, f.Theme.Dim
+	s.Focused.Text, s.Blurred.Text = *f.Theme.Strong.Style, *f.Theme.Text.Style
+	s.Focused.CursorLine, s.Focused.Base = *f.Theme.Strong.Style, *f.Theme.Strong.Style
+	s.Blurred.CursorLine, s.Blurred.Base = *f.Theme.Text.Style, *f.Theme.Text.Style
+	s.Focused.EndOfBuffer, s.Blurred.EndOfBuffer = *f.Theme.Dim.Style, *f.Theme.Dim.Style
 	in.m.SetStyles(s)
 	return strings.Split(in.m.View(), "\n"), in.m.Cursor()
 }

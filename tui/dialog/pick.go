@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
-	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/name"
 	"thuky/tui/text"
@@ -235,7 +234,7 @@ func (p *Pick) choose() (bool, tea.Msg) {
 
 // row draws an option in w cells: its name has what its own detail leaves, which takes half at the most.
 func (o Option) row(w int) widget.Row {
-	detail := widget.Truncate(o.Detail, max(w/2, w-ansi.StringWidth(o.Label)-2))
+	detail := widget.Truncate(o.Detail, max(w/2, w-widget.Width(o.Label)-2))
 	return widget.Row{Cells: []string{widget.Spread(o.Label, detail, w)}, Dim: o.Why != ""}
 }
 
@@ -269,7 +268,7 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	} else if p.filter.value() != "" {
 		count = ""
 	}
-	input, cursor := p.filter.view(inner.Inner(inner.W-2-ansi.StringWidth(count)-1, 1))
+	input, cursor := p.filter.view(inner.Inner(inner.W-2-widget.Width(count)-1, 1))
 	row := func(i int) widget.Row { return p.options[p.shown[i]].row(inner.W - 3) }
 	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, At: p.cursor}.Draw(inner)
 	said := widget.Faint.Say(f.T(text.PickNone))

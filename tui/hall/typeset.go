@@ -96,7 +96,7 @@ func (s setter) set(size letters.Size, text string, tone Tone) run {
 			return run{Line: l, text: text, drawn: true, tone: tone}
 		}
 	}
-	return run{Line: letters.Line{Width: ansi.StringWidth(text) * s.cell, Up: 2}, text: untied(text), tone: tone}
+	return run{Line: letters.Line{Width: widget.Width(text) * s.cell, Up: 2}, text: untied(text), tone: tone}
 }
 
 // wrap sets a text in as few lines as it needs, of about one length. There are none where a word is too wide to be drawn.

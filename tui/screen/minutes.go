@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
-	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -166,7 +165,7 @@ func (s *Minutes) Page(c *Context) widget.Page {
 		lacks.Lines = append(lacks.Lines, widget.Lacks.Say("! "+x.Said))
 	}
 	if len(lacks.Lines) > 0 {
-		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate("! "+strings.Join(said, ", "), max(20, 68-ansi.StringWidth(label))))
+		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate("! "+strings.Join(said, ", "), max(20, 68-widget.Width(label))))
 	}
 	code := widget.Faint.Say(c.T(text.Fingerprint, c.M.Head().Seq, c.M.Head().Hash.Fingerprint()))
 	p.Detail = []widget.Passage{lacks, {Lines: []widget.Words{code}, Aside: true}}

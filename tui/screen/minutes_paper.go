@@ -3,11 +3,9 @@ package screen
 import (
 	"strings"
 
-	"charm.land/lipgloss/v2"
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/theme"
 	"thuky/tui/widget"
 )
 
@@ -50,7 +48,7 @@ func letterhead(f widget.Frame, d paper.Document, w int) []string {
 		return stateLetterhead(f, h, w)
 	}
 	var out []string
-	add := func(style lipgloss.Style, s string) {
+	add := func(style theme.Style, s string) {
 		if s != "" {
 			out = append(out, widget.Center(widget.Styled(style, widget.Wrap(s, w-4)), w)...)
 		}
@@ -160,23 +158,13 @@ func runs(rs []paper.Run) string {
 	return b.String()
 }
 
-func styled(f widget.Frame, style func(...string) string, s, indent string) []string {
+func styled(f widget.Frame, style func(string) string, s, indent string) []string {
 	var out []string
 	for _, l := range widget.Wrap(indent+s, f.W) {
 		out = append(out, style(l))
 	}
 	return out
 }
-
-// pen is a style for thousands of cells on a page: each is not measured again to be written in it.
-type pen struct{ begin, end string }
-
-func penOf(style lipgloss.Style) pen {
-	begin, end, _ := strings.Cut(style.Render("x"), "x")
-	return pen{begin, end}
-}
-
-func (p pen) write(s string) string { return p.begin + s + p.end }
 
 // table draws a table, its cells wrapped.
 func table(f widget.Frame, t paper.Table) []string {
@@ -190,9 +178,9 @@ func table(f widget.Frame, t paper.Table) []string {
 		w[i] = max(3, left*c.Width/max(1, sum))
 	}
 	out := []string{""} // parted from the sentence before it
-	text, head, lines := penOf(f.Theme.Text), penOf(f.Theme.Strong), penOf(f.Theme.Rule)
-	between := lines.write(" │ ")
-	row := func(cells []string, in pen, h int) {
+	text, head, lines := f.Theme.Text, f.Theme.Strong, f.Theme.Rule
+	between := lines.Render(" │ ")
+	row := func(cells []string, in theme.Style, h int) {
 		wrapped := make([][]string, len(cells))
 		for i, cell := range cells {
 			wrapped[i] = widget.Wrap(cell, w[i])
@@ -209,12 +197,12 @@ func table(f widget.Frame, t paper.Table) []string {
 				case paper.Right:
 					s = widget.FitRight(s, w[i])
 				case paper.Center:
-					s = widget.Fit(strings.Repeat(" ", max(0, (w[i]-ansi.StringWidth(s))/2))+s, w[i])
+					s = widget.Fit(strings.Repeat(" ", max(0, (w[i]-widget.Width(s))/2))+s, w[i])
 				default:
 					s = widget.Fit(s, w[i])
 				}
 				if strings.TrimSpace(s) != "" { // blanks look the same in any style
-					s = in.write(s)
+					s = in.Render(s)
 				}
 				parts = append(parts, s)
 			}
@@ -233,7 +221,7 @@ func table(f widget.Frame, t paper.Table) []string {
 		for i := range w {
 			parts[i] = strings.Repeat("─", w[i])
 		}
-		return lines.write(strings.Join(parts, "─"+cross+"─"))
+		return lines.Render(strings.Join(parts, "─"+cross+"─"))
 	}
 	out = append(out, rule("┬"))
 	row(heads, head, 1)

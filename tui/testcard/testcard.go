@@ -11,7 +11,6 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
-	"charm.land/lipgloss/v2"
 	uv "github.com/charmbracelet/ultraviolet"
 	"github.com/charmbracelet/x/ansi"
 
@@ -194,7 +193,7 @@ func (c *Card) facts(f widget.Frame) []string {
 	}[c.Depth]
 	var out []string
 	for _, l := range []struct {
-		style lipgloss.Style
+		style theme.Style
 		s     string
 	}{
 		{style, f.T(text.CardSize, c.W, c.H) + enough},
@@ -247,7 +246,7 @@ func (c *Card) colours(f widget.Frame) []string {
 	var out []string
 	line := ""
 	for _, s := range []struct {
-		style lipgloss.Style
+		style theme.Style
 		word  lang.Text
 	}{
 		{t.Title, text.CardTitleStyle},
@@ -262,7 +261,7 @@ func (c *Card) colours(f widget.Frame) []string {
 		{t.Badge, text.CardBadge},
 	} {
 		part := s.style.Render(f.T(s.word))
-		if line != "" && ansi.StringWidth(line)+ansi.StringWidth(part)+2 > f.W {
+		if line != "" && widget.Width(line)+widget.Width(part)+2 > f.W {
 			out, line = append(out, line), ""
 		}
 		line += part + "  "

@@ -3,7 +3,6 @@ package theme
 import (
 	"testing"
 
-	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/colorprofile"
 )
 
@@ -100,10 +99,13 @@ func TestFewColours(t *testing.T) {
 	for _, d := range []Depth{Sixteen, None} {
 		for _, n := range Names() {
 			th := New(n, true, d)
-			for name, s := range map[string]lipgloss.Style{"selected": th.Selected, "tab": th.Tab, "badge": th.Badge} {
+			for name, s := range map[string]Style{"selected": th.Selected, "tab": th.Tab, "badge": th.Badge} {
 				if !s.GetReverse() {
 					t.Errorf("%s at depth %d: %s is not inverted", n, d, name)
 				}
+			}
+			if th.Key.Render("F4 á") != th.Key.Style.Render("F4 á") || th.Badge.Bold(false).Render("") != th.Badge.Style.Bold(false).Render("") {
+				t.Errorf("%s at depth %d is not drawn as Lip Gloss draws it", n, d)
 			}
 			if th.Background != nil {
 				t.Errorf("%s at depth %d paints the background", n, d)

@@ -14,6 +14,7 @@ import (
 	"thuky/tui/dialog"
 	"thuky/tui/screen"
 	"thuky/tui/text"
+	"thuky/tui/theme"
 	"thuky/tui/widget"
 )
 
@@ -273,7 +274,7 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	f = f.Inner(f.W-2, f.H)
 	in := f.Inner(f.W-4, f.H-2)
 	columns, widths := v.shown(in.W - number - len(gap))
-	draw := func(line string, cell func(roster.Column) string, style func(int) lipgloss.Style) string {
+	draw := func(line string, cell func(roster.Column) string, style func(int) theme.Style) string {
 		out := in.Theme.Dim.Render(widget.FitRight(line, number))
 		for i, w := range widths {
 			out += gap + style(columns[i]).Render(widget.Fit(cell(v.plan.Roster.Columns[columns[i]]), w))
@@ -287,7 +288,7 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 			lines = append(lines, in.Theme.Dim.Render(widget.Truncate(head, in.W)))
 		}
 	}
-	lines = append(lines, draw("", func(c roster.Column) string { return v.role(in, c) }, func(i int) lipgloss.Style {
+	lines = append(lines, draw("", func(c roster.Column) string { return v.role(in, c) }, func(i int) theme.Style {
 		switch {
 		case i == v.column:
 			return in.Theme.Selected
@@ -301,7 +302,7 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	for i := from; i < min(from+room, len(v.lines)); i++ {
 		l := v.lines[i]
 		lines = append(lines, draw(strconv.Itoa(l.Number), func(c roster.Column) string { return cell(l, c) },
-			func(at int) lipgloss.Style { return v.style(in, i, v.plan.Roster.Columns[at]) }))
+			func(at int) theme.Style { return v.style(in, i, v.plan.Roster.Columns[at]) }))
 	}
 	where := ""
 	if len(v.lines) > room {
@@ -312,7 +313,7 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 }
 
 // style is how a cell looks: pale where it is not taken.
-func (v *preview) style(f widget.Frame, row int, c roster.Column) lipgloss.Style {
+func (v *preview) style(f widget.Frame, row int, c roster.Column) theme.Style {
 	line, style := v.lines[row].Number, f.Theme.Text
 	switch said := v.said[line]; {
 	case line == v.plan.Roster.Header:
@@ -330,7 +331,7 @@ func (v *preview) style(f widget.Frame, row int, c roster.Column) lipgloss.Style
 // foot says what becomes of the row and the column under the cursor, how many rows are taken, and what a column may be.
 func (v *preview) foot(f widget.Frame) (foot []string) {
 	const most = 3 // lines of a row
-	add := func(style lipgloss.Style, lines ...string) {
+	add := func(style theme.Style, lines ...string) {
 		for _, line := range lines {
 			foot = append(foot, widget.Styled(style, widget.Wrap(line, f.W))...)
 		}

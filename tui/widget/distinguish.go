@@ -55,7 +55,7 @@ func cutWithin(names []string, w int) []string {
 	from := wordsBefore(names[0][:common(names)], w/4)
 	rest := 0
 	for _, n := range names {
-		rest = max(rest, ansi.StringWidth(n[from:]))
+		rest = max(rest, Width(n[from:]))
 	}
 	head, gap := names[0][:from], ""
 	if short := ansi.Truncate(head, max(w/3, w-1-rest), ""); short != head {
@@ -89,7 +89,7 @@ func wordsBefore(s string, cells int) int {
 	from := len(s)
 	for range 2 {
 		at := strings.LastIndexByte(strings.TrimRight(s[:from], " "), ' ') + 1
-		if ansi.StringWidth(s[at:]) > cells {
+		if Width(s[at:]) > cells {
 			break
 		}
 		from = at

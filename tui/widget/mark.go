@@ -1,8 +1,6 @@
 package widget
 
 import (
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting/lazy"
 )
 
@@ -20,7 +18,7 @@ var marks = lazy.Regexp("\x1b]click;([^\a]*)\a")
 func MarkAt(line string, cell int) (means string) {
 	at, seen := 0, 0
 	for _, m := range marks().FindAllStringSubmatchIndex(line, -1) {
-		if at += ansi.StringWidth(line[seen:m[0]]); at > cell {
+		if at += Width(line[seen:m[0]]); at > cell {
 			return means
 		}
 		seen, means = m[1], line[m[2]:m[3]]

@@ -57,7 +57,10 @@ func blocks(page string) []string {
 func emphasised(f Frame, s string) string {
 	var out strings.Builder
 	strong := false
-	for i, part := range strings.Split(link().ReplaceAllString(s, "$1"), "`") {
+	if strings.Contains(s, "](") { // which is seen much faster
+		s = link().ReplaceAllString(s, "$1")
+	}
+	for i, part := range strings.Split(s, "`") {
 		if i%2 == 1 {
 			out.WriteString(f.Theme.Key.Render(strings.ReplaceAll(part, " ", "\u00a0")))
 			continue
@@ -77,7 +80,7 @@ func emphasised(f Frame, s string) string {
 
 // hanging draws a text behind a mark, its lines under each other.
 func hanging(mark, s string, w int) []string {
-	in := ansi.StringWidth(mark)
+	in := Width(mark)
 	lines := Wrap(s, max(1, w-in))
 	for i, l := range lines {
 		lines[i] = strings.ReplaceAll(mark+l, "\u00a0", " ")
@@ -93,7 +96,7 @@ func table(f Frame, rows []string) []string {
 	for i, r := range rows {
 		one, two, _ := strings.Cut(strings.Trim(r, "|"), "|")
 		left[i], right[i] = emphasised(f, strings.TrimSpace(one)), emphasised(f, strings.TrimSpace(two))
-		w = max(w, ansi.StringWidth(left[i]))
+		w = max(w, Width(left[i]))
 	}
 	w = min(w, f.W/2)
 	var out []string

@@ -8,8 +8,6 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting/lazy"
-
-	"github.com/charmbracelet/x/ansi"
 )
 
 // The measures of a page, in cells and lines.
@@ -122,7 +120,7 @@ func (p Page) column(f Frame, under []string, below int) (lines []string, leaves
 func (p Page) joined(f Frame, tabs, answer []string) (_, _ []string) {
 	brief := p.Answer
 	brief.Bar, brief.More = Bar{}, ""
-	if said := brief.words(f); ansi.StringWidth(tabs[0]+said)+2 <= f.W {
+	if said := brief.words(f); Width(tabs[0]+said)+2 <= f.W {
 		return []string{Spread(tabs[0], said, f.W)}, nil
 	}
 	return tabs, answer
@@ -153,7 +151,7 @@ func (p Page) tabs(f Frame) []string {
 		}
 	}
 	from, arrows := 0, f.Theme.Key.Render("←→")
-	for from < p.Tab && ansi.StringWidth(strings.Join(parts[from:p.Tab+1], ""))+4 > f.W {
+	for from < p.Tab && Width(strings.Join(parts[from:p.Tab+1], ""))+4 > f.W {
 		from++
 	}
 	if len(p.Tabs) == 1 {
@@ -175,7 +173,7 @@ func (a Answer) words(f Frame) string {
 // draw draws it with its bar where there is room for one; what is too long for a line goes on in others.
 func (a Answer) draw(f Frame) []string {
 	const shortest, longest = 10, 40 // cells of the bar
-	switch free := f.W - len(indent) - 3 - ansi.StringWidth(a.words(f)); {
+	switch free := f.W - len(indent) - 3 - Width(a.words(f)); {
 	case a == Answer{}:
 		return nil
 	case free >= shortest && a.Bar.Of > 0:
@@ -205,7 +203,7 @@ func passages(f Frame, all []Passage, airy bool) (lines []string) {
 func (p Passage) draw(f Frame) (lines []string) {
 	bar, beside := "", 0
 	for _, l := range p.Figure {
-		beside = max(beside, ansi.StringWidth(l)+3)
+		beside = max(beside, Width(l)+3)
 	}
 	f.W -= beside
 	if p.Aloud != "" {

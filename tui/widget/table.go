@@ -111,7 +111,7 @@ func (t Table) more() (n int) {
 func Fitting(rows []Row, at int) (c Column) {
 	c.Width = 1
 	for _, r := range rows {
-		c.Width = max(c.Width, ansi.StringWidth(r.Cells[at]))
+		c.Width = max(c.Width, Width(r.Cells[at]))
 	}
 	return c
 }
@@ -219,5 +219,5 @@ func (t Table) tellApart(rows []Row, widths []int) {
 // cuts reports whether a row has no room for its name.
 func (t Table) cuts(r Row, widths []int) bool {
 	at := t.names()
-	return at >= 0 && ansi.StringWidth(Beginning(r.Cells[at], widths[at])) > widths[at]
+	return at >= 0 && Width(Beginning(r.Cells[at], widths[at])) > widths[at]
 }

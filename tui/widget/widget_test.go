@@ -30,7 +30,7 @@ func TestFitIsAsWideAsAsked(t *testing.T) {
 			if name == "Rule" && w < 8 {
 				continue // there is no room for a word
 			}
-			if n := ansi.StringWidth(got); n != max(0, w) {
+			if n := ansi.StringWidth(got); n != max(0, w) || n != Width(got) {
 				t.Fatalf("%s(%q, %d) has %d cells: %q", name, s, w, n, got)
 			}
 		}

@@ -3,6 +3,7 @@ package letters
 import (
 	"slices"
 	"strings"
+	"sync"
 )
 
 // The accents of a font melt together at these sizes. These are drawn by hand: a small and a large form of each, row after row.
@@ -51,11 +52,11 @@ func (s Size) accented(base rune, marks []rune) (letter []shape, g glyph, ok boo
 	letter = []shape{g.shape}
 	top, hat := g.y, (*shape)(nil)
 	for _, mark := range marks {
-		forms, known := accents[mark]
+		forms, known := accentShapes()[mark]
 		if !known {
 			return nil, g, false
 		}
-		a := drawn(forms[form])
+		a := forms[form]
 		a.x, a.y = (under-a.width)/2, top-1-len(a.rows)
 		switch {
 		case mark == ogonek:
@@ -93,3 +94,14 @@ func drawn(rows string) (s shape) {
 	}
 	return s
 }
+
+// accentShapes are the accents in dots: a text is set in many sizes before one is chosen.
+var accentShapes = sync.OnceValue(func() map[rune][]shape {
+	all := map[rune][]shape{}
+	for mark, forms := range accents {
+		for _, rows := range forms {
+			all[mark] = append(all[mark], drawn(rows))
+		}
+	}
+	return all
+})

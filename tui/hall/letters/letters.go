@@ -79,6 +79,7 @@ type Line struct {
 func (s Size) Set(text string) (l Line, ok bool) {
 	end, reach := 0, 0 // of the last letter, and of its accents
 	room, spaced := 0, false
+	l.shapes = make([]shape, 0, len(text))
 	for base, marks := range spelt(text) {
 		if unicode.IsSpace(base) {
 			room, spaced = room+5*s.X/s.times, true // a little more than half an x
@@ -89,7 +90,7 @@ func (s Size) Set(text string) (l Line, ok bool) {
 			return Line{}, false
 		}
 		at := 0
-		if l.shapes != nil {
+		if len(l.shapes) > 0 {
 			at = end + max(1, (room+g.before+4)/8)
 			if spaced { // an accent that leans over the space leaves some of it
 				at = max(at, reach+3)
@@ -131,6 +132,9 @@ func touches(before, letter []shape, at int) bool {
 	const near = 8 // shapes: two letters with all their accents
 	return slices.ContainsFunc(before[max(0, len(before)-near):], func(a shape) bool {
 		for _, b := range letter {
+			if at+b.x > a.x+a.width {
+				continue
+			}
 			for i, row := range b.rows {
 				level := b.y + i - a.y
 				for _, other := range a.rows[min(max(0, level-1), len(a.rows)):min(max(0, level+2), len(a.rows))] {

@@ -48,7 +48,9 @@ func (b RoundOpenedSecond) check(m *Meeting, at time.Time) error {
 	return RoundOpened(b).complete(m).check(m, at)
 }
 
-func (b RoundOpenedSecond) fits(m *Meeting) error { return RoundOpened(b).fits(m) }
+func (b RoundOpenedSecond) fits(m *Meeting) error {
+	return first(refuseIf(RoundOpened(b).sixth(), errNewer, b.Kind()), RoundOpened(b).fits(m))
+}
 
 func (b RoundOpenedSecond) apply(m *Meeting, e Event) {
 	RoundOpened(b).apply(m, e)

@@ -216,7 +216,7 @@ func (b Ballot) title(id ID, called string, l Language) NewTitle {
 	if b.Rule.Name == "" {
 		b.Rule = ElectionRule(l)
 	}
-	return b.Rule.On(t)
+	return b.Rule.On(t).WithRecipients()
 }
 
 // standard are the kinds of meeting and the rules that are there before an office writes its own, in the form in which it does.

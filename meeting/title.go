@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -21,6 +22,19 @@ type NewTitle struct {
 	From     ID      `json:"from"` // the title whose winners are the candidates; empty: nominated freely
 	Office   Office  `json:"office,omitempty"`
 	Ceiling  Ceiling `json:"ceiling,omitzero"`
+
+	For Recipients `json:"for,omitempty"` // of an award; empty: its name tells, see RecipientsOf
+}
+
+// version is that of the events that add and change a title: the second has a rule of a later form, the third says more of the title.
+func (n NewTitle) version() int {
+	switch {
+	case n.For != "":
+		return 3
+	case n.Rule.later():
+		return 2
+	}
+	return 1
 }
 
 // Title is a title with its list of nominees.
@@ -74,10 +88,11 @@ type TitleRemoved struct {
 	Title ID `json:"title"`
 }
 
-var _, _, _ = register[TitleAdded]("title-added/2"), register[TitleChanged]("title-changed/2"), register[TitleRemoved]()
+var _, _, _ = register[TitleAdded]("title-added/2", "title-added/3"), register[TitleChanged]("title-changed/2", "title-changed/3"),
+	register[TitleRemoved]()
 
 // Kind is the body's name in the record.
-func (b TitleAdded) Kind() string { return versioned("title-added", b.Rule.later()) }
+func (b TitleAdded) Kind() string { return "title-added/" + strconv.Itoa(b.version()) }
 
 func (b TitleAdded) check(m *Meeting, _ time.Time) error {
 	return first(m.fresh(b.ID), m.checkTitle(b.NewTitle))
@@ -105,7 +120,7 @@ func (b TitleAdded) apply(m *Meeting, _ Event) {
 }
 
 // Kind is the body's name in the record.
-func (b TitleChanged) Kind() string { return versioned("title-changed", b.Rule.later()) }
+func (b TitleChanged) Kind() string { return "title-changed/" + strconv.Itoa(b.version()) }
 
 func (b TitleChanged) check(m *Meeting, _ time.Time) error {
 	t, err := require(m.Titles, b.ID)
@@ -162,6 +177,7 @@ func (n NewTitle) checkKind() error {
 	ceiling := n.Ceiling.Share
 	return first(
 		oneOf(n.Office, Award, HeadOffice, DeputyOffice),
+		oneOf(n.For, "", Anybody, Individuals, Collectives),
 		refuseIf(n.Office == HeadOffice && n.Rule.Quota != 1, ErrRange, n.Rule.Quota),
 		refuseIf(n.Ceiling != (Ceiling{}) && (ceiling.Num < 0 || ceiling.Den < 1 || ceiling.Num > ceiling.Den), ErrRange, ceiling),
 	)
@@ -206,6 +222,43 @@ func (i Info) OfficeOf(title string, places int) Office {
 		return HeadOffice
 	}
 	return DeputyOffice
+}
+
+// Recipients are who may get an award.
+type Recipients string
+
+// The recipients.
+const (
+	Anybody     Recipients = "anybody"     // tập thể và cá nhân
+	Individuals Recipients = "individuals" // cá nhân
+	Collectives Recipients = "collectives" // tập thể
+)
+
+// RecipientsOf proposes them by the name of an award. That of Bằng khen, Giấy khen, Huân chương and others does not tell.
+func RecipientsOf(award string) Recipients {
+	switch award = strings.TrimPrefix(strings.ToLower(name.Clean(award)), "danh hiệu "); {
+	case begins(award, []string{"chiến sĩ ", "chiến sỹ ", "lao động tiên tiến", "cá nhân"}):
+		return Individuals
+	case begins(award, []string{"cờ thi đua", "tập thể", "đơn vị"}):
+		return Collectives
+	}
+	return Anybody
+}
+
+// Recipients are who may get the title.
+func (n NewTitle) Recipients() Recipients {
+	if n.Office != Award {
+		return Anybody
+	}
+	return cmp.Or(n.For, RecipientsOf(cmp.Or(n.Official, n.Name)))
+}
+
+// WithRecipients is the title with these stored, so that they stay whatever the award is called later.
+func (n NewTitle) WithRecipients() NewTitle {
+	if n.Office == Award {
+		n.For = n.Recipients()
+	}
+	return n
 }
 
 // Ceiling is a share that the winners of a title should not pass. It is a warning, never a bar: the legal note of at

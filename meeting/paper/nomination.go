@@ -1,7 +1,6 @@
 package paper
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 
@@ -179,15 +178,6 @@ var (
 	both        = lang.Text{"tập thể, cá nhân", "candidate(s)"}
 )
 
-// awarded are who may have an award, where its name tells. That of Bằng khen, Giấy khen, Huân chương and others does not.
-var awarded = []struct {
-	award *regexp.Regexp
-	who   lang.Text
-}{
-	{regexp.MustCompile(`^(?i:danh hiệu )?(?i:chiến s[ĩỹ] (?:thi đua|tiên tiến)|lao động tiên tiến|cá nhân)`), persons},
-	{regexp.MustCompile(`^(?i:danh hiệu )?(?i:cờ thi đua|tập thể|đơn vị)`), collectives},
-}
-
 // kindOfTitle is what the nominees for a title are called.
 func (s style) kindOfTitle(t *meeting.Title) lang.Text {
 	members := 0
@@ -202,18 +192,12 @@ func (s style) kindOfTitle(t *meeting.Title) lang.Text {
 // kindOf is what names are called of which so many are members. Where these are persons, a name that is none may be that of a unit,
 // unless somebody is elected to an office.
 func (s style) kindOf(t *meeting.Title, members, all int) lang.Text {
-	who := both
-	for _, a := range awarded {
-		if t.Office == meeting.Award && a.award.MatchString(name.Clean(t.OnPaper())) {
-			who = a.who
-		}
-	}
-	switch {
-	case who == persons:
+	switch who := t.Recipients(); {
+	case who == meeting.Individuals:
 		return persons
 	case members == all && !s.words.Persons:
 		return units
-	case who == collectives:
+	case who == meeting.Collectives:
 		return collectives
 	case s.words.Persons && (t.Office != meeting.Award || members == all), members == 0 && !s.words.Persons:
 		return persons

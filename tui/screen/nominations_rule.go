@@ -73,6 +73,7 @@ func titleFields(c *Context, n meeting.NewTitle) []titleField {
 		tieField(c, n),
 		fromField(c, n),
 		choice(text.OfficeLabel, "", offices, n.Office, words(c, text.Offices), func(n *meeting.NewTitle, o meeting.Office) { n.Office = o }),
+		award(recipientsField(c, n)),
 		award(line(text.CeilingLabel, ceilingText(n.Ceiling), c.T(text.CeilingHint), func(n *meeting.NewTitle, s string) error {
 			if s == "" {
 				n.Ceiling = meeting.Ceiling{}
@@ -91,6 +92,16 @@ func titleFields(c *Context, n meeting.NewTitle) []titleField {
 }
 
 var offices = []meeting.Office{meeting.Award, meeting.HeadOffice, meeting.DeputyOffice}
+
+// recipientsField asks who may get an award. Until that is stored it proposes what the name tells.
+func recipientsField(c *Context, n meeting.NewTitle) titleField {
+	all, called := []meeting.Recipients{meeting.Anybody, meeting.Individuals, meeting.Collectives}, words(c, text.Recipients)
+	q := choice(text.RecipientsLabel, "", all, n.Recipients(), called, func(n *meeting.NewTitle, r meeting.Recipients) { n.For = r })
+	if n.Name == "" {
+		q.Follows = func(values []string) string { return called(meeting.RecipientsOf(values[0])) }
+	}
+	return q
+}
 
 func ceilingText(c meeting.Ceiling) string {
 	if c == (meeting.Ceiling{}) {

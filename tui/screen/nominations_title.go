@@ -41,7 +41,7 @@ func titleForm(c *Context, t *meeting.Title) dialog.Dialog {
 			if answer.Office == n.Office { // the name tells
 				answer.Office = c.M.Info.OfficeOf(answer.Name, answer.Rule.Quota)
 			}
-			return meeting.TitleAdded{NewTitle: answer}, nil
+			return meeting.TitleAdded{NewTitle: answer.WithRecipients()}, nil
 		}
 		return meeting.TitleChanged{NewTitle: answer}, nil
 	})

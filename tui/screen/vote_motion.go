@@ -25,6 +25,9 @@ type motion struct {
 
 func (x motion) body() meeting.Body {
 	x.Rule = &x.rule
+	if x.Amends == "" {
+		x.About = cmp.Or(x.About, meeting.MatterOf(x.Question))
+	}
 	return x.RoundOpened
 }
 
@@ -55,10 +58,20 @@ func MotionAction(c *Context) Action {
 			hint = c.T(text.AmendmentKey)
 		}
 		asks := append([]question[motion]{line(text.Question, said, hint, readMotion)}, c.movers()...)
-		return c.put(text.MotionOpen, append(asks, c.majority(x, len(asks))...), x)
+		return c.put(text.MotionOpen, slices.Concat(asks, c.majority(x, len(asks)), []question[motion]{c.matter(said)}), x)
 	})
 	ask.Typed = true
 	return ask
+}
+
+// matter asks what a motion is about where its words, the form's first, seem to be about procedure.
+func (c *Context) matter(said string) question[motion] {
+	called := words(c, text.Matters)
+	q := choice(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), meeting.MatterOf(said), called,
+		func(x *motion, m meeting.Matter) { x.About = m })
+	q.Follows = func(values []string) string { return called(meeting.MatterOf(values[0])) }
+	q.Asked = func(values []string) bool { return meeting.MatterOf(values[0]) != meeting.Business }
+	return q
 }
 
 // putProposed puts the motion that an item is there for, and asks only who moved it, where that is recorded.
@@ -82,7 +95,7 @@ func (c *Context) motionDue(due meeting.Due) string {
 // putAgain puts a motion of which the result was declared void, as it was put.
 func (c *Context) putAgain(r *meeting.Round) tea.Msg {
 	x := c.motion()
-	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder}
+	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
 	x.rule.Method, x.rule.Rule = r.Method, r.Rule
 	return Record{Body: x.body(), Then: Go{Screen: VoteScreen, Round: x.ID, Count: true}}
 }

@@ -249,3 +249,27 @@ func TestAnItemProposesItsMotion(t *testing.T) {
 	s.Want("Bầu Ban Chấp hành")
 	s.WantNot(" gồm ")
 }
+
+// The words only propose what a motion is about: a programme of work is business, though it reads like the meeting's agenda.
+func TestWhatAMotionIsAboutIsSaid(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua máy")
+	s.WantNot(text.MatterLabel[0])
+	s.Press("esc", "esc", "f5", "Thông qua chương trình công tác năm 2021")
+	s.Says(text.Matters[meeting.OwnAgenda])
+	s.Press("shift+tab", "left", "ctrl+s")
+	s.Hands("5")
+	s.Press("f5", "Thông qua chương trình Hội nghị", "ctrl+s")
+	s.Hands("5")
+	m := s.M()
+	s.That(m.Rounds[0].About == meeting.Business && m.Rounds[1].About == meeting.OwnAgenda, "they are %+v, %+v", m.Rounds[0], m.Rounds[1])
+	s.That(!m.Procedural(m.Decisions[0]) && m.Procedural(m.Decisions[1]), "the text has decided, not what was stored")
+}
+
+func TestWhoMayGetAnAwardIsStoredAsItIsMade(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+o", "Chiến sĩ thi đua cơ sở", "tab", "tab", "left")
+	s.Press("shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab")
+	s.Row(text.RecipientsLabel[0], "cá nhân")
+	s.Press("ctrl+s", "ctrl+e", "Giải thưởng của Cụm", "ctrl+s")
+	made := s.M().Titles[len(s.M().Titles)-1]
+	s.That(made.Name == "Giải thưởng của Cụm" && made.For == meeting.Individuals, "it is %+v", made.NewTitle)
+}

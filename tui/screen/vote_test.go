@@ -69,7 +69,7 @@ func TestAQuestionIsVotedOnByHands(t *testing.T) {
 	s.Type("Thông qua chương trình Hội nghị")
 	s.Press("tab", "tab", "left") // another rule than those on offer
 	s.Says(text.MajorityOther)
-	s.Press("shift+tab", "shift+tab", "shift+tab", "ctrl+u", "2/3", "ctrl+s")
+	s.Press("tab", "tab", "tab", "ctrl+u", "2/3", "ctrl+s")
 	s.That(s.M().Rounds[0].Rule.Threshold == tally.Fraction{Num: 2, Den: 3}, "the rule is %+v", s.M().Rounds[0].Rule)
 	s.Says(text.CueHands)
 	s.Press("enter")

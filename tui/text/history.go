@@ -1,6 +1,8 @@
 package text
 
 import (
+	"strings"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -116,7 +118,7 @@ func StepGroups() []lang.Text {
 // StepGroup is the group that a kind of event belongs to, by its place in StepGroups; -1 for one unknown.
 func StepGroup(kind string) int {
 	for i, g := range stepGroups {
-		if _, ok := g.steps[meeting.ListedKind(kind)]; ok {
+		if _, ok := g.steps[unversioned(kind)]; ok {
 			return i
 		}
 	}
@@ -127,7 +129,13 @@ func StepGroup(kind string) int {
 func Step(l lang.Speaker, b meeting.Body) string {
 	kind := meeting.ListedKind(b.Kind())
 	if i := StepGroup(kind); i >= 0 {
-		return l.T(stepGroups[i].steps[kind])
+		return l.T(stepGroups[i].steps[unversioned(kind)])
 	}
+	return kind
+}
+
+// unversioned is a kind of event as all its versions are called.
+func unversioned(kind string) string {
+	kind, _, _ = strings.Cut(kind, "/")
 	return kind
 }

@@ -105,7 +105,7 @@ func TestEveryWordIsInBothLanguagesWithTheSameVerbs(t *testing.T) {
 func TestEveryKindOfEventHasAName(t *testing.T) {
 	kinds := map[string]bool{}
 	for _, kind := range meeting.Kinds() {
-		kinds[kind] = true
+		kinds[unversioned(kind)] = true
 		if StepGroup(kind) < 0 {
 			t.Errorf("%s has no name", kind)
 		}

@@ -20,13 +20,22 @@ func (p *program) path() (string, error) {
 	return place.DefaultPath()
 }
 
-// open opens the database at path for what is to be done with it.
-func open(path string, do func(data.Keeper) error) error {
+// open opens the database at path for what is to be done with it. Once it is closed again, it shows what a screen has asked for.
+func (p *program) open(path string, do func(data.Keeper) (tui.Next, error)) error {
 	keeper, err := data.OpenKeeper(path)
 	if err != nil {
 		return backup.Rescue(err)
 	}
-	return errors.Join(do(keeper), keeper.Close())
+	next, err := do(keeper)
+	switch err := errors.Join(err, keeper.Close()); {
+	case err != nil:
+		return err
+	case next == tui.OpenDemo:
+		return p.openDemo("", false, false) // not among the user's own meetings
+	case next == tui.OpenOwn:
+		return p.openOwn(func(own data.Keeper) (tui.Next, error) { return p.screen(own, tui.Options{}) })
+	}
+	return nil
 }
 
 // openOwn opens the user's own database, whose meetings may tell that she speaks Vietnamese. Of the one that needs no --db that
@@ -36,8 +45,7 @@ func (p *program) openOwn(do func(data.Keeper) (tui.Next, error)) error {
 	if err != nil {
 		return err
 	}
-	next := tui.Quit
-	err = open(path, func(keeper data.Keeper) (err error) {
+	return p.open(path, func(keeper data.Keeper) (tui.Next, error) {
 		if p.guessed && keeper.Vietnamese() {
 			p.lang = lang.Vietnamese
 			if p.db == "" {
@@ -45,29 +53,8 @@ func (p *program) openOwn(do func(data.Keeper) (tui.Next, error)) error {
 				_ = p.kept.Save() // else they tell it again the next time
 			}
 		}
-		next, err = do(keeper)
-		return err
+		return do(keeper)
 	})
-	if err != nil {
-		return err
-	}
-	return p.then(next)
-}
-
-// start shows the meeting in progress, or the list of all.
-func (p *program) start(keeper data.Keeper) (tui.Next, error) {
-	return p.screen(keeper, tui.Options{})
-}
-
-// then shows what a screen has asked for when it closed. The database that was open is closed by now.
-func (p *program) then(next tui.Next) error {
-	switch next {
-	case tui.OpenDemo:
-		return p.openDemo("", false, false) // not among the user's own meetings
-	case tui.OpenOwn:
-		return p.openOwn(p.start)
-	}
-	return nil
 }
 
 // read opens a database for reading, through the running program where one holds it, and finds the meeting.

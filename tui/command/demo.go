@@ -38,15 +38,7 @@ func (p *program) openDemo(path string, finished, again bool) error {
 			return err
 		}
 	}
-	next := tui.Quit
-	err := open(path, func(keeper data.Keeper) (err error) {
-		next, err = p.runDemo(keeper, opts, finished, again)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	return p.then(next)
+	return p.open(path, func(keeper data.Keeper) (tui.Next, error) { return p.runDemo(keeper, opts, finished, again) })
 }
 
 // runDemo shows the demo in the language of the console, which may be another when it is asked for again.

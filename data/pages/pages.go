@@ -28,21 +28,20 @@ const (
 const NoFreelist = ^uint64(0)
 
 const (
-	elementSize       = 16 // of a leaf and of a branch alike
-	bucketHeaderSize  = 16
-	metaSize          = 64
-	branchPage        = 0x01
-	leafPage          = 0x02
-	freelistPage      = 0x10
-	bucketElement     = 0x01
-	boltMagic         = 0xED0CDAED
-	boltVersion       = 2
-	largestPageSize   = 1 << 24
-	smallestPageSize  = 1 << 10
-	manyFreePages     = 0xFFFF // the count stands in the first element instead
-	deepestTree       = 64     // a tree of 2 keys a page holds more than any disk at this depth
-	mostFaults        = 100
-	largestPageExtent = 1 << 30
+	elementSize      = 16 // of a leaf and of a branch alike
+	bucketHeaderSize = 16
+	metaSize         = 64
+	branchPage       = 0x01
+	leafPage         = 0x02
+	freelistPage     = 0x10
+	bucketElement    = 0x01
+	boltMagic        = 0xED0CDAED
+	boltVersion      = 2
+	largestPageSize  = 1 << 24
+	smallestPageSize = 1 << 10
+	manyFreePages    = 0xFFFF // the count stands in the first element instead
+	deepestTree      = 64     // a tree of 2 keys a page holds more than any disk at this depth
+	mostFaults       = 100
 )
 
 var order = binary.NativeEndian // as bbolt writes

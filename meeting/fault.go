@@ -141,6 +141,15 @@ var (
 		lang.Text{"Việc này theo lời văn của quyết định: sửa ở mục Quyết định.", "This says what its resolution says: edit it there."})
 	ErrBallot = fault("not who stands, or not the rule, as the title has them now",
 		lang.Text{"Danh sách hoặc thể lệ không phải của danh hiệu này.", "Who stands, or the rule, is not that of the title."})
+	ErrOwnPaper = fault("the title cannot share a ballot paper",
+		lang.Text{"Nội dung này phải bỏ phiếu riêng.", "This one needs a ballot paper of its own."})
+	ErrPartDeclared = fault("a result of the sheet has been declared",
+		lang.Text{"Không sửa được phần phiếu của nội dung đã công bố kết quả.", "A declared result rests on these papers."})
+	ErrSheetOnce = fault("a sheet is not counted a second time",
+		lang.Text{
+			"Phiếu chung không nhập lần hai được; hãy soát lại từng phiếu đã nhập.",
+			"Papers with several votes cannot be entered a second time: look through those entered.",
+		})
 	ErrVerdict = fault("the verdict is not what the papers give",
 		lang.Text{"Kết quả không khớp với số phiếu.", "The result is not what the ballot papers give."})
 

@@ -58,6 +58,7 @@ type Ballot struct {
 	Places int     // 0: as many as pass
 	Office Office  // to which it elects; empty: an award
 	Rule   Profile // by which; without a name: the usual one
+	Shared bool    // on one ballot paper with the others that say so
 }
 
 // Topic is something that a new meeting is asked about.
@@ -216,6 +217,7 @@ func (b Ballot) title(id ID, called string, l Language) NewTitle {
 	if b.Rule.Name == "" {
 		b.Rule = ElectionRule(l)
 	}
+	t.Shared = b.Shared
 	return b.Rule.On(t).WithRecipients()
 }
 

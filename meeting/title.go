@@ -24,12 +24,14 @@ type NewTitle struct {
 	Ceiling  Ceiling `json:"ceiling,omitzero"`
 
 	For Recipients `json:"for,omitempty"` // of an award; empty: its name tells, see RecipientsOf
+
+	Shared bool `json:"shared,omitempty"` // it stands on one ballot paper with the others that say so
 }
 
 // version is that of the events that add and change a title: the second has a rule of a later form, the third says more of the title.
 func (n NewTitle) version() int {
 	switch {
-	case n.For != "":
+	case n.For != "", n.Shared:
 		return 3
 	case n.Rule.later():
 		return 2

@@ -127,7 +127,10 @@ func (b RecountBegun) check(m *Meeting, _ time.Time) error {
 		refuseIf(r.Second != nil, ErrRecount), notBlank(b.Teller))
 }
 
-func (b RecountBegun) fits(m *Meeting) error { return whyNot(m.findUndecided(b.Round)) }
+func (b RecountBegun) fits(m *Meeting) error {
+	r, err := m.findUndecided(b.Round)
+	return first(err, refuseIf(err == nil && r.Sheet != "", ErrSheetOnce))
+}
 
 func (b RecountBegun) apply(m *Meeting, _ Event) {
 	m.Round(b.Round).Second = &SecondCount{Teller: b.Teller, Loose: b.Loose}

@@ -161,7 +161,7 @@ func (b PaperHanded) check(m *Meeting, _ time.Time) error {
 }
 
 func (b PaperHanded) fits(m *Meeting) error {
-	r, err := m.findUndecided(b.Round)
+	r, err := m.findPile(b.Round)
 	if err != nil {
 		return err
 	}
@@ -169,9 +169,10 @@ func (b PaperHanded) fits(m *Meeting) error {
 }
 
 func (b PaperHanded) apply(m *Meeting, _ Event) {
-	r := m.Round(b.Round)
-	votes := r.inRoom()
-	votes[b.Unit] = true
-	r.admit(m, votes)
-	r.Issued = new(*r.Issued + 1)
+	for _, r := range m.OnSheet(m.Round(b.Round)) {
+		votes := r.inRoom()
+		votes[b.Unit] = true
+		r.admit(m, votes)
+		r.Issued = new(*r.Issued + 1)
+	}
 }

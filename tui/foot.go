@@ -93,7 +93,7 @@ func (a *App) warnings(c *screen.Context) string {
 	if s := c.M.Speaking(); s != nil && a.at != screen.SpeakersScreen && screen.Spoken(c, s) != "" {
 		all = append(all, a.t(text.StatusSpeech, screen.Spoken(c, s)))
 	}
-	if n := len(c.M.OpenRounds()); n > 1 || n > 0 && a.at != screen.VoteScreen {
+	if n := len(c.M.Piles()); n > 1 || n > 0 && a.at != screen.VoteScreen {
 		all = append(all, a.t(text.StatusRounds, n))
 	}
 	if q := c.M.Quorum(); !q.Met && c.M.Phase() == meeting.Running && !c.M.RollCalled().IsZero() && !c.Form.Concludes() && a.at != screen.AttendanceScreen {

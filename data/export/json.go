@@ -135,8 +135,9 @@ type TitleData struct {
 	Office   string           `json:"office"`   // award, head, deputy
 	From     meeting.ID       `json:"from"`     // the title whose winners are the candidates
 	Rule     meeting.Rule     `json:"rule"`
-	Ceiling  *meeting.Ceiling `json:"ceiling"` // a share that the winners should not pass
-	Closed   bool             `json:"closed"`  // the list of nominees
+	Ceiling  *meeting.Ceiling `json:"ceiling"`          // a share that the winners should not pass
+	Shared   bool             `json:"shared,omitempty"` // meant for one ballot paper with the others that say so
+	Closed   bool             `json:"closed"`           // the list of nominees
 	Nominees []NomineeData    `json:"nominees"`
 	Winners  []string         `json:"winners"` // names, of the results declared and settled so far
 }
@@ -235,12 +236,13 @@ type RoundData struct {
 	Motion     *MotionData     `json:"motion"`  // null for a title
 	Number     int             `json:"number"`  // of the round of its title, from 1; motions are counted together
 	Item       meeting.ID      `json:"item"`
-	State      string          `json:"state"`  // open, declared, void; of a motion also withdrawn, postponed
-	Method     meeting.Method  `json:"method"` // secret-papers, secret-totals, hands, roll-call, consensus
-	Rule       tally.Rule      `json:"rule"`   // its quota is the seats of this round
-	Recuse     bool            `json:"recuse"` // a unit does not vote on itself
-	Sealed     bool            `json:"sealed"` // totals stay hidden until declared
-	Ties       []meeting.Way   `json:"ties"`   // how open seats may be settled; none: every way
+	Sheet      meeting.ID      `json:"sheet,omitempty"` // the first of the rounds that share its ballot paper
+	State      string          `json:"state"`           // open, declared, void; of a motion also withdrawn, postponed
+	Method     meeting.Method  `json:"method"`          // secret-papers, secret-totals, hands, roll-call, consensus
+	Rule       tally.Rule      `json:"rule"`            // its quota is the seats of this round
+	Recuse     bool            `json:"recuse"`          // a unit does not vote on itself
+	Sealed     bool            `json:"sealed"`          // totals stay hidden until declared
+	Ties       []meeting.Way   `json:"ties"`            // how open seats may be settled; none: every way
 	Candidates []CandidateData `json:"candidates"`
 	Members    int             `json:"members"` // units, as are the next two, when it opened
 	Present    int             `json:"present"`

@@ -96,7 +96,7 @@ func speechData(s *meeting.Speech) SpeechData {
 func titleData(m *meeting.Meeting, t *meeting.Title) TitleData {
 	d := TitleData{
 		ID: t.ID, Name: t.Name, Official: t.OnPaper(), Office: cmp.Or(string(t.Office), "award"),
-		From: t.From, Rule: t.Rule, Closed: t.Closed,
+		From: t.From, Rule: t.Rule, Shared: t.Shared, Closed: t.Closed,
 		Nominees: all(t.Nominees, func(n *meeting.Nominee) NomineeData {
 			return NomineeData{n.ID, n.Unit, m.NomineeName(n), n.By, n.Standing, n.Reason}
 		}),
@@ -169,7 +169,7 @@ func pledgeData(m *meeting.Meeting) PledgeData {
 func roundData(r *meeting.Round) RoundData {
 	d := RoundData{
 		ID: r.ID, Title: r.Title, Subject: r.Subject, Number: r.Number, Item: r.Item, State: string(r.State), Method: r.Method, Rule: r.Rule,
-		Recuse: r.Recuse, Sealed: r.Sealed, Ties: listed(r.Ties),
+		Sheet: r.Sheet, Recuse: r.Recuse, Sealed: r.Sealed, Ties: listed(r.Ties),
 		Candidates: all(r.Candidates, func(c meeting.Candidate) CandidateData { return CandidateData{c.ID, c.Name, c.Unit} }),
 		Members:    r.Members, Present: r.Present, Written: r.Written, Issued: r.Issued, Electorate: listed(r.Electorate),
 		Opened: r.Opened.UTC(), Ended: moment(r.Ended), Voided: moment(r.Voided),

@@ -84,13 +84,14 @@ func readForm(t table) meeting.Form {
 }
 
 func readBallot(t table, rules []meeting.Profile) meeting.Ballot {
-	t.only("name", "places", "office", "rule")
+	t.only("name", "places", "office", "rule", "shared")
 	t.need("name")
 	b := meeting.Ballot{Name: t.filled("name", meeting.Placeholders()), Places: 1}
 	if t.has("places") {
 		b.Places = t.number("places", 0, mostSeats)
 	}
 	choice(t, "office", offices, &b.Office)
+	t.flag("shared", &b.Shared)
 	if b.Office == meeting.HeadOffice && b.Places != 1 {
 		t.blame("places", ErrRange, lang.Text{"phải là 1, vì chỉ có một người đứng đầu", "must be 1, since there is one head"})
 	}

@@ -3,6 +3,7 @@ package paper
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -21,8 +22,12 @@ type slip struct {
 	title  *meeting.Title
 	names  []meeting.Candidate // in ballot order; none while nobody has been nominated
 	rule   tally.Rule
-	number int  // of the round
-	final  bool // the list no longer changes
+	number int            // of the round
+	final  bool           // the list no longer changes
+	round  *meeting.Round // nil while it is still to come
+	parts  []slip         // of a paper on which several titles stand
+	shared bool           // it is one of these
+	before int            // lines that stand above its own there
 }
 
 // slips are those of every title that is voted on by secret ballot.
@@ -35,7 +40,7 @@ func slips(m *meeting.Meeting) []slip {
 			out = append(out, s)
 		}
 	}
-	return out
+	return together(out)
 }
 
 // heldOn are those of the rounds of a title that were held and stand.
@@ -43,7 +48,7 @@ func heldOn(m *meeting.Meeting, t *meeting.Title) []slip {
 	var out []slip
 	for _, r := range m.RoundsOn(t) {
 		if r.State != meeting.Void && r.Method.Secret() {
-			out = append(out, slip{m, t, r.Candidates, r.Rule, r.Number, true})
+			out = append(out, slipIn(m, r))
 		}
 	}
 	return out
@@ -53,17 +58,22 @@ func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
 	last := m.LastRound(t)
 	next, err := m.NextRound(t)
 	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
+	s = slip{m: m, title: t, names: m.Candidates(t), rule: t.Rule.Rule, number: len(m.RoundsOn(t)) + 1}
 	switch {
 	case coming:
-		return slip{m, t, next.Candidates, t.Rule.WithQuota(next.Seats), len(m.RoundsOn(t)) + 1, true}, t.Rule.Method.Secret()
+		s.names, s.rule, s.final = next.Candidates, t.Rule.WithQuota(next.Seats), true
 	case last != nil:
-		return slip{m, t, last.Candidates, last.Rule, last.Number, true}, last.Method.Secret()
+		return slipIn(m, last), last.Method.Secret()
 	}
-	return slip{m, t, m.Candidates(t), t.Rule.Rule, len(m.RoundsOn(t)) + 1, false}, t.Rule.Method.Secret()
+	return s, t.Rule.Method.Secret()
+}
+
+func slipIn(m *meeting.Meeting, r *meeting.Round) slip {
+	return slip{m: m, title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, number: r.Number, final: true, round: r}
 }
 
 // about is what the vote is on: "đề nghị tặng Cờ thi đua của Chính phủ, lần 2".
-func (s slip) about() string { return s.writer().titlePurpose(s.title) + s.again() }
+func (s slip) about() string { return s.writer().purposes(s.titles()) + s.again() }
 
 // writer writes the sentences of the paper.
 func (s slip) writer() *writer { return writerOf(s.m) }
@@ -83,7 +93,7 @@ func (s slip) again() string {
 
 // file names the file of such a paper.
 func (s slip) file(used files, kind lang.Text) string {
-	about := s.title.OnPaper()
+	about := s.writer().filed(s.titles())
 	if s.number > 1 {
 		about += " " + s.writer().nth(s.number)
 	}
@@ -103,6 +113,9 @@ func (s slip) kind() lang.Text {
 
 // column is the head of the column of names.
 func (s slip) column() string {
+	if s.parts != nil {
+		return s.in(listColumn)
+	}
 	if kind := s.kind(); kind != persons {
 		return s.writer().namesColumn(kind)
 	}
@@ -119,7 +132,7 @@ func (s slip) draft() bool { return !s.final && !s.blank() }
 func (s slip) blank() bool { return len(s.names) == 0 }
 
 // rows gives each name its row, numbered, with empty cells after it; where no names are known, rows to write them in.
-func (s slip) rows(empty int) [][]string { return numbered(s.lines(), empty) }
+func (s slip) rows(empty int) [][]string { return numbered(s.lines(), s.before, empty) }
 
 // lines are the names or, where none are known, as many empty lines as names may be needed.
 func (s slip) lines() []string {
@@ -131,10 +144,10 @@ func (s slip) lines() []string {
 }
 
 // numbered makes rows of these names with their numbers and so many empty cells.
-func numbered(names []string, empty int) [][]string {
+func numbered(names []string, before, empty int) [][]string {
 	out := make([][]string, len(names))
 	for i, n := range names {
-		out[i] = append([]string{strconv.Itoa(i + 1), n}, make([]string, empty)...)
+		out[i] = append([]string{strconv.Itoa(before + i + 1), n}, make([]string, empty)...)
 	}
 	return out
 }
@@ -212,7 +225,9 @@ func (s slip) paper(g grid) []Block {
 }
 
 // single reports whether a paper has one box a name.
-func (s slip) single() bool { return oneBox(s.writer(), s.rule) }
+func (s slip) single() bool {
+	return !slices.ContainsFunc(s.each(), func(part slip) bool { return !oneBox(s.writer(), part.rule) })
+}
 
 // oneBox reports whether nobody votes against a name: in English where the most votes elect, or a majority of the papers, to which
 // a mark against a name is no more than none.
@@ -228,7 +243,7 @@ func (s slip) heading() string {
 	if s.elective() { // "phiếu bầu Trưởng Cụm"
 		key, year = "ballot.name-office", year+1
 	}
-	what := s.writer().phrase(key, "mục đích", s.writer().titlePurpose(s.title))
+	what := s.writer().phrase(key, "mục đích", s.writer().purposes(s.titles()))
 	if !s.writer().vietnamese() {
 		return upperFirst(what + s.again())
 	}
@@ -244,6 +259,9 @@ var yearNamed = lazy.Regexp(`năm \d{4}`)
 
 // guide says whose vote it is, how a paper is marked and what makes it invalid under this rule.
 func (s slip) guide() string {
+	if s.parts != nil {
+		return s.sheetGuide()
+	}
 	if s.blank() {
 		return s.writer().phrase("ballot.guide-blank", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "loại", s.in(s.kind()), "cách đánh dấu", s.marking(),
 			"lý do", list(s.spoils()), "ghi chú", s.m.Info.Notice)

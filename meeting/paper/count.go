@@ -14,32 +14,46 @@ import (
 )
 
 // Counts gives the records of counting (Biên bản kiểm phiếu), one for each title voted on by secret ballot, with every
-// round of it that has ended. It is a draft while a further round is open.
+// round of it that has ended; titles of one ballot paper have one together. It is a draft while a further round is open.
 func Counts(m *meeting.Meeting) []Document {
 	var out []Document
 	used := files{}
-	for _, t := range m.Titles {
-		all := m.RoundsOn(t)
+	for _, titles := range bySheet(m) {
+		var all []*meeting.Round
+		for _, t := range titles {
+			all = append(all, m.RoundsOn(t)...)
+		}
 		ended := slices.DeleteFunc(slices.Clone(all), func(r *meeting.Round) bool { return r.State == meeting.Open })
 		if !slices.ContainsFunc(ended, func(r *meeting.Round) bool { return r.Method.Secret() }) {
 			continue
 		}
 		w := writerOf(m)
-		d := w.count(t, ended, used.name(w.in(lang.Text{"bien-ban-kiem-phieu", "tellers-report"}), t.OnPaper()))
+		d := w.count(titles, ended, used.name(w.in(lang.Text{"bien-ban-kiem-phieu", "tellers-report"}), w.filed(titles)))
 		d.Draft = len(ended) < len(all)
 		out = append(out, d)
 	}
 	return out
 }
 
-func (w *writer) count(t *meeting.Title, rounds []*meeting.Round, file string) Document {
+func (w *writer) count(titles []*meeting.Title, rounds []*meeting.Round, file string) Document {
 	w.field("minutes.begun", sentence(w.moment(rounds[0].Opened)))
 	w.field("minutes.place", sentence(orGap(w.m.Info.Place)))
 	w.field("minutes.tellers", sentence(orGap(w.names(w.tellers()))))
-	for _, r := range rounds {
-		w.pile(r, len(rounds) > 1)
+	for _, t := range titles {
+		own := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Title != t.ID })
+		for _, r := range own {
+			if w.sheet(r); len(titles) > 1 && r == own[0] {
+				w.heading(1, upperFirst(w.titlePurpose(t)))
+			}
+			w.pile(r, len(own) > 1)
+		}
 	}
-	last := rounds[len(rounds)-1]
+	last := rounds[0]
+	for _, r := range rounds {
+		if r.Title == last.Title || !r.Ended.Before(last.Ended) {
+			last = r
+		}
+	}
 	ended := last.Ended
 	if ended.IsZero() {
 		ended = last.Voided
@@ -49,7 +63,7 @@ func (w *writer) count(t *meeting.Title, rounds []*meeting.Round, file string) D
 		end += w.in(lang.Text{", trước khi giải quyết số còn lại", ", before the open places were settled"})
 	}
 	w.tell("count.ended", "thời gian", end)
-	return w.tellersPaper(file, "names.count", upperFirst(w.titlePurpose(t)))
+	return w.tellersPaper(file, "names.count", upperFirst(w.purposes(titles)))
 }
 
 // tellersPaper is a paper that the tellers sign, with room for its number in Vietnamese.
@@ -80,7 +94,9 @@ func (w *writer) pile(r *meeting.Round, several bool) {
 	if r.Written > 0 {
 		called = w.phrase("count.called-written", "triệu tập", members, "có mặt", present, "vắng mặt", away, "gửi văn bản", w.number(r.Written))
 	}
-	w.field("count.units", called)
+	if !w.toldSheet(r) {
+		w.field("count.units", called)
+	}
 	w.field("count.quota", w.quotaWords(r.Rule)+".")
 	w.field("count.list", w.names(w.candidates(r))+".")
 	if several {

@@ -29,6 +29,15 @@ var papersByHand = lang.Text{
 	"Papers issued: %s; returned: %s; valid: %s (blank: %s); invalid: %s (reasons: %s).",
 }
 
+// papersByHand leaves room for the papers of a title, and so much for why some are invalid.
+func (s slip) papersByHand(w *writer, why string) {
+	if s.shared {
+		w.say("%s", w.in(partPapers, gap, gap+" ("+why+")"))
+		return
+	}
+	w.say("%s", w.in(papersByHand, gap, gap, gap, gap, gap, why))
+}
+
 func (s slip) record(w *writer) {
 	w.field("minutes.begun", w.handMoment())
 	w.field("minutes.place", sentence(orGap(s.m.Info.Place)))
@@ -37,9 +46,15 @@ func (s slip) record(w *writer) {
 		w.blank()
 	}
 	w.field("count.units", w.phrase("count.called", "triệu tập", w.number(len(s.m.Units)), "có mặt", gap, "vắng mặt", gap))
+	s.eachPart(w, slip.countByHand)
+	w.tell("count.ended", "thời gian", w.handMoment())
+}
+
+// countByHand is what is counted for one title, and what comes of it.
+func (s slip) countByHand(w *writer) {
 	w.field("count.quota", s.quota()+".")
 	w.tell("votes.rule", "thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.number)+"; "+MarkWords(w, s.rule, w.number))
-	w.say("%s", w.in(papersByHand, gap, gap, gap, gap, gap, gap+gap+gap))
+	s.papersByHand(w, gap+gap+gap)
 	w.say("%s", s.needed())
 	t := Table{Tall: handLines, Columns: []Column{
 		{Title: w.in(numberColumn), Width: 4, Align: Center},
@@ -61,7 +76,6 @@ func (s slip) record(w *writer) {
 	}
 	w.label(w.in(lang.Text{"Bằng phiếu, cách giải quyết và lý do (nếu có)", "A tie, how it was settled, and why (if any)"}), "")
 	w.blank()
-	w.tell("count.ended", "thời gian", w.handMoment())
 }
 
 // handLines is the height of a row in which figures are written by hand, in lines of text.
@@ -109,8 +123,10 @@ func TallySheets(m *meeting.Meeting) []Document {
 	used := files{}
 	for _, s := range slips(m) {
 		w := s.writer()
-		w.say("%s", w.in(papersByHand, gap, gap, gap, gap, gap, gap+gap))
-		w.add(s.tally())
+		s.eachPart(w, func(part slip, w *writer) {
+			part.papersByHand(w, gap+gap)
+			w.add(part.tally())
+		})
 		if s.single() {
 			w.aside(w.in(oneMark))
 		} else {

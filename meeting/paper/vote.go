@@ -15,6 +15,7 @@ import (
 
 // round is one vote, from its rule to its result.
 func (w *writer) round(r *meeting.Round) {
+	w.sheet(r)
 	switch {
 	case r.Title == "" && w.vietnamese():
 		w.motion(r)
@@ -143,6 +144,9 @@ func (w *writer) wins(r *meeting.Round) lang.Text {
 
 // electorate is the base as it was frozen when the round opened.
 func (w *writer) electorate(r *meeting.Round) string {
+	if w.toldSheet(r) {
+		return ""
+	}
 	members, present, doing := w.number(r.Members), w.number(r.Present), w.in(act(r.Method))
 	if r.Written == 0 {
 		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present)

@@ -321,6 +321,9 @@ func (w *writer) papers(r *meeting.Round) string {
 	if reasons := w.invalidReasons(v.InvalidReasons); reasons != "" {
 		invalid = w.phrase("votes.papers-why", "số", invalid, "lý do", reasons)
 	}
+	if w.toldSheet(r) {
+		return w.in(partPapers, valid, invalid)
+	}
 	if v.Issued == nil {
 		return w.phrase("votes.papers-returned", "thu về", w.number(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
 	}

@@ -125,7 +125,8 @@ func (w *writing) list(s string, bulleted func(string) Block) {
 // writer writes one paper of a meeting, of whatever kind.
 type writer struct {
 	writing
-	m *meeting.Meeting
+	m      *meeting.Meeting
+	sheets []meeting.ID // ballot papers with several titles that have been told of
 }
 
 func writerOf(m *meeting.Meeting) *writer {

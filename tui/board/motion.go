@@ -96,7 +96,7 @@ type Standing struct {
 
 // Look takes down what a round of a meeting comes to; without a round, nothing.
 func Look(m *meeting.Meeting, id meeting.ID) Standing {
-	r := m.Round(id)
+	r := m.Pile(m.Round(id))
 	if r == nil {
 		return Standing{}
 	}

@@ -63,7 +63,7 @@ func (n narrator) scene(s Scene) Picture {
 		t := n.M.Title(s.ID)
 		return n.nominees(t.Name, n.M.Candidates(t), t.Rule.Quota)
 	case Count:
-		return n.count(n.M.Round(s.ID))
+		return n.count(n.M.Pile(n.M.Round(s.ID)))
 	case Result:
 		if s != n.Choice.Scene {
 			return n.result(n.M.Round(s.ID), 0)

@@ -18,6 +18,8 @@ import (
 // Heading names what a round is on; the first round of a title needs no number.
 func Heading(f widget.Frame, r *meeting.Round) string {
 	switch {
+	case len(r.Parts()) > 1:
+		return f.T(text.SheetHead, len(r.Parts()))
 	case r.Amends != "":
 		return f.T(text.AmendmentHead, r.Subject)
 	case r.Title == "" || r.Number == 1:

@@ -177,7 +177,7 @@ func round(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 	case meeting.Declared:
 		return Scene{Result, r.ID}, true
 	}
-	it, open := m.RunningItem(), m.OpenRounds()
+	it, open := m.RunningItem(), m.Piles()
 	for _, x := range open { // of several that are counted at once the newest, whoever enters a paper
 		if x.Item == r.Item && x.Title != "" && r.Title != "" {
 			r = x
@@ -239,7 +239,9 @@ func Scenes(m *meeting.Meeting) []Scene {
 	for _, r := range m.Rounds {
 		switch r.State {
 		case meeting.Open:
-			out = append(out, Scene{Count, r.ID})
+			if m.Pile(r).ID == r.ID {
+				out = append(out, Scene{Count, r.ID})
+			}
 		case meeting.Declared:
 			out = append(out, Scene{Result, r.ID})
 			if len(Winners(r)) > 0 {

@@ -99,6 +99,14 @@ func (d describer) round(id meeting.ID) string {
 	return d.numbered(r.Subject, r.Number)
 }
 
+// pile names all that stands on the ballot paper of a round.
+func (d describer) pile(id meeting.ID) string {
+	if r := d.m.Round(id); r != nil && r.Sheet != "" {
+		return d.m.Pile(r).Subject
+	}
+	return d.round(id)
+}
+
 // decision is what a decision says.
 func (d describer) decision(id meeting.ID) string {
 	if x := d.m.Decision(id); x != nil {

@@ -58,9 +58,10 @@ func (c *Context) inHandStill(r *meeting.Round, hand string) bool {
 
 // lastPaper is the event by which somebody has entered a paper of the round last: a seat or, after a stroke, whoever is at a machine.
 func (c *Context) lastPaper(r *meeting.Round, who string) string {
+	own := c.M.Round(r.ID)
 	for _, s := range slices.Backward(c.M.InForce()) {
 		_, machine := s.Event.EnteredBy()
-		if _, mended := s.Body.(meeting.PaperMended); !mended && (s.Event.Seat == who || "/"+machine == who) && c.pile(s.Body) == r {
+		if _, mended := s.Body.(meeting.PaperMended); !mended && (s.Event.Seat == who || "/"+machine == who) && c.pile(s.Body) == own {
 			return strconv.FormatUint(s.Event.Seq, 10)
 		}
 	}

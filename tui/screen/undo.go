@@ -135,7 +135,7 @@ func RedoAction(c *Context, vote *Vote, shown bool) Action {
 // first.
 func (v *Vote) inSight(c *Context, act Action, step *meeting.Step, shown bool) Action {
 	r := c.pile(step.Body)
-	if r == nil || shown && v.round == r.ID && v.Marking(c) {
+	if r == nil || shown && v.shows(c.M.Pile(r)) && v.Marking(c) {
 		return act
 	}
 	act.Name, act.Why = text.PaperReturn, nil

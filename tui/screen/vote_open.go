@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/tally"
 	"thuky/tui/dialog"
 	"thuky/tui/hall"
 	"thuky/tui/text"
@@ -18,7 +19,11 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 	next, _ := c.M.NextRound(t) // the action is refused where there is none
 	q, further := c.M.Quorum(), c.M.LastRound(t) != nil
 	hint := c.T(text.RoundOpenHint, q.Members, q.Present, len(next.Candidates), next.Seats)
-	sights, sight := c.sightField(t.Rule)
+	sheet, rule := c.M.SheetOf(t), t.Rule
+	for _, o := range sheet { // where all members count, those who are absent are asked in writing
+		rule.Sealed, writing = rule.Sealed || o.Rule.Sealed, writing || o.Rule.Base == tally.Members && q.Present < q.Members
+	}
+	sights, sight := c.sightField(rule)
 	sight.Aside = writing
 	fields := []dialog.Field{
 		sight,
@@ -26,7 +31,15 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing, Public: true},
 	}
 	title := c.T(text.Of(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
+	if sheet != nil {
+		title, fields[2].Hint = c.T(text.RoundOpen), c.T(text.SheetVoters, q.Members, q.Present)
+		fields = append(fields, c.sheetField(t, sheet))
+	}
 	return dialog.NewForm(title, fields, c.explain, func(val []string) (_ tea.Msg, err error) {
+		body := body
+		if sheet != nil && val[3] == fields[3].Value {
+			body = c.sheetOpened(sheet)
+		}
 		if further { // the chair has decided so
 			if body.Reason = val[1]; body.Reason == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrReason}
@@ -72,6 +85,14 @@ func (c *Context) openBallot(t *meeting.Title, body meeting.RoundOpened, sight h
 		}
 		return []tea.Msg{sight, r}
 	})
+	for _, part := range append([]meeting.RoundOpened{body}, body.With...) {
+		opened = c.contested(c.M.Title(part.Title), opened)
+	}
+	return opened
+}
+
+// contested changes the rule of a title before its ballot is opened, where that has to be.
+func (c *Context) contested(t *meeting.Title, opened tea.Msg) tea.Msg {
 	changed := t.NewTitle
 	if changed.Rule = t.Rule.Contested(); c.M.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
 		return opened

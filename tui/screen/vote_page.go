@@ -107,7 +107,7 @@ func (c *Context) subject(r *meeting.Round) widget.Passage {
 // rule says how a round is decided, and by how many.
 func (c *Context) rule(r *meeting.Round) widget.Passage {
 	how := text.Capital(c.T(text.Methods[r.Method])) + ". "
-	if r.Method != meeting.Consensus {
+	if r.Method != meeting.Consensus && len(r.Parts()) == 1 { // on a sheet each title has its own
 		how += text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". "
 	}
 	return widget.Told(widget.Faint.Say(how + board.VotersLine(c.Frame, r) + "."))

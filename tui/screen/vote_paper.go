@@ -313,7 +313,7 @@ func (v *Vote) paperPage(c *Context, r *meeting.Round) widget.Page {
 	if c.Teller(r) != "" {
 		hand = nil
 	}
-	rule := c.rule(r)
+	rule := c.ruleAt(r, v.entry.at)
 	rule.Aside = true
 	const most = 2 // lines of a motion, which was read before: the paper in hand comes first
 	subject := widget.Told(widget.Strong.Say(strings.Join(widget.FirstLines(hall.Heading(c.Frame, r), min(c.W, 75)-2, most), "\n")))
@@ -389,6 +389,9 @@ func paperJudgement(c *Context, r *meeting.Round, p meeting.Paper) string {
 	}
 	if reason := r.Invalid(p); reason != "" {
 		return c.Theme.Bad.Render("✗ " + c.T(text.PaperInvalid, text.Reasoned(c.Lang, reason)))
+	}
+	if spoiled := c.spoiledPart(r, p); spoiled != "" {
+		return c.Theme.Bad.Render("✗ " + spoiled)
 	}
 	valid := c.T(text.PaperValid, marked)
 	if r.Rule.Marks > 0 {

@@ -128,7 +128,7 @@ func (v *Vote) Unfinished(m *meeting.Meeting) meeting.ID {
 
 // waiting is the only count of papers that is under way, and nil where there is none or several.
 func waiting(m *meeting.Meeting) (found *meeting.Round) {
-	for _, r := range m.OpenRounds() {
+	for _, r := range m.Piles() {
 		if r.Method != meeting.SecretPapers || r.Issued == nil || !awaits(r) {
 			continue
 		}
@@ -156,6 +156,7 @@ func (v *Vote) halfMarked(c *Context, r *meeting.Round) error {
 	if r.Method != meeting.SecretPapers || r.State != meeting.Open {
 		return nil
 	}
+	r = c.M.Pile(r)
 	p := c.nextPaper(r)
 	if v.changed(r) {
 		p = *v.entry.again
@@ -167,7 +168,7 @@ func (v *Vote) halfMarked(c *Context, r *meeting.Round) error {
 
 // changed reports whether an earlier paper of a round is in hand and has been marked otherwise.
 func (v *Vote) changed(r *meeting.Round) bool {
-	return v.round == r.ID && v.entry.again != nil && !reflect.DeepEqual(*v.entry.again, v.entry.was)
+	return v.shows(r) && v.entry.again != nil && !reflect.DeepEqual(*v.entry.again, v.entry.was)
 }
 
 // Status says for a secretary who cannot see it which paper is in hand, and that there are marks on it: no more, for it is not

@@ -44,7 +44,7 @@ func Turnout(f widget.Frame, m *meeting.Meeting, b meeting.Body, told bool) stri
 
 // turnouts says what marking units has done to the votes that are open.
 func turnouts(f widget.Frame, m *meeting.Meeting, marked meeting.UnitsMarked, told bool) string {
-	rounds := m.OpenRounds()
+	rounds := m.Piles()
 	if len(rounds) == 0 {
 		return ""
 	}

@@ -11,6 +11,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	MotionOpen:      {"bỏ phiếu, giơ tay, nghị quyết", "ballot, poll, show of hands, question, resolution"},
 	MotionLeave:     {"hủy biểu quyết", "call off, put off, adjourn, defer"},
 	RoundOpen:       {"bầu cử, phiếu kín", "voting, election, secret, poll"},
+	SheetChoose:     {"một phiếu, gộp phiếu, nhiều danh hiệu", "sheet, several, together, combined, same paper"},
 	TitleAdd:        {"bầu cử, chức vụ, chỉ tiêu", "election, ballot, post, position, seats"},
 	TitleEdit:       {"bầu cử, chỉ tiêu, tỷ lệ", "election, majority, threshold, seats, unopposed, method"},
 	LetterheadAmend: {"sửa thông tin, số văn bản, ngày, địa điểm", "details, number, date"},

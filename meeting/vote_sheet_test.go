@@ -1,0 +1,90 @@
+package meeting
+
+import (
+	"errors"
+	"slices"
+	"testing"
+
+	"thuky/meeting/tally"
+)
+
+// sheetOpened has two awards on one paper, with two names for one place and one name.
+func sheetOpened(r *room) {
+	s, rule := setup(), Rule{Method: SecretPapers, Rule: tally.Default(tally.Members)}
+	one := rule
+	one.Quota, one.Marks = 1, 1
+	s.Titles = []NewTitle{{ID: "t1", Name: "Cờ thi đua", Rule: one, Shared: true}, {ID: "t2", Name: "Bằng khen", Rule: rule, Shared: true}}
+	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+	for i, title := range []ID{"t1", "t1", "t2"} {
+		r.do(Nominated{title, NewNominee{ID: []ID{"x1", "x2", "x3"}[i], Unit: []ID{"u1", "u2", "u1"}[i]}})
+	}
+	r.do(NominationsClosed{Title: "t1"}, NominationsClosed{Title: "t2"})
+	r.do(RoundOpened{ID: "r1", Title: "t1", With: []RoundOpened{{ID: "r2", Title: "t2"}}}, PapersIssued{"r1", 4})
+}
+
+func sheetMarks(s string) (marks tally.Marks) {
+	for _, c := range s {
+		marks = append(marks, map[rune]tally.Mark{'a': tally.Agree, 'd': tally.Disagree}[c])
+	}
+	return marks
+}
+
+func sheetCounted(r *room) {
+	sheetOpened(r)
+	for _, p := range []string{"ada", "aaa", "a-d"} {
+		r.do(PaperSealed{"r1", sheetMarks(p), ""})
+	}
+	r.do(PaperSealed{"r1", sheetMarks("a-a"), "không có dấu"})
+}
+
+func everySheet(r *room) {
+	sheetCounted(r)
+	r.declare("r1")
+	r.do(PaperMended{"r2", 3, sheetMarks("a-a"), "", "đọc nhầm"})
+	r.declare("r2")
+}
+
+func TestThePartsOfASheetAreCountedApart(t *testing.T) {
+	r := newRoom(t)
+	everySheet(r)
+	flag, letter := r.m.Round("r1"), r.m.Round("r2")
+	if v := flag.Verdict; v.Returned != 4 || v.Invalid != 2 || v.Names[0].Agree != 2 || len(flag.Corrected) != 0 {
+		t.Errorf("the flag has %+v", v)
+	}
+	if v := letter.Verdict; v.Returned != 4 || v.Invalid != 1 || v.Names[0].Agree != 3 || len(letter.Corrected) != 1 {
+		t.Errorf("the letter has %+v", v)
+	}
+}
+
+func TestWhatASheetRefuses(t *testing.T) {
+	r := newRoom(t)
+	sheetCounted(r)
+	refused := func(b Body, why error) {
+		t.Helper()
+		if err := r.m.Check(b, r.m.Head().At); !errors.Is(err, why) {
+			t.Errorf("%+v: %v, not %v", b, err, why)
+		}
+	}
+	refused(PaperSealed{"r1", sheetMarks("ad"), ""}, ErrRange)
+	refused(PaperMended{"r1", 1, sheetMarks("a"), "", "nhầm"}, ErrRange)
+	refused(RecountBegun{Round: "r2", Teller: "An"}, ErrSheetOnce)
+	r.declare("r1")
+	refused(PaperSealed{"r2", sheetMarks("ada"), ""}, ErrPartDeclared)
+	refused(PapersIssued{"r2", 5}, ErrPartDeclared)
+	refused(PaperMended{"r2", 1, sheetMarks("dda"), "", "nhầm"}, ErrPartDeclared)
+	refused(PaperMended{"r2", 1, sheetMarks("ada"), "rách", "nhầm"}, ErrPartDeclared)
+	r.do(RoundVoided{"r2", "sai danh sách"})
+	refused(RoundOpened{ID: "r3", Title: "t2", With: []RoundOpened{{ID: "r4", Title: "t1"}}}, ErrOwnPaper)
+	r.do(RoundVoided{"r1", "sai danh sách"})
+	refused(RoundOpened{ID: "r3", Title: "t2", With: []RoundOpened{{ID: "r4", Title: "t2"}}}, ErrBallot)
+	refused(RoundOpened{ID: "r3", Title: "t1", With: []RoundOpened{{ID: "r3", Title: "t2"}}}, ErrTaken)
+}
+
+func TestASheetIsHandedOutAndCalledOffWhole(t *testing.T) {
+	r := newRoom(t)
+	sheetOpened(r)
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, PaperHanded{"r1", "u5"}, RoundVoided{"r2", "in sai"})
+	if slices.ContainsFunc(r.m.Rounds, func(x *Round) bool { return *x.Issued != 5 || x.Present != 5 || x.State != Void }) {
+		t.Errorf("%+v, %+v", r.m.Rounds[0], r.m.Rounds[1])
+	}
+}

@@ -131,6 +131,8 @@ var (
 		lang.Text{"Biểu quyết đề nghị sửa đổi trước: %v.", "The amendment is voted on first: %v."})
 	ErrVotedOn = fault("the motion has been voted on, and is neither amended nor withdrawn any longer",
 		lang.Text{"Đã biểu quyết, không sửa đổi, rút, hoãn nữa: %v.", "Voted on, so no longer amended, withdrawn or put off: %v."})
+	ErrUndivided = fault("the motion has no parts",
+		lang.Text{"Nội dung này không có các khoản để tách.", "This motion has no parts to be taken apart."})
 	ErrUncounted = fault("those who were not counted could change the result",
 		lang.Text{"Có bao nhiêu không đồng ý? Kết quả còn tùy số ấy.", "How many were against? The result depends on it."})
 	ErrStruck = fault("the decision no longer holds",

@@ -21,6 +21,7 @@ func (d *Decision) id() ID     { return d.ID }
 func (d *Directive) id() ID    { return d.ID }
 func (c Criterion) id() ID     { return c.ID }
 func (r *Registration) id() ID { return r.ID }
+func (s *Submission) id() ID   { return s.ID }
 func (v UnitVote) id() ID      { return v.Unit }
 
 // index is where in a list stands what bears an identity; -1 where nothing does.
@@ -170,6 +171,9 @@ func (m *Meeting) identitiesButUnits() iter.Seq[ID] {
 			each(yield, m.Register)
 		for _, t := range m.Titles {
 			more = more && each(yield, t.Nominees)
+		}
+		for _, it := range m.Items {
+			more = more && each(yield, it.Submissions)
 		}
 	}
 }

@@ -116,6 +116,16 @@ type ItemData struct {
 	Spans           []SpanData `json:"spans"`
 	Reason          string     `json:"reason"` // for skipping it
 	Note            string     `json:"note"`   // for the minutes
+
+	Motions []SubmissionData `json:"motions,omitempty"` // that were handed in for it
+}
+
+// SubmissionData is a motion that was handed in.
+type SubmissionData struct {
+	ID       meeting.ID `json:"id"`
+	Text     string     `json:"text"`
+	Mover    string     `json:"mover"`
+	Seconder string     `json:"seconder"`
 }
 
 // SpeechData is a speaker's turn and how it went.
@@ -267,6 +277,8 @@ type MotionData struct {
 	Amends   meeting.ID `json:"amends"`   // the motion that it is an amendment to
 	Reads    string     `json:"reads"`    // the text of that motion once the amendment is carried
 	Until    string     `json:"until"`    // of one that was postponed
+
+	Together []meeting.ID `json:"together,omitempty"` // the motions that were put in this one vote
 }
 
 // CandidateData is a name on the ballot, in its order.

@@ -82,7 +82,10 @@ func itemData(it *meeting.Item) ItemData {
 	state := map[meeting.ItemState]string{
 		meeting.ItemPending: "pending", meeting.ItemRunning: "running", meeting.ItemDone: "done", meeting.ItemSkippedOver: "skipped",
 	}[it.State()]
-	return ItemData{it.NewItem, state, it.Inserted, all(it.Spans, spanData), it.Reason, it.Note}
+	motions := all(it.Submissions, func(s *meeting.Submission) SubmissionData {
+		return SubmissionData{s.ID, s.Question, s.Mover, s.Seconder}
+	})
+	return ItemData{it.NewItem, state, it.Inserted, all(it.Spans, spanData), it.Reason, it.Note, motions}
 }
 
 func speechData(s *meeting.Speech) SpeechData {
@@ -176,7 +179,10 @@ func roundData(r *meeting.Round) RoundData {
 		Again: r.Again, Unbalanced: r.Reason, VoidReason: r.VoidReason,
 	}
 	if r.Title == "" {
-		d.Motion = &MotionData{r.Mover, r.Seconder, r.AsMoved, r.Amends, r.Reads, r.Until}
+		d.Motion = &MotionData{
+			r.Mover, r.Seconder, r.AsMoved, r.Amends, r.Reads, r.Until,
+			all(r.Together, func(s *meeting.Submission) meeting.ID { return s.ID }),
+		}
 	}
 	if r.State == meeting.Declared {
 		d.Count = countData(r)

@@ -186,6 +186,7 @@ func (w *writer) during(item meeting.ID) {
 	}
 	if item != "" {
 		w.unfilled(item)
+		w.unput(item)
 	}
 	w.counting(item, w.body[start:])
 	w.commitments(item)

@@ -27,6 +27,7 @@ func Programme(m *meeting.Meeting) []Document {
 	if !end.IsZero() {
 		w.tell("programme.ends", "giờ", w.slot(slot{from: end, to: end}))
 	}
+	w.notice()
 	d := w.document(w.in(lang.Text{"chuong-trinh", "agenda"}), w.phrase("names.programme"))
 	d.Subject = w.subject()
 	return []Document{d}
@@ -77,6 +78,7 @@ func Invitation(m *meeting.Meeting) []Document {
 		w.label("Chương trình", "")
 	}
 	w.add(t.filled())
+	w.notice()
 	if w.vietnamese() {
 		w.say("Rất mong được đón tiếp./.")
 	}

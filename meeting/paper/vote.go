@@ -18,10 +18,14 @@ func (w *writer) round(r *meeting.Round) {
 	w.sheet(r)
 	switch {
 	case r.Title == "" && w.vietnamese():
-		w.motion(r)
+		if !w.inParts(r) {
+			w.motion(r)
+		}
 		return
 	case r.Title == "":
-		w.voted(r)
+		if !w.inParts(r) {
+			w.voted(r)
+		}
 		for _, d := range w.m.Decisions {
 			if task := w.assigned(d); d.Round == r.ID && task != "" {
 				w.say("%s", strings.TrimSpace(task))

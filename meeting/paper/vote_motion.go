@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -25,15 +26,28 @@ func (w *writer) motion(r *meeting.Round) {
 		opening = w.in(lang.Text{"Hội nghị xem xét tiếp nội dung đã hoãn.", "The postponed motion was taken up."})
 	}
 	w.say("%s %s", opening, w.movers(r))
-	for _, a := range amendments {
-		opening := w.in(lang.Text{"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s."}, w.clock(a.Opened), methodWords(a.Method), lowerFirst(clause(a.Subject)))
-		w.division(a, opening+" "+w.movers(a))
-	}
+	w.amending(amendments)
 	if left(r) {
 		w.say("%s", w.leaving(r))
 		return
 	}
 	w.division(r, w.proposition(r, clause(r.Subject)))
+}
+
+// amending tells what became of each amendment.
+func (w *writer) amending(amendments []*meeting.Round) {
+	for _, a := range amendments {
+		switch {
+		case w.vietnamese():
+			opening := w.in(lang.Same("Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s."),
+				w.clock(a.Opened), methodWords(a.Method), lowerFirst(clause(a.Subject)))
+			w.division(a, opening+" "+w.movers(a))
+		case !w.narrates():
+			w.poll(a, "AMENDMENT: "+w.worded(a.Subject)+" "+w.movers(a), "")
+		case a.State != meeting.Dropped:
+			w.poll(a, moving(a, lowerFirst(sentence(a.Subject))), "The amendment was")
+		}
+	}
 }
 
 // takenUp reports whether a motion that was put off is decided in the item that is called after it, and so says its text.
@@ -99,11 +113,16 @@ func (w *writer) movers(r *meeting.Round) string {
 	return w.in(lang.Text{"Người đề xuất: %s; người tán thành: %s.", "Proposed %s, seconded %s."}, mover, seconder)
 }
 
-// left reports whether a motion was withdrawn or put off.
-func left(r *meeting.Round) bool { return r.State == meeting.Dropped || r.State == meeting.PutOff }
+// left reports whether a motion was withdrawn, put off or divided.
+func left(r *meeting.Round) bool {
+	return r.State == meeting.Dropped || r.State == meeting.PutOff || r.State == meeting.Divided
+}
 
 // leaving says what became of a motion that was.
 func (w *writer) leaving(r *meeting.Round) string {
+	if r.State == meeting.Divided {
+		return w.divided(r)
+	}
 	if r.State == meeting.Dropped {
 		return w.in(lang.Text{"Người đề xuất đã rút nội dung này.", "Withdrawn."})
 	}
@@ -122,16 +141,21 @@ func (w *writer) leaving(r *meeting.Round) string {
 
 // proposition says what was put to the vote, or what the chair asked the hall.
 func (w *writer) proposition(r *meeting.Round, text string) string {
+	if r.Method == meeting.Consensus {
+		return w.phrase("votes.asked", "giờ", w.clock(w.put(r)), "nội dung", text)
+	}
+	return w.phrase("votes.motion", "giờ", w.clock(w.put(r)), "cách biểu quyết", methodWords(r.Method), "nội dung", text)
+}
+
+// put is when a motion was put to the vote: after its amendments.
+func (w *writer) put(r *meeting.Round) time.Time {
 	put := r.Opened
-	for _, a := range w.m.AmendmentsTo(r) { // which were voted on first
+	for _, a := range w.m.AmendmentsTo(r) {
 		if a.Ended.After(put) {
 			put = a.Ended
 		}
 	}
-	if r.Method == meeting.Consensus {
-		return w.phrase("votes.asked", "giờ", w.clock(put), "nội dung", text)
-	}
-	return w.phrase("votes.motion", "giờ", w.clock(put), "cách biểu quyết", methodWords(r.Method), "nội dung", text)
+	return put
 }
 
 // answer is what the meeting said to a motion that stands.
@@ -151,22 +175,29 @@ func (w *writer) outcome(r *meeting.Round) string {
 
 func passed(r *meeting.Round) bool { return len(r.Verdict.Names) > 0 && r.Verdict.Names[0].Passes }
 
-// motionText says a motion as a decision, whether or not it was worded with "Thông qua" at its head.
+// motionText says a motion as a decision.
 func (w *writer) motionText(r *meeting.Round) string {
-	if !w.vietnamese() {
+	switch listed := w.listedMotion(r); {
+	case listed != "":
+		return listed
+	case !w.vietnamese():
 		return w.resolution(r)
 	}
+	return sentence(adopting(passed(r), r.Subject))
+}
+
+// adopting says in Vietnamese that a motion was carried or not, whether or not it was worded with "Thông qua" at its head.
+func adopting(passed bool, subject string) string {
 	const pass = "thông qua"
-	subject := name.Clean(r.Subject)
-	sep := ": "
+	subject, sep := name.Clean(subject), ": "
 	if strings.HasPrefix(strings.ToLower(subject), pass+" ") {
 		subject, sep = strings.TrimSpace(subject[len(pass):]), " "
 	}
 	word := "Không " + pass
-	if passed(r) {
+	if passed {
 		word = upperFirst(pass)
 	}
-	return word + sep + sentence(subject)
+	return strings.TrimSpace(word + sep + subject)
 }
 
 // moved is a motion as minutes word it: "RESOLVED: That the accounts be approved." once it has been carried, else "MOTION:
@@ -207,9 +238,7 @@ func (w *writer) voted(r *meeting.Round) {
 		return
 	}
 	w.say("%s %s", w.proposition(r, w.worded(r.AsMoved)), w.movers(r))
-	for _, a := range amendments {
-		w.poll(a, "AMENDMENT: "+w.worded(a.Subject)+" "+w.movers(a), "")
-	}
+	w.amending(amendments)
 	w.poll(r, w.moved(r), "")
 }
 
@@ -224,13 +253,7 @@ func (w *writer) narrated(r *meeting.Round, amendments []*meeting.Round) {
 	if r.State == meeting.Dropped {
 		return
 	}
-	moved := func(r *meeting.Round, what string) string {
-		if who := clause(r.Mover); who != "" {
-			return who + " moved " + what
-		}
-		return "It was moved " + what
-	}
-	opening, it := moved(r, "“"+w.worded(r.AsMoved)+"”"), "The motion was"
+	opening, it := moving(r, "“"+w.worded(r.AsMoved)+"”"), "The motion was"
 	if w.takenUp(r) {
 		motion := "The postponed motion"
 		if who := clause(r.Mover); who != "" {
@@ -246,16 +269,20 @@ func (w *writer) narrated(r *meeting.Round, amendments []*meeting.Round) {
 		return
 	}
 	w.say("%s", opening)
-	for _, a := range amendments {
-		if a.State != meeting.Dropped {
-			w.poll(a, moved(a, lowerFirst(sentence(a.Subject))), "The amendment was")
-		}
-	}
+	w.amending(amendments)
 	if r.Subject == r.AsMoved {
 		w.poll(r, "", "The motion was")
 	} else {
 		w.poll(r, "", "The motion as amended, “"+clause(r.Subject)+"”, was")
 	}
+}
+
+// moving says who moved something, where that is known.
+func moving(r *meeting.Round, what string) string {
+	if who := clause(r.Mover); who != "" {
+		return who + " moved " + what
+	}
+	return "It was moved " + what
 }
 
 // poll is the vote on a motion behind what was put to it; it begins the sentence with its outcome where motions are narrated.

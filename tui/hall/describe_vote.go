@@ -31,7 +31,7 @@ func (n narrator) nominees(title string, standing []meeting.Candidate, seats int
 
 // count is a round on its way.
 func (n narrator) count(r *meeting.Round) Picture {
-	head := Heading(n.Frame, r)
+	head := InLines(n.Frame, r)
 	v, err := r.Count()
 	waiting := err != nil || !r.Counted()
 	switch {

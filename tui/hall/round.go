@@ -28,6 +28,14 @@ func Heading(f widget.Frame, r *meeting.Round) string {
 	return r.Subject + " · " + f.T(text.RoundNumber, r.Number)
 }
 
+// InLines is the heading with each part of a motion on a line of its own.
+func InLines(f widget.Frame, r *meeting.Round) string {
+	if lead, parts := r.Parts(); len(parts) > 0 {
+		return strings.TrimSpace(lead + "\n" + strings.Join(parts, "\n"))
+	}
+	return Heading(f, r)
+}
+
 // Question is what the chair asks the hall, where nobody is counted.
 func Question(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
 	if f.Lang == lang.Vietnamese || r.Title == "" {

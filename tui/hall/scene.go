@@ -172,7 +172,7 @@ func itemScene(m *meeting.Meeting) Scene {
 // round is the count of a round, or its result; what runs where it was given up or its result was declared void.
 func round(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 	switch r.State {
-	case meeting.Void, meeting.Dropped, meeting.PutOff:
+	case meeting.Void, meeting.Dropped, meeting.PutOff, meeting.Divided:
 		return itemScene(m), true
 	case meeting.Declared:
 		return Scene{Result, r.ID}, true

@@ -80,7 +80,7 @@ func (a *Agenda) detail(c *Context, it *meeting.Item) []widget.Passage {
 	}
 	return []widget.Passage{
 		widget.Told(widget.Faint.Say(parts(when...))),
-		widget.Told(widget.Plain.Say(parts(todo...))), cue, c.noted(it.Note),
+		widget.Told(widget.Plain.Say(parts(todo...))), cue, c.waiting(it), c.noted(it.Note),
 	}
 }
 

@@ -24,7 +24,7 @@ func (c *Context) handsForm(r *meeting.Round) dialog.Dialog {
 			fields[i].Hint = c.T(text.HandsHint)
 		}
 	}
-	return dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.explain, func(val []string) (tea.Msg, error) {
+	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.explain, func(val []string) (tea.Msg, error) {
 		if seen := val[0]; r.Title == "" && (seen == "+" || seen == "-") {
 			return c.decided(meeting.ConsensusAsked{Round: r.ID, Agreed: seen == "+"})
 		}
@@ -40,6 +40,10 @@ func (c *Context) handsForm(r *meeting.Round) dialog.Dialog {
 		}
 		return c.hands(r, votes)
 	}).Inline(func(typed dialog.Typed) widget.Page { return c.votesPage(r, typed) }).Needed()
+	for _, divide := range c.divide(r) {
+		form.Or(divide.Keys[0], divide.Do())
+	}
+	return form
 }
 
 // hands records votes, once it is known how many were against wherever that could change the result.

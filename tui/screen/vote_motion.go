@@ -23,7 +23,7 @@ type motion struct {
 	other bool // the rule is none of those on offer
 }
 
-func (x motion) body() meeting.Body {
+func (x motion) body() meeting.RoundOpened {
 	x.Rule = &x.rule
 	if x.Amends == "" {
 		x.About = cmp.Or(x.About, meeting.MatterOf(x.Question))
@@ -49,45 +49,57 @@ func (c *Context) motion() motion {
 func MotionAction(c *Context) Action {
 	x := c.motion()
 	ask := open([]string{"f5"}, text.MotionOpen, c.May(x.body()), func() dialog.Dialog {
-		said := ""
-		if it := c.M.RunningItem(); it != nil {
-			said = c.proposed(it)
+		if x.Question = ""; c.M.RunningItem() != nil {
+			x.Question = c.proposed(c.M.RunningItem())
 		}
 		hint := c.T(text.QuestionHint, c.Own(text.QuestionExample))
 		if slices.ContainsFunc(c.M.Rounds, amendable) { // it may be an amendment that is to be put
 			hint = c.T(text.AmendmentKey)
 		}
-		asks := append([]question[motion]{line(text.Question, said, hint, readMotion)}, c.movers()...)
-		return c.put(text.MotionOpen, slices.Concat(asks, c.majority(x, len(asks)), []question[motion]{c.matter(said)}), x)
+		return c.put(text.MotionOpen, c.motionQuestions(x, hint, c.movers(x.Motion)), x)
 	})
 	ask.Typed = true
 	return ask
 }
 
+// motionQuestions ask for all that is said of a motion.
+func (c *Context) motionQuestions(x motion, hint string, movers []question[motion]) []question[motion] {
+	said := line(text.Question, x.Question, hint, readMotion)
+	return slices.Concat([]question[motion]{said}, movers, c.majority(x, 1+len(movers)), []question[motion]{c.matter(x)})
+}
+
 // matter asks what a motion is about where its words, the form's first, seem to be about procedure.
-func (c *Context) matter(said string) question[motion] {
+func (c *Context) matter(x motion) question[motion] {
 	called := words(c, text.Matters)
-	q := choice(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), meeting.MatterOf(said), called,
+	q := choice(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), cmp.Or(x.About, meeting.MatterOf(x.Question)), called,
 		func(x *motion, m meeting.Matter) { x.About = m })
 	q.Follows = func(values []string) string { return called(meeting.MatterOf(values[0])) }
 	q.Asked = func(values []string) bool { return meeting.MatterOf(values[0]) != meeting.Business }
 	return q
 }
 
-// putProposed puts the motion that an item is there for, and asks only who moved it, where that is recorded.
+// putProposed puts the motion that an item is there for.
 func (c *Context) putProposed(it *meeting.Item) tea.Msg {
 	x := c.motion()
 	x.Question = c.proposed(it)
-	if movers := c.movers(); movers != nil {
+	return c.putMoved(x)
+}
+
+// putMoved puts a motion that is worded, and asks only who moved it, where that is recorded and nobody has said so.
+func (c *Context) putMoved(x motion) tea.Msg {
+	if movers := c.movers(x.Motion); movers != nil && x.Mover == "" {
 		return Open{c.put(lang.Same(x.Question), movers, x)}
 	}
-	return Record{Body: x.body(), Then: Go{Screen: VoteScreen, Round: x.ID, Count: true}}
+	return vote(x.body())
 }
 
 // motionDue is what waits to be put to the vote, in words.
 func (c *Context) motionDue(due meeting.Due) string {
-	if due.Round != nil {
+	switch {
+	case due.Round != nil:
 		return due.Round.Subject
+	case due.Motion != nil:
+		return due.Motion.Question
 	}
 	return cmp.Or(c.proposed(due.Item), due.Item.Name)
 }
@@ -97,7 +109,10 @@ func (c *Context) putAgain(r *meeting.Round) tea.Msg {
 	x := c.motion()
 	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
 	x.rule.Method, x.rule.Rule = r.Method, r.Rule
-	return Record{Body: x.body(), Then: Go{Screen: VoteScreen, Round: x.ID, Count: true}}
+	for _, s := range r.Together {
+		x.Together = append(x.Together, s.ID)
+	}
+	return vote(x.body())
 }
 
 // put asks about a motion, and opens the vote on it.
@@ -117,11 +132,11 @@ func readMotion(x *motion, s string) error {
 }
 
 // movers ask who moves a motion and who seconds it: in English, and where somebody has said so before.
-func (c *Context) movers() []question[motion] {
+func (c *Context) movers(now meeting.Motion) []question[motion] {
 	if c.Locale.Lang() != lang.English && !slices.ContainsFunc(c.M.Rounds, func(r *meeting.Round) bool { return r.Mover != "" || r.Seconder != "" }) {
 		return nil
 	}
-	asks := c.moved(meeting.Motion{})
+	asks := c.moved(now)
 	for i, ask := range asks {
 		asks[i].read = func(s string, into *motion) error {
 			if s == "" { // it may stand behind the text
@@ -216,7 +231,7 @@ func (c *Context) amend(r *meeting.Round) Action {
 			}
 			return nil
 		})
-		return c.put(text.AmendmentOpen, append([]question[motion]{reads}, c.movers()...), x)
+		return c.put(text.AmendmentOpen, append([]question[motion]{reads}, c.movers(x.Motion)...), x)
 	})
 	ask.Typed = true
 	return ask
@@ -228,8 +243,10 @@ func (c *Context) edits(r *meeting.Round) []Action {
 	switch {
 	case r == nil || r.Title != "":
 		return nil
+	case amendable(r) && len(r.Together) > 0: // one is taken out to be amended
+		return c.divide(r)
 	case amendable(r):
-		return []Action{c.amend(r)}
+		return append(c.divide(r), c.amend(r))
 	}
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	return []Action{open([]string{"ctrl+e"}, text.MoversEdit, c.May(probe), func() dialog.Dialog {

@@ -95,13 +95,21 @@ func (c *Context) subject(r *meeting.Round) widget.Passage {
 	if r.Title != "" {
 		return widget.Told(widget.Strong.Say(hall.Heading(c.Frame, r)))
 	}
+	p := widget.Passage{Aloud: hall.InLines(c.Frame, r), Lines: []widget.Words{widget.Faint.Say(c.movedBy(r.Motion))}}
+	for _, divide := range c.divide(r) {
+		p.Lines = append(p.Lines, widget.Faint.Say("Ctrl+D "+c.T(divide.Name)))
+	}
+	return p
+}
+
+func (c *Context) movedBy(m meeting.Motion) string {
 	var movers []string
-	for i, who := range []string{r.Mover, r.Seconder} {
+	for i, who := range []string{m.Mover, m.Seconder} {
 		if who != "" {
 			movers = append(movers, c.T([]lang.Text{text.MovedBy, text.SecondedBy}[i])+": "+who)
 		}
 	}
-	return widget.Passage{Aloud: hall.Heading(c.Frame, r), Lines: []widget.Words{widget.Faint.Say(parts(movers...))}}
+	return parts(movers...)
 }
 
 // rule says how a round is decided, and by how many.

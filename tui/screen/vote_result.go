@@ -61,7 +61,7 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 		}
 		above := func(n int) []string {
 			const figures = 3 // lines that a long motion leaves
-			said := widget.FirstLines(strings.Join(widget.Sentences(hall.Heading(c.Frame, r)), "\n"), min(74, c.W-4), max(1, n-figures))
+			said := widget.FirstLines(strings.Join(widget.Sentences(hall.InLines(c.Frame, r)), "\n"), min(74, c.W-4), max(1, n-figures))
 			if !hall.Hidden(r) {
 				said = append(append(said, c.arithmetic(r, body.Verdict, n-len(said)-1)...), "")
 			}

@@ -1,0 +1,132 @@
+package paper
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// inParts tells of a motion that has clauses, or of several in one vote: each stands on a line of its own, and the vote behind them. It
+// reports whether the motion is such a one.
+func (w *writer) inParts(r *meeting.Round) bool {
+	lead, parts := r.Parts()
+	switch {
+	case len(parts) == 0, w.narrates() && r.State == meeting.Dropped:
+		return false
+	case r.Division.Out != "": // the others are told at their vote
+		w.say("%s", w.leaving(r))
+		return true
+	}
+	movers := w.movers(r)
+	if w.narrates() {
+		movers = ""
+	}
+	for i, s := range r.Together {
+		if by := clause(w.movers(&meeting.Round{Motion: s.Motion})); by != "" {
+			parts[i] = clause(parts[i]) + " (" + lowerFirst(by) + ")"
+		}
+	}
+	opening := w.putting(r, resolved(r))
+	if amendments := w.m.AmendmentsTo(r); len(amendments) > 0 {
+		was, clauses := meeting.Clauses(r.AsMoved)
+		w.setOut(w.putting(r, false), was, clauses)
+		w.say("%s", movers)
+		w.amending(amendments)
+		if movers = ""; w.vietnamese() || w.narrates() {
+			opening = w.in(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"})
+		}
+	}
+	w.setOut(opening, lead, parts)
+	switch {
+	case left(r):
+		w.say("%s %s", movers, w.leaving(r))
+	case w.vietnamese():
+		w.division(r, movers+" "+w.in(lang.Same("Lúc %s, Hội nghị %s về nội dung trên."), w.clock(w.put(r)), methodWords(r.Method)))
+	case w.narrates():
+		w.poll(r, "", "The motion was")
+	default:
+		w.poll(r, movers, "")
+	}
+	return true
+}
+
+// putting are the words that lead to such a motion.
+func (w *writer) putting(r *meeting.Round, resolved bool) string {
+	together := len(r.Together) > 0
+	switch {
+	case w.narrates() && together:
+		return "The following were taken up in one motion:"
+	case w.narrates():
+		return moving(r, "the following:")
+	case w.vietnamese() && together:
+		return w.in(lang.Same("Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:"))
+	case w.vietnamese():
+		return w.in(lang.Same("Nội dung đưa ra Hội nghị:"))
+	case together && resolved:
+		return "RESOLVED, in one vote:"
+	case together:
+		return "MOTIONS, put in one vote:"
+	case resolved:
+		return "RESOLVED:"
+	}
+	return "MOTION:"
+}
+
+func (w *writer) setOut(opening, lead string, parts []string) {
+	w.say("%s %s", opening, upperFirst(lead))
+	w.note(strings.Join(parts, "\n"))
+}
+
+// listedMotion is a motion of parts that was carried as a decision: a line for each. It is empty for any other.
+func (w *writer) listedMotion(r *meeting.Round) string {
+	lead, parts := r.Parts()
+	if len(parts) == 0 || !resolved(r) {
+		return ""
+	}
+	opening := strings.TrimSpace("RESOLVED: " + upperFirst(lead))
+	if w.vietnamese() {
+		opening = adopting(true, lead)
+	}
+	return opening + "\n" + strings.Join(parts, "\n")
+}
+
+// divided says that a motion was, and who asked for it.
+func (w *writer) divided(r *meeting.Round) string {
+	said := w.in(lang.Text{"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on one by one"})
+	if at := slices.IndexFunc(r.Together, func(s *meeting.Submission) bool { return s.ID == r.Division.Out }); at >= 0 {
+		said = w.in(lang.Text{"Nội dung “%s” được tách ra để biểu quyết riêng", "“%s” was taken out for a vote of its own"},
+			clause(r.Together[at].Question))
+	}
+	if by := clause(r.Division.By); by != "" {
+		said += w.in(lang.Text{" theo đề nghị của %s", " at the request of %s"}, by)
+	}
+	return said + "."
+}
+
+// unput names the motions that were handed in for an item, and never put.
+func (w *writer) unput(item meeting.ID) {
+	it := w.m.Item(item)
+	if it == nil || w.m.Phase() != meeting.Ended {
+		return
+	}
+	for _, s := range w.m.Waiting(it) {
+		w.say("%s", w.in(lang.Text{"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”."}, clause(s.Question)))
+	}
+}
+
+// notice gives the motions that were handed in, below the agenda: members are to read them before they come.
+func (w *writer) notice() {
+	for _, it := range w.m.Items {
+		for _, s := range it.Submissions {
+			lead, clauses := meeting.Clauses(s.Question)
+			if len(clauses) == 0 {
+				lead = sentence(lead)
+			}
+			w.label(w.in(lang.Text{"Biểu quyết ở nội dung %s", "Motion under item %s"}, it.Number), upperFirst(lead))
+			w.note(strings.Join(clauses, "\n"))
+			w.say("%s", w.movers(&meeting.Round{Motion: s.Motion}))
+		}
+	}
+}

@@ -187,8 +187,8 @@ func sentence(s string) string {
 // address is a text that ends with the address of a page, a site, or a mailbox.
 var address = lazy.Regexp(`(?:^|\s)(?:\S*(?:://|@)\S+|(?:[\w-]+\.)+[a-z]{2,}(?:/\S*)?)$`)
 
-// finished is a text whose last sentence has ended, perhaps within a bracket or a quotation.
-var finished = lazy.Regexp(`[.!?…][)”"]?$`)
+// finished is a text whose last sentence has ended, perhaps within a bracket or a quotation, or that goes on in the next line.
+var finished = lazy.Regexp(`[.!?…][)”"]?$|[;,] (?:and|or|và|hoặc)$`)
 
 // own is somebody's own words as a sentence. Finished text is not corrected.
 func own(s string) string {

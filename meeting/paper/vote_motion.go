@@ -39,7 +39,7 @@ func (w *writer) amending(amendments []*meeting.Round) {
 	for _, a := range amendments {
 		switch {
 		case w.vietnamese():
-			opening := w.in(lang.Same("Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s."),
+			opening := w.in(lang.Text{"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s."},
 				w.clock(a.Opened), methodWords(a.Method), lowerFirst(clause(a.Subject)))
 			w.division(a, opening+" "+w.movers(a))
 		case !w.narrates():

@@ -43,7 +43,8 @@ func (w *writer) inParts(r *meeting.Round) bool {
 	case left(r):
 		w.say("%s %s", movers, w.leaving(r))
 	case w.vietnamese():
-		w.division(r, movers+" "+w.in(lang.Same("Lúc %s, Hội nghị %s về nội dung trên."), w.clock(w.put(r)), methodWords(r.Method)))
+		put := w.in(lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}, w.clock(w.put(r)), methodWords(r.Method))
+		w.division(r, movers+" "+put)
 	case w.narrates():
 		w.poll(r, "", "The motion was")
 	default:
@@ -54,24 +55,19 @@ func (w *writer) inParts(r *meeting.Round) bool {
 
 // putting are the words that lead to such a motion.
 func (w *writer) putting(r *meeting.Round, resolved bool) string {
-	together := len(r.Together) > 0
+	together, word := len(r.Together) > 0, "MOTION"
+	if resolved {
+		word = "RESOLVED"
+	}
 	switch {
 	case w.narrates() && together:
 		return "The following were taken up in one motion:"
 	case w.narrates():
 		return moving(r, "the following:")
-	case w.vietnamese() && together:
-		return w.in(lang.Same("Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:"))
-	case w.vietnamese():
-		return w.in(lang.Same("Nội dung đưa ra Hội nghị:"))
-	case together && resolved:
-		return "RESOLVED, in one vote:"
 	case together:
-		return "MOTIONS, put in one vote:"
-	case resolved:
-		return "RESOLVED:"
+		return w.in(lang.Text{"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", word + ", in one vote:"})
 	}
-	return "MOTION:"
+	return w.in(lang.Text{"Nội dung đưa ra Hội nghị:", word + ":"})
 }
 
 func (w *writer) setOut(opening, lead string, parts []string) {

@@ -70,7 +70,7 @@ func happened(c *Context) (l lacks) {
 	}
 	for _, due := range c.M.Dues() {
 		if due.Duty == meeting.PutMotion {
-			l.add(true, c.T(text.MissingDecision, c.motionDue(due)))
+			l.add(true, c.T(text.MissingMotion, c.motionDue(due)))
 		}
 	}
 	l.add(pending > 0, c.T(text.MissingItems, pending))

@@ -14,11 +14,10 @@ import (
 	"thuky/tui/widget"
 )
 
-// submissions are the keys for the motions that are handed in for an item. Before the meeting F5, which can put none yet, is one of them.
+// submissions are the keys for the motions that are handed in for an item.
 func (c *Context) submissions(it *meeting.Item) []Action {
 	x := c.motion()
-	x.Question = "?"
-	hand := open(nil, text.MotionSubmit, c.May(x.submission(it)), func() dialog.Dialog {
+	hand := open([]string{"ctrl+o"}, text.MotionSubmit, c.May(x.submission(it)), func() dialog.Dialog {
 		waiting := c.M.Waiting(it)
 		if x.Question = ""; len(waiting) == 0 {
 			return c.submit(it, x)
@@ -30,9 +29,7 @@ func (c *Context) submissions(it *meeting.Item) []Action {
 		}
 		return dialog.NewPick(it.Name, options, nil)
 	})
-	if hand.Typed = true; c.M.Phase() == meeting.Planned {
-		hand.Keys, hand.Quiet = []string{"f5"}, true
-	}
+	hand.Typed, hand.Quiet = true, len(it.Submissions) == 0
 	all := c.M.Combinable(it)
 	if len(all) < 2 || len(it.Spans) == 0 {
 		return []Action{hand}
@@ -91,7 +88,8 @@ func (c *Context) divide(r *meeting.Round) []Action {
 		number := func(s *meeting.Submission) string {
 			return strconv.Itoa(slices.Index(r.Together, s)+1) + ". " + s.Question
 		}
-		out := choice(text.Question, "", r.Together, r.Together[0], number, func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
+		out := choice(text.Question, "", r.Together, r.Together[0], words,
+			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
 		asks = slices.Insert(asks, 0, out)
 	}
 	next := func(c *Context) tea.Msg {

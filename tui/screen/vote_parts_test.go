@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
+	"thuky/tui/text"
 )
 
 const clauses = "That the club\n1. raises the fee to 12 pounds;\n2. asks the Treasurer to report in June; and\n3. thanks the volunteers.\n"
@@ -87,7 +88,7 @@ func handedIn(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, mo
 	t.Helper()
 	s := story.Speaking(t, l, append(bodies[:1:1], meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
 	for i, words := range motions {
-		if s.Press("f5"); i > 0 {
+		if s.Press("ctrl+o"); i > 0 {
 			s.Press("enter") // another
 		}
 		s.Press(words, "tab", mover, "ctrl+s")
@@ -99,8 +100,8 @@ func handedIn(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, mo
 
 func TestMotionsThatWereHandedInArePutByWhatComesNext(t *testing.T) {
 	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sodl", "That a typo be made")
-	s.Press("f5", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab", "right", "right", "ctrl+s")
-	s.Press("f5", "typo", "enter", "backspace", "ctrl+s")
+	s.Press("ctrl+o", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab", "right", "right", "ctrl+s")
+	s.Press("ctrl+o", "typo", "enter", "backspace", "ctrl+s")
 	wantLines(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.", "Proposed Priya Nair.",
 		"Motion under item 1: That the van be sold.", "Proposed Priya Nair, seconded Joan Whitby.|")
 	s.Press("enter")
@@ -135,6 +136,7 @@ func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
 	s.Press("1")
 	s.Find("ghi san noi dung")
 	s.Press("Mua máy", "ctrl+s", "f8")
-	s.Want("Mua máy")
-	s.Minute("Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", "Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
+	s.Says(text.MissingMotion, "Mua máy")
+	s.Press("enter")
+	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", "Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
 }

@@ -59,5 +59,6 @@ var (
 	MissingMarks      = lang.Text{"%d đơn vị chưa điểm danh: màn hình 2", "%d member(s) not marked: screen 2"}
 	MissingVote       = lang.Text{"%s đã chốt danh sách, chưa bỏ phiếu: màn hình 5", "%s: the list is closed, and there was no vote: screen 5"}
 	MissingDecision   = lang.Text{"%s: chưa biểu quyết: màn hình 5", "%s: there was no vote: screen 5"}
+	MissingMotion     = lang.Text{"%s: chưa biểu quyết: Esc, rồi F4", "%s: there was no vote: Esc, then F4"}
 	MissingSeats      = lang.Text{"%d chỉ tiêu còn lại của %s chưa xử lý: màn hình 5, Enter", "%d open seat(s) for %s not settled: screen 5, Enter"}
 )

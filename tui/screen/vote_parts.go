@@ -2,7 +2,6 @@ package screen
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -29,7 +28,9 @@ func (c *Context) submissions(it *meeting.Item) []Action {
 		}
 		return dialog.NewPick(it.Name, options, nil)
 	})
-	hand.Typed, hand.Quiet = true, len(it.Submissions) == 0
+	if hand.Typed = true; len(it.Submissions) == 0 { // found by its name, and not in the foot of a meeting that has none
+		return []Action{{Name: hand.Name, Why: hand.Why, Do: hand.Do}, {Keys: hand.Keys, Name: hand.Name, Why: hand.Why, Do: hand.Do, Quiet: true}}
+	}
 	all := c.M.Combinable(it)
 	if len(all) < 2 || len(it.Spans) == 0 {
 		return []Action{hand}
@@ -85,9 +86,7 @@ func (c *Context) divide(r *meeting.Round) []Action {
 	asks := []question[meeting.MotionDivided]{by}
 	if len(r.Together) > 0 {
 		b.Out, called = r.Together[0].ID, text.MotionTakeOut
-		number := func(s *meeting.Submission) string {
-			return strconv.Itoa(slices.Index(r.Together, s)+1) + ". " + s.Question
-		}
+		words := func(s *meeting.Submission) string { return s.Question }
 		out := choice(text.Question, "", r.Together, r.Together[0], words,
 			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
 		asks = slices.Insert(asks, 0, out)

@@ -88,7 +88,9 @@ func handedIn(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, mo
 	t.Helper()
 	s := story.Speaking(t, l, append(bodies[:1:1], meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
 	for i, words := range motions {
-		if s.Press("ctrl+o"); i > 0 {
+		if i == 0 && l == lang.English {
+			s.Find("hand in")
+		} else if s.Press("ctrl+o"); i > 0 {
 			s.Press("enter") // another
 		}
 		s.Press(words, "tab", mover, "ctrl+s")

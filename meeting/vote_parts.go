@@ -178,9 +178,9 @@ func (b MotionDivided) apply(m *Meeting, e Event) {
 	}
 }
 
-// Parts is a motion as it is set out in lines: the words that lead to its clauses and these, or the motions that were put together.
+// Lines is a motion as it is set out: the words that lead to its clauses and these, or the motions that were put together.
 // A motion of one piece has no parts.
-func (r *Round) Parts() (lead string, parts []string) {
+func (r *Round) Lines() (lead string, parts []string) {
 	for _, s := range r.Together {
 		parts = append(parts, "- "+s.Question)
 	}

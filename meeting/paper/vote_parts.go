@@ -11,7 +11,7 @@ import (
 // inParts tells of a motion that has clauses, or of several in one vote: each stands on a line of its own, and the vote behind them. It
 // reports whether the motion is such a one.
 func (w *writer) inParts(r *meeting.Round) bool {
-	lead, parts := r.Parts()
+	lead, parts := r.Lines()
 	switch {
 	case len(parts) == 0, w.narrates() && r.State == meeting.Dropped:
 		return false
@@ -77,7 +77,7 @@ func (w *writer) setOut(opening, lead string, parts []string) {
 
 // listedMotion is a motion of parts that was carried as a decision: a line for each. It is empty for any other.
 func (w *writer) listedMotion(r *meeting.Round) string {
-	lead, parts := r.Parts()
+	lead, parts := r.Lines()
 	if len(parts) == 0 || !resolved(r) {
 		return ""
 	}

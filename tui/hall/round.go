@@ -30,7 +30,7 @@ func Heading(f widget.Frame, r *meeting.Round) string {
 
 // InLines is the heading with each part of a motion on a line of its own.
 func InLines(f widget.Frame, r *meeting.Round) string {
-	if lead, parts := r.Parts(); len(parts) > 0 {
+	if lead, parts := r.Lines(); len(parts) > 0 {
 		return strings.TrimSpace(lead + "\n" + strings.Join(parts, "\n"))
 	}
 	return Heading(f, r)

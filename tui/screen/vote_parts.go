@@ -77,7 +77,7 @@ func (c *Context) putWaiting(it *meeting.Item, next *meeting.Submission) tea.Msg
 
 // divide has the clauses of a motion voted on one by one, or takes one out of several that were put together. The next vote opens at once.
 func (c *Context) divide(r *meeting.Round) []Action {
-	if _, parts := r.Parts(); len(parts) == 0 || r.State != meeting.Open || r.Counted() {
+	if _, parts := r.Lines(); len(parts) == 0 || r.State != meeting.Open || r.Counted() {
 		return nil
 	}
 	b, called := meeting.MotionDivided{Round: r.ID}, text.MotionDivide

@@ -147,6 +147,7 @@ func (b UnitsMarked) check(m *Meeting, at time.Time) error {
 		}
 		err = first(
 			refuseIf(seen[id], ErrTaken, id),
+			refuseIf(u.Resigned != nil, ErrResigned, u.Name),
 			refuseIf(u.Status == b.Status, ErrStatusTwice, u.Name),
 			refuseIf(b.Status == Left && u.Status != Present, ErrUnitAway, u.Name),
 			refuseIf(at.Before(last), ErrTimeOrder, last),
@@ -239,10 +240,19 @@ type Quorum struct {
 // MetBy reports whether so many units would be enough.
 func (q Quorum) MetBy(present int) bool { return present >= q.Needed && q.Members > 0 }
 
-// Quorum counts the units present now.
-func (m *Meeting) Quorum() Quorum {
-	q := Quorum{Members: len(m.Units), Present: m.Present()}
-	q.Needed = m.Info.quorum().Needed(q.Members)
-	q.Met = q.MetBy(q.Present)
-	return q
+// Quorum counts the members present now, but for those who have an interest in what is before the meeting.
+func (m *Meeting) Quorum() Quorum { return m.quorumWithout(m.Interested()) }
+
+func (m *Meeting) quorumWithout(interested []ID) Quorum {
+	members, present := howMany(m.Units, func(u *Unit) bool { return u.Resigned == nil }), m.Present()
+	for _, id := range interested {
+		u := m.Unit(id)
+		if u.Resigned == nil {
+			members--
+		}
+		if u.Status == Present {
+			present--
+		}
+	}
+	return m.Info.QuorumRule().Of(members, present)
 }

@@ -66,6 +66,13 @@ var (
 	ErrUnitAway    = fault("the unit is not present", lang.Text{"%v không có mặt.", "%v is not present."})
 	ErrStillNeeded = fault("something else depends on it",
 		lang.Text{"Còn nội dung khác dựa vào đây: %v.", "Something else depends on it: %v."})
+	ErrResigned = fault("no longer a member", lang.Text{"%v đã thôi làm thành viên.", "%v has resigned."})
+	ErrUnmarked = fault("not marked yet", lang.Text{"Điểm danh %v trước đã.", "First mark whether %v is here."})
+	ErrNamesake = fault("nothing tells two of one name apart",
+		lang.Text{"Đã có %v: nếu là người khác, ghi chức vụ, tổ hoặc điện thoại riêng.", "There is a %v already: tell them apart by office, ward or telephone."})
+	ErrInterested = fault("has an interest", lang.Text{"%v có lợi ích liên quan, không biểu quyết.", "%v has declared an interest, and has no vote."})
+	ErrHasVoted   = fault("the member's vote has been counted",
+		lang.Text{"Đã đếm cả %v: hoàn tác phần đã đếm, hoặc hủy cuộc biểu quyết trước.", "%v has been counted in the open vote: first undo the count, or call the vote off."})
 	ErrStatusTwice = fault("already marked so", lang.Text{"%v: đã ghi tình trạng này rồi.", "%v: that is recorded already."})
 
 	// Of scores.

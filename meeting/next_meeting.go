@@ -29,7 +29,7 @@ func After(last *Meeting, id func() ID) ([]Body, error) {
 	if last.Phase() == Planned {
 		return nil, refuse(ErrNotHeld)
 	}
-	h := heir{last, last.Prepared(), id}
+	h := heir{last.LeavingOut(func(u *Unit) bool { return u.Resigned != nil }), last.Prepared(), id}
 	followUps := h.followUps()
 	setup := Setup{Info: h.info(), Units: h.units(), Guests: h.guests(), Officers: h.officers(), Items: h.items(len(followUps) > 0), Titles: h.titles()}
 	bodies := []Body{Created{setup}}
@@ -141,7 +141,10 @@ func (h heir) officers() []Officer {
 	for i := range out {
 		out[i].ID, out[i].Person = h.id(), h.successor(out[i].Person, offices)
 	}
-	return out
+	return slices.DeleteFunc(out, func(o Officer) bool { // who has resigned
+		was := h.prepared.personCalled(o.Person.Name)
+		return was != nil && h.last.Unit(was.ID).Resigned != nil
+	})
 }
 
 // chair is the head of the body in person: where a unit was elected, whoever represents it; among persons whoever has the office.

@@ -216,7 +216,7 @@ func TestAnyMeetingHasAnHeir(t *testing.T) {
 		if next.Phase() != Planned || next.Info.Year-last.Info.Year != next.Info.Start.In(Zone).Year()-last.Info.Start.In(Zone).Year() || len(next.Rounds)+len(next.Decisions)+len(next.Speeches)+len(next.Register) > 0 {
 			t.Fatalf("%s", dump(next))
 		}
-		for i, u := range last.Units {
+		for i, u := range where(last.Units, func(u *Unit) bool { return u.Resigned == nil }) {
 			if !name.Equal(next.Units[i].Name, u.Name) || next.Units[i].Phone != u.Phone {
 				t.Fatalf("%+v follows %+v", next.Units[i], u)
 			}

@@ -19,7 +19,7 @@ type Person struct {
 // String names the person as minutes do: honorific, name, office.
 func (p Person) String() string {
 	s := p.Called()
-	if p.Name != "" && p.Office != "" {
+	if p.Name != "" && p.Office != "" && !name.Tells(p.Name, p.Office) {
 		s += ", " + p.Office
 	}
 	return s

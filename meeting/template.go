@@ -5,7 +5,6 @@ import (
 	"embed"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -270,10 +269,10 @@ func standardTemplates(l Language) []Template {
 	kinds := make([]Template, len(file.Meeting))
 	for i, k := range file.Meeting {
 		kind := k.Template
-		share, over := strings.CutPrefix(k.Quorum, "> ")
-		kind.Quorum, _ = tally.ParseFraction(share) // none where none is said
+		quorum, _ := ParseQuorum(k.Quorum) // none where none is said
 		kind.Form = k.Form
-		kind.Form.Over = over || l == America // where more than the usual half must come
+		kind.Quorum, kind.Form.Least = quorum.Share, quorum.Least
+		kind.Form.Over = quorum.Over || l == America // where more than the usual half must come
 		for _, b := range k.Ballots {
 			b.Ballot.Rule, _ = ProfileNamed(b.Rule, nil)
 			kind.Ballots = append(kind.Ballots, b.Ballot)

@@ -26,10 +26,12 @@ type Unit struct {
 	Moves      []Move // every change of status, in the order it was recorded
 	Signed     bool   // the pledge
 	SignedBy   string
-	Phone      string   // whom the secretary calls; nothing the hall sees shows it
-	folded     string   // the name, as names are compared
-	person     bool     // it is a person: see Form
-	borne      []string // names it has borne in this record
+	Phone      string      // whom the secretary calls; nothing the hall sees shows it
+	Joined     *Membership // nil for who was a member before the meeting
+	Resigned   *Membership // nil for who still is one
+	folded     string      // the name, as names are compared
+	person     bool        // it is a person: see Form
+	borne      []string    // names it has borne in this record
 	scores     map[scored]Points
 }
 

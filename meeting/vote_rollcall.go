@@ -85,7 +85,7 @@ func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
 	if !r.Follows {
 		return slices.Contains(r.Electorate, unit)
 	}
-	return m.Unit(unit).Status == Present || r.Answered(unit, candidate)
+	return m.Unit(unit).Status == Present && !slices.Contains(r.Interested, unit) || r.Answered(unit, candidate)
 }
 
 // Recused reports whether a unit may not vote on a candidate: on itself, where the rule says so.
@@ -114,7 +114,7 @@ func (r *Round) withAway(t tally.Totals) tally.Totals {
 
 // absentee counts the nominated unit that is not in the room: 0 or 1.
 func (r *Round) absentee(c Candidate) int {
-	if r.Recuse && r.Alike && c.Unit != "" && r.Recusals(c) == 0 {
+	if r.Recuse && r.Alike && c.Unit != "" && r.Recusals(c) == 0 && r.member(c.Unit) {
 		return 1
 	}
 	return 0
@@ -192,7 +192,8 @@ func (m *Meeting) findCalled(round, unit ID) (*Round, *Unit, error) {
 		return nil, nil, err
 	}
 	called := slices.Contains(r.Electorate, unit) || r.Follows && u.Status == Present
-	return r, u, first(refuseIf(r.Method != RollCallVote, ErrWrongMethod), refuseIf(!called, ErrUnitAway, u.Name))
+	return r, u, first(refuseIf(r.Method != RollCallVote, ErrWrongMethod), refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),
+		refuseIf(!called, ErrUnitAway, u.Name))
 }
 
 func (b VoteCast) fits(m *Meeting) error {

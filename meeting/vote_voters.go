@@ -12,6 +12,8 @@ import (
 //     its answer on, name by name, and whoever has answered stays;
 //   - papers are of those they were handed to: who is present when they are issued, and who comes later and gets one. Who is
 //     marked as absent after that was never there.
+//
+// Who has an interest in the item, or has resigned, is not among the members either.
 
 // follow brings the open rounds up to the attendance.
 func (m *Meeting) follow() {
@@ -48,8 +50,12 @@ func (r *Round) certain() bool {
 // ask makes those present the voters; in a roll call those of them that were there when it opened, and whoever has answered.
 func (r *Round) ask(m *Meeting) {
 	votes := map[ID]bool{}
+	r.Interested, r.outside = m.interestedIn(r.Item), nil
 	for _, u := range m.Units {
-		votes[u.ID] = u.Status == Present
+		if u.Resigned != nil {
+			r.outside = append(r.outside, u.ID)
+		}
+		votes[u.ID] = u.Status == Present && r.member(u.ID)
 	}
 	if r.Method == RollCallVote {
 		for _, late := range r.posting {
@@ -64,8 +70,11 @@ func (r *Round) ask(m *Meeting) {
 
 // admit makes units the voters. There are never more votes in writing than units that have been absent all the time.
 func (r *Round) admit(m *Meeting, votes map[ID]bool) {
-	r.Electorate = nil
+	r.Electorate, r.Members = nil, 0
 	for _, u := range m.Units {
+		if votes[u.ID] || r.member(u.ID) {
+			r.Members++
+		}
 		if votes[u.ID] {
 			r.Electorate = append(r.Electorate, u.ID)
 		}
@@ -74,10 +83,15 @@ func (r *Round) admit(m *Meeting, votes map[ID]bool) {
 	r.seeOff(m)
 }
 
+// member reports whether a unit counts among the members in the round, whether or not it votes.
+func (r *Round) member(id ID) bool {
+	return !slices.Contains(r.Interested, id) && !slices.Contains(r.outside, id)
+}
+
 // away are the units that were absent when the round opened and do not vote in the room: who may have sent its vote in writing.
 func (r *Round) away() []ID {
 	votes := r.inRoom()
-	return slices.DeleteFunc(slices.Clone(r.posting), func(id ID) bool { return votes[id] })
+	return slices.DeleteFunc(slices.Clone(r.posting), func(id ID) bool { return votes[id] || !r.member(id) })
 }
 
 func (r *Round) inRoom() map[ID]bool {
@@ -118,7 +132,9 @@ func (m *Meeting) Unserved(r *Round) []*Unit {
 		return nil
 	}
 	has := r.served()
-	return slices.DeleteFunc(slices.Clone(m.Units), func(u *Unit) bool { return u.Status != Present || has[u.ID] })
+	return slices.DeleteFunc(slices.Clone(m.Units), func(u *Unit) bool {
+		return u.Status != Present || has[u.ID] || slices.Contains(r.Interested, u.ID)
+	})
 }
 
 // served are the units that have a paper, be it that all who were away have sent theirs in.
@@ -156,6 +172,7 @@ func (b PaperHanded) check(m *Meeting, _ time.Time) error {
 		refuseIf(!r.Method.Secret() || !r.Follows, ErrWrongMethod),
 		refuseIf(r.Issued == nil, ErrIssuedFirst),
 		refuseIf(u.Status != Present, ErrUnitAway, u.Name),
+		refuseIf(slices.Contains(r.Interested, b.Unit), ErrInterested, u.Name),
 		refuseIf(r.served()[b.Unit], ErrHasPaper, u.Name),
 	)
 }

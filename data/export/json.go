@@ -72,6 +72,8 @@ type Data struct {
 	Ranking      []RankData            `json:"ranking"`       // of the units that are scored, from high to low
 	Register     []RegistrationData    `json:"register"`      // of titles, in the order entered
 	Phrases      phrase.Set            `json:"phrases"`       // the office's own words on its papers, by their keys
+
+	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
 }
 
 // QuorumData is whether enough units are present.
@@ -94,6 +96,34 @@ type UnitData struct {
 	Late           bool            `json:"late"`
 	Moves          []MoveData      `json:"moves"` // every change of status, in the order recorded
 	Phone          string          `json:"phone"`
+
+	Joined    *MembershipData `json:"joined,omitempty"` // while they met
+	Resigned  *MembershipData `json:"resigned,omitempty"`
+	Interests []InterestData  `json:"interests,omitempty"`
+}
+
+// MembershipData is the beginning or the end of a membership.
+type MembershipData struct {
+	At     time.Time       `json:"at"`
+	Item   meeting.ID      `json:"item"`
+	How    meeting.Passage `json:"how"` // co-opted, admitted, resigned
+	Reason string          `json:"reason"`
+}
+
+// InterestData is an interest that a member declared in an item.
+type InterestData struct {
+	At     time.Time  `json:"at"`
+	Item   meeting.ID `json:"item"`
+	Leaves bool       `json:"leaves"`
+	Nature string     `json:"nature"`
+}
+
+// QuorumChangeData is a change of the quorum's rule while they met.
+type QuorumChangeData struct {
+	At     time.Time `json:"at"`
+	Was    string    `json:"was"`
+	Now    string    `json:"now"`
+	Reason string    `json:"reason"`
 }
 
 // MoveData is a change of a unit's status.
@@ -259,6 +289,7 @@ type RoundData struct {
 	Written    int             `json:"written"` // absent units that vote in writing
 	Issued     *int            `json:"issued"`  // papers given out
 	Electorate []meeting.ID    `json:"electorate"`
+	Interested []meeting.ID    `json:"interested,omitempty"`
 	Opened     time.Time       `json:"opened"`
 	Ended      *time.Time      `json:"ended"`
 	Voided     *time.Time      `json:"voided"`

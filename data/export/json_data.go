@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/phrase"
 )
@@ -37,6 +38,10 @@ func DataOf(m *meeting.Meeting) Data {
 			return RegistrationData{r.NewRegistration, r.Struck, r.Reason}
 		}),
 		Phrases: phrase.Set{},
+	}
+	for _, c := range m.QuorumChanges {
+		was, now := c.Was.Words()[lang.English], c.Now.Words()[lang.English]
+		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), was, now, c.Reason})
 	}
 	maps.Copy(d.Phrases, m.Phrases)
 	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), listed(d.Info.Receiver)
@@ -70,7 +75,13 @@ func unitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
 	d := UnitData{
 		ID: u.ID, Name: u.Name, Representative: u.Representative, Status: cmp.Or(string(u.Status), "unmarked"),
 		Authority: u.Authority, Arrived: moment(u.Arrived()), Late: m.Late(u), Phone: u.Phone,
+		Joined: (*MembershipData)(u.Joined), Resigned: (*MembershipData)(u.Resigned),
 		Moves: all(u.Moves, func(v meeting.Move) MoveData { return MoveData{v.At.UTC(), cmp.Or(string(v.Status), "unmarked")} }),
+	}
+	for _, i := range m.Interests {
+		if i.Unit == u.ID {
+			d.Interests = append(d.Interests, InterestData{i.At.UTC(), i.Item, i.Leaves, i.Nature})
+		}
 	}
 	if !u.Substitute.IsZero() {
 		d.Substitute = &u.Substitute
@@ -175,7 +186,8 @@ func roundData(r *meeting.Round) RoundData {
 		Sheet: r.Sheet, Recuse: r.Recuse, Sealed: r.Sealed, Ties: listed(r.Ties),
 		Candidates: all(r.Candidates, func(c meeting.Candidate) CandidateData { return CandidateData{c.ID, c.Name, c.Unit} }),
 		Members:    r.Members, Present: r.Present, Written: r.Written, Issued: r.Issued, Electorate: listed(r.Electorate),
-		Opened: r.Opened.UTC(), Ended: moment(r.Ended), Voided: moment(r.Voided),
+		Interested: r.Interested,
+		Opened:     r.Opened.UTC(), Ended: moment(r.Ended), Voided: moment(r.Voided),
 		Again: r.Again, Unbalanced: r.Reason, VoidReason: r.VoidReason,
 	}
 	if r.Title == "" {

@@ -2,7 +2,7 @@ package templates
 
 import (
 	"io"
-	"strings"
+	"strconv"
 	"time"
 
 	"thuky/meeting"
@@ -42,11 +42,19 @@ func readTemplate(t table, rules []meeting.Profile) meeting.Template {
 	choice(t, "language", meeting.Languages(), &kind.Language)
 	kind.Body, kind.Head, kind.Deputy, kind.Members, kind.Symbol = t.text("body"), t.text("head"), t.text("deputy"), t.text("members"), t.text("symbol")
 	kind.Form = readForm(t)
-	if share, ok := t.values["quorum"].(string); ok { // "> 1/2"
-		share, kind.Form.Over = strings.CutPrefix(strings.TrimSpace(share), ">")
-		t.values["quorum"] = strings.TrimSpace(share)
+	if n, ok := t.values["quorum"].(int64); ok {
+		t.values["quorum"] = strconv.FormatInt(n, 10)
 	}
-	if t.fraction("quorum", &kind.Quorum); kind.Form.Over && kind.Quorum.Num == kind.Quorum.Den {
+	if t.has("quorum") {
+		rule, ok := meeting.ParseQuorum(t.text("quorum"))
+		if kind.Quorum, kind.Form.Over, kind.Form.Least = rule.Share, rule.Over, rule.Least; !ok {
+			t.blame("quorum", ErrForm, lang.Text{
+				`phải là phân số, số người hoặc cả hai, như "2/3", "5" hay "1/5, ít nhất 10"`,
+				`must be a fraction, a number or both, such as "2/3", "5" or "1/5, at least 10"`,
+			})
+		}
+	}
+	if kind.Form.Over && kind.Quorum.Num == kind.Quorum.Den {
 		t.blame("quorum", ErrRange, lang.Text{"không thể đòi nhiều hơn tất cả: bỏ dấu >", "cannot be more than all members: leave out the >"})
 	}
 	kind.Asks = choices(t, "asks", meeting.Topics())

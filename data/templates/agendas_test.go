@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
@@ -138,4 +139,16 @@ func TestWhatIsWrongWithAnAgenda(t *testing.T) {
 		{"Windows-1258", "Giao", "Gi\xe0o", 3, errNotUTF8, "dòng 3: không phải là UTF-8", "line 3: not UTF-8"},
 		{"a long file", oneKind, oneKind + "#" + strings.Repeat("x", largest), 0, errTooLong, "a.toml: tệp dài quá 128 KiB", "a.toml: the file is longer than 128 KiB"},
 	})
+}
+
+func TestAKindHasItsQuorumAsAShareANumberOrBoth(t *testing.T) {
+	for written, want := range map[string]string{`5`: "5", `"5"`: "5", `"> 1/2"`: "> 1/2", `"một phần năm, ít nhất 10"`: "1/5, at least 10"} {
+		kinds, err := Agendas("", strings.NewReader(strings.Replace(oneKind, "title =", "quorum = "+written+"\ntitle =", 1)))
+		if err != nil {
+			t.Fatalf("%s: %v", written, err)
+		}
+		if got := kinds[0].Setup(2026, time.Time{}, nil).Info.QuorumRule().Words()[lang.English]; got != want {
+			t.Errorf("%s is %s, want %s", written, got, want)
+		}
+	}
 }

@@ -11,7 +11,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
-	"thuky/meeting/tally"
 )
 
 // attendance is who was invited and who came, as the form has it.
@@ -32,7 +31,7 @@ func (w *writer) attendance() {
 	if w.words.Persons {
 		w.members()
 	} else {
-		w.field("minutes.members", w.sums())
+		w.field("minutes.members", w.atRollCall().sums())
 		w.add(w.units())
 	}
 	if !w.short() {
@@ -97,12 +96,8 @@ func (w *writer) attendee(u *meeting.Unit) string {
 
 // remarks are what is out of the ordinary about a unit that came.
 func (w *writer) remarks(u *meeting.Unit) []string {
-	moves := stay(u)
-	if len(moves) == 0 {
-		return nil
-	}
-	var out []string
-	if !u.Substitute.IsZero() {
+	moves, out := stay(u), w.passage(u.Joined)
+	if len(moves) > 0 && !u.Substitute.IsZero() {
 		s := w.in(lang.Text{"được ủy quyền", "substitute"})
 		switch sent := addressed(u.Sent().Called()); {
 		case w.words.Persons:
@@ -118,6 +113,7 @@ func (w *writer) remarks(u *meeting.Unit) []string {
 	called, before := w.rollCalled(), meeting.Unmarked
 	for _, mv := range moves {
 		switch {
+		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At): // which is said
 		case mv.Status == meeting.Left:
 			out = append(out, w.in(lang.Text{"ra về lúc %s", "left at %s"}, w.clock(mv.At)))
 		case mv.Status == meeting.Present && before == meeting.Left:
@@ -127,7 +123,7 @@ func (w *writer) remarks(u *meeting.Unit) []string {
 		}
 		before = mv.Status
 	}
-	return out
+	return append(out, w.passage(u.Resigned)...)
 }
 
 // stay is the unit's Stay as minutes tell it: who leaves and is back within a minute was marked by mistake.
@@ -166,8 +162,8 @@ func (s style) authority(typed string) string {
 // numberOnly is the number of a paper, which has a digit in it, and perhaps its date.
 var numberOnly = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
 
-// members names who came, who sent apologies, and who did neither: persons with their offices.
-func (w *writer) members() {
+// roll names who came, who sent apologies, and who did neither: persons with their offices.
+func (w *writer) roll() {
 	by := map[meeting.Status][]string{}
 	for _, u := range w.chairsFirst() {
 		status := u.Status
@@ -212,7 +208,7 @@ func (w *writer) presentLabel() string {
 	}
 	sums := w.sums()
 	if w.words.Persons && !w.American() {
-		sums += fmt.Sprintf("; quorum %d", w.m.Quorum().Needed)
+		sums += fmt.Sprintf("; quorum %d", w.calledQuorum().Needed)
 	}
 	return w.phrase("minutes.members") + " (" + sums + ")"
 }
@@ -240,16 +236,18 @@ func (w *writer) member(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
 	if w.vietnamese() {
 		if away {
-			return upperFirst(u.Sent().String())
+			return bracketing(upperFirst(u.Sent().String()), w.remarks(u))
 		}
 		return bracketing(upperFirst(u.Attendee().String()), w.remarks(u))
 	}
 	if away {
-		return u.Name
+		return bracketing(u.Name, w.remarks(u))
 	}
 	var about []string
 	who := u.Attendee()
-	who.Office = post(who, u.Name)
+	if who.Office = post(who, u.Name); name.Tells(u.Name, who.Office) {
+		who.Office = ""
+	}
 	if name.Equal(who.Name, u.Name) {
 		who.Name = ""
 	}
@@ -293,11 +291,11 @@ func (w *writer) rollCalled() time.Time {
 
 // quorum says how many must come, and how the number present went from the roll call on: votes are counted on it.
 func (w *writer) quorum() {
-	q := w.m.Quorum()
-	s := w.phrase("minutes.quorum", "tỷ lệ", portion(w, w.m.Info.Quorum, w.m.Info.Form.Over, baseWords[tally.Members], w.number),
+	q := w.calledQuorum()
+	s := w.phrase("minutes.quorum", "tỷ lệ", w.quorumWords(w.m.QuorumRuleAt(w.rollCalled())),
 		"số cần", w.number(q.Needed), "tổng số", w.number(q.Members))
 	if w.m.Phase() != meeting.Planned {
-		counts := w.presence()
+		counts := slices.CompactFunc(w.presence(), func(a, b headCount) bool { return a.present == b.present })
 		s += " " + w.phrase("minutes.came", "số", w.number(counts[0].present))
 		for _, c := range counts[1:] {
 			s += " " + w.phrase("minutes.came-later", "giờ", w.clock(c.at), "số", w.number(c.present))
@@ -312,19 +310,20 @@ func (w *writer) quorate() {
 	if w.m.Phase() == meeting.Planned {
 		return
 	}
-	counts, q := w.presence(), w.m.Quorum()
+	counts := w.presence()
+	counts[0].met = w.calledQuorum().Met
 	var said []string
 	switch {
 	case w.m.ItemAbout(meeting.RollCall) != "":
-	case !q.MetBy(counts[0].present):
+	case !counts[0].met:
 		said = append(said, "There was no quorum.")
 	case w.American():
 		said = append(said, "A quorum was present.")
 	}
 	for i, c := range counts[1:] {
-		switch now := q.MetBy(c.present); {
-		case now == q.MetBy(counts[i].present):
-		case now:
+		switch {
+		case c.met == counts[i].met:
+		case c.met:
 			said = append(said, "A quorum was present from "+w.clock(c.at)+".")
 		default:
 			said = append(said, "There was no quorum from "+w.clock(c.at)+".")
@@ -338,21 +337,22 @@ func (w *writer) rollCall(item meeting.ID) {
 	if item == "" || w.short() || w.m.ItemAbout(meeting.RollCall) != item || w.m.Item(item).Spans[0].To.IsZero() {
 		return
 	}
-	enough, q, present := "minutes.not-enough", w.m.Quorum(), w.presence()[0].present
-	if q.MetBy(present) {
+	enough, q := "minutes.not-enough", w.calledQuorum()
+	if q.Met {
 		enough = "minutes.enough"
 	}
-	w.tell(enough, "số", w.number(present), "tổng số", w.number(q.Members))
+	w.tell(enough, "số", w.number(q.Present), "tổng số", w.number(q.Members))
 }
 
 // headCount is how many units are present from a time on.
 type headCount struct {
 	at      time.Time
 	present int
+	met     bool // the quorum as it was then; not known of the first
 }
 
 // presence gives the count at the roll call, which is of those who had come by then, whoever left before it was over; and each
-// later one that differs from the one before.
+// later one, at which somebody came or went or the quorum changed.
 func (w *writer) presence() []headCount {
 	type move struct {
 		at    time.Time
@@ -374,14 +374,26 @@ func (w *writer) presence() []headCount {
 			}
 			here = now
 		}
-	}
-	slices.SortStableFunc(moves, func(a, b move) int { return a.at.Compare(b.at) })
-	for _, mv := range moves {
-		if last := &out[len(out)-1]; len(out) > 1 && w.moment(mv.at) == w.moment(last.at) {
-			last.present += mv.delta
-		} else {
-			out = append(out, headCount{mv.at, last.present + mv.delta})
+		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
+			if c != nil && c.At.After(out[0].at) {
+				moves = append(moves, move{at: c.At})
+			}
 		}
 	}
-	return slices.CompactFunc(out, func(a, b headCount) bool { return a.present == b.present })
+	for _, c := range w.m.QuorumChanges {
+		if c.At.After(out[0].at) {
+			moves = append(moves, move{at: c.At})
+		}
+	}
+	slices.SortStableFunc(moves, func(a, b move) int { return a.at.Compare(b.at) })
+	for i, mv := range moves {
+		if last := out[len(out)-1]; len(out) == 1 || w.moment(mv.at) != w.moment(last.at) {
+			out = append(out, headCount{at: mv.at, present: last.present})
+		}
+		last := &out[len(out)-1]
+		if last.present += mv.delta; i+1 == len(moves) || w.moment(moves[i+1].at) != w.moment(mv.at) {
+			last.met = w.m.QuorumAt(mv.at, "").MetBy(last.present)
+		}
+	}
+	return out
 }

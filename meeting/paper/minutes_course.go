@@ -221,7 +221,7 @@ func (w *writer) decidedIn(item meeting.ID) []happening {
 	if len(untimed.body) > 0 {
 		all = append(all, happening{tell: func() { w.add(untimed.body...) }})
 	}
-	all = append(all, w.listChanges(item)...)
+	all = slices.Concat(all, w.countedIn(item), w.interestsIn(item), w.listChanges(item))
 	for _, r := range w.m.Rounds {
 		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.concluded(r) { // an amendment is told with its motion
 			all = append(all, happening{r.Opened, func() { w.round(r) }})

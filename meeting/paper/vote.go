@@ -153,14 +153,14 @@ func (w *writer) electorate(r *meeting.Round) string {
 	}
 	members, present, doing := w.number(r.Members), w.number(r.Present), w.in(act(r.Method))
 	if r.Written == 0 {
-		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present)
+		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present) + w.notCounting(r)
 	}
 	what := w.in(lang.Text{"ý kiến", "votes"})
 	if r.Method.Secret() {
 		what = w.in(lang.Text{"phiếu", "papers"})
 	}
 	return w.phrase("votes.electorate-written", "thành viên", members, "cách biểu quyết", doing, "có mặt", present,
-		"hình thức", what, "số gửi", w.number(r.Written), "tham gia", w.number(r.Voters()))
+		"hình thức", what, "số gửi", w.number(r.Written), "tham gia", w.number(r.Voters())) + w.notCounting(r)
 }
 
 // unfinished tells of a round that has no result to show; it is empty for one that has.

@@ -54,7 +54,8 @@ func (n narrator) scene(s Scene) Picture {
 	switch s.Kind {
 	case Item:
 		it := n.M.RunningItem()
-		return Picture{State: "item", About: n.T(text.HallItem, it.Number, n.M.LastNumber()), Words: it.Name, Then: []string{it.Who}}
+		p := Picture{State: "item", About: n.T(text.HallItem, it.Number, n.M.LastNumber()), Words: it.Name, Then: []string{it.Who}}
+		return n.without(p, n.M.Interested())
 	case Roll:
 		return n.roll()
 	case Speaker:
@@ -63,7 +64,7 @@ func (n narrator) scene(s Scene) Picture {
 		t := n.M.Title(s.ID)
 		return n.nominees(t.Name, n.M.Candidates(t), t.Rule.Quota)
 	case Count:
-		return n.count(n.M.Pile(n.M.Round(s.ID)))
+		return n.without(n.count(n.M.Pile(n.M.Round(s.ID))), n.M.Round(s.ID).Interested)
 	case Result:
 		if s != n.Choice.Scene {
 			return n.result(n.M.Round(s.ID), 0)
@@ -85,6 +86,18 @@ func (n narrator) scene(s Scene) Picture {
 		return n.pause()
 	}
 	return n.title()
+}
+
+// without adds to a picture who takes no part for an interest.
+func (n narrator) without(p Picture, interested []meeting.ID) Picture {
+	var names []string
+	for _, id := range interested {
+		names = append(names, whole(n.M.Unit(id).Name))
+	}
+	if names != nil {
+		p.Then = append(p.Then, n.T(text.InterestOf, strings.Join(names, ", ")))
+	}
+	return p
 }
 
 func (n narrator) title() Picture {
@@ -119,7 +132,7 @@ func (n narrator) roll() Picture {
 	}
 	var names []string
 	for _, u := range n.M.Units {
-		if u.Status != meeting.Present {
+		if u.Status != meeting.Present && u.Resigned == nil {
 			names = append(names, whole(u.Name))
 		}
 	}

@@ -130,7 +130,7 @@ func sceneOf(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
 	switch b.(type) {
 	case meeting.ItemBegun, meeting.ItemFinished:
 		return itemScene(m), true
-	case meeting.UnitsMarked:
+	case meeting.UnitsMarked, meeting.MembershipChanged:
 		it := m.RunningItem()
 		return Scene{Kind: Roll}, it != nil && it.Part == meeting.RollCall && !voting(m, it)
 	case meeting.PledgeSigned:

@@ -44,7 +44,7 @@ func (c *Context) quorum() widget.Answer {
 		return said
 	}
 	said.Bar = widget.Bar{Votes: q.Present, Need: q.Needed, Of: q.Members, Good: q.Met}
-	said.More, said.Outcome = c.T(text.QuorumNeeds, q.Needed, c.M.Info.QuorumShare()), widget.Good.Say(c.T(text.QuorumMet))
+	said.More, said.Outcome = c.T(text.QuorumNeeds, q.Needed, c.M.Info.QuorumRule().Words()), widget.Good.Say(c.T(text.QuorumMet))
 	if !q.Met {
 		said.Outcome = widget.Lacks.Say(c.T(text.QuorumMissing, q.Needed-q.Present))
 	}
@@ -67,8 +67,15 @@ func (c *Context) unitRow(i int, u *meeting.Unit) widget.Row {
 	case c.M.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // nobody is missing yet
 		status = widget.Faint.Say("·")
 	}
-	cells := []string{strconv.Itoa(i + 1), u.Label(), times, c.Cell(status.Tone, status.Text+" "+c.T(text.Statuses[u.Status]))}
-	return widget.Row{Cells: cells, Under: c.sitting(u), Dim: u.Status == meeting.Present}
+	is, counts := text.Statuses[u.Status], u.Status == meeting.Present
+	switch {
+	case u.Resigned != nil:
+		is, status = text.Passages[meeting.Resigned], widget.Faint.Say("–")
+	case counts && slices.Contains(c.M.Interested(), u.ID):
+		is, status, counts = text.InterestStatus, widget.Plain.Say("–"), false
+	}
+	cells := []string{strconv.Itoa(i + 1), u.Label(), times, c.Cell(status.Tone, status.Text+" "+c.T(is))}
+	return widget.Row{Cells: cells, Under: c.sitting(u), Dim: counts}
 }
 
 // sitting is who sits for a unit; a person is named in her row.

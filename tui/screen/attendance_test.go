@@ -109,7 +109,7 @@ func TestOfficersAreNamed(t *testing.T) {
 	s.That(len(s.M().With(meeting.Teller)) == 0, "the teller is still there")
 }
 
-func TestUnitsAreEditedBeforeTheMeetingAlone(t *testing.T) {
+func TestUnitsAreEditedBeforeTheMeeting(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "+")
 	s.Fill("thanh  tra bộ") // it is there already, spelt otherwise
 	s.Explains(meeting.ErrSameName, "Thanh tra Bộ")
@@ -120,9 +120,6 @@ func TestUnitsAreEditedBeforeTheMeetingAlone(t *testing.T) {
 	s.That(s.M().Units[5].Representative.Office == "Cục trưởng", "the representative is %+v", s.M().Units[5].Representative)
 	s.Press("delete")
 	s.That(len(s.M().Units) == 5, "the unit was not removed")
-
-	s.Press("1", "enter", "2")
-	s.Refuses("+", meeting.ErrUnitsFixed)
 }
 
 func TestGuestsAndOfficersAreCorrectedAndOrdered(t *testing.T) {

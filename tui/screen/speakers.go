@@ -111,7 +111,9 @@ func (s *Speakers) pickSpeaker(c *Context) dialog.Dialog {
 		switch who := u.Attendee(); {
 		case !c.Form.Persons:
 			also = who.Called()
-		case !u.Substitute.IsZero():
+		case u.Substitute.IsZero():
+			also = c.namesake(u)
+		default:
 			n.Speaker, also = who.Called(), c.T(text.ByAuthority)+" "+u.Name
 		}
 		option(n.Speaker, also, n)

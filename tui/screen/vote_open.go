@@ -48,7 +48,7 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 		if body.Written, err = number(val[2]); err != nil {
 			return nil, err
 		}
-		if absent := len(c.M.Units) - c.M.Present(); body.Written < 0 || body.Written > absent {
+		if absent := q.Members - q.Present; body.Written < 0 || body.Written > absent {
 			return nil, &dialog.FieldError{Field: 2, Err: &meeting.Refusal{Why: text.ErrWritten, Details: []any{body.Written, absent}}}
 		}
 		if _, err := c.decided(body); err != nil {

@@ -26,6 +26,12 @@ func Turnout(f widget.Frame, m *meeting.Meeting, b meeting.Body, told bool) stri
 			b = s.Body
 		}
 	}
+	if changed, ok := b.(meeting.MembershipChanged); ok && m.Unit(changed.Unit) != nil {
+		b = meeting.UnitsMarked{Units: []meeting.ID{changed.Unit}}
+	}
+	if declared, ok := b.(meeting.InterestDeclared); ok {
+		return turnouts(f, m, meeting.UnitsMarked{Units: []meeting.ID{declared.Unit}}, true)
+	}
 	marked, ok := b.(meeting.UnitsMarked)
 	if !ok {
 		return ""
@@ -77,7 +83,7 @@ func turnouts(f widget.Frame, m *meeting.Meeting, marked meeting.UnitsMarked, to
 
 // turnout says how many vote in a round now that a unit has come or gone, and how many are needed.
 func turnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *meeting.Unit) string {
-	here, votes := u.Status == meeting.Present, slices.Contains(r.Electorate, u.ID)
+	here, votes := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID), slices.Contains(r.Electorate, u.ID)
 	words := f.T(text.TurnoutVoting, r.Voters())
 	if n := needed(r); n > 0 {
 		words = f.T(text.TurnoutNeeded, n, r.Voters())

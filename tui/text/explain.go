@@ -82,6 +82,7 @@ var reasons = map[error]lang.Text{
 	},
 	ErrYear:     {"“%v” không phải là năm: viết đủ bốn chữ số, như 2026.", "“%v” is not a year: write all four figures, such as 2026."},
 	ErrNumber:   {"“%v” không phải là số nguyên.", "“%v” is not a whole number."},
+	ErrQuorum:   {"“%v”: hãy ghi như 2/3, > 1/2, 5 hay 1/5, ít nhất 10.", "“%v” is no quorum such as 1/2, > 1/2, 5 or 1/5, at least 10."},
 	ErrFraction: {"“%v” không phải là phân số như 1/2.", "“%v” is not a fraction such as 1/2."},
 	ErrVotes: {
 		"“%v” không rõ: viết số đồng ý rồi số không đồng ý, như 9 3.",

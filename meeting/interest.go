@@ -1,0 +1,98 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+)
+
+// InterestDeclared records that a member has an interest in an item, and takes no part in it: for that item it is neither among the
+// members nor among those present. Declared again, it is set right.
+type InterestDeclared struct {
+	Unit   ID     `json:"unit"`
+	Item   ID     `json:"item"`
+	Leaves bool   `json:"leaves,omitempty"` // the room, for that item; else it stays without a vote
+	Nature string `json:"nature,omitempty"` // of the interest
+}
+
+// Interest is one that was declared.
+type Interest struct {
+	InterestDeclared
+	At time.Time
+}
+
+var _ = register[InterestDeclared]()
+
+// Kind is the body's name in the record.
+func (InterestDeclared) Kind() string { return "interest-declared/1" }
+
+func (b InterestDeclared) check(m *Meeting, at time.Time) error {
+	if err := first(m.running(at), b.fits(m)); err != nil {
+		return err
+	}
+	u, it := m.Unit(b.Unit), m.Item(b.Item)
+	if was := m.Interest(b.Item, b.Unit); was != nil {
+		return refuseIf(was.InterestDeclared == b, ErrNoChange)
+	}
+	for _, r := range m.OpenRounds() {
+		voted := r.Vote(b.Unit) != nil || r.Method != RollCallVote && r.Counted()
+		if r.Item == b.Item && voted && slices.Contains(r.Electorate, b.Unit) {
+			return refuse(ErrHasVoted, u.Name)
+		}
+	}
+	return first(refuseIf(u.Status != Present, ErrUnitAway, u.Name), refuseIf(!m.Ahead(it), ErrItemDone))
+}
+
+func (b InterestDeclared) fits(m *Meeting) error {
+	return first(whyNot(m.findUnit(b.Unit)), whyNot(require(m.Items, b.Item)))
+}
+
+func (b InterestDeclared) apply(m *Meeting, e Event) {
+	if was := m.Interest(b.Item, b.Unit); was != nil {
+		was.InterestDeclared = b
+		return
+	}
+	m.Interests = append(m.Interests, &Interest{b, e.Occurred})
+	for _, r := range m.OpenRounds() {
+		if r.Item == b.Item && r.Follows && r.Method.Secret() && r.certain() {
+			r.takePaper(m, b.Unit)
+		}
+	}
+	m.follow()
+}
+
+// takePaper takes a member out of a ballot whose papers are issued. One paper less is out, unless it had taken none.
+func (r *Round) takePaper(m *Meeting, unit ID) {
+	votes := r.inRoom()
+	had := votes[unit] && *r.Issued >= r.Voters()
+	delete(votes, unit)
+	r.Interested = append(r.Interested, unit)
+	if r.admit(m, votes); had {
+		r.Issued = new(*r.Issued - 1)
+	}
+}
+
+// Ahead reports whether something can still be voted on under an item: it is before the meeting, or to come.
+func (m *Meeting) Ahead(it *Item) bool { return it.ID == m.business() || it.State() == ItemPending }
+
+// Interest is the one that a member has declared in an item, or nil.
+func (m *Meeting) Interest(item, unit ID) *Interest {
+	return which(m.Interests, func(i *Interest) bool { return i.Item == item && i.Unit == unit })
+}
+
+// Interested are the members who take no part in what is before the meeting now. An interest ends with its item; a vote that is
+// opened before the next one begins is minuted under it, though, and so is held without them.
+func (m *Meeting) Interested() []ID {
+	if len(m.Interests) == 0 || m.RunningItem() == nil && len(m.OpenRounds()) == 0 {
+		return nil
+	}
+	return m.interestedIn(m.business())
+}
+
+func (m *Meeting) interestedIn(item ID) (units []ID) {
+	for _, i := range m.Interests {
+		if i.Item == item {
+			units = append(units, i.Unit)
+		}
+	}
+	return units
+}

@@ -1,0 +1,38 @@
+package text
+
+import (
+	"errors"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Words of interests, and of members who join or resign.
+var (
+	InterestName   = lang.Text{"báo có lợi ích liên quan", "declare an interest"}
+	InterestItem   = lang.Text{"Ở nội dung", "In item"}
+	InterestPart   = lang.Text{"Trong lúc đó", "Meanwhile"}
+	InterestStays  = lang.Text{"ở lại, không biểu quyết", "stays without a vote"}
+	InterestLeaves = lang.Text{"rời phòng họp", "leaves the room"}
+	InterestNature = lang.Text{"Lợi ích gì", "What interest"}
+	InterestPaper  = lang.Text{"Phiếu đã phát thì thu lại.", "A ballot paper they hold is taken back."}
+	InterestStatus = lang.Text{"có lợi ích", "interest"}
+	InterestOf     = lang.Text{"Không tham gia do có lợi ích liên quan: %s", "Taking no part, having an interest: %s"}
+	ForMinutes     = lang.Text{"Ghi vào biên bản; có thể để trống.", "For the minutes; may be left empty."}
+	MemberResign   = lang.Text{"ghi thôi làm thành viên", "a member resigns"}
+	ResignHint     = lang.Text{"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "For good, from now on. The reason may be left empty."}
+	JoinsHow       = lang.Text{"Từ bây giờ", "From now on"}
+	JoinsStatus    = lang.Text{"Điểm danh", "Attendance"}
+	QuorumWhy      = lang.Text{"Lý do đổi", "Why it changes"}
+	QuorumWhyHint  = lang.Text{"Đang họp, nên lý do được ghi vào biên bản.", "The meeting has begun, so the minutes give the reason."}
+)
+
+// ErrQuorum is what was typed for a quorum, and is none.
+var ErrQuorum = errors.New("not a quorum")
+
+// Passages name how a membership begins or ends.
+var Passages = map[meeting.Passage]lang.Text{
+	meeting.CoOpted:  {"được bổ sung", "co-opted"},
+	meeting.Admitted: {"được kết nạp", "admitted"},
+	meeting.Resigned: {"đã thôi", "resigned"},
+}

@@ -75,6 +75,9 @@ func VotersLine(f widget.Frame, r *meeting.Round) string {
 	if r.Written > 0 {
 		s += f.T(text.Of(r.Method, text.FrozenWritten), r.Written)
 	}
+	if n := len(r.Interested); n > 0 {
+		s += f.T(text.InterestsOff, n)
+	}
 	return s
 }
 

@@ -53,6 +53,7 @@ func TestWhoHasAnInterestTakesNoPart(t *testing.T) {
 		s.Press("2").Row("Dan Ellis", text.InterestStatus[lang.Vietnamese])
 		s.Says(text.QuorumLine, 5, 5)
 		s.Press("f5", "That the contract be renewed", "ctrl+s")
+		s.Want("không tính 1")
 		seen := hall.Describe(lang.English, hall.State{M: s.M(), Now: s.Now()}).String()
 		s.That(strings.Contains(seen, ": Dan Ellis"), "the hall sees %s", seen)
 		s.Hands("3 2")

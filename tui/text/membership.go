@@ -18,6 +18,7 @@ var (
 	InterestPaper  = lang.Text{"Phiếu đã phát thì thu lại.", "A ballot paper they hold is taken back."}
 	InterestStatus = lang.Text{"có lợi ích", "interest"}
 	InterestOf     = lang.Text{"Không tham gia do có lợi ích liên quan: %s", "Taking no part, having an interest: %s"}
+	InterestsOff   = lang.Text{"; không tính %d có lợi ích liên quan", "; not counting %d with an interest"}
 	ForMinutes     = lang.Text{"Ghi vào biên bản; có thể để trống.", "For the minutes; may be left empty."}
 	MemberResign   = lang.Text{"ghi thôi làm thành viên", "a member resigns"}
 	ResignHint     = lang.Text{"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "For good, from now on. The reason may be left empty."}

@@ -60,7 +60,7 @@ var parts = []partRow{
 		part: Opening, name: lang.Text{"Khai mạc, giới thiệu", "Opening"}, preliminary: true,
 		clues: clues{
 			10:  {"^gioi thieu", "^tuyen bo ly do", "^khai mac", "^call to order"},
-			160: {"khai mac", "chao co", "thong qua chuong trinh", "opening"},
+			160: {"khai mac", "chao co", "thong qua chuong trinh", "bau doan chu tich", "opening"},
 		},
 	},
 	{
@@ -99,7 +99,7 @@ var parts = []partRow{
 	},
 	{
 		part: Tellers, name: lang.Text{"Bầu Tổ kiểm phiếu", "Appointing tellers"}, election: true,
-		clues: clues{60: {"to kiem phieu", "ban kiem phieu", "the le", "tellers", "scrutineers"}},
+		clues: clues{60: {"to kiem phieu", "ban kiem phieu", "ban bau cu", "the le", "tellers", "scrutineers"}},
 	},
 	{
 		part: Balloting, name: lang.Text{"Bỏ phiếu, công bố", "Voting and results"}, election: true,

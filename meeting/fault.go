@@ -104,6 +104,11 @@ var (
 		lang.Text{"Nhập số phiếu phát ra trước.", "Say first how many ballot papers were issued."})
 	ErrSettled = fault("the open seats have been settled",
 		lang.Text{"Chỉ tiêu còn lại đã được xử lý.", "The open seats have been settled."})
+	ErrTieFirst   = fault("a tie is still to be settled", lang.Text{"Xử lý trường hợp bằng phiếu trước.", "Settle the tie first."})
+	ErrNobodyNext = fault("nobody is next in votes", lang.Text{
+		"Không có người liền kề: những người còn lại bằng phiếu nhau hoặc không đủ phiếu.",
+		"Nobody is next in votes: those left are level, or have too few.",
+	})
 	ErrWay = fault("the rule does not know this way of settling",
 		lang.Text{"Thể lệ không có cách xử lý này.", "The rule does not know this way."})
 	ErrNoTie     = fault("there is no tie", lang.Text{"Không có trường hợp bằng phiếu.", "There is no tie."})

@@ -412,6 +412,14 @@ var countRefusals = []refusal{
 		r.declare("r1")
 		return settles("r1", Lot, "n2", "n2")(r)
 	}, ErrChosenTwice},
+	{"declining before a tie is settled", "idle", func(r *room) Body {
+		r.ballotOn(2, "", "11. 11. 1.1 1.1")
+		return SeatDeclined{Round: "e1", Nominee: "k1", Then: StaysOpen}
+	}, ErrTieFirst},
+	{"two who are next in votes", "idle", func(r *room) Body {
+		r.ballotOn(1, "", "1.. 1.. .1. ..1")
+		return SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes}
+	}, ErrNobodyNext},
 	{"a lot nobody saw", "tied", func(*room) Body {
 		return RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n2"}, Reason: "Bằng phiếu"}
 	}, ErrWitness},

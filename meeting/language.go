@@ -197,6 +197,9 @@ func (f Form) words(l lang.Lang) []string {
 	if f.Concludes() && l == lang.Vietnamese {
 		pairs = append(pairs, concluding...)
 	}
+	if f.Union() && l == lang.Vietnamese {
+		pairs, f.Called = append(pairs, ofUnion...), congress
+	}
 	if f.Called == congress && l == lang.Vietnamese {
 		pairs = append(pairs, ofCongress...)
 	}

@@ -48,13 +48,13 @@ func MatterOf(text string) Matter {
 }
 
 // procedureWords are those of which a text on tellers or minutes has one.
-var procedureWords = []string{"kiểm phiếu", "biên bản", "teller", "scrutineer", "minutes"}
+var procedureWords = []string{"kiểm phiếu", "bầu cử", "biên bản", "teller", "scrutineer", "minutes"}
 
 // How such texts are worded, in Vietnamese and in English.
 var (
 	tellersChosen = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*(?:thông qua|bầu|cử|chọn) (?:[^.;]* (?:làm|vào) )?` +
-		`(?:(?:danh sách|thành viên|tổ trưởng|trưởng|\d+) )*(?:tổ|ban) kiểm phiếu` +
+		`(?:(?:danh sách|thành viên|tổ trưởng|trưởng|\d+) )*(?:(?:tổ|ban) kiểm phiếu|ban bầu cử)` +
 		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)\b`)
 	minutesApproved = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:dự thảo )?biên bản` +

@@ -158,9 +158,11 @@ const (
 	Secretary  Role = "secretary"
 	HeadTeller Role = "head-teller" // Tổ trưởng Tổ kiểm phiếu
 	Teller     Role = "teller"      // thành viên Tổ kiểm phiếu
+
+	Credentials Role = "credentials" // Ban thẩm tra tư cách đại biểu, of a congress
 )
 
-var roles = []Role{Chair, Secretary, HeadTeller, Teller}
+var roles = []Role{Chair, Secretary, Credentials, HeadTeller, Teller}
 
 // Officer is somebody who runs the meeting, with one role.
 type Officer struct {
@@ -196,10 +198,11 @@ type OfficerRemoved struct {
 	Officer ID `json:"officer"`
 }
 
-var _, _, _, _ = register[OfficerAdded](), register[OfficerRemoved](), register[OfficerChanged](), register[OfficerMoved]()
+var _, _, _, _ = register[OfficerAdded]("officer-added/2"), register[OfficerRemoved](), register[OfficerChanged]("officer-changed/2"),
+	register[OfficerMoved]()
 
-// Kind is the body's name in the record.
-func (OfficerAdded) Kind() string { return "officer-added/1" }
+// Kind is the body's name in the record: its second version knows one more role.
+func (b OfficerAdded) Kind() string { return versioned("officer-added", b.Role == Credentials) }
 
 func (b OfficerAdded) check(m *Meeting, _ time.Time) error {
 	return first(m.fresh(b.ID), oneOf(b.Role, roles...), refuseIf(b.Person.IsZero(), ErrEmpty))
@@ -228,7 +231,7 @@ type OfficerMoved struct {
 }
 
 // Kind is the body's name in the record.
-func (OfficerChanged) Kind() string { return "officer-changed/1" }
+func (b OfficerChanged) Kind() string { return versioned("officer-changed", b.Role == Credentials) }
 
 func (b OfficerChanged) check(m *Meeting, _ time.Time) error {
 	o, err := require(m.Officers, b.ID)

@@ -39,7 +39,7 @@ func TestEveryTemplateCanBeSetUp(t *testing.T) {
 			}
 		}
 	}
-	if strings.Join(keys, " ") != "year-end mid-year pledge general hoi-dong can-bo dai-hoi giao-ban-thang giao-ban" {
+	if strings.Join(keys, " ") != "year-end mid-year pledge general hoi-dong can-bo dai-hoi cong-doan giao-ban-thang giao-ban" {
 		t.Errorf("%v", keys)
 	}
 	Templates()[0].Items[0].Name = "x"

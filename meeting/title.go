@@ -31,7 +31,7 @@ type NewTitle struct {
 // version is that of the events that add and change a title: the second has a rule of a later form, the third says more of the title.
 func (n NewTitle) version() int {
 	switch {
-	case n.For != "", n.Shared:
+	case n.For != "", n.Shared, n.Rule.Nobody != "":
 		return 3
 	case n.Rule.later():
 		return 2
@@ -73,6 +73,11 @@ func (m *Meeting) Title(id ID) *Title { return find(m.Titles, id) }
 // frozen refuses to change a title, or its list, once a round that stands was opened.
 func (m *Meeting) frozen(t *Title) error {
 	return refuseIf(m.LastRound(t) != nil, ErrListFrozen, t.Name)
+}
+
+// fixed is frozen for a list of nominees, which may be open again for a new election.
+func (m *Meeting) fixed(t *Title) error {
+	return refuseIf(t.Closed && m.LastRound(t) != nil, ErrListFrozen, t.Name)
 }
 
 // TitleAdded adds a title.

@@ -18,8 +18,20 @@ type Win struct {
 	Settled bool             // the candidate was tied, and got the seat in the way of the round's Settlement
 }
 
-// Winners are the names that got a seat in a declared round: from most votes to fewest, then those for whom a tie was settled.
+// Winners are the names that got a seat in a declared round: from most votes to fewest, then those for whom a tie was settled, and
+// who came after somebody who declined.
 func (r *Round) Winners() []string {
+	names := r.seated()
+	for _, d := range r.Declined {
+		if names = slices.DeleteFunc(names, func(n string) bool { return n == d.By.Name }); d.Next.ID != "" {
+			names = append(names, d.Next.Name)
+		}
+	}
+	return names
+}
+
+// seated are they before anybody declined.
+func (r *Round) seated() []string {
 	if r.Settlement == nil {
 		return slices.Clone(r.Verdict.Elected)
 	}
@@ -29,8 +41,11 @@ func (r *Round) Winners() []string {
 // Wins are the seats of a title that are filled so far, round by round.
 func (m *Meeting) Wins(t *Title) (all []Win) {
 	for _, r := range m.DeclaredOn(t) {
-		for i, called := range r.Winners() {
-			w := Win{Round: r, Settled: i >= len(r.Verdict.Elected)}
+		for _, d := range r.Declined {
+			all = slices.DeleteFunc(all, func(w Win) bool { return w.ID == d.By.ID })
+		}
+		for _, called := range r.Winners() {
+			w := Win{Round: r, Settled: r.Settlement != nil && slices.Contains(r.Settlement.Names, called)}
 			w.Candidate = cmp.Or(which(r.Candidates, func(c Candidate) bool { return c.Name == called }), Candidate{Name: called})
 			w.Result = which(r.Verdict.Names, func(n tally.NameResult) bool { return n.Name == called })
 			all = append(all, w)
@@ -97,7 +112,12 @@ func AllWays() []Way { return append(Ways(), HeadsWay, ChairVote) }
 // has none, and no decision of the head's while the head is being elected.
 func (m *Meeting) WaysFor(elects Office) []Way {
 	conference := m.Info.Form.usual() && m.Info.Locale.Lang() == lang.Vietnamese // which proposes to the Council
-	pointless := map[Way]bool{HigherScore: !m.About(Scores), Council: !conference && m.Info.Superior == "", HeadsWay: elects == HeadOffice}
+	// In Vietnamese the body above is the Council for awards, which fills no office of another body.
+	above := m.Info.Superior != "" && (m.Info.Locale.Lang() != lang.Vietnamese || elects == Award)
+	union := m.Info.Form.Union()
+	pointless := map[Way]bool{
+		HigherScore: !m.About(Scores), Council: !conference && !above || union, HeadsWay: elects == HeadOffice || union, ChairVote: union,
+	}
 	return slices.DeleteFunc(AllWays(), func(w Way) bool { return pointless[w] })
 }
 
@@ -226,6 +246,12 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 		s.Names = append(s.Names, find(r.Candidates, id).Name)
 	}
 	r.Settlement = s
+	if t := m.Title(r.Title); t != nil && !r.Renominates() { // no more names are taken
+		if n := len(t.Course) - 1; !t.Closed && n >= 0 && t.Course[n].Body == (NominationsReopened{t.ID}) { // and none was
+			t.Course = t.Course[:n]
+		}
+		t.Closed = true
+	}
 	if d := m.Decision(m.concluding(r)); d == nil || !d.Whole {
 		m.decide(Decision{ID: b.ID, Round: r.ID, Settles: true, Settlement: s, Item: r.Item, At: e.Occurred})
 	}

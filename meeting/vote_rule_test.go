@@ -22,6 +22,7 @@ func TestProfilesSayWhereTheyAreFrom(t *testing.T) {
 		"Tòa án, cờ thi đua":                                    "members ≥ 4/5, 2024",
 		"Hội nghị cán bộ, công chức":                            "present > 1/2, 2016",
 		"Đại hội của hội":                                       "members > 1/2, 2024",
+		"Đại hội công đoàn":                                     "returned > 1/2, 2020",
 		"Hội đồng Thi đua - Khen thưởng, cờ và cấp cơ sở":       "members ≥ 4/5, 2023",
 		"Hội đồng Thi đua - Khen thưởng, cấp tỉnh và toàn quốc": "members ≥ 9/10, 2023",
 	}

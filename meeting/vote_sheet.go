@@ -97,7 +97,7 @@ func (m *Meeting) Pile(r *Round) *Round {
 	parts := m.OnSheet(r)
 	pile := *parts[max(0, slices.IndexFunc(parts, func(x *Round) bool { return x.State == Open }))]
 	pile.parts, pile.Candidates, pile.Papers = parts, nil, slices.Clone(pile.Papers)
-	pile.Rule = tally.Default(tally.Returned)
+	pile.Rule, pile.Nobody = tally.Default(tally.Returned), ""
 	pile.Rule.Both = tally.BothName // only the tellers spoil a whole paper
 	var subjects []string
 	for _, part := range parts {

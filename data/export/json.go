@@ -182,6 +182,14 @@ type TitleData struct {
 	Winners  []string         `json:"winners"` // names, of the results declared and settled so far
 }
 
+// DeclineData is a seat that who was elected did not take.
+type DeclineData struct {
+	Name string             `json:"name"`
+	Then meeting.Succession `json:"then"` // next, ballot, open
+	Next string             `json:"next"` // who has it instead
+	At   time.Time          `json:"at"`
+}
+
 // NomineeData is a name put forward, and where it stands.
 type NomineeData struct {
 	ID       meeting.ID       `json:"id"`
@@ -284,6 +292,8 @@ type RoundData struct {
 	Sealed     bool            `json:"sealed"`          // totals stay hidden until declared
 	Ties       []meeting.Way   `json:"ties"`            // how open seats may be settled; none: every way
 	Candidates []CandidateData `json:"candidates"`
+	Nobody     meeting.Nobody  `json:"nobody,omitempty"` // the last of the candidates is this line
+	Declined   []DeclineData   `json:"declined,omitempty"`
 	Members    int             `json:"members"` // units, as are the next two, when it opened
 	Present    int             `json:"present"`
 	Written    int             `json:"written"` // absent units that vote in writing

@@ -188,7 +188,8 @@ func roundData(r *meeting.Round) RoundData {
 		Members:    r.Members, Present: r.Present, Written: r.Written, Issued: r.Issued, Electorate: listed(r.Electorate),
 		Interested: r.Interested,
 		Opened:     r.Opened.UTC(), Ended: moment(r.Ended), Voided: moment(r.Voided),
-		Again: r.Again, Unbalanced: r.Reason, VoidReason: r.VoidReason,
+		Again: r.Again, Unbalanced: r.Reason, VoidReason: r.VoidReason, Nobody: r.Nobody,
+		Declined: all(r.Declined, func(x meeting.Decline) DeclineData { return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()} }),
 	}
 	if r.Title == "" {
 		d.Motion = &MotionData{

@@ -18,7 +18,8 @@ const mostSeats = 9999
 
 // ruleKeys are what a rule may have, in the order in which it is written.
 var ruleKeys = []string{
-	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "sealed", "recuse", "ties", "ceiling", "ceiling-source", "outdated",
+	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "sealed", "recuse", "ties",
+	"nobody", "ceiling", "ceiling-source", "outdated",
 }
 
 // Rules reads rules: at least one, each of which can be voted by. What a rule leaves out is as in tally.Default, except
@@ -56,6 +57,7 @@ func readRule(t table) meeting.Profile {
 	t.flag("sealed", &r.Sealed)
 	t.flag("recuse", &r.Recuse)
 	r.Ties = choices(t, "ties", meeting.Ways())
+	choice(t, "nobody", meeting.Nobodies(), &r.Nobody)
 	t.fraction("ceiling", &p.Ceiling.Share)
 	if p.Ceiling.Source = t.text("ceiling-source"); p.Ceiling.Source != "" && !t.has("ceiling") {
 		t.blame("ceiling", ErrMissing, lang.Text{
@@ -77,6 +79,7 @@ func readRule(t table) meeting.Profile {
 // ruleFaults say what a meeting finds wrong with a rule of which every field by itself is in form.
 var ruleFaults = map[string]lang.Text{
 	"recuse": {"chỉ dùng được khi biểu quyết hands hay roll-call: đặt recuse = false", "is for votes by hands or roll-call only: set recuse = false"},
+	"nobody": {"không dùng được khi method là consensus: bỏ mục này", "is not for consensus: leave it out"},
 	"sealed": {"chỉ dùng được khi bỏ phiếu kín: đặt sealed = false", "is for secret ballots only: set sealed = false"},
 	"base":   {"không thể là issued, vì cách biểu quyết này không phát phiếu: chọn members, present hay voters", "cannot be issued, since this method gives out no ballot papers: choose members, present or voters"},
 }

@@ -58,7 +58,7 @@ func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
 	last := m.LastRound(t)
 	next, err := m.NextRound(t)
 	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
-	s = slip{m: m, title: t, names: m.Candidates(t), rule: t.Rule.Rule, number: len(m.RoundsOn(t)) + 1}
+	s = slip{m: m, title: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule, number: len(m.RoundsOn(t)) + 1}
 	switch {
 	case coming:
 		s.names, s.rule, s.final = next.Candidates, t.Rule.WithQuota(next.Seats), true

@@ -47,10 +47,11 @@ func (w *writer) outright(t *meeting.Title) string {
 	declared := w.m.DeclaredOn(t)
 	last := declared[len(declared)-1]
 	names := meeting.Names(w.m.Winners(t))
-	said := upperFirst(w.nobody(last))
+	said := w.declined(declared...)
 	if len(names) > 0 {
-		said = w.elected(last, names)
+		said = strings.TrimSpace(w.elected(last, names) + " " + said)
 	}
+	said = cmp.Or(said, upperFirst(w.nobody(last)))
 	switch s := last.Settlement; {
 	case s == nil:
 		return said + w.openSeats(last)

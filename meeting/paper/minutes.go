@@ -113,6 +113,9 @@ func (w *writer) whenAndWhere() {
 func (w *writer) officers() {
 	w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
 	w.field("minutes.secretaries", sentence(orGap(list(w.named(meeting.Secretary)))))
+	if panel := w.named(meeting.Credentials); len(panel) > 0 {
+		w.label("Ban thẩm tra tư cách đại biểu", sentence(list(panel)))
+	}
 	if tellers := w.tellers(); len(tellers) > 0 {
 		w.field("minutes.tellers", sentence(list(tellers)))
 	}

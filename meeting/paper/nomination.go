@@ -210,8 +210,8 @@ func (s style) kindOf(t *meeting.Title, members, all int) lang.Text {
 func (w *writer) toldAsList(t *meeting.Title) int {
 	listedIn, vote := w.m.Item(w.nominatedIn(t)), w.firstRound(t)
 	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
-		if listedIn == nil {
-			return vote != nil && c.At.After(vote.Opened)
+		if since := vote != nil && c.At.After(vote.Opened); since || listedIn == nil {
+			return since
 		}
 		_, reopened := c.Body.(meeting.NominationsReopened)
 		it := w.m.Item(c.Item)

@@ -119,6 +119,9 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 	default:
 		s = w.in(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
 	}
+	if r.Nobody != "" {
+		s += w.in(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"}, r.Nobody.Name())
+	}
 	if r.Recuse {
 		s += w.in(lang.Text{"; đơn vị không biểu quyết về chính đơn vị mình", "; no member votes on itself"})
 	}
@@ -295,14 +298,17 @@ var unclear = lazy.Regexp(`,|\d$`)
 func (w *writer) again(r *meeting.Round) {
 	before, voided := w.before(r)
 	if before != nil {
-		doing, seats, number := upperFirst(w.in(act(r.Method))), w.seats(r, r.Rule.Quota), w.number(len(r.Candidates))
-		said := ""
-		if before.Verdict.Status == tally.Tied {
+		doing, seats, number := upperFirst(w.in(act(r.Method))), w.seats(r, r.Rule.Quota), w.number(len(r.Standing()))
+		said, names := "", w.names(meeting.Names(r.Standing()))
+		switch {
+		case before.Renominates():
+			said = w.in(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."}, seats, names)
+		case before.Verdict.Status == tally.Tied:
 			said = w.phrase("votes.again-tied", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại", w.kind(r),
-				"bằng phiếu", level(before.Method), "lần", strconv.Itoa(before.Number), "tên", w.names(w.candidates(r)))
-		} else {
+				"bằng phiếu", level(before.Method), "lần", strconv.Itoa(before.Number), "tên", names)
+		default:
 			said = w.phrase("votes.again-short", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại", w.kind(r),
-				"lần", strconv.Itoa(before.Number), "tên", w.names(w.candidates(r)))
+				"lần", strconv.Itoa(before.Number), "tên", names)
 		}
 		if why := reason(r.Again); why != "" {
 			said += " " + w.phrase("votes.again-why", "lý do", why)
@@ -339,10 +345,14 @@ func (s style) candidates(r *meeting.Round) []string {
 	return meeting.Names(r.Candidates)
 }
 
-// total sums up a title after its last round: who was elected over several, and who heads the cluster next year. That
+// total tells who declined, and sums up a title after its last round:
+// who was elected over several, and who heads the cluster next year. That
 // the proposed may be more than a share set by somebody is for the hall to know, not for a paper that is signed: such a
 // share counts the whole ministry (shown on screen, never a bar).
 func (w *writer) total(r *meeting.Round) {
+	if said := w.declined(r); said != "" {
+		w.say("%s", said)
+	}
 	t := w.m.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || w.m.LastRound(t) != r {
 		return
@@ -352,7 +362,7 @@ func (w *writer) total(r *meeting.Round) {
 	if s := r.Settlement; s != nil && len(s.Names) > 0 {
 		told = s.Names
 	}
-	if len(winners) > len(told) {
+	if len(winners) > len(told) || len(winners) > 1 && len(r.Declined) > 0 {
 		w.tell("votes.total", "kết quả", w.elects(r, len(winners)), "tên", w.names(winners))
 	}
 	w.nextHeads(r)

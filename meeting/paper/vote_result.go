@@ -136,6 +136,8 @@ func unmarked(m meeting.Method) lang.Text {
 // resultOf says whether a name passed, and why one that did is not elected.
 func (w *writer) resultOf(r *meeting.Round, n tally.NameResult) string {
 	switch {
+	case r.Nobody != "" && n.Name == r.Candidates[len(r.Candidates)-1].Name:
+		return "–"
 	case !n.Passes:
 		return w.in(lang.Text{"Không đạt", "Too few votes"})
 	case n.Elected:
@@ -214,6 +216,10 @@ func (w *writer) openSeats(r *meeting.Round) string {
 	switch unfilled := r.Vacant(); {
 	case v.Status == tally.Tied:
 		return w.tied(r, v.Tied)
+	case r.Rejects(v):
+		return w.in(lang.Text{
+			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.", " %s stayed open, as no remaining candidate had more votes than “%s”.",
+		}, w.seats(r, unfilled), r.Nobody.Name())
 	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // nobody else stood
 		return " " + w.phrase("votes.seats-left", "số chỗ", w.seats(r, unfilled))
 	case v.Status == tally.Short && !w.vietnamese() && len(deadlocked(v)) > 0:

@@ -55,6 +55,20 @@ type NameResult struct {
 // Unfilled is how many of the places nobody has. Open leaves out those that nobody stood for.
 func (v Verdict) Unfilled(places int) int { return max(0, places-len(v.Elected)) }
 
+// OverLast is the verdict where the last name is a line such as "none of these": that wins no seat, nor does a name without more
+// agreements than it has.
+func (v Verdict) OverLast(quota int) Verdict {
+	all := slices.Clone(v.Names)
+	last := len(all) - 1
+	for i, n := range all {
+		all[i].Passes, all[i].Elected = n.Passes && n.Agree > all[last].Agree, false
+	}
+	v.Names, v.Elected, v.Tied = all[:last], []string{}, []string{}
+	v.elect(quota)
+	v.Names = all
+	return v
+}
+
 // decide makes the verdict of t, which adds up. problems are those of the papers; the heads' are added.
 func (b ballot) decide(t Totals, problems []string) Verdict {
 	v := Verdict{

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/hall"
 	"thuky/tui/text"
@@ -56,8 +57,13 @@ func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.V
 	case v.Status == tally.Tied && r.Settlement != nil: // which is said beside it
 	case v.Status == tally.Tied:
 		out = append(out, widget.Lacks.Say("= "+f.T(text.Of(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))))
+	case r.Rejects(v):
+		out = append(out, widget.Plain.Say(f.T(text.SeatsOpen, left)+" "+f.T(text.Rejected, r.Nobody.Name())))
 	case left > 0:
 		out = append(out, widget.Plain.Say(f.T(text.SeatsOpen, left)))
+	}
+	if said := paper.Declines(f, r); len(said) > 0 {
+		out = append(out, widget.Lacks.Say(strings.Join(said, " ")))
 	}
 	return out
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/text"
 	"thuky/tui/widget"
@@ -166,6 +167,8 @@ func (n narrator) result(r *meeting.Round, read int) Picture {
 		}
 	case Level(r) && n.M.LastRound(title) == r:
 		return n.tie(r, open)
+	case len(r.Declined) > 0 && len(n.M.Winners(title)) > 0:
+		p.Then = paper.Declines(n.Frame, r)
 	case len(won) == 0, Level(r): // a later round has decided
 		return n.table(r)
 	case r.Settlement != nil:
@@ -223,6 +226,11 @@ func (n narrator) table(r *meeting.Round) Picture {
 	p, papers := Picture{State: "result", About: Heading(n.Frame, r), Rows: rows(r, v, ByVotes(v))}, ""
 	if len(Winners(r)) == 0 && v.Status != tally.Tied {
 		p.Then = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}
+	}
+	if len(r.Declined) > 0 {
+		p.Then = paper.Declines(n.Frame, r)
+	} else if r.Renominates() {
+		p.Then = append(p.Then, n.T(text.HallReopened))
 	}
 	if r.Issued != nil {
 		papers = n.T(text.HallValid, v.Valid, v.Returned)

@@ -62,6 +62,9 @@ func Level(r *meeting.Round) bool { return r.Verdict.Status == tally.Tied && r.S
 
 // Chosen reports whether a name is elected, by the vote or by how a tie was settled, or a motion carried.
 func Chosen(r *meeting.Round, n tally.NameResult) bool {
+	if len(r.Declined) > 0 {
+		return slices.Contains(r.Winners(), n.Name)
+	}
 	settled := r.Settlement != nil && slices.Contains(r.Settlement.Names, n.Name)
 	return n.Elected || settled || r.Title == "" && n.Passes
 }

@@ -11,7 +11,7 @@ import (
 
 // Page says how many are there, and who is missing: all others are pale.
 func (a *Attendance) Page(c *Context) widget.Page {
-	p := a.part.page(c, attendanceSections, len(c.M.Units), len(c.M.Guests), len(c.M.With(roles...)))
+	p := a.part.page(c, attendanceSections, len(c.M.Units), len(c.M.Guests), len(c.M.With(c.M.Roles()...)))
 	switch a.part.at {
 	case 1:
 		return a.guestPage(c, p)
@@ -139,7 +139,7 @@ func (a *Attendance) officerPage(c *Context, p widget.Page) widget.Page {
 		}
 	}
 	var rows []widget.Row
-	for _, o := range c.M.With(roles...) {
+	for _, o := range c.M.With(c.M.Roles()...) {
 		rows = append(rows, widget.Row{Cells: []string{c.T(text.Roles[o.Role]), o.Person.String()}})
 	}
 	if len(rows) == 0 {

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"strconv"
 
 	tea "charm.land/bubbletea/v2"
@@ -74,5 +75,5 @@ func (c *Context) knownOf(t *meeting.Title, scored map[meeting.ID]meeting.Ranked
 	if struck := c.M.StruckFrom(t.ID, unit); struck != nil {
 		return c.T(text.StruckOut, c.private(struck.Reason))
 	}
-	return c.scoreWords(scored, unit)
+	return cmp.Or(c.held(t, meeting.Candidate{Name: unitName(c.M, unit), Unit: unit}), c.scoreWords(scored, unit))
 }

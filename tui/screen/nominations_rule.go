@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/dialog"
 	"thuky/tui/text"
 	"thuky/tui/widget"
 )
@@ -88,6 +89,7 @@ func titleFields(c *Context, n meeting.NewTitle) []titleField {
 			return nil
 		})),
 		line(text.SourceLabel, r.Source, c.T(text.SourceHint), func(n *meeting.NewTitle, s string) error { n.Rule.Source = s; return nil }),
+		nobodyField(c, r),
 	}
 }
 
@@ -101,6 +103,32 @@ func recipientsField(c *Context, n meeting.NewTitle) titleField {
 		q.Follows = func(values []string) string { return called(meeting.RecipientsOf(values[0])) }
 	}
 	return q
+}
+
+// nobodyField asks what stands below the names of a ballot.
+func nobodyField(c *Context, r meeting.Rule) titleField {
+	called := func(n meeting.Nobody) string {
+		if n == "" {
+			return c.T(text.NobodyNone)
+		}
+		return c.T(n.Name())
+	}
+	return choice(text.NobodyLabel, c.T(text.NobodyHint), append([]meeting.Nobody{""}, meeting.Nobodies()...), r.Nobody, called,
+		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line })
+}
+
+// belowNames asks that alone. It has no key: F2 finds it by what such a line says.
+func (c *Context) belowNames(t *meeting.Title) Action {
+	changed := t.NewTitle
+	changed.Name += "."
+	return open(nil, text.NobodySet, c.May(meeting.TitleChanged{NewTitle: changed}), func() dialog.Dialog {
+		q := nobodyField(c, t.Rule)
+		return c.form(t.Name, []dialog.Field{q.Field}, func(v []string) (meeting.Body, error) {
+			b := meeting.TitleChanged{NewTitle: t.NewTitle}
+			err := q.read(v[0], &b.NewTitle)
+			return b, err
+		})
+	})
 }
 
 func ceilingText(c meeting.Ceiling) string {

@@ -157,8 +157,7 @@ func TestABallotIsNotHeldByVotesAgainst(t *testing.T) {
 
 // Rules whose names begin alike are told apart in the list and in a form, by how much they ask for; the one at hand is said in full.
 func TestRulesAreToldApart(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r")
-	s.Row("danh hiệu cá nhân cao", "từ 9/10")
+	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Source = "Nghị định 98/2023/NĐ-CP, Điều 30" })).Press("4", "ctrl+r")
 	s.Row("cờ và cấp cơ sở", "từ 4/5")
 	s.Row("cấp tỉnh và toàn quốc", "từ 9/10")
 	s.Want("Đạt từ 4/5 tổng số đơn vị thành viên trở lên.")

@@ -15,7 +15,7 @@ type titleField = question[meeting.NewTitle]
 // titleForm edits a title with its rule, or makes a new one.
 func titleForm(c *Context, t *meeting.Title) dialog.Dialog {
 	name := text.TitleEdit
-	n := meeting.NewTitle{ID: c.NewID(), Rule: meeting.ElectionRule(c.Locale.Language).Rule}
+	n := meeting.NewTitle{ID: c.NewID(), Rule: c.M.ElectionRule().Rule}
 	n.Rule.Quota, n.Rule.Marks, n.Office = 1, 1, c.M.Info.OfficeOf("", 0)
 	if t != nil {
 		n = t.NewTitle
@@ -55,7 +55,7 @@ func folded(c *Context, n meeting.NewTitle, questions []titleField) []titleField
 	bare.Quota = 0 // which is asked for beside it
 	tip := c.T(text.RuleDetailsTip)
 	rules, names, notes := []meeting.Profile{{}}, []string{text.RuleShort(c, n.Rule.Method, bare)}, []string{tip}
-	for _, p := range c.Profiles() {
+	for _, p := range c.M.Offered(c.Profiles()) {
 		if reflect.DeepEqual(p.On(n).Rule, n.Rule) {
 			names[0], notes[0] = ruleName(c.Frame, p), ruleNote(c.Frame, p)+" "+tip
 			continue

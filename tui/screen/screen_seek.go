@@ -39,7 +39,7 @@ func (a *Attendance) seek(m *meeting.Meeting, f meeting.Finding) {
 		a.part.at = 0
 	case seek(&a.guests, m.Guests, func(g meeting.Guest) meeting.ID { return g.ID }, f.ID):
 		a.part.at = 1
-	case seek(&a.officers, m.With(roles...), func(o meeting.Officer) meeting.ID { return o.ID }, f.ID):
+	case seek(&a.officers, m.With(m.Roles()...), func(o meeting.Officer) meeting.ID { return o.ID }, f.ID):
 		a.part.at = 2
 	}
 }

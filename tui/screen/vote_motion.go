@@ -303,7 +303,12 @@ func (c *Context) unopposed(t *meeting.Title) []Action {
 		return nil
 	}
 	return []Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Do: func() tea.Msg {
-		return Record{Body: b, Then: Go{Screen: VoteScreen, Round: b.ID}}
+		declared := Record{Body: b, Then: Go{Screen: VoteScreen, Round: b.ID}}
+		next, _ := c.M.NextRound(t) // there is one, or it would be refused
+		if held := c.holders(t, next.Candidates...); held != "" {
+			return Open{dialog.NewConfirm(c.Clock, c.T(text.DueElected, t.Name)+"?", []string{held}, c.T(text.Declare), declared)}
+		}
+		return declared
 	}}}
 }
 
@@ -325,6 +330,8 @@ var electing = []struct {
 	{" chu tri ", []meeting.Role{meeting.Chair}},
 	{" chu toa ", []meeting.Role{meeting.Chair}},
 	{" thu ky ", []meeting.Role{meeting.Secretary}},
+	{" ban tham tra ", []meeting.Role{meeting.Credentials}},
+	{" ban bau cu ", []meeting.Role{meeting.HeadTeller, meeting.Teller}},
 	{" kiem phieu ", []meeting.Role{meeting.HeadTeller, meeting.Teller}},
 }
 

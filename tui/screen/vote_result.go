@@ -49,7 +49,8 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 				if val[0] == "" {
 					return nil, &meeting.Refusal{Why: meeting.ErrReason}
 				}
-				lines := []string{hall.Heading(c.Frame, r), "", c.T(text.ChairReason) + ": " + val[0], "", c.T(text.DeclareWarning)}
+				lines := []string{hall.Heading(c.Frame, r), "", c.T(text.ChairReason) + ": " + val[0], ""}
+				lines = append(lines, c.warned(r, mayWin(r, body.Verdict), c.T(text.DeclareWarning))...)
 				return Open{dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), announce(r, body))}, nil
 			})
 		})
@@ -73,7 +74,7 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 
 // declareWarnings are what is to be thought of before a result is declared.
 func (c *Context) declareWarnings(r *meeting.Round, v tally.Verdict) []string {
-	var lines []string
+	lines := c.warned(r, mayWin(r, v))
 	if w := ceilingWarning(c, r); w != "" {
 		lines = append(lines, w, "")
 	}
@@ -87,6 +88,14 @@ func (c *Context) declareWarnings(r *meeting.Round, v tally.Verdict) []string {
 		lines = append(lines, c.T(text.DeclareTeller, teller), "")
 	}
 	return append(lines, c.T(text.DeclareWarning))
+}
+
+// mayWin are those who are about to be declared elected; all who stand, where nobody is to know that yet.
+func mayWin(r *meeting.Round, v tally.Verdict) []string {
+	if hall.Hidden(r) {
+		return meeting.Names(r.Candidates)
+	}
+	return v.Elected
 }
 
 // arithmetic says what is declared in n lines, or in a few: what is needed, and what each name has.

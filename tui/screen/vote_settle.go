@@ -27,6 +27,10 @@ func (v *Vote) settle(c *Context, r *meeting.Round) []Action {
 			label = text.RunOffOpen
 		}
 		options := []dialog.Option{{Label: text.Capital(c.T(text.Of(t.Rule.Method, label))), Why: c.why(again), Out: Open{c.openForm(t, again, true)}}}
+		if !t.Closed { // names come before a further ballot
+			names := Build(func() dialog.Dialog { return (&Nominations{}).pick(c, t, GoOn{}) })
+			options[0] = dialog.Option{Label: c.T(text.DueMore, t.Name), Out: []tea.Msg{Go{Screen: NominationsScreen, Title: t.ID}, names}}
+		}
 		ways := c.M.WaysFor(t.Office)
 		for _, w := range r.Ties { // what the rule says is on offer
 			if !slices.Contains(ways, w) {
@@ -112,7 +116,7 @@ func (v *Vote) settleForm(c *Context, r *meeting.Round, w meeting.Way) dialog.Di
 	}).Asking(func(decided tea.Msg) tea.Msg {
 		said := text.Capital(board.SettledBy(c.Frame, r, &meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
 		lines := []string{hall.Heading(c.Frame, r), "", said, "", c.T(text.Reason) + ": " + b.Reason, "", c.T(text.SettleWarning)}
-		return Open{dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided)}
+		return Open{dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), c.warned(r, names, lines...), c.T(text.Declare), decided)}
 	})
 }
 

@@ -24,6 +24,7 @@ var Outcomes = map[meeting.Outcome]lang.Text{
 	meeting.Elected:      {"được bầu", "elected"},
 	meeting.NotProposed:  {"không được đề nghị", "not chosen"},
 	meeting.NotElected:   {"không được bầu", "not elected"},
+	meeting.Declined:     {"không nhận nhiệm vụ", "declined"},
 	meeting.ToCouncil:    {"chuyển Hội đồng", "referred to the parent body"},
 	meeting.WithdrewName: {"xin rút", "withdrawn"},
 	meeting.NotEligible:  {"không đủ điều kiện", "not eligible"},

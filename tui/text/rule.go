@@ -13,6 +13,9 @@ import (
 // RuleLine says a title's rule in full, as the minutes do, with figures as a screen has them: method, threshold, quota, source.
 func RuleLine(l lang.Speaker, r meeting.Rule) string {
 	s := l.T(Methods[r.Method]) + ": " + RuleShort(l, r.Method, r.Rule)
+	if r.Nobody != "" {
+		s += "; " + l.T(NobodyStands, r.Nobody.Name())
+	}
 	if r.Source != "" {
 		s += " (" + r.Source + ")"
 	}

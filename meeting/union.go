@@ -1,0 +1,59 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// unionCongress is what the congress of a trade union is called by its kind; its texts say "đại hội".
+const unionCongress = "đại hội công đoàn"
+
+// Union reports whether the meeting is such a congress, which has panels of its own and knows no rules but the union's.
+func (f Form) Union() bool { return f.Called == unionCongress }
+
+// ofUnion is what its panels are called.
+var ofUnion = []string{
+	"Tổ trưởng kiểm phiếu", "Trưởng Ban bầu cử", "Thành viên kiểm phiếu", "Ủy viên Ban bầu cử",
+	"Tổ kiểm phiếu", "Ban bầu cử", "TỔ KIỂM PHIẾU", "BAN BẦU CỬ",
+	"Chủ trì (chủ tọa)", "Đoàn Chủ tịch", "Chủ trì", "Đoàn Chủ tịch", "Chủ tọa", "Đoàn Chủ tịch", "chủ tọa", "Đoàn Chủ tịch",
+	"TM. ĐOÀN CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH", "CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH",
+	"Thư ký (người ghi biên bản)", "Đoàn Thư ký", "THƯ KÝ", "TM. ĐOÀN THƯ KÝ",
+}
+
+// Roles are those that this meeting may give: who examines the delegates' credentials only a congress has.
+func (m *Meeting) Roles() []Role {
+	if m.Info.Form.Union() || len(m.With(Credentials)) > 0 {
+		return slices.Clone(roles)
+	}
+	return where(roles, func(r Role) bool { return r != Credentials })
+}
+
+// lacksCredentials reports whether that panel is about to be elected, and nobody is named for it.
+func (m *Meeting) lacksCredentials(it *Item) bool {
+	return it != nil && m.Info.Form.Union() && len(m.With(Credentials)) == 0 &&
+		strings.HasPrefix(name.Search(m.Proposed(it)), "bau ban tham tra")
+}
+
+// Offered are those of some rules that this meeting can choose from: none whose text was replaced, and to a union none that is
+// another body's. Those of a text that it votes by already stay.
+func (m *Meeting) Offered(rules []Profile) []Profile {
+	return where(rules, func(p Profile) bool {
+		from := func(r Rule) bool { return r.Source != "" && r.Source == p.Rule.Source }
+		foreign := m.Info.Form.Union() != (p.Name == unionRule) &&
+			slices.ContainsFunc(Profiles(), func(o Profile) bool { return o.Name == p.Name })
+		return p.Outdated != TextReplaced && !foreign || slices.ContainsFunc(m.Titles, func(t *Title) bool { return from(t.Rule) })
+	})
+}
+
+// unionRule names the standard rule by which a union elects.
+const unionRule = "Đại hội công đoàn"
+
+// ElectionRule is what a new title is voted on by, as long as nobody says so.
+func (m *Meeting) ElectionRule() Profile {
+	if own, ok := ProfileNamed(unionRule, nil); ok && m.Info.Form.Union() {
+		return own
+	}
+	return ElectionRule(m.Info.Locale.Language)
+}

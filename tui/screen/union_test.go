@@ -1,0 +1,67 @@
+package screen_test
+
+import (
+	"fmt"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/text"
+)
+
+// congress is one of six delegates as its kind has it, all of them there, at an item.
+func congress(item int) []meeting.Body {
+	n := 0
+	s := meeting.TemplateOf("cong-doan", meeting.Templates()).For("Công đoàn Công ty Mẫu").Setup(2020, story.Start, func() meeting.ID {
+		n++
+		return meeting.ID(fmt.Sprint("t", n))
+	})
+	s.Info.Superior = "Công đoàn phường Mẫu"
+	var all []meeting.ID
+	for i, called := range []string{"Lê Văn An", "Vũ Thị Bình", "Đỗ Văn Cường", "Hồ Thị Dung", "Mai Văn Em", "Tạ Thị Gấm"} {
+		s.Units, all = append(s.Units, meeting.NewUnit{ID: story.Unit(i + 1), Name: called}), append(all, story.Unit(i+1))
+	}
+	for i, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
+		s.Officers = append(s.Officers, meeting.Officer{ID: meeting.ID(role), Role: role, Person: meeting.Person{Name: s.Units[3+i].Name}})
+	}
+	return []meeting.Body{
+		meeting.Created{Setup: s}, meeting.UnitsMarked{Units: all, Status: meeting.Present}, meeting.ItemBegun{Item: s.Items[item-1].ID},
+	}
+}
+
+func TestAUnionElectsItsPanels(t *testing.T) {
+	inBoth(t, func(t *testing.T, l lang.Lang) {
+		s := story.Speaking(t, l, congress(3))
+		for range 2 {
+			s.Press("f4")
+			s.Hands("6")
+		}
+		s.Want(text.DueCredentials[l])
+		s.Press("f4", "Lê Văn An", "ctrl+s", "f4")
+		s.Hands("6")
+		minuted(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.", "Ban thẩm tra tư cách đại biểu: Lê Văn An.",
+			"Ban bầu cử: Tạ Thị Gấm (Trưởng ban).", "Ban thẩm tra tư cách đại biểu gồm Lê Văn An")
+	})
+}
+
+func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
+	s := story.On(t, congress(13)).Press("4", "right", "ctrl+r")
+	s.Want("Đại hội công đoàn")
+	s.WantNot("Hội đồng", "Kiểm sát")
+	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s", "f4", "ctrl+s")
+	s.Enter("1", "1", "1", "2", "2", "2")
+	s.Press("f4", "enter", "enter")
+	s.Want(text.Capital(text.Ways[meeting.LeaveOpen][0]))
+	s.WantNot("Hội đồng")
+	s.Press("esc")
+	s.Minute("trên 1/2 tổng số phiếu thu về", "Căn cứ: Điều lệ Công đoàn Việt Nam 2020, Điều 10")
+}
+
+func TestARuleThatWasReplacedIsNotOffered(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r")
+	s.Want("Kiểm sát")
+	s.WantNot("Hội đồng Thi đua", "Đại hội công đoàn")
+	_, found := meeting.ProfileNamed("Tòa án", nil)
+	s.That(found, "a file that names it can no longer be read")
+}

@@ -1,0 +1,30 @@
+package text
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Of offices that are declined or held already, and of ballots on which nobody may be chosen.
+var (
+	Decline      = lang.Text{"người trúng cử từ chối, không nhận: %s", "who was elected declines: %s"}
+	DeclineShort = lang.Text{"không nhận", "declines"}
+	DeclineWho   = lang.Text{"Người không nhận", "Who declines"}
+	DeclineThen  = lang.Text{"Vị trí này", "The seat"}
+	DeclineHint  = lang.Text{"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.", "As your rules say. The others stay elected."}
+	Holds        = lang.Text{"đã được bầu: %s", "is already elected: %s"}
+	NobodySet    = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
+	NobodyLabel  = lang.Text{"Dòng cuối phiếu", "Below the names"}
+	NobodyHint   = lang.Text{"Phải nhiều phiếu hơn dòng này mới được chọn.", "It wins no seat, and a name needs more votes than it has."}
+	NobodyNone   = lang.Text{"không có", "nothing"}
+	HallReopened = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}
+	NobodyStands = lang.Text{"phiếu có dòng “%s”", "“%s” stands too"}
+	Rejected     = lang.Text{"Không còn ai nhiều phiếu hơn “%s”.", "Nobody left has more votes than “%s”."}
+)
+
+// Successions say where a seat goes that was declined.
+var Successions = map[meeting.Succession]lang.Text{
+	meeting.NextInVotes: {"lấy người liền kề", "goes to the next in votes"},
+	meeting.NewBallot:   {"bầu lại", "goes to a new election"},
+	meeting.StaysOpen:   {"để trống", "stays open"},
+}

@@ -33,9 +33,6 @@ func (k *Keeper) Source() store.Source { return k.Store }
 // File is the store.
 func (k *Keeper) File() *store.Store { return k.Store }
 
-// kept is how many automatic backups are kept for each reason.
-const kept = 20
-
 // copied is a backup that was made; its path is empty where it could not be.
 type copied struct{ path, reason string }
 

@@ -18,6 +18,9 @@ import (
 	"thuky/meeting/lazy"
 )
 
+// kept is how many automatic backups are kept for each reason.
+const kept = 20
+
 // Folder is where makeBeside keeps the backups of the database at path.
 func Folder(path string) string { return filepath.Join(filepath.Dir(path), "backups") }
 

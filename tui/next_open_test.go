@@ -156,6 +156,8 @@ func TestAMeetingIsHeldByTheNextStep(t *testing.T) {
 				switch {
 				case strings.Contains(step, "Nominate for"), strings.Contains(step, "Close the meeting"):
 					s.Press("enter")
+				case strings.Contains(step, "Declare elected") && strings.Contains(s.Screen(), "╭─"): // she has an office already
+					s.Press("enter")
 				case strings.Contains(s.Screen(), "Against"), strings.Contains(s.Screen(), "* 2"):
 					s.Press("5 0 0", "enter", "enter", "enter")
 				case strings.Contains(s.Screen(), "╭─"):

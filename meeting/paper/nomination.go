@@ -298,6 +298,9 @@ func (w *writer) listChange(t *meeting.Title, at int) {
 			said = w.in(lang.Text{"%s ở lại danh sách", "%s stands after all"}, said)
 		}
 	case meeting.NominationsClosed:
+		if held := w.m.DeclaredOn(t); len(held) > 0 && held[0].Opened.Before(t.Course[at].At) {
+			return // a new election says who stood: not those of the list who were elected before
+		}
 		said = w.phrase("minutes.list-closed", "số", w.number(standing(list)), "loại", w.kindOfTitle(t))
 	case meeting.NominationsReopened:
 		said = w.in(lang.Text{"mở lại danh sách", "nominations were reopened"})

@@ -96,8 +96,14 @@ func TestWhoWasElectedDeclines(t *testing.T) {
 		m := s.M()
 		won := strings.Join(meeting.Names(m.Winners(m.Titles[0])), ", ")
 		s.That(won == "Ben Cole, Cora Dunn, Eve Ford", "elected are %s", won)
-		minuted(s, l, lang.Text{"Bầu lại 01 vị trí, danh sách gồm: Dan Eyre", "A new election was held for 1 place. Standing: Dan Eyre and Eve Ford."}[l])
+		minuted(s, l, lang.Text{"Bầu lại 01 vị trí, danh sách gồm: Dan Eyre", "A new election was held for 1 place. Standing: Dan Eyre and Eve Ford. Secret"}[l])
 	})
+}
+
+func TestNamesAreTakenAgainWhereTheOnlyOneDeclines(t *testing.T) {
+	s := election(t, lang.English, "", 1, 1)
+	s.Press("f4", "4", "-", "ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4")
+	minuted(s, lang.English, "Ben Cole was also nominated. Election of Committee, round 2", "Standing: Ben Cole. Ben Cole was elected unopposed.")
 }
 
 func TestReopenNominationsWinsNoSeat(t *testing.T) {

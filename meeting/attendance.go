@@ -213,6 +213,7 @@ func (b StayCorrected) check(m *Meeting, at time.Time) error {
 		refuseIf(u.Status != Present && u.Status != Left, ErrUnitAway, u.Name),
 		refuseIf(b.Came.IsZero() || (u.Status == Left) == b.Left.IsZero(), ErrTimeOrder),
 		refuseIf(u.Status == Left && b.Left.Before(b.Came), ErrTimeOrder, b.Came),
+		refuseIf(u.Joined != nil && b.Came.Before(u.Joined.At) || u.Resigned != nil && b.Left.After(u.Resigned.At), ErrTimeOrder),
 		refuseIf(sameStay(u.Moves, b.moves()), ErrNoChange),
 	)
 }
@@ -243,16 +244,10 @@ func (q Quorum) MetBy(present int) bool { return present >= q.Needed && q.Member
 // Quorum counts the members present now, but for those who have an interest in what is before the meeting.
 func (m *Meeting) Quorum() Quorum { return m.quorumWithout(m.Interested()) }
 
+// Voting is the Quorum of a vote that is opened now: between two items it is held under the last one.
+func (m *Meeting) Voting() Quorum { return m.quorumWithout(m.interestedIn(m.business())) }
+
 func (m *Meeting) quorumWithout(interested []ID) Quorum {
-	members, present := howMany(m.Units, func(u *Unit) bool { return u.Resigned == nil }), m.Present()
-	for _, id := range interested {
-		u := m.Unit(id)
-		if u.Resigned == nil {
-			members--
-		}
-		if u.Status == Present {
-			present--
-		}
-	}
-	return m.Info.QuorumRule().Of(members, present)
+	here := howMany(interested, func(id ID) bool { return m.Unit(id).Status == Present })
+	return m.Info.QuorumRule().Of(m.Members()-len(interested), m.Present()-here)
 }

@@ -62,7 +62,10 @@ var (
 	ErrRoundsOpen  = fault("a round of voting is still open",
 		lang.Text{"Còn cuộc bỏ phiếu đang mở: công bố hoặc hủy trước.", "A vote is still open: declare or void it first."})
 	ErrUnitsFixed = fault("the units are fixed once the meeting has begun",
-		lang.Text{"Danh sách đơn vị không đổi được sau khi khai mạc.", "The members are fixed once the meeting has begun."})
+		lang.Text{
+			"Đã khai mạc: trong lúc họp, ghi từng trường hợp bổ sung (+) hoặc thôi (Del) ở màn Điểm danh.",
+			"The meeting has begun: while it lasts, record each who joins (+) or resigns (Del) under Attendance.",
+		})
 	ErrUnitAway    = fault("the unit is not present", lang.Text{"%v không có mặt.", "%v is not present."})
 	ErrStillNeeded = fault("something else depends on it",
 		lang.Text{"Còn nội dung khác dựa vào đây: %v.", "Something else depends on it: %v."})

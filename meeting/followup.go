@@ -258,6 +258,11 @@ var _, _ = register[PledgeSigned](), register[PledgeStruck]()
 // Signed counts the units that have signed the pledge.
 func (m *Meeting) Signed() int { return howMany(m.Units, func(u *Unit) bool { return u.Signed }) }
 
+// Signatories are the units whose pledge it is: who has resigned is not asked for it.
+func (m *Meeting) Signatories() []*Unit {
+	return where(m.Units, func(u *Unit) bool { return u.Signed || u.Resigned == nil })
+}
+
 // Kind is the body's name in the record.
 func (PledgeSigned) Kind() string { return "pledge-signed/1" }
 

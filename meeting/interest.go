@@ -1,9 +1,6 @@
 package meeting
 
-import (
-	"slices"
-	"time"
-)
+import "time"
 
 // InterestDeclared records that a member has an interest in an item, and takes no part in it: for that item it is neither among the
 // members nor among those present. Declared again, it is set right.
@@ -35,15 +32,17 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 	}
 	for _, r := range m.OpenRounds() {
 		voted := r.Vote(b.Unit) != nil || r.Method != RollCallVote && r.Counted()
-		if r.Item == b.Item && voted && slices.Contains(r.Electorate, b.Unit) {
-			return refuse(ErrHasVoted, u.Name)
+		err := first(refuseIf(voted && r.served()[b.Unit], ErrHasVoted, u.Name), whyNot(m.findPile(r.ID)))
+		if r.Item == b.Item && err != nil {
+			return err
 		}
 	}
 	return first(refuseIf(u.Status != Present, ErrUnitAway, u.Name), refuseIf(!m.Ahead(it), ErrItemDone))
 }
 
+// fits refuses one before the meeting too, when its member or its item could still be removed.
 func (b InterestDeclared) fits(m *Meeting) error {
-	return first(whyNot(m.findUnit(b.Unit)), whyNot(require(m.Items, b.Item)))
+	return first(refuseIf(m.Phase() == Planned, ErrNotHeld), whyNot(m.findUnit(b.Unit)), whyNot(require(m.Items, b.Item)))
 }
 
 func (b InterestDeclared) apply(m *Meeting, e Event) {
@@ -62,8 +61,7 @@ func (b InterestDeclared) apply(m *Meeting, e Event) {
 
 // takePaper takes a member out of a ballot whose papers are issued. One paper less is out, unless it had taken none.
 func (r *Round) takePaper(m *Meeting, unit ID) {
-	votes := r.inRoom()
-	had := votes[unit] && *r.Issued >= r.Voters()
+	votes, had := r.inRoom(), r.served()[unit] && *r.Issued >= r.Voters()
 	delete(votes, unit)
 	r.Interested = append(r.Interested, unit)
 	if r.admit(m, votes); had {
@@ -90,7 +88,7 @@ func (m *Meeting) Interested() []ID {
 
 func (m *Meeting) interestedIn(item ID) (units []ID) {
 	for _, i := range m.Interests {
-		if i.Item == item {
+		if i.Item == item && m.Unit(i.Unit).Resigned == nil {
 			units = append(units, i.Unit)
 		}
 	}

@@ -82,13 +82,20 @@ func (b MembershipChanged) apply(m *Meeting, e Event) {
 	u := m.Unit(b.Unit)
 	u.Joined, u.Phone = change, b.Phone
 	for _, r := range m.OpenRounds() { // until it is asked, or handed a paper
-		r.outside = append(r.outside, b.Unit)
+		if r.outside = append(r.outside, b.Unit); r.Method == RollCallVote {
+			r.posting = append(r.posting, b.Unit)
+		}
 	}
 	UnitsMarked{[]ID{b.Unit}, b.Status}.apply(m, e)
 }
 
-// MemberAt reports whether the unit was a member at a time.
-func (u *Unit) MemberAt(at time.Time) bool {
+// Members counts those who are members now.
+func (m *Meeting) Members() int {
+	return howMany(m.Units, func(u *Unit) bool { return u.Resigned == nil })
+}
+
+// memberAt reports whether the unit was a member at a time.
+func (u *Unit) memberAt(at time.Time) bool {
 	return (u.Joined == nil || !u.Joined.At.After(at)) && (u.Resigned == nil || u.Resigned.At.After(at))
 }
 

@@ -1,5 +1,12 @@
 package meeting
 
+import (
+	"errors"
+	"testing"
+
+	"thuky/meeting/tally"
+)
+
 // everyMember has one join, one resign and one declare an interest, and the quorum become a number.
 func everyMember(r *room) {
 	s, by := setup(), MotionRule()
@@ -11,4 +18,117 @@ func everyMember(r *room) {
 	r.declare("r1")
 	s.Info.Form.Least = 4
 	r.do(MembershipChanged{Unit: "u3", How: Resigned, Reason: "Sáp nhập"}, InfoChanged{Info: s.Info, Reason: "Theo Điều 5 Quy chế"}, Closed{})
+}
+
+// underWay has five members, of whom four are there, at the second item.
+func underWay(t *testing.T, change func(*Setup)) *room {
+	t.Helper()
+	r, s := newRoom(t), setup()
+	change(&s)
+	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
+	return r
+}
+
+func asItIs(*Setup) {}
+
+var admitted = MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Status: Present}
+
+func TestWhoJoinsDuringARollCallCountsFromItsAnswer(t *testing.T) {
+	r := underWay(t, func(s *Setup) { s.Titles[0].Rule = Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)} })
+	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, Nominated{"flag", NewNominee{ID: "x2", Unit: "u2"}}, NominationsClosed{"flag"})
+	r.do(RoundOpened{ID: "r1", Title: "flag"})
+	for _, u := range []ID{"u1", "u2", "u3", "u4"} {
+		r.do(AnswerGiven{Round: "r1", Unit: u, Candidate: "x1", Mark: tally.Agree})
+	}
+	r.do(admitted)
+	if x := r.m.Round("r1"); x.Members != 5 || x.Present != 4 {
+		t.Errorf("before its answer %d of %d vote", x.Present, x.Members)
+	}
+	r.do(AnswerGiven{Round: "r1", Unit: "u9", Candidate: "x2", Mark: tally.Agree})
+	if v, err := r.m.Round("r1").Count(); err != nil || v.Names[0].Base != 4 || v.Names[1].Base != 5 {
+		t.Errorf("%+v, %v", v.Names, err)
+	}
+}
+
+func TestWhoHasResignedIsNoMember(t *testing.T) {
+	r := underWay(t, func(s *Setup) { s.Titles[0].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Quy chế"} })
+	by := MotionRule()
+	r.do(admitted, InterestDeclared{Unit: "u3", Item: "i2"})
+	r.do(MembershipChanged{Unit: "u3", How: Resigned}, RoundOpened{ID: "r1", Question: "Mua xe", Rule: &by})
+	if x := r.m.Round("r1"); len(x.Interested) > 0 || x.Members != 5 {
+		t.Errorf("of %d members %v are left out for an interest", x.Members, x.Interested)
+	}
+	if _, of, _ := r.m.AboveCeiling(r.m.Title("flag"), 0); of != 5 {
+		t.Errorf("the ceiling is a share of %d", of)
+	}
+	r.refuse(Nominated{"flag", NewNominee{ID: "x1", Unit: "u3"}}, ErrResigned)
+}
+
+func TestWhoHasResignedDoesNotHeadTheNextMeeting(t *testing.T) {
+	r := underWay(t, func(s *Setup) {
+		s.Info.Form.Every = Weekly
+		s.Titles[1].From, s.Titles[0].Shared, s.Titles[1].Shared = "", true, true
+	})
+	r.do(ClusterHeadsNamed{ClusterHeads{Person{Name: "Thanh tra Bộ"}, []Person{{Name: "Văn phòng Bộ"}}}})
+	r.do(MembershipChanged{Unit: "u4", How: Resigned})
+	bodies, err := After(r.m, r.id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	next := newRoom(t)
+	next.do(bodies...)
+	if h := next.m.ClusterHeads; !h.Head.IsZero() || len(h.Deputies) != 1 || next.m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
+		t.Errorf("%+v head it, and %+v chair", h, next.m.With(Chair))
+	}
+	if !next.m.Titles[0].Shared || !next.m.Titles[1].Shared {
+		t.Error("its titles do not share a paper any more")
+	}
+}
+
+func TestAStayLiesWithinTheMembership(t *testing.T) {
+	r := underWay(t, asItIs)
+	r.at(15, 0, admitted)
+	r.at(15, 10, MembershipChanged{Unit: "u3", How: Resigned})
+	r.at(15, 30, ItemBegun{"i3"})
+	r.refuse(StayCorrected{Unit: "u9", Came: clock(14, 50)}, ErrTimeOrder)
+	r.refuse(StayCorrected{Unit: "u3", Came: clock(14, 50), Left: clock(15, 20)}, ErrTimeOrder)
+	r.do(StayCorrected{Unit: "u3", Came: clock(14, 50), Left: clock(15, 5)})
+}
+
+func TestAnInterestIsNotReadBeforeTheMeeting(t *testing.T) {
+	r := newRoom(t)
+	r.do(Created{setup()})
+	if err := r.m.Apply(r.forge(InterestDeclared{Unit: "u1", Item: "i1"}, r.now)); !errors.Is(err, ErrNotHeld) {
+		t.Errorf("its member or its item could be removed from under it: %v", err)
+	}
+}
+
+func TestAnInterestMeetsASheet(t *testing.T) {
+	r := newRoom(t)
+	sheetOpened(r)
+	r.do(InterestDeclared{Unit: "u2", Item: "i1"}, UnitsMarked{[]ID{"u5"}, Present})
+	for range 3 {
+		r.do(PaperSealed{"r1", sheetMarks("ada"), ""})
+	}
+	r.declare("r1")
+	r.refuse(InterestDeclared{Unit: "u5", Item: "i1"}, ErrPartDeclared) // the parts of one paper have the same members
+	r.declare("r2")
+	for _, x := range r.m.Rounds {
+		if *x.Issued != 3 || x.Members != 4 || !x.Verdict.Balanced {
+			t.Errorf("%+v", x)
+		}
+	}
+}
+
+func TestAnInterestMeetsAVoteInWriting(t *testing.T) {
+	r := underWay(t, asItIs)
+	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, NominationsClosed{"flag"})
+	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{"r1", 5}, UnitsMarked{[]ID{"u5"}, Present})
+	r.do(InterestDeclared{Unit: "u5", Item: "i2"})
+	if x := r.m.Round("r1"); *x.Issued != 4 || x.Voters() != 4 {
+		t.Errorf("%d papers are out for %d voters", *x.Issued, x.Voters())
+	}
+	r.undo()
+	r.do(PaperSealed{"r1", sheetMarks("a"), ""})
+	r.refuse(InterestDeclared{Unit: "u5", Item: "i2"}, ErrHasVoted)
 }

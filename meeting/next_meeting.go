@@ -29,7 +29,8 @@ func After(last *Meeting, id func() ID) ([]Body, error) {
 	if last.Phase() == Planned {
 		return nil, refuse(ErrNotHeld)
 	}
-	h := heir{last.LeavingOut(func(u *Unit) bool { return u.Resigned != nil }), last.Prepared(), id}
+	resigned := func(u *Unit) bool { return u.Resigned != nil }
+	h := heir{last.LeavingOut(resigned), last.Prepared(), where(last.Units, resigned), id}
 	followUps := h.followUps()
 	setup := Setup{Info: h.info(), Units: h.units(), Guests: h.guests(), Officers: h.officers(), Items: h.items(len(followUps) > 0), Titles: h.titles()}
 	bodies := []Body{Created{setup}}
@@ -59,6 +60,7 @@ func After(last *Meeting, id func() ID) ([]Body, error) {
 type heir struct {
 	last     *Meeting
 	prepared *Meeting // the same before it began: what came up in it was for that time
+	gone     []*Unit  // who has resigned, and is not among the last one's units
 	id       func() ID
 }
 
@@ -141,10 +143,13 @@ func (h heir) officers() []Officer {
 	for i := range out {
 		out[i].ID, out[i].Person = h.id(), h.successor(out[i].Person, offices)
 	}
-	return slices.DeleteFunc(out, func(o Officer) bool { // who has resigned
-		was := h.prepared.personCalled(o.Person.Name)
-		return was != nil && h.last.Unit(was.ID).Resigned != nil
-	})
+	return slices.DeleteFunc(out, func(o Officer) bool { return h.resigned(o.Person) })
+}
+
+// resigned reports whether somebody is a member that has resigned, by its name before the meeting or after it.
+func (h heir) resigned(p Person) bool {
+	was := h.prepared.personCalled(p.Name)
+	return slices.ContainsFunc(h.gone, func(u *Unit) bool { return name.Equal(u.Name, p.Name) || was != nil && was.ID == u.ID })
 }
 
 // chair is the head of the body in person: where a unit was elected, whoever represents it; among persons whoever has the office.
@@ -180,15 +185,19 @@ func (p Person) same(other Person) bool {
 }
 
 // clusterHeads are who was announced or elected to head the body; where the year has not changed, else who heads it now.
-func (h heir) clusterHeads() ClusterHeads {
+func (h heir) clusterHeads() (heads ClusterHeads) {
 	next, now := h.last.NextHeads(), h.last.ClusterHeads
 	switch {
 	case next != nil:
-		return ClusterHeads{next.Head, slices.DeleteFunc(slices.Clone(next.Deputies), Person.IsZero)}
+		heads = ClusterHeads{next.Head, next.Deputies}
 	case now != nil && h.later() == 0:
-		return ClusterHeads{now.Head, slices.Clone(now.Deputies)}
+		heads = ClusterHeads{now.Head, now.Deputies}
 	}
-	return ClusterHeads{}
+	if h.resigned(heads.Head) {
+		heads.Head = Person{}
+	}
+	heads.Deputies = slices.DeleteFunc(slices.Clone(heads.Deputies), func(p Person) bool { return p.IsZero() || h.resigned(p) })
+	return heads
 }
 
 // items are the agenda as it was planned. What is left to follow up has an item of its own, after the report of the yearly

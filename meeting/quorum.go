@@ -116,7 +116,7 @@ func (m *Meeting) QuorumRuleAt(at time.Time) QuorumRule {
 func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
 	members, present := 0, 0
 	for _, u := range m.Units {
-		if i := m.Interest(item, u.ID); !u.MemberAt(at) || i != nil && !i.At.After(at) {
+		if i := m.Interest(item, u.ID); !u.memberAt(at) || i != nil && !i.At.After(at) {
 			continue
 		}
 		members++

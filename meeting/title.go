@@ -276,12 +276,12 @@ type Ceiling struct {
 }
 
 // AboveCeiling reports whether a title's winners are more than its ceiling allows, and of how many that is a share:
-// the winners of the title it draws from, else the units of the cluster. pending are winners not yet declared.
+// the winners of the title it draws from, else the members. pending are winners not yet declared.
 func (m *Meeting) AboveCeiling(t *Title, pending int) (winners, of int, above bool) {
 	if t.Ceiling == (Ceiling{}) {
 		return 0, 0, false
 	}
-	of = len(m.Units)
+	of = m.Members()
 	if source := m.Title(t.From); source != nil {
 		of = len(m.Winners(source))
 	}

@@ -49,10 +49,10 @@ func (r *Round) certain() bool {
 
 // ask makes those present the voters; in a roll call those of them that were there when it opened, and whoever has answered.
 func (r *Round) ask(m *Meeting) {
-	votes := map[ID]bool{}
+	votes, joined := map[ID]bool{}, r.outside
 	r.Interested, r.outside = m.interestedIn(r.Item), nil
 	for _, u := range m.Units {
-		if u.Resigned != nil {
+		if u.Resigned != nil || r.Method == RollCallVote && slices.Contains(joined, u.ID) {
 			r.outside = append(r.outside, u.ID)
 		}
 		votes[u.ID] = u.Status == Present && r.member(u.ID)

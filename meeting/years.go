@@ -29,7 +29,7 @@ type Summary struct {
 func Summarize(id string, m *Meeting) Summary {
 	i := m.Info
 	return Summary{
-		ID: id, Title: i.Title, Year: i.Year, State: m.Phase(), Units: len(m.Units), Events: int(m.Head().Seq),
+		ID: id, Title: i.Title, Year: i.Year, State: m.Phase(), Units: m.Members(), Events: int(m.Head().Seq),
 		Cluster: i.Cluster, City: i.City, Start: i.Start, Locale: i.Locale, Form: i.Form,
 	}
 }

@@ -74,12 +74,13 @@ func proposalSymbol(info meeting.Info) string {
 func (w *writer) proposes(titles []*meeting.Title) {
 	info := w.m.Info
 	how := "proposal.held-planned"
-	came := w.m.Came()
+	called := w.atRollCall().m
+	came := called.Came()
 	if came > 0 {
 		how = "proposal.held"
 	}
 	w.tell(how, "ngày", upperFirst(w.day(held(w.m))), "cụm", clause(info.Cluster), "hội nghị", clause(info.Title),
-		"số", w.number(came), "tổng số", w.number(len(w.m.Units)))
+		"số", w.number(came), "tổng số", w.number(len(called.Units)))
 	w.tell("proposal.grounds", "số biên bản", w.numberOf(info.Number, info.Symbol), "cụm", clause(info.Cluster))
 	for i, t := range titles {
 		names := meeting.Names(w.m.Winners(t))

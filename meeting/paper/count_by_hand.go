@@ -45,7 +45,7 @@ func (s slip) record(w *writer) {
 	if len(w.tellers()) == 0 {
 		w.blank()
 	}
-	w.field("count.units", w.phrase("count.called", "triệu tập", w.number(len(s.m.Units)), "có mặt", gap, "vắng mặt", gap))
+	w.field("count.units", w.phrase("count.called", "triệu tập", w.number(s.members()), "có mặt", gap, "vắng mặt", gap))
 	s.eachPart(w, slip.countByHand)
 	w.tell("count.ended", "thời gian", w.handMoment())
 }
@@ -102,10 +102,18 @@ func (s slip) concludes() string {
 	return s.in(lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}, s.writer().titlePurpose(s.title), gap, s.in(s.kind()))
 }
 
+// members are those of the round, or of one that would be opened now.
+func (s slip) members() int {
+	if s.round != nil {
+		return s.round.Members
+	}
+	return s.m.Quorum().Members
+}
+
 // needed says how many votes a name needs: in figures where that is known before the count, which is where all members
 // are counted.
 func (s slip) needed() string {
-	l, members := s.writer(), len(s.m.Units)
+	l, members := s.writer(), s.members()
 	switch {
 	case s.rule.Threshold.Num == 0 || s.rule.Base == tally.Members:
 		return Needed(l, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)}, s.count)

@@ -212,7 +212,7 @@ func Conclusions(m *meeting.Meeting) []Document {
 		}
 		w.say("%s, tại %s, %s đã chủ trì %s.", upperFirst(w.day(held(m))), orGap(m.Info.Place), orGap(list(chairs)), name.Clean(m.Info.Title))
 	}
-	w.say("%s", w.in(attended, w.number(m.Came()), w.number(len(m.Units))))
+	w.attended()
 	if w.vietnamese() {
 		w.say("Kết luận như sau:")
 	}
@@ -291,13 +291,12 @@ func News(m *meeting.Meeting) []Document {
 	}
 	w := writerOf(m)
 	day, title, cluster := w.day(held(m)), name.Clean(m.Info.Title), name.Clean(m.Info.Cluster)
-	came := w.number(m.Came())
 	if w.vietnamese() {
 		w.say("%s, tại %s, %s tổ chức %s.", upperFirst(day), orGap(m.Info.Place), cluster, title)
 	} else {
 		w.say("%s held %s on %s.", cluster, the(title), day)
 	}
-	w.say("%s", w.in(attended, came, w.number(len(m.Units))))
+	w.attended()
 	if len(m.Guests) > 0 {
 		var guests []string
 		for _, g := range m.Guests {
@@ -325,6 +324,3 @@ func News(m *meeting.Meeting) []Document {
 	d.Name = w.in(lang.Text{"Tin ngắn", "News item"})
 	return []Document{d}
 }
-
-// attended is how many came.
-var attended = lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}

@@ -236,7 +236,7 @@ func Pledge(m *meeting.Meeting) []Document {
 func (w *writer) cells() {
 	const most, tall = 3, 5
 	caption := w.phrase("signatures.units")
-	units := w.m.Units
+	units := w.m.Signatories()
 	for rows := (len(units) + most - 1) / most; rows > 0; rows-- {
 		across := (len(units) + rows - 1) / rows // dealt out evenly: no unit has a row for itself
 		t := Table{Caption: caption, Rows: [][]string{make([]string, across)}, Tall: tall}
@@ -263,7 +263,7 @@ func (w *writer) pledge(item meeting.ID) {
 		return
 	}
 	var signed, missing []string
-	for _, u := range w.m.Units {
+	for _, u := range w.m.Signatories() {
 		switch {
 		case !u.Signed:
 			missing = append(missing, u.Name)
@@ -273,7 +273,8 @@ func (w *writer) pledge(item meeting.ID) {
 			signed = append(signed, w.in(lang.Text{"%s (%s ký)", "%s (by %s)"}, u.Name, u.SignedBy))
 		}
 	}
-	w.tell("minutes.signed", "số", w.number(len(signed)), "tổng số", w.number(len(w.m.Units)), "năm", strconv.Itoa(w.m.Info.Year+1), "đơn vị", w.names(signed))
+	w.tell("minutes.signed", "số", w.number(len(signed)), "tổng số", w.number(len(signed)+len(missing)),
+		"năm", strconv.Itoa(w.m.Info.Year+1), "đơn vị", w.names(signed))
 	if len(missing) > 0 {
 		w.tell("minutes.unsigned", "đơn vị", w.names(missing))
 	}

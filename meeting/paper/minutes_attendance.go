@@ -236,12 +236,12 @@ func (w *writer) member(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
 	if w.vietnamese() {
 		if away {
-			return bracketing(upperFirst(u.Sent().String()), w.remarks(u))
+			return w.bracketing(u, upperFirst(u.Sent().String()), w.remarks(u))
 		}
-		return bracketing(upperFirst(u.Attendee().String()), w.remarks(u))
+		return w.bracketing(u, upperFirst(u.Attendee().String()), w.remarks(u))
 	}
 	if away {
-		return bracketing(u.Name, w.remarks(u))
+		return w.bracketing(u, u.Name, w.remarks(u))
 	}
 	var about []string
 	who := u.Attendee()
@@ -254,16 +254,22 @@ func (w *writer) member(u *meeting.Unit) string {
 	if !who.IsZero() {
 		about = append(about, who.String())
 	}
-	return bracketing(u.Name, append(about, w.remarks(u)...))
+	return w.bracketing(u, u.Name, append(about, w.remarks(u)...))
 }
 
-// bracketing puts what is said of somebody behind the name.
-func bracketing(who string, about []string) string {
+// bracketing puts what is said of somebody behind the name, in one bracket with what tells two persons of one name apart.
+func (w *writer) bracketing(u *meeting.Unit, who string, about []string) string {
 	if len(about) == 0 {
 		return who
 	}
+	told := name.Tells(u.Name, u.Representative.Office) || numberedApart().MatchString(u.Name)
+	if told && w.words.Persons && strings.HasSuffix(who, u.Name) {
+		return strings.TrimSuffix(who, ")") + "; " + strings.Join(about, "; ") + ")"
+	}
 	return who + " (" + strings.Join(about, "; ") + ")"
 }
+
+var numberedApart = lazy.Regexp(` \(\d\d?\)$`)
 
 // ran says who had a role. Among persons it is not said again of who is named with that office, or by it, nor who chaired where an
 // American meeting's first sentence has it.

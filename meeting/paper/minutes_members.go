@@ -9,8 +9,19 @@ import (
 	"thuky/meeting/tally"
 )
 
-// atRollCall writes of those who were members when the roll was called.
-func (w *writer) atRollCall() *writer { return writerOf(w.m.LeavingOut(w.joinedLater())) }
+// atRollCall writes of those who were members when the roll was called: who had resigned by then without coming is not missed.
+func (w *writer) atRollCall() *writer {
+	called, later := w.rollCalled(), w.joinedLater()
+	return writerOf(w.m.LeavingOut(func(u *meeting.Unit) bool {
+		return later(u) || u.Resigned != nil && !u.Resigned.At.After(called) && u.Arrived().IsZero()
+	}))
+}
+
+// attended says how many of them came.
+func (w *writer) attended() {
+	m := w.atRollCall().m
+	w.say("%s", w.in(lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}, w.number(m.Came()), w.number(len(m.Units))))
+}
 
 func (w *writer) joinedLater() func(*meeting.Unit) bool {
 	called := w.rollCalled()
@@ -101,6 +112,7 @@ func (w *writer) countedIn(item meeting.ID) (all []happening) {
 // interestsIn are the interests in an item, each before the votes that it bears on, and the quorum that the last one left.
 func (w *writer) interestsIn(item meeting.ID) (all []happening) {
 	declared := slices.DeleteFunc(slices.Clone(w.m.Interests), func(i *meeting.Interest) bool { return i.Item != item })
+	slices.SortStableFunc(declared, func(a, b *meeting.Interest) int { return a.At.Compare(b.At) })
 	for n, i := range declared {
 		told, counted, further := i.At, i.At, false
 		if spans := w.m.Item(item).Spans; len(spans) > 0 && spans[0].From.After(counted) {

@@ -204,7 +204,8 @@ func (n narrator) decision(d *meeting.Decision) Picture {
 // pledge is how many have signed, and who did last where they sign one by one.
 func (n narrator) pledge() Picture {
 	p := Picture{
-		State: "pledge", Words: n.T(text.HallPledge, n.M.Info.Year+1), Then: []string{n.T(text.HallSigned, n.M.Signed(), len(n.M.Units))},
+		State: "pledge", Words: n.T(text.HallPledge, n.M.Info.Year+1),
+		Then: []string{n.T(text.HallSigned, n.M.Signed(), len(n.M.Signatories()))},
 	}
 	for _, step := range slices.Backward(n.M.InForce()) {
 		if signed, ok := step.Body.(meeting.PledgeSigned); ok {

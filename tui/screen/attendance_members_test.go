@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/hall"
 	"thuky/tui/internal/story"
@@ -236,4 +238,67 @@ func TestAQuorumThatChangesIsMinutedWithTheReason(t *testing.T) {
 		},
 		meeting.Vietnam: {"thành “từ 1/5 tổng số thành viên trở lên và không dưới 10 thành viên”. Lý do: rule 12."},
 	})
+}
+
+func resigns(unit int) meeting.Body {
+	return meeting.MembershipChanged{Unit: story.Unit(unit), How: meeting.Resigned}
+}
+
+func TestWhoResignedByLetterIsNotMissedAtTheRollCall(t *testing.T) {
+	bodies := story.With(story.Committee(3), func(s *meeting.Setup) { s.Info.Quorum = tally.Fraction{Num: 2, Den: 3} })
+	away := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(4), story.Unit(5)}, Status: meeting.Excused}
+	s := story.On(t, append(bodies, away, resigns(5)))
+	s.WaitMinutes(5)
+	s.Press("1", "enter", "enter").That(s.M().Quorum().Met, "there is no quorum")
+	s.Minute("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
+}
+
+func TestTheNewsCountsThoseOfTheRollCall(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	s.Press("2", "delete", "ctrl+s", "+", "Gwen Hall", "ctrl+s")
+	onPaper(t, paper.News(s.M()), "6 of 6 members attended.")
+}
+
+func TestTheTellersPapersCountTheMembers(t *testing.T) {
+	s := story.On(t, append(councilOfNine(), resigns(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
+	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "của 07 đơn vị thành viên: 06 phiếu")
+	s.Press("f4", "ctrl+s")
+	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "của 07 đơn vị thành viên: 06 phiếu")
+}
+
+func TestASheetBetweenItemsSaysWhoVotes(t *testing.T) {
+	declared := meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}
+	s := story.On(t, append(councilOfNine(), declared, meeting.ItemFinished{Item: story.Item(4)}))
+	s.Press("5", "enter").Says(text.SheetVoters, 8, 7)
+}
+
+func TestWhoHasResignedIsNotAskedForThePledge(t *testing.T) {
+	signed := meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}}
+	s := story.On(t, append(story.Begun(3, 3), resigns(3), signed))
+	s.Minute("02 trên 02")
+}
+
+func TestAnInterestIsFoundWhileHandsAreAwaited(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	s.Press("f5", "That the contract be renewed", "ctrl+s")
+	declares(s, "dan")
+	s.That(len(s.M().Rounds[0].Interested) == 1, "nobody has an interest")
+	s.Press("enter").Hands("3 2")
+	s.That(s.M().Rounds[0].Verdict.Names[0].Base == 5, "the vote is %+v", s.M().Rounds[0])
+}
+
+func TestANamesakeHasOneBracket(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	s.Press("2", "+", "Dan Ellis", "tab", "North Ward", "ctrl+s")
+	s.Press("+", "Eve Ford", "tab", "tab", "0912 345 678", "ctrl+s")
+	s.Minute("Dan Ellis (North Ward; co-opted at 2.10 pm)", "Eve Ford (2; co-opted at 2.10 pm)")
+}
+
+func TestARetimedInterestLeavesTheQuorumOfAll(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	declares(s, "dan")
+	declares(s, "eve")
+	m := s.M()
+	m.Interests[1].At = m.Interests[0].At.Add(-time.Minute)
+	onPaper(t, []paper.Document{paper.Minutes(m)}, "4 of the other 4")
 }

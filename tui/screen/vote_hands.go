@@ -39,7 +39,7 @@ func (c *Context) handsForm(r *meeting.Round) dialog.Dialog {
 			}
 		}
 		return c.hands(r, votes)
-	}).Inline(func(typed dialog.Typed) widget.Page { return c.votesPage(r, typed) }).Needed()
+	}).Inline(func(typed dialog.Typed) widget.Page { return c.votesPage(r, typed) }).Needed().Or("f2", Palette{})
 	for _, divide := range c.divide(r) {
 		form.Or(divide.Keys[0], divide.Do())
 	}

@@ -16,8 +16,8 @@ import (
 // openForm opens a ballot. It asks how much the hall sees of a secret count, why there is a further round, and where that is wanted how
 // many vote in writing: those who are absent rarely do.
 func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing bool) dialog.Dialog {
-	next, _ := c.M.NextRound(t) // the action is refused where there is none
-	q, further := c.M.Quorum(), c.M.LastRound(t) != nil && !c.M.LastRound(t).Renominates() // which is its reason
+	next, _ := c.M.NextRound(t)                                                            // the action is refused where there is none
+	q, further := c.M.Voting(), c.M.LastRound(t) != nil && !c.M.LastRound(t).Renominates() // which is its reason
 	hint := c.T(text.RoundOpenHint, q.Members, q.Present, len(next.Candidates), next.Seats)
 	sheet, rule := c.M.SheetOf(t), t.Rule
 	for _, o := range sheet { // where all members count, those who are absent are asked in writing

@@ -243,8 +243,14 @@ func (h heir) motions() []NewItem {
 		}
 	}
 	for i, r := range h.last.Rounds {
-		if r.State == PutOff && r.Amends == "" && !put(h.last.Rounds[i+1:], r.Subject) {
-			out = append(out, NewItem{h.id(), h.in(takenUpAgain, r.Subject), Other, r.Mover, minutes})
+		motions := r.Together
+		if len(motions) == 0 {
+			motions = []*Submission{{Question: r.Subject, Motion: r.Motion}}
+		}
+		for _, s := range motions {
+			if r.State == PutOff && r.Amends == "" && !put(h.last.Rounds[i+1:], s.Question) {
+				out = append(out, NewItem{h.id(), h.in(takenUpAgain, s.Question), Other, s.Mover, minutes})
+			}
 		}
 	}
 	return out

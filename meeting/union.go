@@ -24,10 +24,7 @@ var ofUnion = []string{
 
 // Roles are those that this meeting may give: who examines the delegates' credentials only a congress has.
 func (m *Meeting) Roles() []Role {
-	if m.Info.Form.Union() || len(m.With(Credentials)) > 0 {
-		return slices.Clone(roles)
-	}
-	return where(roles, func(r Role) bool { return r != Credentials })
+	return where(roles, func(r Role) bool { return r != Credentials || m.Info.Form.Union() || len(m.With(r)) > 0 })
 }
 
 // lacksCredentials reports whether that panel is about to be elected, and nobody is named for it.

@@ -98,3 +98,33 @@ func TestTheLineForNobody(t *testing.T) {
 	r.wantWinners(r.ballotOn(1, NoneOfThese, "1... ...1 ...1 ...1"))
 	r.refuse(NominationsReopened{"office"}, ErrListFrozen)
 }
+
+func TestARoundWithoutItsLineForNobodyDoesNotFit(t *testing.T) {
+	r := newRoom(t).fourPresent()
+	rule := r.ballotOn(1, NoneOfThese, "1... ...1 ...1 ...1").Rule
+	for _, candidates := range [][]Candidate{nil, {{ID: "k1", Name: "A"}}} {
+		if (RoundOpened{ID: "e2", Title: "office", Rule: &rule, Candidates: candidates}).fits(r.m) == nil {
+			t.Errorf("the last of %v would be counted as the line", candidates)
+		}
+	}
+}
+
+func TestEachPartOfASheetHasItsOwnLineForNobody(t *testing.T) {
+	r := newRoom(t).fourPresent()
+	for _, id := range []ID{"a", "b"} {
+		rule := secretly(0, 1, false, tally.Valid)
+		rule.Quota, rule.Marks, rule.Nobody = 1, 1, Reopen
+		r.do(TitleAdded{NewTitle{ID: id, Name: "Chức " + string(id), Rule: rule, Office: DeputyOffice, Shared: true}},
+			Nominated{id, NewNominee{ID: id + "1", Unit: "u1"}}, NominationsClosed{id})
+	}
+	r.do(RoundOpened{ID: "ra", Title: "a", With: []RoundOpened{{ID: "rb", Title: "b"}}}, PapersIssued{"ra", 4})
+	r.seal("ra", ".11. .11. .11. 1..1")
+	r.declare("ra")
+	r.declare("rb")
+	a, b := r.m.Title("a"), r.m.Title("b")
+	r.wantWinners(a)
+	r.wantWinners(b, "b1")
+	if a.Closed || !b.Closed {
+		t.Errorf("the lists are closed: %v and %v", a.Closed, b.Closed)
+	}
+}

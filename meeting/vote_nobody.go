@@ -40,6 +40,11 @@ func (r *Round) Standing() []Candidate {
 	return where(r.Candidates, func(c Candidate) bool { return c.ID != r.Title })
 }
 
+// IsNobody reports whether a name of a round is that line.
+func (r *Round) IsNobody(name string) bool {
+	return r.Nobody != "" && name == r.Candidates[len(r.Candidates)-1].Name
+}
+
 // Rejects reports whether the line for nobody has kept seats open: none of those who are not elected has more votes.
 func (r *Round) Rejects(v tally.Verdict) bool {
 	if r.Nobody == "" || v.Open == 0 {

@@ -36,12 +36,19 @@ type MotionDivided struct {
 
 var _, _ = register[MotionSubmitted](), register[MotionDivided]()
 
-// Waiting are the motions of an item that have not been put yet. One whose result was declared void is put again by its round.
+// Waiting are the motions of an item that have not been put yet, or only in a vote for several that was divided or declared void.
+// One whose own vote is void is put again by its round.
 func (m *Meeting) Waiting(it *Item) []*Submission {
 	return where(it.Submissions, func(s *Submission) bool {
-		return !slices.ContainsFunc(m.Rounds, func(r *Round) bool {
-			return r.State != Divided && find(r.Together, s.ID) != nil || r.Title == "" && name.Equal(r.AsMoved, s.Question)
-		})
+		among := func(r *Round) bool { return r.State != Divided && r.State != Void && find(r.Together, s.ID) != nil }
+		return !m.movedFor(it, s.Question) && !slices.ContainsFunc(m.Rounds, among)
+	})
+}
+
+// movedFor reports whether these words were put since an item began: "that the report be received" is another motion under each.
+func (m *Meeting) movedFor(it *Item, words string) bool {
+	return len(it.Spans) > 0 && slices.ContainsFunc(m.Rounds, func(r *Round) bool {
+		return r.Title == "" && (r.Item == it.ID || r.Opened.After(it.Spans[0].From)) && name.Equal(r.AsMoved, words)
 	})
 }
 
@@ -98,10 +105,9 @@ func (b MotionSubmitted) check(m *Meeting, _ time.Time) error {
 		same := old.Question == b.Question && old.Motion == b.Motion && old.Rule.alike(b.Rule)
 		err = first(refuseIf(find(waiting, b.ID) == nil, ErrVotedOn, old.Question), refuseIf(same, ErrNoChange))
 	}
-	twice := slices.ContainsFunc(it.Submissions, func(s *Submission) bool { return s != old && name.Equal(s.Question, b.Question) }) ||
-		slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Title == "" && name.Equal(r.AsMoved, b.Question) })
-	return first(err, refuseIf(twice, ErrSameName, b.Question), refuseIf(b.Amends != "", ErrWrongMethod), b.Motion.check(m),
-		b.Rule.check(), refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota))
+	twice := slices.ContainsFunc(it.Submissions, func(s *Submission) bool { return s != old && name.Equal(s.Question, b.Question) })
+	return first(err, refuseIf(twice || m.movedFor(it, b.Question), ErrSameName, b.Question), refuseIf(b.Amends != "", ErrWrongMethod),
+		b.Motion.check(m), b.Rule.check(), refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota))
 }
 
 func (b MotionSubmitted) fits(m *Meeting) error {

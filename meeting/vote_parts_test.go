@@ -1,6 +1,8 @@
 package meeting
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -37,4 +39,60 @@ func TestAMotionThatWasPutIsNotWordedAnew(t *testing.T) {
 	r.refuse(MotionDivided{Round: "r1"}, ErrUndivided)
 	b.Question = ""
 	r.refuse(b, ErrVotedOn)
+}
+
+// together hands in three motions, and puts them in one vote.
+func together(t *testing.T) (*room, []*Submission) {
+	r := stage(t, "item")
+	for i, words := range []string{"Mua máy", "Sửa mái", "Bán xe"} {
+		r.do(MotionSubmitted{"i2", Submission{ID: ID("m" + strconv.Itoa(i+1)), Question: words, Rule: MotionRule()}})
+	}
+	all := r.m.Item("i2").Submissions
+	r.do(Put("r1", all...))
+	return r, all
+}
+
+func (r *room) wantMotionsDue(want ...string) {
+	r.t.Helper()
+	var got []string
+	for _, due := range r.m.Dues() {
+		if due.Duty == PutMotion && due.Round != nil {
+			got = append(got, due.Round.Subject)
+		} else if due.Motion != nil {
+			got = append(got, due.Motion.Question)
+		}
+	}
+	if !slices.Equal(got, want) {
+		r.t.Fatalf("due are %q, want %q", got, want)
+	}
+}
+
+func TestMotionsOfAVoidVoteWaitAgain(t *testing.T) {
+	r, all := together(t)
+	r.do(RoundVoided{Round: "r1", Reason: "Nhầm"}, Put("r2", all...), MotionDivided{Round: "r2", Out: "m2"}, Put("r3", all[0], all[2]))
+	r.wantMotionsDue("Sửa mái")
+	r.refuse(RoundVoided{Round: "r2", Reason: "Nhầm"}, ErrRoundClosed)
+}
+
+func TestTheSameWordsAreMovedUnderTwoItems(t *testing.T) {
+	r := stage(t, "item")
+	first := Submission{ID: "m1", Question: "Thông qua báo cáo", Rule: MotionRule()}
+	second := first
+	second.ID = "m2"
+	r.do(MotionSubmitted{"i2", first}, MotionSubmitted{"i3", second}, Put("r1", &first), MotionLeft{Round: "r1", State: Dropped}, ItemBegun{"i3"})
+	r.wantMotionsDue("Thông qua báo cáo")
+	r.do(Put("r2", &second))
+	r.wantMotionsDue()
+}
+
+func TestMotionsThatWerePutOffTogetherComeBackOneByOne(t *testing.T) {
+	r, all := together(t)
+	r.do(MotionLeft{Round: "r1", State: PutOff}, Put("r2", all[1]))
+	var got []string
+	for _, it := range (heir{last: r.m, id: func() ID { return "x" }}).motions() {
+		got = append(got, it.Motion())
+	}
+	if want := []string{"Mua máy", "Bán xe"}; !slices.Equal(got, want) {
+		t.Errorf("the next meeting has %q, want %q", got, want)
+	}
 }

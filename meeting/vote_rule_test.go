@@ -35,7 +35,7 @@ func TestProfilesSayWhereTheyAreFrom(t *testing.T) {
 		if p.Year != 0 && !strings.Contains(p.Rule.Source, fmt.Sprint(p.Year)) || p.Rule.Source == "" {
 			t.Errorf("%s of %d is from %q", p.Name, p.Year, p.Rule.Source)
 		}
-		if _, known := outlived[p.Rule.Source]; known != (p.Outdated != "") {
+		if _, known := outlived[p.Rule.Source]; known != (p.Outdated != "" && p.Name != unionRule) {
 			t.Errorf("%s: whether %q is outdated is said in two ways", p.Name, p.Rule.Source)
 		}
 		if err := p.Rule.check(); err != nil {

@@ -132,3 +132,22 @@ func TestJSONThatCannotBeWrittenIsReported(t *testing.T) {
 		t.Errorf("%v", err)
 	}
 }
+
+func TestTheDataTellOfDeclinesAndOfMotionsInParts(t *testing.T) {
+	t.Parallel()
+	for record, wants := range map[string][]string{
+		"every-decline.jsonl": {`"nobody":"reopen"`, `"declined":[{"name":"`, `"then":"next","next":"`, `"then":"open","next":""`, `"winners":[]`},
+		"every-part.jsonl":    {`"motions":[{"id":"`, `"together":["`, `"state":"divided"`},
+		"every-panel.jsonl":   {`"role":"credentials"`},
+	} {
+		var got bytes.Buffer
+		if err := json.Compact(&got, dataOf(t, recorded(t, record))); err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range wants {
+			if !strings.Contains(got.String(), want) {
+				t.Errorf("%s: %s is missing", record, want)
+			}
+		}
+	}
+}

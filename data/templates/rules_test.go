@@ -99,3 +99,16 @@ func TestWhatIsWrongWithARule(t *testing.T) {
 		{"a bracket left open", "]\nceiling", "ceiling", 18, ErrInput, "dòng 18: không đọc được; mỗi mục viết trên một dòng như name = \"…\", dưới dòng [[rule]]", "line 18: cannot be read"},
 	})
 }
+
+func TestARuleWithALineForNobody(t *testing.T) {
+	const rule = "[[rule]]\nname = 'A'\nbase = 'present'\n"
+	rules, err := Rules("", strings.NewReader(rule+"method = 'hands'\nnobody = 'reopen'\n"))
+	if err != nil || rules[0].Rule.Nobody != meeting.Reopen {
+		t.Errorf("%+v, %v", rules, err)
+	}
+	for _, wrong := range []string{"method = 'hands'\nnobody = 'ron'\n", "method = 'consensus'\nnobody = 'none'\n"} {
+		if _, err := Rules("", strings.NewReader(rule+wrong)); err == nil || !strings.Contains(err.Error(), "nobody") {
+			t.Errorf("%q: %v", wrong, err)
+		}
+	}
+}

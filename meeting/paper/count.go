@@ -264,6 +264,9 @@ func (w *writer) verdict(r *meeting.Round) {
 		if !same {
 			enough = Arithmetic(w, r.Method, r.Rule, n, w.number)
 		}
+		if r.IsNobody(n.Name) { // which neither passes nor fails
+			enough = w.in(lang.Text{"Được %s.", "Received %s."}, w.number(n.Agree))
+		}
 		if oneBox(w, r.Rule) {
 			w.add(Dash(w.candidates(r)[i] + ": " + lowerFirst(enough)))
 			continue
@@ -282,6 +285,7 @@ func (w *writer) verdict(r *meeting.Round) {
 		w.label(w.in(resulted), w.elected(r, r.Verdict.Elected)+w.openSeats(r))
 	}
 	w.settledHow(r)
+	w.say("%s", w.declined(r))
 }
 
 // settledHow says how the places were filled that a tie or too few votes had left: it is not to be read from the papers.

@@ -316,7 +316,7 @@ func News(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Decisions {
 		if r := m.Round(d.Round); d.Struck == "" && !m.Procedural(d) && (r == nil || r.Title == "" && r.Carried()) {
-			w.note(strings.Replace(DecisionText(m, d), "RESOLVED: That ", "The meeting resolved that ", 1))
+			w.note(reported.Replace(DecisionText(m, d)))
 		}
 	}
 	d := w.document(w.in(lang.Text{"tin-ngan", "news"}), name.Clean(m.Info.Title))
@@ -324,3 +324,6 @@ func News(m *meeting.Meeting) []Document {
 	d.Name = w.in(lang.Text{"Tin ngắn", "News item"})
 	return []Document{d}
 }
+
+// reported is a resolution as news tell it.
+var reported = strings.NewReplacer("RESOLVED: That ", "The meeting resolved that ", "RESOLVED:\n", "The meeting resolved:\n")

@@ -50,6 +50,11 @@ func (w *writer) course() {
 	if len(pending) > 0 && w.m.Phase() == meeting.Ended {
 		w.tell("minutes.left", "nội dung", list(pending))
 	}
+	for _, it := range w.m.Items {
+		if len(it.Spans) == 0 {
+			w.unput(it)
+		}
+	}
 	w.unfilled("")
 }
 
@@ -186,7 +191,7 @@ func (w *writer) during(item meeting.ID) {
 	}
 	if item != "" {
 		w.unfilled(item)
-		w.unput(item)
+		w.unput(w.m.Item(item))
 	}
 	w.counting(item, w.body[start:])
 	w.commitments(item)

@@ -350,9 +350,7 @@ func (s style) candidates(r *meeting.Round) []string {
 // the proposed may be more than a share set by somebody is for the hall to know, not for a paper that is signed: such a
 // share counts the whole ministry (shown on screen, never a bar).
 func (w *writer) total(r *meeting.Round) {
-	if said := w.declined(r); said != "" {
-		w.say("%s", said)
-	}
+	w.say("%s", w.declined(r))
 	t := w.m.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || w.m.LastRound(t) != r {
 		return

@@ -75,9 +75,13 @@ func (w *writer) setOut(opening, lead string, parts []string) {
 	w.note(strings.Join(parts, "\n"))
 }
 
-// listedMotion is a motion of parts that was carried as a decision: a line for each. It is empty for any other.
+// listedMotion is a motion of parts that was carried as a decision: a line for each. It is empty for any other, but for several that
+// were lost in Vietnamese: in one sentence, all but the first "Thông qua" would read as carried.
 func (w *writer) listedMotion(r *meeting.Round) string {
 	lead, parts := r.Lines()
+	if len(r.Together) > 0 && w.vietnamese() && !passed(r) {
+		return "Không thông qua các nội dung biểu quyết chung sau:\n" + strings.Join(parts, "\n")
+	}
 	if len(parts) == 0 || !resolved(r) {
 		return ""
 	}
@@ -102,8 +106,7 @@ func (w *writer) divided(r *meeting.Round) string {
 }
 
 // unput names the motions that were handed in for an item, and never put.
-func (w *writer) unput(item meeting.ID) {
-	it := w.m.Item(item)
+func (w *writer) unput(it *meeting.Item) {
 	if it == nil || w.m.Phase() != meeting.Ended {
 		return
 	}

@@ -136,7 +136,7 @@ func unmarked(m meeting.Method) lang.Text {
 // resultOf says whether a name passed, and why one that did is not elected.
 func (w *writer) resultOf(r *meeting.Round, n tally.NameResult) string {
 	switch {
-	case r.Nobody != "" && n.Name == r.Candidates[len(r.Candidates)-1].Name:
+	case r.IsNobody(n.Name):
 		return "–"
 	case !n.Passes:
 		return w.in(lang.Text{"Không đạt", "Too few votes"})

@@ -78,7 +78,7 @@ func sign(r *meeting.Round, v tally.Verdict, x tally.NameResult) widget.Words {
 // sum is a name's arithmetic: its votes, whether they are enough, and how the others voted.
 func sum(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.NameResult, final bool) string {
 	said := []string{text.Got(f.Lang, x) + "."}
-	if final && x.Needed > 0 {
+	if final && x.Needed > 0 && !r.IsNobody(x.Name) {
 		said[0] = text.Outcome(f, r.Rule, x)
 	}
 	if _, same := hall.SameNeed(v); !same && x.Needed > 0 {

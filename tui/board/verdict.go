@@ -40,8 +40,12 @@ func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.V
 		}
 		return []widget.Words{said}
 	}
+	elected := v.Elected
+	if len(r.Declined) > 0 {
+		elected = r.Winners()
+	}
 	switch {
-	case len(v.Elected) > 0:
+	case len(elected) > 0:
 		word := text.ElectedAre
 		if t := m.Title(r.Title); t != nil && t.Office != meeting.Award {
 			word = text.ElectedOffice
@@ -49,8 +53,8 @@ func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.V
 				word = text.ElectedUnopposed
 			}
 		}
-		out = append(out, widget.Good.Say("✓ "+f.T(word, strings.Join(v.Elected, "; "))))
-	case v.Status != tally.Tied:
+		out = append(out, widget.Good.Say("✓ "+f.T(word, strings.Join(elected, "; "))))
+	case v.Status != tally.Tied && len(v.Elected) == 0:
 		out = append(out, widget.Strong.Say(f.T(text.ElectedNone)))
 	}
 	switch left := v.Unfilled(r.Rule.Quota); {

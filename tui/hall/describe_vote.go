@@ -39,7 +39,7 @@ func (n narrator) count(r *meeting.Round) Picture {
 	case waiting && r.Method.Secret(): // the names are on the paper
 		p := Picture{State: "ballot", About: head, Words: n.T(text.HallVoting)}
 		if r.Title != "" {
-			p.Then = n.nominees(head, r.Candidates, r.Rule.Quota).Then
+			p.Then = n.nominees(head, r.Standing(), r.Rule.Quota).Then
 		}
 		return p
 	case Hidden(r):
@@ -52,7 +52,7 @@ func (n narrator) count(r *meeting.Round) Picture {
 		return Picture{State: "motion", Words: head, Then: n.motionSoFar(r, v)}
 	case waiting, r.Uncounted():
 		p := n.nominees(head, r.Candidates, r.Rule.Quota)
-		p.Then = append(p.Then, n.T(text.HallHands))
+		p.Then = append(n.nominees(head, r.Standing(), r.Rule.Quota).Then, n.T(text.HallHands))
 		return p
 	}
 	v = Ranked(r, v, false)
@@ -177,10 +177,7 @@ func (n narrator) result(r *meeting.Round, read int) Picture {
 		p.Then = []string{n.T(text.HallOpen, open)}
 	}
 	if p.State == "winners" && n.M.LastRound(title) == r { // with those of the rounds before
-		p.Names = nil
-		for _, x := range n.M.Winners(title) {
-			p.Names = append(p.Names, x.Name)
-		}
+		p.Names = meeting.Names(n.M.Winners(title))
 	}
 	return p
 }

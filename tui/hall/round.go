@@ -41,11 +41,7 @@ func Question(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
 	if f.Lang == lang.Vietnamese || r.Title == "" {
 		return paper.Question(m, r)
 	}
-	var names []string
-	for _, x := range r.Candidates {
-		names = append(names, x.Name)
-	}
-	return r.Subject + ": " + strings.Join(names, "; ")
+	return r.Subject + ": " + strings.Join(meeting.Names(r.Candidates), "; ")
 }
 
 // Winners are who won a declared vote, in the order in which they are read out: from most agreements to fewest, then those
@@ -62,11 +58,7 @@ func Level(r *meeting.Round) bool { return r.Verdict.Status == tally.Tied && r.S
 
 // Chosen reports whether a name is elected, by the vote or by how a tie was settled, or a motion carried.
 func Chosen(r *meeting.Round, n tally.NameResult) bool {
-	if len(r.Declined) > 0 {
-		return slices.Contains(r.Winners(), n.Name)
-	}
-	settled := r.Settlement != nil && slices.Contains(r.Settlement.Names, n.Name)
-	return n.Elected || settled || r.Title == "" && n.Passes
+	return n.Elected && len(r.Declined) == 0 || slices.Contains(r.Winners(), n.Name) || r.Title == "" && n.Passes
 }
 
 // Hidden reports whether a round's totals must not be on the screen: sealed until declared, or counted a second time.

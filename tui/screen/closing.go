@@ -62,9 +62,10 @@ func happened(c *Context) (l lacks) {
 	l.add((c.M.Info.Pledge != "" || c.M.Signed() > 0) && unsigned > 0, c.T(text.MissingSignatures, c.M.Present()-unsigned, c.M.Present()))
 	for _, t := range c.M.Titles {
 		r := c.M.LastRound(t)
-		l.add(r == nil && t.Closed, c.T(text.MissingVote, t.Name))
-		l.add(r == nil && !t.Closed, c.T(text.MissingDecision, t.Name))
-		if r != nil && r.Verdict.Open > 0 && r.Settlement == nil {
+		unvoted := r == nil || r.Renominates() && !r.Unsettled()
+		l.add(unvoted && t.Closed, c.T(text.MissingVote, t.Name))
+		l.add(unvoted && !t.Closed, c.T(text.MissingDecision, t.Name))
+		if r != nil && r.Unsettled() {
 			l.add(true, c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
 		}
 	}

@@ -46,6 +46,7 @@ func TestAUnionElectsItsPanels(t *testing.T) {
 }
 
 func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
+	const source = "Điều lệ Công đoàn Việt Nam khóa XII, năm 2020"
 	s := story.On(t, congress(13)).Press("4", "right", "ctrl+r")
 	s.Want("Đại hội công đoàn")
 	s.WantNot("Hội đồng", "Kiểm sát")
@@ -55,7 +56,8 @@ func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
 	s.Want(text.Capital(text.Ways[meeting.LeaveOpen][0]))
 	s.WantNot("Hội đồng")
 	s.Press("esc")
-	s.Minute("trên 1/2 tổng số phiếu thu về", "Căn cứ: Điều lệ Công đoàn Việt Nam 2020, Điều 10")
+	s.Minute("trên 1/2 tổng số phiếu thu về", "Căn cứ: "+source)
+	s.That(!meeting.Outlived(source, story.Start.AddDate(50, 0, 0)), "later minutes would not name the source")
 }
 
 func TestARuleThatWasReplacedIsNotOffered(t *testing.T) {

@@ -41,6 +41,11 @@ func (c *Context) decline(keys []string, name lang.Text, t *meeting.Title, who s
 	})
 }
 
+// contenders is how many stand in the next round of a title: the line for nobody is none of them.
+func contenders(t *meeting.Title, next meeting.Next) int {
+	return len((&meeting.Round{Title: t.ID, Candidates: next.Candidates}).Standing())
+}
+
 // holders points out who of these has been elected to another office already; it is empty where nobody has.
 func (c *Context) holders(t *meeting.Title, candidates ...meeting.Candidate) string {
 	var said []string

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/hall"
 	"thuky/tui/internal/story"
 	"thuky/tui/text"
@@ -158,4 +159,30 @@ func TestASecondOfficeIsPointedOut(t *testing.T) {
 		s.Press("enter")
 		s.That(len(s.M().Winners(s.M().Titles[1])) == 1, "the warning is a bar")
 	})
+}
+
+func TestWhoDeclinedIsNotLeftAsElected(t *testing.T) {
+	s := election(t, lang.English, "", 1, 2)
+	ballot(s, "1", "1", "1", "1", "2", "2")
+	s.Press("f4", "enter", "4", "home", "-", "tab", "right", "ctrl+s")
+	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"))
+	onPaper(t, paper.Logs(s.M()), "Ada Brook was elected and declined.")
+	s.Press("f8")
+	s.Want(text.MissingVote.In(lang.English, "Committee"))
+}
+
+func TestTheLineForNobodyIsNoCandidate(t *testing.T) {
+	s := election(t, lang.Vietnamese, meeting.NoneOfThese, 1, 2)
+	s.Press("5")
+	s.Says(text.RoundReady, 2, 1)
+	s.Press("f4")
+	s.Want("2 ứng viên")
+	s.Press("ctrl+s")
+	s.That(strings.Contains(hallReads(s, lang.Vietnamese), text.HallChoose.In(lang.Vietnamese, 1, 2)), "the hall reads %s", hallReads(s, lang.Vietnamese))
+	s.Press("f4", "ctrl+s")
+	s.Enter("3", "3", "3", "3", "1", "1")
+	s.Press("f4", "enter")
+	s.WantNot("Không đạt")
+	log := fmt.Sprint(paper.Logs(s.M())[0].Body)
+	s.That(strings.Count(log, "Không đạt") == 2, "others than the two who stand have failed in %s", log)
 }

@@ -109,9 +109,6 @@ func (c *Context) putAgain(r *meeting.Round) tea.Msg {
 	x := c.motion()
 	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
 	x.rule.Method, x.rule.Rule = r.Method, r.Rule
-	for _, s := range r.Together {
-		x.Together = append(x.Together, s.ID)
-	}
 	return vote(x.body())
 }
 

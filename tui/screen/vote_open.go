@@ -18,7 +18,7 @@ import (
 func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing bool) dialog.Dialog {
 	next, _ := c.M.NextRound(t)                                                            // the action is refused where there is none
 	q, further := c.M.Voting(), c.M.LastRound(t) != nil && !c.M.LastRound(t).Renominates() // which is its reason
-	hint := c.T(text.RoundOpenHint, q.Members, q.Present, len(next.Candidates), next.Seats)
+	hint := c.T(text.RoundOpenHint, q.Members, q.Present, contenders(t, next), next.Seats)
 	sheet, rule := c.M.SheetOf(t), t.Rule
 	for _, o := range sheet { // where all members count, those who are absent are asked in writing
 		rule.Sealed, writing = rule.Sealed || o.Rule.Sealed, writing || o.Rule.Base == tally.Members && q.Present < q.Members

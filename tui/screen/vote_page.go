@@ -69,7 +69,7 @@ func (c *Context) listed(s subject) (name string, state widget.Words, detail []w
 		if err == nil { // nor without tellers, where papers are counted
 			err = c.M.Check(meeting.RoundOpened{ID: "next", Title: s.title.ID}, c.Now)
 		}
-		state, said := widget.Plain.Say("› "+c.T(text.RoundReady, len(next.Candidates), next.Seats)), text.Capital(text.RuleLine(c, s.title.Rule))
+		state, said := widget.Plain.Say("› "+c.T(text.RoundReady, contenders(s.title, next), next.Seats)), text.Capital(text.RuleLine(c, s.title.Rule))
 		if err != nil {
 			state.Text, said = "· "+c.T(text.RoundNotYet), text.Explain(c, err)
 		}

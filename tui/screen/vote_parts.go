@@ -62,7 +62,8 @@ func vote(b meeting.RoundOpened) tea.Msg {
 // putWaiting puts the next motion that was handed in for an item. Before the first of several it asks whether one vote is for all.
 func (c *Context) putWaiting(it *meeting.Item, next *meeting.Submission) tea.Msg {
 	one, all := c.putMoved(motionOf(meeting.Put(c.NewID(), next))), c.M.Combinable(it)
-	if len(all) < 2 || slices.ContainsFunc(c.M.Rounds, func(r *meeting.Round) bool { return r.Title == "" && r.Item == it.ID }) {
+	begun := func(r *meeting.Round) bool { return r.Title == "" && r.Item == it.ID && r.State != meeting.Void }
+	if len(all) < 2 || slices.ContainsFunc(c.M.Rounds, begun) {
 		return one
 	}
 	options := []dialog.Option{

@@ -142,3 +142,26 @@ func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
 	s.Press("enter")
 	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", "Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
 }
+
+func TestMotionsThatAreLostTogetherDoNotReadAsAdopted(t *testing.T) {
+	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
+	s.Press("enter", "f4", "down", "enter")
+	s.Hands("1 4")
+	wantLines(t, paper.Conclusions(s.M())[0], "1. Không thông qua các nội dung biểu quyết chung sau:", "Thông qua báo cáo")
+}
+
+func TestMotionsOfAVoidVoteAreOfferedTogetherAgain(t *testing.T) {
+	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold")
+	s.Press("enter", "f4", "down", "enter")
+	s.Hands("4 1")
+	s.Press("delete", "Miscounted", "ctrl+s", "f4", "down", "enter")
+	s.Hands("5 0")
+	s.That(len(s.M().Rounds) == 2 && len(s.M().Rounds[1].Together) == 2, "the rounds are %+v", s.M().Rounds)
+	wantLines(t, paper.News(s.M())[0], "The meeting resolved:")
+}
+
+func TestAMotionOfAnItemThatWasNotReachedIsMinuted(t *testing.T) {
+	motion := meeting.Submission{ID: "m1", Question: "Mua máy", Rule: meeting.MotionRule()}
+	s := story.On(t, append(story.Begun(5, 5), meeting.MotionSubmitted{Item: story.Item(4), Submission: motion}, meeting.Closed{}))
+	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.")
+}

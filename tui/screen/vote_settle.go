@@ -17,7 +17,7 @@ import (
 // settle offers the ways in which the rule deals with the seats a round left open: a further round, or a settlement.
 func (v *Vote) settle(c *Context, r *meeting.Round) []Action {
 	t := c.M.Title(r.Title)
-	if t == nil || r.State != meeting.Declared || r.Verdict.Open == 0 || r.Settlement != nil || c.M.LastRound(t) != r {
+	if t == nil || r.State != meeting.Declared || !r.Unsettled() || c.M.LastRound(t) != r {
 		return nil
 	}
 	return []Action{open([]string{"enter"}, text.SettleName, nil, func() dialog.Dialog {

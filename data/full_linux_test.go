@@ -79,7 +79,7 @@ func TestAFileForAFullOrReadOnlyDiskIsAdvisedElsewhere(t *testing.T) {
 		file, copied := filepath.Join(disk, "m.jsonl"), filepath.Join(disk, "b.db")
 		fixture.Advised(t, archive.WriteFile(file, "m", long), file)
 		fixture.Advised(t, store.BackupFile(s, copied), copied)
-		_, _, err := export.Meeting(m, disk, nil, []string{"docx"}, nil)
+		_, _, err := export.Office{}.Meeting(m, disk, nil, []string{"docx"}, nil)
 		fixture.Advised(t, err, disk)
 	}
 	writeAll()

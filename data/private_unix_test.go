@@ -48,7 +48,7 @@ func TestEverythingWrittenIsForThisUserOnly(t *testing.T) {
 	must(t, err)
 	_, err = desk.Export(m, nil, nil, func(int, int) {})
 	must(t, err)
-	_, _, err = export.Meeting(m, filepath.Join(home, "papers", "of", "2020"), nil, nil, nil)
+	_, _, err = export.Office{}.Meeting(m, filepath.Join(home, "papers", "of", "2020"), nil, nil, nil)
 	must(t, err)
 	for _, variable := range []string{"XDG_DATA_HOME", "HOME"} {
 		t.Setenv(variable, filepath.Join(home, "chosen"))

@@ -2,6 +2,7 @@ package export
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting/paper"
 )
@@ -122,4 +123,35 @@ func sentToLines(d paper.Document) []line {
 	look := typographyOf(d)
 	receivers := all(look.receiverLines(d.Receivers), func(s string) line { return line{style: styleReceivers, text: s} })
 	return append([]line{{style: styleSentTo, text: look.sentTo}}, receivers...)
+}
+
+// runningLine is what stands in the margin of a page.
+type runningLine struct {
+	body     string // on the left
+	draft    string // a loose page still says what it is
+	draftAt  paper.Align
+	numbered bool   // in the middle, unless of follows it
+	of       string // between the number and that of all pages, on the right
+}
+
+// runningOf is that of the first page of a paper, or of a later one. By the decree pages are numbered from the second on; an English one
+// says whose it is, and which of how many.
+func runningOf(d paper.Document, first bool) runningLine {
+	p, m := pageOf(d), runningLine{numbered: !d.Unpaged && !first, draftAt: paper.Right}
+	if headedDraft(d) && !first {
+		m.draft = p.look.draft
+	}
+	if p.look.decree || d.Unpaged || edged(d) {
+		return m
+	}
+	m.numbered, m.of, m.draftAt = true, " of ", paper.Center
+	room := points(p.room()) - 70 // beside the number
+	if m.draft != "" {
+		room = points(p.room())/2 - 25
+	}
+	words, size := strings.Fields(clean(d.Letterhead.Agency)), float64(p.look.style(p.look.running).size)
+	for m.body = strings.Join(words, " "); timesRegular.width(m.body, size) > room; m.body = strings.Join(words, " ") + "…" {
+		words = words[:len(words)-1]
+	}
+	return m
 }

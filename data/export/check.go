@@ -1,8 +1,10 @@
 package export
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"image/png"
 
 	"thuky/meeting/paper"
 )
@@ -21,6 +23,11 @@ const mostColumns = 63
 
 // check refuses what no renderer could show in full. It never looks at the words: any string can be shown.
 func check(d paper.Document) error {
+	if d.Logo != nil {
+		if _, err := png.DecodeConfig(bytes.NewReader(d.Logo)); err != nil {
+			return fmt.Errorf("%w: the logo: %w", ErrBlock, err)
+		}
+	}
 	for i, b := range d.Body {
 		if err := checkBlock(b); err != nil {
 			return fmt.Errorf("block %d: %w", i+1, err)

@@ -23,7 +23,9 @@ const byteOrderMark = "\ufeff"
 //
 // A table that is no table is refused with [ErrColumns] or [ErrCells] before anything is written; any other error is
 // w's.
-func CSV(w io.Writer, t paper.Table) (err error) {
+func CSV(w io.Writer, t paper.Table) error { return separated(w, t, ',') }
+
+func separated(w io.Writer, t paper.Table, by rune) (err error) {
 	defer in("csv", &err)
 	if err := checkTable(t); err != nil {
 		return err
@@ -32,7 +34,7 @@ func CSV(w io.Writer, t paper.Table) (err error) {
 		return err
 	}
 	lines := csv.NewWriter(w) // keeps its first error for Flush
-	lines.UseCRLF = true
+	lines.UseCRLF, lines.Comma = true, by
 	cells := make([]string, len(t.Columns))
 	write := func(row []string) error {
 		for i, s := range row {
@@ -55,7 +57,11 @@ func CSV(w io.Writer, t paper.Table) (err error) {
 }
 
 // csvFiles are the tables of a Document, a file each: named after it, and after the table where it has several.
-func csvFiles(d paper.Document) []output {
+func csvFiles(d paper.Document, o Office) []output {
+	by := ','
+	if o.Spreadsheet {
+		by = rune(typographyOf(d).list[0])
+	}
 	tables := dataTables(d)
 	files := make([]output, len(tables))
 	taken := map[string]bool{}
@@ -68,7 +74,7 @@ func csvFiles(d paper.Document) []output {
 			name += fmt.Sprintf("-%d", i+1)
 		}
 		taken[name] = true
-		files[i] = output{name + ".csv", func(w io.Writer) error { return CSV(w, t.Table) }}
+		files[i] = output{name + ".csv", func(w io.Writer) error { return separated(w, t.Table, by) }}
 	}
 	return files
 }

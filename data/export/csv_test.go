@@ -109,7 +109,7 @@ func TestVotesAnsweredAlikeAreTwoTables(t *testing.T) {
 		d.Body = append(d.Body, answers)
 	}
 	var files []string
-	for _, f := range csvFiles(d) {
+	for _, f := range csvFiles(d, Office{}) {
 		files = append(files, f.name)
 	}
 	if !slices.Equal(files, []string{"bien-ban-noi-dung-mot.csv", "bien-ban-noi-dung-hai.csv", "bien-ban-noi-dung-hai-bang-3.csv"}) {

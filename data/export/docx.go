@@ -5,6 +5,7 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"thuky/meeting/paper"
@@ -32,7 +33,9 @@ func DOCX(w io.Writer, d paper.Document) (err error) {
 		}
 		// A bufio.Writer keeps its first error for Flush: nothing between here and there need look.
 		x.markup = markup{bufio.NewWriter(part)}
-		x.put(xmlHead)
+		if !strings.HasSuffix(p.name, ".png") {
+			x.put(xmlHead)
+		}
 		p.write(&x)
 		if err := x.Flush(); err != nil {
 			return fmt.Errorf("%s: %w", p.name, err)
@@ -58,7 +61,7 @@ type docxPart struct {
 // parts are the files in the archive, in the order in which they are written.
 func (x *docx) parts() []docxPart {
 	running := x.running()
-	return []docxPart{
+	parts := []docxPart{
 		{"[Content_Types].xml", "", (*docx).contentTypes},
 		{"_rels/.rels", "", (*docx).packageRelations},
 		{"docProps/core.xml", packageTypes + "core-properties", (*docx).coreProperties},
@@ -70,4 +73,8 @@ func (x *docx) parts() []docxPart {
 		{"word/" + running + "1.xml", officeTypes + "wordprocessingml." + running, (*docx).firstRunning},
 		{"word/" + running + "2.xml", officeTypes + "wordprocessingml." + running, (*docx).laterRunning},
 	}
+	if x.doc.Logo != nil {
+		parts = append(parts, docxPart{"word/media/logo.png", "", func(x *docx) { x.put(string(x.doc.Logo)) }})
+	}
+	return parts
 }

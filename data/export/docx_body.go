@@ -8,6 +8,7 @@ func (x *docx) document() {
 	if headedDraft(x.doc) {
 		x.draftMark()
 	}
+	x.logo()
 	x.letterhead()
 	x.column(textColumn{x.page.room(), titleLines(x.doc)})
 	stays := staysWithNext(x.doc)

@@ -1,6 +1,10 @@
 package export
 
-import "strings"
+import (
+	"strings"
+
+	"thuky/meeting/paper"
+)
 
 // Names of the Open Packaging Conventions (ECMA-376, part 2).
 const (
@@ -17,6 +21,9 @@ func (x *docx) contentTypes() {
 	x.put(`<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">`)
 	x.put(`<Default Extension="rels" ContentType="` + packageTypes + `relationships+xml"/>`)
 	x.put(`<Default Extension="xml" ContentType="application/xml"/>`)
+	if x.doc.Logo != nil {
+		x.put(`<Default Extension="png" ContentType="image/png"/>`)
+	}
 	for _, p := range x.parts() {
 		if p.kind != "" {
 			x.put(`<Override PartName="/` + p.name + `" ContentType="` + p.kind + `+xml"/>`)
@@ -45,12 +52,16 @@ func (x *docx) packageRelations() {
 }
 
 func (x *docx) documentRelations() {
-	x.relations([]relation{
+	all := []relation{
 		{"rId1", officeRelations + "/styles", "styles.xml"},
 		{"rId2", officeRelations + "/settings", "settings.xml"},
 		{firstRunningID, officeRelations + "/" + x.running(), x.running() + "1.xml"},
 		{runningID, officeRelations + "/" + x.running(), x.running() + "2.xml"},
-	})
+	}
+	if x.doc.Logo != nil {
+		all = append(all, relation{logoID, officeRelations + "/image", "media/logo.png"})
+	}
+	x.relations(all)
 }
 
 // coreProperties names the paper, its language and its maker. It leaves the dates out: the record has them, and the
@@ -98,21 +109,35 @@ func (x *docx) closeRunning() { x.put(`</w:p></w:` + runningTags[x.page.look.run
 // runningTags are the elements that a header and a footer are written as.
 var runningTags = map[string]string{styleHeader: "hdr", styleFooter: "ftr"}
 
-// firstRunning is empty: the first page carries no number (NĐ 30/2020/NĐ-CP, Phụ lục I).
-func (x *docx) firstRunning() {
-	x.openRunning()
-	x.closeRunning()
-}
+func (x *docx) firstRunning() { x.runningLine(runningOf(x.doc, true)) }
 
-// laterRunning centres the number of the page in its margin; on a draft, a loose page still says what it is.
-func (x *docx) laterRunning() {
+func (x *docx) laterRunning() { x.runningLine(runningOf(x.doc, false)) }
+
+// runningLine writes a header or footer: a tab leads to the middle of the page, another to its right end.
+func (x *docx) runningLine(m runningLine) {
+	const tab = `<w:r><w:tab/></w:r>`
+	field := func(name string) {
+		x.put(`<w:fldSimple w:instr=" ` + name + ` "><w:r><w:t>2</w:t></w:r></w:fldSimple>`)
+	}
 	x.openRunning()
-	x.put(`<w:r><w:tab/></w:r>`)
-	if !x.doc.Unpaged {
-		x.put(`<w:fldSimple w:instr=" PAGE "><w:r><w:t>2</w:t></w:r></w:fldSimple>`)
+	defer x.closeRunning()
+	if m.of == "" {
+		if x.put(tab); m.numbered {
+			field("PAGE")
+		}
+		if m.draft != "" {
+			x.put(tab)
+			x.run(paper.Run{Text: m.draft, Bold: true})
+		}
+		return
 	}
-	if headedDraft(x.doc) {
-		x.put(`<w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:tab/><w:t>` + x.page.look.draft + `</w:t></w:r>`)
+	x.run(paper.Run{Text: m.body})
+	if timesRegular.width(m.body, float64(x.page.look.style(styleFooter).size)) < points(x.page.room())/2 { // else it is past that stop
+		x.put(tab)
 	}
-	x.closeRunning()
+	x.run(paper.Run{Text: m.draft, Bold: true})
+	x.put(tab)
+	field("PAGE")
+	x.run(paper.Run{Text: m.of})
+	field("NUMPAGES")
 }

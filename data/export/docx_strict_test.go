@@ -83,7 +83,7 @@ var wordAttributes = map[string]map[string]string{
 	"pgSz":            {"w": twipsNum, "h": twipsNum, "orient": "landscape"},
 	"pgMar":           {"top": twipsNum, "right": twipsNum, "bottom": twipsNum, "left": twipsNum, "header": twipsNum, "footer": twipsNum, "gutter": "0"},
 	"pgNumType":       {"fmt": "decimal", "start": "1"},
-	"headerReference": {"type": "first|default", "id": name}, "footerReference": {"type": "first|default", "id": name}, "fldSimple": {"instr": " PAGE "},
+	"headerReference": {"type": "first|default", "id": name}, "footerReference": {"type": "first|default", "id": name}, "fldSimple": {"instr": " (PAGE|NUMPAGES) "},
 	"zoom": {"percent": `\d+`}, "defaultTabStop": {"val": twipsNum}, "characterSpacingControl": {"val": "doNotCompress"},
 	"compatSetting": {"name": "compatibilityMode", "uri": anyText, "val": "15"}, "decimalSymbol": {"val": "[,.]"}, "listSeparator": {"val": "[;,]"},
 }

@@ -172,7 +172,7 @@ func filesOf(t *testing.T, d paper.Document) map[string]string {
 	t.Helper()
 	all := map[string]string{d.File + " as text": Text(d), d.File + ".pdf, its text": said(sheets(t, d))}
 	for _, f := range formats {
-		for _, file := range f.files(d) {
+		for _, file := range f.files(d, Office{}) {
 			var b bytes.Buffer
 			if err := file.render(&b); err != nil {
 				t.Fatal(err)
@@ -231,7 +231,7 @@ func TestAnEnglishMeetingHasEnglishNamesOfFiles(t *testing.T) {
 	m.Info.Title = "Annual General Meeting 2020"
 	write := func() []string {
 		t.Helper()
-		paths, _, err := Meeting(m, dir, []string{"minutes"}, nil, nil)
+		paths, _, err := (Office{}).Meeting(m, dir, []string{"minutes"}, nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -25,7 +25,7 @@ var papers = paper.Kinds()
 // formats are the formats there are, by their file extension, and which files of a Document each makes.
 var formats = []struct {
 	name  string
-	files func(paper.Document) []output
+	files func(paper.Document, Office) []output
 }{
 	{"docx", whole("docx", DOCX)},
 	{"md", whole("md", Markdown)},
@@ -33,7 +33,7 @@ var formats = []struct {
 	{"html", whole("html", HTML)},
 	{"xlsx", xlsxFiles},
 	{"csv", csvFiles},
-	{dataFormat, func(paper.Document) []output { return nil }}, // of the meeting, not of a paper
+	{dataFormat, func(paper.Document, Office) []output { return nil }}, // of the meeting, not of a paper
 }
 
 // UnknownError says that a paper or a format is not one of those there are.
@@ -63,6 +63,12 @@ func Formats() []string {
 	return out
 }
 
+// Office is what papers take from where they are written. The zero value is a program's: no logo, and CSV by commas.
+type Office struct {
+	Logo        []byte // a PNG, for papers that have a letterhead
+	Spreadsheet bool   // CSV is separated as Excel in the paper's language expects: in Vietnamese by semicolons
+}
+
 // Meeting writes the papers of a meeting into a folder of dir named after it, and says which files it wrote, and of which
 // of the papers that were asked for there is nothing. Empty lists of papers or formats mean all there are, but
 // for papers that are written only where they are asked for; a paper of which
@@ -72,7 +78,9 @@ func Formats() []string {
 // before each kind of paper which it is, and how many of all are done.
 //
 // The errors are *UnknownError, *FileError, and *GlyphError, after which all other files are written nevertheless.
-func Meeting(m *meeting.Meeting, dir string, wantPapers, wantFormats []string, progress func(paper string, done, all int)) (paths []string, lacking []paper.Kind, err error) {
+func (o Office) Meeting(
+	m *meeting.Meeting, dir string, wantPapers, wantFormats []string, progress func(paper string, done, all int),
+) (paths []string, lacking []paper.Kind, err error) {
 	if err := known("paper", wantPapers, Papers()); err != nil {
 		return nil, nil, err
 	}
@@ -97,7 +105,7 @@ func Meeting(m *meeting.Meeting, dir string, wantPapers, wantFormats []string, p
 			lacking = append(lacking, p)
 		}
 		for _, d := range documents {
-			err := inFormats(to, d, wantFormats)
+			err := o.inFormats(to, d, wantFormats)
 			if missing := (*GlyphError)(nil); errors.As(err, &missing) {
 				glyphs.Missing = append(glyphs.Missing, missing.Missing...)
 			} else if err != nil {
@@ -127,13 +135,17 @@ func dataAlone(formats []string) bool {
 }
 
 // inFormats writes one document in every format wanted. A *GlyphError leaves out the PDF alone.
-func inFormats(to *folder, d paper.Document, want []string) error {
+func (o Office) inFormats(to *folder, d paper.Document, want []string) error {
+	if d.Letterhead.Agency != "" && !edged(d) {
+		d.Logo = o.Logo
+	}
+	d = fitted(d)
 	var lacking error
 	for _, f := range formats {
 		if !wants(want, f.name) {
 			continue
 		}
-		for _, file := range f.files(d) {
+		for _, file := range f.files(d, o) {
 			err := to.write(file.name, file.render)
 			if glyphs := (*GlyphError)(nil); errors.As(err, &glyphs) {
 				lacking = glyphs

@@ -17,7 +17,7 @@ func TestAnEditedPaperIsKept(t *testing.T) {
 	dir := t.TempDir()
 	write := func() []string {
 		t.Helper()
-		paths, _, err := Meeting(m, dir, []string{"minutes"}, []string{"md", "docx"}, nil)
+		paths, _, err := (Office{}).Meeting(m, dir, []string{"minutes"}, []string{"md", "docx"}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -74,7 +74,7 @@ func TestLeftOverFilesAreRemoved(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, _, err := Meeting(m, dir, []string{"minutes"}, []string{"md"}, nil); err != nil {
+	if _, _, err := (Office{}).Meeting(m, dir, []string{"minutes"}, []string{"md"}, nil); err != nil {
 		t.Fatal(err)
 	}
 	var names []string

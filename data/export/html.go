@@ -20,7 +20,7 @@ func HTML(w io.Writer, d paper.Document) (err error) {
 	if err := check(d); err != nil {
 		return err
 	}
-	h := hypertext{bufio.NewWriter(w), typographyOf(d)} // the writer keeps its first error for Flush
+	h := hypertext{bufio.NewWriter(w), typographyOf(d), levelsOf(d)} // the writer keeps its first error for Flush
 	h.document(d)
 	return h.Flush()
 }
@@ -29,7 +29,18 @@ func HTML(w io.Writer, d paper.Document) (err error) {
 type hypertext struct {
 	*bufio.Writer
 
-	look *typography
+	look   *typography
+	levels []int // that its headings have, from the highest
+}
+
+func levelsOf(d paper.Document) (levels []int) {
+	for _, b := range d.Body {
+		if h, ok := b.(paper.Heading); ok {
+			levels = append(levels, min(max(h.Level, 1), 3))
+		}
+	}
+	slices.Sort(levels)
+	return slices.Compact(levels)
 }
 
 // put writes markup of our own, never text from outside.
@@ -38,6 +49,9 @@ func (h hypertext) put(s ...string) {
 		_, _ = h.WriteString(part)
 	}
 }
+
+// putf writes markup with numbers of our own in it.
+func (h hypertext) putf(format string, args ...any) { _, _ = fmt.Fprintf(h, format, args...) }
 
 // text writes any text as characters, its line breaks kept.
 func (h hypertext) text(s string) {
@@ -66,13 +80,14 @@ func (h hypertext) document(d paper.Document) {
 	h.put("<!DOCTYPE html>\n<html lang=\"", h.look.language, "\">\n<head>\n<meta charset=\"utf-8\">\n",
 		`<meta name="viewport" content="width=device-width, initial-scale=1">`, "\n",
 		// Were a text to get through the escaping, nothing could come of it.
-		`<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`, "\n",
+		`<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">`, "\n",
 		`<meta name="generator" content="`, creator, `">`, "\n<title>")
 	h.text(title(d))
 	h.put("</title>\n<style>\n", styleSheet(d), "</style>\n</head>\n<body>\n<article>\n")
 	if headedDraft(d) {
 		h.element("p", "draft", h.look.draft)
 	}
+	h.logo(d)
 	h.letterhead(letterheadRows(d))
 	h.lines(titleLines(d))
 	h.body(d.Body)
@@ -147,7 +162,9 @@ func (h hypertext) body(blocks []paper.Block) {
 func (h hypertext) block(b paper.Block) {
 	switch b := b.(type) {
 	case paper.Heading:
-		h.element(fmt.Sprintf("h%d", min(max(b.Level, 1), 3)+1), "", b.Text)
+		// Who listens to a page goes by its headings, so no level is left out; the class keeps the look.
+		level := min(max(b.Level, 1), 3)
+		h.element(fmt.Sprintf("h%d", max(0, slices.Index(h.levels, level))+2), fmt.Sprintf("level%d", level), b.Text)
 	case paper.Paragraph:
 		class := ""
 		if b.Center {

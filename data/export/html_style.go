@@ -2,6 +2,7 @@ package export
 
 import (
 	"fmt"
+	"unicode"
 
 	"thuky/meeting/paper"
 )
@@ -25,7 +26,7 @@ func styleSheet(d paper.Document) string {
 		sheetStyle(d) + plateStyle(d)
 }
 
-// pageRules are for whoever prints the HTML: the paper, its margins, and what stands in them from the second page on.
+// pageRules are for whoever prints the HTML: the paper, its margins, and what stands in them.
 func pageRules(d paper.Document, p page) string {
 	lies := "portrait"
 	if p.landscape() {
@@ -35,15 +36,36 @@ func pageRules(d paper.Document, p page) string {
 	if p.look.running == styleFooter {
 		edge = "bottom"
 	}
-	running := ""
-	if !d.Unpaged {
-		running = fmt.Sprintf(" @%s-center { content: counter(page); font: %dpt %s; }", edge, size, htmlFont)
+	boxes := func(m runningLine) (css string) {
+		content := map[paper.Align]string{paper.Left: quoted(m.body), paper.Center: "none", paper.Right: "none"}
+		if m.draft != "" {
+			content[m.draftAt] = quoted(m.draft) + "; font-weight: bold"
+		}
+		if m.of != "" {
+			content[paper.Right] = "counter(page) " + quoted(m.of) + " counter(pages)"
+		} else if m.numbered {
+			content[paper.Center] = "counter(page)"
+		}
+		for at, side := range []string{paper.Left: "left", paper.Center: "center", paper.Right: "right"} {
+			css += fmt.Sprintf(" @%s-%s { font: %dpt %s; content: %s; }", edge, side, size, htmlFont, content[paper.Align(at)])
+		}
+		return css
 	}
-	if headedDraft(d) {
-		running += fmt.Sprintf(" @%s-right { content: %q; font: bold %dpt %s; }", edge, p.look.draft, size, htmlFont)
+	return fmt.Sprintf("@page { size: %s %s; margin: %gmm %gmm %gmm %gmm;%s }\n@page :first {%s }\n",
+		p.look.size.name, lies, p.top, p.right, p.bottom, p.left, boxes(runningOf(d, false)), boxes(runningOf(d, true)))
+}
+
+// quoted is any text as a string of a style sheet, which it cannot end.
+func quoted(s string) string {
+	out := `"`
+	for _, r := range s {
+		if r == ' ' || unicode.IsLetter(r) {
+			out += string(r)
+		} else {
+			out += fmt.Sprintf(`\%06x `, r)
+		}
 	}
-	return fmt.Sprintf("@page { size: %s %s; margin: %gmm %gmm %gmm %gmm;%s }\n", p.look.size.name, lies, p.top, p.right, p.bottom, p.left, running) +
-		fmt.Sprintf("@page :first { @%s-center { content: none; } @%[1]s-right { content: none; } }\n", edge)
+	return out + `"`
 }
 
 const htmlFont = `"Times New Roman", "Liberation Serif", Tinos, serif`
@@ -56,7 +78,7 @@ article { box-sizing: content-box; max-width: calc(100vw - 50mm); margin: 8mm au
 p, li, h1, h2, h3, h4 { margin: 0 0 %dpt; font-size: inherit; }
 article > p, li, h2, h3, h4 { text-align: %s; text-indent: %gmm; }
 h2, h3, h4 { break-after: avoid; }
-h4 { font-style: italic; }
+.level3 { font-style: italic; }
 ul { list-style: none; margin: 0; padding: 0; }
 h1, article > p.subject, article > p.notice, p.centred, caption { text-align: center; text-indent: 0; }
 h1 { margin: 18pt 0 0; }

@@ -21,8 +21,8 @@ func in(format string, err *error) {
 }
 
 // whole makes a Document one file, named after it.
-func whole(extension string, render func(io.Writer, paper.Document) error) func(paper.Document) []output {
-	return func(d paper.Document) []output {
+func whole(extension string, render func(io.Writer, paper.Document) error) func(paper.Document, Office) []output {
+	return func(d paper.Document, _ Office) []output {
 		return []output{{d.File + "." + extension, func(w io.Writer) error { return render(w, d) }}}
 	}
 }

@@ -27,7 +27,7 @@ func must[T any](v T, err error) T {
 func TestFilesOfTablesAreWrittenWhereThereAreTables(t *testing.T) {
 	t.Parallel()
 	names := func(papers, formats []string) []string {
-		paths, _, err := Meeting(finished(), t.TempDir(), papers, formats, nil)
+		paths, _, err := (Office{}).Meeting(finished(), t.TempDir(), papers, formats, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -60,7 +60,7 @@ func TestACharacterThatTheFontLacksLeavesOutThePDFAlone(t *testing.T) {
 	m := finished()
 	m.Info.Place = "Phòng 😀"
 	dir := t.TempDir()
-	paths, _, err := Meeting(m, dir, []string{"minutes", "programme"}, []string{"pdf", "html"}, nil)
+	paths, _, err := (Office{}).Meeting(m, dir, []string{"minutes", "programme"}, []string{"pdf", "html"}, nil)
 	var glyphs *GlyphError
 	if !errors.As(err, &glyphs) || !strings.Contains(glyphs.Sentence()[lang.Vietnamese], "U+1F600") {
 		t.Errorf("%v", err)

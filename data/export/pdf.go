@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"hash"
 	"io"
+	"strconv"
 	"time"
 
 	"codeberg.org/go-pdf/fpdf"
@@ -70,17 +71,25 @@ func newPDF(d paper.Document) *pdf {
 	f.SetProducer(creator, true)
 	f.SetLang(look.language)
 	p := &pdf{doc: d, page: pageOf(d)}
-	p.canvas = &pdfCanvas{Fpdf: f, page: p.page, draft: headedDraft(d), unpaged: d.Unpaged, used: map[*pdfFace]hash.Hash64{}}
+	p.canvas = &pdfCanvas{Fpdf: f, page: p.page, used: map[*pdfFace]hash.Hash64{}}
 	p.flow = newPDFFlow(p.canvas)
 	p.add = p.flow.add
 	return p
 }
 
-// document lays everything out.
+// document draws everything.
 func (p *pdf) document() {
+	p.lay()
+	p.running()
+	p.bookmarks()
+}
+
+// lay puts the paper on its pages.
+func (p *pdf) lay() {
 	if headedDraft(p.doc) {
 		p.draftMark()
 	}
+	p.logo()
 	p.letterhead()
 	p.title()
 	stays := staysWithNext(p.doc)
@@ -89,7 +98,6 @@ func (p *pdf) document() {
 	}
 	p.closing()
 	p.flow.finish()
-	p.bookmarks()
 }
 
 // block lays out one block of the body; stay keeps it on the page of what follows.
@@ -128,6 +136,31 @@ func (p *pdf) heading(h paper.Heading) {
 		p.headings = append(p.headings, pdfHeading{oneLine(h.Text), depth, p.canvas.PageNo(), top})
 	}
 	p.text(t)
+}
+
+// running sets what stands in the margin of each page, now that it is known how many there are.
+func (p *pdf) running() {
+	look, pages := p.page.look, p.canvas.PageNo()
+	left, room, top, size := points(p.page.left), points(p.page.room()), points(look.edge), float64(look.style(look.running).size)
+	if look.running == styleFooter {
+		top = points(p.page.height-look.edge) - pdfLineHeight*size
+	}
+	for n := 1; n <= pages; n++ {
+		m := runningOf(p.doc, n == 1)
+		p.canvas.SetPage(n)
+		p.canvas.face = nil
+		if m.body != "" {
+			p.canvas.line(oneOf(m.body, size, false), left, top, room, size, paper.Left, false)
+		}
+		if m.draft != "" {
+			p.canvas.line(oneOf(m.draft, size, true), left, top, room, size, m.draftAt, false)
+		}
+		if number := strconv.Itoa(n); m.of != "" {
+			p.canvas.line(oneOf(number+m.of+strconv.Itoa(pages), size, false), left, top, room, size, paper.Right, false)
+		} else if m.numbered {
+			p.canvas.line(oneOf(number, size, false), left, top, room, size, paper.Center, false)
+		}
+	}
 }
 
 // fewPages is the number of pages from which a paper has bookmarks; readers open a column for them.

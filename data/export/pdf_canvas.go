@@ -4,7 +4,6 @@ import (
 	"hash"
 	"hash/fnv"
 	"io"
-	"strconv"
 	"strings"
 
 	"codeberg.org/go-pdf/fpdf"
@@ -16,34 +15,16 @@ import (
 type pdfCanvas struct {
 	*fpdf.Fpdf
 
-	page    page
-	draft   bool
-	unpaged bool
-	face    *pdfFace // of the last text, with its size; fpdf would write them again each time
-	size    float64
-	used    map[*pdfFace]hash.Hash64 // of what each face shows: see partName
+	page page
+	face *pdfFace // of the last text, with its size; fpdf would write them again each time
+	size float64
+	used map[*pdfFace]hash.Hash64 // of what each face shows: see partName
 }
 
-// turn begins a page. From the second on it bears its number in the middle of its margin and, in a draft, says that it
-// is one.
+// turn begins a page.
 func (s *pdfCanvas) turn() {
 	s.AddPage()
 	s.face = nil
-	n := s.PageNo()
-	if n == 1 {
-		return
-	}
-	look := s.page.look
-	left, room, top, size := points(s.page.left), points(s.page.room()), points(look.edge), float64(look.style(look.running).size)
-	if look.running == styleFooter {
-		top = points(s.page.height-look.edge) - pdfLineHeight*size
-	}
-	if !s.unpaged {
-		s.line(oneOf(strconv.Itoa(n), size, false), left, top, room, size, paper.Center, false)
-	}
-	if s.draft {
-		s.line(oneOf(look.draft, size, true), left, top, room, size, paper.Right, false)
-	}
 }
 
 // oneOf is a line of one style, however wide.

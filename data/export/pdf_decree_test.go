@@ -82,10 +82,10 @@ func TestThePDFsSizesKeepDecree30(t *testing.T) {
 func TestThePDFsPageNumberKeepsDecree30(t *testing.T) {
 	t.Parallel()
 	texts, _ := marksOf(t, paper.Document{Body: []paper.Block{paper.Text("Một."), paper.Break{}, paper.Text("Trang sau.")}})
-	if len(texts) != 3 || texts[1].text != "2" {
+	if len(texts) != 3 || texts[2].text != "2" {
 		t.Fatalf("%+v", texts)
 	}
-	within(t, "size of the page number", texts[1].size, 13, 14)
+	within(t, "size of the page number", texts[2].size, 13, 14)
 }
 
 func TestThePDFsRulesKeepDecree30(t *testing.T) {

@@ -18,6 +18,7 @@ type pdfFlow struct {
 	y       float64
 	gap     float64  // room below what was placed last
 	top     bool     // nothing is on the page yet
+	dry     bool     // nothing is drawn: it is to be known where the paper ends
 	waiting []pdfBox // each but the last to stay with the next
 }
 
@@ -126,7 +127,7 @@ func (f *pdfFlow) place(b pdfBox) {
 }
 
 func (f *pdfFlow) put(b pdfBox) {
-	if b.draw != nil {
+	if b.draw != nil && !f.dry {
 		b.draw(f.y)
 	}
 	f.y += b.height

@@ -60,15 +60,9 @@ func TestAPDFReadsAsTheDocument(t *testing.T) {
 		t.Run(d.File, func(t *testing.T) {
 			want := pack(Text(d))
 			got := ""
-			for i, p := range strings.Split(pdftotext(t, "-raw", pdfFile(t, d)), "\f") {
-				if i > 0 && p != "" {
-					if numberLine.MatchString(p) == d.Unpaged {
-						t.Errorf("page %d begins %.40q; it is to have no number: %v", i+1, p, d.Unpaged)
-					}
-					p = numberLine.ReplaceAllString(p, "")
-				}
+			for _, p := range printedPages(t, d, pdfFile(t, d)) {
 				// What a page repeats of a table is not what the Document says next.
-				if p = pack(p); len(got)+len(p) > len(want) || want[len(got):len(got)+len(p)] != p {
+				if len(got)+len(p) > len(want) || want[len(got):len(got)+len(p)] != p {
 					p = withoutHead(p, d)
 				}
 				got += p

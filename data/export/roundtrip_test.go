@@ -7,12 +7,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"thuky/data/fixture"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 )
 
@@ -65,12 +67,35 @@ func pdftotext(t *testing.T, args ...string) string {
 	return string(out)
 }
 
-// numberLine is what stands in the margin of a later page: in our PDFs before its text, as a header that LibreOffice prints;
-// a footer that it prints comes after it.
-var (
-	numberLine = regexp.MustCompile(`^\s*\d+\s*(DỰ THẢO|DRAFT)?\s*\n`)
-	footerLine = regexp.MustCompile(`\n\s*\d+\s*(DRAFT)?\s*$`)
-)
+// printedPages are those of a PDF without their spaces, and without what each must have in its margin: before its text or behind it.
+func printedPages(t *testing.T, d paper.Document, file string) []string {
+	t.Helper()
+	// In the order of the page's content, which is the reading order also where blocks stand side by side.
+	pages := strings.Split(strings.TrimSuffix(pdftotext(t, "-raw", file), "\f"), "\f")
+	for i, page := range pages {
+		number, draft := "", ""
+		if i > 0 && headedDraft(d) {
+			draft = paper.DraftMark[d.Lang]
+		}
+		if i > 0 && !d.Unpaged {
+			number = strconv.Itoa(i + 1)
+		}
+		wanted := []string{number + draft, draft + number}
+		if d.Lang == lang.English && !d.Unpaged && !edged(d) {
+			wanted = []string{fmt.Sprintf("%s%s%d of %d", runningOf(d, i == 0).body, draft, i+1, len(pages))}
+		}
+		pages[i] = pack(page)
+		if !slices.ContainsFunc(wanted, func(line string) (found bool) {
+			if pages[i], found = strings.CutSuffix(pages[i], pack(line)); !found {
+				pages[i], found = strings.CutPrefix(pages[i], pack(line))
+			}
+			return found
+		}) {
+			t.Errorf("%s: page %d has not %q in its margin:\n%s", d.File, i+1, wanted[0], page)
+		}
+	}
+	return pages
+}
 
 func TestWhatIsPrintedIsWhatTheDocumentSays(t *testing.T) {
 	t.Parallel()
@@ -93,20 +118,8 @@ func saysWhatItsDocumentSays(t *testing.T, documents []paper.Document) {
 	dir := printed(t, documents)
 	for _, d := range documents {
 		var said strings.Builder
-		number := numberLine
-		if typographyOf(d).running == styleFooter {
-			number = footerLine
-		}
-		// In the order of the page's content, which is the reading order also where blocks stand side by side.
-		pages := strings.Split(pdftotext(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f")
-		for i, p := range pages {
-			if i > 0 && p != "" {
-				if number.MatchString(p) == d.Unpaged {
-					t.Errorf("%s: page %d, which begins %.40q, has not its number", d.File, i+1, p)
-				}
-				p = withoutRepeatedHead(pack(number.ReplaceAllString(p, "")), said.String(), d)
-			}
-			said.WriteString(pack(p))
+		for _, p := range printedPages(t, d, filepath.Join(dir, d.File+".pdf")) {
+			said.WriteString(withoutRepeatedHead(p, said.String(), d))
 		}
 		if got, want := said.String(), pack(Text(d)); got != want {
 			t.Errorf("%s is printed as\n%s\nbut says\n%s", d.File, got, want)

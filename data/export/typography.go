@@ -33,13 +33,17 @@ type typography struct {
 
 // typographyOf is that of the country whose language and paper a Document has.
 func typographyOf(d paper.Document) *typography {
+	usual, small := &british, &compactBritish
 	switch {
 	case d.Lang == lang.Vietnamese:
-		return &vietnamese
+		usual, small = &vietnamese, &compactVietnamese
 	case d.Letter:
-		return &american
+		usual, small = &american, &compactAmerican
 	}
-	return &british
+	if d.Compact {
+		return small
+	}
+	return usual
 }
 
 // stock is a size of paper, upright: its name, its number in a workbook, its sides in millimetres.

@@ -11,9 +11,9 @@ var british = typography{
 	language: "en-GB", size: a4, margins: margins{25, 25, 25, 25}, running: styleFooter, edge: 12.5,
 	dash: "•\u2002", decimal: ".", list: ",", draft: paper.DraftMark[lang.English], sentTo: "Copies to:", table: "Table", frame: "Frame", signed: "bottom",
 	css: `article h1 { margin: 14pt 0 3pt; font-size: 16pt; text-wrap: balance; }
-article h2 { margin: 14pt 0 4pt; font-size: 13pt; }
-article h3 { margin: 10pt 0 3pt; }
-article h4 { margin: 6pt 0 3pt; font-weight: normal; }
+article .level1 { margin: 14pt 0 4pt; font-size: 13pt; }
+article .level2 { margin: 10pt 0 3pt; }
+article .level3 { margin: 6pt 0 3pt; font-weight: normal; }
 article li { margin-bottom: 4pt; padding-left: 10.2pt; text-indent: -10.2pt; }
 article .subject { font-weight: normal; }
 article .ruled { margin-bottom: 18pt; }

@@ -2,6 +2,7 @@ package export
 
 import (
 	"archive/zip"
+	"bufio"
 	"bytes"
 	"cmp"
 	"compress/flate"
@@ -39,11 +40,15 @@ func XLSX(w io.Writer, d paper.Document) (err error) {
 		return z
 	})
 	defer func() { err = errors.Join(err, f.Close()) }()
-	if err := f.SetDocProps(&excelize.DocProperties{
-		Title: title(d), Creator: creator, Language: typographyOf(d).language, Created: noDate, Modified: noDate,
-	}); err != nil {
+	// The library writes the properties without their usual prefix, which some readers refuse.
+	var core bytes.Buffer
+	x := docx{markup{bufio.NewWriter(&core)}, d, pageOf(d)}
+	x.put(xmlHead)
+	x.coreProperties()
+	if err := x.Flush(); err != nil {
 		return err
 	}
+	f.Pkg.Store("docProps/core.xml", core.Bytes())
 	book := workbook{File: f, look: typographyOf(d), styles: map[string]int{}, names: map[string]bool{}}
 	for i, t := range tables {
 		if err := book.sheet(i, t, sheetTitle(d, t, len(tables))); err != nil {
@@ -76,15 +81,12 @@ func sorted(w io.Writer, archive []byte) error {
 }
 
 // xlsxFiles is the workbook of a Document, if it has tables.
-func xlsxFiles(d paper.Document) []output {
+func xlsxFiles(d paper.Document, o Office) []output {
 	if len(dataTables(d)) == 0 {
 		return nil
 	}
-	return whole("xlsx", XLSX)(d)
+	return whole("xlsx", XLSX)(d, o)
 }
-
-// noDate says in a workbook that it has no date, as in the other formats: the same Document gives the same bytes.
-const noDate = "1980-01-01T00:00:00Z"
 
 // workbook is a file under way, with the styles and the names of sheets that it has.
 type workbook struct {

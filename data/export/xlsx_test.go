@@ -132,7 +132,7 @@ func TestSheetsAreNamedAfterWhatTheyHold(t *testing.T) {
 		if got := f.GetSheetList(); !slices.Equal(got, c.want) {
 			t.Errorf("%q", got)
 		}
-		if p, err := f.GetDocProps(); err != nil || p.Created != noDate || p.Modified != noDate {
+		if p, err := f.GetDocProps(); err != nil || p.Created != "" || p.Modified != "" {
 			t.Errorf("%+v, %v", p, err)
 		}
 	}

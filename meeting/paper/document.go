@@ -23,6 +23,10 @@ type Document struct {
 	Unpaged    bool        // no page numbers: papers of a secret ballot must not be told apart
 	Lang       lang.Lang   // of all that stands on it
 	Letter     bool        // on American Letter instead of A4
+
+	// What whoever prints it adds.
+	Logo    []byte // a PNG, above the letterhead; nil for none
+	Compact bool   // in smaller type, which saves a page
 }
 
 // Letterhead is the head of an official paper (Thể thức văn bản, NĐ 30/2020/NĐ-CP, Phụ lục I); in English it is the name of

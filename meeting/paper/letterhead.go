@@ -19,7 +19,7 @@ import (
 func (w *writer) document(file, heading string) Document {
 	return Document{
 		File:       file,
-		Letterhead: Letterhead{Superior: unparted(capitals(w.m.Info.Superior)), Agency: unparted(capitals(issuer(w.m.Info)))},
+		Letterhead: Letterhead{Superior: w.headed(w.m.Info.Superior), Agency: w.headed(issuer(w.m.Info))},
 		Heading:    heading,
 		Notice:     w.m.Info.Notice,
 		Body:       w.body,
@@ -144,6 +144,26 @@ func unbroken(m *meeting.Meeting, s string) string {
 	}
 	return s
 }
+
+// headed is the name of a body in the capitals of a letterhead. Vietnamese words have spaces within them, so a name that needs two lines
+// is parted only where a capital or a small word showed that another part of it begins: "SỞ TÀI CHÍNH / TỈNH AN BÌNH".
+func (s style) headed(body string) string {
+	if body = name.Clean(body); !s.vietnamese() || utf8.RuneCountInString(body) <= longestPair {
+		return unparted(capitals(body))
+	}
+	parts := strings.Split(nextPart().ReplaceAllString(body, "$1$3\n$2$4"), "\n")
+	for i, part := range parts {
+		if parts[i] = capitals(part); utf8.RuneCountInString(part) <= longestPair {
+			parts[i] = strings.ReplaceAll(parts[i], " ", noBreakSpace)
+		} else {
+			parts[i] = unparted(parts[i])
+		}
+	}
+	return strings.Join(parts, " ")
+}
+
+// nextPart is the space before another part of a name: a capital after a word in small letters, a word that joins or names a place.
+var nextPart = lazy.Regexp(`( \p{Ll}+|,) (\p{Lu})|(\pL) ((?i:và|thuộc|khối|các|tỉnh|thành phố|huyện|quận|phường) \pL)`)
 
 // unparted keeps what a dash joins in the name of a body on one line: "HỘI ĐỒNG / THI ĐUA - KHEN THƯỞNG".
 func unparted(s string) string {

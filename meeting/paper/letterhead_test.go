@@ -175,6 +175,22 @@ func TestASubstitutesPaperIsNamed(t *testing.T) {
 	}
 }
 
+func TestANameInALetterheadIsNotBrokenInside(t *testing.T) {
+	for in, want := range map[string]string{
+		"Sở Tài chính":                          "SỞ TÀI CHÍNH",
+		"Sở Tài chính tỉnh An Bình":             "SỞ~TÀI~CHÍNH TỈNH~AN~BÌNH",
+		"Sở Tài Chính Tỉnh An Bình":             "SỞ~TÀI~CHÍNH TỈNH~AN~BÌNH",
+		"Sở Giáo dục và Đào tạo An Bình":        "SỞ~GIÁO~DỤC VÀ~ĐÀO~TẠO AN~BÌNH",
+		"Ủy ban nhân dân thành phố Hồ Chí Minh": "ỦY~BAN~NHÂN~DÂN THÀNH~PHỐ~HỒ~CHÍ~MINH",
+		"Hội đồng Thi đua - Khen thưởng":        "HỘI~ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",
+		"Công đoàn Công ty Cổ phần In Sông Hậu": "CÔNG~ĐOÀN CÔNG~TY CỔ~PHẦN IN~SÔNG~HẬU",
+	} {
+		if got := strings.ReplaceAll(style{}.headed(in), noBreakSpace, "~"); got != want {
+			t.Errorf("%q is %q", in, got)
+		}
+	}
+}
+
 func TestNoLineOfALetterheadBeginsWithADash(t *testing.T) {
 	for in, want := range map[string]string{
 		"HỘI ĐỒNG THI ĐUA - KHEN THƯỞNG":                 "HỘI ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",

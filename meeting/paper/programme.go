@@ -75,7 +75,7 @@ func Invitation(m *meeting.Meeting) []Document {
 		w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
 		w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
 		w.field("minutes.place", sentence(orGap(m.Info.Place)))
-		w.label("Chương trình", "")
+		t = outline(t)
 	}
 	w.add(t.filled())
 	w.notice()
@@ -87,12 +87,23 @@ func Invitation(m *meeting.Meeting) []Document {
 		d.Letterhead.Number = w.numbered("", symbolOf("GM", m.Info))
 		d.Letterhead.PlaceDate = w.placeDate(w.handDay())
 		d.Signatures = []Signature{w.headSignature()}
-		d.Receivers, d.Subject = w.receivers(), w.subject()
+		d.Receivers, d.Subject = w.receivers(), w.subject()[:1] // who invites stands in its first line
 	} else {
 		d.Heading, d.Subject = w.planned(d.Heading)
 		d.Signatures = []Signature{w.secretarySignature()}
 	}
 	return []Document{d}
+}
+
+// outline is the programme with when each item begins and what it is, a line each: an invitation keeps to one page.
+func outline(t Table) Table {
+	t.Columns = t.Columns[:3]
+	t.Columns[1].Width, t.Columns[2].Width = 5, 28
+	for i, row := range t.Rows {
+		from, _, _ := strings.Cut(row[1], " - ")
+		t.Rows[i] = []string{row[0], from, row[2]}
+	}
+	return t
 }
 
 // planned is the head of a notice: where and when the meeting is to be held, with room for a place that is not known yet.

@@ -2,11 +2,13 @@ package command
 
 import (
 	"fmt"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"thuky/data"
 	"thuky/data/export"
+	"thuky/data/templates"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/text"
@@ -33,7 +35,11 @@ func (p *program) export() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return p.exportMeeting(m, out, papers, formats)
+				logo, err := templates.OwnLogo(filepath.Dir(from.Path()))
+				if err != nil {
+					fmt.Fprintln(p.errOut, p.sentence(err))
+				}
+				return p.exportMeeting(export.Office{Logo: logo}, m, out, papers, formats)
 			})
 		},
 	}
@@ -47,9 +53,9 @@ func (p *program) export() *cobra.Command {
 }
 
 // exportMeeting writes papers, says how far it is, and which there was nothing to say in.
-func (p *program) exportMeeting(m *meeting.Meeting, out string, papers, formats []string) error {
+func (p *program) exportMeeting(office export.Office, m *meeting.Meeting, out string, papers, formats []string) error {
 	progress := showProgress(p.errOut)
-	paths, lacking, err := export.Meeting(m, out, papers, formats, func(paper string, done, all int) {
+	paths, lacking, err := office.Meeting(m, out, papers, formats, func(paper string, done, all int) {
 		name, left := p.word(text.PaperNames[paper]), all-done-1
 		if left == 0 {
 			progress.say(p.word(text.ExportingLast, name))

@@ -1,0 +1,57 @@
+package export
+
+import (
+	"slices"
+
+	"thuky/meeting/paper"
+)
+
+// fitted is a paper as it is printed: in the smaller type that its country allows where that saves it a second page. The PDF's layout
+// decides for all formats.
+func fitted(d paper.Document) paper.Document {
+	const most = 60 // blocks and rows: more than one page holds in any type
+	size := len(d.Body)
+	for _, b := range d.Body {
+		if t, ok := b.(paper.Table); ok {
+			size += len(t.Rows)
+		}
+	}
+	if size > most || edged(d) || check(d) != nil || CheckGlyphs(d) != nil || onOnePage(d) {
+		return d
+	}
+	small := d
+	if small.Compact = true; onOnePage(small) {
+		return small
+	}
+	return d
+}
+
+// onOnePage reports whether a paper has room on one page, with some left: a word processor breaks lines a little differently.
+func onOnePage(d paper.Document) bool {
+	const spare = 10 // points
+	p := newPDF(d)
+	p.flow.dry = true
+	p.lay()
+	return p.canvas.PageNo() == 1 && p.flow.y+spare <= p.flow.bottom()
+}
+
+// compact is a typography with text one point smaller, tables two, and less room for a signature. In Vietnamese the text stays within
+// the sizes of the decree.
+func compact(t typography) typography {
+	t.body--
+	t.own = slices.Clone(t.own)
+	for i := range t.own {
+		switch s := &t.own[i]; s.id {
+		case styleTableText, styleWideTableText, styleWideTableHead:
+			s.size = max(s.size-2, smallestType)
+		case styleSigner:
+			s.before = s.before * 3 / 4
+		}
+	}
+	return t
+}
+
+// smallestType is the size in points below which nothing is set.
+const smallestType = 10
+
+var compactVietnamese, compactBritish, compactAmerican = compact(vietnamese), compact(british), compact(american)

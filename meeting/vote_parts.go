@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	"thuky/meeting/name"
 )
@@ -244,12 +243,12 @@ func bulleted(words []string) (at []int) {
 	return at
 }
 
-// alone is a clause as a motion of its own: behind the words that led to it, without its mark and what joined it to the next.
+// alone is a clause as a motion of its own: behind the words that led to it, without what joined it to the next. Where it goes on with
+// their sentence it loses its mark; behind a colon it stays as it was written.
 func alone(lead, clause string) string {
-	_, clause, _ = strings.Cut(clause, " ")
-	clause = strings.TrimRight(strings.TrimSuffix(strings.TrimSuffix(clause, " and"), " và"), ";,.")
-	if strings.IndexFunc(clause, unicode.IsLower) == 0 { // it goes on with the sentence
-		lead = strings.TrimSuffix(lead, ":")
+	if !strings.HasSuffix(lead, ":") {
+		_, clause, _ = strings.Cut(clause, " ")
 	}
+	clause = strings.TrimRight(strings.TrimSuffix(strings.TrimSuffix(clause, " and"), " và"), ";,.")
 	return strings.TrimSpace(lead + " " + clause)
 }

@@ -24,7 +24,11 @@ func (w *writer) inParts(r *meeting.Round) bool {
 		movers = ""
 	}
 	for i, s := range r.Together {
-		if by := clause(w.movers(&meeting.Round{Motion: s.Motion})); by != "" {
+		by := clause(w.movers(&meeting.Round{Motion: s.Motion}))
+		if w.narrates() && s.Mover != "" {
+			by = "moved by " + clause(s.Mover)
+		}
+		if by != "" {
 			parts[i] = clause(parts[i]) + " (" + lowerFirst(by) + ")"
 		}
 	}

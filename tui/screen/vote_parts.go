@@ -26,7 +26,10 @@ func (c *Context) submissions(it *meeting.Item) []Action {
 			edit := c.submit(it, motionOf(meeting.Put(s.ID, s)))
 			options = append(options, dialog.Option{Label: s.Question, Note: c.T(text.MotionChange), Out: Open{edit}})
 		}
-		return dialog.NewPick(it.Name, options, nil)
+		return dialog.NewPick(it.Name, options, func(typed string) tea.Msg { // who types on has another one
+			x.Question = typed
+			return Open{c.submit(it, x)}
+		})
 	})
 	if hand.Typed = true; len(it.Submissions) == 0 { // found by its name, and not in the foot of a meeting that has none
 		return []Action{{Name: hand.Name, Why: hand.Why, Do: hand.Do}, {Keys: hand.Keys, Name: hand.Name, Why: hand.Why, Do: hand.Do, Quiet: true}}

@@ -77,9 +77,12 @@ func TestClausesAreTypedAmendedAndDividedInVietnamese(t *testing.T) {
 	wantLines(t, minutes, "Nội dung đưa ra Hội nghị: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng quý.", "Lúc")
 	wantLines(t, minutes, "Nội dung đưa ra biểu quyết: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.", "Lúc")
 	wantLines(t, minutes, "1. Thông qua: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.")
+	s.Press("f5", "Sửa Quy chế như sau: a) họp mỗi quý; b) bỏ Điều 5.", "ctrl+s", "ctrl+d", "enter")
+	s.Hands("5 0")
+	s.Minute("Thông qua: Sửa Quy chế như sau: a) họp mỗi quý.")
 	s.Press("f5", "Giao Văn phòng 1. mua máy; 2. sửa mái.", "ctrl+s", "ctrl+d", "enter")
 	s.Hands("5 0")
-	s.Minute("Hội nghị biểu quyết riêng từng khoản.", "2. Thông qua: Giao Văn phòng mua máy.")
+	s.Minute("Hội nghị biểu quyết riêng từng khoản.", "Thông qua: Giao Văn phòng mua máy.")
 	s.Want("Giao Văn phòng sửa mái")
 }
 
@@ -137,7 +140,8 @@ func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
 	s.Hands("5 0")
 	s.Press("1")
 	s.Find("ghi san noi dung")
-	s.Press("Mua máy", "ctrl+s", "f8")
+	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8") // the list takes another as it is typed
+	s.Says(text.MissingMotion, "Bán xe")
 	s.Says(text.MissingMotion, "Mua máy")
 	s.Press("enter")
 	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", "Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")

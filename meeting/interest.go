@@ -3,18 +3,20 @@ package meeting
 import "time"
 
 // InterestDeclared records that a member has an interest in an item, and takes no part in it: for that item it is neither among the
-// members nor among those present. Declared again, it is set right.
+// members nor among those present. Declared again, it is set right; or it is over, where the item goes on to other business.
 type InterestDeclared struct {
 	Unit   ID     `json:"unit"`
 	Item   ID     `json:"item"`
 	Leaves bool   `json:"leaves,omitempty"` // the room, for that item; else it stays without a vote
 	Nature string `json:"nature,omitempty"` // of the interest
+	Over   bool   `json:"over,omitempty"`   // the member takes part again
 }
 
 // Interest is one that was declared.
 type Interest struct {
 	InterestDeclared
-	At time.Time
+	At    time.Time
+	Until time.Time // zero where it holds to the end of its item
 }
 
 var _ = register[InterestDeclared]()
@@ -27,8 +29,8 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 		return err
 	}
 	u, it := m.Unit(b.Unit), m.Item(b.Item)
-	if was := m.Interest(b.Item, b.Unit); was != nil {
-		return refuseIf(was.InterestDeclared == b, ErrNoChange)
+	if was := m.Interest(b.Item, b.Unit); was != nil || b.Over {
+		return refuseIf(was == nil || was.InterestDeclared == b, ErrNoChange)
 	}
 	for _, r := range m.OpenRounds() {
 		voted := r.Vote(b.Unit) != nil || r.Method != RollCallVote && r.Counted()
@@ -42,15 +44,21 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 
 // fits refuses one before the meeting too, when its member or its item could still be removed.
 func (b InterestDeclared) fits(m *Meeting) error {
-	return first(refuseIf(m.Phase() == Planned, ErrNotHeld), whyNot(m.findUnit(b.Unit)), whyNot(require(m.Items, b.Item)))
+	return first(refuseIf(m.Phase() == Planned, ErrNotHeld), whyNot(m.findUnit(b.Unit)), whyNot(require(m.Items, b.Item)),
+		refuseIf(b.Over && m.Interest(b.Item, b.Unit) == nil, ErrNoChange))
 }
 
 func (b InterestDeclared) apply(m *Meeting, e Event) {
-	if was := m.Interest(b.Item, b.Unit); was != nil {
+	switch was := m.Interest(b.Item, b.Unit); {
+	case b.Over:
+		was.Until = e.Occurred
+		m.follow()
+		return
+	case was != nil:
 		was.InterestDeclared = b
 		return
 	}
-	m.Interests = append(m.Interests, &Interest{b, e.Occurred})
+	m.Interests = append(m.Interests, &Interest{InterestDeclared: b, At: e.Occurred})
 	for _, r := range m.OpenRounds() {
 		if r.Item == b.Item && r.Follows && r.Method.Secret() && r.certain() {
 			r.takePaper(m, b.Unit)
@@ -72,9 +80,9 @@ func (r *Round) takePaper(m *Meeting, unit ID) {
 // Ahead reports whether something can still be voted on under an item: it is before the meeting, or to come.
 func (m *Meeting) Ahead(it *Item) bool { return it.ID == m.business() || it.State() == ItemPending }
 
-// Interest is the one that a member has declared in an item, or nil.
+// Interest is the one that a member has declared in an item and that is not over, or nil.
 func (m *Meeting) Interest(item, unit ID) *Interest {
-	return which(m.Interests, func(i *Interest) bool { return i.Item == item && i.Unit == unit })
+	return which(m.Interests, func(i *Interest) bool { return i.Item == item && i.Unit == unit && i.Until.IsZero() })
 }
 
 // Interested are the members who take no part in what is before the meeting now. An interest ends with its item; a vote that is
@@ -88,7 +96,7 @@ func (m *Meeting) Interested() []ID {
 
 func (m *Meeting) interestedIn(item ID) (units []ID) {
 	for _, i := range m.Interests {
-		if i.Item == item && m.Unit(i.Unit).Resigned == nil {
+		if i.Item == item && i.Until.IsZero() && m.Unit(i.Unit).Resigned == nil {
 			units = append(units, i.Unit)
 		}
 	}

@@ -116,7 +116,10 @@ func (m *Meeting) QuorumRuleAt(at time.Time) QuorumRule {
 func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
 	members, present := 0, 0
 	for _, u := range m.Units {
-		if i := m.Interest(item, u.ID); !u.memberAt(at) || i != nil && !i.At.After(at) {
+		holds := func(i *Interest) bool {
+			return i.Item == item && i.Unit == u.ID && !i.At.After(at) && (i.Until.IsZero() || i.Until.After(at))
+		}
+		if !u.memberAt(at) || slices.ContainsFunc(m.Interests, holds) {
 			continue
 		}
 		members++

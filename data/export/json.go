@@ -116,6 +116,7 @@ type InterestData struct {
 	Item   meeting.ID `json:"item"`
 	Leaves bool       `json:"leaves"`
 	Nature string     `json:"nature"`
+	Until  *time.Time `json:"until"` // when the member took part again
 }
 
 // QuorumChangeData is a change of the quorum's rule while they met.

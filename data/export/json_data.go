@@ -80,7 +80,7 @@ func unitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
 	}
 	for _, i := range m.Interests {
 		if i.Unit == u.ID {
-			d.Interests = append(d.Interests, InterestData{i.At.UTC(), i.Item, i.Leaves, i.Nature})
+			d.Interests = append(d.Interests, InterestData{i.At.UTC(), i.Item, i.Leaves, i.Nature, moment(i.Until)})
 		}
 	}
 	if !u.Substitute.IsZero() {

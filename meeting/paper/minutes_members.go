@@ -119,16 +119,20 @@ func (w *writer) interestsIn(item meeting.ID) (all []happening) {
 			counted = spans[0].From
 		}
 		for _, r := range slices.Backward(w.m.Rounds) {
-			if slices.Contains(r.Interested, i.Unit) && r.Item == item && r.Opened.Before(told) {
+			if slices.Contains(r.Interested, i.Unit) && r.Item == item && r.Opened.Before(told) && (r.Ended.IsZero() || !r.Ended.Before(i.At)) {
 				told = r.Opened
 			}
 			further = further || r.Item == item && r.State == meeting.Declared && slices.Contains(r.Electorate, i.Unit)
 		}
 		said := w.interest(i, further)
-		if n == len(declared)-1 && !w.words.Concludes() {
+		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.words.Concludes() {
 			said += " " + w.itemQuorum(w.m.QuorumAt(counted, item))
 		}
 		all = append(all, happening{told, func() { w.say("%s", said) }})
+		if !i.Until.IsZero() {
+			again := w.in(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."}, w.who(w.m.Unit(i.Unit)), w.clock(i.Until))
+			all = append(all, happening{i.Until, func() { w.say("%s", again) }})
+		}
 	}
 	return all
 }
@@ -141,6 +145,9 @@ func (w *writer) interest(i *meeting.Interest, further bool) string {
 	}
 	if i.Leaves {
 		said += w.in(lang.Text{", rời phòng họp", ", left the room"})
+	}
+	if !i.Until.IsZero() {
+		return said + w.in(lang.Text{" và không tham gia biểu quyết việc sau đây.", " and took no part in the following."})
 	}
 	if further {
 		return said + w.in(lang.Text{" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item."})

@@ -46,6 +46,9 @@ func (c *Context) interestForm(u *meeting.Unit) dialog.Dialog {
 	between := c.M.RunningItem() == nil && len(c.M.OpenRounds()) == 0 // then the next one is meant
 	now := max(0, slices.IndexFunc(items, func(it *meeting.Item) bool { return (len(it.Spans) == 0) == between }))
 	was, how := some(c.M.Interest(items[now].ID, u.ID)), []string{c.T(text.InterestStays), c.T(text.InterestLeaves)}
+	if was.Unit != "" {
+		how = append(how, c.T(text.InterestOver))
+	}
 	part := dialog.Field{Label: text.InterestPart, Choices: how, Value: how[0]}
 	if was.Leaves {
 		part.Value = how[1]
@@ -59,7 +62,9 @@ func (c *Context) interestForm(u *meeting.Unit) dialog.Dialog {
 		{Label: text.InterestNature, Value: was.Nature, Hint: c.T(text.ForMinutes), Aside: true},
 	}
 	return c.form(text.Capital(c.T(text.InterestName))+": "+u.Name, fields, func(v []string) (meeting.Body, error) {
-		return meeting.InterestDeclared{Unit: u.ID, Item: items[find(names, v[1])].ID, Leaves: v[0] == how[1], Nature: v[2]}, nil
+		b := meeting.InterestDeclared{Unit: u.ID, Item: items[find(names, v[1])].ID, Leaves: v[0] == how[1], Nature: v[2]}
+		b.Over = v[0] == c.T(text.InterestOver)
+		return b, nil
 	})
 }
 

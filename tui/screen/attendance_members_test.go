@@ -302,3 +302,21 @@ func TestARetimedInterestLeavesTheQuorumOfAll(t *testing.T) {
 	m.Interests[1].At = m.Interests[0].At.Add(-time.Minute)
 	onPaper(t, []paper.Document{paper.Minutes(m)}, "4 of the other 4")
 }
+
+// An item may have several motions, and an interest is often in one of them.
+func TestWhoHadAnInterestTakesPartAgain(t *testing.T) {
+	inEachLanguage(t, func(s *story.Story) {
+		declares(s, "Dan")
+		s.Press("f5", "Ellis and Son", "ctrl+s")
+		s.Hands("3 2")
+		s.WaitMinutes(5)
+		declares(s, "Dan", "left")
+		s.Press("f5", "The picnic", "ctrl+s")
+		s.Hands("6 0")
+		first, second := s.M().Rounds[0], s.M().Rounds[1]
+		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d", first.Members, second.Members)
+	}, map[meeting.Language][]string{
+		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Còn lại có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
+		meeting.Britain: {"Dan Ellis declared an interest and took no part in the following.", "Dan Ellis took part again from 2.15 pm."},
+	})
+}

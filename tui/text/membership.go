@@ -14,6 +14,7 @@ var (
 	InterestPart   = lang.Text{"Trong lúc đó", "Meanwhile"}
 	InterestStays  = lang.Text{"ở lại, không biểu quyết", "stays without a vote"}
 	InterestLeaves = lang.Text{"rời phòng họp", "leaves the room"}
+	InterestOver   = lang.Text{"xong việc ấy, tham gia trở lại", "that is over: takes part again"}
 	InterestNature = lang.Text{"Lợi ích gì", "What interest"}
 	InterestPaper  = lang.Text{"Phiếu đã phát thì thu lại.", "A ballot paper they hold is taken back."}
 	InterestStatus = lang.Text{"có lợi ích", "interest"}

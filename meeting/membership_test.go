@@ -13,7 +13,7 @@ func everyMember(r *room) {
 	s.Info.Form.Least = 2
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
 	r.do(MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Phone: "0912345678", Status: Present})
-	r.do(RoundOpened{ID: "r1", Question: "Gia hạn hợp đồng", Rule: &by}, InterestDeclared{"u2", "i2", true, "Là một bên của hợp đồng"})
+	r.do(RoundOpened{ID: "r1", Question: "Gia hạn hợp đồng", Rule: &by}, InterestDeclared{"u2", "i2", true, "Là một bên của hợp đồng", false})
 	r.do(TotalsEntered{"r1", hands(3, 1)})
 	r.declare("r1")
 	s.Info.Form.Least = 4

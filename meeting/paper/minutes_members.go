@@ -87,7 +87,7 @@ func (w *writer) quorumWords(r meeting.QuorumRule) string {
 func (w *writer) countedIn(item meeting.ID) (all []happening) {
 	changed := func(c meeting.Membership, done string) {
 		said, q := w.because(done, c.Reason), w.m.QuorumAt(c.At, "")
-		if !w.words.Concludes() {
+		if !w.words.Concludes() && w.m.QuorumRuleAt(c.At).Share.Num > 0 { // a number stays what it is
 			from := lang.Text{" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s."}
 			said += w.in(from, w.number(q.Members), w.number(q.Needed))
 		}

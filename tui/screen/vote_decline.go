@@ -10,9 +10,9 @@ import (
 	"thuky/tui/text"
 )
 
-// declines are for each office that somebody was elected to. They have no key, since that is rare: F2 finds them.
+// declines are for each office that somebody was elected to. They have no key, since that is rare: F2 finds them, the last one first.
 func (c *Context) declines() (all []Action) {
-	for _, t := range c.M.Titles {
+	for _, t := range slices.Backward(c.M.Titles) {
 		if t.Office != meeting.Award && len(c.M.Winners(t)) > 0 {
 			all = append(all, c.decline(nil, text.Decline.With(t.Name), t, ""))
 		}

@@ -212,7 +212,7 @@ func (f Form) words(l lang.Lang) []string {
 	}
 	if member := f.Member; f.Persons || member != "" {
 		member = cmp.Or(member, "thành viên")
-		pairs = append(pairs, "CÁC ĐƠN VỊ", "CÁC "+strings.ToUpper(member),
+		pairs = append(pairs, "CÁC ĐƠN VỊ", "CÁC "+strings.ToUpper(member), "làm thành viên", "làm "+member,
 			"đơn vị thành viên", member, "Đơn vị thành viên", capital(member), "đơn vị", member, "Đơn vị", capital(member))
 	}
 	if called := f.Called; called != "" {
@@ -239,10 +239,17 @@ var concluding = []string{
 // congress is what the highest meeting of an association is called.
 const congress = "đại hội"
 
+// Congress reports whether the meeting is one, of an association or of a trade union.
+func (f Form) Congress() bool { return f.Called == congress || f.Union() }
+
 // ofCongress is what has to be said otherwise of one.
 var ofCongress = []string{
 	"Tổ trưởng kiểm phiếu", "Trưởng Ban kiểm phiếu", "Tổ kiểm phiếu", "Ban kiểm phiếu", "TỔ KIỂM PHIẾU", "BAN KIỂM PHIẾU",
-	"Tổ trưởng", "Trưởng ban", "TỔ TRƯỞNG", "TRƯỞNG BAN",
+	"Tổ trưởng", "Trưởng ban", "TỔ TRƯỞNG", "TRƯỞNG BAN", "THÀNH VIÊN", "ỦY VIÊN",
+	"Chủ trì (chủ tọa)", "Đoàn Chủ tịch", "Chủ trì", "Đoàn Chủ tịch", "Chủ tọa", "Đoàn Chủ tịch", "chủ tọa", "Đoàn Chủ tịch",
+	"TM. ĐOÀN CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH", "CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH",
+	"Thư ký (người ghi biên bản)", "Đoàn Thư ký", "THƯ KÝ", "TM. ĐOÀN THƯ KÝ",
+	"{số} {loại} giữ nhiệm vụ", "{số} đồng chí làm", "bầu giữ nhiệm vụ", "bầu làm",
 }
 
 // placeholders are where a paper's sentence is filled in: they keep their names.

@@ -17,9 +17,6 @@ func (f Form) Union() bool { return f.Called == unionCongress }
 var ofUnion = []string{
 	"Tổ trưởng kiểm phiếu", "Trưởng Ban bầu cử", "Thành viên kiểm phiếu", "Ủy viên Ban bầu cử",
 	"Tổ kiểm phiếu", "Ban bầu cử", "TỔ KIỂM PHIẾU", "BAN BẦU CỬ",
-	"Chủ trì (chủ tọa)", "Đoàn Chủ tịch", "Chủ trì", "Đoàn Chủ tịch", "Chủ tọa", "Đoàn Chủ tịch", "chủ tọa", "Đoàn Chủ tịch",
-	"TM. ĐOÀN CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH", "CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH",
-	"Thư ký (người ghi biên bản)", "Đoàn Thư ký", "THƯ KÝ", "TM. ĐOÀN THƯ KÝ",
 }
 
 // Roles are those that this meeting may give: who examines the delegates' credentials only a congress has.
@@ -31,6 +28,22 @@ func (m *Meeting) Roles() []Role {
 func (m *Meeting) lacksCredentials(it *Item) bool {
 	return it != nil && m.Info.Form.Union() && len(m.With(Credentials)) == 0 &&
 		strings.HasPrefix(name.Search(m.Proposed(it)), "bau ban tham tra")
+}
+
+// tellerStanding is one who is to count the papers of a congress and stands in an election that has not begun; nil where nobody does.
+func (m *Meeting) tellerStanding() (*Officer, *Title) {
+	for _, o := range m.With(HeadTeller, Teller) {
+		for _, t := range m.Titles {
+			stands := slices.ContainsFunc(m.Candidates(t), func(c Candidate) bool {
+				called, _, _ := strings.Cut(c.Name, ",") // an office may follow
+				return name.Equal(called, o.Person.Name) || name.Equal(called, o.Person.Called())
+			})
+			if stands && m.Info.Form.Congress() && m.LastRound(t) == nil {
+				return &o, t
+			}
+		}
+	}
+	return nil, nil
 }
 
 // Offered are those of some rules that this meeting can choose from: none whose text was replaced, and to a union none that is

@@ -91,7 +91,7 @@ func (o Office) Meeting(
 	defer to.close()
 	var glyphs GlyphError
 	wanted := slices.DeleteFunc(slices.Clone(papers), func(k paper.Kind) bool {
-		return !wants(wantPapers, k.Name) || k.Asked && len(wantPapers) == 0
+		return !wants(wantPapers, k.Name) || len(wantPapers) == 0 && (k.Asked || k.Lack == paper.NoCongress && !m.Info.Form.Congress())
 	})
 	if dataAlone(wantFormats) {
 		wanted = nil

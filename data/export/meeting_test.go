@@ -86,7 +86,8 @@ func TestPapersAndFormatsThatThereAreNot(t *testing.T) {
 		}
 	}
 	if got := Papers(); !slices.Equal(got, []string{
-		"minutes", "log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores", "programme", "runsheet", "tally", "blank-count",
+		"minutes", "resolution", "delegates",
+		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores", "programme", "runsheet", "tally", "blank-count",
 		"draft", "invitation", "name-plates", "conclusions", "extract", "news",
 	}) {
 		t.Errorf("%q", got)

@@ -95,7 +95,7 @@ func (w *writer) pile(r *meeting.Round, several bool) {
 		called = w.phrase("count.called-written", "triệu tập", members, "có mặt", present, "vắng mặt", away, "gửi văn bản", w.number(r.Written))
 	}
 	if !w.toldSheet(r) {
-		w.field("count.units", called+w.notCounting(r))
+		w.field("count.units", called+w.admitted(r)+w.notCounting(r))
 	}
 	w.field("count.quota", w.quotaWords(r.Rule)+".")
 	w.field("count.list", w.names(w.candidates(r))+".")

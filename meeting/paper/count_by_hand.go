@@ -97,7 +97,7 @@ func (s slip) concludes() string {
 	case !s.writer().vietnamese():
 		return "in order of votes"
 	case s.elective():
-		return s.in(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, seat(bare(true, s.title.OnPaper())))
+		return s.in(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, s.writer().seat(bare(true, s.title.OnPaper())))
 	}
 	return s.in(lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}, s.writer().titlePurpose(s.title), gap, s.in(s.kind()))
 }

@@ -197,7 +197,7 @@ func TestEveryPaperOfAnEnglishConference(t *testing.T) {
 	h := conference(t)
 	for _, k := range Kinds() {
 		all := k.Build(h.m)
-		if len(all) == 0 && k.Lack != NoDraft {
+		if len(all) == 0 && k.Lack != NoDraft && k.Lack != NoCongress {
 			t.Errorf("there is no %s", k.Name)
 		}
 		for _, d := range all {

@@ -227,7 +227,7 @@ func Pledge(m *meeting.Meeting) []Document {
 	d := w.document(w.in(lang.Text{"ban-giao-uoc-thi-dua", "pledge"}), w.phrase("names.pledge"))
 	d.Letterhead.PlaceDate = w.placeDate(w.day(held(m)))
 	d.Subject = w.yearly(m.Info.Year + 1)
-	d.Signatures = append([]Signature{w.leaderSignature()}, w.chairSignatures()...)
+	d.Signatures = append(w.witness(), w.chairSignatures()...)
 	return []Document{d}
 }
 
@@ -241,20 +241,31 @@ func (w *writer) cells() {
 		across := (len(units) + rows - 1) / rows // dealt out evenly: no unit has a row for itself
 		t := Table{Caption: caption, Rows: [][]string{make([]string, across)}, Tall: tall}
 		for _, u := range units[:across] {
-			t.Columns = append(t.Columns, Column{Title: u.Name, Width: 1, Align: Center})
+			t.Columns = append(t.Columns, Column{Title: w.bracketing(u, u.Name, pledger(u)), Width: 1, Align: Center})
 		}
 		w.add(t)
 		units, caption = units[across:], ""
 	}
 }
 
-// leaderSignature is that of the leader who attends: the first of the guests in protocol order.
-func (w *writer) leaderSignature() Signature {
-	var leader meeting.Officer
-	if len(w.m.Guests) > 0 {
-		leader.Person = w.m.Guests[0].Person
+// witness is the signature of the leader who attends, if one does: the first of the guests in protocol order.
+func (w *writer) witness() []Signature {
+	if len(w.m.Guests) == 0 {
+		return nil
 	}
-	return w.signature("signatures.witness", leader)
+	return []Signature{w.signature("signatures.witness", meeting.Officer{Person: w.m.Guests[0].Person})}
+}
+
+// pledger is who has signed for a unit or, until then, who is to; nobody for one that stays away, or is a person and heads her place.
+func pledger(u *meeting.Unit) []string {
+	switch who := u.Attendee(); {
+	case u.Signed && u.SignedBy != who.Called() && u.SignedBy != "":
+		return []string{u.SignedBy}
+	case !u.Signed && (u.Status == meeting.Excused || u.Status == meeting.Absent), who.Name == "", name.Equal(who.Name, u.Name):
+		return nil
+	default:
+		return []string{who.Called()}
+	}
 }
 
 // pledge says who signed the pledge for the coming year and who has not, under the item that is about it.

@@ -233,7 +233,11 @@ func (w *writer) secretarySignature() Signature {
 // chairSignatures are those of the chair, or of two, side by side; of more, the first signs on behalf of all (TM.,
 // NĐ 30/2020/NĐ-CP, Phụ lục I).
 func (w *writer) chairSignatures() []Signature {
-	switch chairs := w.m.With(meeting.Chair); len(chairs) {
+	chairs := w.m.With(meeting.Chair)
+	if w.congress() { // one signs for its Đoàn Chủ tịch
+		chairs = chairs[:min(1, len(chairs))]
+	}
+	switch len(chairs) {
 	case 0:
 		return []Signature{w.signature("signatures.chair", meeting.Officer{})}
 	case 1:

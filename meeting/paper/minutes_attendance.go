@@ -175,7 +175,9 @@ func (w *writer) roll() {
 	if len(by[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 {
 		by[meeting.Present] = []string{w.in(lang.Text{"không có ai", "none"})}
 	}
-	if present := by[meeting.Present]; w.words.Persons && len(present) > mostListed {
+	if present := by[meeting.Present]; w.congress() && w.m.Came() > 0 {
+		w.label(w.presentLabel(), "có danh sách kèm theo.")
+	} else if w.words.Persons && len(present) > mostListed {
 		w.label(w.presentLabel(), w.in(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
 	} else {
 		w.people(w.presentLabel(), present)

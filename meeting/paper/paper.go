@@ -42,12 +42,15 @@ const (
 	NoDecision              // nothing was decided
 	NotHeld                 // it has not begun
 	NoDraft                 // it has not begun, or its minutes are signed
+	NoCongress              // it is no đại hội, or nobody has come and nothing is decided yet
 )
 
 // Kinds lists the kinds of papers, those that are signed at the end of the meeting first.
 func Kinds() []Kind {
 	return []Kind{
 		{Name: "minutes", Build: func(m *meeting.Meeting) []Document { return []Document{Minutes(m)} }},
+		{Name: "resolution", Build: Resolution, Lack: NoCongress},
+		{Name: "delegates", Build: Delegates, Lack: NoCongress},
 		{Name: "log", Build: Logs, Lack: NoPile},
 		{Name: "count", Build: Counts, Lack: NoBallot},
 		{Name: "ballot", Build: Ballots, Lack: NoTitle, byHand: true},

@@ -156,7 +156,7 @@ func TestManyDelegatesAreOnTheirSheet(t *testing.T) {
 	for _, u := range h.m.Units {
 		h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
 	}
-	h.says("Có mặt 51 trên 51 đại biểu: có danh sách ký tên kèm theo.").never("Đại biểu 7")
+	h.says("Có mặt 51 trên 51 đại biểu: có danh sách kèm theo.").never("Đại biểu 7")
 }
 
 // TestACommitteeIsNoDeputy: who is elected to one by a congress does not head it next year, nor does a ballot paper say a year.

@@ -143,6 +143,9 @@ func (w *writer) wins(r *meeting.Round) lang.Text {
 	if r.Title == "" {
 		return lang.Text{"được thông qua", "carried"}
 	}
+	if w.elective(r) && w.congress() {
+		return lang.Text{"trúng cử", "elected"}
+	}
 	if w.elective(r) {
 		return lang.Text{"được bầu", "elected"}
 	}
@@ -428,7 +431,7 @@ func (w *writer) purposeOf(elective bool, title string) string {
 func (w *writer) elects(r *meeting.Round, n int) string {
 	said := w.phrase("votes.result", "danh hiệu", w.title(r), "số", w.number(n), "loại", w.kind(r))
 	if w.elective(r) {
-		said = w.phrase("votes.result-office", "số", w.number(n), "loại", w.kind(r), "chức vụ", seat(w.title(r)))
+		said = w.phrase("votes.result-office", "số", w.number(n), "loại", w.kind(r), "chức vụ", w.seat(w.title(r)))
 	}
 	switch {
 	case w.vietnamese():
@@ -440,11 +443,14 @@ func (w *writer) elects(r *meeting.Round, n int) string {
 }
 
 // seat is what somebody becomes who is elected: of a committee, a member.
-func seat(office string) string {
-	if committee().MatchString(office) {
-		return "thành viên " + office
+func (s style) seat(office string) string {
+	switch {
+	case !committee().MatchString(office):
+		return strings.Replace(office, "Đại biểu ", "đại biểu ", 1)
+	case s.congress():
+		return "ủy viên " + office
 	}
-	return office
+	return "thành viên " + office
 }
 
 var committee = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)

@@ -138,6 +138,10 @@ func (w *writer) resultOf(r *meeting.Round, n tally.NameResult) string {
 	switch {
 	case r.IsNobody(n.Name):
 		return "–"
+	case w.congress() && w.elective(r) && n.Elected:
+		return "Trúng cử"
+	case w.congress() && w.elective(r) && !slices.Contains(r.Verdict.Tied, n.Name):
+		return "Không trúng cử"
 	case !n.Passes:
 		return w.in(lang.Text{"Không đạt", "Too few votes"})
 	case n.Elected:
@@ -179,6 +183,8 @@ func (w *writer) conclusion(r *meeting.Round) {
 	case len(v.Elected) == 0:
 	case r.Method == meeting.Consensus:
 		s = w.phrase("votes.concluded-unanimous", "kết quả", elected, "tên", w.names(v.Elected))
+	case w.returned(r) != "":
+		s = w.returned(r)
 	case len(v.Elected) == 1:
 		s = w.phrase("votes.concluded", "kết quả", elected, "tên", w.names(w.withVotes(r)))
 	case !r.Method.Secret():

@@ -22,8 +22,8 @@ type set struct {
 
 var (
 	before = set{text.SetBefore, []string{"invitation", "programme", "signin", "name-plates", "register", "scores", "ballot", "tally", "blank-count", "runsheet"}}
-	toSign = set{text.SetSign, []string{"minutes", "count", "log", "pledge", "proposal", "list"}}
-	toSend = set{text.SetSend, []string{"draft", "minutes", "conclusions", "follow-ups", "extract", "news"}}
+	toSign = set{text.SetSign, []string{"minutes", "resolution", "delegates", "count", "log", "pledge", "proposal", "list"}}
+	toSend = set{text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"}}
 )
 
 // sets are in the order in which they are wanted: what is printed before a meeting comes last once it has begun.

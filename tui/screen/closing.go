@@ -141,6 +141,7 @@ var mends = map[paper.Lack]Go{
 	paper.NoDirective: {Screen: DecisionsScreen, Part: 3}, paper.NoDecision: {Screen: DecisionsScreen, Part: 1}, paper.NoRegister: {Screen: ScoresScreen, Part: 3},
 	paper.NoUnits: {Screen: AttendanceScreen, Part: 1}, paper.NoScores: {Screen: AttendanceScreen, Part: 1},
 	paper.NoItems: {Screen: AgendaScreen}, paper.NotHeld: {Screen: AgendaScreen}, paper.NoDraft: {Screen: AgendaScreen},
+	paper.NoCongress: {Screen: AgendaScreen},
 }
 
 // Mend opens where what a paper lacks is added, while it can be.

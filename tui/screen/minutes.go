@@ -92,6 +92,8 @@ func (s *Minutes) turn(c *Context, by int) {
 func Offered(m *meeting.Meeting, k paper.Kind) bool {
 	rare := []paper.Lack{paper.NoProposed, paper.NoPledge, paper.NoRegister}
 	switch {
+	case k.Lack == paper.NoCongress:
+		return m.Info.Form.Congress()
 	case m.Info.Locale.Lang() == lang.Vietnamese && !m.Info.Form.Persons:
 		return true
 	case k.Name == "scores":

@@ -67,3 +67,35 @@ func TestARuleThatWasReplacedIsNotOffered(t *testing.T) {
 	_, found := meeting.ProfileNamed("Tòa án", nil)
 	s.That(found, "a file that names it can no longer be read")
 }
+
+func TestATitleKeepsItsWordsInWhatComesNext(t *testing.T) {
+	inBoth(t, func(t *testing.T, l lang.Lang) {
+		bodies := congress(11)
+		first := bodies[0].(meeting.Created).Titles[0].ID
+		s := story.Speaking(t, l, append(bodies,
+			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}}, meeting.NominationsClosed{Title: first}))
+		s.Want(text.DueNominate.In(l, "Đại biểu dự"))
+	})
+}
+
+func TestACandidateIsNotLeftToCountThePapers(t *testing.T) {
+	inBoth(t, func(t *testing.T, l lang.Lang) {
+		bodies := congress(12)
+		first := bodies[0].(meeting.Created).Titles[0].ID
+		s := story.Speaking(t, l, append(bodies, meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(6)}}))
+		s.Want(text.DueStanding.In(l, "Tạ Thị Gấm"))
+		s.Press("f4", "Lê Văn An", "ctrl+s")
+		s.WantNot(text.DueStanding.In(l, ""))
+	})
+}
+
+func TestATitleWithoutALimitIsNotForNobody(t *testing.T) {
+	inBoth(t, func(t *testing.T, l lang.Lang) {
+		bodies := congress(13)
+		title := &bodies[0].(meeting.Created).Titles[0]
+		title.Rule.Quota, title.Rule.Marks = 0, 0
+		s := story.Speaking(t, l, append(bodies,
+			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}}, meeting.NominationsClosed{Title: title.ID}))
+		s.Press("5").Want(text.RoundReadyAll.In(l, 1))
+	})
+}

@@ -14,7 +14,7 @@ import (
 func (c *Context) declines() (all []Action) {
 	for _, t := range slices.Backward(c.M.Titles) {
 		if t.Office != meeting.Award && len(c.M.Winners(t)) > 0 {
-			all = append(all, c.decline(nil, text.Decline.With(t.Name), t, ""))
+			all = append(all, c.decline(nil, c.Filled(text.Decline, t.Name), t, ""))
 		}
 	}
 	return all

@@ -19,6 +19,9 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 	next, _ := c.M.NextRound(t)                                                            // the action is refused where there is none
 	q, further := c.M.Voting(), c.M.LastRound(t) != nil && !c.M.LastRound(t).Renominates() // which is its reason
 	hint := c.T(text.RoundOpenHint, q.Members, q.Present, contenders(t, next), next.Seats)
+	if next.Seats == 0 {
+		hint = c.T(text.RoundOpenAll, q.Members, q.Present, contenders(t, next))
+	}
 	sheet, rule := c.M.SheetOf(t), t.Rule
 	for _, o := range sheet { // where all members count, those who are absent are asked in writing
 		rule.Sealed, writing = rule.Sealed || o.Rule.Sealed, writing || o.Rule.Base == tally.Members && q.Present < q.Members

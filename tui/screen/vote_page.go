@@ -70,6 +70,9 @@ func (c *Context) listed(s subject) (name string, state widget.Words, detail []w
 			err = c.M.Check(meeting.RoundOpened{ID: "next", Title: s.title.ID}, c.Now)
 		}
 		state, said := widget.Plain.Say("› "+c.T(text.RoundReady, contenders(s.title, next), next.Seats)), text.Capital(text.RuleLine(c, s.title.Rule))
+		if next.Seats == 0 {
+			state.Text = "› " + c.T(text.RoundReadyAll, contenders(s.title, next))
+		}
 		if err != nil {
 			state.Text, said = "· "+c.T(text.RoundNotYet), text.Explain(c, err)
 		}

@@ -116,7 +116,7 @@ const paperKey = "Ctrl+N"
 func (c *Context) handPaper(rounds ...*meeting.Round) []Action {
 	for _, r := range rounds {
 		if late := c.M.Unserved(r); len(late) > 0 {
-			name := text.PaperHand.With(late[0].Name)
+			name := c.Filled(text.PaperHand, late[0].Name)
 			return []Action{c.record([]string{strings.ToLower(paperKey)}, name, meeting.PaperHanded{Round: r.ID, Unit: late[0].ID})}
 		}
 	}

@@ -57,6 +57,8 @@ var PaperNames = map[string]lang.Text{
 	"blank-count": {"Biên bản kiểm phiếu để trống", "Tellers' report to fill in"},
 	"draft":       {"Dự thảo biên bản", "Draft minutes"},
 	"invitation":  {"Giấy mời, tệp lịch", "Notice, calendar file"},
+	"resolution":  {"Nghị quyết đại hội", "Resolution of the congress"},
+	"delegates":   {"Danh sách dự đại hội", "List of delegates"},
 	"name-plates": {"Biển tên để bàn", "Name plates"},
 	"conclusions": {"Thông báo kết luận", "Resolutions and actions"},
 	"extract":     {"Trích biên bản từng quyết định", "Certified extracts"},
@@ -108,6 +110,10 @@ var paperLacks = map[paper.Lack]struct{ what, do lang.Text }{
 	paper.NotHeld: {
 		lang.Text{"hội nghị chưa họp", "the meeting has not been held"},
 		lang.Text{"khai mạc ở màn hình 1", "open it on screen 1"},
+	},
+	paper.NoCongress: {
+		lang.Text{"chỉ có ở đại hội, khi đã điểm danh và có quyết định", "only a Vietnamese congress has it, once it has met and decided"},
+		lang.Text{"tiến hành theo màn hình 1", "hold it by screen 1"},
 	},
 	paper.NoDraft: {
 		lang.Text{"chưa có, hoặc đã ký", "there are none yet, or they are signed"},

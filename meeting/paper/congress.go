@@ -1,0 +1,117 @@
+package paper
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// congress reports whether the papers are those of a đại hội, which are Vietnamese.
+func (s style) congress() bool { return s.words.Congress() && s.vietnamese() }
+
+// Resolution gives what a congress has decided and whom it has elected (Nghị quyết đại hội), without how it ran. It is a draft until
+// the congress has ended, and stays one where the last vote on it was lost.
+func Resolution(m *meeting.Meeting) []Document {
+	w := writerOf(m)
+	if !w.congress() {
+		return nil
+	}
+	w.say("%s họp %s, tại %s, %s.", name.Clean(m.Info.Title), w.day(held(m)), orGap(m.Info.Place),
+		w.in(lang.Text{"có mặt %s trên %s đơn vị"}, w.number(m.Came()), w.number(len(m.Units))))
+	w.add(Paragraph{Runs: []Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	n, lost := 0, false
+	next := func() string { n++; return strconv.Itoa(n) + ". " }
+	for _, d := range m.Decisions {
+		r, about := m.Round(d.Round), d.Text
+		if r != nil {
+			about = r.Subject
+		}
+		switch failed := r != nil && !r.Carried(); {
+		case d.Struck != "" || r != nil && r.Title != "":
+		case ownResolution().MatchString(name.Search(about)):
+			lost = failed
+		case !failed && !m.Procedural(d) && !ownPanels().MatchString(name.Search(about)):
+			w.decision(next(), d)
+		}
+	}
+	for _, t := range m.Titles {
+		if names := meeting.Names(m.Winners(t)); len(names) > 0 {
+			w.say("%s%s", next(), w.elected(m.LastRound(t), names))
+		}
+	}
+	if n == 0 {
+		return nil
+	}
+	d := w.document("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
+	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered("", "NQ-ĐH"), w.placeDate(w.day(held(m)))
+	d.Subject, d.Signatures, d.Receivers = w.subject(), w.chairSignatures(), w.receivers()
+	d.Draft = m.Phase() != meeting.Ended || lost
+	return []Document{d}
+}
+
+// What name.Search makes of motions that adopt the resolution itself, and of those by which a congress constitutes itself.
+var (
+	ownResolution = lazy.Regexp(`^(?:dai hoi |nhat tri )*thong qua (?:du thao |toan van )?nghi quyet(?: (?:cua )?dai hoi.*)?$`)
+	ownPanels     = lazy.Regexp(`^(?:dai hoi |nhat tri )*(?:bau|thong qua) (?:danh sach )?` +
+		`(?:doan chu tich|(?:doan )?thu ky|(?:ban|bao cao) tham tra tu cach|quy che (?:dai hoi|lam viec cua dai hoi|bau cu))`)
+)
+
+// Delegates gives the list that is attached to the minutes of a congress: who came, and who of them late or for a part of it.
+func Delegates(m *meeting.Meeting) []Document {
+	w := writerOf(m)
+	if !w.congress() || m.Came() == 0 {
+		return nil
+	}
+	t := Table{Columns: []Column{
+		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: w.in(nameColumn), Width: 11},
+		{Title: w.in(officeColumn), Width: 12},
+		{Title: w.in(remarkColumn), Width: 10},
+	}}
+	for _, u := range m.Units {
+		if p := u.Attendee(); u.Status == meeting.Present || u.Status == meeting.Left {
+			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), p.Name, p.Office, upperFirst(list(w.remarks(u)))})
+		}
+	}
+	w.middleAside("(Kèm theo Biên bản số " + w.numberOf(m.Info.Number, m.Info.Symbol) + " " + w.day(held(m)) + ")")
+	w.add(t.filled())
+	d := w.document("danh-sach-dai-bieu", capitals(w.in(lang.Text{"Danh sách đơn vị có mặt"})))
+	d.Subject, d.Signatures, d.Draft = w.subject(), []Signature{w.secretarySignature()}, m.Phase() != meeting.Ended
+	return []Document{d}
+}
+
+// returned announces whom a congress has elected in a round; it is empty for any other round, and where the office has words of its own.
+func (w *writer) returned(r *meeting.Round) string {
+	own := slices.ContainsFunc([]string{"concluded", "concluded-order", "concluded-order-open", "result-office"}, func(key string) bool {
+		return w.m.Phrases["votes."+key] != ""
+	})
+	if own || !w.congress() || !w.elective(r) {
+		return ""
+	}
+	who := "Đồng chí trúng cử "
+	if len(r.Verdict.Elected) > 1 {
+		who = "Các đồng chí trúng cử "
+	}
+	return who + strings.Replace(w.title(r), "Đại biểu ", "đại biểu ", 1) + ": " + w.names(w.withVotes(r)) + "."
+}
+
+// admitted explains why a round has more members than the roll call had; it is empty where it has not.
+func (w *writer) admitted(r *meeting.Round) string {
+	var names []string
+	later := w.joinedLater()
+	for _, u := range w.m.Units {
+		if later(u) && (!u.Joined.At.After(r.Opened) || slices.Contains(r.Electorate, u.ID)) {
+			names = append(names, w.bracketing(u, u.Name, w.passage(u.Joined)))
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return w.in(lang.Text{" Đã tính %s đơn vị bổ sung sau khi điểm danh: %s.", " This includes %s who joined after the roll call: %s."},
+		w.number(len(names)), w.names(names))
+}

@@ -1,0 +1,81 @@
+package paper
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+)
+
+// congressOf has five delegates and one who is admitted late; two preside, and two of three are elected to its committee.
+func congressOf(t *testing.T, called string) *hall {
+	t.Helper()
+	h := newHall(t, func(s *meeting.Setup) {
+		s.Info.Title, s.Info.Cluster, s.Info.Symbol = "Đại hội Công đoàn Công ty Mẫu lần thứ V", "Công đoàn Công ty Mẫu", "BB-ĐH"
+		s.Info.Form, s.Guests = meeting.Form{Persons: true, Member: "đại biểu", Called: called}, nil
+		s.Units = people("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán", "ông Lê Văn Bình, Thợ in", "bà Đỗ Thị Dung", "ông Vũ Văn Em")
+		s.Officers = []meeting.Officer{
+			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An"}},
+			{ID: "second", Role: meeting.Chair, Person: meeting.Person{Name: "Nguyễn Thị Hạnh"}},
+			{ID: "secretary", Role: meeting.Secretary, Person: meeting.Person{Name: "Đỗ Thị Dung"}},
+			{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Vũ Văn Em"}},
+		}
+		s.Titles = s.Titles[:1]
+		s.Titles[0].Name, s.Titles[0].Official, s.Titles[0].Office = "Ban Chấp hành", "", meeting.DeputyOffice
+		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 2, 2
+	})
+	h.at(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3", "p4", "p5"}, Status: meeting.Present}).
+		at(8, 0, meeting.ItemBegun{Item: "roll"}).at(8, 5, meeting.ItemBegun{Item: "vote"})
+	rule := meeting.MotionRule()
+	move := func(minute int, id meeting.ID, question string, agree, against int) {
+		h.at(8, minute, meeting.RoundOpened{ID: id, Question: question, Rule: &rule}).seen(8, minute+1, id, agree, against, 0)
+	}
+	move(6, "m1", "Bầu Đoàn Chủ tịch gồm Trần Văn An, Nguyễn Thị Hạnh", 5, 0)
+	move(8, "m2", "Thông qua Báo cáo của Ban Chấp hành khóa IV", 5, 0)
+	move(10, "m3", "Tăng đoàn phí", 1, 4)
+	h.at(8, 20, meeting.MembershipChanged{Unit: "p6", Name: "Hồ Thị Giang", Status: meeting.Present, How: meeting.CoOpted})
+	for _, n := range []meeting.ID{"p1", "p2", "p3"} {
+		h.at(8, 30, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n" + n, Unit: n}})
+	}
+	h.at(8, 31, meeting.NominationsClosed{Title: "flag"}).ballot(9, "r1", "110", "110", "110", "110", "101", "011").declare(9, 30, "r1", "")
+	h.at(9, 35, meeting.RoundOpened{ID: "m4", Question: "Thông qua Nghị quyết Đại hội", Rule: &rule})
+	return h
+}
+
+func TestThePapersOfACongress(t *testing.T) {
+	h := congressOf(t, "đại hội công đoàn").seen(9, 36, "m4", 6, 0, 0).at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+	var said []string
+	for _, d := range []Document{Minutes(h.m), Resolution(h.m)[0], Delegates(h.m)[0], Counts(h.m)[0]} {
+		said = append(said, whole(d))
+	}
+	goldenText(t, "persons/congress", strings.Join(said, "\n"))
+}
+
+func TestAnyCongressHasAPresidium(t *testing.T) {
+	h := congressOf(t, "đại hội").seen(9, 36, "m4", 6, 0, 0)
+	h.says("Đoàn Chủ tịch: Ông Trần Văn An; Bà Nguyễn Thị Hạnh.", "Đoàn Thư ký: ", "được bổ sung làm đại biểu",
+		"Các đồng chí trúng cử Ban Chấp hành: ", "làm ủy viên Ban Chấp hành").never("giữ nhiệm vụ", "làm thành viên")
+	if s := Minutes(h.m).Signatures; len(s) != 2 || s[1].Office != "TM. ĐOÀN CHỦ TỊCH" {
+		t.Errorf("signed by %+v", s)
+	}
+}
+
+func TestAResolutionThatWasLostStaysADraft(t *testing.T) {
+	h := congressOf(t, "đại hội").seen(9, 36, "m4", 1, 5, 0).at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+	if !Resolution(h.m)[0].Draft {
+		t.Error("it is ready to be signed")
+	}
+}
+
+func TestAPledgeHasAWitnessOnlyIfOneCame(t *testing.T) {
+	for guests, want := range []int{1, 2} {
+		h := newHall(t, func(s *meeting.Setup) {
+			s.Info.Pledge, s.Officers = "Hoàn thành kế hoạch.", nil
+			s.Guests = []meeting.Guest{{ID: "g1", Person: meeting.Person{Name: "Hồ Văn Khôi"}}}[:guests]
+			s.Units[0].Representative = meeting.Person{Honorific: "bà", Name: "Mai Thị Lan"}
+		})
+		if d := Pledge(h.m)[0]; len(d.Signatures) != want || !strings.Contains(whole(d), " (bà Mai Thị Lan)") {
+			t.Errorf("with %d guests: %s", guests, whole(d))
+		}
+	}
+}

@@ -263,6 +263,7 @@ var placeholders = [...][]string{
 var ofPersons = [...][]string{
 	lang.Vietnamese: {
 		"chính đơn vị mình", "chính mình",
+		"bình xét, suy tôn tại", "bình xét tại",
 		"Tên đơn vị", "Họ tên",
 		"tên đơn vị", "họ tên",
 		"người đại diện", "người dự",

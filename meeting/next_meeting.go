@@ -94,6 +94,7 @@ func (h heir) info() Info {
 	i := h.last.Info.own()
 	i.Title, i.Cluster, i.Pledge = h.moved(i.Title), h.moved(i.Cluster), h.moved(i.Pledge)
 	i.Letterhead, i.Notice = i.next(h.moved, !h.clusterHeads().Head.IsZero()), "" // what was remarked of last year's figures
+	i.Conclusions = Dated{}
 	i.Year += h.later()
 	i.Start = h.start().UTC()
 	return i

@@ -79,12 +79,20 @@ func (w *writer) proposes(titles []*meeting.Title) {
 	if came > 0 {
 		how = "proposal.held"
 	}
-	w.tell(how, "ngày", upperFirst(w.day(held(w.m))), "cụm", clause(info.Cluster), "hội nghị", clause(info.Title),
+	what := w.either(occasion(info.Title), clause(info.Title))
+	if w.council() {
+		what = "phiên họp xét tặng " + w.conjoined(titles) + " năm " + strconv.Itoa(info.Year)
+	}
+	w.tell(how, "ngày", upperFirst(w.day(held(w.m))), "cụm", clause(info.Cluster), "hội nghị", what,
 		"số", w.number(came), "tổng số", w.number(len(called.Units)))
 	w.tell("proposal.grounds", "số biên bản", w.numberOf(info.Number, info.Symbol), "cụm", clause(info.Cluster))
 	for i, t := range titles {
-		names := meeting.Names(w.m.Winners(t))
-		w.say("%d. %s", i+1, w.phrase("proposal.title", "danh hiệu", t.OnPaper(), "số", w.number(len(names)), "loại", w.kindOfTitle(t)))
+		var names []string
+		for _, c := range w.m.Winners(t) {
+			names = append(names, w.proposed(c).String())
+		}
+		what := upperFirst(w.award(t.OnPaper()))
+		w.say("%d. %s", i+1, w.phrase("proposal.title", "danh hiệu", what, "số", w.number(len(names)), "loại", w.kindOfTitle(t)))
 		w.dashes(names)
 	}
 	w.forwarded()
@@ -105,7 +113,7 @@ func (w *writer) forwarded() {
 func (s style) conjoined(titles []*meeting.Title) string {
 	names := make([]string, len(titles))
 	for i, t := range titles {
-		names[i] = name.Clean(t.OnPaper())
+		names[i] = s.award(name.Clean(t.OnPaper()))
 	}
 	if n := len(names); n > 1 {
 		return strings.Join(names[:n-1], ", ") + s.in(lang.Text{" và ", " and "}) + names[n-1]
@@ -143,6 +151,7 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 	t := Table{Columns: []Column{
 		{Title: w.in(numberColumn), Width: 3, Align: Center},
 		{Title: w.namesColumn(kind), Width: 15},
+		{Title: w.in(lang.Text{"Chức vụ, đơn vị", "Office"}), Width: 13},
 		{Title: w.in(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}), Width: 15},
 		{Title: w.votesColumn(titles), Width: 5, Align: Center},
 		{Title: w.in(shareColumn), Width: 5, Align: Center},
@@ -152,7 +161,7 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 	for _, title := range titles {
 		for _, x := range w.m.Wins(title) {
 			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), x.Name, title.OnPaper(), w.votes(x), percent(w.Lang(), x.Result),
+				strconv.Itoa(len(t.Rows) + 1), x.Name, w.proposed(x.Candidate).Office, title.OnPaper(), w.votes(x), percent(w.Lang(), x.Result),
 				w.points(w.m.Total(x.Unit)), w.wonBy(x),
 			})
 		}

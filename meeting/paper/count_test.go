@@ -105,8 +105,8 @@ func TestTheLogOfPapers(t *testing.T) {
 		"2 | Đ | K | K | K | ", "3 | Đ | Đ | Đ | K | Không hợp lệ: đánh dấu quá số lượng", "4 | – | – | – | – | ", "5 | Đ | K | K | Đ | ",
 		"# Phiếu nhập sai đã sửa:", "- Phiếu số 5: Sở A: trước ghi không đồng ý, sửa thành đồng ý; Sở C: trước ghi đồng ý, sửa thành không đồng ý (lý do: đọc nhầm).",
 		"# Kiểm lần thứ hai:", "Phiếu số 2", "# Kết quả:", "thu về: 05; hợp lệ: 04 (trong đó không đánh dấu: 01); không hợp lệ: 01",
-		"Cần trên 1/2 của 05 đơn vị thành viên: 03 phiếu.\n- Sở A. Đồng ý: 03; không đồng ý: 0; không đánh dấu: 01. Được 03 (60%). Đạt.",
-		"- Sở D. Đồng ý: 01", "Kết luận: Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A. Còn 01 chỉ tiêu",
+		"Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 phiếu.\n- Sở A. Đồng ý: 03; không đồng ý: 0; không đánh dấu: 01. Được 03 (60%). Đạt.",
+		"- Sở D. Đồng ý: 01", "Kết luận: Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A. Có 02 đơn vị bằng phiếu",
 		"gồm "+strconv.FormatUint(head.Seq, 10)+" sự kiện, mã đối chiếu "+head.Hash.Fingerprint()+".")
 	if d := all[0]; len(d.Signatures) != 1 || d.Signatures[0].Office != "THÀNH VIÊN" || d.Letterhead.Number != "" || len(d.Receivers) != 0 {
 		t.Errorf("%+v", d)

@@ -150,17 +150,14 @@ func (w *writer) assigned(d *meeting.Decision) string {
 // decisions is the list at the end, by number, of what the meeting decided itself: not of what it was only told. A number
 // once given stays, with why it no longer holds.
 func (w *writer) decisions() {
-	if slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool { return d.Number > 0 }) {
+	listed := slices.DeleteFunc(slices.Clone(w.m.Decisions), func(d *meeting.Decision) bool {
+		return d.Number == 0 || d.Struck == "" && w.m.Procedure(d) == meeting.Closing // that these minutes were approved decides nothing
+	})
+	if len(listed) > 0 {
 		w.part("minutes.decisions")
-		w.numberedDecisions()
 	}
-}
-
-func (w *writer) numberedDecisions() {
-	for _, d := range w.m.Decisions {
-		if d.Number > 0 {
-			w.decision(strconv.Itoa(d.Number)+". ", d)
-		}
+	for _, d := range listed {
+		w.decision(strconv.Itoa(d.Number)+". ", d)
 	}
 }
 
@@ -186,56 +183,6 @@ func (s style) becomes(p meeting.Person, post string) string {
 		return s.in(lang.Text{"%s, làm %s", "%s, as %s"}, who, post)
 	}
 	return s.in(lang.Text{"%s làm %s", "%s as %s"}, who, post)
-}
-
-// Conclusions give what was decided, with what is to be done by whom, to those who were not there (Thông báo kết luận, NĐ 30/2020/NĐ-CP,
-// Phụ lục III, Mẫu 1.4), once there is anything. The office in charge signs them, often not who was in the chair.
-func Conclusions(m *meeting.Meeting) []Document {
-	w := writerOf(m)
-	n := 0
-	for _, d := range m.Decisions {
-		if d.Struck == "" && !m.Procedural(d) {
-			n++
-			w.decision(strconv.Itoa(n)+". ", d)
-		}
-	}
-	w.directives(func(*meeting.Directive) bool { return true })
-	if len(w.body) == 0 {
-		return nil
-	}
-	said := w.body
-	w.body = nil
-	if w.vietnamese() {
-		var chairs []string
-		for _, o := range m.With(meeting.Chair) {
-			chairs = append(chairs, addressed(o.Person.String()))
-		}
-		w.say("%s, tại %s, %s đã chủ trì %s.", upperFirst(w.day(held(m))), orGap(m.Info.Place), orGap(list(chairs)), name.Clean(m.Info.Title))
-	}
-	w.attended()
-	if w.vietnamese() {
-		w.say("Kết luận như sau:")
-	}
-	d := w.document(w.in(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.phrase("names.conclusions"))
-	d.Body = slices.Concat(w.body, said)
-	if w.vietnamese() {
-		d.Body = append(d.Body, Text("Trên đây là kết luận tại "+name.Clean(m.Info.Title)+", thông báo để biết và thực hiện./."))
-	}
-	if !w.vietnamese() {
-		d.Heading, d.Subject = w.heldAs(d.Heading)
-	} else {
-		office := ""
-		if chairs := m.With(meeting.Chair); len(chairs) > 0 {
-			office = name.Clean(chairs[0].Person.Office)
-		}
-		d.Letterhead.Number = w.numbered("", symbolOf("TB", m.Info))
-		d.Letterhead.PlaceDate = w.placeDate(w.handDay())
-		d.Subject = []string{"Kết luận của " + cmp.Or(office, m.Info.Head) + " tại " + name.Clean(m.Info.Title)}
-		d.Receivers = w.receivers()
-	}
-	d.Draft = m.Phase() != meeting.Ended
-	d.Signatures = []Signature{w.headSignature()}
-	return []Document{d}
 }
 
 // Extracts give each decision that holds as a certified extract of the minutes (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25 and Phụ lục
@@ -276,7 +223,7 @@ func extract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	d.Draft = m.Signing.IsZero() // only what was signed is certified
 	d.Signatures = []Signature{w.secretarySignature()}
 	if w.vietnamese() {
-		d.Signatures = []Signature{w.signedBy(m.Info.Head, "")}
+		d.Signatures = []Signature{w.headSignature()}
 	}
 	return d
 }
@@ -292,7 +239,7 @@ func News(m *meeting.Meeting) []Document {
 	w := writerOf(m)
 	day, title, cluster := w.day(held(m)), name.Clean(m.Info.Title), name.Clean(m.Info.Cluster)
 	if w.vietnamese() {
-		w.say("%s, tại %s, %s tổ chức %s.", upperFirst(day), orGap(m.Info.Place), cluster, title)
+		w.say("%s, tại %s, %s tổ chức %s.", upperFirst(day), orGap(m.Info.Place), cluster, occasion(title))
 	} else {
 		w.say("%s held %s on %s.", cluster, the(title), day)
 	}
@@ -309,7 +256,7 @@ func News(m *meeting.Meeting) []Document {
 		if r := m.LastRound(t); len(names) > 0 {
 			said := w.elected(r, names)
 			if w.vietnamese() {
-				said = w.in(lang.Text{"Hội nghị %s", "%s"}, lowerFirst(said))
+				said = w.acting().in(lang.Text{"Hội nghị %s", "%s"}, lowerFirst(said))
 			}
 			w.say("%s%s", w.about(r), said)
 		}

@@ -113,7 +113,7 @@ func (w *writer) followedUp(item meeting.ID) {
 			lines = append(lines, name.Clean(w.withTask(d))+": "+w.in(stateOf(d)))
 		}
 		from := clause(name.Clean(origin))
-		w.tell("minutes.followed-up", "số", w.number(len(lines)), "hội nghị", w.either(from, the(from)), "số xong", w.number(done), "số chưa xong", w.number(len(lines)-done))
+		w.tell("minutes.followed-up", "số", w.number(len(lines)), "hội nghị", w.either(occasion(from), the(from)), "số xong", w.number(done), "số chưa xong", w.number(len(lines)-done))
 		w.dashes(lines)
 	}
 }

@@ -254,25 +254,36 @@ func (w *writer) chairSignatures() []Signature {
 // who heads them, who chaired signs, by the office held.
 func (w *writer) headSignature() Signature {
 	info := w.m.Info
-	unknown := name.Equal(info.Head, meeting.WordsOf("", w.Lang()).Head) && name.Clean(info.Authority+info.Signatory+info.Signer) == ""
-	if w.words.Persons && unknown {
-		if chairs := w.m.With(meeting.Chair); len(chairs) > 0 && clause(chairs[0].Person.Office) != "" {
-			return w.signedBy(chairs[0].Person.Office, chairs[0].Person.Name)
-		}
-		return w.chairSignatures()[0]
+	chairs := w.m.With(meeting.Chair)
+	termless := w.words.Persons && name.Equal(info.Head, meeting.WordsOf("", w.Lang()).Head)
+	if head := w.staffHead(); termless && head != "" {
+		info.Head, info.Deputy = head, "Phó "+head
 	}
+	if termless && name.Clean(info.Authority+info.Signatory+info.Signer) == "" {
+		if len(chairs) == 0 || clause(chairs[0].Person.Office) == "" {
+			return w.chairSignatures()[0]
+		}
+		info.Signatory, info.Signer = chairs[0].Person.Office, chairs[0].Person.Name
+	}
+	if w.vietnamese() && info.Authority == "" && name.Equal(plain(info.Signatory, info), "Phó "+info.Head) {
+		info.Authority = "KT." // a deputy never signs in another way
+	}
+	info.Head, info.Authority = plain(info.Head, info), plain(info.Authority, info)
 	above, prefix, usual := authorityLines(info)
-	office := orGap(cmp.Or(name.Clean(info.Signatory), usual))
-	signer := info.Signer
-	if name.Clean(signer) == "" && name.Equal(office, info.Head) {
+	office := orGap(plain(cmp.Or(name.Clean(info.Signatory), usual), info))
+	signer := name.Clean(info.Signer)
+	if signer == "" && name.Equal(office, info.Head) {
 		signer = w.headName()
+	}
+	if signer == "" && w.words.Persons {
+		signer = w.holder(office)
 	}
 	s := w.signedBy(prefix+office, signer)
 	s.Authority = above
 	return s
 }
 
-// headName is who heads the body, as far as the record knows: among persons also who chaired with that office.
+// headName is who heads the body, as far as the record knows: a council is headed by the head of its office, where she chaired.
 func (w *writer) headName() string {
 	if heads := w.m.ClusterHeads; heads != nil {
 		for _, u := range w.m.Units { // a unit heads the cluster, and somebody signs for it
@@ -283,7 +294,8 @@ func (w *writer) headName() string {
 		return heads.Head.Name
 	}
 	for _, o := range w.m.With(meeting.Chair) {
-		if w.words.Persons && name.Equal(o.Person.Office, w.m.Info.Head) {
+		part := leading().FindStringSubmatch(name.Clean(o.Person.Office))
+		if w.council() && part != nil && part[1] == "" && w.holder(w.m.Info.Head) == "" {
 			return o.Person.Name
 		}
 	}

@@ -395,7 +395,11 @@ func (w *writer) registeredInAll() {
 			titles++
 		}
 	}
-	if f := w.m.WholeFunnel(); titles > 1 {
+	switch f := w.m.WholeFunnel(); {
+	case titles <= 1:
+	case f.Struck == 0 && w.vietnamese() && w.m.Phrases["minutes.registered-all"] == "":
+		w.say("Tính chung %s danh hiệu: có %s lượt đăng ký, đều đủ điều kiện.", w.number(titles), w.number(f.Registered))
+	default:
 		w.tell("minutes.registered-all", "số danh hiệu", w.number(titles), "số", w.number(f.Registered), "số không đủ", w.number(f.Struck), "số còn lại", w.number(f.Remaining))
 	}
 }

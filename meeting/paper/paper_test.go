@@ -266,7 +266,7 @@ func TestVotesNeededOnABlankRecord(t *testing.T) {
 		change func(*tally.Rule)
 		want   string
 	}{
-		{func(*tally.Rule) {}, "Cần trên 1/2 của 05 đơn vị thành viên: 03 phiếu."},
+		{func(*tally.Rule) {}, "Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 phiếu."},
 		{func(r *tally.Rule) { r.Base = tally.Valid }, "Cần trên 1/2 tổng số phiếu hợp lệ (……): …… phiếu."},
 		{func(r *tally.Rule) {
 			r.Base, r.Threshold, r.Strict = tally.Present, tally.Fraction{Num: 2, Den: 3}, false

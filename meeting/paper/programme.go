@@ -71,7 +71,7 @@ func Invitation(m *meeting.Meeting) []Document {
 	if w.vietnamese() {
 		w.say("%s trân trọng kính mời:", issuer(m.Info))
 		w.blank()
-		w.say("Tới dự %s.", name.Clean(m.Info.Title))
+		w.say("Tới dự %s.", occasion(m.Info.Title))
 		w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
 		w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
 		w.field("minutes.place", sentence(orGap(m.Info.Place)))

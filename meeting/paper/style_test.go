@@ -131,10 +131,10 @@ func TestArithmeticInWords(t *testing.T) {
 		agree int
 		want  string
 	}{
-		{rule(tally.Members, 1, 2, true, 0), 9, "Cần trên 1/2 của 13 đơn vị thành viên: 07 phiếu. Được 09 (69,23%). Đạt."},
-		{rule(tally.Members, 80, 100, false, 0), 10, "Cần từ 80% của 13 đơn vị thành viên: 11 phiếu. Được 10 (76,92%). Không đạt."},
-		{rule(tally.Members, 2, 3, false, 0), 9, "Cần từ 2/3 của 13 đơn vị thành viên: 09 phiếu. Được 09 (69,23%). Đạt."},
-		{rule(tally.Present, 1, 1, false, 0), 12, "Cần 100% của 12 đơn vị có mặt: 12 phiếu. Được 12 (100%). Đạt."},
+		{rule(tally.Members, 1, 2, true, 0), 9, "Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu. Được 09 (69,23%). Đạt."},
+		{rule(tally.Members, 80, 100, false, 0), 10, "Cần ít nhất 80% tổng số 13 đơn vị thành viên: 11 phiếu. Được 10 (76,92%). Không đạt."},
+		{rule(tally.Members, 2, 3, false, 0), 9, "Cần ít nhất 2/3 tổng số 13 đơn vị thành viên: 09 phiếu. Được 09 (69,23%). Đạt."},
+		{rule(tally.Present, 1, 1, false, 0), 12, "Cần 100% tổng số 12 đơn vị có mặt: 12 phiếu. Được 12 (100%). Đạt."},
 		{rule(tally.Members, 0, 1, false, 0), 0, "Cần ít nhất 01 phiếu. Được 0 (0%). Không đạt."},
 	} {
 		totals := tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: c.agree, Disagree: 12 - c.agree}}}
@@ -148,15 +148,15 @@ func TestArithmeticInWords(t *testing.T) {
 	}
 	hands := tally.NameResult{Base: 6, Needed: 4, Agree: 5, Percent: "83,33", Passes: true}
 	for method, want := range map[meeting.Method]string{
-		meeting.ShowOfHands:  "Cần trên 1/2 của 06 đơn vị tham gia biểu quyết: 04 lượt giơ tay. Được 05 (83,33%). Đạt.",
-		meeting.RollCallVote: "Cần trên 1/2 của 06 đơn vị tham gia biểu quyết: 04 ý kiến đồng ý. Được 05 (83,33%). Đạt.",
+		meeting.ShowOfHands:  "Cần trên 1/2 tổng số 06 đơn vị tham gia biểu quyết: 04 ý kiến đồng ý. Được 05 (83,33%). Đạt.",
+		meeting.RollCallVote: "Cần trên 1/2 tổng số 06 đơn vị tham gia biểu quyết: 04 ý kiến đồng ý. Được 05 (83,33%). Đạt.",
 	} {
 		if got := Arithmetic(lang.Vietnamese, method, rule(tally.Voters, 1, 2, true, 0), hands, (style{}).number); got != want {
 			t.Errorf("Arithmetic of an open vote: %q, want %q", got, want)
 		}
 	}
 	nobody := tally.NameResult{Needed: 1}
-	if got, want := Arithmetic(lang.Vietnamese, meeting.SecretPapers, rule(tally.Cast, 1, 2, true, 0), nobody, (style{}).number), "Cần trên 1/2 của 0 phiếu bày tỏ ý kiến: 01 phiếu. Được 0. Không đạt."; got != want {
+	if got, want := Arithmetic(lang.Vietnamese, meeting.SecretPapers, rule(tally.Cast, 1, 2, true, 0), nobody, (style{}).number), "Cần trên 1/2 tổng số 0 phiếu bày tỏ ý kiến: 01 phiếu. Được 0. Không đạt."; got != want {
 		t.Errorf("Arithmetic without a base: %q, want %q", got, want)
 	}
 }

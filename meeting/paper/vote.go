@@ -113,7 +113,7 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 	var s string
 	switch {
 	case r.Method == meeting.Consensus:
-		s = w.in(lang.Text{"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "the Chair asks whether all agree, and nobody is counted"})
+		s = w.acting().in(lang.Text{"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "the Chair asks whether all agree, and nobody is counted"})
 	case r.Method.Secret():
 		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s; %s", "%s with %s; %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number), MarkWords(w, r.Rule, w.number))
 	default:
@@ -424,12 +424,12 @@ func (w *writer) purposeOf(elective bool, title string) string {
 	if elective {
 		return w.phrase("votes.purpose-office", "chức vụ", title)
 	}
-	return w.phrase("votes.purpose", "danh hiệu", title)
+	return w.phrase("votes.purpose", "danh hiệu", w.award(title))
 }
 
 // elects is what was come to, without the names: "đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị", "was elected".
 func (w *writer) elects(r *meeting.Round, n int) string {
-	said := w.phrase("votes.result", "danh hiệu", w.title(r), "số", w.number(n), "loại", w.kind(r))
+	said := w.phrase("votes.result", "danh hiệu", w.award(w.title(r)), "số", w.number(n), "loại", w.kind(r))
 	if w.elective(r) {
 		said = w.phrase("votes.result-office", "số", w.number(n), "loại", w.kind(r), "chức vụ", w.seat(w.title(r)))
 	}

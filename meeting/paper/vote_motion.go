@@ -39,7 +39,7 @@ func (w *writer) amending(amendments []*meeting.Round) {
 	for _, a := range amendments {
 		switch {
 		case w.vietnamese():
-			opening := w.in(lang.Text{"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s."},
+			opening := w.acting().in(lang.Text{"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s."},
 				w.clock(a.Opened), methodWords(a.Method), lowerFirst(clause(a.Subject)))
 			w.division(a, opening+" "+w.movers(a))
 		case !w.narrates():
@@ -141,7 +141,7 @@ func (w *writer) leaving(r *meeting.Round) string {
 
 // proposition says what was put to the vote, or what the chair asked the hall.
 func (w *writer) proposition(r *meeting.Round, text string) string {
-	if r.Method == meeting.Consensus {
+	if text = bullet().ReplaceAllString(text, ""); r.Method == meeting.Consensus {
 		return w.phrase("votes.asked", "giờ", w.clock(w.put(r)), "nội dung", text)
 	}
 	return w.phrase("votes.motion", "giờ", w.clock(w.put(r)), "cách biểu quyết", methodWords(r.Method), "nội dung", text)
@@ -186,19 +186,29 @@ func (w *writer) motionText(r *meeting.Round) string {
 	return sentence(adopting(passed(r), r.Subject))
 }
 
-// adopting says in Vietnamese that a motion was carried or not, whether or not it was worded with "Thông qua" at its head.
+// adopting says in Vietnamese that a motion was carried or not. One that is worded as a decision ("Bầu …", "Thông qua …") says so itself.
 func adopting(passed bool, subject string) string {
-	const pass = "thông qua"
-	subject, sep := name.Clean(subject), ": "
-	if strings.HasPrefix(strings.ToLower(subject), pass+" ") {
-		subject, sep = strings.TrimSpace(subject[len(pass):]), " "
+	subject = bullet().ReplaceAllString(name.Clean(subject), "")
+	switch verb := deciding().FindString(subject); {
+	case verb == "" && passed:
+		return "Thông qua: " + subject
+	case verb == "":
+		return "Không thông qua: " + subject
+	case passed:
+		return upperFirst(subject)
+	case agreeing().MatchString(verb):
+		return "Không " + strings.ToLower(verb) + subject[len(verb):]
 	}
-	word := "Không " + pass
-	if passed {
-		word = upperFirst(pass)
-	}
-	return strings.TrimSpace(word + sep + subject)
+	return "Không thông qua việc " + lowerFirst(subject)
 }
+
+// The verbs by which a meeting decides, and those of them that say no more than yes.
+var (
+	deciding = lazy.Regexp(`^(?i:` + yes + `|bầu|cử|giao (?:cho|ông|bà|đồng chí)|đề nghị|công nhận|bổ nhiệm|miễn nhiệm|kết nạp)[ :]`)
+	agreeing = lazy.Regexp(`^(?i:` + yes + `)`)
+)
+
+const yes = `thông qua|nhất trí|thống nhất|đồng ý|tán thành|chấp thuận|phê duyệt`
 
 // moved is a motion as minutes word it: "RESOLVED: That the accounts be approved." once it has been carried, else "MOTION:
 // That …".

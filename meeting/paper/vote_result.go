@@ -167,7 +167,7 @@ func (s style) computed(mark tally.Mark) string {
 		return ""
 	}
 	return s.in(lang.Text{
-		"Không đếm số %s: đó là tất cả còn lại.", "Those %s were not counted: they are all the others.",
+		"Số %s là số còn lại, không đếm riêng.", "Those %s were not counted: they are all the others.",
 	}, lowerFirst(s.in(what)))
 }
 
@@ -228,8 +228,8 @@ func (w *writer) openSeats(r *meeting.Round) string {
 		}, w.seats(r, unfilled), r.Nobody.Name())
 	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // nobody else stood
 		return " " + w.phrase("votes.seats-left", "số chỗ", w.seats(r, unfilled))
-	case v.Status == tally.Short && !w.vietnamese() && len(deadlocked(v)) > 0:
-		return w.tied(r, deadlocked(v))
+	case v.Status == tally.Short && len(deadlocked(v)) > 0:
+		return w.tied(r, deadlocked(v)) + w.either(" Số đồng ý này chưa đủ theo thể lệ.", "")
 	case v.Status == tally.Short:
 		return " " + w.phrase("votes.seats-short", "số chỗ", w.seats(r, unfilled), "loại", w.kind(r))
 	}
@@ -249,8 +249,8 @@ func (w *writer) tied(r *meeting.Round, names []string) string {
 		"số chỗ", w.seats(r, r.Vacant()), "tên", w.names(names))
 }
 
-// deadlocked are more candidates than there are open seats who lead with as many votes as each other, though none has enough. In
-// English that is a tie too.
+// deadlocked are more candidates than there are open seats who lead with as many votes as each other, though none has enough: that
+// is a tie too.
 func deadlocked(v tally.Verdict) []string {
 	most := 1
 	var names []string
@@ -267,6 +267,11 @@ func deadlocked(v tally.Verdict) []string {
 		return nil
 	}
 	return names
+}
+
+// Tie reports whether a round left seats open between names with as many votes as each other.
+func Tie(v tally.Verdict) bool {
+	return v.Status == tally.Tied || v.Status == tally.Short && len(deadlocked(v)) > 0
 }
 
 // settled tells how the seats that a round left open were dealt with, other than by a further round.

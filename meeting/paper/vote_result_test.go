@@ -87,7 +87,7 @@ func TestTheRuleNamesItsWays(t *testing.T) {
 
 func TestSeatsLeftOpen(t *testing.T) {
 	h := heldVote(t).ballot(9, "r", "1100", "1010", "1001", "0000", "0000").declare(9, 30, "r", "").
-		says("Còn 01 chỉ tiêu chưa có đơn vị nào đạt.")
+		says("Có 03 đơn vị bằng phiếu (cùng được 01 phiếu) cho 01 chỉ tiêu: Sở B; Sở C; Sở D. Số đồng ý này chưa đủ theo thể lệ.")
 	h.ballot(10, "again", "100", "010", "001", "000", "000").
 		says("lần 2", "Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.", "Tổ kiểm phiếu đang kiểm phiếu.").
 		at(10, 20, meeting.RoundVoided{Round: "again", Reason: "thiếu phiếu"})

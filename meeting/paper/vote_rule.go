@@ -91,7 +91,7 @@ func MarkWords(l lang.Speaker, r tally.Rule, write Figures) string {
 	return list(parts)
 }
 
-// Arithmetic says why a name passes or not, so that anybody can check it: "Cần trên 1/2 của 13 đơn vị thành viên:
+// Arithmetic says why a name passes or not, so that anybody can check it: "Cần trên 1/2 tổng số 13 đơn vị thành viên:
 // 07 phiếu. Được 09 (69,23%). Đạt."
 func Arithmetic(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, write Figures) string {
 	if n.Needed == 0 { // it is not known of how many
@@ -119,7 +119,7 @@ func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, write Figures) string
 	return s + l.T(lang.Text{". Không đạt.", ": not enough."})
 }
 
-// Needed says how many votes a name needs: "Cần trên 1/2 của 13 đơn vị thành viên: 07 phiếu." A member that does not vote
+// Needed says how many votes a name needs: "Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu." A member that does not vote
 // on itself has left the number they are a share of.
 func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, write Figures) string {
 	return l.T(lang.Text{"Cần %s.", "Needed: %s."}, needs(l, m, r, n, write))
@@ -132,14 +132,14 @@ func needs(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, w
 	return l.T(lang.Text{"%[3]s: %[1]s %[2]s", "%[1]s %[2]s, %[3]s"}, write(n.Needed), voices(m), leastOf(l, m, r, n, write))
 }
 
-// leastOf says what share of whom a name needs: "trên 1/2 của 13 đơn vị thành viên".
+// leastOf says what share of whom a name needs: "trên 1/2 tổng số 13 đơn vị thành viên".
 func leastOf(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, write Figures) string {
-	least := lang.Text{"từ %s của %s %s", "at least %s of %s %s"}
+	least := lang.Text{"ít nhất %s tổng số %s %s", "at least %s of %s %s"}
 	switch {
 	case r.Strict:
-		least = lang.Text{"trên %s của %s %s", "more than %s of %s %s"}
+		least = lang.Text{"trên %s tổng số %s %s", "more than %s of %s %s"}
 	case r.Threshold.Num == r.Threshold.Den:
-		least = lang.Text{"%s của %s %s", "%s of %s %s"}
+		least = lang.Text{"%s tổng số %s %s", "%s of %s %s"}
 	}
 	s := l.T(least, share(r.Threshold), write(n.Base), basesOf(m)[r.Base])
 	if out := n.Recused + n.Away; out > 0 && r.Base != tally.Cast {
@@ -199,13 +199,10 @@ func act(m meeting.Method) lang.Text {
 	return lang.Text{"biểu quyết", "vote"}
 }
 
-// voices are what is counted for a name: papers, hands that went up, or opinions.
+// voices are what is counted for a name: papers, or those who agree.
 func voices(m meeting.Method) lang.Text {
-	switch {
-	case m.Secret():
+	if m.Secret() {
 		return lang.Text{"phiếu", "vote(s)"}
-	case m == meeting.ShowOfHands:
-		return lang.Text{"lượt giơ tay", "vote(s)"}
 	}
 	return lang.Text{"ý kiến đồng ý", "vote(s)"}
 }

@@ -22,7 +22,7 @@ func TestARoundFromItsListToItsResult(t *testing.T) {
 	h.declare(9, 30, "r", "").says(
 		"Tổng số đơn vị thành viên: 05; có mặt khi bỏ phiếu: 05. Số phiếu phát ra: 05; thu về: 05; hợp lệ: 04 (trong đó không đánh dấu: 01); "+
 			"không hợp lệ: 01 (đánh dấu quá số lượng: 01).",
-		"Cần trên 1/2 của 05 đơn vị thành viên: 03 phiếu.",
+		"Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 phiếu.",
 		"1 | Sở A | 3 | 0 | 1 | 60% | Đạt", "2 | Sở B | 2 | 1 | 1 | 40% | Không đạt",
 		"Kết luận (công bố lúc 09 giờ 30): Hội nghị đề nghị tặng Cờ thi đua cho 01 đơn vị: "+
 			"Sở A (03 phiếu, 60%). Còn 01 chỉ tiêu chưa có đơn vị nào đạt.",
@@ -108,8 +108,8 @@ func TestTheBaseIsThatOfItsRound(t *testing.T) {
 	h.at(9, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left})
 	motion(h, 10, "m2", 2, 2, "Nghỉ sớm")
 	h.says("“Thông qua chương trình”. Tổng số đơn vị thành viên: 05; có mặt khi biểu quyết: 05. Đồng ý: 03; không đồng ý: 02; không ý kiến: 0. "+
-		"Cần trên 1/2 của 05 đơn vị có mặt: 03 lượt giơ tay. Được 03 (60%). Đạt. Hội nghị thông qua.",
-		"có mặt khi biểu quyết: 04.", "Cần trên 1/2 của 04 đơn vị có mặt: 03 lượt giơ tay. Được 02 (50%). Không đạt. Hội nghị không thông qua.",
+		"Cần trên 1/2 tổng số 05 đơn vị có mặt: 03 ý kiến đồng ý. Được 03 (60%). Đạt. Hội nghị thông qua.",
+		"có mặt khi biểu quyết: 04.", "Cần trên 1/2 tổng số 04 đơn vị có mặt: 03 ý kiến đồng ý. Được 02 (50%). Không đạt. Hội nghị không thông qua.",
 		"1. Thông qua chương trình.", "2. Không thông qua: Nghỉ sớm.")
 	h.at(11, 0, meeting.RoundVoided{Round: "m1", Reason: "đếm sai"}).says("Kết quả lần này bị hủy (lúc 11 giờ 00). Lý do: đếm sai.", "1. Thông qua chương trình. (Không còn hiệu lực.")
 }
@@ -184,9 +184,9 @@ func TestHandsWithUnitsThatMayNotVoteOnThemselves(t *testing.T) {
 	}}).declare(9, 30, "r", "").
 		says("### Biểu quyết giơ tay đề nghị tặng Cờ thi đua",
 			"được chọn khi số đồng ý đạt trên 1/2 tổng số đơn vị thành viên; lấy không quá 02 theo thứ tự số tán thành từ cao xuống thấp; đơn vị không biểu quyết về chính đơn vị mình.",
-			"Cần trên 1/2 của 04 đơn vị thành viên (không tính 01 đơn vị không biểu quyết về chính đơn vị mình): 03 lượt giơ tay.",
+			"Cần trên 1/2 tổng số 04 đơn vị thành viên (không tính 01 đơn vị không biểu quyết về chính đơn vị mình): 03 ý kiến đồng ý.",
 			"1 | Sở A | 4 (*) | 0 | 0 | 1 | 100% | Đạt", "3 | Sở C | 1 | 3 (*) | 0 | 1 | 25% | Không đạt",
-			"(*) Không đếm số đồng ý: đó là tất cả còn lại.", "(*) Không đếm số không đồng ý").
+			"(*) Số đồng ý là số còn lại, không đếm riêng.", "(*) Số không đồng ý là số còn lại").
 		never("phát ra", "không đánh dấu", "Riêng")
 }
 
@@ -210,8 +210,8 @@ func TestRollCallUnitByUnit(t *testing.T) {
 		says("### Biểu quyết gọi tên đề nghị tặng Cờ thi đua", "Ý kiến của từng đơn vị khi được gọi tên:",
 			"1 | Sở A | Không biểu quyết | Đồng ý | ", "2 | Sở B | Đồng ý | Đồng ý | Đổi ý kiến 01 lần; ghi ý kiến cuối cùng",
 			"4 | Sở D | Đồng ý | Không ý kiến | ", "5 | Sở E | Không trả lời | Không trả lời | Không trả lời thì tính là không ý kiến",
-			"Cần trên 1/2 của 05 đơn vị thành viên: 03 ý kiến đồng ý.",
-			"Riêng Sở A: cần trên 1/2 của 04 đơn vị thành viên (không tính 01 đơn vị không biểu quyết về chính đơn vị mình): 03 ý kiến đồng ý.",
+			"Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 ý kiến đồng ý.",
+			"Riêng Sở A: cần trên 1/2 tổng số 04 đơn vị thành viên (không tính 01 đơn vị không biểu quyết về chính đơn vị mình): 03 ý kiến đồng ý.",
 			"1 | Sở A | 3 | 0 | 1 | 1 | 4 | 3 | 75% | Đạt", "2 | Phòng F | 3 | 0 | 2 | 0 | 5 | 3 | 60% | Đạt",
 			"cho 02 tập thể, theo số tán thành từ cao xuống thấp: Sở A (03 ý kiến đồng ý, 75%); Phòng F (03 ý kiến đồng ý, 60%).")
 }
@@ -303,7 +303,7 @@ func TestHandsPartlyComputedOnAMotion(t *testing.T) {
 	newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule}, meeting.TotalsEntered{Round: "m", Totals: tally.Totals{
 		Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 4, Disagree: 1, Computed: tally.Agree}},
 	}}).declare(9, 1, "m", "").
-		says("Đồng ý: 04; không đồng ý: 01; không ý kiến: 0. Không đếm số đồng ý: đó là tất cả còn lại. Cần trên 1/2 của 05")
+		says("Đồng ý: 04; không đồng ý: 01; không ý kiến: 0. Số đồng ý là số còn lại, không đếm riêng. Cần trên 1/2 tổng số 05")
 }
 
 func TestMoreHandsThanUnits(t *testing.T) {
@@ -322,7 +322,7 @@ func TestHandsAreNoPapers(t *testing.T) {
 		Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 5}, {Agree: 3, Disagree: 2}, {Agree: 3, Disagree: 2}, {Disagree: 5}},
 	}}).declare(9, 30, "r", "").
 		at(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: meeting.ChairWay, Chosen: []meeting.ID{"n-c"}, Reason: "theo quy chế"})
-	h.says("Cần trên 1/2 của 05 đơn vị thành viên: 03 lượt giơ tay.", "Không được chọn", "Được chọn, theo kết luận của chủ tọa", "Có 02 đơn vị bằng nhau (cùng được 03 lượt giơ tay)",
+	h.says("Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 ý kiến đồng ý.", "Không được chọn", "Được chọn, theo kết luận của chủ tọa", "Có 02 đơn vị bằng nhau (cùng được 03 ý kiến đồng ý)",
 		"Giải quyết trường hợp bằng nhau", "theo kết luận của chủ tọa giữa những đơn vị bằng nhau: Sở C.").never("bằng phiếu", "số phiếu", "03 phiếu")
 	list := one(t, AwardList(h.m))
 	tells(t, list, "2 | Sở C | Cờ thi đua | 3 | 60% | Bằng nhau, theo kết luận của chủ tọa")
@@ -353,7 +353,7 @@ func TestHandsAreOfThoseWhoWereThere(t *testing.T) {
 		at(9, 2, meeting.TotalsEntered{Round: "m", Totals: tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 2, Disagree: 2}}}}).
 		at(9, 3, leaving("d")).declare(9, 4, "m", "").
 		says("Ra về lúc 09 giờ 01", "Từ 09 giờ 01 có mặt 04 đơn vị. Từ 09 giờ 03 có mặt 03 đơn vị.",
-			"có mặt khi biểu quyết: 04. Đồng ý: 02; không đồng ý: 02", "Cần trên 1/2 của 04 đơn vị", "Hội nghị không thông qua.")
+			"có mặt khi biểu quyết: 04. Đồng ý: 02; không đồng ý: 02", "Cần trên 1/2 tổng số 04 đơn vị", "Hội nghị không thông qua.")
 }
 
 // Who left before a name was called is said to have left: it has not abstained.

@@ -142,8 +142,12 @@ func (w *writer) phrase(key string, pairs ...any) string {
 			standard[lang.English] = in
 		}
 		text = w.in(standard)
+		if w.council() && (strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions") {
+			text = strings.Replace(w.acting().in(standard), "Hội đồng {kết quả}", "Hội đồng thống nhất {kết quả}", 1)
+		}
 	}
-	return phrase.Fill(w.Lang(), text, w.words.Worded(w.Lang(), pairs)...)
+	said := phrase.Fill(w.Lang(), text, w.words.Worded(w.Lang(), pairs)...)
+	return strings.ReplaceAll(said, "anh hiệu danh hiệu ", "anh hiệu ") // an office's own sentence may have the word already
 }
 
 // tell writes one as a paragraph.

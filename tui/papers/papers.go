@@ -188,7 +188,7 @@ func (x *Export) write(m *meeting.Meeting, p wanted) tea.Msg {
 			return x.written(c.Frame, copies, paths, err)
 		}
 	}
-	return []tea.Msg{tea.Cmd(write), x.look(), screen.Printed{}}
+	return []tea.Msg{tea.Cmd(write), x.look(), screen.Printed{Notice: slices.Equal(p.Papers, notice.papers)}}
 }
 
 // remember keeps what was chosen for the next time.

@@ -24,6 +24,7 @@ var (
 	before = set{text.SetBefore, []string{"invitation", "programme", "signin", "name-plates", "register", "scores", "ballot", "tally", "blank-count", "runsheet"}}
 	toSign = set{text.SetSign, []string{"minutes", "resolution", "delegates", "count", "log", "pledge", "proposal", "list"}}
 	toSend = set{text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"}}
+	notice = set{text.PaperNames["conclusions"], []string{"conclusions"}}
 )
 
 // sets are in the order in which they are wanted: what is printed before a meeting comes last once it has begun.
@@ -51,17 +52,33 @@ func (s set) there(m *meeting.Meeting, offered []string) []string {
 	})
 }
 
+// formats are those of papers that were wanted last.
+func (x *Export) formats(m *meeting.Meeting) []string {
+	formats := slices.DeleteFunc(x.wantedLast(m, nil).Formats, func(f string) bool { return f == "json" }) // of data, not of papers
+	if len(formats) == 0 {
+		return []string{"docx", "pdf"}
+	}
+	return formats
+}
+
+// Notice writes the Thông báo kết luận alone.
+func (x *Export) Notice(c *screen.Context) tea.Msg {
+	if x.under {
+		return nil
+	}
+	return x.write(c.M, wanted{notice.papers, x.formats(c.M)})
+}
+
 // Choose has one of the sets written, opens what the minutes still lack, or leads to the single papers.
 func (x *Export) Choose(c *screen.Context) tea.Msg {
 	if x.under {
 		return nil
 	}
-	offered := x.offered(c.M)
-	formats := slices.DeleteFunc(x.wantedLast(c.M, offered).Formats, func(f string) bool { return f == "json" }) // of data, not of papers
-	if len(formats) == 0 {
-		formats = []string{"docx", "pdf"}
-	}
+	offered, formats := x.offered(c.M), x.formats(c.M)
 	var options []dialog.Option
+	if c.Form.Concludes() && c.M.Phase() == meeting.Ended && len(notice.there(c.M, offered)) > 0 { // what a staff waits for
+		options = append(options, dialog.Option{Label: c.T(notice.name), Out: screen.Build(c.NoticeForm)})
+	}
 	for _, s := range sets(c.M) {
 		papers, names := s.there(c.M, offered), []string(nil)
 		for _, name := range papers {

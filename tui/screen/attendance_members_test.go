@@ -261,9 +261,9 @@ func TestTheNewsCountsThoseOfTheRollCall(t *testing.T) {
 
 func TestTheTellersPapersCountTheMembers(t *testing.T) {
 	s := story.On(t, append(councilOfNine(), resigns(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
-	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "của 07 đơn vị thành viên: 06 phiếu")
+	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 	s.Press("f4", "ctrl+s")
-	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "của 07 đơn vị thành viên: 06 phiếu")
+	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 }
 
 func TestASheetBetweenItemsSaysWhoVotes(t *testing.T) {

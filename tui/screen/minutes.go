@@ -102,11 +102,11 @@ func Offered(m *meeting.Meeting, k paper.Kind) bool {
 	return !slices.Contains(rare, k.Lack) || len(k.Build(m)) > 0
 }
 
-// Export asks for the papers to be written.
-type Export struct{}
+// Export asks for the papers to be written, or for the Thông báo kết luận alone.
+type Export struct{ Notice bool }
 
 // Printed says that papers are on their way to the printer.
-type Printed struct{}
+type Printed struct{ Notice bool }
 
 // Actions scroll and export.
 func (s *Minutes) Actions(c *Context) []Action {

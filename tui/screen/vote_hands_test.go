@@ -72,7 +72,7 @@ func TestTheRestWereAgainst(t *testing.T) {
 	s.Declare()
 	s.Says(text.MotionLost)
 	s.Want("Không đồng ý 7, không ý kiến 0. Còn lại không")
-	s.Minute("Không đếm số không đồng ý: đó là tất cả còn lại.")
+	s.Minute("Số không đồng ý là số còn lại, không đếm riêng.")
 }
 
 // Where no answer could change the result nobody is asked about the others, and nothing is said of them but that.
@@ -124,7 +124,7 @@ func TestTooFewAreTooFewUncounted(t *testing.T) {
 	s.Press("enter")
 	s.Declare()
 	s.Says(text.MotionLost)
-	s.Minute("Đồng ý: 06; không đếm: 07. Cần trên 1/2 của 13", "Được 06 (46,15%). Không đạt.")
+	s.Minute("Đồng ý: 06; không đếm: 07. Cần trên 1/2 tổng số 13", "Được 06 (46,15%). Không đạt.")
 }
 
 // Who neither was for it nor against it is proposed to have abstained, and one key takes that.

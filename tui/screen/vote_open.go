@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/dialog"
 	"thuky/tui/hall"
@@ -28,9 +29,13 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 	}
 	sights, sight := c.sightField(rule)
 	sight.Aside = writing
+	why := text.SeatsOpen
+	if further && paper.Tie(c.M.LastRound(t).Verdict) {
+		why = text.SeatsTied
+	}
 	fields := []dialog.Field{
 		sight,
-		{Label: text.Reason, Value: strings.TrimSuffix(c.Own(text.SeatsOpen.With(next.Seats)), "."), Hint: hint, Unasked: !further},
+		{Label: text.Reason, Value: strings.TrimSuffix(c.Own(why.With(next.Seats)), "."), Hint: hint, Unasked: !further},
 		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing, Public: true},
 	}
 	title := c.T(text.Of(t.Rule.Method, text.RoundOpen)) + ": " + t.Name

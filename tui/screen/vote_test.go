@@ -231,6 +231,7 @@ func TestATieGoesToARunOff(t *testing.T) {
 	m := s.M()
 	s.That(len(m.Rounds) == 2 && len(m.Rounds[1].Candidates) == 2 && m.Rounds[1].Rule.Quota == 1 && m.Rounds[1].Rule.Marks == 1, "the run-off is %+v", m.Rounds[1])
 	s.Want(text.RoundNumber.In(lang.Vietnamese, 2))
+	s.That(m.Rounds[1].Again == "Bằng phiếu cho 1 chỉ tiêu còn lại", "its reason is %q", m.Rounds[1].Again)
 }
 
 func TestARoundIsVoidedAndHeldAgain(t *testing.T) {
@@ -279,7 +280,7 @@ func TestAResultThatIsNotFinishedIsNotOfferedFirst(t *testing.T) {
 // names only, whatever room there was.
 func TestWhatIsDeclaredIsSaidInTheQuestion(t *testing.T) {
 	s := story.On(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).Press("5", "enter", "ctrl+r", "enter")
-	s.Want("Cần trên 1/2 của 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)", text.DeclareQuestion[lang.Vietnamese], "Enter công bố kết quả")
+	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)", text.DeclareQuestion[lang.Vietnamese], "Enter công bố kết quả")
 	for _, n := range story.UnitNames[2:6] {
 		s.Want(n + ": Được 0 (0%)")
 	}

@@ -138,7 +138,7 @@ func TestOnlyTheMinorityIsCounted(t *testing.T) {
 	s.That(got == tally.Votes{Agree: 3, Disagree: 1, None: 1, Computed: tally.Agree}, "the votes are %+v", got)
 	s.Declare()
 	s.Says(text.ComputedVotes[tally.Agree])
-	s.Minute("Không đếm số đồng ý: đó là tất cả còn lại.")
+	s.Minute("Số đồng ý là số còn lại, không đếm riêng.")
 }
 
 func TestAUnitChangesItsVoteBeforeTheCallIsClosed(t *testing.T) {

@@ -22,6 +22,12 @@ var (
 		"Để trống: chừa chỗ ghi tay, trừ khi đã biết người đứng đầu năm nay.",
 		"Left empty: written by hand, unless it is known who leads this year.",
 	}
-	LetterheadAmend = lang.Text{"đính chính phần đầu, nơi nhận, người ký của văn bản", "correct the heads, copies and signatures of the papers"}
-	PhrasesAmend    = lang.Text{"đính chính câu chữ của văn bản", "correct the wording of the papers"}
+	NoticeNo         = lang.Text{"Số thông báo", "Number of the notice"}
+	NoticeDate       = lang.Text{"Ngày thông báo", "Date of the notice"}
+	NoticeDateHint   = lang.Text{"Như %s; để trống: ngày họp.", "Such as %s; left empty: the day of the meeting."}
+	Initials         = lang.Text{"Tên cơ quan viết tắt", "Initials of the office"}
+	InitialsHint     = lang.Text{"Như SNV, cho ký hiệu TB-SNV và BB-SNV.", "Such as SNV, for the references TB-SNV and BB-SNV."}
+	NoticeSignerHint = lang.Text{"Để trống cả ba dòng người ký: người chủ trì ký.", "All three lines on who signs left empty: who chaired."}
+	LetterheadAmend  = lang.Text{"đính chính phần đầu, nơi nhận, người ký của văn bản", "correct the heads, copies and signatures of the papers"}
+	PhrasesAmend     = lang.Text{"đính chính câu chữ của văn bản", "correct the wording of the papers"}
 )

@@ -1,0 +1,95 @@
+package paper
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+)
+
+func wantIn(t *testing.T, d Document, want ...string) {
+	t.Helper()
+	for _, s := range want {
+		if said := strings.ReplaceAll(whole(d), noBreakSpace, " "); !strings.Contains(said, s) {
+			t.Errorf("%q is not in\n%s", s, said)
+		}
+	}
+}
+
+func TestTheNoticeOfAWeek(t *testing.T) {
+	h := concluding(t)
+	info, old := h.m.Info, h.m.Directives[0].NewDirective
+	info.Title, info.City, info.Authority, info.Signatory = "Họp giao ban", "An Bình", "TL.", "Chánh Văn phòng Sở"
+	info.Conclusions.Number = "7"
+	old.Due = "2024-12-27"
+	h.at(8, 32, meeting.InfoChanged{Info: info}, meeting.DirectiveChanged{NewDirective: old},
+		meeting.ItemNoted{Item: "concluding", Note: "Ghi nhận cố gắng của các phòng"},
+		meeting.TaskGiven{ID: "t1", Decision: "d1", Owner: "chị Dung", With: "Lê Văn Bình, Trưởng phòng Kế hoạch, Sở Văn hóa, Thể thao"},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"}})
+	h.at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
+	golden(t, "persons/notice", Conclusions(h.m)[0])
+}
+
+func TestANewDeadlineIsInTheNotice(t *testing.T) {
+	h := newHall(t, func(*meeting.Setup) {})
+	task := meeting.NewDirective{ID: "old", Text: "Nộp báo cáo", Owner: "Sở A", Due: "2024-12-01"}
+	h.at(7, 0, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "Hội nghị năm 2023"}}}).open()
+	if len(Conclusions(h.m)) > 0 {
+		t.Error("a conference gives notice of what it did not touch")
+	}
+	task.Due = "2024-12-31"
+	wantIn(t, Conclusions(h.at(8, 20, meeting.DirectiveChanged{NewDirective: task}).m)[0], "Sở A | 31/12/2024 | Thời hạn mới; hạn cũ: 01/12/2024")
+}
+
+func TestWhoSignsForAStaff(t *testing.T) {
+	for _, c := range []struct{ chair, authority, signatory, want string }{
+		{"Giám đốc Sở", "", "", "/GIÁM ĐỐC/Trần Văn An"},
+		{"Phó Giám đốc Sở Ngoại vụ", "", "", "KT. GIÁM ĐỐC/PHÓ GIÁM ĐỐC/Trần Văn An"},
+		{"Giám đốc", "KT.", "", "KT. GIÁM ĐỐC/PHÓ GIÁM ĐỐC/"},
+		{"Giám đốc", "TL. Giám đốc Sở", "Chánh Văn phòng", "TL. GIÁM ĐỐC/CHÁNH VĂN PHÒNG/Đỗ Thị Dung"},
+		{"Giám đốc Trung tâm Lễ tân", "", "", "/GIÁM ĐỐC TRUNG TÂM LỄ TÂN/Trần Văn An"},
+	} {
+		h := concluding(t)
+		info, chair := h.m.Info, h.m.Officers[0]
+		info.City, info.Authority, info.Signatory, chair.Person.Office = "An Bình", c.authority, c.signatory, c.chair
+		h.at(8, 40, meeting.InfoChanged{Info: info})
+		if chair != h.m.Officers[0] {
+			h.at(8, 40, meeting.OfficerChanged{Officer: chair})
+		}
+		if s := Conclusions(h.m)[0].Signatures[0]; s.Authority+"/"+s.Office+"/"+s.Name != c.want {
+			t.Errorf("%+v: signed by %+v", c, s)
+		}
+	}
+}
+
+func TestACouncilProposesATitleForSomebodyWithAnOffice(t *testing.T) {
+	h := newHall(t, func(s *meeting.Setup) {
+		s.Info.Cluster, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
+		s.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+		s.Units = people("ông Trần Văn An, Giám đốc Sở", "bà Đỗ Thị Dung, Chánh Văn phòng")
+		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An", Office: "Giám đốc Sở"}}}
+		s.Titles[0].Name = "Chiến sĩ thi đua cơ sở"
+	})
+	h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present}, meeting.ItemBegun{Item: "vote"},
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}}, meeting.NominationsClosed{Title: "flag"}).
+		ballot(9, "r", "1", "1").declare(9, 30, "r", "").
+		says("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
+	wantIn(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ", "- Bà Đỗ Thị Dung, Chánh Văn phòng.",
+		"CHỦ TỊCH HỘI ĐỒNG /  / Trần Văn An")
+	wantIn(t, AwardList(h.m)[0], "1 | Đỗ Thị Dung | Chánh Văn phòng | Chiến sĩ")
+}
+
+func TestAMotionIsAdoptedOnce(t *testing.T) {
+	for subject, want := range map[string][2]string{
+		"- Thông qua báo cáo":    {"Thông qua báo cáo", "Không thông qua báo cáo"},
+		"Bầu Tổ kiểm phiếu":      {"Bầu Tổ kiểm phiếu", "Không thông qua việc bầu Tổ kiểm phiếu"},
+		"nhất trí mua máy":       {"Nhất trí mua máy", "Không nhất trí mua máy"},
+		"Kế hoạch năm 2025":      {"Thông qua: Kế hoạch năm 2025", "Không thông qua: Kế hoạch năm 2025"},
+		"Giao ước thi đua":       {"Thông qua: Giao ước thi đua", "Không thông qua: Giao ước thi đua"},
+		"Thông qua: Quy chế mới": {"Thông qua: Quy chế mới", "Không thông qua: Quy chế mới"},
+	} {
+		if got := [2]string{adopting(true, subject), adopting(false, subject)}; got != want {
+			t.Errorf("%q is %q", subject, got)
+		}
+	}
+}

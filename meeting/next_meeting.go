@@ -93,6 +93,7 @@ func (h heir) in(t lang.Text, args ...any) string { return t.In(h.last.Info.Loca
 func (h heir) info() Info {
 	i := h.last.Info.own()
 	i.Title, i.Cluster, i.Pledge = h.moved(i.Title), h.moved(i.Cluster), h.moved(i.Pledge)
+	i.Attached = ""
 	i.Letterhead, i.Notice = i.next(h.moved, !h.clusterHeads().Head.IsZero()), "" // what was remarked of last year's figures
 	i.Conclusions = Dated{}
 	i.Year += h.later()

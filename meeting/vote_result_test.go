@@ -182,9 +182,9 @@ func TestOnlyWaysThatMakeSenseAreOnOffer(t *testing.T) {
 	}{
 		{conference, Award, nil},
 		{conference, HeadOffice, []Way{HeadsWay}},
-		{club, DeputyOffice, []Way{HigherScore, Council}},
+		{club, DeputyOffice, []Way{HigherScore, Council, HeadsWay}},
 		{club, HeadOffice, []Way{HigherScore, Council, HeadsWay}},
-		{branch, DeputyOffice, nil},
+		{branch, DeputyOffice, []Way{HeadsWay}},
 	} {
 		want := slices.DeleteFunc(AllWays(), func(w Way) bool { return slices.Contains(c.not, w) })
 		if got := c.m.WaysFor(c.elects); !slices.Equal(got, want) {

@@ -44,8 +44,10 @@ func (m *Meeting) WaysFor(elects Office) []Way {
 	// In Vietnamese the body above is the Council for awards, which fills no office of another body.
 	above := m.Info.Superior != "" && (m.Info.Locale.Lang() != lang.Vietnamese || elects == Award)
 	union := m.Info.Form.Union()
+	club := m.Info.Form.Persons && m.Info.Locale.Lang() == lang.English // whose rules leave no election to its officers
 	pointless := map[Way]bool{
-		HigherScore: !m.About(Scores), Council: !conference && !above || union, HeadsWay: elects == HeadOffice || union, ChairVote: union,
+		HigherScore: !m.About(Scores), Council: !conference && !above || union,
+		HeadsWay: elects == HeadOffice || union || club, ChairVote: union,
 	}
 	return slices.DeleteFunc(AllWays(), func(w Way) bool { return pointless[w] })
 }

@@ -66,6 +66,8 @@ type Data struct {
 	Directives []DirectiveData   `json:"directives"`
 	Amendments []AmendmentData   `json:"amendments"` // đính chính
 
+	Handovers []meeting.Handover `json:"handovers,omitempty"` // of the chair
+
 	ClusterHeads *meeting.ClusterHeads `json:"cluster_heads"` // of this year, where known
 	Criteria     []CriterionData       `json:"criteria"`      // of the table of scores, in its order
 	Scores       []ScoreData           `json:"scores"`        // by unit, then by criterion

@@ -19,7 +19,7 @@ func DataOf(m *meeting.Meeting) Data {
 		Began: moment(m.Began()), Adjourned: moment(m.Adjourned), Signed: moment(m.Signing), Info: m.Info,
 		Quorum: QuorumData{q.Members, q.Present, q.Needed, q.Met},
 		Units:  all(m.Units, func(u *meeting.Unit) UnitData { return unitData(m, u) }),
-		Guests: listed(m.Guests), Officers: listed(m.Officers),
+		Guests: listed(m.Guests), Officers: listed(m.Officers), Handovers: m.Handovers,
 		Items: all(m.Items, itemData), Speeches: all(m.Speeches, speechData),
 		Titles:    all(m.Titles, func(t *meeting.Title) TitleData { return titleData(m, t) }),
 		Rounds:    all(m.Rounds, roundData),

@@ -88,7 +88,7 @@ func TestPapersAndFormatsThatThereAreNot(t *testing.T) {
 	if got := Papers(); !slices.Equal(got, []string{
 		"minutes", "resolution", "delegates",
 		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores", "programme", "runsheet", "tally", "blank-count",
-		"draft", "invitation", "name-plates", "conclusions", "extract", "news",
+		"draft", "invitation", "name-plates", "conclusions", "extract", "news", "reading",
 	}) {
 		t.Errorf("%q", got)
 	}

@@ -29,7 +29,7 @@ func agendas(path string, src io.Reader, rules []meeting.Profile) ([]meeting.Tem
 // agendaKeys are what a kind of meeting may have, in the order in which it is written.
 var agendaKeys = []string{
 	"key", "name", "name-en", "title", "language", "body", "head", "deputy", "members", "member", "called", "persons", "every", "symbol", "quorum", "asks",
-	"items", "ballots",
+	"absent-unnamed", "items", "ballots",
 }
 
 func readTemplate(t table, rules []meeting.Profile) meeting.Template {
@@ -84,6 +84,7 @@ const aYear meeting.Period = "year"
 func readForm(t table) meeting.Form {
 	f := meeting.Form{Member: t.text("member"), Called: t.text("called")}
 	t.flag("persons", &f.Persons)
+	t.flag("absent-unnamed", &f.AbsentUnnamed)
 	choice(t, "every", append([]meeting.Period{aYear}, meeting.Periods()[1:]...), &f.Every)
 	if f.Every == aYear {
 		f.Every = meeting.Yearly

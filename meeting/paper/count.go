@@ -60,7 +60,7 @@ func (w *writer) count(titles []*meeting.Title, rounds []*meeting.Round, file st
 	}
 	end := w.moment(ended)
 	if last.Settlement != nil { // it is told above, with its later hour
-		end += w.in(lang.Text{", trước khi giải quyết số còn lại", ", before the open places were settled"})
+		end += w.in(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled places were settled"})
 	}
 	w.tell("count.ended", "thời gian", end)
 	return w.tellersPaper(file, "names.count", upperFirst(w.purposes(titles)))
@@ -89,13 +89,13 @@ func (w *writer) pile(r *meeting.Round, several bool) {
 		w.heading(1, w.in(lang.Text{"Lần %d:", "Round %d"}, r.Number))
 	}
 	w.again(r)
-	members, present, away := w.number(r.Members), w.number(r.Present), w.number(r.Members-r.Present)
+	members, present, away := w.number(membership(r)), w.number(r.Present), w.number(r.Members-r.Present)
 	called := w.phrase("count.called", "triệu tập", members, "có mặt", present, "vắng mặt", away)
 	if r.Written > 0 {
 		called = w.phrase("count.called-written", "triệu tập", members, "có mặt", present, "vắng mặt", away, "gửi văn bản", w.number(r.Written))
 	}
 	if !w.toldSheet(r) {
-		w.field("count.units", called+w.admitted(r)+w.notCounting(r))
+		w.field("count.units", called+w.admitted(r)+w.outOfRoom(r)+w.notCounting(r))
 	}
 	w.field("count.quota", w.quotaWords(r.Rule)+".")
 	w.field("count.list", w.names(w.candidates(r))+".")
@@ -293,7 +293,7 @@ func (w *writer) settledHow(r *meeting.Round) {
 	if r.State != meeting.Declared || r.Verdict.Open == 0 {
 		return
 	}
-	label := w.in(lang.Text{"Giải quyết số còn lại", "Open places"})
+	label := w.in(lang.Text{"Giải quyết số còn lại", "Unfilled places"})
 	if r.Verdict.Status == tally.Tied {
 		label = w.in(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
 	}
@@ -316,7 +316,7 @@ func (w *writer) fingerprint() {
 
 // checked says which papers were entered wrongly and set right, who counted the pile again, and what came of that.
 func (w *writer) checked(r *meeting.Round) {
-	if len(r.Corrected) > 0 {
+	if len(r.Corrected) > 0 && !w.minuted {
 		w.mended(r.Corrected)
 	}
 	w.recount(r)
@@ -352,6 +352,9 @@ func (w *writer) recount(r *meeting.Round) {
 		w.say("%s %s", s, w.phrase("votes.second-alike", "số", w.number(len(r.Papers))))
 	case left > 0:
 		w.say("%s %s", s, w.phrase("votes.second-left", "số", w.number(n), "số còn lại", w.number(left)))
+	case w.minuted:
+		w.say("%s %s.", s, clause(w.phrase("votes.second-agreed", "số", w.number(n))))
+		return
 	default:
 		w.say("%s %s", s, w.phrase("votes.second-agreed", "số", w.number(n)))
 	}

@@ -56,11 +56,12 @@ func TestASecondCountThatDiffers(t *testing.T) {
 	if got := Logs(h.m); len(got) != 0 {
 		t.Fatalf("a log while the pile is counted again: %q", names(got))
 	}
-	settledAll(t).declare(9, 30, "r", "").
-		says("Khi nhập phiếu, Tổ kiểm phiếu đã sửa 01 phiếu nhập sai: phiếu số 5 (đọc nhầm).",
-			"Phiếu được kiểm lần thứ hai, độc lập với lần thứ nhất; người kiểm: bà Lê D. Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố:",
-			"- Phiếu số 2: Sở B: lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là không đồng ý (lý do: xem lại phiếu);",
-			"- Phiếu số 6: chỉ có ở lần thứ hai; thống nhất là không có phiếu này (lý do: nhập thừa).", "1 | Sở A | 3 |")
+	h = settledAll(t).declare(9, 30, "r", "").
+		never("nhập sai", "Phiếu số 2").says("Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố.", "1 | Sở A | 3 |")
+	tells(t, one(t, Counts(h.m)), "Khi nhập phiếu, Tổ kiểm phiếu đã sửa 01 phiếu nhập sai: phiếu số 5 (đọc nhầm).",
+		"Phiếu được kiểm lần thứ hai, độc lập với lần thứ nhất; người kiểm: bà Lê D. Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố:",
+		"- Phiếu số 2: Sở B: lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là không đồng ý (lý do: xem lại phiếu);",
+		"- Phiếu số 6: chỉ có ở lần thứ hai; thống nhất là không có phiếu này (lý do: nhập thừa).", "1 | Sở A | 3 |")
 }
 
 func TestASecondCountThatAgrees(t *testing.T) {

@@ -249,7 +249,7 @@ func News(m *meeting.Meeting) []Document {
 		for _, g := range m.Guests {
 			guests = append(guests, addressed(g.Person.String()))
 		}
-		w.say("%s", w.in(lang.Text{"Tới dự Hội nghị có %s.", "It was attended by %s."}, w.names(guests)))
+		w.say("%s", w.in(lang.Text{"Tới dự Hội nghị có %s.", "Also present: %s."}, w.names(guests)))
 	}
 	for _, t := range m.Titles {
 		names := meeting.Names(m.Winners(t))

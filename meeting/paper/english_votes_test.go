@@ -306,7 +306,7 @@ func TestTheWordsOfAMotion(t *testing.T) {
 		{"“That the rules be adopted.”", "RESOLVED: “That the rules be adopted.” Carried, 3 for, 1 against."},
 	} {
 		h.hands(9, i, meeting.ID(fmt.Sprint("m", i)), c.moved, 3, 1)
-		if said := lines(Minutes(h.m)); !slices.Contains(said, c.want) {
+		if said := lines(Minutes(h.m)); !slices.Contains(said, fmt.Sprintf("%s Present at 9.0%d am: 5 of 5 members.", c.want, i)) {
 			t.Errorf("%q: %q", c.moved, said)
 		}
 	}

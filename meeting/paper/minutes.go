@@ -15,9 +15,11 @@ import (
 // Minutes gives the minutes of the meeting as it stands (Biên bản hội nghị, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9):
 // a draft until the meeting is adjourned. Fields to be filled in by hand are printed as gaps; narrative of which
 // nothing is known is left out.
-func Minutes(m *meeting.Meeting) Document {
-	w := writerOf(m)
-	if w.vietnamese() {
+func Minutes(m *meeting.Meeting) Document { return writerOf(m).minutes() }
+
+func (w *writer) minutes() Document {
+	m := w.m
+	if w.minuted = true; w.vietnamese() {
 		w.form()
 		if w.short() {
 			w.under(w.phrase("minutes.course")+":", w.course)
@@ -25,14 +27,18 @@ func Minutes(m *meeting.Meeting) Document {
 		} else {
 			w.part("minutes.course")
 			w.course()
-			w.decisions()
+			if !w.aloud { // each was heard under its item
+				w.decisions()
+			}
 		}
 		w.amendments()
+		w.attached()
 		w.end()
 	} else {
 		w.opening()
 		w.course()
 		w.end()
+		w.attached()
 		w.amendments()
 	}
 	d := w.document(slug(w.in(lang.Text{"biên bản Hội nghị", "minutes"})), w.phrase("names.minutes"))
@@ -112,6 +118,7 @@ func (w *writer) whenAndWhere() {
 // officers are who run the meeting. There may be no tellers where nothing is voted on by ballot.
 func (w *writer) officers() {
 	w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
+	w.presided()
 	w.field("minutes.secretaries", sentence(orGap(list(w.named(meeting.Secretary)))))
 	if panel := w.named(meeting.Credentials); len(panel) > 0 {
 		w.label("Ban thẩm tra tư cách đại biểu", sentence(list(panel)))
@@ -184,15 +191,10 @@ func (w *writer) opening() {
 		w.calledToOrder()
 	}
 	w.ran("minutes.chairs", meeting.Chair)
+	w.presided()
 	w.ran("minutes.secretaries", meeting.Secretary)
 	w.members()
-	if len(w.m.Guests) > 0 {
-		var guests []string
-		for _, g := range w.m.Guests {
-			guests = append(guests, g.Person.String())
-		}
-		w.people(w.phrase("minutes.guests"), guests)
-	}
+	w.guests()
 	if tellers := w.tellers(); len(tellers) > 0 {
 		w.people(w.phrase("minutes.tellers"), tellers)
 	}
@@ -218,10 +220,11 @@ func (w *writer) calledToOrder() {
 // officeAlone is a person who is known by her office alone, whatever field that was typed into.
 var officeAlone = lazy.Regexp(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
 
-// people names those who are meant by a word: in one paragraph while that is short, else in a line each.
+// people names those who are meant by a word: in one paragraph while that is short, else in a line each, unless those would
+// fill the page.
 func (w *writer) people(word string, names []string) {
 	const few = 3 // names in Vietnamese, each with its office
-	if s := sentence(orGap(w.names(names))); len(s) <= longList && (len(names) <= few || !w.vietnamese()) {
+	if s := sentence(orGap(w.names(names))); len(names) > mostLines || len(s) <= longList && (len(names) <= few || !w.vietnamese()) {
 		w.label(word, s)
 		return
 	}
@@ -231,6 +234,9 @@ func (w *writer) people(word string, names []string) {
 
 // longList is how many letters a list may have to stand in a paragraph.
 const longList = 240
+
+// mostLines is how many names may have a line each.
+const mostLines = 10
 
 // amendments are what was set right by saying so (đính chính): what was recorded before stays as it is. A line of a
 // paper's head that was left open and is filled in now sets nothing right: it is read where it stands.

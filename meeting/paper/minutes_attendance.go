@@ -16,19 +16,8 @@ import (
 // attendance is who was invited and who came, as the form has it.
 func (w *writer) attendance() {
 	w.part("minutes.attendance")
-	switch guests := w.m.Guests; len(guests) {
-	case 0:
-	case 1:
-		w.field("minutes.guests", sentence(upperFirst(guests[0].Person.String())))
-	default:
-		w.field("minutes.guests", "")
-		lines := make([]string, len(guests))
-		for i, g := range guests {
-			lines[i] = g.Person.String()
-		}
-		w.dashes(lines)
-	}
-	if w.words.Persons {
+	w.guests()
+	if w.words.Persons || w.aloud || len(w.m.Units) > mostRows {
 		w.members()
 	} else {
 		w.field("minutes.members", w.atRollCall().sums())
@@ -37,6 +26,24 @@ func (w *writer) attendance() {
 	if !w.short() {
 		w.quorum()
 	}
+}
+
+// mostRows is how many units stand in a table; more are running text.
+const mostRows = 20
+
+func (w *writer) guests() {
+	var names []string
+	for _, g := range w.m.Guests {
+		names = append(names, w.either(upperFirst(g.Person.String()), g.Person.String()))
+	}
+	if len(names) > 0 {
+		w.people(w.phrase("minutes.guests"), names)
+	}
+}
+
+// unnamed reports whether those of a status are only counted: who stayed away, where the body wants it so.
+func (w *writer) unnamed(s meeting.Status) bool {
+	return w.words.AbsentUnnamed && (s == meeting.Excused || s == meeting.Absent)
 }
 
 // short reports whether the minutes tell only what was concluded, and who has to do what: of a meeting of persons that elects nobody
@@ -67,13 +74,18 @@ func (w *writer) units() Table {
 		{Title: "Điểm danh", Width: 6},
 		{Title: "Ghi chú", Width: 7},
 	}}
-	for i, u := range w.m.Units {
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), u.Name, w.attendee(u), statusWords[u.Status], upperFirst(strings.Join(w.remarks(u), "; ")),
-		})
+	byHand := w.m.Counted(meeting.Unmarked) == len(w.m.Units)
+	for _, u := range w.m.Units {
+		status := statusWords[u.Status]
+		if u.Status == meeting.Unmarked && !byHand {
+			status = "Chưa điểm danh"
+		}
+		if !w.unnamed(u.Status) {
+			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendee(u), status, upperFirst(strings.Join(w.remarks(u), "; "))})
+		}
 	}
-	if !slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool { return u.Status != meeting.Unmarked }) {
-		return t // to be filled in by hand
+	if byHand {
+		return t
 	}
 	return t.filled()
 }
@@ -175,7 +187,9 @@ func (w *writer) roll() {
 	if len(by[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 {
 		by[meeting.Present] = []string{w.in(lang.Text{"không có ai", "none"})}
 	}
-	if present := by[meeting.Present]; w.congress() && w.m.Came() > 0 {
+	if present := by[meeting.Present]; w.aloud {
+		w.say("%s.", strings.NewReplacer(" (", ": ", ")", "").Replace(w.presentLabel()))
+	} else if w.congress() && w.m.Came() > 0 {
 		w.label(w.presentLabel(), "có danh sách kèm theo.")
 	} else if w.words.Persons && len(present) > mostListed {
 		w.label(w.presentLabel(), w.in(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
@@ -189,12 +203,18 @@ func (w *writer) roll() {
 	for _, away := range []struct {
 		status meeting.Status
 		label  lang.Text
-	}{{meeting.Excused, excused}, {meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}}} {
-		if len(by[away.status]) > 0 {
-			w.people(w.in(away.label), by[away.status])
+	}{{meeting.Excused, excused}, {meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}}, {meeting.Unmarked, uncalled}} {
+		switch names := by[away.status]; {
+		case len(names) == 0, away.status == meeting.Unmarked && len(names) == len(w.m.Units):
+		case w.unnamed(away.status), w.aloud && len(names) > mostLines, len(names) > mostListed:
+			w.label(w.in(away.label), w.in(lang.Text{"%s đơn vị.", "%s member(s)."}, w.number(len(names))))
+		default:
+			w.people(w.in(away.label), names)
 		}
 	}
 }
+
+var uncalled = lang.Text{"Chưa điểm danh", "Not marked"}
 
 // mostListed is how many persons the minutes name: of a congress they are on the sheet that they signed.
 const mostListed = 50
@@ -236,7 +256,7 @@ func (w *writer) chairsFirst() []*meeting.Unit {
 // behind her name.
 func (w *writer) member(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
-	if w.vietnamese() {
+	if w.vietnamese() && w.words.Persons {
 		if away {
 			return w.bracketing(u, upperFirst(u.Sent().String()), w.remarks(u))
 		}
@@ -303,11 +323,7 @@ func (w *writer) quorum() {
 	s := w.phrase("minutes.quorum", "tỷ lệ", w.quorumWords(w.m.QuorumRuleAt(w.rollCalled())),
 		"số cần", w.number(q.Needed), "tổng số", w.number(q.Members))
 	if w.m.Phase() != meeting.Planned {
-		counts := slices.CompactFunc(w.presence(), func(a, b headCount) bool { return a.present == b.present })
-		s += " " + w.phrase("minutes.came", "số", w.number(counts[0].present))
-		for _, c := range counts[1:] {
-			s += " " + w.phrase("minutes.came-later", "giờ", w.clock(c.at), "số", w.number(c.present))
-		}
+		s += " " + w.phrase("minutes.came", "số", w.number(q.Present)) + w.quorumTurns(!w.aloud)
 	}
 	w.say("%s", s)
 }
@@ -318,26 +334,15 @@ func (w *writer) quorate() {
 	if w.m.Phase() == meeting.Planned {
 		return
 	}
-	counts := w.presence()
-	counts[0].met = w.calledQuorum().Met
-	var said []string
+	said := ""
 	switch {
 	case w.m.ItemAbout(meeting.RollCall) != "":
-	case !counts[0].met:
-		said = append(said, "There was no quorum.")
+	case !w.calledQuorum().Met:
+		said = "There was no quorum."
 	case w.American():
-		said = append(said, "A quorum was present.")
+		said = "A quorum was present."
 	}
-	for i, c := range counts[1:] {
-		switch {
-		case c.met == counts[i].met:
-		case c.met:
-			said = append(said, "A quorum was present from "+w.clock(c.at)+".")
-		default:
-			said = append(said, "There was no quorum from "+w.clock(c.at)+".")
-		}
-	}
-	w.say("%s", strings.Join(said, " "))
+	w.say("%s%s", said, w.quorumTurns(false))
 }
 
 // rollCall gives the result of the roll call under its item.
@@ -357,6 +362,8 @@ type headCount struct {
 	at      time.Time
 	present int
 	met     bool // the quorum as it was then; not known of the first
+
+	came, went []string // who did at that time
 }
 
 // presence gives the count at the roll call, which is of those who had come by then, whoever left before it was over; and each
@@ -365,6 +372,7 @@ func (w *writer) presence() []headCount {
 	type move struct {
 		at    time.Time
 		delta int
+		who   string
 	}
 	out := []headCount{{at: w.rollCalled()}}
 	var moves []move
@@ -378,7 +386,7 @@ func (w *writer) presence() []headCount {
 			if i == 0 && !mv.At.After(out[0].at) {
 				out[0].present += now
 			} else {
-				moves = append(moves, move{mv.At, now - here})
+				moves = append(moves, move{mv.At, now - here, u.Name})
 			}
 			here = now
 		}
@@ -399,6 +407,11 @@ func (w *writer) presence() []headCount {
 			out = append(out, headCount{at: mv.at, present: last.present})
 		}
 		last := &out[len(out)-1]
+		if mv.delta > 0 {
+			last.came = append(last.came, mv.who)
+		} else if mv.delta < 0 {
+			last.went = append(last.went, mv.who)
+		}
 		if last.present += mv.delta; i+1 == len(moves) || w.moment(moves[i+1].at) != w.moment(mv.at) {
 			last.met = w.m.QuorumAt(mv.at, "").MetBy(last.present)
 		}

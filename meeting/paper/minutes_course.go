@@ -17,7 +17,7 @@ func (w *writer) course() {
 	var pending []string
 	reached := 0 // in the adopted order
 	for _, it := range inOrder(w.m.Items) {
-		if w.passedBy(it) || w.toldApart(it) {
+		if w.toldApart(it) {
 			continue
 		}
 		switch it.State() {
@@ -30,16 +30,12 @@ func (w *writer) course() {
 			w.say("%s", w.skipped(it))
 		default:
 			number(it)
-			if w.vietnamese() && !w.short() {
+			if w.vietnamese() && !w.short() && !w.aloud && !w.passedBy(it) {
 				w.aside(w.spans(it))
 			}
 			w.reordered(it, reached)
 			reached = max(reached, adoptedAs(it))
-			start := len(w.body)
 			w.during(it.ID)
-			if !w.vietnamese() && len(w.body) == start { // English minutes tell no hours, but no item is left empty
-				w.aside(w.spans(it))
-			}
 		}
 	}
 	if start := len(w.body); w.m.Phase() != meeting.Planned {
@@ -83,13 +79,9 @@ func adoptedAs(it *meeting.Item) int {
 	return n
 }
 
-// passedBy reports whether an item was over before anything could be done in it, and nothing was: neither that it was held nor
-// that it was not is known. English minutes give the hour of every item that has nothing else, so they have this one too.
+// passedBy reports whether an item was over within a minute, with nothing done in it: it has its heading, and no more.
 func (w *writer) passedBy(it *meeting.Item) bool {
-	if !w.vietnamese() || it.State() != meeting.ItemDone || it.Elapsed(time.Time{}) >= passing { // every span has ended
-		return false
-	}
-	return w.idle(it)
+	return it.State() == meeting.ItemDone && it.Elapsed(time.Time{}) < time.Minute && w.idle(it) // every span has ended
 }
 
 // idle reports whether nothing is to be told of what happened in an item.
@@ -99,13 +91,9 @@ func (w *writer) idle(it *meeting.Item) bool {
 	return len(within.body) == 0
 }
 
-// toldApart reports whether short minutes have nothing to say of an item that was held: they tell elsewhere who came, and all that
-// was concluded.
+// toldApart reports whether short minutes tell of an item that was held among the conclusions.
 func (w *writer) toldApart(it *meeting.Item) bool {
-	if !w.short() || len(it.Spans) == 0 {
-		return false
-	}
-	return it.Part == meeting.Directing || it.Part == meeting.Closing || it.State() == meeting.ItemDone && w.idle(it)
+	return w.short() && len(it.Spans) > 0 && (it.Part == meeting.Directing || it.Part == meeting.Closing)
 }
 
 // toldElsewhere reports whether what an item is for happened all the same, though the item was never begun: it would be
@@ -150,9 +138,6 @@ func (w *writer) spans(it *meeting.Item) string {
 	for _, s := range it.Spans {
 		parts = append(parts, w.span(s))
 	}
-	if !w.vietnamese() {
-		return sentence("Taken " + strings.Join(parts, " and "))
-	}
 	s := upperFirst(strings.Join(parts, "; tiếp tục "))
 	if who := clause(it.Who); who != "" {
 		s += "; phụ trách: " + who
@@ -164,11 +149,11 @@ func (w *writer) span(s meeting.Span) string {
 	from, to := w.clock(s.From), w.clock(s.To)
 	switch {
 	case s.To.IsZero():
-		return w.in(lang.Text{"từ %s", "from %s"}, from)
+		return w.in(lang.Same("từ %s"), from)
 	case from == to:
-		return w.in(lang.Text{"lúc %s", "at %s"}, from)
+		return w.in(lang.Same("lúc %s"), from)
 	}
-	return w.in(lang.Text{"từ %s đến %s", "from %s to %s"}, from, to)
+	return w.in(lang.Same("từ %s đến %s"), from, to)
 }
 
 // during is all that happened while that item ran, or while none did, in its order, then the pledge.
@@ -208,6 +193,9 @@ type happening struct {
 func (w *writer) saidIn(item meeting.ID) []happening {
 	var all []happening
 	speeches := w.speeches(item)
+	if w.aloud {
+		return w.speakers(speeches)
+	}
 	for _, s := range speeches {
 		all = append(all, happening{s.Spans[0].From, func() { w.speech(s, len(speeches) > 1) }})
 	}
@@ -221,12 +209,14 @@ func (w *writer) decidedIn(item meeting.ID) []happening {
 	untimed := writerOf(w.m)
 	untimed.rollCall(item)
 	untimed.followedUp(item)
-	untimed.ranked(item)
-	untimed.nominations(item)
+	if !w.aloud {
+		untimed.ranked(item)
+		untimed.nominations(item)
+	}
 	if len(untimed.body) > 0 {
 		all = append(all, happening{tell: func() { w.add(untimed.body...) }})
 	}
-	all = slices.Concat(all, w.countedIn(item), w.interestsIn(item), w.listChanges(item))
+	all = slices.Concat(all, w.handoversIn(item), w.countedIn(item), w.interestsIn(item), w.listChanges(item))
 	for _, r := range w.m.Rounds {
 		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.concluded(r) { // an amendment is told with its motion
 			all = append(all, happening{r.Opened, func() { w.round(r) }})

@@ -36,6 +36,7 @@ func (w *writer) calledQuorum() meeting.Quorum {
 // members names those of the roll call, and who became a member after it.
 func (w *writer) members() {
 	first, later := w.atRollCall(), w.joinedLater()
+	first.aloud = w.aloud
 	first.roll()
 	w.add(first.body...)
 	var joined []string
@@ -175,5 +176,6 @@ func (w *writer) notCounting(r *meeting.Round) string {
 	if names == nil {
 		return ""
 	}
-	return w.in(lang.Text{" Không tính %s do có lợi ích liên quan.", " Not counted, having declared an interest: %s."}, strings.Join(names, ", "))
+	return w.in(lang.Text{" Không tính %s do có lợi ích liên quan.", " Not counted, having declared an interest: %s."}, strings.Join(names, ", ")) +
+		w.in(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " That left %s member(s) entitled to vote."}, w.number(r.Members))
 }

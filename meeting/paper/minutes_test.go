@@ -44,8 +44,8 @@ func TestAttendance(t *testing.T) {
 		"3 | Sở C | Bà Lê C | Có mặt | Ra về lúc 09 giờ 00; trở lại lúc 09 giờ 30",
 		"4 | Sở D | Bà Lê D | Có mặt | Đến lúc 08 giờ 20",
 		"5 | Sở E |  | Vắng không lý do | ",
-		"cần 04 trên 05 đơn vị. Khi điểm danh có mặt 03 đơn vị. Từ 08 giờ 20 có mặt 04 đơn vị. Từ 09 giờ 00 có mặt 03 đơn vị. "+
-			"Từ 09 giờ 30 có mặt 04 đơn vị. Từ 10 giờ 00 có mặt 03 đơn vị.",
+		"cần 04 trên 05 đơn vị. Khi điểm danh có mặt 03 đơn vị. Từ 08 giờ 20 có mặt 04 đơn vị. Đủ điều kiện tiến hành từ 08 giờ 20, khi",
+		"Từ 09 giờ 00 có mặt 03 đơn vị. Không đủ điều kiện", "Từ 09 giờ 30 có mặt 04 đơn vị.", "Từ 10 giờ 00 có mặt 03 đơn vị.",
 		"Kết quả điểm danh: có mặt 03 trên 05 đơn vị thành viên, chưa đủ điều kiện tiến hành Hội nghị.")
 }
 
@@ -56,7 +56,7 @@ func TestWhoLeavesLaterWasThereAtTheRollCall(t *testing.T) {
 		at(8, 20, meeting.UnitsMarked{Units: []meeting.ID{"a", "b"}, Status: meeting.Left}).
 		at(8, 25, meeting.UnitsMarked{Units: []meeting.ID{"a"}, Status: meeting.Present}).
 		at(8, 30, meeting.ItemFinished{Item: "roll"}).
-		says("Khi điểm danh có mặt 05 đơn vị. Từ 08 giờ 20 có mặt 03 đơn vị. Từ 08 giờ 25 có mặt 04 đơn vị.",
+		says("Khi điểm danh có mặt 05 đơn vị. Từ 08 giờ 20 có mặt 03 đơn vị. Không đủ điều kiện", "Từ 08 giờ 25 có mặt 04 đơn vị.",
 			"Kết quả điểm danh: có mặt 05 trên 05 đơn vị thành viên, đủ điều kiện tiến hành Hội nghị.")
 }
 
@@ -81,7 +81,7 @@ func TestOfficersAndGuests(t *testing.T) {
 			{ID: "g2", Person: meeting.Person{Office: "Đại diện Ban Thi đua"}},
 		}
 	})
-	h.says("Đại biểu:", "- Đồng chí Đỗ M, Phó Chủ tịch;", "- Đại diện Ban Thi đua.",
+	h.says("Đại biểu: Đồng chí Đỗ M, Phó Chủ tịch; Đại diện Ban Thi đua.",
 		"Chủ trì (chủ tọa): Ông Hồ X, Giám đốc; Ông Hồ Y, Giám đốc.", "Thư ký (người ghi biên bản): Ông Hồ Z, Giám đốc.",
 		"Tổ kiểm phiếu: Ông Hồ V, Giám đốc (Tổ trưởng); Đại diện Sở E.")
 	got := Minutes(h.m).Signatures
@@ -260,10 +260,10 @@ func TestHeadsWithoutADecision(t *testing.T) {
 		says("Công bố Quyết định số …… ngày …… của Bộ trưởng cử ông Lê A, Cục trưởng, làm Trưởng Cụm; bà Lê B làm Phó Trưởng Cụm năm 2025.")
 }
 
-// An item that was begun and ended in passing was not held, unless something happened in it.
-func TestAnItemInPassingIsNotTold(t *testing.T) {
+// An item that was begun and ended in passing has its heading alone, unless something happened in it.
+func TestAnItemInPassingHasItsHeadingAlone(t *testing.T) {
 	h := newHall(t).open().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "vote"}, meeting.ItemBegun{Item: "rest"}).
-		says("## 4. Việc khác").never("Thảo luận", "Bỏ phiếu", "chưa tiến hành")
+		says("## 2. Thảo luận\n## 3. Bỏ phiếu\n## 4. Việc khác").never("chưa tiến hành")
 	h.at(8, 11, meeting.ItemNoted{Item: "talk", Note: "Không có ý kiến"}).says("## 2. Thảo luận", "Lúc 08 giờ 10.", "Không có ý kiến.", "## 4. Việc khác")
 }
 

@@ -15,6 +15,10 @@ import (
 
 // round is one vote, from its rule to its result.
 func (w *writer) round(r *meeting.Round) {
+	if w.aloud && r.State == meeting.Declared && (r.Title != "" || w.vietnamese()) {
+		w.briefly(r)
+		return
+	}
 	w.sheet(r)
 	switch {
 	case r.Title == "" && w.vietnamese():
@@ -157,16 +161,16 @@ func (w *writer) electorate(r *meeting.Round) string {
 	if w.toldSheet(r) {
 		return ""
 	}
-	members, present, doing := w.number(r.Members), w.number(r.Present), w.in(act(r.Method))
+	members, present, doing := w.number(membership(r)), w.number(r.Present), w.in(act(r.Method))
 	if r.Written == 0 {
-		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present) + w.notCounting(r)
+		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present) + w.outOfRoom(r) + w.notCounting(r)
 	}
 	what := w.in(lang.Text{"ý kiến", "votes"})
 	if r.Method.Secret() {
 		what = w.in(lang.Text{"phiếu", "papers"})
 	}
 	return w.phrase("votes.electorate-written", "thành viên", members, "cách biểu quyết", doing, "có mặt", present,
-		"hình thức", what, "số gửi", w.number(r.Written), "tham gia", w.number(r.Voters())) + w.notCounting(r)
+		"hình thức", what, "số gửi", w.number(r.Written), "tham gia", w.number(r.Voters())) + w.outOfRoom(r) + w.notCounting(r)
 }
 
 // unfinished tells of a round that has no result to show; it is empty for one that has.
@@ -212,7 +216,7 @@ func (s style) because(done, why string) string {
 
 func (s style) cancelled(r *meeting.Round) string {
 	if len(r.Verdict.Names) == 0 {
-		return s.in(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "Before its result this %s was declared void"}, act(r.Method))
+		return s.in(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "This %s was called off"}, act(r.Method))
 	}
 	return s.in(lang.Text{"Kết quả lần này bị hủy", "This result was declared void"})
 }
@@ -238,7 +242,7 @@ func (w *writer) election(r *meeting.Round) {
 		if before, _ := w.before(r); before == nil && r.Rule.Quota > 0 {
 			how += " for " + w.seats(r, r.Rule.Quota)
 		}
-		w.say("%s. %s %s", how, w.electorate(r), w.papers(r))
+		w.say("%s at %s. %s %s", how, w.clock(votedAt(r)), w.electorate(r), w.papers(r))
 		w.irregular(r)
 		w.called(r)
 		w.say("Votes: %s.", w.ranking(r))

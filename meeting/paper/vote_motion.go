@@ -289,8 +289,13 @@ func (w *writer) narrated(r *meeting.Round, amendments []*meeting.Round) {
 
 // moving says who moved something, where that is known.
 func moving(r *meeting.Round, what string) string {
-	if who := clause(r.Mover); who != "" {
+	switch who, second := clause(r.Mover), clause(r.Seconder); {
+	case who != "" && second != "":
+		return who + ", seconded by " + second + ", moved " + what
+	case who != "":
 		return who + " moved " + what
+	case second != "":
+		return "It was moved, and seconded by " + second + ", " + what
 	}
 	return "It was moved " + what
 }
@@ -304,7 +309,7 @@ func (w *writer) poll(r *meeting.Round, motion, it string) {
 	if r.Method.Secret() {
 		motion += " " + upperFirst(w.in(methodWords(r.Method))) + ". " + w.papers(r)
 	}
-	w.say("%s %s", motion, w.carried(r, it))
+	w.say("%s %s %s", motion, w.carried(r, it), w.room(r))
 	w.irregular(r)
 	w.answers(r)
 	if r.State == meeting.Void {
@@ -381,7 +386,7 @@ func (w *writer) answers(r *meeting.Round) {
 	var said []string
 	for _, answer := range []lang.Text{answerWords[tally.Agree], answerWords[tally.Disagree], answerWords[tally.None], unanswered[false]} {
 		if len(by[answer]) > 0 {
-			said = append(said, w.in(answer)+": "+w.names(by[answer])+".")
+			said = append(said, strings.Replace(w.in(answer), "No answer", "No answer, counted as abstaining", 1)+": "+w.names(by[answer])+".")
 		}
 	}
 	w.say("%s", strings.Join(said, " "))

@@ -321,7 +321,7 @@ var chosenBy = map[meeting.Way]lang.Text{
 	meeting.HigherScore: {"lấy điểm cao hơn", "higher score"},
 	meeting.Lot:         {"bốc thăm", "drawn by lot"},
 	meeting.ChairWay:    {"theo kết luận của chủ tọa", "decided by the Chair"},
-	meeting.HeadsWay:    {"người đứng đầu và cấp phó quyết định", "decided by the head and deputies"},
+	meeting.HeadsWay:    {"người đứng đầu và cấp phó quyết định", "decided by the officers"},
 	meeting.ChairVote:   {"theo phiếu của chủ tọa", "by the Chair's vote"},
 }
 
@@ -499,7 +499,7 @@ func (s style) changedVote(r *meeting.Round, unit meeting.ID) string {
 		return s.in(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
 	}
 	if v := r.Vote(unit); v != nil && v.Changes > 0 {
-		return s.in(lang.Text{"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "Answer changed %s time(s); the last one counts"}, s.number(v.Changes))
+		return s.in(lang.Text{"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts"}, s.number(v.Changes))
 	}
 	return ""
 }

@@ -149,9 +149,9 @@ func TestPapersInWriting(t *testing.T) {
 		h.at(9, 10, meeting.PaperSealed{Round: "r", Marks: h.marks("1100")})
 	}
 	h.declare(9, 30, "r", "").
-		says("Tổng số đơn vị thành viên: 05; có mặt khi bỏ phiếu: 04; vắng mặt, gửi phiếu bằng văn bản: 01; tham gia bỏ phiếu: 05. Số phiếu phát ra: 05")
+		says("Tổng số đơn vị thành viên: 05; có mặt khi bỏ phiếu: 04; vắng mặt, gửi phiếu bằng văn bản: 01; tham gia bỏ phiếu: 05.", "Số phiếu phát ra: 05")
 	if all := Counts(h.m); !slices.ContainsFunc(lines(all[0]), func(s string) bool {
-		return s == "Số đơn vị: triệu tập 05; có mặt 04; vắng mặt 01, trong đó gửi phiếu bằng văn bản 01."
+		return s == "Số đơn vị: triệu tập 05; có mặt 04; vắng mặt 01, trong đó gửi phiếu bằng văn bản 01. Đã rời phòng họp: Sở E."
 	}) {
 		t.Error(lines(all[0]))
 	}

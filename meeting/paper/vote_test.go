@@ -91,8 +91,9 @@ func TestPapersMendedAndUnbalanced(t *testing.T) {
 	h := heldVote(t).ballot(9, "r", "1100", "1100", "1100", "1100", "0011")
 	h.at(9, 20, meeting.PapersIssued{Round: "r", Issued: 6}, meeting.PaperMended{Round: "r", Paper: 5, Marks: h.marks("1001"), Reason: "đọc nhầm"}).
 		declare(9, 30, "r", "kiểm lại hai lần").
-		says("Số liệu chưa khớp: số phiếu phát ra nhiều hơn số đơn vị thành viên; số phiếu phát ra nhiều hơn số đơn vị tham gia bỏ phiếu. Chủ tọa cho công bố kết quả, lý do: kiểm lại hai lần.",
-			"Khi nhập phiếu, Tổ kiểm phiếu đã sửa 01 phiếu nhập sai: phiếu số 5 (đọc nhầm).")
+		says("Số liệu chưa khớp: số phiếu phát ra nhiều hơn số đơn vị thành viên; số phiếu phát ra nhiều hơn số đơn vị tham gia bỏ phiếu. Chủ tọa cho công bố kết quả, lý do: kiểm lại hai lần.").
+		never("nhập sai")
+	tells(t, one(t, Logs(h.m)), "Phiếu nhập sai đã sửa", "(lý do: đọc nhầm)")
 }
 
 // A unit that left early is not in the base of later votes.
@@ -353,7 +354,7 @@ func TestHandsAreOfThoseWhoWereThere(t *testing.T) {
 		at(9, 2, meeting.TotalsEntered{Round: "m", Totals: tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 2, Disagree: 2}}}}).
 		at(9, 3, leaving("d")).declare(9, 4, "m", "").
 		says("Ra về lúc 09 giờ 01", "Từ 09 giờ 01 có mặt 04 đơn vị. Từ 09 giờ 03 có mặt 03 đơn vị.",
-			"có mặt khi biểu quyết: 04. Đồng ý: 02; không đồng ý: 02", "Cần trên 1/2 tổng số 04 đơn vị", "Hội nghị không thông qua.")
+			"có mặt khi biểu quyết: 04. Đã rời phòng họp: Sở E. Đồng ý: 02; không đồng ý: 02", "Cần trên 1/2 tổng số 04 đơn vị", "Hội nghị không thông qua.")
 }
 
 // Who left before a name was called is said to have left: it has not abstained.
@@ -384,7 +385,7 @@ func TestTheRollCallHasALateUnitOnceItAnswered(t *testing.T) {
 			h.at(9, 5, meeting.AnswerGiven{Round: "m", Unit: u, Candidate: "m", Mark: tally.Agree})
 		}
 		if !called {
-			h.declare(9, 30, "m", "").says("có mặt khi biểu quyết: 04. Đồng ý: 03; không đồng ý: 0; không ý kiến: 01", "4 | Sở D | Không trả lời").never("5 | Sở E | Không")
+			h.declare(9, 30, "m", "").says("có mặt khi biểu quyết: 04. Không được gọi tên: Sở E.", "không ý kiến: 01", "4 | Sở D | Không trả lời").never("5 | Sở E | Không")
 			continue
 		}
 		h.at(9, 6, meeting.AnswerGiven{Round: "m", Unit: "e", Candidate: "m", Mark: tally.Disagree})

@@ -127,6 +127,9 @@ type writer struct {
 	writing
 	m      *meeting.Meeting
 	sheets []meeting.ID // ballot papers with several titles that have been told of
+
+	minuted bool // it is the minutes, which leave the tellers' slips to their own papers
+	aloud   bool // at the length in which they are read out
 }
 
 func writerOf(m *meeting.Meeting) *writer {

@@ -10,7 +10,7 @@ var forms = []Phrase{
 	{Key: "count.quota", Text: lang.Text{"Số lượng được chọn", "Places"}},
 	{Key: "count.list", Text: lang.Text{"Danh sách theo thứ tự trên phiếu", "Candidates in ballot order"}},
 	{Key: "count.ended", Text: lang.Text{"Việc kiểm phiếu kết thúc vào {thời gian}./.", "The count closed at {moment}."}},
-	{Key: "log.record", Text: lang.Text{"Lập từ bản ghi điện tử của Hội nghị gồm {số} sự kiện, mã đối chiếu {mã}.", "Made from the electronic record of the meeting: {number} event(s), code {code}."}},
+	{Key: "log.record", Text: lang.Text{"Lập từ bản ghi điện tử của Hội nghị gồm {số} sự kiện, mã đối chiếu {mã}.", "Prepared from the electronic record of the meeting: {number} event(s), code {code}."}},
 
 	{Key: "proposal.to", Text: lang.Text{"Kính gửi: {nơi nhận}", "To: {addressee}"}},
 	{Key: "proposal.subject", Text: lang.Text{"Về việc đề nghị tặng {danh hiệu} năm {năm}", "{title} for {year}"}},

@@ -81,7 +81,7 @@ func VotersLine(f widget.Frame, r *meeting.Round) string {
 	case r.Method.Secret() && r.Issued != nil:
 		words, voting = text.ServedLine, max(0, *r.Issued-r.Written)
 	}
-	s := f.T(words, r.Members, voting)
+	s := f.T(words, r.Members+len(r.Interested), voting)
 	if r.Written > 0 {
 		s += f.T(text.Of(r.Method, text.FrozenWritten), r.Written)
 	}

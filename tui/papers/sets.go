@@ -92,6 +92,10 @@ func (x *Export) Choose(c *screen.Context) tea.Msg {
 		options = append(options, o)
 	}
 	options = append(options, dialog.Option{Label: c.T(text.SetSingle), Out: func(c *screen.Context) tea.Msg { return x.single(c) }})
+	if aloud := (wanted{[]string{"reading"}, formats}); c.M.Phase() != meeting.Planned && c.M.Signing.IsZero() {
+		write := func(c *screen.Context) tea.Msg { return x.write(c.M, aloud) }
+		options = append(options, dialog.Option{Label: c.T(text.PaperNames["reading"]), Out: write})
+	}
 	lacks := append(screen.Unsaid(c), screen.Unnumbered(c)...)
 	if !c.M.Signing.IsZero() {
 		lacks = screen.Unnumbered(c)

@@ -129,7 +129,8 @@ func TestSeveralMotionsGoInOneVoteAndOneIsTakenOut(t *testing.T) {
 	s.Hands("2 3")
 	wantLines(t, paper.Minutes(s.M()), "“That the van be sold” was taken out for a vote of its own at the request of Helen Carter.",
 		"RESOLVED, in one vote:", "That nets be bought (proposed Priya Nair).", "That Ann be thanked (proposed Priya Nair).",
-		"Carried unanimously (5 votes).", "MOTION: That the van be sold. Proposed Priya Nair. Lost")
+		"Carried unanimously (5 votes). Present at")
+	wantLines(t, paper.Minutes(s.M()), "MOTION: That the van be sold. Proposed Priya Nair. Lost")
 }
 
 func TestAllThreeAreAdoptedInOneVote(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/text"
@@ -111,7 +112,7 @@ func TestAPileReadFromTheOtherEndIsTheSame(t *testing.T) {
 	s.Press("ctrl+r")
 	s.Says(text.RecountAgreed, 4)
 	s.Press("enter", "enter")
-	s.Minute("lần thứ nhất đồng ý, lần thứ hai không đánh dấu, thống nhất là đồng ý")
+	onPaper(t, paper.Logs(s.M()), "lần thứ nhất đồng ý, lần thứ hai không đánh dấu, thống nhất là đồng ý")
 
 	s = story.On(t, story.Counting(5, 4, 4, pile...))
 	s.Press("5", "enter", "ctrl+k", "tab", "right", "ctrl+s") // they bear numbers

@@ -95,9 +95,9 @@ func TestACouncilOfNineDecidesSixCasesWithNinePapers(t *testing.T) {
 	s.That(won == "2 0 1", "the titles have %s winners", won)
 	once := []string{
 		"chung trên một phiếu cho 03 nội dung: Cờ thi đua; Huân chương; Bằng khen.",
-		"Số phiếu phát ra: 09; thu về: 09.", "bằng văn bản: 01", "đọc sót",
+		"Số phiếu phát ra: 09; thu về: 09.", "bằng văn bản: 01",
 	}
-	onPaper(t, paper.Counts(m), once...)
+	onPaper(t, paper.Counts(m), append(once, "đọc sót")...)
 	onPaper(t, []paper.Document{paper.Minutes(m)}, once...)
 	s.Minute("Ở nội dung này, số phiếu hợp lệ: 09")
 }

@@ -60,7 +60,7 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 	s.That(roll.Recused == 1 && roll.Base == 5 && roll.Needed == 4 && roll.Agree == 4 && roll.Elected, "the roll call came to %+v", roll)
 
 	// The minutes tell all of it.
-	s.Minute("80%", "đánh dấu quá số lượng", "Đọc lại phiếu", "bằng phiếu", "Đại diện Thanh tra Bộ", "không biểu quyết về chính đơn vị mình", "83,33%")
+	s.Minute("80%", "đánh dấu quá số lượng", "bằng phiếu", "Đại diện Thanh tra Bộ", "không biểu quyết về chính đơn vị mình", "83,33%")
 }
 
 func TestAQuestionIsVotedOnByHands(t *testing.T) {

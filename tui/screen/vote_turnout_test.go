@@ -58,7 +58,7 @@ func TestHandsAreCountedAmongThoseWhoAreStillThere(t *testing.T) {
 	s.Fill("2 1") // counted once more, of the three who are left
 	s.Declare()
 	s.Says(text.MotionCarried)
-	s.Minute("có mặt khi biểu quyết: 03. Đồng ý: 02; không đồng ý: 01", "Hội nghị thông qua")
+	s.Minute("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. Đồng ý: 02; không đồng ý: 01", "Hội nghị thông qua")
 }
 
 func TestWhoComesWhileHandsAreAwaitedIsCounted(t *testing.T) {
@@ -128,7 +128,7 @@ func TestALateArrivalThatIsNotCalledChangesNothing(t *testing.T) {
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	s.Press("ctrl+z", "enter", "enter")
 	s.That(s.M().Rounds[0].Verdict.Names[0].Passes, "the motion is lost")
-	s.Minute("có mặt khi biểu quyết: 03. Đồng ý: 02; không đồng ý: 01; không ý kiến: 0")
+	s.Minute("có mặt khi biểu quyết: 03. Không được gọi tên: Thanh tra Bộ. Đồng ý: 02; không đồng ý: 01; không ý kiến: 0")
 	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "who was not called is said to have given no answer")
 }
 

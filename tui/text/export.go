@@ -56,6 +56,7 @@ var PaperNames = map[string]lang.Text{
 	"tally":       {"Phiếu kiểm", "Tally sheet"},
 	"blank-count": {"Biên bản kiểm phiếu để trống", "Tellers' report to fill in"},
 	"draft":       {"Dự thảo biên bản", "Draft minutes"},
+	"reading":     {"Biên bản rút gọn để đọc", "Minutes to read aloud"},
 	"invitation":  {"Giấy mời, tệp lịch", "Notice, calendar file"},
 	"resolution":  {"Nghị quyết đại hội", "Resolution of the congress"},
 	"delegates":   {"Danh sách dự đại hội", "List of delegates"},

@@ -20,6 +20,8 @@ var Synonyms = map[lang.Text]lang.Text{
 		"quorum, place, date, time zone, language, name, data, organisation, club",
 	},
 	InterestName:                   {"xung đột lợi ích, không tham gia biểu quyết", "recuse, recusal, conflict of interest"},
+	ChairHand:                      {"đổi chủ trì, chủ tọa", "preside, take the chair, vacate"},
+	AttachedName:                   {"phụ lục, đính kèm", "attachment, annex, appendix"},
 	UnitAdd:                        {"bổ sung, kết nạp", "co-opt, coopt, admit, join"},
 	MemberResign:                   {"từ chức, từ nhiệm, miễn nhiệm, xin rút", "resignation, stand down, step down"},
 	PaperSpoil:                     {"phiếu hỏng", "spoilt, spoiled"},

@@ -1,0 +1,79 @@
+package paper
+
+import (
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var (
+	sentenceEnd = regexp.MustCompile(`[.?!] +`)
+	emptyLabel  = regexp.MustCompile(`: *[.;,](?: |$)|\(\s*\)|“”|\{[^}]*\}|%!`)
+	ownPart     = regexp.MustCompile(`^(?:file: |===|#|in the United States:)`)
+	notProse    = regexp.MustCompile(`^(?:sign: |to: |on screen: )| \||^[…_]+$`)
+)
+
+// blemishes are what nobody would sign in the text of a golden: a sentence twice in a paragraph or in a row, a paragraph twice under one
+// heading, and a label that leads to nothing. What is filled in by hand has a gap behind its label.
+func blemishes(text string) (found []string) {
+	all := strings.Split(text, "\n")
+	var part []string
+	last := ""
+	for i, line := range all {
+		if ownPart.MatchString(line) {
+			part, last = nil, ""
+			continue
+		}
+		if line == "" || notProse.MatchString(line) {
+			continue
+		}
+		next := strings.Join(all[i+1:min(i+2, len(all))], "")
+		leadsNowhere := next == "" || strings.HasPrefix(next, "sign: ") || strings.HasPrefix(next, "#")
+		if emptyLabel.MatchString(line) || strings.HasSuffix(line, ":") && leadsNowhere {
+			found = append(found, "empty: "+line)
+		}
+		if !strings.HasSuffix(line, ".") {
+			last = ""
+			continue
+		}
+		said := sentenceEnd.Split(strings.TrimSuffix(line, "."), -1)
+		listed := strings.HasPrefix(line, "- ") // a name may end two lists
+		if !listed && slices.Contains(part, line) || said[0] == last || len(slices.Compact(slices.Sorted(slices.Values(said)))) < len(said) {
+			found = append(found, "twice: "+line)
+		}
+		part, last = append(part, line), said[len(said)-1]
+	}
+	return found
+}
+
+func TestNoGoldenRepeatsItselfOrLeavesALabelEmpty(t *testing.T) {
+	goldens, read := os.DirFS("testdata"), 0
+	err := fs.WalkDir(goldens, ".", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(path, ".txt") {
+			return err
+		}
+		text, err := fs.ReadFile(goldens, path)
+		for _, slip := range blemishes(strings.ReplaceAll(string(text), "\r\n", "\n")) {
+			t.Errorf("%s: %s", path, slip)
+		}
+		read++
+		return err
+	})
+	if err != nil || read == 0 {
+		t.Fatalf("%d goldens: %v", read, err)
+	}
+}
+
+func TestBlemishesAreFound(t *testing.T) {
+	for text, want := range map[string]int{
+		"Carried. Carried.": 1, "Put. Lost.\nLost.": 1, "None.\nLost.\nNone.": 1, "Chair: .": 1, "Actions:\n## 2. Fees": 1,
+		"## 1. Fees\nNone.\n## 2. Rent\nNone.": 0, "Chair: ……": 0, "Actions:\n- Pay.": 0,
+	} {
+		if got := blemishes(text); len(got) != want {
+			t.Errorf("%q: %q", text, got)
+		}
+	}
+}

@@ -1,0 +1,36 @@
+package screen_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+)
+
+func TestTheChairIsHandedOver(t *testing.T) {
+	inEachLanguage(t, func(s *story.Story) {
+		s.Find("chuyen quyen dieu hanh")
+		s.Press("Ben Brook", "ctrl+s")
+		s.That(s.M().Presiding() == "Ben Brook", "%q presides", s.M().Presiding())
+	}, map[meeting.Language][]string{
+		meeting.Vietnam: {"Ben Brook, nội dung 2.", "Ben Brook điều hành từ"},
+		meeting.Britain: {"for items 1 and 2; Ben Brook for item 2.", "Ben Brook took the chair at"},
+	})
+}
+
+func TestWhatIsAttachedIsListed(t *testing.T) {
+	inEachLanguage(t, func(s *story.Story) {
+		s.Find("tai lieu kem theo")
+		s.Press("Accounts 2020", "ctrl+s")
+	}, map[meeting.Language][]string{meeting.Vietnam: {"Tài liệu kèm theo: Accounts 2020."}, meeting.Britain: {"Attached: Accounts 2020."}})
+}
+
+func TestTheAbsentAreOnlyCounted(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	s.Find("neu ten nguoi vang")
+	s.Press("right", "ctrl+s")
+	s.That(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"), "recorded as %s", s.M().Head().Kind)
+	s.Press("ctrl+z", "enter")
+	s.That(!s.M().Info.Form.AbsentUnnamed, "it is not taken back")
+}

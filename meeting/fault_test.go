@@ -219,11 +219,11 @@ var preparationRefusals = []refusal{
 	{"to remove no registration", "planned", func(*room) Body { return RegistrationRemoved{"q9"} }, ErrUnknown},
 	{"an identity of a registration", "planned", func(*room) Body { return UnitAdded{NewUnit{ID: "q1", Name: "Đơn vị"}} }, ErrTaken},
 	{"to take off a title that is registered for", "planned", func(r *room) Body {
-		r.do(Registered{[]NewRegistration{{"q9", "state", "u5", ""}}})
+		r.do(Registered{Registrations: []NewRegistration{{"q9", "state", "u5", ""}}})
 		return TitleRemoved{"state"}
 	}, ErrStillNeeded},
 	{"to strike a unit that registered", "planned", func(r *room) Body {
-		r.do(Registered{[]NewRegistration{{"q9", "flag", "u5", "Phòng Tổ chức"}}})
+		r.do(Registered{Registrations: []NewRegistration{{"q9", "flag", "u5", "Phòng Tổ chức"}}})
 		return UnitRemoved{"u5"}
 	}, ErrStillNeeded},
 
@@ -266,7 +266,7 @@ func score(unit, criterion ID, stage Stage, p *Points) func(*room) Body {
 }
 
 func registered(all ...NewRegistration) func(*room) Body {
-	return func(*room) Body { return Registered{all} }
+	return func(*room) Body { return Registered{Registrations: all} }
 }
 
 func nominated(all ...NewNominee) func(*room) Body {

@@ -80,7 +80,7 @@ func heirs(t tb) *room {
 	r.do(Created{s}, CriteriaSet{Criteria: criteria()}, ScoresEntered{Scores: []Score{{"u1", "c1", SelfScored, points(1)}}})
 	r.do(RosterTaken{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{Name: "Lê D"}, "0912", ""}}}, SubstituteNamed{"u2", Person{Name: "Hồ E"}, ""})
 	r.do(PhrasesSet{phrase.Set{"votes.passed": "Hội nghị năm 2020 tán thành."}})
-	r.do(Registered{[]NewRegistration{{"q1", "flag", "u1", ""}}}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Bạch Quốc An"}}})
+	r.do(Registered{Registrations: []NewRegistration{{"q1", "flag", "u1", ""}}}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Bạch Quốc An"}}})
 	r.do(FollowUpsCarried{[]CarriedFollowUp{
 		{NewDirective{ID: "f1", Text: "Cũ, còn"}, "Hội nghị năm 2019", false, true}, {NewDirective{ID: "f2", Text: "Cũ, xong"}, "Hội nghị năm 2019", true, false},
 	}})

@@ -313,7 +313,10 @@ type Registration struct {
 // Registered enters names in the register. All of them are one action.
 type Registered struct {
 	Registrations []NewRegistration `json:"registrations"`
+	With          bool              `json:"with,omitempty"` // see joined
 }
+
+func (b Registered) joins() bool { return b.With }
 
 // RegistrationRuled strikes a line of the register out, for a reason, or restores it.
 type RegistrationRuled struct {
@@ -327,7 +330,7 @@ type RegistrationRemoved struct {
 	Registration ID `json:"registration"`
 }
 
-var _, _, _ = register[Registered](), register[RegistrationRuled](), register[RegistrationRemoved]()
+var _, _, _ = register[Registered]("registered/2"), register[RegistrationRuled](), register[RegistrationRemoved]()
 
 // Registration finds a line of the register, or nil.
 func (m *Meeting) Registration(id ID) *Registration { return find(m.Register, id) }
@@ -360,7 +363,7 @@ func (m *Meeting) registeredAs(n NewRegistration) string {
 }
 
 // Kind is the body's name in the record.
-func (Registered) Kind() string { return "registered/1" }
+func (b Registered) Kind() string { return versioned("registered", b.With) }
 
 // check refuses doubles: the same name for the same title, of the same unit.
 func (b Registered) check(m *Meeting, _ time.Time) error {

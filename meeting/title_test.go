@@ -144,7 +144,7 @@ func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
 	if got := len(r.m.RegisteredFor(r.m.Title("flag"))); got != 50 {
 		t.Errorf("%d may be nominated", got)
 	}
-	r.do(Registered{[]NewRegistration{{"w1", "state", "u1", ""}}}, RegistrationRuled{"q0", false, ""})
+	r.do(Registered{Registrations: []NewRegistration{{"w1", "state", "u1", ""}}}, RegistrationRuled{"q0", false, ""})
 	if f := r.m.WholeFunnel(); f.Registered != 73 || f.Struck != 21 || f.Remaining != 52 {
 		t.Errorf("%+v", f)
 	}
@@ -153,7 +153,7 @@ func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
 func TestWhoMayBeNominated(t *testing.T) {
 	r := stage(t, "planned") // u1 to u4 are nominated
 	flag := r.m.Title("flag")
-	r.do(Registered{[]NewRegistration{{"q4", "flag", "u5", ""}, {"q5", "flag", "u1", "Phòng Tổ chức"}, {"q6", "flag", "u5", "Phòng Tài vụ"}, {"q7", "flag", "", "Phòng Tài vụ"}}})
+	r.do(Registered{Registrations: []NewRegistration{{"q4", "flag", "u5", ""}, {"q5", "flag", "u1", "Phòng Tổ chức"}, {"q6", "flag", "u5", "Phòng Tài vụ"}, {"q7", "flag", "", "Phòng Tài vụ"}}})
 	r.do(RegistrationRuled{"q7", true, "Nhầm"})
 	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, points(7950)}, {"u3", "c1", SelfScored, points(100)}}}) // u1 79,5 and u5 too; u2 2; u3 1
 	for _, c := range []struct {

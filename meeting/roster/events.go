@@ -42,5 +42,8 @@ func (p Plan) Bodies() []meeting.Body {
 	for _, part := range parts(scores) {
 		bodies = append(bodies, meeting.ScoresEntered{Scores: part, With: len(bodies) > 0})
 	}
+	for _, part := range parts(p.register) {
+		bodies = append(bodies, meeting.Registered{Registrations: part, With: len(bodies) > 0})
+	}
 	return bodies
 }

@@ -29,6 +29,8 @@ const (
 	OnlySum       Kind = "only-sum"       // the list's own total is Text, and there are no points that it adds up
 	OtherSum      Kind = "other-sum"      // the list's own total is Text, its columns add up to Other
 	OtherTotal    Kind = "other-total"    // a row of totals has Text, the rows above it come to Other
+	NoAward       Kind = "no-award"       // the meeting has no award that is called Text
+	OthersAward   Kind = "others-award"   // Text is for persons and the member is none, or the other way round
 )
 
 // Problem is why a row, or one cell of it, is not taken, and where.
@@ -63,6 +65,8 @@ var problems = map[Kind]lang.Text{
 	Adjourned:     {"hội nghị đã bế mạc, không sửa danh sách được nữa: ghi thành bổ sung, hoặc chọn hội nghị khác", "the meeting is over and its list stays: record a correction, or choose another meeting"},
 	OnlySum:       {"chỉ có tổng %[1]s, không có điểm ở các cột: đơn vị chưa có điểm, ghi điểm từng cột", "there is only the total %[1]s, and no points in its columns: no score is taken, fill them in"},
 	OtherSum:      {"tổng trong danh sách là %[1]s, cộng các cột được %[2]s: lấy %[2]s", "the total in the list is %[1]s, its columns add up to %[2]s: %[2]s is taken"},
+	NoAward:       {"hội nghị chưa có danh hiệu “%[1]s”: thêm ở màn hình 4, hoặc sửa tên cho khớp, rồi đọc lại", "the meeting has no award “%[1]s”: add it on screen 4, or mend its name, and read the list again"},
+	OthersAward:   {"“%[1]s” không dành cho chính đơn vị này: ghi tên người, tập thể đăng ký ở phần Đăng ký", "“%[1]s” is not for this member itself: enter who registered by name in the register"},
 	OtherTotal:    {"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s", "the total says %[1]s, the rows above come to %[2]s"},
 }
 
@@ -98,7 +102,7 @@ func short(s string) string {
 var fieldWords = map[Field]lang.Text{
 	Unit: {"đơn vị", "member"}, Representative: {"người đại diện", "representative"}, Honorific: {"danh xưng", "honorific"},
 	Office: {"chức vụ", "office"}, Phone: {"điện thoại", "telephone"}, Score: {"điểm", "score"}, Sum: {"tổng", "total"}, Number: {"số thứ tự", "number"},
-	Ignored: {"không lấy", "not taken"},
+	Entered: {"đăng ký", "entered for"}, Ignored: {"không lấy", "not taken"},
 }
 
 // Words name the field.

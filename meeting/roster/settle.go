@@ -167,7 +167,7 @@ func onlyUnit(columns []Column) {
 	for i := range columns {
 		c, of := &columns[i], columns[first[columns[i].Field]]
 		switch {
-		case of.At == c.At, c.part > 0 && of.part > 0, c.part != of.part && c.Field == Office,
+		case of.At == c.At, c.Field == Entered, c.part > 0 && of.part > 0, c.part != of.part && c.Field == Office,
 			c.Field == Representative && c.Title == of.Title && columns[i-1].Title == c.Title:
 		case c.Field == Unit, c.Field == Representative:
 			c.leave(Twice)

@@ -186,7 +186,7 @@ func (v *preview) next() {
 }
 
 // meant are the keys of roster.Meanings, in their order.
-const meant = "1234567890"
+const meant = "1234567890d"
 
 // means says what the column under the cursor is. One without a heading cannot be remembered.
 func (v *preview) means(is roster.Meaning) tea.Msg {
@@ -368,8 +368,12 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 		add(f.Theme.Warn, text.Explain(f, left))
 	}
 	var roles []string
+	columns := v.plan.Roster.Columns
+	unused := v.column < len(columns) && columns[v.column].Field == roster.Ignored && at < 0
 	for i, m := range roster.Meanings {
-		roles = append(roles, meant[i:i+1]+" "+f.T(m.Short))
+		if m.Meaning != roster.Meaning(roster.Entered) || unused { // which would take a row from every list
+			roles = append(roles, meant[i:i+1]+" "+f.T(m.Short))
+		}
 	}
 	return append(foot, v.keys(f, f.T(text.RosterMeans), roles)...)
 }

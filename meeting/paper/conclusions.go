@@ -71,7 +71,7 @@ func (w *writer) asNotice(d *Document) {
 	} else if w.words.Concludes() {
 		signed = w.day(day)
 	}
-	closing := w.in(lang.Text{"%s thông báo để các đơn vị biết, thực hiện./.", "%s gives notice of this."}, issuer(info))
+	closing := w.in(lang.Text{"%s thông báo để các đơn vị biết, thực hiện./.", "%s gives notice of this."}, clause(name.Clean(info.Cluster)))
 	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body[1:], []Block{Text(closing)})
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered(info.Conclusions.Number, symbolOf("TB", info)), w.placeDate(signed)
 	d.Subject, d.Receivers = []string{subject}, w.receivers()

@@ -99,7 +99,7 @@ func (s slip) concludes() string {
 	case s.elective():
 		return s.in(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, s.writer().seat(bare(true, s.title.OnPaper())))
 	}
-	return s.in(lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}, s.writer().titlePurpose(s.title), gap, s.in(s.kind()))
+	return s.writer().acting().in(lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}, s.writer().titlePurpose(s.title), gap, s.in(s.kind()))
 }
 
 // members are those of the round, or of one that would be opened now.

@@ -30,7 +30,7 @@ func (w *writer) sheet(r *meeting.Round) {
 			papers = w.in(sheetPapers, w.number(*part.Verdict.Issued), w.number(part.Verdict.Returned))
 		}
 	}
-	w.say("%s %s %s", w.in(oneSheet, w.number(len(titles)), list(titles)), w.electorate(r), papers)
+	w.say("%s %s %s", w.acting().in(oneSheet, w.number(len(titles)), list(titles)), w.electorate(r), papers)
 	w.sheets = append(w.sheets, r.Sheet)
 }
 

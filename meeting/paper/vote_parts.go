@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // inParts tells of a motion that has clauses, or of several in one vote: each stands on a line of its own, and the vote behind them. It
@@ -47,7 +48,7 @@ func (w *writer) inParts(r *meeting.Round) bool {
 	case left(r):
 		w.say("%s %s", movers, w.leaving(r))
 	case w.vietnamese():
-		put := w.in(lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}, w.clock(w.put(r)), methodWords(r.Method))
+		put := w.acting().in(lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}, w.clock(w.put(r)), methodWords(r.Method))
 		w.division(r, movers+" "+put)
 	case w.narrates():
 		w.poll(r, "", "The motion was")
@@ -90,15 +91,23 @@ func (w *writer) listedMotion(r *meeting.Round) string {
 		return ""
 	}
 	opening := strings.TrimSpace("RESOLVED: " + upperFirst(lead))
-	if w.vietnamese() {
+	switch {
+	case w.vietnamese() && lead == "": // the word is said once, not again in each line
+		return "Thông qua các nội dung sau:\n" + adoptedLine().ReplaceAllStringFunc(strings.Join(parts, "\n"), func(s string) string {
+			part := adoptedLine().FindStringSubmatch(s)
+			return part[1] + upperFirst(part[2])
+		})
+	case w.vietnamese():
 		opening = adopting(true, lead)
 	}
 	return opening + "\n" + strings.Join(parts, "\n")
 }
 
+var adoptedLine = lazy.Regexp(`(?m)^(\S{1,2} )?[Tt]hông qua (.+)`)
+
 // divided says that a motion was, and who asked for it.
 func (w *writer) divided(r *meeting.Round) string {
-	said := w.in(lang.Text{"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on one by one"})
+	said := w.acting().in(lang.Text{"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on one by one"})
 	if at := slices.IndexFunc(r.Together, func(s *meeting.Submission) bool { return s.ID == r.Division.Out }); at >= 0 {
 		said = w.in(lang.Text{"Nội dung “%s” được tách ra để biểu quyết riêng", "“%s” was taken out for a vote of its own"},
 			clause(r.Together[at].Question))

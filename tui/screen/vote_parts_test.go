@@ -148,6 +148,13 @@ func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
 	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", "Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
 }
 
+func TestMotionsThatAreCarriedTogetherAreAdoptedOnce(t *testing.T) {
+	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
+	s.Press("enter", "f4", "down", "enter")
+	s.Hands("5 0")
+	wantLines(t, paper.Conclusions(s.M())[0], "1. Thông qua các nội dung sau:", "Báo cáo.", "Quy chế.")
+}
+
 func TestMotionsThatAreLostTogetherDoNotReadAsAdopted(t *testing.T) {
 	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -49,7 +50,8 @@ func TestEveryPaperSpeaksOfItsOwnBody(t *testing.T) {
 	cum := regexp.MustCompile(`(?i)(^|[^\pL])cụm([^\pL]|$)|CTĐ`)
 	for _, k := range paper.Kinds() {
 		made := k.Build(m)
-		if len(made) == 0 && k.Name != "register" && k.Name != "draft" { // nobody entered for a title, and its minutes are signed
+		// Nobody entered for a title, its minutes are signed, and it is no congress.
+		if len(made) == 0 && !slices.Contains([]string{"register", "draft", "resolution", "delegates"}, k.Name) {
 			t.Errorf("there is no %s", k.Name)
 		}
 		for _, d := range append(made, k.Build(next)...) {

@@ -86,3 +86,10 @@ func TestAPaperWithoutContentSaysWhatItLacks(t *testing.T) {
 	s.Press("right", "Thi đua", "ctrl+s")
 	s.That(s.M().Info.Pledge == "Thi đua", "the pledge says %q", s.M().Info.Pledge)
 }
+
+func TestTheMinutesAreOfferedAtBothLengths(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f7")
+	s.Want("Để ký", "Biên bản rút gọn để đọc")
+	s.Press("rut gon", "enter")
+	s.That(strings.Join(s.Desk.Wanted, " ") == "reading docx pdf", "wanted was %v", s.Desk.Wanted)
+}

@@ -22,7 +22,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w.say("%s họp %s, tại %s, %s.", name.Clean(m.Info.Title), w.day(held(m)), orGap(m.Info.Place),
-		w.in(lang.Text{"có mặt %s trên %s đơn vị"}, w.number(m.Came()), w.number(len(m.Units))))
+		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(m.Came()), w.number(len(m.Units))))
 	w.add(Paragraph{Runs: []Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
 	n, lost := 0, false
 	next := func() string { n++; return strconv.Itoa(n) + ". " }
@@ -80,7 +80,7 @@ func Delegates(m *meeting.Meeting) []Document {
 	}
 	w.middleAside("(Kèm theo Biên bản số " + w.numberOf(m.Info.Number, m.Info.Symbol) + " " + w.day(held(m)) + ")")
 	w.add(t.filled())
-	d := w.document("danh-sach-dai-bieu", capitals(w.in(lang.Text{"Danh sách đơn vị có mặt"})))
+	d := w.document("danh-sach-dai-bieu", capitals(w.in(lang.Text{"Danh sách đơn vị có mặt", "Members present"})))
 	d.Subject, d.Signatures, d.Draft = w.subject(), []Signature{w.secretarySignature()}, m.Phase() != meeting.Ended
 	return []Document{d}
 }

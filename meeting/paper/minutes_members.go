@@ -48,7 +48,8 @@ func (w *writer) members() {
 	if len(joined) > 0 {
 		w.people(w.in(lang.Text{"Bổ sung tại Hội nghị", "Joined during the meeting"}), joined)
 		if w.congress() { // as its other papers count them
-			w.say("%s", w.in(lang.Text{"Tính cả số bổ sung, có mặt %s trên %s đơn vị."}, w.number(w.m.Came()), w.number(len(w.m.Units))))
+			all := lang.Text{"Tính cả số bổ sung, có mặt %s trên %s đơn vị.", "With them, %s of %s member(s) attended."}
+			w.say("%s", w.in(all, w.number(w.m.Came()), w.number(len(w.m.Units))))
 		}
 	}
 }

@@ -35,8 +35,10 @@ func (Backend) Papers() (papers, formats []string) { return export.Papers(), exp
 // Export writes papers of a meeting in formats, by their names, all where none is named, and says where; progress is told how
 // many of the papers are done.
 func (be Backend) Export(m *meeting.Meeting, papers, formats []string, progress func(done, all int)) ([]string, error) {
-	logo, unusable := templates.OwnLogo(be.folder())
-	office := export.Office{Logo: logo, Spreadsheet: true}
+	office, unusable := export.Office{Spreadsheet: true}, error(nil)
+	if be.Keeper != nil { // the logo lies beside the database
+		office.Logo, unusable = templates.OwnLogo(be.folder())
+	}
 	paths, _, err := office.Meeting(m, be.papersFolder(), papers, formats, func(_ string, done, all int) { progress(done, all) })
 	return paths, cmp.Or(err, unusable)
 }

@@ -8,7 +8,7 @@ import (
 
 // staysWithNext says of each block of the body whether it stays on the page of what follows: a heading; the words under
 // it, such as the hour an item was begun; a lead that ends with a colon; lines to be written on by hand; and the last
-// words, beside the signatures: nobody signs an empty page.
+// two paragraphs, beside the signatures: nobody signs an empty page.
 func staysWithNext(d paper.Document) []bool {
 	stays := make([]bool, len(d.Body))
 	for i, b := range d.Body {
@@ -20,7 +20,9 @@ func staysWithNext(d paper.Document) []bool {
 		case paper.Heading:
 			stays[i] = true
 		case paper.Paragraph:
-			stays[i] = leads(b.Runs, d.Body[i+1]) || toWriteOn(b.Runs) || i > 0 && opens(d.Body[i-1], d.Body[i+1])
+			_, beforeWords := d.Body[i+1].(paper.Paragraph)
+			closes := i == len(d.Body)-2 && beforeWords && len(d.Signatures) > 0
+			stays[i] = closes || leads(b.Runs, d.Body[i+1]) || toWriteOn(b.Runs) || i > 0 && opens(d.Body[i-1], d.Body[i+1])
 		case paper.Item:
 			stays[i] = leads(b.Runs, d.Body[i+1])
 		}

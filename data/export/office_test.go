@@ -25,7 +25,7 @@ func pagesOf(d paper.Document) int {
 func TestShortPapersKeepToOnePage(t *testing.T) {
 	t.Parallel()
 	m := finished()
-	short := slices.Concat(paper.Invitation(m), paper.FollowUps(m), paper.Conclusions(m))
+	short := slices.Concat(paper.Invitation(m), paper.FollowUps(m), paper.AwardList(m))
 	for _, d := range short {
 		if n := pagesOf(fitted(d)); n != 1 {
 			t.Errorf("%s has %d pages", d.File, n)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -117,5 +118,32 @@ func TestTheWorkbooksPropertiesHaveTheirPrefixes(t *testing.T) {
 	core := parts[slices.IndexFunc(parts, func(p part) bool { return p.name == "docProps/core.xml" })].data
 	if bare := regexp.MustCompile(`<\w+[ >]`).Find(core); bare != nil || !bytes.Contains(core, []byte("<dc:title>")) {
 		t.Errorf("%s in %s", bare, core)
+	}
+}
+
+func TestNoPageOfTheDemoIsASignatureAloneOrEndsInAHeading(t *testing.T) {
+	t.Parallel()
+	papers := []paper.Document{paper.Minutes(finished()), paper.Minutes(conference(meeting.Britain))}
+	if *fixture.Long {
+		papers = nil
+		for _, m := range []*meeting.Meeting{finished(), conference(meeting.Britain), conference(meeting.America)} {
+			for _, k := range paper.Kinds() {
+				papers = append(papers, k.Build(m)...)
+			}
+		}
+	}
+	for _, d := range all(slices.DeleteFunc(papers, edged), fitted) {
+		pages := printedPages(t, d, pdfFile(t, d))
+		bare := d
+		bare.Signatures, bare.Receivers = nil, nil
+		if closing := len(pack(Text(d))) - len(pack(Text(bare))); len(pages[len(pages)-1]) <= closing {
+			t.Errorf("%s ends in a page of only %s", d.File, pages[len(pages)-1])
+		}
+		for _, b := range d.Body {
+			h, ok := b.(paper.Heading)
+			if n := slices.IndexFunc(pages, func(p string) bool { return ok && strings.HasSuffix(p, pack(h.Text)) }); n >= 0 {
+				t.Errorf("page %d of %s ends in %q", n+1, d.File, h.Text)
+			}
+		}
 	}
 }

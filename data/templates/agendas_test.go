@@ -152,3 +152,15 @@ func TestAKindHasItsQuorumAsAShareANumberOrBoth(t *testing.T) {
 		}
 	}
 }
+
+func TestAKindSaysWhetherTheAbsentAreNamed(t *testing.T) {
+	for line, want := range map[string]bool{"": false, "absent-unnamed = false": false, "absent-unnamed = true": true} {
+		kinds, err := Agendas("", strings.NewReader(strings.Replace(oneKind, "title =", line+"\ntitle =", 1)))
+		if err != nil {
+			t.Fatalf("%q: %v", line, err)
+		}
+		if got := kinds[0].Setup(2026, time.Time{}, nil).Info.Form.AbsentUnnamed; got != want {
+			t.Errorf("%q gives %t", line, got)
+		}
+	}
+}

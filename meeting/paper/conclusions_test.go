@@ -93,3 +93,16 @@ func TestAMotionIsAdoptedOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestWhoIsProposedHasTheUnitOfTheRegisterBesideHerName(t *testing.T) {
+	h := newHall(t, func(s *meeting.Setup) { s.Titles[0].Name = "Bằng khen" }).at(7, 10, meeting.Registered{Registrations: []meeting.NewRegistration{
+		{ID: "g1", Title: "flag", Unit: "b", Name: "Vũ Văn Em"},
+		{ID: "g2", Title: "flag", Unit: "a", Name: "Hồ Thị Giang"},
+		{ID: "g3", Title: "flag", Unit: "c", Name: "Hồ Thị Giang"},
+	}}).open()
+	h.at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Vũ Văn Em"}},
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Hồ Thị Giang"}}, meeting.NominationsClosed{Title: "flag"}).
+		ballot(9, "r", "11", "11", "11", "11", "11").declare(9, 30, "r", "")
+	wantIn(t, Proposal(h.m)[0], "- Vũ Văn Em, Sở B;", "- Hồ Thị Giang.") // of namesakes the unit is not guessed
+	wantIn(t, AwardList(h.m)[0], "1 | Vũ Văn Em | Sở B |", "2 | Hồ Thị Giang |  |")
+}

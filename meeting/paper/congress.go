@@ -69,13 +69,18 @@ func Delegates(m *meeting.Meeting) []Document {
 	}
 	t := Table{Columns: []Column{
 		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: "Đơn vị", Width: 11},
 		{Title: w.in(nameColumn), Width: 11},
 		{Title: w.in(officeColumn), Width: 12},
 		{Title: w.in(remarkColumn), Width: 10},
 	}}
 	for _, u := range m.Units {
 		if p := u.Attendee(); u.Status == meeting.Present || u.Status == meeting.Left {
-			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), p.Name, p.Office, upperFirst(list(w.remarks(u)))})
+			unit := u.Name
+			if w.words.Persons {
+				unit = ""
+			}
+			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), unit, p.Name, p.Office, upperFirst(list(w.remarks(u)))})
 		}
 	}
 	w.middleAside("(Kèm theo Biên bản số " + w.numberOf(m.Info.Number, m.Info.Symbol) + " " + w.day(held(m)) + ")")

@@ -79,3 +79,8 @@ func TestAPledgeHasAWitnessOnlyIfOneCame(t *testing.T) {
 		}
 	}
 }
+
+func TestTheListOfACongressOfUnitsNamesThem(t *testing.T) {
+	h := newHall(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).open()
+	wantIn(t, one(t, Delegates(h.m)), "1 | Sở A | Lê A")
+}

@@ -150,15 +150,29 @@ func (w *writer) assigned(d *meeting.Decision) string {
 // decisions is the list at the end, by number, of what the meeting decided itself: not of what it was only told. A number
 // once given stays, with why it no longer holds.
 func (w *writer) decisions() {
-	listed := slices.DeleteFunc(slices.Clone(w.m.Decisions), func(d *meeting.Decision) bool {
-		return d.Number == 0 || d.Struck == "" && w.m.Procedure(d) == meeting.Closing // that these minutes were approved decides nothing
-	})
+	listed := slices.DeleteFunc(slices.Clone(w.m.Decisions), func(d *meeting.Decision) bool { return d.Number == 0 || w.approval(d) })
 	if len(listed) > 0 {
 		w.part("minutes.decisions")
 	}
 	for _, d := range listed {
 		w.decision(strconv.Itoa(d.Number)+". ", d)
 	}
+}
+
+// assignments say who carries out what a round decided.
+func (w *writer) assignments(r *meeting.Round) {
+	for _, d := range w.m.Decisions {
+		if d.Round == r.ID {
+			w.say("%s", strings.TrimSpace(w.assigned(d)))
+		}
+	}
+}
+
+// approval reports whether a decision does no more than approve minutes, these or the last: it is told under its item, and is in no list
+// of decisions. The others keep their numbers, by which they are cited.
+func (w *writer) approval(d *meeting.Decision) bool {
+	part := w.m.Procedure(d)
+	return (part == meeting.Closing || part == meeting.LastTime) && d.Struck == "" && w.m.Task(d.ID) == nil
 }
 
 func (s style) struck(d *meeting.Decision) string {

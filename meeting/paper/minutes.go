@@ -75,7 +75,7 @@ func (w *writer) form() {
 // was entered. What was said to conclude stands before it, and what was said of it, as it was read out, behind.
 func (w *writer) conclusions() {
 	w.concluding(meeting.Directing)
-	for _, d := range w.m.Decisions {
+	for _, d := range slices.DeleteFunc(slices.Clone(w.m.Decisions), w.approval) {
 		number := strconv.Itoa(d.Number) + ". "
 		if r := w.m.Round(d.Round); r != nil && d.Struck == "" {
 			start := len(w.body)
@@ -103,7 +103,9 @@ func (w *writer) concluding(part meeting.Part) {
 
 // concluded reports whether short minutes tell of a vote among the conclusions, and not under its item.
 func (w *writer) concluded(r *meeting.Round) bool {
-	return w.short() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool { return d.Round == r.ID && d.Number > 0 && d.Struck == "" })
+	return w.short() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
+		return d.Round == r.ID && d.Number > 0 && d.Struck == "" && !w.approval(d)
+	})
 }
 
 func (w *writer) whenAndWhere() {

@@ -206,7 +206,7 @@ func (w *writer) roll() {
 	}{{meeting.Excused, excused}, {meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}}, {meeting.Unmarked, uncalled}} {
 		switch names := by[away.status]; {
 		case len(names) == 0, away.status == meeting.Unmarked && len(names) == len(w.m.Units):
-		case w.unnamed(away.status), w.aloud && len(names) > mostLines, len(names) > mostListed:
+		case w.unnamed(away.status), w.aloud && len(names) > mostLines, away.status == meeting.Unmarked && len(names) > mostListed:
 			w.label(w.in(away.label), w.in(lang.Text{"%s đơn vị.", "%s member(s)."}, w.number(len(names))))
 		default:
 			w.people(w.in(away.label), names)

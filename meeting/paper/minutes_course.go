@@ -222,13 +222,14 @@ func (w *writer) decidedIn(item meeting.ID) []happening {
 			all = append(all, happening{r.Opened, func() { w.round(r) }})
 		}
 	}
-	if w.short() {
-		return all
-	}
+	short := w.short()
 	for _, d := range w.m.Decisions {
-		if d.Round == "" && w.m.DecidedUnder(d) == item {
+		if d.Round == "" && w.m.DecidedUnder(d) == item && (!short || w.approval(d)) {
 			all = append(all, happening{d.At, func() { w.decided(d) }})
 		}
+	}
+	if short {
+		return all
 	}
 	for _, group := range w.directivesBy(func(d *meeting.Directive) bool { return w.directedUnder(d) == item }) {
 		at := group[0].At

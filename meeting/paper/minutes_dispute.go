@@ -74,7 +74,7 @@ func votedAt(r *meeting.Round) time.Time {
 
 // outOfRoom names who attended the meeting but missed a vote. Who never came is named once, with the attendance.
 func (w *writer) outOfRoom(r *meeting.Round) string {
-	var gone, late, uncalled []string
+	var gone, late, uncalled, uncounted []string
 	apart := map[meeting.ID]bool{}
 	for _, id := range slices.Concat(r.Electorate, r.Interested) {
 		apart[id] = true
@@ -83,16 +83,19 @@ func (w *writer) outOfRoom(r *meeting.Round) string {
 		switch moves := u.Stay(); {
 		case apart[u.ID] || len(moves) == 0 || u.Joined != nil && u.Joined.At.After(r.Opened):
 		case u.Resigned != nil && !u.Resigned.At.After(votedAt(r)):
-		case r.Method == meeting.RollCallVote && thereAt(moves, votedAt(r)):
+		case r.Method == meeting.RollCallVote && thereAt(moves, votedAt(r)) && !thereBefore(moves, r.Opened):
 			uncalled = append(uncalled, u.Name)
-		case moves[0].At.Before(r.Opened) && slices.ContainsFunc(moves, func(mv meeting.Move) bool { return mv.Status == meeting.Left }):
+		case thereAt(moves, votedAt(r)) && thereBefore(moves, votedAt(r)): // by a time that was corrected afterwards
+			uncounted = append(uncounted, u.Name)
+		case moves[0].At.Before(votedAt(r)):
 			gone = append(gone, u.Name)
 		default:
 			late = append(late, u.Name)
 		}
 	}
 	return w.these(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) + w.these(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
-		w.these(uncalled, lang.Text{" Không được gọi tên: %s.", " %s came in during the roll call and did not vote."})
+		w.these(uncalled, lang.Text{" Không được gọi tên: %s.", " %s came in during the roll call and did not vote."}) +
+		w.these(uncounted, lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
 }
 
 func thereAt(moves []meeting.Move, at time.Time) (there bool) {
@@ -102,6 +105,11 @@ func thereAt(moves []meeting.Move, at time.Time) (there bool) {
 		}
 	}
 	return there
+}
+
+// thereBefore leaves out a move of that very moment, which may have been entered after the vote.
+func thereBefore(moves []meeting.Move, at time.Time) bool {
+	return thereAt(moves, at.Add(-time.Nanosecond))
 }
 
 // these says something of members: by name while they are few, else by their number. It is empty where there are none.

@@ -12,6 +12,12 @@ import (
 // disputed is a council of nine in which the chair changes hands, one declares an interest, and others come late, leave or are not called.
 func disputed(t *testing.T, l meeting.Language, change ...func(*meeting.Setup)) *hall {
 	t.Helper()
+	return disputing(t, l, change...).at(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.ChairTaken{Who: "Ann"}).at(9, 40, meeting.Closed{})
+}
+
+// disputing is the same before its last item.
+func disputing(t *testing.T, l meeting.Language, change ...func(*meeting.Setup)) *hall {
+	t.Helper()
 	h := newHall(t, append([]func(*meeting.Setup){func(s *meeting.Setup) {
 		s.Info.Locale, s.Info.Form.Persons, s.Units = meeting.LocaleAt(l, s.Info.Start), true, nil
 		s.Info.Attached, s.Titles[0].Rule.Base = "Annex A\nAnnex B", tally.Present
@@ -29,12 +35,11 @@ func disputed(t *testing.T, l meeting.Language, change ...func(*meeting.Setup)) 
 	marked := func(s meeting.Status, ids ...meeting.ID) meeting.Body {
 		return meeting.UnitsMarked{Units: ids, Status: s}
 	}
-	h.at(7, 50, marked(meeting.Present, "f"), marked(meeting.Excused, "h")).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).
+	return h.at(7, 50, marked(meeting.Present, "f"), marked(meeting.Excused, "h")).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).
 		hands(8, 7, "m1", "Abc", 4, 2).at(8, 9, marked(meeting.Left, "d")).list().at(8, 20, marked(meeting.Present, "g")).
 		hands(8, 25, "m2", "Xyz", 5, 1).at(8, 28, marked(meeting.Present, "d")).
 		at(8, 30, meeting.ItemBegun{Item: "vote"}, meeting.ChairTaken{Who: "Eve"}, meeting.InterestDeclared{Unit: "a", Item: "vote"}).
 		ballot(9, "r", "1100", "1100", "1100", "1100", "1010", "1010").declare(9, 30, "r", "")
-	return h.at(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.ChairTaken{Who: "Ann"}).at(9, 40, meeting.Closed{})
 }
 
 func TestWhatAReaderInADisputeNeeds(t *testing.T) {
@@ -75,4 +80,48 @@ func TestNothingIsReadBeforeTheMeeting(t *testing.T) {
 	if len(Reading(newHall(t).m)) > 0 {
 		t.Error("there are minutes to read")
 	}
+}
+
+func TestManyWhoStayedAwayAreStillNamed(t *testing.T) {
+	for _, l := range meeting.Languages() {
+		var all []meeting.ID
+		h := newHall(t, func(s *meeting.Setup) {
+			s.Info.Locale, s.Units = meeting.LocaleAt(l, s.Info.Start), nil
+			for i := range mostListed + 1 {
+				all = append(all, meeting.ID(fmt.Sprint("u", i)))
+				s.Units = append(s.Units, meeting.NewUnit{ID: all[i], Name: fmt.Sprint("Sample name ", i)})
+			}
+		})
+		h.at(7, 55, meeting.UnitsMarked{Units: all, Status: meeting.Excused}).says("Sample name 0", "Sample name 50")
+	}
+}
+
+// A vote keeps who was counted in it, whatever is learnt later of who was there.
+func TestWhoWasThereIsNotSaidToHaveBeenAway(t *testing.T) {
+	for l, want := range map[meeting.Language][2]string{
+		meeting.Britain: {"Present but not counted: Gil.", "had not yet arrived"},
+		meeting.Vietnam: {"Có mặt nhưng không được tính: Gil.", "Chưa đến"},
+	} {
+		h := disputing(t, l)
+		h.at(9, 35, meeting.StayCorrected{Unit: "g", Came: minute(7, 55)}).says(want[0]).never(want[1])
+	}
+}
+
+func TestApprovingMinutesIsNoDecision(t *testing.T) {
+	const last = "Thông qua biên bản cuộc họp trước"
+	if meeting.MatterOf(last) != meeting.LastMinutes {
+		t.Fatal("these are not the last minutes")
+	}
+	h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).hands(8, 7, "m1", last, 4, 1)
+	h.says(last).never("Các quyết định")
+	h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", "2. Mua máy").never("1. " + last)
+
+	concluding(t).at(8, 35, meeting.DecisionMade{ID: "d2", Text: last}).says(last).never("2. " + last)
+	concluding(t).hands(8, 35, "m1", last, 4, 1).says(last).never("2. Lúc")
+}
+
+func TestWhatIsReadAloudSaysWhoCarriesOutAMotion(t *testing.T) {
+	h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).hands(8, 7, "m1", "Mua máy", 4, 1)
+	h.at(8, 9, meeting.TaskGiven{ID: "t", Decision: "m1", Owner: "Phòng Quản trị"})
+	wantIn(t, one(t, Reading(h.m)), "Phòng Quản trị")
 }

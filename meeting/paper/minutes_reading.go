@@ -37,6 +37,9 @@ func (w *writer) briefly(r *meeting.Round) {
 	}
 	w.settled(r)
 	w.total(r)
+	if !w.concluded(r) { // else the conclusions say it
+		w.assignments(r)
+	}
 }
 
 // speakers says how many spoke in an item.

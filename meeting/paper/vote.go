@@ -30,11 +30,7 @@ func (w *writer) round(r *meeting.Round) {
 		if !w.inParts(r) {
 			w.voted(r)
 		}
-		for _, d := range w.m.Decisions {
-			if task := w.assigned(d); d.Round == r.ID && task != "" {
-				w.say("%s", strings.TrimSpace(task))
-			}
-		}
+		w.assignments(r)
 		return
 	case !w.vietnamese():
 		w.election(r)

@@ -180,7 +180,7 @@ func (w *writer) directed(group []*meeting.Directive) {
 	}
 	w.dashes(lines)
 	if common {
-		w.say("%s", w.in(lang.Text{"%s", "For all of these: %s"}, sentence(upperFirst(w.task(group[0])))))
+		w.say("%s", w.in(lang.Text{"%s", "Responsible for all of these: %s"}, sentence(upperFirst(w.task(group[0])))))
 	}
 }
 

@@ -205,7 +205,7 @@ func (w *writer) saidIn(item meeting.ID) []happening {
 // decidedIn is what came of it: first what has no time, the roll call, what earlier meetings left to do, scores and nominations;
 // then votes, decisions and directives.
 func (w *writer) decidedIn(item meeting.ID) []happening {
-	var all []happening
+	all := w.handoversIn(item)
 	untimed := writerOf(w.m)
 	untimed.rollCall(item)
 	untimed.followedUp(item)
@@ -216,7 +216,7 @@ func (w *writer) decidedIn(item meeting.ID) []happening {
 	if len(untimed.body) > 0 {
 		all = append(all, happening{tell: func() { w.add(untimed.body...) }})
 	}
-	all = slices.Concat(all, w.handoversIn(item), w.countedIn(item), w.interestsIn(item), w.listChanges(item))
+	all = slices.Concat(all, w.countedIn(item), w.interestsIn(item), w.listChanges(item))
 	for _, r := range w.m.Rounds {
 		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.concluded(r) { // an amendment is told with its motion
 			all = append(all, happening{r.Opened, func() { w.round(r) }})

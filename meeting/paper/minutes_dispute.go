@@ -2,6 +2,7 @@ package paper
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -32,21 +33,47 @@ func (w *writer) presided() {
 			if len(items) == 1 {
 				of[lang.English] = "%s for item %s"
 			}
-			said = append(said, w.in(of, upperFirst(turn.Who), w.either(strings.Join(items, ", "), w.names(items))))
+			said = append(said, w.in(of, upperFirst(turn.Who), w.either(strings.Join(runs(items), ", "), w.names(runs(items)))))
 		}
 	}
 	w.label(w.in(lang.Text{"Điều hành", "In the chair"}), sentence(orGap(list(said))))
 }
 
-// handoversIn are the changes in the chair during an item.
+// handoversIn are the changes in the chair during an item. One that came before all nominations there has no time, as their list has
+// none, and is told before it.
 func (w *writer) handoversIn(item meeting.ID) (all []happening) {
-	for _, h := range w.m.Handovers {
-		if h.Item == item {
-			said := w.in(lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."}, upperFirst(h.Who), w.clock(h.At))
-			all = append(all, happening{h.At, func() { w.say("%s", said) }})
+	var nominated []time.Time
+	for _, t := range w.m.Titles {
+		if i := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
+			nominated = append(nominated, t.Course[i].At)
 		}
 	}
+	for _, h := range w.m.Handovers {
+		if h.Item != item {
+			continue
+		}
+		said, at := w.in(lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."}, upperFirst(h.Who), w.clock(h.At)), h.At
+		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {
+			at = time.Time{}
+		}
+		all = append(all, happening{at, func() { w.say("%s", said) }})
+	}
 	return all
+}
+
+// runs writes three or more numbers that follow one another as their first and last: "1–4".
+func runs(numbers []string) (out []string) {
+	for from := 0; from < len(numbers); from++ {
+		first, err := strconv.Atoi(numbers[from])
+		to := from
+		for err == nil && to+1 < len(numbers) && numbers[to+1] == strconv.Itoa(first+to+1-from) {
+			to++
+		}
+		if out = append(out, numbers[from]); to-from > 1 {
+			out[len(out)-1], from = numbers[from]+"–"+numbers[to], to
+		}
+	}
+	return out
 }
 
 // membership is how many members the body had at a vote: who has an interest is one of them, though in none of its figures.

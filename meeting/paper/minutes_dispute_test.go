@@ -125,3 +125,9 @@ func TestWhatIsReadAloudSaysWhoCarriesOutAMotion(t *testing.T) {
 	h.at(8, 9, meeting.TaskGiven{ID: "t", Decision: "m1", Owner: "Phòng Quản trị"})
 	wantIn(t, one(t, Reading(h.m)), "Phòng Quản trị")
 }
+
+func TestItemsThatFollowOneAnotherAreARange(t *testing.T) {
+	if got := strings.Join(runs(strings.Fields("1 2 3 4 4a 5 6 8 9 10")), " "); got != "1–4 4a 5 6 8–10" {
+		t.Error(got)
+	}
+}

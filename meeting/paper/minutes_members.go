@@ -152,7 +152,7 @@ func (w *writer) interest(i *meeting.Interest, further bool) string {
 		said += w.in(lang.Text{", rời phòng họp", ", left the room"})
 	}
 	if !i.Until.IsZero() {
-		return said + w.in(lang.Text{" và không tham gia biểu quyết việc sau đây.", " and took no part in the following."})
+		return said + w.in(lang.Text{" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following."})
 	}
 	if further {
 		return said + w.in(lang.Text{" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item."})
@@ -178,5 +178,5 @@ func (w *writer) notCounting(r *meeting.Round) string {
 		return ""
 	}
 	return w.in(lang.Text{" Không tính %s do có lợi ích liên quan.", " Not counted, having declared an interest: %s."}, strings.Join(names, ", ")) +
-		w.in(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " That left %s member(s) entitled to vote."}, w.number(r.Members))
+		w.in(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " The other members, present or not, numbered %s."}, w.number(r.Members))
 }

@@ -337,7 +337,7 @@ func (w *writer) carried(r *meeting.Round, it string) string {
 	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && n.Computed == tally.None:
 		return w.in(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)
 	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && it == "": // who abstains takes no part
-		return outcome + " nem. con."
+		return fmt.Sprintf("%s nem. con. (%d for, %d abstaining). %s", outcome, n.Agree, n.None, w.computed(n.Computed))
 	case casting:
 		outcome += " by the Chair’s casting vote"
 	}

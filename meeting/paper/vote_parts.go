@@ -26,8 +26,8 @@ func (w *writer) inParts(r *meeting.Round) bool {
 	}
 	for i, s := range r.Together {
 		by := clause(w.movers(&meeting.Round{Motion: s.Motion}))
-		if w.narrates() && s.Mover != "" {
-			by = "moved by " + clause(s.Mover)
+		if w.narrates() {
+			by = strings.NewReplacer("Proposed ", "moved by ", "seconded ", "seconded by ", "Seconded ", "seconded by ").Replace(by)
 		}
 		if by != "" {
 			parts[i] = clause(parts[i]) + " (" + lowerFirst(by) + ")"

@@ -317,6 +317,6 @@ func TestWhoHadAnInterestTakesPartAgain(t *testing.T) {
 		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d", first.Members, second.Members)
 	}, map[meeting.Language][]string{
 		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Còn lại có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
-		meeting.Britain: {"Dan Ellis declared an interest and took no part in the following.", "Dan Ellis took part again from 2.15 pm."},
+		meeting.Britain: {"Dan Ellis declared an interest and did not vote on the following.", "Dan Ellis took part again from 2.15 pm."},
 	})
 }

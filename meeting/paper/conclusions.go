@@ -62,7 +62,7 @@ func (w *writer) asNotice(d *Document) {
 	}
 	subject, concludes := "Kết luận của "+what, w.acting().in(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
 	if w.words.Concludes() {
-		subject, concludes = "Kết luận của "+apposed(who)+" tại "+what, "Chủ trì cuộc họp kết luận như sau:"
+		subject, concludes = "Kết luận của "+apposed(who)+" tại "+what, w.concluder()+" kết luận như sau:"
 		day = cmp.Or(w.m.Adjourned, day)
 	}
 	signed := w.handDay()
@@ -71,10 +71,18 @@ func (w *writer) asNotice(d *Document) {
 	} else if w.words.Concludes() {
 		signed = w.day(day)
 	}
-	closing := w.in(lang.Text{"%s thông báo để các đơn vị biết, thực hiện./.", "%s gives notice of this."}, clause(name.Clean(info.Cluster)))
+	closing := clause(name.Clean(info.Cluster)) + " thông báo để biết, thực hiện./."
 	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body[1:], []Block{Text(closing)})
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered(info.Conclusions.Number, symbolOf("TB", info)), w.placeDate(signed)
-	d.Subject, d.Receivers = []string{subject}, w.receivers()
+	d.Subject, d.Receivers = []string{unbroken(w.m, subject)}, w.receivers()
+}
+
+// concluder is who concludes, by the office where one chairs and has one.
+func (w *writer) concluder() string {
+	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && clause(chairs[0].Person.Office) != "" {
+		return upperFirst(clause(chairs[0].Person.Office))
+	}
+	return "Chủ trì cuộc họp"
 }
 
 // conclusionsAndTasks are the two parts of a notice. What who chairs said for nobody in particular to do is a conclusion, no task.

@@ -24,6 +24,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	w.say("%s họp %s, tại %s, %s.", name.Clean(m.Info.Title), w.day(held(m)), orGap(m.Info.Place),
 		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(m.Came()), w.number(len(m.Units))))
 	w.add(Paragraph{Runs: []Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	var adoption *meeting.Round // of the resolution itself
 	n, lost := 0, false
 	next := func() string { n++; return strconv.Itoa(n) + ". " }
 	for _, d := range m.Decisions {
@@ -34,7 +35,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		switch failed := r != nil && !r.Carried(); {
 		case d.Struck != "" || r != nil && r.Title != "":
 		case ownResolution().MatchString(name.Search(about)):
-			lost = failed
+			lost, adoption = failed, r
 		case !failed && !m.Procedural(d) && !ownPanels().MatchString(name.Search(about)):
 			w.decision(next(), d)
 		}
@@ -46,6 +47,9 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	if n == 0 {
 		return nil
+	}
+	if adoption != nil && !lost {
+		w.say("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.", w.clock(adoption.Ended))
 	}
 	d := w.document("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered("", "NQ-ĐH"), w.placeDate(w.day(held(m)))

@@ -154,7 +154,7 @@ func TestTheRecordOfCounting(t *testing.T) {
 	}
 	tells(t, all[0], "Thời gian bắt đầu: 09 giờ 00, ngày 05 tháng 12 năm 2024.", "Tổ kiểm phiếu: Đại diện Sở E.",
 		"# Lần 1:", "Số đơn vị: triệu tập 05; có mặt 05; vắng mặt 0.", "Số lượng được chọn: 02.", "Danh sách theo thứ tự trên phiếu: Sở A; Sở B; Sở C; Sở D.",
-		"Số phiếu phát ra: 05", "2 | Sở B | 3 | 2 | 0 | 60% | Đạt, bằng phiếu", "Kết luận (công bố lúc 09 giờ 30)",
+		"Số phiếu phát ra: 05", "2 | Sở B | 3 | 2 | 0 | 60% | Bằng phiếu", "Kết luận (công bố lúc 09 giờ 30)",
 		"# Lần 2:", "Bỏ phiếu lại cho 01 chỉ tiêu", "Kết quả chung", "Việc kiểm phiếu kết thúc vào 10 giờ 30, ngày 05 tháng 12 năm 2024./.")
 	if got := Counts(heldVote(t, by(meeting.ShowOfHands, false)).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}).
 		at(9, 1, meeting.RoundVoided{Round: "r", Reason: "nhầm"}).m); len(got) != 0 {

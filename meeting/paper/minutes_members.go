@@ -161,9 +161,9 @@ func (w *writer) interest(i *meeting.Interest, further bool) string {
 }
 
 func (w *writer) itemQuorum(q meeting.Quorum) string {
-	said := lang.Text{"Còn lại có mặt %s trên %s đơn vị, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s)."}
+	said := lang.Text{"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s)."}
 	if !q.Met {
-		said = lang.Text{"Còn lại có mặt %s trên %s đơn vị, chưa đủ điều kiện tiến hành.", "No quorum remained: %s of the other %s member(s)."}
+		said = lang.Text{"Có mặt %s trên %s đơn vị còn lại, chưa đủ điều kiện tiến hành.", "No quorum remained: %s of the other %s member(s)."}
 	}
 	return w.in(said, w.number(q.Present), w.number(q.Members))
 }

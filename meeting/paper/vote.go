@@ -313,7 +313,7 @@ func (w *writer) again(r *meeting.Round) {
 			said = w.phrase("votes.again-short", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại", w.kind(r),
 				"lần", strconv.Itoa(before.Number), "tên", names)
 		}
-		if why := reason(r.Again); why != "" {
+		if why := reason(r.Again); why != "" && !onlyTied().MatchString(why) {
 			said += " " + w.phrase("votes.again-why", "lý do", why)
 		}
 		w.say("%s", said)
@@ -520,3 +520,6 @@ func (w *writer) unanimity(r *meeting.Round) string {
 	}
 	return w.phrase("votes.not-unanimous")
 }
+
+// onlyTied is a reason for a run-off that says what the sentence before it has said.
+var onlyTied = lazy.Regexp(`^(?:Bằng phiếu cho \d+ chỉ tiêu còn lại|A tie for \d+ seats?)$`)

@@ -149,7 +149,7 @@ func (w *writer) resultOf(r *meeting.Round, n tally.NameResult) string {
 	case !slices.Contains(r.Verdict.Tied, n.Name):
 		return w.in(lang.Text{"Đạt, ngoài số lượng", "No place left"})
 	case r.Settlement == nil || len(r.Settlement.Names) == 0:
-		return w.in(lang.Text{"Đạt, %s", "Enough votes, %s"}, level(r.Method))
+		return upperFirst(w.in(level(r.Method)))
 	case slices.Contains(r.Settlement.Names, n.Name):
 		return upperFirst(w.in(lang.Same("%s, %s"), w.wins(r), chosenBy[r.Settlement.Way]))
 	}

@@ -32,7 +32,7 @@ func TestARoundFromItsListToItsResult(t *testing.T) {
 func TestATieAndItsRunOff(t *testing.T) {
 	h := heldVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
 		ballot(9, "r", "1111", "1110", "1110", "1000", "1000").declare(9, 30, "r", "").
-		says("2 | Sở B | 3 | 2 | 0 | 60% | Đạt, bằng phiếu", "Sở A (05 phiếu, 100%). Có 02 đơn vị bằng phiếu (cùng được 03 phiếu) cho 01 chỉ tiêu: Sở B; Sở C.")
+		says("2 | Sở B | 3 | 2 | 0 | 60% | Bằng phiếu", "Sở A (05 phiếu, 100%). Có 02 đơn vị bằng phiếu (cùng được 03 phiếu) cho 01 chỉ tiêu: Sở B; Sở C.")
 	h.ballot(10, "again", "10", "10", "10", "01", "01").declare(10, 30, "again", "").
 		says("### Bỏ phiếu kín đề nghị tặng Cờ thi đua, lần 2",
 			"Bỏ phiếu lại cho 01 chỉ tiêu, giữa 02 đơn vị bằng phiếu ở lần 1: Sở B; Sở C.", "lấy không quá 01", "1 | Sở B | 3 | 2 | 0 | 60% | Đạt",

@@ -67,7 +67,7 @@ func TestWhoHasAnInterestTakesNoPart(t *testing.T) {
 		meeting.America: {"Dan Ellis declared an interest (Ellis and Son) and took no part in this item."},
 		meeting.Vietnam: {
 			"Dan Ellis báo cáo có lợi ích liên quan (Ellis and Son) và không tham gia biểu quyết nội dung này.",
-			"Còn lại có mặt 05 trên 05 thành viên, đủ điều kiện tiến hành.",
+			"Có mặt 05 trên 05 thành viên còn lại, đủ điều kiện tiến hành.",
 		},
 	})
 }
@@ -316,7 +316,7 @@ func TestWhoHadAnInterestTakesPartAgain(t *testing.T) {
 		first, second := s.M().Rounds[0], s.M().Rounds[1]
 		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d", first.Members, second.Members)
 	}, map[meeting.Language][]string{
-		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Còn lại có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
+		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
 		meeting.Britain: {"Dan Ellis declared an interest and did not vote on the following.", "Dan Ellis took part again from 2.15 pm."},
 	})
 }

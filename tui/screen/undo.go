@@ -80,7 +80,7 @@ func (u *Undo) Action(c *Context, vote *Vote, shown bool) Action {
 	if u.name == (lang.Text{}) {
 		u.name = naming(c, text.UndoOf, words)
 	}
-	act.Name = u.name
+	act.Name = lang.Same(u.name[c.Lang]) // what somebody typed in it is not worded anew
 	body := u.body
 	act.Do = func() tea.Msg {
 		then := []tea.Msg{Tell{Text: c.T(text.Undone, words(c))}}
@@ -117,7 +117,7 @@ func RedoAction(c *Context, vote *Vote, shown bool) Action {
 		act.Why = func() error { return vote.halfMarked(c, r) } // another paper is in hand
 	}
 	words := func(c *Context) string { return redoing(c, step) }
-	act.Name = naming(c, text.RedoOf, words)
+	act.Name = lang.Same(naming(c, text.RedoOf, words)[c.Lang])
 	act.Do = func() tea.Msg {
 		said := Tell{Text: c.T(text.Redone, words(c))}
 		return Record{Body: meeting.Redone{Seq: step.Event.Seq}, Then: said, Anew: func(m *meeting.Meeting) (meeting.Body, error) {

@@ -68,7 +68,7 @@ func TestWhatIsProposedOfSeveralTitles(t *testing.T) {
 	if last := table.Columns[len(table.Columns)-1].Title; len(table.Rows) != 4 || last != "Tỷ lệ" { // nobody has a score
 		t.Errorf("%d rows, the last column is %q", len(table.Rows), last)
 	}
-	if got, want := strings.ReplaceAll(one(t, Proposal(h.m)).Subject[0], noBreakSpace, "~"), "Về việc đề nghị tặng Cờ~thi~đua, danh hiệu Tập~thể~lao~động~xuất~sắc và Giấy~khen năm 2024"; got != want {
+	if got, want := strings.ReplaceAll(one(t, Proposal(h.m)).Subject[0], noBreakSpace, "~"), "Về việc đề nghị tặng Cờ~thi~đua, danh~hiệu Tập~thể~lao~động~xuất~sắc và Giấy~khen năm 2024"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -79,9 +79,9 @@ func adoptedAs(it *meeting.Item) int {
 	return n
 }
 
-// passedBy reports whether an item was over within a minute, with nothing done in it: it has its heading, and no more.
+// passedBy reports whether an item is over, and nothing was done in it: it has its heading, and no more.
 func (w *writer) passedBy(it *meeting.Item) bool {
-	return it.State() == meeting.ItemDone && it.Elapsed(time.Time{}) < time.Minute && w.idle(it) // every span has ended
+	return it.State() == meeting.ItemDone && w.idle(it)
 }
 
 // idle reports whether nothing is to be told of what happened in an item.

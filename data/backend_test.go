@@ -41,6 +41,7 @@ func TestAMissingGlyphKeepsNoOtherPaperBack(t *testing.T) {
 
 // What is handed over is taken with all that lies beside it, and once more without a word; the signed minutes are there too.
 func TestAMeetingIsHandedOver(t *testing.T) {
+	t.Parallel()
 	events, err := demo.Finished()
 	must(t, err)
 	m, err := meeting.Fold(events)

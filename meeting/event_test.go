@@ -148,6 +148,7 @@ func TestOnlyTheCanonicalFormIsRead(t *testing.T) {
 
 // TestAnEventHasASize: one that is too large is neither written nor read.
 func TestAnEventHasASize(t *testing.T) {
+	t.Parallel()
 	r := newRoom(t)
 	s := setup()
 	s.Info.Receiver = nil

@@ -43,6 +43,7 @@ var walls = []struct {
 
 // TestImportsPointOneWay reads the imports of every file of the module, tests aside.
 func TestImportsPointOneWay(t *testing.T) {
+	t.Parallel()
 	files, err := sources("..")
 	if err != nil {
 		t.Fatal(err)

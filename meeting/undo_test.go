@@ -314,6 +314,7 @@ func (r *room) never(steps []Step) *Meeting {
 // TestAMachineTakesBackWhatItDid: in any session of two machines each takes back its own last action. That is refused, or leaves the
 // meeting as if it had never been done.
 func TestAMachineTakesBackWhatItDid(t *testing.T) {
+	t.Parallel()
 	kinds, machines := kindsButUndo(), []string{"laptop-1", "laptop-2"}
 	alone := 0
 	rapid.Check(t, func(t *rapid.T) {

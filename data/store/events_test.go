@@ -89,6 +89,7 @@ func TestAppendingIsIdempotentAndRefusesAllElse(t *testing.T) {
 }
 
 func TestALargeEventIsKept(t *testing.T) {
+	t.Parallel()
 	s := newStore(t)
 	big := meeting.Event{Seat: "secretary", Kind: "set-up/1", Body: []byte(`"` + strings.Repeat("đ", 1<<20) + `"`)}.Seal(meeting.Event{})
 	events := append([]meeting.Event{big}, chain(big, 300, "")...)
@@ -179,6 +180,7 @@ func TestDamageNamesTheFirstEventThatDoesNotHold(t *testing.T) {
 
 // Whatever is asked of it in whatever order, the store answers as a list in memory would.
 func TestTheStoreIsAListOfEvents(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(rt *rapid.T) {
 		s := newStore(t)
 		defer func() { must(t, s.Close()) }()

@@ -86,6 +86,7 @@ func (r rotted) verdict(t testing.TB) (found bool) {
 }
 
 func TestRotIsFoundAndNeverPanics(t *testing.T) {
+	t.Parallel()
 	r := newRotted(t)
 	const seed = 20201218
 	random := rand.New(rand.NewPCG(seed, 3))
@@ -134,6 +135,7 @@ func TestRotIsFoundAndNeverPanics(t *testing.T) {
 }
 
 func TestALostHeadPageLosesNoEvent(t *testing.T) {
+	t.Parallel()
 	r := newRotted(t)
 	page := os.Getpagesize()
 	head := func(at int) uint64 {
@@ -200,6 +202,7 @@ func TestADamagedDraftDoesNotStopTheMeeting(t *testing.T) {
 }
 
 func TestSalvageReadsWhatCanBeRead(t *testing.T) {
+	t.Parallel()
 	r := newRotted(t)
 	page := os.Getpagesize()
 	random := rand.New(rand.NewPCG(20201218, 4))

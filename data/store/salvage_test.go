@@ -102,6 +102,7 @@ func TestOfTwoThatFollowTheOneInTheLogDoes(t *testing.T) {
 
 // An event as long as one may be is found wherever it stands, with another one in front of it.
 func TestTheLongestEventIsSalvaged(t *testing.T) {
+	t.Parallel()
 	body := make([]byte, meeting.MaxEventSize-1000)
 	for i := range body {
 		body[i] = 'a'

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -16,9 +15,10 @@ import (
 
 	data "thuky/data/table"
 	"thuky/meeting/roster"
+	"thuky/meeting/seeded"
 )
 
-var long = flag.Bool("long", false, "read bombs and giants too")
+var long = seeded.Long // bombs and giants are read too
 
 // TestWhatIsTooMuchEndsSoon: bombs and giants end with their error, in seconds and in some hundred megabytes.
 func TestWhatIsTooMuchEndsSoon(t *testing.T) {

@@ -194,6 +194,7 @@ func conference(t *testing.T) *hall {
 }
 
 func TestEveryPaperOfAnEnglishConference(t *testing.T) {
+	t.Parallel()
 	h := conference(t)
 	for _, k := range Kinds() {
 		all := k.Build(h.m)

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
+	_ "thuky/meeting/seeded"
 	"thuky/meeting/tally"
 )
 
@@ -266,6 +267,7 @@ var votes = []struct {
 // Every way to vote is minuted in English as English minutes are, and no paper of it slips. What only the tellers tell stands
 // in their reports.
 func TestHowVotesAreMinutedInEnglish(t *testing.T) {
+	t.Parallel()
 	var all, reports strings.Builder
 	for _, v := range votes {
 		h := v.held(t)

@@ -64,6 +64,7 @@ func heldKind(t *testing.T, k meeting.Template) *hall {
 
 // TestEveryKindSpeaksOfItsOwnBody on each of its papers: persons are no units, and a club has neither pledge nor awards.
 func TestEveryKindSpeaksOfItsOwnBody(t *testing.T) {
+	t.Parallel()
 	foreign := map[string]*regexp.Regexp{
 		"can-bo": regexp.MustCompile(`(?i)đơn vị|cụm|đại diện`), // it is a hội nghị itself
 		"annual": regexp.MustCompile(`(?i)\bunits?\b|cluster|emulation|pledge|representative|conference|award`),

@@ -130,6 +130,7 @@ func all(m *meeting.Meeting) string {
 
 // TestWhoCameToAnEnglishMeeting is told once, with offices, and how many had to.
 func TestWhoCameToAnEnglishMeeting(t *testing.T) {
+	t.Parallel()
 	club := heldClub(t, func(s *meeting.Setup) {
 		s.Info.Form.Persons = true
 		s.Officers[0].Person.Office, s.Officers[1].Person.Office = "Chair", "Secretary"
@@ -183,6 +184,7 @@ var another = regexp.MustCompile(`(?i)đơn vị|cụm|đại diện|hội ngh�
 
 // TestNoPaperOfPersonsSpeaksOfUnits, before the meeting, while it lasts or after it, but for what somebody typed.
 func TestNoPaperOfPersonsSpeaksOfUnits(t *testing.T) {
+	t.Parallel()
 	const typed = "Sở Ngoại vụ, đơn vị chủ trì Hội nghị hợp tác, đã gửi giấy mời"
 	for _, held := range []func(*testing.T) *hall{staff, council} {
 		papers := 0

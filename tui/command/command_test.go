@@ -8,15 +8,22 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting/lang"
 )
 
 var vietnamese = regexp.MustCompile(`[à-ỹđĐ]`)
 
-// TestMain lets no test run in another language but the one it asks for, whatever the console of this machine speaks.
+// TestMain lets no test run in another language but the one it asks for, whatever the console of this machine speaks, and none
+// write into the data folder of whoever runs it.
 func TestMain(m *testing.M) {
-	_ = os.Unsetenv(variable)
-	os.Exit(m.Run())
+	home, err := os.MkdirTemp("", "thuky-data")
+	if err = errors.Join(err, os.Unsetenv(variable), os.Setenv("XDG_DATA_HOME", home)); err != nil {
+		panic(err)
+	}
+	status := fixture.Run(m)
+	_ = os.RemoveAll(home)
+	os.Exit(status)
 }
 
 // thuky runs a command line, and gives its standard output and its exit status; an error must not be said.

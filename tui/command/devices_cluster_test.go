@@ -17,7 +17,7 @@ func TestADeviceCountsOnACluster(t *testing.T) {
 	if _, err := exec.LookPath("etcd"); err != nil {
 		t.Skip("etcd is not installed")
 	}
-	t.Setenv("XDG_DATA_HOME", t.TempDir())
+	t.Parallel()
 	desk, err := etcd.OpenDesk(servers.Start(t, 1).URL())
 	if err != nil {
 		t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"thuky/meeting/name"
-	_ "thuky/meeting/seeded"
+	"thuky/meeting/seeded"
 )
 
 // Input methods reach a terminal program in many ways; these are those of one sentence.
@@ -287,8 +287,13 @@ func anyKey(hand *rand.Rand) tea.KeyPressMsg {
 
 // No key in a line or a note is a fault, whatever came before it, and the cursor stays within the text.
 func TestNoKeyIsAFault(t *testing.T) {
-	const hands, keys = 1000, 25
-	for seed := range uint64(hands) {
+	t.Parallel()
+	const keys = 25
+	hands := uint64(200)
+	if *seeded.Long {
+		hands = 5000
+	}
+	for seed := range hands {
 		hand := rand.New(rand.NewPCG(seed, 0))
 		for _, in := range []input{newLine("Văn phòng"), newArea("", 3, false)} {
 			in.focus(true)

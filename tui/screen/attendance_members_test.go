@@ -50,6 +50,7 @@ func declares(s *story.Story, who string, keys ...string) {
 }
 
 func TestWhoHasAnInterestTakesNoPart(t *testing.T) {
+	t.Parallel()
 	inEachLanguage(t, func(s *story.Story) {
 		declares(s, "dan", "tab", "tab", "Ellis and Son")
 		s.Press("2").Row("Dan Ellis", text.InterestStatus[lang.Vietnamese])
@@ -123,6 +124,7 @@ func TestInterestsCostAnItemItsQuorum(t *testing.T) {
 }
 
 func TestMembersJoinAndResignWhileTheyMeet(t *testing.T) {
+	t.Parallel()
 	inEachLanguage(t, func(s *story.Story) {
 		s.Press("f5", "That Gwen Hall be co-opted", "ctrl+s").Hands("6 0")
 		s.Press("2", "+", "Gwen Hall", "ctrl+s").Says(text.QuorumLine, 7, 7)
@@ -165,6 +167,7 @@ func TestWhoIsAdmittedDuringABallotIsHandedAPaper(t *testing.T) {
 }
 
 func TestTwoOfOneNameAreToldApart(t *testing.T) {
+	t.Parallel()
 	inEachLanguage(t, func(s *story.Story) {
 		s.Press("2", "+", "Dan Ellis", "ctrl+s").Explains(meeting.ErrNamesake, "Dan Ellis")
 		s.Press("esc", "esc", "+", "Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
@@ -211,6 +214,7 @@ func typesQuorum(s *story.Story, rule string) {
 }
 
 func TestAQuorumIsANumberThatStays(t *testing.T) {
+	t.Parallel()
 	s := story.On(t, story.Created(13))
 	typesQuorum(s, "năm sáu")
 	s.Press("ctrl+s").Explains(text.ErrQuorum, "năm sáu")
@@ -221,6 +225,7 @@ func TestAQuorumIsANumberThatStays(t *testing.T) {
 }
 
 func TestAQuorumThatChangesIsMinutedWithTheReason(t *testing.T) {
+	t.Parallel()
 	inEachLanguage(t, func(s *story.Story) {
 		typesQuorum(s, "one fifth, at least 10")
 		s.Press("ctrl+s").Explains(meeting.ErrReason)

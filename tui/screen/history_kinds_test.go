@@ -41,6 +41,7 @@ func kept(t *testing.T, file string) *meeting.Meeting {
 // TestEveryKindIsTold keeps what the history says of every kind of event there ever was, in both languages. Write it anew
 // with -update, and read what has changed.
 func TestEveryKindIsTold(t *testing.T) {
+	t.Parallel()
 	files, err := filepath.Glob("../../meeting/testdata/*.jsonl")
 	if err != nil {
 		t.Fatal(err)

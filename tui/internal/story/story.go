@@ -2,7 +2,6 @@
 package story
 
 import (
-	"flag"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +13,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/teatest"
 	"thuky/tui/text"
@@ -315,7 +315,7 @@ func (s *Story) WithFile(path string, r roster.Roster) {
 }
 
 // Long is given where there is time.
-var Long = flag.Bool("long", false, "random tests run longer, and what is drawn is drawn at every size")
+var Long = seeded.Long
 
 // Times is how often a random test repeats itself.
 func Times(short, longer uint64) uint64 {

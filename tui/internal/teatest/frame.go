@@ -2,14 +2,24 @@ package teatest
 
 import (
 	"fmt"
-	"regexp"
+	"strings"
+	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/text/unicode/norm"
 )
 
-// orphan finds a combining mark whose letter was cut away.
-var orphan = regexp.MustCompile(`(^|[ …─│])\p{Mn}`)
+// orphan tells whether a line has a combining mark whose letter was cut away.
+func orphan(line string) bool {
+	before := ' '
+	for _, r := range line {
+		if unicode.Is(unicode.Mn, r) && strings.ContainsRune(" …─│", before) {
+			return true
+		}
+		before = r
+	}
+	return false
+}
 
 // WellFormed says what is wrong with a frame: its lines are as many as the window's, each is as wide as it, and no letter has lost a
 // part.
@@ -22,7 +32,7 @@ func WellFormed(lines []string, w, h int) error {
 		switch {
 		case ansi.StringWidth(l) > w:
 			return fmt.Errorf("line %d has %d cells: %q", i, ansi.StringWidth(l), plain)
-		case orphan.MatchString(plain) || !norm.NFC.IsNormalString(plain):
+		case orphan(plain) || !norm.NFC.IsNormalString(plain):
 			return fmt.Errorf("line %d has torn letters: %q", i, plain)
 		}
 	}

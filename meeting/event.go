@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 	"unicode/utf8"
 
@@ -276,7 +277,6 @@ func register[B Body](later ...string) struct{} {
 	for _, kind := range append(later, zero.Kind()) {
 		kinds[kind] = decode
 	}
-	identify(reflect.TypeFor[B]())
 	return struct{}{}
 }
 
@@ -365,23 +365,30 @@ func checkText(raw []byte) error {
 	return nil
 }
 
-// identities are, for each type of body, the fields that name a thing of the meeting.
-var identities = map[reflect.Type]map[string][]int{}
+// identityFields keeps what identities has found, by the type of body.
+var identityFields sync.Map
 
-// identify takes down which fields of a type do so.
-func identify(body reflect.Type) {
+// identities are the fields of a body that name a thing of the meeting.
+func identities(b Body) map[string][]int {
+	body := reflect.TypeOf(b)
+	if fields, known := identityFields.Load(body); known {
+		return fields.(map[string][]int)
+	}
 	fields := map[string][]int{}
-	for _, f := range reflect.VisibleFields(body) {
-		if f.Type == reflect.TypeFor[ID]() {
-			fields[f.Name] = f.Index
+	if body != nil && body.Kind() == reflect.Struct {
+		for _, f := range reflect.VisibleFields(body) {
+			if f.Type == reflect.TypeFor[ID]() {
+				fields[f.Name] = f.Index
+			}
 		}
 	}
-	identities[body] = fields
+	identityFields.Store(body, fields)
+	return fields
 }
 
 // named is the identity that a body has in a field; empty where there is no such field.
 func named(b Body, field string) ID {
-	at, ok := identities[reflect.TypeOf(b)][field]
+	at, ok := identities(b)[field]
 	if !ok {
 		return ""
 	}
@@ -394,7 +401,7 @@ func sameThing(a, b Body) bool {
 		return false
 	}
 	one := false
-	for field := range identities[reflect.TypeOf(a)] {
+	for field := range identities(a) {
 		id := named(a, field)
 		if id != named(b, field) {
 			return false

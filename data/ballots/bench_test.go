@@ -23,8 +23,8 @@ const (
 )
 
 // BenchmarkCount counts a million papers of sixteen names, in turns with encoding/csv, which only reads the same
-// bytes. It reports the ratio of the two, which must stay under 1.5, and the memory that a count takes, of which
-// 150 MB are allowed.
+// bytes. It reports the ratio of the two, which must stay under 1.5, and the memory that a count takes: it
+// grows with the length of the serials, which are all kept to find one that comes twice.
 func BenchmarkCount(b *testing.B) {
 	for _, serial := range []struct {
 		name string

@@ -46,17 +46,6 @@ func (m *Meeting) tellerStanding() (*Officer, *Title) {
 	return nil, nil
 }
 
-// Offered are those of some rules that this meeting can choose from: none whose text was replaced, and to a union none that is
-// another body's. Those of a text that it votes by already stay.
-func (m *Meeting) Offered(rules []Profile) []Profile {
-	return where(rules, func(p Profile) bool {
-		from := func(r Rule) bool { return r.Source != "" && r.Source == p.Rule.Source }
-		foreign := m.Info.Form.Union() != (p.Name == unionRule) &&
-			slices.ContainsFunc(Profiles(), func(o Profile) bool { return o.Name == p.Name })
-		return p.Outdated != TextReplaced && !foreign || slices.ContainsFunc(m.Titles, func(t *Title) bool { return from(t.Rule) })
-	})
-}
-
 // unionRule names the standard rule by which a union elects.
 const unionRule = "Đại hội công đoàn"
 

@@ -22,6 +22,8 @@ func TestProfilesSayWhereTheyAreFrom(t *testing.T) {
 		"Tòa án, cờ thi đua":                                    "members ≥ 4/5, 2024",
 		"Hội nghị cán bộ, công chức":                            "present > 1/2, 2016",
 		"Đại hội của hội":                                       "members > 1/2, 2024",
+		"Quy chế của Hội đồng, từ 80%":                          "members ≥ 4/5, 0",
+		"Quy chế của Hội đồng, từ 90%":                          "members ≥ 9/10, 0",
 		"Đại hội công đoàn":                                     "returned > 1/2, 2020",
 		"Hội đồng Thi đua - Khen thưởng, cờ và cấp cơ sở":       "members ≥ 4/5, 2023",
 		"Hội đồng Thi đua - Khen thưởng, cấp tỉnh và toàn quốc": "members ≥ 9/10, 2023",
@@ -32,7 +34,7 @@ func TestProfilesSayWhereTheyAreFrom(t *testing.T) {
 			t.Errorf("%s: %s, want %s", p.Name, got, want[p.Name])
 		}
 		delete(want, p.Name)
-		if p.Year != 0 && !strings.Contains(p.Rule.Source, fmt.Sprint(p.Year)) || p.Rule.Source == "" {
+		if p.Year != 0 && !strings.Contains(p.Rule.Source, fmt.Sprint(p.Year)) || (p.Rule.Source == "") != strings.HasPrefix(p.Name, "Quy chế") {
 			t.Errorf("%s of %d is from %q", p.Name, p.Year, p.Rule.Source)
 		}
 		if _, known := outlived[p.Rule.Source]; known != (p.Outdated != "" && p.Name != unionRule) {

@@ -2,6 +2,9 @@ package screen_test
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -66,6 +69,22 @@ func TestARuleThatWasReplacedIsNotOffered(t *testing.T) {
 	s.WantNot("Hội đồng Thi đua", "Đại hội công đoàn")
 	_, found := meeting.ProfileNamed("Tòa án", nil)
 	s.That(found, "a file that names it can no longer be read")
+}
+
+func TestACouncilIsOfferedItsOwnRules(t *testing.T) {
+	council := meeting.Templates()[slices.IndexFunc(meeting.Templates(), func(k meeting.Template) bool { return k.Key == "hoi-dong" })]
+	var offered []string
+	for _, p := range (&meeting.Meeting{Info: meeting.Info{Form: council.Form}}).Offered(meeting.Profiles()) {
+		offered = append(offered, p.Name)
+	}
+	for _, b := range council.Ballots {
+		if !slices.Contains(offered, b.Rule.Name) || b.Rule.Outdated != "" {
+			t.Errorf("%s is voted on by %+v", b.Name, b.Rule)
+		}
+	}
+	if all := strings.Join(offered, "; "); regexp.MustCompile("Kiểm sát|Tòa án|Kiểm toán|Giáo dục|công đoàn").MatchString(all) {
+		t.Errorf("a council is offered %s", all)
+	}
 }
 
 func TestATitleKeepsItsWordsInWhatComesNext(t *testing.T) {

@@ -29,10 +29,10 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 	if r.Title == "" {
 		return w.motionText(r)
 	}
-	v := r.Verdict
+	v, t := r.Verdict, m.Title(r.Title)
 	switch {
-	case d.Whole && d.Struck == "":
-		return w.about(r) + w.outright(w.m.Title(r.Title))
+	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
+		return w.about(r) + w.outright(t)
 	case d.Settles:
 		return w.about(r) + w.settlement(r, *cmp.Or(r.Settlement, d.Settlement))
 	case len(v.Elected) == 0:

@@ -94,8 +94,9 @@ func (l Locale) Date(t time.Time) string {
 // American reports whether dates and paper are those of the United States.
 func (l Locale) American() bool { return l.Language == America }
 
-// american are words of ours, which are spelt as in Britain, as the United States spell them.
-var american = strings.NewReplacer("avour", "avor", "onour", "onor", "olour", "olor", "centre", "center", "Centre", "Center", "rganisation", "rganization")
+// american are words of ours, which are spelt as in Britain, as the United States spell them; nobody is co-opted there.
+var american = strings.NewReplacer("avour", "avor", "onour", "onor", "olour", "olor", "centre", "center", "Centre", "Center",
+	"rganisation", "rganization", "co-opted", "appointed")
 
 // Spell has a text of ours, and those that are filled in, spelt as in the country. What somebody typed is a string, or the same in
 // every language, and stays.

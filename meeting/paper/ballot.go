@@ -264,10 +264,10 @@ func (s slip) guide() string {
 	}
 	if s.blank() {
 		return s.writer().phrase("ballot.guide-blank", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "loại", s.in(s.kind()), "cách đánh dấu", s.marking(),
-			"lý do", list(s.spoils()), "ghi chú", s.m.Info.Notice)
+			"lý do", s.anyOf(s.spoils()), "ghi chú", s.m.Info.Notice)
 	}
 	return s.writer().phrase("ballot.guide", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "cách đánh dấu", s.marking(),
-		"lý do", list(s.spoils()), "ghi chú", s.m.Info.Notice)
+		"lý do", s.anyOf(s.spoils()), "ghi chú", s.m.Info.Notice)
 }
 
 // marking says how a paper is marked, and what of it is no mark.
@@ -285,9 +285,17 @@ func (s slip) marking() string {
 		how = s.writer().phrase("ballot.mark-limit", "loại", s.one(), "số", s.count(s.rule.Marks))
 	}
 	if s.rule.Both == tally.BothName {
-		how += s.in(lang.Text{" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked has no mark."}, upperFirst(s.in(lang.Text{s.one(), "a name"})))
+		how += s.in(lang.Text{" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked."}, upperFirst(s.in(lang.Text{s.one(), "a name"})))
 	}
 	return how
+}
+
+// anyOf lists conditions of which one is enough.
+func (s slip) anyOf(conditions []string) string {
+	if s.writer().vietnamese() {
+		return list(conditions)
+	}
+	return strings.Join(conditions, ", or ")
 }
 
 // spoils are the reasons for which a paper does not count.
@@ -297,10 +305,10 @@ func (s slip) spoils() []string {
 		all = append(all, s.in(lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}, s.count(s.rule.Marks), s.one()))
 	}
 	if s.rule.Both == tally.BothPaper && !s.single() {
-		all = append(all, s.in(lang.Text{"đánh dấu cả hai ô của một %s", "it marks both boxes of a %s"}, s.one()))
+		all = append(all, s.in(lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}, s.one()))
 	}
 	if s.rule.Blank == tally.BlankInvalid {
-		all = append(all, s.in(lang.Text{"không đánh dấu ô nào", "it marks no box"}))
+		all = append(all, s.in(lang.Text{"không đánh dấu ô nào", "no box is marked"}))
 	}
 	return all
 }

@@ -393,7 +393,7 @@ func (s style) agreement(a meeting.Agreement, names []string) string {
 		}
 	}
 	if x, y, z := a.First.Spoiled, a.Second.Spoiled, a.Final.Spoiled; x != y || y != z {
-		parts = append(parts, s.in(lang.Text{"lần thứ nhất %s, lần thứ hai %s, thống nhất là %s", "first count %s, second count %s, agreed %s"},
+		parts = append(parts, s.in(lang.Text{"lần thứ nhất %s, lần thứ hai %s, thống nhất là %s", "%s at the first count, %s at the second, finally %s"},
 			s.setAside(x), s.setAside(y), s.setAside(z)))
 	}
 	return list(parts)
@@ -407,9 +407,9 @@ var markWords = map[tally.Mark]lang.Text{
 // setAside says whether the tellers set a paper aside.
 func (s style) setAside(spoiled string) string {
 	if spoiled = clause(spoiled); spoiled != "" {
-		return s.in(lang.Text{"không hợp lệ (%s)", "set aside (%s)"}, spoiled)
+		return s.in(lang.Text{"không hợp lệ (%s)", "rejected (%s)"}, spoiled)
 	}
-	return s.in(lang.Text{"không loại", "not set aside"})
+	return s.in(lang.Text{"không loại", "accepted"})
 }
 
 // reading says all that stands on a paper.

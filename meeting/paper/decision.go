@@ -155,8 +155,16 @@ func (w *writer) decisions() {
 		w.part("minutes.decisions")
 	}
 	for _, d := range listed {
-		w.decision(strconv.Itoa(d.Number)+". ", d)
+		w.decision(w.cited(d), d)
 	}
+}
+
+// cited is the number before a decision in the minutes, where it has one. English minutes number their items alone.
+func (w *writer) cited(d *meeting.Decision) string {
+	if n := w.m.Cited(d); n > 0 && w.vietnamese() {
+		return strconv.Itoa(n) + ". "
+	}
+	return ""
 }
 
 // assignments say who carries out what a round decided.
@@ -169,25 +177,27 @@ func (w *writer) assignments(r *meeting.Round) {
 }
 
 // approval reports whether a decision does no more than approve minutes, these or the last: it is told under its item, and is in no list
-// of decisions. The others keep their numbers, by which they are cited.
+// of decisions.
 func (w *writer) approval(d *meeting.Decision) bool {
-	part := w.m.Procedure(d)
-	return (part == meeting.Closing || part == meeting.LastTime) && d.Struck == "" && w.m.Task(d.ID) == nil
+	return w.m.Approval(d) && d.Struck == "" && w.m.Task(d.ID) == nil
 }
 
-func (s style) struck(d *meeting.Decision) string {
+func (w *writer) struck(d *meeting.Decision) string {
 	number, replaced := strings.CutPrefix(d.Struck, meeting.Superseded+" ")
 	switch {
 	case d.Struck == "":
 		return ""
 	case d.Struck == meeting.Superseded:
-		return s.in(lang.Text{" (Không còn hiệu lực, đã được công bố lại.)", " (Void: announced anew.)"})
+		return w.in(lang.Text{" (Không còn hiệu lực, đã được công bố lại.)", " (Superseded by a later announcement.)"})
 	case replaced:
-		return s.in(lang.Text{" (Không còn hiệu lực, được thay bằng mục %s.)", " (Void: replaced by decision %s.)"}, number)
+		if i := slices.IndexFunc(w.m.Decisions, func(x *meeting.Decision) bool { return strconv.Itoa(x.Number) == number }); i >= 0 {
+			number = strconv.Itoa(w.m.Cited(w.m.Decisions[i]))
+		}
+		return w.in(lang.Text{" (Không còn hiệu lực, được thay bằng mục %s.)", " (Void: replaced by decision %s.)"}, number)
 	case reason(d.Struck) == "":
-		return s.in(lang.Text{" (Không còn hiệu lực.)", " (Void.)"})
+		return w.in(lang.Text{" (Không còn hiệu lực.)", " (Void.)"})
 	}
-	return s.in(lang.Text{" (Không còn hiệu lực. Lý do: %s.)", " (Void: %s.)"}, reason(d.Struck))
+	return w.in(lang.Text{" (Không còn hiệu lực. Lý do: %s.)", " (Void: %s.)"}, reason(d.Struck))
 }
 
 // becomes says who takes which post: "ông Bạch Quốc An, Vụ trưởng Vụ Pháp luật quốc tế, làm Trưởng Cụm".
@@ -214,7 +224,7 @@ func Extracts(m *meeting.Meeting) []Document {
 func extract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	w := writerOf(m)
 	w.say("…")
-	w.decision(strconv.Itoa(decision.Number)+". ", decision)
+	w.decision(w.cited(decision), decision)
 	w.say("…")
 	w.middle(copied)
 	if w.vietnamese() {
@@ -228,7 +238,7 @@ func extract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	} else {
 		w.say("Certified as a true extract from the minutes.")
 	}
-	d := w.document(w.in(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number), w.phrase("names.minutes"))
+	d := w.document(w.in(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(m.Cited(decision)), w.phrase("names.minutes"))
 	d.Letterhead.Number = w.numbered(m.Info.Number, m.Info.Symbol)
 	d.Subject = w.subject()
 	if !w.vietnamese() {

@@ -2,7 +2,6 @@ package paper
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -76,7 +75,7 @@ func (w *writer) form() {
 func (w *writer) conclusions() {
 	w.concluding(meeting.Directing)
 	for _, d := range slices.DeleteFunc(slices.Clone(w.m.Decisions), w.approval) {
-		number := strconv.Itoa(d.Number) + ". "
+		number := w.cited(d)
 		if r := w.m.Round(d.Round); r != nil && d.Struck == "" {
 			start := len(w.body)
 			w.round(r)
@@ -197,7 +196,8 @@ func (w *writer) opening() {
 	w.ran("minutes.secretaries", meeting.Secretary)
 	w.members()
 	w.guests()
-	if tellers := w.tellers(); len(tellers) > 0 {
+	unneeded := w.m.Phase() == meeting.Ended && len(w.m.Rounds) == 0
+	if tellers := w.tellers(); len(tellers) > 0 && !unneeded && w.m.ItemAbout(meeting.Tellers) == "" { // else their item names them
 		w.people(w.phrase("minutes.tellers"), tellers)
 	}
 	if w.words.Persons {

@@ -160,7 +160,7 @@ func (s style) authority(typed string) string {
 	case number == nil:
 		return typed
 	case !s.vietnamese():
-		return "letter " + typed
+		return "letter of authority " + typed
 	}
 	said := "Giấy ủy quyền số " + number[1]
 	if day, err := time.ParseInLocation("2/1/2006", number[2], s.Zone()); err == nil {

@@ -29,8 +29,11 @@ func (w *writer) course() {
 			number(it)
 			w.say("%s", w.skipped(it))
 		default:
+			if w.passedBy(it) {
+				continue
+			}
 			number(it)
-			if w.vietnamese() && !w.short() && !w.aloud && !w.passedBy(it) {
+			if w.vietnamese() && !w.short() && !w.aloud {
 				w.aside(w.spans(it))
 			}
 			w.reordered(it, reached)
@@ -79,7 +82,7 @@ func adoptedAs(it *meeting.Item) int {
 	return n
 }
 
-// passedBy reports whether an item is over, and nothing was done in it: it has its heading, and no more.
+// passedBy reports whether an item is over, and nothing was done in it: the minutes leave it out, and the others keep their numbers.
 func (w *writer) passedBy(it *meeting.Item) bool {
 	return it.State() == meeting.ItemDone && w.idle(it)
 }
@@ -87,6 +90,7 @@ func (w *writer) passedBy(it *meeting.Item) bool {
 // idle reports whether nothing is to be told of what happened in an item.
 func (w *writer) idle(it *meeting.Item) bool {
 	within := writerOf(w.m)
+	within.aloud = w.aloud
 	within.during(it.ID)
 	return len(within.body) == 0
 }

@@ -36,7 +36,7 @@ func TestAnActionStandsWhereItWasAgreedOn(t *testing.T) {
 	h.says("Any other business", "Book the hall (Member A)", "### Election of Chair", "Tell the bank")
 }
 
-// English minutes have every item that was begun, and every office, though nothing came of it.
+// English minutes have every office, though nothing came of it; an item in which nothing happened leaves its number unused.
 func TestNothingIsMissingFromEnglishMinutes(t *testing.T) {
 	club(t).at(19, 30, meeting.ItemBegun{Item: "accounts"}, meeting.ItemBegun{Item: "elections"}).
 		at(19, 35, meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
@@ -44,7 +44,7 @@ func TestNothingIsMissingFromEnglishMinutes(t *testing.T) {
 			meeting.NomineeRuled{Title: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away"},
 			meeting.NominationsClosed{Title: "committee"}).
 		never("Not filled").at(19, 40, meeting.Closed{}).
-		says("4. Accounts\n## 5. Elections", "Not filled: Chair (nobody stood)", "(no election was completed).").
+		never("Accounts").says("## 5. Elections", "Not filled: Chair (nobody stood)", "(no election was completed).").
 		says("(withdrawn: Moving away).").never("candidate stood")
 }
 
@@ -67,7 +67,7 @@ func TestHowAMeetingRunsIsToldUnderItsItems(t *testing.T) {
 		at(8, 30, meeting.ItemBegun{Item: "orders"}, meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản Hội nghị"}).
 		at(8, 40, meeting.ItemBegun{Item: "end"}).at(8, 50, meeting.Closed{}).
 		says("Biên bản lần trước", "Thư ký đọc biên bản.", "“Thông qua biên bản phiên họp trước”", "Thảo luận", "ghi nhớ",
-			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.", "Phát biểu chỉ đạo", "Bế mạc", "Thông qua biên bản Hội nghị.", "Các quyết định")
+			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.", "Bế mạc", "Thông qua biên bản Hội nghị.", "Các quyết định")
 }
 
 // TestMinutesApprovedWithoutTheirItemAreNotLeftOver, nor are they told among those of the last meeting.

@@ -114,10 +114,22 @@ func TestApprovingMinutesIsNoDecision(t *testing.T) {
 	}
 	h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).hands(8, 7, "m1", last, 4, 1)
 	h.says(last).never("Các quyết định")
-	h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", "2. Mua máy").never("1. " + last)
+	h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", "1. Mua máy").never("1. " + last)
+	if d := one(t, Extracts(h.m)); d.File != "trich-bien-ban-1" || h.m.Decision("d1").Number != 2 {
+		t.Errorf("the extract is %s, and the record has %+v", d.File, h.m.Decision("d1"))
+	}
 
 	concluding(t).at(8, 35, meeting.DecisionMade{ID: "d2", Text: last}).says(last).never("2. " + last)
 	concluding(t).hands(8, 35, "m1", last, 4, 1).says(last).never("2. Lúc")
+}
+
+func TestEnglishMinutesNameTheTellersOnce(t *testing.T) {
+	h := club(t, func(s *meeting.Setup) {
+		s.Items = append(s.Items, meeting.NewItem{ID: "tellers", Name: "Scrutineers", Part: meeting.Tellers})
+	}).at(19, 30, meeting.ItemBegun{Item: "tellers"})
+	if got := whole(Minutes(h.m)); strings.Count(got, "Member L and Member M") != 1 || !strings.Contains(got, "Scrutineers\nTellers: ") {
+		t.Error(got)
+	}
 }
 
 func TestWhatIsReadAloudSaysWhoCarriesOutAMotion(t *testing.T) {

@@ -55,7 +55,7 @@ func (w *writer) members() {
 }
 
 var passages = map[meeting.Passage]struct{ remark, told lang.Text }{
-	meeting.CoOpted:  {lang.Text{"được bổ sung lúc %s", "co-opted at %s"}, lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted at %s"}},
+	meeting.CoOpted:  {lang.Text{"được bổ sung lúc %s", "co-opted at %s"}, lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted as a member at %s"}},
 	meeting.Admitted: {lang.Text{"được kết nạp lúc %s", "admitted at %s"}, lang.Text{"%s được kết nạp lúc %s", "%s was admitted as a member at %s"}},
 	meeting.Resigned: {lang.Text{"thôi làm thành viên lúc %s", "resigned at %s"}, lang.Text{"%s thôi làm thành viên từ %s", "%s resigned at %s"}},
 }
@@ -152,7 +152,7 @@ func (w *writer) interest(i *meeting.Interest, further bool) string {
 		said += w.in(lang.Text{", rời phòng họp", ", left the room"})
 	}
 	if !i.Until.IsZero() {
-		return said + w.in(lang.Text{" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following."})
+		return said + w.in(lang.Text{" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business."})
 	}
 	if further {
 		return said + w.in(lang.Text{" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item."})
@@ -177,6 +177,9 @@ func (w *writer) notCounting(r *meeting.Round) string {
 	if names == nil {
 		return ""
 	}
-	return w.in(lang.Text{" Không tính %s do có lợi ích liên quan.", " Not counted, having declared an interest: %s."}, strings.Join(names, ", ")) +
-		w.in(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " The other members, present or not, numbered %s."}, w.number(r.Members))
+	if !w.vietnamese() { // its item has told the rest
+		return " Not counted: " + w.names(names) + " (interest declared)."
+	}
+	return w.in(lang.Same(" Không tính %s do có lợi ích liên quan."), strings.Join(names, ", ")) +
+		w.in(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " %s member(s) could vote."}, w.number(r.Members))
 }

@@ -114,6 +114,9 @@ func TestItemsAsTheyWent(t *testing.T) {
 // One item waits until the end: the others were not taken before it one by one.
 func TestAnItemThatWaitsIsSaidOnce(t *testing.T) {
 	h := newHall(t).open().at(8, 10, meeting.ItemBegun{Item: "vote"}).at(8, 20, meeting.ItemBegun{Item: "rest"}).at(8, 30, meeting.ItemBegun{Item: "talk"})
+	for _, item := range []meeting.ID{"vote", "rest", "talk"} {
+		h.at(8, 40, meeting.ItemNoted{Item: item, Note: "Có ý kiến"})
+	}
 	if said := strings.Count(strings.Join(lines(Minutes(h.m)), "\n"), "Được đưa lên trước nội dung 2."); said != 1 {
 		t.Errorf("it is said %d times", said)
 	}
@@ -260,10 +263,10 @@ func TestHeadsWithoutADecision(t *testing.T) {
 		says("Công bố Quyết định số …… ngày …… của Bộ trưởng cử ông Lê A, Cục trưởng, làm Trưởng Cụm; bà Lê B làm Phó Trưởng Cụm năm 2025.")
 }
 
-// An item that was begun and ended in passing has its heading alone, unless something happened in it.
-func TestAnItemInPassingHasItsHeadingAlone(t *testing.T) {
+// An item that was begun and ended in passing is left out, unless something happened in it; the others keep their numbers.
+func TestAnItemInPassingIsLeftOut(t *testing.T) {
 	h := newHall(t).open().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "vote"}, meeting.ItemBegun{Item: "rest"}).
-		says("## 2. Thảo luận\n## 3. Bỏ phiếu\n## 4. Việc khác").never("chưa tiến hành")
+		says("## 1. Điểm danh", "## 4. Việc khác").never("Thảo luận", "## 3.", "chưa tiến hành")
 	h.at(8, 11, meeting.ItemNoted{Item: "talk", Note: "Không có ý kiến"}).says("## 2. Thảo luận", "Lúc 08 giờ 10.", "Không có ý kiến.", "## 4. Việc khác")
 }
 
@@ -303,5 +306,5 @@ func TestBusinessStandsUnderItsOwnItem(t *testing.T) {
 	h.says("2. Thảo luận", "Công bố Trưởng Cụm năm 2025: Lê B.", "Đổi mới.")
 	h.at(8, 20, meeting.ItemBegun{Item: "heads"}).at(8, 30, meeting.ItemBegun{Item: "direct"}).at(8, 40, meeting.ItemBegun{Item: "more"}).
 		at(8, 50, meeting.ItemBegun{Item: "rest"}, give("v2", "nhân điển hình")).
-		says("2. Thảo luận", "5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: Lê B.", "6. Phát biểu chỉ đạo", "Đổi mới;", "Nhân điển hình.", "7. Chỉ đạo thêm", "4. Việc khác")
+		says("5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: Lê B.", "6. Phát biểu chỉ đạo", "Đổi mới;", "Nhân điển hình.", "4. Việc khác")
 }

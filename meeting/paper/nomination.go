@@ -295,7 +295,7 @@ func (w *writer) listChange(t *meeting.Title, at int) {
 		n := list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })]
 		said = w.nominee(n, "")
 		if n.Standing == meeting.Eligible {
-			said = w.in(lang.Text{"%s ở lại danh sách", "%s stands after all"}, said)
+			said = w.in(lang.Text{"%s ở lại danh sách", "%s was restored to the list"}, said)
 		}
 	case meeting.NominationsClosed:
 		if held := w.m.DeclaredOn(t); len(held) > 0 && held[0].Opened.Before(t.Course[at].At) {

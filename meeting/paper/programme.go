@@ -120,7 +120,7 @@ func (w *writer) planned(notice string) (heading string, subject []string) {
 // laptopDies is what to do then: it has to stand on paper.
 var laptopDies = lang.Text{
 	"Máy tính hỏng: cắm USB của máy ấy vào máy khác, mở thuky.exe hoặc tệp hội nghị trên đó, nhấn Enter. Hội nghị tiếp tục từ sau việc ghi cuối cùng.",
-	"If the laptop dies: plug its USB stick into another one, open thuky.exe or the meeting's file there, and press Enter. " +
+	"If the laptop fails: plug its USB stick into another one, open thuky.exe or the meeting's file there, and press Enter. " +
 		"The meeting goes on after the last thing recorded.",
 }
 
@@ -261,7 +261,7 @@ func (w *writer) cue(it *meeting.Item) string {
 		who = name.Clean(w.m.Guests[0].Person.Called())
 	}
 	said := w.phrase("chair."+string(cmp.Or(part, meeting.Other)), "nội dung", what, "người", who,
-		"có mặt", present, "tổng số", all, "cụm", w.m.Info.Cluster, "danh sách", orGap(list(tellers)))
+		"có mặt", present, "tổng số", all, "cụm", w.m.Info.Cluster, "danh sách", orGap(w.names(tellers)))
 	if part == meeting.Closing {
 		return strings.TrimSpace(motion + " " + said)
 	}

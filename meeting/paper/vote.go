@@ -113,7 +113,7 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 	var s string
 	switch {
 	case r.Method == meeting.Consensus:
-		s = w.acting().in(lang.Text{"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "the Chair asks whether all agree, and nobody is counted"})
+		s = w.acting().in(lang.Text{"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count"})
 	case r.Method.Secret():
 		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s; %s", "%s with %s; %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number), MarkWords(w, r.Rule, w.number))
 	default:
@@ -123,7 +123,7 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 		s += w.in(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"}, r.Nobody.Name())
 	}
 	if r.Recuse {
-		s += w.in(lang.Text{"; đơn vị không biểu quyết về chính đơn vị mình", "; no member votes on itself"})
+		s += w.in(lang.Text{"; đơn vị không biểu quyết về chính đơn vị mình", "; no member votes on their own candidacy"})
 	}
 	if len(r.Ties) > 0 && r.Method != meeting.Consensus {
 		var ways []string
@@ -363,7 +363,8 @@ func (w *writer) total(r *meeting.Round) {
 	if s := r.Settlement; s != nil && len(s.Names) > 0 {
 		told = s.Names
 	}
-	if len(winners) > len(told) || len(winners) > 1 && len(r.Declined) > 0 {
+	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.vietnamese() || len(w.m.DeclaredOn(t)) > 1)
+	if len(winners) > len(told) || changed {
 		w.tell("votes.total", "kết quả", w.elects(r, len(winners)), "tên", w.names(winners))
 	}
 	w.nextHeads(r)
@@ -501,7 +502,7 @@ func (w *writer) kind(r *meeting.Round) lang.Text {
 
 // consensus tells what the chair asked the hall about a title, and its answer. Nobody was counted.
 func (w *writer) consensus(r *meeting.Round) {
-	w.say("%s", w.in(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: %s %s"}, Question(w.m, r), w.unanimity(r)))
+	w.say("%s", w.in(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.m, r), w.unanimity(r)))
 }
 
 // Question is what the chair asks the hall where all are to agree (nhất trí): about a title, or the motion itself.

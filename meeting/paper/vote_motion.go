@@ -103,7 +103,7 @@ func castMark(agreed bool) tally.Mark {
 func (w *writer) movers(r *meeting.Round) string {
 	mover, seconder := clause(r.Mover), clause(r.Seconder)
 	switch {
-	case mover == "" && seconder == "":
+	case mover == "" && seconder == "", w.ofDivided(r):
 		return ""
 	case seconder == "":
 		return w.in(lang.Text{"Người đề xuất: %s.", "Proposed %s."}, mover)
@@ -111,6 +111,14 @@ func (w *writer) movers(r *meeting.Round) string {
 		return w.in(lang.Text{"Người tán thành: %s.", "Seconded %s."}, seconder)
 	}
 	return w.in(lang.Text{"Người đề xuất: %s; người tán thành: %s.", "Proposed %s, seconded %s."}, mover, seconder)
+}
+
+// ofDivided reports whether a motion is a clause of one that was divided, with which its mover and seconder have been named.
+func (w *writer) ofDivided(r *meeting.Round) bool {
+	return slices.ContainsFunc(w.m.Rounds, func(whole *meeting.Round) bool {
+		return whole.Item == r.Item && whole.Mover == r.Mover && whole.Seconder == r.Seconder &&
+			slices.ContainsFunc(whole.Division.Clauses, func(s meeting.Submission) bool { return s.Question == r.AsMoved })
+	})
 }
 
 // left reports whether a motion was withdrawn, put off or divided.
@@ -264,6 +272,9 @@ func (w *writer) narrated(r *meeting.Round, amendments []*meeting.Round) {
 		return
 	}
 	opening, it := moving(r, "“"+w.worded(r.AsMoved)+"”"), "The motion was"
+	if w.ofDivided(r) {
+		opening, it = "The question was put on “"+w.worded(r.AsMoved)+"”", "The clause was"
+	}
 	if w.takenUp(r) {
 		motion := "The postponed motion"
 		if who := clause(r.Mover); who != "" {
@@ -339,7 +350,7 @@ func (w *writer) carried(r *meeting.Round, it string) string {
 	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && it == "": // who abstains takes no part
 		return fmt.Sprintf("%s nem. con. (%d for, %d abstaining). %s", outcome, n.Agree, n.None, w.computed(n.Computed))
 	case casting:
-		outcome += " by the Chair’s casting vote"
+		outcome += " on the Chair's casting vote"
 	}
 	said := outcome + ", " + w.sides(n, it == "")
 	switch {

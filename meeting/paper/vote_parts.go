@@ -50,6 +50,8 @@ func (w *writer) inParts(r *meeting.Round) bool {
 	case w.vietnamese():
 		put := w.acting().in(lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}, w.clock(w.put(r)), methodWords(r.Method))
 		w.division(r, movers+" "+put)
+	case w.narrates() && len(r.Together) > 0:
+		w.poll(r, "", "The consent agenda was")
 	case w.narrates():
 		w.poll(r, "", "The motion was")
 	default:
@@ -66,7 +68,7 @@ func (w *writer) putting(r *meeting.Round, resolved bool) string {
 	}
 	switch {
 	case w.narrates() && together:
-		return "The following were taken up in one motion:"
+		return "The following were taken up as a consent agenda:"
 	case w.narrates():
 		return moving(r, "the following:")
 	case together:
@@ -107,10 +109,13 @@ var adoptedLine = lazy.Regexp(`(?m)^(\S{1,2} )?[Tt]hông qua (.+)`)
 
 // divided says that a motion was, and who asked for it.
 func (w *writer) divided(r *meeting.Round) string {
-	said := w.acting().in(lang.Text{"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on one by one"})
+	said := w.acting().in(lang.Text{"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on separately"})
 	if at := slices.IndexFunc(r.Together, func(s *meeting.Submission) bool { return s.ID == r.Division.Out }); at >= 0 {
-		said = w.in(lang.Text{"Nội dung “%s” được tách ra để biểu quyết riêng", "“%s” was taken out for a vote of its own"},
-			clause(r.Together[at].Question))
+		out := lang.Text{"Nội dung “%s” được tách ra để biểu quyết riêng", "“%s” was taken out for a separate vote"}
+		if w.narrates() {
+			out[lang.English] = "“%s” was removed from the consent agenda"
+		}
+		said = w.in(out, clause(r.Together[at].Question))
 	}
 	if by := clause(r.Division.By); by != "" {
 		said += w.in(lang.Text{" theo đề nghị của %s", " at the request of %s"}, by)

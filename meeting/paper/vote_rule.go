@@ -51,7 +51,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, write Figures) st
 		s = l.T(lang.Text{"đạt ít nhất %s, không tính theo tỷ lệ", "at least %s in favour, whatever the share"}, write(1))
 	}
 	if r.Quota > 0 {
-		s += l.T(lang.Text{"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; at most %s, in order of %s"}, write(r.Quota), agreements(m))
+		s += l.T(lang.Text{"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s"}, write(r.Quota), agreements(m))
 	}
 	return s
 }
@@ -86,7 +86,7 @@ func MarkWords(l lang.Speaker, r tally.Rule, write Figures) string {
 	if r.Blank == tally.BlankInvalid {
 		say(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank paper is invalid"})
 	} else {
-		say(lang.Text{"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid and in favour of nobody"})
+		say(lang.Text{"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid but not a vote in favour"})
 	}
 	return list(parts)
 }
@@ -143,7 +143,7 @@ func leastOf(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult,
 	}
 	s := l.T(least, share(r.Threshold), write(n.Base), basesOf(m)[r.Base])
 	if out := n.Recused + n.Away; out > 0 && r.Base != tally.Cast {
-		s += l.T(lang.Text{" (không tính %s đơn vị không biểu quyết về chính đơn vị mình)", ", leaving out %s not voting on itself"}, write(out))
+		s += l.T(lang.Text{" (không tính %s đơn vị không biểu quyết về chính đơn vị mình)", ", excluding %s as the candidate"}, write(out))
 	}
 	return s
 }

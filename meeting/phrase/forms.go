@@ -28,7 +28,7 @@ var forms = []Phrase{
 	{Key: "ballot.guide", Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. {marking} A paper is invalid if {reason}. {remark}"}, Free: []string{"cụm"}},
 	{Key: "ballot.guide-blank", Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. Ghi tên các {loại} theo danh sách Hội nghị đã chốt. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. Write in the names on the closed list of candidates. {marking} A paper is invalid if {reason}. {remark}"}, Free: []string{"cụm"}},
 	{Key: "ballot.mark", Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}.", "Put an X in one of the two boxes beside each name."}},
-	{Key: "ballot.mark-limit", Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}; đồng ý không quá {số} {loại}.", "Vote for up to {number} name(s): put an X in one of the two boxes beside each name."}},
+	{Key: "ballot.mark-limit", Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}; đồng ý không quá {số} {loại}.", "Vote for no more than {number} name(s): put an X in one of the two boxes beside each name."}},
 	{Key: "ballot.foreign", Text: lang.Text{"không do Tổ kiểm phiếu phát hành", "it was not issued by the tellers"}},
 	{Key: "signin.sums", Text: lang.Text{"Tổng số đơn vị triệu tập: {tổng số}; có mặt: {gạch}; vắng mặt: {gạch}; khách mời có mặt: {gạch}.", "Members {total}; present {gap}; absent {gap}; guests present {gap}."}},
 	{Key: "programme.ends", Text: lang.Text{"Dự kiến kết thúc: {giờ}./.", "Expected to close at {time}."}},

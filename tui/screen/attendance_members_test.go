@@ -149,8 +149,9 @@ func TestMembersJoinAndResignWhileTheyMeet(t *testing.T) {
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
 			"(6 of 6 members; quorum 3)", "A quorum was present: 6 of 6 members.", "Joined during the meeting: Gwen Hall (co-opted at 2.10 pm).",
-			"Gwen Hall was co-opted at 2.10 pm. With 7 members, the quorum was then 4.", "Ben Brook resigned at 2.20 pm. Reason: moving away.",
+			"Gwen Hall was co-opted as a member at 2.10 pm. With 7 members, the quorum was then 4.", "Ben Brook resigned at 2.20 pm. Reason: moving away.",
 		},
+		meeting.America: {"Gwen Hall (appointed at 2:10 p.m.)", "Gwen Hall was appointed as a member at 2:10 p.m."},
 		meeting.Vietnam: {
 			"Có mặt 06 trên 06 thành viên", "Gwen Hall được bổ sung làm thành viên lúc 14 giờ 10", "Ben Brook thôi làm thành viên từ 14 giờ 20",
 			"Từ đó có 07 thành viên, cần có mặt 04 để tiến hành.",
@@ -322,6 +323,6 @@ func TestWhoHadAnInterestTakesPartAgain(t *testing.T) {
 		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d", first.Members, second.Members)
 	}, map[meeting.Language][]string{
 		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
-		meeting.Britain: {"Dan Ellis declared an interest and did not vote on the following.", "Dan Ellis took part again from 2.15 pm."},
+		meeting.Britain: {"Dan Ellis declared an interest and did not vote on the following business.", "Dan Ellis took part again from 2.15 pm."},
 	})
 }

@@ -85,10 +85,10 @@ func TestWhoWasElectedDeclines(t *testing.T) {
 		s.That(strings.Contains(seen, "Ben Cole\nCora Dunn\nDan Eyre\nAda Brook"), "the hall reads %s", seen)
 		minuted(s, l, lang.Text{
 			"Ada Brook trúng cử nhưng xin không nhận nhiệm vụ. Dan Eyre có số phiếu cao liền kề, trúng cử thay.",
-			"Ada Brook was elected and declined. Dan Eyre, next in votes, was elected instead.",
+			"were elected. Ada Brook declined to serve. The place went to Dan Eyre, who was next in votes. The meeting closed",
 		}[l])
 		s.Press("ctrl+z", "4", "home", "-", "tab", "right", "right", "ctrl+s")
-		minuted(s, l, lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "and declined. The place was left vacant."}[l])
+		minuted(s, l, lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "declined to serve. The place was left vacant."}[l])
 
 		s = declared(t, l)
 		s.Press("tab", "right", "ctrl+s")
@@ -166,7 +166,7 @@ func TestWhoDeclinedIsNotLeftAsElected(t *testing.T) {
 	ballot(s, "1", "1", "1", "1", "2", "2")
 	s.Press("f4", "enter", "4", "home", "-", "tab", "right", "ctrl+s")
 	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"))
-	onPaper(t, paper.Logs(s.M()), "Ada Brook was elected and declined.")
+	onPaper(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
 	s.Press("f8")
 	s.Want(text.MissingVote.In(lang.English, "Committee"))
 }

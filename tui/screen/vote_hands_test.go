@@ -113,7 +113,7 @@ func TestWhoWasNotCountedMayHaveBeenAgainst(t *testing.T) {
 		s.Fill("That the fee be doubled")
 		s.Hands(typed)
 	}
-	s.Minute("Carried, 4 for, the others not counted.", "Carried, 4 for, 1 against. Those for were not counted: they are all the others.",
+	s.Minute("Carried, 4 for, the others not counted.", "Carried, 4 for, 1 against. The votes for were not counted but taken as the remainder.",
 		"Carried nem. con.")
 }
 

@@ -62,9 +62,9 @@ func TestClausesAreVotedOnOneByOne(t *testing.T) {
 		s.Press("f4")
 		s.Hands("5 0")
 	}
-	s.Minute("Priya Nair moved the following: That the club", "The clauses were voted on one by one at the request of Helen Carter.",
-		"“That the club raises the fee to 12 pounds.” The motion was lost, 1-4.",
-		"“That the club asks the Treasurer to report in June.” The motion was adopted unanimously", "“That the club thanks the volunteers.”")
+	s.Minute("Priya Nair moved the following: That the club", "The clauses were voted on separately at the request of Helen Carter.",
+		"The question was put on “That the club raises the fee to 12 pounds.” The clause was lost, 1-4.",
+		"“That the club asks the Treasurer to report in June.” The clause was adopted unanimously", "“That the club thanks the volunteers.”")
 }
 
 func TestClausesAreTypedAmendedAndDividedInVietnamese(t *testing.T) {
@@ -127,10 +127,24 @@ func TestSeveralMotionsGoInOneVoteAndOneIsTakenOut(t *testing.T) {
 	s.Hands("5 0")
 	s.Press("f4")
 	s.Hands("2 3")
-	wantLines(t, paper.Minutes(s.M()), "“That the van be sold” was taken out for a vote of its own at the request of Helen Carter.",
+	wantLines(t, paper.Minutes(s.M()), "“That the van be sold” was taken out for a separate vote at the request of Helen Carter.",
 		"RESOLVED, in one vote:", "That nets be bought (proposed Priya Nair).", "That Ann be thanked (proposed Priya Nair).",
 		"Carried unanimously (5 votes). Present at")
 	wantLines(t, paper.Minutes(s.M()), "MOTION: That the van be sold. Proposed Priya Nair. Lost")
+}
+
+func TestAmericanMinutesSpeakOfAConsentAgenda(t *testing.T) {
+	s := handedIn(t, lang.English, american(story.Committee(5)), "Priya Nair", "That nets be bought", "That it be sold", "That Ann be thanked")
+	s.Press("enter", "f4", "down", "enter", "ctrl+d", "right", "tab", "enter").Hands("5 0")
+	s.Minute("“That it be sold” was removed from the consent agenda.", "taken up as a consent agenda:", "The consent agenda was adopted")
+}
+
+func TestTheMoverOfADividedMotionIsNamedOnce(t *testing.T) {
+	s := story.Speaking(t, lang.English, story.Committee(5)).Press("f5")
+	s.Paste(clauses)
+	s.Press("tab", "Priya Nair", "ctrl+s", "ctrl+d", "enter").Hands("5 0")
+	wantLines(t, paper.Minutes(s.M()), "Proposed Priya Nair. The clauses were voted on separately.",
+		"RESOLVED: That the club raises the fee to 12 pounds. Carried")
 }
 
 func TestAllThreeAreAdoptedInOneVote(t *testing.T) {

@@ -105,7 +105,7 @@ func TestThePDFClosesWithItsLastWordsOrRows(t *testing.T) {
 	t.Parallel()
 	all, together := closed()
 	for _, d := range all {
-		closes(t, d, strings.Split(pdftotext(t, "-raw", pdfFile(t, d)), "\f"), together[d.File])
+		closes(t, d, laidOut(t, d), together[d.File])
 	}
 }
 

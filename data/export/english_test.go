@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -115,13 +116,17 @@ func conference(country meeting.Language) *meeting.Meeting {
 	return m
 }
 
-// english are papers in English: the samples, and all those of a conference, on the paper of either country.
+// english are papers in English: the samples, and all those of a conference, on the paper of either country; the American
+// conference only with -long.
 var english = sync.OnceValue(func() []paper.Document {
 	var all []paper.Document
 	for _, country := range []meeting.Language{meeting.Britain, meeting.America} {
 		for _, d := range []paper.Document{clubMinutes(), boardLetter(), englishScores(), englishBallots()} {
 			d.Letter = country == meeting.America
 			all = append(all, d)
+		}
+		if country == meeting.America && !*fixture.Long {
+			continue
 		}
 		m := conference(country)
 		for _, k := range paper.Kinds() {

@@ -1,10 +1,6 @@
 package export
 
-import (
-	"slices"
-
-	"thuky/meeting/paper"
-)
+import "thuky/meeting/paper"
 
 // fitted is a paper as it is printed: in the smaller type that its country allows where that saves it a second page. The PDF's layout
 // decides for all formats.
@@ -23,7 +19,19 @@ func fitted(d paper.Document) paper.Document {
 	if small.Compact = true; onOnePage(small) {
 		return small
 	}
+	if small.Body = all(d.Body, lowered); onOnePage(small) {
+		return small
+	}
 	return d
+}
+
+// lowered is a block with less room in the rows that are filled in by hand: two lines become about one of a ruled pad, 7 to 8 mm.
+func lowered(b paper.Block) paper.Block {
+	if t, ok := b.(paper.Table); ok {
+		t.Tall *= 0.7
+		return t
+	}
+	return b
 }
 
 // onOnePage reports whether a paper has room on one page, with some left: a word processor breaks lines a little differently.
@@ -35,20 +43,24 @@ func onOnePage(d paper.Document) bool {
 	return p.canvas.PageNo() == 1 && p.flow.y+spare <= p.flow.bottom()
 }
 
-// compact is a typography with text one point smaller, tables two, and less room for a signature. In Vietnamese the text stays within
-// the sizes of the decree.
+// compact is a typography with text one point smaller, tables two, and less room around the title and for a signature. In Vietnamese
+// the text stays within the sizes of the decree.
 func compact(t typography) typography {
 	t.body--
-	t.own = slices.Clone(t.own)
-	for i := range t.own {
-		switch s := &t.own[i]; s.id {
-		case styleTableText, styleWideTableText, styleWideTableHead:
-			s.size = max(s.size-2, smallestType)
-		case styleSigner:
-			s.before = s.before * 3 / 4
-		}
-	}
+	t.builtIn, t.own = all(t.builtIn, tightened), all(t.own, tightened)
 	return t
+}
+
+func tightened(s style) style {
+	switch s.id {
+	case styleTableText, styleWideTableText, styleWideTableHead:
+		s.size = max(s.size-2, smallestType)
+	case styleSigner:
+		s.before = s.before * 3 / 4
+	case styleTitle, styleNotice, styleCaption:
+		s.before, s.after = s.before/3, s.after/2
+	}
+	return s
 }
 
 // smallestType is the size in points below which nothing is set.

@@ -7,8 +7,8 @@ import (
 )
 
 // staysWithNext says of each block of the body whether it stays on the page of what follows: a heading; the words under
-// it, such as the hour an item was begun; a lead that ends with a colon; lines to be written on by hand; and the last
-// two paragraphs, beside the signatures: nobody signs an empty page.
+// it, such as the hour an item was begun; a lead that ends with a colon; lines to be written on by hand, and what asks
+// for them; and the last two blocks, beside the signatures: nobody signs a page that only says when the meeting ended.
 func staysWithNext(d paper.Document) []bool {
 	stays := make([]bool, len(d.Body))
 	for i, b := range d.Body {
@@ -16,15 +16,16 @@ func staysWithNext(d paper.Document) []bool {
 			stays[i] = len(d.Signatures) > 0
 			continue
 		}
+		words, beforeWords := d.Body[i+1].(paper.Paragraph)
+		closes := i == len(d.Body)-2 && beforeWords && len(d.Signatures) > 0
 		switch b := b.(type) {
 		case paper.Heading:
 			stays[i] = true
 		case paper.Paragraph:
-			_, beforeWords := d.Body[i+1].(paper.Paragraph)
-			closes := i == len(d.Body)-2 && beforeWords && len(d.Signatures) > 0
-			stays[i] = closes || leads(b.Runs, d.Body[i+1]) || toWriteOn(b.Runs) || i > 0 && opens(d.Body[i-1], d.Body[i+1])
+			byHand := toWriteOn(b.Runs) || toWriteOn(words.Runs)
+			stays[i] = closes || byHand || leads(b.Runs, d.Body[i+1]) || i > 0 && opens(d.Body[i-1], d.Body[i+1])
 		case paper.Item:
-			stays[i] = leads(b.Runs, d.Body[i+1])
+			stays[i] = closes || leads(b.Runs, d.Body[i+1])
 		}
 	}
 	return stays

@@ -149,7 +149,7 @@ func TestTheBlankMinutesOfACountEndWithTheirConclusion(t *testing.T) {
 			continue
 		}
 		seen++
-		pages := strings.Split(strings.TrimRight(pdftotext(t, "-raw", pdfFile(t, d)), "\f"), "\f")
+		pages := laidOut(t, d)
 		for _, what := range []string{"Kết luận", "Bằng phiếu", "Việc kiểm phiếu kết thúc", "TỔ TRƯỞNG"} {
 			if !strings.Contains(pages[len(pages)-1], what) {
 				t.Errorf("%s: not on the last page of %d: %s", d.File, len(pages), what)
@@ -158,5 +158,15 @@ func TestTheBlankMinutesOfACountEndWithTheirConclusion(t *testing.T) {
 	}
 	if seen == 0 {
 		t.Error("no such paper")
+	}
+}
+
+func TestWhatStaysWithTheEndOfAPaperAndWithLinesToWriteOn(t *testing.T) {
+	t.Parallel()
+	d := paper.Document{Signatures: make([]paper.Signature, 1), Body: []paper.Block{
+		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"), paper.Dash("hai"), paper.Text("Hết."),
+	}}
+	if got := staysWithNext(d); !slices.Equal(got, []bool{false, true, true, false, true, true}) {
+		t.Errorf("%v", got)
 	}
 }

@@ -16,19 +16,18 @@ import (
 	"thuky/meeting/paper"
 )
 
-func pagesOf(d paper.Document) int {
-	p := newPDF(d)
-	p.flow.dry = true
-	p.lay()
-	return p.canvas.PageNo()
-}
-
 func TestShortPapersKeepToOnePage(t *testing.T) {
 	t.Parallel()
 	m := finished()
-	short := slices.Concat(paper.Invitation(m), paper.FollowUps(m), paper.AwardList(m))
+	short := slices.Concat(paper.Invitation(m), paper.FollowUps(m), paper.AwardList(m), paper.SignIn(m))
+	for _, country := range []meeting.Language{meeting.Britain, meeting.America} {
+		for _, d := range slices.Concat(paper.Invitation(conference(country)), paper.SignIn(conference(country))) {
+			d.File += "-" + string(country)
+			short = append(short, d)
+		}
+	}
 	for _, d := range short {
-		if n := pagesOf(fitted(d)); n != 1 {
+		if n := len(Pages(d)); n != 1 {
 			t.Errorf("%s has %d pages", d.File, n)
 		}
 	}
@@ -134,6 +133,9 @@ func TestNoPageOfTheDemoIsASignatureAloneOrEndsInAHeading(t *testing.T) {
 	}
 	for _, d := range all(slices.DeleteFunc(papers, edged), fitted) {
 		pages := printedPages(t, d, pdfFile(t, d))
+		if words := all(Pages(d), pack); !slices.Equal(words, pages) {
+			t.Errorf("the pages of %s are\n%q\nnot\n%q", d.File, words, pages)
+		}
 		bare := d
 		bare.Signatures, bare.Receivers = nil, nil
 		if closing := len(pack(Text(d))) - len(pack(Text(bare))); len(pages[len(pages)-1]) <= closing {

@@ -5,6 +5,7 @@ import (
 	"hash"
 	"io"
 	"strconv"
+	"strings"
 	"time"
 
 	"codeberg.org/go-pdf/fpdf"
@@ -33,6 +34,17 @@ func PDF(w io.Writer, d paper.Document) (err error) {
 	}
 	_, err = w.Write(withPartNames(file.Bytes(), p.canvas.used))
 	return err
+}
+
+// Pages gives the words on each page of a paper as it is printed, without what stands in the margins. It makes no file and embeds no
+// font, which is most of what a short PDF costs.
+func Pages(d paper.Document) []string { return pagesOf(fitted(d)) }
+
+func pagesOf(d paper.Document) []string {
+	p := newPDF(d)
+	p.canvas.read = []string{""}
+	p.lay()
+	return all(p.canvas.read, func(page string) string { return strings.Join(strings.Fields(page), " ") })
 }
 
 // pdf lays out one Document.

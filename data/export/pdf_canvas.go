@@ -19,12 +19,16 @@ type pdfCanvas struct {
 	face *pdfFace // of the last text, with its size; fpdf would write them again each time
 	size float64
 	used map[*pdfFace]hash.Hash64 // of what each face shows: see partName
+	read []string                 // if not nil, texts are not shown but noted here, page by page: see Pages
 }
 
 // turn begins a page.
 func (s *pdfCanvas) turn() {
 	s.AddPage()
 	s.face = nil
+	if s.read != nil {
+		s.read = append(s.read, "")
+	}
 }
 
 // oneOf is a line of one style, however wide.
@@ -104,7 +108,7 @@ func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
 
 // set changes the face and the size of the text that follows.
 func (s *pdfCanvas) set(face *pdfFace, size float64) {
-	if s.face == face && s.size == size {
+	if s.read != nil || s.face == face && s.size == size {
 		return
 	}
 	if _, used := s.used[face]; !used {
@@ -117,6 +121,10 @@ func (s *pdfCanvas) set(face *pdfFace, size float64) {
 
 // text shows text in the face that is set.
 func (s *pdfCanvas) text(x, baseline float64, text string) {
+	if s.read != nil {
+		s.read[len(s.read)-1] += text + " "
+		return
+	}
 	_, _ = io.WriteString(s.used[s.face], text) // a hash has no errors
 	s.Text(x, baseline, text)
 }

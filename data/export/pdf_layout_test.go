@@ -29,11 +29,13 @@ var sheets = once(func(d paper.Document) ([]byte, error) {
 // shown is one text of a page: where it is set and what it says.
 var shown = regexp.MustCompile(`(?s)BT ([0-9.-]+) ([0-9.-]+) Td \(((?:\\.|[^\\()])*)\) Tj ET`)
 
+var escaped = regexp.MustCompile(`(?s)\\(.)`)
+
 // said are the characters of every text on the pages, in order.
 func said(file []byte) string {
 	var all strings.Builder
 	for _, m := range shown.FindAllSubmatch(file, -1) {
-		raw := regexp.MustCompile(`(?s)\\(.)`).ReplaceAllFunc(m[3], func(b []byte) []byte {
+		raw := escaped.ReplaceAllFunc(m[3], func(b []byte) []byte {
 			if b[1] == 'r' {
 				return []byte{'\r'}
 			}
@@ -120,9 +122,8 @@ func TestSignaturesStandTogether(t *testing.T) {
 			d.Body = append(d.Body, paper.Text("Một dòng."))
 		}
 		d.Body = append(d.Body, paper.Text("KẾT."))
-		pages := strings.Split(string(sheets(t, d)), "endstream")
-		for _, p := range pages {
-			if text := said([]byte(p)); strings.Contains(text, "Bạch") != strings.Contains(text, "KẾT.") {
+		for _, text := range laidOut(t, d) {
+			if strings.Contains(text, "Bạch") != strings.Contains(text, "KẾT.") {
 				t.Fatalf("after %d lines the signature stands alone", n)
 			}
 		}
@@ -280,7 +281,7 @@ func TestATablesHeadGoesWithItsFirstRow(t *testing.T) {
 		d.Body = append(d.Body, paper.Table{
 			Columns: []paper.Column{{Title: "STT", Width: 1}, {Title: "ĐƠN-VỊ", Width: 2}}, Rows: [][]string{{"1", long}, {"2", long}, {"3", long}},
 		})
-		for i, page := range strings.Split(pdftotext(t, "-raw", pdfFile(t, d)), "\f") {
+		for i, page := range laidOut(t, d) {
 			if strings.HasSuffix(strings.TrimSpace(page), "ĐƠN-VỊ") {
 				t.Errorf("%d lines above: page %d ends with the head", lines, i+1)
 			}

@@ -50,6 +50,15 @@ func pdfFile(t *testing.T, d paper.Document) string {
 	return path
 }
 
+// laidOut gives the words on each page of d; with -long as they are read from its PDF.
+func laidOut(t *testing.T, d paper.Document) []string {
+	t.Helper()
+	if *fixture.Long {
+		return strings.Split(strings.TrimRight(pdftotext(t, "-raw", pdfFile(t, d)), "\f"), "\f")
+	}
+	return pagesOf(d)
+}
+
 func TestAPDFReadsAsTheDocument(t *testing.T) {
 	t.Parallel()
 	papers := slices.Concat(samples(), demoPapers())

@@ -6,7 +6,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+
+	"thuky/meeting/seeded"
 )
 
 var (
@@ -75,5 +78,30 @@ func TestBlemishesAreFound(t *testing.T) {
 		if got := blemishes(text); len(got) != want {
 			t.Errorf("%q: %q", text, got)
 		}
+	}
+}
+
+// PageFaults is pageFaults of pages_test.go.
+var PageFaults func(Document) []string
+
+// withGolden are the tests that have compared a golden.
+var withGolden sync.Map
+
+// layOut checks the pages of every paper of a meeting, when its test ends: of one that has a golden, and with -long of any.
+func (h *hall) layOut() {
+	if _, has := withGolden.Load(h.t); !has && !*seeded.Long {
+		return
+	}
+	for _, k := range Kinds() {
+		for _, d := range k.Build(h.m) {
+			checkPages(h.t, d)
+		}
+	}
+}
+
+func checkPages(t *testing.T, d Document) {
+	t.Helper()
+	for _, fault := range PageFaults(d) {
+		t.Errorf("%s: %s", d.File, fault)
 	}
 }

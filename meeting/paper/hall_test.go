@@ -110,6 +110,9 @@ func (h *hall) at(hour, min int, bodies ...meeting.Body) *hall {
 		if err != nil {
 			h.t.Fatalf("%s: %v", b.Kind(), err)
 		}
+		if _, created := b.(meeting.Created); created {
+			h.t.Cleanup(h.layOut)
+		}
 		if h.read != nil {
 			h.read(h)
 		}
@@ -190,10 +193,12 @@ var update = flag.Bool("update", false, "write the goldens anew")
 func golden(t *testing.T, name string, d Document) {
 	t.Helper()
 	goldenText(t, name, whole(d))
+	checkPages(t, d)
 }
 
 func goldenText(t *testing.T, name, got string) {
 	t.Helper()
+	withGolden.Store(t, true)
 	path := filepath.Join("testdata", name+".txt")
 	if *update {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {

@@ -133,11 +133,11 @@ func RunSheet(m *meeting.Meeting) []Document {
 	w := writerOf(m)
 	t := Table{Columns: []Column{
 		{Title: w.in(numberColumn), Width: 7, Align: Center},
-		{Title: w.in(lang.Text{"Dự kiến", "Planned"}), Width: 17},
-		{Title: w.in(itemColumn), Width: 36},
-		{Title: w.in(whoColumn), Width: 20},
+		{Title: w.in(lang.Text{"Dự kiến", "Planned"}), Width: 26},
+		{Title: w.in(itemColumn), Width: 31},
+		{Title: w.in(whoColumn), Width: 18},
 		{Title: w.in(lang.Text{"Phút", "Min."}), Width: 7, Align: Center},
-		{Title: w.in(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 38},
+		{Title: w.in(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 36},
 		{Title: w.in(remarkColumn), Width: 11},
 	}}
 	slots, end := schedule(m)

@@ -21,10 +21,10 @@ func SignIn(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := writerOf(m)
-	w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
-	w.field("minutes.place", sentence(orGap(m.Info.Place)))
+	// A line each, to leave the page to the rows; and above them, so that the secretary never signs a page without any.
+	w.middle(w.moment(m.Info.Start) + ", " + orGap(m.Info.Place))
+	w.middle(w.phrase("signin.sums", "tổng số", w.number(len(m.Units)), "gạch", gap))
 	w.add(w.signInUnits(), w.signInGuests())
-	w.tell("signin.sums", "tổng số", w.number(len(m.Units)), "gạch", gap)
 	d := w.document(w.in(lang.Text{"danh-sach-diem-danh", "attendance-sheet"}), w.phrase("names.signin"))
 	d.Subject = w.subject()
 	d.Signatures = []Signature{w.secretarySignature()}
@@ -35,9 +35,9 @@ func (w *writer) signInUnits() Table {
 	if w.words.Persons {
 		return w.signInPersons()
 	}
-	t := Table{Caption: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
+	t := Table{Name: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
 		{Title: w.in(numberColumn), Width: 4, Align: Center},
-		{Title: w.in(unitColumn), Width: 18},
+		{Title: w.in(unitColumn), Width: 20},
 		{Title: w.in(nameColumn), Width: 11},
 		{Title: w.in(officeColumn), Width: 9},
 		{Title: w.in(signColumn), Width: 9},
@@ -51,7 +51,7 @@ func (w *writer) signInUnits() Table {
 
 // signInPersons has name and office of each member, who signs for herself.
 func (w *writer) signInPersons() Table {
-	t := Table{Caption: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
+	t := Table{Name: w.in(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signLines, Columns: []Column{
 		{Title: w.in(numberColumn), Width: 4, Align: Center},
 		{Title: w.in(nameColumn), Width: 17},
 		{Title: w.in(officeColumn), Width: 19},

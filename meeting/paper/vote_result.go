@@ -121,7 +121,7 @@ func (w *writer) resultCells(r *meeting.Round) []cell {
 	}
 	return append(cells,
 		cell{Column{Title: w.in(shareColumn), Width: 4, Align: Center}, func(n tally.NameResult) string { return percent(w.Lang(), n) }},
-		cell{Column{Title: w.in(resultColumn), Width: 5, Align: Center}, func(n tally.NameResult) string { return w.resultOf(r, n) }},
+		cell{Column{Title: w.in(resultColumn), Width: 6, Align: Center}, func(n tally.NameResult) string { return w.resultOf(r, n) }},
 	)
 }
 

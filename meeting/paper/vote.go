@@ -264,7 +264,8 @@ func (w *writer) chosen(r *meeting.Round) {
 	case len(v.Elected) == 0:
 		w.say("%s%s", upperFirst(w.nobody(r)), w.openSeats(r))
 	case r.Method == meeting.Consensus:
-		w.say("%s%s", upperFirst(w.phrase("votes.concluded-unanimous", "kết quả", w.elects(r, len(v.Elected)), "tên", w.names(v.Elected))), w.openSeats(r))
+		unopposed := w.phrase("votes.concluded-unanimous", "kết quả", w.elects(r, len(v.Elected)), "tên", w.names(v.Elected))
+		w.say("%s%s %s", upperFirst(unopposed), w.openSeats(r), w.room(r))
 	default:
 		w.say("%s%s", w.elected(r, v.Elected), w.openSeats(r))
 	}

@@ -64,6 +64,9 @@ func (d dice) answer(due Due) Body {
 	case NameSecretary:
 		return OfficerAdded{Officer{ID: d.r.id(), Role: Secretary, Person: ann}}
 	case NameTellers:
+		if due.Another {
+			return nil
+		}
 		return OfficerAdded{Officer{ID: d.r.id(), Role: HeadTeller, Person: ann}}
 	case BeginItem:
 		return ItemBegun{due.Item.ID}

@@ -250,7 +250,8 @@ var ofCongress = []string{
 	"Chủ trì (chủ tọa)", "Đoàn Chủ tịch", "Chủ trì", "Đoàn Chủ tịch", "Chủ tọa", "Đoàn Chủ tịch", "chủ tọa", "Đoàn Chủ tịch",
 	"TM. ĐOÀN CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH", "CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH",
 	"Thư ký (người ghi biên bản)", "Đoàn Thư ký", "THƯ KÝ", "TM. ĐOÀN THƯ KÝ",
-	"{số} {loại} giữ nhiệm vụ", "{số} đồng chí làm", "bầu giữ nhiệm vụ", "bầu làm",
+	"{số} {loại} giữ nhiệm vụ", "{số} đồng chí làm", "bầu giữ nhiệm vụ", "bầu làm", "Số lượng được chọn", "Số lượng cần bầu",
+	"chủ trì hỏi", "Đoàn Chủ tịch hỏi", "Hội nghị thống nhất như sau", "Đại hội quyết nghị", "Hội nghị", "Đại hội",
 }
 
 // placeholders are where a paper's sentence is filled in: they keep their names.

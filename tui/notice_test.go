@@ -46,3 +46,19 @@ func TestAStaffMeetingLeadsToItsNotice(t *testing.T) {
 	was, next := s.M().Info, bodies[0].(meeting.Created).Info
 	s.That(next.Conclusions == meeting.Dated{} && next.City == was.City && len(was.Changes(next.Letterhead)) == 0, "next week has %+v", next)
 }
+
+func TestTheAddresseeOfAProposalIsAskedForBeforeItIsPrinted(t *testing.T) {
+	counted := story.Counting(3, 3, 1, "a", "a", "a")
+	m := story.On(t, counted).M()
+	declared, err := m.Declare(m.Rounds[0], "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	secretary := meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Hồ Chi"}}
+	s := story.On(t, append(counted, declared, meeting.OfficerAdded{Officer: secretary}, meeting.Closed{Draft: true}))
+	s.Says(text.DueAddressee)
+	s.Press("f4", "Hội đồng tỉnh", "ctrl+s")
+	s.Says(text.DueMinutes)
+	said := fmt.Sprint(paper.Proposal(s.M()))
+	s.That(strings.Contains(said, "Kính gửi: Hội đồng tỉnh"), "%s", said)
+}

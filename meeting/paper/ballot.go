@@ -116,7 +116,7 @@ func (s slip) column() string {
 	if s.parts != nil {
 		return s.in(listColumn)
 	}
-	if kind := s.kind(); kind != persons {
+	if kind := s.kind(); kind != persons && kind != comrades {
 		return s.writer().namesColumn(kind)
 	}
 	return s.in(nameColumn)

@@ -49,11 +49,8 @@ func (w *writer) asNotice(d *Document) {
 	for _, o := range w.m.With(meeting.Chair) {
 		chairs = append(chairs, comrade(o.Person))
 	}
-	what, who, where := occasion(info.Title), orGap(list(chairs)), ""
-	if place := clause(name.Clean(info.Place)); place != "" {
-		where = " tại " + place + ","
-	}
-	opening := upperFirst(w.day(day)) + "," + where + " " + apposed(who) + " chủ trì " + what + "."
+	what, who := occasion(info.Title), orGap(list(chairs))
+	opening := upperFirst(w.day(day)) + "," + w.atPlace() + " " + apposed(who) + " chủ trì " + what + "."
 	if w.m.Came() > 0 { // else nobody called the roll
 		opening += " " + d.Body[0].(Paragraph).Runs[0].Text
 	}
@@ -62,7 +59,11 @@ func (w *writer) asNotice(d *Document) {
 	}
 	subject, concludes := "Kết luận của "+what, w.acting().in(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
 	if w.words.Concludes() {
-		subject, concludes = "Kết luận của "+apposed(who)+" tại "+what, w.concluder()+" kết luận như sau:"
+		reports := ""
+		if len(w.taken(meeting.Report)) > 0 {
+			reports = "báo cáo"
+		}
+		subject, concludes = "Kết luận của "+apposed(who)+" tại "+what, w.concluder(w.after(reports))+" kết luận như sau:"
 		day = cmp.Or(w.m.Adjourned, day)
 	}
 	signed := w.handDay()
@@ -77,12 +78,40 @@ func (w *writer) asNotice(d *Document) {
 	d.Subject, d.Receivers = []string{unbroken(w.m, subject)}, w.receivers()
 }
 
-// concluder is who concludes, by the office where one chairs and has one.
-func (w *writer) concluder() string {
-	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && clause(chairs[0].Person.Office) != "" {
-		return upperFirst(clause(chairs[0].Person.Office))
+// atPlace is the place behind the day in a sentence; nothing where it is not known.
+func (w *writer) atPlace() string {
+	if place := clause(name.Clean(w.m.Info.Place)); place != "" {
+		return " tại " + place + ","
 	}
-	return "Chủ trì cuộc họp"
+	return ""
+}
+
+// taken are the items of a part that were held.
+func (w *writer) taken(part meeting.Part) []*meeting.Item {
+	return slices.DeleteFunc(slices.Clone(w.m.Items), func(it *meeting.Item) bool {
+		return it.Part != part || it.Skipped || len(it.Spans) == 0
+	})
+}
+
+// after leads to a conclusion with what went before it: these reports, and the discussion if there was one.
+func (w *writer) after(reports string) string {
+	switch discussed := len(w.taken(meeting.Discussion)) > 0; {
+	case reports != "" && discussed:
+		return "Sau khi nghe " + reports + " và ý kiến thảo luận, "
+	case reports != "":
+		return "Sau khi nghe " + reports + ", "
+	case discussed:
+		return "Sau khi nghe ý kiến thảo luận, "
+	}
+	return ""
+}
+
+// concluder is who concludes, behind what leads to it: by the office where one chairs and has one.
+func (w *writer) concluder(after string) string {
+	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && clause(chairs[0].Person.Office) != "" {
+		return after + upperFirst(clause(chairs[0].Person.Office))
+	}
+	return upperFirst(after + "chủ trì cuộc họp")
 }
 
 // conclusionsAndTasks are the two parts of a notice. What who chairs said for nobody in particular to do is a conclusion, no task.

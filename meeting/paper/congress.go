@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,9 +22,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	if !w.congress() {
 		return nil
 	}
-	w.say("%s họp %s, tại %s, %s.", name.Clean(m.Info.Title), w.day(held(m)), orGap(m.Info.Place),
-		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(m.Came()), w.number(len(m.Units))))
-	w.add(Paragraph{Runs: []Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	w.preamble()
 	var adoption *meeting.Round // of the resolution itself
 	n, lost := 0, false
 	next := func() string { n++; return strconv.Itoa(n) + ". " }
@@ -41,8 +40,20 @@ func Resolution(m *meeting.Meeting) []Document {
 		}
 	}
 	for _, t := range m.Titles {
-		if names := meeting.Names(m.Winners(t)); len(names) > 0 {
-			w.say("%s%s", next(), w.elected(m.LastRound(t), names))
+		var names []string
+		for _, c := range m.Winners(t) {
+			names = append(names, w.proposed(c).String())
+		}
+		if len(names) > 0 {
+			w.say("%s%s:", next(), upperFirst(w.elects(m.LastRound(t), len(names))))
+			w.dashes(names)
+		}
+	}
+	for _, d := range m.Directives {
+		if w.ofCongress(d) {
+			said, more, _ := strings.Cut(w.withTask(d), "\n")
+			w.say("%s%s", next(), own(said))
+			w.note(more)
 		}
 	}
 	if n == 0 {
@@ -50,12 +61,83 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	if adoption != nil && !lost {
 		w.say("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.", w.clock(adoption.Ended))
+	} else {
+		w.stop()
 	}
 	d := w.document("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered("", "NQ-ĐH"), w.placeDate(w.day(held(m)))
+	d.Letterhead.Agency = cmp.Or(w.congressHead(), d.Letterhead.Agency)
 	d.Subject, d.Signatures, d.Receivers = w.subject(), w.chairSignatures(), w.receivers()
 	d.Draft = m.Phase() != meeting.Ended || lost
 	return []Document{d}
+}
+
+// stop ends what was written as a Vietnamese paper ends, with "./.".
+func (w *writing) stop() {
+	var runs []Run
+	switch last := w.body[len(w.body)-1].(type) {
+	case Paragraph:
+		runs = last.Runs
+	case Item:
+		runs = last.Runs
+	}
+	if n := len(runs); n > 0 && strings.HasSuffix(runs[n-1].Text, ".") {
+		runs[n-1].Text += "/."
+	}
+}
+
+// preamble leads to what a congress resolves: when it met, how many came, and what it heard.
+func (w *writer) preamble() {
+	w.say("%s họp %s,%s %s được triệu tập.", apposed(clause(w.m.Info.Title)), w.day(held(w.m)), w.atPlace(),
+		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(w.m.Came()), w.number(len(w.m.Units))))
+	var reports []string
+	for _, it := range w.taken(meeting.Report) {
+		if strings.HasPrefix(it.Name, "Báo cáo ") { // the others are named for what is done with one
+			reports = append(reports, clause(it.Name))
+		}
+	}
+	if after := w.after(list(reports)); after != "" {
+		w.say("%sĐại hội", after)
+		w.add(Paragraph{Runs: []Run{{Text: "QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	} else {
+		w.add(Paragraph{Runs: []Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	}
+}
+
+// congressHead is the congress as who issues its resolution: "ĐẠI HỘI CÔNG ĐOÀN … / LẦN THỨ V, NHIỆM KỲ 2025 - 2030". It is empty where
+// the title does not say whose congress it is, and which.
+func (w *writer) congressHead() string {
+	part := numberedCongress().FindStringSubmatch(name.Clean(w.m.Info.Title))
+	if part == nil || !strings.Contains(name.Fold(part[1]), name.Fold(w.m.Info.Cluster)) {
+		return ""
+	}
+	whole := func(s string) string { return strings.ReplaceAll(capitals(s), " ", noBreakSpace) }
+	return strings.TrimSpace(w.headed(part[1]) + " " + whole(part[2]) + " " + whole(part[3]))
+}
+
+// How the title of a congress says which one it is, and for which term it elects.
+var (
+	numberedCongress = lazy.Regexp(`^(?i)(đại hội .+?),? (lần thứ \S+) ?(nhiệm kỳ [\d –-]+)?$`)
+	termOfOffice     = lazy.Regexp(`(?i)nhiệm kỳ \(?(\d{4}) ?[-–] ?(\d{4})`)
+)
+
+// termed is an office with the term that the title of the congress names. One that ends this year is the term that it looks back on, and
+// delegates to a higher congress have none.
+func (w *writer) termed(office string) string {
+	terms, called := termOfOffice().FindAllStringSubmatch(name.Clean(w.m.Info.Title), -1), name.Search(office)
+	if !w.congress() || len(terms) != 1 || terms[0][2] <= strconv.Itoa(held(w.m).In(w.Zone()).Year()) ||
+		strings.Contains(called, "nhiem ky") || strings.Contains(called, "dai bieu") {
+		return office
+	}
+	return office + " nhiệm kỳ " + terms[0][1] + " - " + terms[0][2]
+}
+
+// ofCongress reports whether a task is one that a congress gave itself, and not its superior, who speaks under an item of her own.
+func (w *writer) ofCongress(d *meeting.Directive) bool {
+	if it := w.m.Item(d.Item); !w.congress() || !d.Own() || it != nil && it.Part == meeting.Directing {
+		return false
+	}
+	return w.giver(*d) == "" || name.Equal(d.By, "Đại hội") || name.Equal(d.By, "Đoàn Chủ tịch")
 }
 
 // What name.Search makes of motions that adopt the resolution itself, and of those by which a congress constitutes itself.

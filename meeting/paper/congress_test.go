@@ -11,7 +11,8 @@ import (
 func congressOf(t *testing.T, called string) *hall {
 	t.Helper()
 	h := newHall(t, func(s *meeting.Setup) {
-		s.Info.Title, s.Info.Cluster, s.Info.Symbol = "Đại hội Công đoàn Công ty Mẫu lần thứ V", "Công đoàn Công ty Mẫu", "BB-ĐH"
+		s.Info.Title = "Đại hội Công đoàn Công ty Mẫu lần thứ V, nhiệm kỳ 2024 - 2029"
+		s.Info.Cluster, s.Info.Symbol = "Công đoàn Công ty Mẫu", "BB-ĐH"
 		s.Info.Form, s.Guests = meeting.Form{Persons: true, Member: "đại biểu", Called: called}, nil
 		s.Units = people("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán", "ông Lê Văn Bình, Thợ in", "bà Đỗ Thị Dung", "ông Vũ Văn Em")
 		s.Officers = []meeting.Officer{
@@ -54,16 +55,58 @@ func TestThePapersOfACongress(t *testing.T) {
 func TestAnyCongressHasAPresidium(t *testing.T) {
 	h := congressOf(t, "đại hội").seen(9, 36, "m4", 6, 0, 0)
 	h.says("Đoàn Chủ tịch: Ông Trần Văn An; Bà Nguyễn Thị Hạnh.", "Đoàn Thư ký: ", "được bổ sung làm đại biểu",
-		"Các đồng chí trúng cử Ban Chấp hành: ", "làm ủy viên Ban Chấp hành").never("giữ nhiệm vụ", "làm thành viên")
+		"Các đồng chí trúng cử Ban Chấp hành nhiệm kỳ 2024 - 2029: ", "làm ủy viên Ban Chấp hành").
+		never("cá nhân", "giữ nhiệm vụ", "làm thành viên")
 	if s := Minutes(h.m).Signatures; len(s) != 2 || s[1].Office != "TM. ĐOÀN CHỦ TỊCH" {
 		t.Errorf("signed by %+v", s)
 	}
 }
 
+func TestATermIsOnlyThatWhichTheTitleNames(t *testing.T) {
+	const board = "Ban Chấp hành"
+	h := congressOf(t, "đại hội")
+	for _, c := range [][3]string{
+		{"Đại hội lần thứ V, Nhiệm kỳ 2024–2029", board, board + " nhiệm kỳ 2024 - 2029"},
+		{"Đại hội năm 2024", board, board},
+		{"Đại hội tổng kết nhiệm kỳ 2019 - 2024", board, board},
+		{"Đại hội nhiệm kỳ 2024 - 2029", "Đại biểu dự đại hội cấp trên", "Đại biểu dự đại hội cấp trên"},
+		{"Đại hội nhiệm kỳ 2024 - 2029", board + " nhiệm kỳ mới", board + " nhiệm kỳ mới"},
+	} {
+		if h.m.Info.Title = c[0]; writerOf(h.m).termed(c[1]) != c[2] {
+			t.Errorf("%s: %s", c[0], writerOf(h.m).termed(c[1]))
+		}
+	}
+}
+
+func TestACongressResolvesItsOwnTasksAndNotThoseOfItsSuperior(t *testing.T) {
+	task := func(id meeting.ID, by, text string) meeting.Body {
+		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: by, Text: text}}
+	}
+	h := newHall(t, func(s *meeting.Setup) {
+		s.Info.Form.Called = "đại hội"
+		s.Items = []meeting.NewItem{
+			{ID: "report", Name: "Báo cáo kiểm điểm", Part: meeting.Report},
+			{ID: "talk", Name: "Thảo luận", Part: meeting.Discussion},
+			{ID: "above", Name: "Cấp trên phát biểu", Part: meeting.Directing},
+			{ID: "last", Name: "Nghị quyết", Part: meeting.Other},
+		}
+	})
+	h.at(8, 0, meeting.ItemBegun{Item: "report"}).at(8, 10, meeting.ItemBegun{Item: "talk"}).
+		at(8, 20, meeting.ItemBegun{Item: "above"}, task("t1", "", "Chăm lo đoàn viên")).
+		at(8, 30, meeting.ItemBegun{Item: "last"}, task("t2", "", "Giao Ban Chấp hành thực hiện"),
+			task("t3", "Hồ Văn Khôi", "Đổi mới sinh hoạt"))
+	h.says("Chăm lo đoàn viên", "Đổi mới sinh hoạt", "## 4. Nghị quyết", "Giao Ban Chấp hành thực hiện")
+	said := whole(Resolution(h.m)[0])
+	const want = "Sau khi nghe Báo cáo kiểm điểm và ý kiến thảo luận, Đại hội\nQUYẾT NGHỊ:\n1. Giao Ban Chấp hành thực hiện./.\nsign"
+	if !strings.Contains(said, want) {
+		t.Error(said)
+	}
+}
+
 func TestAResolutionThatWasLostStaysADraft(t *testing.T) {
 	h := congressOf(t, "đại hội").seen(9, 36, "m4", 1, 5, 0).at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
-	if !Resolution(h.m)[0].Draft {
-		t.Error("it is ready to be signed")
+	if d := Resolution(h.m)[0]; !d.Draft || !strings.Contains(whole(d), "Kế toán./.") {
+		t.Errorf("it is ready to be signed, or has no end: %s", whole(d))
 	}
 }
 

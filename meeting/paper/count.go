@@ -179,7 +179,7 @@ func Logs(m *meeting.Meeting) []Document {
 }
 
 func (w *writer) log(r *meeting.Round, file string) Document {
-	w.label(w.in(lang.Text{"Ngày bỏ phiếu", "Date of the ballot"}), sentence(w.day(r.Opened)))
+	w.label(w.in(lang.Text{"Thời gian bỏ phiếu", "Date of the ballot"}), sentence(w.day(r.Opened)))
 	w.field("minutes.tellers", sentence(orGap(w.names(w.tellers()))))
 	w.say("%s", w.ruleOf(r))
 	w.heading(1, w.in(lang.Text{"Các phiếu đã nhập:", "Papers as entered"}))

@@ -263,7 +263,7 @@ func News(m *meeting.Meeting) []Document {
 	w := writerOf(m)
 	day, title, cluster := w.day(held(m)), name.Clean(m.Info.Title), name.Clean(m.Info.Cluster)
 	if w.vietnamese() {
-		w.say("%s, tại %s, %s tổ chức %s.", upperFirst(day), orGap(m.Info.Place), cluster, occasion(title))
+		w.say("%s,%s %s tổ chức %s.", upperFirst(day), w.atPlace(), cluster, occasion(title))
 	} else {
 		w.say("%s held %s on %s.", cluster, the(title), day)
 	}

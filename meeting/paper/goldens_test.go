@@ -3,6 +3,7 @@ package paper
 import (
 	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -67,6 +68,38 @@ func TestNoGoldenRepeatsItselfOrLeavesALabelEmpty(t *testing.T) {
 	})
 	if err != nil || read == 0 {
 		t.Fatalf("%d goldens: %v", read, err)
+	}
+}
+
+// avoided is what no clerk writes: on any paper, and on those of which the path has the key.
+var avoided = map[string]*regexp.Regexp{
+	"": regexp.MustCompile(`tại (?:Họp|Giao ban|……)|THÔNG BÁO KẾT LUẬN|đắc cử|được tặng|Hội đồng (?:thống nhất )?tặng|GIÁM ĐỐC SỞ|` +
+		`Thông qua: Bầu|do tính ra|[ ;]0 (?:\pL+ ){0,2}không đủ điều kiện|chưa có ai đạt|[Nn]gày[^:\n]*: ngày`),
+	"congress": regexp.MustCompile(`(?i:chủ trì|chủ tọa|tổ kiểm phiếu|cá nhân|đề nghị tặng|hội nghị)|, đại hội `),
+	"council":  regexp.MustCompile(`Đơn vị: |\(\d+ phiếu, |CHỦ TỌA`),
+}
+
+func TestNoGoldenHasAPhraseToAvoid(t *testing.T) {
+	var paths []string
+	for _, pattern := range []string{"testdata/*.txt", "testdata/persons/*.txt", "testdata/*/vi.txt", "../../data/demo/testdata/*.txt"} {
+		found, _ := filepath.Glob(pattern)
+		if paths = append(paths, found...); len(found) == 0 {
+			t.Errorf("no goldens are %s", pattern)
+		}
+	}
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for of, phrases := range avoided {
+			if !strings.Contains(path, of) {
+				continue
+			}
+			if found := phrases.FindAllString(strings.ReplaceAll(string(text), noBreakSpace, " "), -1); found != nil {
+				t.Errorf("%s: %q", path, found)
+			}
+		}
 	}
 }
 

@@ -242,6 +242,9 @@ func (w *writer) chairSignatures() []Signature {
 	case 0:
 		return []Signature{w.signature("signatures.chair", meeting.Officer{})}
 	case 1:
+		if w.headsCouncil(chairs[0].Person) && w.m.Phrases["signatures.chair"] == "" {
+			return []Signature{w.signedBy(w.m.Info.Head, chairs[0].Person.Name)}
+		}
 		return []Signature{w.signature("signatures.chair", chairs[0])}
 	case 2:
 		return []Signature{w.signature("signatures.chair", chairs[0]), w.signature("signatures.chair", chairs[1])}
@@ -282,6 +285,11 @@ func (w *writer) headSignature() Signature {
 	s := w.signedBy(prefix+office, signer)
 	s.Authority = above
 	return s
+}
+
+// headsCouncil reports whether somebody is the Chủ tịch of the Hội đồng that meets, and signs as such.
+func (w *writer) headsCouncil(p meeting.Person) bool {
+	return w.council() && p.Name != "" && name.Equal(p.Name, cmp.Or(w.headName(), w.holder(w.m.Info.Head)))
 }
 
 // headName is who heads the body, as far as the record knows: a council is headed by the head of its office, where she chaired.

@@ -246,9 +246,9 @@ func (w *writer) decidedIn(item meeting.ID) []happening {
 }
 
 // directedUnder is the item under which a directive is told. In Vietnamese all stand with the address of whoever directs; an action
-// that an English meeting agreed on stays where it was.
+// that an English meeting or a congress agreed on stays where it was.
 func (w *writer) directedUnder(d *meeting.Directive) meeting.ID {
-	if w.vietnamese() {
+	if w.vietnamese() && !w.ofCongress(d) {
 		return w.m.Belongs(d.Item, meeting.Directing)
 	}
 	return d.Item

@@ -174,6 +174,7 @@ func (s style) standing(n *meeting.Nominee) string {
 var (
 	units       = lang.Text{"đơn vị", "candidate(s)"}
 	persons     = lang.Text{"cá nhân", "candidate(s)"}
+	comrades    = lang.Text{"đồng chí", "candidate(s)"}
 	collectives = lang.Text{"tập thể", "candidate(s)"}
 	both        = lang.Text{"tập thể, cá nhân", "candidate(s)"}
 )
@@ -193,6 +194,8 @@ func (s style) kindOfTitle(t *meeting.Title) lang.Text {
 // unless somebody is elected to an office.
 func (s style) kindOf(t *meeting.Title, members, all int) lang.Text {
 	switch who := t.Recipients(); {
+	case s.congress() && s.words.Persons && t.Office != meeting.Award:
+		return comrades
 	case who == meeting.Individuals:
 		return persons
 	case members == all && !s.words.Persons:

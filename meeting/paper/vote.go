@@ -394,7 +394,15 @@ func (w *writer) title(r *meeting.Round) string {
 	if t := w.m.Title(r.Title); t != nil && t.Name == r.Subject {
 		name = t.OnPaper()
 	}
-	return bare(w.elective(r), name)
+	return w.votedOn(w.elective(r), name)
+}
+
+// votedOn is the bare name of an award, or of an office with its term.
+func (w *writer) votedOn(elective bool, name string) string {
+	if elective {
+		return w.termed(bare(elective, name))
+	}
+	return name
 }
 
 // bare is the name of what is voted on without the verb that the sentences say themselves.
@@ -410,7 +418,7 @@ func bare(elective bool, name string) string {
 // titlePurpose is what a title is voted on for, with its official name, before any round of it and after.
 func (w *writer) titlePurpose(t *meeting.Title) string {
 	elective := t.Office != meeting.Award
-	return w.purposeOf(elective, bare(elective, t.OnPaper()))
+	return w.purposeOf(elective, w.votedOn(elective, t.OnPaper()))
 }
 
 // elective reports whether a round elects to an office instead of proposing an award.

@@ -71,7 +71,7 @@ func (w *writer) division(r *meeting.Round, opening string) {
 	default:
 		why := Arithmetic(w, r.Method, r.Rule, n, w.number)
 		if r.Cast != nil && r.Casting() {
-			why = "Hai bên bằng nhau; chủ tọa biểu quyết quyết định: " + lowerFirst(w.in(answerWords[castMark(*r.Cast)])) + "."
+			why = "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " + lowerFirst(w.in(answerWords[castMark(*r.Cast)])) + "."
 		}
 		w.say("%s %s %s Đồng ý: %s; %s. %s %s %s", opening, w.electorate(r), w.papers(r),
 			w.number(n.Agree), w.others(r, n), w.computed(n.Computed), why, w.answer(r))

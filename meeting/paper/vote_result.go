@@ -205,7 +205,11 @@ func (w *writer) withVotes(r *meeting.Round) []string {
 	for _, elected := range v.Elected {
 		for _, n := range v.Names {
 			if n.Name == elected {
-				s := w.in(lang.Same("%s %s"), w.number(n.Agree), voices(r.Method))
+				votes := w.number(n.Agree)
+				if n.Percent != "" && (w.council() || w.congress()) { // whose base is seldom those present
+					votes += "/" + w.number(n.Base)
+				}
+				s := w.in(lang.Same("%s %s"), votes, voices(r.Method))
 				if n.Percent != "" {
 					s += ", " + percent(w.Lang(), n)
 				}

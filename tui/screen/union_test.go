@@ -48,6 +48,26 @@ func TestAUnionElectsItsPanels(t *testing.T) {
 	})
 }
 
+func TestATaskTypedLateIsNotPutInTheSuperiorsMouth(t *testing.T) {
+	bodies := congress(10)
+	speech := meeting.NewSpeech{ID: "s1", Speaker: "Hồ Văn Khôi"}
+	s := story.On(t, append(bodies, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s1"},
+		meeting.SpeechEnded{Speech: "s1"}, meeting.ItemBegun{Item: bodies[0].(meeting.Created).Items[13].ID}))
+	s.Find("giao việc")
+	s.Press("Gửi hồ sơ bầu cử", "ctrl+s")
+	given := s.M().Directives
+	s.That(len(given) == 1 && given[0].By == "", "given: %+v", given)
+}
+
+func TestTellersAreAskedForUntilNobodyIsLeft(t *testing.T) {
+	s := story.On(t, story.With(congress(12), func(s *meeting.Setup) { s.Officers = s.Officers[:2] }))
+	s.Press("f4", "Lê Văn An", "ctrl+s")
+	s.Want("F4  Ghi thêm người vào Ban bầu cử")
+	s.Press("f4", "Vũ Thị Bình", "f4", "Tạ Thị Gấm", "f4", "esc")
+	s.Want("F4  Biểu quyết: Bầu Ban bầu cử")
+	s.Minute("Ban bầu cử: Lê Văn An (Trưởng ban); Vũ Thị Bình; Tạ Thị Gấm.")
+}
+
 func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
 	const source = "Điều lệ Công đoàn Việt Nam khóa XII, năm 2020"
 	s := story.On(t, congress(13)).Press("4", "right", "ctrl+r")

@@ -77,7 +77,7 @@ func TestTheChairDecidesATie(t *testing.T) {
 	s.Press("enter", "enter")
 	r := s.M().Rounds[0]
 	s.That(r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 2, "the motion is %+v", r.Verdict)
-	s.Minute("Hai bên bằng nhau; chủ tọa biểu quyết quyết định: đồng ý. Hội nghị thông qua.")
+	s.Minute("Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: đồng ý. Hội nghị thông qua.")
 	s.Press("f5") // the next motion is by the same rule
 	s.Want("bằng nhau: chủ trì ◂ ▸")
 }

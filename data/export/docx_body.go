@@ -11,15 +11,22 @@ func (x *docx) document() {
 	x.logo()
 	x.letterhead()
 	x.column(textColumn{x.page.room(), titleLines(x.doc)})
-	stays := staysWithNext(x.doc)
-	for i, b := range x.doc.Body {
-		x.block(b, stays[i])
-	}
-	if !endsInTable(x.doc) { // which has the closing in it
-		x.closing()
-	}
+	x.signedBody()
 	x.section()
 	x.put(`</w:body></w:document>`)
+}
+
+// signedBody writes the body and the closing; a table that stays with the signatures has all that follows it in its last row.
+func (x *docx) signedBody() {
+	stays := staysWithNext(x.doc)
+	for i, b := range x.doc.Body {
+		if t, ok := b.(paper.Table); ok && stays[i] {
+			x.table(t, true, x.doc.Body[i+1:]...)
+			return
+		}
+		x.block(b, stays[i])
+	}
+	x.closing()
 }
 
 // block writes one block of the body; stay keeps it on the page of what follows.

@@ -2,9 +2,9 @@ package export
 
 import "thuky/meeting/paper"
 
-// table writes a table with borders over the whole width of the text, its head repeated on every page; last has the
-// closing in a row of its own at the end: LibreOffice keeps a row with the next one, but not with what follows the table.
-func (x *docx) table(t paper.Table, last bool) {
+// table writes a table with borders over the whole width of the text, its head repeated on every page; last has the rest of the body
+// and the closing in a row of its own at the end: LibreOffice keeps a row with the next one, but not with what follows the table.
+func (x *docx) table(t paper.Table, last bool, rest ...paper.Block) {
 	if t.Caption != "" {
 		x.line(para{style: styleCaption}, t.Caption)
 	}
@@ -32,6 +32,9 @@ func (x *docx) table(t paper.Table, last bool) {
 	if last {
 		x.frameRow(widths, func() {
 			x.line(para{style: styleAfterTable}, "")
+			for _, b := range rest {
+				x.block(b, true)
+			}
 			x.closing()
 		})
 		x.closeLast()

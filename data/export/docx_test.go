@@ -3,6 +3,7 @@ package export
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,7 +90,11 @@ func TestATableRepeatsItsHeadAndSplitsNoRow(t *testing.T) {
 		if got := len(heads) == 1 && len(rows[0].all("tblHeader")) == 1; got != grid {
 			t.Errorf("table %d: its head repeats: %v", i+1, got)
 		}
-		if grid && len(rows) != 14 {
+		closing := 0 // the row that holds it, and its own
+		if inner := slices.IndexFunc(rows, func(r *element) bool { return len(r.all("tbl")) > 0 }); inner >= 0 {
+			closing = len(rows) - inner
+		}
+		if grid && len(rows)-closing != 14 {
 			t.Errorf("table %d has %d rows", i+1, len(rows))
 		}
 		if table.first("tblLayout").attrs["type"] != "fixed" {

@@ -24,6 +24,8 @@ func staysWithNext(d paper.Document) []bool {
 		case paper.Paragraph:
 			byHand := toWriteOn(b.Runs) || toWriteOn(words.Runs)
 			stays[i] = closes || byHand || leads(b.Runs, d.Body[i+1]) || i > 0 && opens(d.Body[i-1], d.Body[i+1])
+		case paper.Table:
+			stays[i] = closes
 		case paper.Item:
 			stays[i] = closes || leads(b.Runs, d.Body[i+1])
 		}

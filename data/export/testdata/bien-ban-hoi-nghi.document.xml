@@ -365,21 +365,21 @@
 </w:tc>
 </w:tr>
 <w:tr><w:trPr><w:cantSplit/></w:trPr>
-<w:tc><w:tcPr><w:tcW w:w="824" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:jc w:val="center"/></w:pPr><w:r><w:t xml:space="preserve">13</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="824" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:keepNext/><w:jc w:val="center"/></w:pPr><w:r><w:t xml:space="preserve">13</w:t></w:r></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="3299" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Đảng - Đoàn thể</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="3299" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Văn phòng Đảng - Đoàn thể</w:t></w:r></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="1099" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:jc w:val="right"/></w:pPr><w:r><w:t xml:space="preserve">1</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="1099" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:keepNext/><w:jc w:val="right"/></w:pPr><w:r><w:t xml:space="preserve">1</w:t></w:r></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="1100" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:jc w:val="right"/></w:pPr><w:r><w:t xml:space="preserve">12</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="1100" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:keepNext/><w:jc w:val="right"/></w:pPr><w:r><w:t xml:space="preserve">12</w:t></w:r></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="1374" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:jc w:val="right"/></w:pPr><w:r><w:t xml:space="preserve">7,69%</w:t></w:r></w:p>
+<w:tc><w:tcPr><w:tcW w:w="1374" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:keepNext/><w:jc w:val="right"/></w:pPr><w:r><w:t xml:space="preserve">7,69%</w:t></w:r></w:p>
 </w:tc>
-<w:tc><w:tcPr><w:tcW w:w="1375" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:jc w:val="center"/></w:pPr></w:p>
+<w:tc><w:tcPr><w:tcW w:w="1375" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableText"/><w:keepNext/><w:jc w:val="center"/></w:pPr></w:p>
 </w:tc>
 </w:tr>
-</w:tbl>
-<w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
+<w:tr><w:trPr><w:cantSplit/></w:trPr>
+<w:tc><w:tcPr><w:tcW w:w="9071" w:type="dxa"/><w:gridSpan w:val="6"/><w:tcBorders><w:left w:val="nil"/><w:bottom w:val="nil"/><w:right w:val="nil"/></w:tcBorders><w:tcMar><w:left w:w="0" w:type="dxa"/><w:right w:w="0" w:type="dxa"/></w:tcMar></w:tcPr><w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="BodyText"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">Hội nghị kết thúc vào 16 giờ 45, ngày 18 tháng 12 năm 2020. Biên bản đã được đọc lại, toàn thể đại biểu nhất trí thông qua./.</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="Frame"/><w:tblW w:w="9071" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="4535"/><w:gridCol w:w="4536"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/></w:trPr>
@@ -397,6 +397,10 @@
 <w:p><w:pPr><w:pStyle w:val="Receivers"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">- Vụ Thi đua - Khen thưởng (để báo cáo);</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Receivers"/><w:keepNext/></w:pPr><w:r><w:t xml:space="preserve">- Các đơn vị thuộc Cụm;</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Receivers"/></w:pPr><w:r><w:t xml:space="preserve">- Lưu: VT, hồ sơ Cụm.</w:t></w:r></w:p>
+</w:tc>
+</w:tr>
+</w:tbl>
+<w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
 </w:tc>
 </w:tr>
 </w:tbl>

@@ -161,8 +161,8 @@ func (w *writer) decisions() {
 
 // cited is the number before a decision in the minutes, where it has one. English minutes number their items alone.
 func (w *writer) cited(d *meeting.Decision) string {
-	if n := w.m.Cited(d); n > 0 && w.vietnamese() {
-		return strconv.Itoa(n) + ". "
+	if d.Number > 0 && w.vietnamese() {
+		return strconv.Itoa(d.Number) + ". "
 	}
 	return ""
 }
@@ -179,7 +179,8 @@ func (w *writer) assignments(r *meeting.Round) {
 // approval reports whether a decision does no more than approve minutes, these or the last: it is told under its item, and is in no list
 // of decisions.
 func (w *writer) approval(d *meeting.Decision) bool {
-	return w.m.Approval(d) && d.Struck == "" && w.m.Task(d.ID) == nil
+	part := w.m.Procedure(d)
+	return (part == meeting.Closing || part == meeting.LastTime) && d.Struck == "" && w.m.Task(d.ID) == nil
 }
 
 func (w *writer) struck(d *meeting.Decision) string {
@@ -190,9 +191,6 @@ func (w *writer) struck(d *meeting.Decision) string {
 	case d.Struck == meeting.Superseded:
 		return w.in(lang.Text{" (Không còn hiệu lực, đã được công bố lại.)", " (Superseded by a later announcement.)"})
 	case replaced:
-		if i := slices.IndexFunc(w.m.Decisions, func(x *meeting.Decision) bool { return strconv.Itoa(x.Number) == number }); i >= 0 {
-			number = strconv.Itoa(w.m.Cited(w.m.Decisions[i]))
-		}
 		return w.in(lang.Text{" (Không còn hiệu lực, được thay bằng mục %s.)", " (Void: replaced by decision %s.)"}, number)
 	case reason(d.Struck) == "":
 		return w.in(lang.Text{" (Không còn hiệu lực.)", " (Void.)"})
@@ -238,7 +236,7 @@ func extract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	} else {
 		w.say("Certified as a true extract from the minutes.")
 	}
-	d := w.document(w.in(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(m.Cited(decision)), w.phrase("names.minutes"))
+	d := w.document(w.in(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number), w.phrase("names.minutes"))
 	d.Letterhead.Number = w.numbered(m.Info.Number, m.Info.Symbol)
 	d.Subject = w.subject()
 	if !w.vietnamese() {

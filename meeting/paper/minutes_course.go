@@ -29,11 +29,11 @@ func (w *writer) course() {
 			number(it)
 			w.say("%s", w.skipped(it))
 		default:
-			if w.passedBy(it) {
+			if w.leftOut(it) {
 				continue
 			}
 			number(it)
-			if w.vietnamese() && !w.short() && !w.aloud {
+			if w.vietnamese() && !w.short() && !w.aloud && !w.passedBy(it) {
 				w.aside(w.spans(it))
 			}
 			w.reordered(it, reached)
@@ -67,7 +67,7 @@ func (w *writer) reordered(it *meeting.Item, reached int) {
 	var later []string
 	for _, x := range w.m.Items {
 		passed := adoptedAs(x) > reached && adoptedAs(x) < adoptedAs(it)
-		if passed && len(x.Spans) > 0 && x.Spans[0].From.After(it.Spans[0].From) && !w.passedBy(x) {
+		if passed && len(x.Spans) > 0 && x.Spans[0].From.After(it.Spans[0].From) && !w.leftOut(x) {
 			later = append(later, x.Number)
 		}
 	}
@@ -82,9 +82,15 @@ func adoptedAs(it *meeting.Item) int {
 	return n
 }
 
-// passedBy reports whether an item is over, and nothing was done in it: the minutes leave it out, and the others keep their numbers.
+// passedBy reports whether an item is over, and nothing was entered in it.
 func (w *writer) passedBy(it *meeting.Item) bool {
 	return it.State() == meeting.ItemDone && w.idle(it)
+}
+
+// leftOut reports whether the minutes pass over an item; the others keep their numbers. The heading of a ceremony, a report or an
+// address stays: it tells what happened, though nobody took a note.
+func (w *writer) leftOut(it *meeting.Item) bool {
+	return w.passedBy(it) && !slices.Contains([]meeting.Part{meeting.Opening, meeting.Report, meeting.Directing, meeting.Other}, it.Part)
 }
 
 // idle reports whether nothing is to be told of what happened in an item.

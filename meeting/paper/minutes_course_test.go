@@ -36,7 +36,7 @@ func TestAnActionStandsWhereItWasAgreedOn(t *testing.T) {
 	h.says("Any other business", "Book the hall (Member A)", "### Election of Chair", "Tell the bank")
 }
 
-// English minutes have every office, though nothing came of it; an item in which nothing happened leaves its number unused.
+// English minutes have every report that was heard, and every office, though nothing came of it.
 func TestNothingIsMissingFromEnglishMinutes(t *testing.T) {
 	club(t).at(19, 30, meeting.ItemBegun{Item: "accounts"}, meeting.ItemBegun{Item: "elections"}).
 		at(19, 35, meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
@@ -44,7 +44,7 @@ func TestNothingIsMissingFromEnglishMinutes(t *testing.T) {
 			meeting.NomineeRuled{Title: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away"},
 			meeting.NominationsClosed{Title: "committee"}).
 		never("Not filled").at(19, 40, meeting.Closed{}).
-		never("Accounts").says("## 5. Elections", "Not filled: Chair (nobody stood)", "(no election was completed).").
+		says("4. Accounts\n## 5. Elections", "Not filled: Chair (nobody stood)", "(no election was completed).").
 		says("(withdrawn: Moving away).").never("candidate stood")
 }
 

@@ -112,11 +112,13 @@ func TestApprovingMinutesIsNoDecision(t *testing.T) {
 	if meeting.MatterOf(last) != meeting.LastMinutes {
 		t.Fatal("these are not the last minutes")
 	}
-	h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).hands(8, 7, "m1", last, 4, 1)
-	h.says(last).never("Các quyết định")
-	h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", "1. Mua máy").never("1. " + last)
-	if d := one(t, Extracts(h.m)); d.File != "trich-bien-ban-1" || h.m.Decision("d1").Number != 2 {
-		t.Errorf("the extract is %s, and the record has %+v", d.File, h.m.Decision("d1"))
+	for about, number := range map[meeting.Matter]string{meeting.LastMinutes: "1", "": "2"} { // earlier records keep their numbers
+		h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).moved(8, 7, "m1", last, meeting.Motion{About: about}).seen(8, 7, "m1", 4, 1, 0)
+		h.says(last).never("Các quyết định")
+		h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", number+". Mua máy").never("1. " + last)
+		if d := one(t, Extracts(h.m)); d.File != "trich-bien-ban-"+number {
+			t.Errorf("the extract is %s", d.File)
+		}
 	}
 
 	concluding(t).at(8, 35, meeting.DecisionMade{ID: "d2", Text: last}).says(last).never("2. " + last)

@@ -270,6 +270,11 @@ func TestAnItemInPassingIsLeftOut(t *testing.T) {
 	h.at(8, 11, meeting.ItemNoted{Item: "talk", Note: "Không có ý kiến"}).says("## 2. Thảo luận", "Lúc 08 giờ 10.", "Không có ý kiến.", "## 4. Việc khác")
 }
 
+func TestAReportWithoutANoteStaysInTheMinutes(t *testing.T) {
+	h := newHall(t, func(s *meeting.Setup) { s.Items[1].Name, s.Items[1].Part = "Báo cáo tổng kết", meeting.Report })
+	h.open().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "rest"}).says("## 2. Báo cáo tổng kết\n## 4. Việc khác")
+}
+
 func TestWordsAreFitToPrint(t *testing.T) {
 	h := newHall(t).open().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.DecisionMade{ID: "free", Text: "dòng một\ndòng hai"},
 		meeting.ItemNoted{Item: "talk", Note: "-\n\n100%\n- %s"})

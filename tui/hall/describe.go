@@ -189,11 +189,7 @@ func (n narrator) decision(d *meeting.Decision) Picture {
 	}
 	h := n.M.Heads
 	if !d.Heads || h == nil {
-		p := Picture{State: "decision", Words: d.Text}
-		if number := n.M.Cited(d); number > 0 {
-			p.About = n.T(text.HallDecision, number)
-		}
-		return p
+		return Picture{State: "decision", About: n.T(text.HallDecision, d.Number), Words: d.Text}
 	}
 	p, office := Picture{State: "heads", Then: []string{n.T(text.HallYear, h.Year)}}, n.M.Info.Head
 	for _, who := range append([]meeting.Person{h.Head}, h.Deputies...) {

@@ -12,6 +12,7 @@ require (
 	charm.land/wish/v2 v2.0.6
 	codeberg.org/go-fonts/liberation v0.6.0
 	codeberg.org/go-pdf/fpdf v0.12.0
+	github.com/adrg/xdg v0.5.3
 	github.com/arran4/golang-ical v0.3.8
 	github.com/atotto/clipboard v0.1.4
 	github.com/charmbracelet/colorprofile v0.4.3

@@ -5,11 +5,23 @@ package place
 import (
 	"os"
 	"path/filepath"
+	"sync"
 	"syscall"
+
+	"github.com/adrg/xdg"
 )
 
-// systemFolder knows none: a user's folders lie in the home folder, by their names.
-func systemFolder(string) string { return "" }
+// reading guards the variables of xdg.
+var reading sync.Mutex
+
+// systemFolder is where one of the user's folders is, by its English name: desktops name them in her language, and note that in
+// user-dirs.dirs.
+func systemFolder(name string) string {
+	reading.Lock()
+	defer reading.Unlock()
+	xdg.Reload() // a folder may be renamed while the program runs
+	return map[string]string{"Documents": xdg.UserDirs.Documents, "Downloads": xdg.UserDirs.Download, "Desktop": xdg.UserDirs.Desktop}[name]
+}
 
 // Sticks lists a folder on each removable drive that is plugged in, which need not be there yet. Desktops mount drives in these places,
 // and may leave an empty folder there: it is on the same disk as the one above it.

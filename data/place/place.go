@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 
 	"thuky/data/fault"
 )
@@ -70,7 +71,9 @@ func userFolders(names []string, system func(name string) string) (all []string)
 	}
 	if home, err := os.UserHomeDir(); err == nil {
 		for _, name := range names {
-			all = append(all, filepath.Join(home, name))
+			if dir := filepath.Join(home, name); !slices.Contains(all, dir) {
+				all = append(all, dir)
+			}
 		}
 	}
 	return all

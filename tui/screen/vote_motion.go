@@ -64,7 +64,7 @@ func MotionAction(c *Context) Action {
 
 // motionQuestions ask for all that is said of a motion.
 func (c *Context) motionQuestions(x motion, hint string, movers []question[motion]) []question[motion] {
-	said := line(text.Question, x.Question, hint, readMotion)
+	said := line(text.Question, x.Question, hint, c.readMotion)
 	return slices.Concat([]question[motion]{said}, movers, c.majority(x, 1+len(movers)), []question[motion]{c.matter(x)})
 }
 
@@ -120,10 +120,20 @@ func (c *Context) put(title lang.Text, asks []question[motion], x motion) dialog
 	}, Go{Screen: VoteScreen, Round: x.ID, Count: true})
 }
 
-// readMotion takes the text of a motion. Who moved and who seconded it may follow behind “|”, where nobody asks for them.
-func readMotion(x *motion, s string) error {
+// readMotion takes the text of a motion. Who moved and who seconded it may follow behind “|”, where nobody asks for them; what names
+// nobody of the meeting is part of the text.
+func (c *Context) readMotion(x *motion, s string) error {
 	const parts = 3
 	said := append(columns().Split(s, parts), "", "")
+	nobody := func(part string) bool { // a name, or whole words of one, with or without a form of address
+		words := func(s string) string { return " " + name.Search(s) + " " }
+		return part != "" && !slices.ContainsFunc(c.names(), func(known string) bool {
+			return strings.Contains(words(known), words(part)) || strings.Contains(words(part), words(known))
+		})
+	}
+	if slices.ContainsFunc(said[1:], nobody) {
+		said = []string{s, "", ""}
+	}
 	x.Question, x.Mover, x.Seconder = said[0], said[1], said[2]
 	return nil
 }

@@ -22,6 +22,16 @@ func TestAPlainMotionTakesItsTextAndTheHands(t *testing.T) {
 	s.That(len(s.M().Rounds) == 1, "the rounds are %+v", s.M().Rounds)
 }
 
+func TestABarInAMotionLosesNothing(t *testing.T) {
+	inBoth(t, func(t *testing.T, l lang.Lang) {
+		for _, typed := range []string{"That x | # h", "That a | b | c | d be bought", "That x | ?"} {
+			s := story.Speaking(t, l, story.Begun(5, 5)).Press("f5", typed, "ctrl+s")
+			r := s.M().Rounds[0]
+			s.That(r.Subject == typed && r.Mover == "", "%q was put as %q, moved by %q", typed, r.Subject, r.Mover)
+		}
+	})
+}
+
 func TestAMotionIsAmendedBeforeItIsVotedOn(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5")
 	s.WantNot(text.MovedBy[0]) // nobody asks a cluster who moved a motion

@@ -255,6 +255,24 @@ type Proposed struct {
 	Rule    string `json:"rule"`
 	Remark  string `json:"remark"` // how a tie was settled, or that all agreed
 	Code    string `json:"code"`   // of the record that this was read from
+
+	Running bool `json:"running,omitempty"` // the meeting has not closed: more may be proposed, or a result declared void
+	Demo    bool `json:"demo,omitempty"`    // its figures are illustrations
+}
+
+// remarks are the meeting's own, behind what makes the row less than final.
+func (p Proposed) remarks(l lang.Lang) string {
+	var all []string
+	if p.Demo {
+		all = append(all, lang.Text{"Bản minh họa", "Demo"}.In(l))
+	}
+	if p.Running {
+		all = append(all, lang.Text{"Đang họp, chưa bế mạc", "Meeting still running"}.In(l))
+	}
+	if p.Remark != "" {
+		all = append(all, p.Remark)
+	}
+	return strings.Join(all, "; ")
 }
 
 // ProposedBy lists whom a meeting proposes for awards, in its language, award by award.
@@ -275,7 +293,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 			out = append(out, Proposed{
 				id, m.Info.Year, name.Clean(m.Info.Cluster), name.Clean(t.OnPaper()), x.Name, rank, n.Agree, n.Base,
 				portion(w, rule.Threshold, rule.Strict, basesOf(x.Round.Method)[rule.Base], strconv.Itoa), remark,
-				m.Head().Hash.Fingerprint(),
+				m.Head().Hash.Fingerprint(), m.Phase() != meeting.Ended, m.Info.Notice != "",
 			})
 		}
 	}
@@ -306,10 +324,13 @@ func Summary(l lang.Lang, rows []Proposed) Document {
 		if r.Of == 0 {
 			votes, of = "", ""
 		}
-		t.Rows = append(t.Rows, []string{strconv.Itoa(i + 1), strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, of, r.Rule, r.Remark, r.Code})
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(i + 1), strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, of, r.Rule, r.remarks(l), r.Code,
+		})
 	}
 	return Document{
-		File: lang.Text{"tong-hop-de-nghi-khen-thuong", "proposed-awards-summary"}.In(l), Heading: lang.Text{"TỔNG HỢP ĐỀ NGHỊ KHEN THƯỞNG", "Proposed awards of all meetings"}.In(l),
-		Body: []Block{t}, Landscape: true, Lang: l,
+		File:    lang.Text{"tong-hop-de-nghi-khen-thuong", "proposed-awards-summary"}.In(l),
+		Heading: lang.Text{"TỔNG HỢP ĐỀ NGHỊ KHEN THƯỞNG", "Proposed awards of all meetings"}.In(l),
+		Body:    []Block{t}, Landscape: true, Lang: l,
 	}
 }

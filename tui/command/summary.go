@@ -70,7 +70,14 @@ func (p *program) summarize(rows []paper.Proposed, out string, asJSON bool) erro
 		}
 		return p.out.json(rows)
 	case out == "":
-		for _, row := range table.Rows {
+		var headings []string
+		for _, c := range table.Columns {
+			headings = append(headings, c.Title)
+		}
+		for i, row := range table.Rows {
+			if i == 0 {
+				p.out.line(headings...)
+			}
 			p.out.line(row...)
 		}
 		return nil

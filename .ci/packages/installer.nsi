@@ -58,6 +58,11 @@ LangString OPEN ${LANG_ENGLISH} "Thuky is open. Close all its windows (Ctrl+Q), 
   Delete "$SMPROGRAMS\Thuky\*.lnk"
 !macroend
 
+; Explorer keeps what it knows of kinds of files until the next logon, unless it is told (SHCNE_ASSOCCHANGED).
+!macro TellExplorer
+  System::Call 'shell32::SHChangeNotify(i 0x08000000, i 0, p 0, p 0)'
+!macroend
+
 Section
   !insertmacro DeleteProgram
   !insertmacro DeleteShortcuts
@@ -74,6 +79,7 @@ Section
   WriteRegStr HKCU "Software\Classes\.thuky" "" "Thuky.Handover" ; a double click takes a meeting over
   WriteRegStr HKCU "Software\Classes\Thuky.Handover" "" "Thuky"
   WriteRegStr HKCU "Software\Classes\Thuky.Handover\shell\open\command" "" '"$INSTDIR\thuky.exe" "%1"'
+  !insertmacro TellExplorer
 
   WriteRegStr HKCU "${UNINSTALL}" DisplayName "Thuky"
   WriteRegStr HKCU "${UNINSTALL}" DisplayVersion "${VERSION}"
@@ -95,5 +101,6 @@ Section Uninstall
   RMDir "$INSTDIR" ; stays where she put something of her own into it
   DeleteRegKey HKCU "Software\Classes\.thuky"
   DeleteRegKey HKCU "Software\Classes\Thuky.Handover"
+  !insertmacro TellExplorer
   DeleteRegKey HKCU "${UNINSTALL}"
 SectionEnd

@@ -30,6 +30,9 @@ func dataTables(d paper.Document) []dataTable {
 			heading = h.Text
 		}
 		t, ok := b.(paper.Table)
+		if t.Data != nil {
+			t = *t.Data
+		}
 		if !ok || !slices.ContainsFunc(t.Rows, saysSomething) || d.Unpaged && seenBefore(all, t) {
 			continue
 		}

@@ -156,3 +156,11 @@ func BenchmarkCSV100000Rows(b *testing.B) {
 		}
 	}
 }
+
+func TestSpreadsheetsGetTheDataOfATableThatIsLaidOut(t *testing.T) {
+	data := paper.Table{Columns: []paper.Column{{Title: "Tên", Width: 1}}, Rows: [][]string{{"An"}}}
+	printed := paper.Table{Columns: data.Columns, Rows: [][]string{{"CÁ NHÂN: 01"}, {"An"}}, Data: &data}
+	if got := dataTables(paper.Document{Body: []paper.Block{printed}}); len(got) != 1 || len(got[0].Rows) != 1 {
+		t.Errorf("%+v", got)
+	}
+}

@@ -21,17 +21,38 @@ func Proposal(m *meeting.Meeting) []Document {
 	if len(titles) == 0 {
 		return nil
 	}
-	w := writerOf(m)
+	w, signer := submitting(m)
 	w.middle(w.phrase("proposal.to", "nơi nhận", cmp.Or(clause(name.Clean(m.Info.Addressee)), strings.Repeat(gap, 10))))
 	w.proposes(titles)
 	d := w.document(w.in(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Letterhead.Number = w.numbered(m.Info.ProposalNumber, proposalSymbol(m.Info))
+	d.Letterhead.Number = w.numbered(m.Info.ProposalNumber, proposalSymbol(w.m.Info))
 	d.Letterhead.PlaceDate = w.placeDate(w.proposalDay())
 	d.Subject = []string{unbroken(m, w.proposalSubject(titles))}
-	d.Signatures = []Signature{w.headSignature()}
+	d.Signatures = []Signature{signer}
 	d.Receivers = w.proposalReceivers()
 	return []Document{d}
+}
+
+// submitting gives the writer of a Tờ trình, and who signs. A council only advises: its office submits, unless it was said who signs.
+func submitting(m *meeting.Meeting) (*writer, Signature) {
+	w, own, office := writerOf(m), *m, awarder().ReplaceAllString(issuer(m.Info), "$1")
+	named := office != "" && !strings.HasPrefix(name.Fold(office), "hội đồng")
+	if !w.council() || !named || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
+		return w, w.headSignature()
+	}
+	if w.m, own.Info.Agency = &own, office; name.Equal(m.Info.Superior, office) {
+		own.Info.Superior = ""
+	}
+	if strings.Contains(m.Info.Symbol, "-HĐ") { // the council's own, which only its minutes keep
+		own.Info.Number, own.Info.Symbol = w.numberOf(m.Info.Number, m.Info.Symbol), ""
+	}
+	for _, u := range m.Units {
+		if head := leading().FindStringSubmatch(plain(outside(u.Sent()), own.Info)); head != nil && head[3] == "" {
+			return w, w.signedBy(head[2], w.holder(head[2]))
+		}
+	}
+	return w, w.signedBy("Thủ trưởng cơ quan", "")
 }
 
 // proposalDay is the day on the Tờ trình, or room for it.
@@ -70,9 +91,17 @@ func proposalSymbol(info meeting.Info) string {
 	return symbolOf("TTr", info)
 }
 
-// proposes is the proposal in prose: the meeting, whom it proposes for each title, and what is left to the Council.
+// proposes is the proposal in prose: a council's law, the meeting, whom it proposes for each title, and what is left to the Council.
 func (w *writer) proposes(titles []*meeting.Title) {
+	const law = "Căn cứ Luật Thi đua, khen thưởng số 06/2022/QH15"
 	info := w.m.Info
+	switch day := held(w.m).In(w.Zone()).Format(time.DateOnly); {
+	case !w.council() || !awarder().MatchString(info.Cluster) || strings.Contains(w.m.Phrases["proposal.grounds"], "Luật"):
+	case day >= "2026-10-01":
+		w.say(law + ", được sửa đổi, bổ sung bởi Luật số 06/2026/QH16.")
+	case day >= "2024-01-01":
+		w.say(law + ".")
+	}
 	how := "proposal.held-planned"
 	called := w.atRollCall().m
 	came := called.Came()
@@ -97,7 +126,11 @@ func (w *writer) proposes(titles []*meeting.Title) {
 	}
 	w.forwarded()
 	w.tell("proposal.attached")
-	w.tell("proposal.asks", "cụm", clause(info.Cluster), "cấp trên", cmp.Or(clause(name.Clean(info.Addressee)), gap+gap))
+	who := info.Cluster
+	if w.council() {
+		who = issuer(info)
+	}
+	w.tell("proposal.asks", "cụm", clause(who), "cấp trên", cmp.Or(clause(name.Clean(info.Addressee)), gap+gap))
 }
 
 // forwarded tells of the seats that the meeting could not fill and handed on to the Council.
@@ -129,14 +162,15 @@ func AwardList(m *meeting.Meeting) []Document {
 	if len(titles) == 0 {
 		return nil
 	}
-	w := writerOf(m)
-	w.middleAside(w.phrase("list.attached", "số tờ trình", w.numberOf(m.Info.ProposalNumber, proposalSymbol(m.Info)), "ngày", w.proposalDay(), "cơ quan", issuer(m.Info)))
+	w, signer := submitting(m)
+	w.middleAside(w.phrase("list.attached", "số tờ trình", w.numberOf(m.Info.ProposalNumber, proposalSymbol(w.m.Info)),
+		"ngày", w.proposalDay(), "cơ quan", issuer(w.m.Info)))
 	w.add(w.awardTable(titles))
 	w.bases(titles)
 	d := w.document(w.in(lang.Text{"danh-sach-de-nghi-khen-thuong", "proposed-awards"}), w.phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Subject = []string{w.year(m.Info.Year)}
-	d.Signatures = []Signature{w.headSignature()}
+	d.Signatures = []Signature{signer}
 	d.Landscape = true
 	return []Document{d}
 }
@@ -158,15 +192,40 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 		{Title: w.in(lang.Text{"Điểm", "Score"}), Width: 5, Align: Center},
 		{Title: w.in(remarkColumn), Width: 9},
 	}}
+	var kinds []lang.Text
 	for _, title := range titles {
 		for _, x := range w.m.Wins(title) {
+			kinds = append(kinds, w.kindOf(title, min(1, len(x.Unit)), 1))
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), x.Name, w.proposed(x.Candidate).Office, title.OnPaper(), w.votes(x), percent(w.Lang(), x.Result),
 				w.points(w.m.Total(x.Unit)), w.wonBy(x),
 			})
 		}
 	}
+	if w.council() {
+		return w.grouped(t, kinds)
+	}
 	return t.filled()
+}
+
+// grouped is a council's list: with room for merits, and collectives apart from persons as far as the record tells them apart.
+func (w *writer) grouped(all Table, kinds []lang.Text) Table {
+	merits, at, letter := Column{Title: "Tóm tắt thành tích", Width: 16}, len(all.Columns)-1, 'A'
+	t := Table{Columns: slices.Insert(slices.Clone(all.Columns), at, merits), Data: new(all.filled())}
+	t.Columns[0].Width++
+	for _, kind := range []lang.Text{collectives, persons, both} {
+		var rows [][]string
+		for i, row := range all.Rows {
+			if kinds[i] == kind {
+				rows = append(rows, slices.Concat([]string{strconv.Itoa(len(rows) + 1)}, row[1:at], []string{""}, row[at:]))
+			}
+		}
+		if rows != nil { // of the last group nobody said which they are
+			head := append([]string{string(letter) + ".", capitals(w.in(kind)) + ": " + w.number(len(rows))}, make([]string, at)...)
+			t.Rows, letter = slices.Concat(t.Rows, [][]string{head}, rows), letter+1
+		}
+	}
+	return t.filled(merits.Title)
 }
 
 // votesColumn heads the column of votes: papers, or those who agreed where hands were counted, or both.

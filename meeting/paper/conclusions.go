@@ -31,12 +31,12 @@ func Conclusions(m *meeting.Meeting) []Document {
 	d := w.document(w.in(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.phrase("names.conclusions"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Signatures = []Signature{w.headSignature()}
-	w.body = nil
-	w.attended()
-	d.Body = append(w.body, d.Body...)
 	if w.vietnamese() {
 		w.asNotice(&d)
 	} else {
+		w.body = nil
+		w.attended()
+		d.Body = append(w.body, d.Body...)
 		d.Heading, d.Subject = w.heldAs(d.Heading)
 	}
 	return []Document{d}
@@ -51,8 +51,8 @@ func (w *writer) asNotice(d *Document) {
 	}
 	what, who := occasion(info.Title), orGap(list(chairs))
 	opening := upperFirst(w.day(day)) + "," + w.atPlace() + " " + apposed(who) + " chủ trì " + what + "."
-	if w.m.Came() > 0 { // else nobody called the roll
-		opening += " " + d.Body[0].(Paragraph).Runs[0].Text
+	if came := list(w.attendees()); came != "" && w.m.Came() > 0 { // else nobody called the roll
+		opening += " Tham dự có " + came + "."
 	}
 	if !strings.ContainsAny(what, "0123456789") { // nothing else tells it from the one of last week
 		what += " ngày " + w.Date(day)
@@ -73,9 +73,38 @@ func (w *writer) asNotice(d *Document) {
 		signed = w.day(day)
 	}
 	closing := clause(name.Clean(info.Cluster)) + " thông báo để biết, thực hiện./."
-	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body[1:], []Block{Text(closing)})
+	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body, []Block{Text(closing)})
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered(info.Conclusions.Number, symbolOf("TB", info)), w.placeDate(signed)
 	d.Subject, d.Receivers = []string{unbroken(w.m, subject)}, w.receivers()
+}
+
+// attendees are who came beside the chair. More members than a few lines take are counted.
+func (w *writer) attendees() (all []string) {
+	const mostNamed = 15
+	for _, u := range w.m.Units {
+		chairs := slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool { return name.Equal(o.Person.Name, u.Name) })
+		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.words.Persons {
+			all = append(all, "đại diện "+u.Name)
+		} else if came && !chairs {
+			all = append(all, comrade(u.Attendee()))
+		}
+	}
+	if len(all) > mostNamed {
+		all = []string{w.in(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}, w.number(w.m.Came()), w.number(len(w.m.Units)))}
+	}
+	for _, g := range w.m.Guests {
+		all = append(all, comrade(g.Person))
+	}
+	return all
+}
+
+// requested words what a Sở gives another one or a People's Committee to do as a request. Whose other units are, the record does not tell.
+func (w *writer) requested(task string) string {
+	own := name.Fold(issuer(w.m.Info))
+	if to := order().FindStringSubmatch(task); to != nil && strings.HasPrefix(own, "sở ") && !strings.Contains(own, name.Fold(to[1])) {
+		return "Đề nghị " + to[1] + task[len(to[0]):]
+	}
+	return task
 }
 
 // atPlace is the place behind the day in a sentence; nothing where it is not known.
@@ -141,7 +170,7 @@ func (w *writer) conclusionsAndTasks(decisions []*meeting.Decision) {
 	}
 	for i, s := range said {
 		s, more, _ := strings.Cut(s, "\n")
-		w.say("%d. %s", i+1, s)
+		w.say("%d. %s", i+1, w.requested(s))
 		w.note(more)
 	}
 	w.under("Nhiệm vụ cụ thể:", func() { w.taskTable(tasks) })
@@ -159,9 +188,8 @@ func (w *writer) taskTable(tasks []meeting.Directive) {
 	}}
 	row := func(d meeting.Directive, remark string) {
 		owner, with, _ := strings.Cut(w.owner(&d), "phối hợp: ") // as a task is carried over
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(len(t.Rows) + 1), upperFirst(clause(name.CleanText(d.Text))), w.inFull(owner), w.inFull(with), w.due(d.Due), remark,
-		})
+		task := w.requested(upperFirst(clause(name.CleanText(d.Text))))
+		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), task, w.inFull(owner), w.inFull(with), w.due(d.Due), remark})
 	}
 	for _, d := range tasks {
 		row(d, w.giver(d))

@@ -75,7 +75,10 @@ func TestACouncilProposesATitleForSomebodyWithAnOffice(t *testing.T) {
 		ballot(9, "r", "1", "1").declare(9, 30, "r", "").
 		says("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
 	wantIn(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ", "- Bà Đỗ Thị Dung, Chánh Văn phòng.",
-		"CHỦ TỊCH HỘI ĐỒNG /  / Trần Văn An")
+		"GIÁM ĐỐC /  / Trần Văn An", "\nSỞ NGOẠI VỤ\n", "\nSở Ngoại vụ kính trình")
+	if s := Minutes(h.m).Signatures[1]; s.Office != "CHỦ TỊCH HỘI ĐỒNG" || s.Name != "Giám đốc Sở Trần Văn An" {
+		t.Errorf("the minutes are signed by %+v", s)
+	}
 	wantIn(t, AwardList(h.m)[0], "1 | Đỗ Thị Dung | Chánh Văn phòng | Chiến sĩ")
 }
 

@@ -125,11 +125,18 @@ var (
 // delegates to a higher congress have none.
 func (w *writer) termed(office string) string {
 	terms, called := termOfOffice().FindAllStringSubmatch(name.Clean(w.m.Info.Title), -1), name.Search(office)
-	if !w.congress() || len(terms) != 1 || terms[0][2] <= strconv.Itoa(held(w.m).In(w.Zone()).Year()) ||
-		strings.Contains(called, "nhiem ky") || strings.Contains(called, "dai bieu") {
+	if !w.congress() || strings.Contains(called, "nhiem ky") || strings.Contains(called, "dai bieu") {
 		return office
 	}
-	return office + " nhiệm kỳ " + terms[0][1] + " - " + terms[0][2]
+	var said []string
+	if nth := numberedCongress().FindStringSubmatch(name.Clean(w.m.Info.Title)); nth != nil && w.m.Info.Form.Union() &&
+		strings.HasPrefix(called, "ban chap hanh") && !strings.Contains(called, "khoa") {
+		said = append(said, "khóa "+strings.TrimSuffix(strings.Fields(nth[2])[2], ",")) // the fifth congress elects the fifth committee
+	}
+	if len(terms) == 1 && terms[0][2] > strconv.Itoa(held(w.m).In(w.Zone()).Year()) {
+		said = append(said, "nhiệm kỳ "+terms[0][1]+" - "+terms[0][2])
+	}
+	return strings.TrimSpace(office + " " + strings.Join(said, ", "))
 }
 
 // ofCongress reports whether a task is one that a congress gave itself, and not its superior, who speaks under an item of her own.

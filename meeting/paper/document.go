@@ -72,6 +72,7 @@ type Table struct {
 	Columns []Column
 	Rows    [][]string
 	Tall    float64 // room in each row, in lines of text, for signatures and the like; 0 for what the text takes
+	Data    *Table  // what spreadsheets get in its place, since programs rely on their columns; nil for the table itself
 }
 
 // Column is one column of a Table.

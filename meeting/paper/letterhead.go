@@ -203,6 +203,9 @@ func (w *writer) signedBy(office, signer string) Signature {
 	}
 	if s.Name == "" {
 		s.Hint = w.phrase("signatures.hint")
+	} else if w.council() && strings.HasSuffix(s.Office, "CHỦ TỊCH HỘI ĐỒNG") { // with the office held outside it
+		p, _ := w.only(func(p meeting.Person) bool { return name.Equal(p.Name, signer) && outside(p) != "" })
+		s.Name = strings.TrimSpace(outside(p) + " " + s.Name)
 	}
 	return s
 }

@@ -1,0 +1,68 @@
+package paper
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+)
+
+// awarding is a council that proposes a member and, for the other title, a name that is none.
+func awarding(t *testing.T, other string) *hall {
+	t.Helper()
+	h := newHall(t, func(s *meeting.Setup) {
+		s.Info.Cluster, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
+		s.Info.Form, s.Info.Symbol = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}, "BB-HĐTĐKT"
+		s.Units = people("ông Trần Văn An, Giám đốc Sở, Chủ tịch Hội đồng", "bà Đỗ Thị Dung, Chánh Văn phòng")
+		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An"}}}
+		s.Titles[0].Name = "Chiến sĩ thi đua cơ sở"
+		s.Titles = append(s.Titles[:1], meeting.NewTitle{ID: "other", Name: other, Rule: s.Titles[0].Rule})
+		s.Titles[1].Rule.Method = meeting.Consensus
+	})
+	return h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present}, meeting.ItemBegun{Item: "vote"},
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}}, meeting.NominationsClosed{Title: "flag"},
+		meeting.Nominated{Title: "other", NewNominee: meeting.NewNominee{ID: "o", Name: "Phòng Hợp tác"}},
+		meeting.NominationsClosed{Title: "other"}).
+		ballot(9, "r", "1", "1").declare(9, 30, "r", "").
+		at(9, 40, meeting.RoundOpened{ID: "r2", Title: "other"},
+			meeting.ConsensusAsked{Round: "r2", Agreed: true}).declare(9, 45, "r2", "")
+}
+
+func TestTheListOfACouncilHasGroupsAndKeepsItsDataWhole(t *testing.T) {
+	d := AwardList(awarding(t, "Cờ thi đua").m)[0]
+	wantIn(t, d, "Tóm tắt thành tích", "A. | TẬP THỂ: 01", "1 | Phòng Hợp tác", "B. | CÁ NHÂN: 01", "1 | Đỗ Thị Dung")
+	if all := d.Body[1].(Table).Data; len(all.Rows) != 2 || len(all.Columns) != 6 {
+		t.Errorf("spreadsheets get %+v", all)
+	}
+	wantIn(t, AwardList(awarding(t, "Giấy khen").m)[0], "A. | CÁ NHÂN: 01", "B. | TẬP THỂ, CÁ NHÂN: 01") // which it is, is not guessed
+}
+
+func TestACouncilCitesTheLawOfItsDay(t *testing.T) {
+	for day, want := range map[string]int{"2023-12-31": 0, "2026-09-30": 1, "2026-10-01": 2} {
+		m := &meeting.Meeting{Info: meeting.Info{Cluster: "Hội đồng Thi đua - Khen thưởng", Form: meeting.Form{Persons: true}}}
+		m.Info.Start, _ = time.Parse(time.DateOnly, day)
+		w := writerOf(m)
+		if w.proposes(nil); strings.Count(whole(Document{Body: w.body}), "Luật") != want {
+			t.Errorf("%s: %v", day, w.body)
+		}
+	}
+}
+
+func TestAnotherOfficeIsAskedAndNotTold(t *testing.T) {
+	h := concluding(t)
+	for i, c := range [][3]string{
+		{"Giao Sở Tài chính cấp vốn", "", ". Đề nghị Sở Tài chính cấp vốn."},
+		{"Giao Sở Y tế cử bác sĩ", "Sở Y tế", "| Đề nghị Sở Y tế cử bác sĩ |"},
+		{"Giao Sở Ngoại vụ đón đoàn", "", ". Giao Sở Ngoại vụ đón đoàn."},
+		{"Giao Văn phòng Sở in thẻ", "Văn phòng Sở", "| Giao Văn phòng Sở in thẻ |"},
+	} {
+		h.at(8, 35, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: meeting.ID(rune('w' + i)), Text: c[0], Owner: c[1]}})
+		wantIn(t, Conclusions(h.m)[0], c[2])
+	}
+}
+
+func TestOnlyAUnionStrikesNamesOut(t *testing.T) {
+	wantIn(t, Ballots(congressOf(t, "đại hội công đoàn").m)[0], "KHÓA V", strikeOut, "để lại quá 02 tên", "[ STT | Họ và tên ]")
+	wantIn(t, Ballots(congressOf(t, "đại hội").m)[0], "[ STT | Họ và tên | Đồng ý | Không đồng ý ]")
+}

@@ -16,6 +16,7 @@ type Place struct {
 	Keep   func(address string) (Keeper, error) // opens one for the screen
 	Open   func(address string) (Shelf, error)  // opens one for a command
 	Copy   func(address string) (string, error) // is where its copy lies on this machine, which the running program serves to others
+	Meant  func(path string) error              // asks where the name of a new file looks like an address without the Scheme
 }
 
 // Shelf is a database from which a command reads records, and into which it puts them.

@@ -73,7 +73,7 @@ func (p *program) word(w lang.Text, args ...any) string { return w.In(p.lang, ar
 // sentence says an error in the language of the console, one that nobody foresaw with what to do about it.
 func (p *program) sentence(err error) string {
 	said := text.Explain(p.lang, err)
-	if said == err.Error() && (p.lang != lang.English || !strings.HasSuffix(said, ".")) {
+	if said == err.Error() && (p.lang != lang.English || !strings.HasSuffix(said, ".") && !strings.HasSuffix(said, "?")) {
 		said = p.word(lang.Text{
 			"Có lỗi ngoài dự kiến (%s): làm lại, nếu vẫn lỗi thì giữ nguyên tệp và báo lại dòng này.",
 			"Something unforeseen went wrong (%s): do it again, and if it stays so keep the file and report this line.",

@@ -15,6 +15,16 @@ import (
 
 func init() { cobra.MousetrapHelpText = "" } // else cobra refuses a double click
 
+// checkFlags refuses wrong use before a command makes anything.
+func (p *program) checkFlags(c *cobra.Command, args []string) error {
+	for _, at := range data.Places {
+		if err := at.Meant(p.db); err != nil {
+			return err
+		}
+	}
+	return checkChoices(c, args)
+}
+
 // root is the program itself, with the flags of every command.
 func (p *program) root() *cobra.Command {
 	var showLicenses bool
@@ -63,7 +73,7 @@ func (p *program) root() *cobra.Command {
 			}
 			return err
 		},
-		PersistentPreRunE:          checkChoices,
+		PersistentPreRunE:          p.checkFlags,
 		PersistentPostRunE:         func(*cobra.Command, []string) error { return p.out.err },
 		SuggestionsMinimumDistance: 2,
 	}

@@ -19,6 +19,7 @@ import (
 	"thuky/data/place"
 	"thuky/data/regular"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // Scheme begins the address of a cluster.
@@ -26,6 +27,24 @@ const Scheme = "etcd://"
 
 // Is reports whether a database is named that lies on a cluster.
 func Is(path string) bool { return strings.HasPrefix(path, Scheme) }
+
+// endsInAPort matches servers as an address lists them. One letter before the colon is a drive of Windows.
+var endsInAPort = lazy.Regexp(`^[\w.,:\[\]-]{2,}:\d+/?$`)
+
+// meant asks about servers that are named without the Scheme, or as etcdctl takes them: the meeting would be recorded in a new file
+// of that name, which no other machine sees.
+func meant(path string) error {
+	servers := strings.NewReplacer("http://", "", "https://", "").Replace(path)
+	if !endsInAPort().MatchString(servers) {
+		return nil
+	}
+	if _, err := os.Stat(path); err == nil {
+		return nil
+	}
+	return lang.Errorf(fault.ErrAddress, lang.Text{
+		"Không có tệp %s: có phải là --db %s, tức cụm máy chủ?", "There is no file %s: do you mean --db %s, the cluster?",
+	}, path, Scheme+servers)
+}
 
 // parse reads the servers of an address. A name or a password in it would stand in the list of processes.
 func parse(address string) ([]string, error) {

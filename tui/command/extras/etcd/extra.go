@@ -7,7 +7,7 @@ import (
 
 func init() {
 	data.Places = append(data.Places, data.Place{
-		Scheme: Scheme, Copy: CopyPath,
+		Scheme: Scheme, Copy: CopyPath, Meant: meant,
 		Usage: lang.Text{"nhiều máy cùng dùng: etcd://máy:2379,…", "for several machines: etcd://host:2379,…"},
 		Keep: func(address string) (data.Keeper, error) {
 			d, err := OpenDesk(address)

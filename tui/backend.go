@@ -95,6 +95,8 @@ type Options struct {
 	Seat *Seat
 	// Others are the machines that write the same records; nil where this one has them to itself.
 	Others Others
+	// Copy is where a meeting can go on without them; nil where there is none.
+	Copy Copy
 	// Devices lets others in the building take part; nil where none can.
 	Devices Devices
 	// Hall is where the hall's window looks; nil where there can be none.

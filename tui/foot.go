@@ -50,8 +50,8 @@ func (a *App) said() (theme.Style, string) {
 	case a.note.text != "":
 		return a.Theme.Text, a.note.text
 	}
-	if a.others.away != nil {
-		return a.Theme.Bad, "! " + text.Explain(a.frame(), a.others.away)
+	if a.others.away != nil && !a.alone() {
+		return a.Theme.Bad, "! " + a.explain(a.others.away)
 	}
 	for _, said := range []string{a.papers.Progress(a.frame()), a.clock.warning(a.frame()), a.clockOff()} {
 		if said != "" {
@@ -101,6 +101,9 @@ func (a *App) warnings(c *screen.Context) string {
 	}
 	if late := screen.Lateness(c); late != "" {
 		all = append(all, late)
+	}
+	if a.alone() {
+		all = append(all, a.t(text.StatusAlone))
 	}
 	if all == nil {
 		return ""

@@ -59,6 +59,14 @@ func (k *Keeper) Backup(reason string) error {
 	return err
 }
 
+// BackupDiffering backs up a copy before one of its records is replaced by another, and says where.
+func (k *Keeper) BackupDiffering() (path string, err error) {
+	if path, err = makeBeside(k.Store, "differing", time.Now(), kept); err == nil {
+		k.last.Store(&copied{path, "differing"})
+	}
+	return path, err
+}
+
 // Aside brings the last backup to the second place, if that is set and does not have it. It takes as long as a stick does.
 func (k *Keeper) Aside() error {
 	k.left.Store(true)

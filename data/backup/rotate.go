@@ -38,7 +38,7 @@ func makeBeside(s *store.Store, reason string, now time.Time, keep int) (path st
 }
 
 // lasting are the reasons whose backups openings and closings must not drive out.
-var lasting = map[string]bool{"declared": true, "adjourned": true, deleting: true}
+var lasting = map[string]bool{"declared": true, "adjourned": true, "differing": true, deleting: true}
 
 func backUp(from store.Source, at series, reason string, now time.Time, keep int) (path string, err error) {
 	if !plainReason().MatchString(reason) {

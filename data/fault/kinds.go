@@ -70,9 +70,8 @@ var (
 var (
 	// ErrUnreachable is returned where no server answers, or none that may decide. What was being saved may have been saved.
 	ErrUnreachable = failure("the cluster is out of reach", lang.Text{
-		"Không tới được cụm máy chủ %s: kiểm tra mạng, và chứng thư nếu cụm cần, rồi làm lại; những gì đã nhập vẫn còn.",
-		"The cluster %s cannot be reached: " +
-			"check the network, and the certificates if it asks for them, and do it again; what was typed is kept.",
+		"Cụm %s không có quá nửa số máy chủ trả lời: kiểm tra các máy chủ, mạng, và chứng thư nếu cụm cần, rồi làm lại.",
+		"No majority of the servers of %s answers: check them, the network, and the certificates if they ask for any, and do it again.",
 	})
 	// ErrCredentials is returned where the cluster does not let this machine in, or not as far as it wants.
 	ErrCredentials = failure("the cluster refuses this machine", lang.Text{

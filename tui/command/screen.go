@@ -25,6 +25,7 @@ import (
 // shared is a database that other machines write too, and whose clock they all go by.
 type shared interface {
 	tui.Others
+	tui.Copy
 	Now() time.Time
 }
 
@@ -36,7 +37,7 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 		opts.Hall = server
 	}
 	if others, ok := keeper.(shared); ok {
-		opts.Others, opts.Now = others, others.Now
+		opts.Others, opts.Copy, opts.Now = others, others, others.Now
 	}
 	opts.NoMotion = p.noMotion
 	opts.Warnings = keeper.Warnings()

@@ -62,6 +62,9 @@ func (l *Ledger) Decide(r Request) (*Write, error) {
 	return w, nil
 }
 
+// Retry says that what could not be saved is on its way once more.
+func (l *Ledger) Retry(w *Write) { l.deciding = w.Steps != nil }
+
 // Keep keeps a draft beside the record; an empty value deletes it.
 func (l *Ledger) Keep(key, value string) *Write {
 	return &Write{id: l.ID, store: l.store, Draft: Draft{key, value}}

@@ -160,6 +160,13 @@ func (w *Write) Landed(m *meeting.Meeting) bool {
 	return e.Seq <= uint64(len(trail)) && trail[e.Seq-1].Event.Hash == e.Hash
 }
 
+// Same reports whether a decision says what another one said, in every step.
+func (w *Write) Same(other *Write) bool {
+	return slices.EqualFunc(w.Steps, other.Steps, func(a, b meeting.Step) bool {
+		return a.Event.Kind == b.Event.Kind && bytes.Equal(a.Event.Body, b.Event.Body)
+	})
+}
+
 // Repeats reports whether a decision says what another one said, or was typed in the same form.
 func (w *Write) Repeats(other *Write) bool {
 	a, b := w.last(), other.last()

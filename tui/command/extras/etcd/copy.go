@@ -4,7 +4,6 @@ import (
 	"errors"
 	"strconv"
 
-	"thuky/data/backup"
 	"thuky/data/fault"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -16,6 +15,9 @@ func createdKey(id string) string { return "created/" + id }
 // Events reads a record, and brings this machine's copy up to date. Where the cluster has lost events that this machine has seen, as after it
 // was put back to an older state, or where the meeting went on in the copy while nobody could reach the cluster, they are given back to it.
 func (d *Desk) Events(id string) ([]meeting.Event, error) {
+	if d.Alone() {
+		return d.copy.Events(id)
+	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	at, err := d.head(id)
@@ -59,15 +61,16 @@ func (d *Desk) restore(id string, events []meeting.Event, lost int) error {
 // replace makes the copy anew, where the cluster has another record: made again on purpose, or gone on with elsewhere. What stood here is
 // backed up first, and where nobody meant that somebody is told.
 func (d *Desk) replace(id string, events []meeting.Event, same bool) {
-	if d.copy.Backup("differing") != nil {
+	kept, err := d.copy.BackupDiffering()
+	if err != nil {
 		return // the copy stays as it is, and the next backup says why
 	}
 	_ = d.copy.Put(id, events, true)
 	if same {
 		d.notices = append(d.notices, lang.Errorf(fault.ErrConflict, lang.Text{
-			"Hội nghị %s đã được ghi tiếp ở hai nơi. Đang dùng bản trên cụm máy chủ; bản của máy này nằm trong tệp “differing” mới nhất ở %s: mở bằng thuky --db để xem những gì còn thiếu.",
-			"The meeting %s was gone on with in two places. The cluster's record is used; that of this machine is in the newest file “differing” in %s: open it with thuky --db to see what is missing.",
-		}, id, fault.OneLine(backup.Folder(d.copy.Path()))))
+			"Hội nghị %s đã được ghi tiếp ở hai nơi. Đang dùng bản trên cụm máy chủ; thuky --db \"%s\" mở bản của máy này để xem những gì còn thiếu.",
+			"The meeting %s was gone on with in two places. The cluster's record is used; thuky --db \"%s\" opens that of this machine, to see what is missing.",
+		}, id, fault.OneLine(kept)))
 	}
 }
 
@@ -83,12 +86,38 @@ func (d *Desk) giveBack() error {
 			return errors.Join(err, d.copy.Backup("damaged"))
 		}
 		there, err := d.head(id)
-		if err == nil && there.Seq > 0 && there.Seq < here.Seq {
-			_, err = d.Events(id)
+		if err == nil && there.Seq < here.Seq {
+			err = d.giveBackOne(id, there)
 		}
 		if err != nil && !errors.Is(err, fault.ErrQuota) && !errors.Is(err, fault.ErrCredentials) { // then it can be looked at all the same
 			return err
 		}
 	}
 	return nil
+}
+
+// giveBackOne brings the cluster a record, and what is half done beside it: the paper that was in hand there has been entered since.
+func (d *Desk) giveBackOne(id string, there head) error {
+	if there.Seq == 0 {
+		if known, err := d.copy.Setting(createdKey(id)); err != nil || known != nil { // it was deleted there
+			return err
+		}
+		events, err := d.copy.Events(id) // it was made in the copy
+		if err == nil {
+			err = d.restore(id, events, len(events))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if _, err := d.Events(id); err != nil {
+		return err
+	}
+	old, err := d.Drafts(id)
+	kept, _ := d.copy.Drafts(id) // one that cannot be read is none
+	for _, key := range append(old, kept...) {
+		value, _ := d.copy.Draft(id, key)
+		err = errors.Join(err, d.Store.SaveDraft(id, key, value))
+	}
+	return err
 }

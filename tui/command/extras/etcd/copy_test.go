@@ -69,14 +69,16 @@ func TestAMeetingThatWentOnInTwoPlacesIsKeptInBoth(t *testing.T) {
 	forget(t, c, "m", events[:9])
 	other := fixture.Chain(events[8], 2, "elsewhere")
 	fixture.Must(t, d.Store.Append("m", other[0]))
+	fixture.Must(t, d.Backup("closing")) // which holds the very same
 	got, err := d.Events("m")
 	fixture.Must(t, err)
-	if !fixture.Same(got, append(events[:9:9], other[0])) || len(d.Notices()) != 1 {
-		t.Errorf("%d events", len(got))
+	told := d.Notices()
+	if !fixture.Same(got, append(events[:9:9], other[0])) || len(told) != 1 {
+		t.Fatalf("%d events", len(got))
 	}
 	kept, err := filepath.Glob(filepath.Join(backup.Folder(d.File().Path()), "*differing.db"))
-	if err != nil || len(kept) != 1 {
-		t.Fatalf("kept are %q, %v", kept, err)
+	if err != nil || len(kept) != 1 || !strings.Contains(told[0].Error(), kept[0]) {
+		t.Fatalf("kept are %q, %v; told is %v", kept, err, told)
 	}
 	s, err := store.OpenReadOnly(kept[0])
 	fixture.Must(t, err)

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/fault"
 	"thuky/data/place"
@@ -27,6 +28,9 @@ type Desk struct {
 	*Store
 	copy  *backup.Keeper
 	clock clock
+
+	alone   context.Context // ends when all goes on in the copy
+	goAlone context.CancelFunc
 
 	mu      sync.Mutex // held while the copy and the cluster are compared
 	notices []error    // that nobody has been told yet
@@ -62,11 +66,12 @@ func openDesk(url, path string) (*Desk, error) {
 		return nil, err
 	}
 	d := &Desk{copy: backup.Keep(file)}
+	d.alone, d.goAlone = context.WithCancel(context.Background())
 	if d.Store, err = Open(url, machineName(file.Identity())); err != nil {
 		if ids, _ := file.IDs(); errors.Is(err, fault.ErrUnreachable) && len(ids) > 0 {
 			err = lang.Errorf(err, lang.Text{
-				"Không tới được cụm máy chủ %s: kiểm tra mạng. Cần họp ngay thì thuky --db \"%s\" mở bản ở máy này.",
-				"The cluster %s cannot be reached: check the network. To hold the meeting meanwhile, thuky --db \"%s\" opens this machine's copy.",
+				"Cụm %s không có quá nửa số máy chủ trả lời: cần họp ngay thì thuky --db \"%s\" mở bản ở máy này; lần sau mở bằng địa chỉ cụm, cụm sẽ nhận những gì đã ghi.",
+				"No majority of the servers of %s answers: meanwhile thuky --db \"%s\" opens this machine's copy, and the next start with the cluster's address brings it what was recorded.",
 			}, fault.OneLine(url), fault.OneLine(path))
 		}
 		return nil, errors.Join(err, file.Close())
@@ -99,9 +104,6 @@ func (d *Desk) Behind() time.Duration { return d.clock.behind(d.measure) }
 // Now is the time by the cluster's clock.
 func (d *Desk) Now() time.Time { return time.Now().Add(d.Behind()) }
 
-// Source is the cluster.
-func (d *Desk) Source() store.Source { return d.Store }
-
 // File is the copy.
 func (d *Desk) File() *store.Store { return d.copy.Store }
 
@@ -122,6 +124,9 @@ func (d *Desk) Close() error { return errors.Join(d.Store.Close(), d.copy.Close(
 
 // Append is that of the Store. What is on the cluster is saved, whether or not it can be copied: the next backup says what hinders it.
 func (d *Desk) Append(id string, e meeting.Event, drafts ...string) error {
+	if d.Alone() {
+		return d.copy.Append(id, e, drafts...)
+	}
 	err := d.Store.Append(id, e, drafts...)
 	if err == nil && d.copy.Append(id, e, drafts...) != nil { // an earlier one may be missing there
 		_, _ = d.Events(id)
@@ -131,12 +136,17 @@ func (d *Desk) Append(id string, e meeting.Event, drafts ...string) error {
 
 // SaveDraft keeps something beside the record, and in the copy: a meeting that goes on there goes on at the same half-marked paper.
 func (d *Desk) SaveDraft(id, key string, value []byte) error {
-	_ = d.copy.SaveDraft(id, key, value)
+	if err := d.copy.SaveDraft(id, key, value); d.Alone() {
+		return err
+	}
 	return d.Store.SaveDraft(id, key, value)
 }
 
 // Import is that of the Store.
 func (d *Desk) Import(id string, events []meeting.Event) error {
+	if d.Alone() {
+		return d.copy.Import(id, events)
+	}
 	err := d.Store.Import(id, events)
 	if err == nil {
 		_, _ = d.Events(id) // which copies it
@@ -144,11 +154,24 @@ func (d *Desk) Import(id string, events []meeting.Event) error {
 	return err
 }
 
-// Follow is that of the Store.
+// Follow is that of the Store, and that of the copy once all goes on there: other seats of this machine write it too.
 func (d *Desk) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
-	tell := (&follower{ctx: ctx, store: d.Store, id: id, after: after, lost: func() { _, _ = d.Events(id) }}).next
-	return func() ([]meeting.Event, error) {
-		events, err := tell()
+	together, end := context.WithCancel(ctx)
+	context.AfterFunc(d.alone, end)
+	tell := (&follower{ctx: together, store: d.Store, id: id, after: after, lost: func() { _, _ = d.Events(id) }}).next
+	var here func() ([]meeting.Event, error)
+	return func() (events []meeting.Event, err error) {
+		if here != nil {
+			return here()
+		}
+		if !d.Alone() {
+			events, err = tell()
+		}
+		if d.Alone() {
+			here = data.Seat{Store: d.File()}.Follow(ctx, id, after)
+			return nil, nil
+		}
+		after += uint64(len(events))
 		for _, e := range events {
 			if d.copy.Append(id, e) != nil {
 				_, _ = d.Events(id)
@@ -194,10 +217,14 @@ var shared = []string{meeting.ProfilesKey, roster.SettingKey}
 
 // Setting reads what is kept for every meeting.
 func (d *Desk) Setting(key string) ([]byte, error) {
-	if slices.Contains(shared, key) {
-		return d.Store.Setting(key)
+	if !slices.Contains(shared, key) || d.Alone() {
+		return d.copy.Setting(key)
 	}
-	return d.copy.Setting(key)
+	value, err := d.Store.Setting(key)
+	if here, _ := d.copy.Setting(key); err == nil && !slices.Equal(here, value) {
+		_ = d.copy.SaveSetting(key, value) // the office's rules hold in the copy too
+	}
+	return value, err
 }
 
 // SaveSetting keeps something for every meeting.

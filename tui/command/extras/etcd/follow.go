@@ -69,9 +69,15 @@ func (f *follower) wait(at head) {
 		<-ctx.Done()
 		return
 	}
-	for news := range f.store.client.Watch(clientv3.WithRequireLeader(ctx), headKey(f.id), clientv3.WithRev(at.read+1)) {
-		if news.Err() != nil || len(news.Events) > 0 {
-			return
-		}
+	watch(ctx, f.store.client, headKey(f.id), at.read)
+}
+
+// watch ends when a key has changed after a revision, or the server can no longer tell. It has a stream of its own: one that is shared
+// keeps the token with which it began.
+func watch(ctx context.Context, server *clientv3.Client, key string, after int64) {
+	watcher := clientv3.NewWatcher(server)
+	defer func() { _ = watcher.Close() }()
+	if news := <-watcher.Watch(clientv3.WithRequireLeader(ctx), key, clientv3.WithRev(after+1)); len(news.Events) == 0 {
+		time.Sleep(pause) // it may refuse the next one too
 	}
 }

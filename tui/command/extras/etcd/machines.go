@@ -2,8 +2,10 @@ package etcd
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
@@ -17,25 +19,48 @@ const callKey, machinePrefix = root + "call", root + "machine/"
 
 // Enter has this machine answer, until Close.
 func (s *Store) Enter() error {
-	own := machinePrefix + s.machine
-	entered, err := s.change(nil, []clientv3.Op{clientv3.OpPut(own, "")}, nil)
+	entered, err := s.change(nil, []clientv3.Op{clientv3.OpPut(machinePrefix+s.machine, "")}, nil)
 	if err != nil {
 		return err
 	}
 	s.entered = true
-	go func() {
-		next := entered.Header.Revision + 1 // whoever saw this machine enter may have called by now
-		for s.ctx.Err() == nil {
-			for call := range s.client.Watch(s.ctx, callKey, clientv3.WithRev(next)) {
-				for _, e := range call.Events {
-					_, _ = s.client.Put(s.ctx, own, string(e.Kv.Value)) // else this machine is taken for gone, and told of it
-				}
-				next = max(next, call.Header.Revision+1, call.CompactRevision)
-			}
-			time.Sleep(pause)
+	for _, address := range s.servers { // at each: that one hangs, or is cut off, is found out later than a call is over
+		config := s.config
+		config.Endpoints = []string{address}
+		server, err := clientv3.New(config)
+		if err != nil {
+			return s.explain(err)
 		}
-	}()
+		go s.listen(server, entered.Header.Revision) // whoever saw this machine enter may have called by now
+	}
 	return nil
+}
+
+// listen answers the calls after a revision of which one server tells.
+func (s *Store) listen(server *clientv3.Client, answered int64) {
+	defer func() { _ = server.Close() }()
+	answer := func(ctx context.Context) error {
+		call, err := server.Get(ctx, callKey)
+		if err == nil && len(call.Kvs) > 0 && call.Kvs[0].ModRevision > answered {
+			_, err = server.Put(ctx, machinePrefix+s.machine, string(call.Kvs[0].Value))
+		}
+		if err == nil {
+			answered = call.Header.Revision
+		}
+		return err
+	}
+	for s.ctx.Err() == nil {
+		ctx, cancel := context.WithTimeout(s.ctx, firstAttempt)
+		err := s.token.with(ctx, server, answer)
+		switch cancel(); {
+		case err == nil:
+			watch(s.ctx, server, callKey, answered)
+		case passing(err):
+			time.Sleep(pause)
+		default:
+			time.Sleep(firstAttempt)
+		}
+	}
 }
 
 // leave says that this machine has gone, so that nobody has to wait for its answer.
@@ -43,7 +68,10 @@ func (s *Store) leave() {
 	if s.entered {
 		ctx, cancel := context.WithTimeout(s.ctx, answering)
 		defer cancel()
-		_, _ = s.client.Delete(ctx, machinePrefix+s.machine)
+		_ = s.token.with(ctx, s.client, func(ctx context.Context) error {
+			_, err := s.client.Delete(ctx, machinePrefix+s.machine)
+			return err
+		})
 	}
 }
 
@@ -67,35 +95,30 @@ func (s *Store) call() (present map[string]bool, err error) {
 	if err != nil {
 		return nil, err
 	}
-	present, waiting := map[string]bool{}, map[string]bool{}
-	for _, kv := range entered.Kvs {
-		waiting[string(kv.Key[len(machinePrefix):])] = true
-	}
-	delete(waiting, s.machine)
-	if len(waiting) == 0 {
-		return present, nil
+	if !slices.ContainsFunc(entered.Kvs, func(kv *mvccpb.KeyValue) bool { return string(kv.Key) != machinePrefix+s.machine }) {
+		return nil, nil
 	}
 	called, err := s.change(nil, []clientv3.Op{clientv3.OpPut(callKey, s.machine)}, nil)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(s.ctx, answering)
-	defer cancel()
-	heard := false // else it is not known who is there
-	for answer := range s.client.Watch(ctx, machinePrefix, clientv3.WithPrefix(), clientv3.WithRev(called.Header.Revision+1), clientv3.WithCreatedNotify()) {
-		heard = answer.Err() == nil
-		for _, e := range answer.Events {
-			machine := string(e.Kv.Key[len(machinePrefix):])
-			if delete(waiting, machine); e.Type == clientv3.EventTypePut {
+	// The answers are read, not watched for: a server that is cut off would tell of none.
+	for over, end := time.Now().Add(answering), time.Now().Add(patience); ; time.Sleep(pause) {
+		asked, server := time.Now(), s.server()
+		if entered, err = s.get(machinePrefix, clientv3.WithPrefix(), clientv3.WithKeysOnly()); err != nil {
+			return nil, err
+		}
+		if (s.server() != server || time.Since(asked) > answering/2) && asked.Before(end) { // what held this up has held up the answers
+			over = time.Now().Add(firstAttempt + answering)
+		}
+		present = map[string]bool{}
+		for _, kv := range entered.Kvs {
+			if machine := string(kv.Key[len(machinePrefix):]); kv.ModRevision > called.Header.Revision || machine == s.machine {
 				present[machine] = true
 			}
 		}
-		if len(waiting) == 0 {
-			break
+		if len(present) == len(entered.Kvs) || asked.After(over) {
+			return present, nil
 		}
 	}
-	if !heard {
-		return nil, s.explain(context.DeadlineExceeded)
-	}
-	return present, nil
 }

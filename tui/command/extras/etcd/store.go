@@ -45,6 +45,8 @@ const (
 type Store struct {
 	url     string
 	client  *clientv3.Client
+	config  clientv3.Config // of that
+	token   *token
 	servers []string    // asked for the time
 	secure  *tls.Config // nil where the lines are not
 	machine string      // this one, under whose name drafts are kept
@@ -89,23 +91,24 @@ func Open(url, machine string) (*Store, error) {
 	for _, server := range servers {
 		s.servers = append(s.servers, scheme+server)
 	}
-	client := clientv3.Config{
-		Endpoints: s.servers, TLS: secure, Username: config.User, Password: config.Password, Context: s.ctx,
+	s.token = &token{user: config.User, password: config.Password}
+	s.config = clientv3.Config{
+		Endpoints: s.servers, TLS: secure, Context: s.ctx, MaxUnaryRetries: 1, // try asks again, and another server
 		DialOptions: []grpc.DialOption{grpc.WithConnectParams(grpc.ConnectParams{ // a server that is back is soon found
 			Backoff: backoff.Config{BaseDelay: pause, Multiplier: 1.6, Jitter: 0.2, MaxDelay: firstAttempt}, MinConnectTimeout: firstAttempt,
-		})},
+		}), grpc.WithPerRPCCredentials(s.token)},
 		DialTimeout: firstAttempt, DialKeepAliveTime: 10 * time.Second, DialKeepAliveTimeout: firstAttempt,
 		Logger: zap.NewNop(), // standard error is the secretary's screen
 	}
-	err = s.try(firstAttempt, func(context.Context) (err error) { // where there are users this asks for a token
-		s.client, err = clientv3.New(client)
-		return err
-	})
-	if err != nil { // such as a wrong password
-		s.cancel()
-		return nil, err
+	if s.client, err = clientv3.New(s.config); err != nil {
+		defer s.cancel()
+		return nil, s.explain(err)
 	}
-	if _, err := s.get(root+"meeting/", clientv3.WithPrefix(), clientv3.WithCountOnly()); err != nil {
+	err = s.try(firstAttempt, func(ctx context.Context) error { return s.token.renew(ctx, s.client) })
+	if err == nil {
+		_, err = s.get(root+"meeting/", clientv3.WithPrefix(), clientv3.WithCountOnly())
+	}
+	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	s.patient = patience
@@ -134,17 +137,21 @@ func (s *Store) try(attempt time.Duration, ask func(context.Context) error) erro
 	for {
 		server := s.server()
 		ctx, cancel := context.WithTimeout(s.ctx, max(pause, min(attempt, time.Until(over))))
-		err := ask(ctx)
+		err := s.token.with(ctx, s.client, ask)
 		late := ctx.Err() != nil // whatever the server calls it
 		cancel()
-		again := late || passing(err)
-		if err == nil || !again || time.Now().After(over) || s.ctx.Err() != nil {
-			s.away.Store(err != nil && again)
+		again := err != nil && (late || passing(err))
+		if again { // also after the last attempt: this one may stay away when the others are back
+			s.turn(server)
+		}
+		if !again || time.Now().After(over) || s.ctx.Err() != nil {
+			s.away.Store(again)
 			return s.explain(err)
 		}
-		s.turn(server)
 		time.Sleep(pause)
-		attempt += attempt / 2 // a slow line needs longer
+		if late {
+			attempt += attempt / 2 // a slow line needs longer
+		}
 	}
 }
 
@@ -159,7 +166,7 @@ func (s *Store) server() int {
 func (s *Store) turn(from int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.turned == from && s.client != nil {
+	if s.turned == from {
 		s.turned++
 		s.client.SetEndpoints(s.servers[s.turned%len(s.servers)])
 	}
@@ -178,7 +185,7 @@ func code(err error) codes.Code {
 	if known, ok := errors.AsType[rpctypes.EtcdError](err); ok {
 		return known.Code()
 	}
-	if errors.Is(err, context.DeadlineExceeded) {
+	if errors.Is(err, context.DeadlineExceeded) || status.Convert(err).Message() == context.DeadlineExceeded.Error() { // 3.4: "Unknown"
 		return codes.DeadlineExceeded
 	}
 	if errors.Is(err, context.Canceled) {

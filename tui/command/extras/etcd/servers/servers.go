@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,12 +30,20 @@ type Cluster struct {
 type member struct {
 	args    []string
 	address string
+	peer    string      // at which the other servers reach it
+	cut     atomic.Bool // see Cut
 	process *exec.Cmd
 	log     *os.File
 }
 
 // Start starts n servers, and ends them with the test. Where no etcd is installed the test is skipped.
 func Start(t testing.TB, n int, args ...string) *Cluster {
+	t.Helper()
+	return startAll(t, n, func(_ *Cluster, peer string) string { return peer }, args)
+}
+
+// startAll has the servers reach each other at the addresses that via gives for those on which they listen.
+func startAll(t testing.TB, n int, via func(c *Cluster, peer string) string, args []string) *Cluster {
 	t.Helper()
 	program, err := exec.LookPath("etcd")
 	if err != nil {
@@ -45,12 +54,12 @@ func Start(t testing.TB, n int, args ...string) *Cluster {
 	var all []string
 	for i := range n {
 		client, peer := free(t), free(t)
-		name := fmt.Sprintf("m%d", i)
-		all = append(all, name+"=http://"+peer)
-		c.members = append(c.members, &member{address: client, args: append([]string{
+		name, told := fmt.Sprintf("m%d", i), via(c, peer)
+		all = append(all, name+"=http://"+told)
+		c.members = append(c.members, &member{address: client, peer: told, args: append([]string{
 			program, "--name", name, "--data-dir", filepath.Join(dir, name), "--log-level", "error",
 			"--listen-client-urls", "http://" + client, "--advertise-client-urls", "http://" + client,
-			"--listen-peer-urls", "http://" + peer, "--initial-advertise-peer-urls", "http://" + peer,
+			"--listen-peer-urls", "http://" + peer, "--initial-advertise-peer-urls", "http://" + told,
 		}, args...)})
 	}
 	for i, m := range c.members {

@@ -1,0 +1,62 @@
+package tui_test
+
+import (
+	"errors"
+	"testing"
+
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/text"
+)
+
+// ownCopy stands in for the shared records of a seat by putting its cable back.
+type ownCopy struct {
+	at    *seat
+	alone bool
+}
+
+func (*ownCopy) Away(err error) bool { return errors.Is(err, errAway) }
+func (c *ownCopy) GoAlone()          { c.alone, c.at.away = true, nil }
+func (c *ownCopy) Alone() bool       { return c.alone }
+func (*ownCopy) CopyPath() string    { return "/nhà/bản-sao.db" }
+
+func withCopy(t *testing.T, d *story.Desk, clock *story.Watch) *machine {
+	t.Helper()
+	at := &seat{Desk: d, name: "a"}
+	return enter(t, clock, at, func(o *tui.Options) { o.Copy = &ownCopy{at: at} })
+}
+
+func TestOneKeyGoesOnInTheCopyWithWhatWasTyped(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Begun(5, 5)...)
+	a := withCopy(t, d, clock)
+	a.at.away = errAway
+	a.Want("Không có quá nửa số máy chủ trả lời")
+	a.Press("space", "Hội nghị vỗ tay", "ctrl+s")
+	a.Want("/nhà/bản-sao.db", "Khi các máy chủ chạy lại")
+	a.Press("esc") // she would rather wait
+	a.Want("Hội nghị vỗ tay")
+	a.WantNot(text.StatusAlone[0])
+	first := clock.Now()
+	a.WaitMinutes(1)
+	a.Press("ctrl+s", "enter")
+	a.That(!a.M().Head().At.After(first), "it is not the event of the first attempt, which the others may have")
+	a.That(a.M().Items[0].Note == "Hội nghị vỗ tay", "the note is %q", a.M().Items[0].Note)
+	a.WantNot("Ctrl+S", "quá nửa")
+	a.Press("down")
+	a.Says(text.StatusAlone)
+	a.Press("ctrl+q")
+	a.Want("Khi các máy chủ chạy lại")
+}
+
+func TestAHalfMarkedPaperGoesOnInTheCopy(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	a := withCopy(t, d, clock)
+	a.Press("5", "enter", "1")
+	a.at.away = errAway
+	a.Press("2", "enter")
+	a.Want(" 1. [✓]", " 2. [✓]")
+	a.Press("enter")
+	a.Want("thu về 1")
+}

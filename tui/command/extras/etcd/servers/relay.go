@@ -3,7 +3,6 @@ package servers
 import (
 	"bytes"
 	"net"
-	"slices"
 	"testing"
 	"time"
 )
@@ -26,11 +25,11 @@ func StartRelayed(t testing.TB, n int, args ...string) *Cluster {
 	}, args)
 }
 
-// Cut has a server hear nothing of the others, nor they of it, while its clients still reach it; Join ends that.
-func (c *Cluster) Cut(i int) { c.members[i].cut.Store(true) }
+// Cut has one server hear nothing of the others, nor they of it, while its clients still reach it; Join ends that.
+func (c *Cluster) Cut(i int) { c.cut.Store(c.members[i]) }
 
 // Join ends a Cut.
-func (c *Cluster) Join(i int) { c.members[i].cut.Store(false) }
+func (c *Cluster) Join(i int) { c.cut.CompareAndSwap(c.members[i], nil) }
 
 // relay carries one line. Its first request names the addresses of both ends, as Host and as X-PeerURLs.
 func (c *Cluster) relay(from net.Conn, peer string) {
@@ -41,11 +40,11 @@ func (c *Cluster) relay(from net.Conn, peer string) {
 	}
 	first := make([]byte, 4<<10)
 	n, _ := from.Read(first)
-	cut := func(m *member) bool { return m.cut.Load() && bytes.Contains(first[:n], []byte(m.peer)) }
+	cut := func(m *member) bool { return m != nil && bytes.Contains(first[:n], []byte(m.peer)) }
 	carry := func(to, from net.Conn, said []byte) {
 		defer func() { _ = to.Close() }()
 		for buffer := make([]byte, 32<<10); ; {
-			for slices.ContainsFunc(c.members, cut) && c.t.Context().Err() == nil {
+			for cut(c.cut.Load()) && c.t.Context().Err() == nil {
 				time.Sleep(10 * time.Millisecond)
 			}
 			_, unsent := to.Write(said)

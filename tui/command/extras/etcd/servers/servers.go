@@ -25,13 +25,13 @@ type Cluster struct {
 	t       testing.TB
 	members []*member
 	client  *clientv3.Client
+	cut     atomic.Pointer[member] // see Cut
 }
 
 type member struct {
 	args    []string
 	address string
-	peer    string      // at which the other servers reach it
-	cut     atomic.Bool // see Cut
+	peer    string // at which the other servers reach it
 	process *exec.Cmd
 	log     *os.File
 }

@@ -11,7 +11,7 @@ import (
 func StartRelayed(t testing.TB, n int, args ...string) *Cluster {
 	t.Helper()
 	return startAll(t, n, func(c *Cluster, peer string) string {
-		door, err := net.Listen("tcp", free(t))
+		door, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			t.Fatal(err)
 		}

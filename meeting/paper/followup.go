@@ -25,7 +25,7 @@ func FollowUps(m *meeting.Meeting) []Document {
 		{Title: w.in(lang.Text{"Người giao, nguồn", "Source"}), Width: 14},
 		{Title: w.in(whoColumn), Width: 9},
 		{Title: w.in(lang.Text{"Thời hạn", "Due"}), Width: 6, Align: Center},
-		{Title: w.in(lang.Text{"Trạng thái", "Status"}), Width: 6, Align: Center},
+		{Title: w.in(lang.Text{"Trạng thái", "State"}), Width: 6, Align: Center},
 	}}
 	for i, d := range all {
 		t.Rows = append(t.Rows, []string{

@@ -98,15 +98,6 @@ func (w *writer) attendees() (all []string) {
 	return all
 }
 
-// requested words what a Sở gives another one or a People's Committee to do as a request. Whose other units are, the record does not tell.
-func (w *writer) requested(task string) string {
-	own := name.Fold(issuer(w.m.Info))
-	if to := order().FindStringSubmatch(task); to != nil && strings.HasPrefix(own, "sở ") && !strings.Contains(own, name.Fold(to[1])) {
-		return "Đề nghị " + to[1] + task[len(to[0]):]
-	}
-	return task
-}
-
 // atPlace is the place behind the day in a sentence; nothing where it is not known.
 func (w *writer) atPlace() string {
 	if place := clause(name.Clean(w.m.Info.Place)); place != "" {
@@ -170,7 +161,7 @@ func (w *writer) conclusionsAndTasks(decisions []*meeting.Decision) {
 	}
 	for i, s := range said {
 		s, more, _ := strings.Cut(s, "\n")
-		w.say("%d. %s", i+1, w.requested(s))
+		w.say("%d. %s", i+1, s)
 		w.note(more)
 	}
 	w.under("Nhiệm vụ cụ thể:", func() { w.taskTable(tasks) })
@@ -188,7 +179,7 @@ func (w *writer) taskTable(tasks []meeting.Directive) {
 	}}
 	row := func(d meeting.Directive, remark string) {
 		owner, with, _ := strings.Cut(w.owner(&d), "phối hợp: ") // as a task is carried over
-		task := w.requested(upperFirst(clause(name.CleanText(d.Text))))
+		task := upperFirst(clause(name.CleanText(d.Text)))
 		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), task, w.inFull(owner), w.inFull(with), w.due(d.Due), remark})
 	}
 	for _, d := range tasks {

@@ -49,19 +49,6 @@ func TestACouncilCitesTheLawOfItsDay(t *testing.T) {
 	}
 }
 
-func TestAnotherOfficeIsAskedAndNotTold(t *testing.T) {
-	h := concluding(t)
-	for i, c := range [][3]string{
-		{"Giao Sở Tài chính cấp vốn", "", ". Đề nghị Sở Tài chính cấp vốn."},
-		{"Giao Sở Y tế cử bác sĩ", "Sở Y tế", "| Đề nghị Sở Y tế cử bác sĩ |"},
-		{"Giao Sở Ngoại vụ đón đoàn", "", ". Giao Sở Ngoại vụ đón đoàn."},
-		{"Giao Văn phòng Sở in thẻ", "Văn phòng Sở", "| Giao Văn phòng Sở in thẻ |"},
-	} {
-		h.at(8, 35, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: meeting.ID(rune('w' + i)), Text: c[0], Owner: c[1]}})
-		wantIn(t, Conclusions(h.m)[0], c[2])
-	}
-}
-
 func TestOnlyAUnionStrikesNamesOut(t *testing.T) {
 	wantIn(t, Ballots(congressOf(t, "đại hội công đoàn").m)[0], "KHÓA V", strikeOut, "để lại quá 02 tên", "[ STT | Họ và tên ]")
 	wantIn(t, Ballots(congressOf(t, "đại hội").m)[0], "[ STT | Họ và tên | Đồng ý | Không đồng ý ]")

@@ -10,14 +10,13 @@ import (
 	"thuky/meeting/name"
 )
 
-// How Vietnamese names of meetings, awards, offices and tasks begin, and how one colleague calls another.
+// How Vietnamese names of meetings, awards and offices begin, and how one colleague calls another.
 var (
 	gathering = lazy.Regexp(`^(?:Cuộc|Phiên|Buổi|Kỳ) `)
 	honour    = lazy.Regexp(`^(?i:chiến s[ĩỹ] |lao động tiên tiến|tập thể lao động|anh hùng|đơn vị (?:quyết thắng|tiên tiến))`)
 	leading   = lazy.Regexp(`^(?i)(phó )?((?:tổng )?giám đốc|chủ tịch|(?:bộ|(?:chi |tổng )?cục|vụ|viện|hiệu) trưởng)(?: (.+))?$`)
 	awarder   = lazy.Regexp(`^(?i:hội đồng .*khen thưởng)(?: (\p{Lu}.+)|.*)`) // with the office that it advises
 	seat      = lazy.Regexp(`^(?i)(?:$|(?:phó )?chủ tịch(?: thường trực)?(?:$| hội đồng| hđ)|ủy viên|thư ký)`)
-	order     = lazy.Regexp(`^Giao (?:cho )?(Sở \p{Lu}\p{Ll}* \pL+|UBND|Ủy ban [Nn]hân dân)`)
 	familiar  = lazy.Regexp(`^(?i:ông|bà|anh|chị|đồng chí|đ/c\.?|đc\.?) `)
 )
 

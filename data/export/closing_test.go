@@ -88,6 +88,11 @@ func closed() (all []paper.Document, together map[string][]string) {
 			Body: []paper.Block{t}, Signatures: signed,
 		}
 		all, together[d.File] = append(all, d), []string{fmt.Sprintf("[%d]", max(n-1, 1)), fmt.Sprintf("[%d]", n), "CHỦ TỌA", "Bạch"}
+		if n > 2 && n < 10 { // nor do empty rows for guests
+			listed, spare := d, paper.Table{Caption: "Khách", Columns: make([]paper.Column, 2), Rows: [][]string{{"1", ""}}}
+			listed.File, listed.Body = fmt.Sprint("diem-danh-", n), []paper.Block{t, spare}
+			all, together[listed.File] = append(all, listed), append(slices.Clone(together[d.File]), "Khách")
+		}
 		if n > 2 && n < 10 { // a last sentence does not part the signatures from the rows
 			told := d
 			told.File, told.Body = fmt.Sprint("thong-bao-", n), []paper.Block{t, paper.Text("KẾT.")}

@@ -43,7 +43,7 @@ func (x *docx) block(b paper.Block, stay bool) {
 	case paper.Item:
 		x.paragraph(para{style: styleItem, keepNext: stay}, append([]paper.Run{{Text: x.page.look.dash}}, b.Runs...)...)
 	case paper.Table:
-		x.table(b, stay)
+		x.table(b, false) // signedBody writes the one that has the closing in it
 	case paper.Sheet:
 		x.sheet(b)
 	case paper.Plate:

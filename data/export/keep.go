@@ -1,6 +1,7 @@
 package export
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting/paper"
@@ -25,12 +26,19 @@ func staysWithNext(d paper.Document) []bool {
 			byHand := toWriteOn(b.Runs) || toWriteOn(words.Runs)
 			stays[i] = closes || byHand || leads(b.Runs, d.Body[i+1]) || i > 0 && opens(d.Body[i-1], d.Body[i+1])
 		case paper.Table:
-			stays[i] = closes
+			stays[i] = closes || i == len(d.Body)-2 && spareRows(d.Body[i+1]) && len(d.Signatures) > 0
 		case paper.Item:
 			stays[i] = closes || leads(b.Runs, d.Body[i+1])
 		}
 	}
 	return stays
+}
+
+// spareRows says whether a block is a small table whose rows have nothing but their numbers.
+func spareRows(b paper.Block) bool {
+	t, ok := b.(paper.Table)
+	filled := func(row []string) bool { return len(row) < 2 || saysSomething(row[1:]) }
+	return ok && len(t.Rows) <= smallTable && !slices.ContainsFunc(t.Rows, filled)
 }
 
 // leads says whether a text leads in what follows: a list, a table, a quotation.

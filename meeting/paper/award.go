@@ -47,8 +47,9 @@ func submitting(m *meeting.Meeting) (*writer, Signature) {
 	if strings.Contains(m.Info.Symbol, "-HĐ") { // the council's own, which only its minutes keep
 		own.Info.Number, own.Info.Symbol = w.numberOf(m.Info.Number, m.Info.Symbol), ""
 	}
-	for _, u := range m.Units {
-		if head := leading().FindStringSubmatch(plain(outside(u.Sent()), own.Info)); head != nil && head[3] == "" {
+	for _, chair := range m.With(meeting.Chair) { // other members may head units below the office
+		p, _ := w.only(func(p meeting.Person) bool { return name.Equal(p.Name, chair.Person.Name) && outside(p) != "" })
+		if head := leading().FindStringSubmatch(plain(outside(p), own.Info)); head != nil && head[3] == "" {
 			return w, w.signedBy(head[2], w.holder(head[2]))
 		}
 	}

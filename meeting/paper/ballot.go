@@ -244,13 +244,15 @@ func (s slip) struck() bool {
 		})
 }
 
-// markWords are those of its rule; where there are no boxes, the limit alone is left of them.
+// markWords follow the rest of its rule. Of a union's paper only the limit is told: the record does not say whether it had boxes.
 func (s slip) markWords() string {
-	said := MarkWords(s.writer(), s.rule, s.count)
-	if limit, _, _ := strings.Cut(said, "phiếu đánh dấu cả hai ô"); s.struck() {
-		return limit + "tên không bị gạch tính là đồng ý"
+	switch {
+	case !s.struck():
+		return "; " + MarkWords(s.writer(), s.rule, s.count)
+	case s.rule.Marks > 0:
+		return "; " + s.in(markLimit, s.count(s.rule.Marks))
 	}
-	return said
+	return ""
 }
 
 // oneBox reports whether nobody votes against a name: in English where the most votes elect, or a majority of the papers, to which

@@ -106,10 +106,10 @@ func (w *writer) atPlace() string {
 	return ""
 }
 
-// taken are the items of a part that were held.
+// taken are the items of a part that were held, as the minutes have them.
 func (w *writer) taken(part meeting.Part) []*meeting.Item {
 	return slices.DeleteFunc(slices.Clone(w.m.Items), func(it *meeting.Item) bool {
-		return it.Part != part || it.Skipped || len(it.Spans) == 0
+		return it.Part != part || it.Skipped || len(it.Spans) == 0 || w.leftOut(it)
 	})
 }
 

@@ -88,7 +88,7 @@ func (w *writing) stop() {
 
 // preamble leads to what a congress resolves: when it met, how many came, and what it heard.
 func (w *writer) preamble() {
-	w.say("%s họp %s,%s %s được triệu tập.", apposed(clause(w.m.Info.Title)), w.day(held(w.m)), w.atPlace(),
+	w.say("%s họp %s,%s %s.", apposed(clause(w.m.Info.Title)), w.day(held(w.m)), w.atPlace(),
 		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(w.m.Came()), w.number(len(w.m.Units))))
 	var reports []string
 	for _, it := range w.taken(meeting.Report) {
@@ -121,23 +121,18 @@ var (
 	termOfOffice     = lazy.Regexp(`(?i)nhiệm kỳ \(?(\d{4}) ?[-–] ?(\d{4})`)
 )
 
-// termed is an office with the term that the title of the congress names. One that ends this year is the term that it looks back on, and
-// delegates to a higher congress have none.
+// termed is an office with the term that the title of the congress names. One that ends this year is the term that it looks back on.
 func (w *writer) termed(office string) string {
-	terms, called := termOfOffice().FindAllStringSubmatch(name.Clean(w.m.Info.Title), -1), name.Search(office)
-	if !w.congress() || strings.Contains(called, "nhiem ky") || strings.Contains(called, "dai bieu") {
+	terms := termOfOffice().FindAllStringSubmatch(name.Clean(w.m.Info.Title), -1)
+	ahead := len(terms) == 1 && terms[0][2] > strconv.Itoa(held(w.m).In(w.Zone()).Year())
+	if !w.congress() || !ahead || takesNoTerm().MatchString(name.Search(office)) {
 		return office
 	}
-	var said []string
-	if nth := numberedCongress().FindStringSubmatch(name.Clean(w.m.Info.Title)); nth != nil && w.m.Info.Form.Union() &&
-		strings.HasPrefix(called, "ban chap hanh") && !strings.Contains(called, "khoa") {
-		said = append(said, "khóa "+strings.TrimSuffix(strings.Fields(nth[2])[2], ",")) // the fifth congress elects the fifth committee
-	}
-	if len(terms) == 1 && terms[0][2] > strconv.Itoa(held(w.m).In(w.Zone()).Year()) {
-		said = append(said, "nhiệm kỳ "+terms[0][1]+" - "+terms[0][2])
-	}
-	return strings.TrimSpace(office + " " + strings.Join(said, ", "))
+	return office + " nhiệm kỳ " + terms[0][1] + " - " + terms[0][2]
 }
+
+// takesNoTerm is what name.Search makes of an office that names its own, of delegates to a higher congress, and of this one's panels.
+var takesNoTerm = lazy.Regexp(`nhiem ky|dai bieu|doan chu tich|^(?:doan )?thu ky|kiem phieu|bau cu`)
 
 // ofCongress reports whether a task is one that a congress gave itself, and not its superior, who speaks under an item of her own.
 func (w *writer) ofCongress(d *meeting.Directive) bool {

@@ -68,6 +68,7 @@ func TestATermIsOnlyThatWhichTheTitleNames(t *testing.T) {
 	for _, c := range [][3]string{
 		{"Đại hội lần thứ V, Nhiệm kỳ 2024–2029", board, board + " nhiệm kỳ 2024 - 2029"},
 		{"Đại hội năm 2024", board, board},
+		{"Đại hội nhiệm kỳ 2024 - 2029", "Đoàn Chủ tịch", "Đoàn Chủ tịch"},
 		{"Đại hội tổng kết nhiệm kỳ 2019 - 2024", board, board},
 		{"Đại hội nhiệm kỳ 2024 - 2029", "Đại biểu dự đại hội cấp trên", "Đại biểu dự đại hội cấp trên"},
 		{"Đại hội nhiệm kỳ 2024 - 2029", board + " nhiệm kỳ mới", board + " nhiệm kỳ mới"},
@@ -96,7 +97,8 @@ func TestACongressResolvesItsOwnTasksAndNotThoseOfItsSuperior(t *testing.T) {
 		at(8, 30, meeting.ItemBegun{Item: "last"}, task("t2", "", "Giao Ban Chấp hành thực hiện"),
 			task("t3", "Hồ Văn Khôi", "Đổi mới sinh hoạt"))
 	h.says("Chăm lo đoàn viên", "Đổi mới sinh hoạt", "## 4. Nghị quyết", "Giao Ban Chấp hành thực hiện")
-	said := whole(Resolution(h.m)[0])
+	wantIn(t, Resolution(h.m)[0], "Sau khi nghe Báo cáo kiểm điểm, Đại hội") // nothing tells of a discussion yet
+	said := whole(Resolution(h.at(8, 31, meeting.ItemNoted{Item: "talk", Note: "Có hai ý kiến"}).m)[0])
 	const want = "Sau khi nghe Báo cáo kiểm điểm và ý kiến thảo luận, Đại hội\nQUYẾT NGHỊ:\n1. Giao Ban Chấp hành thực hiện./.\nsign"
 	if !strings.Contains(said, want) {
 		t.Error(said)

@@ -53,7 +53,7 @@ func (s slip) record(w *writer) {
 // countByHand is what is counted for one title, and what comes of it.
 func (s slip) countByHand(w *writer) {
 	w.field("count.quota", s.quota()+".")
-	w.tell("votes.rule", "thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.number)+"; "+s.markWords())
+	w.tell("votes.rule", "thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.number)+s.markWords())
 	s.papersByHand(w, gap+gap+gap)
 	w.say("%s", s.needed())
 	t := Table{Tall: handLines, Columns: []Column{

@@ -115,7 +115,8 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 	case r.Method == meeting.Consensus:
 		s = w.acting().in(lang.Text{"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count"})
 	case r.Method.Secret():
-		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s; %s", "%s with %s; %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number), slipIn(w.m, r).markWords())
+		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
+		s += slipIn(w.m, r).markWords()
 	default:
 		s = w.in(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
 	}

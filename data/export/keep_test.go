@@ -164,7 +164,8 @@ func TestTheBlankMinutesOfACountEndWithTheirConclusion(t *testing.T) {
 func TestWhatStaysWithTheEndOfAPaperAndWithLinesToWriteOn(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{Signatures: make([]paper.Signature, 1), Body: []paper.Block{
-		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"), paper.Dash("hai"), paper.Text("Hết."),
+		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"), paper.Dash("hai"),
+		paper.Text("Hết."),
 	}}
 	if got := staysWithNext(d); !slices.Equal(got, []bool{false, true, true, false, true, true}) {
 		t.Errorf("%v", got)

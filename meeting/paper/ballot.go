@@ -313,7 +313,8 @@ func (s slip) marking() string {
 		how = s.writer().phrase("ballot.mark-limit", "loại", s.one(), "số", s.count(s.rule.Marks))
 	}
 	if s.rule.Both == tally.BothName {
-		how += s.in(lang.Text{" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked."}, upperFirst(s.in(lang.Text{s.one(), "a name"})))
+		how += s.in(lang.Text{" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked."},
+			upperFirst(s.in(lang.Text{s.one(), "a name"})))
 	}
 	return how
 }

@@ -393,7 +393,10 @@ func (s style) agreement(a meeting.Agreement, names []string) string {
 		}
 	}
 	if x, y, z := a.First.Spoiled, a.Second.Spoiled, a.Final.Spoiled; x != y || y != z {
-		parts = append(parts, s.in(lang.Text{"lần thứ nhất %s, lần thứ hai %s, thống nhất là %s", "%s at the first count, %s at the second, finally %s"},
+		parts = append(parts, s.in(lang.Text{
+			"lần thứ nhất %s, lần thứ hai %s, thống nhất là %s",
+			"%s at the first count, %s at the second, finally %s",
+		},
 			s.setAside(x), s.setAside(y), s.setAside(z)))
 	}
 	return list(parts)

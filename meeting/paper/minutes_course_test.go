@@ -67,7 +67,8 @@ func TestHowAMeetingRunsIsToldUnderItsItems(t *testing.T) {
 		at(8, 30, meeting.ItemBegun{Item: "orders"}, meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản Hội nghị"}).
 		at(8, 40, meeting.ItemBegun{Item: "end"}).at(8, 50, meeting.Closed{}).
 		says("Biên bản lần trước", "Thư ký đọc biên bản.", "“Thông qua biên bản phiên họp trước”", "Thảo luận", "ghi nhớ",
-			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.", "Bế mạc", "Thông qua biên bản Hội nghị.", "Các quyết định")
+			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.", "Bế mạc",
+			"Thông qua biên bản Hội nghị.", "Các quyết định")
 }
 
 // TestMinutesApprovedWithoutTheirItemAreNotLeftOver, nor are they told among those of the last meeting.

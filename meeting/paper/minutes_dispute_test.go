@@ -113,7 +113,8 @@ func TestApprovingMinutesIsNoDecision(t *testing.T) {
 		t.Fatal("these are not the last minutes")
 	}
 	for about, number := range map[meeting.Matter]string{meeting.LastMinutes: "1", "": "2"} { // earlier records keep their numbers
-		h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).moved(8, 7, "m1", last, meeting.Motion{About: about}).seen(8, 7, "m1", 4, 1, 0)
+		h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).moved(8, 7, "m1", last, meeting.Motion{About: about}).
+			seen(8, 7, "m1", 4, 1, 0)
 		h.says(last).never("Các quyết định")
 		h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", number+". Mua máy").never("1. " + last)
 		if d := one(t, Extracts(h.m)); d.File != "trich-bien-ban-"+number {

@@ -55,7 +55,10 @@ func (w *writer) members() {
 }
 
 var passages = map[meeting.Passage]struct{ remark, told lang.Text }{
-	meeting.CoOpted:  {lang.Text{"được bổ sung lúc %s", "co-opted at %s"}, lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted as a member at %s"}},
+	meeting.CoOpted: {
+		lang.Text{"được bổ sung lúc %s", "co-opted at %s"},
+		lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted as a member at %s"},
+	},
 	meeting.Admitted: {lang.Text{"được kết nạp lúc %s", "admitted at %s"}, lang.Text{"%s được kết nạp lúc %s", "%s was admitted as a member at %s"}},
 	meeting.Resigned: {lang.Text{"thôi làm thành viên lúc %s", "resigned at %s"}, lang.Text{"%s thôi làm thành viên từ %s", "%s resigned at %s"}},
 }

@@ -311,5 +311,6 @@ func TestBusinessStandsUnderItsOwnItem(t *testing.T) {
 	h.says("2. Thảo luận", "Công bố Trưởng Cụm năm 2025: Lê B.", "Đổi mới.")
 	h.at(8, 20, meeting.ItemBegun{Item: "heads"}).at(8, 30, meeting.ItemBegun{Item: "direct"}).at(8, 40, meeting.ItemBegun{Item: "more"}).
 		at(8, 50, meeting.ItemBegun{Item: "rest"}, give("v2", "nhân điển hình")).
-		says("5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: Lê B.", "6. Phát biểu chỉ đạo", "Đổi mới;", "Nhân điển hình.", "4. Việc khác")
+		says("5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: Lê B.", "6. Phát biểu chỉ đạo", "Đổi mới;", "Nhân điển hình.",
+			"4. Việc khác")
 }

@@ -62,7 +62,8 @@ func (w *writer) needed(r *meeting.Round) {
 	switch {
 	case len(recused) == 0:
 	case !alike(recused):
-		w.say("%s", w.in(lang.Text{"Đơn vị không biểu quyết về chính đơn vị mình: %s.", "Did not vote on their own candidacy: %s."}, w.names(selves)))
+		w.say("%s", w.in(lang.Text{"Đơn vị không biểu quyết về chính đơn vị mình: %s.", "Did not vote on their own candidacy: %s."},
+			w.names(selves)))
 	case len(free) == 0:
 		w.say("%s", Needed(w, r.Method, r.Rule, recused[0], w.number))
 	default:
@@ -228,7 +229,8 @@ func (w *writer) openSeats(r *meeting.Round) string {
 		return w.tied(r, v.Tied)
 	case r.Rejects(v):
 		return w.in(lang.Text{
-			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.", " This left %s unfilled, as no remaining candidate had more votes than “%s”.",
+			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.",
+			" This left %s unfilled, as no remaining candidate had more votes than “%s”.",
 		}, w.seats(r, unfilled), r.Nobody.Name())
 	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // nobody else stood
 		return " " + w.phrase("votes.seats-left", "số chỗ", w.seats(r, unfilled))
@@ -354,7 +356,8 @@ func (w *writer) papers(r *meeting.Round) string {
 		for i, id := range r.Left {
 			left[i] = w.unitName(id)
 		}
-		said += " " + w.in(lang.Text{"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s."}, w.names(left))
+		said += " " + w.in(lang.Text{"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s."},
+			w.names(left))
 	}
 	return said
 }
@@ -453,7 +456,8 @@ func (w *writer) called(r *meeting.Round) {
 		shown, recused, signs = answerSigns, lang.Text{"KBQ", "R"}, true
 		w.aside(w.in(lang.Text{
 			"Ký hiệu: Đ là đồng ý; K là không đồng ý; – là không ý kiến; 0 là không trả lời, tính là không ý kiến; V là vắng khi gọi, không tính; KBQ là không biểu quyết về chính đơn vị mình.",
-			"F: for; A: against; –: abstained; 0: no answer, counted as abstaining; X: absent when called, not counted; R: no vote on own candidacy.",
+			"F: for; A: against; –: abstained; 0: no answer, counted as abstaining; X: absent when called, not counted; " +
+				"R: no vote on own candidacy.",
 		}))
 	}
 	s := markList{name: motion, names: names, leads: []Column{

@@ -51,7 +51,8 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, write Figures) st
 		s = l.T(lang.Text{"đạt ít nhất %s, không tính theo tỷ lệ", "at least %s in favour, whatever the share"}, write(1))
 	}
 	if r.Quota > 0 {
-		s += l.T(lang.Text{"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s"}, write(r.Quota), agreements(m))
+		s += l.T(lang.Text{"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s"},
+			write(r.Quota), agreements(m))
 	}
 	return s
 }

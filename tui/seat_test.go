@@ -14,6 +14,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/teatest"
+	"thuky/tui/text"
 )
 
 // takes opens the program as somebody has it who comes to a seat now.
@@ -120,4 +121,11 @@ func TestASeatChangesNothingElse(t *testing.T) {
 	if entered == 0 {
 		t.Error("nothing was entered: this shows nothing")
 	}
+}
+
+// Nobody is told to wait for papers that will not come.
+func TestATellerIsToldOfACountByHand(t *testing.T) {
+	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
+		meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	takes(t, s.Desk, s.Watch, meeting.CountSeat).Says(text.SeatTotals)
 }

@@ -1,10 +1,13 @@
 package command
 
 import (
+	"bytes"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"golang.org/x/crypto/ssh"
 
 	"thuky/data/backup"
 	"thuky/data/demo"
@@ -110,13 +113,49 @@ func TestTheSecretarysKeysLeaveATellersPileAlone(t *testing.T) {
 	}
 
 	// What a device had on its way when all were sent away hinders nobody.
-	s.press("ctrl+w")
+	s.press("ctrl+w", "enter")
 	r := s.meeting().Rounds[0]
 	s.happens("teller/lan", meeting.PaperSealed{Round: r.ID, Marks: tally.Marks{tally.Agree, tally.None}})
 	s.press("5", "2", "enter")
 	if r := s.meeting().Rounds[0]; len(r.Papers) != 2 {
 		t.Errorf("%d papers are there\n%s", len(r.Papers), s.term.Screen())
 	}
+}
+
+// All tellers are named, on the paper and before they are sent away; a slip of Ctrl+W sends nobody.
+func TestAllTellersAreNamedAndStay(t *testing.T) {
+	t.Parallel()
+	s, server, _ := counted(t, "3")
+	for _, who := range []string{"Nguyễn Thị Thí Dụ", "Trần Văn Giả Định"} {
+		s.seat(server, meeting.CountSeat, who)
+	}
+	s.term.Await("Lan, Nguyễn Thị Thí Dụ, Trần Văn Giả Định nhập phiếu ở máy khác")
+	s.press("ctrl+w")
+	s.term.Want("gắt mọi máy khác?", "· Lan", "· Nguyễn Thị Thí Dụ", "· Trần Văn Giả Định")
+	if s.press("ctrl+w", "f4", "esc"); len(server.Guests()) != 3 {
+		t.Errorf("there are left %+v", server.Guests())
+	}
+}
+
+// The way in says how ssh forgets another computer at this address, and she hears of a code that was mistyped.
+func TestAWrongCodeIsTold(t *testing.T) {
+	t.Parallel()
+	s := atTheTable(t, 14, 0)
+	command, _ := s.invites().Command()
+	port := strings.Fields(command)[2]
+	s.choose("f2", "moi may khac")
+	s.press("down", "enter")
+	s.fields("Lan")
+	s.term.Want(`ssh-keygen -R "[127.0.0.1]:` + port + `"`)
+	go func() { // it is refused a second later
+		_, _ = ssh.Dial("tcp", "127.0.0.1:"+port, &ssh.ClientConfig{
+			HostKeyCallback: ssh.InsecureIgnoreHostKey(), //nolint:gosec // the test's own
+			Auth: []ssh.AuthMethod{ssh.KeyboardInteractive(func(_, _ string, asks []string, _ []bool) ([]string, error) {
+				return []string{"1234"}[:len(asks)], nil
+			})},
+		})
+	}()
+	s.term.Await("Máy 127.0.0.1 vừa nhập sai mã. Số lần sai: 1.")
 }
 
 // Opening the hall's page makes no second machine of the one that there is.
@@ -226,7 +265,7 @@ func TestADeviceThatIsSentAwayHasItsTerminalBack(t *testing.T) {
 		back  bool
 	}{
 		"alone":      {func(_ *secretary, server *devices.Server) { server.Dismiss(server.Guests()[0]) }, false},
-		"all":        {func(s *secretary, _ *devices.Server) { s.press("ctrl+w") }, false},
+		"all":        {func(s *secretary, _ *devices.Server) { s.press("ctrl+w", "enter") }, false},
 		"she leaves": {func(s *secretary, _ *devices.Server) { s.choose("f2", "danh sach hoi nghi") }, true},
 		"she quits":  {func(_ *secretary, server *devices.Server) { <-server.Close() }, true},
 	} {
@@ -259,6 +298,10 @@ func TestEverybodyComesBackAfterARestart(t *testing.T) {
 	teller.Want("đã chọn 1")
 	back, page := teller.code(), server.Address()
 	s.press("1")
+	var copied bytes.Buffer
+	if err := s.store.Backup(&copied); err != nil || bytes.Contains(copied.Bytes(), []byte(back)) {
+		t.Errorf("the code is in a backup, or there is none: %v", err)
+	}
 	again := s.killedAndStartedAgain()
 	again.key = s.key
 	server.Close()

@@ -122,7 +122,7 @@ func (s *secretary) seat(server *devices.Server, seat, name string) *device {
 	}
 	d := s.comes(server, g.Code)
 	s.term.Await("Cho " + name + " vào")
-	s.press("f4", "enter")
+	s.press("f4", "f4")
 	d.Want("· " + name)
 	return d
 }
@@ -135,6 +135,7 @@ func TestTwoDevicesCountOnePile(t *testing.T) {
 	first := s.seat(server, meeting.CountSeat, "Lan")
 	second := s.seat(server, meeting.TellerSeat, "Minh")
 	first.Want("không có phiếu để kiểm")
+	second.Want("chờ kiểm xong lần một")
 
 	s.press("f4", "f4", "4")
 	s.nominate("dan su", "")
@@ -150,6 +151,7 @@ func TestTwoDevicesCountOnePile(t *testing.T) {
 	first.Want("thu về 2")
 	first.types("2\r")
 	first.Want("Đã nhập đủ 3 phiếu")
+	s.term.Await("Lan đã nhập đủ 3 phiếu")
 	s.press("esc", "esc")
 	s.begin("Tuyên bố lý do") // the agenda goes on
 	second.Want("3 phiếu đã kiểm xong lần một")
@@ -172,9 +174,11 @@ func TestTwoDevicesCountOnePile(t *testing.T) {
 	second = s.comes(server, back)
 	second.Want("đã chọn 2")
 	second.types("\r")
-	second.Want("Đã kiểm lại đủ 3 phiếu")
+	second.Want("Đã kiểm lại đủ 3 phiếu: Enter giao cho thư ký")
 	second.types("\r")
-	s.term.Await("F4  So hai lần kiểm")
+	s.term.Await("F4  So hai lần kiểm", "Minh đã kiểm xong lần hai")
+	first.Want("Đã kiểm xong hai lần: chờ thư ký")
+	second.Want("Đã kiểm xong hai lần: chờ thư ký")
 	s.press("f4")
 	s.term.Want("Hai lần kiểm lệch nhau")
 	m := s.meeting()

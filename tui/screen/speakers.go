@@ -181,10 +181,34 @@ func (c *Context) speaksFor(was meeting.NewSpeech, speaker string) meeting.ID {
 	return was.Unit
 }
 
+// note asks what was said. What somebody else has noted of it meanwhile stays, and this is added.
 func (s *Speakers) note(c *Context, sp *meeting.Speech) dialog.Dialog {
-	return c.note(sp.Speaker, sp.ID, dialog.Field{Value: sp.Note}, func(s string) (meeting.Body, error) {
-		return meeting.SpeechNoted{Speech: sp.ID, Note: s}, nil
+	id, was, typed := sp.ID, sp.Note, ""
+	noted := func(m *meeting.Meeting) meeting.Body {
+		b := meeting.SpeechNoted{Speech: id, Note: typed}
+		if at := slices.IndexFunc(m.Speeches, func(x *meeting.Speech) bool { return x.ID == id && x.Note != was }); at >= 0 {
+			b.Note = bothNotes(was, m.Speeches[at].Note, typed)
+		}
+		return b
+	}
+	return c.note(sp.Speaker, id, dialog.Field{Value: was}, func(s string) (meeting.Body, error) {
+		typed = s
+		return noted(c.M), nil
+	}).Asking(func(decided tea.Msg) tea.Msg {
+		r, _ := decided.(Record)
+		r.Anew = func(m *meeting.Meeting) (meeting.Body, error) { return noted(m), nil }
+		return r
 	})
+}
+
+// bothNotes are two that were written at once, each beginning with what stood there: theirs, then the lines that mine adds.
+func bothNotes(was, theirs, mine string) string {
+	if added, goesOn := strings.CutPrefix(mine, was); goesOn && strings.IndexAny(added, " \n") == 0 {
+		mine = strings.TrimSpace(added)
+	}
+	known := strings.Split(was+"\n"+theirs, "\n")
+	own := slices.DeleteFunc(strings.Split(mine, "\n"), func(line string) bool { return slices.Contains(known, line) })
+	return strings.TrimSpace(theirs + "\n" + strings.Join(own, "\n"))
 }
 
 // Page says how long whoever has the floor may still speak, and who is next.

@@ -335,8 +335,12 @@ func (v *Vote) paperPage(c *Context, r *meeting.Round) widget.Page {
 func (v *Vote) paperHead(c *Context, f widget.Frame, r *meeting.Round, p meeting.Paper, verdict tally.Verdict) []string {
 	head, entered := c.T(text.PaperNext, p.Number), verdict.Returned
 	switch {
-	case recounted(r, p):
+	case recounted(r, p) && c.Seat != "":
+		head, entered = c.Theme.Warn.Render(c.T(text.SeatAgain, len(r.Second.Papers))), len(r.Second.Papers)
+	case recounted(r, p) && c.Teller(r) == "":
 		head, entered = c.Theme.Warn.Render(c.T(text.RecountAll, len(r.Second.Papers))), len(r.Second.Papers)
+	case r.Recounting() && c.Teller(r) != "":
+		head, entered = c.T(text.PaperElsewhere, c.Teller(r)), len(r.Second.Papers)
 	case r.Recounting():
 		head, entered = c.Theme.Warn.Render(c.T(text.RecountPaper, p.Number, r.Second.Teller)), len(r.Second.Papers)
 	case v.entry.again != nil:
@@ -362,7 +366,11 @@ func (v *Vote) paperHead(c *Context, f widget.Frame, r *meeting.Round, p meeting
 	if allIn(r, p) || recounted(r, p) || c.Teller(r) != "" {
 		say[1] = ""
 	}
-	if say[1] != "" && p.Number == 1 && untouched(p) && entered == 0 {
+	if c.Teller(r) != "" { // there may be several, with long names
+		for i, line := range widget.FirstLines(head, f.W-widget.Width(numbers[0])-4, 2) {
+			say[i] = c.Theme.Strong.Render(line)
+		}
+	} else if say[1] != "" && p.Number == 1 && untouched(p) && entered == 0 {
 		say[1] = c.Theme.Warn.Render(c.T(text.PaperHow))
 	}
 	for i, n := range numbers {

@@ -34,6 +34,7 @@ var (
 	ErrRehearsal  = errors.New("not in a rehearsal")
 	ErrNobodyIn   = errors.New("no other device gets in")
 	ErrSeats      = errors.New("no more seats")
+	ErrTooMuch    = errors.New("more than a device may send")
 	ErrByHand     = errors.New("not by a click")
 	ErrMended     = errors.New("papers were entered or corrected meanwhile")
 	ErrWritten    = errors.New("more units vote in writing than are absent")
@@ -141,6 +142,7 @@ var reasons = map[error]lang.Text{
 	ErrMended:     {"Vừa có phiếu được nhập hoặc sửa ở máy khác: xem lại rồi công bố.", "Ballot papers were entered or corrected at another device just now: look again, then declare."},
 	ErrNobodyIn:   {"Chưa mời máy khác.", "No other device has been invited."},
 	ErrSeats:      {"Đủ người rồi. Cho bớt một người ra trước.", "There are no more seats: send somebody away first."},
+	ErrTooMuch:    {"Đoạn dán quá dài nên đã bỏ: dán đoạn ngắn hơn.", "That paste is too long, and was left out: paste a shorter part."},
 	ErrRehearsal:  {"Đang diễn tập: về danh sách Hội nghị trước.", "This is a rehearsal: go back to the list of meetings first."},
 
 	meeting.ErrNotRunning: {"Hội nghị chưa khai mạc (màn hình 1, Enter).", "The meeting has not begun (screen 1, Enter)."},

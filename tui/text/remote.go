@@ -18,10 +18,14 @@ var (
 	SeatLeave   = lang.Text{"rời chỗ này", "leave this seat"}
 	SeatEnding  = lang.Text{"Hội nghị đã bế mạc. Ghi cho xong: đến %s máy này được ngắt.", "The meeting has closed. Finish what you write: at %s this device is let go."}
 	SeatNoCount = lang.Text{"Lúc này không có phiếu để kiểm. Khi thư ký ghi số phiếu phát ra, phiếu hiện ở đây.", "There are no papers to count now. They come up here once the secretary has recorded how many were issued."}
+	SeatNoFirst = lang.Text{"Chưa có phiếu để kiểm: chờ kiểm xong lần một.", "No papers to count yet: wait until the first count is through."}
+	SeatTotals  = lang.Text{"Phiếu kiểm bằng tay: giao số tổng hợp cho thư ký.", "It is counted by hand: give the secretary the totals."}
+	SeatBoth    = lang.Text{"Đã kiểm xong hai lần: chờ thư ký công bố.", "Both counts are through: wait for the secretary to declare."}
+	SeatAgain   = lang.Text{"Đã kiểm lại đủ %d phiếu: Enter giao cho thư ký", "All %d papers are in again: Enter tells the secretary"}
 	SeatBegin   = lang.Text{"%d phiếu đã kiểm xong lần một. Nhận tập phiếu rồi bấm Enter để kiểm lần hai.", "%d paper(s) have been counted once. Take the pile, then press Enter to count it again."}
 	SeatFirst   = lang.Text{"Đang kiểm lần một: %d trên %d phiếu. Thiếu phiếu thì báo thư ký bắt đầu lần hai.", "The first count is under way: %d of %d paper(s). If papers are missing, have the secretary begin the second."}
 	SeatNext    = lang.Text{"kiểm tiếp: %s", "go on with: %s"}
-	SeatAll     = lang.Text{"Đã nhập đủ %d phiếu: báo thư ký", "All %d papers are in: tell the secretary"}
+	SeatAll     = lang.Text{"Đã nhập đủ %d phiếu: chờ thư ký", "All %d papers are in: wait for the secretary"}
 	SeatSecond  = lang.Text{"Người thứ hai đang kiểm lại tập phiếu này.", "The second teller is counting this pile again."}
 )
 
@@ -29,6 +33,7 @@ var (
 var (
 	RemoteName    = lang.Text{"mời máy khác", "invite other devices"}
 	RemoteEnd     = lang.Text{"ngắt mọi máy khác", "send all other devices away"}
+	RemoteEnding  = lang.Text{"Trang cho phòng họp tắt; vào lại phải có mã mới.", "The hall's page ends; to come back takes a new code."}
 	RemoteEnded   = lang.Text{"Không máy nào khác vào được nữa.", "No other device gets in any more."}
 	RemoteWhere   = lang.Text{"Các máy khác ở mạng nào?", "Which network are the other devices in?"}
 	RemoteHere    = lang.Text{"Chỉ máy này", "This computer only"}
@@ -39,6 +44,10 @@ var (
 	InviteCommand = lang.Text{"Ở máy kia, mở cửa sổ dòng lệnh (Windows: gõ cmd trong menu Start) và gõ:", "On the other device open a terminal (on Windows type cmd in the Start menu), and type:"}
 	InviteCode    = lang.Text{"Rồi nhập mã này, dùng được một lần trong 15 phút:", "Then enter this code, which works once, within 15 minutes:"}
 	InvitePrint   = lang.Text{"Lần đầu máy kia hỏi về khóa của máy này. Gõ yes nếu thấy %s", "At first the other device asks about this one's key. Type yes if it shows %s"}
+	InviteChanged = lang.Text{"Nếu ssh báo IDENTIFICATION HAS CHANGED, gõ trước:", "If ssh says IDENTIFICATION HAS CHANGED, type this first:"}
+
+	PileThrough  = lang.Text{"%s đã nhập đủ %d phiếu: %s", "%s: all %d paper(s) are in for %s"}
+	AgainThrough = lang.Text{"%s đã kiểm xong lần hai: %s", "%s: the second count is through for %s"}
 
 	GuestName    = lang.Text{"Họ và tên", "Name"}
 	GuestHint    = lang.Text{"Nhật ký ghi tên này, không dấu, bên cạnh những gì người đó nhập.", "The record has this name, in small letters, beside what that person enters."}
@@ -46,13 +55,19 @@ var (
 	GuestNext    = lang.Text{"Cho %s vào", "Let %s in"}
 	GuestHere    = lang.Text{"%s đã vào.", "%s is here."}
 	GuestAway    = lang.Text{"%s mất kết nối. Vào lại sẽ tiếp tục đúng chỗ cũ.", "%s has lost the connection, and will go on at the same place."}
+	GuestWrong   = lang.Text{"Máy %s vừa nhập sai mã. Số lần sai: %d.", "A wrong code was typed at %s. Wrong codes so far: %d."}
 	GuestLetIn   = lang.Text{"cho vào", "let in"}
 	GuestDevice  = lang.Text{"%s, %s, từ máy: %s", "%s, %s, from this device: %s"}
 	GuestCode    = lang.Text{"Xem lại cách vào và mã", "Show the way in and the code"}
 	GuestDismiss = lang.Text{"cho ra", "send away"}
 
 	GuestDismissed = lang.Text{"%s phải có mã mới mới vào lại được.", "%s needs a new code to come back."}
-	Presences      = []lang.Text{{"chưa vào", "not here yet"}, {"đang chờ cho vào", "waits to be let in"}, {"có mặt", "here"}, {"mất kết nối", "connection lost"}}
+	Presences      = []lang.Text{
+		{"chưa vào", "not here yet"},
+		{"đang chờ cho vào", "waits to be let in"},
+		{"có mặt", "here"},
+		{"mất kết nối", "connection lost"},
+	}
 
 	PageUnreached = lang.Text{"Chưa máy nào khác mở được.", "No other device has opened it yet."}
 	PageReached   = lang.Text{"Máy khác mở được; đang xem: %d", "Other devices reach it; watching now: %d"}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -19,9 +20,11 @@ import (
 // console is the secretary's side of it: see tui.Devices.
 type console struct {
 	server  *Server
-	beside  tui.Others    // this machine, as one of several that write a record
-	host    *host         // of the meeting that is open
-	invited dialog.Dialog // the way in that was shown last
+	beside  tui.Others            // this machine, as one of several that write a record
+	host    *host                 // of the meeting that is open
+	invited dialog.Dialog         // the way in that was shown last
+	wrong   int                   // codes of which she was told
+	piles   map[meeting.ID]string // what she was told last of each
 }
 
 // host is where others get into a meeting.
@@ -39,7 +42,7 @@ func (d *console) Actions(c *screen.Context) []screen.Action {
 		}
 		return screen.Open{Dialog: d.othersPick(c, d.server.Guests())}
 	}}
-	end := screen.Action{Keys: []string{"ctrl+w"}, Name: text.RemoteEnd, Do: func() tea.Msg { return d.sendAway }}
+	end := screen.Action{Keys: []string{"ctrl+w"}, Name: text.RemoteEnd, Do: func() tea.Msg { return d.askAway(c) }}
 	if d.server.Address() == "" {
 		end.Why = screen.Because(text.ErrNobodyIn)
 	}
@@ -67,7 +70,7 @@ func (d *console) Follow(c *screen.Context) tea.Msg {
 		if ended && c.Now.Sub(c.M.Adjourned) >= tui.LastWords {
 			return d.sendAway
 		}
-		return nil
+		return d.tellPiles(c)
 	}
 	d.host.known, d.host.address = true, c.Draft(tui.HostKey)
 	at, err := netip.ParseAddrPort(d.host.address)
@@ -75,6 +78,16 @@ func (d *console) Follow(c *screen.Context) tea.Msg {
 		return nil
 	}
 	return d.letIn(c, at, false)
+}
+
+// tellPiles says that a teller is through with a pile, and no longer so where a paper was taken back.
+func (d *console) tellPiles(c *screen.Context) (told tea.Msg) {
+	for _, r := range c.M.Piles() {
+		if said := c.Through(r); said != d.piles[r.ID] {
+			d.piles[r.ID], told = said, screen.Tell{Text: said}
+		}
+	}
+	return told
 }
 
 // Kept is where others get in, until they are sent away, and who was invited.
@@ -130,6 +143,9 @@ func (d *console) watchDoor(c *screen.Context, before []Guest) tea.Msg {
 // tellGuests says in a line what has changed: a question would take the next key of a hand that is at work.
 func (d *console) tellGuests(c *screen.Context, before, now []Guest) (told []tea.Msg) {
 	said := map[Presence]lang.Text{Waiting: text.GuestWaits, Present: text.GuestHere, Away: text.GuestAway}
+	if n, from := d.server.wrongCodes(); n > d.wrong {
+		d.wrong, told = n, append(told, screen.Report{Line: c.T(text.GuestWrong, from, n), Bad: true})
+	}
 	for _, g := range now {
 		was := slices.IndexFunc(before, func(x Guest) bool { return x.Seat == g.Seat && x.Name == g.Name })
 		if was >= 0 && before[was].Here == g.Here || said[g.Here] == (lang.Text{}) {
@@ -145,12 +161,12 @@ func (d *console) tellGuests(c *screen.Context, before, now []Guest) (told []tea
 	return told
 }
 
-// Helpers counts a cut link among them: it is expected to come back.
+// Helpers counts a cut link among them: for some minutes it is expected to come back.
 func (d *console) Helpers() map[string]string {
 	all := map[string]string{}
 	for _, g := range d.server.Guests() {
-		if g.Here == Present || g.Here == Away {
-			all[g.Seat] = g.Name
+		if g.Here == Present || g.Here == Away && time.Since(g.lost) < 3*time.Minute {
+			all[g.Seat] = strings.TrimPrefix(all[g.Seat]+", "+g.Name, ", ")
 		}
 	}
 	return all

@@ -27,7 +27,25 @@ func (d *console) chooseAddress(c *screen.Context) dialog.Dialog {
 // atTheDoor asks about a device whose code was right.
 func (d *console) atTheDoor(c *screen.Context, g Guest) dialog.Dialog {
 	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.Seats[g.Seat]), g.From)}
-	return dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn), func() { d.server.LetIn(g) })
+	return door{dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn), func() { d.server.LetIn(g) })}
+}
+
+// door is that question. The key that has led to it answers it too: whoever was let in can be sent away.
+type door struct{ *dialog.Confirm }
+
+// Keys say so.
+func (q door) Keys() (next dialog.Key, all []dialog.Key) {
+	_, all = q.Confirm.Keys()
+	return all[0], all
+}
+
+// askAway asks before all are sent away: in a text the same key deletes a word.
+func (d *console) askAway(c *screen.Context) tea.Msg {
+	lines := []string{c.T(text.RemoteEnding)}
+	for _, g := range d.server.Guests() {
+		lines = append(lines, "· "+g.Name+", "+c.T(text.Seats[g.Seat]))
+	}
+	return screen.Open{Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss), d.sendAway)}
 }
 
 // othersPick lists who is here, whom one can invite, and the page.
@@ -41,7 +59,7 @@ func (d *console) othersPick(c *screen.Context, guests []Guest) dialog.Dialog {
 			Label: g.Name + " · " + c.T(text.Seats[g.Seat]), Detail: c.T(text.Presences[int(g.Here)]), Out: screen.Build(func() dialog.Dialog { return d.guestPick(c, g) }),
 		})
 	}
-	opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", After: true, Out: d.sendAway})
+	opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: d.askAway})
 	return dialog.NewPick(text.Capital(c.T(text.RemoteName)), opts, nil)
 }
 
@@ -99,7 +117,10 @@ func (d *console) invitation(c *screen.Context, g Guest) dialog.Dialog {
 		lines = append(lines, "", "    "+f.Theme.Strong.Render(command), "")
 		lines = append(lines, widget.Wrap(f.T(text.InviteCode), f.W)...)
 		lines = append(lines, "", "    "+f.Theme.Strong.Render(g.Code[:4]+" "+g.Code[4:]), "")
-		return append(lines, widget.Styled(f.Theme.Dim, widget.Wrap(f.T(text.InvitePrint, print), f.W))...)
+		hints := append(widget.Wrap(f.T(text.InvitePrint, print), f.W), widget.Wrap(f.T(text.InviteChanged), f.W)...)
+		port, host, _ := strings.Cut(strings.TrimPrefix(command, "ssh -p "), " ")
+		hints = append(hints, `    ssh-keygen -R "[`+host+"]:"+port+`"`) // Windows knows no single quotes
+		return append(lines, widget.Styled(f.Theme.Dim, hints)...)
 	})}
 }
 

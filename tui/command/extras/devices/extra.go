@@ -62,7 +62,7 @@ func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
 			})
 		},
 	})
-	opts.Devices = &console{server: server, beside: beside(""), host: &host{}}
+	opts.Devices = &console{server: server, beside: beside(""), host: &host{}, piles: map[meeting.ID]string{}}
 	return server
 }
 

@@ -1,8 +1,9 @@
 package devices
 
 import (
+	"crypto/hmac"
 	"crypto/rand"
-	"crypto/subtle"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"math/big"
@@ -42,6 +43,7 @@ type Guest struct {
 	Early bool
 
 	until time.Time     // the code is valid; zero: as long as the server listens
+	lost  time.Time     // its link, the last time
 	known string        // the address of the device that was let in
 	link  *link         // of the seat; nil while there is none
 	door  *link         // that waits to be let in
@@ -73,7 +75,17 @@ func newCode() string {
 	return fmt.Sprintf("%08d", n)
 }
 
-// kept is what is known of a guest the next time that the program runs.
+// sum is what is kept of a code. Without this computer's key it tells nothing, and with its dash it cannot be typed in the code's place.
+func (s *Server) sum(code string) string {
+	if strings.Contains(code, "-") { // it is one, of the last time
+		return code
+	}
+	mac := hmac.New(sha256.New, s.key)
+	mac.Write([]byte(code))
+	return fmt.Sprintf("sum-%x", mac.Sum(nil))
+}
+
+// kept is what is known of a guest the next time that the program runs. It gets into backups, so that Code is a sum.
 type kept struct {
 	Seat, Name, Code, Known string
 	Exact                   bool // not in what an earlier version has kept: see Guest.Early
@@ -85,7 +97,7 @@ func (s *Server) Kept() string {
 	defer s.mu.Unlock()
 	var all []kept
 	for _, g := range s.guests {
-		all = append(all, kept{g.Seat, g.Name, g.Code, g.known, !g.Early})
+		all = append(all, kept{g.Seat, g.Name, s.sum(g.Code), g.known, !g.Early})
 	}
 	if all == nil {
 		return ""
@@ -101,7 +113,7 @@ func recall(raw string) (guests []*Guest) {
 		return nil
 	}
 	for _, k := range all[:min(len(all), mostSeats)] {
-		g := &Guest{Seat: k.Seat, Name: k.Name, Code: k.Code, known: k.Known, Here: Away, Early: !k.Exact}
+		g := &Guest{Seat: k.Seat, Name: k.Name, Code: k.Code, known: k.Known, Here: Away, Early: !k.Exact, lost: time.Now()}
 		if k.Known == "" {
 			g.Here, g.until = Invited, time.Now().Add(valid)
 		}
@@ -134,7 +146,7 @@ func (s *Server) LetIn(g Guest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if x := s.find(g); x != nil && x.Here == Waiting {
-		x.Here = Away // until the seat is taken
+		x.Here = Present
 		close(x.let)
 		s.tell()
 	}
@@ -160,24 +172,34 @@ func (g *Guest) links() []*link {
 	return slices.DeleteFunc([]*link{g.link, g.door}, func(l *link) bool { return l == nil })
 }
 
+// wrongCodes is how many codes were typed that let nobody in, and at which address the last.
+func (s *Server) wrongCodes() (n int, from string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.wrong, s.wrongAt
+}
+
 // enter finds whom a code was made for. It is used up by that.
-func (s *Server) enter(typed string) (found *Guest) {
-	code := []byte(strings.Map(func(r rune) rune {
+func (s *Server) enter(typed, from string) (found *Guest) {
+	code := strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || r == '-' {
 			return -1
 		}
 		return r
-	}, typed))
+	}, typed)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, g := range s.guests {
-		if subtle.ConstantTimeCompare(code, []byte(g.Code)) == 1 && (g.until.IsZero() || time.Now().Before(g.until)) {
+		if hmac.Equal([]byte(s.sum(code)), []byte(s.sum(g.Code))) && (g.until.IsZero() || time.Now().Before(g.until)) {
 			found = g
 		}
 	}
-	if found != nil {
-		found.Code, found.until = newCode(), time.Time{} // the next time, after a cut link
+	if found == nil {
+		s.wrong, s.wrongAt = s.wrong+1, from
+		s.tell()
+		return nil
 	}
+	found.Code, found.until = newCode(), time.Time{} // the next time, after a cut link
 	return found
 }
 
@@ -191,13 +213,13 @@ func (s *Server) left(g *Guest, l *link) {
 		case g.link != nil:
 			g.Here = Present
 		case g.known != "":
-			g.Here = Away
+			g.Here, g.lost = Away, time.Now()
 		default:
 			g.Here = Invited
 		}
 	case g.link:
 		if g.link = nil; g.door == nil {
-			g.Here = Away
+			g.Here, g.lost = Away, time.Now()
 		}
 	default:
 		return

@@ -2,6 +2,7 @@ package devices
 
 import (
 	"net/netip"
+	"strings"
 	"testing"
 )
 
@@ -31,5 +32,27 @@ func TestWhoWasSeatedStaysWhoTheyWere(t *testing.T) {
 			t.Fatalf("the guests are %+v", all)
 		}
 		kept = h.Kept()
+	}
+}
+
+// What is kept lets nobody in by itself, nor on another computer. A code that an earlier version has kept as it is works still.
+func TestNoCodeIsKept(t *testing.T) {
+	h, other := newHouse(t), newHouse(t)
+	const code = "12345678"
+	reopen := func(h *house, guests string) {
+		if err := h.Open(Usual(netip.MustParseAddr(here)), "meeting", guests); err != nil {
+			t.Fatal(err)
+		}
+	}
+	reopen(h, `[{"Seat":"count","Name":"Lan","Code":"`+code+`","Known":"127.0.0.1"}]`)
+	kept := h.Kept()
+	reopen(h, kept)
+	reopen(h, h.Kept())
+	reopen(other, kept)
+	if strings.Contains(kept, code) || h.enter(recall(kept)[0].Code, here) != nil || other.enter(code, here) != nil {
+		t.Errorf("%s lets somebody in", kept)
+	}
+	if h.enter(code, here) == nil {
+		t.Error("she does not come back")
 	}
 }

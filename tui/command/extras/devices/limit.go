@@ -8,9 +8,6 @@ import (
 	"time"
 )
 
-// handshake is how long a device may take to say what it wants.
-const handshake = 20 * time.Second
-
 // limited closes at once what comes beyond its limits, so that a flood takes nothing from those who are in.
 type limited struct {
 	net.Listener
@@ -92,6 +89,24 @@ func (c *counted) Close() error {
 	default:
 	}
 	return c.Conn.Close()
+}
+
+// hello is more than the line with which a client of SSH begins. What it offers follows at once; only then is a person asked anything.
+const hello = 256
+
+// greeted is a connection that is closed unless that has come in time.
+type greeted struct {
+	net.Conn
+	heard int
+	late  *time.Timer
+}
+
+func (c *greeted) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	if c.heard += n; c.heard > hello {
+		c.late.Stop()
+	}
+	return n, err
 }
 
 // hostOf is an address without its port.

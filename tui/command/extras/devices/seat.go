@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"slices"
+	"strings"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -22,7 +23,7 @@ import (
 
 const (
 	typing  = 2 * time.Minute // of the code
-	idle    = 5 * time.Minute // a link over which nothing goes any more
+	idle    = 5 * time.Minute // a link that asks for no seat
 	penalty = time.Second     // for a wrong code
 )
 
@@ -36,6 +37,9 @@ func (s *Server) seats() (*ssh.Server, string, error) {
 		return nil, "", err
 	}
 	srv.Handler, srv.HandshakeTimeout = s.seat, typing
+	srv.ConnCallback = func(_ ssh.Context, conn net.Conn) net.Conn {
+		return &greeted{Conn: conn, late: time.AfterFunc(s.greeting, func() { _ = conn.Close() })}
+	}
 	srv.ChannelHandlers = map[string]ssh.ChannelHandler{"session": first}
 	return srv, gossh.FingerprintSHA256(srv.HostSigners[0].PublicKey()), nil
 }
@@ -67,7 +71,7 @@ func (s *Server) ask(ctx ssh.Context, ask gossh.KeyboardInteractiveChallenge) bo
 	if err != nil || len(answers) != 1 {
 		return false
 	}
-	g := s.enter(answers[0])
+	g := s.enter(answers[0], hostOf(ctx.RemoteAddr().String()))
 	if g == nil {
 		ctx.SetValue(wrongKey{}, true)
 		select {
@@ -146,6 +150,21 @@ func (l *link) part(back string) {
 	time.AfterFunc(parting, func() { _ = l.Close() })
 }
 
+// probe asks the device now and then whether it is there, and cuts the link where no answer comes. What is drawn for a seat keeps its link
+// from being idle, and TCP tries for a quarter of an hour.
+func (l *link) probe(patience time.Duration) {
+	for {
+		select {
+		case <-time.After(patience / 4):
+		case <-l.over.Done():
+			return
+		}
+		late := time.AfterFunc(patience, func() { _ = l.Close() })
+		_, _, _ = l.SendRequest("keepalive@openssh.com", true, nil) // a refusal is an answer too
+		late.Stop()
+	}
+}
+
 // seat has a device work at its seat, once the secretary has let it in. One that was there before, and lost its link, goes on.
 func (s *Server) seat(session ssh.Session) {
 	g, _ := session.Context().Value(guestKey{}).(*Guest)
@@ -158,6 +177,7 @@ func (s *Server) seat(session ssh.Session) {
 	over, end := context.WithCancel(session.Context())
 	defer end()
 	l := &link{Conn: conn, over: over, end: end}
+	go l.probe(s.answer)
 	environment := append(session.Environ(), "TERM="+pty.Term)
 	options := append(bubbletea.MakeOptions(session),
 		tea.WithColorProfile(colorprofile.Env(environment)), tea.WithoutSignalHandler(), tea.WithFilter(filter),
@@ -179,7 +199,9 @@ func (s *Server) seat(session ssh.Session) {
 		wish.Println(session, text.Explain(s.opts.Page.Lang, err))
 		return
 	}
-	program := terminal.NewProgram(model, options...)
+	typed := &input{chunks: make(chan []byte, 256)}
+	go typed.take(over, session, time.Now)
+	program := terminal.NewProgram(model, append(options, tea.WithInput(typed))...)
 	go func() {
 		defer func() { program.Send(tea.Quit()) }()
 		for {
@@ -223,11 +245,15 @@ func newest(sizes <-chan ssh.Window) <-chan ssh.Window {
 	return last
 }
 
-// filter keeps a device from having more drawn than a terminal has, and the program from being suspended.
+// filter keeps a device from having more drawn than a terminal has or pasting more than it may, and the program from being suspended.
 func filter(_ tea.Model, msg tea.Msg) tea.Msg {
 	switch msg := msg.(type) {
 	case tea.SuspendMsg:
 		return tea.ResumeMsg{}
+	case tea.PasteMsg:
+		if len(msg.Content) > mostInput || strings.HasSuffix(msg.Content, tooMuch) {
+			return text.ErrTooMuch
+		}
 	case tea.WindowSizeMsg:
 		return tea.WindowSizeMsg{Width: min(msg.Width, maxWidth), Height: min(msg.Height, maxHeight)}
 	}
@@ -254,15 +280,10 @@ func (s *Server) admit(g *Guest, session ssh.Session, l *link) bool {
 	s.mu.Unlock()
 	if !known {
 		wish.Println(session, s.t(text.RemoteWait))
-		for waits := true; waits; {
-			select {
-			case <-let:
-				waits = false
-			case <-l.over.Done():
-				return false
-			case <-time.After(idle / 5):
-				wish.Print(session, ".") // a link over which nothing goes is cut
-			}
+		select {
+		case <-let:
+		case <-l.over.Done():
+			return false
 		}
 	}
 	s.mu.Lock()

@@ -2,8 +2,11 @@ package devices
 
 import (
 	"fmt"
+	"io"
+	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -174,4 +177,62 @@ func TestASeatIsATerminalAndNothingElse(t *testing.T) {
 	if _, err := link.NewSession(); err == nil {
 		t.Error("a link has two sessions")
 	}
+}
+
+// cable is a connection that can be pulled out: nothing comes in any more, and nobody is told.
+type cable struct {
+	net.Conn
+	out atomic.Bool
+}
+
+func (c *cable) Read(p []byte) (int, error) {
+	for {
+		if n, err := c.Conn.Read(p); err != nil || !c.out.Load() {
+			return n, err
+		}
+	}
+}
+
+func TestACutSeatIsGoneAfterMinutes(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t, func(s *Server) { s.answer = 400 * time.Millisecond })
+	line := &cable{Conn: dial(t, here, h.door())}
+	_ = line.SetDeadline(time.Time{})
+	link, err := linkOver(line, h.invites("Lan").Code)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := h.sits(link, 80, 24)
+	h.LetIn(h.finds(Waiting))
+	d.sees("<Lan>")
+	line.out.Store(true)
+	h.finds(Away)
+	secretary := &console{server: h.Server}
+	if all := secretary.Helpers(); all["count"] != "Lan" {
+		t.Errorf("she waits for %v", all)
+	}
+	h.mu.Lock()
+	h.guests[0].lost = time.Now().Add(-3 * time.Minute)
+	h.mu.Unlock()
+	if all := secretary.Helpers(); len(all) > 0 {
+		t.Errorf("she still waits for %v", all)
+	}
+}
+
+// Who says nothing, or no more than a first line, is let go; who has said more is not.
+func TestSilentConnectionsAreLetGo(t *testing.T) {
+	t.Parallel()
+	h := newHouse(t, func(s *Server) { s.greeting = 400 * time.Millisecond })
+	link, err := h.link(here, h.invites("Lan").Code)
+	if err != nil {
+		t.Fatal(err)
+	}
+	silent := []net.Conn{dial(t, here, h.door()), dial(t, here, h.door()), dial(t, here, strings.Split(h.Address(), "/")[2])}
+	_, _ = io.WriteString(silent[0], "SSH-2.0-x\r\n")
+	for i, conn := range silent {
+		if _, err := io.Copy(io.Discard, conn); isLate(err) {
+			t.Errorf("connection %d is still there", i)
+		}
+	}
+	h.sits(link, 100, 30).sees(text.RemoteWait[lang.English])
 }

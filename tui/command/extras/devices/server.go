@@ -45,11 +45,16 @@ type Options struct {
 // Server listens for other devices from Open to Close, at the address that was chosen and nowhere else.
 type Server struct {
 	opts Options
+	// How long a device has to say what it wants, and to say that it is still there.
+	greeting, answer time.Duration
 
 	mu      sync.Mutex
 	changed chan struct{}
 	open    *opened // nil while nobody gets in
 	guests  []*Guest
+	key     []byte // what the file of the key holds: nobody else has it, and no backup
+	wrong   int    // codes
+	wrongAt string
 	gone    chan struct{} // closed once those who were sent away have gone
 }
 
@@ -72,7 +77,7 @@ func New(opts Options) *Server {
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	gone := make(chan struct{})
 	close(gone)
-	return &Server{opts: opts, changed: make(chan struct{}), gone: gone}
+	return &Server{opts: opts, greeting: 5 * time.Second, answer: time.Minute, changed: make(chan struct{}), gone: gone}
 }
 
 // Usual is where the page stands as a rule at one of this machine's addresses.
@@ -109,30 +114,30 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 		return err
 	}
 	o.page = newPage(source)
-	o.way = s.way(id)
+	key, err := os.ReadFile(s.opts.Key)
+	if err != nil { // nothing is as it was the last time
+		key = []byte(rand.Text())
+	}
+	o.way = way(key, id)
 	o.at = pages.Addr().(*net.TCPAddr).AddrPort() //nolint:forcetypeassert // so it listens
 	o.at, o.wanted = netip.AddrPortFrom(host, o.at.Port()), at
 	web := &http.Server{
-		Handler: http.HandlerFunc(o.answer), ReadHeaderTimeout: handshake, IdleTimeout: time.Minute, MaxHeaderBytes: 8 << 10, ErrorLog: silent(),
-		BaseContext: func(net.Listener) context.Context { return ctx }, DisableGeneralOptionsHandler: true,
+		Handler: http.HandlerFunc(o.answer), ReadHeaderTimeout: s.greeting, IdleTimeout: s.greeting, MaxHeaderBytes: 8 << 10,
+		ErrorLog: silent(), BaseContext: func(net.Listener) context.Context { return ctx }, DisableGeneralOptionsHandler: true,
 	}
 	go func() { _ = web.Serve(pages) }()
 	go func() { _ = o.ssh.Serve(o.door) }()
 	go o.page.follow(ctx, s.opts.Feed(ctx, id), s.opts.Page)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.open, s.guests = o, recall(guests)
+	s.open, s.guests, s.key = o, recall(guests), key
 	s.tell()
 	return nil
 }
 
 // way is where the page of a meeting stands: at the same place when the program is opened again, and nobody guesses it.
-func (s *Server) way(id string) string {
-	key, err := os.ReadFile(s.opts.Key)
-	if err != nil {
-		return rand.Text()[:8]
-	}
-	sum := sha256.Sum256(append(key, id...))
+func way(key []byte, id string) string {
+	sum := sha256.Sum256([]byte(string(key) + id))
 	return fmt.Sprintf("%X", sum[:5]) // no letter of it is taken for a digit
 }
 

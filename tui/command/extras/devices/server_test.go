@@ -42,7 +42,7 @@ type house struct {
 	did    chan string // what somebody at a seat has done
 }
 
-func newHouse(t *testing.T) *house {
+func newHouse(t *testing.T, changes ...func(*Server)) *house {
 	t.Helper()
 	h := &house{t: t, news: make(chan hall.News), seated: make(chan Guest, 9), did: make(chan string, 999)}
 	h.Server = New(Options{
@@ -63,6 +63,9 @@ func newHouse(t *testing.T) *house {
 			return work{g.Name, h.did}, nil
 		},
 	})
+	for _, change := range changes {
+		change(h.Server)
+	}
 	h.open()
 	t.Cleanup(func() { <-h.Close() })
 	return h
@@ -87,6 +90,10 @@ func (w work) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		w.did <- w.name + " " + msg.String()
+	case tea.PasteMsg:
+		w.did <- fmt.Sprint(w.name, " pasted ", len(msg.Content))
+	case error:
+		w.did <- w.name + " " + msg.Error()
 	case tea.WindowSizeMsg:
 		w.did <- fmt.Sprint(w.name, " ", msg.Width, "×", msg.Height)
 	}
@@ -159,7 +166,10 @@ func dial(t *testing.T, from, to string) net.Conn {
 // link has a device connect and type a code.
 func (h *house) link(from, code string) (*gossh.Client, error) {
 	h.t.Helper()
-	conn := dial(h.t, from, h.door())
+	return linkOver(dial(h.t, from, h.door()), code)
+}
+
+func linkOver(conn net.Conn, code string) (*gossh.Client, error) {
 	link, channels, requests, err := gossh.NewClientConn(conn, "", &gossh.ClientConfig{
 		User: strings.Repeat("lan", 999), HostKeyCallback: gossh.InsecureIgnoreHostKey(), //nolint:gosec // the test's own
 		Auth: []gossh.AuthMethod{gossh.KeyboardInteractive(func(_, _ string, asks []string, _ []bool) ([]string, error) {

@@ -80,6 +80,7 @@ type Hall interface {
 // Options are what the command line decides.
 type Options struct {
 	Meeting string   // opened at once; empty: the one in progress, or the list
+	First   string   // the meeting that heads the list, whatever its day
 	New     bool     // begins with a new meeting
 	Take    []string // files from other computers, which are taken first
 	Demo    bool     // these are not the user's own meetings: she can go back to them

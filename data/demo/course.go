@@ -14,14 +14,16 @@ type Step struct {
 }
 
 // Setup is the conference before it begins.
-func (c Conference) Setup() meeting.Setup { return c.steps()[0].Body.(meeting.Created).Setup }
+func (c Conference) Setup() meeting.Setup {
+	return Record(c.ID()).steps()[0].Body.(meeting.Created).Setup
+}
 
 // Course is the conference as it went, in order: every step may be entered into a Meeting set up by Planned.
-func (c Conference) Course() []Step { return c.steps()[1:] }
+func (c Conference) Course() []Step { return Record(c.ID()).steps()[1:] }
 
 // steps are what was entered, from the set-up on.
-func (c Conference) steps() []Step {
-	events, err := c.Finished()
+func (r Record) steps() []Step {
+	events, err := r.Finished()
 	if err != nil {
 		panic(err) // the record is part of the program
 	}
@@ -31,9 +33,9 @@ func (c Conference) steps() []Step {
 		if err != nil {
 			panic(err)
 		}
-		if r, ok := body.(meeting.RoundOpened); ok && r.Title != "" {
-			r.Rule, r.Candidates = nil, nil // the meeting gives them
-			body = r
+		if opened, ok := body.(meeting.RoundOpened); ok && opened.Title != "" {
+			opened.Rule, opened.Candidates = nil, nil // the meeting gives them
+			body = opened
 		}
 		steps[i] = Step{At: e.Occurred, Body: body}
 	}

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
 
@@ -125,14 +124,14 @@ func TestNobodyIsInvented(t *testing.T) {
 // What was entered gives the same record today, counted and sealed anew. When the demo changes, keep the old record in
 // testdata: every one ever written must fold.
 func TestTheCourseMakesTheRecord(t *testing.T) {
-	for _, c := range []Conference{Conference(lang.Vietnamese), english} {
+	for _, c := range []Record{ID, Record(english.ID()), Club} {
 		m := &meeting.Meeting{}
 		var got bytes.Buffer
 		for i, s := range c.steps() {
 			if d, ok := s.Body.(meeting.RoundDeclared); ok {
 				counted, err := m.Declare(m.Round(d.Round), "")
 				if err != nil {
-					t.Fatalf("%s, event %d: %v", c.ID(), i+1, err)
+					t.Fatalf("%s, event %d: %v", c, i+1, err)
 				}
 				s.Body = counted
 			}
@@ -141,11 +140,11 @@ func TestTheCourseMakesTheRecord(t *testing.T) {
 				err = m.Apply(e)
 			}
 			if err != nil {
-				t.Fatalf("%s, event %d: %v", c.ID(), i+1, err)
+				t.Fatalf("%s, event %d: %v", c, i+1, err)
 			}
 			got.Write(append(e.Encode(), '\n'))
 		}
-		golden(t, filepath.Join("..", c.ID()+".jsonl"), got.Bytes())
+		golden(t, filepath.Join("..", string(c)+".jsonl"), got.Bytes())
 	}
 }
 

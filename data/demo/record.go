@@ -9,24 +9,24 @@ import (
 	"thuky/meeting/lang"
 )
 
-// records are the conference in each language, an event a line, by its ID. To change one, write the new words into its
+// records are the demos, an event a line, by its ID. To change one, write the new words into its
 // bodies: go test -update counts and seals it anew.
 //
 //go:embed *.jsonl
 var records embed.FS
 
-// Planned gives the record of the conference ready to begin: set up in the afternoon before.
-func (c Conference) Planned() ([]meeting.Event, error) {
-	events, err := c.Finished()
+// Planned gives the record of the meeting ready to begin: set up the day before.
+func (r Record) Planned() ([]meeting.Event, error) {
+	events, err := r.Finished()
 	if err != nil {
 		return nil, err
 	}
 	return events[:1], nil
 }
 
-// Finished gives the whole record of the conference, from the set-up to the adjournment. It is the same every time.
-func (c Conference) Finished() ([]meeting.Event, error) {
-	record, err := records.ReadFile(c.ID() + ".jsonl")
+// Finished gives the whole record, from the set-up to the adjournment. It is the same every time.
+func (r Record) Finished() ([]meeting.Event, error) {
+	record, err := records.ReadFile(string(r) + ".jsonl")
 	if err != nil {
 		return nil, fmt.Errorf("demo: %w", err)
 	}
@@ -40,6 +40,12 @@ func (c Conference) Finished() ([]meeting.Event, error) {
 	}
 	return events, nil
 }
+
+// Planned is the conference ready to begin.
+func (c Conference) Planned() ([]meeting.Event, error) { return Record(c.ID()).Planned() }
+
+// Finished is the conference from the set-up to the adjournment.
+func (c Conference) Finished() ([]meeting.Event, error) { return Record(c.ID()).Finished() }
 
 // Planned is the Vietnamese conference ready to begin.
 func Planned() ([]meeting.Event, error) { return Conference(lang.Vietnamese).Planned() }

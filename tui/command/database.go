@@ -31,7 +31,7 @@ func (p *program) open(path string, do func(data.Keeper) (tui.Next, error)) erro
 	case err != nil:
 		return err
 	case next == tui.OpenDemo:
-		return p.openDemo("", false, false) // not among the user's own meetings
+		return p.openDemo("", p.firstDemo()) // not among the user's own meetings
 	case next == tui.OpenOwn:
 		return p.openOwn(func(own data.Keeper) (tui.Next, error) { return p.screen(own, tui.Options{}) })
 	}

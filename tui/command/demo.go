@@ -10,27 +10,37 @@ import (
 	"thuky/tui"
 )
 
+// trial is which demo is wanted, and from where on.
+type trial struct {
+	kind            string // empty: on a terminal both are offered, elsewhere it is the conference
+	finished, again bool
+}
+
 func (p *program) demo() *cobra.Command {
-	var finished, again bool
+	var wanted trial
 	c := &cobra.Command{
 		Use:   "demo",
-		Short: p.word(lang.Text{"Hội nghị năm 2020 để xem thử, trong cơ sở dữ liệu riêng", "The conference of 2020 to try, in a database of its own"}),
+		Short: p.word(lang.Text{"Một hội nghị để xem thử, trong cơ sở dữ liệu riêng", "A meeting to try, in a database of its own"}),
 		Long: p.word(lang.Text{
-			"Mở bản minh họa, tiếp tục chỗ đang dở. Không có terminal thì chỉ lập cơ sở dữ liệu, in đường dẫn và mã hội nghị.",
-			"Opens the demo, and goes on where it was left. Without a terminal it only makes the database, and prints its path and the meeting's id.",
+			"Cho chọn hội nghị năm 2020 của một cụm thi đua, hoặc đại hội thường niên của một câu lạc bộ (tiếng Anh);\n" +
+				"cuộc nào đang dở thì tiếp tục. Không có terminal thì chỉ lập cơ sở dữ liệu, in đường dẫn và mã hội nghị.",
+			"Offers the annual meeting of a club and a Vietnamese conference of 2020, or goes on with the one that is running.\n" +
+				"Without a terminal it only makes the database, with the conference unless --kind is given, and prints its path and the meeting's id.",
 		}),
-		Example: "thuky demo\nthuky --db demo.db demo --finished",
+		Example: "thuky demo\nthuky demo --kind annual\nthuky --db demo.db demo --finished",
 		Args:    arguments(0, 0),
-		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, finished, again) },
+		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, wanted) },
 	}
-	c.Flags().BoolVar(&finished, "finished", false, p.word(lang.Text{"hội nghị đã kết thúc", "the conference when it was over"}))
-	c.Flags().BoolVar(&again, "again", false, p.word(lang.Text{"làm lại từ đầu", "from the beginning again"}))
+	c.Flags().StringVar(&wanted.kind, "kind", "", p.word(lang.Text{"mở ngay bản này", "open this one at once"}))
+	choices(c, "kind", demo.Kinds(p.lang))
+	c.Flags().BoolVar(&wanted.finished, "finished", false, p.word(lang.Text{"hội nghị đã kết thúc", "the meeting when it was over"}))
+	c.Flags().BoolVar(&wanted.again, "again", false, p.word(lang.Text{"làm lại từ đầu", "from the beginning again"}))
 	return c
 }
 
-// openDemo opens the demo in the database at path, or in the scratch one where path is empty: from there the way leads back to the
+// openDemo opens a demo in the database at path, or in the scratch one where path is empty: from there the way leads back to the
 // user's own meetings.
-func (p *program) openDemo(path string, finished, again bool) error {
+func (p *program) openDemo(path string, wanted trial) error {
 	opts := tui.Options{Demo: path == ""}
 	if opts.Demo {
 		var err error
@@ -38,37 +48,49 @@ func (p *program) openDemo(path string, finished, again bool) error {
 			return err
 		}
 	}
-	return p.open(path, func(keeper data.Keeper) (tui.Next, error) { return p.runDemo(keeper, opts, finished, again) })
-}
-
-// runDemo shows the demo in the language of the console, which may be another when it is asked for again.
-func (p *program) runDemo(keeper data.Keeper, opts tui.Options, finished, again bool) (tui.Next, error) {
-	for {
-		told := demo.Conference(p.lang)
-		if err := setUpDemo(keeper, told, finished, again); err != nil {
+	return p.open(path, func(keeper data.Keeper) (tui.Next, error) {
+		if !onTerminal() {
+			record := demo.Of(wanted.kind, p.lang)
+			err := wanted.setUp(keeper, record)
+			if err == nil {
+				p.out.line(keeper.Path(), string(record))
+			}
 			return tui.Quit, err
 		}
-		if !onTerminal() {
-			p.out.line(keeper.Path(), told.ID())
-			return tui.Quit, nil
-		}
-		opts.Meeting = told.ID()
-		next, err := p.screen(keeper, opts)
-		if err != nil || next != tui.OpenDemo {
-			return next, err
-		}
-		finished, again = false, false
-	}
+		return p.showDemo(keeper, opts, wanted)
+	})
 }
 
-// setUpDemo puts the demo into the database: the one begun stays unless it is to be made again, or finished.
-func setUpDemo(keeper data.Keeper, told demo.Conference, finished, again bool) error {
-	events, err := told.Planned()
-	if finished {
-		events, err = told.Finished()
+// showDemo shows the demos in the language of the console, which may be another when they are asked for again.
+func (p *program) showDemo(keeper data.Keeper, opts tui.Options, wanted trial) (tui.Next, error) {
+	kinds := demo.Kinds(p.lang)
+	opts.Meeting, opts.First = "", string(demo.Of(kinds[0], p.lang))
+	if wanted.kind != "" {
+		kinds, opts.Meeting = []string{wanted.kind}, string(demo.Of(wanted.kind, p.lang))
+	}
+	for _, kind := range kinds {
+		if err := wanted.setUp(keeper, demo.Of(kind, p.lang)); err != nil {
+			return tui.Quit, err
+		}
+	}
+	next, err := p.screen(keeper, opts)
+	if err != nil || next != tui.OpenDemo {
+		return next, err
+	}
+	return p.showDemo(keeper, opts, p.firstDemo())
+}
+
+// firstDemo is the one that a newcomer is shown by one key.
+func (p *program) firstDemo() trial { return trial{kind: demo.Kinds(p.lang)[0]} }
+
+// setUp puts a demo into the database: one that is there stays, unless it is to be made again, or finished.
+func (t trial) setUp(keeper data.Keeper, record demo.Record) error {
+	events, err := record.Planned()
+	if t.finished {
+		events, err = record.Finished()
 	}
 	if err != nil {
 		return err
 	}
-	return keeper.Put(told.ID(), events, finished || again)
+	return keeper.Put(string(record), events, t.finished || t.again)
 }

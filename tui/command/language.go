@@ -2,6 +2,7 @@ package command
 
 import (
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,11 +14,10 @@ import (
 const variable = "THUKY_LANG"
 
 // language is the language that the console speaks: the one of --lang, else of THUKY_LANG, else, on a terminal, the one
-// chosen before or else the system's, which is a guess. What is piped is Vietnamese unless told otherwise, but for what a
-// shell asks for to complete a line, which it shows on its terminal.
+// chosen before or else the system's, which is a guess. What is piped is Vietnamese unless told otherwise, but for what only
+// people read.
 func language(args []string, terminal bool, chosen string, system func() lang.Lang) (l lang.Lang, guessed bool) {
-	completing := len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
-	if !terminal && !completing {
+	if !terminal && !forPeople(args) {
 		chosen, system = lang.Vietnamese.String(), nil
 	}
 	for _, code := range []string{asked(args), os.Getenv(variable), chosen} {
@@ -26,6 +26,21 @@ func language(args []string, terminal bool, chosen string, system func() lang.La
 		}
 	}
 	return system(), true
+}
+
+// forPeople reports whether a command line asks for help, or for what a shell shows to complete a line.
+func forPeople(args []string) bool {
+	for i := 0; i < len(args); i++ {
+		switch arg := args[i]; {
+		case slices.Contains([]string{"--db", "--lang", "--theme"}, arg):
+			i++ // its value is no command
+		case arg == "help", strings.HasPrefix(arg, cobra.ShellCompRequestCmd):
+			return true
+		case !strings.HasPrefix(arg, "-"):
+			i = len(args)
+		}
+	}
+	return slices.Contains(args, "--help") || slices.Contains(args, "-h")
 }
 
 // asked finds the language that a command line asks for before its flags are read: a mistake in one must not hide another.

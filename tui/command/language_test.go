@@ -29,6 +29,13 @@ func TestWhatTheConsoleSpeaks(t *testing.T) {
 		{"--nope --lang en", "", "", vi, en, en}, // a mistake in one flag does not hide another
 		{"--lang", "", "", en, en, vi},
 
+		{"--help", "", "", en, en, en}, // as in thuky --help | less
+		{"export -h", "", "", en, en, en},
+		{"--db a.db help export", "", "", en, en, en},
+		{"help", "", "vi", en, vi, vi},
+		{"--db help list", "", "", en, en, vi},
+		{"export help", "", "", en, en, vi}, // a meeting with that word in its name
+
 		{"__complete exp", "", "", en, en, en}, // the shell shows it on its terminal
 		{"__complete exp", "", "vi", en, vi, vi},
 		{"__complete exp", "vi", "", en, vi, vi},

@@ -34,12 +34,12 @@ func (p *program) root() *cobra.Command {
 		Long: p.word(lang.Text{
 			"thuky điều hành một hội nghị từ terminal: chương trình, điểm danh, đề cử, bỏ phiếu, quyết định, biên bản.\n" +
 				"Không có lệnh con: mở hội nghị đang diễn ra, hoặc danh sách hội nghị.\n" +
-				"Ghi ra tệp hay cho chương trình khác thì bằng tiếng Việt, trừ khi --lang hoặc THUKY_LANG chọn khác.\n" +
+				"Ghi ra tệp hay cho chương trình khác (không kể hướng dẫn) thì bằng tiếng Việt, trừ khi --lang hoặc THUKY_LANG chọn khác.\n" +
 				"Mã kết thúc: 0 xong; 1 hỏng; 2 dùng sai hoặc dữ liệu vào sai; 3 kiểm tra không đúng, hoặc danh sách còn dòng không lấy; " +
 				"4 cơ sở dữ liệu đang được mở; 5 tệp là phần cứu được, còn thiếu.",
 			"thuky runs a formal meeting from a terminal: agenda, roll call, nominations, ballots, decisions, minutes.\n" +
 				"Without a command it opens the meeting in progress, or the list of meetings.\n" +
-				"What goes to a file or another program is in Vietnamese, unless --lang or THUKY_LANG says otherwise.\n" +
+				"What goes to a file or another program, but for help, is in Vietnamese, unless --lang or THUKY_LANG says otherwise.\n" +
 				"Exit status: 0 done; 1 failed; 2 wrong use or bad input; 3 a check did not hold, or rows of a list were left out; " +
 				"4 the database is in use; 5 a file is a salvage with gaps.",
 		}),

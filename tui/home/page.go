@@ -18,6 +18,8 @@ func (l *List) Page(c *screen.Context) widget.Page {
 	p := widget.Page{Head: []widget.Passage{l.banner(c)}, List: l.table(c.Frame)}
 	if l.Demo {
 		p.Head = append(p.Head, widget.Told(widget.Lacks.Say(c.T(text.HomeInDemo))))
+	} else if len(l.shown) == 0 {
+		p.Head = append(p.Head, widget.Told(widget.Plain.Say(c.T(text.HomeWelcome))))
 	}
 	var offers []widget.Row
 	for _, o := range l.offers(c) {

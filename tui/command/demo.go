@@ -63,15 +63,9 @@ func (p *program) openDemo(path string, wanted trial) error {
 
 // showDemo shows the demos in the language of the console, which may be another when they are asked for again.
 func (p *program) showDemo(keeper data.Keeper, opts tui.Options, wanted trial) (tui.Next, error) {
-	kinds := demo.Kinds(p.lang)
-	opts.Meeting, opts.First = "", string(demo.Of(kinds[0], p.lang))
-	if wanted.kind != "" {
-		kinds, opts.Meeting = []string{wanted.kind}, string(demo.Of(wanted.kind, p.lang))
-	}
-	for _, kind := range kinds {
-		if err := wanted.setUp(keeper, demo.Of(kind, p.lang)); err != nil {
-			return tui.Quit, err
-		}
+	opts, err := wanted.offer(keeper, opts, p.lang)
+	if err != nil {
+		return tui.Quit, err
 	}
 	next, err := p.screen(keeper, opts)
 	if err != nil || next != tui.OpenDemo {
@@ -82,6 +76,21 @@ func (p *program) showDemo(keeper data.Keeper, opts tui.Options, wanted trial) (
 
 // firstDemo is the one that a newcomer is shown by one key.
 func (p *program) firstDemo() trial { return trial{kind: demo.Kinds(p.lang)[0]} }
+
+// offer has the screen open the demo that is wanted; where none is named, list both.
+func (t trial) offer(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Options, error) {
+	kinds := demo.Kinds(l)
+	opts.Meeting, opts.First = "", string(demo.Of(kinds[0], l))
+	if t.kind != "" {
+		kinds, opts.Meeting = []string{t.kind}, string(demo.Of(t.kind, l))
+	}
+	for _, kind := range kinds {
+		if err := t.setUp(keeper, demo.Of(kind, l)); err != nil {
+			return opts, err
+		}
+	}
+	return opts, nil
+}
 
 // setUp puts a demo into the database: one that is there stays, unless it is to be made again, or finished.
 func (t trial) setUp(keeper data.Keeper, record demo.Record) error {

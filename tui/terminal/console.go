@@ -25,7 +25,7 @@ func isConsole() bool {
 // wide, and what marks votes stays different. The end of a bar is rounded down to half a cell.
 var consoleSigns = strings.NewReplacer(
 	"✓", "√", "✗", "×", "✱", "*", "✎", "…",
-	"▸", "►", "◂", "◄", "▶", "»", "⌫", "◄",
+	"▸", "►", "◂", "◄", "▶", "»", "⌫", "◄", "↵", "┘",
 	"╭", "┌", "╮", "┐", "╰", "└", "╯", "┘",
 	"▉", "▌", "▊", "▌", "▋", "▌", "▍", "·", "▎", "·", "▏", "·", "▖", "▪",
 )

@@ -1,0 +1,102 @@
+package command
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"thuky/data"
+	"thuky/data/backup"
+	"thuky/data/demo"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/teatest"
+)
+
+// The tables under these headings are followed to the letter, from `thuky demo` on.
+func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
+	for _, c := range []struct {
+		l             lang.Lang
+		page, heading string
+		minutes       string
+		elected       []string
+	}{
+		{lang.English, "../../README.md", "## Five minutes in the demo", "minutes", []string{"Eve Elder was elected"}},
+		{lang.Vietnamese, "../huong-dan.md", "## Năm phút xem thử", "bien-ban-hoi-nghi", []string{"Cục Kế hoạch - Tài chính"}},
+	} {
+		t.Run(c.l.String(), func(t *testing.T) {
+			t.Parallel()
+			s, record := inTheDemo(t, c.l)
+			_, section, _ := strings.Cut(string(read(t, c.page)), c.heading)
+			section, _, _ = strings.Cut(section, "\n## ")
+			for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*)").FindAllStringSubmatch(section, -1) {
+				s.follow(row[1])
+			}
+			m, err := data.Fold(s.store, string(record))
+			if err != nil || m.Phase() != meeting.Ended || len(m.Winners(m.Titles[0])) == 0 || len(m.Winners(m.Titles[1])) == 0 {
+				t.Fatalf("the meeting has not closed with both results (%v):\n%s", err, s.term.Screen())
+			}
+			found, _ := filepath.Glob(filepath.Join(s.out, "*", c.minutes+".*"))
+			if len(found) != 2 || filepath.Ext(found[1]) != ".pdf" || !strings.Contains(section, filepath.Base(found[1])) {
+				t.Fatalf("the minutes are %q", found)
+			}
+			words := wordsOf(t, found[0])
+			for _, want := range c.elected {
+				if !strings.Contains(words, want) || strings.Contains(words, "DRAFT") || strings.Contains(words, "DỰ THẢO") {
+					t.Errorf("the minutes are a draft, or lack %q:\n%s", want, words)
+				}
+			}
+		})
+	}
+}
+
+// inTheDemo is a newcomer who has typed `thuky demo`, and the demo that is offered first.
+func inTheDemo(t *testing.T, l lang.Lang) (*secretary, demo.Record) {
+	t.Helper()
+	s := &secretary{t: t, clock: &atomic.Int64{}, out: t.TempDir()}
+	s.open(filepath.Join(t.TempDir(), "demo.db"))
+	keeper := backup.Keep(s.store)
+	opts, err := trial{}.offer(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, err := data.Fold(s.store, opts.First)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.clock.Store(m.Info.Start.Unix())
+	app, err := tui.New(data.Backend{Keeper: keeper, Out: s.out, Lang: l}, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.term = teatest.Start(t, app, 80, 24)
+	return s, demo.Record(opts.First)
+}
+
+// follow does what a row says. A key before words in italics is pressed until the foot has them; ↵ is Enter.
+func (s *secretary) follow(row string) {
+	s.t.Helper()
+	for _, step := range regexp.MustCompile("`([^`]+)`(?:[^`*]*\\*([^*]+)\\*)?").FindAllStringSubmatch(row, -1) {
+		switch key, until := step[1], step[2]; {
+		case until != "":
+			for n := 0; !strings.Contains(s.term.Screen(), " F4  "+until); n++ {
+				if n == 12 {
+					s.t.Fatalf("%s: that never comes:\n%s", step[0], s.term.Screen())
+				}
+				s.press(strings.ToLower(key))
+			}
+		case regexp.MustCompile(`^(F\d+|Space|Esc)$`).MatchString(key):
+			s.press(strings.ToLower(key))
+		default:
+			for i, typed := range strings.Split(key, "↵") {
+				if i > 0 {
+					s.press("enter")
+				}
+				s.term.Type(strings.TrimSpace(typed))
+			}
+		}
+	}
+}

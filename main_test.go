@@ -24,7 +24,9 @@ import (
 	"thuky/data/archive"
 	"thuky/data/fault"
 	"thuky/data/live"
+	"thuky/data/locale"
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
 // TestMain lets the scripts run the program as a process of its own, and more of them beside each other than there are processors:
@@ -86,6 +88,8 @@ func TestScripts(t *testing.T) {
 			switch name {
 			case "superuser": // whom no permission stops
 				return os.Geteuid() == 0, nil
+			case "vietnam": // which this machine's keyboard or time zone may tell
+				return locale.Lang() == lang.Vietnamese, nil
 			case "sockets": // which Wine has not
 				err := live.Dial("thuky.db")
 				return !errors.Is(err, fault.ErrNoSockets), nil

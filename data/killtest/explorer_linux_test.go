@@ -39,7 +39,7 @@ func TestADoubleClickOpensTheProgram(t *testing.T) {
 	}
 	t.Parallel()
 	program, db := doubleClicked(t), filepath.Join(t.TempDir(), "thuky.db")
-	console := start(t, program, "--db", db, "demo")
+	console := start(t, program, "--db", db, "demo", "--kind", conference)
 	console.awaitText("Ổn định tổ chức")
 	window := start(t, program, "--db", db)
 	window.awaitText("CỤM THI ĐUA SỐ 1")

@@ -155,7 +155,9 @@ func (c *count) prepare() {
 	}
 }
 
-func (c *count) start() *terminal { return start(c.t, c.program, "--db", c.db, "demo") }
+func (c *count) start() *terminal {
+	return start(c.t, c.program, "--db", c.db, "demo", "--kind", conference)
+}
 
 // resumed waits for the paper in hand, and checks that the screen is that of what is on the disk: the item, the round,
 // and the papers, which are those of the pile.

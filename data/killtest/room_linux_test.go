@@ -21,7 +21,7 @@ func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
 	window := start(t, program, "--db", db, "room") // before there is anything to show
 	window.resize(100, 5)                           // too low for letters of dots
 	window.awaitText(text.HallGone[lang.Vietnamese])
-	console := start(t, program, "--db", db, "demo")
+	console := start(t, program, "--db", db, "demo", "--kind", conference)
 	console.awaitText("Ổn định tổ chức")
 	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
@@ -34,7 +34,7 @@ func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
 	if screen := window.screen(); !strings.Contains(screen, "13 trên 13") {
 		t.Fatalf("the picture is gone with the program:\n%s", screen)
 	}
-	console = start(t, program, "--db", db, "demo")
+	console = start(t, program, "--db", db, "demo", "--kind", conference)
 	console.awaitText(text.HallSees.In(lang.Vietnamese, text.SceneRoll[lang.Vietnamese]))
 	console.press("1\x1b[B\r") // the next item
 	window.awaitText(text.HallItem.In(lang.Vietnamese, "2", 13))
@@ -52,7 +52,7 @@ func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
 func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
 	t.Parallel()
 	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
-	x := start(t, program, "--db", db, "demo")
+	x := start(t, program, "--db", db, "demo", "--kind", conference)
 	x.awaitText("Ổn định tổ chức")
 	x.press("\r")
 	x.awaitText(text.MirrorAsk[lang.Vietnamese])
@@ -79,7 +79,7 @@ func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
 	if m.Present() != 13 {
 		t.Errorf("%d units are present", m.Present())
 	}
-	x = start(t, program, "--db", db, "demo")
+	x = start(t, program, "--db", db, "demo", "--kind", conference)
 	x.awaitText("Ổn định tổ chức")
 	x.press("1 ")
 	x.awaitText("Đại biểu đến đủ")
@@ -89,7 +89,7 @@ func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
 func TestManyResizesEndWellDrawn(t *testing.T) {
 	t.Parallel()
 	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
-	x := start(t, program, "--db", db, "demo")
+	x := start(t, program, "--db", db, "demo", "--kind", conference)
 	x.awaitText("Ổn định tổ chức")
 	for i := range 300 {
 		x.resize(20+i*7%200, 8+i*5%60)

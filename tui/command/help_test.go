@@ -24,7 +24,7 @@ func TestTheHelpIsInTheLanguageAskedFor(t *testing.T) {
 	}
 	for _, name := range names {
 		for inEnglish, lines := range map[bool][]string{
-			false: {"%s --help", "--lang vi %s --help", "help %s"},
+			false: {"--lang vi %s --help", "--lang vi help %s"},
 			true:  {"--lang en %s --help", "--lang=en %s -h", "%s --lang en --help", "%s --help --lang=en", "--lang en help %s"},
 		} {
 			first := ""

@@ -214,9 +214,6 @@ func (s slip) paper(g grid) []Block {
 	for i := range marks.Columns {
 		marks.Columns[i].Width = widths[i]
 	}
-	if boxed := marks; s.struck() {
-		marks.Columns, marks.Rows, marks.Data = marks.Columns[:2], s.rows(0), &boxed
-	}
 	var out []Block
 	if s.draft() && g.across*g.down > 1 { // a page of its own is headed so anyway
 		out = append(out, Paragraph{Runs: []Run{{Text: s.in(DraftMark), Bold: true}}, Center: true})
@@ -230,29 +227,6 @@ func (s slip) paper(g grid) []Block {
 // single reports whether a paper has one box a name.
 func (s slip) single() bool {
 	return !slices.ContainsFunc(s.each(), func(part slip) bool { return !oneBox(s.writer(), part.rule) })
-}
-
-// strikeOut is how a paper without boxes is marked.
-const strikeOut = "Không bầu ai thì gạch ngang cả họ và tên người đó."
-
-// struck reports whether voters strike out whom they do not choose, as a union elects: not where its own rule or words need boxes.
-func (s slip) struck() bool {
-	return s.m.Info.Form.Union() && s.writer().vietnamese() && s.m.Phrases["ballot.mark"]+s.m.Phrases["ballot.mark-limit"] == "" &&
-		!slices.ContainsFunc(s.each(), func(p slip) bool {
-			return p.title == nil || !p.elective() || p.title.Rule.Nobody != "" ||
-				p.rule.Both != tally.BothPaper || p.rule.Blank != tally.BlankValid || p.rule.Base == tally.Marked
-		})
-}
-
-// markWords follow the rest of its rule. Of a union's paper only the limit is told: the record does not say whether it had boxes.
-func (s slip) markWords() string {
-	switch {
-	case !s.struck():
-		return "; " + MarkWords(s.writer(), s.rule, s.count)
-	case s.rule.Marks > 0:
-		return "; " + s.in(markLimit, s.count(s.rule.Marks))
-	}
-	return ""
 }
 
 // oneBox reports whether nobody votes against a name: in English where the most votes elect, or a majority of the papers, to which
@@ -299,8 +273,6 @@ func (s slip) guide() string {
 // marking says how a paper is marked, and what of it is no mark.
 func (s slip) marking() string {
 	switch {
-	case s.struck():
-		return strikeOut
 	case s.single() && s.rule.Marks == 1:
 		return "Put an X beside the name you vote for."
 	case s.single() && s.rule.Marks > 0:
@@ -330,12 +302,10 @@ func (s slip) anyOf(conditions []string) string {
 // spoils are the reasons for which a paper does not count.
 func (s slip) spoils() []string {
 	all := []string{s.writer().phrase("ballot.foreign")}
-	if s.rule.Marks > 0 && s.struck() {
-		all = append(all, "để lại quá "+s.count(s.rule.Marks)+" tên")
-	} else if s.rule.Marks > 0 {
+	if s.rule.Marks > 0 {
 		all = append(all, s.in(lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}, s.count(s.rule.Marks), s.one()))
 	}
-	if s.rule.Both == tally.BothPaper && !s.single() && !s.struck() {
+	if s.rule.Both == tally.BothPaper && !s.single() {
 		all = append(all, s.in(lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}, s.one()))
 	}
 	if s.rule.Blank == tally.BlankInvalid {

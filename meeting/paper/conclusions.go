@@ -76,6 +76,10 @@ func (w *writer) asNotice(d *Document) {
 	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body, []Block{Text(closing)})
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered(info.Conclusions.Number, symbolOf("TB", info)), w.placeDate(signed)
 	d.Subject, d.Receivers = []string{unbroken(w.m, subject)}, w.receivers()
+	tasks := slices.ContainsFunc(d.Body, func(b Block) bool { _, ok := b.(Table); return ok })
+	if i := slices.Index(d.Receivers, "Như thành phần dự"); i >= 0 && tasks { // not all who have a task came
+		d.Receivers = slices.Insert(d.Receivers, i+1, "Các tập thể, cá nhân được giao nhiệm vụ")
+	}
 }
 
 // attendees are who came beside the chair. More members than a few lines take are counted.

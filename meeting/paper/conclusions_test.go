@@ -109,3 +109,32 @@ func TestWhoIsProposedHasTheUnitOfTheRegisterBesideHerName(t *testing.T) {
 	wantIn(t, Proposal(h.m)[0], "- Vũ Văn Em, Sở B;", "- Hồ Thị Giang.") // of namesakes the unit is not guessed
 	wantIn(t, AwardList(h.m)[0], "1 | Vũ Văn Em | Sở B |", "2 | Hồ Thị Giang |  |")
 }
+
+func TestWhoHasATaskGetsTheNoticeAndNobodySignsTwice(t *testing.T) {
+	h := concluding(t)
+	info := h.m.Info
+	info.Receiver = []string{"Như thành phần dự", "Lưu: VT"}
+	info.Authority, info.Signatory, info.Signer = "TL.", "Chánh Văn phòng", "Hồ Thị Giang"
+	h.at(8, 40, meeting.InfoChanged{Info: info})
+	if to := Conclusions(h.m)[0].Receivers; len(to) != 3 || to[1] != "Các tập thể, cá nhân được giao nhiệm vụ" {
+		t.Errorf("it goes to %q", to)
+	}
+	if s := FollowUps(h.m)[0].Signatures; len(s) != 1 || s[0].Office != "CHÁNH VĂN PHÒNG" {
+		t.Errorf("signed by %+v", s)
+	}
+}
+
+func TestNoHeadingIsReadAloudAlone(t *testing.T) {
+	h := newHall(t, func(s *meeting.Setup) {
+		s.Items = []meeting.NewItem{
+			{ID: "ia", Name: "Khai mạc", Part: meeting.Opening},
+			{ID: "ib", Name: "Thảo luận", Part: meeting.Discussion},
+			{ID: "ic", Name: "Việc khác", Part: meeting.Other},
+		}
+	})
+	h.at(8, 0, meeting.ItemBegun{Item: "ia"}).at(8, 5, meeting.ItemBegun{Item: "ib"}, meeting.ItemNoted{Item: "ib", Note: "Có hai ý kiến"}).
+		at(8, 9, meeting.ItemBegun{Item: "ic"})
+	if said := whole(Reading(h.m)[0]); strings.Count(said, "\n## ") != 1 || !strings.Contains(said, "## Thảo luận") {
+		t.Error(said)
+	}
+}

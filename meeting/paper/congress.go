@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -25,6 +26,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	w.preamble()
 	var adoption *meeting.Round // of the resolution itself
 	n, lost := 0, false
+	late := func(at time.Time) bool { return adoption != nil && !lost && at.After(adoption.Ended) } // nobody voted on it with the rest
 	next := func() string { n++; return strconv.Itoa(n) + ". " }
 	for _, d := range m.Decisions {
 		r, about := m.Round(d.Round), d.Text
@@ -35,7 +37,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		case d.Struck != "" || r != nil && r.Title != "":
 		case ownResolution().MatchString(name.Search(about)):
 			lost, adoption = failed, r
-		case !failed && !m.Procedural(d) && !ownPanels().MatchString(name.Search(about)):
+		case !failed && !late(d.At) && !m.Procedural(d) && !ownPanels().MatchString(name.Search(about)):
 			w.decision(next(), d)
 		}
 	}
@@ -50,7 +52,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		}
 	}
 	for _, d := range m.Directives {
-		if w.ofCongress(d) {
+		if w.ofCongress(d) && !late(d.At) {
 			said, more, _ := strings.Cut(w.withTask(d), "\n")
 			w.say("%s%s", next(), own(said))
 			w.note(more)

@@ -129,3 +129,22 @@ func TestTheListOfACongressOfUnitsNamesThem(t *testing.T) {
 	h := newHall(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).open()
 	wantIn(t, one(t, Delegates(h.m)), "1 | Sở A | Lê A")
 }
+
+func TestAResolutionHoldsNoTaskFromAfterItsAdoption(t *testing.T) {
+	task := func(id meeting.ID, text string) meeting.Body {
+		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, Text: text}}
+	}
+	h := congressOf(t, "đại hội").at(9, 35, task("t1", "Chăm lo đoàn viên")).seen(9, 36, "m4", 6, 0, 0).at(9, 50, task("t2", "Gửi hồ sơ"))
+	h.says("Gửi hồ sơ")
+	if said := whole(Resolution(h.m)[0]); !strings.Contains(said, "Chăm lo đoàn viên") || strings.Contains(said, "Gửi hồ sơ") {
+		t.Error(said)
+	}
+}
+
+func TestWhoStandsForElectionDoesNotRegister(t *testing.T) {
+	h := congressOf(t, "đại hội")
+	h.m.Titles[0].Nominees[0].By = "Trần Văn An"
+	if said := writerOf(h.m).proposer(h.m.Titles[0], h.m.Titles[0].Nominees[0]); said != "tự ứng cử" {
+		t.Error(said)
+	}
+}

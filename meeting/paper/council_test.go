@@ -54,8 +54,3 @@ func TestTheHeadOfAUnitDoesNotSignForTheOffice(t *testing.T) {
 	m.Units[0].Representative.Office, m.Units[1].Representative.Office = "Chủ tịch Hội đồng", "Chi cục trưởng"
 	wantIn(t, Proposal(m)[0], "sign: THỦ TRƯỞNG CƠ QUAN")
 }
-
-func TestOnlyAUnionStrikesNamesOut(t *testing.T) {
-	wantIn(t, Ballots(congressOf(t, "đại hội công đoàn").m)[0], strikeOut, "để lại quá 02 tên", "[ STT | Họ và tên ]")
-	wantIn(t, Ballots(congressOf(t, "đại hội").m)[0], "[ STT | Họ và tên | Đồng ý | Không đồng ý ]")
-}

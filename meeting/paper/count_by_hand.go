@@ -53,7 +53,7 @@ func (s slip) record(w *writer) {
 // countByHand is what is counted for one title, and what comes of it.
 func (s slip) countByHand(w *writer) {
 	w.field("count.quota", s.quota()+".")
-	w.tell("votes.rule", "thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.number)+s.markWords())
+	w.tell("votes.rule", "thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.number)+"; "+MarkWords(w, s.rule, w.number))
 	s.papersByHand(w, gap+gap+gap)
 	w.say("%s", s.needed())
 	t := Table{Tall: handLines, Columns: []Column{
@@ -137,8 +137,6 @@ func TallySheets(m *meeting.Meeting) []Document {
 		})
 		if s.single() {
 			w.aside(w.in(oneMark))
-		} else if s.struck() {
-			w.aside("Trên mỗi phiếu hợp lệ, tên còn để lại tính là Đồng ý, tên bị gạch là Không đồng ý: gạch một ô vuông ở cột ấy.")
 		} else {
 			w.aside(w.in(twoBoxes))
 		}

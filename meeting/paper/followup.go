@@ -36,6 +36,9 @@ func FollowUps(m *meeting.Meeting) []Document {
 	d := w.document(w.in(lang.Text{"theo-doi-y-kien-chi-dao", "action-list"}), w.phrase("names.follow-ups"))
 	d.Subject = w.subject()
 	d.Signatures = []Signature{w.secretarySignature(), w.headSignature()}
+	if name.Equal(d.Signatures[0].Name, d.Signatures[1].Name) && d.Signatures[0].Name != "" { // nobody signs twice
+		d.Signatures = d.Signatures[1:]
+	}
 	d.Landscape = true
 	return []Document{d}
 }

@@ -131,7 +131,7 @@ const longestUnbroken = 40
 // unbroken keeps the official name of every title on one line of a subject, and the words that are often
 // there: "Cờ thi đua Ngành Tư / pháp" and "Giám / đốc" read badly.
 func unbroken(m *meeting.Meeting, s string) string {
-	names := []string{"Giám đốc", "Chủ tịch", "danh hiệu"}
+	names := []string{"Giám đốc Sở", "Giám đốc", "Chủ tịch", "danh hiệu"}
 	for _, t := range m.Titles {
 		if n := name.Clean(bare(t.Office != meeting.Award, t.OnPaper())); utf8.RuneCountInString(n) <= longestUnbroken {
 			names = append(names, n)

@@ -226,7 +226,7 @@ var officeAlone = lazy.Regexp(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman
 // fill the page.
 func (w *writer) people(word string, names []string) {
 	const few = 3 // names in Vietnamese, each with its office
-	if s := sentence(orGap(w.names(names))); len(names) > mostLines || len(s) <= longList && (len(names) <= few || !w.vietnamese()) {
+	if s := sentence(orGap(w.names(names))); len(names) > mostLines || len(s) <= longList && (len(names) <= few || !w.vietnamese() || w.short()) {
 		w.label(word, s)
 		return
 	}

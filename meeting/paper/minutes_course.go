@@ -11,9 +11,16 @@ import (
 	"thuky/meeting/name"
 )
 
-// course is each item as it went, in the order in which they were begun, with the number that it has on the agenda.
+// course is each item as it went, in the order in which they were begun, with the number that it has on the agenda or with none.
 func (w *writer) course() {
-	number := func(it *meeting.Item) { w.heading(2, it.Number+". "+it.Name) }
+	unnumbered := w.gapped()
+	number := func(it *meeting.Item) {
+		if unnumbered {
+			w.heading(2, it.Name)
+		} else {
+			w.heading(2, it.Number+". "+it.Name)
+		}
+	}
 	var pending []string
 	reached := 0 // in the adopted order
 	for _, it := range inOrder(w.m.Items) {
@@ -57,6 +64,19 @@ func (w *writer) course() {
 	w.unfilled("")
 }
 
+// gapped reports whether the agenda's numbers would leave a hole in a Vietnamese paper, which reads as if a part were lost. It then has
+// none. The full minutes of a conference of units keep them, and so do those of items taken out of order, which is told by number.
+func (w *writer) gapped() bool {
+	if !w.vietnamese() || !w.words.Persons && !w.aloud || !slices.Equal(inOrder(w.m.Items), w.m.Items) {
+		return false
+	}
+	untold := func(it *meeting.Item) bool {
+		return w.toldApart(it) || it.State() == meeting.ItemPending || w.leftOut(it)
+	}
+	first := slices.IndexFunc(w.m.Items, untold)
+	return first >= 0 && slices.ContainsFunc(w.m.Items[first:], func(it *meeting.Item) bool { return !untold(it) })
+}
+
 // reordered says what the chair changed in the adopted order: an item that was added, or taken before others. Those of which that has been
 // said, up to the place that was reached, are not named again.
 func (w *writer) reordered(it *meeting.Item, reached int) {
@@ -87,9 +107,12 @@ func (w *writer) passedBy(it *meeting.Item) bool {
 	return it.State() == meeting.ItemDone && w.idle(it)
 }
 
-// leftOut reports whether the minutes pass over an item; the others keep their numbers. The heading of a ceremony, a report or an
-// address stays: it tells what happened, though nobody took a note.
+// leftOut reports whether the minutes pass over an item. The heading of a ceremony, a report or an
+// address stays: it tells what happened, though nobody took a note. No heading is read aloud alone.
 func (w *writer) leftOut(it *meeting.Item) bool {
+	if w.aloud && len(it.Spans) > 0 && it.State() != meeting.ItemSkippedOver {
+		return w.idle(it)
+	}
 	return w.passedBy(it) && !slices.Contains([]meeting.Part{meeting.Opening, meeting.Report, meeting.Directing, meeting.Other}, it.Part)
 }
 

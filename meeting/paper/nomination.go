@@ -75,7 +75,7 @@ func (w *writer) nominees(t *meeting.Title) {
 	lead := w.phrase("minutes.nominated", "danh hiệu", called, "số", w.number(len(list)), "loại", w.kindOfTitle(t))
 	var lines []string
 	for _, n := range list {
-		lines = append(lines, w.nominee(n, w.proposer(n)))
+		lines = append(lines, w.nominee(n, w.proposer(t, n)))
 	}
 	w.listed(lead, lines)
 	if closed && w.vietnamese() {
@@ -106,10 +106,12 @@ func (w *writer) unfilled(item meeting.ID) {
 }
 
 // proposer says who put a nominee forward, where that is known.
-func (w *writer) proposer(n *meeting.Nominee) string {
+func (w *writer) proposer(t *meeting.Title, n *meeting.Nominee) string {
 	switch who := clause(n.By); {
 	case who == "":
 		return ""
+	case name.Equal(who, w.m.NomineeName(n)) && t.Office != meeting.Award:
+		return w.in(lang.Text{"tự ứng cử", "self-nominated"})
 	case name.Equal(who, w.m.NomineeName(n)):
 		return w.in(lang.Text{"tự đăng ký", "self-nominated"})
 	case oneself().MatchString(who):
@@ -293,7 +295,7 @@ func (w *writer) listChange(t *meeting.Title, at int) {
 	switch b := t.Course[at].Body.(type) {
 	case meeting.Nominated:
 		n := list[len(list)-1]
-		said = w.in(lang.Text{"giới thiệu thêm %s", "%s was also nominated"}, w.nominee(n, w.proposer(n)))
+		said = w.in(lang.Text{"giới thiệu thêm %s", "%s was also nominated"}, w.nominee(n, w.proposer(t, n)))
 	case meeting.NomineeRuled:
 		n := list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })]
 		said = w.nominee(n, "")

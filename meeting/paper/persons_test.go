@@ -220,7 +220,7 @@ func TestConclusionsStandOnce(t *testing.T) {
 	h.at(8, 40, meeting.ItemInserted{NewItem: meeting.NewItem{ID: "closing", Name: "Thông qua kết luận, kết thúc", Part: meeting.Closing}}, meeting.ItemBegun{Item: "closing"})
 	h.at(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"}, meeting.ItemNoted{Item: "closing", Note: "Thư ký đọc lại kết luận, các thành viên nhất trí"})
 	h.at(8, 45, meeting.ItemFinished{Item: "closing"}, meeting.Closed{})
-	h.says("## 3. Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo", "Nhiệm vụ:", "Thư ký đọc lại kết luận", "Cuộc họp kết thúc").
+	h.says("## Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo", "Nhiệm vụ:", "Thư ký đọc lại kết luận", "Cuộc họp kết thúc").
 		never("## 4", "Thông qua kết luận, kết thúc", "chưa tiến hành")
 	if text := strings.Join(lines(Minutes(h.m)), "\n"); strings.Count(text, "Kết luận, giao nhiệm vụ") != 1 || strings.Count(text, "Giữ lịch") != 1 {
 		t.Errorf("something stands twice:\n%s", text)

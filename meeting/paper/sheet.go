@@ -132,8 +132,6 @@ func (s slip) sheetGuide() string {
 	said := []string{sentence(clause(s.m.Info.Cluster)), w.phrase("ballot.mark", "loại", s.in(lang.Text{"dòng", "name"}))}
 	if s.single() {
 		said[1] = "Put an X beside each name you vote for."
-	} else if s.struck() {
-		said[1] = strikeOut
 	}
 	for _, part := range s.parts {
 		if part.rule.Marks > 0 {

@@ -116,7 +116,7 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 		s = w.acting().in(lang.Text{"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count"})
 	case r.Method.Secret():
 		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
-		s += slipIn(w.m, r).markWords()
+		s += "; " + MarkWords(w, r.Rule, w.number)
 	default:
 		s = w.in(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
 	}

@@ -70,6 +70,7 @@ func (w *writer) division(r *meeting.Round, opening string) {
 		w.say("%s %s Chủ tọa kết luận theo số giơ tay, không đếm. %s", opening, w.electorate(r), w.answer(r))
 	default:
 		why := Arithmetic(w, r.Method, r.Rule, n, w.number)
+		why = strings.TrimSuffix(strings.TrimSuffix(why, " Đạt."), " Không đạt.") // the answer says it
 		if r.Cast != nil && r.Casting() {
 			why = "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " + lowerFirst(w.in(answerWords[castMark(*r.Cast)])) + "."
 		}

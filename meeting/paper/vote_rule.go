@@ -70,14 +70,12 @@ func portion(l lang.Speaker, f tally.Fraction, strict bool, of lang.Text, write 
 	return l.T(lang.Text{"từ %s tổng số %s trở lên", "at least %s of the %s"}, share(f), of)
 }
 
-var markLimit = lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"}
-
 // MarkWords says in one sentence without a full stop how a ballot paper is marked and what makes it invalid.
 func MarkWords(l lang.Speaker, r tally.Rule, write Figures) string {
 	var parts []string
 	say := func(t lang.Text, args ...any) { parts = append(parts, l.T(t, args...)) }
 	if r.Marks > 0 {
-		say(markLimit, write(r.Marks))
+		say(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"}, write(r.Marks))
 	}
 	switch {
 	case oneBox(l, r):

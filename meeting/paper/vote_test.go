@@ -109,8 +109,8 @@ func TestTheBaseIsThatOfItsRound(t *testing.T) {
 	h.at(9, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left})
 	motion(h, 10, "m2", 2, 2, "Nghỉ sớm")
 	h.says("“Thông qua chương trình”. Tổng số đơn vị thành viên: 05; có mặt khi biểu quyết: 05. Đồng ý: 03; không đồng ý: 02; không ý kiến: 0. "+
-		"Cần trên 1/2 tổng số 05 đơn vị có mặt: 03 ý kiến đồng ý. Được 03 (60%). Đạt. Hội nghị thông qua.",
-		"có mặt khi biểu quyết: 04.", "Cần trên 1/2 tổng số 04 đơn vị có mặt: 03 ý kiến đồng ý. Được 02 (50%). Không đạt. Hội nghị không thông qua.",
+		"Cần trên 1/2 tổng số 05 đơn vị có mặt: 03 ý kiến đồng ý. Được 03 (60%). Hội nghị thông qua.",
+		"có mặt khi biểu quyết: 04.", "Cần trên 1/2 tổng số 04 đơn vị có mặt: 03 ý kiến đồng ý. Được 02 (50%). Hội nghị không thông qua.",
 		"1. Thông qua chương trình.", "2. Không thông qua: Nghỉ sớm.")
 	h.at(11, 0, meeting.RoundVoided{Round: "m1", Reason: "đếm sai"}).says("Kết quả lần này bị hủy (lúc 11 giờ 00). Lý do: đếm sai.", "1. Thông qua chương trình. (Không còn hiệu lực.")
 }

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/text"
 )
@@ -137,4 +138,28 @@ func TestATitleWithoutALimitIsNotForNobody(t *testing.T) {
 			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}}, meeting.NominationsClosed{Title: title.ID}))
 		s.Press("5").Want(text.RoundReadyAll.In(l, 1))
 	})
+}
+
+func TestAUnionsBallotIsEnteredAsItIsMarked(t *testing.T) {
+	s := story.On(t, congress(13)).Press("4", "right")
+	s.Press("+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s", "f4", "ctrl+s")
+	s.Want("Space đồng ý", "- không đồng ý")
+	says := func(papers []paper.Document, words ...string) {
+		t.Helper()
+		for _, want := range words {
+			s.That(strings.Contains(fmt.Sprint(papers), want), "%q is not in %v", want, papers)
+		}
+		s.That(!strings.Contains(fmt.Sprint(papers), "bị gạch"), "names are struck out in %v", papers)
+	}
+	says(paper.Ballots(s.M()), "{Đồng ý ", "{Không đồng ý ")
+	says(paper.TallySheets(s.M()), "Không đồng ý")
+	for range 4 {
+		s.Press("space", "down", "-", "enter")
+	}
+	s.Enter("2", "2") // the boxes of the first name are empty
+	s.Press("f4", "enter", "enter")
+	for _, papers := range [][]paper.Document{{paper.Minutes(s.M())}, paper.Counts(s.M())} {
+		says(papers, "Lê Văn An 4 0 2 ", "Vũ Thị Bình 2 4 0 ")
+	}
+	says(paper.Logs(s.M()), "Vũ Thị Bình")
 }

@@ -88,7 +88,7 @@ func TestWhoWasNotCountedHasNotAbstained(t *testing.T) {
 	s.Says(text.MotionCarried)
 	s.WantNot("%")
 	s.Hall("decided", "Đã thông qua", "11 trên 13 đơn vị đồng ý")
-	s.Minute("Đồng ý: 11; không đếm: 02. Được 11. Đạt. Hội nghị thông qua.")
+	s.Minute("Đồng ý: 11; không đếm: 02. Được 11. Hội nghị thông qua.")
 	s.Press("f3")
 	s.Want("11 đồng ý, không đếm 2")
 }
@@ -124,7 +124,7 @@ func TestTooFewAreTooFewUncounted(t *testing.T) {
 	s.Press("enter")
 	s.Declare()
 	s.Says(text.MotionLost)
-	s.Minute("Đồng ý: 06; không đếm: 07. Cần trên 1/2 tổng số 13", "Được 06 (46,15%). Không đạt.")
+	s.Minute("Đồng ý: 06; không đếm: 07. Cần trên 1/2 tổng số 13", "Được 06 (46,15%). Hội nghị không thông qua.")
 }
 
 // Who neither was for it nor against it is proposed to have abstained, and one key takes that.

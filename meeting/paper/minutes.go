@@ -44,6 +44,9 @@ func (w *writer) minutes() Document {
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.numbered(m.Info.Number, m.Info.Symbol)
 	d.Subject = w.subject()
+	if w.short() && len(d.Subject) > 1 && name.Equal(d.Subject[1], d.Letterhead.Agency) { // the line may cost them a second page
+		d.Subject = slices.Delete(d.Subject, 1, 2)
+	}
 	if !w.vietnamese() {
 		d.Heading, d.Subject = w.heldAs(d.Heading)
 	}
@@ -226,7 +229,8 @@ var officeAlone = lazy.Regexp(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman
 // fill the page.
 func (w *writer) people(word string, names []string) {
 	const few = 3 // names in Vietnamese, each with its office
-	if s := sentence(orGap(w.names(names))); len(names) > mostLines || len(s) <= longList && (len(names) <= few || !w.vietnamese() || w.short()) {
+	running := len(names) <= few || !w.vietnamese() || w.short()
+	if s := sentence(orGap(w.names(names))); len(names) > mostLines || len(s) <= longList && running {
 		w.label(word, s)
 		return
 	}

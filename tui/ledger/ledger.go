@@ -28,13 +28,14 @@ type Ledger struct {
 
 	deciding bool            // a decision is on its way
 	news     []meeting.Event // from other machines, which wait for it
+	doubted  map[string]bool // drafts that were refused, and may lie there all the same
 }
 
 // New opens a record with its drafts.
 func New(store Store, id string, m *meeting.Meeting, drafts map[string]string) Ledger {
 	kept := map[string]string{}
 	maps.Copy(kept, drafts)
-	return Ledger{ID: id, M: m, Drafts: kept, store: store}
+	return Ledger{ID: id, M: m, Drafts: kept, store: store, doubted: map[string]bool{}}
 }
 
 // Request is what somebody asks to be recorded.
@@ -54,7 +55,7 @@ type Request struct {
 // Decide asks whether something may be recorded, now that the record is as it is. Several bodies are saved together: all, or none.
 func (l *Ledger) Decide(r Request) (*Write, error) {
 	w := &Write{id: l.ID, store: l.store, request: r}
-	w.Spent = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool { return l.Drafts[key] == "" })
+	w.Spent = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool { return l.Drafts[key] == "" && !l.doubted[key] })
 	if err := w.decide(l.M, r.Known); err != nil {
 		return nil, err
 	}
@@ -73,7 +74,7 @@ func (l *Ledger) Keep(key, value string) *Write {
 // Land makes hold what is on the disk now. The error says what is not: then the record is as the disk has it, as far as that is known.
 func (l *Ledger) Land(w *Write, o Outcome) error {
 	if w.Steps == nil {
-		if o.Err == nil {
+		if l.doubted[w.Draft.Key] = o.Err != nil; o.Err == nil {
 			l.keep(w.Draft)
 		}
 		return o.Err

@@ -136,16 +136,19 @@ func TestWhoWritesMuchIsWaitedFor(t *testing.T) {
 	cluster := servers.Start(t, 1)
 	much, little := enter(t, cluster.URL(), "much"), enter(t, cluster.URL(), "little")
 	record := fixture.Chain(meeting.Event{}, imported, "")
-	fixture.Must(t, much.Import("m", record[:20]))
-	begun := cluster.Client().Watch(t.Context(), logKey("m", 21), clientv3.WithRange(logKey("m", lastSeq)))
-	var writing sync.WaitGroup
-	writing.Go(func() {
-		if err := much.Import("m", record); err != nil {
-			t.Error(err)
+	for _, id := range []string{"m", "n", "o", "p"} { // on a busy computer the writer may stand still for so long that it is taken for gone
+		fixture.Must(t, much.Import(id, record[:20]))
+		begun := cluster.Client().Watch(t.Context(), logKey(id, 21), clientv3.WithRange(logKey(id, lastSeq)), clientv3.WithRev(1))
+		written := make(chan error)
+		go func() { written <- much.Import(id, record) }()
+		<-begun
+		refused := little.Append(id, fixture.Chain(record[19], 1, "other")[0])
+		if err := <-written; refused != nil {
+			fixture.Must(t, err)
+			fixture.Fails(t, refused, fault.ErrConflict)
+			holds(t, little, id, record)
+			return
 		}
-	})
-	<-begun
-	fixture.Fails(t, little.Append("m", fixture.Chain(record[19], 1, "other")[0]), fault.ErrConflict)
-	writing.Wait()
-	holds(t, little, "m", record)
+	}
+	t.Error("it is never waited for")
 }

@@ -31,16 +31,17 @@ func (d *Desk) Events(id string) ([]meeting.Event, error) {
 	here, _ := d.copy.Store.Events(id) // where it cannot be read it is made anew
 	created := strconv.FormatInt(at.created, 10)
 	known, _ := d.copy.Setting(createdKey(id))
-	same := string(known) == created
+	same := string(known) == created || known == nil // or it came into the copy while the cluster was away
 	switch n := min(len(here), len(there)); {
 	case n > 0 && here[n-1].Hash != there[n-1].Hash, len(here) > len(there) && !same:
-		d.replace(id, there, same)
-		return there, nil
+		if !d.replace(id, there, same) {
+			return there, nil
+		}
 	case len(here) > len(there):
 		return here, d.restore(id, here, len(here)-len(there))
 	}
 	_ = d.copy.Import(id, there) // the next backup says why it cannot be written
-	if !same {
+	if string(known) != created {
 		_ = d.copy.SaveSetting(createdKey(id), []byte(created))
 	}
 	return there, nil
@@ -60,18 +61,18 @@ func (d *Desk) restore(id string, events []meeting.Event, lost int) error {
 
 // replace makes the copy anew, where the cluster has another record: made again on purpose, or gone on with elsewhere. What stood here is
 // backed up first, and where nobody meant that somebody is told.
-func (d *Desk) replace(id string, events []meeting.Event, same bool) {
+func (d *Desk) replace(id string, events []meeting.Event, same bool) (done bool) {
 	kept, err := d.copy.BackupDiffering()
 	if err != nil {
-		return // the copy stays as it is, and the next backup says why
+		return false // the copy stays as it is, and the next backup says why
 	}
-	_ = d.copy.Put(id, events, true)
 	if same {
 		d.notices = append(d.notices, lang.Errorf(fault.ErrConflict, lang.Text{
 			"Hội nghị %s đã được ghi tiếp ở hai nơi. Đang dùng bản trên cụm máy chủ; thuky --db \"%s\" mở bản của máy này để xem những gì còn thiếu.",
 			"The meeting %s was gone on with in two places. The cluster's record is used; thuky --db \"%s\" opens that of this machine, to see what is missing.",
 		}, id, fault.OneLine(kept)))
 	}
+	return d.copy.Put(id, events, true) == nil
 }
 
 // giveBack looks after every record of which the copy has more than the cluster.

@@ -107,3 +107,26 @@ func (h head) encode(t *testing.T) string {
 	fixture.Must(t, err)
 	return string(value)
 }
+
+// One meeting was made again before the cluster went away. Another is taken over into the copy, and by another machine into the cluster.
+func TestWhatGoesOnInTheCopyIsGivenBackHoweverItCame(t *testing.T) {
+	t.Parallel()
+	c, home, events := servers.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 5, "again")
+	d := desk(t, c, home)
+	fixture.Must(t, d.Import("m", fixture.Chain(meeting.Event{}, 3, "")))
+	fixture.Must(t, d.Put("m", events[:4], true))
+	_, err := d.Events("m")
+	fixture.Must(t, err)
+	fixture.Must(t, d.SaveSetting(meeting.ProfilesKey, []byte("rules")))
+	d.goAlone()
+	if got, err := d.Setting(meeting.ProfilesKey); err != nil || string(got) != "rules" {
+		t.Errorf("the office's rules in the copy are %q, %v", got, err)
+	}
+	fixture.Must(t, d.Append("m", events[4]))
+	fixture.Must(t, d.Import("taken", events))
+	fixture.Must(t, d.Store.Import("taken", events[:2]))
+	fixture.Must(t, d.Close())
+	d = desk(t, c, home)
+	holds(t, d.Store, "m", events)
+	holds(t, d.Store, "taken", events)
+}

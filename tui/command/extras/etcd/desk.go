@@ -230,7 +230,9 @@ func (d *Desk) Setting(key string) ([]byte, error) {
 // SaveSetting keeps something for every meeting.
 func (d *Desk) SaveSetting(key string, value []byte) error {
 	if slices.Contains(shared, key) {
-		return d.Store.SaveSetting(key, value)
+		if err := d.Store.SaveSetting(key, value); err != nil {
+			return err
+		}
 	}
 	return d.copy.SaveSetting(key, value)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/tui/dialog"
 	"thuky/tui/text"
 	"thuky/tui/widget"
@@ -16,8 +17,10 @@ var handbookVietnamese string
 //go:embed README.md
 var handbookEnglish string
 
+var handbookPicture = lazy.Regexp(`(?m)^!\[.*\s*`)
+
 // handbook is the secretary's handbook in a language, a page a part. What the English one says of how the screen is built
-// is left out.
+// is left out, and so are pictures.
 func handbook(l lang.Lang) []dialog.Page {
 	said, _, _ := strings.Cut(lang.Text{handbookVietnamese, handbookEnglish}[l], "\n## How the screen is built")
 	title, said, _ := strings.Cut(strings.TrimPrefix(said, "# "), "\n")
@@ -29,7 +32,7 @@ func handbook(l lang.Lang) []dialog.Page {
 			head = text.HandbookName.In(l) + " · " + head
 		}
 		pages = append(pages, dialog.Page{Title: head, Build: func(f widget.Frame) []string {
-			return widget.Markdown(f, strings.TrimSpace(part))
+			return widget.Markdown(f, strings.TrimSpace(handbookPicture().ReplaceAllString(part, "")))
 		}})
 	}
 	return pages

@@ -89,7 +89,8 @@ func hanging(mark, s string, w int) []string {
 	return lines
 }
 
-// table draws rows of two columns under a dim head: the second takes the room that the first leaves.
+// table draws rows of two columns under a dim head: the second takes the room that the first leaves. A first one that is too wide
+// stands above the second.
 func table(f Frame, rows []string) []string {
 	rows = slices.Delete(rows, 1, 2) // the line below the head
 	left, right, w := make([]string, len(rows)), make([]string, len(rows)), 0
@@ -101,6 +102,9 @@ func table(f Frame, rows []string) []string {
 	w = min(w, f.W/2)
 	var out []string
 	for i := range rows {
+		if Width(left[i]) > w {
+			out, left[i] = append(out, hanging("  ", strings.ReplaceAll(left[i], "\u00a0", " "), f.W)...), ""
+		}
 		lines := hanging("  "+Fit(left[i], w)+"  ", right[i], f.W)
 		if i == 0 {
 			lines = Styled(f.Theme.Dim, strings.Split(ansi.Strip(strings.Join(lines, "\n")), "\n"))

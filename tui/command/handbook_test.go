@@ -1,0 +1,82 @@
+package command
+
+import (
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"thuky/meeting/seeded"
+)
+
+var handbooks = map[string]string{"en": "../README.md", "vi": "../huong-dan.md"}
+
+// Two pages hold some 900 words. Whether these fit is seen with -long.
+func TestTheHandbookBeginsWithTenShortSteps(t *testing.T) {
+	for _, file := range handbooks {
+		parts := strings.Split(string(read(t, file)), "\n## ")
+		steps := regexp.MustCompile(`(?m)^### \d+\. `).FindAllString(parts[1], -1)
+		if words := len(strings.Fields(parts[0] + parts[1])); len(steps) != 10 || words > 900 {
+			t.Errorf("%s begins with %d steps in %d words", file, len(steps), words)
+		}
+	}
+}
+
+func TestTheTenStepsArePrintedOnTwoPages(t *testing.T) {
+	if !*seeded.Long {
+		t.Skip("with -long")
+	}
+	for _, tool := range []string{"bash", "perl", "cmark-gfm", "chromium", "pdftotext"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skip(err)
+		}
+	}
+	for l, file := range handbooks {
+		html, err := exec.Command("bash", "../../.ci/packages/handbook", l, file).Output()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, link := range regexp.MustCompile(`(?:href|src)="([^"]*)"`).FindAllStringSubmatch(string(html), -1) {
+			if to, _ := url.PathUnescape(link[1]); !strings.Contains(string(html), `id="`+strings.TrimPrefix(to, "#")+`"`) {
+				t.Errorf("%s: %s leads nowhere", file, to)
+			}
+		}
+		next, _, _ := strings.Cut(strings.Split(string(read(t, file)), "\n## ")[2], "\n")
+		pages := printedPages(t, html)
+		if len(pages) < 3 || !strings.Contains(pages[1], "\n10. ") || !strings.HasPrefix(pages[2], next) {
+			t.Errorf("%s: the third page does not begin with %q:\n%s", file, next, strings.Join(pages, "\n-----\n"))
+		}
+	}
+}
+
+// printedPages are the words on each sheet when a browser prints a page.
+func printedPages(t *testing.T, html []byte) []string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "thuky-chromium-") // t.TempDir would fail the test for what a part of the browser writes last
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	page, pdf := filepath.Join(dir, "page.html"), filepath.Join(dir, "page.pdf")
+	if err := os.WriteFile(page, html, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	flags := []string{
+		"--headless", "--disable-gpu", "--no-pdf-header-footer", "--print-to-pdf=" + pdf, "--user-data-dir=" + dir,
+		"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
+	}
+	if os.Geteuid() == 0 {
+		flags = append(flags, "--no-sandbox") // which root cannot have
+	}
+	if said, err := exec.Command("chromium", append(flags, page)...).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, said)
+	}
+	words, err := exec.Command("pdftotext", pdf, "-").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Split(string(words), "\f")
+}

@@ -1,152 +1,220 @@
-# The film of the main job: papers are counted before the hall, the result is declared, the minutes are there. Under 25
-# seconds. It makes tui/demo.gif and the two stills of the pages.
+# A club's annual meeting: nominations, papers are counted, the winners are read out in the hall, the minutes. Ctrl+B is F4, Ctrl+G is F9.
+# .ci/film runs this, ends the film with the printed page, and puts the two stills beside that page for the README.
 Output tui/demo.gif
 Require go
 
 Set Shell bash
 Set FontFamily "JetBrains Mono"
-Set FontSize 15
-Set Width 1260
-Set Height 720
+Set FontSize 18
+Set Width 1240
+Set Height 760
 Set Padding 12
 Set Framerate 12
 Set TypingSpeed 60ms
 Set Theme "Builtin Dark"
 
-# What leads up to the count is not filmed: all are present, five nominees, the papers handed out, five of them counted.
 Hide
-Type "go build -o /tmp/thuky-film . && clear && COLORTERM=truecolor /tmp/thuky-film --lang en --db $(mktemp -d)/demo.db demo"
+Type "home=$(mktemp -d) && go build -o $home/thuky . && HOME=$home XDG_CACHE_HOME= XDG_DATA_HOME= COLORTERM=truecolor $home/thuky --lang en demo --kind annual"
 Enter
-Wait+Screen /Attendance and apologies/
-Enter
-Sleep 500ms
-Enter
-Sleep 500ms
-Type "2"
-Sleep 300ms
-Ctrl+A
-Sleep 500ms
-Type "4"
-Sleep 300ms
-Type "+planning"
-Sleep 300ms
-Enter
-Sleep 300ms
-Enter
-Sleep 300ms
-Type "+international law"
-Sleep 300ms
-Enter
-Sleep 300ms
-Enter
-Sleep 300ms
-Type "+civil"
-Sleep 300ms
-Enter
-Sleep 300ms
-Enter
-Sleep 300ms
-Type "+emulation"
-Sleep 300ms
-Enter
-Sleep 300ms
-Enter
-Sleep 300ms
-Type "+inspectorate"
-Sleep 300ms
-Enter
-Sleep 300ms
-Enter
-Sleep 300ms
+Wait+Screen@300s /Attendance and apologies/
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Wait+Screen /Begin item 4/
 Space
+Sleep 400ms
+Type "The accounts were received."
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Type "dan"
 Sleep 300ms
-Type "5"
+Enter
+Sleep 400ms
+Enter
+Sleep 400ms
+Type "eve"
 Sleep 300ms
 Enter
-Sleep 500ms
+Sleep 400ms
 Enter
-Sleep 500ms
+Sleep 400ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Wait+Screen /Nominate: Committee/
+Type "ada"
+Sleep 300ms
 Enter
-Sleep 500ms
+Sleep 400ms
 Enter
+Sleep 400ms
+Type "ben"
+Sleep 300ms
+Enter
+Sleep 400ms
+Enter
+Sleep 400ms
+
+# Four stand for the committee.
+Show
 Sleep 500ms
-Type "1234"
+Type "fay"
+Sleep 150ms
+Enter
+Sleep 250ms
+Enter
+Sleep 250ms
+Type "gus"
+Sleep 150ms
+Enter
+Sleep 250ms
+Enter
+Sleep 250ms
+Escape
+Sleep 1300ms
+
+# Off the film the Chair is elected, and the first papers for the committee are counted.
+Hide
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Wait+Screen /Count: Chair/
+Type "2"
 Enter
 Sleep 300ms
-Type "1235"
+Type "1"
+Enter
+Sleep 300ms
+Type "2"
+Enter
+Sleep 300ms
+Type "2"
+Enter
+Sleep 300ms
+Type "1"
+Enter
+Sleep 300ms
+Type "2"
+Enter
+Sleep 300ms
+Type "2"
+Enter
+Sleep 300ms
+Type "1"
+Enter
+Sleep 300ms
+Type "2"
+Enter
+Sleep 300ms
+Ctrl+B
+Sleep 900ms
+Enter
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Wait+Screen /Count: Committee/
+Type "123"
+Enter
+Sleep 300ms
+Type "134"
 Enter
 Sleep 300ms
 Type "123"
 Enter
 Sleep 300ms
-Type "1234"
+Type "13"
 Enter
 Sleep 300ms
-Type "123"
-Enter
-Sleep 1s
 Show
 
-# Papers on the console, one of them with a mark too many.
-Sleep 1s
-Type "1234"
-Sleep 300ms
-Enter
-Sleep 400ms
-Type "12345"
-Sleep 1s
-Enter
-Sleep 400ms
+# The count on her screen, and as the hall sees it.
+Sleep 600ms
 Type "234"
-Sleep 800ms
-Screenshot tui/count.png
-Enter
-Sleep 500ms
-
-# The same count as the hall sees it.
-Ctrl+G
-Sleep 800ms
-Type "124"
-Enter
-Sleep 500ms
-Type "1234"
-Enter
-Sleep 500ms
-Type "234"
-Enter
-Sleep 500ms
-Type "1234"
 Enter
 Sleep 500ms
 Type "123"
 Enter
-Sleep 1500ms
+Sleep 500ms
+Type "134"
+Sleep 700ms
+Screenshot tui/count.png
+Enter
+Sleep 400ms
 Ctrl+G
+Sleep 900ms
+Type "123"
+Enter
+Sleep 800ms
+Type "12"
+Enter
+Sleep 800ms
+Ctrl+G
+Sleep 200ms
 
-# The result with its arithmetic, declared before the hall: the winners one by one.
-Ctrl+R
-Sleep 2s
+# The result is declared, and the chair reads the names.
+Ctrl+B
+Sleep 1700ms
 Enter
-Sleep 1500ms
+Sleep 300ms
 Ctrl+G
-Enter
 Sleep 1200ms
+Enter
+Sleep 1100ms
+Enter
+Sleep 1100ms
 Enter
 Sleep 1200ms
 Screenshot tui/result.png
-Enter
-Sleep 500ms
-Enter
-Sleep 500ms
-Enter
-Sleep 1s
-Ctrl+G
-Escape
+Sleep 300ms
 
-# The minutes as they stand.
-Type "7"
+# The meeting is closed, and the minutes are there.
+Hide
+Ctrl+G
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Ctrl+B
+Sleep 900ms
+Wait+Screen /Close the meeting\?/
+Enter
 Sleep 1500ms
-PageDown
-Sleep 1s
-PageDown
-Sleep 2500ms
+Ctrl+P
+Type "minutes signed"
+Sleep 500ms
+Enter
+Sleep 900ms
+Enter
+Sleep 1500ms
+Show
+Sleep 2s

@@ -2,6 +2,8 @@ package tui_test
 
 import (
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 
 	"thuky/tui"
@@ -59,4 +61,37 @@ func TestAHalfMarkedPaperGoesOnInTheCopy(t *testing.T) {
 	a.Want(" 1. [✓]", " 2. [✓]")
 	a.Press("enter")
 	a.Want("thu về 1")
+}
+
+// She types on while the first mark waits for the servers.
+func TestPapersTypedDuringAnOutageAreCountedInTheCopy(t *testing.T) {
+	for answer, counted := range map[string]string{"enter": ".1. 1.. .1. ", "esc": ""} {
+		d, clock := story.NewDesk(), &story.Watch{}
+		d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+		a := withCopy(t, d, clock)
+		a.Press("5", "enter")
+		a.at.away = errAway
+		a.Hold()
+		a.Press("2", "enter", "1", "enter", "2", "enter")
+		a.Release()
+		a.Want("Các phím gõ sau đó cũng được ghi tiếp")
+		a.Press(answer)
+		papers := ""
+		for _, p := range a.M().OpenRounds()[0].Papers {
+			papers += strings.NewReplacer(" ", "", "[", "", "]", "").Replace(fmt.Sprint(p.Marks)) + " "
+		}
+		a.That(papers == counted, "after %s the papers are %q", answer, papers)
+	}
+}
+
+func TestKeysThatWaitedForAFailedSaveAreSaidToBeDropped(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	a := enter(t, clock, &seat{Desk: d, name: "a"})
+	a.Press("5", "enter")
+	a.at.away = errAway
+	a.Hold()
+	a.Press("2", "enter", "1", "enter")
+	a.Release()
+	a.Want("Các phím gõ sau đó chưa được nhận")
 }

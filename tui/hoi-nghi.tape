@@ -80,13 +80,13 @@ Sleep 400ms
 # Nominations.
 Show
 Sleep 500ms
-Type "khen thuong"
+Type "van de chung"
 Sleep 250ms
 Enter
 Sleep 350ms
 Enter
 Sleep 350ms
-Type "van de chung"
+Type "khen thuong"
 Sleep 250ms
 Enter
 Sleep 350ms

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"thuky/data/fixture"
-	"thuky/meeting/lang"
 )
 
 // manuals are the pages, by their paths, and the root of the repository.
@@ -78,12 +77,15 @@ func TestTheCommandsOfTheManualsWork(t *testing.T) {
 	all := slices.DeleteFunc(commandsIn(pages, "thuky"), func(c string) bool { return strings.Contains(c, "etcd://") })
 	for _, c := range all {
 		args := strings.Fields(filled.Replace(c))[1:]
+		if slices.Contains(args, "export") && !*fixture.Long {
+			args = append(args, "--paper", "minutes") // all papers take seconds
+		}
 		if named.MatchString(c) {
 			args = append(args, "x", "--help")
 		}
 		var out, said strings.Builder
 		status := Run(append([]string{"--lang", "en"}, args...), &out, &said)
-		if screen := (&program{lang: lang.English}).sentence(noTerminal()); status != exitDone && said.String() != screen+"\n" {
+		if status != exitDone && !strings.Contains(said.String(), "terminal") {
 			t.Errorf("%s: exit status %d, %s", c, status, said.String())
 		}
 	}

@@ -69,15 +69,16 @@ func (p *program) summarize(rows []paper.Proposed, out string, asJSON bool) erro
 			rows = []paper.Proposed{}
 		}
 		return p.out.json(rows)
+	case out == "" && len(rows) == 0:
+		fmt.Fprintln(p.errOut, p.word(lang.Text{"Chưa hội nghị nào có kết quả đề nghị khen thưởng.", "No meeting has proposed anybody for an award yet."}))
+		return nil
 	case out == "":
 		var headings []string
 		for _, c := range table.Columns {
 			headings = append(headings, c.Title)
 		}
-		for i, row := range table.Rows {
-			if i == 0 {
-				p.out.line(headings...)
-			}
+		p.out.line(headings...)
+		for _, row := range table.Rows {
 			p.out.line(row...)
 		}
 		return nil

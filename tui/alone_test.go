@@ -74,7 +74,8 @@ func TestPapersTypedDuringAnOutageAreCountedInTheCopy(t *testing.T) {
 		a.Hold()
 		a.Press("2", "enter", "1", "enter", "2", "enter")
 		a.Release()
-		a.Want("Các phím gõ sau đó cũng được ghi tiếp")
+		a.Press("enter") // of the next paper, before she has looked up
+		a.Want("Các phím gõ trước khi")
 		a.Press(answer)
 		papers := ""
 		for _, p := range a.M().OpenRounds()[0].Papers {
@@ -94,4 +95,20 @@ func TestKeysThatWaitedForAFailedSaveAreSaidToBeDropped(t *testing.T) {
 	a.Press("2", "enter", "1", "enter")
 	a.Release()
 	a.Want("Các phím gõ sau đó chưa được nhận")
+}
+
+func TestKeysThatWaitedForAPaperThatArrivesLateAreSaidToBeDropped(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	a := withCopy(t, d, clock)
+	a.Press("5", "enter", "2")
+	a.at.lose = true
+	a.Hold()
+	a.Press("enter", "1", "enter")
+	a.Release()
+	a.Want("/nhà/bản-sao.db")
+	a.at.away = nil
+	a.Want("Các phím gõ sau đó chưa được nhận")
+	a.Press("esc")
+	a.Want("thu về 1")
 }

@@ -67,6 +67,12 @@ func (c *Confirm) Passing() *Confirm {
 	return c
 }
 
+// Sudden is for a question that opens while she types: it takes no answer until she can have seen it.
+func (c *Confirm) Sudden(unseen time.Duration) *Confirm {
+	c.opened = c.opened.Add(unseen)
+	return c
+}
+
 // Above puts what above says in so many lines before the question's sentences: as many as those leave free.
 func (c *Confirm) Above(above func(lines int) []string) *Confirm {
 	c.above = above

@@ -80,7 +80,7 @@ type Hall interface {
 // Options are what the command line decides.
 type Options struct {
 	Meeting string   // opened at once; empty: the one in progress, or the list
-	First   string   // the meeting that heads the list, whatever its day
+	Offered []string // the meetings to choose from, the first at the head of the list: no other that runs is opened
 	New     bool     // begins with a new meeting
 	Take    []string // files from other computers, which are taken first
 	Demo    bool     // these are not the user's own meetings: she can go back to them

@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 )
 
 // records are the demos, an event a line, by its ID. To change one, write the new words into its
@@ -41,14 +40,11 @@ func (r Record) Finished() ([]meeting.Event, error) {
 	return events, nil
 }
 
-// Planned is the conference ready to begin.
-func (c Conference) Planned() ([]meeting.Event, error) { return Record(c.ID()).Planned() }
-
 // Finished is the conference from the set-up to the adjournment.
 func (c Conference) Finished() ([]meeting.Event, error) { return Record(c.ID()).Finished() }
 
 // Planned is the Vietnamese conference ready to begin.
-func Planned() ([]meeting.Event, error) { return Conference(lang.Vietnamese).Planned() }
+func Planned() ([]meeting.Event, error) { return Record(ID).Planned() }
 
 // Finished is the Vietnamese conference from the set-up to the adjournment.
-func Finished() ([]meeting.Event, error) { return Conference(lang.Vietnamese).Finished() }
+func Finished() ([]meeting.Event, error) { return Record(ID).Finished() }

@@ -31,7 +31,9 @@ func (p *program) demo() *cobra.Command {
 		Args:    arguments(0, 0),
 		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, wanted) },
 	}
-	c.Flags().StringVar(&wanted.kind, "kind", "", p.word(lang.Text{"mở ngay bản này", "open this one at once"}))
+	c.Flags().StringVar(&wanted.kind, "kind", "", p.word(lang.Text{
+		"mở ngay bản này; --again và --finished không đụng đến bản kia", "open this one at once; --again and --finished leave the other alone",
+	}))
 	choices(c, "kind", demo.Kinds(p.lang))
 	c.Flags().BoolVar(&wanted.finished, "finished", false, p.word(lang.Text{"hội nghị đã kết thúc", "the meeting when it was over"}))
 	c.Flags().BoolVar(&wanted.again, "again", false, p.word(lang.Text{"làm lại từ đầu", "from the beginning again"}))
@@ -80,14 +82,16 @@ func (p *program) firstDemo() trial { return trial{kind: demo.Kinds(p.lang)[0]} 
 // offer has the screen open the demo that is wanted; where none is named, list both.
 func (t trial) offer(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Options, error) {
 	kinds := demo.Kinds(l)
-	opts.Meeting, opts.First = "", string(demo.Of(kinds[0], l))
+	opts.Meeting, opts.Offered = "", nil
 	if t.kind != "" {
 		kinds, opts.Meeting = []string{t.kind}, string(demo.Of(t.kind, l))
 	}
 	for _, kind := range kinds {
-		if err := t.setUp(keeper, demo.Of(kind, l)); err != nil {
+		record := demo.Of(kind, l)
+		if err := t.setUp(keeper, record); err != nil {
 			return opts, err
 		}
+		opts.Offered = append(opts.Offered, string(record))
 	}
 	return opts, nil
 }

@@ -10,6 +10,7 @@ import (
 	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
@@ -53,6 +54,23 @@ func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
 	}
 }
 
+func TestTheDemosAreOfferedWhileAnotherMeetingRuns(t *testing.T) {
+	t.Parallel()
+	s := &secretary{t: t, clock: &atomic.Int64{}}
+	s.open(filepath.Join(t.TempDir(), "own.db"))
+	keeper := backup.Keep(s.store)
+	events, err := demo.Finished()
+	fixture.Must(t, err)
+	fixture.Must(t, keeper.Put("own", events[:2], false))
+	opts, err := trial{}.offer(keeper, tui.Options{Lang: lang.English, Now: s.now}, lang.English)
+	fixture.Must(t, err)
+	app, err := tui.New(data.Backend{Keeper: keeper, Lang: lang.English}, opts)
+	fixture.Must(t, err)
+	if screen := teatest.Start(t, app, 80, 24).Screen(); !strings.Contains(screen, "Annual General Meeting") {
+		t.Errorf("the club is not offered:\n%s", screen)
+	}
+}
+
 // inTheDemo is a newcomer who has typed `thuky demo`, and the demo that is offered first.
 func inTheDemo(t *testing.T, l lang.Lang) (*secretary, demo.Record) {
 	t.Helper()
@@ -63,7 +81,7 @@ func inTheDemo(t *testing.T, l lang.Lang) (*secretary, demo.Record) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := data.Fold(s.store, opts.First)
+	m, err := data.Fold(s.store, opts.Offered[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +91,7 @@ func inTheDemo(t *testing.T, l lang.Lang) (*secretary, demo.Record) {
 		t.Fatal(err)
 	}
 	s.term = teatest.Start(t, app, 80, 24)
-	return s, demo.Record(opts.First)
+	return s, demo.Record(opts.Offered[0])
 }
 
 // follow does what a row says. A key before words in italics is pressed until the foot has them; ↵ is Enter.

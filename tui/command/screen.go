@@ -46,7 +46,7 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 	if err := desk.Backup("opening"); err != nil {
 		opts.Warnings = append(opts.Warnings, err) // a meeting is held even where no backup can be made
 	}
-	if !opts.Demo && !opts.New && opts.Meeting == "" && len(opts.Take) == 0 {
+	if opts.Offered == nil && !opts.New && opts.Meeting == "" && len(opts.Take) == 0 {
 		var answered bool
 		if opts.Take, answered = standby.Look(desk.Ahead); !answered {
 			opts.Warnings = append(opts.Warnings, lang.Errorf(fault.ErrAway, text.StandbySilent))

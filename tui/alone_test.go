@@ -2,8 +2,6 @@ package tui_test
 
 import (
 	"errors"
-	"fmt"
-	"strings"
 	"testing"
 
 	"thuky/tui"
@@ -79,7 +77,8 @@ func TestPapersTypedDuringAnOutageAreCountedInTheCopy(t *testing.T) {
 		a.Press(answer)
 		papers := ""
 		for _, p := range a.M().OpenRounds()[0].Papers {
-			papers += strings.NewReplacer(" ", "", "[", "", "]", "").Replace(fmt.Sprint(p.Marks)) + " "
+			marked, _ := p.Marks.MarshalText()
+			papers += string(marked) + " "
 		}
 		a.That(papers == counted, "after %s the papers are %q", answer, papers)
 	}

@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/teatest"
+	"thuky/tui/text"
 )
 
 // The tables under these headings are followed to the letter, from `thuky demo` on.
@@ -22,15 +23,16 @@ func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
 	for _, c := range []struct {
 		l             lang.Lang
 		page, heading string
+		kind          string
 		minutes       string
 		elected       []string
 	}{
-		{lang.English, "../../README.md", "## Five minutes in the demo", "minutes", []string{"Eve Elder was elected"}},
-		{lang.Vietnamese, "../huong-dan.md", "## Năm phút xem thử", "bien-ban-hoi-nghi", []string{"Cục Kế hoạch - Tài chính"}},
+		{lang.English, "../../README.md", "## Five minutes in the demo", "annual", "minutes", []string{"Votes: Eve Elder 6, Dan Dahlia 3", "Votes: Ada Acorn 8, Fay Fennel 8, Ben Bramble 6, Gus Gorse 3"}},
+		{lang.Vietnamese, "../huong-dan.md", "## Năm phút xem thử", "", "bien-ban-hoi-nghi", []string{"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế"}},
 	} {
 		t.Run(c.l.String(), func(t *testing.T) {
 			t.Parallel()
-			s, record := inTheDemo(t, c.l)
+			s, record := inTheDemo(t, c.l, c.kind)
 			_, section, _ := strings.Cut(string(read(t, c.page)), c.heading)
 			section, _, _ = strings.Cut(section, "\n## ")
 			for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*)").FindAllStringSubmatch(section, -1) {
@@ -40,6 +42,7 @@ func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
 			if err != nil || m.Phase() != meeting.Ended || len(m.Winners(m.Titles[0])) == 0 || len(m.Winners(m.Titles[1])) == 0 {
 				t.Fatalf("the meeting has not closed with both results (%v):\n%s", err, s.term.Screen())
 			}
+			s.term.WantNot(text.StatusDraft[c.l])
 			found, _ := filepath.Glob(filepath.Join(s.out, "*", c.minutes+".*"))
 			if len(found) != 2 || filepath.Ext(found[1]) != ".pdf" || !strings.Contains(section, filepath.Base(found[1])) {
 				t.Fatalf("the minutes are %q", found)
@@ -62,7 +65,7 @@ func TestTheDemosAreOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	events, err := demo.Finished()
 	fixture.Must(t, err)
 	fixture.Must(t, keeper.Put("own", events[:2], false))
-	opts, err := trial{}.offer(keeper, tui.Options{Lang: lang.English, Now: s.now}, lang.English)
+	opts, err := trial{kind: kind}.offer(keeper, tui.Options{Lang: lang.English, Now: s.now}, lang.English)
 	fixture.Must(t, err)
 	app, err := tui.New(data.Backend{Keeper: keeper, Lang: lang.English}, opts)
 	fixture.Must(t, err)
@@ -72,7 +75,7 @@ func TestTheDemosAreOfferedWhileAnotherMeetingRuns(t *testing.T) {
 }
 
 // inTheDemo is a newcomer who has typed `thuky demo`, and the demo that is offered first.
-func inTheDemo(t *testing.T, l lang.Lang) (*secretary, demo.Record) {
+func inTheDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record) {
 	t.Helper()
 	s := &secretary{t: t, clock: &atomic.Int64{}, out: t.TempDir()}
 	s.open(filepath.Join(t.TempDir(), "demo.db"))
@@ -113,7 +116,7 @@ func (s *secretary) follow(row string) {
 				if i > 0 {
 					s.press("enter")
 				}
-				s.term.Type(strings.TrimSpace(typed))
+				s.term.Type(typed)
 			}
 		}
 	}

@@ -39,7 +39,7 @@ func (p *program) root() *cobra.Command {
 				"4 cơ sở dữ liệu đang được mở; 5 tệp là phần cứu được, còn thiếu.",
 			"thuky runs a formal meeting from a terminal: agenda, roll call, nominations, ballots, decisions, minutes.\n" +
 				"Without a command it opens the meeting in progress, or the list of meetings.\n" +
-				"What goes to a file or another program, but for help, is in Vietnamese, unless --lang or THUKY_LANG says otherwise.\n" +
+				"Papers are in their meeting's language. For English in output that is piped, give --lang en or set THUKY_LANG=en.\n" +
 				"Exit status: 0 done; 1 failed; 2 wrong use or bad input; 3 a check did not hold, or rows of a list were left out; " +
 				"4 the database is in use; 5 a file is a salvage with gaps.",
 		}),

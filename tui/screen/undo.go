@@ -88,7 +88,7 @@ func (u *Undo) Action(c *Context, vote *Vote, shown bool) Action {
 		case meeting.ItemBegun, meeting.ItemFinished, meeting.ItemSkipped:
 			then = append(then, FollowAgenda{}) // what is written next is about the item that runs again
 		case meeting.PaperSealed:
-			then = append(then, Tell{Text: c.T(text.Undone, words(c)) + " " + c.T(text.PaperAnew)})
+			then = append(then, Tell{Text: c.T(text.Undone, words(c)) + ". " + c.T(text.PaperAnew)})
 		}
 		undone := Record{Body: body, Then: then, Anew: func(m *meeting.Meeting) (meeting.Body, error) {
 			step, err := m.LastActionAt(c.Machine)

@@ -169,6 +169,7 @@ Sleep 500ms
 Type "134"
 Sleep 700ms
 Screenshot tui/count.png
+Sleep 200ms
 Enter
 Sleep 400ms
 Ctrl+G

@@ -65,7 +65,7 @@ func TestTheDemosAreOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	events, err := demo.Finished()
 	fixture.Must(t, err)
 	fixture.Must(t, keeper.Put("own", events[:2], false))
-	opts, err := trial{kind: kind}.offer(keeper, tui.Options{Lang: lang.English, Now: s.now}, lang.English)
+	opts, err := trial{}.offer(keeper, tui.Options{Lang: lang.English, Now: s.now}, lang.English)
 	fixture.Must(t, err)
 	app, err := tui.New(data.Backend{Keeper: keeper, Lang: lang.English}, opts)
 	fixture.Must(t, err)
@@ -80,7 +80,7 @@ func inTheDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record)
 	s := &secretary{t: t, clock: &atomic.Int64{}, out: t.TempDir()}
 	s.open(filepath.Join(t.TempDir(), "demo.db"))
 	keeper := backup.Keep(s.store)
-	opts, err := trial{}.offer(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
+	opts, err := trial{kind: kind}.offer(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
 	if err != nil {
 		t.Fatal(err)
 	}

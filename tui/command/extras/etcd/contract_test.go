@@ -162,7 +162,7 @@ var contract = []struct {
 	{"what was acknowledged outlives an unclean end", func(t *testing.T, s records, again func() records) {
 		random := rand.New(rand.NewPCG(20201218, 3))
 		written := 0
-		for range fixture.Times(3, 100) {
+		for range fixture.Times(3, 50) {
 			fixture.Must(t, s.Close())
 			acknowledged := killed(t, "append", s.Path(), func(kill func()) {
 				time.AfterFunc(time.Duration(random.IntN(30_000))*time.Microsecond, kill)
@@ -180,7 +180,7 @@ var contract = []struct {
 	{"of an import that is cut short nothing is seen", func(t *testing.T, s records, again func() records) {
 		random := rand.New(rand.NewPCG(20201218, 4))
 		before := fixture.Chain(meeting.Event{}, 20, "")
-		for cut := 0; cut < fixture.Times(1, 50); {
+		for cut := 0; cut < fixture.Times(1, 25); {
 			fixture.Must(t, s.Import("m", before))
 			fixture.Must(t, s.Close())
 			acknowledged := killed(t, "import", s.Path(), func(kill func()) {

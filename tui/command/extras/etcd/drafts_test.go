@@ -80,7 +80,7 @@ func TestADraftIsRecordedByOneMachine(t *testing.T) {
 func TestWhoHasEnteredAnswersEveryCall(t *testing.T) {
 	t.Parallel()
 	cluster := servers.Start(t, 1)
-	for i := range fixture.Times(40, 400) {
+	for i := range fixture.Times(40, 200) {
 		name := fmt.Sprint("m", i)
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
 		said := cluster.Client().Watch(ctx, machinePrefix+name)

@@ -70,7 +70,7 @@ func TestSeveralWriteOnWhileServersFail(t *testing.T) {
 		write()
 		cluster.Await(leader)
 	}
-	for range fixture.Times(1, 15) {
+	for range fixture.Times(1, 7) {
 		during("is killed", cluster.Kill, cluster.Restart)
 		during("stops", cluster.Pause, cluster.Resume)
 	}

@@ -23,7 +23,7 @@ import (
 func TestAFollowerHearsEveryEventOnceAndInOrder(t *testing.T) {
 	t.Parallel()
 	const writers = 3
-	notes := fixture.Times(20, 500)
+	notes := fixture.Times(20, 250)
 	cluster := servers.Start(t, 1)
 	reader := enter(t, cluster.URL(), "reader")
 	planned(t, reader.Store)

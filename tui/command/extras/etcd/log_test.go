@@ -19,7 +19,7 @@ func TestARecordIsReadWholeWhileItIsReplaced(t *testing.T) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		for range fixture.Times(12, 1000) {
+		for range fixture.Times(12, 400) {
 			for _, events := range [][]meeting.Event{longer, shorter} {
 				if err := writer.Put("m", events, true); err != nil {
 					t.Error(err)

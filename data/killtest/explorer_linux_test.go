@@ -42,7 +42,8 @@ func TestADoubleClickOpensTheProgram(t *testing.T) {
 	console := start(t, program, "--db", db, "demo", "--kind", conference)
 	console.awaitText("Ổn định tổ chức")
 	window := start(t, program, "--db", db)
-	window.awaitText("CỤM THI ĐUA SỐ 1")
+	window.resize(100, 5) // too low for letters of dots
+	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
 	window.awaitText(text.HallItem.In(lang.Vietnamese, "1", 13))
 	window.press("\x11") // Ctrl+Q closes it

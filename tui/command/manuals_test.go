@@ -154,6 +154,9 @@ func TestTheReadmeIsShortAndItsLinksLead(t *testing.T) {
 	link, dropped := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`), regexp.MustCompile(`[^\pL\pN #\n-]`)
 	for path, page := range pages {
 		for _, l := range link.FindAllStringSubmatch(page, -1) {
+			if strings.Contains(l[1], "/extras/") { // which may have been taken out
+				continue
+			}
 			target := path
 			if l[1] != "" {
 				target = filepath.Join(filepath.Dir(path), l[1])

@@ -100,12 +100,18 @@ func (c *Cluster) Await(i int) {
 	c.t.Fatalf("server %d does not come up", i)
 }
 
+// Ports are tried in turn, so that none is given out twice before its server listens. Each process begins at another.
+var (
+	firstPort  = rand.IntN(17000) //nolint:gosec // no secret
+	portsTried atomic.Int64
+)
+
 // free is an address of this machine that nobody listens on. The system gives ports above 32767 to connections that go out: one of those
 // could be taken again before the server listens.
 func free(t testing.TB) string {
 	t.Helper()
 	for range 100 {
-		l, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", 15000+rand.IntN(17000))) //nolint:gosec // no secret
+		l, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", 15000+(firstPort+int(portsTried.Add(1)))%17000))
 		if err == nil {
 			defer func() { _ = l.Close() }()
 			return l.Addr().String()

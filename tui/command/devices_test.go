@@ -172,6 +172,7 @@ func TestTwoDevicesCountOnePile(t *testing.T) {
 	_ = second.conn.Close()
 	s.term.Await("Minh mất kết nối")
 	second = s.comes(server, back)
+	s.term.Await("Minh đã vào")
 	second.Want("đã chọn 2")
 	second.types("\r")
 	second.Want("Đã kiểm lại đủ 3 phiếu: Enter giao cho thư ký")
@@ -199,4 +200,33 @@ func TestTwoDevicesCountOnePile(t *testing.T) {
 			}
 		}
 	}
+}
+
+// That a pile is through is taken back with its last paper, but not in the place of something else that she has yet to read.
+func TestALostLinkStaysSaidWhenAPaperIsTakenBack(t *testing.T) {
+	t.Parallel()
+	s := atTheTable(t, 14, 0)
+	server := s.invites()
+	first := s.seat(server, meeting.CountSeat, "Lan")
+	second := s.seat(server, meeting.TellerSeat, "Minh")
+	s.press("f4", "f4", "4")
+	s.nominate("dan su", "")
+	s.press("space", "5", "enter", "enter")
+	s.issue("1")
+	first.Want("phiếu số 1")
+	enterAndTakeBack := func(meanwhile func()) {
+		first.types("1\r")
+		s.term.Await("Lan đã nhập đủ 1 phiếu")
+		meanwhile()
+		first.types("\x1a")
+		first.Want("thu về 0")
+		s.term.Await("thu về 0")
+		s.term.WantNot("Lan đã nhập đủ")
+	}
+	enterAndTakeBack(func() {})
+	enterAndTakeBack(func() {
+		_ = second.conn.Close()
+		s.term.Await("Minh mất kết nối")
+	})
+	s.term.Want("Minh mất kết nối")
 }

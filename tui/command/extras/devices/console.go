@@ -83,8 +83,14 @@ func (d *console) Follow(c *screen.Context) tea.Msg {
 // tellPiles says that a teller is through with a pile, and no longer so where a paper was taken back.
 func (d *console) tellPiles(c *screen.Context) (told tea.Msg) {
 	for _, r := range c.M.Piles() {
-		if said := c.Through(r); said != d.piles[r.ID] {
-			d.piles[r.ID], told = said, screen.Tell{Text: said}
+		said, before := c.Through(r), d.piles[r.ID]
+		d.piles[r.ID] = said
+		switch {
+		case said == before:
+		case said != "":
+			told = screen.Tell{Text: said}
+		case told == nil:
+			told = screen.Retract{Text: before}
 		}
 	}
 	return told

@@ -160,6 +160,8 @@ var (
 		lang.Text{"Danh sách hoặc thể lệ không phải của danh hiệu này.", "Who stands, or the rule, is not that of the title."})
 	ErrOwnPaper = fault("the title cannot share a ballot paper",
 		lang.Text{"Nội dung này phải bỏ phiếu riêng.", "This one needs a ballot paper of its own."})
+	ErrNobodyStruck = fault("a paper on which names are struck out has no line for nobody",
+		lang.Text{"Phiếu gạch tên không có dòng cuối phiếu: bỏ một trong hai.", "A paper on which names are struck out has no line below them."})
 	ErrPartDeclared = fault("a result of the sheet has been declared",
 		lang.Text{"Không sửa được phần phiếu của nội dung đã công bố kết quả.", "A declared result rests on these papers."})
 	ErrSheetOnce = fault("a sheet is not counted a second time",

@@ -28,9 +28,12 @@ type NewTitle struct {
 	Shared bool `json:"shared,omitempty"` // it stands on one ballot paper with the others that say so
 }
 
-// version is that of the events that add and change a title: the second has a rule of a later form, the third says more of the title.
+// version is that of the events that add and change a title: the second has a rule of a later form, the third says more of the title,
+// the fourth that names are struck out.
 func (n NewTitle) version() int {
 	switch {
+	case n.Rule.Strike:
+		return 4
 	case n.For != "", n.Shared, n.Rule.Nobody != "":
 		return 3
 	case n.Rule.later():
@@ -95,8 +98,8 @@ type TitleRemoved struct {
 	Title ID `json:"title"`
 }
 
-var _, _, _ = register[TitleAdded]("title-added/2", "title-added/3"), register[TitleChanged]("title-changed/2", "title-changed/3"),
-	register[TitleRemoved]()
+var _, _, _ = register[TitleAdded]("title-added/2", "title-added/3", "title-added/4"),
+	register[TitleChanged]("title-changed/2", "title-changed/3", "title-changed/4"), register[TitleRemoved]()
 
 // Kind is the body's name in the record.
 func (b TitleAdded) Kind() string { return "title-added/" + strconv.Itoa(b.version()) }

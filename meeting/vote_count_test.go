@@ -141,3 +141,47 @@ func TestARollCallCountsAsHandsDo(t *testing.T) {
 		}
 	})
 }
+
+// struck is a rule for papers on which names are struck out.
+func struck(r Rule) Rule {
+	r.Strike = true
+	return r
+}
+
+// everyStroke elects two of three by striking out: one paper leaves too many, one nobody.
+func everyStroke(r *room) {
+	rule := struck(secretly(1, 3, true, tally.Returned))
+	rule.Quota, rule.Marks = 2, 2
+	s := setup()
+	s.Titles = []NewTitle{{ID: "office", Name: "Ban Chấp hành", Rule: rule, Office: DeputyOffice}}
+	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+	r.do(TitleAdded{NewTitle{ID: "more", Name: "Đại biểu", Rule: rule}}, TitleChanged{NewTitle{ID: "more", Name: "Đại biểu cấp trên", Rule: rule}})
+	for i, u := range []ID{"u1", "u2", "u3"} {
+		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
+	}
+	r.do(NominationsClosed{"office"})
+	r.ballotAgain("e1", "110 100 111 000")
+}
+
+func TestNamesAreStruckOut(t *testing.T) {
+	r := newRoom(t)
+	everyStroke(r)
+	r.wantWinners(r.m.Title("office"), "k1")
+	round := r.m.Round("e1")
+	if why := round.Verdict.InvalidReasons; len(why) != 2 || why[tally.ReasonOverLeft] != 1 || why[tally.ReasonAllStruck] != 1 {
+		t.Errorf("invalid are %v", why)
+	}
+	if why := round.Invalid(Paper{Marks: tally.Marks{tally.Disagree}}); why != "" {
+		t.Errorf("a vote against the only name is invalid: %s", why)
+	}
+	if whole := round.Whole(Paper{Marks: tally.Marks{tally.None, tally.Disagree}}); whole.Marks[0] != tally.Agree {
+		t.Errorf("the name that is left has %v", whole.Marks[0])
+	}
+	more := r.m.Title("more").NewTitle
+	if r.m.MayShare(r.m.Title("more")) {
+		t.Error("it may stand on a sheet with boxes")
+	}
+	r.refuse(RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(struck(MotionRule()))}, ErrBallot)
+	more.Rule.Nobody = NoneOfThese
+	r.refuse(TitleChanged{more}, ErrNobodyStruck)
+}

@@ -119,7 +119,8 @@ func (b MotionSubmitted) fits(m *Meeting) error {
 
 // known refuses words that this program does not know.
 func (s Submission) known() error {
-	return first(whyNot(s.Rule.known()), oneOf(s.Rule.Nobody, ""), oneOf(cmp.Or(s.About, Business), Matters()...))
+	return first(whyNot(s.Rule.known()), oneOf(s.Rule.Nobody, ""), refuseIf(s.Rule.Strike, ErrBallot),
+		oneOf(cmp.Or(s.About, Business), Matters()...))
 }
 
 func (b MotionSubmitted) apply(m *Meeting, _ Event) {

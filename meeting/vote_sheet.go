@@ -13,10 +13,10 @@ import (
 // result. They are opened by one event; papers are issued, entered and set right by one event for all of them, with the marks of the whole
 // sheet. So the record never has half a paper.
 
-// MayShare reports whether a title could stand on a sheet: its first ballot is still to come, by papers entered one by one, and its names
-// do not wait for another result.
+// MayShare reports whether a title could stand on a sheet: its first ballot is still to come, by papers with boxes that are entered one by
+// one, and its names do not wait for another result.
 func (m *Meeting) MayShare(t *Title) bool {
-	return t.Rule.Method == SecretPapers && t.From == "" && m.LastRound(t) == nil
+	return t.Rule.Method == SecretPapers && !t.Rule.Strike && t.From == "" && m.LastRound(t) == nil
 }
 
 // shares reports whether a title is meant for the sheet, and can stand there.
@@ -72,7 +72,8 @@ func (b RoundOpened) checkSheet(m *Meeting, at time.Time) error {
 func (b RoundOpened) fitsSheet(m *Meeting) error {
 	var rounds, titles []ID
 	for _, part := range b.parts() {
-		if err := first(part.fits(m), refuseIf(part.Title == "" || slices.Contains(titles, part.Title), ErrBallot)); err != nil {
+		alone := part.Title == "" || part.Rule != nil && part.Rule.Strike
+		if err := first(part.fits(m), refuseIf(alone || slices.Contains(titles, part.Title), ErrBallot)); err != nil {
 			return err
 		}
 		rounds, titles = append(rounds, part.ID), append(titles, part.Title)

@@ -18,8 +18,8 @@ const mostSeats = 9999
 
 // ruleKeys are what a rule may have, in the order in which it is written.
 var ruleKeys = []string{
-	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "sealed", "recuse", "ties",
-	"nobody", "ceiling", "ceiling-source", "outdated",
+	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "strike", "sealed", "recuse",
+	"ties", "nobody", "ceiling", "ceiling-source", "outdated",
 }
 
 // Rules reads rules: at least one, each of which can be voted by. What a rule leaves out is as in tally.Default, except
@@ -54,6 +54,7 @@ func readRule(t table) meeting.Profile {
 	}
 	choice(t, "blank", []tally.Blank{tally.BlankValid, tally.BlankInvalid}, &r.Blank)
 	choice(t, "both", []tally.Both{tally.BothPaper, tally.BothName}, &r.Both)
+	t.flag("strike", &r.Strike)
 	t.flag("sealed", &r.Sealed)
 	t.flag("recuse", &r.Recuse)
 	r.Ties = choices(t, "ties", meeting.Ways())
@@ -80,6 +81,7 @@ func readRule(t table) meeting.Profile {
 var ruleFaults = map[string]lang.Text{
 	"recuse": {"chỉ dùng được khi biểu quyết hands hay roll-call: đặt recuse = false", "is for votes by hands or roll-call only: set recuse = false"},
 	"nobody": {"không dùng được khi method là consensus: bỏ mục này", "is not for consensus: leave it out"},
+	"strike": {"không dùng được cùng với “nobody”: bỏ một trong hai mục", "does not go with “nobody”: leave one of them out"},
 	"sealed": {"chỉ dùng được khi bỏ phiếu kín: đặt sealed = false", "is for secret ballots only: set sealed = false"},
 	"base":   {"không thể là issued, vì cách biểu quyết này không phát phiếu: chọn members, present hay voters", "cannot be issued, since this method gives out no ballot papers: choose members, present or voters"},
 }

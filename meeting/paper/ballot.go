@@ -202,7 +202,10 @@ func (s slip) sheets() []Block {
 // paper is one ballot paper: room for the stamp beside what is voted on and how, and the names below.
 func (s slip) paper(g grid) []Block {
 	boxes := []string{s.in(agreeColumn), s.in(againstColumn)}
-	if s.single() {
+	switch {
+	case s.rule.Strike:
+		boxes = nil
+	case s.single():
 		boxes = []string{"Vote"}
 	}
 	marks := Table{Rows: s.rows(len(boxes)), Tall: g.tall}
@@ -232,7 +235,7 @@ func (s slip) single() bool {
 // oneBox reports whether nobody votes against a name: in English where the most votes elect, or a majority of the papers, to which
 // a mark against a name is no more than none.
 func oneBox(l lang.Speaker, r tally.Rule) bool {
-	return l.Speaks() == lang.English && (r.Threshold.Num == 0 || r.Base == tally.Valid || r.Base == tally.Marked)
+	return l.Speaks() == lang.English && !r.Strike && (r.Threshold.Num == 0 || r.Base == tally.Valid || r.Base == tally.Marked)
 }
 
 func (s slip) elective() bool { return s.title.Office != meeting.Award }
@@ -273,6 +276,8 @@ func (s slip) guide() string {
 // marking says how a paper is marked, and what of it is no mark.
 func (s slip) marking() string {
 	switch {
+	case s.rule.Strike:
+		return s.in(lang.Text{"Không chọn ai thì gạch ngang cả họ và tên người đó.", "Strike out each name you do not vote for."})
 	case s.single() && s.rule.Marks == 1:
 		return "Put an X beside the name you vote for."
 	case s.single() && s.rule.Marks > 0:
@@ -302,6 +307,9 @@ func (s slip) anyOf(conditions []string) string {
 // spoils are the reasons for which a paper does not count.
 func (s slip) spoils() []string {
 	all := []string{s.writer().phrase("ballot.foreign")}
+	if s.rule.Strike {
+		return append(all, s.spoilsStruck()...)
+	}
 	if s.rule.Marks > 0 {
 		all = append(all, s.in(lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}, s.count(s.rule.Marks), s.one()))
 	}
@@ -312,6 +320,18 @@ func (s slip) spoils() []string {
 		all = append(all, s.in(lang.Text{"không đánh dấu ô nào", "no box is marked"}))
 	}
 	return all
+}
+
+// spoilsStruck are those of a paper without boxes. Whether it bears more than strokes is for the tellers to say.
+func (s slip) spoilsStruck() (all []string) {
+	if s.rule.Marks > 0 && s.rule.Marks < len(s.lines()) {
+		all = append(all, s.in(lang.Text{"để lại quá %s tên", "it leaves more than %s name(s)"}, s.count(s.rule.Marks)))
+	}
+	if len(s.lines()) > 1 {
+		all = append(all, s.in(lang.Text{"gạch hết các tên", "all names are struck out"}))
+	}
+	return append(all, s.in(lang.Text{"ghi thêm tên hoặc ký hiệu riêng", "a name or a sign is added"}),
+		s.in(lang.Text{"gạch không rõ tên nào", "a stroke is unclear"}))
 }
 
 // one is what a single candidate is called.
@@ -338,6 +358,8 @@ const (
 func (s slip) columns(g grid) [4]int {
 	english := s.m.Info.Locale.Lang() == lang.English // whose two boxes have short names
 	switch {
+	case s.rule.Strike:
+		return [...]int{7, 40, 0, 0}
 	case g.across > 1 && english:
 		return [...]int{6, 21, 10, 10}
 	case g.across > 1:

@@ -207,7 +207,10 @@ var logSigns = map[tally.Mark]lang.Text{tally.Agree: {"Đ", "F"}, tally.Disagree
 // entered lists every paper of the pile by its number.
 func (w *writer) entered(r *meeting.Round) {
 	signs := lang.Text{"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu", "F: for; A: against; FA: both boxes marked; –: no mark"}
-	if oneBox(w, r.Rule) {
+	switch {
+	case r.Rule.Strike:
+		signs = lang.Text{"Đ là đồng ý (tên để lại); K là không đồng ý (tên bị gạch); – là không kiểm", "F: for (left); A: against (struck out); –: not read"}
+	case oneBox(w, r.Rule):
 		signs[lang.English] = "F: for; –: no mark"
 	}
 	order := lang.Text{
@@ -267,7 +270,7 @@ func (w *writer) verdict(r *meeting.Round) {
 		if r.IsNobody(n.Name) { // which neither passes nor fails
 			enough = w.in(lang.Text{"Được %s.", "Received %s."}, w.number(n.Agree))
 		}
-		if oneBox(w, r.Rule) {
+		if oneBox(w, r.Rule) || r.Rule.Strike {
 			w.add(Dash(w.candidates(r)[i] + ": " + lowerFirst(enough)))
 			continue
 		}

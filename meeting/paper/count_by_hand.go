@@ -25,8 +25,8 @@ func BlankCounts(m *meeting.Meeting) []Document {
 
 // papersByHand accounts for the papers of a ballot that is counted without a program.
 var papersByHand = lang.Text{
-	"Số phiếu phát ra: %s; thu về: %s; hợp lệ: %s (trong đó không đánh dấu: %s); không hợp lệ: %s (lý do: %s).",
-	"Papers issued: %s; returned: %s; valid: %s (blank: %s); invalid: %s (reasons: %s).",
+	"Số phiếu phát ra: %s; thu về: %s; hợp lệ: %s; không hợp lệ: %s (lý do: %s).",
+	"Papers issued: %s; returned: %s; valid: %s; invalid: %s (reasons: %s).",
 }
 
 // papersByHand leaves room for the papers of a title, and so much for why some are invalid.
@@ -35,7 +35,11 @@ func (s slip) papersByHand(w *writer, why string) {
 		w.say("%s", w.in(partPapers, gap, gap+" ("+why+")"))
 		return
 	}
-	w.say("%s", w.in(papersByHand, gap, gap, gap, gap, gap, why))
+	valid := gap
+	if !s.rule.Strike {
+		valid = w.in(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, gap, gap)
+	}
+	w.say("%s", w.in(papersByHand, gap, gap, valid, gap, why))
 }
 
 func (s slip) record(w *writer) {
@@ -65,7 +69,10 @@ func (s slip) countByHand(w *writer) {
 		{Title: w.in(shareColumn), Width: 5, Align: Center},
 		{Title: w.in(resultColumn), Width: 6, Align: Center},
 	}}
-	if s.single() {
+	switch {
+	case s.rule.Strike:
+		t.Columns = slices.Delete(t.Columns, 4, 5) // no mark
+	case s.single():
 		t.Columns = slices.Delete(t.Columns, 3, 5) // against, and no mark
 	}
 	t.Rows = s.rows(len(t.Columns) - 2)
@@ -135,9 +142,12 @@ func TallySheets(m *meeting.Meeting) []Document {
 			part.papersByHand(w, gap+gap)
 			w.add(part.tally())
 		})
-		if s.single() {
+		switch {
+		case s.rule.Strike:
+			w.aside(w.in(noBoxes))
+		case s.single():
 			w.aside(w.in(oneMark))
-		} else {
+		default:
 			w.aside(w.in(twoBoxes))
 		}
 		d := w.tellersPaper(s.file(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally", upperFirst(s.about()))
@@ -145,6 +155,14 @@ func TallySheets(m *meeting.Meeting) []Document {
 		out = append(out, d)
 	}
 	return out
+}
+
+// noBoxes is how the sheet is filled where names are struck out.
+var noBoxes = lang.Text{
+	"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: gạch một ô vuông ở cột ấy, từ trái sang phải. " +
+		"Hai số của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
+	"On each valid paper a name that is left is For, one that is struck out Against: strike one square in that column, from left to " +
+		"right. The two sums of each name must add up to the valid papers.",
 }
 
 // oneMark is how the sheet is filled where a paper has one box for each name.

@@ -107,8 +107,10 @@ func (w *writer) resultCells(r *meeting.Round) []cell {
 		counted(agreeColumn, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
 	}
 	if !r.Method.Secret() || !oneBox(w, r.Rule) {
-		cells = append(cells, counted(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }),
-			number(unmarked(r.Method), func(n tally.NameResult) int { return n.None }))
+		cells = append(cells, counted(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
+		if !r.Rule.Strike || slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.None > 0 }) {
+			cells = append(cells, number(unmarked(r.Method), func(n tally.NameResult) int { return n.None }))
+		}
 	}
 	if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
 		cells = append(cells, number(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted }))
@@ -384,6 +386,10 @@ func (s style) invalid(reason string) string {
 		return s.in(lang.Text{"đánh dấu quá số lượng", "too many names marked"})
 	case tally.ReasonBlank:
 		return s.in(lang.Text{"không đánh dấu", "blank"})
+	case tally.ReasonOverLeft:
+		return s.in(lang.Text{"để lại quá số lượng", "too many names left"})
+	case tally.ReasonAllStruck:
+		return s.in(lang.Text{"gạch hết các tên", "all names struck out"})
 	}
 	return reason
 }

@@ -74,6 +74,13 @@ func portion(l lang.Speaker, f tally.Fraction, strict bool, of lang.Text, write 
 func MarkWords(l lang.Speaker, r tally.Rule, write Figures) string {
 	var parts []string
 	say := func(t lang.Text, args ...any) { parts = append(parts, l.T(t, args...)) }
+	if r.Strike {
+		say(lang.Text{"tên không bị gạch tính là đồng ý", "a name that is not struck out counts as a vote for it"})
+		if r.Marks > 0 {
+			say(lang.Text{"mỗi phiếu để lại không quá %s tên", "at most %s name(s) left on a paper"}, write(r.Marks))
+		}
+		return list(parts)
+	}
 	if r.Marks > 0 {
 		say(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"}, write(r.Marks))
 	}

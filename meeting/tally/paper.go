@@ -88,6 +88,8 @@ const (
 	ReasonBoth       = "both"        // a name with both boxes marked, where that spoils the paper
 	ReasonOverMarked = "over-marked" // more names agreed than the rule allows
 	ReasonBlank      = "blank"       // no mark at all, where that is invalid
+	ReasonOverLeft   = "over-left"   // more names are not struck out than the rule allows
+	ReasonAllStruck  = "all-struck"  // of several names none is left
 )
 
 // Judge says how p stands under r: the first reason that makes it invalid, "" when it is valid, and whether it is
@@ -104,10 +106,14 @@ func (r Rule) Judge(p Paper) (reason string, blank bool) {
 		return p.Invalid, blank
 	case r.Both == BothPaper && marked[BothBoxes] > 0:
 		return ReasonBoth, blank
+	case r.Marks > 0 && marked[Agree] > r.Marks && r.Strike:
+		return ReasonOverLeft, blank
 	case r.Marks > 0 && marked[Agree] > r.Marks:
 		return ReasonOverMarked, blank
 	case r.Blank == BlankInvalid && blank:
 		return ReasonBlank, blank
+	case r.Strike && len(p.Marks) > 1 && marked[Disagree] == len(p.Marks):
+		return ReasonAllStruck, blank
 	}
 	return "", blank
 }

@@ -51,6 +51,9 @@ type Rule struct {
 	Marks     int      `json:"marks"`  // at most so many agreements on a paper; 0 = no limit
 	Blank     Blank    `json:"blank"`
 	Both      Both     `json:"both"`
+
+	// Strike says that a paper has no boxes: a name that is left is a vote for it, one that is struck out a vote against.
+	Strike bool `json:"strike,omitempty"`
 }
 
 // Default is the rule of a given base where nothing else is said: more than 1/2, no quota, no limit of marks, blank

@@ -38,11 +38,16 @@ var (
 func titleFields(c *Context, n meeting.NewTitle) []titleField {
 	blank := either(c, text.BlankCounts, text.BlankDoesNot)
 	r := n.Rule
-	const method, office = 3, 14              // their places
+	const method, office, marking = 3, 14, 20 // their places
 	papers := func(f titleField) titleField { // only they can be marked
 		f.Asked = func(values []string) bool {
 			return meeting.Methods()[find(choices(meeting.Methods(), words(c, text.Methods)), values[method])].Secret()
 		}
+		return f
+	}
+	boxes := func(f titleField) titleField { // a paper with names to strike out has none
+		secret := papers(f).Asked
+		f.Asked = func(values []string) bool { return secret(values) && values[marking] == c.T(text.MarkingBoxes) }
 		return f
 	}
 	award := func(f titleField) titleField { // offices have no ceiling
@@ -63,10 +68,10 @@ func titleFields(c *Context, n meeting.NewTitle) []titleField {
 			text.MarksLabel, strconv.Itoa(r.Marks), c.T(text.MarksHint),
 			func(n *meeting.NewTitle, s string) error { return readNumber(s, &n.Rule.Marks) },
 		)),
-		papers(choice(text.BlankLabel, "", no, r.Blank == tally.BlankInvalid, blank, func(n *meeting.NewTitle, invalid bool) {
+		boxes(choice(text.BlankLabel, "", no, r.Blank == tally.BlankInvalid, blank, func(n *meeting.NewTitle, invalid bool) {
 			n.Rule.Blank = map[bool]tally.Blank{false: tally.BlankValid, true: tally.BlankInvalid}[invalid]
 		})),
-		papers(choice(text.BothLabel, "", no, r.Both == tally.BothName, either(c, text.BothSpoils, text.BothNoMark), func(n *meeting.NewTitle, name bool) {
+		boxes(choice(text.BothLabel, "", no, r.Both == tally.BothName, either(c, text.BothSpoils, text.BothNoMark), func(n *meeting.NewTitle, name bool) {
 			n.Rule.Both = map[bool]tally.Both{false: tally.BothPaper, true: tally.BothName}[name]
 		})),
 		choice(text.SealedLabel, "", no, r.Sealed, either(c, text.SealedNo, text.SealedYes), func(n *meeting.NewTitle, yes bool) { n.Rule.Sealed = yes }),
@@ -90,6 +95,7 @@ func titleFields(c *Context, n meeting.NewTitle) []titleField {
 		})),
 		line(text.SourceLabel, r.Source, c.T(text.SourceHint), func(n *meeting.NewTitle, s string) error { n.Rule.Source = s; return nil }),
 		nobodyField(c, r),
+		papers(markingField(c, r)),
 	}
 }
 
@@ -117,12 +123,18 @@ func nobodyField(c *Context, r meeting.Rule) titleField {
 		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line })
 }
 
-// belowNames asks that alone. It has no key: F2 finds it by what such a line says.
-func (c *Context) belowNames(t *meeting.Title) Action {
+// markingField asks whether a paper has boxes.
+func markingField(c *Context, r meeting.Rule) titleField {
+	return choice(text.MarkingLabel, "", no, r.Strike, either(c, text.MarkingBoxes, text.MarkingStrike),
+		func(n *meeting.NewTitle, strike bool) { n.Rule.Strike = strike })
+}
+
+// askAlone asks one thing of a title's rule. It has no key: F2 finds it by its name.
+func (c *Context) askAlone(t *meeting.Title, name lang.Text, field func(*Context, meeting.Rule) titleField) Action {
 	changed := t.NewTitle
 	changed.Name += "."
-	return open(nil, text.NobodySet, c.May(meeting.TitleChanged{NewTitle: changed}), func() dialog.Dialog {
-		q := nobodyField(c, t.Rule)
+	return open(nil, name, c.May(meeting.TitleChanged{NewTitle: changed}), func() dialog.Dialog {
+		q := field(c, t.Rule)
 		return c.form(t.Name, []dialog.Field{q.Field}, func(v []string) (meeting.Body, error) {
 			b := meeting.TitleChanged{NewTitle: t.NewTitle}
 			err := q.read(v[0], &b.NewTitle)

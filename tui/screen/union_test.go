@@ -140,26 +140,62 @@ func TestATitleWithoutALimitIsNotForNobody(t *testing.T) {
 	})
 }
 
-func TestAUnionsBallotIsEnteredAsItIsMarked(t *testing.T) {
-	s := story.On(t, congress(13)).Press("4", "right")
-	s.Press("+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s", "f4", "ctrl+s")
-	s.Want("Space đồng ý", "- không đồng ý")
-	says := func(papers []paper.Document, words ...string) {
-		t.Helper()
-		for _, want := range words {
-			s.That(strings.Contains(fmt.Sprint(papers), want), "%q is not in %v", want, papers)
-		}
-		s.That(!strings.Contains(fmt.Sprint(papers), "bị gạch"), "names are struck out in %v", papers)
+// threeStand has three stand for the two seats of a union's committee, with the list still open.
+func threeStand(t *testing.T, method meeting.Method) *story.Story {
+	t.Helper()
+	bodies := congress(13)
+	title := &bodies[0].(meeting.Created).Titles[0]
+	title.Rule.Method, title.Rule.Quota, title.Rule.Marks = method, 2, 2
+	for i := 1; i <= 3; i++ {
+		bodies = append(bodies, meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.Unit(i)}})
 	}
-	says(paper.Ballots(s.M()), "{Đồng ý ", "{Không đồng ý ")
-	says(paper.TallySheets(s.M()), "Không đồng ý")
-	for range 4 {
-		s.Press("space", "down", "-", "enter")
+	return story.On(t, bodies).Press("4")
+}
+
+func printed(s *story.Story, papers []paper.Document, words ...string) {
+	said := fmt.Sprint(papers)
+	for _, want := range words {
+		s.That(strings.Contains(said, want), "%q is not in %s", want, said)
 	}
-	s.Enter("2", "2") // the boxes of the first name are empty
+	boxes := strings.Contains(strings.ToLower(said), "đánh dấu")
+	s.That(!boxes || !s.M().Titles[0].Rule.Strike, "boxes are marked in %s", said)
+}
+
+func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
+	s := threeStand(t, meeting.SecretPapers).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	ballots := paper.Ballots(s.M())[:1]
+	printed(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
+	s.That(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
+	printed(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())), "tên bị gạch là Không đồng ý", "tên không bị gạch tính là đồng ý")
+	s.Want("gõ số các tên BỊ GẠCH", "Space gạch tên")
+	s.WantNot("Space đồng ý")
+	s.Press("3").Want("hợp lệ, gạch 1, để lại 2")
+	s.Press("enter").Want("gõ số các tên BỊ GẠCH")
+	s.Press("1", "1", "3", "enter") // the first was a slip
+	s.Enter("3", "23")
+	s.Press("1", "2", "3").Want("gạch hết các tên")
+	s.Press("enter")
+	s.Press("enter").Want("không gạch tên nào")
+	s.Press("enter")
+	s.Press("pgup").Want("để lại quá số lượng")
+	s.Press("3", "enter", "đọc sót", "enter")
 	s.Press("f4", "enter", "enter")
-	for _, papers := range [][]paper.Document{{paper.Minutes(s.M())}, paper.Counts(s.M())} {
-		says(papers, "Lê Văn An 4 0 2 ", "Vũ Thị Bình 2 4 0 ")
+	for _, papers := range [][]paper.Document{{paper.Minutes(s.M())}, paper.Counts(s.M())[:1]} {
+		printed(s, papers, "Lê Văn An 5 0 83,33%", "Vũ Thị Bình 4 1 66,67%", "Đỗ Văn Cường 0 5 0", "gạch hết các tên: 01")
 	}
-	says(paper.Logs(s.M()), "Vũ Thị Bình")
+	printed(s, paper.Logs(s.M()), "K là không đồng ý (tên bị gạch)")
+}
+
+func TestOfNamesThatAreStruckOutOneNumberIsEnough(t *testing.T) {
+	s := threeStand(t, meeting.SecretTotals).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s", "f4")
+	s.WantNot("Phiếu trắng")
+	s.Press("6", "tab", "4 1", "tab", "2", "ctrl+s").Want("cộng lại là 5, phải bằng 6")
+	s.Press("shift+tab", "ctrl+u", "4 2", "ctrl+s", "f4", "enter", "enter")
+	printed(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 ", "Vũ Thị Bình 4 2 ", "Đỗ Văn Cường 2 4 ")
+}
+
+func TestAUnionMayHaveBoxes(t *testing.T) {
+	s := threeStand(t, meeting.SecretPapers).Press("f2", "cach ghi phieu", "enter", "left", "ctrl+s")
+	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s").Want("Space đồng ý", "- không đồng ý")
+	printed(s, paper.Ballots(s.M())[:1], "{Đồng ý ", "{Không đồng ý ")
 }

@@ -108,18 +108,23 @@ func (v *Vote) paperKeys(c *Context, r *meeting.Round, p meeting.Paper, enter Ac
 	here := func(name lang.Text, m tally.Mark, keys ...string) Action {
 		return Action{Keys: keys, Name: name, Do: func() tea.Msg { return v.mark(c, r, p, v.entry.at, m) }}
 	}
-	agree := here(text.MarkAgree, tally.Agree, "space", "+")
-	if v.entry.number > 0 { // it only ends that
-		agree.Do = func() tea.Msg { return nil }
-	}
-	keys := append([]Action{
+	keys := []Action{
 		enter,
-		agree,
+		here(text.MarkAgree, tally.Agree, "space", "+"),
 		here(text.MarkDisagree, tally.Disagree, "-"),
 		v.spoil(c, r, p),
 		here(text.MarkBoth, tally.BothBoxes, "*"),
-		v.refuseRest(c, r, p),
-	}, v.entry.moves(c, len(r.Candidates))[:2]...)
+		v.markRest(c, r, p, text.MarkRestAgainst, tally.Disagree),
+	}
+	if r.Rule.Strike {
+		keys = []Action{
+			enter, here(text.StrikeName, tally.Disagree, "space", "-"), v.spoil(c, r, p), v.markRest(c, r, p, text.StrikeNoMore, tally.Agree),
+		}
+	}
+	if v.entry.number > 0 { // Space only ends that
+		keys[1].Do = func() tea.Msg { return nil }
+	}
+	keys = append(keys, v.entry.moves(c, len(r.Candidates))[:2]...)
 	for i, a := range keys {
 		keys[i].Do = func() tea.Msg { v.entry.number = 0; return a.Do() }
 	}
@@ -173,9 +178,12 @@ func unvoted(marks tally.Marks, but int) (m tally.Mark, known bool) {
 // numbers mark names by their numbers on the ballot. Up to ten names have a key each; of more, digits gather to a number as long as there
 // is such a name.
 func (v *Vote) numbers(c *Context, r *meeting.Round, p meeting.Paper) Action {
-	n := len(r.Candidates)
+	n, mark := len(r.Candidates), tally.Agree
 	a := Action{Keys: digits[:min(len(digits), n)], Name: text.MarkAgree, Quiet: true}
-	a.Each = func(key string) tea.Msg { return v.mark(c, r, p, slices.Index(digits, key), tally.Agree) }
+	if r.Rule.Strike { // tellers read out what the voter has done
+		a.Name, mark = text.StrikeName, tally.Disagree
+	}
+	a.Each = func(key string) tea.Msg { return v.mark(c, r, p, slices.Index(digits, key), mark) }
 	if n <= len(digits) {
 		return a
 	}
@@ -189,18 +197,18 @@ func (v *Vote) numbers(c *Context, r *meeting.Round, p meeting.Paper) Action {
 			return nil
 		}
 		v.entry.under = p.Marks[number-1]
-		return v.mark(c, r, p, number-1, tally.Agree)
+		return v.mark(c, r, p, number-1, mark)
 	}
 	return a
 }
 
-// refuseRest marks every name against that the paper says nothing of yet: on a paper with two boxes, those that were not
-// chosen commonly bear the other mark.
-func (v *Vote) refuseRest(c *Context, r *meeting.Round, p meeting.Paper) Action {
-	a := Action{Keys: []string{"ctrl+a"}, Name: text.MarkRestAgainst, Do: func() tea.Msg {
+// markRest marks every name that the paper says nothing of yet: on a paper with two boxes, those that were not chosen commonly bear
+// the other mark.
+func (v *Vote) markRest(c *Context, r *meeting.Round, p meeting.Paper, name lang.Text, rest tally.Mark) Action {
+	a := Action{Keys: []string{"ctrl+a"}, Name: name, Do: func() tea.Msg {
 		for i, m := range p.Marks {
 			if m == tally.None {
-				p.Marks[i] = tally.Disagree
+				p.Marks[i] = rest
 			}
 		}
 		return v.keep(c, r, p)
@@ -310,6 +318,9 @@ func (v *Vote) paperPage(c *Context, r *meeting.Round) widget.Page {
 	p := v.inHand(c, r)
 	verdict, err := r.Count()
 	hand := &board.Entry{Marks: p.Marks, Cursor: v.entry.at, Typing: v.entry.number > 0}
+	if !untouched(p) {
+		hand.Marks = r.Whole(p).Marks
+	}
 	if c.Teller(r) != "" {
 		hand = nil
 	}
@@ -370,6 +381,8 @@ func (v *Vote) paperHead(c *Context, f widget.Frame, r *meeting.Round, p meeting
 		for i, line := range widget.FirstLines(head, f.W-widget.Width(numbers[0])-4, 2) {
 			say[i] = c.Theme.Strong.Render(line)
 		}
+	} else if say[1] != "" && untouched(p) && r.Rule.Strike { // each time: the numbers of the others would turn the vote round
+		say[1] = c.Theme.Warn.Render(c.T(text.StrikeHow))
 	} else if say[1] != "" && p.Number == 1 && untouched(p) && entered == 0 {
 		say[1] = c.Theme.Warn.Render(c.T(text.PaperHow))
 	}
@@ -389,6 +402,7 @@ func allIn(r *meeting.Round, p meeting.Paper) bool {
 
 // paperJudgement says what the paper in hand would count as.
 func paperJudgement(c *Context, r *meeting.Round, p meeting.Paper) string {
+	p = r.Whole(p)
 	marked := 0
 	for _, m := range p.Marks {
 		if m == tally.Agree {
@@ -402,7 +416,10 @@ func paperJudgement(c *Context, r *meeting.Round, p meeting.Paper) string {
 		return c.Theme.Bad.Render("✗ " + spoiled)
 	}
 	valid := c.T(text.PaperValid, marked)
-	if r.Rule.Marks > 0 {
+	switch {
+	case r.Rule.Strike:
+		valid = c.T(text.StrikeValid, len(p.Marks)-marked, marked)
+	case r.Rule.Marks > 0:
 		valid = c.T(text.PaperValidOf, marked, r.Rule.Marks)
 	}
 	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(valid)

@@ -22,10 +22,11 @@ func untouched(p meeting.Paper) bool {
 // seal enters the paper in hand in the count that runs; an earlier one is mended, with a reason. A blank paper and one more
 // than were issued are asked about first: a second Enter by mistake must not make a vote.
 func (v *Vote) seal(c *Context, r *meeting.Round, p meeting.Paper) Action {
-	record := Record{Body: meeting.PaperSealed{Round: r.ID, Marks: p.Marks, Spoiled: p.Spoiled}, Draft: handKey(r)}
+	marks := r.Whole(p).Marks
+	record := Record{Body: meeting.PaperSealed{Round: r.ID, Marks: marks, Spoiled: p.Spoiled}, Draft: handKey(r)}
 	switch {
 	case r.Recounting():
-		record.Body, record.Seat = meeting.PaperRecounted{Round: r.ID, Marks: p.Marks, Spoiled: p.Spoiled}, meeting.TellerSeat
+		record.Body, record.Seat = meeting.PaperRecounted{Round: r.ID, Marks: marks, Spoiled: p.Spoiled}, meeting.TellerSeat
 	case v.entry.again != nil:
 		return v.mend(c, r, p)
 	}
@@ -45,7 +46,11 @@ func (v *Vote) sealOrAsk(c *Context, r *meeting.Round, record Record, p meeting.
 		}
 		switch {
 		case untouched(p): // Enter came twice: the next mark is that of this paper
-			return Build(func() dialog.Dialog { return question(c.T(text.AskBlank, p.Number)).Passing() })
+			ask := text.AskBlank
+			if r.Rule.Strike {
+				ask = text.StrikeAsk
+			}
+			return Build(func() dialog.Dialog { return question(c.T(ask, p.Number)).Passing() })
 		case p.Number > issued && !v.entry.extra:
 			return Build(func() dialog.Dialog { return question(c.T(text.AskExtra, issued, p.Number)) })
 		}
@@ -63,7 +68,7 @@ func (v *Vote) sealOrAsk(c *Context, r *meeting.Round, record Record, p meeting.
 
 // mend sets an earlier paper right, with a reason, and goes back to the next one of the pile.
 func (v *Vote) mend(c *Context, r *meeting.Round, p meeting.Paper) Action {
-	body := meeting.PaperMended{Round: r.ID, Paper: p.Number, Marks: p.Marks, Spoiled: p.Spoiled}
+	body := meeting.PaperMended{Round: r.ID, Paper: p.Number, Marks: r.Whole(p).Marks, Spoiled: p.Spoiled}
 	probe := body
 	probe.Reason = "?" // asked for in the form
 	name := lang.Same("%s %d").With(text.PaperMend, body.Paper)
@@ -168,7 +173,7 @@ func (v *Vote) halfMarked(c *Context, r *meeting.Round) error {
 
 // changed reports whether an earlier paper of a round is in hand and has been marked otherwise.
 func (v *Vote) changed(r *meeting.Round) bool {
-	return v.shows(r) && v.entry.again != nil && !reflect.DeepEqual(*v.entry.again, v.entry.was)
+	return v.shows(r) && v.entry.again != nil && !reflect.DeepEqual(r.Whole(*v.entry.again), r.Whole(v.entry.was))
 }
 
 // Status says for a secretary who cannot see it which paper is in hand, and that there are marks on it: no more, for it is not
@@ -201,7 +206,7 @@ func (v *Vote) Status(c *Context) string {
 func sealed(c *Context, r *meeting.Round, p meeting.Paper) string {
 	marked := 0
 	for _, m := range p.Marks {
-		if m != tally.None {
+		if m != tally.None && (m != tally.Agree || !r.Rule.Strike) {
 			marked++
 		}
 	}

@@ -25,7 +25,7 @@ func (c *Context) totalsForm(r *meeting.Round) dialog.Dialog {
 		{Label: text.ReturnedLabel, Value: strconv.Itoa(old.Returned)},
 		{Label: text.InvalidLabel, Value: strconv.Itoa(old.Invalid)},
 		{Label: text.InvalidReasons, Aside: true, Value: reasonsText(old.Reasons), Hint: c.T(text.InvalidReasonsHint)},
-		{Label: text.BlankPapers, Value: strconv.Itoa(old.Blank), Hint: c.T(text.BlankPapersHint)},
+		{Label: text.BlankPapers, Value: strconv.Itoa(old.Blank), Hint: c.T(text.BlankPapersHint), Unasked: r.Rule.Strike},
 	}
 	heads := len(fields)
 	return c.form(c.T(text.TotalsEnter)+": "+r.Subject, append(fields, c.votes(r, old)...), func(val []string) (meeting.Body, error) {
@@ -47,6 +47,9 @@ func (c *Context) totalsForm(r *meeting.Round) dialog.Dialog {
 		}
 		for i, s := range val[heads:] {
 			votes, err := readVotes(s, t.Valid, r.Recusals(r.Candidates[i]))
+			if err == nil && r.Rule.Strike {
+				votes, err = leftOrStruck(votes, len(votesTyped(s)))
+			}
 			if err != nil {
 				return nil, err
 			}
@@ -54,6 +57,17 @@ func (c *Context) totalsForm(r *meeting.Round) dialog.Dialog {
 		}
 		return meeting.TotalsEntered{Round: r.ID, Totals: t}, nil
 	})
+}
+
+// leftOrStruck are the votes on a name that each valid paper leaves or strikes out, of which so many numbers were typed.
+func leftOrStruck(v tally.Votes, typed int) (tally.Votes, error) {
+	if typed == 1 {
+		v.Disagree, v.None = v.None, 0
+	}
+	if v.None > 0 {
+		return v, &meeting.Refusal{Why: text.ErrVotesStruck, Details: []any{v.Agree + v.Disagree, v.Agree + v.Disagree + v.None}}
+	}
+	return v, nil
 }
 
 // known are the totals of a round that may be seen; they have no names where there are none.
@@ -69,6 +83,9 @@ func (c *Context) votes(r *meeting.Round, old tally.Totals) []dialog.Field {
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
 		fields[i] = dialog.Field{Label: lang.Same(cand.Name), Hint: c.T(text.VotesHint)}
+		if r.Rule.Strike {
+			fields[i].Hint = c.T(text.StrikeVotes)
+		}
 		if r.Title == "" {
 			fields[i].Label = text.VotesLabel
 		}

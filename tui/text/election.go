@@ -7,19 +7,23 @@ import (
 
 // Of offices that are declined or held already, and of ballots on which nobody may be chosen.
 var (
-	Decline      = lang.Text{"người trúng cử từ chối, không nhận: %s", "who was elected declines: %s"}
-	DeclineShort = lang.Text{"không nhận", "declines"}
-	DeclineWho   = lang.Text{"Người không nhận", "Who declines"}
-	DeclineThen  = lang.Text{"Vị trí này", "The seat"}
-	DeclineHint  = lang.Text{"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.", "As your rules say. The others stay elected."}
-	Holds        = lang.Text{"đã được bầu: %s", "is already elected: %s"}
-	NobodySet    = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
-	NobodyLabel  = lang.Text{"Dòng cuối phiếu", "Below the names"}
-	NobodyHint   = lang.Text{"Phải nhiều phiếu hơn dòng này mới được chọn.", "It wins no seat, and a name needs more votes than it has."}
-	NobodyNone   = lang.Text{"không có", "nothing"}
-	HallReopened = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}
-	NobodyStands = lang.Text{"phiếu có dòng “%s”", "“%s” stands too"}
-	Rejected     = lang.Text{"Không còn ai nhiều phiếu hơn “%s”.", "Nobody left has more votes than “%s”."}
+	Decline       = lang.Text{"người trúng cử từ chối, không nhận: %s", "who was elected declines: %s"}
+	DeclineShort  = lang.Text{"không nhận", "declines"}
+	DeclineWho    = lang.Text{"Người không nhận", "Who declines"}
+	DeclineThen   = lang.Text{"Vị trí này", "The seat"}
+	DeclineHint   = lang.Text{"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.", "As your rules say. The others stay elected."}
+	Holds         = lang.Text{"đã được bầu: %s", "is already elected: %s"}
+	NobodySet     = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
+	NobodyLabel   = lang.Text{"Dòng cuối phiếu", "Below the names"}
+	NobodyHint    = lang.Text{"Phải nhiều phiếu hơn dòng này mới được chọn.", "It wins no seat, and a name needs more votes than it has."}
+	MarkingSet    = lang.Text{"cách ghi phiếu: đánh dấu hay gạch tên", "how voters mark: boxes, or striking out"}
+	MarkingLabel  = lang.Text{"Cách ghi phiếu", "Voters mark"}
+	MarkingBoxes  = lang.Text{"đánh dấu vào ô", "boxes"}
+	MarkingStrike = lang.Text{"gạch tên người không chọn", "by striking names out"}
+	NobodyNone    = lang.Text{"không có", "nothing"}
+	HallReopened  = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}
+	NobodyStands  = lang.Text{"phiếu có dòng “%s”", "“%s” stands too"}
+	Rejected      = lang.Text{"Không còn ai nhiều phiếu hơn “%s”.", "Nobody left has more votes than “%s”."}
 )
 
 // Successions say where a seat goes that was declined.
@@ -28,3 +32,14 @@ var Successions = map[meeting.Succession]lang.Text{
 	meeting.NewBallot:   {"bầu lại", "goes to a new election"},
 	meeting.StaysOpen:   {"để trống", "stays open"},
 }
+
+// A ballot paper on which names are struck out.
+var (
+	StrikePaper  = lang.Text{"phiếu gạch tên", "names are struck out"}
+	StrikeName   = lang.Text{"gạch tên", "strike out"}
+	StrikeNoMore = lang.Text{"không gạch tên nào nữa", "all other names stand"}
+	StrikeHow    = lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"}
+	StrikeValid  = lang.Text{"hợp lệ, gạch %d, để lại %d", "valid, %d struck out, %d left"}
+	StrikeAsk    = lang.Text{"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?", "Ballot paper %d has no name struck out. Enter it so?"}
+	StrikeVotes  = lang.Text{"Số phiếu hợp lệ không gạch tên này.", "The valid papers on which this name is not struck out."}
+)

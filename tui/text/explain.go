@@ -11,50 +11,51 @@ import (
 
 // What can be wrong with what was typed, before the meeting is asked.
 var (
-	ErrNumber     = errors.New("not a whole number")
-	ErrYear       = errors.New("not a year")
-	ErrPaste      = errors.New("too long a text for a line")
-	ErrSeveral    = errors.New("part of several names")
-	ErrNoMember   = errors.New("no member is called so")
-	ErrNotThere   = errors.New("a member who is not marked as present")
-	ErrLetters    = errors.New("a name without letters")
-	ErrStands     = errors.New("a name on the ballot")
-	ErrFraction   = errors.New("not a fraction")
-	ErrVotes      = errors.New("not numbers of votes")
-	ErrVotesMany  = errors.New("more votes than voters")
-	ErrDay        = errors.New("not a date")
-	ErrNoDay      = errors.New("no day of the calendar")
-	ErrHour       = errors.New("not a time of day")
-	ErrStart      = errors.New("not an hour and a date")
-	ErrProfiles   = errors.New("the kept rule profiles cannot be read")
-	ErrHalfMarked = errors.New("a paper is half marked")
-	ErrNoPaper    = errors.New("no such paper")
-	ErrExtraPaper = errors.New("more papers than were issued")
-	ErrPaperUnder = errors.New("others have entered papers on top of it")
-	ErrRehearsal  = errors.New("not in a rehearsal")
-	ErrNobodyIn   = errors.New("no other device gets in")
-	ErrSeats      = errors.New("no more seats")
-	ErrTooMuch    = errors.New("more than a device may send")
-	ErrByHand     = errors.New("not by a click")
-	ErrMended     = errors.New("papers were entered or corrected meanwhile")
-	ErrWritten    = errors.New("more units vote in writing than are absent")
-	ErrReasons    = errors.New("not reasons with their numbers")
-	ErrTooLong    = errors.New("too long for the hall to read")
-	ErrEdge       = errors.New("at the end of the list")
-	ErrOutside    = errors.New("a pasted block that is larger than the table")
-	ErrNoCriteria = errors.New("no criteria to score by")
-	ErrNoUnits    = errors.New("no units yet")
-	ErrUnscored   = errors.New("no scores yet")
-	ErrAllOn      = errors.New("all of them are nominated")
-	ErrMarked     = errors.New("marked present just now")
-	ErrHands      = errors.New("hands that are not as many as vote")
-	ErrPhone      = errors.New("no telephone number")
-	ErrItemLine   = errors.New("no item of an agenda")
-	ErrNoTitles   = errors.New("no titles yet")
-	ErrUnit       = errors.New("no unit of the meeting")
-	ErrNoVotes    = errors.New("no votes were typed")
-	ErrNoMeetings = errors.New("there is no meeting yet")
-	ErrNotOne     = errors.New("no meeting is under the cursor")
+	ErrNumber      = errors.New("not a whole number")
+	ErrYear        = errors.New("not a year")
+	ErrPaste       = errors.New("too long a text for a line")
+	ErrSeveral     = errors.New("part of several names")
+	ErrNoMember    = errors.New("no member is called so")
+	ErrNotThere    = errors.New("a member who is not marked as present")
+	ErrLetters     = errors.New("a name without letters")
+	ErrStands      = errors.New("a name on the ballot")
+	ErrFraction    = errors.New("not a fraction")
+	ErrVotes       = errors.New("not numbers of votes")
+	ErrVotesMany   = errors.New("more votes than voters")
+	ErrVotesStruck = errors.New("a name is left or struck out on each valid paper")
+	ErrDay         = errors.New("not a date")
+	ErrNoDay       = errors.New("no day of the calendar")
+	ErrHour        = errors.New("not a time of day")
+	ErrStart       = errors.New("not an hour and a date")
+	ErrProfiles    = errors.New("the kept rule profiles cannot be read")
+	ErrHalfMarked  = errors.New("a paper is half marked")
+	ErrNoPaper     = errors.New("no such paper")
+	ErrExtraPaper  = errors.New("more papers than were issued")
+	ErrPaperUnder  = errors.New("others have entered papers on top of it")
+	ErrRehearsal   = errors.New("not in a rehearsal")
+	ErrNobodyIn    = errors.New("no other device gets in")
+	ErrSeats       = errors.New("no more seats")
+	ErrTooMuch     = errors.New("more than a device may send")
+	ErrByHand      = errors.New("not by a click")
+	ErrMended      = errors.New("papers were entered or corrected meanwhile")
+	ErrWritten     = errors.New("more units vote in writing than are absent")
+	ErrReasons     = errors.New("not reasons with their numbers")
+	ErrTooLong     = errors.New("too long for the hall to read")
+	ErrEdge        = errors.New("at the end of the list")
+	ErrOutside     = errors.New("a pasted block that is larger than the table")
+	ErrNoCriteria  = errors.New("no criteria to score by")
+	ErrNoUnits     = errors.New("no units yet")
+	ErrUnscored    = errors.New("no scores yet")
+	ErrAllOn       = errors.New("all of them are nominated")
+	ErrMarked      = errors.New("marked present just now")
+	ErrHands       = errors.New("hands that are not as many as vote")
+	ErrPhone       = errors.New("no telephone number")
+	ErrItemLine    = errors.New("no item of an agenda")
+	ErrNoTitles    = errors.New("no titles yet")
+	ErrUnit        = errors.New("no unit of the meeting")
+	ErrNoVotes     = errors.New("no votes were typed")
+	ErrNoMeetings  = errors.New("there is no meeting yet")
+	ErrNotOne      = errors.New("no meeting is under the cursor")
 )
 
 // reasons are the sentences of what is wrong with typed text, of the calculator's errors, and of those refusals of a meeting that name
@@ -93,11 +94,12 @@ var reasons = map[error]lang.Text{
 		"Cộng lại là %v, nhưng có %v đơn vị biểu quyết: đếm lại, hoặc bỏ số thứ ba.",
 		"That is %v in all, but %v are voting: count again, or leave out the third number.",
 	},
-	ErrVotesMany: {"Tổng cộng %v, nhiều hơn %v.", "That is %v in all, more than %v."},
-	ErrDay:       {"“%v” không phải là ngày như %v.", "“%v” is not a date such as %v."},
-	ErrNoDay:     {"Không có ngày “%v”.", "There is no such day as “%v”."},
-	ErrHour:      {"“%v” không phải là giờ như %v.", "“%v” is not a time such as %v."},
-	ErrStart:     {"“%v” không phải là giờ và ngày như %v.", "“%v” is not an hour and a date such as %v."},
+	ErrVotesMany:   {"Tổng cộng %v, nhiều hơn %v.", "That is %v in all, more than %v."},
+	ErrVotesStruck: {"Để lại và bị gạch cộng lại là %v, phải bằng %v phiếu hợp lệ.", "Left and struck out make %v, and there are %v valid papers."},
+	ErrDay:         {"“%v” không phải là ngày như %v.", "“%v” is not a date such as %v."},
+	ErrNoDay:       {"Không có ngày “%v”.", "There is no such day as “%v”."},
+	ErrHour:        {"“%v” không phải là giờ như %v.", "“%v” is not a time such as %v."},
+	ErrStart:       {"“%v” không phải là giờ và ngày như %v.", "“%v” is not an hour and a date such as %v."},
 	ErrProfiles: {
 		"Không đọc được các thể lệ mẫu đã lưu; vẫn họp được, lưu lại thể lệ khi cần.",
 		"The kept rule profiles cannot be read; the meeting goes on, keep them anew when needed.",
@@ -244,6 +246,10 @@ func Reasoned(l lang.Lang, reason string) string {
 		return lang.Text{"chọn quá số lượng", "too many marks"}.In(l)
 	case tally.ReasonBlank:
 		return lang.Text{"phiếu trắng", "blank"}.In(l)
+	case tally.ReasonOverLeft:
+		return lang.Text{"để lại quá số lượng", "too many names left"}.In(l)
+	case tally.ReasonAllStruck:
+		return lang.Text{"gạch hết các tên", "all names struck out"}.In(l)
 	}
 	return reason
 }

@@ -16,6 +16,9 @@ func RuleLine(l lang.Speaker, r meeting.Rule) string {
 	if r.Nobody != "" {
 		s += "; " + l.T(NobodyStands, r.Nobody.Name())
 	}
+	if r.Strike && r.Method.Secret() {
+		s += "; " + l.T(StrikePaper)
+	}
 	if r.Source != "" {
 		s += " (" + r.Source + ")"
 	}

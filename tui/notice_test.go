@@ -33,7 +33,7 @@ func TestAStaffMeetingLeadsToItsNotice(t *testing.T) {
 	s.Fill("52", story.AsItIs, "SNV", "An Bình", "TL.", "Chánh Văn phòng", story.AsItIs, "Các phòng")
 	s.That(len(s.Desk.Exported) == 1 && slices.Equal(s.Desk.Wanted, []string{"conclusions", "docx", "pdf"}), "written: %v", s.Desk.Wanted)
 	said := fmt.Sprint(paper.Conclusions(s.Desk.Exported[0]))
-	for _, want := range []string{"Số: 52/TB-SNV", "An Bình, ngày 18", "giao ban ngày 18/12/2020", "TL. GIÁM ĐỐC CHÁNH VĂN PHÒNG  Lê Thị Bình", "Các phòng]"} {
+	for _, want := range []string{"Số: 52/TB-SNV", "An Bình, ngày 18", "giao ban ngày 18/12/2020", "TL. GIÁM ĐỐC CHÁNH VĂN PHÒNG   Lê Thị Bình", "Các phòng]"} {
 		s.That(strings.Contains(said, want), "%q is not in %s", want, said)
 	}
 	s.Press("esc")

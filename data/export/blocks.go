@@ -112,6 +112,9 @@ func signatureLines(s paper.Signature) []line {
 	if s.Hint != "" {
 		lines = append(lines, line{style: styleHint, text: s.Hint})
 	}
+	if s.Post != "" {
+		return append(lines, line{style: styleSigner, text: s.Post}, line{style: styleOffice, text: s.Name})
+	}
 	return append(lines, line{style: styleSigner, text: s.Name})
 }
 

@@ -40,8 +40,9 @@ func (x *docx) signatureRow(places []func(), further bool) {
 
 // signature writes a signatory's place, which stays on one page, and with the receivers where they follow.
 func (x *docx) signature(s paper.Signature) {
-	for _, l := range signatureLines(s) {
-		x.line(para{style: l.style, keepNext: l.style != styleSigner || receiversBelow(x.doc)}, l.text)
+	lines := signatureLines(s)
+	for i, l := range lines {
+		x.line(para{style: l.style, keepNext: i < len(lines)-1 || receiversBelow(x.doc)}, l.text)
 	}
 }
 

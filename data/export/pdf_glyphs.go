@@ -111,7 +111,7 @@ func (c *glyphCheck) document(d paper.Document) {
 		c.block(i+1, b)
 	}
 	for _, s := range d.Signatures {
-		c.texts(Place{Part: PartSignatures}, s.Authority, s.Office, s.Hint, s.Name)
+		c.texts(Place{Part: PartSignatures}, s.Authority, s.Office, s.Hint, s.Post, s.Name)
 	}
 	c.texts(Place{Part: PartReceivers}, d.Receivers...)
 }

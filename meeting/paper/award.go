@@ -72,11 +72,14 @@ func (w *writer) proposalSubject(titles []*meeting.Title) string {
 	return w.phrase("proposal.subject", "danh hiệu", w.conjoined(titles), "năm", strconv.Itoa(w.m.Info.Year))
 }
 
+// asAttended is among the receivers of minutes. A Tờ trình does not say who attended.
+const asAttended = "Như thành phần dự"
+
 // proposalReceivers are whom the Tờ trình is for ("Như trên"), who is not named again, and the meeting's receivers.
 func (w *writer) proposalReceivers() []string {
 	addressee := name.Fold(clause(name.Clean(w.m.Info.Addressee)))
 	others := slices.DeleteFunc(w.receivers(), func(s string) bool {
-		return addressee != "" && strings.Contains(name.Fold(s), addressee)
+		return s == asAttended || addressee != "" && strings.Contains(name.Fold(s), addressee)
 	})
 	if !w.vietnamese() {
 		return others

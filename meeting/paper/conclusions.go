@@ -16,7 +16,7 @@ import (
 // Phụ lục III, Mẫu 1.4), once there is anything. The office in charge signs them, often not who was in the chair.
 func Conclusions(m *meeting.Meeting) []Document {
 	w := writerOf(m)
-	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool { return d.Struck != "" || m.Procedural(d) })
+	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool { return d.Struck != "" || w.procedural(d) })
 	if w.vietnamese() {
 		w.conclusionsAndTasks(decisions)
 	} else {
@@ -77,7 +77,7 @@ func (w *writer) asNotice(d *Document) {
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered(info.Conclusions.Number, symbolOf("TB", info)), w.placeDate(signed)
 	d.Subject, d.Receivers = []string{unbroken(w.m, subject)}, w.receivers()
 	tasks := slices.ContainsFunc(d.Body, func(b Block) bool { _, ok := b.(Table); return ok })
-	if i := slices.Index(d.Receivers, "Như thành phần dự"); i >= 0 && tasks { // not all who have a task came
+	if i := slices.Index(d.Receivers, asAttended); i >= 0 && tasks { // not all who have a task came
 		d.Receivers = slices.Insert(d.Receivers, i+1, "Các tập thể, cá nhân được giao nhiệm vụ")
 	}
 }
@@ -88,18 +88,25 @@ func (w *writer) attendees() (all []string) {
 	for _, u := range w.m.Units {
 		chairs := slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool { return name.Equal(o.Person.Name, u.Name) })
 		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.words.Persons {
-			all = append(all, "đại diện "+u.Name)
+			all = append(all, u.Name)
 		} else if came && !chairs {
 			all = append(all, comrade(u.Attendee()))
 		}
 	}
-	if len(all) > mostNamed {
+	switch {
+	case len(all) > mostNamed:
 		all = []string{w.in(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}, w.number(w.m.Came()), w.number(len(w.m.Units)))}
+	case len(all) > 0 && !w.words.Persons:
+		all[0] = w.in(lang.Same("đại diện các đơn vị: %s"), all[0])
 	}
+	var guests []string
 	for _, g := range w.m.Guests {
-		all = append(all, comrade(g.Person))
+		guests = append(guests, comrade(g.Person))
 	}
-	return all
+	if w.words.Concludes() { // the guests of an office's own staff are no superiors
+		return append(all, guests...)
+	}
+	return append(guests, all...)
 }
 
 // atPlace is the place behind the day in a sentence; nothing where it is not known.
@@ -165,17 +172,24 @@ func (w *writer) conclusionsAndTasks(decisions []*meeting.Decision) {
 	}
 	for i, s := range said {
 		s, more, _ := strings.Cut(s, "\n")
-		w.say("%d. %s", i+1, s)
-		w.note(more)
+		w.point(strconv.Itoa(i+1)+". ", s, more)
 	}
-	w.under("Nhiệm vụ cụ thể:", func() { w.taskTable(tasks) })
+	heading := "Nhiệm vụ cụ thể:"
+	if len(tasks) > 1 && len(w.m.Carried()) == 0 && w.giver(tasks[0]) != "" &&
+		!slices.ContainsFunc(tasks, func(t meeting.Directive) bool { return t.By != tasks[0].By }) { // said once
+		heading = "Nhiệm vụ do " + addressed(w.giver(tasks[0])) + ":"
+		for i := range tasks {
+			tasks[i].By = ""
+		}
+	}
+	w.under(heading, func() { w.taskTable(tasks) })
 }
 
 // taskTable is who must do what by when: these tasks, then what is left of earlier meetings at a giao ban, or has got a new deadline.
 func (w *writer) taskTable(tasks []meeting.Directive) {
 	t := Table{Columns: []Column{
 		{Title: w.in(numberColumn), Width: 4, Align: Center},
-		{Title: "Nội dung", Width: 14},
+		{Title: "Nội dung", Width: 18},
 		{Title: "Chủ trì", Width: 10},
 		{Title: "Phối hợp", Width: 8},
 		{Title: "Thời hạn", Width: 8, Align: Center},

@@ -76,7 +76,7 @@ func TestACouncilProposesATitleForSomebodyWithAnOffice(t *testing.T) {
 		says("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
 	wantIn(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ", "- Bà Đỗ Thị Dung, Chánh Văn phòng.",
 		"GIÁM ĐỐC /  / Trần Văn An", "\nSỞ NGOẠI VỤ\n", "\nSở Ngoại vụ kính trình")
-	if s := Minutes(h.m).Signatures[1]; s.Office != "CHỦ TỊCH HỘI ĐỒNG" || s.Name != "Giám đốc Sở Trần Văn An" {
+	if s := Minutes(h.m).Signatures[1]; s.Office != "CHỦ TỊCH HỘI ĐỒNG" || s.Post != "Giám đốc Sở" || s.Name != "Trần Văn An" {
 		t.Errorf("the minutes are signed by %+v", s)
 	}
 	wantIn(t, AwardList(h.m)[0], "1 | Đỗ Thị Dung | Chánh Văn phòng | Chiến sĩ")
@@ -135,6 +135,16 @@ func TestNoHeadingIsReadAloudAlone(t *testing.T) {
 	h.at(8, 0, meeting.ItemBegun{Item: "ia"}).at(8, 5, meeting.ItemBegun{Item: "ib"}, meeting.ItemNoted{Item: "ib", Note: "Có hai ý kiến"}).
 		at(8, 9, meeting.ItemBegun{Item: "ic"})
 	if said := whole(Reading(h.m)[0]); strings.Count(said, "\n## ") != 1 || !strings.Contains(said, "## Thảo luận") {
+		t.Error(said)
+	}
+}
+
+func TestWhoGaveAllTasksIsNamedOnce(t *testing.T) {
+	task := func(id meeting.ID, text string) meeting.Body {
+		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"}}
+	}
+	said := whole(Conclusions(newHall(t).open().at(8, 10, task("t1", "Mở lớp"), task("t2", "Xây nhà")).m)[0])
+	if !strings.Contains(said, "Nhiệm vụ do Thứ trưởng giao:") || strings.Count(said, "Thứ trưởng giao") != 1 {
 		t.Error(said)
 	}
 }

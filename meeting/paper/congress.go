@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -37,7 +38,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		case d.Struck != "" || r != nil && r.Title != "":
 		case ownResolution().MatchString(name.Search(about)):
 			lost, adoption = failed, r
-		case !failed && !late(d.At) && !m.Procedural(d) && !ownPanels().MatchString(name.Search(about)):
+		case !failed && !late(d.At) && !w.procedural(d):
 			w.decision(next(), d)
 		}
 	}
@@ -54,8 +55,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	for _, d := range m.Directives {
 		if w.ofCongress(d) && !late(d.At) {
 			said, more, _ := strings.Cut(w.withTask(d), "\n")
-			w.say("%s%s", next(), own(said))
-			w.note(more)
+			w.point(next(), own(said), more)
 		}
 	}
 	if n == 0 {
@@ -72,6 +72,15 @@ func Resolution(m *meeting.Meeting) []Document {
 	d.Subject, d.Signatures, d.Receivers = w.subject(), w.chairSignatures(), w.receivers()
 	d.Draft = m.Phase() != meeting.Ended || lost
 	return []Document{d}
+}
+
+// procedural reports whether a decision is only about how the meeting ran: a congress elects its panels too.
+func (w *writer) procedural(d *meeting.Decision) bool {
+	about := d.Text
+	if r := w.m.Round(d.Round); r != nil {
+		about = r.Subject
+	}
+	return w.m.Procedural(d) || w.congress() && ownPanels().MatchString(name.Search(about))
 }
 
 // stop ends what was written as a Vietnamese paper ends, with "./.".
@@ -115,6 +124,19 @@ func (w *writer) congressHead() string {
 	}
 	whole := func(s string) string { return strings.ReplaceAll(capitals(s), " ", noBreakSpace) }
 	return strings.TrimSpace(w.headed(part[1]) + " " + whole(part[2]) + " " + whole(part[3]))
+}
+
+// partedAtNumber is a title that is parted, if at all, before it says which congress it is: "… / lần thứ V, nhiệm kỳ 2025 - 2030".
+func partedAtNumber(title string) string {
+	at := numberedCongress().FindStringSubmatchIndex(title)
+	if at == nil {
+		return title
+	}
+	whose, which := strings.TrimSpace(title[:at[4]]), title[at[4]:]
+	if utf8.RuneCountInString(whose) <= longestUnbroken {
+		whose = strings.ReplaceAll(whose, " ", noBreakSpace)
+	}
+	return whose + " " + strings.ReplaceAll(which, " ", noBreakSpace)
 }
 
 // How the title of a congress says which one it is, and for which term it elects.

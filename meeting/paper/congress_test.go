@@ -1,6 +1,8 @@
 package paper
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -145,6 +147,45 @@ func TestWhoStandsForElectionDoesNotRegister(t *testing.T) {
 	h := congressOf(t, "đại hội")
 	h.m.Titles[0].Nominees[0].By = "Trần Văn An"
 	if said := writerOf(h.m).proposer(h.m.Titles[0], h.m.Titles[0].Nominees[0]); said != "tự ứng cử" {
+		t.Error(said)
+	}
+}
+
+func TestTheNoticeAndTheNewsOfACongressLeaveItsPanelsOut(t *testing.T) {
+	m := congressOf(t, "đại hội").m
+	for _, d := range slices.Concat(Conclusions(m), News(m)) {
+		if said := whole(d); strings.Contains(said, "Bầu Đoàn Chủ tịch") || !strings.Contains(said, "Thông qua Báo cáo") {
+			t.Error(said)
+		}
+	}
+}
+
+func TestTheLogOfACongressIsFiledWithoutItsTerm(t *testing.T) {
+	if file := Logs(congressOf(t, "đại hội").m)[0].File; file != "nhat-ky-nhap-phieu-ban-chap-hanh" {
+		t.Error(file)
+	}
+}
+
+func TestDelegatesAreWelcomedOnce(t *testing.T) {
+	h := newHall(t, func(s *meeting.Setup) { s.Items[1].Part, s.Items[2].Part = meeting.Opening, meeting.Opening })
+	if said := whole(RunSheet(h.m)[0]); strings.Count(said, "chào mừng") != 1 {
+		t.Error(said)
+	}
+}
+
+func TestSoManyDelegatesAreCountedInStrokes(t *testing.T) {
+	h := newHall(t, func(s *meeting.Setup) {
+		for i := range 100 {
+			s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(fmt.Sprint("d", i)), Name: fmt.Sprint("Tổ ", i)})
+		}
+	})
+	wantIn(t, TallySheets(h.m)[0], "thì ghi một vạch")
+}
+
+func TestAMotionIsNotReadOutAgainUnderItsOwnHeading(t *testing.T) {
+	h := congressOf(t, "đại hội")
+	h.m.Item("vote").Name = "Thông qua Báo cáo của Ban Chấp hành khóa IV"
+	if said := whole(Reading(h.m)[0]); strings.Count(said, "Ban Chấp hành khóa IV") != 1 || !strings.Contains(said, "Đại hội thông qua.") {
 		t.Error(said)
 	}
 }

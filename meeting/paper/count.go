@@ -70,7 +70,7 @@ func (w *writer) count(titles []*meeting.Title, rounds []*meeting.Round, file st
 func (w *writer) tellersPaper(file, heading, about string) Document {
 	d := w.document(file, w.phrase(heading))
 	d.Letterhead.Number = w.numbered("", w.m.Info.Symbol)
-	d.Subject = append([]string{unbroken(w.m, about)}, w.subject()...)
+	d.Subject = append([]string{unbroken(w.m, about)}, w.briefSubject()...)
 	d.Signatures = w.tellersSignatures()
 	return d
 }
@@ -138,7 +138,7 @@ func (w *writer) tellersSignatures() []Signature {
 
 // counting names the tellers under the item at which they are chosen, unless what is told there does.
 func (w *writer) counting(item meeting.ID, told []Block) {
-	if item == "" || w.m.ItemAbout(meeting.Tellers) != item {
+	if item == "" || w.m.ItemAbout(meeting.Tellers) != item || w.aloud && w.vietnamese() { // which has read their names at the head
 		return
 	}
 	var said strings.Builder
@@ -169,7 +169,7 @@ func Logs(m *meeting.Meeting) []Document {
 			continue
 		}
 		w := writerOf(m)
-		about := w.title(r)
+		about := bare(w.elective(r), w.officialName(r))
 		if r.Title != "" && r.Number > 1 {
 			about += " " + w.nth(r.Number)
 		}
@@ -196,7 +196,7 @@ func (w *writer) log(r *meeting.Round, file string) Document {
 	w.verdict(r)
 	w.fingerprint()
 	d := w.document(file, w.phrase("names.log"))
-	d.Subject = append([]string{unbroken(w.m, upperFirst(w.ballotName(r)))}, w.subject()...)
+	d.Subject = append([]string{unbroken(w.m, upperFirst(w.ballotName(r)))}, w.briefSubject()...)
 	d.Signatures = w.tellersSignatures()
 	return d
 }

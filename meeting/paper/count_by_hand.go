@@ -142,14 +142,17 @@ func TallySheets(m *meeting.Meeting) []Document {
 			part.papersByHand(w, gap+gap)
 			w.add(part.tally())
 		})
+		how, stroke := twoBoxes, lang.Text{"gạch một ô vuông", "strike one square"}
 		switch {
 		case s.rule.Strike:
-			w.aside(w.in(noBoxes))
+			how = noBoxes
 		case s.single():
-			w.aside(w.in(oneMark))
-		default:
-			w.aside(w.in(twoBoxes))
+			how = oneMark
 		}
+		if fives(len(m.Units)) == "" {
+			stroke = lang.Text{"ghi một vạch", "make one stroke"}
+		}
+		w.aside(w.in(how, stroke))
 		d := w.tellersPaper(s.file(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally", upperFirst(s.about()))
 		d.Letterhead.Number = ""
 		out = append(out, d)
@@ -159,23 +162,23 @@ func TallySheets(m *meeting.Meeting) []Document {
 
 // noBoxes is how the sheet is filled where names are struck out.
 var noBoxes = lang.Text{
-	"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: gạch một ô vuông ở cột ấy, từ trái sang phải. " +
+	"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: %s ở cột ấy, từ trái sang phải. " +
 		"Hai số của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
-	"On each valid paper a name that is left is For, one that is struck out Against: strike one square in that column, from left to " +
+	"On each valid paper a name that is left is For, one that is struck out Against: %s in that column, from left to " +
 		"right. The two sums of each name must add up to the valid papers.",
 }
 
 // oneMark is how the sheet is filled where a paper has one box for each name.
 var oneMark = lang.Text{
-	"Mỗi phiếu hợp lệ đánh dấu X cho tên nào thì gạch một ô vuông ở hàng ấy, từ trái sang phải; cộng khi đã đọc hết phiếu.",
-	"For each valid paper strike one square beside each name with an X, from left to right, and add up when all papers have been read.",
+	"Mỗi phiếu hợp lệ đánh dấu X cho tên nào thì %s ở hàng ấy, từ trái sang phải; cộng khi đã đọc hết phiếu.",
+	"For each valid paper %s beside each name with an X, from left to right, and add up when all papers have been read.",
 }
 
 // twoBoxes is how the sheet is filled where a paper has a box for each name and one against it.
 var twoBoxes = lang.Text{
-	"Mỗi phiếu hợp lệ được đánh dấu ô nào thì gạch một ô vuông ở cột ấy, từ trái sang phải; cộng khi đã đọc hết " +
+	"Mỗi phiếu hợp lệ được đánh dấu ô nào thì %s ở cột ấy, từ trái sang phải; cộng khi đã đọc hết " +
 		"phiếu. Đồng ý, không đồng ý và không đánh dấu của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
-	"For each valid paper strike one square in the column of the box marked, from left to right, and add up when all papers " +
+	"For each valid paper %s in the column of the box marked, from left to right, and add up when all papers " +
 		"have been read. For, against and no mark of each name must add up to the valid papers.",
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -133,10 +134,21 @@ func (w *writer) decision(number string, d *meeting.Decision) {
 	if list == "" {
 		text, task = text+task, ""
 	}
-	w.say("%s%s", number, text)
-	w.note(list)
+	w.point(number, text, list)
 	w.note(strings.TrimSpace(task))
 }
+
+// point writes a text behind its number, and the list that it leads to. Clauses with numbers of their own get that one before them,
+// "7.1.", or they would be taken for the next points. In English "RESOLVED" tells those.
+func (w *writer) point(number, text, list string) {
+	if w.vietnamese() {
+		list = numberedClause().ReplaceAllString(list, strings.TrimSpace(number)+"$1")
+	}
+	w.say("%s%s", number, text)
+	w.note(list)
+}
+
+var numberedClause = lazy.Regexp(`(?m)^(\d+\. )`)
 
 // assigned is who carries a decision out, as a sentence behind it; empty where nobody was told to.
 func (w *writer) assigned(d *meeting.Decision) string {
@@ -284,7 +296,7 @@ func News(m *meeting.Meeting) []Document {
 		}
 	}
 	for _, d := range m.Decisions {
-		if r := m.Round(d.Round); d.Struck == "" && !m.Procedural(d) && (r == nil || r.Title == "" && r.Carried()) {
+		if r := m.Round(d.Round); d.Struck == "" && !w.procedural(d) && (r == nil || r.Title == "" && r.Carried()) {
 			w.note(reported.Replace(DecisionText(m, d)))
 		}
 	}

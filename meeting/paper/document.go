@@ -122,6 +122,7 @@ type Signature struct {
 	Authority string // by which the office signs, a line above it: "KT. TRƯỞNG CỤM"; mostly empty
 	Office    string // "THƯ KÝ", "Secretary"
 	Hint      string // how to sign: "(Ký, ghi rõ họ tên)", where the name is to be written; "(Signature and date)"
+	Post      string // held outside the body that is signed for, a line above the name; mostly empty
 	Name      string // printed under the room for the signature; empty to be written by hand
 }
 

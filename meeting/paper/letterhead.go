@@ -86,9 +86,18 @@ func symbolOf(kind string, info meeting.Info) string {
 func (w *writer) subject() []string {
 	info := w.m.Info
 	if strings.Contains(name.Fold(info.Title), name.Fold(info.Cluster)) {
-		return []string{name.Clean(info.Title)}
+		return []string{partedAtNumber(name.Clean(info.Title))}
 	}
 	return w.ofCluster(info.Title)
+}
+
+// briefSubject does not repeat whom the letterhead names: the line may cost a short paper a second page.
+func (w *writer) briefSubject() []string {
+	lines := w.subject()
+	if name.Equal(issuer(w.m.Info), w.m.Info.Cluster) {
+		return lines[:1]
+	}
+	return lines
 }
 
 // yearly is what a paper of the whole year is about, which a meeting only looks at.
@@ -205,7 +214,7 @@ func (w *writer) signedBy(office, signer string) Signature {
 		s.Hint = w.phrase("signatures.hint")
 	} else if w.council() && strings.HasSuffix(s.Office, "CHỦ TỊCH HỘI ĐỒNG") { // with the office held outside it
 		p, _ := w.only(func(p meeting.Person) bool { return name.Equal(p.Name, signer) && outside(p) != "" })
-		s.Name = strings.TrimSpace(outside(p) + " " + s.Name)
+		s.Post = outside(p)
 	}
 	return s
 }

@@ -44,8 +44,8 @@ func (w *writer) minutes() Document {
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.numbered(m.Info.Number, m.Info.Symbol)
 	d.Subject = w.subject()
-	if w.short() && len(d.Subject) > 1 && name.Equal(d.Subject[1], d.Letterhead.Agency) { // the line may cost them a second page
-		d.Subject = slices.Delete(d.Subject, 1, 2)
+	if w.short() {
+		d.Subject = w.briefSubject()
 	}
 	if !w.vietnamese() {
 		d.Heading, d.Subject = w.heldAs(d.Heading)

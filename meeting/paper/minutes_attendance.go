@@ -304,7 +304,7 @@ func (w *writer) ran(key string, role meeting.Role) {
 		})
 	})
 	opened := role == meeting.Chair && w.American() && !w.m.Began().IsZero()
-	if !w.words.Persons || !opened && (len(all) == 0 || len(others) > 0) {
+	if !w.words.Persons || !opened && (len(all) == 0 || len(others) > 0 || w.aloud) { // aloud, members are only counted
 		w.people(called, w.named(role))
 	}
 }

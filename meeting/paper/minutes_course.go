@@ -15,10 +15,14 @@ import (
 func (w *writer) course() {
 	unnumbered := w.gapped()
 	number := func(it *meeting.Item) {
-		if unnumbered {
-			w.heading(2, it.Name)
+		called := it.Name
+		if !unnumbered {
+			called = it.Number + ". " + called
+		}
+		if w.passedBy(it) { // a heading with nothing under it looks unfinished
+			w.say("%s", sentence(called))
 		} else {
-			w.heading(2, it.Number+". "+it.Name)
+			w.heading(2, called)
 		}
 	}
 	var pending []string
@@ -107,8 +111,8 @@ func (w *writer) passedBy(it *meeting.Item) bool {
 	return it.State() == meeting.ItemDone && w.idle(it)
 }
 
-// leftOut reports whether the minutes pass over an item. The heading of a ceremony, a report or an
-// address stays: it tells what happened, though nobody took a note. No heading is read aloud alone.
+// leftOut reports whether the minutes pass over an item. The name of a ceremony, a report or an address stays: it tells what
+// happened, though nobody took a note. It is not read aloud.
 func (w *writer) leftOut(it *meeting.Item) bool {
 	if w.aloud && len(it.Spans) > 0 && it.State() != meeting.ItemSkippedOver {
 		return w.idle(it)

@@ -44,7 +44,7 @@ func TestNothingIsMissingFromEnglishMinutes(t *testing.T) {
 			meeting.NomineeRuled{Title: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away"},
 			meeting.NominationsClosed{Title: "committee"}).
 		never("Not filled").at(19, 40, meeting.Closed{}).
-		says("4. Accounts\n## 5. Elections", "Not filled: Chair (nobody stood)", "(no election was completed).").
+		says("\n4. Accounts.\n## 5. Elections", "Not filled: Chair (nobody stood)", "(no election was completed).").
 		says("(withdrawn: Moving away).").never("candidate stood")
 }
 

@@ -3,6 +3,7 @@ package paper
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 )
 
 // Reading gives the minutes at the length in which they are read aloud: how many came, what was noted and decided, and who has to do
@@ -24,7 +25,11 @@ func Reading(m *meeting.Meeting) []Document {
 func (w *writer) briefly(r *meeting.Round) {
 	switch v := r.Verdict; {
 	case r.Title == "":
-		w.note(w.motionText(r))
+		said := w.motionText(r)
+		if it := w.m.Item(w.m.VotedUnder(r)); it != nil && name.Equal(clause(said), it.Name) { // its heading has just been read
+			said = w.acting().in(lang.Text{"Hội nghị thông qua.", "Carried."})
+		}
+		w.note(said)
 		if r.Consensus == nil {
 			w.say("Đồng ý: %s; %s.", w.number(v.Names[0].Agree), w.others(r, v.Names[0]))
 		}

@@ -137,7 +137,8 @@ func TestAListFromWord(t *testing.T) {
 	newHall(t).open().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemNoted{Item: "talk", Note: list}, meeting.DecisionMade{ID: "free", Text: list},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: list, Owner: "Vụ An"}},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "w", Text: "a) gửi báo cáo,"}}).
-		says(said, said, "- Các ý kiến (thực hiện: Vụ An):\n+ Thống nhất với báo cáo.\n1. Giao", "- a) gửi báo cáo.", "1. "+said).never("\n.", "\uf0a7")
+		says(said, said, "- Các ý kiến (thực hiện: Vụ An):\n+ Thống nhất với báo cáo.\n1. Giao", "- a) gửi báo cáo.",
+			"1. "+strings.Replace(said, "1. Giao", "1.1. Giao", 1)).never("\n.", "\uf0a7")
 }
 
 // What is finished is not corrected.
@@ -272,7 +273,7 @@ func TestAnItemInPassingIsLeftOut(t *testing.T) {
 
 func TestAReportWithoutANoteStaysInTheMinutes(t *testing.T) {
 	h := newHall(t, func(s *meeting.Setup) { s.Items[1].Name, s.Items[1].Part = "Báo cáo tổng kết", meeting.Report })
-	h.open().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "rest"}).says("## 2. Báo cáo tổng kết\n## 4. Việc khác")
+	h.open().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "rest"}).says("\n2. Báo cáo tổng kết.\n## 4. Việc khác")
 }
 
 func TestWordsAreFitToPrint(t *testing.T) {

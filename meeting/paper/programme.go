@@ -133,11 +133,11 @@ func RunSheet(m *meeting.Meeting) []Document {
 	w := writerOf(m)
 	t := Table{Columns: []Column{
 		{Title: w.in(numberColumn), Width: 7, Align: Center},
-		{Title: w.in(lang.Text{"Dự kiến", "Planned"}), Width: 26},
-		{Title: w.in(itemColumn), Width: 31},
-		{Title: w.in(whoColumn), Width: 18},
+		{Title: w.in(lang.Text{"Dự kiến", "Planned"}), Width: 25},
+		{Title: w.in(itemColumn), Width: 27},
+		{Title: w.in(whoColumn), Width: 17},
 		{Title: w.in(lang.Text{"Phút", "Min."}), Width: 7, Align: Center},
-		{Title: w.in(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 36},
+		{Title: w.in(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 42},
 		{Title: w.in(remarkColumn), Width: 11},
 	}}
 	slots, end := schedule(m)
@@ -163,7 +163,9 @@ func RunSheet(m *meeting.Meeting) []Document {
 	w.add(t.filled(w.in(remarkColumn)))
 	w.say("%s", w.in(laptopDies))
 	d := w.document(w.in(lang.Text{"chuong-trinh-dieu-hanh", "running-order"}), w.phrase("names.runsheet"))
-	d.Letterhead = Letterhead{} // it stays in the secretary's hand
+	if w.vietnamese() { // it stays in the secretary's hand; in English the head is no more than whose it is
+		d.Letterhead = Letterhead{}
+	}
 	d.Subject = w.subject()
 	d.Landscape = true
 	return []Document{d}
@@ -249,10 +251,12 @@ func (w *writer) cue(it *meeting.Item) string {
 	if q := w.m.Quorum(); q.Met {
 		present, all = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
 	}
-	tellers := w.tellers()
+	tellers, before := w.tellers(), w.m.Items[:max(0, slices.Index(w.m.Items, it))]
 	switch {
 	case motion != "" && (part == meeting.Opening || part == meeting.Other):
 		return motion
+	case part == meeting.Opening && slices.ContainsFunc(before, func(x *meeting.Item) bool { return x.Part == part && !x.Skipped }):
+		part = meeting.Other // they are welcomed once
 	case part == meeting.Tellers && len(tellers) == 1: // one is not put to the vote
 		part = meeting.Other
 	case part == meeting.Directing && (len(w.m.Guests) == 0 || strings.HasPrefix(name.Search(what), "ket luan")): // the chair speaks

@@ -390,12 +390,14 @@ func (w *writer) nextHeads(r *meeting.Round) {
 }
 
 // title is the official name of what a round is held on, as it was when the round opened.
-func (w *writer) title(r *meeting.Round) string {
-	name := r.Subject
+func (w *writer) title(r *meeting.Round) string { return w.votedOn(w.elective(r), w.officialName(r)) }
+
+// officialName is what a round is on, as papers call it.
+func (w *writer) officialName(r *meeting.Round) string {
 	if t := w.m.Title(r.Title); t != nil && t.Name == r.Subject {
-		name = t.OnPaper()
+		return t.OnPaper()
 	}
-	return w.votedOn(w.elective(r), name)
+	return r.Subject
 }
 
 // votedOn is the bare name of an award, or of an office with its term.

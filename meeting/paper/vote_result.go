@@ -150,7 +150,7 @@ func (w *writer) resultOf(r *meeting.Round, n tally.NameResult) string {
 	case n.Elected:
 		return w.in(lang.Text{"Đạt", upperFirst(w.wins(r)[lang.English])})
 	case !slices.Contains(r.Verdict.Tied, n.Name):
-		return w.in(lang.Text{"Đạt, ngoài số lượng", "No place left"})
+		return w.in(lang.Text{"Đạt, ngoài số lượng", "Not " + w.wins(r)[lang.English]})
 	case r.Settlement == nil || len(r.Settlement.Names) == 0:
 		return upperFirst(w.in(level(r.Method)))
 	case slices.Contains(r.Settlement.Names, n.Name):

@@ -44,7 +44,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, write Figures) st
 		if r.Quota == 1 {
 			return l.T(lang.Text{"nhiều đồng ý nhất", "the most votes in favour"})
 		}
-		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, at most %s names"}, write(r.Quota))
+		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s places"}, write(r.Quota))
 	}
 	s := l.T(lang.Text{"đạt %s", "%s in favour"}, portion(l, r.Threshold, r.Strict, basesOf(m)[r.Base], write))
 	if r.Threshold.Num == 0 {

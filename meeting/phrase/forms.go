@@ -30,6 +30,6 @@ var forms = []Phrase{
 	{Key: "ballot.mark", Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}.", "Put an X in one of the two boxes beside each name."}},
 	{Key: "ballot.mark-limit", Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}; đồng ý không quá {số} {loại}.", "Vote for no more than {number} name(s): put an X in one of the two boxes beside each name."}},
 	{Key: "ballot.foreign", Text: lang.Text{"không do Tổ kiểm phiếu phát hành", "it was not issued by the tellers"}},
-	{Key: "signin.sums", Text: lang.Text{"Tổng số đơn vị triệu tập: {tổng số}; có mặt: {gạch}; vắng mặt: {gạch}; khách mời có mặt: {gạch}.", "Members {total}; present {gap}; absent {gap}; guests present {gap}."}},
+	{Key: "signin.sums", Text: lang.Text{"Triệu tập: {tổng số} đơn vị; có mặt: {gạch}; vắng: {gạch}; khách mời: {gạch}.", "Members {total}; present {gap}; absent {gap}; guests present {gap}."}},
 	{Key: "programme.ends", Text: lang.Text{"Dự kiến kết thúc: {giờ}./.", "Expected to close at {time}."}},
 }

@@ -244,7 +244,8 @@ func signatures(f widget.Frame, sigs []paper.Signature) []string {
 	out := make([]string, 5+above)
 	for _, s := range sigs {
 		lines := []string{f.Theme.Strong.Render(s.Authority)}
-		for i, l := range append(lines[:above], f.Theme.Strong.Render(s.Office), f.Theme.Dim.Render(s.Hint), "", "", f.Theme.Strong.Render(s.Name)) {
+		lines = append(lines[:above], f.Theme.Strong.Render(s.Office), f.Theme.Dim.Render(s.Hint), "")
+		for i, l := range append(lines, f.Theme.Strong.Render(s.Post), f.Theme.Strong.Render(s.Name)) {
 			out[i] += widget.Fit(widget.Center([]string{l}, w)[0], w)
 		}
 	}

@@ -184,4 +184,16 @@ func TestNamesAreStruckOut(t *testing.T) {
 	r.refuse(RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(struck(MotionRule()))}, ErrBallot)
 	more.Rule.Nobody = NoneOfThese
 	r.refuse(TitleChanged{more}, ErrNobodyStruck)
+	more.Rule.Method = ShowOfHands
+	r.do(TitleChanged{more})
+}
+
+// No version of that event says how a paper is marked.
+func TestWhoIsUnopposedHasNoPaperToStrike(t *testing.T) {
+	r := newRoom(t).fourPresent()
+	r.do(TitleAdded{NewTitle{ID: "office", Name: "Chủ tịch", Rule: struck(rule(SecretPapers, 1)), Office: HeadOffice}},
+		Nominated{"office", NewNominee{ID: "k1", Unit: "u1"}}, NominationsClosed{"office"}, UnopposedDeclared{ID: "e1", Title: "office"})
+	if r.m.Round("e1").Rule.Strike || !r.m.Title("office").Rule.Strike {
+		t.Errorf("the round is held by %+v", r.m.Round("e1").Rule)
+	}
 }

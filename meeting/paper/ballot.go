@@ -331,7 +331,7 @@ func (s slip) spoilsStruck() (all []string) {
 		all = append(all, s.in(lang.Text{"gạch hết các tên", "all names are struck out"}))
 	}
 	return append(all, s.in(lang.Text{"ghi thêm tên hoặc ký hiệu riêng", "a name or a sign is added"}),
-		s.in(lang.Text{"gạch không rõ tên nào", "a stroke is unclear"}))
+		s.in(lang.Text{"rách hoặc gạch không rõ", "it is torn or unclear"}))
 }
 
 // one is what a single candidate is called.

@@ -62,7 +62,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		return nil
 	}
 	if adoption != nil && !lost {
-		w.say("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.", w.clock(adoption.Ended))
+		w.say("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.", w.clock(adoption.Opened))
 	} else {
 		w.stop()
 	}

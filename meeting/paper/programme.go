@@ -72,7 +72,9 @@ func Invitation(m *meeting.Meeting) []Document {
 		w.say("%s trân trọng kính mời:", issuer(m.Info))
 		w.blank()
 		w.say("Tới dự %s.", occasion(m.Info.Title))
-		w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
+		if !w.congress() { // which has yet to elect who chairs it
+			w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
+		}
 		w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
 		w.field("minutes.place", sentence(orGap(m.Info.Place)))
 		t = outline(t)

@@ -190,8 +190,19 @@ func TestOfNamesThatAreStruckOutOneNumberIsEnough(t *testing.T) {
 	s := threeStand(t, meeting.SecretTotals).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s", "f4")
 	s.WantNot("Phiếu trắng")
 	s.Press("6", "tab", "4 1", "tab", "2", "ctrl+s").Want("cộng lại là 5, phải bằng 6")
-	s.Press("shift+tab", "ctrl+u", "4 2", "ctrl+s", "f4", "enter", "enter")
-	printed(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 ", "Vũ Thị Bình 4 2 ", "Đỗ Văn Cường 2 4 ")
+	s.Press("shift+tab", "ctrl+u", "1", "shift+tab", "ctrl+u", "1", "ctrl+s").Want("ít hơn số phiếu hợp lệ")
+	s.Press("ctrl+u", "6", "tab", "ctrl+u", "4 2", "ctrl+s", "f4", "enter", "enter")
+	printed(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 (*) ", "Vũ Thị Bình 4 2 6", "Đỗ Văn Cường 2 4 (*) ", "không đếm riêng")
+}
+
+func TestTwoCountsAreComparedByWhatIsStruckOut(t *testing.T) {
+	s := threeStand(t, meeting.SecretPapers).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	s.Enter("123", "3", "3", "3", "3", "3")
+	s.Press("pgup", "ctrl+x", "rach", "enter", "nhập sót", "enter", "ctrl+k", "ctrl+s")
+	s.Enter("12", "3", "3", "3", "3")
+	s.Press("3", "ctrl+x", "rach", "enter", "enter")
+	s.Want("gạch 1 2 3", "gạch 1 2 ")
+	s.That(len(s.M().Rounds[0].Differences()) == 1, "they differ in %+v", s.M().Rounds[0].Differences())
 }
 
 func TestAUnionMayHaveBoxes(t *testing.T) {

@@ -91,14 +91,14 @@ func (v *Vote) differPick(c *Context, r *meeting.Round, d meeting.Difference) di
 		})
 		return dialog.Option{Label: c.T(word, read), Why: c.why(probe), Out: Open{why}}
 	}
-	first, second := c.readings(d)
+	first, second := c.readings(r, d)
 	options := []dialog.Option{option(text.DifferFirst, first, d.First), option(text.DifferSecond, second, d.Second)}
 	return dialog.NewPick(c.T(text.DifferSettle, d.Number), options, nil)
 }
 
 // readings say what each count read on a paper, by the names' numbers on the ballot: "1 2 5" and "1 2 6". Names that it is not for are told
 // only where the two counts do not read the same of all of them.
-func (c *Context) readings(d meeting.Difference) (first, second string) {
+func (c *Context) readings(r *meeting.Round, d meeting.Difference) (first, second string) {
 	brief := false
 	if d.First != nil && d.Second != nil {
 		one, alike := unvoted(d.First.Marks, -1)
@@ -108,6 +108,9 @@ func (c *Context) readings(d meeting.Difference) (first, second string) {
 	say := func(p *meeting.Paper) string {
 		if p == nil {
 			return c.T(text.DifferNone)
+		}
+		if r.Rule.Strike { // as the tellers typed it
+			return parts(cmp.Or(numbered(c.T(text.StrikeSign), p.Marks, tally.Disagree), c.T(text.StrikeNone)), p.Spoiled)
 		}
 		said := []string{numbered("", p.Marks, tally.Agree)}
 		if !brief {
@@ -162,7 +165,7 @@ func (v *Vote) differPage(c *Context, r *meeting.Round) widget.Page {
 	var rows []widget.Row
 	differences := r.Differences()
 	for _, d := range differences {
-		first, second := c.readings(d)
+		first, second := c.readings(r, d)
 		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(d.Number), first, second}})
 	}
 	columns := []widget.Column{{Width: 3, Right: true}, {Head: text.Capital(c.T(text.DifferFirst, ""))}, {Head: c.T(text.DifferSecond, "")}}

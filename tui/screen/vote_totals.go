@@ -62,7 +62,7 @@ func (c *Context) totalsForm(r *meeting.Round) dialog.Dialog {
 // leftOrStruck are the votes on a name that each valid paper leaves or strikes out, of which so many numbers were typed.
 func leftOrStruck(v tally.Votes, typed int) (tally.Votes, error) {
 	if typed == 1 {
-		v.Disagree, v.None = v.None, 0
+		v.Disagree, v.None, v.Computed = v.None, 0, tally.Disagree
 	}
 	if v.None > 0 {
 		return v, &meeting.Refusal{Why: text.ErrVotesStruck, Details: []any{v.Agree + v.Disagree, v.Agree + v.Disagree + v.None}}

@@ -38,6 +38,8 @@ var (
 	StrikePaper  = lang.Text{"phiếu gạch tên", "names are struck out"}
 	StrikeName   = lang.Text{"gạch tên", "strike out"}
 	StrikeNoMore = lang.Text{"không gạch tên nào nữa", "all other names stand"}
+	StrikeSign   = lang.Text{"gạch ", "struck out: "}
+	StrikeNone   = lang.Text{"không gạch tên nào", "no name struck out"}
 	StrikeHow    = lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"}
 	StrikeValid  = lang.Text{"hợp lệ, gạch %d, để lại %d", "valid, %d struck out, %d left"}
 	StrikeAsk    = lang.Text{"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?", "Ballot paper %d has no name struck out. Enter it so?"}

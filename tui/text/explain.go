@@ -181,6 +181,10 @@ var sums = map[tally.Sum]lang.Text{
 	tally.SumNone:  {"phiếu trắng (%d) nhiều hơn số không ý kiến (%d)", "blank ballot papers (%d) are more than those without an opinion (%d)"},
 	tally.SumBlank: {"có phiếu trắng (%d) trong khi phiếu trắng không hợp lệ (%d)", "there are blank ballot papers (%d) though blanks are invalid (%d)"},
 	tally.SumMarks: {"tổng số đồng ý (%d) nhiều hơn số được chọn (%d)", "votes in favour (%d) are more than the ballot papers allow (%d)"},
+	tally.SumLeft: {
+		"tổng số đồng ý (%d) ít hơn số phiếu hợp lệ (%d): phiếu gạch hết các tên là không hợp lệ",
+		"votes in favour (%d) are fewer than the valid papers (%d): one with all names struck out is invalid",
+	},
 	tally.SumAsked: {"số đếm được (%d) nhiều hơn số người (%d)", "more were counted (%d) than asked (%d)"},
 }
 

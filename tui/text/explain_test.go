@@ -114,7 +114,10 @@ func TestAnErrorMaySpeakForItself(t *testing.T) {
 }
 
 func TestEverySumThatDoesNotAddUpIsTold(t *testing.T) {
-	for _, sum := range []tally.Sum{tally.SumReturned, tally.SumReasons, tally.SumName, tally.SumNone, tally.SumBlank, tally.SumMarks, tally.SumAsked} {
+	for _, sum := range []tally.Sum{
+		tally.SumReturned, tally.SumReasons, tally.SumName, tally.SumNone, tally.SumBlank, tally.SumMarks,
+		tally.SumLeft, tally.SumAsked,
+	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			got := Explain(l, &meeting.Refusal{Why: &tally.SumError{Sum: sum, Name: "Thanh tra Bộ", Left: 41, Right: 57}})
 			for _, want := range []string{"41", "57", "Thanh tra Bộ"} {

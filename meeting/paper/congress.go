@@ -50,6 +50,9 @@ func Resolution(m *meeting.Meeting) []Document {
 		if len(names) > 0 {
 			w.say("%s%s:", next(), upperFirst(w.elects(m.LastRound(t), len(names))))
 			w.dashes(names)
+			if left := t.Rule.Quota - len(names); left > 0 {
+				w.tell("votes.seats-left", "số chỗ", w.seats(m.LastRound(t), left))
+			}
 		}
 	}
 	for _, d := range m.Directives {

@@ -189,3 +189,9 @@ func TestAMotionIsNotReadOutAgainUnderItsOwnHeading(t *testing.T) {
 		t.Error(said)
 	}
 }
+
+func TestAResolutionSaysThatASeatIsLeft(t *testing.T) {
+	h := congressOf(t, "đại hội")
+	h.m.Titles[0].Rule.Quota = 3
+	wantIn(t, Resolution(h.m)[0], "Còn 01 ")
+}

@@ -98,6 +98,9 @@ func others(f widget.Frame, r *meeting.Round, n tally.NameResult) string {
 	if n.Uncounted > 0 {
 		return f.T(text.OthersUncounted, n.Uncounted)
 	}
+	if r.Rule.Strike && n.None == 0 {
+		return f.T(text.StrikeAgainst, n.Disagree) + f.T(text.ComputedVotes[n.Computed])
+	}
 	words := text.DisagreeNone
 	if r.Method.Secret() {
 		words = text.DisagreeUnmarked

@@ -169,17 +169,18 @@ func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
 	printed(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())), "tên bị gạch là Không đồng ý", "tên không bị gạch tính là đồng ý")
 	s.Want("gõ số các tên BỊ GẠCH", "Space gạch tên")
 	s.WantNot("Space đồng ý")
+	s.Press("f4").WantNot("được đồng ý")
 	s.Press("3").Want("hợp lệ, gạch 1, để lại 2")
 	s.Press("enter").Want("gõ số các tên BỊ GẠCH")
 	s.Press("1", "1", "3", "enter") // the first was a slip
 	s.Enter("3", "23")
 	s.Press("1", "2", "3").Want("gạch hết các tên")
 	s.Press("enter")
-	s.Press("enter").Want("không gạch tên nào")
+	s.Press("enter").Want("không gạch tên nào", "để lại quá số lượng")
 	s.Press("enter")
 	s.Press("pgup").Want("để lại quá số lượng")
 	s.Press("3", "enter", "đọc sót", "enter")
-	s.Press("f4", "enter", "enter")
+	s.Press("f4", "enter", "enter").WantNot("đánh dấu")
 	for _, papers := range [][]paper.Document{{paper.Minutes(s.M())}, paper.Counts(s.M())[:1]} {
 		printed(s, papers, "Lê Văn An 5 0 83,33%", "Vũ Thị Bình 4 1 66,67%", "Đỗ Văn Cường 0 5 0", "gạch hết các tên: 01")
 	}

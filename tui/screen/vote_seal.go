@@ -41,16 +41,12 @@ func (v *Vote) sealOrAsk(c *Context, r *meeting.Round, record Record, p meeting.
 		return Action{Keys: []string{"enter"}, Name: text.ResultShow, Do: func() tea.Msg { v.result = true; return nil }}
 	}
 	a.Do = func() tea.Msg {
-		question := func(line string) *dialog.Confirm {
-			return dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", []string{line}, c.T(text.PaperSeal), record)
+		question := func(lines ...string) *dialog.Confirm {
+			return dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", lines, c.T(text.PaperSeal), record)
 		}
 		switch {
 		case untouched(p): // Enter came twice: the next mark is that of this paper
-			ask := text.AskBlank
-			if r.Rule.Strike {
-				ask = text.StrikeAsk
-			}
-			return Build(func() dialog.Dialog { return question(c.T(ask, p.Number)).Passing() })
+			return Build(func() dialog.Dialog { return question(c.askUntouched(r, p)...).Passing() })
 		case p.Number > issued && !v.entry.extra:
 			return Build(func() dialog.Dialog { return question(c.T(text.AskExtra, issued, p.Number)) })
 		}
@@ -64,6 +60,14 @@ func (v *Vote) sealOrAsk(c *Context, r *meeting.Round, record Record, p meeting.
 		return sealed
 	}
 	return a
+}
+
+// askUntouched asks whether a paper is as it was printed. One on which names are to be struck out may leave too many then.
+func (c *Context) askUntouched(r *meeting.Round, p meeting.Paper) []string {
+	if !r.Rule.Strike {
+		return []string{c.T(text.AskBlank, p.Number)}
+	}
+	return []string{c.T(text.StrikeAsk, p.Number), paperJudgement(c, r, p)}
 }
 
 // mend sets an earlier paper right, with a reason, and goes back to the next one of the pile.

@@ -35,13 +35,19 @@ var Successions = map[meeting.Succession]lang.Text{
 
 // A ballot paper on which names are struck out.
 var (
-	StrikePaper  = lang.Text{"phiếu gạch tên", "names are struck out"}
-	StrikeName   = lang.Text{"gạch tên", "strike out"}
-	StrikeNoMore = lang.Text{"không gạch tên nào nữa", "all other names stand"}
-	StrikeSign   = lang.Text{"gạch ", "struck out: "}
-	StrikeNone   = lang.Text{"không gạch tên nào", "no name struck out"}
-	StrikeHow    = lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"}
-	StrikeValid  = lang.Text{"hợp lệ, gạch %d, để lại %d", "valid, %d struck out, %d left"}
-	StrikeAsk    = lang.Text{"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?", "Ballot paper %d has no name struck out. Enter it so?"}
-	StrikeVotes  = lang.Text{"Số phiếu hợp lệ không gạch tên này.", "The valid papers on which this name is not struck out."}
+	StrikePaper   = lang.Text{"phiếu gạch tên", "names are struck out"}
+	StrikeName    = lang.Text{"gạch tên", "strike out"}
+	StrikeNoMore  = lang.Text{"không gạch tên nào nữa", "all other names stand"}
+	StrikeSign    = lang.Text{"gạch ", "struck out: "}
+	StrikeNone    = lang.Text{"không gạch tên nào", "no name struck out"}
+	StrikeHow     = lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"}
+	StrikeMark    = lang.Text{"Phiếu số %d: gõ số của các tên BỊ GẠCH, rồi Enter.", "Ballot paper %d: type the numbers STRUCK OUT, then Enter."}
+	StrikeAgainst = lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid paper(s)."}
+	StrikeNumbers = lang.Text{
+		"Phiếu số %d: gõ số của từng tên BỊ GẠCH, cách nhau bằng phím Space, rồi Enter.",
+		"Ballot paper %d: type the number of each name STRUCK OUT, with Space between them, then Enter.",
+	}
+	StrikeValid = lang.Text{"hợp lệ, gạch %d, để lại %d", "valid, %d struck out, %d left"}
+	StrikeAsk   = lang.Text{"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?", "Ballot paper %d has no name struck out. Enter it so?"}
+	StrikeVotes = lang.Text{"Số phiếu hợp lệ không gạch tên này.", "The valid papers on which this name is not struck out."}
 )

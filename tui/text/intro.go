@@ -21,8 +21,10 @@ var (
 		"Nominations: + and a few letters of the name. Who withdraws: - on that row. When there are no more, Space closes the list; the vote comes after.",
 	}
 	VoteIntro = lang.Text{
-		"Bỏ phiếu, biểu quyết: F4 dẫn từng bước đến công bố kết quả. Kiểm từng phiếu: gõ số của các tên được đồng ý, rồi Enter; gõ nhầm thì Ctrl+Z.",
-		"Votes: F4 leads step by step to the result. To count a ballot paper, type the numbers of the names it is for, then Enter; Ctrl+Z takes it back.",
+		"Bỏ phiếu: F4 dẫn từng bước đến kết quả. Kiểm từng phiếu: gõ số các tên được đồng ý " +
+			"(phiếu gạch tên: các tên bị gạch), rồi Enter; gõ nhầm thì Ctrl+Z.",
+		"Votes: F4 leads to the result. To count a paper, type the numbers of the names marked (or struck out), " +
+			"then Enter; Ctrl+Z takes it back.",
 	}
 	DecisionsIntro = lang.Text{
 		"Những gì đã quyết định và giao việc: + thêm một dòng, → sang phần bên cạnh. Tất cả đều vào biên bản.",

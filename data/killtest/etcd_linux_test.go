@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting/tally"
 	_ "thuky/tui/command/extras/etcd"
 	"thuky/tui/command/extras/etcd/servers"
@@ -49,8 +50,11 @@ func TestAnotherMachineGoesOnAtTheSamePaper(t *testing.T) {
 // Two tellers count halves of one pile on two machines, while the server that decides is killed, and the next one is stopped for a while.
 // Each paper is in the record once, and the record holds.
 func TestTwoMachinesCountWhileServersFail(t *testing.T) {
+	if !*fixture.Long {
+		t.Skip("it waits for servers to elect another: -long")
+	}
 	t.Parallel()
-	for range times(1, 4) {
+	for range 4 {
 		c, cluster := shared(t)
 		tellers := []*terminal{c.machine(), c.machine()}
 		for _, x := range tellers {

@@ -102,6 +102,7 @@ func TestAWatchLeavesNothingOpen(t *testing.T) {
 // A program that cannot answer is not asked again and again, and one that says nothing, since it was stopped, is left when
 // the window is closed.
 func TestAWatchIsPatient(t *testing.T) {
+	t.Parallel()
 	for name, answer := range map[string]string{"ends at once": "HTTP/1.0 200 OK\r\n\r\n", "says nothing": ""} {
 		t.Run(name, func(t *testing.T) {
 			waiting(t)

@@ -17,6 +17,7 @@ import (
 	"thuky/data/backup"
 	"thuky/data/demo"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/hall"
@@ -134,6 +135,9 @@ func (s *secretary) letInAt(l net.Listener) *devices.Server {
 // The page follows the secretary's keys and keeps its screen lit. It turns pale while another meeting is let in, which answers it with an
 // error, and comes back by itself with the program.
 func TestThePageComesBackByItself(t *testing.T) {
+	if !*seeded.Long {
+		t.Skip("it waits for the browser to try again: -long")
+	}
 	t.Parallel()
 	s, w, port := atTheTable(t, 14, 0), windows[1], taken(t, 17880)
 	s.key = filepath.Join(t.TempDir(), "key")

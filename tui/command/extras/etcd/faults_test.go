@@ -23,6 +23,7 @@ import (
 // TestSeveralWriteOnWhileServersFail: the server that decides is killed and started again, or stops in the middle of what it does and
 // goes on later, while machines write one record. All go on within seconds; what was acknowledged is there once, and nothing else.
 func TestSeveralWriteOnWhileServersFail(t *testing.T) {
+	waits(t)
 	t.Parallel()
 	const patient = 10 * time.Second
 	cluster := servers.Start(t, 3)

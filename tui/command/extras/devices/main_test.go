@@ -1,0 +1,9 @@
+package devices
+
+import (
+	"testing"
+
+	"thuky/data/fixture"
+)
+
+func TestMain(m *testing.M) { fixture.Main(m, nil) }

@@ -209,7 +209,10 @@ func (w *writer) entered(r *meeting.Round) {
 	signs := lang.Text{"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu", "F: for; A: against; FA: both boxes marked; –: no mark"}
 	switch {
 	case r.Rule.Strike:
-		signs = lang.Text{"Đ là đồng ý (tên để lại); K là không đồng ý (tên bị gạch); – là không kiểm", "F: for (left); A: against (struck out); –: not read"}
+		signs = lang.Text{
+			"Đ là đồng ý (tên để lại); K là không đồng ý (tên bị gạch); – là không kiểm",
+			"F: for (left); A: against (struck out); –: not read",
+		}
 	case oneBox(w, r.Rule):
 		signs[lang.English] = "F: for; –: no mark"
 	}

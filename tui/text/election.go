@@ -35,13 +35,16 @@ var Successions = map[meeting.Succession]lang.Text{
 
 // A ballot paper on which names are struck out.
 var (
-	StrikePaper   = lang.Text{"phiếu gạch tên", "names are struck out"}
-	StrikeName    = lang.Text{"gạch tên", "strike out"}
-	StrikeNoMore  = lang.Text{"không gạch tên nào nữa", "all other names stand"}
-	StrikeSign    = lang.Text{"gạch ", "struck out: "}
-	StrikeNone    = lang.Text{"không gạch tên nào", "no name struck out"}
-	StrikeHow     = lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"}
-	StrikeMark    = lang.Text{"Phiếu số %d: gõ số của các tên BỊ GẠCH, rồi Enter.", "Ballot paper %d: type the numbers STRUCK OUT, then Enter."}
+	StrikePaper  = lang.Text{"phiếu gạch tên", "names are struck out"}
+	StrikeName   = lang.Text{"gạch tên", "strike out"}
+	StrikeNoMore = lang.Text{"không gạch tên nào nữa", "all other names stand"}
+	StrikeSign   = lang.Text{"gạch ", "struck out: "}
+	StrikeNone   = lang.Text{"không gạch tên nào", "no name struck out"}
+	StrikeHow    = lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"}
+	StrikeMark   = lang.Text{
+		"Phiếu số %d: gõ số của các tên BỊ GẠCH, rồi Enter.",
+		"Ballot paper %d: type the numbers STRUCK OUT, then Enter.",
+	}
 	StrikeAgainst = lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid paper(s)."}
 	StrikeNumbers = lang.Text{
 		"Phiếu số %d: gõ số của từng tên BỊ GẠCH, cách nhau bằng phím Space, rồi Enter.",

@@ -58,7 +58,7 @@ func titleFields(c *Context, n meeting.NewTitle) []titleField {
 		line(text.TitleNameLabel, n.Name, "", func(n *meeting.NewTitle, s string) error { n.Name = s; return nil }),
 		line(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint), func(n *meeting.NewTitle, s string) error { return readNumber(s, &n.Rule.Quota) }),
 		line(text.OfficialName, n.Official, c.T(text.OfficialHint), func(n *meeting.NewTitle, s string) error { n.Official = s; return nil }),
-		choice(text.MethodLabel, "", meeting.Methods(), r.Method, words(c, text.Methods), func(n *meeting.NewTitle, m meeting.Method) { n.Rule.Method = m }),
+		methodField(c, r),
 		choice(text.BaseLabel, c.T(text.BaseHint), bases, r.Base, words(c, text.Bases), func(n *meeting.NewTitle, b tally.Base) { n.Rule.Base = b }),
 		choice(text.StrictLabel, "", no, !r.Strict, either(c, text.MoreThan, text.AtLeast), func(n *meeting.NewTitle, least bool) { n.Rule.Strict = !least }),
 		line(text.ThresholdLabel, r.Threshold.String(), c.T(text.ThresholdHint), func(n *meeting.NewTitle, s string) error {
@@ -121,6 +121,11 @@ func nobodyField(c *Context, r meeting.Rule) titleField {
 	}
 	return choice(text.NobodyLabel, c.T(text.NobodyHint), append([]meeting.Nobody{""}, meeting.Nobodies()...), r.Nobody, called,
 		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line })
+}
+
+func methodField(c *Context, r meeting.Rule) titleField {
+	return choice(text.MethodLabel, "", meeting.Methods(), r.Method, words(c, text.Methods),
+		func(n *meeting.NewTitle, m meeting.Method) { n.Rule.Method = m })
 }
 
 // markingField asks whether a paper has boxes.

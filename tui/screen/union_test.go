@@ -141,11 +141,11 @@ func TestATitleWithoutALimitIsNotForNobody(t *testing.T) {
 }
 
 // threeStand has three stand for the two seats of a union's committee, with the list still open.
-func threeStand(t *testing.T, method meeting.Method) *story.Story {
+func threeStand(t *testing.T) *story.Story {
 	t.Helper()
 	bodies := congress(13)
 	title := &bodies[0].(meeting.Created).Titles[0]
-	title.Rule.Method, title.Rule.Quota, title.Rule.Marks = method, 2, 2
+	title.Rule.Quota, title.Rule.Marks = 2, 2
 	for i := 1; i <= 3; i++ {
 		bodies = append(bodies, meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.Unit(i)}})
 	}
@@ -162,7 +162,7 @@ func printed(s *story.Story, papers []paper.Document, words ...string) {
 }
 
 func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
-	s := threeStand(t, meeting.SecretPapers).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	s := threeStand(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
 	ballots := paper.Ballots(s.M())[:1]
 	printed(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
 	s.That(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
@@ -188,7 +188,8 @@ func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
 }
 
 func TestOfNamesThatAreStruckOutOneNumberIsEnough(t *testing.T) {
-	s := threeStand(t, meeting.SecretTotals).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s", "f4")
+	s := threeStand(t).Press("f2", "so tong hop", "enter", "right", "ctrl+s")
+	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s", "f4")
 	s.WantNot("Phiếu trắng")
 	s.Press("6", "tab", "4 1", "tab", "2", "ctrl+s").Want("cộng lại là 5, phải bằng 6")
 	s.Press("shift+tab", "ctrl+u", "1", "shift+tab", "ctrl+u", "1", "ctrl+s").Want("ít hơn số phiếu hợp lệ")
@@ -197,7 +198,7 @@ func TestOfNamesThatAreStruckOutOneNumberIsEnough(t *testing.T) {
 }
 
 func TestTwoCountsAreComparedByWhatIsStruckOut(t *testing.T) {
-	s := threeStand(t, meeting.SecretPapers).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	s := threeStand(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
 	s.Enter("123", "3", "3", "3", "3", "3")
 	s.Press("pgup", "ctrl+x", "rach", "enter", "nhập sót", "enter", "ctrl+k", "ctrl+s")
 	s.Enter("12", "3", "3", "3", "3")
@@ -207,7 +208,7 @@ func TestTwoCountsAreComparedByWhatIsStruckOut(t *testing.T) {
 }
 
 func TestAUnionMayHaveBoxes(t *testing.T) {
-	s := threeStand(t, meeting.SecretPapers).Press("f2", "cach ghi phieu", "enter", "left", "ctrl+s")
+	s := threeStand(t).Press("f2", "cach ghi phieu", "enter", "left", "ctrl+s")
 	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s").Want("Space đồng ý", "- không đồng ý")
 	printed(s, paper.Ballots(s.M())[:1], "{Đồng ý ", "{Không đồng ý ")
 }

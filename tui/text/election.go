@@ -16,6 +16,7 @@ var (
 	NobodySet     = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
 	NobodyLabel   = lang.Text{"Dòng cuối phiếu", "Below the names"}
 	NobodyHint    = lang.Text{"Phải nhiều phiếu hơn dòng này mới được chọn.", "It wins no seat, and a name needs more votes than it has."}
+	MethodSet     = lang.Text{"hình thức: từng phiếu, số tổng hợp, giơ tay", "method: paper by paper, totals, hands"}
 	MarkingSet    = lang.Text{"cách ghi phiếu: đánh dấu hay gạch tên", "how voters mark: boxes, or striking out"}
 	MarkingLabel  = lang.Text{"Cách ghi phiếu", "Voters mark"}
 	MarkingBoxes  = lang.Text{"đánh dấu vào ô", "boxes"}

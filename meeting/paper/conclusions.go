@@ -175,14 +175,21 @@ func (w *writer) conclusionsAndTasks(decisions []*meeting.Decision) {
 		w.point(strconv.Itoa(i+1)+". ", s, more)
 	}
 	heading := "Nhiệm vụ cụ thể:"
-	if len(tasks) > 1 && len(w.m.Carried()) == 0 && w.giver(tasks[0]) != "" &&
-		!slices.ContainsFunc(tasks, func(t meeting.Directive) bool { return t.By != tasks[0].By }) { // said once
-		heading = "Nhiệm vụ do " + addressed(w.giver(tasks[0])) + ":"
+	if giver := w.soleGiver(tasks); giver != "" { // said once, and not in each row
+		heading = "Nhiệm vụ do " + addressed(giver) + ":"
 		for i := range tasks {
 			tasks[i].By = ""
 		}
 	}
 	w.under(heading, func() { w.taskTable(tasks) })
+}
+
+// soleGiver is the giver of every row of a table of several tasks; empty where they differ, or earlier meetings add rows.
+func (w *writer) soleGiver(tasks []meeting.Directive) string {
+	if len(tasks) < 2 || len(w.m.Carried()) > 0 || slices.ContainsFunc(tasks, func(t meeting.Directive) bool { return t.By != tasks[0].By }) {
+		return ""
+	}
+	return w.giver(tasks[0])
 }
 
 // taskTable is who must do what by when: these tasks, then what is left of earlier meetings at a giao ban, or has got a new deadline.

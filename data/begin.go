@@ -34,7 +34,7 @@ func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beg
 	var err error
 	switch {
 	case after != "":
-		if b.Bodies, err = be.following(after); err == nil {
+		if b.Bodies, err = be.following(after, now.Location()); err == nil {
 			b.SameYear, err = be.sameYear(b.Bodies[0].(meeting.Created).Info)
 		}
 	case r == nil, into == AnotherMeeting:
@@ -93,7 +93,7 @@ func (be Backend) usual(now time.Time, r *units.Roster) ([]meeting.Body, error) 
 }
 
 // following gives the bodies that begin the next meeting after the one named.
-func (be Backend) following(after string) ([]meeting.Body, error) {
+func (be Backend) following(after string, local *time.Location) ([]meeting.Body, error) {
 	id, err := Find(be.Source(), after)
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (be Backend) following(after string) ([]meeting.Body, error) {
 	if err != nil {
 		return nil, err
 	}
-	return meeting.After(last, be.NewID)
+	return meeting.AfterIn(last, local, be.NewID)
 }
 
 // sameYear finds a meeting that is of the year and the cluster of one about to be made. One that cannot be read is none.
@@ -163,7 +163,7 @@ func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
 			}
 		}
 		if shared > 0 && 2*shared >= len(m.Units) {
-			fit = append(fit, id+" ("+name.Clean(m.Info.Title)+")")
+			fit = append(fit, id+" ("+name.Normalize(m.Info.Title)+")")
 			b.ID, b.Known, b.held, b.m = id, true, events, m
 		}
 	}

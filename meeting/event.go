@@ -291,7 +291,7 @@ func versioned(kind string, second bool) string {
 // Kinds lists every kind of event, sorted.
 func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// EncodeBody writes a body as compact JSON. Text that is not clean (see name.CleanText) is refused with ErrText.
+// EncodeBody writes a body as compact JSON. Text that is not clean (see name.NormalizeText) is refused with ErrText.
 func EncodeBody(b Body) (json.RawMessage, error) {
 	var buf bytes.Buffer
 	enc := json.NewEncoder(&buf)
@@ -359,7 +359,7 @@ func checkText(raw []byte) error {
 			return refuse(ErrBody, err.Error())
 		}
 		if !name.Recordable(s) || utf8.RuneCountInString(s) > MaxText {
-			return refuse(ErrText, name.Clean(s))
+			return refuse(ErrText, name.Normalize(s))
 		}
 	}
 	return nil

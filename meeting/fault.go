@@ -279,12 +279,12 @@ func (e *ApartError) Error() string {
 }
 
 // reasoned refuses what is done without saying why.
-func reasoned(reason string) error { return refuseIf(name.Clean(reason) == "", ErrReason) }
+func reasoned(reason string) error { return refuseIf(name.Normalize(reason) == "", ErrReason) }
 
 // notBlank refuses a text that says nothing.
 func notBlank(texts ...string) error {
 	for _, s := range texts {
-		if name.Clean(s) == "" {
+		if name.Normalize(s) == "" {
 			return refuse(ErrEmpty)
 		}
 	}

@@ -63,6 +63,24 @@ func (i Info) LocaleOn(t time.Time) Locale {
 	return LocaleAt(language, t)
 }
 
+// InferZone returns the time zone that t was probably meant in. A record stores
+// only a UTC offset. If local has the same offset at t, the result is local,
+// which also knows about summer time. Otherwise it is the location of t.
+func InferZone(t time.Time, local *time.Location) *time.Location {
+	_, offset := t.Zone()
+	if _, localOffset := t.In(local).Zone(); localOffset == offset {
+		return local
+	}
+	return t.Location()
+}
+
+// StartIn returns the start, in UTC, and the locale of a meeting that begins in
+// zone at the date, hour and minute that wall shows.
+func StartIn(wall time.Time, language Language, zone *time.Location) (time.Time, Locale) {
+	t := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), 0, 0, zone)
+	return t.UTC(), LocaleAt(cmp.Or(language, Vietnam), t)
+}
+
 const vietnamOffset = 7 * 60 // minutes, all the year
 
 // Zone is Vietnam's time, +07:00 all the year: that of every meeting which has no other.

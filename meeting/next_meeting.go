@@ -25,12 +25,22 @@ import (
 //
 // A meeting that has not begun is refused with ErrNotHeld. Any other error would be that of a body, such as ErrRange
 // after the year 9999.
+//
+// After keeps the UTC offset of the last meeting. Use [AfterIn] to follow summer
+// time.
 func After(last *Meeting, id func() ID) ([]Body, error) {
+	return AfterIn(last, last.Info.Locale.Zone(), id)
+}
+
+// AfterIn is [After] on a machine whose time zone is local. If the last meeting
+// was held in that zone, the next one starts at the same time of day there, even
+// if the clocks change in between.
+func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) {
 	if last.Phase() == Planned {
 		return nil, refuse(ErrNotHeld)
 	}
 	resigned := func(u *Unit) bool { return u.Resigned != nil }
-	h := heir{last.LeavingOut(resigned), last.Prepared(), where(last.Units, resigned), id}
+	h := heir{last.LeavingOut(resigned), last.Prepared(), where(last.Units, resigned), local, id}
 	followUps := h.followUps()
 	setup := Setup{Info: h.info(), Units: h.units(), Guests: h.guests(), Officers: h.officers(), Items: h.items(len(followUps) > 0), Titles: h.titles()}
 	bodies := []Body{Created{setup}}
@@ -46,6 +56,7 @@ func After(last *Meeting, id func() ID) ([]Body, error) {
 	if len(last.Phrases) > 0 {
 		bodies = append(bodies, PhrasesSet{maps.Clone(last.Phrases)})
 	}
+	bodies = append(bodies, h.waitingMotions(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})
 	}
@@ -59,8 +70,9 @@ func After(last *Meeting, id func() ID) ([]Body, error) {
 // heir makes the parts of the next meeting out of the last one's.
 type heir struct {
 	last     *Meeting
-	prepared *Meeting // the same before it began: what came up in it was for that time
-	gone     []*Unit  // who has resigned, and is not among the last one's units
+	prepared *Meeting       // the same before it began: what came up in it was for that time
+	gone     []*Unit        // who has resigned, and is not among the last one's units
+	local    *time.Location // time zone of the machine
 	id       func() ID
 }
 
@@ -97,7 +109,12 @@ func (h heir) info() Info {
 	i.Letterhead, i.Notice = i.next(h.moved, !h.clusterHeads().Head.IsZero()), "" // what was remarked of last year's figures
 	i.Conclusions = Dated{}
 	i.Year += h.later()
+	last := h.last.Info
+	zone := InferZone(last.Start.In(last.Locale.Zone()), h.local)
 	i.Start = h.start().UTC()
+	if start, locale := StartIn(h.start(), i.Locale.Language, zone); locale.Offset != last.Locale.Offset {
+		i.Start, i.Locale = start, locale
+	}
 	return i
 }
 
@@ -232,7 +249,47 @@ func (h heir) items(followUps bool) []NewItem {
 		out = slices.Insert(out, at, item)
 		at++
 	}
-	return slices.Insert(out, at, h.motions()...)
+	return slices.Insert(out, at, append(h.motions(), h.deferredItems()...)...)
+}
+
+// Deferred returns the items that were added during the meeting and were then
+// skipped or not reached. [After] puts them on the next agenda, as it does with
+// every planned item.
+func (m *Meeting) Deferred() []*Item {
+	return where(m.Items, func(it *Item) bool { return it.Inserted && len(it.Spans) == 0 && it.Motion() == "" })
+}
+
+// deferredItems returns a new item for each deferred item of the last meeting.
+func (h heir) deferredItems() []NewItem {
+	var items []NewItem
+	for _, it := range h.last.Deferred() {
+		items = append(items, NewItem{h.id(), it.Name, it.Part, it.Who, it.Minutes})
+	}
+	return items
+}
+
+// waitingMotions returns events that submit again the motions of items that
+// never began. Each goes under the item of the same name in agenda.
+func (h heir) waitingMotions(agenda []NewItem) []Body {
+	var bodies []Body
+	used := map[ID]bool{}
+	for _, old := range h.last.Items {
+		at := slices.IndexFunc(agenda, func(n NewItem) bool {
+			return !used[n.ID] && (n.Name == old.Name || n.Name == h.moved(old.Name))
+		})
+		if at < 0 {
+			continue
+		}
+		used[agenda[at].ID] = true
+		if len(old.Spans) > 0 {
+			continue
+		}
+		for _, s := range h.last.Waiting(old) {
+			again := Submission{ID: h.id(), Question: s.Question, Rule: s.Rule, Motion: Motion{About: s.About}}
+			bodies = append(bodies, MotionSubmitted{agenda[at].ID, again})
+		}
+	}
+	return bodies
 }
 
 // motions are items for what was put off, and for what an item was to take up again that has not been put to the vote.
@@ -305,7 +362,7 @@ func (h heir) criteria() []Criterion {
 // origin names the last meeting in the next one's papers: by its year or, where there are several in one, by its date.
 func (h heir) origin() string {
 	i := h.last.Info
-	title, year := name.Clean(i.Title), strconv.Itoa(i.Year)
+	title, year := name.Normalize(i.Title), strconv.Itoa(i.Year)
 	switch {
 	case i.Form.Every != Yearly:
 		return h.in(lang.Text{"%s ngày %s", "%s, %s"}, title, i.Locale.Date(h.last.Began()))

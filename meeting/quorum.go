@@ -58,7 +58,7 @@ func ParseQuorum(s string) (r QuorumRule, ok bool) {
 		}
 		said += " " + strings.ReplaceAll(word, " ", "  ") + " " // each word has its own spaces
 	}
-	found := quorumForm().FindStringSubmatch(name.Clean(quorumWords.Replace(said)))
+	found := quorumForm().FindStringSubmatch(name.Normalize(quorumWords.Replace(said)))
 	if found == nil {
 		return r, false
 	}

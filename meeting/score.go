@@ -202,7 +202,7 @@ func (p Points) String() string {
 // refused with ErrPoints: words, more than two decimals, what is negative or above MostPoints, and "1.234", which is a
 // thousand to one reader and one to another.
 func ParsePoints(s string) (Points, error) {
-	text := name.Clean(s)
+	text := name.Normalize(s)
 	whole, cents, groups := text, "", ""
 	if at := strings.LastIndexAny(text, ",."); at >= 0 {
 		sign := text[at : at+1]

@@ -213,7 +213,7 @@ var (
 
 // begins reports whether the name of a title begins with one of these, whatever the case; "Bầu" may stand before it.
 func begins(title string, with []string) bool {
-	called := strings.TrimPrefix(strings.ToLower(name.Clean(title)), "bầu ") + " "
+	called := strings.TrimPrefix(strings.ToLower(name.Normalize(title)), "bầu ") + " "
 	return slices.ContainsFunc(with, func(word string) bool { return strings.HasPrefix(called, word) })
 }
 
@@ -246,7 +246,7 @@ const (
 
 // RecipientsOf proposes them by the name of an award. That of Bằng khen, Giấy khen, Huân chương and others does not tell.
 func RecipientsOf(award string) Recipients {
-	switch award = strings.TrimPrefix(strings.ToLower(name.Clean(award)), "danh hiệu "); {
+	switch award = strings.TrimPrefix(strings.ToLower(name.Normalize(award)), "danh hiệu "); {
 	case begins(award, []string{"chiến sĩ ", "chiến sỹ ", "lao động tiên tiến", "cá nhân"}):
 		return Individuals
 	case begins(award, []string{"cờ thi đua", "tập thể", "đơn vị"}):
@@ -416,7 +416,7 @@ func (b RegistrationRuled) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	return first(
-		refuseIf(b.Struck && name.Clean(b.Reason) == "", ErrReason),
+		refuseIf(b.Struck && name.Normalize(b.Reason) == "", ErrReason),
 		refuseIf(r.Struck == b.Struck && r.Reason == b.Reason, ErrStatusTwice, m.RegisteredName(r)),
 	)
 }

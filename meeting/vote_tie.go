@@ -109,7 +109,7 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 	}
 	return first(r.checkChosen(b), m.checkScores(r, b), notBefore(at, r.Ended),
 		reasoned(b.Reason),
-		refuseIf(b.Way == Lot && name.Clean(b.Witnesses) == "", ErrWitness))
+		refuseIf(b.Way == Lot && name.Normalize(b.Witnesses) == "", ErrWitness))
 }
 
 // checkChosen holds the chosen against the tied and the seats.

@@ -79,7 +79,7 @@ func (a *App) undoHint(c *screen.Context) string {
 		return ""
 	}
 	if act := a.undo.Action(c, a.vote, a.at == screen.VoteScreen); act.Refused() == nil {
-		return keyName(act.Keys[0]) + " " + name.Clean(a.t(act.Name)) // on one line, whatever was written
+		return keyName(act.Keys[0]) + " " + name.Normalize(a.t(act.Name)) // on one line, whatever was written
 	}
 	return ""
 }
@@ -164,7 +164,7 @@ func (a *App) nextLine(does lang.Text) string {
 			field, words = a.Theme.Dim.Padded(1), a.Theme.Text
 		}
 	}
-	line := " " + field.Render(keyName(key)) + " " + words.Render(text.Capital(name.Clean(a.t(does))))
+	line := " " + field.Render(keyName(key)) + " " + words.Render(text.Capital(name.Normalize(a.t(does))))
 	if top != nil {
 		return line
 	}

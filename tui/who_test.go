@@ -37,8 +37,9 @@ func TestTheRestAreNeverProposedAsPresent(t *testing.T) {
 	s := story.On(t, append(story.Created(5), meeting.ItemBegun{Item: story.Item(1)})).Press("2")
 	s.Want("F4  Cả 5 đơn vị có mặt")
 	s.Press("space")
+	s.Want("F4  Điểm danh 4 đơn vị còn lại")
+	s.Press("space", "f4", "enter")
 	s.Want("F4  Bắt đầu mục 2")
-	s.Press("space", "f4")
 	s.That(s.M().Counted(meeting.Present) == 2, "%d are present", s.M().Counted(meeting.Present))
 }
 

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/name"
 )
 
 // AgendaFile is the name of the file of the kinds of meeting, which lies beside the database.
@@ -35,11 +36,16 @@ var agendaKeys = []string{
 func readTemplate(t table, rules []meeting.Profile) meeting.Template {
 	t.only(agendaKeys...)
 	t.need("key", "name", "title", "items")
-	kind := meeting.Template{Key: t.text("key"), Name: t.text("name"), English: t.text("name-en"), Title: t.filled("title", meeting.Placeholders())}
+	var kind meeting.Template
+	choice(t, "language", meeting.Languages(), &kind.Language)
+	if kind.Language.Lang() == lang.Vietnamese {
+		repairVietnamese(t.values)
+	}
+	kind.Key, kind.Name, kind.English = t.text("key"), t.text("name"), t.text("name-en")
+	kind.Title = t.filled("title", meeting.Placeholders())
 	if !aKey().MatchString(kind.Key) {
 		t.blame("key", ErrForm, lang.Text{"chỉ gồm chữ thường không dấu, chữ số và dấu gạch nối, không quá 64 chữ", "consists of small letters without accents, digits and hyphens, at most 64"})
 	}
-	choice(t, "language", meeting.Languages(), &kind.Language)
 	kind.Body, kind.Head, kind.Deputy, kind.Members, kind.Symbol = t.text("body"), t.text("head"), t.text("deputy"), t.text("members"), t.text("symbol")
 	kind.Form = readForm(t)
 	if n, ok := t.values["quorum"].(int64); ok {
@@ -65,6 +71,23 @@ func readTemplate(t table, rules []meeting.Profile) meeting.Template {
 		readBallots(t.tables("ballots", "[[meeting.ballots]]"), rules, &kind)
 	}
 	return kind
+}
+
+// repairVietnamese repairs look-alike letters in every string of a decoded TOML
+// table and of its arrays of tables.
+func repairVietnamese(values map[string]any) {
+	for key, value := range values {
+		switch value := value.(type) {
+		case string:
+			values[key] = name.RepairVietnamese(value)
+		case []any:
+			for _, element := range value {
+				if nested, ok := element.(map[string]any); ok {
+					repairVietnamese(nested)
+				}
+			}
+		}
+	}
 }
 
 // readBallots reads what is voted on; no two may be called the same in a meeting.

@@ -31,7 +31,7 @@ func Phrases(path string, src io.Reader) (phrase.Set, error) {
 		t := table{f, group, texts}
 		for _, key := range slices.Sorted(maps.Keys(texts)) {
 			text, _ := get[string](t, key, quoted)
-			set[group+"."+key] = name.Clean(text)
+			set[group+"."+key] = name.Normalize(text)
 		}
 	}
 	if f.fault != nil {
@@ -40,7 +40,7 @@ func Phrases(path string, src io.Reader) (phrase.Set, error) {
 	if err := set.Check(); err != nil {
 		wrong, _ := errors.AsType[*phrase.Error](err)
 		line := f.lines[wrong.Key]
-		wrong.Key = name.Clean(wrong.Key) // as it is quoted
+		wrong.Key = name.Normalize(wrong.Key) // as it is quoted
 		return nil, inFile(path, line, err)
 	}
 	return set.Own(), nil

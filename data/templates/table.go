@@ -34,7 +34,7 @@ func (t table) blame(key string, kind error, why lang.Text, args ...any) {
 }
 
 func (t table) blameAt(line int, key string, kind error, why lang.Text, args ...any) {
-	t.found(line, lang.Errorf(kind, lang.Text{"mục “%s” %s.", "“%s” %s."}, name.Clean(key), why.With(args...)))
+	t.found(line, lang.Errorf(kind, lang.Text{"mục “%s” %s.", "“%s” %s."}, name.Normalize(key), why.With(args...)))
 }
 
 // found tells the file what is wrong on a line.
@@ -64,7 +64,7 @@ func (t table) need(keys ...string) {
 		if !t.has(key) {
 			t.blame(key, ErrMissing, lang.Text{"chưa có: viết thêm dòng %s = …", "is missing: add a line %s = …"}, key)
 		}
-		if s, ok := t.values[key].(string); ok && name.Clean(s) == "" {
+		if s, ok := t.values[key].(string); ok && name.Normalize(s) == "" {
 			t.blame(key, ErrMissing, lang.Text{"để trống: điền vào giữa hai dấu ngoặc kép", "is empty: fill it in between the quotes"})
 		}
 	}
@@ -88,7 +88,7 @@ var quoted = lang.Text{`chữ trong ngoặc kép, như "…"`, `text in quotes, 
 // text reads a line of text.
 func (t table) text(key string) string {
 	s, _ := get[string](t, key, quoted)
-	if s = name.Clean(s); utf8.RuneCountInString(s) > phrase.Longest {
+	if s = name.Normalize(s); utf8.RuneCountInString(s) > phrase.Longest {
 		t.blame(key, ErrRange, lang.Text{"dài quá %d chữ: viết ngắn lại", "has more than %d letters: make it shorter"}, phrase.Longest)
 		return ""
 	}
@@ -135,7 +135,7 @@ func (t table) fraction(key string, into *tally.Fraction) {
 		t.blame(key, ErrForm, lang.Text{
 			`phải là phân số lớn hơn 0 và không quá 1, như "2/3" hay "80/100", chứ không phải “%s”`,
 			`must be a fraction above 0 and at most 1, such as "2/3" or "80/100", and not “%s”`,
-		}, name.Clean(s))
+		}, name.Normalize(s))
 		return
 	}
 	*into = f
@@ -172,7 +172,7 @@ func (t table) known(line int, key, word, all string) bool {
 	if slices.Contains(strings.Split(all, ", "), word) {
 		return true
 	}
-	t.blameAt(line, key, ErrChoice, lang.Text{"không thể là “%s”; có: %s", "cannot be “%s”; there are: %s"}, name.Clean(word), all)
+	t.blameAt(line, key, ErrChoice, lang.Text{"không thể là “%s”; có: %s", "cannot be “%s”; there are: %s"}, name.Normalize(word), all)
 	return false
 }
 

@@ -19,15 +19,24 @@ var escapes = lazy.Regexp("(?:\x1b\\[|\u009b)[0-?]*[ -/]*[@-~]" +
 // lineBreaks gives every way to end a line as "\n".
 var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u0085", "\n", "\u2028", "\n", "\u2029", "\n")
 
-// Clean makes one line of text safe to store, compare and draw: NFC, valid UTF-8 (a wrong byte becomes U+FFFD),
-// without escape sequences and without control, format or other invisible characters; every run of white space is
-// one space, and there is none at the ends. Letters that a wrong font or code page left where Vietnamese has others become
-// those (see mended). Clean(Clean(s)) = Clean(s).
+// Clean returns s normalised as by [Normalize] and repaired as by
+// [RepairVietnamese]. Use it only for Vietnamese text and for comparisons: it
+// misspells names such as Guðrún. Clean(Clean(s)) = Clean(s).
 func Clean(s string) string {
 	if settled(s) && !spaced(s) {
 		return s
 	}
 	return clean(s)
+}
+
+// RepairVietnamese replaces letters that wrong fonts and code pages leave in
+// Vietnamese text, such as Ð for Đ. The result is in NFC. White space is kept,
+// except for a space between a letter and its tone mark.
+func RepairVietnamese(s string) string {
+	if settled(s) {
+		return s
+	}
+	return norm.NFC.String(mended.Replace(norm.NFC.String(s)))
 }
 
 // mended gives Vietnamese its own letters for those that look the same in real files: Ð of Icelandic and Ɖ of Ewe for Đ, the Ƣ
@@ -38,15 +47,19 @@ var mended = strings.NewReplacer("Ð", "Đ", "ð", "đ", "Ɖ", "Đ", "ɖ", "đ",
 
 // clean is Clean for any text.
 func clean(s string) string {
-	s = unmended(s)
+	s = Normalize(s)
 	if better := mended.Replace(s); better != s {
-		return unmended(better)
+		return Normalize(better)
 	}
 	return s
 }
 
-// unmended is Clean, but for the letters that look alike.
-func unmended(s string) string {
+// Normalize returns s as one line that is safe to store, compare and draw,
+// with its spelling unchanged. The result is valid UTF-8 in NFC: an invalid
+// byte becomes U+FFFD. Escape sequences and control, format and other
+// invisible characters are removed. Each run of white space becomes one space,
+// and there is none at either end.
+func Normalize(s string) string {
 	if settled(s) && !spaced(s) {
 		return s
 	}
@@ -78,9 +91,13 @@ func unmended(s string) string {
 // CleanText is Clean for notes of several lines: line breaks stay, as "\n", except at the ends.
 func CleanText(s string) string { return byLines(s, Clean) }
 
-// Recordable reports whether a record may hold s: text as CleanText leaves it. One from before letters were mended may have
-// any of those.
-func Recordable(s string) bool { return settled(s) && !spaced(s) || s == byLines(s, unmended) }
+// NormalizeText is [Normalize] for text of several lines. It keeps line breaks
+// as "\n", except at the ends.
+func NormalizeText(s string) string { return byLines(s, Normalize) }
+
+// Recordable reports whether an event may contain s, which is the case if
+// [NormalizeText] leaves it unchanged.
+func Recordable(s string) bool { return settled(s) && !spaced(s) || s == byLines(s, Normalize) }
 
 func byLines(s string, clean func(string) string) string {
 	lines := strings.Split(lineBreaks.Replace(s), "\n")

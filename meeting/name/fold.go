@@ -25,7 +25,7 @@ func Fold(s string) string { return fold(Clean(s)) }
 
 // Recorded is Fold as records tell names apart: by it Đ and Ð are two letters. A record in which two names differ in that
 // alone stays what it is; a new one has no such names, since Clean leaves only Đ.
-func Recorded(s string) string { return fold(unmended(s)) }
+func Recorded(s string) string { return fold(Normalize(s)) }
 
 func fold(s string) string {
 	s = strings.Map(func(r rune) rune {

@@ -22,7 +22,7 @@ func Proposal(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w, signer := submitting(m)
-	w.middle(w.phrase("proposal.to", "nơi nhận", cmp.Or(clause(name.Clean(m.Info.Addressee)), strings.Repeat(gap, 10))))
+	w.middle(w.phrase("proposal.to", "nơi nhận", cmp.Or(clause(name.Normalize(m.Info.Addressee)), strings.Repeat(gap, 10))))
 	w.proposes(titles)
 	d := w.document(w.in(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
@@ -66,7 +66,7 @@ func (w *writer) proposalDay() string {
 
 // proposalSubject is what the office has the Tờ trình be about, or what it proposes.
 func (w *writer) proposalSubject(titles []*meeting.Title) string {
-	if own := clause(name.Clean(w.m.Info.Proposal)); own != "" {
+	if own := clause(name.Normalize(w.m.Info.Proposal)); own != "" {
 		return own
 	}
 	return w.phrase("proposal.subject", "danh hiệu", w.conjoined(titles), "năm", strconv.Itoa(w.m.Info.Year))
@@ -77,7 +77,7 @@ const asAttended = "Như thành phần dự"
 
 // proposalReceivers are whom the Tờ trình is for ("Như trên"), who is not named again, and the meeting's receivers.
 func (w *writer) proposalReceivers() []string {
-	addressee := name.Fold(clause(name.Clean(w.m.Info.Addressee)))
+	addressee := name.Fold(clause(name.Normalize(w.m.Info.Addressee)))
 	others := slices.DeleteFunc(w.receivers(), func(s string) bool {
 		return s == asAttended || addressee != "" && strings.Contains(name.Fold(s), addressee)
 	})
@@ -134,7 +134,7 @@ func (w *writer) proposes(titles []*meeting.Title) {
 	if w.council() {
 		who = issuer(info)
 	}
-	w.tell("proposal.asks", "cụm", clause(who), "cấp trên", cmp.Or(clause(name.Clean(info.Addressee)), gap+gap))
+	w.tell("proposal.asks", "cụm", clause(who), "cấp trên", cmp.Or(clause(name.Normalize(info.Addressee)), gap+gap))
 }
 
 // forwarded tells of the seats that the meeting could not fill and handed on to the Council.
@@ -150,7 +150,7 @@ func (w *writer) forwarded() {
 func (s style) conjoined(titles []*meeting.Title) string {
 	names := make([]string, len(titles))
 	for i, t := range titles {
-		names[i] = s.award(name.Clean(t.OnPaper()))
+		names[i] = s.award(name.Normalize(t.OnPaper()))
 	}
 	if n := len(names); n > 1 {
 		return strings.Join(names[:n-1], ", ") + s.in(lang.Text{" và ", " and "}) + names[n-1]

@@ -72,7 +72,7 @@ func (w *writer) asNotice(d *Document) {
 	} else if w.words.Concludes() {
 		signed = w.day(day)
 	}
-	closing := clause(name.Clean(info.Cluster)) + " thông báo để biết, thực hiện./."
+	closing := clause(name.Normalize(info.Cluster)) + " thông báo để biết, thực hiện./."
 	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body, []Block{Text(closing)})
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered(info.Conclusions.Number, symbolOf("TB", info)), w.placeDate(signed)
 	d.Subject, d.Receivers = []string{unbroken(w.m, subject)}, w.receivers()
@@ -111,7 +111,7 @@ func (w *writer) attendees() (all []string) {
 
 // atPlace is the place behind the day in a sentence; nothing where it is not known.
 func (w *writer) atPlace() string {
-	if place := clause(name.Clean(w.m.Info.Place)); place != "" {
+	if place := clause(name.Normalize(w.m.Info.Place)); place != "" {
 		return " tại " + place + ","
 	}
 	return ""
@@ -204,7 +204,7 @@ func (w *writer) taskTable(tasks []meeting.Directive) {
 	}}
 	row := func(d meeting.Directive, remark string) {
 		owner, with, _ := strings.Cut(w.owner(&d), "phối hợp: ") // as a task is carried over
-		task := upperFirst(clause(name.CleanText(d.Text)))
+		task := upperFirst(clause(name.NormalizeText(d.Text)))
 		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), task, w.inFull(owner), w.inFull(with), w.due(d.Due), remark})
 	}
 	for _, d := range tasks {
@@ -245,7 +245,7 @@ func (w *writer) giver(d meeting.Directive) string {
 func (w *writer) inFull(noted string) string {
 	var said string
 	var last meeting.Person
-	for s := range strings.SplitSeq(clause(name.Clean(noted)), ", ") {
+	for s := range strings.SplitSeq(clause(name.Normalize(noted)), ", ") {
 		called := " " + name.Fold(familiar().ReplaceAllString(s, ""))
 		switch p, ok := w.only(func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), called) }); {
 		case ok:

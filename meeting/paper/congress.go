@@ -121,7 +121,7 @@ func (w *writer) preamble() {
 // congressHead is the congress as who issues its resolution: "ĐẠI HỘI CÔNG ĐOÀN … / LẦN THỨ V, NHIỆM KỲ 2025 - 2030". It is empty where
 // the title does not say whose congress it is, and which.
 func (w *writer) congressHead() string {
-	part := numberedCongress().FindStringSubmatch(name.Clean(w.m.Info.Title))
+	part := numberedCongress().FindStringSubmatch(name.Normalize(w.m.Info.Title))
 	if part == nil || !strings.Contains(name.Fold(part[1]), name.Fold(w.m.Info.Cluster)) {
 		return ""
 	}
@@ -150,7 +150,7 @@ var (
 
 // termed is an office with the term that the title of the congress names. One that ends this year is the term that it looks back on.
 func (w *writer) termed(office string) string {
-	terms := termOfOffice().FindAllStringSubmatch(name.Clean(w.m.Info.Title), -1)
+	terms := termOfOffice().FindAllStringSubmatch(name.Normalize(w.m.Info.Title), -1)
 	ahead := len(terms) == 1 && terms[0][2] > strconv.Itoa(held(w.m).In(w.Zone()).Year())
 	if !w.congress() || !ahead || takesNoTerm().MatchString(name.Search(office)) {
 		return office

@@ -64,7 +64,7 @@ func (w *writer) outright(t *meeting.Title) string {
 
 // agreed is a decision in the secretary's own words, which may lead to a list.
 func (s style) agreed(text string) string {
-	text, list, more := strings.Cut(name.CleanText(text), "\n")
+	text, list, more := strings.Cut(name.NormalizeText(text), "\n")
 	text = own(text)
 	if !s.vietnamese() && strings.HasPrefix(text, "That ") {
 		text = "RESOLVED: " + text
@@ -96,7 +96,7 @@ func (w *writer) appointment(d *meeting.Decision) string {
 	}
 	var known []string
 	for _, s := range [][2]string{{"", h.Signer}, {"decision ", h.Number}, {"", date}} {
-		if said := name.Clean(s[1]); said != "" {
+		if said := name.Normalize(s[1]); said != "" {
 			known = append(known, s[0]+said)
 		}
 	}
@@ -271,7 +271,7 @@ func News(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := writerOf(m)
-	day, title, cluster := w.day(held(m)), name.Clean(m.Info.Title), name.Clean(m.Info.Cluster)
+	day, title, cluster := w.day(held(m)), name.Normalize(m.Info.Title), name.Normalize(m.Info.Cluster)
 	if w.vietnamese() {
 		w.say("%s,%s %s tổ chức %s.", upperFirst(day), w.atPlace(), cluster, occasion(title))
 	} else {
@@ -300,7 +300,7 @@ func News(m *meeting.Meeting) []Document {
 			w.note(reported.Replace(DecisionText(m, d)))
 		}
 	}
-	d := w.document(w.in(lang.Text{"tin-ngan", "news"}), name.Clean(m.Info.Title))
+	d := w.document(w.in(lang.Text{"tin-ngan", "news"}), name.Normalize(m.Info.Title))
 	d.Letterhead = Letterhead{}
 	d.Name = w.in(lang.Text{"Tin ngắn", "News item"})
 	return []Document{d}

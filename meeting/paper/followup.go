@@ -29,7 +29,7 @@ func FollowUps(m *meeting.Meeting) []Document {
 	}}
 	for i, d := range all {
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), upperFirst(clause(name.CleanText(d.Text))), w.source(d), upperFirst(w.owner(d)), w.due(d.Due), upperFirst(w.in(stateOf(d))),
+			strconv.Itoa(i + 1), upperFirst(clause(name.NormalizeText(d.Text))), w.source(d), upperFirst(w.owner(d)), w.due(d.Due), upperFirst(w.in(stateOf(d))),
 		})
 	}
 	w.add(t.filled())
@@ -45,7 +45,7 @@ func FollowUps(m *meeting.Meeting) []Document {
 
 // owner is who must do it, and who helps.
 func (s style) owner(d *meeting.Directive) string {
-	owner, with := clause(name.Clean(d.Owner)), clause(name.Clean(d.With))
+	owner, with := clause(name.Normalize(d.Owner)), clause(name.Normalize(d.With))
 	if with == "" {
 		return owner
 	}
@@ -55,7 +55,7 @@ func (s style) owner(d *meeting.Directive) string {
 // source is who gave it and, where that was not this meeting, which meeting it is from.
 func (w *writer) source(d *meeting.Directive) string {
 	var parts []string
-	if by := clause(name.Clean(d.By)); by != "" {
+	if by := clause(name.Normalize(d.By)); by != "" {
 		parts = append(parts, by)
 	}
 	switch {
@@ -64,7 +64,7 @@ func (w *writer) source(d *meeting.Directive) string {
 	case d.Pledge:
 		parts = append(parts, w.in(lang.Text{"giao ước thi đua", "pledge"}))
 	}
-	if origin := clause(name.Clean(d.Origin)); origin != "" {
+	if origin := clause(name.Normalize(d.Origin)); origin != "" {
 		parts = append(parts, origin)
 	}
 	return upperFirst(list(parts))
@@ -75,7 +75,7 @@ func (s style) due(due string) string {
 	t, err := time.ParseInLocation(time.DateOnly, due, s.Zone())
 	switch {
 	case err != nil:
-		return clause(name.Clean(due))
+		return clause(name.Normalize(due))
 	case s.vietnamese():
 		return t.Format("02/01/2006")
 	}
@@ -113,9 +113,9 @@ func (w *writer) followedUp(item meeting.ID) {
 			if d.Done {
 				done++
 			}
-			lines = append(lines, name.Clean(w.withTask(d))+": "+w.in(stateOf(d)))
+			lines = append(lines, name.Normalize(w.withTask(d))+": "+w.in(stateOf(d)))
 		}
-		from := clause(name.Clean(origin))
+		from := clause(name.Normalize(origin))
 		w.tell("minutes.followed-up", "số", w.number(len(lines)), "hội nghị", w.either(occasion(from), the(from)), "số xong", w.number(done), "số chưa xong", w.number(len(lines)-done))
 		w.dashes(lines)
 	}
@@ -176,7 +176,7 @@ func (w *writer) directed(group []*meeting.Directive) {
 	var lines []string
 	for _, d := range group {
 		if common {
-			lines = append(lines, name.CleanText(d.Text))
+			lines = append(lines, name.NormalizeText(d.Text))
 		} else {
 			lines = append(lines, w.withTask(d))
 		}
@@ -189,7 +189,7 @@ func (w *writer) directed(group []*meeting.Directive) {
 
 // withTask is what must be done, with who must do it and by when. It may lead to a list.
 func (s style) withTask(d *meeting.Directive) string {
-	said, list, more := strings.Cut(name.CleanText(d.Text), "\n")
+	said, list, more := strings.Cut(name.NormalizeText(d.Text), "\n")
 	said = clause(said)
 	if t := s.task(d); t != "" {
 		said += " (" + t + ")"
@@ -221,7 +221,7 @@ func (s style) task(d *meeting.Directive) string {
 // text is known. Its form is custom, not regulation: the text, then the units, then the chair and
 // the leader who attends.
 func Pledge(m *meeting.Meeting) []Document {
-	if name.Clean(m.Info.Pledge) == "" {
+	if name.Normalize(m.Info.Pledge) == "" {
 		return nil
 	}
 	w := writerOf(m)

@@ -22,7 +22,7 @@ var (
 
 // occasion is the title of a meeting within a sentence: "tại cuộc họp giao ban", never "tại Họp giao ban".
 func occasion(title string) string {
-	switch title = clause(name.Clean(title)); {
+	switch title = clause(name.Normalize(title)); {
 	case strings.HasPrefix(title, "Họp "):
 		return "cuộc " + lowerFirst(title)
 	case strings.HasPrefix(title, "Giao ban"):
@@ -56,7 +56,7 @@ func (w *writer) council() bool {
 
 // outside is the first of somebody's offices that is no seat on a council.
 func outside(p meeting.Person) string {
-	return cmp.Or(slices.DeleteFunc(strings.Split(name.Clean(p.Office), ", "), seat().MatchString)...)
+	return cmp.Or(slices.DeleteFunc(strings.Split(name.Normalize(p.Office), ", "), seat().MatchString)...)
 }
 
 // acting is the style of sentences in which the meeting votes or decides: a council does so itself, not its session.
@@ -92,7 +92,7 @@ func (w *writer) only(is func(meeting.Person) bool) (meeting.Person, bool) {
 
 // plain is an office under a signature: without the body, which the head of the paper names ("GIÁM ĐỐC", not "GIÁM ĐỐC SỞ").
 func plain(office string, info meeting.Info) string {
-	office = name.Clean(office)
+	office = name.Normalize(office)
 	for at, body := 0, name.Fold(issuer(info))+" "; at < len(office); at++ {
 		rest := name.Fold(office[at:]) + " "
 		if office[at] == ' ' && ofBody().MatchString(office[:at]) && !strings.HasPrefix(rest, "hội đồng") &&

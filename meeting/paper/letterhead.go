@@ -30,7 +30,7 @@ func (w *writer) document(file, heading string) Document {
 
 // placeDate is where and when a paper is signed.
 func (w *writer) placeDate(day string) string {
-	if city := name.Clean(w.m.Info.City); city != "" || w.vietnamese() {
+	if city := name.Normalize(w.m.Info.City); city != "" || w.vietnamese() {
 		return orGap(city) + ", " + day
 	}
 	return day
@@ -39,7 +39,7 @@ func (w *writer) placeDate(day string) string {
 // numbered is the number at the head of a paper. In Vietnamese there is room for one that is not given yet; in English a
 // paper bears one only where the office gave it.
 func (s style) numbered(number, symbol string) string {
-	if !s.vietnamese() && name.Clean(number) == "" {
+	if !s.vietnamese() && name.Normalize(number) == "" {
 		return ""
 	}
 	return s.in(lang.Text{"Số: %s", "No. %s"}, s.numberOf(number, symbol))
@@ -49,7 +49,7 @@ func (s style) numbered(number, symbol string) string {
 // that bears its symbol already stays as it is.
 func (s style) numberOf(number, symbol string) string {
 	number = orGap(number)
-	if strings.Contains(number, "/") || !s.vietnamese() && name.Clean(symbol) == "" {
+	if strings.Contains(number, "/") || !s.vietnamese() && name.Normalize(symbol) == "" {
 		return number
 	}
 	return s.figures(number) + "/" + orGap(symbol)
@@ -65,7 +65,7 @@ func (s style) figures(number string) string {
 
 // issuer is who issues the papers: the agency, else the cluster.
 func issuer(info meeting.Info) string {
-	return cmp.Or(name.Clean(info.Agency), name.Clean(info.Cluster))
+	return cmp.Or(name.Normalize(info.Agency), name.Normalize(info.Cluster))
 }
 
 // held is when the meeting began or, before that, is to begin.
@@ -78,7 +78,7 @@ func held(m *meeting.Meeting) time.Time {
 
 // symbolOf is the symbol of another kind of paper of the same office: "BB-CTĐ1" gives "TTr-CTĐ1".
 func symbolOf(kind string, info meeting.Info) string {
-	_, office, _ := strings.Cut(name.Clean(info.Symbol), "-")
+	_, office, _ := strings.Cut(name.Normalize(info.Symbol), "-")
 	return kind + "-" + orGap(office)
 }
 
@@ -86,7 +86,7 @@ func symbolOf(kind string, info meeting.Info) string {
 func (w *writer) subject() []string {
 	info := w.m.Info
 	if strings.Contains(name.Fold(info.Title), name.Fold(info.Cluster)) {
-		return []string{partedAtNumber(name.Clean(info.Title))}
+		return []string{partedAtNumber(name.Normalize(info.Title))}
 	}
 	return w.ofCluster(info.Title)
 }
@@ -105,9 +105,9 @@ func (w *writer) yearly(year int) []string { return w.ofCluster(w.year(year)) }
 
 // ofCluster says whose something is, but in English where the head of the paper does.
 func (w *writer) ofCluster(what string) []string {
-	lines := []string{name.Clean(what)}
+	lines := []string{name.Normalize(what)}
 	if w.vietnamese() || !name.Equal(issuer(w.m.Info), w.m.Info.Cluster) {
-		lines = append(lines, name.Clean(w.m.Info.Cluster))
+		lines = append(lines, name.Normalize(w.m.Info.Cluster))
 	}
 	return lines
 }
@@ -119,7 +119,7 @@ func (s style) year(year int) string { return s.in(lang.Text{"Năm %d", "%d"}, y
 func (w *writer) receivers() []string {
 	var lines []string
 	for _, s := range w.m.Info.Receiver {
-		if s = name.Clean(s); s != "" {
+		if s = name.Normalize(s); s != "" {
 			lines = append(lines, s)
 		}
 	}
@@ -129,7 +129,7 @@ func (w *writer) receivers() []string {
 	return lines
 }
 
-func capitals(s string) string { return strings.ToUpper(name.Clean(s)) }
+func capitals(s string) string { return strings.ToUpper(name.Normalize(s)) }
 
 // noBreakSpace is a space at which no line ends.
 const noBreakSpace = "\u00a0"
@@ -142,7 +142,7 @@ const longestUnbroken = 40
 func unbroken(m *meeting.Meeting, s string) string {
 	names := []string{"Giám đốc Sở", "Giám đốc", "Chủ tịch", "danh hiệu"}
 	for _, t := range m.Titles {
-		if n := name.Clean(bare(t.Office != meeting.Award, t.OnPaper())); utf8.RuneCountInString(n) <= longestUnbroken {
+		if n := name.Normalize(bare(t.Office != meeting.Award, t.OnPaper())); utf8.RuneCountInString(n) <= longestUnbroken {
 			names = append(names, n)
 		}
 	}
@@ -158,7 +158,7 @@ func unbroken(m *meeting.Meeting, s string) string {
 // headed is the name of a body in the capitals of a letterhead. Vietnamese words have spaces within them, so a name that needs two lines
 // is parted only where a capital or a small word showed that another part of it begins: "SỞ TÀI CHÍNH / TỈNH AN BÌNH".
 func (s style) headed(body string) string {
-	if body = name.Clean(body); !s.vietnamese() || utf8.RuneCountInString(body) <= longestPair {
+	if body = name.Normalize(body); !s.vietnamese() || utf8.RuneCountInString(body) <= longestPair {
 		return unparted(capitals(body))
 	}
 	parts := strings.Split(nextPart().ReplaceAllString(body, "$1$3\n$2$4"), "\n")
@@ -201,7 +201,7 @@ func (w *writer) signature(office string, o meeting.Officer) Signature {
 // signedBy is a signatory's place. How to sign is said where the name is left to be written and, in English, where only the
 // date is.
 func (w *writer) signedBy(office, signer string) Signature {
-	s := Signature{Office: name.Clean(office), Name: name.Clean(signer)}
+	s := Signature{Office: name.Normalize(office), Name: name.Normalize(signer)}
 	if name.Equal(s.Name, s.Office) { // known by the office alone
 		s.Name = ""
 	}
@@ -275,7 +275,7 @@ func (w *writer) headSignature() Signature {
 	if head := w.staffHead(); termless && head != "" {
 		info.Head, info.Deputy = head, "Phó "+head
 	}
-	if termless && name.Clean(info.Authority+info.Signatory+info.Signer) == "" {
+	if termless && name.Normalize(info.Authority+info.Signatory+info.Signer) == "" {
 		if len(chairs) == 0 || clause(chairs[0].Person.Office) == "" {
 			return w.chairSignatures()[0]
 		}
@@ -286,8 +286,8 @@ func (w *writer) headSignature() Signature {
 	}
 	info.Head, info.Authority = plain(info.Head, info), plain(info.Authority, info)
 	above, prefix, usual := authorityLines(info)
-	office := orGap(plain(cmp.Or(name.Clean(info.Signatory), usual), info))
-	signer := name.Clean(info.Signer)
+	office := orGap(plain(cmp.Or(name.Normalize(info.Signatory), usual), info))
+	signer := name.Normalize(info.Signer)
 	if signer == "" && name.Equal(office, info.Head) {
 		signer = w.headName()
 	}
@@ -315,7 +315,7 @@ func (w *writer) headName() string {
 		return heads.Head.Name
 	}
 	for _, o := range w.m.With(meeting.Chair) {
-		part := leading().FindStringSubmatch(name.Clean(o.Person.Office))
+		part := leading().FindStringSubmatch(name.Normalize(o.Person.Office))
 		if w.council() && part != nil && part[1] == "" && w.holder(w.m.Info.Head) == "" {
 			return o.Person.Name
 		}
@@ -339,7 +339,7 @@ func authorityLines(info meeting.Info) (above, prefix, usual string) {
 	case typed == "":
 		return "", "", info.Head
 	case info.Locale.Lang() != lang.Vietnamese: // in the office's own words
-		return name.Clean(info.Authority), "", info.Head
+		return name.Normalize(info.Authority), "", info.Head
 	case letters == "Q." && ofHead:
 		return "", "Q. ", info.Head
 	case !slices.Contains(authorities, letters):

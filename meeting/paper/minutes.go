@@ -169,7 +169,7 @@ var american = phrase.Set{
 // at 7.30 pm". American ones tell the hour in their first sentence.
 func (w *writer) heldAs(minutes string) (heading string, subject []string) {
 	lines := w.subject()
-	at := name.Clean(w.m.Info.Place)
+	at := name.Normalize(w.m.Info.Place)
 	if at != "" && !located().MatchString(at) {
 		at = "at " + at
 	}
@@ -178,7 +178,7 @@ func (w *writer) heldAs(minutes string) (heading string, subject []string) {
 	if w.American() {
 		when = "on " + w.day(day)
 	}
-	return minutes + " of " + the(lines[0]), append(lines[1:], name.Clean("held "+at+" "+when))
+	return minutes + " of " + the(lines[0]), append(lines[1:], name.Normalize("held "+at+" "+when))
 }
 
 // the puts the article before a name that may have one already.
@@ -320,7 +320,7 @@ func (s style) change(c meeting.Change) string {
 func inOneLine(s string) string {
 	lines := strings.Split(s, "\n")
 	for i, line := range lines {
-		lines[i] = strings.TrimRight(name.Clean(line), ";, ")
+		lines[i] = strings.TrimRight(name.Normalize(line), ";, ")
 	}
 	return list(lines)
 }

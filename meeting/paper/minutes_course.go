@@ -313,7 +313,7 @@ func unspoken(s *meeting.Speech) bool {
 // time given is not for the minutes.
 func (w *writer) speech(s *meeting.Speech, listed bool) {
 	put := func(text string) {
-		if text = name.Clean(text); listed {
+		if text = name.Normalize(text); listed {
 			w.add(Dash(text))
 		} else {
 			w.add(Text(text))

@@ -331,7 +331,7 @@ func Register(m *meeting.Meeting) []Document {
 		for _, r := range m.Registrations(title.ID) {
 			standing, reason := w.in(lang.Text{"Đủ điều kiện", "Eligible"}), ""
 			if r.Struck {
-				standing, reason = w.in(lang.Text{"Không đủ điều kiện", "Not eligible"}), upperFirst(clause(name.Clean(r.Reason)))
+				standing, reason = w.in(lang.Text{"Không đủ điều kiện", "Not eligible"}), upperFirst(clause(name.Normalize(r.Reason)))
 			}
 			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), m.RegisteredName(r), title.OnPaper(), standing, reason})
 		}
@@ -358,7 +358,7 @@ func (w *writer) registered(t *meeting.Title) {
 		for _, x := range r.Struck {
 			names = append(names, w.m.RegisteredName(x))
 		}
-		lines = append(lines, upperFirst(clause(name.Clean(r.Reason)))+": "+list(names))
+		lines = append(lines, upperFirst(clause(name.Normalize(r.Reason)))+": "+list(names))
 	}
 	w.dashes(lines)
 }
@@ -414,7 +414,7 @@ func (w *writer) registeredInAll() {
 func (s style) struckReasons(f meeting.Funnel) string {
 	var parts []string
 	for _, r := range f.Reasons {
-		reason := lowerFirst(clause(name.Clean(r.Reason)))
+		reason := lowerFirst(clause(name.Normalize(r.Reason)))
 		if len(f.Reasons) > 1 {
 			reason += ": " + s.number(len(r.Struck))
 		}

@@ -51,7 +51,7 @@ func (w *writer) programme() (t Table, end time.Time) {
 		if !known && len(t.Rows) > 0 {
 			when = "" // only the beginning is known
 		}
-		t.Rows = append(t.Rows, []string{s.item.Number, when, name.Clean(s.item.Name), name.Clean(s.item.Who)})
+		t.Rows = append(t.Rows, []string{s.item.Number, when, name.Normalize(s.item.Name), name.Normalize(s.item.Who)})
 	}
 	if !known {
 		end = time.Time{}
@@ -145,7 +145,7 @@ func RunSheet(m *meeting.Meeting) []Document {
 	slots, end := schedule(m)
 	total, known := 0, timed(m)
 	for i, s := range slots {
-		row := []string{s.item.Number, w.slot(s), name.Clean(s.item.Name), name.Clean(s.item.Who), "", w.cue(s.item), ""}
+		row := []string{s.item.Number, w.slot(s), name.Normalize(s.item.Name), name.Normalize(s.item.Who), "", w.cue(s.item), ""}
 		switch {
 		case s.from.IsZero():
 			row[5], row[6] = "", w.skipped(s.item)
@@ -226,13 +226,13 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 		after := ""
 		for _, s := range m.Speeches {
 			if s != next.Speech && s.State() == meeting.SpeechQueuedUp {
-				after = name.Clean(s.Speaker)
+				after = name.Normalize(s.Speaker)
 				break
 			}
 		}
-		return w.phrase("chair.speaker", "người", name.Clean(next.Speech.Speaker), "tên", after)
+		return w.phrase("chair.speaker", "người", name.Normalize(next.Speech.Speaker), "tên", after)
 	case next.Duty == meeting.DeclareResult:
-		return w.phrase("chair.result", "nội dung", name.Clean(next.Round.Subject))
+		return w.phrase("chair.result", "nội dung", name.Normalize(next.Round.Subject))
 	case next.Duty == meeting.CloseMeeting:
 		return w.phrase("chair.closing")
 	}
@@ -241,7 +241,7 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 
 // cue is what is said as an item begins: the phrase of its part, with whatever facts that names.
 func (w *writer) cue(it *meeting.Item) string {
-	part, who, what := it.Part, orGap(name.Clean(it.Who)), name.Clean(it.Name)
+	part, who, what := it.Part, orGap(name.Normalize(it.Who)), name.Normalize(it.Name)
 	if rest, several := strings.CutPrefix(who, "Các "); several {
 		who = "các " + rest
 	}
@@ -264,7 +264,7 @@ func (w *writer) cue(it *meeting.Item) string {
 	case part == meeting.Directing && (len(w.m.Guests) == 0 || strings.HasPrefix(name.Search(what), "ket luan")): // the chair speaks
 		part = meeting.Other
 	case part == meeting.Directing: // the first guest in protocol order
-		who = name.Clean(w.m.Guests[0].Person.Called())
+		who = name.Normalize(w.m.Guests[0].Person.Called())
 	}
 	said := w.phrase("chair."+string(cmp.Or(part, meeting.Other)), "nội dung", what, "người", who,
 		"có mặt", present, "tổng số", all, "cụm", w.m.Info.Cluster, "danh sách", orGap(w.names(tellers)))

@@ -206,7 +206,7 @@ func (s style) criterion(c meeting.Criterion) string {
 		how = append(how, s.in(lang.Text{"tối đa %s", "at most %s"}, s.points(c.Max, true)))
 	}
 	if len(how) == 0 {
-		return name.Clean(c.Name)
+		return name.Normalize(c.Name)
 	}
-	return fmt.Sprintf("%s (%s)", name.Clean(c.Name), strings.Join(how, ", "))
+	return fmt.Sprintf("%s (%s)", name.Normalize(c.Name), strings.Join(how, ", "))
 }

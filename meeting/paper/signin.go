@@ -44,7 +44,7 @@ func (w *writer) signInUnits() Table {
 	}}
 	for i, u := range w.m.Units {
 		p := u.Attendee()
-		t.Rows = append(t.Rows, []string{strconv.Itoa(i + 1), u.Name, name.Clean(p.Name), post(p, u.Name), ""})
+		t.Rows = append(t.Rows, []string{strconv.Itoa(i + 1), u.Name, name.Normalize(p.Name), post(p, u.Name), ""})
 	}
 	return t
 }
@@ -59,11 +59,11 @@ func (w *writer) signInPersons() Table {
 	}}
 	for i, u := range w.m.Units {
 		p := u.Attendee()
-		office := []string{name.Clean(p.Office)}
+		office := []string{name.Normalize(p.Office)}
 		if !u.Substitute.IsZero() {
 			office = append(office, w.in(lang.Text{"dự thay %s", "for %s"}, addressed(u.Sent().Called())))
 		}
-		t.Rows = append(t.Rows, []string{strconv.Itoa(i + 1), name.Clean(p.Name), upperFirst(strings.TrimPrefix(strings.Join(office, ", "), ", ")), ""})
+		t.Rows = append(t.Rows, []string{strconv.Itoa(i + 1), name.Normalize(p.Name), upperFirst(strings.TrimPrefix(strings.Join(office, ", "), ", ")), ""})
 	}
 	return t
 }
@@ -71,7 +71,7 @@ func (w *writer) signInPersons() Table {
 // post is the person's post beside the unit's name: what the unit's own column says is not said again, and somebody
 // known as "Đại diện …" or "Representative of …" alone writes it in.
 func post(p meeting.Person, unit string) string {
-	office := name.Clean(p.Office)
+	office := name.Normalize(p.Office)
 	for _, alone := range []string{"Đại diện", "Representative of"} {
 		if strings.HasPrefix(name.Fold(office), name.Fold(alone)) {
 			return ""
@@ -96,7 +96,7 @@ func (w *writer) signInGuests() Table {
 		{Title: w.in(signColumn), Width: 9},
 	}}
 	for _, g := range w.m.Guests {
-		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), name.Clean(g.Person.Name), name.Clean(g.Person.Office), ""})
+		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), name.Normalize(g.Person.Name), name.Normalize(g.Person.Office), ""})
 	}
 	for range spare {
 		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), "", "", ""})
@@ -110,8 +110,8 @@ func NamePlates(m *meeting.Meeting) []Document {
 	w := writerOf(m)
 	seated := map[string]bool{}
 	seat := func(p meeting.Person, member string) {
-		below := upperFirst(name.Clean(cmp.Or(member, p.Office)))
-		plate := Plate{Name: upperFirst(name.Clean(p.Called())), Below: below}
+		below := upperFirst(name.Normalize(cmp.Or(member, p.Office)))
+		plate := Plate{Name: upperFirst(name.Normalize(p.Called())), Below: below}
 		if p.Name == "" {
 			plate = Plate{Name: upperFirst(representing().ReplaceAllString(below, ""))}
 		}

@@ -272,7 +272,7 @@ var honorific = lazy.Regexp(`^(?:Ông|Bà|Đồng chí) `)
 
 // orGap is one line of text, or room for it.
 func orGap(s string) string {
-	if s = name.Clean(s); s == "" {
+	if s = name.Normalize(s); s == "" {
 		return gap
 	}
 	return s

@@ -61,7 +61,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 				remark = w.votes(x)
 			}
 			out = append(out, Proposed{
-				id, m.Info.Year, name.Clean(m.Info.Cluster), name.Clean(t.OnPaper()), x.Name, rank, n.Agree, n.Base,
+				id, m.Info.Year, name.Normalize(m.Info.Cluster), name.Normalize(t.OnPaper()), x.Name, rank, n.Agree, n.Base,
 				portion(w, rule.Threshold, rule.Strict, basesOf(x.Round.Method)[rule.Base], strconv.Itoa), remark,
 				m.Head().Hash.Fingerprint(), m.Phase() != meeting.Ended, m.Info.Notice != "",
 			})

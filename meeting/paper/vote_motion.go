@@ -197,7 +197,7 @@ func (w *writer) motionText(r *meeting.Round) string {
 
 // adopting says in Vietnamese that a motion was carried or not. One that is worded as a decision ("Bầu …", "Thông qua …") says so itself.
 func adopting(passed bool, subject string) string {
-	subject = bullet().ReplaceAllString(name.Clean(subject), "")
+	subject = bullet().ReplaceAllString(name.Normalize(subject), "")
 	switch verb := deciding().FindString(subject); {
 	case verb == "" && passed:
 		return "Thông qua: " + subject
@@ -230,11 +230,13 @@ func (w *writer) moved(r *meeting.Round) string {
 }
 
 // worded is the text of a motion as a sentence.
-func (w *writer) worded(text string) string { return w.clean(sentence(upperFirst(name.Clean(text)))) }
+func (w *writer) worded(text string) string {
+	return w.clean(sentence(upperFirst(name.Normalize(text))))
+}
 
 // resolved reports whether a motion was carried, and stands. A question is not resolved, but answered.
 func resolved(r *meeting.Round) bool {
-	return passed(r) && r.State != meeting.Void && !strings.HasSuffix(name.Clean(r.Subject), "?")
+	return passed(r) && r.State != meeting.Void && !strings.HasSuffix(name.Normalize(r.Subject), "?")
 }
 
 // resolution is a motion with its outcome alone.
@@ -453,7 +455,7 @@ func Difference(l lang.Lang, was, is string) string {
 func phrases(l lang.Lang, text string) []string {
 	var all []string
 	before := ""
-	for i, word := range strings.Fields(clause(name.Clean(text))) {
+	for i, word := range strings.Fields(clause(name.Normalize(text))) {
 		named := i > 1 && proper().MatchString(before+" "+word)
 		worded := i > 0 && l == lang.Vietnamese && !between().MatchString(before) && !between().MatchString(word) && !figure().MatchString(word)
 		if (named || worded) && !punctuated().MatchString(before) {

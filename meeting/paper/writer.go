@@ -21,13 +21,22 @@ type writing struct {
 
 // clean makes one line of a text. In English what ends a sentence may have its full stop already.
 func (w *writing) clean(s string) string {
-	if s = name.Clean(s); w.vietnamese() {
+	if s = w.verbatim(s); w.vietnamese() {
 		return s
 	}
 	if s = stopped.Replace(s); w.American() {
 		return enclosed.Replace(s)
 	}
 	return s
+}
+
+// verbatim returns s as one line, with its punctuation unchanged. In Vietnamese
+// it repairs look-alike letters, which old records and office phrases may have.
+func (w *writing) verbatim(s string) string {
+	if w.vietnamese() {
+		return name.Clean(s)
+	}
+	return name.Normalize(s)
 }
 
 // stopped takes the second full stop away after "6:45 p.m.", a quotation, and a gap to be filled in.
@@ -101,16 +110,18 @@ func (w *writing) subordinate(s string) Block {
 	return Dash(s)
 }
 
-// bullet leads a line of a list. Word has its bullets under code points of its symbol fonts, from U+F020 to U+F0FF, and
-// those of the second level are an "o".
-var bullet = lazy.Regexp(`^(?:[-–—•·▪◦+\x{f020}-\x{f0ff} ]+|o )`)
+// bullet matches the marker at the start of a list line. A dash or a plus is a
+// marker only if a space follows, so that -£120 keeps its sign. Word's bullets
+// are code points of its symbol fonts, U+F020 to U+F0FF, and "o" on the second
+// level.
+var bullet = lazy.Regexp(`^(?:[•·▪◦\x{f020}-\x{f0ff}]+ ?|[-–—+]+(?: |$)|o )`)
 
 // note writes what the secretary noted: a paragraph a line, or a line of a list where it begins with a bullet.
 func (w *writing) note(s string) { w.list(s, func(item string) Block { return Dash(item) }) }
 
 func (w *writing) list(s string, bulleted func(string) Block) {
 	for line := range strings.Lines(s) {
-		line = w.clean(line)
+		line = w.verbatim(line)
 		item := line[len(bullet().FindString(line)):]
 		switch {
 		case clause(item) == "":

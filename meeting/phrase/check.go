@@ -64,7 +64,7 @@ func Check(key, text string) error {
 // error is an *Error.
 func CheckText(key, text string, may []string) error {
 	refused := func(kind error, what string) error { return &Error{Kind: kind, Key: key, What: what, Has: may} }
-	if name.Clean(text) == "" {
+	if name.Normalize(text) == "" {
 		return refused(ErrBlank, "")
 	}
 	if len([]rune(text)) > Longest {
@@ -122,7 +122,7 @@ func (s Set) Own() Set {
 	var out Set
 	for key, text := range s {
 		standard := byKey()[key].Text
-		if text = name.Clean(text); !slices.Contains(standard[:], text) {
+		if text = name.Normalize(text); !slices.Contains(standard[:], text) {
 			if out == nil {
 				out = Set{}
 			}

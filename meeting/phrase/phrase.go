@@ -82,7 +82,7 @@ func Fill(l lang.Lang, text string, pairs ...any) string {
 	for _, sentence := range strings.SplitAfter(text, ". ") {
 		said = append(said, filled(l, sentence, pairs)...)
 	}
-	return name.Clean(lang.Same(strings.Repeat("%v", len(said))).In(l, said...))
+	return name.Normalize(lang.Same(strings.Repeat("%v", len(said))).In(l, said...))
 }
 
 // filled gives the words of a sentence and the values in it; nothing where all of those are empty.

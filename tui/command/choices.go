@@ -60,7 +60,7 @@ func (p *program) meetings() (offered []string) {
 	_ = p.source(func(from data.Source) error {
 		list, err := data.List(from)
 		for _, s := range list {
-			offered = append(offered, s.ID+"\t"+name.Clean(s.Title))
+			offered = append(offered, s.ID+"\t"+name.Normalize(s.Title))
 		}
 		return err
 	})

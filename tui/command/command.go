@@ -79,5 +79,5 @@ func (p *program) sentence(err error) string {
 			"Something unforeseen went wrong (%s): do it again, and if it stays so keep the file and report this line.",
 		}, said)
 	}
-	return name.Clean(said)
+	return name.Normalize(said)
 }

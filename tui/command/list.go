@@ -37,7 +37,7 @@ func (p *program) list() *cobra.Command {
 					said := text.States[string(s.State)]
 					said[lang.English] = string(s.State) // which other programs read
 					state, units := own.T(said), own.T(text.HomeUnits, s.Units)
-					fmt.Fprintf(p.out, "%s\t%d\t%s\t%s\t%s\n", s.ID, s.Year, state, units, name.Clean(s.Title))
+					fmt.Fprintf(p.out, "%s\t%d\t%s\t%s\t%s\n", s.ID, s.Year, state, units, name.Normalize(s.Title))
 				}
 				return nil
 			})

@@ -73,6 +73,8 @@ func TestTheConferenceByOneKey(t *testing.T) {
 	h.present(11)
 	h.at(14, 6)
 	h.on(1)
+	h.press("enter") // the late member stays unmarked
+	h.on(1)
 	h.press("space")
 	h.fill(welcome)
 	h.at(14, 10)
@@ -161,7 +163,7 @@ func TestTheConferenceByOneKey(t *testing.T) {
 	told(t, "DOCX", wordsOf(t, h.exported("docx")))
 
 	t.Logf("%d keys: %s", len(h.keys), strings.Join(h.keys, " "))
-	if most := 205; len(h.keys) > most {
+	if most := 207; len(h.keys) > most {
 		t.Errorf("%d keys, more than %d", len(h.keys), most)
 	}
 	m := h.meeting()

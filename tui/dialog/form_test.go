@@ -136,6 +136,7 @@ func TestWhatIsMarkedGivesWayToWhatFits(t *testing.T) {
 	s.First()
 	s.Paste("Các đơn vị thi đua:\n1. Hoàn thành nhiệm vụ.")
 	s.Explains(text.ErrPaste)
+	s.Press("enter")
 	s.Want(title)
 	s.Paste("Hội nghị tổng kết\n")
 	s.Press("ctrl+s")

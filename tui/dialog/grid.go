@@ -105,7 +105,9 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 	leaving := g.leaving
 	g.leaving = false
 	if paste, ok := msg.(tea.PasteMsg); ok {
-		g.paste(paste.Content)
+		if err := g.paste(paste.Content); err != nil {
+			return false, Rejected{err}
+		}
 		return false, nil
 	}
 	key, ok := msg.(tea.KeyPressMsg)
@@ -243,10 +245,10 @@ func (g *Grid) step(from, to *[][][]string) {
 }
 
 // paste takes a block of lines and tabs from the cursor on: all of it, or nothing.
-func (g *Grid) paste(content string) {
+func (g *Grid) paste(content string) error {
 	if g.typing != nil && !strings.ContainsAny(content, "\t\r\n") {
 		g.typing.update(tea.PasteMsg{Content: content})
-		return
+		return nil
 	}
 	g.typing = nil // a block takes its place
 	values := map[[2]int]string{}
@@ -257,16 +259,15 @@ func (g *Grid) paste(content string) {
 			value = strings.TrimSpace(value)
 			switch {
 			case row >= len(g.sheet.Rows) || col >= len(g.sheet.Cols):
-				g.why = g.sheet.Explain(text.ErrOutside)
-				return
+				return text.ErrOutside
 			case value != "":
 				if err := g.sheet.Check(row, col, value); err != nil {
-					g.why = g.sheet.Explain(err)
-					return
+					return err
 				}
 			}
 			values[[2]int{row, col}] = value
 		}
 	}
 	g.put(values)
+	return nil
 }

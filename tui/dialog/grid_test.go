@@ -12,6 +12,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/text"
+	"thuky/tui/widget"
 )
 
 var errTooMuch = errors.New("at most 99")
@@ -186,10 +187,10 @@ func TestABlockIsPastedAsAWholeOrNotAtAll(t *testing.T) {
 	give(g, down, right, tea.PasteMsg{Content: "1\t 2 \r\n3\t\r\n"})
 	g.says(t, "11 12 ·", "21 1 2", "· 3 ·")
 	for _, large := range []string{"4\t5\t6", "4\n5\n6", "4\t5\t\n"} {
-		give(g, tea.PasteMsg{Content: large})
+		_, out := g.Update(widget.Frame{}, tea.PasteMsg{Content: large})
 		g.says(t, "11 12 ·", "21 1 2", "· 3 ·")
-		if outside := text.Explain(lang.Vietnamese, text.ErrOutside); !strings.Contains(look(g), string([]rune(outside)[:20])) {
-			t.Errorf("a block too large is not told\n%s", look(g))
+		if out != (Rejected{text.ErrOutside}) {
+			t.Errorf("pasting %q returned %v, want a rejection", large, out)
 		}
 	}
 	give(g, tea.PasteMsg{Content: "4\t100"})

@@ -26,19 +26,6 @@ type input interface {
 	restore(moment)
 }
 
-// breaks makes the line breaks of a paste alike: terminals send "\r", systems "\r\n" or "\n".
-var breaks = strings.NewReplacer("\r\n", "\n", "\r", "\n")
-
-// pasted is what comes out of a paste. The signs of Word's symbol fonts, which no other font has, are the bullets of a list.
-func pasted(s string) string {
-	return strings.Map(func(r rune) rune {
-		if r >= '\uf020' && r <= '\uf0ff' {
-			return '•'
-		}
-		return r
-	}, breaks.Replace(s))
-}
-
 // cells keeps the columns of a spreadsheet apart in a text, where a tab would become a space.
 var cells = strings.NewReplacer("\t", " | ")
 
@@ -64,7 +51,7 @@ func whole(in input, before moment) {
 func (in *lineInput) update(msg tea.Msg) {
 	defer whole(in, in.now())
 	if p, ok := msg.(tea.PasteMsg); ok {
-		msg = tea.PasteMsg{Content: name.Clean(pasted(p.Content))}
+		msg = tea.PasteMsg{Content: pasteForLine(p.Content)}
 	}
 	in.m, _ = in.m.Update(msg)
 	value := in.m.Value()
@@ -78,7 +65,7 @@ func (in *lineInput) update(msg tea.Msg) {
 	in.m.SetCursor(at)
 }
 
-func (in *lineInput) value() string { return name.Clean(in.m.Value()) }
+func (in *lineInput) value() string { return name.Normalize(in.m.Value()) }
 func (in *lineInput) set(s string)  { in.m.SetValue(s); in.m.CursorEnd() }
 func (in *lineInput) lines() int    { return 1 }
 
@@ -138,7 +125,7 @@ func (in *areaInput) update(msg tea.Msg) {
 		if in.table {
 			content = cells.Replace(content)
 		}
-		msg = tea.PasteMsg{Content: name.CleanText(content)}
+		msg = tea.PasteMsg{Content: pasteForText(content)}
 	}
 	in.m, _ = in.m.Update(msg)
 	in.m.EndSelection() // an empty one would outlive the line that it stands on
@@ -172,7 +159,7 @@ func (in *areaInput) restore(m moment) {
 	in.m.SetCursorColumn(m.col)
 }
 
-func (in *areaInput) value() string { return strings.TrimSpace(name.CleanText(in.m.Value())) }
+func (in *areaInput) value() string { return strings.TrimSpace(name.NormalizeText(in.m.Value())) }
 func (in *areaInput) set(s string)  { in.m.SetValue(s); in.m.MoveToEnd() }
 func (in *areaInput) lines() int    { return in.height }
 

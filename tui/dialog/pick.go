@@ -69,6 +69,12 @@ func (p *Pick) FromPossible() *Pick {
 	return p
 }
 
+// StartAt puts the cursor on the option with the given index.
+func (p *Pick) StartAt(index int) *Pick {
+	p.cursor = index
+	return p
+}
+
 // find keeps the options that match what was typed, the nearest first.
 func (p *Pick) find() {
 	defer p.order()

@@ -73,7 +73,12 @@ func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
 // done; left says that nothing was decided in it.
 func (s *Stack) Take(f widget.Frame, msg tea.Msg, do func(answer tea.Msg, left bool) tea.Cmd) tea.Cmd {
 	top := s.Top()
-	done, answer := top.Update(f, meant(top, msg))
+	if paste, ok := msg.(tea.PasteMsg); ok {
+		if err := checkPaste(top, paste.Content); err != nil {
+			return do(Rejected{err}, false)
+		}
+	}
+	done, answer := top.Update(f, repairInput(f, top, meant(top, msg)))
 	if !done {
 		return do(answer, false)
 	}

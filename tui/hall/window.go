@@ -104,7 +104,7 @@ func (w *Window) lang() lang.Lang {
 func (w *Window) Picture() Picture {
 	p := w.follower.Picture(w.lang(), w.opts.Now())
 	if p.State == "waiting" {
-		p.Then = filled(append(p.Then, name.Clean(w.opts.Waits))...)
+		p.Then = filled(append(p.Then, name.Normalize(w.opts.Waits))...)
 	}
 	return p
 }

@@ -1,6 +1,8 @@
 package home
 
 import (
+	"strings"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -30,20 +32,22 @@ func (l *List) After(id string, newID func() meeting.ID) tea.Cmd { return l.foll
 
 // follow reads a meeting that was held, to begin the next one from it.
 func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
-	records := l.records
+	records, local := l.records, l.now().Location()
 	return func() tea.Msg {
 		var bodies []meeting.Body
 		last, err := Fold(records, id)
 		if err == nil {
-			bodies, err = meeting.After(last, newID)
+			bodies, err = meeting.AfterIn(last, local, newID)
 		}
 		return screen.Reply{Do: func(c *screen.Context) tea.Msg {
 			if err != nil {
 				return err
 			}
 			created := bodies[0].(meeting.Created)
+			summary := strings.TrimSpace(taken(c.Frame, bodies) + " " + text.DeferredItems(c, last.Deferred()))
 			return screen.Open{Dialog: l.Begin(c, screen.Beginning{
-				Setup: func(string, int) meeting.Setup { return created.Setup }, More: bodies[1:], Last: last.Info.Start, Then: screen.Tell{Text: taken(c.Frame, bodies)},
+				Setup: func(string, int) meeting.Setup { return created.Setup }, More: bodies[1:], Last: last.Info.Start,
+				Then: screen.Tell{Text: summary},
 			})}
 		}}
 	}

@@ -81,7 +81,7 @@ func (l *List) table(f widget.Frame) widget.Table {
 
 // about says what a meeting of today lacks, and whose it is.
 func (l *List) about(f widget.Frame, s meeting.Summary) string {
-	facts := []string{name.Clean(s.Cluster), f.T(text.HomeUnits, s.Units)}
+	facts := []string{name.Normalize(s.Cluster), f.T(text.HomeUnits, s.Units)}
 	if last, alike := l.lasts[s.ID]; alike {
 		facts = []string{f.T(text.RecordedLast, last[f.Lang])}
 	}

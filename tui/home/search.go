@@ -220,7 +220,7 @@ func (s *search) state(f widget.Frame) string {
 }
 
 func (s *search) row(f widget.Frame, x found) widget.Row {
-	return widget.Row{Cells: []string{strconv.Itoa(x.in.m.Info.Year), name.Clean(x.in.m.Info.Cluster), x.what(), x.result(f)}}
+	return widget.Row{Cells: []string{strconv.Itoa(x.in.m.Info.Year), name.Normalize(x.in.m.Info.Cluster), x.what(), x.result(f)}}
 }
 
 // detail is the whole of what the row under the cursor cuts, in two lines, and its meeting; while nothing has been typed,
@@ -231,7 +231,7 @@ func (s *search) detail(f widget.Frame) []string {
 		return append([]string{""}, widget.Styled(f.Theme.Dim, widget.Wrap(f.T(text.SearchHint), f.W))...)
 	}
 	words := append([]string{""}, widget.Styled(f.Theme.Text, widget.FirstLines(x.what(), f.W, 2))...)
-	return append(words, f.Theme.Dim.Render(widget.Fit(name.Clean(x.in.m.Info.Title)+" · "+x.result(f), f.W)))
+	return append(words, f.Theme.Dim.Render(widget.Fit(name.Normalize(x.in.m.Info.Title)+" · "+x.result(f), f.W)))
 }
 
 // what says what was found: a decision as the papers do.
@@ -244,10 +244,10 @@ func (x found) what() string {
 	if x.Kind == meeting.FoundSpeech {
 		sep = ": "
 	}
-	if about := name.Clean(x.About); about != "" && x.Kind != meeting.FoundDecision && x.Kind != meeting.FoundHead {
+	if about := name.Normalize(x.About); about != "" && x.Kind != meeting.FoundDecision && x.Kind != meeting.FoundHead {
 		words += sep + about
 	}
-	return name.Clean(words)
+	return name.Normalize(words)
 }
 
 // result says what became of it.

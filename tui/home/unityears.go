@@ -30,7 +30,7 @@ func unitDialog(f widget.Frame, s *search, unit string) dialog.Dialog {
 			if len(lines) > 0 {
 				lines = append(lines, "")
 			}
-			head := f.T(text.YearMeeting, in.m.Info.Year, name.Clean(in.m.Info.Title))
+			head := f.T(text.YearMeeting, in.m.Info.Year, name.Normalize(in.m.Info.Title))
 			lines = append(lines, widget.Styled(f.Theme.Title, widget.Wrap(head, f.W))...)
 			lines = append(lines, yearLines(f, in.m, y, unit)...)
 		}
@@ -46,7 +46,7 @@ func yearLines(f widget.Frame, m *meeting.Meeting, y *meeting.UnitYear, now stri
 	var lines []string
 	fact := func(what lang.Text, says ...string) {
 		for i, s := range says {
-			for j, l := range widget.Wrap(name.Clean(s), f.W-label-3) {
+			for j, l := range widget.Wrap(name.Normalize(s), f.W-label-3) {
 				head := ""
 				if i == 0 && j == 0 {
 					head = f.T(what)
@@ -137,7 +137,7 @@ func duty(f widget.Frame, d *meeting.Directive) string {
 	if d.Due != "" {
 		s += f.T(text.YearDue, text.DayKept(f.Locale, d.Due))
 	}
-	return strings.TrimRight(name.Clean(d.Text), ".") + " (" + s + ")"
+	return strings.TrimRight(name.Normalize(d.Text), ".") + " (" + s + ")"
 }
 
 // each says everything of a list.

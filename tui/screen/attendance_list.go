@@ -45,7 +45,7 @@ func (c *Context) listForm() dialog.Dialog {
 		}
 		said := c.T(text.RosterTaken, plan.Count(roster.New), plan.Count(roster.Changed))
 		if len(r.Left) > 0 {
-			said += " " + c.T(text.ListLeft, strings.Join(choices(r.Left, func(l roster.Left) string { return name.Clean(l.Text) }), "; "))
+			said += " " + c.T(text.ListLeft, strings.Join(choices(r.Left, func(l roster.Left) string { return name.Normalize(l.Text) }), "; "))
 		}
 		return RecordAll{Bodies: bodies, Then: Tell{Text: said}}, nil
 	}).Keep(listKey, c.Draft(listKey)).Or("ctrl+o", TakeRoster{})
@@ -58,7 +58,7 @@ func typedRoster(lines []string, persons bool) (roster.Roster, error) {
 	for i, line := range lines {
 		row := roster.Line{Number: i + 1}
 		for _, cell := range cells().Split(line, -1) {
-			row.Cells = append(row.Cells, name.Clean(cell))
+			row.Cells = append(row.Cells, name.Normalize(cell))
 		}
 		if strings.Join(row.Cells, "") != "" {
 			sheet.Lines = append(sheet.Lines, row)
@@ -101,13 +101,13 @@ func typedRoster(lines []string, persons bool) (roster.Roster, error) {
 // wrongLine says of a line that was typed why it cannot be taken.
 func wrongLine(line string, p roster.Problem) error {
 	const most = 40 // cells of the line that tell which one it is
-	held := widget.Truncate(strings.Trim(name.Clean(cells().ReplaceAllString(line, " | ")), " |"), most)
+	held := widget.Truncate(strings.Trim(name.Normalize(cells().ReplaceAllString(line, " | ")), " |"), most)
 	return sentence(lang.Same("%s (“%s”): %s").With(p.Place(), held, p.Why()))
 }
 
 // noUnit says of the first line what it was taken for, where no line is a unit's.
 func noUnit(left roster.Left) error {
-	return sentence(lang.Same("%s.").With(text.RosterLeft.With(left.Line, name.Clean(left.Text), left.Why.Words())))
+	return sentence(lang.Same("%s.").With(text.RosterLeft.With(left.Line, name.Normalize(left.Text), left.Why.Words())))
 }
 
 // sentence is an error that says so, its first letter large.

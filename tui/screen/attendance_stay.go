@@ -22,7 +22,7 @@ func (a *Attendance) stayForm(c *Context, u *meeting.Unit) dialog.Dialog {
 			if v[i] == c.Hour(*at) { // as it was, to the second
 				continue
 			}
-			typed, err := text.ReadHour(c.Locale, v[i], *at)
+			typed, err := text.ReadCorrection(c.Locale, v[i], *at)
 			if err != nil {
 				return nil, &dialog.FieldError{Field: i, Err: err}
 			}

@@ -40,7 +40,7 @@ func OfKind(kind meeting.Template, known []meeting.Summary, now time.Time, id fu
 		if kind.Form.Every == meeting.Yearly && now.Hour() < 14 {
 			start = time.Date(now.Year(), now.Month(), now.Day(), 14, 0, 0, 0, now.Location())
 		}
-		s.Info.Start, s.Info.Locale = onClock(start, kind.Language, now.Location())
+		s.Info.Start, s.Info.Locale = meeting.StartIn(start, kind.Language, now.Location())
 		if s.Info.Locale.Lang() == lang.Vietnamese {
 			s.Info.City = cmp.Or(s.Info.City, lastCity(known))
 		}
@@ -81,15 +81,11 @@ func Begin(f widget.Frame, b Beginning, now time.Time, done func(Make) tea.Msg) 
 		if err != nil {
 			return nil, err
 		}
-		as := b.Last // by whose clock it is
-		if as.IsZero() {
-			as = i.Start
-		}
-		zone := knownClock(as.In(i.Locale.Zone()), now.Location())
+		zone := meeting.InferZone(i.Start.In(i.Locale.Zone()), now.Location())
 		s := b.Setup(said.Cluster, said.Year)
 		into := &s.Info
 		into.Title, into.Cluster, into.Superior, into.Place, into.City = said.Title, said.Cluster, said.Superior, said.Place, said.City
-		into.Start, into.Locale = onClock(said.Start.In(i.Locale.Zone()), i.Locale.Language, zone)
+		into.Start, into.Locale = meeting.StartIn(said.Start.In(i.Locale.Zone()), i.Locale.Language, zone)
 		if b.Last.IsZero() && i.Form.Every != meeting.Yearly { // it is about no year but its own
 			into.Year = into.Start.In(into.Locale.Zone()).Year()
 		}
@@ -98,7 +94,7 @@ func Begin(f widget.Frame, b Beginning, now time.Time, done func(Make) tea.Msg) 
 			return nil, err
 		}
 		return done(Make{Bodies: bodies, Asks: b.Asks, Then: b.Then}), nil
-	}).Needed()
+	}).Needed().InLocale(i.Locale)
 }
 
 // questions are about who meets, what the meeting is called, and when and where it is.

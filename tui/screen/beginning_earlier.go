@@ -118,7 +118,11 @@ func (e earlier) into(c *Context, s meeting.Setup) meeting.Setup {
 	for _, line := range filled(e.said(earlierPeople, 3)) {
 		s.Guests = append(s.Guests, meeting.Guest{ID: c.NewID(), Person: roster.Person(listNumber().ReplaceAllString(line, ""))})
 	}
-	if items, err := readAgenda(filled(e.said(earlierAgenda, 0)), s.Items, c.NewID); err == nil && len(items) > 0 {
+	known := make([]*meeting.Item, len(s.Items))
+	for i, item := range s.Items {
+		known[i] = &meeting.Item{NewItem: item}
+	}
+	if items, err := readAgenda(filled(e.said(earlierAgenda, 0)), known, c.NewID); err == nil && len(items) > 0 {
 		s.Items = items
 	}
 	rules := RulesIn(s.Info.Locale.Lang(), c.Profiles())

@@ -133,7 +133,7 @@ func TestATitleAndItsRuleAreAdded(t *testing.T) {
 	r := s.M().Titles[2].Rule
 	s.That(r.Threshold.String() == "6/10" && !r.Strict && r.Quota == 3 && r.Marks == 0, "the rule is %+v", r)
 	s.Want("6/10", " Bằng khen  ←→") // the title just added is shown
-	s.Press("delete")
+	s.Press("delete", "enter")
 	s.That(len(s.M().Titles) == 2, "the title was not removed")
 	s.Unchanged(func() { s.Press("left", "delete") }) // the government's draws from it
 }

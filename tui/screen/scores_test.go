@@ -90,6 +90,7 @@ func TestABlockOfASpreadsheetIsPastedIntoTheGrid(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "ctrl+e")
 	s.Paste("59\t38\n58,5\t37,5\n60\t99")
 	s.Explains(meeting.ErrScore, "Vụ Hợp tác quốc tế")
+	s.Press("enter")
 	s.Paste("59\t38\r\n58,5\t37,5\r\n")
 	s.Press("ctrl+z", "ctrl+y", "ctrl+s")
 	a, _ := s.M().Score(story.Unit(2), "c1", meeting.SelfScored)

@@ -7,67 +7,87 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// Burst is what has come without a pause from a console that types what is pasted, until it is known which of both it was.
+// A Burst collects keys that arrive without a pause, to recognise a paste on a
+// console that sends pastes as key presses. The zero value is empty.
 type Burst struct {
 	keys  []tea.KeyPressMsg
-	count int  // of all keys that ever came in one
-	rows  bool // no person types so: it is a paste, to its end
+	count int // keys ever added; identifies the pause after each
+
+	text        strings.Builder // typed by keys
+	hasLetter   bool            // text has a character other than a separator
+	hasBreak    bool            // a tab or line break follows that character
+	pastingRows bool            // another character follows that separator
 }
 
-// pause is shorter than a person's between a value, a key that leads on and the next value. A paste goes on after a longer one,
-// which a busy computer makes.
-const pause, pauseInRows = 30 * time.Millisecond, 250 * time.Millisecond
+const (
+	// pause is shorter than a person takes between a value, Tab and the next
+	// value.
+	pause = 30 * time.Millisecond
+	// pauseInPaste ends a paste. It allows for the gaps of a busy computer.
+	pauseInPaste = 250 * time.Millisecond
+	// pasteLength is more keys than a person or an input method sends at once.
+	pasteLength = 64
+)
 
-// Waits reports whether there are keys of which it is not known yet.
+// Waits reports whether the burst is holding back any keys.
 func (b *Burst) Waits() bool { return len(b.keys) > 0 }
 
-// Add holds a key back. Where no other follows within the wait, there is a pause after the key of this number.
-func (b *Burst) Add(key tea.KeyPressMsg) (wait time.Duration, number int) {
+// Accepts reports whether key can be the next key of a paste. A tab or a line
+// break can begin one only if takesRows is true.
+func (b *Burst) Accepts(key tea.KeyPressMsg, takesRows bool) bool {
+	_, separator := separators[key.String()]
+	return key.Text != "" || separator && (takesRows || b.Waits())
+}
+
+// Add holds back a key that the burst accepts. The caller must call End with
+// number after wait. If takesRows is true, a tab or line break between
+// characters marks a paste of any length.
+func (b *Burst) Add(key tea.KeyPressMsg, takesRows bool) (wait time.Duration, number int) {
 	b.keys = append(b.keys, key)
 	b.count++
-	if !b.rows {
-		_, b.rows = rowsIn(b.keys)
+	if key.Text != "" {
+		b.text.WriteString(key.Text)
+		b.hasLetter = true
+		b.pastingRows = b.pastingRows || takesRows && b.hasBreak
+	} else {
+		b.text.WriteByte(separators[key.String()])
+		b.hasBreak = b.hasLetter
 	}
-	if b.rows {
-		return pauseInRows, b.count
+	if b.isPaste() {
+		return pauseInPaste, b.count
 	}
 	return pause, b.count
 }
 
-// End gives on what has come before a pause: a paste, or the keys it was. Where more have come since, there was none.
+// separators maps the keys that stand for white space in a paste to that
+// character.
+var separators = map[string]byte{"tab": '\t', "enter": '\r', "ctrl+j": '\n'}
+
+// isPaste reports whether the keys so far are a paste.
+func (b *Burst) isPaste() bool {
+	return b.hasLetter && (b.pastingRows || len(b.keys) >= pasteLength)
+}
+
+// End calls Flush after a pause. It returns nil if another key was added after
+// key number.
 func (b *Burst) End(number int) []tea.Msg {
 	if number != b.count {
 		return nil
 	}
-	keys := b.keys
-	b.keys, b.rows = nil, false
-	if rows, ok := rowsIn(keys); ok {
-		return []tea.Msg{tea.PasteMsg{Content: rows}}
-	}
-	msgs := make([]tea.Msg, len(keys))
-	for i, key := range keys {
-		msgs[i] = key
-	}
-	return msgs
+	return b.Flush()
 }
 
-// rowsIn is the text that keys come to, where a tab or a line break stands between others and none does anything else.
-func rowsIn(keys []tea.KeyPressMsg) (rows string, ok bool) {
-	var b strings.Builder
-	for _, key := range keys {
-		switch k := key.String(); {
-		case key.Text != "":
-			b.WriteString(key.Text)
-		case k == "tab":
-			b.WriteByte('\t')
-		case k == "enter":
-			b.WriteByte('\r')
-		case k == "ctrl+j":
-			b.WriteByte('\n')
-		default:
-			return "", false
+// Flush empties the burst and returns its contents, as one paste or as the
+// original keys.
+func (b *Burst) Flush() []tea.Msg {
+	var msgs []tea.Msg
+	if b.isPaste() {
+		msgs = append(msgs, tea.PasteMsg{Content: b.text.String()})
+	} else {
+		for _, key := range b.keys {
+			msgs = append(msgs, key)
 		}
 	}
-	rows = b.String()
-	return rows, strings.ContainsAny(strings.Trim(rows, "\t\r\n"), "\t\r\n")
+	*b = Burst{count: b.count}
+	return msgs
 }

@@ -14,6 +14,10 @@ var (
 	ErrNumber      = errors.New("not a whole number")
 	ErrYear        = errors.New("not a year")
 	ErrPaste       = errors.New("too long a text for a line")
+	ErrPasteSize   = errors.New("paste has too many characters")
+	ErrPasteLines  = errors.New("paste has too many lines")
+	ErrPasteChoice = errors.New("paste into a choice")
+	ErrPasteScreen = errors.New("paste outside a field")
 	ErrSeveral     = errors.New("part of several names")
 	ErrNoMember    = errors.New("no member is called so")
 	ErrNotThere    = errors.New("a member who is not marked as present")
@@ -62,8 +66,25 @@ var (
 // the key which helps. The others have theirs: see meeting.Wording. Verbs take a refusal's details in order.
 var reasons = map[error]lang.Text{
 	ErrPaste: {
-		"Đoạn vừa dán quá dài cho ô một dòng này: chưa dán. Xóa ô trước nếu đúng là muốn thay.",
-		"What was pasted is too long for this one line and was not taken. To replace the value all the same, delete it first.",
+		"Đoạn vừa dán quá dài cho ô một dòng này. Ô vẫn giữ nội dung cũ. Muốn thay, hãy xóa ô rồi dán lại.",
+		"The text is too long for this one-line field, which keeps its old value. " +
+			"To replace the value, delete it and paste again.",
+	},
+	ErrPasteSize: {
+		"Sau khi dán, ô sẽ có %v ký tự, quá giới hạn %v. Hãy dán đoạn ngắn hơn; danh sách dài thì lấy từ tệp.",
+		"The field would have %v characters, and the limit is %v. Paste less text, or import a long list from a file.",
+	},
+	ErrPasteLines: {
+		"Sau khi dán, ô sẽ có %v dòng, quá giới hạn %v. Hãy dán đoạn ngắn hơn; danh sách dài thì lấy từ tệp.",
+		"The field would have %v lines, and the limit is %v. Paste less text, or import a long list from a file.",
+	},
+	ErrPasteChoice: {
+		"Ô này chỉ để chọn, bằng phím ← và →. Muốn dán, hãy nhấn Tab để sang ô nhập chữ.",
+		"This field is a choice: change it with ← and →. To paste, press Tab to go to a text field.",
+	},
+	ErrPasteScreen: {
+		"Chưa dán: hãy mở ô ghi chú hoặc biểu mẫu trước.",
+		"Nothing was pasted. Open a note or a form first.",
 	},
 	ErrSeveral: {
 		"“%v” có trong %v tên: gõ thêm cho rõ. Enter lần nữa thì giữ nguyên.",

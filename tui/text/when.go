@@ -198,6 +198,27 @@ func ReadHour(in meeting.Locale, s string, near time.Time) (time.Time, error) {
 	return time.Date(near.Year(), near.Month(), near.Day(), t.Hour(), t.Minute(), t.Second(), 0, in.Zone()), nil
 }
 
+// ReadCorrection parses the corrected time of something recorded at was. A time
+// without a date is on the day of was, unless it is within six hours of was on
+// the other side of midnight. Dates are read as by [MomentNear].
+func ReadCorrection(in meeting.Locale, s string, was time.Time) (time.Time, error) {
+	const window = 6 * time.Hour
+	t, hourErr := ReadHour(in, s, was)
+	if hourErr == nil {
+		for _, days := range []int{-1, 1} {
+			if other := t.AddDate(0, 0, days); other.Sub(was).Abs() <= window {
+				return other, nil
+			}
+		}
+		return t, nil
+	}
+	t, err := MomentNear(in, s, was)
+	if err != nil && !strings.ContainsAny(s, "/-") && !errors.Is(err, ErrNoDay) {
+		return t, hourErr // no date was typed
+	}
+	return t, err
+}
+
 // ReadMoment reads an hour and a date, in either order: "14:00 18/12/2020", "8h30 18-12-2020", "18/12/2020 8 giờ 30".
 func ReadMoment(in meeting.Locale, s string) (time.Time, error) {
 	words, why := strings.Fields(strings.ReplaceAll(s, ",", " ")), unread(in, ErrStart, s)

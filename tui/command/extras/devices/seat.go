@@ -268,7 +268,7 @@ func (s *Server) admit(g *Guest, session ssh.Session, l *link) bool {
 		s.mu.Unlock()
 		return false
 	}
-	g.From = widget.Truncate(name.Clean(session.User()), longestUser) + ", " + host
+	g.From = widget.Truncate(name.Normalize(session.User()), longestUser) + ", " + host
 	known := g.known == host && g.link == nil // nobody takes a seat from who sits there unless she says so
 	if known {
 		g.link = l

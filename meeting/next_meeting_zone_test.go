@@ -1,0 +1,32 @@
+package meeting
+
+import (
+	"testing"
+	"time"
+	_ "time/tzdata"
+)
+
+func TestAfterIn_FollowsSummerTime(t *testing.T) {
+	london, err := time.LoadLocation("Europe/London")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := setup()
+	s.Info.Form.Every = Monthly
+	s.Info.Start, s.Info.Locale = StartIn(time.Date(2020, 10, 13, 19, 30, 0, 0, time.UTC), Britain, london)
+	r := newRoom(t)
+	r.do(Created{s}, ItemBegun{"i1"}, Closed{})
+
+	// A machine in another zone cannot know that the clocks change.
+	for local, want := range map[*time.Location]string{london: "19:30", Zone: "18:30"} {
+		bodies, err := AfterIn(r.m, local, r.id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		info := bodies[0].(Created).Info
+		utc, shown := info.Start.UTC().Format("15:04"), info.Start.In(info.Locale.Zone()).Format("January 15:04")
+		if utc != want || shown != "November 19:30" {
+			t.Errorf("in %v the meeting starts at %s UTC, shown as %s; want %s UTC", local, utc, shown, want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package data
 
 import (
 	"cmp"
+	"errors"
 	"os/exec"
 	"path/filepath"
 	"runtime"
@@ -33,13 +34,16 @@ func (Backend) NewID() meeting.ID { return meeting.ID(store.NewIdentity()) }
 func (Backend) Papers() (papers, formats []string) { return export.Papers(), export.Formats() }
 
 // Export writes papers of a meeting in formats, by their names, all where none is named, and says where; progress is told how
-// many of the papers are done.
+// many of the papers are done. The error may be only a warning about placeholders: see [export.GlyphError].
 func (be Backend) Export(m *meeting.Meeting, papers, formats []string, progress func(done, all int)) ([]string, error) {
-	office, unusable := export.Office{Spreadsheet: true}, error(nil)
+	office, unusable := export.Office{Spreadsheet: true, FontDirs: export.SystemFontDirs()}, error(nil)
 	if be.Keeper != nil { // the logo lies beside the database
 		office.Logo, unusable = templates.OwnLogo(be.folder())
 	}
 	paths, _, err := office.Meeting(m, be.papersFolder(), papers, formats, func(_ string, done, all int) { progress(done, all) })
+	if err != nil && unusable != nil {
+		return paths, errors.Join(err, unusable)
+	}
 	return paths, cmp.Or(err, unusable)
 }
 

@@ -8,7 +8,6 @@
 package export
 
 import (
-	"errors"
 	"io"
 	"path/filepath"
 	"slices"
@@ -29,7 +28,7 @@ var formats = []struct {
 }{
 	{"docx", whole("docx", DOCX)},
 	{"md", whole("md", Markdown)},
-	{"pdf", whole("pdf", PDF)},
+	{"pdf", pdfFiles},
 	{"html", whole("html", HTML)},
 	{"xlsx", xlsxFiles},
 	{"csv", csvFiles},
@@ -67,6 +66,12 @@ func Formats() []string {
 type Office struct {
 	Logo        []byte // a PNG, for papers that have a letterhead
 	Spreadsheet bool   // CSV is separated as Excel in the paper's language expects: in Vietnamese by semicolons
+
+	// FontDirs are searched for fonts with the characters that the built-in
+	// PDF fonts lack. See [SystemFontDirs].
+	FontDirs []string
+
+	fonts *fontSet // from FontDirs, shared by the documents of one export
 }
 
 // Meeting writes the papers of a meeting into a folder of dir named after it, and says which files it wrote, and of which
@@ -77,7 +82,8 @@ type Office struct {
 // ("json") are written where that format is asked for, and with the minutes where none is. progress, if not nil, is told
 // before each kind of paper which it is, and how many of all are done.
 //
-// The errors are *UnknownError, *FileError, and *GlyphError, after which all other files are written nevertheless.
+// The errors are *UnknownError, *FileError and *GlyphError. A *GlyphError is only a warning: every file was written,
+// and it lists the characters that the PDFs show as placeholders.
 func (o Office) Meeting(
 	m *meeting.Meeting, dir string, wantPapers, wantFormats []string, progress func(paper string, done, all int),
 ) (paths []string, lacking []paper.Kind, err error) {
@@ -89,6 +95,7 @@ func (o Office) Meeting(
 	}
 	to := openFolder(filepath.Join(dir, MeetingFolder(m)), m.Info.Locale.Lang())
 	defer to.close()
+	o.fonts = newFontSet(o.FontDirs...)
 	var glyphs GlyphError
 	wanted := slices.DeleteFunc(slices.Clone(papers), func(k paper.Kind) bool {
 		return !wants(wantPapers, k.Name) || len(wantPapers) == 0 && (k.Asked || k.Lack == paper.NoCongress && !m.Info.Form.Congress())
@@ -105,11 +112,11 @@ func (o Office) Meeting(
 			lacking = append(lacking, p)
 		}
 		for _, d := range documents {
-			err := o.inFormats(to, d, wantFormats)
-			if missing := (*GlyphError)(nil); errors.As(err, &missing) {
-				glyphs.Missing = append(glyphs.Missing, missing.Missing...)
-			} else if err != nil {
+			if err := o.inFormats(to, d, wantFormats); err != nil {
 				return to.paths, lacking, err
+			}
+			if wants(wantFormats, "pdf") {
+				glyphs.Missing = append(glyphs.Missing, o.fonts.missingGlyphs(d)...)
 			}
 		}
 	}
@@ -134,29 +141,31 @@ func dataAlone(formats []string) bool {
 	return len(formats) > 0 && !slices.ContainsFunc(formats, func(f string) bool { return f != dataFormat })
 }
 
-// inFormats writes one document in every format wanted. A *GlyphError leaves out the PDF alone.
+// inFormats writes one document in every format wanted.
 func (o Office) inFormats(to *folder, d paper.Document, want []string) error {
 	if d.Letterhead.Agency != "" && !edged(d) {
 		d.Logo = o.Logo
 	}
 	d = fitted(d)
-	var lacking error
 	for _, f := range formats {
 		if !wants(want, f.name) {
 			continue
 		}
 		for _, file := range f.files(d, o) {
-			err := to.write(file.name, file.render)
-			if glyphs := (*GlyphError)(nil); errors.As(err, &glyphs) {
-				lacking = glyphs
-				continue
-			}
-			if err != nil {
+			if err := to.write(file.name, file.render); err != nil {
 				return err
 			}
 		}
 	}
-	return lacking
+	return nil
+}
+
+// pdfFiles returns the PDF of d, which uses the fonts of o.
+func pdfFiles(d paper.Document, o Office) []output {
+	if o.fonts == nil {
+		o.fonts = newFontSet(o.FontDirs...)
+	}
+	return whole("pdf", o.fonts.writePDF)(d, o)
 }
 
 // wants reports whether a name was asked for: none asked for is all.

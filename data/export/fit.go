@@ -3,7 +3,7 @@ package export
 import "thuky/meeting/paper"
 
 // fitted is a paper as it is printed: in the smaller type that its country allows where that saves it a second page. The PDF's layout
-// decides for all formats.
+// decides for all formats. It uses only the built-in fonts, so that a DOCX is the same on every computer.
 func fitted(d paper.Document) paper.Document {
 	const most = 60 // blocks and rows: more than one page holds in any type
 	size := len(d.Body)
@@ -12,7 +12,7 @@ func fitted(d paper.Document) paper.Document {
 			size += len(t.Rows)
 		}
 	}
-	if size > most || edged(d) || check(d) != nil || CheckGlyphs(d) != nil || onOnePage(d) {
+	if size > most || edged(d) || check(d) != nil || onOnePage(d) {
 		return d
 	}
 	small := d

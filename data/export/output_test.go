@@ -1,11 +1,8 @@
 package export
 
 import (
-	"errors"
-	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"thuky/data/demo"
@@ -52,31 +49,5 @@ func TestFilesOfTablesAreWrittenWhereThereAreTables(t *testing.T) {
 	slices.Sort(all)
 	if len(slices.Compact(slices.Clone(all))) != len(all) || !slices.Contains(all, dataFile[lang.Vietnamese]) || !slices.Contains(all, "bien-ban-hoi-nghi.pdf") {
 		t.Errorf("%q", all)
-	}
-}
-
-func TestACharacterThatTheFontLacksLeavesOutThePDFAlone(t *testing.T) {
-	t.Parallel()
-	m := finished()
-	m.Info.Place = "Phòng 😀"
-	dir := t.TempDir()
-	paths, _, err := (Office{}).Meeting(m, dir, []string{"minutes", "programme"}, []string{"pdf", "html"}, nil)
-	var glyphs *GlyphError
-	if !errors.As(err, &glyphs) || !strings.Contains(glyphs.Sentence()[lang.Vietnamese], "U+1F600") {
-		t.Errorf("%v", err)
-	}
-	written := 0
-	for _, p := range paths {
-		if filepath.Ext(p) == ".html" {
-			written++
-		}
-	}
-	if written < 2 {
-		t.Errorf("%q", paths)
-	}
-	files, err := os.ReadDir(filepath.Join(dir, MeetingFolder(m)))
-	files = slices.DeleteFunc(files, func(f os.DirEntry) bool { return f.Name() == manifest })
-	if err != nil || len(files) != len(paths) {
-		t.Errorf("%d files, %d of them named: %v", len(files), len(paths), err)
 	}
 }

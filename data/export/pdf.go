@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf16"
 
 	"codeberg.org/go-pdf/fpdf"
 
@@ -16,23 +17,32 @@ import (
 // PDF writes d to w as a PDF that looks as the DOCX does on paper: the faces of Liberation Serif embedded with what is used
 // of them, text that can be searched and copied, bookmarks for the headings of a long paper. The same Document always gives the same bytes: the file carries no date of its own.
 //
-// A Document that cannot be shown in full is refused before anything is written: with [*GlyphError] where the font
-// lacks a character, else with [ErrBlock], [ErrColumns] or [ErrCells]. Any other error is w's.
-func PDF(w io.Writer, d paper.Document) (err error) {
+// A character that Liberation Serif lacks is printed as an equivalent, in the built-in fallback font, or as a
+// [Placeholder]. Placeholders are not an error: [CheckGlyphs] lists them.
+// [Office.Meeting] can also use installed fonts.
+//
+// A malformed Document is refused with [ErrBlock], [ErrColumns] or [ErrCells] before anything is written. Any other
+// error is w's.
+func PDF(w io.Writer, d paper.Document) error { return newFontSet().writePDF(w, d) }
+
+// writePDF is like PDF, but it takes the fallback fonts from fonts.
+func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
 	defer in("pdf", &err)
 	if err := check(d); err != nil {
 		return err
 	}
-	if err := CheckGlyphs(d); err != nil {
-		return err
-	}
 	p := newPDF(d)
+	p.canvas.fonts = fonts
 	p.document()
 	var file bytes.Buffer
 	if err := p.canvas.Output(&file); err != nil {
 		return err
 	}
-	_, err = w.Write(withPartNames(file.Bytes(), p.canvas.used))
+	whole, err := p.canvas.type3.embed(withPartNames(file.Bytes(), p.canvas.used))
+	if err != nil {
+		return err
+	}
+	_, err = w.Write(whole)
 	return err
 }
 
@@ -78,12 +88,12 @@ func newPDF(d paper.Document) *pdf {
 	none := time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC)
 	f.SetCreationDate(none)
 	f.SetModificationDate(none)
-	f.SetTitle(title(d), true)
+	f.SetTitle(splitSurrogates(title(d)), true)
 	f.SetCreator(creator, true)
 	f.SetProducer(creator, true)
 	f.SetLang(look.language)
 	p := &pdf{doc: d, page: pageOf(d)}
-	p.canvas = &pdfCanvas{Fpdf: f, page: p.page, used: map[*pdfFace]hash.Hash64{}}
+	p.canvas = &pdfCanvas{Fpdf: f, page: p.page, used: map[*pdfFace]hash.Hash64{}, fonts: newFontSet()}
 	p.flow = newPDFFlow(p.canvas)
 	p.add = p.flow.add
 	return p
@@ -162,15 +172,16 @@ func (p *pdf) running() {
 		p.canvas.SetPage(n)
 		p.canvas.face = nil
 		if m.body != "" {
-			p.canvas.line(oneOf(m.body, size, false), left, top, room, size, paper.Left, false)
+			p.canvas.line(p.canvas.oneOf(m.body, size, false), left, top, room, size, paper.Left, false)
 		}
 		if m.draft != "" {
-			p.canvas.line(oneOf(m.draft, size, true), left, top, room, size, m.draftAt, false)
+			p.canvas.line(p.canvas.oneOf(m.draft, size, true), left, top, room, size, m.draftAt, false)
 		}
 		if number := strconv.Itoa(n); m.of != "" {
-			p.canvas.line(oneOf(number+m.of+strconv.Itoa(pages), size, false), left, top, room, size, paper.Right, false)
+			label := p.canvas.oneOf(number+m.of+strconv.Itoa(pages), size, false)
+			p.canvas.line(label, left, top, room, size, paper.Right, false)
 		} else if m.numbered {
-			p.canvas.line(oneOf(number, size, false), left, top, room, size, paper.Center, false)
+			p.canvas.line(p.canvas.oneOf(number, size, false), left, top, room, size, paper.Center, false)
 		}
 	}
 }
@@ -185,7 +196,22 @@ func (p *pdf) bookmarks() {
 	}
 	for _, h := range p.headings {
 		p.canvas.SetPage(h.page)
-		p.canvas.Bookmark(h.text, h.level, h.top)
+		p.canvas.Bookmark(splitSurrogates(h.text), h.level, h.top)
 	}
 	p.canvas.SetPage(last)
+}
+
+// splitSurrogates encodes each character of s above U+FFFF as two three-byte
+// surrogates. fpdf converts only sequences of up to three bytes to UTF-16, and
+// would otherwise garble such characters in titles and bookmarks.
+func splitSurrogates(s string) string {
+	var out []byte
+	for _, unit := range utf16.Encode([]rune(s)) {
+		if utf16.IsSurrogate(rune(unit)) {
+			out = append(out, 0xe0|byte(unit>>12), 0x80|byte(unit>>6)&0x3f, 0x80|byte(unit)&0x3f)
+		} else {
+			out = append(out, string(rune(unit))...)
+		}
+	}
+	return string(out)
 }

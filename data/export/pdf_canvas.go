@@ -20,6 +20,9 @@ type pdfCanvas struct {
 	size float64
 	used map[*pdfFace]hash.Hash64 // of what each face shows: see partName
 	read []string                 // if not nil, texts are not shown but noted here, page by page: see Pages
+
+	fonts *fontSet // for characters that the main font lacks
+	type3 type3Fonts
 }
 
 // turn begins a page.
@@ -32,9 +35,9 @@ func (s *pdfCanvas) turn() {
 }
 
 // oneOf is a line of one style, however wide.
-func oneOf(s string, size float64, bold bool) pdfLine {
+func (s *pdfCanvas) oneOf(text string, size float64, bold bool) pdfLine {
 	const anything = 1e6
-	return pdfLines(pdfWords([]paper.Run{{Text: s, Bold: bold}}, size), anything, 0, size)[0]
+	return pdfLines(pdfWords(s.fonts, []paper.Run{{Text: text, Bold: bold}}, size), anything, 0, size)[0]
 }
 
 // line sets a line whose top is at y, in the room right of x. A stretched one fills the room.
@@ -85,10 +88,16 @@ func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
 	}
 	for _, w := range words {
 		for _, p := range w.pieces {
-			if p.drawn || p.face != face {
+			fallback := p.glyph != nil && s.read == nil // Pages needs only the text
+			if p.drawn || fallback || p.face != face {
 				flush()
 			}
 			face = p.face
+			if fallback {
+				s.showGlyph(p.glyph, face, x, baseline, size)
+				x += p.width
+				continue
+			}
 			if p.drawn {
 				s.set(face, size)
 				s.box(p.text, x, baseline, size)
@@ -98,7 +107,7 @@ func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
 			text.WriteString(p.text)
 			width += p.width
 		}
-		if text.Len() > 0 {
+		if text.Len() > 0 || w.endsInFallback() {
 			text.WriteString(w.spaces)
 		}
 		width += w.gap

@@ -1,19 +1,21 @@
 package export
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 )
 
-// GlyphError says which characters the font of a PDF has no glyph for, and where they stand. The PDFs of those
-// Documents were not written.
+// GlyphError is a warning that PDFs show a [Placeholder] for some characters. The PDFs were written, and the other
+// formats have the full text.
 type GlyphError struct{ Missing []MissingGlyph }
 
-// MissingGlyph is a character that the font lacks and the first place where a Document has it.
+// MissingGlyph is a character that a PDF cannot print, and the first place where a Document has it.
 type MissingGlyph struct {
 	File  string // of the Document, without extension
 	Char  rune
@@ -46,26 +48,58 @@ const (
 
 func (e *GlyphError) Error() string { return e.Sentence()[lang.English] }
 
-// Sentence says it for a person: the first characters, each with its place, and what to do.
-func (e *GlyphError) Sentence() lang.Text {
-	const most = 3
-	var said []lang.Text
-	var files []string
-	for i, m := range e.Missing {
-		if file := m.File + ".pdf"; !slices.Contains(files, file) {
-			files = append(files, file)
+// Warning reports true. It lets a caller that does not import this package tell e from a failure.
+func (e *GlyphError) Warning() bool { return true }
+
+// Chars returns each character that got a placeholder, once, in order of first appearance.
+func (e *GlyphError) Chars() []rune {
+	var chars []rune
+	seen := map[rune]bool{}
+	for _, m := range e.Missing {
+		if !seen[m.Char] {
+			seen[m.Char], chars = true, append(chars, m.Char)
 		}
-		switch {
-		case i < most:
-			said = append(said, lang.Same("“%c” (U+%04X) %s").With(m.Char, m.Char, m.Place.words()))
-		case i == most:
-			said = append(said, lang.Text{"và %d ký tự khác", "and %d other character(s)"}.With(len(e.Missing)-most))
+	}
+	return chars
+}
+
+// Sentence names the characters, the files and the first place, and points to the DOCX files.
+func (e *GlyphError) Sentence() lang.Text {
+	if len(e.Missing) == 0 {
+		return lang.Text{}
+	}
+	const mostChars, mostFiles = 30, 5
+	var pdfs, docxs []string
+	for _, m := range e.Missing {
+		if !slices.Contains(pdfs, m.File+".pdf") {
+			pdfs, docxs = append(pdfs, m.File+".pdf"), append(docxs, m.File+".docx")
 		}
 	}
 	return lang.Text{
-		"Chưa ghi được %s: phông chữ không có %s. Thay ký tự ấy rồi xuất lại; các định dạng khác vẫn dùng được.",
-		"Not written: %s. The font lacks %s. Replace the characters and export again; the other formats are not affected.",
-	}.With(strings.Join(files, ", "), lang.Join(said, "; "))
+		"PDF in %s thay cho các ký tự không in được: %s. Xem %s, chỗ đầu tiên %s. " +
+			"Để có đủ chữ, hãy dùng %s (xuất định dạng Word nếu chưa có).",
+		"The PDF shows %s for characters that it cannot print: %s. See %s, first %s. " +
+			"For the full text, use %s (export the Word format if you have not yet).",
+	}.With(
+		Placeholder, shortList(all(e.Chars(), charName), mostChars),
+		shortList(pdfs, mostFiles), e.Missing[0].Place.words(), shortList(docxs, mostFiles),
+	)
+}
+
+// charName returns r with its code point, which a console without the character can still show.
+func charName(r rune) string {
+	if !unicode.IsGraphic(r) {
+		return fmt.Sprintf("%U", r)
+	}
+	return fmt.Sprintf("“%c” (%U)", r, r)
+}
+
+// shortList joins up to limit items with commas, and counts the rest.
+func shortList(items []string, limit int) lang.Text {
+	if len(items) <= limit {
+		return lang.Same(strings.Join(items, ", "))
+	}
+	return lang.Text{"%s và %d mục khác", "%s and %d more"}.With(strings.Join(items[:limit], ", "), len(items)-limit)
 }
 
 // words say where it is: part of a sentence.
@@ -84,18 +118,25 @@ func (p Place) words() lang.Text {
 	return lang.Same("%s: “%s”").With(where, p.Near)
 }
 
-// CheckGlyphs says with a [*GlyphError] which characters of d the font of a PDF lacks, or nil.
+// CheckGlyphs returns a [*GlyphError] with the characters of d that [PDF] prints as a [Placeholder], or nil if there
+// are none.
 func CheckGlyphs(d paper.Document) error {
-	c := glyphCheck{file: d.File, at: map[rune]int{}}
-	c.document(d)
-	if len(c.missing) == 0 {
-		return nil
+	if missing := newFontSet().missingGlyphs(d); len(missing) > 0 {
+		return &GlyphError{missing}
 	}
-	return &GlyphError{c.missing}
+	return nil
 }
 
-// glyphCheck goes through a Document and gathers the characters that the font lacks, in reading order.
+// missingGlyphs returns the characters of d that get a placeholder with these fonts.
+func (fonts *fontSet) missingGlyphs(d paper.Document) []MissingGlyph {
+	c := glyphCheck{fonts: fonts, file: d.File, at: map[rune]int{}}
+	c.document(d)
+	return c.missing
+}
+
+// glyphCheck goes through a Document and gathers the characters that get a placeholder, in reading order.
 type glyphCheck struct {
+	fonts   *fontSet
 	file    string
 	missing []MissingGlyph
 	at      map[rune]int
@@ -122,9 +163,9 @@ func (c *glyphCheck) block(n int, b paper.Block) {
 	case paper.Heading:
 		c.texts(body, b.Text)
 	case paper.Paragraph:
-		c.texts(body, plain(b.Runs))
+		c.runs(body, b.Runs)
 	case paper.Item:
-		c.texts(body, plain(b.Runs))
+		c.runs(body, b.Runs)
 	case paper.Sheet:
 		for _, one := range papersOf(b) {
 			for _, b := range one {
@@ -146,36 +187,47 @@ func (c *glyphCheck) block(n int, b paper.Block) {
 	}
 }
 
-// texts looks at every character. The faces have glyphs for the same ones, so that one stands for all.
-func (c *glyphCheck) texts(place Place, all ...string) {
-	face := faceOf(paper.Run{})
-	for _, s := range all {
+func (c *glyphCheck) texts(place Place, texts ...string) {
+	for _, s := range texts {
 		s = clean(s)
-		for i, r := range s {
-			if r == '\n' || face.has(r) && !leftward(r) || strings.ContainsRune(tickBoxes, r) {
-				continue
-			}
-			if at, known := c.at[r]; known {
-				c.missing[at].Count++
-				continue
-			}
-			c.at[r] = len(c.missing)
-			place.Near = near(s, i)
-			c.missing = append(c.missing, MissingGlyph{File: c.file, Char: r, Count: 1, Place: place})
-		}
+		c.scan(place, s, 0, len(s))
 	}
 }
 
-// leftward says whether a letter is of a script that runs from right to left. A PDF of ours would set it the wrong way
-// round, so that it counts as lacking.
-func leftward(r rune) bool {
-	return unicode.In(r, unicode.Hebrew, unicode.Arabic, unicode.Syriac, unicode.Thaana)
+// runs checks each run separately, as layout does, but quotes from all of them.
+func (c *glyphCheck) runs(place Place, runs []paper.Run) {
+	texts := all(runs, func(r paper.Run) string { return clean(r.Text) })
+	whole, start := strings.Join(texts, ""), 0
+	for _, s := range texts {
+		c.scan(place, whole, start, start+len(s))
+		start += len(s)
+	}
+}
+
+// scan records the placeholders in s[start:end].
+func (c *glyphCheck) scan(place Place, s string, start, end int) {
+	if inMainFont(s[start:end]) {
+		return
+	}
+	for _, span := range c.fonts.spans(s[start:end]) {
+		if span.missing == 0 {
+			continue
+		}
+		if at, known := c.at[span.missing]; known {
+			c.missing[at].Count++
+			continue
+		}
+		c.at[span.missing] = len(c.missing)
+		place.Near = near(s, start+span.offset)
+		c.missing = append(c.missing, MissingGlyph{File: c.file, Char: span.missing, Count: 1, Place: place})
+	}
 }
 
 // near gives the words around byte i of s, on one line.
 func near(s string, i int) string {
-	const most = 15 // characters on either side
-	before, after := []rune(s[:i]), []rune(s[i:])
+	const most = 15                         // characters on either side
+	const window = (most + 2) * utf8.UTFMax // bytes that hold more than that
+	before, after := []rune(s[max(0, i-window):i]), []rune(s[i:min(len(s), i+window)])
 	start, end := "", ""
 	if len(before) > most {
 		before, start = before[len(before)-most:], "…"

@@ -82,6 +82,9 @@ func FuzzPDF(f *testing.F) {
 			if !errors.As(err, &glyphs) || len(glyphs.Missing) == 0 || strings.Contains(glyphs.Sentence()[lang.Vietnamese], "%!") {
 				t.Fatalf("%v", err)
 			}
+		}
+		if !inMainFont(clean(s)) { // FuzzPDFFallback checks the text
+			sheets(t, d)
 			return
 		}
 		// A row that goes on on the next page parts its words: every character is there, in whatever order.
@@ -199,33 +202,6 @@ func TestTheAgencyDoesNotTouchTheNation(t *testing.T) {
 			if gap := book.Pages[0].Words[nation].XMin - w.XMax; w.XMin < points(marginLeft+60) && gap < 2*apart {
 				t.Errorf("%d times: %q stands %.1f points from the nation's name", times, w.Text, gap)
 			}
-		}
-	}
-}
-
-func TestCharactersTheFontLacksAreNamedWithTheirPlace(t *testing.T) {
-	t.Parallel()
-	d := minutes()
-	d.Body = append(d.Body, paper.Text("Cụm 😀 và 😀"))
-	table := d.Body[5].(paper.Table)
-	table.Rows[2][1] = "Vụ 本"
-	err := PDF(&narrow{}, d) // which takes nothing
-	var glyphs *GlyphError
-	if !errors.As(err, &glyphs) || len(glyphs.Missing) != 2 {
-		t.Fatalf("%v", err)
-	}
-	if got := glyphs.Missing[0]; got.Char != '本' || got.Place != (Place{PartTable, 6, 3, "Đơn vị", "Vụ 本"}) {
-		t.Errorf("%+v", got)
-	}
-	if got := glyphs.Missing[1]; got.Char != '😀' || got.Count != 2 || got.Place.Part != PartBody {
-		t.Errorf("%+v", got)
-	}
-	for l, want := range map[lang.Lang]string{
-		lang.Vietnamese: "Chưa ghi được bien-ban-hoi-nghi.pdf: phông chữ không có “本” (U+672C) ở bảng (đoạn 6), cột “Đơn vị”, dòng 3: “Vụ 本”; “😀” (U+1F600) ở đoạn ",
-		lang.English:    "Not written: bien-ban-hoi-nghi.pdf. The font lacks “本” (U+672C) in the table (paragraph 6), column “Đơn vị”, row 3: “Vụ 本”; “😀” (U+1F600) in paragraph ",
-	} {
-		if got := glyphs.Sentence()[l]; !strings.HasPrefix(got, want) {
-			t.Errorf("%s", got)
 		}
 	}
 }

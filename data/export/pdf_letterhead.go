@@ -6,7 +6,7 @@ import "thuky/meeting/paper"
 func (p *pdf) draftMark() {
 	const side, above, thick = 6.0, 2.0, 0.75 // between the words and the box, and of the box, as in the DOCX's style
 	size := float64(p.page.look.body)
-	mark := oneOf(p.page.look.draft, size, true)
+	mark := p.canvas.oneOf(p.page.look.draft, size, true)
 	height := pdfLineHeight*size + 2*above + 2*thick
 	p.flow.add(pdfBox{height: height, after: 12, stay: true, draw: func(top float64) {
 		left := points(p.page.left)

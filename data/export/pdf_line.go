@@ -15,6 +15,7 @@ type pdfPiece struct {
 	text  string
 	width float64 // points
 	drawn bool
+	glyph *clusterGlyph // if not nil, the piece is this one fallback glyph
 }
 
 // pdfWord is what no line breaks within, and the spaces after it. Runs may change face in its middle.
@@ -41,12 +42,14 @@ const tickBoxes = "☐☑☒"
 const boxWidth = 0.778
 
 // pdfWords cuts runs into words at spaces that may break a line, and at line breaks.
-func pdfWords(runs []paper.Run, size float64) []pdfWord {
+func pdfWords(fonts *fontSet, runs []paper.Run, size float64) []pdfWord {
 	spaces := 0
 	for _, r := range runs {
 		spaces += strings.Count(r.Text, " ") + strings.Count(r.Text, "\n")
 	}
-	b := pdfWordBuilder{size: size, words: make([]pdfWord, 0, spaces+1), pieces: make([]pdfPiece, 0, spaces+len(runs))}
+	b := pdfWordBuilder{
+		fonts: fonts, size: size, words: make([]pdfWord, 0, spaces+1), pieces: make([]pdfPiece, 0, spaces+len(runs)),
+	}
 	for _, r := range runs {
 		b.face = faceOf(r)
 		b.run(clean(r.Text))
@@ -56,6 +59,7 @@ func pdfWords(runs []paper.Run, size float64) []pdfWord {
 
 // pdfWordBuilder gathers the words of runs; a word goes on from one run to the next.
 type pdfWordBuilder struct {
+	fonts  *fontSet
 	face   *pdfFace
 	size   float64
 	words  []pdfWord
@@ -83,7 +87,8 @@ func (b *pdfWordBuilder) run(s string) {
 			if b.word.spaces != "" {
 				b.close()
 			}
-			b.text(strings.ReplaceAll(s[:at], "\u00a0", " ")) // no line ends there any more; whoever searches types a space
+			// No line ends at a no-break space any more, and a reader searches for it with a space.
+			b.anyText(strings.ReplaceAll(s[:at], "\u00a0", " "))
 			s = s[at:]
 		}
 	}
@@ -92,6 +97,22 @@ func (b *pdfWordBuilder) run(s string) {
 func (b *pdfWordBuilder) space(s string) {
 	b.word.spaces += s
 	b.word.gap += b.face.width(s, b.size)
+}
+
+// anyText adds s to the word, with a fallback for each character that the main font lacks.
+func (b *pdfWordBuilder) anyText(s string) {
+	if inMainFont(s) {
+		b.text(s)
+		return
+	}
+	for _, span := range b.fonts.spans(s) {
+		if span.glyph == nil {
+			b.text(span.text)
+			continue
+		}
+		width := float64(span.glyph.width) * b.size / glyphUnits
+		b.piece(pdfPiece{face: b.face, text: span.text, width: width, glyph: span.glyph})
+	}
 }
 
 // text adds text without spaces to the word, each box a piece of its own.
@@ -164,7 +185,7 @@ func pdfLines(words []pdfWord, room, indent, size float64) []pdfLine {
 	return lines
 }
 
-// split breaks a word after as many characters as room holds, at least one.
+// split breaks a word after as many characters as room holds, at least one. The tail takes over the pieces of w.
 func (w pdfWord) split(room, size float64) (head, tail pdfWord) {
 	tail = pdfWord{spaces: w.spaces, gap: w.gap, ends: w.ends}
 	for i, p := range w.pieces {
@@ -180,26 +201,27 @@ func (w pdfWord) split(room, size float64) (head, tail pdfWord) {
 			}
 			at += n
 		}
-		if p.drawn { // one box, which is not broken
+		if p.drawn || p.glyph != nil || p.text == Placeholder { // one sign, which is not broken
 			at = 0
 			if len(head.pieces) == 0 {
 				at = len(p.text)
 			}
 		}
 		// The rest of a very long word is not measured anew for every line.
+		// Its pieces are not copied either: a Chinese paragraph is one word with a piece for each character.
 		before, after := p, p
 		before.text, after.text = p.text[:at], p.text[at:]
+		tail.pieces = w.pieces[i+1:]
 		if at < len(p.text) {
 			before.width = p.face.width(before.text, size)
 			after.width = p.width - before.width
-			tail.add(after)
+			tail.pieces = w.pieces[i:]
+			tail.pieces[0] = after
 		}
 		if at > 0 {
 			head.add(before)
 		}
-		for _, rest := range w.pieces[i+1:] {
-			tail.add(rest)
-		}
+		tail.width = w.width - head.width
 		return head, tail
 	}
 	return w, pdfWord{}
@@ -208,4 +230,9 @@ func (w pdfWord) split(room, size float64) (head, tail pdfWord) {
 func (w *pdfWord) add(p pdfPiece) {
 	w.pieces = append(w.pieces, p)
 	w.width += p.width
+}
+
+// endsInFallback reports whether the last piece of w is a fallback glyph.
+func (w pdfWord) endsInFallback() bool {
+	return len(w.pieces) > 0 && w.pieces[len(w.pieces)-1].glyph != nil
 }

@@ -62,7 +62,7 @@ func (p *pdf) text(t pdfText) {
 func (p *pdf) lines(t pdfText) []pdfBox {
 	left, right := t.left, t.left+t.room
 	left -= min(t.indent, 0) // where the first line stands out, the others stand in
-	all := pdfLines(pdfWords(t.runs, t.size), right-left, t.indent, t.size)
+	all := pdfLines(pdfWords(p.canvas.fonts, t.runs, t.size), right-left, t.indent, t.size)
 	boxes := make([]pdfBox, len(all))
 	for i, l := range all {
 		x, room := left, right-left

@@ -19,6 +19,7 @@ type face struct {
 var timesRegular, timesBold = face{horn: 42}, face{bold: true, horn: 50}
 
 // width is the width of s in points. Signs that are neither ASCII nor Vietnamese count as a digit.
+// A character that needs a fallback counts as a placeholder, which is a little wider than a Chinese character.
 func (f face) width(s string, size float64) float64 {
 	sum, widths := 0, &faceOf(paper.Run{Bold: f.bold}).widths
 	// A letter is as wide as its base, and its tone marks take no room; only the horn widens it.
@@ -28,6 +29,9 @@ func (f face) width(s string, size float64) float64 {
 			sum += int(widths[r])
 		case r == '\u031b': // horn
 			sum += f.horn
+		case r >= '\u1160' && r <= '\u11ff': // the rest of a decomposed Korean syllable
+		case r > '\u036f' && !inMainFont(string(r)) && equivalent(r) == r:
+			sum += int(faceOf(paper.Run{Bold: f.bold}).width(Placeholder, 1000))
 		case r < '\u0300' || r > '\u036f': // no tone mark
 			sum += int(widths['0'])
 		}

@@ -1,0 +1,223 @@
+package export
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/clipperhouse/uax29/v2/graphemes"
+	"github.com/go-text/typesetting/harfbuzz"
+	"github.com/go-text/typesetting/language"
+	"golang.org/x/text/unicode/bidi"
+	"golang.org/x/text/unicode/norm"
+
+	"thuky/meeting/paper"
+)
+
+// Placeholder is printed in a PDF for each character that no font can print.
+const Placeholder = "[?]"
+
+// A span is a piece of text that a PDF prints in one way: in the main font,
+// Liberation Serif, or as one glyph from the fallback fonts.
+type span struct {
+	text    string
+	glyph   *clusterGlyph // nil for the main font
+	missing rune          // the character that text replaces if text is the Placeholder, or 0
+	offset  int           // of missing in the original text, in bytes
+}
+
+// spans decides how a PDF prints the clean text s. Layout and the warning about
+// placeholders both call it, so they always agree.
+//
+// Each grapheme cluster (a character with its marks) is printed in the first of
+// these ways that works:
+//
+//  1. in the main font, as it is;
+//  2. in the main font, as an equivalent that looks the same;
+//  3. in the first fallback font that has the whole cluster;
+//  4. in the main font, as the plain form of a decorated letter;
+//  5. with a Placeholder for each character that the main font lacks.
+func (fonts *fontSet) spans(s string) []span {
+	var (
+		spans []span
+		run   fallbackRun
+	)
+	flush := func() {
+		spans = fonts.appendRun(spans, s[run.start:run.end], run)
+		run = fallbackRun{}
+	}
+	eachCluster(s, func(cluster string, offset int) {
+		if text, ok := mainFontText(cluster, equivalent); ok {
+			flush()
+			spans = append(spans, span{text: text})
+			return
+		}
+		if font := fonts.find(cluster); font != nil {
+			if script := scriptOf(cluster); font != run.font || script != run.script {
+				flush()
+				run = fallbackRun{font: font, script: script, start: offset}
+			}
+			run.end = offset + len(cluster)
+			return
+		}
+		flush()
+		if text, ok := mainFontText(cluster, plainForm); ok {
+			spans = append(spans, span{text: text})
+		} else {
+			spans = appendPlaceholders(spans, cluster, offset)
+		}
+	})
+	flush()
+	return spans
+}
+
+// A fallbackRun is a range of adjacent clusters that are shaped together.
+type fallbackRun struct {
+	font       *fallbackFont // nil if the run is empty
+	script     language.Script
+	start, end int
+}
+
+// appendRun appends the glyphs of run, whose text is text, to spans. It appends
+// placeholders if the font fails.
+func (fonts *fontSet) appendRun(spans []span, text string, run fallbackRun) []span {
+	if run.font == nil {
+		return spans
+	}
+	glyphs := fonts.shape(run.font, text, run.script)
+	if glyphs == nil {
+		return appendPlaceholders(spans, text, run.start)
+	}
+	for _, glyph := range glyphs {
+		spans = append(spans, span{text: glyph.text, glyph: glyph})
+	}
+	return spans
+}
+
+// appendPlaceholders appends the characters of s to spans, with a Placeholder
+// for each that the main font lacks. The original text has s at offset.
+func appendPlaceholders(spans []span, s string, offset int) []span {
+	for i, r := range s {
+		if text, ok := mainFontText(string(r), equivalent); ok {
+			spans = append(spans, span{text: text})
+		} else {
+			spans = append(spans, span{text: Placeholder, missing: r, offset: offset + i})
+		}
+	}
+	return spans
+}
+
+// eachCluster calls yield with each grapheme cluster of s and its byte offset.
+// Spaces and tick boxes never take marks, because layout splits text there.
+func eachCluster(s string, yield func(cluster string, offset int)) {
+	for offset := 0; offset < len(s); {
+		part := s[offset:]
+		if end := strings.IndexAny(part, " \n\u00a0"+tickBoxes); end >= 0 {
+			_, size := utf8.DecodeRuneInString(part)
+			part = part[:max(end, size)]
+		}
+		for clusters := graphemes.FromString(part); clusters.Next(); {
+			yield(clusters.Value(), offset+clusters.Start())
+		}
+		offset += len(part)
+	}
+}
+
+// mainFontText returns cluster as the main font can print it: unchanged, or
+// composed and with its characters mapped by replace. It reports false if the
+// main font can print neither.
+func mainFontText(cluster string, replace func(rune) rune) (string, bool) {
+	if inMainFont(cluster) {
+		return cluster, true
+	}
+	text := strings.Map(replace, norm.NFC.String(cluster))
+	return text, inMainFont(text)
+}
+
+// inMainFont reports whether a PDF can print s without any fallback. All faces
+// have the same characters, so the regular face represents them.
+func inMainFont(s string) bool {
+	face := faceOf(paper.Run{})
+	for _, r := range s {
+		printable := face.has(r) && !rightToLeft(r) || r == '\n' || strings.ContainsRune(tickBoxes, r)
+		if !printable {
+			return false
+		}
+	}
+	return true
+}
+
+// equivalent returns a common character that looks like r, or r if there is
+// none. It returns -1 if r is invisible.
+func equivalent(r rune) rune {
+	switch r {
+	case '\u2010', '\u2011', '\ufe63': // hyphen, non-breaking hyphen, small hyphen-minus
+		return '-'
+	case '\u2012': // figure dash
+		return '–'
+	case '\u2e3a', '\u2e3b', '\ufe58': // two-em, three-em and small em dashes
+		return '—'
+	}
+	switch {
+	case harfbuzz.IsDefaultIgnorable(r), unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r):
+		return -1
+	case unicode.Is(unicode.Zs, r):
+		return ' '
+	}
+	return r
+}
+
+// plainForm is like equivalent, but it also maps full-width forms and
+// mathematical letters to ordinary ones. It leaves other compatibility forms
+// alone, because their meaning can change: 10⁵ is not 105.
+func plainForm(r rune) rune {
+	fullWidth, mathematical := r >= 0xff01 && r <= 0xff5e, r >= 0x1d400 && r <= 0x1d7ff
+	if fullWidth || mathematical {
+		r, _ = utf8.DecodeRuneInString(norm.NFKC.String(string(r)))
+	}
+	return equivalent(r)
+}
+
+// rightToLeft reports whether r belongs to a script that runs from right to
+// left. Layout does not reorder words, so it must not print such text.
+func rightToLeft(r rune) bool {
+	if r < '\u0590' || harfbuzz.IsDefaultIgnorable(r) {
+		return false
+	}
+	properties, _ := bidi.LookupRune(r)
+	return properties.Class() == bidi.R || properties.Class() == bidi.AL ||
+		unicode.In(r, unicode.Hebrew, unicode.Arabic, unicode.Syriac, unicode.Thaana)
+}
+
+// maxClusterBytes limits the text of one fallback glyph. A PDF maps a glyph to
+// at most 512 bytes of UTF-16, and no real cluster comes near that.
+const maxClusterBytes = 256
+
+// mayUseFallback reports whether a fallback font could print cluster correctly.
+// A private-use or unassigned character means something different in each font.
+func mayUseFallback(cluster string) bool {
+	return len(cluster) <= maxClusterBytes && !strings.ContainsFunc(cluster, func(r rune) bool {
+		return rightToLeft(r) || !unicode.IsGraphic(r) && !harfbuzz.IsDefaultIgnorable(r)
+	})
+}
+
+// scriptOf returns the script of cluster, or language.Common if it has none.
+func scriptOf(cluster string) language.Script {
+	for _, r := range cluster {
+		if script := language.LookupScript(r); script.Strong() {
+			return script
+		}
+	}
+	return language.Common
+}
+
+// needsShaping reports whether script is wrong without a font's own rules for
+// joining, reordering and stacking letters. An unlisted script counts as one.
+func needsShaping(script language.Script) bool {
+	return !slices.Contains([]language.Script{
+		language.Common, language.Latin, language.Greek, language.Cyrillic, language.Armenian, language.Georgian,
+		language.Han, language.Hiragana, language.Katakana, language.Hangul, language.Bopomofo, language.Yi,
+		language.Ethiopic, language.Cherokee, language.Canadian_Aboriginal, language.Tifinagh, language.Braille,
+	}, script)
+}

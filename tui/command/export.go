@@ -1,6 +1,7 @@
 package command
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 
@@ -39,7 +40,8 @@ func (p *program) export() *cobra.Command {
 				if err != nil {
 					fmt.Fprintln(p.errOut, p.sentence(err))
 				}
-				return p.exportMeeting(export.Office{Logo: logo}, m, out, papers, formats)
+				office := export.Office{Logo: logo, FontDirs: export.SystemFontDirs()}
+				return p.exportMeeting(office, m, out, papers, formats)
 			})
 		},
 	}
@@ -68,6 +70,10 @@ func (p *program) exportMeeting(office export.Office, m *meeting.Meeting, out st
 	progress.end()
 	for _, path := range paths {
 		p.out.line(path)
+	}
+	if warning, ok := errors.AsType[*export.GlyphError](err); ok {
+		fmt.Fprintln(p.errOut, p.word(warning.Sentence()))
+		err = nil
 	}
 	over := m.Phase() == meeting.Ended
 	switch {

@@ -185,7 +185,7 @@ func (x *Export) write(m *meeting.Meeting, p wanted) tea.Msg {
 		}
 		return func(c *screen.Context) tea.Msg {
 			x.under = false
-			return x.written(c.Frame, copies, paths, err)
+			return x.written(c, copies, paths, err)
 		}
 	}
 	return []tea.Msg{tea.Cmd(write), x.look(), screen.Printed{Notice: slices.Equal(p.Papers, notice.papers)}}
@@ -222,10 +222,12 @@ func (x *Export) Progress(f widget.Frame) string {
 }
 
 // written says where the papers are and how many copies are printed of each, and offers to open their folder, or one of them.
-func (x *Export) written(f widget.Frame, copies map[string]int, paths []string, err error) tea.Msg {
-	if err != nil {
-		said := text.Explain(f, err)
-		whole := said
+// If err is only a warning, it shows the warning first.
+func (x *Export) written(c *screen.Context, copies map[string]int, paths []string, err error) tea.Msg {
+	f := c.Frame
+	if err != nil && !isWarning(err) {
+		whole := text.ExplainAll(f, err)
+		said, _, _ := strings.Cut(whole, "\n")
 		if len(paths) > 0 { // what was written all the same
 			whole += "\n\n" + f.T(text.Exported) + ": " + filepath.Dir(paths[0])
 		}
@@ -244,5 +246,19 @@ func (x *Export) written(f widget.Frame, copies map[string]int, paths []string, 
 		}
 		options = append(options, o)
 	}
-	return screen.Report{Line: f.T(text.Exported) + ": " + folder, Dialog: dialog.NewPick(f.T(text.Exported), options, nil)}
+	files := dialog.NewPick(f.T(text.Exported), options, nil)
+	if err != nil {
+		warning, next := text.Explain(f, err), screen.Open{Dialog: files}
+		lines := []string{warning, "", f.T(text.Exported) + ": " + folder}
+		ask := dialog.NewConfirm(c.Clock, f.T(text.ExportedWithWarning), lines, f.T(text.ShowFiles), next)
+		return screen.Report{Line: warning, Bad: true, Dialog: ask}
+	}
+	return screen.Report{Line: f.T(text.Exported) + ": " + folder, Dialog: files}
+}
+
+// isWarning reports whether err is a warning about files that were all written.
+// It does not unwrap err, because a joined error may also hold a failure.
+func isWarning(err error) bool {
+	warning, ok := err.(interface{ Warning() bool })
+	return ok && warning.Warning()
 }

@@ -36,6 +36,9 @@ var (
 	PaperTurnBack  = lang.Text{"văn bản trước", "paper before"}
 	PaperOf        = lang.Text{" %d/%d", " %d/%d"}
 	OpenFolder     = lang.Text{"mở thư mục", "open the folder"}
+
+	ExportedWithWarning = lang.Text{"Đã xuất, có cảnh báo", "Exported with a warning"}
+	ShowFiles           = lang.Text{"xem các tệp", "show the files"}
 )
 
 // PaperNames names the papers by their names on the command line.

@@ -31,6 +31,7 @@ type Desk struct {
 	Backups  []string
 
 	BackupErr error
+	ExportErr error
 
 	OwnWords   phrase.Set // of their file; nil: there is none yet
 	WordsErr   error
@@ -123,7 +124,7 @@ func (d *Desk) Papers() (papers, formats []string) {
 func (d *Desk) Export(m *meeting.Meeting, papers, formats []string, progress func(done, all int)) ([]string, error) {
 	d.Exported, d.Wanted = append(d.Exported, m), append(papers, formats...)
 	progress(1, 2)
-	return []string{"giấy/bien-ban.docx", "giấy/bien-ban.pdf"}, nil
+	return []string{"giấy/bien-ban.docx", "giấy/bien-ban.pdf"}, d.ExportErr
 }
 
 func (d *Desk) Phrases() (own phrase.Set, path string, made bool, err error) {

@@ -43,10 +43,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	h := heir{last.LeavingOut(resigned), last.Prepared(), where(last.Units, resigned), local, id}
 	followUps := h.followUps()
 	setup := Setup{Info: h.info(), Units: h.units(), Guests: h.guests(), Officers: h.officers(), Items: h.items(len(followUps) > 0), Titles: h.titles()}
-	bodies := []Body{Created{setup}}
-	if phones := h.phones(setup.Units); len(phones) > 0 {
-		bodies = append(bodies, RosterTaken{Units: phones})
-	}
+	bodies := h.setupBodies(setup)
 	if heads := h.clusterHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}
@@ -122,17 +119,6 @@ func (h heir) units() []NewUnit {
 	out, offices := make([]NewUnit, len(h.last.Units)), h.offices()
 	for i, u := range h.last.Units {
 		out[i] = NewUnit{ID: h.id(), Name: u.Name, Representative: h.member(u, offices)}
-	}
-	return out
-}
-
-// phones are the units whose telephone is known, as a roster.
-func (h heir) phones(units []NewUnit) []RosterUnit {
-	var out []RosterUnit
-	for i, n := range units {
-		if phone := h.last.Units[i].Phone; phone != "" {
-			out = append(out, RosterUnit{ID: n.ID, Name: n.Name, Representative: n.Representative, Phone: phone})
-		}
 	}
 	return out
 }

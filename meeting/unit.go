@@ -74,10 +74,27 @@ func (m *Meeting) Unit(id ID) *Unit { return m.units[id] }
 // addUnit adds a unit, last. Its identity stays as long as it is there, whatever else of it changes.
 func (m *Meeting) addUnit(u *Unit) {
 	if m.units == nil {
-		m.units = map[ID]*Unit{}
+		m.units, m.names = map[ID]*Unit{}, map[string]int{}
 	}
 	m.Units, m.units[u.ID] = append(m.Units, u), u
+	m.names[u.folded]++
 	u.person = m.Info.Form.Persons
+}
+
+// changeUnit replaces the details of u with n, and keeps the index of names up
+// to date.
+func (m *Meeting) changeUnit(u *Unit, n NewUnit) {
+	m.releaseName(u)
+	u.become(n)
+	m.names[u.folded]++
+}
+
+// releaseName removes the name of u from the index of names.
+func (m *Meeting) releaseName(u *Unit) {
+	m.names[u.folded]--
+	if m.names[u.folded] == 0 {
+		delete(m.names, u.folded)
+	}
 }
 
 func (m *Meeting) findUnit(id ID) (*Unit, error) {
@@ -116,6 +133,9 @@ func (m *Meeting) checkUnit(n NewUnit) error {
 		return err
 	}
 	folded := name.Recorded(n.Name)
+	if m.names[folded] == 0 {
+		return nil
+	}
 	for _, u := range m.Units {
 		if u.ID != n.ID && u.folded == folded {
 			return refuse(ErrSameName, u.Name)
@@ -140,7 +160,7 @@ func (b UnitChanged) check(m *Meeting, _ time.Time) error {
 }
 
 func (b UnitChanged) apply(m *Meeting, _ Event) {
-	m.Unit(b.ID).become(b.NewUnit)
+	m.changeUnit(m.Unit(b.ID), b.NewUnit)
 }
 
 // become makes a unit what is said of it. What it was called remains known.
@@ -220,6 +240,7 @@ func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
 }
 
 func (b UnitRemoved) apply(m *Meeting, _ Event) {
+	m.releaseName(m.Unit(b.Unit))
 	m.Units = remove(m.Units, b.Unit)
 	delete(m.units, b.Unit)
 }
@@ -309,7 +330,7 @@ func (b RosterTaken) apply(m *Meeting, _ Event) {
 			u = &Unit{NewUnit: n.unit()}
 			m.addUnit(u)
 		}
-		u.become(n.unit())
+		m.changeUnit(u, n.unit())
 		u.Phone = n.Phone
 	}
 }

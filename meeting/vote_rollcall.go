@@ -41,7 +41,34 @@ type ConsensusAsked struct {
 var _, _, _ = register[VoteCast](), register[AnswerGiven](), register[ConsensusAsked]()
 
 // Vote is a unit's answer in a roll call, or nil.
-func (r *Round) Vote(unit ID) *UnitVote { return ref(r.Votes, unit) }
+func (r *Round) Vote(unit ID) *UnitVote {
+	if len(r.voteIndex) != len(r.Votes) { // The caller built the Round itself.
+		return ref(r.Votes, unit)
+	}
+	if i, ok := r.voteIndex[unit]; ok {
+		return &r.Votes[i]
+	}
+	return nil
+}
+
+// addVote appends the first answer of a member to Votes and returns it.
+func (r *Round) addVote(v UnitVote) *UnitVote {
+	if r.voteIndex == nil {
+		r.voteIndex = map[ID]int{}
+	}
+	r.voteIndex[v.Unit] = len(r.Votes)
+	r.Votes = append(r.Votes, v)
+	return &r.Votes[len(r.Votes)-1]
+}
+
+// followAnswer updates the voters after unit has answered in the roll call r.
+// An answer from an existing voter changes nothing, so the member list is not
+// scanned again for it.
+func (m *Meeting) followAnswer(r *Round, unit ID) {
+	if !r.electors[unit] || len(m.OpenRounds()) > 1 {
+		m.follow()
+	}
+}
 
 // Answered reports whether a unit has answered on a candidate, by its place on the ballot.
 func (r *Round) Answered(unit ID, candidate int) bool {
@@ -191,7 +218,7 @@ func (m *Meeting) findCalled(round, unit ID) (*Round, *Unit, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	called := slices.Contains(r.Electorate, unit) || r.Follows && u.Status == Present
+	called := r.Follows && u.Status == Present || slices.Contains(r.Electorate, unit)
 	return r, u, first(refuseIf(r.Method != RollCallVote, ErrWrongMethod), refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),
 		refuseIf(!called, ErrUnitAway, u.Name))
 }
@@ -221,8 +248,8 @@ func (b VoteCast) apply(m *Meeting, _ Event) {
 	for i := range asked {
 		asked[i] = true
 	}
-	r.Votes = append(r.Votes, UnitVote{Unit: b.Unit, Marks: b.Marks, Asked: asked})
-	m.follow()
+	r.addVote(UnitVote{Unit: b.Unit, Marks: b.Marks, Asked: asked})
+	m.followAnswer(r, b.Unit)
 }
 
 // Kind is the body's name in the record.
@@ -255,15 +282,14 @@ func (b AnswerGiven) apply(m *Meeting, _ Event) {
 	at, n := index(r.Candidates, b.Candidate), len(r.Candidates)
 	v := r.Vote(b.Unit)
 	if v == nil {
-		r.Votes = append(r.Votes, UnitVote{Unit: b.Unit, Marks: make(tally.Marks, n), Asked: make([]bool, n)})
-		v = &r.Votes[len(r.Votes)-1]
+		v = r.addVote(UnitVote{Unit: b.Unit, Marks: make(tally.Marks, n), Asked: make([]bool, n)})
 	}
 	if v.Asked[at] {
 		v.Changes++
 	}
 	v.Marks, v.Asked = slices.Clone(v.Marks), slices.Clone(v.Asked)
 	v.Marks[at], v.Asked[at] = b.Mark, true
-	m.follow()
+	m.followAnswer(r, b.Unit)
 }
 
 // Kind is the body's name in the record.

@@ -79,6 +79,9 @@ func (r *Round) admit(m *Meeting, votes map[ID]bool) {
 			r.Electorate = append(r.Electorate, u.ID)
 		}
 	}
+	if r.Method == RollCallVote {
+		r.electors = r.inRoom()
+	}
 	r.Present, r.Written = len(r.Electorate), min(r.posted, len(r.away()))
 	r.seeOff(m)
 }

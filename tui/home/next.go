@@ -63,7 +63,7 @@ func taken(f widget.Frame, bodies []meeting.Body) string {
 	}
 	f.Locale, f.Form = setup.Info.Locale, setup.Info.Form
 	if len(setup.Titles) == 0 {
-		return f.T(text.AfterPlain, len(setup.Units), len(setup.Items), followUps)
+		return f.T(text.AfterPlain, countMembers(bodies), len(setup.Items), followUps)
 	}
-	return f.T(text.AfterMade, len(setup.Units), len(setup.Items), len(setup.Titles), followUps)
+	return f.T(text.AfterMade, countMembers(bodies), len(setup.Items), len(setup.Titles), followUps)
 }

@@ -1,0 +1,42 @@
+package meeting
+
+import "encoding/json"
+
+// maxMemberBytes is the most JSON that members take up in one event. It leaves
+// room under MaxEventSize for the rest of the set-up.
+const maxMemberBytes = MaxEventSize - 512<<10
+
+// setupBodies returns the bodies that create the next meeting from setup and
+// give its members their telephone numbers. Members who do not fit in the
+// first event are added by the events after it.
+func (h heir) setupBodies(setup Setup) []Body {
+	members := setup.Units
+	setup.Units = members[:countFitting(members)]
+	var rest []RosterUnit
+	for i, n := range members {
+		if phone := h.last.Units[i].Phone; phone != "" || i >= len(setup.Units) {
+			rest = append(rest, RosterUnit{ID: n.ID, Name: n.Name, Representative: n.Representative, Phone: phone})
+		}
+	}
+	bodies := []Body{Created{setup}}
+	for len(rest) > 0 {
+		n := countFitting(rest)
+		bodies = append(bodies, RosterTaken{Units: rest[:n], With: len(bodies) > 1})
+		rest = rest[n:]
+	}
+	return bodies
+}
+
+// countFitting returns how many members from the start of the list fit in one
+// event. It returns 0 only for an empty list.
+func countFitting[T NewUnit | RosterUnit](members []T) int {
+	size := 0
+	for i, member := range members {
+		raw, _ := json.Marshal(member) // A member consists of strings, so this cannot fail.
+		size += len(raw) + len(",")
+		if size > maxMemberBytes && i > 0 {
+			return i
+		}
+	}
+	return len(members)
+}

@@ -1,10 +1,12 @@
 package data
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
@@ -134,7 +136,7 @@ func (be Backend) named(b *Beginning, into string) error {
 
 // beingPrepared finds the one meeting that has not begun yet and is the roster's, if there is any.
 func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
-	meetings, err := be.Summaries()
+	meetings, err := be.plannedMeetings()
 	if err != nil {
 		return err
 	}
@@ -143,29 +145,20 @@ func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
 		listed[name.Fold(row.Unit)] = true
 	}
 	var fit []string
-	for _, s := range meetings {
-		if s.State != meeting.Planned { // one that cannot be read is not the one
-			continue
-		}
-		id := s.ID
-		events, err := be.Events(id)
-		if err != nil {
-			return err
-		}
-		m, err := meeting.Fold(events)
-		if err != nil {
-			return err
-		}
+	var id string
+	for _, o := range meetings {
 		shared := 0
-		for _, u := range m.Units {
-			if listed[name.Fold(u.Name)] {
+		for _, member := range o.MemberNames {
+			if listed[member] {
 				shared++
 			}
 		}
-		if shared > 0 && 2*shared >= len(m.Units) {
-			fit = append(fit, id+" ("+name.Normalize(m.Info.Title)+")")
-			b.ID, b.Known, b.held, b.m = id, true, events, m
+		if shared > 0 && 2*shared >= len(o.MemberNames) {
+			fit, id = append(fit, o.ID+" ("+name.Normalize(o.Title)+")"), o.ID
 		}
+	}
+	if len(fit) == 1 {
+		return be.named(b, id)
 	}
 	if len(fit) > 1 {
 		return lang.Errorf(units.ErrInput, lang.Text{
@@ -176,14 +169,51 @@ func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
 	return nil
 }
 
+// plannedMeetings returns the meetings that have not begun, oldest first. It
+// leaves out meetings that cannot be read.
+func (be Backend) plannedMeetings() ([]store.Overview, error) {
+	if cached, ok := be.Source().(overviewer); ok {
+		all, err := cached.Overviews()
+		return slices.DeleteFunc(all, func(o store.Overview) bool { return o.State != meeting.Planned }), err
+	}
+	all, err := be.Summaries()
+	if err != nil {
+		return nil, err
+	}
+	var planned []store.Overview
+	for _, s := range all {
+		if s.State != meeting.Planned {
+			continue
+		}
+		events, err := be.Events(s.ID)
+		if err != nil {
+			return nil, err
+		}
+		m, err := meeting.Fold(events)
+		if err != nil {
+			return nil, err
+		}
+		planned = append(planned, store.NewOverview(s.ID, m))
+	}
+	return planned, nil
+}
+
 // Record records it, in one transaction: nothing where the meeting has all of it.
 func (be Backend) Record(b Beginning, now time.Time) error {
 	if len(b.Bodies) == 0 {
 		return nil
 	}
-	events, err := meeting.Continue(b.held, b.Bodies, now, meeting.SecretarySeat)
+	recorded := &meeting.Meeting{}
+	if len(b.held) > 0 {
+		recorded = b.m
+	}
+	steps, err := recorded.NextSteps(b.Bodies, now, meeting.SecretarySeat)
 	if err != nil {
 		return err
 	}
-	return be.Import(b.ID, append(b.held, events...))
+	events := slices.Clone(b.held)
+	for _, s := range steps {
+		events = append(events, s.Event)
+	}
+	return be.Import(b.ID, events)
 }

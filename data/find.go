@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/data/fault"
+	"thuky/data/store"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
@@ -51,6 +52,9 @@ func List(from Source) ([]meeting.Summary, error) {
 	if known, ok := from.(summarized); ok {
 		return known.Summaries()
 	}
+	if cached, ok := from.(overviewer); ok {
+		return listOverviews(cached)
+	}
 	ids, err := from.IDs()
 	if err != nil {
 		return nil, err
@@ -62,6 +66,32 @@ func List(from Source) ([]meeting.Summary, error) {
 			return nil, err
 		}
 		out = append(out, meeting.Summarize(id, m))
+	}
+	return out, nil
+}
+
+// An overviewer is a Source that has a summary cache, such as a database file.
+type overviewer interface {
+	Source
+	Overviews() ([]store.Overview, error)
+}
+
+// listOverviews is List for a Source that has a summary cache.
+func listOverviews(from overviewer) ([]meeting.Summary, error) {
+	overviews, err := from.Overviews()
+	if err != nil {
+		return nil, err
+	}
+	out := make([]meeting.Summary, len(overviews))
+	for i, o := range overviews {
+		if o.State == meeting.Unreadable {
+			m, err := Fold(from, o.ID) // Only a replay gives the reason.
+			if err != nil {
+				return nil, err
+			}
+			o = store.NewOverview(o.ID, m)
+		}
+		out[i] = o.Summary
 	}
 	return out, nil
 }

@@ -129,8 +129,15 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 
 // Summaries lists what is to be said of each meeting, oldest first.
 func (k *Keeper) Summaries() ([]meeting.Summary, error) {
-	ids, err := k.IDs()
-	return meeting.Summaries(ids, k.Events), err
+	overviews, err := k.Overviews()
+	all := make([]meeting.Summary, len(overviews))
+	for i, o := range overviews {
+		all[i] = o.Summary
+		if o.State == meeting.Unreadable {
+			_, _ = k.Events(o.ID) // This salvages a damaged record. Opening the meeting reports the error.
+		}
+	}
+	return all, err
 }
 
 // Append is Store.Append. A store that failed to save refuses everything until it is opened anew: that is done here,

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -115,19 +116,14 @@ func newestIn(at series, fits func(*store.Store) error) (backup, bool) {
 	return backup{}, false
 }
 
-// checkFile reads every event of a database, and asks whether it fits.
+// checkFile checks every event of a database, and asks whether it fits.
 func checkFile(path string, fits func(*store.Store) error) (err error) {
 	s, err := store.OpenReadOnly(path)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	ids, err := s.IDs()
-	for _, id := range ids {
-		_, idErr := s.Events(id)
-		err = errors.Join(err, idErr)
-	}
-	if err != nil {
+	if err := s.CheckRecords(); err != nil {
 		return err
 	}
 	return fits(s)
@@ -195,9 +191,29 @@ func discard(all []backup, reason string, keep int) error {
 	return errors.Join(errs...)
 }
 
-// sameBytes compares two files.
+// sameBytes reports whether the files a and b have the same contents. It stops
+// reading at the first difference.
 func sameBytes(a, b string) (bool, error) {
-	x, err := os.ReadFile(a)
-	y, other := os.ReadFile(b)
-	return bytes.Equal(x, y), errors.Join(err, other)
+	var files [2]*os.File
+	for i, path := range []string{a, b} {
+		f, err := os.Open(path)
+		if err != nil {
+			return false, err
+		}
+		defer func() { _ = f.Close() }()
+		files[i] = f
+	}
+	const blockSize = 64 << 10
+	var blocks [2]bytes.Buffer
+	for {
+		for i, f := range files {
+			blocks[i].Reset()
+			if _, err := blocks[i].ReadFrom(io.LimitReader(f, blockSize)); err != nil {
+				return false, err
+			}
+		}
+		if same := bytes.Equal(blocks[0].Bytes(), blocks[1].Bytes()); !same || blocks[0].Len() == 0 {
+			return same, nil
+		}
+	}
 }

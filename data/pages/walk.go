@@ -63,12 +63,12 @@ func (x *examination) read(id uint64) (page, bool) {
 		x.fault("page %d is outside the file", id)
 		return page{}, false
 	}
-	var header [HeaderSize]byte
-	if _, err := x.r.ReadAt(header[:], int64(id*x.head.PageSize)); err != nil {
+	first := make([]byte, x.head.PageSize)
+	if _, err := x.r.ReadAt(first, int64(id*x.head.PageSize)); err != nil {
 		x.fault("page %d: %w", id, err)
 		return page{}, false
 	}
-	p, own, overflow := parsePage(header[:])
+	p, own, overflow := parsePage(first)
 	if own != id || uint64(overflow) >= x.head.Pages-id {
 		x.fault("page %d calls itself page %d, with %d more", id, own, overflow)
 		return page{}, false
@@ -79,6 +79,9 @@ func (x *examination) read(id uint64) (page, bool) {
 			return page{}, false
 		}
 		x.seen[i] = true
+	}
+	if overflow == 0 {
+		return p, true
 	}
 	p.data = make([]byte, (uint64(overflow)+1)*x.head.PageSize)
 	if _, err := x.r.ReadAt(p.data, int64(id*x.head.PageSize)); err != nil {

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
@@ -134,7 +135,12 @@ func (s *Store) Vietnamese() (found bool) {
 	_ = s.view(func(tx *bbolt.Tx) error {
 		all, err := entries(tx)
 		found = slices.ContainsFunc(all, func(e indexEntry) bool {
-			first, _ := meeting.DecodeEvent(tx.Bucket([]byte(logPrefix + e.id)).Get(seqKey(1)))
+			line := tx.Bucket([]byte(logPrefix + e.id)).Get(seqKey(1))
+			// Quotes in text are escaped, so this only matches the locale itself.
+			if bytes.Contains(line, []byte(`"locale":{"language":"en-`)) {
+				return false
+			}
+			first, _ := meeting.DecodeEvent(line)
 			body, _ := meeting.DecodeBody(first)
 			created, ok := body.(meeting.Created)
 			return ok && created.Info.Locale.Lang() == lang.Vietnamese

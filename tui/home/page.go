@@ -63,30 +63,37 @@ func (l *List) table(f widget.Frame) widget.Table {
 	var rows []widget.Row
 	for _, s := range l.shown {
 		f := own(f, s)
-		title, when, state := s.Title, text.DayOf(s), f.T(text.States[string(s.State)])
+		when, state := text.DayOf(s), f.T(text.States[string(s.State)])
 		if l.today(s) && s.State == meeting.Planned {
 			if when = f.T(text.HomeToday, f.Hour(s.Start)); s.Start.After(l.now()) {
 				state = f.T(text.HomeIn, screen.Length(f, s.Start.Sub(l.now()).Round(time.Minute)))
 			}
 		}
-		if last, alike := l.lasts[s.ID]; alike { // first, since a title is cut short
-			title = last[f.Lang] + " · " + title
-		}
-		rows = append(rows, widget.Row{Cells: []string{title, when, state}, Under: l.about(f, s), Dim: s.State == meeting.Ended})
+		rows = append(rows, widget.Row{Cells: []string{s.Title, when, state}, Dim: s.State == meeting.Ended})
 	}
 	t := widget.Listed([]widget.Column{{}, widget.Fitting(rows, 1), widget.Fitting(rows, 2)}, rows, l.at)
 	t.Opens = true
+	shown := l.shown
+	t.Row = func(i int) widget.Row {
+		s, row := shown[i], rows[i]
+		if d := l.detailsOf(s.ID); d.forked { // first, since a title is cut short
+			row.Cells[0] = d.lastEvent[f.Lang] + " · " + s.Title
+		}
+		row.Under = l.about(own(f, s), s)
+		return row
+	}
 	return t
 }
 
 // about says what a meeting of today lacks, and whose it is.
 func (l *List) about(f widget.Frame, s meeting.Summary) string {
 	facts := []string{name.Normalize(s.Cluster), f.T(text.HomeUnits, s.Units)}
-	if last, alike := l.lasts[s.ID]; alike {
-		facts = []string{f.T(text.RecordedLast, last[f.Lang])}
+	d := l.detailsOf(s.ID)
+	if d.forked {
+		facts = []string{f.T(text.RecordedLast, d.lastEvent[f.Lang])}
 	}
-	if dues := l.lacks[s.ID]; len(dues) > 0 {
-		facts = slices.Insert(facts, 0, "! "+screen.Unprepared(f, dues))
+	if len(d.lacks) > 0 {
+		facts = slices.Insert(facts, 0, "! "+screen.Unprepared(f, d.lacks))
 	}
 	return strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · ")
 }

@@ -21,6 +21,8 @@ var (
 	ErrBomb         = errors.New("table: the workbook unpacks to more than any roster")
 	ErrManyLines    = errors.New("table: more rows than are read")
 	ErrManyColumns  = errors.New("table: more columns than are read")
+	ErrManyCells    = errors.New("table: the workbook has too many cells")
+	ErrManySheets   = errors.New("table: the workbook has too many worksheets")
 	ErrDocument     = errors.New("table: a document of Word")
 	ErrSlides       = errors.New("table: slides")
 	ErrOpenDocument = errors.New("table: a spreadsheet of OpenDocument")
@@ -62,6 +64,15 @@ var words = map[error]lang.Text{
 	regular.ErrNotFile: {"không phải là tệp mà là đường ống hoặc thiết bị: chọn một tệp", "is no file but a pipe or a device: name a file"},
 	ErrUndetected:      {"dùng bảng mã không nhận ra được: thêm --encoding tcvn3, vni, windows-1258 hoặc windows-1252, hoặc lưu lại thành UTF-8", "is in an encoding that cannot be told: add --encoding tcvn3, vni, windows-1258 or windows-1252, or save it as UTF-8"},
 	errNotUnicode:      {"không phải là UTF-8: lưu lại tệp theo dạng CSV UTF-8", "is not UTF-8: save the file as CSV UTF-8"},
+
+	ErrManyCells: {
+		"có hơn 8.000.000 ô, kể cả ô trống nằm trước ô có nội dung: chép riêng danh sách ra tệp mới",
+		"has more than 8,000,000 cells, counting gaps within rows: copy the list alone to a new file",
+	},
+	ErrManySheets: {
+		"có hơn 2.000 trang: chép riêng danh sách ra tệp mới",
+		"has more than 2,000 worksheets: copy the list alone to a new file",
+	},
 }
 
 // StandardInput stands for standard input in the place of a path.

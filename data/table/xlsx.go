@@ -19,6 +19,17 @@ import (
 // maxUnpacked is how many bytes the parts of a workbook have that are read, and the texts of its cells.
 const maxUnpacked = 32 << 20
 
+// Limits of a whole workbook. A few bytes of XML can describe a worksheet or a
+// row of empty cells, so maxUnpacked alone does not bound the memory they take.
+const (
+	maxSheets = 2_000
+	maxCells  = 8_000_000 // in all worksheets, up to the last filled cell of each row
+)
+
+// maxTagBytes bounds one XML tag with the text after it. No spreadsheet writes
+// a longer one, and the decoder needs thirty times its size for the attributes.
+const maxTagBytes = 4 << 20
+
 // book is a workbook.
 type book struct {
 	files   map[string]*zip.File // by their paths in small letters
@@ -27,6 +38,21 @@ type book struct {
 	formats *formats
 	left    int // bytes that may still be unpacked
 	text    int // and those of texts
+	cells   int // the number of cells so far
+}
+
+// reserve counts more cells and more bytes of text towards the limits of the
+// workbook. It returns an error if either limit is exceeded.
+func (b *book) reserve(cells, textBytes int) error {
+	b.cells += cells
+	b.text -= textBytes
+	switch {
+	case b.text < 0:
+		return ErrBomb
+	case b.cells > maxCells:
+		return ErrManyCells
+	}
+	return nil
 }
 
 // workbook reads every sheet of an XLSX, the hidden ones last.
@@ -66,7 +92,9 @@ func workbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) 
 	for i := range sheets {
 		sheets[i].Encoding = string(font)
 		finish(&sheets[i], font)
-		fill(sheets[i].Lines, merged[i])
+		if err := b.fill(sheets[i].Lines, merged[i]); err != nil {
+			return nil, err
+		}
 	}
 	slices.SortStableFunc(sheets, func(a, b roster.Sheet) int {
 		switch {
@@ -119,6 +147,11 @@ func (b *book) walk(part string, begin func(xml.StartElement), end func(element,
 	raw, err := b.unpack(f)
 	if err != nil {
 		return err
+	}
+	for tag := range bytes.SplitSeq(raw, []byte("<")) {
+		if len(tag) > maxTagBytes {
+			return errors.Join(ErrDamaged, fmt.Errorf("%s: an element has %d bytes", part, len(tag)))
+		}
 	}
 	in := xml.NewDecoder(bytes.NewReader(raw))
 	var text []byte
@@ -199,12 +232,18 @@ func (b *book) contents(main string) (sheets []sheetPart, err error) {
 				front = number(attribute(e, "activeTab"))
 			}
 		case "sheet":
+			if len(sheets) > maxSheets {
+				return
+			}
 			state := attribute(e, "state")
 			sheets = append(sheets, sheetPart{roster.Sheet{Name: name.Clean(attribute(e, "name")), Hidden: state == "hidden" || state == "veryHidden"}, b.links[attribute(e, "id")]})
 		}
 	}, ignore)
 	if err != nil || len(sheets) == 0 {
 		return nil, errors.Join(ErrDamaged, err)
+	}
+	if len(sheets) > maxSheets {
+		return nil, ErrManySheets
 	}
 	visible := func(s sheetPart) bool { return !s.Hidden }
 	if front = max(0, front); front >= len(sheets) || sheets[front].Hidden {
@@ -217,7 +256,7 @@ func (b *book) contents(main string) (sheets []sheetPart, err error) {
 
 // readStrings reads the texts that cells share, each in one or several parts.
 func (b *book) readStrings() error {
-	spoken, text := false, ""
+	spoken, text := false, []byte(nil)
 	return b.walk(b.links["sharedStrings"], func(e xml.StartElement) {
 		spoken = spoken || e.Name.Local == "rPh"
 	}, func(element, part string) error {
@@ -225,9 +264,9 @@ func (b *book) readStrings() error {
 		case element == "rPh":
 			spoken = false
 		case element == "t" && !spoken: // how an Eastern text is spoken
-			text += part
+			text = append(text, part...)
 		case element == "si":
-			b.strings, text = append(b.strings, unescaped(text)), ""
+			b.strings, text = append(b.strings, unescaped(string(text))), text[:0]
 		}
 		return nil
 	})

@@ -21,7 +21,8 @@ type sheetReader struct {
 	merged []area
 
 	column         int    // of the cell, from 0
-	kind, text     string // of the cell: its type, and what it says
+	kind           string // the type of the cell
+	text           []byte // the contents of the cell, which may come in many parts
 	style          int
 	formula, value bool // whether the cell has one
 }
@@ -41,7 +42,7 @@ func (r *sheetReader) begin(e xml.StartElement) {
 	case "col":
 		if isTrue(attribute(e, "hidden")) || attribute(e, "width") == "0" {
 			for c := number(attribute(e, "min")); 0 < c && c <= min(number(attribute(e, "max")), roster.MaxColumns); c++ {
-				r.sheet.HiddenColumns = append(r.sheet.HiddenColumns, c-1)
+				r.sheet.HiddenColumns = withColumn(r.sheet.HiddenColumns, c-1)
 			}
 		}
 	case "row":
@@ -55,7 +56,8 @@ func (r *sheetReader) begin(e xml.StartElement) {
 		if column, _, err := excelize.CellNameToCoordinates(attribute(e, "r")); err == nil {
 			r.column = column - 1
 		}
-		r.kind, r.style, r.text, r.formula, r.value = attribute(e, "t"), number(attribute(e, "s")), "", false, false
+		r.kind, r.style = attribute(e, "t"), number(attribute(e, "s"))
+		r.text, r.formula, r.value = r.text[:0], false, false
 	case "f":
 		r.formula = true
 	case "is":
@@ -70,10 +72,10 @@ func (r *sheetReader) begin(e xml.StartElement) {
 func (r *sheetReader) end(element, text string) error {
 	switch element {
 	case "v":
-		r.text += text
+		r.text = append(r.text, text...)
 		r.value = r.kind == "str" || strings.TrimSpace(text) != "" // a text may be empty; a number that is was never computed
 	case "t":
-		r.text += text
+		r.text = append(r.text, text...)
 	case "c":
 		return r.add()
 	case "row":
@@ -95,46 +97,55 @@ func (r *sheetReader) end(element, text string) error {
 // add puts the cell that has been read into its line.
 func (r *sheetReader) add() error {
 	text, isNumber := r.cell()
-	if r.text = ""; strings.TrimSpace(text) == "" && (!r.formula || r.value) {
+	r.text = r.text[:0]
+	if strings.TrimSpace(text) == "" && (!r.formula || r.value) {
 		return nil
 	}
 	if r.column < 0 || r.column >= roster.MaxColumns {
 		return bounded(r.sheet.Name, 0, roster.Line{Number: r.line.Number, Cells: make([]string, roster.MaxColumns+1)})
 	}
-	if r.book.text -= len(text); r.book.text < 0 {
-		return ErrBomb
+	more := max(0, r.column+1-len(r.line.Cells))
+	if err := r.reserve(more, len(text)); err != nil {
+		return err
 	}
 	if !r.value && r.formula {
-		r.line.Uncomputed = append(r.line.Uncomputed, r.column)
+		r.line.Uncomputed = withColumn(r.line.Uncomputed, r.column)
 		return nil
 	}
 	if r.formula {
-		r.line.Computed = append(r.line.Computed, r.column)
+		r.line.Computed = withColumn(r.line.Computed, r.column)
 	}
 	if isNumber {
-		r.line.Numbers = append(r.line.Numbers, r.column)
+		r.line.Numbers = withColumn(r.line.Numbers, r.column)
 	}
-	if more := r.column + 1 - len(r.line.Cells); more > 0 {
-		r.line.Cells = append(r.line.Cells, make([]string, more)...)
-	}
+	r.line.Cells = append(r.line.Cells, make([]string, more)...)
 	r.line.Cells[r.column] = text
 	return nil
 }
 
+// withColumn adds column to the sorted list columns, unless it is there already.
+func withColumn(columns []int, column int) []int {
+	if at, found := slices.BinarySearch(columns, column); !found {
+		return slices.Insert(columns, at, column)
+	}
+	return columns
+}
+
 // cell gives the value of the cell that has been read, and whether it is a number.
 func (r *sheetReader) cell() (text string, isNumber bool) {
+	text = string(r.text)
 	switch r.kind {
 	case "s":
-		if i, err := strconv.Atoi(r.text); err == nil && i >= 0 && i < len(r.strings) {
+		if i, err := strconv.Atoi(text); err == nil && i >= 0 && i < len(r.strings) {
 			return r.strings[i], false
 		}
 		return "", false
 	case "b":
-		return strings.ToUpper(strconv.FormatBool(isTrue(r.text))), false
+		return strings.ToUpper(strconv.FormatBool(isTrue(text))), false
 	case "", "n":
-		return r.formats.value(r.text, r.style)
+		return r.formats.value(text, r.style)
 	}
-	return unescaped(r.text), false
+	return unescaped(text), false
 }
 
 // unescaped gives the characters that XML cannot hold and a workbook writes as "_x000D_".
@@ -178,8 +189,8 @@ func areaOf(ref string) (a area, ok bool) {
 const maxFilled = 1_000_000
 
 // fill gives every cell of a merged area what its first one holds: in the lines that hold anything, and as far as
-// columns are read.
-func fill(lines []roster.Line, merged []area) {
+// columns are read. The copies count towards the limits of the workbook.
+func (b *book) fill(lines []roster.Line, merged []area) error {
 	filled := 0
 	for _, a := range merged {
 		at, ok := slices.BinarySearchFunc(lines, a.top, func(l roster.Line, n int) int { return l.Number - n })
@@ -188,7 +199,10 @@ func fill(lines []roster.Line, merged []area) {
 		}
 		if slices.Contains(lines[at].Uncomputed, a.left-1) {
 			for below := at + 1; below < len(lines) && lines[below].Number <= a.bottom; below++ {
-				lines[below].Uncomputed = append(lines[below].Uncomputed, a.left-1)
+				if err := b.reserve(1, 0); err != nil {
+					return err
+				}
+				lines[below].Uncomputed = withColumn(lines[below].Uncomputed, a.left-1)
 			}
 		}
 		if len(lines[at].Cells) < a.left || lines[at].Cells[a.left-1] == "" {
@@ -198,9 +212,11 @@ func fill(lines []roster.Line, merged []area) {
 		isNumber := slices.Contains(lines[at].Numbers, a.left-1)
 		for ; at < len(lines) && lines[at].Number <= a.bottom && filled < maxFilled; at++ {
 			line := &lines[at]
-			for len(line.Cells) < right {
-				line.Cells = append(line.Cells, "")
+			more := max(0, right-len(line.Cells))
+			if err := b.reserve(more, len(value)*(right-a.left+1)); err != nil {
+				return err
 			}
+			line.Cells = append(line.Cells, make([]string, more)...)
 			line.Numbers = slices.DeleteFunc(line.Numbers, func(column int) bool { return a.left <= column+1 && column < right })
 			for column := a.left - 1; column < right; column++ {
 				line.Cells[column] = value
@@ -210,4 +226,5 @@ func fill(lines []roster.Line, merged []area) {
 			}
 		}
 	}
+	return nil
 }

@@ -19,7 +19,30 @@ var (
 	ErrNoHeader = fmt.Errorf("%w: the columns have no names", ErrInput)
 	// ErrNoRows says that the columns are named, and no unit stands below.
 	ErrNoRows = fmt.Errorf("%w: no units", ErrInput)
+	// ErrManyCells reports that a list exceeds MaxImportedCells.
+	ErrManyCells = fmt.Errorf("%w: too many cells to import", ErrInput)
 )
+
+// checkSize returns ErrManyCells if lines exceed MaxImportedCells.
+func (r *Roster) checkSize(lines []Line) error {
+	cells := 0
+	for _, l := range lines {
+		for _, c := range r.Columns {
+			imported := c.Field != Ignored && c.Field != Number
+			if imported && (l.cell(c.At) != "" || slices.Contains(l.Uncomputed, c.At)) {
+				cells++
+			}
+		}
+		if cells > MaxImportedCells {
+			return lang.Errorf(ErrManyCells, lang.Text{
+				"Danh sách có hơn 1.000.000 ô cần lấy (vượt mức ở %s). Hãy bớt cột điểm, ví dụ chỉ giữ cột tổng.",
+				"The list has more than 1,000,000 cells to import (the limit is passed at %s). " +
+					"Remove some score columns, for example by keeping only the totals.",
+			}, Place(r.Sheet, l.Number, 0))
+		}
+	}
+	return nil
+}
 
 // noSheet says that a workbook has no sheet of that name.
 func noSheet(name string, sheets []Sheet) error {

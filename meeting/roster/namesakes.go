@@ -55,21 +55,43 @@ func partNamesakes(rows []Row) {
 
 // matchNamesakes finds the units of rows where only one of the two is told apart, or both otherwise: by telephone, else by office.
 func matchNamesakes(held map[string]*meeting.Unit, units []*meeting.Unit, rows []Row) {
-	called, taken := map[string][]*meeting.Unit{}, map[*meeting.Unit]bool{}
-	for _, u := range units {
-		key := name.Fold(name.Bare(u.Name))
-		called[key] = append(called[key], u)
+	// Each index lists positions in units, in order.
+	type key struct{ bareName, detail string }
+	byPhone, byOffice, withoutPhone := map[key][]int{}, map[key][]int{}, map[key][]int{}
+	keys := func(fullName, phone, office string) (phoneKey, officeKey key) {
+		bare := name.Fold(name.Bare(fullName))
+		return key{bare, digits.Replace(phone)}, key{bare, name.Fold(office)}
+	}
+	for i, u := range units {
+		phone, office := keys(u.Name, u.Phone, u.Representative.Office)
+		byOffice[office] = append(byOffice[office], i)
+		if u.Phone != "" {
+			byPhone[phone] = append(byPhone[phone], i)
+		} else {
+			withoutPhone[office] = append(withoutPhone[office], i)
+		}
+	}
+	taken := map[*meeting.Unit]bool{}
+	// firstFree returns the first position under k that no row has, or len(units).
+	firstFree := func(index map[key][]int, k key) int {
+		for ; len(index[k]) > 0; index[k] = index[k][1:] {
+			if i := index[k][0]; !taken[units[i]] {
+				return i
+			}
+		}
+		return len(units)
 	}
 	for _, row := range rows {
-		for _, u := range called[name.Fold(name.Bare(row.Unit))] {
-			same := row.Representative.Office != "" && held[row.key] == nil && name.Equal(row.Representative.Office, u.Representative.Office)
-			if row.Phone != "" && u.Phone != "" {
-				same = digits.Replace(row.Phone) == digits.Replace(u.Phone)
-			}
-			if same && !taken[u] {
-				held[row.key] = u
-				break
-			}
+		phone, office := keys(row.Unit, row.Phone, row.Representative.Office)
+		match, offices := len(units), byOffice
+		if row.Phone != "" { // The office decides only if one of the two has no telephone.
+			match, offices = firstFree(byPhone, phone), withoutPhone
+		}
+		if row.Representative.Office != "" && held[row.key] == nil {
+			match = min(match, firstFree(offices, office))
+		}
+		if match < len(units) {
+			held[row.key] = units[match]
 		}
 		taken[held[row.key]] = true
 	}

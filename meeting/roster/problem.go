@@ -84,7 +84,8 @@ func (p Problem) Why() lang.Text {
 		if lang.Lang(l) == lang.English && slices.Contains([]Kind{OverMaximum, OtherSum, OnlySum, OtherTotal}, p.Kind) { // points
 			what, other = strings.Replace(what, ",", ".", 1), strings.Replace(other, ",", ".", 1)
 		}
-		said[l] = strings.NewReplacer("%[1]s", what, "%[2]s", other).Replace(s)
+		// Text comes last, because it may contain a placeholder itself.
+		said[l] = strings.ReplaceAll(strings.ReplaceAll(s, "%[2]s", other), "%[1]s", what)
 	}
 	return said
 }

@@ -112,6 +112,9 @@ func TestEveryPlanCanBeTakenOnce(t *testing.T) {
 		h := randomHall(t)
 		before, held := known(h.m), copies(h.m)
 		p := roster.NewPlan(h.m, r, h.id)
+		if p.HasChanges() != (len(p.Bodies()) > 0) {
+			t.Fatalf("HasChanges is %v for %+v", p.HasChanges(), p.Bodies())
+		}
 		for _, b := range p.Bodies() {
 			if err := h.try(b); err != nil {
 				t.Fatalf("%s: %v\n%+v", b.Kind(), err, b)

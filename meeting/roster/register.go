@@ -8,27 +8,47 @@ import (
 	"thuky/meeting/name"
 )
 
+// maxAwardProblems is the most problems with awards that are reported for one
+// row. A row of a few kilobytes could otherwise yield thousands.
+const maxAwardProblems = 50
+
+// registration identifies a member's own registration for an award.
+type registration struct{ title, unit meeting.ID }
+
+// registrations returns the set of the members' own registrations in m.
+func registrations(m *meeting.Meeting) map[registration]bool {
+	set := map[registration]bool{}
+	for _, r := range m.Register {
+		if r.Unit != "" && r.Name == "" {
+			set[registration{r.Title, r.Unit}] = true
+		}
+	}
+	return set
+}
+
 // register plans the registrations that a row's cells name and the meeting lacks. What is no award of the meeting, or none that this
 // member may get, is named and left: the rest of the row is taken.
-func (e *Entry) register(m *meeting.Meeting, r Roster) {
+func (e *Entry) register(m *meeting.Meeting, r Roster, registered map[registration]bool) {
 	other := meeting.Individuals
 	if r.persons {
 		other = meeting.Collectives
 	}
+	most := len(e.Problems) + maxAwardProblems
 	for _, c := range e.entered {
 		left := func(k Kind, text string) {
-			e.Problems = append(e.Problems, r.cellProblem(k, Line{Number: e.Line}, c.at, text))
+			if len(e.Problems) < most {
+				e.Problems = append(e.Problems, r.cellProblem(k, Line{Number: e.Line}, c.at, text))
+			}
 		}
 		titles, unknown := awardsIn(m, c.text)
 		for _, text := range unknown {
 			left(NoAward, text)
 		}
 		for _, t := range titles {
-			held := func(x *meeting.Registration) bool { return x.Unit == e.taken.ID && x.Unit != "" && x.Name == "" }
 			switch {
 			case t.Recipients() == other:
 				left(OthersAward, t.Name)
-			case !slices.Contains(e.Awards, t) && !slices.ContainsFunc(m.Registrations(t.ID), held):
+			case !slices.Contains(e.Awards, t) && !registered[registration{t.ID, e.taken.ID}]:
 				e.Awards = append(e.Awards, t)
 			}
 		}

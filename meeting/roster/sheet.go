@@ -7,6 +7,11 @@ const (
 	MaxCell    = 32_767 // runes: what Excel keeps in a cell
 )
 
+// MaxImportedCells is the most filled cells that a list may have in the columns
+// that are imported. Each one becomes a score or a problem, and takes a few
+// hundred bytes of memory. Ignored columns do not count.
+const MaxImportedCells = 1_000_000
+
 // Sheet is a table as a file holds it, without any meaning.
 type Sheet struct {
 	Name     string // within the workbook; "" of a file that is one table

@@ -15,8 +15,9 @@ import (
 
 // output is standard output, which keeps the first error of writing: none of the commands need look.
 type output struct {
-	to  io.Writer
-	err error
+	to      io.Writer
+	err     error
+	profile *colorprofile.Profile // nil until red has detected it, which is slow
 }
 
 func (o *output) Write(p []byte) (int, error) {
@@ -36,7 +37,10 @@ func (o *output) Write(p []byte) (int, error) {
 
 // red writes a line in red where the terminal has colours and NO_COLOR is not set, plainly elsewhere.
 func (o *output) red(line string) {
-	w := colorprofile.Writer{Forward: o, Profile: colorprofile.Detect(o.to, os.Environ())}
+	if o.profile == nil {
+		o.profile = new(colorprofile.Detect(o.to, os.Environ()))
+	}
+	w := colorprofile.Writer{Forward: o, Profile: *o.profile}
 	_, _ = fmt.Fprintf(&w, "\x1b[31m%s\x1b[m\n", line) // err keeps it
 }
 

@@ -1,6 +1,7 @@
 package unitfile
 
 import (
+	"errors"
 	"math"
 	"slices"
 	"strconv"
@@ -45,7 +46,7 @@ func newPreview(c *screen.Context, read file, p roster.Plan) *preview {
 	switch {
 	case len(p.Entries)+len(p.Roster.Left) == 0:
 		v.why = c.T(text.RosterNoUnit)
-	case len(p.Bodies()) > 0:
+	case p.HasChanges():
 		v.take = screen.Reply{Meeting: c.ID, Do: read.take}
 	case p.Count(roster.Refused) == len(p.Entries):
 		v.why = c.T(text.RosterEmpty)
@@ -129,7 +130,11 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 		v.next()
 	case "space", "+", "-", "h":
 		if v.row < len(v.lines) {
-			return false, v.anew(v.decided(k))
+			read, err := v.decided(k)
+			if err != nil {
+				return false, err
+			}
+			return false, v.anew(read)
 		}
 	default:
 		if is := strings.Index(meant, k); len(k) == 1 && is >= 0 {
@@ -193,20 +198,29 @@ func (v *preview) means(is roster.Meaning) tea.Msg {
 	if v.column >= len(v.plan.Roster.Columns) || v.plan.Roster.Columns[v.column].Title == "" {
 		return nil
 	}
-	return v.anew(v.named(v.plan.Roster.Columns[v.column].Title, is))
+	read, err := v.named(v.plan.Roster.Columns[v.column].Title, is)
+	if err != nil {
+		return err
+	}
+	return v.anew(read)
 }
 
 // decided is the list with the row under the cursor taken or left out, or with the headings there.
-func (v *preview) decided(key string) file {
+// It returns an error if the list would then be too large to import.
+func (v *preview) decided(key string) (file, error) {
 	read, line := v.file, v.lines[v.row].Number
 	if key == "h" {
-		if headed, _ := read.roster.Headed(line); len(headed.Columns) > 1 { // else it names none
+		headed, err := read.roster.Headed(line)
+		if errors.Is(err, roster.ErrManyCells) {
+			return read, err
+		}
+		if len(headed.Columns) > 1 { // else it names none
 			read.roster = headed
 		}
 	} else { // what was proposed anyway is said now; without any member left it can be taken back still
 		read.roster, _ = read.roster.Deciding(line, key == "+" || key == "space" && !v.taken(line))
 	}
-	return read
+	return read, nil
 }
 
 // anew shows the list as it is read now. The cursor stays, or goes to the next column that is to be said.
@@ -338,7 +352,7 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 	}
 	if v.row < len(v.lines) {
 		if said, ok := v.said[v.lines[v.row].Number]; ok {
-			add(f.Theme.Text, append([]string{said.Text}, said.Under...)...)
+			add(f.Theme.Text, said.Text()...)
 			foot = foot[:min(len(foot), most)]
 		}
 	}

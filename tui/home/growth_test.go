@@ -27,7 +27,7 @@ func TestList_ReadsOnlyRowsInSight(t *testing.T) {
 		s.Desk.Held(t, "today"+strconv.Itoa(i), &story.Watch{}, story.Created(3)...)
 	}
 	desk := readCounter{s.Desk, map[string]bool{}}
-	s.Run(desk, tui.Options{Now: s.Watch.Now})
+	s.Run(desk, tui.Options{Now: s.Now})
 	s.App.View()
 	inSight := len(desk.read)
 	if inSight == 0 || inSight > meetings/4 {

@@ -33,7 +33,7 @@ var headings = []lang.Text{
 func Table(w io.Writer, v Result, l lang.Lang) error {
 	out := new(strings.Builder)
 	say := func(text lang.Text, args ...any) { fmt.Fprintln(out, text.In(l, args...)) }
-	if title := name.Clean(v.Title); title != "" {
+	if title := name.Normalize(v.Title); title != "" {
 		fmt.Fprintf(out, "%s\n\n", title)
 	}
 	say(papers(v.Verdict))
@@ -44,7 +44,7 @@ func Table(w io.Writer, v Result, l lang.Lang) error {
 	}
 	for i, n := range v.Names {
 		rows = append(rows, []string{
-			strconv.Itoa(i + 1), name.Clean(n.Name), strconv.Itoa(n.Agree), strconv.Itoa(n.Disagree), strconv.Itoa(n.None),
+			strconv.Itoa(i + 1), name.Normalize(n.Name), strconv.Itoa(n.Agree), strconv.Itoa(n.Disagree), strconv.Itoa(n.None),
 			strconv.Itoa(n.Base), strconv.Itoa(n.Needed), share(n)[l], outcome(v.Verdict, n)[l],
 		})
 	}
@@ -110,7 +110,7 @@ func list(names []string) lang.Text {
 	}
 	clean := make([]string, len(names))
 	for i, n := range names {
-		clean[i] = name.Clean(n)
+		clean[i] = name.Normalize(n)
 	}
 	return lang.Same(strings.Join(clean, "; "))
 }
@@ -125,7 +125,7 @@ func reasonWords(reason string) lang.Text {
 	case tally.ReasonBlank:
 		return lang.Text{"phiếu trắng", "blank"}
 	}
-	return lang.Same(name.Clean(reason))
+	return lang.Same(name.Normalize(reason))
 }
 
 // headWords name what the links of the chain count.
@@ -140,7 +140,7 @@ var headWords = map[string]lang.Text{
 // problem puts a problem of the verdict in words.
 func problem(p string) lang.Text {
 	if serial, ok := strings.CutSuffix(strings.TrimPrefix(p, "paper "), " twice"); ok {
-		return lang.Text{"phiếu số %s có hơn một lần", "ballot paper no. %s is there more than once"}.With(name.Clean(serial))
+		return lang.Text{"phiếu số %s có hơn một lần", "ballot paper no. %s is there more than once"}.With(name.Normalize(serial))
 	}
 	more, less, _ := strings.Cut(p, ">")
 	return lang.Text{"%s nhiều hơn %s", "more %s than %s"}.With(headWords[more], headWords[less])

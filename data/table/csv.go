@@ -82,7 +82,7 @@ func (r *rows) next() (roster.Line, error) {
 		if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.Index(inner, `"`) == len(inner)-1 {
 			cell = inner[:len(inner)-1] // a number that is to keep its zeros: ="0912"
 		}
-		line.Cells[i] = name.Clean(redrawn(cell, r.font, r.is != r.font))
+		line.Cells[i] = name.Normalize(redrawn(cell, r.font, r.is != r.font))
 	}
 	return line, err
 }

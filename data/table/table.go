@@ -39,7 +39,7 @@ func Read(path string, encoding Encoding) (sheets []roster.Sheet, err error) {
 	}
 	file := filepath.Base(path)
 	for i := range sheets {
-		sheets[i].File = name.Clean(strings.TrimSuffix(file, filepath.Ext(file)))
+		sheets[i].File = name.Normalize(strings.TrimSuffix(file, filepath.Ext(file)))
 	}
 	return sheets, nil
 }

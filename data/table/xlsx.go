@@ -128,7 +128,7 @@ func finish(s *roster.Sheet, font Encoding) {
 	for i := range s.Lines {
 		line := &s.Lines[i]
 		for c, cell := range line.Cells {
-			line.Cells[c] = name.Clean(redrawn(cell, font, true))
+			line.Cells[c] = name.Normalize(redrawn(cell, font, true))
 		}
 		line.Cells = used(line.Cells)
 	}
@@ -236,7 +236,7 @@ func (b *book) contents(main string) (sheets []sheetPart, err error) {
 				return
 			}
 			state := attribute(e, "state")
-			sheets = append(sheets, sheetPart{roster.Sheet{Name: name.Clean(attribute(e, "name")), Hidden: state == "hidden" || state == "veryHidden"}, b.links[attribute(e, "id")]})
+			sheets = append(sheets, sheetPart{roster.Sheet{Name: name.Normalize(attribute(e, "name")), Hidden: state == "hidden" || state == "veryHidden"}, b.links[attribute(e, "id")]})
 		}
 	}, ignore)
 	if err != nil || len(sheets) == 0 {

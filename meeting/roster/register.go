@@ -65,7 +65,7 @@ func awardsIn(m *meeting.Meeting, cell string) (titles []*meeting.Title, unknown
 	}
 	for part := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(";,\n", r) }) {
 		found := spelt(m, part)
-		if part = name.Clean(part); found == nil && !isNothing(part) {
+		if part = name.Normalize(part); found == nil && !isNothing(part) {
 			unknown = append(unknown, part)
 		}
 		titles = append(titles, found...)

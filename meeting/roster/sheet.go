@@ -28,7 +28,7 @@ type Sheet struct {
 type Line struct {
 	Number     int      // within the file or the sheet, from 1
 	Hidden     bool     // in the workbook
-	Cells      []string // their values, each clean (name.Clean), from the first column on; that of a merged area is in each of its cells
+	Cells      []string // their values, each clean (name.Normalize), from the first column on; that of a merged area is in each of its cells
 	Width      int      // cells that there are in a CSV, empty ones at the end included
 	Numbers    []int    // the columns, from 0, whose cell is a number and no text: digits, and a point before its decimals
 	Computed   []int    // the columns, from 0, whose cell is the value that a formula has in the file

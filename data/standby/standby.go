@@ -3,29 +3,40 @@
 package standby
 
 import (
-	"sync/atomic"
+	"cmp"
+	"sync"
 	"time"
 )
 
 // Copy is what is kept there. It is written beside everything else: nobody waits for it but who closes it.
 type Copy struct {
 	closing, ended chan struct{}
-	missing        atomic.Pointer[time.Time] // since when something is; nil where nothing is
+	changed        chan struct{} // signals that queued has been set
+
+	mu      sync.Mutex
+	missing time.Time // the oldest change in a write that has failed or is under way
+	queued  time.Time // the oldest change since the last write began
 }
 
 // Keep begins a copy. changes is closed at the next change; write writes what is missing, and busy is for how long that kept the
 // processor.
 func Keep(changes func() <-chan struct{}, write func() (busy time.Duration, err error)) *Copy {
-	c := &Copy{closing: make(chan struct{}), ended: make(chan struct{})}
-	go c.run(changes, write)
+	c := &Copy{closing: make(chan struct{}), ended: make(chan struct{}), changed: make(chan struct{}, 1)}
+	go c.watch(changes(), changes)
+	go c.run(write)
 	return c
 }
 
-// Behind is since when something is missing, where that is more than a moment; else zero.
+// MaxLag is how far a copy may fall behind before Behind reports it.
+const MaxLag = 2 * time.Second
+
+// Behind returns the time of the oldest change that the copy lacks. It returns
+// the zero time unless that change is more than MaxLag old.
 func (c *Copy) Behind() time.Time {
-	const moment = 5 * time.Second
-	if since := c.missing.Load(); since != nil && time.Since(*since) > moment {
-		return *since
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if since := cmp.Or(c.missing, c.queued); time.Since(since) > MaxLag {
+		return since
 	}
 	return time.Time{}
 }
@@ -38,21 +49,43 @@ func (c *Copy) Close() time.Time {
 	case <-c.ended:
 	case <-time.After(patience):
 	}
-	if since := c.missing.Load(); since != nil {
-		return *since
-	}
-	return time.Time{}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.missing
 }
 
-func (c *Copy) run(changes func() <-chan struct{}, write func() (busy time.Duration, err error)) {
+// watch notes the time of each change. It has its own goroutine, so that a
+// change made during a slow write counts from when it was made.
+func (c *Copy) watch(next <-chan struct{}, changes func() <-chan struct{}) {
+	for {
+		select {
+		case <-next:
+		case <-c.closing:
+			return
+		}
+		next = changes() // before the signal, so that no change goes unnoticed
+		c.mu.Lock()
+		c.queued = cmp.Or(c.queued, time.Now())
+		c.mu.Unlock()
+		select {
+		case c.changed <- struct{}{}:
+		default:
+		}
+	}
+}
+
+func (c *Copy) run(write func() (busy time.Duration, err error)) {
 	const again, rest = 2 * time.Second, 9 // a tenth of the time is for writing
 	defer close(c.ended)
 	for last := false; ; {
-		changed, begun := changes(), time.Now() // before looking, so that nothing happens between looking and waiting
-		c.missing.CompareAndSwap(nil, &begun)
+		c.mu.Lock()
+		c.missing, c.queued = cmp.Or(c.missing, c.queued, time.Now()), time.Time{}
+		c.mu.Unlock()
 		busy, err := write()
 		if err == nil {
-			c.missing.Store(nil)
+			c.mu.Lock()
+			c.missing = time.Time{}
+			c.mu.Unlock()
 		}
 		if last {
 			return
@@ -62,7 +95,7 @@ func (c *Copy) run(changes func() <-chan struct{}, write func() (busy time.Durat
 		case <-c.closing:
 		}
 		select {
-		case <-changed:
+		case <-c.changed:
 		case <-time.After(again):
 		case <-c.closing:
 			last = true

@@ -159,3 +159,45 @@ func TestAStickThatHangsIsNotWaitedFor(t *testing.T) {
 		}
 	})
 }
+
+func TestBehind_ReportsLagOverTwoSeconds(t *testing.T) {
+	for name, s := range map[string]*stick{
+		"failed write": {err: errors.New("it is gone")},
+		"slow write":   {flush: 4 * time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := s.keep()
+				defer s.Unlock()
+				defer s.close(c)
+				recorded := time.Now()
+				s.record()
+				s.pass(1900 * time.Millisecond)
+				if got := c.Behind(); !got.IsZero() {
+					t.Errorf("Behind after 1.9 s = %v, want zero", got)
+				}
+				s.pass(200 * time.Millisecond)
+				if got := c.Behind(); !got.Equal(recorded) {
+					t.Errorf("Behind after 2.1 s = %v, want %v", got, recorded)
+				}
+			})
+		})
+	}
+}
+
+func TestBehind_CountsChangeMadeBetweenWrites(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &stick{busy: time.Second} // the writer then rests for nine seconds
+		c := s.keep()
+		defer s.Unlock()
+		defer s.close(c)
+		s.record()
+		s.pass(500 * time.Millisecond)
+		recorded := time.Now()
+		s.record()
+		s.pass(3 * time.Second)
+		if got := c.Behind(); !got.Equal(recorded) {
+			t.Errorf("Behind = %v, want %v", got, recorded)
+		}
+	})
+}

@@ -45,7 +45,10 @@ func (k *Keeper) Backup(reason string) error {
 		if err != nil || folder == "" || reason != Placing {
 			return err
 		}
-		return errors.Join(mark(folder), notePlace(k.Store, folder), BringProgram(folder))
+		if err := mark(folder); err != nil {
+			return err
+		}
+		return errors.Join(k.remember(folder), notePlace(k.Store, folder), BringProgram(folder))
 	}
 	path, err := makeBeside(k.Store, reason, time.Now(), kept)
 	if err == nil && k.Overwritten() {
@@ -89,6 +92,11 @@ func (k *Keeper) copy(made *copied) (err error) {
 	if err := k.Identify(); err != nil {
 		return k.reopened(err)
 	}
+	if made.reason != Placing && IsPlace(folder) { // makeInto deals with a folder that has no marker
+		if err := checkLocation(k, folder); err != nil {
+			return err
+		}
+	}
 	from := store.Source(k.Store)
 	if beside, unread := store.OpenReadOnly(made.path); unread == nil { // else there is none
 		defer func() { err = errors.Join(err, beside.Close()) }()
@@ -98,9 +106,22 @@ func (k *Keeper) copy(made *copied) (err error) {
 		return err
 	}
 	if made.reason == Placing {
-		err = BringProgram(folder)
+		err = errors.Join(k.remember(folder), BringProgram(folder))
 	}
 	return errors.Join(err, notePlace(k.Store, folder))
+}
+
+// remember saves the ID of folder, which the SecondPlace setting already names.
+func (k *Keeper) remember(folder string) error {
+	setting, err := k.Setting(SecondPlace) // which may be a relative path
+	if err != nil {
+		return err
+	}
+	id, err := identify(folder)
+	if err != nil {
+		return err
+	}
+	return replaceLocation(k, string(setting), folder, id)
 }
 
 // secondPlace is the folder that is set; where none is it is empty, and no other is noted any more.

@@ -109,7 +109,7 @@ func mark(folder string) error {
 	}
 	err := disk.Write(marker, disk.Holding([]byte(markerText)), disk.Link)
 	if err != nil && !errors.Is(err, fs.ErrExist) {
-		return fault.Saving(folder, err)
+		return fault.Writing(folder, err)
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package place
 
 import (
 	"os"
+	"path/filepath"
 
 	"golang.org/x/sys/windows"
 )
@@ -31,4 +32,32 @@ func Sticks() (folders []string) {
 		}
 	}
 	return folders
+}
+
+// Drives returns the root of each local drive. It includes fixed drives, because
+// Windows reports USB disks and some sticks as fixed. It leaves out network
+// drives, which can hang.
+func Drives() (roots []string) {
+	for letter := 'A'; letter <= 'Z'; letter++ {
+		root := string(letter) + `:\`
+		name, err := windows.UTF16PtrFromString(root)
+		if err != nil {
+			continue
+		}
+		if kind := windows.GetDriveType(name); kind == windows.DRIVE_REMOVABLE || kind == windows.DRIVE_FIXED {
+			roots = append(roots, root)
+		}
+	}
+	return roots
+}
+
+// readOnly reports whether folder is on a write-protected volume.
+func readOnly(folder string) bool {
+	root, err := windows.UTF16PtrFromString(filepath.VolumeName(folder) + `\`)
+	if err != nil {
+		return false
+	}
+	var flags uint32
+	err = windows.GetVolumeInformation(root, nil, 0, nil, nil, &flags, nil, 0)
+	return err == nil && flags&windows.FILE_READ_ONLY_VOLUME != 0
 }

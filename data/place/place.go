@@ -87,6 +87,9 @@ func UserFolders() (all []string) {
 	return append(all, Sticks()...)
 }
 
+// WritableSticks is like Sticks, but leaves out read-only drives. It writes nothing to find them.
+func WritableSticks() []string { return slices.DeleteFunc(Sticks(), readOnly) }
+
 // PapersFolder is where papers are written unless another folder is named: the user's documents, or the home
 // folder, or the folder the program was started in.
 func PapersFolder() string { return papersFolder(systemFolder) }

@@ -1,0 +1,291 @@
+package backup
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"thuky/data/disk"
+	"thuky/data/fault"
+	"thuky/data/regular"
+	"thuky/data/store"
+	"thuky/meeting/lang"
+)
+
+// A drive letter or mount point does not identify a USB stick. The marker file
+// of a second backup location therefore ends with a random ID, and the database
+// remembers the ID of the location that was chosen.
+const (
+	markerIDPrefix = "id: "
+	locationKey    = "backup-folder-id" // the setting that holds a location
+)
+
+// location identifies the second backup location of a database.
+type location struct {
+	ID string `json:"id"`
+	// Paths lists where the location has been found. The ID applies only while
+	// SecondPlace is one of them, because older versions change that setting alone.
+	Paths []string `json:"paths"`
+}
+
+// locationMu serialises changes to the two settings that describe a location.
+// It is never held while a stick is read or written.
+var locationMu sync.Mutex
+
+// Database is an open database that may have a second backup location.
+type Database interface {
+	Setting(key string) ([]byte, error)
+	SaveSetting(key string, value []byte) error
+	File() *store.Store
+}
+
+// Locate returns the folder of the second backup location, or "" if none is set.
+//
+// If the location is not at its last path, Locate looks for it below each root
+// that drives returns, and saves the path at which it finds it. It returns
+// fault.ErrAway if the location is nowhere, even if another stick has its path.
+func Locate(db Database, drives func() []string) (string, error) {
+	setting, err := db.Setting(SecondPlace)
+	last := string(setting)
+	if err != nil || last == "" {
+		return "", err
+	}
+	folder, err := filepath.Abs(last) // older versions saved the path as it was typed
+	if err != nil {
+		return "", away(last, err)
+	}
+	id, absent := knownID(db, folder), checkLocation(db, folder)
+	if absent != nil {
+		folder = search(db.File(), folder, id, drives())
+	}
+	if folder == "" {
+		return "", absent
+	}
+	if folder == last && id != "" {
+		return folder, nil
+	}
+	if id == "" {
+		id, _ = identify(folder) // a stick that cannot be written can still be read
+	}
+	if id == "" && folder == last {
+		return folder, nil
+	}
+	return folder, replaceLocation(db, last, folder, id)
+}
+
+// Choose makes folder the second backup location. It first writes a backup to
+// folder, and leaves the current location in use if that fails.
+func Choose(db Database, folder string) error {
+	previous, _ := db.Setting(SecondPlace) // an unreadable setting is replaced
+	s := db.File()
+	if err := elsewhere(folder, s.Path()); err != nil {
+		return err
+	}
+	if err := mark(folder); err != nil { // it writes a file even if the marker exists
+		return err
+	}
+	id, err := identify(folder)
+	if err != nil {
+		return err
+	}
+	if err := firstBackup(s, folder); err != nil {
+		return err
+	}
+	if err := replaceLocation(db, string(previous), folder, id); err != nil {
+		return err
+	}
+	// Neither is needed to use the location, and both are tried again later.
+	_, _ = notePlace(s, folder), BringProgram(folder)
+	return nil
+}
+
+// Adopt makes folder, which another computer has marked, the second backup location.
+func Adopt(db Database, folder string) error {
+	previous, _ := db.Setting(SecondPlace) // an unreadable setting is replaced
+	id, _ := identify(folder)              // Locate tries again
+	return replaceLocation(db, string(previous), folder, id)
+}
+
+// firstBackup writes a backup of s to folder. It writes nothing if s has no meetings.
+func firstBackup(s *store.Store, folder string) (err error) {
+	if ids, err := s.IDs(); err != nil || len(ids) == 0 {
+		return err
+	}
+	if err := s.Identify(); err != nil {
+		return err
+	}
+	path, err := makeBeside(s, Placing, time.Now(), kept)
+	if err != nil {
+		return err
+	}
+	from, err := store.OpenReadOnly(path) // so that s does not wait for the stick
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, from.Close()) }()
+	_, err = makeInto(s, from, folder, Placing, time.Now(), kept)
+	return err
+}
+
+// replaceLocation saves folder and its ID as the second backup location. It
+// fails if the setting is no longer previous: a stick that answers late must
+// not replace one that was chosen in the meantime.
+func replaceLocation(db Database, previous, folder, id string) error {
+	locationMu.Lock()
+	defer locationMu.Unlock()
+	if current, _ := db.Setting(SecondPlace); string(current) != previous && string(current) != folder {
+		return lang.Errorf(fault.ErrAway, lang.Text{
+			"Nơi sao lưu thứ hai đã đổi trong lúc thử %s: muốn dùng thư mục ấy thì chọn lại.",
+			"The second backup location changed while %s was being tested: choose that folder again to use it.",
+		}, fault.OneLine(folder))
+	}
+	known := readLocation(db)
+	if known.ID != id {
+		known = location{ID: id}
+	}
+	if !slices.Contains(known.Paths, folder) {
+		known.Paths = append(known.Paths, folder)
+	}
+	value, err := json.Marshal(known)
+	if err != nil {
+		return err
+	}
+	if err := db.SaveSetting(locationKey, value); err != nil {
+		return err
+	}
+	return db.SaveSetting(SecondPlace, []byte(folder))
+}
+
+// readLocation returns the saved location, or the zero location if it cannot be read.
+func readLocation(db Database) location {
+	var known location
+	if value, err := db.Setting(locationKey); err != nil || json.Unmarshal(value, &known) != nil {
+		return location{}
+	}
+	return known
+}
+
+// knownID returns the ID of the location that was last at folder, or "" if an
+// older version chose that location.
+func knownID(db Database, folder string) string {
+	if known := readLocation(db); slices.Contains(known.Paths, folder) {
+		return known.ID
+	}
+	return ""
+}
+
+// checkLocation returns an error unless folder is the location that was chosen for db.
+func checkLocation(db Database, folder string) error {
+	found, err := markerID(folder)
+	if err != nil {
+		return away(folder, err)
+	}
+	want := knownID(db, folder)
+	if want != "" && found != want || want == "" && belongsToAnother(db.File(), folder) {
+		return &fault.Error{Kind: fault.ErrAway, Path: folder, Cause: errors.New("another stick has its path")}
+	}
+	return nil
+}
+
+// belongsToAnother reports whether a location without a known ID has been
+// swapped: s has used that path, but only other databases have backups there.
+func belongsToAnother(s *store.Store, folder string) bool {
+	if notedPlace(s.Path()).folder != folder {
+		return false
+	}
+	entries, _ := os.ReadDir(folder)
+	used := slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return filepath.Ext(e.Name()) == ".db" })
+	return used && !hasBackups(aside(s, folder)) && !hasBackups(asideOf(s.Path(), folder, ""))
+}
+
+func hasBackups(at series) bool {
+	all, _ := backups(at)
+	return len(all) > 0
+}
+
+// search returns the folder on drives to which the location at last has moved,
+// or "" if there is none. If id is empty, it accepts a marked folder that is
+// the only one to hold backups of s.
+func search(s *store.Store, last, id string, drives []string) string {
+	var legacy []string
+	for _, folder := range candidates(last, drives) {
+		found, err := markerID(folder)
+		switch {
+		case err != nil:
+		case id != "" && found == id:
+			return folder
+		case id == "" && s.Identity() != "" && hasBackups(aside(s, folder)):
+			legacy = append(legacy, folder)
+		}
+	}
+	if len(legacy) != 1 {
+		return ""
+	}
+	return legacy[0]
+}
+
+// candidates returns the paths that folder could have on each of drives. It
+// tries every tail of folder, because the old mount point is not known.
+func candidates(folder string, drives []string) []string {
+	parts := strings.Split(folder[len(filepath.VolumeName(folder)):], string(filepath.Separator))
+	var all []string
+	for _, drive := range drives {
+		for i := range len(parts) + 1 {
+			if path := filepath.Join(drive, filepath.Join(parts[i:]...)); !slices.Contains(all, path) {
+				all = append(all, path)
+			}
+		}
+	}
+	return all
+}
+
+// markerID returns the ID in the marker file of folder, or "" if an older version wrote the marker.
+func markerID(folder string) (string, error) {
+	f, err := regular.Open(filepath.Join(folder, markerFile))
+	if err != nil {
+		return "", err
+	}
+	const maxSize = 1 << 12
+	content, err := io.ReadAll(io.LimitReader(f, maxSize))
+	if err := errors.Join(err, f.Close()); err != nil {
+		return "", err
+	}
+	for line := range strings.Lines(string(content)) {
+		if id, ok := strings.CutPrefix(strings.TrimSpace(line), markerIDPrefix); ok && store.IsIdentity(id) {
+			return id, nil
+		}
+	}
+	return "", nil
+}
+
+// markerLocks has a *sync.Mutex for each folder, so that a folder gets only one
+// ID and a hung stick does not hold up another.
+var markerLocks sync.Map
+
+// identify returns the ID of a marked folder, giving it one if it has none.
+func identify(folder string) (string, error) {
+	value, _ := markerLocks.LoadOrStore(folder, new(sync.Mutex))
+	lock := value.(*sync.Mutex)
+	lock.Lock()
+	defer lock.Unlock()
+	id, err := markerID(folder)
+	if err != nil {
+		return "", away(folder, err)
+	}
+	if id != "" {
+		return id, nil
+	}
+	id = store.NewIdentity()
+	content := disk.Holding([]byte(markerText + markerIDPrefix + id + "\n"))
+	if err := disk.Write(filepath.Join(folder, markerFile), content, disk.Rename); err != nil {
+		return "", fault.Writing(folder, err)
+	}
+	return id, nil
+}

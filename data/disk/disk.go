@@ -52,6 +52,16 @@ func Rename(from, to string) error {
 	return patiently(held, func() error { return os.Rename(from, to) })
 }
 
+// RenameIf is like Rename, but calls check before each attempt and stops if it returns an error.
+func RenameIf(from, to string, check func() error) error {
+	return patiently(held, func() error {
+		if err := check(); err != nil {
+			return err
+		}
+		return os.Rename(from, to)
+	})
+}
+
 // Remove is os.Remove, tried again while another program holds the file.
 func Remove(path string) error {
 	return patiently(held, func() error { return os.Remove(path) })

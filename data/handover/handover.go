@@ -60,6 +60,14 @@ const notepad = ".txt"
 // Write writes a meeting's record to a file, with the papers in a folder and the office's own files in another; left says which of
 // those could not be packed, where all else is in the file. rules are those kept from meetings, as they are stored.
 func Write(to string, a archive.Archive, folder, office string, rules []byte) (left, err error) {
+	return WriteWith(to, a, folder, office, rules, disk.Rename)
+}
+
+// WriteWith is like Write, but calls rename to move the finished file into
+// place. If rename returns an error, the file at to stays as it was.
+func WriteWith(
+	to string, a archive.Archive, folder, office string, rules []byte, rename func(from, to string) error,
+) (left, err error) {
 	fill := func(f *os.File) error {
 		z := zip.NewWriter(f)
 		w, err := z.Create(archive.Packed)
@@ -86,7 +94,7 @@ func Write(to string, a archive.Archive, folder, office string, rules []byte) (l
 		}
 		return errors.Join(err, z.Close())
 	}
-	err = fault.Writing(to, disk.Write(to, fill, disk.Rename))
+	err = fault.Writing(to, disk.Write(to, fill, rename))
 	return left, err
 }
 

@@ -1,0 +1,181 @@
+package data
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"thuky/data/archive"
+	"thuky/data/backup"
+	"thuky/data/disk"
+	"thuky/data/fault"
+	"thuky/data/handover"
+	"thuky/meeting"
+)
+
+// A Mirror keeps the meetings in a database and their copies in the second
+// backup location in step. Sync writes the copies. Check finds out whether
+// another computer has carried on from one, and Resolve imports its events.
+type Mirror struct {
+	be     Backend
+	drives func() []string
+
+	// Only Sync uses these.
+	folder string               // where the location was last found; empty if it was away
+	synced map[string]syncState // by meeting ID
+
+	scanning chan struct{} // holds a token while a scan runs, so that a hung stick strands one goroutine
+
+	mu       sync.Mutex
+	meetings map[string]*watchState // by meeting ID
+}
+
+// NewMirror returns a Mirror for the database of be. If the stick is not at its
+// last path, the Mirror looks for it below the roots that drives returns.
+func NewMirror(be Backend, drives func() []string) *Mirror {
+	return &Mirror{
+		be: be, drives: drives, synced: map[string]syncState{},
+		scanning: make(chan struct{}, 1), meetings: map[string]*watchState{},
+	}
+}
+
+// A fileVersion tells one version of a file in the second location from the
+// next without reading it. The zero value stands for a file that does not exist.
+type fileVersion struct {
+	name           string
+	size, modified int64
+}
+
+func versionOf(info fs.FileInfo) fileVersion {
+	return fileVersion{info.Name(), info.Size(), info.ModTime().UnixNano()}
+}
+
+func statVersion(path string) (fileVersion, error) {
+	info, err := os.Stat(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return fileVersion{}, nil
+	}
+	if err != nil {
+		return fileVersion{}, fault.Reading(path, err, fault.ErrAway)
+	}
+	return versionOf(info), nil
+}
+
+// syncState is what Sync last did for a meeting.
+type syncState struct {
+	head meeting.Hash // the last event that needs no writing; zero after a failed write
+	file fileVersion  // the copy that holds head; zero if the meeting needs no copy
+}
+
+// intact reports whether the copy in folder is still the one that Sync left there.
+func (s syncState) intact(folder string) bool {
+	if s.file == (fileVersion{}) || folder == "" {
+		return true
+	}
+	file, err := statVersion(filepath.Join(folder, s.file.name))
+	return err == nil && file == s.file
+}
+
+// Sync brings the second backup location up to date, as Backend.Standby
+// describes. It must not be called from two goroutines at once.
+func (m *Mirror) Sync() (busy time.Duration, err error) {
+	be := m.be
+	if !m.enabled() { // an unreadable database needs its backup there all the more
+		return 0, be.Aside()
+	}
+	folder, absent := backup.Locate(be, m.drives)
+	if folder != "" && folder != m.folder { // the stick may hold other files now
+		maps.DeleteFunc(m.synced, func(_ string, s syncState) bool { return s != syncState{} })
+	}
+	m.folder = folder
+	ids, _ := be.File().IDs()
+	for _, id := range ids {
+		last, known := m.synced[id]
+		head, _ := be.File().Head(id) // an unreadable record is reported when it is opened
+		switch {
+		case head.Hash == last.head && last.intact(folder):
+		case !known && !be.isWanted(folder, id):
+			m.synced[id] = syncState{head: head.Hash}
+		case folder == "":
+			m.synced[id], err = syncState{}, absent
+		default:
+			m.synced[id] = syncState{}
+			file, took, writeErr := m.write(folder, id)
+			if writeErr == nil {
+				m.synced[id] = syncState{head.Hash, file}
+				m.update(id, func(w *watchState) { w.seen = true })
+			}
+			busy, err = busy+took, errors.Join(err, writeErr)
+		}
+	}
+	return busy, errors.Join(err, be.Aside()) // last, because the running meeting comes first
+}
+
+// enabled reports whether a second backup location is set.
+func (m *Mirror) enabled() bool {
+	folder, _ := m.be.Setting(backup.SecondPlace)
+	return len(folder) > 0
+}
+
+// write copies a meeting record to folder and returns the file that holds it.
+// It replaces a file only if the record has all of that file's events.
+// Otherwise it writes a numbered file beside it.
+func (m *Mirror) write(folder, id string) (file fileVersion, busy time.Duration, err error) {
+	begun := time.Now()
+	events, err := m.be.File().Events(id)
+	if err != nil {
+		return fileVersion{}, 0, err
+	}
+	name := asideName(folder, events)
+	path := name + handover.Extension
+	var old fileVersion
+	for n := 2; ; n++ {
+		if old, err = statVersion(path); err != nil {
+			return fileVersion{}, 0, err
+		}
+		there, err := archive.ReadFile(path)
+		both := shared(events, there.Events)
+		if both == len(events) { // another computer may have carried on from it
+			return old, 0, nil
+		}
+		if errors.Is(err, fault.ErrNoFile) || err == nil && both == len(there.Events) {
+			break
+		}
+		if errors.As(err, new(*fs.PathError)) { // the stick does not answer, whatever the name
+			return fileVersion{}, 0, err
+		}
+		path = fmt.Sprintf("%s-%d%s", name, n, handover.Extension)
+	}
+	busy = 2 * time.Since(begun)                  // packing takes no longer than reading
+	rules, _ := m.be.Setting(meeting.ProfilesKey) // the record is worth more than all that goes with it
+	rename := func(from, to string) error {
+		if file, err = statVersion(from); err != nil {
+			return err
+		}
+		file.name = filepath.Base(to)
+		m.update(id, func(w *watchState) { w.files[file] = true }) // Check need not read it
+		return disk.RenameIf(from, to, func() error { return m.checkUnchanged(to, old) })
+	}
+	_, err = handover.WriteWith(path, archive.Archive{ID: id, Events: events}, "", m.be.folder(), rules, rename)
+	return file, busy, err
+}
+
+// checkUnchanged returns an error unless path is still the version old, on the
+// same stick. The computer may have slept since it read the file, and another
+// may have carried on in the meantime.
+func (m *Mirror) checkUnchanged(path string, old fileVersion) error {
+	folder, _ := backup.Locate(m.be, m.drives)
+	if folder != filepath.Dir(path) {
+		return &fault.Error{Kind: fault.ErrAway, Path: filepath.Dir(path)}
+	}
+	now, err := statVersion(path)
+	if err == nil && now != old {
+		return &fault.Error{Kind: fault.ErrOccupied, Path: path, Output: true}
+	}
+	return err
+}

@@ -1,0 +1,330 @@
+package data
+
+import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/data/archive"
+	"thuky/data/backup"
+	"thuky/data/handover"
+	"thuky/meeting"
+)
+
+const (
+	// shortWait is how long Check normally waits for the stick.
+	shortWait = 25 * time.Millisecond
+	// longWait is how long it waits if it has reason to expect news: after a
+	// sleep, or while it reads a file that this computer did not write.
+	longWait = 2 * time.Second
+	// sleepGap is the pause between two checks that counts as a sleep.
+	sleepGap = 3 * time.Second
+	// retryDelay is the pause between scans for a stick that is still waking up.
+	retryDelay = 100 * time.Millisecond
+)
+
+// watchState is what a Mirror knows about the copies of one meeting. Mirror.mu guards it.
+type watchState struct {
+	name       string    // of the meeting's files, without number and extension
+	checked    time.Time // when Check was last called, by the wall clock
+	waitUntil  time.Time // the end of a long wait
+	wakes      int       // how many sleeps there have been
+	seen       bool      // the stick has held a copy during this run
+	missing    bool      // the last scan failed
+	doubt      bool      // the copy may have changed since the last complete scan
+	unreadable bool      // the copy was replaced by a file that is not valid
+
+	// files has each version of a file that has been met. The value is false until it has been read.
+	files map[fileVersion]bool
+	// pending has the copies with events that the database lacks, by file
+	// name. They stay here even if the stick is removed again.
+	pending map[string]foreignCopy
+}
+
+// A foreignCopy is a verified record that another computer wrote to the stick.
+type foreignCopy struct {
+	events  []meeting.Event
+	meeting *meeting.Meeting
+}
+
+// update calls change with the state of a meeting, while it holds the lock.
+func (m *Mirror) update(id string, change func(*watchState)) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.meetings[id] == nil {
+		m.meetings[id] = &watchState{files: map[fileVersion]bool{}, pending: map[string]foreignCopy{}}
+	}
+	change(m.meetings[id])
+}
+
+// state returns a snapshot of the state of a meeting, without its files.
+func (m *Mirror) state(id string) (snapshot watchState) {
+	m.update(id, func(w *watchState) {
+		snapshot = *w
+		snapshot.files, snapshot.pending = nil, maps.Clone(w.pending)
+	})
+	return snapshot
+}
+
+// Backend returns the Mirror's backend, changed so that it calls Check before
+// it records anything. While the result needs an answer, Append and Import
+// return a *meeting.CopyError.
+func (m *Mirror) Backend() Backend {
+	be := m.be
+	be.Keeper = guardedKeeper{be.Keeper, m}
+	return be
+}
+
+type guardedKeeper struct {
+	Keeper
+	mirror *Mirror
+}
+
+func (k guardedKeeper) Append(id string, e meeting.Event, drafts ...string) error {
+	if status := k.mirror.Check(id); status.State.NeedsAnswer() {
+		return &meeting.CopyError{Status: status}
+	}
+	return k.Keeper.Append(id, e, drafts...)
+}
+
+func (k guardedKeeper) Import(id string, events []meeting.Event) error {
+	if status := k.mirror.Check(id); status.State.NeedsAnswer() {
+		return &meeting.CopyError{Status: status}
+	}
+	return k.Keeper.Import(id, events)
+}
+
+// unguarded returns k without the check that Mirror.Backend adds.
+func unguarded(k Keeper) Keeper {
+	if guarded, ok := k.(guardedKeeper); ok {
+		return guarded.Keeper
+	}
+	return k
+}
+
+// Check compares a meeting record with its copies on the stick. Call it every
+// second while the meeting is open: it takes a pause of more than three seconds
+// to mean that the computer has slept.
+//
+// Check waits for the stick for 25 ms, or for two seconds after a sleep or if a
+// copy has changed. If the stick has not answered by then, the result rests on
+// earlier checks. Check is safe for concurrent use.
+func (m *Mirror) Check(id string) meeting.CopyStatus {
+	if !m.enabled() {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		delete(m.meetings, id)
+		return meeting.CopyStatus{}
+	}
+	m.update(id, func(w *watchState) {
+		now := time.Now()
+		wall := now.Round(0) // on some systems the monotonic clock stops during sleep
+		if wall.Sub(w.checked).Abs() > sleepGap {
+			w.wakes++
+			w.doubt, w.waitUntil = w.seen, now.Add(longWait)
+		}
+		w.checked = wall
+	})
+	for {
+		m.awaitScan(id)
+		w := m.state(id)
+		if !w.doubt || !time.Now().Before(w.waitUntil) {
+			return m.status(id, w)
+		}
+		time.Sleep(retryDelay)
+	}
+}
+
+// awaitScan starts a scan and waits for it, but no longer than Check allows.
+// It never uses a scan that is already running, which may date from before a sleep.
+func (m *Mirror) awaitScan(id string) {
+	timer := time.NewTimer(shortWait)
+	defer timer.Stop()
+	start, done := m.scanning, make(chan struct{})
+	for {
+		select {
+		case start <- struct{}{}:
+			start = nil
+			go func() {
+				defer close(done)
+				defer func() { <-m.scanning }()
+				m.scan(id)
+			}()
+		case <-done:
+			return
+		case <-timer.C:
+			left := time.Until(m.state(id).waitUntil)
+			if left <= 0 {
+				return
+			}
+			timer.Reset(left)
+		}
+	}
+}
+
+// scan looks at the copies of a meeting and notes what it finds.
+func (m *Mirror) scan(id string) {
+	before := m.state(id)
+	name := before.name
+	if name == "" {
+		events, err := m.be.File().Events(id)
+		if err != nil || len(events) == 0 { // a new meeting has no copies
+			return
+		}
+		name = asideName("", events)
+	}
+	found, err := m.readCopies(id, name)
+	m.update(id, func(w *watchState) {
+		if w.wakes != before.wakes { // the result is out of date
+			return
+		}
+		w.name, w.missing = name, err != nil
+		if err == nil {
+			w.seen, w.doubt, w.waitUntil = w.seen || found, false, time.Time{}
+		}
+	})
+}
+
+// readCopies reads the new versions of the files called name on the stick. It
+// reports whether there are any files of that name.
+func (m *Mirror) readCopies(id, name string) (found bool, err error) {
+	folder, err := backup.Locate(m.be, m.drives)
+	if folder == "" {
+		return false, err
+	}
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return false, err
+	}
+	for _, e := range entries {
+		if e.Type().IsRegular() && strings.HasPrefix(e.Name(), name) && handover.Named(e.Name()) {
+			found, err = true, errors.Join(err, m.readCopy(id, filepath.Join(folder, e.Name())))
+		}
+	}
+	return found, err
+}
+
+// readCopy reads the file at path, unless this version of it is already known.
+// It returns an error only if the stick fails.
+func (m *Mirror) readCopy(id, path string) error {
+	version, err := statVersion(path)
+	if err != nil || version == (fileVersion{}) {
+		return err
+	}
+	var read bool
+	m.update(id, func(w *watchState) {
+		var met bool
+		if read, met = w.files[version]; !met { // only the first attempt is worth a long wait
+			w.files[version] = false
+			w.doubt, w.waitUntil = w.seen, time.Now().Add(longWait)
+		}
+	})
+	if read {
+		return nil
+	}
+	a, err := archive.ReadFile(path)
+	if errors.As(err, new(*fs.PathError)) {
+		return err
+	}
+	var other *meeting.Meeting
+	if err == nil && !m.holds(id, a.Events) {
+		if _, err = a.Verify(path); err == nil {
+			other, err = meeting.Fold(a.Events)
+		}
+	}
+	m.update(id, func(w *watchState) {
+		w.files[version] = true
+		switch {
+		case err != nil: // it is damaged, or a later version wrote it
+			// A file that the first scan finds may be years old, and is not worth a question at every start.
+			w.unreadable = w.unreadable || w.name != ""
+		case other != nil:
+			w.pending[version.name] = foreignCopy{a.Events, other}
+		}
+	})
+	return nil
+}
+
+// holds reports whether the database has all of events, under id or, after two
+// records diverged, under another ID.
+func (m *Mirror) holds(id string, events []meeting.Event) bool {
+	if len(events) == 0 {
+		return true
+	}
+	last, file := events[len(events)-1], m.be.File()
+	ids, _ := file.IDs()
+	return slices.ContainsFunc(append([]string{id}, ids...), func(id string) bool {
+		tail, _ := file.EventsAfter(id, last.Seq-1)
+		return len(tail) > 0 && tail[0].Hash == last.Hash
+	})
+}
+
+// status compares a meeting record with what the scans have found.
+func (m *Mirror) status(id string, w watchState) meeting.CopyStatus {
+	var all []meeting.CopyStatus
+	for _, name := range slices.Sorted(maps.Keys(w.pending)) {
+		other := w.pending[name]
+		here, err := m.be.Events(id) // on a cluster, this may have more than the local file
+		if err != nil {
+			break // recording fails too, and reports why
+		}
+		n := shared(here, other.events)
+		if n == 0 || n == len(other.events) || m.holds(id, other.events) {
+			m.dismiss(id, other.meeting)
+			continue
+		}
+		s := meeting.CopyStatus{Other: other.meeting, Shared: n, Here: len(here) - n, There: len(other.events) - n}
+		s.State = meeting.CopyAhead
+		if s.Here > 0 {
+			s.State = meeting.CopyApart
+		}
+		all = append(all, s)
+	}
+	switch {
+	case len(all) > 0: // a copy that is ahead comes first, then the longest
+		return slices.MinFunc(all, func(a, b meeting.CopyStatus) int {
+			return cmp.Or(cmp.Compare(a.State, b.State), cmp.Compare(b.There, a.There))
+		})
+	case w.doubt || w.unreadable:
+		return meeting.CopyStatus{State: meeting.CopyUnchecked}
+	case w.missing && w.seen:
+		return meeting.CopyStatus{State: meeting.CopyMissing}
+	}
+	return meeting.CopyStatus{}
+}
+
+// dismiss stops Check from reporting the copy that holds other.
+func (m *Mirror) dismiss(id string, other *meeting.Meeting) {
+	m.update(id, func(w *watchState) {
+		maps.DeleteFunc(w.pending, func(_ string, c foreignCopy) bool { return c.meeting == other })
+	})
+}
+
+// Resolve acts on a status from Check that needs an answer, so that recording can go on.
+//
+// For CopyAhead it adds the stick's events to the meeting. For CopyApart it
+// saves the stick's record as a separate meeting, and changes neither record.
+// It returns the ID of the meeting that then holds the stick's events. For
+// CopyUnchecked it stops asking until the stick has been seen again.
+func (m *Mirror) Resolve(id string, status meeting.CopyStatus) (holder string, err error) {
+	if status.Other == nil {
+		m.update(id, func(w *watchState) { w.seen, w.doubt, w.unreadable = false, false, false })
+		return id, nil
+	}
+	var events []meeting.Event
+	for _, step := range status.Other.Trail() {
+		events = append(events, step.Event)
+	}
+	if status.State == meeting.CopyAhead {
+		return id, m.be.Import(id, events)
+	}
+	m.dismiss(id, status.Other) // even if saving fails: the stick keeps that record, and this one must go on
+	holder, _ = m.be.belongs(archive.Archive{ID: id, Events: events})
+	return holder, m.be.Import(holder, events)
+}

@@ -60,6 +60,9 @@ type Backend interface {
 	Open(path string) error
 	// Backup makes a backup for a reason, a plain word.
 	Backup(reason string) error
+	// ChooseSecondPlace tests a folder and makes it the second backup location. If the test fails,
+	// the current location stays in use. An empty path turns the second location off.
+	ChooseSecondPlace(path string) error
 	// Delete makes a backup of everything and deletes a meeting for good. It says where the backup is: empty where nothing
 	// was deleted.
 	Delete(id string) (backup string, err error)
@@ -105,6 +108,8 @@ type Options struct {
 	NoMotion bool
 	// Behind is since when the second place lacks something of the record; zero where it has all.
 	Behind func() time.Time
+	// Stick watches the copy in that place for events from another computer; nil if nothing does.
+	Stick Stick
 	// Places lists folders on removable drives, of which one is proposed as that place; nil where none is to be.
 	Places func() []string
 	// Warnings are said when the program starts, such as that a backup could not be made.

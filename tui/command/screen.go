@@ -52,10 +52,15 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 			opts.Warnings = append(opts.Warnings, lang.Errorf(fault.ErrAway, text.StandbySilent))
 		}
 	}
-	second := standby.Keep(file.Changes, desk.Standby())
-	opts.Behind, opts.Places = second.Behind, place.Sticks
-	folder, _ := desk.Setting(backup.SecondPlace)
-	go func() { _ = backup.BringProgram(string(folder)) }() // the one there may be an older version
+	mirror := data.NewMirror(desk, place.Drives)
+	second := standby.Keep(file.Changes, mirror.Sync)
+	opts.Stick, opts.Behind, opts.Places = mirror, second.Behind, place.WritableSticks
+	desk = mirror.Backend() // helpers at other devices record through it too
+	go func() {
+		if folder, _ := backup.Locate(keeper, place.Drives); folder != "" {
+			_ = backup.BringProgram(folder) // the one there may be an older version
+		}
+	}()
 	var choosing sync.Mutex
 	opts.Lang, opts.Theme = p.lang, p.theme
 	opts.Choose = func(l lang.Lang, t theme.Name) error {

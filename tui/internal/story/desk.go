@@ -145,6 +145,15 @@ func (d *Desk) Backup(reason string) error {
 	return d.BackupErr
 }
 
+func (d *Desk) ChooseSecondPlace(path string) error {
+	if path != "" {
+		if err := d.Backup("place"); err != nil {
+			return err
+		}
+	}
+	return d.SaveSetting("backup-folder", []byte(path))
+}
+
 // Delete is that of the database: no deletion without a backup.
 func (d *Desk) Delete(id string) (string, error) {
 	if err := d.Backup("deleting"); err != nil {

@@ -1,0 +1,211 @@
+package command
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"thuky/data"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/text"
+)
+
+// stickLaptop runs the screen on a database of its own, with a folder as the
+// stick. It must be used inside a synctest bubble.
+type stickLaptop struct {
+	*story.Story
+	backend data.Backend
+	mirror  *data.Mirror
+}
+
+func newStickLaptop(t *testing.T) *stickLaptop {
+	t.Helper()
+	l := &stickLaptop{Story: &story.Story{T: t, Watch: &story.Watch{Passed: time.Hour}}}
+	keeper, err := data.OpenKeeper(filepath.Join(t.TempDir(), "thuky.db"))
+	l.must(err)
+	t.Cleanup(func() { l.must(keeper.Close()) })
+	l.mirror = data.NewMirror(data.Backend{Keeper: keeper, Out: t.TempDir()}, func() []string { return nil })
+	l.backend = l.mirror.Backend()
+	l.must(l.backend.SaveSetting("one-screen", []byte("off")))
+	return l
+}
+
+func (l *stickLaptop) must(err error) {
+	l.T.Helper()
+	if err != nil {
+		l.T.Fatal(err)
+	}
+}
+
+func (l *stickLaptop) open() {
+	opts := tui.Options{Now: l.Now, Theme: "dark", Meeting: story.ID, Stick: l.mirror, NoMotion: true}
+	l.WithLater(&opts)
+	l.Run(l.backend, opts)
+}
+
+func (l *stickLaptop) sync() {
+	_, err := l.mirror.Sync()
+	l.must(err)
+}
+
+func (l *stickLaptop) meeting(id string) *meeting.Meeting {
+	events, err := l.backend.Events(id)
+	l.must(err)
+	m, err := meeting.Fold(events)
+	l.must(err)
+	return m
+}
+
+func (l *stickLaptop) wantPapers(id string, want int) {
+	l.T.Helper()
+	got := len(l.meeting(id).OpenRounds()[0].Papers)
+	l.That(got == want, "%s has %d ballot papers, want %d", id, got, want)
+}
+
+// startOnStick returns a laptop that has recorded bodies, and the stick that holds its copy.
+func startOnStick(t *testing.T, bodies []meeting.Body) (l *stickLaptop, stick string) {
+	l, stick = newStickLaptop(t), t.TempDir()
+	l.must(l.backend.Import(story.ID, story.On(t, bodies).Desk.Records[story.ID]))
+	l.must(l.backend.ChooseSecondPlace(stick))
+	l.sync()
+	l.open()
+	l.Ring()
+	return l, stick
+}
+
+// carryOnFrom has a second laptop take the meeting from stick and do some work. The first one sleeps meanwhile.
+func carryOnFrom(t *testing.T, stick string, work func(*stickLaptop)) {
+	l := newStickLaptop(t)
+	files, err := filepath.Glob(filepath.Join(stick, "*.thuky"))
+	l.must(err)
+	_, err = l.backend.TakeOver(files[0])
+	l.must(err)
+	l.open()
+	work(l)
+	l.sync()
+	time.Sleep(time.Hour) // on the fake clock
+}
+
+func enterTwoPapers(l *stickLaptop) {
+	l.Press("5", "enter")
+	l.Enter("2", "2")
+}
+
+// startCount returns a laptop on which the second ballot paper of a count is in hand.
+func startCount(t *testing.T) (l *stickLaptop, stick string) {
+	l, stick = startOnStick(t, story.Counting(9, 9, 2, "a-"))
+	l.Press("5", "enter")
+	return l, stick
+}
+
+func TestStick_OffersToCatchUpAfterSleep(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, stick := startCount(t)
+		l.Press("1") // these marks must not end up on a later paper
+		carryOnFrom(t, stick, enterTwoPapers)
+		l.Ring()
+		l.Says(text.StickAheadTitle)
+		l.Says(text.StickAheadBadge)
+		l.WantNot(text.AllSaved[lang.Vietnamese])
+		l.Program.Press("enter", "esc") // already on their way
+		l.Says(text.StickAheadTitle)
+		l.Press("enter")
+		l.wantPapers(story.ID, 3)
+		l.Want("Đang nhập phiếu số 4", text.AllSaved[lang.Vietnamese])
+		l.Enter("2")
+		papers := l.meeting(story.ID).OpenRounds()[0].Papers
+		l.That(len(papers) == 4 && papers[3].Marks[0] == papers[2].Marks[0], "the papers are %v", papers)
+	})
+}
+
+func TestStick_RefusesKeyPressedBeforeFirstCheck(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, stick := startCount(t)
+		carryOnFrom(t, stick, enterTwoPapers)
+		l.Enter("1")
+		l.Says(text.StickAheadTitle)
+		l.Says(text.StickNotRecorded)
+		l.Press("esc").Ring()
+		l.WantNot(text.StickAheadTitle[lang.Vietnamese])
+		l.Says(text.StickAheadBadge)
+		l.Press("enter") // asks again
+		l.wantPapers(story.ID, 1)
+		l.Press("enter")
+		l.wantPapers(story.ID, 3)
+		l.Says(text.StickNotRecorded)
+	})
+}
+
+func TestStick_WarnsBeforeOpenFormReplacesImportedText(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, stick := startOnStick(t, story.Begun(5, 5))
+		l.Press("1", "space", "typed here")
+		carryOnFrom(t, stick, func(other *stickLaptop) { other.Press("1", "space", "typed there", "ctrl+s") })
+		l.Ring()
+		l.Says(text.StickAheadBadge)
+		l.Press("ctrl+s", "enter")
+		l.Want("typed here")
+		l.Press("ctrl+s")
+		l.Want(story.Cut(text.StickOverwrites[lang.Vietnamese], 30))
+		l.That(l.meeting(story.ID).RunningItem().Note == "typed there", "the other note was replaced")
+		l.Press("ctrl+s")
+		l.That(l.meeting(story.ID).RunningItem().Note == "typed here", "the note was not saved")
+	})
+}
+
+func TestStick_ReplacesQuestionWhenStickReturns(t *testing.T) {
+	for name, c := range map[string]struct {
+		work   func(*stickLaptop)
+		shows  lang.Text
+		papers int
+	}{
+		"unchanged": {func(*stickLaptop) {}, text.AllSaved, 2},
+		"ahead":     {enterTwoPapers, text.StickAheadTitle, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				l, stick := startCount(t)
+				l.must(os.Rename(stick, stick+"-out"))
+				carryOnFrom(t, stick+"-out", c.work)
+				l.Enter("1")
+				l.Says(text.StickDoubtTitle)
+				l.must(os.Rename(stick+"-out", stick))
+				l.Ring()
+				l.WantNot(text.StickDoubtTitle[lang.Vietnamese])
+				l.Says(c.shows)
+				l.wantPapers(story.ID, c.papers)
+			})
+		})
+	}
+}
+
+func TestStick_OffersBothRecordsIfTheyDiverged(t *testing.T) {
+	for key, want := range map[string][2]int{"enter": {2, 4}, "esc": {3, 3}} {
+		t.Run(key, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				l, stick := startCount(t)
+				l.must(os.Rename(stick, stick+"-out"))
+				carryOnFrom(t, stick+"-out", enterTwoPapers)
+				l.Enter("1")
+				l.Press("enter") // carry on without the stick
+				l.wantPapers(story.ID, 2)
+				l.must(os.Rename(stick+"-out", stick))
+				l.Ring()
+				l.Says(text.StickApartTitle)
+				l.Want("Máy này có thêm 1 bản ghi", "USB có thêm 2 bản ghi")
+				l.Press(key).Ring()
+				if key == "enter" {
+					l.Want("Đang nhập phiếu số 4")
+				}
+				l.Enter("1")
+				l.wantPapers(story.ID, want[0])
+				l.wantPapers(story.ID+"-2", want[1])
+			})
+		})
+	}
+}

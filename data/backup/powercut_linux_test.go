@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"thuky/data/fault"
-	"thuky/data/powercut"
+	"thuky/data/internal/powercut"
 	"thuky/data/store"
 	"thuky/meeting"
 )

@@ -56,7 +56,7 @@ func commandsIn(pages map[string]string, programs string) (all []string) {
 }
 
 // Every thuky command of the manuals is run, with files for its words in capitals. Those that open the screen get as far as asking for a
-// terminal: data/killtest gives them one. Those of a cluster are run by TestTheManualSetsAClusterUp.
+// terminal: tui/internal/killtest gives them one. Those of a cluster are run by TestTheManualSetsAClusterUp.
 func TestTheCommandsOfTheManualsWork(t *testing.T) {
 	pages, root := manuals(t)
 	setHome(t)

@@ -19,7 +19,7 @@ func doubleClicked(t *testing.T) string {
 	dir := t.TempDir()
 	says, overlay := filepath.Join(dir, "says.go"), filepath.Join(dir, "overlay.json")
 	must(t, os.WriteFile(says, []byte("package command\n\nfunc init() { byDoubleClick = func() bool { return true } }\n"), 0o600))
-	added, err := filepath.Abs("../../tui/command/says.go")
+	added, err := filepath.Abs("../../command/says.go")
 	must(t, err)
 	replace, err := json.Marshal(map[string]map[string]string{"Replace": {added: says}})
 	must(t, err)

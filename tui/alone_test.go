@@ -6,7 +6,7 @@ import (
 
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // ownCopy stands in for the shared records of a seat by putting its cable back.

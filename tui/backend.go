@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
 	"thuky/meeting/roster"
-	"thuky/tui/theme"
+	"thuky/tui/internal/theme"
 )
 
 // Backend is what the screen needs of the outside: the log of each meeting, drafts beside it, and the papers.

@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // A backup is made at each declared result and at the adjournment, without a word; that it failed is said in passing.

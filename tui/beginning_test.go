@@ -9,9 +9,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen"
 	"thuky/tui/internal/story"
-	"thuky/tui/screen"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // begins makes a new meeting of the usual kind for a body, and pastes the members, if any.

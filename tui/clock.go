@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // clock is that of a meeting. It never falls behind the record: where the machine's was set back, or had been fast before, it goes on

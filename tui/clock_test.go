@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // A clock that is set back stops neither the speaker's clock nor the record, and it is said until it is put right.

@@ -5,8 +5,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/dialog"
-	"thuky/tui/screen"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen"
 )
 
 // Devices lets other devices in the building take part in the meeting that is open. What it returns is handled as a screen's answer is.

@@ -5,8 +5,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/dialog"
-	"thuky/tui/screen"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen"
 )
 
 // answer gives a key or a paste to the dialog on top, and does what comes of it.

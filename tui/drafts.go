@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/dialog"
-	"thuky/tui/ledger"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/ledger"
 )
 
 // What is kept beside the record, so that the next start goes on from it: half-typed texts, half-marked papers, and what was shown.

@@ -8,10 +8,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/screen"
-	"thuky/tui/text"
-	"thuky/tui/theme"
-	"thuky/tui/widget"
+	"thuky/tui/internal/screen"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget"
 )
 
 // All that can be done stands together under the body: what was just said, what runs now, what comes next, and the keys.

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // On every screen and in every dialog: F4 is named, in the only violet field; the four keys have their places, and no name of a key is

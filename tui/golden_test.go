@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/theme"
+	"thuky/tui/internal/theme"
 )
 
 func TestFrames(t *testing.T) { story.KeepLooks(t, story.Frames()) }

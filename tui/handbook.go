@@ -6,9 +6,9 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
-	"thuky/tui/dialog"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 //go:embed huong-dan.md

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
-	"thuky/tui/screen"
+	"thuky/tui/internal/screen"
 )
 
 // hand presses keys after one another, and says which of them are taken.

@@ -4,9 +4,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/dialog"
-	"thuky/tui/text"
-	"thuky/tui/theme"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
 )
 
 // The language and the look of the console are the user's own, and kept for the next start. The hall has those of its meeting.

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // club is an English meeting of these persons and two more, all present.

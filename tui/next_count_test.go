@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // voting is where three stand, and a vote on them is open that is counted by a method.

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // board is a British committee whose agenda has an item for each office.

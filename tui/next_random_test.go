@@ -12,10 +12,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/dialog"
+	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/teatest"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // reads reports whether the screen says something, whatever is filled in.

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // What a staff waits for comes first once it has met; who signs it and who gets it is typed once, for all weeks.

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // The key that has opened a box does nothing in it before anybody can have read that.

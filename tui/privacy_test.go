@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 func TestAFailedSaveIsNoticedUnderTheRoomView(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/dialog"
-	"thuky/tui/screen"
-	"thuky/tui/text"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen"
+	"thuky/tui/internal/text"
 )
 
 // rules are those to choose from: the user's own, kept from meetings, and those of the file beside the database, else those with a

@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/atotto/clipboard"
 
-	"thuky/tui/terminal"
+	"thuky/tui/internal/terminal"
 )
 
 // Next is what the program is to do after the screen has closed.

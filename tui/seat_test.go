@@ -14,7 +14,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/teatest"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // takes opens the program as somebody has it who comes to a seat now.

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 func plugged(o *tui.Options) { o.Places = func() []string { return []string{`E:\thuky`} } }

@@ -14,9 +14,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/hall"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // secret is typed into every input of a session: no room view may ever show it, saved or not.
@@ -25,7 +25,7 @@ const secret = "zqx"
 // guarded is a console and a window of the hall's beside it, both looked at after every key.
 type guarded struct {
 	*story.Story
-	window *hall.Window
+	window *roomview.Window
 	hall   *story.HallWindow
 	heard  int
 	held   bool // under the cover from the first key on
@@ -39,7 +39,7 @@ func guard(t testing.TB) *guarded {
 	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 10}}), func(o *tui.Options) { o.Hall = window })
 	s.Resize(120, 40)
-	g := &guarded{Story: s, hall: window, window: hall.NewWindow(nil, hall.WindowOptions{Theme: "dark", Now: s.Now})}
+	g := &guarded{Story: s, hall: window, window: roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now})}
 	g.window.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	return g
 }
@@ -54,11 +54,11 @@ func (g *guarded) hit(key string) {
 func (g *guarded) frames() (window, covered string) {
 	events, _ := g.Desk.Events(story.ID)
 	for ; g.heard < len(events); g.heard++ {
-		g.window.Update(hall.News{Event: events[g.heard]})
+		g.window.Update(roomview.News{Event: events[g.heard]})
 	}
 	if n := len(g.hall.Views); n > 0 {
 		raw, _ := json.Marshal(g.hall.Views[n-1])
-		g.window.Update(hall.News{View: raw})
+		g.window.Update(roomview.News{View: raw})
 	}
 	if !g.held {
 		g.Program.Press("f9")

@@ -8,11 +8,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/dialog"
-	"thuky/tui/papers"
-	"thuky/tui/terminal"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/exporter"
+	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // frail is a dialog that keeps what is typed, and has a fault at "!" and, once that was typed, at Esc.
@@ -37,7 +37,7 @@ func (f *frail) Keys() (next dialog.Key, all []dialog.Key) { return dialog.Close
 // A fault in a dialog is told over it, and takes neither the program nor what was typed.
 func TestAFaultInADialogCostsNoText(t *testing.T) {
 	d := &frail{}
-	a := &App{Terminal: terminal.New("dark"), papers: &papers.Export{}}
+	a := &App{Terminal: terminal.New("dark"), papers: &exporter.Export{}}
 	a.clock.day = time.Now
 	a.dialogs.Open(d)
 	a.W, a.H = 80, 24

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 func TestALongMessageIsRefusedAndTheSlideAlwaysReachesTheWindow(t *testing.T) {

@@ -10,11 +10,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/dialog"
-	"thuky/tui/home"
-	"thuky/tui/screen"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/home"
+	"thuky/tui/internal/screen"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // Stick compares meetings with their copies in the second backup location,

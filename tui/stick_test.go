@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // A note hides the line under the screen, and each ballot paper brings a note.

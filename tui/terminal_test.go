@@ -7,7 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui"
-	"thuky/tui/hall"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/teatest"
 )
@@ -24,7 +24,7 @@ func onTerminal(t *testing.T, app tea.Model, last string) *teatest.Terminal {
 // What the system writes to all who are logged in would stand on the projector until something else is shown in its place.
 func TestWhatSomebodyElseWroteIsPaintedOver(t *testing.T) {
 	s := story.On(t, story.Created(5))
-	window := hall.NewWindow(func(bool) (hall.News, error) { select {} }, hall.WindowOptions{Now: s.Now})
+	window := roomview.NewWindow(func(bool) (roomview.News, error) { select {} }, roomview.WindowOptions{Now: s.Now})
 	for _, x := range []struct {
 		app              tea.Model
 		last, open, mend string

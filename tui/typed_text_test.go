@@ -17,7 +17,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
-	"thuky/tui/dialog"
+	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
 )
 

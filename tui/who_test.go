@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // members are a meeting of these persons, all present; what stands behind a comma is the office.

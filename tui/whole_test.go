@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // Each of these belongs to a part of a screen that is not shown when the palette opens.

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"thuky/meeting/lang"
-	"thuky/tui/testcard"
+	"thuky/tui/internal/testcard"
 )
 
 func (p *program) checkScreen() *cobra.Command {

@@ -16,8 +16,8 @@ import (
 	"thuky/data/place"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/text"
-	"thuky/tui/theme"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
 )
 
 // program is what every command knows: what the flags of all decide, what was chosen before, and where to say what.

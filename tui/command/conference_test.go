@@ -14,7 +14,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // The units whose names the story needs.

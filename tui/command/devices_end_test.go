@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/command/extras/devices"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // happens has somebody record something, as at another device.

@@ -20,9 +20,9 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
-	"thuky/tui/hall"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/theme"
+	"thuky/tui/internal/theme"
 )
 
 var pictures = flag.String("pictures", "", "a folder for pictures of the page in every state: to be looked at")
@@ -30,16 +30,16 @@ var pictures = flag.String("pictures", "", "a folder for pictures of the page in
 // In every state a person reads on the page what the hall is told: all of it, in its order, within the screen, what is largest largest.
 func TestABrowserShowsEveryState(t *testing.T) {
 	t.Parallel()
-	news := make(chan hall.News)
+	news := make(chan roomview.News)
 	server := devices.New(devices.Options{
 		Key: filepath.Join(t.TempDir(), "key"), Page: devices.PageOptions{Now: time.Now, NoMotion: true},
-		Feed: func(ctx context.Context, _ string) hall.Feed {
-			return func(bool) (hall.News, error) {
+		Feed: func(ctx context.Context, _ string) roomview.Feed {
+			return func(bool) (roomview.News, error) {
 				select {
 				case n := <-news:
 					return n, nil
 				case <-ctx.Done():
-					return hall.News{}, ctx.Err()
+					return roomview.News{}, ctx.Err()
 				}
 			}
 		},
@@ -55,14 +55,14 @@ func TestABrowserShowsEveryState(t *testing.T) {
 			window, look := &story.HallWindow{}, theme.Names()[1+(i+j)%3]
 			s := v.See(t, l, func(o *tui.Options) { o.Hall, o.Theme = window, look })
 			events, _ := s.Desk.Events(story.ID)
-			news <- hall.News{Fresh: true}
+			news <- roomview.News{Fresh: true}
 			for _, e := range events {
-				news <- hall.News{Event: e}
+				news <- roomview.News{Event: e}
 			}
 			told := window.Views[len(window.Views)-1]
 			told.Now, told.At = s.Now(), time.Now()
 			raw, _ := json.Marshal(told)
-			news <- hall.News{View: raw}
+			news <- roomview.News{View: raw}
 			p, _ := s.App.Picture()
 			for _, w := range story.Unless(windows[i/4%3:][:1], windows) {
 				b.shows(w, p)
@@ -73,7 +73,7 @@ func TestABrowserShowsEveryState(t *testing.T) {
 }
 
 // shows wants a picture read on the page.
-func (b *browser) shows(w window, p hall.Picture) {
+func (b *browser) shows(w window, p roomview.Picture) {
 	b.t.Helper()
 	p.Clock = "" // which runs
 	seen := b.reads(w, strings.Join(strings.Fields(p.String()), " "))
@@ -94,7 +94,7 @@ func (b *browser) shows(w window, p hall.Picture) {
 	}
 	for _, t := range seen.Texts {
 		within := t.Left >= 0 && t.Right <= w.width && t.Top >= 0 && t.Bottom <= w.height
-		if !within || t.Top < above-t.Size/4 || t.Size < least || t.Size > size && p.Tone != hall.Urgent || t.Contrast < 7 {
+		if !within || t.Top < above-t.Size/4 || t.Size < least || t.Size > size && p.Tone != roomview.Urgent || t.Contrast < 7 {
 			b.t.Errorf("%s at %v has %+v, where what is largest has %v px", p.State, w, t, size)
 		}
 		above = t.Top

@@ -12,7 +12,7 @@ import (
 	"thuky/data/templates"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 func (p *program) export() *cobra.Command {

@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/teatest"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // The tables under these headings are followed to the letter, from `thuky demo` on.

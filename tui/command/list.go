@@ -8,8 +8,8 @@ import (
 	"thuky/data"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 func (p *program) list() *cobra.Command {

@@ -14,7 +14,7 @@ import (
 	"thuky/data/place"
 	"thuky/meeting/lang"
 	"thuky/tui/command/extras"
-	"thuky/tui/hall"
+	"thuky/tui/internal/roomview"
 )
 
 func (p *program) room() *cobra.Command {
@@ -63,7 +63,7 @@ func (p *program) follow(c *cobra.Command, args []string) error {
 	}
 	ctx, stop := context.WithCancel(c.Context())
 	defer stop()
-	return p.fault(path, hall.RunWindow(extras.Feed(ctx, live.NewWatch(id, paths...)), hall.WindowOptions{
+	return p.fault(path, roomview.RunWindow(extras.Feed(ctx, live.NewWatch(id, paths...)), roomview.WindowOptions{
 		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, Waits: waits,
 	}))
 }

@@ -17,9 +17,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/command/extras"
-	"thuky/tui/terminal"
-	"thuky/tui/text"
-	"thuky/tui/theme"
+	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
 )
 
 // shared is a database that other machines write too, and whose clock they all go by.

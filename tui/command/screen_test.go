@@ -7,7 +7,7 @@ import (
 	"thuky/data/place"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/theme"
+	"thuky/tui/internal/theme"
 )
 
 // setHome gives a test a user of its own, who has nothing yet.

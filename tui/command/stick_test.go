@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // stickLaptop runs the screen on a database of its own, with a folder as the

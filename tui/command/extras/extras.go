@@ -9,7 +9,7 @@ import (
 	"thuky/data"
 	"thuky/data/live"
 	"thuky/tui"
-	"thuky/tui/hall"
+	"thuky/tui/internal/roomview"
 )
 
 // Screens are called before the secretary's screen opens, to add to its options; what they return is called once it has closed. An
@@ -17,12 +17,12 @@ import (
 var Screens []func(desk data.Backend, opts *tui.Options) (closed func())
 
 // Feed brings what a running program tells of a meeting to a window of the hall.
-func Feed(ctx context.Context, watch *live.Watch) hall.Feed {
-	return func(again bool) (hall.News, error) {
+func Feed(ctx context.Context, watch *live.Watch) roomview.Feed {
+	return func(again bool) (roomview.News, error) {
 		if again {
 			watch.Restart()
 		}
 		s, err := watch.Next(ctx)
-		return hall.News{Fresh: s.Fresh, Event: s.Event, View: s.View}, err
+		return roomview.News{Fresh: s.Fresh, Event: s.Event, View: s.View}, err
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // doubleClicked is the program as Explorer starts it: one more file in it says so.

@@ -18,7 +18,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 var times, must = fixture.Times, fixture.Must

@@ -10,7 +10,7 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // TestTheRoomSurvivesTheRestartOfEitherSide: a second process in a terminal of its own shows what the running program has

@@ -13,7 +13,7 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // plugIn has the count's database keep the running meeting on a stick.

@@ -16,8 +16,8 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/teatest"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // Story is somebody at the keyboard: a program, a desk under it and a clock on the wall.

@@ -8,17 +8,17 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui"
-	"thuky/tui/hall"
+	"thuky/tui/internal/roomview"
 )
 
 // HallWindow is the hall's own window, fed by a console in the same test.
 type HallWindow struct {
-	Views []hall.Notice
+	Views []roomview.Notice
 	Open  bool
 }
 
 func (h *HallWindow) Show(_ string, view json.RawMessage) error {
-	var v hall.Notice
+	var v roomview.Notice
 	if err := json.Unmarshal(view, &v); err != nil {
 		return err
 	}
@@ -29,24 +29,24 @@ func (h *HallWindow) Show(_ string, view json.RawMessage) error {
 func (h *HallWindow) Watched(string) bool { return h.Open }
 
 // WithWindow opens a console with a window for the hall; sees is what that shows.
-func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, sees func() hall.Picture) {
+func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, sees func() roomview.Picture) {
 	t.Helper()
 	h := &HallWindow{Open: true}
 	s = On(t, bodies, func(o *tui.Options) { o.Hall = h })
-	return s, func() hall.Picture {
+	return s, func() roomview.Picture {
 		t.Helper()
 		s.Screen() // all that was pressed has been done
-		x := hall.NewWindow(nil, hall.WindowOptions{Theme: "dark", Now: s.Now})
+		x := roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now})
 		events, _ := s.Desk.Events(ID)
 		for _, e := range events {
-			x.Update(hall.News{Event: e})
+			x.Update(roomview.News{Event: e})
 		}
 		for _, v := range h.Views { // one after the other, as they came
 			raw, err := json.Marshal(v)
 			if err != nil {
 				t.Fatal(err)
 			}
-			x.Update(hall.News{View: raw})
+			x.Update(roomview.News{View: raw})
 		}
 		return x.Picture()
 	}

@@ -12,9 +12,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/dialog"
-	"thuky/tui/screen"
-	"thuky/tui/text"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen"
+	"thuky/tui/internal/text"
 )
 
 // console is the secretary's side of it: see tui.Devices.

@@ -7,10 +7,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/dialog"
-	"thuky/tui/screen"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // What the secretary is asked, and shown, to let others in.

@@ -13,8 +13,8 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/command/extras"
-	"thuky/tui/hall"
-	"thuky/tui/theme"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/theme"
 )
 
 func init() {
@@ -45,7 +45,7 @@ func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
 		}
 		return data.Seat{Store: file, Name: machine}
 	}
-	feed := func(ctx context.Context, id string) hall.Feed {
+	feed := func(ctx context.Context, id string) roomview.Feed {
 		return extras.Feed(ctx, live.NewWatch(id, file.Path()).Aside())
 	}
 	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.On(true), NoMotion: opts.NoMotion, Now: time.Now}
@@ -53,7 +53,7 @@ func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
 		Key: key, Feed: feed, Page: page,
 		Work: func(ctx context.Context, id string, g Guest) (tea.Model, error) {
 			if g.Seat == meeting.ObserverSeat {
-				return hall.NewWindow(feed(ctx, id), hall.WindowOptions{Lang: opts.Lang, Theme: theme.Auto, Now: time.Now, After: tea.Tick}), nil
+				return roomview.NewWindow(feed(ctx, id), roomview.WindowOptions{Lang: opts.Lang, Theme: theme.Auto, Now: time.Now, After: tea.Tick}), nil
 			}
 			seat := tui.Seat{Of: g.Seat, Name: g.Name, Code: g.Code, Early: g.Early}
 			return tui.New(tui.Seated(desk, seat), tui.Options{

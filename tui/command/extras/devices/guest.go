@@ -13,7 +13,7 @@ import (
 	"unicode"
 
 	"thuky/meeting/name"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 const (

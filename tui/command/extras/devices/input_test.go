@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 // The seat is told while the paste still goes on, and keeps its link.

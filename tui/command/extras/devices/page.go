@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
-	"thuky/tui/hall"
-	"thuky/tui/theme"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/theme"
 )
 
 // PageOptions say how the page looks until the program has told it more.
@@ -42,10 +42,10 @@ type page struct {
 
 // message is what a browser is sent.
 type message struct {
-	Picture hall.Picture `json:"picture"`
-	Theme   theme.Name   `json:"theme"`
-	Lang    string       `json:"lang"`
-	Motion  bool         `json:"motion,omitempty"`
+	Picture roomview.Picture `json:"picture"`
+	Theme   theme.Name       `json:"theme"`
+	Lang    string           `json:"lang"`
+	Motion  bool             `json:"motion,omitempty"`
 }
 
 const (
@@ -74,9 +74,9 @@ func newPage(source string) *page {
 }
 
 // follow has the page show what the hall's window would, until the feed ends.
-func (p *page) follow(ctx context.Context, feed hall.Feed, opts PageOptions) {
+func (p *page) follow(ctx context.Context, feed roomview.Feed, opts PageOptions) {
 	var mu sync.Mutex
-	var f hall.Follower
+	var f roomview.Follower
 	learnt := make(chan struct{}, 1) // a long record comes faster than pictures are made of it
 	go func() {
 		for again := false; ; {

@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
-	"thuky/tui/hall"
-	"thuky/tui/text"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
 )
 
 // browser is one on a device.
@@ -161,7 +161,7 @@ func (s slow) Write(p []byte) (int, error) {
 func TestASlowViewerEndsAtTheNewestPicture(t *testing.T) {
 	t.Parallel()
 	p := newPage(source)
-	show := func(n int) { p.show(message{Picture: hall.Picture{Words: fmt.Sprint("picture ", n)}}) }
+	show := func(n int) { p.show(message{Picture: roomview.Picture{Words: fmt.Sprint("picture ", n)}}) }
 	show(0)
 	s := slow{httptest.NewRecorder(), make(chan struct{}, 9), make(chan string)}
 	go p.stream(s, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody))
@@ -194,7 +194,7 @@ func TestTheHallHasRoomForSoMany(t *testing.T) {
 	if more := h.watches(elsewhere); more.status != http.StatusServiceUnavailable {
 		t.Errorf("one more is answered with %d", more.status)
 	}
-	h.news <- hall.News{View: json.RawMessage(`{"lang":"vi"}`)}
+	h.news <- roomview.News{View: json.RawMessage(`{"lang":"vi"}`)}
 	for _, v := range viewers {
 		v.sees(text.HallGone[lang.Vietnamese])
 	}

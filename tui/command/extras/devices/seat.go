@@ -16,9 +16,9 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/terminal"
-	"thuky/tui/text"
-	"thuky/tui/widget"
+	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	gossh "golang.org/x/crypto/ssh"
 
 	"thuky/meeting/lang"
-	"thuky/tui/text"
+	"thuky/tui/internal/text"
 )
 
 func TestACodeWorksOnce(t *testing.T) {

@@ -23,7 +23,7 @@ import (
 	"charm.land/log/v2"
 	"charm.land/ssh"
 
-	"thuky/tui/hall"
+	"thuky/tui/internal/roomview"
 )
 
 // The ports that a firewall has to let in; where another program has one of them, the system chooses.
@@ -36,7 +36,7 @@ const (
 type Options struct {
 	Key string // the file of the key by which devices know this one again; it is made
 	// Feed brings what the hall's window is told of a meeting, until ctx ends.
-	Feed func(ctx context.Context, id string) hall.Feed
+	Feed func(ctx context.Context, id string) roomview.Feed
 	Page PageOptions
 	// Work is what somebody at a seat works with, until ctx ends.
 	Work func(ctx context.Context, id string, g Guest) (tea.Model, error)

@@ -22,9 +22,9 @@ import (
 	gossh "golang.org/x/crypto/ssh"
 
 	"thuky/meeting/lang"
-	"thuky/tui/hall"
-	"thuky/tui/text"
-	"thuky/tui/theme"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
 )
 
 // late is when a test gives up waiting.
@@ -37,23 +37,23 @@ const here, elsewhere = "127.0.0.1", "127.0.0.2"
 type house struct {
 	*Server
 	t      *testing.T
-	news   chan hall.News
+	news   chan roomview.News
 	seated chan Guest
 	did    chan string // what somebody at a seat has done
 }
 
 func newHouse(t *testing.T, changes ...func(*Server)) *house {
 	t.Helper()
-	h := &house{t: t, news: make(chan hall.News), seated: make(chan Guest, 9), did: make(chan string, 999)}
+	h := &house{t: t, news: make(chan roomview.News), seated: make(chan Guest, 9), did: make(chan string, 999)}
 	h.Server = New(Options{
 		Key: filepath.Join(t.TempDir(), "key"),
-		Feed: func(ctx context.Context, _ string) hall.Feed {
-			return func(bool) (hall.News, error) {
+		Feed: func(ctx context.Context, _ string) roomview.Feed {
+			return func(bool) (roomview.News, error) {
 				select {
 				case n := <-h.news:
 					return n, nil
 				case <-ctx.Done():
-					return hall.News{}, ctx.Err()
+					return roomview.News{}, ctx.Err()
 				}
 			}
 		},
@@ -384,7 +384,7 @@ func TestAFloodTakesNothingFromTheOthers(t *testing.T) {
 		}
 	}
 
-	h.news <- hall.News{View: json.RawMessage(`{"lang":"vi"}`)}
+	h.news <- roomview.News{View: json.RawMessage(`{"lang":"vi"}`)}
 	viewer.sees(text.HallGone[lang.Vietnamese])
 	another := h.watches(here)
 	another.sees(text.HallGone[lang.Vietnamese])

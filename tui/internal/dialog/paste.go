@@ -1,0 +1,143 @@
+package dialog
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A Rejected message reports that a dialog did not accept a paste. The dialog
+// stays open and unchanged. The application shows Reason in a message that must
+// be dismissed, so that the old value is not saved by mistake.
+type Rejected struct{ Reason error }
+
+// Limits on the contents of a field after a paste. The cost of each later key
+// grows with the length of the text. Other fields take [meeting.MaxText]
+// characters, the most that an event can store.
+const (
+	maxListChars = 50_000 // in a list of members, an agenda or a grid
+	maxLines     = 5_000  // the text area drops lines above 10,000 in silence
+)
+
+// breaks converts the line breaks of a paste to "\n". Terminals send "\r", and
+// clipboards "\r\n" or "\n".
+var breaks = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+// pasted returns s with "\n" line breaks. It replaces the characters of Word's
+// symbol fonts, which no other font has, with bullets.
+func pasted(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r >= '\uf020' && r <= '\uf0ff' {
+			return '•'
+		}
+		return r
+	}, breaks.Replace(s))
+}
+
+// pasteForText normalises a paste for a field of several lines. It keeps a
+// space or the line breaks at each end, because the paste may be the middle of
+// a sentence.
+func pasteForText(s string) string {
+	rest := strings.TrimLeftFunc(s, unicode.IsSpace)
+	core := strings.TrimRightFunc(rest, unicode.IsSpace)
+	leading, trailing := s[:len(s)-len(rest)], rest[len(core):]
+	return collapseSpace(leading) + name.NormalizeText(core) + collapseSpace(trailing)
+}
+
+// pasteForLine is pasteForText for a field of one line. Line breaks become
+// spaces.
+func pasteForLine(s string) string {
+	return pasteForText(strings.ReplaceAll(pasted(s), "\n", " "))
+}
+
+// collapseSpace returns the line breaks in a run of white space, or one space
+// if it has none. It returns "" for an empty run.
+func collapseSpace(run string) string {
+	if n := strings.Count(run, "\n"); n > 0 || run == "" {
+		return strings.Repeat("\n", n)
+	}
+	return " "
+}
+
+// checkPaste returns an error if d cannot accept the pasted content.
+func checkPaste(d Dialog, content string) error {
+	switch d := d.(type) {
+	case *Form:
+		return d.checkPaste(content)
+	case *Grid:
+		return checkSize(content, maxListChars)
+	}
+	return checkSize(content, meeting.MaxText)
+}
+
+// checkPaste returns an error if the focused field cannot accept content.
+func (fm *Form) checkPaste(content string) error {
+	field, in := fm.fields[fm.focus], fm.inputs[fm.focus]
+	if in == nil {
+		return text.ErrPasteChoice
+	}
+	limit := meeting.MaxText
+	if field.Table {
+		limit = maxListChars
+	}
+	kept := in.now().value
+	if fm.fresh {
+		kept = ""
+	}
+	if err := checkSize(kept+content, limit); err != nil {
+		return err
+	}
+	if field.Lines <= 1 && fm.marked() && exceedsLine(content) {
+		return text.ErrPaste
+	}
+	return nil
+}
+
+// checkSize returns an error if content has more than limit characters or more
+// than maxLines lines.
+func checkSize(content string, limit int) error {
+	content = breaks.Replace(content)
+	if n := utf8.RuneCountInString(content); n > limit {
+		return &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, limit}}
+	}
+	if n := strings.Count(strings.TrimRight(content, "\n"), "\n") + 1; n > maxLines {
+		return &meeting.Refusal{Why: text.ErrPasteLines, Details: []any{n, maxLines}}
+	}
+	return nil
+}
+
+// exceedsLine reports whether a paste was probably not meant for a field of one
+// line, and so must not replace its value.
+func exceedsLine(paste string) bool {
+	const maxChars = 200
+	paste = strings.TrimSpace(pasted(paste))
+	return strings.Contains(paste, "\n") || utf8.RuneCountInString(paste) > maxChars
+}
+
+// repairInput repairs look-alike letters in a key or a paste for d if the
+// meeting is in Vietnamese. The user therefore sees the repair before saving.
+func repairInput(f widget.Frame, d Dialog, msg tea.Msg) tea.Msg {
+	locale := f.Locale
+	if form, ok := d.(*Form); ok && form.locale != nil {
+		locale = *form.locale
+	}
+	if locale.Lang() != lang.Vietnamese {
+		return msg
+	}
+	switch msg := msg.(type) {
+	case tea.PasteMsg:
+		return tea.PasteMsg{Content: name.RepairVietnamese(msg.Content)}
+	case tea.KeyPressMsg:
+		msg.Text = name.RepairVietnamese(msg.Text)
+		return msg
+	}
+	return msg
+}

@@ -1,0 +1,69 @@
+package home
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// next offers the meetings that were held, to begin another from.
+func (l *List) next(c *screen.Context) tea.Msg {
+	var options []dialog.Option
+	for i := len(l.Meetings) - 1; i >= 0; i-- {
+		s := l.Meetings[i]
+		if s.State == meeting.Running || s.State == meeting.Ended {
+			options = append(options, dialog.Option{Label: s.Title, Detail: text.DayOf(s), Out: l.follow(s.ID, c.NewID)})
+		}
+	}
+	if len(options) == 0 {
+		return screen.Tell{Text: c.T(text.AfterNone)}
+	}
+	return screen.Open{Dialog: dialog.NewPick(c.T(text.AfterPick), options, nil)}
+}
+
+// After begins the next meeting from one that was held.
+func (l *List) After(id string, newID func() meeting.ID) tea.Cmd { return l.follow(id, newID) }
+
+// follow reads a meeting that was held, to begin the next one from it.
+func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
+	records, local := l.records, l.now().Location()
+	return func() tea.Msg {
+		var bodies []meeting.Body
+		last, err := Fold(records, id)
+		if err == nil {
+			bodies, err = meeting.AfterIn(last, local, newID)
+		}
+		return screen.Reply{Do: func(c *screen.Context) tea.Msg {
+			if err != nil {
+				return err
+			}
+			created := bodies[0].(meeting.Created)
+			summary := strings.TrimSpace(taken(c.Frame, bodies) + " " + text.DeferredItems(c, last.Deferred()))
+			return screen.Open{Dialog: l.Begin(c, screen.Beginning{
+				Setup: func(string, int) meeting.Setup { return created.Setup }, More: bodies[1:], Last: last.Info.Start,
+				Then: screen.Tell{Text: summary},
+			})}
+		}}
+	}
+}
+
+// taken counts what the next meeting has from the last one, in its own words.
+func taken(f widget.Frame, bodies []meeting.Body) string {
+	setup, followUps := bodies[0].(meeting.Created), 0
+	for _, b := range bodies {
+		if f, ok := b.(meeting.FollowUpsCarried); ok {
+			followUps = len(f.FollowUps)
+		}
+	}
+	f.Locale, f.Form = setup.Info.Locale, setup.Info.Form
+	if len(setup.Titles) == 0 {
+		return f.T(text.AfterPlain, countMembers(bodies), len(setup.Items), followUps)
+	}
+	return f.T(text.AfterMade, countMembers(bodies), len(setup.Items), len(setup.Titles), followUps)
+}

@@ -1,0 +1,154 @@
+package home_test
+
+import (
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestOneSearchFindsInEveryYear(t *testing.T) {
+	s := story.On(t, story.Years()).Press("ctrl+f")
+	s.Want(story.Cut(text.SearchHint[lang.Vietnamese], 20))
+	s.Type("thanh tra co thi dua nganh")
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+	s.Row("2019 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["not-proposed"][lang.Vietnamese])
+	s.Press("ctrl+u", "co thi dua nganh 2019 to chuc")
+	s.Row("2019 Cụm thi đua số 1  Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s.WantNot("2020 Cụm")
+	s.Press("ctrl+u", "quy che cham diem")
+	s.Row("Rà soát quy chế chấm điểm", text.Outcomes["done"][lang.Vietnamese])
+	s.Press("ctrl+u", "tran thi hoa")
+	s.Row("bà Trần Thị Hoa", "đại diện")
+	s.Press("ctrl+u", "benh thanh tich")
+	s.Row("Đại diện Thanh tra Bộ", text.Outcomes["did-not-speak"][lang.Vietnamese])
+	s.Press("ctrl+u", "xqz")
+	s.Says(text.SearchCount, 0, 3)
+	s.Press("enter", "esc")
+	s.Says(text.HomeMotto)
+}
+
+// What became of something is found by its words too.
+func TestItIsFoundByWhatBecameOfIt(t *testing.T) {
+	s := story.On(t, story.Years()).Press("ctrl+f", "xin rut")
+	s.Row("Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s.Press("ctrl+u", "de nghi tang 2020")
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+}
+
+func TestWhatIsFoundIsOpenedWhereItStands(t *testing.T) {
+	s := story.On(t, story.Years()).Press("ctrl+f", "2019 thanh tra co thi dua", "enter")
+	s.Want("Hội nghị tổng kết thi đua năm 2019")
+	s.Part("Cờ thi đua Ngành")
+	s.Row("Vụ Tổ chức cán bộ", text.Standings["withdrawn"][lang.Vietnamese])
+	s.Find("danh sach hoi nghi")
+	s.Press("ctrl+f", "quy che cham diem", "enter")
+	s.Part(text.DirectivesSection[lang.Vietnamese])
+	s.Row("▸ ", "Rà soát quy chế chấm điểm")
+	s.Find("danh sach hoi nghi")
+	s.Press("ctrl+f", "phong tong hop", "enter")
+	s.Part(text.RegisterSection[lang.Vietnamese])
+	s.Row("▸  2", "Phòng Tổng hợp")
+	s.Find("danh sach hoi nghi")
+	s.Press("ctrl+f", "tran thi hoa", "enter")
+	s.Row("▸  4", "Thanh tra Bộ")
+}
+
+// What is opened is read beside the program, which goes on: who has opened something else meanwhile stays there.
+func TestAMeetingThatComesTooLateIsNotOpened(t *testing.T) {
+	s := story.On(t, story.Years())
+	s.Hold()
+	s.Press("enter")
+	s.Says(text.MeetingReading)
+	s.Press("f1")
+	s.Release()
+	s.Says(text.HelpTitle)
+	s.Press("esc", "enter")
+	s.Want("Ổn định tổ chức, điểm danh", "▸")
+}
+
+func TestAUnitIsFollowedOverTheYears(t *testing.T) {
+	s := story.On(t, story.Years())
+	s.Resize(100, 40)
+	s.Press("ctrl+f", "thanh tra bo", "enter")
+	s.Says(text.UnitYears, "Thanh tra Bộ")
+	s.Want("2021 · Hội nghị", text.Statuses[""][lang.Vietnamese],
+		"2020 · Hội nghị", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện", "Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
+		"2019 · Hội nghị", "99 điểm, thứ 1 trên 5 đơn vị", "Phòng Tổng hợp: Cờ thi đua Ngành (đăng ký, bị loại: chưa đủ hai năm)",
+		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "Rà soát quy chế chấm điểm (đã làm xong, hạn 31/03/2020)", "đã ký: Đại diện Thanh tra Bộ")
+	s.Press("esc")
+	s.Want("› thanh tra bo") // the search is still there
+	s.Press("ctrl+u", "to chuc can bo 2019", "enter")
+	s.Want("96 điểm, thứ 3 trên 5 đơn vị (bằng điểm)", "Cờ thi đua Ngành: xin rút, nhường đơn vị bạn")
+}
+
+// A unit that was renamed this year has its earlier years still: whether it was renamed here, or came by its new name in
+// a list and is said to have been called otherwise.
+func TestARenamedUnitHasItsEarlierYears(t *testing.T) {
+	s := story.On(t, story.Years())
+	s.Press("enter") // 2021
+	s.Press("2", "down", "down", "down", "ctrl+e")
+	s.First()
+	s.Press("Thanh tra Bộ Tư pháp", "ctrl+s", "up", "ctrl+e")
+	s.First()
+	s.Press("end", " và đối ngoại", "tab", "tab", "tab", "tab", "tab")
+	s.Says(text.FormerlyTip)
+	s.Press("ctrl+s")
+	s.Find("danh sach hoi nghi")
+	s.Resize(100, 40)
+	s.Press("ctrl+f", "thanh tra bo tu phap 2021", "enter")
+	s.Says(text.UnitYears, "Thanh tra Bộ Tư pháp")
+	s.Want("2021 · Hội nghị", "2020 · Hội nghị", "2019 · Hội nghị")
+	s.Row(text.YearCalled[lang.Vietnamese], "Thanh tra Bộ")
+	s.Want("99 điểm, thứ 1 trên 5 đơn vị")
+}
+
+func TestASearchIsThereBeforeEverythingIsRead(t *testing.T) {
+	s := story.On(t, story.Years())
+	s.Hold()
+	s.Press("ctrl+f")
+	s.Says(text.SearchReading, 1, 3)
+	s.Type("thanh tra bo")
+	s.Step()
+	s.Says(text.SearchReading, 2, 3)
+	s.Row("2021 Cụm thi đua số 1  Thanh tra Bộ", "▸")
+	s.WantNot("2020 Cụm")
+	s.Press("enter") // the history is as long as what has been read
+	s.Want("2021 · Hội nghị")
+	s.WantNot("2020 · Hội nghị")
+	s.Step()
+	s.Want("2020 · Hội nghị")
+	s.Press("esc", "down")
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸")
+	s.Release()
+	s.Says(text.SearchCount, 15, 3)
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸") // where it was
+}
+
+func TestASearchThatIsLeftReadsNoFurther(t *testing.T) {
+	s := story.On(t, story.Years())
+	s.Hold()
+	s.Press("ctrl+f", "esc")
+	s.Step()
+	s.Says(text.HomeMotto)
+	s.That(!s.Step(), "it reads on")
+}
+
+func TestASearchGoesPastWhatCannotBeRead(t *testing.T) {
+	s := story.On(t, story.Years())
+	s.Desk.Records["2020-thu"][0].Kind = "created/9"
+	s.Press("ctrl+f", "thanh tra bo")
+	s.Says(text.SearchUnread, 1)
+	s.Row("2019 Cụm thi đua số 1  Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
+}
+
+func TestWithoutAMeetingThereIsNothingToSearchOrDelete(t *testing.T) {
+	s := story.On(t, nil).Press("ctrl+f")
+	s.Explains(text.ErrNoMeetings)
+	s.Press("delete")
+	s.Explains(text.ErrNotOne)
+	s = story.On(t, story.Years(), func(o *tui.Options) { o.Lang = lang.English }).Press("end", "down", "down", "down", "delete")
+	s.Want("Choose a meeting of the list first")
+}

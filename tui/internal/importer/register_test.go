@@ -1,0 +1,41 @@
+package importer_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+)
+
+func TestRegistrationsComeWithTheList(t *testing.T) {
+	for l, heading := range map[lang.Lang]string{lang.Vietnamese: "Đăng ký danh hiệu năm 2020", lang.English: "Entered for"} {
+		s := story.Speaking(t, l, story.Created(3))
+		first, second := s.M().Titles[0], s.M().Titles[1]
+		s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", heading},
+			[]string{"1", s.M().Units[0].Name, first.Name + " và " + second.OnPaper()},
+			[]string{"2", "Báo Mẫu", first.Name + "; " + first.Name + " hạng nhất"},
+			[]string{"3", "Viện Mẫu", "Không"}))
+		s.Press("2", "ctrl+o", "enter")
+		s.Want("“" + first.Name + " hạng nhất”")
+		s.Press("enter", "enter")
+		s.That(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d units, registered: %+v", len(s.M().Units), s.M().Register)
+		s.Press("ctrl+o", "enter", "enter", "enter", "esc")
+		s.That(len(s.M().Register) == 3, "read again, there are %d", len(s.M().Register))
+		s.Press("ctrl+z")
+		s.That(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d units and %d registrations stay", len(s.M().Units), len(s.M().Register))
+	}
+}
+
+func TestANewMeetingTakesRegistrationsFromAColumnThatSheNames(t *testing.T) {
+	award := meeting.Templates()[0].Setup(2020, story.Start, func() meeting.ID { return "t" }).Titles[0].Name
+	s := story.On(t, nil)
+	s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", "Phấn đấu"}, []string{"1", "Báo Mẫu", award}))
+	s.Press("down", "enter", "enter", "right")
+	s.Want("d đăng ký")
+	s.Press("d")
+	s.Want("đăng ký: " + award)
+	s.Press("enter", "Cụm 2", "ctrl+s")
+	m := s.Desk.Fold(t, s.Ids()[0])
+	s.That(len(m.Registrations(m.Titles[0].ID)) == 1, "registered: %+v", m.Register)
+}

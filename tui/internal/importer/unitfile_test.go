@@ -1,0 +1,397 @@
+package importer_test
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/roster"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// What is read takes its time, and somebody presses keys meanwhile.
+
+func TestFilesThatComeLateAreNotOfferedToAnotherMeeting(t *testing.T) {
+	s := story.On(t, story.Created(3), story.Unnamed)
+	s.Hold()
+	s.Press("down", "down", "enter")
+	s.HoldNoMore()
+	s.Press("home", "enter") // the meeting that is there, instead
+	s.Release()
+	s.Want("Chưa khai mạc")
+	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
+}
+
+func TestTwoListsOfFilesAreNotOpen(t *testing.T) {
+	s := story.On(t, nil)
+	s.Hold()
+	s.Press("down", "enter", "enter")
+	s.Release()
+	s.Says(text.RosterPick)
+	s.Press("esc")
+	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
+	s.Says(text.HomeEmpty)
+}
+
+func TestAListThatComesLateIsNotTakenByAnotherMeeting(t *testing.T) {
+	s := story.On(t, story.Created(3), story.Unnamed)
+	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Đơn vị lạ", "", "", "", ""}))
+	s.Press("down", "down", "enter")
+	s.Hold()
+	s.Press("enter") // for a new meeting
+	s.HoldNoMore()
+	s.Press("home", "enter")
+	s.Release()
+	s.Want("Chưa khai mạc")
+	s.WantNot("Đơn vị lạ")
+	s.That(len(s.Ids()) == 1 && len(s.M().Units) == 3, "there are %v with %d units", s.Ids(), len(s.M().Units))
+}
+
+// A list that was shown before something else was recorded is taken as the meeting stands then.
+func TestAListIsTakenAsTheMeetingStandsThen(t *testing.T) {
+	s := story.On(t, story.Created(3))
+	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
+	s.Press("2", "ctrl+o")
+	s.Hold()
+	s.Press("enter", "+", "Thanh tra Bộ", "ctrl+s")
+	s.Step()                       // the list is read
+	s.Says(text.RosterCount, 1, 1) // it is on its way to the disk still
+	s.Release()
+	s.Press("enter")
+	s.Says(text.RosterTaken, 0, 1)
+	units := s.M().Units
+	s.That(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An", "the units are %+v", units)
+}
+
+// A new meeting of several events is made whole or not at all, whichever write fails; tried again, there is one.
+func TestANewMeetingIsAllOrNothing(t *testing.T) {
+	held := append(story.Begun(3, 3), meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"}}, meeting.Closed{})
+	for _, way := range []struct {
+		name   string
+		before []meeting.Body
+		to     func(s *story.Story) // the last key
+		key    string
+		whole  func(m *meeting.Meeting) bool
+	}{
+		{"by its name", nil, func(s *story.Story) { s.Press("enter", "enter", "Cụm 2") }, "ctrl+s", func(m *meeting.Meeting) bool { return m.Info.Cluster == "Cụm 2" }},
+		{"from a list", nil, func(s *story.Story) {
+			s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Văn phòng Bộ", "", "", "", "97"}))
+			s.Press("down", "enter", "enter", "enter", "Cụm 2")
+		}, "ctrl+s", func(m *meeting.Meeting) bool { p, ok := m.Total(m.Units[0].ID); return ok && p == 9700 }},
+		{"from last year", held, func(s *story.Story) {
+			s.Press("down", "down", "down", "enter", "enter")
+			s.Says(text.NewPlace)
+		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Directives) == 1 }},
+	} {
+		for _, f := range []story.Fault{{Err: story.ErrDisk}, {Err: story.ErrDisk, After: 1}, {Err: story.ErrDisk, After: 2}, {Err: story.ErrDisk, After: 3}, {Err: story.ErrDisk, Lands: true}} {
+			t.Run(way.name, func(t *testing.T) {
+				s := story.On(t, way.before, story.Unnamed)
+				there := len(s.Ids())
+				whole := func() bool {
+					ids := s.Ids()
+					return len(ids) == there+1 && way.whole(s.Desk.Fold(t, ids[there]))
+				}
+				way.to(s)
+				s.Desk.Fail(f)
+				s.Press(way.key)
+				s.Desk.Fail()
+				s.That(len(s.Ids()) == there || whole(), "part of a meeting was made")
+				if len(s.Ids()) == there {
+					s.Says(text.SaveFailed)
+					s.Press("esc", way.key) // what was filled in stands there still
+				}
+				s.Want("Chưa khai mạc")
+				s.That(whole(), "there are %v", s.Ids())
+			})
+		}
+	}
+}
+
+// Of a workbook with several lists one is shown, and each of the others by a key.
+func TestAnotherSheetOfAWorkbookIsTaken(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	first, second := story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""}), story.List(story.Head, []string{"1", "Báo Pháp luật", "", "", "", ""})
+	first.Sheets, first.Unread = []string{"Năm 2020", "Năm 2021"}, []string{"Ghi chép"}
+	first.Sheet, second.Sheet, second.Sheets = "Năm 2020", "Năm 2021", first.Sheets
+	s.Desk.Rosters = map[string]roster.Roster{"/nhà/a.xlsx": first, "/nhà/a.xlsxNăm 2021": second, "/nhà/a.xlsxNăm 2020": first}
+	s.Press("2", "ctrl+o")
+	s.Press("enter") // the map has a file for each sheet: the first is the workbook itself
+	s.Says(text.RosterSheets, "Năm 2021")
+	s.Want("+ Thanh tra Bộ")
+	s.Press("tab")
+	s.Want("+ Báo Pháp luật")
+	s.Says(text.RosterSheets, "Năm 2020")
+	s.Press("tab")
+	s.Want("+ Thanh tra Bộ")
+	s.Press("tab", "enter")
+	s.That(len(s.M().Units) == 2 && s.M().Units[1].Name == "Báo Pháp luật", "the units are %+v", s.M().Units)
+}
+
+// In a long list the rows that are not taken are gone to, one after the other; a line that is broken loses nothing.
+func TestTheProblemsOfALongListAreFound(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	lines := [][]string{story.Head}
+	for i := range 200 {
+		phone := ""
+		if i == 60 || i == 198 {
+			phone = "gọi sau " + strconv.Itoa(i)
+		}
+		lines = append(lines, []string{strconv.Itoa(i + 1), "Phòng Giáo dục và Đào tạo số " + strconv.Itoa(i+1), "ông Nguyễn Văn Bình", "Trưởng phòng", phone, "97"})
+	}
+	s.WithFile("/nhà/a.xlsx", story.List(lines...))
+	s.Press("2", "ctrl+o", "enter")
+	s.Want("+ Phòng Giáo dục và Đào tạo số 61", "“gọi sau 60”")
+	s.Press("n")
+	s.Want("+ Phòng Giáo dục và Đào tạo số 199", "“gọi sau 198”")
+	s.Press("n")
+	s.Want("“gọi sau 60”")
+	s.Press("end", "n")
+	s.Want("“gọi sau 60”")
+}
+
+// A total that is another than what is taken adds up to is told, and so is a column that is not known: in the rows, by the key
+// that goes from one to the next, and once the list is taken.
+func TestAListThatDoesNotAddUpIsNotTakenInSilence(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", "Tự chấm", "Thẩm định", "Điểm nóng", "Tổng điểm"},
+		[]string{"1", "Vụ A", "90", "91", "1", "91"}, []string{"2", "Vụ B", "80", "81", "1", "81"}, []string{"3", "Vụ C", "70", "71", "1", "141"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Says(text.RosterLeftOut, "Điểm nóng")
+	s.Says(text.RosterCount, 3, 3)
+	s.Want("chưa biết cột này")
+	s.Press("n")
+	s.Want("+ Vụ C", "ô F4: tổng trong danh sách là 141, cộng các cột được 71")
+	s.Unchanged(func() { s.Press("enter") }) // that is asked
+	s.Says(text.RosterSure)
+	s.Press("enter")
+	s.Want("Không lấy: 1 cột. Có 1 tổng không khớp.")
+	s.That(len(s.M().Units) == 4, "the units are %+v", s.M().Units)
+	total, _ := s.M().Total(s.M().Units[3].ID)
+	s.That(total == 7100, "the total is %v", total)
+}
+
+// Whether a row is a member's is said by a key where the list leaves it in doubt, or leaves the row out; that holds when it is taken,
+// and for that row alone.
+func TestARowIsTakenOrLeftOutByAKey(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"}, []string{"Sở B", "Lê B"}, []string{"Sở C", ""}, []string{"Tổng cộng", ""}, []string{"Người lập", ""}, []string{"Lê Ký", ""}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Says(text.RosterCount, 7, 4)
+	s.Want("+ KHỐI SỞ (chỉ có tên)") // where the cursor is
+	s.Press("+")                     // it is taken already
+	s.Says(text.RosterCount, 7, 4)
+	s.Press("-")
+	s.Says(text.RosterCount, 7, 3)
+	s.Press("n")
+	s.Want("+ Sở C (chỉ có tên)")
+	s.Press("end", "+")
+	s.Want("+ Lê Ký")
+	s.Says(text.RosterCount, 7, 4)
+	s.Press("space") // and back
+	s.Says(text.RosterCount, 7, 3)
+	s.Press("enter")
+	var names []string
+	for _, u := range s.M().Units[1:] {
+		names = append(names, u.Name)
+	}
+	s.That(slices.Equal(names, []string{"Sở A", "Sở B", "Sở C"}), "the units are %q", names)
+	s.Press("ctrl+z")
+	s.That(len(s.M().Units) == 1, "taken back there is %+v", s.M().Units)
+}
+
+// A list of which no row was taken is shown all the same: a row is taken by its key.
+func TestAListWithoutMembersIsMended(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List([]string{"Đơn vị"}, []string{"I. Sở A"}, []string{"II. Sở B"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Says(text.RosterEmpty)
+	s.Press("enter", "+", "down", "+")
+	s.Says(text.RosterCount, 2, 2)
+	s.Press("enter")
+	s.That(len(s.M().Units) == 3, "the units are %+v", s.M().Units)
+}
+
+// A column that is not known gets its meaning by a key, which holds in the next list too; what it lacks without a column of
+// units is told, and mended by the same key.
+func TestAColumnIsGivenItsMeaning(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.xlsx", story.List([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"}, []string{"Khoa Ngoại", "Trần Thị B", "92"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Says(text.RosterNoUnit)
+	s.Press("enter") // there is nothing to take yet
+	s.Says(text.RosterNoUnit)
+	s.Press("1", "2", "6") // the next one to be said is gone to
+	s.That(len(s.Desk.Settings[roster.SettingKey]) == 0, "what is not taken yet is remembered")
+	s.Says(text.RosterCount, 2, 2)
+	s.Want("+ Khoa Nội · Nguyễn Văn A · Điểm nóng 91")
+	s.Press("enter")
+	s.That(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the units are %+v", s.M().Units)
+
+	s.WithFile("/nhà/b.xlsx", story.List([]string{"Nhóm", "Cán bộ đi họp"}, []string{"Khoa Sản", "Lê C"}))
+	s.Press("ctrl+o", "enter")
+	s.Says(text.RosterCount, 1, 1)
+	s.Want("+ Khoa Sản · Lê C")
+}
+
+// wide is a list of eight units with that many criteria of long names, each scored in one column or in two; the last two
+// units have more points than there may be.
+func wide(criteria, columns int) roster.Roster {
+	names := []string{"Thực hiện nhiệm vụ chính trị được giao trong năm", "Công tác xây dựng Đảng, đoàn thể và đời sống", "Phong trào thi đua và các cuộc vận động lớn", "Công tác cải cách hành chính, chuyển đổi số", "Chế độ thông tin, báo cáo định kỳ, đột xuất", "Nhân điển hình tiên tiến, gương người tốt", "Sáng kiến, đề tài nghiên cứu khoa học", "Kỷ luật, kỷ cương, văn hóa công sở", "Hoạt động của Cụm thi đua trong năm", "Công tác kiểm tra, giám sát nội bộ"}
+	top, below := []string{"STT", "Đơn vị", "Đại diện"}, []string{"", "", ""}
+	for _, name := range names[:criteria] {
+		top, below = append(top, name+" (tối đa 10)"), append(below, "Tự chấm")
+		if columns == 2 {
+			top, below = append(top, ""), append(below, "Thẩm định")
+		}
+	}
+	lines := [][]string{top}
+	if columns == 2 {
+		lines = append(lines, below)
+	}
+	for i := range 8 {
+		line := []string{strconv.Itoa(i + 1), "Vụ " + strconv.Itoa(i+1), "Ông Bùi Văn " + string(rune('A'+i))}
+		for range columns * criteria {
+			line = append(line, map[bool]string{true: "12", false: "9"}[i >= 6])
+		}
+		lines = append(lines, line)
+	}
+	return story.List(lines...)
+}
+
+// However many columns a list has, that of the cursor is in sight with its role, and so are the row, what is wrong with it, how many are
+// left out, and the keys.
+func TestWhatTheCursorIsOnIsInSight(t *testing.T) {
+	for _, size := range [][2]int{{80, 24}, {60, 18}, {120, 36}} {
+		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
+			s := story.On(t, nil)
+			s.WithFile("/nhà/rộng.csv", wide(10, 2))
+			s.Resize(size[0], size[1])
+			s.Press("down", "enter", "enter")
+			for _, row := range []string{"7", "8", "7"} {
+				s.Want("✗ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 6 lấy, 2 bỏ (có lỗi)", "0 không lấy", "Enter lấy")
+				s.Press("n")
+			}
+			for range 30 {
+				s.Press("right")
+			}
+			s.Want("thẩm định", "0 không lấy", "Enter lấy")
+			s.Press("f1")
+			s.Resize(size[0], 70)
+			read := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", " ")), " ")
+			for _, c := range wide(10, 2).Columns[3:] {
+				s.That(strings.Contains(read, c.Title), "%q is not told", c.Title)
+			}
+		})
+	}
+}
+
+// The headings may stand on another line than the one that was proposed.
+func TestTheHeadingsAreSaid(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Đơn vị", "Chức vụ"}, []string{"Sở A", "Giám đốc"}))
+	s.Press("2", "ctrl+o", "enter", "home", "down", "h", "down")
+	s.Want("+ Sở A · Giám đốc")
+}
+
+// What was left out of a list is said once it is taken, until the next key.
+func TestRowsThatWereLeftOutAreToldAfterTaking(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/rộng.csv", wide(1, 1))
+	s.Press("2", "ctrl+o", "enter", "enter", "enter")
+	s.Says(text.RosterTaken, 6, 0)
+	s.Want("Không lấy: 2 dòng có lỗi.")
+	s.Press("down")
+	s.WantNot("Không lấy: 2 dòng có lỗi")
+
+	s = story.On(t, nil) // a new meeting
+	s.WithFile("/nhà/rộng.csv", wide(1, 1))
+	s.Resize(60, 18)
+	s.Press("down", "enter", "enter", "enter", "enter", "Cụm 2", "ctrl+s")
+	s.Says(text.RosterTaken, 6, 0)
+	s.Want("Không lấy: 2 dòng có lỗi.")
+	s.Press("1")
+	s.WantNot("Không lấy: 2 dòng có lỗi")
+}
+
+// In English one unit is one unit, and two are two.
+func TestOneUnitOfAListIsOneUnit(t *testing.T) {
+	english := func(o *tui.Options) { o.Lang = lang.English }
+	s := story.On(t, nil, english)
+	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""}))
+	s.Press("down", "enter", "enter", "enter", "Riverside", "ctrl+s")
+	s.Want("1 member taken, 0 updated.")
+
+	s = story.On(t, story.Created(1), english)
+	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"}, []string{"2", "Thanh tra Bộ", "", "", "", "96"}, []string{"3", "Cục Kế hoạch", "", "", "", "95"}))
+	s.Press("2", "ctrl+o", "enter", "enter")
+	s.Want("2 members taken, 1 updated.")
+	s.Press("ctrl+z")
+	s.That(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "", "taken back there is %+v", s.M().Units)
+	s.Press("ctrl+y")
+	s.That(len(s.M().Units) == 3 && len(s.M().Criteria) == 1, "done again there is %+v", s.M().Units)
+
+	s = story.On(t, append(story.Begun(1, 1), meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị"}}, meeting.Closed{}), english, story.Unnamed)
+	s.Press("down", "down", "down", "enter", "enter", "ctrl+s")
+	s.Want("1 member, 6 items, 2 ballots, 1 action.")
+}
+
+func TestFiles(t *testing.T) { story.KeepLooks(t, story.Files()) }
+
+// Where the hall sees the secretary's screen, it reads no telephone in her list.
+func TestTheHallReadsNoTelephoneInAList(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.xlsx", story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
+	s.Find("mot man hinh")
+	s.Press("2", "ctrl+o", "enter")
+	s.Want("Khoa Nội")
+	s.WantNot("0912345678")
+}
+
+// A column far to the right is asked about beside the whole name, and it is said that others are out of sight.
+func TestTheWholeNameStaysInSight(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List(
+		[]string{"Membership No.", "Title", "First Name", "Surname", "Post", "Mobile no.", "Email", "Handicap"},
+		[]string{"101", "Mr", "Seán", "Kelly", "Chair", "07700 900101", "sean@example.org", "12"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Row("Surname  ", "First Name", "Handicap")
+	s.Want("cột bị khuất")
+}
+
+// A row that is left out in doubt is asked about no more once somebody has left it out.
+func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	s.WithFile("/nhà/a.csv", story.List([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
+	s.Press("2", "ctrl+o", "enter")
+	s.Want("1 dòng có thể là đơn vị")
+	s.Press("-")
+	s.WantNot("có thể là đơn vị")
+	s.Press("enter")
+	s.Says(text.RosterTaken, 2, 0)
+}
+
+// One key leads to an encoding in which the list reads otherwise, and shows by what; all that was said of it holds.
+func TestAnotherEncodingReadsOtherwiseAndKeepsWhatWasSaid(t *testing.T) {
+	s := story.On(t, story.Created(1))
+	list := func(heading, who string) roster.Roster {
+		return story.List([]string{"Member", heading}, []string{"Zoë", "0912345670"}, []string{who, "0912345678"})
+	}
+	western := list("Gäi", "Seán")
+	s.Desk.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western}
+	s.Desk.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
+	s.Press("2", "ctrl+o", "enter", "4", "-", "ctrl+e")
+	s.Says(text.RosterReads, "Sến", "Seán")
+	s.Press("enter")
+	units := s.M().Units
+	s.That(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the units are %+v", units)
+
+	s.Desk.Rosters["/a.csvtcvn3"] = western
+	s.Press("ctrl+o", "enter", "ctrl+e")
+	s.Says(text.RosterReadsAlike)
+}

@@ -1,0 +1,67 @@
+package roomview_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget"
+)
+
+// On the usual projector, and on a larger one, what is largest is drawn in every state. A few drawings are kept as they look.
+func TestTheHallIsDrawn(t *testing.T) {
+	kept := map[string][2]int{"guest": {80, 24}, "counting-many": {80, 24}, "time-up": {100, 30}, "result": {120, 33}}
+	for _, v := range story.HallSights(t) {
+		s := v.See(t, lang.Vietnamese)
+		for _, size := range [][2]int{{120, 33}, {200, 50}} {
+			s.Resize(size[0], size[1])
+			s.That(strings.ContainsAny(s.Screen(), "█▀▄"), "nothing of %s is drawn", v.Name)
+		}
+		if size, ok := kept[v.Name]; ok {
+			s.Resize(size[0], size[1])
+			s.Golden(v.Name)
+		}
+	}
+}
+
+// The pages of a list begin at the first when it comes up, and those of a count go on while papers come in.
+func TestPagesAreTurned(t *testing.T) {
+	s := story.On(t, story.Nominated(13, 13, 13))
+	s.Resize(120, 33)
+	s.Press("f9").Want("Trang 1/")
+	s.Wait(8)
+	s.Press("up").Want("Trang 2/")
+
+	s = story.On(t, story.Counting(13, 13, 13))
+	s.Resize(60, 18)
+	s.Press("5", "enter", "f9")
+	s.Resize(40, 10)
+	var seen []string
+	for range 6 {
+		seen = append(seen, s.Press("1", "enter").Screen())
+	}
+	s.That(slices.ContainsFunc(seen, func(shown string) bool { return strings.Contains(shown, "Trang 2/") }), "the second page is never seen")
+}
+
+// BenchmarkPicture draws all states in turn.
+func BenchmarkPicture(b *testing.B) {
+	var pictures []roomview.Picture
+	for _, v := range story.HallSights(b) {
+		p, _ := v.See(b, lang.Vietnamese).App.Picture()
+		pictures = append(pictures, p)
+	}
+	for _, size := range [][2]int{{80, 24}, {120, 33}, {200, 50}} {
+		b.Run(fmt.Sprintf("%d×%d", size[0], size[1]), func(b *testing.B) {
+			f, n, bytes := widget.Frame{W: size[0], H: size[1], Theme: theme.New(theme.Dark, true, theme.Full)}, 0, 0
+			for ; b.Loop(); n++ {
+				bytes += len(strings.Join(roomview.Draw(f, pictures[n%len(pictures)], 0), "\n"))
+			}
+			b.ReportMetric(float64(bytes)/float64(n), "bytes/op")
+		})
+	}
+}

@@ -1,0 +1,64 @@
+package letters_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/tui/internal/roomview/letters"
+)
+
+func dots(t *testing.T, size letters.Size, text string) (all [][2]int) {
+	t.Helper()
+	l, ok := size.Set(text)
+	if !ok {
+		t.Fatalf("%q cannot be set with an x of %d", text, size.X)
+	}
+	for x, y := range l.Dots() {
+		if x < 0 || x >= l.Width || y < -l.Up || y >= l.Down {
+			t.Fatalf("with an x of %d, %q has a dot at %d, %d, outside its measures", size.X, text, x, y)
+		}
+		all = append(all, [2]int{x, y})
+	}
+	return all
+}
+
+// No letter looks like another, in any size; but for I, which is an l in the font too.
+func TestEveryLetterIsToldApart(t *testing.T) {
+	const vietnamese = "aàảãáạăằẳẵắặâầẩẫấậbcdđeèẻẽéẹêềểễếệghiìỉĩíịklmnoòỏõóọôồổỗốộơờởỡớợpqrstuùủũúụưừửữứựvxyỳỷỹýỵ"
+	const european = "fjwzäëïöüÿçñåæøœłšžčćřőűąężșțğāēþ"
+	all := vietnamese + european
+	all += strings.ReplaceAll(strings.ToUpper(all), "I", "") + "ß0123456789.,:;-()/?!£€%✓="
+	for _, size := range letters.Sizes() {
+		seen := map[string]rune{}
+		for _, r := range all {
+			look := fmt.Sprint(dots(t, size, string(r)))
+			if other, known := seen[look]; known {
+				t.Errorf("with an x of %d, %c looks like %c", size.X, r, other)
+			}
+			seen[look] = r
+		}
+	}
+}
+
+func TestLettersNeverRunIntoEachOther(t *testing.T) {
+	for _, size := range letters.Sizes() {
+		for _, word := range []string{"Hiếu", "đổi", "Thứ trưởng", "Nguyễn Mỹ Lệ", "Zoë François Müller", "Đẩy", "ỉìị"} {
+			seen := map[[2]int]bool{}
+			for _, dot := range dots(t, size, word) {
+				if seen[dot] {
+					t.Errorf("with an x of %d, two letters of %q share a dot", size.X, word)
+				}
+				seen[dot] = true
+			}
+		}
+	}
+}
+
+func TestNothingIsSetWithAGap(t *testing.T) {
+	for _, text := range []string{"Ông 中村", "Ольга", "a\u0361b", "e\u031b"} {
+		if _, ok := letters.Sizes()[0].Set(text); ok {
+			t.Errorf("%q is set", text)
+		}
+	}
+}

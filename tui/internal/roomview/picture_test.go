@@ -1,0 +1,186 @@
+package roomview_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/exp/golden"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// Every state, as browsers are sent it. It is in the meeting's language, whatever the console speaks.
+func TestWhatTheHallIsTold(t *testing.T) {
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		t.Run(l.String(), func(t *testing.T) {
+			var all strings.Builder
+			for _, v := range story.HallSights(t) {
+				s := v.See(t, l).Press("ctrl+l")
+				state, _, _ := strings.Cut(strings.Replace(v.Name, "time-up", "time_up", 1), "-")
+				s.Covered(strings.Replace(state, "_", "-", 1))
+				p, _ := s.App.Picture()
+				p.Foot.Hour = ""
+				told, _ := json.Marshal(p)
+				fmt.Fprintf(&all, "%s\n", told)
+			}
+			golden.RequireEqual(t, all.String())
+		})
+	}
+}
+
+func TestTooFewAreSaidOnceTheChairNeedsIt(t *testing.T) {
+	s := story.On(t, story.Begun(5, 2))
+	p, _ := s.App.Picture()
+	s.That(!strings.Contains(p.String(), "Cần thêm"), "while names are called the hall sees\n%s", p)
+	away := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(3), story.Unit(4), story.Unit(5)}, Status: meeting.Absent}
+	story.On(t, append(story.Begun(5, 2), away)).Hall("roll", "Có mặt 2 trên 5", "Cần thêm 2 đơn vị để họp")
+
+	vote := meeting.NewItem{ID: "i9", Name: "Biểu quyết quy chế", Part: meeting.Other}
+	s = story.On(t, append(story.Begun(5, 2), meeting.ItemInserted{NewItem: vote}, meeting.ItemBegun{Item: vote.ID}))
+	s.Press("f4", "enter").Hall("roll", "Cần thêm 2 đơn vị để họp")
+}
+
+// Nobody has put the deputy minister on the list of speakers.
+func TestAGuestIsHonouredAtHisItem(t *testing.T) {
+	guests := []meeting.Guest{
+		{ID: "g1", Person: meeting.Person{Honorific: "đồng chí", Name: "Trần Văn Mẫu", Office: "Thứ trưởng"}},
+		{ID: "g2", Person: meeting.Person{Honorific: "bà", Name: "Lê Thị Thử", Office: "Chủ tịch Công đoàn"}},
+	}
+	at := func(it meeting.NewItem) *story.Story {
+		it.ID = "i9"
+		begun := story.With(story.Begun(5, 5), func(s *meeting.Setup) { s.Guests = guests })
+		return story.On(t, append(begun, meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}))
+	}
+	s := at(meeting.NewItem{Name: "Phát biểu chỉ đạo", Who: "Lãnh đạo Bộ", Part: meeting.Directing})
+	s.Unchanged(func() { s.Press("f4") })
+	s.Hall("item")
+	s.Press("enter").Hall("guest", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng", "Phát biểu chỉ đạo")
+	s.Says(text.DueDirective) // which is noted while the hall sees him
+
+	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).Press("f4", "enter").Hall("guest", "Lê Thị Thử")
+	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Part: meeting.Directing}).WantNot("Trần Văn Mẫu")
+}
+
+func TestAMemberIsNamedWithHerUnitAndNeverWithOvertime(t *testing.T) {
+	s := story.On(t, story.With(story.Queued(), func(s *meeting.Setup) {
+		s.Units = slices.Clone(s.Units)
+		s.Units[0].Representative = meeting.Person{Honorific: "bà", Name: "Lê Thị Thử"}
+	})).Press("3", "enter")
+	s.Wait(28)
+	s.Hall("member", "Lê Thị Thử", story.UnitNames[0], "còn 4:32")
+	s.WaitMinutes(20)
+	p, _ := s.App.Picture()
+	s.That(p.String() == "Lê Thị Thử\nHết giờ\n"+story.UnitNames[0], "the hall sees\n%s", p)
+}
+
+// The choice is made as the ballot opens. That totals are hidden stands in the record: another computer goes on without showing them.
+func TestHowMuchOfACountIsSeenIsChosen(t *testing.T) {
+	for presses, want := range [][]string{
+		{"counting", story.UnitNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, cần 3"},
+		{"sealed", "Đang kiểm phiếu", "1 trên 5 phiếu"},
+		{"unseen", "Đang kiểm phiếu"},
+	} {
+		s := story.On(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").Press(slices.Repeat([]string{"right"}, presses)...)
+		chosen := strings.TrimSpace(strings.Trim(s.Line(text.SightLabel[lang.Vietnamese]), " │"))
+		s.Press("ctrl+s", "enter", "enter", "1", "enter")
+		s.Restart()
+		s.Hall(want[0], want[1:]...)
+		p, _ := s.App.Picture()
+		s.That(s.M().Rounds[0].Sealed == (presses > 0) && (presses < 2 || len(p.Then) == 0), "the hall sees\n%s", p)
+		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen) // and is proposed next time
+	}
+	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true })).Press("5", "enter", "up")
+	for range 3 {
+		s.Press("right").WantNot(text.Sights[""][lang.Vietnamese] + " ◂") // which the rule forbids
+	}
+}
+
+func TestItIsAskedOnceWhetherTheHallSeesThisScreen(t *testing.T) {
+	s := story.On(t, story.Created(5))
+	delete(s.Desk.Settings, "one-screen")
+	s.Restart()
+	s.Unchanged(func() { s.Press("enter") })
+	s.Says(text.MirrorAsk)
+	s.Press("down", "enter")
+	s.That(s.M().Phase() == meeting.Running, "the meeting has not begun")
+	s.Press("ctrl+z")
+	s.Restart()
+	s.Press("1", "enter").Says(text.HallSeesThis)
+	s.That(s.M().Phase() == meeting.Running, "it is asked again")
+
+	s = story.On(t, story.Created(5))
+	delete(s.Desk.Settings, "one-screen")
+	s.Restart(func(o *tui.Options) { o.Hall = &story.HallWindow{Open: true} })
+	s.Press("enter").WantNot(text.MirrorAsk[lang.Vietnamese]) // it has a window of its own
+}
+
+func TestWhatKeepsTheHallLitIsSaidOnce(t *testing.T) {
+	hall := func(o *tui.Options) { o.Hall = &story.HallWindow{} }
+	s := story.On(t, story.Created(5), hall)
+	s.Want("ắm sạc")
+	s.Press("down")
+	s.Restart(hall)
+	s.WantNot("ắm sạc")
+	week := story.With(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(0, 0, 7) })
+	story.On(t, week, hall).WantNot("ắm sạc")
+}
+
+// In a roll call those who had not been called yet stood as abstentions.
+func TestWhoHasNotBeenCalledHasNotAbstained(t *testing.T) {
+	rule := meeting.MotionRule()
+	rule.Method = meeting.RollCallVote
+	bodies := append(story.Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &rule})
+	for i, m := range story.Marks("aaad-") {
+		bodies = append(bodies, meeting.VoteCast{Round: "m1", Unit: story.Unit(i + 1), Marks: tally.Marks{m}})
+	}
+	story.On(t, bodies).Hall("motion", "3 đồng ý, 1 không đồng ý, 1 không ý kiến", "Đã gọi 5 trên 12 đơn vị")
+}
+
+func TestWhatHappenedDuringASpeechIsShownAfterIt(t *testing.T) {
+	speech := func(id meeting.ID, during ...meeting.Body) []meeting.Body {
+		queued := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: "Thanh tra Bộ", Seconds: 300}}
+		return slices.Concat([]meeting.Body{queued, meeting.SpeechBegun{Speech: id}}, during, []meeting.Body{meeting.SpeechEnded{Speech: id}})
+	}
+	decided := meeting.DecisionMade{ID: "d1", Text: "Phát động phong trào thi đua về chuyển đổi số."}
+	for _, c := range []struct {
+		state  string
+		bodies []meeting.Body
+	}{
+		{"member", speech("s1", decided)[:3]},
+		{"decision", speech("s1", decided)},
+		{"decision", speech("s1", decided, meeting.SpeechPaused{Speech: "s1"}, meeting.SpeechBegun{Speech: "s1"})},
+		{"item", speech("s1")},
+		{"item", append([]meeting.Body{decided}, speech("s1")...)},
+		{"item", append(speech("s1", decided), speech("s2")...)},
+	} {
+		story.On(t, append(append(story.Begun(13, 12), meeting.ItemBegun{Item: story.Item(3)}), c.bodies...)).Hall(c.state)
+	}
+}
+
+// What was recorded by an earlier version leads the hall to the same picture.
+func TestAnAnnouncementOfTheFirstFormIsShown(t *testing.T) {
+	heads := meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Trần Văn Mẫu"}}
+	story.On(t, append(story.Begun(13, 12), meeting.HeadsAnnouncedFirst{Heads: heads})).Hall("heads", "Trần Văn Mẫu Trưởng Cụm", "Năm 2021")
+}
+
+// After a run-off the winners stand together, and the tie before it is no longer waited for.
+func TestTheWinnersOfTwoRoundsAreShownTogether(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Press("5", "enter")
+	s.Declare()
+	s.Press("enter").Hall("tie", "= "+story.UnitNames[1])
+	s.Press("enter", "enter", "ctrl+s", "enter", "enter")
+	s.Enter("1", "1", "1", "2", "2")
+	s.Declare()
+	s.Hall("winners", story.UnitNames[0], story.UnitNames[1])
+	first := roomview.Describe(lang.Vietnamese, roomview.State{M: s.M(), Choice: roomview.Choose(s.M(), roomview.Scene{Kind: roomview.Result, ID: "r1"})})
+	s.That(first.State == "result", "of the first round the hall sees\n%s", first)
+}

@@ -1,0 +1,328 @@
+package screen_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// boardOfSix is one of six persons, all present, at its second item; half of them are a quorum.
+func boardOfSix(t *testing.T, l meeting.Language) *story.Story {
+	t.Helper()
+	bodies := story.With(story.Begun(6, 6), func(s *meeting.Setup) {
+		s.Info.Form.Persons, s.Info.Quorum, s.Info.Locale = true, tally.Fraction{Num: 1, Den: 2}, meeting.LocaleAt(l, story.Start.In(meeting.Zone))
+		for i, called := range []string{"Ann Abbot", "Ben Brook", "Cara Cole", "Dan Ellis", "Eve Ford", "Fay Grant"} {
+			s.Units[i].Name, s.Units[i].Representative = called, meeting.Person{}
+		}
+	})
+	s := story.On(t, bodies)
+	s.WaitMinutes(5)
+	s.Press("1", "enter", "enter")
+	s.WaitMinutes(5)
+	return s
+}
+
+// inEachLanguage tells a story once for each of the minutes' languages, and reads its sentences there.
+func inEachLanguage(t *testing.T, tell func(*story.Story), minutes map[meeting.Language][]string) {
+	t.Helper()
+	for l, sentences := range minutes {
+		t.Run(string(l), func(t *testing.T) {
+			s := boardOfSix(t, l)
+			tell(s)
+			s.Minute(sentences...)
+		})
+	}
+}
+
+func declares(s *story.Story, who string, keys ...string) {
+	s.T.Helper()
+	s.Find("recuse")
+	s.Press(who, "enter").Press(keys...).Press("ctrl+s")
+}
+
+func TestWhoHasAnInterestTakesNoPart(t *testing.T) {
+	t.Parallel()
+	inEachLanguage(t, func(s *story.Story) {
+		declares(s, "dan", "tab", "tab", "Ellis and Son")
+		s.Press("2").Row("Dan Ellis", text.InterestStatus[lang.Vietnamese])
+		s.Says(text.QuorumLine, 5, 5)
+		s.Press("f5", "That the contract be renewed", "ctrl+s")
+		s.Want("không tính 1")
+		seen := roomview.Describe(lang.English, roomview.State{M: s.M(), Now: s.Now()}).String()
+		s.That(strings.Contains(seen, ": Dan Ellis"), "the hall sees %s", seen)
+		s.Hands("3 2")
+		n := s.M().Rounds[0].Verdict.Names[0]
+		s.That(n.Passes && n.Base == 5 && n.None == 0, "the result is %+v", n)
+		s.Press("1", "enter", "2").Says(text.QuorumLine, 6, 6) // it has ended with the item
+	}, map[meeting.Language][]string{
+		meeting.Britain: {"Dan Ellis declared an interest (Ellis and Son) and took no part in this item. A quorum remained: 5 of the other 5 members."},
+		meeting.America: {"Dan Ellis declared an interest (Ellis and Son) and took no part in this item."},
+		meeting.Vietnam: {
+			"Dan Ellis báo cáo có lợi ích liên quan (Ellis and Son) và không tham gia biểu quyết nội dung này.",
+			"Có mặt 05 trên 05 thành viên còn lại, đủ điều kiện tiến hành.",
+		},
+	})
+}
+
+func TestAnInterestIsFoundByItsWords(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {
+		s.Find(words)
+		s.Want(text.Capital(text.InterestName[lang.Vietnamese]), "Dan Ellis")
+		s.Press("esc")
+	}
+}
+
+func TestAnInterestIsDeclaredWhileTheRollIsCalled(t *testing.T) {
+	rule := meeting.Rule{Method: meeting.RollCallVote, Rule: tally.Default(tally.Members)}
+	s := story.On(t, append(story.Committee(5), meeting.RoundOpened{ID: "r1", Question: "That it be renewed", Rule: &rule})).Press("5", "end", "enter", "+")
+	declares(s, "ruth")
+	s.Explains(meeting.ErrHasVoted, "Ruth Pemberton")
+	s.Press("esc")
+	declares(s, "peter", "right")
+	s.WantNot("Peter Ashdown  ")
+	s.Press("+", "+", "-")
+	s.Declare()
+	s.That(s.M().Rounds[0].State == meeting.Declared, "it is not declared")
+	n := s.M().Rounds[0].Verdict.Names[0]
+	s.That(n.Passes && n.Base == 4 && n.None == 0, "the result is %+v", n)
+	read := s.MinutesRead()
+	at := strings.Index(read, "Peter Ashdown declared an interest, left the room and took no part in this item.")
+	s.That(at > 0 && at < strings.Index(read, "be renewed") && !strings.Contains(read, "No answer"), "the minutes are %s", read)
+}
+
+func TestAnInterestTakesABallotPaperBack(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3)).Press("5", "enter")
+	declares(s, "thanh tra")
+	r := s.M().Rounds[0]
+	s.That(*r.Issued == 4 && r.Members == 4 && r.Present == 4 && len(s.M().Unserved(r)) == 0, "the ballot is %+v", r)
+	s.Press("ctrl+z")
+	s.That(*s.M().Rounds[0].Issued == 5, "the paper is not out again")
+	s.Press("ctrl+y")
+	s.Enter("1", "1", "1", "2")
+	s.Declare()
+	s.Minute("Không tính Thanh tra Bộ do có lợi ích liên quan.")
+}
+
+func TestInterestsCostAnItemItsQuorum(t *testing.T) {
+	s := story.On(t, story.With(story.Committee(4), func(s *meeting.Setup) { s.Info.Form.Least = 3 }))
+	declares(s, "ruth", "tab", "right") // in the next item
+	declares(s, "priya", "tab", "right")
+	s.That(s.M().Quorum().Met, "the quorum is lost before that item")
+	s.Press("1", "enter", "enter", "f5", "That it be sold", "ctrl+s").Says(lang.Same("cần 3 trên 3, có 2"))
+	s.Press("esc", "esc")
+	s.Minute("No quorum remained: 2 of the other 3 members.")
+}
+
+func TestMembersJoinAndResignWhileTheyMeet(t *testing.T) {
+	t.Parallel()
+	inEachLanguage(t, func(s *story.Story) {
+		s.Press("f5", "That Gwen Hall be co-opted", "ctrl+s").Hands("6 0")
+		s.Press("2", "+", "Gwen Hall", "ctrl+s").Says(text.QuorumLine, 7, 7)
+		s.Press("f5", "That a van be bought", "ctrl+s").Hands("4 3")
+		s.WaitMinutes(10)
+		s.Find("resign")
+		s.Press("ben", "enter", "moving away", "ctrl+s").Says(text.QuorumLine, 6, 6)
+		s.Row("Ben Brook", text.Passages[meeting.Resigned][lang.Vietnamese])
+		s.Press("f5", "That the van be sold", "ctrl+s").Hands("4 2")
+		for i, members := range []int{6, 7, 6} {
+			r := s.M().Rounds[i]
+			s.That(r.Members == members && r.Present == members && r.Verdict.Names[0].Passes, "vote %d is %+v", i+1, r)
+		}
+		n := 0
+		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.Unit(n) })
+		s.That(err == nil, "there is no next meeting: %v", err)
+		var names []string
+		for _, u := range next[0].(meeting.Created).Units {
+			names = append(names, u.Name)
+		}
+		s.That(len(names) == 6 && names[5] == "Gwen Hall" && !slices.Contains(names, "Ben Brook"), "the next meeting has %v", names)
+	}, map[meeting.Language][]string{
+		meeting.Britain: {
+			"(6 of 6 members; quorum 3)", "A quorum was present: 6 of 6 members.", "Joined during the meeting: Gwen Hall (co-opted at 2.10 pm).",
+			"Gwen Hall was co-opted as a member at 2.10 pm. With 7 members, the quorum was then 4.", "Ben Brook resigned at 2.20 pm. Reason: moving away.",
+		},
+		meeting.America: {"Gwen Hall (appointed at 2:10 p.m.)", "Gwen Hall was appointed as a member at 2:10 p.m."},
+		meeting.Vietnam: {
+			"Có mặt 06 trên 06 thành viên", "Gwen Hall được bổ sung làm thành viên lúc 14 giờ 10", "Ben Brook thôi làm thành viên từ 14 giờ 20",
+			"Từ đó có 07 thành viên, cần có mặt 04 để tiến hành.",
+		},
+	})
+}
+
+func TestWhoIsAdmittedDuringABallotIsHandedAPaper(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3)).Press("2", "+", "Báo Pháp luật", "shift+tab", "shift+tab", "right", "ctrl+s")
+	s.That(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted, "she counts without a paper")
+	s.Press("ctrl+n")
+	r := s.M().Rounds[0]
+	s.That(r.Members == 6 && r.Present == 6 && *r.Issued == 6, "the ballot is %+v", r)
+}
+
+func TestTwoOfOneNameAreToldApart(t *testing.T) {
+	t.Parallel()
+	inEachLanguage(t, func(s *story.Story) {
+		s.Press("2", "+", "Dan Ellis", "ctrl+s").Explains(meeting.ErrNamesake, "Dan Ellis")
+		s.Press("esc", "esc", "+", "Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
+		s.Want("Dan Ellis (1)", "Dan Ellis (North Ward)")
+		s.Press("ctrl+z").That(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis", "one key has not taken all of it back")
+		s.Press("ctrl+y", "4", "+", "dan").Row("Dan Ellis (North Ward)", "345 678")
+		s.Press("down", "enter", "ctrl+s")
+		s.That(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)", "another one stands")
+		read := s.MinutesRead()
+		s.That(!strings.Contains(read, "345") && !strings.Contains(read, "Ward), North"), "the minutes are %s", read)
+	}, map[meeting.Language][]string{meeting.Britain: {"Dan Ellis (1)", "Dan Ellis (North Ward) was co-opted"}, meeting.Vietnam: {"Dan Ellis (North Ward) được bổ sung"}})
+}
+
+func TestAListTellsTwoOfOneNameApart(t *testing.T) {
+	s := story.On(t, story.Committee(0)[:1])
+	for _, list := range []string{
+		"Name | Ward | Telephone\nAnn Lee | North | \nAnn Lee | South | \nBo Ray | East | 0912345678\nBo Ray | East | 0987654321",
+		"Name | Ward | Telephone\nBo Ray | East | 0987654321\nBo Ray | East | 0912345678\nAnn Lee | South | 0911111111", // the same once more
+	} {
+		s.Find(s.M().Info.Form.Say(lang.Vietnamese, text.MembersList))
+		s.Paste(list)
+		s.Press("ctrl+s")
+		var names []string
+		for _, u := range s.M().Units[5:] {
+			names = append(names, u.Name)
+		}
+		s.That(slices.Equal(names, []string{"Ann Lee (North)", "Ann Lee (South)", "Bo Ray (1)", "Bo Ray (2)"}), "the members are %q", names)
+	}
+	s.That(s.M().Units[6].Phone != "" && strings.HasSuffix(s.M().Units[7].Phone, "678"), "the telephones are mixed up")
+}
+
+// typesQuorum types one into the meeting's details.
+func typesQuorum(s *story.Story, rule string) {
+	s.T.Helper()
+	s.Find("túc số địa điểm")
+	s.First()
+	for range 12 {
+		if strings.Contains(s.Screen(), "▸ "+text.NewQuorum[lang.Vietnamese]) {
+			break
+		}
+		s.Press("tab")
+	}
+	s.Press("ctrl+u").Type(rule)
+}
+
+func TestAQuorumIsANumberThatStays(t *testing.T) {
+	t.Parallel()
+	s := story.On(t, story.Created(13))
+	typesQuorum(s, "năm sáu")
+	s.Press("ctrl+s").Explains(text.ErrQuorum, "năm sáu")
+	s.Press("ctrl+u", "5")
+	s.WantNot(text.QuorumWhy[lang.Vietnamese])
+	s.Press("ctrl+s", "2", "+", "Báo Pháp luật", "ctrl+s").Says(text.QuorumMissing, 5)
+	s.Minute("khi có mặt ít nhất 05 đơn vị: cần 05 trên 14 đơn vị.")
+}
+
+func TestAQuorumThatChangesIsMinutedWithTheReason(t *testing.T) {
+	t.Parallel()
+	inEachLanguage(t, func(s *story.Story) {
+		typesQuorum(s, "one fifth, at least 10")
+		s.Press("ctrl+s").Explains(meeting.ErrReason)
+		s.Press("rule 12", "ctrl+s", "2").Says(text.QuorumNeeds, 10, "1/5, ít nhất 10")
+		n := 0
+		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.Unit(n) })
+		s.That(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(), "the next meeting has another: %v", err)
+		s.Press("ctrl+z").Says(text.QuorumNeeds, 3, "1/2")
+		typesQuorum(s, "một phần năm, ít nhất 10")
+		s.Press("tab", "rule 12", "ctrl+s")
+	}, map[meeting.Language][]string{
+		meeting.Britain: {
+			"(6 of 6 members; quorum 3)", "A quorum was present: 6 of 6 members.", "There was no quorum from 2.1",
+			"the quorum was changed from “at least half of the members” to “at least 1/5 of the members and no fewer than 10”. Reason: rule 12.",
+		},
+		meeting.Vietnam: {"thành “từ 1/5 tổng số thành viên trở lên và không dưới 10 thành viên”. Lý do: rule 12."},
+	})
+}
+
+func resigns(unit int) meeting.Body {
+	return meeting.MembershipChanged{Unit: story.Unit(unit), How: meeting.Resigned}
+}
+
+func TestWhoResignedByLetterIsNotMissedAtTheRollCall(t *testing.T) {
+	bodies := story.With(story.Committee(3), func(s *meeting.Setup) { s.Info.Quorum = tally.Fraction{Num: 2, Den: 3} })
+	away := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(4), story.Unit(5)}, Status: meeting.Excused}
+	s := story.On(t, append(bodies, away, resigns(5)))
+	s.WaitMinutes(5)
+	s.Press("1", "enter", "enter").That(s.M().Quorum().Met, "there is no quorum")
+	s.Minute("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
+}
+
+func TestTheNewsCountsThoseOfTheRollCall(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	s.Press("2", "delete", "ctrl+s", "+", "Gwen Hall", "ctrl+s")
+	onPaper(t, paper.News(s.M()), "6 of 6 members attended.")
+}
+
+func TestTheTellersPapersCountTheMembers(t *testing.T) {
+	s := story.On(t, append(councilOfNine(), resigns(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
+	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+	s.Press("f4", "ctrl+s")
+	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+}
+
+func TestASheetBetweenItemsSaysWhoVotes(t *testing.T) {
+	declared := meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}
+	s := story.On(t, append(councilOfNine(), declared, meeting.ItemFinished{Item: story.Item(4)}))
+	s.Press("5", "enter").Says(text.SheetVoters, 8, 7)
+}
+
+func TestWhoHasResignedIsNotAskedForThePledge(t *testing.T) {
+	signed := meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}}
+	s := story.On(t, append(story.Begun(3, 3), resigns(3), signed))
+	s.Minute("02 trên 02")
+}
+
+func TestAnInterestIsFoundWhileHandsAreAwaited(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	s.Press("f5", "That the contract be renewed", "ctrl+s")
+	declares(s, "dan")
+	s.That(len(s.M().Rounds[0].Interested) == 1, "nobody has an interest")
+	s.Press("enter").Hands("3 2")
+	s.That(s.M().Rounds[0].Verdict.Names[0].Base == 5, "the vote is %+v", s.M().Rounds[0])
+}
+
+func TestANamesakeHasOneBracket(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	s.Press("2", "+", "Dan Ellis", "tab", "North Ward", "ctrl+s")
+	s.Press("+", "Eve Ford", "tab", "tab", "0912 345 678", "ctrl+s")
+	s.Minute("Dan Ellis (North Ward; co-opted at 2.10 pm)", "Eve Ford (2; co-opted at 2.10 pm)")
+}
+
+func TestARetimedInterestLeavesTheQuorumOfAll(t *testing.T) {
+	s := boardOfSix(t, meeting.Britain)
+	declares(s, "dan")
+	declares(s, "eve")
+	m := s.M()
+	m.Interests[1].At = m.Interests[0].At.Add(-time.Minute)
+	onPaper(t, []paper.Document{paper.Minutes(m)}, "4 of the other 4")
+}
+
+// An item may have several motions, and an interest is often in one of them.
+func TestWhoHadAnInterestTakesPartAgain(t *testing.T) {
+	inEachLanguage(t, func(s *story.Story) {
+		declares(s, "Dan")
+		s.Press("f5", "Ellis and Son", "ctrl+s")
+		s.Hands("3 2")
+		s.WaitMinutes(5)
+		declares(s, "Dan", "left")
+		s.Press("f5", "The picnic", "ctrl+s")
+		s.Hands("6 0")
+		first, second := s.M().Rounds[0], s.M().Rounds[1]
+		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d", first.Members, second.Members)
+	}, map[meeting.Language][]string{
+		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
+		meeting.Britain: {"Dan Ellis declared an interest and did not vote on the following business.", "Dan Ellis took part again from 2.15 pm."},
+	})
+}

@@ -1,0 +1,200 @@
+package screen_test
+
+import (
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestUnitsAreTickedAndTheQuorumFollows(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("2")
+	quorum := func(present int) string {
+		return text.QuorumLine.In(lang.Vietnamese, present, 5) + "   cần 4 (2/3)   "
+	}
+	s.Want(quorum(0) + text.QuorumMissing.In(lang.Vietnamese, 4))
+	s.Press("space", "space", "space") // each goes on to the next unit
+	s.Want(quorum(3) + text.QuorumMissing.In(lang.Vietnamese, 1))
+	s.Press("ctrl+a")
+	s.Want(quorum(5) + text.QuorumMet[lang.Vietnamese])
+	s.That(s.M().Present() == 5, "not all are present")
+	s.Refuses("ctrl+a", meeting.ErrNoChange)
+
+	s.Press("home", "space") // before the meeting a tick is simply taken off
+	s.That(s.M().Units[0].Status == meeting.Unmarked, "the first unit is %q", s.M().Units[0].Status)
+	s.Want(quorum(4) + text.QuorumMet[lang.Vietnamese])
+}
+
+func TestAUnitIsExcused(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("2", "down", "enter", "down", "enter")
+	s.That(s.M().Units[1].Status == meeting.Excused, "the unit is %q", s.M().Units[1].Status)
+	s.Row("Vụ Tổ chức cán bộ", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
+	s.Press("enter", "down", "down", "down") // who never came cannot leave
+	s.Refuses("enter", meeting.ErrUnitAway, "Vụ Tổ chức cán bộ")
+}
+
+func TestOneComesLateAndOneLeavesEarly(t *testing.T) {
+	s := story.On(t, story.Begun(5, 4))
+	s.WaitMinutes(12)
+	s.Press("enter") // the roll call is over at 14:12
+	s.WaitMinutes(8)
+	s.Press("2", "end", "space")
+	s.Row("Cục Công nghệ thông tin", text.ArrivedAt.In(lang.Vietnamese, "14:20"))
+	s.WaitMinutes(30)
+	s.Unchanged(func() { s.Press("home", "space", "esc") }) // who is there and stays there
+	s.Press("space")
+	s.Want("Văn phòng Bộ đã ra về?")
+	s.Press("enter")
+	s.Row("Văn phòng Bộ", text.LeftAt.In(lang.Vietnamese, "14:50"))
+	m := s.M()
+	s.That(m.Units[0].Status == meeting.Left && m.Late(m.Units[4]) && m.Present() == 4, "attendance is wrong")
+
+	// It was a quarter to three, and is written down so.
+	s.Press("ctrl+t", "enter")
+	s.Fill("14:45")
+	s.Row("Văn phòng Bộ", text.LeftAt.In(lang.Vietnamese, "14:45"))
+}
+
+// Several were marked at once, and one of them had come later; another had never left.
+func TestWhenAUnitCameIsCorrected(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	s.WaitMinutes(12)
+	s.Press("enter") // the roll call is over at 14:12
+	s.WaitMinutes(18)
+	s.Press("2", "down", "enter", "gio den", "enter")
+	s.Fill("14:20")
+	s.Row("Vụ Tổ chức cán bộ", text.ArrivedAt.In(lang.Vietnamese, "14:20"))
+	s.Minute("Từ 14 giờ 20 có mặt 05 đơn vị")
+
+	s.Press("2", "home", "-", "space", "enter", "gio den", "enter")
+	s.Fill("14:00")
+	s.Press("7", "home")
+	s.WantNot("Ra về", "trở lại")
+}
+
+func TestASubstituteSitsForAUnit(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("2", "enter", "end", "uy quyen", "enter")
+	s.Fill("", "", "Phó Vụ trưởng", "Giấy ủy quyền số 05")
+	u := s.M().Units[0]
+	s.That(u.Substitute.Office == "Phó Vụ trưởng" && u.Authority == "Giấy ủy quyền số 05", "the substitute is %+v", u.Substitute)
+	s.Want(text.ByAuthority[lang.Vietnamese] + " Phó Vụ trưởng")
+}
+
+func TestGuestsStandInProtocolOrder(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("2", "right", "+")
+	s.Fill(story.AsItIs, "", "Đại diện Văn phòng Chính phủ")
+	s.That(len(s.M().Guests) == 3, "no guest was added")
+	s.Press("end", "ctrl+up", "ctrl+up")
+	s.That(s.M().Guests[0].Person.Office == "Đại diện Văn phòng Chính phủ", "the order is %+v", s.M().Guests)
+	s.Press("ctrl+up")
+	s.Explains(text.ErrEdge)
+	s.Press("end", "-")
+	s.That(len(s.M().Guests) == 2, "the guest who did not come is still there")
+	s.That(s.M().Quorum().Members == 5, "a guest counts")
+}
+
+func TestOfficersAreNamed(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("2", "left", "+")
+	s.Want(text.Roles[meeting.Secretary][lang.Vietnamese]) // the one who is still missing
+	s.First()
+	s.Press("right", "right") // teller
+	s.Fill(story.AsItIs, "", "", "Đại diện Vụ Hợp tác quốc tế")
+	s.That(len(s.M().With(meeting.Teller)) == 1, "no teller was added: %+v", s.M().Officers)
+	s.Row("Đại diện Vụ Hợp tác", text.Roles[meeting.Teller][lang.Vietnamese])
+	s.Press("end", "-")
+	s.That(len(s.M().With(meeting.Teller)) == 0, "the teller is still there")
+}
+
+func TestUnitsAreEditedBeforeTheMeeting(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("2", "+")
+	s.Fill("thanh  tra bộ") // it is there already, spelt otherwise
+	s.Explains(meeting.ErrSameName, "Thanh tra Bộ")
+	s.Fill("Cục Bổ trợ tư pháp")
+	s.That(len(s.M().Units) == 6, "no unit was added")
+	s.Press("end", "ctrl+e")
+	s.Fill(story.AsItIs, "", "", "Cục trưởng")
+	s.That(s.M().Units[5].Representative.Office == "Cục trưởng", "the representative is %+v", s.M().Units[5].Representative)
+	s.Press("delete")
+	s.That(len(s.M().Units) == 5, "the unit was not removed")
+}
+
+func TestGuestsAndOfficersAreCorrectedAndOrdered(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("2", "right", "ctrl+e")
+	s.Fill("đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp")
+	s.Want("đồng chí Phan Chí Hiếu, Thứ trưởng Bộ Tư pháp")
+	s.Press("right", "ctrl+e", "right") // the chair becomes the secretary
+	s.Press("ctrl+s")
+	s.That(s.M().Officers[0].Role == meeting.Secretary, "the officers are %v", s.M().Officers)
+	s.Press("+", "tab", "Đại diện Văn phòng Bộ", "ctrl+s")
+	s.That(len(s.M().With(meeting.Chair)) == 1, "the officers are %v", s.M().Officers)
+	s.Press("home", "ctrl+down")
+	s.That(s.M().Trail()[len(s.M().Trail())-1].Body.Kind() == "officer-moved/1", "nothing was moved")
+}
+
+// Space once too often sends nobody home: it takes back what it has just done, and does not reach who is there already.
+func TestSpaceOnceTooOftenSendsNobodyHome(t *testing.T) {
+	s := story.On(t, story.Begun(5, 3))
+	status := func(i int) meeting.Status { return s.M().Units[i].Status }
+	s.WaitMinutes(10)
+	s.Press("enter", "2", "end", "space") // the last has come
+	s.That(status(4) == meeting.Present, "it is %q", status(4))
+	s.Refuses("space", text.ErrMarked, "Cục Công nghệ thông tin")
+	s.Press("up", "space") // this one is there too, and the one below is there already
+	s.Unchanged(func() { s.Press("space", "space") })
+	s.That(status(3) == meeting.Present && status(4) == meeting.Present, "they are %q and %q", status(3), status(4))
+
+	s.Press("home", "-") // who came a while ago has left
+	s.That(status(0) == meeting.Left, "it is %q", status(0))
+	s.Press("space")
+	s.That(status(0) == meeting.Present && len(s.M().Units[0].Moves) == 1, "it is %q", status(0))
+	s.Press("-")
+	s.That(status(0) == meeting.Left, "it is %q", status(0))
+	s.That(status(1) == meeting.Present && status(2) == meeting.Present, "others left too")
+
+	s.Press("ctrl+a", "end", "up", "space") // all the others are there, but for one
+	s.That(status(3) == meeting.Unmarked && status(4) == meeting.Present, "they are %q and %q", status(3), status(4))
+}
+
+// A key that is held down comes again and again: it marks what it was pressed for, and at the most the next.
+func TestAKeyHeldDownDoesNotRunThroughTheList(t *testing.T) {
+	s := story.On(t, story.Created(13))
+	hold := func() {
+		s.Press("space")
+		s.Moment(500 * time.Millisecond)
+		for range 30 {
+			s.Program.Press("space")
+			s.Moment(33 * time.Millisecond)
+		}
+	}
+	s.Press("2")
+	hold()
+	s.That(s.M().Present() <= 2, "%d are present", s.M().Present())
+	s.Press("ctrl+a", "1", "enter", "enter", "2", "home")
+	hold()
+	s.That(s.M().Present() >= 12, "%d are present", s.M().Present())
+}
+
+// An American looks for who is excused.
+func TestAStatusIsFoundByOtherWords(t *testing.T) {
+	s := story.On(t, story.InEnglish(t, story.Created(5)), func(o *tui.Options) { o.Lang = lang.English }).Press("2", "enter", "exc", "enter")
+	s.That(s.M().Units[0].Status == meeting.Excused, "it is %q", s.M().Units[0].Status)
+}
+
+// Whom to call is typed with the unit, and seen by the secretary alone.
+func TestTheTelephoneIsTheSecretarysAlone(t *testing.T) {
+	s := story.On(t, story.Begun(3, 3)).Press("2", "ctrl+e")
+	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "hỏi văn thư")
+	s.Explains(text.ErrPhone, "hỏi văn thư")
+	s.Press("ctrl+u", "024 1080", "ctrl+s")
+	u := s.M().Units[0]
+	s.That(u.Phone == "024 1080" && u.Name == "Văn phòng Bộ" && u.Status == meeting.Present, "the unit is %+v", u)
+	s.Says(text.PhoneOf, "024 1080")
+	s.Find("mot man hinh")
+	s.WantNot("024 1080")
+	s.Press("ctrl+e")
+	s.WantNot(text.Phone[lang.Vietnamese])
+}

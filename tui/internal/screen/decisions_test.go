@@ -1,0 +1,219 @@
+package screen_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestDecisionsAreNumberedWordedAndStruck(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s.Fill("Thống nhất phát động phong trào thi đua chuyên đề.")
+	s.Press("+")
+	s.Fill("Giao Văn phòng Bộ tổng hợp.")
+	m := s.M()
+	s.That(len(m.Decisions) == 2 && m.Decisions[1].Number == 2, "the decisions are %+v", m.Decisions)
+	s.Press("end", "ctrl+e", " Thời hạn: quý I.", "ctrl+s")
+	s.Want("Giao Văn phòng Bộ tổng hợp. Thời hạn: quý I.")
+	s.Press("-")
+	s.Unchanged(func() { s.Fill("") })
+	s.Explains(meeting.ErrReason)
+	s.Fill("trùng nhiệm vụ")
+	s.Says(text.StruckBecause, "trùng nhiệm vụ")
+	s.That(s.M().Decisions[1].Struck == "trùng nhiệm vụ", "the decision is %+v", s.M().Decisions[1])
+	s.Refuses("ctrl+e", meeting.ErrStruck, 2)
+	s.Minute("Thống nhất phát động phong trào thi đua chuyên đề.")
+}
+
+func TestADeclaredResultIsNotWordedAnew(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).Press("5", "enter", "ctrl+r", "enter", "enter", "6")
+	for _, k := range []string{"ctrl+e", "-"} {
+		s.Refuses(k, meeting.ErrDeclaredFinal)
+	}
+}
+
+func TestTheHeadsOfNextYearAreAnnounced(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("6", "ctrl+o")
+	s.Fill("2021", "", "", "Vụ trưởng Vụ Hợp tác quốc tế", "", "", "Chánh Văn phòng Bộ", "05/QĐ-CTĐ1", "ngày 15 tháng 12 năm 2020")
+	h := s.M().Heads
+	s.That(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1", "the heads are %+v", h)
+	s.Want("05/QĐ-CTĐ1")
+	s.Press("ctrl+o") // again, with what is known filled in: the last announcement holds
+	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, "Chánh Thanh tra Bộ")
+	m := s.M()
+	s.That(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1" && m.Decisions[0].Struck != "", "the heads are %+v", m.Heads)
+	s.Minute("Chánh Thanh tra Bộ", "05/QĐ-CTĐ1")
+}
+
+func TestThePledgeIsSigned(t *testing.T) {
+	s := story.On(t, story.Begun(5, 4)).Press("6", "right", "space")
+	s.Says(text.PledgeCount, 1, 5)
+	s.Press("ctrl+a")
+	s.Says(text.PledgeCount, 4, 5)
+	s.That(!s.M().Units[4].Signed, "a unit signed that is not there")
+	s.Refuses("ctrl+a", meeting.ErrNoChange)
+	s.Press("home", "space")
+	s.Says(text.PledgeCount, 3, 5)
+}
+
+// A decision that somebody must carry out is given to them by one key, and is followed up from then on.
+func TestADecisionIsGivenToWhoCarriesItOut(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s.Fill("Mua hai máy tính.")
+	s.Press("enter")
+	s.Fill("", "Thanh tra Bộ")
+	s.Explains(meeting.ErrEmpty)
+	s.Fill("Văn phòng Bộ", "Thanh tra Bộ", "31/3")
+	s.Want("Mua hai máy tính", "→ Văn phòng Bộ")
+	s.Press("ctrl+e")
+	s.Fill("Mua ba máy tính.")
+	s.Minute("Mua ba máy tính. Thực hiện: Văn phòng Bộ; phối hợp: Thanh tra Bộ; thời hạn: ngày 31 tháng 3 năm 2021.")
+	s.Press("6", "left")
+	s.Row("Mua ba máy tính", "Văn phòng Bộ", "31/03/2021")
+	s.Press("enter")
+	s.Fill("Cục Kế hoạch – Tài chính")
+	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính", "it is as it was: %+v", s.M().Directives[0])
+	s.Press("ctrl+z", "ctrl+z")
+	s.That(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the task is %+v", s.M().Directives[0])
+}
+
+func TestDirectivesSayWhoMustDoWhatByWhen(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s.Fill("Nâng cao nhận thức về công tác thi đua.", "Các đơn vị", "", "30/2/2021")
+	s.Explains(text.ErrNoDay, "30/2/2021")
+	s.Press("shift+tab", "ctrl+u", "tab", "ctrl+u", "31/3", "ctrl+s")
+	d := s.M().Directives[0]
+	s.That(d.Due == "2021-03-31" && d.By == "", "the directive is %+v", d)
+	s.Row("Nâng cao nhận thức", "31/03/2021")
+	s.Press("enter")
+	s.Fill(story.AsItIs, "Văn phòng Bộ")
+	s.Row("Nâng cao nhận thức", "Văn phòng Bộ")
+	s.Press("space")
+	s.That(s.M().Directives[0].Done, "the directive is not done")
+	s.Row("Nâng cao nhận thức", "✓")
+	s.Press("space")
+	s.That(!s.M().Directives[0].Done, "the directive is done for ever")
+	s.Minute("Nâng cao nhận thức về công tác thi đua", "thực hiện: Văn phòng Bộ", "ngày 31 tháng 3 năm 2021")
+}
+
+// Nobody is told to have given a directive but who had the floor for that.
+func TestADirectiveIsFromWhoDirected(t *testing.T) {
+	speech := func(id meeting.ID, by string) []meeting.Body {
+		return []meeting.Body{meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: by}}, meeting.SpeechBegun{Speech: id}, meeting.SpeechEnded{Speech: id}}
+	}
+	directing := story.Conference(5).Items[4]
+	directing.Part = meeting.Directing
+	bodies := append(story.Begun(5, 5), meeting.ItemChanged{NewItem: directing}, meeting.ItemBegun{Item: story.Item(3)})
+	bodies = append(bodies, speech("s1", "Thanh tra Bộ")...)
+	s := story.On(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
+	s.That(s.M().Directives[0].By == "", "it is from %q", s.M().Directives[0].By)
+
+	bodies = append(append(bodies, meeting.ItemBegun{Item: story.Item(5)}), speech("s2", "đồng chí Phan Chí Hiếu")...)
+	s = story.On(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
+	s.That(s.M().Directives[0].By == "đồng chí Phan Chí Hiếu", "it is from %q", s.M().Directives[0].By)
+}
+
+func TestBeforeTheMeetingNothingIsDecided(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("6")
+	for _, k := range []string{"+", "ctrl+o"} {
+		s.Refuses(k, meeting.ErrNotRunning)
+	}
+	s.Press("right")
+	s.Refuses("space", meeting.ErrNotRunning)
+}
+
+// Who follows the deputy that is taken out stays, however often the form is refused before.
+func TestTheOtherDeputiesStay(t *testing.T) {
+	two := []meeting.Person{{Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}}
+	s := story.On(t, append(story.Begun(5, 5), meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two}}))
+	s.Press("6", "ctrl+o")
+	s.Fill(story.AsItIs, "", "Bạch Quốc An", "", "", "", "", "", "32/13/2020")
+	s.Press("18/12/2020", "ctrl+s")
+	h := s.M().Heads
+	s.That(h.Date != "" && len(h.Deputies) == 1 && h.Deputies[0] == two[1], "the heads are %+v", h)
+}
+
+// A date without its year is said in full while it is typed: a few days ago it is overdue, and no slip into next year.
+func TestADueDateIsSaidInFull(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s.Fill("Mua máy tính")
+	s.Press("enter")
+	s.Fill("Văn phòng Bộ", "", "31 tháng 2 năm 2021")
+	s.Explains(text.ErrNoDay, "31 tháng 2 năm 2021")
+	s.Press("ctrl+u", "15/12")
+	s.Want("Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)")
+	s.Press("ctrl+s")
+	s.That(s.M().Directives[0].Due == "2020-12-15", "it is due %+v", s.M().Directives[0])
+}
+
+// Above the fields of a task stands what is to be done.
+func TestATaskIsGivenUnderTheWordsOfItsDecision(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s.Fill("Thay máy chiếu ở Hội trường")
+	s.Press("enter")
+	s.Row("│ Thay máy chiếu", "Thay máy chiếu ở Hội trường.")
+	s.Press("thanh tra", "ctrl+s")
+	s.Want("Thay máy chiếu ở Hội trường.", "→ Thanh tra Bộ")
+}
+
+// An action has who helps its owner as a decision's task does, and the papers name both.
+func TestWhoHelpsWithAnActionIsNamed(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s.Fill("Tổng kết chuyên đề", "Văn phòng Bộ", "Thanh tra Bộ", "31/3/21")
+	d := s.M().Directives[0]
+	s.That(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "it is %+v", d)
+	s.Minute("Thanh tra Bộ")
+	s.Press("6", "enter")
+	s.Row(text.TaskWith[0], "Thanh tra Bộ")
+	s.Fill(story.AsItIs, story.AsItIs, "")
+	s.That(s.M().Directives[0].With == "", "it is %+v", s.M().Directives[0])
+	s.Press("ctrl+z")
+	s.That(s.M().Directives[0].With == "Thanh tra Bộ", "it is %+v", s.M().Directives[0])
+}
+
+// What an earlier meeting left to do says so among the directives, and so does what was pledged.
+func TestWhatAnEarlierMeetingLeftSaysSo(t *testing.T) {
+	s := story.On(t, append(story.Begun(5, 5), meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
+		{NewDirective: meeting.NewDirective{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"}, Origin: "Hội nghị năm 2019"},
+		{NewDirective: meeting.NewDirective{ID: "v2", Text: "Mỗi đơn vị một mô hình"}, Origin: "Hội nghị năm 2019", Pledge: true},
+	}}))
+	s.Press("6", "right", "right")
+	s.Want("Kiện toàn Hội đồng", "Thứ trưởng; Hội nghị năm 2019")
+	s.Press("down")
+	s.Want("Mỗi đơn vị một mô hình", "Giao ước thi đua; Hội nghị năm 2019")
+}
+
+// A commitment and what an earlier meeting left are entered as a directive is; the latter before the meeting too.
+func TestWhatIsToBeFollowedUpIsEntered(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("6", "left", "+")
+	s.Fill("Kiện toàn Hội đồng", "Văn phòng Bộ", "31/3", "", story.AsItIs, "Hội nghị năm 2019")
+	d := s.M().Directives[0]
+	s.That(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the follow-up is %+v", d)
+
+	s = story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s.Fill("Mỗi đơn vị một mô hình", story.AsItIs, story.AsItIs, story.AsItIs)
+	s.That(s.M().Directives[0].Own(), "it is no directive")
+	s.Press("+", "Nộp báo cáo đúng hạn", "tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
+	s.That(s.M().Directives[1].Pledge, "it is no commitment: %+v", s.M().Directives[1])
+	s.Press("+", "Kiện toàn Hội đồng", "tab", "tab", "tab", "tab", "tab", "left")
+	s.Refuses("ctrl+s", meeting.ErrEmpty)
+}
+
+// The chair goes on to a motion and an election while the secretary has not left the roll call: both are resolutions all the same.
+func TestWhatIsDecidedInAnyItemIsAResolution(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s")
+	s.Hands("5 0")
+	s.Press("4", "+", "Thanh tra Bộ", "enter", "ctrl+s", "space", "5", "home", "enter")
+	s.Fill("0")
+	s.Press("enter")
+	s.Fill("5")
+	s.Enter("1", "1", "1", "1", "1")
+	s.Declare()
+	said := strings.Join(strings.Fields(fmt.Sprint(paper.Conclusions(s.M()))), " ")
+	s.That(strings.Contains(said, "Thông qua: Mua 02 máy tính") && strings.Contains(said, "cho 01 đơn vị: Thanh tra Bộ"), "the resolutions are %s", said)
+}

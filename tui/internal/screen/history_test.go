@@ -1,0 +1,103 @@
+package screen_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestTheHistoryTellsEveryEventInWords(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("2", "ctrl+e", "esc", "1", "space")
+	s.Fill("Điểm danh xong")
+	s.Press("ctrl+z", "f3")
+	n := s.Desk.Count()
+	s.Says(text.HistoryCount, n, n)
+	s.Want("hoàn tác: ghi diễn biến: Bỏ phiếu", "đã hoàn tác", "ghi phiếu 1: Cờ thi đua Ngành · ✓ Văn", "đề cử: Văn phòng Bộ")
+	s.Type("ghi phieu co") // by text, without diacritics
+	s.Says(text.HistoryCount, 1, n)
+	s.Press("ctrl+u", "right", "right") // by kind: attendance
+	s.Want("Điểm danh", "điểm danh, có mặt: 5 đơn vị (Văn phòng Bộ")
+	s.WantNot("ghi phiếu")
+	s.Press("left", "end")
+	s.WantNot("đề cử")
+	s.Press("esc")
+	s.WantNot("Nhật ký")
+}
+
+func TestUndoTellsBeforehandWhatItTakesBack(t *testing.T) {
+	s := story.On(t, story.Begun(5, 3)).Press("f1", "pgdown")
+	s.Want("Hoàn tác: điểm danh, có mặt: Văn phòng Bộ")
+	s.Press("esc", "ctrl+z", "f2", "lam lai")
+	s.Want("Làm lại: điểm danh, có mặt: Văn phòng Bộ")
+}
+
+// Whoever holds a printed code finds the event it is of; a word is no code.
+func TestTheHistoryIsSearchedByTheCode(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-"))
+	events, _ := s.Desk.Events(story.ID)
+	n := len(events)
+	for _, code := range []string{events[3].Hash.Fingerprint(), events[3].Hash.String(), events[3].Hash.String()[:8]} {
+		s.Press("f3")
+		s.Type(code)
+		s.Says(text.HistoryCount, 1, n)
+		s.Want("bắt đầu mục: Bỏ phiếu")
+		s.Press("esc")
+	}
+}
+
+func TestAnEventIsReadWhole(t *testing.T) {
+	s := story.On(t, story.Begun(13, 13)).Press("f3", "enter")
+	s.Want("Việc số 3", "có mặt: 13 đơn vị", "Văn phòng Đảng - Đoàn thể", s.M().Head().Hash.String()[:60])
+	s.Press("esc")
+	s.Want(text.HistoryName[lang.Vietnamese]) // it is back in the list
+	s.WantNot("Việc số 3")
+	s.Resize(240, 30)
+	s.Want("Văn phòng Bộ, Vụ Tổ chức cán bộ, Vụ Hợp tác quốc tế, Thanh tra Bộ, Cục Công nghệ thông tin, Vụ Pháp luật hình sự")
+}
+
+// What was removed, or is named otherwise now, is told by the name it had.
+func TestTheHistoryKnowsWhatIsGone(t *testing.T) {
+	changed := meeting.NewUnit{ID: story.Unit(2), Name: "Vụ Tổ chức", Representative: meeting.Person{Office: "Đại diện Vụ Tổ chức cán bộ"}}
+	s := story.On(t, append(story.Created(5), meeting.UnitRemoved{Unit: story.Unit(1)}, meeting.UnitChanged{NewUnit: changed})).Press("f3")
+	s.Want("xóa đơn vị: Văn phòng Bộ", "Vụ Tổ chức cán bộ → Vụ Tổ chức")
+}
+
+// While totals are hidden no paper's marks are in the history, and no console that the hall sees shows any, or a note.
+func TestTheHistoryKeepsSecrets(t *testing.T) {
+	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: story.Ministry},
+		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
+	s := story.On(t, sealed).Press("f3")
+	s.Want("ghi phiếu 1")
+	s.WantNot("· ✓")
+
+	note := "Ồn ào, khó nghe"
+	s = story.On(t, append(story.Counting(5, 5, 3, "aa-"), meeting.ItemNoted{Item: story.Item(1), Note: note})).Press("f3")
+	s.Want(note, "✓ Văn")
+	s.Press("esc")
+	s.Find("mot man hinh")
+	s.Press("f9", "f3")
+	s.WantNot(note, "✓", "ghi diễn biến") // it opens under the room view
+	s.Press("f9")
+	s.Want("ghi diễn biến")
+	s.WantNot(note, "· ✓")
+}
+
+// Nothing in the Vietnamese history is English.
+func TestTheHistoryNamesWhoEnteredIt(t *testing.T) {
+	s := story.On(t, story.Created(5)).Press("f3")
+	s.Want("người ghi: thư ký")
+	s.WantNot("secretary")
+}
+
+// The list was made days before: its rows tell the day, and below it stands the year too.
+func TestTheHistoryTellsTheDay(t *testing.T) {
+	s := story.On(t, story.Created(5))
+	s.WaitMinutes(24 * 60)
+	s.Press("2", "space", "f3")
+	s.Want("19/12  Ctrl+Z sẽ hoàn tác · điểm danh", "lúc 14:00 19/12/2020", "14:00  lập hội nghị")
+	s.Type("19/12/2020")
+	s.Says(text.HistoryCount, 1, 2)
+}

@@ -1,0 +1,70 @@
+package screen_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestTheMinutesAreCurrentAndScroll(t *testing.T) {
+	s := story.On(t, story.Begun(13, 13)).Press("7")
+	s.Want("CỤM THI ĐUA SỐ 1", "BIÊN BẢN", text.MinutesDraft[lang.Vietnamese])
+	s.WantNot("THƯ KÝ")
+	s.Press("end")
+	s.Want("THƯ KÝ", "CHỦ TỌA", "Nơi nhận:")
+	last := s.Screen()
+	s.Press("down", "pgdown", "space") // there is no more
+	s.That(strings.Split(s.Screen(), "\n")[8] == strings.Split(last, "\n")[8], "it scrolled beyond the end")
+	s.Press("up")
+	s.That(strings.Split(s.Screen(), "\n")[9] == strings.Split(last, "\n")[8], "one up is not one line")
+	s.Press("home")
+	s.Want("BIÊN BẢN")
+
+	s.Press("1", "space", "Ghi sau cùng.", "ctrl+s")
+	s.Minute("Ghi sau cùng.")
+}
+
+// Every paper that would be exported can be read first, as it stands.
+func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
+	t.Parallel()
+	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("7")
+	seen := map[string]bool{}
+	for range 40 {
+		for _, w := range text.PaperNames {
+			if strings.Contains(s.Line("←→"), " "+w[lang.Vietnamese]) {
+				seen[w[lang.Vietnamese]] = true
+			}
+		}
+		s.Press("right")
+	}
+	for _, k := range []string{"minutes", "ballot", "pledge", "signin", "name-plates", "programme", "runsheet", "tally", "scores"} {
+		if !seen[text.PaperNames[k][lang.Vietnamese]] {
+			t.Errorf("%s is never shown; seen are %v", k, seen)
+		}
+	}
+	for _, k := range paper.Kinds() {
+		if _, ok := text.PaperNames[k.Name]; !ok {
+			t.Errorf("%s has no name on the screen", k.Name)
+		}
+	}
+	s.Press("home")
+	for at := ""; !strings.Contains(at, text.PaperNames["programme"][lang.Vietnamese]) || strings.Contains(at, text.PaperNames["runsheet"][lang.Vietnamese]); at = s.Line("←→") {
+		s.Press("left")
+	}
+	s.Want("CHƯƠNG TRÌNH")
+	s.Press("pgdown").Want("Ổn định tổ chức")
+}
+
+// An English meeting without scores turns past the table of scores, which would be empty.
+func TestOnlyPapersThatAMeetingMayWantAreSeen(t *testing.T) {
+	s := story.On(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).Press("7")
+	for range paper.Kinds() {
+		s.WantNot(text.PaperNames["scores"][lang.English])
+		s.Press("right")
+	}
+}

@@ -1,0 +1,255 @@
+package screen_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// Criteria are pasted as a list, each with its own maximum, and the scores typed down a column.
+func TestScoresAreTypedInAGrid(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("8")
+	s.Says(text.ScoresFirst)
+	s.Refuses("enter", text.ErrNoCriteria)
+	s.Press("right", "+")
+	s.Paste("1. Chuyên môn (tối đa 60 điểm)\n2\tĐoàn thể\t40\n")
+	s.Press("ctrl+s")
+	criteria := s.M().Criteria
+	s.That(len(criteria) == 2 && criteria[0].Name == "Chuyên môn" && criteria[0].Max == 6000 && criteria[1].Max == 4000, "the criteria are %+v", criteria)
+	s.Says(text.MaxSum, "100")
+
+	s.Press("left", "enter", "58,5", "enter", "61", "enter")
+	s.Explains(meeting.ErrScore, "Vụ Tổ chức cán bộ")
+	s.Press("backspace", "backspace", "60", "tab", "39.25")
+	s.Press("up") // takes it, and goes on
+	s.Press("40", "enter")
+	s.Want("98,5", "99,25")
+	s.Unchanged(func() { s.Press("esc") })
+	s.Says(text.FormLeave)
+	s.Press("ctrl+s")
+	ranking := s.M().Ranking()
+	s.That(len(ranking) == 2 && ranking[0].Unit.ID == story.Unit(2) && ranking[0].Total == 9925 && ranking[1].Total == 9850, "the ranking is %+v", ranking)
+	s.Row("Vụ Tổ chức cán bộ", "1", "99,25")
+	s.Press("ctrl+z") // all that was typed is one action
+	s.That(len(s.M().Ranking()) == 0, "there are scores still")
+}
+
+// Where there is no room for a column of every criterion, the rest stands in one, so that what is shown adds up.
+func TestEveryRowOfTheBoardAddsUp(t *testing.T) {
+	points := func(p meeting.Points) *meeting.Points { return &p }
+	s := story.On(t, append(story.Begun(2, 2), meeting.CriteriaSet{Criteria: []meeting.Criterion{
+		{ID: "c1", Name: "Nhiệm vụ", Max: 6000}, {ID: "c2", Name: "Đoàn thể", Max: 4000}, {ID: "c3", Name: "Vi phạm", Kind: meeting.Penalty, Max: 1000},
+	}}, meeting.ScoresEntered{Scores: []meeting.Score{
+		{Unit: story.Unit(1), Criterion: "c1", Stage: meeting.CrossChecked, Points: points(5825)},
+		{Unit: story.Unit(1), Criterion: "c2", Stage: meeting.CrossChecked, Points: points(3800)},
+		{Unit: story.Unit(1), Criterion: "c3", Stage: meeting.CrossChecked, Points: points(200)},
+	}}))
+	s.Resize(80, 24)
+	s.Press("8")
+	s.Row("Văn phòng Bộ", "94,25")
+	s.Row("Vi phạm", "58,25", "38", "−2")
+	s.WantNot("còn lại")
+	s.Press("right", "+")
+	s.Paste("Sáng kiến (tối đa 5 điểm)\nPhong trào (tối đa 5 điểm)")
+	s.Press("ctrl+s", "left", "enter", "end")
+	s.Type("3")
+	s.Press("enter", "ctrl+s")
+	s.Row("Văn phòng Bộ", "97,25") // −2 + 3
+	s.Row("Vi phạm", "58,25", "38", "−2", "Phong trào", "3")
+}
+
+// Scores come out of a file under the meeting's own criteria; before anything is written it is said what is refused, which
+// criterion is added, and what is left out.
+func TestAFileOfScoresIsTakenUnderTheCriteria(t *testing.T) {
+	s := story.On(t, append(story.Begun(3, 3), meeting.CriteriaSet{Criteria: []meeting.Criterion{
+		{ID: "c1", Name: "Nhiệm vụ chính trị", Max: 4000}, {ID: "c2", Name: "Sáng kiến", Kind: meeting.Bonus, Max: 500},
+	}}))
+	s.Resize(80, 24)
+	s.WithFile("/nhà/a.xlsx", story.List([]string{"Đơn vị", "Nhiệm vụ chính trị", "Điểm thưởng Sáng kiến", "Điểm trừ vi phạm", "Tổng điểm"},
+		[]string{"Văn phòng Bộ", "38,5", "2", "1", "39,5"}, []string{"Vụ Tổ chức cán bộ", "45", "", "", ""}))
+	s.Press("8")
+	s.Unchanged(func() { s.Press("ctrl+o", "enter") })
+	s.Says(text.RosterAdds, "Vi phạm (điểm trừ, không có mức tối đa)")
+	s.Want("2 dòng: 0 lấy, 1 cập nhật, 1 bỏ (có lỗi)", "45 điểm vượt mức tối đa 40")
+	s.Unchanged(func() { s.Press("enter") }) // which asks about the row that is left out
+	s.Press("enter")
+	m := s.M()
+	points, _ := m.Score(story.Unit(1), "c1", meeting.CrossChecked)
+	bonus, _ := m.Score(story.Unit(1), "c2", meeting.CrossChecked)
+	total, _ := m.Total(story.Unit(1))
+	s.That(points == 3850 && bonus == 200 && total == 3950 && len(m.Criteria) == 3, "%v, %v, %v under %+v", points, bonus, total, m.Criteria)
+	_, given := m.Score(story.Unit(2), "c1", meeting.CrossChecked)
+	s.That(!given, "a score above the maximum is taken")
+}
+
+// A block that was copied out of a spreadsheet is taken as a whole or not at all.
+func TestABlockOfASpreadsheetIsPastedIntoTheGrid(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "ctrl+e")
+	s.Paste("59\t38\n58,5\t37,5\n60\t99")
+	s.Explains(meeting.ErrScore, "Vụ Hợp tác quốc tế")
+	s.Press("enter")
+	s.Paste("59\t38\r\n58,5\t37,5\r\n")
+	s.Press("ctrl+z", "ctrl+y", "ctrl+s")
+	a, _ := s.M().Score(story.Unit(2), "c1", meeting.SelfScored)
+	b, _ := s.M().Score(story.Unit(2), "c2", meeting.SelfScored)
+	s.That(a == 5850 && b == 3750, "the scores are %v and %v", a, b)
+	s.Press("ctrl+e", "end")
+	s.Paste("1\t2")
+	s.Explains(text.ErrOutside)
+}
+
+// What was typed into the grid before the power failed stands in it again.
+func TestTheGridSurvivesAPowerCut(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "enter", "57", "enter")
+	s.Restart()
+	s.Press("8", "enter")
+	s.Want("57")
+	s.Press("ctrl+s")
+	p, _ := s.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
+	s.That(p == 5700, "the score is %v", p)
+	s.Press("enter", "esc") // nothing is left of it
+	s.Row("Văn phòng Bộ", "95")
+}
+
+// The grid takes keys, so it is seen: under the room view too, which comes back after it.
+func TestTheGridOfScoresWaitsUnderTheRoomView(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "f9")
+	s.WantNot("F1")
+	s.Press("enter")
+	s.Says(text.HallWaiting)
+	s.WantNot(text.KeyRight[lang.Vietnamese])
+	s.Press("f9")
+	s.Want(text.KeyRight[lang.Vietnamese])
+	s.Type("57")
+	s.Row("Văn phòng Bộ", "57")
+	s.Press("f9", "ctrl+s")
+	s.WantNot("F1", text.KeyRight[lang.Vietnamese])
+	p, _ := s.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
+	s.That(p == 5700, "the score is %v", p)
+}
+
+// What could not be saved is kept as it was typed, beside the record, until it is saved.
+func TestScoresThatCouldNotBeSavedAreNotLost(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5)))
+	const kept = story.ID + "/scores/" + string(meeting.CrossChecked)
+	s.Press("8", "enter", "57", "enter")
+	s.Desk.Fail(story.Fault{Err: story.ErrDisk})
+	s.Press("ctrl+s")
+	s.Says(text.SaveFailed)
+	s.That(len(s.Desk.Drafts[kept]) > 0, "the draft went with the save: %q", s.Desk.Drafts)
+	s.Restart()
+	s.Press("8", "enter")
+	s.Row("Văn phòng Bộ", "57")
+	s.Press("ctrl+s") // it fails again, and is tried once more
+	s.Desk.Fail()
+	s.Press("esc")
+	s.Row("Văn phòng Bộ", "57")
+	s.Press("ctrl+s")
+	p, _ := s.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
+	s.That(p == 5700 && len(s.Desk.Drafts[kept]) == 0, "the score is %v, the draft %q", p, s.Desk.Drafts[kept])
+}
+
+// A value that was being typed when the power failed, with no key after it, is there again.
+func TestAScoreIsKeptWhileItIsTyped(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "enter", "57")
+	s.Restart()
+	s.Press("8", "enter")
+	s.Row("Văn phòng Bộ", "57")
+}
+
+// The best are nominated as one action; of a tie for the last place all are.
+func TestTheBestAreNominatedByTheirScores(t *testing.T) {
+	s := story.On(t, append(story.Scored(story.Begun(5, 5)), meeting.RegistrationRuled{Registration: "g-2"})).Press("4", "ctrl+n")
+	s.Fill("2")
+	nominees := s.M().Title(story.Ministry).Nominees
+	s.That(len(nominees) == 3 && nominees[0].Unit == story.Unit(1) && nominees[1].Unit == story.Unit(2) && nominees[2].Unit == story.Unit(3), "the nominees are %+v", nominees)
+	s.That(nominees[0].By == text.ByScore[lang.Vietnamese], "nobody registered itself: %+v", nominees[0])
+	s.Row("Vụ Tổ chức cán bộ", "97", "1")
+	s.Row("Văn phòng Bộ", "97", "1")
+	s.Minute("Văn phòng Bộ (chủ trì căn cứ kết quả chấm điểm đề cử)")
+	s.Press("4", "ctrl+z")
+	s.That(len(s.M().Title(story.Ministry).Nominees) == 0, "one action is taken back")
+	s.Press("+")
+	s.Says(text.ScoreRank, meeting.Points(9700), 1)
+}
+
+// Who was struck out of the register is not among the best, and whoever nominates it all the same is told.
+func TestWhoWasStruckOutIsNotAmongTheBest(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("4", "ctrl+n")
+	s.Fill("2")
+	nominees := s.M().Title(story.Ministry).Nominees
+	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Unit == story.Unit(3), "the nominees are %+v", nominees)
+	s.Press("+", "to chuc can bo")
+	s.Row("Vụ Tổ chức cán bộ", "bị loại khi đăng ký: chậm nộp")
+	s.Press("enter")
+	s.Fill("")
+	s.Press("end")
+	s.Want("Bị loại khi đăng ký: chậm nộp báo cáo quá 30 ngày")
+}
+
+// Who remains in the register is nominated as one action.
+func TestTheRegisteredAreNominated(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("4", "ctrl+d")
+	nominees := s.M().Title(story.Ministry).Nominees
+	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ", "the nominees are %+v", nominees)
+	s.Refuses("ctrl+d", text.ErrAllOn)
+}
+
+func TestTheRegisterIsKept(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("8", "left", "ctrl+a")
+	s.Says(text.FunnelLine, 5, 0, 5)
+	s.Press("down", "enter")
+	s.Fill("chậm nộp báo cáo")
+	s.Says(text.FunnelLine, 5, 1, 4)
+	s.Want("chậm nộp báo cáo\u00a0(1)")
+	s.Press("+", "Thanh tra Bộ", "tab")
+	s.Paste("1. Phòng Tổng hợp\n2. Nguyễn Văn An")
+	s.Press("ctrl+s")
+	s.Says(text.FunnelLine, 7, 1, 6)
+	s.Want("Nguyễn Văn An, Thanh tra Bộ")
+	s.Press("enter") // the second may stand after all
+	s.Says(text.FunnelLine, 7, 0, 7)
+	s.Press("+", "Cục Không Có", "ctrl+s")
+	s.Explains(text.ErrUnit, "Cục Không Có")
+}
+
+// Why somebody was struck out is not for the hall, where the hall sees the console.
+func TestReasonsOfTheRegisterAreNotShownToTheHall(t *testing.T) {
+	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "left")
+	s.Want("còn 2: chậm nộp báo cáo")
+	s.Find("mot man hinh")
+	s.Press("8")
+	s.Says(text.FunnelLine, 3, 1, 2)
+	for range 3 {
+		s.WantNot("chậm nộp")
+		s.Press("down")
+	}
+	s.Says(text.RegisterStruck)
+}
+
+// A tie that is settled by the higher score is proposed from the scores, which are its reason. Scores that tie too propose
+// nothing.
+func TestATieIsSettledByTheScores(t *testing.T) {
+	points := meeting.Points(5975)
+	better := meeting.ScoresEntered{Scores: []meeting.Score{{Unit: story.Unit(2), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points}}}
+	settle := func(bodies []meeting.Body) *story.Story {
+		s := story.On(t, bodies).Press("5", "enter")
+		s.Declare()
+		s.Press("enter")
+		s.Type(text.Ways[meeting.HigherScore][lang.Vietnamese])
+		s.Press("enter")
+		return s
+	}
+	s := settle(append(story.Scored(story.Tied(t)), better))
+	s.Row("▸", "Vụ Tổ chức cán bộ")
+	s.Press("ctrl+s", "enter")
+	got := s.M().Rounds[0].Settlement
+	s.That(got != nil && len(got.Names) == 1 && got.Names[0] == "Vụ Tổ chức cán bộ" && got.Reason == "Điểm: Vụ Tổ chức cán bộ 97,25; Văn phòng Bộ 97.", "the settlement is %+v", got)
+	s.Minute("Vụ Tổ chức cán bộ 97,25")
+
+	s = settle(story.Scored(story.Tied(t)))
+	s.Explains(meeting.ErrScoreOrder, meeting.Points(9700), meeting.Points(9700))
+}

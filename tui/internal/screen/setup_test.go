@@ -1,0 +1,65 @@
+package screen_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/phrase"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// The office settles after the meeting what its papers are headed and signed with: with a reason, by whom, and nothing
+// else of the meeting can be reached that way.
+func TestTheLetterheadIsSettledAfterTheMeeting(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f8", "enter", "f8", "enter")
+	s.Find("phan dau")
+	s.Fill(story.AsItIs, story.AsItIs, "4") // a number that was open is no correction
+	s.That(s.M().Info.Number == "4" && len(s.M().Amendments) == 0, "%+v", s.M().Amendments)
+	s.Press("ctrl+z")
+	s.Find("phan dau")
+	s.Want(text.Capital(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
+	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
+	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.AsItIs, "", "20/12/2020", "", "Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")
+	s.Explains(meeting.ErrReason) // and the field has the focus
+	s.Fill("văn thư cấp số")
+	s.That(s.M().Info.Number == "5" && len(s.M().Amendments) == 1, "%+v", s.M().Info.Letterhead)
+	s.Minute("05/BB-CTĐ1") // a line that was open is filled in
+	s.Find("phan dau")
+	s.Fill(story.AsItIs, story.AsItIs, "6", story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "văn thư cấp lại", "Thư ký")
+	s.Minute("06/BB-CTĐ1", "số biên bản “05” sửa thành “06”", "văn thư cấp lại")
+	s.Desk.OwnWords = phrase.Set{"minutes.place": "Nơi họp"}
+	s.Find("cau chu")
+	s.Fill("theo mẫu của cơ quan", "Chánh Văn phòng")
+	s.That(len(s.M().Amendments) == 3 && s.M().Phrases["minutes.place"] == "Nơi họp", "%+v", s.M().Amendments)
+	s.Minute("Nơi họp: ")
+	s.Unchanged(func() {
+		s.Find("cau chu")
+		s.Explains(meeting.ErrNoChange)
+	})
+}
+
+// The office's own words come from their file: first it is made, then read, and what is wrong in it is said.
+func TestTheWordsOfThePapersComeFromTheirFile(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	s.Find("cau chu")
+	s.Want("nhà/phrases.toml", "Sửa tệp ấy")
+	s.Press("enter")
+	s.That(len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "nhà", "shown: %v", s.Desk.Shown)
+
+	s.Desk.WordsErr = &phrase.Error{Kind: phrase.ErrPlaceholder, Key: "minutes.ended", What: "giờ", Has: []string{"thời gian"}}
+	s.Find("cau chu")
+	s.Want("Câu “minutes.ended” không có chỗ điền {giờ}; có: {thời gian}.")
+	s.Press("esc")
+
+	s.Desk.OwnWords, s.Desk.WordsErr = phrase.Set{"minutes.place": "Nơi họp"}, nil
+	s.Find("cau chu")
+	s.Want("Đã nạp 1 câu")
+	s.Press("7")
+	s.Want("Nơi họp: ")
+	s.Find("cau chu")
+	s.Want("Không có gì thay đổi")
+	s.Press("ctrl+z")
+	s.Want("Địa điểm: ")
+}

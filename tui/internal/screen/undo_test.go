@@ -1,0 +1,145 @@
+package screen_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/text"
+)
+
+func TestTheLastActionsAreTakenBackAndDoneAgain(t *testing.T) {
+	s := story.On(t, story.Created(5))
+	s.Refuses("ctrl+z", meeting.ErrNothingToUndo)
+	s.Press("2", "space", "space", "ctrl+z")
+	s.Says(text.Undone, "điểm danh, có mặt: Vụ Tổ chức cán bộ")
+	s.That(s.M().Present() == 1, "%d are present", s.M().Present())
+	s.Press("ctrl+z")
+	s.That(s.M().Present() == 0, "%d are present", s.M().Present())
+	s.Press("ctrl+y", "ctrl+y")
+	s.Says(text.Redone, "điểm danh, có mặt: Vụ Tổ chức cán bộ")
+	s.That(s.M().Present() == 2, "%d are present", s.M().Present())
+	s.Refuses("ctrl+y", meeting.ErrNothingToRedo)
+}
+
+func TestAPaperIsTakenBackFromTheCount(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 4, "aa--", "aa--")).Press("5", "enter", "1", "enter")
+	s.Row("Văn phòng Bộ", "3")
+	s.Press("ctrl+z")
+	s.Row("Văn phòng Bộ", "2")
+	s.Says(text.PaperNext, 3)
+}
+
+func TestTheTimeOfAnActionIsSetBack(t *testing.T) {
+	s := story.On(t, story.Created(5))
+	s.WaitMinutes(7)
+	s.Press("enter", "2", "space")
+	s.Press("ctrl+t", "down", "enter") // not the last action, but the one before
+	s.Fill("14 giờ")
+	s.That(s.M().Began().Equal(story.Start), "the meeting began at %s", s.M().Began())
+	s.Press("1")
+	s.Row("Ổn định tổ chức, điểm danh", "14:00")
+
+	s.Press("ctrl+t", "enter")
+	s.Fill("25:00")
+	s.Explains(text.ErrHour, "25:00")
+	s.Fill("14:30") // it is 14:07
+	s.Explains(meeting.ErrFuture)
+	s.Press("esc", "esc", "ctrl+z") // setting back is an action like others
+	s.That(s.M().Began().After(story.Start), "the meeting began at %s", s.M().Began())
+}
+
+func TestTheTimeOfADeclaredResultIsSetBack(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-"))
+	s.WaitMinutes(20)
+	s.Press("5", "enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
+	s.Fill("14:10")
+	s.That(text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10", "the result was declared at %s", text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended))
+}
+
+func TestAfterAdjournmentThereAreAmendmentsAlone(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f8", "enter")
+	s.That(s.M().Phase() == meeting.Ended, "the meeting goes on")
+	s.Want(text.MinutesDraft[lang.Vietnamese], text.StatusDraft[lang.Vietnamese]) // it shows the minutes
+	s.Press("f8", "enter")
+	s.Want(text.MinutesFinal[lang.Vietnamese])
+	s.Unchanged(func() {
+		s.Press("1", "enter", "2", "space", "6", "+", "f5")
+		s.Explains(meeting.ErrAdjourned)
+	})
+	s.Press("esc", "f6")
+	s.Fill("Số đơn vị có mặt là 04.", "", "Chủ trì")
+	s.Explains(meeting.ErrReason) // and the field has the focus
+	s.Fill("đếm nhầm")
+	s.That(len(s.M().Amendments) == 1 && s.M().Amendments[0].After, "the amendments are %+v", s.M().Amendments)
+	s.Minute("Số đơn vị có mặt là 04.", "đếm nhầm")
+}
+
+func TestAdjourningAsksFirst(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	s.Unchanged(func() { s.Send(teatest.Key("f8"), teatest.Key("enter")); s.Press("esc") })
+	s.That(s.M().Phase() == meeting.Running, "the meeting is over")
+	s = story.On(t, story.Created(5)).Press("f8")
+	s.Explains(meeting.ErrNotRunning)
+	s.Press("f6")
+	s.Explains(meeting.ErrNotRunning)
+}
+
+// TestEveryScreenSaysWhatUndoWouldTakeBack before Ctrl+Z is pressed, in the smallest usual window too and beside
+// whatever else is said; and Ctrl+Z then takes back what was named.
+func TestEveryScreenSaysWhatUndoWouldTakeBack(t *testing.T) {
+	t.Parallel()
+	hint := regexp.MustCompile(`Ctrl\+Z (?:hoàn tác: )?([^─\n]*?)…?(?: ──| +\n|  | · )`)
+	marks := regexp.MustCompile(`^(dấu (phiếu \d+|p\S*)|về phiếu đ.*)$`) // of the paper in hand, whose name may be cut: they go without a word
+	for _, v := range story.Sights() {
+		for _, also := range []string{"", "ctrl+w", "f5"} { // a key that does nothing, and one that is refused at times
+			s := story.On(t, v.Bodies).Press(v.Keys...)
+			if also != "" {
+				s.Press(also)
+			}
+			frame := ansi.Strip(strings.Join(s.Frame(80, 24), "\n")) + "\n"
+			if !strings.Contains(frame, "▶ ") && !strings.Contains(frame, "có mặt ") || strings.Contains(frame, "╭") { // the list of meetings, or a dialog
+				continue
+			}
+			said := hint.FindStringSubmatch(frame)
+			after := ansi.Strip(strings.Join(s.Press("ctrl+z").Frame(200, 24), "\n"))
+			_, undone, may := strings.Cut(after, "Đã hoàn tác: ")
+			switch {
+			case said == nil && may:
+				t.Errorf("%s %s: undo came unannounced\n%s", v.Name, also, frame)
+			case said != nil && may && !strings.HasPrefix(undone, strings.TrimSpace(said[1])):
+				t.Errorf("%s %s: %q was announced\n%s", v.Name, also, said[1], after)
+			case said != nil && !may && !marks.MatchString(strings.TrimSpace(said[1])):
+				t.Errorf("%s %s: %q was announced, and not done\n%s", v.Name, also, said[1], after)
+			}
+		}
+	}
+}
+
+func TestUndoNamesWhatGoesWithIt(t *testing.T) {
+	s := story.On(t, append(story.Begun(13, 12), meeting.ItemBegun{Item: story.Item(2)}))
+	s.Resize(160, 45)
+	s.Want("Ctrl+Z hoàn tác: bắt đầu mục: Báo cáo tổng kết (kết thúc mục Ổn định tổ chức, điểm danh)")
+	s = story.On(t, story.Begun(13, 12))
+	s.Resize(160, 45)
+	s.Want("Ctrl+Z hoàn tác: điểm danh, có mặt: 12 đơn vị (Văn phòng Bộ, ")
+	s = story.On(t, append(story.Created(5), meeting.UnitRemoved{Unit: story.Unit(1)}))
+	s.Want("Ctrl+Z hoàn tác: xóa đơn vị: Văn phòng Bộ")
+	s = story.On(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter")
+	s.Want("Ctrl+Z hoàn tác: ghi phiếu 2")
+	s.Press("f3")
+	s.Want("Ctrl+Z sẽ hoàn tác · ghi phiếu 2")
+}
+
+func TestUndoingTheLastItemOnAWideScreenDoesNotEndTheProgram(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	s.Resize(160, 45)
+	s.Press("end", "+", "Chụp ảnh lưu niệm", "ctrl+s", "end", "ctrl+z")
+	s.Want("Bế mạc")
+}

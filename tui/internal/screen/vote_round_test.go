@@ -1,0 +1,109 @@
+package screen_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestTheListOpensOnTheRoundThatWasLeft(t *testing.T) {
+	s := story.On(t, append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình", Rule: story.HandsRule()}))
+	s.Press("5", "end", "enter", "esc")
+	s.Want("▸  3 Thông qua chương trình")
+}
+
+func TestARollCallAsksNameByName(t *testing.T) {
+	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method, r.Marks = meeting.RollCallVote, 0 }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	s.Press("5", "enter", "enter", "enter", "enter", "enter", "enter")
+	s.Says(text.RollProgress, 5, 5)
+	s.Press("right") // the second name: nobody has been asked
+	s.Says(text.RollProgress, 0, 5)
+	s.Says(text.RollWaiting)
+	s.Press("ctrl+r", "enter")
+	s.Says(text.DeclareUncalled, 10)
+	s.Press("esc", "esc", "home", "space")
+	s.Says(text.RollProgress, 1, 5)
+	s.That(s.M().Rounds[0].UnansweredOn(1) == 4, "%d answers are missing", s.M().Rounds[0].UnansweredOn(1))
+}
+
+func TestAFurtherRoundSaysWhy(t *testing.T) {
+	bodies := append(story.Tied(t), meeting.ItemNoted{Item: story.Item(1), Note: "."})
+	s := story.On(t, bodies).Press("5", "enter")
+	s.Declare()
+	s.Press("enter", "enter")
+	s.Fill(story.AsItIs, "", "0")
+	s.Explains(meeting.ErrReason)
+	s.Press("Chủ trì kết luận bỏ phiếu lại", "ctrl+s")
+	s.Minute("Lý do: Chủ trì kết luận bỏ phiếu lại.")
+	s.Press("5", "enter", "enter", "enter") // its result is not declared under the first round's name
+	for range 5 {
+		s.Press("1", "enter")
+	}
+	s.Press("ctrl+r", "enter")
+	s.Want("Cờ thi đua Ngành · " + text.RoundNumber.In(lang.Vietnamese, 2))
+	s.Says(text.DeclareQuestion)
+}
+
+func TestTotalsSayWhyPapersAreInvalid(t *testing.T) {
+	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+	s.Press("5", "enter", "enter")
+	s.Fill("5", "2", "rách", "0", "3", "0", "0")
+	s.Explains(text.ErrReasons, "rách")
+	s.Press("esc", "esc", "enter")
+	s.Fill("5", "2", "rách 1; gạch xóa 1", "0", "3", "0", "0")
+	s.Press("ctrl+r", "enter", "enter")
+	s.Minute("rách", "gạch xóa")
+}
+
+func TestTotalsBeginWithTheFirstName(t *testing.T) {
+	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+	s.Press("5", "enter", "3 2", "tab", "2 3", "tab", "0 5", "ctrl+s")
+	got := s.M().Rounds[0].Totals
+	s.That(got != nil && got.Returned == 5 && got.Names[0].Agree == 3 && got.Names[2].Disagree == 5, "the totals are %+v", got)
+}
+
+func TestTheCeilingWarnsBeforeTheResultIsDeclared(t *testing.T) {
+	title := story.Conference(5).Titles[0]
+	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "hướng dẫn"}
+	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title}, meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5},
+		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}))
+	warning := text.CeilingWarning.In(lang.Vietnamese, 2, 5, "1/5", "hướng dẫn")
+	s.Press("5", "enter", "ctrl+r")
+	s.Resize(160, 45)
+	s.Want(warning)
+	s.Press("enter")
+	s.Want("1/5", "hướng dẫn")
+}
+
+func TestVoidingASealedRoundTellsNoTotals(t *testing.T) {
+	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true }))
+	s.Issue("5")
+	s.Enter("1", "1", "1")
+	s.Press("delete")
+	s.Fill("Nhầm phiếu")
+	s.That(s.M().Rounds[0].State == meeting.Void, "the round is %+v", s.M().Rounds[0])
+	s.Says(text.VoidBecause, "Nhầm phiếu")
+	s.WantNot("60%", "hợp lệ 3", "3 trên 5")
+}
+
+func TestARoundVoidedBeforeItsPapersWereIssuedSaysWhy(t *testing.T) {
+	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.Ministry})).Press("5", "enter", "delete")
+	s.Fill("Nhầm danh sách")
+	s.Says(text.VoidBecause, "Nhầm danh sách")
+	s.Want("Cờ thi đua Ngành")
+}
+
+// What was typed as the question of a vote was put behind the one that the item proposes.
+func TestAQuestionThatIsTypedTakesThePlaceOfTheProposedOne(t *testing.T) {
+	bodies := story.Created(5)
+	set := bodies[0].(meeting.Created) //nolint:forcetypeassert // the only one
+	set.Items[0].Name = "Thông qua chương trình"
+	s := story.On(t, append([]meeting.Body{set}, story.Begun(5, 5)[1:]...)).Press("f5")
+	s.Want("Thông qua chương trình")
+	s.Press("Cử Ban Thư ký", "ctrl+s")
+	s.That(s.M().Rounds[0].Subject == "Cử Ban Thư ký", "the question is %q", s.M().Rounds[0].Subject)
+}

@@ -1,0 +1,303 @@
+package screen_test
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestSixUnitsCountEveryWay(t *testing.T) {
+	s := story.On(t, story.SixUnits())
+	s.Issue("6")
+
+	// Five papers for both, one with a name too many; one entered wrongly is taken back and entered again.
+	s.Enter("12", "12", "1")
+	s.Press("ctrl+z")
+	s.Enter("12", "12", "12", "123")
+	first := s.M().Rounds[0]
+	s.That(len(first.Papers) == 6 && first.Invalid(first.Papers[5]) == tally.ReasonOverMarked, "the papers are %+v", first.Papers)
+
+	// The second teller reads the third paper differently, and sees no totals meanwhile.
+	s.Press("ctrl+k")
+	s.Fill(story.AsItIs)
+	s.Says(text.SealedNote)
+	s.WantNot("····", "hợp lệ 5") // no bar, no totals
+	s.Enter("12", "12", "1", "12", "12", "123")
+	s.Press("ctrl+k")
+	s.Says(text.DifferHead)
+	s.That(s.M().Check(meeting.RoundDeclared{Round: first.ID, Calculator: 1}, s.Now()) != nil, "a result can be declared while the counts differ")
+	s.Press("enter", "enter") // as the first count read it
+	s.Fill("Đọc lại phiếu")
+
+	// Both have five of six: a tie for one seat, which goes to a run-off.
+	s.Press("ctrl+r")
+	s.Says(text.RecountAgreed, 6)
+	s.Press("enter", "enter")
+	s.Want("Bằng phiếu cho 1 chỉ tiêu còn lại: Văn phòng Bộ")
+	s.Press("enter", "enter")
+	s.Fill("0")
+	s.Press("enter")
+	s.Fill("6")
+	s.Enter("1", "1", "1", "1", "1", "") // the last is blank, and is asked about
+	s.Press("enter")
+	s.Declare()
+	second := s.M().Rounds[1]
+	s.That(second.State == meeting.Declared && second.Verdict.Blank == 1 && len(second.Candidates) == 2, "the run-off is %+v", second)
+	s.Says(text.ElectedAre, "Văn phòng Bộ")
+
+	// The roll call: the unit itself is not asked, so four of five are enough.
+	s.Press("esc", "end", "enter")
+	s.Fill("0")
+	s.Refuses("enter", meeting.ErrRecused, "Văn phòng Bộ")
+	s.Press("enter", "enter", "enter", "enter", "-") // Enter has passed the recused unit over
+	s.Press("ctrl+r", "enter", "enter")
+	roll := s.M().Rounds[2].Verdict.Names[0]
+	s.That(roll.Recused == 1 && roll.Base == 5 && roll.Needed == 4 && roll.Agree == 4 && roll.Elected, "the roll call came to %+v", roll)
+
+	// The minutes tell all of it.
+	s.Minute("80%", "đánh dấu quá số lượng", "bằng phiếu", "Đại diện Thanh tra Bộ", "không biểu quyết về chính đơn vị mình", "83,33%")
+}
+
+func TestAQuestionIsVotedOnByHands(t *testing.T) {
+	s := story.On(t, story.Begun(5, 4))
+	s.Press("f5") // from any screen
+	s.Type("Thông qua chương trình Hội nghị")
+	s.Press("tab", "tab", "left") // another rule than those on offer
+	s.Says(text.MajorityOther)
+	s.Press("tab", "tab", "tab", "ctrl+u", "2/3", "ctrl+s")
+	s.That(s.M().Rounds[0].Rule.Threshold == tally.Fraction{Num: 2, Den: 3}, "the rule is %+v", s.M().Rounds[0].Rule)
+	s.Says(text.CueHands)
+	s.Press("enter")
+	s.Fill("3 2") // more than are there
+	s.Explains(text.ErrVotesMany, 5, 4)
+	s.Press("ctrl+u")
+	s.Fill("3 1")
+	r := s.M().Rounds[0]
+	s.That(r.Totals != nil && r.Totals.Names[0] == tally.Votes{Agree: 3, Disagree: 1}, "the hands are %+v", r.Totals)
+	s.Press("enter", "enter", "enter") // the result, the question whether to declare it, yes
+	s.Says(text.MotionCarried)
+	s.That(s.M().Rounds[0].State == meeting.Declared && len(s.M().Decisions) == 1, "nothing was declared")
+	s.Minute("Thông qua chương trình Hội nghị")
+}
+
+func TestATitleIsVotedOnByTotals(t *testing.T) {
+	bodies := story.Nominated(5, 5, 3)
+	rule := story.Conference(5).Titles[0]
+	rule.Rule.Method = meeting.SecretTotals
+	bodies = append(bodies, meeting.TitleChanged{NewTitle: rule})
+	s := story.On(t, bodies).Press("5", "enter")
+	s.Fill("0")
+	s.Want("Enter " + text.IssueEdit[lang.Vietnamese])
+	s.Press("enter")
+	s.Fill("5")
+	s.Press("enter")
+	s.Fill("5", "1", "rách 1", "0", "3 1", "4 0", "1 2 2") // 5 and 1: valid are 4, and the last name adds up to 5
+	s.Want("Vụ Hợp tác quốc tế: ")
+	s.Fill("1 2")
+	s.Want("4", "3", "1")
+	got := s.M().Rounds[0].Totals
+	s.That(got.Returned == 5 && got.Invalid == 1 && got.Valid == 4 && got.Reasons["rách"] == 1 && got.Names[2] == tally.Votes{Agree: 1, Disagree: 2, None: 1}, "the totals are %+v", got)
+	s.Press("ctrl+r")
+	s.Want("✓ Vụ Tổ chức cán bộ", "✓ Văn phòng Bộ")
+}
+
+func TestPapersAreEnteredOneByOne(t *testing.T) {
+	s := story.On(t, story.Nominated(5, 5, 4))
+	s.Issue("5")
+	s.Says(text.PaperNext, 1)
+
+	s.Press("1", "3")
+	s.Row("Văn phòng Bộ", "[✓]", "0") // marked, and not counted yet
+	s.Row("Vụ Hợp tác quốc tế", "[✓]", "0")
+	s.Press("enter")
+	s.Says(text.PaperNext, 2)
+	s.Row("Văn phòng Bộ", "[ ]", "1")
+
+	s.Press("1", "1") // there and away again
+	s.Row("Văn phòng Bộ", "[ ]")
+	s.Press("down", "-", "up", "*")
+	s.Row("Vụ Tổ chức cán bộ", "[–]")
+	s.Says(text.PaperInvalid, text.Reasoned(lang.Vietnamese, tally.ReasonBoth))
+	s.Press("*", "space", "enter")
+	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("ad--")), "the second paper is %v", s.M().Rounds[0].Papers[1].Marks)
+
+	s.Press("1", "2", "3") // more than the two the rule allows
+	s.Says(text.PaperInvalid, text.Reasoned(lang.Vietnamese, tally.ReasonOverMarked))
+	s.Press("enter")
+	s.Says(text.PileLine, 5, 3, 2, 1)
+	s.Row("Văn phòng Bộ", "2")
+}
+
+func TestAPaperIsSetAside(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "1", "ctrl+x", "rach")
+	s.Press("enter") // and the next paper is in hand
+	s.Says(text.PaperNext, 3)
+	s.Row("Văn phòng Bộ", "[ ]")
+	s.That(s.M().Rounds[0].Papers[1].Spoiled == "bị rách", "the paper is %+v", s.M().Rounds[0].Papers[1])
+	s.Press("ctrl+z") // no, it can be read
+	s.Says(text.PaperNext, 2)
+	s.Press("ctrl+x")
+	s.Unchanged(func() { s.Press("2", "enter") }) // a mark of the next paper is no reason
+	s.Says(text.SpoilReasons[0])
+	s.Press("có hai phiếu gấp chung", "enter")
+	s.That(s.M().Rounds[0].Papers[1].Spoiled == "có hai phiếu gấp chung", "the paper is %+v", s.M().Rounds[0].Papers[1])
+	s.Says(text.PileLine, 5, 2, 1, 1)
+	s.Press("pgup", "ctrl+x", "1", "enter") // it is valid after all
+	s.Fill("xem lại")
+	s.That(s.M().Rounds[0].Papers[1].Spoiled == "", "the paper is %+v", s.M().Rounds[0].Papers[1])
+}
+
+func TestAnEarlierPaperIsMendedWithAReason(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 4, "aa--", "a-a-", "-aa-")).Press("5", "enter", "pgup", "pgup")
+	s.Says(text.PaperAgain, 2)
+	s.Row("Vụ Hợp tác quốc tế", "[✓]", "2")
+	s.Refuses("enter", meeting.ErrNoChange)
+	s.Press("3", "2")
+	s.Row("Vụ Hợp tác quốc tế", "[ ]", "2") // the tally is that of what is sealed
+	s.Press("enter")
+	s.Press("1", "enter") // a mark of the next paper is no reason
+	s.Explains(meeting.ErrReason)
+	s.Fill("đọc nhầm")
+	p := s.M().Rounds[0].Papers[1]
+	s.That(slices.Equal(p.Marks, story.Marks("aa--")) && len(p.Mends) == 1 && p.Mends[0].Reason == "đọc nhầm", "the paper is %+v", p)
+	s.Row("Vụ Hợp tác quốc tế", "1")
+	s.Says(text.PaperNext, 4) // the hand is back
+	s.Refuses("pgdown", text.ErrNoPaper)
+	s.Press("pgup", "pgup", "pgup", "pgup")
+	s.Says(text.PaperAgain, 1)
+}
+
+func TestAResultIsDeclaredAfterAQuestionThatWasRead(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("5", "enter", "ctrl+r")
+	s.Unchanged(func() {
+		s.Burst("\r\r\r") // in one read: the question has just opened
+		s.Says(text.DeclareQuestion)
+		s.Want("Văn phòng Bộ; Vụ Tổ chức cán bộ")
+		s.Press("esc")
+		s.WantNot(text.DeclareQuestion[lang.Vietnamese])
+		s.Press("enter", "esc")
+	})
+	s.Press("enter", "enter")
+	r := s.M().Rounds[0]
+	s.That(r.State == meeting.Declared && len(r.Verdict.Elected) == 2, "the round is %s, %v", r.State, r.Verdict.Elected)
+	s.That(len(s.M().Decisions) == 1, "the result is no decision")
+	s.Refuses("ctrl+z", meeting.ErrDeclaredFinal)
+}
+
+func TestPapersThatDoNotBalanceNeedTheChair(t *testing.T) {
+	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 6}))
+	s.Press("5", "enter", "ctrl+r")
+	s.Want(text.Problems(lang.Vietnamese, []string{"issued>members"}))
+	s.Press("enter")
+	s.Unchanged(func() { s.Fill("") })
+	s.Explains(meeting.ErrReason)
+	s.Unchanged(func() { s.Fill("Phát nhầm cho khách mời") }) // the last question is asked here too
+	s.Says(text.DeclareQuestion)
+	s.Press("esc") // one more look: the reason is kept
+	s.Want("Phát nhầm cho khách mời")
+	s.Press("enter", "enter")
+	s.That(s.M().Rounds[0].Reason == "Phát nhầm cho khách mời", "the round is %+v", s.M().Rounds[0])
+}
+
+// More papers than were issued are a mistake to be found, which no reason of the chair's makes good.
+func TestMorePapersThanWereIssuedStop(t *testing.T) {
+	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 2}))
+	s.Press("5", "enter", "ctrl+r")
+	s.Want(text.Problems(lang.Vietnamese, []string{"returned>issued"}))
+	s.Refuses("enter", meeting.ErrExtraPapers, 3, 2)
+	s.Press("esc", "ctrl+o")
+	s.Fill("3")
+	s.Declare()
+	s.That(s.M().Rounds[0].State == meeting.Declared, "the round is %+v", s.M().Rounds[0])
+}
+
+func TestATieGoesToARunOff(t *testing.T) {
+	// One seat is sure, two names have three votes each for the other.
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a-a", "--a")).Press("5", "enter", "ctrl+o")
+	s.Fill("6")
+	s.Press("ctrl+r")
+	s.Want("= Vụ Tổ chức cán bộ", "= Vụ Hợp tác quốc tế", "✓ Văn phòng Bộ")
+	s.Press("enter")
+	s.Fill("Một đơn vị nhận hai phiếu") // six papers of five units
+	s.Press("enter")
+	s.That(slices.Equal(s.M().Rounds[0].Verdict.Tied, []string{"Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế"}), "tied are %v", s.M().Rounds[0].Verdict.Tied)
+	s.Press("enter", "enter", "enter") // the hall sees the tie; of the ways to settle it the first is a further round
+	s.Press("ctrl+s")
+	m := s.M()
+	s.That(len(m.Rounds) == 2 && len(m.Rounds[1].Candidates) == 2 && m.Rounds[1].Rule.Quota == 1 && m.Rounds[1].Rule.Marks == 1, "the run-off is %+v", m.Rounds[1])
+	s.Want(text.RoundNumber.In(lang.Vietnamese, 2))
+	s.That(m.Rounds[1].Again == "Bằng phiếu cho 1 chỉ tiêu còn lại", "its reason is %q", m.Rounds[1].Again)
+}
+
+func TestARoundIsVoidedAndHeldAgain(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "delete")
+	s.Unchanged(func() { s.Fill("") })
+	s.Explains(meeting.ErrReason)
+	s.Fill("phát nhầm mẫu phiếu")
+	s.That(s.M().Rounds[0].State == meeting.Void, "the round is %s", s.M().Rounds[0].State)
+	s.Says(text.VoidBecause, "phát nhầm mẫu phiếu")
+	s.Minute("phát nhầm mẫu phiếu")
+	s.Press("4", "5", "down", "enter") // below the voided round stands the title, ready for another
+	s.Fill("0")
+	s.That(len(s.M().Rounds) == 2 && s.M().Rounds[1].Number == 2, "there is no second round")
+}
+
+func TestARoundStaysOpenWhileAnotherItemRuns(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-"))
+	s.Press("1", "home", "down", "enter") // the report, while the tellers count elsewhere
+	s.That(s.M().RunningItem().ID == story.Item(2) && len(s.M().OpenRounds()) == 1, "item and round do not both run")
+	s.Says(text.StatusRounds, 1)
+	s.Refuses("f8", meeting.ErrRoundsOpen)
+	s.Press("5", "enter", "1", "enter")
+	s.That(len(s.M().Rounds[0].Papers) == 2 && s.M().Rounds[0].Item == story.Item(4), "the paper went elsewhere")
+}
+
+func TestVotingNeedsAQuorumTellersAndAClosedList(t *testing.T) {
+	s := story.On(t, story.Begun(5, 3)).Press("5")
+	s.Refuses("enter", meeting.ErrNoQuorum, 4, 5, 3)
+
+	s = story.On(t, story.Begun(5, 4)).Press("5")
+	s.Refuses("enter", meeting.ErrNominationsOpen, "Cờ thi đua Ngành")
+
+	s = story.On(t, append(story.Nominated(5, 4, 2), meeting.OfficerRemoved{Officer: "o2"})).Press("5")
+	s.Refuses("enter", meeting.ErrNoTellers)
+}
+
+// While papers are missing the footer leads back to them; declaring stays possible, under a name of its own.
+func TestAResultThatIsNotFinishedIsNotOfferedFirst(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "ctrl+r")
+	s.Want("Esc về nhập phiếu ", "Enter công bố dù còn thiếu phiếu")
+	s.Press("enter")
+	s.Says(text.DeclareFewer, 2, 5)
+}
+
+// The question covers the result: it says again what is needed and what each name has. At 80×24 it had the numbers of two
+// names only, whatever room there was.
+func TestWhatIsDeclaredIsSaidInTheQuestion(t *testing.T) {
+	s := story.On(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).Press("5", "enter", "ctrl+r", "enter")
+	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)", text.DeclareQuestion[lang.Vietnamese], "Enter công bố kết quả")
+	for _, n := range story.UnitNames[2:6] {
+		s.Want(n + ": Được 0 (0%)")
+	}
+	s.Want("và 7 tên khác", "Sau khi công bố không hoàn tác được", text.No[lang.Vietnamese])
+	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: story.Ministry},
+		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
+	s = story.On(t, sealed).Press("5", "enter", "ctrl+r", "enter")
+	s.Want(text.DeclareQuestion[lang.Vietnamese])
+	s.WantNot("Được 1")
+}
+
+// After a motion has been declared Enter leads on, to what else there is to vote on.
+func TestEnterLeadsOnFromADeclaredMotion(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "ctrl+s")
+	s.Type("5")
+	s.Press("enter", "enter", "enter", "enter")
+	s.That(s.M().Rounds[0].State == meeting.Declared, "it is not declared")
+	s.Press("enter")
+	s.Says(text.VotesHead)
+}

@@ -1,0 +1,278 @@
+package screen_test
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestASealedCountIsHiddenUntilDeclared(t *testing.T) {
+	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true }))
+	s.Issue("5")
+	s.Enter("1", "1", "1", "1", "2")
+	s.Says(text.SealedNote)
+	s.WantNot("····", "hợp lệ 5")
+	s.Press("ctrl+r")
+	s.Says(text.SealedNote)
+	s.WantNot("80%", "Đề nghị tặng")
+	s.Press("enter") // the question does not tell the result either
+	s.WantNot("Đề nghị tặng")
+	s.Press("enter")
+	s.Want("Đề nghị tặng: Văn phòng Bộ", "80%")
+}
+
+func TestATieIsSettledByTheWaysThereAre(t *testing.T) {
+	for way, c := range map[meeting.Way]struct {
+		choose func(s *story.Story)
+		words  string
+	}{
+		meeting.HigherScore: {func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Điểm cao hơn 2 điểm") }, "Điểm cao hơn 2 điểm"},
+		meeting.ChairWay:    {func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Chủ trì kết luận") }, "Chủ trì kết luận"},
+		meeting.Lot: {func(s *story.Story) {
+			s.Press("right")
+			s.Fill(story.AsItIs, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
+		}, "Đại diện Thanh tra Bộ"},
+		meeting.ChairVote: {func(s *story.Story) {
+			s.Press("right")
+			s.Fill(story.AsItIs, "Chủ trì đồng ý cho Văn phòng Bộ")
+		}, "theo phiếu của chủ tọa"},
+		meeting.Council:   {func(s *story.Story) { s.Says(text.HallTextHint); s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định"},
+		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
+	} {
+		t.Run(string(way), func(t *testing.T) {
+			s := story.On(t, story.Tied(t)).Press("5", "enter")
+			s.Declare()
+			s.Press("enter")
+			s.Type(text.Ways[way][lang.Vietnamese])
+			s.Press("enter")
+			s.Unchanged(func() { c.choose(s) })
+			s.Says(text.DeclareQuestion)
+			s.Press("enter")
+			got := s.M().Rounds[0].Settlement
+			s.That(got != nil && got.Way == way && len(s.M().Decisions) == 1, "the settlement is %+v", got)
+			s.Want("Đã xử lý")
+			s.Minute(c.words)
+		})
+	}
+}
+
+// A body of persons that scores nobody, and has none above it, is offered neither to settle a tie.
+func TestATieIsNotSettledByWhatThereIsNot(t *testing.T) {
+	s := story.On(t, story.With(story.OfPersons(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).Press("5", "enter")
+	s.Declare()
+	s.Press("enter")
+	s.Want("Bốc thăm", "Để trống chỉ tiêu còn lại")
+	s.WantNot("điểm cao hơn", "Chuyển Hội đồng")
+}
+
+// Who reads the table alone finds who has the place.
+func TestTheTableSaysWhoWonTheLot(t *testing.T) {
+	s := drawing(t)
+	s.Press("right", "right")
+	s.Fill(story.AsItIs, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
+	s.Press("enter")
+	s.Row("Vụ Tổ chức cán bộ", "✓")
+	s.WantNot("Bằng phiếu", "=")
+	for _, d := range append(paper.Counts(s.M()), paper.Minutes(s.M())) {
+		s.That(slices.ContainsFunc(d.Body, func(b paper.Block) bool {
+			t, ok := b.(paper.Table)
+			if !ok || len(t.Rows) != 3 {
+				return false
+			}
+			said := func(row int) string { return t.Rows[row][len(t.Rows[row])-1] }
+			return said(0) == "Không được chọn" && said(1) == "Được chọn, bốc thăm"
+		}), "%s does not say who won", d.Heading)
+	}
+}
+
+// drawing is where a tie has been declared, and a lot is to settle it.
+func drawing(t *testing.T) *story.Story {
+	t.Helper()
+	s := story.On(t, story.Tied(t)).Press("5", "enter")
+	s.Declare()
+	s.Press("enter", "boc tham", "enter")
+	return s
+}
+
+func TestALotNeedsItsWitnesses(t *testing.T) {
+	s := drawing(t)
+	s.Press("right")
+	s.Unchanged(func() { s.Fill(story.AsItIs, "Bốc thăm tại chỗ") })
+	s.Explains(meeting.ErrWitness)
+}
+
+// Who won a lot is not known before it is drawn: nobody is proposed, and what was entered is read once more before the hall
+// sees it.
+func TestALotHasNoWinnerBeforeItIsDrawn(t *testing.T) {
+	s := drawing(t)
+	s.Row("▸", "Chỉ tiêu 1")
+	s.Says(text.SettleHint)
+	s.WantNot("Văn phòng Bộ ◂", "Vụ Tổ chức cán bộ ◂")
+	s.Press("enter", "Bốc thăm tại chỗ", "enter", "Đại diện Thanh tra Bộ")
+	s.Unchanged(func() { s.Press("ctrl+s") })
+	s.Row("! ", "Chỉ tiêu 1")
+	s.Press("right", "right")
+	s.Unchanged(func() { s.Press("ctrl+s") })
+	s.Want(": Vụ Tổ chức cán bộ (", "Lý do: Bốc thăm tại chỗ")
+	s.Press("esc", "left") // it was the other one; what was typed is there still
+	s.Want("Bốc thăm tại chỗ")
+	s.Press("ctrl+s", "enter")
+	got := s.M().Rounds[0].Settlement
+	s.That(got != nil && len(got.Names) == 1 && got.Names[0] == "Văn phòng Bộ", "the settlement is %+v", got)
+}
+
+func TestOnlyTheMinorityIsCounted(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f5")
+	s.Fill("Thông qua chương trình")
+	s.Press("enter")
+	s.Fill("* 1 1")
+	got := s.M().Rounds[0].Totals.Names[0]
+	s.That(got == tally.Votes{Agree: 3, Disagree: 1, None: 1, Computed: tally.Agree}, "the votes are %+v", got)
+	s.Declare()
+	s.Says(text.ComputedVotes[tally.Agree])
+	s.Minute("Số đồng ý là số còn lại, không đếm riêng.")
+}
+
+func TestAUnitChangesItsVoteBeforeTheCallIsClosed(t *testing.T) {
+	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
+	r := s.M().Rounds[0]
+	s.That(r.Method == meeting.RollCallVote && len(r.Electorate) == 4, "the round is %+v", r)
+	s.Press("enter", "enter", "enter", "-", "up", "-", "home", "-")
+	v := s.M().Rounds[0]
+	s.That(len(v.Votes) == 4 && v.Votes[0].Changes == 1, "the votes are %+v", v.Votes)
+	s.Declare()
+	s.Minute("Đổi ý kiến 01 lần")
+}
+
+// Enter once more after the last unit made a yes of its no.
+func TestEnterAfterTheLastOfARollCallChangesNothing(t *testing.T) {
+	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "enter", "enter", "enter", "-")
+	s.Unchanged(func() { s.Press("enter") })
+	s.Says(text.Declare) // the result
+	s.Press("esc", "end", "+")
+	v := s.M().Rounds[0].Votes[3]
+	s.That(v.Marks[0] == tally.Agree && v.Changes == 1, "the last has %+v", v)
+}
+
+func TestTheHallAgreesWithoutACount(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "right", "ctrl+s")
+	s.Says(text.AskWait)
+	s.Press("enter", "enter", "enter", "enter")
+	r := s.M().Rounds[0]
+	s.That(r.State == meeting.Declared && r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 0, "the consensus is %+v", r.Verdict)
+	s.Hall("decided", "Thông qua chương trình", "Đã thông qua")
+	s.Minute("nhất trí")
+}
+
+func TestARuleIsTakenFromAProfileAndKept(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
+	rule := s.M().Titles[0].Rule
+	s.That(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2, "the rule is %+v", rule)
+	s.Want("Đã lấy thể lệ Kiểm sát", "Tỷ lệ: 1/2 → 4/5", "Căn cứ: – → ")
+	s.Press("esc")
+	s.Want("01/2019/TT-VKSTC")
+	s.Press("ctrl+k")
+	s.Fill("Thể lệ Cụm 1")
+	s.Says(text.ProfileKept)
+	s.Restart()
+	s.Press("4", "right", "ctrl+r")
+	s.Want("Thể lệ Cụm 1")
+}
+
+// A rule of the office's own file has its quota, its marks and its ceiling too; all of it is taken, and said.
+func TestAllOfAProfileIsTaken(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	rule := s.M().Titles[0].Rule
+	rule.Quota, rule.Marks = 3, 4
+	kept, err := json.Marshal([]meeting.Profile{{Name: "Cụm 1", Rule: rule, Ceiling: meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "Quy chế"}}})
+	s.That(err == nil, "%v", err)
+	s.Desk.Settings["profiles"] = kept
+	s.Restart()
+	s.Press("4", "ctrl+r", "cum 1", "enter")
+	title := s.M().Titles[0]
+	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế", "the title is %+v", title)
+	s.Want("Chỉ tiêu: 2 → 3", "Số được chọn mỗi phiếu: 2 → 4", "Mức khuyến nghị: – → 1/5")
+}
+
+func TestUnitsAreCalledInTheOrderOfTheListOrOfTheAlphabet(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
+	s.Row("▸", "Văn phòng Bộ")
+	s.Press("ctrl+o")
+	s.Row("▸", "Cục Công nghệ thông tin")
+	s.Press("enter")
+	s.That(s.M().Rounds[0].Votes[0].Unit == story.Unit(5), "the votes are %+v", s.M().Rounds[0].Votes)
+}
+
+func TestTheCeilingIsSaidAndBlocksNothing(t *testing.T) {
+	bodies := story.Ruled(func(*meeting.Rule) {})
+	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
+	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 10}, Source: "quy định thử"}
+	s := story.On(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
+	s.Issue("5")
+	s.Enter("1", "1", "1", "1", "1")
+	s.Declare()
+	s.Want("Đề nghị tặng: Văn phòng Bộ", "1 trên 5", "quy định thử", "không chặn")
+	s.Minute("Đề nghị tặng Cờ thi đua")
+	s.That(!strings.Contains(s.MinutesRead(), "quy định thử"), "the remark is in a paper that is signed")
+}
+
+func TestAnElectedHeadIsNextYearsHead(t *testing.T) {
+	bodies := story.Ruled(func(*meeting.Rule) {})
+	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
+	title.Name, title.Office = "Trưởng Cụm năm 2021", meeting.HeadOffice
+	s := story.On(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
+	s.Issue("5")
+	s.Enter("1", "1", "1", "1", "1")
+	s.Declare()
+	s.Says(text.ElectedOffice, "Văn phòng Bộ")
+	h := s.M().NextHeads()
+	s.That(h != nil && h.Head.Name == "Văn phòng Bộ" && h.Year == 2021, "the heads are %+v", h)
+	s.Minute("bầu")
+}
+
+func TestAbsentUnitsThatVoteInWritingAreVoters(t *testing.T) {
+	bodies := story.Begun(6, 4)
+	bodies = append(bodies, story.Nominated(6, 4, 2)[len(bodies):]...)
+	s := story.On(t, bodies).Press("5", "enter")
+	s.Unchanged(func() { s.Fill(story.AsItIs, "3") }) // only two are absent
+	s.Press("2", "ctrl+s")
+	r := s.M().Rounds[0]
+	s.That(r.Voters() == 6 && r.Present == 4, "the round is %+v", r)
+	s.Press("enter")
+	s.Want("6") // as many papers as there are voters
+	s.Press("ctrl+s")
+	s.That(*s.M().Rounds[0].Issued == 6, "issued are %d", *s.M().Rounds[0].Issued)
+}
+
+// What is put to the vote is at first what the running item asks for, and nothing where it asks for nothing.
+func TestAQuestionIsProposedByItsItem(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	for name, want := range map[string]string{
+		"Giới thiệu chủ trì, thư ký; thông qua chương trình": "Nội dung   Thông qua chương trình",
+		"Bầu Tổ kiểm phiếu":                                  "Nội dung   Bầu Tổ kiểm phiếu",
+		"Báo cáo kết quả":                                    "Nội dung   ",
+	} {
+		s.Press("1", "ctrl+e")
+		s.Fill(name)
+		s.Press("f5")
+		s.Want(want)
+		s.Press("esc", "esc")
+	}
+}
+
+// A slip in the name of a witness is asked about; the tellers together are witnesses too.
+func TestAWitnessIsNoSlip(t *testing.T) {
+	s := drawing(t)
+	s.Press("right", "enter", "Bốc thăm tại chỗ", "enter", "Thanh tra Bọo")
+	s.Refuses("ctrl+s", text.ErrNoMember, "Thanh tra Bọo")
+	s.Press("Tổ kiểm phiếu", "ctrl+s")
+	s.Says(text.DeclareQuestion)
+}

@@ -1,0 +1,102 @@
+package testcard
+
+import (
+	"image/color"
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/colorprofile"
+	uv "github.com/charmbracelet/ultraviolet"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
+)
+
+// start is when the clock of a test stands.
+var start = time.Date(2020, 12, 18, 14, 0, 0, 0, time.UTC)
+
+func TestTheTestCard(t *testing.T) {
+	for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
+		t.Run(lang.String(), func(t *testing.T) {
+			card := teatest.Start(t, New(lang, theme.Auto, func() time.Time { return start }, io.Discard), 80, 24)
+			for range 5 {
+				card.Send(uv.PrimaryDeviceAttributesEvent{})
+			}
+			card.Want(text.CardLatency.In(lang, text.Decimal(lang, 0))) // the clock of the test stands
+			card.Golden("80x24")
+			card.Resize(160, 45)
+			card.Golden("160x45")
+			for _, look := range []theme.Name{theme.Dark, theme.Light, theme.Contrast, theme.Auto} {
+				card.Press("space")
+				card.Want(text.CardTheme.In(lang, text.Themes[look.On(true)]))
+			}
+			card.Resize(59, 17)
+			card.Want("60×18")
+			card.Press("esc")
+			if !card.Ended() {
+				t.Error("it goes on")
+			}
+		})
+	}
+}
+
+// The terminal is asked five times how fast it is, and the median of it is told: one answer may be late by chance.
+func TestTheLatencyIsAMedian(t *testing.T) {
+	now := start
+	c := New(lang.Vietnamese, theme.Dark, func() time.Time { return now }, io.Discard)
+	c.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+	c.Init()
+	for _, ms := range []time.Duration{90, 3, 5, 4, 6} {
+		now = now.Add(ms * time.Millisecond)
+		c.Update(uv.PrimaryDeviceAttributesEvent{})
+	}
+	if want, all := text.CardLatency.In(lang.Vietnamese, "5,0"), ansi.Strip(c.View().Content); !strings.Contains(all, want) {
+		t.Errorf("not %q:\n%s", want, all)
+	}
+}
+
+// What the card says is of the colours that are seen: in 256 they are others, of sixteen the terminal decides.
+func TestTheCardTellsTheContrastShown(t *testing.T) {
+	for p, want := range map[colorprofile.Profile]string{
+		colorprofile.TrueColor: text.CardContrast.In(lang.Vietnamese, text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Full))),
+		colorprofile.ANSI256:   text.CardContrast.In(lang.Vietnamese, text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Indexed))),
+		colorprofile.ANSI:      text.CardOwnColours[lang.Vietnamese],
+	} {
+		c := New(lang.Vietnamese, theme.Auto, time.Now, io.Discard)
+		for _, m := range []tea.Msg{tea.WindowSizeMsg{Width: 120, Height: 36}, tea.BackgroundColorMsg{Color: color.White}, tea.ColorProfileMsg{Profile: p}} {
+			c.Update(m)
+		}
+		all := ansi.Strip(c.View().Content)
+		for _, want := range []string{want, text.CardBecame.In(lang.Vietnamese, text.Themes[theme.Light])} {
+			if !strings.Contains(all, want) {
+				t.Errorf("%v: not %q:\n%s", p, want, all)
+			}
+		}
+	}
+}
+
+// Every Vietnamese letter is on the card, each above its figure, at every size that can show them.
+func TestTheTestCardAtEverySize(t *testing.T) {
+	c := New(lang.Vietnamese, theme.Contrast, time.Now, io.Discard)
+	for _, w := range []int{20, 59, 60, 61, 80, 99, 119, 120, 160, 240} {
+		for _, h := range []int{8, 17, 18, 24, 36, 70} {
+			c.Update(tea.WindowSizeMsg{Width: w, Height: h})
+			if err := teatest.WellFormed(strings.Split(c.View().Content, "\n"), w, h); err != nil {
+				t.Fatalf("%d×%d: %v", w, h, err)
+			}
+		}
+	}
+	c.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+	all := ansi.Strip(c.View().Content)
+	for _, letter := range "ăâđêôơưĂÂĐÊÔƠƯằẵặấẩẫậếểễệốổỗộớởỡợứửữựỷỹỵẰẴẶẤẨẪẬẾỂỄỆỐỔỖỘỚỞỠỢỨỬỮỰỶỸỴ" {
+		if !strings.ContainsRune(all, letter) {
+			t.Errorf("%c is not on the card", letter)
+		}
+	}
+}

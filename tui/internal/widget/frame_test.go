@@ -1,0 +1,31 @@
+package widget_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A meeting's own words are those of its language: a console in another one has words of ours for persons.
+func TestAFrameHasTheWordsOfItsMeeting(t *testing.T) {
+	council := &meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}}}
+	board := &meeting.Meeting{Info: meeting.Info{Locale: meeting.Locale{Language: meeting.Britain}, Form: meeting.Form{Persons: true, Member: "director"}}}
+	for _, c := range []struct {
+		m    *meeting.Meeting
+		l    lang.Lang
+		want string
+	}{
+		{council, lang.Vietnamese, "Ủy viên"}, {council, lang.English, "Members"}, {board, lang.English, "Directors"}, {board, lang.Vietnamese, "Thành viên"}, {&meeting.Meeting{}, lang.Vietnamese, "Đơn vị"},
+	} {
+		f := widget.Frame{Lang: c.l}.Of(c.m)
+		if got := f.T(text.UnitsSection); got != c.want {
+			t.Errorf("in %s: %s, want %s", c.l, got, c.want)
+		}
+	}
+	if got := (widget.Frame{Lang: lang.English}).Of(council).Own(text.QuestionExample); got != "Thông qua chương trình phiên họp." {
+		t.Errorf("its hall reads %q", got)
+	}
+}

@@ -17,6 +17,7 @@ import (
 var walls = []struct {
 	in, notIn string // folders of the module; "" is all of it, or none
 	imports   []string
+	except    string   // an import that is allowed nevertheless
 	calls     []string // package.Function
 	why       string
 }{
@@ -35,9 +36,9 @@ var walls = []struct {
 	{in: "meeting/tally", imports: []string{"thuky/meeting/paper"}, why: "the calculator knows nothing of meetings"},
 	{in: "tui", notIn: "tui/command", imports: []string{"thuky/data", "go.etcd.io"}, why: "the screen saves through an interface of its own"},
 	{in: "data", imports: []string{"thuky/tui"}, why: "what is stored does not depend on how it is shown"},
-	{in: "main.go", imports: []string{"thuky/data"}, why: "only tui/command joins the screen to the files"},
+	{in: "main.go", imports: []string{"thuky/data"}, except: "thuky/data/etcd", why: "only tui/command joins the screen to the files"},
 	{in: "tui", notIn: "tui/command", imports: []string{"thuky/tui/command"}, why: "the command line starts everything else"},
-	{notIn: "main.go", imports: []string{"thuky/tui/command/extras/devices", "thuky/tui/command/extras/etcd"}, why: "an extra can be taken out"},
+	{notIn: "main.go", imports: []string{"thuky/tui/command/extras/devices", "thuky/data/etcd"}, why: "an extra can be taken out"},
 	{notIn: "tui", imports: []string{"charm.land/bubbletea", "charm.land/bubbles", "github.com/charmbracelet/bubbletea"}, why: "only the screen imports Bubble Tea"},
 }
 
@@ -92,7 +93,7 @@ func breaches(file string, parsed *ast.File) []string {
 		}
 		for _, spec := range parsed.Imports {
 			path, _ := strconv.Unquote(spec.Path.Value) // the parser has read it
-			if slices.ContainsFunc(wall.imports, func(p string) bool { return below(path, p) }) {
+			if path != wall.except && slices.ContainsFunc(wall.imports, func(p string) bool { return below(path, p) }) {
 				found = append(found, fmt.Sprintf("%s imports %s: %s", file, path, wall.why))
 			}
 		}
@@ -132,8 +133,8 @@ func TestTheImportLintSees(t *testing.T) {
 		{"tui/command/x.go", `import "thuky/tui"; import "thuky/data"`, 0},
 		{"tui/x.go", `import "thuky/tui/command"`, 1},
 		{"data/demo/x.go", `import "thuky/tui/command"`, 1},
-		{"tui/command/x.go", `import "thuky/tui/command/extras"; import "thuky/tui/command/extras/etcd"`, 1},
-		{"main.go", `import "thuky/tui/command"`, 0},
+		{"tui/command/x.go", `import "thuky/tui/command/extras"; import "thuky/data/etcd"`, 1},
+		{"main.go", `import "thuky/tui/command"; import _ "thuky/data/etcd"`, 0},
 		{"main.go", `import "thuky/tui"; import "thuky/data"`, 1},
 		{"main.go", `import "charm.land/bubbletea/v2"`, 1},
 	} {

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"thuky/data/demo"
+	"thuky/data/etcd"
+	"thuky/data/etcd/etcdtest"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // Where several machines share one record, a device that was let in at one of them counts for all.
@@ -18,7 +18,7 @@ func TestADeviceCountsOnACluster(t *testing.T) {
 		t.Skip("etcd is not installed")
 	}
 	t.Parallel()
-	desk, err := etcd.OpenDesk(servers.Start(t, 1).URL())
+	desk, err := etcd.OpenDesk(etcdtest.Start(t, 1).URL())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"thuky/data"
+	"thuky/data/etcd"
 	"thuky/data/fixture"
 	"thuky/data/store"
-	"thuky/tui/command/extras/etcd"
 )
 
 func TestServersWithoutTheSchemeAreAskedAbout(t *testing.T) {

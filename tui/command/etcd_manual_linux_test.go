@@ -23,9 +23,9 @@ import (
 	"go.uber.org/zap"
 
 	"thuky/data/demo"
+	"thuky/data/etcd"
 	"thuky/data/fixture"
 	"thuky/meeting/seeded"
-	"thuky/tui/command/extras/etcd"
 )
 
 // TestTheManualSetsAClusterUp types the commands of the cluster's manual on four clean machines, each a folder and an address of the

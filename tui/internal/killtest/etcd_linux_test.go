@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
+	_ "thuky/data/etcd"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fixture"
 	"thuky/meeting/tally"
-	_ "thuky/tui/command/extras/etcd"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // machine starts the program as on a machine of its own.
@@ -18,9 +18,9 @@ func (c *count) machine() *terminal {
 }
 
 // shared is a count on a cluster of three servers.
-func shared(t *testing.T) (*count, *servers.Cluster) {
+func shared(t *testing.T) (*count, *etcdtest.Cluster) {
 	t.Helper()
-	cluster := servers.Start(t, 3)
+	cluster := etcdtest.Start(t, 3)
 	c := &count{t: t, program: self(t), db: cluster.URL()}
 	c.prepare()
 	return c, cluster

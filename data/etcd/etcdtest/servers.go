@@ -1,5 +1,5 @@
-// Package servers starts real servers of etcd for tests, on this machine's loopback alone, and stops them as machines stop.
-package servers
+// Package etcdtest starts real servers of etcd for tests, on this machine's loopback alone, and stops them as machines stop.
+package etcdtest
 
 import (
 	"context"

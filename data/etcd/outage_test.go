@@ -15,10 +15,10 @@ import (
 	"google.golang.org/grpc/status"
 
 	"thuky/data/demo"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 var outages = flag.Bool("outages", false, "run the tests that wait for servers that fail, in short")
@@ -42,7 +42,7 @@ func TestADeadlineOfTheServerPasses(t *testing.T) {
 // A machine sleeps for longer than its token lasts. Then it answers who calls, records, and hears what others record.
 func TestOutageOfAToken(t *testing.T) {
 	waits(t)
-	cluster := servers.Start(t, 1, "--auth-token-ttl", "1", "--bcrypt-cost", "4")
+	cluster := etcdtest.Start(t, 1, "--auth-token-ttl", "1", "--bcrypt-cost", "4")
 	admin, ctx := cluster.Client(), t.Context()
 	must := func(_ any, err error) { t.Helper(); fixture.Must(t, err) }
 	for _, name := range []string{"root", "thuky"} {
@@ -70,7 +70,7 @@ func TestOutageOfAToken(t *testing.T) {
 // Each server in turn is the one that the machines speak to, and fails. They hear each other within seconds, and none is taken for gone.
 func TestOutageOfOneServer(t *testing.T) {
 	waits(t)
-	type cluster = *servers.Cluster
+	type cluster = *etcdtest.Cluster
 	for name, fails := range map[string][2]func(cluster, int){
 		"killed":  {cluster.Kill, cluster.Restart},
 		"hung":    {cluster.Pause, cluster.Resume},
@@ -78,7 +78,7 @@ func TestOutageOfOneServer(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := servers.StartRelayed(t, 3)
+			c := etcdtest.StartRelayed(t, 3)
 			planned(t, enter(t, c.URL(), "first").Store)
 			for round := range fixture.Times(1, 6) {
 				failing := (c.Leader() + round) % 3
@@ -120,7 +120,7 @@ func (x *machine) speakTo(server int) {
 func TestOutageOfTheMajorityEnds(t *testing.T) {
 	waits(t)
 	t.Parallel()
-	c := servers.Start(t, 3)
+	c := etcdtest.Start(t, 3)
 	x := enter(t, c.URL(), "x")
 	planned(t, x.Store)
 	x.patient = time.Second
@@ -143,7 +143,7 @@ func TestOutageOfTheMajorityEnds(t *testing.T) {
 func TestOutageOfTheMajorityIsBridgedByTheCopy(t *testing.T) {
 	waits(t)
 	t.Parallel()
-	c, home, events := servers.Start(t, 3), t.TempDir(), fixture.Chain(meeting.Event{}, 7, "")
+	c, home, events := etcdtest.Start(t, 3), t.TempDir(), fixture.Chain(meeting.Event{}, 7, "")
 	d := desk(t, c, home)
 	fixture.Must(t, errors.Join(d.Import("m", events[:5]), d.SaveDraft("m", paper, []byte("1 x"))))
 	if d.GoAlone(); d.Alone() {

@@ -9,8 +9,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"thuky/data/demo"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fixture"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // race saves events in a Store and, turn by turn, the same bytes under keys as long in a bare transaction: the least that a key press
@@ -24,7 +24,7 @@ type race struct {
 // newRace begins with a record of some events, to which several machines add in turn.
 func newRace(t testing.TB, members, begun, writers int) *race {
 	t.Helper()
-	cluster := servers.Start(t, members)
+	cluster := etcdtest.Start(t, members)
 	r := &race{bare: cluster.Client()}
 	for i := range writers {
 		r.machines = append(r.machines, enter(t, cluster.URL(), fmt.Sprint("m", i)))

@@ -7,14 +7,14 @@ import (
 	"testing"
 
 	"thuky/data/backup"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fixture"
 	"thuky/data/store"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // desk is a machine of its own at a cluster, with its copy in that folder.
-func desk(t *testing.T, c *servers.Cluster, home string) *Desk {
+func desk(t *testing.T, c *etcdtest.Cluster, home string) *Desk {
 	t.Helper()
 	d, err := openDesk(c.URL(), filepath.Join(home, "copy.db"))
 	fixture.Must(t, err)
@@ -23,7 +23,7 @@ func desk(t *testing.T, c *servers.Cluster, home string) *Desk {
 }
 
 // forget puts a meeting on the cluster back to what it was after so many events, as a snapshot does.
-func forget(t *testing.T, c *servers.Cluster, id string, events []meeting.Event) {
+func forget(t *testing.T, c *etcdtest.Cluster, id string, events []meeting.Event) {
 	t.Helper()
 	was := head{Seq: uint64(len(events)), Hash: events[len(events)-1].Hash.String()}
 	_, err := c.Client().Put(t.Context(), headKey(id), was.encode(t))
@@ -32,7 +32,7 @@ func forget(t *testing.T, c *servers.Cluster, id string, events []meeting.Event)
 
 func TestAMachineGivesBackWhatTheClusterHasLost(t *testing.T) {
 	t.Parallel()
-	c, home, events := servers.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 20, "")
+	c, home, events := etcdtest.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 20, "")
 	d := desk(t, c, home)
 	fixture.Must(t, d.Import("m", events[:12]))
 	for _, e := range events[12:15] {
@@ -63,7 +63,7 @@ func TestAMachineGivesBackWhatTheClusterHasLost(t *testing.T) {
 
 func TestAMeetingThatWentOnInTwoPlacesIsKeptInBoth(t *testing.T) {
 	t.Parallel()
-	c, home, events := servers.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 12, "")
+	c, home, events := etcdtest.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 12, "")
 	d := desk(t, c, home)
 	fixture.Must(t, d.Import("m", events))
 	forget(t, c, "m", events[:9])
@@ -89,7 +89,7 @@ func TestAMeetingThatWentOnInTwoPlacesIsKeptInBoth(t *testing.T) {
 // A demo that is begun again, or a meeting that was deleted and restored, is nobody's loss.
 func TestAMeetingThatWasMadeAgainStaysSo(t *testing.T) {
 	t.Parallel()
-	c, events := servers.Start(t, 1), fixture.Chain(meeting.Event{}, 12, "")
+	c, events := etcdtest.Start(t, 1), fixture.Chain(meeting.Event{}, 12, "")
 	here := desk(t, c, t.TempDir())
 	fixture.Must(t, here.Import("m", events))
 	there := desk(t, c, t.TempDir())
@@ -111,7 +111,7 @@ func (h head) encode(t *testing.T) string {
 // One meeting was made again before the cluster went away. Another is taken over into the copy, and by another machine into the cluster.
 func TestWhatGoesOnInTheCopyIsGivenBackHoweverItCame(t *testing.T) {
 	t.Parallel()
-	c, home, events := servers.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 5, "again")
+	c, home, events := etcdtest.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 5, "again")
 	d := desk(t, c, home)
 	fixture.Must(t, d.Import("m", fixture.Chain(meeting.Event{}, 3, "")))
 	fixture.Must(t, d.Put("m", events[:4], true))

@@ -1,6 +1,6 @@
 //go:build !linux
 
-package servers
+package etcdtest
 
 import "os/exec"
 

@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/data/store"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // records is what both stores promise.
@@ -37,7 +37,7 @@ func TestBothStoresKeepTheContract(t *testing.T) {
 	t.Parallel()
 	for name, address := range map[string]func(testing.TB) string{
 		"bbolt": func(t testing.TB) string { return filepath.Join(t.TempDir(), "thuky.db") },
-		"etcd":  func(t testing.TB) string { return servers.Start(t, 1).URL() },
+		"etcd":  func(t testing.TB) string { return etcdtest.Start(t, 1).URL() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			at := address(t)

@@ -1,4 +1,4 @@
-package servers
+package etcdtest
 
 import (
 	"os/exec"

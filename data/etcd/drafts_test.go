@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"thuky/data/demo"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fault"
 	"thuky/data/fixture"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 const paper = "paper/1"
@@ -26,7 +26,7 @@ func (x *machine) has(t testing.TB, want string) {
 // TestWhatAMachineLeavesHalfDoneIsTakenUp: whether it was closed or did not get to that; what one that is there has in hand is its own.
 func TestWhatAMachineLeavesHalfDoneIsTakenUp(t *testing.T) {
 	t.Parallel()
-	url := servers.Start(t, 1).URL()
+	url := etcdtest.Start(t, 1).URL()
 	closed, killed, here := enter(t, url, "closed"), enter(t, url, "killed"), enter(t, url, "here")
 	for x, marked := range map[*machine]string{closed: "1 x", killed: "2 xx", here: "3 xxx"} {
 		fixture.Must(t, x.Enter())
@@ -53,7 +53,7 @@ func TestWhatAMachineLeavesHalfDoneIsTakenUp(t *testing.T) {
 // TestADraftIsRecordedByOneMachine: one that was asleep, and so taken for gone, comes back with what another has gone on with.
 func TestADraftIsRecordedByOneMachine(t *testing.T) {
 	t.Parallel()
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	for name, wakes := range map[string]func(x *machine) error{
 		"it records at once":   func(*machine) error { return nil },
 		"it goes on with that": func(x *machine) error { return x.SaveDraft(demo.ID, paper, []byte("1 xx")) },
@@ -79,7 +79,7 @@ func TestADraftIsRecordedByOneMachine(t *testing.T) {
 // TestWhoHasEnteredAnswersEveryCall, however soon it comes: else what it has in hand would be taken for left.
 func TestWhoHasEnteredAnswersEveryCall(t *testing.T) {
 	t.Parallel()
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	for i := range fixture.Times(40, 200) {
 		name := fmt.Sprint("m", i)
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)

@@ -8,10 +8,10 @@ import (
 
 	"thuky/data"
 	"thuky/data/demo"
+	"thuky/data/etcd"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // conference is the demo's as it was held in another year, with as many notes as it takes to have so many events.
@@ -46,7 +46,7 @@ func conference(t testing.TB, year, events int) []meeting.Event {
 // table of all that those of a year propose.
 func BenchmarkManyMeetings(b *testing.B) {
 	const years, events, writers = 10, 300, 4
-	cluster := servers.Start(b, 1, "--quota-backend-bytes", fmt.Sprint(8<<30))
+	cluster := etcdtest.Start(b, 1, "--quota-backend-bytes", fmt.Sprint(8<<30))
 	s, err := etcd.Open(cluster.URL(), "office")
 	fixture.Must(b, err)
 	b.Cleanup(func() { fixture.Must(b, s.Close()) })

@@ -12,10 +12,10 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"thuky/data/demo"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // TestAFollowerHearsEveryEventOnceAndInOrder: from wherever it begins, while several write and the cluster forgets all its history again
@@ -24,7 +24,7 @@ func TestAFollowerHearsEveryEventOnceAndInOrder(t *testing.T) {
 	t.Parallel()
 	const writers = 3
 	notes := fixture.Times(20, 250)
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	reader := enter(t, cluster.URL(), "reader")
 	planned(t, reader.Store)
 
@@ -81,7 +81,7 @@ func compact(t testing.TB, client *clientv3.Client) {
 // TestAFollowerSaysWhenTheClusterIsAway and when it is back, and goes on with what was recorded next. It ends with its store.
 func TestAFollowerSaysWhenTheClusterIsAway(t *testing.T) {
 	t.Parallel()
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	reader, writer := enter(t, cluster.URL(), "reader"), enter(t, cluster.URL(), "writer")
 	planned(t, writer.Store)
 	reader.patient = time.Second
@@ -106,7 +106,7 @@ func TestAFollowerSaysWhenTheClusterIsAway(t *testing.T) {
 // TestAFollowerSaysWhatItCannotRead, and goes on once that can be read again.
 func TestAFollowerSaysWhatItCannotRead(t *testing.T) {
 	t.Parallel()
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	reader := enter(t, cluster.URL(), "reader")
 	events := fixture.Chain(meeting.Event{}, 5, "")
 	fixture.Must(t, reader.Import("m", events))

@@ -4,16 +4,16 @@ import (
 	"errors"
 	"testing"
 
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // TestARecordIsReadWholeWhileItIsReplaced: as it was, as it is, or not at all, and never as a damaged one.
 func TestARecordIsReadWholeWhileItIsReplaced(t *testing.T) {
 	t.Parallel()
-	url := servers.Start(t, 1).URL()
+	url := etcdtest.Start(t, 1).URL()
 	reader, writer := enter(t, url, "reader"), enter(t, url, "writer")
 	longer, shorter := fixture.Chain(meeting.Event{}, 300, ""), fixture.Chain(meeting.Event{}, 200, "other")
 	done := make(chan struct{})

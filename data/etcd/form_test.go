@@ -12,8 +12,8 @@ import (
 
 	"thuky/data/archive"
 	"thuky/data/demo"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fixture"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 var update = flag.Bool("update", false, "write the file of the form that is written today, where there is none yet")
@@ -28,7 +28,7 @@ type pair struct {
 func TestWhatWasWrittenOnceIsReadForEver(t *testing.T) {
 	t.Parallel()
 	const file = "testdata/form-1.jsonl"
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	if _, err := os.Stat(file); *update && err != nil {
 		record(t, cluster, file)
 		return
@@ -56,7 +56,7 @@ func TestWhatWasWrittenOnceIsReadForEver(t *testing.T) {
 	}
 }
 
-func record(t *testing.T, cluster *servers.Cluster, file string) {
+func record(t *testing.T, cluster *etcdtest.Cluster, file string) {
 	t.Helper()
 	x := enter(t, cluster.URL(), "here")
 	events, err := demo.Finished()

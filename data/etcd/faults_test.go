@@ -14,10 +14,10 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"thuky/data/demo"
+	"thuky/data/etcd/etcdtest"
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/tui/command/extras/etcd/servers"
 )
 
 // TestSeveralWriteOnWhileServersFail: the server that decides is killed and started again, or stops in the middle of what it does and
@@ -26,7 +26,7 @@ func TestSeveralWriteOnWhileServersFail(t *testing.T) {
 	waits(t)
 	t.Parallel()
 	const patient = 10 * time.Second
-	cluster := servers.Start(t, 3)
+	cluster := etcdtest.Start(t, 3)
 	var machines []*machine
 	for i := range 4 {
 		machines = append(machines, enter(t, cluster.URL(), fmt.Sprint("m", i)))
@@ -102,7 +102,7 @@ func TestSeveralWriteOnWhileServersFail(t *testing.T) {
 // TestNothingOfAHalfWrittenImportIsSeen: its writer is killed when the first of it lies there.
 func TestNothingOfAHalfWrittenImportIsSeen(t *testing.T) {
 	t.Parallel()
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	s := enter(t, cluster.URL(), "reader")
 	before := fixture.Chain(meeting.Event{}, 20, "")
 	fixture.Must(t, s.Import("m", before))
@@ -134,7 +134,7 @@ func TestNothingOfAHalfWrittenImportIsSeen(t *testing.T) {
 // TestWhoWritesMuchIsWaitedFor: a machine that adds one event to a record while another is writing thousands does not undo these.
 func TestWhoWritesMuchIsWaitedFor(t *testing.T) {
 	t.Parallel()
-	cluster := servers.Start(t, 1)
+	cluster := etcdtest.Start(t, 1)
 	much, little := enter(t, cluster.URL(), "much"), enter(t, cluster.URL(), "little")
 	record := fixture.Chain(meeting.Event{}, imported, "")
 	for _, id := range []string{"m", "n", "o", "p"} { // on a busy computer the writer may stand still for so long that it is taken for gone

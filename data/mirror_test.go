@@ -328,6 +328,20 @@ func TestSync_FollowsStickToAnotherDrive(t *testing.T) {
 	})
 }
 
+func TestSync_ReturnsFromCopyToChosenStick(t *testing.T) {
+	forEachVersion(t, func(t *testing.T, l *mirrored) {
+		l.note("before the copy")
+		must(t, os.CopyFS(l.f, os.DirFS(l.e)))
+		away := filepath.Join(t.TempDir(), "away")
+		must(t, os.Rename(l.e, away))
+		l.note("on the copy")
+		must(t, os.Rename(away, l.e))
+		l.note("on the stick again")
+		l.wantPlace(l.stick)
+		l.laptop.holds(only(t, l.stick))
+	})
+}
+
 func TestSync_WritesNothingToAnotherStickAtTheSamePath(t *testing.T) {
 	forEachVersion(t, func(t *testing.T, l *mirrored) {
 		root, _ := l.unplug()

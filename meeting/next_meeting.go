@@ -53,7 +53,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	if len(last.Phrases) > 0 {
 		bodies = append(bodies, PhrasesSet{maps.Clone(last.Phrases)})
 	}
-	bodies = append(bodies, h.waitingMotions(setup.Items)...)
+	bodies = append(bodies, h.preparedText(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})
 	}
@@ -213,7 +213,7 @@ func (h heir) items(followUps bool) []NewItem {
 	form, elected := h.last.Info.Form, h.elected()
 	at, planned, reworded := 0, false, h.last.Info.reworded(h.last.Info.own())
 	for _, it := range h.prepared.Items {
-		if it.Part == FollowUp && !followUps || it.Motion() != "" || elected && it.Part.row().election {
+		if it.Part == FollowUp && !followUps || it.Motion() != "" || it.isCarriedOver() || elected && it.Part.row().election {
 			continue
 		}
 		called := h.moved(reworded(it.Name))
@@ -238,30 +238,50 @@ func (h heir) items(followUps bool) []NewItem {
 	return slices.Insert(out, at, append(h.motions(), h.deferredItems()...)...)
 }
 
-// Deferred returns the items that were added during the meeting and were then
-// skipped or not reached. [After] puts them on the next agenda, as it does with
-// every planned item.
+// carriedOver is the suffix of the name of an item that was deferred from an
+// earlier meeting. Unlike other planned items, such an item does not recur.
+var carriedOver = lang.Text{" (chuyển từ lần họp trước)", " (carried over)"}
+
+// isCarriedOver reports whether the item was deferred from an earlier meeting.
+func (it *Item) isCarriedOver() bool {
+	return slices.ContainsFunc(carriedOver[:], func(suffix string) bool { return strings.HasSuffix(it.Name, suffix) })
+}
+
+// Deferred returns the one-off items that were skipped or not reached: those
+// added during the meeting, and those carried over to it. [After] puts them on
+// the next agenda, as it does with every recurring item.
 func (m *Meeting) Deferred() []*Item {
-	return where(m.Items, func(it *Item) bool { return it.Inserted && len(it.Spans) == 0 && it.Motion() == "" })
+	return where(m.Items, func(it *Item) bool {
+		oneOff := it.Inserted || it.isCarriedOver()
+		return oneOff && len(it.Spans) == 0 && it.Motion() == ""
+	})
 }
 
 // deferredItems returns a new item for each deferred item of the last meeting.
 func (h heir) deferredItems() []NewItem {
 	var items []NewItem
 	for _, it := range h.last.Deferred() {
-		items = append(items, NewItem{h.id(), it.Name, it.Part, it.Who, it.Minutes})
+		items = append(items, NewItem{h.id(), h.deferredName(it), it.Part, it.Who, it.Minutes})
 	}
 	return items
 }
 
-// waitingMotions returns events that submit again the motions of items that
-// never began. Each goes under the item of the same name in agenda.
-func (h heir) waitingMotions(agenda []NewItem) []Body {
+// deferredName returns the name that a deferred item has on the next agenda.
+func (h heir) deferredName(it *Item) string {
+	if it.isCarriedOver() {
+		return it.Name
+	}
+	return it.Name + h.in(carriedOver)
+}
+
+// preparedText returns events that enter again the notes and motions of items
+// that never began. Each goes under the item of the same name in agenda.
+func (h heir) preparedText(agenda []NewItem) []Body {
 	var bodies []Body
 	used := map[ID]bool{}
 	for _, old := range h.last.Items {
 		at := slices.IndexFunc(agenda, func(n NewItem) bool {
-			return !used[n.ID] && (n.Name == old.Name || n.Name == h.moved(old.Name))
+			return !used[n.ID] && (n.Name == h.deferredName(old) || n.Name == h.moved(old.Name))
 		})
 		if at < 0 {
 			continue
@@ -269,6 +289,9 @@ func (h heir) waitingMotions(agenda []NewItem) []Body {
 		used[agenda[at].ID] = true
 		if len(old.Spans) > 0 {
 			continue
+		}
+		if old.Note != "" {
+			bodies = append(bodies, ItemNoted{agenda[at].ID, old.Note})
 		}
 		for _, s := range h.last.Waiting(old) {
 			again := Submission{ID: h.id(), Question: s.Question, Rule: s.Rule, Motion: Motion{About: s.About}}

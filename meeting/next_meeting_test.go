@@ -114,7 +114,7 @@ func TestNextYearBeginsWhereThisOneEnds(t *testing.T) {
 		items = append(items, fmt.Sprintf("%s (%s, %d)", it.Name, it.Part, it.Minutes))
 	}
 	if got, want := strings.Join(items, "; "), "Điểm danh (roll-call, 10); Báo cáo năm 2021, phương hướng năm 2022 (report, 20); "+
-		"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước (follow-ups, 10); Giải lao (other, 15); Thảo luận (discussion, 30); Bế mạc (closing, 5)"; got != want {
+		"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước (follow-ups, 10); Giải lao (chuyển từ lần họp trước) (other, 15); Thảo luận (discussion, 30); Bế mạc (closing, 5)"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	flag, state := m.Titles[0], m.Titles[1]

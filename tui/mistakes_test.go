@@ -40,14 +40,14 @@ func TestAgendaForm_AsksBeforeDroppingNoteAndMotion(t *testing.T) {
 	s := preparedAgenda(t)
 	s.Find("agenda")
 	s.Unchanged(func() {
-		s.Press("ctrl+u", "10 | Raffle", "f4")
+		s.Press("ctrl+u", "10 | Private business", "f4")
 		s.Want("“General business” will be removed with its note.", "That the fee be")
 		s.Press("esc")
-		s.Want("10 | Raffle")
+		s.Want("10 | Private business")
 	})
 	s.Press("f4", "enter")
 	it := s.M().Items[1]
-	s.That(it.Name == "Raffle" && it.Note == "" && it.Submissions == nil, "the item is %+v", it)
+	s.That(it.Name == "Private business" && it.Note == "" && it.Submissions == nil, "the item is %+v", it)
 }
 
 func TestAgenda_DelAsksBeforeDroppingNote(t *testing.T) {
@@ -128,9 +128,9 @@ func TestNextMeeting_CarriesDeferredItems(t *testing.T) {
 	for _, it := range s.Desk.Fold(t, s.Ids()[1]).Items {
 		motions[it.Name] = len(it.Submissions)
 	}
-	_, parking := motions["Parking"]
-	_, raffle := motions["Raffle"]
-	s.That(motions["Pavilion"] == 1 && parking && !raffle, "the motions per item are %v", motions)
+	_, parking := motions["Parking (carried over)"]
+	_, raffle := motions["Raffle (carried over)"]
+	s.That(motions["Pavilion (carried over)"] == 1 && parking && !raffle, "the motions per item are %v", motions)
 }
 
 func TestRetime_CrossesMidnight(t *testing.T) {
@@ -141,4 +141,25 @@ func TestRetime_CrossesMidnight(t *testing.T) {
 		began, want := s.M().Items[1].Spans[0].From, story.Start.Add(10*time.Hour-time.Minute)
 		s.That(began.Equal(want), "%q set the time to %v", typed, began)
 	}
+}
+
+func TestNextStep_SavesNoteUnderRoomViewWithoutShowingIt(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5)).Press("f9", "space", "bí mật", "f4")
+	s.WantNot("bí mật")
+	s.That(s.M().Items[0].Note == "bí mật", "the note is %q", s.M().Items[0].Note)
+}
+
+func TestAgendaForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
+	s := preparedAgenda(t)
+	s.Find("agenda")
+	s.Paste("Cleo Marsh\n")
+	s.Press("f4")
+	items := s.M().Items
+	s.That(len(items) == 2 && items[1].Who == "Cleo Marsh", "the agenda has %d items", len(items))
+}
+
+func TestConsole_AgendaIsPastedOnTheScreen(t *testing.T) {
+	s := onConsole(t, story.Created(5))
+	burst(s, "Welcome and apologies\rAny other business\r")
+	s.Want("10 | Welcome and apologies", "10 | Any other business")
 }

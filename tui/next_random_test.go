@@ -33,7 +33,7 @@ func (p *typist) leave() {
 	p.T.Helper()
 	for !p.Ended() && p.top() != nil {
 		if _, covered := p.App.Hall(); covered {
-			p.do(teatest.Key("f4"))
+			p.do(teatest.Key("f9"))
 		} else {
 			p.do(teatest.Key("esc"))
 		}

@@ -25,7 +25,7 @@ import (
 const marker = "Zq7x"
 
 // randomText returns text with signs, several scripts and spaces at its ends.
-// It contains marker once. It has no list marker that a field may remove.
+// It contains marker once.
 func randomText(random *rand.Rand, language lang.Lang) string {
 	starts := []string{"", " ", "-£120.50 ", "+£300 ", "–3% ", "#3 ", ">50% ", "*a* ", "=1+1 ", "(x) ", "\u00a0"}
 	words := []string{
@@ -69,6 +69,7 @@ type fieldPath struct {
 	formPath
 	tabs  int
 	label string
+	prose bool // the field takes several lines of running text
 }
 
 // findFields returns the text fields that the palette leads to in the meeting
@@ -87,7 +88,7 @@ func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldP
 				label := fmt.Sprintf("%s (%d of %d)", field.Label[lang.English], tabs+1, len(fields))
 				if id := label + field.Hint + fields[0].Label[lang.English]; field.Choices == nil && !seen[id] {
 					seen[id] = true
-					paths = append(paths, fieldPath{path, tabs, label})
+					paths = append(paths, fieldPath{path, tabs, label, field.Lines > 1 && !field.Table})
 				}
 			}
 		}
@@ -244,6 +245,11 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, text string, 
 	s.Press(slices.Repeat([]string{"tab"}, path.tabs)...)
 	target, _ := form.Focused()
 	s.Press("ctrl+u")
+	if path.prose { // the text is then a line of a list
+		markers := []string{"", "- ", "+ ", "• ", "7. ", "b) "}
+		listMarker := markers[len(text)%len(markers)]
+		s.Paste("First line:\n" + listMarker)
+	}
 	if paste {
 		s.Paste(text)
 	} else {

@@ -68,6 +68,7 @@ func Locate(db Database, drives func() []string) (string, error) {
 	if folder == "" {
 		return "", absent
 	}
+	folder = preferEarlierPath(db, folder, id)
 	if folder == last && id != "" {
 		return folder, nil
 	}
@@ -78,6 +79,21 @@ func Locate(db Database, drives func() []string) (string, error) {
 		return folder, nil
 	}
 	return folder, replaceLocation(db, last, folder, id)
+}
+
+// preferEarlierPath returns the first known path at which the location with the
+// given ID is present, or folder if there is no earlier one. A copy of the
+// location has the same ID, and must give way when the original returns.
+func preferEarlierPath(db Database, folder, id string) string {
+	for _, path := range readLocation(db).Paths {
+		if path == folder || id == "" {
+			break
+		}
+		if found, _ := markerID(path); found == id {
+			return path
+		}
+	}
+	return folder
 }
 
 // Choose makes folder the second backup location. It first writes a backup to

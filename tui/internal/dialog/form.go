@@ -379,7 +379,7 @@ func (fm *Form) edit(msg tea.Msg) {
 		return
 	}
 	before := in.now()
-	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].Row != nil && strings.ContainsAny(pasted(p.Content), "\n\t|") {
+	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].Row != nil && isRows(p.Content) {
 		msg = fm.rows(p.Content)
 	} else if fm.fresh && replaces(msg) {
 		in.set("")

@@ -141,3 +141,19 @@ func repairInput(f widget.Frame, d Dialog, msg tea.Msg) tea.Msg {
 	}
 	return msg
 }
+
+// isRows reports whether a paste has several lines or cells. A single cell from
+// a spreadsheet does not count, although it ends with a line break.
+func isRows(paste string) bool {
+	return strings.ContainsAny(strings.TrimSpace(pasted(paste)), "\n\t|")
+}
+
+// PasteRows pastes content as rows into the focused field, even if it is one
+// line. It returns an error, and changes nothing, if content is too large.
+func (fm *Form) PasteRows(content string) error {
+	if err := fm.checkPaste(content); err != nil {
+		return err
+	}
+	fm.inputs[fm.focus].update(fm.rows(content))
+	return nil
+}

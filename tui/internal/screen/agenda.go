@@ -97,12 +97,20 @@ func (c *Context) openMeeting() Action {
 	}
 	a := c.record([]string{"enter"}, text.MeetingOpen, meeting.ItemBegun{Item: first.ID})
 	opened := Record{Body: meeting.ItemBegun{Item: first.ID}, Then: FollowAgenda{}}
-	a.Do = func() tea.Msg { return opened }
-	if info := c.M.Info; info.LocaleOn(c.Now) != info.Locale { // held on the other side of a change of the clocks
-		info.Locale = info.LocaleOn(c.Now)
-		a.Do = func() tea.Msg { return Record{Body: meeting.InfoChanged{Info: info}, Then: opened} }
-	}
+	a.Do = func() tea.Msg { return c.withTodaysOffset(opened) }
 	return a
+}
+
+// withTodaysOffset returns opening, which begins the meeting. If the clocks have
+// changed since the planned date, it first records today's UTC offset. The
+// planned time of day stays as it was typed.
+func (c *Context) withTodaysOffset(opening Record) Record {
+	info, today := c.M.Info, c.M.Info.LocaleOn(c.Now)
+	if c.M.Phase() != meeting.Planned || today == info.Locale {
+		return opening
+	}
+	info.Start, info.Locale = meeting.StartIn(info.Start.In(info.Locale.Zone()), today.Language, today.Zone())
+	return Record{Body: meeting.InfoChanged{Info: info}, Then: opening}
 }
 
 // FollowAgenda asks the agenda to go to the item that is next.

@@ -19,7 +19,7 @@ const agendaKey = "agenda"
 
 // AgendaForm returns a form that edits the agenda as one line per item, before
 // the meeting. It asks before it drops an item that has a note or motions.
-func (c *Context) AgendaForm() dialog.Dialog {
+func (c *Context) AgendaForm() *dialog.Form {
 	field := dialog.Field{
 		Label: text.AgendaLabel, Value: strings.Join(choices(c.M.Items, formatItemLine), "\n"), Lines: 13, Table: true,
 		Hint: c.T(text.AgendaTip), Row: itemLine,
@@ -138,21 +138,18 @@ func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item
 	return matches
 }
 
-// rewordingScore returns the number of words that two names share, allowing a
-// typing slip in each. It returns 0 unless they share more than two thirds of
-// the shorter name: "Chair's report" does not reword "Treasurer's report".
+// rewordingScore returns the number of words in the shorter of two names if the
+// longer has them all, allowing a typing slip in each. Otherwise it returns 0:
+// "Report of the youth committee" does not reword "Report of the finance
+// committee".
 func rewordingScore(a, b []string) int {
 	if len(b) < len(a) {
 		a, b = b, a
 	}
-	shared := 0
 	for _, word := range a {
-		if slices.ContainsFunc(b, func(other string) bool { return name.Slipped(other, word) }) {
-			shared++
+		if !slices.ContainsFunc(b, func(other string) bool { return name.Slipped(other, word) }) {
+			return 0
 		}
 	}
-	if 3*shared <= 2*len(a) {
-		return 0
-	}
-	return shared
+	return len(a)
 }

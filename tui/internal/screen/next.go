@@ -95,7 +95,7 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 	case meeting.PrintMinutes:
 		return text.DueMinutes, func() tea.Msg { return Export{} }
 	case meeting.BeginItem:
-		begin := Record{Body: meeting.ItemBegun{Item: due.Item.ID}, Then: []tea.Msg{FollowAgenda{}, recordedOn[due.Item.Part]}}
+		begin := c.withTodaysOffset(Record{Body: meeting.ItemBegun{Item: due.Item.ID}, Then: []tea.Msg{FollowAgenda{}, recordedOn[due.Item.Part]}})
 		do := func() tea.Msg { return begin }
 		if start := c.M.Info.Start; c.M.Phase() == meeting.Planned && start.Sub(c.Now) > early {
 			do = func() tea.Msg {
@@ -207,7 +207,7 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 
 // setUp has something of a new meeting entered, or looked at as it is proposed.
 func (c *Context) setUp(topic meeting.Topic) func() tea.Msg {
-	there, form := Go{Screen: AgendaScreen}, c.AgendaForm
+	there, form := Go{Screen: AgendaScreen}, func() dialog.Dialog { return c.AgendaForm() }
 	switch topic {
 	case meeting.AskMembers:
 		there, form = Go{Screen: AttendanceScreen, Part: 1}, c.listForm

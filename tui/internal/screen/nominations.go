@@ -98,14 +98,14 @@ func (n *Nominations) Actions(c *Context) []Action {
 }
 
 // removeTitleAction returns the command that removes an election or award with
-// its nominations. It asks first. Del is its key only while the list is empty.
+// its nominations. It has no key, and asks first.
 func (c *Context) removeTitleAction(t *meeting.Title) Action {
 	removed := meeting.TitleRemoved{Title: t.ID}
-	keys, losses := []string{"delete"}, []string(nil)
+	var losses []string
 	if len(t.Nominees) > 0 {
-		keys, losses = nil, []string{c.T(text.TitleRemoveLoss, len(t.Nominees))}
+		losses = []string{c.T(text.TitleRemoveLoss, len(t.Nominees))}
 	}
-	return open(keys, text.TitleRemove, c.May(removed), func() dialog.Dialog {
+	return open(nil, text.TitleRemove, c.May(removed), func() dialog.Dialog {
 		return dialog.NewConfirm(c.Clock, c.T(text.TitleRemoveAsk, t.Name), losses, c.T(text.RemoveYes), Record{Body: removed})
 	})
 }

@@ -133,9 +133,10 @@ func TestATitleAndItsRuleAreAdded(t *testing.T) {
 	r := s.M().Titles[2].Rule
 	s.That(r.Threshold.String() == "6/10" && !r.Strict && r.Quota == 3 && r.Marks == 0, "the rule is %+v", r)
 	s.Want("6/10", " Bằng khen  ←→") // the title just added is shown
-	s.Press("delete", "enter")
+	s.Find("xoa danh hieu")
+	s.Press("enter")
 	s.That(len(s.M().Titles) == 2, "the title was not removed")
-	s.Unchanged(func() { s.Press("left", "delete") }) // the government's draws from it
+	s.Unchanged(func() { s.Press("left").Find("xoa danh hieu") }) // the government's draws from it
 }
 
 // In the United States each of the elected needs a majority; the rule that is proposed says so.

@@ -30,3 +30,30 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 		}
 	}
 }
+
+func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
+	r := newRoom(t)
+	r.do(Created{setup()}, ItemBegun{"i1"}, ItemInserted{NewItem: NewItem{ID: "i9", Name: "Trụ sở", Part: Other}})
+	r.do(ItemNoted{"i9", "Có báo giá"}, Closed{})
+	for _, take := range []bool{false, true} {
+		bodies, err := After(r.m, r.id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r = newRoom(t)
+		r.do(bodies...)
+		carried := where(r.m.Items, (*Item).isCarriedOver)
+		if len(carried) != 1 || carried[0].Note != "Có báo giá" {
+			t.Fatalf("the items that are carried over are %+v", carried)
+		}
+		r.do(ItemBegun{r.m.Items[0].ID})
+		if take {
+			r.do(ItemBegun{carried[0].ID})
+		}
+		r.do(Closed{})
+	}
+	bodies, err := After(r.m, r.id)
+	if n := len(bodies[0].(Created).Items); err != nil || n != len(setup().Items) {
+		t.Errorf("the third agenda has %d items (error %v)", n, err)
+	}
+}

@@ -1,17 +1,25 @@
 version: "2"
 linters:
   default: standard
-  enable: [errorlint, misspell, nolintlint, revive, unconvert, unparam, whitespace]
+  enable: [errorlint, lll, misspell, nolintlint, revive, unconvert, unparam, whitespace]
   settings:
+    lll:
+      line-length: 120
+      tab-width: 4
     revive:
       rules:
         - name: exported
         - name: package-comments
   exclusions:
     rules:
+      # A row of a table of text may be long: it starts with a string, perhaps after a key.
+      - linters: [lll]
+        source: '^\s*([\w.]+:\s+)?(lang\.Text)?\{*["`]'
+      # The interfaces that these fakes implement document their methods.
       - path: tui/internal/story/
         linters: [revive]
-        text: "exported method (Desk|HallWindow)" # what they do the ports say that they stand for
+        text: "exported method (Desk|HallWindow)"
+      # A failed write to a closed pipe cannot be reported either.
       - path: tui/command/
         linters: [errcheck]
-        text: "fmt.Fprint" # what cannot be written to a closed pipe cannot be said either
+        text: "fmt.Fprint"

@@ -40,7 +40,9 @@ func (be Backend) Export(m *meeting.Meeting, papers, formats []string, progress 
 	if be.Keeper != nil { // the logo lies beside the database
 		office.Logo, unusable = templates.OwnLogo(be.folder())
 	}
-	paths, _, err := office.Meeting(m, be.papersFolder(), papers, formats, func(_ string, done, all int) { progress(done, all) })
+	paths, _, err := office.Meeting(m, be.papersFolder(), papers, formats, func(_ string, done, all int) {
+		progress(done, all)
+	})
 	if err != nil && unusable != nil {
 		return paths, errors.Join(err, unusable)
 	}

@@ -58,7 +58,8 @@ func (be Backend) KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCop
 	sum := sha256.Sum256(content)
 	kept := meeting.SignedCopyKept{Sum: hex.EncodeToString(sum[:])}
 	called := signed.In(m.Info.Locale.Lang()) + "-" + kept.Sum[:8] + strings.ToLower(filepath.Ext(path))
-	path, err = export.Write(filepath.Join(be.papersFolder(), export.MeetingFolder(m)), called, func(w io.Writer) error { _, err := w.Write(content); return err })
+	path, err = export.Write(filepath.Join(be.papersFolder(), export.MeetingFolder(m)), called,
+		func(w io.Writer) error { _, err := w.Write(content); return err })
 	kept.File = filepath.Base(path)
 	return kept, err
 }

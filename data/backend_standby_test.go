@@ -40,7 +40,8 @@ func (l *laptop) begin(stick string) {
 	must(l.t, err)
 	m, err := meeting.Fold(events)
 	must(l.t, err)
-	begun, err := meeting.Continue(events, []meeting.Body{meeting.ItemBegun{Item: m.Items[0].ID}}, m.Info.Start, meeting.SecretarySeat)
+	begun, err := meeting.Continue(events, []meeting.Body{meeting.ItemBegun{Item: m.Items[0].ID}}, m.Info.Start,
+		meeting.SecretarySeat)
 	must(l.t, err)
 	must(l.t, l.Import(demo.ID, append(events, begun...)))
 	must(l.t, l.SaveSetting(backup.SecondPlace, []byte(stick)))
@@ -59,7 +60,8 @@ func (l *laptop) record(text string) {
 	l.t.Helper()
 	events, err := l.Events(demo.ID)
 	must(l.t, err)
-	more, err := meeting.Continue(events, []meeting.Body{meeting.DecisionMade{ID: l.NewID(), Text: text}}, time.Now(), meeting.SecretarySeat)
+	more, err := meeting.Continue(events, []meeting.Body{meeting.DecisionMade{ID: l.NewID(), Text: text}}, time.Now(),
+		meeting.SecretarySeat)
 	must(l.t, err)
 	must(l.t, l.Append(demo.ID, more[0]))
 	l.events = append(events, more[0])
@@ -169,7 +171,9 @@ func BenchmarkDecisionBesideStandby(b *testing.B) {
 			for i := 0; b.Loop(); i++ {
 				b.StopTimer()
 				time.Sleep(20 * time.Millisecond) // fifty keys a second
-				now, more := time.Now(), meeting.Amended{Amendment: meeting.Amendment{Text: strconv.Itoa(i), Reason: "b", By: "c"}}
+				now, more := time.Now(), meeting.Amended{
+					Amendment: meeting.Amendment{Text: strconv.Itoa(i), Reason: "b", By: "c"},
+				}
 				e, err := m.Decide(more, now, now, meeting.SecretarySeat)
 				must(b, err)
 				must(b, m.Apply(e))
@@ -192,7 +196,8 @@ func TestAStickThatDoesNotAnswerIsLeftAlone(t *testing.T) {
 	must(t, err)
 	must(t, os.Rename(files[0], files[0]+"-away"))
 	must(t, os.Mkdir(files[0], 0o700)) // which can be read as little
-	other, err := meeting.Continue(l.events, []meeting.Body{meeting.DecisionMade{ID: l.NewID(), Text: "khác"}}, time.Now(), meeting.SecretarySeat)
+	other, err := meeting.Continue(l.events, []meeting.Body{meeting.DecisionMade{ID: l.NewID(), Text: "khác"}},
+		time.Now(), meeting.SecretarySeat)
 	must(t, err)
 	must(t, l.Import("other", append(slices.Clip(l.events), other...)))
 	l.record("hai")
@@ -225,7 +230,8 @@ func TestAStickCatchesUpWithAMeetingThatHasEnded(t *testing.T) {
 // close ends the meeting; its minutes are not signed.
 func (l *laptop) close() {
 	l.t.Helper()
-	more, err := meeting.Continue(l.events, []meeting.Body{meeting.Closed{Draft: true}}, time.Now(), meeting.SecretarySeat)
+	more, err := meeting.Continue(l.events, []meeting.Body{meeting.Closed{Draft: true}}, time.Now(),
+		meeting.SecretarySeat)
 	must(l.t, err)
 	must(l.t, l.Append(demo.ID, more[0]))
 	l.events = append(l.events, more[0])
@@ -247,7 +253,8 @@ func TestAStickThatHandsOverIsNoSecondPlace(t *testing.T) {
 	first.begin(stick)
 	first.note("một")
 	first.close()
-	signed, err := meeting.Continue(first.events, []meeting.Body{meeting.MinutesSigned{}}, time.Now(), meeting.SecretarySeat)
+	signed, err := meeting.Continue(first.events, []meeting.Body{meeting.MinutesSigned{}}, time.Now(),
+		meeting.SecretarySeat)
 	must(t, err)
 	must(t, first.Append(demo.ID, signed[0]))
 	_, err = first.catchUp()

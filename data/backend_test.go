@@ -25,7 +25,9 @@ func TestBackendExport_WritesPDFWithPlaceholder(t *testing.T) {
 	m.Items[0].Note = "Điểm danh \ue000"
 	out := t.TempDir()
 	var steps []int
-	paths, err := Backend{Out: out}.Export(m, []string{"minutes", "pledge"}, []string{"pdf"}, func(done, _ int) { steps = append(steps, done) })
+	paths, err := Backend{Out: out}.Export(m, []string{"minutes", "pledge"}, []string{"pdf"}, func(done, _ int) {
+		steps = append(steps, done)
+	})
 	if !errors.As(err, new(*export.GlyphError)) || !slices.Equal(steps, []int{0, 1}) {
 		t.Errorf("%v, %v", err, steps)
 	}
@@ -76,7 +78,9 @@ func TestAMeetingIsHandedOver(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(folder, "bien-ban-hoi-nghi.pdf")); err != nil {
 		t.Error(err)
 	}
-	more, err := meeting.Continue(events, []meeting.Body{meeting.Amended{Amendment: meeting.Amendment{Text: "a", Reason: "b", By: "c"}}}, time.Now(), "secretary")
+	more, err := meeting.Continue(events,
+		[]meeting.Body{meeting.Amended{Amendment: meeting.Amendment{Text: "a", Reason: "b", By: "c"}}}, time.Now(),
+		"secretary")
 	must(t, err)
 	must(t, there.Append("demo-2020", more[0]))
 	if id, err := to.TakeOver(file); err != nil || id != "demo-2020" { // all of it is there, and more

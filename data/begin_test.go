@@ -66,7 +66,8 @@ func TestAListIsTakenByTheMeetingItIsOf(t *testing.T) {
 
 // In English a list becomes an English meeting, on the clock that the day is told by.
 func TestAListBecomesAMeetingInTheUsersLanguage(t *testing.T) {
-	d, now := Backend{Keeper: backup.Keep(newStore(t)), Lang: lang.English}, time.Date(2026, 3, 3, 9, 0, 0, 0, time.FixedZone("", -5*3600))
+	d, now := Backend{Keeper: backup.Keep(newStore(t)), Lang: lang.English}, time.Date(2026, 3, 3, 9, 0, 0, 0,
+		time.FixedZone("", -5*3600))
 	b, err := d.Begin("", "", listed(t, "Name,Office\nAnn Smith,Chair\nBen Jones,Treasurer\n"), now)
 	must(t, err)
 	must(t, d.Record(b, now))
@@ -145,14 +146,19 @@ func TestListsAreFoundWherePeopleKeepThem(t *testing.T) {
 	t.Chdir(t.TempDir())
 	must(t, os.MkdirAll(filepath.Join(home, "Downloads"), 0o700))
 	old, fresh := filepath.Join(home, "Downloads", "danh sách cũ.CSV"), filepath.Join(home, "Downloads", "mới.xlsx")
-	for _, path := range []string{old, fresh, filepath.Join(home, "Downloads", "~$mới.xlsx"), filepath.Join(home, "Downloads", "thư.docx")} {
+	for _, path := range []string{
+		old, fresh, filepath.Join(home, "Downloads", "~$mới.xlsx"), filepath.Join(home, "Downloads", "thư.docx"),
+	} {
 		must(t, os.WriteFile(path, []byte("Đơn vị\nA\n"), 0o600))
 	}
 	must(t, os.Chtimes(old, time.Time{}, time.Now().Add(-time.Hour)))
 	if got := (Backend{Keeper: backup.Keep(newStore(t))}).RosterFiles(); !slices.Equal(got, []string{fresh, old}) {
 		t.Errorf("%v", got)
 	}
-	pasted := []string{old, `"` + old + `" `, "file:///" + strings.TrimPrefix(filepath.ToSlash(old), "/"), filepath.Join("~", "Downloads", "danh sách cũ.CSV")}
+	pasted := []string{
+		old, `"` + old + `" `, "file:///" + strings.TrimPrefix(filepath.ToSlash(old), "/"),
+		filepath.Join("~", "Downloads", "danh sách cũ.CSV"),
+	}
 	if runtime.GOOS != "windows" { // whose paths have backslashes of their own
 		pasted = append(pasted, strings.ReplaceAll(old, " ", `\ `))
 	}

@@ -38,7 +38,8 @@ func placeOf(path string) (*Place, error) {
 	}
 	if scheme, _, _ := strings.Cut(path, "://"); scheme == "etcd" && scheme != path {
 		return nil, lang.Errorf(fault.ErrAddress, lang.Text{
-			"Bản chương trình này không mở được %s: hãy dùng bản có phần etcd.", "This build of the program cannot open %s: use one with etcd.",
+			"Bản chương trình này không mở được %s: hãy dùng bản có phần etcd.",
+			"This build of the program cannot open %s: use one with etcd.",
 		}, scheme+"://…")
 	}
 	return nil, nil

@@ -15,7 +15,8 @@ import (
 // error says that nothing is lost, and wraps the cause. The report holds nothing of the meetings.
 func ReportFault(database string, now time.Time, version string, cause error, stack []byte) error {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "thuky %s, %s, %s/%s, %s\n%v\n\n%s", version, runtime.Version(), runtime.GOOS, runtime.GOARCH, now.Format(time.RFC3339), cause, stack)
+	fmt.Fprintf(&b, "thuky %s, %s, %s/%s, %s\n%v\n\n%s", version, runtime.Version(), runtime.GOOS, runtime.GOARCH,
+		now.Format(time.RFC3339), cause, stack)
 	path := filepath.Join(filepath.Dir(database), "thuky-loi-"+now.Format("20060102-150405")+".txt")
 	send := lang.Text{
 		", sau cuộc họp gửi tệp %s cho người phụ trách phần mềm",

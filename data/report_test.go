@@ -14,7 +14,8 @@ import (
 func TestAFaultIsReportedBesideTheDatabase(t *testing.T) {
 	dir, cause := t.TempDir(), errors.New("in Update")
 	report := filepath.Join(dir, "thuky-loi-20261125-090500.txt")
-	fault := ReportFault(filepath.Join(dir, "thuky.db"), time.Date(2026, 11, 25, 9, 5, 0, 0, time.UTC), "1.0", cause, []byte("goroutine 1"))
+	fault := ReportFault(filepath.Join(dir, "thuky.db"), time.Date(2026, 11, 25, 9, 5, 0, 0, time.UTC), "1.0", cause,
+		[]byte("goroutine 1"))
 	for _, want := range []string{"thuky 1.0", "in Update", "goroutine 1"} {
 		if raw := read(t, report); !strings.Contains(string(raw), want) {
 			t.Errorf("the report does not say %q:\n%s", want, raw)

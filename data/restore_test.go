@@ -40,7 +40,9 @@ func cutUp(t *testing.T, lost ...uint64) (path string, events []meeting.Event) {
 	must(t, err)
 	left := slices.DeleteFunc(slices.Clone(events), func(e meeting.Event) bool { return slices.Contains(lost, e.Seq) })
 	path = filepath.Join(t.TempDir(), "m-cuu-duoc.jsonl")
-	must(t, disk.Write(path, archive.Archive{ID: "m", Events: left, Gaps: archive.GapsIn(left, uint64(len(events)))}.File, disk.Link))
+	must(t,
+		disk.Write(path, archive.Archive{ID: "m", Events: left, Gaps: archive.GapsIn(left, uint64(len(events)))}.File,
+			disk.Link))
 	return path, events
 }
 

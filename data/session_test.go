@@ -37,7 +37,9 @@ func randomSession(rt *rapid.T) []meeting.Event {
 		case 2:
 			body = meeting.Retimed{Seq: back(rt, m), Occurred: now.Add(-time.Minute)}
 		case 3:
-			body = meeting.ItemNoted{Item: rapid.SampledFrom(m.Items).Draw(rt, "item").ID, Note: rapid.String().Draw(rt, "note")}
+			body = meeting.ItemNoted{
+				Item: rapid.SampledFrom(m.Items).Draw(rt, "item").ID, Note: rapid.String().Draw(rt, "note"),
+			}
 		case 4:
 			info := demo.Setup().Info
 			info.Place = rapid.String().Draw(rt, "place")
@@ -76,7 +78,8 @@ func TestAnySessionIsArchivedRestoredAndArchivedTheSame(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		events := randomSession(rt)
 		dir := t.TempDir()
-		first, again, db := filepath.Join(dir, "first.jsonl"), filepath.Join(dir, "again.jsonl"), filepath.Join(dir, "new.db")
+		first, again, db := filepath.Join(dir, "first.jsonl"), filepath.Join(dir, "again.jsonl"), filepath.Join(dir,
+			"new.db")
 		must(t, archive.WriteFile(first, "m", events))
 		id, err := Restore(db, first)
 		must(t, err)

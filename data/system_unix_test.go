@@ -26,7 +26,10 @@ func init() {
 }
 
 var openingKinds = map[string]error{
-	"read-only": fault.ErrReadOnly, "no permission": fault.ErrNoPermission, "no database": fault.ErrNoDatabase, "in use": fault.ErrInUse,
+	"read-only":     fault.ErrReadOnly,
+	"no permission": fault.ErrNoPermission,
+	"no database":   fault.ErrNoDatabase,
+	"in use":        fault.ErrInUse,
 }
 
 // tellWhatOpeningSays opens a database for writing and for reading, and prints what each says.
@@ -105,8 +108,10 @@ func TestIntoAFolderThatCanOnlyBeReadNothingIsWrittenAndAnotherIsAdvised(t *test
 	must(t, os.Mkdir(dir, 0o555))
 	said := strings.Split(asNobody(t, "outputs", dir), "\n")
 	for i, want := range []string{
-		"No permission to read or write " + filepath.Join(dir, "m.jsonl") + ": check its permissions, or name another place.",
-		"No permission to read or write " + filepath.Join(dir, "b.db") + ": check its permissions, or name another place.",
+		"No permission to read or write " + filepath.Join(dir, "m.jsonl") +
+			": check its permissions, or name another place.",
+		"No permission to read or write " + filepath.Join(dir, "b.db") +
+			": check its permissions, or name another place.",
 		"No permission to write " + dir,
 	} {
 		if len(said) != 3 || !strings.HasPrefix(said[i], want) {

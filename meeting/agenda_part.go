@@ -77,7 +77,8 @@ var parts = []partRow{
 	{
 		part: FollowUp, name: lang.Text{"Kiểm điểm việc đã giao", "Actions from the last meeting"}, preliminary: true,
 		clues: clues{30: {
-			"kiem diem viec", "kiem diem nhiem vu", "viec thuc hien y kien chi dao", "viec da giao", "viec hoi nghi truoc",
+			"kiem diem viec", "kiem diem nhiem vu", "viec thuc hien y kien chi dao", "viec da giao",
+			"viec hoi nghi truoc",
 			"follow up", "^action", "matters arising", "unfinished business",
 		}},
 	},

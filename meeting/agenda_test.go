@@ -13,7 +13,8 @@ func TestTheDelayIsMeasuredAgainstThePlan(t *testing.T) {
 	end := func(now, want time.Time, delay time.Duration) {
 		t.Helper()
 		if got := r.m.ExpectedEnd(now); !got.Equal(want) {
-			t.Errorf("at %s the end is expected at %s, want %s", now.Format("15:04"), got.In(hanoi).Format("15:04"), want.Format("15:04"))
+			t.Errorf("at %s the end is expected at %s, want %s", now.Format("15:04"), got.In(hanoi).Format("15:04"),
+				want.Format("15:04"))
 		}
 		if got := r.m.Delay(now); got != delay {
 			t.Errorf("at %s the delay is %v, want %v", now.Format("15:04"), got, delay)

@@ -178,7 +178,8 @@ func (b SubstituteNamed) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	nobody := b.Person.IsZero() && (b.Person.Honorific != "" || b.Authority != "")
-	return first(refuseIf(nobody, ErrEmpty), refuseIf(u.Substitute == b.Person && u.Authority == b.Authority, ErrNoChange))
+	return first(refuseIf(nobody, ErrEmpty),
+		refuseIf(u.Substitute == b.Person && u.Authority == b.Authority, ErrNoChange))
 }
 
 func (b SubstituteNamed) apply(m *Meeting, _ Event) {
@@ -213,7 +214,8 @@ func (b StayCorrected) check(m *Meeting, at time.Time) error {
 		refuseIf(u.Status != Present && u.Status != Left, ErrUnitAway, u.Name),
 		refuseIf(b.Came.IsZero() || (u.Status == Left) == b.Left.IsZero(), ErrTimeOrder),
 		refuseIf(u.Status == Left && b.Left.Before(b.Came), ErrTimeOrder, b.Came),
-		refuseIf(u.Joined != nil && b.Came.Before(u.Joined.At) || u.Resigned != nil && b.Left.After(u.Resigned.At), ErrTimeOrder),
+		refuseIf(u.Joined != nil && b.Came.Before(u.Joined.At) || u.Resigned != nil && b.Left.After(u.Resigned.At),
+			ErrTimeOrder),
 		refuseIf(sameStay(u.Moves, b.moves()), ErrNoChange),
 	)
 }

@@ -147,7 +147,8 @@ func TestAMistakenTickIsNoArrival(t *testing.T) {
 func TestWhoSitsForAUnit(t *testing.T) {
 	r := stage(t, "item")
 	deputy := Person{Honorific: "bà", Name: "Nguyễn Thị C", Office: "Phó Vụ trưởng"}
-	r.do(SubstituteNamed{"u2", deputy, "Giấy uỷ quyền số 05"}, PledgeSigned{[]ID{"u2"}, ""}, PledgeSigned{[]ID{"u3"}, "Vụ trưởng"})
+	r.do(SubstituteNamed{"u2", deputy, "Giấy uỷ quyền số 05"}, PledgeSigned{[]ID{"u2"}, ""},
+		PledgeSigned{[]ID{"u3"}, "Vụ trưởng"})
 	u := r.m.Unit("u2")
 	if u.Attendee() != deputy || u.SignedBy != "bà Nguyễn Thị C" || deputy.String() != "bà Nguyễn Thị C, Phó Vụ trưởng" {
 		t.Errorf("%+v", u)
@@ -172,7 +173,8 @@ func TestGuestsStandInProtocolOrder(t *testing.T) {
 	if got := fmt.Sprint(ids(r.m.Guests)); got != "[g3 g1]" {
 		t.Error(got)
 	}
-	r.do(OfficerAdded{Officer{"o3", Secretary, Person{Name: "B"}}}, OfficerAdded{Officer{"o4", Chair, Person{Name: "A"}}})
+	r.do(OfficerAdded{Officer{"o3", Secretary, Person{Name: "B"}}},
+		OfficerAdded{Officer{"o4", Chair, Person{Name: "A"}}})
 	var roles string
 	for _, o := range r.m.With(Secretary, Chair) {
 		roles += string(o.ID) + " "

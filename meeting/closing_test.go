@@ -21,7 +21,8 @@ func everySigning(r *room) {
 	i := r.m.Info
 	i.Place, i.Pledge, i.Number = "Phòng họp 2", "Thi đua lập thành tích.", "05"
 	heads.ID, heads.Number = "h2", "12/QĐ-BTP"
-	r.do(InfoChanged{Info: i}, ItemNoted{"i2", "Vụ trưởng báo cáo."}, OfficerAdded{Officer{"o3", Secretary, Person{Name: "Lê B"}}}, HeadsAnnounced{heads})
+	r.do(InfoChanged{Info: i}, ItemNoted{"i2", "Vụ trưởng báo cáo."},
+		OfficerAdded{Officer{"o3", Secretary, Person{Name: "Lê B"}}}, HeadsAnnounced{heads})
 	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "d1", Text: "Báo cáo quý I"}}, MinutesSigned{})
 	r.do(Amended{Amendment{Text: "Có mặt 04 đơn vị.", Reason: "ghi thiếu", By: "Chủ tọa"}})
 }
@@ -74,8 +75,13 @@ func (r *room) elect() {
 	r.t.Helper()
 	for i, office := range []Office{HeadOffice, DeputyOffice} {
 		title, nominee, round := ID(fmt.Sprint("t", i)), ID(fmt.Sprint("e", i)), ID(fmt.Sprint("w", i))
-		r.do(TitleAdded{NewTitle{ID: title, Name: []string{"Trưởng Cụm", "Phó Trưởng Cụm"}[i], Office: office, Rule: rule(Consensus, 1)}})
-		r.do(Nominated{title, NewNominee{ID: nominee, Unit: ID(fmt.Sprint("u", i+1))}}, NominationsClosed{title}, RoundOpened{ID: round, Title: title})
+		r.do(TitleAdded{
+			NewTitle{
+				ID: title, Name: []string{"Trưởng Cụm", "Phó Trưởng Cụm"}[i], Office: office, Rule: rule(Consensus, 1),
+			},
+		})
+		r.do(Nominated{title, NewNominee{ID: nominee, Unit: ID(fmt.Sprint("u", i+1))}}, NominationsClosed{title},
+			RoundOpened{ID: round, Title: title})
 		r.do(ConsensusAsked{round, true})
 		r.declare(round)
 	}
@@ -130,7 +136,8 @@ func TestWhatIsFinishedChangesNothingThatHappened(t *testing.T) {
 func TestTheHeadsOfThePapersAreSettledAfterTheMeeting(t *testing.T) {
 	r := stage(t, "adjourned")
 	l := r.m.Info.Letterhead
-	l.Number, l.Addressee, l.Receiver = "05", "Hội đồng Thi đua - Khen thưởng", append(slices.Clone(l.Receiver), "Ban Thi đua")
+	l.Number, l.Addressee, l.Receiver = "05", "Hội đồng Thi đua - Khen thưởng", append(slices.Clone(l.Receiver),
+		"Ban Thi đua")
 	words := phrase.Set{"votes.passed": "Hội nghị tán thành."}
 	for _, b := range []Body{LetterheadAmended{l, "", "Thư ký"}, PhrasesAmended{words, "", "Thư ký"}} {
 		r.refuse(b, ErrReason)
@@ -190,8 +197,14 @@ func TestEveryFieldOfTheLetterheadIsTold(t *testing.T) {
 func TestTheLetterheadGoesOnToNextYear(t *testing.T) {
 	s := setup()
 	s.Info.Letterhead = Letterhead{
-		Agency: "Cụm thi đua số 1", Number: "05", ProposalNumber: "06", Addressee: "Bộ Tư pháp", Proposal: "Đề nghị khen thưởng năm 2020",
-		Authority: "TM.", Signatory: "Trưởng Cụm", Signer: "Trần Văn A",
+		Agency:         "Cụm thi đua số 1",
+		Number:         "05",
+		ProposalNumber: "06",
+		Addressee:      "Bộ Tư pháp",
+		Proposal:       "Đề nghị khen thưởng năm 2020",
+		Authority:      "TM.",
+		Signatory:      "Trưởng Cụm",
+		Signer:         "Trần Văn A",
 	}
 	r := newRoom(t)
 	r.do(Created{s}, ItemBegun{"i1"})

@@ -5,7 +5,9 @@ import "testing"
 // TestHeadsAnnouncedAgainReplaceTheFirst: the earlier one no longer holds, and neither is numbered among what the meeting decided.
 func TestHeadsAnnouncedAgainReplaceTheFirst(t *testing.T) {
 	r := stage(t, "item")
-	heads := Heads{ID: "h1", Year: 2021, Head: Person{Name: "Bạch Quốc An"}, Deputies: []Person{{Name: "Phan Anh Tuấn"}}}
+	heads := Heads{
+		ID: "h1", Year: 2021, Head: Person{Name: "Bạch Quốc An"}, Deputies: []Person{{Name: "Phan Anh Tuấn"}},
+	}
 	r.do(HeadsAnnounced{heads})
 	heads.ID, heads.Number = "h2", "05/QĐ-BTP"
 	r.do(HeadsAnnounced{heads})

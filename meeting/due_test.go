@@ -98,7 +98,12 @@ func (d dice) answer(due Due) Body {
 	case CompareCounts:
 		x := due.Round.Differences()[0]
 		if x.First == nil || x.Second == nil { // the last ones of a pile that one of the counts has not
-			return DifferenceSettled{Round: due.Round.ID, Paper: max(len(due.Round.Papers), len(due.Round.Second.Papers)), Absent: true, Reason: "there is none"}
+			return DifferenceSettled{
+				Round:  due.Round.ID,
+				Paper:  max(len(due.Round.Papers), len(due.Round.Second.Papers)),
+				Absent: true,
+				Reason: "there is none",
+			}
 		}
 		return DifferenceSettled{Round: due.Round.ID, Paper: x.Number, Marks: x.First.Marks, Reason: "looked at again"}
 	case MarkAbsent:

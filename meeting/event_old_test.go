@@ -19,7 +19,8 @@ func TestTheFirstFormOfARoundKeepsItsArithmetic(t *testing.T) {
 		r := stage(t, "closed")
 		rule := r.m.Titles[0].Rule
 		rule.Method, rule.Base, rule.Recuse, rule.Marks = RollCallVote, tally.Members, true, 0
-		r.do(TitleAdded{NewTitle{ID: "team", Name: "Tập thể", Rule: rule}}, Nominated{"team", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"team"})
+		r.do(TitleAdded{NewTitle{ID: "team", Name: "Tập thể", Rule: rule}},
+			Nominated{"team", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"team"})
 		r.do(c.open(rule))
 		for _, u := range []ID{"u1", "u2", "u3", "u4"} {
 			r.do(AnswerGiven{"r9", u, "n9", 1})

@@ -18,7 +18,13 @@ import (
 // first2 are two events that never change, nor may their encoding.
 func first2() (Event, Event) {
 	at := time.Date(2020, time.December, 18, 6, 30, 0, 123_456_789, time.UTC)
-	one := Event{At: at, Occurred: at.Add(-7 * time.Minute), Seat: "secretary", Kind: "item-noted/1", Body: json.RawMessage(`{"item":"i1","note":"Đủ \"13\" đơn vị"}`)}.Seal(Event{})
+	one := Event{
+		At:       at,
+		Occurred: at.Add(-7 * time.Minute),
+		Seat:     "secretary",
+		Kind:     "item-noted/1",
+		Body:     json.RawMessage(`{"item":"i1","note":"Đủ \"13\" đơn vị"}`),
+	}.Seal(Event{})
 	two := Event{At: at.In(hanoi), Occurred: at, Seat: "seat-2", Kind: "adjourned/1", Body: json.RawMessage(`{}`)}.Seal(one)
 	return one, two
 }
@@ -30,8 +36,14 @@ func TestTheHashOfAnEventNeverChanges(t *testing.T) {
 		e          Event
 		hash, line string
 	}{
-		{one, "130fd415273d659e1fb58457e36cfd69031370ac72499c87f94a9b78b9ee3872", `{"seq":1,"at":"2020-12-18T06:30:00.123Z","occurred":"2020-12-18T06:23:00.123Z","seat":"secretary","kind":"item-noted/1","body":{"item":"i1","note":"Đủ \"13\" đơn vị"},"prev":"0000000000000000000000000000000000000000000000000000000000000000","hash":"130fd415273d659e1fb58457e36cfd69031370ac72499c87f94a9b78b9ee3872"}`},
-		{two, "015723358f7309750e3d3a1afc70fc8a3e7302ed3e36d460c9f322124a737b1a", `{"seq":2,"at":"2020-12-18T06:30:00.123Z","occurred":"2020-12-18T06:30:00.123Z","seat":"seat-2","kind":"adjourned/1","body":{},"prev":"130fd415273d659e1fb58457e36cfd69031370ac72499c87f94a9b78b9ee3872","hash":"015723358f7309750e3d3a1afc70fc8a3e7302ed3e36d460c9f322124a737b1a"}`},
+		{
+			one, "130fd415273d659e1fb58457e36cfd69031370ac72499c87f94a9b78b9ee3872",
+			`{"seq":1,"at":"2020-12-18T06:30:00.123Z","occurred":"2020-12-18T06:23:00.123Z","seat":"secretary","kind":"item-noted/1","body":{"item":"i1","note":"Đủ \"13\" đơn vị"},"prev":"0000000000000000000000000000000000000000000000000000000000000000","hash":"130fd415273d659e1fb58457e36cfd69031370ac72499c87f94a9b78b9ee3872"}`,
+		},
+		{
+			two, "015723358f7309750e3d3a1afc70fc8a3e7302ed3e36d460c9f322124a737b1a",
+			`{"seq":2,"at":"2020-12-18T06:30:00.123Z","occurred":"2020-12-18T06:30:00.123Z","seat":"seat-2","kind":"adjourned/1","body":{},"prev":"130fd415273d659e1fb58457e36cfd69031370ac72499c87f94a9b78b9ee3872","hash":"015723358f7309750e3d3a1afc70fc8a3e7302ed3e36d460c9f322124a737b1a"}`,
+		},
 	} {
 		if got := c.e.Hash.String(); got != c.hash || c.e.Hash.Short() != c.hash[:8] {
 			t.Errorf("event %d: hash %s, want %s", c.e.Seq, got, c.hash)
@@ -211,7 +223,9 @@ func TestABodyIsReadStrictly(t *testing.T) {
 // What an event is about is found for every version of its kind, without a line for it.
 func TestWhatAnEventIsAbout(t *testing.T) {
 	m := &Meeting{
-		Titles: []*Title{{NewTitle: NewTitle{ID: "t1"}}}, Rounds: []*Round{{ID: "r1", Title: "t1"}}, Decisions: []*Decision{{ID: "d1"}},
+		Titles:    []*Title{{NewTitle: NewTitle{ID: "t1"}}},
+		Rounds:    []*Round{{ID: "r1", Title: "t1"}},
+		Decisions: []*Decision{{ID: "d1"}},
 	}
 	for _, c := range []struct {
 		body                   Body

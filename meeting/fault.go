@@ -13,9 +13,10 @@ import (
 // Why something may not be done now. Check, Decide and Apply return them inside a Refusal, to be told apart with errors.Is.
 var (
 	// Of the meeting as a whole.
-	ErrNotCreated = fault("nothing has been set up yet", lang.Text{"Hội nghị chưa được lập.", "The meeting has not been set up."})
-	ErrCreated    = fault("already set up", lang.Text{"Hội nghị đã được lập.", "The meeting has been set up."})
-	ErrNotHeld    = fault("not held yet, so that no other can follow from it", lang.Text{
+	ErrNotCreated = fault("nothing has been set up yet",
+		lang.Text{"Hội nghị chưa được lập.", "The meeting has not been set up."})
+	ErrCreated = fault("already set up", lang.Text{"Hội nghị đã được lập.", "The meeting has been set up."})
+	ErrNotHeld = fault("not held yet, so that no other can follow from it", lang.Text{
 		"Hội nghị ấy chưa họp: chỉ lập cuộc họp kế tiếp từ một hội nghị đã họp.",
 		"That meeting has not been held: the next one is begun from one that has.",
 	})
@@ -44,8 +45,12 @@ var (
 	ErrTaken   = fault("identity already in use", lang.Text{"Mã này đã dùng.", "That identity is in use."})
 	ErrEmpty   = fault("must not be empty", lang.Text{"Chưa nhập nội dung.", "Something must be entered."})
 	ErrText    = fault("text with control characters, not in NFC, or too long",
-		lang.Text{"Nội dung quá dài hoặc có ký tự không in được.", "The text is too long or has characters that cannot be printed."})
-	ErrSameName = fault("the name is already there", lang.Text{"Đã có trong danh sách: %v.", "Already in the list: %v."})
+		lang.Text{
+			"Nội dung quá dài hoặc có ký tự không in được.",
+			"The text is too long or has characters that cannot be printed.",
+		})
+	ErrSameName = fault("the name is already there",
+		lang.Text{"Đã có trong danh sách: %v.", "Already in the list: %v."})
 	ErrRange    = fault("number out of range", lang.Text{"Giá trị không hợp lệ: %v.", "Out of range: %v."})
 	ErrReason   = fault("a reason is needed", lang.Text{"Cần ghi lý do.", "A reason is needed."})
 	ErrNoChange = fault("nothing would change", lang.Text{"Không có gì thay đổi.", "Nothing would change."})
@@ -53,14 +58,18 @@ var (
 
 	// Of the agenda and the speakers.
 	ErrItemRunning = fault("the item is running", lang.Text{"Mục này đang diễn ra.", "The item is running."})
-	ErrItemIdle    = fault("the item is not running", lang.Text{"Mục này không đang diễn ra.", "The item is not running."})
-	ErrItemDone    = fault("the item is over", lang.Text{"Mục này đã xong.", "The item is over."})
-	ErrSpeaking    = fault("somebody is speaking",
+	ErrItemIdle    = fault("the item is not running",
+		lang.Text{"Mục này không đang diễn ra.", "The item is not running."})
+	ErrItemDone = fault("the item is over", lang.Text{"Mục này đã xong.", "The item is over."})
+	ErrSpeaking = fault("somebody is speaking",
 		lang.Text{"%v đang phát biểu: kết thúc phát biểu trước.", "%v has the floor: end that speech first."})
 	ErrNotSpeaking = fault("this speaker is not speaking", lang.Text{"%v không đang phát biểu.", "%v is not speaking."})
-	ErrSpeechDone  = fault("this speech is over", lang.Text{"%v đã phát biểu xong hoặc đã thôi.", "%v has finished or withdrawn."})
-	ErrRoundsOpen  = fault("a round of voting is still open",
-		lang.Text{"Còn cuộc bỏ phiếu đang mở: công bố hoặc hủy trước.", "A vote is still open: declare or void it first."})
+	ErrSpeechDone  = fault("this speech is over",
+		lang.Text{"%v đã phát biểu xong hoặc đã thôi.", "%v has finished or withdrawn."})
+	ErrRoundsOpen = fault("a round of voting is still open",
+		lang.Text{
+			"Còn cuộc bỏ phiếu đang mở: công bố hoặc hủy trước.", "A vote is still open: declare or void it first.",
+		})
 	ErrUnitsFixed = fault("the units are fixed once the meeting has begun",
 		lang.Text{
 			"Đã khai mạc: trong lúc họp, ghi từng trường hợp bổ sung (+) hoặc thôi (Del) ở màn Điểm danh.",
@@ -72,11 +81,20 @@ var (
 	ErrResigned = fault("no longer a member", lang.Text{"%v đã thôi làm thành viên.", "%v has resigned."})
 	ErrUnmarked = fault("not marked yet", lang.Text{"Điểm danh %v trước đã.", "First mark whether %v is here."})
 	ErrNamesake = fault("nothing tells two of one name apart",
-		lang.Text{"Đã có %v: nếu là người khác, ghi chức vụ, tổ hoặc điện thoại riêng.", "There is a %v already: tell them apart by office, ward or telephone."})
-	ErrInterested = fault("has an interest", lang.Text{"%v có lợi ích liên quan, không biểu quyết.", "%v has declared an interest, and has no vote."})
-	ErrHasVoted   = fault("the member's vote has been counted",
-		lang.Text{"Đã đếm cả %v: hoàn tác phần đã đếm, hoặc hủy cuộc biểu quyết trước.", "%v has been counted in the open vote: first undo the count, or call the vote off."})
-	ErrStatusTwice = fault("already marked so", lang.Text{"%v: đã ghi tình trạng này rồi.", "%v: that is recorded already."})
+		lang.Text{
+			"Đã có %v: nếu là người khác, ghi chức vụ, tổ hoặc điện thoại riêng.",
+			"There is a %v already: tell them apart by office, ward or telephone.",
+		})
+	ErrInterested = fault("has an interest", lang.Text{
+		"%v có lợi ích liên quan, không biểu quyết.", "%v has declared an interest, and has no vote.",
+	})
+	ErrHasVoted = fault("the member's vote has been counted",
+		lang.Text{
+			"Đã đếm cả %v: hoàn tác phần đã đếm, hoặc hủy cuộc biểu quyết trước.",
+			"%v has been counted in the open vote: first undo the count, or call the vote off.",
+		})
+	ErrStatusTwice = fault("already marked so",
+		lang.Text{"%v: đã ghi tình trạng này rồi.", "%v: that is recorded already."})
 
 	// Of scores.
 	ErrPoints = fault("not a number of points",
@@ -88,7 +106,9 @@ var (
 
 	// Of nominations and votes.
 	ErrListFrozen = fault("frozen since voting opened",
-		lang.Text{"Danh sách và thể lệ đã khóa vì đã mở bỏ phiếu.", "The list and the rule are frozen: voting has opened."})
+		lang.Text{
+			"Danh sách và thể lệ đã khóa vì đã mở bỏ phiếu.", "The list and the rule are frozen: voting has opened.",
+		})
 	ErrDrawn = fault("the candidates are another title's winners",
 		lang.Text{"Ứng viên lấy từ kết quả của danh hiệu khác.", "The candidates are those elected by another ballot."})
 	ErrSourcePending = fault("the title whose winners are candidates has no result yet",
@@ -99,15 +119,18 @@ var (
 		lang.Text{"Chưa đủ số đơn vị để họp: cần %v trên %v, có %v.", "No quorum: %v of %v needed, %v present."})
 	ErrRoundOpen = fault("a round of this title is open",
 		lang.Text{"Đang có cuộc bỏ phiếu mở cho danh hiệu này.", "A ballot on this is open already."})
-	ErrRoundClosed = fault("the round is not open", lang.Text{"Cuộc bỏ phiếu này không còn mở.", "The ballot is not open."})
+	ErrRoundClosed = fault("the round is not open",
+		lang.Text{"Cuộc bỏ phiếu này không còn mở.", "The ballot is not open."})
 	ErrWrongMethod = fault("not in this method of voting",
 		lang.Text{"Không dùng cho hình thức bỏ phiếu này.", "Not for this method of voting."})
-	ErrNoCount     = fault("nothing has been counted", lang.Text{"Chưa có phiếu hay số liệu nào.", "Nothing has been counted."})
+	ErrNoCount = fault("nothing has been counted",
+		lang.Text{"Chưa có phiếu hay số liệu nào.", "Nothing has been counted."})
 	ErrIssuedFirst = fault("say first how many papers were issued",
 		lang.Text{"Nhập số phiếu phát ra trước.", "Say first how many ballot papers were issued."})
 	ErrSettled = fault("the open seats have been settled",
 		lang.Text{"Chỉ tiêu còn lại đã được xử lý.", "The open seats have been settled."})
-	ErrTieFirst   = fault("a tie is still to be settled", lang.Text{"Xử lý trường hợp bằng phiếu trước.", "Settle the tie first."})
+	ErrTieFirst = fault("a tie is still to be settled",
+		lang.Text{"Xử lý trường hợp bằng phiếu trước.", "Settle the tie first."})
 	ErrNobodyNext = fault("nobody is next in votes", lang.Text{
 		"Không có người liền kề: những người còn lại bằng phiếu nhau hoặc không đủ phiếu.",
 		"Nobody is next in votes: those left are level, or have too few.",
@@ -117,18 +140,24 @@ var (
 	ErrNoTie     = fault("there is no tie", lang.Text{"Không có trường hợp bằng phiếu.", "There is no tie."})
 	ErrOneBallot = fault("only one ballot has been held",
 		lang.Text{"Mới bỏ phiếu một lần: bỏ phiếu lại trước đã.", "Only one ballot has been held: hold another first."})
-	ErrSeats       = fault("not as many chosen as there are seats", lang.Text{"Cần chọn %v, đã chọn %v.", "%v must be chosen, not %v."})
+	ErrSeats = fault("not as many chosen as there are seats",
+		lang.Text{"Cần chọn %v, đã chọn %v.", "%v must be chosen, not %v."})
 	ErrChosenTwice = fault("chosen for two seats", lang.Text{"%v được chọn hai lần.", "%v is chosen twice."})
 	ErrScoreOrder  = fault("the scores do not decide so",
-		lang.Text{"Điểm không quyết định như vậy: chọn %v, còn lại %v.", "The scores do not decide so: %v chosen, %v left out."})
-	ErrWitness = fault("a lot needs witnesses", lang.Text{"Bốc thăm cần ghi người chứng kiến.", "A lot needs witnesses."})
+		lang.Text{
+			"Điểm không quyết định như vậy: chọn %v, còn lại %v.",
+			"The scores do not decide so: %v chosen, %v left out.",
+		})
+	ErrWitness = fault("a lot needs witnesses",
+		lang.Text{"Bốc thăm cần ghi người chứng kiến.", "A lot needs witnesses."})
 	ErrRecused = fault("a unit does not vote on itself",
 		lang.Text{"%v không biểu quyết về chính đơn vị mình.", "%v does not vote on itself."})
 	ErrConsensusMany = fault("more candidates than seats cannot be agreed on as a whole", lang.Text{
 		"Có %v ứng viên cho %v chỉ tiêu: không thể hỏi nhất trí chung, hãy chọn hình thức khác.",
 		"%v candidate(s) for %v seat(s) cannot be agreed on as a whole: choose another method.",
 	})
-	ErrRecount   = fault("a second count has begun", lang.Text{"Đang hoặc đã kiểm phiếu lần hai.", "A second count has begun."})
+	ErrRecount = fault("a second count has begun",
+		lang.Text{"Đang hoặc đã kiểm phiếu lần hai.", "A second count has begun."})
 	ErrNoRecount = fault("no second count is under way",
 		lang.Text{"Không có lần kiểm thứ hai đang diễn ra.", "No second count is under way."})
 	ErrDiffer = fault("the two counts differ", lang.Text{
@@ -136,7 +165,10 @@ var (
 		"The two counts differ in %v ballot paper(s): settle each first.",
 	})
 	ErrUnbalanced = fault("the papers do not balance",
-		lang.Text{"Số phiếu không khớp: cần kết luận của chủ trì.", "The ballot papers do not balance: the chair must decide."})
+		lang.Text{
+			"Số phiếu không khớp: cần kết luận của chủ trì.",
+			"The ballot papers do not balance: the chair must decide.",
+		})
 	ErrExtraPapers = fault("more papers came back than were issued", lang.Text{
 		"Thu về %v phiếu, nhiều hơn %v phiếu phát ra: đếm lại phiếu giấy, rồi sửa số phát ra hoặc phiếu nhập thừa.",
 		"%v ballot papers came back, more than the %v issued: count them again, then correct the number issued or the paper entered twice.",
@@ -145,25 +177,42 @@ var (
 	ErrAmendment = fault("an amendment is to be decided first",
 		lang.Text{"Biểu quyết đề nghị sửa đổi trước: %v.", "The amendment is voted on first: %v."})
 	ErrVotedOn = fault("the motion has been voted on, and is neither amended nor withdrawn any longer",
-		lang.Text{"Đã biểu quyết, không sửa đổi, rút, hoãn nữa: %v.", "Voted on, so no longer amended, withdrawn or put off: %v."})
+		lang.Text{
+			"Đã biểu quyết, không sửa đổi, rút, hoãn nữa: %v.",
+			"Voted on, so no longer amended, withdrawn or put off: %v.",
+		})
 	ErrUndivided = fault("the motion has no parts",
 		lang.Text{"Nội dung này không có các khoản để tách.", "This motion has no parts to be taken apart."})
 	ErrUncounted = fault("those who were not counted could change the result",
-		lang.Text{"Có bao nhiêu không đồng ý? Kết quả còn tùy số ấy.", "How many were against? The result depends on it."})
+		lang.Text{
+			"Có bao nhiêu không đồng ý? Kết quả còn tùy số ấy.", "How many were against? The result depends on it.",
+		})
 	ErrStruck = fault("the decision no longer holds",
 		lang.Text{"Quyết định này không còn hiệu lực.", "The resolution no longer holds."})
 	ErrSeconder = fault("who moves a motion cannot second it",
-		lang.Text{"%v là người đề xuất: người tán thành phải là người khác.", "%v moved it: somebody else must second it."})
+		lang.Text{
+			"%v là người đề xuất: người tán thành phải là người khác.", "%v moved it: somebody else must second it.",
+		})
 	ErrOfDecision = fault("a task says what its decision says",
-		lang.Text{"Việc này theo lời văn của quyết định: sửa ở mục Quyết định.", "This says what its resolution says: edit it there."})
+		lang.Text{
+			"Việc này theo lời văn của quyết định: sửa ở mục Quyết định.",
+			"This says what its resolution says: edit it there.",
+		})
 	ErrBallot = fault("not who stands, or not the rule, as the title has them now",
-		lang.Text{"Danh sách hoặc thể lệ không phải của danh hiệu này.", "Who stands, or the rule, is not that of the title."})
+		lang.Text{
+			"Danh sách hoặc thể lệ không phải của danh hiệu này.", "Who stands, or the rule, is not that of the title.",
+		})
 	ErrOwnPaper = fault("the title cannot share a ballot paper",
 		lang.Text{"Nội dung này phải bỏ phiếu riêng.", "This one needs a ballot paper of its own."})
 	ErrNobodyStruck = fault("a paper on which names are struck out has no line for nobody",
-		lang.Text{"Phiếu gạch tên không có dòng cuối phiếu: bỏ một trong hai.", "A paper on which names are struck out has no line below them."})
+		lang.Text{
+			"Phiếu gạch tên không có dòng cuối phiếu: bỏ một trong hai.",
+			"A paper on which names are struck out has no line below them.",
+		})
 	ErrPartDeclared = fault("a result of the sheet has been declared",
-		lang.Text{"Không sửa được phần phiếu của nội dung đã công bố kết quả.", "A declared result rests on these papers."})
+		lang.Text{
+			"Không sửa được phần phiếu của nội dung đã công bố kết quả.", "A declared result rests on these papers.",
+		})
 	ErrSheetOnce = fault("a sheet is not counted a second time",
 		lang.Text{
 			"Phiếu chung không nhập lần hai được; hãy soát lại từng phiếu đã nhập.",

@@ -62,7 +62,8 @@ func (b DirectiveGiven) check(m *Meeting, at time.Time) error {
 }
 
 func (b DirectiveGiven) apply(m *Meeting, e Event) {
-	m.Directives = append(m.Directives, &Directive{NewDirective: b.NewDirective, With: b.With, Item: m.business(), At: e.Occurred})
+	m.Directives = append(m.Directives,
+		&Directive{NewDirective: b.NewDirective, With: b.With, Item: m.business(), At: e.Occurred})
 }
 
 // Kind is the body's name in the record.
@@ -73,7 +74,11 @@ func (b DirectiveChanged) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	return first(refuseIf(d.Decision != "", ErrOfDecision), b.NewDirective.check(), refuseIf(d.NewDirective == b.NewDirective && d.With == b.With, ErrNoChange))
+	return first(
+		refuseIf(d.Decision != "", ErrOfDecision),
+		b.NewDirective.check(),
+		refuseIf(d.NewDirective == b.NewDirective && d.With == b.With, ErrNoChange),
+	)
 }
 
 func (b DirectiveChanged) apply(m *Meeting, _ Event) {
@@ -226,7 +231,8 @@ func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
 // apply gives them no item: they were not given while one of this meeting's ran.
 func (b FollowUpsCarried) apply(m *Meeting, _ Event) {
 	for _, f := range b.FollowUps {
-		m.Directives = append(m.Directives, &Directive{NewDirective: f.NewDirective, Origin: f.Origin, Pledge: f.Pledge, Done: f.Done})
+		m.Directives = append(m.Directives,
+			&Directive{NewDirective: f.NewDirective, Origin: f.Origin, Pledge: f.Pledge, Done: f.Done})
 	}
 }
 

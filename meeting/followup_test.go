@@ -31,7 +31,8 @@ func TestFollowUpsOfThisYearAndTheLast(t *testing.T) {
 	if got, want := list(r), "f3, f4, f1 done, f2 done"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	r.do(ItemBegun{"i1"}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Năm"}}, DirectiveDone{"f1", false}, DirectiveDone{"f4", true})
+	r.do(ItemBegun{"i1"}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Năm"}}, DirectiveDone{"f1", false},
+		DirectiveDone{"f4", true})
 	if got, want := list(r), "f1, f3, v1 own, f2 done, f4 done"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}

@@ -24,22 +24,52 @@ var walls = []struct {
 	{
 		in: "meeting",
 		imports: []string{
-			"os", "net", "syscall", "io/ioutil", "path/filepath", "log", "math/rand", "crypto/rand", "thuky/data", "thuky/tui",
-			"go.etcd.io", "charm.land", "github.com/charmbracelet", "github.com/spf13", "golang.org/x/term", "golang.org/x/sys",
+			"os", "net", "syscall", "io/ioutil", "path/filepath", "log", "math/rand", "crypto/rand", "thuky/data",
+			"thuky/tui",
+			"go.etcd.io", "charm.land", "github.com/charmbracelet", "github.com/spf13", "golang.org/x/term",
+			"golang.org/x/sys",
 		},
 		calls: []string{
-			"time.Now", "time.Since", "time.Until", "time.Sleep", "time.After", "time.AfterFunc", "time.Tick", "time.NewTimer", "time.NewTicker",
+			"time.Now", "time.Since", "time.Until", "time.Sleep", "time.After", "time.AfterFunc", "time.Tick",
+			"time.NewTimer", "time.NewTicker",
 		},
 		why: "the domain knows no terminal, file or clock: times and identities come in as arguments",
 	},
-	{in: "meeting/name", imports: []string{"thuky/meeting/tally", "thuky/meeting/paper"}, why: "name is the leaf that everyone may import"},
+	{
+		in:      "meeting/name",
+		imports: []string{"thuky/meeting/tally", "thuky/meeting/paper"},
+		why:     "name is the leaf that everyone may import",
+	},
 	{in: "meeting/tally", imports: []string{"thuky/meeting/paper"}, why: "the calculator knows nothing of meetings"},
-	{in: "tui", notIn: "tui/command", imports: []string{"thuky/data", "go.etcd.io"}, why: "the screen saves through an interface of its own"},
+	{
+		in:      "tui",
+		notIn:   "tui/command",
+		imports: []string{"thuky/data", "go.etcd.io"},
+		why:     "the screen saves through an interface of its own",
+	},
 	{in: "data", imports: []string{"thuky/tui"}, why: "what is stored does not depend on how it is shown"},
-	{in: "main.go", imports: []string{"thuky/data"}, except: "thuky/data/etcd", why: "only tui/command joins the screen to the files"},
-	{in: "tui", notIn: "tui/command", imports: []string{"thuky/tui/command"}, why: "the command line starts everything else"},
-	{notIn: "main.go", imports: []string{"thuky/tui/command/extras/devices", "thuky/data/etcd"}, why: "an extra can be taken out"},
-	{notIn: "tui", imports: []string{"charm.land/bubbletea", "charm.land/bubbles", "github.com/charmbracelet/bubbletea"}, why: "only the screen imports Bubble Tea"},
+	{
+		in:      "main.go",
+		imports: []string{"thuky/data"},
+		except:  "thuky/data/etcd",
+		why:     "only tui/command joins the screen to the files",
+	},
+	{
+		in:      "tui",
+		notIn:   "tui/command",
+		imports: []string{"thuky/tui/command"},
+		why:     "the command line starts everything else",
+	},
+	{
+		notIn:   "main.go",
+		imports: []string{"thuky/tui/command/extras/devices", "thuky/data/etcd"},
+		why:     "an extra can be taken out",
+	},
+	{
+		notIn:   "tui",
+		imports: []string{"charm.land/bubbletea", "charm.land/bubbles", "github.com/charmbracelet/bubbletea"},
+		why:     "only the screen imports Bubble Tea",
+	},
 }
 
 // TestImportsPointOneWay reads the imports of every file of the module, tests aside.

@@ -44,8 +44,12 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 
 // fits refuses one before the meeting too, when its member or its item could still be removed.
 func (b InterestDeclared) fits(m *Meeting) error {
-	return first(refuseIf(m.Phase() == Planned, ErrNotHeld), whyNot(m.findUnit(b.Unit)), whyNot(require(m.Items, b.Item)),
-		refuseIf(b.Over && m.Interest(b.Item, b.Unit) == nil, ErrNoChange))
+	return first(
+		refuseIf(m.Phase() == Planned, ErrNotHeld),
+		whyNot(m.findUnit(b.Unit)),
+		whyNot(require(m.Items, b.Item)),
+		refuseIf(b.Over && m.Interest(b.Item, b.Unit) == nil, ErrNoChange),
+	)
 }
 
 func (b InterestDeclared) apply(m *Meeting, e Event) {

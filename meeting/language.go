@@ -113,7 +113,8 @@ func (l Locale) Date(t time.Time) string {
 func (l Locale) American() bool { return l.Language == America }
 
 // american are words of ours, which are spelt as in Britain, as the United States spell them; nobody is co-opted there.
-var american = strings.NewReplacer("avour", "avor", "onour", "onor", "olour", "olor", "centre", "center", "Centre", "Center",
+var american = strings.NewReplacer("avour", "avor", "onour", "onor", "olour", "olor", "centre", "center", "Centre",
+	"Center",
 	"rganisation", "rganization", "co-opted", "appointed")
 
 // Spell has a text of ours, and those that are filled in, spelt as in the country. What somebody typed is a string, or the same in
@@ -232,7 +233,8 @@ func (f Form) words(l lang.Lang) []string {
 	if member := f.Member; f.Persons || member != "" {
 		member = cmp.Or(member, "thành viên")
 		pairs = append(pairs, "CÁC ĐƠN VỊ", "CÁC "+strings.ToUpper(member), "làm thành viên", "làm "+member,
-			"đơn vị thành viên", member, "Đơn vị thành viên", capital(member), "đơn vị", member, "Đơn vị", capital(member))
+			"đơn vị thành viên", member, "Đơn vị thành viên", capital(member), "đơn vị", member, "Đơn vị",
+			capital(member))
 	}
 	if called := f.Called; called != "" {
 		pairs = append(pairs, ". Hội nghị", ". "+capital(called), "Hội nghị", called, "hội nghị", called)
@@ -263,12 +265,15 @@ func (f Form) Congress() bool { return f.Called == congress || f.Union() }
 
 // ofCongress is what has to be said otherwise of one.
 var ofCongress = []string{
-	"Tổ trưởng kiểm phiếu", "Trưởng Ban kiểm phiếu", "Tổ kiểm phiếu", "Ban kiểm phiếu", "TỔ KIỂM PHIẾU", "BAN KIỂM PHIẾU",
+	"Tổ trưởng kiểm phiếu", "Trưởng Ban kiểm phiếu", "Tổ kiểm phiếu", "Ban kiểm phiếu", "TỔ KIỂM PHIẾU",
+	"BAN KIỂM PHIẾU",
 	"Tổ trưởng", "Trưởng ban", "TỔ TRƯỞNG", "TRƯỞNG BAN", "THÀNH VIÊN", "ỦY VIÊN",
-	"Chủ trì (chủ tọa)", "Đoàn Chủ tịch", "Chủ trì", "Đoàn Chủ tịch", "Chủ tọa", "Đoàn Chủ tịch", "chủ tọa", "Đoàn Chủ tịch",
+	"Chủ trì (chủ tọa)", "Đoàn Chủ tịch", "Chủ trì", "Đoàn Chủ tịch", "Chủ tọa", "Đoàn Chủ tịch", "chủ tọa",
+	"Đoàn Chủ tịch",
 	"TM. ĐOÀN CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH", "CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH",
 	"Thư ký (người ghi biên bản)", "Đoàn Thư ký", "THƯ KÝ", "TM. ĐOÀN THƯ KÝ",
-	"{số} {loại} giữ nhiệm vụ", "{số} đồng chí làm", "bầu giữ nhiệm vụ", "bầu làm", "Số lượng được chọn", "Số lượng cần bầu",
+	"{số} {loại} giữ nhiệm vụ", "{số} đồng chí làm", "bầu giữ nhiệm vụ", "bầu làm", "Số lượng được chọn",
+	"Số lượng cần bầu",
 	"chủ trì hỏi", "Đoàn Chủ tịch hỏi", "Hội nghị thống nhất như sau", "Đại hội quyết nghị", "Hội nghị", "Đại hội",
 }
 
@@ -364,8 +369,10 @@ var bodies = []Words{
 
 // anyBody has the words for a body of which the kind is not known, chair those of one that speaks English.
 var (
-	anyBody = Words{Head: "Thủ trưởng", Deputy: "Phó Thủ trưởng", Host: "Ban tổ chức", Members: "Các đơn vị", Symbol: "BB"}
-	chair   = Words{Head: "Chair", Deputy: "Vice-Chair", Host: "Chair", Members: "Members"}
+	anyBody = Words{
+		Head: "Thủ trưởng", Deputy: "Phó Thủ trưởng", Host: "Ban tổ chức", Members: "Các đơn vị", Symbol: "BB",
+	}
+	chair = Words{Head: "Chair", Deputy: "Vice-Chair", Host: "Chair", Members: "Members"}
 )
 
 // WordsOf gives the words of a body by its name, of which the kind that is named first tells: "Cụm thi đua số 1, khối các
@@ -386,7 +393,8 @@ func WordsOf(body string, l lang.Lang) Words {
 
 // fill gives a text of an agenda with the words in it.
 func (w Words) fill(l lang.Lang, text string, year int) string {
-	return phrase.Fill(l, text, ThisYear, year, NextYear, year+1, TheHead, w.Head, TheDeputy, w.Deputy, TheHost, w.Host, TheMembers, w.Members)
+	return phrase.Fill(l, text, ThisYear, year, NextYear, year+1, TheHead, w.Head, TheDeputy, w.Deputy, TheHost, w.Host,
+		TheMembers, w.Members)
 }
 
 // headed are the words of a body that calls who heads it otherwise; what it says nothing of stays.

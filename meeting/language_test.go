@@ -36,7 +36,9 @@ func TestAMeetingSpeaksItsLanguageInItsOwnTime(t *testing.T) {
 }
 
 func TestALocaleThatNoClockHasIsRefused(t *testing.T) {
-	for _, l := range []Locale{{Language: "fr"}, {Offset: 60}, {Britain, 15 * 60}, {Britain, -15 * 60}, {Vietnam, vietnamOffset}} {
+	for _, l := range []Locale{
+		{Language: "fr"}, {Offset: 60}, {Britain, 15 * 60}, {Britain, -15 * 60}, {Vietnam, vietnamOffset},
+	} {
 		var refusal *Refusal
 		if !errors.As(l.check(), &refusal) {
 			t.Errorf("%+v is taken", l)
@@ -87,7 +89,8 @@ func TestAMeetingFollowsItsClocksWhenTheyChange(t *testing.T) {
 	if err != nil {
 		t.Skip("this machine knows no time zones")
 	}
-	planned, held := time.Date(2027, time.June, 24, 19, 0, 0, 0, london), time.Date(2026, time.December, 18, 18, 37, 0, 0, london)
+	planned, held := time.Date(2027, time.June, 24, 19, 0, 0, 0, london), time.Date(2026, time.December, 18, 18, 37, 0,
+		0, london)
 	i := Info{Start: planned.UTC(), Locale: LocaleAt(Britain, planned)}
 	if got := held.In(i.LocaleOn(held).Zone()).Format("15:04"); got != "18:37" {
 		t.Errorf("it is minuted at %s", got)
@@ -118,12 +121,33 @@ func TestAFormHasItsOwnWords(t *testing.T) {
 		{staff, lang.Vietnamese, lang.Text{"Các đơn vị"}, nil, "Các thành viên"},
 		{staff, lang.Vietnamese, lang.Text{"ĐẠI DIỆN CÁC ĐƠN VỊ KÝ GIAO ƯỚC"}, nil, "CÁC THÀNH VIÊN KÝ GIAO ƯỚC"},
 		{staff, lang.Vietnamese, lang.Text{"Hội nghị nhất trí."}, nil, "Cuộc họp nhất trí."},
-		{staff, lang.Vietnamese, lang.Text{"Lúc %s, Hội nghị biểu quyết"}, []any{"14 giờ"}, "Lúc 14 giờ, cuộc họp biểu quyết"},
-		{staff, lang.Vietnamese, lang.Text{"Đơn vị không biểu quyết về chính đơn vị mình: %s."}, []any{named}, "Thành viên không biểu quyết về chính mình: " + named + "."},
+		{
+			staff, lang.Vietnamese,
+			lang.Text{"Lúc %s, Hội nghị biểu quyết"},
+			[]any{"14 giờ"},
+			"Lúc 14 giờ, cuộc họp biểu quyết",
+		},
+		{
+			staff, lang.Vietnamese,
+			lang.Text{"Đơn vị không biểu quyết về chính đơn vị mình: %s."},
+			[]any{named},
+			"Thành viên không biểu quyết về chính mình: " + named + ".",
+		},
 		{staff, lang.Vietnamese, lang.Same(named), nil, named},
 		{council, lang.Vietnamese, lang.Text{"%d %s"}, []any{9, unit}, "9 ủy viên"},
-		{council, lang.Vietnamese, lang.Text{"từ 2/3 tổng số đơn vị thành viên trở lên"}, nil, "từ 2/3 tổng số ủy viên trở lên"},
-		{Form{Member: "chi hội"}, lang.Vietnamese, lang.Text{"{số} đơn vị: {đơn vị}, Hội nghị"}, nil, "{số} chi hội: {đơn vị}, Hội nghị"},
+		{
+			council, lang.Vietnamese,
+			lang.Text{"từ 2/3 tổng số đơn vị thành viên trở lên"},
+			nil,
+			"từ 2/3 tổng số ủy viên trở lên",
+		},
+		{
+			Form{Member: "chi hội"},
+			lang.Vietnamese,
+			lang.Text{"{số} đơn vị: {đơn vị}, Hội nghị"},
+			nil,
+			"{số} chi hội: {đơn vị}, Hội nghị",
+		},
 		{board, lang.English, lang.Text{"", "The meeting of %d %s"}, []any{1, unit}, "The session of 1 director"},
 		{board, lang.English, lang.Text{"", "Members: {members}"}, nil, "Directors: {members}"},
 	} {
@@ -137,7 +161,10 @@ func TestAFormHasItsOwnWords(t *testing.T) {
 func TestAPersonSitsForHerself(t *testing.T) {
 	r := newRoom(t)
 	s := setup()
-	s.Units = []NewUnit{{ID: "u1", Name: "Nguyễn Thị Hạnh", Representative: Person{Honorific: "bà", Office: "Trưởng phòng"}}, {ID: "u2", Name: "Lê Văn Bình", Representative: Person{Office: "Đại diện Lê Văn Bình"}}}
+	s.Units = []NewUnit{
+		{ID: "u1", Name: "Nguyễn Thị Hạnh", Representative: Person{Honorific: "bà", Office: "Trưởng phòng"}},
+		{ID: "u2", Name: "Lê Văn Bình", Representative: Person{Office: "Đại diện Lê Văn Bình"}},
+	}
 	r.do(Created{s})
 	if got := r.m.Unit("u2").Attendee().String(); got != "Đại diện Lê Văn Bình" {
 		t.Errorf("a unit sends %q", got)
@@ -185,8 +212,12 @@ func who(m *Meeting) [4]string {
 }
 
 var (
-	ofCum  = [4]string{"Đơn vị Trưởng Cụm", "Trưởng Cụm", "Phó Trưởng Cụm", "Công bố Trưởng Cụm, Phó Trưởng Cụm năm 2027"}
-	ofKhoi = [4]string{"Đơn vị Trưởng Khối", "Trưởng Khối", "Phó Trưởng Khối", "Công bố Trưởng Khối, Phó Trưởng Khối năm 2027"}
+	ofCum = [4]string{
+		"Đơn vị Trưởng Cụm", "Trưởng Cụm", "Phó Trưởng Cụm", "Công bố Trưởng Cụm, Phó Trưởng Cụm năm 2027",
+	}
+	ofKhoi = [4]string{
+		"Đơn vị Trưởng Khối", "Trưởng Khối", "Phó Trưởng Khối", "Công bố Trưởng Khối, Phó Trưởng Khối năm 2027",
+	}
 )
 
 // TestTheAgendaFollowsTheBody when it is called otherwise, and goes back with it; what the secretary wrote stays.

@@ -27,7 +27,9 @@ func Matters() []Matter {
 }
 
 // doneUnder are the parts of the agenda that a matter belongs to, the likeliest first.
-var doneUnder = map[Matter][]Part{ChoosingTellers: {Tellers}, LastMinutes: {LastTime, Closing}, OwnMinutes: {Closing, LastTime}}
+var doneUnder = map[Matter][]Part{
+	ChoosingTellers: {Tellers}, LastMinutes: {LastTime, Closing}, OwnMinutes: {Closing, LastTime},
+}
 
 // MatterOf is what a text seems to be about. A form proposes it, and it holds for what was recorded without one. Business may name
 // the tellers, or the minutes of a committee.

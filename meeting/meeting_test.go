@@ -84,12 +84,17 @@ func sixUnits(t tb) *room {
 	flag, team := fourFifths, fourFifths
 	flag.Quota, flag.Marks = 1, 2
 	team.Method, team.Recuse = RollCallVote, true
-	s.Titles = []NewTitle{{ID: "flag", Name: "Cờ thi đua ngành", Rule: flag}, {ID: "team", Name: "Tập thể lao động tiên tiến", Rule: team}}
+	s.Titles = []NewTitle{
+		{ID: "flag", Name: "Cờ thi đua ngành", Rule: flag},
+		{ID: "team", Name: "Tập thể lao động tiên tiến", Rule: team},
+	}
 	r := newRoom(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4", "u5"}, Present}, UnitsMarked{[]ID{"u6"}, Excused})
 	r.now = start
 	r.do(ItemBegun{"i3"})
-	for _, n := range []struct{ title, id, unit ID }{{"flag", "n1", "u1"}, {"flag", "n2", "u2"}, {"flag", "n3", "u3"}, {"team", "n4", "u4"}, {"team", "n6", "u6"}} {
+	for _, n := range []struct{ title, id, unit ID }{
+		{"flag", "n1", "u1"}, {"flag", "n2", "u2"}, {"flag", "n3", "u3"}, {"team", "n4", "u4"}, {"team", "n6", "u6"},
+	} {
 		r.do(Nominated{n.title, NewNominee{ID: n.id, Unit: n.unit}})
 	}
 	r.do(NominationsClosed{"flag"}, NominationsClosed{"team"})

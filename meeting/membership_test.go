@@ -13,11 +13,13 @@ func everyMember(r *room) {
 	s.Info.Form.Least = 2
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
 	r.do(MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Phone: "0912345678", Status: Present})
-	r.do(RoundOpened{ID: "r1", Question: "Gia hạn hợp đồng", Rule: &by}, InterestDeclared{"u2", "i2", true, "Là một bên của hợp đồng", false})
+	r.do(RoundOpened{ID: "r1", Question: "Gia hạn hợp đồng", Rule: &by},
+		InterestDeclared{"u2", "i2", true, "Là một bên của hợp đồng", false})
 	r.do(TotalsEntered{"r1", hands(3, 1)})
 	r.declare("r1")
 	s.Info.Form.Least = 4
-	r.do(MembershipChanged{Unit: "u3", How: Resigned, Reason: "Sáp nhập"}, InfoChanged{Info: s.Info, Reason: "Theo Điều 5 Quy chế"}, Closed{})
+	r.do(MembershipChanged{Unit: "u3", How: Resigned, Reason: "Sáp nhập"},
+		InfoChanged{Info: s.Info, Reason: "Theo Điều 5 Quy chế"}, Closed{})
 }
 
 // underWay has five members, of whom four are there, at the second item.
@@ -34,8 +36,11 @@ func asItIs(*Setup) {}
 var admitted = MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Status: Present}
 
 func TestWhoJoinsDuringARollCallCountsFromItsAnswer(t *testing.T) {
-	r := underWay(t, func(s *Setup) { s.Titles[0].Rule = Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)} })
-	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, Nominated{"flag", NewNominee{ID: "x2", Unit: "u2"}}, NominationsClosed{"flag"})
+	r := underWay(t, func(s *Setup) {
+		s.Titles[0].Rule = Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)}
+	})
+	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, Nominated{"flag", NewNominee{ID: "x2", Unit: "u2"}},
+		NominationsClosed{"flag"})
 	r.do(RoundOpened{ID: "r1", Title: "flag"})
 	for _, u := range []ID{"u1", "u2", "u3", "u4"} {
 		r.do(AnswerGiven{Round: "r1", Unit: u, Candidate: "x1", Mark: tally.Agree})

@@ -42,7 +42,14 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	resigned := func(u *Unit) bool { return u.Resigned != nil }
 	h := heir{last.LeavingOut(resigned), last.Prepared(), where(last.Units, resigned), local, id}
 	followUps := h.followUps()
-	setup := Setup{Info: h.info(), Units: h.units(), Guests: h.guests(), Officers: h.officers(), Items: h.items(len(followUps) > 0), Titles: h.titles()}
+	setup := Setup{
+		Info:     h.info(),
+		Units:    h.units(),
+		Guests:   h.guests(),
+		Officers: h.officers(),
+		Items:    h.items(len(followUps) > 0),
+		Titles:   h.titles(),
+	}
 	bodies := h.setupBodies(setup)
 	if heads := h.clusterHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
@@ -227,7 +234,9 @@ func (h heir) items(followUps bool) []NewItem {
 		}
 	}
 	if followUps && !planned {
-		name := lang.Text{"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước", "Actions from the previous meeting"}
+		name := lang.Text{
+			"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước", "Actions from the previous meeting",
+		}
 		if !form.usual() {
 			name[lang.Vietnamese] = "Kiểm điểm nhiệm vụ đã giao"
 		}
@@ -483,7 +492,10 @@ func (h heir) left(t *Title) (rule Rule, ok bool) {
 
 // elected reports whether there was something to vote on and nothing is left of it.
 func (h heir) elected() bool {
-	return len(h.last.Titles) > 0 && !slices.ContainsFunc(h.last.Titles, func(t *Title) bool { _, ok := h.left(t); return ok })
+	return len(h.last.Titles) > 0 && !slices.ContainsFunc(h.last.Titles, func(t *Title) bool {
+		_, ok := h.left(t)
+		return ok
+	})
 }
 
 var (

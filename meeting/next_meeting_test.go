@@ -26,7 +26,10 @@ func TestYearsAreMoved(t *testing.T) {
 		{"năm học 2020 - 2021", "năm học 2021 - 2022"},
 		{"năm học 2019–2020", "năm học 2020–2021"},
 		{"Season 2020/2021, accounts for 2019-20 and 2020/21", "Season 2021/2022, accounts for 2020-21 and 2021/22"},
-		{"plan 2020-25; minutes of 3 March 2020, 3/12/2020, 2020-12-03", "plan 2020-25; minutes of 3 March 2021, 3/12/2021, 2021-12-03"},
+		{
+			"plan 2020-25; minutes of 3 March 2020, 3/12/2020, 2020-12-03",
+			"plan 2020-25; minutes of 3 March 2021, 3/12/2021, 2021-12-03",
+		},
 		{"giai đoạn 2020 - 2025", "giai đoạn 2020 - 2025"},
 		{"giai đoạn 2016-2020", "giai đoạn 2016-2020"},
 		{"Nghị định 91/2020/NĐ-CP", "Nghị định 91/2020/NĐ-CP"},
@@ -74,21 +77,41 @@ func heirs(t tb) *room {
 	s.Items[1].Name = "Báo cáo năm 2020, phương hướng năm 2021"
 	s.Titles[0].Name, s.Titles[0].Rule.Source = "Cờ thi đua Ngành năm 2020", "Quy chế năm 2020"
 	s.Titles[1].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Luật"}
-	s.Officers = append(s.Officers, Officer{"o3", Secretary, Person{Name: "Thư ký A"}}, Officer{"o4", Chair, Person{Name: "Phan Anh Tuấn"}},
-		Officer{"o5", Chair, Person{Office: "Trưởng Cụm thi đua số 1 năm 2020"}}, Officer{"o6", Chair, Person{Name: "Hồ E", Office: "Phó Trưởng Cụm"}})
+	s.Officers = append(s.Officers, Officer{"o3", Secretary, Person{Name: "Thư ký A"}},
+		Officer{"o4", Chair, Person{Name: "Phan Anh Tuấn"}},
+		Officer{"o5", Chair, Person{Office: "Trưởng Cụm thi đua số 1 năm 2020"}},
+		Officer{"o6", Chair, Person{Name: "Hồ E", Office: "Phó Trưởng Cụm"}})
 	r := newRoom(t)
-	r.do(Created{s}, CriteriaSet{Criteria: criteria()}, ScoresEntered{Scores: []Score{{"u1", "c1", SelfScored, points(1)}}})
-	r.do(RosterTaken{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{Name: "Lê D"}, "0912", ""}}}, SubstituteNamed{"u2", Person{Name: "Hồ E"}, ""})
+	r.do(Created{s}, CriteriaSet{Criteria: criteria()},
+		ScoresEntered{Scores: []Score{{"u1", "c1", SelfScored, points(1)}}})
+	r.do(RosterTaken{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{Name: "Lê D"}, "0912", ""}}},
+		SubstituteNamed{"u2", Person{Name: "Hồ E"}, ""})
 	r.do(PhrasesSet{phrase.Set{"votes.passed": "Hội nghị năm 2020 tán thành."}})
-	r.do(Registered{Registrations: []NewRegistration{{"q1", "flag", "u1", ""}}}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Bạch Quốc An"}}})
+	r.do(Registered{Registrations: []NewRegistration{{"q1", "flag", "u1", ""}}},
+		ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Bạch Quốc An"}}})
 	r.do(FollowUpsCarried{[]CarriedFollowUp{
-		{NewDirective{ID: "f1", Text: "Cũ, còn"}, "Hội nghị năm 2019", false, true}, {NewDirective{ID: "f2", Text: "Cũ, xong"}, "Hội nghị năm 2019", true, false},
+		{NewDirective{ID: "f1", Text: "Cũ, còn"}, "Hội nghị năm 2019", false, true},
+		{NewDirective{ID: "f2", Text: "Cũ, xong"}, "Hội nghị năm 2019", true, false},
 	}})
-	r.do(ItemBegun{"i1"}, ItemNoted{"i1", "Ghi"}, ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Part: Other, Minutes: 15}, "i3", false})
+	r.do(ItemBegun{"i1"}, ItemNoted{"i1", "Ghi"},
+		ItemInserted{NewItem{ID: "i9", Name: "Giải lao", Part: Other, Minutes: 15}, "i3", false})
 	r.do(ItemChanged{NewItem{ID: "i3", Name: "Thảo luận", Part: Discussion, Minutes: 5}}, ItemSkipped{"i4", ""})
-	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", By: "Thứ trưởng", Text: "Mới, xong", Owner: "Các đơn vị", Due: "2021-03-31"}}, DirectiveDone{"v1", true})
-	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Mới, còn"}}, PledgeGiven{NewDirective{ID: "v3", Text: "Giao ước"}})
-	r.do(HeadsAnnounced{Heads{ID: "h1", Year: 2021, Head: Person{"ông", "Phan Anh Tuấn", "Cục trưởng"}, Deputies: []Person{{Name: "Lê D"}}}})
+	r.do(DirectiveGiven{
+		NewDirective: NewDirective{
+			ID: "v1", By: "Thứ trưởng", Text: "Mới, xong", Owner: "Các đơn vị", Due: "2021-03-31",
+		},
+	},
+		DirectiveDone{"v1", true})
+	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Mới, còn"}},
+		PledgeGiven{NewDirective{ID: "v3", Text: "Giao ước"}})
+	r.do(HeadsAnnounced{
+		Heads{
+			ID:       "h1",
+			Year:     2021,
+			Head:     Person{"ông", "Phan Anh Tuấn", "Cục trưởng"},
+			Deputies: []Person{{Name: "Lê D"}},
+		},
+	})
 	return r
 }
 
@@ -186,7 +209,8 @@ func TestAnElectedUnitIsHeadedByItsRepresentative(t *testing.T) {
 	s := setup()
 	s.Titles = []NewTitle{{ID: "head", Name: "Trưởng Cụm", Rule: rule(Consensus, 1), Office: HeadOffice}}
 	r := newRoom(t)
-	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"}, Nominated{"head", NewNominee{ID: "n1", Unit: "u2"}})
+	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"},
+		Nominated{"head", NewNominee{ID: "n1", Unit: "u2"}})
 	r.do(NominationsClosed{"head"}, RoundOpened{ID: "r1", Title: "head"}, ConsensusAsked{"r1", true})
 	r.declare("r1")
 	m := begun(t, r.m).m
@@ -244,9 +268,13 @@ func TestAnEnglishMeetingHasAnEnglishHeir(t *testing.T) {
 	s.Info.Title, s.Info.Deputy = "Annual General Meeting", "Vice-President"
 	s.Info.Head = "President"
 	s.Items = slices.DeleteFunc(s.Items, func(n NewItem) bool { return n.Part == FollowUp })
-	s.Officers = []Officer{{"o1", Chair, Person{Name: "Ann Lee", Office: "President"}}, {"o2", Chair, Person{Name: "Bob Ray", Office: "Vice President"}}}
+	s.Officers = []Officer{
+		{"o1", Chair, Person{Name: "Ann Lee", Office: "President"}},
+		{"o2", Chair, Person{Name: "Bob Ray", Office: "Vice President"}},
+	}
 	r := newRoom(t)
-	r.do(Created{s}, ItemBegun{s.Items[0].ID}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Thank the hosts"}})
+	r.do(Created{s}, ItemBegun{s.Items[0].ID},
+		DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Thank the hosts"}})
 	r.do(HeadsAnnounced{Heads{ID: "h1", Year: 2027, Head: Person{Name: "Tim Day"}}})
 	m := begun(t, r.m).m
 	if m.Info.Locale != s.Info.Locale || m.FollowUps()[0].Origin != "Annual General Meeting 2026" {
@@ -298,10 +326,13 @@ func TestTheNextMeetingFollowsWhenItsKindDoes(t *testing.T) {
 func TestTheNextMeetingBeginsWithWhatIsOpen(t *testing.T) {
 	k := TemplateOf("giao-ban", Templates())
 	s := k.Setup(2026, start, numbered())
-	s.Units = []NewUnit{{ID: "u1", Name: "Nguyễn Văn An", Representative: Person{Office: "Giám đốc"}}, {ID: "u2", Name: "Lê Thị Bình"}}
+	s.Units = []NewUnit{
+		{ID: "u1", Name: "Nguyễn Văn An", Representative: Person{Office: "Giám đốc"}}, {ID: "u2", Name: "Lê Thị Bình"},
+	}
 	r := newRoom(t)
 	r.do(Created{s}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Nguyễn Văn An"}}}, ItemBegun{s.Items[0].ID})
-	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm xong ngay"}}, DirectiveDone{"v1", true}, DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Làm tiếp"}})
+	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm xong ngay"}}, DirectiveDone{"v1", true},
+		DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Làm tiếp"}})
 	second := begun(t, r.m)
 	m := second.m
 	if all := m.FollowUps(); len(all) != 1 || all[0].Text != "Làm tiếp" || all[0].Origin != "Họp giao ban ngày "+start.In(Zone).Format("02/01/2006") {
@@ -322,7 +353,8 @@ func TestAMotionThatWasPutOffComesToTheNextMeeting(t *testing.T) {
 	r.do(Created{setup()}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"})
 	rule := MotionRule()
 	putOff := func(r *room, id ID, words string) {
-		r.do(RoundOpened{ID: id, Question: words, Rule: &rule, Motion: Motion{Mover: "Vụ Tổ chức cán bộ"}}, MotionLeft{id, PutOff, ""})
+		r.do(RoundOpened{ID: id, Question: words, Rule: &rule, Motion: Motion{Mover: "Vụ Tổ chức cán bộ"}},
+			MotionLeft{id, PutOff, ""})
 	}
 	putOff(r, "m1", "Thông qua quyết toán năm 2020")
 	putOff(r, "m2", "Đổi tên Cụm")
@@ -347,13 +379,17 @@ func TestAMotionThatWasPutOffComesToTheNextMeeting(t *testing.T) {
 	if got := waiting(third.m); !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
-	third.do(UnitsMarked{[]ID{third.m.Units[0].ID, third.m.Units[1].ID, third.m.Units[2].ID, third.m.Units[3].ID}, Present}, ItemBegun{third.m.Items[2].ID})
+	third.do(UnitsMarked{
+		[]ID{third.m.Units[0].ID, third.m.Units[1].ID, third.m.Units[2].ID, third.m.Units[3].ID}, Present,
+	},
+		ItemBegun{third.m.Items[2].ID})
 	putOff(third, "m4", third.m.Items[2].Motion())
 	fourth := begun(t, third.m)
 	if got := waiting(fourth.m); !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
-	third.do(RoundOpened{ID: "m5", Question: "Thông qua quyết toán năm 2020", Rule: &rule}, TotalsEntered{"m5", hands(1, 3)})
+	third.do(RoundOpened{ID: "m5", Question: "Thông qua quyết toán năm 2020", Rule: &rule},
+		TotalsEntered{"m5", hands(1, 3)})
 	third.declare("m5")
 	if got := waiting(begun(t, third.m).m); len(got) > 0 {
 		t.Errorf("%q", got)
@@ -371,12 +407,18 @@ func board(t tb, votes ...string) *Meeting {
 		{ID: "u4", Name: "Dan", Representative: Person{Office: "Secretary"}},
 	}
 	s.Info.Head = "President"
-	s.Officers = []Officer{{"o1", Chair, Person{Name: "Ann", Office: "President"}}, {"o2", Secretary, Person{Name: "Dan", Office: "Secretary"}}}
-	s.Items = append(s.Items, NewItem{ID: "i8", Name: "Nominations", Part: Nomination}, NewItem{ID: "i9", Name: "Elections", Part: Balloting})
+	s.Officers = []Officer{
+		{"o1", Chair, Person{Name: "Ann", Office: "President"}},
+		{"o2", Secretary, Person{Name: "Dan", Office: "Secretary"}},
+	}
+	s.Items = append(s.Items, NewItem{ID: "i8", Name: "Nominations", Part: Nomination},
+		NewItem{ID: "i9", Name: "Elections", Part: Balloting})
 	for i, called := range []string{"President", "Secretary", "Auditors"} {
 		rule := Majorities()[0].Rule
 		rule.Method, rule.Quota, rule.Marks = SecretTotals, 1+i/2, 1+i/2
-		s.Titles = append(s.Titles, NewTitle{ID: ID(strings.ToLower(called)), Name: called, Rule: rule, Office: s.Info.OfficeOf(called, rule.Quota)})
+		s.Titles = append(s.Titles, NewTitle{
+			ID: ID(strings.ToLower(called)), Name: called, Rule: rule, Office: s.Info.OfficeOf(called, rule.Quota),
+		})
 	}
 	r := newRoom(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{s.Items[0].ID})
@@ -437,13 +479,16 @@ func TestOnlyWhatIsOpenIsElectedNextMonth(t *testing.T) {
 // TestWhatIsOpenComesFirst but at the yearly conference of units, which hears its report before.
 func TestWhatIsOpenComesFirst(t *testing.T) {
 	for key, want := range map[string]string{
-		"hoi-dong": "roll-call opening follow-ups other report", "giao-ban": "roll-call follow-ups other report discussion", "year-end": "roll-call opening opening report follow-ups",
+		"hoi-dong": "roll-call opening follow-ups other report",
+		"giao-ban": "roll-call follow-ups other report discussion",
+		"year-end": "roll-call opening opening report follow-ups",
 	} {
 		s := TemplateOf(key, Templates()).Setup(2026, start, numbered())
 		s.Units = []NewUnit{{ID: "u1", Name: "Nguyễn Văn An"}}
 		rule := MotionRule()
 		r := newRoom(t)
-		r.do(Created{s}, UnitsMarked{[]ID{"u1"}, Present}, ItemBegun{s.Items[0].ID}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm tiếp"}})
+		r.do(Created{s}, UnitsMarked{[]ID{"u1"}, Present}, ItemBegun{s.Items[0].ID},
+			DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm tiếp"}})
 		r.do(RoundOpened{ID: "m1", Question: "Đổi tên", Rule: &rule}, MotionLeft{"m1", PutOff, ""})
 		var parts []string
 		for _, it := range begun(t, r.m).m.Items[:5] {
@@ -470,7 +515,10 @@ func TestTheHeadTakesTheChairAgain(t *testing.T) {
 // A name that is corrected in the meeting is right at the next one, in every list.
 func TestACorrectedNameStaysCorrected(t *testing.T) {
 	m := held(t, board(t))
-	e, err := m.Decide(UnitChanged{NewUnit{ID: m.Units[3].ID, Name: "Daniel", Representative: m.Units[3].Representative}}, m.Head().At, m.Head().At, SecretarySeat)
+	e, err := m.Decide(UnitChanged{
+		NewUnit{ID: m.Units[3].ID, Name: "Daniel", Representative: m.Units[3].Representative},
+	},
+		m.Head().At, m.Head().At, SecretarySeat)
 	if err = cmp.Or(err, m.Apply(e)); err != nil {
 		t.Fatal(err)
 	}
@@ -486,7 +534,9 @@ func TestACorrectedNameStaysCorrected(t *testing.T) {
 // held is a meeting that somebody else has opened in the chair.
 func held(t tb, m *Meeting) *Meeting {
 	t.Helper()
-	bodies := []Body{ItemBegun{m.Items[0].ID}, OfficerChanged{Officer{m.With(Chair)[0].ID, Chair, Person{Name: "Cara"}}}}
+	bodies := []Body{
+		ItemBegun{m.Items[0].ID}, OfficerChanged{Officer{m.With(Chair)[0].ID, Chair, Person{Name: "Cara"}}},
+	}
 	steps, err := m.NextSteps(bodies, m.Head().At, SecretarySeat)
 	if err != nil {
 		t.Fatalf("%v", err)
@@ -502,9 +552,13 @@ func held(t tb, m *Meeting) *Meeting {
 func TestTheMonthInATitleMovesOn(t *testing.T) {
 	last := time.Date(2026, 12, 22, 9, 0, 0, 0, Zone)
 	for was, want := range map[string]string{
-		"Họp giao ban tháng 12 năm 2026": "Họp giao ban tháng 01 năm 2026", "Giao ban Tháng 12": "Giao ban Tháng 01", "Họp giao ban": "Họp giao ban",
-		"Kết luận ngày 05 tháng 12 năm 2026": "Kết luận ngày 05 tháng 12 năm 2026", "Sơ kết 12 tháng": "Sơ kết 12 tháng", "Kế hoạch tháng 11": "Kế hoạch tháng 11",
-		"Board meeting, December": "Board meeting, January",
+		"Họp giao ban tháng 12 năm 2026":     "Họp giao ban tháng 01 năm 2026",
+		"Giao ban Tháng 12":                  "Giao ban Tháng 01",
+		"Họp giao ban":                       "Họp giao ban",
+		"Kết luận ngày 05 tháng 12 năm 2026": "Kết luận ngày 05 tháng 12 năm 2026",
+		"Sơ kết 12 tháng":                    "Sơ kết 12 tháng",
+		"Kế hoạch tháng 11":                  "Kế hoạch tháng 11",
+		"Board meeting, December":            "Board meeting, January",
 	} {
 		if got := moveMonth(was, last, last.AddDate(0, 1, 0)); got != want {
 			t.Errorf("%q became %q", was, got)

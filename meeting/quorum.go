@@ -77,11 +77,26 @@ var (
 	plainLetters = lazy.Regexp(`^[\pL\pM]+(-\pL+)?$`)
 	quorumForm   = lazy.Regexp(`^(?:min )?(?:(> )?(?:(\d+) )?/ (\d+)(?:(?: min)+ ([1-9]\d{0,5}))?|([1-9]\d{0,5}))$`)
 	quorumWords  = meanings(map[string]string{
-		"min": "at least|minimum|it nhat|toi thieu", ">": "more than|over|tren|qua|hon", "> / 2": "majority|da so", "/": "phan",
-		"/ 2": "half|nua|ban", "/ 3": "third|thirds", "/ 4": "quarter|quarters|fourth|fourths", "/ 5": "fifth|fifths", "/ 10": "tenth|tenths",
-		"1": "one|mot", "2": "two|hai", "3": "three|ba", "4": "four|bon|tu", "5": "five|nam",
-		"6": "six|sau", "7": "seven|bay", "8": "eight|tam", "9": "nine|chin", "10": "ten|muoi",
-		"": "a|of|the|and|but|members|va|nhung|tong|so|nguoi|thanh vien|uy vien|hoi vien|dai bieu|don vi",
+		"min":   "at least|minimum|it nhat|toi thieu",
+		">":     "more than|over|tren|qua|hon",
+		"> / 2": "majority|da so",
+		"/":     "phan",
+		"/ 2":   "half|nua|ban",
+		"/ 3":   "third|thirds",
+		"/ 4":   "quarter|quarters|fourth|fourths",
+		"/ 5":   "fifth|fifths",
+		"/ 10":  "tenth|tenths",
+		"1":     "one|mot",
+		"2":     "two|hai",
+		"3":     "three|ba",
+		"4":     "four|bon|tu",
+		"5":     "five|nam",
+		"6":     "six|sau",
+		"7":     "seven|bay",
+		"8":     "eight|tam",
+		"9":     "nine|chin",
+		"10":    "ten|muoi",
+		"":      "a|of|the|and|but|members|va|nhung|tong|so|nguoi|thanh vien|uy vien|hoi vien|dai bieu|don vi",
 	})
 )
 

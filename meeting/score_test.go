@@ -22,15 +22,29 @@ func points(p Points) *Points { return &p }
 
 func TestPointsAreReadAndWritten(t *testing.T) {
 	for text, want := range map[string]Points{
-		"97,5": 9750, "97.5": 9750, "97,25": 9725, "0": 0, "100": 10000, "100,00": 10000, " 7 ": 700, "07,5": 750, "0,05": 5,
-		"1.234,5": 123450, "1,234.5": 123450, "1.000.000": 1_000_000_00, "1.000.000,00": 1_000_000_00, "1,000,000": 1_000_000_00, "1234": 123400,
+		"97,5":         9750,
+		"97.5":         9750,
+		"97,25":        9725,
+		"0":            0,
+		"100":          10000,
+		"100,00":       10000,
+		" 7 ":          700,
+		"07,5":         750,
+		"0,05":         5,
+		"1.234,5":      123450,
+		"1,234.5":      123450,
+		"1.000.000":    1_000_000_00,
+		"1.000.000,00": 1_000_000_00,
+		"1,000,000":    1_000_000_00,
+		"1234":         123400,
 	} {
 		if got, err := ParsePoints(text); err != nil || got != want {
 			t.Errorf("%q is read as %d, %v; want %d", text, got, err, want)
 		}
 	}
 	for _, text := range []string{
-		"", " ", "mười", "-1", "+1", "1.234", "1,234", "97,125", "97,", ",5", ".", "1.23,4", "1.2345,6", "1234.567,8", "12.34.56", "1.234,567,8", "1,2,3", "1e3",
+		"", " ", "mười", "-1", "+1", "1.234", "1,234", "97,125", "97,", ",5", ".", "1.23,4", "1.2345,6", "1234.567,8",
+		"12.34.56", "1.234,567,8", "1,2,3", "1e3",
 		"1 234", "9²", "٣", "1.000.000,01", "1000001", "99999999999999999999", "97,5 điểm",
 	} {
 		if got, err := ParsePoints(text); !errors.Is(err, ErrPoints) {
@@ -110,7 +124,8 @@ func TestTotalsAndRanks(t *testing.T) {
 // A score goes with its unit, and a criterion once nothing is scored by it.
 func TestWhatBecomesOfScores(t *testing.T) {
 	r := stage(t, "planned")
-	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, points(1)}}}, UnitRemoved{"u5"}, UnitAdded{NewUnit{ID: "u5", Name: "Cục Công nghệ thông tin"}})
+	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, points(1)}}}, UnitRemoved{"u5"},
+		UnitAdded{NewUnit{ID: "u5", Name: "Cục Công nghệ thông tin"}})
 	if p, ok := r.m.Total("u5"); ok {
 		t.Errorf("the scores of a unit that was removed: %s", p)
 	}
@@ -125,7 +140,9 @@ func TestTheRankingIsOne(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := beginAt(t, []string{"planned", "item"})
 		for range 10 {
-			_, _ = d.throw([]string{"criteria-set/1", "scores-entered/1", "scores-entered/1", "unit-removed/1", "undone/1"})
+			_, _ = d.throw([]string{
+				"criteria-set/1", "scores-entered/1", "scores-entered/1", "unit-removed/1", "undone/1",
+			})
 		}
 		all := d.r.m.Ranking()
 		for i, r := range all {

@@ -44,8 +44,13 @@ func TestABodysNameTellsItsPlace(t *testing.T) {
 
 func TestPapersAreDatedWhereTheVenueIs(t *testing.T) {
 	for venue, want := range map[string]string{
-		"Sơn La": "Sơn La", "Khách sạn Mường Thanh, Sơn La": "Sơn La", "Hội trường Ủy ban nhân dân tỉnh Sơn La": "Sơn La", "Hội An": "Hội An",
-		"Hội Trường": "Hòa Bình", "Phòng họp 2": "Hòa Bình", "": "Hòa Bình",
+		"Sơn La":                        "Sơn La",
+		"Khách sạn Mường Thanh, Sơn La": "Sơn La",
+		"Hội trường Ủy ban nhân dân tỉnh Sơn La": "Sơn La",
+		"Hội An":      "Hội An",
+		"Hội Trường":  "Hòa Bình",
+		"Phòng họp 2": "Hòa Bình",
+		"":            "Hòa Bình",
 	} {
 		if got := (Info{Place: venue, Cluster: "Cụm thi đua tỉnh Hòa Bình"}).Town(); got != want {
 			t.Errorf("a meeting at %q is in %q, not %q", venue, got, want)

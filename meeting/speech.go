@@ -162,7 +162,8 @@ func (b SpeechMoved) apply(m *Meeting, _ Event) { m.Speeches = move(m.Speeches, 
 // queued refuses what only a speech can undergo that has not begun.
 func (s *Speech) queued() error {
 	st := s.State()
-	return first(refuseIf(st == SpeechRunning || st == SpeechHeld, ErrSpeaking, s.Speaker), refuseIf(st != SpeechQueuedUp, ErrSpeechDone, s.Speaker))
+	return first(refuseIf(st == SpeechRunning || st == SpeechHeld, ErrSpeaking, s.Speaker),
+		refuseIf(st != SpeechQueuedUp, ErrSpeechDone, s.Speaker))
 }
 
 // Kind is the body's name in the record.
@@ -217,7 +218,8 @@ func (b SpeechEnded) check(m *Meeting, at time.Time) error {
 		return err
 	}
 	st := s.State()
-	return first(refuseIf(st != SpeechRunning && st != SpeechHeld, ErrNotSpeaking, s.Speaker), notBefore(at, latest(s.Spans)))
+	return first(refuseIf(st != SpeechRunning && st != SpeechHeld, ErrNotSpeaking, s.Speaker),
+		notBefore(at, latest(s.Spans)))
 }
 
 func (b SpeechEnded) apply(m *Meeting, e Event) {

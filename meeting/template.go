@@ -105,7 +105,8 @@ func (t Template) who() string {
 
 func (t Template) words() Words {
 	own := WordsOf(t.who(), t.Language.Lang()).headed(t.Head, t.Deputy)
-	own.Members, own.Symbol = cmp.Or(t.Members, t.Form.members(t.Language.Lang()), own.Members), cmp.Or(t.Symbol, own.Symbol)
+	own.Members, own.Symbol = cmp.Or(t.Members, t.Form.members(t.Language.Lang()), own.Members), cmp.Or(t.Symbol,
+		own.Symbol)
 	return own
 }
 
@@ -182,8 +183,15 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 	start, words, usual, ballots := t.afternoon(day), t.words(), usual[t.Language.Lang()], t.Ballots
 	s := Setup{
 		Info: Info{
-			Title: t.TitleIn(year), Cluster: t.who(), Year: year, Start: start.UTC(), Quorum: cmp.Or(t.Quorum, usual.quorum),
-			Head: words.Head, Deputy: words.Deputy, Letterhead: Letterhead{Symbol: words.Symbol}, Form: t.Form,
+			Title:      t.TitleIn(year),
+			Cluster:    t.who(),
+			Year:       year,
+			Start:      start.UTC(),
+			Quorum:     cmp.Or(t.Quorum, usual.quorum),
+			Head:       words.Head,
+			Deputy:     words.Deputy,
+			Letterhead: Letterhead{Symbol: words.Symbol},
+			Form:       t.Form,
 		},
 		Items: t.Agenda("item", year),
 	}

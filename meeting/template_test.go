@@ -86,7 +86,10 @@ func names(items []NewItem) (all []string) {
 
 // TestYearsAreFilledIn, as often as they stand there, and however they are written.
 func TestYearsAreFilledIn(t *testing.T) {
-	k := Template{Title: "{năm} - {nam sau} ({ NĂM })", Items: []NewItem{{Name: "A {năm}", Who: "B {năm sau}", Part: Other, Minutes: 3}}}
+	k := Template{
+		Title: "{năm} - {nam sau} ({ NĂM })",
+		Items: []NewItem{{Name: "A {năm}", Who: "B {năm sau}", Part: Other, Minutes: 3}},
+	}
 	if got := k.TitleIn(2025); got != "2025 - 2026 (2025)" {
 		t.Error(got)
 	}
@@ -169,9 +172,18 @@ func TestEveryKindIsAMeeting(t *testing.T) {
 // TestWhatAKindSaysOfItsBody stands in the meeting, whatever the body's name tells.
 func TestWhatAKindSaysOfItsBody(t *testing.T) {
 	k := Template{
-		Title: "Giao ban", Items: []NewItem{{Name: "Báo cáo", Part: Report, Who: "{thành viên}"}, {Name: "Kết luận", Part: Directing, Who: "{đơn vị trưởng}, {phó}"}},
-		Body: "Cụm 2", Head: "Giám đốc", Members: "Trưởng các phòng", Symbol: "BB-GB", Form: Form{Persons: true, Member: "trưởng phòng", Every: Weekly},
-		Quorum: tally.Fraction{Num: 1, Den: 4}, Ballots: []Ballot{{Name: "Phó {trưởng}", Places: 2, Office: DeputyOffice}},
+		Title: "Giao ban",
+		Items: []NewItem{
+			{Name: "Báo cáo", Part: Report, Who: "{thành viên}"},
+			{Name: "Kết luận", Part: Directing, Who: "{đơn vị trưởng}, {phó}"},
+		},
+		Body:    "Cụm 2",
+		Head:    "Giám đốc",
+		Members: "Trưởng các phòng",
+		Symbol:  "BB-GB",
+		Form:    Form{Persons: true, Member: "trưởng phòng", Every: Weekly},
+		Quorum:  tally.Fraction{Num: 1, Den: 4},
+		Ballots: []Ballot{{Name: "Phó {trưởng}", Places: 2, Office: DeputyOffice}},
 	}
 	s := k.Setup(2026, start, numbered())
 	if i := s.Info; i.Cluster != "Cụm 2" || i.Head != "Giám đốc" || i.Deputy != "Phó Trưởng Cụm" || i.Symbol != "BB-GB" || i.Quorum.Den != 4 || i.Form != k.Form {
@@ -192,7 +204,9 @@ func TestWhatAKindSaysOfItsBody(t *testing.T) {
 func TestMoreThanHalfMustCome(t *testing.T) {
 	k := TemplateOf("dai-hoi", Templates())
 	s := k.Setup(2026, start, numbered())
-	s.Units = []NewUnit{{ID: "u1", Name: "An"}, {ID: "u2", Name: "Bình"}, {ID: "u3", Name: "Cường"}, {ID: "u4", Name: "Dung"}}
+	s.Units = []NewUnit{
+		{ID: "u1", Name: "An"}, {ID: "u2", Name: "Bình"}, {ID: "u3", Name: "Cường"}, {ID: "u4", Name: "Dung"},
+	}
 	r := newRoom(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2"}, Present})
 	if q := r.m.Quorum(); q.Needed != 3 || q.Met || s.Info.QuorumShare() != "> 1/2" {

@@ -189,7 +189,8 @@ func (n NewTitle) checkKind() error {
 		oneOf(n.Office, Award, HeadOffice, DeputyOffice),
 		oneOf(n.For, "", Anybody, Individuals, Collectives),
 		refuseIf(n.Office == HeadOffice && n.Rule.Quota != 1, ErrRange, n.Rule.Quota),
-		refuseIf(n.Ceiling != (Ceiling{}) && (ceiling.Num < 0 || ceiling.Den < 1 || ceiling.Num > ceiling.Den), ErrRange, ceiling),
+		refuseIf(n.Ceiling != (Ceiling{}) && (ceiling.Num < 0 || ceiling.Den < 1 || ceiling.Num > ceiling.Den),
+			ErrRange, ceiling),
 	)
 }
 
@@ -206,7 +207,8 @@ const (
 // How the names of offices begin in Vietnamese, those of awards do not: of who heads a body or is a deputy, and of others.
 var (
 	headOffices = []string{
-		"trưởng ", "phó ", "cụm trưởng", "cụm phó", "khối trưởng", "khối phó", "chủ tịch", "chủ nhiệm", "bí thư", "chi hội ",
+		"trưởng ", "phó ", "cụm trưởng", "cụm phó", "khối trưởng", "khối phó", "chủ tịch", "chủ nhiệm", "bí thư",
+		"chi hội ",
 	}
 	otherOffices = []string{"ban ", "ủy viên", "uỷ viên", "tổng thư ký", "thư ký", "thủ quỹ", "đại biểu", "tổ trưởng"}
 )
@@ -345,7 +347,9 @@ func (m *Meeting) Registrations(title ID) []*Registration {
 
 // StruckFrom is the line by which a unit was struck out of a title's register, or nil.
 func (m *Meeting) StruckFrom(title, unit ID) *Registration {
-	return which(m.Register, func(r *Registration) bool { return r.Struck && r.Title == title && r.Unit == unit && r.Name == "" })
+	return which(m.Register, func(r *Registration) bool {
+		return r.Struck && r.Title == title && r.Unit == unit && r.Name == ""
+	})
 }
 
 // RegisteredName is who registered, as it is printed: a name with the unit it belongs to, since two units may each have a

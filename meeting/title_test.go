@@ -64,7 +64,8 @@ func TestATitleMayBeSetFree(t *testing.T) {
 	if got := r.m.Title("state"); len(got.Nominees) != 0 || got.Closed {
 		t.Fatalf("%+v", got)
 	}
-	r.do(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"})
+	r.do(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"state"},
+		RoundOpened{ID: "r2", Title: "state"})
 }
 
 // TestTheListIsFrozenWhenVotingOpens, and the rule with it; taking the opening back thaws them.
@@ -75,7 +76,8 @@ func TestTheListIsFrozenWhenVotingOpens(t *testing.T) {
 	r.refuse(TitleChanged{changed}, ErrListFrozen)
 	r.refuse(NominationsReopened{"flag"}, ErrListFrozen)
 	r.undo()
-	r.do(TitleChanged{changed}, NominationsReopened{"flag"}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"})
+	r.do(TitleChanged{changed}, NominationsReopened{"flag"}, NominationsClosed{"flag"},
+		RoundOpened{ID: "r1", Title: "flag"})
 	if got := r.m.Round("r1").Rule.Quota; got != 1 {
 		t.Errorf("quota %d", got)
 	}
@@ -122,7 +124,8 @@ func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
 	}
 	var b Registered
 	for i := range 72 {
-		b.Registrations = append(b.Registrations, NewRegistration{ID: ID(fmt.Sprint("q", i)), Title: "flag", Name: fmt.Sprint("Tập thể ", i)})
+		b.Registrations = append(b.Registrations,
+			NewRegistration{ID: ID(fmt.Sprint("q", i)), Title: "flag", Name: fmt.Sprint("Tập thể ", i)})
 	}
 	r.do(b)
 	for i := range 22 {
@@ -153,7 +156,14 @@ func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
 func TestWhoMayBeNominated(t *testing.T) {
 	r := stage(t, "planned") // u1 to u4 are nominated
 	flag := r.m.Title("flag")
-	r.do(Registered{Registrations: []NewRegistration{{"q4", "flag", "u5", ""}, {"q5", "flag", "u1", "Phòng Tổ chức"}, {"q6", "flag", "u5", "Phòng Tài vụ"}, {"q7", "flag", "", "Phòng Tài vụ"}}})
+	r.do(Registered{
+		Registrations: []NewRegistration{
+			{"q4", "flag", "u5", ""},
+			{"q5", "flag", "u1", "Phòng Tổ chức"},
+			{"q6", "flag", "u5", "Phòng Tài vụ"},
+			{"q7", "flag", "", "Phòng Tài vụ"},
+		},
+	})
 	r.do(RegistrationRuled{"q7", true, "Nhầm"})
 	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, points(7950)}, {"u3", "c1", SelfScored, points(100)}}}) // u1 79,5 and u5 too; u2 2; u3 1
 	for _, c := range []struct {

@@ -104,7 +104,9 @@ func (m *Meeting) begins(i int) bool { return i <= 1 || !m.history.done[i].joins
 // there is none that could be taken back.
 func (m *Meeting) span(seq uint64) (from, to int) {
 	done := m.history.done
-	from, found := slices.BinarySearchFunc(done, seq, func(s Step, seq uint64) int { return cmp.Compare(s.Event.Seq, seq) })
+	from, found := slices.BinarySearchFunc(done, seq, func(s Step, seq uint64) int {
+		return cmp.Compare(s.Event.Seq, seq)
+	})
 	if !found || from == 0 || !m.begins(from) {
 		return 0, 0
 	}
@@ -198,7 +200,8 @@ func (b Retimed) check(m *Meeting, at time.Time) error {
 	}
 	done := m.history.done
 	err = first(refuseIf(b.Occurred.IsZero() || !b.Occurred.Equal(b.Occurred.Truncate(time.Millisecond)), ErrTimeOrder),
-		refuseIf(b.Occurred.After(at), ErrFuture), refuseIf(retimings(done).set(done[i].Event).Occurred.Equal(b.Occurred), ErrNoChange))
+		refuseIf(b.Occurred.After(at), ErrFuture),
+		refuseIf(retimings(done).set(done[i].Event).Occurred.Equal(b.Occurred), ErrNoChange))
 	if err != nil {
 		return err
 	}

@@ -270,7 +270,8 @@ func TestAListIsTakenBackAsOneAction(t *testing.T) {
 	before := r.snapshot()
 	list := RosterTaken{Units: []RosterUnit{{"u9", "Báo Pháp luật", Person{}, "0913", ""}}}
 	more := RosterTaken{Units: []RosterUnit{{"u8", "Tạp chí Dân chủ", Person{}, "0914", ""}}, With: true}
-	r.do(list, more, CriteriaSet{Criteria: append(criteria(), Criterion{ID: "c9", Name: "Sáng kiến"}), With: true}, ScoresEntered{Scores: []Score{{"u9", "c9", SelfScored, points(1)}}, With: true})
+	r.do(list, more, CriteriaSet{Criteria: append(criteria(), Criterion{ID: "c9", Name: "Sáng kiến"}), With: true},
+		ScoresEntered{Scores: []Score{{"u9", "c9", SelfScored, points(1)}}, With: true})
 	taken := r.snapshot()
 	for range 2 {
 		r.undo()
@@ -385,7 +386,13 @@ func TestWhatFollowedMustHold(t *testing.T) {
 		},
 		{"a note, written over", "idle", ItemNoted{"i1", "một"}, ItemNoted{"i1", "một, hai"}, ErrFollowed},
 		{"the place, and all of the details", "idle", about("Hội trường", ""), about("Hội trường", "Hà Nội"), ErrFollowed},
-		{"a paper, and one on top of it", "issued", PaperSealed{Round: "r1", Marks: marks(t, "11..")}, PaperSealed{Round: "r1", Marks: marks(t, "1...")}, ErrFollowed},
+		{
+			"a paper, and one on top of it", "issued",
+			PaperSealed{Round: "r1", Marks: marks(t, "11..")},
+			PaperSealed{Round: "r1", Marks: marks(t,
+				"1...")},
+			ErrFollowed,
+		},
 		{"a paper, and a motion is put", "issued", PaperSealed{Round: "r1", Marks: marks(t, "11..")}, RoundOpened{ID: "r2", Question: "Thông qua báo cáo", Rule: &motion}, nil},
 		{"a paper, and the pile is counted again", "entered", PaperSealed{Round: "r1", Marks: marks(t, "11..")}, RecountBegun{Round: "r1", Teller: "Trần Thị B"}, ErrFollowed},
 		{"what the hall was told before it", "decided", ItemNoted{"i1", "một"}, ItemNoted{"i2", "hai"}, nil},
@@ -473,7 +480,8 @@ func TestAListIsTakenBackFromAmongOthers(t *testing.T) {
 	r := stage(t, "planned")
 	before := r.snapshot()
 	r.goTo("laptop-1")
-	r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}}, RosterTaken{Units: []RosterUnit{{ID: "u8", Name: "Tạp chí Dân chủ"}}, With: true})
+	r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}},
+		RosterTaken{Units: []RosterUnit{{ID: "u8", Name: "Tạp chí Dân chủ"}}, With: true})
 	list := r.m.Head().Seq - 1
 	r.goTo("laptop-2")
 	r.do(ItemNoted{"i1", "một"})

@@ -12,7 +12,9 @@ import (
 
 // drawPile draws at least so many papers of the round in state "issued": over-marked, blank and spoiled ones among them.
 func drawPile(t *rapid.T, least int) []Paper {
-	mark := rapid.SampledFrom([]tally.Mark{tally.None, tally.None, tally.Agree, tally.Agree, tally.Disagree, tally.BothBoxes})
+	mark := rapid.SampledFrom([]tally.Mark{
+		tally.None, tally.None, tally.Agree, tally.Agree, tally.Disagree, tally.BothBoxes,
+	})
 	return rapid.SliceOfN(rapid.Custom(func(t *rapid.T) Paper {
 		return Paper{
 			Marks:   rapid.SliceOfN(mark, 4, 4).Draw(t, "marks"),
@@ -155,7 +157,8 @@ func everyStroke(r *room) {
 	s := setup()
 	s.Titles = []NewTitle{{ID: "office", Name: "Ban Chấp hành", Rule: rule, Office: DeputyOffice}}
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
-	r.do(TitleAdded{NewTitle{ID: "more", Name: "Đại biểu", Rule: rule}}, TitleChanged{NewTitle{ID: "more", Name: "Đại biểu cấp trên", Rule: rule}})
+	r.do(TitleAdded{NewTitle{ID: "more", Name: "Đại biểu", Rule: rule}},
+		TitleChanged{NewTitle{ID: "more", Name: "Đại biểu cấp trên", Rule: rule}})
 	for i, u := range []ID{"u1", "u2", "u3"} {
 		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
 	}
@@ -192,7 +195,8 @@ func TestNamesAreStruckOut(t *testing.T) {
 func TestWhoIsUnopposedHasNoPaperToStrike(t *testing.T) {
 	r := newRoom(t).fourPresent()
 	r.do(TitleAdded{NewTitle{ID: "office", Name: "Chủ tịch", Rule: struck(rule(SecretPapers, 1)), Office: HeadOffice}},
-		Nominated{"office", NewNominee{ID: "k1", Unit: "u1"}}, NominationsClosed{"office"}, UnopposedDeclared{ID: "e1", Title: "office"})
+		Nominated{"office", NewNominee{ID: "k1", Unit: "u1"}}, NominationsClosed{"office"},
+		UnopposedDeclared{ID: "e1", Title: "office"})
 	if r.m.Round("e1").Rule.Strike || !r.m.Title("office").Rule.Strike {
 		t.Errorf("the round is held by %+v", r.m.Round("e1").Rule)
 	}

@@ -54,9 +54,15 @@ func (b SeatDeclined) check(m *Meeting, at time.Time) error {
 	}
 	r := m.Round(b.Round)
 	t := m.Title(r.Title)
-	return first(m.running(at), refuseIf(t.Office == Award, ErrWrongMethod), refuseIf(m.openRound(t) != nil, ErrRoundOpen, t.Name),
-		refuseIf(m.LastRound(t) != r, ErrRoundClosed), refuseIf(len(r.Verdict.Tied) > 0 && r.Settlement == nil, ErrTieFirst),
-		refuseIf(b.Then == NextInVotes && (b.Next == "" || b.Next != m.RunnerUp(r).ID), ErrNobodyNext), notBefore(at, r.Ended))
+	return first(
+		m.running(at),
+		refuseIf(t.Office == Award, ErrWrongMethod),
+		refuseIf(m.openRound(t) != nil, ErrRoundOpen, t.Name),
+		refuseIf(m.LastRound(t) != r, ErrRoundClosed),
+		refuseIf(len(r.Verdict.Tied) > 0 && r.Settlement == nil, ErrTieFirst),
+		refuseIf(b.Then == NextInVotes && (b.Next == "" || b.Next != m.RunnerUp(r).ID), ErrNobodyNext),
+		notBefore(at, r.Ended),
+	)
 }
 
 func (b SeatDeclined) fits(m *Meeting) error {
@@ -75,7 +81,8 @@ func (b SeatDeclined) fits(m *Meeting) error {
 func (b SeatDeclined) apply(m *Meeting, e Event) {
 	r := m.Round(b.Round)
 	t := m.Title(r.Title)
-	r.Declined = append(r.Declined, Decline{find(m.Winners(t), b.Nominee), b.Then, find(r.Candidates, b.Next), e.Occurred})
+	r.Declined = append(r.Declined,
+		Decline{find(m.Winners(t), b.Nominee), b.Then, find(r.Candidates, b.Next), e.Occurred})
 	if b.Then == NewBallot && len(m.unseated(t)) == 0 {
 		m.reopen(t, e)
 	}
@@ -126,6 +133,7 @@ func (m *Meeting) Holds(t *Title, c Candidate) []*Title {
 		return w.Unit != "" && w.Unit == c.Unit || (w.Unit == "" || c.Unit == "") && name.Equal(w.Name, c.Name)
 	}
 	return where(m.Titles, func(o *Title) bool {
-		return t.Office != Award && o.Office != Award && o != t && o.ID != t.From && slices.ContainsFunc(m.Winners(o), same)
+		return t.Office != Award && o.Office != Award && o != t && o.ID != t.From && slices.ContainsFunc(m.Winners(o),
+			same)
 	})
 }

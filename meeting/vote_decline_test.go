@@ -47,7 +47,8 @@ func everyDecline(r *room) {
 	r.fourPresent().ballotOn(1, Reopen, "1... ...1 ...1 ...1")
 	r.do(Nominated{"office", NewNominee{ID: "k4", Unit: "u4"}}, NominationsClosed{"office"})
 	r.ballotAgain("e2", "...1. ...1. ...1. 1....")
-	r.do(SeatDeclined{Round: "e2", Nominee: "k4", Then: NextInVotes}, SeatDeclined{Round: "e2", Nominee: "k1", Then: NewBallot})
+	r.do(SeatDeclined{Round: "e2", Nominee: "k4", Then: NextInVotes},
+		SeatDeclined{Round: "e2", Nominee: "k1", Then: NewBallot})
 	r.ballotAgain("e3", "1.. 1.. 1.. .1.")
 	r.do(SeatDeclined{Round: "e3", Nominee: "k2", Then: StaysOpen}, Closed{})
 }
@@ -64,7 +65,8 @@ func TestASeatThatIsDeclined(t *testing.T) {
 		switch {
 		case !slices.Equal(r.m.Round("e1").Verdict.Elected, declared):
 			t.Errorf("%s: the verdict was rewritten", then)
-		case r.m.Endings(office)[0].Outcome != Declined, len(r.m.NextHeads().Deputies) != len(want), r.m.vacant(office) != 2-len(want):
+		case r.m.Endings(office)[0].Outcome != Declined, len(r.m.NextHeads().Deputies) != len(want),
+			r.m.vacant(office) != 2-len(want):
 			t.Errorf("%s: endings %+v, heads %+v", then, r.m.Endings(office), r.m.NextHeads())
 		case (err == nil) != (then == NewBallot), err == nil && (next.Seats != 1 || len(next.Candidates) != 1):
 			t.Errorf("%s: next is %+v, %v", then, next, err)

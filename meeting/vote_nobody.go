@@ -51,7 +51,9 @@ func (r *Round) Rejects(v tally.Verdict) bool {
 		return false
 	}
 	line := v.Names[len(v.Names)-1].Agree
-	return line > 0 && !slices.ContainsFunc(v.Names, func(n tally.NameResult) bool { return !n.Elected && n.Agree > line })
+	return line > 0 && !slices.ContainsFunc(v.Names, func(n tally.NameResult) bool {
+		return !n.Elected && n.Agree > line
+	})
 }
 
 // Renominates reports whether seats go to a new election after a declared round, for which others may stand too.

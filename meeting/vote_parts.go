@@ -104,9 +104,17 @@ func (b MotionSubmitted) check(m *Meeting, _ time.Time) error {
 		same := old.Question == b.Question && old.Motion == b.Motion && old.Rule.alike(b.Rule)
 		err = first(refuseIf(find(waiting, b.ID) == nil, ErrVotedOn, old.Question), refuseIf(same, ErrNoChange))
 	}
-	twice := slices.ContainsFunc(it.Submissions, func(s *Submission) bool { return s != old && name.Equal(s.Question, b.Question) })
-	return first(err, refuseIf(twice || m.movedFor(it, b.Question), ErrSameName, b.Question), refuseIf(b.Amends != "", ErrWrongMethod),
-		b.Motion.check(m), b.Rule.check(), refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota))
+	twice := slices.ContainsFunc(it.Submissions, func(s *Submission) bool {
+		return s != old && name.Equal(s.Question, b.Question)
+	})
+	return first(
+		err,
+		refuseIf(twice || m.movedFor(it, b.Question), ErrSameName, b.Question),
+		refuseIf(b.Amends != "", ErrWrongMethod),
+		b.Motion.check(m),
+		b.Rule.check(),
+		refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota),
+	)
 }
 
 func (b MotionSubmitted) fits(m *Meeting) error {
@@ -158,8 +166,13 @@ func (b MotionDivided) check(m *Meeting, at time.Time) error {
 	if err != nil {
 		return err
 	}
-	return first(refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod), refuseIf(r.Counted(), ErrVotedOn, r.Subject),
-		refuseIf(len(b.Clauses) == 0 && find(r.Together, b.Out) == nil, ErrUndivided), checkMovers(b.By, ""), notBefore(at, r.Opened))
+	return first(
+		refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod),
+		refuseIf(r.Counted(), ErrVotedOn, r.Subject),
+		refuseIf(len(b.Clauses) == 0 && find(r.Together, b.Out) == nil, ErrUndivided),
+		checkMovers(b.By, ""),
+		notBefore(at, r.Opened),
+	)
 }
 
 func (b MotionDivided) fits(m *Meeting) error {
@@ -230,7 +243,8 @@ func Clauses(text string) (lead string, clauses []string) {
 
 // cites reports whether a number behind this word names a place in another text: "rule 1."
 func cites(word string) bool {
-	return slices.Contains(strings.Fields("rule article clause section item paragraph điều khoản mục điểm số"), strings.ToLower(word))
+	return slices.Contains(strings.Fields("rule article clause section item paragraph điều khoản mục điểm số"),
+		strings.ToLower(word))
 }
 
 // bulleted is where the lines of a list begin. A dash is a bullet only where something has ended before it.

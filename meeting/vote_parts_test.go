@@ -69,7 +69,8 @@ func (r *room) wantMotionsDue(want ...string) {
 
 func TestMotionsOfAVoidVoteWaitAgain(t *testing.T) {
 	r, all := together(t)
-	r.do(RoundVoided{Round: "r1", Reason: "Nhầm"}, Put("r2", all...), MotionDivided{Round: "r2", Out: "m2"}, Put("r3", all[0], all[2]))
+	r.do(RoundVoided{Round: "r1", Reason: "Nhầm"}, Put("r2", all...), MotionDivided{Round: "r2", Out: "m2"},
+		Put("r3", all[0], all[2]))
 	r.wantMotionsDue("Sửa mái")
 	r.refuse(RoundVoided{Round: "r2", Reason: "Nhầm"}, ErrRoundClosed)
 }
@@ -79,7 +80,8 @@ func TestTheSameWordsAreMovedUnderTwoItems(t *testing.T) {
 	first := Submission{ID: "m1", Question: "Thông qua báo cáo", Rule: MotionRule()}
 	second := first
 	second.ID = "m2"
-	r.do(MotionSubmitted{"i2", first}, MotionSubmitted{"i3", second}, Put("r1", &first), MotionLeft{Round: "r1", State: Dropped}, ItemBegun{"i3"})
+	r.do(MotionSubmitted{"i2", first}, MotionSubmitted{"i3", second}, Put("r1", &first),
+		MotionLeft{Round: "r1", State: Dropped}, ItemBegun{"i3"})
 	r.wantMotionsDue("Thông qua báo cáo")
 	r.do(Put("r2", &second))
 	r.wantMotionsDue()

@@ -250,9 +250,12 @@ func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {
 	lone := len(r.Papers) != len(r.Second.Papers) && b.Paper == last
 	// A paper that one count lacks joins it in the order of the pile.
 	ahead := b.Paper > min(len(r.Papers), len(r.Second.Papers))+1
-	return first(refuseIf(b.Absent && !lone, ErrStillNeeded, b.Paper), refuseIf(!b.Absent && ahead, ErrStillNeeded, b.Paper),
+	return first(
+		refuseIf(b.Absent && !lone, ErrStillNeeded, b.Paper),
+		refuseIf(!b.Absent && ahead, ErrStillNeeded, b.Paper),
 		refuseIf(b.Absent && (len(b.Marks) > 0 || b.Spoiled != ""), ErrRange, b.Paper), // nothing stands on it
-		reasoned(b.Reason))
+		reasoned(b.Reason),
+	)
 }
 
 func (b DifferenceSettled) fits(m *Meeting) error {
@@ -268,7 +271,9 @@ func (b DifferenceSettled) fits(m *Meeting) error {
 func (b DifferenceSettled) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	i := b.Paper - 1
-	agreed := Agreement{Paper: b.Paper, First: readOn(r.Papers, i), Second: readOn(r.Second.Papers, i), Reason: b.Reason}
+	agreed := Agreement{
+		Paper: b.Paper, First: readOn(r.Papers, i), Second: readOn(r.Second.Papers, i), Reason: b.Reason,
+	}
 	if !b.Absent {
 		agreed.Final = &Reading{b.Marks, b.Spoiled}
 	}

@@ -60,8 +60,22 @@ func TestADifferenceIsSettledPaperByPaper(t *testing.T) {
 	for _, c := range []struct {
 		got, want []Paper
 	}{
-		{round.Papers[1:], []Paper{{2, marks(t, "11.."), "", nil}, {3, marks(t, "1..."), "", mend("11..", "")}, {4, marks(t, "...1"), "", mend("1..1", "")}}},
-		{round.Second.Papers[1:], []Paper{{2, marks(t, "11.."), "", mend("1.1.", "")}, {3, marks(t, "1..."), "", nil}, {4, marks(t, "...1"), "", mend("1..1", "rách")}}},
+		{
+			round.Papers[1:],
+			[]Paper{
+				{2, marks(t, "11.."), "", nil},
+				{3, marks(t, "1..."), "", mend("11..", "")},
+				{4, marks(t, "...1"), "", mend("1..1", "")},
+			},
+		},
+		{
+			round.Second.Papers[1:],
+			[]Paper{
+				{2, marks(t, "11.."), "", mend("1.1.", "")},
+				{3, marks(t, "1..."), "", nil},
+				{4, marks(t, "...1"), "", mend("1..1", "rách")},
+			},
+		},
 	} {
 		if !reflect.DeepEqual(c.got, c.want) {
 			t.Errorf("%+v, want %+v", c.got, c.want)

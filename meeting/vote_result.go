@@ -38,7 +38,8 @@ func (m *Meeting) Wins(t *Title) (all []Win) {
 		}
 		for _, called := range r.Winners() {
 			w := Win{Round: r, Settled: r.Settlement != nil && slices.Contains(r.Settlement.Names, called)}
-			w.Candidate = cmp.Or(which(r.Candidates, func(c Candidate) bool { return c.Name == called }), Candidate{Name: called})
+			w.Candidate = cmp.Or(which(r.Candidates, func(c Candidate) bool { return c.Name == called }),
+				Candidate{Name: called})
 			w.Result = which(r.Verdict.Names, func(n tally.NameResult) bool { return n.Name == called })
 			all = append(all, w)
 		}

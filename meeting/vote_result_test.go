@@ -15,7 +15,9 @@ func TestATieIsSettledInEveryWay(t *testing.T) {
 		t.Run(string(way), func(t *testing.T) {
 			r := stage(t, "tied")
 			at := r.now
-			r.do(RoundSettled{ID: "d9", Round: "r1", Way: way, Chosen: chosen, Reason: "Bằng phiếu", Witnesses: "Thanh tra Bộ"})
+			r.do(RoundSettled{
+				ID: "d9", Round: "r1", Way: way, Chosen: chosen, Reason: "Bằng phiếu", Witnesses: "Thanh tra Bộ",
+			})
 			var names []string
 			winners := []Candidate{{"n1", "Văn phòng Bộ", "u1"}}
 			for _, id := range chosen {
@@ -101,7 +103,9 @@ func TestRoundsChain(t *testing.T) {
 		r.declare(id)
 	}
 	r.do(RoundVoided{"r4", "Thiếu một phiếu"})
-	r.do(RoundSettled{ID: "d9", Round: "r3", Way: Lot, Chosen: []ID{"n3"}, Reason: "Hai lần bằng phiếu", Witnesses: "Hội nghị"})
+	r.do(RoundSettled{
+		ID: "d9", Round: "r3", Way: Lot, Chosen: []ID{"n3"}, Reason: "Hai lần bằng phiếu", Witnesses: "Hội nghị",
+	})
 	if got := r.m.Winners(r.m.Title("flag")); len(got) != 2 || got[1].ID != "n3" {
 		t.Errorf("winners %v", got)
 	}

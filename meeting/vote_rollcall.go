@@ -170,8 +170,14 @@ func (r *Round) called() tally.Totals {
 func (r *Round) agreed() tally.Verdict {
 	yes := r.Consensus != nil && *r.Consensus
 	v := tally.Verdict{
-		Title: r.Subject, InvalidReasons: map[string]int{}, Balanced: true, Problems: []string{},
-		Names: make([]tally.NameResult, len(r.Candidates)), Elected: []string{}, Tied: []string{}, Status: tally.Decided,
+		Title:          r.Subject,
+		InvalidReasons: map[string]int{},
+		Balanced:       true,
+		Problems:       []string{},
+		Names:          make([]tally.NameResult, len(r.Candidates)),
+		Elected:        []string{},
+		Tied:           []string{},
+		Status:         tally.Decided,
 	}
 	for i, c := range r.Candidates {
 		v.Names[i] = tally.NameResult{Name: c.Name, Passes: yes, Elected: yes}
@@ -198,8 +204,11 @@ func (b VoteCast) check(m *Meeting, _ time.Time) error {
 	}
 	for i, mark := range b.Marks {
 		recused := r.Recused(b.Unit, r.Candidates[i])
-		err := first(refuseIf(mark == tally.BothBoxes, ErrRange, mark), refuseIf(recused && mark != tally.None, ErrRecused, u.Name),
-			refuseIf(!recused && !m.MayAnswer(r, b.Unit, i), ErrUnitAway, u.Name))
+		err := first(
+			refuseIf(mark == tally.BothBoxes, ErrRange, mark),
+			refuseIf(recused && mark != tally.None, ErrRecused, u.Name),
+			refuseIf(!recused && !m.MayAnswer(r, b.Unit, i), ErrUnitAway, u.Name),
+		)
 		if err != nil {
 			return err
 		}
@@ -219,8 +228,11 @@ func (m *Meeting) findCalled(round, unit ID) (*Round, *Unit, error) {
 		return nil, nil, err
 	}
 	called := r.Follows && u.Status == Present || slices.Contains(r.Electorate, unit)
-	return r, u, first(refuseIf(r.Method != RollCallVote, ErrWrongMethod), refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),
-		refuseIf(!called, ErrUnitAway, u.Name))
+	return r, u, first(
+		refuseIf(r.Method != RollCallVote, ErrWrongMethod),
+		refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),
+		refuseIf(!called, ErrUnitAway, u.Name),
+	)
 }
 
 func (b VoteCast) fits(m *Meeting) error {
@@ -265,8 +277,12 @@ func (b AnswerGiven) check(m *Meeting, _ time.Time) error {
 		return refuse(ErrUnknown, b.Candidate)
 	}
 	same := r.Answered(b.Unit, at) && r.Vote(b.Unit).Marks[at] == b.Mark
-	return first(refuseIf(b.Mark > tally.Disagree, ErrRange, b.Mark), refuseIf(r.Recused(b.Unit, r.Candidates[at]), ErrRecused, u.Name),
-		refuseIf(!m.MayAnswer(r, b.Unit, at), ErrUnitAway, u.Name), refuseIf(same, ErrNoChange))
+	return first(
+		refuseIf(b.Mark > tally.Disagree, ErrRange, b.Mark),
+		refuseIf(r.Recused(b.Unit, r.Candidates[at]), ErrRecused, u.Name),
+		refuseIf(!m.MayAnswer(r, b.Unit, at), ErrUnitAway, u.Name),
+		refuseIf(same, ErrNoChange),
+	)
 }
 
 func (b AnswerGiven) fits(m *Meeting) error {

@@ -59,7 +59,9 @@ func TestRecusalShrinksTheBase(t *testing.T) {
 		rule.Recuse, rule.Threshold, rule.Strict = recuse, tally.Fraction{Num: 1, Den: 1}, false
 		r := openVote(t, rule)
 		votes := func(n int) tally.Totals {
-			return tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 3, None: 1 - n, Recused: n}, {Disagree: 4}}}
+			return tally.Totals{
+				Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 3, None: 1 - n, Recused: n}, {Disagree: 4}},
+			}
 		}
 		right := 0
 		if recuse {
@@ -78,16 +80,19 @@ func TestRecusalShrinksTheBase(t *testing.T) {
 func TestRecusalIsOfOpenVotesOnly(t *testing.T) {
 	r := stage(t, "item")
 	for _, method := range []Method{SecretPapers, SecretTotals, Consensus} {
-		r.refuse(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: recusing(method, tally.Members)}}, tally.ErrSecretRecusal)
+		r.refuse(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: recusing(method, tally.Members)}},
+			tally.ErrSecretRecusal)
 	}
 	r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: recusing(ShowOfHands, tally.Voters)}})
 	r.do(Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}}, NominationsClosed{"t9"})
 	r.refuse(RoundOpened{ID: "r9", Title: "t9", Written: 1}, ErrWrongMethod)
 
 	free := rule(SecretTotals, 1)
-	r.do(TitleAdded{NewTitle{ID: "t8", Name: "Cờ", Rule: free}}, Nominated{"t8", NewNominee{ID: "n8", Unit: "u1"}}, NominationsClosed{"t8"})
+	r.do(TitleAdded{NewTitle{ID: "t8", Name: "Cờ", Rule: free}}, Nominated{"t8", NewNominee{ID: "n8", Unit: "u1"}},
+		NominationsClosed{"t8"})
 	r.do(RoundOpened{ID: "r8", Title: "t8"}, PapersIssued{"r8", 4})
-	r.refuse(TotalsEntered{"r8", tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 3, Recused: 1}}}}, tally.ErrSecretRecusal)
+	r.refuse(TotalsEntered{"r8", tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 3, Recused: 1}}}},
+		tally.ErrSecretRecusal)
 }
 
 // TestOnlyTheRoomIsAsked: votes in writing are of papers and hands, where they can be counted with the others.
@@ -121,7 +126,10 @@ func TestAConsensusInventsNoNumbers(t *testing.T) {
 	r.refuse(ConsensusAsked{"r9", true}, ErrNoChange)
 	r.do(ConsensusAsked{"r9", false})
 	names := func(yes bool) []tally.NameResult {
-		return []tally.NameResult{{Name: "Văn phòng Bộ", Passes: yes, Elected: yes}, {Name: "Cục Công nghệ thông tin", Passes: yes, Elected: yes}}
+		return []tally.NameResult{
+			{Name: "Văn phòng Bộ", Passes: yes, Elected: yes},
+			{Name: "Cục Công nghệ thông tin", Passes: yes, Elected: yes},
+		}
 	}
 	v := r.declare("r9")
 	if v.Status != tally.Short || v.Open != 2 || len(v.Elected) != 0 || !slices.Equal(v.Names, names(false)) || v.Returned != 0 || v.Issued != nil {
@@ -140,9 +148,11 @@ func TestAConsensusInventsNoNumbers(t *testing.T) {
 func TestAConsensusIsOfAllCandidates(t *testing.T) {
 	r := stage(t, "item")
 	r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: rule(Consensus, 1)}})
-	r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"t9"})
+	r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}},
+		NominationsClosed{"t9"})
 	r.refuse(RoundOpened{ID: "r9", Title: "t9"}, ErrConsensusMany)
-	r.do(NominationsReopened{"t9"}, NomineeRuled{"t9", "n9", Withdrawn, ""}, NominationsClosed{"t9"}, RoundOpened{ID: "r9", Title: "t9"})
+	r.do(NominationsReopened{"t9"}, NomineeRuled{"t9", "n9", Withdrawn, ""}, NominationsClosed{"t9"},
+		RoundOpened{ID: "r9", Title: "t9"})
 }
 
 // TestAMotionNobodyOpposes by consensus, or that somebody does.

@@ -62,13 +62,20 @@ func TestAnElectionCountsVotesAlone(t *testing.T) {
 	}{
 		{[4]int{3, 2, 1, 0}, "Most votes"},
 		{[4]int{3, 2, 0, 1}, "Most votes, Simple majority, Majority of the papers"},
-		{[4]int{4, 1, 1, 0}, "Most votes, Simple majority, Majority of the papers, Majority of those present, Two-thirds majority"},
-		{[4]int{5, 1, 0, 0}, "Most votes, Simple majority, Majority of the papers, Majority of those present, Absolute majority, Two-thirds majority"},
+		{
+			[4]int{4, 1, 1, 0},
+			"Most votes, Simple majority, Majority of the papers, Majority of those present, Two-thirds majority",
+		},
+		{
+			[4]int{5, 1, 0, 0},
+			"Most votes, Simple majority, Majority of the papers, Majority of those present, Absolute majority, Two-thirds majority",
+		},
 	} {
 		var by []string
 		for _, p := range Majorities() {
 			r := p.On(NewTitle{Rule: Rule{Rule: tally.Rule{Quota: 1, Marks: 1}}}).Rule
-			count, err := tally.New("Chair", r.Rule, tally.Heads{Members: new(9), Present: new(6)}, []string{"Ann", "Ben", "Cara"})
+			count, err := tally.New("Chair", r.Rule, tally.Heads{Members: new(9), Present: new(6)},
+				[]string{"Ann", "Ben", "Cara"})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -135,7 +142,9 @@ func TestWhatARuleMustBe(t *testing.T) {
 	}{
 		{"hands that are sealed", func(n *NewTitle) { n.Rule.Method, n.Rule.Sealed = ShowOfHands, true }, ErrWrongMethod},
 		{"a roll call that is sealed", func(n *NewTitle) { n.Rule.Method, n.Rule.Sealed = RollCallVote, true }, ErrWrongMethod},
-		{"a roll call of papers issued", func(n *NewTitle) { n.Rule.Method, n.Rule.Base = RollCallVote, tally.Issued }, ErrWrongMethod},
+		{"a roll call of papers issued", func(n *NewTitle) {
+			n.Rule.Method, n.Rule.Base = RollCallVote, tally.Issued
+		}, ErrWrongMethod},
 		{"an office there is not", func(n *NewTitle) { n.Office = "treasurer" }, ErrUnknown},
 		{"two heads", func(n *NewTitle) { n.Office, n.Rule.Quota = HeadOffice, 2 }, ErrRange},
 		{"any number of heads", func(n *NewTitle) { n.Office, n.Rule.Quota = HeadOffice, 0 }, ErrRange},
@@ -151,7 +160,8 @@ func TestWhatARuleMustBe(t *testing.T) {
 	}
 	n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: rule(SecretPapers, 1)}
 	n.Rule.Sealed, n.Rule.Ties = true, []Way{RunOff, LeaveOpen}
-	r.do(TitleAdded{n}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}}, NominationsClosed{"t9"}, RoundOpened{ID: "r9", Title: "t9"})
+	r.do(TitleAdded{n}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}}, NominationsClosed{"t9"},
+		RoundOpened{ID: "r9", Title: "t9"})
 	if got := r.m.Round("r9"); !got.Sealed || got.Recuse || !slices.Equal(got.Ties, n.Rule.Ties) {
 		t.Errorf("%+v", got)
 	}
@@ -237,7 +247,8 @@ func TestOnlyADeputyIsNextYearsDeputy(t *testing.T) {
 	for i, office := range []string{"Treasurer", "Vice-President"} {
 		title, round := ID(fmt.Sprint("t", i)), ID(fmt.Sprint("x", i))
 		r.do(TitleAdded{NewTitle{ID: title, Name: office, Rule: rule(ShowOfHands, 1), Office: DeputyOffice}})
-		r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprint("y", i)), Name: "Candidate for " + office}}, NominationsClosed{title})
+		r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprint("y", i)), Name: "Candidate for " + office}},
+			NominationsClosed{title})
 		r.do(RoundOpened{ID: round, Title: title}, TotalsEntered{round, hands(4, 0)})
 		r.declare(round)
 	}

@@ -13,7 +13,10 @@ func sheetOpened(r *room) {
 	s, rule := setup(), Rule{Method: SecretPapers, Rule: tally.Default(tally.Members)}
 	one := rule
 	one.Quota, one.Marks = 1, 1
-	s.Titles = []NewTitle{{ID: "t1", Name: "Cờ thi đua", Rule: one, Shared: true}, {ID: "t2", Name: "Bằng khen", Rule: rule, Shared: true}}
+	s.Titles = []NewTitle{
+		{ID: "t1", Name: "Cờ thi đua", Rule: one, Shared: true},
+		{ID: "t2", Name: "Bằng khen", Rule: rule, Shared: true},
+	}
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	for i, title := range []ID{"t1", "t1", "t2"} {
 		r.do(Nominated{title, NewNominee{ID: []ID{"x1", "x2", "x3"}[i], Unit: []ID{"u1", "u2", "u1"}[i]}})

@@ -171,7 +171,8 @@ func TestPapersThatDoNotBalanceNeedTheChairsReason(t *testing.T) {
 // TestAMendedPaperKeepsItsTrace: what stood there before is told, oldest first.
 func TestAMendedPaperKeepsItsTrace(t *testing.T) {
 	r := stage(t, "entered")
-	r.do(PaperMended{"r1", 2, marks(t, "...."), "rách", "phiếu rách"}, PaperMended{"r1", 2, marks(t, "1..."), "", "đọc lại"})
+	r.do(PaperMended{"r1", 2, marks(t, "...."), "rách", "phiếu rách"},
+		PaperMended{"r1", 2, marks(t, "1..."), "", "đọc lại"})
 	p := r.m.Round("r1").Papers[1]
 	want := Paper{Number: 2, Marks: marks(t, "1..."), Mends: []Mend{
 		{Marks: marks(t, "11.."), Reason: "phiếu rách"},
@@ -186,7 +187,9 @@ func TestAMendedPaperKeepsItsTrace(t *testing.T) {
 // TestTotalsOfASecretBallotMayBeHandedOver, and entered again until they are declared.
 func TestTotalsOfASecretBallotMayBeHandedOver(t *testing.T) {
 	r := stage(t, "item")
-	r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Official: "Bằng khen của Bộ trưởng", Rule: rule(SecretTotals, 0)}})
+	r.do(TitleAdded{
+		NewTitle{ID: "t9", Name: "Bằng khen", Official: "Bằng khen của Bộ trưởng", Rule: rule(SecretTotals, 0)},
+	})
 	r.do(Nominated{"t9", NewNominee{ID: "n9", Name: "Nguyễn Văn A"}}, NominationsClosed{"t9"})
 	r.do(RoundOpened{ID: "r9", Title: "t9"}, PapersIssued{"r9", 4})
 	round := r.m.Round("r9")

@@ -13,7 +13,9 @@ import (
 
 // motion opens a round on a question, decided by more than half of those present.
 func motion(id ID, method Method) RoundOpened {
-	return RoundOpened{ID: id, Question: "Thông qua " + string(id), Rule: &Rule{Method: method, Rule: tally.Default(tally.Present)}}
+	return RoundOpened{
+		ID: id, Question: "Thông qua " + string(id), Rule: &Rule{Method: method, Rule: tally.Default(tally.Present)},
+	}
 }
 
 // votedBy says from the actions in force alone who votes on a name of a round: the attendance at that moment of the record. In a
@@ -81,14 +83,18 @@ func votedBy(m *Meeting, r *Round, candidate ID) []ID {
 // again, and whichever times are corrected.
 func TestWhoVotesIsWhoTheAttendanceHad(t *testing.T) {
 	kinds := []string{
-		"units-marked/1", "units-marked/1", "units-marked/1", "units-marked/1", "totals-entered/1", "totals-entered/1", "consensus-asked/1", "answer-given/1", "answer-given/1",
-		"answer-given/1", "papers-issued/1", "paper-handed/1", "paper-sealed/1", "round-declared/1", "round-voided/1", "undone/1", "undone/1", "redone/1", "retimed/1",
+		"units-marked/1", "units-marked/1", "units-marked/1", "units-marked/1", "totals-entered/1", "totals-entered/1",
+		"consensus-asked/1", "answer-given/1", "answer-given/1",
+		"answer-given/1", "papers-issued/1", "paper-handed/1", "paper-sealed/1", "round-declared/1", "round-voided/1",
+		"undone/1", "undone/1", "redone/1", "retimed/1",
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		d := beginAt(t, []string{"item"})
 		d.r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: rule(RollCallVote, 1)}})
-		d.r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}}, NominationsClosed{"t9"})
-		d.r.do(motion("hands", ShowOfHands), motion("all", Consensus), motion("papers", SecretPapers), motion("totals", SecretTotals), RoundOpened{ID: "called", Title: "t9"})
+		d.r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}},
+			NominationsClosed{"t9"})
+		d.r.do(motion("hands", ShowOfHands), motion("all", Consensus), motion("papers", SecretPapers),
+			motion("totals", SecretTotals), RoundOpened{ID: "called", Title: "t9"})
 		for range 50 {
 			_, _ = d.throw(kinds)
 			for _, r := range d.r.m.Rounds {
@@ -252,7 +258,8 @@ func TestPapersAreOfThoseTheyWereHandedTo(t *testing.T) {
 // TestAVoteInWritingIsOneVote, though the unit comes after all.
 func TestAVoteInWritingIsOneVote(t *testing.T) {
 	r := stage(t, "closed") // u5 is absent
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, UnitsMarked{[]ID{"u5"}, Present}, UnitsMarked{[]ID{"u1"}, Left})
+	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, UnitsMarked{[]ID{"u5"}, Present},
+		UnitsMarked{[]ID{"u1"}, Left})
 	if round := r.m.Round("r1"); round.Voters() != 4 || round.Written != 0 {
 		t.Errorf("%d vote, %d in writing", round.Voters(), round.Written)
 	}

@@ -135,7 +135,10 @@ func (m *Meeting) Findings() []Finding {
 	}
 	for _, t := range m.Titles {
 		for _, e := range m.Endings(t) {
-			fs.add(Finding{Kind: FoundProposal, ID: e.Nominee.ID, Title: t.ID, Name: e.Name, About: t.Name, Outcome: e.Outcome}, t.Official, e.Nominee.By)
+			fs.add(Finding{
+				Kind: FoundProposal, ID: e.Nominee.ID, Title: t.ID, Name: e.Name, About: t.Name, Outcome: e.Outcome,
+			},
+				t.Official, e.Nominee.By)
 		}
 	}
 	announced := ID("")
@@ -149,14 +152,27 @@ func (m *Meeting) Findings() []Finding {
 		fs.add(m.foundDecision(d))
 	}
 	for _, d := range m.Directives {
-		fs.add(Finding{Kind: FoundDirective, ID: d.ID, Name: d.Text, About: d.Owner, Outcome: pick(d.Done, Done, ToDo)}, d.By)
+		fs.add(Finding{Kind: FoundDirective, ID: d.ID, Name: d.Text, About: d.Owner, Outcome: pick(d.Done, Done, ToDo)},
+			d.By)
 	}
 	for _, r := range m.Register {
-		fs.add(Finding{Kind: FoundRegistration, ID: r.ID, Name: m.RegisteredName(r), About: m.Title(r.Title).Name, Outcome: pick(r.Struck, OffRegister, OnRegister)})
+		fs.add(Finding{
+			Kind:    FoundRegistration,
+			ID:      r.ID,
+			Name:    m.RegisteredName(r),
+			About:   m.Title(r.Title).Name,
+			Outcome: pick(r.Struck, OffRegister, OnRegister),
+		})
 	}
 	m.findPeople(fs)
 	for _, s := range m.Speeches {
-		fs.add(Finding{Kind: FoundSpeech, ID: s.ID, Name: s.Speaker, About: s.Topic, Outcome: pick(len(s.Spans) > 0 && !s.Withdrawn, Spoke, DidNot)})
+		fs.add(Finding{
+			Kind:    FoundSpeech,
+			ID:      s.ID,
+			Name:    s.Speaker,
+			About:   s.Topic,
+			Outcome: pick(len(s.Spans) > 0 && !s.Withdrawn, Spoke, DidNot),
+		})
 	}
 	return fs.all
 }

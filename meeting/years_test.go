@@ -14,7 +14,11 @@ import (
 
 // TestATwinIsOfTheSameYearAndCluster, however the cluster is written; its title may have been changed.
 func TestATwinIsOfTheSameYearAndCluster(t *testing.T) {
-	list := []Summary{{ID: "a", Year: 2020, Cluster: "Cụm 1"}, {ID: "b", Year: 2021, Cluster: "Cụm 2"}, {ID: "c", Year: 2021, Cluster: "CỤM  1", Title: "x"}}
+	list := []Summary{
+		{ID: "a", Year: 2020, Cluster: "Cụm 1"},
+		{ID: "b", Year: 2021, Cluster: "Cụm 2"},
+		{ID: "c", Year: 2021, Cluster: "CỤM  1", Title: "x"},
+	}
 	if twin := SameYear(Info{Year: 2021, Cluster: "Cụm 1", Title: "y"}, list); twin == nil || twin.ID != "c" {
 		t.Errorf("%+v", twin)
 	}
@@ -74,8 +78,20 @@ func archived(t tb) *Meeting {
 	r.do(
 		SubstituteNamed{"u2", Person{"ông", "Trần Văn B", "Phó Vụ trưởng"}, ""},
 		OfficerAdded{Officer{"o9", Secretary, Person{Name: "Lê Thị C"}}},
-		HeadsAnnounced{Heads{ID: "h9", Year: 2021, Head: Person{Office: "Vụ trưởng Vụ Hợp tác quốc tế"}, Deputies: []Person{{Name: "Lê Thị D"}}}},
-		DirectiveGiven{NewDirective: NewDirective{ID: "v9", By: "Lãnh đạo Bộ", Text: "Đổi mới hình thức", Owner: "Thanh tra Bộ chủ trì"}}, DirectiveDone{"v9", true},
+		HeadsAnnounced{
+			Heads{
+				ID:       "h9",
+				Year:     2021,
+				Head:     Person{Office: "Vụ trưởng Vụ Hợp tác quốc tế"},
+				Deputies: []Person{{Name: "Lê Thị D"}},
+			},
+		},
+		DirectiveGiven{
+			NewDirective: NewDirective{
+				ID: "v9", By: "Lãnh đạo Bộ", Text: "Đổi mới hình thức", Owner: "Thanh tra Bộ chủ trì",
+			},
+		},
+		DirectiveDone{"v9", true},
 		RegistrationRuled{"q3", true, "Chưa đủ năm"},
 		SpeechQueued{NewSpeech{ID: "s9", Speaker: "Đại diện Thanh tra Bộ", Topic: "Khen thưởng đột xuất"}},
 	)
@@ -134,7 +150,9 @@ func TestWhatIsFound(t *testing.T) {
 func TestWhateverIsThereIsFoundByItsName(t *testing.T) {
 	kinds := slices.Sorted(maps.Keys(throws))
 	rapid.Check(t, func(t *rapid.T) {
-		d := beginAt(t, []string{"planned", "item", "closed", "opened", "entered", "decided", "tied", "settled", "voided", "hands"})
+		d := beginAt(t, []string{
+			"planned", "item", "closed", "opened", "entered", "decided", "tied", "settled", "voided", "hands",
+		})
 		for range 8 {
 			_, _ = d.throw(kinds)
 		}
@@ -224,7 +242,9 @@ func TestARenamedUnitIsFollowed(t *testing.T) {
 	}
 	old := year()
 	renamed := year(UnitChanged{NewUnit{ID: "u5", Name: "Cục Chuyển đổi số"}})
-	listed := year(UnitRemoved{"u5"}, RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Trung tâm Dữ liệu", Phone: "024 1080", Formerly: "CỤC CHUYỂN ĐỔI SỐ"}}})
+	listed := year(UnitRemoved{"u5"}, RosterTaken{
+		Units: []RosterUnit{{ID: "u9", Name: "Trung tâm Dữ liệu", Phone: "024 1080", Formerly: "CỤC CHUYỂN ĐỔI SỐ"}},
+	})
 	all := []*Meeting{old, renamed, listed}
 	for i, unit := range []string{"Cục Công nghệ thông tin", "cục chuyển đổi số", "Trung tâm Dữ liệu"} {
 		names := UnitNames(unit, all)

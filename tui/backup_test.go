@@ -27,7 +27,8 @@ func TestWhatMustNotBeLostIsBackedUp(t *testing.T) {
 // What does not fit on a line is not cut: it says what to do at its end.
 func TestAFailedBackupIsSaidInFull(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("5", "enter")
-	s.Desk.BackupErr = fmt.Errorf("không thấy nơi sao lưu thứ hai %s: %w", strings.Repeat("/thư mục", 20), errors.New("cắm lại USB"))
+	s.Desk.BackupErr = fmt.Errorf("không thấy nơi sao lưu thứ hai %s: %w", strings.Repeat("/thư mục", 20),
+		errors.New("cắm lại USB"))
 	s.Declare()
 	s.Says(text.BackupTitle)
 	s.Want("cắm lại USB")
@@ -45,7 +46,8 @@ func TestASecondPlaceForBackupsIsSet(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("noi sao luu")
 	s.Fill("/media/usb")
-	s.That(string(s.Desk.Settings["backup-folder"]) == "/media/usb" && len(s.Desk.Backups) == 1, "the settings are %q, the backups %v", s.Desk.Settings, s.Desk.Backups)
+	s.That(string(s.Desk.Settings["backup-folder"]) == "/media/usb" && len(s.Desk.Backups) == 1,
+		"the settings are %q, the backups %v", s.Desk.Settings, s.Desk.Backups)
 	s.Find("noi sao luu")
 	s.Want("/media/usb")
 	s.Fill("")

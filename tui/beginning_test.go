@@ -49,7 +49,8 @@ func TestAMeetingBeginsAfterAFewKeys(t *testing.T) {
 // What the kind proposes is looked at, or entered, with one key; what is left is said on the agenda, and asked for again after a restart.
 func TestTheNextStepLeadsThroughANewMeeting(t *testing.T) {
 	s := story.On(t, nil).Press("enter", "enter")
-	s.Fill("Cụm thi đua số 2", "Hội nghị tổng kết Cụm 2", "Bộ Tư pháp", story.AsItIs, "8:30 22/12/2026", "Hội trường tầng 3")
+	s.Fill("Cụm thi đua số 2", "Hội nghị tổng kết Cụm 2", "Bộ Tư pháp", story.AsItIs, "8:30 22/12/2026",
+		"Hội trường tầng 3")
 	s.Press("f4")
 	s.Paste("1. Văn phòng Bộ | ông Nguyễn Văn An, Chánh Văn phòng | 024 1080\r\n2. Vụ Tổ chức cán bộ\tPhó Vụ trưởng\r\n\r\n  Thanh tra Bộ  \r\n")
 	s.Press("f4")
@@ -75,9 +76,12 @@ func TestTheNextStepLeadsThroughANewMeeting(t *testing.T) {
 	t.Logf("all of it: %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
 
 	m := last(s)
-	s.That(m.Info.Title == "Hội nghị tổng kết Cụm 2" && m.Info.Start.In(meeting.Zone).Hour() == 8 && m.Info.Place == "Hội trường tầng 3" && m.Info.Superior == "Bộ Tư pháp", "the meeting is %+v", m.Info)
-	s.That(len(m.Units) == 3 && m.Units[0].Phone == "024 1080" && m.Units[1].Representative.Office == "Phó Vụ trưởng", "the units are %+v", m.Units)
-	s.That(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng" && m.With(meeting.Secretary)[0].Person.Name == "Lê Thị Bình" && len(m.Guests) == 1, "there are %+v", m.Officers)
+	s.That(m.Info.Title == "Hội nghị tổng kết Cụm 2" && m.Info.Start.In(meeting.Zone).Hour() == 8 && m.Info.Place == "Hội trường tầng 3" && m.Info.Superior == "Bộ Tư pháp",
+		"the meeting is %+v", m.Info)
+	s.That(len(m.Units) == 3 && m.Units[0].Phone == "024 1080" && m.Units[1].Representative.Office == "Phó Vụ trưởng",
+		"the units are %+v", m.Units)
+	s.That(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng" && m.With(meeting.Secretary)[0].Person.Name == "Lê Thị Bình" && len(m.Guests) == 1,
+		"there are %+v", m.Officers)
 	s.That(len(m.InForce()) == 5, "the record tells of what nobody said: %d events", len(m.InForce()))
 }
 
@@ -96,8 +100,10 @@ func TestWhatIsProposedFollowsYearAndBody(t *testing.T) {
 	pledge := meeting.Templates()[2]
 	s.Fill("Khối thi đua các sở, ngành", story.AsItIs, story.AsItIs, "2027")
 	m := last(s)
-	s.That(m.Info.Year == 2027 && m.Info.Title == pledge.TitleIn(2027) && m.Info.Head == "Trưởng Khối", "the meeting is %+v", m.Info)
-	s.That(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Titles) == 0, "the items are %+v", m.Items)
+	s.That(m.Info.Year == 2027 && m.Info.Title == pledge.TitleIn(2027) && m.Info.Head == "Trưởng Khối",
+		"the meeting is %+v", m.Info)
+	s.That(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Titles) == 0,
+		"the items are %+v", m.Items)
 }
 
 // A second meeting of the same body about the same year is asked about; who says no has what was typed back.
@@ -127,7 +133,8 @@ func TestAnAgendaIsEditedAsLines(t *testing.T) {
 	s.Press("ctrl+u", "5 | Bế mạc | Chủ trì", "ctrl+s")
 	items := last(s).Items
 	end := items[len(items)-1]
-	s.That(len(items) == 13 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì", "the last item is %+v", end)
+	s.That(len(items) == 13 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
+		"the last item is %+v", end)
 	s.That(items[0].ID == was[0].ID && items[0].Part == meeting.RollCall, "the first item is %+v", items[0])
 	s.Press("ctrl+z")
 	s.That(last(s).Items[12].Name == was[12].Name, "the last item is %+v", last(s).Items[12])
@@ -136,7 +143,8 @@ func TestAnAgendaIsEditedAsLines(t *testing.T) {
 // Who runs a meeting of persons is proposed by their offices, and found from a few letters.
 func TestThoseWhoRunTheMeetingAreFoundAmongItsMembers(t *testing.T) {
 	s := story.On(t, nil, func(o *tui.Options) { o.Lang = lang.English })
-	begins(s, "Riverside Chess Club", "Ann Lee, Treasurer", "Ms Ruth Pemberton, Hon. Secretary", "Tom Fletcher, Chair", "Joan Whitby", "John Whitby")
+	begins(s, "Riverside Chess Club", "Ann Lee, Treasurer", "Ms Ruth Pemberton, Hon. Secretary", "Tom Fletcher, Chair",
+		"Joan Whitby", "John Whitby")
 	s.Press("f4")
 	s.Row("▸ Name", "Tom Fletcher")
 	s.Press("f4")
@@ -145,7 +153,10 @@ func TestThoseWhoRunTheMeetingAreFoundAmongItsMembers(t *testing.T) {
 	s.Want("“whitby” is part of 2 names")
 	m := last(s)
 	s.That(m.With(meeting.Chair)[0].Person.Office == "Chair", "the chair is %+v", m.With(meeting.Chair))
-	s.That(m.With(meeting.Secretary)[0].Person == meeting.Person{Honorific: "Ms", Name: "Ruth Pemberton", Office: "Hon. Secretary"}, "the secretary is %+v", m.With(meeting.Secretary))
+	s.That(m.With(meeting.Secretary)[0].Person == meeting.Person{
+		Honorific: "Ms", Name: "Ruth Pemberton", Office: "Hon. Secretary",
+	},
+		"the secretary is %+v", m.With(meeting.Secretary))
 }
 
 // The place on the papers is where the body is by its name, then where the last meeting was; nobody's is guessed.
@@ -196,15 +207,20 @@ func TestAHalfMadeMeetingIsGoneOnWith(t *testing.T) {
 		s.Want("Cụm 2", "2027", "Bộ Tư pháp")
 		s.Press("f4")
 		m := last(s)
-		s.That(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" && m.Info.Superior == "Bộ Tư pháp", "it is %+v", m.Info)
+		s.That(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" && m.Info.Superior == "Bộ Tư pháp",
+			"it is %+v", m.Info)
 		s.That(len(s.Desk.Settings[screen.EarlierKey]) == 0, "it is there still")
 		if saved == older {
 			s.That(m.Info.Title == meeting.Templates()[1].TitleIn(2027), "it is %+v", m.Info)
 			continue
 		}
-		s.That(m.Info.Title == "Hội nghị Cụm 2" && m.Info.Place == "Hội trường A" && m.Info.Start.Equal(time.Date(2027, 12, 20, 8, 30, 0, 0, meeting.Zone)), "it is %+v", m.Info)
-		s.That(len(m.Officers) == 3 && m.Officers[2].Role == meeting.Teller && len(m.Guests) == 1 && len(m.Items) == 2, "there are %+v", m.Officers)
-		s.That(len(m.Titles) == 2 && m.Titles[0].Name == "Cờ thi đua Ngành" && m.Titles[0].Rule.Quota == 2 && m.Titles[1].Name == "Bằng khen", "the titles are %+v", m.Titles)
+		s.That(m.Info.Title == "Hội nghị Cụm 2" && m.Info.Place == "Hội trường A" && m.Info.Start.Equal(time.Date(2027,
+			12, 20, 8, 30, 0, 0, meeting.Zone)),
+			"it is %+v", m.Info)
+		s.That(len(m.Officers) == 3 && m.Officers[2].Role == meeting.Teller && len(m.Guests) == 1 && len(m.Items) == 2,
+			"there are %+v", m.Officers)
+		s.That(len(m.Titles) == 2 && m.Titles[0].Name == "Cờ thi đua Ngành" && m.Titles[0].Rule.Quota == 2 && m.Titles[1].Name == "Bằng khen",
+			"the titles are %+v", m.Titles)
 		s.Press("f4") // the list that was typed
 		s.Want("Vụ A", "Vụ B")
 		s.Press("ctrl+s")
@@ -260,7 +276,8 @@ func TestAPastedAgendaTakesThePlaceOfTheProposal(t *testing.T) {
 		s.Want("10 | Khai mạc", "10 | Báo cáo")
 		s.Press("ctrl+s")
 		items := last(s).Items
-		s.That(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì", "%+v", items)
+		s.That(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
+			"%+v", items)
 		s.That(inForm || !strings.Contains(s.Screen(), "nghị trình,"), "it is still to be said")
 	}
 	s := story.On(t, story.Begun(3, 3))
@@ -279,7 +296,8 @@ func TestSavingAProposalAcceptsIt(t *testing.T) {
 		}
 		s.Press("f4", "ctrl+s", "1")
 		s.WantNot("╭─", due)
-		s.That(!strings.Contains(s.Line("Chưa ghi"), text.Unsaid[string(topic)][lang.Vietnamese]), "%s is not said", topic)
+		s.That(!strings.Contains(s.Line("Chưa ghi"), text.Unsaid[string(topic)][lang.Vietnamese]), "%s is not said",
+			topic)
 	}
 	s.That(last(s).Head().Seq == before, "something was recorded")
 }

@@ -25,7 +25,9 @@ func thousands(n, events int) []meeting.Body {
 	var all []meeting.ID
 	for i := range n {
 		id := story.Unit(i + 1)
-		c.Units = append(c.Units, meeting.NewUnit{ID: id, Name: "Đại biểu số " + strconv.Itoa(i+1) + ", đoàn Cục Kế hoạch - Tài chính"})
+		c.Units = append(c.Units, meeting.NewUnit{
+			ID: id, Name: "Đại biểu số " + strconv.Itoa(i+1) + ", đoàn Cục Kế hoạch - Tài chính",
+		})
 		all = append(all, id)
 	}
 	out := []meeting.Body{c, meeting.ItemBegun{Item: story.Item(1)}}
@@ -34,12 +36,16 @@ func thousands(n, events int) []meeting.Body {
 	}
 	out = append(out, meeting.ItemBegun{Item: story.Item(4)})
 	for i := range 13 {
-		out = append(out, meeting.Nominated{Title: story.Ministry, NewNominee: meeting.NewNominee{ID: meeting.ID("x" + strconv.Itoa(i+1)), Unit: story.Unit(i + 1)}})
+		out = append(out, meeting.Nominated{
+			Title:      story.Ministry,
+			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + strconv.Itoa(i+1)), Unit: story.Unit(i + 1)},
+		})
 	}
 	out = append(out, meeting.NominationsClosed{Title: story.Ministry})
 	for r := 1; ; r++ {
 		id := meeting.ID("r" + strconv.Itoa(r))
-		out = append(out, meeting.RoundOpened{ID: id, Title: story.Ministry}, meeting.PapersIssued{Round: id, Issued: 1_000_000})
+		out = append(out, meeting.RoundOpened{ID: id, Title: story.Ministry},
+			meeting.PapersIssued{Round: id, Issued: 1_000_000})
 		for i := range n - 100 {
 			if len(out) == events {
 				return out
@@ -86,7 +92,8 @@ func BenchmarkKey(b *testing.B) {
 		b.Run(fmt.Sprintf("units=%d/events=%d", size.units, size.events), func(b *testing.B) {
 			bodies := append(story.Counting(13, 13, 13), meeting.PapersIssued{Round: "r1", Issued: 1_000_000})
 			for len(bodies) < size.events && size.units == 13 {
-				bodies = append(bodies, meeting.ItemNoted{Item: story.Item(1), Note: "lần " + strconv.Itoa(len(bodies))})
+				bodies = append(bodies,
+					meeting.ItemNoted{Item: story.Item(1), Note: "lần " + strconv.Itoa(len(bodies))})
 			}
 			if size.units > 13 {
 				bodies = thousands(size.units, size.events)
@@ -144,7 +151,8 @@ func benchKeys(b *testing.B, d *story.Desk, now *story.Watch, to, keys []string)
 
 // sent is what a terminal sends for a key.
 func sent(key string) string {
-	return cmp.Or(map[string]string{"up": "\x1b[A", "down": "\x1b[B", "end": "\x1b[F", "enter": "\r", "f9": "\x1b[20~"}[key], key)
+	return cmp.Or(map[string]string{"up": "\x1b[A", "down": "\x1b[B", "end": "\x1b[F", "enter": "\r", "f9": "\x1b[20~"}[key],
+		key)
 }
 
 func ms(d []time.Duration, percent int) float64 {

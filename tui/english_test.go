@@ -103,8 +103,13 @@ func TestAnAmericanMeetingIsSpeltSo(t *testing.T) {
 		}
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
-			bodies := story.With(story.InEnglish(t, v.Bodies), func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America })
-			m, said := folded(t, bodies), strings.Join(story.Speaking(t, lang.English, bodies).Press(v.Script(lang.English)...).Frame(160, 70), "\n")
+			bodies := story.With(story.InEnglish(t, v.Bodies), func(s *meeting.Setup) {
+				s.Info.Locale.Language = meeting.America
+			})
+			m, said := folded(t, bodies), strings.Join(story.Speaking(t, lang.English, bodies).
+				Press(v.Script(lang.English)...).
+				Frame(160, 70),
+				"\n")
 			for _, k := range paper.Kinds() {
 				for _, d := range k.Build(m) {
 					said += fmt.Sprintf("\n%+v", d)

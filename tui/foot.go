@@ -32,7 +32,9 @@ func (a *App) noteLines(c *screen.Context) []string {
 	case said == "":
 		return []string{rule}
 	case len(whole) > 1:
-		return []string{" " + style.Render(whole[0]), " " + style.Render(widget.Truncate(strings.Join(whole[1:], " "), a.W-2))}
+		return []string{
+			" " + style.Render(whole[0]), " " + style.Render(widget.Truncate(strings.Join(whole[1:], " "), a.W-2)),
+		}
 	case hint != "" && long+widget.Width(hint)+6 > a.W:
 		return []string{" " + style.Render(said), rule}
 	default:
@@ -120,7 +122,8 @@ func (a *App) foot(c *screen.Context) []string {
 	}
 	var next string
 	if s := a.opts.Seat; s != nil {
-		next = widget.Spread(" "+a.Theme.Strong.Render(a.seatLine()), a.Theme.Text.Render(a.t(text.SeatReturn, s.Code))+" ", a.W)
+		next = widget.Spread(" "+a.Theme.Strong.Render(a.seatLine()),
+			a.Theme.Text.Render(a.t(text.SeatReturn, s.Code))+" ", a.W)
 	} else {
 		next = a.nextLine(a.onward(c).Name)
 	}
@@ -134,7 +137,8 @@ func (a *App) nowLine(c *screen.Context) string {
 	if it := c.M.RunningItem(); it != nil {
 		if elapsed, planned := it.Elapsed(c.Now), time.Duration(it.Minutes)*time.Minute; elapsed <= planned || !c.Public { // overtime is not for the hall
 			done := min(bar, int(elapsed*bar/max(1, planned)))
-			took = " " + a.Theme.Bar.Render(strings.Repeat("━", done)) + a.Theme.Rule.Render(strings.Repeat("─", bar-done)) + " " +
+			took = " " + a.Theme.Bar.Render(strings.Repeat("━", done)) +
+				a.Theme.Rule.Render(strings.Repeat("─", bar-done)) + " " +
 				a.Theme.Text.Render(text.Clock(elapsed)+" / "+text.Clock(planned))
 		}
 		left = a.Theme.Strong.Render("▶ ") + a.Theme.Text.Render(it.Number+" · "+it.Name)
@@ -250,7 +254,10 @@ func (a *App) keyLines(c *screen.Context, actions []screen.Action) []string {
 			second += said + "  "
 		}
 	}
-	return []string{strings.Repeat(" ", 1+free) + first, widget.Spread(" "+strings.TrimRight(second, " "), end[min(1, len(end)):]+" ", a.W)}
+	return []string{
+		strings.Repeat(" ", 1+free) + first,
+		widget.Spread(" "+strings.TrimRight(second, " "), end[min(1, len(end)):]+" ", a.W),
+	}
 }
 
 // firstPlaced is the one of some keys that has a place; empty where none has.

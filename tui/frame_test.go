@@ -51,7 +51,8 @@ func TestAShortNameIsShort(t *testing.T) {
 
 func TestALongMotionIsReadToItsEnd(t *testing.T) {
 	motion := strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa năm tới. ", 14) + "Báo cáo lại vào kỳ sau."
-	s := story.On(t, append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: motion, Rule: story.HandsRule()}))
+	s := story.On(t,
+		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: motion, Rule: story.HandsRule()}))
 	s.Press("5", "end", "enter", "3")
 	s.Want("▌ Đề nghị sửa mái nhà kho trước mùa mưa năm tới.", "PgDn 1/2", "3_")
 	s.WantNot("▌ Báo cáo lại")
@@ -67,7 +68,8 @@ func TestTheStartScreenLeadsANewcomer(t *testing.T) {
 	s := story.On(t, nil)
 	s.Want("▌", "F4  "+text.HomeDemo[lang.Vietnamese])
 	s.App.Console = true
-	s.That(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"), "a console has not these letters")
+	s.That(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"),
+		"a console has not these letters")
 	s.Press("+").Says(text.KindPick)
 	s.Press("esc", "f4")
 	s.That(s.Ended() && s.App.Next() == tui.OpenDemo, "the demo does not follow")
@@ -78,7 +80,8 @@ func TestTodaysMeetingComesFirstWithWhatItLacks(t *testing.T) {
 	s.Desk.Held(t, "2020-som", s.Watch, story.With(story.Created(5), func(made *meeting.Setup) {
 		made.Info.Title, made.Info.Start = "Họp hôm nay", s.Now().Add(35*time.Minute)
 	})...)
-	s.Desk.Held(t, "2020-toi", s.Watch, story.With(story.Created(5), func(made *meeting.Setup) { made.Info.Start = s.Now().Add(5 * time.Hour) })...)
+	s.Desk.Held(t, "2020-toi", s.Watch,
+		story.With(story.Created(5), func(made *meeting.Setup) { made.Info.Start = s.Now().Add(5 * time.Hour) })...)
 	s.Restart(story.Unnamed)
 	s.Row("▸", "Họp hôm nay", "hôm nay, 14:", "sau 35 phút")
 	s.Want("! Chưa ghi: thư ký", "F4  Mở: Họp hôm nay")
@@ -105,12 +108,17 @@ func TestAFewLettersFindANameAtTheRollCall(t *testing.T) {
 	s.Type("phia nam")
 	s.Press("enter").Row("▸", "Cục Công tác phía Nam")
 	s.Press("space")
-	s.That(s.M().Present() == 1 && s.M().Unit(story.Unit(11)).Status == meeting.Present, "%d are present", s.M().Present())
+	s.That(s.M().Present() == 1 && s.M().Unit(story.Unit(11)).Status == meeting.Present, "%d are present",
+		s.M().Present())
 }
 
 // The boxes of a vote are gone through as a form's fields are, and what is wrong with them is seen beside the longest motion.
 func TestHandsAreTypedInTheirBoxes(t *testing.T) {
-	long := meeting.RoundOpened{ID: "m1", Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.", Rule: story.HandsRule()}
+	long := meeting.RoundOpened{
+		ID:       "m1",
+		Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.",
+		Rule:     story.HandsRule(),
+	}
 	s := story.On(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
 	s.Explains(text.ErrNoVotes)
 	s.Press("12", "down").Row("▸", "Không đồng ý")

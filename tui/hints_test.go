@@ -39,12 +39,15 @@ func letters(words string) string {
 // shows reports whether a text is on the screen: its longest part that is the same whatever is filled in.
 func shows(s *story.Story, words string) bool {
 	parts := regexp.MustCompile(`%\S|\?`).Split(words, -1)
-	return strings.Contains(letters(s.Screen()), letters(slices.MaxFunc(parts, func(a, b string) int { return cmp.Compare(len(a), len(b)) })))
+	return strings.Contains(letters(s.Screen()),
+		letters(slices.MaxFunc(parts, func(a, b string) int { return cmp.Compare(len(a), len(b)) })))
 }
 
 // Whoever presses what a hint says comes to where it says.
 func TestAHintLeadsWhereItSays(t *testing.T) {
-	begun, none := story.Begun(5, 5), func(change func(*meeting.Setup)) []meeting.Body { return story.With(story.Created(5), change) }
+	begun, none := story.Begun(5, 5), func(change func(*meeting.Setup)) []meeting.Body {
+		return story.With(story.Created(5), change)
+	}
 	noTitles, noUnits := none(func(s *meeting.Setup) { s.Titles = nil }), none(func(s *meeting.Setup) { s.Units = nil })
 	bare := none(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
 	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})

@@ -20,9 +20,13 @@ func imported(n int) []meeting.Body {
 			ID: story.Unit(i + 1), Name: "Phòng Giáo dục và Đào tạo số " + strconv.Itoa(i+1), Phone: "0912 345 678",
 			Representative: meeting.Person{Honorific: "ông", Name: "Nguyễn Văn Bình", Office: "Trưởng phòng"},
 		})
-		points.Scores = append(points.Scores, meeting.Score{Unit: story.Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &p})
+		points.Scores = append(points.Scores, meeting.Score{
+			Unit: story.Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &p,
+		})
 	}
-	return []meeting.Body{c, list, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Tổng điểm"}}}, points}
+	return []meeting.Body{
+		c, list, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Tổng điểm"}}}, points,
+	}
 }
 
 // afterAList are the places with long lists, and two keys that change what is seen there.

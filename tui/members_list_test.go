@@ -19,10 +19,12 @@ func TestTheNamesOfPastedColumnsAreNoUnit(t *testing.T) {
 	s.Paste("\tThanh tra Bộ\t0912 345 678\t\t")
 	s.Press("ctrl+s")
 	m := last(s)
-	s.That(len(m.Units) == 2 && m.Units[0].Name == "Văn phòng Bộ" && m.Units[1].Name == "Thanh tra Bộ", "the units are %+v", m.Units)
+	s.That(len(m.Units) == 2 && m.Units[0].Name == "Văn phòng Bộ" && m.Units[1].Name == "Thanh tra Bộ",
+		"the units are %+v", m.Units)
 	first := meeting.Person{Honorific: "ông", Name: "Nguyễn Văn An", Office: "Chánh Văn phòng"}
 	s.That(m.Units[0].Representative == first && m.Units[0].Phone == "024 1080", "the first one is %+v", m.Units[0])
-	s.That(m.Units[1].Representative.IsZero() && m.Units[1].Phone == "0912 345 678", "the second one is %+v", m.Units[1])
+	s.That(m.Units[1].Representative.IsZero() && m.Units[1].Phone == "0912 345 678", "the second one is %+v",
+		m.Units[1])
 }
 
 // A table comes with what stands around its units: titles, sections and totals are none. What was left out is told.
@@ -36,7 +38,8 @@ func TestTitlesSectionsAndTotalsOfAPastedTableAreNoUnits(t *testing.T) {
 		"2\tVụ B\tBà Trần B\tVụ trưởng\t\t90",
 		"\tTổng cộng\t\t\t\t185,5")
 	s.Want("Không lấy: KHỐI VỤ; Tổng cộng.")
-	s.That(len(m.Units) == 2 && m.Units[0].Phone == "0912.345.678" && m.Units[1].Representative.Name == "Trần B", "the units are %+v", m.Units)
+	s.That(len(m.Units) == 2 && m.Units[0].Phone == "0912.345.678" && m.Units[1].Representative.Name == "Trần B",
+		"the units are %+v", m.Units)
 }
 
 // So do lines without names of columns.
@@ -49,7 +52,8 @@ func TestTitlesSectionsAndTotalsOfPastedLinesAreNoUnits(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := story.On(t, nil)
 			m := begins(s, "Cụm 2", lines...)
-			s.That(len(m.Units) == 2 && m.Units[0].Name == "Vụ A" && m.Units[1].Name == "Vụ B" && m.Units[0].Phone == "0912.345.678", "the units are %+v", m.Units)
+			s.That(len(m.Units) == 2 && m.Units[0].Name == "Vụ A" && m.Units[1].Name == "Vụ B" && m.Units[0].Phone == "0912.345.678",
+				"the units are %+v", m.Units)
 			want := meeting.Person{Honorific: "bà", Name: "Trần B", Office: "Vụ trưởng"}
 			s.That(m.Units[1].Representative == want, "the second one is %+v", m.Units[1])
 		})
@@ -63,8 +67,14 @@ func TestALineThatIsNoUnitIsNamed(t *testing.T) {
 		want  string
 	}{
 		{[]string{"Văn phòng Bộ", "| ông Nguyễn Văn An"}, "Dòng 2 (“ông Nguyễn Văn An”): thiếu tên đơn vị"},
-		{[]string{"Văn phòng Bộ", "", "Thanh tra Bộ | 09123x | 12"}, "Dòng 3 (“Thanh tra Bộ | 09123x | 12”): “12” không phải"},
-		{[]string{"STT\tĐơn vị\tĐiện thoại", "1\tVụ A\t024 1080", "2\t\t024 1081"}, "Dòng 3, cột 2 (“2 | | 024 1081”): thiếu tên đơn vị"},
+		{
+			[]string{"Văn phòng Bộ", "", "Thanh tra Bộ | 09123x | 12"},
+			"Dòng 3 (“Thanh tra Bộ | 09123x | 12”): “12” không phải",
+		},
+		{
+			[]string{"STT\tĐơn vị\tĐiện thoại", "1\tVụ A\t024 1080", "2\t\t024 1081"},
+			"Dòng 3, cột 2 (“2 | | 024 1081”): thiếu tên đơn vị",
+		},
 		{[]string{"Tổng cộng"}, "Dòng 1: Tổng cộng (dòng tổng), bỏ qua."},
 		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không dòng nào được nhận là đơn vị"},
 	} {
@@ -78,7 +88,8 @@ func TestALineThatIsNoUnitIsNamed(t *testing.T) {
 // A telephone is known by being one, wherever it stands; it is nobody's office.
 func TestATelephoneWithoutAnOfficeIsATelephone(t *testing.T) {
 	s := story.On(t, nil)
-	m := begins(s, "Cụm 2", "Văn phòng Bộ | Nguyễn Văn An | 0912 345 678", "Thanh tra Bộ |  | 024 1080", "Cục Kế hoạch\tbà Lê Bình\tCục trưởng\t0912 345 679")
+	m := begins(s, "Cụm 2", "Văn phòng Bộ | Nguyễn Văn An | 0912 345 678", "Thanh tra Bộ |  | 024 1080",
+		"Cục Kế hoạch\tbà Lê Bình\tCục trưởng\t0912 345 679")
 	for i, want := range []struct {
 		who   meeting.Person
 		phone string
@@ -88,6 +99,7 @@ func TestATelephoneWithoutAnOfficeIsATelephone(t *testing.T) {
 		{meeting.Person{Honorific: "bà", Name: "Lê Bình", Office: "Cục trưởng"}, "0912 345 679"},
 	} {
 		u := m.Units[i]
-		s.That(u.Representative == want.who && u.Phone == want.phone, "of %s there is %+v, telephone %q", u.Name, u.Representative, u.Phone)
+		s.That(u.Representative == want.who && u.Phone == want.phone, "of %s there is %+v, telephone %q", u.Name,
+			u.Representative, u.Phone)
 	}
 }

@@ -12,9 +12,10 @@ import (
 
 // club is an English meeting of these persons and two more, all present.
 func club(names ...string) []meeting.Body {
-	return story.With(members(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...), func(s *meeting.Setup) {
-		s.Info.Locale = meeting.Locale{Language: meeting.Britain}
-	})
+	return story.With(members(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...),
+		func(s *meeting.Setup) {
+			s.Info.Locale = meeting.Locale{Language: meeting.Britain}
+		})
 }
 
 // Who chairs, keeps the minutes or counts is somebody known, in whatever spelling, or was asked about: a guest may do it.
@@ -27,7 +28,8 @@ func TestWhoRunsTheMeetingIsSomebodyKnown(t *testing.T) {
 		}
 	})
 	for _, met := range [][]meeting.Body{persons, units} {
-		s := story.On(t, met).Press("2", "left", "+", "nguyen thi hoa", "ctrl+s", "+", "Hoàng Minh Lon", "ctrl+s", "+", "ha")
+		s := story.On(t, met).Press("2", "left", "+", "nguyen thi hoa", "ctrl+s", "+", "Hoàng Minh Lon", "ctrl+s", "+",
+			"ha")
 		s.Refuses("ctrl+s", text.ErrSeveral, "ha", 2)
 		s.Press("Hoàng Minh Lpng")
 		s.Refuses("ctrl+s", text.ErrNoMember, "Hoàng Minh Lpng")
@@ -39,7 +41,8 @@ func TestWhoRunsTheMeetingIsSomebodyKnown(t *testing.T) {
 		for _, o := range s.M().Officers {
 			names = append(names, o.Person.Name)
 		}
-		s.That(slices.Equal(names, []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Phan Chí Hiếu", "Vũ Yến"}), "the officers are %q", names)
+		s.That(slices.Equal(names, []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Phan Chí Hiếu", "Vũ Yến"}),
+			"the officers are %q", names)
 	}
 }
 
@@ -79,7 +82,9 @@ func TestASlipInAnOwnerIsAskedAbout(t *testing.T) {
 
 // A number is no name, and who stands in a vote does not count it unasked.
 func TestASecondTellerIsSomebody(t *testing.T) {
-	s := story.On(t, append(members("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"), story.Counting(5, 5, 3, "a--")[len(story.Begun(5, 5)):]...))
+	s := story.On(t,
+		append(members("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
+			story.Counting(5, 5, 3, "a--")[len(story.Begun(5, 5)):]...))
 	s.Press("5", "enter", "ctrl+k", "13")
 	s.Refuses("enter", text.ErrLetters, "13")
 	s.Refuses("enter", text.ErrLetters, "13")

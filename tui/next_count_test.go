@@ -43,7 +43,8 @@ func TestTheNextStepVotesForNobody(t *testing.T) {
 // A vote in which nobody is left, or for which no papers were given out, is mended or given up.
 func TestAVoteWithoutVotersIsNoDeadEnd(t *testing.T) {
 	for method, asks := range map[meeting.Method]lang.Text{meeting.RollCallVote: text.Reason, meeting.SecretPapers: text.IssuedLabel} {
-		s := story.On(t, append(voting(method), meeting.UnitsMarked{Units: there(5).Units, Status: meeting.Left})).Press("5", "enter", "f4", "ctrl+s", "f4")
+		s := story.On(t, append(voting(method), meeting.UnitsMarked{Units: there(5).Units, Status: meeting.Left})).
+			Press("5", "enter", "f4", "ctrl+s", "f4")
 		s.Says(asks)
 	}
 }
@@ -67,6 +68,7 @@ func TestTheNextStepKeepsACorrection(t *testing.T) {
 	s.Refuses("enter", text.ErrHalfMarked, 5)
 	s.Press("esc", "f4")
 	s.Fill("đọc nhầm")
-	s.That(len(s.M().Rounds[0].Papers[4].Marks) == 2 && s.M().Rounds[0].Papers[4].Marks[1] == story.Marks("a")[0], "it is %v", s.M().Rounds[0].Papers[4])
+	s.That(len(s.M().Rounds[0].Papers[4].Marks) == 2 && s.M().Rounds[0].Papers[4].Marks[1] == story.Marks("a")[0],
+		"it is %v", s.M().Rounds[0].Papers[4])
 	s.Want("F4  Công bố kết quả")
 }

@@ -28,7 +28,10 @@ func board(candidates int) []meeting.Body {
 		s.Titles[0].Office, s.Titles[1].Office = meeting.HeadOffice, meeting.DeputyOffice
 	})
 	for i := range candidates {
-		bodies = append(bodies, meeting.Nominated{Title: story.Ministry, NewNominee: meeting.NewNominee{ID: meeting.ID("x" + string(rune('1'+i))), Unit: story.Unit(i + 1)}})
+		bodies = append(bodies, meeting.Nominated{
+			Title:      story.Ministry,
+			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + string(rune('1'+i))), Unit: story.Unit(i + 1)},
+		})
 	}
 	return append(bodies, meeting.NominationsClosed{Title: story.Ministry})
 }
@@ -62,7 +65,9 @@ func TestWhoIsUnopposedIsDeclaredElected(t *testing.T) {
 
 // A vote that was left comes once more before its item ends, and whoever closes the meeting reads of it.
 func TestAVoteThatWasLeftComesOnceMore(t *testing.T) {
-	s := story.On(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.Item(2)}, meeting.RoundOpened{ID: "m", Question: "Mua 02 máy tính", Rule: story.HandsRule()}))
+	s := story.On(t,
+		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.Item(2)},
+			meeting.RoundOpened{ID: "m", Question: "Mua 02 máy tính", Rule: story.HandsRule()}))
 	s.Press("5", "end", "enter", "enter")
 	s.Hands("4 1")
 	s.Press("delete")
@@ -107,7 +112,11 @@ func TestOneTellerIsNotPutToTheVote(t *testing.T) {
 			s.Officers = nil
 		})
 		for i := range tellers {
-			o := meeting.Officer{ID: meeting.ID("k" + strconv.Itoa(i)), Role: meeting.Teller, Person: meeting.Person{Name: []string{"Lê Thị Lan", "Trần Văn Minh"}[i]}}
+			o := meeting.Officer{
+				ID:     meeting.ID("k" + strconv.Itoa(i)),
+				Role:   meeting.Teller,
+				Person: meeting.Person{Name: []string{"Lê Thị Lan", "Trần Văn Minh"}[i]},
+			}
 			bodies = append(bodies, meeting.OfficerAdded{Officer: o})
 		}
 		s := story.On(t, append(bodies, meeting.ItemBegun{Item: story.Item(3)}))
@@ -186,7 +195,8 @@ func TestAnOfficeThatWasPassedOverComesOnceMore(t *testing.T) {
 		s.Titles[1].ID, s.Titles[1].Name = "t9", "Bằng khen"
 	})
 	nominations := meeting.NewItem{ID: "i9", Name: "Đề cử", Part: meeting.Nomination}
-	s := story.On(t, append(set, meeting.ItemInserted{NewItem: nominations, Before: story.Item(2)}, meeting.ItemBegun{Item: "i9"}))
+	s := story.On(t,
+		append(set, meeting.ItemInserted{NewItem: nominations, Before: story.Item(2)}, meeting.ItemBegun{Item: "i9"}))
 	s.Press("f4", "esc").Says(text.DueNominate, "Bằng khen")
 	s.Press("+", "thanh tra", "enter", "enter")
 	s.That(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")

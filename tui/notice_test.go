@@ -19,21 +19,32 @@ func TestAStaffMeetingLeadsToItsNotice(t *testing.T) {
 	set := meeting.TemplateOf("giao-ban", meeting.Templates()).For("Sở Nội vụ").Setup(2020, story.Start, id)
 	chair := meeting.Person{Name: "Nguyễn Văn An", Office: "Giám đốc Sở"}
 	set.Info.Place = "Phòng họp"
-	set.Units = []meeting.NewUnit{{ID: "u1", Name: "Lê Thị Bình", Representative: meeting.Person{Office: "Chánh Văn phòng"}}}
-	set.Officers = []meeting.Officer{{ID: "o1", Role: meeting.Chair, Person: chair}, {ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Hồ Chi"}}}
+	set.Units = []meeting.NewUnit{
+		{ID: "u1", Name: "Lê Thị Bình", Representative: meeting.Person{Office: "Chánh Văn phòng"}},
+	}
+	set.Officers = []meeting.Officer{
+		{ID: "o1", Role: meeting.Chair, Person: chair},
+		{ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Hồ Chi"}},
+	}
 	s := story.On(t, []meeting.Body{
 		meeting.Created{Setup: set},
 		meeting.UnitsMarked{Units: []meeting.ID{"u1"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: set.Items[0].ID},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Gửi báo cáo quý", Owner: "Văn phòng"}},
+		meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{ID: "v1", Text: "Gửi báo cáo quý", Owner: "Văn phòng"},
+		},
 		meeting.Closed{Draft: true},
 	})
 	s.Says(text.DueNotice)
 	s.Press("f4")
 	s.Fill("52", story.AsItIs, "SNV", "An Bình", "TL.", "Chánh Văn phòng", story.AsItIs, "Các phòng")
-	s.That(len(s.Desk.Exported) == 1 && slices.Equal(s.Desk.Wanted, []string{"conclusions", "docx", "pdf"}), "written: %v", s.Desk.Wanted)
+	s.That(len(s.Desk.Exported) == 1 && slices.Equal(s.Desk.Wanted, []string{"conclusions", "docx", "pdf"}),
+		"written: %v", s.Desk.Wanted)
 	said := fmt.Sprint(paper.Conclusions(s.Desk.Exported[0]))
-	for _, want := range []string{"Số: 52/TB-SNV", "An Bình, ngày 18", "giao ban ngày 18/12/2020", "TL. GIÁM ĐỐC CHÁNH VĂN PHÒNG   Lê Thị Bình", "Các phòng]"} {
+	for _, want := range []string{
+		"Số: 52/TB-SNV", "An Bình, ngày 18", "giao ban ngày 18/12/2020", "TL. GIÁM ĐỐC CHÁNH VĂN PHÒNG   Lê Thị Bình",
+		"Các phòng]",
+	} {
 		s.That(strings.Contains(said, want), "%q is not in %s", want, said)
 	}
 	s.Press("esc")
@@ -44,7 +55,8 @@ func TestAStaffMeetingLeadsToItsNotice(t *testing.T) {
 	bodies, err := meeting.After(s.M(), id)
 	s.That(err == nil, "no next meeting: %v", err)
 	was, next := s.M().Info, bodies[0].(meeting.Created).Info
-	s.That(next.Conclusions == meeting.Dated{} && next.City == was.City && len(was.Changes(next.Letterhead)) == 0, "next week has %+v", next)
+	s.That(next.Conclusions == meeting.Dated{} && next.City == was.City && len(was.Changes(next.Letterhead)) == 0,
+		"next week has %+v", next)
 }
 
 func TestTheAddresseeOfAProposalIsAskedForBeforeItIsPrinted(t *testing.T) {

@@ -12,7 +12,10 @@ import (
 )
 
 func TestOneScreenSwitchesByItself(t *testing.T) {
-	s := story.On(t, append(story.Counting(5, 5, 3), meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 300}}))
+	s := story.On(t,
+		append(story.Counting(5, 5, 3), meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 300},
+		}))
 	s.Find("mot man hinh")
 	s.Says(text.HallVoting)
 	s.WantNot("F1") // a vote is up
@@ -98,7 +101,9 @@ func TestOneScreenIsBareUntilTheHallFills(t *testing.T) {
 	for _, c := range []struct {
 		ahead time.Duration
 		bare  bool
-	}{{24 * time.Hour, true}, {61 * time.Minute, true}, {59 * time.Minute, false}, {-10 * time.Minute, false}, {-25 * time.Hour, true}} {
+	}{{24 * time.Hour, true}, {61 * time.Minute, true}, {59 * time.Minute, false}, {-10 * time.Minute, false}, {
+		-25 * time.Hour, true,
+	}} {
 		set := story.Conference(13)
 		set.Info.Start = story.Start.Add(c.ahead)
 		s := story.On(t, []meeting.Body{set})
@@ -186,7 +191,9 @@ func TestOneScreenShowsNoBallotPaper(t *testing.T) {
 	s.Find("mot man hinh")
 	s.Press("5", "enter").Says(text.SightLabel)
 	s.Press("up", "left", "ctrl+s", "enter", "enter")
-	for _, key := range []string{"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3", "ctrl+x", "f4", "esc", "ctrl+q", "esc"} {
+	for _, key := range []string{
+		"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3", "ctrl+x", "f4", "esc", "ctrl+q", "esc",
+	} {
 		s.Press(key).WantNot("[✓]", "phiếu 2", "phiếu số")
 	}
 	r := s.M().Rounds[0]

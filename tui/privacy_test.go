@@ -128,7 +128,9 @@ func TestARefusedKeyIsNoticedUnderTheCover(t *testing.T) {
 
 // Under the cover a paper of a sealed count shows the hall no more than that it is being marked.
 func TestTheCoverTellsNothingOfASealedPaper(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 1}))
+	s := story.On(t,
+		append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 1}))
 	s.Press("5", "enter", "f9")
 	s.Says(text.HallPaper, 1)
 	s.Press("1", "2", "3")
@@ -141,7 +143,10 @@ func TestTheCoverTellsNothingOfASealedPaper(t *testing.T) {
 
 // What holds the hall's eyes comes before a picture that was chosen and forgotten; another paper of the same count does not.
 func TestASpeakerComesBeforeWhatWasChosen(t *testing.T) {
-	s := story.On(t, append(story.Counting(5, 5, 3), meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 300}}))
+	s := story.On(t,
+		append(story.Counting(5, 5, 3), meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 300},
+		}))
 	s.Find("phong xem gi")
 	s.Press("ky giao uoc", "enter")
 	s.Says(text.HallWould, text.ScenePledge[lang.Vietnamese])

@@ -30,11 +30,14 @@ func named(bodies []meeting.Body, format string) []meeting.Body {
 // Long names were cut to thirteen equal texts in the count, on the paper in hand, in the nominations and the roll call.
 func TestLongNamesAreToldApartOnEveryScreen(t *testing.T) {
 	count := longNames(story.Counting(13, 12, 13, "aa-----------", "a-a----------"))
-	sealed := longNames(append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+	sealed := longNames(append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
+		meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	for name, s := range map[string]*story.Story{
-		"paper": story.On(t, count).Press("5", "enter"), "sealed paper": story.On(t, sealed).Press("5", "enter"),
-		"nominations": story.On(t, longNames(story.Nominated(13, 12, 13))).Press("4"), "roll": story.On(t, longNames(story.Begun(13, 12))).Press("2"),
-		"result": story.On(t, count).Press("5", "enter", "ctrl+r"),
+		"paper":        story.On(t, count).Press("5", "enter"),
+		"sealed paper": story.On(t, sealed).Press("5", "enter"),
+		"nominations":  story.On(t, longNames(story.Nominated(13, 12, 13))).Press("4"),
+		"roll":         story.On(t, longNames(story.Begun(13, 12))).Press("2"),
+		"result":       story.On(t, count).Press("5", "enter", "ctrl+r"),
 	} {
 		for _, size := range [][2]int{{80, 24}, {120, 36}} {
 			all := ansi.Strip(strings.Join(s.Frame(size[0], size[1]), "\n"))
@@ -65,7 +68,8 @@ func TestTheBarsOfAResultHaveOneScale(t *testing.T) {
 			}
 		}
 		if len(columns) != 1 {
-			t.Errorf("at %v what is needed stands in the columns %v\n%s", size, columns, ansi.Strip(strings.Join(lines, "\n")))
+			t.Errorf("at %v what is needed stands in the columns %v\n%s", size, columns,
+				ansi.Strip(strings.Join(lines, "\n")))
 		}
 	}
 }

@@ -57,7 +57,8 @@ func (r *rules) keep(to Backend, p meeting.Profile) tea.Cmd {
 					return nil, fmt.Errorf("%w: %w", text.ErrProfiles, err)
 				}
 			}
-			own = append(slices.DeleteFunc(own, func(old meeting.Profile) bool { return name.Equal(old.Name, p.Name) }), p)
+			own = append(slices.DeleteFunc(own, func(old meeting.Profile) bool { return name.Equal(old.Name, p.Name) }),
+				p)
 			return json.Marshal(own)
 		})
 		return func(c *screen.Context) tea.Msg {

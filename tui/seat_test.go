@@ -44,13 +44,18 @@ func seenAt(t testing.TB, d *story.Desk, now *story.Watch, seat string) string {
 func TestSeatsSeeNoSecrets(t *testing.T) {
 	t.Parallel()
 	keys := []string{
-		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right", "tab", "esc", "esc",
-		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+z", "f2", "f4", "f5", secret, secret, secret, "2",
+		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right",
+		"tab", "esc", "esc",
+		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+z", "f2", "f4", "f5", secret, secret, secret,
+		"2",
 	}
 	rapid.Check(t, func(rt *rapid.T) {
 		g := guard(t)
 		trail := rapid.SampledFrom([][]string{
-			nil, {"1", "space", secret}, {"3", "enter", "ctrl+n", secret, "ctrl+s"}, {"5", "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
+			nil,
+			{"1", "space", secret},
+			{"3", "enter", "ctrl+n", secret, "ctrl+s"},
+			{"5", "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")
 		for _, k := range slices.Concat(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 20).Draw(rt, "keys")) {
 			g.hit(k)
@@ -91,13 +96,15 @@ func TestTheSecondTellerCountsAnew(t *testing.T) {
 // Whatever keys are pressed at a seat, only what is its own is recorded, and nothing else of the secretary's changes.
 func TestASeatChangesNothingElse(t *testing.T) {
 	t.Parallel()
-	keys := append(slices.Sorted(maps.Keys(teatest.Keys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e", "ctrl+k", "ctrl+l", "ctrl+n", "ctrl+o", "ctrl+p", "ctrl+r",
+	keys := append(slices.Sorted(maps.Keys(teatest.Keys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e", "ctrl+k",
+		"ctrl+l", "ctrl+n", "ctrl+o", "ctrl+p", "ctrl+r",
 		"ctrl+s", "ctrl+t", "ctrl+w", "ctrl+x", "ctrl+y", "ctrl+z", "a", "b")
 	entered := 0
 	rapid.Check(t, func(rt *rapid.T) {
 		d, now := story.NewDesk(), &story.Watch{}
 		d.Held(t, story.ID, now, append(story.Counting(5, 5, 3, "aa-", "a--"),
-			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}}, meeting.SpeechBegun{Speech: "s1"})...)
+			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}},
+			meeting.SpeechBegun{Speech: "s1"})...)
 		before, kept := len(d.Records[story.ID]), maps.Clone(d.Drafts)
 		seat := rapid.SampledFrom([]string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat}).Draw(rt, "seat")
 		s := takes(t, d, now, seat)

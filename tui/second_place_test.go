@@ -26,7 +26,8 @@ func TestADriveIsProposedOnce(t *testing.T) {
 		delete(s.Desk.Settings, "drive-proposed")
 		s.Restart(plugged)
 		s.Press("enter")
-		s.That(string(s.Desk.Settings["backup-folder"]) == `E:\thuky`, "the second place is %q", s.Desk.Settings["backup-folder"])
+		s.That(string(s.Desk.Settings["backup-folder"]) == `E:\thuky`, "the second place is %q",
+			s.Desk.Settings["backup-folder"])
 		s.That(slices.Equal(s.Desk.Backups, []string{"place"}), "%v", s.Desk.Backups)
 		delete(s.Desk.Settings, "drive-proposed")
 		s.Restart(plugged)
@@ -101,7 +102,9 @@ func TestTwoRecordsOfAMeetingAreToldApart(t *testing.T) {
 		s := story.On(t, nil)
 		s.Desk.Handed[story.ID] = story.On(t, story.Counting(5, 5, 2, "a-")).Desk.Records[story.ID]
 		s.Desk.Handed[story.ID+"-2"] = story.On(t, story.Counting(5, 5, 2, "-b", "-b")).Desk.Records[story.ID]
-		s.Run(apart{s.Desk}, tui.Options{Now: s.Now, Theme: "dark", Take: []string{story.ID + ".thuky", story.ID + "-2.thuky"}})
+		s.Run(apart{s.Desk}, tui.Options{
+			Now: s.Now, Theme: "dark", Take: []string{story.ID + ".thuky", story.ID + "-2.thuky"},
+		})
 		s.Want("Enter họp tiếp bản này, ghi sau cùng: Ghi phiếu 2")
 		s.WantNot("máy này có thêm")
 		if s.Press(key); key == "enter" {

@@ -37,9 +37,12 @@ func guard(t testing.TB) *guarded {
 	title := story.Conference(5).Titles[0]
 	title.Rule.Sealed = true
 	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 10}}), func(o *tui.Options) { o.Hall = window })
+		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 10}}),
+		func(o *tui.Options) { o.Hall = window })
 	s.Resize(120, 40)
-	g := &guarded{Story: s, hall: window, window: roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now})}
+	g := &guarded{
+		Story: s, hall: window, window: roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now}),
+	}
 	g.window.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	return g
 }
@@ -76,9 +79,12 @@ func (g *guarded) bares() bool {
 		defer g.Press("f9")
 	}
 	console := ansi.Strip(g.View().Content)
-	return slices.ContainsFunc([]lang.Text{text.HallCover, text.HallOne, text.HallOneEnd, text.HomeName, text.RehearseEnd}, func(w lang.Text) bool {
-		return strings.Contains(console, "▸ "+text.Capital(w[lang.Vietnamese]))
-	})
+	return slices.ContainsFunc([]lang.Text{
+		text.HallCover, text.HallOne, text.HallOneEnd, text.HomeName, text.RehearseEnd,
+	},
+		func(w lang.Text) bool {
+			return strings.Contains(console, "▸ "+text.Capital(w[lang.Vietnamese]))
+		})
 }
 
 // TestTheHallSeesNoSecrets: over random sessions, neither room view shows a note, an input, the palette, a help line or
@@ -86,8 +92,10 @@ func (g *guarded) bares() bool {
 func TestTheHallSeesNoSecrets(t *testing.T) {
 	t.Parallel()
 	keys := []string{
-		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right", "tab", "esc", "esc",
-		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+x", "ctrl+z", "ctrl+y", "ctrl+t", "f1", "f2", "f5", "f6", "f12",
+		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right",
+		"tab", "esc", "esc",
+		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+x", "ctrl+z", "ctrl+y", "ctrl+t", "f1", "f2",
+		"f5", "f6", "f12",
 		"delete", "pgup", "pgdown", "ctrl+a", secret, secret, secret, "2",
 	}
 	rapid.Check(t, func(rt *rapid.T) {
@@ -97,7 +105,10 @@ func TestTheHallSeesNoSecrets(t *testing.T) {
 		}
 		// Some sessions begin where it is delicate: a sealed count under way, a note half typed.
 		trail := rapid.SampledFrom([][]string{
-			nil, {"1", "space", secret}, {"3", "enter", "ctrl+n", secret, "ctrl+s"}, {"5", "enter", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
+			nil,
+			{"1", "space", secret},
+			{"3", "enter", "ctrl+n", secret, "ctrl+s"},
+			{"5", "enter", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")
 		trail = append(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 25).Draw(rt, "keys")...)
 		for i, k := range trail {
@@ -120,7 +131,11 @@ func TestTheHallSeesNoSecrets(t *testing.T) {
 func leaked(m *meeting.Meeting, frame string) string {
 	lower := strings.ToLower(frame)
 	for what, words := range map[string]string{
-		"what was typed": secret, "a help line": "f1 ", "what undo takes back": "ctrl+z", "the palette": "esc ", "overtime": "(quá",
+		"what was typed":       secret,
+		"a help line":          "f1 ",
+		"what undo takes back": "ctrl+z",
+		"the palette":          "esc ",
+		"overtime":             "(quá",
 	} {
 		if strings.Contains(lower, words) && !public(m, words) {
 			return what
@@ -183,7 +198,8 @@ func public(m *meeting.Meeting, word string) bool {
 func TestOneScreenKeepsNotesOffTheConsole(t *testing.T) {
 	note := "Đại diện phát biểu còn dài dòng"
 	bodies := append(story.Begun(13, 12), meeting.ItemNoted{Item: story.Item(1), Note: note},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 60}}, meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: note})
+		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 60}},
+		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: note})
 	s := story.On(t, bodies)
 	s.Want(note)
 	s.WaitMinutes(5)
@@ -212,9 +228,14 @@ func TestOneScreenKeepsOvertimeOffTheAgenda(t *testing.T) {
 func TestTheWordsOfACorrectionAreForTheSecretaryAlone(t *testing.T) {
 	letterhead := story.Conference(13).Info.Letterhead
 	letterhead.Symbol = "BB-X"
-	s := story.On(t, append(story.Begun(13, 12), meeting.Closed{}, meeting.LetterheadAmended{Letterhead: letterhead, Reason: "văn thư nhầm", By: "Thư ký"}))
+	s := story.On(t,
+		append(story.Begun(13, 12), meeting.Closed{},
+			meeting.LetterheadAmended{Letterhead: letterhead, Reason: "văn thư nhầm", By: "Thư ký"}))
 	s.WantNot("văn thư nhầm")
-	s = story.On(t, append(story.Begun(13, 12), meeting.Amended{Amendment: meeting.Amendment{Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký"}}))
+	s = story.On(t,
+		append(story.Begun(13, 12), meeting.Amended{
+			Amendment: meeting.Amendment{Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký"},
+		}))
 	s.Want("Ctrl+Z hoàn tác: đính chính")
 	s.WantNot("Ghi nhầm")
 	s.Press("f3")

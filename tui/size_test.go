@@ -67,7 +67,9 @@ func TestLettersOfSeveralRunesAreNeverTorn(t *testing.T) {
 		name := norm.NFC.String(strings.Repeat("o", i+1) + strings.Repeat(" Q̣uản tr̂̃ị M̃ẫu g̃", 4))
 		set.Units[0].Name, set.Items[0].Name, set.Items[0].Who, set.Info.Title = name, name, name, name
 		bodies[0] = set
-		for _, keys := range [][]string{nil, {"2"}, {"2", "enter"}, {"3", "+"}, {"4", "+"}, {"6", "right"}, {"7"}, {"ctrl+e"}} {
+		for _, keys := range [][]string{
+			nil, {"2"}, {"2", "enter"}, {"3", "+"}, {"4", "+"}, {"6", "right"}, {"7"}, {"ctrl+e"},
+		} {
 			s := story.On(t, bodies).Press(keys...)
 			for w := 60; w < 130; w += 5 {
 				if err := teatest.WellFormed(s.Frame(w, 24), w, 24); err != nil {

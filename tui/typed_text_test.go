@@ -191,7 +191,8 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string) {
 				text = fold(text)
 				at := strings.Index(text, fold(marker))
 				if at < 0 || strings.Count(text, fold(want)) != strings.Count(text, fold(marker)) {
-					t.Errorf("%s: %s.%s changes %q: %q", field, d.File, format, want, text[max(0, at-40):min(len(text), at+120)])
+					t.Errorf("%s: %s.%s changes %q: %q", field, d.File, format, want,
+						text[max(0, at-40):min(len(text), at+120)])
 				}
 			}
 		}
@@ -207,8 +208,9 @@ func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 		"planned":    story.Scored(story.Created(5)),
 		"nominating": append(story.Queued(), story.Nominated(5, 5, 3)[3:5]...),
 		"counting":   counted,
-		"closed":     append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Agreed"}, meeting.Closed{Draft: true}),
-		"signed":     append(story.Begun(5, 5), meeting.Closed{}),
+		"closed": append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Agreed"},
+			meeting.Closed{Draft: true}),
+		"signed": append(story.Begun(5, 5), meeting.Closed{}),
 	}
 	for _, language := range []lang.Lang{lang.Vietnamese, lang.English} {
 		t.Run(language.String(), func(t *testing.T) {

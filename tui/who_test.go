@@ -26,7 +26,9 @@ func members(names ...string) []meeting.Body {
 // provinces are a meeting of units of which one has the name of another within its own, without the marks.
 func provinces() []meeting.Body {
 	return story.With(story.Begun(5, 5), func(s *meeting.Setup) {
-		for i, called := range []string{"Lạng Sơn", "Sơn La", "Thái Nguyên", "Sở Văn hóa, Thể thao và Du lịch", "Sở Y tế"} {
+		for i, called := range []string{
+			"Lạng Sơn", "Sơn La", "Thái Nguyên", "Sở Văn hóa, Thể thao và Du lịch", "Sở Y tế",
+		} {
 			s.Units[i].Name = called
 		}
 	})
@@ -55,7 +57,8 @@ func TestNoCommandIsHitByChance(t *testing.T) {
 	}
 	s.Press("2")
 	s.Find("others present")
-	s.That(s.M().Counted(meeting.Present) == 5, "its name does not find it: %d are present", s.M().Counted(meeting.Present))
+	s.That(s.M().Counted(meeting.Present) == 5, "its name does not find it: %d are present",
+		s.M().Counted(meeting.Present))
 }
 
 func TestAnExactNameWins(t *testing.T) {
@@ -92,7 +95,8 @@ func TestANameThatNobodyHasIsAskedAbout(t *testing.T) {
 	s.Unchanged(func() { s.Press("ctrl+s", "ctrl+s", "f4") })
 	s.Want("→ Thái Nguyên")
 	s.Press("right", "enter")
-	s.That(s.M().Title(story.Ministry).Nominees[0].By == "Thái Nguyên", "nominated was %+v", s.M().Title(story.Ministry).Nominees[0])
+	s.That(s.M().Title(story.Ministry).Nominees[0].By == "Thái Nguyên", "nominated was %+v",
+		s.M().Title(story.Ministry).Nominees[0])
 }
 
 // F4 saves a form, but not what was warned of in it: that Enter alone keeps.
@@ -106,12 +110,14 @@ func TestWhatWasWarnedOfIsNotSavedByF4(t *testing.T) {
 	s.Want("Nobody known is called “bar”")
 	s.Press("nair", "f4")
 	r := s.M().Rounds[0]
-	s.That(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover, r.Seconder)
+	s.That(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover,
+		r.Seconder)
 }
 
 // What the papers lack is what is then asked for, whoever else is missing.
 func TestToAddASecretaryAddsASecretary(t *testing.T) {
-	s := story.Speaking(t, lang.English, members("Ada Brook, Chair", "Ben Carter, Vice-Chair", "Cora Dale, Secretary", "Dan Ellis", "Eve Frost"))
+	s := story.Speaking(t, lang.English,
+		members("Ada Brook, Chair", "Ben Carter, Vice-Chair", "Cora Dale, Secretary", "Dan Ellis", "Eve Frost"))
 	s.Press("f7", "no secretary", "enter", "cora", "ctrl+s")
 	o, cora := s.M().Officers, meeting.Person{Name: "Cora Dale", Office: "Secretary"}
 	s.That(len(o) == 1 && o[0].Role == meeting.Secretary && o[0].Person == cora, "the officers are %+v", o)
@@ -119,7 +125,8 @@ func TestToAddASecretaryAddsASecretary(t *testing.T) {
 
 // Who is known brings the office along, in every form that asks for a person; a new name for the same person changes nothing else.
 func TestAPersonBringsTheOfficeAlong(t *testing.T) {
-	s := story.On(t, members("Ngô Quang Quân, Văn thư", "Dương Thị Yến, Thủ quỹ", "Lê Hà, Kế toán", "Phạm Khánh", "Đỗ Long"))
+	s := story.On(t,
+		members("Ngô Quang Quân, Văn thư", "Dương Thị Yến, Thủ quỹ", "Lê Hà, Kế toán", "Phạm Khánh", "Đỗ Long"))
 	s.Press("2", "right", "right", "+", "quang quan")
 	s.Row("Enter", "Ngô Quang Quân")
 	s.Press("tab")
@@ -132,7 +139,8 @@ func TestAPersonBringsTheOfficeAlong(t *testing.T) {
 
 // A task is given to people by their full names; where one of two may be meant, it is asked which.
 func TestATaskIsGivenToFullNames(t *testing.T) {
-	s := story.On(t, members("Phạm Khánh", "Đỗ Hoàng Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")).Press("6", "+", "Nộp báo cáo.")
+	s := story.On(t, members("Phạm Khánh", "Đỗ Hoàng Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")).
+		Press("6", "+", "Nộp báo cáo.")
 	s.Press("ctrl+s", "enter", "Khánh, Long")
 	s.Row("Enter", "Phạm Khánh, Đỗ Hoàng Long")
 	s.Press("tab", "yến và Hà")
@@ -157,13 +165,15 @@ func TestWhoStandsInIsFoundAsASpeaker(t *testing.T) {
 		s.Type(typed)
 		s.Press("enter", "ctrl+s")
 		sp := s.M().Speeches
-		s.That(len(sp) == 1 && sp[0].Speaker == "Vũ Văn Em" && sp[0].Unit == story.Unit(3), "%q has queued %+v", typed, sp)
+		s.That(len(sp) == 1 && sp[0].Speaker == "Vũ Văn Em" && sp[0].Unit == story.Unit(3), "%q has queued %+v", typed,
+			sp)
 	}
 }
 
 // Hoa and Hòa are two persons, of whom the marks that were typed mean one.
 func TestFindingIgnoresMarksAndIdentityDoesNot(t *testing.T) {
-	s := story.On(t, members("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).Press("4", "+", "Nguyễn Thị Hòa", "enter")
+	s := story.On(t, members("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).
+		Press("4", "+", "Nguyễn Thị Hòa", "enter")
 	s.Says(text.PickNearly, "Nguyễn Thị Hoa")
 	s.Press("enter", "enter", "+", "nguyen thi hoa", "enter", "enter")
 	n := s.M().Title(story.Ministry).Nominees

@@ -12,8 +12,10 @@ import (
 // Each of these belongs to a part of a screen that is not shown when the palette opens.
 func TestTheCommandsOfEveryPartAreFound(t *testing.T) {
 	for _, want := range []lang.Text{
-		text.GuestAdd, text.OfficerName.With(text.Roles[meeting.Chair]), text.PledgeSign, text.PledgeRest, text.DirectiveAdd, text.DecisionAdd, text.HeadsAnnounce,
-		text.UnitEdit, text.SpeechAdd, text.TitleAdd, text.NominationsClose, text.ItemSkip, text.MotionOpen, text.AmendName,
+		text.GuestAdd, text.OfficerName.With(text.Roles[meeting.Chair]), text.PledgeSign, text.PledgeRest,
+		text.DirectiveAdd, text.DecisionAdd, text.HeadsAnnounce,
+		text.UnitEdit, text.SpeechAdd, text.TitleAdd, text.NominationsClose, text.ItemSkip, text.MotionOpen,
+		text.AmendName,
 	} {
 		s := story.On(t, story.Begun(5, 5)).Press("f2")
 		s.Type(want[lang.Vietnamese])

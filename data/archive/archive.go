@@ -173,9 +173,12 @@ func Read(r io.Reader) (Archive, error) {
 		}
 		switch {
 		case err != nil:
-			return Archive{}, &fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Seq: last.Seq + 1, Line: in.n, Cause: err}
+			return Archive{},
+				&fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Seq: last.Seq + 1, Line: in.n, Cause: err}
 		case len(a.Events) == MaxEvents:
-			return Archive{}, &fault.Error{Kind: fault.ErrTooLarge, Meeting: a.ID, Line: in.n, Cause: fmt.Errorf("more than %d events", MaxEvents)}
+			return Archive{}, &fault.Error{
+				Kind: fault.ErrTooLarge, Meeting: a.ID, Line: in.n, Cause: fmt.Errorf("more than %d events", MaxEvents),
+			}
 		}
 		a.Events, last = append(a.Events, e), e
 	}
@@ -204,9 +207,13 @@ func (l *lines) next() ([]byte, error) {
 	case l.size > MaxSize:
 		return nil, &fault.Error{Kind: fault.ErrTooLarge, Line: l.n, Cause: fmt.Errorf("more than %d bytes", MaxSize)}
 	case errors.Is(err, fault.ErrTooLarge):
-		return nil, &fault.Error{Kind: fault.ErrTooLarge, Line: l.n, Cause: fmt.Errorf("more than %d bytes in a line", meeting.MaxEventSize)}
+		return nil, &fault.Error{
+			Kind: fault.ErrTooLarge, Line: l.n, Cause: fmt.Errorf("more than %d bytes in a line", meeting.MaxEventSize),
+		}
 	case errors.Is(err, io.EOF):
-		return nil, &fault.Error{Kind: fault.ErrDamaged, Line: l.n, Cause: errors.New("the archive ends before its last line")}
+		return nil, &fault.Error{
+			Kind: fault.ErrDamaged, Line: l.n, Cause: errors.New("the archive ends before its last line"),
+		}
 	case err != nil:
 		return nil, &fault.Error{Kind: fault.ErrDamaged, Line: l.n, Cause: err}
 	}
@@ -239,7 +246,11 @@ func (l *lines) header() (h archiveHeader, err error) {
 	l.add(line)
 	switch err := json.Unmarshal(line, &h); {
 	case h.Thuky == archiveName && h.Version > archiveVersion: // whatever else its header says
-		return h, &fault.Error{Kind: fault.ErrNewerArchive, Line: l.n, Cause: fmt.Errorf("version %d, known here up to %d", h.Version, archiveVersion)}
+		return h, &fault.Error{
+			Kind:  fault.ErrNewerArchive,
+			Line:  l.n,
+			Cause: fmt.Errorf("version %d, known here up to %d", h.Version, archiveVersion),
+		}
 	case err != nil || h.Thuky != archiveName || h.Version < unsummed:
 		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.n}
 	case !ValidID(h.Meeting):
@@ -269,7 +280,11 @@ func (l *lines) trailer(line []byte, a Archive, h archiveHeader) error {
 		return &fault.Error{Kind: fault.ErrDamaged, Line: 1, Cause: errors.New("it lacks other events than it says")}
 	}
 	if _, err := l.r.ReadByte(); !errors.Is(err, io.EOF) {
-		return &fault.Error{Kind: fault.ErrDamaged, Line: l.n + 1, Cause: errors.Join(errors.New("something stands after the last line"), err)}
+		return &fault.Error{
+			Kind:  fault.ErrDamaged,
+			Line:  l.n + 1,
+			Cause: errors.Join(errors.New("something stands after the last line"), err),
+		}
 	}
 	return nil
 }
@@ -280,5 +295,7 @@ func (l *lines) same(line []byte, v any) error {
 	if err == nil && bytes.Equal(again, line) {
 		return nil
 	}
-	return &fault.Error{Kind: fault.ErrDamaged, Line: l.n, Cause: errors.Join(errors.New("the line is not what belongs there"), err)}
+	return &fault.Error{
+		Kind: fault.ErrDamaged, Line: l.n, Cause: errors.Join(errors.New("the line is not what belongs there"), err),
+	}
 }

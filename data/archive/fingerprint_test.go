@@ -27,7 +27,11 @@ func TestAFingerprintIsReadAsItIsPrinted(t *testing.T) {
 	if got, err := ParseFingerprint("1234 5678 9012 3456 7890"); err != nil || got != (Fingerprint{1234, "5678 9012 3456 7890"}) {
 		t.Errorf("digits alone: %v, %v", got, err)
 	}
-	for _, text := range []string{"", "57", "1a2b 3c4d 5e6f 7a8b", "1234 5678 9012 3456", "0 1a2b 3c4d 5e6f 7a8b", "57 1a2b 3c4d 5e6f", "57 1a2b 3c4d 5e6f 7a8b x", "57 1a2b 3c4d 5e6f 7a8b được", "57 1a2b 3c4d 5e6f 7a8b ệ", "57 1a2b 3c4d 5e6f 7a8b ٣"} {
+	for _, text := range []string{
+		"", "57", "1a2b 3c4d 5e6f 7a8b", "1234 5678 9012 3456", "0 1a2b 3c4d 5e6f 7a8b", "57 1a2b 3c4d 5e6f",
+		"57 1a2b 3c4d 5e6f 7a8b x", "57 1a2b 3c4d 5e6f 7a8b được", "57 1a2b 3c4d 5e6f 7a8b ệ",
+		"57 1a2b 3c4d 5e6f 7a8b ٣",
+	} {
 		_, err := ParseFingerprint(text)
 		if fails(t, err, fault.ErrNotFingerprint); !fault.Misused(err) {
 			t.Errorf("%q: %v", text, err)
@@ -68,7 +72,8 @@ func TestThePaperIsMatchedWithTheRecord(t *testing.T) {
 		t.Errorf("%q: %v, %v", said, on, err)
 	}
 	for on, want := range map[Fingerprint]string{
-		{57, events[57].Hash.Fingerprint()}:                 "has at event 57 the code " + events[56].Hash.Fingerprint() + ", not " + events[57].Hash.Fingerprint(),
+		{57, events[57].Hash.Fingerprint()}: "has at event 57 the code " +
+			events[56].Hash.Fingerprint() + ", not " + events[57].Hash.Fingerprint(),
 		{97, events[95].Hash.Fingerprint()}:                 "has no event 97, only 96 events",
 		{uint64(len(events)), events[0].Hash.Fingerprint()}: "not " + events[0].Hash.Fingerprint(),
 	} {
@@ -81,7 +86,10 @@ func TestThePaperIsMatchedWithTheRecord(t *testing.T) {
 
 // FuzzParseFingerprint: what is read is what was printed, and stays it when it is printed again.
 func FuzzParseFingerprint(f *testing.F) {
-	for _, text := range []string{"57 1a2b 3c4d 5e6f 7a8b", "Hồ sơ có 57 việc, mã 1a2b3c4d5e6f7a8b.", "", "57", "0 1a2b 3c4d 5e6f 7a8b", "57 1A2B 3C4D 5E6F 7A8B"} {
+	for _, text := range []string{
+		"57 1a2b 3c4d 5e6f 7a8b", "Hồ sơ có 57 việc, mã 1a2b3c4d5e6f7a8b.", "", "57", "0 1a2b 3c4d 5e6f 7a8b",
+		"57 1A2B 3C4D 5E6F 7A8B",
+	} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -97,7 +97,9 @@ func TestASalvageThatLacksNothingIsRefused(t *testing.T) {
 		must(t, err)
 		whole := string(header) + "\n" + rest
 		end := strings.LastIndex(strings.TrimSuffix(whole, "\n"), "\n") + 1
-		trailer, err := json.Marshal(archiveTrailer{len(events), events[95].Hash.String(), fmt.Sprintf("%x", sha256.Sum256([]byte(whole[:end])))})
+		trailer, err := json.Marshal(archiveTrailer{
+			len(events), events[95].Hash.String(), fmt.Sprintf("%x", sha256.Sum256([]byte(whole[:end]))),
+		})
 		must(t, err)
 		if _, err := Read(strings.NewReader(whole[:end] + string(trailer) + "\n")); !errors.Is(err, fault.ErrDamaged) {
 			t.Errorf("%s: read: %v", name, err)

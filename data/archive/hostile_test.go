@@ -22,8 +22,13 @@ var hostile = map[string]func() io.Reader{
 	"a gibibyte of long events": func() io.Reader { return events(`"`+strings.Repeat("a", 1<<20)+`"`, 1<<10) },
 	"a million small events":    func() io.Reader { return events(`{}`, 1_000_000) },
 	"one event of 100 megabytes": func() io.Reader {
-		before, after, _ := strings.Cut(string(meeting.Event{Seat: "secretary", Kind: "item-noted/1", Body: []byte(`"…"`)}.Seal(meeting.Event{}).Encode()), "…")
-		return beginning(io.MultiReader(strings.NewReader(before), io.LimitReader(&endless{pattern: "a"}, 100<<20), strings.NewReader(after+"\n")))
+		before, after, _ := strings.Cut(string(meeting.Event{
+			Seat: "secretary", Kind: "item-noted/1", Body: []byte(`"…"`),
+		}.Seal(meeting.Event{}).
+			Encode()),
+			"…")
+		return beginning(io.MultiReader(strings.NewReader(before), io.LimitReader(&endless{pattern: "a"}, 100<<20),
+			strings.NewReader(after+"\n")))
 	},
 	"a gibibyte in one line":    func() io.Reader { return beginning(io.LimitReader(&endless{pattern: "a"}, 1<<30)) },
 	"a gibibyte of empty lines": func() io.Reader { return beginning(io.LimitReader(&endless{pattern: "\n"}, 1<<30)) },
@@ -119,7 +124,8 @@ func TestHostileArchivesEndInBoundedTimeAndMemory(t *testing.T) {
 		var said string
 		_, err = fmt.Sscan(string(out), &megabytes, &said)
 		must(t, err)
-		t.Logf("%-28s %-8s %6v, %4d MB", name, strings.TrimSpace(string(out[strings.Index(string(out), " "):])), took.Round(10*time.Millisecond), megabytes)
+		t.Logf("%-28s %-8s %6v, %4d MB", name, strings.TrimSpace(string(out[strings.Index(string(out), " "):])),
+			took.Round(10*time.Millisecond), megabytes)
 		if took > mostTime || megabytes > mostMegabytes {
 			t.Errorf("%s: %v and %d MB", name, took, megabytes)
 		}

@@ -17,7 +17,8 @@ func TestVerifyTellsWhatTodaysRulesRefuse(t *testing.T) {
 	if v, err := Verify("m", events); err != nil || len(v.Doubts) != 0 || v.Results != 1 {
 		t.Errorf("by the rules: %v, %v, %d results", err, v.Doubts, v.Results)
 	}
-	refused := forge(t, events, meeting.RoundOpened{ID: "r2", Question: "Nghỉ", Rule: new(meeting.MotionRule()), Written: 9})
+	refused := forge(t, events,
+		meeting.RoundOpened{ID: "r2", Question: "Nghỉ", Rule: new(meeting.MotionRule()), Written: 9})
 	v, err := Verify("m", refused)
 	if err != nil || len(v.Doubts) != 1 || v.Doubts[0].Seq != uint64(len(refused)) || !errors.Is(v.Doubts[0].Why, meeting.ErrRange) {
 		t.Errorf("nine votes in writing where nobody is away: %v, %v", err, v.Doubts)
@@ -50,7 +51,9 @@ func voted(t *testing.T, change func(*meeting.RoundDeclared)) []meeting.Event {
 		meeting.UnitsMarked{Units: []meeting.ID{"ann", "ben"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: board.Items[0].ID},
 		meeting.RoundOpened{ID: "r1", Question: "That the accounts be approved", Rule: new(meeting.MotionRule())},
-		meeting.TotalsEntered{Round: "r1", Totals: tally.Totals{Returned: 2, Valid: 2, Names: []tally.Votes{{Agree: 2}}}},
+		meeting.TotalsEntered{
+			Round: "r1", Totals: tally.Totals{Returned: 2, Valid: 2, Names: []tally.Votes{{Agree: 2}}},
+		},
 	}, at, meeting.SecretarySeat)
 	must(t, err)
 	m, err := meeting.Fold(events)

@@ -17,12 +17,13 @@ func TestADiskThatIsPutRightIsWrittenTo(t *testing.T) {
 	t.Parallel()
 	onlyUnix(t, "no open file is renamed")
 	var refused func(committed bool) error
-	s, err := store.OpenWith(filepath.Join(t.TempDir(), "thuky.db"), store.Options{Create: true, Fault: func(committed bool) error {
-		if refused == nil {
-			return nil
-		}
-		return refused(committed)
-	}})
+	s, err := store.OpenWith(filepath.Join(t.TempDir(), "thuky.db"),
+		store.Options{Create: true, Fault: func(committed bool) error {
+			if refused == nil {
+				return nil
+			}
+			return refused(committed)
+		}})
 	must(t, err)
 	d := Keep(s)
 	events := chain(meeting.Event{}, 3, "")

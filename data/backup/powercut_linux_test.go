@@ -203,7 +203,8 @@ func TestEveryStateThatAPowerCutLeavesIsSound(t *testing.T) {
 	if done != len(changes) {
 		t.Fatalf("%d of %d changes were recorded", done, len(changes))
 	}
-	t.Logf("%d calls; %d states: %d subsets of whole writes, %d with torn sectors; %v", len(calls), states, subsets, torn, time.Since(began).Round(time.Millisecond))
+	t.Logf("%d calls; %d states: %d subsets of whole writes, %d with torn sectors; %v", len(calls), states, subsets,
+		torn, time.Since(began).Round(time.Millisecond))
 }
 
 // Without the syncs it would find what they are for.

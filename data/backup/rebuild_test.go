@@ -171,7 +171,9 @@ func TestWhatAKilledRebuildingLeftIsTakenAway(t *testing.T) {
 	must(t, s.Close())
 	dir := filepath.Dir(s.Path())
 	long := time.Now().Add(-2 * time.Hour)
-	stays := map[string]bool{".thuky-123.tmp": false, ".thuky-124.tmp": true, "thuky-123.tmp": true, ".thuky-mine.tmp": true}
+	stays := map[string]bool{
+		".thuky-123.tmp": false, ".thuky-124.tmp": true, "thuky-123.tmp": true, ".thuky-mine.tmp": true,
+	}
 	for name := range stays {
 		must(t, os.Mkdir(filepath.Join(dir, name), 0o700))
 		write(t, filepath.Join(dir, name, "thuky.db"), []byte("x"))

@@ -58,7 +58,9 @@ func (e *RescueError) written() lang.Text {
 	if len(e.Archives) == 0 {
 		return lang.Text{"không ghi riêng được gì từ tệp ấy", "nothing of it could be written elsewhere"}
 	}
-	take := lang.Text{"đưa vào tệp mới bằng “thuky --db MỚI.db restore”", "bring it into a new file with “thuky --db NEW.db restore”"}
+	take := lang.Text{
+		"đưa vào tệp mới bằng “thuky --db MỚI.db restore”", "bring it into a new file with “thuky --db NEW.db restore”",
+	}
 	var named []lang.Text
 	for i, a := range e.Archives {
 		if i == mostNamed {
@@ -73,9 +75,12 @@ func (e *RescueError) written() lang.Text {
 				"“thuky --db NEW.db restore” takes it into a new file up to the first gap",
 			}
 		}
-		named = append(named, lang.Text{"%s (%d bản ghi, %s)", "%s (%d event(s), %s)"}.With(fault.OneLine(a.Path), a.Events, what))
+		named = append(named,
+			lang.Text{"%s (%d bản ghi, %s)", "%s (%d event(s), %s)"}.With(fault.OneLine(a.Path), a.Events, what))
 	}
-	return lang.Text{"phần đọc được đã ghi vào %s, %s", "what could be read was written to %s, %s"}.With(lang.Join(named, ", "), take)
+	return lang.Text{"phần đọc được đã ghi vào %s, %s", "what could be read was written to %s, %s"}.With(lang.Join(named,
+		", "),
+		take)
 }
 
 // Rescue adds to the news that a database is damaged what there is to go on from, and leaves every other error as it

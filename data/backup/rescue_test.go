@@ -68,9 +68,11 @@ func TestOfADamagedDatabaseTheBackupIsNamedAndTheRestIsArchived(t *testing.T) {
 		spoil func()
 		lost  []int // the events that cannot be read any more, from 0
 	}{
-		"an event":        {func() { spoil(t, path, events[49]) }, []int{49}},
-		"the last":        {func() { spoil(t, path, events[59]) }, []int{59}},
-		"both heads":      {func() { write(t, path, append(make([]byte, 2*os.Getpagesize()), whole[2*os.Getpagesize():]...)) }, nil},
+		"an event": {func() { spoil(t, path, events[49]) }, []int{49}},
+		"the last": {func() { spoil(t, path, events[59]) }, []int{59}},
+		"both heads": {func() {
+			write(t, path, append(make([]byte, 2*os.Getpagesize()), whole[2*os.Getpagesize():]...))
+		}, nil},
 		"the free list":   {func() { damageFreeList(t, path, whole) }, nil},
 		"the first event": {func() { spoil(t, path, events[0]) }, []int{0}},
 		"several events": {func() {

@@ -37,7 +37,9 @@ const (
 // "place", marks it, and none makes it (ErrNoFolder): a stick that was pulled out must not become a folder on the disk, nor
 // the folder on which it was mounted take its place; nor may it be where the first copies are (ErrFirstPlace). Where the
 // folder is gone or not marked nothing is written: ErrAway. from has what is written, so that s need not wait for a slow stick.
-func makeInto(s *store.Store, from store.Source, folder, reason string, now time.Time, keep int) (path string, err error) {
+func makeInto(
+	s *store.Store, from store.Source, folder, reason string, now time.Time, keep int,
+) (path string, err error) {
 	if reason == Placing {
 		err = elsewhere(folder, s.Path())
 		if err == nil {

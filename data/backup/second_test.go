@@ -109,7 +109,9 @@ func TestTheFirstPlaceIsNoSecondOne(t *testing.T) {
 	d := Keep(newStore(t))
 	must(t, d.Append("m", chain(meeting.Event{}, 1, "")[0]))
 	must(t, inBoth(d, "declared"))
-	for _, folder := range []string{filepath.Dir(d.Path()), Folder(d.Path()), filepath.Join(Folder(d.Path()), ".", "..", "backups")} {
+	for _, folder := range []string{
+		filepath.Dir(d.Path()), Folder(d.Path()), filepath.Join(Folder(d.Path()), ".", "..", "backups"),
+	} {
 		must(t, d.SaveSetting(SecondPlace, []byte(folder)))
 		fails(t, d.Backup(Placing), fault.ErrFirstPlace)
 		if _, err := os.Lstat(filepath.Join(folder, markerFile)); !errors.Is(err, fs.ErrNotExist) {
@@ -160,9 +162,11 @@ func TestAMarkerThatWasTakenAwayIsNotWrittenAnew(t *testing.T) {
 func TestASecondPlaceThatIsSwitchedOffIsForgotten(t *testing.T) {
 	t.Parallel()
 	for name, off := range map[string]func(*Keeper) error{
-		"by her":              func(d *Keeper) error { return d.SaveSetting(SecondPlace, nil) },
-		"with an empty line":  func(d *Keeper) error { return d.SaveSetting(SecondPlace, []byte{}) },
-		"in the last version": func(d *Keeper) error { return errors.Join(d.Store.SaveSetting(SecondPlace, nil), inBoth(d, "opening")) },
+		"by her":             func(d *Keeper) error { return d.SaveSetting(SecondPlace, nil) },
+		"with an empty line": func(d *Keeper) error { return d.SaveSetting(SecondPlace, []byte{}) },
+		"in the last version": func(d *Keeper) error {
+			return errors.Join(d.Store.SaveSetting(SecondPlace, nil), inBoth(d, "opening"))
+		},
 	} {
 		d, folder := placed(t)
 		must(t, off(d))
@@ -319,7 +323,9 @@ func TestABackupReachesTheSecondPlaceUnlessThatIsSeenTo(t *testing.T) {
 	for i, c := range []struct {
 		do   func() error
 		more int
-	}{{func() error { return d.Backup("declared") }, 1}, {d.Aside, 0}, {func() error { return d.Backup("closing") }, 0}, {d.Aside, 1}} {
+	}{{func() error { return d.Backup("declared") }, 1}, {d.Aside, 0}, {func() error {
+		return d.Backup("closing")
+	}, 0}, {d.Aside, 1}} {
 		before := len(backupsIn(t, aside(d.Store, folder)))
 		must(t, d.SaveSetting("step", []byte{byte(i)})) // of what has not changed no backup is made
 		must(t, c.do())

@@ -93,24 +93,35 @@ func TestBallotsThatCannotBeReadSayWhere(t *testing.T) {
 func TestWhatIsNoPaper(t *testing.T) {
 	const papers = "paper,invalid,A,B,,\n1,0,x,,,\n2,Không,x,,,\n3,no,,x,,\n4,,,x,,\n"
 	for last, total := range map[string]string{
-		"": "", ",,,,,\n,,,,,\n": "", "Tổng cộng: 4 phiếu,,,,,\n,,,,,\n": "Tổng cộng: 4 phiếu", "TỔNG,0,2,2,,\n": "TỔNG", "Total,,,,,": "Total", ",Tổng cộng,2,2,,\n": "Tổng cộng",
+		"":                                 "",
+		",,,,,\n,,,,,\n":                   "",
+		"Tổng cộng: 4 phiếu,,,,,\n,,,,,\n": "Tổng cộng: 4 phiếu",
+		"TỔNG,0,2,2,,\n":                   "TỔNG",
+		"Total,,,,,":                       "Total",
+		",Tổng cộng,2,2,,\n":               "Tổng cộng",
 	} {
-		r, err := ballots.Count("a.csv", strings.NewReader(papers+last), "", tally.Default(tally.Returned), tally.Heads{})
+		r, err := ballots.Count("a.csv", strings.NewReader(papers+last), "", tally.Default(tally.Returned),
+			tally.Heads{})
 		want := lang.Text{}
 		if total != "" {
-			want = lang.Text{"a.csv, dòng 6: “%s” là dòng tổng, không phải phiếu, nên không đếm.", "a.csv, line 6: “%s” is a total and no ballot paper, and was not counted."}.With(total)
+			want = lang.Text{
+				"a.csv, dòng 6: “%s” là dòng tổng, không phải phiếu, nên không đếm.",
+				"a.csv, line 6: “%s” is a total and no ballot paper, and was not counted.",
+			}.With(total)
 		}
 		if err != nil || r.Returned != 4 || r.Valid != 4 || r.Names[0].Agree != 2 || r.Names[1].Agree != 2 || r.Total != want {
 			t.Errorf("%q: %+v, %v", last, r, err)
 		}
 	}
 	for _, notes := range []string{"Ghi chú", "Notes"} {
-		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A,"+notes+"\n1,,x,\n2,,,nhàu\n3,,x\n"), "", tally.Default(tally.Returned), tally.Heads{})
+		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A,"+notes+"\n1,,x,\n2,,,nhàu\n3,,x\n"), "",
+			tally.Default(tally.Returned), tally.Heads{})
 		if err != nil || r.Returned != 3 || len(r.Names) != 1 || r.Names[0].Agree != 2 {
 			t.Errorf("%s: %+v, %v", notes, r, err)
 		}
 	}
-	r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\nTổ 1,,x\nTổ 2,,x\n"), "", tally.Default(tally.Returned), tally.Heads{})
+	r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\nTổ 1,,x\nTổ 2,,x\n"), "",
+		tally.Default(tally.Returned), tally.Heads{})
 	if err != nil || r.Returned != 2 || r.Total != (lang.Text{}) {
 		t.Errorf("a paper of a group (tổ) is a paper: %+v, %v", r, err)
 	}
@@ -118,14 +129,18 @@ func TestWhatIsNoPaper(t *testing.T) {
 
 // A paper is valid whatever people and programs write for "no" under invalid.
 func TestAPaperThatWasNotSetAside(t *testing.T) {
-	for _, says := range []string{"", "0", "0.0", `"0,0"`, "-", "–", "no", "No", "FALSE", "không", "KHÔNG", "khong", "Hợp lệ", "hop le", "valid"} {
-		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+says+",x\n"), "", tally.Default(tally.Returned), tally.Heads{})
+	for _, says := range []string{
+		"", "0", "0.0", `"0,0"`, "-", "–", "no", "No", "FALSE", "không", "KHÔNG", "khong", "Hợp lệ", "hop le", "valid",
+	} {
+		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+says+",x\n"), "",
+			tally.Default(tally.Returned), tally.Heads{})
 		if err != nil || r.Valid != 1 || r.Names[0].Agree != 1 {
 			t.Errorf("%q: %+v, %v", says, r, err)
 		}
 	}
 	for _, says := range []string{"1", "x", "không hợp lệ", "invalid", "TRUE", "không dấu"} {
-		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+says+",x\n"), "", tally.Default(tally.Returned), tally.Heads{})
+		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+says+",x\n"), "",
+			tally.Default(tally.Returned), tally.Heads{})
 		if err != nil || r.Invalid != 1 || r.InvalidReasons[says] != 1 {
 			t.Errorf("%q: %+v, %v", says, r, err)
 		}
@@ -138,7 +153,8 @@ type place struct{ line, column int }
 func (p place) Error() string { return fmt.Sprintf("a.csv, line %d, column %d: ", p.line, p.column) }
 
 func TestARuleThatCannotBeAppliedIsTheCalculators(t *testing.T) {
-	_, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n"), "", tally.Default(tally.Members), tally.Heads{})
+	_, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n"), "", tally.Default(tally.Members),
+		tally.Heads{})
 	if wrong, ok := errors.AsType[*tally.RuleError](err); !ok || wrong.Field != "members" {
 		t.Errorf("got %v", err)
 	}
@@ -156,7 +172,9 @@ func TestLongLines(t *testing.T) {
 			t.Errorf("%v, %d papers", err, v.Returned)
 		}
 	}
-	for _, in := range []io.Reader{endless("x"), io.MultiReader(strings.NewReader("paper,invalid,\""), endless("x\n"))} {
+	for _, in := range []io.Reader{
+		endless("x"), io.MultiReader(strings.NewReader("paper,invalid,\""), endless("x\n")),
+	} {
 		if _, err := ballots.Count("a.csv", in, "", tally.Default(tally.Valid), tally.Heads{}); !errors.Is(err, ballots.ErrInput) {
 			t.Errorf("without end: %v", err)
 		}
@@ -173,7 +191,8 @@ func (e endless) Read(p []byte) (int, error) {
 func TestATableAPersonCanRead(t *testing.T) {
 	rule := tally.Default(tally.Valid)
 	rule.Quota, rule.Marks = 2, 3
-	v, err := ballots.Count("a.csv", strings.NewReader(`paper,invalid,Vụ Pháp luật quốc tế,Thanh tra Bộ,`+"\"Cục\n\x1b[31m国際\""+`,Văn phòng Bộ
+	v, err := ballots.Count("a.csv",
+		strings.NewReader(`paper,invalid,Vụ Pháp luật quốc tế,Thanh tra Bộ,`+"\"Cục\n\x1b[31m国際\""+`,Văn phòng Bộ
 1,,1,1,1,0
 2,,1,1,1,0
 3,,1,0,0,0

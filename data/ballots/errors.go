@@ -19,5 +19,6 @@ func inRule(path, field string, why lang.Text) error {
 
 // inCell says where the ballots in a file cannot be read, and why. Line and column are from 1, as a spreadsheet counts.
 func inCell(path string, line, column int, why lang.Text) error {
-	return lang.Errorf(ErrInput, lang.Text{"%s, dòng %d, cột %d: %s.", "%s, line %d, column %d: %s."}, table.FileName(path), line, column, why)
+	return lang.Errorf(ErrInput, lang.Text{"%s, dòng %d, cột %d: %s.", "%s, line %d, column %d: %s."},
+		table.FileName(path), line, column, why)
 }

@@ -68,17 +68,33 @@ func TestWhatIsWrongWithAFileIsASentence(t *testing.T) {
 	for _, papers := range []string{
 		"", "số,invalid,A\n", "paper,invalid\n", "paper,invalid,A,,B\n", "paper,invalid,Ủy,Ủy\n",
 		head + "1,,1\n", head + " ,,1,1\n", head + "1,,1,y\n", head + "1,,1,\n,,,\n2,,1,\n", head + "Tổng,,,\n2,,1,\n",
-		head + "1,\"rach\"!,1,\n", head + "1,\"rach,1,\n", strings.Repeat("x", 17<<20), "paper,invalid,\"" + strings.Repeat("x\n", 9<<20),
+		head + "1,\"rach\"!,1,\n", head + "1,\"rach,1,\n", strings.Repeat("x", 17<<20),
+		"paper,invalid,\"" + strings.Repeat("x\n", 9<<20),
 	} {
 		check(countOf(t, papers, goodRule), "phiếu.csv", "dòng ")
 	}
 	for rule, field := range map[string]string{
-		`[]`: "", `{"base":"valid"`: "", `{"base":"valid"}x`: "", "{\"title\":\"\xff\"}": "", strings.Repeat(" ", 2<<20): "",
-		`{}`: "base", `{"base":"everybody"}`: "base", `{"base":"members"}`: "members", `{"base":"valid","qouta":1}`: "qouta",
-		`{"base":"valid","base":"valid"}`: "base", `{"base":"valid","title":1}`: "title", `{"base":"valid","quota":-1}`: "quota",
-		`{"base":"valid","quota":"1"}`: "quota", `{"base":"valid","quota":1.0}`: "quota", `{"base":"valid","quota":99999999999999999999}`: "quota",
-		`{"base":"valid","quota":}`: "quota", `{"base":"valid","strict":1}`: "strict", `{"base":"valid","threshold":"half"}`: "threshold",
-		`{"base":"valid","threshold":"1/1"}`: "threshold", `{"base":"valid","blank":"none"}`: "blank", `{"base":"valid","both":""}`: "both",
+		`[]`:                                            "",
+		`{"base":"valid"`:                               "",
+		`{"base":"valid"}x`:                             "",
+		"{\"title\":\"\xff\"}":                          "",
+		strings.Repeat(" ", 2<<20):                      "",
+		`{}`:                                            "base",
+		`{"base":"everybody"}`:                          "base",
+		`{"base":"members"}`:                            "members",
+		`{"base":"valid","qouta":1}`:                    "qouta",
+		`{"base":"valid","base":"valid"}`:               "base",
+		`{"base":"valid","title":1}`:                    "title",
+		`{"base":"valid","quota":-1}`:                   "quota",
+		`{"base":"valid","quota":"1"}`:                  "quota",
+		`{"base":"valid","quota":1.0}`:                  "quota",
+		`{"base":"valid","quota":99999999999999999999}`: "quota",
+		`{"base":"valid","quota":}`:                     "quota",
+		`{"base":"valid","strict":1}`:                   "strict",
+		`{"base":"valid","threshold":"half"}`:           "threshold",
+		`{"base":"valid","threshold":"1/1"}`:            "threshold",
+		`{"base":"valid","blank":"none"}`:               "blank",
+		`{"base":"valid","both":""}`:                    "both",
 	} {
 		check(countOf(t, goodBallots, rule), "thể-lệ.json", field)
 	}
@@ -113,7 +129,9 @@ func TestBallotsAsOfficesMakeThem(t *testing.T) {
 		}
 	}
 	sheet := "Sheet1"
-	for i, row := range [][]any{{"paper", "invalid", "Vụ A", "Vụ B"}, {1, nil, "x"}, {2, nil, nil, 0}, {}, {"Tổng: 2 phiếu"}} {
+	for i, row := range [][]any{
+		{"paper", "invalid", "Vụ A", "Vụ B"}, {1, nil, "x"}, {2, nil, nil, 0}, {}, {"Tổng: 2 phiếu"},
+	} {
 		if err := book.SetSheetRow(sheet, fmt.Sprintf("A%d", i+1), &row); err != nil {
 			t.Fatal(err)
 		}
@@ -121,7 +139,8 @@ func TestBallotsAsOfficesMakeThem(t *testing.T) {
 	save("")
 	save("dòng 3: dòng này bị ẩn", book.SetRowVisible(sheet, 3, false))
 	save("ô C1: cột này bị ẩn", book.SetRowVisible(sheet, 3, true), book.SetColVisible(sheet, "C", false))
-	save("ô D2: công thức chưa có kết quả", book.SetColVisible(sheet, "C", true), book.SetCellFormula(sheet, "D2", "1+0"))
+	save("ô D2: công thức chưa có kết quả", book.SetColVisible(sheet, "C", true),
+		book.SetCellFormula(sheet, "D2", "1+0"))
 
 	_, err := ballots.CountFiles("testdata/lists/cong-thuc.xlsx", rule) // of a program that leaves an empty number
 	if said, _ := lang.Sentence(err); !strings.HasSuffix(said[lang.Vietnamese], "cong-thuc.xlsx, trang “Sheet1”, ô C2: công thức chưa có kết quả: mở bằng Excel, lưu lại, hoặc thay bằng giá trị.") {

@@ -28,8 +28,10 @@ func FuzzBallots(f *testing.F) {
 		"", "\ufeffpaper;invalid;A;B\r\n1;;x;-\r\n2;rách;*;\r\n",
 		"paper,invalid,A,B\n1,,1,0\n1,,,\n\n 2 ,\t,+,*\n",
 		"\n\r\npaper,invalid,\"A \"\"x\"\"\",\"B\r\nb\"\r\n\"1\",\"a\nb\",\"1\",0",
-		"paper,invalid,A\n1,\"a\"b,1\n", "paper,invalid,A\n1,a\"b,1\n", "paper,invalid,A\n1,\"a", "paper,invalid,A\n1,,y\n",
-		"paper,invalid,A\n1,,1,1\n", "paper,invalid,A\r", "paper,invalid,A\n\r", "paper,invalid,A\n1,\xff,1\n", "paper,invalid,Uỷ,ủy\n",
+		"paper,invalid,A\n1,\"a\"b,1\n", "paper,invalid,A\n1,a\"b,1\n", "paper,invalid,A\n1,\"a",
+		"paper,invalid,A\n1,,y\n",
+		"paper,invalid,A\n1,,1,1\n", "paper,invalid,A\r", "paper,invalid,A\n\r", "paper,invalid,A\n1,\xff,1\n",
+		"paper,invalid,Uỷ,ủy\n",
 		"paper,invalid,A,,\n1,0,1,,\n,,,,\nTổng: 1,,1,,\n",
 	} {
 		f.Add([]byte(s), true)
@@ -47,7 +49,8 @@ func FuzzBallots(f *testing.F) {
 			t.Fatalf("no sentence of the file: %q", err)
 		}
 		if len(data) < 1<<10 {
-			drop, dropErr := ballots.Count("a.csv", iotest.OneByteReader(bytes.NewReader(data)), "t", rule, tally.Heads{})
+			drop, dropErr := ballots.Count("a.csv", iotest.OneByteReader(bytes.NewReader(data)), "t", rule,
+				tally.Heads{})
 			if !reflect.DeepEqual(drop, got) || fmt.Sprint(dropErr) != fmt.Sprint(err) {
 				t.Fatalf("byte by byte: %+v, %v", drop, dropErr)
 			}
@@ -122,11 +125,14 @@ func written(t *rapid.T, rows [][]string, comma rune) []byte {
 // The same papers come to the same verdict in whatever file they are.
 func TestAVerdictDoesNotDependOnTheFile(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		names := []string{"Sở Lao động, Thương binh và Xã hội", "Văn phòng; Thanh tra", "Vụ A"}[:rapid.IntRange(1, 3).Draw(t, "names")]
+		names := []string{"Sở Lao động, Thương binh và Xã hội", "Văn phòng; Thanh tra", "Vụ A"}[:rapid.IntRange(1, 3).
+			Draw(t, "names")]
 		rows := [][]string{append([]string{"paper", "invalid"}, names...)}
 		want := make([]int, len(names))
 		for i := range rapid.IntRange(1, 30).Draw(t, "papers") {
-			row := []string{fmt.Sprint(i + 1), rapid.SampledFrom([]string{"", "", "0", "Không", "no", "rách"}).Draw(t, "invalid")}
+			row := []string{
+				fmt.Sprint(i + 1), rapid.SampledFrom([]string{"", "", "0", "Không", "no", "rách"}).Draw(t, "invalid"),
+			}
 			for n := range names {
 				mark := rapid.SampledFrom([]string{"", "1", "x", "X", "+", "0", "-"}).Draw(t, "mark")
 				if row = append(row, mark); row[1] != "rách" && strings.Contains("1xX+", mark) && mark != "" {
@@ -136,7 +142,8 @@ func TestAVerdictDoesNotDependOnTheFile(t *testing.T) {
 			rows = append(rows, row)
 		}
 		for form, write := range forms {
-			got, err := ballots.Count("a", bytes.NewReader(write(t, rows)), "", tally.Default(tally.Returned), tally.Heads{})
+			got, err := ballots.Count("a", bytes.NewReader(write(t, rows)), "", tally.Default(tally.Returned),
+				tally.Heads{})
 			if err != nil || got.Returned != len(rows)-1 || got.Total != (lang.Text{}) {
 				t.Fatalf("%s: %d papers, %v", form, got.Returned, err)
 			}

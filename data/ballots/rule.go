@@ -99,7 +99,10 @@ func readObject(data []byte, fields map[string]setter) (field string, why lang.T
 	dec.UseNumber()
 	notJSON := func() lang.Text {
 		rest := bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n")
-		return lang.Text{"không đọc được ở dòng %d: kiểm tra dấu phẩy, dấu hai chấm và ngoặc kép ở đó; %s", "cannot be read on line %d: look at the commas, colons and quotes there; %s"}.With(
+		return lang.Text{
+			"không đọc được ở dòng %d: kiểm tra dấu phẩy, dấu hai chấm và ngoặc kép ở đó; %s",
+			"cannot be read on line %d: look at the commas, colons and quotes there; %s",
+		}.With(
 			1+bytes.Count(data[:len(data)-len(rest)], []byte("\n")), example)
 	}
 	if t, err := dec.Token(); err != nil || t != json.Delim('{') {
@@ -115,7 +118,9 @@ func readObject(data []byte, fields map[string]setter) (field string, why lang.T
 		set := fields[field]
 		switch {
 		case set == nil:
-			return field, lang.Text{"không có trong thể lệ: các mục là %s", "is not a field of a rule: they are %s"}.With(strings.Join(slices.Sorted(maps.Keys(fields)), ", "))
+			return field,
+				lang.Text{"không có trong thể lệ: các mục là %s", "is not a field of a rule: they are %s"}.With(strings.Join(slices.Sorted(maps.Keys(fields)),
+					", "))
 		case given[field]:
 			return field, lang.Text{"ghi hai lần: bỏ bớt một", "is given twice: leave one out"}
 		}
@@ -132,7 +137,10 @@ func readObject(data []byte, fields map[string]setter) (field string, why lang.T
 		return "", notJSON()
 	}
 	if rest := bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n"); len(rest) > 0 {
-		return "", lang.Text{"còn chữ ở dòng %d sau dấu } đóng: xóa phần ấy", "goes on on line %d behind the closing }: delete that"}.With(1 + bytes.Count(data[:len(data)-len(rest)], []byte("\n")))
+		return "",
+			lang.Text{
+				"còn chữ ở dòng %d sau dấu } đóng: xóa phần ấy", "goes on on line %d behind the closing }: delete that",
+			}.With(1 + bytes.Count(data[:len(data)-len(rest)], []byte("\n")))
 	}
 	return "", fine
 }
@@ -171,7 +179,10 @@ func number(set func(int)) setter {
 		case errors.Is(err, strconv.ErrRange):
 			return lang.Text{"quá lớn", "is too large"}
 		case err != nil:
-			return lang.Text{"phải là số nguyên, không có dấu chấm hay số mũ", "must be a whole number, written without point or exponent"}
+			return lang.Text{
+				"phải là số nguyên, không có dấu chấm hay số mũ",
+				"must be a whole number, written without point or exponent",
+			}
 		}
 		set(n)
 		return fine

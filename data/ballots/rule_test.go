@@ -122,9 +122,11 @@ func TestAReaderThatFailsIsNotBadInput(t *testing.T) {
 // reads otherwise.
 func FuzzRule(f *testing.F) {
 	for _, s := range []string{
-		``, `{}`, `{"base":"valid"}`, `{"title":"x","quota":4,"marks":4,"base":"members","threshold":"1/2","strict":true,"members":13}`,
+		``, `{}`, `{"base":"valid"}`,
+		`{"title":"x","quota":4,"marks":4,"base":"members","threshold":"1/2","strict":true,"members":13}`,
 		`{"base":"cast","threshold":"0/1","strict":false,"blank":"invalid","both":"name","present":1,"voters":2,"issued":3}`,
-		`{"base":"valid","base":"cast"}`, `{"base":"valid"}{}`, `{"base":"v\u0061lid","quota":0}`, "\ufeff{}", `{"quota":1.5,"base":[{}]}`,
+		`{"base":"valid","base":"cast"}`, `{"base":"valid"}{}`, `{"base":"v\u0061lid","quota":0}`, "\ufeff{}",
+		`{"quota":1.5,"base":[{}]}`,
 	} {
 		f.Add([]byte(s))
 	}

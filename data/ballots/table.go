@@ -44,7 +44,8 @@ func Table(w io.Writer, v Result, l lang.Lang) error {
 	}
 	for i, n := range v.Names {
 		rows = append(rows, []string{
-			strconv.Itoa(i + 1), name.Normalize(n.Name), strconv.Itoa(n.Agree), strconv.Itoa(n.Disagree), strconv.Itoa(n.None),
+			strconv.Itoa(i + 1), name.Normalize(n.Name), strconv.Itoa(n.Agree), strconv.Itoa(n.Disagree),
+			strconv.Itoa(n.None),
 			strconv.Itoa(n.Base), strconv.Itoa(n.Needed), share(n)[l], outcome(v.Verdict, n)[l],
 		})
 	}
@@ -72,7 +73,10 @@ func papers(v tally.Verdict) lang.Text {
 	if v.Issued != nil {
 		said = lang.Text{"Phát ra %d, thu về %d", "Ballot papers issued %d, returned %d"}.With(*v.Issued, v.Returned)
 	}
-	said = lang.Text{"%s; hợp lệ %d (trong đó phiếu trắng %d), không hợp lệ %d", "%s; valid %d (of which blank %d), invalid %d"}.With(said, v.Valid, v.Blank, v.Invalid)
+	said = lang.Text{
+		"%s; hợp lệ %d (trong đó phiếu trắng %d), không hợp lệ %d", "%s; valid %d (of which blank %d), invalid %d",
+	}.With(said,
+		v.Valid, v.Blank, v.Invalid)
 	if len(v.InvalidReasons) == 0 {
 		return said
 	}

@@ -19,8 +19,10 @@ var update = flag.Bool("update", false, "write the goldens anew")
 func TestUnitsAreThoseOfTheReport(t *testing.T) {
 	want := []string{
 		"Văn phòng Bộ", "Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật dân sự - kinh tế", "Vụ Tổ chức cán bộ",
-		"Vụ Các vấn đề chung về xây dựng pháp luật", "Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế", "Cục Công tác phía Nam",
-		"Vụ Hợp tác quốc tế", "Thanh tra Bộ", "Cục Công nghệ thông tin", "Vụ Thi đua - Khen thưởng", "Văn phòng Đảng - Đoàn thể",
+		"Vụ Các vấn đề chung về xây dựng pháp luật", "Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế",
+		"Cục Công tác phía Nam",
+		"Vụ Hợp tác quốc tế", "Thanh tra Bộ", "Cục Công nghệ thông tin", "Vụ Thi đua - Khen thưởng",
+		"Văn phòng Đảng - Đoàn thể",
 	}
 	var got []string
 	for _, u := range Setup().Units {
@@ -84,7 +86,8 @@ func TestTheOutcomeIsThatOfTheReport(t *testing.T) {
 		t.Errorf("heads %+v", h)
 	}
 	if m.Present() != 12 || m.Counted(meeting.Excused) != 1 || m.Signed() != 12 || len(m.Directives) != 5 || len(m.Decisions) != 7 {
-		t.Errorf("%d present, %d signed, %d directives, %d decisions", m.Present(), m.Signed(), len(m.Directives), len(m.Decisions))
+		t.Errorf("%d present, %d signed, %d directives, %d decisions", m.Present(), m.Signed(), len(m.Directives),
+			len(m.Decisions))
 	}
 	for _, it := range m.Items {
 		if it.State() != meeting.ItemDone {

@@ -107,7 +107,8 @@ func TestTheOutcomeInEnglish(t *testing.T) {
 	m := fold(t, events)
 	for id, want := range map[meeting.ID][]string{
 		"co-nganh": {
-			"Department of Planning and Finance", "Department of International Law", "Department of Civil and Economic Law",
+			"Department of Planning and Finance", "Department of International Law",
+			"Department of Civil and Economic Law",
 			"Department of Emulation and Commendation",
 		},
 		"co-chinh-phu": {"Department of International Law", "Department of Civil and Economic Law"},

@@ -47,7 +47,8 @@ func TestAFileIsWrittenWholeOrNotAtAll(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "a.txt")
 	write := func(text string, err error, give func(from, to string) error) error {
-		return Write(path, func(f *os.File) error { _, wrong := f.WriteString(text); return errors.Join(wrong, err) }, give)
+		return Write(path, func(f *os.File) error { _, wrong := f.WriteString(text); return errors.Join(wrong, err) },
+			give)
 	}
 	wants := func(text string) {
 		t.Helper()

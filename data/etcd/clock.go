@@ -60,7 +60,9 @@ type span struct{ least, most time.Duration }
 // be made out, or no server tells.
 func (s *Store) measure() (behind time.Duration, told bool) {
 	spans := make(chan span)
-	client := &http.Client{Timeout: firstAttempt, Transport: &http.Transport{TLSClientConfig: s.secure, DisableKeepAlives: true}}
+	client := &http.Client{
+		Timeout: firstAttempt, Transport: &http.Transport{TLSClientConfig: s.secure, DisableKeepAlives: true},
+	}
 	for _, server := range s.servers {
 		go func() { spans <- ask(s.ctx, client, server) }()
 	}

@@ -42,7 +42,8 @@ func meant(path string) error {
 		return nil
 	}
 	return lang.Errorf(fault.ErrAddress, lang.Text{
-		"Không có tệp %s: có phải là --db %s, tức cụm máy chủ?", "There is no file %s: do you mean --db %s, the cluster?",
+		"Không có tệp %s: có phải là --db %s, tức cụm máy chủ?",
+		"There is no file %s: do you mean --db %s, the cluster?",
 	}, path, Scheme+servers)
 }
 

@@ -63,7 +63,10 @@ func (s *Store) Draft(id, key string) ([]byte, error) {
 	if newest == "" {
 		return nil, nil
 	}
-	value, err := s.join(key, slices.DeleteFunc(found.Kvs, func(kv *mvccpb.KeyValue) bool { return !strings.HasPrefix(string(kv.Key), newest) }))
+	value, err := s.join(key,
+		slices.DeleteFunc(found.Kvs, func(kv *mvccpb.KeyValue) bool {
+			return !strings.HasPrefix(string(kv.Key), newest)
+		}))
 	if err == nil && newest != own {
 		return s.takeDraft(id, key, newest, revision, value)
 	}
@@ -123,7 +126,8 @@ func (s *Store) spend(id string, drafts []string) (conditions []clientv3.Cmp, en
 			return nil, nil, err
 		}
 		conditions = append(conditions, clientv3.Compare(clientv3.ModRevision(stored+"0"), "=", revision))
-		ends = append(ends, clientv3.OpPut(stored+"0", ""), clientv3.OpDelete(stored+"1", clientv3.WithRange(clientv3.GetPrefixRangeEnd(stored))))
+		ends = append(ends, clientv3.OpPut(stored+"0", ""),
+			clientv3.OpDelete(stored+"1", clientv3.WithRange(clientv3.GetPrefixRangeEnd(stored))))
 	}
 	return conditions, ends, nil
 }
@@ -203,7 +207,9 @@ func settingKey(key string) string { return root + "setting/" + url.PathEscape(k
 // value an empty one stays. It replaces only what this machine knows: what comes late finds another revision, and is no longer wanted.
 func (s *Store) save(stored, key string, value []byte) error {
 	if len(key) == 0 || len(key) > store.MaxKeySize || len(value) > store.MaxDraftSize {
-		return &fault.Error{Kind: fault.ErrTooLarge, Path: s.url, Cause: fmt.Errorf("%.80q has %d bytes", key, len(value))}
+		return &fault.Error{
+			Kind: fault.ErrTooLarge, Path: s.url, Cause: fmt.Errorf("%.80q has %d bytes", key, len(value)),
+		}
 	}
 	revision, err := s.revisionOf(stored)
 	if err != nil {
@@ -219,10 +225,11 @@ func (s *Store) save(stored, key string, value []byte) error {
 			return err
 		}
 	}
-	done, err := s.change([]clientv3.Cmp{clientv3.Compare(clientv3.ModRevision(stored+"0"), "=", revision)}, []clientv3.Op{
-		clientv3.OpPut(stored+"0", first),
-		clientv3.OpDelete(stored+strconv.Itoa(len(all)), clientv3.WithRange(clientv3.GetPrefixRangeEnd(stored))), // of a longer one before
-	}, []clientv3.Op{clientv3.OpGet(stored + "0")})
+	done, err := s.change([]clientv3.Cmp{clientv3.Compare(clientv3.ModRevision(stored+"0"), "=", revision)},
+		[]clientv3.Op{
+			clientv3.OpPut(stored+"0", first),
+			clientv3.OpDelete(stored+strconv.Itoa(len(all)), clientv3.WithRange(clientv3.GetPrefixRangeEnd(stored))), // of a longer one before
+		}, []clientv3.Op{clientv3.OpGet(stored + "0")})
 	switch {
 	case err != nil:
 		return err
@@ -243,7 +250,11 @@ func (s *Store) save(stored, key string, value []byte) error {
 	if strings.HasPrefix(stored, root+"draft/") { // an earlier one of this machine stands there, of which the answer was lost
 		return s.save(stored, key, value)
 	}
-	return &fault.Error{Kind: fault.ErrConflict, Path: s.url, Cause: errors.Join(meeting.ErrChain, fmt.Errorf("%.80q was changed meanwhile", key))}
+	return &fault.Error{
+		Kind:  fault.ErrConflict,
+		Path:  s.url,
+		Cause: errors.Join(meeting.ErrChain, fmt.Errorf("%.80q was changed meanwhile", key)),
+	}
 }
 
 // join gives a value back that save has written.

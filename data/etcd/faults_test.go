@@ -63,7 +63,8 @@ func TestSeveralWriteOnWhileServersFail(t *testing.T) {
 		}
 		again := <-led
 		write()
-		t.Logf("the leader %s: another leads after %v, all go on after %v more", what, again.Sub(begun), time.Since(again))
+		t.Logf("the leader %s: another leads after %v, all go on after %v more", what, again.Sub(begun),
+			time.Since(again))
 		if time.Since(again) > patient {
 			t.Error("that took too long")
 		}
@@ -139,7 +140,8 @@ func TestWhoWritesMuchIsWaitedFor(t *testing.T) {
 	record := fixture.Chain(meeting.Event{}, imported, "")
 	for _, id := range []string{"m", "n", "o", "p"} { // on a busy computer the writer may stand still for so long that it is taken for gone
 		fixture.Must(t, much.Import(id, record[:20]))
-		begun := cluster.Client().Watch(t.Context(), logKey(id, 21), clientv3.WithRange(logKey(id, lastSeq)), clientv3.WithRev(1))
+		begun := cluster.Client().Watch(t.Context(), logKey(id, 21), clientv3.WithRange(logKey(id, lastSeq)),
+			clientv3.WithRev(1))
 		written := make(chan error)
 		go func() { written <- much.Import(id, record) }()
 		<-begun

@@ -41,7 +41,8 @@ func planned(t testing.TB, s *Store) []meeting.Event {
 func (x *machine) next() (meeting.Event, error) {
 	x.tried++
 	at := x.m.Head().At
-	return x.m.Decide(meeting.ItemNoted{Item: x.m.Items[0].ID, Note: fmt.Sprint(x.machine, " ", x.tried)}, at, at, meeting.SecretarySeat)
+	return x.m.Decide(meeting.ItemNoted{Item: x.m.Items[0].ID, Note: fmt.Sprint(x.machine, " ", x.tried)}, at, at,
+		meeting.SecretarySeat)
 }
 
 // note records a note, which is made of drafts. Where others have recorded something before it, it is made anew; where no answer came,

@@ -78,7 +78,9 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 
 // conflict says that events do not follow what is recorded, perhaps since another machine was faster.
 func (s *Store) conflict(id string, seq uint64, cause error) error {
-	return &fault.Error{Kind: fault.ErrConflict, Path: s.url, Meeting: id, Seq: seq, Cause: errors.Join(meeting.ErrChain, cause)}
+	return &fault.Error{
+		Kind: fault.ErrConflict, Path: s.url, Meeting: id, Seq: seq, Cause: errors.Join(meeting.ErrChain, cause),
+	}
 }
 
 // extend adds those events that are not there yet, and compares the others. It is done again where an answer was lost: what has

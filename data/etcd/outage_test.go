@@ -56,7 +56,8 @@ func TestOutageOfAToken(t *testing.T) {
 	_, err := Open(cluster.URL(), "stranger")
 	fixture.Fails(t, err, fault.ErrCredentials)
 	t.Setenv("ETCDCTL_USER", "thuky:made-up")
-	writer, reader, idle := enter(t, cluster.URL(), "writer"), enter(t, cluster.URL(), "reader"), enter(t, cluster.URL(), "idle")
+	writer, reader, idle := enter(t, cluster.URL(), "writer"), enter(t, cluster.URL(), "reader"), enter(t,
+		cluster.URL(), "idle")
 	next := reader.Follow(ctx, demo.ID, uint64(len(planned(t, writer.Store))))
 	fixture.Must(t, errors.Join(idle.Enter(), idle.SaveDraft(demo.ID, paper, []byte("1 x"))))
 	time.Sleep(2500 * time.Millisecond) // the server looks for old tokens once a second
@@ -88,7 +89,8 @@ func TestOutageOfOneServer(t *testing.T) {
 					return x
 				}
 				working, other := at("working", failing), at("other", failing+1)
-				fixture.Must(t, errors.Join(working.Enter(), working.SaveDraft(demo.ID, paper, []byte("1 x")), working.read()))
+				fixture.Must(t,
+					errors.Join(working.Enter(), working.SaveDraft(demo.ID, paper, []byte("1 x")), working.read()))
 				next, heard := working.Follow(t.Context(), demo.ID, working.m.Head().Seq), make(chan error)
 				go func() { _, err := next(); heard <- err }()
 				other.has(t, "")
@@ -161,7 +163,9 @@ func TestOutageOfTheMajorityIsBridgedByTheCopy(t *testing.T) {
 	fixture.Fails(t, err, fault.ErrUnreachable)
 
 	d.GoAlone()
-	fixture.Must(t, errors.Join(d.Append("m", events[5], paper), d.Append("m", events[6]), d.SaveDraft("m", "note", []byte("half"))))
+	fixture.Must(t,
+		errors.Join(d.Append("m", events[5], paper), d.Append("m", events[6]),
+			d.SaveDraft("m", "note", []byte("half"))))
 	fixture.Must(t, d.Import("new", events[:2]))
 	if heard, err := next(); heard != nil || err != nil {
 		t.Errorf("as it goes on alone: %d events, %v", len(heard), err)

@@ -52,7 +52,9 @@ func requests(id string, events []meeting.Event, lines [][]byte) (all [][]client
 }
 
 // write adds events behind the head, and says what the record tells then.
-func (s *Store) write(id string, at head, events []meeting.Event, lines [][]byte, drafts []string) (written bool, err error) {
+func (s *Store) write(
+	id string, at head, events []meeting.Event, lines [][]byte, drafts []string,
+) (written bool, err error) {
 	m, err := s.follow(id, at, events)
 	if err != nil {
 		return false, err
@@ -81,7 +83,10 @@ func (s *Store) publish(id string, at, next head, all [][]clientv3.Op, drafts []
 	}
 	last := len(all) - 1
 	all[last] = append(all[last], clientv3.OpPut(headKey(id), string(value)))
-	conditions := []clientv3.Cmp{clientv3.Compare(clientv3.CreateRevision(logKey(id, at.Seq+1)), "=", 0).WithRange(logKey(id, lastSeq)), at.same(id)}
+	conditions := []clientv3.Cmp{
+		clientv3.Compare(clientv3.CreateRevision(logKey(id, at.Seq+1)), "=", 0).WithRange(logKey(id, lastSeq)),
+		at.same(id),
+	}
 	unspent, ends, err := s.spend(id, drafts)
 	if err != nil {
 		return 0, err

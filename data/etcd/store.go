@@ -95,7 +95,8 @@ func Open(url, machine string) (*Store, error) {
 	s.config = clientv3.Config{
 		Endpoints: s.servers, TLS: secure, Context: s.ctx, MaxUnaryRetries: 1, // try asks again, and another server
 		DialOptions: []grpc.DialOption{grpc.WithConnectParams(grpc.ConnectParams{ // a server that is back is soon found
-			Backoff: backoff.Config{BaseDelay: pause, Multiplier: 1.6, Jitter: 0.2, MaxDelay: firstAttempt}, MinConnectTimeout: firstAttempt,
+			Backoff:           backoff.Config{BaseDelay: pause, Multiplier: 1.6, Jitter: 0.2, MaxDelay: firstAttempt},
+			MinConnectTimeout: firstAttempt,
 		}), grpc.WithPerRPCCredentials(s.token)},
 		DialTimeout: firstAttempt, DialKeepAliveTime: 10 * time.Second, DialKeepAliveTimeout: firstAttempt,
 		Logger: zap.NewNop(), // standard error is the secretary's screen
@@ -205,7 +206,8 @@ func (s *Store) explain(err error) error {
 		kind = fault.ErrClosed
 	case errors.Is(err, rpctypes.ErrNoSpace):
 		kind = fault.ErrQuota
-	case code(err) == codes.PermissionDenied, code(err) == codes.Unauthenticated, errors.Is(err, rpctypes.ErrAuthFailed),
+	case code(err) == codes.PermissionDenied, code(err) == codes.Unauthenticated,
+		errors.Is(err, rpctypes.ErrAuthFailed),
 		errors.Is(err, rpctypes.ErrUserEmpty), errors.Is(err, rpctypes.ErrAuthNotEnabled):
 		kind = fault.ErrCredentials
 	}
@@ -221,7 +223,9 @@ func (s *Store) get(key string, how ...clientv3.OpOption) (found *clientv3.GetRe
 }
 
 // change does a transaction: what then says if every condition holds, else what otherwise says.
-func (s *Store) change(conditions []clientv3.Cmp, then, otherwise []clientv3.Op) (done *clientv3.TxnResponse, err error) {
+func (s *Store) change(
+	conditions []clientv3.Cmp, then, otherwise []clientv3.Op,
+) (done *clientv3.TxnResponse, err error) {
 	const each = 30 * time.Millisecond // a slow server needs it for a hundred events
 	attempt := firstAttempt + time.Duration(len(then))*each
 	err = s.try(attempt, func(ctx context.Context) (err error) {

@@ -32,7 +32,9 @@ func conference(t testing.TB, year, events int) []meeting.Event {
 	}
 	for n := 0; len(m.Trail()) < events-1; n++ {
 		item := m.Items[n%len(m.Items)].ID
-		enter(course[end].At, meeting.ItemNoted{Item: item, Note: fmt.Sprintf("Ý kiến thứ %d: nhất trí với báo cáo, đề nghị bổ sung số liệu.", n)})
+		enter(course[end].At, meeting.ItemNoted{
+			Item: item, Note: fmt.Sprintf("Ý kiến thứ %d: nhất trí với báo cáo, đề nghị bổ sung số liệu.", n),
+		})
 	}
 	enter(course[end].At, course[end].Body)
 	record := make([]meeting.Event, len(m.Trail()))

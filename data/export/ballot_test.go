@@ -34,7 +34,10 @@ func ballotsOf(t *testing.T, s meeting.Setup, candidates int) paper.Document {
 	m := &meeting.Meeting{}
 	bodies := []meeting.Body{meeting.Created{Setup: s}}
 	for i := range candidates {
-		n := meeting.NewNominee{ID: meeting.ID(fmt.Sprintf("n-%d", i)), Name: fmt.Sprintf("Ông Nguyễn Văn %d, Trưởng phòng Tổ chức - Hành chính", i)}
+		n := meeting.NewNominee{
+			ID:   meeting.ID(fmt.Sprintf("n-%d", i)),
+			Name: fmt.Sprintf("Ông Nguyễn Văn %d, Trưởng phòng Tổ chức - Hành chính", i),
+		}
 		if i < len(s.Units) {
 			n.Unit, n.Name = s.Units[i].ID, ""
 		}
@@ -126,7 +129,8 @@ func liesInGrid(t *testing.T, what string, page sheet, s paper.Sheet) {
 		if edge := points(paper.SheetEdge) - 1; w.XMin < x+edge || w.XMax > x+width-edge || w.YMin < y+edge || w.YMax > y+height-edge {
 			t.Errorf("%s: %q runs over the edge of its paper", what, w.Text)
 		}
-		papers[[2]int{i, j}] = append(papers[[2]int{i, j}], word{w.XMin - x, w.XMax - x, w.YMin - y, w.YMax - y, w.Text})
+		papers[[2]int{i, j}] = append(papers[[2]int{i, j}],
+			word{w.XMin - x, w.XMax - x, w.YMin - y, w.YMax - y, w.Text})
 	}
 	for _, ws := range papers {
 		slices.SortFunc(ws, func(a, b word) int {

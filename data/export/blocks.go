@@ -50,7 +50,9 @@ func letterheadRows(d paper.Document) [][]textColumn {
 	}
 	state := balanced(styleMotto, motto)
 	state = append(state, p.ruleBelow(state, right, 1))
-	rows := [][]textColumn{{{left, append(superior, agency...)}, {right, append(balanced(styleNation, nation), state...)}}}
+	rows := [][]textColumn{
+		{{left, append(superior, agency...)}, {right, append(balanced(styleNation, nation), state...)}},
+	}
 	if h.Number != "" || h.PlaceDate != "" {
 		number, date := line{style: styleNumber, text: h.Number}, line{style: stylePlaceDate, text: h.PlaceDate}
 		rows = append(rows, []textColumn{{left, []line{number}}, {right, []line{date}}})
@@ -124,7 +126,9 @@ func sentToLines(d paper.Document) []line {
 		return nil
 	}
 	look := typographyOf(d)
-	receivers := all(look.receiverLines(d.Receivers), func(s string) line { return line{style: styleReceivers, text: s} })
+	receivers := all(look.receiverLines(d.Receivers), func(s string) line {
+		return line{style: styleReceivers, text: s}
+	})
 	return append([]line{{style: styleSentTo, text: look.sentTo}}, receivers...)
 }
 

@@ -72,7 +72,8 @@ func checkTable(t paper.Table) error {
 	}
 	for i, row := range t.Rows {
 		if len(row) != len(t.Columns) {
-			return fmt.Errorf("table %q, row %d: %w: %d cells, %d columns", t.Caption, i+1, ErrCells, len(row), len(t.Columns))
+			return fmt.Errorf("table %q, row %d: %w: %d cells, %d columns", t.Caption, i+1, ErrCells, len(row),
+				len(t.Columns))
 		}
 	}
 	return nil

@@ -69,9 +69,16 @@ func TestCentredLinesAreBalanced(t *testing.T) {
 // texts with receivers below several signatures, and wide tables of high rows.
 func closed() (all []paper.Document, together map[string][]string) {
 	together = map[string][]string{}
-	signed := []paper.Signature{{Office: "THƯ KÝ", Hint: "(Ký)"}, {Office: "CHỦ TỌA", Hint: "(Ký)", Name: "Bạch Quốc An"}}
+	signed := []paper.Signature{
+		{Office: "THƯ KÝ", Hint: "(Ký)"}, {Office: "CHỦ TỌA", Hint: "(Ký)", Name: "Bạch Quốc An"},
+	}
 	for n := 15; n <= 32; n++ {
-		d := paper.Document{File: fmt.Sprint("bien-ban-", n), Heading: "BIÊN BẢN", Signatures: signed, Receivers: []string{"Như trên", "Lưu: VT"}}
+		d := paper.Document{
+			File:       fmt.Sprint("bien-ban-", n),
+			Heading:    "BIÊN BẢN",
+			Signatures: signed,
+			Receivers:  []string{"Như trên", "Lưu: VT"},
+		}
 		for range n {
 			d.Body = append(d.Body, paper.Text("Một dòng."))
 		}
@@ -84,12 +91,21 @@ func closed() (all []paper.Document, together map[string][]string) {
 			t.Rows = append(t.Rows, append([]string{fmt.Sprintf("[%d]", i+1)}, make([]string, 8)...))
 		}
 		d := paper.Document{
-			File: fmt.Sprint("bang-diem-", n), Landscape: true, Letterhead: proposal().Letterhead, Heading: "BẢNG ĐIỂM", Subject: []string{"Năm 2020"},
-			Body: []paper.Block{t}, Signatures: signed,
+			File:       fmt.Sprint("bang-diem-", n),
+			Landscape:  true,
+			Letterhead: proposal().Letterhead,
+			Heading:    "BẢNG ĐIỂM",
+			Subject:    []string{"Năm 2020"},
+			Body:       []paper.Block{t},
+			Signatures: signed,
 		}
-		all, together[d.File] = append(all, d), []string{fmt.Sprintf("[%d]", max(n-1, 1)), fmt.Sprintf("[%d]", n), "CHỦ TỌA", "Bạch"}
+		all, together[d.File] = append(all, d), []string{
+			fmt.Sprintf("[%d]", max(n-1, 1)), fmt.Sprintf("[%d]", n), "CHỦ TỌA", "Bạch",
+		}
 		if n > 2 && n < 10 { // nor do empty rows for guests
-			listed, spare := d, paper.Table{Caption: "Khách", Columns: make([]paper.Column, 2), Rows: [][]string{{"1", ""}}}
+			listed, spare := d, paper.Table{
+				Caption: "Khách", Columns: make([]paper.Column, 2), Rows: [][]string{{"1", ""}},
+			}
 			listed.File, listed.Body = fmt.Sprint("diem-danh-", n), []paper.Block{t, spare}
 			all, together[listed.File] = append(all, listed), append(slices.Clone(together[d.File]), "Khách")
 		}

@@ -15,7 +15,8 @@ import (
 
 // hostile are cells that a spreadsheet would run, or take for something else.
 var hostile = []string{
-	"=1+1", "+1+1", "-1+1", "@SUM(A1)", "=cmd|' /C calc'!A0", "=HYPERLINK(\"http://x\")", "＝1+1", "\t=1", "\r=1", "-", "- Như trên", "'=1",
+	"=1+1", "+1+1", "-1+1", "@SUM(A1)", "=cmd|' /C calc'!A0", "=HYPERLINK(\"http://x\")", "＝1+1", "\t=1", "\r=1", "-",
+	"- Như trên", "'=1",
 	"a\n=1", "a,b", "\"q\"", "05", "1/2", "_x0041_",
 }
 
@@ -64,14 +65,26 @@ func TestANegativeNumberIsNoFormula(t *testing.T) {
 func TestNumbersAreReadAsAPaperWritesThem(t *testing.T) {
 	t.Parallel()
 	for s, want := range map[string]float64{
-		"0": 0, "13": 13, "1.234": 1234, "1.234.567,25": 1234567.25, "982,5": 982.5, "-2,5": -2.5, "−2,5": -2.5, "92,31%": .9231, "100%": 1, "0,5": .5,
+		"0":            0,
+		"13":           13,
+		"1.234":        1234,
+		"1.234.567,25": 1234567.25,
+		"982,5":        982.5,
+		"-2,5":         -2.5,
+		"−2,5":         -2.5,
+		"92,31%":       .9231,
+		"100%":         1,
+		"0,5":          .5,
 	} {
 		f, ok := parseFigure(s)
 		if !ok || f.value() != want {
 			t.Errorf("%q is %v, %v", s, f, ok)
 		}
 	}
-	for _, s := range []string{"", "-", "%", "05", "1,2,3", "1.23", "1.2345", "12345.678", "1,", ",5", "1 000", "1e3", "0x1", "Inf", "NaN", "12/13", "1234567890123456", "١"} {
+	for _, s := range []string{
+		"", "-", "%", "05", "1,2,3", "1.23", "1.2345", "12345.678", "1,", ",5", "1 000", "1e3", "0x1", "Inf", "NaN",
+		"12/13", "1234567890123456", "١",
+	} {
 		if f, ok := parseFigure(s); ok {
 			t.Errorf("%q is the number %v", s, f)
 		}
@@ -102,7 +115,9 @@ func TestTablesThatSayNothingAreLeftOut(t *testing.T) {
 // Two roll calls with the same answers are two tables, each called by its motion.
 func TestVotesAnsweredAlikeAreTwoTables(t *testing.T) {
 	t.Parallel()
-	answers := paper.Table{Columns: []paper.Column{{Title: "Đơn vị"}, {Title: "Ý kiến"}}, Rows: [][]string{{"Vụ An", "Đồng ý"}}}
+	answers := paper.Table{
+		Columns: []paper.Column{{Title: "Đơn vị"}, {Title: "Ý kiến"}}, Rows: [][]string{{"Vụ An", "Đồng ý"}},
+	}
 	d := paper.Document{File: "bien-ban"}
 	for _, motion := range []string{"Nội dung một", "Nội dung hai", "Nội dung hai"} {
 		answers.Name = motion
@@ -137,11 +152,19 @@ func TestABrokenTableIsNoCSV(t *testing.T) {
 // many is a log of n papers, of eight columns.
 func many(n int) paper.Table {
 	t := paper.Table{Caption: "Nhật ký nhập phiếu", Columns: []paper.Column{
-		{Title: "Phiếu"}, {Title: "Giờ"}, {Title: "Đơn vị"}, {Title: "Đồng ý"}, {Title: "Không đồng ý"}, {Title: "Tỷ lệ"}, {Title: "Hợp lệ"}, {Title: "Ghi chú"},
+		{Title: "Phiếu"},
+		{Title: "Giờ"},
+		{Title: "Đơn vị"},
+		{Title: "Đồng ý"},
+		{Title: "Không đồng ý"},
+		{Title: "Tỷ lệ"},
+		{Title: "Hợp lệ"},
+		{Title: "Ghi chú"},
 	}}
 	for i := range n {
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), "14:05:" + strconv.Itoa(10+i%50), units[i%len(units)], strconv.Itoa(i % 14), strconv.Itoa(13 - i%14), shares[i%len(shares)], "x", "",
+			strconv.Itoa(i + 1), "14:05:" + strconv.Itoa(10+i%50), units[i%len(units)], strconv.Itoa(i % 14),
+			strconv.Itoa(13 - i%14), shares[i%len(shares)], "x", "",
 		})
 	}
 	return t

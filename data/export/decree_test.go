@@ -123,7 +123,8 @@ func TestTheRulesHaveTheLengthsOfDecree30(t *testing.T) {
 		for _, p := range tree(t, d, "word/document.xml").all("p") {
 			if p.first("pStyle").attrs["val"] == styleRule {
 				in := p.first("ind")
-				lengths = append(lengths, rooms[len(lengths)]-(number(t, in, "left")+number(t, in, "right"))/twipsPerPoint)
+				lengths = append(lengths,
+					rooms[len(lengths)]-(number(t, in, "left")+number(t, in, "right"))/twipsPerPoint)
 			}
 		}
 		if len(lengths) != 3 {

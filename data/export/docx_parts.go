@@ -87,7 +87,8 @@ func (x *docx) settings() {
 		`<w:doNotExpandShiftReturn/>` +
 		// The layout of Word 2013 and later; without it Word opens the file in compatibility mode.
 		`<w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/>` +
-		`</w:compat><w:themeFontLang w:val="` + x.page.look.language + `"/><w:decimalSymbol w:val="` + x.page.look.decimal + `"/>` +
+		`</w:compat><w:themeFontLang w:val="` + x.page.look.language + `"/><w:decimalSymbol w:val="` +
+		x.page.look.decimal + `"/>` +
 		`<w:listSeparator w:val="` + x.page.look.list + `"/></w:settings>`)
 }
 
@@ -101,7 +102,8 @@ func (x *docx) openRunning() {
 	if edged(x.doc) {
 		style = styleEnd
 	}
-	x.put(`<w:` + runningTags[x.page.look.running] + ` ` + wordSpace + `><w:p><w:pPr><w:pStyle w:val="` + style + `"/></w:pPr>`)
+	x.put(`<w:` + runningTags[x.page.look.running] + ` ` + wordSpace + `><w:p><w:pPr><w:pStyle w:val="` + style +
+		`"/></w:pPr>`)
 }
 
 func (x *docx) closeRunning() { x.put(`</w:p></w:` + runningTags[x.page.look.running] + `>`) }

@@ -9,7 +9,8 @@ func (x *docx) plate(b paper.Plate) {
 	texts, _ := x.page.look.size.plate(b)
 	width := int((room + points(paper.SheetEdge)) * twipsPerPoint)
 	x.openTable(styleFrame, []int{width, width})
-	x.putf(`<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="%d" w:hRule="exact"/></w:trPr>`+"\n", int(length*twipsPerPoint))
+	x.putf(`<w:tr><w:trPr><w:cantSplit/><w:trHeight w:val="%d" w:hRule="exact"/></w:trPr>`+"\n",
+		int(length*twipsPerPoint))
 	for _, side := range []struct{ fold, direction string }{{"right", "tbRl"}, {"left", "btLr"}} {
 		x.putf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, width)
 		x.putf(`<w:tcBorders><w:%s w:val="dotted" w:sz="4" w:space="0" w:color="808080"/></w:tcBorders>`, side.fold)
@@ -26,7 +27,8 @@ func (x *docx) plate(b paper.Plate) {
 
 // plateText writes a text in the middle of its lines' length, in a size that is its own.
 func (x *docx) plateText(t plateText, length float64) {
-	x.putf(`<w:p><w:pPr><w:pStyle w:val="%s"/><w:spacing w:before="%d" w:after="%[2]d"/>`, styleCentred, t.gap*twipsPerPoint)
+	x.putf(`<w:p><w:pPr><w:pStyle w:val="%s"/><w:spacing w:before="%d" w:after="%[2]d"/>`, styleCentred,
+		t.gap*twipsPerPoint)
 	x.putf(`<w:ind w:left="%d" w:right="%[1]d"/></w:pPr>`, int((length-t.width)/2*twipsPerPoint))
 	for _, r := range t.runs {
 		x.put(`<w:r><w:rPr>`)

@@ -64,34 +64,96 @@ const (
 )
 
 var wordAttributes = map[string]map[string]string{
-	"document": {}, "body": {}, "hdr": {}, "ftr": {}, "styles": {}, "settings": {}, "docDefaults": {}, "rPrDefault": {}, "pPrDefault": {},
-	"p": {}, "r": {}, "pPr": {}, "rPr": {}, "br": {}, "tab": {"val": "center|right", "pos": twipsNum}, "t": {"space": "preserve"},
-	"tbl": {}, "tblPr": {}, "tblGrid": {}, "tr": {}, "trPr": {}, "tc": {}, "tcPr": {}, "tblBorders": {}, "tcBorders": {}, "pBdr": {}, "tabs": {},
-	"tblCellMar": {}, "tcMar": {}, "sectPr": {}, "compat": {}, "titlePg": {}, "cantSplit": {}, "tblHeader": {}, "keepNext": {},
-	"pageBreakBefore": {}, "widowControl": {}, "qFormat": {}, "b": {}, "bCs": {}, "i": {}, "iCs": {}, "doNotExpandShiftReturn": {},
-	"pStyle": {"val": name}, "tblStyle": {"val": name}, "basedOn": {"val": name}, "next": {"val": name}, "name": {"val": anyText},
-	"style":   {"type": "paragraph|table", "styleId": name, "default": "1", "customStyle": "1"},
-	"spacing": {"before": twipsNum, "after": twipsNum, "line": twipsNum, "lineRule": "auto|exact"},
-	"ind":     {"left": twipsNum, "right": twipsNum, "firstLine": twipsNum, "hanging": twipsNum},
-	"jc":      {"val": "both|center|right"},
-	"tblW":    {"w": twipsNum, "type": "dxa"}, "tcW": {"w": twipsNum, "type": "dxa"}, "tblInd": {"w": twipsNum, "type": "dxa"},
-	"gridCol": {"w": twipsNum}, "gridSpan": {"val": `[2-9]|\d{2}`},
-	"trHeight": {"val": twipsNum, "hRule": "atLeast|exact"}, "tblLayout": {"type": "fixed"}, "vAlign": {"val": "center|bottom"}, "textDirection": {"val": "tbRl|btLr"},
-	"outlineLvl": {"val": "[0-8]"}, "sz": {"val": `\d{1,3}`}, "szCs": {"val": `\d{1,3}`},
-	"rFonts": {"ascii": anyText, "hAnsi": anyText, "eastAsia": anyText, "cs": anyText},
-	"lang":   {"val": languages, "eastAsia": languages, "bidi": "ar-SA"}, "themeFontLang": {"val": languages},
-	"pgSz":            {"w": twipsNum, "h": twipsNum, "orient": "landscape"},
-	"pgMar":           {"top": twipsNum, "right": twipsNum, "bottom": twipsNum, "left": twipsNum, "header": twipsNum, "footer": twipsNum, "gutter": "0"},
-	"pgNumType":       {"fmt": "decimal", "start": "1"},
-	"headerReference": {"type": "first|default", "id": name}, "footerReference": {"type": "first|default", "id": name}, "fldSimple": {"instr": " (PAGE|NUMPAGES) "},
-	"zoom": {"percent": `\d+`}, "defaultTabStop": {"val": twipsNum}, "characterSpacingControl": {"val": "doNotCompress"},
-	"compatSetting": {"name": "compatibilityMode", "uri": anyText, "val": "15"}, "decimalSymbol": {"val": "[,.]"}, "listSeparator": {"val": "[;,]"},
+	"document":                {},
+	"body":                    {},
+	"hdr":                     {},
+	"ftr":                     {},
+	"styles":                  {},
+	"settings":                {},
+	"docDefaults":             {},
+	"rPrDefault":              {},
+	"pPrDefault":              {},
+	"p":                       {},
+	"r":                       {},
+	"pPr":                     {},
+	"rPr":                     {},
+	"br":                      {},
+	"tab":                     {"val": "center|right", "pos": twipsNum},
+	"t":                       {"space": "preserve"},
+	"tbl":                     {},
+	"tblPr":                   {},
+	"tblGrid":                 {},
+	"tr":                      {},
+	"trPr":                    {},
+	"tc":                      {},
+	"tcPr":                    {},
+	"tblBorders":              {},
+	"tcBorders":               {},
+	"pBdr":                    {},
+	"tabs":                    {},
+	"tblCellMar":              {},
+	"tcMar":                   {},
+	"sectPr":                  {},
+	"compat":                  {},
+	"titlePg":                 {},
+	"cantSplit":               {},
+	"tblHeader":               {},
+	"keepNext":                {},
+	"pageBreakBefore":         {},
+	"widowControl":            {},
+	"qFormat":                 {},
+	"b":                       {},
+	"bCs":                     {},
+	"i":                       {},
+	"iCs":                     {},
+	"doNotExpandShiftReturn":  {},
+	"pStyle":                  {"val": name},
+	"tblStyle":                {"val": name},
+	"basedOn":                 {"val": name},
+	"next":                    {"val": name},
+	"name":                    {"val": anyText},
+	"style":                   {"type": "paragraph|table", "styleId": name, "default": "1", "customStyle": "1"},
+	"spacing":                 {"before": twipsNum, "after": twipsNum, "line": twipsNum, "lineRule": "auto|exact"},
+	"ind":                     {"left": twipsNum, "right": twipsNum, "firstLine": twipsNum, "hanging": twipsNum},
+	"jc":                      {"val": "both|center|right"},
+	"tblW":                    {"w": twipsNum, "type": "dxa"},
+	"tcW":                     {"w": twipsNum, "type": "dxa"},
+	"tblInd":                  {"w": twipsNum, "type": "dxa"},
+	"gridCol":                 {"w": twipsNum},
+	"gridSpan":                {"val": `[2-9]|\d{2}`},
+	"trHeight":                {"val": twipsNum, "hRule": "atLeast|exact"},
+	"tblLayout":               {"type": "fixed"},
+	"vAlign":                  {"val": "center|bottom"},
+	"textDirection":           {"val": "tbRl|btLr"},
+	"outlineLvl":              {"val": "[0-8]"},
+	"sz":                      {"val": `\d{1,3}`},
+	"szCs":                    {"val": `\d{1,3}`},
+	"rFonts":                  {"ascii": anyText, "hAnsi": anyText, "eastAsia": anyText, "cs": anyText},
+	"lang":                    {"val": languages, "eastAsia": languages, "bidi": "ar-SA"},
+	"themeFontLang":           {"val": languages},
+	"pgSz":                    {"w": twipsNum, "h": twipsNum, "orient": "landscape"},
+	"pgMar":                   {"top": twipsNum, "right": twipsNum, "bottom": twipsNum, "left": twipsNum, "header": twipsNum, "footer": twipsNum, "gutter": "0"},
+	"pgNumType":               {"fmt": "decimal", "start": "1"},
+	"headerReference":         {"type": "first|default", "id": name},
+	"footerReference":         {"type": "first|default", "id": name},
+	"fldSimple":               {"instr": " (PAGE|NUMPAGES) "},
+	"zoom":                    {"percent": `\d+`},
+	"defaultTabStop":          {"val": twipsNum},
+	"characterSpacingControl": {"val": "doNotCompress"},
+	"compatSetting":           {"name": "compatibilityMode", "uri": anyText, "val": "15"},
+	"decimalSymbol":           {"val": "[,.]"},
+	"listSeparator":           {"val": "[;,]"},
 }
 
 // Borders are of a style, in eighths of a point from 2 to 96, up to 31 points from the text; margins of cells stand in
 // elements of the same names.
 var (
-	border = map[string]string{"val": "single|dashed|dotted|nil", "sz": "[2-9]|[1-8][0-9]|9[0-6]", "space": "[0-9]|[12][0-9]|3[01]", "color": "auto|[0-9A-F]{6}"}
+	border = map[string]string{
+		"val":   "single|dashed|dotted|nil",
+		"sz":    "[2-9]|[1-8][0-9]|9[0-6]",
+		"space": "[0-9]|[12][0-9]|3[01]",
+		"color": "auto|[0-9A-F]{6}",
+	}
 	margin = map[string]string{"w": twipsNum, "type": "dxa"}
 )
 
@@ -191,7 +253,8 @@ func contentTypes(roots map[string]*element) (complaints []string) {
 		case c.name == "Default":
 			defaults[c.attrs["Extension"]] = true
 		case named[part] || roots[part] == nil || c.attrs["PartName"] == part:
-			complaints = append(complaints, fmt.Sprintf("the type of %q: there twice, or of no part", c.attrs["PartName"]))
+			complaints = append(complaints,
+				fmt.Sprintf("the type of %q: there twice, or of no part", c.attrs["PartName"]))
 		default:
 			named[part] = true
 		}
@@ -289,7 +352,8 @@ func TestTheStrictReaderComplains(t *testing.T) {
 		t.Error("not found: an attribute twice")
 	}
 	for _, s := range []string{
-		`<body><tbl/><p/></body>`, `<body><tbl/><sectPr/></body>`, `<body><sectPr/><p/></body>`, `<tc><p/><tbl/></tc>`, `<tc/>`,
+		`<body><tbl/><p/></body>`, `<body><tbl/><sectPr/></body>`, `<body><sectPr/><p/></body>`, `<tc><p/><tbl/></tc>`,
+		`<tc/>`,
 		`<pPr><jc/><spacing/></pPr>`, `<sectPr><pgSz/><headerReference/></sectPr>`, `<tcPr><vAlign/><tcW/></tcPr>`,
 	} {
 		root, err := parse([]byte(s))

@@ -5,9 +5,11 @@ func (x *docx) styles() {
 	x.put(`<w:styles ` + wordSpace + `><w:docDefaults><w:rPrDefault><w:rPr>` +
 		`<w:rFonts w:ascii="Times New Roman" w:eastAsia="Times New Roman" w:hAnsi="Times New Roman" w:cs="Times New Roman"/>`)
 	x.putf(`<w:sz w:val="%d"/><w:szCs w:val="%[1]d"/>`, halfPoints(look.body))
-	x.put(`<w:lang w:val="` + look.language + `" w:eastAsia="` + look.language + `" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>` +
+	x.put(`<w:lang w:val="` + look.language + `" w:eastAsia="` + look.language +
+		`" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>` +
 		`<w:pPrDefault><w:pPr><w:spacing w:after="0" w:line="240" w:lineRule="auto"/></w:pPr></w:pPrDefault></w:docDefaults>` + "\n" +
-		`<w:style w:type="paragraph" w:default="1" w:styleId="` + styleNormal + `"><w:name w:val="Normal"/><w:qFormat/>` +
+		`<w:style w:type="paragraph" w:default="1" w:styleId="` + styleNormal +
+		`"><w:name w:val="Normal"/><w:qFormat/>` +
 		`<w:pPr><w:widowControl/></w:pPr></w:style>` + "\n")
 	for _, s := range look.builtIn {
 		x.style(s, "")

@@ -46,7 +46,8 @@ func (x *docx) table(t paper.Table, last bool, rest ...paper.Block) {
 // frameRow adds a row of one cell across a table, without margins and without borders but for that of the row above.
 func (x *docx) frameRow(widths []int, write func()) {
 	x.openRow(false, 0)
-	x.putf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:gridSpan w:val="%d"/><w:tcBorders>`, twips(x.page.room()), len(widths))
+	x.putf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:gridSpan w:val="%d"/><w:tcBorders>`, twips(x.page.room()),
+		len(widths))
 	for _, side := range []string{"left", "bottom", "right"} {
 		x.putf(`<w:%s w:val="nil"/>`, side)
 	}

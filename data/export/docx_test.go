@@ -119,7 +119,8 @@ func TestSheetsAreCutIntoPapersOfOneSize(t *testing.T) {
 		}
 		switch cuts := r.all("tcMar"); {
 		case len(cuts) > 0: // of papers, at least half the page but for its edge
-			within(t, "height of a row of papers, mm", millimetres(t, own, "val"), 297./2-paper.SheetEdge-.02, 297./2-paper.SheetEdge+.02)
+			within(t, "height of a row of papers, mm", millimetres(t, own, "val"), 297./2-paper.SheetEdge-.02,
+				297./2-paper.SheetEdge+.02)
 			rows, papers = rows+1, papers+len(cuts)
 		case own.name != "":
 			// Three lines of 13 points, and the margins of the cell.

@@ -27,7 +27,9 @@ func clubMinutes() paper.Document {
 		{Title: "Share", Width: 5, Align: paper.Right},
 		{Title: "Result", Width: 5},
 	}}
-	for i, name := range []string{"Amelia Hart", "Ben Okafor", "Clara Whitfield", "Daniel Price", "Evelyn Shaw", "Frank Doyle", "Grace Lim"} {
+	for i, name := range []string{
+		"Amelia Hart", "Ben Okafor", "Clara Whitfield", "Daniel Price", "Evelyn Shaw", "Frank Doyle", "Grace Lim",
+	} {
 		n := []string{"8", "7", "7", "6", "5", "4", "3"}[i]
 		share := []string{"88.89%", "77.78%", "77.78%", "66.67%", "55.56%", "44.44%", "33.33%"}[i]
 		result := "elected"
@@ -37,9 +39,13 @@ func clubMinutes() paper.Document {
 		votes.Rows = append(votes.Rows, []string{string(rune('1' + i)), name, n, share, result})
 	}
 	return paper.Document{
-		Lang: lang.English, File: "minutes", Draft: true,
+		Lang:       lang.English,
+		File:       "minutes",
+		Draft:      true,
 		Letterhead: paper.Letterhead{Superior: "RIVERSIDE COMMUNITY ASSOCIATION", Agency: "RIVERSIDE CHESS CLUB"},
-		Heading:    "MINUTES", Subject: []string{"Annual General Meeting 2026"}, Notice: "The figures in this paper are illustrative.",
+		Heading:    "MINUTES",
+		Subject:    []string{"Annual General Meeting 2026"},
+		Notice:     "The figures in this paper are illustrative.",
 		Body: []paper.Block{
 			paper.Paragraph{Runs: []paper.Run{{Text: "Began: ", Bold: true}, {Text: "7.30 pm on 3 March 2026."}}},
 			paper.Paragraph{Runs: []paper.Run{{Text: "Place: ", Bold: true}, {Text: "Village Hall, Mill Lane."}}},
@@ -69,8 +75,12 @@ func clubMinutes() paper.Document {
 func boardLetter() paper.Document {
 	return paper.Document{
 		Lang: lang.English, Letter: true, File: "proposal",
-		Letterhead: paper.Letterhead{Agency: "LAKESIDE ASSOCIATION, BOARD OF DIRECTORS", Number: "No. 5/2026", PlaceDate: "Lakeside, March 10, 2026"},
-		Heading:    "PROPOSAL", Subject: []string{"Proposal of the Community Service Award for 2026"},
+		Letterhead: paper.Letterhead{
+			Agency:    "LAKESIDE ASSOCIATION, BOARD OF DIRECTORS",
+			Number:    "No. 5/2026",
+			PlaceDate: "Lakeside, March 10, 2026",
+		},
+		Heading: "PROPOSAL", Subject: []string{"Proposal of the Community Service Award for 2026"},
 		Body: []paper.Block{
 			paper.Paragraph{Center: true, Runs: []paper.Run{{Text: "To: The Council of Associations"}}},
 			paper.Text("On the votes taken on March 10, 2026, the Board proposes the Community Service Award for three members, whose work over the past year has kept the library open in the evenings and at weekends."),
@@ -83,7 +93,9 @@ func boardLetter() paper.Document {
 
 // englishScores is a wide table on a page that lies.
 func englishScores() paper.Document {
-	t := paper.Table{Columns: []paper.Column{{Title: "No.", Width: 2, Align: paper.Right}, {Title: "Member", Width: 12}}}
+	t := paper.Table{
+		Columns: []paper.Column{{Title: "No.", Width: 2, Align: paper.Right}, {Title: "Member", Width: 12}},
+	}
 	for _, s := range []string{"Standard", "Own score", "Checked", "Bonus", "Deducted", "Total", "Rank"} {
 		t.Columns = append(t.Columns, paper.Column{Title: s, Width: 4, Align: paper.Right})
 	}
@@ -100,7 +112,10 @@ func englishScores() paper.Document {
 
 // englishBallots is a sheet of papers to be cut apart.
 func englishBallots() paper.Document {
-	t := paper.Table{Tall: 3, Columns: []paper.Column{{Title: "Candidate", Width: 9}, {Title: "For", Width: 3}, {Title: "Against", Width: 3}}}
+	t := paper.Table{
+		Tall:    3,
+		Columns: []paper.Column{{Title: "Candidate", Width: 9}, {Title: "For", Width: 3}, {Title: "Against", Width: 3}},
+	}
 	t.Rows = [][]string{{"Amelia Hart", "", ""}, {"Ben Okafor", "", ""}}
 	title := paper.Paragraph{Runs: []paper.Run{{Text: "BALLOT PAPER", Bold: true}}, Center: true}
 	return paper.Document{
@@ -220,8 +235,11 @@ func TestAnEnglishFileHasNoVietnameseAndSaysItsLanguage(t *testing.T) {
 			}
 		}
 		for name, mark := range map[string]string{
-			".docx, word/styles.xml": `<w:lang w:val="` + language + `"`, ".docx, docProps/core.xml": "<dc:language>" + language,
-			".html": `<html lang="` + language + `">`, ".pdf": "/Lang (" + language + ")", ".xlsx, docProps/core.xml": "<dc:language>" + language,
+			".docx, word/styles.xml":   `<w:lang w:val="` + language + `"`,
+			".docx, docProps/core.xml": "<dc:language>" + language,
+			".html":                    `<html lang="` + language + `">`,
+			".pdf":                     "/Lang (" + language + ")",
+			".xlsx, docProps/core.xml": "<dc:language>" + language,
 		} {
 			if content, written := all[d.File+name]; written && !strings.Contains(content, mark) {
 				t.Errorf("%s%s has no %s", d.File, name, mark)

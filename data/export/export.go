@@ -47,7 +47,8 @@ func (e *UnknownError) Error() string { return e.Sentence()[lang.English] }
 // Sentence says it for a person.
 func (e *UnknownError) Sentence() lang.Text {
 	what := map[string]lang.Text{"paper": {"văn bản", "paper"}, "format": {"định dạng", "format"}}[e.What]
-	return lang.Text{"Không có %s %q: chọn trong %s.", "There is no %s %q: choose from %s."}.With(what, e.Name, strings.Join(e.Known, ", "))
+	return lang.Text{"Không có %s %q: chọn trong %s.", "There is no %s %q: choose from %s."}.With(what, e.Name,
+		strings.Join(e.Known, ", "))
 }
 
 // Papers lists the names of the documents there are, Formats those of the formats.

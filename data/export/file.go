@@ -37,7 +37,9 @@ func (e *FileError) Sentence() lang.Text {
 	}
 	switch {
 	case errors.Is(e.Err, ErrName):
-		said = lang.Text{"Không có tên để ghi tệp trong %s: chọn tên khác.", "There is no name for a file in %s: choose another."}
+		said = lang.Text{
+			"Không có tên để ghi tệp trong %s: chọn tên khác.", "There is no name for a file in %s: choose another.",
+		}
 	case e.InTheWay():
 		said = lang.Text{
 			"Không lập được thư mục %s vì có một tệp trên đường dẫn ấy: chọn thư mục khác.",
@@ -54,14 +56,20 @@ func (e *FileError) Sentence() lang.Text {
 			"No permission to write %s: check its permissions, or choose another folder.",
 		}
 	case errors.Is(fault.Saving(e.Path, e.Err), fault.ErrReadOnly):
-		said = lang.Text{"Không ghi được %s vì nơi ấy chỉ đọc được: chọn thư mục khác.", "%s lies where nothing can be written: choose another folder."}
+		said = lang.Text{
+			"Không ghi được %s vì nơi ấy chỉ đọc được: chọn thư mục khác.",
+			"%s lies where nothing can be written: choose another folder.",
+		}
 	case errors.Is(fault.Saving(e.Path, e.Err), fault.ErrFull):
 		said = lang.Text{
 			"Đĩa đã đầy, chưa ghi được %s: giải phóng chỗ trống hoặc chọn thư mục khác rồi làm lại.",
 			"The disk is full and %s was not written: make room or choose another folder, and do it again.",
 		}
 	case e.Step == "render":
-		said = lang.Text{"Không trình bày được %s: xuất riêng các văn bản khác.", "%s cannot be laid out: export the other papers without it."}
+		said = lang.Text{
+			"Không trình bày được %s: xuất riêng các văn bản khác.",
+			"%s cannot be laid out: export the other papers without it.",
+		}
 	}
 	return said.With(e.Path)
 }

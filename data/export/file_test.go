@@ -200,7 +200,9 @@ func TestSlugs(t *testing.T) {
 }
 
 func FuzzFileName(f *testing.F) {
-	for _, s := range []string{"", "..", "a/b", `a\b`, "con", "Biên bản.docx", "\xff", strings.Repeat("ệ", 99) + ".docx"} {
+	for _, s := range []string{
+		"", "..", "a/b", `a\b`, "con", "Biên bản.docx", "\xff", strings.Repeat("ệ", 99) + ".docx",
+	} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
@@ -237,15 +239,40 @@ func TestWhatCannotBeWrittenIsASentence(t *testing.T) {
 		err    *FileError
 		vi, en string
 	}{
-		{way, "Không lập được thư mục " + below + " vì có một tệp", "The folder " + below + " cannot be made since a file"},
+		{
+			way, "Không lập được thư mục " + below + " vì có một tệp",
+			"The folder " + below + " cannot be made since a file",
+		},
 		{&FileError{"make folder", "/p", os.ErrPermission}, "Không có quyền ghi /p: ", "No permission to write /p: "},
-		{&FileError{"create", "/p/a.md", os.ErrPermission}, "Không có quyền ghi /p/a.md: ", "No permission to write /p/a.md: "},
-		{&FileError{"replace", "/p/a.md", os.ErrPermission}, "Không thay được /p/a.md: đóng tệp", "/p/a.md cannot be replaced: close it"},
-		{&FileError{"write", "/p/a.md", &os.PathError{Err: fixture.DiskFull}}, "Đĩa đã đầy, chưa ghi được /p/a.md: ", "The disk is full and /p/a.md was not written: "},
-		{&FileError{"render", "/p/a.md", errors.Join(fixture.DiskFull)}, "Đĩa đã đầy, chưa ghi được /p/a.md: ", "The disk is full and /p/a.md was not written: "},
-		{&FileError{"write", "/p/a.md", errors.New("the stick was pulled out")}, "Chưa ghi được /p/a.md: kiểm tra đĩa hoặc chọn thư mục khác", "/p/a.md was not written: check the disk or choose another folder"},
-		{&FileError{"create", "/p/a.md", fixture.WriteProtected}, "Không ghi được /p/a.md vì nơi ấy chỉ đọc", "/p/a.md lies where nothing can be written: "},
-		{&FileError{"name", "/p", ErrName}, "Không có tên để ghi tệp trong /p: ", "There is no name for a file in /p: "},
+		{
+			&FileError{"create", "/p/a.md", os.ErrPermission}, "Không có quyền ghi /p/a.md: ",
+			"No permission to write /p/a.md: ",
+		},
+		{
+			&FileError{"replace", "/p/a.md", os.ErrPermission}, "Không thay được /p/a.md: đóng tệp",
+			"/p/a.md cannot be replaced: close it",
+		},
+		{
+			&FileError{"write", "/p/a.md", &os.PathError{Err: fixture.DiskFull}}, "Đĩa đã đầy, chưa ghi được /p/a.md: ",
+			"The disk is full and /p/a.md was not written: ",
+		},
+		{
+			&FileError{"render", "/p/a.md", errors.Join(fixture.DiskFull)}, "Đĩa đã đầy, chưa ghi được /p/a.md: ",
+			"The disk is full and /p/a.md was not written: ",
+		},
+		{
+			&FileError{"write", "/p/a.md", errors.New("the stick was pulled out")},
+			"Chưa ghi được /p/a.md: kiểm tra đĩa hoặc chọn thư mục khác",
+			"/p/a.md was not written: check the disk or choose another folder",
+		},
+		{
+			&FileError{"create", "/p/a.md", fixture.WriteProtected}, "Không ghi được /p/a.md vì nơi ấy chỉ đọc",
+			"/p/a.md lies where nothing can be written: ",
+		},
+		{
+			&FileError{"name", "/p", ErrName}, "Không có tên để ghi tệp trong /p: ",
+			"There is no name for a file in /p: ",
+		},
 		{&FileError{"render", "/p/a.md", ErrBlock}, "Không trình bày được /p/a.md: ", "/p/a.md cannot be laid out: "},
 		{&FileError{"write", "/p/a.md", errors.New("?")}, "Chưa ghi được /p/a.md: ", "/p/a.md was not written: "},
 	} {

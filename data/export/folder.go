@@ -52,19 +52,20 @@ var edited = lang.Text{"-da-sua", "-edited"}
 // write writes a file. One of that name that was edited is kept beside it first, as "name-edited.ext".
 func (f *folder) write(name string, render func(io.Writer) error) error {
 	sum := sha256.New()
-	path, err := write(f.dir, name, func(w io.Writer) error { return render(io.MultiWriter(w, sum)) }, func(from, to string) error {
-		kept, err := f.keepEdited(to, from)
-		if err != nil {
-			return err
-		}
-		if err := disk.Rename(from, to); err != nil {
-			return err
-		}
-		if kept != "" {
-			f.paths = append(f.paths, kept)
-		}
-		return nil
-	})
+	path, err := write(f.dir, name, func(w io.Writer) error { return render(io.MultiWriter(w, sum)) },
+		func(from, to string) error {
+			kept, err := f.keepEdited(to, from)
+			if err != nil {
+				return err
+			}
+			if err := disk.Rename(from, to); err != nil {
+				return err
+			}
+			if kept != "" {
+				f.paths = append(f.paths, kept)
+			}
+			return nil
+		})
 	if err != nil {
 		return err
 	}

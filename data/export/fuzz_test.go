@@ -16,17 +16,24 @@ func everywhere(s string, n int) paper.Document {
 		Letterhead: paper.Letterhead{Superior: s, Agency: s, Number: s, PlaceDate: s},
 		Body: []paper.Block{
 			paper.Heading{Level: n, Text: s},
-			paper.Paragraph{Runs: []paper.Run{{Text: s}, {Text: s, Bold: true}, {Text: s, Italic: true}, {Text: s, Bold: true, Italic: true}}},
+			paper.Paragraph{
+				Runs: []paper.Run{
+					{Text: s}, {Text: s, Bold: true}, {Text: s, Italic: true}, {Text: s, Bold: true, Italic: true},
+				},
+			},
 			paper.Dash(s), paper.Dash(s), paper.Text(s),
 			paper.Sheet{Across: 1 + n&1, Down: 1 + n>>1&1, Paper: []paper.Block{
-				paper.Text(s), paper.Table{Columns: []paper.Column{{Title: s}}, Rows: [][]string{{s}}, Tall: float64(n)},
+				paper.Text(s),
+				paper.Table{Columns: []paper.Column{{Title: s}}, Rows: [][]string{{s}}, Tall: float64(n)},
 			}},
 			paper.Plate{Name: s, Below: s},
 			paper.Break{},
 			paper.Paragraph{Runs: []paper.Run{{Text: s}}, Center: true},
 			paper.Table{
-				Caption: s, Tall: float64(n), Columns: []paper.Column{{Title: s, Width: n}, {Title: s, Width: -n, Align: paper.Align(n)}},
-				Rows: [][]string{{s, s}, {"", s}},
+				Caption: s,
+				Tall:    float64(n),
+				Columns: []paper.Column{{Title: s, Width: n}, {Title: s, Width: -n, Align: paper.Align(n)}},
+				Rows:    [][]string{{s, s}, {"", s}},
 			},
 		},
 	}
@@ -39,8 +46,10 @@ func everywhere(s string, n int) paper.Document {
 
 func FuzzDOCX(f *testing.F) {
 	for _, s := range []string{
-		"", "Hội nghị", "a & b < c > d \"e\" 'f' ]]>", "\x00\x01\x08\x0b\x1f\x7f\u0085", "\xff\xfe\xc3(", "\x98\xe2\x91", "\ufffe\uffff\U0001fffe",
-		"dòng 1\ndòng 2\r\n\n\ttab\u2028\u2029", "  giữ   khoảng trắng  ", "\u202eđảo", "😀 ☐ ☑", "Ho\u0301a", "%d%s", "</w:t>",
+		"", "Hội nghị", "a & b < c > d \"e\" 'f' ]]>", "\x00\x01\x08\x0b\x1f\x7f\u0085", "\xff\xfe\xc3(",
+		"\x98\xe2\x91", "\ufffe\uffff\U0001fffe",
+		"dòng 1\ndòng 2\r\n\n\ttab\u2028\u2029", "  giữ   khoảng trắng  ", "\u202eđảo", "😀 ☐ ☑", "Ho\u0301a", "%d%s",
+		"</w:t>",
 		strings.Repeat("CỤM ", 300), strings.Repeat("Ư", 2000),
 	} {
 		f.Add(s, len(s))

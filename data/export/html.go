@@ -80,7 +80,8 @@ func (h hypertext) document(d paper.Document) {
 	h.put("<!DOCTYPE html>\n<html lang=\"", h.look.language, "\">\n<head>\n<meta charset=\"utf-8\">\n",
 		`<meta name="viewport" content="width=device-width, initial-scale=1">`, "\n",
 		// Were a text to get through the escaping, nothing could come of it.
-		`<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">`, "\n",
+		`<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">`,
+		"\n",
 		`<meta name="generator" content="`, creator, `">`, "\n<title>")
 	h.text(title(d))
 	h.put("</title>\n<style>\n", styleSheet(d), "</style>\n</head>\n<body>\n<article>\n")

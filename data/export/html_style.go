@@ -20,8 +20,10 @@ func styleSheet(d paper.Document) string {
 	}
 	_, wide := p.tableStyles(paper.Table{Columns: make([]paper.Column, wideTable)})
 	return pageRules(d, p) +
-		fmt.Sprintf("article { width: %gmm; padding: %gmm %gmm %gmm %gmm; }\n", p.room(), p.top, p.right, p.bottom, p.left) +
-		fmt.Sprintf(htmlStyle, htmlFont, body.size, gapParagraph, align, indent, p.look.css, size(styleNotice), size(styleTableText), wide.size,
+		fmt.Sprintf("article { width: %gmm; padding: %gmm %gmm %gmm %gmm; }\n", p.room(), p.top, p.right, p.bottom,
+			p.left) +
+		fmt.Sprintf(htmlStyle, htmlFont, body.size, gapParagraph, align, indent, p.look.css, size(styleNotice),
+			size(styleTableText), wide.size,
 			size(styleHint), p.look.style(styleSigner).before, size(styleSentTo), size(styleReceivers)) +
 		sheetStyle(d) + plateStyle(d)
 }
@@ -47,7 +49,8 @@ func pageRules(d paper.Document, p page) string {
 			content[paper.Center] = "counter(page)"
 		}
 		for at, side := range []string{paper.Left: "left", paper.Center: "center", paper.Right: "right"} {
-			css += fmt.Sprintf(" @%s-%s { font: %dpt %s; content: %s; }", edge, side, size, htmlFont, content[paper.Align(at)])
+			css += fmt.Sprintf(" @%s-%s { font: %dpt %s; content: %s; }", edge, side, size, htmlFont,
+				content[paper.Align(at)])
 		}
 		return css
 	}

@@ -52,7 +52,8 @@ var openTags = regexp.MustCompile(`^</?(article|body|br|caption|col|colgroup|div
 
 func FuzzHTML(f *testing.F) {
 	for _, s := range []string{
-		"", "Hội nghị", "<script>alert(1)</script>", `" onload="alert(1)`, "&amp;&lt;", "</style></title></article>", "a\nb\x00\xff", "javascript:x", "<!--", "]]>",
+		"", "Hội nghị", "<script>alert(1)</script>", `" onload="alert(1)`, "&amp;&lt;", "</style></title></article>",
+		"a\nb\x00\xff", "javascript:x", "<!--", "]]>",
 	} {
 		f.Add(s, len(s))
 	}
@@ -78,7 +79,9 @@ func TestAnHTMLNeedsNothingElse(t *testing.T) {
 			t.Errorf("%s in it", s)
 		}
 	}
-	for _, s := range []string{`lang="vi-VN"`, "margin: 20mm 20mm 20mm 30mm", "<title>BIÊN BẢN Hội nghị tổng kết", "<thead>"} {
+	for _, s := range []string{
+		`lang="vi-VN"`, "margin: 20mm 20mm 20mm 30mm", "<title>BIÊN BẢN Hội nghị tổng kết", "<thead>",
+	} {
 		if !strings.Contains(page, s) {
 			t.Errorf("no %s in it", s)
 		}

@@ -76,7 +76,9 @@ func unitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
 		ID: u.ID, Name: u.Name, Representative: u.Representative, Status: cmp.Or(string(u.Status), "unmarked"),
 		Authority: u.Authority, Arrived: moment(u.Arrived()), Late: m.Late(u), Phone: u.Phone,
 		Joined: (*MembershipData)(u.Joined), Resigned: (*MembershipData)(u.Resigned),
-		Moves: all(u.Moves, func(v meeting.Move) MoveData { return MoveData{v.At.UTC(), cmp.Or(string(v.Status), "unmarked")} }),
+		Moves: all(u.Moves, func(v meeting.Move) MoveData {
+			return MoveData{v.At.UTC(), cmp.Or(string(v.Status), "unmarked")}
+		}),
 	}
 	for _, i := range m.Interests {
 		if i.Unit == u.ID {
@@ -91,7 +93,10 @@ func unitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
 
 func itemData(it *meeting.Item) ItemData {
 	state := map[meeting.ItemState]string{
-		meeting.ItemPending: "pending", meeting.ItemRunning: "running", meeting.ItemDone: "done", meeting.ItemSkippedOver: "skipped",
+		meeting.ItemPending:     "pending",
+		meeting.ItemRunning:     "running",
+		meeting.ItemDone:        "done",
+		meeting.ItemSkippedOver: "skipped",
 	}[it.State()]
 	motions := all(it.Submissions, func(s *meeting.Submission) SubmissionData {
 		return SubmissionData{s.ID, s.Question, s.Mover, s.Seconder}
@@ -182,14 +187,37 @@ func pledgeData(m *meeting.Meeting) PledgeData {
 
 func roundData(r *meeting.Round) RoundData {
 	d := RoundData{
-		ID: r.ID, Title: r.Title, Subject: r.Subject, Number: r.Number, Item: r.Item, State: string(r.State), Method: r.Method, Rule: r.Rule,
-		Sheet: r.Sheet, Recuse: r.Recuse, Sealed: r.Sealed, Ties: listed(r.Ties),
-		Candidates: all(r.Candidates, func(c meeting.Candidate) CandidateData { return CandidateData{c.ID, c.Name, c.Unit} }),
-		Members:    r.Members, Present: r.Present, Written: r.Written, Issued: r.Issued, Electorate: listed(r.Electorate),
+		ID:      r.ID,
+		Title:   r.Title,
+		Subject: r.Subject,
+		Number:  r.Number,
+		Item:    r.Item,
+		State:   string(r.State),
+		Method:  r.Method,
+		Rule:    r.Rule,
+		Sheet:   r.Sheet,
+		Recuse:  r.Recuse,
+		Sealed:  r.Sealed,
+		Ties:    listed(r.Ties),
+		Candidates: all(r.Candidates, func(c meeting.Candidate) CandidateData {
+			return CandidateData{c.ID, c.Name, c.Unit}
+		}),
+		Members:    r.Members,
+		Present:    r.Present,
+		Written:    r.Written,
+		Issued:     r.Issued,
+		Electorate: listed(r.Electorate),
 		Interested: r.Interested,
-		Opened:     r.Opened.UTC(), Ended: moment(r.Ended), Voided: moment(r.Voided),
-		Again: r.Again, Unbalanced: r.Reason, VoidReason: r.VoidReason, Nobody: r.Nobody,
-		Declined: all(r.Declined, func(x meeting.Decline) DeclineData { return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()} }),
+		Opened:     r.Opened.UTC(),
+		Ended:      moment(r.Ended),
+		Voided:     moment(r.Voided),
+		Again:      r.Again,
+		Unbalanced: r.Reason,
+		VoidReason: r.VoidReason,
+		Nobody:     r.Nobody,
+		Declined: all(r.Declined, func(x meeting.Decline) DeclineData {
+			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()}
+		}),
 	}
 	if r.Title == "" {
 		d.Motion = &MotionData{
@@ -208,7 +236,11 @@ func roundData(r *meeting.Round) RoundData {
 
 func countData(r *meeting.Round) *CountData {
 	d := &CountData{
-		Verdict: r.Verdict, Papers: all(r.Papers, paperData), Recount: []PaperData{}, Consensus: r.Consensus, Casting: r.Cast,
+		Verdict:   r.Verdict,
+		Papers:    all(r.Papers, paperData),
+		Recount:   []PaperData{},
+		Consensus: r.Consensus,
+		Casting:   r.Cast,
 		Votes: all(r.Votes, func(v meeting.UnitVote) UnitVoteData {
 			return UnitVoteData{v.Unit, v.Marks, listed(v.Asked), v.Changes}
 		}),

@@ -16,8 +16,11 @@ import (
 
 // forms are the objects that stand in several places, and what the README calls them.
 var forms = map[reflect.Type]string{
-	reflect.TypeFor[meeting.Person](): "person", reflect.TypeFor[SpanData](): "span", reflect.TypeFor[tally.Rule](): "rule",
-	reflect.TypeFor[PaperData](): "paper", reflect.TypeFor[tally.Verdict](): "verdict",
+	reflect.TypeFor[meeting.Person](): "person",
+	reflect.TypeFor[SpanData]():       "span",
+	reflect.TypeFor[tally.Rule]():     "rule",
+	reflect.TypeFor[PaperData]():      "paper",
+	reflect.TypeFor[tally.Verdict]():  "verdict",
 }
 
 // fieldsOf adds the path of every field of t to paths, as "units[].moves[].at"; that of a form begins with its name.

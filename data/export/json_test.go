@@ -61,9 +61,16 @@ func TestTheJSONIsOfItsSchema(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, events := range map[string][]meeting.Event{
-		"planned": planned, "kinds": recorded(t, "every-kind.jsonl"), "signing": recorded(t, "every-signing.jsonl"), "counts": recorded(t, "every-count.jsonl"), "answers": recorded(t, "every-answer.jsonl"), "motions": recorded(t, "every-motion.jsonl"),
-		"scores": recorded(t, "every-score.jsonl"), "register": recorded(t, "every-registration.jsonl"),
-		"follow-ups": recorded(t, "every-follow-up.jsonl"), "preparation": recorded(t, "every-preparation.jsonl"),
+		"planned":     planned,
+		"kinds":       recorded(t, "every-kind.jsonl"),
+		"signing":     recorded(t, "every-signing.jsonl"),
+		"counts":      recorded(t, "every-count.jsonl"),
+		"answers":     recorded(t, "every-answer.jsonl"),
+		"motions":     recorded(t, "every-motion.jsonl"),
+		"scores":      recorded(t, "every-score.jsonl"),
+		"register":    recorded(t, "every-registration.jsonl"),
+		"follow-ups":  recorded(t, "every-follow-up.jsonl"),
+		"preparation": recorded(t, "every-preparation.jsonl"),
 	} {
 		file := dataOf(t, events)
 		// It reads back as what it was written from: no field is lost, none unknown.
@@ -78,7 +85,8 @@ func TestTheJSONIsOfItsSchema(t *testing.T) {
 		e.SetIndent("", "  ")
 		e.SetEscapeHTML(false)
 		if err := e.Encode(d); err != nil || again.String() != string(file) {
-			t.Errorf("%s: read and written again it differs at byte %d, %v", name, differs(again.String(), string(file)), err)
+			t.Errorf("%s: read and written again it differs at byte %d, %v", name,
+				differs(again.String(), string(file)), err)
 		}
 		if d.Schema != Schema || d.Events != uint64(len(events)) {
 			t.Errorf("%s: %q of %d events", name, d.Schema, d.Events)
@@ -93,7 +101,8 @@ func TestTheJSONIsOfItsSchema(t *testing.T) {
 func nullsAreAllowed(t *testing.T, name string, file []byte) {
 	t.Helper()
 	allowed := []string{
-		"began", "adjourned", "signed", "heads", "cluster_heads", "substitute", "arrived", "to", "ceiling", "issued", "ended", "voided", "count", "settlement", "consensus", "casting", "motion", "percent",
+		"began", "adjourned", "signed", "heads", "cluster_heads", "substitute", "arrived", "to", "ceiling", "issued",
+		"ended", "voided", "count", "settlement", "consensus", "casting", "motion", "percent",
 	}
 	for line := range strings.Lines(string(file)) {
 		if field, isNull := strings.CutSuffix(strings.TrimRight(strings.TrimSpace(line), ","), ": null"); isNull {

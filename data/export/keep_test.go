@@ -24,7 +24,12 @@ func keeping() (d paper.Document, together [][]string) {
 		}
 		head := func(s string) []paper.Column { return []paper.Column{{Title: mark(s)}, {Title: "Số"}} }
 		for _, blocks := range [][]paper.Block{
-			{paper.Heading{Level: 2, Text: mark("a")}, paper.Text(mark("b")), paper.Heading{Level: 3, Text: mark("c")}, paper.Text(mark("d") + ":"), paper.Dash(mark("e"))},
+			{
+				paper.Heading{Level: 2, Text: mark("a")},
+				paper.Text(mark("b")),
+				paper.Heading{Level: 3, Text: mark("c")},
+				paper.Text(mark("d") + ":"), paper.Dash(mark("e")),
+			},
 			{paper.Text(mark("f") + ":"), paper.Table{Columns: head("g"), Rows: rows("h", smallTable)}},
 			{paper.Table{Columns: head("k"), Rows: rows("l", smallTable+3)}},
 		} {
@@ -94,7 +99,8 @@ func TestTheDOCXKeepsALeadWithWhatFollows(t *testing.T) {
 		paper.Heading{Level: 2, Text: "1."},
 		paper.Text("Từ 15 giờ."),
 		paper.Heading{Level: 3, Text: "a)"},
-		paper.Text("Giữ."), paper.Text("Ý kiến:"), paper.Dash("một:"), paper.Dash("hai"), paper.Text("…………"), paper.Text("…"), paper.Text("…a"),
+		paper.Text("Giữ."), paper.Text("Ý kiến:"), paper.Dash("một:"), paper.Dash("hai"), paper.Text("…………"),
+		paper.Text("…"), paper.Text("…a"),
 		paper.Heading{Level: 2, Text: "2."},
 		paper.Text("Chỉ thế."),
 		paper.Heading{Level: 2, Text: "3."},
@@ -105,7 +111,8 @@ func TestTheDOCXKeepsALeadWithWhatFollows(t *testing.T) {
 		paper.Text("Sau:"),
 		paper.Break{},
 		paper.Table{
-			Columns: []paper.Column{{}}, Rows: [][]string{row("s1"), row("s2"), row("s3"), row("s4"), row("s5"), row("s6"), row("s7")},
+			Columns: []paper.Column{{}},
+			Rows:    [][]string{row("s1"), row("s2"), row("s3"), row("s4"), row("s5"), row("s6"), row("s7")},
 		},
 	}}
 	var kept []string
@@ -164,7 +171,8 @@ func TestTheBlankMinutesOfACountEndWithTheirConclusion(t *testing.T) {
 func TestWhatStaysWithTheEndOfAPaperAndWithLinesToWriteOn(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{Signatures: make([]paper.Signature, 1), Body: []paper.Block{
-		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"), paper.Dash("hai"),
+		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"),
+		paper.Dash("hai"),
 		paper.Text("Hết."),
 	}}
 	if got := staysWithNext(d); !slices.Equal(got, []bool{false, true, true, false, true, true}) {

@@ -54,9 +54,12 @@ func (x *docx) logo() {
 	cx, cy := int(width*perPoint), int(height*perPoint)
 	x.putf(`<w:p><w:pPr><w:pStyle w:val="%s"/><w:keepNext/><w:spacing w:after="%d"/><w:ind w:left="0" w:right="%d"/></w:pPr>`,
 		styleCentred, logoGap*twipsPerPoint, int(x.page.besideLogo()*twipsPerPoint))
-	x.putf(`<w:r><w:drawing><wp:inline xmlns:wp="%swordprocessingDrawing"><wp:extent cx="%d" cy="%d"/>`, drawing, cx, cy)
-	x.putf(`<wp:docPr id="1" name="Logo" descr="Logo"/><a:graphic xmlns:a="%smain"><a:graphicData uri="%[1]spicture">`, drawing)
-	x.putf(`<pic:pic xmlns:pic="%spicture"><pic:nvPicPr><pic:cNvPr id="1" name="logo.png"/><pic:cNvPicPr/></pic:nvPicPr>`, drawing)
+	x.putf(`<w:r><w:drawing><wp:inline xmlns:wp="%swordprocessingDrawing"><wp:extent cx="%d" cy="%d"/>`, drawing, cx,
+		cy)
+	x.putf(`<wp:docPr id="1" name="Logo" descr="Logo"/><a:graphic xmlns:a="%smain"><a:graphicData uri="%[1]spicture">`,
+		drawing)
+	x.putf(`<pic:pic xmlns:pic="%spicture"><pic:nvPicPr><pic:cNvPr id="1" name="logo.png"/><pic:cNvPicPr/></pic:nvPicPr>`,
+		drawing)
 	x.putf(`<pic:blipFill><a:blip r:embed="%s"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>`, logoID)
 	x.putf(`<pic:spPr><a:xfrm><a:off x="0" y="0"/><a:ext cx="%d" cy="%d"/></a:xfrm>`, cx, cy)
 	x.put(`<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></pic:spPr></pic:pic></a:graphicData></a:graphic>`)

@@ -207,7 +207,8 @@ func (m markdown) row(cells ...string) {
 func (m markdown) rule(aligns []paper.Align) {
 	m.put("|")
 	for _, a := range aligns {
-		m.put([...]string{paper.Left: " --- |", paper.Center: " :---: |", paper.Right: " ---: |"}[max(0, min(a, paper.Right))])
+		m.put([...]string{paper.Left: " --- |", paper.Center: " :---: |", paper.Right: " ---: |"}[max(0,
+			min(a, paper.Right))])
 	}
 	m.put("\n")
 }

@@ -10,7 +10,8 @@ import (
 
 // markdownEscape escapes what Markdown would read as markup anywhere in a line.
 var markdownEscape = strings.NewReplacer(
-	`\`, `\\`, "`", "\\`", `*`, `\*`, `_`, `\_`, `[`, `\[`, `]`, `\]`, `<`, `\<`, `>`, `\>`, `&`, `\&`, `|`, `\|`, `~`, `\~`, `#`, `\#`,
+	`\`, `\\`, "`", "\\`", `*`, `\*`, `_`, `\_`, `[`, `\[`, `]`, `\]`, `<`, `\<`, `>`, `\>`, `&`, `\&`, `|`, `\|`, `~`,
+	`\~`, `#`, `\#`,
 )
 
 // inline is any text as Markdown that reads the same, its line breaks still '\n'. What has a meaning only at the

@@ -14,7 +14,10 @@ func TestMarkdownEscapesWhatItWouldReadAsMarkup(t *testing.T) {
 		block paper.Block
 		want  string
 	}{
-		{paper.Text("Cụm *thi_đua* [1] <b> `a` a|b & ~ \\ #"), "Cụm \\*thi\\_đua\\* \\[1\\] \\<b\\> \\`a\\` a\\|b \\& \\~ \\\\ \\#"},
+		{
+			paper.Text("Cụm *thi_đua* [1] <b> `a` a|b & ~ \\ #"),
+			"Cụm \\*thi\\_đua\\* \\[1\\] \\<b\\> \\`a\\` a\\|b \\& \\~ \\\\ \\#",
+		},
 		{paper.Text("- không phải danh sách"), `\- không phải danh sách`},
 		{paper.Text("1. Mở đầu"), `1. Mở đầu`},
 		{paper.Text("2020 là năm"), "2020 là năm"},
@@ -63,7 +66,8 @@ func TestMarkdownSpansOpenAndClose(t *testing.T) {
 // Markdown numbers a list itself, from its first line on.
 func TestNumbersStayAsTheyAre(t *testing.T) {
 	t.Parallel()
-	got := rendered(t, paper.Text("3. ba"), paper.Text("4. bốn"), paper.Text("4. lại bốn"), paper.Text("5. năm"), paper.Dash("gạch"), paper.Text("6) sáu"))
+	got := rendered(t, paper.Text("3. ba"), paper.Text("4. bốn"), paper.Text("4. lại bốn"), paper.Text("5. năm"),
+		paper.Dash("gạch"), paper.Text("6) sáu"))
 	if want := "3. ba\n\n4. bốn\n\n4\\. lại bốn\n\n5. năm\n\n- gạch\n\n6) sáu"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}

@@ -41,9 +41,12 @@ func TestPapersAreWrittenWhereThereIsSomethingToSay(t *testing.T) {
 	}
 	if got, want := written(t, planned, nil, []string{"md"}), []string{
 		"bien-ban-hoi-nghi.md",
-		"phieu-binh-xet-de-trong-co-thi-dua-nganh-tu-phap.md", "phieu-binh-xet-de-trong-co-thi-dua-cua-chinh-phu.md", "ban-giao-uoc-thi-dua.md", "danh-sach-diem-danh.md", "bang-diem.md", "chuong-trinh.md", "chuong-trinh-dieu-hanh.md",
+		"phieu-binh-xet-de-trong-co-thi-dua-nganh-tu-phap.md", "phieu-binh-xet-de-trong-co-thi-dua-cua-chinh-phu.md",
+		"ban-giao-uoc-thi-dua.md", "danh-sach-diem-danh.md", "bang-diem.md", "chuong-trinh.md",
+		"chuong-trinh-dieu-hanh.md",
 		"phieu-kiem-co-thi-dua-nganh-tu-phap.md", "phieu-kiem-co-thi-dua-cua-chinh-phu.md",
-		"bien-ban-kiem-phieu-de-trong-co-thi-dua-nganh-tu-phap.md", "bien-ban-kiem-phieu-de-trong-co-thi-dua-cua-chinh-phu.md",
+		"bien-ban-kiem-phieu-de-trong-co-thi-dua-nganh-tu-phap.md",
+		"bien-ban-kiem-phieu-de-trong-co-thi-dua-cua-chinh-phu.md",
 	}; !slices.Equal(got, want) {
 		t.Errorf("before the meeting: %q", got)
 	}
@@ -60,9 +63,11 @@ func TestPapersAreWrittenWhereThereIsSomethingToSay(t *testing.T) {
 		"bien-ban-kiem-phieu-co-thi-dua-nganh-tu-phap.md", "bien-ban-kiem-phieu-co-thi-dua-cua-chinh-phu.md",
 		"phieu-binh-xet-co-thi-dua-nganh-tu-phap.md", "phieu-binh-xet-co-thi-dua-cua-chinh-phu.md",
 		"to-trinh-de-nghi-khen-thuong.md", "danh-sach-de-nghi-khen-thuong.md",
-		"ban-giao-uoc-thi-dua.md", "theo-doi-y-kien-chi-dao.md", "danh-sach-diem-danh.md", "bang-diem.md", "chuong-trinh.md", "chuong-trinh-dieu-hanh.md",
+		"ban-giao-uoc-thi-dua.md", "theo-doi-y-kien-chi-dao.md", "danh-sach-diem-danh.md", "bang-diem.md",
+		"chuong-trinh.md", "chuong-trinh-dieu-hanh.md",
 		"phieu-kiem-co-thi-dua-nganh-tu-phap.md", "phieu-kiem-co-thi-dua-cua-chinh-phu.md",
-		"bien-ban-kiem-phieu-de-trong-co-thi-dua-nganh-tu-phap.md", "bien-ban-kiem-phieu-de-trong-co-thi-dua-cua-chinh-phu.md",
+		"bien-ban-kiem-phieu-de-trong-co-thi-dua-nganh-tu-phap.md",
+		"bien-ban-kiem-phieu-de-trong-co-thi-dua-cua-chinh-phu.md",
 	}; !slices.Equal(got, want) {
 		t.Errorf("after it: %q", got)
 	}
@@ -87,7 +92,8 @@ func TestPapersAndFormatsThatThereAreNot(t *testing.T) {
 	}
 	if got := Papers(); !slices.Equal(got, []string{
 		"minutes", "resolution", "delegates",
-		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores", "programme", "runsheet", "tally", "blank-count",
+		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores",
+		"programme", "runsheet", "tally", "blank-count",
 		"draft", "invitation", "name-plates", "conclusions", "extract", "news", "reading",
 	}) {
 		t.Errorf("%q", got)

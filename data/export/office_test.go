@@ -64,11 +64,14 @@ func TestALogoStandsAboveTheLetterhead(t *testing.T) {
 	if err := png.Encode(&logo, image.NewGray(image.Rect(0, 0, 30, 20))); err != nil {
 		t.Fatal(err)
 	}
-	paths, _, err := Office{Logo: logo.Bytes()}.Meeting(finished(), t.TempDir(), []string{"proposal", "news"}, []string{"docx", "pdf", "html"}, nil)
+	paths, _, err := Office{Logo: logo.Bytes()}.Meeting(finished(), t.TempDir(), []string{"proposal", "news"},
+		[]string{"docx", "pdf", "html"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	holds := map[string]string{".docx": "word/media/logo.png", ".pdf": "/Subtype /Image", ".html": "data:image/png;base64,"}
+	holds := map[string]string{
+		".docx": "word/media/logo.png", ".pdf": "/Subtype /Image", ".html": "data:image/png;base64,",
+	}
 	for _, path := range paths {
 		headed := strings.Contains(filepath.Base(path), "to-trinh")
 		if bytes.Contains(must(os.ReadFile(path)), []byte(holds[filepath.Ext(path)])) != headed {

@@ -81,7 +81,9 @@ func TestThePDFsSizesKeepDecree30(t *testing.T) {
 
 func TestThePDFsPageNumberKeepsDecree30(t *testing.T) {
 	t.Parallel()
-	texts, _ := marksOf(t, paper.Document{Body: []paper.Block{paper.Text("Một."), paper.Break{}, paper.Text("Trang sau.")}})
+	texts, _ := marksOf(t, paper.Document{
+		Body: []paper.Block{paper.Text("Một."), paper.Break{}, paper.Text("Trang sau.")},
+	})
 	if len(texts) != 3 || texts[2].text != "2" {
 		t.Fatalf("%+v", texts)
 	}
@@ -102,7 +104,8 @@ func TestThePDFsRulesKeepDecree30(t *testing.T) {
 		for _, s := range d.Subject {
 			subject = max(subject, timesBold.balance(s, sizeBody, points(p.room())))
 		}
-		within(t, "rule of the agency", rules[0].length/timesBold.balance(d.Letterhead.Agency, sizeAgency, points(left)), 1./3, 1./2)
+		within(t, "rule of the agency",
+			rules[0].length/timesBold.balance(d.Letterhead.Agency, sizeAgency, points(left)), 1./3, 1./2)
 		within(t, "rule of the motto", rules[1].length/bold.width(motto, sizeMotto), .99, 1.01)
 		within(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
 	}

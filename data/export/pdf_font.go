@@ -34,8 +34,10 @@ type pdfFace struct {
 // pdfFaces are the four faces, upright before italic and regular before bold; faceOf picks. They are read once.
 var pdfFaces = sync.OnceValue(func() [4]*pdfFace {
 	return [4]*pdfFace{
-		readFace("LiberationSerif", liberationserifregular.TTF), readFace("LiberationSerif-Bold", liberationserifbold.TTF),
-		readFace("LiberationSerif-Italic", liberationserifitalic.TTF), readFace("LiberationSerif-BoldItalic", liberationserifbolditalic.TTF),
+		readFace("LiberationSerif", liberationserifregular.TTF),
+		readFace("LiberationSerif-Bold", liberationserifbold.TTF),
+		readFace("LiberationSerif-Italic", liberationserifitalic.TTF),
+		readFace("LiberationSerif-BoldItalic", liberationserifbolditalic.TTF),
 	}
 })
 

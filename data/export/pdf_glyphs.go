@@ -105,10 +105,11 @@ func shortList(items []string, limit int) lang.Text {
 // words say where it is: part of a sentence.
 func (p Place) words() lang.Text {
 	where := map[Part]lang.Text{
-		PartHead:       {"ở phần đầu văn bản", "in the letterhead"},
-		PartTitle:      {"ở tên hoặc trích yếu", "in the title"},
-		PartBody:       lang.Text{"ở đoạn %d", "in paragraph %d"}.With(p.Block),
-		PartTable:      lang.Text{"ở bảng (đoạn %d), cột “%s”", "in the table (paragraph %d), column “%s”"}.With(p.Block, p.Column),
+		PartHead:  {"ở phần đầu văn bản", "in the letterhead"},
+		PartTitle: {"ở tên hoặc trích yếu", "in the title"},
+		PartBody:  lang.Text{"ở đoạn %d", "in paragraph %d"}.With(p.Block),
+		PartTable: lang.Text{"ở bảng (đoạn %d), cột “%s”", "in the table (paragraph %d), column “%s”"}.With(p.Block,
+			p.Column),
 		PartSignatures: {"ở phần ký", "in the signatures"},
 		PartReceivers:  {"ở nơi nhận", "in the list of copies"},
 	}[p.Part]

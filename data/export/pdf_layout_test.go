@@ -66,8 +66,10 @@ func lacking(got, want string) (rune, bool) {
 
 func FuzzPDF(f *testing.F) {
 	for _, s := range []string{
-		"", "Hội nghị", "a & b < c > d \"e\" 'f' (g) \\h", "\x00\x01\xff\xfe", "dòng 1\ndòng 2\r\n\n\ttab\u2028", "  giữ   khoảng trắng  ",
-		"\u202eđảo", "😀", "☐ đồng ý ☑ không☒", "Ho\u0301a", strings.Repeat("CỤM ", 300), strings.Repeat("Ư", 2000), strings.Repeat("dài ", 1000),
+		"", "Hội nghị", "a & b < c > d \"e\" 'f' (g) \\h", "\x00\x01\xff\xfe", "dòng 1\ndòng 2\r\n\n\ttab\u2028",
+		"  giữ   khoảng trắng  ",
+		"\u202eđảo", "😀", "☐ đồng ý ☑ không☒", "Ho\u0301a", strings.Repeat("CỤM ", 300), strings.Repeat("Ư", 2000),
+		strings.Repeat("dài ", 1000),
 		strings.Repeat("\n", 200), "số\u00a01", "-", strings.Repeat("☐", 300),
 	} {
 		f.Add(s, len(s)%9)
@@ -98,7 +100,8 @@ func TestARowHigherThanAPageGoesOn(t *testing.T) {
 	t.Parallel()
 	long := strings.TrimSpace(strings.Repeat("một đoạn dài trong ô ", 600))
 	d := paper.Document{Body: []paper.Block{paper.Table{
-		Columns: []paper.Column{{Title: "A", Width: 1}, {Title: "B", Width: 1}}, Rows: [][]string{{"1", "2"}, {long, "ngắn"}, {"3", "4"}},
+		Columns: []paper.Column{{Title: "A", Width: 1}, {Title: "B", Width: 1}},
+		Rows:    [][]string{{"1", "2"}, {long, "ngắn"}, {"3", "4"}},
 	}}}
 	file := sheets(t, d)
 	if r, lacks := lacking(said(file), pack(Text(d))); lacks {
@@ -167,7 +170,8 @@ func TestWidthsAreThoseOfTheFaces(t *testing.T) {
 		p.canvas.set(f, 10)
 		for r := ' '; r < 0x2200; r++ {
 			if f.has(r) && f.widths[r] > 0 && int(f.widths[r]) != p.canvas.GetStringSymbolWidth(string(r)) {
-				t.Errorf("%q in %q is %d wide, for fpdf %d", r, f.name, f.widths[r], p.canvas.GetStringSymbolWidth(string(r)))
+				t.Errorf("%q in %q is %d wide, for fpdf %d", r, f.name, f.widths[r],
+					p.canvas.GetStringSymbolWidth(string(r)))
 			}
 			if f.has(r) != pdfFaces()[0].has(r) {
 				t.Errorf("%q is not in every face", r)
@@ -209,7 +213,9 @@ func TestTheAgencyDoesNotTouchTheNation(t *testing.T) {
 // What Word pastes for a bullet is one in every format, and keeps no PDF from being written.
 func TestTheBulletsOfWordAreBullets(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{File: "ghi-chu", Body: []paper.Block{paper.Text("\uf0b7 Hoàn thành trong quý I"), paper.Text("\uf0a7 Mở lớp")}}
+	d := paper.Document{
+		File: "ghi-chu", Body: []paper.Block{paper.Text("\uf0b7 Hoàn thành trong quý I"), paper.Text("\uf0a7 Mở lớp")},
+	}
 	if err := CheckGlyphs(d); err != nil {
 		t.Error(err)
 	}
@@ -255,7 +261,8 @@ func TestATablesHeadGoesWithItsFirstRow(t *testing.T) {
 			d.Body = append(d.Body, paper.Text("Một dòng:"))
 		}
 		d.Body = append(d.Body, paper.Table{
-			Columns: []paper.Column{{Title: "STT", Width: 1}, {Title: "ĐƠN-VỊ", Width: 2}}, Rows: [][]string{{"1", long}, {"2", long}, {"3", long}},
+			Columns: []paper.Column{{Title: "STT", Width: 1}, {Title: "ĐƠN-VỊ", Width: 2}},
+			Rows:    [][]string{{"1", long}, {"2", long}, {"3", long}},
 		})
 		for i, page := range laidOut(t, d) {
 			if strings.HasSuffix(strings.TrimSpace(page), "ĐƠN-VỊ") {

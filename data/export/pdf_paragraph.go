@@ -19,7 +19,12 @@ type pdfText struct {
 func (p *pdf) styled(id string, runs ...paper.Run) pdfText {
 	s := p.page.look.style(id)
 	t := pdfText{
-		size: float64(s.size), align: s.alignment(), full: s.align == "both", before: float64(s.before), after: float64(s.after), stay: s.keepNext,
+		size:   float64(s.size),
+		align:  s.alignment(),
+		full:   s.align == "both",
+		before: float64(s.before),
+		after:  float64(s.after),
+		stay:   s.keepNext,
 	}
 	for _, r := range runs {
 		t.runs = append(t.runs, s.run(r))

@@ -54,7 +54,8 @@ func TestOnlyNamesOfFontsAreExchanged(t *testing.T) {
 	_, _ = used[bold].Write([]byte("a"))
 	for in, want := range map[string]string{
 		"": "", "abc": "abc",
-		"1 /utf8of-liberationserif\n2 /utf8of-liberationserif-bold /x": "1 /" + partName(regular, used[regular].Sum64()) + "\n2 /" + partName(bold, used[bold].Sum64()) + " /x",
+		"1 /utf8of-liberationserif\n2 /utf8of-liberationserif-bold /x": "1 /" +
+			partName(regular, used[regular].Sum64()) + "\n2 /" + partName(bold, used[bold].Sum64()) + " /x",
 		"/utf8of-other\n": "/utf8of-other\n", "utf8of-liberationserif\n": "utf8of-liberationserif\n",
 	} {
 		if got := string(withPartNames([]byte(in), used)); got != want || len(got) != len(in) {

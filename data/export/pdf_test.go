@@ -23,7 +23,8 @@ var demoPapers = sync.OnceValue(func() []paper.Document {
 	m := finished()
 	all := []paper.Document{paper.Minutes(m)}
 	for _, build := range []func(*meeting.Meeting) []paper.Document{
-		paper.Logs, paper.Counts, paper.Ballots, paper.Proposal, paper.AwardList, paper.Pledge, paper.SignIn, paper.Scores, paper.Programme,
+		paper.Logs, paper.Counts, paper.Ballots, paper.Proposal, paper.AwardList, paper.Pledge, paper.SignIn,
+		paper.Scores, paper.Programme,
 		paper.RunSheet, paper.TallySheets, paper.BlankCounts,
 	} {
 		all = append(all, build(m)...)
@@ -202,7 +203,9 @@ func longMinutes(times int) paper.Document {
 func TestABrokenDocumentIsNoPDF(t *testing.T) {
 	t.Parallel()
 	for want, b := range map[error]paper.Block{
-		ErrBlock: nil, ErrColumns: paper.Table{}, ErrCells: paper.Table{Columns: make([]paper.Column, 2), Rows: [][]string{{""}}},
+		ErrBlock:   nil,
+		ErrColumns: paper.Table{},
+		ErrCells:   paper.Table{Columns: make([]paper.Column, 2), Rows: [][]string{{""}}},
 	} {
 		var w bytes.Buffer
 		if err := PDF(&w, paper.Document{Body: []paper.Block{b}}); !errors.Is(err, want) || w.Len() > 0 {

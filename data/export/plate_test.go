@@ -46,7 +46,8 @@ func TestANameOfAnyLengthFitsOnItsPlate(t *testing.T) {
 func TestAPlateIsFoldedBetweenItsSides(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{File: "bien-ten", Lang: lang.Vietnamese, Unpaged: true, Body: []paper.Block{
-		paper.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"}, paper.Plate{Name: "Vụ Các vấn đề chung về xây dựng pháp luật"},
+		paper.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"},
+		paper.Plate{Name: "Vụ Các vấn đề chung về xây dựng pháp luật"},
 	}}
 	var book struct {
 		Pages []sheet `xml:"body>doc>page"`

@@ -27,7 +27,8 @@ func printed(t *testing.T, documents []paper.Document) string {
 	}
 	for _, program := range []string{"soffice", "pdftotext"} {
 		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("not tried: %s is not on the PATH (Debian: libreoffice-writer, poppler-utils, fonts-liberation2)", program)
+			t.Skipf("not tried: %s is not on the PATH (Debian: libreoffice-writer, poppler-utils, fonts-liberation2)",
+				program)
 		}
 	}
 	dir := t.TempDir()
@@ -105,7 +106,9 @@ func TestWhatIsPrintedIsWhatTheDocumentSays(t *testing.T) {
 		Signatures: make([]paper.Signature, 7), Receivers: []string{"Lưu: VT"},
 	}
 	for i := range signs.Signatures {
-		signs.Signatures[i] = paper.Signature{Office: fmt.Sprintf("ỦY VIÊN %d", i+1), Name: fmt.Sprintf("Nguyễn Văn %c", 'A'+i)}
+		signs.Signatures[i] = paper.Signature{
+			Office: fmt.Sprintf("ỦY VIÊN %d", i+1), Name: fmt.Sprintf("Nguyễn Văn %c", 'A'+i),
+		}
 	}
 	saysWhatItsDocumentSays(t, append(samples(), signs))
 }
@@ -184,7 +187,8 @@ func TestThePrintedPageKeepsDecree30(t *testing.T) {
 		for i, w := range first {
 			if w.Text == "Độc" { // to "phúc", seven words on
 				printedWidth := first[i+7].XMax - w.XMin
-				within(t, "the motto's measured width against the printed one", timesBold.width(motto, sizeMotto)/printedWidth, .99, 1.01)
+				within(t, "the motto's measured width against the printed one",
+					timesBold.width(motto, sizeMotto)/printedWidth, .99, 1.01)
 			}
 			if w.Text == "CỘNG" && first[i+7].YMin != w.YMin {
 				t.Error("the nation's name wraps")

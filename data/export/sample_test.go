@@ -70,7 +70,8 @@ func minutes() paper.Document {
 				{Text: "Thời gian bắt đầu:", Bold: true}, {Text: " 14 giờ 00, ngày 18 tháng 12 năm 2020."},
 			}},
 			paper.Paragraph{Runs: []paper.Run{
-				{Text: "Địa điểm:", Bold: true}, {Text: " Phòng họp tầng 5, trụ sở Bộ Tư pháp, 58-60 Trần Phú, Ba Đình, Hà Nội."},
+				{Text: "Địa điểm:", Bold: true},
+				{Text: " Phòng họp tầng 5, trụ sở Bộ Tư pháp, 58-60 Trần Phú, Ba Đình, Hà Nội."},
 			}},
 			paper.Heading{Level: 1, Text: "I. THÀNH PHẦN THAM DỰ"},
 			paper.Dash("Chủ trì (chủ tọa): ông Bạch Quốc An, Vụ trưởng Vụ Pháp luật quốc tế, Trưởng Cụm;"),
@@ -110,29 +111,42 @@ func proposal() paper.Document {
 			Number: "Số: 05/TTr-CTĐ1", PlaceDate: "Hà Nội, ngày 05 tháng 01 năm 2021",
 		},
 		Heading: "TỜ TRÌNH",
-		Subject: []string{"Về việc đề nghị tặng Cờ thi đua của Chính phủ và Cờ thi đua Ngành Tư pháp cho các tập thể có thành tích xuất sắc trong phong trào thi đua năm 2020"},
+		Subject: []string{
+			"Về việc đề nghị tặng Cờ thi đua của Chính phủ và Cờ thi đua Ngành Tư pháp cho các tập thể có thành tích xuất sắc trong phong trào thi đua năm 2020",
+		},
 		Body: []paper.Block{
 			paper.Text("Căn cứ kết quả bỏ phiếu tại Hội nghị ngày 18 tháng 12 năm 2020, Cụm thi đua số 1 đề nghị Hội đồng Thi đua - Khen thưởng xem xét, quyết định./."),
 		},
-		Signatures: []paper.Signature{{Office: "TM. CỤM THI ĐUA\nTRƯỞNG CỤM", Hint: "(Ký, ghi rõ họ tên)", Name: "Bạch Quốc An"}},
-		Receivers:  []string{"Như trên", "Vụ Thi đua - Khen thưởng", "Lưu: VT, …"},
+		Signatures: []paper.Signature{
+			{Office: "TM. CỤM THI ĐUA\nTRƯỞNG CỤM", Hint: "(Ký, ghi rõ họ tên)", Name: "Bạch Quốc An"},
+		},
+		Receivers: []string{"Như trên", "Vụ Thi đua - Khen thưởng", "Lưu: VT, …"},
 	}
 }
 
 // scores is a wide table on a page that lies, signed by the three members of a board.
 func scores() paper.Document {
-	t := paper.Table{Columns: []paper.Column{{Title: "STT", Width: 2, Align: paper.Center}, {Title: "Đơn vị", Width: 12}}}
+	t := paper.Table{
+		Columns: []paper.Column{{Title: "STT", Width: 2, Align: paper.Center}, {Title: "Đơn vị", Width: 12}},
+	}
 	for _, s := range []string{"Điểm chuẩn", "Tự chấm", "Thẩm định", "Thưởng", "Trừ", "Tổng", "Xếp hạng"} {
 		t.Columns = append(t.Columns, paper.Column{Title: s, Width: 4, Align: paper.Right})
 	}
 	for i, u := range units {
-		t.Rows = append(t.Rows, []string{fmt.Sprint(i + 1), u, "1.000", "982,5", "975", "10", "-2,5", "982,5", fmt.Sprint(i + 1)})
+		t.Rows = append(t.Rows, []string{
+			fmt.Sprint(i + 1), u, "1.000", "982,5", "975", "10", "-2,5", "982,5", fmt.Sprint(i + 1),
+		})
 	}
 	return paper.Document{
-		File: "bang-diem", Landscape: true, Heading: "BẢNG ĐIỂM", Subject: []string{"Thi đua năm 2020 của Cụm thi đua số 1"},
-		Notice:     "(Kèm theo Tờ trình số 05/TTr-CTĐ1 ngày 05 tháng 01 năm 2021)",
-		Letterhead: paper.Letterhead{Agency: "CỤM THI ĐUA SỐ 1", Number: "Số: ……/BĐ-CTĐ1", PlaceDate: "Hà Nội, ngày 05 tháng 01 năm 2021"},
-		Body:       []paper.Block{t},
+		File:      "bang-diem",
+		Landscape: true,
+		Heading:   "BẢNG ĐIỂM",
+		Subject:   []string{"Thi đua năm 2020 của Cụm thi đua số 1"},
+		Notice:    "(Kèm theo Tờ trình số 05/TTr-CTĐ1 ngày 05 tháng 01 năm 2021)",
+		Letterhead: paper.Letterhead{
+			Agency: "CỤM THI ĐUA SỐ 1", Number: "Số: ……/BĐ-CTĐ1", PlaceDate: "Hà Nội, ngày 05 tháng 01 năm 2021",
+		},
+		Body: []paper.Block{t},
 		Signatures: []paper.Signature{
 			{Office: "NGƯỜI LẬP BẢNG"},
 			{Office: "TỔ TRƯỞNG TỔ KIỂM PHIẾU", Hint: "(Ký, ghi rõ họ tên)"},
@@ -143,11 +157,20 @@ func scores() paper.Document {
 
 // ballots is two sheets of papers to be cut apart, with rows high enough for a mark and a stamp.
 func ballots() paper.Document {
-	t := paper.Table{Tall: 3, Columns: []paper.Column{{Title: "Đơn vị", Width: 9}, {Title: "Đồng ý", Width: 3}, {Title: "Không đồng ý", Width: 3}}}
+	t := paper.Table{
+		Tall: 3,
+		Columns: []paper.Column{
+			{Title: "Đơn vị", Width: 9}, {Title: "Đồng ý", Width: 3}, {Title: "Không đồng ý", Width: 3},
+		},
+	}
 	for _, u := range units[:3] {
 		t.Rows = append(t.Rows, []string{u, "", ""})
 	}
-	s := paper.Sheet{Across: 2, Down: 2, Paper: []paper.Block{paper.Paragraph{Runs: []paper.Run{{Text: "PHIẾU BẦU", Bold: true}}, Center: true}, t}}
+	s := paper.Sheet{
+		Across: 2,
+		Down:   2,
+		Paper:  []paper.Block{paper.Paragraph{Runs: []paper.Run{{Text: "PHIẾU BẦU", Bold: true}}, Center: true}, t},
+	}
 	return paper.Document{File: "phieu-bau", Unpaged: true, Body: []paper.Block{s, s}}
 }
 

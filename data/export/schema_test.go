@@ -13,8 +13,13 @@ import (
 // schemaOrder is, for the elements whose children have an order in ECMA-376 (wml.xsd, transitional) and that this package
 // writes, the whole sequence of the schema, but for tracked changes. Word takes a file that breaks it for damaged.
 var schemaOrder = map[string]string{
-	"document": "background body", "hdr": "p", "ftr": "p",
-	"styles": "docDefaults latentStyles style", "docDefaults": "rPrDefault pPrDefault", "rPrDefault": "rPr", "pPrDefault": "pPr",
+	"document":    "background body",
+	"hdr":         "p",
+	"ftr":         "p",
+	"styles":      "docDefaults latentStyles style",
+	"docDefaults": "rPrDefault pPrDefault",
+	"rPrDefault":  "rPr",
+	"pPrDefault":  "pPr",
 	"style": "name aliases basedOn next link autoRedefine hidden uiPriority semiHidden unhideWhenUsed qFormat locked personal " +
 		"personalCompose personalReply rsid pPr rPr tblPr trPr tcPr tblStylePr",
 	"pPr": "pStyle keepNext keepLines pageBreakBefore framePr widowControl numPr suppressLineNumbers pBdr shd tabs " +
@@ -24,26 +29,39 @@ var schemaOrder = map[string]string{
 	"rPr": "rStyle rFonts b bCs i iCs caps smallCaps strike dstrike outline shadow emboss imprint noProof snapToGrid vanish " +
 		"webHidden color spacing w kern position sz szCs highlight u effect bdr shd fitText vertAlign rtl cs em lang " +
 		"eastAsianLayout specVanish oMath",
-	"pBdr": "top left bottom right between bar", "tabs": "tab",
-	"tbl": "tblPr tblGrid tr", "tblGrid": "gridCol",
+	"pBdr":    "top left bottom right between bar",
+	"tabs":    "tab",
+	"tbl":     "tblPr tblGrid tr",
+	"tblGrid": "gridCol",
 	"tblPr": "tblStyle tblpPr tblOverlap bidiVisual tblStyleRowBandSize tblStyleColBandSize tblW jc tblCellSpacing tblInd " +
 		"tblBorders shd tblLayout tblCellMar tblLook tblCaption tblDescription",
-	"tblBorders": "top left bottom right insideH insideV", "tblCellMar": "top left bottom right",
-	"tr":        "tblPrEx trPr tc",
-	"tcPr":      "cnfStyle tcW gridSpan hMerge vMerge tcBorders shd noWrap tcMar textDirection tcFitText vAlign hideMark",
-	"tcBorders": "top left bottom right insideH insideV tl2br tr2bl", "tcMar": "top left bottom right",
+	"tblBorders": "top left bottom right insideH insideV",
+	"tblCellMar": "top left bottom right",
+	"tr":         "tblPrEx trPr tc",
+	"tcPr":       "cnfStyle tcW gridSpan hMerge vMerge tcBorders shd noWrap tcMar textDirection tcFitText vAlign hideMark",
+	"tcBorders":  "top left bottom right insideH insideV tl2br tr2bl",
+	"tcMar":      "top left bottom right",
 	"sectPr": "headerReference footerReference footnotePr endnotePr type pgSz pgMar paperSrc pgBorders lnNumType pgNumType cols " +
 		"formProt vAlign noEndnote titlePg textDirection bidi rtlGutter docGrid printerSettings",
 	"settings": "writeProtection view zoom removePersonalInformation mirrorMargins defaultTabStop autoHyphenation evenAndOddHeaders " +
 		"characterSpacingControl footnotePr endnotePr compat docVars rsids mathPr attachedSchema themeFontLang clrSchemeMapping " +
 		"decimalSymbol listSeparator",
-	"compat": "doNotExpandShiftReturn compatSetting", "fldSimple": "r",
-	"Types": "Default Override", "Relationships": "Relationship", "Properties": "Application",
+	"compat":         "doNotExpandShiftReturn compatSetting",
+	"fldSimple":      "r",
+	"Types":          "Default Override",
+	"Relationships":  "Relationship",
+	"Properties":     "Application",
 	"coreProperties": "title creator language",
 }
 
 // unordered are the elements whose children may come in any order.
-var unordered = map[string]string{"body": "p tbl sectPr", "p": "pPr r fldSimple", "tc": "tcPr tbl p", "trPr": "cantSplit trHeight tblHeader", "r": "rPr t br tab"}
+var unordered = map[string]string{
+	"body": "p tbl sectPr",
+	"p":    "pPr r fldSimple",
+	"tc":   "tcPr tbl p",
+	"trPr": "cantSplit trHeight tblHeader",
+	"r":    "rPr t br tab",
+}
 
 // element is an XML element with its attributes by local name.
 type element struct {

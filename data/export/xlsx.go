@@ -36,7 +36,9 @@ func XLSX(w io.Writer, d paper.Document) (err error) {
 	}
 	f := excelize.NewFile().SetZipWriter(func(w io.Writer) excelize.ZipWriter {
 		z := zip.NewWriter(w)
-		z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) { return flate.NewWriter(w, flate.BestSpeed) })
+		z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
+			return flate.NewWriter(w, flate.BestSpeed)
+		})
 		return z
 	})
 	defer func() { err = errors.Join(err, f.Close()) }()
@@ -138,7 +140,9 @@ func (b workbook) printed(name string, columns []column) error {
 	}
 	return errors.Join(
 		b.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: &fit}),
-		b.SetPageLayout(name, &excelize.PageLayoutOptions{Size: &size, Orientation: &orientation, FitToWidth: &pages, FitToHeight: &anyNumber}),
+		b.SetPageLayout(name, &excelize.PageLayoutOptions{
+			Size: &size, Orientation: &orientation, FitToWidth: &pages, FitToHeight: &anyNumber,
+		}),
 		b.SetHeaderFooter(name, &excelize.HeaderFooterOptions{OddFooter: "&C&P/&N"}),
 		b.SetDefinedName(&excelize.DefinedName{
 			Name: "_xlnm.Print_Titles", RefersTo: "'" + strings.ReplaceAll(name, "'", "''") + "'!$1:$1", Scope: name,
@@ -250,6 +254,7 @@ func (b workbook) headStyle() (int, error) {
 	}
 	const size = 11 // of a new workbook
 	return b.NewStyle(&excelize.Style{
-		Font: &excelize.Font{Bold: true, Family: family, Size: size}, Alignment: &excelize.Alignment{Horizontal: "center", Vertical: "center", WrapText: true},
+		Font:      &excelize.Font{Bold: true, Family: family, Size: size},
+		Alignment: &excelize.Alignment{Horizontal: "center", Vertical: "center", WrapText: true},
 	})
 }

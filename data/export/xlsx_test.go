@@ -95,8 +95,13 @@ func TestAWorkbookRunsNothing(t *testing.T) {
 func TestSheetsHaveNamesThatExcelTakes(t *testing.T) {
 	t.Parallel()
 	var body []paper.Block
-	for i, caption := range []string{"", "a/b:c*[d]?\\", strings.Repeat("Ư", 40), strings.Repeat("ư", 40), "'x'", "'", strings.Repeat("😀", 40), "Bảng"} {
-		body = append(body, paper.Table{Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", i+1)}}})
+	for i, caption := range []string{
+		"", "a/b:c*[d]?\\", strings.Repeat("Ư", 40), strings.Repeat("ư", 40), "'x'", "'", strings.Repeat("😀", 40),
+		"Bảng",
+	} {
+		body = append(body, paper.Table{
+			Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", i+1)}},
+		})
 	}
 	if got := opened(t, paper.Document{Body: body}).GetSheetList(); len(got) != len(body) {
 		t.Errorf("%q", got)
@@ -108,25 +113,36 @@ func TestSheetsAreNamedAfterWhatTheyHold(t *testing.T) {
 	rows := 0
 	table := func(caption string) paper.Table {
 		rows++
-		return paper.Table{Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", rows)}}}
+		return paper.Table{
+			Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", rows)}},
+		}
 	}
 	for _, c := range []struct {
 		d    paper.Document
 		want []string
 	}{
-		{paper.Document{Heading: "BẢNG ĐIỂM", Body: []paper.Block{paper.Heading{Text: "I. Các điểm:"}, table("")}}, []string{"Bảng điểm"}},
+		{
+			paper.Document{Heading: "BẢNG ĐIỂM", Body: []paper.Block{paper.Heading{Text: "I. Các điểm:"}, table("")}},
+			[]string{"Bảng điểm"},
+		},
 		{paper.Document{Name: "Chương trình", Body: []paper.Block{table("Bảng 3. Nội dung")}}, []string{"Nội dung"}},
-		{paper.Document{Heading: "BIÊN BẢN", Body: []paper.Block{
-			table(""), table(""),
-			paper.Heading{Text: "I. Thành phần tham dự:"},
-			table(""),
-			paper.Heading{Level: 3, Text: "Bỏ phiếu kín đề nghị tặng Cờ thi đua Ngành Tư pháp"},
-			table(""),
-			paper.Heading{Text: "a) Ai?/Gì*"},
-			table(""),
-			paper.Heading{Text: strings.Repeat("Ư", 50)},
-			table(""),
-		}}, []string{"Biên bản", "Biên bản (2)", "Thành phần tham dự", "…tặng Cờ thi đua Ngành Tư pháp", "Ai--Gì-", strings.Repeat("Ư", 31)}},
+		{
+			paper.Document{Heading: "BIÊN BẢN", Body: []paper.Block{
+				table(""), table(""),
+				paper.Heading{Text: "I. Thành phần tham dự:"},
+				table(""),
+				paper.Heading{Level: 3, Text: "Bỏ phiếu kín đề nghị tặng Cờ thi đua Ngành Tư pháp"},
+				table(""),
+				paper.Heading{Text: "a) Ai?/Gì*"},
+				table(""),
+				paper.Heading{Text: strings.Repeat("Ư", 50)},
+				table(""),
+			}},
+			[]string{
+				"Biên bản", "Biên bản (2)", "Thành phần tham dự", "…tặng Cờ thi đua Ngành Tư pháp", "Ai--Gì-",
+				strings.Repeat("Ư", 31),
+			},
+		},
 	} {
 		f := opened(t, c.d)
 		if got := f.GetSheetList(); !slices.Equal(got, c.want) {

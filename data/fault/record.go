@@ -23,14 +23,20 @@ func (e *VerifyError) Unwrap() error { return e.Err }
 
 // Sentence says it for a person.
 func (e *VerifyError) Sentence() lang.Text {
-	why, advice := lang.Text{"việc ghi ở đó không thể có", "what it says cannot have been"}, lang.Text{"đối chiếu với bản sao lưu", "compare it with a backup"}
+	why, advice := lang.Text{"việc ghi ở đó không thể có", "what it says cannot have been"}, lang.Text{
+		"đối chiếu với bản sao lưu", "compare it with a backup",
+	}
 	switch {
 	case errors.Is(e.Err, meeting.ErrVerdict):
-		why = lang.Text{"kết quả công bố không đúng với số phiếu", "the declared result is not what the ballot papers give"}
+		why = lang.Text{
+			"kết quả công bố không đúng với số phiếu", "the declared result is not what the ballot papers give",
+		}
 	case errors.Is(e.Err, meeting.ErrChain), errors.Is(e.Err, meeting.ErrEventForm):
 		why = lang.Text{"các bản ghi không nối tiếp nhau", "the events do not follow one another"}
 	case errors.Is(e.Err, meeting.ErrUnknownKind):
-		why, advice = lang.Text{"do phiên bản mới hơn ghi", "a newer version wrote it"}, lang.Text{"dùng phiên bản mới", "use the newer version"}
+		why, advice = lang.Text{"do phiên bản mới hơn ghi", "a newer version wrote it"}, lang.Text{
+			"dùng phiên bản mới", "use the newer version",
+		}
 	}
 	record, at := lang.Same(e.ID), lang.Same("%d").With(e.Seq)
 	if e.Path != "" {

@@ -22,7 +22,8 @@ func (e *Error) Sentence() lang.Text {
 		}
 	}
 	for l, where := range e.Where() {
-		facts := strings.NewReplacer("%s", where, "%m", e.Meeting, "%t", brief(OneLine(e.Typed)), "%l", strconv.Itoa(e.Line))
+		facts := strings.NewReplacer("%s", where, "%m", e.Meeting, "%t", brief(OneLine(e.Typed)), "%l",
+			strconv.Itoa(e.Line))
 		said[l] = facts.Replace(said[l])
 	}
 	return said

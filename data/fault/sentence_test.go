@@ -55,15 +55,36 @@ func TestWhatTheSystemSaysBecomesASentence(t *testing.T) {
 		err    error
 		vi, en string
 	}{
-		{Saving("/x/t.db", full), "Đĩa đã đầy, chưa ghi được vào /x/t.db: giải phóng chỗ trống rồi làm lại", "The disk is full and nothing was written to /x/t.db: make room"},
-		{Writing("/x/m.jsonl", full), "Đĩa đã đầy, chưa ghi được vào /x/m.jsonl", "The disk is full and nothing was written to /x/m.jsonl"},
+		{
+			Saving("/x/t.db", full), "Đĩa đã đầy, chưa ghi được vào /x/t.db: giải phóng chỗ trống rồi làm lại",
+			"The disk is full and nothing was written to /x/t.db: make room",
+		},
+		{
+			Writing("/x/m.jsonl", full), "Đĩa đã đầy, chưa ghi được vào /x/m.jsonl",
+			"The disk is full and nothing was written to /x/m.jsonl",
+		},
 		{Opening("/x/t.db", full), "Đĩa đã đầy", "The disk is full"},
-		{Writing("/x/m.jsonl", denied), "Không có quyền đọc hoặc ghi /x/m.jsonl", "No permission to read or write /x/m.jsonl"},
-		{Reading("/x/m.jsonl", denied, ErrNotArchive), "Không có quyền đọc hoặc ghi /x/m.jsonl", "No permission to read or write /x/m.jsonl"},
+		{
+			Writing("/x/m.jsonl", denied), "Không có quyền đọc hoặc ghi /x/m.jsonl",
+			"No permission to read or write /x/m.jsonl",
+		},
+		{
+			Reading("/x/m.jsonl", denied, ErrNotArchive), "Không có quyền đọc hoặc ghi /x/m.jsonl",
+			"No permission to read or write /x/m.jsonl",
+		},
 		{Opening("/x/t.db", denied), "Không có quyền", "No permission"},
-		{Reading("/x/m.jsonl", fs.ErrNotExist, ErrNotArchive), "Không có tệp /x/m.jsonl", "There is no file /x/m.jsonl"},
-		{Opening("/x/y/t.db", fixture.FileOnTheWay), "Không có thư mục " + filepath.Dir("/x/y/t.db"), "There is no folder"},
-		{Writing("/x/m.jsonl", errors.New("the stick was pulled out")), "Chưa ghi được vào /x/m.jsonl: kiểm tra đĩa", "Nothing was written to /x/m.jsonl"},
+		{
+			Reading("/x/m.jsonl", fs.ErrNotExist, ErrNotArchive), "Không có tệp /x/m.jsonl",
+			"There is no file /x/m.jsonl",
+		},
+		{
+			Opening("/x/y/t.db", fixture.FileOnTheWay), "Không có thư mục " + filepath.Dir("/x/y/t.db"),
+			"There is no folder",
+		},
+		{
+			Writing("/x/m.jsonl", errors.New("the stick was pulled out")), "Chưa ghi được vào /x/m.jsonl: kiểm tra đĩa",
+			"Nothing was written to /x/m.jsonl",
+		},
 	} {
 		said, _ := lang.Sentence(c.err)
 		if !strings.HasPrefix(said[lang.Vietnamese], c.vi) || !strings.HasPrefix(said[lang.English], c.en) {
@@ -75,12 +96,14 @@ func TestWhatTheSystemSaysBecomesASentence(t *testing.T) {
 // What cannot be written for the user has nothing to do with the database, so the advice is not about that.
 func TestForAFileThatCannotBeWrittenAnotherPlaceIsAdvised(t *testing.T) {
 	for _, cause := range []error{
-		fixture.DiskFull, fixture.WriteProtected, fs.ErrPermission, fs.ErrNotExist, syscall.ENAMETOOLONG, errors.New("the stick was pulled out"),
+		fixture.DiskFull, fixture.WriteProtected, fs.ErrPermission, fs.ErrNotExist, syscall.ENAMETOOLONG,
+		errors.New("the stick was pulled out"),
 	} {
 		err := Writing("/x/m.jsonl", &fs.PathError{Op: "open", Path: "/x/m.jsonl", Err: cause})
 		fixture.Advised(t, err, "/x/m.jsonl")
 	}
-	database, _ := lang.Sentence(Saving("/x/t.db", &fs.PathError{Op: "open", Path: "/x/t.db", Err: fixture.WriteProtected}))
+	database, _ := lang.Sentence(Saving("/x/t.db",
+		&fs.PathError{Op: "open", Path: "/x/t.db", Err: fixture.WriteProtected}))
 	if !strings.Contains(database[lang.Vietnamese], "--db") || !strings.Contains(database[lang.English], "--db") {
 		t.Errorf("of a database: %v", database)
 	}

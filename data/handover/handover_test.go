@@ -31,7 +31,8 @@ func TestAFileIsHandedOver(t *testing.T) {
 	for _, f := range own {
 		fixture.Write(t, filepath.Join(office, f.Name), f.Content)
 	}
-	fixture.Must(t, os.Rename(filepath.Join(office, templates.PhrasesFile), filepath.Join(office, templates.PhrasesFile+notepad)))
+	fixture.Must(t,
+		os.Rename(filepath.Join(office, templates.PhrasesFile), filepath.Join(office, templates.PhrasesFile+notepad)))
 	file := filepath.Join(papers, "ban-giao"+Extension)
 	for range 2 { // written again it has not itself in it
 		left, err := Write(file, archive.Archive{ID: "demo-2020", Events: events}, papers, office, []byte("[]"))
@@ -97,7 +98,8 @@ func TestNothingIsUnpackedElsewhere(t *testing.T) {
 	t.Parallel()
 	content := map[string][]byte{"papers/good.pdf": nil}
 	for _, name := range []string{
-		"papers/../../out.pdf", "../out.pdf", "/out.pdf", `papers/..\out.pdf`, "papers/deep/out.pdf", "thuky.db", "agenda.toml rules.toml",
+		"papers/../../out.pdf", "../out.pdf", "/out.pdf", `papers/..\out.pdf`, "papers/deep/out.pdf", "thuky.db",
+		"agenda.toml rules.toml",
 		"papers/.thuky-papers.json", "papers/a.lnk", "papers/desktop.ini", "papers/rules.toml",
 	} {
 		content[name] = []byte("null")
@@ -124,7 +126,9 @@ func TestNothingIsUnpackedElsewhere(t *testing.T) {
 func TestTheRestIsTakenAllTheSame(t *testing.T) {
 	t.Parallel()
 	file := packed(t, map[string][]byte{
-		"papers/large.pdf": make([]byte, MaxPaper+1), "papers/small.pdf": []byte("x"), templates.RulesFile: []byte("[[rule]]\nbase = 5"),
+		"papers/large.pdf":  make([]byte, MaxPaper+1),
+		"papers/small.pdf":  []byte("x"),
+		templates.RulesFile: []byte("[[rule]]\nbase = 5"),
 	})
 	papers, office := t.TempDir(), t.TempDir()
 	err := Unpack(file, papers, office)

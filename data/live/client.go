@@ -114,7 +114,8 @@ func ask(ctx context.Context, path, what string) (io.ReadCloser, error) {
 		return nil, err
 	}
 	if answer.StatusCode != http.StatusOK {
-		return nil, errors.Join(errors.New("the running program is of another version: "+answer.Status), answer.Body.Close())
+		return nil,
+			errors.Join(errors.New("the running program is of another version: "+answer.Status), answer.Body.Close())
 	}
 	return answer.Body, nil
 }

@@ -43,7 +43,9 @@ type Server struct {
 // before the store.
 func Serve(s *store.Store) (*Server, error) {
 	if s.ReadOnly() {
-		return nil, &fault.Error{Kind: fault.ErrReadOnly, Path: s.Path(), Cause: errors.New("only its writer serves it")}
+		return nil, &fault.Error{
+			Kind: fault.ErrReadOnly, Path: s.Path(), Cause: errors.New("only its writer serves it"),
+		}
 	}
 	l, err := listen(s.Path())
 	if err != nil {

@@ -229,8 +229,10 @@ func TestNonsenseOnTheSocketHarmsNobody(t *testing.T) {
 		return conn
 	}
 	for _, question := range []string{
-		"hello\r\n\r\n", "DELETE /record?meeting=m HTTP/1.1\r\nHost: x\r\n\r\n", "GET /backup/../../etc HTTP/1.0\r\n\r\n",
-		strings.Repeat("a", 2<<20), "GET /hall?after=-1 HTTP/1.0\r\n\r\n", "GET /hall?after=0&meeting=../m HTTP/1.0\r\n\r\n",
+		"hello\r\n\r\n", "DELETE /record?meeting=m HTTP/1.1\r\nHost: x\r\n\r\n",
+		"GET /backup/../../etc HTTP/1.0\r\n\r\n",
+		strings.Repeat("a", 2<<20), "GET /hall?after=-1 HTTP/1.0\r\n\r\n",
+		"GET /hall?after=0&meeting=../m HTTP/1.0\r\n\r\n",
 	} {
 		conn := say(question)
 		must(t, conn.SetReadDeadline(time.Now().Add(5*time.Second)))
@@ -252,7 +254,8 @@ func TestNonsenseOnTheSocketHarmsNobody(t *testing.T) {
 
 // Old Windows 10 has no Unix sockets: then no second window can follow, and it is told what to do instead.
 func TestWithoutSocketsItIsSaidWhyNothingCanBeFollowed(t *testing.T) {
-	err := unanswered("a.db", errors.Join(&net.OpError{Op: "dial", Net: "unix", Err: os.NewSyscallError("socket", noSockets)}))
+	err := unanswered("a.db",
+		errors.Join(&net.OpError{Op: "dial", Net: "unix", Err: os.NewSyscallError("socket", noSockets)}))
 	fails(t, err, fault.ErrNoSockets)
 	if said, ok := lang.Sentence(err); !ok || !strings.Contains(said[lang.English], "F9") {
 		t.Errorf("%q", said)

@@ -76,7 +76,8 @@ func (w *Watch) Next(ctx context.Context) (Seen, error) {
 
 // listen begins to hear the program that holds the database at path, if one does.
 func (w *Watch) listen(ctx context.Context, path string) {
-	what := fmt.Sprintf("/hall?meeting=%s&seen=%s&after=%d&aside=%s", url.QueryEscape(w.want), w.id, w.last.Seq, w.aside)
+	what := fmt.Sprintf("/hall?meeting=%s&seen=%s&after=%d&aside=%s", url.QueryEscape(w.want), w.id, w.last.Seq,
+		w.aside)
 	if body, err := ask(ctx, path, what); err == nil {
 		w.body, w.lines = body, bufio.NewReaderSize(body, 64<<10)
 	}

@@ -12,7 +12,9 @@ import (
 func signs() []string {
 	ctx, stop := context.WithTimeout(context.Background(), time.Second)
 	defer stop()
-	settings := [][2]string{{"-g", "AppleLanguages"}, {"-g", "AppleLocale"}, {"com.apple.HIToolbox", "AppleEnabledInputSources"}}
+	settings := [][2]string{
+		{"-g", "AppleLanguages"}, {"-g", "AppleLocale"}, {"com.apple.HIToolbox", "AppleEnabledInputSources"},
+	}
 	all := make([]string, len(settings))
 	var asked sync.WaitGroup
 	for i, s := range settings {

@@ -24,7 +24,9 @@ func systemFolder(name string) string {
 	reading.Lock()
 	defer reading.Unlock()
 	xdg.Reload() // a folder may be renamed while the program runs
-	return map[string]string{"Documents": xdg.UserDirs.Documents, "Downloads": xdg.UserDirs.Download, "Desktop": xdg.UserDirs.Desktop}[name]
+	return map[string]string{
+		"Documents": xdg.UserDirs.Documents, "Downloads": xdg.UserDirs.Download, "Desktop": xdg.UserDirs.Desktop,
+	}[name]
 }
 
 // mountPatterns match the folders at which desktops mount removable drives.

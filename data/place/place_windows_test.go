@@ -10,7 +10,8 @@ import (
 
 // What the system says is compared with where it has noted it, which `.ci/wine` has changed as OneDrive does.
 func TestWindowsTellsWhereTheDocumentsAre(t *testing.T) {
-	key, err := registry.OpenKey(registry.CURRENT_USER, `Software\Microsoft\Windows\CurrentVersion\Explorer\User Shell Folders`, registry.QUERY_VALUE)
+	key, err := registry.OpenKey(registry.CURRENT_USER,
+		`Software\Microsoft\Windows\CurrentVersion\Explorer\User Shell Folders`, registry.QUERY_VALUE)
 	must(t, err)
 	noted, _, err := key.GetStringValue("Personal")
 	must(t, err)

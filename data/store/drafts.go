@@ -74,9 +74,17 @@ func (s *Store) Setting(key string) ([]byte, error) { return s.load(string(setti
 func (s *Store) save(bucket, key string, value []byte) error {
 	switch {
 	case len(key) == 0 || len(key) > MaxKeySize:
-		return &fault.Error{Kind: fault.ErrTooLarge, Path: s.path, Cause: fmt.Errorf("a key of %d bytes, 1 to %d are allowed", len(key), MaxKeySize)}
+		return &fault.Error{
+			Kind:  fault.ErrTooLarge,
+			Path:  s.path,
+			Cause: fmt.Errorf("a key of %d bytes, 1 to %d are allowed", len(key), MaxKeySize),
+		}
 	case len(value) > MaxDraftSize:
-		return &fault.Error{Kind: fault.ErrTooLarge, Path: s.path, Cause: fmt.Errorf("%q has %d bytes, %d are allowed", key, len(value), MaxDraftSize)}
+		return &fault.Error{
+			Kind:  fault.ErrTooLarge,
+			Path:  s.path,
+			Cause: fmt.Errorf("%q has %d bytes, %d are allowed", key, len(value), MaxDraftSize),
+		}
 	}
 	name, k := []byte(bucket), []byte(key)
 	return s.update(func(tx *bbolt.Tx) error {

@@ -72,11 +72,19 @@ func (s *Store) compare(log *bbolt.Bucket, id string, seq uint64, line []byte) e
 	if bytes.Equal(log.Get(seqKey(seq)), line) {
 		return errUpToDate
 	}
-	return &fault.Error{Kind: fault.ErrConflict, Path: s.path, Meeting: id, Seq: seq, Cause: fmt.Errorf("%w: another event stands there", meeting.ErrChain)}
+	return &fault.Error{
+		Kind:    fault.ErrConflict,
+		Path:    s.path,
+		Meeting: id,
+		Seq:     seq,
+		Cause:   fmt.Errorf("%w: another event stands there", meeting.ErrChain),
+	}
 }
 
 // extend writes events after the head that at describes; a nil log begins the record.
-func (s *Store) extend(tx *bbolt.Tx, log *bbolt.Bucket, at indexEntry, id string, events []meeting.Event, lines [][]byte) (err error) {
+func (s *Store) extend(
+	tx *bbolt.Tx, log *bbolt.Bucket, at indexEntry, id string, events []meeting.Event, lines [][]byte,
+) (err error) {
 	if seq, err := verifyChain(at.head(), events); err != nil {
 		return &fault.Error{Kind: fault.ErrConflict, Path: s.path, Meeting: id, Seq: seq, Cause: err}
 	}
@@ -193,7 +201,9 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 		return err
 	}
 	if len(events) == 0 {
-		return &fault.Error{Kind: fault.ErrConflict, Path: s.path, Meeting: id, Cause: errors.New("there are no events")}
+		return &fault.Error{
+			Kind: fault.ErrConflict, Path: s.path, Meeting: id, Cause: errors.New("there are no events"),
+		}
 	}
 	lines := make([][]byte, len(events))
 	for i, e := range events {

@@ -164,8 +164,10 @@ func TestDamageNamesTheFirstEventThatDoesNotHold(t *testing.T) {
 		"another's event": {func(b *bbolt.Bucket) error { return b.Put(seqKey(7), other[6].Encode()) }, 7},
 		"a gap":           {func(b *bbolt.Bucket) error { return b.Delete(seqKey(7)) }, 7},
 		"a lost end":      {func(b *bbolt.Bucket) error { return b.Delete(seqKey(20)) }, 19},
-		"one too many":    {func(b *bbolt.Bucket) error { return b.Put(seqKey(21), chain(events[19], 1, "")[0].Encode()) }, 21},
-		"a strange key":   {func(b *bbolt.Bucket) error { return b.Put([]byte("zzz"), nil) }, 21},
+		"one too many": {func(b *bbolt.Bucket) error {
+			return b.Put(seqKey(21), chain(events[19], 1, "")[0].Encode())
+		}, 21},
+		"a strange key": {func(b *bbolt.Bucket) error { return b.Put([]byte("zzz"), nil) }, 21},
 	} {
 		s := newStore(t)
 		must(t, s.Import("m", events))

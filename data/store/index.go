@@ -43,7 +43,9 @@ func (e indexEntry) put(tx *bbolt.Tx) error {
 func parseEntry(key, packed []byte) (indexEntry, error) {
 	value, ok := unpack(indexBucket, key, packed)
 	if !ok || len(value) != entrySize {
-		return indexEntry{}, &fault.Error{Kind: fault.ErrDamaged, Cause: errors.New("a line of the index of meetings is unreadable")}
+		return indexEntry{}, &fault.Error{
+			Kind: fault.ErrDamaged, Cause: errors.New("a line of the index of meetings is unreadable"),
+		}
 	}
 	e := indexEntry{
 		id:     string(key),

@@ -28,7 +28,9 @@ type rotted struct {
 func newRotted(t testing.TB) rotted {
 	s := newStore(t)
 	r := rotted{path: filepath.Join(t.TempDir(), "rotten.db"), events: map[string][]meeting.Event{
-		"m": chain(meeting.Event{}, 150, "m"), "small": chain(meeting.Event{}, 2, "s"), "other": chain(meeting.Event{}, 40, "o"),
+		"m":     chain(meeting.Event{}, 150, "m"),
+		"small": chain(meeting.Event{}, 2, "s"),
+		"other": chain(meeting.Event{}, 40, "o"),
 	}}
 	for _, id := range []string{"m", "small", "other"} {
 		must(t, s.Import(id, r.events[id][:1]))
@@ -127,7 +129,8 @@ func TestRotIsFoundAndNeverPanics(t *testing.T) {
 			}
 			slowest = max(slowest, time.Since(begin))
 		}
-		t.Logf("%-18s %4d noticed, %4d without effect, the slowest took %v", name, noticed, harmless, slowest.Round(time.Millisecond))
+		t.Logf("%-18s %4d noticed, %4d without effect, the slowest took %v", name, noticed, harmless,
+			slowest.Round(time.Millisecond))
 		if slowest > 5*time.Second {
 			t.Errorf("%s took %v", name, slowest)
 		}
@@ -165,7 +168,9 @@ func TestALostHeadPageLosesNoEvent(t *testing.T) {
 			must(t, err)
 			holds(t, s, "m", r.events["m"])
 			told := slices.ContainsFunc(s.Warnings(), func(w error) bool { return errors.Is(w, fault.ErrMetaLost) })
-			restored := slices.ContainsFunc(s.Warnings(), func(w error) bool { return errors.Is(w, fault.ErrEventRestored) })
+			restored := slices.ContainsFunc(s.Warnings(), func(w error) bool {
+				return errors.Is(w, fault.ErrEventRestored)
+			})
 			if !told || restored != (lost == newest) {
 				t.Errorf("head %d, way %d: warnings %v", lost, i, s.Warnings())
 			}
@@ -221,7 +226,8 @@ func TestSalvageReadsWhatCanBeRead(t *testing.T) {
 	}
 	for i, id := range []string{"m", "small", "other"} {
 		if found[i].ID != id || found[i].Gaps != nil || !same(found[i].Events, r.events[id]) {
-			t.Errorf("%q: %d events of %d, gaps %v", found[i].ID, len(found[i].Events), len(r.events[id]), found[i].Gaps)
+			t.Errorf("%q: %d events of %d, gaps %v", found[i].ID, len(found[i].Events), len(r.events[id]),
+				found[i].Gaps)
 		}
 	}
 	if !slices.Equal(b, read(t, r.path)) {

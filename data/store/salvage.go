@@ -208,7 +208,9 @@ func treeOf(lines map[uint64][]indexEntry, ends map[string]indexEntry, size uint
 }
 
 // recordsOf joins events into records.
-func recordsOf(events map[meeting.Hash]meeting.Event, ends map[string]indexEntry, logs map[meeting.Hash]string) []archive.Archive {
+func recordsOf(
+	events map[meeting.Hash]meeting.Event, ends map[string]indexEntry, logs map[meeting.Hash]string,
+) []archive.Archive {
 	newest := slices.SortedFunc(maps.Values(events), func(a, b meeting.Event) int {
 		return cmp.Or(cmp.Compare(b.Seq, a.Seq), bytes.Compare(a.Hash[:], b.Hash[:]))
 	})
@@ -276,7 +278,8 @@ func (s *Store) restoreLastSave() error {
 					return err
 				}
 				at.seq, at.hash = lost[0].Seq, lost[0].Hash
-				s.warnings = append(s.warnings, &fault.Error{Kind: fault.ErrEventRestored, Path: s.path, Meeting: at.id, Seq: at.seq})
+				s.warnings = append(s.warnings,
+					&fault.Error{Kind: fault.ErrEventRestored, Path: s.path, Meeting: at.id, Seq: at.seq})
 			}
 		}
 		// Even with nothing to put back, the write replaces the unreadable head page.

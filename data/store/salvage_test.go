@@ -112,7 +112,8 @@ func TestTheLongestEventIsSalvaged(t *testing.T) {
 	for range 3 {
 		last := events[len(events)-1]
 		events = append(events, meeting.Event{Seat: "secretary", Kind: "item-noted/1", Body: body}.Seal(last))
-		events = append(events, meeting.Event{Seat: "secretary", Kind: "undone/1", Body: []byte(`{"seq":2}`)}.Seal(events[len(events)-1]))
+		events = append(events,
+			meeting.Event{Seat: "secretary", Kind: "undone/1", Body: []byte(`{"seq":2}`)}.Seal(events[len(events)-1]))
 	}
 	s := newStore(t)
 	must(t, s.Import("m", events))

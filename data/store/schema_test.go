@@ -11,7 +11,8 @@ import (
 	"thuky/meeting"
 )
 
-var keepSchema = flag.Bool("keep-schema", false, "write testdata/schema-N.db for the schema of today, where there is none")
+var keepSchema = flag.Bool("keep-schema", false,
+	"write testdata/schema-N.db for the schema of today, where there is none")
 
 // goldenEvents is what every testdata/schema-N.db holds.
 func goldenEvents() []meeting.Event { return chain(meeting.Event{}, 60, "golden") }

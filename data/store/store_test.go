@@ -176,7 +176,8 @@ func (f *faults) hit(committed bool) error {
 
 func TestADraftEndsWithTheEventThatIsMadeOfIt(t *testing.T) {
 	var f faults
-	s, err := OpenWith(filepath.Join(t.TempDir(), "thuky.db"), Options{Create: true, Fault: func(committed bool) error { return f.hit(committed) }})
+	s, err := OpenWith(filepath.Join(t.TempDir(), "thuky.db"),
+		Options{Create: true, Fault: func(committed bool) error { return f.hit(committed) }})
 	must(t, err)
 	defer func() { must(t, s.Close()) }()
 	events := chain(meeting.Event{}, 2, "")
@@ -209,7 +210,8 @@ func TestAFailedSaveIsSettledByReopening(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var f faults
-			s, err := OpenWith(filepath.Join(t.TempDir(), "thuky.db"), Options{Create: true, Fault: func(committed bool) error { return f.hit(committed) }})
+			s, err := OpenWith(filepath.Join(t.TempDir(), "thuky.db"),
+				Options{Create: true, Fault: func(committed bool) error { return f.hit(committed) }})
 			must(t, err)
 			defer func() { must(t, s.Close()) }()
 			events := chain(meeting.Event{}, 4, "")

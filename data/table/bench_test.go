@@ -16,9 +16,14 @@ import (
 
 // tenThousand are the rows of a list of 10,000 units, titles first.
 func tenThousand() [][]any {
-	rows := [][]any{{"DANH SÁCH ĐƠN VỊ"}, {"STT", "Đơn vị", "Họ và tên", "Chức vụ", "Điện thoại", "Điểm tự chấm", "Điểm chấm chéo"}}
+	rows := [][]any{
+		{"DANH SÁCH ĐƠN VỊ"}, {"STT", "Đơn vị", "Họ và tên", "Chức vụ", "Điện thoại", "Điểm tự chấm", "Điểm chấm chéo"},
+	}
 	for i := range 10_000 {
-		rows = append(rows, []any{i + 1, fmt.Sprintf("Phòng Giáo dục và Đào tạo số %d", i+1), "Ông Nguyễn Văn Bình", "Trưởng phòng", "0912 345 678", 97.5, 96})
+		rows = append(rows, []any{
+			i + 1, fmt.Sprintf("Phòng Giáo dục và Đào tạo số %d", i+1), "Ông Nguyễn Văn Bình", "Trưởng phòng",
+			"0912 345 678", 97.5, 96,
+		})
 	}
 	return rows
 }
@@ -40,7 +45,9 @@ func tenThousandCSV(t testing.TB) []byte {
 
 // tenThousandXLSX is the list as a workbook, its titles merged.
 func tenThousandXLSX(t testing.TB) []byte {
-	return book(t, tenThousand(), merge("A1:G1"), func(f *excelize.File) error { return f.SetCellFormula("Danh sách", "G3", "F3-1.5") })
+	return book(t, tenThousand(), merge("A1:G1"), func(f *excelize.File) error {
+		return f.SetCellFormula("Danh sách", "G3", "F3-1.5")
+	})
 }
 
 func findAll(t testing.TB, raw []byte) {
@@ -109,7 +116,8 @@ func BenchmarkTenThousandRowsXLSXBaseline(b *testing.B) {
 // BenchmarkTenThousandRowsTCVN3 reads rows in an encoding that has to be found.
 func BenchmarkTenThousandRowsTCVN3(b *testing.B) {
 	row := "1,Phßng Gi¸o dôc vµ §µo t¹o,¤ng NguyÔn V¨n B×nh,Tr\u00adëng phßng,0912 345 678,97.5,96\n"
-	western, err := charmap.Windows1252.NewEncoder().String("STT,§¬n vÞ,Hä vµ tªn,Chøc vô,§iÖn tho¹i,§iÓm tù chÊm,§iÓm chÊm chÐo\n" + strings.Repeat(row, 10_000))
+	western, err := charmap.Windows1252.NewEncoder().
+		String("STT,§¬n vÞ,Hä vµ tªn,Chøc vô,§iÖn tho¹i,§iÓm tù chÊm,§iÓm chÊm chÐo\n" + strings.Repeat(row, 10_000))
 	must(b, err)
 	b.ReportAllocs()
 	for b.Loop() {

@@ -51,13 +51,22 @@ func TestWhatIsTooMuchEndsSoon(t *testing.T) {
 		{"a part that says it is small", bomb(t, 64<<20, 1000), data.ErrDamaged},
 		{"many parts", zipped(t, strings.Split(strings.Repeat("a,,", 3000)+"xl/workbook.xml,", ",")...), data.ErrDamaged},
 		{"elements within elements", changed(t, one, part, within(strings.Repeat("<a>", 8_000_000))), data.ErrDamaged},
-		{"elements within elements, in the workbook", changed(t, one, "xl/workbook.xml", func(string) string { return strings.Repeat("<a>", 8_000_000) }), data.ErrDamaged},
-		{"rows of blanks with a cell at the far end", changed(t, one, part, within(rows(50_000, `<c r="XFD#" t="str"><v> </v></c>`))), nil},
+		{"elements within elements, in the workbook", changed(t, one, "xl/workbook.xml", func(string) string {
+			return strings.Repeat("<a>", 8_000_000)
+		}), data.ErrDamaged},
+		{"rows of blanks with a cell at the far end", changed(t, one, part,
+			within(rows(50_000, `<c r="XFD#" t="str"><v> </v></c>`))), nil},
 		{"rows with something at the far end", changed(t, one, part, within(rows(5_000, `<c r="XFD#"><v>1</v></c>`))), data.ErrManyColumns},
 		{"more rows than are read", changed(t, one, part, within(rows(30_000, `<c r="A#"><v>1</v></c>`))), data.ErrManyLines},
-		{"a unit in the last row of all", changed(t, one, part, within(row(1, `<c r="A1" t="str"><v>Unit</v></c>`)+row(1_048_576, `<c r="A1048576" t="str"><v>A</v></c>`))), nil},
+		{
+			"a unit in the last row of all", changed(t, one, part,
+				within(row(1, `<c r="A1" t="str"><v>Unit</v></c>`)+row(1_048_576, `<c r="A1048576" t="str"><v>A</v></c>`))),
+			nil,
+		},
 		{"merged areas over everything", changed(t, one, part, func(s string) string {
-			return strings.Replace(s, "</sheetData>", "</sheetData><mergeCells>"+strings.Repeat(`<mergeCell ref="A1:XFD1048576"/>`, 30_000)+"</mergeCells>", 1)
+			return strings.Replace(s, "</sheetData>",
+				"</sheetData><mergeCells>"+strings.Repeat(`<mergeCell ref="A1:XFD1048576"/>`, 30_000)+"</mergeCells>",
+				1)
 		}), nil},
 		{"lines of CSV without end", []byte("Đơn vị\n" + strings.Repeat("A\n", 8_000_000)), data.ErrManyLines},
 		{"blank lines of CSV", []byte("Đơn vị\nA\n" + strings.Repeat("\n", 16_000_000)), nil},
@@ -84,7 +93,8 @@ func TestWhatIsTooMuchEndsSoon(t *testing.T) {
 			}
 			took, most := time.Since(begun), peak()
 			runtime.ReadMemStats(&after)
-			t.Logf("%v, %d MB at the most, %d MB allocated: %v", took.Round(time.Millisecond), (most-before.HeapAlloc)>>20, (after.TotalAlloc-before.TotalAlloc)>>20, err)
+			t.Logf("%v, %d MB at the most, %d MB allocated: %v", took.Round(time.Millisecond),
+				(most-before.HeapAlloc)>>20, (after.TotalAlloc-before.TotalAlloc)>>20, err)
 			if errors.Is(err, roster.ErrNoRows) || errors.Is(err, roster.ErrNoHeader) { // there is one row, of titles, or none
 				err = nil
 			}
@@ -101,17 +111,28 @@ func TestWhatIsTooMuchEndsSoon(t *testing.T) {
 // sheetsOf is a workbook of that many sheets, with these rows in each.
 func sheetsOf(t testing.TB, n int, rows string) []byte {
 	t.Helper()
-	files := []string{"[Content_Types].xml", `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Override PartName="/xl/workbook.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/></Types>`}
-	files = append(files, "_rels/.rels", `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument" Target="xl/workbook.xml"/></Relationships>`)
+	files := []string{
+		"[Content_Types].xml",
+		`<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Override PartName="/xl/workbook.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/></Types>`,
+	}
+	files = append(files, "_rels/.rels",
+		`<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument" Target="xl/workbook.xml"/></Relationships>`)
 	var sheets, links strings.Builder
 	for i := 1; i <= n; i++ {
 		fmt.Fprintf(&sheets, `<sheet name="s%d" sheetId="%d" r:id="rId%d"/>`, i, i, i)
-		fmt.Fprintf(&links, `<Relationship Id="rId%d" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet" Target="worksheets/sheet%d.xml"/>`, i, i)
-		files = append(files, fmt.Sprintf("xl/worksheets/sheet%d.xml", i), `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>`+rows+`</sheetData></worksheet>`)
+		fmt.Fprintf(&links,
+			`<Relationship Id="rId%d" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet" Target="worksheets/sheet%d.xml"/>`,
+			i, i)
+		files = append(files, fmt.Sprintf("xl/worksheets/sheet%d.xml", i),
+			`<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>`+rows+
+				`</sheetData></worksheet>`)
 	}
 	return zipped(t, append(files,
-		"xl/workbook.xml", `<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets>`+sheets.String()+`</sheets></workbook>`,
-		"xl/_rels/workbook.xml.rels", `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">`+links.String()+`</Relationships>`,
+		"xl/workbook.xml",
+		`<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets>`+sheets.String()+`</sheets></workbook>`,
+		"xl/_rels/workbook.xml.rels",
+		`<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">`+links.String()+
+			`</Relationships>`,
 	)...)
 }
 

@@ -71,19 +71,25 @@ func cases(t testing.TB) []fileCase {
 				{"Tổng cộng", nil, nil, nil, 119.5, 115.25, 2, 117.25},
 				{nil, nil, nil, nil, "Hà Nội, ngày 18 tháng 12 năm 2020"},
 				{nil, "NGƯỜI LẬP BIỂU"},
-			}, merge("A1:C1", "E1:H1", "A3:H3", "A4:A5", "B4:B5", "C4:D4", "E4:F4", "G4:G5", "H4:H5", "B7:H7", "A10:D10")), "",
+			},
+				merge("A1:C1", "E1:H1", "A3:H3", "A4:A5", "B4:B5", "C4:D4", "E4:F4", "G4:G5", "H4:H5", "B7:H7",
+					"A10:D10")),
+			"",
 		},
-		{"scores under merged names, a subtotal over several columns and the most that may be given", "a.xlsx", book(t, [][]any{
-			{"BẢNG ĐIỂM NĂM 2026"},
-			{"TT", "Tên đơn vị", "Đại diện", nil, "Điểm thi đua năm 2026", nil, nil, nil, "Tổng cộng"},
-			{nil, nil, "Họ tên", "Điện thoại", "Tự chấm", "Cụm chấm", "Điểm thưởng", "Bị trừ"},
-			{nil, "Điểm tối đa", nil, nil, 100, 100, 5},
-			{"I", "KHỐI CÁC VỤ"},
-			{1, "Vụ A", "Ông A", "(024) 3733 1132, máy lẻ 12", 97.5, 96.25, 2, 0, 98.25},
-			{2, "Vụ B", nil, "0912345678", 95, 95, nil, 1.5, 93.5},
-			{"Cộng khối các Vụ", nil, nil, nil, 192.5, 191.25, 2, 1.5, 191.75},
-			{nil, "(*) Đơn vị mới"},
-		}, merge("A1:I1", "A2:A3", "B2:B3", "C2:D2", "E2:H2", "I2:I3", "B5:I5", "A8:D8")), ""},
+		{
+			"scores under merged names, a subtotal over several columns and the most that may be given", "a.xlsx",
+			book(t, [][]any{
+				{"BẢNG ĐIỂM NĂM 2026"},
+				{"TT", "Tên đơn vị", "Đại diện", nil, "Điểm thi đua năm 2026", nil, nil, nil, "Tổng cộng"},
+				{nil, nil, "Họ tên", "Điện thoại", "Tự chấm", "Cụm chấm", "Điểm thưởng", "Bị trừ"},
+				{nil, "Điểm tối đa", nil, nil, 100, 100, 5},
+				{"I", "KHỐI CÁC VỤ"},
+				{1, "Vụ A", "Ông A", "(024) 3733 1132, máy lẻ 12", 97.5, 96.25, 2, 0, 98.25},
+				{2, "Vụ B", nil, "0912345678", 95, 95, nil, 1.5, 93.5},
+				{"Cộng khối các Vụ", nil, nil, nil, 192.5, 191.25, 2, 1.5, 191.75},
+				{nil, "(*) Đơn vị mới"},
+			}, merge("A1:I1", "A2:A3", "B2:B3", "C2:D2", "E2:H2", "I2:I3", "B5:I5", "A8:D8")), "",
+		},
 		{"criteria in two rows of merged names", "a.xlsx", book(t, [][]any{
 			{"TT", "Tên đơn vị", "Nội dung thi đua", nil, nil, nil, "Tổng điểm", "Xếp thứ"},
 			{nil, nil, "Kinh tế - xã hội", nil, "Xây dựng Đảng, đoàn thể"},
@@ -92,7 +98,14 @@ func cases(t testing.TB) []fileCase {
 			{"Bình quân", nil, 58, 57.5, 39, 38, 95.5},
 		}, merge("A1:A3", "B1:B3", "C1:F1", "C2:D2", "E2:F2", "G1:G3", "H1:H3", "A5:B5")), ""},
 		{"formulas have their values, and those without are told", "a.xlsx", book(t, [][]any{
-			{"Đơn vị", "Điểm tự chấm", "Điểm chấm chéo"}, {"Vụ A", 97.5, 96}, {"Vụ B"}, {"Vụ C", "#REF!"}, {"=cmd|' /C calc'!A0"}, {"+Vụ E"}, {"@Vụ F"}, {"-Vụ G"},
+			{"Đơn vị", "Điểm tự chấm", "Điểm chấm chéo"},
+			{"Vụ A", 97.5, 96},
+			{"Vụ B"},
+			{"Vụ C", "#REF!"},
+			{"=cmd|' /C calc'!A0"},
+			{"+Vụ E"},
+			{"@Vụ F"},
+			{"-Vụ G"},
 		}, formula("B2", "SUM(D2:E2)"), formula("C3", "D3+E3")), ""},
 		{"two rows of one unit", "a.csv", []byte("STT;Đơn vị;Điện thoại\n1;Vụ Hình sự - Hành chính;abc\n2;VỤ HÌNH SỰ – HÀNH CHÍNH;12\n;;0912345678\n"), ""},
 		{"points", "a.csv", []byte("Unit\tScore (max 20)\nA\t21\nB\tmười\nC\t1.234\nD\t19,5\n"), ""},
@@ -101,7 +114,8 @@ func cases(t testing.TB) []fileCase {
 		{"a file of one column, its separators text", "a.csv", []byte("sep=|\nĐơn vị\nVụ A, B; C\n"), ""},
 		{"the separator that Excel is told", "a.csv", []byte("SEP=;\r\nĐơn vị;Chức vụ\r\n\"Vụ \"\"A\"\"\r\nB\";Vụ trưởng\r\n"), ""},
 		{"English", "a.csv", []byte("No,Unit,Representative,Position,Phone,Self score,Cross-checked score\n1,Office,Mr John,Chief,024 1234 567,9,8\n"), ""},
-		{"a document of Word called .xlsx", "a.xlsx", zipped(t, "[Content_Types].xml", "<Types/>", "word/document.xml", "<document/>"), ""},
+		{"a document of Word called .xlsx", "a.xlsx", zipped(t, "[Content_Types].xml", "<Types/>", "word/document.xml",
+			"<document/>"), ""},
 		{"a quote never closed", "a.csv", []byte("Đơn vị,Chức vụ\nVụ A,\"Vụ trưởng\nVụ B,\n"), ""},
 		{"not the encoding chosen", "a.csv", []byte("Unit\nA\nN\xe9i\n"), data.UTF8},
 		{"an encoding that cannot be told", "a.csv", []byte("Unit\n\xcf\xf0\xe8\xe2\xe5\xf2\n"), ""},
@@ -113,16 +127,24 @@ func cases(t testing.TB) []fileCase {
 		{"an old workbook", "a.xls", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1Workbook"), ""},
 		{"a workbook with a password", "a.xlsx", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k\x00a\x00g\x00e\x00"), ""},
 		{"a workbook cut off", "a.xlsx", book(t, [][]any{{"Đơn vị"}, {"Vụ A"}})[:3000], ""},
-		{"a sheet whose XML breaks off", "a.xlsx", changed(t, book(t, [][]any{{"Đơn vị"}, {"Vụ A"}, {"Vụ B"}}), "xl/worksheets/sheet1.xml", func(s string) string {
-			return s[:strings.LastIndex(s, "<row")]
-		}), ""},
+		{
+			"a sheet whose XML breaks off", "a.xlsx",
+			changed(t, book(t, [][]any{{"Đơn vị"}, {"Vụ A"}, {"Vụ B"}}), "xl/worksheets/sheet1.xml",
+				func(s string) string {
+					return s[:strings.LastIndex(s, "<row")]
+				}), "",
+		},
 		{"a page", "a.xls", []byte("<html><table><tr><td>Đơn vị</td></tr></table></html>"), ""},
 		{"a PDF", "a.csv", []byte("%PDF-1.7\n"), ""},
 		{"a picture", "a.csv", []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR"), ""},
-		{"formulas in a CSV, which has no values of them", "a.csv", []byte("Đơn vị,Họ và tên,Điện thoại,Điểm\n\"=HYPERLINK(\"\"http://x\"\",\"\"Vụ A\"\")\",=1+2,\"=\"\"0912345678\"\"\",97\n" +
-			"+cmd|' /C calc'!A0,@SUM(A1),+84 912 345 678,=D2\n- Vụ B (mới),Lê C,-SUM(A1),98\n"), ""},
+		{
+			"formulas in a CSV, which has no values of them", "a.csv",
+			[]byte("Đơn vị,Họ và tên,Điện thoại,Điểm\n\"=HYPERLINK(\"\"http://x\"\",\"\"Vụ A\"\")\",=1+2,\"=\"\"0912345678\"\"\",97\n" +
+				"+cmd|' /C calc'!A0,@SUM(A1),+84 912 345 678,=D2\n- Vụ B (mới),Lê C,-SUM(A1),98\n"), "",
+		},
 		{"letters that were lost", "a.csv", []byte("Đơn vị,Họ và tên\nVụ A,Nguy\ufffdn\n"), ""},
-		{"a font of TCVN3 in a workbook", "a.xlsx", book(t, [][]any{{"§¬n vÞ", "Hä vµ tªn"}, {"V¨n phßng Bé", "NguyÔn ThÞ ¸nh TuyÕt"}}), ""},
+		{"a font of TCVN3 in a workbook", "a.xlsx", book(t,
+			[][]any{{"§¬n vÞ", "Hä vµ tªn"}, {"V¨n phßng Bé", "NguyÔn ThÞ ¸nh TuyÕt"}}), ""},
 	}
 }
 
@@ -175,8 +197,10 @@ func TestTheSameListInEveryEncoding(t *testing.T) {
 func TestWhatIsNotThere(t *testing.T) {
 	dir := t.TempDir()
 	for path, want := range map[string]lang.Text{
-		filepath.Join(dir, "không có.xlsx"): {"Không có tệp FILE: kiểm tra tên tệp và thư mục.", "There is no file FILE: check its name and folder."},
-		dir:                                 {"FILE là một thư mục: ghi rõ tên tệp trong đó.", "FILE is a folder: name a file in it."},
+		filepath.Join(dir, "không có.xlsx"): {
+			"Không có tệp FILE: kiểm tra tên tệp và thư mục.", "There is no file FILE: check its name and folder.",
+		},
+		dir: {"FILE là một thư mục: ghi rõ tên tệp trong đó.", "FILE is a folder: name a file in it."},
 	} {
 		for l, want := range want {
 			if got := read(t, path, "", lang.Lang(l)); got != want {

@@ -179,7 +179,11 @@ func (r *rows) readLine() (string, error) {
 	text, err := r.in.ReadSlice('\n')
 	switch {
 	case errors.Is(err, bufio.ErrBufferFull):
-		return "", inCell(ErrInput, "", r.line+1, 0, lang.Text{"dòng này dài hơn 1 MiB: kiểm tra xem có đúng tệp CSV không", "this row is longer than 1 MiB: check that it is a CSV file"})
+		return "",
+			inCell(ErrInput, "", r.line+1, 0, lang.Text{
+				"dòng này dài hơn 1 MiB: kiểm tra xem có đúng tệp CSV không",
+				"this row is longer than 1 MiB: check that it is a CSV file",
+			})
 	case errors.Is(err, encoding.ErrInvalidUTF8):
 		return "", inCell(ErrBytes, "", r.line+1+strings.Count(string(text), "\n"), 0, lang.Text{
 			"có byte không phải của UTF-8: bỏ --encoding utf-8, hoặc lưu lại tệp thành UTF-8",

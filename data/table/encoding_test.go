@@ -19,11 +19,16 @@ import (
 
 // sentences are what stands in rosters, long and short.
 var sentences = []string{
-	"Cộng hòa xã hội chủ nghĩa Việt Nam", "Độc lập - Tự do - Hạnh phúc", "Danh sách đơn vị thành viên Cụm thi đua số 1", "Văn phòng Bộ",
-	"Vụ Pháp luật hình sự - hành chính", "Vụ Các vấn đề chung về xây dựng pháp luật", "Cục Kế hoạch - Tài chính", "Thanh tra Bộ", "Vụ Hợp tác quốc tế",
-	"Cục Công tác phía Nam", "Văn phòng Đảng - Đoàn thể", "Sở Tư pháp tỉnh Đắk Lắk", "Viện kiểm sát nhân dân huyện Thoại Sơn", "Liên đoàn Lao động huyện Đức Linh",
-	"Trường Trung học phổ thông chuyên Nguyễn Bỉnh Khiêm", "Bạch Quốc An", "Phan Anh Tuấn", "Nguyễn Thị Mỹ Duyên", "Trần Quyết", "Đỗ Thuý Nga", "Huỳnh Ngọc Phượng",
-	"Quyền Vụ trưởng, Bí thư Chi bộ", "Phó Giám đốc phụ trách", "Họ và tên người đại diện", "Chức vụ", "Điện thoại", "Ghi chú", "Ủy ban nhân dân xã Quảng Yên",
+	"Cộng hòa xã hội chủ nghĩa Việt Nam", "Độc lập - Tự do - Hạnh phúc", "Danh sách đơn vị thành viên Cụm thi đua số 1",
+	"Văn phòng Bộ",
+	"Vụ Pháp luật hình sự - hành chính", "Vụ Các vấn đề chung về xây dựng pháp luật", "Cục Kế hoạch - Tài chính",
+	"Thanh tra Bộ", "Vụ Hợp tác quốc tế",
+	"Cục Công tác phía Nam", "Văn phòng Đảng - Đoàn thể", "Sở Tư pháp tỉnh Đắk Lắk",
+	"Viện kiểm sát nhân dân huyện Thoại Sơn", "Liên đoàn Lao động huyện Đức Linh",
+	"Trường Trung học phổ thông chuyên Nguyễn Bỉnh Khiêm", "Bạch Quốc An", "Phan Anh Tuấn", "Nguyễn Thị Mỹ Duyên",
+	"Trần Quyết", "Đỗ Thuý Nga", "Huỳnh Ngọc Phượng",
+	"Quyền Vụ trưởng, Bí thư Chi bộ", "Phó Giám đốc phụ trách", "Họ và tên người đại diện", "Chức vụ", "Điện thoại",
+	"Ghi chú", "Ủy ban nhân dân xã Quảng Yên",
 	"Hà Nội", "Huế", "Vũng Tàu", "Mỹ", "Lê Hà", "Tổ", "Đội 1", "Thanh Hoá", "Kỹ thuật", "Bà Rịa",
 }
 
@@ -173,7 +178,8 @@ func TestTextIsFoundInItsEncoding(t *testing.T) {
 		words := strings.Fields(strings.Join(sentences, " "))
 		words = slices.DeleteFunc(words, func(w string) bool { return w == "Ủy" })
 		some := rapid.SliceOfN(rapid.SampledFrom(words), 1, 12).Draw(t, "words")
-		try(t, strings.Join(some, " "), rapid.SampledFrom([]Encoding{UTF8, UTF16, Windows1258, TCVN3, VNI}).Draw(t, "encoding"), false)
+		try(t, strings.Join(some, " "),
+			rapid.SampledFrom([]Encoding{UTF8, UTF16, Windows1258, TCVN3, VNI}).Draw(t, "encoding"), false)
 	})
 }
 

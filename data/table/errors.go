@@ -106,14 +106,28 @@ func Unread(path string, err error) error {
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return say(ErrInput, lang.Text{"Không có tệp %s: kiểm tra tên tệp và thư mục.", "There is no file %s: check its name and folder."}, file)
+		return say(ErrInput,
+			lang.Text{
+				"Không có tệp %s: kiểm tra tên tệp và thư mục.", "There is no file %s: check its name and folder.",
+			},
+			file)
 	case errors.Is(err, fs.ErrPermission):
-		return say(nil, lang.Text{"Không có quyền đọc %s: kiểm tra quyền truy cập của tệp.", "No permission to read %s: check the permissions of the file."}, file)
+		return say(nil,
+			lang.Text{
+				"Không có quyền đọc %s: kiểm tra quyền truy cập của tệp.",
+				"No permission to read %s: check the permissions of the file.",
+			},
+			file)
 	}
 	if path == StandardInput {
 		file[lang.Vietnamese] = "đầu vào chuẩn"
 	}
-	return say(nil, lang.Text{"Không đọc được %s (%v): chép tệp sang nơi khác rồi thử lại.", "%s cannot be read (%v): copy the file elsewhere and try again."}, file, strings.Join(strings.Fields(err.Error()), " "))
+	return say(nil,
+		lang.Text{
+			"Không đọc được %s (%v): chép tệp sang nơi khác rồi thử lại.",
+			"%s cannot be read (%v): copy the file elsewhere and try again.",
+		},
+		file, strings.Join(strings.Fields(err.Error()), " "))
 }
 
 // inCell says what is wrong in a line of a table, and what to do: in a cell or, where the column is 0, in the line as a

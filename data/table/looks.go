@@ -98,11 +98,30 @@ var (
 	open = setOf("a e ê i o ô ơ u ư y ai ao au ay âu ây eo êu ia iêu iu oa oai oao oay oe oeo oi ôi ơi ua uây uê ui uôi uơ uy uya uyu ưa ưi ươi ươu ưu yêu")
 
 	closed = map[string]map[string]bool{
-		"a": setOf("c ch m n ng nh p t k"), "ă": setOf("c m n ng p t k"), "â": setOf("c m n ng p t"), "e": setOf("c m n ng p t"),
-		"ê": setOf("ch m n nh p t"), "i": setOf("ch m n nh p t"), "o": setOf("c m n ng p t k"), "ô": setOf("c m n ng p t k"), "ơ": setOf("m n p t"),
-		"u": setOf("c m n ng p t k"), "ư": setOf("c m n ng t"), "y": setOf("ch m n nh t"), "iê": setOf("c m n ng p t"), "yê": setOf("m n ng t"),
-		"oa": setOf("c ch m n ng nh p t"), "oă": setOf("c m n ng t"), "oe": setOf("n t"), "oo": setOf("c n ng"), "uâ": setOf("n ng t"), "uê": setOf("ch n nh"),
-		"uô": setOf("c m n ng t"), "ươ": setOf("c m n ng p t"), "uy": setOf("ch n nh p t"), "uyê": setOf("n t"),
+		"a":   setOf("c ch m n ng nh p t k"),
+		"ă":   setOf("c m n ng p t k"),
+		"â":   setOf("c m n ng p t"),
+		"e":   setOf("c m n ng p t"),
+		"ê":   setOf("ch m n nh p t"),
+		"i":   setOf("ch m n nh p t"),
+		"o":   setOf("c m n ng p t k"),
+		"ô":   setOf("c m n ng p t k"),
+		"ơ":   setOf("m n p t"),
+		"u":   setOf("c m n ng p t k"),
+		"ư":   setOf("c m n ng t"),
+		"y":   setOf("ch m n nh t"),
+		"iê":  setOf("c m n ng p t"),
+		"yê":  setOf("m n ng t"),
+		"oa":  setOf("c ch m n ng nh p t"),
+		"oă":  setOf("c m n ng t"),
+		"oe":  setOf("n t"),
+		"oo":  setOf("c n ng"),
+		"uâ":  setOf("n ng t"),
+		"uê":  setOf("ch n nh"),
+		"uô":  setOf("c m n ng t"),
+		"ươ":  setOf("c m n ng p t"),
+		"uy":  setOf("ch n nh p t"),
+		"uyê": setOf("n t"),
 	}
 )
 

@@ -16,7 +16,8 @@ import (
 // TestATableIsTheSameInEveryFile: what stands in its cells does not depend on separators, encoding and kind of the file.
 func TestATableIsTheSameInEveryFile(t *testing.T) {
 	words := []string{
-		"", "", "Sở Lao động, Thương binh và Xã hội", "Hội \"Chữ thập đỏ\"", "97,5", "95", "1", "x", "Vụ A; Vụ B", "(sở,ban,ngành)",
+		"", "", "Sở Lao động, Thương binh và Xã hội", "Hội \"Chữ thập đỏ\"", "97,5", "95", "1", "x", "Vụ A; Vụ B",
+		"(sở,ban,ngành)",
 		"Ông Nguyễn\nVăn A", "024 3733 1131", "Thanh tra Bộ", "- Ghi chú", "a;b;c",
 	}
 	in := func(comma rune, rows [][]string) []byte {

@@ -21,7 +21,9 @@ func TestATemplateFilledInReadsRight(t *testing.T) {
 	f, err := excelize.OpenReader(bytes.NewReader(raw))
 	must(t, err)
 	sheet := f.GetSheetName(0)
-	must(t, f.SetSheetRow(sheet, "A4", &[]any{1, "Vụ Hợp tác quốc tế", "Bà Đặng Hoàng Oanh", "Vụ trưởng", 912345678, "97,5", 96}))
+	must(t,
+		f.SetSheetRow(sheet, "A4",
+			&[]any{1, "Vụ Hợp tác quốc tế", "Bà Đặng Hoàng Oanh", "Vụ trưởng", 912345678, "97,5", 96}))
 	check(t, f, "4 "+want)
 	must(t, f.RemoveRow(sheet, 2))
 	must(t, f.RemoveRow(sheet, 2))
@@ -31,8 +33,11 @@ func TestATemplateFilledInReadsRight(t *testing.T) {
 	must(t, err)
 	filled := string(raw) + "1,Vụ Hợp tác quốc tế,Bà Đặng Hoàng Oanh,Vụ trưởng,0912345678,\"97,5\",96\r\n"
 	// Excel set to semicolons shows a line in one cell, and saves what is typed into cells of their own.
-	semicolons := strings.ReplaceAll(strings.ReplaceAll(strings.ReplaceAll(filled, `"97,5"`, "97.5"), ",", ";"), "97.5", "97,5")
-	for _, text := range []string{filled, semicolons, strings.TrimPrefix(filled, "\ufeff"), strings.ReplaceAll(filled, "\r\n", "\n")} {
+	semicolons := strings.ReplaceAll(strings.ReplaceAll(strings.ReplaceAll(filled, `"97,5"`, "97.5"), ",", ";"), "97.5",
+		"97,5")
+	for _, text := range []string{
+		filled, semicolons, strings.TrimPrefix(filled, "\ufeff"), strings.ReplaceAll(filled, "\r\n", "\n"),
+	} {
 		path := filepath.Join(t.TempDir(), "a.csv")
 		must(t, os.WriteFile(path, []byte(text), 0o600))
 		if got := read(t, path, "", lang.Vietnamese); got != "4 "+want {
@@ -58,7 +63,10 @@ func TestTheEnglishTemplateFilledInReadsRight(t *testing.T) {
 	raw, err := templates.List(templates.CSV, lang.English)
 	must(t, err)
 	path := filepath.Join(t.TempDir(), "members.csv")
-	must(t, os.WriteFile(path, append(raw, "1,Southern Branch,Ms Ann Smith,Secretary,020 7946 0018\r\n2,Ben Jones,,Treasurer,\r\n"...), 0o600))
+	must(t,
+		os.WriteFile(path,
+			append(raw, "1,Southern Branch,Ms Ann Smith,Secretary,020 7946 0018\r\n2,Ben Jones,,Treasurer,\r\n"...),
+			0o600))
 	if got := read(t, path, "", lang.English); got != "4 Southern Branch | Ms Ann Smith, Secretary | 020 7946 0018\n5 Ben Jones | Treasurer | " {
 		t.Error(got)
 	}

@@ -22,7 +22,8 @@ func drawn(sheets []roster.Sheet) string {
 	var b strings.Builder
 	for _, s := range sheets {
 		if s.Name != "" {
-			fmt.Fprintf(&b, "%s%s%s%s\n", s.Name, mark(s.Open, " open"), mark(s.Hidden, " hidden"), mark(len(s.HiddenColumns) > 0, fmt.Sprintf(" without %v", s.HiddenColumns)))
+			fmt.Fprintf(&b, "%s%s%s%s\n", s.Name, mark(s.Open, " open"), mark(s.Hidden, " hidden"),
+				mark(len(s.HiddenColumns) > 0, fmt.Sprintf(" without %v", s.HiddenColumns)))
 		}
 		for _, l := range s.Lines {
 			fmt.Fprintf(&b, "%d%s", l.Number, mark(l.Hidden, " hidden"))
@@ -36,7 +37,8 @@ func drawn(sheets []roster.Sheet) string {
 				}
 				b.WriteString(" " + cell)
 			}
-			b.WriteString(mark(len(l.Computed) > 0, fmt.Sprintf(" computed %v", l.Computed)) + mark(len(l.Uncomputed) > 0, fmt.Sprintf(" uncomputed %v", l.Uncomputed)) + "\n")
+			b.WriteString(mark(len(l.Computed) > 0, fmt.Sprintf(" computed %v", l.Computed)) +
+				mark(len(l.Uncomputed) > 0, fmt.Sprintf(" uncomputed %v", l.Uncomputed)) + "\n")
 		}
 	}
 	return b.String()
@@ -144,9 +146,15 @@ func TestACellIsItsValue(t *testing.T) {
 // TestANumberHasAsManyDigitsAsASpreadsheetKeeps: what a sum leaves behind them is no part of it.
 func TestANumberHasAsManyDigitsAsASpreadsheetKeeps(t *testing.T) {
 	for in, want := range map[string]string{
-		"95.39999999999999": "95.4", "93.666666666666671": "93.6666666666667", "9.7500000000000003E-2": "0.0975", "1.2345678901234567E+18": "1234567890123460000", "INF": "“INF”",
+		"95.39999999999999":      "95.4",
+		"93.666666666666671":     "93.6666666666667",
+		"9.7500000000000003E-2":  "0.0975",
+		"1.2345678901234567E+18": "1234567890123460000",
+		"INF":                    "“INF”",
 	} {
-		raw := changed(t, book(t, [][]any{{1}}), "xl/worksheets/sheet1.xml", func(s string) string { return strings.Replace(s, "<v>1</v>", "<v>"+in+"</v>", 1) })
+		raw := changed(t, book(t, [][]any{{1}}), "xl/worksheets/sheet1.xml", func(s string) string {
+			return strings.Replace(s, "<v>1</v>", "<v>"+in+"</v>", 1)
+		})
 		if sheets, err := data.Parse(raw, data.Auto); err != nil || drawn(sheets) != "Danh sách open\n1 "+want+"\n" {
 			t.Errorf("%s: %v %s", in, err, drawn(sheets))
 		}
@@ -213,7 +221,8 @@ func TestAWorkbookIsWhereItsFileSays(t *testing.T) {
 	for _, f := range z.File {
 		part, err := fs.ReadFile(z, f.Name)
 		must(t, err)
-		files = append(files, strings.Replace(f.Name, "workbook.xml", "workbook22.xml", 1), strings.ReplaceAll(string(part), "workbook.xml", "workbook22.xml"))
+		files = append(files, strings.Replace(f.Name, "workbook.xml", "workbook22.xml", 1),
+			strings.ReplaceAll(string(part), "workbook.xml", "workbook22.xml"))
 	}
 	if sheets, err := data.Parse(zipped(t, files...), data.Auto); err != nil || len(sheets) != 1 || len(sheets[0].Lines) != 2 {
 		t.Errorf("%+v, %v", sheets, err)
@@ -246,7 +255,10 @@ func TestLettersThatWereLostAreTold(t *testing.T) {
 	if said, _ := lang.Sentence(err); !errors.Is(err, data.ErrLostLetters) || !strings.HasPrefix(said[lang.Vietnamese], "Tệp, dòng 3: chữ có dấu đã mất khi lưu thành “N?i”: ") {
 		t.Error(err)
 	}
-	for _, text := range []string{"Đơn vị,Câu hỏi\nSở A,Có ý kiến gì không?\nSở B,Khi nào? Ở đâu?\n", "Unit,Link\nA,https://x.vn/a?id=1\nB,https://x.vn/a?id=2\nC,https://x.vn/?q\n"} {
+	for _, text := range []string{
+		"Đơn vị,Câu hỏi\nSở A,Có ý kiến gì không?\nSở B,Khi nào? Ở đâu?\n",
+		"Unit,Link\nA,https://x.vn/a?id=1\nB,https://x.vn/a?id=2\nC,https://x.vn/?q\n",
+	} {
 		if _, err := data.Parse([]byte(text), data.Auto); err != nil {
 			t.Error(err)
 		}

@@ -61,7 +61,13 @@ func workbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) 
 	if err != nil {
 		return nil, errors.Join(ErrDamaged, err)
 	}
-	b := &book{files: map[string]*zip.File{}, links: map[string]string{}, formats: &formats{}, left: maxUnpacked, text: maxUnpacked}
+	b := &book{
+		files:   map[string]*zip.File{},
+		links:   map[string]string{},
+		formats: &formats{},
+		left:    maxUnpacked,
+		text:    maxUnpacked,
+	}
 	for _, f := range z.File {
 		b.files[partName(f.Name)] = f
 	}
@@ -132,7 +138,9 @@ func finish(s *roster.Sheet, font Encoding) {
 		}
 		line.Cells = used(line.Cells)
 	}
-	s.Lines = slices.DeleteFunc(s.Lines, func(l roster.Line) bool { return len(l.Cells) == 0 && len(l.Uncomputed) == 0 })
+	s.Lines = slices.DeleteFunc(s.Lines, func(l roster.Line) bool {
+		return len(l.Cells) == 0 && len(l.Uncomputed) == 0
+	})
 }
 
 // partName is the path of a part, which programs write in small and in large letters, and with either slash.

@@ -82,7 +82,8 @@ func (f *formats) shownBy(id int) formatPart {
 		return date
 	case !own && (id == 9 || id == 10), strings.Contains(signs, "%"):
 		return percent
-	case manyZeros().MatchString(signs) && !strings.Contains(signs, "."), strings.HasPrefix(strings.TrimLeft(positive, " "), `"0"`):
+	case manyZeros().MatchString(signs) && !strings.Contains(signs, "."),
+		strings.HasPrefix(strings.TrimLeft(positive, " "), `"0"`):
 		return leading
 	}
 	return nothing

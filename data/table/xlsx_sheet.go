@@ -217,7 +217,9 @@ func (b *book) fill(lines []roster.Line, merged []area) error {
 				return err
 			}
 			line.Cells = append(line.Cells, make([]string, more)...)
-			line.Numbers = slices.DeleteFunc(line.Numbers, func(column int) bool { return a.left <= column+1 && column < right })
+			line.Numbers = slices.DeleteFunc(line.Numbers, func(column int) bool {
+				return a.left <= column+1 && column < right
+			})
 			for column := a.left - 1; column < right; column++ {
 				line.Cells[column] = value
 				if filled++; isNumber {

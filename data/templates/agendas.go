@@ -29,7 +29,8 @@ func agendas(path string, src io.Reader, rules []meeting.Profile) ([]meeting.Tem
 
 // agendaKeys are what a kind of meeting may have, in the order in which it is written.
 var agendaKeys = []string{
-	"key", "name", "name-en", "title", "language", "body", "head", "deputy", "members", "member", "called", "persons", "every", "symbol", "quorum", "asks",
+	"key", "name", "name-en", "title", "language", "body", "head", "deputy", "members", "member", "called", "persons",
+	"every", "symbol", "quorum", "asks",
 	"absent-unnamed", "items", "ballots",
 }
 
@@ -44,7 +45,10 @@ func readTemplate(t table, rules []meeting.Profile) meeting.Template {
 	kind.Key, kind.Name, kind.English = t.text("key"), t.text("name"), t.text("name-en")
 	kind.Title = t.filled("title", meeting.Placeholders())
 	if !aKey().MatchString(kind.Key) {
-		t.blame("key", ErrForm, lang.Text{"chỉ gồm chữ thường không dấu, chữ số và dấu gạch nối, không quá 64 chữ", "consists of small letters without accents, digits and hyphens, at most 64"})
+		t.blame("key", ErrForm, lang.Text{
+			"chỉ gồm chữ thường không dấu, chữ số và dấu gạch nối, không quá 64 chữ",
+			"consists of small letters without accents, digits and hyphens, at most 64",
+		})
 	}
 	kind.Body, kind.Head, kind.Deputy, kind.Members, kind.Symbol = t.text("body"), t.text("head"), t.text("deputy"), t.text("members"), t.text("symbol")
 	kind.Form = readForm(t)
@@ -61,7 +65,9 @@ func readTemplate(t table, rules []meeting.Profile) meeting.Template {
 		}
 	}
 	if kind.Form.Over && kind.Quorum.Num == kind.Quorum.Den {
-		t.blame("quorum", ErrRange, lang.Text{"không thể đòi nhiều hơn tất cả: bỏ dấu >", "cannot be more than all members: leave out the >"})
+		t.blame("quorum", ErrRange, lang.Text{
+			"không thể đòi nhiều hơn tất cả: bỏ dấu >", "cannot be more than all members: leave out the >",
+		})
 	}
 	kind.Asks = choices(t, "asks", meeting.Topics())
 	for _, item := range t.tables("items", "[[meeting.items]]") {
@@ -125,12 +131,15 @@ func readBallot(t table, rules []meeting.Profile) meeting.Ballot {
 	choice(t, "office", offices, &b.Office)
 	t.flag("shared", &b.Shared)
 	if b.Office == meeting.HeadOffice && b.Places != 1 {
-		t.blame("places", ErrRange, lang.Text{"phải là 1, vì chỉ có một người đứng đầu", "must be 1, since there is one head"})
+		t.blame("places", ErrRange,
+			lang.Text{"phải là 1, vì chỉ có một người đứng đầu", "must be 1, since there is one head"})
 	}
 	if called := t.text("rule"); called != "" {
 		known := false
 		if b.Rule, known = meeting.ProfileNamed(called, rules); !known {
-			t.blame("rule", ErrChoice, lang.Text{"không có thể lệ tên “%s”: ghi đúng tên trong %s", "names no rule: “%s” is not in %s"}, called, RulesFile)
+			t.blame("rule", ErrChoice,
+				lang.Text{"không có thể lệ tên “%s”: ghi đúng tên trong %s", "names no rule: “%s” is not in %s"},
+				called, RulesFile)
 		}
 	}
 	return b
@@ -142,7 +151,11 @@ var offices = []meeting.Office{meeting.HeadOffice, meeting.DeputyOffice}
 func readItem(t table) meeting.NewItem {
 	t.only("name", "part", "who", "minutes")
 	t.need("name", "part")
-	it := meeting.NewItem{Name: t.filled("name", meeting.Placeholders()), Who: t.filled("who", meeting.Placeholders()), Minutes: t.number("minutes", 0, meeting.MaxMinutes)}
+	it := meeting.NewItem{
+		Name:    t.filled("name", meeting.Placeholders()),
+		Who:     t.filled("who", meeting.Placeholders()),
+		Minutes: t.number("minutes", 0, meeting.MaxMinutes),
+	}
 	choice(t, "part", meeting.Parts(), &it.Part)
 	return it
 }

@@ -36,6 +36,10 @@ func inFile(path string, line int, wrong error) error {
 }
 
 var (
-	errTooLong = lang.Errorf(nil, lang.Text{"tệp dài quá 128 KiB: kiểm tra xem có đúng tệp không.", "the file is longer than 128 KiB: check that it is the right one."})
-	errNotUTF8 = lang.Errorf(nil, lang.Text{"không phải là UTF-8: lưu lại tệp theo UTF-8.", "not UTF-8: save the file as UTF-8."})
+	errTooLong = lang.Errorf(nil, lang.Text{
+		"tệp dài quá 128 KiB: kiểm tra xem có đúng tệp không.",
+		"the file is longer than 128 KiB: check that it is the right one.",
+	})
+	errNotUTF8 = lang.Errorf(nil,
+		lang.Text{"không phải là UTF-8: lưu lại tệp theo UTF-8.", "not UTF-8: save the file as UTF-8."})
 )

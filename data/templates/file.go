@@ -60,13 +60,39 @@ var remedies = []struct {
 	words string
 	said  lang.Text
 }{
-	{"already", lang.Text{"mục hoặc bảng này đã có ở trên: bỏ bớt một", "this key or table stands above already: leave one out"}},
-	{"expected '='", lang.Text{"sau tên mục phải là dấu =, và tên mục chỉ gồm chữ không dấu, chữ số, gạch nối", "= must follow the key, which consists of letters without accents, digits and hyphens"}},
-	{"start of value", lang.Text{"sau dấu = phải là chữ trong ngoặc kép, số, true hay false", "text in quotes, a number, true or false must follow ="}},
+	{
+		"already",
+		lang.Text{
+			"mục hoặc bảng này đã có ở trên: bỏ bớt một", "this key or table stands above already: leave one out",
+		},
+	},
+	{
+		"expected '='",
+		lang.Text{
+			"sau tên mục phải là dấu =, và tên mục chỉ gồm chữ không dấu, chữ số, gạch nối",
+			"= must follow the key, which consists of letters without accents, digits and hyphens",
+		},
+	},
+	{
+		"start of value",
+		lang.Text{
+			"sau dấu = phải là chữ trong ngoặc kép, số, true hay false",
+			"text in quotes, a number, true or false must follow =",
+		},
+	},
 	{"new lines", lang.Text{"thiếu dấu ngoặc kép đóng ở cuối dòng", "the quote that closes the text is missing"}},
 	{"escape", lang.Text{`dấu \ trong ngoặc kép phải viết hai lần`, `a \ between quotes must be doubled`}},
-	{"incomplete", lang.Text{"danh sách mở bằng [ chưa đóng: thêm dấu ]", "the list that [ opens is not closed: add ]"}},
-	{"expected ','", lang.Text{"thiếu dấu phẩy giữa hai mục, hoặc dấu đóng } hay ]", "a comma between two entries is missing, or the closing } or ]"}},
+	{
+		"incomplete",
+		lang.Text{"danh sách mở bằng [ chưa đóng: thêm dấu ]", "the list that [ opens is not closed: add ]"},
+	},
+	{
+		"expected ','",
+		lang.Text{
+			"thiếu dấu phẩy giữa hai mục, hoặc dấu đóng } hay ]",
+			"a comma between two entries is missing, or the closing } or ]",
+		},
+	},
 	{"expected ']", lang.Text{"dòng tên bảng thiếu dấu ]", "the heading lacks a ]"}},
 }
 
@@ -77,7 +103,10 @@ func remedy(wrong *toml.DecodeError) lang.Text {
 			return r.said
 		}
 	}
-	return lang.Text{"dòng này sai dạng: so với tệp mẫu của “thuky template”", "this line is out of form: compare it with the file that “thuky template” writes"}
+	return lang.Text{
+		"dòng này sai dạng: so với tệp mẫu của “thuky template”",
+		"this line is out of form: compare it with the file that “thuky template” writes",
+	}
 }
 
 // under names the place of a key, and within that of an element of a list.

@@ -83,7 +83,10 @@ func mayBeSetUp(t interface{ Fatalf(string, ...any) }, k meeting.Template, rules
 	n := 0
 	setup := k.Setup(9999, start, func() meeting.ID { n++; return meeting.ID("title-" + strconv.Itoa(n)) })
 	for i, p := range rules {
-		setup.Titles = append(setup.Titles, p.On(meeting.NewTitle{ID: meeting.ID("t-" + string(rune('a'+i%26)) + strings.Repeat("x", i/26)), Name: "By " + p.Name}))
+		setup.Titles = append(setup.Titles,
+			p.On(meeting.NewTitle{
+				ID: meeting.ID("t-" + string(rune('a'+i%26)) + strings.Repeat("x", i/26)), Name: "By " + p.Name,
+			}))
 	}
 	b := meeting.Created{Setup: setup}
 	if err := (&meeting.Meeting{}).Check(b, start); err != nil {

@@ -74,7 +74,9 @@ func (f form) csv() ([]byte, error) {
 func (f form) xlsx() (raw []byte, err error) {
 	book, sheet := excelize.NewFile(), f.sheet
 	defer func() { err = errors.Join(err, book.Close()) }()
-	bold, err := book.NewStyle(&excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Vertical: "center"}})
+	bold, err := book.NewStyle(&excelize.Style{
+		Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Vertical: "center"},
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,9 @@ import (
 // rules of the file beside it, of which OwnRules says what is wrong.
 func OwnAgendas(folder string) ([]meeting.Template, error) {
 	rules, _ := OwnRules(folder)
-	return own(filepath.Join(folder, AgendaFile), func(path string, src io.Reader) ([]meeting.Template, error) { return agendas(path, src, rules) })
+	return own(filepath.Join(folder, AgendaFile), func(path string, src io.Reader) ([]meeting.Template, error) {
+		return agendas(path, src, rules)
+	})
 }
 
 // OwnRules are the rules to choose from: those of the file in a folder or, where there is none, the standard ones. They

@@ -42,8 +42,12 @@ func TestTheOfficesOwnTemplates(t *testing.T) {
 		t.Error("a file was made")
 	}
 
-	fixture.Must(t, os.WriteFile(beside(AgendaFile), []byte("[[meeting]]\nkey='x'\nname='Giao ban'\ntitle='Giao ban'\nitems=[{name='Báo cáo',part='report'}]"), 0o600))
-	fixture.Must(t, os.WriteFile(beside(RulesFile), []byte("[[rule]]\nname='Cụm'\nmethod='hands'\nbase='present'"), 0o600))
+	fixture.Must(t,
+		os.WriteFile(beside(AgendaFile),
+			[]byte("[[meeting]]\nkey='x'\nname='Giao ban'\ntitle='Giao ban'\nitems=[{name='Báo cáo',part='report'}]"),
+			0o600))
+	fixture.Must(t,
+		os.WriteFile(beside(RulesFile), []byte("[[rule]]\nname='Cụm'\nmethod='hands'\nbase='present'"), 0o600))
 	kinds, err := OwnAgendas(folder)
 	rules, err2 := OwnRules(folder)
 	if err != nil || err2 != nil || len(kinds) != 1 || kinds[0].Name != "Giao ban" || len(rules) != 1 || rules[0].Name != "Cụm" {
@@ -55,7 +59,9 @@ func TestTheOfficesOwnTemplates(t *testing.T) {
 	if again, err := OwnAgendas(folder); err != nil || !reflect.DeepEqual(again, kinds) {
 		t.Errorf("%+v, %v", again, err)
 	}
-	fixture.Must(t, os.WriteFile(beside(AgendaFile), []byte("[[meeting]]\nkey='y'\nname='Cũ'\ntitle='Cũ'\nitems=[{name='Báo cáo',part='report'}]"), 0o600))
+	fixture.Must(t,
+		os.WriteFile(beside(AgendaFile),
+			[]byte("[[meeting]]\nkey='y'\nname='Cũ'\ntitle='Cũ'\nitems=[{name='Báo cáo',part='report'}]"), 0o600))
 	both, err := OwnAgendas(folder)
 	if said, _ := lang.Sentence(err); len(both) != 1 || both[0].Name != "Cũ" || !errors.Is(err, ErrInput) || said[lang.Vietnamese] != beside(AgendaFile)+": tệp này có hiệu lực, còn agenda.toml.txt bên cạnh thì không: giữ tệp đúng, xóa tệp kia." {
 		t.Errorf("%+v, %v", both, err)

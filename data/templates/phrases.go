@@ -27,7 +27,9 @@ func Phrases(path string, src io.Reader) (phrase.Set, error) {
 	}
 	root, set := table{file: f, values: values}, phrase.Set{}
 	for _, group := range slices.Sorted(maps.Keys(values)) {
-		texts, _ := get[map[string]any](root, group, lang.Text{"nhóm các câu, dưới dòng như [minutes]", "a group of texts, under a line such as [minutes]"})
+		texts, _ := get[map[string]any](root, group, lang.Text{
+			"nhóm các câu, dưới dòng như [minutes]", "a group of texts, under a line such as [minutes]",
+		})
 		t := table{f, group, texts}
 		for _, key := range slices.Sorted(maps.Keys(texts)) {
 			text, _ := get[string](t, key, quoted)

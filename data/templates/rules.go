@@ -18,7 +18,8 @@ const mostSeats = 9999
 
 // ruleKeys are what a rule may have, in the order in which it is written.
 var ruleKeys = []string{
-	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "strike", "sealed", "recuse",
+	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "strike",
+	"sealed", "recuse",
 	"ties", "nobody", "ceiling", "ceiling-source", "outdated",
 }
 

@@ -29,7 +29,9 @@ func TestTheStandardFilesAreStandard(t *testing.T) {
 		for _, all := range []string{strings.Join(agendaKeys, ", "), words(meeting.Parts()), words(meeting.Topics())} {
 			areExplained(t, files[0], all)
 		}
-		for _, all := range []string{strings.Join(ruleKeys, ", "), words(meeting.Methods()), words(tally.Bases()), words(meeting.Ways())} {
+		for _, all := range []string{
+			strings.Join(ruleKeys, ", "), words(meeting.Methods()), words(tally.Bases()), words(meeting.Ways()),
+		} {
 			areExplained(t, files[1], all)
 		}
 		for _, file := range files {

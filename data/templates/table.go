@@ -48,14 +48,17 @@ func (t table) has(key string) bool { _, given := t.values[key]; return given }
 
 // only refuses every key but these.
 func (t table) only(keys ...string) {
-	unknown := slices.DeleteFunc(slices.Collect(maps.Keys(t.values)), func(k string) bool { return slices.Contains(keys, k) })
+	unknown := slices.DeleteFunc(slices.Collect(maps.Keys(t.values)), func(k string) bool {
+		return slices.Contains(keys, k)
+	})
 	if len(unknown) == 0 {
 		return
 	}
 	first := slices.MinFunc(unknown, func(a, b string) int {
 		return 2*(t.line(a)-t.line(b)) + strings.Compare(a, b)
 	})
-	t.blame(first, ErrUnknownKey, lang.Text{"không có ở đây; có: %s", "is not a key here; there are: %s"}, strings.Join(keys, ", "))
+	t.blame(first, ErrUnknownKey, lang.Text{"không có ở đây; có: %s", "is not a key here; there are: %s"},
+		strings.Join(keys, ", "))
 }
 
 // need refuses a table in which one of these is not given, or empty.
@@ -65,7 +68,9 @@ func (t table) need(keys ...string) {
 			t.blame(key, ErrMissing, lang.Text{"chưa có: viết thêm dòng %s = …", "is missing: add a line %s = …"}, key)
 		}
 		if s, ok := t.values[key].(string); ok && name.Normalize(s) == "" {
-			t.blame(key, ErrMissing, lang.Text{"để trống: điền vào giữa hai dấu ngoặc kép", "is empty: fill it in between the quotes"})
+			t.blame(key, ErrMissing, lang.Text{
+				"để trống: điền vào giữa hai dấu ngoặc kép", "is empty: fill it in between the quotes",
+			})
 		}
 	}
 }
@@ -89,7 +94,8 @@ var quoted = lang.Text{`chữ trong ngoặc kép, như "…"`, `text in quotes, 
 func (t table) text(key string) string {
 	s, _ := get[string](t, key, quoted)
 	if s = name.Normalize(s); utf8.RuneCountInString(s) > phrase.Longest {
-		t.blame(key, ErrRange, lang.Text{"dài quá %d chữ: viết ngắn lại", "has more than %d letters: make it shorter"}, phrase.Longest)
+		t.blame(key, ErrRange, lang.Text{"dài quá %d chữ: viết ngắn lại", "has more than %d letters: make it shorter"},
+			phrase.Longest)
 		return ""
 	}
 	return s
@@ -126,7 +132,9 @@ func (t table) flag(key string, into *bool) {
 
 // fraction reads a share, if it is given.
 func (t table) fraction(key string, into *tally.Fraction) {
-	s, ok := get[string](t, key, lang.Text{`phân số trong ngoặc kép, như "2/3" hay "80/100"`, `a fraction in quotes, such as "2/3" or "80/100"`})
+	s, ok := get[string](t, key, lang.Text{
+		`phân số trong ngoặc kép, như "2/3" hay "80/100"`, `a fraction in quotes, such as "2/3" or "80/100"`,
+	})
 	if !ok {
 		return
 	}
@@ -143,7 +151,8 @@ func (t table) fraction(key string, into *tally.Fraction) {
 
 // choice reads one of some words, if it is given.
 func choice[T ~string](t table, key string, all []T, into *T) {
-	s, ok := get[string](t, key, lang.Text{"một trong các từ sau, trong ngoặc kép: %s", "one of these words, in quotes: %s"}, words(all))
+	s, ok := get[string](t, key,
+		lang.Text{"một trong các từ sau, trong ngoặc kép: %s", "one of these words, in quotes: %s"}, words(all))
 	if ok && t.known(t.line(key), key, s, words(all)) {
 		*into = T(s)
 	}
@@ -151,12 +160,15 @@ func choice[T ~string](t table, key string, all []T, into *T) {
 
 // choices reads a list of some words.
 func choices[T ~string](t table, key string, all []T) (out []T) {
-	list, _ := get[[]any](t, key, lang.Text{`danh sách các từ, như ["%s"]; có: %s`, `a list of words, such as ["%s"]; there are: %s`}, all[0], words(all))
+	list, _ := get[[]any](t, key,
+		lang.Text{`danh sách các từ, như ["%s"]; có: %s`, `a list of words, such as ["%s"]; there are: %s`}, all[0],
+		words(all))
 	for i, v := range list {
 		line := cmp.Or(t.file.lines[within(under(t.place, key), i)], t.line(key))
 		s, ok := v.(string)
 		if !ok {
-			t.blameAt(line, key, ErrForm, lang.Text{"chỉ gồm các từ trong ngoặc kép: %s", "holds only words in quotes: %s"}, words(all))
+			t.blameAt(line, key, ErrForm,
+				lang.Text{"chỉ gồm các từ trong ngoặc kép: %s", "holds only words in quotes: %s"}, words(all))
 			return nil
 		}
 		if !t.known(line, key, s, words(all)) {
@@ -172,7 +184,8 @@ func (t table) known(line int, key, word, all string) bool {
 	if slices.Contains(strings.Split(all, ", "), word) {
 		return true
 	}
-	t.blameAt(line, key, ErrChoice, lang.Text{"không thể là “%s”; có: %s", "cannot be “%s”; there are: %s"}, name.Normalize(word), all)
+	t.blameAt(line, key, ErrChoice, lang.Text{"không thể là “%s”; có: %s", "cannot be “%s”; there are: %s"},
+		name.Normalize(word), all)
 	return false
 }
 
@@ -186,14 +199,21 @@ func words[T ~string](all []T) string {
 
 // tables gives the tables of a list, of which there is at least one, each under a heading or on a line of its own.
 func (t table) tables(key, heading string) (out []table) {
-	list, ok := get[[]any](t, key, lang.Text{"các bảng, mỗi bảng dưới một dòng %s", "tables, each under a line %s"}, heading)
+	list, ok := get[[]any](t, key, lang.Text{"các bảng, mỗi bảng dưới một dòng %s", "tables, each under a line %s"},
+		heading)
 	if len(list) == 0 && (ok || !t.has(key)) {
-		t.blame(key, ErrMissing, lang.Text{"chưa có: viết ít nhất một bảng dưới dòng %s", "is missing: write at least one table under a line %s"}, heading)
+		t.blame(key, ErrMissing,
+			lang.Text{
+				"chưa có: viết ít nhất một bảng dưới dòng %s", "is missing: write at least one table under a line %s",
+			},
+			heading)
 	}
 	for i, v := range list {
 		values, ok := v.(map[string]any)
 		if !ok {
-			t.blame(key, ErrForm, lang.Text{"chỉ gồm các bảng, mỗi bảng dưới một dòng %s", "holds only tables, each under a line %s"}, heading)
+			t.blame(key, ErrForm,
+				lang.Text{"chỉ gồm các bảng, mỗi bảng dưới một dòng %s", "holds only tables, each under a line %s"},
+				heading)
 			return nil
 		}
 		out = append(out, table{t.file, within(under(t.place, key), i), values})
@@ -227,7 +247,9 @@ func (t table) once(key, called string, first map[string]int) {
 		another = lang.Text{"từ", "word"}
 	}
 	if line := first[name.Fold(called)]; line > 0 {
-		t.blame(key, ErrTwice, lang.Text{"“%s” đã có ở dòng %d: đặt %s khác", "“%s” stands on line %d already: choose another %s"}, called, line, another)
+		t.blame(key, ErrTwice,
+			lang.Text{"“%s” đã có ở dòng %d: đặt %s khác", "“%s” stands on line %d already: choose another %s"}, called,
+			line, another)
 	}
 	first[name.Fold(called)] = t.line(key)
 }

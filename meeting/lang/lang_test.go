@@ -46,9 +46,17 @@ func TestWhatIsCountedGoesByItsNumber(t *testing.T) {
 		{of, []any{1, 21}, "1 of 21 members"},
 		{of, []any{"half", "the"}, "half of the members"},
 		{lang.Same("%s %s"), []any{"1,001", lang.Text{"phiếu", "vote(s)"}}, "1,001 votes"},
-		{lang.Same("%d paper(s): %s"), []any{2, "pay the 1 member(s) concerned"}, "2 papers: pay the 1 member(s) concerned"},
+		{
+			lang.Same("%d paper(s): %s"),
+			[]any{2, "pay the 1 member(s) concerned"},
+			"2 papers: pay the 1 member(s) concerned",
+		},
 		{lang.Same("There is no file %s."), []any{lang.Same("member(s).csv")}, "There is no file member(s).csv."},
-		{lang.Same("%s."), []any{lang.Text{"%d dòng của %s", "%d row(s) of %s"}.With(1, "list(s).csv")}, "1 row of list(s).csv."},
+		{
+			lang.Same("%s."),
+			[]any{lang.Text{"%d dòng của %s", "%d row(s) of %s"}.With(1, "list(s).csv")},
+			"1 row of list(s).csv.",
+		},
 	} {
 		if got := c.text.In(lang.English, c.args...); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)

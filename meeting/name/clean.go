@@ -110,6 +110,7 @@ func byLines(s string, clean func(string) string) string {
 // invisible reports whether r draws nothing of its own: C0 and C1 controls, bidi overrides, zero-width
 // characters, fillers and variation selectors.
 func invisible(r rune) bool {
-	return r > unicode.MaxLatin1 && unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) ||
+	return r > unicode.MaxLatin1 && unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point,
+		unicode.Variation_Selector) ||
 		r == '\u00ad' || unicode.IsControl(r)
 }

@@ -54,8 +54,10 @@ func TestCleanText(t *testing.T) {
 func messy() *rapid.Generator[string] {
 	piece := rapid.OneOf(
 		rapid.SampledFrom([]string{
-			"hoà", "hòa", "uỷ", "ủy", "quý", "KHOẺ", "Đoàn", "gì", "\u0300", "\u0323", " ", "  ", "\t", "\n", "-", " – ", "—",
-			"\u200b", "\u202e", "\x1b[31m", "\x1b", "\u009b", "[", "m", "\x07", "\xff", "e\u0302\u0301", "İ", "ß", "\u00a0", "Ǆ", "ﬀ",
+			"hoà", "hòa", "uỷ", "ủy", "quý", "KHOẺ", "Đoàn", "gì", "\u0300", "\u0323", " ", "  ", "\t", "\n", "-",
+			" – ", "—",
+			"\u200b", "\u202e", "\x1b[31m", "\x1b", "\u009b", "[", "m", "\x07", "\xff", "e\u0302\u0301", "İ", "ß",
+			"\u00a0", "Ǆ", "ﬀ",
 		}),
 		rapid.String(),
 	)
@@ -89,7 +91,9 @@ func TestTheUnicodeFormMakesNoDifference(t *testing.T) {
 }
 
 func FuzzClean(f *testing.F) {
-	for _, s := range []string{"", "Vụ Hợp tác quốc tế", "\x1b[31mA\x1b]0;x\x07", "a\n\tb\u202e", "\xff\u0301", "e\u0302\u0301"} {
+	for _, s := range []string{
+		"", "Vụ Hợp tác quốc tế", "\x1b[31mA\x1b]0;x\x07", "a\n\tb\u202e", "\xff\u0301", "e\u0302\u0301",
+	} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {

@@ -40,7 +40,9 @@ func TestPeopleStandInVietnameseOrder(t *testing.T) {
 }
 
 func TestUnitsStandInVietnameseOrder(t *testing.T) {
-	want := []string{"Cục Công nghệ thông tin", "Cục Kế hoạch - Tài chính", "Thanh tra Bộ", "Văn phòng Bộ", "Vụ Dân sự", "Vụ Đảng"}
+	want := []string{
+		"Cục Công nghệ thông tin", "Cục Kế hoạch - Tài chính", "Thanh tra Bộ", "Văn phòng Bộ", "Vụ Dân sự", "Vụ Đảng",
+	}
 	got := slices.Clone(want)
 	slices.Reverse(got)
 	slices.SortFunc(got, name.Alphabetical)

@@ -11,15 +11,31 @@ import (
 
 // Who is meant is one, or several of whom one has to be chosen, or nobody who is known.
 func TestMeant(t *testing.T) {
-	known := []string{"Lạng Sơn", "Sơn La", "Nguyễn Thị Hoa", "Nguyễn Thị Hòa", "Trần Hà", "Ngô Quang Quân", "Ngô Quang Quân Anh"}
+	known := []string{
+		"Lạng Sơn", "Sơn La", "Nguyễn Thị Hoa", "Nguyễn Thị Hòa", "Trần Hà", "Ngô Quang Quân", "Ngô Quang Quân Anh",
+	}
 	searched := make([]string, len(known))
 	for i, s := range known {
 		searched[i] = name.Search(s)
 	}
 	for typed, want := range map[string][]int{
-		"sơn la": {1}, "son la": {1}, "sơn": {1, 0}, "Lạng": {0},
-		"Nguyễn Thị Hòa": {3}, "nguyễn thị hoà": {3}, "nguyen thi hoa": {2, 3}, "hòa": {3}, "hoa": {2, 3}, "Nguyễn Thị Hóa": nil,
-		"ha": {4}, "Hà": {4}, "Ngô Quang Quân": {5}, "quang quan": {5, 6}, "Huế": nil, "": nil, "–": nil,
+		"sơn la":         {1},
+		"son la":         {1},
+		"sơn":            {1, 0},
+		"Lạng":           {0},
+		"Nguyễn Thị Hòa": {3},
+		"nguyễn thị hoà": {3},
+		"nguyen thi hoa": {2, 3},
+		"hòa":            {3},
+		"hoa":            {2, 3},
+		"Nguyễn Thị Hóa": nil,
+		"ha":             {4},
+		"Hà":             {4},
+		"Ngô Quang Quân": {5},
+		"quang quan":     {5, 6},
+		"Huế":            nil,
+		"":               nil,
+		"–":              nil,
 	} {
 		if got := name.Meant(known, searched, typed); !slices.Equal(got, want) {
 			t.Errorf("%q means %v, want %v", typed, got, want)

@@ -15,7 +15,9 @@ func TestTheShortWayIsTheLongWay(t *testing.T) {
 		}
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		piece := rapid.SampledFrom([]string{"Ủy", " ", "ban", "Đoàn", "-", " – ", "“", "İ", "ß", "ŉ", "ſ", "\u0300", "…", "Ơ", "8", "\t", "ỹ", "\u200b"})
+		piece := rapid.SampledFrom([]string{
+			"Ủy", " ", "ban", "Đoàn", "-", " – ", "“", "İ", "ß", "ŉ", "ſ", "\u0300", "…", "Ơ", "8", "\t", "ỹ", "\u200b",
+		})
 		s := strings.Join(rapid.SliceOf(piece).Draw(t, "s"), "")
 		if Clean(s) != clean(s) || Search(s) != search(s) {
 			t.Fatalf("%q: %q and %q, %q and %q", s, Clean(s), clean(s), Search(s), search(s))

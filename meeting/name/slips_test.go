@@ -24,16 +24,26 @@ func TestSlips(t *testing.T) {
 
 func TestASlipIsToldFromAnotherName(t *testing.T) {
 	for typed, known := range map[string]string{
-		"Nroa": "Nora Quinn", "quin": "Nora Quinn", "nora quimn": "Nora Quinn", "Hòa": "Nguyễn Thị Hoa", "Thanh ta Bộ": "Thanh tra Bộ",
-		"Hoàng Minh Lpng": "Hoàng Minh Long", "Nguyễn Thị Lam": "Nguyễn Thị Lan",
+		"Nroa":            "Nora Quinn",
+		"quin":            "Nora Quinn",
+		"nora quimn":      "Nora Quinn",
+		"Hòa":             "Nguyễn Thị Hoa",
+		"Thanh ta Bộ":     "Thanh tra Bộ",
+		"Hoàng Minh Lpng": "Hoàng Minh Long",
+		"Nguyễn Thị Lam":  "Nguyễn Thị Lan",
 	} {
 		if !Slipped(Search(known), Search(typed)) {
 			t.Errorf("%q is no slip for %q", typed, known)
 		}
 	}
 	for typed, known := range map[string]string{
-		"Bộ phận kế toán": "Bộ phận kế hoạch", "Các đơn vị": "Nora Quinn", "Lan": "Lam", "An Bộ": "Vụ Tổ chức cán bộ", "Tổ 3": "Tổ 1", "": "Lan",
-		"Nora Quinn Ltd": "Nora Quinn",
+		"Bộ phận kế toán": "Bộ phận kế hoạch",
+		"Các đơn vị":      "Nora Quinn",
+		"Lan":             "Lam",
+		"An Bộ":           "Vụ Tổ chức cán bộ",
+		"Tổ 3":            "Tổ 1",
+		"":                "Lan",
+		"Nora Quinn Ltd":  "Nora Quinn",
 	} {
 		if Slipped(Search(known), Search(typed)) {
 			t.Errorf("%q is a slip for %q", typed, known)

@@ -22,7 +22,8 @@ func Proposal(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w, signer := submitting(m)
-	w.middle(w.phrase("proposal.to", "nơi nhận", cmp.Or(clause(name.Normalize(m.Info.Addressee)), strings.Repeat(gap, 10))))
+	w.middle(w.phrase("proposal.to", "nơi nhận",
+		cmp.Or(clause(name.Normalize(m.Info.Addressee)), strings.Repeat(gap, 10))))
 	w.proposes(titles)
 	d := w.document(w.in(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
@@ -125,7 +126,8 @@ func (w *writer) proposes(titles []*meeting.Title) {
 			names = append(names, w.proposed(c).String())
 		}
 		what := upperFirst(w.award(t.OnPaper()))
-		w.say("%d. %s", i+1, w.phrase("proposal.title", "danh hiệu", what, "số", w.number(len(names)), "loại", w.kindOfTitle(t)))
+		w.say("%d. %s", i+1,
+			w.phrase("proposal.title", "danh hiệu", what, "số", w.number(len(names)), "loại", w.kindOfTitle(t)))
 		w.dashes(names)
 	}
 	w.forwarded()
@@ -201,7 +203,8 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 		for _, x := range w.m.Wins(title) {
 			kinds = append(kinds, w.kindOf(title, min(1, len(x.Unit)), 1))
 			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), x.Name, w.proposed(x.Candidate).Office, title.OnPaper(), w.votes(x), percent(w.Lang(), x.Result),
+				strconv.Itoa(len(t.Rows) + 1), x.Name, w.proposed(x.Candidate).Office, title.OnPaper(), w.votes(x),
+				percent(w.Lang(), x.Result),
 				w.points(w.m.Total(x.Unit)), w.wonBy(x),
 			})
 		}
@@ -221,11 +224,13 @@ func (w *writer) grouped(all Table, kinds []lang.Text) Table {
 		var rows [][]string
 		for i, row := range all.Rows {
 			if kinds[i] == kind {
-				rows = append(rows, slices.Concat([]string{strconv.Itoa(len(rows) + 1)}, row[1:at], []string{""}, row[at:]))
+				rows = append(rows,
+					slices.Concat([]string{strconv.Itoa(len(rows) + 1)}, row[1:at], []string{""}, row[at:]))
 			}
 		}
 		if rows != nil { // of the last group nobody said which they are
-			head := append([]string{string(letter) + ".", capitals(w.in(kind)) + ": " + w.number(len(rows))}, make([]string, at)...)
+			head := append([]string{string(letter) + ".", capitals(w.in(kind)) + ": " + w.number(len(rows))},
+				make([]string, at)...)
 			t.Rows, letter = slices.Concat(t.Rows, [][]string{head}, rows), letter+1
 		}
 	}
@@ -265,7 +270,11 @@ func (w *writer) bases(titles []*meeting.Title) {
 	case 1:
 		w.say("%s", w.in(lang.Text{"Tỷ lệ tính trên %s.", "Percentages are of %s."}, all[0]))
 	default:
-		w.say("%s", w.in(lang.Text{"Tỷ lệ tính trên tổng số, theo từng danh hiệu: %s.", "Percentages, award by award, are of: %s."}, list(by)))
+		w.say("%s",
+			w.in(lang.Text{
+				"Tỷ lệ tính trên tổng số, theo từng danh hiệu: %s.", "Percentages, award by award, are of: %s.",
+			},
+				list(by)))
 	}
 }
 
@@ -288,7 +297,8 @@ func (s style) votes(x meeting.Win) string {
 func (s style) wonBy(x meeting.Win) string {
 	switch {
 	case x.Settled:
-		return s.in(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.in(level(x.Round.Method))), chosenBy[x.Round.Settlement.Way])
+		return s.in(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.in(level(x.Round.Method))),
+			chosenBy[x.Round.Settlement.Way])
 	case x.Round.Number > 1:
 		return s.in(lang.Text{"Kết quả lần %d", "Result of round %d"}, x.Round.Number)
 	}

@@ -10,7 +10,9 @@ import (
 
 func TestSettledTiesAreProposedWithHowTheyWereSettled(t *testing.T) {
 	settle := func(way meeting.Way, chosen ...meeting.ID) meeting.RoundSettled {
-		return meeting.RoundSettled{ID: "s", Round: "r", Way: way, Chosen: chosen, Reason: "theo quy chế", Witnesses: "bà Lê D"}
+		return meeting.RoundSettled{
+			ID: "s", Round: "r", Way: way, Chosen: chosen, Reason: "theo quy chế", Witnesses: "bà Lê D",
+		}
 	}
 	for _, c := range []struct {
 		body meeting.RoundSettled
@@ -21,7 +23,8 @@ func TestSettledTiesAreProposedWithHowTheyWereSettled(t *testing.T) {
 		{settle(meeting.ChairWay, "n-c"), "Bằng phiếu, theo kết luận của chủ tọa"},
 	} {
 		h := tied(t).at(9, 40, c.body)
-		tells(t, one(t, AwardList(h.m)), "1 | Sở A | Cờ thi đua | 5 | 100%", "2 | Sở C | Cờ thi đua | 3 | 60% | "+c.note, "Tỷ lệ tính trên 05 đơn vị thành viên.")
+		tells(t, one(t, AwardList(h.m)), "1 | Sở A | Cờ thi đua | 5 | 100%",
+			"2 | Sở C | Cờ thi đua | 3 | 60% | "+c.note, "Tỷ lệ tính trên 05 đơn vị thành viên.")
 		tells(t, one(t, Proposal(h.m)), "1. Cờ thi đua cho 02 đơn vị:", "- Sở A;", "- Sở C.", "(Có Danh sách")
 	}
 	h := tied(t).at(9, 40, settle(meeting.Council))
@@ -51,19 +54,26 @@ func TestWhatIsProposedOfSeveralTitles(t *testing.T) {
 	yes := true
 	for i, title := range []meeting.ID{"work", "paper", "head"} {
 		id := "x-" + title
-		h.at(9, i, meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: id, Unit: "d"}}, meeting.NominationsClosed{Title: title},
+		h.at(9, i, meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: id, Unit: "d"}},
+			meeting.NominationsClosed{Title: title},
 			meeting.RoundOpened{ID: title + "-r", Title: title})
 		if title == "paper" {
 			h.at(9, i, meeting.ConsensusAsked{Round: title + "-r", Agreed: yes})
 		} else {
-			h.at(9, i, meeting.TotalsEntered{Round: title + "-r", Totals: tally.Totals{Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 4, Disagree: 1}}}})
+			h.at(9, i, meeting.TotalsEntered{
+				Round:  title + "-r",
+				Totals: tally.Totals{Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 4, Disagree: 1}}},
+			})
 		}
 		h.declare(9, i, title+"-r", "")
 	}
-	h.at(9, 30, meeting.ItemBegun{Item: "vote"}).ballot(10, "r", "1100", "1100", "1100", "1100", "1100").declare(10, 30, "r", "")
+	h.at(9, 30, meeting.ItemBegun{Item: "vote"}).ballot(10, "r", "1100", "1100", "1100", "1100", "1100").
+		declare(10, 30, "r", "")
 	d := one(t, AwardList(h.m))
-	tells(t, d, "1 | Sở A | Cờ thi đua | 5 | 100%", "2 | Sở B | Cờ thi đua | 5 | 100%", "3 | Sở D | Tập thể lao động xuất sắc | 4 | 80%",
-		"4 | Sở D | Giấy khen | Nhất trí | ", "Tỷ lệ tính trên tổng số, theo từng danh hiệu: Cờ thi đua: 05 đơn vị thành viên; Tập thể lao động xuất sắc: 05 đơn vị có mặt.")
+	tells(t, d, "1 | Sở A | Cờ thi đua | 5 | 100%", "2 | Sở B | Cờ thi đua | 5 | 100%",
+		"3 | Sở D | Tập thể lao động xuất sắc | 4 | 80%",
+		"4 | Sở D | Giấy khen | Nhất trí | ",
+		"Tỷ lệ tính trên tổng số, theo từng danh hiệu: Cờ thi đua: 05 đơn vị thành viên; Tập thể lao động xuất sắc: 05 đơn vị có mặt.")
 	table := d.Body[1].(Table)
 	if last := table.Columns[len(table.Columns)-1].Title; len(table.Rows) != 4 || last != "Tỷ lệ" { // nobody has a score
 		t.Errorf("%d rows, the last column is %q", len(table.Rows), last)

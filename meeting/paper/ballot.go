@@ -69,7 +69,9 @@ func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
 }
 
 func slipIn(m *meeting.Meeting, r *meeting.Round) slip {
-	return slip{m: m, title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, number: r.Number, final: true, round: r}
+	return slip{
+		m: m, title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, number: r.Number, final: true, round: r,
+	}
 }
 
 // about is what the vote is on: "đề nghị tặng Cờ thi đua của Chính phủ, lần 2".
@@ -222,8 +224,11 @@ func (s slip) paper(g grid) []Block {
 		out = append(out, Paragraph{Runs: []Run{{Text: s.in(DraftMark), Bold: true}}, Center: true})
 	}
 	return append(out, Table{
-		Columns: []Column{{Title: s.writer().phrase("ballot.stamp"), Width: stampWidth, Align: Center}, {Title: s.heading(), Width: guideWidth}},
-		Rows:    [][]string{{"", s.guide()}}, Tall: stampLines,
+		Columns: []Column{
+			{Title: s.writer().phrase("ballot.stamp"), Width: stampWidth, Align: Center},
+			{Title: s.heading(), Width: guideWidth},
+		},
+		Rows: [][]string{{"", s.guide()}}, Tall: stampLines,
 	}, marks)
 }
 
@@ -266,10 +271,12 @@ func (s slip) guide() string {
 		return s.sheetGuide()
 	}
 	if s.blank() {
-		return s.writer().phrase("ballot.guide-blank", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "loại", s.in(s.kind()), "cách đánh dấu", s.marking(),
+		return s.writer().phrase("ballot.guide-blank", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "loại",
+			s.in(s.kind()), "cách đánh dấu", s.marking(),
 			"lý do", s.anyOf(s.spoils()), "ghi chú", s.m.Info.Notice)
 	}
-	return s.writer().phrase("ballot.guide", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "cách đánh dấu", s.marking(),
+	return s.writer().phrase("ballot.guide", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "cách đánh dấu",
+		s.marking(),
 		"lý do", s.anyOf(s.spoils()), "ghi chú", s.m.Info.Notice)
 }
 
@@ -277,7 +284,9 @@ func (s slip) guide() string {
 func (s slip) marking() string {
 	switch {
 	case s.rule.Strike:
-		return s.in(lang.Text{"Không chọn ai thì gạch ngang cả họ và tên người đó.", "Strike out each name you do not vote for."})
+		return s.in(lang.Text{
+			"Không chọn ai thì gạch ngang cả họ và tên người đó.", "Strike out each name you do not vote for.",
+		})
 	case s.single() && s.rule.Marks == 1:
 		return "Put an X beside the name you vote for."
 	case s.single() && s.rule.Marks > 0:
@@ -290,7 +299,9 @@ func (s slip) marking() string {
 		how = s.writer().phrase("ballot.mark-limit", "loại", s.one(), "số", s.count(s.rule.Marks))
 	}
 	if s.rule.Both == tally.BothName {
-		how += s.in(lang.Text{" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked."},
+		how += s.in(lang.Text{
+			" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked.",
+		},
 			upperFirst(s.in(lang.Text{s.one(), "a name"})))
 	}
 	return how
@@ -311,7 +322,8 @@ func (s slip) spoils() []string {
 		return append(all, s.spoilsStruck()...)
 	}
 	if s.rule.Marks > 0 {
-		all = append(all, s.in(lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}, s.count(s.rule.Marks), s.one()))
+		all = append(all,
+			s.in(lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}, s.count(s.rule.Marks), s.one()))
 	}
 	if s.rule.Both == tally.BothPaper && !s.single() {
 		all = append(all, s.in(lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}, s.one()))
@@ -434,7 +446,8 @@ func (s slip) height(g grid, width int) func(tall float64) int {
 		h += line + 2 + below
 	}
 	const beside = stampWidth + guideWidth
-	h += row(max(lines(s.writer().phrase("ballot.stamp"), stampWidth, beside, wide), lines(s.heading(), guideWidth, beside, wide)))
+	h += row(max(lines(s.writer().phrase("ballot.stamp"), stampWidth, beside, wide),
+		lines(s.heading(), guideWidth, beside, wide)))
 	h += row(max(stampLines, lines(s.guide(), guideWidth, beside, letter))) + below
 	columns := s.columns(g)
 	whole := columns[0] + columns[1] + columns[2] + columns[3]

@@ -87,7 +87,10 @@ func TestHowAPaperIsMarkedFollowsTheRule(t *testing.T) {
 		},
 		"any number of marks": {
 			func(r *meeting.Rule) { r.Marks, r.Quota = 0, 0 },
-			[]string{"Số lượng được chọn: không hạn chế.", "của mỗi đơn vị. Phiếu không hợp lệ: không do Tổ kiểm phiếu phát hành; đánh dấu cả hai ô"},
+			[]string{
+				"Số lượng được chọn: không hạn chế.",
+				"của mỗi đơn vị. Phiếu không hợp lệ: không do Tổ kiểm phiếu phát hành; đánh dấu cả hai ô",
+			},
 			"quá",
 		},
 		"blank papers are invalid": {
@@ -97,7 +100,9 @@ func TestHowAPaperIsMarkedFollowsTheRule(t *testing.T) {
 		},
 		"both boxes are no mark": {
 			func(r *meeting.Rule) { r.Both = tally.BothName },
-			[]string{"Đơn vị bị đánh dấu cả hai ô coi như không đánh dấu. Phiếu không hợp lệ: không do Tổ kiểm phiếu phát hành; đồng ý quá 02 đơn vị."},
+			[]string{
+				"Đơn vị bị đánh dấu cả hai ô coi như không đánh dấu. Phiếu không hợp lệ: không do Tổ kiểm phiếu phát hành; đồng ý quá 02 đơn vị.",
+			},
 			"cả hai ô của",
 		},
 	} {
@@ -149,7 +154,9 @@ func TestThePapersOfEachRound(t *testing.T) {
 
 // Where the rule knows no run-off, nobody prints papers for one.
 func TestATieThatIsNotVotedOnAgainHasNoNewPapers(t *testing.T) {
-	h := heldVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks, s.Titles[0].Rule.Ties = 0, []meeting.Way{meeting.Lot} }).
+	h := heldVote(t, func(s *meeting.Setup) {
+		s.Titles[0].Rule.Marks, s.Titles[0].Rule.Ties = 0, []meeting.Way{meeting.Lot}
+	}).
 		ballot(9, "r", "1111", "1110", "1110", "1000", "1000").declare(9, 30, "r", "")
 	if got := onPaper(h.ballots()); len(got) != 4 {
 		t.Errorf("%q", got)
@@ -184,10 +191,18 @@ func TestWhatCandidatesAreCalled(t *testing.T) {
 func TestOnlySecretVotesHavePapers(t *testing.T) {
 	h := newHall(t, func(s *meeting.Setup) {
 		s.Titles[0].Rule.Method, s.Titles[0].Rule.Marks = meeting.ShowOfHands, 0
-		s.Titles = append(s.Titles, meeting.NewTitle{ID: "head", Name: "Bầu Trưởng Cụm năm 2025", Office: meeting.HeadOffice, Rule: meeting.Rule{
-			Method: meeting.SecretTotals, Rule: func() tally.Rule { r := tally.Default(tally.Present); r.Quota = 1; return r }(),
-		}})
-	}).open().list().at(8, 12, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "x", Name: "Lê Văn M"}})
+		s.Titles = append(s.Titles,
+			meeting.NewTitle{
+				ID:     "head",
+				Name:   "Bầu Trưởng Cụm năm 2025",
+				Office: meeting.HeadOffice,
+				Rule: meeting.Rule{
+					Method: meeting.SecretTotals,
+					Rule:   func() tally.Rule { r := tally.Default(tally.Present); r.Quota = 1; return r }(),
+				},
+			})
+	}).open().list().
+		at(8, 12, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "x", Name: "Lê Văn M"}})
 	for _, build := range []func(*meeting.Meeting) []Document{Ballots, TallySheets, BlankCounts} {
 		if got := build(h.m); len(got) != 1 || !strings.HasSuffix(got[0].File, "bau-truong-cum-nam-2025") {
 			t.Errorf("%q", names(got))
@@ -196,7 +211,8 @@ func TestOnlySecretVotesHavePapers(t *testing.T) {
 	if guide, _ := tablesOf(h.ballots()); guide.Columns[1].Title != "PHIẾU BẦU TRƯỞNG CỤM NĂM 2025" {
 		t.Errorf("%q", guide.Columns[1].Title)
 	}
-	tells(t, BlankCounts(h.m)[0], "Cần trên 1/2 tổng số đơn vị có mặt (……): …… phiếu.", "Hội nghị bầu giữ nhiệm vụ Trưởng Cụm năm 2025:")
+	tells(t, BlankCounts(h.m)[0], "Cần trên 1/2 tổng số đơn vị có mặt (……): …… phiếu.",
+		"Hội nghị bầu giữ nhiệm vụ Trưởng Cụm năm 2025:")
 }
 
 // Every unit has a paper, every sheet is full, and one sheet is to spare; more names leave fewer papers to a sheet, and
@@ -232,7 +248,8 @@ func TestSheetsOfPapers(t *testing.T) {
 			}
 		}
 		if perSheet > 1 && (cut != sheets || whole+breaks > 0) || perSheet == 1 && (whole != 2*sheets || breaks != sheets-1 || cut > 0) {
-			t.Errorf("%d names: %d sheets to cut, %d tables, %d new pages; %d sheets of %d", count, cut, whole, breaks, sheets, perSheet)
+			t.Errorf("%d names: %d sheets to cut, %d tables, %d new pages; %d sheets of %d", count, cut, whole, breaks,
+				sheets, perSheet)
 		}
 	}
 	if !seen[4] || !seen[2] || !seen[1] {
@@ -242,7 +259,8 @@ func TestSheetsOfPapers(t *testing.T) {
 
 // Whoever finds a paper of a list that can still change sees that it is none to vote with.
 func TestEveryPaperOfAnOpenListIsADraft(t *testing.T) {
-	h := newHall(t).open().at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
+	h := newHall(t).open().at(8, 10,
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a2", Unit: "a"}})
 	d := h.ballots()
 	if s, ok := d.Body[0].(Sheet); !d.Draft || !ok || plainText(s.Paper[0]) != DraftMark[lang.Vietnamese] {
 		t.Errorf("%+v", d)
@@ -263,7 +281,9 @@ func TestLinesTaken(t *testing.T) {
 		text    string
 		letters int
 		want    int
-	}{{"", 10, 1}, {"một hai ba", 10, 1}, {"một hai ba", 9, 2}, {"một hai ba", 3, 3}, {"dàidàidàidài", 5, 3}, {"a dàidàidàidài", 5, 4}, {"x", 0, 1}} {
+	}{{"", 10, 1}, {"một hai ba", 10, 1}, {"một hai ba", 9, 2}, {"một hai ba", 3, 3}, {"dàidàidàidài", 5, 3}, {
+		"a dàidàidàidài", 5, 4,
+	}, {"x", 0, 1}} {
 		if got := linesTaken(c.text, c.letters); got != c.want {
 			t.Errorf("%q in lines of %d letters: %d, want %d", c.text, c.letters, got, c.want)
 		}
@@ -278,7 +298,8 @@ func TestPapersArePrintedBeforeNamesAreKnown(t *testing.T) {
 	if !d.Blank || d.Draft || d.Name != "PHIẾU BÌNH XÉT ĐỀ NGHỊ TẶNG CỜ THI ĐUA NĂM 2024 (danh sách để trống)" {
 		t.Errorf("%q, blank %v, draft %v", d.Name, d.Blank, d.Draft)
 	}
-	tells(t, d, "Số lượng được chọn: 07. Ghi tên các đơn vị theo danh sách Hội nghị đã chốt. Đánh dấu X", "1 |  |  | ", "7 |  |  | ")
+	tells(t, d, "Số lượng được chọn: 07. Ghi tên các đơn vị theo danh sách Hội nghị đã chốt. Đánh dấu X", "1 |  |  | ",
+		"7 |  |  | ")
 	if _, table := tablesOf(d); len(table.Rows) != 7 || table.Tall < handLine || table.Columns[1].Title != "Đơn vị" {
 		t.Errorf("%d rows of %g lines under %q", len(table.Rows), table.Tall, table.Columns[1].Title)
 	}
@@ -297,13 +318,15 @@ func TestBlankPapersLieTwoToASheet(t *testing.T) {
 			s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 1, 1
 			s.Units = s.Units[:1]
 			for i := 1; i < units; i++ {
-				s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(fmt.Sprint("u", i)), Name: fmt.Sprint("Sở số ", i)})
+				s.Units = append(s.Units,
+					meeting.NewUnit{ID: meeting.ID(fmt.Sprint("u", i)), Name: fmt.Sprint("Sở số ", i)})
 			}
 		})
 		d := h.ballots()
 		sheet, cut := d.Body[0].(Sheet)
 		if _, names := tablesOf(d); !d.Blank || !cut || sheet.Across*sheet.Down < 2 || len(names.Rows) != min(units, 8) || names.Tall <= 1 {
-			t.Errorf("%d units: %d by %d, %d rows of %g lines", units, sheet.Across, sheet.Down, len(names.Rows), names.Tall)
+			t.Errorf("%d units: %d by %d, %d rows of %g lines", units, sheet.Across, sheet.Down, len(names.Rows),
+				names.Tall)
 		}
 	}
 }
@@ -312,7 +335,12 @@ func TestBlankPapersLieTwoToASheet(t *testing.T) {
 func TestTheTableOfARollCallHasRoomForItsFirstColumn(t *testing.T) {
 	for names := 1; names <= mostAcross; names++ {
 		h := newHall(t)
-		r := meeting.Round{Title: "flag", Method: meeting.RollCallVote, Electorate: []meeting.ID{"a", "b"}, Candidates: make([]meeting.Candidate, names)}
+		r := meeting.Round{
+			Title:      "flag",
+			Method:     meeting.RollCallVote,
+			Electorate: []meeting.ID{"a", "b"},
+			Candidates: make([]meeting.Candidate, names),
+		}
 		w := writerOf(h.m)
 		w.called(&r)
 		table, whole := w.body[len(w.body)-1].(Table), 0

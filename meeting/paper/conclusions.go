@@ -57,13 +57,15 @@ func (w *writer) asNotice(d *Document) {
 	if !strings.ContainsAny(what, "0123456789") { // nothing else tells it from the one of last week
 		what += " ngày " + w.Date(day)
 	}
-	subject, concludes := "Kết luận của "+what, w.acting().in(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
+	subject, concludes := "Kết luận của "+what, w.acting().
+		in(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
 	if w.words.Concludes() {
 		reports := ""
 		if len(w.taken(meeting.Report)) > 0 {
 			reports = "báo cáo"
 		}
-		subject, concludes = "Kết luận của "+apposed(who)+" tại "+what, w.concluder(w.after(reports))+" kết luận như sau:"
+		subject, concludes = "Kết luận của "+apposed(who)+" tại "+what, w.concluder(w.after(reports))+
+			" kết luận như sau:"
 		day = cmp.Or(w.m.Adjourned, day)
 	}
 	signed := w.handDay()
@@ -86,7 +88,9 @@ func (w *writer) asNotice(d *Document) {
 func (w *writer) attendees() (all []string) {
 	const mostNamed = 15
 	for _, u := range w.m.Units {
-		chairs := slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool { return name.Equal(o.Person.Name, u.Name) })
+		chairs := slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool {
+			return name.Equal(o.Person.Name, u.Name)
+		})
 		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.words.Persons {
 			all = append(all, u.Name)
 		} else if came && !chairs {
@@ -95,7 +99,9 @@ func (w *writer) attendees() (all []string) {
 	}
 	switch {
 	case len(all) > mostNamed:
-		all = []string{w.in(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}, w.number(w.m.Came()), w.number(len(w.m.Units)))}
+		all = []string{
+			w.in(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}, w.number(w.m.Came()), w.number(len(w.m.Units))),
+		}
 	case len(all) > 0 && !w.words.Persons:
 		all[0] = w.in(lang.Same("đại diện các đơn vị: %s"), all[0])
 	}
@@ -205,7 +211,9 @@ func (w *writer) taskTable(tasks []meeting.Directive) {
 	row := func(d meeting.Directive, remark string) {
 		owner, with, _ := strings.Cut(w.owner(&d), "phối hợp: ") // as a task is carried over
 		task := upperFirst(clause(name.NormalizeText(d.Text)))
-		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), task, w.inFull(owner), w.inFull(with), w.due(d.Due), remark})
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(len(t.Rows) + 1), task, w.inFull(owner), w.inFull(with), w.due(d.Due), remark,
+		})
 	}
 	for _, d := range tasks {
 		row(d, w.giver(d))

@@ -24,8 +24,15 @@ func TestTheNoticeOfAWeek(t *testing.T) {
 	old.Due = "2024-12-27"
 	h.at(8, 32, meeting.InfoChanged{Info: info}, meeting.DirectiveChanged{NewDirective: old},
 		meeting.ItemNoted{Item: "concluding", Note: "Ghi nhận cố gắng của các phòng"},
-		meeting.TaskGiven{ID: "t1", Decision: "d1", Owner: "chị Dung", With: "Lê Văn Bình, Trưởng phòng Kế hoạch, Sở Văn hóa, Thể thao"},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"}})
+		meeting.TaskGiven{
+			ID:       "t1",
+			Decision: "d1",
+			Owner:    "chị Dung",
+			With:     "Lê Văn Bình, Trưởng phòng Kế hoạch, Sở Văn hóa, Thể thao",
+		},
+		meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"},
+		})
 	h.at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
 	golden(t, "persons/notice", Conclusions(h.m)[0])
 }
@@ -33,12 +40,16 @@ func TestTheNoticeOfAWeek(t *testing.T) {
 func TestANewDeadlineIsInTheNotice(t *testing.T) {
 	h := newHall(t, func(*meeting.Setup) {})
 	task := meeting.NewDirective{ID: "old", Text: "Nộp báo cáo", Owner: "Sở A", Due: "2024-12-01"}
-	h.at(7, 0, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "Hội nghị năm 2023"}}}).open()
+	h.at(7, 0, meeting.FollowUpsCarried{
+		FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "Hội nghị năm 2023"}},
+	}).
+		open()
 	if len(Conclusions(h.m)) > 0 {
 		t.Error("a conference gives notice of what it did not touch")
 	}
 	task.Due = "2024-12-31"
-	wantIn(t, Conclusions(h.at(8, 20, meeting.DirectiveChanged{NewDirective: task}).m)[0], "Sở A | 31/12/2024 | Thời hạn mới; hạn cũ: 01/12/2024")
+	wantIn(t, Conclusions(h.at(8, 20, meeting.DirectiveChanged{NewDirective: task}).m)[0],
+		"Sở A | 31/12/2024 | Thời hạn mới; hạn cũ: 01/12/2024")
 }
 
 func TestWhoSignsForAStaff(t *testing.T) {
@@ -67,14 +78,19 @@ func TestACouncilProposesATitleForSomebodyWithAnOffice(t *testing.T) {
 		s.Info.Cluster, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
 		s.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 		s.Units = people("ông Trần Văn An, Giám đốc Sở", "bà Đỗ Thị Dung, Chánh Văn phòng")
-		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An", Office: "Giám đốc Sở"}}}
+		s.Officers = []meeting.Officer{
+			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An", Office: "Giám đốc Sở"}},
+		}
 		s.Titles[0].Name = "Chiến sĩ thi đua cơ sở"
 	})
-	h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present}, meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}}, meeting.NominationsClosed{Title: "flag"}).
+	h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
+		meeting.ItemBegun{Item: "vote"},
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.NominationsClosed{Title: "flag"}).
 		ballot(9, "r", "1", "1").declare(9, 30, "r", "").
 		says("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
-	wantIn(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ", "- Bà Đỗ Thị Dung, Chánh Văn phòng.",
+	wantIn(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ",
+		"- Bà Đỗ Thị Dung, Chánh Văn phòng.",
 		"GIÁM ĐỐC /  / Trần Văn An", "\nSỞ NGOẠI VỤ\n", "\nSở Ngoại vụ kính trình")
 	if s := Minutes(h.m).Signatures[1]; s.Office != "CHỦ TỊCH HỘI ĐỒNG" || s.Post != "Giám đốc Sở" || s.Name != "Trần Văn An" {
 		t.Errorf("the minutes are signed by %+v", s)
@@ -98,13 +114,15 @@ func TestAMotionIsAdoptedOnce(t *testing.T) {
 }
 
 func TestWhoIsProposedHasTheUnitOfTheRegisterBesideHerName(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) { s.Titles[0].Name = "Bằng khen" }).at(7, 10, meeting.Registered{Registrations: []meeting.NewRegistration{
-		{ID: "g1", Title: "flag", Unit: "b", Name: "Vũ Văn Em"},
-		{ID: "g2", Title: "flag", Unit: "a", Name: "Hồ Thị Giang"},
-		{ID: "g3", Title: "flag", Unit: "c", Name: "Hồ Thị Giang"},
-	}}).open()
+	h := newHall(t, func(s *meeting.Setup) { s.Titles[0].Name = "Bằng khen" }).
+		at(7, 10, meeting.Registered{Registrations: []meeting.NewRegistration{
+			{ID: "g1", Title: "flag", Unit: "b", Name: "Vũ Văn Em"},
+			{ID: "g2", Title: "flag", Unit: "a", Name: "Hồ Thị Giang"},
+			{ID: "g3", Title: "flag", Unit: "c", Name: "Hồ Thị Giang"},
+		}}).open()
 	h.at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Vũ Văn Em"}},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Hồ Thị Giang"}}, meeting.NominationsClosed{Title: "flag"}).
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Hồ Thị Giang"}},
+		meeting.NominationsClosed{Title: "flag"}).
 		ballot(9, "r", "11", "11", "11", "11", "11").declare(9, 30, "r", "")
 	wantIn(t, Proposal(h.m)[0], "- Vũ Văn Em, Sở B;", "- Hồ Thị Giang.") // of namesakes the unit is not guessed
 	wantIn(t, AwardList(h.m)[0], "1 | Vũ Văn Em | Sở B |", "2 | Hồ Thị Giang |  |")
@@ -132,7 +150,8 @@ func TestNoHeadingIsReadAloudAlone(t *testing.T) {
 			{ID: "ic", Name: "Việc khác", Part: meeting.Other},
 		}
 	})
-	h.at(8, 0, meeting.ItemBegun{Item: "ia"}).at(8, 5, meeting.ItemBegun{Item: "ib"}, meeting.ItemNoted{Item: "ib", Note: "Có hai ý kiến"}).
+	h.at(8, 0, meeting.ItemBegun{Item: "ia"}).
+		at(8, 5, meeting.ItemBegun{Item: "ib"}, meeting.ItemNoted{Item: "ib", Note: "Có hai ý kiến"}).
 		at(8, 9, meeting.ItemBegun{Item: "ic"})
 	if said := whole(Reading(h.m)[0]); strings.Count(said, "\n## ") != 1 || !strings.Contains(said, "## Thảo luận") {
 		t.Error(said)
@@ -141,7 +160,9 @@ func TestNoHeadingIsReadAloudAlone(t *testing.T) {
 
 func TestWhoGaveAllTasksIsNamedOnce(t *testing.T) {
 	task := func(id meeting.ID, text string) meeting.Body {
-		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"}}
+		return meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"},
+		}
 	}
 	said := whole(Conclusions(newHall(t).open().at(8, 10, task("t1", "Mở lớp"), task("t2", "Xây nhà")).m)[0])
 	if !strings.Contains(said, "Nhiệm vụ do Thứ trưởng giao:") || strings.Count(said, "Thứ trưởng giao") != 1 {

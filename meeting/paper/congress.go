@@ -103,7 +103,8 @@ func (w *writing) stop() {
 // preamble leads to what a congress resolves: when it met, how many came, and what it heard.
 func (w *writer) preamble() {
 	w.say("%s họp %s,%s %s.", apposed(clause(w.m.Info.Title)), w.day(held(w.m)), w.atPlace(),
-		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(w.m.Came()), w.number(len(w.m.Units))))
+		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(w.m.Came()),
+			w.number(len(w.m.Units))))
 	var reports []string
 	for _, it := range w.taken(meeting.Report) {
 		if strings.HasPrefix(it.Name, "Báo cáo ") { // the others are named for what is done with one
@@ -195,7 +196,8 @@ func Delegates(m *meeting.Meeting) []Document {
 			if w.words.Persons {
 				unit = ""
 			}
-			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), unit, p.Name, p.Office, upperFirst(list(w.remarks(u)))})
+			t.Rows = append(t.Rows,
+				[]string{strconv.Itoa(len(t.Rows) + 1), unit, p.Name, p.Office, upperFirst(list(w.remarks(u)))})
 		}
 	}
 	w.middleAside("(Kèm theo Biên bản số " + w.numberOf(m.Info.Number, m.Info.Symbol) + " " + w.day(held(m)) + ")")
@@ -207,9 +209,10 @@ func Delegates(m *meeting.Meeting) []Document {
 
 // returned announces whom a congress has elected in a round; it is empty for any other round, and where the office has words of its own.
 func (w *writer) returned(r *meeting.Round) string {
-	own := slices.ContainsFunc([]string{"concluded", "concluded-order", "concluded-order-open", "result-office"}, func(key string) bool {
-		return w.m.Phrases["votes."+key] != ""
-	})
+	own := slices.ContainsFunc([]string{"concluded", "concluded-order", "concluded-order-open", "result-office"},
+		func(key string) bool {
+			return w.m.Phrases["votes."+key] != ""
+		})
 	if own || !w.congress() || !w.elective(r) {
 		return ""
 	}
@@ -232,6 +235,8 @@ func (w *writer) admitted(r *meeting.Round) string {
 	if names == nil {
 		return ""
 	}
-	return w.in(lang.Text{" Đã tính %s đơn vị bổ sung sau khi điểm danh: %s.", " This includes %s who joined after the roll call: %s."},
+	return w.in(lang.Text{
+		" Đã tính %s đơn vị bổ sung sau khi điểm danh: %s.", " This includes %s who joined after the roll call: %s.",
+	},
 		w.number(len(names)), w.names(names))
 }

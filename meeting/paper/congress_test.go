@@ -16,7 +16,8 @@ func congressOf(t *testing.T, called string) *hall {
 		s.Info.Title = "Đại hội Công đoàn Công ty Mẫu lần thứ V, nhiệm kỳ 2024 - 2029"
 		s.Info.Cluster, s.Info.Symbol = "Công đoàn Công ty Mẫu", "BB-ĐH"
 		s.Info.Form, s.Guests = meeting.Form{Persons: true, Member: "đại biểu", Called: called}, nil
-		s.Units = people("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán", "ông Lê Văn Bình, Thợ in", "bà Đỗ Thị Dung", "ông Vũ Văn Em")
+		s.Units = people("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán", "ông Lê Văn Bình, Thợ in",
+			"bà Đỗ Thị Dung", "ông Vũ Văn Em")
 		s.Officers = []meeting.Officer{
 			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An"}},
 			{ID: "second", Role: meeting.Chair, Person: meeting.Person{Name: "Nguyễn Thị Hạnh"}},
@@ -31,22 +32,27 @@ func congressOf(t *testing.T, called string) *hall {
 		at(8, 0, meeting.ItemBegun{Item: "roll"}).at(8, 5, meeting.ItemBegun{Item: "vote"})
 	rule := meeting.MotionRule()
 	move := func(minute int, id meeting.ID, question string, agree, against int) {
-		h.at(8, minute, meeting.RoundOpened{ID: id, Question: question, Rule: &rule}).seen(8, minute+1, id, agree, against, 0)
+		h.at(8, minute, meeting.RoundOpened{ID: id, Question: question, Rule: &rule}).
+			seen(8, minute+1, id, agree, against, 0)
 	}
 	move(6, "m1", "Bầu Đoàn Chủ tịch gồm Trần Văn An, Nguyễn Thị Hạnh", 5, 0)
 	move(8, "m2", "Thông qua Báo cáo của Ban Chấp hành khóa IV", 5, 0)
 	move(10, "m3", "Tăng đoàn phí", 1, 4)
-	h.at(8, 20, meeting.MembershipChanged{Unit: "p6", Name: "Hồ Thị Giang", Status: meeting.Present, How: meeting.CoOpted})
+	h.at(8, 20, meeting.MembershipChanged{
+		Unit: "p6", Name: "Hồ Thị Giang", Status: meeting.Present, How: meeting.CoOpted,
+	})
 	for _, n := range []meeting.ID{"p1", "p2", "p3"} {
 		h.at(8, 30, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n" + n, Unit: n}})
 	}
-	h.at(8, 31, meeting.NominationsClosed{Title: "flag"}).ballot(9, "r1", "110", "110", "110", "110", "101", "011").declare(9, 30, "r1", "")
+	h.at(8, 31, meeting.NominationsClosed{Title: "flag"}).ballot(9, "r1", "110", "110", "110", "110", "101", "011").
+		declare(9, 30, "r1", "")
 	h.at(9, 35, meeting.RoundOpened{ID: "m4", Question: "Thông qua Nghị quyết Đại hội", Rule: &rule})
 	return h
 }
 
 func TestThePapersOfACongress(t *testing.T) {
-	h := congressOf(t, "đại hội công đoàn").seen(9, 36, "m4", 6, 0, 0).at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+	h := congressOf(t, "đại hội công đoàn").seen(9, 36, "m4", 6, 0, 0).
+		at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
 	var said []string
 	for _, d := range []Document{Minutes(h.m), Resolution(h.m)[0], Delegates(h.m)[0], Counts(h.m)[0]} {
 		said = append(said, whole(d))
@@ -108,7 +114,8 @@ func TestACongressResolvesItsOwnTasksAndNotThoseOfItsSuperior(t *testing.T) {
 }
 
 func TestAResolutionThatWasLostStaysADraft(t *testing.T) {
-	h := congressOf(t, "đại hội").seen(9, 36, "m4", 1, 5, 0).at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
+	h := congressOf(t, "đại hội").seen(9, 36, "m4", 1, 5, 0).
+		at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
 	if d := Resolution(h.m)[0]; !d.Draft || !strings.Contains(whole(d), "Kế toán./.") {
 		t.Errorf("it is ready to be signed, or has no end: %s", whole(d))
 	}
@@ -136,7 +143,8 @@ func TestAResolutionHoldsNoTaskFromAfterItsAdoption(t *testing.T) {
 	task := func(id meeting.ID, text string) meeting.Body {
 		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, Text: text}}
 	}
-	h := congressOf(t, "đại hội").at(9, 35, task("t1", "Chăm lo đoàn viên")).seen(9, 36, "m4", 6, 0, 0).at(9, 50, task("t2", "Gửi hồ sơ"))
+	h := congressOf(t, "đại hội").at(9, 35, task("t1", "Chăm lo đoàn viên")).seen(9, 36, "m4", 6, 0, 0).
+		at(9, 50, task("t2", "Gửi hồ sơ"))
 	h.says("Gửi hồ sơ")
 	if said := whole(Resolution(h.m)[0]); !strings.Contains(said, "Chăm lo đoàn viên") || strings.Contains(said, "Gửi hồ sơ") {
 		t.Error(said)

@@ -20,8 +20,10 @@ func awarding(t *testing.T, other string) *hall {
 		s.Titles = append(s.Titles[:1], meeting.NewTitle{ID: "other", Name: other, Rule: s.Titles[0].Rule})
 		s.Titles[1].Rule.Method = meeting.Consensus
 	})
-	return h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present}, meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}}, meeting.NominationsClosed{Title: "flag"},
+	return h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2"}, Status: meeting.Present},
+		meeting.ItemBegun{Item: "vote"},
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.NominationsClosed{Title: "flag"},
 		meeting.Nominated{Title: "other", NewNominee: meeting.NewNominee{ID: "o", Name: "Phòng Hợp tác"}},
 		meeting.NominationsClosed{Title: "other"}).
 		ballot(9, "r", "1", "1").declare(9, 30, "r", "").
@@ -40,7 +42,9 @@ func TestTheListOfACouncilHasGroupsAndKeepsItsDataWhole(t *testing.T) {
 
 func TestACouncilCitesTheLawOfItsDay(t *testing.T) {
 	for day, want := range map[string]int{"2023-12-31": 0, "2026-09-30": 1, "2026-10-01": 2} {
-		m := &meeting.Meeting{Info: meeting.Info{Cluster: "Hội đồng Thi đua - Khen thưởng", Form: meeting.Form{Persons: true}}}
+		m := &meeting.Meeting{
+			Info: meeting.Info{Cluster: "Hội đồng Thi đua - Khen thưởng", Form: meeting.Form{Persons: true}},
+		}
 		m.Info.Start, _ = time.Parse(time.DateOnly, day)
 		w := writerOf(m)
 		if w.proposes(nil); strings.Count(whole(Document{Body: w.body}), "Luật") != want {

@@ -28,7 +28,8 @@ func Counts(m *meeting.Meeting) []Document {
 			continue
 		}
 		w := writerOf(m)
-		d := w.count(titles, ended, used.name(w.in(lang.Text{"bien-ban-kiem-phieu", "tellers-report"}), w.filed(titles)))
+		d := w.count(titles, ended,
+			used.name(w.in(lang.Text{"bien-ban-kiem-phieu", "tellers-report"}), w.filed(titles)))
 		d.Draft = len(ended) < len(all)
 		out = append(out, d)
 	}
@@ -92,7 +93,8 @@ func (w *writer) pile(r *meeting.Round, several bool) {
 	members, present, away := w.number(membership(r)), w.number(r.Present), w.number(r.Members-r.Present)
 	called := w.phrase("count.called", "triệu tập", members, "có mặt", present, "vắng mặt", away)
 	if r.Written > 0 {
-		called = w.phrase("count.called-written", "triệu tập", members, "có mặt", present, "vắng mặt", away, "gửi văn bản", w.number(r.Written))
+		called = w.phrase("count.called-written", "triệu tập", members, "có mặt", present, "vắng mặt", away,
+			"gửi văn bản", w.number(r.Written))
 	}
 	if !w.toldSheet(r) {
 		w.field("count.units", called+w.admitted(r)+w.outOfRoom(r)+w.notCounting(r))
@@ -151,7 +153,8 @@ func (w *writer) counting(item meeting.ID, told []Block) {
 	}
 	text := name.Search(said.String())
 	if slices.ContainsFunc(w.m.With(meeting.HeadTeller, meeting.Teller), func(o meeting.Officer) bool {
-		return !strings.Contains(text, name.Search(cmp.Or(o.Person.Name, representing().ReplaceAllString(o.Person.Office, ""))))
+		return !strings.Contains(text,
+			name.Search(cmp.Or(o.Person.Name, representing().ReplaceAllString(o.Person.Office, ""))))
 	}) {
 		w.people(w.phrase("minutes.tellers"), w.tellers())
 	}
@@ -202,11 +205,16 @@ func (w *writer) log(r *meeting.Round, file string) Document {
 }
 
 // logSigns are the marks of a paper in the log.
-var logSigns = map[tally.Mark]lang.Text{tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"), tally.BothBoxes: {"ĐK", "FA"}}
+var logSigns = map[tally.Mark]lang.Text{
+	tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"), tally.BothBoxes: {"ĐK", "FA"},
+}
 
 // entered lists every paper of the pile by its number.
 func (w *writer) entered(r *meeting.Round) {
-	signs := lang.Text{"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu", "F: for; A: against; FA: both boxes marked; –: no mark"}
+	signs := lang.Text{
+		"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu",
+		"F: for; A: against; FA: both boxes marked; –: no mark",
+	}
 	switch {
 	case r.Rule.Strike:
 		signs = lang.Text{
@@ -227,7 +235,9 @@ func (w *writer) entered(r *meeting.Round) {
 		}
 	}
 	w.aside(w.in(order, signs))
-	s := markList{leads: []Column{{Title: w.in(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: Center}}, names: w.candidates(r)}
+	s := markList{
+		leads: []Column{{Title: w.in(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: Center}}, names: w.candidates(r),
+	}
 	for i, p := range r.Papers {
 		row := markRow{lead: []string{strconv.Itoa(i + 1)}}
 		for _, mark := range p.Marks {
@@ -277,7 +287,9 @@ func (w *writer) verdict(r *meeting.Round) {
 			w.add(Dash(w.candidates(r)[i] + ": " + lowerFirst(enough)))
 			continue
 		}
-		w.add(Dash(w.in(lang.Text{"%s. Đồng ý: %s; không đồng ý: %s; không đánh dấu: %s. %s", "%s: for %s, against %s, no mark %s. %s"},
+		w.add(Dash(w.in(lang.Text{
+			"%s. Đồng ý: %s; không đồng ý: %s; không đánh dấu: %s. %s", "%s: for %s, against %s, no mark %s. %s",
+		},
 			w.candidates(r)[i], w.number(n.Agree), w.number(n.Disagree), w.number(n.None), enough)))
 	}
 	switch {
@@ -309,7 +321,8 @@ func (w *writer) settledHow(r *meeting.Round) {
 	}
 	for _, x := range w.m.Rounds {
 		if before, _ := w.before(x); before == r && x.State != meeting.Void {
-			w.label(label, upperFirst(w.in(lang.Text{"%s tiếp, %s.", "a further %s, %s."}, act(x.Method), w.nth(x.Number))))
+			w.label(label,
+				upperFirst(w.in(lang.Text{"%s tiếp, %s.", "a further %s, %s."}, act(x.Method), w.nth(x.Number))))
 		}
 	}
 }
@@ -383,7 +396,8 @@ func (s style) agreement(a meeting.Agreement, names []string) string {
 			only = s.in(lang.Text{"chỉ có ở lần thứ hai", "only in the second count"})
 		}
 		if a.Final == nil {
-			return s.in(lang.Text{"%s; thống nhất là không có phiếu này", "%s; agreed that there is no such paper"}, only)
+			return s.in(lang.Text{"%s; thống nhất là không có phiếu này", "%s; agreed that there is no such paper"},
+				only)
 		}
 		return s.in(lang.Text{"%s; thống nhất là có phiếu này, %s", "%s; agreed that there is such a paper, %s"},
 			only, s.reading(*a.Final, names))
@@ -394,8 +408,12 @@ func (s style) agreement(a meeting.Agreement, names []string) string {
 	for i, n := range names {
 		x, y, z := a.First.Marks[i], a.Second.Marks[i], a.Final.Marks[i]
 		if x != y || y != z {
-			parts = append(parts, s.in(lang.Text{"%s: lần thứ nhất %s, lần thứ hai %s, thống nhất là %s", "%s: first count “%s”, second count “%s”, agreed “%s”"},
-				n, markWords[x], markWords[y], markWords[z]))
+			parts = append(parts,
+				s.in(lang.Text{
+					"%s: lần thứ nhất %s, lần thứ hai %s, thống nhất là %s",
+					"%s: first count “%s”, second count “%s”, agreed “%s”",
+				},
+					n, markWords[x], markWords[y], markWords[z]))
 		}
 	}
 	if x, y, z := a.First.Spoiled, a.Second.Spoiled, a.Final.Spoiled; x != y || y != z {
@@ -410,7 +428,10 @@ func (s style) agreement(a meeting.Agreement, names []string) string {
 
 // markWords says what a paper says of one name.
 var markWords = map[tally.Mark]lang.Text{
-	tally.Agree: {"đồng ý", "for"}, tally.Disagree: {"không đồng ý", "against"}, tally.None: {"không đánh dấu", "no mark"}, tally.BothBoxes: {"đánh dấu cả hai ô", "both boxes"},
+	tally.Agree:     {"đồng ý", "for"},
+	tally.Disagree:  {"không đồng ý", "against"},
+	tally.None:      {"không đánh dấu", "no mark"},
+	tally.BothBoxes: {"đánh dấu cả hai ô", "both boxes"},
 }
 
 // setAside says whether the tellers set a paper aside.
@@ -446,11 +467,14 @@ func (s style) mend(c meeting.Correction, names []string) string {
 	var parts []string
 	for i, n := range names {
 		if x, y := c.Before.Marks[i], c.After.Marks[i]; x != y {
-			parts = append(parts, s.in(lang.Text{"%s: trước ghi %s, sửa thành %s", "%s: from “%s” to “%s”"}, n, markWords[x], markWords[y]))
+			parts = append(parts,
+				s.in(lang.Text{"%s: trước ghi %s, sửa thành %s", "%s: from “%s” to “%s”"}, n, markWords[x],
+					markWords[y]))
 		}
 	}
 	if x, y := c.Before.Spoiled, c.After.Spoiled; x != y {
-		parts = append(parts, s.in(lang.Text{"trước ghi %s, sửa thành %s", "from %s to %s"}, s.setAside(x), s.setAside(y)))
+		parts = append(parts,
+			s.in(lang.Text{"trước ghi %s, sửa thành %s", "from %s to %s"}, s.setAside(x), s.setAside(y)))
 	}
 	return list(parts)
 }
@@ -483,7 +507,8 @@ func (w *writer) markTables(s markList) {
 		for i, n := range s.names {
 			key = append(key, fmt.Sprintf("(%d) %s", i+1, n))
 		}
-		w.say("%s", w.in(lang.Text{"Các cột theo số thứ tự trong danh sách: %s.", "The columns are numbered: %s."}, list(key)))
+		w.say("%s",
+			w.in(lang.Text{"Các cột theo số thứ tự trong danh sách: %s.", "The columns are numbered: %s."}, list(key)))
 	}
 	noted := slices.ContainsFunc(s.rows, func(r markRow) bool { return r.note != "" })
 	for from := 0; from < len(s.names); from += mostAcross {

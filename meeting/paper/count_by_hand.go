@@ -18,7 +18,9 @@ func BlankCounts(m *meeting.Meeting) []Document {
 	for _, s := range slips(m) {
 		w := s.writer()
 		s.record(w)
-		out = append(out, w.tellersPaper(s.file(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"}), "names.count", upperFirst(s.about())))
+		out = append(out,
+			w.tellersPaper(s.file(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"}),
+				"names.count", upperFirst(s.about())))
 	}
 	return out
 }
@@ -57,7 +59,8 @@ func (s slip) record(w *writer) {
 // countByHand is what is counted for one title, and what comes of it.
 func (s slip) countByHand(w *writer) {
 	w.field("count.quota", s.quota()+".")
-	w.tell("votes.rule", "thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.number)+"; "+MarkWords(w, s.rule, w.number))
+	w.tell("votes.rule", "thể lệ",
+		RuleWords(w, meeting.SecretPapers, s.rule, w.number)+"; "+MarkWords(w, s.rule, w.number))
 	s.papersByHand(w, gap+gap+gap)
 	w.say("%s", s.needed())
 	t := Table{Tall: handLines, Columns: []Column{
@@ -81,7 +84,10 @@ func (s slip) countByHand(w *writer) {
 	for range s.chosenLines() {
 		w.blank()
 	}
-	w.label(w.in(lang.Text{"Bằng phiếu, cách giải quyết và lý do (nếu có)", "A tie, how it was settled, and why (if any)"}), "")
+	w.label(w.in(lang.Text{
+		"Bằng phiếu, cách giải quyết và lý do (nếu có)", "A tie, how it was settled, and why (if any)",
+	}),
+		"")
 	w.blank()
 }
 
@@ -104,9 +110,13 @@ func (s slip) concludes() string {
 	case !s.writer().vietnamese():
 		return "in order of votes"
 	case s.elective():
-		return s.in(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, s.writer().seat(bare(true, s.title.OnPaper())))
+		return s.in(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"},
+			s.writer().seat(bare(true, s.title.OnPaper())))
 	}
-	return s.writer().acting().in(lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}, s.writer().titlePurpose(s.title), gap, s.in(s.kind()))
+	return s.writer().acting().in(lang.Text{
+		"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:",
+	},
+		s.writer().titlePurpose(s.title), gap, s.in(s.kind()))
 }
 
 // members are those of the round, or of one that would be opened now.
@@ -123,10 +133,12 @@ func (s slip) needed() string {
 	l, members := s.writer(), s.members()
 	switch {
 	case s.rule.Threshold.Num == 0 || s.rule.Base == tally.Members:
-		return Needed(l, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)}, s.count)
+		return Needed(l, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
+			s.count)
 	default:
 		of := lang.Same("%s (" + gap + ")").With(baseWords[s.rule.Base])
-		return s.in(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."}, portion(l, s.rule.Threshold, s.rule.Strict, of, s.count), gap)
+		return s.in(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
+			portion(l, s.rule.Threshold, s.rule.Strict, of, s.count), gap)
 	}
 }
 

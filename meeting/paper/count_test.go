@@ -57,7 +57,8 @@ func TestASecondCountThatDiffers(t *testing.T) {
 		t.Fatalf("a log while the pile is counted again: %q", names(got))
 	}
 	h = settledAll(t).declare(9, 30, "r", "").
-		never("nhập sai", "Phiếu số 2").says("Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố.", "1 | Sở A | 3 |")
+		never("nhập sai", "Phiếu số 2").
+		says("Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố.", "1 | Sở A | 3 |")
 	tells(t, one(t, Counts(h.m)), "Khi nhập phiếu, Tổ kiểm phiếu đã sửa 01 phiếu nhập sai: phiếu số 5 (đọc nhầm).",
 		"Phiếu được kiểm lần thứ hai, độc lập với lần thứ nhất; người kiểm: bà Lê D. Hai lần kiểm khác nhau ở 02 phiếu, đã thống nhất trước khi công bố:",
 		"- Phiếu số 2: Sở B: lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là không đồng ý (lý do: xem lại phiếu);",
@@ -66,7 +67,8 @@ func TestASecondCountThatDiffers(t *testing.T) {
 
 func TestASecondCountThatAgrees(t *testing.T) {
 	h := heldVote(t).ballot(9, "r", "1100", "1100").at(9, 20, meeting.RecountBegun{Round: "r", Teller: "bà Lê D"},
-		meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1100")}, meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1100")},
+		meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1100")},
+		meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1100")},
 		meeting.RecountEnded{Round: "r"})
 	h.declare(9, 30, "r", "").says("người kiểm: bà Lê D. Hai lần kiểm khớp nhau ở tất cả 02 phiếu.").never("khác nhau")
 }
@@ -80,10 +82,19 @@ func TestWhatASecondCountFoundInWords(t *testing.T) {
 		a    meeting.Agreement
 		want string
 	}{
-		{meeting.Agreement{First: read("10", ""), Second: read("1.", ""), Final: read("1*", "")}, "Sở B: lần thứ nhất không đồng ý, lần thứ hai không đánh dấu, thống nhất là đánh dấu cả hai ô"},
-		{meeting.Agreement{First: read("10", "rách"), Second: read("10", ""), Final: read("10", "")}, "lần thứ nhất không hợp lệ (rách), lần thứ hai không loại, thống nhất là không loại"},
+		{
+			meeting.Agreement{First: read("10", ""), Second: read("1.", ""), Final: read("1*", "")},
+			"Sở B: lần thứ nhất không đồng ý, lần thứ hai không đánh dấu, thống nhất là đánh dấu cả hai ô",
+		},
+		{
+			meeting.Agreement{First: read("10", "rách"), Second: read("10", ""), Final: read("10", "")},
+			"lần thứ nhất không hợp lệ (rách), lần thứ hai không loại, thống nhất là không loại",
+		},
 		{meeting.Agreement{First: read("10", "")}, "chỉ có ở lần thứ nhất; thống nhất là không có phiếu này"},
-		{meeting.Agreement{Second: read("10", ""), Final: read("1.", "bẩn")}, "chỉ có ở lần thứ hai; thống nhất là có phiếu này, đồng ý: Sở A; không đánh dấu: Sở B; không hợp lệ (bẩn)"},
+		{
+			meeting.Agreement{Second: read("10", ""), Final: read("1.", "bẩn")},
+			"chỉ có ở lần thứ hai; thống nhất là có phiếu này, đồng ý: Sở A; không đánh dấu: Sở B; không hợp lệ (bẩn)",
+		},
 	} {
 		if got := (style{}).agreement(c.a, all); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
@@ -103,9 +114,12 @@ func TestTheLogOfPapers(t *testing.T) {
 	}
 	head := h.m.Head()
 	tells(t, all[0], "Tổ kiểm phiếu: Đại diện Sở E.", "Thể lệ:", "# Các phiếu đã nhập:", "1 | Đ | Đ | K | K | ",
-		"2 | Đ | K | K | K | ", "3 | Đ | Đ | Đ | K | Không hợp lệ: đánh dấu quá số lượng", "4 | – | – | – | – | ", "5 | Đ | K | K | Đ | ",
-		"# Phiếu nhập sai đã sửa:", "- Phiếu số 5: Sở A: trước ghi không đồng ý, sửa thành đồng ý; Sở C: trước ghi đồng ý, sửa thành không đồng ý (lý do: đọc nhầm).",
-		"# Kiểm lần thứ hai:", "Phiếu số 2", "# Kết quả:", "thu về: 05; hợp lệ: 04 (trong đó không đánh dấu: 01); không hợp lệ: 01",
+		"2 | Đ | K | K | K | ", "3 | Đ | Đ | Đ | K | Không hợp lệ: đánh dấu quá số lượng", "4 | – | – | – | – | ",
+		"5 | Đ | K | K | Đ | ",
+		"# Phiếu nhập sai đã sửa:",
+		"- Phiếu số 5: Sở A: trước ghi không đồng ý, sửa thành đồng ý; Sở C: trước ghi đồng ý, sửa thành không đồng ý (lý do: đọc nhầm).",
+		"# Kiểm lần thứ hai:", "Phiếu số 2", "# Kết quả:",
+		"thu về: 05; hợp lệ: 04 (trong đó không đánh dấu: 01); không hợp lệ: 01",
 		"Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 phiếu.\n- Sở A. Đồng ý: 03; không đồng ý: 0; không đánh dấu: 01. Được 03 (60%). Đạt.",
 		"- Sở D. Đồng ý: 01", "Kết luận: Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A. Có 02 đơn vị bằng phiếu",
 		"gồm "+strconv.FormatUint(head.Seq, 10)+" sự kiện, mã đối chiếu "+head.Hash.Fingerprint()+".")
@@ -128,7 +142,8 @@ func TestEveryRoundHasItsLog(t *testing.T) {
 	rule.Method = meeting.SecretPapers
 	h := heldVote(t).ballot(9, "r1", "1100").at(9, 20, meeting.RoundVoided{Round: "r1", Reason: "phiếu in sai"}).
 		ballot(10, "r2", "1100", "1100", "1100", "1100", "1100").declare(10, 30, "r2", "").
-		at(10, 40, meeting.RoundOpened{ID: "m", Question: "Cờ thi đua?", Rule: &rule}, meeting.PapersIssued{Round: "m", Issued: 1}).
+		at(10, 40, meeting.RoundOpened{ID: "m", Question: "Cờ thi đua?", Rule: &rule},
+			meeting.PapersIssued{Round: "m", Issued: 1}).
 		at(10, 41, meeting.PaperSealed{Round: "m", Marks: mustMarks(t, "1")}).declare(10, 42, "m", "")
 	all := Logs(h.m)
 	if got, want := names(all), []string{"nhat-ky-nhap-phieu-co-thi-dua", "nhat-ky-nhap-phieu-co-thi-dua-lan-2", "nhat-ky-nhap-phieu-co-thi-dua-2"}; !slices.Equal(got, want) {
@@ -153,9 +168,11 @@ func TestTheRecordOfCounting(t *testing.T) {
 		t.Errorf("%+v", d)
 	}
 	tells(t, all[0], "Thời gian bắt đầu: 09 giờ 00, ngày 05 tháng 12 năm 2024.", "Tổ kiểm phiếu: Đại diện Sở E.",
-		"# Lần 1:", "Số đơn vị: triệu tập 05; có mặt 05; vắng mặt 0.", "Số lượng được chọn: 02.", "Danh sách theo thứ tự trên phiếu: Sở A; Sở B; Sở C; Sở D.",
+		"# Lần 1:", "Số đơn vị: triệu tập 05; có mặt 05; vắng mặt 0.", "Số lượng được chọn: 02.",
+		"Danh sách theo thứ tự trên phiếu: Sở A; Sở B; Sở C; Sở D.",
 		"Số phiếu phát ra: 05", "2 | Sở B | 3 | 2 | 0 | 60% | Bằng phiếu", "Kết luận (công bố lúc 09 giờ 30)",
-		"# Lần 2:", "Bỏ phiếu lại cho 01 chỉ tiêu", "Kết quả chung", "Việc kiểm phiếu kết thúc vào 10 giờ 30, ngày 05 tháng 12 năm 2024./.")
+		"# Lần 2:", "Bỏ phiếu lại cho 01 chỉ tiêu", "Kết quả chung",
+		"Việc kiểm phiếu kết thúc vào 10 giờ 30, ngày 05 tháng 12 năm 2024./.")
 	if got := Counts(heldVote(t, by(meeting.ShowOfHands, false)).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}).
 		at(9, 1, meeting.RoundVoided{Round: "r", Reason: "nhầm"}).m); len(got) != 0 {
 		t.Errorf("%q where no paper was given out", names(got))

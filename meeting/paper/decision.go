@@ -80,7 +80,8 @@ func (s style) agreed(text string) string {
 func (w *writer) appointment(d *meeting.Decision) string {
 	h, info := w.m.Heads, w.m.Info
 	if h == nil || h.ID != d.ID { // struck: only the last announcement is kept
-		return w.in(lang.Text{"Công bố Quyết định cử %s, %s.", "The appointment of %s and %s was announced."}, info.Head, info.Deputy)
+		return w.in(lang.Text{"Công bố Quyết định cử %s, %s.", "The appointment of %s and %s was announced."},
+			info.Head, info.Deputy)
 	}
 	date := strings.TrimPrefix(h.Date, "ngày ")
 	if w.vietnamese() && clause(h.Number+date+h.Signer) == "" {
@@ -90,7 +91,8 @@ func (w *writer) appointment(d *meeting.Decision) string {
 	for _, p := range h.Deputies {
 		heads = append(heads, w.becomes(p, info.Deputy))
 	}
-	said := w.phrase("minutes.heads", "số", orGap(h.Number), "ngày", orGap(date), "cơ quan", orGap(h.Signer), "danh sách", list(heads), "năm", strconv.Itoa(h.Year))
+	said := w.phrase("minutes.heads", "số", orGap(h.Number), "ngày", orGap(date), "cơ quan", orGap(h.Signer),
+		"danh sách", list(heads), "năm", strconv.Itoa(h.Year))
 	if w.vietnamese() {
 		return said
 	}
@@ -203,7 +205,8 @@ func (w *writer) struck(d *meeting.Decision) string {
 	case d.Struck == meeting.Superseded:
 		return w.in(lang.Text{" (Không còn hiệu lực, đã được công bố lại.)", " (Superseded by a later announcement.)"})
 	case replaced:
-		return w.in(lang.Text{" (Không còn hiệu lực, được thay bằng mục %s.)", " (Void: replaced by decision %s.)"}, number)
+		return w.in(lang.Text{" (Không còn hiệu lực, được thay bằng mục %s.)", " (Void: replaced by decision %s.)"},
+			number)
 	case reason(d.Struck) == "":
 		return w.in(lang.Text{" (Không còn hiệu lực.)", " (Void.)"})
 	}
@@ -248,7 +251,8 @@ func extract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	} else {
 		w.say("Certified as a true extract from the minutes.")
 	}
-	d := w.document(w.in(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number), w.phrase("names.minutes"))
+	d := w.document(w.in(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number),
+		w.phrase("names.minutes"))
 	d.Letterhead.Number = w.numbered(m.Info.Number, m.Info.Symbol)
 	d.Subject = w.subject()
 	if !w.vietnamese() {
@@ -307,4 +311,5 @@ func News(m *meeting.Meeting) []Document {
 }
 
 // reported is a resolution as news tell it.
-var reported = strings.NewReplacer("RESOLVED: That ", "The meeting resolved that ", "RESOLVED:\n", "The meeting resolved:\n")
+var reported = strings.NewReplacer("RESOLVED: That ", "The meeting resolved that ", "RESOLVED:\n",
+	"The meeting resolved:\n")

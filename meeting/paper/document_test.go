@@ -6,7 +6,9 @@ import (
 )
 
 func TestAColumnInWhichNothingStandsIsLeftOut(t *testing.T) {
-	head := []Column{{Title: "STT", Width: 1}, {Title: "Điểm", Width: 2}, {Title: "Ký", Width: 3}, {Title: "Ghi chú", Width: 4}}
+	head := []Column{
+		{Title: "STT", Width: 1}, {Title: "Điểm", Width: 2}, {Title: "Ký", Width: 3}, {Title: "Ghi chú", Width: 4},
+	}
 	for name, c := range map[string]struct {
 		rows   [][]string
 		byHand []string

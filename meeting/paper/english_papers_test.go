@@ -17,16 +17,27 @@ import (
 // it, all its papers are read.
 func federation(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	t.Helper()
-	h := &hall{t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.FixedZone("", 60*60)), readEnglish, map[string]bool{}}
+	h := &hall{
+		t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.FixedZone("", 60*60)), readEnglish,
+		map[string]bool{},
+	}
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 	rule.Quota, rule.Marks = 2, 2
 	chair := rule
 	chair.Quota, chair.Marks = 1, 1
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Annual Conference 2026", Cluster: "Federation of Regional Societies", Year: 2026, Place: "City Hall", City: "Leeds", Start: h.day.Add(8 * time.Hour),
-			Head: "President", Deputy: "Vice-President", Quorum: tally.Fraction{Num: 2, Den: 3}, Locale: meeting.LocaleAt(meeting.Britain, h.day),
-			Pledge: "The regions pledge:\n1. To meet every quarter.\n- To publish their accounts",
+			Title:   "Annual Conference 2026",
+			Cluster: "Federation of Regional Societies",
+			Year:    2026,
+			Place:   "City Hall",
+			City:    "Leeds",
+			Start:   h.day.Add(8 * time.Hour),
+			Head:    "President",
+			Deputy:  "Vice-President",
+			Quorum:  tally.Fraction{Num: 2, Den: 3},
+			Locale:  meeting.LocaleAt(meeting.Britain, h.day),
+			Pledge:  "The regions pledge:\n1. To meet every quarter.\n- To publish their accounts",
 		},
 		Items: []meeting.NewItem{
 			{ID: "roll", Name: "Attendance", Part: meeting.RollCall, Who: "Secretary", Minutes: 10},
@@ -38,19 +49,30 @@ func federation(t *testing.T, change ...func(*meeting.Setup)) *hall {
 			{ID: "sign", Name: "Pledge for 2027", Part: meeting.Pledging, Who: "The regions", Minutes: 5},
 			{ID: "rest", Name: "Any other business", Part: meeting.Other},
 		},
-		Titles: []meeting.NewTitle{{ID: "flag", Name: "Cup", Official: "Federation Cup", Rule: rule}, {ID: "head", Name: "President", Office: meeting.HeadOffice, Rule: chair}},
+		Titles: []meeting.NewTitle{
+			{ID: "flag", Name: "Cup", Official: "Federation Cup", Rule: rule},
+			{ID: "head", Name: "President", Office: meeting.HeadOffice, Rule: chair},
+		},
 		Officers: []meeting.Officer{
-			{ID: "chairing", Role: meeting.Chair, Person: meeting.Person{Honorific: "Ms", Name: "Ann Lee", Office: "President"}},
+			{
+				ID:     "chairing",
+				Role:   meeting.Chair,
+				Person: meeting.Person{Honorific: "Ms", Name: "Ann Lee", Office: "President"},
+			},
 			{ID: "writing", Role: meeting.Secretary, Person: meeting.Person{Honorific: "Mr", Name: "Bob Ray"}},
 			{ID: "teller-1", Role: meeting.HeadTeller, Person: meeting.Person{Honorific: "Ms", Name: "Eve Orr"}},
 			{ID: "teller-2", Role: meeting.Teller, Person: meeting.Person{Honorific: "Mr", Name: "Sam Fox"}},
 		},
-		Guests: []meeting.Guest{{ID: "guest", Person: meeting.Person{Honorific: "Ms", Name: "Jo Hill", Office: "Mayor"}}},
+		Guests: []meeting.Guest{
+			{ID: "guest", Person: meeting.Person{Honorific: "Ms", Name: "Jo Hill", Office: "Mayor"}},
+		},
 	}
 	for _, id := range []meeting.ID{"a", "b", "c", "d", "e"} {
 		s.Units = append(s.Units, meeting.NewUnit{
 			ID: id, Name: "Region " + strings.ToUpper(string(id)),
-			Representative: meeting.Person{Honorific: "Mr", Name: "Delegate " + strings.ToUpper(string(id)), Office: "Director"},
+			Representative: meeting.Person{
+				Honorific: "Mr", Name: "Delegate " + strings.ToUpper(string(id)), Office: "Director",
+			},
 		})
 	}
 	for _, f := range change {
@@ -121,7 +143,10 @@ func readEnglish(h *hall) {
 // stand nominates four regions for the cup and closes the list.
 func (h *hall) stand() *hall {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
-		h.at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u, By: []string{"", "Region E", "", ""}[i]}})
+		h.at(8, 10, meeting.Nominated{
+			Title:      "flag",
+			NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u, By: []string{"", "Region E", "", ""}[i]},
+		})
 	}
 	return h.at(8, 11, meeting.NominationsClosed{Title: "flag"})
 }
@@ -137,12 +162,21 @@ func conference(t *testing.T) *hall {
 	var scores meeting.ScoresEntered
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		points := []meeting.Points{97_50, 95_25, 95_25, 80_00}[i]
-		scores.Scores = append(scores.Scores, meeting.Score{Unit: u, Criterion: "c1", Stage: meeting.SelfScored, Points: &points},
+		scores.Scores = append(scores.Scores,
+			meeting.Score{Unit: u, Criterion: "c1", Stage: meeting.SelfScored, Points: &points},
 			meeting.Score{Unit: u, Criterion: "c1", Stage: meeting.CrossChecked, Points: &points})
 	}
 	bonus := meeting.Points(1_50)
-	scores.Scores = append(scores.Scores, meeting.Score{Unit: "a", Criterion: "c2", Stage: meeting.SelfScored, Points: &bonus})
-	h.at(7, 10, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Activities", Max: 100_00}, {ID: "c2", Name: "New members", Kind: meeting.Bonus, Max: 5_00}}}, scores,
+	scores.Scores = append(scores.Scores,
+		meeting.Score{Unit: "a", Criterion: "c2", Stage: meeting.SelfScored, Points: &bonus})
+	h.at(7, 10,
+		meeting.CriteriaSet{
+			Criteria: []meeting.Criterion{
+				{ID: "c1", Name: "Activities", Max: 100_00},
+				{ID: "c2", Name: "New members", Kind: meeting.Bonus, Max: 5_00},
+			},
+		},
+		scores,
 		meeting.Registered{Registrations: []meeting.NewRegistration{
 			{ID: "q1", Title: "flag", Unit: "a"},
 			{ID: "q2", Title: "flag", Unit: "b"},
@@ -153,44 +187,82 @@ func conference(t *testing.T) *hall {
 		}},
 		meeting.RegistrationRuled{Registration: "q5", Struck: true, Reason: "entered late"},
 		meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-			{NewDirective: meeting.NewDirective{ID: "f1", By: "the President", Text: "open a library", Owner: "Region A", Due: "2026-03-31"}, Origin: "the Annual Conference 2025"},
-			{NewDirective: meeting.NewDirective{ID: "f2", Text: "Print a yearbook", Owner: "Region B"}, Origin: "the Annual Conference 2025", Done: true},
+			{
+				NewDirective: meeting.NewDirective{
+					ID: "f1", By: "the President", Text: "open a library", Owner: "Region A", Due: "2026-03-31",
+				},
+				Origin: "the Annual Conference 2025",
+			},
+			{
+				NewDirective: meeting.NewDirective{ID: "f2", Text: "Print a yearbook", Owner: "Region B"},
+				Origin:       "the Annual Conference 2025",
+				Done:         true,
+			},
 		}},
-		meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "p1", Text: "Meet every quarter", Owner: "all regions", Due: "2027-05-05"}})
+		meeting.PledgeGiven{
+			NewDirective: meeting.NewDirective{
+				ID: "p1", Text: "Meet every quarter", Owner: "all regions", Due: "2027-05-05",
+			},
+		})
 	h.at(7, 50, meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present},
-		meeting.SubstituteNamed{Unit: "b", Person: meeting.Person{Honorific: "Ms", Name: "Pat Rowe", Office: "Deputy Director"}, Authority: "letter 12"}).
+		meeting.SubstituteNamed{
+			Unit:      "b",
+			Person:    meeting.Person{Honorific: "Ms", Name: "Pat Rowe", Office: "Deputy Director"},
+			Authority: "letter 12",
+		}).
 		at(8, 0, meeting.ItemBegun{Item: "roll"}).
 		at(8, 5, meeting.ItemBegun{Item: "past"}).
-		at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Unit: "a", Speaker: "Region A", Topic: "its library"}}).
-		at(8, 11, meeting.SpeechBegun{Speech: "s1"}).at(8, 15, meeting.SpeechEnded{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: "it opens in June"}).
+		at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{ID: "s1", Unit: "a", Speaker: "Region A", Topic: "its library"},
+		}).
+		at(8, 11, meeting.SpeechBegun{Speech: "s1"}).
+		at(8, 15, meeting.SpeechEnded{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: "it opens in June"}).
 		hands(8, 20, "m1", "That the report be received", 4, 0).
 		at(8, 25, meeting.DecisionMade{ID: "d1", Text: "That the office be moved to Leeds"}).
-		at(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present}, meeting.ItemBegun{Item: "marks"}).
-		at(8, 35, meeting.ItemBegun{Item: "names"}, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
+		at(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present},
+			meeting.ItemBegun{Item: "marks"}).
+		at(8, 35, meeting.ItemBegun{Item: "names"},
+			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
 			meeting.NomineeRuled{Title: "flag", Nominee: "n-e", Standing: meeting.Withdrawn}).stand().
-		at(8, 40, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-1", Name: "Ms Ann Lee"}}, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-2", Name: "Mr Tim Day"}},
+		at(8, 40, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-1", Name: "Ms Ann Lee"}},
+			meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-2", Name: "Mr Tim Day"}},
 			meeting.NominationsClosed{Title: "head"}, meeting.ItemBegun{Item: "vote"})
 	h.ballot(9, "r1", "1100", "1010", "1100", "1010", "1111").
-		at(9, 20, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.marks("1001"), Reason: "misread"}, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.marks("1010"), Reason: "it was right"},
+		at(9, 20, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.marks("1001"), Reason: "misread"},
+			meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.marks("1010"), Reason: "it was right"},
 			meeting.RecountBegun{Round: "r1", Teller: "Mr Sam Fox"})
 	for _, p := range []string{"1100", "1010", "1100", "1010", "1111"} {
 		h.at(9, 25, meeting.PaperRecounted{Round: "r1", Marks: h.marks(p)})
 	}
 	h.at(9, 26, meeting.RecountEnded{Round: "r1"}).declare(9, 30, "r1", "")
-	h.at(9, 35, meeting.RoundSettled{ID: "open", Round: "r1", Way: meeting.LeaveOpen, Reason: "under rule 12"}, meeting.NominationsClosed{Title: "state"},
+	h.at(9, 35, meeting.RoundSettled{ID: "open", Round: "r1", Way: meeting.LeaveOpen, Reason: "under rule 12"},
+		meeting.NominationsClosed{Title: "state"},
 		meeting.RoundOpened{ID: "r3", Title: "state"}, meeting.PapersIssued{Round: "r3", Issued: 5})
 	for range 5 {
 		h.at(9, 36, meeting.PaperSealed{Round: "r3", Marks: h.marks("1")})
 	}
-	h.declare(9, 38, "r3", "").at(9, 40, meeting.RoundOpened{ID: "r2", Title: "head"}, meeting.PapersIssued{Round: "r2", Issued: 5})
+	h.declare(9, 38, "r3", "").at(9, 40, meeting.RoundOpened{ID: "r2", Title: "head"},
+		meeting.PapersIssued{Round: "r2", Issued: 5})
 	for _, p := range []string{"10", "10", "10", "01", "01"} {
 		h.at(9, 45, meeting.PaperSealed{Round: "r2", Marks: h.marks(p)})
 	}
 	return h.declare(9, 50, "r2", "").
 		at(10, 0, meeting.ItemBegun{Item: "sign"}, meeting.PledgeSigned{Units: []meeting.ID{"a", "b", "c"}}).
-		at(10, 10, meeting.ItemBegun{Item: "rest"}, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", By: "Ms Jo Hill", Text: "send the yearbook to City Hall", Owner: "Secretary", Due: "2026-06-01"}}).
+		at(10, 10, meeting.ItemBegun{Item: "rest"}, meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{
+				ID:    "a1",
+				By:    "Ms Jo Hill",
+				Text:  "send the yearbook to City Hall",
+				Owner: "Secretary",
+				Due:   "2026-06-01",
+			},
+		}).
 		at(10, 30, meeting.Closed{}).
-		at(11, 0, meeting.Amended{Amendment: meeting.Amendment{Text: "Region E was there from the start", Reason: "the list was read wrongly", By: "the Secretary"}})
+		at(11, 0, meeting.Amended{
+			Amendment: meeting.Amendment{
+				Text: "Region E was there from the start", Reason: "the list was read wrongly", By: "the Secretary",
+			},
+		})
 }
 
 func TestEveryPaperOfAnEnglishConference(t *testing.T) {

@@ -12,7 +12,9 @@ import (
 // club is the annual general meeting of a club of twelve, each a member with a vote, before it begins.
 func club(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	t.Helper()
-	h := &hall{t, &meeting.Meeting{}, time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC), readEnglish, map[string]bool{}}
+	h := &hall{
+		t, &meeting.Meeting{}, time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC), readEnglish, map[string]bool{},
+	}
 	seats := tally.Default(tally.Cast)
 	seats.Threshold, seats.Strict, seats.Quota, seats.Marks = tally.Fraction{Num: 0, Den: 1}, false, 5, 5
 	unopposed := meeting.Rule{Method: meeting.Consensus, Rule: tally.Default(tally.Present)}
@@ -34,7 +36,12 @@ func club(t *testing.T, change ...func(*meeting.Setup)) *hall {
 		},
 		Titles: []meeting.NewTitle{
 			{ID: "chair", Name: "Chair", Office: meeting.HeadOffice, Rule: unopposed},
-			{ID: "committee", Name: "Committee", Office: meeting.DeputyOffice, Rule: meeting.Rule{Method: meeting.SecretPapers, Rule: seats}},
+			{
+				ID:     "committee",
+				Name:   "Committee",
+				Office: meeting.DeputyOffice,
+				Rule:   meeting.Rule{Method: meeting.SecretPapers, Rule: seats},
+			},
 		},
 		Officers: []meeting.Officer{
 			{ID: "chairing", Role: meeting.Chair, Person: meeting.Person{Name: "Member K"}},
@@ -44,8 +51,13 @@ func club(t *testing.T, change ...func(*meeting.Setup)) *hall {
 		},
 	}
 	for _, letter := range "KLABCDEFGHJM" {
-		who := meeting.Person{Name: "Member " + string(letter), Office: map[rune]string{'K': "Chair", 'L': "Treasurer", 'M': "Secretary"}[letter]}
-		s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(string(letter + 'a' - 'A')), Name: who.Name, Representative: who})
+		who := meeting.Person{
+			Name:   "Member " + string(letter),
+			Office: map[rune]string{'K': "Chair", 'L': "Treasurer", 'M': "Secretary"}[letter],
+		}
+		s.Units = append(s.Units, meeting.NewUnit{
+			ID: meeting.ID(string(letter + 'a' - 'A')), Name: who.Name, Representative: who,
+		})
 	}
 	for _, f := range change {
 		f(&s)
@@ -57,42 +69,61 @@ func club(t *testing.T, change ...func(*meeting.Setup)) *hall {
 func (h *hall) hands(hour, min int, id meeting.ID, motion string, agree, disagree int) *hall {
 	h.t.Helper()
 	rule := meeting.MotionRule()
-	return h.at(hour, min, meeting.RoundOpened{ID: id, Question: motion, Rule: &rule}).seen(hour, min, id, agree, disagree, 0)
+	return h.at(hour, min, meeting.RoundOpened{ID: id, Question: motion, Rule: &rule}).
+		seen(hour, min, id, agree, disagree, 0)
 }
 
 // moved is a motion before the meeting, which a majority of the votes cast carries; the Chair has a casting vote.
 func (h *hall) moved(hour, min int, id meeting.ID, text string, about meeting.Motion) *hall {
 	h.t.Helper()
-	rule := meeting.Rule{Method: meeting.ShowOfHands, Rule: tally.Default(tally.Cast), Ties: []meeting.Way{meeting.ChairWay}}
+	rule := meeting.Rule{
+		Method: meeting.ShowOfHands, Rule: tally.Default(tally.Cast), Ties: []meeting.Way{meeting.ChairWay},
+	}
 	return h.at(hour, min, meeting.RoundOpened{ID: id, Question: text, Rule: &rule, Motion: about})
 }
 
 // seen are the hands for a motion and against it.
 func (h *hall) seen(hour, min int, id meeting.ID, agree, disagree, none int) *hall {
 	h.t.Helper()
-	return h.at(hour, min, counted(id, tally.Votes{Agree: agree, Disagree: disagree, None: none})).declare(hour, min, id, "")
+	return h.at(hour, min, counted(id, tally.Votes{Agree: agree, Disagree: disagree, None: none})).
+		declare(hour, min, id, "")
 }
 
 // held is that meeting as it went.
 func heldClub(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	t.Helper()
 	h := club(t, change...).
-		at(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"k", "l", "a", "b", "c", "d", "e", "f", "m"}, Status: meeting.Present},
+		at(19, 25,
+			meeting.UnitsMarked{
+				Units: []meeting.ID{"k", "l", "a", "b", "c", "d", "e", "f", "m"}, Status: meeting.Present,
+			},
 			meeting.UnitsMarked{Units: []meeting.ID{"h", "j"}, Status: meeting.Excused}).
 		at(19, 30, meeting.ItemBegun{Item: "roll"}).
-		at(19, 32, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{Item: "last", Note: "The minutes of 4 March 2025 were approved as a correct record and signed"}).
+		at(19, 32, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{
+			Item: "last", Note: "The minutes of 4 March 2025 were approved as a correct record and signed",
+		}).
 		at(19, 35, meeting.ItemBegun{Item: "arising"}, meeting.ItemNoted{Item: "arising", Note: "None"}).
-		at(19, 36, meeting.UnitsMarked{Units: []meeting.ID{"g"}, Status: meeting.Present}, meeting.ItemBegun{Item: "accounts"}).
-		moved(19, 45, "m1", "That the accounts for 2025 be approved", meeting.Motion{Mover: "Member A", Seconder: "Member B"}).seen(19, 45, "m1", 9, 0, 1).
+		at(19, 36, meeting.UnitsMarked{Units: []meeting.ID{"g"}, Status: meeting.Present},
+			meeting.ItemBegun{Item: "accounts"}).
+		moved(19, 45, "m1", "That the accounts for 2025 be approved",
+			meeting.Motion{Mover: "Member A", Seconder: "Member B"}).
+		seen(19, 45, "m1", 9, 0, 1).
 		hands(19, 48, "m2", "That the annual fee be raised to £30", 4, 6).
-		at(19, 49, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "send the accounts to the bank", Owner: "Treasurer", Due: "2026-04-03"}}).
-		at(19, 50, meeting.ItemBegun{Item: "elections"}, meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n-k", Unit: "k"}},
-			meeting.NominationsClosed{Title: "chair"}, meeting.RoundOpened{ID: "r1", Title: "chair"}, meeting.ConsensusAsked{Round: "r1", Agreed: true}).
+		at(19, 49, meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{
+				ID: "d1", Text: "send the accounts to the bank", Owner: "Treasurer", Due: "2026-04-03",
+			},
+		}).
+		at(19, 50, meeting.ItemBegun{Item: "elections"},
+			meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n-k", Unit: "k"}},
+			meeting.NominationsClosed{Title: "chair"}, meeting.RoundOpened{ID: "r1", Title: "chair"},
+			meeting.ConsensusAsked{Round: "r1", Agreed: true}).
 		declare(19, 51, "r1", "")
 	for _, u := range []meeting.ID{"a", "b", "c", "d", "e", "f", "g"} {
 		h.at(19, 52, meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "n-" + u, Unit: u}})
 	}
-	h.at(19, 55, meeting.NominationsClosed{Title: "committee"}, meeting.RoundOpened{ID: "r2", Title: "committee"}, meeting.PapersIssued{Round: "r2", Issued: 10})
+	h.at(19, 55, meeting.NominationsClosed{Title: "committee"}, meeting.RoundOpened{ID: "r2", Title: "committee"},
+		meeting.PapersIssued{Round: "r2", Issued: 10})
 	for _, p := range []string{
 		"1111100", "1111100", "1111100", "1111100", "1111010", "1110011", "1110011", "1001101", "0000010", "1111110",
 	} {
@@ -100,7 +131,9 @@ func heldClub(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	}
 	return h.declare(20, 10, "r2", "").
 		at(20, 15, meeting.ItemBegun{Item: "other"}, meeting.ItemNoted{Item: "other", Note: "None"}).
-		at(20, 20, meeting.ItemBegun{Item: "next"}, meeting.ItemNoted{Item: "next", Note: "The next Annual General Meeting will be held on 2 March 2027"}).
+		at(20, 20, meeting.ItemBegun{Item: "next"}, meeting.ItemNoted{
+			Item: "next", Note: "The next Annual General Meeting will be held on 2 March 2027",
+		}).
 		at(20, 25, meeting.ItemFinished{Item: "next"}, meeting.Closed{})
 }
 
@@ -111,7 +144,8 @@ func TestTheMinutesOfAClub(t *testing.T) {
 // A club of one member still meets.
 func TestTheMinutesOfOneMember(t *testing.T) {
 	h := club(t, func(s *meeting.Setup) { s.Units = s.Units[:1] }).
-		at(19, 30, meeting.UnitsMarked{Units: []meeting.ID{"k"}, Status: meeting.Present}, meeting.ItemBegun{Item: "roll"}).
+		at(19, 30, meeting.UnitsMarked{Units: []meeting.ID{"k"}, Status: meeting.Present},
+			meeting.ItemBegun{Item: "roll"}).
 		hands(19, 45, "m1", "That the accounts be approved", 1, 0)
 	golden(t, "english/minutes-of-one-member", Minutes(h.m))
 }
@@ -134,9 +168,15 @@ func heldBoard(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	h := &hall{t, &meeting.Meeting{}, day, readEnglish, map[string]bool{}}
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Regular Meeting of the Board of Directors", Cluster: "Lakeside Association", Year: 2026, Place: "the office",
-			Start: day.Add(18 * time.Hour), Quorum: tally.Fraction{Num: 1, Den: 2}, Head: "President", Deputy: "Vice President",
-			Locale: meeting.LocaleAt(meeting.America, day),
+			Title:   "Regular Meeting of the Board of Directors",
+			Cluster: "Lakeside Association",
+			Year:    2026,
+			Place:   "the office",
+			Start:   day.Add(18 * time.Hour),
+			Quorum:  tally.Fraction{Num: 1, Den: 2},
+			Head:    "President",
+			Deputy:  "Vice President",
+			Locale:  meeting.LocaleAt(meeting.America, day),
 		},
 		Items: []meeting.NewItem{
 			{ID: "last", Name: "Minutes", Part: meeting.Opening},
@@ -148,22 +188,31 @@ func heldBoard(t *testing.T, change ...func(*meeting.Setup)) *hall {
 		},
 	}
 	for _, letter := range "PSABCDE" {
-		s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(string(letter + 'a' - 'A')), Name: "Director " + string(letter)})
+		s.Units = append(s.Units,
+			meeting.NewUnit{ID: meeting.ID(string(letter + 'a' - 'A')), Name: "Director " + string(letter)})
 	}
 	for _, f := range change {
 		f(&s)
 	}
 	return h.at(17, 0, meeting.Created{Setup: s}).
-		at(17, 55, meeting.UnitsMarked{Units: []meeting.ID{"p", "s", "a", "b", "c"}, Status: meeting.Present}, meeting.UnitsMarked{Units: []meeting.ID{"d"}, Status: meeting.Absent}).
-		at(18, 0, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{Item: "last", Note: "The minutes of February 10 were approved as distributed"}).
+		at(17, 55, meeting.UnitsMarked{Units: []meeting.ID{"p", "s", "a", "b", "c"}, Status: meeting.Present},
+			meeting.UnitsMarked{Units: []meeting.ID{"d"}, Status: meeting.Absent}).
+		at(18, 0, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{
+			Item: "last", Note: "The minutes of February 10 were approved as distributed",
+		}).
 		at(18, 10, meeting.ItemBegun{Item: "new"}).
-		moved(18, 10, "m1", "That the Association buy two laptops for up to $2,000.", meeting.Motion{Mover: "Director A"}).
+		moved(18, 10, "m1", "That the Association buy two laptops for up to $2,000.",
+			meeting.Motion{Mover: "Director A"}).
 		moved(18, 15, "m2", "to replace “two” with “three” and “$2,000” with “$3,000”", meeting.Motion{
 			Mover: "Director B", Amends: "m1", Reads: "That the Association buy three laptops for up to $3,000.",
 		}).seen(18, 15, "m2", 3, 2, 0).
 		at(18, 20, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present}).
 		seen(18, 30, "m1", 5, 1, 0).
-		at(18, 31, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Order the laptops", Owner: "Secretary", Due: "2026-04-03"}}).
+		at(18, 31, meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{
+				ID: "d1", Text: "Order the laptops", Owner: "Secretary", Due: "2026-04-03",
+			},
+		}).
 		at(18, 45, meeting.ItemFinished{Item: "new"}, meeting.Closed{})
 }
 
@@ -175,7 +224,9 @@ func TestTheMinutesOfAnAmericanBoard(t *testing.T) {
 func TestWhoCalledAnAmericanMeetingToOrder(t *testing.T) {
 	h := heldBoard(t)
 	for who, want := range map[meeting.Person]string{
-		{Name: "Ann Lee", Office: "President"}: "Ann Lee", {Office: "Vice President"}: "the Vice President", {Office: "The Treasurer"}: "the Treasurer",
+		{Name: "Ann Lee", Office: "President"}: "Ann Lee",
+		{Office: "Vice President"}:             "the Vice President",
+		{Office: "The Treasurer"}:              "the Treasurer",
 	} {
 		h.m.Officers[0].Person = who
 		if said := lines(Minutes(h.m))[0]; said != "The meeting was called to order at 6:00 p.m., "+want+" presiding." {
@@ -188,7 +239,12 @@ func TestWhoCalledAnAmericanMeetingToOrder(t *testing.T) {
 func TestWhereAMeetingWasHeld(t *testing.T) {
 	h := club(t)
 	for place, want := range map[string]string{
-		"": "held on", "online (Zoom)": "held online (Zoom) on", "Online": "held Online on", "in the Village Hall": "held in the Village Hall on", "Online House": "held at Online House on", "The Mill": "held at The Mill on",
+		"":                    "held on",
+		"online (Zoom)":       "held online (Zoom) on",
+		"Online":              "held Online on",
+		"in the Village Hall": "held in the Village Hall on",
+		"Online House":        "held at Online House on",
+		"The Mill":            "held at The Mill on",
 	} {
 		h.m.Info.Place = place
 		if got := Minutes(h.m).Subject[0]; got != want+" Tuesday 3 March 2026 at 7.30 pm" {
@@ -208,7 +264,9 @@ func TestAMotionCarriedIsAnAction(t *testing.T) {
 		at(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present}).
 		at(19, 30, meeting.ItemBegun{Item: "accounts"}).
 		hands(19, 40, "rent", "That the rent be raised", 4, 0).
-		at(19, 41, meeting.TaskGiven{ID: "task", Decision: "rent", Owner: "Treasurer", With: "Secretary", Due: "2026-04-03"})
+		at(19, 41, meeting.TaskGiven{
+			ID: "task", Decision: "rent", Owner: "Treasurer", With: "Secretary", Due: "2026-04-03",
+		})
 	if said := strings.Join(lines(Minutes(h.m)), "\n"); !strings.Contains(said, "\nAction: Treasurer, with Secretary, by 3 April 2026.\n") {
 		t.Error(said)
 	}

@@ -19,7 +19,8 @@ import (
 // present is a federation all of whose members have come, and whose item of votes runs.
 func present(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	t.Helper()
-	return federation(t, change...).at(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d", "e"}, Status: meeting.Present}).
+	return federation(t, change...).at(7, 55,
+		meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d", "e"}, Status: meeting.Present}).
 		at(8, 0, meeting.ItemBegun{Item: "roll"}).at(8, 5, meeting.ItemBegun{Item: "vote"})
 }
 
@@ -38,7 +39,14 @@ func levelled(t *testing.T, change ...func(*meeting.Setup)) *hall {
 
 func settledBy(way meeting.Way, chosen ...meeting.ID) func(*testing.T) *hall {
 	return func(t *testing.T) *hall {
-		return levelled(t).at(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: way, Chosen: chosen, Reason: "under rule 12", Witnesses: "Mr Delegate A and Mr Delegate D"})
+		return levelled(t).at(9, 40, meeting.RoundSettled{
+			ID:        "s",
+			Round:     "r",
+			Way:       way,
+			Chosen:    chosen,
+			Reason:    "under rule 12",
+			Witnesses: "Mr Delegate A and Mr Delegate D",
+		})
 	}
 }
 
@@ -72,64 +80,85 @@ var votes = []struct {
 	{"A tie settled by the Chair's vote", settledBy(meeting.ChairVote, "n-c")},
 	{"A tie settled by the head and deputies", func(t *testing.T) *hall {
 		return levelled(t).ballot(10, "again", "11", "11", "11", "11", "00").declare(10, 30, "again", "").
-			at(10, 40, meeting.RoundSettled{ID: "s", Round: "again", Way: meeting.HeadsWay, Chosen: []meeting.ID{"n-b"}, Reason: "under rule 12"})
+			at(10, 40, meeting.RoundSettled{
+				ID: "s", Round: "again", Way: meeting.HeadsWay, Chosen: []meeting.ID{"n-b"}, Reason: "under rule 12",
+			})
 	}},
 	{"A tie referred to the Council", settledBy(meeting.Council)},
 	{"A tie that leaves a place vacant", settledBy(meeting.LeaveOpen)},
 	{"A tie settled, and the vote void", func(t *testing.T) *hall {
-		return settledBy(meeting.ChairWay, "n-c")(t).at(10, 0, meeting.RoundVoided{Round: "r", Reason: "the list was wrong"})
+		return settledBy(meeting.ChairWay, "n-c")(t).
+			at(10, 0, meeting.RoundVoided{Round: "r", Reason: "the list was wrong"})
 	}},
 	{"Nobody is chosen", func(t *testing.T) *hall {
 		return voting(t).ballot(9, "r", "0000", "0000", "0000", "0000", "1000").declare(9, 30, "r", "").
 			ballot(10, "again", "1000", "1000", "1000", "1000", "....").declare(10, 30, "again", "")
 	}},
 	{"More have enough votes than there are places", func(t *testing.T) *hall {
-		return voting(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).ballot(9, "r", "1110", "1110", "1110", "1100", "1000").declare(9, 30, "r", "")
+		return voting(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
+			ballot(9, "r", "1110", "1110", "1110", "1100", "1000").
+			declare(9, 30, "r", "")
 	}},
 	{"Ballots declared void", func(t *testing.T) *hall {
-		return voting(t).ballot(9, "r1", "1100").at(9, 20, meeting.RoundVoided{Round: "r1", Reason: "the papers were misprinted"}).
+		return voting(t).ballot(9, "r1", "1100").
+			at(9, 20, meeting.RoundVoided{Round: "r1", Reason: "the papers were misprinted"}).
 			ballot(10, "r2", "1100", "1100", "1100", "1100", "1100").declare(10, 30, "r2", "").
 			at(10, 40, meeting.RoundVoided{Round: "r2", Reason: "the list was wrong"}).
 			ballot(11, "r3", "1100", "1100", "1100", "1100", "1100").declare(11, 30, "r3", "")
 	}},
 	{"Papers that do not add up", func(t *testing.T) *hall {
-		return voting(t).ballot(9, "r", "1100", "1100", "1100", "1100", "*...").at(9, 20, meeting.PapersIssued{Round: "r", Issued: 6}).
+		return voting(t).ballot(9, "r", "1100", "1100", "1100", "1100", "*...").
+			at(9, 20, meeting.PapersIssued{Round: "r", Issued: 6}).
 			declare(9, 30, "r", "counted twice")
 	}},
 	{"More papers returned than issued, in an earlier record", func(t *testing.T) *hall {
-		h := voting(t).at(9, 0, meeting.RoundOpenedSecond{ID: "r", Title: "flag"}, meeting.PapersIssued{Round: "r", Issued: 4})
+		h := voting(t).at(9, 0, meeting.RoundOpenedSecond{ID: "r", Title: "flag"},
+			meeting.PapersIssued{Round: "r", Issued: 4})
 		for range 5 {
 			h.at(9, 10, meeting.PaperSealed{Round: "r", Marks: h.marks("1100")})
 		}
 		return h.declare(9, 30, "r", "one more was handed out")
 	}},
 	{"Two counts that differ", func(t *testing.T) *hall {
-		h := voting(t).ballot(9, "r", "1100", "1100", "1110", "....").at(9, 20, meeting.RecountBegun{Round: "r", Teller: "Ms Eve Orr"})
+		h := voting(t).ballot(9, "r", "1100", "1100", "1110", "....").
+			at(9, 20, meeting.RecountBegun{Round: "r", Teller: "Ms Eve Orr"})
 		for _, p := range []string{"1100", "1000", "1110", "....", "1100"} {
 			h.at(9, 21, meeting.PaperRecounted{Round: "r", Marks: h.marks(p)})
 		}
-		return h.at(9, 22, meeting.RecountEnded{Round: "r"}).at(9, 23, meeting.DifferenceSettled{Round: "r", Paper: 2, Marks: h.marks("1*00"), Spoiled: "torn", Reason: "looked at again"}).
-			at(9, 24, meeting.DifferenceSettled{Round: "r", Paper: 5, Absent: true, Reason: "entered twice"}).declare(9, 30, "r", "")
+		return h.at(9, 22, meeting.RecountEnded{Round: "r"}).
+			at(9, 23, meeting.DifferenceSettled{
+				Round: "r", Paper: 2, Marks: h.marks("1*00"), Spoiled: "torn", Reason: "looked at again",
+			}).
+			at(9, 24, meeting.DifferenceSettled{Round: "r", Paper: 5, Absent: true, Reason: "entered twice"}).
+			declare(9, 30, "r", "")
 	}},
 	{"Two counts that differ, and the ballot void", func(t *testing.T) *hall {
 		h := voting(t).ballot(9, "r", "1100", "1100").at(9, 20, meeting.RecountBegun{Round: "r", Teller: "Ms Eve Orr"}).
-			at(9, 21, meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1000")}, meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1100")})
-		return h.at(9, 22, meeting.RecountEnded{Round: "r"}, meeting.RoundVoided{Round: "r", Reason: "the box was not locked"})
+			at(9, 21, meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1000")},
+				meeting.PaperRecounted{Round: "r", Marks: mustMarks(t, "1100")})
+		return h.at(9, 22, meeting.RecountEnded{Round: "r"},
+			meeting.RoundVoided{Round: "r", Reason: "the box was not locked"})
 	}},
 	{"A second count broken off", func(t *testing.T) *hall {
-		return voting(t).ballot(9, "r", "1100").at(9, 20, meeting.RecountBegun{Round: "r", Teller: "Ms Eve Orr"}, meeting.RoundVoided{Round: "r", Reason: "a fire alarm"})
+		return voting(t).ballot(9, "r", "1100").
+			at(9, 20, meeting.RecountBegun{Round: "r", Teller: "Ms Eve Orr"},
+				meeting.RoundVoided{Round: "r", Reason: "a fire alarm"})
 	}},
 	{"A ballot being counted", func(t *testing.T) *hall { return voting(t).ballot(9, "r", "1100") }},
 	{"An election in which nobody has enough votes", func(t *testing.T) *hall {
 		h := present(t, func(s *meeting.Setup) { s.Items[0].Part = meeting.Other })
 		for _, who := range []string{"Ms Ann Lee", "Mr Tim Day"} {
-			h.at(8, 10, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: meeting.ID(strings.ToLower(who[len(who)-3:])), Name: who}})
+			h.at(8, 10, meeting.Nominated{
+				Title:      "head",
+				NewNominee: meeting.NewNominee{ID: meeting.ID(strings.ToLower(who[len(who)-3:])), Name: who},
+			})
 		}
 		for i, id := range []meeting.ID{"r1", "r2"} {
 			if i == 0 {
 				h.at(8, 11, meeting.NominationsClosed{Title: "head"})
 			}
-			h.at(9, i, meeting.RoundOpened{ID: id, Title: "head", Reason: []string{"", "no deputy may act"}[i]}, meeting.PapersIssued{Round: id, Issued: 5})
+			h.at(9, i, meeting.RoundOpened{ID: id, Title: "head", Reason: []string{"", "no deputy may act"}[i]},
+				meeting.PapersIssued{Round: id, Issued: 5})
 			for _, p := range []string{"10", "10", "01", "01", ".."} {
 				h.at(9, i, meeting.PaperSealed{Round: id, Marks: h.marks(p)})
 			}
@@ -139,7 +168,9 @@ var votes = []struct {
 	}},
 	{"An election by two-thirds of the votes cast", func(t *testing.T) *hall {
 		return voting(t, func(s *meeting.Setup) {
-			s.Titles[0].Rule.Base, s.Titles[0].Rule.Threshold, s.Titles[0].Rule.Strict = tally.Cast, tally.Fraction{Num: 2, Den: 3}, false
+			s.Titles[0].Rule.Base, s.Titles[0].Rule.Threshold, s.Titles[0].Rule.Strict = tally.Cast, tally.Fraction{
+				Num: 2, Den: 3,
+			}, false
 		}).ballot(9, "r", "1100", "110.", "1010", "1000", "1000").declare(9, 30, "r", "")
 	}},
 	{"Names with a number and with a comma", func(t *testing.T) *hall {
@@ -150,7 +181,8 @@ var votes = []struct {
 	}},
 	{"A ballot with votes in writing", func(t *testing.T) *hall {
 		h := voting(t).at(8, 40, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).
-			at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag", Written: 1}, meeting.PapersIssued{Round: "r", Issued: 5})
+			at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag", Written: 1},
+				meeting.PapersIssued{Round: "r", Issued: 5})
 		for range 5 {
 			h.at(9, 10, meeting.PaperSealed{Round: "r", Marks: h.marks("1100")})
 		}
@@ -158,23 +190,43 @@ var votes = []struct {
 	}},
 	{"Hands, with no member voting on itself", func(t *testing.T) *hall {
 		h := voting(t, by(meeting.ShowOfHands, true)).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
-		return h.at(9, 5, counted("r", tally.Votes{Agree: 4, Recused: 1, Computed: tally.Agree}, tally.Votes{Agree: 3, Disagree: 1, Recused: 1},
-			tally.Votes{Agree: 1, Disagree: 3, Recused: 1}, tally.Votes{Disagree: 3, None: 1, Recused: 1})).declare(9, 30, "r", "")
+		return h.at(9, 5,
+			counted("r", tally.Votes{Agree: 4, Recused: 1, Computed: tally.Agree},
+				tally.Votes{Agree: 3, Disagree: 1, Recused: 1},
+				tally.Votes{Agree: 1, Disagree: 3, Recused: 1}, tally.Votes{Disagree: 3, None: 1, Recused: 1})).
+			declare(9, 30, "r", "")
 	}},
 	{"A roll call", func(t *testing.T) *hall {
-		h := voting(t, by(meeting.RollCallVote, true), func(s *meeting.Setup) { s.Titles[0].Rule.Ties = meeting.Ways() }).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
-		return h.call("r", "a", ".111").call("r", "b", "1.00").call("r", "b", "1.10").call("r", "c", "11.0").declare(9, 30, "r", "")
+		h := voting(t, by(meeting.RollCallVote, true), func(s *meeting.Setup) {
+			s.Titles[0].Rule.Ties = meeting.Ways()
+		}).
+			at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
+		return h.call("r", "a", ".111").call("r", "b", "1.00").call("r", "b", "1.10").call("r", "c", "11.0").
+			declare(9, 30, "r", "")
 	}},
 	{"A candidate unopposed, and one not agreed on", func(t *testing.T) *hall {
-		h := present(t, by(meeting.Consensus, false), func(s *meeting.Setup) { s.Titles[1].Rule.Method, s.Titles[1].Rule.Marks = meeting.Consensus, 0 })
+		h := present(t, by(meeting.Consensus, false), func(s *meeting.Setup) {
+			s.Titles[1].Rule.Method, s.Titles[1].Rule.Marks = meeting.Consensus, 0
+		})
 		for i, title := range []meeting.ID{"flag", "head"} {
-			h.at(9, i, meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "n-" + title, Unit: "a"}}, meeting.NominationsClosed{Title: title},
-				meeting.RoundOpened{ID: "r-" + title, Title: title}, meeting.ConsensusAsked{Round: "r-" + title, Agreed: i == 1}).declare(9, i, "r-"+title, "")
+			h.at(9, i, meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "n-" + title, Unit: "a"}},
+				meeting.NominationsClosed{Title: title},
+				meeting.RoundOpened{ID: "r-" + title, Title: title},
+				meeting.ConsensusAsked{Round: "r-" + title, Agreed: i == 1}).
+				declare(9, i, "r-"+title, "")
 		}
 		return h
 	}},
-	{"A motion by hands, one vote short", onMotion(meeting.ShowOfHands, func(h *hall) { h.at(9, 5, counted("m", tally.Votes{Agree: 2, Disagree: 1, None: 2})) })},
-	{"A motion carried by all", onMotion(meeting.ShowOfHands, func(h *hall) { h.at(9, 5, counted("m", tally.Votes{Agree: 5})) })},
+	{
+		"A motion by hands, one vote short",
+		onMotion(meeting.ShowOfHands, func(h *hall) {
+			h.at(9, 5, counted("m", tally.Votes{Agree: 2, Disagree: 1, None: 2}))
+		}),
+	},
+	{
+		"A motion carried by all",
+		onMotion(meeting.ShowOfHands, func(h *hall) { h.at(9, 5, counted("m", tally.Votes{Agree: 5})) }),
+	},
 	{"A motion by roll call", onMotion(meeting.RollCallVote, func(h *hall) {
 		h.call("m", "a", "1").call("m", "b", "1").call("m", "c", "1").call("m", "d", "0")
 	})},
@@ -184,22 +236,42 @@ var votes = []struct {
 			h.at(9, 6, meeting.PaperSealed{Round: "m", Marks: h.marks(p)})
 		}
 	})},
-	{"A question, not a motion", func(t *testing.T) *hall { return present(t).hands(9, 0, "m", "Should the office be moved?", 4, 1) }},
-	{"A motion agreed without a vote", onMotion(meeting.Consensus, func(h *hall) { h.at(9, 5, meeting.ConsensusAsked{Round: "m", Agreed: true}) })},
-	{"A motion not agreed", onMotion(meeting.Consensus, func(h *hall) { h.at(9, 5, meeting.ConsensusAsked{Round: "m"}) })},
+	{
+		"A question, not a motion",
+		func(t *testing.T) *hall { return present(t).hands(9, 0, "m", "Should the office be moved?", 4, 1) },
+	},
+	{
+		"A motion agreed without a vote",
+		onMotion(meeting.Consensus, func(h *hall) { h.at(9, 5, meeting.ConsensusAsked{Round: "m", Agreed: true}) }),
+	},
+	{
+		"A motion not agreed",
+		onMotion(meeting.Consensus, func(h *hall) { h.at(9, 5, meeting.ConsensusAsked{Round: "m"}) }),
+	},
 	{"A motion whose result is void", func(t *testing.T) *hall {
-		return onMotion(meeting.ShowOfHands, func(h *hall) { h.at(9, 5, counted("m", tally.Votes{Agree: 3, Disagree: 2})) })(t).
+		return onMotion(meeting.ShowOfHands, func(h *hall) {
+			h.at(9, 5, counted("m", tally.Votes{Agree: 3, Disagree: 2}))
+		})(t).
 			at(9, 20, meeting.RoundVoided{Round: "m", Reason: "miscounted"})
 	}},
 	{"A motion without a vote against it", func(t *testing.T) *hall {
-		return present(t).moved(9, 0, "m", "That the fee be raised", meeting.Motion{Mover: "Region A", Seconder: "Region B"}).seen(9, 5, "m", 4, 0, 1)
+		return present(t).moved(9, 0, "m", "That the fee be raised",
+			meeting.Motion{Mover: "Region A", Seconder: "Region B"}).
+			seen(9, 5, "m", 4, 0, 1)
 	}},
-	{"A motion carried by hands that nobody counted", onMotion(meeting.ShowOfHands, func(h *hall) { h.at(9, 5, meeting.ConsensusAsked{Round: "m", Agreed: true}) })},
+	{
+		"A motion carried by hands that nobody counted",
+		onMotion(meeting.ShowOfHands, func(h *hall) { h.at(9, 5, meeting.ConsensusAsked{Round: "m", Agreed: true}) }),
+	},
 	{"A motion amended", func(t *testing.T) *hall {
 		return present(t).moved(9, 0, "m", "That the fee be raised in May", meeting.Motion{Mover: "Region A"}).
-			moved(9, 1, "a1", "to replace “May” with “June”", meeting.Motion{Mover: "Region B", Seconder: "Region C", Amends: "m", Reads: "That the fee be raised in June"}).
+			moved(9, 1, "a1", "to replace “May” with “June”", meeting.Motion{
+				Mover: "Region B", Seconder: "Region C", Amends: "m", Reads: "That the fee be raised in June",
+			}).
 			seen(9, 2, "a1", 3, 2, 0).
-			moved(9, 3, "a2", "to insert “whole” after “the”", meeting.Motion{Seconder: "Region C", Amends: "m", Reads: "That the whole fee be raised in June"}).
+			moved(9, 3, "a2", "to insert “whole” after “the”", meeting.Motion{
+				Seconder: "Region C", Amends: "m", Reads: "That the whole fee be raised in June",
+			}).
 			seen(9, 4, "a2", 2, 3, 0).
 			moved(9, 5, "a3", "to delete “in June”", meeting.Motion{Amends: "m", Reads: "That the fee be raised"}).
 			at(9, 6, meeting.MotionLeft{Round: "a3", State: meeting.Dropped}).
@@ -207,20 +279,27 @@ var votes = []struct {
 	}},
 	{"An amendment lost, and the motion", func(t *testing.T) *hall {
 		return present(t).moved(9, 0, "m", "That the fee be raised", meeting.Motion{}).
-			moved(9, 1, "a1", "to insert “whole” after “the”", meeting.Motion{Amends: "m", Reads: "That the whole fee be raised"}).
+			moved(9, 1, "a1", "to insert “whole” after “the”",
+				meeting.Motion{Amends: "m", Reads: "That the whole fee be raised"}).
 			seen(9, 2, "a1", 1, 4, 0).seen(9, 3, "m", 2, 3, 0)
 	}},
 	{"A casting vote for a motion, and one against", func(t *testing.T) *hall {
 		h := present(t)
 		for i, id := range []meeting.ID{"m1", "m2"} {
 			h.moved(9, i, id, []string{"That the fee be raised", "That the office be moved"}[i], meeting.Motion{}).
-				at(9, i, counted(id, tally.Votes{Agree: 2, Disagree: 2, None: 1}), meeting.CastingVoteGiven{Round: id, Agreed: i == 0}).declare(9, i, id, "")
+				at(9, i, counted(id, tally.Votes{Agree: 2, Disagree: 2, None: 1}),
+					meeting.CastingVoteGiven{Round: id, Agreed: i == 0}).
+				declare(9, i, id, "")
 		}
 		return h
 	}},
 	{"Motions withdrawn and put off", func(t *testing.T) *hall {
 		h := present(t)
-		for i, b := range []meeting.MotionLeft{{Round: "m0", State: meeting.Dropped}, {Round: "m1", State: meeting.PutOff, Until: "5 May"}, {Round: "m2", State: meeting.PutOff}} {
+		for i, b := range []meeting.MotionLeft{
+			{Round: "m0", State: meeting.Dropped},
+			{Round: "m1", State: meeting.PutOff, Until: "5 May"},
+			{Round: "m2", State: meeting.PutOff},
+		} {
 			h.moved(9, i, b.Round, "That the fee be raised", meeting.Motion{Mover: "Region A"}).at(9, i, b)
 		}
 		return h
@@ -234,24 +313,33 @@ var votes = []struct {
 				}
 			}
 		})
-		return h.moved(9, 0, "m1", fee, meeting.Motion{}).seen(9, 1, "m1", 3, 1, 0).at(9, 5, meeting.ItemBegun{Item: "talk"}).
-			moved(9, 6, "m2", office, meeting.Motion{}).moved(9, 7, "m3", "to replace “May” with “June”", meeting.Motion{Amends: "m2", Reads: "That the office be moved in June"}).
+		return h.moved(9, 0, "m1", fee, meeting.Motion{}).seen(9, 1, "m1", 3, 1, 0).
+			at(9, 5, meeting.ItemBegun{Item: "talk"}).
+			moved(9, 6, "m2", office, meeting.Motion{}).
+			moved(9, 7, "m3", "to replace “May” with “June”",
+				meeting.Motion{Amends: "m2", Reads: "That the office be moved in June"}).
 			seen(9, 8, "m3", 4, 1, 0).seen(9, 9, "m2", 1, 4, 0)
 	}},
 	{"Fewer candidates than places", func(t *testing.T) *hall {
 		return present(t, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice }).
-			at(9, 0, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "a"}}, meeting.NominationsClosed{Title: "flag"}, meeting.UnopposedDeclared{ID: "r", Title: "flag"})
+			at(9, 0, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "a"}},
+				meeting.NominationsClosed{Title: "flag"}, meeting.UnopposedDeclared{ID: "r", Title: "flag"})
 	}},
 	{"A motion under way", func(t *testing.T) *hall {
 		rule := meeting.MotionRule()
 		return present(t).at(9, 0, meeting.RoundOpened{ID: "m", Question: "That the fee be raised", Rule: &rule})
 	}},
 	{"Decisions in words, one of them withdrawn", func(t *testing.T) *hall {
-		return present(t).at(9, 0, meeting.DecisionMade{ID: "d1", Text: "The Secretary was thanked"}, meeting.DecisionMade{ID: "d2", Text: "That a library be opened"}).
+		return present(t).at(9, 0, meeting.DecisionMade{ID: "d1", Text: "The Secretary was thanked"},
+			meeting.DecisionMade{ID: "d2", Text: "That a library be opened"}).
 			at(9, 5, meeting.DecisionStruck{Decision: "d2", Reason: "it was only discussed"})
 	}},
 	{"Appointments announced twice", func(t *testing.T) *hall {
-		heads := meeting.Heads{ID: "h1", Year: 2027, Head: meeting.Person{Honorific: "Ms", Name: "Ann Lee", Office: "Director of Region A"}}
+		heads := meeting.Heads{
+			ID:   "h1",
+			Year: 2027,
+			Head: meeting.Person{Honorific: "Ms", Name: "Ann Lee", Office: "Director of Region A"},
+		}
 		h := present(t).at(9, 0, meeting.HeadsAnnounced{Heads: heads})
 		heads.ID, heads.Number, heads.Date, heads.Signer = "h2", "12", "3 May 2026", "the Minister"
 		heads.Deputies = []meeting.Person{{Honorific: "Mr", Name: "Tim Day"}}
@@ -259,7 +347,8 @@ var votes = []struct {
 	}},
 	{"Members who come and go", func(t *testing.T) *hall {
 		return present(t).at(9, 0, meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Left}).
-			at(9, 30, meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Present}, meeting.ItemSkipped{Item: "talk", Reason: "the reports were sent out"}).
+			at(9, 30, meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Present},
+				meeting.ItemSkipped{Item: "talk", Reason: "the reports were sent out"}).
 			at(10, 0, meeting.Closed{})
 	}},
 }
@@ -304,7 +393,10 @@ func TestTheWordsOfAMotion(t *testing.T) {
 	h.read = nil
 	for i, c := range []struct{ moved, want string }{
 		{"that the accounts be approved.", "RESOLVED: That the accounts be approved. Carried, 3 for, 1 against."},
-		{"That the 2 officer(s) concerned be thanked", "RESOLVED: That the 2 officer(s) concerned be thanked. Carried, 3 for, 1 against."},
+		{
+			"That the 2 officer(s) concerned be thanked",
+			"RESOLVED: That the 2 officer(s) concerned be thanked. Carried, 3 for, 1 against.",
+		},
 		{"“That the rules be adopted.”", "RESOLVED: “That the rules be adopted.” Carried, 3 for, 1 against."},
 	} {
 		h.hands(9, i, meeting.ID(fmt.Sprint("m", i)), c.moved, 3, 1)
@@ -319,13 +411,17 @@ func TestTheMinutesOfAMeetingWithoutAQuorum(t *testing.T) {
 	h := federation(t, func(s *meeting.Setup) {
 		s.Items = s.Items[:2]
 		for _, id := range []meeting.ID{"x", "y"} {
-			s.Officers = append(s.Officers, meeting.Officer{ID: id, Role: meeting.Chair, Person: meeting.Person{Name: "Chair " + strings.ToUpper(string(id))}})
+			s.Officers = append(s.Officers, meeting.Officer{
+				ID: id, Role: meeting.Chair, Person: meeting.Person{Name: "Chair " + strings.ToUpper(string(id))},
+			})
 		}
 	})
 	golden(t, "english/minutes-before-the-meeting", Minutes(h.m))
 	golden(t, "english/ballot-paper-without-names", Ballots(h.m)[0])
-	h.at(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"a", "b"}, Status: meeting.Present}, meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Absent}).
-		at(8, 0, meeting.ItemBegun{Item: "roll"}).at(8, 20, meeting.ItemFinished{Item: "roll"}, meeting.ItemSkipped{Item: "past"}, meeting.Closed{})
+	h.at(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"a", "b"}, Status: meeting.Present},
+		meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Absent}).
+		at(8, 0, meeting.ItemBegun{Item: "roll"}).
+		at(8, 20, meeting.ItemFinished{Item: "roll"}, meeting.ItemSkipped{Item: "past"}, meeting.Closed{})
 	golden(t, "english/minutes-without-a-quorum", Minutes(h.m))
 }
 
@@ -334,9 +430,13 @@ func TestTheChairHasWordsForEveryItem(t *testing.T) {
 	h := federation(t, func(s *meeting.Setup) {
 		s.Items = nil
 		for _, part := range meeting.Parts() {
-			s.Items = append(s.Items, meeting.NewItem{ID: meeting.ID(part), Name: "Item on " + string(part), Part: part, Who: "Ms Ann Smith", Minutes: 5})
+			s.Items = append(s.Items, meeting.NewItem{
+				ID: meeting.ID(part), Name: "Item on " + string(part), Part: part, Who: "Ms Ann Smith", Minutes: 5,
+			})
 		}
-		s.Items = append(s.Items, meeting.NewItem{ID: "moved", Name: "Postponed motion: “That the rules be adopted”", Part: meeting.Other})
+		s.Items = append(s.Items, meeting.NewItem{
+			ID: "moved", Name: "Postponed motion: “That the rules be adopted”", Part: meeting.Other,
+		})
 	})
 	golden(t, "english/running-order-of-every-item", RunSheet(h.m)[0])
 }
@@ -350,7 +450,10 @@ func TestTheChairHasWordsForWhatIsUnderWay(t *testing.T) {
 	h.hands(9, 1, "m", "That the accounts be approved", 3, 1)
 	var said strings.Builder
 	for _, due := range []meeting.Due{
-		{Duty: meeting.InviteSpeaker, Speech: h.m.Speeches[0]}, {Duty: meeting.DeclareResult, Round: h.m.Rounds[0]}, {Duty: meeting.CloseMeeting}, {Duty: meeting.CountVotes},
+		{Duty: meeting.InviteSpeaker, Speech: h.m.Speeches[0]},
+		{Duty: meeting.DeclareResult, Round: h.m.Rounds[0]},
+		{Duty: meeting.CloseMeeting},
+		{Duty: meeting.CountVotes},
 	} {
 		said.WriteString(string(due.Duty) + ": " + Cue(h.m, due) + "\n")
 	}

@@ -29,7 +29,8 @@ func FollowUps(m *meeting.Meeting) []Document {
 	}}
 	for i, d := range all {
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), upperFirst(clause(name.NormalizeText(d.Text))), w.source(d), upperFirst(w.owner(d)), w.due(d.Due), upperFirst(w.in(stateOf(d))),
+			strconv.Itoa(i + 1), upperFirst(clause(name.NormalizeText(d.Text))), w.source(d), upperFirst(w.owner(d)),
+			w.due(d.Due), upperFirst(w.in(stateOf(d))),
 		})
 	}
 	w.add(t.filled())
@@ -116,7 +117,8 @@ func (w *writer) followedUp(item meeting.ID) {
 			lines = append(lines, name.Normalize(w.withTask(d))+": "+w.in(stateOf(d)))
 		}
 		from := clause(name.Normalize(origin))
-		w.tell("minutes.followed-up", "số", w.number(len(lines)), "hội nghị", w.either(occasion(from), the(from)), "số xong", w.number(done), "số chưa xong", w.number(len(lines)-done))
+		w.tell("minutes.followed-up", "số", w.number(len(lines)), "hội nghị", w.either(occasion(from), the(from)),
+			"số xong", w.number(done), "số chưa xong", w.number(len(lines)-done))
 		w.dashes(lines)
 	}
 }

@@ -81,7 +81,9 @@ var avoided = map[string]*regexp.Regexp{
 
 func TestNoGoldenHasAPhraseToAvoid(t *testing.T) {
 	var paths []string
-	for _, pattern := range []string{"testdata/*.txt", "testdata/persons/*.txt", "testdata/*/vi.txt", "../../data/demo/testdata/*.txt"} {
+	for _, pattern := range []string{
+		"testdata/*.txt", "testdata/persons/*.txt", "testdata/*/vi.txt", "../../data/demo/testdata/*.txt",
+	} {
 		found, _ := filepath.Glob(pattern)
 		if paths = append(paths, found...); len(found) == 0 {
 			t.Errorf("no goldens are %s", pattern)
@@ -105,8 +107,14 @@ func TestNoGoldenHasAPhraseToAvoid(t *testing.T) {
 
 func TestBlemishesAreFound(t *testing.T) {
 	for text, want := range map[string]int{
-		"Carried. Carried.": 1, "Put. Lost.\nLost.": 1, "None.\nLost.\nNone.": 1, "Chair: .": 1, "Actions:\n## 2. Fees": 1,
-		"## 1. Fees\nNone.\n## 2. Rent\nNone.": 0, "Chair: ……": 0, "Actions:\n- Pay.": 0,
+		"Carried. Carried.":                    1,
+		"Put. Lost.\nLost.":                    1,
+		"None.\nLost.\nNone.":                  1,
+		"Chair: .":                             1,
+		"Actions:\n## 2. Fees":                 1,
+		"## 1. Fees\nNone.\n## 2. Rent\nNone.": 0,
+		"Chair: ……":                            0,
+		"Actions:\n- Pay.":                     0,
 	} {
 		if got := blemishes(text); len(got) != want {
 			t.Errorf("%q: %q", text, got)

@@ -126,7 +126,9 @@ func (w *writer) staffHead() string {
 // holder is the one person who has an office, be it beside another: "Giám đốc Sở, Chủ tịch Hội đồng". Of several it is who chairs.
 func (w *writer) holder(office string) string {
 	holds := func(p meeting.Person) bool {
-		return slices.ContainsFunc(strings.Split(p.Office, ","), func(s string) bool { return name.Equal(plain(s, w.m.Info), office) })
+		return slices.ContainsFunc(strings.Split(p.Office, ","), func(s string) bool {
+			return name.Equal(plain(s, w.m.Info), office)
+		})
 	}
 	for _, o := range w.m.With(meeting.Chair) {
 		if holds(o.Person) {

@@ -32,8 +32,14 @@ func newHall(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	rule.Quota, rule.Marks = 2, 2
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Hội nghị tổng kết năm 2024", Cluster: "Cụm thi đua số 5", Year: 2024, Start: minute(8, 0),
-			Head: "Trưởng Cụm", Deputy: "Phó Trưởng Cụm", Quorum: tally.Fraction{Num: 2, Den: 3}, Letterhead: meeting.Letterhead{Symbol: "BB-CTĐ5"},
+			Title:      "Hội nghị tổng kết năm 2024",
+			Cluster:    "Cụm thi đua số 5",
+			Year:       2024,
+			Start:      minute(8, 0),
+			Head:       "Trưởng Cụm",
+			Deputy:     "Phó Trưởng Cụm",
+			Quorum:     tally.Fraction{Num: 2, Den: 3},
+			Letterhead: meeting.Letterhead{Symbol: "BB-CTĐ5"},
 		},
 		Items: []meeting.NewItem{
 			{ID: "roll", Name: "Điểm danh", Part: meeting.RollCall},
@@ -41,8 +47,10 @@ func newHall(t *testing.T, change ...func(*meeting.Setup)) *hall {
 			{ID: "vote", Name: "Bỏ phiếu", Part: meeting.Balloting},
 			{ID: "rest", Name: "Việc khác", Part: meeting.Other},
 		},
-		Titles:   []meeting.NewTitle{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
-		Officers: []meeting.Officer{{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Office: "Đại diện Sở E"}}},
+		Titles: []meeting.NewTitle{{ID: "flag", Name: "Cờ thi đua", Rule: rule}},
+		Officers: []meeting.Officer{
+			{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Office: "Đại diện Sở E"}},
+		},
 	}
 	for _, id := range []meeting.ID{"a", "b", "c", "d", "e"} {
 		s.Units = append(s.Units, meeting.NewUnit{
@@ -67,7 +75,12 @@ func (h *hall) open() *hall {
 // list nominates four units and closes the list.
 func (h *hall) list() *hall {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
-		h.at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: meeting.ID("n-" + string(u)), Unit: u, By: []string{"", "Sở E", "", ""}[i]}})
+		h.at(8, 10, meeting.Nominated{
+			Title: "flag",
+			NewNominee: meeting.NewNominee{
+				ID: meeting.ID("n-" + string(u)), Unit: u, By: []string{"", "Sở E", "", ""}[i],
+			},
+		})
 	}
 	return h.at(8, 11, meeting.NominationsClosed{Title: "flag"})
 }
@@ -223,7 +236,9 @@ func whole(d Document) string {
 	for _, f := range []struct {
 		said bool
 		word string
-	}{{d.Draft, DraftMark.In(d.Lang)}, {d.Landscape, "(landscape)"}, {d.Unpaged, "(no page numbers)"}, {d.Letter, "(Letter)"}} {
+	}{{d.Draft, DraftMark.In(d.Lang)}, {d.Landscape, "(landscape)"}, {d.Unpaged, "(no page numbers)"}, {
+		d.Letter, "(Letter)",
+	}} {
 		if f.said {
 			out = append(out, f.word)
 		}

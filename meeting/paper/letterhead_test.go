@@ -31,7 +31,10 @@ func TestTheAuthorityOfWhoSigns(t *testing.T) {
 	} {
 		m := newHall(t, func(s *meeting.Setup) {
 			s.Info.Authority, s.Info.Signatory, s.Info.Signer = c.authority, c.signatory, c.signer
-		}).at(7, 1, meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: "Trần A"}}}).m
+		}).
+			at(7, 1, meeting.ClusterHeadsNamed{
+				ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: "Trần A"}},
+			}).m
 		s := writerOf(m).headSignature()
 		if got := s.Authority + "|" + s.Office + "|" + s.Name; got != c.want {
 			t.Errorf("%q, %q, %q sign as %s, want %s", c.authority, c.signatory, c.signer, got, c.want)
@@ -67,7 +70,8 @@ func TestTheProposalIsHeadedAsTheOfficeHasIt(t *testing.T) {
 		l.Receiver = []string{"Hội đồng Thi đua – Khen thưởng tỉnh (để xem xét);", "Lưu: VT."}
 	}).adjourned("1100", "1100", "1100", "1100", "1100")
 	d := one(t, Proposal(h.m))
-	tells(t, d, "Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh", "(Biên bản số 05/BB-CTĐ5)", "kính trình Hội đồng Thi đua - Khen thưởng tỉnh xem xét")
+	tells(t, d, "Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh", "(Biên bản số 05/BB-CTĐ5)",
+		"kính trình Hội đồng Thi đua - Khen thưởng tỉnh xem xét")
 	if d.Subject[0] != "V/v khen thưởng năm 2024" || d.Letterhead.Number != "Số: 12/TTr-CTĐ5" {
 		t.Errorf("%q, %q", d.Subject, d.Letterhead.Number)
 	}
@@ -96,15 +100,20 @@ func TestTheHeadOfThePapersIsAmended(t *testing.T) {
 	l := h.m.Info.Letterhead
 	l.Number, l.Symbol, l.Receiver = "7", "BB-CTĐ05", []string{"Các đơn vị;", "Lưu: VT."}
 	h.at(10, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"})
-	h.at(10, 5, meeting.PhrasesAmended{Phrases: map[string]string{"minutes.place": "Nơi họp"}, Reason: "theo mẫu", By: "Chánh Văn phòng"}).says("Nơi họp: ",
-		"# Đính chính:", "Lúc 10 giờ 00, ngày 05 tháng 12 năm 2024 (sau khi Hội nghị kết thúc), Thư ký đính chính: "+
-			"số biên bản ghi là “07”; ký hiệu biên bản “BB-CTĐ5” sửa thành “BB-CTĐ05”; nơi nhận ghi là “Các đơn vị; Lưu: VT.”. Lý do: văn thư cấp số.",
-		"Chánh Văn phòng đính chính: câu chữ của các văn bản (01 câu). Lý do: theo mẫu.")
+	h.at(10, 5, meeting.PhrasesAmended{
+		Phrases: map[string]string{"minutes.place": "Nơi họp"}, Reason: "theo mẫu", By: "Chánh Văn phòng",
+	}).
+		says("Nơi họp: ",
+			"# Đính chính:",
+			"Lúc 10 giờ 00, ngày 05 tháng 12 năm 2024 (sau khi Hội nghị kết thúc), Thư ký đính chính: "+
+				"số biên bản ghi là “07”; ký hiệu biên bản “BB-CTĐ5” sửa thành “BB-CTĐ05”; nơi nhận ghi là “Các đơn vị; Lưu: VT.”. Lý do: văn thư cấp số.",
+			"Chánh Văn phòng đính chính: câu chữ của các văn bản (01 câu). Lý do: theo mẫu.")
 	if d := Minutes(h.m); d.Letterhead.Number != "Số: 07/BB-CTĐ05" || d.Receivers[0] != "Các đơn vị;" {
 		t.Errorf("%+v, %q", d.Letterhead, d.Receivers)
 	}
 	l.Symbol = ""
-	h.at(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "ghi nhầm", By: "Thư ký"}).says("đính chính: ký hiệu biên bản bỏ “BB-CTĐ05”.")
+	h.at(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "ghi nhầm", By: "Thư ký"}).
+		says("đính chính: ký hiệu biên bản bỏ “BB-CTĐ05”.")
 }
 
 // A number that the office gives after the meeting fills a line that was left open: nothing is set right by it.
@@ -117,7 +126,8 @@ func TestFillingInTheHeadIsNoCorrection(t *testing.T) {
 		t.Errorf("%+v", d.Letterhead)
 	}
 	l.Number = "8"
-	h.at(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "cấp lại", By: "Thư ký"}).says("đính chính: số biên bản “07” sửa thành “08”")
+	h.at(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "cấp lại", By: "Thư ký"}).
+		says("đính chính: số biên bản “07” sửa thành “08”")
 }
 
 // What is amended on the head of the papers is named, whichever field it is.

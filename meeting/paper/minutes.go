@@ -133,9 +133,10 @@ func (w *writer) officers() {
 }
 
 func (w *writer) named(role meeting.Role) []string {
-	bare := w.words.Persons && w.vietnamese() && slices.ContainsFunc(w.m.With(meeting.Chair, meeting.Secretary), func(o meeting.Officer) bool {
-		return o.Person.Honorific == "" && o.Person.Name != ""
-	})
+	bare := w.words.Persons && w.vietnamese() && slices.ContainsFunc(w.m.With(meeting.Chair, meeting.Secretary),
+		func(o meeting.Officer) bool {
+			return o.Person.Honorific == "" && o.Person.Name != ""
+		})
 	var names []string
 	for _, o := range w.m.With(role) {
 		if bare { // "Bà" stands before all who run the meeting, or before none
@@ -260,7 +261,8 @@ func (w *writer) amendments() {
 		if a.After {
 			when += w.in(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
 		}
-		w.tell("minutes.amended", "giờ", when, "người", clause(a.By), "nội dung", clause(AmendmentText(w.m, a)), "lý do", reason(a.Reason))
+		w.tell("minutes.amended", "giờ", when, "người", clause(a.By), "nội dung", clause(AmendmentText(w.m, a)),
+			"lý do", reason(a.Reason))
 	}
 }
 
@@ -277,7 +279,9 @@ func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
 		}
 	}
 	if phrases > 0 {
-		parts = append(parts, s.in(lang.Text{"câu chữ của các văn bản (%s câu)", "the wording of the papers (%s sentence(s))"}, s.number(phrases)))
+		parts = append(parts,
+			s.in(lang.Text{"câu chữ của các văn bản (%s câu)", "the wording of the papers (%s sentence(s))"},
+				s.number(phrases)))
 	}
 	if len(parts) == 0 {
 		return a.Text

@@ -62,7 +62,8 @@ func (w *writer) sums() string {
 	case 0:
 		return w.phrase("minutes.sums", "tổng số", all, "có mặt", came, "có lý do", excused, "không lý do", absent)
 	default:
-		return w.phrase("minutes.sums-unmarked", "tổng số", all, "chưa điểm danh", w.number(unmarked), "có mặt", came, "có lý do", excused, "không lý do", absent)
+		return w.phrase("minutes.sums-unmarked", "tổng số", all, "chưa điểm danh", w.number(unmarked), "có mặt", came,
+			"có lý do", excused, "không lý do", absent)
 	}
 }
 
@@ -81,7 +82,10 @@ func (w *writer) units() Table {
 			status = "Chưa điểm danh"
 		}
 		if !w.unnamed(u.Status) {
-			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendee(u), status, upperFirst(strings.Join(w.remarks(u), "; "))})
+			t.Rows = append(t.Rows, []string{
+				strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendee(u), status,
+				upperFirst(strings.Join(w.remarks(u), "; ")),
+			})
 		}
 	}
 	if byHand {
@@ -203,10 +207,13 @@ func (w *writer) roll() {
 	for _, away := range []struct {
 		status meeting.Status
 		label  lang.Text
-	}{{meeting.Excused, excused}, {meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}}, {meeting.Unmarked, uncalled}} {
+	}{{meeting.Excused, excused}, {meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}}, {
+		meeting.Unmarked, uncalled,
+	}} {
 		switch names := by[away.status]; {
 		case len(names) == 0, away.status == meeting.Unmarked && len(names) == len(w.m.Units):
-		case w.unnamed(away.status), w.aloud && len(names) > mostLines, away.status == meeting.Unmarked && len(names) > mostListed:
+		case w.unnamed(away.status), w.aloud && len(names) > mostLines,
+			away.status == meeting.Unmarked && len(names) > mostListed:
 			w.label(w.in(away.label), w.in(lang.Text{"%s đơn vị.", "%s member(s)."}, w.number(len(names))))
 		default:
 			w.people(w.in(away.label), names)
@@ -226,7 +233,8 @@ func (w *writer) presentLabel() string {
 		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // to be filled in by hand
 			came = gap
 		}
-		return w.in(lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}, came, w.number(len(w.m.Units)))
+		return w.in(lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}, came,
+			w.number(len(w.m.Units)))
 	}
 	sums := w.sums()
 	if w.words.Persons && !w.American() {

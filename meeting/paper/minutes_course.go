@@ -117,7 +117,10 @@ func (w *writer) leftOut(it *meeting.Item) bool {
 	if w.aloud && len(it.Spans) > 0 && it.State() != meeting.ItemSkippedOver {
 		return w.idle(it)
 	}
-	return w.passedBy(it) && !slices.Contains([]meeting.Part{meeting.Opening, meeting.Report, meeting.Directing, meeting.Other}, it.Part)
+	return w.passedBy(it) && !slices.Contains([]meeting.Part{
+		meeting.Opening, meeting.Report, meeting.Directing, meeting.Other,
+	},
+		it.Part)
 }
 
 // idle reports whether nothing is to be told of what happened in an item.

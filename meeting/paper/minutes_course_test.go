@@ -12,27 +12,37 @@ import (
 func TestAnItemIsToldInItsOrder(t *testing.T) {
 	h := newHall(t).open().at(8, 10, meeting.ItemBegun{Item: "talk"})
 	speak := func(min int, unit meeting.ID, id meeting.ID) {
-		h.at(8, min, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Unit: unit, Speaker: h.m.Unit(unit).Name}}, meeting.SpeechBegun{Speech: id}).
+		h.at(8, min,
+			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Unit: unit, Speaker: h.m.Unit(unit).Name}},
+			meeting.SpeechBegun{Speech: id}).
 			at(8, min+2, meeting.SpeechEnded{Speech: id})
 	}
 	speak(11, "a", "s1")
 	h.at(8, 14, meeting.ItemNoted{Item: "talk", Note: "Chủ trì trả lời"})
 	speak(15, "b", "s2")
 	h.says("Sở A", "Chủ trì trả lời.", "Sở B")
-	h.at(8, 20, meeting.ItemNoted{Item: "talk", Note: "Chủ trì trả lời từng ý kiến"}).says("Sở A", "Chủ trì trả lời từng ý kiến.", "Sở B")
+	h.at(8, 20, meeting.ItemNoted{Item: "talk", Note: "Chủ trì trả lời từng ý kiến"}).
+		says("Sở A", "Chủ trì trả lời từng ý kiến.", "Sở B")
 
 	h.at(8, 21, meeting.ItemBegun{Item: "rest"}).hands(8, 22, "r1", "Thông qua quy chế", 5, 0)
-	h.at(8, 25, meeting.ItemNoted{Item: "rest", Note: "Thư ký trình bày dự thảo quy chế"}).says("Thư ký trình bày", "“Thông qua quy chế”")
+	h.at(8, 25, meeting.ItemNoted{Item: "rest", Note: "Thư ký trình bày dự thảo quy chế"}).
+		says("Thư ký trình bày", "“Thông qua quy chế”")
 }
 
 // TestAnActionStandsWhereItWasAgreedOn, and not below the election that came after it.
 func TestAnActionStandsWhereItWasAgreedOn(t *testing.T) {
 	h := club(t).at(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"k", "l", "a", "b", "m"}, Status: meeting.Present}).
 		at(19, 30, meeting.ItemBegun{Item: "other"}).
-		at(19, 31, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Book the hall", Owner: "Member A"}}).
-		at(19, 32, meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n1", Unit: "b"}}, meeting.NominationsClosed{Title: "chair"}).
-		at(19, 33, meeting.RoundOpened{ID: "r1", Title: "chair"}, meeting.ConsensusAsked{Round: "r1", Agreed: true}).declare(19, 34, "r1", "").
-		at(19, 35, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"}})
+		at(19, 31, meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{ID: "d1", Text: "Book the hall", Owner: "Member A"},
+		}).
+		at(19, 32, meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n1", Unit: "b"}},
+			meeting.NominationsClosed{Title: "chair"}).
+		at(19, 33, meeting.RoundOpened{ID: "r1", Title: "chair"}, meeting.ConsensusAsked{Round: "r1", Agreed: true}).
+		declare(19, 34, "r1", "").
+		at(19, 35, meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"},
+		})
 	h.says("Any other business", "Book the hall (Member A)", "### Election of Chair", "Tell the bank")
 }
 
@@ -62,11 +72,14 @@ func TestHowAMeetingRunsIsToldUnderItsItems(t *testing.T) {
 	}).open()
 	h.at(8, 6, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{Item: "last", Note: "Thư ký đọc biên bản"}).
 		at(8, 10, meeting.ItemBegun{Item: "talk"}).hands(8, 11, "m1", "Thông qua biên bản phiên họp trước", 5, 0).
-		hands(8, 12, "m2", "Thông qua biên bản ghi nhớ với Sở F", 5, 0).hands(8, 13, "m3", "Bầu 01 người vào Tổ kiểm phiếu", 5, 0).
+		hands(8, 12, "m2", "Thông qua biên bản ghi nhớ với Sở F", 5, 0).
+		hands(8, 13, "m3", "Bầu 01 người vào Tổ kiểm phiếu", 5, 0).
 		at(8, 20, meeting.ItemBegun{Item: "count"}).
-		at(8, 30, meeting.ItemBegun{Item: "orders"}, meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản Hội nghị"}).
+		at(8, 30, meeting.ItemBegun{Item: "orders"},
+			meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản Hội nghị"}).
 		at(8, 40, meeting.ItemBegun{Item: "end"}).at(8, 50, meeting.Closed{}).
-		says("Biên bản lần trước", "Thư ký đọc biên bản.", "“Thông qua biên bản phiên họp trước”", "Thảo luận", "ghi nhớ",
+		says("Biên bản lần trước", "Thư ký đọc biên bản.", "“Thông qua biên bản phiên họp trước”", "Thảo luận",
+			"ghi nhớ",
 			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.", "Bế mạc",
 			"Thông qua biên bản Hội nghị.", "Các quyết định")
 }
@@ -78,7 +91,8 @@ func TestMinutesApprovedWithoutTheirItemAreNotLeftOver(t *testing.T) {
 		s.Items[2] = meeting.NewItem{ID: "end", Name: "Thông qua biên bản, bế mạc", Part: meeting.Closing}
 	}).open()
 	h.at(8, 6, meeting.ItemBegun{Item: "last"}, meeting.ItemNoted{Item: "last", Note: "Thư ký đọc biên bản"}).
-		at(8, 10, meeting.ItemBegun{Item: "rest"}).hands(8, 11, "m1", "Thông qua biên bản Hội nghị", 5, 0).at(8, 50, meeting.Closed{}).
+		at(8, 10, meeting.ItemBegun{Item: "rest"}).hands(8, 11, "m1", "Thông qua biên bản Hội nghị", 5, 0).
+		at(8, 50, meeting.Closed{}).
 		says("Thư ký đọc biên bản.", "Việc khác", "“Thông qua biên bản Hội nghị”").never("bế mạc")
 }
 
@@ -99,14 +113,16 @@ func TestTheTellersAreNamedOnceUnderTheirItem(t *testing.T) {
 func TestWhatWasSentStaysAsSent(t *testing.T) {
 	h := newHall(t, func(s *meeting.Setup) {
 		s.Info.Place = "Hội trường A"
-		s.Officers = append(s.Officers, meeting.Officer{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Lê A"}})
+		s.Officers = append(s.Officers,
+			meeting.Officer{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Lê A"}})
 	})
 	sent := func() []Document { return append(Invitation(h.m), Programme(h.m)...) }
 	before := sent()
 	h.open()
 	moved := h.m.Info
 	moved.Place = "Phòng họp 2"
-	h.at(8, 6, meeting.ItemMoved{Item: "vote", Before: "talk"}, meeting.ItemInserted{NewItem: meeting.NewItem{ID: "more", Name: "Việc đột xuất", Part: meeting.Other}},
+	h.at(8, 6, meeting.ItemMoved{Item: "vote", Before: "talk"},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "more", Name: "Việc đột xuất", Part: meeting.Other}},
 		h.m.ChangeInfo(moved), meeting.OfficerRemoved{Officer: "chair"})
 	if after := sent(); !reflect.DeepEqual(before, after) {
 		t.Errorf("%v was sent, and is now %v", before, after)
@@ -118,10 +134,15 @@ func TestAWithdrawalIsToldWhenItHappened(t *testing.T) {
 	h := newHall(t, func(s *meeting.Setup) { s.Items[1].Part = meeting.Nomination }).open()
 	h.at(8, 8, meeting.ItemBegun{Item: "talk"}).list()
 	h.at(8, 13, meeting.ItemBegun{Item: "rest"})
-	h.at(8, 14, meeting.NominationsReopened{Title: "flag"}, meeting.NomineeRuled{Title: "flag", Nominee: "n-c", Standing: meeting.Withdrawn, Reason: "đã được tặng năm trước"},
+	h.at(8, 14, meeting.NominationsReopened{Title: "flag"},
+		meeting.NomineeRuled{
+			Title: "flag", Nominee: "n-c", Standing: meeting.Withdrawn, Reason: "đã được tặng năm trước",
+		},
 		meeting.NominationsClosed{Title: "flag"})
-	h.says("## 2. Thảo luận", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "- Sở C;", "Hội nghị chốt danh sách gồm 04 đơn vị.",
-		". Việc khác", "Cờ thi đua: Mở lại danh sách.", "Cờ thi đua: Sở C, xin rút (lý do: đã được tặng năm trước).", "Cờ thi đua: Hội nghị chốt danh sách gồm 03 đơn vị.")
+	h.says("## 2. Thảo luận", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "- Sở C;",
+		"Hội nghị chốt danh sách gồm 04 đơn vị.",
+		". Việc khác", "Cờ thi đua: Mở lại danh sách.", "Cờ thi đua: Sở C, xin rút (lý do: đã được tặng năm trước).",
+		"Cờ thi đua: Hội nghị chốt danh sách gồm 03 đơn vị.")
 }
 
 // Why somebody did not stand at first is not why she does not later.
@@ -131,19 +152,25 @@ func TestAReasonBelongsToItsRuling(t *testing.T) {
 	h.at(8, 8, meeting.ItemBegun{Item: "talk"}).list().at(8, 12, meeting.NominationsReopened{Title: "flag"}, ruled)
 	ruled.Standing, ruled.Reason = meeting.Withdrawn, "nhầm"
 	h.at(8, 13, meeting.ItemBegun{Item: "rest"}, ruled)
-	h.at(8, 14, meeting.NomineeChanged{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-c", Unit: "c"}, Reason: "đã được tặng năm trước"})
-	h.says("- Sở C;", "Cờ thi đua: Mở lại danh sách.", "Cờ thi đua: Sở C, không đủ điều kiện (lý do: thiếu hồ sơ).", "Cờ thi đua: Sở C, xin rút (lý do: đã được tặng năm trước).")
+	h.at(8, 14, meeting.NomineeChanged{
+		Title: "flag", NewNominee: meeting.NewNominee{ID: "n-c", Unit: "c"}, Reason: "đã được tặng năm trước",
+	})
+	h.says("- Sở C;", "Cờ thi đua: Mở lại danh sách.", "Cờ thi đua: Sở C, không đủ điều kiện (lý do: thiếu hồ sơ).",
+		"Cờ thi đua: Sở C, xin rút (lý do: đã được tặng năm trước).")
 }
 
 // A list without an item of its own is told at its vote, as it stood then; who withdrew before or later did so where it happened.
 func TestAListWithoutAnItemIsToldAtItsVote(t *testing.T) {
 	h := newHall(t).open()
 	ruled := meeting.NomineeRuled{Title: "flag", Nominee: "n-d", Standing: meeting.Withdrawn}
-	h.at(8, 8, meeting.ItemBegun{Item: "talk"}).list().at(8, 12, meeting.NominationsReopened{Title: "flag"}, ruled, meeting.NominationsClosed{Title: "flag"})
-	h.at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "100", "010").at(9, 30, meeting.RoundVoided{Round: "r", Reason: "thiếu dấu"})
+	h.at(8, 8, meeting.ItemBegun{Item: "talk"}).list().
+		at(8, 12, meeting.NominationsReopened{Title: "flag"}, ruled, meeting.NominationsClosed{Title: "flag"})
+	h.at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "100", "010").
+		at(9, 30, meeting.RoundVoided{Round: "r", Reason: "thiếu dấu"})
 	ruled.Nominee, ruled.Reason = "n-c", "nhường đơn vị khác"
 	h.at(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.NominationsReopened{Title: "flag"}, ruled)
-	h.says("## 2. Thảo luận", "Cờ thi đua: Sở D, xin rút.", "## 3. ", "có 03 đơn vị được giới thiệu:", "- Sở C.", "## 4. Việc khác", "Cờ thi đua: Sở C, xin rút (lý do: nhường đơn vị khác).")
+	h.says("## 2. Thảo luận", "Cờ thi đua: Sở D, xin rút.", "## 3. ", "có 03 đơn vị được giới thiệu:", "- Sở C.",
+		"## 4. Việc khác", "Cờ thi đua: Sở C, xin rút (lý do: nhường đơn vị khác).")
 }
 
 // What was ruled of another title's winners is no part of a list of its own.
@@ -157,14 +184,16 @@ func TestAListOfItsOwnBeginsAnew(t *testing.T) {
 	h.at(9, 40, meeting.NomineeRuled{Title: "state", Nominee: "n-a", Standing: meeting.Withdrawn})
 	own := h.m.Title("state").NewTitle
 	own.From = ""
-	h.at(9, 41, meeting.TitleChanged{NewTitle: own}, meeting.Nominated{Title: "state", NewNominee: meeting.NewNominee{ID: "n-new", Unit: "e"}}).
+	h.at(9, 41, meeting.TitleChanged{NewTitle: own},
+		meeting.Nominated{Title: "state", NewNominee: meeting.NewNominee{ID: "n-new", Unit: "e"}}).
 		says("Bằng khen: có 01 đơn vị được giới thiệu:", "- Sở E")
 }
 
 // An election is a resolution, whatever item was running.
 func TestAnElectionIsAResolutionUnderAnyItem(t *testing.T) {
 	h := newHall(t, func(s *meeting.Setup) { s.Items[3].Part = meeting.Tellers }).open().list()
-	h.at(8, 30, meeting.ItemBegun{Item: "rest"}).ballot(9, "r", "1100", "1100", "1100", "1100", "1100").declare(9, 30, "r", "")
+	h.at(8, 30, meeting.ItemBegun{Item: "rest"}).ballot(9, "r", "1100", "1100", "1100", "1100", "1100").
+		declare(9, 30, "r", "")
 	all := Conclusions(h.m)
 	if len(all) != 1 || !strings.Contains(strings.Join(lines(all[0]), "\n"), "Sở A") {
 		t.Errorf("the resolutions are %v", all)
@@ -175,7 +204,9 @@ func TestAnElectionIsAResolutionUnderAnyItem(t *testing.T) {
 func TestAListStaysWhereItWasClosedFirst(t *testing.T) {
 	h := newHall(t, func(s *meeting.Setup) { s.Items[3].Part = meeting.Nomination }).open()
 	h.at(8, 6, meeting.ItemBegun{Item: "talk"}).list()
-	h.at(8, 14, meeting.NominationsReopened{Title: "flag"}, meeting.NomineeRuled{Title: "flag", Nominee: "n-c", Standing: meeting.Withdrawn})
+	h.at(8, 14, meeting.NominationsReopened{Title: "flag"},
+		meeting.NomineeRuled{Title: "flag", Nominee: "n-c", Standing: meeting.Withdrawn})
 	h.at(8, 20, meeting.ItemBegun{Item: "rest"}).
-		says("## 2. Thảo luận", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "Sở C, xin rút", "## 4. Việc khác").never("## 4. Việc khác\nTừ 08 giờ 20.\nCờ thi đua")
+		says("## 2. Thảo luận", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "Sở C, xin rút", "## 4. Việc khác").
+		never("## 4. Việc khác\nTừ 08 giờ 20.\nCờ thi đua")
 }

@@ -33,7 +33,8 @@ func (w *writer) presided() {
 			if len(items) == 1 {
 				of[lang.English] = "%s for item %s"
 			}
-			said = append(said, w.in(of, upperFirst(turn.Who), w.either(strings.Join(runs(items), ", "), w.names(runs(items)))))
+			said = append(said,
+				w.in(of, upperFirst(turn.Who), w.either(strings.Join(runs(items), ", "), w.names(runs(items)))))
 		}
 	}
 	w.label(w.in(lang.Text{"Điều hành", "In the chair"}), sentence(orGap(list(said))))
@@ -120,7 +121,8 @@ func (w *writer) outOfRoom(r *meeting.Round) string {
 			late = append(late, u.Name)
 		}
 	}
-	return w.these(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) + w.these(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
+	return w.these(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) +
+		w.these(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
 		w.these(uncalled, lang.Text{" Không được gọi tên: %s.", " %s came in during the roll call and did not vote."}) +
 		w.these(uncounted, lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
 }
@@ -165,7 +167,8 @@ func (w *writer) quorumTurns(figures bool) (said string) {
 			said += w.in(lang.Text{" Đủ điều kiện tiến hành từ %s", " A quorum was present from %s"}, w.clock(c.at)) +
 				w.these(c.came, lang.Text{", khi %s đến", ", when %s arrived"}) + "."
 		default:
-			said += w.in(lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"}, w.clock(c.at)) +
+			said += w.in(lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"},
+				w.clock(c.at)) +
 				w.these(c.went, lang.Text{", khi %s ra về", ", when %s left"}) + "."
 		}
 	}

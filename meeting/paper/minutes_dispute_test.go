@@ -12,7 +12,8 @@ import (
 // disputed is a council of nine in which the chair changes hands, one declares an interest, and others come late, leave or are not called.
 func disputed(t *testing.T, l meeting.Language, change ...func(*meeting.Setup)) *hall {
 	t.Helper()
-	return disputing(t, l, change...).at(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.ChairTaken{Who: "Ann"}).at(9, 40, meeting.Closed{})
+	return disputing(t, l, change...).at(9, 40, meeting.ItemBegun{Item: "rest"}, meeting.ChairTaken{Who: "Ann"}).
+		at(9, 40, meeting.Closed{})
 }
 
 // disputing is the same before its last item.
@@ -35,17 +36,21 @@ func disputing(t *testing.T, l meeting.Language, change ...func(*meeting.Setup))
 	marked := func(s meeting.Status, ids ...meeting.ID) meeting.Body {
 		return meeting.UnitsMarked{Units: ids, Status: s}
 	}
-	return h.at(7, 50, marked(meeting.Present, "f"), marked(meeting.Excused, "h")).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).
-		hands(8, 7, "m1", "Abc", 4, 2).at(8, 9, marked(meeting.Left, "d")).list().at(8, 20, marked(meeting.Present, "g")).
+	return h.at(7, 50, marked(meeting.Present, "f"), marked(meeting.Excused, "h")).open().
+		at(8, 6, meeting.ItemBegun{Item: "talk"}).
+		hands(8, 7, "m1", "Abc", 4, 2).at(8, 9, marked(meeting.Left, "d")).list().
+		at(8, 20, marked(meeting.Present, "g")).
 		hands(8, 25, "m2", "Xyz", 5, 1).at(8, 28, marked(meeting.Present, "d")).
-		at(8, 30, meeting.ItemBegun{Item: "vote"}, meeting.ChairTaken{Who: "Eve"}, meeting.InterestDeclared{Unit: "a", Item: "vote"}).
+		at(8, 30, meeting.ItemBegun{Item: "vote"}, meeting.ChairTaken{Who: "Eve"},
+			meeting.InterestDeclared{Unit: "a", Item: "vote"}).
 		ballot(9, "r", "1100", "1100", "1100", "1100", "1010", "1010").declare(9, 30, "r", "")
 }
 
 func TestWhatAReaderInADisputeNeeds(t *testing.T) {
 	for _, l := range meeting.Languages() {
 		m := disputed(t, l).m
-		goldenText(t, "dispute/"+string(l), whole(Minutes(m))+"\n"+whole(one(t, Counts(m)))+"\n"+whole(one(t, Reading(m))))
+		goldenText(t, "dispute/"+string(l),
+			whole(Minutes(m))+"\n"+whole(one(t, Counts(m)))+"\n"+whole(one(t, Reading(m))))
 	}
 }
 
@@ -68,7 +73,8 @@ func TestALongAttendanceIsRunningText(t *testing.T) {
 					s.Units = append(s.Units, meeting.NewUnit{ID: all[i], Name: fmt.Sprint("Sample name ", i)})
 				}
 			})
-			h.at(7, 55, meeting.UnitsMarked{Units: all, Status: meeting.Present}).says("Sample name 0", "Sample name 39")
+			h.at(7, 55, meeting.UnitsMarked{Units: all, Status: meeting.Present}).
+				says("Sample name 0", "Sample name 39")
 			if got := lines(Minutes(h.m)); len(got) > 15 {
 				t.Errorf("%s: %d lines: %q", l, len(got), got)
 			}
@@ -113,10 +119,12 @@ func TestApprovingMinutesIsNoDecision(t *testing.T) {
 		t.Fatal("these are not the last minutes")
 	}
 	for about, number := range map[meeting.Matter]string{meeting.LastMinutes: "1", "": "2"} { // earlier records keep their numbers
-		h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).moved(8, 7, "m1", last, meeting.Motion{About: about}).
+		h := newHall(t).open().at(8, 6, meeting.ItemBegun{Item: "talk"}).
+			moved(8, 7, "m1", last, meeting.Motion{About: about}).
 			seen(8, 7, "m1", 4, 1, 0)
 		h.says(last).never("Các quyết định")
-		h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", number+". Mua máy").never("1. " + last)
+		h.at(8, 9, meeting.DecisionMade{ID: "d1", Text: "Mua máy"}).says("Các quyết định", number+". Mua máy").
+			never("1. " + last)
 		if d := one(t, Extracts(h.m)); d.File != "trich-bien-ban-"+number {
 			t.Errorf("the extract is %s", d.File)
 		}

@@ -20,7 +20,9 @@ func (w *writer) atRollCall() *writer {
 // attended says how many of them came.
 func (w *writer) attended() {
 	m := w.atRollCall().m
-	w.say("%s", w.in(lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}, w.number(m.Came()), w.number(len(m.Units))))
+	w.say("%s",
+		w.in(lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}, w.number(m.Came()),
+			w.number(len(m.Units))))
 }
 
 func (w *writer) joinedLater() func(*meeting.Unit) bool {
@@ -59,8 +61,14 @@ var passages = map[meeting.Passage]struct{ remark, told lang.Text }{
 		lang.Text{"được bổ sung lúc %s", "co-opted at %s"},
 		lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted as a member at %s"},
 	},
-	meeting.Admitted: {lang.Text{"được kết nạp lúc %s", "admitted at %s"}, lang.Text{"%s được kết nạp lúc %s", "%s was admitted as a member at %s"}},
-	meeting.Resigned: {lang.Text{"thôi làm thành viên lúc %s", "resigned at %s"}, lang.Text{"%s thôi làm thành viên từ %s", "%s resigned at %s"}},
+	meeting.Admitted: {
+		lang.Text{"được kết nạp lúc %s", "admitted at %s"},
+		lang.Text{"%s được kết nạp lúc %s", "%s was admitted as a member at %s"},
+	},
+	meeting.Resigned: {
+		lang.Text{"thôi làm thành viên lúc %s", "resigned at %s"},
+		lang.Text{"%s thôi làm thành viên từ %s", "%s resigned at %s"},
+	},
 }
 
 // passage remarks on the beginning or end of a membership, where that was in the meeting.
@@ -96,7 +104,9 @@ func (w *writer) countedIn(item meeting.ID) (all []happening) {
 	changed := func(c meeting.Membership, done string) {
 		said, q := w.because(done, c.Reason), w.m.QuorumAt(c.At, "")
 		if !w.words.Concludes() && w.m.QuorumRuleAt(c.At).Share.Num > 0 { // a number stays what it is
-			from := lang.Text{" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s."}
+			from := lang.Text{
+				" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s.",
+			}
 			said += w.in(from, w.number(q.Members), w.number(q.Needed))
 		}
 		all = append(all, happening{c.At, func() { w.say("%s", said) }})
@@ -110,8 +120,12 @@ func (w *writer) countedIn(item meeting.ID) (all []happening) {
 	}
 	for _, c := range w.m.QuorumChanges {
 		if c.Item == item {
-			told := lang.Text{"Lúc %s, điều kiện tiến hành được đổi từ “%s” thành “%s”", "At %s the quorum was changed from “%s” to “%s”"}
-			changed(meeting.Membership{At: c.At, Reason: c.Reason}, w.in(told, w.clock(c.At), w.quorumWords(c.Was), w.quorumWords(c.Now)))
+			told := lang.Text{
+				"Lúc %s, điều kiện tiến hành được đổi từ “%s” thành “%s”",
+				"At %s the quorum was changed from “%s” to “%s”",
+			}
+			changed(meeting.Membership{At: c.At, Reason: c.Reason},
+				w.in(told, w.clock(c.At), w.quorumWords(c.Was), w.quorumWords(c.Now)))
 		}
 	}
 	return all
@@ -138,7 +152,8 @@ func (w *writer) interestsIn(item meeting.ID) (all []happening) {
 		}
 		all = append(all, happening{told, func() { w.say("%s", said) }})
 		if !i.Until.IsZero() {
-			again := w.in(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."}, w.who(w.m.Unit(i.Unit)), w.clock(i.Until))
+			again := w.in(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
+				w.who(w.m.Unit(i.Unit)), w.clock(i.Until))
 			all = append(all, happening{i.Until, func() { w.say("%s", again) }})
 		}
 	}
@@ -155,18 +170,27 @@ func (w *writer) interest(i *meeting.Interest, further bool) string {
 		said += w.in(lang.Text{", rời phòng họp", ", left the room"})
 	}
 	if !i.Until.IsZero() {
-		return said + w.in(lang.Text{" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business."})
+		return said + w.in(lang.Text{
+			" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business.",
+		})
 	}
 	if further {
-		return said + w.in(lang.Text{" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item."})
+		return said + w.in(lang.Text{
+			" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item.",
+		})
 	}
 	return said + w.in(lang.Text{" và không tham gia biểu quyết nội dung này.", " and took no part in this item."})
 }
 
 func (w *writer) itemQuorum(q meeting.Quorum) string {
-	said := lang.Text{"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s)."}
+	said := lang.Text{
+		"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s).",
+	}
 	if !q.Met {
-		said = lang.Text{"Có mặt %s trên %s đơn vị còn lại, chưa đủ điều kiện tiến hành.", "No quorum remained: %s of the other %s member(s)."}
+		said = lang.Text{
+			"Có mặt %s trên %s đơn vị còn lại, chưa đủ điều kiện tiến hành.",
+			"No quorum remained: %s of the other %s member(s).",
+		}
 	}
 	return w.in(said, w.number(q.Present), w.number(q.Members))
 }

@@ -333,7 +333,8 @@ func Register(m *meeting.Meeting) []Document {
 			if r.Struck {
 				standing, reason = w.in(lang.Text{"Không đủ điều kiện", "Not eligible"}), upperFirst(clause(name.Normalize(r.Reason)))
 			}
-			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), m.RegisteredName(r), title.OnPaper(), standing, reason})
+			t.Rows = append(t.Rows,
+				[]string{strconv.Itoa(len(t.Rows) + 1), m.RegisteredName(r), title.OnPaper(), standing, reason})
 		}
 	}
 	w.add(t.filled())
@@ -403,9 +404,11 @@ func (w *writer) registeredInAll() {
 	switch f := w.m.WholeFunnel(); {
 	case titles <= 1:
 	case f.Struck == 0 && w.vietnamese() && w.m.Phrases["minutes.registered-all"] == "":
-		w.say("Tính chung %s danh hiệu: có %s lượt đăng ký, đều đủ điều kiện.", w.number(titles), w.number(f.Registered))
+		w.say("Tính chung %s danh hiệu: có %s lượt đăng ký, đều đủ điều kiện.", w.number(titles),
+			w.number(f.Registered))
 	default:
-		w.tell("minutes.registered-all", "số danh hiệu", w.number(titles), "số", w.number(f.Registered), "số không đủ", w.number(f.Struck), "số còn lại", w.number(f.Remaining))
+		w.tell("minutes.registered-all", "số danh hiệu", w.number(titles), "số", w.number(f.Registered), "số không đủ",
+			w.number(f.Struck), "số còn lại", w.number(f.Remaining))
 	}
 }
 

@@ -59,12 +59,16 @@ func packed(s string) string { return strings.Join(strings.Fields(s), "") }
 
 func TestFaultsOfPagesAreFound(t *testing.T) {
 	d := paper.Document{
-		Body:       []paper.Block{paper.Text("Opened."), paper.Heading{Level: 2, Text: "1. Fees"}, paper.Text("Raised.")},
+		Body: []paper.Block{
+			paper.Text("Opened."), paper.Heading{Level: 2, Text: "1. Fees"}, paper.Text("Raised."),
+		},
 		Signatures: []paper.Signature{{Office: "Chair", Name: "Ann"}},
 	}
 	for pages, want := range map[string]int{
 		strings.Join(export.Pages(d), "|"):  0,
-		"Opened.|1. Fees Raised. Chair Ann": 0, "Opened. 1. Fees|Raised. Chair Ann": 1, "Opened. 1. Fees Raised.|Chair Ann": 1,
+		"Opened.|1. Fees Raised. Chair Ann": 0,
+		"Opened. 1. Fees|Raised. Chair Ann": 1,
+		"Opened. 1. Fees Raised.|Chair Ann": 1,
 	} {
 		if got := faultsOf(d, strings.Split(pages, "|")); len(got) != want {
 			t.Errorf("%q: %q", pages, got)

@@ -25,22 +25,33 @@ func heldKind(t *testing.T, k meeting.Template) *hall {
 		members = append(members, id())
 		s.Units = append(s.Units, meeting.NewUnit{ID: members[len(members)-1], Name: name})
 	}
-	s.Officers = []meeting.Officer{{ID: id(), Role: meeting.Chair, Person: meeting.Person{Name: "Ann"}}, {ID: id(), Role: meeting.Teller, Person: meeting.Person{Name: "Eve"}}}
-	h.at(6, 0, meeting.Created{Setup: s}, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: meeting.NewDirective{ID: id(), Text: "Abc"}, Origin: "Xyz"}}}).
-		at(7, 0, meeting.UnitsMarked{Units: members[:4], Status: meeting.Present}, meeting.UnitsMarked{Units: members[4:], Status: meeting.Excused})
+	s.Officers = []meeting.Officer{
+		{ID: id(), Role: meeting.Chair, Person: meeting.Person{Name: "Ann"}},
+		{ID: id(), Role: meeting.Teller, Person: meeting.Person{Name: "Eve"}},
+	}
+	h.at(6, 0, meeting.Created{Setup: s}, meeting.FollowUpsCarried{
+		FollowUps: []meeting.CarriedFollowUp{
+			{NewDirective: meeting.NewDirective{ID: id(), Text: "Abc"}, Origin: "Xyz"},
+		},
+	}).
+		at(7, 0, meeting.UnitsMarked{Units: members[:4], Status: meeting.Present},
+			meeting.UnitsMarked{Units: members[4:], Status: meeting.Excused})
 	for i, it := range s.Items {
 		hour := 8 + i
 		h.at(hour, 0, meeting.ItemBegun{Item: it.ID})
 		switch it.Part {
 		case meeting.Nomination:
 			for _, title := range s.Titles {
-				h.at(hour, 1, meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[0]}},
-					meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[1]}}, meeting.NominationsClosed{Title: title.ID})
+				h.at(hour, 1,
+					meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[0]}},
+					meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: id(), Unit: members[1]}},
+					meeting.NominationsClosed{Title: title.ID})
 			}
 		case meeting.Balloting:
 			for _, title := range s.Titles {
 				round := id()
-				h.at(hour, 2, meeting.RoundOpened{ID: round, Title: title.ID}, meeting.PapersIssued{Round: round, Issued: 4})
+				h.at(hour, 2, meeting.RoundOpened{ID: round, Title: title.ID},
+					meeting.PapersIssued{Round: round, Issued: 4})
 				for range 4 {
 					h.at(hour, 3, meeting.PaperSealed{Round: round, Marks: tally.Marks{tally.Agree, tally.None}})
 				}
@@ -50,13 +61,19 @@ func heldKind(t *testing.T, k meeting.Template) *hall {
 			h.at(hour, 5, meeting.PledgeSigned{Units: members[:2]})
 		default:
 			decision, speech, motion, amendment, left := id(), id(), id(), id(), id()
-			h.at(hour, 6, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: speech, Unit: members[1], Speaker: "Ben"}}, meeting.SpeechBegun{Speech: speech}).
+			h.at(hour, 6,
+				meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: speech, Unit: members[1], Speaker: "Ben"}},
+				meeting.SpeechBegun{Speech: speech}).
 				at(hour, 9, meeting.SpeechEnded{Speech: speech}).hands(hour, 10, id(), "Abc", 3, 1).
-				at(hour, 11, meeting.DecisionMade{ID: decision, Text: "Abc"}, meeting.TaskGiven{ID: id(), Decision: decision, Owner: "Cara"},
+				at(hour, 11, meeting.DecisionMade{ID: decision, Text: "Abc"},
+					meeting.TaskGiven{ID: id(), Decision: decision, Owner: "Cara"},
 					meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id(), Text: "Abc", Owner: "Dan"}}).
-				moved(hour, 12, motion, "Abc", meeting.Motion{Mover: "Ben"}).moved(hour, 13, amendment, "Xyz", meeting.Motion{Amends: motion, Reads: "Abc xyz"}).
-				seen(hour, 14, amendment, 3, 1, 0).at(hour, 15, meeting.ConsensusAsked{Round: motion, Agreed: true}).declare(hour, 15, motion, "").
-				moved(hour, 16, left, "Def", meeting.Motion{}).at(hour, 17, meeting.MotionLeft{Round: left, State: meeting.PutOff})
+				moved(hour, 12, motion, "Abc", meeting.Motion{Mover: "Ben"}).
+				moved(hour, 13, amendment, "Xyz", meeting.Motion{Amends: motion, Reads: "Abc xyz"}).
+				seen(hour, 14, amendment, 3, 1, 0).at(hour, 15, meeting.ConsensusAsked{Round: motion, Agreed: true}).
+				declare(hour, 15, motion, "").
+				moved(hour, 16, left, "Def", meeting.Motion{}).
+				at(hour, 17, meeting.MotionLeft{Round: left, State: meeting.PutOff})
 		}
 	}
 	return h.at(23, 0, meeting.Closed{})
@@ -102,10 +119,19 @@ func equipped(t *testing.T, change ...func(*meeting.Setup)) *hall {
 		}
 		s.Units[0].Representative.Office = "Giám đốc Sở A"
 		s.Units[1].Representative = meeting.Person{Office: "Đại diện Sở B"}
-		s.Guests = []meeting.Guest{{ID: "guest", Person: meeting.Person{Honorific: "đồng chí", Name: "Đỗ M", Office: "Phó Chủ tịch Ủy ban nhân dân tỉnh"}}}
+		s.Guests = []meeting.Guest{
+			{
+				ID: "guest",
+				Person: meeting.Person{
+					Honorific: "đồng chí", Name: "Đỗ M", Office: "Phó Chủ tịch Ủy ban nhân dân tỉnh",
+				},
+			},
+		}
 		s.Officers = append(s.Officers,
 			meeting.Officer{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Honorific: "ông", Name: "Hồ X"}},
-			meeting.Officer{ID: "secretary", Role: meeting.Secretary, Person: meeting.Person{Honorific: "ông", Name: "Hồ Z"}})
+			meeting.Officer{
+				ID: "secretary", Role: meeting.Secretary, Person: meeting.Person{Honorific: "ông", Name: "Hồ Z"},
+			})
 	}}, change...)...)
 }
 
@@ -125,8 +151,20 @@ func one(t *testing.T, all []Document) Document {
 
 // builders are the papers of this package but the minutes, by their goldens' names.
 var builders = map[string]func(*meeting.Meeting) []Document{
-	"count": Counts, "log": Logs, "ballots": Ballots, "proposal": Proposal, "list": AwardList, "pledge": Pledge, "signin": SignIn,
-	"register": Register, "scores": Scores, "follow-ups": FollowUps, "programme": Programme, "runsheet": RunSheet, "tally": TallySheets, "blank-count": BlankCounts,
+	"count":       Counts,
+	"log":         Logs,
+	"ballots":     Ballots,
+	"proposal":    Proposal,
+	"list":        AwardList,
+	"pledge":      Pledge,
+	"signin":      SignIn,
+	"register":    Register,
+	"scores":      Scores,
+	"follow-ups":  FollowUps,
+	"programme":   Programme,
+	"runsheet":    RunSheet,
+	"tally":       TallySheets,
+	"blank-count": BlankCounts,
 }
 
 func TestFormsBeforeTheMeeting(t *testing.T) {
@@ -157,11 +195,13 @@ func TestFormsOfWhatIsNotKnown(t *testing.T) {
 		}
 	}
 	tells(t, one(t, Programme(h.m)), "1 | 08 giờ 00 | Điểm danh", "2 |  | Thảo luận")
-	tells(t, one(t, RunSheet(h.m)), "08 giờ 00, ngày 05 tháng 12 năm 2024, ……", "1 | 08 giờ 00 | Điểm danh | ", "2 |  | Thảo luận | ")
+	tells(t, one(t, RunSheet(h.m)), "08 giờ 00, ngày 05 tháng 12 năm 2024, ……", "1 | 08 giờ 00 | Điểm danh | ",
+		"2 |  | Thảo luận | ")
 	for _, build := range []func(*meeting.Meeting) []Document{TallySheets, BlankCounts} { // rows to write names in
 		tells(t, one(t, build(h.m)), "1 |  | ", "5 |  | ")
 	}
-	h.open().list().at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "1100", "1100", "1100", "1100", "1100").declare(9, 30, "r", "")
+	h.open().list().at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "1100", "1100", "1100", "1100", "1100").
+		declare(9, 30, "r", "")
 	d := one(t, Proposal(h.m))
 	if d.Letterhead.Number != "Số: ……/TTr-CTĐ5" || d.Letterhead.PlaceDate != "……, ngày …… tháng …… năm ……" || !d.Draft {
 		t.Errorf("%+v, draft %v", d.Letterhead, d.Draft)
@@ -175,7 +215,8 @@ func TestTheWordsOfEveryPaper(t *testing.T) {
 	h := equipped(t, func(s *meeting.Setup) {
 		s.Titles[0].Name, s.Info.Place, s.Info.Cluster, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd, odd
 	}).at(7, 1, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f1", Text: odd, Owner: odd, By: odd}},
-		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Title: "flag", Name: odd}}}).adjourned("1100", "1100", "1100", "1100", "1100")
+		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Title: "flag", Name: odd}}}).
+		adjourned("1100", "1100", "1100", "1100", "1100")
 	for name, build := range builders {
 		all := build(h.m)
 		if len(all) == 0 {
@@ -195,16 +236,19 @@ func TestTheWordsOfEveryPaper(t *testing.T) {
 
 func TestThePlannedTimes(t *testing.T) {
 	h := equipped(t).at(7, 1, meeting.ItemSkipped{Item: "talk", Reason: "hết giờ"})
-	tells(t, one(t, Programme(h.m)), "08 giờ 00 - 08 giờ 10 | Điểm danh | Thư ký", "08 giờ 10 - 08 giờ 40 | Bỏ phiếu | Tổ kiểm phiếu",
+	tells(t, one(t, Programme(h.m)), "08 giờ 00 - 08 giờ 10 | Điểm danh | Thư ký",
+		"08 giờ 10 - 08 giờ 40 | Bỏ phiếu | Tổ kiểm phiếu",
 		"08 giờ 40 | Việc khác | ", "Dự kiến kết thúc: 08 giờ 40./.")
 	if text := whole(one(t, Programme(h.m))); strings.Contains(text, "Thảo luận") {
 		t.Error(text)
 	}
 	tells(t, one(t, RunSheet(h.m)), "08 giờ 00 - 08 giờ 40 (40 phút), ngày 05 tháng 12 năm 2024, Hội trường A",
-		"2 |  | Thảo luận | Các đơn vị |  |  | Không tiến hành. Lý do: hết giờ.", "3 | 08 giờ 10 - 08 giờ 40 | Bỏ phiếu | Tổ kiểm phiếu | 30 | ")
+		"2 |  | Thảo luận | Các đơn vị |  |  | Không tiến hành. Lý do: hết giờ.",
+		"3 | 08 giờ 10 - 08 giờ 40 | Bỏ phiếu | Tổ kiểm phiếu | 30 | ")
 
 	late := equipped(t, func(s *meeting.Setup) { s.Info.Start = time.Date(2024, 12, 5, 23, 30, 0, 0, meeting.Zone) })
-	tells(t, one(t, Programme(late.m)), "23 giờ 30 - 23 giờ 40 | Điểm danh", "23 giờ 40 - 00 giờ 25, ngày 06 tháng 12 năm 2024 | Thảo luận")
+	tells(t, one(t, Programme(late.m)), "23 giờ 30 - 23 giờ 40 | Điểm danh",
+		"23 giờ 40 - 00 giờ 25, ngày 06 tháng 12 năm 2024 | Thảo luận")
 }
 
 // No unit has a row of the pledge for itself, and each has its place.
@@ -249,8 +293,11 @@ func TestWhoSignsIn(t *testing.T) {
 			t.Errorf("%+v: %q, want %q", c.person, got, c.want)
 		}
 	}
-	h := equipped(t).open().at(8, 10, meeting.SubstituteNamed{Unit: "a", Person: meeting.Person{Name: "Vũ F", Office: "Phó Giám đốc"}})
-	tells(t, one(t, SignIn(h.m)), "1 | Sở A | Vũ F | Phó Giám đốc | ", "2 | Sở B |  |  | ", "1 | Đỗ M | Phó Chủ tịch Ủy ban nhân dân tỉnh | ", "3 |  |  | ")
+	h := equipped(t).open().at(8, 10, meeting.SubstituteNamed{
+		Unit: "a", Person: meeting.Person{Name: "Vũ F", Office: "Phó Giám đốc"},
+	})
+	tells(t, one(t, SignIn(h.m)), "1 | Sở A | Vũ F | Phó Giám đốc | ", "2 | Sở B |  |  | ",
+		"1 | Đỗ M | Phó Chủ tịch Ủy ban nhân dân tỉnh | ", "3 |  |  | ")
 }
 
 func TestBoxesOfATallySheet(t *testing.T) {
@@ -272,7 +319,10 @@ func TestVotesNeededOnABlankRecord(t *testing.T) {
 		{func(r *tally.Rule) {
 			r.Base, r.Threshold, r.Strict = tally.Present, tally.Fraction{Num: 2, Den: 3}, false
 		}, "Cần từ 2/3 tổng số đơn vị có mặt (……) trở lên: …… phiếu."},
-		{func(r *tally.Rule) { r.Threshold, r.Strict = tally.Fraction{Num: 0, Den: 1}, false }, "Cần ít nhất 01 phiếu."},
+		{
+			func(r *tally.Rule) { r.Threshold, r.Strict = tally.Fraction{Num: 0, Den: 1}, false },
+			"Cần ít nhất 01 phiếu.",
+		},
 	} {
 		r := rule
 		c.change(&r)

@@ -23,10 +23,15 @@ func concluding(t *testing.T) *hall {
 		s.Info.Place, s.Info.Symbol = "Phòng họp tầng 2", "BB-SNgV"
 		s.Info.Form = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp", Every: meeting.Monthly}
 		s.Titles = nil
-		s.Units = people("ông Trần Văn An, Giám đốc", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức", "ông Lê Văn Bình, Trưởng phòng Kế hoạch",
+		s.Units = people("ông Trần Văn An, Giám đốc", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
+			"ông Lê Văn Bình, Trưởng phòng Kế hoạch",
 			"bà Đỗ Thị Dung, Chánh Văn phòng", "ông Vũ Văn Em, Phó phòng Hợp tác", "bà Hồ Thị Giang")
 		s.Officers = []meeting.Officer{
-			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Honorific: "ông", Name: "Trần Văn An", Office: "Giám đốc"}},
+			{
+				ID:     "chair",
+				Role:   meeting.Chair,
+				Person: meeting.Person{Honorific: "ông", Name: "Trần Văn An", Office: "Giám đốc"},
+			},
 			{ID: "secretary", Role: meeting.Secretary, Person: meeting.Person{Honorific: "bà", Name: "Hồ Thị Giang"}},
 		}
 		s.Items = []meeting.NewItem{
@@ -37,17 +42,31 @@ func concluding(t *testing.T) *hall {
 		}
 	})
 	return h.at(7, 30, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{
-		NewDirective: meeting.NewDirective{ID: "old", Text: "Rà soát hộ chiếu công vụ", Owner: "Văn phòng"}, Origin: "Họp giao ban tháng 11",
+		NewDirective: meeting.NewDirective{ID: "old", Text: "Rà soát hộ chiếu công vụ", Owner: "Văn phòng"},
+		Origin:       "Họp giao ban tháng 11",
 	}}}).
-		at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p4", "p6"}, Status: meeting.Present}, meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}).
+		at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p4", "p6"}, Status: meeting.Present},
+			meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}).
 		at(8, 1, meeting.ItemBegun{Item: "roll"}).
 		at(8, 3, meeting.ItemBegun{Item: "before"}).
-		at(8, 10, meeting.ItemBegun{Item: "reports"}, meeting.UnitsMarked{Units: []meeting.ID{"p5"}, Status: meeting.Present}).
-		at(8, 11, meeting.ItemNoted{Item: "reports", Note: "Sở Ngoại vụ, đơn vị chủ trì Hội nghị hợp tác, đã gửi giấy mời"}).
-		at(8, 12, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Nguyễn Thị Hạnh", Unit: "p2", Topic: "tuyển dụng"}}, meeting.SpeechBegun{Speech: "s1"}).
+		at(8, 10, meeting.ItemBegun{Item: "reports"},
+			meeting.UnitsMarked{Units: []meeting.ID{"p5"}, Status: meeting.Present}).
+		at(8, 11, meeting.ItemNoted{
+			Item: "reports", Note: "Sở Ngoại vụ, đơn vị chủ trì Hội nghị hợp tác, đã gửi giấy mời",
+		}).
+		at(8, 12,
+			meeting.SpeechQueued{
+				NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Nguyễn Thị Hạnh", Unit: "p2", Topic: "tuyển dụng"},
+			},
+			meeting.SpeechBegun{Speech: "s1"}).
 		at(8, 15, meeting.SpeechEnded{Speech: "s1"}).
-		at(8, 30, meeting.ItemBegun{Item: "concluding"}, meeting.DecisionMade{ID: "d1", Text: "Giữ lịch họp giao ban vào thứ Hai đầu tháng"}).
-		at(8, 31, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "trình kế hoạch tuyển dụng", Owner: "Phòng Tổ chức", Due: "2024-12-20"}})
+		at(8, 30, meeting.ItemBegun{Item: "concluding"},
+			meeting.DecisionMade{ID: "d1", Text: "Giữ lịch họp giao ban vào thứ Hai đầu tháng"}).
+		at(8, 31, meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{
+				ID: "v1", Text: "trình kế hoạch tuyển dụng", Owner: "Phòng Tổ chức", Due: "2024-12-20",
+			},
+		})
 }
 
 // TestAStaffConcludes on all that it agreed on, each thing in one place, whether or not hands were raised for it.
@@ -56,7 +75,8 @@ func TestAStaffConcludes(t *testing.T) {
 	rule := meeting.MotionRule()
 	h.at(8, 35, meeting.RoundOpened{ID: "r1", Question: "Họp vào sáng thứ Hai", Rule: &rule}).seen(8, 36, "r1", 4, 1, 0)
 	h.at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
-	h.says("# Kết luận, giao nhiệm vụ:", "1. Giữ lịch", "2. Lúc 08 giờ 35, cuộc họp biểu quyết giơ tay: “Họp vào sáng thứ Hai”.", "Cuộc họp thông qua.", "Nhiệm vụ:").
+	h.says("# Kết luận, giao nhiệm vụ:", "1. Giữ lịch",
+		"2. Lúc 08 giờ 35, cuộc họp biểu quyết giơ tay: “Họp vào sáng thứ Hai”.", "Cuộc họp thông qua.", "Nhiệm vụ:").
 		never("điều kiện", "được tiến hành khi", "uyết định", "## 4.", "Thông qua: Họp")
 }
 
@@ -70,7 +90,11 @@ func TestWhoChairedSignsByHerOffice(t *testing.T) {
 		t.Errorf("where nothing says who heads the body, it is signed by %+v", s)
 	}
 	h.at(8, 40, meeting.InfoChanged{Info: info})
-	h.at(8, 41, meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s2", Speaker: "Hồ Thị Giang", Unit: "p6", Topic: "Công tác lưu trữ"}}, meeting.SpeechBegun{Speech: "s2"})
+	h.at(8, 41,
+		meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{ID: "s2", Speaker: "Hồ Thị Giang", Unit: "p6", Topic: "Công tác lưu trữ"},
+		},
+		meeting.SpeechBegun{Speech: "s2"})
 	h.at(8, 44, meeting.SpeechEnded{Speech: "s2"})
 	h.says("Ông Trần Văn An, Chánh Văn phòng.", "(người ghi biên bản): Bà Hồ Thị Giang.", "về công tác lưu trữ")
 	if s := FollowUps(h.m)[0].Signatures[1]; s.Office != "CHÁNH VĂN PHÒNG" || s.Name != "Trần Văn An" {
@@ -84,7 +108,11 @@ func people(named ...string) []meeting.NewUnit {
 	for i, s := range named {
 		who, office, _ := strings.Cut(s, ", ")
 		honorific, called, _ := strings.Cut(who, " ")
-		out[i] = meeting.NewUnit{ID: meeting.ID("p" + string(rune('1'+i))), Name: called, Representative: meeting.Person{Honorific: honorific, Office: office}}
+		out[i] = meeting.NewUnit{
+			ID:             meeting.ID("p" + string(rune('1'+i))),
+			Name:           called,
+			Representative: meeting.Person{Honorific: honorific, Office: office},
+		}
 	}
 	return out
 }
@@ -95,21 +123,35 @@ func council(t *testing.T) *hall {
 	h := newHall(t, func(s *meeting.Setup) {
 		s.Info.Title, s.Info.Cluster, s.Info.Head, s.Info.Deputy = "Phiên họp xét khen thưởng năm 2024", "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng", "Phó Chủ tịch Hội đồng"
 		s.Info.Symbol, s.Info.Form = "BB-HĐTĐKT", meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
-		s.Units = people("ông Trần Văn An, Chủ tịch Hội đồng", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức", "ông Lê Văn Bình, Chủ tịch Công đoàn", "bà Đỗ Thị Dung, Chánh Văn phòng", "ông Vũ Văn Em, Phó phòng Hợp tác")
+		s.Units = people("ông Trần Văn An, Chủ tịch Hội đồng", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
+			"ông Lê Văn Bình, Chủ tịch Công đoàn", "bà Đỗ Thị Dung, Chánh Văn phòng",
+			"ông Vũ Văn Em, Phó phòng Hợp tác")
 		s.Officers = []meeting.Officer{
-			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Honorific: "ông", Name: "Trần Văn An", Office: "Chủ tịch Hội đồng"}},
+			{
+				ID:     "chair",
+				Role:   meeting.Chair,
+				Person: meeting.Person{Honorific: "ông", Name: "Trần Văn An", Office: "Chủ tịch Hội đồng"},
+			},
 			{ID: "teller", Role: meeting.HeadTeller, Person: meeting.Person{Honorific: "bà", Name: "Đỗ Thị Dung"}},
 		}
-		s.Guests = []meeting.Guest{{ID: "g1", Person: meeting.Person{Honorific: "ông", Name: "Hồ Văn Khôi", Office: "Phó Giám đốc Sở"}}}
+		s.Guests = []meeting.Guest{
+			{ID: "g1", Person: meeting.Person{Honorific: "ông", Name: "Hồ Văn Khôi", Office: "Phó Giám đốc Sở"}},
+		}
 		s.Titles[0].Rule.Threshold, s.Titles[0].Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
 	})
-	h.at(7, 50, meeting.SubstituteNamed{Unit: "p5", Person: meeting.Person{Honorific: "bà", Name: "Mai Thị Lan", Office: "Phó phòng"}, Authority: "12/GUQ"}).
-		at(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p4", "p5"}, Status: meeting.Present}, meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}).
+	h.at(7, 50, meeting.SubstituteNamed{
+		Unit:      "p5",
+		Person:    meeting.Person{Honorific: "bà", Name: "Mai Thị Lan", Office: "Phó phòng"},
+		Authority: "12/GUQ",
+	}).
+		at(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p4", "p5"}, Status: meeting.Present},
+			meeting.UnitsMarked{Units: []meeting.ID{"p3"}, Status: meeting.Excused}).
 		at(8, 0, meeting.ItemBegun{Item: "roll"}).at(8, 5, meeting.ItemBegun{Item: "vote"})
 	for _, n := range []meeting.NewNominee{{ID: "n1", Name: "Phòng Hợp tác"}, {ID: "n2", Unit: "p4"}} {
 		h.at(8, 6, meeting.Nominated{Title: "flag", NewNominee: n})
 	}
-	return h.at(8, 7, meeting.NominationsClosed{Title: "flag"}).ballot(9, "r1", "11", "11", "10", "10").declare(9, 30, "r1", "").
+	return h.at(8, 7, meeting.NominationsClosed{Title: "flag"}).ballot(9, "r1", "11", "11", "10", "10").
+		declare(9, 30, "r1", "").
 		at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
 }
 
@@ -151,7 +193,8 @@ func TestManyDelegatesAreOnTheirSheet(t *testing.T) {
 		s.Info.Form = meeting.Form{Persons: true, Member: "đại biểu", Called: "đại hội"}
 		s.Units = nil
 		for n := range mostListed + 1 {
-			s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(strconv.Itoa(n)), Name: "Đại biểu " + strconv.Itoa(n)})
+			s.Units = append(s.Units,
+				meeting.NewUnit{ID: meeting.ID(strconv.Itoa(n)), Name: "Đại biểu " + strconv.Itoa(n)})
 		}
 	})
 	for _, u := range h.m.Units {
@@ -168,13 +211,20 @@ func TestACommitteeIsNoDeputy(t *testing.T) {
 		s.Info.Form = meeting.Form{Persons: true, Member: "đại biểu", Called: "đại hội"}
 		s.Info.Head, s.Info.Deputy = "Chủ tịch", "Phó Chủ tịch"
 		s.Units = people("bà Lê An, Hội viên", "ông Đỗ Bình, Hội viên", "bà Hồ Chi, Hội viên")
-		s.Titles = []meeting.NewTitle{{ID: "head", Name: "Chủ tịch", Office: meeting.HeadOffice, Rule: agreed}, {ID: "committee", Name: "Ban Chấp hành", Office: meeting.DeputyOffice, Rule: agreed}}
+		s.Titles = []meeting.NewTitle{
+			{ID: "head", Name: "Chủ tịch", Office: meeting.HeadOffice, Rule: agreed},
+			{ID: "committee", Name: "Ban Chấp hành", Office: meeting.DeputyOffice, Rule: agreed},
+		}
 	})
-	h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3"}, Status: meeting.Present}, meeting.ItemBegun{Item: "vote"})
+	h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3"}, Status: meeting.Present},
+		meeting.ItemBegun{Item: "vote"})
 	for i, title := range []meeting.ID{"head", "committee"} {
 		round := "r-" + title
-		h.at(8, 5, meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "n-" + title, Unit: h.m.Units[i].ID}}, meeting.NominationsClosed{Title: title},
-			meeting.RoundOpened{ID: round, Title: title}, meeting.ConsensusAsked{Round: round, Agreed: true}).declare(8, 6, round, "")
+		h.at(8, 5,
+			meeting.Nominated{Title: title, NewNominee: meeting.NewNominee{ID: "n-" + title, Unit: h.m.Units[i].ID}},
+			meeting.NominationsClosed{Title: title},
+			meeting.RoundOpened{ID: round, Title: title}, meeting.ConsensusAsked{Round: round, Agreed: true}).
+			declare(8, 6, round, "")
 	}
 	h.says("bầu", "Lê An", "Đỗ Bình").never("Phó Chủ tịch", "năm 2025")
 }
@@ -217,10 +267,16 @@ func TestNoPaperOfPersonsSpeaksOfUnits(t *testing.T) {
 func TestConclusionsStandOnce(t *testing.T) {
 	h := concluding(t)
 	h.at(8, 32, meeting.ItemNoted{Item: "concluding", Note: "Giám đốc ghi nhận cố gắng của các phòng"})
-	h.at(8, 40, meeting.ItemInserted{NewItem: meeting.NewItem{ID: "closing", Name: "Thông qua kết luận, kết thúc", Part: meeting.Closing}}, meeting.ItemBegun{Item: "closing"})
-	h.at(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"}, meeting.ItemNoted{Item: "closing", Note: "Thư ký đọc lại kết luận, các thành viên nhất trí"})
+	h.at(8, 40,
+		meeting.ItemInserted{
+			NewItem: meeting.NewItem{ID: "closing", Name: "Thông qua kết luận, kết thúc", Part: meeting.Closing},
+		},
+		meeting.ItemBegun{Item: "closing"})
+	h.at(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"},
+		meeting.ItemNoted{Item: "closing", Note: "Thư ký đọc lại kết luận, các thành viên nhất trí"})
 	h.at(8, 45, meeting.ItemFinished{Item: "closing"}, meeting.Closed{})
-	h.says("## Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo", "Nhiệm vụ:", "Thư ký đọc lại kết luận", "Cuộc họp kết thúc").
+	h.says("## Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo",
+		"Nhiệm vụ:", "Thư ký đọc lại kết luận", "Cuộc họp kết thúc").
 		never("## 4", "Thông qua kết luận, kết thúc", "chưa tiến hành")
 	if text := strings.Join(lines(Minutes(h.m)), "\n"); strings.Count(text, "Kết luận, giao nhiệm vụ") != 1 || strings.Count(text, "Giữ lịch") != 1 {
 		t.Errorf("something stands twice:\n%s", text)
@@ -230,14 +286,17 @@ func TestConclusionsStandOnce(t *testing.T) {
 // TestACorrectedNameReachesEveryPlace where that person is named: as chair, secretary, teller and speaker.
 func TestACorrectedNameReachesEveryPlace(t *testing.T) {
 	h := concluding(t)
-	h.at(8, 40, meeting.OfficerAdded{Officer: meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Nguyễn Thị Hạnh"}}})
+	h.at(8, 40, meeting.OfficerAdded{
+		Officer: meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Nguyễn Thị Hạnh"}},
+	})
 	for i, called := range []string{"Trần Văn Ân", "Nguyễn Thị Hằng", "", "", "", "Hồ Thị Giàng"} {
 		if u := h.m.Units[i].NewUnit; called != "" {
 			u.Name = called
 			h.at(8, 41, meeting.UnitChanged{NewUnit: u})
 		}
 	}
-	h.says("Chủ trì (chủ tọa): Ông Trần Văn Ân", "Thư ký (người ghi biên bản): Bà Hồ Thị Giàng", "Tổ kiểm phiếu: Bà Nguyễn Thị Hằng", "Bà Nguyễn Thị Hằng phát biểu").
+	h.says("Chủ trì (chủ tọa): Ông Trần Văn Ân", "Thư ký (người ghi biên bản): Bà Hồ Thị Giàng",
+		"Tổ kiểm phiếu: Bà Nguyễn Thị Hằng", "Bà Nguyễn Thị Hằng phát biểu").
 		never("Trần Văn An", "Hạnh", "Giang")
 	if s := Minutes(h.m).Signatures; s[0].Name != "Hồ Thị Giàng" || s[1].Name != "Trần Văn Ân" {
 		t.Errorf("the minutes are signed by %+v", s)

@@ -116,7 +116,8 @@ func (w *writer) planned(notice string) (heading string, subject []string) {
 		at = "at " + at
 	}
 	day := info.Start.In(w.Zone()).Format("Monday ") + w.day(info.Start)
-	return notice + " of " + the(lines[0]), append(lines[1:], "to be held "+at+" on "+day+" at "+w.style.clock(info.Start))
+	return notice + " of " + the(lines[0]),
+		append(lines[1:], "to be held "+at+" on "+day+" at "+w.style.clock(info.Start))
 }
 
 // laptopDies is what to do then: it has to stand on paper.
@@ -145,7 +146,9 @@ func RunSheet(m *meeting.Meeting) []Document {
 	slots, end := schedule(m)
 	total, known := 0, timed(m)
 	for i, s := range slots {
-		row := []string{s.item.Number, w.slot(s), name.Normalize(s.item.Name), name.Normalize(s.item.Who), "", w.cue(s.item), ""}
+		row := []string{
+			s.item.Number, w.slot(s), name.Normalize(s.item.Name), name.Normalize(s.item.Who), "", w.cue(s.item), "",
+		}
 		switch {
 		case s.from.IsZero():
 			row[5], row[6] = "", w.skipped(s.item)
@@ -257,7 +260,9 @@ func (w *writer) cue(it *meeting.Item) string {
 	switch {
 	case motion != "" && (part == meeting.Opening || part == meeting.Other):
 		return motion
-	case part == meeting.Opening && slices.ContainsFunc(before, func(x *meeting.Item) bool { return x.Part == part && !x.Skipped }):
+	case part == meeting.Opening && slices.ContainsFunc(before, func(x *meeting.Item) bool {
+		return x.Part == part && !x.Skipped
+	}):
 		part = meeting.Other // they are welcomed once
 	case part == meeting.Tellers && len(tellers) == 1: // one is not put to the vote
 		part = meeting.Other

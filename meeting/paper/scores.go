@@ -28,8 +28,10 @@ func Scores(m *meeting.Meeting) []Document {
 	if len(ranking) > 0 {
 		w.scoreRule()
 		if several {
-			w.byCriterion(meeting.SelfScored, w.in(lang.Text{"Điểm tự chấm theo từng tiêu chí", "Members' own scores by criterion"}))
-			w.byCriterion(meeting.CrossChecked, w.in(lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}))
+			w.byCriterion(meeting.SelfScored,
+				w.in(lang.Text{"Điểm tự chấm theo từng tiêu chí", "Members' own scores by criterion"}))
+			w.byCriterion(meeting.CrossChecked,
+				w.in(lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}))
 		}
 	}
 	d := w.document(w.in(lang.Text{"bang-diem", "scores"}), w.phrase("names.scores"))
@@ -41,7 +43,9 @@ func Scores(m *meeting.Meeting) []Document {
 
 // scoreTable is the sums of every unit, in the order of the units, and its place.
 func (w *writer) scoreTable(ranking []meeting.Ranked) Table {
-	t := Table{Columns: []Column{{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 17}}}
+	t := Table{
+		Columns: []Column{{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 17}},
+	}
 	for _, head := range []lang.Text{
 		{"Điểm chuẩn", "Maximum"},
 		{"Điểm tự chấm", "Own score"},
@@ -67,7 +71,8 @@ func (w *writer) scoreTable(ranking []meeting.Ranked) Table {
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(i + 1), u.Name, most,
 			sum(meeting.Basic, meeting.SelfScored), sum(meeting.Basic, meeting.CrossChecked),
-			sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored), sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored),
+			sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
+			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored),
 			w.points(r.Total, ranked), w.rank(r),
 		})
 	}
@@ -102,7 +107,8 @@ func (w *writer) ranked(item meeting.ID) {
 	w.tell("minutes.scored", "số", w.number(len(ranking)))
 	var lines, missing []string
 	for _, r := range ranking {
-		lines = append(lines, w.in(lang.Text{"Hạng %s: %s, %s điểm", "Rank %s: %s, %s"}, w.rank(r), r.Unit.Name, w.points(r.Total, true)))
+		lines = append(lines,
+			w.in(lang.Text{"Hạng %s: %s, %s điểm", "Rank %s: %s, %s"}, w.rank(r), r.Unit.Name, w.points(r.Total, true)))
 	}
 	w.dashes(lines)
 	for _, u := range w.m.Units {
@@ -165,7 +171,9 @@ func (w *writer) byCriterion(stage meeting.Stage, caption string) {
 		for i, c := range all {
 			key = append(key, fmt.Sprintf("(%d) %s", i+1, w.criterion(c)))
 		}
-		w.say("%s", w.in(lang.Text{"%s, các cột theo số thứ tự của tiêu chí: %s.", "%s; the columns are numbered: %s."}, caption, list(key)))
+		w.say("%s",
+			w.in(lang.Text{"%s, các cột theo số thứ tự của tiêu chí: %s.", "%s; the columns are numbered: %s."},
+				caption, list(key)))
 	}
 	for from := 0; from < len(all); from += mostAcross {
 		to := min(from+mostAcross, len(all))

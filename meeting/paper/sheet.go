@@ -15,7 +15,9 @@ var (
 		"One ballot paper was used for %s votes, each counted separately: %s.",
 	}
 	sheetPapers = lang.Text{"Số phiếu phát ra: %s; thu về: %s.", "Papers issued %s, returned %s."}
-	partPapers  = lang.Text{"Ở nội dung này, số phiếu hợp lệ: %s; không hợp lệ: %s.", "Papers for this vote: valid %s, invalid %s."}
+	partPapers  = lang.Text{
+		"Ở nội dung này, số phiếu hợp lệ: %s; không hợp lệ: %s.", "Papers for this vote: valid %s, invalid %s.",
+	}
 )
 
 // sheet says once in a document that a round shared its ballot paper, who voted, and how many papers there were.
@@ -129,7 +131,9 @@ func (s slip) titles() (all []*meeting.Title) {
 // sheetGuide says how a paper with several titles is marked, and what spoils a part of it.
 func (s slip) sheetGuide() string {
 	w := s.writer()
-	said := []string{sentence(clause(s.m.Info.Cluster)), w.phrase("ballot.mark", "loại", s.in(lang.Text{"dòng", "name"}))}
+	said := []string{
+		sentence(clause(s.m.Info.Cluster)), w.phrase("ballot.mark", "loại", s.in(lang.Text{"dòng", "name"})),
+	}
 	if s.single() {
 		said[1] = "Put an X beside each name you vote for."
 	}

@@ -63,7 +63,10 @@ func (w *writer) signInPersons() Table {
 		if !u.Substitute.IsZero() {
 			office = append(office, w.in(lang.Text{"dự thay %s", "for %s"}, addressed(u.Sent().Called())))
 		}
-		t.Rows = append(t.Rows, []string{strconv.Itoa(i + 1), name.Normalize(p.Name), upperFirst(strings.TrimPrefix(strings.Join(office, ", "), ", ")), ""})
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(i + 1), name.Normalize(p.Name),
+			upperFirst(strings.TrimPrefix(strings.Join(office, ", "), ", ")), "",
+		})
 	}
 	return t
 }
@@ -96,7 +99,9 @@ func (w *writer) signInGuests() Table {
 		{Title: w.in(signColumn), Width: 9},
 	}}
 	for _, g := range w.m.Guests {
-		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), name.Normalize(g.Person.Name), name.Normalize(g.Person.Office), ""})
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(len(t.Rows) + 1), name.Normalize(g.Person.Name), name.Normalize(g.Person.Office), "",
+		})
 	}
 	for range spare {
 		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), "", "", ""})

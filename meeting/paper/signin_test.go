@@ -22,7 +22,8 @@ func TestEverybodyAtATableHasOnePlate(t *testing.T) {
 		}
 	})
 	if got, want := lines(NamePlates(h.m)[0]), []string{
-		"Ông Lê An / Thứ trưởng Bộ Nội vụ", "Ban Thi đua / ", "Bà Lê A / Sở A", "Sở B / ", "Bà Lê C / Sở C", "Bà Lê D / Sở D", "Bà Lê E / Sở E",
+		"Ông Lê An / Thứ trưởng Bộ Nội vụ", "Ban Thi đua / ", "Bà Lê A / Sở A", "Sở B / ", "Bà Lê C / Sở C",
+		"Bà Lê D / Sở D", "Bà Lê E / Sở E",
 		"Võ Bình / Chuyên viên Sở A",
 	}; !slices.Equal(got, want) {
 		t.Errorf("%q", got)

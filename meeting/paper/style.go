@@ -47,7 +47,8 @@ func (s style) ofVotes(t lang.Text) lang.Text {
 }
 
 // ballots are what ballot papers are called in the United States.
-var ballots = strings.NewReplacer("{papers}", "{papers}", "wording of the papers", "wording of the papers", "ballot-paper", "ballot-paper", "ballot paper", "ballot", "Ballot paper", "Ballot",
+var ballots = strings.NewReplacer("{papers}", "{papers}", "wording of the papers", "wording of the papers",
+	"ballot-paper", "ballot-paper", "ballot paper", "ballot", "Ballot paper", "Ballot",
 	"paper", "ballot", "Paper", "Ballot")
 
 // spoilt is what a British club calls papers that are invalid elsewhere, and at conferences of units. Where a sentence is filled in

@@ -48,7 +48,11 @@ func TestNumbersAndLengths(t *testing.T) {
 		}
 	}
 	for d, want := range map[time.Duration]string{
-		time.Minute: "01 phút", 5 * time.Minute: "05 phút", 90 * time.Second: "01 phút 30 giây", 61400 * time.Millisecond: "01 phút 01 giây", 75 * time.Minute: "75 phút",
+		time.Minute:              "01 phút",
+		5 * time.Minute:          "05 phút",
+		90 * time.Second:         "01 phút 30 giây",
+		61400 * time.Millisecond: "01 phút 01 giây",
+		75 * time.Minute:         "75 phút",
 	} {
 		if got := (style{}).length(d); got != want {
 			t.Errorf("length(%v) = %q, want %q", d, got, want)
@@ -58,25 +62,52 @@ func TestNumbersAndLengths(t *testing.T) {
 
 func TestSentences(t *testing.T) {
 	for s, want := range map[string]string{
-		"": "", "  ": "", "Xong": "Xong.", "Xong.": "Xong.", " Xong? ": "Xong?", "Số ……": "Số ……", "Gồm:": "Gồm:", "chủ trì, ": "chủ trì.",
-		"Xem https://hue.gov.vn": "Xem https://hue.gov.vn", "Gửi a.b@moj.gov.vn,": "Gửi a.b@moj.gov.vn", "Xem hue.gov.vn/tin": "Xem hue.gov.vn/tin",
-		"Đến 20.12": "Đến 20.12.", "Tại TP.HCM": "Tại TP.HCM.", "gồm v.v": "gồm v.v.",
+		"":                       "",
+		"  ":                     "",
+		"Xong":                   "Xong.",
+		"Xong.":                  "Xong.",
+		" Xong? ":                "Xong?",
+		"Số ……":                  "Số ……",
+		"Gồm:":                   "Gồm:",
+		"chủ trì, ":              "chủ trì.",
+		"Xem https://hue.gov.vn": "Xem https://hue.gov.vn",
+		"Gửi a.b@moj.gov.vn,":    "Gửi a.b@moj.gov.vn",
+		"Xem hue.gov.vn/tin":     "Xem hue.gov.vn/tin",
+		"Đến 20.12":              "Đến 20.12.",
+		"Tại TP.HCM":             "Tại TP.HCM.",
+		"gồm v.v":                "gồm v.v.",
 	} {
 		if got := sentence(s); got != want {
 			t.Errorf("sentence(%q) = %q, want %q", s, got, want)
 		}
 	}
 	for s, want := range map[string]string{
-		"": "", "đơn vị": "Đơn vị", "ông A": "Ông A", "12": "12", "ủy": "Ủy", "a) báo cáo": "a) báo cáo", "đ. họp": "đ. họp", "iv) họp": "iv) họp", "a.m.": "a.m.",
-		"iPhone và e-Office": "iPhone và e-Office", "e-Office": "e-Office", "https://hue.gov.vn": "https://hue.gov.vn", "một, hai": "Một, hai",
+		"":                   "",
+		"đơn vị":             "Đơn vị",
+		"ông A":              "Ông A",
+		"12":                 "12",
+		"ủy":                 "Ủy",
+		"a) báo cáo":         "a) báo cáo",
+		"đ. họp":             "đ. họp",
+		"iv) họp":            "iv) họp",
+		"a.m.":               "a.m.",
+		"iPhone và e-Office": "iPhone và e-Office",
+		"e-Office":           "e-Office",
+		"https://hue.gov.vn": "https://hue.gov.vn",
+		"một, hai":           "Một, hai",
 	} {
 		if got := upperFirst(s); got != want {
 			t.Errorf("upperFirst(%q) = %q, want %q", s, got, want)
 		}
 	}
 	for s, want := range map[string]string{
-		"Đề nghị làm rõ thành tích": "đề nghị làm rõ thành tích", "Chi cục Kiểm lâm": "Chi cục Kiểm lâm", "Nghị định mới": "Nghị định mới",
-		"Hà Nội": "Hà Nội", "Huế": "Huế", "QR trên phiếu": "QR trên phiếu", "công tác": "công tác",
+		"Đề nghị làm rõ thành tích": "đề nghị làm rõ thành tích",
+		"Chi cục Kiểm lâm":          "Chi cục Kiểm lâm",
+		"Nghị định mới":             "Nghị định mới",
+		"Hà Nội":                    "Hà Nội",
+		"Huế":                       "Huế",
+		"QR trên phiếu":             "QR trên phiếu",
+		"công tác":                  "công tác",
 	} {
 		if got := (style{}).within(s); got != want {
 			t.Errorf("within(%q) = %q, want %q", s, got, want)
@@ -99,11 +130,20 @@ func TestRulesInWords(t *testing.T) {
 		want string
 	}{
 		{rule(tally.Members, 1, 2, true, 0), "đạt trên 1/2 tổng số đơn vị thành viên"},
-		{rule(tally.Members, 2, 3, false, 4), "đạt từ 2/3 tổng số đơn vị thành viên trở lên; lấy không quá 04 theo thứ tự số phiếu từ cao xuống thấp"},
+		{
+			rule(tally.Members, 2, 3, false, 4),
+			"đạt từ 2/3 tổng số đơn vị thành viên trở lên; lấy không quá 04 theo thứ tự số phiếu từ cao xuống thấp",
+		},
 		{rule(tally.Voters, 70, 100, false, 0), "đạt từ 70% tổng số đơn vị tham gia bỏ phiếu trở lên"},
-		{rule(tally.Valid, 90, 100, true, 12), "đạt trên 90% tổng số phiếu hợp lệ; lấy không quá 12 theo thứ tự số phiếu từ cao xuống thấp"},
+		{
+			rule(tally.Valid, 90, 100, true, 12),
+			"đạt trên 90% tổng số phiếu hợp lệ; lấy không quá 12 theo thứ tự số phiếu từ cao xuống thấp",
+		},
 		{rule(tally.Present, 1, 1, false, 0), "đạt 100% tổng số đơn vị có mặt"},
-		{rule(tally.Cast, 0, 1, false, 1), "đạt ít nhất 01, không tính theo tỷ lệ; lấy không quá 01 theo thứ tự số phiếu từ cao xuống thấp"},
+		{
+			rule(tally.Cast, 0, 1, false, 1),
+			"đạt ít nhất 01, không tính theo tỷ lệ; lấy không quá 01 theo thứ tự số phiếu từ cao xuống thấp",
+		},
 	} {
 		if got := RuleWords(lang.Vietnamese, meeting.SecretPapers, c.rule, (style{}).number); got != c.want {
 			t.Errorf("RuleWords: %q, want %q", got, c.want)
@@ -131,9 +171,18 @@ func TestArithmeticInWords(t *testing.T) {
 		agree int
 		want  string
 	}{
-		{rule(tally.Members, 1, 2, true, 0), 9, "Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu. Được 09 (69,23%). Đạt."},
-		{rule(tally.Members, 80, 100, false, 0), 10, "Cần ít nhất 80% tổng số 13 đơn vị thành viên: 11 phiếu. Được 10 (76,92%). Không đạt."},
-		{rule(tally.Members, 2, 3, false, 0), 9, "Cần ít nhất 2/3 tổng số 13 đơn vị thành viên: 09 phiếu. Được 09 (69,23%). Đạt."},
+		{
+			rule(tally.Members, 1, 2, true, 0), 9,
+			"Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu. Được 09 (69,23%). Đạt.",
+		},
+		{
+			rule(tally.Members, 80, 100, false, 0), 10,
+			"Cần ít nhất 80% tổng số 13 đơn vị thành viên: 11 phiếu. Được 10 (76,92%). Không đạt.",
+		},
+		{
+			rule(tally.Members, 2, 3, false, 0), 9,
+			"Cần ít nhất 2/3 tổng số 13 đơn vị thành viên: 09 phiếu. Được 09 (69,23%). Đạt.",
+		},
 		{rule(tally.Present, 1, 1, false, 0), 12, "Cần 100% tổng số 12 đơn vị có mặt: 12 phiếu. Được 12 (100%). Đạt."},
 		{rule(tally.Members, 0, 1, false, 0), 0, "Cần ít nhất 01 phiếu. Được 0 (0%). Không đạt."},
 	} {

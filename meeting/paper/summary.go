@@ -61,7 +61,8 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 				remark = w.votes(x)
 			}
 			out = append(out, Proposed{
-				id, m.Info.Year, name.Normalize(m.Info.Cluster), name.Normalize(t.OnPaper()), x.Name, rank, n.Agree, n.Base,
+				id, m.Info.Year, name.Normalize(m.Info.Cluster), name.Normalize(t.OnPaper()), x.Name, rank, n.Agree,
+				n.Base,
 				portion(w, rule.Threshold, rule.Strict, basesOf(x.Round.Method)[rule.Base], strconv.Itoa), remark,
 				m.Head().Hash.Fingerprint(), m.Phase() != meeting.Ended, m.Info.Notice != "",
 			})
@@ -87,7 +88,8 @@ func Summary(l lang.Lang, rows []Proposed) Document {
 	}}
 	rows = slices.Clone(rows)
 	slices.SortStableFunc(rows, func(a, b Proposed) int {
-		return cmp.Or(cmp.Compare(a.Year, b.Year), cmp.Compare(a.Award, b.Award), cmp.Compare(a.Body, b.Body), cmp.Compare(a.Rank, b.Rank))
+		return cmp.Or(cmp.Compare(a.Year, b.Year), cmp.Compare(a.Award, b.Award), cmp.Compare(a.Body, b.Body),
+			cmp.Compare(a.Rank, b.Rank))
 	})
 	for i, r := range rows {
 		votes, of := strconv.Itoa(r.Votes), strconv.Itoa(r.Of)

@@ -113,9 +113,12 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 	var s string
 	switch {
 	case r.Method == meeting.Consensus:
-		s = w.acting().in(lang.Text{"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count"})
+		s = w.acting().in(lang.Text{
+			"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count",
+		})
 	case r.Method.Secret():
-		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
+		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.wins(r),
+			RuleWords(w, r.Method, r.Rule, w.number))
 		s += "; " + MarkWords(w, r.Rule, w.number)
 	default:
 		s = w.in(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
@@ -124,7 +127,9 @@ func (w *writer) ruleOf(r *meeting.Round) string {
 		s += w.in(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"}, r.Nobody.Name())
 	}
 	if r.Recuse {
-		s += w.in(lang.Text{"; đơn vị không biểu quyết về chính đơn vị mình", "; no member votes on their own candidacy"})
+		s += w.in(lang.Text{
+			"; đơn vị không biểu quyết về chính đơn vị mình", "; no member votes on their own candidacy",
+		})
 	}
 	if len(r.Ties) > 0 && r.Method != meeting.Consensus {
 		var ways []string
@@ -160,14 +165,16 @@ func (w *writer) electorate(r *meeting.Round) string {
 	}
 	members, present, doing := w.number(membership(r)), w.number(r.Present), w.in(act(r.Method))
 	if r.Written == 0 {
-		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present) + w.outOfRoom(r) + w.notCounting(r)
+		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present) +
+			w.outOfRoom(r) + w.notCounting(r)
 	}
 	what := w.in(lang.Text{"ý kiến", "votes"})
 	if r.Method.Secret() {
 		what = w.in(lang.Text{"phiếu", "papers"})
 	}
 	return w.phrase("votes.electorate-written", "thành viên", members, "cách biểu quyết", doing, "có mặt", present,
-		"hình thức", what, "số gửi", w.number(r.Written), "tham gia", w.number(r.Voters())) + w.outOfRoom(r) + w.notCounting(r)
+		"hình thức", what, "số gửi", w.number(r.Written), "tham gia", w.number(r.Voters())) + w.outOfRoom(r) +
+		w.notCounting(r)
 }
 
 // unfinished tells of a round that has no result to show; it is empty for one that has.
@@ -265,7 +272,8 @@ func (w *writer) chosen(r *meeting.Round) {
 	case len(v.Elected) == 0:
 		w.say("%s%s", upperFirst(w.nobody(r)), w.openSeats(r))
 	case r.Method == meeting.Consensus:
-		unopposed := w.phrase("votes.concluded-unanimous", "kết quả", w.elects(r, len(v.Elected)), "tên", w.names(v.Elected))
+		unopposed := w.phrase("votes.concluded-unanimous", "kết quả", w.elects(r, len(v.Elected)), "tên",
+			w.names(v.Elected))
 		w.say("%s%s %s", upperFirst(unopposed), w.openSeats(r), w.room(r))
 	default:
 		w.say("%s%s", w.elected(r, v.Elected), w.openSeats(r))
@@ -277,7 +285,9 @@ func (w *writer) chosen(r *meeting.Round) {
 func (w *writer) ranking(r *meeting.Round) string {
 	all := slices.Clone(r.Verdict.Names)
 	slices.SortStableFunc(all, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
-	against := r.Rule.Threshold.Num > 0 && slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Disagree > 0 })
+	against := r.Rule.Threshold.Num > 0 && slices.ContainsFunc(all, func(n tally.NameResult) bool {
+		return n.Disagree > 0
+	})
 	is, sep := " ", ", "
 	if against || slices.ContainsFunc(all, func(n tally.NameResult) bool { return unclear().MatchString(n.Name) }) {
 		is, sep = ": ", "; "
@@ -307,12 +317,15 @@ func (w *writer) again(r *meeting.Round) {
 		said, names := "", w.names(meeting.Names(r.Standing()))
 		switch {
 		case before.Renominates():
-			said = w.in(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."}, seats, names)
+			said = w.in(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
+				seats, names)
 		case before.Verdict.Status == tally.Tied:
-			said = w.phrase("votes.again-tied", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại", w.kind(r),
+			said = w.phrase("votes.again-tied", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại",
+				w.kind(r),
 				"bằng phiếu", level(before.Method), "lần", strconv.Itoa(before.Number), "tên", names)
 		default:
-			said = w.phrase("votes.again-short", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại", w.kind(r),
+			said = w.phrase("votes.again-short", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại",
+				w.kind(r),
 				"lần", strconv.Itoa(before.Number), "tên", names)
 		}
 		if why := reason(r.Again); why != "" && !onlyTied().MatchString(why) {
@@ -377,7 +390,9 @@ func (w *writer) total(r *meeting.Round) {
 // office by the body's own rules: no year is said.
 func (w *writer) nextHeads(r *meeting.Round) {
 	last := slices.Index(w.m.Rounds, r)
-	later := slices.ContainsFunc(w.m.Rounds[last+1:], func(x *meeting.Round) bool { return x.State == meeting.Declared && w.elective(x) })
+	later := slices.ContainsFunc(w.m.Rounds[last+1:], func(x *meeting.Round) bool {
+		return x.State == meeting.Declared && w.elective(x)
+	})
 	h := w.m.NextHeads()
 	if !w.vietnamese() || w.words.Persons || !w.elective(r) || later || w.m.Heads != nil || h == nil || h.Head.IsZero() || len(h.Deputies) == 0 {
 		return
@@ -386,7 +401,8 @@ func (w *writer) nextHeads(r *meeting.Round) {
 	for i, p := range h.Deputies {
 		deputies[i] = upperFirst(p.String())
 	}
-	w.say("%s năm %d: %s. %s năm %d: %s.", w.m.Info.Head, h.Year, upperFirst(h.Head.String()), w.m.Info.Deputy, h.Year, list(deputies))
+	w.say("%s năm %d: %s. %s năm %d: %s.", w.m.Info.Head, h.Year, upperFirst(h.Head.String()), w.m.Info.Deputy, h.Year,
+		list(deputies))
 }
 
 // title is the official name of what a round is held on, as it was when the round opened.

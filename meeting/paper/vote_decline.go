@@ -13,12 +13,16 @@ func Declines(l lang.Speaker, r *meeting.Round) (said []string) {
 		then := l.T(lang.Text{"Vị trí này để trống.", "The place was left vacant."})
 		switch d.Then {
 		case meeting.NextInVotes:
-			then = l.T(lang.Text{"%s có số phiếu cao liền kề, trúng cử thay.", "The place went to %s, who was next in votes."}, d.Next.Name)
+			then = l.T(lang.Text{
+				"%s có số phiếu cao liền kề, trúng cử thay.", "The place went to %s, who was next in votes.",
+			},
+				d.Next.Name)
 		case meeting.NewBallot:
 			then = l.T(lang.Text{"Vị trí này được bầu lại.", "A new election was called for the place."})
 		case meeting.StaysOpen:
 		}
-		said = append(said, l.T(lang.Text{"%s trúng cử nhưng xin không nhận nhiệm vụ.", "%s declined to serve."}, d.By.Name), then)
+		said = append(said,
+			l.T(lang.Text{"%s trúng cử nhưng xin không nhận nhiệm vụ.", "%s declined to serve."}, d.By.Name), then)
 	}
 	return said
 }

@@ -39,7 +39,9 @@ func (w *writer) amending(amendments []*meeting.Round) {
 	for _, a := range amendments {
 		switch {
 		case w.vietnamese():
-			opening := w.acting().in(lang.Text{"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s."},
+			opening := w.acting().in(lang.Text{
+				"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s.",
+			},
 				w.clock(a.Opened), methodWords(a.Method), lowerFirst(clause(a.Subject)))
 			w.division(a, opening+" "+w.movers(a))
 		case !w.narrates():
@@ -72,7 +74,8 @@ func (w *writer) division(r *meeting.Round, opening string) {
 		why := Arithmetic(w, r.Method, r.Rule, n, w.number)
 		why = strings.TrimSuffix(strings.TrimSuffix(why, " Đạt."), " Không đạt.") // the answer says it
 		if r.Cast != nil && r.Casting() {
-			why = "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " + lowerFirst(w.in(answerWords[castMark(*r.Cast)])) + "."
+			why = "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " +
+				lowerFirst(w.in(answerWords[castMark(*r.Cast)])) + "."
 		}
 		w.say("%s %s %s Đồng ý: %s; %s. %s %s %s", opening, w.electorate(r), w.papers(r),
 			w.number(n.Agree), w.others(r, n), w.computed(n.Computed), why, w.answer(r))
@@ -90,7 +93,8 @@ func (w *writer) others(r *meeting.Round, n tally.NameResult) string {
 	if n.Uncounted > 0 {
 		return "không đếm: " + w.number(n.Uncounted)
 	}
-	return "không đồng ý: " + w.number(n.Disagree) + "; " + lowerFirst(w.in(unmarked(r.Method))) + ": " + w.number(n.None)
+	return "không đồng ý: " + w.number(n.Disagree) + "; " + lowerFirst(w.in(unmarked(r.Method))) + ": " +
+		w.number(n.None)
 }
 
 func castMark(agreed bool) tally.Mark {
@@ -118,7 +122,9 @@ func (w *writer) movers(r *meeting.Round) string {
 func (w *writer) ofDivided(r *meeting.Round) bool {
 	return slices.ContainsFunc(w.m.Rounds, func(whole *meeting.Round) bool {
 		return whole.Item == r.Item && whole.Mover == r.Mover && whole.Seconder == r.Seconder &&
-			slices.ContainsFunc(whole.Division.Clauses, func(s meeting.Submission) bool { return s.Question == r.AsMoved })
+			slices.ContainsFunc(whole.Division.Clauses, func(s meeting.Submission) bool {
+				return s.Question == r.AsMoved
+			})
 	})
 }
 
@@ -153,7 +159,8 @@ func (w *writer) proposition(r *meeting.Round, text string) string {
 	if text = bullet().ReplaceAllString(text, ""); r.Method == meeting.Consensus {
 		return w.phrase("votes.asked", "giờ", w.clock(w.put(r)), "nội dung", text)
 	}
-	return w.phrase("votes.motion", "giờ", w.clock(w.put(r)), "cách biểu quyết", methodWords(r.Method), "nội dung", text)
+	return w.phrase("votes.motion", "giờ", w.clock(w.put(r)), "cách biểu quyết", methodWords(r.Method), "nội dung",
+		text)
 }
 
 // put is when a motion was put to the vote: after its amendments.
@@ -398,9 +405,13 @@ func (w *writer) answers(r *meeting.Round) {
 		by[answer] = append(by[answer], w.unitName(id))
 	}
 	var said []string
-	for _, answer := range []lang.Text{answerWords[tally.Agree], answerWords[tally.Disagree], answerWords[tally.None], unanswered[false]} {
+	for _, answer := range []lang.Text{
+		answerWords[tally.Agree], answerWords[tally.Disagree], answerWords[tally.None], unanswered[false],
+	} {
 		if len(by[answer]) > 0 {
-			said = append(said, strings.Replace(w.in(answer), "No answer", "No answer, counted as abstaining", 1)+": "+w.names(by[answer])+".")
+			said = append(said,
+				strings.Replace(w.in(answer), "No answer", "No answer, counted as abstaining", 1)+": "+
+					w.names(by[answer])+".")
 		}
 	}
 	w.say("%s", strings.Join(said, " "))
@@ -457,7 +468,8 @@ func phrases(l lang.Lang, text string) []string {
 	before := ""
 	for i, word := range strings.Fields(clause(name.Normalize(text))) {
 		named := i > 1 && proper().MatchString(before+" "+word)
-		worded := i > 0 && l == lang.Vietnamese && !between().MatchString(before) && !between().MatchString(word) && !figure().MatchString(word)
+		worded := i > 0 && l == lang.Vietnamese && !between().MatchString(before) && !between().MatchString(word) && !figure().
+			MatchString(word)
 		if (named || worded) && !punctuated().MatchString(before) {
 			all[len(all)-1] += " " + word
 		} else {
@@ -500,7 +512,8 @@ func edits(old, now []string) (all []edit, kept int) {
 			}
 		}
 		if from < i || to < j {
-			all = append(all, edit{behind, clause(strings.Join(old[from:i], " ")), clause(strings.Join(now[to:j], " "))})
+			all = append(all,
+				edit{behind, clause(strings.Join(old[from:i], " ")), clause(strings.Join(now[to:j], " "))})
 		}
 		if i < len(old) {
 			behind = clause(old[i])

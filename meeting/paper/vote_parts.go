@@ -27,7 +27,8 @@ func (w *writer) inParts(r *meeting.Round) bool {
 	for i, s := range r.Together {
 		by := clause(w.movers(&meeting.Round{Motion: s.Motion}))
 		if w.narrates() {
-			by = strings.NewReplacer("Proposed ", "moved by ", "seconded ", "seconded by ", "Seconded ", "seconded by ").Replace(by)
+			by = strings.NewReplacer("Proposed ", "moved by ", "seconded ", "seconded by ", "Seconded ", "seconded by ").
+				Replace(by)
 		}
 		if by != "" {
 			parts[i] = clause(parts[i]) + " (" + lowerFirst(by) + ")"
@@ -48,7 +49,8 @@ func (w *writer) inParts(r *meeting.Round) bool {
 	case left(r):
 		w.say("%s %s", movers, w.leaving(r))
 	case w.vietnamese():
-		put := w.acting().in(lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}, w.clock(w.put(r)), methodWords(r.Method))
+		put := w.acting().in(lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}, w.clock(w.put(r)),
+			methodWords(r.Method))
 		w.division(r, movers+" "+put)
 	case w.narrates() && len(r.Together) > 0:
 		w.poll(r, "", "The consent agenda was")
@@ -95,10 +97,11 @@ func (w *writer) listedMotion(r *meeting.Round) string {
 	opening := strings.TrimSpace("RESOLVED: " + upperFirst(lead))
 	switch {
 	case w.vietnamese() && lead == "": // the word is said once, not again in each line
-		return "Thông qua các nội dung sau:\n" + adoptedLine().ReplaceAllStringFunc(strings.Join(parts, "\n"), func(s string) string {
-			part := adoptedLine().FindStringSubmatch(s)
-			return part[1] + upperFirst(part[2])
-		})
+		return "Thông qua các nội dung sau:\n" + adoptedLine().
+			ReplaceAllStringFunc(strings.Join(parts, "\n"), func(s string) string {
+				part := adoptedLine().FindStringSubmatch(s)
+				return part[1] + upperFirst(part[2])
+			})
 	case w.vietnamese():
 		opening = adopting(true, lead)
 	}

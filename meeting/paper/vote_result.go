@@ -62,12 +62,17 @@ func (w *writer) needed(r *meeting.Round) {
 	switch {
 	case len(recused) == 0:
 	case !alike(recused):
-		w.say("%s", w.in(lang.Text{"Đơn vị không biểu quyết về chính đơn vị mình: %s.", "Did not vote on their own candidacy: %s."},
-			w.names(selves)))
+		w.say("%s",
+			w.in(lang.Text{
+				"Đơn vị không biểu quyết về chính đơn vị mình: %s.", "Did not vote on their own candidacy: %s.",
+			},
+				w.names(selves)))
 	case len(free) == 0:
 		w.say("%s", Needed(w, r.Method, r.Rule, recused[0], w.number))
 	default:
-		w.say("%s", w.in(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.names(selves), needs(w, r.Method, r.Rule, recused[0], w.number)))
+		w.say("%s",
+			w.in(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.names(selves),
+				needs(w, r.Method, r.Rule, recused[0], w.number)))
 	}
 }
 
@@ -107,13 +112,15 @@ func (w *writer) resultCells(r *meeting.Round) []cell {
 		counted(agreeColumn, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
 	}
 	if !r.Method.Secret() || !oneBox(w, r.Rule) {
-		cells = append(cells, counted(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
+		cells = append(cells,
+			counted(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
 		if !r.Rule.Strike || slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.None > 0 }) {
 			cells = append(cells, number(unmarked(r.Method), func(n tally.NameResult) int { return n.None }))
 		}
 	}
 	if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
-		cells = append(cells, number(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted }))
+		cells = append(cells,
+			number(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted }))
 	}
 	if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Recused > 0 }) {
 		cells = append(cells, number(recusedColumn, func(n tally.NameResult) int { return n.Recused }))
@@ -123,8 +130,14 @@ func (w *writer) resultCells(r *meeting.Round) []cell {
 			number(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed }))
 	}
 	return append(cells,
-		cell{Column{Title: w.in(shareColumn), Width: 4, Align: Center}, func(n tally.NameResult) string { return percent(w.Lang(), n) }},
-		cell{Column{Title: w.in(resultColumn), Width: 6, Align: Center}, func(n tally.NameResult) string { return w.resultOf(r, n) }},
+		cell{
+			Column{Title: w.in(shareColumn), Width: 4, Align: Center},
+			func(n tally.NameResult) string { return percent(w.Lang(), n) },
+		},
+		cell{
+			Column{Title: w.in(resultColumn), Width: 6, Align: Center},
+			func(n tally.NameResult) string { return w.resultOf(r, n) },
+		},
 	)
 }
 
@@ -306,18 +319,24 @@ func (w *writer) settlement(r *meeting.Round, s meeting.Settlement) string {
 	said := ""
 	switch s.Way {
 	case meeting.Council:
-		said = w.phrase("votes.settled-council", "số chỗ", seats, "mục đích", purpose, "loại", kind, "bằng phiếu", tied, "tên", w.names(r.Verdict.Tied), "lý do", why)
+		said = w.phrase("votes.settled-council", "số chỗ", seats, "mục đích", purpose, "loại", kind, "bằng phiếu", tied,
+			"tên", w.names(r.Verdict.Tied), "lý do", why)
 	case meeting.HigherScore:
-		said = w.phrase("votes.settled-score", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names, "lý do", why)
+		said = w.phrase("votes.settled-score", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
+			"lý do", why)
 	case meeting.Lot:
-		said = w.phrase("votes.settled-lot", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names, "người chứng kiến", clause(s.Witnesses), "lý do", why)
+		said = w.phrase("votes.settled-lot", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
+			"người chứng kiến", clause(s.Witnesses), "lý do", why)
 	case meeting.ChairWay:
-		said = w.phrase("votes.settled-chair", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names, "lý do", why)
+		said = w.phrase("votes.settled-chair", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
+			"lý do", why)
 	case meeting.HeadsWay:
 		head, deputy := w.m.Info.Head, w.m.Info.Deputy
-		said = w.phrase("votes.settled-heads", "kết quả", chosen, "trưởng", head, "phó", deputy, "loại", kind, "bằng phiếu", tied, "tên", names, "lý do", why)
+		said = w.phrase("votes.settled-heads", "kết quả", chosen, "trưởng", head, "phó", deputy, "loại", kind,
+			"bằng phiếu", tied, "tên", names, "lý do", why)
 	case meeting.ChairVote:
-		said = w.phrase("votes.settled-vote", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names, "lý do", why)
+		said = w.phrase("votes.settled-vote", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
+			"lý do", why)
 	default:
 		said = w.phrase("votes.settled-open", "số chỗ", seats, "mục đích", purpose, "lý do", why)
 	}
@@ -350,15 +369,19 @@ func (w *writer) papers(r *meeting.Round) string {
 		return w.in(partPapers, valid, invalid)
 	}
 	if v.Issued == nil {
-		return w.phrase("votes.papers-returned", "thu về", w.number(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
+		return w.phrase("votes.papers-returned", "thu về", w.number(v.Returned), "hợp lệ", valid, "không hợp lệ",
+			invalid)
 	}
-	said := w.phrase("votes.papers", "phát ra", w.number(*v.Issued), "thu về", w.number(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
+	said := w.phrase("votes.papers", "phát ra", w.number(*v.Issued), "thu về", w.number(v.Returned), "hợp lệ", valid,
+		"không hợp lệ", invalid)
 	if *v.Issued > v.Returned && len(r.Left) > 0 { // nobody knows whose papers are missing
 		left := make([]string, len(r.Left))
 		for i, id := range r.Left {
 			left[i] = w.unitName(id)
 		}
-		said += " " + w.in(lang.Text{"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s."},
+		said += " " + w.in(lang.Text{
+			"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s.",
+		},
 			w.names(left))
 	}
 	return said
@@ -440,9 +463,11 @@ var (
 	answerWords = map[tally.Mark]lang.Text{
 		tally.Agree: agreeColumn, tally.Disagree: againstColumn, tally.None: {"Không ý kiến", "Abstained"},
 	}
-	answerSigns = map[tally.Mark]lang.Text{tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–")}
-	unanswered  = map[bool]lang.Text{false: {"Không trả lời", "No answer"}, true: lang.Same("0")}
-	missed      = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
+	answerSigns = map[tally.Mark]lang.Text{
+		tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"),
+	}
+	unanswered = map[bool]lang.Text{false: {"Không trả lời", "No answer"}, true: lang.Same("0")}
+	missed     = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
 )
 
 // called tells how each unit answered when it was called, in the order of the list of units.
@@ -454,7 +479,9 @@ func (w *writer) called(r *meeting.Round) {
 	motion := ""
 	if r.Title == "" { // the answers to a motion stand under no heading of their own
 		motion = upperFirst(clause(r.Subject))
-		w.say("%s", w.in(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"}, motion))
+		w.say("%s",
+			w.in(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},
+				motion))
 	} else {
 		w.say("%s", w.in(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
 	}
@@ -513,7 +540,8 @@ func (s style) changedVote(r *meeting.Round, unit meeting.ID) string {
 		return s.in(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
 	}
 	if v := r.Vote(unit); v != nil && v.Changes > 0 {
-		return s.in(lang.Text{"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts"}, s.number(v.Changes))
+		return s.in(lang.Text{"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts"},
+			s.number(v.Changes))
 	}
 	return ""
 }

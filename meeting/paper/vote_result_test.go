@@ -25,7 +25,9 @@ func TestAPlaceThatNobodyStoodForIsOpen(t *testing.T) {
 
 func TestWaysToSettleATie(t *testing.T) {
 	settle := func(way meeting.Way, chosen ...meeting.ID) meeting.RoundSettled {
-		return meeting.RoundSettled{ID: "s", Round: "r", Way: way, Chosen: chosen, Reason: "theo quy chế.", Witnesses: ""}
+		return meeting.RoundSettled{
+			ID: "s", Round: "r", Way: way, Chosen: chosen, Reason: "theo quy chế.", Witnesses: "",
+		}
 	}
 	lot := settle(meeting.Lot, "n-c")
 	lot.Witnesses = "bà Lê A, bà Lê D"
@@ -35,11 +37,29 @@ func TestWaysToSettleATie(t *testing.T) {
 		want string
 		sum  string
 	}{
-		{settle(meeting.HigherScore, "n-b"), chosen + "lấy điểm cao hơn giữa những đơn vị bằng phiếu: Sở B. Lý do: theo quy chế.", "Sở A; Sở B."},
-		{lot, chosen + "bốc thăm giữa những đơn vị bằng phiếu, có sự chứng kiến của bà Lê A, bà Lê D: Sở C. Lý do: theo quy chế.", "Sở A; Sở C."},
-		{settle(meeting.ChairWay, "n-c"), chosen + "theo kết luận của chủ tọa giữa những đơn vị bằng phiếu: Sở C. Lý do: theo quy chế.", "Sở A; Sở C."},
-		{settle(meeting.ChairVote, "n-c"), chosen + "theo phiếu của chủ tọa giữa những đơn vị bằng phiếu: Sở C. Lý do: theo quy chế.", "Sở A; Sở C."},
-		{settle(meeting.Council), "Chuyển Hội đồng Thi đua - Khen thưởng xem xét 01 chỉ tiêu đề nghị tặng Cờ thi đua, giữa những đơn vị bằng phiếu: Sở B; Sở C. Lý do: theo quy chế.", ""},
+		{
+			settle(meeting.HigherScore, "n-b"),
+			chosen + "lấy điểm cao hơn giữa những đơn vị bằng phiếu: Sở B. Lý do: theo quy chế.", "Sở A; Sở B.",
+		},
+		{
+			lot,
+			chosen + "bốc thăm giữa những đơn vị bằng phiếu, có sự chứng kiến của bà Lê A, bà Lê D: Sở C. Lý do: theo quy chế.",
+			"Sở A; Sở C.",
+		},
+		{
+			settle(meeting.ChairWay, "n-c"),
+			chosen + "theo kết luận của chủ tọa giữa những đơn vị bằng phiếu: Sở C. Lý do: theo quy chế.",
+			"Sở A; Sở C.",
+		},
+		{
+			settle(meeting.ChairVote, "n-c"),
+			chosen + "theo phiếu của chủ tọa giữa những đơn vị bằng phiếu: Sở C. Lý do: theo quy chế.", "Sở A; Sở C.",
+		},
+		{
+			settle(meeting.Council),
+			"Chuyển Hội đồng Thi đua - Khen thưởng xem xét 01 chỉ tiêu đề nghị tặng Cờ thi đua, giữa những đơn vị bằng phiếu: Sở B; Sở C. Lý do: theo quy chế.",
+			"",
+		},
 		{settle(meeting.LeaveOpen), "Để trống 01 chỉ tiêu đề nghị tặng Cờ thi đua. Lý do: theo quy chế.", ""},
 	} {
 		h := tied(t).at(9, 40, c.body).
@@ -53,22 +73,28 @@ func TestWaysToSettleATie(t *testing.T) {
 			h.says("1. Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A. " + c.want).never("Kết quả chung")
 		}
 		h.never("\n2. ").at(10, 0, meeting.RoundVoided{Round: "r", Reason: "sai danh sách"}).
-			says("Kết quả lần này bị hủy", "1. Đề nghị tặng", " (Không còn hiệu lực. Lý do: sai danh sách.)").never("Giải quyết")
+			says("Kết quả lần này bị hủy", "1. Đề nghị tặng", " (Không còn hiệu lực. Lý do: sai danh sách.)").
+			never("Giải quyết")
 	}
 }
 
 // After two ballots the head and the deputies may decide.
 func TestTheHeadsDecideAfterTwoBallots(t *testing.T) {
 	tied(t).ballot(10, "again", "11", "11", "11", "11", "00").declare(10, 30, "again", "").
-		at(10, 40, meeting.RoundSettled{ID: "s", Round: "again", Way: meeting.HeadsWay, Chosen: []meeting.ID{"n-b"}, Reason: "đã thống nhất"}).
+		at(10, 40, meeting.RoundSettled{
+			ID: "s", Round: "again", Way: meeting.HeadsWay, Chosen: []meeting.ID{"n-b"}, Reason: "đã thống nhất",
+		}).
 		says("Đề nghị tặng Cờ thi đua cho 01 đơn vị, do Trưởng Cụm và Phó Trưởng Cụm quyết định giữa những đơn vị bằng phiếu: Sở B. Lý do: đã thống nhất.")
 }
 
 // A reason that leads to words that never came is none.
 func TestAnEmptyReasonPrintsNothing(t *testing.T) {
-	tied(t).at(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: meeting.HigherScore, Chosen: []meeting.ID{"n-b"}, Reason: "Điểm: ."}).
+	tied(t).at(9, 40, meeting.RoundSettled{
+		ID: "s", Round: "r", Way: meeting.HigherScore, Chosen: []meeting.ID{"n-b"}, Reason: "Điểm: .",
+	}).
 		says("lấy điểm cao hơn giữa những đơn vị bằng phiếu: Sở B.\n").
-		at(10, 0, meeting.RoundVoided{Round: "r", Reason: "."}).says("Kết quả lần này bị hủy (lúc 10 giờ 00).\n").never("Lý do: Điểm", "Lý do: .")
+		at(10, 0, meeting.RoundVoided{Round: "r", Reason: "."}).says("Kết quả lần này bị hủy (lúc 10 giờ 00).\n").
+		never("Lý do: Điểm", "Lý do: .")
 }
 
 // What is settled later does not put off the end of the count.
@@ -89,12 +115,16 @@ func TestSeatsLeftOpen(t *testing.T) {
 	h := heldVote(t).ballot(9, "r", "1100", "1010", "1001", "0000", "0000").declare(9, 30, "r", "").
 		says("Có 03 đơn vị bằng phiếu (cùng được 01 phiếu) cho 01 chỉ tiêu: Sở B; Sở C; Sở D. Số đồng ý này chưa đủ theo thể lệ.")
 	h.ballot(10, "again", "100", "010", "001", "000", "000").
-		says("lần 2", "Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.", "Tổ kiểm phiếu đang kiểm phiếu.").
+		says("lần 2", "Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.",
+			"Tổ kiểm phiếu đang kiểm phiếu.").
 		at(10, 20, meeting.RoundVoided{Round: "again", Reason: "thiếu phiếu"})
 	h.ballot(11, "third", "100", "010", "001", "000", "000").declare(11, 30, "third", "").
-		at(11, 40, meeting.RoundSettled{ID: "s", Round: "third", Way: meeting.LeaveOpen, Reason: "không đơn vị nào đạt"}).
+		at(11, 40, meeting.RoundSettled{
+			ID: "s", Round: "third", Way: meeting.LeaveOpen, Reason: "không đơn vị nào đạt",
+		}).
 		says("lần 2", "Bỏ phiếu tiếp", "bị hủy trước khi công bố", "lần 3",
-			"Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.", "Lần này thay lần 2 đã bị hủy.",
+			"Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.",
+			"Lần này thay lần 2 đã bị hủy.",
 			"Giải quyết số còn lại (lúc 11 giờ 40): Để trống 01 chỉ tiêu đề nghị tặng Cờ thi đua. Lý do: không đơn vị nào đạt.",
 			"Kết quả chung: Hội nghị đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.")
 }
@@ -122,8 +152,10 @@ func TestElectingTheHeads(t *testing.T) {
 		deputy.ID, deputy.Name, deputy.Office = "deputy", "Người giúp việc", meeting.DeputyOffice
 		s.Titles = []meeting.NewTitle{head, deputy}
 	}).open().at(8, 10, meeting.ItemBegun{Item: "vote"},
-		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: "ông Vũ F", By: "Sở A"}}, meeting.NominationsClosed{Title: "flag"},
-		meeting.Nominated{Title: "deputy", NewNominee: meeting.NewNominee{ID: "o", Name: "bà Vũ G"}}, meeting.NominationsClosed{Title: "deputy"})
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: "ông Vũ F", By: "Sở A"}},
+		meeting.NominationsClosed{Title: "flag"},
+		meeting.Nominated{Title: "deputy", NewNominee: meeting.NewNominee{ID: "o", Name: "bà Vũ G"}},
+		meeting.NominationsClosed{Title: "deputy"})
 	h.ballot(9, "r", "1", "1", "1", "0", ".").declare(9, 30, "r", "").
 		says("### Bỏ phiếu kín bầu Người đứng đầu", "có 01 cá nhân được giới thiệu", "được bầu khi số phiếu đồng ý",
 			"Hội nghị bầu 01 cá nhân giữ nhiệm vụ Người đứng đầu: ông Vũ F (03 phiếu, 60%).",
@@ -132,14 +164,18 @@ func TestElectingTheHeads(t *testing.T) {
 	for range 5 {
 		h.at(10, 5, meeting.PaperSealed{Round: "dep", Marks: h.marks("0")})
 	}
-	h.declare(10, 10, "dep", "").at(10, 20, meeting.RoundSettled{ID: "s", Round: "dep", Way: meeting.LeaveOpen, Reason: "chờ chỉ định"}).
-		says("Chưa bầu được Người giúp việc. Còn 01 vị trí chưa có cá nhân nào đạt.", "Để trống 01 vị trí Người giúp việc. Lý do: chờ chỉ định.",
+	h.declare(10, 10, "dep", "").at(10, 20,
+		meeting.RoundSettled{ID: "s", Round: "dep", Way: meeting.LeaveOpen, Reason: "chờ chỉ định"}).
+		says("Chưa bầu được Người giúp việc. Còn 01 vị trí chưa có cá nhân nào đạt.",
+			"Để trống 01 vị trí Người giúp việc. Lý do: chờ chỉ định.",
 			"2. Chưa bầu được Người giúp việc. Để trống").never("đề nghị tặng", "Trưởng Cụm năm")
-	h.at(10, 30, meeting.RoundVoided{Round: "dep", Reason: "phiếu in sai"}, meeting.RoundOpened{ID: "dep2", Title: "deputy"}, meeting.PapersIssued{Round: "dep2", Issued: 5})
+	h.at(10, 30, meeting.RoundVoided{Round: "dep", Reason: "phiếu in sai"},
+		meeting.RoundOpened{ID: "dep2", Title: "deputy"}, meeting.PapersIssued{Round: "dep2", Issued: 5})
 	for range 5 {
 		h.at(10, 35, meeting.PaperSealed{Round: "dep2", Marks: h.marks("1")})
 	}
-	h.declare(10, 40, "dep2", "").says("Thể lệ như lần 1.", "Trưởng Cụm năm 2025: Ông Vũ F. Phó Trưởng Cụm năm 2025: Bà Vũ G.")
+	h.declare(10, 40, "dep2", "").says("Thể lệ như lần 1.",
+		"Trưởng Cụm năm 2025: Ông Vũ F. Phó Trưởng Cụm năm 2025: Bà Vũ G.")
 }
 
 func TestPapersInWriting(t *testing.T) {
@@ -149,7 +185,8 @@ func TestPapersInWriting(t *testing.T) {
 		h.at(9, 10, meeting.PaperSealed{Round: "r", Marks: h.marks("1100")})
 	}
 	h.declare(9, 30, "r", "").
-		says("Tổng số đơn vị thành viên: 05; có mặt khi bỏ phiếu: 04; vắng mặt, gửi phiếu bằng văn bản: 01; tham gia bỏ phiếu: 05.", "Số phiếu phát ra: 05")
+		says("Tổng số đơn vị thành viên: 05; có mặt khi bỏ phiếu: 04; vắng mặt, gửi phiếu bằng văn bản: 01; tham gia bỏ phiếu: 05.",
+			"Số phiếu phát ra: 05")
 	if all := Counts(h.m); !slices.ContainsFunc(lines(all[0]), func(s string) bool {
 		return s == "Số đơn vị: triệu tập 05; có mặt 04; vắng mặt 01, trong đó gửi phiếu bằng văn bản 01. Đã rời phòng họp: Sở E."
 	}) {

@@ -44,14 +44,18 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, write Figures) st
 		if r.Quota == 1 {
 			return l.T(lang.Text{"nhiều đồng ý nhất", "the most votes in favour"})
 		}
-		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s places"}, write(r.Quota))
+		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s places"},
+			write(r.Quota))
 	}
 	s := l.T(lang.Text{"đạt %s", "%s in favour"}, portion(l, r.Threshold, r.Strict, basesOf(m)[r.Base], write))
 	if r.Threshold.Num == 0 {
-		s = l.T(lang.Text{"đạt ít nhất %s, không tính theo tỷ lệ", "at least %s in favour, whatever the share"}, write(1))
+		s = l.T(lang.Text{"đạt ít nhất %s, không tính theo tỷ lệ", "at least %s in favour, whatever the share"},
+			write(1))
 	}
 	if r.Quota > 0 {
-		s += l.T(lang.Text{"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s"},
+		s += l.T(lang.Text{
+			"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s",
+		},
 			write(r.Quota), agreements(m))
 	}
 	return s
@@ -87,14 +91,21 @@ func MarkWords(l lang.Speaker, r tally.Rule, write Figures) string {
 	switch {
 	case oneBox(l, r):
 	case r.Both == tally.BothPaper:
-		say(lang.Text{"phiếu đánh dấu cả hai ô của một tên là không hợp lệ", "a paper with both boxes of a name marked is invalid"})
+		say(lang.Text{
+			"phiếu đánh dấu cả hai ô của một tên là không hợp lệ",
+			"a paper with both boxes of a name marked is invalid",
+		})
 	default:
-		say(lang.Text{"tên bị đánh dấu cả hai ô coi như không đánh dấu", "both boxes of a name marked count as no mark"})
+		say(lang.Text{
+			"tên bị đánh dấu cả hai ô coi như không đánh dấu", "both boxes of a name marked count as no mark",
+		})
 	}
 	if r.Blank == tally.BlankInvalid {
 		say(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank paper is invalid"})
 	} else {
-		say(lang.Text{"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid but not a vote in favour"})
+		say(lang.Text{
+			"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid but not a vote in favour",
+		})
 	}
 	return list(parts)
 }
@@ -137,7 +148,8 @@ func needs(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, w
 	if r.Threshold.Num == 0 {
 		return l.T(lang.Text{"ít nhất %s %s", "at least %s %s"}, write(n.Needed), voices(m))
 	}
-	return l.T(lang.Text{"%[3]s: %[1]s %[2]s", "%[1]s %[2]s, %[3]s"}, write(n.Needed), voices(m), leastOf(l, m, r, n, write))
+	return l.T(lang.Text{"%[3]s: %[1]s %[2]s", "%[1]s %[2]s, %[3]s"}, write(n.Needed), voices(m),
+		leastOf(l, m, r, n, write))
 }
 
 // leastOf says what share of whom a name needs: "trên 1/2 tổng số 13 đơn vị thành viên".
@@ -151,7 +163,10 @@ func leastOf(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult,
 	}
 	s := l.T(least, share(r.Threshold), write(n.Base), basesOf(m)[r.Base])
 	if out := n.Recused + n.Away; out > 0 && r.Base != tally.Cast {
-		s += l.T(lang.Text{" (không tính %s đơn vị không biểu quyết về chính đơn vị mình)", ", excluding %s as the candidate"}, write(out))
+		s += l.T(lang.Text{
+			" (không tính %s đơn vị không biểu quyết về chính đơn vị mình)", ", excluding %s as the candidate",
+		},
+			write(out))
 	}
 	return s
 }
@@ -172,7 +187,11 @@ func share(f tally.Fraction) lang.Text {
 }
 
 var shareWords = map[tally.Fraction]string{
-	{Num: 1, Den: 2}: "half", {Num: 1, Den: 3}: "one-third", {Num: 2, Den: 3}: "two-thirds", {Num: 1, Den: 4}: "one-quarter", {Num: 3, Den: 4}: "three-quarters",
+	{Num: 1, Den: 2}: "half",
+	{Num: 1, Den: 3}: "one-third",
+	{Num: 2, Den: 3}: "two-thirds",
+	{Num: 1, Den: 4}: "one-quarter",
+	{Num: 3, Den: 4}: "three-quarters",
 }
 
 // percent writes a name's share: "69,23%", "69.23%"; nothing where there is none.

@@ -17,8 +17,10 @@ func heldVote(t *testing.T, change ...func(*meeting.Setup)) *hall {
 
 func TestARoundFromItsListToItsResult(t *testing.T) {
 	h := heldVote(t).ballot(9, "r", "1100", "1100", "1010", "1110", "....")
-	h.says("### Bỏ phiếu kín đề nghị tặng Cờ thi đua", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "- Sở B (Sở E đề cử);",
-		"Bắt đầu lúc 09 giờ 00.", "có mặt khi bỏ phiếu: 05. Tổ kiểm phiếu đang kiểm phiếu.").never("hợp lệ: 0", "Kết luận", "| 3 |")
+	h.says("### Bỏ phiếu kín đề nghị tặng Cờ thi đua", "Cờ thi đua: có 04 đơn vị được giới thiệu:",
+		"- Sở B (Sở E đề cử);",
+		"Bắt đầu lúc 09 giờ 00.", "có mặt khi bỏ phiếu: 05. Tổ kiểm phiếu đang kiểm phiếu.").
+		never("hợp lệ: 0", "Kết luận", "| 3 |")
 	h.declare(9, 30, "r", "").says(
 		"Tổng số đơn vị thành viên: 05; có mặt khi bỏ phiếu: 05. Số phiếu phát ra: 05; thu về: 05; hợp lệ: 04 (trong đó không đánh dấu: 01); "+
 			"không hợp lệ: 01 (đánh dấu quá số lượng: 01).",
@@ -32,10 +34,12 @@ func TestARoundFromItsListToItsResult(t *testing.T) {
 func TestATieAndItsRunOff(t *testing.T) {
 	h := heldVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
 		ballot(9, "r", "1111", "1110", "1110", "1000", "1000").declare(9, 30, "r", "").
-		says("2 | Sở B | 3 | 2 | 0 | 60% | Bằng phiếu", "Sở A (05 phiếu, 100%). Có 02 đơn vị bằng phiếu (cùng được 03 phiếu) cho 01 chỉ tiêu: Sở B; Sở C.")
+		says("2 | Sở B | 3 | 2 | 0 | 60% | Bằng phiếu",
+			"Sở A (05 phiếu, 100%). Có 02 đơn vị bằng phiếu (cùng được 03 phiếu) cho 01 chỉ tiêu: Sở B; Sở C.")
 	h.ballot(10, "again", "10", "10", "10", "01", "01").declare(10, 30, "again", "").
 		says("### Bỏ phiếu kín đề nghị tặng Cờ thi đua, lần 2",
-			"Bỏ phiếu lại cho 01 chỉ tiêu, giữa 02 đơn vị bằng phiếu ở lần 1: Sở B; Sở C.", "lấy không quá 01", "1 | Sở B | 3 | 2 | 0 | 60% | Đạt",
+			"Bỏ phiếu lại cho 01 chỉ tiêu, giữa 02 đơn vị bằng phiếu ở lần 1: Sở B; Sở C.", "lấy không quá 01",
+			"1 | Sở B | 3 | 2 | 0 | 60% | Đạt",
 			"Kết quả chung: Hội nghị đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở A; Sở B.",
 			"1. Đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở A; Sở B.").never("\n2. ")
 	h.at(10, 40, meeting.RoundVoided{Round: "again", Reason: "phiếu in sai"}).
@@ -57,16 +61,22 @@ func TestDecisionsOfTheFirstRecords(t *testing.T) {
 	declared(h, 9, "r")
 	h.ballot(10, "again", "110", "110", "110", "000", "000")
 	declared(h, 10, "again")
-	h.says("\n1. Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A. Còn 02 chỉ tiêu", "\n2. Đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở B; Sở C.")
-	h = heldVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).ballot(9, "r", "1111", "1110", "1110", "1000", "1000")
+	h.says("\n1. Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A. Còn 02 chỉ tiêu",
+		"\n2. Đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở B; Sở C.")
+	h = heldVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
+		ballot(9, "r", "1111", "1110", "1110", "1000", "1000")
 	declared(h, 9, "r")
-	h.at(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: meeting.ChairWay, Chosen: []meeting.ID{"n-c"}, Reason: "theo quy chế"}).
-		says("\n1. Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.", "\n2. Đề nghị tặng Cờ thi đua cho 01 đơn vị, theo kết luận của chủ tọa")
+	h.at(9, 40, meeting.RoundSettled{
+		ID: "s", Round: "r", Way: meeting.ChairWay, Chosen: []meeting.ID{"n-c"}, Reason: "theo quy chế",
+	}).
+		says("\n1. Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.",
+			"\n2. Đề nghị tặng Cờ thi đua cho 01 đơn vị, theo kết luận của chủ tọa")
 }
 
 func TestNobodyIsElected(t *testing.T) {
 	heldVote(t).ballot(9, "r", "0000", "0000", "0000", "0000", "1000").declare(9, 30, "r", "").
-		says("Chưa chọn được đơn vị nào để đề nghị tặng Cờ thi đua. Còn 02 chỉ tiêu chưa có đơn vị nào đạt.", "\n1. Chưa chọn được").
+		says("Chưa chọn được đơn vị nào để đề nghị tặng Cờ thi đua. Còn 02 chỉ tiêu chưa có đơn vị nào đạt.",
+			"\n1. Chưa chọn được").
 		ballot(10, "again", "1100", "1100", "1100", "1100", "1000").declare(10, 30, "again", "").
 		says("\n1. Đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở A; Sở B.\n").never("\n1. Chưa chọn được", "\n2. ")
 }
@@ -74,22 +84,27 @@ func TestNobodyIsElected(t *testing.T) {
 func TestMorePassThanThereArePlaces(t *testing.T) {
 	heldVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
 		ballot(9, "r", "1110", "1110", "1110", "1100", "1000").declare(9, 30, "r", "").
-		says("3 | Sở C | 3 | 2 | 0 | 60% | Đạt, ngoài số lượng", "cho 02 đơn vị, theo số phiếu từ cao xuống thấp: Sở A (05 phiếu, 100%); Sở B (04 phiếu, 80%).")
+		says("3 | Sở C | 3 | 2 | 0 | 60% | Đạt, ngoài số lượng",
+			"cho 02 đơn vị, theo số phiếu từ cao xuống thấp: Sở A (05 phiếu, 100%); Sở B (04 phiếu, 80%).")
 }
 
 func TestRoundsVoided(t *testing.T) {
 	h := heldVote(t).ballot(9, "r1", "1100", "1100", "1100", "1100", "1100").
 		at(9, 20, meeting.RoundVoided{Round: "r1", Reason: "phiếu in sai"}).
-		says("Lần bỏ phiếu này bị hủy trước khi công bố kết quả (lúc 09 giờ 20). Lý do: phiếu in sai.").never("Kết luận", "Cần trên")
+		says("Lần bỏ phiếu này bị hủy trước khi công bố kết quả (lúc 09 giờ 20). Lý do: phiếu in sai.").
+		never("Kết luận", "Cần trên")
 	h.ballot(10, "r2", "1100", "1100", "1100", "1100", "1100").declare(10, 30, "r2", "").
 		at(10, 40, meeting.RoundVoided{Round: "r2", Reason: "sai danh sách."}).
-		says("lần 2", "Lần này thay lần 1 đã bị hủy.", "1 | Sở A | 5 | 0 | 0 | 100% | Đạt", "Kết quả lần này bị hủy (lúc 10 giờ 40). Lý do: sai danh sách.",
-			"1. Đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở A; Sở B. (Không còn hiệu lực. Lý do: sai danh sách.)").never("Kết luận")
+		says("lần 2", "Lần này thay lần 1 đã bị hủy.", "1 | Sở A | 5 | 0 | 0 | 100% | Đạt",
+			"Kết quả lần này bị hủy (lúc 10 giờ 40). Lý do: sai danh sách.",
+			"1. Đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở A; Sở B. (Không còn hiệu lực. Lý do: sai danh sách.)").
+		never("Kết luận")
 }
 
 func TestPapersMendedAndUnbalanced(t *testing.T) {
 	h := heldVote(t).ballot(9, "r", "1100", "1100", "1100", "1100", "0011")
-	h.at(9, 20, meeting.PapersIssued{Round: "r", Issued: 6}, meeting.PaperMended{Round: "r", Paper: 5, Marks: h.marks("1001"), Reason: "đọc nhầm"}).
+	h.at(9, 20, meeting.PapersIssued{Round: "r", Issued: 6},
+		meeting.PaperMended{Round: "r", Paper: 5, Marks: h.marks("1001"), Reason: "đọc nhầm"}).
 		declare(9, 30, "r", "kiểm lại hai lần").
 		says("Số liệu chưa khớp: số phiếu phát ra nhiều hơn số đơn vị thành viên; số phiếu phát ra nhiều hơn số đơn vị tham gia bỏ phiếu. Chủ tọa cho công bố kết quả, lý do: kiểm lại hai lần.").
 		never("nhập sai")
@@ -100,9 +115,12 @@ func TestPapersMendedAndUnbalanced(t *testing.T) {
 func TestTheBaseIsThatOfItsRound(t *testing.T) {
 	motion := func(h *hall, hour int, id meeting.ID, agree, disagree int, question string) {
 		rule := meeting.MotionRule()
-		h.at(hour, 0, meeting.RoundOpened{ID: id, Question: question, Rule: &rule}, meeting.TotalsEntered{Round: id, Totals: tally.Totals{
-			Returned: agree + disagree, Valid: agree + disagree, Names: []tally.Votes{{Agree: agree, Disagree: disagree}},
-		}}).declare(hour, 1, id, "")
+		h.at(hour, 0, meeting.RoundOpened{ID: id, Question: question, Rule: &rule},
+			meeting.TotalsEntered{Round: id, Totals: tally.Totals{
+				Returned: agree + disagree,
+				Valid:    agree + disagree,
+				Names:    []tally.Votes{{Agree: agree, Disagree: disagree}},
+			}}).declare(hour, 1, id, "")
 	}
 	h := newHall(t).open()
 	motion(h, 9, "m1", 3, 2, "Thông qua chương trình")
@@ -110,9 +128,12 @@ func TestTheBaseIsThatOfItsRound(t *testing.T) {
 	motion(h, 10, "m2", 2, 2, "Nghỉ sớm")
 	h.says("“Thông qua chương trình”. Tổng số đơn vị thành viên: 05; có mặt khi biểu quyết: 05. Đồng ý: 03; không đồng ý: 02; không ý kiến: 0. "+
 		"Cần trên 1/2 tổng số 05 đơn vị có mặt: 03 ý kiến đồng ý. Được 03 (60%). Hội nghị thông qua.",
-		"có mặt khi biểu quyết: 04.", "Cần trên 1/2 tổng số 04 đơn vị có mặt: 03 ý kiến đồng ý. Được 02 (50%). Hội nghị không thông qua.",
+		"có mặt khi biểu quyết: 04.",
+		"Cần trên 1/2 tổng số 04 đơn vị có mặt: 03 ý kiến đồng ý. Được 02 (50%). Hội nghị không thông qua.",
 		"1. Thông qua chương trình.", "2. Không thông qua: Nghỉ sớm.")
-	h.at(11, 0, meeting.RoundVoided{Round: "m1", Reason: "đếm sai"}).says("Kết quả lần này bị hủy (lúc 11 giờ 00). Lý do: đếm sai.", "1. Thông qua chương trình. (Không còn hiệu lực.")
+	h.at(11, 0, meeting.RoundVoided{Round: "m1", Reason: "đếm sai"}).
+		says("Kết quả lần này bị hủy (lúc 11 giờ 00). Lý do: đếm sai.",
+			"1. Thông qua chương trình. (Không còn hiệu lực.")
 }
 
 func TestNominationsUnderTheirItem(t *testing.T) {
@@ -125,11 +146,17 @@ func TestNominationsUnderTheirItem(t *testing.T) {
 		at(8, 9, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e", By: "sở E"}},
 			meeting.NomineeRuled{Title: "flag", Nominee: "n-e", Standing: meeting.Withdrawn}).
 		list()
-	h.at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "1100", "1100", "1100", "1100", "1100").declare(9, 30, "r", "").
-		at(9, 40, meeting.NomineeRuled{Title: "state", Nominee: "n-b", Standing: meeting.Ineligible, Reason: "chưa đủ hai năm"},
+	h.at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "1100", "1100", "1100", "1100", "1100").
+		declare(9, 30, "r", "").
+		at(9, 40,
+			meeting.NomineeRuled{
+				Title: "state", Nominee: "n-b", Standing: meeting.Ineligible, Reason: "chưa đủ hai năm",
+			},
 			meeting.NominationsClosed{Title: "state"}, meeting.RoundOpened{ID: "s", Title: "state"})
-	h.says("## 2. Thảo luận", "Cờ thi đua: có 05 đơn vị được giới thiệu:", "- Sở E (tự đăng ký), xin rút;", "- Sở A;", "- Sở B (Sở E đề cử);", "- Sở D.", "Hội nghị chốt danh sách gồm 04 đơn vị.",
-		"## 3. Bỏ phiếu", "### Bỏ phiếu kín đề nghị tặng Cờ thi đua của Chính phủ", "Danh sách bỏ phiếu gồm các đơn vị đã được chọn để đề nghị tặng Cờ thi đua.",
+	h.says("## 2. Thảo luận", "Cờ thi đua: có 05 đơn vị được giới thiệu:", "- Sở E (tự đăng ký), xin rút;", "- Sở A;",
+		"- Sở B (Sở E đề cử);", "- Sở D.", "Hội nghị chốt danh sách gồm 04 đơn vị.",
+		"## 3. Bỏ phiếu", "### Bỏ phiếu kín đề nghị tặng Cờ thi đua của Chính phủ",
+		"Danh sách bỏ phiếu gồm các đơn vị đã được chọn để đề nghị tặng Cờ thi đua.",
 		"- Sở B, không đủ điều kiện (lý do: chưa đủ hai năm).")
 }
 
@@ -158,8 +185,12 @@ func TestARuleIsCitedWhileItsTextHolds(t *testing.T) {
 func TestAMotionThatWasPutOffIsNotToldAsNew(t *testing.T) {
 	newHall(t, func(s *meeting.Setup) { s.Items[1].Name = "Nội dung đã hoãn: “Mua 02 máy tính”" }).open().
 		at(8, 10, meeting.ItemBegun{Item: "talk"}).moved(8, 11, "m1", "Mua 02 máy tính", meeting.Motion{}).
-		moved(8, 12, "m2", "thay “02 máy tính” bằng “03 máy tính”", meeting.Motion{Amends: "m1", Reads: "Mua 03 máy tính"}).seen(8, 13, "m2", 4, 1, 0).seen(8, 14, "m1", 5, 0, 0).
-		says("## 2. Nội dung đã hoãn: “Mua 02 máy tính”", "Hội nghị xem xét tiếp nội dung đã hoãn.", "về đề nghị sửa đổi: thay", "“Mua 03 máy tính”").
+		moved(8, 12, "m2", "thay “02 máy tính” bằng “03 máy tính”",
+			meeting.Motion{Amends: "m1", Reads: "Mua 03 máy tính"}).
+		seen(8, 13, "m2", 4, 1, 0).
+		seen(8, 14, "m1", 5, 0, 0).
+		says("## 2. Nội dung đã hoãn: “Mua 02 máy tính”", "Hội nghị xem xét tiếp nội dung đã hoãn.",
+			"về đề nghị sửa đổi: thay", "“Mua 03 máy tính”").
 		never("Nội dung đưa ra")
 }
 
@@ -196,21 +227,29 @@ func TestHandsOfWhichOnlyThoseInFavourWereCounted(t *testing.T) {
 	cast := func(s *meeting.Setup) { s.Titles[0].Rule.Base = tally.Cast }
 	h := heldVote(t, by(meeting.ShowOfHands, false), cast)
 	h.at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}, meeting.TotalsEntered{Round: "r", Totals: tally.Totals{
-		Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 4, Uncounted: 1}, {Agree: 3, Disagree: 1, None: 1}, {Uncounted: 5}, {Agree: 1, Disagree: 4}},
+		Returned: 5,
+		Valid:    5,
+		Names: []tally.Votes{
+			{Agree: 4, Uncounted: 1}, {Agree: 3, Disagree: 1, None: 1}, {Uncounted: 5}, {Agree: 1, Disagree: 4},
+		},
 	}}).declare(9, 30, "r", "").
-		says("1 | Sở A | 4 | – | – | 1 | – | – |  | Đạt", "2 | Sở B | 3 | 1 | 1 | 0 | 4 | 3 | 75% | Đạt", "3 | Sở C | 0 | – | – | 5 | – | – |  | Không đạt")
+		says("1 | Sở A | 4 | – | – | 1 | – | – |  | Đạt", "2 | Sở B | 3 | 1 | 1 | 0 | 4 | 3 | 75% | Đạt",
+			"3 | Sở C | 0 | – | – | 5 | – | – |  | Không đạt")
 }
 
 func TestRollCallUnitByUnit(t *testing.T) {
 	h := newHall(t, by(meeting.RollCallVote, true)).open().
 		at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a", Unit: "a"}},
-			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-f", Name: "Phòng F"}}, meeting.NominationsClosed{Title: "flag"}).
+			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-f", Name: "Phòng F"}},
+			meeting.NominationsClosed{Title: "flag"}).
 		at(8, 30, meeting.ItemBegun{Item: "vote"}).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
 	h.call("r", "a", ".1").call("r", "b", "10").call("r", "b", "11").call("r", "c", "11").call("r", "d", "1.").
 		declare(9, 30, "r", "").
 		says("### Biểu quyết gọi tên đề nghị tặng Cờ thi đua", "Ý kiến của từng đơn vị khi được gọi tên:",
-			"1 | Sở A | Không biểu quyết | Đồng ý | ", "2 | Sở B | Đồng ý | Đồng ý | Đổi ý kiến 01 lần; ghi ý kiến cuối cùng",
-			"4 | Sở D | Đồng ý | Không ý kiến | ", "5 | Sở E | Không trả lời | Không trả lời | Không trả lời thì tính là không ý kiến",
+			"1 | Sở A | Không biểu quyết | Đồng ý | ",
+			"2 | Sở B | Đồng ý | Đồng ý | Đổi ý kiến 01 lần; ghi ý kiến cuối cùng",
+			"4 | Sở D | Đồng ý | Không ý kiến | ",
+			"5 | Sở E | Không trả lời | Không trả lời | Không trả lời thì tính là không ý kiến",
 			"Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 ý kiến đồng ý.",
 			"Riêng Sở A: cần trên 1/2 tổng số 04 đơn vị thành viên (không tính 01 đơn vị không biểu quyết về chính đơn vị mình): 03 ý kiến đồng ý.",
 			"1 | Sở A | 3 | 0 | 1 | 1 | 4 | 3 | 75% | Đạt", "2 | Phòng F | 3 | 0 | 2 | 0 | 5 | 3 | 60% | Đạt",
@@ -220,13 +259,16 @@ func TestRollCallUnitByUnit(t *testing.T) {
 func TestRollCallOnAMotion(t *testing.T) {
 	rule := meeting.MotionRule()
 	rule.Method = meeting.RollCallVote
-	h := newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Thông qua quy chế", Rule: &rule}).says("Hội nghị đang biểu quyết.")
+	h := newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Thông qua quy chế", Rule: &rule}).
+		says("Hội nghị đang biểu quyết.")
 	for _, u := range []meeting.ID{"a", "b", "c"} {
 		h.call("m", u, "1")
 	}
 	h.call("m", "d", "0").call("m", "e", ".").declare(9, 10, "m", "").
-		says("Lúc 09 giờ 00, Hội nghị biểu quyết gọi tên: “Thông qua quy chế”.", "Đồng ý: 03; không đồng ý: 01; không ý kiến: 01.",
-			"Hội nghị thông qua.", "3 | Sở C | Đồng ý", "4 | Sở D | Không đồng ý", "5 | Sở E | Không ý kiến", "1. Thông qua quy chế.")
+		says("Lúc 09 giờ 00, Hội nghị biểu quyết gọi tên: “Thông qua quy chế”.",
+			"Đồng ý: 03; không đồng ý: 01; không ý kiến: 01.",
+			"Hội nghị thông qua.", "3 | Sở C | Đồng ý", "4 | Sở D | Không đồng ý", "5 | Sở E | Không ý kiến",
+			"1. Thông qua quy chế.")
 }
 
 // Two motions that are answered alike have a table each, which says what it is about also to those who have it alone.
@@ -257,13 +299,21 @@ func TestAnswersAreNamedAfterTheirMotion(t *testing.T) {
 func TestRollCallOnManyNames(t *testing.T) {
 	h := newHall(t, by(meeting.RollCallVote, false)).open()
 	for i := range 12 {
-		h.at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: meeting.ID("n" + string(rune('a'+i))), Name: "Lê " + string(rune('A'+i))}})
+		h.at(8, 10, meeting.Nominated{
+			Title: "flag",
+			NewNominee: meeting.NewNominee{
+				ID: meeting.ID("n" + string(rune('a'+i))), Name: "Lê " + string(rune('A'+i)),
+			},
+		})
 	}
-	h.at(8, 11, meeting.NominationsClosed{Title: "flag"}, meeting.ItemBegun{Item: "vote"}, meeting.RoundOpened{ID: "r", Title: "flag"})
-	h.call("r", "a", "11..........").call("r", "b", "110000000000").call("r", "b", "111111111111").call("r", "c", "111111111111").
+	h.at(8, 11, meeting.NominationsClosed{Title: "flag"}, meeting.ItemBegun{Item: "vote"},
+		meeting.RoundOpened{ID: "r", Title: "flag"})
+	h.call("r", "a", "11..........").call("r", "b", "110000000000").call("r", "b", "111111111111").
+		call("r", "c", "111111111111").
 		declare(9, 30, "r", "").
 		says("Ký hiệu: Đ là đồng ý", "Các cột theo số thứ tự trong danh sách: (1) Lê A; (2) Lê B;", "(12) Lê L.",
-			"1 | Sở A | Đ | Đ | – | – | – | – | – | – | – | –\n", "1 | Sở A | – | – | \n", "2 | Sở B | Đ | Đ | Đổi ý kiến 01 lần")
+			"1 | Sở A | Đ | Đ | – | – | – | – | – | – | – | –\n", "1 | Sở A | – | – | \n",
+			"2 | Sở B | Đ | Đ | Đổi ý kiến 01 lần")
 	for _, b := range Minutes(h.m).Body {
 		if table, ok := b.(Table); ok && len(table.Columns) > 13 {
 			t.Errorf("%d columns side by side", len(table.Columns))
@@ -275,15 +325,20 @@ func TestRollCallOnManyNames(t *testing.T) {
 func TestConsensus(t *testing.T) {
 	held := func(agreed bool) *hall {
 		h := newHall(t, by(meeting.Consensus, false)).open().at(8, 10,
-			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a", Unit: "a"}}, meeting.NominationsClosed{Title: "flag"}).
+			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a", Unit: "a"}},
+			meeting.NominationsClosed{Title: "flag"}).
 			at(8, 30, meeting.ItemBegun{Item: "vote"}).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}).
 			says("Hội nghị đang biểu quyết.")
-		return h.at(9, 1, meeting.ConsensusAsked{Round: "r", Agreed: agreed}).declare(9, 2, "r", "").never("phiếu, ", "Cần ", "Không đạt", "0%")
+		return h.at(9, 1, meeting.ConsensusAsked{Round: "r", Agreed: agreed}).declare(9, 2, "r", "").
+			never("phiếu, ", "Cần ", "Không đạt", "0%")
 	}
-	held(true).says("### Lấy ý kiến nhất trí đề nghị tặng Cờ thi đua", "Thể lệ: chủ trì hỏi ý kiến chung của Hội nghị, không đếm số.",
+	held(true).says("### Lấy ý kiến nhất trí đề nghị tặng Cờ thi đua",
+		"Thể lệ: chủ trì hỏi ý kiến chung của Hội nghị, không đếm số.",
 		"Chủ trì hỏi: Hội nghị có nhất trí đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A? Hội nghị nhất trí.",
-		"Hội nghị nhất trí đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.", "1. Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.")
-	held(false).says("Hội nghị không nhất trí.", "Chưa chọn được đơn vị nào để đề nghị tặng Cờ thi đua. Còn 02 chỉ tiêu.")
+		"Hội nghị nhất trí đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.",
+		"1. Đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.")
+	held(false).says("Hội nghị không nhất trí.",
+		"Chưa chọn được đơn vị nào để đề nghị tặng Cờ thi đua. Còn 02 chỉ tiêu.")
 }
 
 func TestConsensusOnAMotion(t *testing.T) {
@@ -292,26 +347,33 @@ func TestConsensusOnAMotion(t *testing.T) {
 	h := newHall(t).open()
 	for i, agreed := range []bool{true, false} {
 		id := meeting.ID("m" + string(rune('1'+i)))
-		h.at(9, i, meeting.RoundOpened{ID: id, Question: "Nghỉ giải lao", Rule: &rule}, meeting.ConsensusAsked{Round: id, Agreed: agreed}).declare(9, i, id, "")
+		h.at(9, i, meeting.RoundOpened{ID: id, Question: "Nghỉ giải lao", Rule: &rule},
+			meeting.ConsensusAsked{Round: id, Agreed: agreed}).
+			declare(9, i, id, "")
 	}
 	h.says("Lúc 09 giờ 00, chủ trì hỏi ý kiến Hội nghị: “Nghỉ giải lao”. Tổng số đơn vị thành viên: 05; có mặt khi lấy ý kiến: 05. Hội nghị nhất trí.",
-		"Lúc 09 giờ 01", "Hội nghị không nhất trí.", "1. Thông qua: Nghỉ giải lao.", "2. Không thông qua: Nghỉ giải lao.").never("Đồng ý:", "Cần ")
-	h.at(9, 30, meeting.RoundVoided{Round: "m1", Reason: "hỏi nhầm"}).says("Kết quả lần này bị hủy (lúc 09 giờ 30). Lý do: hỏi nhầm.")
+		"Lúc 09 giờ 01", "Hội nghị không nhất trí.", "1. Thông qua: Nghỉ giải lao.",
+		"2. Không thông qua: Nghỉ giải lao.").
+		never("Đồng ý:", "Cần ")
+	h.at(9, 30, meeting.RoundVoided{Round: "m1", Reason: "hỏi nhầm"}).
+		says("Kết quả lần này bị hủy (lúc 09 giờ 30). Lý do: hỏi nhầm.")
 }
 
 func TestHandsPartlyComputedOnAMotion(t *testing.T) {
 	rule := meeting.MotionRule()
-	newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule}, meeting.TotalsEntered{Round: "m", Totals: tally.Totals{
-		Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 4, Disagree: 1, Computed: tally.Agree}},
-	}}).declare(9, 1, "m", "").
+	newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule},
+		meeting.TotalsEntered{Round: "m", Totals: tally.Totals{
+			Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 4, Disagree: 1, Computed: tally.Agree}},
+		}}).declare(9, 1, "m", "").
 		says("Đồng ý: 04; không đồng ý: 01; không ý kiến: 0. Số đồng ý là số còn lại, không đếm riêng. Cần trên 1/2 tổng số 05")
 }
 
 func TestMoreHandsThanUnits(t *testing.T) {
 	rule := meeting.MotionRule()
-	newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule}, meeting.TotalsEntered{Round: "m", Totals: tally.Totals{
-		Returned: 6, Valid: 6, Names: []tally.Votes{{Agree: 6}},
-	}}).declare(9, 1, "m", "đại biểu giơ tay nhầm").
+	newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule},
+		meeting.TotalsEntered{Round: "m", Totals: tally.Totals{
+			Returned: 6, Valid: 6, Names: []tally.Votes{{Agree: 6}},
+		}}).declare(9, 1, "m", "đại biểu giơ tay nhầm").
 		says("Số liệu chưa khớp: số ý kiến ghi nhận nhiều hơn số đơn vị thành viên; số ý kiến ghi nhận nhiều hơn số đơn vị tham gia biểu quyết. Chủ tọa cho công bố kết quả, lý do: đại biểu giơ tay nhầm.").
 		never("số phiếu thu về")
 }
@@ -320,11 +382,17 @@ func TestMoreHandsThanUnits(t *testing.T) {
 func TestHandsAreNoPapers(t *testing.T) {
 	h := heldVote(t, by(meeting.ShowOfHands, false))
 	h.at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}, meeting.TotalsEntered{Round: "r", Totals: tally.Totals{
-		Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 5}, {Agree: 3, Disagree: 2}, {Agree: 3, Disagree: 2}, {Disagree: 5}},
+		Returned: 5,
+		Valid:    5,
+		Names:    []tally.Votes{{Agree: 5}, {Agree: 3, Disagree: 2}, {Agree: 3, Disagree: 2}, {Disagree: 5}},
 	}}).declare(9, 30, "r", "").
-		at(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: meeting.ChairWay, Chosen: []meeting.ID{"n-c"}, Reason: "theo quy chế"})
-	h.says("Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 ý kiến đồng ý.", "Không được chọn", "Được chọn, theo kết luận của chủ tọa", "Có 02 đơn vị bằng nhau (cùng được 03 ý kiến đồng ý)",
-		"Giải quyết trường hợp bằng nhau", "theo kết luận của chủ tọa giữa những đơn vị bằng nhau: Sở C.").never("bằng phiếu", "số phiếu", "03 phiếu")
+		at(9, 40, meeting.RoundSettled{
+			ID: "s", Round: "r", Way: meeting.ChairWay, Chosen: []meeting.ID{"n-c"}, Reason: "theo quy chế",
+		})
+	h.says("Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 ý kiến đồng ý.", "Không được chọn",
+		"Được chọn, theo kết luận của chủ tọa", "Có 02 đơn vị bằng nhau (cùng được 03 ý kiến đồng ý)",
+		"Giải quyết trường hợp bằng nhau", "theo kết luận của chủ tọa giữa những đơn vị bằng nhau: Sở C.").
+		never("bằng phiếu", "số phiếu", "03 phiếu")
 	list := one(t, AwardList(h.m))
 	tells(t, list, "2 | Sở C | Cờ thi đua | 3 | 60% | Bằng nhau, theo kết luận của chủ tọa")
 	if said := whole(list); strings.Contains(said, "phiếu") || !strings.Contains(said, "Số tán thành") {
@@ -338,7 +406,10 @@ func TestTheOfficeWordsItsVotes(t *testing.T) {
 		"votes.electorate":    "Có mặt {có mặt} trên {thành viên} đơn vị tại thời điểm {cách biểu quyết}.",
 		"votes.papers":        "Phát ra {phát ra}, thu về {thu về}, hợp lệ {hợp lệ}, không hợp lệ {không hợp lệ}.",
 		"votes.settled-score": "{kết quả} (xét điểm cao hơn giữa các {loại} {bằng phiếu}): {tên}; lý do: {lý do}.",
-	}}).at(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: meeting.HigherScore, Chosen: []meeting.ID{"n-c"}, Reason: "theo quy chế"})
+	}}).
+		at(9, 40, meeting.RoundSettled{
+			ID: "s", Round: "r", Way: meeting.HigherScore, Chosen: []meeting.ID{"n-c"}, Reason: "theo quy chế",
+		})
 	h.says("Có mặt 05 trên 05 đơn vị tại thời điểm bỏ phiếu. Phát ra 05, thu về 05, hợp lệ 05, không hợp lệ 0.",
 		"Đề nghị tặng Cờ thi đua cho 01 đơn vị (xét điểm cao hơn giữa các đơn vị bằng phiếu): Sở C; lý do: theo quy chế.")
 }
@@ -351,17 +422,21 @@ func leaving(units ...meeting.ID) meeting.UnitsMarked {
 func TestHandsAreOfThoseWhoWereThere(t *testing.T) {
 	rule := meeting.MotionRule()
 	newHall(t).open().at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule}).at(9, 1, leaving("e")).
-		at(9, 2, meeting.TotalsEntered{Round: "m", Totals: tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 2, Disagree: 2}}}}).
+		at(9, 2, meeting.TotalsEntered{
+			Round: "m", Totals: tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 2, Disagree: 2}}},
+		}).
 		at(9, 3, leaving("d")).declare(9, 4, "m", "").
 		says("Ra về lúc 09 giờ 01", "Từ 09 giờ 01 có mặt 04 đơn vị. Từ 09 giờ 03 có mặt 03 đơn vị.",
-			"có mặt khi biểu quyết: 04. Đã rời phòng họp: Sở E. Đồng ý: 02; không đồng ý: 02", "Cần trên 1/2 tổng số 04 đơn vị", "Hội nghị không thông qua.")
+			"có mặt khi biểu quyết: 04. Đã rời phòng họp: Sở E. Đồng ý: 02; không đồng ý: 02",
+			"Cần trên 1/2 tổng số 04 đơn vị", "Hội nghị không thông qua.")
 }
 
 // Who left before a name was called is said to have left: it has not abstained.
 func TestTheRollCallSaysWhoHadLeft(t *testing.T) {
 	h := newHall(t, by(meeting.RollCallVote, false)).open().
 		at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a", Unit: "a"}},
-			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-b", Unit: "b"}}, meeting.NominationsClosed{Title: "flag"}).
+			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-b", Unit: "b"}},
+			meeting.NominationsClosed{Title: "flag"}).
 		at(8, 30, meeting.ItemBegun{Item: "vote"}).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
 	for _, u := range []meeting.ID{"a", "b", "c", "d"} {
 		h.at(9, 5, meeting.AnswerGiven{Round: "r", Unit: u, Candidate: "n-a", Mark: tally.Agree})
@@ -370,7 +445,8 @@ func TestTheRollCallSaysWhoHadLeft(t *testing.T) {
 	for _, u := range []meeting.ID{"a", "b", "c"} {
 		h.at(9, 7, meeting.AnswerGiven{Round: "r", Unit: u, Candidate: "n-b", Mark: tally.Disagree})
 	}
-	h.declare(9, 30, "r", "").says("có mặt khi biểu quyết: 04", "3 | Sở C | Đồng ý | Không đồng ý", "4 | Sở D | Đồng ý | Vắng | Chỉ có mặt khi gọi một số tên").
+	h.declare(9, 30, "r", "").says("có mặt khi biểu quyết: 04", "3 | Sở C | Đồng ý | Không đồng ý",
+		"4 | Sở D | Đồng ý | Vắng | Chỉ có mặt khi gọi một số tên").
 		never("Sở E | Không", "Không trả lời")
 }
 
@@ -380,16 +456,21 @@ func TestTheRollCallHasALateUnitOnceItAnswered(t *testing.T) {
 	rule.Method = meeting.RollCallVote
 	came := meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present}
 	for _, called := range []bool{false, true} {
-		h := newHall(t).open().at(8, 50, leaving("e")).at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule}).at(9, 1, came)
+		h := newHall(t).open().at(8, 50, leaving("e")).
+			at(9, 0, meeting.RoundOpened{ID: "m", Question: "Nghỉ", Rule: &rule}).
+			at(9, 1, came)
 		for _, u := range []meeting.ID{"a", "b", "c"} {
 			h.at(9, 5, meeting.AnswerGiven{Round: "m", Unit: u, Candidate: "m", Mark: tally.Agree})
 		}
 		if !called {
-			h.declare(9, 30, "m", "").says("có mặt khi biểu quyết: 04. Không được gọi tên: Sở E.", "không ý kiến: 01", "4 | Sở D | Không trả lời").never("5 | Sở E | Không")
+			h.declare(9, 30, "m", "").says("có mặt khi biểu quyết: 04. Không được gọi tên: Sở E.", "không ý kiến: 01",
+				"4 | Sở D | Không trả lời").
+				never("5 | Sở E | Không")
 			continue
 		}
 		h.at(9, 6, meeting.AnswerGiven{Round: "m", Unit: "e", Candidate: "m", Mark: tally.Disagree})
-		h.declare(9, 30, "m", "").says("có mặt khi biểu quyết: 05. Đồng ý: 03; không đồng ý: 01; không ý kiến: 01", "5 | Sở E | Không đồng ý")
+		h.declare(9, 30, "m", "").says("có mặt khi biểu quyết: 05. Đồng ý: 03; không đồng ý: 01; không ý kiến: 01",
+			"5 | Sở E | Không đồng ý")
 	}
 }
 
@@ -397,7 +478,8 @@ func TestTheRollCallHasALateUnitOnceItAnswered(t *testing.T) {
 func TestWhoIsRecusedMissesNoAnswer(t *testing.T) {
 	h := newHall(t, by(meeting.RollCallVote, true)).open().
 		at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-a", Unit: "a"}},
-			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-b", Unit: "b"}}, meeting.NominationsClosed{Title: "flag"}).
+			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-b", Unit: "b"}},
+			meeting.NominationsClosed{Title: "flag"}).
 		at(8, 30, meeting.ItemBegun{Item: "vote"}).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"})
 	for _, u := range []meeting.ID{"a", "b", "c", "d", "e"} {
 		for _, on := range []meeting.ID{"a", "b"} {
@@ -406,12 +488,14 @@ func TestWhoIsRecusedMissesNoAnswer(t *testing.T) {
 			}
 		}
 	}
-	h.at(9, 6, leaving("b")).declare(9, 30, "r", "").says("1 | Sở A | Không biểu quyết").never("Không trả lời", "Chỉ có mặt khi gọi")
+	h.at(9, 6, leaving("b")).declare(9, 30, "r", "").says("1 | Sở A | Không biểu quyết").
+		never("Không trả lời", "Chỉ có mặt khi gọi")
 }
 
 // A missing paper is stated beside who had left by the attendance: the program does not know whose it is.
 func TestAMissingPaperIsStated(t *testing.T) {
-	h := heldVote(t).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}, meeting.PapersIssued{Round: "r", Issued: 5}).at(9, 1, leaving("e"))
+	h := heldVote(t).at(9, 0, meeting.RoundOpened{ID: "r", Title: "flag"}, meeting.PapersIssued{Round: "r", Issued: 5}).
+		at(9, 1, leaving("e"))
 	for range 4 {
 		h.at(9, 5, meeting.PaperSealed{Round: "r", Marks: h.marks("11..")})
 	}

@@ -40,7 +40,8 @@ func (w *writing) verbatim(s string) string {
 }
 
 // stopped takes the second full stop away after "6:45 p.m.", a quotation, and a gap to be filled in.
-var stopped = strings.NewReplacer("a.m..", "a.m.", "p.m..", "p.m.", ".”.", ".”", "?”.", "?”", `.".`, `."`, `?".`, `?"`, gap+".", gap)
+var stopped = strings.NewReplacer("a.m..", "a.m.", "p.m..", "p.m.", ".”.", ".”", "?”.", "?”", `.".`, `."`, `?".`, `?"`,
+	gap+".", gap)
 
 // enclosed puts full stops and commas within quotation marks, where they stand in the United States.
 var enclosed = strings.NewReplacer("?”.", "?”", "!”.", "!”", "?”,", "?”", "!”,", "!”", "”.", ".”", "”,", ",”")

@@ -5,31 +5,81 @@ import "thuky/meeting/lang"
 // forms are what the papers around the meeting say: the count, the proposal, the ballot paper, the lists.
 var forms = []Phrase{
 	{Key: "count.units", Text: lang.Text{"Số đơn vị", "Members"}},
-	{Key: "count.called", Text: lang.Text{"triệu tập {triệu tập}; có mặt {có mặt}; vắng mặt {vắng mặt}.", "{summoned} in all, {present} present, {absent} absent."}},
-	{Key: "count.called-written", Text: lang.Text{"triệu tập {triệu tập}; có mặt {có mặt}; vắng mặt {vắng mặt}, trong đó gửi phiếu bằng văn bản {gửi văn bản}.", "{summoned} in all, {present} present, {absent} absent, {in writing} voting in writing."}},
+	{
+		Key:  "count.called",
+		Text: lang.Text{"triệu tập {triệu tập}; có mặt {có mặt}; vắng mặt {vắng mặt}.", "{summoned} in all, {present} present, {absent} absent."},
+	},
+	{
+		Key:  "count.called-written",
+		Text: lang.Text{"triệu tập {triệu tập}; có mặt {có mặt}; vắng mặt {vắng mặt}, trong đó gửi phiếu bằng văn bản {gửi văn bản}.", "{summoned} in all, {present} present, {absent} absent, {in writing} voting in writing."},
+	},
 	{Key: "count.quota", Text: lang.Text{"Số lượng được chọn", "Places"}},
 	{Key: "count.list", Text: lang.Text{"Danh sách theo thứ tự trên phiếu", "Candidates in ballot order"}},
-	{Key: "count.ended", Text: lang.Text{"Việc kiểm phiếu kết thúc vào {thời gian}./.", "The count closed at {moment}."}},
-	{Key: "log.record", Text: lang.Text{"Lập từ bản ghi điện tử của Hội nghị gồm {số} sự kiện, mã đối chiếu {mã}.", "Prepared from the electronic record of the meeting: {number} event(s), code {code}."}},
+	{
+		Key:  "count.ended",
+		Text: lang.Text{"Việc kiểm phiếu kết thúc vào {thời gian}./.", "The count closed at {moment}."},
+	},
+	{
+		Key:  "log.record",
+		Text: lang.Text{"Lập từ bản ghi điện tử của Hội nghị gồm {số} sự kiện, mã đối chiếu {mã}.", "Prepared from the electronic record of the meeting: {number} event(s), code {code}."},
+	},
 
 	{Key: "proposal.to", Text: lang.Text{"Kính gửi: {nơi nhận}", "To: {addressee}"}},
 	{Key: "proposal.subject", Text: lang.Text{"Về việc đề nghị tặng {danh hiệu} năm {năm}", "{title} for {year}"}},
-	{Key: "proposal.held", Text: lang.Text{"{ngày}, {cụm} tổ chức {hội nghị}, có mặt {số} trên {tổng số} đơn vị thành viên.", "{body} met on {date} for its “{meeting}”, with {number} of {total} member(s) present."}, Free: []string{"số", "tổng số"}},
-	{Key: "proposal.held-planned", Text: lang.Text{"{ngày}, {cụm} tổ chức {hội nghị}.", "{body} meets on {date} for its “{meeting}”."}},
-	{Key: "proposal.grounds", Text: lang.Text{"Căn cứ kết quả bình xét, suy tôn tại Hội nghị (Biên bản số {số biên bản}), {cụm} đề nghị tặng:", "On the votes taken there, {body} proposes:"}, Free: []string{"cụm"}},
+	{
+		Key:  "proposal.held",
+		Text: lang.Text{"{ngày}, {cụm} tổ chức {hội nghị}, có mặt {số} trên {tổng số} đơn vị thành viên.", "{body} met on {date} for its “{meeting}”, with {number} of {total} member(s) present."},
+		Free: []string{"số", "tổng số"},
+	},
+	{
+		Key:  "proposal.held-planned",
+		Text: lang.Text{"{ngày}, {cụm} tổ chức {hội nghị}.", "{body} meets on {date} for its “{meeting}”."},
+	},
+	{
+		Key:  "proposal.grounds",
+		Text: lang.Text{"Căn cứ kết quả bình xét, suy tôn tại Hội nghị (Biên bản số {số biên bản}), {cụm} đề nghị tặng:", "On the votes taken there, {body} proposes:"},
+		Free: []string{"cụm"},
+	},
 	{Key: "proposal.title", Text: lang.Text{"{danh hiệu} cho {số} {loại}:", "{title}:"}, Free: []string{"số", "loại"}},
-	{Key: "proposal.attached", Text: lang.Text{"(Có Danh sách đề nghị khen thưởng kèm theo.)", "The list of proposed awards is attached."}},
-	{Key: "proposal.asks", Text: lang.Text{"{cụm} kính trình {cấp trên} xem xét, quyết định./.", "{body} submits this proposal to {superior} for decision."}, Free: []string{"cụm"}},
-	{Key: "list.attached", Text: lang.Text{"(Kèm theo Tờ trình số {số tờ trình} {ngày} của {cơ quan})", "Attached to the proposal of {date}"}},
+	{
+		Key:  "proposal.attached",
+		Text: lang.Text{"(Có Danh sách đề nghị khen thưởng kèm theo.)", "The list of proposed awards is attached."},
+	},
+	{
+		Key:  "proposal.asks",
+		Text: lang.Text{"{cụm} kính trình {cấp trên} xem xét, quyết định./.", "{body} submits this proposal to {superior} for decision."},
+		Free: []string{"cụm"},
+	},
+	{
+		Key:  "list.attached",
+		Text: lang.Text{"(Kèm theo Tờ trình số {số tờ trình} {ngày} của {cơ quan})", "Attached to the proposal of {date}"},
+	},
 
 	{Key: "ballot.name", Text: lang.Text{"phiếu bình xét {mục đích}", "ballot paper: {purpose}"}},
 	{Key: "ballot.name-office", Text: lang.Text{"phiếu {mục đích}", "ballot paper: {purpose}"}},
 	{Key: "ballot.stamp", Text: lang.Text{"Dấu Tổ kiểm phiếu", "Tellers' stamp"}},
-	{Key: "ballot.guide", Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. {marking} A paper is invalid if {reason}. {remark}"}, Free: []string{"cụm"}},
-	{Key: "ballot.guide-blank", Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. Ghi tên các {loại} theo danh sách Hội nghị đã chốt. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. Write in the names on the closed list of candidates. {marking} A paper is invalid if {reason}. {remark}"}, Free: []string{"cụm"}},
-	{Key: "ballot.mark", Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}.", "Put an X in one of the two boxes beside each name."}},
-	{Key: "ballot.mark-limit", Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}; đồng ý không quá {số} {loại}.", "Vote for no more than {number} name(s): put an X in one of the two boxes beside each name."}},
+	{
+		Key:  "ballot.guide",
+		Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. {marking} A paper is invalid if {reason}. {remark}"},
+		Free: []string{"cụm"},
+	},
+	{
+		Key:  "ballot.guide-blank",
+		Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. Ghi tên các {loại} theo danh sách Hội nghị đã chốt. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. Write in the names on the closed list of candidates. {marking} A paper is invalid if {reason}. {remark}"},
+		Free: []string{"cụm"},
+	},
+	{
+		Key:  "ballot.mark",
+		Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}.", "Put an X in one of the two boxes beside each name."},
+	},
+	{
+		Key:  "ballot.mark-limit",
+		Text: lang.Text{"Đánh dấu X vào một trong hai ô của mỗi {loại}; đồng ý không quá {số} {loại}.", "Vote for no more than {number} name(s): put an X in one of the two boxes beside each name."},
+	},
 	{Key: "ballot.foreign", Text: lang.Text{"không do Tổ kiểm phiếu phát hành", "it was not issued by the tellers"}},
-	{Key: "signin.sums", Text: lang.Text{"Triệu tập: {tổng số} đơn vị; có mặt: {gạch}; vắng: {gạch}; khách mời: {gạch}.", "Members {total}; present {gap}; absent {gap}; guests present {gap}."}},
+	{
+		Key:  "signin.sums",
+		Text: lang.Text{"Triệu tập: {tổng số} đơn vị; có mặt: {gạch}; vắng: {gạch}; khách mời: {gạch}.", "Members {total}; present {gap}; absent {gap}; guests present {gap}."},
+	},
 	{Key: "programme.ends", Text: lang.Text{"Dự kiến kết thúc: {giờ}./.", "Expected to close at {time}."}},
 }

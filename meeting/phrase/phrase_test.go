@@ -118,7 +118,9 @@ func TestATextThatHoldsSaysEveryFact(t *testing.T) {
 			t.Fatalf("%q says %q", text, said)
 		}
 		if !slices.ContainsFunc(p.Text[:], func(standard string) bool {
-			return !slices.ContainsFunc(placeholders(standard), func(n string) bool { return !holds(p.Free, n) && !strings.Contains(said, "«"+searched(n)+"»") })
+			return !slices.ContainsFunc(placeholders(standard), func(n string) bool {
+				return !holds(p.Free, n) && !strings.Contains(said, "«"+searched(n)+"»")
+			})
 		}) {
 			t.Fatalf("%q leaves something out", text)
 		}

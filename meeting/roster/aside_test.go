@@ -52,8 +52,10 @@ func TestTheMeetingsOwnPartsLeaveATotalOut(t *testing.T) {
 // TestNoPointsAreLeftOutWithoutASign: whatever the headings, each column is named, as taken or as left out; where the list has
 // another total than what is taken adds up to, its row says so.
 func TestNoPointsAreLeftOutWithoutASign(t *testing.T) {
-	words := slices.Concat(aboveWords, partWords, selfWords, crossedWords, bonusWords, penaltyWords, totalWords, []string{"Điểm phúc tra", "Kết quả", "Năm 2025", "Bình xét", "Chuyển đổi số (20 điểm)", "Khối A", "Điểm I"})
-	title := rapid.OneOf(rapid.SampledFrom(words), rapid.SampledFrom(words), rapid.StringMatching(`Q[a-zăâđêôơư]{3,12}( [a-zăâđêôơư]{2,8})?`))
+	words := slices.Concat(aboveWords, partWords, selfWords, crossedWords, bonusWords, penaltyWords, totalWords,
+		[]string{"Điểm phúc tra", "Kết quả", "Năm 2025", "Bình xét", "Chuyển đổi số (20 điểm)", "Khối A", "Điểm I"})
+	title := rapid.OneOf(rapid.SampledFrom(words), rapid.SampledFrom(words),
+		rapid.StringMatching(`Q[a-zăâđêôơư]{3,12}( [a-zăâđêôơư]{2,8})?`))
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 7).Draw(t, "columns")
 		head := [][]string{{"STT", "Đơn vị"}, {"", ""}}[:rapid.IntRange(1, 2).Draw(t, "lines")]
@@ -71,7 +73,11 @@ func TestNoPointsAreLeftOutWithoutASign(t *testing.T) {
 		for i := range rapid.IntRange(2, 5).Draw(t, "rows") {
 			row := []string{fmt.Sprint(i + 1), fmt.Sprintf("Vụ số %d", i+1)}
 			for range n {
-				row = append(row, meeting.Points(rapid.OneOf(rapid.IntRange(1_01, 19_99), rapid.Map(rapid.IntRange(0, 9), func(n int) int { return n * 100 })).Draw(t, "points")).String())
+				row = append(row,
+					meeting.Points(rapid.OneOf(rapid.IntRange(1_01, 19_99),
+						rapid.Map(rapid.IntRange(0, 9), func(n int) int { return n * 100 })).
+						Draw(t, "points")).
+						String())
 			}
 			rows = append(rows, row)
 		}
@@ -82,7 +88,9 @@ func TestNoPointsAreLeftOutWithoutASign(t *testing.T) {
 		h := newHall(t)
 		p := roster.NewPlan(h.m, r, h.id)
 		for at := 2; at < n+2; at++ {
-			said := slices.ContainsFunc(p.Roster.Columns, func(c roster.Column) bool { return c.At == at && c.Title != "" }) ||
+			said := slices.ContainsFunc(p.Roster.Columns, func(c roster.Column) bool {
+				return c.At == at && c.Title != ""
+			}) ||
 				slices.ContainsFunc(p.LeftOut, func(c roster.LeftColumn) bool { return c.At == at })
 			if !said {
 				t.Fatalf("nothing is said of column %d: %v", at, rows)
@@ -96,7 +104,9 @@ func TestNoPointsAreLeftOutWithoutASign(t *testing.T) {
 			total, _ := h.m.Total(h.unit(e.Unit).ID)
 			for _, sum := range e.Sums {
 				c := p.Roster.Columns[sum.Column]
-				told := slices.ContainsFunc(e.Problems, func(p roster.Problem) bool { return p.Kind == roster.OtherSum && p.Column == c.At+1 })
+				told := slices.ContainsFunc(e.Problems, func(p roster.Problem) bool {
+					return p.Kind == roster.OtherSum && p.Column == c.At+1
+				})
 				if c.Stage == meeting.CrossChecked && len(e.Scores) > 0 && told == (sum.Points == total) {
 					t.Fatalf("the total is %v, that of the list %v, told %t: %v", total, sum.Points, told, rows)
 				}
@@ -134,10 +144,15 @@ func TestWhatIsSaidOfAColumnHolds(t *testing.T) {
 	}
 	// Who gave the points stands above what they are for.
 	named := roster.Named{}
-	for _, heading := range []string{"Điểm tự chấm Chuyên môn", "Điểm tự chấm Xây dựng", "Điểm thẩm định Chuyên môn", "Điểm thẩm định Xây dựng"} {
+	for _, heading := range []string{
+		"Điểm tự chấm Chuyên môn", "Điểm tự chấm Xây dựng", "Điểm thẩm định Chuyên môn", "Điểm thẩm định Xây dựng",
+	} {
 		named = named.With(heading, "criterion")
 	}
-	r, err := roster.Find([]roster.Sheet{sheet(csv("Đơn vị;Điểm tự chấm;;Điểm thẩm định;\n;Chuyên môn;Xây dựng;Chuyên môn;Xây dựng\nSở A;60;40;50;30\nSở B;55;35;55;35")...)}, "")
+	r, err := roster.Find([]roster.Sheet{
+		sheet(csv("Đơn vị;Điểm tự chấm;;Điểm thẩm định;\n;Chuyên môn;Xây dựng;Chuyên môn;Xây dựng\nSở A;60;40;50;30\nSở B;55;35;55;35")...),
+	},
+		"")
 	if err == nil {
 		r, err = r.Knowing(named)
 	}

@@ -65,7 +65,8 @@ func TestAColumnNamesACriterionOfTheMeeting(t *testing.T) {
 // TestACriterionIsNamedAboveWhoScored: in merged cells, the criterion above and who gave the points below.
 func TestACriterionIsNamedAboveWhoScored(t *testing.T) {
 	h := scoringHall(t)
-	p := h.plan([]string{"STT", "Đơn vị", "Nhiệm vụ chính trị", "", "Sáng kiến"}, []string{"", "", "Tự chấm", "Thẩm định", ""}, []string{"1", "Vụ A", "38", "37", "5"})
+	p := h.plan([]string{"STT", "Đơn vị", "Nhiệm vụ chính trị", "", "Sáng kiến"},
+		[]string{"", "", "Tự chấm", "Thẩm định", ""}, []string{"1", "Vụ A", "38", "37", "5"})
 	h.do(p.Bodies()...)
 	u := h.unit("Vụ A")
 	for _, c := range []struct {
@@ -85,7 +86,8 @@ func TestACriterionIsNamedAboveWhoScored(t *testing.T) {
 // TestMoreThanTheMeetingsMaximumIsRefused, with where it stands.
 func TestMoreThanTheMeetingsMaximumIsRefused(t *testing.T) {
 	h := scoringHall(t)
-	p := h.plan([]string{"Đơn vị", "Điểm tự chấm Nhiệm vụ chính trị", "Điểm thưởng Sáng kiến"}, []string{"Vụ A", "45", ""}, []string{"Vụ B", "40", "9"})
+	p := h.plan([]string{"Đơn vị", "Điểm tự chấm Nhiệm vụ chính trị", "Điểm thưởng Sáng kiến"},
+		[]string{"Vụ A", "45", ""}, []string{"Vụ B", "40", "9"})
 	if got := states(p); got != "xx" || len(p.Bodies()) > 0 {
 		t.Fatalf("%s %+v", got, p.Bodies())
 	}
@@ -100,13 +102,16 @@ func TestMoreThanTheMeetingsMaximumIsRefused(t *testing.T) {
 // TestTheSheetSaysWhoScored where the names of its columns do not: its title, its name or the file's.
 func TestTheSheetSaysWhoScored(t *testing.T) {
 	head, row := []string{"STT", "Đơn vị", "Nhiệm vụ chính trị (tối đa 40)"}, []string{"1", "Vụ A", "38"}
-	titled, named, filed, both := sheet([]string{"BẢNG ĐIỂM TỰ CHẤM NĂM 2020"}, head, row), sheet(head, row), sheet(head, row), sheet([]string{"Bảng điểm tự chấm và thẩm định"}, head, row)
+	titled, named, filed, both := sheet([]string{"BẢNG ĐIỂM TỰ CHẤM NĂM 2020"}, head, row), sheet(head, row), sheet(head,
+		row), sheet([]string{"Bảng điểm tự chấm và thẩm định"}, head, row)
 	named.Name, filed.File = "Điểm tự chấm theo từng tiêu chí", "bang-diem-diem-tu-cham-theo-tung-tieu-chi"
 	named.File = "Tự chấm và thẩm định" // and the other sheets
 	for _, c := range []struct {
 		sheet roster.Sheet
 		want  meeting.Stage
-	}{{titled, meeting.SelfScored}, {named, meeting.SelfScored}, {filed, meeting.SelfScored}, {both, meeting.CrossChecked}, {sheet(head, row), meeting.CrossChecked}} {
+	}{{titled, meeting.SelfScored}, {named, meeting.SelfScored}, {filed, meeting.SelfScored}, {
+		both, meeting.CrossChecked,
+	}, {sheet(head, row), meeting.CrossChecked}} {
 		h := scoringHall(t)
 		r, err := roster.Find([]roster.Sheet{c.sheet}, "")
 		if err != nil {
@@ -122,7 +127,8 @@ func TestTheSheetSaysWhoScored(t *testing.T) {
 // TestACriterionThatIsAddedIsTold, and what would count twice is left out.
 func TestACriterionThatIsAddedIsTold(t *testing.T) {
 	h := scoringHall(t)
-	p := h.plan([]string{"Đơn vị", "Chuyển đổi số (20 điểm)", "Điểm phong trào", "Điểm thưởng", "Tổng điểm"}, []string{"Vụ A", "3", "4", "2", "9"})
+	p := h.plan([]string{"Đơn vị", "Chuyển đổi số (20 điểm)", "Điểm phong trào", "Điểm thưởng", "Tổng điểm"},
+		[]string{"Vụ A", "3", "4", "2", "9"})
 	var added, left []string
 	for _, c := range p.Added() {
 		added = append(added, c.Name+" "+c.Max.String())
@@ -141,7 +147,12 @@ func TestACriterionThatIsAddedIsTold(t *testing.T) {
 // TestTheWordForPointsMakesNoOtherCriterion: "Điểm tự chấm X" beside "X" is the same one by another stage.
 func TestTheWordForPointsMakesNoOtherCriterion(t *testing.T) {
 	h := newHall(t, "Vụ A")
-	h.do(h.plan([]string{"Đơn vị", "Nhiệm vụ chính trị (tối đa 40)", "Điểm tự chấm nhiệm vụ chính trị", "Điểm thưởng sáng kiến", "Điểm thường xuyên (tối đa 5)", "Điểm I (tối đa 5)", "Xây dựng Đảng, đoàn thể (5 điểm)"}, []string{"Vụ A", "38", "39", "2", "3", "4", "5"}).Bodies()...)
+	h.do(h.plan([]string{
+		"Đơn vị", "Nhiệm vụ chính trị (tối đa 40)", "Điểm tự chấm nhiệm vụ chính trị", "Điểm thưởng sáng kiến",
+		"Điểm thường xuyên (tối đa 5)", "Điểm I (tối đa 5)", "Xây dựng Đảng, đoàn thể (5 điểm)",
+	},
+		[]string{"Vụ A", "38", "39", "2", "3", "4", "5"}).
+		Bodies()...)
 	var names []string
 	for _, c := range h.m.Criteria {
 		names = append(names, strings.TrimSpace(c.Name+" "+string(c.Kind)))
@@ -157,8 +168,16 @@ func TestTheWordForPointsMakesNoOtherCriterion(t *testing.T) {
 // TestTheMeetingsOwnSheetMakesTheSameCriteria where there are none yet.
 func TestTheMeetingsOwnSheetMakesTheSameCriteria(t *testing.T) {
 	h := newHall(t, "Vụ A")
-	h.do(h.plan([]string{"STT", "Đơn vị", "Nhiệm vụ chính trị (tối đa 40)", "Sáng kiến (thưởng, tối đa 5)", "Vi phạm (trừ)"}, []string{"1", "Vụ A", "38", "2", "1"}).Bodies()...)
-	want := []meeting.Criterion{{Name: "Nhiệm vụ chính trị", Max: 4000}, {Name: "Sáng kiến", Kind: meeting.Bonus, Max: 500}, {Name: "Vi phạm", Kind: meeting.Penalty}}
+	h.do(h.plan([]string{
+		"STT", "Đơn vị", "Nhiệm vụ chính trị (tối đa 40)", "Sáng kiến (thưởng, tối đa 5)", "Vi phạm (trừ)",
+	},
+		[]string{"1", "Vụ A", "38", "2", "1"}).
+		Bodies()...)
+	want := []meeting.Criterion{
+		{Name: "Nhiệm vụ chính trị", Max: 4000},
+		{Name: "Sáng kiến", Kind: meeting.Bonus, Max: 500},
+		{Name: "Vi phạm", Kind: meeting.Penalty},
+	}
 	if len(h.m.Criteria) != len(want) {
 		t.Fatalf("%+v", h.m.Criteria)
 	}
@@ -172,7 +191,8 @@ func TestTheMeetingsOwnSheetMakesTheSameCriteria(t *testing.T) {
 
 // TestAMeetingReadsTheSheetThatIsShown, though another one names its criteria too.
 func TestAMeetingReadsTheSheetThatIsShown(t *testing.T) {
-	front, list := sheet([]string{"Vi phạm", "Sáng kiến"}, []string{"1", "2"}), sheet([]string{"Đơn vị", "Vi phạm"}, []string{"Vụ A", "3"})
+	front, list := sheet([]string{"Vi phạm", "Sáng kiến"}, []string{"1", "2"}), sheet([]string{"Đơn vị", "Vi phạm"},
+		[]string{"Vụ A", "3"})
 	front.Name, list.Name, front.Open = "Mức", "Danh sách", true
 	r, err := roster.Find([]roster.Sheet{front, list}, "")
 	if err != nil {

@@ -53,9 +53,17 @@ func noSheet(name string, sheets []Sheet) error {
 		}
 	}
 	if len(known) == 0 {
-		return lang.Errorf(ErrInput, lang.Text{"Tệp này không có trang nào tên “%s”: bỏ --sheet.", "This file has no sheet “%s”: leave --sheet out."}, name)
+		return lang.Errorf(ErrInput,
+			lang.Text{
+				"Tệp này không có trang nào tên “%s”: bỏ --sheet.", "This file has no sheet “%s”: leave --sheet out.",
+			},
+			name)
 	}
-	return lang.Errorf(ErrInput, lang.Text{"Không có trang nào tên “%s”: chọn một trong các trang %s.", "There is no sheet “%s”: choose one of %s."}, name, strings.Join(known, ", "))
+	return lang.Errorf(ErrInput,
+		lang.Text{
+			"Không có trang nào tên “%s”: chọn một trong các trang %s.", "There is no sheet “%s”: choose one of %s.",
+		},
+		name, strings.Join(known, ", "))
 }
 
 // noHeader is ErrNoHeader about sheets, of which one may have been asked for.

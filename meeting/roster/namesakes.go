@@ -48,7 +48,9 @@ func partNamesakes(rows []Row) {
 		for i, apart := range TellApart(all) {
 			row := same[i]
 			row.Unit, row.key = apart, name.Fold(apart)
-			row.Problems = slices.DeleteFunc(slices.Clone(row.Problems), func(p Problem) bool { return p.Kind == SameUnit })
+			row.Problems = slices.DeleteFunc(slices.Clone(row.Problems), func(p Problem) bool {
+				return p.Kind == SameUnit
+			})
 		}
 	}
 }

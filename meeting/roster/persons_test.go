@@ -17,7 +17,9 @@ func TestPersonsAreMembers(t *testing.T) {
 		return []Sheet{s}
 	}
 	ofPersons := meeting.Setup{Info: meeting.Info{Form: meeting.Form{Persons: true}}}
-	clubs, err := Find(sheet([]string{"Member", "Representative", "Office"}, []string{"Northern Branch", "Mr Ben Jones", "Secretary"}), "")
+	clubs, err := Find(sheet([]string{"Member", "Representative", "Office"},
+		[]string{"Northern Branch", "Mr Ben Jones", "Secretary"}),
+		"")
 	if err != nil || clubs.Fit(ofPersons).Info.Form.Persons {
 		t.Errorf("who sends somebody is a person: %v", err)
 	}
@@ -80,7 +82,9 @@ func TestPeopleAsFormsAndClubsListThem(t *testing.T) {
 			t.Errorf("%s: %v", list, err)
 			continue
 		}
-		p := NewPlan(&meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true}}}, r, func() string { return "x" })
+		p := NewPlan(&meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true}}}, r, func() string {
+			return "x"
+		})
 		e := p.Entries[0]
 		got := strings.Join([]string{e.Unit, e.Representative.Honorific, e.Representative.Office, e.Phone}, " | ")
 		if got != want || p.Left() != nil {

@@ -102,9 +102,12 @@ func TestAMeetingThatHasBegunKeepsItsUnits(t *testing.T) {
 // TestTheMeetingsCriteriaStand: theirs are the identity, the kind and the maximum, and a total never joins its parts.
 func TestTheMeetingsCriteriaStand(t *testing.T) {
 	h := newHall(t, "Vụ A", "Vụ B")
-	held := []meeting.Criterion{{ID: "c1", Name: "Tiêu chí I", Max: 5000}, {ID: "c2", Name: "Điểm trừ", Kind: meeting.Basic}}
+	held := []meeting.Criterion{
+		{ID: "c1", Name: "Tiêu chí I", Max: 5000}, {ID: "c2", Name: "Điểm trừ", Kind: meeting.Basic},
+	}
 	h.do(meeting.CriteriaSet{Criteria: held})
-	p := h.plan([]string{"Đơn vị", "tiêu chí I (60 điểm)", "Tiêu chí II", "Điểm trừ"}, []string{"Vụ A", "55", "", ""}, []string{"Vụ B", "50", "20", ""})
+	p := h.plan([]string{"Đơn vị", "tiêu chí I (60 điểm)", "Tiêu chí II", "Điểm trừ"}, []string{"Vụ A", "55", "", ""},
+		[]string{"Vụ B", "50", "20", ""})
 	if got := states(p); got != "x~" || p.Entries[0].Problems[0].Kind != roster.OverMaximum {
 		t.Fatalf("%s %+v", got, p.Entries[0].Problems)
 	}
@@ -138,7 +141,8 @@ func TestTheMeetingsCriteriaStand(t *testing.T) {
 // TestAColumnWithoutPointsAddsNoCriterion, nor do points of rows that are refused.
 func TestAColumnWithoutPointsAddsNoCriterion(t *testing.T) {
 	h := newHall(t)
-	p := h.plan([]string{"Đơn vị", "Điện thoại", "Tiêu chí I", "Tiêu chí II"}, []string{"Vụ A", "", "", "-"}, []string{"Vụ B", "", "mười", "5"})
+	p := h.plan([]string{"Đơn vị", "Điện thoại", "Tiêu chí I", "Tiêu chí II"}, []string{"Vụ A", "", "", "-"},
+		[]string{"Vụ B", "", "mười", "5"})
 	if got := p.Bodies(); len(got) != 1 || states(p) != "+x" || p.Count(roster.New) != 1 || p.Count(roster.Refused) != 1 {
 		t.Errorf("%s %+v", states(p), got)
 	}
@@ -147,9 +151,14 @@ func TestAColumnWithoutPointsAddsNoCriterion(t *testing.T) {
 // TestALongListIsOneActionOfSeveralEvents, none above a mebibyte.
 func TestALongListIsOneActionOfSeveralEvents(t *testing.T) {
 	h := newHall(t, "Vụ A")
-	rows := [][]string{{"Unit", "Position", "Tiêu chí 1", "Tiêu chí 2", "Tiêu chí 3", "Tiêu chí 4", "Tiêu chí 5", "Tiêu chí 6"}}
+	rows := [][]string{
+		{"Unit", "Position", "Tiêu chí 1", "Tiêu chí 2", "Tiêu chí 3", "Tiêu chí 4", "Tiêu chí 5", "Tiêu chí 6"},
+	}
 	for i := range 9_000 {
-		rows = append(rows, []string{"Unit-" + strconv.Itoa(i) + strings.Repeat("x", 180), strings.Repeat("x", 190), "1", "2", "3", "4", "5", "6"})
+		rows = append(rows, []string{
+			"Unit-" + strconv.Itoa(i) + strings.Repeat("x", 180), strings.Repeat("x", 190), "1", "2", "3", "4", "5",
+			"6",
+		})
 	}
 	bodies := h.plan(rows...).Bodies()
 	for _, b := range bodies {

@@ -101,9 +101,16 @@ func short(s string) string {
 
 // fieldWords name the fields.
 var fieldWords = map[Field]lang.Text{
-	Unit: {"đơn vị", "member"}, Representative: {"người đại diện", "representative"}, Honorific: {"danh xưng", "honorific"},
-	Office: {"chức vụ", "office"}, Phone: {"điện thoại", "telephone"}, Score: {"điểm", "score"}, Sum: {"tổng", "total"}, Number: {"số thứ tự", "number"},
-	Entered: {"đăng ký", "entered for"}, Ignored: {"không lấy", "not taken"},
+	Unit:           {"đơn vị", "member"},
+	Representative: {"người đại diện", "representative"},
+	Honorific:      {"danh xưng", "honorific"},
+	Office:         {"chức vụ", "office"},
+	Phone:          {"điện thoại", "telephone"},
+	Score:          {"điểm", "score"},
+	Sum:            {"tổng", "total"},
+	Number:         {"số thứ tự", "number"},
+	Entered:        {"đăng ký", "entered for"},
+	Ignored:        {"không lấy", "not taken"},
 }
 
 // Words name the field.

@@ -15,23 +15,30 @@ import (
 // The words of random sheets: names that fold alike, what is refused, what is blank.
 var (
 	unitWords = []string{
-		"Văn phòng Bộ", "VĂN PHÒNG BỘ", "Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật hình sự – hành chính", "Hoà Bình", "Hòa Bình",
-		"Thanh tra Bộ", "Cục A", "", "Tổng cộng", "I. Khối tham mưu", "=cmd|' /C calc'!A0", "@A", "-", "1", "VÍ DỤ Vụ B", "#REF!", "Ghi chú:", "mất ch\ufffd",
+		"Văn phòng Bộ", "VĂN PHÒNG BỘ", "Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật hình sự – hành chính",
+		"Hoà Bình", "Hòa Bình",
+		"Thanh tra Bộ", "Cục A", "", "Tổng cộng", "I. Khối tham mưu", "=cmd|' /C calc'!A0", "@A", "-", "1",
+		"VÍ DỤ Vụ B", "#REF!", "Ghi chú:", "mất ch\ufffd",
 	}
 	personWords = []string{"", "", "Nguyễn Văn A", "NGUYỄN VĂN A", "bà Trần Thị B", "Đ/c Lê Văn C", "Mr", "ông", "#N/A"}
 	phoneWords  = []string{"", "", "0912 345 678", "912345678", "024 3733 1131 máy lẻ 12", "không có", "12"}
-	pointWords  = []string{"", "", "0", "7", "55", "60", "97,5", "97.5", "-3", "1.234", "1.234,5", "một", "—", "1000001"}
+	pointWords  = []string{
+		"", "", "0", "7", "55", "60", "97,5", "97.5", "-3", "1.234", "1.234,5", "một", "—", "1000001",
+	}
 	unitTitles  = []string{"Đơn vị", "Tên đơn vị", "ĐƠN VỊ", "don vi", "Unit"}
 	otherTitles = []string{
-		"STT", "Họ và tên", "Người đại diện", "Danh xưng", "Chức vụ", "Điện thoại", "Ghi chú", "", "Điểm", "Tổng điểm", "Tổng điểm tự chấm", "Tiêu chí I (60 điểm)",
-		"Tiêu chí I tự chấm", "TIÊU CHÍ I (50 điểm) chấm chéo", "Điểm thưởng", "Điểm trừ", "Thưởng", "Tự chấm", "Thẩm định", "Score (max 20)", "Chuyển đổi số (20 điểm)", "~ ~ (9 điểm)",
+		"STT", "Họ và tên", "Người đại diện", "Danh xưng", "Chức vụ", "Điện thoại", "Ghi chú", "", "Điểm", "Tổng điểm",
+		"Tổng điểm tự chấm", "Tiêu chí I (60 điểm)",
+		"Tiêu chí I tự chấm", "TIÊU CHÍ I (50 điểm) chấm chéo", "Điểm thưởng", "Điểm trừ", "Thưởng", "Tự chấm",
+		"Thẩm định", "Score (max 20)", "Chuyển đổi số (20 điểm)", "~ ~ (9 điểm)",
 	}
 )
 
 // randomSheet is a table of a unit's column and others, with titles above it and anything below.
 func randomSheet() *rapid.Generator[roster.Sheet] {
 	return rapid.Custom(func(t *rapid.T) roster.Sheet {
-		titles := append(rapid.SliceOfN(rapid.SampledFrom(otherTitles), 0, 7).Draw(t, "titles"), rapid.SampledFrom(unitTitles).Draw(t, "unit title"))
+		titles := append(rapid.SliceOfN(rapid.SampledFrom(otherTitles), 0, 7).Draw(t, "titles"),
+			rapid.SampledFrom(unitTitles).Draw(t, "unit title"))
 		titles = rapid.Permutation(titles).Draw(t, "columns")
 		rows := [][]string{}
 		for range rapid.IntRange(0, 2).Draw(t, "above") {
@@ -42,7 +49,8 @@ func randomSheet() *rapid.Generator[roster.Sheet] {
 			var row []string
 			for range titles {
 				row = append(row, rapid.OneOf(
-					rapid.SampledFrom(unitWords), rapid.SampledFrom(personWords), rapid.SampledFrom(phoneWords), rapid.SampledFrom(pointWords), rapid.String(),
+					rapid.SampledFrom(unitWords), rapid.SampledFrom(personWords), rapid.SampledFrom(phoneWords),
+					rapid.SampledFrom(pointWords), rapid.String(),
 				).Draw(t, "cell"))
 			}
 			for i, title := range titles { // mostly what belongs there
@@ -81,16 +89,32 @@ func randomHall(t *rapid.T) *hall {
 			criterion = h.m.Criteria[rapid.IntRange(0, n-1).Draw(t, "criterion")].ID
 		}
 		points := meeting.Points(rapid.IntRange(0, 7000).Draw(t, "points"))
-		person := meeting.Person{Honorific: "ông", Name: rapid.SampledFrom(personWords).Draw(t, "person"), Office: rapid.SampledFrom(personWords).Draw(t, "office")}
+		person := meeting.Person{
+			Honorific: "ông",
+			Name:      rapid.SampledFrom(personWords).Draw(t, "person"),
+			Office:    rapid.SampledFrom(personWords).Draw(t, "office"),
+		}
 		_ = h.try(rapid.SampledFrom([]meeting.Body{
-			meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: meeting.ID(h.id()), Name: rapid.SampledFrom(unitWords).Draw(t, "name")}},
-			meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: meeting.ID(h.id()), Name: "Đơn vị " + h.id(), Representative: person}},
-			meeting.RosterTaken{Units: []meeting.RosterUnit{{ID: unit, Name: "Văn phòng Bộ", Representative: person, Phone: "0900"}}},
+			meeting.UnitAdded{
+				NewUnit: meeting.NewUnit{ID: meeting.ID(h.id()), Name: rapid.SampledFrom(unitWords).Draw(t, "name")},
+			},
+			meeting.UnitAdded{
+				NewUnit: meeting.NewUnit{ID: meeting.ID(h.id()), Name: "Đơn vị " + h.id(), Representative: person},
+			},
+			meeting.RosterTaken{
+				Units: []meeting.RosterUnit{{ID: unit, Name: "Văn phòng Bộ", Representative: person, Phone: "0900"}},
+			},
 			meeting.CriteriaSet{Criteria: append(h.m.Criteria[:len(h.m.Criteria):len(h.m.Criteria)], meeting.Criterion{
-				ID: meeting.ID(h.id()), Name: rapid.SampledFrom([]string{"tiêu chí I", "Tổng điểm", "Điểm", "Điểm thưởng", "Điểm trừ"}).Draw(t, "criterion's name"),
-				Kind: rapid.SampledFrom([]meeting.CriterionKind{meeting.Basic, meeting.Bonus, meeting.Penalty}).Draw(t, "kind"), Max: points,
+				ID: meeting.ID(h.id()),
+				Name: rapid.SampledFrom([]string{"tiêu chí I", "Tổng điểm", "Điểm", "Điểm thưởng", "Điểm trừ"}).
+					Draw(t, "criterion's name"),
+				Kind: rapid.SampledFrom([]meeting.CriterionKind{meeting.Basic, meeting.Bonus, meeting.Penalty}).
+					Draw(t, "kind"),
+				Max: points,
 			})},
-			meeting.ScoresEntered{Scores: []meeting.Score{{Unit: unit, Criterion: criterion, Stage: meeting.SelfScored, Points: &points}}},
+			meeting.ScoresEntered{
+				Scores: []meeting.Score{{Unit: unit, Criterion: criterion, Stage: meeting.SelfScored, Points: &points}},
+			},
 			meeting.UnitRemoved{Unit: unit},
 			meeting.ItemBegun{Item: "i1"},
 			meeting.UnitsMarked{Units: []meeting.ID{unit}, Status: meeting.Present},
@@ -126,7 +150,8 @@ func TestEveryPlanCanBeTakenOnce(t *testing.T) {
 			was, had := before[name.Fold(e.Unit)]
 			is, has := after[name.Fold(e.Unit)]
 			switch {
-			case (e.State == roster.Refused) != slices.ContainsFunc(e.Problems, roster.Problem.Refuses), (e.State == roster.Changed) != (len(e.Changes) > 0):
+			case (e.State == roster.Refused) != slices.ContainsFunc(e.Problems, roster.Problem.Refuses),
+				(e.State == roster.Changed) != (len(e.Changes) > 0):
 				t.Fatalf("%+v", e)
 			case e.State == roster.New && (had || !has), e.State == roster.Changed && (!had || is == was), e.State == roster.Same && is != was:
 				t.Fatalf("%+v: was %s, is %s", e, was, is)

@@ -10,14 +10,22 @@ import (
 func TestAnAwardIsNeverGuessed(t *testing.T) {
 	h := newHall(t)
 	for _, called := range []string{"Cờ thi đua", "Giấy khen, loại một", "Chiến sĩ thi đua cơ sở"} {
-		h.do(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: meeting.ID(h.id()), Name: called, Rule: meeting.MotionRule()}})
+		h.do(meeting.TitleAdded{
+			NewTitle: meeting.NewTitle{ID: meeting.ID(h.id()), Name: called, Rule: meeting.MotionRule()},
+		})
 	}
 	for cell, want := range map[string]struct {
 		awards int
 		left   roster.Kind
 	}{
-		"co thi dua": {1, ""}, "Cờ thi đua; Cờ thi đua": {1, ""}, "Giấy khen, loại một và Cờ thi đua.": {2, ""}, "-": {0, ""},
-		"Cờ thi đua của Bộ": {0, roster.NoAward}, "Cờ": {0, roster.NoAward}, "x": {0, roster.NoAward}, "Không đăng ký Cờ thi đua": {0, roster.NoAward},
+		"co thi dua":                         {1, ""},
+		"Cờ thi đua; Cờ thi đua":             {1, ""},
+		"Giấy khen, loại một và Cờ thi đua.": {2, ""},
+		"-":                        {0, ""},
+		"Cờ thi đua của Bộ":        {0, roster.NoAward},
+		"Cờ":                       {0, roster.NoAward},
+		"x":                        {0, roster.NoAward},
+		"Không đăng ký Cờ thi đua": {0, roster.NoAward},
 		"Cờ thi đua, Chiến sĩ thi đua cơ sở": {1, roster.OthersAward},
 	} {
 		p := h.plan([]string{"STT", "Đơn vị", "Đăng ký danh hiệu"}, []string{"1", "Vụ A", cell})

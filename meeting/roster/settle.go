@@ -153,7 +153,9 @@ func onlyUnit(columns []Column) {
 	if at := slices.IndexFunc(columns, called("name")); at >= 0 && slices.ContainsFunc(columns, called("surname")) {
 		columns[at].part = 1
 	}
-	title := slices.IndexFunc(columns, func(c Column) bool { return c.Field == Office && !c.said && called("title")(c) })
+	title := slices.IndexFunc(columns, func(c Column) bool {
+		return c.Field == Office && !c.said && called("title")(c)
+	})
 	other := func(c Column) bool { return c.Field == Office && c.part == 0 && c.At != columns[title].At }
 	if title >= 0 && slices.ContainsFunc(columns, other) {
 		columns[title].Field = Honorific // "Sir", beside "Job title"

@@ -160,7 +160,8 @@ func fractions(t *rapid.T) (tally.Fraction, bool) {
 func TestNeededIsTheSmallestThatSatisfies(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f, strict := fractions(t)
-		base := rapid.OneOf(rapid.IntRange(0, 20), rapid.IntRange(0, 1_000_000_000), rapid.IntRange(0, math.MaxInt)).Draw(t, "base")
+		base := rapid.OneOf(rapid.IntRange(0, 20), rapid.IntRange(0, 1_000_000_000), rapid.IntRange(0, math.MaxInt)).
+			Draw(t, "base")
 		satisfies := func(agree int) bool { // by definition, on exact fractions
 			share := new(big.Rat).Mul(big.NewRat(f.Num, f.Den), big.NewRat(int64(base), 1))
 			c := big.NewRat(int64(agree), 1).Cmp(share)

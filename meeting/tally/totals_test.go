@@ -92,12 +92,18 @@ func TestTotalsThatDoNotAddUpAreRefused(t *testing.T) {
 		},
 		{
 			"16 returned, but 9 valid and none invalid", 0,
-			tally.Totals{Returned: 16, Valid: 9, Names: []tally.Votes{{Agree: 3, Disagree: 6}, {Agree: 7, Disagree: 2}, {Agree: 2, Disagree: 7}}},
+			tally.Totals{
+				Returned: 16,
+				Valid:    9,
+				Names:    []tally.Votes{{Agree: 3, Disagree: 6}, {Agree: 7, Disagree: 2}, {Agree: 2, Disagree: 7}},
+			},
 			tally.SumError{Sum: tally.SumReturned, Left: 9, Right: 16},
 		},
 		{
 			"reasons for 1 of 2", 0,
-			tally.Totals{Returned: 3, Valid: 1, Invalid: 2, Reasons: map[string]int{"rách": 1}, Names: []tally.Votes{{Agree: 1}}},
+			tally.Totals{
+				Returned: 3, Valid: 1, Invalid: 2, Reasons: map[string]int{"rách": 1}, Names: []tally.Votes{{Agree: 1}},
+			},
 			tally.SumError{Sum: tally.SumReasons, Left: 1, Right: 2},
 		},
 		{
@@ -107,7 +113,9 @@ func TestTotalsThatDoNotAddUpAreRefused(t *testing.T) {
 		},
 		{
 			"more agreements than marks", 1,
-			tally.Totals{Returned: 3, Valid: 3, Blank: 1, Names: []tally.Votes{{Agree: 2, None: 1}, {Agree: 1, None: 2}}},
+			tally.Totals{
+				Returned: 3, Valid: 3, Blank: 1, Names: []tally.Votes{{Agree: 2, None: 1}, {Agree: 1, None: 2}},
+			},
 			tally.SumError{Sum: tally.SumMarks, Left: 3, Right: 2},
 		},
 	} {
@@ -124,7 +132,8 @@ func TestTotalsThatDoNotAddUpAreRefused(t *testing.T) {
 func TestBlankPapersAreNotAmongTheValidWhereTheyAreInvalid(t *testing.T) {
 	r := tally.Default(tally.Valid)
 	r.Blank = tally.BlankInvalid
-	_, err := tally.OfTotals("", r, tally.Heads{}, []string{"A"}, tally.Totals{Returned: 1, Valid: 1, Blank: 1, Names: []tally.Votes{{None: 1}}})
+	_, err := tally.OfTotals("", r, tally.Heads{}, []string{"A"},
+		tally.Totals{Returned: 1, Valid: 1, Blank: 1, Names: []tally.Votes{{None: 1}}})
 	if sum := (*tally.SumError)(nil); !errors.As(err, &sum) || sum.Sum != tally.SumBlank {
 		t.Errorf("got %v", err)
 	}
@@ -133,10 +142,11 @@ func TestBlankPapersAreNotAmongTheValidWhereTheyAreInvalid(t *testing.T) {
 // TestTotalsThatExceedTheHeads: three names with 3, 7 and 2 agreements, 9 valid, 16 returned of 11 issued. They add
 // up when 7 are invalid, so there is a verdict, but it says that it does not balance: as with papers.
 func TestTotalsThatExceedTheHeads(t *testing.T) {
-	v, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{Issued: new(11)}, []string{"A", "B", "C"}, tally.Totals{
-		Returned: 16, Valid: 9, Invalid: 7,
-		Names: []tally.Votes{{Agree: 3, Disagree: 6}, {Agree: 7, Disagree: 2}, {Agree: 2, Disagree: 7}},
-	})
+	v, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{Issued: new(11)}, []string{"A", "B", "C"},
+		tally.Totals{
+			Returned: 16, Valid: 9, Invalid: 7,
+			Names: []tally.Votes{{Agree: 3, Disagree: 6}, {Agree: 7, Disagree: 2}, {Agree: 2, Disagree: 7}},
+		})
 	if err != nil || v.Balanced || len(v.Problems) != 1 || v.Problems[0] != "returned>issued" {
 		t.Errorf("got %+v, %v", v, err)
 	}
@@ -171,7 +181,8 @@ func TestARecusalShrinksThatNamesBase(t *testing.T) {
 	} {
 		r := tally.Default(c.base)
 		r.Threshold, r.Strict = tally.Fraction{Num: 4, Den: 5}, false
-		v, err := tally.OfTotals("", r, tally.Heads{Members: new(6), Present: new(6), Voters: new(6)}, []string{"A", "B"},
+		v, err := tally.OfTotals("", r, tally.Heads{Members: new(6), Present: new(6), Voters: new(6)},
+			[]string{"A", "B"},
 			tally.Totals{Returned: 6, Valid: 6, Names: votes})
 		if err != nil {
 			t.Fatal(err)
@@ -219,7 +230,8 @@ func TestOnlyTheMinorityIsCounted(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 
-	v, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"}, tally.Totals{Returned: 13, Valid: 13, Names: []tally.Votes{got}})
+	v, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"},
+		tally.Totals{Returned: 13, Valid: 13, Names: []tally.Votes{got}})
 	if err != nil || v.Names[0].Computed != tally.Disagree {
 		t.Errorf("the verdict does not say what was computed: %+v, %v", v, err)
 	}

@@ -28,18 +28,29 @@ func drawVote(t *rapid.T) vote {
 		}
 		return new(rapid.IntRange(0, 15).Draw(t, name))
 	}
-	v := vote{heads: tally.Heads{Members: head("members"), Present: head("present"), Voters: head("voters"), Issued: head("issued")}}
+	v := vote{
+		heads: tally.Heads{
+			Members: head("members"), Present: head("present"), Voters: head("voters"), Issued: head("issued"),
+		},
+	}
 	v.rule = tally.Rule{
-		Base:  rapid.SampledFrom([]tally.Base{tally.Members, tally.Present, tally.Voters, tally.Issued, tally.Returned, tally.Valid, tally.Cast}).Draw(t, "base"),
+		Base: rapid.SampledFrom([]tally.Base{
+			tally.Members, tally.Present, tally.Voters, tally.Issued, tally.Returned, tally.Valid, tally.Cast,
+		}).
+			Draw(t, "base"),
 		Quota: rapid.IntRange(0, 5).Draw(t, "quota"),
 		Marks: rapid.IntRange(0, 4).Draw(t, "marks"),
 		Blank: rapid.SampledFrom([]tally.Blank{tally.BlankValid, tally.BlankInvalid}).Draw(t, "blank"),
 		Both:  rapid.SampledFrom([]tally.Both{tally.BothPaper, tally.BothName}).Draw(t, "both"),
 	}
-	v.rule.Threshold = rapid.SampledFrom([]tally.Fraction{{0, 1}, {1, 3}, {1, 2}, {2, 3}, {7, 10}, {4, 5}, {1, 1}}).Draw(t, "threshold")
+	v.rule.Threshold = rapid.SampledFrom([]tally.Fraction{{0, 1}, {1, 3}, {1, 2}, {2, 3}, {7, 10}, {4, 5}, {1, 1}}).
+		Draw(t, "threshold")
 	v.rule.Strict = rapid.Bool().Draw(t, "strict") && v.rule.Threshold != tally.Fraction{Num: 1, Den: 1}
 	for base, head := range map[tally.Base]**int{
-		tally.Members: &v.heads.Members, tally.Present: &v.heads.Present, tally.Voters: &v.heads.Voters, tally.Issued: &v.heads.Issued,
+		tally.Members: &v.heads.Members,
+		tally.Present: &v.heads.Present,
+		tally.Voters:  &v.heads.Voters,
+		tally.Issued:  &v.heads.Issued,
 	} {
 		if v.rule.Base == base && *head == nil {
 			*head = new(13)
@@ -270,7 +281,9 @@ func TestTheObjectOfTheContract(t *testing.T) {
 	v := tally.Verdict{
 		Title: "…", Issued: new(13), Returned: 13, Valid: 12, Invalid: 1, InvalidReasons: map[string]int{"rách": 1},
 		Balanced: true, Problems: []string{}, Elected: []string{"…"}, Tied: []string{}, Status: tally.Decided,
-		Names: []tally.NameResult{{Name: "…", Agree: 9, Disagree: 3, Base: 13, Needed: 7, Percent: "69,23", Passes: true, Elected: true}},
+		Names: []tally.NameResult{
+			{Name: "…", Agree: 9, Disagree: 3, Base: 13, Needed: 7, Percent: "69,23", Passes: true, Elected: true},
+		},
 	}
 	const want = `{"title":"…","issued":13,"returned":13,"valid":12,"invalid":1,"invalid_reasons":{"rách":1},"blank":0,"balanced":true,"problems":[],` +
 		`"names":[{"name":"…","agree":9,"disagree":3,"none":0,"base":13,"needed":7,"percent":"69,23","passes":true,"elected":true}],` +

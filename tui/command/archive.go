@@ -19,8 +19,11 @@ func (p *program) archive() *cobra.Command {
 			"Ghi cả hồ sơ của một hội nghị thành một tệp mang đi được. Chỉ ghi đè lên bản cũ của chính hồ sơ ấy.",
 			"Writes the whole record of a meeting to one file, to carry. Only an older copy of the same record is replaced.",
 		}),
-		Example: p.word(lang.Text{"thuky archive\nthuky archive 2020 --out luu-tru.jsonl", "thuky archive\nthuky archive 2020 --out archive.jsonl"}),
-		Args:    arguments(0, 1),
+		Example: p.word(lang.Text{
+			"thuky archive\nthuky archive 2020 --out luu-tru.jsonl",
+			"thuky archive\nthuky archive 2020 --out archive.jsonl",
+		}),
+		Args: arguments(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			return p.read(args, func(from data.Source, id string) error {
 				events, err := from.Events(id)

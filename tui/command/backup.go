@@ -9,8 +9,10 @@ import (
 
 func (p *program) backup() *cobra.Command {
 	return &cobra.Command{
-		Use:   p.word(lang.Text{"backup TỆP", "backup FILE"}),
-		Short: p.word(lang.Text{"Sao lưu cả cơ sở dữ liệu, kể cả khi đang họp", "Back the whole database up, during a meeting too"}),
+		Use: p.word(lang.Text{"backup TỆP", "backup FILE"}),
+		Short: p.word(lang.Text{
+			"Sao lưu cả cơ sở dữ liệu, kể cả khi đang họp", "Back the whole database up, during a meeting too",
+		}),
 		Long: p.word(lang.Text{
 			"Ghi cả cơ sở dữ liệu thành một tệp. Chỉ ghi đè lên bản sao lưu cũ của chính cơ sở dữ liệu ấy.",
 			"Writes the whole database to one file. Only an older backup of the same database is replaced.",

@@ -57,7 +57,11 @@ func TestADamagedDatabaseIsSaidWithWhatThereIsToGoOnFrom(t *testing.T) {
 		status int
 		say    string
 	}{
-		{[]string{"demo"}, exitFailed, "giữ lại tệp hỏng dưới tên khác rồi chép vào chỗ ấy bản sao lưu tốt gần nhất " + backup},
+		{
+			[]string{"demo"},
+			exitFailed,
+			"giữ lại tệp hỏng dưới tên khác rồi chép vào chỗ ấy bản sao lưu tốt gần nhất " + backup,
+		},
 		{[]string{"verify"}, exitNotHeld, "demo-2020-cuu-duoc.jsonl ("},
 		{[]string{"verify", "--lang", "en"}, exitNotHeld, "copy the newest good backup " + backup},
 	} {
@@ -79,7 +83,9 @@ func TestADamagedDatabaseIsSaidWithWhatThereIsToGoOnFrom(t *testing.T) {
 
 func TestWhatNobodyForesawIsStillASentence(t *testing.T) {
 	t.Parallel()
-	for l, want := range []string{"Có lỗi ngoài dự kiến (connection reset): ", "Something unforeseen went wrong (connection reset): "} {
+	for l, want := range []string{
+		"Có lỗi ngoài dự kiến (connection reset): ", "Something unforeseen went wrong (connection reset): ",
+	} {
 		p := &program{lang: lang.Lang(l)}
 		if got := p.sentence(errors.New("connection reset")); !strings.HasPrefix(got, want) || !strings.HasSuffix(got, ".") {
 			t.Errorf("%v: %q", p.lang, got)

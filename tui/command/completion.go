@@ -10,8 +10,10 @@ func (p *program) completion() *cobra.Command {
 	var plain bool
 	shells := []string{"bash", "fish", "powershell", "zsh"}
 	c := &cobra.Command{
-		Use:   "completion SHELL",
-		Short: p.word(lang.Text{"Để phím Tab điền nốt lệnh, hội nghị, văn bản", "Let the Tab key complete commands, meetings, papers"}),
+		Use: "completion SHELL",
+		Short: p.word(lang.Text{
+			"Để phím Tab điền nốt lệnh, hội nghị, văn bản", "Let the Tab key complete commands, meetings, papers",
+		}),
 		Long: p.word(lang.Text{
 			"In tập lệnh để shell điền nốt lệnh, tùy chọn, hội nghị, văn bản, định dạng khi nhấn Tab.\n" +
 				"SHELL là bash (cần gói bash-completion), zsh, fish hoặc powershell.",
@@ -46,6 +48,7 @@ func (p *program) completion() *cobra.Command {
 			return unknownValue("completion", args[0], shells)
 		},
 	}
-	c.Flags().BoolVar(&plain, "no-descriptions", false, p.word(lang.Text{"không kèm giải thích", "without what each of them is"}))
+	c.Flags().BoolVar(&plain, "no-descriptions", false,
+		p.word(lang.Text{"không kèm giải thích", "without what each of them is"}))
 	return c
 }

@@ -168,7 +168,8 @@ func TestTheConferenceOf2020(t *testing.T) {
 	s.at(16, 11)
 	s.begin("Công bố Quyết định")
 	s.press("6", "ctrl+o", "shift+tab") // the form begins at the name
-	s.fields("ông", "Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn", "Cục trưởng Cục Kế hoạch - Tài chính")
+	s.fields("ông", "Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn",
+		"Cục trưởng Cục Kế hoạch - Tài chính")
 	if h := s.meeting().Heads; h == nil || h.Head.Name != "Bạch Quốc An" || h.Deputies[0].Name != "Phan Anh Tuấn" {
 		t.Fatalf("heads: %+v", h)
 	}
@@ -213,7 +214,8 @@ func told(t *testing.T, paper, said string) {
 		"Đồng ý: 11; không đồng ý: 0; không ý kiến: 0", "Đồng ý: 10; không đồng ý: 01; không ý kiến: 01",
 		"phát ra: 12; thu về: 12; hợp lệ: 11; không hợp lệ: 01", "phát ra: 12; thu về: 12; hợp lệ: 12; không hợp lệ: 0",
 		"Bạch Quốc An", "Phan Anh Tuấn", "12 trên 13", "ngày 31 tháng 3 năm 2021", "16 giờ 50",
-		"04 đơn vị: " + strings.Join([]string{keHoach, quocTe, danSu, khenThuong}, "; "), "02 đơn vị: " + quocTe + "; " + danSu,
+		"04 đơn vị: " + strings.Join([]string{keHoach, quocTe, danSu, khenThuong}, "; "),
+		"02 đơn vị: " + quocTe + "; " + danSu,
 	} {
 		if !strings.Contains(said, want) {
 			t.Errorf("the minutes as %s do not say %q", paper, want)

@@ -19,8 +19,10 @@ type trial struct {
 func (p *program) demo() *cobra.Command {
 	var wanted trial
 	c := &cobra.Command{
-		Use:   "demo",
-		Short: p.word(lang.Text{"Một hội nghị để xem thử, trong cơ sở dữ liệu riêng", "A meeting to try, in a database of its own"}),
+		Use: "demo",
+		Short: p.word(lang.Text{
+			"Một hội nghị để xem thử, trong cơ sở dữ liệu riêng", "A meeting to try, in a database of its own",
+		}),
 		Long: p.word(lang.Text{
 			"Cho chọn hội nghị năm 2020 của một cụm thi đua, hoặc đại hội thường niên của một câu lạc bộ (tiếng Anh);\n" +
 				"cuộc nào đang dở thì tiếp tục. Không có terminal thì chỉ lập cơ sở dữ liệu, in đường dẫn và mã hội nghị.",
@@ -32,10 +34,12 @@ func (p *program) demo() *cobra.Command {
 		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, wanted) },
 	}
 	c.Flags().StringVar(&wanted.kind, "kind", "", p.word(lang.Text{
-		"mở ngay bản này; --again và --finished không đụng đến bản kia", "open this one at once; --again and --finished leave the other alone",
+		"mở ngay bản này; --again và --finished không đụng đến bản kia",
+		"open this one at once; --again and --finished leave the other alone",
 	}))
 	choices(c, "kind", demo.Kinds(p.lang))
-	c.Flags().BoolVar(&wanted.finished, "finished", false, p.word(lang.Text{"hội nghị đã kết thúc", "the meeting when it was over"}))
+	c.Flags().BoolVar(&wanted.finished, "finished", false,
+		p.word(lang.Text{"hội nghị đã kết thúc", "the meeting when it was over"}))
 	c.Flags().BoolVar(&wanted.again, "again", false, p.word(lang.Text{"làm lại từ đầu", "from the beginning again"}))
 	return c
 }

@@ -164,7 +164,9 @@ func BenchmarkAKeyBesideBrowsers(b *testing.B) {
 			if head, err := store.Head(demo.ID); err != nil || head.Seq != before.Seq+1 {
 				b.Fatalf("event %d follows %d, %v\n%s", head.Seq, before.Seq, err, term.Screen())
 			}
-			took["saved-"+beside], took["drawn-"+beside] = append(took["saved-"+beside], saved), append(took["drawn-"+beside], drawn)
+			took["saved-"+beside], took["drawn-"+beside] = append(took["saved-"+beside], saved), append(took["drawn-"+
+				beside],
+				drawn)
 			if a != nil {
 				took["last-browser"] = append(took["last-browser"], a.all(b, sign).Sub(begun))
 			}

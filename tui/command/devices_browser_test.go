@@ -133,7 +133,8 @@ func (b *browser) look(w window) sight {
 	b.t.Helper()
 	if b.in != w {
 		b.in = w
-		b.ask("Emulation.setDeviceMetricsOverride", map[string]any{"width": w.width, "height": w.height, "deviceScaleFactor": 1, "mobile": w.phone}, nil)
+		b.ask("Emulation.setDeviceMetricsOverride",
+			map[string]any{"width": w.width, "height": w.height, "deviceScaleFactor": 1, "mobile": w.phone}, nil)
 	}
 	const read = `new Promise(requestAnimationFrame).then(() => {
 		const texts = [], main = document.querySelector("main"), film = document.querySelector("video")

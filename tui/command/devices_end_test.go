@@ -63,16 +63,20 @@ func TestAnotherBallotLeavesThePileInHand(t *testing.T) {
 	rule := s.meeting().Titles[0].Rule
 	s.happens("secretary", meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "t-x", Name: "Giấy khen", Rule: rule}})
 	for i, u := range s.meeting().Units[:2] {
-		s.happens("secretary", meeting.Nominated{Title: "t-x", NewNominee: meeting.NewNominee{ID: []meeting.ID{"n-x", "n-y"}[i], Unit: u.ID}})
+		s.happens("secretary", meeting.Nominated{
+			Title: "t-x", NewNominee: meeting.NewNominee{ID: []meeting.ID{"n-x", "n-y"}[i], Unit: u.ID},
+		})
 	}
-	s.happens("secretary", meeting.NominationsClosed{Title: "t-x"}, meeting.RoundOpened{ID: "r-x", Title: "t-x"}, meeting.PapersIssued{Round: "r-x", Issued: 3})
+	s.happens("secretary", meeting.NominationsClosed{Title: "t-x"}, meeting.RoundOpened{ID: "r-x", Title: "t-x"},
+		meeting.PapersIssued{Round: "r-x", Issued: 3})
 	teller.Want("phát ra: Giấy khen")
 	teller.types("2\r")
 	teller.Want("Đã nhập đủ 2 phiếu")
 	teller.types("\r")
 	teller.Want("phiếu số 1") // of the other
 	if m := s.meeting(); len(m.Rounds[0].Papers) != 2 || len(m.Round("r-x").Papers) != 0 {
-		t.Errorf("%d papers are in the first pile, %d in the second", len(m.Rounds[0].Papers), len(m.Round("r-x").Papers))
+		t.Errorf("%d papers are in the first pile, %d in the second", len(m.Rounds[0].Papers),
+			len(m.Round("r-x").Papers))
 	}
 }
 

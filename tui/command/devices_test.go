@@ -36,7 +36,9 @@ func (s *secretary) couldInvite(keeper data.Keeper, others tui.Others) *devices.
 		s.t.Skip("this system has no sockets: ", err)
 	}
 	s.t.Cleanup(func() { _ = served.Close() })
-	desk, opts := data.Backend{Keeper: keeper, Out: s.out}, tui.Options{Meeting: demo.ID, Now: s.now, Hall: served, Others: others}
+	desk, opts := data.Backend{Keeper: keeper, Out: s.out}, tui.Options{
+		Meeting: demo.ID, Now: s.now, Hall: served, Others: others,
+	}
 	server := devices.Serve(desk, &opts, cmp.Or(s.key, filepath.Join(s.t.TempDir(), "key")))
 	s.t.Cleanup(func() { <-server.Close() })
 	app, err := tui.New(desk, opts)
@@ -69,7 +71,9 @@ type device struct {
 func (s *secretary) comes(server *devices.Server, code string) *device {
 	t := s.t
 	t.Helper()
-	d := &device{Terminal: teatest.NewTerminal(t, 80, 24), wait: func(d time.Duration) { s.clock.Add(int64(d / time.Second)) }}
+	d := &device{
+		Terminal: teatest.NewTerminal(t, 80, 24), wait: func(d time.Duration) { s.clock.Add(int64(d / time.Second)) },
+	}
 	command, key := server.Command()
 	f := strings.Fields(command)
 	var err error

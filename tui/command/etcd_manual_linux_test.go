@@ -222,7 +222,9 @@ func (d *debian) start() {
 	service := exec.Command("sh", "-c", "exec "+d.says("ExecStart")[0])
 	service.Env = strings.Fields(env + " " + string(read(d.t, d.mapped(d.says("EnvironmentFile")[0]))))
 	service.Dir, service.Stderr = d.root, d.log
-	service.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}}
+	service.SysProcAttr = &syscall.SysProcAttr{
+		Pdeathsig: syscall.SIGKILL, Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)},
+	}
 	fixture.Must(d.t, service.Start())
 	d.service = service
 }
@@ -275,7 +277,8 @@ func (s *site) secretary(config string) {
 	path, err := etcd.ConfigPath()
 	fixture.Must(s.t, err)
 	for file, text := range map[string]string{
-		path: strings.Replace(config, "…", s.kept("thuky.password"), 1), s.yours.mapped("/etc/thuky/ca.pem"): s.kept("ca.pem"),
+		path:                                strings.Replace(config, "…", s.kept("thuky.password"), 1),
+		s.yours.mapped("/etc/thuky/ca.pem"): s.kept("ca.pem"),
 	} {
 		fixture.Must(s.t, os.MkdirAll(filepath.Dir(file), 0o700))
 		fixture.Write(s.t, file, []byte(text))
@@ -289,8 +292,12 @@ func (s *site) fill(bytes int) {
 	ctx, cancel := context.WithTimeout(s.t.Context(), time.Minute)
 	defer cancel()
 	client, err := clientv3.New(clientv3.Config{
-		Endpoints: []string{"https://127.0.0.1" + s.client}, TLS: secure, Username: "root", Password: s.kept("root.password"),
-		Context: ctx, Logger: zap.NewNop(),
+		Endpoints: []string{"https://127.0.0.1" + s.client},
+		TLS:       secure,
+		Username:  "root",
+		Password:  s.kept("root.password"),
+		Context:   ctx,
+		Logger:    zap.NewNop(),
 	})
 	fixture.Must(s.t, err)
 	defer func() { _ = client.Close() }()

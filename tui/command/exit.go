@@ -42,7 +42,8 @@ func exitStatus(err error) int {
 	case archive.Partial(err):
 		return exitPartial
 	case errors.Is(err, errUse), errors.As(err, &unknown), errors.As(err, &file) && file.InTheWay(),
-		errors.Is(err, ballots.ErrInput), errors.Is(err, roster.ErrInput), errors.Is(err, templates.ErrInput), errors.Is(err, meeting.ErrNotHeld),
+		errors.Is(err, ballots.ErrInput), errors.Is(err, roster.ErrInput), errors.Is(err, templates.ErrInput),
+		errors.Is(err, meeting.ErrNotHeld),
 		fault.Misused(err):
 		return exitBadInput
 	}

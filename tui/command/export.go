@@ -46,12 +46,14 @@ func (p *program) export() *cobra.Command {
 		},
 	}
 	p.takesMeeting(c)
-	c.Flags().StringVar(&out, "out", ".", p.word(lang.Text{"thư mục để ghi vào, lập mới nếu chưa có", "folder to write into, made where there is none"}))
+	c.Flags().StringVar(&out, "out", ".",
+		p.word(lang.Text{"thư mục để ghi vào, lập mới nếu chưa có", "folder to write into, made where there is none"}))
 	c.Flags().StringSliceVar(&papers, "paper", nil, p.word(lang.Text{
 		"văn bản, không ghi là các loại đứng trước draft; tất cả", "papers, without it those before draft; all of them",
 	}))
 	choices(c, "paper", export.Papers())
-	c.Flags().StringSliceVar(&formats, "format", nil, p.word(lang.Text{"định dạng, không ghi là tất cả", "formats, without it all of them"}))
+	c.Flags().StringSliceVar(&formats, "format", nil,
+		p.word(lang.Text{"định dạng, không ghi là tất cả", "formats, without it all of them"}))
 	choices(c, "format", export.Formats())
 	return c
 }

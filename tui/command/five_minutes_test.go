@@ -27,8 +27,16 @@ func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
 		minutes       string
 		elected       []string
 	}{
-		{lang.English, "../../README.md", "## Five minutes in the demo", "annual", "minutes", []string{"Votes: Eve Elder 6, Dan Dahlia 3", "Votes: Ada Acorn 8, Fay Fennel 8, Ben Bramble 6, Gus Gorse 3"}},
-		{lang.Vietnamese, "../huong-dan.md", "## Năm phút xem thử", "", "bien-ban-hoi-nghi", []string{"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế"}},
+		{
+			lang.English, "../../README.md", "## Five minutes in the demo", "annual", "minutes",
+			[]string{
+				"Votes: Eve Elder 6, Dan Dahlia 3", "Votes: Ada Acorn 8, Fay Fennel 8, Ben Bramble 6, Gus Gorse 3",
+			},
+		},
+		{
+			lang.Vietnamese, "../huong-dan.md", "## Năm phút xem thử", "", "bien-ban-hoi-nghi",
+			[]string{"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế"},
+		},
 	} {
 		t.Run(c.l.String(), func(t *testing.T) {
 			t.Parallel()

@@ -49,7 +49,10 @@ func TestWhatTheConsoleSpeaks(t *testing.T) {
 		t.Setenv(variable, c.variable)
 		for terminal, want := range map[bool]lang.Lang{true: c.onTerminal, false: c.piped} {
 			asked := false
-			got, guessed := language(strings.Fields(c.args), terminal, c.chosen, func() lang.Lang { asked = true; return c.system })
+			got, guessed := language(strings.Fields(c.args), terminal, c.chosen, func() lang.Lang {
+				asked = true
+				return c.system
+			})
 			if got != want || guessed != asked {
 				t.Errorf("%+v: %v where there is a terminal: %v (guessed: %v)", c, got, terminal, guessed)
 			}

@@ -69,8 +69,10 @@ func TestTheCommandsOfTheManualsWork(t *testing.T) {
 	thuky(t, "--db", "old.db", "archive", "--out", "cu.jsonl")
 	thuky(t, "restore", "cu.jsonl")
 	filled := strings.NewReplacer(
-		"[MEETING or FILE]", "2020", "[MEETING]", "2020", "MEETING", "2020", "HỘI-NGHỊ", "2020", "[FOLDER]", ".", "FOLDER", "folder",
-		"backup FILE", "backup copy.db", "FILE", "cu.jsonl", "BACKUP", "old.db", "BẢN-SAO-LƯU", "old.db", "SHELL", "bash",
+		"[MEETING or FILE]", "2020", "[MEETING]", "2020", "MEETING", "2020", "HỘI-NGHỊ", "2020", "[FOLDER]", ".",
+		"FOLDER", "folder",
+		"backup FILE", "backup copy.db", "FILE", "cu.jsonl", "BACKUP", "old.db", "BẢN-SAO-LƯU", "old.db", "SHELL",
+		"bash",
 		"BALLOTS", "ballots.csv", "RULE", "rule.json",
 	)
 	named := regexp.MustCompile(`^thuky (count|restore|backup|template|count --json|new --from|verify --fingerprint|--db)$`) // not whole
@@ -103,14 +105,17 @@ func TestTheCommandsForProgrammersWork(t *testing.T) {
 	work := t.TempDir()
 	run := func(dir, line string) string {
 		sh := exec.Command("bash", "-c", line)
-		sh.Dir, sh.Env = filepath.Join(work, dir), append(os.Environ(), "GOBIN="+work+"/bin", "XDG_CACHE_HOME="+work+"/cache", "GOCACHE="+goCache(t))
+		sh.Dir, sh.Env = filepath.Join(work, dir), append(os.Environ(), "GOBIN="+work+"/bin",
+			"XDG_CACHE_HOME="+work+"/cache", "GOCACHE="+goCache(t))
 		out, err := sh.CombinedOutput()
 		if err != nil {
 			t.Errorf("%s: %v\n%s", line, err, out)
 		}
 		return string(out)
 	}
-	run(".", strings.Replace(commandsIn(pages, "git clone")[0], "URL", root, 1)+" && mkdir other && cd other && go mod init other")
+	run(".",
+		strings.Replace(commandsIn(pages, "git clone")[0], "URL", root, 1)+
+			" && mkdir other && cd other && go mod init other")
 	run("thuky", "git config user.name nobody && git config user.email nobody@example.org && touch ../known_hosts")
 	selects := regexp.MustCompile(`-(?:run|bench) (\S+)`)
 	for _, c := range commandsIn(pages, `go|git tag|\.ci/[a-z-]+|ssh-keygen -R`) {

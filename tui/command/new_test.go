@@ -23,7 +23,10 @@ func BenchmarkNewFromTenThousand(b *testing.B) {
 		if err := book.SetSheetRow("Sheet1", fmt.Sprintf("A%d", i+1), &row); err != nil {
 			b.Fatal(err)
 		}
-		row = []any{i + 1, fmt.Sprintf("Phòng Giáo dục và Đào tạo số %d", i+1), "Nguyễn Văn Bình", "Trưởng phòng", "0912345678", 97.5, 96}
+		row = []any{
+			i + 1, fmt.Sprintf("Phòng Giáo dục và Đào tạo số %d", i+1), "Nguyễn Văn Bình", "Trưởng phòng", "0912345678",
+			97.5, 96,
+		}
 	}
 	list := filepath.Join(b.TempDir(), "list")
 	if err := errors.Join(book.SaveAs(list+".xlsx"), book.Close(), os.WriteFile(list+".csv", []byte(csv.String()), 0o600)); err != nil {

@@ -89,7 +89,9 @@ func TestTheConferenceByOneKey(t *testing.T) {
 	// Two speakers. The clock of the second stands for a minute.
 	h.at(14, 36)
 	h.on(1)
-	for i, speaker := range [][2]string{{"to chuc can bo", "phong trào thi đua giữa các đơn vị"}, {"hop tac quoc te", "các đợt thi đua theo chuyên đề"}} {
+	for i, speaker := range [][2]string{
+		{"to chuc can bo", "phong trào thi đua giữa các đơn vị"}, {"hop tac quoc te", "các đợt thi đua theo chuyên đề"},
+	} {
 		h.press([]string{"f4", "+"}[i])
 		h.typed(speaker[0])
 		h.press("enter")
@@ -144,7 +146,8 @@ func TestTheConferenceByOneKey(t *testing.T) {
 
 	h.at(16, 11)
 	h.on(2)
-	h.fill("Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn", "Cục trưởng Cục Kế hoạch - Tài chính")
+	h.fill("Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn",
+		"Cục trưởng Cục Kế hoạch - Tài chính")
 	h.at(16, 16)
 	h.on(2)
 	h.at(16, 24)

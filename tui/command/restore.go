@@ -24,8 +24,10 @@ func (p *program) restore() *cobra.Command {
 				"Nothing is written, exit status 2: when the file is damaged, or another or a longer record is there.\n" +
 				"Of what was salvaged from a damaged database the events before the first gap are taken, exit status 5.",
 		}),
-		Example: p.word(lang.Text{"thuky --db moi.db restore luu-tru.jsonl", "thuky --db new.db restore archive.jsonl"}),
-		Args:    arguments(1, 1),
+		Example: p.word(lang.Text{
+			"thuky --db moi.db restore luu-tru.jsonl", "thuky --db new.db restore archive.jsonl",
+		}),
+		Args: arguments(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			path, err := p.path()
 			if err != nil {

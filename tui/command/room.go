@@ -19,8 +19,10 @@ import (
 
 func (p *program) room() *cobra.Command {
 	c := &cobra.Command{
-		Use:   p.word(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
-		Short: p.word(lang.Text{"Cửa sổ cho phòng họp, theo chương trình đang chạy", "The hall's window, which follows the running program"}),
+		Use: p.word(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
+		Short: p.word(lang.Text{
+			"Cửa sổ cho phòng họp, theo chương trình đang chạy", "The hall's window, which follows the running program",
+		}),
 		Long: p.word(lang.Text{
 			"Chạy trong một cửa sổ dòng lệnh thứ hai, kéo sang máy chiếu: hiện những gì phòng họp cần thấy của hội nghị đang mở,\n" +
 				"và chờ khi chương trình chưa chạy. Ctrl+Q đóng cửa sổ, phím khác vẽ lại cả cửa sổ.",

@@ -29,8 +29,10 @@ func (p *program) checkFlags(c *cobra.Command, args []string) error {
 func (p *program) root() *cobra.Command {
 	var showLicenses bool
 	c := &cobra.Command{
-		Use:   "thuky",
-		Short: p.word(lang.Text{"Thư ký hội nghị: điều hành, biểu quyết, biên bản", "A meeting's secretary: agenda, votes, minutes"}),
+		Use: "thuky",
+		Short: p.word(lang.Text{
+			"Thư ký hội nghị: điều hành, biểu quyết, biên bản", "A meeting's secretary: agenda, votes, minutes",
+		}),
 		Long: p.word(lang.Text{
 			"thuky điều hành một hội nghị từ terminal: chương trình, điểm danh, đề cử, bỏ phiếu, quyết định, biên bản.\n" +
 				"Không có lệnh con: mở hội nghị đang diễn ra, hoặc danh sách hội nghị.\n" +
@@ -80,7 +82,8 @@ func (p *program) root() *cobra.Command {
 	c.SetFlagErrorFunc(wrongFlag)
 	c.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	c.Flags().BoolP("version", "v", false, p.word(lang.Text{"phiên bản", "version"}))
-	c.Flags().BoolVar(&showLicenses, "licenses", false, p.word(lang.Text{"giấy phép của các thư viện đã dùng", "licenses of the libraries used"}))
+	c.Flags().BoolVar(&showLicenses, "licenses", false,
+		p.word(lang.Text{"giấy phép của các thư viện đã dùng", "licenses of the libraries used"}))
 	all := c.PersistentFlags()
 	all.BoolP("help", "h", false, p.word(lang.Text{"hướng dẫn", "help"}))
 	database := p.word(lang.Text{

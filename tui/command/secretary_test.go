@@ -60,7 +60,8 @@ func (s *secretary) open(path string) {
 
 func (s *secretary) start() {
 	s.t.Helper()
-	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.out}, tui.Options{Meeting: demo.ID, Now: s.now})
+	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.out},
+		tui.Options{Meeting: demo.ID, Now: s.now})
 	if err != nil {
 		s.t.Fatal(err)
 	}

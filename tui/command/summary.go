@@ -19,8 +19,10 @@ func (p *program) summary() *cobra.Command {
 	var year int
 	var asJSON bool
 	c := &cobra.Command{
-		Use:   p.word(lang.Text{"summary [THƯ-MỤC]", "summary [FOLDER]"}),
-		Short: p.word(lang.Text{"Tổng hợp đề nghị khen thưởng của mọi hội nghị", "Whom all meetings propose for awards"}),
+		Use: p.word(lang.Text{"summary [THƯ-MỤC]", "summary [FOLDER]"}),
+		Short: p.word(lang.Text{
+			"Tổng hợp đề nghị khen thưởng của mọi hội nghị", "Whom all meetings propose for awards",
+		}),
 		Long: p.word(lang.Text{
 			"Một bảng: ai được đề nghị danh hiệu nào, bao nhiêu phiếu, theo thể lệ nào, thứ mấy. Lấy từ mọi hội nghị trong cơ sở dữ liệu,\n" +
 				"hoặc từ các tệp lưu trữ và tệp bàn giao trong một thư mục. Mỗi hồ sơ được kiểm tra trước; hồ sơ không đúng được nêu tên và bỏ ra, mã kết thúc 3.",
@@ -40,19 +42,32 @@ func (p *program) summary() *cobra.Command {
 			if len(args) > 0 {
 				rows, err = data.ProposedIn(args[0], year, left)
 			} else {
-				err = p.source(func(from data.Source) (err error) { rows, err = data.Proposed(from, year, left); return err })
+				err = p.source(func(from data.Source) (err error) {
+					rows, err = data.Proposed(from, year, left)
+					return err
+				})
 			}
 			if err == nil {
 				err = p.summarize(rows, out, asJSON)
 			}
 			if err == nil && refused > 0 {
-				err = fmt.Errorf("%w: %w", errCheck, lang.Errorf(nil, lang.Text{"%d hồ sơ không đúng, không có trong bảng.", "%d record(s) do not hold, and are not in the table."}, refused))
+				err = fmt.Errorf("%w: %w", errCheck,
+					lang.Errorf(nil,
+						lang.Text{
+							"%d hồ sơ không đúng, không có trong bảng.",
+							"%d record(s) do not hold, and are not in the table.",
+						},
+						refused))
 			}
 			return err
 		},
 	}
-	c.Flags().StringVar(&out, "out", "", p.word(lang.Text{"tệp .xlsx hoặc .csv; không ghi thì in ra", "a file, .xlsx or .csv; without it the table is printed"}))
-	c.Flags().IntVar(&year, "year", 0, p.word(lang.Text{"năm tổng kết; không ghi là mọi năm", "year summed up; without it every year"}))
+	c.Flags().StringVar(&out, "out", "",
+		p.word(lang.Text{
+			"tệp .xlsx hoặc .csv; không ghi thì in ra", "a file, .xlsx or .csv; without it the table is printed",
+		}))
+	c.Flags().IntVar(&year, "year", 0,
+		p.word(lang.Text{"năm tổng kết; không ghi là mọi năm", "year summed up; without it every year"}))
 	c.Flags().BoolVar(&asJSON, "json", false, p.word(lang.Text{"dạng JSON", "as JSON"}))
 	return c
 }
@@ -70,7 +85,11 @@ func (p *program) summarize(rows []paper.Proposed, out string, asJSON bool) erro
 		}
 		return p.out.json(rows)
 	case out == "" && len(rows) == 0:
-		fmt.Fprintln(p.errOut, p.word(lang.Text{"Chưa hội nghị nào có kết quả đề nghị khen thưởng.", "No meeting has proposed anybody for an award yet."}))
+		fmt.Fprintln(p.errOut,
+			p.word(lang.Text{
+				"Chưa hội nghị nào có kết quả đề nghị khen thưởng.",
+				"No meeting has proposed anybody for an award yet.",
+			}))
 		return nil
 	case out == "":
 		var headings []string
@@ -93,5 +112,6 @@ func (p *program) summarize(rows []paper.Proposed, out string, asJSON bool) erro
 		}
 		return err
 	}
-	return wrong(lang.Text{"--out: %q không phải là tệp .xlsx hay .csv", "--out: %q is no .xlsx or .csv file"}, filepath.Base(out))
+	return wrong(lang.Text{"--out: %q không phải là tệp .xlsx hay .csv", "--out: %q is no .xlsx or .csv file"},
+		filepath.Base(out))
 }

@@ -9,8 +9,11 @@ import (
 
 func (p *program) template() *cobra.Command {
 	return &cobra.Command{
-		Use:   p.word(lang.Text{"template THƯ-MỤC", "template DIR"}),
-		Short: p.word(lang.Text{"Ghi các tệp mẫu: danh sách thành viên, các loại hội nghị, thể lệ, câu chữ", "Write the templates: list of members, kinds of meeting, rules, wording"}),
+		Use: p.word(lang.Text{"template THƯ-MỤC", "template DIR"}),
+		Short: p.word(lang.Text{
+			"Ghi các tệp mẫu: danh sách thành viên, các loại hội nghị, thể lệ, câu chữ",
+			"Write the templates: list of members, kinds of meeting, rules, wording",
+		}),
 		Long: p.word(lang.Text{
 			"Danh sách điền vào rồi đọc bằng “thuky new --from”. Muốn có loại họp của riêng mình thì chép một loại trong agenda.toml rồi sửa.\n" +
 				"agenda.toml, rules.toml, phrases.toml sửa xong thì chép vào\n" +

@@ -32,7 +32,8 @@ func (p *program) agreed(question lang.Text) bool {
 		return false // nobody could read what is asked
 	}
 	answer, err := bufio.NewReader(os.Stdin).ReadString('\n')
-	return err == nil && slices.Contains([]string{"c", "co", "có", "y", "yes"}, strings.ToLower(strings.TrimSpace(norm.NFC.String(answer))))
+	return err == nil && slices.Contains([]string{"c", "co", "có", "y", "yes"},
+		strings.ToLower(strings.TrimSpace(norm.NFC.String(answer))))
 }
 
 // awaitEnter keeps a window that closes with the program, so that what was said in it can be read.

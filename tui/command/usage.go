@@ -28,7 +28,8 @@ func noTerminal() error {
 
 // unknownValue says that a flag, or a variable of the environment, has a value that it does not take.
 func unknownValue(name, value string, known []string) error {
-	return wrong(lang.Text{"%s không có giá trị “%s”, hãy chọn %s", "%s has no value “%s”, choose %s"}, name, value, strings.Join(known, ", "))
+	return wrong(lang.Text{"%s không có giá trị “%s”, hãy chọn %s", "%s has no value “%s”, choose %s"}, name, value,
+		strings.Join(known, ", "))
 }
 
 // arguments checks that a command is given so many arguments.
@@ -36,11 +37,17 @@ func arguments(least, most int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		switch {
 		case len(args) < least:
-			return wrong(lang.Text{"Lệnh còn thiếu tham số, hãy viết “%s”", "The command lacks an argument, write “%s”"}, line(c))
+			return wrong(lang.Text{
+				"Lệnh còn thiếu tham số, hãy viết “%s”", "The command lacks an argument, write “%s”",
+			},
+				line(c))
 		case len(args) > most && !c.HasParent():
 			return unknownCommand(c, args[most])
 		case len(args) > most:
-			return wrong(lang.Text{"Lệnh thừa tham số “%s”, hãy viết “%s”", "The command takes no argument “%s”, write “%s”"}, args[most], line(c))
+			return wrong(lang.Text{
+				"Lệnh thừa tham số “%s”, hãy viết “%s”", "The command takes no argument “%s”, write “%s”",
+			},
+				args[most], line(c))
 		}
 		return nil
 	}
@@ -51,7 +58,10 @@ func line(c *cobra.Command) string { return c.Parent().CommandPath() + " " + c.U
 
 func unknownCommand(root *cobra.Command, name string) error {
 	if like := root.SuggestionsFor(name); len(like) > 0 {
-		return wrong(lang.Text{"Không có lệnh “%s”, có phải là “%s” không", "There is no command “%s”, do you mean “%s”"}, name, like[0])
+		return wrong(lang.Text{
+			"Không có lệnh “%s”, có phải là “%s” không", "There is no command “%s”, do you mean “%s”",
+		},
+			name, like[0])
 	}
 	return wrong(lang.Text{"Không có lệnh “%s”", "There is no command “%s”"}, name)
 }
@@ -63,7 +73,8 @@ func wrongFlag(c *cobra.Command, err error) error {
 	var unknown *pflag.NotExistError
 	switch {
 	case errors.As(err, &value):
-		return wrong(lang.Text{"Có tùy chọn không nhận giá trị “%s”", "A flag does not take the value “%s”"}, value.GetValue())
+		return wrong(lang.Text{"Có tùy chọn không nhận giá trị “%s”", "A flag does not take the value “%s”"},
+			value.GetValue())
 	case errors.As(err, &alone):
 		return wrong(lang.Text{"Sau --%s còn thiếu giá trị", "A value is missing after --%s"}, alone.GetFlag().Name)
 	case errors.As(err, &unknown):
@@ -71,7 +82,8 @@ func wrongFlag(c *cobra.Command, err error) error {
 		if unknown.GetSpecifiedShortnames() != "" {
 			dashes = "-"
 		}
-		return wrong(lang.Text{"“%s” không có tùy chọn %s", "“%s” has no flag %s"}, c.CommandPath(), dashes+unknown.GetSpecifiedName())
+		return wrong(lang.Text{"“%s” không có tùy chọn %s", "“%s” has no flag %s"}, c.CommandPath(),
+			dashes+unknown.GetSpecifiedName())
 	}
 	return wrong(lang.Text{"Có tùy chọn viết sai", "A flag is misspelt"})
 }

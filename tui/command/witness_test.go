@@ -50,7 +50,11 @@ func TestThePapersSayWhatWasMeant(t *testing.T) {
 	}
 	for seed := range meetings {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
-			w := &witness{Story: story.On(t, story.Created(5+seed%5)), r: rand.New(rand.NewPCG(uint64(seed), 0)), next: seed%2 == 1}
+			w := &witness{
+				Story: story.On(t, story.Created(5+seed%5)),
+				r:     rand.New(rand.NewPCG(uint64(seed), 0)),
+				next:  seed%2 == 1,
+			}
 			w.arrive()
 			w.put()
 			w.late()
@@ -176,7 +180,8 @@ func (w *witness) put() {
 		typed = fmt.Sprintf("%d %d", agree, against)
 	case 1: // only who was against is counted
 		agree = voters - against
-		typed, m.hands = fmt.Sprintf("* %d", against), fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: 0", two(agree), two(against))
+		typed, m.hands = fmt.Sprintf("* %d", against), fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: 0", two(agree),
+			two(against))
 	case 2: // only who was in favour is
 		if typed = strconv.Itoa(agree); agree < voters {
 			m.hands = fmt.Sprintf("%s|không đếm: %s", two(agree), two(voters-agree))
@@ -310,7 +315,8 @@ func (w *witness) read() {
 	same := func(what string, got, want []string) {
 		w.T.Helper()
 		if !slices.Equal(got, want) {
-			w.T.Errorf("%s: on paper\n\t%s\nbut it was\n\t%s", what, strings.Join(got, "\n\t"), strings.Join(want, "\n\t"))
+			w.T.Errorf("%s: on paper\n\t%s\nbut it was\n\t%s", what, strings.Join(got, "\n\t"),
+				strings.Join(want, "\n\t"))
 		}
 	}
 	var who []string

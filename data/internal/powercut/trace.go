@@ -33,7 +33,10 @@ func Command(trace, program string, args ...string) ([]string, error) {
 		return nil, fmt.Errorf("%w: %w", ErrNoStrace, err)
 	}
 	most := strconv.Itoa(longestLine / 8)
-	line := []string{strace, "-f", "-qq", "-y", "-xx", "-s", most, "-e", "signal=none", "-e", "trace=" + traced, "-o", trace, program}
+	line := []string{
+		strace, "-f", "-qq", "-y", "-xx", "-s", most, "-e", "signal=none", "-e", "trace=" + traced, "-o", trace,
+		program,
+	}
 	return append(line, args...), nil
 }
 

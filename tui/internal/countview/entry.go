@@ -32,7 +32,8 @@ func (e *Entry) Head(f widget.Frame, i int, own theme.Style) (string, theme.Styl
 	if i == e.Cursor {
 		own = f.Theme.Selected
 		if e.Typing {
-			return own.Render("▸ ") + f.Theme.Badge.Padded(0).Render(strings.TrimRight(number, ". ")+"_") + own.Render(" ["+mark+"] "), own
+			return own.Render("▸ ") + f.Theme.Badge.Padded(0).Render(strings.TrimRight(number, ". ")+"_") +
+				own.Render(" ["+mark+"] "), own
 		}
 		return own.Render("▸ " + number + "[" + mark + "] "), own
 	}

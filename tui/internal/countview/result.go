@@ -36,10 +36,13 @@ func Result(f widget.Frame, r *meeting.Round, v tally.Verdict, final bool, at in
 		rows := []widget.Row{{Cells: []string{text.Capital(f.T(text.MarkAgree)), strconv.Itoa(x.Agree)}, Bar: bar(x)}}
 		for i, n := range []int{x.Disagree, x.None} {
 			if side := f.T([]lang.Text{text.HandsAgainst, neither(r)}[i]); x.Uncounted == 0 {
-				rows = append(rows, widget.Row{Cells: []string{text.Capital(side), strconv.Itoa(n)}, Bar: widget.Bar{Votes: n, Of: whole}})
+				rows = append(rows, widget.Row{
+					Cells: []string{text.Capital(side), strconv.Itoa(n)}, Bar: widget.Bar{Votes: n, Of: whole},
+				})
 			}
 		}
-		return widget.Listed([]widget.Column{{Width: 14}, votes, {Share: 2, Bar: true}}, rows, -1), sum(f, r, v, x, final)
+		return widget.Listed([]widget.Column{{Width: 14}, votes, {Share: 2, Bar: true}}, rows, -1), sum(f, r, v, x,
+			final)
 	}
 	var rows []widget.Row
 	for _, x := range names {
@@ -50,11 +53,17 @@ func Result(f widget.Frame, r *meeting.Round, v tally.Verdict, final bool, at in
 		if x.Percent != "" {
 			share = text.Percent(f.Lang, x)
 		}
-		rows = append(rows, widget.Row{Cells: []string{f.Cell(mark.Tone, mark.Text), x.Name, f.Cell(widget.Strong, strconv.Itoa(x.Agree)), "", share}, Bar: bar(x)})
+		rows = append(rows, widget.Row{
+			Cells: []string{
+				f.Cell(mark.Tone, mark.Text), x.Name, f.Cell(widget.Strong, strconv.Itoa(x.Agree)), "", share,
+			},
+			Bar: bar(x),
+		})
 	}
 	at = min(at, len(names)-1)
 	columns := []widget.Column{{Width: 1}, {}, votes, {Share: 5, Bar: true, Spare: true}, {Width: 7, Right: true}}
-	return widget.Listed(columns, rows, at), strings.TrimSuffix(names[at].Name, ".") + ": " + sum(f, r, v, names[at], final)
+	return widget.Listed(columns, rows, at),
+		strings.TrimSuffix(names[at].Name, ".") + ": " + sum(f, r, v, names[at], final)
 }
 
 func neither(r *meeting.Round) lang.Text {
@@ -115,7 +124,8 @@ func Boxes(f widget.Frame, labels, typed []string, w, at int) (lines []string) {
 		longest = max(longest, min(widget.Width(l), f.W-w-6))
 	}
 	for i, label := range widget.Distinguish(labels, longest) {
-		cursor, style, box := "  ", f.Theme.Text, f.Theme.Strong.Render(typed[i])+f.Theme.Rule.Render(strings.Repeat(".", max(0, w-len(typed[i]))))
+		cursor, style, box := "  ", f.Theme.Text, f.Theme.Strong.Render(typed[i])+
+			f.Theme.Rule.Render(strings.Repeat(".", max(0, w-len(typed[i]))))
 		if w == 1 { // nothing is typed here
 			box = ""
 		}

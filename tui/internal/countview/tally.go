@@ -126,7 +126,10 @@ func (t rows) draw(v tally.Verdict, motion Motion) []string {
 		before := t.head + t.name + 1
 		words := t.T(text.HallNeeded, needed)
 		x := before + mark(needed, t.whole, t.bar) - widget.Width(words)/2
-		lines = append([]string{strings.Repeat(" ", max(0, min(x, t.W-widget.Width(words)))) + t.Theme.Dim.Render(words)}, lines...)
+		lines = append([]string{
+			strings.Repeat(" ", max(0, min(x, t.W-widget.Width(words)))) + t.Theme.Dim.Render(words),
+		},
+			lines...)
 	}
 	return lines
 }

@@ -15,7 +15,13 @@ import (
 func TestThingsAreTicked(t *testing.T) {
 	made := func() *Checks {
 		return NewChecks("Xuất", []Group{
-			{lang.Text{"Văn bản", "Papers"}, []string{"biên bản", "phiếu bầu"}, []bool{true, false}, []string{"", "chưa có đề cử"}, nil},
+			{
+				lang.Text{"Văn bản", "Papers"},
+				[]string{"biên bản", "phiếu bầu"},
+				[]bool{true, false},
+				[]string{"", "chưa có đề cử"},
+				nil,
+			},
 			{lang.Text{"Định dạng", "Formats"}, []string{"Word", "PDF", "Excel"}, []bool{true, false, false}, nil, nil},
 		}, func(g []Group) tea.Msg { return fmt.Sprint(g[0].On, g[1].On) })
 	}
@@ -25,7 +31,9 @@ func TestThingsAreTicked(t *testing.T) {
 		}
 		return c.Update(frame, keys[len(keys)-1])
 	}
-	down, space, enter := tea.KeyPressMsg{Code: tea.KeyDown}, tea.KeyPressMsg{Code: tea.KeySpace}, tea.KeyPressMsg{Code: tea.KeyEnter}
+	down, space, enter := tea.KeyPressMsg{Code: tea.KeyDown}, tea.KeyPressMsg{Code: tea.KeySpace}, tea.KeyPressMsg{
+		Code: tea.KeyEnter,
+	}
 	all := tea.KeyPressMsg{Code: 'a', Mod: tea.ModCtrl}
 	if done, out := press(made(), enter); !done || out != "[true false] [true false false]" {
 		t.Errorf("%v, %v", done, out)

@@ -43,7 +43,9 @@ type meaning struct {
 func newOffers(f Field) *offers {
 	known := f.Known
 	searched := searchedOnce(len(known), func(i int) string { return known[i] })
-	return &offers{known: known, members: f.Units, persons: f.Persons, several: f.Several, who: f.Who, searched: searched}
+	return &offers{
+		known: known, members: f.Units, persons: f.Persons, several: f.Several, who: f.Who, searched: searched,
+	}
 }
 
 // searchedOnce gives n names as name.Search does, made when they are first asked for: of thousands only where somebody types.

@@ -165,7 +165,9 @@ func TestTheFocusStaysInSight(t *testing.T) {
 
 func units() *Pick {
 	return NewPick("Đơn vị", []Option{
-		{Label: "Văn phòng Bộ", Out: "vp"}, {Label: "Thanh tra Bộ", Out: "tt"}, {Label: "Vụ Tổ chức cán bộ", Out: "tc", Why: "đã có"},
+		{Label: "Văn phòng Bộ", Out: "vp"},
+		{Label: "Thanh tra Bộ", Out: "tt"},
+		{Label: "Vụ Tổ chức cán bộ", Out: "tc", Why: "đã có"},
 	}, func(s string) tea.Msg { return "new: " + s })
 }
 

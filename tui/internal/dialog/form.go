@@ -79,8 +79,14 @@ type Form struct {
 // explain, and the form stays open.
 func NewForm(title string, fields []Field, explain func(error) string, submit func([]string) (tea.Msg, error)) *Form {
 	fm := &Form{
-		title: title, fields: fields, submit: submit, explain: explain, inputs: make([]input, len(fields)), past: make([]past, len(fields)),
-		offers: make([]*offers, len(fields)), chosen: make([]int, len(fields)),
+		title:   title,
+		fields:  fields,
+		submit:  submit,
+		explain: explain,
+		inputs:  make([]input, len(fields)),
+		past:    make([]past, len(fields)),
+		offers:  make([]*offers, len(fields)),
+		chosen:  make([]int, len(fields)),
 	}
 	for i, fd := range fields {
 		if len(fd.Known) > 0 {

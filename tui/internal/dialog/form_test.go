@@ -37,24 +37,28 @@ func TestARuleWithoutPapersAsksNothingAboutThem(t *testing.T) {
 	s.Press("tab", "tab", "right", "right") // by hands
 	s.WantNot(text.MarksLabel[lang.Vietnamese], text.BlankLabel[lang.Vietnamese], text.BothLabel[lang.Vietnamese])
 	s.Press("ctrl+s")
-	s.That(s.M().Titles[0].Rule.Method == meeting.ShowOfHands && s.M().Titles[0].Rule.Marks == 2, "the rule is %+v", s.M().Titles[0].Rule)
+	s.That(s.M().Titles[0].Rule.Method == meeting.ShowOfHands && s.M().Titles[0].Rule.Marks == 2, "the rule is %+v",
+		s.M().Titles[0].Rule)
 }
 
 func TestAFormBeginsWhereSomethingIsMissing(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	s.Press("2", "right", "+") // how a guest is addressed is proposed
 	s.Press("Phan Chí Hiếu", "ctrl+s")
-	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu"}, "the guest is %+v", s.M().Guests[2])
+	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu"}, "the guest is %+v",
+		s.M().Guests[2])
 	s.Press("ctrl+e")
 	s.Type("bà Lê Thị Bình, Vụ trưởng") // as it is said, in the one field
 	s.Press("ctrl+s")
-	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "bà", Name: "Lê Thị Bình", Office: "Vụ trưởng"}, "the guest is %+v", s.M().Guests[2])
+	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "bà", Name: "Lê Thị Bình", Office: "Vụ trưởng"},
+		"the guest is %+v", s.M().Guests[2])
 	s.Press("ctrl+e")
 	s.Type("ông Ông Văn Bưởi, Phó Vụ trưởng") // somebody else, with another office
 	s.Press("ctrl+s", "ctrl+e", "tab")
 	s.Type("Vụ trưởng") // whose name stays
 	s.Press("ctrl+s")
-	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "ông", Name: "Ông Văn Bưởi", Office: "Vụ trưởng"}, "the guest is %+v", s.M().Guests[2])
+	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "ông", Name: "Ông Văn Bưởi", Office: "Vụ trưởng"},
+		"the guest is %+v", s.M().Guests[2])
 	s.Press("ctrl+z")
 	s.That(s.M().Guests[2].Person.Office == "Phó Vụ trưởng", "the guest is %+v", s.M().Guests[2])
 }
@@ -99,7 +103,12 @@ func TestAProposerIsTheUnitThatIsMeant(t *testing.T) {
 		"Văn phòng Bộ":   "Văn phòng Bộ",  // as it is
 		"ông Thanh tra ": "ông Thanh tra", // more than its name
 	} {
-		s := story.On(t, append(story.Begun(5, 5), meeting.OfficerAdded{Officer: meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"}}}))
+		s := story.On(t,
+			append(story.Begun(5, 5), meeting.OfficerAdded{
+				Officer: meeting.Officer{
+					ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"},
+				},
+			}))
 		s.Press("4", "+", "enter")
 		s.Type(typed)
 		if want != typed && want != strings.TrimSpace(typed) {

@@ -132,7 +132,17 @@ func TestWhatLeadsAwayTakesTheValue(t *testing.T) {
 		key      tea.KeyPressMsg
 		row, col int
 	}{
-		{left, 1, 0}, {right, 1, 2}, {toHome, 1, 0}, {toEnd, 1, 2}, {up, 0, 1}, {down, 2, 1}, {enter, 2, 1}, {tab, 1, 2}, {backTab, 1, 0}, {key(tea.KeyPgUp), 0, 1}, {key(tea.KeyPgDown), 2, 1},
+		{left, 1, 0},
+		{right, 1, 2},
+		{toHome, 1, 0},
+		{toEnd, 1, 2},
+		{up, 0, 1},
+		{down, 2, 1},
+		{enter, 2, 1},
+		{tab, 1, 2},
+		{backTab, 1, 0},
+		{key(tea.KeyPgUp), 0, 1},
+		{key(tea.KeyPgDown), 2, 1},
 	} {
 		g := table("")
 		give(g, down, right)
@@ -165,7 +175,8 @@ func TestTheCursorStandsAtTheValuesEnd(t *testing.T) {
 	g := table("")
 	give(g, right, f2)
 	_, before := g.View(frame)
-	give(g, ctrl('a'), ctrl('b'), tea.KeyPressMsg{Code: tea.KeyLeft, Mod: tea.ModCtrl}, tea.KeyPressMsg{Code: 'b', Mod: tea.ModAlt})
+	give(g, ctrl('a'), ctrl('b'), tea.KeyPressMsg{Code: tea.KeyLeft, Mod: tea.ModCtrl},
+		tea.KeyPressMsg{Code: 'b', Mod: tea.ModAlt})
 	give(g, backspace)
 	give(g, typed("9")...)
 	box, after := g.View(frame)

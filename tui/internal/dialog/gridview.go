@@ -70,7 +70,8 @@ func (g *Grid) line(f widget.Frame, i int, name string, left, right int, sum boo
 		if i == g.row && j == g.col {
 			style = f.Theme.Selected
 			if g.typing != nil {
-				value = ansi.TruncateLeft(g.typing.value(), max(0, widget.Width(g.typing.value())-gridColumn+1), "") + " "
+				value = ansi.TruncateLeft(g.typing.value(), max(0, widget.Width(g.typing.value())-gridColumn+1), "") +
+					" "
 			}
 		}
 		line += " " + style.Render(widget.FitRight(value, gridColumn))
@@ -106,5 +107,11 @@ func (g *Grid) foot(f widget.Frame) []string {
 // Keys are those of a spreadsheet.
 func (g *Grid) Keys() (next Key, all []Key) {
 	next = Key{"ctrl+s", text.KeySave}
-	return next, []Key{{"enter", text.Down}, Cancel, next, {"tab", text.KeyRight}, {"ctrl+v", text.KeyPaste}, {"delete", text.KeyEmpty}}
+	return next, []Key{
+		{"enter", text.Down},
+		Cancel, next,
+		{"tab", text.KeyRight},
+		{"ctrl+v", text.KeyPaste},
+		{"delete", text.KeyEmpty},
+	}
 }

@@ -78,7 +78,8 @@ func clusters(s string) []tea.Msg {
 }
 
 var sentences = []string{
-	"Nguyễn Thị Ngọc Ánh", "Vụ Các vấn đề chung về xây dựng pháp luật", "thủy điện Hòa Bình", "ĐƯỜNG Ờ Ợ", "quá ướt", "M̃ẫu Q̣uản tr̂̃ị",
+	"Nguyễn Thị Ngọc Ánh", "Vụ Các vấn đề chung về xây dựng pháp luật", "thủy điện Hòa Bình", "ĐƯỜNG Ờ Ợ", "quá ướt",
+	"M̃ẫu Q̣uản tr̂̃ị",
 }
 
 func TestALineIsTheSameHoweverItIsTyped(t *testing.T) {

@@ -293,5 +293,6 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
-	return widget.Box(f, p.title, append(lines, widget.Styled(f.Style(said.Tone), widget.FirstLines(said.Text, inner.W, notes))...)), cursor
+	return widget.Box(f, p.title,
+		append(lines, widget.Styled(f.Style(said.Tone), widget.FirstLines(said.Text, inner.W, notes))...)), cursor
 }

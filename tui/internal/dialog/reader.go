@@ -38,7 +38,9 @@ func (r *Reader) Then(pages ...Page) *Reader {
 
 // NewMessage shows a short text.
 func NewMessage(title, message string) *Reader {
-	return NewReader(title, func(f widget.Frame) []string { return widget.Styled(f.Theme.Text, widget.Wrap(message, f.W)) })
+	return NewReader(title, func(f widget.Frame) []string {
+		return widget.Styled(f.Theme.Text, widget.Wrap(message, f.W))
+	})
 }
 
 // Update scrolls, and turns to the other pages; Esc and Enter close. Other keys do not: the next mark of a fast hand must not close a warning unread.
@@ -108,7 +110,8 @@ func (r *Reader) View(f widget.Frame) (string, *tea.Cursor) {
 	}
 	shown := slices.Clone(lines[from : from+room])
 	if room < len(lines) {
-		shown = append(shown, widget.RuleRight(f.Inner(f.W-4, 1), "↑↓ "+f.T(text.LinesOf, from+1, from+room, len(lines))))
+		shown = append(shown,
+			widget.RuleRight(f.Inner(f.W-4, 1), "↑↓ "+f.T(text.LinesOf, from+1, from+room, len(lines))))
 	}
 	return widget.Box(f.Inner(f.W, len(shown)+2), title, shown), nil
 }

@@ -21,8 +21,12 @@ type Retype struct {
 
 // NewRetype makes the question. is tells whether what was typed is the name, wrong what is said where it is not, out what
 // the right one means.
-func NewRetype(title string, lines []string, prompt, yes string, is func(string) bool, wrong string, out tea.Msg) *Retype {
-	r := &Retype{title: title, lines: lines, prompt: prompt, yes: yes, is: is, wrong: wrong, out: out, line: newLine("")}
+func NewRetype(
+	title string, lines []string, prompt, yes string, is func(string) bool, wrong string, out tea.Msg,
+) *Retype {
+	r := &Retype{
+		title: title, lines: lines, prompt: prompt, yes: yes, is: is, wrong: wrong, out: out, line: newLine(""),
+	}
 	r.line.focus(true)
 	return r
 }

@@ -27,10 +27,15 @@ func (x *Export) HandOver(c *screen.Context) tea.Msg {
 				lines = append(append(lines, ""), strings.Split(text.ExplainAll(c, err), "\n")...)
 			}
 			if path == "" {
-				return screen.Report{Line: text.Explain(c, err), Bad: true, Dialog: dialog.NewMessage(c.T(text.Failed), text.Explain(c, err))}
+				return screen.Report{
+					Line:   text.Explain(c, err),
+					Bad:    true,
+					Dialog: dialog.NewMessage(c.T(text.Failed), text.Explain(c, err)),
+				}
 			}
 			show := screen.Try(func() error { return x.files.Open(filepath.Dir(path)) })
-			ask := dialog.NewConfirm(c.Clock, c.T(text.HandedOver), append(lines, "", c.T(text.HandedOverHow)), c.T(text.OpenFolder), show)
+			ask := dialog.NewConfirm(c.Clock, c.T(text.HandedOver), append(lines, "", c.T(text.HandedOverHow)),
+				c.T(text.OpenFolder), show)
 			return screen.Report{Line: c.T(text.HandedOver) + ": " + path, Bad: err != nil, Dialog: ask}
 		}
 	}

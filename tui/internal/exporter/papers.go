@@ -111,10 +111,11 @@ func (x *Export) single(c *screen.Context) tea.Msg {
 		group(c.Frame, text.FormatsGroup, formats, last.Formats, text.FormatNames),
 	}
 	lacking(c, &groups[0], papers)
-	return screen.Open{Dialog: dialog.NewChecks(text.Capital(c.T(text.ExportName)), groups, func(g []dialog.Group) tea.Msg {
-		p := wanted{ticked(papers, g[0].On), ticked(formats, g[1].On)}
-		return []tea.Msg{x.write(c.M, p), x.remember(c.M, p)}
-	})}
+	return screen.Open{Dialog: dialog.NewChecks(text.Capital(c.T(text.ExportName)), groups,
+		func(g []dialog.Group) tea.Msg {
+			p := wanted{ticked(papers, g[0].On), ticked(formats, g[1].On)}
+			return []tea.Msg{x.write(c.M, p), x.remember(c.M, p)}
+		})}
 }
 
 // group offers things by their names, those ticked that are on; all where none is.

@@ -43,7 +43,8 @@ func TestTheMinutesAreExportedWhileTheMeetingGoesOn(t *testing.T) {
 	s.Says(text.Exported)
 	s.Want("giấy", "bien-ban.docx", "bien-ban.pdf")
 	s.Press("enter")
-	s.That(len(s.Desk.Exported) == 1 && s.Desk.Exported[0].Present() == 5 && len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "giấy", "exported was %v, shown %v", s.Desk.Exported, s.Desk.Shown)
+	s.That(len(s.Desk.Exported) == 1 && s.Desk.Exported[0].Present() == 5 && len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "giấy",
+		"exported was %v, shown %v", s.Desk.Exported, s.Desk.Shown)
 	s.That(strings.Join(s.Desk.Wanted, " ") == "minutes docx pdf", "wanted was %v", s.Desk.Wanted)
 	s.Press("1")
 	singlePapers(s, "f7")

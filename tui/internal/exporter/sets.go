@@ -21,9 +21,19 @@ type set struct {
 }
 
 var (
-	before = set{text.SetBefore, []string{"invitation", "programme", "signin", "name-plates", "register", "scores", "ballot", "tally", "blank-count", "runsheet"}}
-	toSign = set{text.SetSign, []string{"minutes", "resolution", "delegates", "count", "log", "pledge", "proposal", "list"}}
-	toSend = set{text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"}}
+	before = set{
+		text.SetBefore,
+		[]string{
+			"invitation", "programme", "signin", "name-plates", "register", "scores", "ballot", "tally", "blank-count",
+			"runsheet",
+		},
+	}
+	toSign = set{
+		text.SetSign, []string{"minutes", "resolution", "delegates", "count", "log", "pledge", "proposal", "list"},
+	}
+	toSend = set{
+		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"},
+	}
 	notice = set{text.PaperNames["conclusions"], []string{"conclusions"}}
 )
 
@@ -91,7 +101,9 @@ func (x *Export) Choose(c *screen.Context) tea.Msg {
 		}
 		options = append(options, o)
 	}
-	options = append(options, dialog.Option{Label: c.T(text.SetSingle), Out: func(c *screen.Context) tea.Msg { return x.single(c) }})
+	options = append(options, dialog.Option{
+		Label: c.T(text.SetSingle), Out: func(c *screen.Context) tea.Msg { return x.single(c) },
+	})
 	if aloud := (wanted{[]string{"reading"}, formats}); c.M.Phase() != meeting.Planned && c.M.Signing.IsZero() {
 		write := func(c *screen.Context) tea.Msg { return x.write(c.M, aloud) }
 		options = append(options, dialog.Option{Label: c.T(text.PaperNames["reading"]), Out: write})
@@ -99,7 +111,11 @@ func (x *Export) Choose(c *screen.Context) tea.Msg {
 	lacks := append(screen.Unsaid(c), screen.Unnumbered(c)...)
 	if !c.M.Signing.IsZero() {
 		lacks = screen.Unnumbered(c)
-		options = append(options, dialog.Option{Label: c.T(text.SignedKeep), Detail: c.M.SignedCopy.File, Out: func(c *screen.Context) tea.Msg { return x.keep(c) }})
+		options = append(options, dialog.Option{
+			Label:  c.T(text.SignedKeep),
+			Detail: c.M.SignedCopy.File,
+			Out:    func(c *screen.Context) tea.Msg { return x.keep(c) },
+		})
 	}
 	for _, l := range lacks {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Said), Out: l.Mend})

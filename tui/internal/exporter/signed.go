@@ -20,7 +20,10 @@ func (x *Export) keep(c *screen.Context) tea.Msg {
 				if err != nil {
 					return []tea.Msg{screen.Close{Dialog: notice}, err}
 				}
-				return []tea.Msg{screen.Close{Dialog: notice}, screen.Record{Body: kept, Then: screen.Tell{Text: c.T(text.SignedKept, kept.File)}}}
+				return []tea.Msg{
+					screen.Close{Dialog: notice},
+					screen.Record{Body: kept, Then: screen.Tell{Text: c.T(text.SignedKept, kept.File)}},
+				}
 			}}
 		}
 		return []tea.Msg{screen.Open{Dialog: notice}, tea.Cmd(copied)}

@@ -34,7 +34,9 @@ func (l *List) readDoomed() tea.Cmd {
 		return screen.Reply{Do: func(c *screen.Context) tea.Msg {
 			f := c.Frame
 			if err != nil {
-				return []tea.Msg{screen.Tell{}, screen.Open{Dialog: dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))}}
+				return []tea.Msg{
+					screen.Tell{}, screen.Open{Dialog: dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))},
+				}
 			}
 			return []tea.Msg{screen.Tell{}, screen.Open{Dialog: l.askDeletion(f, id, m)}}
 		}}

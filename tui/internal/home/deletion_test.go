@@ -15,17 +15,23 @@ func TestAMeetingIsDeletedByItsNameAfterABackup(t *testing.T) {
 	s.Press("down", "delete")
 	s.Want("Hội nghị tổng kết thi đua năm 2020", "16 việc đã ghi, 1 quyết định", "backups cạnh thuky.db")
 	s.That(before == 16 && len(s.Desk.Backups) == 0, "it has %d events, and the backups are %v", before, s.Desk.Backups)
-	for _, wrong := range []string{"", "Cụm thi đua số 2", "hoi nghi tong ket thi dua nam 2020", "Hội nghị tổng kết thi đua năm 2019", "2020"} {
+	for _, wrong := range []string{
+		"", "Cụm thi đua số 2", "hoi nghi tong ket thi dua nam 2020", "Hội nghị tổng kết thi đua năm 2019", "2020",
+	} {
 		s.Press("ctrl+u")
 		s.Type(wrong)
 		s.Press("enter")
 		s.Says(text.DeleteWrong)
 	}
-	s.That(len(s.Ids()) == 3 && len(s.Desk.Backups) == 0, "%v is left after wrong names, backups %v", s.Ids(), s.Desk.Backups)
+	s.That(len(s.Ids()) == 3 && len(s.Desk.Backups) == 0, "%v is left after wrong names, backups %v", s.Ids(),
+		s.Desk.Backups)
 	s.Press("ctrl+u", "HỘI NGHỊ  tổng kết thi đua năm 2020 ", "enter")
 	s.Says(text.DeletedName)
-	s.Want("nhà/backups/thuky-000007-deleting.db", "archive 2020-thu --out", `thuky --db "thuky.db" restore 2020-thu.jsonl`)
-	s.That(slices.Equal(s.Ids(), []string{"2019-thu", "2021-thu"}) && slices.Equal(s.Desk.Backups, []string{"deleting"}), "%v is left, backups %v", s.Ids(), s.Desk.Backups)
+	s.Want("nhà/backups/thuky-000007-deleting.db", "archive 2020-thu --out",
+		`thuky --db "thuky.db" restore 2020-thu.jsonl`)
+	s.That(slices.Equal(s.Ids(), []string{"2019-thu", "2021-thu"}) && slices.Equal(s.Desk.Backups,
+		[]string{"deleting"}),
+		"%v is left, backups %v", s.Ids(), s.Desk.Backups)
 	s.Press("esc")
 	s.WantNot("Hội nghị tổng kết thi đua năm 2020")
 	s.Row("Hội nghị tổng kết thi đua năm 2019", "▸")

@@ -219,7 +219,12 @@ func (l *List) InProgress() string {
 func (l *List) Actions(c *screen.Context) []screen.Action {
 	n := len(l.Meetings) + len(l.offers(c))
 	step := func(key string, name lang.Text, by int) screen.Action {
-		return screen.Action{Keys: []string{key}, Name: name, Quiet: true, Do: func() tea.Msg { l.at = min(max(0, l.at+by), n-1); return nil }}
+		return screen.Action{
+			Keys:  []string{key},
+			Name:  name,
+			Quiet: true,
+			Do:    func() tea.Msg { l.at = min(max(0, l.at+by), n-1); return nil },
+		}
 	}
 	actions := []screen.Action{
 		{Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() tea.Msg { return l.choose(c) }},
@@ -229,7 +234,8 @@ func (l *List) Actions(c *screen.Context) []screen.Action {
 		l.searchAction(), l.deleteAction(c),
 	}
 	if l.Demo {
-		actions = append(actions, screen.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() tea.Msg { return Own{} }})
+		actions = append(actions,
+			screen.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() tea.Msg { return Own{} }})
 	}
 	return actions
 }

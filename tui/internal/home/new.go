@@ -17,7 +17,9 @@ import (
 func (l *List) New() tea.Cmd {
 	return func() tea.Msg {
 		kinds, err := l.Kinds()
-		return screen.Reply{Do: func(c *screen.Context) tea.Msg { return []tea.Msg{screen.Open{Dialog: kinds(c)}, err} }}
+		return screen.Reply{
+			Do: func(c *screen.Context) tea.Msg { return []tea.Msg{screen.Open{Dialog: kinds(c)}, err} },
+		}
 	}
 }
 
@@ -50,7 +52,11 @@ func (l *List) kinds(c *screen.Context, own []meeting.Template, earlier []byte) 
 		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Out: screen.Start{Beginning: b}})
 	}
 	for _, t := range kinds {
-		option := dialog.Option{Label: t.In(c.Lang.String()), After: t.Language.Lang() != c.Lang, Out: screen.Start{Beginning: l.ofKind(c, t)}}
+		option := dialog.Option{
+			Label: t.In(c.Lang.String()),
+			After: t.Language.Lang() != c.Lang,
+			Out:   screen.Start{Beginning: l.ofKind(c, t)},
+		}
 		if t.Language != kinds[0].Language {
 			option.Detail = text.Languages[cmp.Or(t.Language, meeting.Vietnam)]
 		}
@@ -71,6 +77,8 @@ func (l *List) Begin(c *screen.Context, b screen.Beginning) dialog.Dialog {
 			return m
 		}
 		lines := []string{c.T(text.AfterTwin, text.When(*twin), twin.Title, c.T(text.States[string(twin.State)]))}
-		return screen.Open{Dialog: dialog.NewConfirm(c.Clock, c.T(text.AfterTwinTitle), lines, c.T(text.AfterTwinYes), m)}
+		return screen.Open{
+			Dialog: dialog.NewConfirm(c.Clock, c.T(text.AfterTwinTitle), lines, c.T(text.AfterTwinYes), m),
+		}
 	})
 }

@@ -18,7 +18,8 @@ func (l *List) next(c *screen.Context) tea.Msg {
 	for i := len(l.Meetings) - 1; i >= 0; i-- {
 		s := l.Meetings[i]
 		if s.State == meeting.Running || s.State == meeting.Ended {
-			options = append(options, dialog.Option{Label: s.Title, Detail: text.DayOf(s), Out: l.follow(s.ID, c.NewID)})
+			options = append(options,
+				dialog.Option{Label: s.Title, Detail: text.DayOf(s), Out: l.follow(s.ID, c.NewID)})
 		}
 	}
 	if len(options) == 0 {
@@ -46,8 +47,10 @@ func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
 			created := bodies[0].(meeting.Created)
 			summary := strings.TrimSpace(taken(c.Frame, bodies) + " " + text.DeferredItems(c, last.Deferred()))
 			return screen.Open{Dialog: l.Begin(c, screen.Beginning{
-				Setup: func(string, int) meeting.Setup { return created.Setup }, More: bodies[1:], Last: last.Info.Start,
-				Then: screen.Tell{Text: summary},
+				Setup: func(string, int) meeting.Setup { return created.Setup },
+				More:  bodies[1:],
+				Last:  last.Info.Start,
+				Then:  screen.Tell{Text: summary},
 			})}
 		}}
 	}

@@ -220,7 +220,9 @@ func (s *search) state(f widget.Frame) string {
 }
 
 func (s *search) row(f widget.Frame, x found) widget.Row {
-	return widget.Row{Cells: []string{strconv.Itoa(x.in.m.Info.Year), name.Normalize(x.in.m.Info.Cluster), x.what(), x.result(f)}}
+	return widget.Row{
+		Cells: []string{strconv.Itoa(x.in.m.Info.Year), name.Normalize(x.in.m.Info.Cluster), x.what(), x.result(f)},
+	}
 }
 
 // detail is the whole of what the row under the cursor cuts, in two lines, and its meeting; while nothing has been typed,

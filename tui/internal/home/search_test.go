@@ -75,9 +75,12 @@ func TestAUnitIsFollowedOverTheYears(t *testing.T) {
 	s.Press("ctrl+f", "thanh tra bo", "enter")
 	s.Says(text.UnitYears, "Thanh tra Bộ")
 	s.Want("2021 · Hội nghị", text.Statuses[""][lang.Vietnamese],
-		"2020 · Hội nghị", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện", "Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
-		"2019 · Hội nghị", "99 điểm, thứ 1 trên 5 đơn vị", "Phòng Tổng hợp: Cờ thi đua Ngành (đăng ký, bị loại: chưa đủ hai năm)",
-		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "Rà soát quy chế chấm điểm (đã làm xong, hạn 31/03/2020)", "đã ký: Đại diện Thanh tra Bộ")
+		"2020 · Hội nghị", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện",
+		"Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
+		"2019 · Hội nghị", "99 điểm, thứ 1 trên 5 đơn vị",
+		"Phòng Tổng hợp: Cờ thi đua Ngành (đăng ký, bị loại: chưa đủ hai năm)",
+		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "Rà soát quy chế chấm điểm (đã làm xong, hạn 31/03/2020)",
+		"đã ký: Đại diện Thanh tra Bộ")
 	s.Press("esc")
 	s.Want("› thanh tra bo") // the search is still there
 	s.Press("ctrl+u", "to chuc can bo 2019", "enter")
@@ -149,6 +152,7 @@ func TestWithoutAMeetingThereIsNothingToSearchOrDelete(t *testing.T) {
 	s.Explains(text.ErrNoMeetings)
 	s.Press("delete")
 	s.Explains(text.ErrNotOne)
-	s = story.On(t, story.Years(), func(o *tui.Options) { o.Lang = lang.English }).Press("end", "down", "down", "down", "delete")
+	s = story.On(t, story.Years(), func(o *tui.Options) { o.Lang = lang.English }).
+		Press("end", "down", "down", "down", "delete")
 	s.Want("Choose a meeting of the list first")
 }

@@ -44,7 +44,9 @@ func (l *List) Take(path string) tea.Cmd {
 			}
 			l.Know(id, m)
 			if c.ID != "" { // another meeting was opened meanwhile
-				return []tea.Msg{screen.LoadRules{}, screen.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title}}
+				return []tea.Msg{
+					screen.LoadRules{}, screen.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
+				}
 			}
 			var before tea.Msg
 			if errors.As(err, new(*meeting.ApartError)) { // one question is about both records
@@ -61,7 +63,8 @@ func (l *List) taken(c *screen.Context, id string, m *meeting.Meeting, err error
 	lines, last := []string{m.Info.Title, ""}, m.Head()
 	recorded := text.RecordedLast
 	if apart, ok := errors.AsType[*meeting.ApartError](err); ok {
-		lines, recorded = append(lines, c.T(text.WentApart, screen.Recorded(c.Frame, m, apart.Shared), apart.There, apart.Here)), text.GoOnWith
+		lines, recorded = append(lines,
+			c.T(text.WentApart, screen.Recorded(c.Frame, m, apart.Shared), apart.There, apart.Here)), text.GoOnWith
 	} else if err != nil { // something beside the record could not be taken
 		lines = append(append(lines, strings.Split(text.ExplainAll(c, err), "\n")...), "")
 	}

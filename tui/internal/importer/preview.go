@@ -158,7 +158,9 @@ func (v *preview) head(f widget.Frame) (lines []string) {
 
 func (v *preview) move(key string) {
 	const page = 10
-	by := map[string]int{"up": -1, "down": 1, "pgup": -page, "pgdown": page, "home": -len(v.lines), "end": len(v.lines)}[key]
+	by := map[string]int{
+		"up": -1, "down": 1, "pgup": -page, "pgdown": page, "home": -len(v.lines), "end": len(v.lines),
+	}[key]
 	v.row = max(0, min(v.row+by, len(v.lines)-1))
 	v.column = max(0, min(v.column+map[string]int{"left": -1, "right": 1}[key], len(v.plan.Roster.Columns)-1))
 }
@@ -400,7 +402,10 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 		all = append(all, dialog.Key{Name: "tab", Does: text.KeySheet})
 	}
 	return next, append(all, []dialog.Key{
-		{Name: "n", Does: text.KeyCheck}, {Name: "h", Does: text.KeyHeadings}, {Name: "ctrl+e", Does: text.KeyEncoding}, {Name: "f1", Does: text.KeyMore},
+		{Name: "n", Does: text.KeyCheck},
+		{Name: "h", Does: text.KeyHeadings},
+		{Name: "ctrl+e", Does: text.KeyEncoding},
+		{Name: "f1", Does: text.KeyMore},
 	}...)
 }
 

@@ -19,11 +19,13 @@ func TestRegistrationsComeWithTheList(t *testing.T) {
 		s.Press("2", "ctrl+o", "enter")
 		s.Want("“" + first.Name + " hạng nhất”")
 		s.Press("enter", "enter")
-		s.That(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d units, registered: %+v", len(s.M().Units), s.M().Register)
+		s.That(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d units, registered: %+v", len(s.M().Units),
+			s.M().Register)
 		s.Press("ctrl+o", "enter", "enter", "enter", "esc")
 		s.That(len(s.M().Register) == 3, "read again, there are %d", len(s.M().Register))
 		s.Press("ctrl+z")
-		s.That(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d units and %d registrations stay", len(s.M().Units), len(s.M().Register))
+		s.That(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d units and %d registrations stay",
+			len(s.M().Units), len(s.M().Register))
 	}
 }
 

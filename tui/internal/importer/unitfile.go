@@ -50,7 +50,9 @@ func Choose(c *screen.Context, from Files) tea.Cmd {
 	f := file{Files: from, meeting: c.ID}
 	return func() tea.Msg {
 		paths := from.RosterFiles()
-		return screen.Reply{Meeting: f.meeting, Do: func(c *screen.Context) tea.Msg { return screen.Open{Dialog: f.offer(c, paths)} }}
+		return screen.Reply{
+			Meeting: f.meeting, Do: func(c *screen.Context) tea.Msg { return screen.Open{Dialog: f.offer(c, paths)} },
+		}
 	}
 }
 
@@ -137,9 +139,14 @@ func (f file) askKind(c *screen.Context, err error) dialog.Dialog {
 	for _, t := range meeting.TemplatesIn(c.Lang, f.templates, c.Now) {
 		chosen := f
 		chosen.kind = t.Key
-		options = append(options, dialog.Option{Label: t.In(c.Lang.String()), After: !t.Form.Persons, Out: screen.Reply{Do: func(c *screen.Context) tea.Msg {
-			return screen.Open{Dialog: chosen.show(c, err)}
-		}}})
+		options = append(options,
+			dialog.Option{
+				Label: t.In(c.Lang.String()),
+				After: !t.Form.Persons,
+				Out: screen.Reply{Do: func(c *screen.Context) tea.Msg {
+					return screen.Open{Dialog: chosen.show(c, err)}
+				}},
+			})
 	}
 	return dialog.NewPick(c.T(text.KindOfList), options, nil)
 }
@@ -148,7 +155,9 @@ func (f file) askKind(c *screen.Context, err error) dialog.Dialog {
 // rows that were left out are members'.
 func (f file) mendable(err error) bool {
 	return errors.Is(err, roster.ErrNoHeader) && len(f.roster.Columns) > 0 ||
-		errors.Is(err, roster.ErrNoRows) && slices.ContainsFunc(f.roster.Left, func(l roster.Left) bool { return l.Why != roster.Example && l.Why != roster.Blank })
+		errors.Is(err, roster.ErrNoRows) && slices.ContainsFunc(f.roster.Left, func(l roster.Left) bool {
+			return l.Why != roster.Example && l.Why != roster.Blank
+		})
 }
 
 // named is the list with that meaning of a heading. It returns an error if the
@@ -194,7 +203,8 @@ func nextSheet(r roster.Roster) string {
 
 // beginning is a new meeting of which nothing but its units is known.
 func (f file) beginning(c *screen.Context) screen.Beginning {
-	b := screen.OfKind(meeting.TemplateOf(f.kind, meeting.AllTemplates(c.Lang, f.templates, c.Now)), nil, c.Now, c.NewID)
+	b := screen.OfKind(meeting.TemplateOf(f.kind, meeting.AllTemplates(c.Lang, f.templates, c.Now)), nil, c.Now,
+		c.NewID)
 	proposed := b.Setup
 	b.Setup = func(body string, year int) meeting.Setup {
 		s := f.roster.Fit(proposed(body, year))

@@ -56,7 +56,8 @@ func TestAListThatComesLateIsNotTakenByAnotherMeeting(t *testing.T) {
 // A list that was shown before something else was recorded is taken as the meeting stands then.
 func TestAListIsTakenAsTheMeetingStandsThen(t *testing.T) {
 	s := story.On(t, story.Created(3))
-	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
+	s.WithFile("/nhà/a.xlsx",
+		story.List(story.Head, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
 	s.Press("2", "ctrl+o")
 	s.Hold()
 	s.Press("enter", "+", "Thanh tra Bộ", "ctrl+s")
@@ -66,12 +67,17 @@ func TestAListIsTakenAsTheMeetingStandsThen(t *testing.T) {
 	s.Press("enter")
 	s.Says(text.RosterTaken, 0, 1)
 	units := s.M().Units
-	s.That(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An", "the units are %+v", units)
+	s.That(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An",
+		"the units are %+v", units)
 }
 
 // A new meeting of several events is made whole or not at all, whichever write fails; tried again, there is one.
 func TestANewMeetingIsAllOrNothing(t *testing.T) {
-	held := append(story.Begun(3, 3), meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"}}, meeting.Closed{})
+	held := append(story.Begun(3, 3),
+		meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
+		},
+		meeting.Closed{})
 	for _, way := range []struct {
 		name   string
 		before []meeting.Body
@@ -79,7 +85,12 @@ func TestANewMeetingIsAllOrNothing(t *testing.T) {
 		key    string
 		whole  func(m *meeting.Meeting) bool
 	}{
-		{"by its name", nil, func(s *story.Story) { s.Press("enter", "enter", "Cụm 2") }, "ctrl+s", func(m *meeting.Meeting) bool { return m.Info.Cluster == "Cụm 2" }},
+		{
+			"by its name", nil, func(s *story.Story) { s.Press("enter", "enter", "Cụm 2") }, "ctrl+s",
+			func(m *meeting.Meeting) bool {
+				return m.Info.Cluster == "Cụm 2"
+			},
+		},
 		{"from a list", nil, func(s *story.Story) {
 			s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Văn phòng Bộ", "", "", "", "97"}))
 			s.Press("down", "enter", "enter", "enter", "Cụm 2")
@@ -89,7 +100,13 @@ func TestANewMeetingIsAllOrNothing(t *testing.T) {
 			s.Says(text.NewPlace)
 		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Directives) == 1 }},
 	} {
-		for _, f := range []story.Fault{{Err: story.ErrDisk}, {Err: story.ErrDisk, After: 1}, {Err: story.ErrDisk, After: 2}, {Err: story.ErrDisk, After: 3}, {Err: story.ErrDisk, Lands: true}} {
+		for _, f := range []story.Fault{
+			{Err: story.ErrDisk},
+			{Err: story.ErrDisk, After: 1},
+			{Err: story.ErrDisk, After: 2},
+			{Err: story.ErrDisk, After: 3},
+			{Err: story.ErrDisk, Lands: true},
+		} {
 			t.Run(way.name, func(t *testing.T) {
 				s := story.On(t, way.before, story.Unnamed)
 				there := len(s.Ids())
@@ -116,10 +133,13 @@ func TestANewMeetingIsAllOrNothing(t *testing.T) {
 // Of a workbook with several lists one is shown, and each of the others by a key.
 func TestAnotherSheetOfAWorkbookIsTaken(t *testing.T) {
 	s := story.On(t, story.Created(1))
-	first, second := story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""}), story.List(story.Head, []string{"1", "Báo Pháp luật", "", "", "", ""})
+	first, second := story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""}), story.List(story.Head,
+		[]string{"1", "Báo Pháp luật", "", "", "", ""})
 	first.Sheets, first.Unread = []string{"Năm 2020", "Năm 2021"}, []string{"Ghi chép"}
 	first.Sheet, second.Sheet, second.Sheets = "Năm 2020", "Năm 2021", first.Sheets
-	s.Desk.Rosters = map[string]roster.Roster{"/nhà/a.xlsx": first, "/nhà/a.xlsxNăm 2021": second, "/nhà/a.xlsxNăm 2020": first}
+	s.Desk.Rosters = map[string]roster.Roster{
+		"/nhà/a.xlsx": first, "/nhà/a.xlsxNăm 2021": second, "/nhà/a.xlsxNăm 2020": first,
+	}
 	s.Press("2", "ctrl+o")
 	s.Press("enter") // the map has a file for each sheet: the first is the workbook itself
 	s.Says(text.RosterSheets, "Năm 2021")
@@ -142,7 +162,10 @@ func TestTheProblemsOfALongListAreFound(t *testing.T) {
 		if i == 60 || i == 198 {
 			phone = "gọi sau " + strconv.Itoa(i)
 		}
-		lines = append(lines, []string{strconv.Itoa(i + 1), "Phòng Giáo dục và Đào tạo số " + strconv.Itoa(i+1), "ông Nguyễn Văn Bình", "Trưởng phòng", phone, "97"})
+		lines = append(lines, []string{
+			strconv.Itoa(i + 1), "Phòng Giáo dục và Đào tạo số " + strconv.Itoa(i+1), "ông Nguyễn Văn Bình",
+			"Trưởng phòng", phone, "97",
+		})
 	}
 	s.WithFile("/nhà/a.xlsx", story.List(lines...))
 	s.Press("2", "ctrl+o", "enter")
@@ -160,7 +183,8 @@ func TestTheProblemsOfALongListAreFound(t *testing.T) {
 func TestAListThatDoesNotAddUpIsNotTakenInSilence(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", "Tự chấm", "Thẩm định", "Điểm nóng", "Tổng điểm"},
-		[]string{"1", "Vụ A", "90", "91", "1", "91"}, []string{"2", "Vụ B", "80", "81", "1", "81"}, []string{"3", "Vụ C", "70", "71", "1", "141"}))
+		[]string{"1", "Vụ A", "90", "91", "1", "91"}, []string{"2", "Vụ B", "80", "81", "1", "81"},
+		[]string{"3", "Vụ C", "70", "71", "1", "141"}))
 	s.Press("2", "ctrl+o", "enter")
 	s.Says(text.RosterLeftOut, "Điểm nóng")
 	s.Says(text.RosterCount, 3, 3)
@@ -180,7 +204,10 @@ func TestAListThatDoesNotAddUpIsNotTakenInSilence(t *testing.T) {
 // and for that row alone.
 func TestARowIsTakenOrLeftOutByAKey(t *testing.T) {
 	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv", story.List([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"}, []string{"Sở B", "Lê B"}, []string{"Sở C", ""}, []string{"Tổng cộng", ""}, []string{"Người lập", ""}, []string{"Lê Ký", ""}))
+	s.WithFile("/nhà/a.csv",
+		story.List([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"},
+			[]string{"Sở B", "Lê B"}, []string{"Sở C", ""}, []string{"Tổng cộng", ""}, []string{"Người lập", ""},
+			[]string{"Lê Ký", ""}))
 	s.Press("2", "ctrl+o", "enter")
 	s.Says(text.RosterCount, 7, 4)
 	s.Want("+ KHỐI SỞ (chỉ có tên)") // where the cursor is
@@ -221,7 +248,9 @@ func TestAListWithoutMembersIsMended(t *testing.T) {
 // units is told, and mended by the same key.
 func TestAColumnIsGivenItsMeaning(t *testing.T) {
 	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.xlsx", story.List([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"}, []string{"Khoa Ngoại", "Trần Thị B", "92"}))
+	s.WithFile("/nhà/a.xlsx",
+		story.List([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"},
+			[]string{"Khoa Ngoại", "Trần Thị B", "92"}))
 	s.Press("2", "ctrl+o", "enter")
 	s.Says(text.RosterNoUnit)
 	s.Press("enter") // there is nothing to take yet
@@ -231,7 +260,8 @@ func TestAColumnIsGivenItsMeaning(t *testing.T) {
 	s.Says(text.RosterCount, 2, 2)
 	s.Want("+ Khoa Nội · Nguyễn Văn A · Điểm nóng 91")
 	s.Press("enter")
-	s.That(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the units are %+v", s.M().Units)
+	s.That(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the units are %+v",
+		s.M().Units)
 
 	s.WithFile("/nhà/b.xlsx", story.List([]string{"Nhóm", "Cán bộ đi họp"}, []string{"Khoa Sản", "Lê C"}))
 	s.Press("ctrl+o", "enter")
@@ -242,7 +272,13 @@ func TestAColumnIsGivenItsMeaning(t *testing.T) {
 // wide is a list of eight units with that many criteria of long names, each scored in one column or in two; the last two
 // units have more points than there may be.
 func wide(criteria, columns int) roster.Roster {
-	names := []string{"Thực hiện nhiệm vụ chính trị được giao trong năm", "Công tác xây dựng Đảng, đoàn thể và đời sống", "Phong trào thi đua và các cuộc vận động lớn", "Công tác cải cách hành chính, chuyển đổi số", "Chế độ thông tin, báo cáo định kỳ, đột xuất", "Nhân điển hình tiên tiến, gương người tốt", "Sáng kiến, đề tài nghiên cứu khoa học", "Kỷ luật, kỷ cương, văn hóa công sở", "Hoạt động của Cụm thi đua trong năm", "Công tác kiểm tra, giám sát nội bộ"}
+	names := []string{
+		"Thực hiện nhiệm vụ chính trị được giao trong năm", "Công tác xây dựng Đảng, đoàn thể và đời sống",
+		"Phong trào thi đua và các cuộc vận động lớn", "Công tác cải cách hành chính, chuyển đổi số",
+		"Chế độ thông tin, báo cáo định kỳ, đột xuất", "Nhân điển hình tiên tiến, gương người tốt",
+		"Sáng kiến, đề tài nghiên cứu khoa học", "Kỷ luật, kỷ cương, văn hóa công sở",
+		"Hoạt động của Cụm thi đua trong năm", "Công tác kiểm tra, giám sát nội bộ",
+	}
 	top, below := []string{"STT", "Đơn vị", "Đại diện"}, []string{"", "", ""}
 	for _, name := range names[:criteria] {
 		top, below = append(top, name+" (tối đa 10)"), append(below, "Tự chấm")
@@ -274,7 +310,8 @@ func TestWhatTheCursorIsOnIsInSight(t *testing.T) {
 			s.Resize(size[0], size[1])
 			s.Press("down", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
-				s.Want("✗ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 6 lấy, 2 bỏ (có lỗi)", "0 không lấy", "Enter lấy")
+				s.Want("✗ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 6 lấy, 2 bỏ (có lỗi)", "0 không lấy",
+					"Enter lấy")
 				s.Press("n")
 			}
 			for range 30 {
@@ -294,7 +331,8 @@ func TestWhatTheCursorIsOnIsInSight(t *testing.T) {
 // The headings may stand on another line than the one that was proposed.
 func TestTheHeadingsAreSaid(t *testing.T) {
 	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv", story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Đơn vị", "Chức vụ"}, []string{"Sở A", "Giám đốc"}))
+	s.WithFile("/nhà/a.csv",
+		story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Đơn vị", "Chức vụ"}, []string{"Sở A", "Giám đốc"}))
 	s.Press("2", "ctrl+o", "enter", "home", "down", "h", "down")
 	s.Want("+ Sở A · Giám đốc")
 }
@@ -328,15 +366,24 @@ func TestOneUnitOfAListIsOneUnit(t *testing.T) {
 	s.Want("1 member taken, 0 updated.")
 
 	s = story.On(t, story.Created(1), english)
-	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"}, []string{"2", "Thanh tra Bộ", "", "", "", "96"}, []string{"3", "Cục Kế hoạch", "", "", "", "95"}))
+	s.WithFile("/nhà/a.xlsx",
+		story.List(story.Head, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"},
+			[]string{"2", "Thanh tra Bộ", "", "", "", "96"}, []string{"3", "Cục Kế hoạch", "", "", "", "95"}))
 	s.Press("2", "ctrl+o", "enter", "enter")
 	s.Want("2 members taken, 1 updated.")
 	s.Press("ctrl+z")
-	s.That(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "", "taken back there is %+v", s.M().Units)
+	s.That(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "",
+		"taken back there is %+v", s.M().Units)
 	s.Press("ctrl+y")
 	s.That(len(s.M().Units) == 3 && len(s.M().Criteria) == 1, "done again there is %+v", s.M().Units)
 
-	s = story.On(t, append(story.Begun(1, 1), meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị"}}, meeting.Closed{}), english, story.Unnamed)
+	s = story.On(t,
+		append(story.Begun(1, 1),
+			meeting.DirectiveGiven{
+				NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị"},
+			},
+			meeting.Closed{}),
+		english, story.Unnamed)
 	s.Press("down", "down", "down", "enter", "enter", "ctrl+s")
 	s.Want("1 member, 6 items, 2 ballots, 1 action.")
 }
@@ -367,7 +414,8 @@ func TestTheWholeNameStaysInSight(t *testing.T) {
 // A row that is left out in doubt is asked about no more once somebody has left it out.
 func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
 	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv", story.List([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
+	s.WithFile("/nhà/a.csv",
+		story.List([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
 	s.Press("2", "ctrl+o", "enter")
 	s.Want("1 dòng có thể là đơn vị")
 	s.Press("-")

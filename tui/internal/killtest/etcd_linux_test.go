@@ -39,7 +39,9 @@ func TestAnotherMachineGoesOnAtTheSamePaper(t *testing.T) {
 	first.kill()
 	begin := time.Now()
 	second := c.machine()
-	second.await("the same paper", func(screen string) bool { return c.draws(screen) && c.place(screen) == place{1, "23"} })
+	second.await("the same paper", func(screen string) bool {
+		return c.draws(screen) && c.place(screen) == place{1, "23"}
+	})
 	took := time.Since(begin)
 	t.Logf("it was there after %v", took.Round(10*time.Millisecond))
 	second.press("4\r")
@@ -64,7 +66,9 @@ func TestTwoMachinesCountWhileServersFail(t *testing.T) {
 		}
 		entered := func(papers int) {
 			for _, x := range tellers {
-				x.await("all papers", func(screen string) bool { return c.draws(screen) && c.place(screen) == place{papers: papers} })
+				x.await("all papers", func(screen string) bool {
+					return c.draws(screen) && c.place(screen) == place{papers: papers}
+				})
 			}
 		}
 		enter := func(from, to int) {

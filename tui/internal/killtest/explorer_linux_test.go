@@ -18,7 +18,9 @@ func doubleClicked(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	says, overlay := filepath.Join(dir, "says.go"), filepath.Join(dir, "overlay.json")
-	must(t, os.WriteFile(says, []byte("package command\n\nfunc init() { byDoubleClick = func() bool { return true } }\n"), 0o600))
+	must(t,
+		os.WriteFile(says, []byte("package command\n\nfunc init() { byDoubleClick = func() bool { return true } }\n"),
+			0o600))
 	added, err := filepath.Abs("../../command/says.go")
 	must(t, err)
 	replace, err := json.Marshal(map[string]map[string]string{"Replace": {added: says}})

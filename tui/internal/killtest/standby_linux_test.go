@@ -61,7 +61,9 @@ func TestTheNextLaptopGoesOn(t *testing.T) {
 		return start(t, "env", append([]string{"XDG_DATA_HOME=" + home}, command...)...)
 	}
 	count := func(x *terminal, from, to int) {
-		x.await("the paper in hand", func(screen string) bool { return c.draws(screen) && c.place(screen) == place{papers: from} })
+		x.await("the paper in hand", func(screen string) bool {
+			return c.draws(screen) && c.place(screen) == place{papers: from}
+		})
 		x.press(strings.Join(pile[from:to], "\r") + "\r")
 		x.await("the next paper", func(screen string) bool { return c.place(screen) == place{papers: to} })
 		for shown := time.Now(); len(c.standby().OpenRounds()[0].Papers) < to; time.Sleep(time.Millisecond) {

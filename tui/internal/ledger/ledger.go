@@ -55,7 +55,9 @@ type Request struct {
 // Decide asks whether something may be recorded, now that the record is as it is. Several bodies are saved together: all, or none.
 func (l *Ledger) Decide(r Request) (*Write, error) {
 	w := &Write{id: l.ID, store: l.store, request: r}
-	w.Spent = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool { return l.Drafts[key] == "" && !l.doubted[key] })
+	w.Spent = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool {
+		return l.Drafts[key] == "" && !l.doubted[key]
+	})
 	if err := w.decide(l.M, r.Known); err != nil {
 		return nil, err
 	}

@@ -123,7 +123,12 @@ func TestNothingHoldsBeforeItIsOnTheDisk(t *testing.T) {
 				t.Fatal(err, l.Drafts)
 			}
 			d.before, d.after, d.unread = c.before, c.after, c.unread
-			w, err := l.Decide(ledger.Request{Bodies: []meeting.Body{present("ann")}, At: evening, Seat: meeting.SecretarySeat, Drafts: []string{"note"}})
+			w, err := l.Decide(ledger.Request{
+				Bodies: []meeting.Body{present("ann")},
+				At:     evening,
+				Seat:   meeting.SecretarySeat,
+				Drafts: []string{"note"},
+			})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -155,14 +160,32 @@ func TestWhoeverIsOutrunDecidesAgain(t *testing.T) {
 		want     error
 		recorded int
 	}{
-		{name: "something else", first: present("ann"), asks: ledger.Request{Bodies: []meeting.Body{present("ben")}}, recorded: 2},
-		{name: "several at once", first: present("ann"), asks: ledger.Request{Bodies: []meeting.Body{present("ben"), guest}}, recorded: 3},
-		{name: "the same", first: present("ann"), asks: ledger.Request{Bodies: []meeting.Body{present("ann")}}, want: meeting.ErrStatusTwice, recorded: 1},
+		{
+			name:     "something else",
+			first:    present("ann"),
+			asks:     ledger.Request{Bodies: []meeting.Body{present("ben")}},
+			recorded: 2,
+		},
+		{
+			name:     "several at once",
+			first:    present("ann"),
+			asks:     ledger.Request{Bodies: []meeting.Body{present("ben"), guest}},
+			recorded: 3,
+		},
+		{
+			name:     "the same",
+			first:    present("ann"),
+			asks:     ledger.Request{Bodies: []meeting.Body{present("ann")}},
+			want:     meeting.ErrStatusTwice,
+			recorded: 1,
+		},
 		{name: "what makes no sense any more", first: present("ann"), want: errDisk, recorded: 1, asks: ledger.Request{
-			Bodies: []meeting.Body{present("ben")}, Anew: func(*meeting.Meeting) (meeting.Body, error) { return nil, errDisk },
+			Bodies: []meeting.Body{present("ben")},
+			Anew:   func(*meeting.Meeting) (meeting.Body, error) { return nil, errDisk },
 		}},
 		{name: "another thing instead", first: present("ann"), recorded: 2, asks: ledger.Request{
-			Bodies: []meeting.Body{present("ann")}, Anew: func(*meeting.Meeting) (meeting.Body, error) { return present("ben"), nil },
+			Bodies: []meeting.Body{present("ann")},
+			Anew:   func(*meeting.Meeting) (meeting.Body, error) { return present("ben"), nil },
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -193,7 +216,9 @@ func TestNobodyWritesOverAnotherUnasked(t *testing.T) {
 	d, all := open(t, 2)
 	item := all[0].M.Items[0].ID
 	noted := func(words string, known uint64) ledger.Request {
-		return ledger.Request{Bodies: []meeting.Body{meeting.ItemNoted{Item: item, Note: words}}, Seat: "secretary/b", Known: known}
+		return ledger.Request{
+			Bodies: []meeting.Body{meeting.ItemNoted{Item: item, Note: words}}, Seat: "secretary/b", Known: known,
+		}
 	}
 	known := all[1].M.Head().Seq
 	first := noted("Ann spoke", known)

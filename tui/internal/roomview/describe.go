@@ -54,7 +54,12 @@ func (n narrator) scene(s Scene) Picture {
 	switch s.Kind {
 	case Item:
 		it := n.M.RunningItem()
-		p := Picture{State: "item", About: n.T(text.HallItem, it.Number, n.M.LastNumber()), Words: it.Name, Then: []string{it.Who}}
+		p := Picture{
+			State: "item",
+			About: n.T(text.HallItem, it.Number, n.M.LastNumber()),
+			Words: it.Name,
+			Then:  []string{it.Who},
+		}
 		return n.without(p, n.M.Interested())
 	case Roll:
 		return n.roll()
@@ -110,7 +115,12 @@ func (n narrator) title() Picture {
 		between = " · "
 	}
 	when := filled(cmp.Or(info.Place, info.City), whole(text.Date(n.Lang, n.Locale, info.Start)))
-	return Picture{State: "title", About: info.Cluster, Words: info.Title, Then: []string{text.Capital(strings.Join(when, between))}}
+	return Picture{
+		State: "title",
+		About: info.Cluster,
+		Words: info.Title,
+		Then:  []string{text.Capital(strings.Join(when, between))},
+	}
 }
 
 // roll is how many are here, and who is missing where these are few. That they are too few is said once the chair needs it: when all
@@ -160,7 +170,9 @@ func (n narrator) speaker(sp *meeting.Speech) Picture {
 	switch {
 	case sp.Limit() == 0:
 	case left <= 0:
-		return Picture{State: "time-up", Tone: Urgent, Names: p.Names, Then: append([]string{n.T(text.HallUp)}, p.Then...)}
+		return Picture{
+			State: "time-up", Tone: Urgent, Names: p.Names, Then: append([]string{n.T(text.HallUp)}, p.Then...),
+		}
 	default:
 		p.Clock = n.T(text.HallTimeLeft, strings.TrimPrefix(text.Clock(left+time.Second-1), "0"))
 	}
@@ -194,7 +206,9 @@ func (n narrator) decision(d *meeting.Decision) Picture {
 	p, office := Picture{State: "heads", Then: []string{n.T(text.HallYear, h.Year)}}, n.M.Info.Head
 	for _, who := range append([]meeting.Person{h.Head}, h.Deputies...) {
 		if !who.IsZero() {
-			p.Rows = append(p.Rows, Row{Name: cmp.Or(who.Name, text.Capital(who.Office)), Value: text.Capital(office), Tone: Honour})
+			p.Rows = append(p.Rows, Row{
+				Name: cmp.Or(who.Name, text.Capital(who.Office)), Value: text.Capital(office), Tone: Honour,
+			})
 		}
 		office = n.M.Info.Deputy
 	}
@@ -235,7 +249,11 @@ func (n narrator) scores() Picture {
 func (n narrator) tasks() Picture {
 	p := Picture{State: "tasks", About: n.T(text.HallTasks)}
 	for i, d := range n.M.Carried() {
-		row := Row{Mark: strconv.Itoa(i + 1), Name: tied(d.Text), Value: strings.Join(filled(d.Owner, text.DayKept(n.Locale, d.Due)), ", ")}
+		row := Row{
+			Mark:  strconv.Itoa(i + 1),
+			Name:  tied(d.Text),
+			Value: strings.Join(filled(d.Owner, text.DayKept(n.Locale, d.Due)), ", "),
+		}
 		if d.Done {
 			row.Mark, row.Tone = "✓", Good
 		}

@@ -56,7 +56,9 @@ func (n narrator) count(r *meeting.Round) Picture {
 		return p
 	}
 	v = Ranked(r, v, false)
-	return Picture{State: "counting", About: head, Rows: rows(r, v, v.Names), Then: []string{n.needing(n.progress(r, v), v)}}
+	return Picture{
+		State: "counting", About: head, Rows: rows(r, v, v.Names), Then: []string{n.needing(n.progress(r, v), v)},
+	}
 }
 
 // sealed is a count whose totals are not to be seen: at most how many papers have been read.

@@ -34,7 +34,9 @@ func newLayout(f widget.Frame, p Picture, shown time.Duration) *layout {
 	if f.Coarse {
 		cell = 1
 	}
-	return &layout{Frame: f, Picture: p, setter: setter{cell: cell, width: (f.W - 2) * cell}, height: 2 * f.H, shown: shown}
+	return &layout{
+		Frame: f, Picture: p, setter: setter{cell: cell, width: (f.W - 2) * cell}, height: 2 * f.H, shown: shown,
+	}
 }
 
 // boxMargin is how far a box stands off its letters, above and below; at the sides a dot is half as long.

@@ -45,7 +45,8 @@ func TestPagesAreTurned(t *testing.T) {
 	for range 6 {
 		seen = append(seen, s.Press("1", "enter").Screen())
 	}
-	s.That(slices.ContainsFunc(seen, func(shown string) bool { return strings.Contains(shown, "Trang 2/") }), "the second page is never seen")
+	s.That(slices.ContainsFunc(seen, func(shown string) bool { return strings.Contains(shown, "Trang 2/") }),
+		"the second page is never seen")
 }
 
 // BenchmarkPicture draws all states in turn.

@@ -55,7 +55,8 @@ func (l *layout) arrange() []block {
 func (l *layout) notes() (notes []note) {
 	add := func(above bool, words string, tone Tone) {
 		if words != "" {
-			notes = append(notes, note{above, l.explain(words, tone), block{lines: l.wrap(plain, words, tone, l.width)}})
+			notes = append(notes,
+				note{above, l.explain(words, tone), block{lines: l.wrap(plain, words, tone, l.width)}})
 		}
 	}
 	lines, tone := append(slices.Clone(l.Then), l.Clock), Tone("")
@@ -194,10 +195,16 @@ func (l *layout) drawnInPart(notes []note) []block {
 		}
 		return l.around(l.turn(pages), notes, 0)
 	}
-	leading := slices.SortedStableFunc(slices.Values(l.Rows), func(a, b Row) int { return cmp.Compare(b.Bar.Votes, a.Bar.Votes) })
+	leading := slices.SortedStableFunc(slices.Values(l.Rows), func(a, b Row) int {
+		return cmp.Compare(b.Bar.Votes, a.Bar.Votes)
+	})
 	entries := l.table(l.sizes[0], leading)
 	for n := len(entries) - 1; n >= least; n-- {
-		rest := note{plain: block{lines: l.wrap(plain, l.T(text.HallOthers, len(entries)-n, leading[n].Bar.Votes), Faint, l.width)}}
+		rest := note{
+			plain: block{
+				lines: l.wrap(plain, l.T(text.HallOthers, len(entries)-n, leading[n].Bar.Votes), Faint, l.width),
+			},
+		}
 		if blocks := l.around(block{slices.Concat(entries[:n]...), true}, append([]note{rest}, notes...), 0); blocks != nil {
 			return blocks
 		}

@@ -42,14 +42,21 @@ func read(f widget.Frame, p Picture) (drawn, all string) {
 
 // Whatever is told fits any window, and of what is largest no letter is lost; the notice is there too.
 func TestWhatIsLargestIsWholeInEveryWindow(t *testing.T) {
-	words := []string{"Vụ", "Pháp", "luật", "dân", "sự", "-", "Nguyễn", "Müller", "2020", "International", "năm\u00a02021", "中村"}
+	words := []string{
+		"Vụ", "Pháp", "luật", "dân", "sự", "-", "Nguyễn", "Müller", "2020", "International", "năm\u00a02021", "中村",
+	}
 	phrase := func(most int) *rapid.Generator[string] {
-		return rapid.Map(rapid.SliceOfN(rapid.SampledFrom(words), 1, most), func(w []string) string { return strings.Join(w, " ") })
+		return rapid.Map(rapid.SliceOfN(rapid.SampledFrom(words), 1, most), func(w []string) string {
+			return strings.Join(w, " ")
+		})
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		f := frame(rapid.IntRange(20, 220).Draw(t, "w"), rapid.IntRange(8, 60).Draw(t, "h"), rapid.Bool().Draw(t, "coarse"))
+		f := frame(rapid.IntRange(20, 220).Draw(t, "w"), rapid.IntRange(8, 60).Draw(t, "h"),
+			rapid.Bool().Draw(t, "coarse"))
 		p := Picture{About: phrase(8).Draw(t, "about"), Then: rapid.SliceOfN(phrase(12), 0, 3).Draw(t, "then")}
-		p.Foot = Foot{Meeting: phrase(20).Draw(t, "meeting"), Notice: "SỐ LIỆU MINH HỌA", Brief: "MINH HỌA", Hour: "14:00"}
+		p.Foot = Foot{
+			Meeting: phrase(20).Draw(t, "meeting"), Notice: "SỐ LIỆU MINH HỌA", Brief: "MINH HỌA", Hour: "14:00",
+		}
 		largest := rapid.SliceOfN(phrase(14), 1, 15).Draw(t, "largest")
 		switch rapid.IntRange(0, 2).Draw(t, "kind") {
 		case 0:
@@ -58,7 +65,9 @@ func TestWhatIsLargestIsWholeInEveryWindow(t *testing.T) {
 			p.Words = strings.Join(largest, " ")
 		default:
 			for i, name := range largest {
-				p.Rows = append(p.Rows, Row{Mark: fmt.Sprint(i), Name: name, Value: fmt.Sprint(i), Bar: widget.Bar{Votes: i, Need: 7, Of: 15}})
+				p.Rows = append(p.Rows, Row{
+					Mark: fmt.Sprint(i), Name: name, Value: fmt.Sprint(i), Bar: widget.Bar{Votes: i, Need: 7, Of: 15},
+				})
 			}
 		}
 		lines := Draw(f, p, 0)
@@ -88,7 +97,9 @@ func TestALongCountShowsWhoLeadsAndNothingMovesWithAFigureMore(t *testing.T) {
 	count := func(votes int) Picture {
 		p := Picture{State: "counting", About: "Cờ thi đua", Then: []string{"Đã kiểm 12 trên 13 phiếu"}}
 		for i := range 9 {
-			p.Rows = append(p.Rows, Row{Name: fmt.Sprintf("Phòng %c", 'A'+i), Value: fmt.Sprint(i), Bar: widget.Bar{Votes: i, Need: 7, Of: 13}})
+			p.Rows = append(p.Rows, Row{
+				Name: fmt.Sprintf("Phòng %c", 'A'+i), Value: fmt.Sprint(i), Bar: widget.Bar{Votes: i, Need: 7, Of: 13},
+			})
 		}
 		p.Rows[8].Value, p.Rows[8].Bar.Votes = fmt.Sprint(votes), votes
 		return p

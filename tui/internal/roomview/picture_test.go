@@ -41,7 +41,9 @@ func TestTooFewAreSaidOnceTheChairNeedsIt(t *testing.T) {
 	s := story.On(t, story.Begun(5, 2))
 	p, _ := s.App.Picture()
 	s.That(!strings.Contains(p.String(), "Cần thêm"), "while names are called the hall sees\n%s", p)
-	away := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(3), story.Unit(4), story.Unit(5)}, Status: meeting.Absent}
+	away := meeting.UnitsMarked{
+		Units: []meeting.ID{story.Unit(3), story.Unit(4), story.Unit(5)}, Status: meeting.Absent,
+	}
 	story.On(t, append(story.Begun(5, 2), away)).Hall("roll", "Có mặt 2 trên 5", "Cần thêm 2 đơn vị để họp")
 
 	vote := meeting.NewItem{ID: "i9", Name: "Biểu quyết quy chế", Part: meeting.Other}
@@ -66,7 +68,8 @@ func TestAGuestIsHonouredAtHisItem(t *testing.T) {
 	s.Press("enter").Hall("guest", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng", "Phát biểu chỉ đạo")
 	s.Says(text.DueDirective) // which is noted while the hall sees him
 
-	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).Press("f4", "enter").Hall("guest", "Lê Thị Thử")
+	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).Press("f4", "enter").
+		Hall("guest", "Lê Thị Thử")
 	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Part: meeting.Directing}).WantNot("Trần Văn Mẫu")
 }
 
@@ -89,7 +92,8 @@ func TestHowMuchOfACountIsSeenIsChosen(t *testing.T) {
 		{"sealed", "Đang kiểm phiếu", "1 trên 5 phiếu"},
 		{"unseen", "Đang kiểm phiếu"},
 	} {
-		s := story.On(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").Press(slices.Repeat([]string{"right"}, presses)...)
+		s := story.On(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").
+			Press(slices.Repeat([]string{"right"}, presses)...)
 		chosen := strings.TrimSpace(strings.Trim(s.Line(text.SightLabel[lang.Vietnamese]), " │"))
 		s.Press("ctrl+s", "enter", "enter", "1", "enter")
 		s.Restart()
@@ -138,7 +142,8 @@ func TestWhatKeepsTheHallLitIsSaidOnce(t *testing.T) {
 func TestWhoHasNotBeenCalledHasNotAbstained(t *testing.T) {
 	rule := meeting.MotionRule()
 	rule.Method = meeting.RollCallVote
-	bodies := append(story.Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &rule})
+	bodies := append(story.Begun(13, 12),
+		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &rule})
 	for i, m := range story.Marks("aaad-") {
 		bodies = append(bodies, meeting.VoteCast{Round: "m1", Unit: story.Unit(i + 1), Marks: tally.Marks{m}})
 	}
@@ -148,7 +153,8 @@ func TestWhoHasNotBeenCalledHasNotAbstained(t *testing.T) {
 func TestWhatHappenedDuringASpeechIsShownAfterIt(t *testing.T) {
 	speech := func(id meeting.ID, during ...meeting.Body) []meeting.Body {
 		queued := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: "Thanh tra Bộ", Seconds: 300}}
-		return slices.Concat([]meeting.Body{queued, meeting.SpeechBegun{Speech: id}}, during, []meeting.Body{meeting.SpeechEnded{Speech: id}})
+		return slices.Concat([]meeting.Body{queued, meeting.SpeechBegun{Speech: id}}, during,
+			[]meeting.Body{meeting.SpeechEnded{Speech: id}})
 	}
 	decided := meeting.DecisionMade{ID: "d1", Text: "Phát động phong trào thi đua về chuyển đổi số."}
 	for _, c := range []struct {
@@ -162,14 +168,16 @@ func TestWhatHappenedDuringASpeechIsShownAfterIt(t *testing.T) {
 		{"item", append([]meeting.Body{decided}, speech("s1")...)},
 		{"item", append(speech("s1", decided), speech("s2")...)},
 	} {
-		story.On(t, append(append(story.Begun(13, 12), meeting.ItemBegun{Item: story.Item(3)}), c.bodies...)).Hall(c.state)
+		story.On(t, append(append(story.Begun(13, 12), meeting.ItemBegun{Item: story.Item(3)}), c.bodies...)).
+			Hall(c.state)
 	}
 }
 
 // What was recorded by an earlier version leads the hall to the same picture.
 func TestAnAnnouncementOfTheFirstFormIsShown(t *testing.T) {
 	heads := meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Trần Văn Mẫu"}}
-	story.On(t, append(story.Begun(13, 12), meeting.HeadsAnnouncedFirst{Heads: heads})).Hall("heads", "Trần Văn Mẫu Trưởng Cụm", "Năm 2021")
+	story.On(t, append(story.Begun(13, 12), meeting.HeadsAnnouncedFirst{Heads: heads})).
+		Hall("heads", "Trần Văn Mẫu Trưởng Cụm", "Năm 2021")
 }
 
 // After a run-off the winners stand together, and the tie before it is no longer waited for.
@@ -181,6 +189,8 @@ func TestTheWinnersOfTwoRoundsAreShownTogether(t *testing.T) {
 	s.Enter("1", "1", "1", "2", "2")
 	s.Declare()
 	s.Hall("winners", story.UnitNames[0], story.UnitNames[1])
-	first := roomview.Describe(lang.Vietnamese, roomview.State{M: s.M(), Choice: roomview.Choose(s.M(), roomview.Scene{Kind: roomview.Result, ID: "r1"})})
+	first := roomview.Describe(lang.Vietnamese, roomview.State{
+		M: s.M(), Choice: roomview.Choose(s.M(), roomview.Scene{Kind: roomview.Result, ID: "r1"}),
+	})
 	s.That(first.State == "result", "of the first round the hall sees\n%s", first)
 }

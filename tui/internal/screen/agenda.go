@@ -43,7 +43,9 @@ func (c *Context) itemID(i int) meeting.ID { return c.M.Items[i].ID }
 // Actions are the agenda's keys.
 func (a *Agenda) Actions(c *Context) []Action {
 	moves := a.moves(c, len(c.M.Items))
-	insert := open([]string{"+"}, text.ItemInsert, c.May(meeting.ItemInserted{NewItem: probe}), func() dialog.Dialog { return a.insert(c) })
+	insert := open([]string{"+"}, text.ItemInsert, c.May(meeting.ItemInserted{NewItem: probe}), func() dialog.Dialog {
+		return a.insert(c)
+	})
 	if len(c.M.Items) == 0 {
 		return append([]Action{insert}, moves...)
 	}
@@ -72,8 +74,11 @@ func (a *Agenda) Actions(c *Context) []Action {
 			func() dialog.Dialog { return a.note(c, it) },
 		),
 		insert,
-		open([]string{"-"}, text.ItemSkip, c.May(meeting.ItemSkipped{Item: it.ID}), func() dialog.Dialog { return a.skip(c, it) }),
-		open([]string{"ctrl+e"}, text.ItemEdit, c.May(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."}), func() dialog.Dialog { return a.edit(c, it) }),
+		open([]string{"-"}, text.ItemSkip, c.May(meeting.ItemSkipped{Item: it.ID}), func() dialog.Dialog {
+			return a.skip(c, it)
+		}),
+		open([]string{"ctrl+e"}, text.ItemEdit, c.May(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."}),
+			func() dialog.Dialog { return a.edit(c, it) }),
 		remove,
 	}, append(a.reorder(c, len(c.M.Items), c.itemID, func(before meeting.ID) meeting.Body {
 		return meeting.ItemMoved{Item: it.ID, Before: before}
@@ -130,13 +135,17 @@ func (a *Agenda) note(c *Context, it *meeting.Item) dialog.Dialog {
 // itemNote asks for what the minutes are to say of an item; where nothing is said yet, usual is proposed.
 func (c *Context) itemNote(it *meeting.Item, usual string) dialog.Dialog {
 	said := dialog.Field{Value: cmp.Or(it.Note, usual), Usual: it.Note == ""}
-	return c.note(it.Name, it.ID, said, func(s string) (meeting.Body, error) { return meeting.ItemNoted{Item: it.ID, Note: s}, nil })
+	return c.note(it.Name, it.ID, said, func(s string) (meeting.Body, error) {
+		return meeting.ItemNoted{Item: it.ID, Note: s}, nil
+	})
 }
 
 // skip passes over an item. The cursor goes on to the next that is still to come.
 func (a *Agenda) skip(c *Context, it *meeting.Item) dialog.Dialog {
 	on := func() tea.Cmd {
-		next := slices.IndexFunc(c.M.Items[a.at:], func(x *meeting.Item) bool { return x.State() == meeting.ItemPending && x.ID != it.ID })
+		next := slices.IndexFunc(c.M.Items[a.at:], func(x *meeting.Item) bool {
+			return x.State() == meeting.ItemPending && x.ID != it.ID
+		})
 		a.at += max(0, next)
 		return nil
 	}

@@ -27,14 +27,18 @@ func (a *Agenda) Page(c *Context) widget.Page {
 		case state == meeting.ItemPending && c.M.Phase() != meeting.Ended:
 			at, next = c.Hour(next), next.Add(time.Duration(it.Minutes)*time.Minute)
 		}
-		mark := map[meeting.ItemState]string{meeting.ItemRunning: "▶", meeting.ItemDone: "✓", meeting.ItemSkippedOver: "–"}[state]
+		mark := map[meeting.ItemState]string{
+			meeting.ItemRunning: "▶", meeting.ItemDone: "✓", meeting.ItemSkippedOver: "–",
+		}[state]
 		number.Width = max(number.Width, len(it.Number))
 		rows[i] = widget.Row{
 			Cells: []string{mark, it.Number, it.Name, at, long}, Under: it.Who,
 			Dim: state == meeting.ItemDone || state == meeting.ItemSkippedOver || c.M.Phase() == meeting.Ended,
 		}
 	}
-	columns := []widget.Column{sign, number, {}, {Width: text.HourWidth(c.Locale), Right: true}, {Width: 4, Right: true}}
+	columns := []widget.Column{
+		sign, number, {}, {Width: text.HourWidth(c.Locale), Right: true}, {Width: 4, Right: true},
+	}
 	it := c.M.Items[a.at]
 	p.List, p.Name, p.Detail = widget.Listed(columns, rows, a.at), it.Name, a.detail(c, it)
 	return p
@@ -45,13 +49,17 @@ func (a *Agenda) answer(c *Context) widget.Answer {
 	planned, ends := c.Hour(c.M.PlannedEnd()), c.Hour(c.M.ExpectedEnd(c.Now))
 	switch it := c.M.RunningItem(); {
 	case c.M.Phase() == meeting.Ended:
-		return widget.Answer{Says: text.Capital(c.T(text.StatusEnded, c.Hour(c.M.Adjourned))), More: c.T(text.EndedPlanned, planned)}
+		return widget.Answer{
+			Says: text.Capital(c.T(text.StatusEnded, c.Hour(c.M.Adjourned))), More: c.T(text.EndedPlanned, planned),
+		}
 	case c.M.Phase() == meeting.Planned:
 		return widget.Answer{Says: text.Capital(c.T(text.NotBegun)), More: c.Moment(c.M.Info.Start) + " – " + planned}
 	case it == nil:
 		return widget.Answer{More: text.Capital(c.T(text.EndPlanned, ends, planned))}
 	default:
-		return widget.Answer{Says: c.T(text.ItemOf, it.Number, c.M.LastNumber()), More: c.T(text.EndPlanned, ends, planned)}
+		return widget.Answer{
+			Says: c.T(text.ItemOf, it.Number, c.M.LastNumber()), More: c.T(text.EndPlanned, ends, planned),
+		}
 	}
 }
 

@@ -18,14 +18,16 @@ func TestTheAgendaRunsItemAfterItem(t *testing.T) {
 	s.Row("▶  1 Ổn định", "14:00")
 	s.Press("enter", "enter") // it is finished, the cursor goes on to the next, that begins
 	m := s.M()
-	s.That(m.RunningItem().ID == story.Item(2) && m.Item(story.Item(1)).State() == meeting.ItemDone, "the second item does not run alone")
+	s.That(m.RunningItem().ID == story.Item(2) && m.Item(story.Item(1)).State() == meeting.ItemDone,
+		"the second item does not run alone")
 	s.Row("Ổn định", "✓")
 
 	s.WaitMinutes(14)
 	s.Press("up") // an earlier item may be begun again: the running one is over then
 	s.Press("enter")
 	m = s.M()
-	s.That(m.RunningItem().ID == story.Item(1) && len(m.Item(story.Item(1)).Spans) == 2, "the first item was not begun again")
+	s.That(m.RunningItem().ID == story.Item(1) && len(m.Item(story.Item(1)).Spans) == 2,
+		"the first item was not begun again")
 	s.Row("✓  2 Báo cáo", "14:0")
 }
 
@@ -58,7 +60,8 @@ func TestTheAgendaIsReorderedAndChanged(t *testing.T) {
 	s.Press("+")
 	s.Fill("Chào cờ", "Chủ trì", "3")
 	added := s.M().Items[1]
-	s.That(added.Name == "Chào cờ" && added.Minutes == 3 && !added.Inserted, "the item was not inserted after the cursor: %+v", added)
+	s.That(added.Name == "Chào cờ" && added.Minutes == 3 && !added.Inserted,
+		"the item was not inserted after the cursor: %+v", added)
 	s.Press("down", "ctrl+e")
 	s.Fill("Chào cờ, hát Quốc ca", story.AsItIs, "5")
 	s.That(s.M().Items[1].Name == "Chào cờ, hát Quốc ca" && s.M().Items[1].Minutes == 5, "the item was not changed")
@@ -98,12 +101,14 @@ func TestWhatHappensInAnItemIsNoted(t *testing.T) {
 func TestAnItemThatIsOverIsNotSkipped(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("enter")
 	s.Refuses("-", meeting.ErrItemRunning)
-	s.That(strings.Contains(s.Line("!"), text.Capital(text.ItemSkip[lang.Vietnamese])), "the reason does not say what it is about")
+	s.That(strings.Contains(s.Line("!"), text.Capital(text.ItemSkip[lang.Vietnamese])),
+		"the reason does not say what it is about")
 }
 
 // A meeting whose date is not today's is not said to be thousands of hours late: its date is told, which may be mistyped.
 func TestAMistypedDateIsSeen(t *testing.T) {
-	s := story.On(t, story.With(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(-1, 0, 0) }))
+	s := story.On(t,
+		story.With(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(-1, 0, 0) }))
 	s.Want("14:00 18/12/2019")
 	s.Press("enter").Says(text.OtherDay, "18/12/2019")
 	s.WantNot("giờ 0", "chậm")
@@ -127,7 +132,8 @@ func TestAfterASkippedItemTheNextOneIsBegun(t *testing.T) {
 	s.Fill("gửi văn bản")
 	s.Row("▸", "Thảo luận")
 	s.Press("enter")
-	s.That(s.M().RunningItem().ID == story.Item(3) && s.M().Item(story.Item(2)).Skipped, "%s runs", s.M().RunningItem().Name)
+	s.That(s.M().RunningItem().ID == story.Item(3) && s.M().Item(story.Item(2)).Skipped, "%s runs",
+		s.M().RunningItem().Name)
 }
 
 // lastTime is where the minutes of the last meeting are before this one.
@@ -164,7 +170,9 @@ func TestMinutesThatWereNotApprovedAreMissed(t *testing.T) {
 
 // They are not missed where that was decided during another item: the minutes tell it under theirs.
 func TestMinutesThatWereApprovedLaterAreNotMissed(t *testing.T) {
-	s := story.On(t, append(lastTime(), meeting.ItemBegun{Item: story.Item(3)}, meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản ngày 05/11/2020"}))
+	s := story.On(t,
+		append(lastTime(), meeting.ItemBegun{Item: story.Item(3)},
+			meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản ngày 05/11/2020"}))
 	s.Press("f8", "enter", "f8")
 	s.WantNot("chưa ghi là đã")
 }

@@ -61,19 +61,24 @@ func (a *Attendance) unitActions(c *Context) []Action {
 	}
 	u := c.M.Units[a.units.at]
 	unmarked := ids(c.unmarked())
-	rest := c.recordAll(len(unmarked), []string{"ctrl+a"}, text.MarkRest, meeting.UnitsMarked{Units: unmarked, Status: meeting.Present})
+	rest := c.recordAll(len(unmarked), []string{"ctrl+a"}, text.MarkRest,
+		meeting.UnitsMarked{Units: unmarked, Status: meeting.Present})
 	other := open(
-		[]string{"enter"}, text.MarkOther, c.May(meeting.SubstituteNamed{Unit: u.ID, Person: meeting.Person{Name: "?"}}),
+		[]string{"enter"}, text.MarkOther,
+		c.May(meeting.SubstituteNamed{Unit: u.ID, Person: meeting.Person{Name: "?"}}),
 		func() dialog.Dialog { return a.statusPick(c, u) },
 	)
 	usual := append(a.ticks(c, u), other) // what is rare comes after them, so that they keep their places
 	return append(append(slices.Concat(usual, a.replace(c, u), c.handPaper(c.M.OpenRounds()...)),
 		rest, add, Action{
-			Keys: []string{letters}, Name: text.FindName, Each: func(key string) tea.Msg { return Open{a.find(c, key)} },
-			Do: func() tea.Msg { return Open{a.find(c, "")} },
+			Keys: []string{letters},
+			Name: text.FindName,
+			Each: func(key string) tea.Msg { return Open{a.find(c, key)} },
+			Do:   func() tea.Msg { return Open{a.find(c, "")} },
 		},
 		open(
-			[]string{"ctrl+e"}, text.UnitEdit, c.May(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
+			[]string{"ctrl+e"}, text.UnitEdit,
+			c.May(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
 			func() dialog.Dialog { return a.unitForm(c, u) },
 		),
 		take, list,
@@ -96,16 +101,25 @@ func (a *Attendance) find(c *Context, first string) dialog.Dialog {
 // statusPick offers every status, and the substitute.
 func (a *Attendance) statusPick(c *Context, u *meeting.Unit) dialog.Dialog {
 	var opts []dialog.Option
-	for _, s := range []meeting.Status{meeting.Present, meeting.Excused, meeting.Absent, meeting.Left, meeting.Unmarked} {
+	for _, s := range []meeting.Status{
+		meeting.Present, meeting.Excused, meeting.Absent, meeting.Left, meeting.Unmarked,
+	} {
 		body := meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s}
-		opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.Statuses[s])), Also: c.T(text.StatusAlso[s]), Why: c.why(body), Out: Record{Body: body}})
+		opts = append(opts, dialog.Option{
+			Label: text.Capital(c.T(text.Statuses[s])),
+			Also:  c.T(text.StatusAlso[s]),
+			Why:   c.why(body),
+			Out:   Record{Body: body},
+		})
 	}
 	if !u.Arrived().IsZero() && c.M.Phase() == meeting.Running {
 		opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.StayEdit)), Out: Open{a.stayForm(c, u)}})
 	}
 	opts = append(opts, dialog.Option{Label: c.T(text.SubstituteName), Out: Open{a.substituteForm(c, u)}})
 	if !u.Substitute.IsZero() {
-		opts = append(opts, dialog.Option{Label: c.T(text.SubstituteGone), Out: Record{Body: meeting.SubstituteNamed{Unit: u.ID}}})
+		opts = append(opts, dialog.Option{
+			Label: c.T(text.SubstituteGone), Out: Record{Body: meeting.SubstituteNamed{Unit: u.ID}},
+		})
 	}
 	return dialog.NewPick(u.Name, opts, nil).FromPossible()
 }
@@ -218,7 +232,9 @@ func (a *Attendance) unitForm(c *Context, u *meeting.Unit) dialog.Dialog {
 		var b meeting.Body = meeting.UnitChanged{NewUnit: entered}
 		switch {
 		case joins != nil:
-			who := meeting.MembershipChanged{Unit: is.ID, Name: is.Name, Representative: is.Representative, Phone: is.Phone}
+			who := meeting.MembershipChanged{
+				Unit: is.ID, Name: is.Name, Representative: is.Representative, Phone: is.Phone,
+			}
 			b, _ = answered(joins, v[len(fields):], who) // no choice is wrong
 		case is.Phone != phone:
 			b = meeting.RosterTaken{Units: []meeting.RosterUnit{is}}

@@ -45,7 +45,8 @@ func (a *Attendance) ticks(c *Context, u *meeting.Unit) []Action {
 
 // askLeft asks whether a unit has left whose mark was pressed again long after it came: that may mean either, and only one is so.
 func (c *Context) askLeft(u *meeting.Unit, out tea.Msg) dialog.Dialog {
-	return dialog.NewConfirm(c.Clock, c.T(text.LeftQuestion, u.Name), []string{c.T(text.LeftLine)}, c.T(text.MarkLeft), out)
+	return dialog.NewConfirm(c.Clock, c.T(text.LeftQuestion, u.Name), []string{c.T(text.LeftLine)}, c.T(text.MarkLeft),
+		out)
 }
 
 // goOn leaves a unit that is marked for the one below, where that is still to be called: who is there already is not reached

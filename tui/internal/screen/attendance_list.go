@@ -45,7 +45,8 @@ func (c *Context) listForm() dialog.Dialog {
 		}
 		said := c.T(text.RosterTaken, plan.Count(roster.New), plan.Count(roster.Changed))
 		if len(r.Left) > 0 {
-			said += " " + c.T(text.ListLeft, strings.Join(choices(r.Left, func(l roster.Left) string { return name.Normalize(l.Text) }), "; "))
+			said += " " + c.T(text.ListLeft,
+				strings.Join(choices(r.Left, func(l roster.Left) string { return name.Normalize(l.Text) }), "; "))
 		}
 		return RecordAll{Bodies: bodies, Then: Tell{Text: said}}, nil
 	}).Keep(listKey, c.Draft(listKey)).Or("ctrl+o", TakeRoster{})
@@ -156,7 +157,9 @@ func tabled(typed roster.Sheet) roster.Sheet {
 		if who.Honorific != "" && !strings.Contains(said[0], who.Name) { // a member who sends somebody
 			table.Lines[0].Cells[3] = "Người đại diện"
 		}
-		table.Lines = append(table.Lines, roster.Line{Number: l.Number, Cells: []string{number, said[0], who.Honorific, who.Name, who.Office, phone}})
+		table.Lines = append(table.Lines, roster.Line{
+			Number: l.Number, Cells: []string{number, said[0], who.Honorific, who.Name, who.Office, phone},
+		})
 	}
 	return table
 }

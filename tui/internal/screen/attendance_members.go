@@ -29,10 +29,14 @@ func InterestAction(c *Context) Action {
 }
 
 // memberPick asks whom a form is about.
-func (c *Context) memberPick(title lang.Text, form func(*meeting.Unit) dialog.Dialog, why func(*meeting.Unit) error) dialog.Dialog {
+func (c *Context) memberPick(
+	title lang.Text, form func(*meeting.Unit) dialog.Dialog, why func(*meeting.Unit) error,
+) dialog.Dialog {
 	options := make([]dialog.Option, len(c.M.Units))
 	for i, u := range c.M.Units {
-		options[i] = dialog.Option{Label: u.Label(), Detail: c.namesake(u), Out: Build(func() dialog.Dialog { return form(u) })}
+		options[i] = dialog.Option{
+			Label: u.Label(), Detail: c.namesake(u), Out: Build(func() dialog.Dialog { return form(u) }),
+		}
 		if err := why(u); err != nil {
 			options[i].Why = c.explain(err)
 		}
@@ -62,7 +66,9 @@ func (c *Context) interestForm(u *meeting.Unit) dialog.Dialog {
 		{Label: text.InterestNature, Value: was.Nature, Hint: c.T(text.ForMinutes), Aside: true},
 	}
 	return c.form(text.Capital(c.T(text.InterestName))+": "+u.Name, fields, func(v []string) (meeting.Body, error) {
-		b := meeting.InterestDeclared{Unit: u.ID, Item: items[find(names, v[1])].ID, Leaves: v[0] == how[1], Nature: v[2]}
+		b := meeting.InterestDeclared{
+			Unit: u.ID, Item: items[find(names, v[1])].ID, Leaves: v[0] == how[1], Nature: v[2],
+		}
 		b.Over = v[0] == c.T(text.InterestOver)
 		return b, nil
 	})
@@ -78,7 +84,9 @@ func (c *Context) removal(u *meeting.Unit) Action {
 		return c.May(meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned})()
 	}
 	a := open(keys, text.MemberResign, func() error { return why(u) }, func() dialog.Dialog { return c.resignForm(u) })
-	a.Sorts = []Action{open(nil, a.Name, c.May(joining), func() dialog.Dialog { return c.memberPick(a.Name, c.resignForm, why) })}
+	a.Sorts = []Action{
+		open(nil, a.Name, c.May(joining), func() dialog.Dialog { return c.memberPick(a.Name, c.resignForm, why) }),
+	}
 	return a
 }
 
@@ -93,9 +101,12 @@ func (c *Context) resignForm(u *meeting.Unit) dialog.Dialog {
 func (c *Context) joinQuestions() []question[meeting.MembershipChanged] {
 	return []question[meeting.MembershipChanged]{
 		choice(text.JoinsHow, "", []meeting.Passage{meeting.CoOpted, meeting.Admitted}, meeting.CoOpted,
-			func(p meeting.Passage) string { return c.T(text.Passages[p]) }, func(b *meeting.MembershipChanged, p meeting.Passage) { b.How = p }),
-		choice(text.JoinsStatus, "", []meeting.Status{meeting.Present, meeting.Excused, meeting.Absent}, meeting.Present,
-			func(s meeting.Status) string { return c.T(text.Statuses[s]) }, func(b *meeting.MembershipChanged, s meeting.Status) { b.Status = s }),
+			func(p meeting.Passage) string { return c.T(text.Passages[p]) },
+			func(b *meeting.MembershipChanged, p meeting.Passage) { b.How = p }),
+		choice(text.JoinsStatus, "", []meeting.Status{meeting.Present, meeting.Excused, meeting.Absent},
+			meeting.Present,
+			func(s meeting.Status) string { return c.T(text.Statuses[s]) },
+			func(b *meeting.MembershipChanged, s meeting.Status) { b.Status = s }),
 	}
 }
 
@@ -104,7 +115,9 @@ func (c *Context) toldApart(n meeting.RosterUnit) (called string, renamed []meet
 	var all []meeting.RosterUnit
 	for _, u := range c.M.Units {
 		if c.Form.Persons && u.ID != n.ID && name.Equal(name.Bare(u.Name), n.Name) {
-			all = append(all, meeting.RosterUnit{ID: u.ID, Name: u.Name, Representative: u.Representative, Phone: u.Phone, Formerly: u.Formerly})
+			all = append(all, meeting.RosterUnit{
+				ID: u.ID, Name: u.Name, Representative: u.Representative, Phone: u.Phone, Formerly: u.Formerly,
+			})
 		}
 	}
 	if all == nil || some(c.M.Unit(n.ID)).Name == n.Name {

@@ -19,7 +19,8 @@ import (
 func boardOfSix(t *testing.T, l meeting.Language) *story.Story {
 	t.Helper()
 	bodies := story.With(story.Begun(6, 6), func(s *meeting.Setup) {
-		s.Info.Form.Persons, s.Info.Quorum, s.Info.Locale = true, tally.Fraction{Num: 1, Den: 2}, meeting.LocaleAt(l, story.Start.In(meeting.Zone))
+		s.Info.Form.Persons, s.Info.Quorum, s.Info.Locale = true, tally.Fraction{Num: 1, Den: 2}, meeting.LocaleAt(l,
+			story.Start.In(meeting.Zone))
 		for i, called := range []string{"Ann Abbot", "Ben Brook", "Cara Cole", "Dan Ellis", "Eve Ford", "Fay Grant"} {
 			s.Units[i].Name, s.Units[i].Representative = called, meeting.Person{}
 		}
@@ -84,7 +85,9 @@ func TestAnInterestIsFoundByItsWords(t *testing.T) {
 
 func TestAnInterestIsDeclaredWhileTheRollIsCalled(t *testing.T) {
 	rule := meeting.Rule{Method: meeting.RollCallVote, Rule: tally.Default(tally.Members)}
-	s := story.On(t, append(story.Committee(5), meeting.RoundOpened{ID: "r1", Question: "That it be renewed", Rule: &rule})).Press("5", "end", "enter", "+")
+	s := story.On(t,
+		append(story.Committee(5), meeting.RoundOpened{ID: "r1", Question: "That it be renewed", Rule: &rule})).
+		Press("5", "end", "enter", "+")
 	declares(s, "ruth")
 	s.Explains(meeting.ErrHasVoted, "Ruth Pemberton")
 	s.Press("esc")
@@ -97,7 +100,8 @@ func TestAnInterestIsDeclaredWhileTheRollIsCalled(t *testing.T) {
 	s.That(n.Passes && n.Base == 4 && n.None == 0, "the result is %+v", n)
 	read := s.MinutesRead()
 	at := strings.Index(read, "Peter Ashdown declared an interest, left the room and took no part in this item.")
-	s.That(at > 0 && at < strings.Index(read, "be renewed") && !strings.Contains(read, "No answer"), "the minutes are %s", read)
+	s.That(at > 0 && at < strings.Index(read, "be renewed") && !strings.Contains(read, "No answer"),
+		"the minutes are %s", read)
 }
 
 func TestAnInterestTakesABallotPaperBack(t *testing.T) {
@@ -145,22 +149,27 @@ func TestMembersJoinAndResignWhileTheyMeet(t *testing.T) {
 		for _, u := range next[0].(meeting.Created).Units {
 			names = append(names, u.Name)
 		}
-		s.That(len(names) == 6 && names[5] == "Gwen Hall" && !slices.Contains(names, "Ben Brook"), "the next meeting has %v", names)
+		s.That(len(names) == 6 && names[5] == "Gwen Hall" && !slices.Contains(names, "Ben Brook"),
+			"the next meeting has %v", names)
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
-			"(6 of 6 members; quorum 3)", "A quorum was present: 6 of 6 members.", "Joined during the meeting: Gwen Hall (co-opted at 2.10 pm).",
-			"Gwen Hall was co-opted as a member at 2.10 pm. With 7 members, the quorum was then 4.", "Ben Brook resigned at 2.20 pm. Reason: moving away.",
+			"(6 of 6 members; quorum 3)", "A quorum was present: 6 of 6 members.",
+			"Joined during the meeting: Gwen Hall (co-opted at 2.10 pm).",
+			"Gwen Hall was co-opted as a member at 2.10 pm. With 7 members, the quorum was then 4.",
+			"Ben Brook resigned at 2.20 pm. Reason: moving away.",
 		},
 		meeting.America: {"Gwen Hall (appointed at 2:10 p.m.)", "Gwen Hall was appointed as a member at 2:10 p.m."},
 		meeting.Vietnam: {
-			"Có mặt 06 trên 06 thành viên", "Gwen Hall được bổ sung làm thành viên lúc 14 giờ 10", "Ben Brook thôi làm thành viên từ 14 giờ 20",
+			"Có mặt 06 trên 06 thành viên", "Gwen Hall được bổ sung làm thành viên lúc 14 giờ 10",
+			"Ben Brook thôi làm thành viên từ 14 giờ 20",
 			"Từ đó có 07 thành viên, cần có mặt 04 để tiến hành.",
 		},
 	})
 }
 
 func TestWhoIsAdmittedDuringABallotIsHandedAPaper(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3)).Press("2", "+", "Báo Pháp luật", "shift+tab", "shift+tab", "right", "ctrl+s")
+	s := story.On(t, story.Counting(5, 5, 3)).
+		Press("2", "+", "Báo Pháp luật", "shift+tab", "shift+tab", "right", "ctrl+s")
 	s.That(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted, "she counts without a paper")
 	s.Press("ctrl+n")
 	r := s.M().Rounds[0]
@@ -173,13 +182,17 @@ func TestTwoOfOneNameAreToldApart(t *testing.T) {
 		s.Press("2", "+", "Dan Ellis", "ctrl+s").Explains(meeting.ErrNamesake, "Dan Ellis")
 		s.Press("esc", "esc", "+", "Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
 		s.Want("Dan Ellis (1)", "Dan Ellis (North Ward)")
-		s.Press("ctrl+z").That(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis", "one key has not taken all of it back")
+		s.Press("ctrl+z").That(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis",
+			"one key has not taken all of it back")
 		s.Press("ctrl+y", "4", "+", "dan").Row("Dan Ellis (North Ward)", "345 678")
 		s.Press("down", "enter", "ctrl+s")
 		s.That(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)", "another one stands")
 		read := s.MinutesRead()
 		s.That(!strings.Contains(read, "345") && !strings.Contains(read, "Ward), North"), "the minutes are %s", read)
-	}, map[meeting.Language][]string{meeting.Britain: {"Dan Ellis (1)", "Dan Ellis (North Ward) was co-opted"}, meeting.Vietnam: {"Dan Ellis (North Ward) được bổ sung"}})
+	}, map[meeting.Language][]string{
+		meeting.Britain: {"Dan Ellis (1)", "Dan Ellis (North Ward) was co-opted"},
+		meeting.Vietnam: {"Dan Ellis (North Ward) được bổ sung"},
+	})
 }
 
 func TestAListTellsTwoOfOneNameApart(t *testing.T) {
@@ -195,7 +208,8 @@ func TestAListTellsTwoOfOneNameApart(t *testing.T) {
 		for _, u := range s.M().Units[5:] {
 			names = append(names, u.Name)
 		}
-		s.That(slices.Equal(names, []string{"Ann Lee (North)", "Ann Lee (South)", "Bo Ray (1)", "Bo Ray (2)"}), "the members are %q", names)
+		s.That(slices.Equal(names, []string{"Ann Lee (North)", "Ann Lee (South)", "Bo Ray (1)", "Bo Ray (2)"}),
+			"the members are %q", names)
 	}
 	s.That(s.M().Units[6].Phone != "" && strings.HasSuffix(s.M().Units[7].Phone, "678"), "the telephones are mixed up")
 }
@@ -233,7 +247,8 @@ func TestAQuorumThatChangesIsMinutedWithTheReason(t *testing.T) {
 		s.Press("rule 12", "ctrl+s", "2").Says(text.QuorumNeeds, 10, "1/5, ít nhất 10")
 		n := 0
 		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.Unit(n) })
-		s.That(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(), "the next meeting has another: %v", err)
+		s.That(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(),
+			"the next meeting has another: %v", err)
 		s.Press("ctrl+z").Says(text.QuorumNeeds, 3, "1/2")
 		typesQuorum(s, "một phần năm, ít nhất 10")
 		s.Press("tab", "rule 12", "ctrl+s")
@@ -266,7 +281,8 @@ func TestTheNewsCountsThoseOfTheRollCall(t *testing.T) {
 }
 
 func TestTheTellersPapersCountTheMembers(t *testing.T) {
-	s := story.On(t, append(councilOfNine(), resigns(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
+	s := story.On(t,
+		append(councilOfNine(), resigns(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
 	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 	s.Press("f4", "ctrl+s")
 	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
@@ -320,7 +336,8 @@ func TestWhoHadAnInterestTakesPartAgain(t *testing.T) {
 		s.Press("f5", "The picnic", "ctrl+s")
 		s.Hands("6 0")
 		first, second := s.M().Rounds[0], s.M().Rounds[1]
-		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d", first.Members, second.Members)
+		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d",
+			first.Members, second.Members)
 	}, map[meeting.Language][]string{
 		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
 		meeting.Britain: {"Dan Ellis declared an interest and did not vote on the following business.", "Dan Ellis took part again from 2.15 pm."},

@@ -53,8 +53,11 @@ func (c *Context) quorum() widget.Answer {
 
 // statusSigns tell a status without its colour.
 var statusSigns = map[meeting.Status]widget.Words{
-	meeting.Unmarked: widget.Lacks.Say("?"), meeting.Present: widget.Faint.Say("✓"), meeting.Excused: widget.Plain.Say("○"),
-	meeting.Absent: widget.Bad.Say("✗"), meeting.Left: widget.Lacks.Say("→"),
+	meeting.Unmarked: widget.Lacks.Say("?"),
+	meeting.Present:  widget.Faint.Say("✓"),
+	meeting.Excused:  widget.Plain.Say("○"),
+	meeting.Absent:   widget.Bad.Say("✗"),
+	meeting.Left:     widget.Lacks.Say("→"),
 }
 
 func (c *Context) unitRow(i int, u *meeting.Unit) widget.Row {
@@ -135,7 +138,8 @@ func (a *Attendance) guestPage(c *Context, p widget.Page) widget.Page {
 func (a *Attendance) officerPage(c *Context, p widget.Page) widget.Page {
 	for _, h := range c.M.Headships() {
 		if h.Year == c.M.Info.Year {
-			p.Head = append(p.Head, widget.Told(widget.Plain.Say(c.T(text.HeadOf, h.Post, strconv.Itoa(h.Year), h.Person))))
+			p.Head = append(p.Head,
+				widget.Told(widget.Plain.Say(c.T(text.HeadOf, h.Post, strconv.Itoa(h.Year), h.Person))))
 		}
 	}
 	var rows []widget.Row

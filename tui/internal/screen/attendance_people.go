@@ -25,11 +25,12 @@ func (a *Attendance) guestActions(c *Context) []Action {
 	return append([]Action{
 		add,
 		c.record([]string{"-"}, text.GuestRemove, meeting.GuestRemoved{Guest: g.ID}),
-		open([]string{"ctrl+e"}, text.GuestEdit, c.May(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}}), func() dialog.Dialog {
-			return c.form(c.T(text.GuestEdit), c.personFields(0, g.Person), func(v []string) (meeting.Body, error) {
-				return meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: readPerson(g.Person, v)}}, nil
-			})
-		}),
+		open([]string{"ctrl+e"}, text.GuestEdit,
+			c.May(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}}), func() dialog.Dialog {
+				return c.form(c.T(text.GuestEdit), c.personFields(0, g.Person), func(v []string) (meeting.Body, error) {
+					return meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: readPerson(g.Person, v)}}, nil
+				})
+			}),
 	}, append(a.guests.reorder(c, len(c.M.Guests), id, func(before meeting.ID) meeting.Body {
 		return meeting.GuestMoved{Guest: g.ID, Before: before}
 	}), moves...)...)
@@ -53,11 +54,16 @@ func (a *Attendance) officerActions(c *Context) []Action {
 	moves := a.officers.moves(c, len(sorted))
 	add := open(
 		[]string{"+"}, text.OfficerAdd,
-		c.May(meeting.OfficerAdded{Officer: meeting.Officer{ID: "probe", Role: meeting.Chair, Person: meeting.Person{Name: "?"}}}),
+		c.May(meeting.OfficerAdded{
+			Officer: meeting.Officer{ID: "probe", Role: meeting.Chair, Person: meeting.Person{Name: "?"}},
+		}),
 		func() dialog.Dialog { return c.newOfficerForm(vacant(c.M)) },
 	)
 	for _, r := range append([]meeting.Role{vacant(c.M)}, roles...) { // the first of several that are meant is the one that nobody has
-		add.Sorts = append(add.Sorts, open(add.Keys, text.OfficerName.With(text.Roles[r]), add.Why, func() dialog.Dialog { return c.newOfficerForm(r) }))
+		add.Sorts = append(add.Sorts,
+			open(add.Keys, text.OfficerName.With(text.Roles[r]), add.Why, func() dialog.Dialog {
+				return c.newOfficerForm(r)
+			}))
 	}
 	if len(sorted) == 0 {
 		return append(append([]Action{add}, headsActions(c)...), moves...)
@@ -103,7 +109,8 @@ func (a *Attendance) replace(c *Context, u *meeting.Unit) []Action {
 	}
 	changed := meeting.Officer{ID: o.ID, Role: o.Role, Person: probePerson}
 	return []Action{open(
-		[]string{strings.ToLower(replaceKey)}, text.OfficerReplace.With(text.Roles[o.Role]), c.May(meeting.OfficerChanged{Officer: changed}),
+		[]string{strings.ToLower(replaceKey)}, text.OfficerReplace.With(text.Roles[o.Role]),
+		c.May(meeting.OfficerChanged{Officer: changed}),
 		func() dialog.Dialog { return c.successorForm(o) },
 	)}
 }
@@ -126,7 +133,9 @@ func vacant(m *meeting.Meeting) meeting.Role {
 // newOfficerForm asks who is to have a role.
 func (c *Context) newOfficerForm(role meeting.Role) dialog.Dialog {
 	o := meeting.Officer{ID: c.NewID(), Role: role, Person: c.likely(role)}
-	return c.askOfficer(text.OfficerAdd, o, func(o meeting.Officer) meeting.Body { return meeting.OfficerAdded{Officer: o} })
+	return c.askOfficer(text.OfficerAdd, o, func(o meeting.Officer) meeting.Body {
+		return meeting.OfficerAdded{Officer: o}
+	})
 }
 
 // likely is who may chair, or keep the minutes, as the offices of members tell: who bears that of the body's head or the secretary, and else
@@ -152,13 +161,20 @@ func (c *Context) likely(role meeting.Role) (chair meeting.Person) {
 
 // officerForm edits an officer.
 func (c *Context) officerForm(o meeting.Officer) dialog.Dialog {
-	return c.askOfficer(text.OfficerEdit, o, func(o meeting.Officer) meeting.Body { return meeting.OfficerChanged{Officer: o} })
+	return c.askOfficer(text.OfficerEdit, o, func(o meeting.Officer) meeting.Body {
+		return meeting.OfficerChanged{Officer: o}
+	})
 }
 
-func (c *Context) askOfficer(title lang.Text, o meeting.Officer, body func(meeting.Officer) meeting.Body) dialog.Dialog {
+func (c *Context) askOfficer(
+	title lang.Text, o meeting.Officer, body func(meeting.Officer) meeting.Body,
+) dialog.Dialog {
 	roles := c.M.Roles()
 	names := choices(roles, func(r meeting.Role) string { return c.T(text.Roles[r]) })
-	fields := append([]dialog.Field{{Label: text.Role, Choices: names, Value: c.T(text.Roles[o.Role]), Aside: title == text.OfficerAdd}}, c.personFields(1, o.Person)...)
+	fields := append([]dialog.Field{
+		{Label: text.Role, Choices: names, Value: c.T(text.Roles[o.Role]), Aside: title == text.OfficerAdd},
+	},
+		c.personFields(1, o.Person)...)
 	const who = 2 // the place of the name
 	fields[who] = c.serving(fields[who])
 	return c.form(c.T(title), fields, func(v []string) (meeting.Body, error) {

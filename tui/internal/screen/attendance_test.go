@@ -80,7 +80,8 @@ func TestASubstituteSitsForAUnit(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "enter", "end", "uy quyen", "enter")
 	s.Fill("", "", "Phó Vụ trưởng", "Giấy ủy quyền số 05")
 	u := s.M().Units[0]
-	s.That(u.Substitute.Office == "Phó Vụ trưởng" && u.Authority == "Giấy ủy quyền số 05", "the substitute is %+v", u.Substitute)
+	s.That(u.Substitute.Office == "Phó Vụ trưởng" && u.Authority == "Giấy ủy quyền số 05", "the substitute is %+v",
+		u.Substitute)
 	s.Want(text.ByAuthority[lang.Vietnamese] + " Phó Vụ trưởng")
 }
 
@@ -117,7 +118,8 @@ func TestUnitsAreEditedBeforeTheMeeting(t *testing.T) {
 	s.That(len(s.M().Units) == 6, "no unit was added")
 	s.Press("end", "ctrl+e")
 	s.Fill(story.AsItIs, "", "", "Cục trưởng")
-	s.That(s.M().Units[5].Representative.Office == "Cục trưởng", "the representative is %+v", s.M().Units[5].Representative)
+	s.That(s.M().Units[5].Representative.Office == "Cục trưởng", "the representative is %+v",
+		s.M().Units[5].Representative)
 	s.Press("delete")
 	s.That(len(s.M().Units) == 5, "the unit was not removed")
 }
@@ -180,7 +182,8 @@ func TestAKeyHeldDownDoesNotRunThroughTheList(t *testing.T) {
 
 // An American looks for who is excused.
 func TestAStatusIsFoundByOtherWords(t *testing.T) {
-	s := story.On(t, story.InEnglish(t, story.Created(5)), func(o *tui.Options) { o.Lang = lang.English }).Press("2", "enter", "exc", "enter")
+	s := story.On(t, story.InEnglish(t, story.Created(5)), func(o *tui.Options) { o.Lang = lang.English }).
+		Press("2", "enter", "exc", "enter")
 	s.That(s.M().Units[0].Status == meeting.Excused, "it is %q", s.M().Units[0].Status)
 }
 

@@ -109,9 +109,14 @@ func (b Beginning) questions(f widget.Frame, i meeting.Info) []question[meeting.
 		who.Value = i.Cluster
 	}
 	called := word(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title })
-	above := word(text.NewSuperior, i.Superior, f.T(text.SuperiorTip), func(i *meeting.Info) *string { return &i.Superior })
+	above := word(text.NewSuperior, i.Superior, f.T(text.SuperiorTip), func(i *meeting.Info) *string {
+		return &i.Superior
+	})
 	above.Unasked = follows || !vietnamese
-	about := line(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) { i.Year, err = readYear(s); return err })
+	about := line(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) {
+		i.Year, err = readYear(s)
+		return err
+	})
 	about.Unasked = follows || i.Form.Every != meeting.Yearly
 	if !about.Unasked {
 		called.Follows = func(v []string) string {
@@ -129,6 +134,7 @@ func (b Beginning) questions(f widget.Frame, i meeting.Info) []question[meeting.
 		return cmp.Or(there.Town(), i.City)
 	}
 	return []question[meeting.Info]{
-		who, called, above, about, startQuestion(f, i), word(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }), city,
+		who, called, above, about, startQuestion(f, i),
+		word(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }), city,
 	}
 }

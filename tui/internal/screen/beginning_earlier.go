@@ -55,8 +55,11 @@ func Earlier(c *Context, saved []byte, own []meeting.Template) (b Beginning, the
 	b.Body = e.said(earlierPlace, 1)
 	b.Year, _ = readYear(e.said(earlierKind, 2))
 	topics := map[meeting.Topic]int{
-		meeting.AskMembers: earlierMembers, meeting.AskPeople: earlierPeople, meeting.AskAgenda: earlierAgenda, meeting.AskBallots: earlierTitles,
-		meeting.AskPapers: earlierPapers,
+		meeting.AskMembers: earlierMembers,
+		meeting.AskPeople:  earlierPeople,
+		meeting.AskAgenda:  earlierAgenda,
+		meeting.AskBallots: earlierTitles,
+		meeting.AskPapers:  earlierPapers,
 	}
 	b.Asks = slices.DeleteFunc(b.Asks, func(t meeting.Topic) bool { return e[topics[t]] != nil })
 	if typed := e.said(earlierMembers, 0); typed != "" {
@@ -105,18 +108,22 @@ func (e earlier) into(c *Context, s meeting.Setup) meeting.Setup {
 		}
 	}
 	answer(earlierPlace, text.NewTitleLabel, lang.Text{}, text.NewSuperior, text.NewStart, text.NewPlace, text.NewCity)
-	answer(earlierPapers, text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm, text.NewReceivers, text.NewPledge,
+	answer(earlierPapers, text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm,
+		text.NewReceivers, text.NewPledge,
 		text.Addressee, text.SignsBy)
 	for field, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
 		for _, line := range filled(e.said(earlierPeople, field)) {
-			s.Officers = append(s.Officers, meeting.Officer{ID: c.NewID(), Role: role, Person: roster.Person(listNumber().ReplaceAllString(line, ""))})
+			s.Officers = append(s.Officers, meeting.Officer{
+				ID: c.NewID(), Role: role, Person: roster.Person(listNumber().ReplaceAllString(line, "")),
+			})
 			if role == meeting.HeadTeller {
 				role = meeting.Teller
 			}
 		}
 	}
 	for _, line := range filled(e.said(earlierPeople, 3)) {
-		s.Guests = append(s.Guests, meeting.Guest{ID: c.NewID(), Person: roster.Person(listNumber().ReplaceAllString(line, ""))})
+		s.Guests = append(s.Guests,
+			meeting.Guest{ID: c.NewID(), Person: roster.Person(listNumber().ReplaceAllString(line, ""))})
 	}
 	known := make([]*meeting.Item, len(s.Items))
 	for i, item := range s.Items {
@@ -128,7 +135,8 @@ func (e earlier) into(c *Context, s meeting.Setup) meeting.Setup {
 	rules := RulesIn(s.Info.Locale.Lang(), c.Profiles())
 	for i := range len(e[earlierTitles]) / 3 {
 		if i == len(s.Titles) {
-			s.Titles = append(s.Titles, meeting.NewTitle{ID: c.NewID(), Rule: meeting.ElectionRule(s.Info.Locale.Language).Rule})
+			s.Titles = append(s.Titles,
+				meeting.NewTitle{ID: c.NewID(), Rule: meeting.ElectionRule(s.Info.Locale.Language).Rule})
 		}
 		t := &s.Titles[i]
 		if called := e.said(earlierTitles, 3*i); called != "" {

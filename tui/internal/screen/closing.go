@@ -117,8 +117,12 @@ func Unsaid(c *Context) []Lack {
 	for _, it := range c.M.Items {
 		pledging = pledging || it.Part == meeting.Pledging && !it.Skipped
 		if it.Part == meeting.LastTime && len(it.Spans) > 0 {
-			decided := slices.ContainsFunc(c.M.Decisions, func(d *meeting.Decision) bool { return paper.ToldUnder(c.M, d) == it.ID })
-			lack(it.Note == "" && !decided, func() dialog.Dialog { return c.itemNote(it, text.Approved(c.Locale, it.Name)) }, text.MissingApproval, it.Name)
+			decided := slices.ContainsFunc(c.M.Decisions, func(d *meeting.Decision) bool {
+				return paper.ToldUnder(c.M, d) == it.ID
+			})
+			lack(it.Note == "" && !decided,
+				func() dialog.Dialog { return c.itemNote(it, text.Approved(c.Locale, it.Name)) }, text.MissingApproval,
+				it.Name)
 		}
 	}
 	lack(c.M.Info.Pledge == "" && signed > 0, c.pledgeForm, text.MissingText, signed)
@@ -137,11 +141,19 @@ func Unsaid(c *Context) []Lack {
 
 // mends are the screens on which what a paper lacks comes about. The pledge's text has no screen of its own.
 var mends = map[paper.Lack]Go{
-	paper.NoPile: {Screen: VoteScreen}, paper.NoBallot: {Screen: VoteScreen}, paper.NoProposed: {Screen: VoteScreen}, paper.NoTitle: {Screen: NominationsScreen},
-	paper.NoDirective: {Screen: DecisionsScreen, Part: 3}, paper.NoDecision: {Screen: DecisionsScreen, Part: 1}, paper.NoRegister: {Screen: ScoresScreen, Part: 3},
-	paper.NoUnits: {Screen: AttendanceScreen, Part: 1}, paper.NoScores: {Screen: AttendanceScreen, Part: 1},
-	paper.NoItems: {Screen: AgendaScreen}, paper.NotHeld: {Screen: AgendaScreen}, paper.NoDraft: {Screen: AgendaScreen},
-	paper.NoCongress: {Screen: AgendaScreen},
+	paper.NoPile:      {Screen: VoteScreen},
+	paper.NoBallot:    {Screen: VoteScreen},
+	paper.NoProposed:  {Screen: VoteScreen},
+	paper.NoTitle:     {Screen: NominationsScreen},
+	paper.NoDirective: {Screen: DecisionsScreen, Part: 3},
+	paper.NoDecision:  {Screen: DecisionsScreen, Part: 1},
+	paper.NoRegister:  {Screen: ScoresScreen, Part: 3},
+	paper.NoUnits:     {Screen: AttendanceScreen, Part: 1},
+	paper.NoScores:    {Screen: AttendanceScreen, Part: 1},
+	paper.NoItems:     {Screen: AgendaScreen},
+	paper.NotHeld:     {Screen: AgendaScreen},
+	paper.NoDraft:     {Screen: AgendaScreen},
+	paper.NoCongress:  {Screen: AgendaScreen},
 }
 
 // Mend opens where what a paper lacks is added, while it can be.

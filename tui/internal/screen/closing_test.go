@@ -15,7 +15,8 @@ import (
 // the one that says they are signed, each with what to do. Until then it is set down as before; after that with a reason.
 func TestWhatWasForgottenIsFinishedUntilTheMinutesAreSigned(t *testing.T) {
 	bodies := story.With(story.Begun(5, 4), func(s *meeting.Setup) { s.Info.Pledge, s.Info.Place = "", "" })
-	s := story.On(t, append(bodies, meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}})).Press("f8")
+	s := story.On(t, append(bodies, meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}})).
+		Press("f8")
 	s.Says(text.Missing)
 	s.Says(text.MissingMarks, 1)
 	s.Says(text.MissingSignatures, 2, 4)
@@ -30,7 +31,8 @@ func TestWhatWasForgottenIsFinishedUntilTheMinutesAreSigned(t *testing.T) {
 	s.Paste("Các đơn vị thi đua:\n1. Hoàn thành nhiệm vụ.")
 	s.Press("ctrl+s")
 	i := s.M().Info
-	s.That(i.Pledge == "Các đơn vị thi đua:\n1. Hoàn thành nhiệm vụ." && strings.HasPrefix(i.Title, "Hội nghị"), "the meeting is %+v", i)
+	s.That(i.Pledge == "Các đơn vị thi đua:\n1. Hoàn thành nhiệm vụ." && strings.HasPrefix(i.Title, "Hội nghị"),
+		"the meeting is %+v", i)
 	s.Find("sua thong tin")
 	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
 	s.Fill(story.AsItIs, story.AsItIs, "Phòng họp 2", story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "05")
@@ -65,8 +67,13 @@ func TestAPledgeIsWrittenInEnglishToo(t *testing.T) {
 // Five things were forgotten. The conference is closed, finished, signed and corrected once; then next year's secretary takes it over on
 // another computer, and begins the next one from it.
 func TestFromTheGavelToTheNextSecretary(t *testing.T) {
-	bodies := story.With(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Pledge, s.Info.Place, s.Info.Number = "", "", "" })
-	s := story.On(t, append(bodies, meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2), story.Unit(3), story.Unit(4), story.Unit(5)}}))
+	bodies := story.With(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Info.Pledge, s.Info.Place, s.Info.Number = "", "", ""
+	})
+	s := story.On(t,
+		append(bodies, meeting.PledgeSigned{
+			Units: []meeting.ID{story.Unit(1), story.Unit(2), story.Unit(3), story.Unit(4), story.Unit(5)},
+		}))
 	s.Press("f8", "enter")
 	mend := func(words string, values ...string) {
 		s.Press("f7")
@@ -85,7 +92,8 @@ func TestFromTheGavelToTheNextSecretary(t *testing.T) {
 	s.Press("enter", "f6")
 	s.Fill("Tên đúng là Vụ Tổ chức.", "ghi nhầm", "Chủ tọa")
 	m := s.M()
-	s.That(len(m.Amendments) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" && len(m.Directives) == 1, "the minutes are of %+v", m.Info)
+	s.That(len(m.Amendments) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" && len(m.Directives) == 1,
+		"the minutes are of %+v", m.Info)
 	s.Press("f7", "bản đã ký", "enter", "enter")
 	s.That(s.M().SignedCopy.File == "quét.pdf", "no copy of the signed minutes is kept")
 	m = s.M()
@@ -118,7 +126,10 @@ func TestAnOfficerWhoIsAwayIsReplaced(t *testing.T) {
 	s.Press("esc", "ctrl+k", "hanh", "ctrl+s")
 	s.WantNot("Ctrl+K")
 	chair := s.M().With(meeting.Chair)
-	s.That(len(chair) == 1 && chair[0].Person == meeting.Person{Honorific: "bà", Name: "Nguyễn Thị Hạnh", Office: "Trưởng phòng Tổ chức"}, "the chair is %+v", chair)
+	s.That(len(chair) == 1 && chair[0].Person == meeting.Person{
+		Honorific: "bà", Name: "Nguyễn Thị Hạnh", Office: "Trưởng phòng Tổ chức",
+	},
+		"the chair is %+v", chair)
 	s.Press("f8")
 	s.WantNot("Trần Văn An vắng")
 }

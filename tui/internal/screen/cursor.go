@@ -67,14 +67,17 @@ func (cu *cursor) moves(c *Context, n int) []Action {
 	}
 	page := max(1, c.H-4)
 	return []Action{
-		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page), step("pgdown", text.PageDown, page),
+		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page),
+		step("pgdown", text.PageDown, page),
 		step("home", text.First, -n), step("end", text.Last, n),
 	}
 }
 
 // reorder are the keys that move the row under the cursor among n rows, up or down by one, and the cursor with it: see stay. body
 // puts it before another, or last.
-func (cu *cursor) reorder(c *Context, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body) []Action {
+func (cu *cursor) reorder(
+	c *Context, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
+) []Action {
 	move := func(key string, name lang.Text, by int) Action {
 		before, ok := neighbour(n, cu.at, by, id)
 		a := c.record([]string{"ctrl+" + key, "shift+" + key}, name, body(before))

@@ -95,12 +95,14 @@ func (d *Decisions) decisionActions(c *Context) []Action {
 	}
 	heads := open([]string{"ctrl+o"}, text.HeadsAnnounce, c.May(probe), func() dialog.Dialog { return headsForm(c) })
 	actions := []Action{
-		open([]string{"+"}, text.DecisionAdd, c.May(meeting.DecisionMade{ID: "probe", Text: "?"}), func() dialog.Dialog {
-			id := c.NewID()
-			return c.form(c.T(text.DecisionAdd), []dialog.Field{{Label: text.DecisionText, Lines: 5}}, func(v []string) (meeting.Body, error) {
-				return meeting.DecisionMade{ID: id, Text: v[0]}, nil
-			})
-		}),
+		open([]string{"+"}, text.DecisionAdd, c.May(meeting.DecisionMade{ID: "probe", Text: "?"}),
+			func() dialog.Dialog {
+				id := c.NewID()
+				return c.form(c.T(text.DecisionAdd), []dialog.Field{{Label: text.DecisionText, Lines: 5}},
+					func(v []string) (meeting.Body, error) {
+						return meeting.DecisionMade{ID: id, Text: v[0]}, nil
+					})
+			}),
 	}
 	if c.M.About(meeting.NewHeads) {
 		actions = append(actions, heads)
@@ -110,17 +112,22 @@ func (d *Decisions) decisionActions(c *Context) []Action {
 	}
 	x := c.M.Decisions[d.decisions.at]
 	return append(append(actions,
-		open([]string{"ctrl+e"}, text.DecisionEdit, c.May(meeting.DecisionChanged{Decision: x.ID, Text: x.Text + "."}), func() dialog.Dialog {
-			return c.form(c.T(text.DecisionEdit), []dialog.Field{{Label: text.DecisionText, Value: x.Text, Lines: 5}}, func(v []string) (meeting.Body, error) {
-				return meeting.DecisionChanged{Decision: x.ID, Text: v[0]}, nil
-			})
-		}),
+		open([]string{"ctrl+e"}, text.DecisionEdit, c.May(meeting.DecisionChanged{Decision: x.ID, Text: x.Text + "."}),
+			func() dialog.Dialog {
+				return c.form(c.T(text.DecisionEdit),
+					[]dialog.Field{{Label: text.DecisionText, Value: x.Text, Lines: 5}},
+					func(v []string) (meeting.Body, error) {
+						return meeting.DecisionChanged{Decision: x.ID, Text: v[0]}, nil
+					})
+			}),
 		open([]string{"enter"}, text.TaskGive, c.May(c.task(x)), func() dialog.Dialog { return taskForm(c, x) }),
-		open([]string{"-"}, text.DecisionStrike, c.May(meeting.DecisionStruck{Decision: x.ID, Reason: "?"}), func() dialog.Dialog {
-			return c.form(c.T(text.DecisionStrike), []dialog.Field{{Label: text.Reason}}, func(v []string) (meeting.Body, error) {
-				return meeting.DecisionStruck{Decision: x.ID, Reason: v[0]}, nil
-			})
-		})), moves...)
+		open([]string{"-"}, text.DecisionStrike, c.May(meeting.DecisionStruck{Decision: x.ID, Reason: "?"}),
+			func() dialog.Dialog {
+				return c.form(c.T(text.DecisionStrike), []dialog.Field{{Label: text.Reason}},
+					func(v []string) (meeting.Body, error) {
+						return meeting.DecisionStruck{Decision: x.ID, Reason: v[0]}, nil
+					})
+			})), moves...)
 }
 
 func headsForm(c *Context) dialog.Dialog {
@@ -130,7 +137,8 @@ func headsForm(c *Context) dialog.Dialog {
 		h = *old
 		h.ID = id
 	}
-	fields := appendHeadFields(c, []dialog.Field{{Label: text.HeadsYear, Value: strconv.Itoa(h.Year)}}, h.Head, h.Deputies)
+	fields := appendHeadFields(c, []dialog.Field{{Label: text.HeadsYear, Value: strconv.Itoa(h.Year)}}, h.Head,
+		h.Deputies)
 	fields = append(fields,
 		dialog.Field{Label: text.PaperNumber, Value: h.Number, Hint: c.T(text.PaperNumberHint)},
 		dialog.Field{Label: text.PaperDate, Value: h.Date, Hint: c.T(text.PaperDateHint, c.Day(c.M.Info.Start))},
@@ -166,11 +174,22 @@ func (d *Decisions) decisionPage(c *Context, p widget.Page) widget.Page {
 	}
 	row := func(i int) widget.Row {
 		x := c.M.Decisions[i]
-		return widget.Row{Cells: []string{decisionNumber(x), name.Normalize(paper.DecisionText(c.M, x))}, Under: follows(x), Dim: x.Struck != ""}
+		return widget.Row{
+			Cells: []string{decisionNumber(x), name.Normalize(paper.DecisionText(c.M, x))},
+			Under: follows(x),
+			Dim:   x.Struck != "",
+		}
 	}
 	x := c.M.Decisions[d.decisions.at]
-	p.List = widget.Table{Columns: []widget.Column{ordinal(len(c.M.Decisions)), {}}, Len: len(c.M.Decisions), Row: row, At: d.decisions.at}
-	p.Detail, p.Below = []widget.Passage{{Aloud: paper.DecisionText(c.M, x), Lines: []widget.Words{widget.Plain.Say(follows(x))}}}, 4
+	p.List = widget.Table{
+		Columns: []widget.Column{ordinal(len(c.M.Decisions)), {}},
+		Len:     len(c.M.Decisions),
+		Row:     row,
+		At:      d.decisions.at,
+	}
+	p.Detail, p.Below = []widget.Passage{
+		{Aloud: paper.DecisionText(c.M, x), Lines: []widget.Words{widget.Plain.Say(follows(x))}},
+	}, 4
 	return p
 }
 
@@ -202,7 +221,11 @@ func (d *Decisions) pledgeActions(c *Context) []Action {
 	if u.Signed {
 		sign = c.record([]string{"space", "enter"}, text.PledgeUnsign, meeting.PledgeStruck{Unit: u.ID})
 	}
-	return append([]Action{sign, c.recordAll(len(rest), []string{"ctrl+a"}, text.PledgeRest, meeting.PledgeSigned{Units: rest}), c.pledgeText()}, moves...)
+	return append([]Action{
+		sign, c.recordAll(len(rest), []string{"ctrl+a"}, text.PledgeRest, meeting.PledgeSigned{Units: rest}),
+		c.pledgeText(),
+	},
+		moves...)
 }
 
 func (d *Decisions) pledgePage(c *Context, p widget.Page) widget.Page {
@@ -217,8 +240,12 @@ func (d *Decisions) pledgePage(c *Context, p widget.Page) widget.Page {
 		return widget.Row{Cells: []string{strconv.Itoa(i + 1), u.Name, state}, Under: u.SignedBy, Dim: u.Signed}
 	}
 	u, n, of := c.M.Units[d.pledge.at], len(c.M.Units), len(c.M.Signatories())
-	p.Answer = widget.Answer{Says: c.T(text.PledgeCount, c.M.Signed(), of), Bar: widget.Bar{Votes: c.M.Signed(), Of: of}}
-	p.List, p.Name = widget.Table{Columns: []widget.Column{ordinal(n), {}, {Width: 12}}, Len: n, Row: row, At: d.pledge.at}, u.Name
+	p.Answer = widget.Answer{
+		Says: c.T(text.PledgeCount, c.M.Signed(), of), Bar: widget.Bar{Votes: c.M.Signed(), Of: of},
+	}
+	p.List, p.Name = widget.Table{
+		Columns: []widget.Column{ordinal(n), {}, {Width: 12}}, Len: n, Row: row, At: d.pledge.at,
+	}, u.Name
 	if p.Below = 1; u.SignedBy != "" {
 		p.Detail = []widget.Passage{widget.Told(widget.Plain.Say(c.T(text.PledgeBy) + ": " + u.SignedBy))}
 	}

@@ -31,7 +31,9 @@ func (d *Decisions) directiveActions(c *Context) []Action {
 	x := c.M.Directives[d.directives.at]
 	changed := x.NewDirective
 	changed.Text += "."
-	may, form := c.May(meeting.DirectiveChanged{NewDirective: changed}), func() dialog.Dialog { return directiveForm(c, x) }
+	may, form := c.May(meeting.DirectiveChanged{NewDirective: changed}), func() dialog.Dialog {
+		return directiveForm(c, x)
+	}
 	if d := c.M.Decision(x.Decision); d != nil {
 		may, form = c.May(c.task(d)), func() dialog.Dialog { return taskForm(c, d) }
 	}
@@ -126,10 +128,11 @@ func carriedFollowUp(n meeting.NewDirective, origin string) meeting.FollowUpsCar
 }
 
 func directiveForm(c *Context, x *meeting.Directive) dialog.Dialog {
-	return c.form(c.T(text.DirectiveEdit), directiveFields(c, x.NewDirective, x.With), func(v []string) (meeting.Body, error) {
-		n, err := readDirective(c, x.NewDirective, v)
-		return meeting.DirectiveChanged{NewDirective: n, With: v[2]}, err
-	})
+	return c.form(c.T(text.DirectiveEdit), directiveFields(c, x.NewDirective, x.With),
+		func(v []string) (meeting.Body, error) {
+			n, err := readDirective(c, x.NewDirective, v)
+			return meeting.DirectiveChanged{NewDirective: n, With: v[2]}, err
+		})
 }
 
 func directiveFields(c *Context, n meeting.NewDirective, with string) []dialog.Field {
@@ -144,7 +147,9 @@ func directiveFields(c *Context, n meeting.NewDirective, with string) []dialog.F
 
 func dueField(c *Context, due string) dialog.Field {
 	return dialog.Field{
-		Label: text.DirectiveDue, Value: text.DayKept(c.Locale, due), Hint: c.T(text.DirectiveDueHint, text.DayExample(c.Locale)),
+		Label: text.DirectiveDue,
+		Value: text.DayKept(c.Locale, due),
+		Hint:  c.T(text.DirectiveDueHint, text.DayExample(c.Locale)),
 		Heard: func(s string) string { return text.Due(c.Lang, c.Locale, s, c.Now) },
 	}
 }
@@ -172,14 +177,25 @@ func (d *Decisions) directivePage(c *Context, p widget.Page) widget.Page {
 			}
 			mark, owner, due = "", cmp.Or(owner, lacking), cmp.Or(due, lacking)
 		}
-		rows = append(rows, widget.Row{Cells: []string{mark, strconv.Itoa(i + 1), name.Normalize(x.Text), owner, due}, Dim: x.Done})
+		rows = append(rows, widget.Row{
+			Cells: []string{mark, strconv.Itoa(i + 1), name.Normalize(x.Text), owner, due}, Dim: x.Done,
+		})
 	}
 	if p.Answer.Says = c.T(text.ActionsOpen, open, len(rows)); vague > 0 {
 		p.Answer.Outcome = widget.Lacks.Say("! " + c.T(text.ActionsVague, vague))
 	}
-	columns := []widget.Column{sign, ordinal(len(rows)), {}, {Head: c.T(text.DirectiveOwner), Share: 4}, {Head: c.T(text.DirectiveDue), Width: 10}}
+	columns := []widget.Column{
+		sign, ordinal(len(rows)),
+		{},
+		{Head: c.T(text.DirectiveOwner), Share: 4},
+		{Head: c.T(text.DirectiveDue), Width: 10},
+	}
 	x := c.M.Directives[d.directives.at]
-	lines := []widget.Words{widget.Plain.Say(parts(x.Owner, x.With, text.DayKept(c.Locale, x.Due))), widget.Faint.Say(c.source(x))}
-	p.List, p.Detail, p.Below = widget.Listed(columns, rows, d.directives.at), []widget.Passage{{Aloud: x.Text, Lines: lines}}, 4
+	lines := []widget.Words{
+		widget.Plain.Say(parts(x.Owner, x.With, text.DayKept(c.Locale, x.Due))), widget.Faint.Say(c.source(x)),
+	}
+	p.List, p.Detail, p.Below = widget.Listed(columns, rows, d.directives.at), []widget.Passage{
+		{Aloud: x.Text, Lines: lines},
+	}, 4
 	return p
 }

@@ -11,7 +11,9 @@ import (
 
 // appendHeadFields appends to fields those for the head and the first deputy,
 // labelled with the organisation's own terms for them.
-func appendHeadFields(c *Context, fields []dialog.Field, head meeting.Person, deputies []meeting.Person) []dialog.Field {
+func appendHeadFields(
+	c *Context, fields []dialog.Field, head meeting.Person, deputies []meeting.Person,
+) []dialog.Field {
 	ask := func(term string, p meeting.Person) {
 		of := c.personFields(len(fields), p)
 		for i, label := range []lang.Text{text.TermHonorific, text.TermName, text.TermOffice} {
@@ -50,11 +52,14 @@ func headsActions(c *Context) []Action {
 	} else if !c.M.About(meeting.NewHeads) {
 		return nil
 	}
-	probe := meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: now.Head.Name + "?"}}}
+	probe := meeting.ClusterHeadsNamed{
+		ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: now.Head.Name + "?"}},
+	}
 	return []Action{open([]string{"ctrl+o"}, text.HeadsNow, c.May(probe), func() dialog.Dialog {
-		return c.form(text.Capital(c.T(text.HeadsNow)), appendHeadFields(c, nil, now.Head, now.Deputies), func(v []string) (meeting.Body, error) {
-			head, deputies := readHeads(v, now.Head, now.Deputies)
-			return meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: head, Deputies: deputies}}, nil
-		})
+		return c.form(text.Capital(c.T(text.HeadsNow)), appendHeadFields(c, nil, now.Head, now.Deputies),
+			func(v []string) (meeting.Body, error) {
+				head, deputies := readHeads(v, now.Head, now.Deputies)
+				return meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: head, Deputies: deputies}}, nil
+			})
 	})}
 }

@@ -39,14 +39,17 @@ func TestADeclaredResultIsNotWordedAnew(t *testing.T) {
 
 func TestTheHeadsOfNextYearAreAnnounced(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "ctrl+o")
-	s.Fill("2021", "", "", "Vụ trưởng Vụ Hợp tác quốc tế", "", "", "Chánh Văn phòng Bộ", "05/QĐ-CTĐ1", "ngày 15 tháng 12 năm 2020")
+	s.Fill("2021", "", "", "Vụ trưởng Vụ Hợp tác quốc tế", "", "", "Chánh Văn phòng Bộ", "05/QĐ-CTĐ1",
+		"ngày 15 tháng 12 năm 2020")
 	h := s.M().Heads
-	s.That(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1", "the heads are %+v", h)
+	s.That(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1",
+		"the heads are %+v", h)
 	s.Want("05/QĐ-CTĐ1")
 	s.Press("ctrl+o") // again, with what is known filled in: the last announcement holds
 	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, "Chánh Thanh tra Bộ")
 	m := s.M()
-	s.That(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1" && m.Decisions[0].Struck != "", "the heads are %+v", m.Heads)
+	s.That(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1" && m.Decisions[0].Struck != "",
+		"the heads are %+v", m.Heads)
 	s.Minute("Chánh Thanh tra Bộ", "05/QĐ-CTĐ1")
 }
 
@@ -77,7 +80,8 @@ func TestADecisionIsGivenToWhoCarriesItOut(t *testing.T) {
 	s.Row("Mua ba máy tính", "Văn phòng Bộ", "31/03/2021")
 	s.Press("enter")
 	s.Fill("Cục Kế hoạch – Tài chính")
-	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính", "it is as it was: %+v", s.M().Directives[0])
+	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính", "it is as it was: %+v",
+		s.M().Directives[0])
 	s.Press("ctrl+z", "ctrl+z")
 	s.That(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the task is %+v", s.M().Directives[0])
 }
@@ -104,7 +108,11 @@ func TestDirectivesSayWhoMustDoWhatByWhen(t *testing.T) {
 // Nobody is told to have given a directive but who had the floor for that.
 func TestADirectiveIsFromWhoDirected(t *testing.T) {
 	speech := func(id meeting.ID, by string) []meeting.Body {
-		return []meeting.Body{meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: by}}, meeting.SpeechBegun{Speech: id}, meeting.SpeechEnded{Speech: id}}
+		return []meeting.Body{
+			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: by}},
+			meeting.SpeechBegun{Speech: id},
+			meeting.SpeechEnded{Speech: id},
+		}
 	}
 	directing := story.Conference(5).Items[4]
 	directing.Part = meeting.Directing
@@ -130,7 +138,10 @@ func TestBeforeTheMeetingNothingIsDecided(t *testing.T) {
 // Who follows the deputy that is taken out stays, however often the form is refused before.
 func TestTheOtherDeputiesStay(t *testing.T) {
 	two := []meeting.Person{{Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}}
-	s := story.On(t, append(story.Begun(5, 5), meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two}}))
+	s := story.On(t,
+		append(story.Begun(5, 5), meeting.HeadsAnnounced{
+			Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two},
+		}))
 	s.Press("6", "ctrl+o")
 	s.Fill(story.AsItIs, "", "Bạch Quốc An", "", "", "", "", "", "32/13/2020")
 	s.Press("18/12/2020", "ctrl+s")
@@ -179,8 +190,15 @@ func TestWhoHelpsWithAnActionIsNamed(t *testing.T) {
 // What an earlier meeting left to do says so among the directives, and so does what was pledged.
 func TestWhatAnEarlierMeetingLeftSaysSo(t *testing.T) {
 	s := story.On(t, append(story.Begun(5, 5), meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
-		{NewDirective: meeting.NewDirective{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"}, Origin: "Hội nghị năm 2019"},
-		{NewDirective: meeting.NewDirective{ID: "v2", Text: "Mỗi đơn vị một mô hình"}, Origin: "Hội nghị năm 2019", Pledge: true},
+		{
+			NewDirective: meeting.NewDirective{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"},
+			Origin:       "Hội nghị năm 2019",
+		},
+		{
+			NewDirective: meeting.NewDirective{ID: "v2", Text: "Mỗi đơn vị một mô hình"},
+			Origin:       "Hội nghị năm 2019",
+			Pledge:       true,
+		},
 	}}))
 	s.Press("6", "right", "right")
 	s.Want("Kiện toàn Hội đồng", "Thứ trưởng; Hội nghị năm 2019")
@@ -215,5 +233,7 @@ func TestWhatIsDecidedInAnyItemIsAResolution(t *testing.T) {
 	s.Enter("1", "1", "1", "1", "1")
 	s.Declare()
 	said := strings.Join(strings.Fields(fmt.Sprint(paper.Conclusions(s.M()))), " ")
-	s.That(strings.Contains(said, "Thông qua: Mua 02 máy tính") && strings.Contains(said, "cho 01 đơn vị: Thanh tra Bộ"), "the resolutions are %s", said)
+	s.That(strings.Contains(said, "Thông qua: Mua 02 máy tính") && strings.Contains(said,
+		"cho 01 đơn vị: Thanh tra Bộ"),
+		"the resolutions are %s", said)
 }

@@ -14,7 +14,9 @@ import (
 func PickFile(c *Context, title, none lang.Text, paths []string, out func(path string) tea.Msg) dialog.Dialog {
 	var options []dialog.Option
 	for _, path := range paths {
-		options = append(options, dialog.Option{Label: name.Normalize(filepath.Base(path)), Detail: name.Normalize(filepath.Dir(path)), Out: out(path)})
+		options = append(options, dialog.Option{
+			Label: name.Normalize(filepath.Base(path)), Detail: name.Normalize(filepath.Dir(path)), Out: out(path),
+		})
 	}
 	if len(options) == 0 {
 		title = none

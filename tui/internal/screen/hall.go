@@ -32,7 +32,8 @@ func hallPick(c *Context) dialog.Dialog {
 		{Label: c.T(text.HallPause), Out: Open{breakForm(c)}},
 	}
 	for _, p := range roomview.Scenes(c.M) {
-		opts = append(opts, dialog.Option{Label: text.Capital(SceneName(c.Frame, c.M, p)), Out: roomview.Choose(c.M, p)})
+		opts = append(opts,
+			dialog.Option{Label: text.Capital(SceneName(c.Frame, c.M, p)), Out: roomview.Choose(c.M, p)})
 	}
 	return dialog.NewPick(text.Capital(c.T(text.HallShow)), opts, nil)
 }
@@ -58,7 +59,9 @@ func breakForm(c *Context) dialog.Dialog {
 			return nil, &meeting.Refusal{Why: text.ErrNumber, Details: []any{v[0]}}
 		}
 		until := c.Clock().Add(time.Duration(n) * time.Minute)
-		return roomview.Choice{Scene: roomview.Scene{Kind: roomview.Break}, Text: v[1], Until: until, After: c.M.Head().Seq}, tooLong(v[1])
+		return roomview.Choice{
+			Scene: roomview.Scene{Kind: roomview.Break}, Text: v[1], Until: until, After: c.M.Head().Seq,
+		}, tooLong(v[1])
 	})
 }
 
@@ -73,10 +76,20 @@ func tooLong(s string) error {
 }
 
 var sceneNames = map[roomview.Kind]lang.Text{
-	roomview.Slide: text.SceneSlide, roomview.Item: text.SceneItem, roomview.Roll: text.SceneRoll, roomview.Speaker: text.SceneSpeaker,
-	roomview.Candidates: text.SceneCandidates, roomview.Count: text.SceneCount, roomview.Result: text.SceneResult, roomview.Table: text.SceneTable,
-	roomview.Decision: text.SceneDecision, roomview.Pledge: text.ScenePledge, roomview.Scores: text.SceneScores, roomview.Tasks: text.SceneTasks, roomview.Message: text.SceneMessage,
-	roomview.Break: text.SceneBreak,
+	roomview.Slide:      text.SceneSlide,
+	roomview.Item:       text.SceneItem,
+	roomview.Roll:       text.SceneRoll,
+	roomview.Speaker:    text.SceneSpeaker,
+	roomview.Candidates: text.SceneCandidates,
+	roomview.Count:      text.SceneCount,
+	roomview.Result:     text.SceneResult,
+	roomview.Table:      text.SceneTable,
+	roomview.Decision:   text.SceneDecision,
+	roomview.Pledge:     text.ScenePledge,
+	roomview.Scores:     text.SceneScores,
+	roomview.Tasks:      text.SceneTasks,
+	roomview.Message:    text.SceneMessage,
+	roomview.Break:      text.SceneBreak,
 }
 
 // SceneName says what the hall sees of a meeting.

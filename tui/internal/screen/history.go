@@ -43,7 +43,9 @@ func HistoryAction(c *Context) Action {
 
 // newHistory shows the record of a meeting as it stands.
 func newHistory(c *Context) dialog.Dialog {
-	h := &History{find: dialog.NewLine(), groups: append([]lang.Text{text.HistoryAll}, text.StepGroups()...), day: c.M.Info.Start}
+	h := &History{
+		find: dialog.NewLine(), groups: append([]lang.Text{text.HistoryAll}, text.StepGroups()...), day: c.M.Info.Start,
+	}
 	inForce := map[uint64]bool{}
 	for _, s := range c.M.InForce() {
 		inForce[s.Event.Seq] = true
@@ -164,7 +166,8 @@ func (h *History) View(f widget.Frame) (string, *tea.Cursor) {
 	box := f.Inner(f.W-2, f.H)
 	in := box.Inner(box.W-4, box.H-2)
 	input, cursor := h.find.View(in.Inner(in.W-2, 1))
-	group, count := f.Theme.Tab.Render(text.Capital(f.T(h.groups[h.group]))), f.T(text.HistoryCount, len(h.shown), len(h.rows))
+	group, count := f.Theme.Tab.Render(text.Capital(f.T(h.groups[h.group]))), f.T(text.HistoryCount, len(h.shown),
+		len(h.rows))
 	lines := []string{
 		f.Theme.Key.Render("› ") + input,
 		f.Theme.Key.Render("◂ ▸ ") + group + f.Theme.Dim.Render("  "+count),
@@ -187,7 +190,9 @@ func (h *History) View(f widget.Frame) (string, *tea.Cursor) {
 
 // Keys read an event whole, and choose the kind.
 func (h *History) Keys() (next dialog.Key, all []dialog.Key) {
-	return dialog.Close, []dialog.Key{{Name: "enter", Does: text.KeyWhole}, dialog.Close, {Name: "←→", Does: text.KeyKind}, dialog.Move}
+	return dialog.Close, []dialog.Key{
+		{Name: "enter", Does: text.KeyWhole}, dialog.Close, {Name: "←→", Does: text.KeyKind}, dialog.Move,
+	}
 }
 
 func (h *History) row(f widget.Frame, r row) widget.Row {
@@ -211,7 +216,8 @@ func (h *History) detail(f widget.Frame) []string {
 	r := h.rows[h.shown[h.at]]
 	words := widget.FirstLines(r.whole, f.W, max(2, f.H/6))
 	facts := append(facts(f, r.Event), f.T(text.EventCode, r.Event.Hash.Fingerprint()))
-	return append(append([]string{""}, widget.Styled(f.Theme.Text, words)...), widget.Styled(f.Theme.Dim, widget.Wrap(strings.Join(facts, " · "), f.W))...)
+	return append(append([]string{""}, widget.Styled(f.Theme.Text, words)...),
+		widget.Styled(f.Theme.Dim, widget.Wrap(strings.Join(facts, " · "), f.W))...)
 }
 
 // facts say when an event happened, when it was recorded, and by whom.
@@ -229,7 +235,9 @@ func whole(f widget.Frame, r row) dialog.Dialog {
 	return dialog.NewReader(f.T(text.EventNumber, r.Event.Seq), func(f widget.Frame) []string {
 		lines := widget.Styled(f.Theme.Text, widget.Wrap(text.Capital(r.whole), f.W))
 		lines = append(lines, "")
-		lines = append(lines, widget.Styled(f.Theme.Dim, widget.Wrap(text.Capital(strings.Join(facts(f, r.Event), " · ")), f.W))...)
-		return append(lines, widget.Styled(f.Theme.Dim, widget.Wrap(text.Capital(f.T(text.EventCode, r.Event.Hash.String())), f.W))...)
+		lines = append(lines,
+			widget.Styled(f.Theme.Dim, widget.Wrap(text.Capital(strings.Join(facts(f, r.Event), " · ")), f.W))...)
+		return append(lines,
+			widget.Styled(f.Theme.Dim, widget.Wrap(text.Capital(f.T(text.EventCode, r.Event.Hash.String())), f.W))...)
 	})
 }

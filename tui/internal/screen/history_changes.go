@@ -93,7 +93,8 @@ func (d describer) opened(b meeting.RoundOpened, was func() *meeting.Meeting) ac
 			part = part.InFull(was())
 			rule = parts(rule, d.candidates(part.Candidates), text.RuleLine(d, *part.Rule))
 		}
-		return parts(d.labelled(text.AmendedText, b.Reads), d.labelled(text.MovedBy, b.Mover), d.labelled(text.SecondedBy, b.Seconder),
+		return parts(d.labelled(text.AmendedText, b.Reads), d.labelled(text.MovedBy, b.Mover),
+			d.labelled(text.SecondedBy, b.Seconder),
 			names, rule, countview.VotersLine(d.Frame, voters), d.labelled(text.Reason, b.Reason))
 	}}
 }
@@ -139,7 +140,8 @@ func (d describer) roster(was *meeting.Meeting, b meeting.RosterTaken) string {
 			continue
 		}
 		c := parts(
-			d.changed(text.UnitNameLabel, u.Name, n.Name), d.changed(text.ColAttendee, u.Representative.String(), n.Representative.String()),
+			d.changed(text.UnitNameLabel, u.Name, n.Name),
+			d.changed(text.ColAttendee, u.Representative.String(), n.Representative.String()),
 			d.phone(u.Phone, n.Phone), d.changed(text.Formerly, u.Formerly, n.Formerly),
 		)
 		if c != "" {
@@ -173,14 +175,17 @@ func (d describer) score(was *meeting.Meeting, s meeting.Score) string {
 	if old != "" || now == "" {
 		now = d.turned(old, now)
 	}
-	return d.T(text.ToldScore, some(was.Unit(s.Unit)).Name, some(was.Criterion(s.Criterion)).Name, d.T(text.Stages[s.Stage]), now)
+	return d.T(text.ToldScore, some(was.Unit(s.Unit)).Name, some(was.Criterion(s.Criterion)).Name,
+		d.T(text.Stages[s.Stage]), now)
 }
 
 // phrases says which sentences of the papers were worded anew.
 func (d describer) phrases(was *meeting.Meeting, b meeting.PhrasesSet) string {
 	var said []string
 	for _, c := range meeting.PhraseChanges(was.Phrases, b.Phrases) {
-		said = append(said, d.T(text.About, strings.TrimPrefix(c.Field, "phrases."), strings.ReplaceAll(d.turned(c.Was, c.Now), "\n", " ")))
+		said = append(said,
+			d.T(text.About, strings.TrimPrefix(c.Field, "phrases."),
+				strings.ReplaceAll(d.turned(c.Was, c.Now), "\n", " ")))
 	}
 	return strings.Join(said, " · ")
 }

@@ -33,7 +33,14 @@ type described struct {
 func tell(c *Context) []described {
 	rows := make([]described, 0, len(c.M.Trail()))
 	c.M.Replay(func(before *meeting.Meeting, s meeting.Step) {
-		d := describer{Frame: c.Frame, m: before, before: func() *meeting.Meeting { return before }, now: c.M, private: !c.Public, brief: true}
+		d := describer{
+			Frame:   c.Frame,
+			m:       before,
+			before:  func() *meeting.Meeting { return before },
+			now:     c.M,
+			private: !c.Public,
+			brief:   true,
+		}
 		row := described{Step: s, short: d.short(s)}
 		d.brief = false
 		a := d.account(s)

@@ -37,7 +37,8 @@ func (d describer) account(s meeting.Step) account {
 		}}
 	case meeting.InfoChanged:
 		return account{says: func() string {
-			return parts(d.fields(asked(infoQuestions(d.Frame, was().Info, b.Info.Start)), asked(infoQuestions(d.Frame, b.Info, b.Info.Start))),
+			return parts(d.fields(asked(infoQuestions(d.Frame, was().Info, b.Info.Start)),
+				asked(infoQuestions(d.Frame, b.Info, b.Info.Start))),
 				d.fields(asked(minutesQuestions(d.Frame, was().Info)), asked(minutesQuestions(d.Frame, b.Info))),
 				d.labelled(text.Reason, b.Reason),
 				d.labelled(text.AgendaName, joined(b.Items, func(n meeting.NewItem) string { return n.Name })))
@@ -56,16 +57,27 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.PhrasesSet:
 		return account{about: d.T(text.ToldPhrases, len(b.Phrases)), says: func() string { return d.phrases(was(), b) }}
 	case meeting.Amended:
-		return account{about: d.note(b.Text), says: func() string { return parts(d.labelled(text.Reason, d.note(b.Reason)), d.labelled(text.AmendBy, b.By)) }}
+		return account{
+			about: d.note(b.Text),
+			says: func() string {
+				return parts(d.labelled(text.Reason, d.note(b.Reason)), d.labelled(text.AmendBy, b.By))
+			},
+		}
 	case meeting.LetterheadAmended:
 		return account{about: d.note(b.Reason), says: func() string {
 			is := was().Info
 			is.Letterhead = b.Letterhead
-			return parts(d.fields(asked(letterheadQuestions(d.Frame, was().Info)), asked(letterheadQuestions(d.Frame, is))),
+			return parts(d.fields(asked(letterheadQuestions(d.Frame, was().Info)),
+				asked(letterheadQuestions(d.Frame, is))),
 				d.labelled(text.AmendBy, b.By))
 		}}
 	case meeting.PhrasesAmended:
-		return account{about: d.note(b.Reason), says: func() string { return parts(d.T(text.ToldPhrases, len(b.Phrases)), d.labelled(text.AmendBy, b.By)) }}
+		return account{
+			about: d.note(b.Reason),
+			says: func() string {
+				return parts(d.T(text.ToldPhrases, len(b.Phrases)), d.labelled(text.AmendBy, b.By))
+			},
+		}
 
 	// The agenda
 	case meeting.ItemBegun:
@@ -79,10 +91,13 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.AgendaPlanned:
 		return account{about: strings.Join(choices(b.Items, func(n meeting.NewItem) string { return n.Name }), "; ")}
 	case meeting.ItemMoved:
-		return account{about: some(m.Item(b.Item)).Name, says: func() string { return d.place(some(was().Item(b.Before)).Name) }}
+		return account{
+			about: some(m.Item(b.Item)).Name, says: func() string { return d.place(some(was().Item(b.Before)).Name) },
+		}
 	case meeting.ItemInserted:
 		return account{about: b.Name, says: func() string {
-			return parts(d.T(text.Minutes, b.Minutes), d.labelled(text.Who, b.Who), d.place(some(was().Item(b.Before)).Name))
+			return parts(d.T(text.Minutes, b.Minutes), d.labelled(text.Who, b.Who),
+				d.place(some(was().Item(b.Before)).Name))
 		}}
 	case meeting.ItemChanged:
 		return account{about: b.Name, says: func() string {
@@ -94,18 +109,26 @@ func (d describer) account(s meeting.Step) account {
 
 	// Units, guests and officers
 	case meeting.UnitAdded:
-		return account{about: b.Name, says: func() string { return parts(b.Representative.String(), d.labelled(text.Formerly, b.Formerly)) }}
+		return account{
+			about: b.Name,
+			says:  func() string { return parts(b.Representative.String(), d.labelled(text.Formerly, b.Formerly)) },
+		}
 	case meeting.UnitChanged:
 		return account{about: b.Name, says: func() string {
 			u := some(was().Unit(b.ID))
 			return parts(d.changed(text.UnitNameLabel, u.Name, b.Name),
-				d.changed(text.ColAttendee, u.Representative.String(), b.Representative.String()), d.changed(text.Formerly, u.Formerly, b.Formerly))
+				d.changed(text.ColAttendee, u.Representative.String(), b.Representative.String()),
+				d.changed(text.Formerly, u.Formerly, b.Formerly))
 		}}
 	case meeting.RosterTaken:
 		names := listed(d, text.ToldUnits, b.Units, func(u meeting.RosterUnit) string { return u.Name })
 		return account{about: names, says: func() string { return d.roster(was(), b) }}
 	case meeting.UnitsMarked:
-		return account{how: d.T(text.Statuses[b.Status]), about: d.units(b.Units), says: func() string { return d.statuses(was(), b) }}
+		return account{
+			how:   d.T(text.Statuses[b.Status]),
+			about: d.units(b.Units),
+			says:  func() string { return d.statuses(was(), b) },
+		}
 	case meeting.MembershipChanged:
 		return account{how: d.T(text.Passages[b.How]), about: cmp.Or(b.Name, unitName(m, b.Unit)), says: func() string {
 			return parts(b.Representative.String(), d.labelled(text.Reason, b.Reason))
@@ -115,7 +138,10 @@ func (d describer) account(s meeting.Step) account {
 		if b.Over {
 			how = text.InterestOver
 		}
-		return account{about: unitName(m, b.Unit), says: func() string { return parts(some(m.Item(b.Item)).Name, d.T(how), b.Nature) }}
+		return account{
+			about: unitName(m, b.Unit),
+			says:  func() string { return parts(some(m.Item(b.Item)).Name, d.T(how), b.Nature) },
+		}
 	case meeting.StayCorrected:
 		return account{about: unitName(m, b.Unit), says: func() string { return d.stay(was().Unit(b.Unit), b) }}
 	case meeting.SubstituteNamed:
@@ -126,11 +152,19 @@ func (d describer) account(s meeting.Step) account {
 			return parts(b.Person.String(), d.labelled(text.Authority, b.Authority))
 		}}
 	case meeting.GuestAdded:
-		return account{about: b.Person.String(), says: func() string { return d.place(guest(was(), b.Before).Person.String()) }}
+		return account{
+			about: b.Person.String(), says: func() string { return d.place(guest(was(), b.Before).Person.String()) },
+		}
 	case meeting.GuestChanged:
-		return account{about: b.Person.String(), says: func() string { return d.labelled(text.ToldWas, guest(was(), b.ID).Person.String()) }}
+		return account{
+			about: b.Person.String(),
+			says:  func() string { return d.labelled(text.ToldWas, guest(was(), b.ID).Person.String()) },
+		}
 	case meeting.GuestMoved:
-		return account{about: guest(m, b.Guest).Person.String(), says: func() string { return d.place(guest(was(), b.Before).Person.String()) }}
+		return account{
+			about: guest(m, b.Guest).Person.String(),
+			says:  func() string { return d.place(guest(was(), b.Before).Person.String()) },
+		}
 	case meeting.ChairTaken:
 		return account{about: b.Who}
 	case meeting.OfficerAdded:
@@ -142,16 +176,23 @@ func (d describer) account(s meeting.Step) account {
 				d.changed(text.Role, d.T(text.Roles[o.Role]), d.T(text.Roles[b.Role])))
 		}}
 	case meeting.OfficerMoved:
-		return account{about: officer(m, b.Officer).Person.String(), says: func() string { return d.place(officer(was(), b.Before).Person.String()) }}
+		return account{
+			about: officer(m, b.Officer).Person.String(),
+			says:  func() string { return d.place(officer(was(), b.Before).Person.String()) },
+		}
 	case meeting.OfficerRemoved:
 		o := officer(was(), b.Officer)
 		return account{about: o.Person.String(), says: func() string { return d.T(text.Roles[o.Role]) }}
 	case meeting.ClusterHeadsNamed:
-		return account{about: cmp.Or(b.Head.String(), "–"), says: func() string { return d.deputies(was(), b.Deputies) }}
+		return account{
+			about: cmp.Or(b.Head.String(), "–"), says: func() string { return d.deputies(was(), b.Deputies) },
+		}
 
 	// Speeches
 	case meeting.SpeechQueued:
-		return account{about: b.Speaker, says: func() string { return parts(d.labelled(text.Topic, b.Topic), d.limit(b.Seconds)) }}
+		return account{
+			about: b.Speaker, says: func() string { return parts(d.labelled(text.Topic, b.Topic), d.limit(b.Seconds)) },
+		}
 	case meeting.SpeechChanged:
 		return account{about: b.Speaker, says: func() string {
 			s := speech(was(), b.ID)
@@ -159,7 +200,9 @@ func (d describer) account(s meeting.Step) account {
 				d.changed(text.ColLimit, d.limit(s.Seconds), d.limit(b.Seconds)))
 		}}
 	case meeting.SpeechMoved:
-		return account{about: speech(m, b.Speech).Speaker, says: func() string { return d.place(speech(was(), b.Before).Speaker) }}
+		return account{
+			about: speech(m, b.Speech).Speaker, says: func() string { return d.place(speech(was(), b.Before).Speaker) },
+		}
 	case meeting.SpeechNoted:
 		return account{about: speech(m, b.Speech).Speaker, says: func() string { return d.note(b.Note) }}
 
@@ -179,7 +222,9 @@ func (d describer) account(s meeting.Step) account {
 			return parts(some(was().Title(b.Title)).Name, d.labelled(text.NominatedBy, b.By))
 		}}
 	case meeting.NominatedAll:
-		names := listed(d, text.ToldNames, b.Nominees, func(n meeting.NewNominee) string { return m.NomineeName(&meeting.Nominee{NewNominee: n}) })
+		names := listed(d, text.ToldNames, b.Nominees, func(n meeting.NewNominee) string {
+			return m.NomineeName(&meeting.Nominee{NewNominee: n})
+		})
 		return account{about: names, says: func() string { return some(was().Title(b.Title)).Name }}
 	case meeting.NomineeRuled:
 		n := some(first(some(m.Title(b.Title)).Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee }))
@@ -190,7 +235,9 @@ func (d describer) account(s meeting.Step) account {
 		return account{about: m.NomineeName(&meeting.Nominee{NewNominee: b.NewNominee}), says: func() string {
 			title := some(was().Title(b.Title))
 			n := some(first(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.ID }))
-			return parts(title.Name, d.changed(text.ColNominee, was().NomineeName(&n), was().NomineeName(&meeting.Nominee{NewNominee: b.NewNominee})),
+			return parts(title.Name,
+				d.changed(text.ColNominee, was().NomineeName(&n),
+					was().NomineeName(&meeting.Nominee{NewNominee: b.NewNominee})),
 				d.changed(text.NominatedBy, n.By, b.By), d.changed(text.Reason, n.Reason, b.Reason))
 		}}
 	case meeting.NomineeRemoved:
@@ -198,7 +245,10 @@ func (d describer) account(s meeting.Step) account {
 		n := some(first(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee }))
 		return account{about: was().NomineeName(&n), says: func() string { return title.Name }}
 	case meeting.NominationsClosed:
-		return account{about: some(m.Title(b.Title)).Name, says: func() string { return d.candidates(was().Candidates(was().Title(b.Title))) }}
+		return account{
+			about: some(m.Title(b.Title)).Name,
+			says:  func() string { return d.candidates(was().Candidates(was().Title(b.Title))) },
+		}
 	case meeting.Registered:
 		names := listed(d, text.ToldNames, b.Registrations, func(n meeting.NewRegistration) string {
 			return m.RegisteredName(&meeting.Registration{NewRegistration: n})
@@ -215,7 +265,11 @@ func (d describer) account(s meeting.Step) account {
 		if b.Struck {
 			standing = meeting.Ineligible
 		}
-		return account{how: d.T(text.Standings[standing]), about: m.RegisteredName(&r), says: func() string { return d.labelled(text.Reason, b.Reason) }}
+		return account{
+			how:   d.T(text.Standings[standing]),
+			about: m.RegisteredName(&r),
+			says:  func() string { return d.labelled(text.Reason, b.Reason) },
+		}
 	case meeting.RegistrationRemoved:
 		r := some(was().Registration(b.Registration))
 		return account{about: was().RegisteredName(&r)}
@@ -235,10 +289,14 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.RoundOpenedSecond:
 		return d.opened(meeting.RoundOpened(b), was)
 	case meeting.RoundOpenedFirst:
-		return d.opened(meeting.RoundOpened{ID: b.ID, Title: b.Title, Question: b.Question, Rule: b.Rule, Written: b.Written}, was)
+		return d.opened(meeting.RoundOpened{
+			ID: b.ID, Title: b.Title, Question: b.Question, Rule: b.Rule, Written: b.Written,
+		},
+			was)
 	case meeting.MotionSubmitted:
 		return account{about: cmp.Or(b.Question, "–"), says: func() string {
-			return parts(some(was().Item(b.Item)).Name, d.labelled(text.MovedBy, b.Mover), d.labelled(text.SecondedBy, b.Seconder))
+			return parts(some(was().Item(b.Item)).Name, d.labelled(text.MovedBy, b.Mover),
+				d.labelled(text.SecondedBy, b.Seconder))
 		}}
 	case meeting.MotionDivided:
 		return account{about: d.round(b.Round), says: func() string { return d.labelled(text.DivideBy, b.By) }}
@@ -257,7 +315,9 @@ func (d describer) account(s meeting.Step) account {
 		}}
 	case meeting.PaperMended:
 		return account{paper: b.Paper, about: d.pile(b.Round), says: func() string {
-			p := first(some(was().Pile(was().Round(b.Round))).Papers, func(p meeting.Paper) bool { return p.Number == b.Paper })
+			p := first(some(was().Pile(was().Round(b.Round))).Papers, func(p meeting.Paper) bool {
+				return p.Number == b.Paper
+			})
 			old, marks := d.marks(was(), b.Round, p.Marks, p.Spoiled), d.marks(was(), b.Round, b.Marks, b.Spoiled)
 			if old != marks {
 				marks = d.turned(old, marks)
@@ -267,7 +327,11 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.RecountBegun:
 		return account{about: d.round(b.Round), says: func() string { return d.labelled(text.RecountTeller, b.Teller) }}
 	case meeting.PaperRecounted:
-		return account{paper: d.entered(s, b.Round, true), about: d.round(b.Round), says: func() string { return d.marks(was(), b.Round, b.Marks, b.Spoiled) }}
+		return account{
+			paper: d.entered(s, b.Round, true),
+			about: d.round(b.Round),
+			says:  func() string { return d.marks(was(), b.Round, b.Marks, b.Spoiled) },
+		}
 	case meeting.DifferenceSettled:
 		return account{paper: b.Paper, about: d.round(b.Round), says: func() string {
 			marks := d.marks(was(), b.Round, b.Marks, b.Spoiled)
@@ -281,7 +345,11 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.VoteCast:
 		return account{about: unitName(m, b.Unit), says: func() string { return d.marks(was(), b.Round, b.Marks, "") }}
 	case meeting.AnswerGiven:
-		return account{how: d.T(text.Answers[b.Mark]), about: unitName(m, b.Unit), says: func() string { return candidate(was(), b.Round, b.Candidate) }}
+		return account{
+			how:   d.T(text.Answers[b.Mark]),
+			about: unitName(m, b.Unit),
+			says:  func() string { return candidate(was(), b.Round, b.Candidate) },
+		}
 	case meeting.ConsensusAsked:
 		answers := map[bool]lang.Text{true: text.AskYes, false: text.AskNo}
 		if some(m.Round(b.Round)).Method == meeting.ShowOfHands {
@@ -295,7 +363,11 @@ func (d describer) account(s meeting.Step) account {
 		}
 		return account{how: d.T(how), about: d.round(b.Round)}
 	case meeting.MotionLeft:
-		return account{how: d.T(text.RoundStates[b.State]), about: d.round(b.Round), says: func() string { return d.labelled(text.MotionUntil, b.Until) }}
+		return account{
+			how:   d.T(text.RoundStates[b.State]),
+			about: d.round(b.Round),
+			says:  func() string { return d.labelled(text.MotionUntil, b.Until) },
+		}
 	case meeting.MoversCorrected:
 		return account{about: d.round(b.Round), says: func() string {
 			r := some(was().Round(b.Round))
@@ -303,22 +375,30 @@ func (d describer) account(s meeting.Step) account {
 		}}
 	case meeting.RoundDeclared:
 		return account{about: d.round(b.Round), says: func() string {
-			return parts(countview.Conclusion(d.Frame, was(), was().Round(b.Round), b.Verdict), d.labelled(text.ChairReason, b.Reason))
+			return parts(countview.Conclusion(d.Frame, was(), was().Round(b.Round), b.Verdict),
+				d.labelled(text.ChairReason, b.Reason))
 		}}
 	case meeting.SeatDeclined:
-		who := first(some(d.m.Title(some(d.m.Round(b.Round)).Title)).Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })
+		who := first(some(d.m.Title(some(d.m.Round(b.Round)).Title)).Nominees, func(n *meeting.Nominee) bool {
+			return n.ID == b.Nominee
+		})
 		return account{about: d.m.NomineeName(new(some(who))), says: func() string {
-			return parts(d.round(b.Round), d.labelled(text.DeclineThen, d.T(text.Successions[b.Then])), candidate(was(), b.Round, b.Next))
+			return parts(d.round(b.Round), d.labelled(text.DeclineThen, d.T(text.Successions[b.Then])),
+				candidate(was(), b.Round, b.Next))
 		}}
 	case meeting.RoundSettled:
 		return account{about: d.round(b.Round), says: func() string {
-			return parts(d.T(text.Ways[b.Way]), joined(b.Chosen, func(id meeting.ID) string { return candidate(was(), b.Round, id) }),
+			return parts(d.T(text.Ways[b.Way]),
+				joined(b.Chosen, func(id meeting.ID) string { return candidate(was(), b.Round, id) }),
 				d.labelled(text.Reason, b.Reason), d.labelled(text.SettleWitness, b.Witnesses))
 		}}
 
 	// Decisions, the pledge and what is to be followed up
 	case meeting.DecisionChanged:
-		return account{about: b.Text, says: func() string { return d.labelled(text.ToldWas, some(was().Decision(b.Decision)).Text) }}
+		return account{
+			about: b.Text,
+			says:  func() string { return d.labelled(text.ToldWas, some(was().Decision(b.Decision)).Text) },
+		}
 	case meeting.HeadsAnnounced:
 		return account{about: b.Head.String(), says: func() string { return d.announced(was(), b.Heads) }}
 	case meeting.HeadsAnnouncedFirst:
@@ -328,7 +408,10 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.PledgeGiven:
 		return account{about: b.Text, says: func() string { return d.task(b.NewDirective) }}
 	case meeting.DirectiveGiven:
-		return account{about: b.Text, says: func() string { return parts(d.task(b.NewDirective), d.labelled(text.TaskWith, b.With)) }}
+		return account{
+			about: b.Text,
+			says:  func() string { return parts(d.task(b.NewDirective), d.labelled(text.TaskWith, b.With)) },
+		}
 	case meeting.DirectiveChanged:
 		return account{about: b.Text, says: func() string {
 			old := directive(was(), b.ID)
@@ -338,7 +421,8 @@ func (d describer) account(s meeting.Step) account {
 		}}
 	case meeting.TaskGiven:
 		return account{about: d.decision(b.Decision), says: func() string {
-			return parts(d.labelled(text.DirectiveOwner, b.Owner), d.labelled(text.TaskWith, b.With), d.labelled(text.DirectiveDue, text.DayKept(d.Locale, b.Due)))
+			return parts(d.labelled(text.DirectiveOwner, b.Owner), d.labelled(text.TaskWith, b.With),
+				d.labelled(text.DirectiveDue, text.DayKept(d.Locale, b.Due)))
 		}}
 	case meeting.DirectiveDone:
 		how := text.TaskOpen
@@ -347,7 +431,11 @@ func (d describer) account(s meeting.Step) account {
 		}
 		return account{how: d.T(how), about: directive(m, b.Directive).Text}
 	case meeting.FollowUpsCarried:
-		return account{about: listed(d, text.ToldTasks, b.FollowUps, func(f meeting.CarriedFollowUp) string { return f.Text })}
+		return account{
+			about: listed(d, text.ToldTasks, b.FollowUps, func(f meeting.CarriedFollowUp) string { return f.Text }),
+		}
 	}
-	return account{about: d.subject(s.Body), says: func() string { return d.labelled(text.Reason, value(s.Body, "Reason")) }}
+	return account{
+		about: d.subject(s.Body), says: func() string { return d.labelled(text.Reason, value(s.Body, "Reason")) },
+	}
 }

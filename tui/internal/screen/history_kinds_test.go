@@ -52,7 +52,9 @@ func TestEveryKindIsTold(t *testing.T) {
 		m := kept(t, file)
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 			fmt.Fprintf(&all, "%s, %s\n", strings.TrimSuffix(filepath.Base(file), ".jsonl"), lang)
-			c := &Context{Frame: widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.Full), Lang: lang}, M: m}
+			c := &Context{
+				Frame: widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.Full), Lang: lang}, M: m,
+			}
 			for _, s := range tell(c) {
 				seen[s.Event.Kind] = true
 				fmt.Fprintf(&all, "%4d %s\n", s.Event.Seq, s.whole)

@@ -15,7 +15,8 @@ func TestTheHistoryTellsEveryEventInWords(t *testing.T) {
 	s.Press("ctrl+z", "f3")
 	n := s.Desk.Count()
 	s.Says(text.HistoryCount, n, n)
-	s.Want("hoàn tác: ghi diễn biến: Bỏ phiếu", "đã hoàn tác", "ghi phiếu 1: Cờ thi đua Ngành · ✓ Văn", "đề cử: Văn phòng Bộ")
+	s.Want("hoàn tác: ghi diễn biến: Bỏ phiếu", "đã hoàn tác", "ghi phiếu 1: Cờ thi đua Ngành · ✓ Văn",
+		"đề cử: Văn phòng Bộ")
 	s.Type("ghi phieu co") // by text, without diacritics
 	s.Says(text.HistoryCount, 1, n)
 	s.Press("ctrl+u", "right", "right") // by kind: attendance
@@ -60,21 +61,27 @@ func TestAnEventIsReadWhole(t *testing.T) {
 
 // What was removed, or is named otherwise now, is told by the name it had.
 func TestTheHistoryKnowsWhatIsGone(t *testing.T) {
-	changed := meeting.NewUnit{ID: story.Unit(2), Name: "Vụ Tổ chức", Representative: meeting.Person{Office: "Đại diện Vụ Tổ chức cán bộ"}}
-	s := story.On(t, append(story.Created(5), meeting.UnitRemoved{Unit: story.Unit(1)}, meeting.UnitChanged{NewUnit: changed})).Press("f3")
+	changed := meeting.NewUnit{
+		ID: story.Unit(2), Name: "Vụ Tổ chức", Representative: meeting.Person{Office: "Đại diện Vụ Tổ chức cán bộ"},
+	}
+	s := story.On(t,
+		append(story.Created(5), meeting.UnitRemoved{Unit: story.Unit(1)}, meeting.UnitChanged{NewUnit: changed})).
+		Press("f3")
 	s.Want("xóa đơn vị: Văn phòng Bộ", "Vụ Tổ chức cán bộ → Vụ Tổ chức")
 }
 
 // While totals are hidden no paper's marks are in the history, and no console that the hall sees shows any, or a note.
 func TestTheHistoryKeepsSecrets(t *testing.T) {
-	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: story.Ministry},
+	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
+		meeting.RoundOpened{ID: "r1", Title: story.Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
 	s := story.On(t, sealed).Press("f3")
 	s.Want("ghi phiếu 1")
 	s.WantNot("· ✓")
 
 	note := "Ồn ào, khó nghe"
-	s = story.On(t, append(story.Counting(5, 5, 3, "aa-"), meeting.ItemNoted{Item: story.Item(1), Note: note})).Press("f3")
+	s = story.On(t, append(story.Counting(5, 5, 3, "aa-"), meeting.ItemNoted{Item: story.Item(1), Note: note})).
+		Press("f3")
 	s.Want(note, "✓ Văn")
 	s.Press("esc")
 	s.Find("mot man hinh")

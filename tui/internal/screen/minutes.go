@@ -123,7 +123,8 @@ func (s *Minutes) Actions(c *Context) []Action {
 	return []Action{
 		{Keys: []string{"enter"}, Name: text.ExportName, Do: func() tea.Msg { return Export{} }},
 		turn("right", text.PaperTurn, 1), turn("left", text.PaperTurnBack, -1),
-		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page), step("pgdown", text.PageDown, page),
+		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page),
+		step("pgdown", text.PageDown, page),
 		step("space", text.PageDown, page), step("home", text.First, -1<<20), step("end", text.Last, 1<<20),
 	}
 }
@@ -167,7 +168,8 @@ func (s *Minutes) Page(c *Context) widget.Page {
 		lacks.Lines = append(lacks.Lines, widget.Lacks.Say("! "+x.Said))
 	}
 	if len(lacks.Lines) > 0 {
-		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate("! "+strings.Join(said, ", "), max(20, 68-widget.Width(label))))
+		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate("! "+strings.Join(said, ", "),
+			max(20, 68-widget.Width(label))))
 	}
 	code := widget.Faint.Say(c.T(text.Fingerprint, c.M.Head().Seq, c.M.Head().Hash.Fingerprint()))
 	p.Detail = []widget.Passage{lacks, {Lines: []widget.Words{code}, Aside: true}}

@@ -15,7 +15,9 @@ func MinutesActions(c *Context) []Action {
 	return []Action{
 		open(nil, text.ChairHand, c.May(meeting.ChairTaken{Who: c.M.Presiding() + "?"}), c.chairForm),
 		open(nil, text.AttachedName, may, func() dialog.Dialog {
-			return c.detailForm(dialog.Field{Label: text.Attached, Lines: 5}, func(i *meeting.Info) *string { return &i.Attached })
+			return c.detailForm(dialog.Field{Label: text.Attached, Lines: 5}, func(i *meeting.Info) *string {
+				return &i.Attached
+			})
 		}),
 		open(nil, text.AbsentName, may, c.absentForm),
 	}
@@ -23,7 +25,9 @@ func MinutesActions(c *Context) []Action {
 
 func (c *Context) chairForm() dialog.Dialog {
 	fields := []dialog.Field{c.known(dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})}
-	return c.form(text.Capital(c.T(text.ChairHand)), fields, func(v []string) (meeting.Body, error) { return meeting.ChairTaken{Who: v[0]}, nil })
+	return c.form(text.Capital(c.T(text.ChairHand)), fields, func(v []string) (meeting.Body, error) {
+		return meeting.ChairTaken{Who: v[0]}, nil
+	})
 }
 
 // minutesQuestions are those two of them that are details of the meeting.

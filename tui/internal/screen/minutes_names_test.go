@@ -23,14 +23,17 @@ func TestWhatIsAttachedIsListed(t *testing.T) {
 	inEachLanguage(t, func(s *story.Story) {
 		s.Find("tai lieu kem theo")
 		s.Press("Accounts 2020", "ctrl+s")
-	}, map[meeting.Language][]string{meeting.Vietnam: {"Tài liệu kèm theo: Accounts 2020."}, meeting.Britain: {"Attached: Accounts 2020."}})
+	}, map[meeting.Language][]string{
+		meeting.Vietnam: {"Tài liệu kèm theo: Accounts 2020."}, meeting.Britain: {"Attached: Accounts 2020."},
+	})
 }
 
 func TestTheAbsentAreOnlyCounted(t *testing.T) {
 	s := boardOfSix(t, meeting.Britain)
 	s.Find("neu ten nguoi vang")
 	s.Press("right", "ctrl+s")
-	s.That(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"), "recorded as %s", s.M().Head().Kind)
+	s.That(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"), "recorded as %s",
+		s.M().Head().Kind)
 	s.Press("ctrl+z", "enter")
 	s.That(!s.M().Info.Form.AbsentUnnamed, "it is not taken back")
 }

@@ -15,14 +15,24 @@ import (
 // A paper is seen as it will be printed, in its own language whatever that of the console.
 func TestAPaperIsSeenInItsOwnLanguage(t *testing.T) {
 	d := paper.Document{
-		Draft: true, Heading: "MINUTES", Letterhead: paper.Letterhead{Superior: "PARENT", Agency: "CLUB", Number: "No. 5", PlaceDate: "York, 3 March 2026"},
+		Draft:   true,
+		Heading: "MINUTES",
+		Letterhead: paper.Letterhead{
+			Superior: "PARENT", Agency: "CLUB", Number: "No. 5", PlaceDate: "York, 3 March 2026",
+		},
 		Receivers: []string{"Members;", "File"},
 	}
 	for l, want := range map[lang.Lang]struct {
 		says []string
 		not  string
 	}{
-		lang.English:    {[]string{"PARENT", "CLUB", "No. 5", "York, 3 March 2026", "", "DRAFT", "MINUTES", "", "", "", "Copies to:", "Members", "File"}, "CỘNG HÒA"},
+		lang.English: {
+			[]string{
+				"PARENT", "CLUB", "No. 5", "York, 3 March 2026", "", "DRAFT", "MINUTES", "", "", "", "Copies to:",
+				"Members", "File",
+			},
+			"CỘNG HÒA",
+		},
 		lang.Vietnamese: {[]string{"DỰ THẢO", "MINUTES", "", "", "", "Nơi nhận:", "- Members;", "- File."}, "Copies"},
 	} {
 		d.Lang = l

@@ -67,13 +67,18 @@ func stateLetterhead(f widget.Frame, h paper.Letterhead, w int) []string {
 	var out []string
 	if h.Agency != "" {
 		half := w / 2
-		left := widget.Center(append(append(widget.Wrap(h.Superior, half-2), widget.Styled(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...), h.Number), half)
+		left := widget.Center(append(append(widget.Wrap(h.Superior, half-2),
+			widget.Styled(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...),
+			h.Number),
+			half)
 		right := widget.Center(append(
 			widget.Styled(f.Theme.Strong, widget.Wrap("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", w-half)),
 			f.Theme.Strong.Render("Độc lập - Tự do - Hạnh phúc"),
 		), w-half)
 		high := max(len(left), len(right))
-		out = append(strings.Split(widget.Beside(widget.Block(left, half, high), widget.Block(right, w-half, high)), "\n"), "")
+		out = append(strings.Split(widget.Beside(widget.Block(left, half, high), widget.Block(right, w-half, high)),
+			"\n"),
+			"")
 	}
 	if h.PlaceDate != "" {
 		out = append(out, f.Theme.Dim.Render(widget.FitRight(h.PlaceDate, w)), "")

@@ -42,7 +42,9 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 		}
 		s.Press("right")
 	}
-	for _, k := range []string{"minutes", "ballot", "pledge", "signin", "name-plates", "programme", "runsheet", "tally", "scores"} {
+	for _, k := range []string{
+		"minutes", "ballot", "pledge", "signin", "name-plates", "programme", "runsheet", "tally", "scores",
+	} {
 		if !seen[text.PaperNames[k][lang.Vietnamese]] {
 			t.Errorf("%s is never shown; seen are %v", k, seen)
 		}

@@ -83,7 +83,8 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 		if due.Title != nil {
 			words = text.DueStanding
 		}
-		return c.Filled(words, due.Officer.Person.Called()), build(func() dialog.Dialog { return c.successorForm(due.Officer) })
+		return c.Filled(words, due.Officer.Person.Called()),
+			build(func() dialog.Dialog { return c.successorForm(due.Officer) })
 	case meeting.WritePledge:
 		return text.DuePledgeText, build(c.pledgeForm)
 	case meeting.PlanItem:
@@ -95,12 +96,17 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 	case meeting.PrintMinutes:
 		return text.DueMinutes, func() tea.Msg { return Export{} }
 	case meeting.BeginItem:
-		begin := c.withTodaysOffset(Record{Body: meeting.ItemBegun{Item: due.Item.ID}, Then: []tea.Msg{FollowAgenda{}, recordedOn[due.Item.Part]}})
+		begin := c.withTodaysOffset(Record{
+			Body: meeting.ItemBegun{Item: due.Item.ID}, Then: []tea.Msg{FollowAgenda{}, recordedOn[due.Item.Part]},
+		})
 		do := func() tea.Msg { return begin }
 		if start := c.M.Info.Start; c.M.Phase() == meeting.Planned && start.Sub(c.Now) > early {
 			do = func() tea.Msg {
 				line := c.T(text.OpenEarly, text.Date(c.Lang, c.Locale, start), c.Hour(start))
-				return Open{Dialog: dialog.NewConfirm(c.Clock, text.Capital(c.T(text.MeetingOpen))+"?", []string{line}, c.T(text.MeetingOpen), begin)}
+				return Open{
+					Dialog: dialog.NewConfirm(c.Clock, text.Capital(c.T(text.MeetingOpen))+"?", []string{line},
+						c.T(text.MeetingOpen), begin),
+				}
 			}
 		}
 		return c.Filled(text.DueItem, due.Item.Number, due.Item.Name), do
@@ -111,15 +117,20 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 		if rest := c.unmarked(); len(rest) < len(c.M.Units) {
 			return text.DueMarkRest.With(len(rest)), build(func() dialog.Dialog { return c.markRestPicker(rest) })
 		}
-		return text.DueAll.With(len(c.M.Units)), say(meeting.UnitsMarked{Units: ids(c.M.Units), Status: meeting.Present}, recordedOn[meeting.RollCall])
+		return text.DueAll.With(len(c.M.Units)),
+			say(meeting.UnitsMarked{Units: ids(c.M.Units), Status: meeting.Present}, recordedOn[meeting.RollCall])
 	case meeting.NoteItem:
 		return text.DueNote, build(func() dialog.Dialog { return (&Agenda{}).note(c, due.Item) })
 	case meeting.MeetQuorum:
 		q := c.M.Quorum()
-		why := text.Explain(c, &meeting.Refusal{Why: meeting.ErrNoQuorum, Details: []any{q.Needed, q.Members, q.Present}})
+		why := text.Explain(c,
+			&meeting.Refusal{Why: meeting.ErrNoQuorum, Details: []any{q.Needed, q.Members, q.Present}})
 		return text.DueQuorum, build(func() dialog.Dialog {
 			return dialog.NewPick(why, []dialog.Option{
-				{Label: c.T(text.CountAgain), Out: Show{Scene: roomview.Scene{Kind: roomview.Roll}, Then: recordedOn[meeting.RollCall]}},
+				{
+					Label: c.T(text.CountAgain),
+					Out:   Show{Scene: roomview.Scene{Kind: roomview.Roll}, Then: recordedOn[meeting.RollCall]},
+				},
 				{Label: text.Capital(c.T(text.AdjournName)), Out: AdjournAction(c).Do()},
 			}, nil)
 		})
@@ -130,24 +141,32 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 			return c.Filled(text.DueAgain, due.Round.Subject), func() tea.Msg { return c.putAgain(due.Round) }
 		}
 		if due.Motion != nil {
-			return c.Filled(text.DueMotion, due.Motion.Question), func() tea.Msg { return c.putWaiting(due.Item, due.Motion) }
+			return c.Filled(text.DueMotion, due.Motion.Question), func() tea.Msg {
+				return c.putWaiting(due.Item, due.Motion)
+			}
 		}
 		if c.proposed(due.Item) == "" {
 			return capital(text.MotionOpen), MotionAction(c).Do
 		}
 		return c.Filled(text.DueMotion, c.proposed(due.Item)), func() tea.Msg { return c.putProposed(due.Item) }
 	case meeting.NoteSpeech:
-		return c.Filled(text.DueSpeechNote, due.Speech.Speaker), build(func() dialog.Dialog { return (&Speakers{}).note(c, due.Speech) })
+		return c.Filled(text.DueSpeechNote, due.Speech.Speaker),
+			build(func() dialog.Dialog { return (&Speakers{}).note(c, due.Speech) })
 	case meeting.EndSpeech:
-		return c.Filled(text.DueSpeechEnd, due.Speech.Speaker), say(meeting.SpeechEnded{Speech: due.Speech.ID}, Go{Screen: SpeakersScreen})
+		return c.Filled(text.DueSpeechEnd, due.Speech.Speaker),
+			say(meeting.SpeechEnded{Speech: due.Speech.ID}, Go{Screen: SpeakersScreen})
 	case meeting.InviteSpeaker:
-		return c.Filled(text.DueSpeech, due.Speech.Speaker), say(meeting.SpeechBegun{Speech: due.Speech.ID}, Go{Screen: SpeakersScreen})
+		return c.Filled(text.DueSpeech, due.Speech.Speaker),
+			say(meeting.SpeechBegun{Speech: due.Speech.ID}, Go{Screen: SpeakersScreen})
 	case meeting.HonourGuest:
 		guests := c.M.GuestsFor(due.Item)
-		return c.Filled(text.DueGuest, guests[0].Person.Called()), build(func() dialog.Dialog { return c.pickGuest(due.Item, guests) })
+		return c.Filled(text.DueGuest, guests[0].Person.Called()),
+			build(func() dialog.Dialog { return c.pickGuest(due.Item, guests) })
 	case meeting.QueueSpeaker:
 		return text.DueSpeaker, func() tea.Msg {
-			return []tea.Msg{Go{Screen: SpeakersScreen}, Build(func() dialog.Dialog { return (&Speakers{}).pickSpeaker(c) })}
+			return []tea.Msg{
+				Go{Screen: SpeakersScreen}, Build(func() dialog.Dialog { return (&Speakers{}).pickSpeaker(c) }),
+			}
 		}
 	case meeting.NoteDirective:
 		return text.DueDirective, build(func() dialog.Dialog { return newDirectiveForm(c) })
@@ -157,10 +176,13 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 			words = text.DueMore
 		}
 		pick := Build(func() dialog.Dialog { return (&Nominations{}).pick(c, due.Title, GoOn{}) })
-		return c.Filled(words, due.Title.Name), func() tea.Msg { return []tea.Msg{Go{Screen: NominationsScreen, Title: due.Title.ID}, pick} }
+		return c.Filled(words, due.Title.Name), func() tea.Msg {
+			return []tea.Msg{Go{Screen: NominationsScreen, Title: due.Title.ID}, pick}
+		}
 	case meeting.CloseList:
 		n := len(c.M.Candidates(due.Title))
-		closed := say(meeting.NominationsClosed{Title: due.Title.ID}, Go{Screen: NominationsScreen, Title: due.Title.ID}, FollowLists{})
+		closed := say(meeting.NominationsClosed{Title: due.Title.ID},
+			Go{Screen: NominationsScreen, Title: due.Title.ID}, FollowLists{})
 		return c.Filled(text.DueList, due.Title.Name, n), closed
 	case meeting.OpenVote, meeting.SettleSeats:
 		if due.Round != nil {
@@ -196,7 +218,8 @@ func (c *Context) duty(due meeting.Due, at int, vote *Vote) (lang.Text, func() t
 		return c.missed(text.DueUnsigned, text.PledgeRest, units, sign)
 	case meeting.MarkAbsent:
 		units := c.unmarked()
-		return c.missed(text.DueAbsent, text.Statuses[meeting.Absent], units, Record{Body: meeting.UnitsMarked{Units: ids(units), Status: meeting.Absent}})
+		return c.missed(text.DueAbsent, text.Statuses[meeting.Absent], units,
+			Record{Body: meeting.UnitsMarked{Units: ids(units), Status: meeting.Absent}})
 	case meeting.SignMinutes:
 		return text.DueSign, AdjournAction(c).Do
 	case meeting.HandOver:
@@ -249,7 +272,10 @@ func (c *Context) counting(due meeting.Due, at int, vote *Vote) (lang.Text, func
 		duty = meeting.CountVotes
 	}
 	words := map[meeting.Duty]lang.Text{
-		meeting.IssuePapers: text.DueIssue, meeting.CountVotes: text.DueCount, meeting.CompareCounts: text.DueCompare, meeting.DeclareResult: text.DueResult,
+		meeting.IssuePapers:   text.DueIssue,
+		meeting.CountVotes:    text.DueCount,
+		meeting.CompareCounts: text.DueCompare,
+		meeting.DeclareResult: text.DueResult,
 	}[duty]
 	if duty == meeting.CountVotes && !due.Round.Method.Secret() {
 		words = text.DueVotes
@@ -377,7 +403,11 @@ func ids(units []*meeting.Unit) (out []meeting.ID) {
 
 // recordedOn is where what an item is about is recorded; of the others that is the agenda.
 var recordedOn = map[meeting.Part]Go{
-	meeting.RollCall: {Screen: AttendanceScreen, Part: 1}, meeting.Discussion: {Screen: SpeakersScreen}, meeting.Nomination: {Screen: NominationsScreen},
-	meeting.Balloting: {Screen: VoteScreen}, meeting.NewHeads: {Screen: DecisionsScreen, Part: 1}, meeting.Pledging: {Screen: DecisionsScreen, Part: 2},
-	meeting.Directing: {Screen: DecisionsScreen, Part: 3},
+	meeting.RollCall:   {Screen: AttendanceScreen, Part: 1},
+	meeting.Discussion: {Screen: SpeakersScreen},
+	meeting.Nomination: {Screen: NominationsScreen},
+	meeting.Balloting:  {Screen: VoteScreen},
+	meeting.NewHeads:   {Screen: DecisionsScreen, Part: 1},
+	meeting.Pledging:   {Screen: DecisionsScreen, Part: 2},
+	meeting.Directing:  {Screen: DecisionsScreen, Part: 3},
 }

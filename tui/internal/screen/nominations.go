@@ -63,7 +63,8 @@ func titleNames(m *meeting.Meeting) []lang.Text {
 // Actions are the keys for the title shown.
 func (n *Nominations) Actions(c *Context) []Action {
 	newTitle := open(
-		[]string{"ctrl+o"}, text.TitleAdd, c.May(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "probe", Name: "?", Rule: meeting.MotionRule()}}),
+		[]string{"ctrl+o"}, text.TitleAdd,
+		c.May(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "probe", Name: "?", Rule: meeting.MotionRule()}}),
 		func() dialog.Dialog { return titleForm(c, nil) },
 	)
 	t := n.title(c)
@@ -77,12 +78,15 @@ func (n *Nominations) Actions(c *Context) []Action {
 	if t.Closed {
 		lock = c.record([]string{"space"}, text.NominationsReopen, meeting.NominationsReopened{Title: t.ID})
 	}
-	actions := []Action{open([]string{"+"}, text.Nominate, c.May(probe), func() dialog.Dialog { return n.pick(c, t) }), lock}
+	actions := []Action{
+		open([]string{"+"}, text.Nominate, c.May(probe), func() dialog.Dialog { return n.pick(c, t) }), lock,
+	}
 	if len(t.Nominees) > 0 {
 		selected := t.Nominees[n.names.at]
 		removed := meeting.NomineeRemoved{Title: t.ID, Nominee: selected.ID}
 		actions = append(actions, n.rulings(c, t, selected)...)
-		actions = append(actions, c.record([]string{"delete"}, c.Filled(text.NomineeRemove, c.M.NomineeName(selected)), removed))
+		actions = append(actions,
+			c.record([]string{"delete"}, c.Filled(text.NomineeRemove, c.M.NomineeName(selected)), removed))
 	}
 	titles := []Action{newTitle, n.edits(c, t)}
 	if c.M.Phase() == meeting.Planned { // what is voted on comes before who stands
@@ -92,7 +96,8 @@ func (n *Nominations) Actions(c *Context) []Action {
 	}
 	actions = append(actions, n.profiles(c, t), n.keepProfile(c, t), c.removeTitleAction(t))
 	paper := []Action{
-		c.askAlone(t, text.NobodySet, nobodyField), c.askAlone(t, text.MarkingSet, markingField), c.askAlone(t, text.MethodSet, methodField),
+		c.askAlone(t, text.NobodySet, nobodyField), c.askAlone(t, text.MarkingSet, markingField),
+		c.askAlone(t, text.MethodSet, methodField),
 	}
 	return slices.Concat(actions, c.sheetChoice(), paper, moves)
 }
@@ -106,7 +111,8 @@ func (c *Context) removeTitleAction(t *meeting.Title) Action {
 		losses = []string{c.T(text.TitleRemoveLoss, len(t.Nominees))}
 	}
 	return open(nil, text.TitleRemove, c.May(removed), func() dialog.Dialog {
-		return dialog.NewConfirm(c.Clock, c.T(text.TitleRemoveAsk, t.Name), losses, c.T(text.RemoveYes), Record{Body: removed})
+		return dialog.NewConfirm(c.Clock, c.T(text.TitleRemoveAsk, t.Name), losses, c.T(text.RemoveYes),
+			Record{Body: removed})
 	})
 }
 
@@ -114,18 +120,26 @@ func (c *Context) removeTitleAction(t *meeting.Title) Action {
 func (n *Nominations) profiles(c *Context, t *meeting.Title) Action {
 	changed := t.NewTitle
 	changed.Name += "."
-	return open([]string{"ctrl+r"}, text.ProfilePick, c.May(meeting.TitleChanged{NewTitle: changed}), func() dialog.Dialog {
-		var opts []dialog.Option
-		for _, p := range c.M.Offered(c.Profiles()) {
-			taken := p.On(t.NewTitle)
-			body := meeting.TitleChanged{NewTitle: taken}
-			told := Open{dialog.NewMessage(c.T(text.ProfileTaken, p.Name), t.Name+"\n\n"+strings.Join(titleChanges(c, t.NewTitle, taken), "\n"))}
-			opts = append(opts, dialog.Option{
-				Label: p.Name, Detail: ruleShare(c.Frame, p), Note: ruleNote(c.Frame, p), Why: c.why(body), Out: Record{Body: body, Then: told},
-			})
-		}
-		return dialog.NewPick(c.T(text.ProfilePick), opts, nil)
-	})
+	return open([]string{"ctrl+r"}, text.ProfilePick, c.May(meeting.TitleChanged{NewTitle: changed}),
+		func() dialog.Dialog {
+			var opts []dialog.Option
+			for _, p := range c.M.Offered(c.Profiles()) {
+				taken := p.On(t.NewTitle)
+				body := meeting.TitleChanged{NewTitle: taken}
+				told := Open{
+					dialog.NewMessage(c.T(text.ProfileTaken, p.Name),
+						t.Name+"\n\n"+strings.Join(titleChanges(c, t.NewTitle, taken), "\n")),
+				}
+				opts = append(opts, dialog.Option{
+					Label:  p.Name,
+					Detail: ruleShare(c.Frame, p),
+					Note:   ruleNote(c.Frame, p),
+					Why:    c.why(body),
+					Out:    Record{Body: body, Then: told},
+				})
+			}
+			return dialog.NewPick(c.T(text.ProfilePick), opts, nil)
+		})
 }
 
 // keepProfile keeps the title's rule for other titles and meetings.
@@ -151,19 +165,23 @@ func (n *Nominations) rulings(c *Context, t *meeting.Title, nom *meeting.Nominee
 			why = Because(&meeting.Refusal{Why: meeting.ErrStatusTwice, Details: []any{c.M.NomineeName(nom)}})
 		}
 		return open(keys, name, why, func() dialog.Dialog {
-			return c.form(c.T(name)+": "+c.M.NomineeName(nom), []dialog.Field{{Label: text.Reason}}, func(v []string) (meeting.Body, error) {
-				if st == meeting.Ineligible && !isReason(v[0]) {
-					return nil, &meeting.Refusal{Why: meeting.ErrReason}
-				}
-				return meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: v[0]}, nil
-			})
+			return c.form(c.T(name)+": "+c.M.NomineeName(nom), []dialog.Field{{Label: text.Reason}},
+				func(v []string) (meeting.Body, error) {
+					if st == meeting.Ineligible && !isReason(v[0]) {
+						return nil, &meeting.Refusal{Why: meeting.ErrReason}
+					}
+					return meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: v[0]}, nil
+				})
 		})
 	}
 	if slices.ContainsFunc(c.M.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID }) && t.Office != meeting.Award {
 		return []Action{c.decline([]string{"-"}, text.DeclineShort, t, c.M.NomineeName(nom))}
 	}
 	if nom.Standing != meeting.Eligible {
-		return []Action{c.record([]string{"enter"}, text.NomineeRestore, meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: meeting.Eligible})}
+		return []Action{
+			c.record([]string{"enter"}, text.NomineeRestore,
+				meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: meeting.Eligible}),
+		}
 	}
 	return []Action{
 		ruling([]string{"-"}, text.NomineeWithdraw, meeting.Withdrawn),
@@ -192,9 +210,13 @@ func (n *Nominations) pick(c *Context, t *meeting.Title, then ...tea.Msg) dialog
 	}).OfMembers().FromPossible()
 }
 
-func (n *Nominations) byForm(c *Context, t *meeting.Title, nom meeting.NewNominee, label string, then ...tea.Msg) dialog.Dialog {
+func (n *Nominations) byForm(
+	c *Context, t *meeting.Title, nom meeting.NewNominee, label string, then ...tea.Msg,
+) dialog.Dialog {
 	held := c.holders(t, meeting.Candidate{Name: label, Unit: nom.Unit})
-	fields := []dialog.Field{c.member(dialog.Field{Label: text.NominatedBy, Hint: cmp.Or(held, c.T(text.NominatedByHint))})}
+	fields := []dialog.Field{
+		c.member(dialog.Field{Label: text.NominatedBy, Hint: cmp.Or(held, c.T(text.NominatedByHint))}),
+	}
 	return c.form(c.T(text.Nominate)+": "+label, fields, func(v []string) (meeting.Body, error) {
 		nom.By = v[0]
 		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
@@ -226,7 +248,8 @@ func (n *Nominations) Page(c *Context) widget.Page {
 	case c.M.Phase() == meeting.Running && standing > 0:
 		cue = c.cue(c.Own(text.CueList, standing))
 	case c.M.Phase() == meeting.Running && t.From == "":
-		cue = c.cue(paper.Cue(c.M, meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
+		cue = c.cue(paper.Cue(c.M,
+			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
 	}
 	rule.Aside = cue.Aloud != "" && len(t.Nominees)+9 > c.H
 	p.Detail = []widget.Passage{cue, rule}
@@ -258,7 +281,10 @@ func (n *Nominations) table(c *Context, t *meeting.Title) widget.Table {
 			score = c.T(text.ScoreAndRank, text.Points(c.Lang, r.Total), c.rankWords(r))
 		}
 		standings = max(standings, widget.Width(standing))
-		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), c.M.NomineeName(x), standing, score}, Dim: x.Standing != meeting.Eligible})
+		rows = append(rows, widget.Row{
+			Cells: []string{strconv.Itoa(i + 1), c.M.NomineeName(x), standing, score},
+			Dim:   x.Standing != meeting.Eligible,
+		})
 	}
 	columns := []widget.Column{ordinal(len(rows)), {}, {Width: standings}}
 	if len(scored) > 0 {

@@ -27,7 +27,9 @@ func (n *Nominations) many(c *Context, t *meeting.Title) []Action {
 		}
 		return nil
 	}
-	byScore := open([]string{"ctrl+n"}, text.NominateTop, orElse(why, none), func() dialog.Dialog { return c.topForm(t) })
+	byScore := open([]string{"ctrl+n"}, text.NominateTop, orElse(why, none), func() dialog.Dialog {
+		return c.topForm(t)
+	})
 	lines := c.M.RegisteredFor(t)
 	registered := Action{Keys: []string{"ctrl+d"}, Name: text.NominateRegistered, Why: why, Do: func() tea.Msg {
 		b := meeting.NominatedAll{Title: t.ID}

@@ -15,7 +15,9 @@ func (n *Nominations) edits(c *Context, t *meeting.Title) Action {
 	keys := []string{"ctrl+e"}
 	changed := t.NewTitle
 	changed.Name += "."
-	title := open(keys, text.TitleEdit, c.May(meeting.TitleChanged{NewTitle: changed}), func() dialog.Dialog { return titleForm(c, t) })
+	title := open(keys, text.TitleEdit, c.May(meeting.TitleChanged{NewTitle: changed}), func() dialog.Dialog {
+		return titleForm(c, t)
+	})
 	if len(t.Nominees) == 0 {
 		return title
 	}
@@ -31,7 +33,11 @@ func (n *Nominations) edits(c *Context, t *meeting.Title) Action {
 	}
 	return open(keys, text.NominationsEdit, nil, func() dialog.Dialog {
 		return dialog.NewPick(text.Capital(c.T(text.NominationsEdit)), []dialog.Option{
-			{Label: c.M.NomineeName(nom), Detail: c.T(text.NomineeEdit), Out: Build(func() dialog.Dialog { return c.nomineeForm(t, nom) })},
+			{
+				Label:  c.M.NomineeName(nom),
+				Detail: c.T(text.NomineeEdit),
+				Out:    Build(func() dialog.Dialog { return c.nomineeForm(t, nom) }),
+			},
 			{Label: t.Name, Detail: c.T(text.TitleEdit), Out: Build(func() dialog.Dialog { return titleForm(c, t) })},
 		}, nil)
 	})
@@ -40,7 +46,9 @@ func (n *Nominations) edits(c *Context, t *meeting.Title) Action {
 // nomineeForm corrects what the minutes say of a nomination and, as long as the list is open, who was nominated.
 func (c *Context) nomineeForm(t *meeting.Title, nom *meeting.Nominee) dialog.Dialog {
 	who := c.M.NomineeName(nom)
-	fields := []dialog.Field{c.member(dialog.Field{Label: text.NominatedBy, Value: nom.By, Hint: c.T(text.NominatedByHint)})}
+	fields := []dialog.Field{
+		c.member(dialog.Field{Label: text.NominatedBy, Value: nom.By, Hint: c.T(text.NominatedByHint)}),
+	}
 	stands, fixed := nom.Standing == meeting.Eligible, t.Closed || c.M.LastRound(t) != nil
 	if !stands {
 		fields = append(fields, dialog.Field{Label: text.Reason, Value: nom.Reason})

@@ -56,44 +56,61 @@ func titleFields(c *Context, n meeting.NewTitle) []titleField {
 	}
 	return []titleField{
 		line(text.TitleNameLabel, n.Name, "", func(n *meeting.NewTitle, s string) error { n.Name = s; return nil }),
-		line(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint), func(n *meeting.NewTitle, s string) error { return readNumber(s, &n.Rule.Quota) }),
-		line(text.OfficialName, n.Official, c.T(text.OfficialHint), func(n *meeting.NewTitle, s string) error { n.Official = s; return nil }),
-		methodField(c, r),
-		choice(text.BaseLabel, c.T(text.BaseHint), bases, r.Base, words(c, text.Bases), func(n *meeting.NewTitle, b tally.Base) { n.Rule.Base = b }),
-		choice(text.StrictLabel, "", no, !r.Strict, either(c, text.MoreThan, text.AtLeast), func(n *meeting.NewTitle, least bool) { n.Rule.Strict = !least }),
-		line(text.ThresholdLabel, r.Threshold.String(), c.T(text.ThresholdHint), func(n *meeting.NewTitle, s string) error {
-			return readFraction(s, &n.Rule.Threshold)
+		line(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint), func(n *meeting.NewTitle, s string) error {
+			return readNumber(s, &n.Rule.Quota)
 		}),
+		line(text.OfficialName, n.Official, c.T(text.OfficialHint), func(n *meeting.NewTitle, s string) error {
+			n.Official = s
+			return nil
+		}),
+		methodField(c, r),
+		choice(text.BaseLabel, c.T(text.BaseHint), bases, r.Base, words(c, text.Bases),
+			func(n *meeting.NewTitle, b tally.Base) { n.Rule.Base = b }),
+		choice(text.StrictLabel, "", no, !r.Strict, either(c, text.MoreThan, text.AtLeast),
+			func(n *meeting.NewTitle, least bool) { n.Rule.Strict = !least }),
+		line(text.ThresholdLabel, r.Threshold.String(), c.T(text.ThresholdHint),
+			func(n *meeting.NewTitle, s string) error {
+				return readFraction(s, &n.Rule.Threshold)
+			}),
 		papers(line(
 			text.MarksLabel, strconv.Itoa(r.Marks), c.T(text.MarksHint),
 			func(n *meeting.NewTitle, s string) error { return readNumber(s, &n.Rule.Marks) },
 		)),
-		boxes(choice(text.BlankLabel, "", no, r.Blank == tally.BlankInvalid, blank, func(n *meeting.NewTitle, invalid bool) {
-			n.Rule.Blank = map[bool]tally.Blank{false: tally.BlankValid, true: tally.BlankInvalid}[invalid]
-		})),
-		boxes(choice(text.BothLabel, "", no, r.Both == tally.BothName, either(c, text.BothSpoils, text.BothNoMark), func(n *meeting.NewTitle, name bool) {
-			n.Rule.Both = map[bool]tally.Both{false: tally.BothPaper, true: tally.BothName}[name]
-		})),
-		choice(text.SealedLabel, "", no, r.Sealed, either(c, text.SealedNo, text.SealedYes), func(n *meeting.NewTitle, yes bool) { n.Rule.Sealed = yes }),
-		choice(text.RecuseLabel, "", no, r.Recuse, either(c, text.RecuseNo, text.RecuseYes), func(n *meeting.NewTitle, yes bool) { n.Rule.Recuse = yes }),
+		boxes(choice(text.BlankLabel, "", no, r.Blank == tally.BlankInvalid, blank,
+			func(n *meeting.NewTitle, invalid bool) {
+				n.Rule.Blank = map[bool]tally.Blank{false: tally.BlankValid, true: tally.BlankInvalid}[invalid]
+			})),
+		boxes(choice(text.BothLabel, "", no, r.Both == tally.BothName, either(c, text.BothSpoils, text.BothNoMark),
+			func(n *meeting.NewTitle, name bool) {
+				n.Rule.Both = map[bool]tally.Both{false: tally.BothPaper, true: tally.BothName}[name]
+			})),
+		choice(text.SealedLabel, "", no, r.Sealed, either(c, text.SealedNo, text.SealedYes),
+			func(n *meeting.NewTitle, yes bool) { n.Rule.Sealed = yes }),
+		choice(text.RecuseLabel, "", no, r.Recuse, either(c, text.RecuseNo, text.RecuseYes),
+			func(n *meeting.NewTitle, yes bool) { n.Rule.Recuse = yes }),
 		tieField(c, n),
 		fromField(c, n),
-		choice(text.OfficeLabel, "", offices, n.Office, words(c, text.Offices), func(n *meeting.NewTitle, o meeting.Office) { n.Office = o }),
+		choice(text.OfficeLabel, "", offices, n.Office, words(c, text.Offices),
+			func(n *meeting.NewTitle, o meeting.Office) { n.Office = o }),
 		award(recipientsField(c, n)),
-		award(line(text.CeilingLabel, ceilingText(n.Ceiling), c.T(text.CeilingHint), func(n *meeting.NewTitle, s string) error {
-			if s == "" {
-				n.Ceiling = meeting.Ceiling{}
-				return nil
-			}
-			return readFraction(s, &n.Ceiling.Share)
-		})),
+		award(line(text.CeilingLabel, ceilingText(n.Ceiling), c.T(text.CeilingHint),
+			func(n *meeting.NewTitle, s string) error {
+				if s == "" {
+					n.Ceiling = meeting.Ceiling{}
+					return nil
+				}
+				return readFraction(s, &n.Ceiling.Share)
+			})),
 		award(line(text.CeilingSource, n.Ceiling.Source, "", func(n *meeting.NewTitle, s string) error {
 			if n.Ceiling != (meeting.Ceiling{}) {
 				n.Ceiling.Source = s
 			}
 			return nil
 		})),
-		line(text.SourceLabel, r.Source, c.T(text.SourceHint), func(n *meeting.NewTitle, s string) error { n.Rule.Source = s; return nil }),
+		line(text.SourceLabel, r.Source, c.T(text.SourceHint), func(n *meeting.NewTitle, s string) error {
+			n.Rule.Source = s
+			return nil
+		}),
 		nobodyField(c, r),
 		papers(markingField(c, r)),
 	}
@@ -103,8 +120,10 @@ var offices = []meeting.Office{meeting.Award, meeting.HeadOffice, meeting.Deputy
 
 // recipientsField asks who may get an award. Until that is stored it proposes what the name tells.
 func recipientsField(c *Context, n meeting.NewTitle) titleField {
-	all, called := []meeting.Recipients{meeting.Anybody, meeting.Individuals, meeting.Collectives}, words(c, text.Recipients)
-	q := choice(text.RecipientsLabel, "", all, n.Recipients(), called, func(n *meeting.NewTitle, r meeting.Recipients) { n.For = r })
+	all, called := []meeting.Recipients{meeting.Anybody, meeting.Individuals, meeting.Collectives}, words(c,
+		text.Recipients)
+	q := choice(text.RecipientsLabel, "", all, n.Recipients(), called,
+		func(n *meeting.NewTitle, r meeting.Recipients) { n.For = r })
 	if n.Name == "" {
 		q.Follows = func(values []string) string { return called(meeting.RecipientsOf(values[0])) }
 	}
@@ -119,7 +138,8 @@ func nobodyField(c *Context, r meeting.Rule) titleField {
 		}
 		return c.T(n.Name())
 	}
-	return choice(text.NobodyLabel, c.T(text.NobodyHint), append([]meeting.Nobody{""}, meeting.Nobodies()...), r.Nobody, called,
+	return choice(text.NobodyLabel, c.T(text.NobodyHint), append([]meeting.Nobody{""}, meeting.Nobodies()...), r.Nobody,
+		called,
 		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line })
 }
 
@@ -169,13 +189,16 @@ func tieField(c *Context, n meeting.NewTitle) titleField {
 		}
 		return c.T(text.Of(r.Method, text.Ways[w]))
 	}
-	offered := slices.DeleteFunc(meeting.Ways(), func(w meeting.Way) bool { return w != now && !slices.Contains(c.M.WaysFor(n.Office), w) })
-	return choice(text.Of(r.Method, text.TiesLabel), "", append([]meeting.Way{anyWay}, offered...), now, name, func(n *meeting.NewTitle, w meeting.Way) {
-		n.Rule.Ties = nil
-		if w != anyWay {
-			n.Rule.Ties = []meeting.Way{w}
-		}
+	offered := slices.DeleteFunc(meeting.Ways(), func(w meeting.Way) bool {
+		return w != now && !slices.Contains(c.M.WaysFor(n.Office), w)
 	})
+	return choice(text.Of(r.Method, text.TiesLabel), "", append([]meeting.Way{anyWay}, offered...), now, name,
+		func(n *meeting.NewTitle, w meeting.Way) {
+			n.Rule.Ties = nil
+			if w != anyWay {
+				n.Rule.Ties = []meeting.Way{w}
+			}
+		})
 }
 
 // fromField asks whose winners are the candidates: a title that stands before this one, or nobody's.
@@ -193,7 +216,9 @@ func fromField(c *Context, n meeting.NewTitle) titleField {
 		}
 		return c.T(text.FromNowhere)
 	}
-	return choice(text.FromLabel, c.T(text.FromHint), sources, n.From, name, func(n *meeting.NewTitle, id meeting.ID) { n.From = id })
+	return choice(text.FromLabel, c.T(text.FromHint), sources, n.From, name, func(n *meeting.NewTitle, id meeting.ID) {
+		n.From = id
+	})
 }
 
 // words names values by a table; either names false and true.

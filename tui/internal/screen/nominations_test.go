@@ -17,7 +17,8 @@ func TestUnitsAreNominatedAndTheListIsClosed(t *testing.T) {
 	s.Press("+", "to chuc", "enter")
 	s.Fill("")
 	nominees := s.M().Title(story.Ministry).Nominees
-	s.That(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.Unit(2), "the nominees are %+v", nominees)
+	s.That(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.Unit(2),
+		"the nominees are %+v", nominees)
 	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 
 	s.Press("+", "pgup", "enter") // the first again
@@ -111,12 +112,14 @@ const inDetail = "-"
 func TestAnOfficeIsAddedByNameAndSeats(t *testing.T) {
 	set := story.Conference(7)
 	set.Titles, set.Info.Locale = nil, meeting.Locale{Language: meeting.Britain}
-	s := story.On(t, story.InEnglish(t, []meeting.Body{set}), func(o *tui.Options) { o.Lang = lang.English }).Press("4", "+")
+	s := story.On(t, story.InEnglish(t, []meeting.Body{set}), func(o *tui.Options) { o.Lang = lang.English }).
+		Press("4", "+")
 	s.Row(text.RuleN[lang.English], "Most votes")
 	s.WantNot(text.MethodLabel[lang.English], text.CeilingLabel[lang.English], text.SourceLabel[lang.English])
 	s.Fill("Board", "3")
 	title := s.M().Titles[0]
-	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 3 && title.Rule.Threshold.Num == 0 && title.Office == meeting.DeputyOffice, "it is %+v", title)
+	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 3 && title.Rule.Threshold.Num == 0 && title.Office == meeting.DeputyOffice,
+		"it is %+v", title)
 	s.Press("ctrl+e")
 	s.Fill(story.AsItIs, story.AsItIs, "+") // the next rule
 	rule := s.M().Titles[0].Rule
@@ -125,7 +128,8 @@ func TestAnOfficeIsAddedByNameAndSeats(t *testing.T) {
 
 func TestATitleAndItsRuleAreAdded(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+o")
-	s.Fill("Bằng khen", "3", inDetail, "Bằng khen của Bộ trưởng", story.AsItIs, story.AsItIs, story.AsItIs, "sáu phần", "0")
+	s.Fill("Bằng khen", "3", inDetail, "Bằng khen của Bộ trưởng", story.AsItIs, story.AsItIs, story.AsItIs, "sáu phần",
+		"0")
 	s.Explains(text.ErrFraction, "sáu phần")
 	s.Type("6/10")                          // the cursor is where it is wrong
 	s.Press("shift+tab", "right", "ctrl+s") // from … upwards
@@ -158,7 +162,8 @@ func TestABallotIsNotHeldByVotesAgainst(t *testing.T) {
 
 // Rules whose names begin alike are told apart in the list and in a form, by how much they ask for; the one at hand is said in full.
 func TestRulesAreToldApart(t *testing.T) {
-	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Source = "Nghị định 98/2023/NĐ-CP, Điều 30" })).Press("4", "ctrl+r")
+	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Source = "Nghị định 98/2023/NĐ-CP, Điều 30" })).
+		Press("4", "ctrl+r")
 	s.Row("cờ và cấp cơ sở", "từ 4/5")
 	s.Row("cấp tỉnh và toàn quốc", "từ 9/10")
 	s.Want("Đạt từ 4/5 tổng số đơn vị thành viên trở lên.")
@@ -178,9 +183,11 @@ func TestAMisspeltCandidateIsFound(t *testing.T) {
 
 // Several put forward at once are seen by the hall as one is.
 func TestTheHallTurnsToThoseNominatedTogether(t *testing.T) {
-	s := story.On(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.Item(4)}, meeting.NominatedAll{Title: story.Ministry, Nominees: []meeting.NewNominee{
-		{ID: "x1", Unit: story.Unit(2)}, {ID: "x2", Unit: story.Unit(4)},
-	}}))
+	s := story.On(t,
+		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.Item(4)},
+			meeting.NominatedAll{Title: story.Ministry, Nominees: []meeting.NewNominee{
+				{ID: "x1", Unit: story.Unit(2)}, {ID: "x2", Unit: story.Unit(4)},
+			}}))
 	s.Press("f9")
 	m := s.Desk.Fold(t, story.ID)
 	s.Want(m.Titles[0].Name, m.Unit(story.Unit(2)).Name, m.Unit(story.Unit(4)).Name)

@@ -20,7 +20,8 @@ func titleForm(c *Context, t *meeting.Title) dialog.Dialog {
 	if t != nil {
 		n = t.NewTitle
 	} else {
-		name, n.Shared = text.TitleAdd, len(c.M.Titles) > 0 && !slices.ContainsFunc(c.M.Titles, func(o *meeting.Title) bool { return !o.Shared })
+		name, n.Shared = text.TitleAdd, len(c.M.Titles) > 0 && !slices.ContainsFunc(c.M.Titles,
+			func(o *meeting.Title) bool { return !o.Shared })
 	}
 	questions := folded(c, n, titleFields(c, n))
 	return c.form(c.T(name), asked(questions), func(values []string) (meeting.Body, error) {

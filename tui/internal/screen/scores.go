@@ -60,7 +60,9 @@ func (s *Scores) Page(c *Context) widget.Page {
 
 func (s *Scores) rankingActions(c *Context) []Action {
 	enter := func(key string, name lang.Text, stage meeting.Stage) Action {
-		return open([]string{key}, name, func() error { return scorable(c) }, func() dialog.Dialog { return c.scoreGrid(name, stage) })
+		return open([]string{key}, name, func() error { return scorable(c) }, func() dialog.Dialog {
+			return c.scoreGrid(name, stage)
+		})
 	}
 	return append([]Action{
 		enter("enter", text.ScoresCrossed, meeting.CrossChecked),
@@ -78,7 +80,9 @@ func scorable(c *Context) error {
 		return text.ErrNoCriteria
 	}
 	points := meeting.Points(0)
-	probe := meeting.Score{Unit: c.M.Units[0].ID, Criterion: c.M.Criteria[0].ID, Stage: meeting.SelfScored, Points: &points}
+	probe := meeting.Score{
+		Unit: c.M.Units[0].ID, Criterion: c.M.Criteria[0].ID, Stage: meeting.SelfScored, Points: &points,
+	}
 	if old, ok := c.M.Score(probe.Unit, probe.Criterion, probe.Stage); ok && old == 0 {
 		probe.Points = nil
 	}
@@ -119,7 +123,9 @@ func (c *Context) scoreGrid(name lang.Text, stage meeting.Stage) dialog.Dialog {
 	}
 	// Units and criteria are known by the keys of rows and columns: another machine may have moved them since.
 	score := func(row, col int, value string) (meeting.Score, error) {
-		out := meeting.Score{Unit: meeting.ID(sheet.Rows[row].Key), Criterion: meeting.ID(sheet.Cols[col].Key), Stage: stage}
+		out := meeting.Score{
+			Unit: meeting.ID(sheet.Rows[row].Key), Criterion: meeting.ID(sheet.Cols[col].Key), Stage: stage,
+		}
 		if value == "" {
 			return out, nil
 		}
@@ -224,7 +230,9 @@ func (s *Scores) rankingPage(c *Context, p widget.Page) widget.Page {
 		p.Answer.Outcome = widget.Lacks.Say("! " + c.T(text.ScoresLack, len(units)-len(ranking)))
 	}
 	points := func(head lang.Text) widget.Column { return widget.Column{Head: c.T(head), Width: 8, Right: true} }
-	columns := []widget.Column{{Head: c.T(text.ColRank), Width: 5, Right: true}, {}, points(text.ColSelf), points(text.ColTotal)}
+	columns := []widget.Column{
+		{Head: c.T(text.ColRank), Width: 5, Right: true}, {}, points(text.ColSelf), points(text.ColTotal),
+	}
 	p.List = widget.Table{Columns: columns, Len: len(units), At: s.ranking.at, Row: func(i int) widget.Row {
 		u, place := units[i], c.Cell(widget.Lacks, "?")
 		if r, ok := scored[u.ID]; ok {

@@ -18,7 +18,9 @@ func (s *Scores) criteriaActions(c *Context) []Action {
 	id := func(i int) meeting.ID { return c.M.Criteria[i].ID }
 	moves := s.criteria.moves(c, n)
 	probe := append(slices.Clone(c.M.Criteria), meeting.Criterion{ID: "probe", Name: "?"})
-	add := open([]string{"+"}, text.CriterionAdd, c.May(meeting.CriteriaSet{Criteria: probe}), func() dialog.Dialog { return c.criterionForm(n) })
+	add := open([]string{"+"}, text.CriterionAdd, c.May(meeting.CriteriaSet{Criteria: probe}), func() dialog.Dialog {
+		return c.criterionForm(n)
+	})
 	if n == 0 {
 		return append([]Action{add}, moves...)
 	}
@@ -31,7 +33,8 @@ func (s *Scores) criteriaActions(c *Context) []Action {
 			[]string{"enter", "ctrl+e"}, text.CriterionEdit, c.May(meeting.CriteriaSet{Criteria: changed}),
 			func() dialog.Dialog { return c.criterionForm(at) },
 		),
-		c.record([]string{"-", "delete"}, text.CriterionRemove, meeting.CriteriaSet{Criteria: slices.Delete(slices.Clone(c.M.Criteria), at, at+1)}),
+		c.record([]string{"-", "delete"}, text.CriterionRemove,
+			meeting.CriteriaSet{Criteria: slices.Delete(slices.Clone(c.M.Criteria), at, at+1)}),
 	}, s.criteria.reorder(c, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.CriteriaSet{Criteria: movedCriterion(c.M.Criteria, at, before)}
 	})...), moves...)
@@ -122,7 +125,9 @@ func (s *Scores) criteriaPage(c *Context, p widget.Page) widget.Page {
 		if x.Kind == meeting.Basic {
 			basic += x.Max
 		}
-		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), x.Name, c.T(text.CriterionKinds[x.Kind]), most}})
+		rows = append(rows, widget.Row{
+			Cells: []string{strconv.Itoa(i + 1), x.Name, c.T(text.CriterionKinds[x.Kind]), most},
+		})
 	}
 	if basic > 0 { // else none of them has a maximum
 		p.Answer.Says = c.T(text.MaxSum, text.Points(c.Lang, basic))

@@ -46,12 +46,15 @@ func (s *Scores) registerActions(c *Context) []Action {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
 		ruling = open([]string{"enter"}, text.RegisterStrike, c.May(strike), func() dialog.Dialog {
 			fields := []dialog.Field{{Label: text.Reason, Known: reasonsGiven(c.M)}}
-			return c.form(c.T(text.RegisterStrike)+": "+c.M.RegisteredName(r), fields, func(v []string) (meeting.Body, error) {
-				return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: v[0]}, nil
-			})
+			return c.form(c.T(text.RegisterStrike)+": "+c.M.RegisteredName(r), fields,
+				func(v []string) (meeting.Body, error) {
+					return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: v[0]}, nil
+				})
 		})
 	}
-	return append(append(actions, ruling, c.record([]string{"delete"}, text.RegisterRemove, meeting.RegistrationRemoved{Registration: r.ID})), moves...)
+	return append(append(actions, ruling,
+		c.record([]string{"delete"}, text.RegisterRemove, meeting.RegistrationRemoved{Registration: r.ID})),
+		moves...)
 }
 
 // registerTitle is the title of the line under the cursor, else the first.
@@ -98,7 +101,9 @@ func (c *Context) registerUnits(t *meeting.Title) Action {
 	if len(rest) == 0 {
 		a.Why = Because(&meeting.Refusal{Why: meeting.ErrNoChange})
 	} else {
-		a.Why = c.May(meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Unit: rest[0].ID}}})
+		a.Why = c.May(meeting.Registered{
+			Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Unit: rest[0].ID}},
+		})
 	}
 	return a
 }
@@ -128,7 +133,8 @@ func (c *Context) registerForm(t *meeting.Title) dialog.Dialog {
 		var b meeting.Registered
 		for _, n := range names {
 			n = listNumber().ReplaceAllString(n, "")
-			b.Registrations = append(b.Registrations, meeting.NewRegistration{ID: c.NewID(), Title: title, Unit: unit, Name: n})
+			b.Registrations = append(b.Registrations,
+				meeting.NewRegistration{ID: c.NewID(), Title: title, Unit: unit, Name: n})
 		}
 		return b, nil
 	})
@@ -167,7 +173,9 @@ func (s *Scores) registerPage(c *Context, p widget.Page) widget.Page {
 		if r.Struck {
 			state = c.T(text.RegisterStruck)
 		}
-		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), c.M.RegisteredName(r), c.M.Title(r.Title).Name, state}, Dim: r.Struck})
+		rows = append(rows, widget.Row{
+			Cells: []string{strconv.Itoa(i + 1), c.M.RegisteredName(r), c.M.Title(r.Title).Name, state}, Dim: r.Struck,
+		})
 	}
 	r := lines[s.register.at]
 	p.List = widget.Listed([]widget.Column{ordinal(len(rows)), {}, {Share: 3}, {Width: 14}}, rows, s.register.at)

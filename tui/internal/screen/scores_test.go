@@ -18,7 +18,8 @@ func TestScoresAreTypedInAGrid(t *testing.T) {
 	s.Paste("1. Chuyên môn (tối đa 60 điểm)\n2\tĐoàn thể\t40\n")
 	s.Press("ctrl+s")
 	criteria := s.M().Criteria
-	s.That(len(criteria) == 2 && criteria[0].Name == "Chuyên môn" && criteria[0].Max == 6000 && criteria[1].Max == 4000, "the criteria are %+v", criteria)
+	s.That(len(criteria) == 2 && criteria[0].Name == "Chuyên môn" && criteria[0].Max == 6000 && criteria[1].Max == 4000,
+		"the criteria are %+v", criteria)
 	s.Says(text.MaxSum, "100")
 
 	s.Press("left", "enter", "58,5", "enter", "61", "enter")
@@ -31,7 +32,8 @@ func TestScoresAreTypedInAGrid(t *testing.T) {
 	s.Says(text.FormLeave)
 	s.Press("ctrl+s")
 	ranking := s.M().Ranking()
-	s.That(len(ranking) == 2 && ranking[0].Unit.ID == story.Unit(2) && ranking[0].Total == 9925 && ranking[1].Total == 9850, "the ranking is %+v", ranking)
+	s.That(len(ranking) == 2 && ranking[0].Unit.ID == story.Unit(2) && ranking[0].Total == 9925 && ranking[1].Total == 9850,
+		"the ranking is %+v", ranking)
 	s.Row("Vụ Tổ chức cán bộ", "1", "99,25")
 	s.Press("ctrl+z") // all that was typed is one action
 	s.That(len(s.M().Ranking()) == 0, "there are scores still")
@@ -41,7 +43,9 @@ func TestScoresAreTypedInAGrid(t *testing.T) {
 func TestEveryRowOfTheBoardAddsUp(t *testing.T) {
 	points := func(p meeting.Points) *meeting.Points { return &p }
 	s := story.On(t, append(story.Begun(2, 2), meeting.CriteriaSet{Criteria: []meeting.Criterion{
-		{ID: "c1", Name: "Nhiệm vụ", Max: 6000}, {ID: "c2", Name: "Đoàn thể", Max: 4000}, {ID: "c3", Name: "Vi phạm", Kind: meeting.Penalty, Max: 1000},
+		{ID: "c1", Name: "Nhiệm vụ", Max: 6000},
+		{ID: "c2", Name: "Đoàn thể", Max: 4000},
+		{ID: "c3", Name: "Vi phạm", Kind: meeting.Penalty, Max: 1000},
 	}}, meeting.ScoresEntered{Scores: []meeting.Score{
 		{Unit: story.Unit(1), Criterion: "c1", Stage: meeting.CrossChecked, Points: points(5825)},
 		{Unit: story.Unit(1), Criterion: "c2", Stage: meeting.CrossChecked, Points: points(3800)},
@@ -68,8 +72,9 @@ func TestAFileOfScoresIsTakenUnderTheCriteria(t *testing.T) {
 		{ID: "c1", Name: "Nhiệm vụ chính trị", Max: 4000}, {ID: "c2", Name: "Sáng kiến", Kind: meeting.Bonus, Max: 500},
 	}}))
 	s.Resize(80, 24)
-	s.WithFile("/nhà/a.xlsx", story.List([]string{"Đơn vị", "Nhiệm vụ chính trị", "Điểm thưởng Sáng kiến", "Điểm trừ vi phạm", "Tổng điểm"},
-		[]string{"Văn phòng Bộ", "38,5", "2", "1", "39,5"}, []string{"Vụ Tổ chức cán bộ", "45", "", "", ""}))
+	s.WithFile("/nhà/a.xlsx",
+		story.List([]string{"Đơn vị", "Nhiệm vụ chính trị", "Điểm thưởng Sáng kiến", "Điểm trừ vi phạm", "Tổng điểm"},
+			[]string{"Văn phòng Bộ", "38,5", "2", "1", "39,5"}, []string{"Vụ Tổ chức cán bộ", "45", "", "", ""}))
 	s.Press("8")
 	s.Unchanged(func() { s.Press("ctrl+o", "enter") })
 	s.Says(text.RosterAdds, "Vi phạm (điểm trừ, không có mức tối đa)")
@@ -80,7 +85,8 @@ func TestAFileOfScoresIsTakenUnderTheCriteria(t *testing.T) {
 	points, _ := m.Score(story.Unit(1), "c1", meeting.CrossChecked)
 	bonus, _ := m.Score(story.Unit(1), "c2", meeting.CrossChecked)
 	total, _ := m.Total(story.Unit(1))
-	s.That(points == 3850 && bonus == 200 && total == 3950 && len(m.Criteria) == 3, "%v, %v, %v under %+v", points, bonus, total, m.Criteria)
+	s.That(points == 3850 && bonus == 200 && total == 3950 && len(m.Criteria) == 3, "%v, %v, %v under %+v", points,
+		bonus, total, m.Criteria)
 	_, given := m.Score(story.Unit(2), "c1", meeting.CrossChecked)
 	s.That(!given, "a score above the maximum is taken")
 }
@@ -162,10 +168,12 @@ func TestAScoreIsKeptWhileItIsTyped(t *testing.T) {
 
 // The best are nominated as one action; of a tie for the last place all are.
 func TestTheBestAreNominatedByTheirScores(t *testing.T) {
-	s := story.On(t, append(story.Scored(story.Begun(5, 5)), meeting.RegistrationRuled{Registration: "g-2"})).Press("4", "ctrl+n")
+	s := story.On(t, append(story.Scored(story.Begun(5, 5)), meeting.RegistrationRuled{Registration: "g-2"})).
+		Press("4", "ctrl+n")
 	s.Fill("2")
 	nominees := s.M().Title(story.Ministry).Nominees
-	s.That(len(nominees) == 3 && nominees[0].Unit == story.Unit(1) && nominees[1].Unit == story.Unit(2) && nominees[2].Unit == story.Unit(3), "the nominees are %+v", nominees)
+	s.That(len(nominees) == 3 && nominees[0].Unit == story.Unit(1) && nominees[1].Unit == story.Unit(2) && nominees[2].Unit == story.Unit(3),
+		"the nominees are %+v", nominees)
 	s.That(nominees[0].By == text.ByScore[lang.Vietnamese], "nobody registered itself: %+v", nominees[0])
 	s.Row("Vụ Tổ chức cán bộ", "97", "1")
 	s.Row("Văn phòng Bộ", "97", "1")
@@ -181,7 +189,8 @@ func TestWhoWasStruckOutIsNotAmongTheBest(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("4", "ctrl+n")
 	s.Fill("2")
 	nominees := s.M().Title(story.Ministry).Nominees
-	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Unit == story.Unit(3), "the nominees are %+v", nominees)
+	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Unit == story.Unit(3),
+		"the nominees are %+v", nominees)
 	s.Press("+", "to chuc can bo")
 	s.Row("Vụ Tổ chức cán bộ", "bị loại khi đăng ký: chậm nộp")
 	s.Press("enter")
@@ -194,7 +203,8 @@ func TestWhoWasStruckOutIsNotAmongTheBest(t *testing.T) {
 func TestTheRegisteredAreNominated(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("4", "ctrl+d")
 	nominees := s.M().Title(story.Ministry).Nominees
-	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ", "the nominees are %+v", nominees)
+	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ",
+		"the nominees are %+v", nominees)
 	s.Refuses("ctrl+d", text.ErrAllOn)
 }
 
@@ -234,7 +244,9 @@ func TestReasonsOfTheRegisterAreNotShownToTheHall(t *testing.T) {
 // nothing.
 func TestATieIsSettledByTheScores(t *testing.T) {
 	points := meeting.Points(5975)
-	better := meeting.ScoresEntered{Scores: []meeting.Score{{Unit: story.Unit(2), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points}}}
+	better := meeting.ScoresEntered{
+		Scores: []meeting.Score{{Unit: story.Unit(2), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points}},
+	}
 	settle := func(bodies []meeting.Body) *story.Story {
 		s := story.On(t, bodies).Press("5", "enter")
 		s.Declare()
@@ -247,7 +259,8 @@ func TestATieIsSettledByTheScores(t *testing.T) {
 	s.Row("▸", "Vụ Tổ chức cán bộ")
 	s.Press("ctrl+s", "enter")
 	got := s.M().Rounds[0].Settlement
-	s.That(got != nil && len(got.Names) == 1 && got.Names[0] == "Vụ Tổ chức cán bộ" && got.Reason == "Điểm: Vụ Tổ chức cán bộ 97,25; Văn phòng Bộ 97.", "the settlement is %+v", got)
+	s.That(got != nil && len(got.Names) == 1 && got.Names[0] == "Vụ Tổ chức cán bộ" && got.Reason == "Điểm: Vụ Tổ chức cán bộ 97,25; Văn phòng Bộ 97.",
+		"the settlement is %+v", got)
 	s.Minute("Vụ Tổ chức cán bộ 97,25")
 
 	s = settle(story.Scored(story.Tied(t)))

@@ -56,14 +56,26 @@ const (
 
 // Names are the screens' names, as their tabs have them.
 var Names = [...]lang.Text{
-	AgendaScreen: text.AgendaName, AttendanceScreen: text.AttendanceName, SpeakersScreen: text.SpeakersName, NominationsScreen: text.NominationsName,
-	VoteScreen: text.VoteName, DecisionsScreen: text.DecisionsName, MinutesScreen: text.MinutesName, ScoresScreen: text.ScoresName,
+	AgendaScreen:      text.AgendaName,
+	AttendanceScreen:  text.AttendanceName,
+	SpeakersScreen:    text.SpeakersName,
+	NominationsScreen: text.NominationsName,
+	VoteScreen:        text.VoteName,
+	DecisionsScreen:   text.DecisionsName,
+	MinutesScreen:     text.MinutesName,
+	ScoresScreen:      text.ScoresName,
 }
 
 // Intros say what each is for.
 var Intros = [...]lang.Text{
-	AgendaScreen: text.AgendaIntro, AttendanceScreen: text.AttendanceIntro, SpeakersScreen: text.SpeakersIntro, NominationsScreen: text.NominationsIntro,
-	VoteScreen: text.VoteIntro, DecisionsScreen: text.DecisionsIntro, MinutesScreen: text.MinutesIntro, ScoresScreen: text.ScoresIntro,
+	AgendaScreen:      text.AgendaIntro,
+	AttendanceScreen:  text.AttendanceIntro,
+	SpeakersScreen:    text.SpeakersIntro,
+	NominationsScreen: text.NominationsIntro,
+	VoteScreen:        text.VoteIntro,
+	DecisionsScreen:   text.DecisionsIntro,
+	MinutesScreen:     text.MinutesIntro,
+	ScoresScreen:      text.ScoresIntro,
 }
 
 // Shown reports whether a meeting has any use for a screen.
@@ -261,7 +273,9 @@ func (c *Context) explain(err error) string { return text.Explain(c, err) }
 
 // form makes a form whose values become a body; what the meeting refuses is shown in the form. then, if given, is
 // handled once the body has been saved.
-func (c *Context) form(title string, fields []dialog.Field, body func([]string) (meeting.Body, error), then ...tea.Msg) *dialog.Form {
+func (c *Context) form(
+	title string, fields []dialog.Field, body func([]string) (meeting.Body, error), then ...tea.Msg,
+) *dialog.Form {
 	return dialog.NewForm(title, fields, c.explain, func(values []string) (tea.Msg, error) {
 		b, err := body(values)
 		if err != nil {
@@ -294,7 +308,9 @@ func (c *Context) decided(b meeting.Body, then ...tea.Msg) (tea.Msg, error) {
 func noteKey(id meeting.ID) string { return "note/" + string(id) }
 
 // note asks for what the minutes are to say of a thing, beginning with what is said; what is typed survives the end of the program.
-func (c *Context) note(title string, id meeting.ID, said dialog.Field, body func(string) (meeting.Body, error)) *dialog.Form {
+func (c *Context) note(
+	title string, id meeting.ID, said dialog.Field, body func(string) (meeting.Body, error),
+) *dialog.Form {
 	value := said.Value
 	said.Label, said.Lines, said.Hint = text.Note, 8, c.T(text.NoteHint)
 	form := c.form(title, []dialog.Field{said}, func(v []string) (meeting.Body, error) { return body(v[0]) })

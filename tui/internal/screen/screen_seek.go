@@ -10,9 +10,14 @@ import (
 func FoundOn(kind meeting.FindingKind) int { return foundOn[kind] }
 
 var foundOn = map[meeting.FindingKind]int{
-	meeting.FoundUnit: AttendanceScreen, meeting.FoundPerson: AttendanceScreen, meeting.FoundSpeech: SpeakersScreen,
-	meeting.FoundProposal: NominationsScreen, meeting.FoundRegistration: ScoresScreen, meeting.FoundDecision: DecisionsScreen,
-	meeting.FoundHead: DecisionsScreen, meeting.FoundDirective: DecisionsScreen,
+	meeting.FoundUnit:         AttendanceScreen,
+	meeting.FoundPerson:       AttendanceScreen,
+	meeting.FoundSpeech:       SpeakersScreen,
+	meeting.FoundProposal:     NominationsScreen,
+	meeting.FoundRegistration: ScoresScreen,
+	meeting.FoundDecision:     DecisionsScreen,
+	meeting.FoundHead:         DecisionsScreen,
+	meeting.FoundDirective:    DecisionsScreen,
 }
 
 // Seek puts the cursor of a screen on what a search has found, in whatever part of it that stands.

@@ -103,7 +103,11 @@ func (s *Count) Actions(c *Context) []Action {
 		return slices.Contains(a.Keys, "ctrl+r") || done && slices.Contains(a.Keys, "enter") || !turned && slices.Contains(a.Keys, "esc")
 	})
 	if next := s.next(c.M, s.works); done && next != nil {
-		on := Action{Keys: []string{"enter"}, Name: c.Filled(text.SeatNext, next.Subject), Do: func() tea.Msg { v.round = next.ID; return nil }}
+		on := Action{
+			Keys: []string{"enter"},
+			Name: c.Filled(text.SeatNext, next.Subject),
+			Do:   func() tea.Msg { v.round = next.ID; return nil },
+		}
 		actions = append([]Action{on}, actions...)
 	}
 	return actions

@@ -23,20 +23,24 @@ func infoQuestions(f widget.Frame, i meeting.Info, now time.Time) []question[mee
 	return append([]question[meeting.Info]{
 		word(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title }),
 		word(text.NewCluster, i.Cluster, "", func(i *meeting.Info) *string { return &i.Cluster }),
-		line(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) { i.Year, err = readYear(s); return err }),
+		line(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) {
+			i.Year, err = readYear(s)
+			return err
+		}),
 		startQuestion(f, i),
 		clockQuestion(f, i, now),
 		languageQuestion(f, i.Locale),
 		word(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }),
 		word(text.NewCity, i.City, "", func(i *meeting.Info) *string { return &i.City }),
-		line(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint), func(i *meeting.Info, s string) error {
-			r, ok := meeting.ParseQuorum(s)
-			if !ok {
-				return &meeting.Refusal{Why: text.ErrQuorum, Details: []any{s}}
-			}
-			i.Quorum, i.Form.Over, i.Form.Least = r.Share, r.Over, r.Least
-			return nil
-		}),
+		line(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint),
+			func(i *meeting.Info, s string) error {
+				r, ok := meeting.ParseQuorum(s)
+				if !ok {
+					return &meeting.Refusal{Why: text.ErrQuorum, Details: []any{s}}
+				}
+				i.Quorum, i.Form.Over, i.Form.Least = r.Share, r.Over, r.Least
+				return nil
+			}),
 		word(text.NewHeadTerm, i.Head, "", func(i *meeting.Info) *string { return &i.Head }),
 		word(text.NewDeputyTerm, i.Deputy, "", func(i *meeting.Info) *string { return &i.Deputy }),
 		word(text.NewPledge, i.Pledge, "", func(i *meeting.Info) *string { return &i.Pledge }).tall(4),
@@ -55,7 +59,9 @@ func startQuestion(f widget.Frame, i meeting.Info) question[meeting.Info] {
 // startField asks for an hour and a day, and says which weekday that is.
 func startField(f widget.Frame, i meeting.Info) dialog.Field {
 	return dialog.Field{
-		Label: text.NewStart, Value: text.Moment(i.Locale, i.Start), Hint: f.T(text.SuchAs, text.MomentExample(i.Locale)),
+		Label: text.NewStart,
+		Value: text.Moment(i.Locale, i.Start),
+		Hint:  f.T(text.SuchAs, text.MomentExample(i.Locale)),
 		Heard: func(s string) string {
 			start, err := text.MomentNear(i.Locale, s, i.Start)
 			if err != nil {
@@ -68,21 +74,29 @@ func startField(f widget.Frame, i meeting.Info) dialog.Field {
 
 // clockQuestion asks by which clock the hour is meant that startQuestion has read.
 func clockQuestion(f widget.Frame, i meeting.Info, now time.Time) question[meeting.Info] {
-	return question[meeting.Info]{clockField(f, text.Offset(i.Start.In(i.Locale.Zone())), now), func(s string, into *meeting.Info) error {
-		zone, err := readZone(s, i.Start.In(now.Location()))
-		if err != nil {
-			return err
-		}
-		into.Start, into.Locale = meeting.StartIn(into.Start.In(i.Locale.Zone()), into.Locale.Language, zone)
-		return nil
-	}}
+	return question[meeting.Info]{
+		clockField(f, text.Offset(i.Start.In(i.Locale.Zone())), now),
+		func(s string, into *meeting.Info) error {
+			zone, err := readZone(s, i.Start.In(now.Location()))
+			if err != nil {
+				return err
+			}
+			into.Start, into.Locale = meeting.StartIn(into.Start.In(i.Locale.Zone()), into.Locale.Language, zone)
+			return nil
+		},
+	}
 }
 
 // clockField asks for a clock, and says what time it is by that.
 func clockField(f widget.Frame, value string, now time.Time) dialog.Field {
 	zones := text.Zones(f.Lang)
 	return dialog.Field{
-		Label: text.NewClock, Value: value, Hint: f.T(text.NewClockHint), Known: zones, Units: len(zones), Persons: true,
+		Label:   text.NewClock,
+		Value:   value,
+		Hint:    f.T(text.NewClockHint),
+		Known:   zones,
+		Units:   len(zones),
+		Persons: true,
 		Heard: func(s string) string {
 			zone, err := readZone(s, now)
 			if err != nil {
@@ -97,9 +111,10 @@ func clockField(f widget.Frame, value string, now time.Time) dialog.Field {
 func languageQuestion(f widget.Frame, l meeting.Locale) question[meeting.Info] {
 	name := func(l meeting.Language) string { return text.Languages[l] }
 	is := cmp.Or(l.Language, meeting.Vietnam)
-	return choice(text.NewLanguage, f.T(text.NewLanguageHint), meeting.Languages(), is, name, func(i *meeting.Info, l meeting.Language) {
-		_, i.Locale = meeting.StartIn(i.Start.In(i.Locale.Zone()), l, i.Locale.Zone())
-	})
+	return choice(text.NewLanguage, f.T(text.NewLanguageHint), meeting.Languages(), is, name,
+		func(i *meeting.Info, l meeting.Language) {
+			_, i.Locale = meeting.StartIn(i.Start.In(i.Locale.Zone()), l, i.Locale.Zone())
+		})
 }
 
 // readZone reads the name of a clock, or how far it is from UTC; then is a time by the machine's own.
@@ -140,14 +155,17 @@ func InfoAction(c *Context) Action {
 	changed.Agency += "."
 	name, probe := text.InfoName, meeting.Body(meeting.InfoChanged{Info: changed})
 	if !c.M.Signing.IsZero() {
-		name, probe = text.LetterheadAmend, meeting.LetterheadAmended{Letterhead: changed.Letterhead, Reason: "?", By: "?"}
+		name, probe = text.LetterheadAmend, meeting.LetterheadAmended{
+			Letterhead: changed.Letterhead, Reason: "?", By: "?",
+		}
 	}
 	return Action{Name: name, Why: c.May(probe), Do: func() tea.Msg { return Open{Dialog: c.infoForm()} }}
 }
 
 // ofPapers are the details that a new meeting's papers need, besides who meets, when and where.
 var ofPapers = []lang.Text{
-	text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm, text.NewReceivers, text.Addressee, text.SignsBy,
+	text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm, text.NewReceivers,
+	text.Addressee, text.SignsBy,
 }
 
 // infoForm edits the meeting's Info, or some details of it; once its minutes are signed what its papers are headed and signed with, as an
@@ -190,10 +208,23 @@ func (c *Context) fitting(questions []question[meeting.Info]) []question[meeting
 	proposes, over := c.M.Awards(), c.M.Phase() == meeting.Ended
 	signs := proposes || over && c.M.Info.Form.Concludes()
 	pointless := map[lang.Text]bool{
-		text.NewYear: over || c.M.Info.Form.Every != meeting.Yearly, text.NewStart: over, text.NewClock: over, text.NewLanguage: over, text.NewPledge: !c.M.About(meeting.Pledging),
-		text.ProposalNo: !proposes, text.ProposalDate: !proposes, text.ProposalSubject: !proposes, text.Addressee: !proposes,
-		text.NewHeadTerm: over, text.NewDeputyTerm: over, text.NewQuorum: over || c.M.Info.Form.Concludes(),
-		text.SignsBy: !signs, text.Signatory: !signs, text.Signer: !signs, text.NoticeNo: true, text.NoticeDate: true,
+		text.NewYear:         over || c.M.Info.Form.Every != meeting.Yearly,
+		text.NewStart:        over,
+		text.NewClock:        over,
+		text.NewLanguage:     over,
+		text.NewPledge:       !c.M.About(meeting.Pledging),
+		text.ProposalNo:      !proposes,
+		text.ProposalDate:    !proposes,
+		text.ProposalSubject: !proposes,
+		text.Addressee:       !proposes,
+		text.NewHeadTerm:     over,
+		text.NewDeputyTerm:   over,
+		text.NewQuorum:       over || c.M.Info.Form.Concludes(),
+		text.SignsBy:         !signs,
+		text.Signatory:       !signs,
+		text.Signer:          !signs,
+		text.NoticeNo:        true,
+		text.NoticeDate:      true,
 	}
 	for i := range questions {
 		q := &questions[i]
@@ -213,7 +244,9 @@ func (c *Context) pledgeText() Action {
 }
 
 func (c *Context) pledgeForm() dialog.Dialog {
-	return c.detailForm(dialog.Field{Label: text.NewPledge, Lines: 8}, func(i *meeting.Info) *string { return &i.Pledge })
+	return c.detailForm(dialog.Field{Label: text.NewPledge, Lines: 8}, func(i *meeting.Info) *string {
+		return &i.Pledge
+	})
 }
 
 func (c *Context) placeForm() dialog.Dialog {
@@ -226,7 +259,9 @@ func (c *Context) addresseeForm() dialog.Dialog {
 }
 
 func (c *Context) numberForm() dialog.Dialog {
-	return c.detailForm(dialog.Field{Label: text.PaperNo, Hint: c.T(text.PaperNoHint)}, func(i *meeting.Info) *string { return &i.Number })
+	return c.detailForm(dialog.Field{Label: text.PaperNo, Hint: c.T(text.PaperNoHint)}, func(i *meeting.Info) *string {
+		return &i.Number
+	})
 }
 
 // detailForm asks for one of the meeting's details.

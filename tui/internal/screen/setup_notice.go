@@ -18,7 +18,9 @@ import (
 func noticeQuestions(f widget.Frame, i meeting.Info) []question[meeting.Info] {
 	day, hint := text.DayKept(i.Locale, i.Conclusions.Date), f.T(text.NoticeDateHint, text.DayExample(i.Locale))
 	return []question[meeting.Info]{
-		word(text.NoticeNo, i.Conclusions.Number, f.T(text.PaperNoHint), func(i *meeting.Info) *string { return &i.Conclusions.Number }),
+		word(text.NoticeNo, i.Conclusions.Number, f.T(text.PaperNoHint), func(i *meeting.Info) *string {
+			return &i.Conclusions.Number
+		}),
 		line(text.NoticeDate, day, hint, func(i *meeting.Info, s string) (err error) {
 			i.Conclusions.Date, err = text.ReadDay(i.Locale, s, i.Start)
 			return err
@@ -31,12 +33,13 @@ func (c *Context) NoticeForm() dialog.Dialog {
 	questions := noticeQuestions(c.Frame, c.M.Info)
 	if c.M.Signing.IsZero() {
 		_, initials, _ := strings.Cut(c.M.Info.Symbol, "-")
-		questions = append(questions, line(text.Initials, initials, c.T(text.InitialsHint), func(i *meeting.Info, s string) error {
-			if s != initials {
-				i.Symbol = strings.TrimSuffix("BB-"+strings.TrimPrefix(s, "TB-"), "-")
-			}
-			return nil
-		}))
+		questions = append(questions,
+			line(text.Initials, initials, c.T(text.InitialsHint), func(i *meeting.Info, s string) error {
+				if s != initials {
+					i.Symbol = strings.TrimSuffix("BB-"+strings.TrimPrefix(s, "TB-"), "-")
+				}
+				return nil
+			}))
 		all := infoQuestions(c.Frame, c.M.Info, c.Now)
 		for _, label := range []lang.Text{text.NewCity, text.SignsBy, text.Signatory, text.Signer, text.NewReceivers} {
 			q := all[slices.IndexFunc(all, func(q question[meeting.Info]) bool { return q.Label == label })]

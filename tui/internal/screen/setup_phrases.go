@@ -31,7 +31,10 @@ func PhrasesAction(c *Context, from Phrases) Action {
 			case made:
 				folder := filepath.Dir(path)
 				show := Try(func() error { return from.Open(folder) })
-				return Open{dialog.NewConfirm(now.Clock, now.T(text.PhrasesMade), []string{path, "", now.T(text.PhrasesHow)}, now.T(text.OpenFolder), show)}
+				return Open{
+					dialog.NewConfirm(now.Clock, now.T(text.PhrasesMade), []string{path, "", now.T(text.PhrasesHow)},
+						now.T(text.OpenFolder), show),
+				}
 			}
 			return now.takePhrases(own)
 		}

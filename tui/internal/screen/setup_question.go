@@ -13,7 +13,9 @@ type question[T any] struct {
 
 // line is answered in writing.
 func line[T any](label lang.Text, value, hint string, set func(*T, string) error) question[T] {
-	return question[T]{dialog.Field{Label: label, Value: value, Hint: hint}, func(s string, into *T) error { return set(into, s) }}
+	return question[T]{
+		dialog.Field{Label: label, Value: value, Hint: hint}, func(s string, into *T) error { return set(into, s) },
+	}
 }
 
 // word is a line that is taken as it stands.
@@ -22,12 +24,17 @@ func word[T any](label lang.Text, value, hint string, to func(*T) *string) quest
 }
 
 // choice is answered with one of several values.
-func choice[T any, V comparable](label lang.Text, hint string, values []V, now V, name func(V) string, set func(*T, V)) question[T] {
+func choice[T any, V comparable](
+	label lang.Text, hint string, values []V, now V, name func(V) string, set func(*T, V),
+) question[T] {
 	names := choices(values, name)
-	return question[T]{dialog.Field{Label: label, Choices: names, Value: name(now), Hint: hint}, func(s string, into *T) error {
-		set(into, values[find(names, s)])
-		return nil
-	}}
+	return question[T]{
+		dialog.Field{Label: label, Choices: names, Value: name(now), Hint: hint},
+		func(s string, into *T) error {
+			set(into, values[find(names, s)])
+			return nil
+		},
+	}
 }
 
 // tall gives a question a field of several lines.

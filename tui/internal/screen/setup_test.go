@@ -21,13 +21,15 @@ func TestTheLetterheadIsSettledAfterTheMeeting(t *testing.T) {
 	s.Find("phan dau")
 	s.Want(text.Capital(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
 	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
-	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.AsItIs, "", "20/12/2020", "", "Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")
+	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.AsItIs, "", "20/12/2020", "",
+		"Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")
 	s.Explains(meeting.ErrReason) // and the field has the focus
 	s.Fill("văn thư cấp số")
 	s.That(s.M().Info.Number == "5" && len(s.M().Amendments) == 1, "%+v", s.M().Info.Letterhead)
 	s.Minute("05/BB-CTĐ1") // a line that was open is filled in
 	s.Find("phan dau")
-	s.Fill(story.AsItIs, story.AsItIs, "6", story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "văn thư cấp lại", "Thư ký")
+	s.Fill(story.AsItIs, story.AsItIs, "6", story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs,
+		story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "văn thư cấp lại", "Thư ký")
 	s.Minute("06/BB-CTĐ1", "số biên bản “05” sửa thành “06”", "văn thư cấp lại")
 	s.Desk.OwnWords = phrase.Set{"minutes.place": "Nơi họp"}
 	s.Find("cau chu")
@@ -48,7 +50,9 @@ func TestTheWordsOfThePapersComeFromTheirFile(t *testing.T) {
 	s.Press("enter")
 	s.That(len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "nhà", "shown: %v", s.Desk.Shown)
 
-	s.Desk.WordsErr = &phrase.Error{Kind: phrase.ErrPlaceholder, Key: "minutes.ended", What: "giờ", Has: []string{"thời gian"}}
+	s.Desk.WordsErr = &phrase.Error{
+		Kind: phrase.ErrPlaceholder, Key: "minutes.ended", What: "giờ", Has: []string{"thời gian"},
+	}
 	s.Find("cau chu")
 	s.Want("Câu “minutes.ended” không có chỗ điền {giờ}; có: {thời gian}.")
 	s.Press("esc")

@@ -38,7 +38,8 @@ func (c *Context) speechID(i int) meeting.ID { return c.M.Speeches[i].ID }
 func (s *Speakers) Actions(c *Context) []Action {
 	moves := s.moves(c, len(c.M.Speeches))
 	add := open(
-		[]string{"+"}, text.SpeechAdd, c.May(meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "probe", Speaker: "?"}}),
+		[]string{"+"}, text.SpeechAdd,
+		c.May(meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "probe", Speaker: "?"}}),
 		func() dialog.Dialog { return s.pickSpeaker(c) },
 	)
 	if len(c.M.Speeches) == 0 {
@@ -135,7 +136,9 @@ func (c *Context) pickGuest(it *meeting.Item, guests []meeting.Guest) dialog.Dia
 	var opts []dialog.Option
 	for _, g := range guests {
 		n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String(), Topic: it.Name}
-		speaks := RecordAll{Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}}}
+		speaks := RecordAll{
+			Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}},
+		}
 		opts = append(opts, dialog.Option{Label: text.Capital(g.Person.String()), Out: speaks})
 	}
 	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
@@ -149,7 +152,11 @@ func (s *Speakers) edit(c *Context, n meeting.NewSpeech, known bool) dialog.Dial
 	return c.form(c.T(title), []dialog.Field{
 		c.known(dialog.Field{Label: text.Speaker, Value: n.Speaker}),
 		{Label: text.Topic, Value: n.Topic},
-		{Label: text.LimitMinutes, Value: strconv.FormatFloat(float64(n.Seconds)/60, 'g', -1, 64), Hint: c.T(text.LimitHint)},
+		{
+			Label: text.LimitMinutes,
+			Value: strconv.FormatFloat(float64(n.Seconds)/60, 'g', -1, 64),
+			Hint:  c.T(text.LimitHint),
+		},
 	}, func(v []string) (meeting.Body, error) {
 		limit, err := strconv.ParseFloat(strings.Replace(v[2], ",", ".", 1), 64)
 		if err != nil {
@@ -270,7 +277,8 @@ func (c *Context) speaking(sp *meeting.Speech) widget.Passage {
 	case limit > 0 && shown <= min(time.Minute, limit/5):
 		word, tone = c.T(text.ClockWarn), widget.Lacks
 	}
-	p.Figure, p.Lines = widget.Styled(c.Style(tone), widget.Digits(text.Clock(shown), 1+min(1, c.H/17))), append(p.Lines, tone.Say(word))
+	p.Figure, p.Lines = widget.Styled(c.Style(tone), widget.Digits(text.Clock(shown), 1+min(1, c.H/17))), append(p.Lines,
+		tone.Say(word))
 	return p
 }
 

@@ -14,7 +14,8 @@ func TestSpeakersQueueUp(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("3", "+", "hop tac", "enter")
 	s.Fill(story.AsItIs, "Hội nhập quốc tế", "7,5")
 	sp := s.M().Speeches[0]
-	s.That(sp.Unit == story.Unit(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế", "queued was %+v", sp.NewSpeech)
+	s.That(sp.Unit == story.Unit(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế", "queued was %+v",
+		sp.NewSpeech)
 	s.Row("Vụ Hợp tác quốc tế", "07:30")
 
 	s.Press("+")
@@ -132,7 +133,9 @@ func TestALimitIsANumberOfMinutes(t *testing.T) {
 }
 
 func TestAfterASpeechTheNextSpeakerIsAtHand(t *testing.T) {
-	s := story.On(t, append(story.Queued(), meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s9", Speaker: "Đại diện Sở Nội vụ"}}))
+	s := story.On(t,
+		append(story.Queued(),
+			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s9", Speaker: "Đại diện Sở Nội vụ"}}))
 	s.Press("3", "home", "enter", "enter", "enter")
 	s.That(s.M().Speaking() != nil && s.M().Speaking().ID != "s1", "nobody else was called up: %+v", s.M().Speaking())
 }
@@ -156,7 +159,10 @@ func TestTheCursorIsOnWhoHasTheFloorAfterAStart(t *testing.T) {
 // A guest who was invited by the office alone is called by the name that is known once somebody speaks.
 func TestWhoSpeaksForAnOfficeIsNamed(t *testing.T) {
 	_, sees := story.WithWindow(t, append(story.Begun(5, 5),
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "đồng chí Phan Chí Hiếu, Lãnh đạo Bộ Tư pháp"}}, meeting.SpeechBegun{Speech: "s1"}))
+		meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "đồng chí Phan Chí Hiếu, Lãnh đạo Bộ Tư pháp"},
+		},
+		meeting.SpeechBegun{Speech: "s1"}))
 	got := strings.Join(strings.Fields(sees().String()), " ")
 	if !strings.Contains(got, "Phan Chí Hiếu") || !strings.Contains(got, "Lãnh đạo Bộ Tư pháp") {
 		t.Error(got)
@@ -167,7 +173,8 @@ func TestWhoSpeaksForAnOfficeIsNamed(t *testing.T) {
 // did goes on.
 func TestASpeechEndsWithItsItem(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "home", "enter", "1", "enter")
-	s.That(s.M().Speaking() == nil && s.M().RunningItem() == nil && s.M().Speeches[0].State() == meeting.SpeechOver, "the speech goes on: %+v", s.M().Speeches[0])
+	s.That(s.M().Speaking() == nil && s.M().RunningItem() == nil && s.M().Speeches[0].State() == meeting.SpeechOver,
+		"the speech goes on: %+v", s.M().Speeches[0])
 	s.Press("3", "end", "enter")
 	s.That(s.M().Speaking() != nil, "the next speaker has not got the floor")
 	s.Press("1", "enter")

@@ -98,7 +98,10 @@ func (u *Undo) Action(c *Context, vote *Vote, shown bool) Action {
 			return m.TakeBack(step)
 		}}
 		if _, signed := step.Body.(meeting.MinutesSigned); signed {
-			return Open{dialog.NewConfirm(c.Clock, c.T(text.UnsignTitle), []string{c.T(text.UnsignLine)}, c.T(text.UnsignYes), undone)}
+			return Open{
+				dialog.NewConfirm(c.Clock, c.T(text.UnsignTitle), []string{c.T(text.UnsignLine)}, c.T(text.UnsignYes),
+					undone),
+			}
 		}
 		return undone
 	}
@@ -120,13 +123,17 @@ func RedoAction(c *Context, vote *Vote, shown bool) Action {
 	act.Name = lang.Same(naming(c, text.RedoOf, words)[c.Lang])
 	act.Do = func() tea.Msg {
 		said := Tell{Text: c.T(text.Redone, words(c))}
-		return Record{Body: meeting.Redone{Seq: step.Event.Seq}, Then: said, Anew: func(m *meeting.Meeting) (meeting.Body, error) {
-			next, err := m.NextActionAt(c.Machine)
-			if err != nil {
-				return nil, err //nolint:wrapcheck // the meeting's own
-			}
-			return meeting.Redone{Seq: next.Event.Seq}, nil
-		}}
+		return Record{
+			Body: meeting.Redone{Seq: step.Event.Seq},
+			Then: said,
+			Anew: func(m *meeting.Meeting) (meeting.Body, error) {
+				next, err := m.NextActionAt(c.Machine)
+				if err != nil {
+					return nil, err //nolint:wrapcheck // the meeting's own
+				}
+				return meeting.Redone{Seq: next.Event.Seq}, nil
+			},
+		}
 	}
 	return vote.inSight(c, act, step, shown)
 }

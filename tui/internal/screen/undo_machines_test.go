@@ -103,7 +103,9 @@ func TestTheHistoryNamesTheMachine(t *testing.T) {
 	c := here.context()
 	view, _ := newHistory(c).View(c.Frame)
 	shown := ansi.Strip(view)
-	for _, want := range []string{"by the secretary, on laptop-2", c.T(text.HistoryNext) + " · attendance, present: Văn phòng Bộ"} {
+	for _, want := range []string{
+		"by the secretary, on laptop-2", c.T(text.HistoryNext) + " · attendance, present: Văn phòng Bộ",
+	} {
 		if !strings.Contains(shown, want) {
 			t.Errorf("%q is not in\n%s", want, shown)
 		}

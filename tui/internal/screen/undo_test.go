@@ -60,7 +60,8 @@ func TestTheTimeOfADeclaredResultIsSetBack(t *testing.T) {
 	s.WaitMinutes(20)
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
 	s.Fill("14:10")
-	s.That(text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10", "the result was declared at %s", text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended))
+	s.That(text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10", "the result was declared at %s",
+		text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended))
 }
 
 func TestAfterAdjournmentThereAreAmendmentsAlone(t *testing.T) {

@@ -17,20 +17,28 @@ import (
 // congress is one of six delegates as its kind has it, all of them there, at an item.
 func congress(item int) []meeting.Body {
 	n := 0
-	s := meeting.TemplateOf("cong-doan", meeting.Templates()).For("Công đoàn Công ty Mẫu").Setup(2020, story.Start, func() meeting.ID {
-		n++
-		return meeting.ID(fmt.Sprint("t", n))
-	})
+	s := meeting.TemplateOf("cong-doan", meeting.Templates()).For("Công đoàn Công ty Mẫu").
+		Setup(2020, story.Start, func() meeting.ID {
+			n++
+			return meeting.ID(fmt.Sprint("t", n))
+		})
 	s.Info.Superior = "Công đoàn phường Mẫu"
 	var all []meeting.ID
-	for i, called := range []string{"Lê Văn An", "Vũ Thị Bình", "Đỗ Văn Cường", "Hồ Thị Dung", "Mai Văn Em", "Tạ Thị Gấm"} {
-		s.Units, all = append(s.Units, meeting.NewUnit{ID: story.Unit(i + 1), Name: called}), append(all, story.Unit(i+1))
+	for i, called := range []string{
+		"Lê Văn An", "Vũ Thị Bình", "Đỗ Văn Cường", "Hồ Thị Dung", "Mai Văn Em", "Tạ Thị Gấm",
+	} {
+		s.Units, all = append(s.Units, meeting.NewUnit{ID: story.Unit(i + 1), Name: called}), append(all,
+			story.Unit(i+1))
 	}
 	for i, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
-		s.Officers = append(s.Officers, meeting.Officer{ID: meeting.ID(role), Role: role, Person: meeting.Person{Name: s.Units[3+i].Name}})
+		s.Officers = append(s.Officers, meeting.Officer{
+			ID: meeting.ID(role), Role: role, Person: meeting.Person{Name: s.Units[3+i].Name},
+		})
 	}
 	return []meeting.Body{
-		meeting.Created{Setup: s}, meeting.UnitsMarked{Units: all, Status: meeting.Present}, meeting.ItemBegun{Item: s.Items[item-1].ID},
+		meeting.Created{Setup: s},
+		meeting.UnitsMarked{Units: all, Status: meeting.Present},
+		meeting.ItemBegun{Item: s.Items[item-1].ID},
 	}
 }
 
@@ -44,7 +52,8 @@ func TestAUnionElectsItsPanels(t *testing.T) {
 		s.Want(text.DueCredentials[l])
 		s.Press("f4", "Lê Văn An", "ctrl+s", "f4")
 		s.Hands("6")
-		minuted(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.", "Ban thẩm tra tư cách đại biểu: Lê Văn An.",
+		minuted(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.",
+			"Ban thẩm tra tư cách đại biểu: Lê Văn An.",
 			"Ban bầu cử: Tạ Thị Gấm (Trưởng ban).", "Ban thẩm tra tư cách đại biểu gồm Lê Văn An")
 	})
 }
@@ -74,7 +83,8 @@ func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
 	s := story.On(t, congress(13)).Press("4", "right", "ctrl+r")
 	s.Want("Đại hội công đoàn")
 	s.WantNot("Hội đồng", "Kiểm sát")
-	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s", "f4", "ctrl+s")
+	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s",
+		"f4", "ctrl+s")
 	s.Enter("1", "1", "1", "2", "2", "2")
 	s.Press("f4", "enter", "enter")
 	s.Want(text.Capital(text.Ways[meeting.LeaveOpen][0]))
@@ -93,7 +103,9 @@ func TestARuleThatWasReplacedIsNotOffered(t *testing.T) {
 }
 
 func TestACouncilIsOfferedItsOwnRules(t *testing.T) {
-	council := meeting.Templates()[slices.IndexFunc(meeting.Templates(), func(k meeting.Template) bool { return k.Key == "hoi-dong" })]
+	council := meeting.Templates()[slices.IndexFunc(meeting.Templates(), func(k meeting.Template) bool {
+		return k.Key == "hoi-dong"
+	})]
 	var offered []string
 	for _, p := range (&meeting.Meeting{Info: meeting.Info{Form: council.Form}}).Offered(meeting.Profiles()) {
 		offered = append(offered, p.Name)
@@ -113,7 +125,8 @@ func TestATitleKeepsItsWordsInWhatComesNext(t *testing.T) {
 		bodies := congress(11)
 		first := bodies[0].(meeting.Created).Titles[0].ID
 		s := story.Speaking(t, l, append(bodies,
-			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}}, meeting.NominationsClosed{Title: first}))
+			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}},
+			meeting.NominationsClosed{Title: first}))
 		s.Want(text.DueNominate.In(l, "Đại biểu dự"))
 	})
 }
@@ -122,7 +135,9 @@ func TestACandidateIsNotLeftToCountThePapers(t *testing.T) {
 	inBoth(t, func(t *testing.T, l lang.Lang) {
 		bodies := congress(12)
 		first := bodies[0].(meeting.Created).Titles[0].ID
-		s := story.Speaking(t, l, append(bodies, meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(6)}}))
+		s := story.Speaking(t, l,
+			append(bodies,
+				meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(6)}}))
 		s.Want(text.DueStanding.In(l, "Tạ Thị Gấm"))
 		s.Press("f4", "Lê Văn An", "ctrl+s")
 		s.WantNot(text.DueStanding.In(l, ""))
@@ -135,7 +150,8 @@ func TestATitleWithoutALimitIsNotForNobody(t *testing.T) {
 		title := &bodies[0].(meeting.Created).Titles[0]
 		title.Rule.Quota, title.Rule.Marks = 0, 0
 		s := story.Speaking(t, l, append(bodies,
-			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}}, meeting.NominationsClosed{Title: title.ID}))
+			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}},
+			meeting.NominationsClosed{Title: title.ID}))
 		s.Press("5").Want(text.RoundReadyAll.In(l, 1))
 	})
 }
@@ -147,7 +163,9 @@ func threeStand(t *testing.T) *story.Story {
 	title := &bodies[0].(meeting.Created).Titles[0]
 	title.Rule.Quota, title.Rule.Marks = 2, 2
 	for i := 1; i <= 3; i++ {
-		bodies = append(bodies, meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.Unit(i)}})
+		bodies = append(bodies, meeting.Nominated{
+			Title: title.ID, NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.Unit(i)},
+		})
 	}
 	return story.On(t, bodies).Press("4")
 }
@@ -166,7 +184,8 @@ func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
 	ballots := paper.Ballots(s.M())[:1]
 	printed(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
 	s.That(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
-	printed(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())), "tên bị gạch là Không đồng ý", "tên không bị gạch tính là đồng ý")
+	printed(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())), "tên bị gạch là Không đồng ý",
+		"tên không bị gạch tính là đồng ý")
 	s.Want("gõ số các tên BỊ GẠCH", "Space gạch tên")
 	s.WantNot("Space đồng ý")
 	s.Press("f4").WantNot("được đồng ý")
@@ -182,7 +201,8 @@ func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
 	s.Press("3", "enter", "đọc sót", "enter")
 	s.Press("f4", "enter", "enter").WantNot("đánh dấu")
 	for _, papers := range [][]paper.Document{{paper.Minutes(s.M())}, paper.Counts(s.M())[:1]} {
-		printed(s, papers, "Lê Văn An 5 0 83,33%", "Vũ Thị Bình 4 1 66,67%", "Đỗ Văn Cường 0 5 0", "gạch hết các tên: 01")
+		printed(s, papers, "Lê Văn An 5 0 83,33%", "Vũ Thị Bình 4 1 66,67%", "Đỗ Văn Cường 0 5 0",
+			"gạch hết các tên: 01")
 	}
 	printed(s, paper.Logs(s.M()), "K là không đồng ý (tên bị gạch)")
 }
@@ -194,7 +214,8 @@ func TestOfNamesThatAreStruckOutOneNumberIsEnough(t *testing.T) {
 	s.Press("6", "tab", "4 1", "tab", "2", "ctrl+s").Want("cộng lại là 5, phải bằng 6")
 	s.Press("shift+tab", "ctrl+u", "1", "shift+tab", "ctrl+u", "1", "ctrl+s").Want("ít hơn số phiếu hợp lệ")
 	s.Press("ctrl+u", "6", "tab", "ctrl+u", "4 2", "ctrl+s", "f4", "enter", "enter")
-	printed(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 (*) ", "Vũ Thị Bình 4 2 6", "Đỗ Văn Cường 2 4 (*) ", "không đếm riêng")
+	printed(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 (*) ", "Vũ Thị Bình 4 2 6", "Đỗ Văn Cường 2 4 (*) ",
+		"không đếm riêng")
 }
 
 func TestTwoCountsAreComparedByWhatIsStruckOut(t *testing.T) {

@@ -231,7 +231,10 @@ func (v *Vote) actions(c *Context, r *meeting.Round) []Action {
 	}
 	if motion := c.M.Round(r.Amends); r.State != meeting.Open && amendable(motion) {
 		back.Name, back.Do = text.MotionReturn, func() tea.Msg { // the hall reads it as amended
-			return Show{Scene: roomview.Scene{Kind: roomview.Count, ID: motion.ID}, Then: Go{Screen: VoteScreen, Round: motion.ID, Count: true}}
+			return Show{
+				Scene: roomview.Scene{Kind: roomview.Count, ID: motion.ID},
+				Then:  Go{Screen: VoteScreen, Round: motion.ID, Count: true},
+			}
 		}
 	}
 	switch {
@@ -246,7 +249,11 @@ func (v *Vote) actions(c *Context, r *meeting.Round) []Action {
 		}
 		return v.resultActions(c, r, back)
 	case c.Teller(r) != "":
-		here := Action{Keys: []string{"ctrl+e"}, Name: text.CountHere, Do: func() tea.Msg { v.Here = cmp.Or(r.Sheet, r.ID); return nil }}
+		here := Action{
+			Keys: []string{"ctrl+e"},
+			Name: text.CountHere,
+			Do:   func() tea.Msg { v.Here = cmp.Or(r.Sheet, r.ID); return nil },
+		}
 		return []Action{here, v.showResult(r), v.recountBegin(c, r), v.issue(c, r), v.void(c, r), back}
 	case r.Recounting():
 		return append(v.recountActions(c, r), back)
@@ -269,12 +276,18 @@ func (v *Vote) listActions(c *Context) []Action {
 	}
 	s := list[v.list.at]
 	if s.round != nil {
-		show := Action{Keys: []string{"enter"}, Name: text.RoundShow, Do: func() tea.Msg { return Go{Screen: VoteScreen, Round: s.round.ID} }}
+		show := Action{
+			Keys: []string{"enter"},
+			Name: text.RoundShow,
+			Do:   func() tea.Msg { return Go{Screen: VoteScreen, Round: s.round.ID} },
+		}
 		return slices.Concat([]Action{show, motion, v.void(c, s.round)}, c.edits(s.round), moves)
 	}
 	id := c.NewID()
 	body := meeting.RoundOpened{ID: id, Title: s.title.ID}
-	begin := open([]string{"enter"}, text.Of(s.title.Rule.Method, text.RoundOpen), c.May(body), func() dialog.Dialog { return c.openForm(s.title, body, true) })
+	begin := open([]string{"enter"}, text.Of(s.title.Rule.Method, text.RoundOpen), c.May(body), func() dialog.Dialog {
+		return c.openForm(s.title, body, true)
+	})
 	return slices.Concat([]Action{begin}, c.unopposed(s.title), []Action{motion}, moves)
 }
 

@@ -26,17 +26,26 @@ func (c *Context) decline(keys []string, name lang.Text, t *meeting.Title, who s
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
 	return open(keys, name, c.May(probe), func() dialog.Dialog {
 		names, ways, next := meeting.Names(winners), meeting.Successions(), c.M.RunnerUp(r)
-		goes := dialog.Field{Label: text.DeclineThen, Choices: choices(ways, words(c, text.Successions)), Hint: c.T(text.DeclineHint)}
+		goes := dialog.Field{
+			Label: text.DeclineThen, Choices: choices(ways, words(c, text.Successions)), Hint: c.T(text.DeclineHint),
+		}
 		goes.Choices[0] += ": " + next.Name
 		if next.ID == "" {
-			ways, goes.Choices, goes.Hint = ways[1:], goes.Choices[1:], c.explain(&meeting.Refusal{Why: meeting.ErrNobodyNext})
+			ways, goes.Choices, goes.Hint = ways[1:], goes.Choices[1:], c.explain(&meeting.Refusal{
+				Why: meeting.ErrNobodyNext,
+			})
 		} else if held := c.holders(t, next); held != "" {
 			goes.Hint = held
 		}
 		goes.Value = goes.Choices[0]
-		fields := []dialog.Field{{Label: text.DeclineWho, Choices: names, Value: names[max(0, slices.Index(names, who))], Hint: goes.Hint}, goes}
+		fields := []dialog.Field{
+			{Label: text.DeclineWho, Choices: names, Value: names[max(0, slices.Index(names, who))], Hint: goes.Hint},
+			goes,
+		}
 		return c.form(text.Capital(c.T(text.Decline, t.Name)), fields, func(v []string) (meeting.Body, error) {
-			return meeting.SeatDeclined{Round: r.ID, Nominee: winners[find(names, v[0])].ID, Then: ways[find(goes.Choices, v[1])]}, nil
+			return meeting.SeatDeclined{
+				Round: r.ID, Nominee: winners[find(names, v[0])].ID, Then: ways[find(goes.Choices, v[1])],
+			}, nil
 		}, Show{Then: Go{Screen: VoteScreen, Round: r.ID}}) // which ends the reading out of names
 	})
 }
@@ -62,12 +71,15 @@ func (c *Context) held(t *meeting.Title, x meeting.Candidate) string {
 	if t == nil || len(c.M.Holds(t, x)) == 0 {
 		return ""
 	}
-	return c.T(text.Holds, strings.Join(choices(c.M.Holds(t, x), func(o *meeting.Title) string { return o.Name }), ", "))
+	return c.T(text.Holds,
+		strings.Join(choices(c.M.Holds(t, x), func(o *meeting.Title) string { return o.Name }), ", "))
 }
 
 // warned are the lines of a question before these names are declared elected, with who holds an office already above them.
 func (c *Context) warned(r *meeting.Round, names []string, lines ...string) []string {
-	elected := slices.DeleteFunc(slices.Clone(r.Candidates), func(x meeting.Candidate) bool { return !slices.Contains(names, x.Name) })
+	elected := slices.DeleteFunc(slices.Clone(r.Candidates), func(x meeting.Candidate) bool {
+		return !slices.Contains(names, x.Name)
+	})
 	if held := c.holders(c.M.Title(r.Title), elected...); held != "" {
 		return append([]string{held, ""}, lines...)
 	}

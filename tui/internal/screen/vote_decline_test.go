@@ -27,14 +27,18 @@ func election(t *testing.T, l lang.Lang, line meeting.Nobody, seats int, standin
 		for i := range standing {
 			rule := meeting.Majorities()[0].Rule
 			rule.Quota, rule.Marks, rule.Nobody = seats, seats, line
-			s.Titles = append(s.Titles, meeting.NewTitle{ID: meeting.ID(fmt.Sprint("t", i)), Name: offices[i], Rule: rule, Office: meeting.DeputyOffice})
+			s.Titles = append(s.Titles, meeting.NewTitle{
+				ID: meeting.ID(fmt.Sprint("t", i)), Name: offices[i], Rule: rule, Office: meeting.DeputyOffice,
+			})
 		}
 	})
 	bodies = append(bodies, meeting.ItemBegun{Item: story.Item(4)})
 	for i, n := range standing {
 		office := meeting.ID(fmt.Sprint("t", i))
 		for u := 1; u <= n; u++ {
-			bodies = append(bodies, meeting.Nominated{Title: office, NewNominee: meeting.NewNominee{ID: office + story.Unit(u), Unit: story.Unit(u)}})
+			bodies = append(bodies, meeting.Nominated{
+				Title: office, NewNominee: meeting.NewNominee{ID: office + story.Unit(u), Unit: story.Unit(u)},
+			})
 		}
 		if n > 0 {
 			bodies = append(bodies, meeting.NominationsClosed{Title: office})
@@ -88,7 +92,8 @@ func TestWhoWasElectedDeclines(t *testing.T) {
 			"were elected. Ada Brook declined to serve. The place went to Dan Eyre, who was next in votes. The meeting closed",
 		}[l])
 		s.Press("ctrl+z", "4", "home", "-", "tab", "right", "right", "ctrl+s")
-		minuted(s, l, lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "declined to serve. The place was left vacant."}[l])
+		minuted(s, l,
+			lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "declined to serve. The place was left vacant."}[l])
 
 		s = declared(t, l)
 		s.Press("tab", "right", "ctrl+s")
@@ -97,14 +102,19 @@ func TestWhoWasElectedDeclines(t *testing.T) {
 		m := s.M()
 		won := strings.Join(meeting.Names(m.Winners(m.Titles[0])), ", ")
 		s.That(won == "Ben Cole, Cora Dunn, Eve Ford", "elected are %s", won)
-		minuted(s, l, lang.Text{"Bầu lại 01 vị trí, danh sách gồm: Dan Eyre", "A new election was held for 1 place. Standing: Dan Eyre and Eve Ford. Secret"}[l])
+		minuted(s, l,
+			lang.Text{
+				"Bầu lại 01 vị trí, danh sách gồm: Dan Eyre",
+				"A new election was held for 1 place. Standing: Dan Eyre and Eve Ford. Secret",
+			}[l])
 	})
 }
 
 func TestNamesAreTakenAgainWhereTheOnlyOneDeclines(t *testing.T) {
 	s := election(t, lang.English, "", 1, 1)
 	s.Press("f4", "4", "-", "ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4")
-	minuted(s, lang.English, "Ben Cole was also nominated. Election of Committee, round 2", "Standing: Ben Cole. Ben Cole was elected unopposed.")
+	minuted(s, lang.English, "Ben Cole was also nominated. Election of Committee, round 2",
+		"Standing: Ben Cole. Ben Cole was elected unopposed.")
 }
 
 func TestReopenNominationsWinsNoSeat(t *testing.T) {
@@ -125,8 +135,10 @@ func TestReopenNominationsWinsNoSeat(t *testing.T) {
 		s.Press("Cora", "enter", "ctrl+s", "esc", "f4")
 		ballot(s, "3", "3", "3", "3", "4", "1")
 		s.Press("f4", "enter")
-		minuted(s, l, lang.Text{"không còn ai nhiều phiếu hơn dòng “Đề cử lại”.", "had more votes than “Re-open nominations”."}[l],
-			lang.Text{"Mở lại danh sách.", "Nominations were reopened."}[l], lang.Text{": Cora Dunn (04 phiếu", "Cora Dunn was elected"}[l])
+		minuted(s, l,
+			lang.Text{"không còn ai nhiều phiếu hơn dòng “Đề cử lại”.", "had more votes than “Re-open nominations”."}[l],
+			lang.Text{"Mở lại danh sách.", "Nominations were reopened."}[l],
+			lang.Text{": Cora Dunn (04 phiếu", "Cora Dunn was elected"}[l])
 	})
 }
 
@@ -178,7 +190,8 @@ func TestTheLineForNobodyIsNoCandidate(t *testing.T) {
 	s.Press("f4")
 	s.Want("2 ứng viên")
 	s.Press("ctrl+s")
-	s.That(strings.Contains(hallReads(s, lang.Vietnamese), text.HallChoose.In(lang.Vietnamese, 1, 2)), "the hall reads %s", hallReads(s, lang.Vietnamese))
+	s.That(strings.Contains(hallReads(s, lang.Vietnamese), text.HallChoose.In(lang.Vietnamese, 1, 2)),
+		"the hall reads %s", hallReads(s, lang.Vietnamese))
 	s.Press("f4", "ctrl+s")
 	s.Enter("3", "3", "3", "3", "1", "1")
 	s.Press("f4", "enter")

@@ -24,22 +24,23 @@ func (c *Context) handsForm(r *meeting.Round) dialog.Dialog {
 			fields[i].Hint = c.T(text.HandsHint)
 		}
 	}
-	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.explain, func(val []string) (tea.Msg, error) {
-		if seen := val[0]; r.Title == "" && (seen == "+" || seen == "-") {
-			return c.decided(meeting.ConsensusAsked{Round: r.ID, Agreed: seen == "+"})
-		}
-		if at := slices.Index(val, ""); at >= 0 {
-			return nil, &dialog.FieldError{Field: at, Err: text.ErrNoVotes}
-		}
-		votes := make([]tally.Votes, len(val))
-		for i, s := range val {
-			var err error
-			if votes[i], err = readHands(r, i, s); err != nil {
-				return nil, err
+	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.explain,
+		func(val []string) (tea.Msg, error) {
+			if seen := val[0]; r.Title == "" && (seen == "+" || seen == "-") {
+				return c.decided(meeting.ConsensusAsked{Round: r.ID, Agreed: seen == "+"})
 			}
-		}
-		return c.hands(r, votes)
-	}).Inline(func(typed dialog.Typed) widget.Page { return c.votesPage(r, typed) }).Needed().Or("f2", Palette{})
+			if at := slices.Index(val, ""); at >= 0 {
+				return nil, &dialog.FieldError{Field: at, Err: text.ErrNoVotes}
+			}
+			votes := make([]tally.Votes, len(val))
+			for i, s := range val {
+				var err error
+				if votes[i], err = readHands(r, i, s); err != nil {
+					return nil, err
+				}
+			}
+			return c.hands(r, votes)
+		}).Inline(func(typed dialog.Typed) widget.Page { return c.votesPage(r, typed) }).Needed().Or("f2", Palette{})
 	for _, divide := range c.divide(r) {
 		form.Or(divide.Keys[0], divide.Do())
 	}
@@ -53,7 +54,9 @@ func (c *Context) hands(r *meeting.Round, votes []tally.Votes) (tea.Msg, error) 
 			return Open{c.against(r, votes, i)}, nil
 		}
 	}
-	return c.decided(meeting.TotalsEntered{Round: r.ID, Totals: tally.Totals{Returned: r.Voters(), Valid: r.Voters(), Names: votes}})
+	return c.decided(meeting.TotalsEntered{
+		Round: r.ID, Totals: tally.Totals{Returned: r.Voters(), Valid: r.Voters(), Names: votes},
+	})
 }
 
 // against asks how many were against a candidate of whom only those in favour were counted.
@@ -81,7 +84,9 @@ func (c *Context) against(r *meeting.Round, votes []tally.Votes, i int) dialog.D
 		all[i] = v
 		return c.hands(r, all)
 	}).Inline(func(typed dialog.Typed) widget.Page {
-		all := dialog.Typed{Focus: i, Before: agree, Remarks: append([]widget.Words{widget.Strong.Say(question)}, typed.Remarks...)}
+		all := dialog.Typed{
+			Focus: i, Before: agree, Remarks: append([]widget.Words{widget.Strong.Say(question)}, typed.Remarks...),
+		}
 		for _, v := range votes {
 			all.Values = append(all.Values, votesText(v))
 		}

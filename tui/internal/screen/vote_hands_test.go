@@ -95,8 +95,9 @@ func TestWhoWasNotCountedHasNotAbstained(t *testing.T) {
 
 // Of several names one is sure without a count of the others: of that no number needed is known.
 func TestNothingIsNeededOfAnUnknownNumber(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method, r.Base, r.Marks = meeting.ShowOfHands, tally.Cast, 0 }),
-		meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	s := story.On(t,
+		append(story.Ruled(func(r *meeting.Rule) { r.Method, r.Base, r.Marks = meeting.ShowOfHands, tally.Cast, 0 }),
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
 	s.Press("5", "enter", "enter")
 	s.Fill("4", "2 1", "0 5")
 	s.Press("ctrl+r")
@@ -113,7 +114,8 @@ func TestWhoWasNotCountedMayHaveBeenAgainst(t *testing.T) {
 		s.Fill("That the fee be doubled")
 		s.Hands(typed)
 	}
-	s.Minute("Carried, 4 for, the others not counted.", "Carried, 4 for, 1 against. The votes for were not counted but taken as the remainder.",
+	s.Minute("Carried, 4 for, the others not counted.",
+		"Carried, 4 for, 1 against. The votes for were not counted but taken as the remainder.",
 		"Carried nem. con.")
 }
 

@@ -65,13 +65,15 @@ func MotionAction(c *Context) Action {
 // motionQuestions ask for all that is said of a motion.
 func (c *Context) motionQuestions(x motion, hint string, movers []question[motion]) []question[motion] {
 	said := line(text.Question, x.Question, hint, c.readMotion)
-	return slices.Concat([]question[motion]{said}, movers, c.majority(x, 1+len(movers)), []question[motion]{c.matter(x)})
+	return slices.Concat([]question[motion]{said}, movers, c.majority(x, 1+len(movers)),
+		[]question[motion]{c.matter(x)})
 }
 
 // matter asks what a motion is about where its words, the form's first, seem to be about procedure.
 func (c *Context) matter(x motion) question[motion] {
 	called := words(c, text.Matters)
-	q := choice(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), cmp.Or(x.About, meeting.MatterOf(x.Question)), called,
+	q := choice(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(),
+		cmp.Or(x.About, meeting.MatterOf(x.Question)), called,
 		func(x *motion, m meeting.Matter) { x.About = m })
 	q.Follows = func(values []string) string { return called(meeting.MatterOf(values[0])) }
 	q.Asked = func(values []string) bool { return meeting.MatterOf(values[0]) != meeting.Business }
@@ -180,13 +182,14 @@ func (c *Context) majority(x motion, behind int) []question[motion] {
 		}
 	}
 	methods := []meeting.Method{meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus}
-	rule := choice(text.MajorityLabel, "", places, now, func(i int) string { return c.majorityName(rules[i]) }, func(x *motion, i int) {
-		if x.other = i == len(rules)-1; !x.other {
-			method := x.rule.Method
-			x.rule = rules[i].Rule
-			x.rule.Method = method
-		}
-	})
+	rule := choice(text.MajorityLabel, "", places, now, func(i int) string { return c.majorityName(rules[i]) },
+		func(x *motion, i int) {
+			if x.other = i == len(rules)-1; !x.other {
+				method := x.rule.Method
+				x.rule = rules[i].Rule
+				x.rule.Method = method
+			}
+		})
 	other := func(q question[motion]) question[motion] {
 		read := q.read
 		q.read = func(s string, into *motion) error {
@@ -200,13 +203,18 @@ func (c *Context) majority(x motion, behind int) []question[motion] {
 	}
 	of := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
 	return []question[motion]{
-		choice(text.MethodLabel, "", methods, x.rule.Method, words(c, text.Methods), func(x *motion, m meeting.Method) { x.rule.Method = m }),
+		choice(text.MethodLabel, "", methods, x.rule.Method, words(c, text.Methods),
+			func(x *motion, m meeting.Method) { x.rule.Method = m }),
 		rule,
-		other(choice(text.BaseLabel, "", of, x.rule.Base, words(c, text.Bases), func(x *motion, b tally.Base) { x.rule.Base, x.rule.Ties = b, nil })),
-		other(choice(text.StrictLabel, "", no, !x.rule.Strict, either(c, text.MoreThan, text.AtLeast), func(x *motion, least bool) { x.rule.Strict = !least })),
-		other(line(text.ThresholdLabel, x.rule.Threshold.String(), c.T(text.ThresholdHint), func(x *motion, s string) error {
-			return readFraction(s, &x.rule.Threshold)
+		other(choice(text.BaseLabel, "", of, x.rule.Base, words(c, text.Bases), func(x *motion, b tally.Base) {
+			x.rule.Base, x.rule.Ties = b, nil
 		})),
+		other(choice(text.StrictLabel, "", no, !x.rule.Strict, either(c, text.MoreThan, text.AtLeast),
+			func(x *motion, least bool) { x.rule.Strict = !least })),
+		other(line(text.ThresholdLabel, x.rule.Threshold.String(), c.T(text.ThresholdHint),
+			func(x *motion, s string) error {
+				return readFraction(s, &x.rule.Threshold)
+			})),
 	}
 }
 
@@ -258,10 +266,11 @@ func (c *Context) edits(r *meeting.Round) []Action {
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	return []Action{open([]string{"ctrl+e"}, text.MoversEdit, c.May(probe), func() dialog.Dialog {
 		asks := c.moved(r.Motion)
-		return c.form(text.Capital(c.T(text.MoversEdit))+": "+r.Subject, asked(asks), func(v []string) (meeting.Body, error) {
-			x, err := answered(asks, v, motion{})
-			return meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder}, err
-		})
+		return c.form(text.Capital(c.T(text.MoversEdit))+": "+r.Subject, asked(asks),
+			func(v []string) (meeting.Body, error) {
+				x, err := answered(asks, v, motion{})
+				return meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder}, err
+			})
 	})}
 }
 
@@ -313,7 +322,10 @@ func (c *Context) unopposed(t *meeting.Title) []Action {
 		declared := Record{Body: b, Then: Go{Screen: VoteScreen, Round: b.ID}}
 		next, _ := c.M.NextRound(t) // there is one, or it would be refused
 		if held := c.holders(t, next.Candidates...); held != "" {
-			return Open{dialog.NewConfirm(c.Clock, c.T(text.DueElected, t.Name)+"?", []string{held}, c.T(text.Declare), declared)}
+			return Open{
+				dialog.NewConfirm(c.Clock, c.T(text.DueElected, t.Name)+"?", []string{held}, c.T(text.Declare),
+					declared),
+			}
 		}
 		return declared
 	}}}

@@ -57,7 +57,8 @@ func TestAMotionIsAmendedBeforeItIsVotedOn(t *testing.T) {
 	s.Want("F9 phòng xem: kết quả")
 	s.That(len(s.M().Decisions) == 1, "the decisions are %+v", s.M().Decisions)
 	s.Minute("Nội dung đưa ra Hội nghị: “Mua 02 máy tính cho Văn phòng”. Người đề xuất: Vụ Tổ chức cán bộ.",
-		"về đề nghị sửa đổi: thay “02 máy tính” bằng “03 máy tính” và “Văn phòng” bằng “Văn phòng Cụm”.", "Đồng ý: 03; không đồng ý: 02",
+		"về đề nghị sửa đổi: thay “02 máy tính” bằng “03 máy tính” và “Văn phòng” bằng “Văn phòng Cụm”.",
+		"Đồng ý: 03; không đồng ý: 02",
 		"“Mua 03 máy tính cho Văn phòng Cụm”", "Đồng ý: 05", "1. Thông qua: Mua 03 máy tính cho Văn phòng Cụm.")
 }
 
@@ -73,14 +74,17 @@ func TestAMotionIsWithdrawnOrPutOff(t *testing.T) {
 		s.Press("ctrl+s")
 		s.Says(text.RoundStates[s.M().Rounds[way].State])
 	}
-	s.That(s.M().Rounds[0].State == meeting.Dropped && s.M().Rounds[1].Until == "Hội nghị sơ kết", "the motions are %+v, %+v", s.M().Rounds[0], s.M().Rounds[1])
-	s.Minute("Nội dung đưa ra Hội nghị: “Đổi tên Cụm”. Người đề xuất đã rút nội dung này.", "Hội nghị hoãn nội dung này đến Hội nghị sơ kết.")
+	s.That(s.M().Rounds[0].State == meeting.Dropped && s.M().Rounds[1].Until == "Hội nghị sơ kết",
+		"the motions are %+v, %+v", s.M().Rounds[0], s.M().Rounds[1])
+	s.Minute("Nội dung đưa ra Hội nghị: “Đổi tên Cụm”. Người đề xuất đã rút nội dung này.",
+		"Hội nghị hoãn nội dung này đến Hội nghị sơ kết.")
 	s.Press("ctrl+z")
 	s.That(s.M().Rounds[1].State == meeting.Open, "it cannot be taken back")
 }
 
 func TestTheChairDecidesATie(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "tab", "tab", "right", "ctrl+s", "2 2", "enter", "enter")
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "tab", "tab", "right", "ctrl+s", "2 2", "enter",
+		"enter")
 	s.Says(text.CastingWait)
 	s.Press("-", "+")
 	s.Says(text.CastingGiven)
@@ -115,7 +119,8 @@ func TestVotesOutnumberThosePresent(t *testing.T) {
 	s.Declare()
 	v := s.M().Rounds[0].Verdict
 	s.That(v.Returned == 12 && v.Balanced && v.Names[0].Agree == 12 && v.Names[0].Passes, "the verdict is %+v", v)
-	s.Minute("có mặt khi bỏ phiếu: 09; vắng mặt, gửi phiếu bằng văn bản: 03; tham gia bỏ phiếu: 12.", "Số phiếu phát ra: 12; thu về: 12")
+	s.Minute("có mặt khi bỏ phiếu: 09; vắng mặt, gửi phiếu bằng văn bản: 03; tham gia bỏ phiếu: 12.",
+		"Số phiếu phát ra: 12; thu về: 12")
 }
 
 // Who is elected to an office is not proposed for it, whether the kind of title was said or its name tells.
@@ -141,7 +146,8 @@ func TestWhoIsElectedIsElected(t *testing.T) {
 
 // The hall sees what it votes on next, and no numbers where nobody was counted.
 func TestTheHallSeesWhatBecameOfAMotion(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s", "esc", "f5", "esc", "ctrl+e", "Mua 03 máy tính", "ctrl+s")
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s", "esc", "f5", "esc", "ctrl+e",
+		"Mua 03 máy tính", "ctrl+s")
 	s.Hands("3 2")
 	s.Hall("decided", text.HallNext.In(lang.Vietnamese, "Mua 03 máy tính"))
 	s.Press("enter")
@@ -164,7 +170,8 @@ func TestWhoMovesAMotionIsAMember(t *testing.T) {
 	s.Unchanged(func() { moved("Ruth", "6") })
 	moved("Ruth", "Nair")
 	r := s.M().Rounds[0]
-	s.That(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover, r.Seconder)
+	s.That(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover,
+		r.Seconder)
 }
 
 // A name that no member has is a slip as a rule: whose it may be is offered. A guest may move a motion all the same, and so is it
@@ -194,7 +201,10 @@ func TestAMoverWhoIsNoMemberIsToldOf(t *testing.T) {
 func TestTheNextMeetingTakesUpWhatWasPutOff(t *testing.T) {
 	const moved = "That the accounts for 2020 be approved"
 	rule := meeting.MotionRule()
-	s := story.On(t, append(story.Committee(5), meeting.RoundOpened{ID: "m1", Question: moved, Rule: &rule}, meeting.MotionLeft{Round: "m1", State: meeting.PutOff}, meeting.Closed{}), story.Unnamed)
+	s := story.On(t,
+		append(story.Committee(5), meeting.RoundOpened{ID: "m1", Question: moved, Rule: &rule},
+			meeting.MotionLeft{Round: "m1", State: meeting.PutOff}, meeting.Closed{}),
+		story.Unnamed)
 	s.Press("down", "down", "down", "enter", "enter", "ctrl+s", "2", "ctrl+a", "1", "enter", "down", "enter")
 	s.Row("▶", "Postponed motion")
 	s.Press("f5")
@@ -245,7 +255,8 @@ func TestHandsThatDoNotAddUp(t *testing.T) {
 func TestAnItemProposesItsMotion(t *testing.T) {
 	it := story.Conference(5).Items[1]
 	it.Name = "Khai mạc; bầu Tổ kiểm phiếu, phổ biến thể lệ; thông qua chương trình"
-	s := story.On(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).Press("f5")
+	s := story.On(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
+		Press("f5")
 	s.Want("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ ..")
 	s.Press("ctrl+s")
 	s.Hands("5")
@@ -255,7 +266,8 @@ func TestAnItemProposesItsMotion(t *testing.T) {
 
 	// Whom a ballot is to elect, nobody knows yet.
 	it.Name = "Bầu Ban Chấp hành"
-	s = story.On(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).Press("f5")
+	s = story.On(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
+		Press("f5")
 	s.Want("Bầu Ban Chấp hành")
 	s.WantNot(" gồm ")
 }
@@ -271,7 +283,8 @@ func TestWhatAMotionIsAboutIsSaid(t *testing.T) {
 	s.Press("f5", "Thông qua chương trình Hội nghị", "ctrl+s")
 	s.Hands("5")
 	m := s.M()
-	s.That(m.Rounds[0].About == meeting.Business && m.Rounds[1].About == meeting.OwnAgenda, "they are %+v, %+v", m.Rounds[0], m.Rounds[1])
+	s.That(m.Rounds[0].About == meeting.Business && m.Rounds[1].About == meeting.OwnAgenda, "they are %+v, %+v",
+		m.Rounds[0], m.Rounds[1])
 	s.That(!m.Procedural(m.Decisions[0]) && m.Procedural(m.Decisions[1]), "the text has decided, not what was stored")
 }
 

@@ -35,7 +35,12 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 	}
 	fields := []dialog.Field{
 		sight,
-		{Label: text.Reason, Value: strings.TrimSuffix(c.Own(why.With(next.Seats)), "."), Hint: hint, Unasked: !further},
+		{
+			Label:   text.Reason,
+			Value:   strings.TrimSuffix(c.Own(why.With(next.Seats)), "."),
+			Hint:    hint,
+			Unasked: !further,
+		},
 		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing, Public: true},
 	}
 	title := c.T(text.Of(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
@@ -57,7 +62,9 @@ func (c *Context) openForm(t *meeting.Title, body meeting.RoundOpened, writing b
 			return nil, err
 		}
 		if absent := q.Members - q.Present; body.Written < 0 || body.Written > absent {
-			return nil, &dialog.FieldError{Field: 2, Err: &meeting.Refusal{Why: text.ErrWritten, Details: []any{body.Written, absent}}}
+			return nil, &dialog.FieldError{
+				Field: 2, Err: &meeting.Refusal{Why: text.ErrWritten, Details: []any{body.Written, absent}},
+			}
 		}
 		if _, err := c.decided(body); err != nil {
 			return nil, err
@@ -105,5 +112,8 @@ func (c *Context) contested(t *meeting.Title, opened tea.Msg) tea.Msg {
 	if changed.Rule = t.Rule.Contested(); c.M.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
 		return opened
 	}
-	return Record{Body: meeting.TitleChanged{NewTitle: changed}, Then: []tea.Msg{opened, Tell{Text: c.T(text.RuleContested, t.Name)}}}
+	return Record{
+		Body: meeting.TitleChanged{NewTitle: changed},
+		Then: []tea.Msg{opened, Tell{Text: c.T(text.RuleContested, t.Name)}},
+	}
 }

@@ -49,15 +49,19 @@ func (v *Vote) listPage(c *Context) widget.Page {
 	rows, decided := make([]widget.Row, len(list)), 0
 	for i, s := range list {
 		name, state, _ := c.listed(s)
-		rows[i] = widget.Row{Cells: []string{strconv.Itoa(i + 1), name, c.Cell(state.Tone, state.Text)}, Dim: state.Tone == widget.Faint}
+		rows[i] = widget.Row{
+			Cells: []string{strconv.Itoa(i + 1), name, c.Cell(state.Tone, state.Text)}, Dim: state.Tone == widget.Faint,
+		}
 		if s.round != nil && s.round.State != meeting.Open {
 			decided++
 		}
 	}
 	_, _, detail := c.listed(list[v.list.at])
 	return widget.Page{
-		Answer: widget.Answer{Says: c.T(text.VotesHead), More: c.T(text.VotesOver, decided, len(list))}, Detail: detail, Below: 4,
-		List: widget.Listed([]widget.Column{ordinal(len(rows)), {}, widget.Fitting(rows, 2)}, rows, v.list.at),
+		Answer: widget.Answer{Says: c.T(text.VotesHead), More: c.T(text.VotesOver, decided, len(list))},
+		Detail: detail,
+		Below:  4,
+		List:   widget.Listed([]widget.Column{ordinal(len(rows)), {}, widget.Fitting(rows, 2)}, rows, v.list.at),
 	}
 }
 
@@ -69,14 +73,16 @@ func (c *Context) listed(s subject) (name string, state widget.Words, detail []w
 		if err == nil { // nor without tellers, where papers are counted
 			err = c.M.Check(meeting.RoundOpened{ID: "next", Title: s.title.ID}, c.Now)
 		}
-		state, said := widget.Plain.Say("› "+c.T(text.RoundReady, contenders(s.title, next), next.Seats)), text.Capital(text.RuleLine(c, s.title.Rule))
+		state, said := widget.Plain.Say("› "+c.T(text.RoundReady, contenders(s.title, next), next.Seats)), text.Capital(text.RuleLine(c,
+			s.title.Rule))
 		if next.Seats == 0 {
 			state.Text = "› " + c.T(text.RoundReadyAll, contenders(s.title, next))
 		}
 		if err != nil {
 			state.Text, said = "· "+c.T(text.RoundNotYet), text.Explain(c, err)
 		}
-		return s.title.Name, state, []widget.Passage{widget.Told(widget.Strong.Say(s.title.Name), widget.Plain.Say(said))}
+		return s.title.Name, state,
+			[]widget.Passage{widget.Told(widget.Strong.Say(s.title.Name), widget.Plain.Say(said))}
 	}
 	state, detail = widget.Faint.Say("✗ "+roundState(c, r)), []widget.Passage{c.subject(r)}
 	switch r.State {
@@ -85,7 +91,8 @@ func (c *Context) listed(s subject) (name string, state widget.Words, detail []w
 			state.Text += "  " + c.T(text.PapersOf, len(r.Papers), *r.Issued)
 		}
 	case meeting.Declared:
-		state, detail = widget.Good.Say("✓ "+outcome(c, r)), append(detail, widget.Told(countview.Conclusions(c.Frame, c.M, r, r.Verdict)...))
+		state, detail = widget.Good.Say("✓ "+outcome(c, r)), append(detail,
+			widget.Told(countview.Conclusions(c.Frame, c.M, r, r.Verdict)...))
 		if r.Title == "" && !r.Verdict.Names[0].Passes {
 			state = widget.Plain.Say("✗ " + outcome(c, r))
 		}
@@ -98,7 +105,9 @@ func (c *Context) subject(r *meeting.Round) widget.Passage {
 	if r.Title != "" {
 		return widget.Told(widget.Strong.Say(roomview.Heading(c.Frame, r)))
 	}
-	p := widget.Passage{Aloud: roomview.InLines(c.Frame, r), Lines: []widget.Words{widget.Faint.Say(c.movedBy(r.Motion))}}
+	p := widget.Passage{
+		Aloud: roomview.InLines(c.Frame, r), Lines: []widget.Words{widget.Faint.Say(c.movedBy(r.Motion))},
+	}
 	for _, divide := range c.divide(r) {
 		p.Lines = append(p.Lines, widget.Faint.Say("Ctrl+D "+c.T(divide.Name)))
 	}
@@ -192,9 +201,11 @@ func (v *Vote) resultPage(c *Context, r *meeting.Round) widget.Page {
 		p.Detail = []widget.Passage{widget.Told(widget.Plain.Say(arithmetic))}
 	}
 	if !verdict.Balanced {
-		said = slices.Insert(said, 0, widget.Bad.Say("! "+c.T(text.Unbalanced, text.Problems(c.Lang, verdict.Problems))))
+		said = slices.Insert(said, 0,
+			widget.Bad.Say("! "+c.T(text.Unbalanced, text.Problems(c.Lang, verdict.Problems))))
 	}
-	p.Remarks = append(said, widget.Good.Say(countview.SettledWords(c.Frame, r)), widget.Lacks.Say(ceilingWarning(c, r)))
+	p.Remarks = append(said, widget.Good.Say(countview.SettledWords(c.Frame, r)),
+		widget.Lacks.Say(ceilingWarning(c, r)))
 	p.Head = append(p.Head, c.grounds(r, verdict))
 	return p
 }

@@ -100,7 +100,8 @@ func (v *Vote) paperActions(c *Context, r *meeting.Round, back Action) []Action 
 	}
 	keys := v.paperKeys(c, r, p, v.seal(c, r, p))
 	keys = slices.Insert(keys, 3, v.turnTo(r, "pgup", text.PaperBack, -1)) // what is rare comes after the way back to a paper
-	return append(keys, v.turnTo(r, "pgdown", text.PaperOn, 1), v.showResult(r), v.recountBegin(c, r), v.issue(c, r), v.void(c, r), back)
+	return append(keys, v.turnTo(r, "pgdown", text.PaperOn, 1), v.showResult(r), v.recountBegin(c, r), v.issue(c, r),
+		v.void(c, r), back)
 }
 
 // paperKeys are the keys of a ballot paper in every count, whoever enters it: enter is what Enter does with it.
@@ -118,7 +119,8 @@ func (v *Vote) paperKeys(c *Context, r *meeting.Round, p meeting.Paper, enter Ac
 	}
 	if r.Rule.Strike {
 		keys = []Action{
-			enter, here(text.StrikeName, tally.Disagree, "space", "-"), v.spoil(c, r, p), v.markRest(c, r, p, text.StrikeNoMore, tally.Agree),
+			enter, here(text.StrikeName, tally.Disagree, "space", "-"), v.spoil(c, r, p),
+			v.markRest(c, r, p, text.StrikeNoMore, tally.Agree),
 		}
 	}
 	if v.entry.number > 0 { // Space only ends that
@@ -139,10 +141,11 @@ func (v *Vote) mark(c *Context, r *meeting.Round, p meeting.Paper, i int, m tall
 	}
 	if allIn(r, p) && !v.entry.extra {
 		line := c.T(text.AskExtra, *r.Issued, p.Number)
-		return Open{dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", []string{line}, c.T(text.PaperSeal), func(*Context) tea.Msg {
-			v.entry.extra = true
-			return put(m)
-		})}
+		return Open{dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", []string{line}, c.T(text.PaperSeal),
+			func(*Context) tea.Msg {
+				v.entry.extra = true
+				return put(m)
+			})}
 	}
 	switch {
 	case p.Marks[i] != m:
@@ -238,7 +241,11 @@ func (v *Vote) counted(r *meeting.Round) error {
 // that was set aside can be made valid again.
 func (v *Vote) spoil(c *Context, r *meeting.Round, p meeting.Paper) Action {
 	if p.Spoiled != "" {
-		return Action{Keys: []string{"ctrl+x"}, Name: text.PaperUnspoil, Do: func() tea.Msg { p.Spoiled = ""; return v.keep(c, r, p) }}
+		return Action{
+			Keys: []string{"ctrl+x"},
+			Name: text.PaperUnspoil,
+			Do:   func() tea.Msg { p.Spoiled = ""; return v.keep(c, r, p) },
+		}
 	}
 	set := func(reason string) tea.Msg {
 		spoiled := p
@@ -305,7 +312,9 @@ func (v *Vote) issue(c *Context, r *meeting.Round) Action {
 		if n == 0 {
 			n = r.Voters()
 		}
-		fields := []dialog.Field{{Label: text.IssuedLabel, Value: strconv.Itoa(n), Hint: c.T(text.IssuedHint, r.Voters())}}
+		fields := []dialog.Field{
+			{Label: text.IssuedLabel, Value: strconv.Itoa(n), Hint: c.T(text.IssuedHint, r.Voters())},
+		}
 		return c.form(c.T(text.IssueEdit), fields, func(val []string) (meeting.Body, error) {
 			n, err := number(val[0])
 			return meeting.PapersIssued{Round: r.ID, Issued: n}, err
@@ -327,23 +336,33 @@ func (v *Vote) paperPage(c *Context, r *meeting.Round) widget.Page {
 	rule := c.ruleAt(r, v.entry.at)
 	rule.Aside = true
 	const most = 2 // lines of a motion, which was read before: the paper in hand comes first
-	subject := widget.Told(widget.Strong.Say(strings.Join(widget.FirstLines(roomview.Heading(c.Frame, r), min(c.W, 75)-2, most), "\n")))
-	return widget.Page{Head: []widget.Passage{subject}, Detail: []widget.Passage{rule}, Least: 75, Tall: c.H - 1, Board: func(f widget.Frame) []string {
-		top := v.paperHead(c, f, r, p, verdict)
-		switch rest := f.Inner(f.W-1, f.H-len(top)); {
-		case err != nil:
-			return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
-		case !roomview.Hidden(r):
-			return append(top, countview.Tally(rest, r, verdict, hand, c.Motion)...)
-		case hand != nil:
-			return append(top, handRows(rest, r, hand)...)
-		}
-		return top
-	}}
+	subject := widget.Told(widget.Strong.Say(strings.Join(widget.FirstLines(roomview.Heading(c.Frame, r),
+		min(c.W, 75)-2, most),
+		"\n")))
+	return widget.Page{
+		Head:   []widget.Passage{subject},
+		Detail: []widget.Passage{rule},
+		Least:  75,
+		Tall:   c.H - 1,
+		Board: func(f widget.Frame) []string {
+			top := v.paperHead(c, f, r, p, verdict)
+			switch rest := f.Inner(f.W-1, f.H-len(top)); {
+			case err != nil:
+				return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
+			case !roomview.Hidden(r):
+				return append(top, countview.Tally(rest, r, verdict, hand, c.Motion)...)
+			case hand != nil:
+				return append(top, handRows(rest, r, hand)...)
+			}
+			return top
+		},
+	}
 }
 
 // paperHead says which paper is in hand, and how the pile stands.
-func (v *Vote) paperHead(c *Context, f widget.Frame, r *meeting.Round, p meeting.Paper, verdict tally.Verdict) []string {
+func (v *Vote) paperHead(
+	c *Context, f widget.Frame, r *meeting.Round, p meeting.Paper, verdict tally.Verdict,
+) []string {
 	head, entered := c.T(text.PaperNext, p.Number), verdict.Returned
 	switch {
 	case recounted(r, p) && c.Seat != "":

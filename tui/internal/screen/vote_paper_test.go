@@ -22,7 +22,8 @@ func TestMarksFollowTheQuotaUntilTheyAreSetApart(t *testing.T) {
 	s.Fill("Bằng khen", "3")
 	s.That(s.M().Titles[2].Rule.Marks == 3, "the rule is %+v", s.M().Titles[2].Rule)
 	s.Press("ctrl+e")
-	s.Fill(story.AsItIs, story.AsItIs, inDetail, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "2")
+	s.Fill(story.AsItIs, story.AsItIs, inDetail, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs,
+		"2")
 	s.Press("ctrl+e")
 	s.Fill(story.AsItIs, "4")
 	s.That(s.M().Titles[2].Rule.Marks == 2, "the rule is %+v", s.M().Titles[2].Rule)

@@ -32,29 +32,38 @@ func (c *Context) submissions(it *meeting.Item) []Action {
 		})
 	})
 	if hand.Typed = true; len(it.Submissions) == 0 { // found by its name, and not in the foot of a meeting that has none
-		return []Action{{Name: hand.Name, Why: hand.Why, Do: hand.Do}, {Keys: hand.Keys, Name: hand.Name, Why: hand.Why, Do: hand.Do, Quiet: true}}
+		return []Action{
+			{Name: hand.Name, Why: hand.Why, Do: hand.Do},
+			{Keys: hand.Keys, Name: hand.Name, Why: hand.Why, Do: hand.Do, Quiet: true},
+		}
 	}
 	all := c.M.Combinable(it)
 	if len(all) < 2 || len(it.Spans) == 0 {
 		return []Action{hand}
 	}
 	together := meeting.Put(c.NewID(), all...)
-	return []Action{hand, {Name: text.MotionsTogether.With(len(all)), Why: c.May(together), Do: func() tea.Msg { return vote(together) }}}
+	return []Action{
+		hand,
+		{Name: text.MotionsTogether.With(len(all)), Why: c.May(together), Do: func() tea.Msg { return vote(together) }},
+	}
 }
 
 func motionOf(b meeting.RoundOpened) motion { return motion{RoundOpened: b, rule: *b.Rule} }
 
 func (x motion) submission(it *meeting.Item) meeting.MotionSubmitted {
 	b := x.body()
-	return meeting.MotionSubmitted{Item: it.ID, Submission: meeting.Submission{ID: b.ID, Question: b.Question, Rule: x.rule, Motion: b.Motion}}
+	return meeting.MotionSubmitted{
+		Item: it.ID, Submission: meeting.Submission{ID: b.ID, Question: b.Question, Rule: x.rule, Motion: b.Motion},
+	}
 }
 
 func (c *Context) submit(it *meeting.Item, x motion) dialog.Dialog {
 	asks := c.motionQuestions(x, c.T(text.QuestionHint, c.Own(text.QuestionExample)), c.moved(x.Motion))
-	return c.form(text.Capital(c.T(text.MotionSubmit))+": "+it.Name, asked(asks), func(v []string) (meeting.Body, error) {
-		said, err := answered(asks, v, x)
-		return said.submission(it), err
-	})
+	return c.form(text.Capital(c.T(text.MotionSubmit))+": "+it.Name, asked(asks),
+		func(v []string) (meeting.Body, error) {
+			said, err := answered(asks, v, x)
+			return said.submission(it), err
+		})
 }
 
 // vote opens one on a motion, and what its hands are entered in.
@@ -71,7 +80,11 @@ func (c *Context) putWaiting(it *meeting.Item, next *meeting.Submission) tea.Msg
 	}
 	options := []dialog.Option{
 		{Label: c.T(text.MotionsInTurn), Out: one},
-		{Label: text.Capital(c.T(text.MotionsTogether, len(all))), Note: c.T(text.MotionsTogetherHint), Out: vote(meeting.Put(c.NewID(), all...))},
+		{
+			Label: text.Capital(c.T(text.MotionsTogether, len(all))),
+			Note:  c.T(text.MotionsTogetherHint),
+			Out:   vote(meeting.Put(c.NewID(), all...)),
+		},
 	}
 	if strings.Contains(name.Search(it.Name), "consent") {
 		slices.Reverse(options)
@@ -97,14 +110,17 @@ func (c *Context) divide(r *meeting.Round) []Action {
 	}
 	next := func(c *Context) tea.Msg {
 		done := c.M.Round(r.ID)
-		left := slices.DeleteFunc(slices.Clone(done.Together), func(s *meeting.Submission) bool { return s.ID == done.Division.Out })
+		left := slices.DeleteFunc(slices.Clone(done.Together), func(s *meeting.Submission) bool {
+			return s.ID == done.Division.Out
+		})
 		if len(left) == 0 {
 			left = append(left, &done.Division.Clauses[0])
 		}
 		return vote(meeting.Put(c.NewID(), left...))
 	}
 	return []Action{open([]string{"ctrl+d"}, called, c.May(b), func() dialog.Dialog {
-		return c.form(text.Capital(c.T(called)), asked(asks), func(v []string) (meeting.Body, error) { return answered(asks, v, b) }, next)
+		return c.form(text.Capital(c.T(called)), asked(asks),
+			func(v []string) (meeting.Body, error) { return answered(asks, v, b) }, next)
 	})}
 }
 

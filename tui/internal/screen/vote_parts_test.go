@@ -46,8 +46,11 @@ func TestClausesStandOnLinesOfTheirOwn(t *testing.T) {
 	s.Press("tab", "Priya Nair", "ctrl+s")
 	s.Want("▌ 2. asks the Treasurer to report in June; and")
 	s.Hands("4 1")
-	set := []string{"1. raises the fee to 12 pounds;", "2. asks the Treasurer to report in June; and", "3. thanks the volunteers."}
-	wantLines(t, paper.Minutes(s.M()), append(append([]string{"RESOLVED: That the club"}, set...), "Proposed Priya Nair. Carried, 4 for, 1 against.")...)
+	set := []string{
+		"1. raises the fee to 12 pounds;", "2. asks the Treasurer to report in June; and", "3. thanks the volunteers.",
+	}
+	wantLines(t, paper.Minutes(s.M()),
+		append(append([]string{"RESOLVED: That the club"}, set...), "Proposed Priya Nair. Carried, 4 for, 1 against.")...)
 	wantLines(t, paper.Conclusions(s.M())[0], append([]string{"1. RESOLVED: That the club"}, set...)...)
 }
 
@@ -62,13 +65,16 @@ func TestClausesAreVotedOnOneByOne(t *testing.T) {
 		s.Press("f4")
 		s.Hands("5 0")
 	}
-	s.Minute("Priya Nair moved the following: That the club", "The clauses were voted on separately at the request of Helen Carter.",
+	s.Minute("Priya Nair moved the following: That the club",
+		"The clauses were voted on separately at the request of Helen Carter.",
 		"The question was put on “That the club raises the fee to 12 pounds.” The clause was lost, 1-4.",
-		"“That the club asks the Treasurer to report in June.” The clause was adopted unanimously", "“That the club thanks the volunteers.”")
+		"“That the club asks the Treasurer to report in June.” The clause was adopted unanimously",
+		"“That the club thanks the volunteers.”")
 }
 
 func TestClausesAreTypedAmendedAndDividedInVietnamese(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5", "Cụm thống nhất: a) lập quỹ; b) họp hằng quý.", "ctrl+s", "esc", "ctrl+e")
+	s := story.On(t, story.Begun(5, 5)).Press("f5", "Cụm thống nhất: a) lập quỹ; b) họp hằng quý.", "ctrl+s", "esc",
+		"ctrl+e")
 	s.Press("Cụm thống nhất: a) lập quỹ; b) họp hằng tháng.", "ctrl+s")
 	s.Hands("3 2")
 	s.Press("enter")
@@ -89,7 +95,9 @@ func TestClausesAreTypedAmendedAndDividedInVietnamese(t *testing.T) {
 // handedIn is a meeting for whose first item three motions were handed in before it began, and which has come to that item.
 func handedIn(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, motions ...string) *story.Story {
 	t.Helper()
-	s := story.Speaking(t, l, append(bodies[:1:1], meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
+	s := story.Speaking(t, l,
+		append(bodies[:1:1],
+			meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
 	for i, words := range motions {
 		if i == 0 && l == lang.English {
 			s.Find("hand in")
@@ -104,8 +112,10 @@ func handedIn(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, mo
 }
 
 func TestMotionsThatWereHandedInArePutByWhatComesNext(t *testing.T) {
-	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sodl", "That a typo be made")
-	s.Press("ctrl+o", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab", "right", "right", "ctrl+s")
+	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sodl",
+		"That a typo be made")
+	s.Press("ctrl+o", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab",
+		"right", "right", "ctrl+s")
 	s.Press("ctrl+o", "typo", "enter", "backspace", "ctrl+s")
 	wantLines(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.", "Proposed Priya Nair.",
 		"Motion under item 1: That the van be sold.", "Proposed Priya Nair, seconded Joan Whitby.|")
@@ -114,12 +124,15 @@ func TestMotionsThatWereHandedInArePutByWhatComesNext(t *testing.T) {
 		s.Press("f4") // with another majority each has its vote
 		s.Hands("5 0")
 	}
-	s.Minute("RESOLVED: That nets be bought. Proposed Priya Nair. Carried", "RESOLVED: That the van be sold. Proposed Priya Nair, seconded Joan Whitby.")
-	s.That(s.M().Rounds[0].Rule != s.M().Rounds[1].Rule && len(s.M().Waiting(s.M().Items[0])) == 0, "the rounds are %+v", s.M().Rounds)
+	s.Minute("RESOLVED: That nets be bought. Proposed Priya Nair. Carried",
+		"RESOLVED: That the van be sold. Proposed Priya Nair, seconded Joan Whitby.")
+	s.That(s.M().Rounds[0].Rule != s.M().Rounds[1].Rule && len(s.M().Waiting(s.M().Items[0])) == 0,
+		"the rounds are %+v", s.M().Rounds)
 }
 
 func TestSeveralMotionsGoInOneVoteAndOneIsTakenOut(t *testing.T) {
-	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold", "That Ann be thanked")
+	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold",
+		"That Ann be thanked")
 	s.Press("enter", "f4", "down", "enter")
 	s.Want("▌ - That the van be sold")
 	s.Press("ctrl+d", "right", "tab", "Helen", "enter")
@@ -127,16 +140,20 @@ func TestSeveralMotionsGoInOneVoteAndOneIsTakenOut(t *testing.T) {
 	s.Hands("5 0")
 	s.Press("f4")
 	s.Hands("2 3")
-	wantLines(t, paper.Minutes(s.M()), "“That the van be sold” was taken out for a separate vote at the request of Helen Carter.",
-		"RESOLVED, in one vote:", "That nets be bought (proposed Priya Nair).", "That Ann be thanked (proposed Priya Nair).",
+	wantLines(t, paper.Minutes(s.M()),
+		"“That the van be sold” was taken out for a separate vote at the request of Helen Carter.",
+		"RESOLVED, in one vote:", "That nets be bought (proposed Priya Nair).",
+		"That Ann be thanked (proposed Priya Nair).",
 		"Carried unanimously (5 votes). Present at")
 	wantLines(t, paper.Minutes(s.M()), "MOTION: That the van be sold. Proposed Priya Nair. Lost")
 }
 
 func TestAmericanMinutesSpeakOfAConsentAgenda(t *testing.T) {
-	s := handedIn(t, lang.English, american(story.Committee(5)), "Priya Nair", "That nets be bought", "That it be sold", "That Ann be thanked")
+	s := handedIn(t, lang.English, american(story.Committee(5)), "Priya Nair", "That nets be bought", "That it be sold",
+		"That Ann be thanked")
 	s.Press("enter", "f4", "down", "enter", "ctrl+d", "right", "tab", "enter").Hands("5 0")
-	s.Minute("“That it be sold” was removed from the consent agenda.", "taken up as a consent agenda:", "The consent agenda was adopted")
+	s.Minute("“That it be sold” was removed from the consent agenda.", "taken up as a consent agenda:",
+		"The consent agenda was adopted")
 }
 
 func TestTheMoverOfADividedMotionIsNamedOnce(t *testing.T) {
@@ -148,7 +165,8 @@ func TestTheMoverOfADividedMotionIsNamedOnce(t *testing.T) {
 }
 
 func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
-	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua phương hướng", "Thông qua quy chế")
+	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua phương hướng",
+		"Thông qua quy chế")
 	s.Press("enter", "f4")
 	s.Want("Biểu quyết chung một lần cả 3 nội dung")
 	s.Press("down", "enter")
@@ -159,7 +177,8 @@ func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
 	s.Says(text.MissingMotion, "Bán xe")
 	s.Says(text.MissingMotion, "Mua máy")
 	s.Press("enter")
-	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", "Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
+	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:",
+		"Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
 }
 
 func TestMotionsThatAreCarriedTogetherAreAdoptedOnce(t *testing.T) {
@@ -173,7 +192,8 @@ func TestMotionsThatAreLostTogetherDoNotReadAsAdopted(t *testing.T) {
 	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")
 	s.Hands("1 4")
-	wantLines(t, paper.Conclusions(s.M())[0], "1. Không thông qua các nội dung biểu quyết chung sau:", "Thông qua báo cáo")
+	wantLines(t, paper.Conclusions(s.M())[0], "1. Không thông qua các nội dung biểu quyết chung sau:",
+		"Thông qua báo cáo")
 }
 
 func TestMotionsOfAVoidVoteAreOfferedTogetherAgain(t *testing.T) {
@@ -188,6 +208,7 @@ func TestMotionsOfAVoidVoteAreOfferedTogetherAgain(t *testing.T) {
 
 func TestAMotionOfAnItemThatWasNotReachedIsMinuted(t *testing.T) {
 	motion := meeting.Submission{ID: "m1", Question: "Mua máy", Rule: meeting.MotionRule()}
-	s := story.On(t, append(story.Begun(5, 5), meeting.MotionSubmitted{Item: story.Item(4), Submission: motion}, meeting.Closed{}))
+	s := story.On(t,
+		append(story.Begun(5, 5), meeting.MotionSubmitted{Item: story.Item(4), Submission: motion}, meeting.Closed{}))
 	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.")
 }

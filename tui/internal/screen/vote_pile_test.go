@@ -62,13 +62,15 @@ func TestADigitTypedTooEarlyIsTheVotes(t *testing.T) {
 	s.Unchanged(func() { s.Press("1", "3") })
 	s.Says(text.RollProgress, 0, 5)
 	s.Press("esc", "2", "5", "home", "enter", "1", "2", "enter") // from the list a digit leads elsewhere
-	s.That(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aa-")), "the paper is %+v", s.M().Rounds[0].Papers)
+	s.That(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aa-")), "the paper is %+v",
+		s.M().Rounds[0].Papers)
 	s.That(s.M().RunningItem().ID == story.Item(4) && s.M().Present() == 5, "something else has begun or ended")
 
 	s = story.On(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua chương trình")
 	s.Press("esc", "4 1", "enter")
-	s.That(s.M().Rounds[0].Totals.Names[0] == tally.Votes{Agree: 4, Disagree: 1}, "the hands are %+v", s.M().Rounds[0].Totals)
+	s.That(s.M().Rounds[0].Totals.Names[0] == tally.Votes{Agree: 4, Disagree: 1}, "the hands are %+v",
+		s.M().Rounds[0].Totals)
 }
 
 // Enter pressed twice is no blank paper where the next marks follow; and what follows a question is no answer to it.
@@ -76,13 +78,15 @@ func TestAFastHandAnswersNoQuestion(t *testing.T) {
 	s := story.On(t, story.Counting(3, 3, 3)).Press("5", "enter")
 	s.Enter("1", "", "2", "", "13")
 	p := s.M().Rounds[0].Papers
-	s.That(len(p) == 3 && slices.Equal(p[1].Marks, story.Marks("-a-")) && slices.Equal(p[2].Marks, story.Marks("a-a")), "the papers are %+v", p)
+	s.That(len(p) == 3 && slices.Equal(p[1].Marks, story.Marks("-a-")) && slices.Equal(p[2].Marks, story.Marks("a-a")),
+		"the papers are %+v", p)
 	s.Press("1") // one more than were issued
 	s.Says(text.AskExtra, 3, 4)
 	s.Unchanged(func() { s.Enter("2", "3") })
 	s.Says(text.AskExtra, 3, 4)
 	s.Press("enter", "enter")
-	s.That(len(s.M().Rounds[0].Papers) == 4 && slices.Equal(s.M().Rounds[0].Papers[3].Marks, story.Marks("a--")), "the papers are %+v", s.M().Rounds[0].Papers)
+	s.That(len(s.M().Rounds[0].Papers) == 4 && slices.Equal(s.M().Rounds[0].Papers[3].Marks, story.Marks("a--")),
+		"the papers are %+v", s.M().Rounds[0].Papers)
 }
 
 // A key that is held down is pressed once: Enter enters one paper, and no blank ones after it, nor does it go through the agenda.
@@ -100,7 +104,8 @@ func TestAKeyThatIsHeldDownIsPressedOnce(t *testing.T) {
 	s.Press("tab", "1")
 	running := s.M().RunningItem().ID
 	hold("enter")
-	s.That(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil, "the agenda is at %+v", s.M().RunningItem())
+	s.That(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil, "the agenda is at %+v",
+		s.M().RunningItem())
 	s.Press("space", "Phiếu số 2 bị rách.")
 	hold("esc") // what was typed is not thrown away
 	s.Says(text.FormLeave)
@@ -146,7 +151,8 @@ func TestASideStepLeadsBackToTheCount(t *testing.T) {
 	s.Press("enter")
 	s.Says(text.Exported)
 	s.Press("enter")
-	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("-a-")), "the papers are %+v", s.M().Rounds[0].Papers)
+	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("-a-")), "the papers are %+v",
+		s.M().Rounds[0].Papers)
 }
 
 // sheet is a paper as it was typed.

@@ -36,7 +36,12 @@ func (v *Vote) recountBegin(c *Context, r *meeting.Round) Action {
 		}
 		fields := []dialog.Field{
 			who,
-			{Label: text.PapersBear, Value: loose, Choices: []string{loose, c.T(text.PapersNumbered)}, Hint: c.T(text.PapersBearHint)},
+			{
+				Label:   text.PapersBear,
+				Value:   loose,
+				Choices: []string{loose, c.T(text.PapersNumbered)},
+				Hint:    c.T(text.PapersBearHint),
+			},
 		}
 		return c.form(c.T(text.RecountBegin), fields, func(val []string) (meeting.Body, error) {
 			return meeting.RecountBegun{Round: r.ID, Teller: val[0], Loose: val[1] == loose}, nil
@@ -52,7 +57,10 @@ func (v *Vote) recountActions(c *Context, r *meeting.Round) []Action {
 	if n := len(r.Papers) - len(r.Second.Papers); n > 0 {
 		do := end.Do
 		end.Do = func() tea.Msg {
-			return Open{dialog.NewConfirm(c.Clock, c.T(text.RecountEnd)+"?", []string{c.T(text.RecountShort, n)}, c.T(text.RecountEnd), do())}
+			return Open{
+				dialog.NewConfirm(c.Clock, c.T(text.RecountEnd)+"?", []string{c.T(text.RecountShort, n)},
+					c.T(text.RecountEnd), do()),
+			}
 		}
 	}
 	enter := v.seal(c, r, p)
@@ -85,10 +93,11 @@ func (v *Vote) differPick(c *Context, r *meeting.Round, d meeting.Difference) di
 		}
 		probe := b
 		probe.Reason = "?"
-		why := c.form(c.T(text.DifferSettle, d.Number), []dialog.Field{{Label: text.Reason}}, func(val []string) (meeting.Body, error) {
-			b.Reason = val[0]
-			return b, nil
-		})
+		why := c.form(c.T(text.DifferSettle, d.Number), []dialog.Field{{Label: text.Reason}},
+			func(val []string) (meeting.Body, error) {
+				b.Reason = val[0]
+				return b, nil
+			})
 		return dialog.Option{Label: c.T(word, read), Why: c.why(probe), Out: Open{why}}
 	}
 	first, second := c.readings(r, d)
@@ -110,7 +119,8 @@ func (c *Context) readings(r *meeting.Round, d meeting.Difference) (first, secon
 			return c.T(text.DifferNone)
 		}
 		if r.Rule.Strike { // as the tellers typed it
-			return parts(cmp.Or(numbered(c.T(text.StrikeSign), p.Marks, tally.Disagree), c.T(text.StrikeNone)), p.Spoiled)
+			return parts(cmp.Or(numbered(c.T(text.StrikeSign), p.Marks, tally.Disagree), c.T(text.StrikeNone)),
+				p.Spoiled)
 		}
 		said := []string{numbered("", p.Marks, tally.Agree)}
 		if !brief {
@@ -168,9 +178,12 @@ func (v *Vote) differPage(c *Context, r *meeting.Round) widget.Page {
 		first, second := c.readings(r, d)
 		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(d.Number), first, second}})
 	}
-	columns := []widget.Column{{Width: 3, Right: true}, {Head: text.Capital(c.T(text.DifferFirst, ""))}, {Head: c.T(text.DifferSecond, "")}}
+	columns := []widget.Column{
+		{Width: 3, Right: true}, {Head: text.Capital(c.T(text.DifferFirst, ""))}, {Head: c.T(text.DifferSecond, "")},
+	}
 	d := differences[v.list.at]
-	both := widget.Told(widget.Plain.Say(c.T(text.DifferFirst, reading(c, r, d.First))), widget.Plain.Say(c.T(text.DifferSecond, reading(c, r, d.Second))))
+	both := widget.Told(widget.Plain.Say(c.T(text.DifferFirst, reading(c, r, d.First))),
+		widget.Plain.Say(c.T(text.DifferSecond, reading(c, r, d.Second))))
 	return widget.Page{
 		Head: []widget.Passage{c.subject(r), widget.Told(widget.Lacks.Say(c.T(text.DifferHead)))},
 		List: widget.Listed(columns, rows, v.list.at), Detail: []widget.Passage{both}, Below: 4,

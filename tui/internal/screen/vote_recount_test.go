@@ -21,7 +21,8 @@ func TestAPaperHasTheSameKeysInTheSecondCount(t *testing.T) {
 	s.Press(paper...)
 	r := s.M().Round("r1")
 	first, second := r.Papers[1].Marks, r.Second.Papers[1].Marks
-	s.That(slices.Equal(first, second) && first[1] == tally.Disagree && first[0] == tally.BothBoxes, "the counts read %v and %v", first, second)
+	s.That(slices.Equal(first, second) && first[1] == tally.Disagree && first[0] == tally.BothBoxes,
+		"the counts read %v and %v", first, second)
 }
 
 // Above ten names a number may have two digits. Space ends it; after an arrow it marks the row.
@@ -79,7 +80,10 @@ func TestAMarkTakenOffAnEarlierPaper(t *testing.T) {
 		paper, want string
 		keys        []string
 	}{
-		{"aadd", "addd", nil}, {"aa--", "a---", nil}, {"aaaa", "adaa", []string{"enter"}}, {"aad-", "a-d-", []string{"down", "enter"}},
+		{"aadd", "addd", nil},
+		{"aa--", "a---", nil},
+		{"aaaa", "adaa", []string{"enter"}},
+		{"aad-", "a-d-", []string{"down", "enter"}},
 	} {
 		s := story.On(t, story.Counting(5, 5, 4, c.paper)).Press("5", "enter", "pgup", "2")
 		s.Press(c.keys...)

@@ -18,7 +18,8 @@ import (
 // resultActions are the keys while a round's result is shown; back leaves it.
 func (v *Vote) resultActions(c *Context, r *meeting.Round, back Action) []Action {
 	if r.State != meeting.Open {
-		return slices.Concat(c.reading(r), v.settle(c, r), []Action{v.void(c, r), back}, v.list.moves(c, len(r.Candidates)))
+		return slices.Concat(c.reading(r), v.settle(c, r), []Action{v.void(c, r), back},
+			v.list.moves(c, len(r.Candidates)))
 	}
 	declare, void := v.declare(c, r), v.void(c, r)
 	if verdict, err := r.Count(); err == nil && provisional(r, verdict) {
@@ -44,15 +45,19 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 		return open([]string{"enter"}, text.Declare, c.May(probe), func() dialog.Dialog {
 			hint := c.T(text.UnbalancedHint, text.Problems(c.Lang, body.Verdict.Problems))
 			fields := []dialog.Field{{Label: text.ChairReason, Hint: hint}}
-			return dialog.NewForm(c.T(text.Declare)+": "+r.Subject, fields, c.explain, func(val []string) (tea.Msg, error) {
-				body.Reason = val[0]
-				if val[0] == "" {
-					return nil, &meeting.Refusal{Why: meeting.ErrReason}
-				}
-				lines := []string{roomview.Heading(c.Frame, r), "", c.T(text.ChairReason) + ": " + val[0], ""}
-				lines = append(lines, c.warned(r, mayWin(r, body.Verdict), c.T(text.DeclareWarning))...)
-				return Open{dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), announce(r, body))}, nil
-			})
+			return dialog.NewForm(c.T(text.Declare)+": "+r.Subject, fields, c.explain,
+				func(val []string) (tea.Msg, error) {
+					body.Reason = val[0]
+					if val[0] == "" {
+						return nil, &meeting.Refusal{Why: meeting.ErrReason}
+					}
+					lines := []string{roomview.Heading(c.Frame, r), "", c.T(text.ChairReason) + ": " + val[0], ""}
+					lines = append(lines, c.warned(r, mayWin(r, body.Verdict), c.T(text.DeclareWarning))...)
+					return Open{
+						dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare),
+							announce(r, body)),
+					}, nil
+				})
 		})
 	}
 	return open([]string{"enter"}, text.Declare, c.May(body), func() dialog.Dialog {
@@ -62,13 +67,15 @@ func (v *Vote) declare(c *Context, r *meeting.Round) Action {
 		}
 		above := func(n int) []string {
 			const figures = 3 // lines that a long motion leaves
-			said := widget.FirstLines(strings.Join(widget.Sentences(roomview.InLines(c.Frame, r)), "\n"), min(74, c.W-4), max(1, n-figures))
+			said := widget.FirstLines(strings.Join(widget.Sentences(roomview.InLines(c.Frame, r)), "\n"),
+				min(74, c.W-4), max(1, n-figures))
 			if !roomview.Hidden(r) {
 				said = append(append(said, c.arithmetic(r, body.Verdict, n-len(said)-1)...), "")
 			}
 			return said
 		}
-		return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), announce(r, body)).Above(above)
+		return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), announce(r, body)).
+			Above(above)
 	})
 }
 
@@ -79,7 +86,8 @@ func (c *Context) declareWarnings(r *meeting.Round, v tally.Verdict) []string {
 		lines = append(lines, w, "")
 	}
 	if r.Issued != nil && v.Returned < *r.Issued {
-		lines = append(lines, strings.TrimSpace(c.T(text.DeclareFewer, v.Returned, *r.Issued)+" "+leftWords(c, r, v.Returned)), "")
+		lines = append(lines,
+			strings.TrimSpace(c.T(text.DeclareFewer, v.Returned, *r.Issued)+" "+leftWords(c, r, v.Returned)), "")
 	}
 	if n := r.Unanswered(); r.Method == meeting.RollCallVote && n > 0 {
 		lines = append(lines, c.T(text.DeclareUncalled, n), "")
@@ -136,7 +144,11 @@ func (v *Vote) totalActions(c *Context, r *meeting.Round) []Action {
 	if !r.Counted() {
 		enter.Keys = append([]string{"enter"}, enter.Keys...)
 	} else {
-		actions = append(actions, Action{Keys: []string{"enter", "ctrl+r"}, Name: text.ResultShow, Do: func() tea.Msg { v.result = true; return nil }})
+		actions = append(actions, Action{
+			Keys: []string{"enter", "ctrl+r"},
+			Name: text.ResultShow,
+			Do:   func() tea.Msg { v.result = true; return nil },
+		})
 	}
 	if r.Counted() && r.Method == meeting.ShowOfHands { // who types the hands anew begins with that key
 		anew := func(key string) tea.Msg { return Go{Screen: VoteScreen, Round: r.ID, Press: "space", Type: key} }

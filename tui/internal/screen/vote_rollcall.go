@@ -88,7 +88,9 @@ func (v *Vote) called(c *Context, r *meeting.Round) []*meeting.Unit {
 		}
 	}
 	if v.roll.alphabetical {
-		slices.SortStableFunc(units, func(a, b *meeting.Unit) int { return cmp.Compare(name.Alphabetical(a.Name, b.Name), 0) })
+		slices.SortStableFunc(units, func(a, b *meeting.Unit) int {
+			return cmp.Compare(name.Alphabetical(a.Name, b.Name), 0)
+		})
 	}
 	return units
 }
@@ -101,7 +103,8 @@ func (v *Vote) rollActions(c *Context, r *meeting.Round) []Action {
 	}
 	u := units[v.roll.at]
 	answer := func(keys []string, word lang.Text, mark tally.Mark) Action {
-		a := c.record(keys, word, meeting.AnswerGiven{Round: r.ID, Unit: u.ID, Candidate: r.Candidates[v.roll.on].ID, Mark: mark})
+		a := c.record(keys, word,
+			meeting.AnswerGiven{Round: r.ID, Unit: u.ID, Candidate: r.Candidates[v.roll.on].ID, Mark: mark})
 		do := a.Do
 		a.Do = func() tea.Msg { v.roll.next(r, units, c.M.Head().Seq); return do() }
 		if on := r.Candidates[v.roll.on]; r.Recused(u.ID, on) && mark == tally.Agree { // passed over
@@ -159,7 +162,9 @@ func (v *Vote) rollPage(c *Context, r *meeting.Round) widget.Page {
 		p.Head = append(p.Head, widget.Told(widget.Strong.Say("◂ "+c.T(text.RollFor, on.Name)+" ▸")))
 	}
 	units := v.called(c, r)
-	p.List = widget.Table{Columns: []widget.Column{ordinal(len(units)), {}, {Width: 26}}, Len: len(units), At: v.roll.at}
+	p.List = widget.Table{
+		Columns: []widget.Column{ordinal(len(units)), {}, {Width: 26}}, Len: len(units), At: v.roll.at,
+	}
 	p.List.Row = func(i int) widget.Row {
 		return widget.Row{Cells: []string{strconv.Itoa(i + 1), units[i].Name, v.answer(c, r, units[i], on)}}
 	}

@@ -11,13 +11,17 @@ import (
 )
 
 func TestTheListOpensOnTheRoundThatWasLeft(t *testing.T) {
-	s := story.On(t, append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình", Rule: story.HandsRule()}))
+	s := story.On(t,
+		append(story.Begun(5, 5),
+			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình", Rule: story.HandsRule()}))
 	s.Press("5", "end", "enter", "esc")
 	s.Want("▸  3 Thông qua chương trình")
 }
 
 func TestARollCallAsksNameByName(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method, r.Marks = meeting.RollCallVote, 0 }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	s := story.On(t,
+		append(story.Ruled(func(r *meeting.Rule) { r.Method, r.Marks = meeting.RollCallVote, 0 }),
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
 	s.Press("5", "enter", "enter", "enter", "enter", "enter", "enter")
 	s.Says(text.RollProgress, 5, 5)
 	s.Press("right") // the second name: nobody has been asked
@@ -49,7 +53,9 @@ func TestAFurtherRoundSaysWhy(t *testing.T) {
 }
 
 func TestTotalsSayWhyPapersAreInvalid(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+	s := story.On(t,
+		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	s.Press("5", "enter", "enter")
 	s.Fill("5", "2", "rách", "0", "3", "0", "0")
 	s.Explains(text.ErrReasons, "rách")
@@ -60,17 +66,24 @@ func TestTotalsSayWhyPapersAreInvalid(t *testing.T) {
 }
 
 func TestTotalsBeginWithTheFirstName(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+	s := story.On(t,
+		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	s.Press("5", "enter", "3 2", "tab", "2 3", "tab", "0 5", "ctrl+s")
 	got := s.M().Rounds[0].Totals
-	s.That(got != nil && got.Returned == 5 && got.Names[0].Agree == 3 && got.Names[2].Disagree == 5, "the totals are %+v", got)
+	s.That(got != nil && got.Returned == 5 && got.Names[0].Agree == 3 && got.Names[2].Disagree == 5,
+		"the totals are %+v", got)
 }
 
 func TestTheCeilingWarnsBeforeTheResultIsDeclared(t *testing.T) {
 	title := story.Conference(5).Titles[0]
 	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "hướng dẫn"}
-	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title}, meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5},
-		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}))
+	s := story.On(t,
+		append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title},
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5},
+			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")},
+			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")},
+			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}))
 	warning := text.CeilingWarning.In(lang.Vietnamese, 2, 5, "1/5", "hướng dẫn")
 	s.Press("5", "enter", "ctrl+r")
 	s.Resize(160, 45)
@@ -91,7 +104,8 @@ func TestVoidingASealedRoundTellsNoTotals(t *testing.T) {
 }
 
 func TestARoundVoidedBeforeItsPapersWereIssuedSaysWhy(t *testing.T) {
-	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.Ministry})).Press("5", "enter", "delete")
+	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.Ministry})).
+		Press("5", "enter", "delete")
 	s.Fill("Nhầm danh sách")
 	s.Says(text.VoidBecause, "Nhầm danh sách")
 	s.Want("Cờ thi đua Ngành")

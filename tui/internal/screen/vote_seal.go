@@ -38,7 +38,9 @@ func (v *Vote) sealOrAsk(c *Context, r *meeting.Round, record Record, p meeting.
 	issued := *r.Issued
 	a := Action{Keys: []string{"enter"}, Name: text.PaperSeal, Why: c.May(record.Body), Decides: true}
 	if _, first := record.Body.(meeting.PaperSealed); first && untouched(p) && p.Number > issued { // the pile is through
-		return Action{Keys: []string{"enter"}, Name: text.ResultShow, Do: func() tea.Msg { v.result = true; return nil }}
+		return Action{
+			Keys: []string{"enter"}, Name: text.ResultShow, Do: func() tea.Msg { v.result = true; return nil },
+		}
 	}
 	a.Do = func() tea.Msg {
 		question := func(lines ...string) *dialog.Confirm {
@@ -77,12 +79,13 @@ func (v *Vote) mend(c *Context, r *meeting.Round, p meeting.Paper) Action {
 	probe.Reason = "?" // asked for in the form
 	name := lang.Same("%s %d").With(text.PaperMend, body.Paper)
 	return open([]string{"enter"}, name, c.May(probe), func() dialog.Dialog {
-		return c.form(c.T(name), []dialog.Field{{Label: text.Reason, Hint: c.T(text.MendHint)}}, func(val []string) (meeting.Body, error) {
-			if body.Reason = val[0]; !isReason(body.Reason) {
-				return nil, &meeting.Refusal{Why: meeting.ErrReason}
-			}
-			return body, nil
-		}, Go{Screen: VoteScreen, Round: r.ID})
+		return c.form(c.T(name), []dialog.Field{{Label: text.Reason, Hint: c.T(text.MendHint)}},
+			func(val []string) (meeting.Body, error) {
+				if body.Reason = val[0]; !isReason(body.Reason) {
+					return nil, &meeting.Refusal{Why: meeting.ErrReason}
+				}
+				return body, nil
+			}, Go{Screen: VoteScreen, Round: r.ID})
 	})
 }
 

@@ -26,10 +26,18 @@ func (v *Vote) settle(c *Context, r *meeting.Round) []Action {
 		if len(r.Verdict.Tied) > 0 {
 			label = text.RunOffOpen
 		}
-		options := []dialog.Option{{Label: text.Capital(c.T(text.Of(t.Rule.Method, label))), Why: c.why(again), Out: Open{c.openForm(t, again, true)}}}
+		options := []dialog.Option{
+			{
+				Label: text.Capital(c.T(text.Of(t.Rule.Method, label))),
+				Why:   c.why(again),
+				Out:   Open{c.openForm(t, again, true)},
+			},
+		}
 		if !t.Closed { // names come before a further ballot
 			names := Build(func() dialog.Dialog { return (&Nominations{}).pick(c, t, GoOn{}) })
-			options[0] = dialog.Option{Label: c.T(text.DueMore, t.Name), Out: []tea.Msg{Go{Screen: NominationsScreen, Title: t.ID}, names}}
+			options[0] = dialog.Option{
+				Label: c.T(text.DueMore, t.Name), Out: []tea.Msg{Go{Screen: NominationsScreen, Title: t.ID}, names},
+			}
 		}
 		ways := c.M.WaysFor(t.Office)
 		for _, w := range r.Ties { // what the rule says is on offer
@@ -42,7 +50,8 @@ func (v *Vote) settle(c *Context, r *meeting.Round) []Action {
 				continue
 			}
 			name := text.Capital(c.T(text.Of(r.Method, text.Ways[w])))
-			options = append(options, dialog.Option{Label: name, Why: c.why(v.probeWay(c, r, w)), Out: Open{v.settleForm(c, r, w)}})
+			options = append(options,
+				dialog.Option{Label: name, Why: c.why(v.probeWay(c, r, w)), Out: Open{v.settleForm(c, r, w)}})
 		}
 		return dialog.NewPick(c.T(text.SettleName)+": "+r.Subject, options, nil).FromPossible()
 	})}
@@ -58,7 +67,9 @@ func (v *Vote) probeWay(c *Context, r *meeting.Round, w meeting.Way) meeting.Rou
 			chosen = append(chosen, tiedIDs(r)[find(r.Verdict.Tied, n)])
 		}
 	}
-	return meeting.RoundSettled{ID: "probe", Round: r.ID, Way: w, Chosen: chosen[:min(seats(r, w), len(chosen))], Reason: "?", Witnesses: "?"}
+	return meeting.RoundSettled{
+		ID: "probe", Round: r.ID, Way: w, Chosen: chosen[:min(seats(r, w), len(chosen))], Reason: "?", Witnesses: "?",
+	}
 }
 
 // seats is how many must be chosen in a way.
@@ -94,7 +105,9 @@ func (v *Vote) settleForm(c *Context, r *meeting.Round, w meeting.Way) dialog.Di
 	}
 	choices := append([]string{""}, r.Verdict.Tied...)
 	for i := range n {
-		fields = append(fields, dialog.Field{Label: text.SettleSeat.With(i + 1), Choices: choices, Value: names[i], Hint: c.T(text.SettleHint)})
+		fields = append(fields, dialog.Field{
+			Label: text.SettleSeat.With(i + 1), Choices: choices, Value: names[i], Hint: c.T(text.SettleHint),
+		})
 	}
 	fields = append(fields, dialog.Field{Label: text.Reason, Value: reason, Hint: c.T(text.HallTextHint)})
 	if w == meeting.Lot {
@@ -114,9 +127,15 @@ func (v *Vote) settleForm(c *Context, r *meeting.Round, w meeting.Way) dialog.Di
 		}
 		return b, nil
 	}).Asking(func(decided tea.Msg) tea.Msg {
-		said := text.Capital(countview.SettledBy(c.Frame, r, &meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
-		lines := []string{roomview.Heading(c.Frame, r), "", said, "", c.T(text.Reason) + ": " + b.Reason, "", c.T(text.SettleWarning)}
-		return Open{dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), c.warned(r, names, lines...), c.T(text.Declare), decided)}
+		said := text.Capital(countview.SettledBy(c.Frame, r,
+			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
+		lines := []string{
+			roomview.Heading(c.Frame, r), "", said, "", c.T(text.Reason) + ": " + b.Reason, "", c.T(text.SettleWarning),
+		}
+		return Open{
+			dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), c.warned(r, names, lines...), c.T(text.Declare),
+				decided),
+		}
 	})
 }
 

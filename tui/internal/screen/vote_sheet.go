@@ -20,13 +20,16 @@ func (c *Context) sheetChoice() []Action {
 		return nil
 	}
 	return []Action{open(nil, text.SheetChoose, nil, func() dialog.Dialog {
-		group, chosen := dialog.Group{Name: text.SheetWhich}, slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Shared })
+		group, chosen := dialog.Group{Name: text.SheetWhich}, slices.ContainsFunc(titles, func(t *meeting.Title) bool {
+			return t.Shared
+		})
 		for _, t := range titles {
 			group.Items, group.On = append(group.Items, t.Name), append(group.On, t.Shared || !chosen)
 		}
-		return dialog.NewChecks(text.Capital(c.T(text.SheetChoose)), []dialog.Group{group}, func(ticked []dialog.Group) tea.Msg {
-			return c.share(titles, ticked[0].On)
-		})
+		return dialog.NewChecks(text.Capital(c.T(text.SheetChoose)), []dialog.Group{group},
+			func(ticked []dialog.Group) tea.Msg {
+				return c.share(titles, ticked[0].On)
+			})
 	})}
 }
 
@@ -57,7 +60,9 @@ func (c *Context) sheetField(t *meeting.Title, sheet []*meeting.Title) dialog.Fi
 		names = append(names, o.Name)
 	}
 	choices := []string{c.T(text.SheetHead, len(sheet)), c.T(text.SheetAlone, t.Name)}
-	return dialog.Field{Label: text.SheetLabel, Choices: choices, Value: choices[0], Notes: []string{strings.Join(names, "; "), ""}}
+	return dialog.Field{
+		Label: text.SheetLabel, Choices: choices, Value: choices[0], Notes: []string{strings.Join(names, "; "), ""},
+	}
 }
 
 // sheetOpened opens the ballot on all titles of a sheet.

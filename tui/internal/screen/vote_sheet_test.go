@@ -16,7 +16,8 @@ import (
 
 // standing is a meeting at its ballot, with closed lists of so many of its members for each title.
 func standing(begun []meeting.Body, titles []meeting.NewTitle, names ...int) []meeting.Body {
-	bodies := append(story.With(begun, func(s *meeting.Setup) { s.Titles = titles }), meeting.ItemBegun{Item: story.Item(4)})
+	bodies := append(story.With(begun, func(s *meeting.Setup) { s.Titles = titles }),
+		meeting.ItemBegun{Item: story.Item(4)})
 	for i, t := range titles {
 		for n := range names[i] {
 			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(t.ID, "-", n)), Unit: story.Unit(i + n + 1)}
@@ -35,7 +36,8 @@ func councilOfNine() []meeting.Body {
 		return meeting.NewTitle{ID: id, Name: name, Rule: rule, Shared: true}
 	}
 	return standing(story.Begun(9, 8), []meeting.NewTitle{
-		title("a", "Cờ thi đua", tally.Fraction{Num: 4, Den: 5}), title("b", "Huân chương", tally.Fraction{Num: 9, Den: 10}),
+		title("a", "Cờ thi đua", tally.Fraction{Num: 4, Den: 5}),
+		title("b", "Huân chương", tally.Fraction{Num: 9, Den: 10}),
 		title("c", "Bằng khen", tally.Fraction{Num: 1, Den: 2}),
 	}, 3, 1, 2)
 }
@@ -60,7 +62,8 @@ func onPaper(t *testing.T, documents []paper.Document, once ...string) {
 
 func TestACouncilOfNineDecidesSixCasesWithNinePapers(t *testing.T) {
 	s := story.On(t, councilOfNine())
-	onPaper(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ", "6 Bằng khen: Thanh tra Bộ", "Mỗi nội dung được kiểm riêng")
+	onPaper(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ", "6 Bằng khen: Thanh tra Bộ",
+		"Mỗi nội dung được kiểm riêng")
 	onPaper(t, paper.BlankCounts(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
 	onPaper(t, paper.TallySheets(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
 	s.Want("Bỏ phiếu chung cho 3 nội dung")
@@ -76,7 +79,8 @@ func TestACouncilOfNineDecidesSixCasesWithNinePapers(t *testing.T) {
 	s.Restart()
 	s.Row("Cờ thi đua: Vụ Tổ chức cán bộ", "[✓]")
 	for _, r := range s.M().Rounds {
-		s.That(len(r.Papers) == 6 && r.Written == 1, "%s has %d papers, %d in writing", r.Subject, len(r.Papers), r.Written)
+		s.That(len(r.Papers) == 6 && r.Written == 1, "%s has %d papers, %d in writing", r.Subject, len(r.Papers),
+			r.Written)
 	}
 	s.Enter("4", "124", "2")
 	s.Press("pgup", "1", "enter")
@@ -104,7 +108,9 @@ func TestACouncilOfNineDecidesSixCasesWithNinePapers(t *testing.T) {
 
 func TestAClubElectsOnOnePaperAndATieGoesOnAlone(t *testing.T) {
 	office := func(id meeting.ID, name string, seats int) meeting.NewTitle {
-		n := meeting.NewTitle{ID: id, Name: name, Office: meeting.DeputyOffice, Rule: meeting.ElectionRule(meeting.Britain).Rule}
+		n := meeting.NewTitle{
+			ID: id, Name: name, Office: meeting.DeputyOffice, Rule: meeting.ElectionRule(meeting.Britain).Rule,
+		}
 		n.Rule.Quota, n.Rule.Marks = seats, seats
 		return n
 	}
@@ -137,11 +143,14 @@ func TestAClubElectsOnOnePaperAndATieGoesOnAlone(t *testing.T) {
 }
 
 func TestATellerEntersWholeSheetsAndASecondOneIsToldWhyNot(t *testing.T) {
-	opened := meeting.RoundOpened{ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}, {ID: "r3", Title: "c"}}}
+	opened := meeting.RoundOpened{
+		ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}, {ID: "r3", Title: "c"}},
+	}
 	seat := func(of string) func(*tui.Options) {
 		return func(o *tui.Options) { o.Seat = &tui.Seat{Of: of, Name: "Lan"} }
 	}
-	s := story.On(t, append(councilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}), seat(meeting.CountSeat))
+	s := story.On(t, append(councilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}),
+		seat(meeting.CountSeat))
 	s.Enter("146", "2")
 	s.Press("ctrl+z")
 	s.Enter("25")

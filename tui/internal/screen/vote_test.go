@@ -20,7 +20,8 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 	s.Press("ctrl+z")
 	s.Enter("12", "12", "12", "123")
 	first := s.M().Rounds[0]
-	s.That(len(first.Papers) == 6 && first.Invalid(first.Papers[5]) == tally.ReasonOverMarked, "the papers are %+v", first.Papers)
+	s.That(len(first.Papers) == 6 && first.Invalid(first.Papers[5]) == tally.ReasonOverMarked, "the papers are %+v",
+		first.Papers)
 
 	// The second teller reads the third paper differently, and sees no totals meanwhile.
 	s.Press("ctrl+k")
@@ -30,7 +31,8 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 	s.Enter("12", "12", "1", "12", "12", "123")
 	s.Press("ctrl+k")
 	s.Says(text.DifferHead)
-	s.That(s.M().Check(meeting.RoundDeclared{Round: first.ID, Calculator: 1}, s.Now()) != nil, "a result can be declared while the counts differ")
+	s.That(s.M().Check(meeting.RoundDeclared{Round: first.ID, Calculator: 1}, s.Now()) != nil,
+		"a result can be declared while the counts differ")
 	s.Press("enter", "enter") // as the first count read it
 	s.Fill("Đọc lại phiếu")
 
@@ -47,7 +49,8 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 	s.Press("enter")
 	s.Declare()
 	second := s.M().Rounds[1]
-	s.That(second.State == meeting.Declared && second.Verdict.Blank == 1 && len(second.Candidates) == 2, "the run-off is %+v", second)
+	s.That(second.State == meeting.Declared && second.Verdict.Blank == 1 && len(second.Candidates) == 2,
+		"the run-off is %+v", second)
 	s.Says(text.ElectedAre, "Văn phòng Bộ")
 
 	// The roll call: the unit itself is not asked, so four of five are enough.
@@ -57,10 +60,12 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 	s.Press("enter", "enter", "enter", "enter", "-") // Enter has passed the recused unit over
 	s.Press("ctrl+r", "enter", "enter")
 	roll := s.M().Rounds[2].Verdict.Names[0]
-	s.That(roll.Recused == 1 && roll.Base == 5 && roll.Needed == 4 && roll.Agree == 4 && roll.Elected, "the roll call came to %+v", roll)
+	s.That(roll.Recused == 1 && roll.Base == 5 && roll.Needed == 4 && roll.Agree == 4 && roll.Elected,
+		"the roll call came to %+v", roll)
 
 	// The minutes tell all of it.
-	s.Minute("80%", "đánh dấu quá số lượng", "bằng phiếu", "Đại diện Thanh tra Bộ", "không biểu quyết về chính đơn vị mình", "83,33%")
+	s.Minute("80%", "đánh dấu quá số lượng", "bằng phiếu", "Đại diện Thanh tra Bộ",
+		"không biểu quyết về chính đơn vị mình", "83,33%")
 }
 
 func TestAQuestionIsVotedOnByHands(t *testing.T) {
@@ -101,7 +106,8 @@ func TestATitleIsVotedOnByTotals(t *testing.T) {
 	s.Fill("1 2")
 	s.Want("4", "3", "1")
 	got := s.M().Rounds[0].Totals
-	s.That(got.Returned == 5 && got.Invalid == 1 && got.Valid == 4 && got.Reasons["rách"] == 1 && got.Names[2] == tally.Votes{Agree: 1, Disagree: 2, None: 1}, "the totals are %+v", got)
+	s.That(got.Returned == 5 && got.Invalid == 1 && got.Valid == 4 && got.Reasons["rách"] == 1 && got.Names[2] == tally.Votes{Agree: 1, Disagree: 2, None: 1},
+		"the totals are %+v", got)
 	s.Press("ctrl+r")
 	s.Want("✓ Vụ Tổ chức cán bộ", "✓ Văn phòng Bộ")
 }
@@ -124,7 +130,8 @@ func TestPapersAreEnteredOneByOne(t *testing.T) {
 	s.Row("Vụ Tổ chức cán bộ", "[–]")
 	s.Says(text.PaperInvalid, text.Reasoned(lang.Vietnamese, tally.ReasonBoth))
 	s.Press("*", "space", "enter")
-	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("ad--")), "the second paper is %v", s.M().Rounds[0].Papers[1].Marks)
+	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("ad--")), "the second paper is %v",
+		s.M().Rounds[0].Papers[1].Marks)
 
 	s.Press("1", "2", "3") // more than the two the rule allows
 	s.Says(text.PaperInvalid, text.Reasoned(lang.Vietnamese, tally.ReasonOverMarked))
@@ -164,7 +171,8 @@ func TestAnEarlierPaperIsMendedWithAReason(t *testing.T) {
 	s.Explains(meeting.ErrReason)
 	s.Fill("đọc nhầm")
 	p := s.M().Rounds[0].Papers[1]
-	s.That(slices.Equal(p.Marks, story.Marks("aa--")) && len(p.Mends) == 1 && p.Mends[0].Reason == "đọc nhầm", "the paper is %+v", p)
+	s.That(slices.Equal(p.Marks, story.Marks("aa--")) && len(p.Mends) == 1 && p.Mends[0].Reason == "đọc nhầm",
+		"the paper is %+v", p)
 	s.Row("Vụ Hợp tác quốc tế", "1")
 	s.Says(text.PaperNext, 4) // the hand is back
 	s.Refuses("pgdown", text.ErrNoPaper)
@@ -184,7 +192,8 @@ func TestAResultIsDeclaredAfterAQuestionThatWasRead(t *testing.T) {
 	})
 	s.Press("enter", "enter")
 	r := s.M().Rounds[0]
-	s.That(r.State == meeting.Declared && len(r.Verdict.Elected) == 2, "the round is %s, %v", r.State, r.Verdict.Elected)
+	s.That(r.State == meeting.Declared && len(r.Verdict.Elected) == 2, "the round is %s, %v", r.State,
+		r.Verdict.Elected)
 	s.That(len(s.M().Decisions) == 1, "the result is no decision")
 	s.Refuses("ctrl+z", meeting.ErrDeclaredFinal)
 }
@@ -225,11 +234,13 @@ func TestATieGoesToARunOff(t *testing.T) {
 	s.Press("enter")
 	s.Fill("Một đơn vị nhận hai phiếu") // six papers of five units
 	s.Press("enter")
-	s.That(slices.Equal(s.M().Rounds[0].Verdict.Tied, []string{"Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế"}), "tied are %v", s.M().Rounds[0].Verdict.Tied)
+	s.That(slices.Equal(s.M().Rounds[0].Verdict.Tied, []string{"Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế"}),
+		"tied are %v", s.M().Rounds[0].Verdict.Tied)
 	s.Press("enter", "enter", "enter") // the hall sees the tie; of the ways to settle it the first is a further round
 	s.Press("ctrl+s")
 	m := s.M()
-	s.That(len(m.Rounds) == 2 && len(m.Rounds[1].Candidates) == 2 && m.Rounds[1].Rule.Quota == 1 && m.Rounds[1].Rule.Marks == 1, "the run-off is %+v", m.Rounds[1])
+	s.That(len(m.Rounds) == 2 && len(m.Rounds[1].Candidates) == 2 && m.Rounds[1].Rule.Quota == 1 && m.Rounds[1].Rule.Marks == 1,
+		"the run-off is %+v", m.Rounds[1])
 	s.Want(text.RoundNumber.In(lang.Vietnamese, 2))
 	s.That(m.Rounds[1].Again == "Bằng phiếu cho 1 chỉ tiêu còn lại", "its reason is %q", m.Rounds[1].Again)
 }
@@ -279,13 +290,16 @@ func TestAResultThatIsNotFinishedIsNotOfferedFirst(t *testing.T) {
 // The question covers the result: it says again what is needed and what each name has. At 80×24 it had the numbers of two
 // names only, whatever room there was.
 func TestWhatIsDeclaredIsSaidInTheQuestion(t *testing.T) {
-	s := story.On(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).Press("5", "enter", "ctrl+r", "enter")
-	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)", text.DeclareQuestion[lang.Vietnamese], "Enter công bố kết quả")
+	s := story.On(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).
+		Press("5", "enter", "ctrl+r", "enter")
+	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)",
+		text.DeclareQuestion[lang.Vietnamese], "Enter công bố kết quả")
 	for _, n := range story.UnitNames[2:6] {
 		s.Want(n + ": Được 0 (0%)")
 	}
 	s.Want("và 7 tên khác", "Sau khi công bố không hoàn tác được", text.No[lang.Vietnamese])
-	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: story.Ministry},
+	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
+		meeting.RoundOpened{ID: "r1", Title: story.Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
 	s = story.On(t, sealed).Press("5", "enter", "ctrl+r", "enter")
 	s.Want(text.DeclareQuestion[lang.Vietnamese])

@@ -25,38 +25,44 @@ func (c *Context) totalsForm(r *meeting.Round) dialog.Dialog {
 		{Label: text.ReturnedLabel, Value: strconv.Itoa(old.Returned)},
 		{Label: text.InvalidLabel, Value: strconv.Itoa(old.Invalid)},
 		{Label: text.InvalidReasons, Aside: true, Value: reasonsText(old.Reasons), Hint: c.T(text.InvalidReasonsHint)},
-		{Label: text.BlankPapers, Value: strconv.Itoa(old.Blank), Hint: c.T(text.BlankPapersHint), Unasked: r.Rule.Strike},
+		{
+			Label:   text.BlankPapers,
+			Value:   strconv.Itoa(old.Blank),
+			Hint:    c.T(text.BlankPapersHint),
+			Unasked: r.Rule.Strike,
+		},
 	}
 	heads := len(fields)
-	return c.form(c.T(text.TotalsEnter)+": "+r.Subject, append(fields, c.votes(r, old)...), func(val []string) (meeting.Body, error) {
-		t := tally.Totals{}
-		for _, asked := range []struct {
-			field int
-			to    *int
-		}{{0, &t.Returned}, {1, &t.Invalid}, {3, &t.Blank}} {
-			n, err := number(val[asked.field])
-			if err != nil {
+	return c.form(c.T(text.TotalsEnter)+": "+r.Subject, append(fields, c.votes(r, old)...),
+		func(val []string) (meeting.Body, error) {
+			t := tally.Totals{}
+			for _, asked := range []struct {
+				field int
+				to    *int
+			}{{0, &t.Returned}, {1, &t.Invalid}, {3, &t.Blank}} {
+				n, err := number(val[asked.field])
+				if err != nil {
+					return nil, err
+				}
+				*asked.to = n
+			}
+			t.Valid = t.Returned - t.Invalid
+			var err error
+			if t.Reasons, err = readReasons(val[2]); err != nil {
 				return nil, err
 			}
-			*asked.to = n
-		}
-		t.Valid = t.Returned - t.Invalid
-		var err error
-		if t.Reasons, err = readReasons(val[2]); err != nil {
-			return nil, err
-		}
-		for i, s := range val[heads:] {
-			votes, err := readVotes(s, t.Valid, r.Recusals(r.Candidates[i]))
-			if err == nil && r.Rule.Strike {
-				votes, err = leftOrStruck(votes, len(votesTyped(s)))
+			for i, s := range val[heads:] {
+				votes, err := readVotes(s, t.Valid, r.Recusals(r.Candidates[i]))
+				if err == nil && r.Rule.Strike {
+					votes, err = leftOrStruck(votes, len(votesTyped(s)))
+				}
+				if err != nil {
+					return nil, err
+				}
+				t.Names = append(t.Names, votes)
 			}
-			if err != nil {
-				return nil, err
-			}
-			t.Names = append(t.Names, votes)
-		}
-		return meeting.TotalsEntered{Round: r.ID, Totals: t}, nil
-	})
+			return meeting.TotalsEntered{Round: r.ID, Totals: t}, nil
+		})
 }
 
 // leftOrStruck are the votes on a name that each valid paper leaves or strikes out, of which so many numbers were typed.
@@ -65,7 +71,9 @@ func leftOrStruck(v tally.Votes, typed int) (tally.Votes, error) {
 		v.Disagree, v.None, v.Computed = v.None, 0, tally.Disagree
 	}
 	if v.None > 0 {
-		return v, &meeting.Refusal{Why: text.ErrVotesStruck, Details: []any{v.Agree + v.Disagree, v.Agree + v.Disagree + v.None}}
+		return v, &meeting.Refusal{
+			Why: text.ErrVotesStruck, Details: []any{v.Agree + v.Disagree, v.Agree + v.Disagree + v.None},
+		}
 	}
 	return v, nil
 }

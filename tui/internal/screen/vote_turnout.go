@@ -83,7 +83,8 @@ func turnouts(f widget.Frame, m *meeting.Meeting, marked meeting.UnitsMarked, to
 
 // turnout says how many vote in a round now that a unit has come or gone, and how many are needed.
 func turnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *meeting.Unit) string {
-	here, votes := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID), slices.Contains(r.Electorate, u.ID)
+	here, votes := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID), slices.Contains(r.Electorate,
+		u.ID)
 	words := f.T(text.TurnoutVoting, r.Voters())
 	if n := needed(r); n > 0 {
 		words = f.T(text.TurnoutNeeded, n, r.Voters())
@@ -117,7 +118,9 @@ func (c *Context) handPaper(rounds ...*meeting.Round) []Action {
 	for _, r := range rounds {
 		if late := c.M.Unserved(r); len(late) > 0 {
 			name := c.Filled(text.PaperHand, late[0].Name)
-			return []Action{c.record([]string{strings.ToLower(paperKey)}, name, meeting.PaperHanded{Round: r.ID, Unit: late[0].ID})}
+			return []Action{
+				c.record([]string{strings.ToLower(paperKey)}, name, meeting.PaperHanded{Round: r.ID, Unit: late[0].ID}),
+			}
 		}
 	}
 	return nil

@@ -58,7 +58,8 @@ func TestHandsAreCountedAmongThoseWhoAreStillThere(t *testing.T) {
 	s.Fill("2 1") // counted once more, of the three who are left
 	s.Declare()
 	s.Says(text.MotionCarried)
-	s.Minute("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. Đồng ý: 02; không đồng ý: 01", "Hội nghị thông qua")
+	s.Minute("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. Đồng ý: 02; không đồng ý: 01",
+		"Hội nghị thông qua")
 }
 
 func TestWhoComesWhileHandsAreAwaitedIsCounted(t *testing.T) {
@@ -161,7 +162,9 @@ func TestAStrayKeyBeforeAQuestionIsTold(t *testing.T) {
 
 // The hand goes back to the name that was being voted on.
 func TestTheNameVotedOnStaysWhoeverComes(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	s := story.On(t,
+		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
 	s.Press("5", "enter", "enter", "enter", "enter", "enter", "-", "enter", "-")
 	s.Says(text.RollProgress, 1, 5)
 	tick(s, 5)
@@ -198,7 +201,9 @@ func TestWhatIsTypedForARefusedBoxDoesNothing(t *testing.T) {
 // Each name is begun at its first unit: by its key, or by the one that went from unit to unit.
 func TestTheNextNameIsCalledFromTheFirstUnitOn(t *testing.T) {
 	for _, key := range []string{"right", "enter"} {
-		s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+		s := story.On(t,
+			append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
+				meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
 		s.Press("5", "enter", "enter", "enter", "enter", "enter", "-")
 		s.Says(text.RollProgress, 5, 5)
 		s.Unchanged(func() { s.Press(key) })
@@ -206,13 +211,16 @@ func TestTheNextNameIsCalledFromTheFirstUnitOn(t *testing.T) {
 		s.Want("▸  1 Văn phòng Bộ")
 		s.Press("-")
 		r := s.M().Rounds[0]
-		s.That(r.Vote(story.Unit(1)).Marks[1] == tally.Disagree && r.Vote(story.Unit(5)).Marks[0] == tally.Disagree && r.UnansweredOn(1) == 4, "the answers are %+v", r.Votes)
+		s.That(r.Vote(story.Unit(1)).Marks[1] == tally.Disagree && r.Vote(story.Unit(5)).Marks[0] == tally.Disagree && r.UnansweredOn(1) == 4,
+			"the answers are %+v", r.Votes)
 	}
 }
 
 // After an answer that was taken back or set right the hand is where it was: at whom is to answer.
 func TestACorrectedAnswerIsThatUnits(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }), meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	s := story.On(t,
+		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
+			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
 	said := func(want string) {
 		t.Helper()
 		var got strings.Builder
@@ -252,6 +260,7 @@ func TestWhoComesLateIsOfferedAPaper(t *testing.T) {
 	s.Says(text.DeclareFewer, 4, 5)
 	s.Want("Thanh tra Bộ")
 	s.Press("enter") // no reason is asked for
-	s.That(s.M().Rounds[0].State == meeting.Declared && s.M().Rounds[0].Reason == "", "the round is %+v", s.M().Rounds[0])
+	s.That(s.M().Rounds[0].State == meeting.Declared && s.M().Rounds[0].Reason == "", "the round is %+v",
+		s.M().Rounds[0])
 	s.Minute("Số phiếu phát ra: 05; thu về: 04", "Theo điểm danh, ra về trước khi có kết quả: Thanh tra Bộ.")
 }

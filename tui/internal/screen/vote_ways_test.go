@@ -34,8 +34,13 @@ func TestATieIsSettledByTheWaysThereAre(t *testing.T) {
 		choose func(s *story.Story)
 		words  string
 	}{
-		meeting.HigherScore: {func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Điểm cao hơn 2 điểm") }, "Điểm cao hơn 2 điểm"},
-		meeting.ChairWay:    {func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Chủ trì kết luận") }, "Chủ trì kết luận"},
+		meeting.HigherScore: {
+			func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Điểm cao hơn 2 điểm") },
+			"Điểm cao hơn 2 điểm",
+		},
+		meeting.ChairWay: {
+			func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Chủ trì kết luận") }, "Chủ trì kết luận",
+		},
 		meeting.Lot: {func(s *story.Story) {
 			s.Press("right")
 			s.Fill(story.AsItIs, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
@@ -44,7 +49,9 @@ func TestATieIsSettledByTheWaysThereAre(t *testing.T) {
 			s.Press("right")
 			s.Fill(story.AsItIs, "Chủ trì đồng ý cho Văn phòng Bộ")
 		}, "theo phiếu của chủ tọa"},
-		meeting.Council:   {func(s *story.Story) { s.Says(text.HallTextHint); s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định"},
+		meeting.Council: {
+			func(s *story.Story) { s.Says(text.HallTextHint); s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định",
+		},
 		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
 	} {
 		t.Run(string(way), func(t *testing.T) {
@@ -66,7 +73,8 @@ func TestATieIsSettledByTheWaysThereAre(t *testing.T) {
 
 // A body of persons that scores nobody, and has none above it, is offered neither to settle a tie.
 func TestATieIsNotSettledByWhatThereIsNot(t *testing.T) {
-	s := story.On(t, story.With(story.OfPersons(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).Press("5", "enter")
+	s := story.On(t, story.With(story.OfPersons(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
+		Press("5", "enter")
 	s.Declare()
 	s.Press("enter")
 	s.Want("Bốc thăm", "Để trống chỉ tiêu còn lại")
@@ -154,7 +162,8 @@ func TestAUnitChangesItsVoteBeforeTheCallIsClosed(t *testing.T) {
 
 // Enter once more after the last unit made a yes of its no.
 func TestEnterAfterTheLastOfARollCallChangesNothing(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "enter", "enter", "enter", "-")
+	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "enter",
+		"enter", "enter", "-")
 	s.Unchanged(func() { s.Press("enter") })
 	s.Says(text.Declare) // the result
 	s.Press("esc", "end", "+")
@@ -167,7 +176,8 @@ func TestTheHallAgreesWithoutACount(t *testing.T) {
 	s.Says(text.AskWait)
 	s.Press("enter", "enter", "enter", "enter")
 	r := s.M().Rounds[0]
-	s.That(r.State == meeting.Declared && r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 0, "the consensus is %+v", r.Verdict)
+	s.That(r.State == meeting.Declared && r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 0,
+		"the consensus is %+v", r.Verdict)
 	s.Hall("decided", "Thông qua chương trình", "Đã thông qua")
 	s.Minute("nhất trí")
 }
@@ -192,13 +202,16 @@ func TestAllOfAProfileIsTaken(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	rule := s.M().Titles[0].Rule
 	rule.Quota, rule.Marks = 3, 4
-	kept, err := json.Marshal([]meeting.Profile{{Name: "Cụm 1", Rule: rule, Ceiling: meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "Quy chế"}}})
+	kept, err := json.Marshal([]meeting.Profile{
+		{Name: "Cụm 1", Rule: rule, Ceiling: meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "Quy chế"}},
+	})
 	s.That(err == nil, "%v", err)
 	s.Desk.Settings["profiles"] = kept
 	s.Restart()
 	s.Press("4", "ctrl+r", "cum 1", "enter")
 	title := s.M().Titles[0]
-	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế", "the title is %+v", title)
+	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế", "the title is %+v",
+		title)
 	s.Want("Chỉ tiêu: 2 → 3", "Số được chọn mỗi phiếu: 2 → 4", "Mức khuyến nghị: – → 1/5")
 }
 

@@ -48,7 +48,13 @@ type Desk struct {
 
 // NewDesk is one with nothing on it, at a computer with some lists of units.
 func NewDesk() *Desk {
-	return &Desk{Records: map[string][]meeting.Event{}, Drafts: map[string][]byte{}, Settings: map[string][]byte{"one-screen": []byte("off")}, Handed: map[string][]meeting.Event{}, Rosters: someFiles()}
+	return &Desk{
+		Records:  map[string][]meeting.Event{},
+		Drafts:   map[string][]byte{},
+		Settings: map[string][]byte{"one-screen": []byte("off")},
+		Handed:   map[string][]meeting.Event{},
+		Rosters:  someFiles(),
+	}
 }
 
 func (d *Desk) IDs() ([]string, error) {

@@ -39,7 +39,8 @@ const ID = "2020-thu"
 var UnitNames = []string{
 	"Văn phòng Bộ", "Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế", "Thanh tra Bộ", "Cục Công nghệ thông tin",
 	"Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật dân sự - kinh tế", "Vụ Các vấn đề chung về xây dựng pháp luật",
-	"Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế", "Cục Công tác phía Nam", "Vụ Thi đua - Khen thưởng", "Văn phòng Đảng - Đoàn thể",
+	"Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế", "Cục Công tác phía Nam", "Vụ Thi đua - Khen thưởng",
+	"Văn phòng Đảng - Đoàn thể",
 }
 
 // The identities of the fixture's titles.
@@ -64,11 +65,27 @@ func Conference(n int) meeting.Created {
 	second.Quota, second.Marks = 1, 1
 	s := meeting.Setup{
 		Info: meeting.Info{
-			Title: "Hội nghị tổng kết thi đua năm 2020", Cluster: "Cụm thi đua số 1", Year: 2020, Start: Start, Place: "Hội trường",
-			City: "Hà Nội", Letterhead: meeting.Letterhead{Superior: "BỘ TƯ PHÁP", Agency: "CỤM THI ĐUA SỐ 1", Symbol: "BB-CTĐ1", Receiver: []string{"Như thành phần dự", "Lưu: VT"}},
-			Quorum: tally.Fraction{Num: 2, Den: 3}, Head: "Trưởng Cụm", Deputy: "Phó Trưởng Cụm", Pledge: "Các đơn vị thi đua hoàn thành nhiệm vụ.",
+			Title:   "Hội nghị tổng kết thi đua năm 2020",
+			Cluster: "Cụm thi đua số 1",
+			Year:    2020,
+			Start:   Start,
+			Place:   "Hội trường",
+			City:    "Hà Nội",
+			Letterhead: meeting.Letterhead{
+				Superior: "BỘ TƯ PHÁP",
+				Agency:   "CỤM THI ĐUA SỐ 1",
+				Symbol:   "BB-CTĐ1",
+				Receiver: []string{"Như thành phần dự", "Lưu: VT"},
+			},
+			Quorum: tally.Fraction{Num: 2, Den: 3},
+			Head:   "Trưởng Cụm",
+			Deputy: "Phó Trưởng Cụm",
+			Pledge: "Các đơn vị thi đua hoàn thành nhiệm vụ.",
 		},
-		Guests: []meeting.Guest{{ID: "g1", Person: office("Lãnh đạo Bộ Tư pháp")}, {ID: "g2", Person: office("Đại diện Ban Thi đua Trung ương")}},
+		Guests: []meeting.Guest{
+			{ID: "g1", Person: office("Lãnh đạo Bộ Tư pháp")},
+			{ID: "g2", Person: office("Đại diện Ban Thi đua Trung ương")},
+		},
 		Officers: []meeting.Officer{
 			{ID: "o1", Role: meeting.Chair, Person: office("Đại diện Vụ Pháp luật quốc tế")},
 			{ID: "o2", Role: meeting.HeadTeller, Person: office("Đại diện Thanh tra Bộ")},
@@ -86,7 +103,8 @@ func Conference(n int) meeting.Created {
 		},
 	}
 	for i, name := range UnitNames[:n] {
-		s.Units = append(s.Units, meeting.NewUnit{ID: Unit(i + 1), Name: name, Representative: office("Đại diện " + name)})
+		s.Units = append(s.Units,
+			meeting.NewUnit{ID: Unit(i + 1), Name: name, Representative: office("Đại diện " + name)})
 	}
 	return meeting.Created{Setup: s}
 }
@@ -107,7 +125,8 @@ func Begun(n, present int) []meeting.Body {
 	for i := range present {
 		there = append(there, Unit(i+1))
 	}
-	return append(Created(n), meeting.ItemBegun{Item: Item(1)}, meeting.UnitsMarked{Units: there, Status: meeting.Present})
+	return append(Created(n), meeting.ItemBegun{Item: Item(1)},
+		meeting.UnitsMarked{Units: there, Status: meeting.Present})
 }
 
 // Nominated is where the first units stand for the ministry's flag, and the list is closed.
@@ -122,7 +141,8 @@ func Nominated(n, present, nominees int) []meeting.Body {
 
 // Counting is where a round is open, and these papers have been entered, each a string of "a", "d" and "-" in ballot order.
 func Counting(n, present, nominees int, papers ...string) []meeting.Body {
-	out := append(Nominated(n, present, nominees), meeting.RoundOpened{ID: "r1", Title: Ministry}, meeting.PapersIssued{Round: "r1", Issued: present})
+	out := append(Nominated(n, present, nominees), meeting.RoundOpened{ID: "r1", Title: Ministry},
+		meeting.PapersIssued{Round: "r1", Issued: present})
 	for _, p := range papers {
 		out = append(out, meeting.PaperSealed{Round: "r1", Marks: Marks(p)})
 	}
@@ -133,7 +153,8 @@ func Counting(n, present, nominees int, papers ...string) []meeting.Body {
 func Marks(s string) tally.Marks {
 	var out tally.Marks
 	for _, c := range s {
-		out = append(out, map[rune]tally.Mark{'a': tally.Agree, 'd': tally.Disagree, '-': tally.None, 'b': tally.BothBoxes}[c])
+		out = append(out,
+			map[rune]tally.Mark{'a': tally.Agree, 'd': tally.Disagree, '-': tally.None, 'b': tally.BothBoxes}[c])
 	}
 	return out
 }
@@ -148,7 +169,8 @@ func Scored(bodies []meeting.Body) []meeting.Body {
 			meeting.Score{Unit: Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: points(p)},
 			meeting.Score{Unit: Unit(i + 1), Criterion: "c2", Stage: meeting.SelfScored, Points: points(3800)})
 	}
-	scores.Scores = append(scores.Scores, meeting.Score{Unit: Unit(2), Criterion: "c4", Stage: meeting.CrossChecked, Points: points(50)})
+	scores.Scores = append(scores.Scores,
+		meeting.Score{Unit: Unit(2), Criterion: "c4", Stage: meeting.CrossChecked, Points: points(50)})
 	return append(bodies[:len(bodies):len(bodies)],
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{
 			{ID: "c1", Name: "Thực hiện nhiệm vụ chính trị, chuyên môn", Max: 6000},
@@ -158,7 +180,10 @@ func Scored(bodies []meeting.Body) []meeting.Body {
 		}},
 		scores,
 		meeting.Registered{Registrations: []meeting.NewRegistration{
-			{ID: "g-1", Title: Ministry, Unit: Unit(1)}, {ID: "g-2", Title: Ministry, Unit: Unit(2)}, {ID: "g-3", Title: Ministry, Unit: Unit(4), Name: "Phòng Tổng hợp"}, {ID: "g-4", Title: Government, Unit: Unit(3)},
+			{ID: "g-1", Title: Ministry, Unit: Unit(1)},
+			{ID: "g-2", Title: Ministry, Unit: Unit(2)},
+			{ID: "g-3", Title: Ministry, Unit: Unit(4), Name: "Phòng Tổng hợp"},
+			{ID: "g-4", Title: Government, Unit: Unit(3)},
 		}},
 		meeting.RegistrationRuled{Registration: "g-2", Struck: true, Reason: "chậm nộp báo cáo quá 30 ngày"})
 }
@@ -212,7 +237,8 @@ func SixUnits() []meeting.Body {
 	open := meeting.NewTitle{ID: "t-open", Name: "Tập thể Lao động tiên tiến", Rule: flag.Rule}
 	open.Rule.Method, open.Rule.Recuse, open.Rule.Marks = meeting.RollCallVote, true, 0
 	return append(Nominated(6, 6, 3), meeting.TitleChanged{NewTitle: flag}, meeting.TitleAdded{NewTitle: open},
-		meeting.Nominated{Title: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: Unit(1)}}, meeting.NominationsClosed{Title: "t-open"})
+		meeting.Nominated{Title: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: Unit(1)}},
+		meeting.NominationsClosed{Title: "t-open"})
 }
 
 // GiaoBan is a staff meeting of four persons as its kind has it, before it begins.
@@ -232,9 +258,17 @@ func GiaoBan(tb testing.TB) []meeting.Body {
 			{Honorific: "ông", Name: "Lê Văn Bình", Office: "Trưởng phòng Kế hoạch"},
 			{Honorific: "bà", Name: "Hồ Thị Giang", Office: "Chuyên viên"},
 		} {
-			set.Units = append(set.Units, meeting.NewUnit{ID: id(), Name: p.Name, Representative: meeting.Person{Honorific: p.Honorific, Office: p.Office}})
+			set.Units = append(set.Units, meeting.NewUnit{
+				ID: id(), Name: p.Name, Representative: meeting.Person{Honorific: p.Honorific, Office: p.Office},
+			})
 		}
-		set.Officers = []meeting.Officer{{ID: id(), Role: meeting.Chair, Person: meeting.Person{Honorific: "ông", Name: "Trần Văn An", Office: "Giám đốc"}}}
+		set.Officers = []meeting.Officer{
+			{
+				ID:     id(),
+				Role:   meeting.Chair,
+				Person: meeting.Person{Honorific: "ông", Name: "Trần Văn An", Office: "Giám đốc"},
+			},
+		}
 		return []meeting.Body{meeting.Created{Setup: set}}
 	}
 	tb.Fatal("there is no staff meeting")
@@ -245,16 +279,34 @@ func GiaoBan(tb testing.TB) []meeting.Body {
 func Queued() []meeting.Body {
 	return append(Begun(5, 5),
 		meeting.ItemBegun{Item: Item(3)},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Unit: Unit(1), Speaker: "Văn phòng Bộ", Topic: "Phong trào chuyên đề", Seconds: 300}},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s2", Unit: Unit(2), Speaker: "Vụ Tổ chức cán bộ", Seconds: 60}})
+		meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{
+				ID: "s1", Unit: Unit(1), Speaker: "Văn phòng Bộ", Topic: "Phong trào chuyên đề", Seconds: 300,
+			},
+		},
+		meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{ID: "s2", Unit: Unit(2), Speaker: "Vụ Tổ chức cán bộ", Seconds: 60},
+		})
 }
 
 // Honoured is where a deputy minister, who is a guest, is to speak; his topic and a limit stand in the queue.
 func Honoured() []meeting.Body {
 	return append(Begun(5, 5),
-		meeting.GuestAdded{Guest: meeting.Guest{ID: "g3", Person: meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp"}}},
+		meeting.GuestAdded{
+			Guest: meeting.Guest{
+				ID:     "g3",
+				Person: meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp"},
+			},
+		},
 		meeting.ItemBegun{Item: Item(3)},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "đồng chí Phan Chí Hiếu, Thứ trưởng Bộ Tư pháp", Topic: "Phát biểu chỉ đạo", Seconds: 300}})
+		meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{
+				ID:      "s1",
+				Speaker: "đồng chí Phan Chí Hiếu, Thứ trưởng Bộ Tư pháp",
+				Topic:   "Phát biểu chỉ đạo",
+				Seconds: 300,
+			},
+		})
 }
 
 // Ruled is a meeting of five at which three stand for the ministry's flag under a rule changed so.
@@ -268,7 +320,8 @@ func Ruled(change func(*meeting.Rule)) []meeting.Body {
 // Tied is a counted round at which the first two of three have four votes each for one seat.
 func Tied(t testing.TB) []meeting.Body {
 	t.Helper()
-	bodies := append(Ruled(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Title: Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5})
+	bodies := append(Ruled(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Title: Ministry},
+		meeting.PapersIssued{Round: "r1", Issued: 5})
 	for _, p := range []string{"aa-", "aa-", "aa-", "aa-", "--a"} {
 		bodies = append(bodies, meeting.PaperSealed{Round: "r1", Marks: Marks(p)})
 	}
@@ -279,7 +332,9 @@ func Tied(t testing.TB) []meeting.Body {
 func Committee(present int) []meeting.Body {
 	return With(Begun(5, present), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
-		for i, called := range []string{"Ruth Pemberton", "Priya Nair", "Peter Ashdown", "Helen Carter", "Joan Whitby"} {
+		for i, called := range []string{
+			"Ruth Pemberton", "Priya Nair", "Peter Ashdown", "Helen Carter", "Joan Whitby",
+		} {
 			s.Units[i].Name, s.Units[i].Representative = called, meeting.Person{}
 		}
 	})

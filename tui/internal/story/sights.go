@@ -63,8 +63,15 @@ func Frames() []Sight {
 // late is a meeting of which the third item was skipped.
 func late() []meeting.Body {
 	return append(Begun(13, 12),
-		meeting.ItemNoted{Item: Item(1), Note: "Thư ký điểm danh từng đơn vị.\nCác đơn vị có mặt đông đủ, đúng giờ, theo giấy mời đã gửi."},
-		meeting.SubstituteNamed{Unit: Unit(2), Person: meeting.Person{Office: "Phó Vụ trưởng Vụ Tổ chức cán bộ"}, Authority: "Giấy ủy quyền số 05"},
+		meeting.ItemNoted{
+			Item: Item(1),
+			Note: "Thư ký điểm danh từng đơn vị.\nCác đơn vị có mặt đông đủ, đúng giờ, theo giấy mời đã gửi.",
+		},
+		meeting.SubstituteNamed{
+			Unit:      Unit(2),
+			Person:    meeting.Person{Office: "Phó Vụ trưởng Vụ Tổ chức cán bộ"},
+			Authority: "Giấy ủy quyền số 05",
+		},
 		meeting.ItemBegun{Item: Item(2)},
 		meeting.UnitsMarked{Units: []meeting.ID{Unit(13)}, Status: meeting.Present},
 		meeting.UnitsMarked{Units: []meeting.ID{Unit(3)}, Status: meeting.Left},
@@ -73,19 +80,43 @@ func late() []meeting.Body {
 
 // Screens are those of a meeting.
 func Screens() []Sight {
-	voting := Counting(13, 12, 13, "aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------", "-------------")
-	tied := append(Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"), meeting.PaperMended{Round: "r1", Paper: 5, Marks: Marks("d--"), Reason: "đọc nhầm"})
+	voting := Counting(13, 12, 13, "aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------",
+		"-------------")
+	tied := append(Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"),
+		meeting.PaperMended{Round: "r1", Paper: 5, Marks: Marks("d--"), Reason: "đọc nhầm"})
 	level := Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")
-	hands := append(Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
+	hands := append(Begun(13, 12),
+		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
 	casting := meeting.MotionRules(lang.Vietnamese)[1].Rule
-	even := append(Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &casting},
-		meeting.TotalsEntered{Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 6, Disagree: 6}}}})
+	even := append(Begun(13, 12),
+		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &casting},
+		meeting.TotalsEntered{
+			Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 6, Disagree: 6}}},
+		})
 	late := late()
 	decided := append(Begun(13, 12),
-		meeting.DecisionMade{ID: "d1", Text: "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm, gắn với nhiệm vụ chính trị của từng đơn vị."},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Office: "Vụ trưởng Vụ Pháp luật quốc tế"}, Number: "05/QĐ-BTP"}},
+		meeting.DecisionMade{
+			ID:   "d1",
+			Text: "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm, gắn với nhiệm vụ chính trị của từng đơn vị.",
+		},
+		meeting.HeadsAnnounced{
+			Heads: meeting.Heads{
+				ID:     "h1",
+				Year:   2021,
+				Head:   meeting.Person{Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
+				Number: "05/QĐ-BTP",
+			},
+		},
 		meeting.PledgeSigned{Units: []meeting.ID{Unit(1), Unit(2)}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", By: "Lãnh đạo Bộ Tư pháp", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31"}})
+		meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{
+				ID:    "k1",
+				By:    "Lãnh đạo Bộ Tư pháp",
+				Text:  "Nâng cao nhận thức về công tác thi đua, khen thưởng.",
+				Owner: "Các đơn vị",
+				Due:   "2021-03-31",
+			},
+		})
 	prepared := Scored(Begun(13, 12))
 	return []Sight{
 		{"scores", prepared, []string{"8"}},
@@ -200,24 +231,43 @@ func KeepLooks(t *testing.T, all []Sight) {
 // HallSights are all the pictures that the hall can see, each over the console. A name begins with the picture's state.
 func HallSights(t testing.TB) []Sight {
 	t.Helper()
-	seven := []string{"aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------", "-------------"}
+	seven := []string{
+		"aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------", "-------------",
+	}
 	voting := Counting(13, 12, 13, seven...)
-	all := Counting(13, 12, 13, append(slices.Repeat([]string{"aa-----------"}, 7), "-aa----------", "aaa----------", "-------------", "a------------", "a------------")...)
+	all := Counting(13, 12, 13,
+		append(slices.Repeat([]string{"aa-----------"}, 7), "-aa----------", "aaa----------", "-------------",
+			"a------------", "a------------")...)
 	few := Counting(5, 5, 3, "aa-", "a-a", "aa-")
 	two := Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a--")
 	declared := func(keys ...string) []string {
 		return append([]string{"5", "enter", "ctrl+r", "enter", "enter"}, keys...)
 	}
-	hands := append(Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
-	counted := append(hands, meeting.TotalsEntered{Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 11, Disagree: 1}}}})
-	heads := append(Begun(13, 12), meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"}, Deputies: []meeting.Person{{Honorific: "ông", Name: "Phan Anh Tuấn", Office: "Cục trưởng Cục Kế hoạch - Tài chính"}}, Number: "05/QĐ-BTP"}})
+	hands := append(Begun(13, 12),
+		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
+	counted := append(hands, meeting.TotalsEntered{
+		Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 11, Disagree: 1}}},
+	})
+	heads := append(Begun(13, 12), meeting.HeadsAnnounced{
+		Heads: meeting.Heads{
+			ID:   "h1",
+			Year: 2021,
+			Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
+			Deputies: []meeting.Person{
+				{Honorific: "ông", Name: "Phan Anh Tuấn", Office: "Cục trưởng Cục Kế hoạch - Tài chính"},
+			},
+			Number: "05/QĐ-BTP",
+		},
+	})
 	sealed := append(Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
 	item := func(part meeting.Part) []meeting.Body {
 		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
 		return []meeting.Body{meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}}
 	}
-	task := meeting.NewDirective{ID: "k1", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31"}
+	task := meeting.NewDirective{
+		ID: "k1", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31",
+	}
 	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "2019"}}}
 	asked := HandsRule()
 	asked.Method = meeting.Consensus
@@ -236,7 +286,8 @@ func HallSights(t testing.TB) []Sight {
 		{"counting-many", voting, nil},
 		{"sealed", sealed, nil},
 		{"unseen", Nominated(5, 5, 3), []string{"5", "enter", "up", "left", "ctrl+s", "enter", "enter", "1", "enter"}},
-		{"question", append(Begun(13, 12), meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: asked}), nil},
+		{"question", append(Begun(13, 12),
+			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: asked}), nil},
 		{"motion", hands, nil},
 		{"motion-counted", counted, nil},
 		{"decided", counted, []string{"5", "end", "enter", "ctrl+r", "enter", "enter"}},
@@ -247,7 +298,8 @@ func HallSights(t testing.TB) []Sight {
 		{"tie", Tied(t), declared()},
 		{"decision", append(Begun(13, 12), meeting.DecisionMade{ID: "d1", Text: decision}), nil},
 		{"heads", heads, nil},
-		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{Unit(1)}}, meeting.PledgeSigned{Units: []meeting.ID{Unit(2)}}), nil},
+		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{Unit(1)}},
+			meeting.PledgeSigned{Units: []meeting.ID{Unit(2)}}), nil},
 		{"scores", append(Scored(Begun(13, 12)), item(meeting.Scores)...), nil},
 		{"tasks", append(append(Begun(13, 12), carried), item(meeting.FollowUp)...), nil},
 		{"break", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "down", "enter", "ctrl+s"}},

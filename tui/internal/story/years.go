@@ -12,20 +12,45 @@ func Years() []meeting.Body {
 	out := heldIn(2019, 12,
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Thực hiện nhiệm vụ", Max: 100_00}}},
 		pointsOf(97_50, 96_00, 96_00, 99_00, 91_25),
-		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Title: Ministry, Unit: Unit(4)}, {ID: "q2", Title: Ministry, Unit: Unit(4), Name: "Phòng Tổng hợp"}}},
+		meeting.Registered{
+			Registrations: []meeting.NewRegistration{
+				{ID: "q1", Title: Ministry, Unit: Unit(4)},
+				{ID: "q2", Title: Ministry, Unit: Unit(4), Name: "Phòng Tổng hợp"},
+			},
+		},
 		meeting.RegistrationRuled{Registration: "q2", Struck: true, Reason: "chưa đủ hai năm"},
 		meeting.NomineeRuled{Title: Ministry, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn"},
 		meeting.NominationsClosed{Title: Ministry},
 		meeting.RoundOpened{ID: "r1", Title: Ministry},
 		agreed(12, 12, 3, 11, 7), meeting.RoundDeclared{Round: "r1"},
-		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2020, Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"}}},
+		meeting.HeadsAnnounced{
+			Heads: meeting.Heads{
+				ID:   "h1",
+				Year: 2020,
+				Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
+			},
+		},
 		meeting.PledgeSigned{Units: []meeting.ID{Unit(4), Unit(10)}},
-		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", By: "Lãnh đạo Bộ", Text: "Rà soát quy chế chấm điểm.", Owner: "Thanh tra Bộ", Due: "2020-03-31"}},
+		meeting.DirectiveGiven{
+			NewDirective: meeting.NewDirective{
+				ID:    "k1",
+				By:    "Lãnh đạo Bộ",
+				Text:  "Rà soát quy chế chấm điểm.",
+				Owner: "Thanh tra Bộ",
+				Due:   "2020-03-31",
+			},
+		},
 		meeting.DirectiveDone{Directive: "k1", Done: true},
 	)
 	out = append(out, heldIn(2020, 11,
-		meeting.SubstituteNamed{Unit: Unit(4), Person: meeting.Person{Honorific: "bà", Name: "Trần Thị Hoa", Office: "Phó Chánh Thanh tra"}},
-		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Unit: Unit(4), Speaker: "Đại diện Thanh tra Bộ", Topic: "Phòng, chống bệnh thành tích"}},
+		meeting.SubstituteNamed{
+			Unit: Unit(4), Person: meeting.Person{Honorific: "bà", Name: "Trần Thị Hoa", Office: "Phó Chánh Thanh tra"},
+		},
+		meeting.SpeechQueued{
+			NewSpeech: meeting.NewSpeech{
+				ID: "s1", Unit: Unit(4), Speaker: "Đại diện Thanh tra Bộ", Topic: "Phòng, chống bệnh thành tích",
+			},
+		},
 		meeting.NominationsClosed{Title: Ministry},
 		meeting.RoundOpened{ID: "r1", Title: Ministry},
 		agreed(11, 2, 9, 11, 4, 5), meeting.RoundDeclared{Round: "r1"},
@@ -79,7 +104,9 @@ func heldIn(year, present int, told ...meeting.Body) []meeting.Body {
 func pointsOf(points ...meeting.Points) meeting.ScoresEntered {
 	var out meeting.ScoresEntered
 	for i := range points {
-		out.Scores = append(out.Scores, meeting.Score{Unit: Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points[i]})
+		out.Scores = append(out.Scores, meeting.Score{
+			Unit: Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points[i],
+		})
 	}
 	return out
 }

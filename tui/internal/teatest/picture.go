@@ -21,10 +21,12 @@ func (p *Program) Picture(file string) {
 	cells := uv.NewScreenBuffer(uv.NewStyledString(v.Content).Bounds().Dx(), len(lines))
 	uv.NewStyledString(v.Content).Draw(cells, cells.Bounds())
 	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" font-family="DejaVu Sans Mono, monospace" font-size="16">`+"\n",
+	fmt.Fprintf(&b,
+		`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" font-family="DejaVu Sans Mono, monospace" font-size="16">`+"\n",
 		cells.Width()*cellWidth, cells.Height()*cellHeight)
 	rect := func(x, y, width int, c color.Color) {
-		fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n", x*cellWidth, y*cellHeight, width*cellWidth, cellHeight, hex(c))
+		fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n", x*cellWidth, y*cellHeight,
+			width*cellWidth, cellHeight, hex(c))
 	}
 	ground := cmp.Or(v.BackgroundColor, color.Color(color.Black))
 	for y := range lines {

@@ -72,7 +72,9 @@ func TestNoKeyIsPressedThatATerminalCannotSend(t *testing.T) {
 		defer func() { ok = recover() == nil }()
 		return teatest.Key(name).String() == name
 	}
-	for _, name := range []string{"a", "+", "ế", "f10", "enter", "space", "shift+tab", "ctrl+space", "ctrl+z", "ctrl+up", "shift+f5"} {
+	for _, name := range []string{
+		"a", "+", "ế", "f10", "enter", "space", "shift+tab", "ctrl+space", "ctrl+z", "ctrl+up", "shift+f5",
+	} {
 		if !sent(name) {
 			t.Errorf("%s is not sent", name)
 		}

@@ -33,7 +33,13 @@ const patience = 15 * time.Second
 
 // NewTerminal is a terminal on which nothing runs yet; whoever has it reads what is typed, and writes to it.
 func NewTerminal(t testing.TB, width, height int) *Terminal {
-	x := &Terminal{t: t, keys: make(chan string, 100), ended: make(chan error, 1), screen: vt.NewEmulator(width, height), changed: make(chan struct{})}
+	x := &Terminal{
+		t:       t,
+		keys:    make(chan string, 100),
+		ended:   make(chan error, 1),
+		screen:  vt.NewEmulator(width, height),
+		changed: make(chan struct{}),
+	}
 	t.Cleanup(func() { _ = x.screen.Close() })
 	go func() { // its answers to what it is asked
 		for answer := make([]byte, 256); ; {
@@ -52,7 +58,8 @@ func (x *Terminal) Run(model tea.Model) {
 	if runtime.GOOS != "windows" { // there alone Bubble Tea does not take it that a line feed leads to a new line
 		_, _ = x.screen.WriteString(ansi.SetModeLineFeedNewLine)
 	}
-	x.program = tea.NewProgram(model, tea.WithContext(x.t.Context()), tea.WithInput(x), tea.WithOutput(x), tea.WithoutSignalHandler(),
+	x.program = tea.NewProgram(model, tea.WithContext(x.t.Context()), tea.WithInput(x), tea.WithOutput(x),
+		tea.WithoutSignalHandler(),
 		tea.WithWindowSize(x.screen.Width(), x.screen.Height()), tea.WithColorProfile(colorprofile.TrueColor),
 		tea.WithEnvironment([]string{"TERM=xterm-256color", "COLORTERM=truecolor"}))
 	go func() {
@@ -128,8 +135,12 @@ func (x *Terminal) Changed() (what []string) {
 func state(e *vt.Emulator) map[string]any {
 	shape, blinks := e.CursorStyle()
 	return map[string]any{
-		"the alternate screen": e.IsAltScreen(), "no cursor": e.CursorHidden(), "the cursor's shape": [2]any{shape, blinks},
-		"the cursor's colour": e.CursorColor(), "the background": e.BackgroundColor(), "the colour of letters": e.ForegroundColor(),
+		"the alternate screen":  e.IsAltScreen(),
+		"no cursor":             e.CursorHidden(),
+		"the cursor's shape":    [2]any{shape, blinks},
+		"the cursor's colour":   e.CursorColor(),
+		"the background":        e.BackgroundColor(),
+		"the colour of letters": e.ForegroundColor(),
 	}
 }
 

@@ -36,7 +36,9 @@ func TestEveryFrameComesThrough(t *testing.T) {
 	term := teatest.NewTerminal(t, width, height)
 	term.Run(&poster{lines: []string{"first"}})
 	term.Want("first")
-	letters := []string{"a", " ", " ", "  ", "-", "ế", "Ờ", "e\u0302\u0301", "đ", "│", "═", "☐", "会", "\x1b[1;44m", "\x1b[m"}
+	letters := []string{
+		"a", " ", " ", "  ", "-", "ế", "Ờ", "e\u0302\u0301", "đ", "│", "═", "☐", "会", "\x1b[1;44m", "\x1b[m",
+	}
 	line := rapid.OneOf(
 		rapid.Just(""),
 		rapid.Just(strings.Repeat("─", 29)),

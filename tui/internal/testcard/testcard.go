@@ -151,7 +151,9 @@ func (c *Card) draw(f widget.Frame) []string {
 		lines = append(append(append(lines, gap...), widget.Rule(f, f.T(p.word))), p.lines...)
 	}
 	lines = append(append(lines, gap...), widget.Rule(f, f.T(text.CardHall)))
-	return append(lines, roomview.Draw(f.Inner(f.W, max(0, f.H-len(lines))+1), roomview.Picture{Names: []string{f.T(text.CardSample)}}, 0)...)
+	return append(lines,
+		roomview.Draw(f.Inner(f.W, max(0, f.H-len(lines))+1), roomview.Picture{Names: []string{f.T(text.CardSample)}},
+			0)...)
 }
 
 // bars are bars of several lengths, each so many lines high, without what is missing of them.
@@ -189,7 +191,10 @@ func (c *Card) facts(f widget.Frame) []string {
 		}
 	}
 	colours := map[theme.Depth]lang.Text{
-		theme.Full: text.CardFull, theme.Indexed: text.CardIndexed, theme.Sixteen: text.CardSixteen, theme.None: text.CardNone,
+		theme.Full:    text.CardFull,
+		theme.Indexed: text.CardIndexed,
+		theme.Sixteen: text.CardSixteen,
+		theme.None:    text.CardNone,
 	}[c.Depth]
 	var out []string
 	for _, l := range []struct {

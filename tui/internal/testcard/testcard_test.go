@@ -64,12 +64,18 @@ func TestTheLatencyIsAMedian(t *testing.T) {
 // What the card says is of the colours that are seen: in 256 they are others, of sixteen the terminal decides.
 func TestTheCardTellsTheContrastShown(t *testing.T) {
 	for p, want := range map[colorprofile.Profile]string{
-		colorprofile.TrueColor: text.CardContrast.In(lang.Vietnamese, text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Full))),
-		colorprofile.ANSI256:   text.CardContrast.In(lang.Vietnamese, text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Indexed))),
-		colorprofile.ANSI:      text.CardOwnColours[lang.Vietnamese],
+		colorprofile.TrueColor: text.CardContrast.In(lang.Vietnamese,
+			text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Full))),
+		colorprofile.ANSI256: text.CardContrast.In(lang.Vietnamese,
+			text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Indexed))),
+		colorprofile.ANSI: text.CardOwnColours[lang.Vietnamese],
 	} {
 		c := New(lang.Vietnamese, theme.Auto, time.Now, io.Discard)
-		for _, m := range []tea.Msg{tea.WindowSizeMsg{Width: 120, Height: 36}, tea.BackgroundColorMsg{Color: color.White}, tea.ColorProfileMsg{Profile: p}} {
+		for _, m := range []tea.Msg{
+			tea.WindowSizeMsg{Width: 120, Height: 36},
+			tea.BackgroundColorMsg{Color: color.White},
+			tea.ColorProfileMsg{Profile: p},
+		} {
 			c.Update(m)
 		}
 		all := ansi.Strip(c.View().Content)

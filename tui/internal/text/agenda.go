@@ -9,22 +9,27 @@ import (
 
 // Words of the agenda.
 var (
-	AgendaName     = lang.Text{"Nghị trình", "Agenda"}
-	ItemBegin      = lang.Text{"bắt đầu mục", "begin item"}
-	MeetingOpen    = lang.Text{"khai mạc", "open the meeting"}
-	OpenEarly      = lang.Text{"Hội nghị dự kiến vào %s, %s. Khai mạc ngay bây giờ?", "The meeting is set for %s, %s. Open it now?"}
-	ItemFinish     = lang.Text{"kết thúc mục", "finish item"}
-	ItemNote       = lang.Text{"ghi diễn biến", "add a note"}
-	ItemInsert     = lang.Text{"chèn mục", "insert item"}
-	ItemSkip       = lang.Text{"bỏ qua mục", "skip item"}
-	ItemRemove     = lang.Text{"xóa mục", "remove item"}
-	ItemEdit       = lang.Text{"sửa mục", "edit item"}
-	MoveUp         = lang.Text{"chuyển lên", "move up"}
-	MoveDown       = lang.Text{"chuyển xuống", "move down"}
-	Note           = lang.Text{"Diễn biến", "Note"}
-	NoteKept       = lang.Text{"có ghi chép", "a note is kept"}
-	ForTheMinutes  = lang.Text{"Ghi vào biên bản", "For the minutes"}
-	NoteHint       = lang.Text{"Ghi vào biên bản. Enter xuống dòng, Ctrl+S ghi.", "It goes into the minutes. Enter breaks the line, Ctrl+S saves."}
+	AgendaName  = lang.Text{"Nghị trình", "Agenda"}
+	ItemBegin   = lang.Text{"bắt đầu mục", "begin item"}
+	MeetingOpen = lang.Text{"khai mạc", "open the meeting"}
+	OpenEarly   = lang.Text{
+		"Hội nghị dự kiến vào %s, %s. Khai mạc ngay bây giờ?", "The meeting is set for %s, %s. Open it now?",
+	}
+	ItemFinish    = lang.Text{"kết thúc mục", "finish item"}
+	ItemNote      = lang.Text{"ghi diễn biến", "add a note"}
+	ItemInsert    = lang.Text{"chèn mục", "insert item"}
+	ItemSkip      = lang.Text{"bỏ qua mục", "skip item"}
+	ItemRemove    = lang.Text{"xóa mục", "remove item"}
+	ItemEdit      = lang.Text{"sửa mục", "edit item"}
+	MoveUp        = lang.Text{"chuyển lên", "move up"}
+	MoveDown      = lang.Text{"chuyển xuống", "move down"}
+	Note          = lang.Text{"Diễn biến", "Note"}
+	NoteKept      = lang.Text{"có ghi chép", "a note is kept"}
+	ForTheMinutes = lang.Text{"Ghi vào biên bản", "For the minutes"}
+	NoteHint      = lang.Text{
+		"Ghi vào biên bản. Enter xuống dòng, Ctrl+S ghi.",
+		"It goes into the minutes. Enter breaks the line, Ctrl+S saves.",
+	}
 	Reason         = lang.Text{"Lý do", "Reason"}
 	ItemNameLabel  = lang.Text{"Tên mục", "Item"}
 	Who            = lang.Text{"Phụ trách", "Led by"}
@@ -42,19 +47,24 @@ var (
 	Late           = lang.Text{"chậm %s", "%s late"}
 	HoursMinutes   = lang.Text{"%d giờ %02d phút", "%d h %02d min"}
 	OtherDay       = lang.Text{"ngày đã ghi: %s", "set for %s"}
-	ItemTasks      = lang.Text{"%d việc, đánh dấu việc đã xong: màn hình 6, phần Ý kiến chỉ đạo", "%d actions; mark what is done: screen 6, Actions"}
+	ItemTasks      = lang.Text{
+		"%d việc, đánh dấu việc đã xong: màn hình 6, phần Ý kiến chỉ đạo",
+		"%d actions; mark what is done: screen 6, Actions",
+	}
 	SkippedBecause = lang.Text{"Bỏ qua: %s", "Not taken: %s"}
 )
 
 // Approved are the minutes of the last meeting where nobody has anything to correct, "Thông qua biên bản ngày 05/11/2026" being
 // the item's name. Americans approve them as distributed.
 func Approved(l meeting.Locale, item string) string {
-	return lastMinutes(l, item, "được thông qua.", "were approved as a correct record.", "were approved as distributed.")
+	return lastMinutes(l, item, "được thông qua.", "were approved as a correct record.",
+		"were approved as distributed.")
 }
 
 // Corrected are they where somebody has; the correction is typed after it.
 func Corrected(l meeting.Locale, item string) string {
-	return lastMinutes(l, item, "được thông qua, sau khi sửa: ", "were approved with this correction: ", "were approved as corrected: ")
+	return lastMinutes(l, item, "được thông qua, sau khi sửa: ", "were approved with this correction: ",
+		"were approved as corrected: ")
 }
 
 // lastMinutes says something of them, by the date in the item's name where there is one.
@@ -90,8 +100,10 @@ var agendaSteps = map[string]lang.Text{
 var (
 	ItemLossTitle   = lang.Text{"Xóa cả nội dung đã chuẩn bị?", "Remove prepared text too?"}
 	ItemLosesNote   = lang.Text{"Mục “%s” sẽ bị xóa cùng ghi chú.", "“%s” will be removed with its note."}
-	ItemLosesMotion = lang.Text{"Mục “%s” sẽ bị xóa cùng nội dung biểu quyết “%s”.", "“%s” will be removed with its motion “%s”."}
-	ItemLossAdvice  = lang.Text{
+	ItemLosesMotion = lang.Text{
+		"Mục “%s” sẽ bị xóa cùng nội dung biểu quyết “%s”.", "“%s” will be removed with its motion “%s”.",
+	}
+	ItemLossAdvice = lang.Text{
 		"Muốn đổi tên mục mà giữ nội dung, hãy chọn mục đó ở màn hình 1 rồi nhấn Ctrl+E.",
 		"To rename an item and keep its text, select it on screen 1 and press Ctrl+E.",
 	}

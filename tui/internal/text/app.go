@@ -60,15 +60,22 @@ var (
 	StatusDraft  = lang.Text{"biên bản chưa ký", "minutes not signed"}
 	StatusEnded  = lang.Text{"đã bế mạc lúc %s", "closed at %s"}
 	QuitQuestion = lang.Text{"Thoát chương trình?", "Quit the program?"}
-	QuitLine     = lang.Text{"Mọi việc đã được ghi. Lần sau mở lại đúng chỗ này.", "Everything is saved. The program opens here again next time."}
-	RehearseEnd  = lang.Text{"kết thúc diễn tập, về danh sách Hội nghị", "end the rehearsal, back to the list of meetings"}
+	QuitLine     = lang.Text{
+		"Mọi việc đã được ghi. Lần sau mở lại đúng chỗ này.",
+		"Everything is saved. The program opens here again next time.",
+	}
+	RehearseEnd = lang.Text{
+		"kết thúc diễn tập, về danh sách Hội nghị", "end the rehearsal, back to the list of meetings",
+	}
 	BackupPlace  = lang.Text{"nơi sao lưu thứ hai", "a second place for backups"}
 	BackupFolder = lang.Text{"Thư mục", "Folder"}
 	BackupHint   = lang.Text{
 		"Thư mục đã có, như trên USB: hội nghị đang họp và mọi bản sao lưu có cả ở đó. Để trống: không dùng.",
 		"A folder that exists, such as on a USB stick: the running meeting and every backup are kept there too. Empty: none.",
 	}
-	StandbyBehind = lang.Text{"Nơi sao lưu thứ hai chưa có những gì ghi từ %s.", "The second place lacks what was recorded since %s."}
+	StandbyBehind = lang.Text{
+		"Nơi sao lưu thứ hai chưa có những gì ghi từ %s.", "The second place lacks what was recorded since %s.",
+	}
 	StandbySilent = lang.Text{
 		"Nơi sao lưu thứ hai không trả lời. Nếu máy khác đã họp tiếp, hãy cắm lại USB trước khi ghi tiếp.",
 		"The second place does not answer. If another computer has gone on, plug the stick in again before you record.",
@@ -86,8 +93,10 @@ var (
 		"Sửa tệp ấy, rồi chọn lại “câu chữ của văn bản” để nạp vào Hội nghị.",
 		"Edit the file, then choose “wording of the papers” again to take it into the meeting.",
 	}
-	PhrasesTaken = lang.Text{"Đã nạp %d câu của cơ quan vào Hội nghị.", "%d text(s) of your own taken into the meeting."}
-	Unbacked     = lang.Text{
+	PhrasesTaken = lang.Text{
+		"Đã nạp %d câu của cơ quan vào Hội nghị.", "%d text(s) of your own taken into the meeting.",
+	}
+	Unbacked = lang.Text{
 		"Lần sao lưu gần nhất chưa đủ nơi: xem lại thẻ nhớ, ổ đĩa.",
 		"The last backup did not reach every place: check the stick or the disk.",
 	}
@@ -99,9 +108,12 @@ var (
 		"Đồng hồ máy này %s so với cụm máy chủ; mọi giờ trong hồ sơ là giờ của cụm.",
 		"This machine's clock is %s by the cluster's, which is that of the record.",
 	}
-	ClockSlow     = lang.Text{"chậm %s", "%s slow"}
-	ClockFast     = lang.Text{"nhanh %s", "%s fast"}
-	OthersFirst   = lang.Text{"Máy khác vừa ghi trước, việc này không còn làm được: %s", "Another machine was faster, and this is not possible any more: %s"}
+	ClockSlow   = lang.Text{"chậm %s", "%s slow"}
+	ClockFast   = lang.Text{"nhanh %s", "%s fast"}
+	OthersFirst = lang.Text{
+		"Máy khác vừa ghi trước, việc này không còn làm được: %s",
+		"Another machine was faster, and this is not possible any more: %s",
+	}
 	OthersChanged = lang.Text{
 		"%s đã sửa chỗ này sau khi ô này mở ra: Esc để xem, hoặc ghi lần nữa để thay.",
 		"%s has changed this since the box opened: Esc to look, or save again to replace it.",
@@ -110,13 +122,22 @@ var (
 		"%s. Phím %s nay là: %s. Đúng ý thì nhấn lần nữa.",
 		"%s. The key %s now does this: %s. Press it again if you mean that.",
 	}
-	SavedAfterAll = lang.Text{"Việc lúc nãy tưởng chưa ghi được nay đã có trong hồ sơ.", "What seemed not to be saved is in the record after all."}
-	SavedBefore   = lang.Text{"Việc lúc nãy tưởng chưa ghi được nay đã có trong hồ sơ; phần sửa sau đó thì chưa.", "What seemed not to be saved is in the record after all, but not what was changed since."}
-	Away          = lang.Text{
+	SavedAfterAll = lang.Text{
+		"Việc lúc nãy tưởng chưa ghi được nay đã có trong hồ sơ.",
+		"What seemed not to be saved is in the record after all.",
+	}
+	SavedBefore = lang.Text{
+		"Việc lúc nãy tưởng chưa ghi được nay đã có trong hồ sơ; phần sửa sau đó thì chưa.",
+		"What seemed not to be saved is in the record after all, but not what was changed since.",
+	}
+	Away = lang.Text{
 		"Không có quá nửa số máy chủ trả lời: vẫn có thể họp tiếp bằng bản ở máy này.",
 		"No majority of the servers answers: you can carry on in this machine's own copy.",
 	}
-	AwayKept   = lang.Text{"Không có quá nửa số máy chủ trả lời; những gì đã nhập vẫn còn.", "No majority of the servers answers; what was typed is kept."}
+	AwayKept = lang.Text{
+		"Không có quá nửa số máy chủ trả lời; những gì đã nhập vẫn còn.",
+		"No majority of the servers answers; what was typed is kept.",
+	}
 	AloneName  = lang.Text{"làm tiếp ở máy này", "go on here"}
 	AloneOffer = lang.Text{
 		"Enter ghi việc này và họp tiếp trong bản ở máy này, %s. Chỉ một máy nên làm vậy.",
@@ -143,9 +164,11 @@ var (
 		"Đang diễn tập: những gì đã làm ở đây không được giữ. Hồ sơ thật không đổi.",
 		"This is a rehearsal: what was done here is not kept. The record is as it was.",
 	}
-	PasteRejected  = lang.Text{"Chưa dán", "Nothing was pasted"}
-	RetimeLabel    = lang.Text{"Giờ thực tế", "It happened at"}
-	RetimeHint     = lang.Text{"Giờ, hoặc giờ và ngày: %s. Đã ghi lúc %s.", "A time, with or without a date: %s. Recorded at %s."}
+	PasteRejected = lang.Text{"Chưa dán", "Nothing was pasted"}
+	RetimeLabel   = lang.Text{"Giờ thực tế", "It happened at"}
+	RetimeHint    = lang.Text{
+		"Giờ, hoặc giờ và ngày: %s. Đã ghi lúc %s.", "A time, with or without a date: %s. Recorded at %s.",
+	}
 	AmendText      = lang.Text{"Nội dung đính chính", "Correction"}
 	AmendBy        = lang.Text{"Người đề nghị", "Asked for by"}
 	HelpTitle      = lang.Text{"Trợ giúp", "Help"}
@@ -179,15 +202,23 @@ var (
 		"Thuky điểm danh, kiểm phiếu trước cả phòng họp, và bế mạc xong là có biên bản để ký. Nhấn F4 để xem thử.",
 		"Thuky takes attendance, counts votes in front of the room, and has the minutes ready to sign when you close. Press F4 to see it.",
 	}
-	HomeYours       = lang.Text{"Hội nghị của bạn", "Your meetings"}
-	HomeOr          = lang.Text{"Hoặc", "Or"}
-	HomeToday       = lang.Text{"hôm nay, %s", "today, %s"}
-	HomeIn          = lang.Text{"sau %s", "in %s"}
-	HomeDemo        = lang.Text{"Xem bản minh họa: hội nghị năm 2020 của Cụm thi đua số 1", "See the demo: a club's annual meeting"}
-	DemoBadge       = lang.Text{"XEM THỬ", "DEMO"}
-	HomeInDemo      = lang.Text{"Bản minh họa: hội nghị lập ở đây không vào danh sách của mình", "The demo: a meeting made here is not among your own"}
-	HomeOwn         = lang.Text{"về các hội nghị của mình", "back to your own meetings"}
-	QuitDemo        = lang.Text{"Mọi việc đã ghi. Muốn về các hội nghị của mình thì Esc, F2, gõ cua minh.", "Everything is saved. To go back to your own meetings: Esc, F2, type own."}
+	HomeYours = lang.Text{"Hội nghị của bạn", "Your meetings"}
+	HomeOr    = lang.Text{"Hoặc", "Or"}
+	HomeToday = lang.Text{"hôm nay, %s", "today, %s"}
+	HomeIn    = lang.Text{"sau %s", "in %s"}
+	HomeDemo  = lang.Text{
+		"Xem bản minh họa: hội nghị năm 2020 của Cụm thi đua số 1", "See the demo: a club's annual meeting",
+	}
+	DemoBadge  = lang.Text{"XEM THỬ", "DEMO"}
+	HomeInDemo = lang.Text{
+		"Bản minh họa: hội nghị lập ở đây không vào danh sách của mình",
+		"The demo: a meeting made here is not among your own",
+	}
+	HomeOwn  = lang.Text{"về các hội nghị của mình", "back to your own meetings"}
+	QuitDemo = lang.Text{
+		"Mọi việc đã ghi. Muốn về các hội nghị của mình thì Esc, F2, gõ cua minh.",
+		"Everything is saved. To go back to your own meetings: Esc, F2, type own.",
+	}
 	HomeNew         = lang.Text{"Lập hội nghị mới", "Make a new meeting"}
 	HomeGoOn        = lang.Text{"Lập tiếp hội nghị đang lập dở", "Go on with the new meeting you began"}
 	HomeOpen        = lang.Text{"mở", "open"}
@@ -203,20 +234,25 @@ var (
 	SuchAs          = lang.Text{"Ví dụ: %s.", "Such as %s."}
 	NewStart        = lang.Text{"Bắt đầu", "Begins"}
 	NewLanguage     = lang.Text{"Ngôn ngữ", "Language"}
-	NewLanguageHint = lang.Text{"Của phòng họp và văn bản; dùng ←→ để chọn.", "Of the hall and the papers; choose with ←→."}
-	NewClock        = lang.Text{"Múi giờ", "Time zone"}
-	NewClockNow     = lang.Text{"Ở đó đang là %s (%s).", "It is %s there now (%s)."}
-	NewClockHint    = lang.Text{"Gõ vài chữ của tên, như London, hoặc số giờ so với UTC, như +07:00.", "A few letters of its name, such as Chicago, or how far it is from UTC, such as +01:00."}
-	NewUnits        = lang.Text{"Các đơn vị", "Members"}
-	NewSuperior     = lang.Text{"Cơ quan chủ quản", "Parent body"}
-	NewAgency       = lang.Text{"Cơ quan ban hành", "Issuing body"}
-	NewSymbol       = lang.Text{"Ký hiệu biên bản", "Reference of the minutes"}
-	NewQuorum       = lang.Text{"Tỷ lệ đủ điều kiện họp", "Quorum"}
-	NewReceivers    = lang.Text{"Nơi nhận", "Copies to"}
-	NewHeadTerm     = lang.Text{"Chức danh đứng đầu", "The head is called"}
-	NewDeputyTerm   = lang.Text{"Chức danh cấp phó", "The deputy is called"}
-	NewPledge       = lang.Text{"Nội dung giao ước", "Pledge to be signed"}
-	States          = map[string]lang.Text{
+	NewLanguageHint = lang.Text{
+		"Của phòng họp và văn bản; dùng ←→ để chọn.", "Of the hall and the papers; choose with ←→.",
+	}
+	NewClock     = lang.Text{"Múi giờ", "Time zone"}
+	NewClockNow  = lang.Text{"Ở đó đang là %s (%s).", "It is %s there now (%s)."}
+	NewClockHint = lang.Text{
+		"Gõ vài chữ của tên, như London, hoặc số giờ so với UTC, như +07:00.",
+		"A few letters of its name, such as Chicago, or how far it is from UTC, such as +01:00.",
+	}
+	NewUnits      = lang.Text{"Các đơn vị", "Members"}
+	NewSuperior   = lang.Text{"Cơ quan chủ quản", "Parent body"}
+	NewAgency     = lang.Text{"Cơ quan ban hành", "Issuing body"}
+	NewSymbol     = lang.Text{"Ký hiệu biên bản", "Reference of the minutes"}
+	NewQuorum     = lang.Text{"Tỷ lệ đủ điều kiện họp", "Quorum"}
+	NewReceivers  = lang.Text{"Nơi nhận", "Copies to"}
+	NewHeadTerm   = lang.Text{"Chức danh đứng đầu", "The head is called"}
+	NewDeputyTerm = lang.Text{"Chức danh cấp phó", "The deputy is called"}
+	NewPledge     = lang.Text{"Nội dung giao ước", "Pledge to be signed"}
+	States        = map[string]lang.Text{
 		"planned":    {"chưa khai mạc", "planned"},
 		"running":    {"đang họp", "running"},
 		"adjourned":  {"đã bế mạc", "closed"},
@@ -225,7 +261,9 @@ var (
 )
 
 // Languages names the languages of a meeting, each in itself.
-var Languages = map[meeting.Language]string{meeting.Vietnam: "Tiếng Việt", meeting.Britain: "English (UK)", meeting.America: "English (US)"}
+var Languages = map[meeting.Language]string{
+	meeting.Vietnam: "Tiếng Việt", meeting.Britain: "English (UK)", meeting.America: "English (US)",
+}
 
 // Themes names the looks of the console.
 var Themes = map[theme.Name]lang.Text{

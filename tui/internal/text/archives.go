@@ -89,5 +89,7 @@ var (
 	DeleteUnder   = lang.Text{"Đang sao lưu rồi xóa…", "Backing up, then deleting…"}
 	DeletedName   = lang.Text{"Đã xóa hội nghị", "The meeting is deleted"}
 	DeletedBackup = lang.Text{"Bản sao lưu trước khi xóa:", "The backup made before:"}
-	DeletedBack   = lang.Text{"Muốn lấy lại: đóng chương trình, rồi gõ hai lệnh", "To have it back: close the program, then enter"}
+	DeletedBack   = lang.Text{
+		"Muốn lấy lại: đóng chương trình, rồi gõ hai lệnh", "To have it back: close the program, then enter",
+	}
 )

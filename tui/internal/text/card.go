@@ -9,10 +9,12 @@ var (
 	CardLetters = lang.Text{"mỗi chữ một ô, dấu không bị cắt", "a cell a letter, no mark cut"}
 	CardBars    = lang.Text{"thanh liền nhau, không có khe", "bars without gaps"}
 	CardColours = lang.Text{"đọc được từ cuối phòng", "legible from the back of the hall"}
-	CardHall    = lang.Text{"chữ lớn cho phòng họp: nét liền, dấu rõ", "the room’s large letters: no gaps, clear accents"}
-	CardSample  = lang.Text{"Đã thông qua", "It is carried"}
-	CardSize    = lang.Text{"Kích thước: %d×%d ô", "Size: %d×%d cells"}
-	CardGood    = lang.Text{
+	CardHall    = lang.Text{
+		"chữ lớn cho phòng họp: nét liền, dấu rõ", "the room’s large letters: no gaps, clear accents",
+	}
+	CardSample = lang.Text{"Đã thông qua", "It is carried"}
+	CardSize   = lang.Text{"Kích thước: %d×%d ô", "Size: %d×%d cells"}
+	CardGood   = lang.Text{
 		" ✓ đủ. Chiếu màn hình của thư ký: phóng to chữ (Ctrl\u00a0và\u00a0+) đến khoảng 120×33. " +
 			"Cửa sổ riêng của phòng: mở toàn màn hình, chữ nhỏ, khoảng 200×50.",
 		" ✓ enough. Projecting your own screen: enlarge the font (Ctrl\u00a0and\u00a0+) to about 120×33. " +
@@ -33,10 +35,16 @@ var (
 	CardBecame     = lang.Text{"%s, tự chọn theo cửa sổ", "%s, as the terminal is"}
 	CardOwnColours = lang.Text{"tương phản do cửa sổ quyết định", "contrast is up to the terminal"}
 	CardSixteen    = lang.Text{"16 màu", "16 colours"}
-	CardNone       = lang.Text{"không màu: chỗ chọn và nhãn hiện đảo màu", "no colours: selection and badges are inverted"}
-	CardWaiting    = lang.Text{"Độ trễ: đang đo…", "Latency: measuring…"}
-	CardLatency    = lang.Text{"Độ trễ của cửa sổ: %s ms (trung vị 5 lần đo)", "Latency of the terminal: %s ms (median of 5)"}
-	CardSlow       = lang.Text{"(chậm: chạy trên máy này thay vì qua mạng)", "(slow: run it on this machine, not over a network)"}
+	CardNone       = lang.Text{
+		"không màu: chỗ chọn và nhãn hiện đảo màu", "no colours: selection and badges are inverted",
+	}
+	CardWaiting = lang.Text{"Độ trễ: đang đo…", "Latency: measuring…"}
+	CardLatency = lang.Text{
+		"Độ trễ của cửa sổ: %s ms (trung vị 5 lần đo)", "Latency of the terminal: %s ms (median of 5)",
+	}
+	CardSlow = lang.Text{
+		"(chậm: chạy trên máy này thay vì qua mạng)", "(slow: run it on this machine, not over a network)",
+	}
 	CardTitleStyle = lang.Text{"Tiêu đề", "Title"}
 	CardText       = lang.Text{"nội dung", "text"}
 	CardStrong     = lang.Text{"nhấn mạnh", "emphasis"}

@@ -12,27 +12,33 @@ var (
 	DecisionEdit      = lang.Text{"sửa lời văn", "reword"}
 	DecisionStrike    = lang.Text{"bỏ quyết định", "strike out"}
 	DecisionText      = lang.Text{"Nội dung", "Text"}
-	DecisionsPlanned  = lang.Text{"Quyết định được ghi sau khi khai mạc.", "Resolutions are recorded once the meeting has begun."}
-	DecisionsNone     = lang.Text{
+	DecisionsPlanned  = lang.Text{
+		"Quyết định được ghi sau khi khai mạc.", "Resolutions are recorded once the meeting has begun.",
+	}
+	DecisionsNone = lang.Text{
 		"Ở đây sẽ là các quyết định. Kết quả đã công bố tự thành quyết định.",
 		"The resolutions will stand here. A declared result becomes one by itself.",
 	}
-	TaskGive           = lang.Text{"giao việc", "assign"}
-	TaskWith           = lang.Text{"Phối hợp", "With"}
-	TaskWithHint       = lang.Text{"Ai cùng làm; có thể để trống.", "Who helps; may be empty."}
-	StruckBecause      = lang.Text{"(đã bỏ: %s)", "(struck: %s)"}
-	StruckAgain        = lang.Text{"(đã công bố lại)", "(announced again)"}
-	HeadsAnnounce      = lang.Text{"công bố Trưởng, Phó năm sau", "announce who leads next year"}
-	HeadsNow           = lang.Text{"Trưởng, Phó năm nay", "who leads this year"}
-	HeadOf             = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
-	HeadsYear          = lang.Text{"Năm", "Year"}
-	TermHonorific      = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
-	TermName           = lang.Text{"%s: họ tên", "%s: name"}
-	TermOffice         = lang.Text{"%s: chức vụ", "%s: office"}
-	PaperNumber        = lang.Text{"Số Quyết định", "Appointed by letter no."}
-	PaperNumberHint    = lang.Text{"Để trống thì biên bản chừa chỗ điền tay.", "Left empty, the minutes leave a gap to fill in by hand."}
-	PaperDate          = lang.Text{"Ngày Quyết định", "Letter dated"}
-	PaperDateHint      = lang.Text{"%s; để trống thì biên bản chừa chỗ điền tay.", "%s; left empty, the minutes leave a gap."}
+	TaskGive        = lang.Text{"giao việc", "assign"}
+	TaskWith        = lang.Text{"Phối hợp", "With"}
+	TaskWithHint    = lang.Text{"Ai cùng làm; có thể để trống.", "Who helps; may be empty."}
+	StruckBecause   = lang.Text{"(đã bỏ: %s)", "(struck: %s)"}
+	StruckAgain     = lang.Text{"(đã công bố lại)", "(announced again)"}
+	HeadsAnnounce   = lang.Text{"công bố Trưởng, Phó năm sau", "announce who leads next year"}
+	HeadsNow        = lang.Text{"Trưởng, Phó năm nay", "who leads this year"}
+	HeadOf          = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
+	HeadsYear       = lang.Text{"Năm", "Year"}
+	TermHonorific   = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
+	TermName        = lang.Text{"%s: họ tên", "%s: name"}
+	TermOffice      = lang.Text{"%s: chức vụ", "%s: office"}
+	PaperNumber     = lang.Text{"Số Quyết định", "Appointed by letter no."}
+	PaperNumberHint = lang.Text{
+		"Để trống thì biên bản chừa chỗ điền tay.", "Left empty, the minutes leave a gap to fill in by hand.",
+	}
+	PaperDate     = lang.Text{"Ngày Quyết định", "Letter dated"}
+	PaperDateHint = lang.Text{
+		"%s; để trống thì biên bản chừa chỗ điền tay.", "%s; left empty, the minutes leave a gap.",
+	}
 	PaperSigner        = lang.Text{"Người ký", "Signed by"}
 	PledgeWrite        = lang.Text{"giao ước: nhập nội dung", "pledge: enter the text"}
 	PledgeSign         = lang.Text{"ký giao ước", "mark the pledge as signed"}
@@ -61,8 +67,10 @@ var (
 	SortPledge         = lang.Text{"nội dung giao ước, cam kết", "commitment of the pledge"}
 	SortCarried        = lang.Text{"việc Hội nghị trước để lại", "left open by an earlier meeting"}
 	DirectiveOrigin    = lang.Text{"Của Hội nghị", "From the meeting"}
-	DirectiveOriginTip = lang.Text{"Chỉ ghi khi là việc Hội nghị trước để lại.", "Only for what an earlier meeting left open."}
-	DirectivesNone     = lang.Text{
+	DirectiveOriginTip = lang.Text{
+		"Chỉ ghi khi là việc Hội nghị trước để lại.", "Only for what an earlier meeting left open.",
+	}
+	DirectivesNone = lang.Text{
 		"Ở đây sẽ là ý kiến chỉ đạo, cam kết: ai làm gì, đến bao giờ.",
 		"The actions will stand here: who does what, by when.",
 	}

@@ -4,20 +4,30 @@ import "thuky/meeting/lang"
 
 // Words of forms, lists to choose from and questions.
 var (
-	FormSelected = lang.Text{"Gõ là thay cả phần được tô; ← → để giữ lại và sửa.", "Typing replaces what is marked; ← → keep it, to be edited."}
+	FormSelected = lang.Text{
+		"Gõ là thay cả phần được tô; ← → để giữ lại và sửa.",
+		"Typing replaces what is marked; ← → keep it, to be edited.",
+	}
 	FieldMissing = lang.Text{"%s: %s", "%s: %s"}
-	FormLeave    = lang.Text{"Nội dung chưa được ghi. Nhấn Esc lần nữa để bỏ.", "Not saved. Press Esc again to discard it."}
-	PickType     = lang.Text{"gõ để tìm, không cần dấu", "type to find"}
-	PickFirst    = lang.Text{"Hãy chọn một dòng, rồi Enter", "Choose a row, then press Enter"}
-	PickNone     = lang.Text{"Không tìm thấy.", "Nothing matches."}
-	PickCount    = lang.Text{"%d trên %d", "%d of %d"}
-	PickNearly   = lang.Text{"Có phải %s? ↓ để chọn; Enter lần nữa giữ như đã gõ.", "%s? ↓ chooses that; Enter again keeps what you typed."}
+	FormLeave    = lang.Text{
+		"Nội dung chưa được ghi. Nhấn Esc lần nữa để bỏ.", "Not saved. Press Esc again to discard it.",
+	}
+	PickType   = lang.Text{"gõ để tìm, không cần dấu", "type to find"}
+	PickFirst  = lang.Text{"Hãy chọn một dòng, rồi Enter", "Choose a row, then press Enter"}
+	PickNone   = lang.Text{"Không tìm thấy.", "Nothing matches."}
+	PickCount  = lang.Text{"%d trên %d", "%d of %d"}
+	PickNearly = lang.Text{
+		"Có phải %s? ↓ để chọn; Enter lần nữa giữ như đã gõ.", "%s? ↓ chooses that; Enter again keeps what you typed.",
+	}
 	PickStranger = lang.Text{
 		"Không ai trong danh sách có tên ấy. Enter lần nữa giữ như đã gõ.",
 		"Nobody in the list is called so. Enter again keeps what you typed.",
 	}
-	PickAfter   = lang.Text{"Enter lần nữa để làm: %s", "Enter again does it: %s"}
-	PickFree    = lang.Text{"Không có trong danh sách. Nhấn Enter để dùng nội dung vừa gõ.", "Not in the list. Press Enter to use what you typed."}
+	PickAfter = lang.Text{"Enter lần nữa để làm: %s", "Enter again does it: %s"}
+	PickFree  = lang.Text{
+		"Không có trong danh sách. Nhấn Enter để dùng nội dung vừa gõ.",
+		"Not in the list. Press Enter to use what you typed.",
+	}
 	FaultyEntry = lang.Text{
 		"Chương trình có lỗi ở thao tác vừa rồi (%v). Nhấn Enter để làm tiếp.",
 		"The program has a fault in what you just did (%v). Press Enter to go on.",
@@ -28,8 +38,10 @@ var (
 	}
 	OfferKey      = lang.Text{"  (phím → để nhận)", "  (press → to take it)"}
 	ConfirmLed    = lang.Text{"Muốn %s thì nhấn Enter", "To %s, press Enter"}
-	ConfirmAstray = lang.Text{"Phím ấy không có tác dụng ở đây: Enter hai lần để %s", "That key does nothing here: press Enter twice to %s"}
-	No            = lang.Text{"không", "no"}
+	ConfirmAstray = lang.Text{
+		"Phím ấy không có tác dụng ở đây: Enter hai lần để %s", "That key does nothing here: press Enter twice to %s",
+	}
+	No = lang.Text{"không", "no"}
 )
 
 // Words of a question in which things are ticked.
@@ -78,15 +90,17 @@ var (
 		"nhận tên được gợi ý; tên đơn vị có chữ Enter phía trước thì sang ô sau là nhận, ← giữ như đã gõ",
 		"take the name offered; a member's with Enter before it is taken by going on, ← keeps what was typed",
 	}
-	FormEnter     = lang.Text{"ô sau; ở ô cuối là ghi", "the next field; in the last one, save"}
-	FormSave      = lang.Text{"ghi tất cả", "save all of it"}
-	FormEsc       = lang.Text{"bỏ", "cancel"}
-	PickFind      = lang.Text{"tìm, không cần dấu", "find"}
-	PickMove      = lang.Text{"chọn dòng", "move"}
-	PickTake      = lang.Text{"nhận dòng đang chọn", "take the row under the cursor"}
-	FieldOn       = lang.Text{"ô sau", "the next field"}
-	FieldBack     = lang.Text{"ô trước", "the field before"}
-	FieldChoose   = lang.Text{"chọn ở ô có ◂ ▸; trong chữ: chuyển con trỏ", "choose in a field with ◂ ▸; within a text, move"}
+	FormEnter   = lang.Text{"ô sau; ở ô cuối là ghi", "the next field; in the last one, save"}
+	FormSave    = lang.Text{"ghi tất cả", "save all of it"}
+	FormEsc     = lang.Text{"bỏ", "cancel"}
+	PickFind    = lang.Text{"tìm, không cần dấu", "find"}
+	PickMove    = lang.Text{"chọn dòng", "move"}
+	PickTake    = lang.Text{"nhận dòng đang chọn", "take the row under the cursor"}
+	FieldOn     = lang.Text{"ô sau", "the next field"}
+	FieldBack   = lang.Text{"ô trước", "the field before"}
+	FieldChoose = lang.Text{
+		"chọn ở ô có ◂ ▸; trong chữ: chuyển con trỏ", "choose in a field with ◂ ▸; within a text, move",
+	}
 	FieldReplaced = lang.Text{
 		"gõ chữ đầu tiên thay cả phần được tô sẵn; mũi tên giữ lại để sửa",
 		"the first letter takes the place of all that is marked; an arrow keeps it, to be edited",

@@ -7,15 +7,19 @@ import (
 
 // Of offices that are declined or held already, and of ballots on which nobody may be chosen.
 var (
-	Decline       = lang.Text{"người trúng cử từ chối, không nhận: %s", "who was elected declines: %s"}
-	DeclineShort  = lang.Text{"không nhận", "declines"}
-	DeclineWho    = lang.Text{"Người không nhận", "Who declines"}
-	DeclineThen   = lang.Text{"Vị trí này", "The seat"}
-	DeclineHint   = lang.Text{"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.", "As your rules say. The others stay elected."}
-	Holds         = lang.Text{"đã được bầu: %s", "is already elected: %s"}
-	NobodySet     = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
-	NobodyLabel   = lang.Text{"Dòng cuối phiếu", "Below the names"}
-	NobodyHint    = lang.Text{"Phải nhiều phiếu hơn dòng này mới được chọn.", "It wins no seat, and a name needs more votes than it has."}
+	Decline      = lang.Text{"người trúng cử từ chối, không nhận: %s", "who was elected declines: %s"}
+	DeclineShort = lang.Text{"không nhận", "declines"}
+	DeclineWho   = lang.Text{"Người không nhận", "Who declines"}
+	DeclineThen  = lang.Text{"Vị trí này", "The seat"}
+	DeclineHint  = lang.Text{
+		"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.", "As your rules say. The others stay elected.",
+	}
+	Holds       = lang.Text{"đã được bầu: %s", "is already elected: %s"}
+	NobodySet   = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
+	NobodyLabel = lang.Text{"Dòng cuối phiếu", "Below the names"}
+	NobodyHint  = lang.Text{
+		"Phải nhiều phiếu hơn dòng này mới được chọn.", "It wins no seat, and a name needs more votes than it has.",
+	}
 	MethodSet     = lang.Text{"hình thức: từng phiếu, số tổng hợp, giơ tay", "method: paper by paper, totals, hands"}
 	MarkingSet    = lang.Text{"cách ghi phiếu: đánh dấu hay gạch tên", "how voters mark: boxes, or striking out"}
 	MarkingLabel  = lang.Text{"Cách ghi phiếu", "Voters mark"}
@@ -52,6 +56,10 @@ var (
 		"Ballot paper %d: type the number of each name STRUCK OUT, with Space between them, then Enter.",
 	}
 	StrikeValid = lang.Text{"hợp lệ, gạch %d, để lại %d", "valid, %d struck out, %d left"}
-	StrikeAsk   = lang.Text{"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?", "Ballot paper %d has no name struck out. Enter it so?"}
-	StrikeVotes = lang.Text{"Số phiếu hợp lệ không gạch tên này.", "The valid papers on which this name is not struck out."}
+	StrikeAsk   = lang.Text{
+		"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?", "Ballot paper %d has no name struck out. Enter it so?",
+	}
+	StrikeVotes = lang.Text{
+		"Số phiếu hợp lệ không gạch tên này.", "The valid papers on which this name is not struck out.",
+	}
 )

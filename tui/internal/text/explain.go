@@ -285,8 +285,11 @@ func Reasoned(l lang.Lang, reason string) string {
 // Problems says how papers do not balance: "returned>issued" becomes "thu về nhiều hơn phát ra".
 func Problems(l lang.Lang, problems []string) string {
 	heads := map[string]lang.Text{
-		"members": {"thành viên", "members"}, "present": {"có mặt", "present"}, "voters": {"tham gia bỏ phiếu", "voters"},
-		"issued": {"phát ra", "issued"}, "returned": {"thu về", "returned"},
+		"members":  {"thành viên", "members"},
+		"present":  {"có mặt", "present"},
+		"voters":   {"tham gia bỏ phiếu", "voters"},
+		"issued":   {"phát ra", "issued"},
+		"returned": {"thu về", "returned"},
 	}
 	var out []string
 	for _, p := range problems {

@@ -119,7 +119,8 @@ func TestEverySumThatDoesNotAddUpIsTold(t *testing.T) {
 		tally.SumLeft, tally.SumAsked,
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-			got := Explain(l, &meeting.Refusal{Why: &tally.SumError{Sum: sum, Name: "Thanh tra Bộ", Left: 41, Right: 57}})
+			got := Explain(l,
+				&meeting.Refusal{Why: &tally.SumError{Sum: sum, Name: "Thanh tra Bộ", Left: 41, Right: 57}})
 			for _, want := range []string{"41", "57", "Thanh tra Bộ"} {
 				if !strings.Contains(got, want) {
 					t.Errorf("sum %v: %q does not say %s", sum, got, want)

@@ -10,32 +10,40 @@ import (
 
 // Words of the export.
 var (
-	PapersGroup    = lang.Text{"Văn bản", "Papers"}
-	FormatsGroup   = lang.Text{"Định dạng", "Formats"}
-	SetBefore      = lang.Text{"In trước hội nghị", "To print before the meeting"}
-	SetSign        = lang.Text{"Để ký", "To sign"}
-	SetSend        = lang.Text{"Để gửi", "To send"}
-	SetSingle      = lang.Text{"Chọn từng văn bản, định dạng…", "Choose papers and formats…"}
-	SetCount       = lang.Text{"%d loại văn bản", "%d kind(s) of papers"}
-	SetEmpty       = lang.Text{"Chưa có văn bản nào trong bộ này.", "There is nothing yet in these papers."}
-	SetLacks       = lang.Text{"+ Bổ sung: %s", "+ To add: %s"}
-	SignedKeep     = lang.Text{"Giữ bản đã ký (tệp quét, ảnh)…", "Keep the signed minutes (scan, photograph)…"}
-	SignedPick     = lang.Text{"Chọn tệp quét hoặc ảnh của biên bản đã ký", "Choose the scan or photograph of the signed minutes"}
+	PapersGroup  = lang.Text{"Văn bản", "Papers"}
+	FormatsGroup = lang.Text{"Định dạng", "Formats"}
+	SetBefore    = lang.Text{"In trước hội nghị", "To print before the meeting"}
+	SetSign      = lang.Text{"Để ký", "To sign"}
+	SetSend      = lang.Text{"Để gửi", "To send"}
+	SetSingle    = lang.Text{"Chọn từng văn bản, định dạng…", "Choose papers and formats…"}
+	SetCount     = lang.Text{"%d loại văn bản", "%d kind(s) of papers"}
+	SetEmpty     = lang.Text{"Chưa có văn bản nào trong bộ này.", "There is nothing yet in these papers."}
+	SetLacks     = lang.Text{"+ Bổ sung: %s", "+ To add: %s"}
+	SignedKeep   = lang.Text{"Giữ bản đã ký (tệp quét, ảnh)…", "Keep the signed minutes (scan, photograph)…"}
+	SignedPick   = lang.Text{
+		"Chọn tệp quét hoặc ảnh của biên bản đã ký", "Choose the scan or photograph of the signed minutes",
+	}
 	SignedPickNone = lang.Text{"Gõ đường dẫn của tệp quét (PDF, JPG, PNG)", "Type the path of the scan (PDF, JPG, PNG)"}
 	SignedKeeping  = lang.Text{"Đang chép tệp…", "Copying the file…"}
-	SignedKept     = lang.Text{"Đã giữ bản đã ký bên cạnh các văn bản: %s.", "The signed minutes are kept beside the papers: %s."}
+	SignedKept     = lang.Text{
+		"Đã giữ bản đã ký bên cạnh các văn bản: %s.", "The signed minutes are kept beside the papers: %s.",
+	}
 	Copies         = lang.Text{"in %d bản", "print %d"}
 	ExportingOf    = lang.Text{"Đang xuất văn bản: %d trên %d tệp…", "Exporting: %d of %d files…"}
 	ExportingPaper = lang.Text{"Đang ghi: %s; sau đó còn %d loại văn bản…", "Writing: %s; %d kinds of papers to go…"}
 	ExportingLast  = lang.Text{"Đang ghi: %s…", "Writing: %s…"}
-	ExportedNone   = lang.Text{"Chưa có gì để xuất trong các văn bản đã chọn.", "There is nothing yet in the papers chosen."}
-	ExportLacking  = lang.Text{"Không ghi, vì chưa có nội dung: %s.", "Not written, since there is nothing in them: %s."}
-	PaperLacking   = lang.Text{"%s · chưa có", "%s · nothing yet"}
-	PaperBlank     = lang.Text{"danh sách để trống", "names left blank"}
-	PaperTurn      = lang.Text{"văn bản sau", "next paper"}
-	PaperTurnBack  = lang.Text{"văn bản trước", "paper before"}
-	PaperOf        = lang.Text{" %d/%d", " %d/%d"}
-	OpenFolder     = lang.Text{"mở thư mục", "open the folder"}
+	ExportedNone   = lang.Text{
+		"Chưa có gì để xuất trong các văn bản đã chọn.", "There is nothing yet in the papers chosen.",
+	}
+	ExportLacking = lang.Text{
+		"Không ghi, vì chưa có nội dung: %s.", "Not written, since there is nothing in them: %s.",
+	}
+	PaperLacking  = lang.Text{"%s · chưa có", "%s · nothing yet"}
+	PaperBlank    = lang.Text{"danh sách để trống", "names left blank"}
+	PaperTurn     = lang.Text{"văn bản sau", "next paper"}
+	PaperTurnBack = lang.Text{"văn bản trước", "paper before"}
+	PaperOf       = lang.Text{" %d/%d", " %d/%d"}
+	OpenFolder    = lang.Text{"mở thư mục", "open the folder"}
 
 	ExportedWithWarning = lang.Text{"Đã xuất, có cảnh báo", "Exported with a warning"}
 	ShowFiles           = lang.Text{"xem các tệp", "show the files"}
@@ -89,7 +97,10 @@ var paperLacks = map[paper.Lack]struct{ what, do lang.Text }{
 	},
 	paper.NoPledge: {
 		lang.Text{"chưa có nội dung giao ước", "the pledge has no text"},
-		lang.Text{"nhập trước khi ký biên bản: F2, gõ “giao uoc”", "enter it before the minutes are signed: F2, type “pledge”"},
+		lang.Text{
+			"nhập trước khi ký biên bản: F2, gõ “giao uoc”",
+			"enter it before the minutes are signed: F2, type “pledge”",
+		},
 	},
 	paper.NoDirective: {
 		lang.Text{"chưa có việc cần theo dõi", "there are no actions"},
@@ -105,7 +116,10 @@ var paperLacks = map[paper.Lack]struct{ what, do lang.Text }{
 	},
 	paper.NoScores: {
 		lang.Text{"không có đơn vị nào được chấm điểm", "nobody is scored"},
-		lang.Text{"thêm đơn vị ở màn hình 2, mục về bảng điểm ở màn hình 1", "add members on screen 2, an item for scores on screen 1"},
+		lang.Text{
+			"thêm đơn vị ở màn hình 2, mục về bảng điểm ở màn hình 1",
+			"add members on screen 2, an item for scores on screen 1",
+		},
 	},
 	paper.NoDecision: {
 		lang.Text{"chưa có quyết định nào", "nothing has been decided"},
@@ -116,7 +130,10 @@ var paperLacks = map[paper.Lack]struct{ what, do lang.Text }{
 		lang.Text{"khai mạc ở màn hình 1", "open it on screen 1"},
 	},
 	paper.NoCongress: {
-		lang.Text{"chỉ có ở đại hội, khi đã điểm danh và có quyết định", "only a Vietnamese congress has it, once it has met and decided"},
+		lang.Text{
+			"chỉ có ở đại hội, khi đã điểm danh và có quyết định",
+			"only a Vietnamese congress has it, once it has met and decided",
+		},
 		lang.Text{"tiến hành theo màn hình 1", "hold it by screen 1"},
 	},
 	paper.NoDraft: {
@@ -163,9 +180,13 @@ func (e *NothingError) Sentence() lang.Text {
 		l := lang.Lang(i)
 		which := cmp.Or(strings.Join(e.Papers, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
 		if len(e.Lacking) == 0 {
-			said[l] = lang.Text{"%s không có bảng để ghi ở định dạng đã chọn.", "There is no table in %s for the formats chosen."}.In(l, which)
+			said[l] = lang.Text{
+				"%s không có bảng để ghi ở định dạng đã chọn.", "There is no table in %s for the formats chosen.",
+			}.In(l,
+				which)
 		} else {
-			said[l] = lang.Text{"Chưa có gì để ghi vào %s: %s.", "There is nothing yet in %s: %s."}.In(l, which, LackingAll(l, e.Lacking, e.Over))
+			said[l] = lang.Text{"Chưa có gì để ghi vào %s: %s.", "There is nothing yet in %s: %s."}.In(l, which,
+				LackingAll(l, e.Lacking, e.Over))
 		}
 	}
 	return said

@@ -13,7 +13,9 @@ func TestWhatEveryPaperLacksIsSaid(t *testing.T) {
 			t.Errorf("%s: %v", k.Name, said)
 		}
 	}
-	said := (&NothingError{Papers: []string{"pledge"}, Lacking: []paper.Kind{{Name: "pledge", Lack: paper.NoPledge}}, Over: true}).Error()
+	said := (&NothingError{
+		Papers: []string{"pledge"}, Lacking: []paper.Kind{{Name: "pledge", Lack: paper.NoPledge}}, Over: true,
+	}).Error()
 	if want := "There is nothing yet in pledge: pledge: the pledge has no text."; said != want {
 		t.Errorf("%q, want %q", said, want)
 	}

@@ -60,13 +60,18 @@ var (
 	HallShow     = lang.Text{"phòng xem gì", "what the room sees"}
 	HallCover    = lang.Text{"đổi sang màn hình phòng họp và trở lại", "switch to the room view and back"}
 	HallHide     = lang.Text{"hiện ngay trang tiêu đề, và trở lại", "show the title slide at once, and back"}
-	HallOne      = lang.Text{"một màn hình: tự đổi sang màn hình phòng họp", "one screen: switch to the room view by itself"}
-	HallOneEnd   = lang.Text{"thôi chế độ một màn hình", "no longer one screen"}
-	HallOneOn    = lang.Text{
+	HallOne      = lang.Text{
+		"một màn hình: tự đổi sang màn hình phòng họp", "one screen: switch to the room view by itself",
+	}
+	HallOneEnd = lang.Text{"thôi chế độ một màn hình", "no longer one screen"}
+	HallOneOn  = lang.Text{
 		"Một màn hình: bật. Đồng hồ, kết quả… tự hiện cho phòng; F9 đổi qua lại.",
 		"One screen: on. Clocks, counts and results come up for the room; F9 switches.",
 	}
-	HallOneOff      = lang.Text{"Một màn hình: tắt. Phòng xem bằng `thuky room`, hoặc F9.", "One screen: off. The room sees `thuky room`, or F9."}
+	HallOneOff = lang.Text{
+		"Một màn hình: tắt. Phòng xem bằng `thuky room`, hoặc F9.",
+		"One screen: off. The room sees `thuky room`, or F9.",
+	}
 	HallFollow      = lang.Text{"Theo diễn biến hội nghị", "Follow the meeting"}
 	HallText        = lang.Text{"Thông báo…", "A message…"}
 	HallPause       = lang.Text{"Giải lao…", "A break…"}

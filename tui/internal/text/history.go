@@ -45,11 +45,13 @@ var (
 	ToldNew      = lang.Text{"Mới", "New"}
 	ToldCleared  = lang.Text{"(xóa ghi chép)", "(note cleared)"}
 	ToldOf       = lang.Text{"%s (%s)", "%s (%s)"}
-	ToldVotes    = lang.Text{"%s: %d đồng ý, %d không đồng ý, %d không ý kiến", "%s: %d in favour, %d against, %d abstained"}
-	ToldAgree    = lang.Text{"%s: %d đồng ý, không đếm %d", "%s: %d in favour, %d not counted"}
-	ToldScore    = lang.Text{"%s, %s (%s): %s", "%s, %s (%s): %s"}
-	TaskDone     = lang.Text{"đã xong", "done"}
-	TaskOpen     = lang.Text{"chưa xong", "not done"}
+	ToldVotes    = lang.Text{
+		"%s: %d đồng ý, %d không đồng ý, %d không ý kiến", "%s: %d in favour, %d against, %d abstained",
+	}
+	ToldAgree = lang.Text{"%s: %d đồng ý, không đếm %d", "%s: %d in favour, %d not counted"}
+	ToldScore = lang.Text{"%s, %s (%s): %s", "%s, %s (%s): %s"}
+	TaskDone  = lang.Text{"đã xong", "done"}
+	TaskOpen  = lang.Text{"chưa xong", "not done"}
 )
 
 // Seats names who entered an event.

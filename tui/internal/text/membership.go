@@ -22,11 +22,15 @@ var (
 	InterestsOff   = lang.Text{"; không tính %d có lợi ích liên quan", "; not counting %d with an interest"}
 	ForMinutes     = lang.Text{"Ghi vào biên bản; có thể để trống.", "For the minutes; may be left empty."}
 	MemberResign   = lang.Text{"ghi thôi làm thành viên", "a member resigns"}
-	ResignHint     = lang.Text{"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "For good, from now on. The reason may be left empty."}
-	JoinsHow       = lang.Text{"Từ bây giờ", "From now on"}
-	JoinsStatus    = lang.Text{"Điểm danh", "Attendance"}
-	QuorumWhy      = lang.Text{"Lý do đổi", "Why it changes"}
-	QuorumWhyHint  = lang.Text{"Đang họp, nên lý do được ghi vào biên bản.", "The meeting has begun, so the minutes give the reason."}
+	ResignHint     = lang.Text{
+		"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "For good, from now on. The reason may be left empty.",
+	}
+	JoinsHow      = lang.Text{"Từ bây giờ", "From now on"}
+	JoinsStatus   = lang.Text{"Điểm danh", "Attendance"}
+	QuorumWhy     = lang.Text{"Lý do đổi", "Why it changes"}
+	QuorumWhyHint = lang.Text{
+		"Đang họp, nên lý do được ghi vào biên bản.", "The meeting has begun, so the minutes give the reason.",
+	}
 )
 
 // ErrQuorum is what was typed for a quorum, and is none.

@@ -4,9 +4,11 @@ import "thuky/meeting/lang"
 
 // Words of who presides, and of whom and what the minutes name.
 var (
-	ChairHand    = lang.Text{"chuyển quyền điều hành", "hand over the chair"}
-	ChairWho     = lang.Text{"Người điều hành", "Who presides"}
-	ChairHint    = lang.Text{"Kể từ bây giờ. Người ký biên bản không đổi.", "From now on. Who signs the minutes does not change."}
+	ChairHand = lang.Text{"chuyển quyền điều hành", "hand over the chair"}
+	ChairWho  = lang.Text{"Người điều hành", "Who presides"}
+	ChairHint = lang.Text{
+		"Kể từ bây giờ. Người ký biên bản không đổi.", "From now on. Who signs the minutes does not change.",
+	}
 	AttachedName = lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"}
 	Attached     = lang.Text{"Tài liệu kèm theo", "Attached, one to a line"}
 	AbsentName   = lang.Text{"nêu tên người vắng hay không", "name the absent, or only count them"}

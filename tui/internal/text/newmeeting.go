@@ -10,14 +10,25 @@ import (
 
 // Words of the steps in which a new meeting is made.
 var (
-	KindPick    = lang.Text{"Hội nghị loại nào?", "What kind of meeting?"}
-	KindOfList  = lang.Text{"Những người trong danh sách họp gì?", "What do the people on this list meet for?"}
-	NewBody     = lang.Text{"Cơ quan, tổ chức", "Organisation"}
-	QuorumHint  = lang.Text{"2/3; > 1/2 (quá nửa); 5 (người); 1/5, ít nhất 10.", "1/2; > 1/2 (more than half); 5 (members); 1/5, at least 10."}
-	BodyTip     = lang.Text{"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "As the papers are to name it, such as Riverside Chess Club."}
-	ClusterTip  = lang.Text{"Như Cụm thi đua số 1, Khối thi đua các sở, ngành.", "As the papers are to name it, such as Riverside Chess Club."}
-	SuperiorTip = lang.Text{"In ở dòng trên tên cơ quan, như UBND tỉnh Hòa Bình. Không có thì để trống.", "Printed above the organisation's name. Leave empty for none."}
-	UnitsTip    = lang.Text{
+	KindPick   = lang.Text{"Hội nghị loại nào?", "What kind of meeting?"}
+	KindOfList = lang.Text{"Những người trong danh sách họp gì?", "What do the people on this list meet for?"}
+	NewBody    = lang.Text{"Cơ quan, tổ chức", "Organisation"}
+	QuorumHint = lang.Text{
+		"2/3; > 1/2 (quá nửa); 5 (người); 1/5, ít nhất 10.",
+		"1/2; > 1/2 (more than half); 5 (members); 1/5, at least 10.",
+	}
+	BodyTip = lang.Text{
+		"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "As the papers are to name it, such as Riverside Chess Club.",
+	}
+	ClusterTip = lang.Text{
+		"Như Cụm thi đua số 1, Khối thi đua các sở, ngành.",
+		"As the papers are to name it, such as Riverside Chess Club.",
+	}
+	SuperiorTip = lang.Text{
+		"In ở dòng trên tên cơ quan, như UBND tỉnh Hòa Bình. Không có thì để trống.",
+		"Printed above the organisation's name. Leave empty for none.",
+	}
+	UnitsTip = lang.Text{
 		"Mỗi dòng một đơn vị. Có thể thêm người đại diện, điện thoại sau dấu | hoặc dán thẳng các cột từ Excel. Ctrl+O: lấy từ tệp.",
 		"One member a line. Who represents it and a telephone may follow after | or as pasted columns. Ctrl+O takes a file.",
 	}
@@ -61,9 +72,13 @@ var Outdated = map[meeting.Outdated]lang.Text{
 
 // Words of a meeting begun from another or from a file.
 var (
-	HomeAfter = lang.Text{"Lập cuộc họp kế tiếp: năm sau, tháng sau, tuần sau", "Make the next meeting: in a year, a month or a week"}
+	HomeAfter = lang.Text{
+		"Lập cuộc họp kế tiếp: năm sau, tháng sau, tuần sau", "Make the next meeting: in a year, a month or a week",
+	}
 	AfterName = lang.Text{"Lập cuộc họp kế tiếp", "Make the next meeting"}
-	HomeFile  = lang.Text{"Lập hội nghị từ tệp danh sách đơn vị (Excel, CSV)", "Make a meeting from a list of members (Excel, CSV)"}
+	HomeFile  = lang.Text{
+		"Lập hội nghị từ tệp danh sách đơn vị (Excel, CSV)", "Make a meeting from a list of members (Excel, CSV)",
+	}
 	AfterPick = lang.Text{"Kế tiếp cuộc họp nào?", "Which meeting does it follow?"}
 	AfterNone = lang.Text{"Chưa có cuộc họp nào đã họp để tiếp nối.", "No meeting has been held yet."}
 	AfterMade = lang.Text{
@@ -74,15 +89,21 @@ var (
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d việc cần theo dõi.",
 		"Taken from the last meeting: %d member(s), %d item(s), %d action(s).",
 	}
-	RosterTitle     = lang.Text{"Lấy từ tệp %s", "Taken from %s"}
-	RosterPick      = lang.Text{"Chọn tệp, hoặc dán đường dẫn rồi Enter", "Choose a file, or paste its path and press Enter"}
-	RosterTake      = lang.Text{"lấy danh sách đơn vị, điểm từ tệp", "take members and scores from a file"}
-	RosterMembers   = lang.Text{"lấy danh sách đơn vị từ tệp", "take members from a file"}
-	RosterReading   = lang.Text{"Đang đọc %s…", "Reading %s…"}
-	RosterQuestion  = lang.Text{"Lấy các dòng không có lỗi? [c/K]", "Take the rows without problems? [y/N]"}
-	RosterNothing   = lang.Text{"Tệp không có gì mới so với hội nghị.", "The file says nothing that the meeting does not have."}
-	RosterTaken     = lang.Text{"Đã lấy %d đơn vị mới, cập nhật %d.", "%d member(s) taken, %d updated."}
-	RosterInto      = lang.Text{"Cập nhật hội nghị đang chuẩn bị: %s", "This updates the meeting that is being prepared: %s"}
+	RosterTitle = lang.Text{"Lấy từ tệp %s", "Taken from %s"}
+	RosterPick  = lang.Text{
+		"Chọn tệp, hoặc dán đường dẫn rồi Enter", "Choose a file, or paste its path and press Enter",
+	}
+	RosterTake     = lang.Text{"lấy danh sách đơn vị, điểm từ tệp", "take members and scores from a file"}
+	RosterMembers  = lang.Text{"lấy danh sách đơn vị từ tệp", "take members from a file"}
+	RosterReading  = lang.Text{"Đang đọc %s…", "Reading %s…"}
+	RosterQuestion = lang.Text{"Lấy các dòng không có lỗi? [c/K]", "Take the rows without problems? [y/N]"}
+	RosterNothing  = lang.Text{
+		"Tệp không có gì mới so với hội nghị.", "The file says nothing that the meeting does not have.",
+	}
+	RosterTaken = lang.Text{"Đã lấy %d đơn vị mới, cập nhật %d.", "%d member(s) taken, %d updated."}
+	RosterInto  = lang.Text{
+		"Cập nhật hội nghị đang chuẩn bị: %s", "This updates the meeting that is being prepared: %s",
+	}
 	RosterMakes     = lang.Text{"Lập hội nghị mới: %s", "This makes a new meeting: %s"}
 	RosterCount     = lang.Text{"%d dòng: %d lấy", "%d row(s): %d taken"}
 	RosterUpdated   = lang.Text{"%d cập nhật", "%d updated"}
@@ -95,26 +116,39 @@ var (
 	RosterUnseen    = lang.Text{"trang ẩn, không lấy: %s", "hidden sheets, not taken: %s"}
 	RosterHidden    = lang.Text{"cột ẩn, không lấy: %s", "hidden columns, not taken: %s"}
 	RosterSheetFlag = lang.Text{"Chọn trang khác: --sheet TÊN-TRANG", "To take another sheet: --sheet NAME"}
-	RosterBare      = lang.Text{"%d dòng chỉ có tên, lấy làm đơn vị: %s", "%d row(s) with a name alone, taken for members: %s"}
-	RosterBareMark  = lang.Text{"(chỉ có tên)", "(a name alone)"}
-	RosterDoubtful  = lang.Text{"%d dòng %s, không lấy: %s", "%d row(s) not taken (%s): %s"}
-	RosterMeans     = lang.Text{"←→ cột này là:", "←→ this column is:"}
-	RosterSure      = lang.Text{"Enter lần nữa: lấy phần còn lại.", "Enter again takes the rest."}
-	RosterCode      = lang.Text{"bảng mã %s, như “%s”", "encoding %s, as in “%s”"}
-	RosterComputed  = lang.Text{"%d ô là công thức, lấy kết quả đã lưu trong tệp", "%d cell(s) with a formula, taken as the value saved in the file"}
-	RosterColumns   = lang.Text{"cột: %s", "columns: %s"}
-	RosterIgnored   = lang.Text{"không lấy cột: %s", "columns not taken: %s"}
-	RosterSums      = lang.Text{"đối chiếu với cột tổng của danh sách: %s", "checked against the list's own total: %s"}
-	RosterAlike     = lang.Text{"điểm lấy ở cột “%s”; dòng nào trống ở đó thì lấy ở %s", "the score is that in “%s”, and where that is empty, in %s"}
-	RosterMaxHeld   = lang.Text{"“%s”: giữ mức của hội nghị, %s", "“%s”: as the meeting has it, %s"}
-	RosterRounded   = lang.Text{"%d điểm có hơn hai số lẻ, làm tròn đến hai số lẻ", "%d score(s) rounded to two decimals"}
-	RosterLeftOut   = lang.Text{"✗ không lấy cột “%s”", "✗ column not taken: “%s”"}
-	RosterNoUnit    = lang.Text{"Chưa biết cột nào là tên đơn vị: đến cột ấy, nhấn 1.", "No column is known as the members': go to it and press 1."}
-	RosterAdds      = lang.Text{"Thêm tiêu chí mới: %s", "New criteria: %s"}
-	RosterNoMax     = lang.Text{"không có mức tối đa", "no maximum"}
-	RosterMax       = lang.Text{"tối đa %s", "at most %s"}
-	RosterKept      = lang.Text{"giữ nguyên, không có trong tệp: %s", "kept, not in the file: %s"}
-	RosterMoved     = lang.Text{
+	RosterBare      = lang.Text{
+		"%d dòng chỉ có tên, lấy làm đơn vị: %s", "%d row(s) with a name alone, taken for members: %s",
+	}
+	RosterBareMark = lang.Text{"(chỉ có tên)", "(a name alone)"}
+	RosterDoubtful = lang.Text{"%d dòng %s, không lấy: %s", "%d row(s) not taken (%s): %s"}
+	RosterMeans    = lang.Text{"←→ cột này là:", "←→ this column is:"}
+	RosterSure     = lang.Text{"Enter lần nữa: lấy phần còn lại.", "Enter again takes the rest."}
+	RosterCode     = lang.Text{"bảng mã %s, như “%s”", "encoding %s, as in “%s”"}
+	RosterComputed = lang.Text{
+		"%d ô là công thức, lấy kết quả đã lưu trong tệp",
+		"%d cell(s) with a formula, taken as the value saved in the file",
+	}
+	RosterColumns = lang.Text{"cột: %s", "columns: %s"}
+	RosterIgnored = lang.Text{"không lấy cột: %s", "columns not taken: %s"}
+	RosterSums    = lang.Text{"đối chiếu với cột tổng của danh sách: %s", "checked against the list's own total: %s"}
+	RosterAlike   = lang.Text{
+		"điểm lấy ở cột “%s”; dòng nào trống ở đó thì lấy ở %s",
+		"the score is that in “%s”, and where that is empty, in %s",
+	}
+	RosterMaxHeld = lang.Text{"“%s”: giữ mức của hội nghị, %s", "“%s”: as the meeting has it, %s"}
+	RosterRounded = lang.Text{
+		"%d điểm có hơn hai số lẻ, làm tròn đến hai số lẻ", "%d score(s) rounded to two decimals",
+	}
+	RosterLeftOut = lang.Text{"✗ không lấy cột “%s”", "✗ column not taken: “%s”"}
+	RosterNoUnit  = lang.Text{
+		"Chưa biết cột nào là tên đơn vị: đến cột ấy, nhấn 1.",
+		"No column is known as the members': go to it and press 1.",
+	}
+	RosterAdds  = lang.Text{"Thêm tiêu chí mới: %s", "New criteria: %s"}
+	RosterNoMax = lang.Text{"không có mức tối đa", "no maximum"}
+	RosterMax   = lang.Text{"tối đa %s", "at most %s"}
+	RosterKept  = lang.Text{"giữ nguyên, không có trong tệp: %s", "kept, not in the file: %s"}
+	RosterMoved = lang.Text{
 		"thứ tự đơn vị trong tệp khác hội nghị: giữ thứ tự của hội nghị",
 		"the file lists the members in another order: that of the meeting stays",
 	}
@@ -123,17 +157,21 @@ var (
 		"cùng điện thoại hoặc người đại diện với “%s”, không có trong tệp: nếu là đơn vị ấy đổi tên thì bỏ, sửa tên trước",
 		"the same telephone or representative as “%s”, which is not in the file: if that is the same member under a new name, leave, and rename it first",
 	}
-	RosterLeft       = lang.Text{"dòng %d: %s (%s), bỏ qua", "row %d: %s (%s), left out"}
-	RosterMore       = lang.Text{"… và %d nữa", "… and %d more"}
-	RosterEmpty      = lang.Text{"Không có dòng nào lấy được.", "No row can be taken."}
-	RosterLine       = lang.Text{"Dòng", "Row"}
-	AfterTwin        = lang.Text{"%s đã có một hội nghị: %s (%s).", "This organisation already has a meeting %s: %s (%s)."}
+	RosterLeft  = lang.Text{"dòng %d: %s (%s), bỏ qua", "row %d: %s (%s), left out"}
+	RosterMore  = lang.Text{"… và %d nữa", "… and %d more"}
+	RosterEmpty = lang.Text{"Không có dòng nào lấy được.", "No row can be taken."}
+	RosterLine  = lang.Text{"Dòng", "Row"}
+	AfterTwin   = lang.Text{
+		"%s đã có một hội nghị: %s (%s).", "This organisation already has a meeting %s: %s (%s).",
+	}
 	AfterTwinAsk     = lang.Text{"Vẫn lập thêm một hội nghị nữa? [c/K]", "Make another all the same? [y/N]"}
 	AfterTwinTitle   = lang.Text{"Đã có hội nghị ấy", "There is such a meeting"}
 	AfterTwinYes     = lang.Text{"vẫn lập thêm một hội nghị nữa", "make another all the same"}
 	RosterBeyond     = lang.Text{"←→ %d cột bị khuất", "←→ %d more column(s)"}
 	RosterReads      = lang.Text{"Nay đọc là “%s”, trước là “%s”.", "It reads “%s” now, and “%s” before."}
-	RosterReadsAlike = lang.Text{"Bảng mã nào cũng đọc tệp này như vậy.", "No other encoding reads this file otherwise."}
+	RosterReadsAlike = lang.Text{
+		"Bảng mã nào cũng đọc tệp này như vậy.", "No other encoding reads this file otherwise.",
+	}
 
 	RosterEncoding = lang.Text{"Chưa rõ bảng mã của %s: chọn một", "Choose the encoding of %s: it cannot be told"}
 	RosterPickNone = lang.Text{

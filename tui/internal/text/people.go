@@ -22,11 +22,14 @@ var (
 		"Có mặt %d trên %d đơn vị, đủ điều kiện tiến hành Hội nghị.",
 		"%d of %d members are present: we have a quorum.",
 	}
-	MarkPresent    = lang.Text{"ghi có mặt", "mark present"}
-	MarkUnmarked   = lang.Text{"bỏ đánh dấu", "unmark"}
-	MarkLeft       = lang.Text{"ghi về sớm", "mark as left"}
-	LeftQuestion   = lang.Text{"%s đã ra về?", "Has %s left?"}
-	LeftLine       = lang.Text{"Đã được ghi có mặt từ trước. Nhấn Esc nếu vẫn đang dự.", "Marked as present some time ago. Press Esc if they are still here."}
+	MarkPresent  = lang.Text{"ghi có mặt", "mark present"}
+	MarkUnmarked = lang.Text{"bỏ đánh dấu", "unmark"}
+	MarkLeft     = lang.Text{"ghi về sớm", "mark as left"}
+	LeftQuestion = lang.Text{"%s đã ra về?", "Has %s left?"}
+	LeftLine     = lang.Text{
+		"Đã được ghi có mặt từ trước. Nhấn Esc nếu vẫn đang dự.",
+		"Marked as present some time ago. Press Esc if they are still here.",
+	}
 	MarkOther      = lang.Text{"vắng, người thay…", "absent, substitute…"}
 	MarkRest       = lang.Text{"còn lại có mặt", "all others present"}
 	UnitAdd        = lang.Text{"thêm đơn vị", "add member"}
@@ -42,27 +45,35 @@ var (
 	PersonName     = lang.Text{"Họ tên", "Name"}
 	Office         = lang.Text{"Chức vụ", "Office"}
 	Formerly       = lang.Text{"Trước là", "Formerly called"}
-	FormerlyTip    = lang.Text{"Tên cũ, nếu đã đổi: các năm trước theo tên ấy.", "Its old name, if it was renamed: its earlier years go by that."}
-	Phone          = lang.Text{"Điện thoại", "Telephone"}
-	PhoneOf        = lang.Text{"Điện thoại: %s", "Telephone: %s"}
-	ColAttendee    = lang.Text{"Người dự", "Attended by"}
-	ColPerson      = lang.Text{"Họ tên, chức vụ", "Name and office"}
-	ArrivedAt      = lang.Text{"đến %s", "came %s"}
-	LeftAt         = lang.Text{"về %s", "left %s"}
-	StayEdit       = lang.Text{"sửa giờ đến, giờ về", "correct when they came or left"}
-	CameLabel      = lang.Text{"Đến lúc", "Came at"}
-	LeftLabel      = lang.Text{"Về lúc", "Left at"}
-	GuestAdd       = lang.Text{"thêm khách mời", "add guest"}
-	GuestRemove    = lang.Text{"bỏ khách không dự", "remove guest"}
-	GuestsNone     = lang.Text{"Ở đây sẽ là khách mời, theo thứ tự lễ tân.", "The guests will stand here, in order of precedence."}
+	FormerlyTip    = lang.Text{
+		"Tên cũ, nếu đã đổi: các năm trước theo tên ấy.",
+		"Its old name, if it was renamed: its earlier years go by that.",
+	}
+	Phone       = lang.Text{"Điện thoại", "Telephone"}
+	PhoneOf     = lang.Text{"Điện thoại: %s", "Telephone: %s"}
+	ColAttendee = lang.Text{"Người dự", "Attended by"}
+	ColPerson   = lang.Text{"Họ tên, chức vụ", "Name and office"}
+	ArrivedAt   = lang.Text{"đến %s", "came %s"}
+	LeftAt      = lang.Text{"về %s", "left %s"}
+	StayEdit    = lang.Text{"sửa giờ đến, giờ về", "correct when they came or left"}
+	CameLabel   = lang.Text{"Đến lúc", "Came at"}
+	LeftLabel   = lang.Text{"Về lúc", "Left at"}
+	GuestAdd    = lang.Text{"thêm khách mời", "add guest"}
+	GuestRemove = lang.Text{"bỏ khách không dự", "remove guest"}
+	GuestsNone  = lang.Text{
+		"Ở đây sẽ là khách mời, theo thứ tự lễ tân.", "The guests will stand here, in order of precedence.",
+	}
 	OfficerAdd     = lang.Text{"thêm chủ trì, thư ký, Tổ kiểm phiếu", "add chair, secretary or teller"}
 	OfficerName    = lang.Text{"thêm %s", "add %s"}
 	GuestEdit      = lang.Text{"sửa khách mời", "edit guest"}
 	OfficerEdit    = lang.Text{"sửa tên, nhiệm vụ", "edit name or role"}
 	OfficerReplace = lang.Text{"cử người khác: %s", "name another %s"}
-	OfficerAway    = lang.Text{"%s vắng, mà đang được ghi là %s: %s ở dòng ấy, màn hình 2, để cử người khác", "%s is away, and down as %s: %s on that row, screen 2, names another"}
-	OfficerRemove  = lang.Text{"bỏ khỏi danh sách", "remove"}
-	OfficersNone   = lang.Text{
+	OfficerAway    = lang.Text{
+		"%s vắng, mà đang được ghi là %s: %s ở dòng ấy, màn hình 2, để cử người khác",
+		"%s is away, and down as %s: %s on that row, screen 2, names another",
+	}
+	OfficerRemove = lang.Text{"bỏ khỏi danh sách", "remove"}
+	OfficersNone  = lang.Text{
 		"Ở đây sẽ là chủ trì, thư ký và Tổ kiểm phiếu.",
 		"The chair, the secretary and the tellers will stand here.",
 	}
@@ -106,17 +117,19 @@ var (
 	SpeechWithdraw = lang.Text{"thôi phát biểu", "withdraw"}
 	SpeechEdit     = lang.Text{"sửa đăng ký", "edit"}
 	SpeechesWait   = lang.Text{"Chưa có ai phát biểu.", "Nobody has spoken yet."}
-	SpeechesNone   = lang.Text{"Ở đây sẽ là những người đăng ký phát biểu.", "Those who ask for the floor will stand here."}
-	Speaker        = lang.Text{"Người phát biểu", "Speaker"}
-	Topic          = lang.Text{"Chủ đề", "Topic"}
-	LimitMinutes   = lang.Text{"Thời gian (phút)", "Limit (minutes)"}
-	LimitHint      = lang.Text{"0: không giới hạn.", "0: no limit."}
-	ColLimit       = lang.Text{"Giới hạn", "Limit"}
-	ClockUp        = lang.Text{"Đang phát biểu", "Speaking"}
-	ClockLeft      = lang.Text{"Thời gian còn lại", "Time left"}
-	ClockWarn      = lang.Text{"Sắp hết thời gian", "Time is nearly up"}
-	ClockOver      = lang.Text{"(quá %s)", "(over by %s)"}
-	ClockHeld      = lang.Text{"Tạm dừng", "Paused"}
+	SpeechesNone   = lang.Text{
+		"Ở đây sẽ là những người đăng ký phát biểu.", "Those who ask for the floor will stand here.",
+	}
+	Speaker      = lang.Text{"Người phát biểu", "Speaker"}
+	Topic        = lang.Text{"Chủ đề", "Topic"}
+	LimitMinutes = lang.Text{"Thời gian (phút)", "Limit (minutes)"}
+	LimitHint    = lang.Text{"0: không giới hạn.", "0: no limit."}
+	ColLimit     = lang.Text{"Giới hạn", "Limit"}
+	ClockUp      = lang.Text{"Đang phát biểu", "Speaking"}
+	ClockLeft    = lang.Text{"Thời gian còn lại", "Time left"}
+	ClockWarn    = lang.Text{"Sắp hết thời gian", "Time is nearly up"}
+	ClockOver    = lang.Text{"(quá %s)", "(over by %s)"}
+	ClockHeld    = lang.Text{"Tạm dừng", "Paused"}
 )
 
 // SpeechStates names how far a speech is.

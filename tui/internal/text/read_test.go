@@ -51,7 +51,9 @@ func TestADayThatThereIsNotIsRefused(t *testing.T) {
 	for _, c := range []struct {
 		in   meeting.Locale
 		said string
-	}{{here, "30/2/2021"}, {here, "31/4"}, {here, "31 tháng 2 năm 2027"}, {british, "31 February 2027"}, {british, "31 Feb"}, {british, "February 30, 2027"}} {
+	}{{here, "30/2/2021"}, {here, "31/4"}, {here, "31 tháng 2 năm 2027"}, {british, "31 February 2027"}, {
+		british, "31 Feb",
+	}, {british, "February 30, 2027"}} {
 		if got, err := ReadDue(c.in, c.said, today); !errors.Is(err, ErrNoDay) {
 			t.Errorf("%q is read as %q, %v", c.said, got, err)
 		}
@@ -85,9 +87,21 @@ func TestTheTwentyNinthOfFebruary(t *testing.T) {
 
 func TestAnHourIsRead(t *testing.T) {
 	for in, want := range map[string]string{
-		"14:00": "14:00:00", "14:5": "14:05:00", "8:05": "08:05:00", "14h05": "14:05:00", "14h": "14:00:00", "14H30": "14:30:00",
-		"14 giờ 5": "14:05:00", "14 giờ": "14:00:00", "14 giờ 30 phút": "14:30:00", "14g30": "14:30:00", "14.30": "14:30:00",
-		"14:05:09": "14:05:09", "14": "14:00:00", "0:00": "00:00:00", " 9 : 15 ": "09:15:00",
+		"14:00":          "14:00:00",
+		"14:5":           "14:05:00",
+		"8:05":           "08:05:00",
+		"14h05":          "14:05:00",
+		"14h":            "14:00:00",
+		"14H30":          "14:30:00",
+		"14 giờ 5":       "14:05:00",
+		"14 giờ":         "14:00:00",
+		"14 giờ 30 phút": "14:30:00",
+		"14g30":          "14:30:00",
+		"14.30":          "14:30:00",
+		"14:05:09":       "14:05:09",
+		"14":             "14:00:00",
+		"0:00":           "00:00:00",
+		" 9 : 15 ":       "09:15:00",
 	} {
 		got, err := ReadHour(here, in, today)
 		if err != nil || got.In(meeting.Zone).Format("15:04:05") != want || got.In(meeting.Zone).Format(time.DateOnly) != "2020-12-18" {
@@ -112,8 +126,13 @@ func TestAnHourIsOnTheDayOfVietnam(t *testing.T) {
 
 func TestAStretchOfTimeIsShown(t *testing.T) {
 	for d, want := range map[time.Duration]string{
-		0: "00:00", -time.Second: "00:00", 999 * time.Millisecond: "00:00", 5*time.Minute + 9*time.Second: "05:09",
-		time.Hour: "1:00:00", 100*time.Hour + time.Second: "100:00:01", 59*time.Minute + 59*time.Second + 999*time.Millisecond: "59:59",
+		0:                             "00:00",
+		-time.Second:                  "00:00",
+		999 * time.Millisecond:        "00:00",
+		5*time.Minute + 9*time.Second: "05:09",
+		time.Hour:                     "1:00:00",
+		100*time.Hour + time.Second:   "100:00:01",
+		59*time.Minute + 59*time.Second + 999*time.Millisecond: "59:59",
 	} {
 		if got := Clock(d); got != want {
 			t.Errorf("%v is shown as %s", d, got)
@@ -167,15 +186,29 @@ func FuzzReadHour(f *testing.F) {
 // An hour and a date are read in either order, with the words and marks that people put between them, by the custom of the
 // meeting's country; figures with the year first are read in every one.
 func TestAMomentIsReadAsItsCountryWritesIt(t *testing.T) {
-	london, boston := meeting.Locale{Language: meeting.Britain}, meeting.Locale{Language: meeting.America, Offset: -5 * 60}
+	london, boston := meeting.Locale{Language: meeting.Britain}, meeting.Locale{
+		Language: meeting.America, Offset: -5 * 60,
+	}
 	want := time.Date(2026, 4, 3, 19, 30, 0, 0, time.UTC)
 	for _, c := range []struct {
 		in   meeting.Locale
 		said []string
 	}{
-		{here, []string{"2:30 4/4/2026", "02:30 04/04/2026", "2h30 4-4-2026", "4/4/2026 2 giờ 30", "2 giờ 30 phút, ngày 4.4.2026", "2026-04-04 02:30"}},
+		{
+			here,
+			[]string{
+				"2:30 4/4/2026", "02:30 04/04/2026", "2h30 4-4-2026", "4/4/2026 2 giờ 30",
+				"2 giờ 30 phút, ngày 4.4.2026", "2026-04-04 02:30",
+			},
+		},
 		{london, []string{"19:30 3/4/2026", "7.30 pm 3 April 2026", "3 Apr 2026, 7:30pm", "2026-04-03 19:30"}},
-		{boston, []string{"2:30 pm 4/3/2026", "14:30 04/03/2026", "April 3, 2026, 2:30 p.m.", "2:30 PM Apr 3 2026", "2026-04-03 14:30"}},
+		{
+			boston,
+			[]string{
+				"2:30 pm 4/3/2026", "14:30 04/03/2026", "April 3, 2026, 2:30 p.m.", "2:30 PM Apr 3 2026",
+				"2026-04-03 14:30",
+			},
+		},
 	} {
 		for _, s := range append(c.said, Moment(c.in, want)) {
 			if got, err := ReadMoment(c.in, s); err != nil || !got.Equal(want) {

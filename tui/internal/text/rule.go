@@ -69,7 +69,8 @@ func Points(l lang.Lang, p meeting.Points) string {
 
 // openVote says of an open vote, where there are no papers, what words say of a secret ballot.
 var openVote = strings.NewReplacer(
-	"gửi phiếu", "gửi ý kiến", "bỏ phiếu", "biểu quyết", "Bỏ phiếu", "Biểu quyết", "bằng phiếu", "bằng nhau", "Bằng phiếu", "Bằng nhau",
+	"gửi phiếu", "gửi ý kiến", "bỏ phiếu", "biểu quyết", "Bỏ phiếu", "Biểu quyết", "bằng phiếu", "bằng nhau",
+	"Bằng phiếu", "Bằng nhau",
 )
 
 // Of gives a word about a vote as it is said where votes are counted so: nobody casts a paper by raising a hand.

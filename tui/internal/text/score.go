@@ -15,8 +15,10 @@ var (
 	RegisterSection = lang.Text{"Đăng ký thi đua", "Entries"}
 	ScoresCrossed   = lang.Text{"nhập điểm thẩm định", "enter verified scores"}
 	ScoresSelf      = lang.Text{"nhập điểm tự chấm", "enter their own scores"}
-	ScoresNone      = lang.Text{"Ở đây sẽ là điểm và thứ hạng của các đơn vị.", "The scores and ranks of the members will stand here."}
-	ScoresFirst     = lang.Text{
+	ScoresNone      = lang.Text{
+		"Ở đây sẽ là điểm và thứ hạng của các đơn vị.", "The scores and ranks of the members will stand here.",
+	}
+	ScoresFirst = lang.Text{
 		"Chưa có tiêu chí: nhấn → rồi + để thêm, hoặc Ctrl+O lấy điểm từ tệp.",
 		"No criteria yet: press → and + to add them, or Ctrl+O for a file.",
 	}
@@ -65,7 +67,9 @@ var (
 		"Cá nhân, tập thể: mỗi dòng một tên, dán được cả danh sách. Để trống: chính đơn vị đăng ký.",
 		"People or groups, one a line; lists can be pasted. Empty: the member itself.",
 	}
-	RegisterNone   = lang.Text{"Ở đây sẽ là những đơn vị đã đăng ký danh hiệu.", "Those who have entered for an award will stand here."}
+	RegisterNone = lang.Text{
+		"Ở đây sẽ là những đơn vị đã đăng ký danh hiệu.", "Those who have entered for an award will stand here.",
+	}
 	RegisterStands = lang.Text{"✓ đủ điều kiện", "✓ eligible"}
 	RegisterStruck = lang.Text{"✗ bị loại", "✗ ruled out"}
 	FunnelLine     = lang.Text{"%d đăng ký · %d bị loại · còn %d", "%d entered · %d ruled out · %d remain"}
@@ -75,9 +79,12 @@ var (
 
 // Words of what scores and register do at nomination and for a tie.
 var (
-	NominateTop        = lang.Text{"đề cử theo điểm", "nominate by score"}
-	NominateTopCount   = lang.Text{"Số đơn vị điểm cao nhất", "How many of the best"}
-	NominateTopHint    = lang.Text{"Bằng điểm ở vị trí cuối thì đề cử tất cả các đơn vị bằng điểm.", "Of a tie for the last place, all are nominated."}
+	NominateTop      = lang.Text{"đề cử theo điểm", "nominate by score"}
+	NominateTopCount = lang.Text{"Số đơn vị điểm cao nhất", "How many of the best"}
+	NominateTopHint  = lang.Text{
+		"Bằng điểm ở vị trí cuối thì đề cử tất cả các đơn vị bằng điểm.",
+		"Of a tie for the last place, all are nominated.",
+	}
 	ByScore            = lang.Text{"chủ trì căn cứ kết quả chấm điểm", "the Chair, by the scores"}
 	StruckOut          = lang.Text{"bị loại khi đăng ký: %s", "ruled out: %s"}
 	NominateRegistered = lang.Text{"đề cử theo đăng ký", "nominate those entered"}

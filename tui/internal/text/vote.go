@@ -8,7 +8,10 @@ import (
 
 // Words of the nominations.
 var (
-	RuleContested     = lang.Text{"%s: tỷ lệ tính trên phiếu hợp lệ có đánh dấu, vì không ai bỏ phiếu chống.", "%s: the share is of the valid papers with a mark, since nobody votes against."}
+	RuleContested = lang.Text{
+		"%s: tỷ lệ tính trên phiếu hợp lệ có đánh dấu, vì không ai bỏ phiếu chống.",
+		"%s: the share is of the valid papers with a mark, since nobody votes against.",
+	}
 	NominationsName   = lang.Text{"Đề cử", "Candidates"}
 	Nominate          = lang.Text{"đề cử", "nominate"}
 	NomineeWithdraw   = lang.Text{"xin rút", "withdraw"}
@@ -25,15 +28,19 @@ var (
 	NominationsEdit = lang.Text{"sửa đề cử, danh hiệu", "edit the nomination or the rule"}
 	ColNominee      = lang.Text{"Đơn vị, cá nhân được đề cử", "Candidate"}
 	NomineesNone    = lang.Text{"Ở đây sẽ là các ứng viên được đề cử.", "Those who are nominated will stand here."}
-	NomineesWait    = lang.Text{"Có ứng viên sau khi công bố kết quả %s.", "The candidates follow from the result of %s."}
-	TitlesNone      = lang.Text{"Ở đây sẽ là các danh hiệu và ứng viên.", "What is to be voted on will stand here, with its candidates."}
-	ListOpen        = lang.Text{"danh sách đang mở", "nominations open"}
-	Standing        = lang.Text{"%d ứng viên", "%d standing"}
-	ScoreAndRank    = lang.Text{"%s điểm, hạng %s", "%s points, rank %s"}
-	StandingFor     = lang.Text{"%d ứng viên, chọn %d", "%d standing for %d"}
-	ListClosed      = lang.Text{"✓ danh sách đã chốt", "✓ nominations closed"}
-	ListFrozen      = lang.Text{"■ đã khóa vì đã bỏ phiếu", "■ fixed: voting has opened"}
-	CueList         = lang.Text{
+	NomineesWait    = lang.Text{
+		"Có ứng viên sau khi công bố kết quả %s.", "The candidates follow from the result of %s.",
+	}
+	TitlesNone = lang.Text{
+		"Ở đây sẽ là các danh hiệu và ứng viên.", "What is to be voted on will stand here, with its candidates.",
+	}
+	ListOpen     = lang.Text{"danh sách đang mở", "nominations open"}
+	Standing     = lang.Text{"%d ứng viên", "%d standing"}
+	ScoreAndRank = lang.Text{"%s điểm, hạng %s", "%s points, rank %s"}
+	StandingFor  = lang.Text{"%d ứng viên, chọn %d", "%d standing for %d"}
+	ListClosed   = lang.Text{"✓ danh sách đã chốt", "✓ nominations closed"}
+	ListFrozen   = lang.Text{"■ đã khóa vì đã bỏ phiếu", "■ fixed: voting has opened"}
+	CueList      = lang.Text{
 		"Còn đề cử thêm hoặc xin rút không? Nếu không, đề nghị chốt danh sách %d ứng viên.",
 		"Are there any more nominations, or withdrawals? If not, the list is closed with %d.",
 	}
@@ -47,32 +54,43 @@ var (
 	TitleRemove     = lang.Text{"xóa danh hiệu", "remove the office or award"}
 	TitleNameLabel  = lang.Text{"Danh hiệu", "Office or award"}
 	OfficialName    = lang.Text{"Tên trên văn bản", "Name on the papers"}
-	OfficialHint    = lang.Text{"Tên đầy đủ trên biên bản, nếu khác.", "Its full name, if the papers are to have another."}
-	MethodLabel     = lang.Text{"Hình thức", "Method"}
-	BaseLabel       = lang.Text{"Tính trên", "Share of"}
-	BaseHint        = lang.Text{"Tỷ lệ được tính trên tổng số này.", "What a share is a share of."}
-	StrictLabel     = lang.Text{"Điều kiện", "Condition"}
-	MoreThan        = lang.Text{"trên", "more than"}
-	AtLeast         = lang.Text{"từ … trở lên", "at least"}
-	ShareOver       = lang.Text{"trên %v", "more than %v"}
-	ShareFrom       = lang.Text{"từ %v", "at least %v"}
-	ThresholdLabel  = lang.Text{"Tỷ lệ", "Threshold"}
-	ThresholdHint   = lang.Text{"Phân số: 1/2, 2/3, 7/10, 4/5, 9/10.", "A fraction: 1/2, 2/3, 7/10, 4/5, 9/10."}
-	RuleDetails     = lang.Text{"tự đặt từng điểm", "point by point"}
-	RuleDetailsTip  = lang.Text{"←→ chọn thể lệ; “tự đặt từng điểm” mở ra tất cả những gì sửa được.", "←→ chooses a rule; “point by point” opens all that can be set."}
-	QuotaLabel      = lang.Text{"Chỉ tiêu", "Seats"}
-	QuotaHint       = lang.Text{"Lấy nhiều nhất bấy nhiêu; 0: bao nhiêu đạt lấy bấy nhiêu.", "At most so many; 0: as many as pass."}
-	MarksLabel      = lang.Text{"Số được chọn mỗi phiếu", "Marks on a ballot paper"}
-	MarksHint       = lang.Text{"Đánh dấu nhiều hơn thì phiếu không hợp lệ; 0: không giới hạn.", "A paper with more is invalid; 0: no limit."}
-	BlankLabel      = lang.Text{"Phiếu trắng", "Blank papers"}
-	BlankCounts     = lang.Text{"hợp lệ", "valid"}
-	BlankDoesNot    = lang.Text{"không hợp lệ", "invalid"}
-	BothLabel       = lang.Text{"Đánh dấu cả hai ô", "Both boxes marked"}
-	BothSpoils      = lang.Text{"hỏng cả phiếu", "the paper is invalid"}
-	BothNoMark      = lang.Text{"không tính cho tên ấy", "no mark for that name"}
-	FromLabel       = lang.Text{"Ứng viên lấy từ", "Candidates from"}
-	FromNowhere     = lang.Text{"đề cử riêng", "own nominations"}
-	FromHint        = lang.Text{"Danh hiệu mà đơn vị đạt được mới là ứng viên.", "Those successful for it are the candidates."}
+	OfficialHint    = lang.Text{
+		"Tên đầy đủ trên biên bản, nếu khác.", "Its full name, if the papers are to have another.",
+	}
+	MethodLabel    = lang.Text{"Hình thức", "Method"}
+	BaseLabel      = lang.Text{"Tính trên", "Share of"}
+	BaseHint       = lang.Text{"Tỷ lệ được tính trên tổng số này.", "What a share is a share of."}
+	StrictLabel    = lang.Text{"Điều kiện", "Condition"}
+	MoreThan       = lang.Text{"trên", "more than"}
+	AtLeast        = lang.Text{"từ … trở lên", "at least"}
+	ShareOver      = lang.Text{"trên %v", "more than %v"}
+	ShareFrom      = lang.Text{"từ %v", "at least %v"}
+	ThresholdLabel = lang.Text{"Tỷ lệ", "Threshold"}
+	ThresholdHint  = lang.Text{"Phân số: 1/2, 2/3, 7/10, 4/5, 9/10.", "A fraction: 1/2, 2/3, 7/10, 4/5, 9/10."}
+	RuleDetails    = lang.Text{"tự đặt từng điểm", "point by point"}
+	RuleDetailsTip = lang.Text{
+		"←→ chọn thể lệ; “tự đặt từng điểm” mở ra tất cả những gì sửa được.",
+		"←→ chooses a rule; “point by point” opens all that can be set.",
+	}
+	QuotaLabel = lang.Text{"Chỉ tiêu", "Seats"}
+	QuotaHint  = lang.Text{
+		"Lấy nhiều nhất bấy nhiêu; 0: bao nhiêu đạt lấy bấy nhiêu.", "At most so many; 0: as many as pass.",
+	}
+	MarksLabel = lang.Text{"Số được chọn mỗi phiếu", "Marks on a ballot paper"}
+	MarksHint  = lang.Text{
+		"Đánh dấu nhiều hơn thì phiếu không hợp lệ; 0: không giới hạn.", "A paper with more is invalid; 0: no limit.",
+	}
+	BlankLabel   = lang.Text{"Phiếu trắng", "Blank papers"}
+	BlankCounts  = lang.Text{"hợp lệ", "valid"}
+	BlankDoesNot = lang.Text{"không hợp lệ", "invalid"}
+	BothLabel    = lang.Text{"Đánh dấu cả hai ô", "Both boxes marked"}
+	BothSpoils   = lang.Text{"hỏng cả phiếu", "the paper is invalid"}
+	BothNoMark   = lang.Text{"không tính cho tên ấy", "no mark for that name"}
+	FromLabel    = lang.Text{"Ứng viên lấy từ", "Candidates from"}
+	FromNowhere  = lang.Text{"đề cử riêng", "own nominations"}
+	FromHint     = lang.Text{
+		"Danh hiệu mà đơn vị đạt được mới là ứng viên.", "Those successful for it are the candidates.",
+	}
 	SealedLabel     = lang.Text{"Số phiếu khi đang kiểm", "Totals during the count"}
 	SealedNo        = lang.Text{"hiện trên màn hình", "shown"}
 	SealedYes       = lang.Text{"giấu đến khi công bố", "hidden until declared"}
@@ -97,7 +115,9 @@ var (
 	ProfileYear   = lang.Text{"%s (%d)", "%s (%d)"}
 	ProfileName   = lang.Text{"Tên thể lệ mẫu", "Name of the rule"}
 	SourceLabel   = lang.Text{"Căn cứ", "Source of the rule"}
-	SourceHint    = lang.Text{"Quy chế, hướng dẫn quy định thể lệ này.", "Where the rule is written, such as By-law 12."}
+	SourceHint    = lang.Text{
+		"Quy chế, hướng dẫn quy định thể lệ này.", "Where the rule is written, such as By-law 12.",
+	}
 )
 
 // Standings names where a nominee stands.
@@ -150,21 +170,31 @@ var (
 	RoundReadyAll = lang.Text{"sẵn sàng: %d ứng viên, không hạn chế", "ready: %d candidate(s), no limit"}
 	RoundReady    = lang.Text{"sẵn sàng: %d ứng viên, lấy %d", "ready: %d candidate(s), %d seat(s)"}
 	BackToEntry   = lang.Text{"về nhập phiếu", "back to the count"}
-	AskBlank      = lang.Text{"Phiếu số %d không đánh dấu tên nào. Ghi là phiếu trắng?", "Ballot paper %d bears no mark. Enter it as blank?"}
-	AskExtra      = lang.Text{
+	AskBlank      = lang.Text{
+		"Phiếu số %d không đánh dấu tên nào. Ghi là phiếu trắng?", "Ballot paper %d bears no mark. Enter it as blank?",
+	}
+	AskExtra = lang.Text{
 		"Đã đủ %v phiếu phát ra. Vẫn ghi phiếu số %v?",
 		"All %v ballot papers issued have been entered. Enter paper %v all the same?",
 	}
 	BackToVotes = lang.Text{"về danh sách", "back to the list"}
-	VoidHint    = lang.Text{"Ghi vào biên bản; sau đó có thể bỏ phiếu lại.", "It goes into the minutes; the vote can then be held again."}
-	VotedHint   = lang.Text{
+	VoidHint    = lang.Text{
+		"Ghi vào biên bản; sau đó có thể bỏ phiếu lại.", "It goes into the minutes; the vote can then be held again.",
+	}
+	VotedHint = lang.Text{
 		"Đã biểu quyết nên không rút, hoãn nữa. Lý do vào biên bản.",
 		"It has been voted on, and is no longer withdrawn or put off. The reason goes into the minutes.",
 	}
-	VoidBecause     = lang.Text{"Đã hủy: %s", "Void: %s"}
-	WrittenLabel    = lang.Text{"Số đơn vị vắng gửi phiếu", "Absent members voting in writing"}
-	RoundOpenAll    = lang.Text{"%d đơn vị thành viên, %d có mặt; %d ứng viên, không hạn chế số lượng.", "%d member(s), %d present; %d candidate(s), no limit."}
-	RoundOpenHint   = lang.Text{"%d đơn vị thành viên, %d có mặt; %d ứng viên, chỉ tiêu %d.", "%d member(s), %d present; %d candidate(s), %d seat(s)."}
+	VoidBecause  = lang.Text{"Đã hủy: %s", "Void: %s"}
+	WrittenLabel = lang.Text{"Số đơn vị vắng gửi phiếu", "Absent members voting in writing"}
+	RoundOpenAll = lang.Text{
+		"%d đơn vị thành viên, %d có mặt; %d ứng viên, không hạn chế số lượng.",
+		"%d member(s), %d present; %d candidate(s), no limit.",
+	}
+	RoundOpenHint = lang.Text{
+		"%d đơn vị thành viên, %d có mặt; %d ứng viên, chỉ tiêu %d.",
+		"%d member(s), %d present; %d candidate(s), %d seat(s).",
+	}
 	FrozenLine      = lang.Text{"Lúc mở: %d đơn vị thành viên, %d có mặt", "On opening: %d member(s), %d present"}
 	VotersLine      = lang.Text{"%d đơn vị thành viên, %d biểu quyết", "%d member(s), %d voting"}
 	ServedLine      = lang.Text{"%d đơn vị thành viên, %d nhận phiếu", "%d member(s), %d given a paper"}
@@ -182,9 +212,11 @@ var (
 		"Thủ tục của cuộc họp không ghi vào thông báo kết luận.",
 		"The meeting’s own procedure is not listed among its resolutions.",
 	}
-	MotionSubmit        = lang.Text{"ghi sẵn nội dung biểu quyết", "hand in a motion"}
-	MotionAnother       = lang.Text{"Thêm một nội dung", "Another motion"}
-	MotionChange        = lang.Text{"Enter để sửa. Xóa hết chữ là bỏ nội dung này.", "Enter edits it. Delete its words to take it off."}
+	MotionSubmit  = lang.Text{"ghi sẵn nội dung biểu quyết", "hand in a motion"}
+	MotionAnother = lang.Text{"Thêm một nội dung", "Another motion"}
+	MotionChange  = lang.Text{
+		"Enter để sửa. Xóa hết chữ là bỏ nội dung này.", "Enter edits it. Delete its words to take it off.",
+	}
 	MotionsWaiting      = lang.Text{"Sẽ biểu quyết", "To be put"}
 	MotionsInTurn       = lang.Text{"Biểu quyết lần lượt từng nội dung", "One motion after the other"}
 	MotionsTogether     = lang.Text{"biểu quyết chung một lần cả %d nội dung", "all %d motions in one vote"}
@@ -192,15 +224,21 @@ var (
 		"Ai đề nghị biểu quyết riêng một nội dung: Ctrl+D tách nó ra.",
 		"If a member wants one of them discussed, Ctrl+D takes it out.",
 	}
-	MotionDivide     = lang.Text{"biểu quyết từng khoản", "vote clause by clause"}
-	MotionTakeOut    = lang.Text{"tách riêng một nội dung", "take one motion out"}
-	DivideBy         = lang.Text{"Theo đề nghị của", "At the request of"}
-	MajorityCasting  = lang.Text{"%s; bằng nhau: chủ trì", "%s, with the Chair’s casting vote"}
-	MajorityOther    = lang.Text{"thể lệ khác", "another rule"}
-	AmendmentOpen    = lang.Text{"đề nghị sửa đổi", "put an amendment"}
-	AmendmentKey     = lang.Text{"Sửa đổi nội dung đang chờ: Ctrl+E ở dòng ấy, màn hình 5.", "To amend the open motion: Ctrl+E on its row, screen 5."}
-	AmendedText      = lang.Text{"Nội dung sau khi sửa", "Motion as amended"}
-	AmendedHint      = lang.Text{"Sửa ngay trong câu. Sửa đổi được biểu quyết trước, rồi đến nội dung.", "Edit the sentence. The amendment is voted on first, then the motion."}
+	MotionDivide    = lang.Text{"biểu quyết từng khoản", "vote clause by clause"}
+	MotionTakeOut   = lang.Text{"tách riêng một nội dung", "take one motion out"}
+	DivideBy        = lang.Text{"Theo đề nghị của", "At the request of"}
+	MajorityCasting = lang.Text{"%s; bằng nhau: chủ trì", "%s, with the Chair’s casting vote"}
+	MajorityOther   = lang.Text{"thể lệ khác", "another rule"}
+	AmendmentOpen   = lang.Text{"đề nghị sửa đổi", "put an amendment"}
+	AmendmentKey    = lang.Text{
+		"Sửa đổi nội dung đang chờ: Ctrl+E ở dòng ấy, màn hình 5.",
+		"To amend the open motion: Ctrl+E on its row, screen 5.",
+	}
+	AmendedText = lang.Text{"Nội dung sau khi sửa", "Motion as amended"}
+	AmendedHint = lang.Text{
+		"Sửa ngay trong câu. Sửa đổi được biểu quyết trước, rồi đến nội dung.",
+		"Edit the sentence. The amendment is voted on first, then the motion.",
+	}
 	AmendmentHead    = lang.Text{"Sửa đổi: %s", "Amendment: %s"}
 	AmendmentCarried = lang.Text{"Hội nghị thông qua sửa đổi.", "The amendment is carried."}
 	AmendmentLost    = lang.Text{"Hội nghị không thông qua sửa đổi.", "The amendment is lost."}
@@ -211,7 +249,10 @@ var (
 	MotionUntilHint  = lang.Text{"Một ngày, một Hội nghị, hoặc để trống.", "A day, a meeting, or empty."}
 	CastingFor       = lang.Text{"chủ trì đồng ý", "the Chair votes in favour"}
 	CastingAgainst   = lang.Text{"chủ trì không đồng ý", "the Chair votes against"}
-	CastingWait      = lang.Text{"Hai bên bằng nhau, chủ trì quyết định. +: đồng ý; -: không đồng ý.", "A tie: the Chair has the casting vote. +: in favour; -: against."}
+	CastingWait      = lang.Text{
+		"Hai bên bằng nhau, chủ trì quyết định. +: đồng ý; -: không đồng ý.",
+		"A tie: the Chair has the casting vote. +: in favour; -: against.",
+	}
 	CastingGiven     = lang.Text{"Chủ trì quyết định.", "By the Chair’s casting vote."}
 	UnopposedDeclare = lang.Text{"công bố trúng cử, không bỏ phiếu", "declare elected without a vote"}
 	IssueEdit        = lang.Text{"nhập số phiếu phát ra", "ballot papers issued"}
@@ -231,20 +272,30 @@ var (
 	PaperBack        = lang.Text{"phiếu trước", "previous paper"}
 	PaperOn          = lang.Text{"phiếu sau", "next paper"}
 	PaperReturn      = lang.Text{"về phiếu đang nhập", "back to the paper in hand"}
-	DeclareTeller    = lang.Text{"%s nhập phiếu ở máy khác: hỏi xem có đang sửa phiếu nào không.", "Entered at another device by %s: ask whether one is being corrected."}
-	PaperElsewhere   = lang.Text{"%s nhập phiếu ở máy khác", "Entered at another device by %s"}
-	RecountAll       = lang.Text{"Đã kiểm lại đủ %d phiếu: Enter so hai lần kiểm", "All %d papers are in again: Enter compares the counts"}
-	CountHere        = lang.Text{"nhập phiếu ở máy này", "enter the papers here"}
-	PaperNumbers     = lang.Text{
+	DeclareTeller    = lang.Text{
+		"%s nhập phiếu ở máy khác: hỏi xem có đang sửa phiếu nào không.",
+		"Entered at another device by %s: ask whether one is being corrected.",
+	}
+	PaperElsewhere = lang.Text{"%s nhập phiếu ở máy khác", "Entered at another device by %s"}
+	RecountAll     = lang.Text{
+		"Đã kiểm lại đủ %d phiếu: Enter so hai lần kiểm", "All %d papers are in again: Enter compares the counts",
+	}
+	CountHere    = lang.Text{"nhập phiếu ở máy này", "enter the papers here"}
+	PaperNumbers = lang.Text{
 		"Phiếu số %d: gõ số của từng tên được đồng ý, cách nhau bằng phím Space, rồi Enter.",
 		"Ballot paper %d: type the number of each name marked, with Space between them, then Enter.",
 	}
-	PaperMark          = lang.Text{"Phiếu số %d: gõ số của các tên được đồng ý, rồi Enter.", "Ballot paper %d: type the numbers of the names marked, then Enter."}
-	PaperHow           = lang.Text{"gõ số các tên được đồng ý, rồi Enter", "type the numbers marked, then Enter"}
-	PaperAnew          = lang.Text{"Đánh dấu lại phiếu này từ đầu.", "Mark this paper anew."}
-	PaperNext          = lang.Text{"Đang nhập phiếu số %d", "Ballot paper %d"}
-	PaperAgain         = lang.Text{"Xem lại phiếu số %d", "Ballot paper %d again"}
-	PileLine           = lang.Text{"phát ra %d · thu về %d · hợp lệ %d · không hợp lệ %d", "issued %d · returned %d · valid %d · invalid %d"}
+	PaperMark = lang.Text{
+		"Phiếu số %d: gõ số của các tên được đồng ý, rồi Enter.",
+		"Ballot paper %d: type the numbers of the names marked, then Enter.",
+	}
+	PaperHow   = lang.Text{"gõ số các tên được đồng ý, rồi Enter", "type the numbers marked, then Enter"}
+	PaperAnew  = lang.Text{"Đánh dấu lại phiếu này từ đầu.", "Mark this paper anew."}
+	PaperNext  = lang.Text{"Đang nhập phiếu số %d", "Ballot paper %d"}
+	PaperAgain = lang.Text{"Xem lại phiếu số %d", "Ballot paper %d again"}
+	PileLine   = lang.Text{
+		"phát ra %d · thu về %d · hợp lệ %d · không hợp lệ %d", "issued %d · returned %d · valid %d · invalid %d",
+	}
 	PaperInvalid       = lang.Text{"không hợp lệ: %s", "invalid: %s"}
 	PaperValidOf       = lang.Text{"hợp lệ, đã chọn %d trên tối đa %d", "valid, %d marked of at most %d"}
 	PaperValid         = lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}
@@ -253,11 +304,16 @@ var (
 	ReturnedLabel      = lang.Text{"Số phiếu thu về", "Papers returned"}
 	InvalidLabel       = lang.Text{"Số phiếu không hợp lệ", "Invalid papers"}
 	InvalidReasons     = lang.Text{"Lý do không hợp lệ", "Why they are invalid"}
-	InvalidReasonsHint = lang.Text{"Như: rách 2; gạch xóa 1. Ghi vào biên bản kiểm phiếu.", "As in: torn 2; unclear 1. It goes into the tellers' report."}
-	BlankPapers        = lang.Text{"Số phiếu trắng", "Blank papers"}
-	BlankPapersHint    = lang.Text{"Trong số phiếu hợp lệ, không đánh dấu tên nào.", "Among the valid ones, without any mark."}
-	VotesLabel         = lang.Text{"Kết quả", "Votes"}
-	VotesHint          = lang.Text{
+	InvalidReasonsHint = lang.Text{
+		"Như: rách 2; gạch xóa 1. Ghi vào biên bản kiểm phiếu.",
+		"As in: torn 2; unclear 1. It goes into the tellers' report.",
+	}
+	BlankPapers     = lang.Text{"Số phiếu trắng", "Blank papers"}
+	BlankPapersHint = lang.Text{
+		"Trong số phiếu hợp lệ, không đánh dấu tên nào.", "Among the valid ones, without any mark.",
+	}
+	VotesLabel = lang.Text{"Kết quả", "Votes"}
+	VotesHint  = lang.Text{
 		"Đồng ý, không đồng ý, không ý kiến: 9 3 hoặc 9 3 1. Chỉ đếm thiểu số: * 2 (máy tính phần còn lại).",
 		"In favour, against, abstained: 9 3 or 9 3 1. Only the minority counted: * 2 (the rest is worked out).",
 	}
@@ -272,14 +328,20 @@ var (
 		"%d đồng ý; %d còn lại không đếm, vì dù thế nào kết quả cũng vậy.",
 		"%d in favour; the other %d are not counted: they could not change the result.",
 	}
-	HeardAsked      = lang.Text{"Kết quả còn tùy %d còn lại: Enter hỏi tiếp.", "The result depends on the other %d: Enter asks about them."}
-	AgainstAsk      = lang.Text{"Bao nhiêu không đồng ý?", "How many were against?"}
-	AgainstHint     = lang.Text{"%d đồng ý, còn %d. Tất cả còn lại không đồng ý: *", "%d in favour, %d others. All of those against: *"}
-	Declare         = lang.Text{"công bố kết quả", "declare the result"}
-	DeclareShort    = lang.Text{"công bố dù còn thiếu phiếu", "declare although papers are missing"}
-	HandsAgainst    = lang.Text{"Không đồng ý", "Against"}
-	HandsNeither    = lang.Text{"Không ý kiến", "Abstained"}
-	CueHands        = lang.Text{"Ai đồng ý? … Ai không đồng ý? … Ai không có ý kiến?", "All in favour? … Against? … Any abstentions?"}
+	HeardAsked = lang.Text{
+		"Kết quả còn tùy %d còn lại: Enter hỏi tiếp.", "The result depends on the other %d: Enter asks about them.",
+	}
+	AgainstAsk  = lang.Text{"Bao nhiêu không đồng ý?", "How many were against?"}
+	AgainstHint = lang.Text{
+		"%d đồng ý, còn %d. Tất cả còn lại không đồng ý: *", "%d in favour, %d others. All of those against: *",
+	}
+	Declare      = lang.Text{"công bố kết quả", "declare the result"}
+	DeclareShort = lang.Text{"công bố dù còn thiếu phiếu", "declare although papers are missing"}
+	HandsAgainst = lang.Text{"Không đồng ý", "Against"}
+	HandsNeither = lang.Text{"Không ý kiến", "Abstained"}
+	CueHands     = lang.Text{
+		"Ai đồng ý? … Ai không đồng ý? … Ai không có ý kiến?", "All in favour? … Against? … Any abstentions?",
+	}
 	OtherNames      = lang.Text{"và %d tên khác", "and %d other name(s)"}
 	ReadNext        = lang.Text{"chiếu tên %d", "show name %d"}
 	ReadTie         = lang.Text{"hiện những tên bằng phiếu", "show the tie"}
@@ -292,11 +354,16 @@ var (
 		"Sau khi công bố không hoàn tác được, chỉ có thể đính chính hoặc hủy kết quả, có lý do.",
 		"Once declared it cannot be undone: it can only be corrected or declared void, with a reason.",
 	}
-	DeclareUncalled = lang.Text{"Chú ý: còn %d lượt chưa trả lời, sẽ tính là không ý kiến.", "Note: %d answer(s) missing, to count as abstentions."}
-	DeclareFewer    = lang.Text{"Chú ý: thu về %d phiếu, ít hơn %d phiếu phát ra.", "Note: %d of %d papers issued came back."}
-	ChairReason     = lang.Text{"Kết luận của chủ trì", "The Chair's reason"}
-	Unbalanced      = lang.Text{"Số phiếu không khớp: %s", "The papers do not balance: %s"}
-	UnbalancedHint  = lang.Text{
+	DeclareUncalled = lang.Text{
+		"Chú ý: còn %d lượt chưa trả lời, sẽ tính là không ý kiến.",
+		"Note: %d answer(s) missing, to count as abstentions.",
+	}
+	DeclareFewer = lang.Text{
+		"Chú ý: thu về %d phiếu, ít hơn %d phiếu phát ra.", "Note: %d of %d papers issued came back.",
+	}
+	ChairReason    = lang.Text{"Kết luận của chủ trì", "The Chair's reason"}
+	Unbalanced     = lang.Text{"Số phiếu không khớp: %s", "The papers do not balance: %s"}
+	UnbalancedHint = lang.Text{
 		"Số phiếu không khớp: %s. Chỉ công bố được khi chủ trì kết luận; lý do ghi vào biên bản.",
 		"The papers do not balance: %s. Only the Chair may let the result be declared; the reason goes into the minutes.",
 	}
@@ -336,8 +403,10 @@ var (
 	TurnoutUnserved = lang.Text{"%s để phát phiếu", "%s hands out a paper"}
 	TurnoutUncalled = lang.Text{"gọi tên thì mới tính", "counts once it answers"}
 	PaperHand       = lang.Text{"phát phiếu cho %s", "hand a paper to %s"}
-	LeftBefore      = lang.Text{"Theo điểm danh, đã về trước khi có kết quả: %s.", "By the attendance, left before the result: %s."}
-	OtherUnits      = lang.Text{"và %d đơn vị khác", "and %d more"}
+	LeftBefore      = lang.Text{
+		"Theo điểm danh, đã về trước khi có kết quả: %s.", "By the attendance, left before the result: %s.",
+	}
+	OtherUnits = lang.Text{"và %d đơn vị khác", "and %d more"}
 )
 
 // Words of how far an open round is.
@@ -416,34 +485,44 @@ var Offices = map[meeting.Office]lang.Text{
 
 // Words of the ways a room votes.
 var (
-	RollYes        = lang.Text{"đồng ý", "in favour"}
-	RollNo         = lang.Text{"không đồng ý", "against"}
-	RollNone       = lang.Text{"không ý kiến", "abstains"}
-	RollWait       = lang.Text{"%s: Enter đồng ý, - không đồng ý, Space không ý kiến.", "%s: Enter in favour, - against, Space abstains."}
-	RollWaiting    = lang.Text{"chưa gọi", "not called yet"}
-	RollLate       = lang.Text{"đến sau, chưa tính", "came later, not counted"}
-	RollOrder      = lang.Text{"đổi thứ tự gọi: danh sách hoặc ABC", "order: list or alphabetical"}
-	RollRecused    = lang.Text{"không biểu quyết về mình", "not voting on itself"}
-	RollProgress   = lang.Text{"Đã gọi %d trên %d đơn vị", "%d of %d members called"}
-	RollNextName   = lang.Text{"tên sau", "next name"}
-	RollLastName   = lang.Text{"tên trước", "previous name"}
-	RollFor        = lang.Text{"Ý kiến về: %s", "On: %s"}
-	AskYes         = lang.Text{"Hội nghị nhất trí", "agreed"}
-	AskNo          = lang.Text{"Hội nghị không nhất trí", "not agreed"}
-	AskWait        = lang.Text{"Chờ trả lời. Enter: nhất trí; -: không nhất trí.", "Waiting. Enter: agreed; -: not agreed."}
+	RollYes  = lang.Text{"đồng ý", "in favour"}
+	RollNo   = lang.Text{"không đồng ý", "against"}
+	RollNone = lang.Text{"không ý kiến", "abstains"}
+	RollWait = lang.Text{
+		"%s: Enter đồng ý, - không đồng ý, Space không ý kiến.", "%s: Enter in favour, - against, Space abstains.",
+	}
+	RollWaiting  = lang.Text{"chưa gọi", "not called yet"}
+	RollLate     = lang.Text{"đến sau, chưa tính", "came later, not counted"}
+	RollOrder    = lang.Text{"đổi thứ tự gọi: danh sách hoặc ABC", "order: list or alphabetical"}
+	RollRecused  = lang.Text{"không biểu quyết về mình", "not voting on itself"}
+	RollProgress = lang.Text{"Đã gọi %d trên %d đơn vị", "%d of %d members called"}
+	RollNextName = lang.Text{"tên sau", "next name"}
+	RollLastName = lang.Text{"tên trước", "previous name"}
+	RollFor      = lang.Text{"Ý kiến về: %s", "On: %s"}
+	AskYes       = lang.Text{"Hội nghị nhất trí", "agreed"}
+	AskNo        = lang.Text{"Hội nghị không nhất trí", "not agreed"}
+	AskWait      = lang.Text{
+		"Chờ trả lời. Enter: nhất trí; -: không nhất trí.", "Waiting. Enter: agreed; -: not agreed.",
+	}
 	SealedNote     = lang.Text{"Số phiếu được giấu đến khi công bố.", "Totals stay hidden until declared."}
 	RecountBegin   = lang.Text{"kiểm phiếu lần hai", "second count"}
 	RecountTeller  = lang.Text{"Người kiểm lần hai", "Second teller"}
 	PapersBear     = lang.Text{"Trên phiếu", "Papers bear"}
 	PapersLoose    = lang.Text{"không có số thứ tự", "no numbers"}
 	PapersNumbered = lang.Text{"có số thứ tự", "numbers"}
-	PapersBearHint = lang.Text{"Phiếu không có số được so theo nội dung, nhập theo thứ tự nào cũng được.", "Without numbers they are compared whatever their order."}
-	RecountShort   = lang.Text{"Còn %d phiếu của lần kiểm thứ nhất chưa được nhập lại.", "Not entered again yet: %d ballot paper(s) of the first count."}
-	RecountEnd     = lang.Text{"kết thúc kiểm lần hai", "end the second count"}
-	RecountPaper   = lang.Text{"Kiểm lần hai: phiếu số %d · %s", "Second count: ballot paper %d · %s"}
-	RecountDone    = lang.Text{"Kiểm lần hai: %d phiếu, lệch %d", "Second count: %d paper(s), %d different"}
-	RecountAgreed  = lang.Text{"Kiểm lần hai: %d phiếu, đã thống nhất", "Second count: %d paper(s), agreed"}
-	DifferHead     = lang.Text{
+	PapersBearHint = lang.Text{
+		"Phiếu không có số được so theo nội dung, nhập theo thứ tự nào cũng được.",
+		"Without numbers they are compared whatever their order.",
+	}
+	RecountShort = lang.Text{
+		"Còn %d phiếu của lần kiểm thứ nhất chưa được nhập lại.",
+		"Not entered again yet: %d ballot paper(s) of the first count.",
+	}
+	RecountEnd    = lang.Text{"kết thúc kiểm lần hai", "end the second count"}
+	RecountPaper  = lang.Text{"Kiểm lần hai: phiếu số %d · %s", "Second count: ballot paper %d · %s"}
+	RecountDone   = lang.Text{"Kiểm lần hai: %d phiếu, lệch %d", "Second count: %d paper(s), %d different"}
+	RecountAgreed = lang.Text{"Kiểm lần hai: %d phiếu, đã thống nhất", "Second count: %d paper(s), agreed"}
+	DifferHead    = lang.Text{
 		"Hai lần kiểm lệch nhau ở các phiếu sau. Enter: thống nhất từng phiếu.",
 		"The two counts differ in these papers. Enter: settle each.",
 	}
@@ -456,10 +535,15 @@ var (
 	SettleName     = lang.Text{"xử lý chỉ tiêu còn lại", "settle the open seats"}
 	SettleSeat     = lang.Text{"Chỉ tiêu %d", "Seat %d"}
 	SettleHint     = lang.Text{"← → chọn tên", "← → choose a name"}
-	SettleWarning  = lang.Text{"Hội trường thấy ngay, biên bản ghi như trên.", "The room sees it at once, and the minutes say so."}
+	SettleWarning  = lang.Text{
+		"Hội trường thấy ngay, biên bản ghi như trên.", "The room sees it at once, and the minutes say so.",
+	}
 	SettleWitness  = lang.Text{"Người chứng kiến", "Witnesses"}
 	Settled        = lang.Text{"Đã xử lý: %s. %s", "Settled: %s. %s"}
-	CeilingWarning = lang.Text{"Lưu ý: %d trên %d, vượt mức %v (%s). Chỉ nhắc, không chặn.", "Note: %d of %d, above %v (%s). This is only a warning."}
+	CeilingWarning = lang.Text{
+		"Lưu ý: %d trên %d, vượt mức %v (%s). Chỉ nhắc, không chặn.",
+		"Note: %d of %d, above %v (%s). This is only a warning.",
+	}
 )
 
 // nominationSteps name the events of titles, nominations and entries.

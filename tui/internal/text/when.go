@@ -59,7 +59,13 @@ func Date(l lang.Lang, in meeting.Locale, t time.Time) string {
 
 // weekdays are in the order of time.Weekday.
 var weekdays = [7]lang.Text{
-	{"Chủ nhật", "Sunday"}, {"Thứ Hai", "Monday"}, {"Thứ Ba", "Tuesday"}, {"Thứ Tư", "Wednesday"}, {"Thứ Năm", "Thursday"}, {"Thứ Sáu", "Friday"}, {"Thứ Bảy", "Saturday"},
+	{"Chủ nhật", "Sunday"},
+	{"Thứ Hai", "Monday"},
+	{"Thứ Ba", "Tuesday"},
+	{"Thứ Tư", "Wednesday"},
+	{"Thứ Năm", "Thursday"},
+	{"Thứ Sáu", "Friday"},
+	{"Thứ Bảy", "Saturday"},
 }
 
 // Weekday writes a day in words after its weekday: "Thứ Sáu, ngày 18 tháng 12 năm 2020".
@@ -175,11 +181,13 @@ func Due(l lang.Lang, in meeting.Locale, s string, now time.Time) string {
 }
 
 // hourMarks make one form of the ways in which people write an hour.
-var hourMarks = strings.NewReplacer("a.m.", "am", "p.m.", "pm", "sáng", "am", "sang", "am", "chiều", "pm", "chieu", "pm", "tối", "pm", "toi", "pm", "giờ", ":", "h", ":", "g", ":", ".", ":", " ", "", "phút", "")
+var hourMarks = strings.NewReplacer("a.m.", "am", "p.m.", "pm", "sáng", "am", "sang", "am", "chiều", "pm", "chieu",
+	"pm", "tối", "pm", "toi", "pm", "giờ", ":", "h", ":", "g", ":", ".", ":", " ", "", "phút", "")
 
 // readClock reads a time of day: "14:00", "14h05", "14 giờ 5", "2.05 pm".
 func readClock(s string) (time.Time, bool) {
-	s = strings.NewReplacer(":a", "a", ":p", "p").Replace(strings.TrimSuffix(hourMarks.Replace(strings.ToLower(s)), ":"))
+	s = strings.NewReplacer(":a", "a", ":p", "p").
+		Replace(strings.TrimSuffix(hourMarks.Replace(strings.ToLower(s)), ":"))
 	for _, layout := range []string{"15:4", "15:4:5", "15", "3:4pm", "3pm"} {
 		if t, err := time.Parse(layout, s); err == nil {
 			return t, true
@@ -295,7 +303,13 @@ func ReadOffset(s string) (int, error) {
 	m, minutesErr := strconv.Atoi("0" + minutes)
 	const most = 14 // hours: no clock on earth is further from UTC
 	if err != nil || minutesErr != nil || h < 0 || h > most || m > 59 {
-		return 0, lang.Errorf(nil, lang.Text{"“%s” không phải là múi giờ như Việt Nam, +07:00.", "“%s” is not a time zone such as New York or +01:00."}, s)
+		return 0,
+			lang.Errorf(nil,
+				lang.Text{
+					"“%s” không phải là múi giờ như Việt Nam, +07:00.",
+					"“%s” is not a time zone such as New York or +01:00.",
+				},
+				s)
 	}
 	if strings.HasPrefix(said, "-") || strings.HasPrefix(said, "−") {
 		return -60*h - m, nil

@@ -186,7 +186,8 @@ func TestNumbersOnAScreenHaveNoZeroBefore(t *testing.T) {
 	r.Quota = 3
 	for _, method := range meeting.Methods() {
 		said := RuleLine(lang.Vietnamese, meeting.Rule{Method: method, Rule: r}) +
-			paper.Arithmetic(lang.Vietnamese, method, r, tally.NameResult{Agree: 9, Base: 8, Needed: 5, Recused: 1, Passes: true}, strconv.Itoa)
+			paper.Arithmetic(lang.Vietnamese, method, r,
+				tally.NameResult{Agree: 9, Base: 8, Needed: 5, Recused: 1, Passes: true}, strconv.Itoa)
 		r.Threshold = tally.Fraction{Den: 1}
 		said += RuleShort(lang.Vietnamese, method, r) + Needed(lang.Vietnamese, method, r, tally.NameResult{Needed: 1})
 		if zero := regexp.MustCompile(`\b0[1-9]`).FindString(said); zero != "" {

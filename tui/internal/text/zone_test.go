@@ -9,8 +9,18 @@ import (
 // A clock is found by a part of its name that no other has, and is named where it tells the same time in summer and in winter.
 func TestAClockIsKnownByItsName(t *testing.T) {
 	for said, want := range map[string]string{
-		"chicago": "America/Chicago", "New York": "America/New_York", "pacific": "America/Los_Angeles", "viet nam": "Asia/Ho_Chi_Minh", "Vietnam": "Asia/Ho_Chi_Minh",
-		"utc": "UTC", "an": "", "time": "", "Boston": "", "+07:00": "", "-5": "", "": "",
+		"chicago":  "America/Chicago",
+		"New York": "America/New_York",
+		"pacific":  "America/Los_Angeles",
+		"viet nam": "Asia/Ho_Chi_Minh",
+		"Vietnam":  "Asia/Ho_Chi_Minh",
+		"utc":      "UTC",
+		"an":       "",
+		"time":     "",
+		"Boston":   "",
+		"+07:00":   "",
+		"-5":       "",
+		"":         "",
 	} {
 		got := ""
 		if zone := ZoneNamed(said); zone != nil {

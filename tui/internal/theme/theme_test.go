@@ -90,7 +90,11 @@ func TestAColourSaysOneThing(t *testing.T) {
 // Where there are few colours or none, the row under the cursor and a badge are told by inversion.
 func TestFewColours(t *testing.T) {
 	for p, want := range map[colorprofile.Profile]Depth{
-		colorprofile.TrueColor: Full, colorprofile.ANSI256: Indexed, colorprofile.ANSI: Sixteen, colorprofile.ASCII: None, colorprofile.NoTTY: None,
+		colorprofile.TrueColor: Full,
+		colorprofile.ANSI256:   Indexed,
+		colorprofile.ANSI:      Sixteen,
+		colorprofile.ASCII:     None,
+		colorprofile.NoTTY:     None,
 	} {
 		if got := DepthOf(p); got != want {
 			t.Errorf("%v is %v", p, got)

@@ -16,7 +16,8 @@ import (
 func TestLongNamesAreToldApart(t *testing.T) {
 	names := []string{"Thanh tra Bộ"}
 	for i := range 13 {
-		names = append(names, fmt.Sprintf("Ban Quản lý khu vực đồng bằng sông Cửu Long và các tỉnh duyên hải số %d", i+1))
+		names = append(names,
+			fmt.Sprintf("Ban Quản lý khu vực đồng bằng sông Cửu Long và các tỉnh duyên hải số %d", i+1))
 	}
 	for w, want := range map[int]string{40: "Ban Quản lý khu vực đồng b…duyên hải số 7", 80: names[7]} {
 		shown := Distinguish(names, w)
@@ -43,7 +44,10 @@ func TestLongNamesAreToldApart(t *testing.T) {
 
 // Whatever names differ, in 16 cells or more they are shown apart; what fits is whole.
 func TestNamesAreApart(t *testing.T) {
-	part := rapid.SampledFrom([]string{"Ban Quản lý ", "khu vực ", "số ", "1", "2", "3", "13", "ă", "ặ", " ", "của các tỉnh duyên hải miền Trung ", "Q̣uản ", "漢"})
+	part := rapid.SampledFrom([]string{
+		"Ban Quản lý ", "khu vực ", "số ", "1", "2", "3", "13", "ă", "ặ", " ", "của các tỉnh duyên hải miền Trung ",
+		"Q̣uản ", "漢",
+	})
 	rapid.Check(t, func(t *rapid.T) {
 		w := rapid.IntRange(16, 70).Draw(t, "w")
 		names := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) string {

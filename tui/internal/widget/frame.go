@@ -187,7 +187,8 @@ func Rule(f Frame, word string) string {
 	}
 	word = ansi.Truncate(word, max(0, f.W-6), "…")
 	rest := max(0, f.W-Width(word)-4)
-	return f.Theme.Rule.Render("──") + " " + f.Theme.Title.Render(word) + " " + f.Theme.Rule.Render(strings.Repeat("─", rest))
+	return f.Theme.Rule.Render("──") + " " + f.Theme.Title.Render(word) + " " +
+		f.Theme.Rule.Render(strings.Repeat("─", rest))
 }
 
 // RuleRight is a horizontal line with a word near its right end, when there is one.
@@ -197,7 +198,8 @@ func RuleRight(f Frame, word string) string {
 	}
 	word = ansi.Truncate(word, max(0, f.W-6), "…")
 	rest := max(0, f.W-Width(word)-4)
-	return f.Theme.Rule.Render(strings.Repeat("─", rest)) + " " + f.Theme.Dim.Render(word) + " " + f.Theme.Rule.Render("──")
+	return f.Theme.Rule.Render(strings.Repeat("─", rest)) + " " + f.Theme.Dim.Render(word) + " " +
+		f.Theme.Rule.Render("──")
 }
 
 // Block cuts or pads lines to exactly w × h cells.
@@ -233,7 +235,8 @@ func Box(f Frame, title string, lines []string) string {
 	title = text.Capital(title)
 	b := f.Theme.Rule
 	title = ansi.Truncate(title, max(0, iw-2), "…")
-	top := b.Render("╭─ ") + f.Theme.Title.Render(title) + b.Render(" "+strings.Repeat("─", max(0, f.W-5-Width(title)))+"╮")
+	top := b.Render("╭─ ") + f.Theme.Title.Render(title) +
+		b.Render(" "+strings.Repeat("─", max(0, f.W-5-Width(title)))+"╮")
 	out, side := []string{top}, b.Render("│")
 	for _, l := range strings.Split(Block(lines, iw, ih), "\n") {
 		out = append(out, side+" "+l+" "+side)

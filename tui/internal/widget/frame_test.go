@@ -11,14 +11,24 @@ import (
 
 // A meeting's own words are those of its language: a console in another one has words of ours for persons.
 func TestAFrameHasTheWordsOfItsMeeting(t *testing.T) {
-	council := &meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}}}
-	board := &meeting.Meeting{Info: meeting.Info{Locale: meeting.Locale{Language: meeting.Britain}, Form: meeting.Form{Persons: true, Member: "director"}}}
+	council := &meeting.Meeting{
+		Info: meeting.Info{Form: meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}},
+	}
+	board := &meeting.Meeting{
+		Info: meeting.Info{
+			Locale: meeting.Locale{Language: meeting.Britain}, Form: meeting.Form{Persons: true, Member: "director"},
+		},
+	}
 	for _, c := range []struct {
 		m    *meeting.Meeting
 		l    lang.Lang
 		want string
 	}{
-		{council, lang.Vietnamese, "Ủy viên"}, {council, lang.English, "Members"}, {board, lang.English, "Directors"}, {board, lang.Vietnamese, "Thành viên"}, {&meeting.Meeting{}, lang.Vietnamese, "Đơn vị"},
+		{council, lang.Vietnamese, "Ủy viên"},
+		{council, lang.English, "Members"},
+		{board, lang.English, "Directors"},
+		{board, lang.Vietnamese, "Thành viên"},
+		{&meeting.Meeting{}, lang.Vietnamese, "Đơn vị"},
 	} {
 		f := widget.Frame{Lang: c.l}.Of(c.m)
 		if got := f.T(text.UnitsSection); got != c.want {

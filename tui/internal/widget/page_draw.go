@@ -113,7 +113,8 @@ func (p Page) column(f Frame, under []string, below int) (lines []string, leaves
 	if p.Board != nil {
 		list = p.Board(f.Inner(f.W, room))
 	}
-	return slices.Concat(top, tabs, overAnswer, answer, overHead, head, overList, list, overPinned, last, overDetail, under), leaves
+	return slices.Concat(top, tabs, overAnswer, answer, overHead, head, overList, list, overPinned, last, overDetail,
+		under), leaves
 }
 
 // joined has the answer beside the tabs, where there is room for both.

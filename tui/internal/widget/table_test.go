@@ -16,7 +16,8 @@ func someTable(t *rapid.T, most int) Table {
 	if rapid.Bool().Draw(t, "head") {
 		columns[1].Head = "Nội dung"
 	}
-	rows, under := make([]Row, rapid.IntRange(1, most).Draw(t, "rows")), rapid.SampledFrom([]string{"", "ai đó"}).Draw(t, "under")
+	rows, under := make([]Row, rapid.IntRange(1, most).Draw(t, "rows")), rapid.SampledFrom([]string{"", "ai đó"}).
+		Draw(t, "under")
 	for i := range rows {
 		rows[i] = Row{Cells: []string{"", "mục " + strconv.Itoa(i+1) + ";", "đủ"}, Under: under}
 	}
@@ -30,7 +31,8 @@ func cursors(lines []string) []string {
 
 func TestTheCursorOfATableIsInSight(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		table, f := someTable(t, 40), plain.Inner(rapid.IntRange(30, 100).Draw(t, "w"), rapid.IntRange(2, 30).Draw(t, "h"))
+		table, f := someTable(t, 40), plain.Inner(rapid.IntRange(30, 100).Draw(t, "w"),
+			rapid.IntRange(2, 30).Draw(t, "h"))
 		lines := table.Draw(f)
 		if len(lines) > f.H || slices.ContainsFunc(lines, func(l string) bool { return ansi.StringWidth(l) > f.W }) {
 			t.Fatalf("more than %d×%d:\n%s", f.W, f.H, strings.Join(lines, "\n"))

@@ -17,9 +17,12 @@ var plain = Frame{W: 40, H: 10, Theme: theme.New(theme.Dark, true, theme.Full)}
 
 // vietnamese draws words as they stand on the screen, some of them longer than a line.
 func vietnamese() *rapid.Generator[string] {
-	word := rapid.SampledFrom([]string{"Vụ", "Pháp", "luật", "nghĩa", "M̃ẫu", "tr̂̃ị", "á", "một-từ-rất-dài-không-có-dấu-cách", "2020", "…", "会议", "▸"})
+	word := rapid.SampledFrom([]string{
+		"Vụ", "Pháp", "luật", "nghĩa", "M̃ẫu", "tr̂̃ị", "á", "một-từ-rất-dài-không-có-dấu-cách", "2020", "…", "会议", "▸",
+	})
 	return rapid.Custom(func(t *rapid.T) string {
-		return norm.NFC.String(strings.Join(rapid.SliceOfN(word, 0, 12).Draw(t, "words"), rapid.SampledFrom([]string{" ", " ", "  ", "\n"}).Draw(t, "gap")))
+		return norm.NFC.String(strings.Join(rapid.SliceOfN(word, 0, 12).Draw(t, "words"),
+			rapid.SampledFrom([]string{" ", " ", "  ", "\n"}).Draw(t, "gap")))
 	})
 }
 

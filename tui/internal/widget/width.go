@@ -11,7 +11,9 @@ import (
 // single has the signs that take one cell and never join those beside them: Latin letters, punctuation, arrows, lines, blocks and ticks.
 var single = sync.OnceValue(func() *[0x2718]bool {
 	var is [0x2718]bool
-	for _, span := range [][2]rune{{0xa0, 0x24f}, {0x1e00, 0x1eff}, {0x2010, 0x2027}, {0x2190, 0x21ff}, {0x2500, 0x25ff}, {0x2713, 0x2717}} {
+	for _, span := range [][2]rune{
+		{0xa0, 0x24f}, {0x1e00, 0x1eff}, {0x2010, 0x2027}, {0x2190, 0x21ff}, {0x2500, 0x25ff}, {0x2713, 0x2717},
+	} {
 		for r := span[0]; r <= span[1]; r++ {
 			is[r] = ansi.StringWidth(string(r)) == 1
 		}

@@ -19,7 +19,8 @@ func (d *console) chooseAddress(c *screen.Context) dialog.Dialog {
 	var opts []dialog.Option
 	for _, at := range Addresses() {
 		label := cmp.Or(at.Network, c.T(text.RemoteHere))
-		opts = append(opts, dialog.Option{Label: label, Detail: at.Host.String(), Out: d.letIn(c, Usual(at.Host), true)})
+		opts = append(opts,
+			dialog.Option{Label: label, Detail: at.Host.String(), Out: d.letIn(c, Usual(at.Host), true)})
 	}
 	return dialog.NewPick(c.T(text.RemoteWhere), opts, nil)
 }
@@ -27,7 +28,9 @@ func (d *console) chooseAddress(c *screen.Context) dialog.Dialog {
 // atTheDoor asks about a device whose code was right.
 func (d *console) atTheDoor(c *screen.Context, g Guest) dialog.Dialog {
 	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.Seats[g.Seat]), g.From)}
-	return door{dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn), func() { d.server.LetIn(g) })}
+	return door{
+		dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn), func() { d.server.LetIn(g) }),
+	}
 }
 
 // door is that question. The key that has led to it answers it too: whoever was let in can be sent away.
@@ -45,18 +48,31 @@ func (d *console) askAway(c *screen.Context) tea.Msg {
 	for _, g := range d.server.Guests() {
 		lines = append(lines, "· "+g.Name+", "+c.T(text.Seats[g.Seat]))
 	}
-	return screen.Open{Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss), d.sendAway)}
+	return screen.Open{
+		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss), d.sendAway),
+	}
 }
 
 // othersPick lists who is here, whom one can invite, and the page.
 func (d *console) othersPick(c *screen.Context, guests []Guest) dialog.Dialog {
-	opts := []dialog.Option{{Label: c.T(text.RemotePage), Detail: d.server.Address(), Out: screen.Build(func() dialog.Dialog { return d.pageReader(c) })}}
+	opts := []dialog.Option{
+		{
+			Label:  c.T(text.RemotePage),
+			Detail: d.server.Address(),
+			Out:    screen.Build(func() dialog.Dialog { return d.pageReader(c) }),
+		},
+	}
 	for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat, meeting.ObserverSeat} {
-		opts = append(opts, dialog.Option{Label: c.T(text.InviteSeat, c.T(text.Seats[seat])), Out: screen.Build(func() dialog.Dialog { return d.inviteForm(c, seat) })})
+		opts = append(opts, dialog.Option{
+			Label: c.T(text.InviteSeat, c.T(text.Seats[seat])),
+			Out:   screen.Build(func() dialog.Dialog { return d.inviteForm(c, seat) }),
+		})
 	}
 	for _, g := range guests {
 		opts = append(opts, dialog.Option{
-			Label: g.Name + " · " + c.T(text.Seats[g.Seat]), Detail: c.T(text.Presences[int(g.Here)]), Out: screen.Build(func() dialog.Dialog { return d.guestPick(c, g) }),
+			Label:  g.Name + " · " + c.T(text.Seats[g.Seat]),
+			Detail: c.T(text.Presences[int(g.Here)]),
+			Out:    screen.Build(func() dialog.Dialog { return d.guestPick(c, g) }),
 		})
 	}
 	opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: d.askAway})
@@ -65,7 +81,8 @@ func (d *console) othersPick(c *screen.Context, guests []Guest) dialog.Dialog {
 
 // guestPick is what can be done about one of them.
 func (d *console) guestPick(c *screen.Context, g Guest) dialog.Dialog {
-	away := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)}, c.T(text.GuestDismiss), func() { d.server.Dismiss(g) })
+	away := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)},
+		c.T(text.GuestDismiss), func() { d.server.Dismiss(g) })
 	switch g.Here {
 	case Present:
 		return away
@@ -91,12 +108,13 @@ func (d *console) inviteForm(c *screen.Context, seat string) dialog.Dialog {
 	}
 	explain := func(err error) string { return text.Explain(c.Frame, err) }
 	fields := []dialog.Field{{Label: text.GuestName, Value: who, Hint: c.T(text.GuestHint)}}
-	return dialog.NewForm(c.T(text.InviteSeat, c.T(text.Seats[seat])), fields, explain, func(v []string) (tea.Msg, error) {
-		if v[0] == "" {
-			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
-		}
-		return screen.Build(func() dialog.Dialog { return d.invite(c, seat, v[0]) }), nil
-	})
+	return dialog.NewForm(c.T(text.InviteSeat, c.T(text.Seats[seat])), fields, explain,
+		func(v []string) (tea.Msg, error) {
+			if v[0] == "" {
+				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+			}
+			return screen.Build(func() dialog.Dialog { return d.invite(c, seat, v[0]) }), nil
+		})
 }
 
 // invite makes a seat for somebody, or a new code for one who has a seat.

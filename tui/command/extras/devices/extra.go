@@ -53,7 +53,8 @@ func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
 		Key: key, Feed: feed, Page: page,
 		Work: func(ctx context.Context, id string, g Guest) (tea.Model, error) {
 			if g.Seat == meeting.ObserverSeat {
-				return roomview.NewWindow(feed(ctx, id), roomview.WindowOptions{Lang: opts.Lang, Theme: theme.Auto, Now: time.Now, After: tea.Tick}), nil
+				return roomview.NewWindow(feed(ctx, id),
+					roomview.WindowOptions{Lang: opts.Lang, Theme: theme.Auto, Now: time.Now, After: tea.Tick}), nil
 			}
 			seat := tui.Seat{Of: g.Seat, Name: g.Name, Code: g.Code, Early: g.Early}
 			return tui.New(tui.Seated(desk, seat), tui.Options{

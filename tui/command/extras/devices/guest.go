@@ -113,7 +113,9 @@ func recall(raw string) (guests []*Guest) {
 		return nil
 	}
 	for _, k := range all[:min(len(all), mostSeats)] {
-		g := &Guest{Seat: k.Seat, Name: k.Name, Code: k.Code, known: k.Known, Here: Away, Early: !k.Exact, lost: time.Now()}
+		g := &Guest{
+			Seat: k.Seat, Name: k.Name, Code: k.Code, known: k.Known, Here: Away, Early: !k.Exact, lost: time.Now(),
+		}
 		if k.Known == "" {
 			g.Here, g.until = Invited, time.Now().Add(valid)
 		}

@@ -67,7 +67,10 @@ func newPage(source string) *page {
 		return part + "-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'; "
 	}
 	return &page{
-		html: []byte(source), viewers: make(chan struct{}, mostViewers), told: []byte(`{"picture":{"foot":{}}}`), changed: make(chan struct{}),
+		html:    []byte(source),
+		viewers: make(chan struct{}, mostViewers),
+		told:    []byte(`{"picture":{"foot":{}}}`),
+		changed: make(chan struct{}),
 		policy: "default-src 'none'; connect-src 'self'; " + hash("style") + hash("script") +
 			"frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
 	}

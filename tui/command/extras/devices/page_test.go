@@ -130,7 +130,11 @@ func TestThePageLoadsNothingFromElsewhere(t *testing.T) {
 		policy[name] = sources
 	}
 	want := map[string]string{
-		"default-src": "'none'", "connect-src": "'self'", "base-uri": "'none'", "form-action": "'none'", "frame-ancestors": "'none'",
+		"default-src":     "'none'",
+		"connect-src":     "'self'",
+		"base-uri":        "'none'",
+		"form-action":     "'none'",
+		"frame-ancestors": "'none'",
 	}
 	for _, part := range []string{"style", "script"} {
 		found := regexp.MustCompile(`(?s)<`+part+`[^>]*>(.*?)</`+part+`>`).FindAllSubmatch(html, -1)

@@ -32,7 +32,8 @@ const maxWidth, maxHeight, longestUser = 400, 150, 32
 
 // seats makes the server of the seats, and says by what devices know it.
 func (s *Server) seats() (*ssh.Server, string, error) {
-	srv, err := wish.NewServer(wish.WithHostKeyPath(s.opts.Key), wish.WithIdleTimeout(idle), wish.WithKeyboardInteractiveAuth(s.ask))
+	srv, err := wish.NewServer(wish.WithHostKeyPath(s.opts.Key), wish.WithIdleTimeout(idle),
+		wish.WithKeyboardInteractiveAuth(s.ask))
 	if err != nil {
 		return nil, "", err
 	}

@@ -29,7 +29,11 @@ func TestACodeWorksOnce(t *testing.T) {
 	h.mu.Unlock()
 	var all sync.WaitGroup
 	for what, code := range map[string]string{
-		"a code that was used": code, "an old one": old, "none": "", "a part": code[:7], "a long one": strings.Repeat(code, 9999),
+		"a code that was used": code,
+		"an old one":           old,
+		"none":                 "",
+		"a part":               code[:7],
+		"a long one":           strings.Repeat(code, 9999),
 	} {
 		all.Go(func() {
 			began := time.Now()
@@ -154,7 +158,10 @@ func TestASeatIsATerminalAndNothingElse(t *testing.T) {
 		Modes                        string
 	}
 	for what, about := range map[string]any{
-		"exec": value{"true"}, "subsystem": value{"sftp"}, "auth-agent-req@openssh.com": value{}, "env": variable{"LANG", strings.Repeat("x", 9999)},
+		"exec":                       value{"true"},
+		"subsystem":                  value{"sftp"},
+		"auth-agent-req@openssh.com": value{},
+		"env":                        variable{"LANG", strings.Repeat("x", 9999)},
 	} {
 		if ask(what, about) {
 			t.Errorf("a device may ask for %s", what)
@@ -227,7 +234,9 @@ func TestSilentConnectionsAreLetGo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	silent := []net.Conn{dial(t, here, h.door()), dial(t, here, h.door()), dial(t, here, strings.Split(h.Address(), "/")[2])}
+	silent := []net.Conn{
+		dial(t, here, h.door()), dial(t, here, h.door()), dial(t, here, strings.Split(h.Address(), "/")[2]),
+	}
 	_, _ = io.WriteString(silent[0], "SSH-2.0-x\r\n")
 	for i, conn := range silent {
 		if _, err := io.Copy(io.Discard, conn); isLate(err) {

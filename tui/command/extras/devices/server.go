@@ -122,8 +122,13 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	o.at = pages.Addr().(*net.TCPAddr).AddrPort() //nolint:forcetypeassert // so it listens
 	o.at, o.wanted = netip.AddrPortFrom(host, o.at.Port()), at
 	web := &http.Server{
-		Handler: http.HandlerFunc(o.answer), ReadHeaderTimeout: s.greeting, IdleTimeout: s.greeting, MaxHeaderBytes: 8 << 10,
-		ErrorLog: silent(), BaseContext: func(net.Listener) context.Context { return ctx }, DisableGeneralOptionsHandler: true,
+		Handler:                      http.HandlerFunc(o.answer),
+		ReadHeaderTimeout:            s.greeting,
+		IdleTimeout:                  s.greeting,
+		MaxHeaderBytes:               8 << 10,
+		ErrorLog:                     silent(),
+		BaseContext:                  func(net.Listener) context.Context { return ctx },
+		DisableGeneralOptionsHandler: true,
 	}
 	go func() { _ = web.Serve(pages) }()
 	go func() { _ = o.ssh.Serve(o.door) }()

@@ -50,7 +50,9 @@ var Sizes = sync.OnceValue(func() (all []Size) {
 		s := Size{X: next(), times: 1, glyphs: map[rune]glyph{}}
 		for range next() {
 			r := rune(next()) //nolint:gosec // it was one
-			g := glyph{before: next(), after: next(), shape: shape{y: next(), width: next(), rows: make([]uint64, next())}}
+			g := glyph{
+				before: next(), after: next(), shape: shape{y: next(), width: next(), rows: make([]uint64, next())},
+			}
 			for i := range g.rows {
 				g.rows[i] = uint64(next()) //nolint:gosec // never below zero
 			}

@@ -43,7 +43,9 @@ func TestEveryLetterIsToldApart(t *testing.T) {
 
 func TestLettersNeverRunIntoEachOther(t *testing.T) {
 	for _, size := range letters.Sizes() {
-		for _, word := range []string{"Hiếu", "đổi", "Thứ trưởng", "Nguyễn Mỹ Lệ", "Zoë François Müller", "Đẩy", "ỉìị"} {
+		for _, word := range []string{
+			"Hiếu", "đổi", "Thứ trưởng", "Nguyễn Mỹ Lệ", "Zoë François Müller", "Đẩy", "ỉìị",
+		} {
 			seen := map[[2]int]bool{}
 			for _, dot := range dots(t, size, word) {
 				if seen[dot] {

@@ -70,7 +70,8 @@ func main() {
 func load(font *sfnt.Font, r rune) (o outline) {
 	if r == '✓' { // which the font lacks
 		for i, p := range [][2]int{{100, 560}, {330, 760}, {600, 420}, {1300, 1400}, {1560, 1220}, {610, 0}} {
-			o.segments = append(o.segments, sfnt.Segment{Op: sfnt.SegmentOp(min(i, 1)), Args: [3]fixed.Point26_6{fixed.P(p[0], p[1])}})
+			o.segments = append(o.segments,
+				sfnt.Segment{Op: sfnt.SegmentOp(min(i, 1)), Args: [3]fixed.Point26_6{fixed.P(p[0], p[1])}})
 		}
 		return outline{o.segments, 1660, 1400}
 	}
@@ -121,12 +122,15 @@ func glyph(r rune, o outline, scale float64, tall int, height func(float64) floa
 			for _, row := range rows {
 				all |= row
 			}
-			left, right, top := bits.TrailingZeros64(all), bits.Len64(all), slices.IndexFunc(rows, func(row uint64) bool { return row != 0 })
+			left, right, top := bits.TrailingZeros64(all), bits.Len64(all), slices.IndexFunc(rows,
+				func(row uint64) bool { return row != 0 })
 			for rows = rows[top:]; rows[len(rows)-1] == 0; {
 				rows = rows[:len(rows)-1]
 			}
 			before, after := float64(left-margin)-offset, o.advance*wide-float64(right-margin)+offset
-			least, best = blur, []int{int(r), int(math.Round(8 * before)), int(math.Round(8 * after)), top - up, right - left, len(rows)}
+			least, best = blur, []int{
+				int(r), int(math.Round(8 * before)), int(math.Round(8 * after)), top - up, right - left, len(rows),
+			}
 			for _, row := range rows {
 				best = append(best, int(row>>left)) //nolint:gosec // no letter is 63 dots wide
 			}

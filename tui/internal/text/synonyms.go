@@ -14,10 +14,10 @@ var Synonyms = map[lang.Text]lang.Text{
 	SheetChoose:     {"một phiếu, gộp phiếu, nhiều danh hiệu", "sheet, several, together, combined, same paper"},
 	TitleAdd:        {"bầu cử, chức vụ, chỉ tiêu", "election, ballot, post, position, seats"},
 	TitleEdit:       {"bầu cử, chỉ tiêu, tỷ lệ", "election, majority, threshold, seats, unopposed, method"},
-	LetterheadAmend: {"sửa thông tin, số văn bản, ngày, địa điểm", "details, number, date"},
+	LetterheadAmend: {"sửa thông tin, số văn bản, ngày, địa điểm", "details, number, date, letterhead"},
 	InfoName: {
-		"túc số, đủ số, địa điểm, ngày giờ, ngôn ngữ, múi giờ, sửa tên",
-		"quorum, place, date, time zone, language, name, data, organisation, club",
+		"túc số, đủ số, địa điểm, ngày giờ, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký",
+		"quorum, place, date, time zone, language, name, data, organisation, club, letterhead, signatures",
 	},
 	InterestName: {"xung đột lợi ích, không tham gia biểu quyết", "recuse, recusal, conflict of interest"},
 	ChairHand:    {"đổi chủ trì, chủ tọa", "preside, take the chair, vacate"},

@@ -22,6 +22,11 @@ type Attendance struct {
 	stayed                  meeting.ID // the unit it marked, where the cursor did not go on
 }
 
+var (
+	_ Seeker = (*Attendance)(nil)
+	_ Tabbed = (*Attendance)(nil)
+)
+
 var attendanceSections = []lang.Text{text.UnitsSection, text.GuestsSection, text.OfficersSection}
 
 // Refresh keeps the cursors on their rows.
@@ -44,7 +49,11 @@ func (a *Attendance) Actions(c *Context) []Action {
 	return append(a.unitActions(c), moves...)
 }
 
-func (a *Attendance) all(c *Context) []Action {
+// SelectTab shows the tab with the given index.
+func (a *Attendance) SelectTab(index int) { a.part.at = index }
+
+// AllActions returns the actions of every tab.
+func (a *Attendance) AllActions(c *Context) []Action {
 	return a.part.all(a.unitActions(c), a.guestActions(c), a.officerActions(c))
 }
 

@@ -20,6 +20,11 @@ type Decisions struct {
 	decisions, pledge, directives cursor
 }
 
+var (
+	_ Seeker = (*Decisions)(nil)
+	_ Tabbed = (*Decisions)(nil)
+)
+
 // sections are its parts: the pledge only where there is one to be signed.
 func (d *Decisions) sections(c *Context) []lang.Text {
 	parts := []lang.Text{text.DecisionsSection, text.PledgeSection, text.DirectivesSection}
@@ -62,7 +67,11 @@ func (d *Decisions) Actions(c *Context) []Action {
 	return append(d.decisionActions(c), moves...)
 }
 
-func (d *Decisions) all(c *Context) []Action {
+// SelectTab shows the tab with the given index.
+func (d *Decisions) SelectTab(index int) { d.part.at = index }
+
+// AllActions returns the actions of every tab.
+func (d *Decisions) AllActions(c *Context) []Action {
 	decisions, pledge := d.decisionActions(c), []Action(nil)
 	if c.M.About(meeting.Pledging) {
 		pledge = d.pledgeActions(c)

@@ -24,6 +24,8 @@ type Nominations struct {
 	names  cursor
 }
 
+var _ Seeker = (*Nominations)(nil)
+
 // Refresh keeps the title that is shown, or shows the one just added, and the cursor on its name.
 func (n *Nominations) Refresh(c *Context) {
 	rows := len(c.M.Titles)

@@ -20,6 +20,11 @@ type Scores struct {
 	ranking, criteria, register cursor
 }
 
+var (
+	_ Seeker = (*Scores)(nil)
+	_ Tabbed = (*Scores)(nil)
+)
+
 var scoreSections = []lang.Text{text.RankingSection, text.CriteriaSection, text.RegisterSection}
 
 // Refresh keeps the cursors on their rows.
@@ -42,7 +47,11 @@ func (s *Scores) Actions(c *Context) []Action {
 	return append(s.rankingActions(c), moves...)
 }
 
-func (s *Scores) all(c *Context) []Action {
+// SelectTab shows the tab with the given index.
+func (s *Scores) SelectTab(index int) { s.part.at = index }
+
+// AllActions returns the actions of every tab.
+func (s *Scores) AllActions(c *Context) []Action {
 	return s.part.all(s.rankingActions(c), s.criteriaActions(c), s.registerActions(c))
 }
 

@@ -352,16 +352,21 @@ func (s *sections) moves(names []lang.Text) []Action {
 	return []Action{step("left", text.SectionBack, -1), step("right", text.SectionOn, 1)}
 }
 
-// Turn shows a part of a screen by its number from 0, where it has parts.
-func Turn(s Screen, part int) {
-	if parted, ok := s.(interface{ parts() *sections }); ok {
-		parted.parts().at = part
-	}
+// Tabbed is implemented by screens that have a fixed set of tabs.
+type Tabbed interface {
+	// SelectTab shows the tab with the given index, counted from 0.
+	SelectTab(index int)
+	// AllActions returns the actions of every tab, for the command palette.
+	AllActions(*Context) []Action
 }
 
-func (a *Attendance) parts() *sections { return &a.part }
-func (d *Decisions) parts() *sections  { return &d.part }
-func (s *Scores) parts() *sections     { return &s.part }
+// Turn shows the tab of s with the given index, counted from 0. It does nothing
+// if s is not [Tabbed].
+func Turn(s Screen, index int) {
+	if tabbed, ok := s.(Tabbed); ok {
+		tabbed.SelectTab(index)
+	}
+}
 
 // all gives the actions of every section, each of which shows its own when it is done.
 func (s *sections) all(parts ...[]Action) []Action {
@@ -378,8 +383,8 @@ func (s *sections) all(parts ...[]Action) []Action {
 
 // All gives what can be done on a screen, in whatever part of it.
 func All(s Screen, c *Context) []Action {
-	if parted, ok := s.(interface{ all(*Context) []Action }); ok {
-		return parted.all(c)
+	if tabbed, ok := s.(Tabbed); ok {
+		return tabbed.AllActions(c)
 	}
 	return s.Actions(c)
 }

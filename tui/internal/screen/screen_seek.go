@@ -20,12 +20,17 @@ var foundOn = map[meeting.FindingKind]int{
 	meeting.FoundDirective:    DecisionsScreen,
 }
 
+// Seeker is implemented by screens that can show a search result.
+type Seeker interface {
+	// Seek moves the cursor to the row that f refers to, and selects its tab.
+	// It does nothing if the screen has no such row.
+	Seek(m *meeting.Meeting, f meeting.Finding)
+}
+
 // Seek puts the cursor of a screen on what a search has found, in whatever part of it that stands.
 func Seek(s Screen, m *meeting.Meeting, f meeting.Finding) {
-	if seeker, ok := s.(interface {
-		seek(*meeting.Meeting, meeting.Finding)
-	}); ok {
-		seeker.seek(m, f)
+	if seeker, ok := s.(Seeker); ok {
+		seeker.Seek(m, f)
 	}
 }
 
@@ -38,7 +43,8 @@ func seek[T any](cu *cursor, list []T, id func(T) meeting.ID, want meeting.ID) b
 	return at >= 0
 }
 
-func (a *Attendance) seek(m *meeting.Meeting, f meeting.Finding) {
+// Seek moves the cursor to the search result f.
+func (a *Attendance) Seek(m *meeting.Meeting, f meeting.Finding) {
 	switch {
 	case seek(&a.units, m.Units, func(u *meeting.Unit) meeting.ID { return u.ID }, f.ID):
 		a.part.at = 0
@@ -49,18 +55,21 @@ func (a *Attendance) seek(m *meeting.Meeting, f meeting.Finding) {
 	}
 }
 
-func (s *Speakers) seek(m *meeting.Meeting, f meeting.Finding) {
+// Seek moves the cursor to the search result f.
+func (s *Speakers) Seek(m *meeting.Meeting, f meeting.Finding) {
 	seek(&s.cursor, m.Speeches, func(x *meeting.Speech) meeting.ID { return x.ID }, f.ID)
 }
 
-func (n *Nominations) seek(m *meeting.Meeting, f meeting.Finding) {
+// Seek moves the cursor to the search result f.
+func (n *Nominations) Seek(m *meeting.Meeting, f meeting.Finding) {
 	at := slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == f.Title })
 	if at >= 0 && seek(&n.names, m.Titles[at].Nominees, func(x *meeting.Nominee) meeting.ID { return x.ID }, f.ID) {
 		n.part.at = at
 	}
 }
 
-func (d *Decisions) seek(m *meeting.Meeting, f meeting.Finding) {
+// Seek moves the cursor to the search result f.
+func (d *Decisions) Seek(m *meeting.Meeting, f meeting.Finding) {
 	switch {
 	case seek(&d.decisions, m.Decisions, func(x *meeting.Decision) meeting.ID { return x.ID }, f.ID):
 		d.part.at = 0
@@ -69,7 +78,8 @@ func (d *Decisions) seek(m *meeting.Meeting, f meeting.Finding) {
 	}
 }
 
-func (s *Scores) seek(m *meeting.Meeting, f meeting.Finding) {
+// Seek moves the cursor to the search result f.
+func (s *Scores) Seek(m *meeting.Meeting, f meeting.Finding) {
 	if seek(&s.register, registerLines(m), func(r *meeting.Registration) meeting.ID { return r.ID }, f.ID) {
 		s.part.at = 2
 	}

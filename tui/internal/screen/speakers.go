@@ -23,6 +23,8 @@ type Speakers struct {
 	spoke meeting.ID // who had the floor when this was looked at last
 }
 
+var _ Seeker = (*Speakers)(nil)
+
 // Refresh keeps the cursor on its speaker, and brings it to whoever has got the floor.
 func (s *Speakers) Refresh(c *Context) {
 	s.grow(c, len(c.M.Speeches), c.speechID)

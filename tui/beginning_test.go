@@ -9,7 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -200,7 +200,7 @@ func TestAHalfMadeMeetingIsGoneOnWith(t *testing.T) {
 	older := `{"at":1,"typed":[["mid-year","2027"],[null,"Cụm 2",null,null,null],null,null,null,null,["Bộ Tư pháp","Ban tổ chức",null,null,null,null,null,null,null,null]]}`
 	for _, saved := range []string{whole, older} {
 		s := story.On(t, nil)
-		s.That(s.Desk.SaveSetting(screen.EarlierKey, []byte(saved)) == nil, "it is not saved")
+		s.That(s.Desk.SaveSetting(newmeeting.LegacyDraftKey, []byte(saved)) == nil, "it is not saved")
 		s.Press("enter")
 		s.Row("▸", text.HomeGoOn[lang.Vietnamese])
 		s.Press("enter")
@@ -209,7 +209,7 @@ func TestAHalfMadeMeetingIsGoneOnWith(t *testing.T) {
 		m := last(s)
 		s.That(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" && m.Info.Superior == "Bộ Tư pháp",
 			"it is %+v", m.Info)
-		s.That(len(s.Desk.Settings[screen.EarlierKey]) == 0, "it is there still")
+		s.That(len(s.Desk.Settings[newmeeting.LegacyDraftKey]) == 0, "it is there still")
 		if saved == older {
 			s.That(m.Info.Title == meeting.Templates()[1].TitleIn(2027), "it is %+v", m.Info)
 			continue

@@ -6,22 +6,22 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/ui"
 )
 
 // Devices lets other devices in the building take part in the meeting that is open. What it returns is handled as a screen's answer is.
 type Devices interface {
 	// Actions work on every screen, but not in a rehearsal.
-	Actions(*screen.Context) []screen.Action
+	Actions(*ui.Context) []ui.Action
 	// Follow is called after every message while a meeting is open for the record, and Leave once it no longer is.
-	Follow(*screen.Context) tea.Msg
-	Leave(*screen.Context) tea.Msg
+	Follow(*ui.Context) tea.Msg
+	Leave(*ui.Context) tea.Msg
 	// Waiting is who is yet to be let in, and the question whether to; nil where nobody is.
-	Waiting(*screen.Context) (who string, ask dialog.Dialog)
+	Waiting(*ui.Context) (who string, ask dialog.Dialog)
 	// Helpers names who enters something there now, by their seats.
 	Helpers() map[string]string
 	// Connected says who is here, for the header; empty where nobody gets in.
-	Connected(*screen.Context) string
+	Connected(*ui.Context) string
 	// Kept is what is to stand beside the record, under HostKey and GuestsKey.
 	Kept() map[string]string
 }
@@ -50,10 +50,10 @@ func (a *App) followDevices() tea.Cmd {
 // noDevices stands in where none can take part.
 type noDevices struct{}
 
-func (noDevices) Actions(*screen.Context) []screen.Action         { return nil }
-func (noDevices) Follow(*screen.Context) tea.Msg                  { return nil }
-func (noDevices) Leave(*screen.Context) tea.Msg                   { return nil }
-func (noDevices) Waiting(*screen.Context) (string, dialog.Dialog) { return "", nil }
-func (noDevices) Helpers() map[string]string                      { return nil }
-func (noDevices) Connected(*screen.Context) string                { return "" }
-func (noDevices) Kept() map[string]string                         { return nil }
+func (noDevices) Actions(*ui.Context) []ui.Action             { return nil }
+func (noDevices) Follow(*ui.Context) tea.Msg                  { return nil }
+func (noDevices) Leave(*ui.Context) tea.Msg                   { return nil }
+func (noDevices) Waiting(*ui.Context) (string, dialog.Dialog) { return "", nil }
+func (noDevices) Helpers() map[string]string                  { return nil }
+func (noDevices) Connected(*ui.Context) string                { return "" }
+func (noDevices) Kept() map[string]string                     { return nil }

@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/nextstep"
 )
 
 // answer gives a key or a paste to the dialog on top, and does what comes of it.
@@ -18,7 +18,7 @@ func (a *App) answer(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	_, form := top.(*dialog.Form)
-	onward := form && a.inMeeting() && slices.Contains(screen.NextKeys, key.String())
+	onward := form && a.inMeeting() && slices.Contains(nextstep.Keys, key.String())
 	return a.dialogs.Take(a.dialogFrame(), msg, func(answer tea.Msg, left bool) tea.Cmd {
 		return a.handle(a.afterAnswer(top, answer, left, onward))
 	})

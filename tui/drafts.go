@@ -34,7 +34,7 @@ func (a *App) saveAside() tea.Cmd {
 	}
 	kept := map[string]string{
 		choiceKey: a.privacy.Save(), seenKey: a.intro.save(), unsaidKey: a.proposal.unsaidWords(),
-		placeKey: strconv.Itoa(a.at) + " " + a.vote.Place(),
+		placeKey: strconv.Itoa(a.at) + " " + a.vote.Position(),
 	}
 	maps.Copy(kept, a.opts.Devices.Kept())
 	for _, key := range asideKeys {

@@ -8,9 +8,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
@@ -18,7 +21,7 @@ import (
 
 // noteLines are what was last said to the user, and what Ctrl+Z would take back: what is done is named before it is done. What has no
 // room beside that takes a line of the body.
-func (a *App) noteLines(c *screen.Context) []string {
+func (a *App) noteLines(c *ui.Context) []string {
 	style, said := a.said()
 	hint := a.undoHint(c)
 	if said == "" {
@@ -76,32 +79,32 @@ func (a *App) said() (theme.Style, string) {
 
 // undoHint says what Ctrl+Z would take back; empty where it would take back nothing, or a dialog has the keys. It tells
 // no more than the hall may read.
-func (a *App) undoHint(c *screen.Context) string {
+func (a *App) undoHint(c *ui.Context) string {
 	if a.dialogs.Top() != nil || !a.inMeeting() {
 		return ""
 	}
-	if act := a.undo.Action(c, a.vote, a.at == screen.VoteScreen); act.Refused() == nil {
+	if act := a.undo.Action(c, a.vote, a.at == ui.VoteScreen); act.Err() == nil {
 		return keyName(act.Keys[0]) + " " + name.Normalize(a.t(act.Name)) // on one line, whatever was written
 	}
 	return ""
 }
 
 // warnings is what needs attention on whatever screen: a speaker's time, an open vote, a quorum that is lost, that the meeting is late.
-func (a *App) warnings(c *screen.Context) string {
+func (a *App) warnings(c *ui.Context) string {
 	if !a.inMeeting() {
 		return ""
 	}
 	var all []string
-	if s := c.M.Speaking(); s != nil && a.at != screen.SpeakersScreen && screen.Spoken(c, s) != "" {
-		all = append(all, a.t(text.StatusSpeech, screen.Spoken(c, s)))
+	if s := c.Meeting.Speaking(); s != nil && a.at != ui.SpeakersScreen && speakers.ElapsedText(c, s) != "" {
+		all = append(all, a.t(text.StatusSpeech, speakers.ElapsedText(c, s)))
 	}
-	if n := len(c.M.Piles()); n > 1 || n > 0 && a.at != screen.VoteScreen {
+	if n := len(c.Meeting.Piles()); n > 1 || n > 0 && a.at != ui.VoteScreen {
 		all = append(all, a.t(text.StatusRounds, n))
 	}
-	if q := c.M.Quorum(); !q.Met && c.M.Phase() == meeting.Running && !c.M.RollCalled().IsZero() && !c.Form.Concludes() && a.at != screen.AttendanceScreen {
+	if q := c.Meeting.Quorum(); !q.Met && c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero() && !c.Form.Concludes() && a.at != ui.AttendanceScreen {
 		all = append(all, a.t(text.StatusQuorum, q.Present, q.Members))
 	}
-	if late := screen.Lateness(c); late != "" {
+	if late := agenda.DelayText(c); late != "" {
 		all = append(all, late)
 	}
 	if a.alone() {
@@ -114,10 +117,10 @@ func (a *App) warnings(c *screen.Context) string {
 }
 
 // foot is what stands under the note.
-func (a *App) foot(c *screen.Context) []string {
+func (a *App) foot(c *ui.Context) []string {
 	if !a.inMeeting() {
 		actions := a.homeActions()
-		next, _ := screen.ByKey(actions, screen.NextKeys[0])
+		next, _ := ui.FindAction(actions, nextstep.Keys[0])
 		return append(a.banded(a.nextLine(next.Name)), a.keyLines(c, actions)...)
 	}
 	var next string
@@ -131,19 +134,19 @@ func (a *App) foot(c *screen.Context) []string {
 }
 
 // nowLine says what runs, for how long of how long, and what the room sees.
-func (a *App) nowLine(c *screen.Context) string {
+func (a *App) nowLine(c *ui.Context) string {
 	const bar = 8 // cells
 	left, took, sees := a.Theme.Dim.Render(a.t(text.StatusNoItem)), "", ""
-	if it := c.M.RunningItem(); it != nil {
-		if elapsed, planned := it.Elapsed(c.Now), time.Duration(it.Minutes)*time.Minute; elapsed <= planned || !c.Public { // overtime is not for the hall
+	if it := c.Meeting.RunningItem(); it != nil {
+		if elapsed, planned := it.Elapsed(c.Now), time.Duration(it.Minutes)*time.Minute; elapsed <= planned || !c.VisibleToRoom { // overtime is not for the hall
 			done := min(bar, int(elapsed*bar/max(1, planned)))
 			took = " " + a.Theme.Bar.Render(strings.Repeat("━", done)) +
 				a.Theme.Rule.Render(strings.Repeat("─", bar-done)) + " " +
 				a.Theme.Text.Render(text.Clock(elapsed)+" / "+text.Clock(planned))
 		}
 		left = a.Theme.Strong.Render("▶ ") + a.Theme.Text.Render(it.Number+" · "+it.Name)
-	} else if c.M.Phase() == meeting.Ended {
-		if left = a.Theme.Strong.Render(a.t(text.StatusEnded, c.Hour(c.M.Adjourned))); c.M.Finishing() {
+	} else if c.Meeting.Phase() == meeting.Ended {
+		if left = a.Theme.Strong.Render(a.t(text.StatusEnded, c.Hour(c.Meeting.Adjourned))); c.Meeting.Finishing() {
 			left += a.Theme.Warn.Render(" · " + a.t(text.StatusDraft))
 		}
 	}
@@ -160,7 +163,7 @@ func (a *App) nowLine(c *screen.Context) string {
 
 // nextLine names what the key for what comes next does: in a dialog, what that says. It is pale where it does no more than say so.
 func (a *App) nextLine(does lang.Text) string {
-	key, field, words := screen.NextKeys[0], a.Theme.Next, a.Theme.Strong
+	key, field, words := nextstep.Keys[0], a.Theme.Next, a.Theme.Strong
 	top := a.dialogs.Top()
 	if top != nil {
 		next, _ := top.Keys()
@@ -186,7 +189,7 @@ type offer struct {
 }
 
 // offers are the keys of the dialog on top, or else those of a screen; last are those that end the second line.
-func (a *App) offers(actions []screen.Action) (all, last []offer) {
+func (a *App) offers(actions []ui.Action) (all, last []offer) {
 	named := func(key string, does lang.Text) offer {
 		return offer{keys: []string{key}, long: a.t(does), short: a.t(does)}
 	}
@@ -204,8 +207,8 @@ func (a *App) offers(actions []screen.Action) (all, last []offer) {
 		return all, last
 	}
 	for _, act := range actions {
-		if !act.Quiet && len(act.Keys) > 0 && !slices.Contains([]string{"f1", screen.NextKeys[0]}, act.Keys[0]) {
-			o := offer{keys: act.Keys, long: a.t(act.Name), short: a.t(act.Name), pale: act.Refused() != nil}
+		if !act.HideFromHelp && len(act.Keys) > 0 && !slices.Contains([]string{"f1", nextstep.Keys[0]}, act.Keys[0]) {
+			o := offer{keys: act.Keys, long: a.t(act.Name), short: a.t(act.Name), pale: act.Err() != nil}
 			if short, ok := text.Short[act.Name]; ok {
 				o.short = a.t(short)
 			}
@@ -220,7 +223,7 @@ func (a *App) offers(actions []screen.Action) (all, last []offer) {
 
 // keyLines name the keys in two lines: those that are placed; then the way back, and as many of the others as have room. All of them
 // are in the help.
-func (a *App) keyLines(c *screen.Context, actions []screen.Action) []string {
+func (a *App) keyLines(c *ui.Context, actions []ui.Action) []string {
 	all, last := a.offers(actions)
 	place := min(32, (a.W-1)/len(placed))                                // cells for a key and its name
 	clicks := a.dialogs.Top() == nil && (!a.inMeeting() || !a.voting(c)) // no click marks a paper

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/ui"
 )
 
 // hand presses keys after one another, and says which of them are taken.
@@ -56,12 +56,12 @@ func TestAKeyHeldDownIsToldFromOnePressedTwice(t *testing.T) {
 
 // A key that decides something does it only if the hand could see what it had come to mean.
 func TestAKeyDecidesOnlyWhatWasInSight(t *testing.T) {
-	begin := screen.Action{Name: lang.Text{"bắt đầu", "begin"}, Decides: true}
-	end := screen.Action{Name: lang.Text{"kết thúc", "end"}, Decides: true}
-	show := screen.Action{Name: lang.Text{"xem", "show"}}
+	begin := ui.Action{Name: lang.Text{"bắt đầu", "begin"}, RecordsAtOnce: true}
+	end := ui.Action{Name: lang.Text{"kết thúc", "end"}, RecordsAtOnce: true}
+	show := ui.Action{Name: lang.Text{"xem", "show"}}
 	for _, c := range []struct {
 		name          string
-		first, second screen.Action
+		first, second ui.Action
 		pause, disk   time.Duration
 		passed        bool
 	}{
@@ -74,7 +74,7 @@ func TestAKeyDecidesOnlyWhatWasInSight(t *testing.T) {
 	} {
 		var k keyboard
 		now := time.Date(2026, time.March, 3, 8, 0, 0, 0, time.UTC)
-		press := func(act screen.Action) bool {
+		press := func(act ui.Action) bool {
 			k.press("space", false, now)
 			k.take("space", nil, now)
 			return k.doubled(act, now)

@@ -11,8 +11,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 )
 
 // rules are those to choose from: the user's own, kept from meetings, and those of the file beside the database, else those with a
@@ -50,7 +50,7 @@ func (r *rules) all() []meeting.Profile { return slices.Concat(r.own, r.others) 
 func (r *rules) keep(to Backend, p meeting.Profile) tea.Cmd {
 	own := slices.Clone(r.own)
 	return func() tea.Msg {
-		err := screen.Keep(to, meeting.ProfilesKey, func(now []byte) ([]byte, error) {
+		err := ui.UpdateSetting(to, meeting.ProfilesKey, func(now []byte) ([]byte, error) {
 			if len(now) > 0 {
 				own = nil
 				if err := json.Unmarshal(now, &own); err != nil {
@@ -61,13 +61,13 @@ func (r *rules) keep(to Backend, p meeting.Profile) tea.Cmd {
 				p)
 			return json.Marshal(own)
 		})
-		return func(c *screen.Context) tea.Msg {
+		return func(c *ui.Context) tea.Msg {
 			if err != nil {
 				why := text.Explain(c.Lang, err)
-				return screen.Report{Line: why, Bad: true, Dialog: dialog.NewMessage(c.T(text.SaveFailed), why)}
+				return ui.Report{Line: why, IsError: true, Dialog: dialog.NewMessage(c.T(text.SaveFailed), why)}
 			}
 			r.own = own
-			return screen.Tell{Text: c.T(text.ProfileKept)}
+			return ui.Notify{Text: c.T(text.ProfileKept)}
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/home"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -155,7 +155,7 @@ func (a *App) askAboutStick(status meeting.CopyStatus, held *save) {
 		return a.retryHeld(held, false)
 	}
 	accept := func() tea.Cmd { return a.resolveStick(q, true) }
-	recorded := func(m *meeting.Meeting, seq int) string { return screen.Recorded(a.frame(), m, seq) }
+	recorded := func(m *meeting.Meeting, seq int) string { return history.DescribeEvent(a.frame(), m, seq) }
 	var title, yes lang.Text
 	var lines []string
 	switch status.State {

@@ -7,36 +7,36 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 )
 
 // HandOver makes the file for the next secretary, and says where it is; the program goes on meanwhile.
-func (x *Export) HandOver(c *screen.Context) tea.Msg {
+func (x *Export) HandOver(c *ui.Context) tea.Msg {
 	if x.under {
 		return nil
 	}
 	x.begin()
-	id := c.ID
+	id := c.MeetingID
 	write := func() tea.Msg {
 		path, err := x.files.HandOver(id, x.count)
-		return func(c *screen.Context) tea.Msg {
+		return func(c *ui.Context) tea.Msg {
 			x.under = false
 			lines := []string{path}
 			if err != nil { // all else is in the file, where there is one
 				lines = append(append(lines, ""), strings.Split(text.ExplainAll(c, err), "\n")...)
 			}
 			if path == "" {
-				return screen.Report{
-					Line:   text.Explain(c, err),
-					Bad:    true,
-					Dialog: dialog.NewMessage(c.T(text.Failed), text.Explain(c, err)),
+				return ui.Report{
+					Line:    text.Explain(c, err),
+					IsError: true,
+					Dialog:  dialog.NewMessage(c.T(text.Failed), text.Explain(c, err)),
 				}
 			}
-			show := screen.Try(func() error { return x.files.Open(filepath.Dir(path)) })
+			show := ui.RunInBackground(func() error { return x.files.Open(filepath.Dir(path)) })
 			ask := dialog.NewConfirm(c.Clock, c.T(text.HandedOver), append(lines, "", c.T(text.HandedOverHow)),
 				c.T(text.OpenFolder), show)
-			return screen.Report{Line: c.T(text.HandedOver) + ": " + path, Bad: err != nil, Dialog: ask}
+			return ui.Report{Line: c.T(text.HandedOver) + ": " + path, IsError: err != nil, Dialog: ask}
 		}
 	}
 	return []tea.Msg{tea.Cmd(write), x.look()}

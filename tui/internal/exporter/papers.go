@@ -16,8 +16,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
@@ -70,15 +71,15 @@ func setting(m *meeting.Meeting) string {
 }
 
 // Action asks which papers are wanted in which formats.
-func (x *Export) Action(c *screen.Context) screen.Action {
-	return screen.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() tea.Msg { return x.Choose(c) }}
+func (x *Export) Action(c *ui.Context) ui.Action {
+	return ui.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() tea.Msg { return x.Choose(c) }}
 }
 
 // offered are the papers that such a meeting has.
 func (x *Export) offered(m *meeting.Meeting) []string {
 	papers, _ := x.files.Papers()
 	for _, k := range paper.Kinds() {
-		if !screen.Offered(m, k) {
+		if !minutes.OffersDocument(m, k) {
 			papers = slices.DeleteFunc(papers, func(name string) bool { return name == k.Name })
 		}
 	}
@@ -102,19 +103,19 @@ func (x *Export) wantedLast(m *meeting.Meeting, papers []string) wanted {
 }
 
 // single offers the papers one by one, and the formats.
-func (x *Export) single(c *screen.Context) tea.Msg {
+func (x *Export) single(c *ui.Context) tea.Msg {
 	_, formats := x.files.Papers()
-	papers := x.offered(c.M)
-	last := x.wantedLast(c.M, papers)
+	papers := x.offered(c.Meeting)
+	last := x.wantedLast(c.Meeting, papers)
 	groups := []dialog.Group{
 		group(c.Frame, text.PapersGroup, papers, last.Papers, text.PaperNames),
 		group(c.Frame, text.FormatsGroup, formats, last.Formats, text.FormatNames),
 	}
 	lacking(c, &groups[0], papers)
-	return screen.Open{Dialog: dialog.NewChecks(text.Capital(c.T(text.ExportName)), groups,
+	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capital(c.T(text.ExportName)), groups,
 		func(g []dialog.Group) tea.Msg {
 			p := wanted{ticked(papers, g[0].On), ticked(formats, g[1].On)}
-			return []tea.Msg{x.write(c.M, p), x.remember(c.M, p)}
+			return []tea.Msg{x.write(c.Meeting, p), x.remember(c.Meeting, p)}
 		})}
 }
 
@@ -137,13 +138,13 @@ func group(f widget.Frame, title lang.Text, names, on []string, words map[string
 }
 
 // lacking marks the papers in which there is nothing yet, says why, and leads to where that is mended.
-func lacking(c *screen.Context, g *dialog.Group, papers []string) {
+func lacking(c *ui.Context, g *dialog.Group, papers []string) {
 	g.Notes, g.Mends = make([]string, len(papers)), make([]tea.Msg, len(papers))
 	for _, k := range paper.Kinds() {
-		if i := slices.Index(papers, k.Name); i >= 0 && len(k.Build(c.M)) == 0 {
+		if i := slices.Index(papers, k.Name); i >= 0 && len(k.Build(c.Meeting)) == 0 {
 			g.Items[i] = c.T(text.PaperLacking, g.Items[i])
-			g.Notes[i] = text.Capital(text.Lacking(c, k, c.M.Phase() == meeting.Ended))
-			g.Mends[i] = screen.Mend(c, k.Lack)
+			g.Notes[i] = text.Capital(text.Lacking(c, k, c.Meeting.Phase() == meeting.Ended))
+			g.Mends[i] = minutes.FixRequest(c, k.Lack)
 		}
 	}
 }
@@ -184,12 +185,12 @@ func (x *Export) write(m *meeting.Meeting, p wanted) tea.Msg {
 			copies = copiesOf(m, p.Papers)
 			paths, err = x.files.Export(m, p.Papers, p.Formats, x.count)
 		}
-		return func(c *screen.Context) tea.Msg {
+		return func(c *ui.Context) tea.Msg {
 			x.under = false
 			return x.written(c, copies, paths, err)
 		}
 	}
-	return []tea.Msg{tea.Cmd(write), x.look(), screen.Printed{Notice: slices.Equal(p.Papers, notice.papers)}}
+	return []tea.Msg{tea.Cmd(write), x.look(), ui.DocumentsExported{Notice: slices.Equal(p.Papers, notice.papers)}}
 }
 
 // remember keeps what was chosen for the next time.
@@ -200,7 +201,7 @@ func (x *Export) remember(m *meeting.Meeting, p wanted) tea.Msg {
 	}
 	key := setting(m)
 	x.last[key] = raw
-	return screen.Try(func() error { return x.files.SaveSetting(key, raw) })
+	return ui.RunInBackground(func() error { return x.files.SaveSetting(key, raw) })
 }
 
 // look has the program draw how far the papers are, several times a second while they are on their way.
@@ -224,7 +225,7 @@ func (x *Export) Progress(f widget.Frame) string {
 
 // written says where the papers are and how many copies are printed of each, and offers to open their folder, or one of them.
 // If err is only a warning, it shows the warning first.
-func (x *Export) written(c *screen.Context, copies map[string]int, paths []string, err error) tea.Msg {
+func (x *Export) written(c *ui.Context, copies map[string]int, paths []string, err error) tea.Msg {
 	f := c.Frame
 	if err != nil && !isWarning(err) {
 		whole := text.ExplainAll(f, err)
@@ -232,13 +233,13 @@ func (x *Export) written(c *screen.Context, copies map[string]int, paths []strin
 		if len(paths) > 0 { // what was written all the same
 			whole += "\n\n" + f.T(text.Exported) + ": " + filepath.Dir(paths[0])
 		}
-		return screen.Report{Line: said, Bad: true, Dialog: dialog.NewMessage(f.T(text.Failed), whole)}
+		return ui.Report{Line: said, IsError: true, Dialog: dialog.NewMessage(f.T(text.Failed), whole)}
 	}
 	if len(paths) == 0 {
-		return screen.Report{Line: f.T(text.ExportedNone), Bad: true}
+		return ui.Report{Line: f.T(text.ExportedNone), IsError: true}
 	}
 	folder := filepath.Dir(paths[0])
-	show := func(path string) tea.Cmd { return screen.Try(func() error { return x.files.Open(path) }) }
+	show := func(path string) tea.Cmd { return ui.RunInBackground(func() error { return x.files.Open(path) }) }
 	options := []dialog.Option{{Label: text.Capital(f.T(text.OpenFolder)), Note: folder, Out: show(folder)}}
 	for _, p := range paths {
 		o := dialog.Option{Label: filepath.Base(p), Out: show(p)}
@@ -249,12 +250,12 @@ func (x *Export) written(c *screen.Context, copies map[string]int, paths []strin
 	}
 	files := dialog.NewPick(f.T(text.Exported), options, nil)
 	if err != nil {
-		warning, next := text.Explain(f, err), screen.Open{Dialog: files}
+		warning, next := text.Explain(f, err), ui.OpenDialog{Dialog: files}
 		lines := []string{warning, "", f.T(text.Exported) + ": " + folder}
 		ask := dialog.NewConfirm(c.Clock, f.T(text.ExportedWithWarning), lines, f.T(text.ShowFiles), next)
-		return screen.Report{Line: warning, Bad: true, Dialog: ask}
+		return ui.Report{Line: warning, IsError: true, Dialog: ask}
 	}
-	return screen.Report{Line: f.T(text.Exported) + ": " + folder, Dialog: files}
+	return ui.Report{Line: f.T(text.Exported) + ": " + folder, Dialog: files}
 }
 
 // isWarning reports whether err is a warning about files that were all written.

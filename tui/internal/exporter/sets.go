@@ -10,8 +10,10 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 )
 
 // set are papers that are wanted together.
@@ -72,55 +74,57 @@ func (x *Export) formats(m *meeting.Meeting) []string {
 }
 
 // Notice writes the Thông báo kết luận alone.
-func (x *Export) Notice(c *screen.Context) tea.Msg {
+func (x *Export) Notice(c *ui.Context) tea.Msg {
 	if x.under {
 		return nil
 	}
-	return x.write(c.M, wanted{notice.papers, x.formats(c.M)})
+	return x.write(c.Meeting, wanted{notice.papers, x.formats(c.Meeting)})
 }
 
 // Choose has one of the sets written, opens what the minutes still lack, or leads to the single papers.
-func (x *Export) Choose(c *screen.Context) tea.Msg {
+func (x *Export) Choose(c *ui.Context) tea.Msg {
 	if x.under {
 		return nil
 	}
-	offered, formats := x.offered(c.M), x.formats(c.M)
+	offered, formats := x.offered(c.Meeting), x.formats(c.Meeting)
 	var options []dialog.Option
-	if c.Form.Concludes() && c.M.Phase() == meeting.Ended && len(notice.there(c.M, offered)) > 0 { // what a staff waits for
-		options = append(options, dialog.Option{Label: c.T(notice.name), Out: screen.Build(c.NoticeForm)})
+	if c.Form.Concludes() && c.Meeting.Phase() == meeting.Ended && len(notice.there(c.Meeting, offered)) > 0 { // what a staff waits for
+		options = append(options, dialog.Option{
+			Label: c.T(notice.name), Out: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
+		})
 	}
-	for _, s := range sets(c.M) {
-		papers, names := s.there(c.M, offered), []string(nil)
+	for _, s := range sets(c.Meeting) {
+		papers, names := s.there(c.Meeting, offered), []string(nil)
 		for _, name := range papers {
 			names = append(names, c.T(text.PaperNames[name]))
 		}
 		o := dialog.Option{Label: c.T(s.name), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", ")}
-		o.Out = func(c *screen.Context) tea.Msg { return x.write(c.M, wanted{papers, formats}) }
+		o.Out = func(c *ui.Context) tea.Msg { return x.write(c.Meeting, wanted{papers, formats}) }
 		if len(papers) == 0 {
 			o.Why = c.T(text.SetEmpty)
 		}
 		options = append(options, o)
 	}
 	options = append(options, dialog.Option{
-		Label: c.T(text.SetSingle), Out: func(c *screen.Context) tea.Msg { return x.single(c) },
+		Label: c.T(text.SetSingle), Out: func(c *ui.Context) tea.Msg { return x.single(c) },
 	})
-	if aloud := (wanted{[]string{"reading"}, formats}); c.M.Phase() != meeting.Planned && c.M.Signing.IsZero() {
-		write := func(c *screen.Context) tea.Msg { return x.write(c.M, aloud) }
+	if aloud := (wanted{[]string{"reading"}, formats}); c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
+		write := func(c *ui.Context) tea.Msg { return x.write(c.Meeting, aloud) }
 		options = append(options, dialog.Option{Label: c.T(text.PaperNames["reading"]), Out: write})
 	}
-	lacks := append(screen.Unsaid(c), screen.Unnumbered(c)...)
-	if !c.M.Signing.IsZero() {
-		lacks = screen.Unnumbered(c)
+	lacks := append(minutes.Omissions(c), minutes.MissingNumber(c)...)
+	if !c.Meeting.Signing.IsZero() {
+		lacks = minutes.MissingNumber(c)
 		options = append(options, dialog.Option{
 			Label:  c.T(text.SignedKeep),
-			Detail: c.M.SignedCopy.File,
-			Out:    func(c *screen.Context) tea.Msg { return x.keep(c) },
+			Detail: c.Meeting.SignedCopy.File,
+			Out:    func(c *ui.Context) tea.Msg { return x.keep(c) },
 		})
 	}
 	for _, l := range lacks {
-		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Said), Out: l.Mend})
+		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Out: l.Fix})
 	}
-	return screen.Open{Dialog: dialog.NewPick(text.Capital(c.T(text.ExportName)), options, nil).FromPossible()}
+	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capital(c.T(text.ExportName)), options, nil).FromPossible()}
 }
 
 // copiesOf is how many of each document are to be printed, by the names of their files.

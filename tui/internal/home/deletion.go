@@ -9,18 +9,18 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
 // deleteAction deletes the meeting under the cursor, after its name has been typed and a backup made.
-func (l *List) deleteAction(c *screen.Context) screen.Action {
-	act := screen.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() tea.Msg {
-		return []tea.Msg{screen.Tell{Text: c.T(text.MeetingReading)}, l.readDoomed()}
+func (l *List) deleteAction(c *ui.Context) ui.Action {
+	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() tea.Msg {
+		return []tea.Msg{ui.Notify{Text: c.T(text.MeetingReading)}, l.readDoomed()}
 	}}
 	if l.at >= len(l.Meetings) {
-		act.Why = screen.Because(text.ErrNotOne)
+		act.DisabledReason = ui.FixedReason(text.ErrNotOne)
 	}
 	return act
 }
@@ -31,14 +31,14 @@ func (l *List) readDoomed() tea.Cmd {
 	records, id := l.records, l.shown[l.at].ID
 	return func() tea.Msg {
 		m, err := Fold(records, id)
-		return screen.Reply{Do: func(c *screen.Context) tea.Msg {
+		return ui.Reply{Do: func(c *ui.Context) tea.Msg {
 			f := c.Frame
 			if err != nil {
 				return []tea.Msg{
-					screen.Tell{}, screen.Open{Dialog: dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))},
+					ui.Notify{}, ui.OpenDialog{Dialog: dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))},
 				}
 			}
-			return []tea.Msg{screen.Tell{}, screen.Open{Dialog: l.askDeletion(f, id, m)}}
+			return []tea.Msg{ui.Notify{}, ui.OpenDialog{Dialog: l.askDeletion(f, id, m)}}
 		}}
 	}
 }
@@ -79,11 +79,13 @@ func (l *List) delete(f widget.Frame, id, title string) tea.Msg {
 	records, notice := l.records, dialog.NewWorking(title, f.T(text.DeleteUnder))
 	do := func() tea.Msg {
 		backup, err := records.Delete(id)
-		return screen.Reply{Over: notice, Do: func(*screen.Context) tea.Msg {
-			return []tea.Msg{screen.Close{Dialog: notice}, screen.Open{Dialog: l.deleted(f, id, title, backup, err)}}
+		return ui.Reply{Dialog: notice, Do: func(*ui.Context) tea.Msg {
+			return []tea.Msg{
+				ui.CloseDialog{Dialog: notice}, ui.OpenDialog{Dialog: l.deleted(f, id, title, backup, err)},
+			}
 		}}
 	}
-	return []tea.Msg{screen.Open{Dialog: notice}, tea.Cmd(do)}
+	return []tea.Msg{ui.OpenDialog{Dialog: notice}, tea.Cmd(do)}
 }
 
 // deleted takes the meeting off the list, and says where the backup is and how it brings the meeting back: see tui.Backend.

@@ -13,8 +13,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/history"
+	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
@@ -150,7 +152,7 @@ func (l *List) detailsOf(id string) rowDetails {
 	}
 	if d.forked {
 		for _, in := range []lang.Lang{lang.Vietnamese, lang.English} {
-			d.lastEvent[in] = screen.Recorded(widget.Frame{Lang: in}.Of(m), m, int(m.Head().Seq))
+			d.lastEvent[in] = history.DescribeEvent(widget.Frame{Lang: in}.Of(m), m, int(m.Head().Seq))
 		}
 	}
 	return *d
@@ -216,17 +218,17 @@ func (l *List) InProgress() string {
 }
 
 // Actions are the keys of the list.
-func (l *List) Actions(c *screen.Context) []screen.Action {
+func (l *List) Actions(c *ui.Context) []ui.Action {
 	n := len(l.Meetings) + len(l.offers(c))
-	step := func(key string, name lang.Text, by int) screen.Action {
-		return screen.Action{
-			Keys:  []string{key},
-			Name:  name,
-			Quiet: true,
-			Do:    func() tea.Msg { l.at = min(max(0, l.at+by), n-1); return nil },
+	step := func(key string, name lang.Text, by int) ui.Action {
+		return ui.Action{
+			Keys:         []string{key},
+			Name:         name,
+			HideFromHelp: true,
+			Do:           func() tea.Msg { l.at = min(max(0, l.at+by), n-1); return nil },
 		}
 	}
-	actions := []screen.Action{
+	actions := []ui.Action{
 		{Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() tea.Msg { return l.choose(c) }},
 		{Keys: []string{"+"}, Name: text.HomeAdd, Do: func() tea.Msg { return l.New() }},
 		l.onward(c),
@@ -235,12 +237,12 @@ func (l *List) Actions(c *screen.Context) []screen.Action {
 	}
 	if l.Demo {
 		actions = append(actions,
-			screen.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() tea.Msg { return Own{} }})
+			ui.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() tea.Msg { return Own{} }})
 	}
 	return actions
 }
 
-func (l *List) choose(c *screen.Context) tea.Msg {
+func (l *List) choose(c *ui.Context) tea.Msg {
 	if offer := l.at - len(l.Meetings); offer >= 0 {
 		return l.offers(c)[offer].do()
 	}
@@ -248,7 +250,7 @@ func (l *List) choose(c *screen.Context) tea.Msg {
 }
 
 // onward is what comes next here: a meeting that is not over; else the next one, and for a newcomer the demo.
-func (l *List) onward(c *screen.Context) screen.Action {
+func (l *List) onward(c *ui.Context) ui.Action {
 	next := offer{name: text.HomeAfter, do: func() tea.Msg { return l.next(c) }}
 	if at := slices.IndexFunc(l.shown, func(s meeting.Summary) bool { return s.State == meeting.Planned || s.State == meeting.Running }); at >= 0 {
 		s := l.shown[at]
@@ -256,7 +258,7 @@ func (l *List) onward(c *screen.Context) screen.Action {
 	} else if offers := l.offers(c); len(l.shown) == 0 {
 		next = offers[len(offers)-1]
 	}
-	return screen.Action{Keys: screen.NextKeys, Name: next.name, Do: next.do}
+	return ui.Action{Keys: nextstep.Keys, Name: next.name, Do: next.do}
 }
 
 // offer is what stands below the meetings.
@@ -266,10 +268,10 @@ type offer struct {
 	do   func() tea.Msg
 }
 
-func (l *List) offers(c *screen.Context) []offer {
+func (l *List) offers(c *ui.Context) []offer {
 	offers := []offer{
 		{"+", text.HomeNew, func() tea.Msg { return l.New() }},
-		{"+", text.HomeFile, func() tea.Msg { return screen.TakeRoster{} }},
+		{"+", text.HomeFile, func() tea.Msg { return ui.ImportRoster{} }},
 		{"+", text.HomeAfter, func() tea.Msg { return l.next(c) }},
 		{"+", text.HomeTakeOver, l.takeOver},
 	}

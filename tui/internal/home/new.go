@@ -9,30 +9,31 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 )
 
 // New offers the kinds of meeting there are, to begin one of.
 func (l *List) New() tea.Cmd {
 	return func() tea.Msg {
 		kinds, err := l.Kinds()
-		return screen.Reply{
-			Do: func(c *screen.Context) tea.Msg { return []tea.Msg{screen.Open{Dialog: kinds(c)}, err} },
+		return ui.Reply{
+			Do: func(c *ui.Context) tea.Msg { return []tea.Msg{ui.OpenDialog{Dialog: kinds(c)}, err} },
 		}
 	}
 }
 
 // Kinds reads what is offered; the error is of what could not be, without which the others are.
-func (l *List) Kinds() (offer func(*screen.Context) dialog.Dialog, err error) {
+func (l *List) Kinds() (offer func(*ui.Context) dialog.Dialog, err error) {
 	own, err := l.records.Agendas()
-	earlier, unread := l.records.Setting(screen.EarlierKey)
-	return func(c *screen.Context) dialog.Dialog { return l.kinds(c, own, earlier) }, errors.Join(err, unread)
+	earlier, unread := l.records.Setting(newmeeting.LegacyDraftKey)
+	return func(c *ui.Context) dialog.Dialog { return l.kinds(c, own, earlier) }, errors.Join(err, unread)
 }
 
 // kinds are those of the office's own and the standard ones, those in the language of the console first. Where one was asked for, that is
 // begun at once.
-func (l *List) kinds(c *screen.Context, own []meeting.Template, earlier []byte) dialog.Dialog {
+func (l *List) kinds(c *ui.Context, own []meeting.Template, earlier []byte) dialog.Dialog {
 	kinds := meeting.AllTemplates(c.Lang, own, c.Now)
 	if at := slices.IndexFunc(kinds, func(t meeting.Template) bool { return t.Key == l.Kind }); at >= 0 {
 		l.Kind = "" // the next one is chosen again
@@ -46,16 +47,18 @@ func (l *List) kinds(c *screen.Context, own []meeting.Template, earlier []byte) 
 		}
 	}
 	var options []dialog.Option
-	if b, half := screen.Earlier(c, earlier, own); half {
+	if b, half := newmeeting.FromLegacyDraft(c, earlier, own); half {
 		records, made := l.records, b.Then
-		b.Then = []tea.Msg{made, screen.Try(func() error { return records.SaveSetting(screen.EarlierKey, nil) })}
-		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Out: screen.Start{Beginning: b}})
+		b.Then = []tea.Msg{
+			made, ui.RunInBackground(func() error { return records.SaveSetting(newmeeting.LegacyDraftKey, nil) }),
+		}
+		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Out: newmeeting.Start{Plan: b}})
 	}
 	for _, t := range kinds {
 		option := dialog.Option{
 			Label: t.In(c.Lang.String()),
 			After: t.Language.Lang() != c.Lang,
-			Out:   screen.Start{Beginning: l.ofKind(c, t)},
+			Out:   newmeeting.Start{Plan: l.ofKind(c, t)},
 		}
 		if t.Language != kinds[0].Language {
 			option.Detail = text.Languages[cmp.Or(t.Language, meeting.Vietnam)]
@@ -65,19 +68,19 @@ func (l *List) kinds(c *screen.Context, own []meeting.Template, earlier []byte) 
 	return dialog.NewPick(c.T(text.KindPick), options, nil)
 }
 
-func (l *List) ofKind(c *screen.Context, t meeting.Template) screen.Beginning {
-	return screen.OfKind(t, l.Meetings, c.Now, c.NewID)
+func (l *List) ofKind(c *ui.Context, t meeting.Template) newmeeting.Plan {
+	return newmeeting.FromTemplate(t, l.Meetings, c.Now, c.NewID)
 }
 
 // Begin asks who meets, when and where. A second meeting of the same body about the same year is asked about.
-func (l *List) Begin(c *screen.Context, b screen.Beginning) dialog.Dialog {
-	return screen.Begin(c.Frame, b, c.Now, func(m screen.Make) tea.Msg {
+func (l *List) Begin(c *ui.Context, b newmeeting.Plan) dialog.Dialog {
+	return newmeeting.Form(c.Frame, b, c.Now, func(m ui.CreateMeeting) tea.Msg {
 		twin := meeting.SameYear(m.Bodies[0].(meeting.Created).Info, l.Meetings)
 		if twin == nil {
 			return m
 		}
 		lines := []string{c.T(text.AfterTwin, text.When(*twin), twin.Title, c.T(text.States[string(twin.State)]))}
-		return screen.Open{
+		return ui.OpenDialog{
 			Dialog: dialog.NewConfirm(c.Clock, c.T(text.AfterTwinTitle), lines, c.T(text.AfterTwinYes), m),
 		}
 	})

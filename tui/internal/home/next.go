@@ -7,13 +7,14 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
 // next offers the meetings that were held, to begin another from.
-func (l *List) next(c *screen.Context) tea.Msg {
+func (l *List) next(c *ui.Context) tea.Msg {
 	var options []dialog.Option
 	for i := len(l.Meetings) - 1; i >= 0; i-- {
 		s := l.Meetings[i]
@@ -23,9 +24,9 @@ func (l *List) next(c *screen.Context) tea.Msg {
 		}
 	}
 	if len(options) == 0 {
-		return screen.Tell{Text: c.T(text.AfterNone)}
+		return ui.Notify{Text: c.T(text.AfterNone)}
 	}
-	return screen.Open{Dialog: dialog.NewPick(c.T(text.AfterPick), options, nil)}
+	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.AfterPick), options, nil)}
 }
 
 // After begins the next meeting from one that was held.
@@ -40,17 +41,17 @@ func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
 		if err == nil {
 			bodies, err = meeting.AfterIn(last, local, newID)
 		}
-		return screen.Reply{Do: func(c *screen.Context) tea.Msg {
+		return ui.Reply{Do: func(c *ui.Context) tea.Msg {
 			if err != nil {
 				return err
 			}
 			created := bodies[0].(meeting.Created)
 			summary := strings.TrimSpace(taken(c.Frame, bodies) + " " + text.DeferredItems(c, last.Deferred()))
-			return screen.Open{Dialog: l.Begin(c, screen.Beginning{
-				Setup: func(string, int) meeting.Setup { return created.Setup },
-				More:  bodies[1:],
-				Last:  last.Info.Start,
-				Then:  screen.Tell{Text: summary},
+			return ui.OpenDialog{Dialog: l.Begin(c, newmeeting.Plan{
+				Setup:         func(string, int) meeting.Setup { return created.Setup },
+				ExtraEvents:   bodies[1:],
+				PreviousStart: last.Info.Start,
+				Then:          ui.Notify{Text: summary},
 			})}
 		}}
 	}

@@ -8,13 +8,14 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
 // Page says with which meeting one goes on, and what that still lacks.
-func (l *List) Page(c *screen.Context) widget.Page {
+func (l *List) Page(c *ui.Context) widget.Page {
 	p := widget.Page{Head: []widget.Passage{l.banner(c)}, List: l.table(c.Frame)}
 	if l.Demo {
 		p.Head = append(p.Head, widget.Told(widget.Lacks.Say(c.T(text.HomeInDemo))))
@@ -37,7 +38,7 @@ func (l *List) Page(c *screen.Context) widget.Page {
 }
 
 // banner is the program's name, as large as the meetings leave room for, and what it is for where there is room beside that.
-func (l *List) banner(c *screen.Context) widget.Passage {
+func (l *List) banner(c *ui.Context) widget.Passage {
 	const others, beside, measure = 14, 36, 76 // lines, and cells
 	large := func(w int) []string {
 		return widget.Styled(c.Theme.Title, roomview.Large(c.Inner(w, min(7, c.H-others)), c.T(text.Program)))
@@ -66,7 +67,7 @@ func (l *List) table(f widget.Frame) widget.Table {
 		when, state := text.DayOf(s), f.T(text.States[string(s.State)])
 		if l.today(s) && s.State == meeting.Planned {
 			if when = f.T(text.HomeToday, f.Hour(s.Start)); s.Start.After(l.now()) {
-				state = f.T(text.HomeIn, screen.Length(f, s.Start.Sub(l.now()).Round(time.Minute)))
+				state = f.T(text.HomeIn, ui.FormatDuration(f, s.Start.Sub(l.now()).Round(time.Minute)))
 			}
 		}
 		rows = append(rows, widget.Row{Cells: []string{s.Title, when, state}, Dim: s.State == meeting.Ended})
@@ -93,7 +94,7 @@ func (l *List) about(f widget.Frame, s meeting.Summary) string {
 		facts = []string{f.T(text.RecordedLast, d.lastEvent[f.Lang])}
 	}
 	if len(d.lacks) > 0 {
-		facts = slices.Insert(facts, 0, "! "+screen.Unprepared(f, d.lacks))
+		facts = slices.Insert(facts, 0, "! "+setup.FormatPending(f, d.lacks))
 	}
 	return strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · ")
 }

@@ -13,16 +13,16 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
 // searchAction looks for something in all meetings at once.
-func (l *List) searchAction() screen.Action {
-	act := screen.Action{Keys: []string{"ctrl+f"}, Name: text.SearchName, Do: l.search}
+func (l *List) searchAction() ui.Action {
+	act := ui.Action{Keys: []string{"ctrl+f"}, Name: text.SearchName, Do: l.search}
 	if len(l.Meetings) == 0 {
-		act.Why = screen.Because(text.ErrNoMeetings)
+		act.DisabledReason = ui.FixedReason(text.ErrNoMeetings)
 	}
 	return act
 }
@@ -32,7 +32,7 @@ func (l *List) search() tea.Msg {
 	newest := slices.Clone(l.Meetings)
 	slices.SortStableFunc(newest, func(a, b meeting.Summary) int { return cmp.Compare(b.Year, a.Year) })
 	s := &search{all: len(newest), find: dialog.NewLine()}
-	return []tea.Msg{screen.Open{Dialog: s}, s.read(l.records, newest)}
+	return []tea.Msg{ui.OpenDialog{Dialog: s}, s.read(l.records, newest)}
 }
 
 // read reads the first of these meetings; the next one follows when that is there, so that the dialog shows how far it is.
@@ -45,7 +45,7 @@ func (s *search) read(from Records, left []meeting.Summary) tea.Cmd {
 		if err != nil {
 			m = nil // the list of meetings says which; opening it says why
 		}
-		return screen.Reply{Over: s, Do: func(*screen.Context) tea.Msg {
+		return ui.Reply{Dialog: s, Do: func(*ui.Context) tea.Msg {
 			s.add(left[0].ID, m)
 			return s.read(from, left[1:])
 		}}
@@ -176,7 +176,7 @@ func (s *search) choose(f widget.Frame) tea.Msg {
 	case !ok:
 		return nil
 	case x.Kind == meeting.FoundUnit:
-		return screen.Open{Dialog: unitDialog(f, s, x.Name)}
+		return ui.OpenDialog{Dialog: unitDialog(f, s, x.Name)}
 	}
 	return Open{ID: x.in.id, Over: s, Found: x.Finding}
 }

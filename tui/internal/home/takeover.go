@@ -8,8 +8,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 )
 
 // takeOver offers the files that may be handed over by another secretary.
@@ -17,9 +18,9 @@ func (l *List) takeOver() tea.Msg {
 	records := l.records
 	return tea.Cmd(func() tea.Msg {
 		paths := records.HandoverFiles()
-		return screen.Reply{Do: func(c *screen.Context) tea.Msg {
+		return ui.Reply{Do: func(c *ui.Context) tea.Msg {
 			take := func(path string) tea.Msg { return l.Take(path) }
-			return screen.Open{Dialog: screen.PickFile(c, text.TakeOverPick, text.TakeOverPickNone, paths, take)}
+			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.TakeOverPick, text.TakeOverPickNone, paths, take)}
 		}}
 	})
 }
@@ -37,39 +38,39 @@ func (l *List) Take(path string) tea.Cmd {
 				m, err = nil, unread
 			}
 		}
-		return func(c *screen.Context) tea.Msg {
+		return func(c *ui.Context) tea.Msg {
 			if m == nil {
 				said := text.Explain(c, err)
-				return screen.Report{Line: said, Bad: true, Dialog: dialog.NewMessage(c.T(text.Failed), said)}
+				return ui.Report{Line: said, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), said)}
 			}
 			l.Know(id, m)
-			if c.ID != "" { // another meeting was opened meanwhile
+			if c.MeetingID != "" { // another meeting was opened meanwhile
 				return []tea.Msg{
-					screen.LoadRules{}, screen.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
+					ui.ReloadProfiles{}, ui.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
 				}
 			}
 			var before tea.Msg
 			if errors.As(err, new(*meeting.ApartError)) { // one question is about both records
-				before = screen.Close{Dialog: l.asked}
+				before = ui.CloseDialog{Dialog: l.asked}
 			}
 			l.asked = l.taken(c, id, m, err)
-			return []tea.Msg{screen.LoadRules{}, before, screen.Open{Dialog: l.asked}}
+			return []tea.Msg{ui.ReloadProfiles{}, before, ui.OpenDialog{Dialog: l.asked}}
 		}
 	}
 }
 
 // taken asks what comes next. err is of what could not be taken.
-func (l *List) taken(c *screen.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
+func (l *List) taken(c *ui.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
 	lines, last := []string{m.Info.Title, ""}, m.Head()
 	recorded := text.RecordedLast
 	if apart, ok := errors.AsType[*meeting.ApartError](err); ok {
 		lines, recorded = append(lines,
-			c.T(text.WentApart, screen.Recorded(c.Frame, m, apart.Shared), apart.There, apart.Here)), text.GoOnWith
+			c.T(text.WentApart, history.DescribeEvent(c.Frame, m, apart.Shared), apart.There, apart.Here)), text.GoOnWith
 	} else if err != nil { // something beside the record could not be taken
 		lines = append(append(lines, strings.Split(text.ExplainAll(c, err), "\n")...), "")
 	}
 	if m.Signing.IsZero() {
-		lines = append(lines, c.T(recorded, screen.Recorded(c.Frame, m, int(last.Seq))))
+		lines = append(lines, c.T(recorded, history.DescribeEvent(c.Frame, m, int(last.Seq))))
 		on := Open{ID: id}
 		if open := m.OpenRounds(); len(open) > 0 { // the other computer was in the middle of it
 			on.Round = open[len(open)-1].ID

@@ -13,9 +13,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
@@ -35,19 +35,19 @@ type preview struct {
 }
 
 // newPreview asks whether a plan for a file is to be taken. The cursor is on what is open first.
-func newPreview(c *screen.Context, read file, p roster.Plan) *preview {
+func newPreview(c *ui.Context, read file, p roster.Plan) *preview {
 	v := &preview{file: read, plan: p, said: map[int]text.RosterRow{}, lines: p.Roster.Lines()}
-	if c.Public {
+	if c.VisibleToRoom {
 		v.lines = withoutPhones(p.Roster)
 	}
-	for _, row := range text.RosterRows(c, p, c.Public) {
+	for _, row := range text.RosterRows(c, p, c.VisibleToRoom) {
 		v.said[row.Line] = row
 	}
 	switch {
 	case len(p.Entries)+len(p.Roster.Left) == 0:
 		v.why = c.T(text.RosterNoUnit)
 	case p.HasChanges():
-		v.take = screen.Reply{Meeting: c.ID, Do: read.take}
+		v.take = ui.Reply{MeetingID: c.MeetingID, Do: read.take}
 	case p.Count(roster.Refused) == len(p.Entries):
 		v.why = c.T(text.RosterEmpty)
 	default:
@@ -125,7 +125,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 			return true, v.read(f, v.encoding, nextSheet(v.plan.Roster))
 		}
 	case "f1":
-		return false, screen.Open{Dialog: dialog.NewReader(v.title(f), v.head)}
+		return false, ui.OpenDialog{Dialog: dialog.NewReader(v.title(f), v.head)}
 	case "n":
 		v.next()
 	case "space", "+", "-", "h":
@@ -227,7 +227,7 @@ func (v *preview) decided(key string) (file, error) {
 
 // anew shows the list as it is read now. The cursor stays, or goes to the next column that is to be said.
 func (v *preview) anew(read file) tea.Msg {
-	return screen.Reply{Meeting: v.meeting, Over: v, Do: func(c *screen.Context) tea.Msg {
+	return ui.Reply{MeetingID: v.meeting, Dialog: v, Do: func(c *ui.Context) tea.Msg {
 		now := newPreview(c, read, read.plan(c))
 		if v.lines[v.row].Number > now.plan.Roster.Header {
 			now.row = v.row

@@ -17,8 +17,9 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
@@ -46,22 +47,22 @@ type file struct {
 }
 
 // Choose offers the files that may hold a list of units.
-func Choose(c *screen.Context, from Files) tea.Cmd {
-	f := file{Files: from, meeting: c.ID}
+func Choose(c *ui.Context, from Files) tea.Cmd {
+	f := file{Files: from, meeting: c.MeetingID}
 	return func() tea.Msg {
 		paths := from.RosterFiles()
-		return screen.Reply{
-			Meeting: f.meeting, Do: func(c *screen.Context) tea.Msg { return screen.Open{Dialog: f.offer(c, paths)} },
+		return ui.Reply{
+			MeetingID: f.meeting, Do: func(c *ui.Context) tea.Msg { return ui.OpenDialog{Dialog: f.offer(c, paths)} },
 		}
 	}
 }
 
-func (f file) offer(c *screen.Context, paths []string) dialog.Dialog {
+func (f file) offer(c *ui.Context, paths []string) dialog.Dialog {
 	at := func(path string) tea.Msg {
 		f.path = path
 		return f.read(c.Frame, "", "")
 	}
-	return screen.PickFile(c, text.RosterPick, text.RosterPickNone, paths, at)
+	return ui.FilePicker(c, text.RosterPick, text.RosterPickNone, paths, at)
 }
 
 // name is that of the file, fit to be shown.
@@ -72,7 +73,7 @@ func (f file) name() string { return name.Normalize(filepath.Base(strings.Trim(f
 func (f file) read(in widget.Frame, encoding, sheet string) tea.Msg {
 	before, again := f.roster, sheet == f.sheet && len(f.roster.Lines()) > 0
 	f.encoding, f.sheet, f.turned = encoding, sheet, lang.Text{}
-	return []tea.Msg{screen.Tell{Text: in.T(text.RosterReading, name.Normalize(f.path))}, tea.Cmd(func() tea.Msg {
+	return []tea.Msg{ui.Notify{Text: in.T(text.RosterReading, name.Normalize(f.path))}, tea.Cmd(func() tea.Msg {
 		f := f // it may be read twice at a time
 		var err error
 		for range f.Encodings() {
@@ -98,8 +99,8 @@ func (f file) read(in widget.Frame, encoding, sheet string) tea.Msg {
 			templates, failed := f.Agendas()
 			f.templates, err = templates, errors.Join(err, failed)
 		}
-		return screen.Reply{Meeting: f.meeting, Do: func(c *screen.Context) tea.Msg {
-			return []tea.Msg{screen.Tell{}, screen.Open{Dialog: f.show(c, err)}}
+		return ui.Reply{MeetingID: f.meeting, Do: func(c *ui.Context) tea.Msg {
+			return []tea.Msg{ui.Notify{}, ui.OpenDialog{Dialog: f.show(c, err)}}
 		}}
 	})}
 }
@@ -120,7 +121,7 @@ func turned(before, now roster.Roster) lang.Text {
 	return said
 }
 
-func (f file) show(c *screen.Context, err error) dialog.Dialog {
+func (f file) show(c *ui.Context, err error) dialog.Dialog {
 	switch {
 	case errors.Is(err, roster.ErrUndetected):
 		return f.askEncoding(c)
@@ -134,7 +135,7 @@ func (f file) show(c *screen.Context, err error) dialog.Dialog {
 }
 
 // askKind asks what the persons of a list meet for: the usual meeting is one of units.
-func (f file) askKind(c *screen.Context, err error) dialog.Dialog {
+func (f file) askKind(c *ui.Context, err error) dialog.Dialog {
 	var options []dialog.Option
 	for _, t := range meeting.TemplatesIn(c.Lang, f.templates, c.Now) {
 		chosen := f
@@ -143,8 +144,8 @@ func (f file) askKind(c *screen.Context, err error) dialog.Dialog {
 			dialog.Option{
 				Label: t.In(c.Lang.String()),
 				After: !t.Form.Persons,
-				Out: screen.Reply{Do: func(c *screen.Context) tea.Msg {
-					return screen.Open{Dialog: chosen.show(c, err)}
+				Out: ui.Reply{Do: func(c *ui.Context) tea.Msg {
+					return ui.OpenDialog{Dialog: chosen.show(c, err)}
 				}},
 			})
 	}
@@ -174,13 +175,13 @@ func (f file) named(heading string, is roster.Meaning) (file, error) {
 
 // remember keeps what was said of headings, for every list.
 func (f file) remember() error {
-	return screen.Keep(f, roster.SettingKey, func(now []byte) ([]byte, error) {
+	return ui.UpdateSetting(f, roster.SettingKey, func(now []byte) ([]byte, error) {
 		return roster.ParseNamed(now).And(f.said).Encode()
 	})
 }
 
 // askEncoding asks in which encoding the file is, where that cannot be told.
-func (f file) askEncoding(c *screen.Context) dialog.Dialog {
+func (f file) askEncoding(c *ui.Context) dialog.Dialog {
 	var options []dialog.Option
 	for _, encoding := range f.Encodings()[1:] { // the first is to find it out
 		if !strings.HasPrefix(encoding, "utf-") { // which is known where it is
@@ -202,8 +203,9 @@ func nextSheet(r roster.Roster) string {
 }
 
 // beginning is a new meeting of which nothing but its units is known.
-func (f file) beginning(c *screen.Context) screen.Beginning {
-	b := screen.OfKind(meeting.TemplateOf(f.kind, meeting.AllTemplates(c.Lang, f.templates, c.Now)), nil, c.Now,
+func (f file) beginning(c *ui.Context) newmeeting.Plan {
+	b := newmeeting.FromTemplate(meeting.TemplateOf(f.kind, meeting.AllTemplates(c.Lang, f.templates, c.Now)), nil,
+		c.Now,
 		c.NewID)
 	proposed := b.Setup
 	b.Setup = func(body string, year int) meeting.Setup {
@@ -217,8 +219,8 @@ func (f file) beginning(c *screen.Context) screen.Beginning {
 }
 
 // plan is what the meeting as it stands would take.
-func (f file) plan(c *screen.Context) roster.Plan {
-	m := c.M
+func (f file) plan(c *ui.Context) roster.Plan {
+	m := c.Meeting
 	if m == nil {
 		s := f.beginning(c).Setup("", c.Now.Year())
 		m = &meeting.Meeting{Info: s.Info}
@@ -230,11 +232,11 @@ func (f file) plan(c *screen.Context) roster.Plan {
 }
 
 // take takes what the meeting would take now: since it was shown, the meeting may have gone on.
-func (f file) take(c *screen.Context) tea.Msg {
+func (f file) take(c *ui.Context) tea.Msg {
 	if len(f.said) > 0 {
 		taken := f
 		taken.said = nil
-		return []tea.Msg{screen.Try(f.remember), taken.take(c)}
+		return []tea.Msg{ui.RunInBackground(f.remember), taken.take(c)}
 	}
 	plan := f.plan(c)
 	bodies := plan.Bodies()
@@ -243,12 +245,12 @@ func (f file) take(c *screen.Context) tea.Msg {
 		said += " " + text.Explain(c.Lang, left)
 	}
 	switch {
-	case c.M == nil:
+	case c.Meeting == nil:
 		b := f.beginning(c)
-		b.More, b.Then = bodies, screen.Tell{Text: said}
-		return screen.Start{Beginning: b}
+		b.ExtraEvents, b.Then = bodies, ui.Notify{Text: said}
+		return newmeeting.Start{Plan: b}
 	case len(bodies) == 0:
-		return screen.Tell{Text: c.T(text.RosterNothing)}
+		return ui.Notify{Text: c.T(text.RosterNothing)}
 	}
-	return screen.RecordAll{Bodies: bodies, Then: screen.Tell{Text: said}}
+	return ui.RecordAll{Bodies: bodies, Then: ui.Notify{Text: said}}
 }

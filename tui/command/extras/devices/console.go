@@ -13,8 +13,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
+	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 )
 
 // console is the secretary's side of it: see tui.Devices.
@@ -35,25 +36,25 @@ type host struct {
 }
 
 // Actions let them in, and send them away.
-func (d *console) Actions(c *screen.Context) []screen.Action {
-	let := screen.Action{Name: text.RemoteName, Do: func() tea.Msg {
+func (d *console) Actions(c *ui.Context) []ui.Action {
+	let := ui.Action{Name: text.RemoteName, Do: func() tea.Msg {
 		if d.server.Address() == "" {
-			return screen.Open{Dialog: d.chooseAddress(c)}
+			return ui.OpenDialog{Dialog: d.chooseAddress(c)}
 		}
-		return screen.Open{Dialog: d.othersPick(c, d.server.Guests())}
+		return ui.OpenDialog{Dialog: d.othersPick(c, d.server.Guests())}
 	}}
-	end := screen.Action{Keys: []string{"ctrl+w"}, Name: text.RemoteEnd, Do: func() tea.Msg { return d.askAway(c) }}
+	end := ui.Action{Keys: []string{"ctrl+w"}, Name: text.RemoteEnd, Do: func() tea.Msg { return d.askAway(c) }}
 	if d.server.Address() == "" {
-		end.Why = screen.Because(text.ErrNobodyIn)
+		end.DisabledReason = ui.FixedReason(text.ErrNobodyIn)
 	}
-	if c.M.Phase() == meeting.Ended {
-		let.Why = screen.Because(&meeting.Refusal{Why: meeting.ErrAdjourned})
+	if c.Meeting.Phase() == meeting.Ended {
+		let.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrAdjourned})
 	}
-	return []screen.Action{let, end}
+	return []ui.Action{let, end}
 }
 
 // Waiting is somebody whose code was right.
-func (d *console) Waiting(c *screen.Context) (who string, ask dialog.Dialog) {
+func (d *console) Waiting(c *ui.Context) (who string, ask dialog.Dialog) {
 	for _, g := range d.server.Guests() {
 		if g.Here == Waiting {
 			return g.Name, d.atTheDoor(c, g)
@@ -64,10 +65,10 @@ func (d *console) Waiting(c *screen.Context) (who string, ask dialog.Dialog) {
 
 // Follow ends all of it with the meeting. Before that it listens where it did when the meeting was left, or the program ended, if this
 // machine is still in that network: page and seats come back by themselves.
-func (d *console) Follow(c *screen.Context) tea.Msg {
-	ended := c.M.Phase() == meeting.Ended
+func (d *console) Follow(c *ui.Context) tea.Msg {
+	ended := c.Meeting.Phase() == meeting.Ended
 	if d.host.known {
-		if ended && c.Now.Sub(c.M.Adjourned) >= tui.LastWords {
+		if ended && c.Now.Sub(c.Meeting.Adjourned) >= tui.LastWords {
 			return d.sendAway
 		}
 		return d.tellPiles(c)
@@ -81,16 +82,16 @@ func (d *console) Follow(c *screen.Context) tea.Msg {
 }
 
 // tellPiles says that a teller is through with a pile, and no longer so where a paper was taken back.
-func (d *console) tellPiles(c *screen.Context) (told tea.Msg) {
-	for _, r := range c.M.Piles() {
-		said, before := c.Through(r), d.piles[r.ID]
+func (d *console) tellPiles(c *ui.Context) (told tea.Msg) {
+	for _, r := range c.Meeting.Piles() {
+		said, before := vote.RemoteCountSummary(c, r), d.piles[r.ID]
 		d.piles[r.ID] = said
 		switch {
 		case said == before:
 		case said != "":
-			told = screen.Tell{Text: said}
+			told = ui.Notify{Text: said}
 		case told == nil:
-			told = screen.Retract{Text: before}
+			told = ui.ClearNotification{Text: before}
 		}
 	}
 	return told
@@ -109,22 +110,22 @@ func (d *console) Kept() map[string]string {
 }
 
 // letIn begins to listen beside the program: a firewall may ask for an administrator first. Whoever has asked for it is shown the way in.
-func (d *console) letIn(c *screen.Context, at netip.AddrPort, asked bool) tea.Cmd {
-	host, id, guests := d.host, c.ID, c.Draft(tui.GuestsKey)
+func (d *console) letIn(c *ui.Context, at netip.AddrPort, asked bool) tea.Cmd {
+	host, id, guests := d.host, c.MeetingID, c.Draft(tui.GuestsKey)
 	return func() tea.Msg {
 		if err := d.server.Open(at, id, guests); err != nil {
 			return err
 		}
-		return func(c *screen.Context) (said tea.Msg) {
+		return func(c *ui.Context) (said tea.Msg) {
 			if host != d.host { // the meeting was left meanwhile
 				d.server.Close()
 				return nil
 			}
 			now, _ := d.server.At()
 			if host.address, host.listening = now.String(), true; asked {
-				said = screen.Build(func() dialog.Dialog { return d.pageReader(c) })
+				said = ui.BuildDialog(func() dialog.Dialog { return d.pageReader(c) })
 			} else if now != at {
-				said = screen.Report{Line: c.T(text.PageMoved, at.Port()) + " " + d.server.Address(), Bad: true}
+				said = ui.Report{Line: c.T(text.PageMoved, at.Port()) + " " + d.server.Address(), IsError: true}
 			}
 			return []tea.Msg{tui.Share{Others: d.beside}, said, d.watchDoor(c, d.server.Guests())}
 		}
@@ -132,12 +133,12 @@ func (d *console) letIn(c *screen.Context, at netip.AddrPort, asked bool) tea.Cm
 }
 
 // watchDoor tells who comes and goes, after those who were known before.
-func (d *console) watchDoor(c *screen.Context, before []Guest) tea.Msg {
+func (d *console) watchDoor(c *ui.Context, before []Guest) tea.Msg {
 	changed := d.server.Changes()
 	now := d.server.Guests()
 	return append(d.tellGuests(c, before, now), tea.Cmd(func() tea.Msg {
 		<-changed
-		return func(c *screen.Context) tea.Msg {
+		return func(c *ui.Context) tea.Msg {
 			if d.server.Address() == "" {
 				return nil
 			}
@@ -147,20 +148,20 @@ func (d *console) watchDoor(c *screen.Context, before []Guest) tea.Msg {
 }
 
 // tellGuests says in a line what has changed: a question would take the next key of a hand that is at work.
-func (d *console) tellGuests(c *screen.Context, before, now []Guest) (told []tea.Msg) {
+func (d *console) tellGuests(c *ui.Context, before, now []Guest) (told []tea.Msg) {
 	said := map[Presence]lang.Text{Waiting: text.GuestWaits, Present: text.GuestHere, Away: text.GuestAway}
 	if n, from := d.server.wrongCodes(); n > d.wrong {
-		d.wrong, told = n, append(told, screen.Report{Line: c.T(text.GuestWrong, from, n), Bad: true})
+		d.wrong, told = n, append(told, ui.Report{Line: c.T(text.GuestWrong, from, n), IsError: true})
 	}
 	for _, g := range now {
 		was := slices.IndexFunc(before, func(x Guest) bool { return x.Seat == g.Seat && x.Name == g.Name })
 		if was >= 0 && before[was].Here == g.Here || said[g.Here] == (lang.Text{}) {
 			continue
 		}
-		told = append(told, screen.Report{Line: c.T(said[g.Here], g.Name), Bad: g.Here == Away})
+		told = append(told, ui.Report{Line: c.T(said[g.Here], g.Name), IsError: g.Here == Away})
 		if way := d.invited; way != nil && g.Here == Waiting { // whoever reads the way in waits for just that
-			told = append(told, screen.Reply{Meeting: c.ID, Over: way, Do: func(c *screen.Context) tea.Msg {
-				return []tea.Msg{screen.Close{Dialog: way}, screen.Open{Dialog: d.atTheDoor(c, g)}}
+			told = append(told, ui.Reply{MeetingID: c.MeetingID, Dialog: way, Do: func(c *ui.Context) tea.Msg {
+				return []tea.Msg{ui.CloseDialog{Dialog: way}, ui.OpenDialog{Dialog: d.atTheDoor(c, g)}}
 			}})
 		}
 	}
@@ -179,7 +180,7 @@ func (d *console) Helpers() map[string]string {
 }
 
 // sendAway ends all of it for good: whoever comes back needs a new code.
-func (d *console) sendAway(c *screen.Context) tea.Msg {
+func (d *console) sendAway(c *ui.Context) tea.Msg {
 	for _, g := range d.server.Guests() {
 		d.server.Dismiss(g)
 	}
@@ -188,21 +189,21 @@ func (d *console) sendAway(c *screen.Context) tea.Msg {
 }
 
 // Leave keeps the codes: everybody comes back once the meeting is open again.
-func (d *console) Leave(c *screen.Context) tea.Msg {
+func (d *console) Leave(c *ui.Context) tea.Msg {
 	d.host = &host{}
 	return d.close(c)
 }
 
-func (d *console) close(c *screen.Context) tea.Msg {
+func (d *console) close(c *ui.Context) tea.Msg {
 	if d.server.Address() == "" {
 		return nil
 	}
 	d.server.Close()
-	return screen.Tell{Text: c.T(text.RemoteEnded)}
+	return ui.Notify{Text: c.T(text.RemoteEnded)}
 }
 
 // Connected gives their number first: there may be no room for their names.
-func (d *console) Connected(c *screen.Context) string {
+func (d *console) Connected(c *ui.Context) string {
 	if d.server.Address() == "" {
 		return ""
 	}

@@ -8,14 +8,14 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
 // What the secretary is asked, and shown, to let others in.
 
-func (d *console) chooseAddress(c *screen.Context) dialog.Dialog {
+func (d *console) chooseAddress(c *ui.Context) dialog.Dialog {
 	var opts []dialog.Option
 	for _, at := range Addresses() {
 		label := cmp.Or(at.Network, c.T(text.RemoteHere))
@@ -26,7 +26,7 @@ func (d *console) chooseAddress(c *screen.Context) dialog.Dialog {
 }
 
 // atTheDoor asks about a device whose code was right.
-func (d *console) atTheDoor(c *screen.Context, g Guest) dialog.Dialog {
+func (d *console) atTheDoor(c *ui.Context, g Guest) dialog.Dialog {
 	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.Seats[g.Seat]), g.From)}
 	return door{
 		dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn), func() { d.server.LetIn(g) }),
@@ -43,36 +43,36 @@ func (q door) Keys() (next dialog.Key, all []dialog.Key) {
 }
 
 // askAway asks before all are sent away: in a text the same key deletes a word.
-func (d *console) askAway(c *screen.Context) tea.Msg {
+func (d *console) askAway(c *ui.Context) tea.Msg {
 	lines := []string{c.T(text.RemoteEnding)}
 	for _, g := range d.server.Guests() {
 		lines = append(lines, "· "+g.Name+", "+c.T(text.Seats[g.Seat]))
 	}
-	return screen.Open{
+	return ui.OpenDialog{
 		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss), d.sendAway),
 	}
 }
 
 // othersPick lists who is here, whom one can invite, and the page.
-func (d *console) othersPick(c *screen.Context, guests []Guest) dialog.Dialog {
+func (d *console) othersPick(c *ui.Context, guests []Guest) dialog.Dialog {
 	opts := []dialog.Option{
 		{
 			Label:  c.T(text.RemotePage),
 			Detail: d.server.Address(),
-			Out:    screen.Build(func() dialog.Dialog { return d.pageReader(c) }),
+			Out:    ui.BuildDialog(func() dialog.Dialog { return d.pageReader(c) }),
 		},
 	}
 	for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat, meeting.ObserverSeat} {
 		opts = append(opts, dialog.Option{
 			Label: c.T(text.InviteSeat, c.T(text.Seats[seat])),
-			Out:   screen.Build(func() dialog.Dialog { return d.inviteForm(c, seat) }),
+			Out:   ui.BuildDialog(func() dialog.Dialog { return d.inviteForm(c, seat) }),
 		})
 	}
 	for _, g := range guests {
 		opts = append(opts, dialog.Option{
 			Label:  g.Name + " · " + c.T(text.Seats[g.Seat]),
 			Detail: c.T(text.Presences[int(g.Here)]),
-			Out:    screen.Build(func() dialog.Dialog { return d.guestPick(c, g) }),
+			Out:    ui.BuildDialog(func() dialog.Dialog { return d.guestPick(c, g) }),
 		})
 	}
 	opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: d.askAway})
@@ -80,7 +80,7 @@ func (d *console) othersPick(c *screen.Context, guests []Guest) dialog.Dialog {
 }
 
 // guestPick is what can be done about one of them.
-func (d *console) guestPick(c *screen.Context, g Guest) dialog.Dialog {
+func (d *console) guestPick(c *ui.Context, g Guest) dialog.Dialog {
 	away := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)},
 		c.T(text.GuestDismiss), func() { d.server.Dismiss(g) })
 	switch g.Here {
@@ -90,16 +90,16 @@ func (d *console) guestPick(c *screen.Context, g Guest) dialog.Dialog {
 		return d.atTheDoor(c, g)
 	}
 	opts := []dialog.Option{
-		{Label: c.T(text.GuestCode), Out: screen.Build(func() dialog.Dialog { return d.invite(c, g.Seat, g.Name) })},
-		{Label: text.Capital(c.T(text.GuestDismiss)), Out: screen.Open{Dialog: away}},
+		{Label: c.T(text.GuestCode), Out: ui.BuildDialog(func() dialog.Dialog { return d.invite(c, g.Seat, g.Name) })},
+		{Label: text.Capital(c.T(text.GuestDismiss)), Out: ui.OpenDialog{Dialog: away}},
 	}
 	return dialog.NewPick(g.Name, opts, nil)
 }
 
 // inviteForm asks who is to have a seat.
-func (d *console) inviteForm(c *screen.Context, seat string) dialog.Dialog {
+func (d *console) inviteForm(c *ui.Context, seat string) dialog.Dialog {
 	who := ""
-	switch tellers := c.M.With(meeting.HeadTeller, meeting.Teller); {
+	switch tellers := c.Meeting.With(meeting.HeadTeller, meeting.Teller); {
 	case len(tellers) == 0:
 	case seat == meeting.CountSeat:
 		who = tellers[0].Person.Called()
@@ -113,12 +113,12 @@ func (d *console) inviteForm(c *screen.Context, seat string) dialog.Dialog {
 			if v[0] == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
-			return screen.Build(func() dialog.Dialog { return d.invite(c, seat, v[0]) }), nil
+			return ui.BuildDialog(func() dialog.Dialog { return d.invite(c, seat, v[0]) }), nil
 		})
 }
 
 // invite makes a seat for somebody, or a new code for one who has a seat.
-func (d *console) invite(c *screen.Context, seat, who string) dialog.Dialog {
+func (d *console) invite(c *ui.Context, seat, who string) dialog.Dialog {
 	g, err := d.server.Invite(seat, who)
 	if err != nil {
 		return dialog.NewMessage(c.T(text.Failed), text.Explain(c.Frame, err))
@@ -128,7 +128,7 @@ func (d *console) invite(c *screen.Context, seat, who string) dialog.Dialog {
 }
 
 // invitation is what to do at the other device.
-func (d *console) invitation(c *screen.Context, g Guest) dialog.Dialog {
+func (d *console) invitation(c *ui.Context, g Guest) dialog.Dialog {
 	return private{dialog.NewReader(g.Name+" · "+c.T(text.Seats[g.Seat]), func(f widget.Frame) []string {
 		command, print := d.server.Command()
 		lines := widget.Wrap(f.T(text.InviteCommand), f.W)
@@ -149,7 +149,7 @@ type private struct{ *dialog.Reader }
 func (private) Discreet() bool { return true }
 
 // pageReader shows where the hall's page is, whether another device has reached it, and what to ask for where none does.
-func (d *console) pageReader(c *screen.Context) dialog.Dialog {
+func (d *console) pageReader(c *ui.Context) dialog.Dialog {
 	return dialog.NewReader(c.T(text.RemotePage), func(f widget.Frame) []string {
 		address := d.server.Address()
 		lines := []string{"  " + f.Theme.Strong.Render(address), ""}

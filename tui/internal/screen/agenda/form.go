@@ -1,0 +1,158 @@
+package agenda
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// Form returns a form that edits the agenda as one line per item, before
+// the meeting. It asks before it drops an item that has a note or motions.
+func Form(c *ui.Context) *dialog.Form {
+	field := dialog.Field{
+		Label: text.AgendaLabel,
+		Value: strings.Join(ui.Labels(c.Meeting.Items, formatItemLine), "\n"),
+		Lines: 13,
+		Table: true,
+		Hint:  c.T(text.AgendaTip),
+		Row:   itemLine,
+	}
+	form := c.NewForm(text.Capital(c.T(text.AgendaList)), []dialog.Field{field},
+		func(v []string) (meeting.Body, error) {
+			items, err := Parse(ui.NonBlankLines(v[0]), c.Meeting.Items, c.NewID)
+			return meeting.AgendaPlanned{Items: items}, err
+		})
+	return form.Keep(ui.AgendaDraftKey, c.Draft(ui.AgendaDraftKey)).Proposed(true).
+		Asking(func(decided tea.Msg) tea.Msg {
+			record := decided.(ui.Record)
+			record.DraftKey = ui.AgendaDraftKey
+			planned := record.Body.(meeting.AgendaPlanned).Items
+			dropped := slices.DeleteFunc(slices.Clone(c.Meeting.Items), func(it *meeting.Item) bool {
+				return slices.ContainsFunc(planned, func(n meeting.NewItem) bool { return n.ID == it.ID })
+			})
+			return confirmItemRemoval(c, dropped, record)
+		})
+}
+
+// confirmItemRemoval returns record, which removes items. If any of them has a
+// note or motions, it returns a request to confirm their loss instead.
+func confirmItemRemoval(c *ui.Context, items []*meeting.Item, record ui.Record) tea.Msg {
+	var losses []string
+	for _, it := range items {
+		if it.Note != "" {
+			losses = append(losses, c.T(text.ItemLosesNote, it.Name))
+		}
+		for _, motion := range it.Submissions {
+			losses = append(losses, c.T(text.ItemLosesMotion, it.Name, motion.Question))
+		}
+	}
+	if losses == nil {
+		return record
+	}
+	losses = append(losses, "", c.T(text.ItemLossAdvice))
+	return ui.OpenDialog{
+		Dialog: dialog.NewConfirm(c.Clock, c.T(text.ItemLossTitle), losses, c.T(text.RemoveYes), record),
+	}
+}
+
+// formatItemLine returns the line of the agenda form for an item.
+func formatItemLine(it *meeting.Item) string {
+	return strings.TrimSpace(strconv.Itoa(it.Minutes) + " | " + it.Name + " | " + it.Who)
+}
+
+// itemNumber stands before an item of an agenda that was written for people: "1. ", "2) ", a bullet.
+var itemNumber = lazy.Regexp(`^(\d{1,3}[.)]|[-•*+])\s+`)
+
+// itemLine is a pasted line without its number; where it has no minutes, ten are proposed.
+func itemLine(line string) string {
+	line = itemNumber().ReplaceAllString(line, "")
+	if _, err := Parse([]string{line}, nil, func() meeting.ID { return "" }); err != nil {
+		return "10 | " + line
+	}
+	return line
+}
+
+// Parse parses one item per line. A line that repeats or rewords a known
+// item keeps that item's ID, and so its note and motions.
+func Parse(lines []string, known []*meeting.Item, newID func() meeting.ID) ([]meeting.NewItem, error) {
+	items := make([]meeting.NewItem, len(lines))
+	for i, line := range lines {
+		// An unchanged line is not parsed, because its name may contain a bar.
+		if at := slices.IndexFunc(known, func(it *meeting.Item) bool { return formatItemLine(it) == line }); at >= 0 {
+			items[i] = meeting.NewItem{Name: known[at].Name, Who: known[at].Who, Minutes: known[at].Minutes}
+			continue
+		}
+		cells := append(ui.ColumnSeparator().Split(line, 3), "", "")
+		minutes, err := ui.ParseInt(strings.TrimSpace(strings.TrimRight(cells[0], "'′ phútmines.")))
+		if err != nil || minutes < 0 || cells[1] == "" {
+			return nil, &meeting.Refusal{Why: text.ErrItemLine, Details: []any{i + 1, line}}
+		}
+		items[i] = meeting.NewItem{Name: cells[1], Who: cells[2], Minutes: minutes}
+	}
+	for i, old := range matchItems(items, known) {
+		item := &items[i]
+		if old == nil {
+			item.ID, item.Part = newID(), meeting.PartOf(item.Name)
+			continue
+		}
+		item.ID, item.Part = old.ID, old.Part
+		if old.Part == meeting.PartOf(old.Name) { // the type came from the name, and follows it
+			item.Part = meeting.PartOf(item.Name)
+		}
+	}
+	return items, nil
+}
+
+// matchItems returns, for each edited item, the known item that it continues,
+// or nil. Equal names match first, then the most similar of the remaining ones.
+func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item {
+	matches, left := make([]*meeting.Item, len(edited)), slices.Clone(known)
+	for i, item := range edited {
+		if at := slices.IndexFunc(left, func(it *meeting.Item) bool { return it.Name == item.Name }); at >= 0 {
+			matches[i] = left[at]
+			left = slices.Delete(left, at, at+1)
+		}
+	}
+	words := make([][]string, len(edited))
+	for i, item := range edited {
+		words[i] = strings.Fields(name.Search(item.Name))
+	}
+	for _, old := range left {
+		oldWords := strings.Fields(name.Search(old.Name))
+		best, bestShared := -1, 0
+		for i := range edited {
+			if shared := rewordingScore(oldWords, words[i]); matches[i] == nil && shared > bestShared {
+				best, bestShared = i, shared
+			}
+		}
+		if best >= 0 {
+			matches[best] = old
+		}
+	}
+	return matches
+}
+
+// rewordingScore returns the number of words in the shorter of two names if the
+// longer has them all, allowing a typing slip in each. Otherwise it returns 0:
+// "Report of the youth committee" does not reword "Report of the finance
+// committee".
+func rewordingScore(a, b []string) int {
+	if len(b) < len(a) {
+		a, b = b, a
+	}
+	for _, word := range a {
+		if !slices.ContainsFunc(b, func(other string) bool { return name.Slipped(other, word) }) {
+			return 0
+		}
+	}
+	return len(a)
+}

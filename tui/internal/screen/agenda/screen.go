@@ -1,0 +1,228 @@
+package agenda
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// Screen is the agenda screen. It shows the running item, the items to come and
+// any delay.
+type Screen struct{ cursor ui.Cursor }
+
+// SelectCurrent moves the cursor to the running item, or to the next one if
+// none is running.
+func (a *Screen) SelectCurrent(m *meeting.Meeting) {
+	it := m.RunningItem()
+	if it == nil {
+		it = m.NextItem()
+	}
+	for i, x := range m.Items {
+		if x == it {
+			a.cursor.Index = i
+		}
+	}
+}
+
+// IsOnCurrent reports whether [Screen.SelectCurrent] would leave the cursor
+// where it is.
+func (a *Screen) IsOnCurrent(m *meeting.Meeting) bool {
+	then := *a
+	then.SelectCurrent(m)
+	return then.cursor.Index == a.cursor.Index
+}
+
+// Refresh keeps the cursor on its item.
+func (a *Screen) Refresh(c *ui.Context) {
+	a.cursor.Sync(len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) })
+}
+
+func itemID(c *ui.Context, i int) meeting.ID { return c.Meeting.Items[i].ID }
+
+// Actions returns the actions for the agenda and the selected item.
+func (a *Screen) Actions(c *ui.Context) []ui.Action {
+	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
+	insert := ui.DialogAction([]string{"+"}, text.ItemInsert, c.CheckFunc(meeting.ItemInserted{NewItem: probe}),
+		func() dialog.Dialog {
+			return a.insert(c)
+		})
+	if len(c.Meeting.Items) == 0 {
+		return append([]ui.Action{insert}, moves...)
+	}
+	if c.Meeting.Phase() == meeting.Planned {
+		moves = append(moves,
+			ui.Action{Name: text.AgendaList, Do: func() tea.Msg { return ui.OpenDialog{Dialog: Form(c)} }})
+	}
+	it := c.Meeting.Items[a.cursor.Index]
+	moves = append(moves, vote.SubmissionActions(c, it)...)
+	begin := c.RecordAction([]string{"enter"}, text.ItemBegin, meeting.ItemBegun{Item: it.ID})
+	if it.State() == meeting.ItemRunning {
+		begin = c.RecordAction([]string{"enter"}, text.ItemFinish, meeting.ItemFinished{Item: it.ID})
+		if next := c.Meeting.NextItem(); next != nil {
+			begin.Do = func() tea.Msg {
+				return ui.Record{Body: meeting.ItemFinished{Item: it.ID}, Then: ui.FollowAgenda{}}
+			}
+		}
+	} else if c.Meeting.Phase() == meeting.Planned {
+		begin = openMeeting(c)
+	}
+	begin.Do = endSpeech(c, begin.Do)
+	removed := meeting.ItemRemoved{Item: it.ID}
+	remove := c.RecordAction([]string{"delete"}, text.ItemRemove, removed)
+	remove.Do = func() tea.Msg { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
+	return append([]ui.Action{
+		begin,
+		ui.DialogAction(
+			[]string{"space", "ctrl+n"}, text.ItemNote,
+			c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."}),
+			func() dialog.Dialog { return NoteForm(c, it) },
+		),
+		insert,
+		ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
+			func() dialog.Dialog {
+				return a.skip(c, it)
+			}),
+		ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit,
+			c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."}),
+			func() dialog.Dialog { return a.edit(c, it) }),
+		remove,
+	},
+		append(a.cursor.ReorderActions(c, len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) },
+			func(before meeting.ID) meeting.Body {
+				return meeting.ItemMoved{Item: it.ID, Before: before}
+			}), moves...)...)
+}
+
+// endSpeech has whoever has the floor in the running item end with it.
+func endSpeech(c *ui.Context, do func() tea.Msg) func() tea.Msg {
+	it, speech := c.Meeting.RunningItem(), c.Meeting.Speaking()
+	if it == nil || speech == nil || speech.Item != it.ID {
+		return do
+	}
+	return func() tea.Msg { return ui.Record{Body: meeting.SpeechEnded{Speech: speech.ID}, Then: do()} }
+}
+
+// openMeeting begins the first item, wherever the cursor is.
+func openMeeting(c *ui.Context) ui.Action {
+	first := c.Meeting.Items[0]
+	if next := c.Meeting.NextItem(); next != nil { // nil: all are skipped
+		first = next
+	}
+	a := c.RecordAction([]string{"enter"}, text.MeetingOpen, meeting.ItemBegun{Item: first.ID})
+	opened := ui.Record{Body: meeting.ItemBegun{Item: first.ID}, Then: ui.FollowAgenda{}}
+	a.Do = func() tea.Msg { return WithTodaysOffset(c, opened) }
+	return a
+}
+
+// WithTodaysOffset returns opening, which begins the meeting. If the clocks have
+// changed since the planned date, it first records today's UTC offset. The
+// planned time of day stays as it was typed.
+func WithTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
+	info, today := c.Meeting.Info, c.Meeting.Info.LocaleOn(c.Now)
+	if c.Meeting.Phase() != meeting.Planned || today == info.Locale {
+		return opening
+	}
+	info.Start, info.Locale = meeting.StartIn(info.Start.In(info.Locale.Zone()), today.Language, today.Zone())
+	return ui.Record{Body: meeting.InfoChanged{Info: info}, Then: opening}
+}
+
+// probe stands for something not yet typed, to ask whether it may be added at all.
+var probe = meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}
+
+// NoteForm returns a form that edits the note for the minutes about it. For the
+// item that approves the previous minutes, it suggests the usual wording.
+func NoteForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	usual := ""
+	if it.Part == meeting.LastTime {
+		usual = text.Approved(c.Locale, it.Name)
+	}
+	return NoteFormWithDefault(c, it, usual)
+}
+
+// NoteFormWithDefault returns a form that edits the note for the minutes about
+// it. If there is no note yet, the form suggests defaultNote.
+func NoteFormWithDefault(c *ui.Context, it *meeting.Item, defaultNote string) dialog.Dialog {
+	said := dialog.Field{Value: cmp.Or(it.Note, defaultNote), Usual: it.Note == ""}
+	return c.NewNoteForm(it.Name, it.ID, said, func(s string) (meeting.Body, error) {
+		return meeting.ItemNoted{Item: it.ID, Note: s}, nil
+	})
+}
+
+// skip passes over an item. The cursor goes on to the next that is still to come.
+func (a *Screen) skip(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	on := func() tea.Cmd {
+		next := slices.IndexFunc(c.Meeting.Items[a.cursor.Index:], func(x *meeting.Item) bool {
+			return x.State() == meeting.ItemPending && x.ID != it.ID
+		})
+		a.cursor.Index += max(0, next)
+		return nil
+	}
+	return c.NewForm(c.T(text.ItemSkip)+": "+it.Name, []dialog.Field{{Label: text.Reason}},
+		func(v []string) (meeting.Body, error) { return meeting.ItemSkipped{Item: it.ID, Reason: v[0]}, nil }, on)
+}
+
+func (a *Screen) fields(c *ui.Context, n meeting.NewItem) []dialog.Field {
+	var parts []string
+	chosen := ""
+	for _, p := range selectableParts(c, n.Part) {
+		parts = append(parts, c.T(p.Name()))
+		if p == n.Part {
+			chosen = parts[len(parts)-1]
+		}
+	}
+	return []dialog.Field{
+		{Label: text.ItemNameLabel, Value: n.Name},
+		{Label: text.Who, Value: n.Who},
+		{Label: text.PlannedMinutes, Value: strconv.Itoa(n.Minutes)},
+		{Label: text.ItemPart, Value: chosen, Choices: parts, Hint: c.T(text.ItemPartHint)},
+	}
+}
+
+func (a *Screen) read(c *ui.Context, n meeting.NewItem, v []string) (meeting.NewItem, error) {
+	var err error
+	n.Name, n.Who = v[0], v[1]
+	if n.Minutes, err = ui.ParseInt(v[2]); err != nil {
+		return n, err
+	}
+	for _, p := range meeting.Parts() {
+		if c.T(p.Name()) == v[3] {
+			n.Part = p
+		}
+	}
+	n.Part = partOf(n)
+	return n, nil
+}
+
+func (a *Screen) edit(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	return c.NewForm(c.T(text.ItemEdit), a.fields(c, it.NewItem), func(v []string) (meeting.Body, error) {
+		n, err := a.read(c, it.NewItem, v)
+		return meeting.ItemChanged{NewItem: n}, err
+	})
+}
+
+// insert returns a form that adds an item after the selected one. During the
+// meeting it goes behind the items that were added there before and are still
+// waiting, so that 4b follows 4a.
+func (a *Screen) insert(c *ui.Context) dialog.Dialog {
+	n := meeting.NewItem{ID: c.NewID(), Part: meeting.Other, Minutes: 10}
+	before := meeting.ID("")
+	for _, it := range c.Meeting.Items[min(a.cursor.Index+1, len(c.Meeting.Items)):] {
+		if !it.Inserted || it.State() != meeting.ItemPending {
+			before = it.ID
+			break
+		}
+	}
+	planned := c.Meeting.Phase() == meeting.Planned
+	return c.NewForm(c.T(text.ItemInsert), a.fields(c, n), func(v []string) (meeting.Body, error) {
+		n, err := a.read(c, n, v)
+		return meeting.ItemInserted{NewItem: n, Before: before, Planned: planned}, err
+	})
+}

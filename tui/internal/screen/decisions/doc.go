@@ -1,0 +1,7 @@
+// Package decisions implements the [Screen] for resolutions, the pledge and
+// directives (assigned actions). [DirectivesScreen] offers only the directives,
+// for a helper on another device.
+//
+// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// it in [thuky/tui/internal/screen].
+package decisions

@@ -1,0 +1,36 @@
+package decisions
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// task is what is tried to see whether a decision can be given to somebody, or to another than now.
+func task(c *ui.Context, d *meeting.Decision) meeting.TaskGiven {
+	probe := meeting.TaskGiven{ID: "probe", Decision: d.ID, Owner: "?"}
+	if t := c.Meeting.Task(d.ID); t != nil {
+		probe.ID = t.ID
+	}
+	return probe
+}
+
+// taskForm asks who carries a decision out, with whom and by when.
+func taskForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
+	t := meeting.Directive{NewDirective: meeting.NewDirective{ID: c.NewID()}}
+	if given := c.Meeting.Task(d.ID); given != nil {
+		t = *given
+	}
+	return c.NewForm(c.T(text.TaskGive), []dialog.Field{
+		people.OwnersField(c,
+			dialog.Field{Label: text.DirectiveOwner, Value: t.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
+		people.OwnersField(c, dialog.Field{Label: text.TaskWith, Value: t.With, Hint: c.T(text.TaskWithHint)}),
+		dueField(c, t.Due),
+	}, func(v []string) (meeting.Body, error) {
+		due, err := text.ReadDue(c.Locale, v[2], c.Now)
+		return meeting.TaskGiven{ID: t.ID, Decision: d.ID, Owner: v[0], With: v[1], Due: due}, err
+	}).Of(paper.DecisionText(c.Meeting, d))
+}

@@ -1,0 +1,25 @@
+// Package screen groups the screens of an open meeting and their dialogs. It
+// has no code of its own. Its tests drive the whole application with key
+// presses, so they can cover work that spans several screens.
+//
+// Every sub-package builds on [thuky/tui/internal/ui]. Each may import only the
+// sub-packages above it in this list, which a test enforces:
+//
+//   - people: name fields and member look-ups
+//   - setup: meeting details
+//   - scores: scores, criteria and the register of awards
+//   - nominations: candidates and voting rules
+//   - vote: motions, counting and results
+//   - decisions: resolutions, the pledge and directives
+//   - agenda: agenda items
+//   - speakers: the queue of speakers
+//   - attendance: members, guests and officers
+//   - minutes: document previews and closing the meeting
+//   - newmeeting: the dialog that creates a meeting
+//   - history: event descriptions, undo and redo
+//   - station: restrictions for helpers on other devices
+//   - nextstep: the F4 key
+//
+// None of them may import the application (tui) or its other parts: home,
+// importer, exporter and ledger.
+package screen

@@ -1,0 +1,56 @@
+package minutes
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// DetailActions returns the palette actions for details that few minutes need:
+// a change of chair, attachments, and whether absent members are named.
+func DetailActions(c *ui.Context) []ui.Action {
+	changed := c.Meeting.Info
+	changed.Attached += "."
+	may := c.CheckFunc(meeting.InfoChanged{Info: changed})
+	return []ui.Action{
+		ui.DialogAction(nil, text.ChairHand, c.CheckFunc(meeting.ChairTaken{Who: c.Meeting.Presiding() + "?"}),
+			func() dialog.Dialog { return chairForm(c) }),
+		ui.DialogAction(nil, text.AttachedName, may, func() dialog.Dialog {
+			return setup.SingleDetailForm(c, dialog.Field{Label: text.Attached, Lines: 5},
+				func(i *meeting.Info) *string {
+					return &i.Attached
+				})
+		}),
+		ui.DialogAction(nil, text.AbsentName, may, func() dialog.Dialog { return absentForm(c) }),
+	}
+}
+
+func chairForm(c *ui.Context) dialog.Dialog {
+	fields := []dialog.Field{people.KnownNameField(c, dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})}
+	return c.NewForm(text.Capital(c.T(text.ChairHand)), fields, func(v []string) (meeting.Body, error) {
+		return meeting.ChairTaken{Who: v[0]}, nil
+	})
+}
+
+// DetailQuestions returns the questions about whether absent members are named
+// and what is attached.
+func DetailQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
+	told := func(unnamed bool) string { return f.T(text.AbsentTold[unnamed]) }
+	return []ui.Question[meeting.Info]{
+		ui.ChoiceQuestion(text.AbsentOnes, f.T(text.AbsentHint), []bool{false, true}, i.Form.AbsentUnnamed, told,
+			func(i *meeting.Info, unnamed bool) { i.Form.AbsentUnnamed = unnamed }),
+		ui.TextQuestion(text.Attached, i.Attached, "", func(i *meeting.Info) *string { return &i.Attached }),
+	}
+}
+
+func absentForm(c *ui.Context) dialog.Dialog {
+	questions := DetailQuestions(c.Frame, c.Meeting.Info)[:1]
+	return c.NewForm(text.Capital(c.T(text.AbsentName)), ui.Fields(questions), func(v []string) (meeting.Body, error) {
+		i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
+		return meeting.InfoChanged{Info: i}, err
+	})
+}

@@ -1,0 +1,332 @@
+package nominations
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/scores"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// Screen is the nominations screen. It has a tab of candidates for each
+// election or award.
+type Screen struct {
+	part   ui.Tabs
+	titles int // when they were looked at last
+	on     ui.Anchor
+	names  ui.Cursor
+}
+
+var _ ui.Seeker = (*Screen)(nil)
+
+// Refresh keeps the selected tab and the cursor on the same election and
+// candidate.
+func (n *Screen) Refresh(c *ui.Context) {
+	rows := len(c.Meeting.Titles)
+	if n.titles > 0 && rows == n.titles+1 && c.LastEventIsLocal() {
+		n.part.Index = rows - 1
+	}
+	n.titles = rows
+	n.on.Track(&n.part.Index, rows, func(i int) meeting.ID { return c.Meeting.Titles[i].ID })
+	if t := n.title(c); t != nil {
+		n.names.SyncGrowing(c, len(t.Nominees), func(i int) meeting.ID { return t.Nominees[i].ID })
+	}
+}
+
+func (n *Screen) title(c *ui.Context) *meeting.Title { return n.SelectedTitle(c.Meeting) }
+
+// SelectedTitle returns the election or award whose tab is selected, or nil if
+// there is none.
+func (n *Screen) SelectedTitle(m *meeting.Meeting) *meeting.Title {
+	if n.part.Index >= len(m.Titles) {
+		return nil
+	}
+	return m.Titles[n.part.Index]
+}
+
+// SelectTitle selects the tab of the election or award id, or the first tab if
+// m has no such ID.
+func (n *Screen) SelectTitle(m *meeting.Meeting, id meeting.ID) {
+	n.part.Index = max(0, slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == id }))
+}
+
+func titleNames(m *meeting.Meeting) []lang.Text {
+	names := make([]lang.Text, len(m.Titles))
+	for i, t := range m.Titles {
+		names[i] = lang.Same(t.Name)
+	}
+	return names
+}
+
+// Actions returns the actions for the selected election and candidate.
+func (n *Screen) Actions(c *ui.Context) []ui.Action {
+	newTitle := ui.DialogAction(
+		[]string{"ctrl+o"}, text.TitleAdd,
+		c.CheckFunc(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "probe", Name: "?", Rule: meeting.MotionRule()}}),
+		func() dialog.Dialog { return titleForm(c, nil) },
+	)
+	t := n.title(c)
+	if t == nil {
+		newTitle.Keys = []string{"+", "ctrl+o"}
+		return []ui.Action{newTitle}
+	}
+	probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
+	moves := append(n.names.MoveActions(c, len(t.Nominees)), n.part.MoveActions(titleNames(c.Meeting))...)
+	lock := c.RecordAction([]string{"space"}, text.NominationsClose, meeting.NominationsClosed{Title: t.ID})
+	if t.Closed {
+		lock = c.RecordAction([]string{"space"}, text.NominationsReopen, meeting.NominationsReopened{Title: t.ID})
+	}
+	actions := []ui.Action{
+		ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), func() dialog.Dialog {
+			return NomineePicker(c, t)
+		}),
+		lock,
+	}
+	if len(t.Nominees) > 0 {
+		selected := t.Nominees[n.names.Index]
+		removed := meeting.NomineeRemoved{Title: t.ID, Nominee: selected.ID}
+		actions = append(actions, n.rulings(c, t, selected)...)
+		actions = append(actions,
+			c.RecordAction([]string{"delete"}, c.Filled(text.NomineeRemove, c.Meeting.NomineeName(selected)), removed))
+	}
+	titles := []ui.Action{newTitle, n.edits(c, t)}
+	if c.Meeting.Phase() == meeting.Planned { // what is voted on comes before who stands
+		actions = append(titles, append(actions, n.many(c, t)...)...)
+	} else {
+		actions = slices.Concat(actions, n.many(c, t), titles)
+	}
+	actions = append(actions, n.profiles(c, t), n.keepProfile(c, t), removeTitleAction(c, t))
+	paper := []ui.Action{
+		askAlone(c, t, text.NobodySet, nobodyField), askAlone(c, t, text.MarkingSet, markingField),
+		askAlone(c, t, text.MethodSet, methodField),
+	}
+	return slices.Concat(actions, CombinedPaperActions(c), paper, moves)
+}
+
+// removeTitleAction returns the command that removes an election or award with
+// its nominations. It has no key, and asks first.
+func removeTitleAction(c *ui.Context, t *meeting.Title) ui.Action {
+	removed := meeting.TitleRemoved{Title: t.ID}
+	var losses []string
+	if len(t.Nominees) > 0 {
+		losses = []string{c.T(text.TitleRemoveLoss, len(t.Nominees))}
+	}
+	return ui.DialogAction(nil, text.TitleRemove, c.CheckFunc(removed), func() dialog.Dialog {
+		return dialog.NewConfirm(c.Clock, c.T(text.TitleRemoveAsk, t.Name), losses, c.T(text.RemoveYes),
+			ui.Record{Body: removed})
+	})
+}
+
+// profiles offers the rules that are ready to take over, and says what has changed by the one that was taken.
+func (n *Screen) profiles(c *ui.Context, t *meeting.Title) ui.Action {
+	changed := t.NewTitle
+	changed.Name += "."
+	return ui.DialogAction([]string{"ctrl+r"}, text.ProfilePick, c.CheckFunc(meeting.TitleChanged{NewTitle: changed}),
+		func() dialog.Dialog {
+			var opts []dialog.Option
+			for _, p := range c.Meeting.Offered(c.Profiles()) {
+				taken := p.On(t.NewTitle)
+				body := meeting.TitleChanged{NewTitle: taken}
+				told := ui.OpenDialog{
+					Dialog: dialog.NewMessage(c.T(text.ProfileTaken, p.Name),
+						t.Name+"\n\n"+strings.Join(titleChanges(c, t.NewTitle, taken), "\n")),
+				}
+				opts = append(opts, dialog.Option{
+					Label:  p.Name,
+					Detail: ruleShare(c.Frame, p),
+					Note:   ruleNote(c.Frame, p),
+					Why:    c.RefusalText(body),
+					Out:    ui.Record{Body: body, Then: told},
+				})
+			}
+			return dialog.NewPick(c.T(text.ProfilePick), opts, nil)
+		})
+}
+
+// keepProfile keeps the title's rule for other titles and meetings.
+func (n *Screen) keepProfile(c *ui.Context, t *meeting.Title) ui.Action {
+	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileKeep, nil, func() dialog.Dialog {
+		fields := []dialog.Field{{Label: text.ProfileName, Value: c.Meeting.Info.Cluster}}
+		return dialog.NewForm(c.T(text.ProfileKeep), fields, c.Explain, func(v []string) (tea.Msg, error) {
+			if v[0] == "" {
+				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+			}
+			rule := t.Rule
+			rule.Quota, rule.Marks = 0, 0 // each title's own
+			return ui.SaveProfile{Profile: meeting.Profile{Name: v[0], Rule: rule, Ceiling: t.Ceiling}}, nil
+		})
+	})
+}
+
+// rulings are what can be said of the nominee under the cursor.
+func (n *Screen) rulings(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) []ui.Action {
+	ruling := func(keys []string, name lang.Text, st meeting.Standing) ui.Action {
+		why := c.CheckFunc(meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: nom.Reason + "?"})
+		if nom.Standing == st {
+			why = ui.FixedReason(&meeting.Refusal{
+				Why: meeting.ErrStatusTwice, Details: []any{c.Meeting.NomineeName(nom)},
+			})
+		}
+		return ui.DialogAction(keys, name, why, func() dialog.Dialog {
+			return c.NewForm(c.T(name)+": "+c.Meeting.NomineeName(nom), []dialog.Field{{Label: text.Reason}},
+				func(v []string) (meeting.Body, error) {
+					if st == meeting.Ineligible && !ui.LooksLikeReason(v[0]) {
+						return nil, &meeting.Refusal{Why: meeting.ErrReason}
+					}
+					return meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: v[0]}, nil
+				})
+		})
+	}
+	if slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID }) && t.Office != meeting.Award {
+		return []ui.Action{DeclineAction(c, []string{"-"}, text.DeclineShort, t, c.Meeting.NomineeName(nom))}
+	}
+	if nom.Standing != meeting.Eligible {
+		return []ui.Action{
+			c.RecordAction([]string{"enter"}, text.NomineeRestore,
+				meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: meeting.Eligible}),
+		}
+	}
+	return []ui.Action{
+		ruling([]string{"-"}, text.NomineeWithdraw, meeting.Withdrawn),
+		ruling([]string{"enter"}, text.NomineeBar, meeting.Ineligible),
+	}
+}
+
+// NomineePicker returns a dialog that nominates a member, or a person whose
+// name is typed, for t. The optional request then is handled after the
+// nomination is saved.
+func NomineePicker(c *ui.Context, t *meeting.Title, then ...tea.Msg) dialog.Dialog {
+	var opts []dialog.Option
+	scored := scores.RankingByMember(c.Meeting)
+	for _, u := range c.Meeting.Units {
+		nom := meeting.NewNominee{ID: c.NewID(), Unit: u.ID}
+		opts = append(opts, dialog.Option{
+			Label: u.Name, Detail: ui.JoinParts(people.NamesakeDetail(c, u), knownOf(c, t, scored, u.ID)),
+			Why: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
+			Out: ui.BuildDialog(func() dialog.Dialog { return byForm(c, t, nom, u.Name, then...) }),
+		})
+	}
+	title := c.T(text.Nominate) + ": " + t.Name
+	if n := len(t.Nominees); n > 0 {
+		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(t.Nominees[n-1]))
+	}
+	return dialog.NewPick(title, opts, func(typed string) tea.Msg {
+		return ui.OpenDialog{Dialog: byForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed, then...)}
+	}).OfMembers().FromPossible()
+}
+
+func byForm(
+	c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string, then ...tea.Msg,
+) dialog.Dialog {
+	held := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
+	fields := []dialog.Field{
+		people.PresentMemberField(c,
+			dialog.Field{Label: text.NominatedBy, Hint: cmp.Or(held, c.T(text.NominatedByHint))}),
+	}
+	return c.NewForm(c.T(text.Nominate)+": "+label, fields, func(v []string) (meeting.Body, error) {
+		nom.By = v[0]
+		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
+	}, then...)
+}
+
+// Page returns the list of candidates for the selected election.
+func (n *Screen) Page(c *ui.Context) widget.Page {
+	t := n.title(c)
+	if t == nil {
+		return c.EmptyPage(widget.Page{}, text.TitlesNone)
+	}
+	var counts []int
+	for _, x := range c.Meeting.Titles {
+		counts = append(counts, len(c.Meeting.Candidates(x)))
+	}
+	p, standing := n.part.Page(c, titleNames(c.Meeting), counts...), counts[n.part.Index]
+	p.Answer = widget.Answer{Says: c.T(text.Standing, standing), Outcome: widget.Plain.Say(c.T(text.ListOpen))}
+	if t.Rule.Quota > 0 {
+		p.Answer.Says = c.T(text.StandingFor, standing, t.Rule.Quota)
+	}
+	// While names are taken the chair's words come before the rule.
+	rule, cue := widget.Told(widget.Faint.Say(text.Capital(text.RuleLine(c, t.Rule)))), widget.Passage{}
+	switch {
+	case c.Meeting.LastRound(t) != nil && t.Closed:
+		p.Answer.Outcome.Text = c.T(text.ListFrozen)
+	case t.Closed:
+		p.Answer.Outcome = widget.Good.Say(c.T(text.ListClosed))
+	case c.Meeting.Phase() == meeting.Running && standing > 0:
+		cue = c.ChairScript(c.Own(text.CueList, standing))
+	case c.Meeting.Phase() == meeting.Running && t.From == "":
+		cue = c.ChairScript(paper.Cue(c.Meeting,
+			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
+	}
+	rule.Aside = cue.Aloud != "" && len(t.Nominees)+9 > c.H
+	p.Detail = []widget.Passage{cue, rule}
+	switch source := c.Meeting.Title(t.From); {
+	case source != nil && len(t.Nominees) == 0:
+		return c.EmptyPage(p, text.NomineesWait, source.Name)
+	case len(t.Nominees) == 0:
+		return c.EmptyPage(p, text.NomineesNone)
+	case source != nil:
+		p.Head = []widget.Passage{widget.Told(widget.Faint.Say(c.T(text.DrawnFrom, source.Name)))}
+	}
+	nominee := t.Nominees[n.names.Index]
+	p.List, p.Name = n.table(c, t), c.Meeting.NomineeName(nominee)
+	p.Detail = append([]widget.Passage{widget.Told(widget.Plain.Say(remark(c, t, nominee)))}, p.Detail...)
+	return p
+}
+
+func (n *Screen) table(c *ui.Context, t *meeting.Title) widget.Table {
+	scored, standings := scores.RankingByMember(c.Meeting), 0
+	var rows []widget.Row
+	for i, x := range t.Nominees {
+		standing, score := c.Cell(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
+		if x.Standing != meeting.Eligible {
+			standing = "✗ " + c.T(text.Standings[x.Standing])
+		} else if c.Meeting.HasDeclined(t, x.ID) {
+			standing = "✗ " + c.T(text.Outcomes[meeting.Declined])
+		}
+		if r, ok := scored[x.Unit]; ok {
+			score = c.T(text.ScoreAndRank, text.Points(c.Lang, r.Total), scores.FormatRank(c, r))
+		}
+		standings = max(standings, widget.Width(standing))
+		rows = append(rows, widget.Row{
+			Cells: []string{strconv.Itoa(i + 1), c.Meeting.NomineeName(x), standing, score},
+			Dim:   x.Standing != meeting.Eligible,
+		})
+	}
+	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: standings}}
+	if len(scored) > 0 {
+		columns = append(columns, widget.Column{Width: 20, Right: true, Spare: true})
+	}
+	return widget.Listed(columns, rows, n.names.Index)
+}
+
+// remark is who has put a name forward, and why it does not stand.
+func remark(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
+	by, reason := "", x.Reason
+	if x.By != "" {
+		by = c.T(text.NominatedBy) + ": " + x.By
+	}
+	if struck := c.Meeting.StruckFrom(t.ID, x.Unit); struck != nil && reason == "" {
+		reason = text.Capital(c.T(text.StruckOut, struck.Reason))
+	}
+	return ui.JoinParts(OfficeHolderWarning(c, t, meeting.Candidate{Name: c.Meeting.NomineeName(x), Unit: x.Unit}), by,
+		c.PrivateNote(reason))
+}
+
+// Seek moves the cursor to the search result f.
+func (n *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
+	at := slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == f.Title })
+	if at >= 0 && ui.SeekID(&n.names, m.Titles[at].Nominees, func(x *meeting.Nominee) meeting.ID { return x.ID }, f.ID) {
+		n.part.Index = at
+	}
+}

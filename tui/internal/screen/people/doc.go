@@ -1,0 +1,6 @@
+// Package people provides the form fields and look-ups for members and persons
+// that several screens share. [NameField] and its variants complete names, and
+// [PersonFields] asks for a whole person.
+//
+// It may import [thuky/tui/internal/ui], but no other screen package.
+package people

@@ -1,0 +1,100 @@
+package people
+
+import (
+	"cmp"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// ImportAction returns the action that imports members, their attendees and
+// their scores from a file. It is disabled once the meeting has closed.
+func ImportAction(c *ui.Context) ui.Action {
+	a := ui.Action{Keys: []string{"ctrl+o"}, Name: text.RosterTake, Do: func() tea.Msg { return ui.ImportRoster{} }}
+	if !c.Meeting.About(meeting.Scores) {
+		a.Name = text.RosterMembers
+	}
+	if c.Meeting.Phase() == meeting.Ended {
+		a.DisabledReason = ui.FixedReason(meeting.ErrAdjourned)
+	}
+	return a
+}
+
+// NamesakeDetail returns the [PhoneLabel] of a person whose name carries a
+// qualifier, to help the secretary tell namesakes apart. It returns "" for
+// other members.
+func NamesakeDetail(c *ui.Context, u *meeting.Unit) string {
+	if !c.Form.Persons || u.Name == name.Bare(u.Name) {
+		return ""
+	}
+	return PhoneLabel(c, u)
+}
+
+// PhoneLabel returns the labelled telephone number of u. It returns "" if there
+// is none or the room can see this screen.
+func PhoneLabel(c *ui.Context, u *meeting.Unit) string {
+	if u.Phone == "" || c.VisibleToRoom {
+		return ""
+	}
+	return c.T(text.PhoneOf, u.Phone)
+}
+
+// AbsentOfficer returns the chair or secretary role held by u if u is a person
+// who is marked absent or excused, and otherwise nil.
+func AbsentOfficer(m *meeting.Meeting, u *meeting.Unit) *meeting.Officer {
+	if !m.Info.Form.Persons || u.Status != meeting.Excused && u.Status != meeting.Absent {
+		return nil
+	}
+	for _, o := range m.With(meeting.Chair, meeting.Secretary) {
+		if name.Equal(u.Attendee().Name, o.Person.Name) {
+			return &o
+		}
+	}
+	return nil
+}
+
+// ReplaceOfficerKey is the display name of the key that replaces an absent
+// officer.
+const ReplaceOfficerKey = "Ctrl+K"
+
+// MemberByName returns the member that has the given name or whose attendee has
+// it, or nil if there is none.
+func MemberByName(m *meeting.Meeting, called string) *meeting.Unit {
+	for _, u := range m.Units {
+		who := u.Attendee()
+		names := []string{u.Name, who.Name, who.Called(), who.String()}
+		if slices.ContainsFunc(names, func(s string) bool { return name.Equal(s, called) }) {
+			return u
+		}
+	}
+	return nil
+}
+
+// MemberName returns the name of the member id, or the ID itself if m has no
+// such member.
+func MemberName(m *meeting.Meeting, id meeting.ID) string {
+	return cmp.Or(ui.OrZero(m.Unit(id)).Name, string(id))
+}
+
+// UnmarkedMembers returns the members whose attendance has not been recorded.
+func UnmarkedMembers(c *ui.Context) (units []*meeting.Unit) {
+	for _, u := range c.Meeting.Units {
+		if u.Status == meeting.Unmarked {
+			units = append(units, u)
+		}
+	}
+	return units
+}
+
+// MemberIDs returns the IDs of units.
+func MemberIDs(units []*meeting.Unit) (out []meeting.ID) {
+	for _, u := range units {
+		out = append(out, u.ID)
+	}
+	return out
+}

@@ -1,0 +1,86 @@
+package setup
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// LetterheadQuestions returns the questions about the letterhead and signatures
+// of the documents.
+func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
+	return []ui.Question[meeting.Info]{
+		ui.TextQuestion(text.NewSuperior, i.Superior, "", func(i *meeting.Info) *string { return &i.Superior }),
+		ui.TextQuestion(text.NewAgency, i.Agency, "", func(i *meeting.Info) *string { return &i.Agency }),
+		ui.TextQuestion(text.PaperNo, i.Number, f.T(text.PaperNoHint), func(i *meeting.Info) *string {
+			return &i.Number
+		}),
+		ui.TextQuestion(text.NewSymbol, i.Symbol, "", func(i *meeting.Info) *string { return &i.Symbol }),
+		ui.ParsedQuestion(text.NewReceivers, strings.Join(i.Receiver, "\n"), "", func(i *meeting.Info, s string) error {
+			i.Receiver = ui.NonBlankLines(s)
+			return nil
+		}).
+			WithLines(4),
+		ui.TextQuestion(text.ProposalNo, i.ProposalNumber, f.T(text.PaperNoHint), func(i *meeting.Info) *string {
+			return &i.ProposalNumber
+		}),
+		ui.ParsedQuestion(text.ProposalDate, text.DayKept(i.Locale, i.ProposalDate),
+			f.T(text.ProposalDateHint, text.DayExample(i.Locale)), func(i *meeting.Info, s string) (err error) {
+				if i.ProposalDate = ""; s != "" {
+					i.ProposalDate, err = text.ReadDay(i.Locale, s, i.Start)
+				}
+				return err
+			}),
+		ui.TextQuestion(text.ProposalSubject, i.Proposal, f.T(text.ProposalHint), func(i *meeting.Info) *string {
+			return &i.Proposal
+		}),
+		ui.TextQuestion(text.Addressee, i.Addressee, f.T(text.AddresseeHint), func(i *meeting.Info) *string {
+			return &i.Addressee
+		}),
+		ui.TextQuestion(text.SignsBy, i.Authority, f.T(text.SignsByHint), func(i *meeting.Info) *string {
+			return &i.Authority
+		}),
+		ui.TextQuestion(text.Signatory, i.Signatory, f.T(text.SignatoryHint, i.Head), func(i *meeting.Info) *string {
+			return &i.Signatory
+		}),
+		ui.TextQuestion(text.Signer, i.Signer, f.T(text.SignerHint), func(i *meeting.Info) *string {
+			return &i.Signer
+		}),
+	}
+}
+
+// letterheadForm amends it, with a reason; a number that is only given now needs none.
+func letterheadForm(c *ui.Context) dialog.Dialog {
+	questions := fitting(c, LetterheadQuestions(c.Frame, c.Meeting.Info))
+	n := len(questions)
+	return c.NewForm(c.T(text.LetterheadAmend), append(ui.Fields(questions), amendingFields...),
+		func(v []string) (meeting.Body, error) {
+			i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
+			if err != nil {
+				return nil, err
+			}
+			if numbered := (meeting.InfoChanged{Info: i}); c.CheckFunc(numbered)() == nil { // that is no correction
+				return numbered, nil
+			}
+			b := meeting.LetterheadAmended{Letterhead: i.Letterhead, Reason: v[n], By: v[n+1]}
+			return b, amending(n, b.Reason, b.By)
+		})
+}
+
+// amendingFields ask why, and by whom, something is amended.
+var amendingFields = []dialog.Field{{Label: text.Reason}, {Label: text.AmendBy}}
+
+// amending says which of them, that begin at a field, is empty.
+func amending(field int, reason, by string) error {
+	switch {
+	case reason == "":
+		return &dialog.FieldError{Field: field, Err: &meeting.Refusal{Why: meeting.ErrReason}}
+	case by == "":
+		return &dialog.FieldError{Field: field + 1, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
+	}
+	return nil
+}

@@ -1,0 +1,66 @@
+package setup
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// noticeQuestions are about what each Thông báo kết luận has of its own.
+func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
+	day, hint := text.DayKept(i.Locale, i.Conclusions.Date), f.T(text.NoticeDateHint, text.DayExample(i.Locale))
+	return []ui.Question[meeting.Info]{
+		ui.TextQuestion(text.NoticeNo, i.Conclusions.Number, f.T(text.PaperNoHint), func(i *meeting.Info) *string {
+			return &i.Conclusions.Number
+		}),
+		ui.ParsedQuestion(text.NoticeDate, day, hint, func(i *meeting.Info, s string) (err error) {
+			i.Conclusions.Date, err = text.ReadDay(i.Locale, s, i.Start)
+			return err
+		}),
+	}
+}
+
+// NoticeForm returns a form that asks for the details of the notice of
+// conclusions and then exports it. Until the minutes are signed, it also asks
+// for details that the next meeting inherits.
+func NoticeForm(c *ui.Context) dialog.Dialog {
+	questions := noticeQuestions(c.Frame, c.Meeting.Info)
+	if c.Meeting.Signing.IsZero() {
+		_, initials, _ := strings.Cut(c.Meeting.Info.Symbol, "-")
+		questions = append(questions,
+			ui.ParsedQuestion(text.Initials, initials, c.T(text.InitialsHint), func(i *meeting.Info, s string) error {
+				if s != initials {
+					i.Symbol = strings.TrimSuffix("BB-"+strings.TrimPrefix(s, "TB-"), "-")
+				}
+				return nil
+			}))
+		all := DetailQuestions(c.Frame, c.Meeting.Info, c.Now)
+		for _, label := range []lang.Text{text.NewCity, text.SignsBy, text.Signatory, text.Signer, text.NewReceivers} {
+			q := all[slices.IndexFunc(all, func(q ui.Question[meeting.Info]) bool { return q.Label == label })]
+			if label == text.Signatory || label == text.Signer {
+				q.Hint = c.T(text.NoticeSignerHint)
+			}
+			questions = append(questions, q)
+		}
+	}
+	return dialog.NewForm(c.T(text.DueNotice), ui.Fields(questions), c.Explain, func(v []string) (tea.Msg, error) {
+		i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
+		if err != nil {
+			return nil, err
+		}
+		done, err := c.CheckedRecord(meeting.InfoChanged{Info: i}, ui.ExportDocuments{Notice: true})
+		if errors.Is(err, meeting.ErrNoChange) {
+			return ui.ExportDocuments{Notice: true}, nil
+		}
+		return done, err
+	})
+}

@@ -1,0 +1,34 @@
+package setup
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// PendingSummary returns [FormatPending] for the preparation that remains,
+// apart from the place. It returns "" if none remains, the meeting has begun,
+// or the room can see this screen.
+func PendingSummary(c *ui.Context) string {
+	dues := slices.DeleteFunc(c.Meeting.Dues(c.PendingTopics...), func(due meeting.Due) bool {
+		return !due.Prepares() || due.Duty == meeting.NamePlace // the place was asked for as it was made
+	})
+	if len(dues) == 0 || c.VisibleToRoom || c.Meeting.Phase() != meeting.Planned {
+		return ""
+	}
+	return FormatPending(c.Frame, dues)
+}
+
+// FormatPending returns a short line that lists the preparation steps in dues.
+func FormatPending(f widget.Frame, dues []meeting.Due) string {
+	var what []string
+	for _, due := range dues {
+		what = append(what, f.T(text.Unsaid[cmp.Or(string(due.Topic), string(due.Duty))]))
+	}
+	return f.T(text.NotSaid, strings.Join(what, ", "))
+}

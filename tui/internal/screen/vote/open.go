@@ -1,0 +1,122 @@
+package vote
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// OpenRoundForm returns a form that opens a vote on t. As needed, it asks how
+// much of a secret count the room sees, why a further round is held, and how
+// many absent members vote in writing. writing forces the last question.
+func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, writing bool) dialog.Dialog {
+	next, _ := c.Meeting.NextRound(t)                                                                        // the action is refused where there is none
+	q, further := c.Meeting.Voting(), c.Meeting.LastRound(t) != nil && !c.Meeting.LastRound(t).Renominates() // which is its reason
+	hint := c.T(text.RoundOpenHint, q.Members, q.Present, contenders(t, next), next.Seats)
+	if next.Seats == 0 {
+		hint = c.T(text.RoundOpenAll, q.Members, q.Present, contenders(t, next))
+	}
+	sheet, rule := c.Meeting.SheetOf(t), t.Rule
+	for _, o := range sheet { // where all members count, those who are absent are asked in writing
+		rule.Sealed, writing = rule.Sealed || o.Rule.Sealed, writing || o.Rule.Base == tally.Members && q.Present < q.Members
+	}
+	sights, sight := sightField(c, rule)
+	sight.Aside = writing
+	why := text.SeatsOpen
+	if further && paper.Tie(c.Meeting.LastRound(t).Verdict) {
+		why = text.SeatsTied
+	}
+	fields := []dialog.Field{
+		sight,
+		{
+			Label:   text.Reason,
+			Value:   strings.TrimSuffix(c.Own(why.With(next.Seats)), "."),
+			Hint:    hint,
+			Unasked: !further,
+		},
+		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing, Public: true},
+	}
+	title := c.T(text.Of(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
+	if sheet != nil {
+		title, fields[2].Hint = c.T(text.RoundOpen), c.T(text.SheetVoters, q.Members, q.Present)
+		fields = append(fields, sheetField(c, t, sheet))
+	}
+	return dialog.NewForm(title, fields, c.Explain, func(val []string) (_ tea.Msg, err error) {
+		body := body
+		if sheet != nil && val[3] == fields[3].Value {
+			body = sheetOpened(c, sheet)
+		}
+		if further { // the chair has decided so
+			if body.Reason = val[1]; body.Reason == "" {
+				return nil, &meeting.Refusal{Why: meeting.ErrReason}
+			}
+		}
+		if body.Written, err = ui.ParseInt(val[2]); err != nil {
+			return nil, err
+		}
+		if absent := q.Members - q.Present; body.Written < 0 || body.Written > absent {
+			return nil, &dialog.FieldError{
+				Field: 2, Err: &meeting.Refusal{Why: text.ErrWritten, Details: []any{body.Written, absent}},
+			}
+		}
+		if _, err := c.CheckedRecord(body); err != nil {
+			return nil, err
+		}
+		return OpenRound(c, t, body, sights[slices.Index(sight.Choices, val[0])]), nil
+	})
+}
+
+// sightField offers what a rule lets the hall see of a count, and proposes what was chosen last.
+func sightField(c *ui.Context, rule meeting.Rule) ([]roomview.Sight, dialog.Field) {
+	sights := []roomview.Sight{roomview.EveryPaper, roomview.PapersOnly, roomview.NothingYet}
+	if rule.Sealed {
+		sights = sights[1:]
+	}
+	field := dialog.Field{Label: text.SightLabel, Hint: c.T(text.SightHint), Unasked: !rule.Method.Secret()}
+	for _, s := range sights {
+		if field.Choices = append(field.Choices, c.T(text.Sights[string(s)])); s == c.CountVisibility {
+			field.Value = c.T(text.Sights[string(s)])
+		}
+	}
+	return sights, field
+}
+
+// OpenRound returns a request that opens a vote on t. If there are more
+// candidates than seats, the voting rule may be changed first.
+func OpenRound(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight roomview.Sight) tea.Msg {
+	opened := tea.Msg(func(c *ui.Context) tea.Msg {
+		r := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}}
+		if !t.Rule.Method.Secret() {
+			return r
+		}
+		if sight != roomview.EveryPaper {
+			r.Body = body.Sealed(c.Meeting)
+		}
+		return []tea.Msg{sight, r}
+	})
+	for _, part := range append([]meeting.RoundOpened{body}, body.With...) {
+		opened = contested(c, c.Meeting.Title(part.Title), opened)
+	}
+	return opened
+}
+
+// contested changes the rule of a title before its ballot is opened, where that has to be.
+func contested(c *ui.Context, t *meeting.Title, opened tea.Msg) tea.Msg {
+	changed := t.NewTitle
+	if changed.Rule = t.Rule.Contested(); c.Meeting.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
+		return opened
+	}
+	return ui.Record{
+		Body: meeting.TitleChanged{NewTitle: changed},
+		Then: []tea.Msg{opened, ui.Notify{Text: c.T(text.RuleContested, t.Name)}},
+	}
+}

@@ -1,0 +1,129 @@
+package ui
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+)
+
+// An Action is a command that the user can run with a key, or by name from the
+// command palette.
+type Action struct {
+	Keys []string // as Bubble Tea names them; empty for a palette command
+	Name lang.Text
+
+	// Do runs the action and returns a request for the application, or nil.
+	Do func() tea.Msg
+	// DoKey, if set, replaces Do for an action whose keys differ in meaning,
+	// such as digits.
+	DoKey func(key string) tea.Msg
+	// DisabledReason returns why the action cannot run now, or nil if it can.
+	// It is called only when needed. If it is nil, the action can always run.
+	DisabledReason func() error
+
+	// HideFromHelp omits the action from the help line and the palette. It is
+	// set for navigation keys.
+	HideFromHelp bool
+	// RecordsAtOnce marks an action that records an event without asking. It
+	// ignores a key that is held down, or was meant for the previous action.
+	RecordsAtOnce bool
+	// TakesText marks an action after whose key the user types text. If it is
+	// disabled, a dialog gives the reason, so that the text does not reach the
+	// screen as commands.
+	TakesText bool
+	// Variants replace the action in the palette, if it starts with a choice.
+	Variants []Action
+}
+
+// AnyLetter matches every letter key when it appears in [Action.Keys].
+const AnyLetter = "a…z"
+
+// IsLetter reports whether key names a single letter, with or without Shift.
+func IsLetter(key string) bool {
+	r, size := utf8.DecodeRuneInString(strings.TrimPrefix(key, "shift+"))
+	return size == len(strings.TrimPrefix(key, "shift+")) && unicode.IsLetter(r)
+}
+
+// FindAction returns the first action that is bound to key, and reports whether
+// there is one.
+func FindAction(actions []Action, key string) (Action, bool) {
+	if IsLetter(key) {
+		key = AnyLetter
+	}
+	i := slices.IndexFunc(actions, func(a Action) bool { return slices.Contains(a.Keys, key) })
+	if i < 0 {
+		return Action{}, false
+	}
+	return actions[i], true
+}
+
+// Press runs the action for key and returns its request. It does not check
+// whether the action is disabled.
+func (a Action) Press(key string) tea.Msg {
+	if a.DoKey != nil {
+		return a.DoKey(key)
+	}
+	return a.Do()
+}
+
+// Err returns the reason why the action is disabled, or nil if it is enabled.
+func (a Action) Err() error {
+	if a.DisabledReason == nil {
+		return nil
+	}
+	return a.DisabledReason()
+}
+
+// FixedReason returns an [Action.DisabledReason] function that always returns
+// err.
+func FixedReason(err error) func() error { return func() error { return err } }
+
+// FirstReason combines [Action.DisabledReason] functions. The result calls them
+// in order and returns the first error.
+func FirstReason(reasons ...func() error) func() error {
+	return func() error {
+		for _, reason := range reasons {
+			if err := reason(); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+// RecordAction returns an action that records b as soon as its key is pressed.
+// The action is disabled if the meeting would reject b.
+func (c *Context) RecordAction(keys []string, name lang.Text, b meeting.Body) Action {
+	return Action{
+		Keys:           keys,
+		Name:           name,
+		DisabledReason: c.CheckFunc(b),
+		RecordsAtOnce:  true,
+		Do:             func() tea.Msg { return Record{Body: b} },
+	}
+}
+
+// BulkRecordAction is like [Context.RecordAction] for an event that changes n
+// things. The action is also disabled if n is 0.
+func (c *Context) BulkRecordAction(n int, keys []string, name lang.Text, b meeting.Body) Action {
+	a := c.RecordAction(keys, name, b)
+	if n == 0 {
+		a.DisabledReason = FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
+	}
+	return a
+}
+
+// DialogAction returns an action that opens the dialog returned by build.
+// disabledReason may be nil.
+func DialogAction(keys []string, name lang.Text, disabledReason func() error, build func() dialog.Dialog) Action {
+	return Action{
+		Keys: keys, Name: name, DisabledReason: disabledReason, Do: func() tea.Msg { return OpenDialog{build()} },
+	}
+}

@@ -1,0 +1,81 @@
+package ui
+
+import (
+	"time"
+
+	"thuky/meeting"
+	"thuky/tui/internal/countview"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// Context is the application state that a screen can read. The application
+// builds a new one for each call.
+type Context struct {
+	widget.Frame // the size, theme and language of the screen's area
+
+	Meeting   *meeting.Meeting // the open meeting, or nil
+	MeetingID string           // empty if no meeting is open
+	Now       time.Time        // the time at which the Context was built
+
+	// Machine names this machine. It is empty unless several share the record.
+	Machine string
+	// Station identifies the helper's device, as events name it. It is empty
+	// on the secretary's screen.
+	Station string
+	// Helpers maps each occupied station to the name of its helper.
+	Helpers map[string]string
+	// LocalRound is the vote whose ballot papers are entered here even though
+	// a teller on another device is counting too.
+	LocalRound meeting.ID
+
+	// VisibleToRoom is true if the audience can see this screen, which must
+	// then hide notes and overtime.
+	VisibleToRoom bool
+	// RoomChoice is what the secretary has chosen for the room view.
+	RoomChoice roomview.Choice
+	// CountVisibility is how much of a secret count the secretary last chose
+	// to show the room.
+	CountVisibility roomview.Sight
+	// Animation is the state of the vote bars as they move to new totals.
+	Animation countview.Motion
+	// PendingTopics lists the parts of a new meeting that nobody has reviewed.
+	PendingTopics []meeting.Topic
+
+	// Clock returns the current time, for dialogs that outlive the Context.
+	Clock func() time.Time
+	// NewID returns a new unique ID.
+	NewID func() meeting.ID
+	// Draft returns the autosaved input under key, or "" if there is none.
+	Draft func(key string) string
+	// Profiles returns the voting rules on offer, the user's own first.
+	Profiles func() []meeting.Profile
+}
+
+// RefusalText returns the message that explains why the meeting rejects b, or
+// "" if b is allowed.
+func (c *Context) RefusalText(b meeting.Body) string {
+	if err := c.Meeting.Check(b, c.Now); err != nil {
+		return c.Explain(err)
+	}
+	return ""
+}
+
+// LastEventIsLocal reports whether the latest event was recorded on this
+// machine.
+func (c *Context) LastEventIsLocal() bool {
+	_, machine := c.Meeting.Head().EnteredBy()
+	return machine == c.Machine
+}
+
+// CheckFunc returns a function that checks whether b may be recorded now from
+// this station. Use it as an [Action.DisabledReason].
+func (c *Context) CheckFunc(b meeting.Body) func() error {
+	return FirstReason(func() error { return meeting.MayEnter(c.Station, b) }, func() error {
+		return c.Meeting.Check(b, c.Now)
+	})
+}
+
+// Explain returns the message for err in the user's language.
+func (c *Context) Explain(err error) string { return text.Explain(c, err) }

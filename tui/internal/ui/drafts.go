@@ -1,0 +1,30 @@
+package ui
+
+import (
+	"thuky/meeting"
+)
+
+// AgendaDraftKey is the key of the draft of the agenda form.
+const AgendaDraftKey = "agenda"
+
+// MembersDraftKey is the key of the draft of the member list form.
+const MembersDraftKey = "members"
+
+// DirectiveDraftKey is the key of the draft of a new directive.
+const DirectiveDraftKey = "directive"
+
+// noteKey is under which a note about a thing is saved while it is typed.
+func noteKey(id meeting.ID) string { return "note/" + string(id) }
+
+// DraftKeys returns the keys of all drafts that forms may have saved for m,
+// except those of scores and ballot papers.
+func DraftKeys(m *meeting.Meeting) []string {
+	keys := []string{DirectiveDraftKey, MembersDraftKey, AgendaDraftKey}
+	for _, it := range m.Items {
+		keys = append(keys, noteKey(it.ID))
+	}
+	for _, s := range m.Speeches {
+		keys = append(keys, noteKey(s.ID))
+	}
+	return keys
+}

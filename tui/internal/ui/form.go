@@ -1,0 +1,65 @@
+package ui
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+)
+
+// NewForm returns a form that converts its values to an event payload with body
+// and records it. If body or the meeting rejects the values, the form stays
+// open and shows the error. The optional request then is handled after the
+// event is saved.
+func (c *Context) NewForm(
+	title string, fields []dialog.Field, body func([]string) (meeting.Body, error), then ...tea.Msg,
+) *dialog.Form {
+	return dialog.NewForm(title, fields, c.Explain, func(values []string) (tea.Msg, error) {
+		b, err := body(values)
+		if err != nil {
+			return nil, err
+		}
+		return c.CheckedRecord(b, then...)
+	})
+}
+
+// CheckedRecord returns a [Record] request for b, or an error if b cannot be
+// encoded or the meeting rejects it. The optional request then is handled after
+// the event is saved.
+func (c *Context) CheckedRecord(b meeting.Body, then ...tea.Msg) (tea.Msg, error) {
+	if _, err := meeting.EncodeBody(b); err != nil {
+		return nil, err
+	}
+	now := c.Clock()
+	if last := c.Meeting.Head().At; now.Before(last) {
+		now = last
+	}
+	if err := c.Meeting.Check(b, now); err != nil {
+		return nil, err
+	}
+	r := Record{Body: b}
+	if len(then) > 0 {
+		r.Then = then[0]
+	}
+	return r, nil
+}
+
+// NewNoteForm returns a form that edits the note for the minutes about the item
+// or speech id. field supplies the initial text. The input is autosaved as a
+// draft, so it survives a restart.
+func (c *Context) NewNoteForm(
+	title string, id meeting.ID, field dialog.Field, body func(string) (meeting.Body, error),
+) *dialog.Form {
+	value := field.Value
+	field.Label, field.Lines, field.Hint = text.Note, 8, c.T(text.NoteHint)
+	form := c.NewForm(title, []dialog.Field{field}, func(v []string) (meeting.Body, error) { return body(v[0]) })
+	draft := c.Draft(noteKey(id))
+	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""
+	if shared && draft != "" && !strings.Contains(draft, value) { // another machine has written there since: neither text is lost
+		draft = value + "\n" + draft
+	}
+	return form.Keep(noteKey(id), draft)
+}

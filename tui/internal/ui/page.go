@@ -1,0 +1,50 @@
+package ui
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// NotePassage returns a passage that shows the note for the minutes, subject to
+// [Context.PrivateNote].
+func (c *Context) NotePassage(note string) widget.Passage {
+	return widget.Passage{Title: c.T(text.ForTheMinutes), Lines: []widget.Words{widget.Plain.Say(c.PrivateNote(note))}}
+}
+
+// PrivateNote returns note, or a placeholder if note is not empty and the room
+// can see this screen.
+func (c *Context) PrivateNote(note string) string {
+	if c.VisibleToRoom && note != "" {
+		return c.T(text.NoteKept)
+	}
+	return note
+}
+
+// EmptyPage returns p with a message that describes its empty state.
+func (c *Context) EmptyPage(p widget.Page, message lang.Text, args ...any) widget.Page {
+	p.Head = append(p.Head, widget.Told(widget.Plain.Say(c.T(message, args...))))
+	return p
+}
+
+// ChairScript returns a passage with words for the chair to read out. The
+// passage is empty if the room can see this screen, on a helper's device, and
+// once the meeting has closed.
+func (c *Context) ChairScript(words string) widget.Passage {
+	if c.VisibleToRoom || c.Station != "" || c.Meeting.Phase() == meeting.Ended {
+		return widget.Passage{}
+	}
+	return widget.Passage{Title: c.T(text.ChairSays), Aloud: words}
+}
+
+// NumberColumn returns a right-aligned column that is wide enough to number n
+// rows.
+func NumberColumn(n int) widget.Column {
+	return widget.Column{Width: max(2, len(strconv.Itoa(n))), Right: true}
+}
+
+// MarkerColumn is a one-cell column for a status symbol before a name.
+var MarkerColumn = widget.Column{Width: 1}

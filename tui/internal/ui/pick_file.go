@@ -1,0 +1,29 @@
+package ui
+
+import (
+	"path/filepath"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+)
+
+// FilePicker returns a dialog that offers paths by file name and also accepts a
+// typed path. emptyTitle replaces title if there are no paths. choose returns
+// the request for the chosen path.
+func FilePicker(
+	c *Context, title, emptyTitle lang.Text, paths []string, choose func(path string) tea.Msg,
+) dialog.Dialog {
+	var options []dialog.Option
+	for _, path := range paths {
+		options = append(options, dialog.Option{
+			Label: name.Normalize(filepath.Base(path)), Detail: name.Normalize(filepath.Dir(path)), Out: choose(path),
+		})
+	}
+	if len(options) == 0 {
+		title = emptyTitle
+	}
+	return dialog.NewPick(c.T(title), options, choose)
+}

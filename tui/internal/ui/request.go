@@ -1,0 +1,134 @@
+package ui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/roomview"
+)
+
+// Record is a request to validate an event, save it and apply it.
+type Record struct {
+	Body     meeting.Body
+	Then     tea.Msg // handled after the event is saved; may be nil
+	Station  string  // the device that enters it; empty for the secretary
+	DraftKey string  // a draft to delete in the same write; may be empty
+
+	// Rebuild returns the payload to record if another machine has changed the
+	// meeting first. If Rebuild is nil, Body is used again.
+	Rebuild func(*meeting.Meeting) (meeting.Body, error)
+}
+
+// RecordAll is a request to record several events atomically.
+type RecordAll struct {
+	Bodies []meeting.Body
+	Then   tea.Msg // handled after the events are saved; may be nil
+}
+
+// CreateMeeting is a request to create a meeting from its first events.
+type CreateMeeting struct {
+	Bodies        []meeting.Body
+	Then          tea.Msg         // handled after the meeting is saved; may be nil
+	PendingTopics []meeting.Topic // the parts that the user has yet to review
+}
+
+// SaveDraft is a request to autosave unfinished input. An empty Value deletes
+// the draft.
+type SaveDraft struct{ Key, Value string }
+
+// OpenDialog is a request to open a dialog over the screen.
+type OpenDialog struct{ Dialog dialog.Dialog }
+
+// CloseDialog is a request to close a dialog that does not close itself.
+type CloseDialog struct{ Dialog dialog.Dialog }
+
+// BuildDialog is a request to open the dialog that the function returns. It
+// avoids building a dialog for each of thousands of options.
+type BuildDialog func() dialog.Dialog
+
+// Reply is the result of background work. The application calls Do with the
+// current Context and handles its result, unless the user has meanwhile opened
+// another meeting or dialog.
+type Reply struct {
+	MeetingID string        // the meeting that must be open; empty for none
+	Dialog    dialog.Dialog // the dialog that must still be open; nil for none
+	Do        func(*Context) tea.Msg
+}
+
+// Report is a request to show the outcome of background work in Dialog. If
+// Dialog is nil, or would intercept keys meant for another dialog or a ballot
+// paper, Line appears in the status line instead.
+type Report struct {
+	Line    string
+	IsError bool
+	Dialog  dialog.Dialog
+}
+
+// Notify is a request to show Text in the status line until the next key.
+type Notify struct{ Text string }
+
+// ClearNotification is a request to clear the status line if it still shows
+// Text.
+type ClearNotification struct{ Text string }
+
+// GoTo is a request to switch to a screen. Only Screen is required.
+type GoTo struct {
+	Screen     int        // a screen number, such as AgendaScreen
+	Tab        int        // counted from 1; 0 keeps the screen's selected tab
+	Round      meeting.ID // the vote to show on the voting screen
+	Title      meeting.ID // the election to show on the nominations screen
+	EnterHands bool       // open the form for Round if it is a show of hands
+	PressKey   string     // a key to press on the screen
+	TypeDigit  string     // a digit to type into the dialog that PressKey opens
+}
+
+// ShowScene is a request to show Scene in the room view. With the zero Scene,
+// the room view follows the meeting.
+type ShowScene struct {
+	Scene        roomview.Scene
+	WinnersShown int     // for a result, the number of winners to reveal
+	Then         tea.Msg // handled afterwards; may be nil
+}
+
+// FollowAgenda is a request to move the agenda and decisions screens to the
+// current agenda item.
+type FollowAgenda struct{}
+
+// FollowNominations is a request to select the list of candidates that the next
+// step is about.
+type FollowNominations struct{}
+
+// RunNextStep is a request to run the next step, as F4 does.
+type RunNextStep struct{}
+
+// SkipStep is a request to skip the step whose dialog F4 opened last.
+type SkipStep struct{}
+
+// OpenPalette is a request to open the command palette.
+type OpenPalette struct{}
+
+// SaveProfile is a request to save a voting rule for use in other meetings.
+type SaveProfile struct{ Profile meeting.Profile }
+
+// ReloadProfiles is a request to read the saved voting rules again.
+type ReloadProfiles struct{}
+
+// ImportRoster is a request to import members and scores from a file that the
+// user chooses.
+type ImportRoster struct{}
+
+// ExportDocuments is a request to export documents that the user chooses or, if
+// Notice is true, only the notice of conclusions (Thông báo kết luận).
+type ExportDocuments struct{ Notice bool }
+
+// DocumentsExported reports that an export has started. Notice is true if it
+// contains only the notice of conclusions.
+type DocumentsExported struct{ Notice bool }
+
+// HandOver is a request to write the handover file for the next secretary.
+type HandOver struct{}
+
+// RunInBackground returns a command that calls do and shows any error in the
+// status line.
+func RunInBackground(do func() error) tea.Cmd { return func() tea.Msg { return do() } }

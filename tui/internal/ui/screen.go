@@ -1,0 +1,63 @@
+package ui
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// Screen numbers, in the order of the tabs at the top of the window.
+const (
+	AgendaScreen = iota
+	AttendanceScreen
+	SpeakersScreen
+	NominationsScreen
+	VoteScreen
+	DecisionsScreen
+	MinutesScreen
+	ScoresScreen
+)
+
+// ScreenNames holds the label of each screen, indexed by screen number.
+var ScreenNames = [...]lang.Text{
+	AgendaScreen:      text.AgendaName,
+	AttendanceScreen:  text.AttendanceName,
+	SpeakersScreen:    text.SpeakersName,
+	NominationsScreen: text.NominationsName,
+	VoteScreen:        text.VoteName,
+	DecisionsScreen:   text.DecisionsName,
+	MinutesScreen:     text.MinutesName,
+	ScoresScreen:      text.ScoresName,
+}
+
+// ScreenIntros holds a short introduction to each screen, indexed by screen
+// number.
+var ScreenIntros = [...]lang.Text{
+	AgendaScreen:      text.AgendaIntro,
+	AttendanceScreen:  text.AttendanceIntro,
+	SpeakersScreen:    text.SpeakersIntro,
+	NominationsScreen: text.NominationsIntro,
+	VoteScreen:        text.VoteIntro,
+	DecisionsScreen:   text.DecisionsIntro,
+	MinutesScreen:     text.MinutesIntro,
+	ScoresScreen:      text.ScoresIntro,
+}
+
+// HasScreen reports whether m uses the screen with the given number. Only the
+// scores screen is optional.
+func HasScreen(m *meeting.Meeting, screen int) bool {
+	return screen != ScoresScreen || m.About(meeting.Scores)
+}
+
+// A Screen shows one aspect of the open meeting and defines its keys. It never
+// changes the meeting: its actions return requests to the application.
+type Screen interface {
+	// Refresh moves the screen's cursors to follow changes in the meeting. The
+	// application calls it after every update. The other methods only read.
+	Refresh(*Context)
+	// Actions returns the currently available actions, the most used first.
+	Actions(*Context) []Action
+	// Page returns the content for the application to draw.
+	Page(*Context) widget.Page
+}

@@ -1,0 +1,47 @@
+package ui
+
+import (
+	"slices"
+
+	"thuky/meeting"
+)
+
+// ScreenForFinding returns the number of the screen that shows search results
+// of the given type.
+func ScreenForFinding(kind meeting.FindingKind) int { return findingScreens[kind] }
+
+var findingScreens = map[meeting.FindingKind]int{
+	meeting.FoundUnit:         AttendanceScreen,
+	meeting.FoundPerson:       AttendanceScreen,
+	meeting.FoundSpeech:       SpeakersScreen,
+	meeting.FoundProposal:     NominationsScreen,
+	meeting.FoundRegistration: ScoresScreen,
+	meeting.FoundDecision:     DecisionsScreen,
+	meeting.FoundHead:         DecisionsScreen,
+	meeting.FoundDirective:    DecisionsScreen,
+}
+
+// Seeker is implemented by screens that can show a search result.
+type Seeker interface {
+	// Seek moves the cursor to the row that f refers to, and selects its tab.
+	// It does nothing if the screen has no such row.
+	Seek(m *meeting.Meeting, f meeting.Finding)
+}
+
+// Seek moves the cursor of s to the search result f. It does nothing if s is
+// not a [Seeker].
+func Seek(s Screen, m *meeting.Meeting, f meeting.Finding) {
+	if seeker, ok := s.(Seeker); ok {
+		seeker.Seek(m, f)
+	}
+}
+
+// SeekID moves cu to the element of list whose ID is want, and reports whether
+// there is one.
+func SeekID[T any](cu *Cursor, list []T, id func(T) meeting.ID, want meeting.ID) bool {
+	at := slices.IndexFunc(list, func(x T) bool { return id(x) == want })
+	if at >= 0 {
+		cu.Index = at
+	}
+	return at >= 0
+}

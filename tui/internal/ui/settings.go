@@ -1,0 +1,31 @@
+package ui
+
+import (
+	"errors"
+
+	"thuky/meeting"
+)
+
+// SettingStore reads and saves the settings that all meetings share.
+// tui.Backend implements it.
+type SettingStore interface {
+	Setting(key string) ([]byte, error)
+	SaveSetting(key string, value []byte) error
+}
+
+// UpdateSetting saves the value returned by update under key. It first calls
+// update with nil. If another machine has changed the setting meanwhile, it
+// calls update again with the current value and retries.
+func UpdateSetting(store SettingStore, key string, update func(now []byte) ([]byte, error)) error {
+	value, err := update(nil)
+	for err == nil {
+		if err = store.SaveSetting(key, value); !errors.Is(err, meeting.ErrChain) {
+			return err //nolint:wrapcheck // the backend's own
+		}
+		var now []byte
+		if now, err = store.Setting(key); err == nil {
+			value, err = update(now)
+		}
+	}
+	return err
+}

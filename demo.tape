@@ -1,6 +1,6 @@
-# A club's annual meeting: nominations, papers are counted, the winners are read out in the hall, the minutes. Ctrl+B is F4, Ctrl+G is F9.
-# .ci/film runs this, ends the film with the printed page, and puts the two stills beside that page for the README.
-Output tui/demo.gif
+# Films a club's annual meeting: nominations, the count, the winners and the minutes. Ctrl+B is F4, and Ctrl+G is F9.
+# .ci/film runs this tape, appends the printed minutes, and combines the two screenshots with them for the README.
+Output tui/docs/demo.gif
 Require go
 
 Set Shell bash
@@ -89,7 +89,7 @@ Sleep 250ms
 Escape
 Sleep 1300ms
 
-# Off the film the Chair is elected, and the first papers for the committee are counted.
+# Off camera, the Chair is elected and the first ballot papers for the committee are counted.
 Hide
 Ctrl+B
 Sleep 900ms
@@ -158,7 +158,7 @@ Enter
 Sleep 300ms
 Show
 
-# The count on her screen, and as the hall sees it.
+# The count on the secretary's screen and in the room view.
 Sleep 600ms
 Type "234"
 Enter
@@ -168,7 +168,7 @@ Enter
 Sleep 500ms
 Type "134"
 Sleep 700ms
-Screenshot tui/count.png
+Screenshot tui/docs/count.png
 Sleep 200ms
 Enter
 Sleep 400ms
@@ -196,10 +196,10 @@ Enter
 Sleep 1100ms
 Enter
 Sleep 1200ms
-Screenshot tui/result.png
+Screenshot tui/docs/result.png
 Sleep 300ms
 
-# The meeting is closed, and the minutes are there.
+# The meeting closes, and the minutes appear.
 Hide
 Ctrl+G
 Sleep 900ms

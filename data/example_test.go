@@ -19,8 +19,12 @@ var example = regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$")
 
 // The files that the page shows are taken as it says.
 func TestExamplesOfThePage(t *testing.T) {
-	page, err := os.ReadFile("README.md")
-	must(t, err)
+	var page []byte
+	for _, name := range []string{"importing.md", "templates.md", "file-formats.md"} {
+		content, err := os.ReadFile(filepath.Join("../tui/docs", name))
+		must(t, err)
+		page = append(page, content...)
+	}
 	dir := t.TempDir()
 	for _, file := range example.FindAllSubmatch(page, -1) {
 		must(t, os.WriteFile(filepath.Join(dir, string(file[1])), file[2], 0o600))

@@ -90,7 +90,7 @@ func TestWhatADecisionOnProcedureIs(t *testing.T) {
 // TestAPartIsWhole names what a new part still lacks. A test of data/templates asks for its line in the files of an office.
 func TestAPartIsWhole(t *testing.T) {
 	ranks := map[int]Part{}
-	page, _ := os.ReadFile("../data/export/README.md")
+	page, _ := os.ReadFile("../tui/docs/json-export.md")
 	_, listed, _ := strings.Cut(string(page), "| `part` |")
 	listed, _, _ = strings.Cut(listed, "\n")
 	for _, word := range wordsOfSource(t, "agenda*.go")["meeting.Part"] {
@@ -103,7 +103,7 @@ func TestAPartIsWhole(t *testing.T) {
 			t.Errorf("%s needs the phrase chair.%s in phrase/cues.go", p, p)
 		}
 		if !strings.Contains(listed, " "+word) {
-			t.Errorf("%s is not among the parts in data/export/README.md", p)
+			t.Errorf("%s is not among the parts in tui/docs/json-export.md", p)
 		}
 		for rank := range p.row().clues {
 			if other, taken := ranks[rank]; taken {

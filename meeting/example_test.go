@@ -58,7 +58,7 @@ func Example() {
 
 // The page shows the examples as they are tested.
 func TestExamplesStandInThePage(t *testing.T) {
-	page, err := os.ReadFile("README.md")
+	page, err := os.ReadFile("../tui/docs/library.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,7 +69,7 @@ func TestExamplesStandInThePage(t *testing.T) {
 		}
 		for _, example := range regexp.MustCompile(`(?ms)^func Example.*?^}$`).FindAllString(string(src), -1) {
 			if !strings.Contains(string(page), example) {
-				t.Errorf("%s: not in README.md, or otherwise:\n%s", file, example)
+				t.Errorf("%s: not in library.md, or otherwise:\n%s", file, example)
 			}
 		}
 	}

@@ -1,7 +1,7 @@
 package tui
 
 import (
-	_ "embed" // the handbook is in the program
+	_ "embed" // the program contains its handbook
 	"strings"
 
 	"thuky/meeting/lang"
@@ -11,28 +11,46 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-//go:embed huong-dan.md
-var handbookVietnamese string
-
-//go:embed README.md
-var handbookEnglish string
+// The pages that F1 shows. They may use only the Markdown that
+// [widget.Markdown] draws: no code blocks, and no tables with a third column.
+var (
+	//go:embed docs/huong-dan.md
+	handbookVietnamese string
+	//go:embed docs/handbook.md
+	handbookEnglish string
+	//go:embed docs/keys.md
+	keysPage string
+	//go:embed docs/projector.md
+	projectorPage string
+	//go:embed docs/backups.md
+	backupsPage string
+	//go:embed docs/troubleshooting.md
+	troubleshootingPage string
+)
 
 var handbookPicture = lazy.Regexp(`(?m)^!\[.*\s*`)
 
-// handbook is the secretary's handbook in a language, a page a part. What the English one says of how the screen is built
-// is left out, and so are pictures.
+// handbookChapters returns the chapters of the handbook in language l. The
+// first line of each is its heading. Troubleshooting comes last, because the
+// left arrow in the help dialog wraps round to it.
+func handbookChapters(l lang.Lang) []string {
+	if l == lang.Vietnamese {
+		return strings.Split(handbookVietnamese, "\n## ")
+	}
+	return append(strings.Split(handbookEnglish, "\n## "), keysPage, projectorPage, backupsPage, troubleshootingPage)
+}
+
+// handbook returns a dialog page for each chapter of the handbook in language
+// l, without its pictures.
 func handbook(l lang.Lang) []dialog.Page {
-	said, _, _ := strings.Cut(lang.Text{handbookVietnamese, handbookEnglish}[l], "\n## How the screen is built")
-	title, said, _ := strings.Cut(strings.TrimPrefix(said, "# "), "\n")
 	var pages []dialog.Page
-	for i, part := range strings.Split(said, "\n## ") {
-		head := title
+	for i, chapter := range handbookChapters(l) {
+		heading, content, _ := strings.Cut(strings.TrimPrefix(chapter, "# "), "\n")
 		if i > 0 {
-			head, part, _ = strings.Cut(part, "\n")
-			head = text.HandbookName.In(l) + " · " + head
+			heading = text.HandbookName.In(l) + " · " + heading
 		}
-		pages = append(pages, dialog.Page{Title: head, Build: func(f widget.Frame) []string {
-			return widget.Markdown(f, strings.TrimSpace(handbookPicture().ReplaceAllString(part, "")))
+		pages = append(pages, dialog.Page{Title: heading, Build: func(f widget.Frame) []string {
+			return widget.Markdown(f, strings.TrimSpace(handbookPicture().ReplaceAllString(content, "")))
 		}})
 	}
 	return pages

@@ -39,7 +39,8 @@ func TestAnAddressHasServersAndNothingElse(t *testing.T) {
 func TestTheVariablesGoBeforeTheFile(t *testing.T) {
 	t.Setenv("XDG_DATA_HOME", t.TempDir())
 	t.Setenv("LocalAppData", t.TempDir())
-	manual := regexp.MustCompile("(?s)```toml etcd.toml\n(.*?)```").FindSubmatch(fixture.Read(t, "README.md"))
+	page := fixture.Read(t, "../../tui/docs/etcd.md")
+	manual := regexp.MustCompile("(?s)```toml etcd.toml\n(.*?)```").FindSubmatch(page)
 	path, err := ConfigPath()
 	fixture.Must(t, err)
 	fixture.Must(t, os.MkdirAll(filepath.Dir(path), 0o700))

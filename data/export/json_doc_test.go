@@ -58,7 +58,7 @@ func fieldsOf(t reflect.Type, path string, paths map[string]bool) {
 func documented(readme string) map[string]bool {
 	paths, object := map[string]bool{}, ""
 	quoted := regexp.MustCompile("`([^`]+)`")
-	_, data, _ := strings.Cut(readme, "\n## The data")
+	_, data, _ := strings.Cut(readme, "\n## Fields")
 	for line := range strings.Lines(data) {
 		if names := quoted.FindStringSubmatch(line); strings.HasPrefix(line, "### ") {
 			object = ""
@@ -81,7 +81,7 @@ func TestEveryFieldOfTheDataIsDocumented(t *testing.T) {
 	t.Parallel()
 	want := map[string]bool{}
 	fieldsOf(reflect.TypeFor[Data](), "", want)
-	raw, err := os.ReadFile("README.md")
+	raw, err := os.ReadFile("../../tui/docs/json-export.md")
 	if err != nil {
 		t.Fatal(err)
 	}

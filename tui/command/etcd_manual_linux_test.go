@@ -36,7 +36,7 @@ func TestTheManualSetsAClusterUp(t *testing.T) {
 	}
 	runtime.LockOSThread() // the servers end with the thread that started them
 	s := newSite(t)
-	manual := string(read(t, "extras/etcd/README.md"))
+	manual := string(read(t, "../docs/etcd.md"))
 	var address, config, makeRoom string
 	for _, block := range regexp.MustCompile("(?ms)^```(.*?)\n(.*?)^```$").FindAllStringSubmatch(manual, -1) {
 		switch where, text := block[1], block[2]; {

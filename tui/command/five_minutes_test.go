@@ -34,7 +34,7 @@ func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
 			},
 		},
 		{
-			lang.Vietnamese, "../huong-dan.md", "## Năm phút xem thử", "", "bien-ban-hoi-nghi",
+			lang.Vietnamese, "../docs/huong-dan.md", "## Năm phút xem thử", "", "bien-ban-hoi-nghi",
 			[]string{"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế"},
 		},
 	} {

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/seeded"
 )
 
-var handbooks = map[string]string{"en": "../README.md", "vi": "../huong-dan.md"}
+var handbooks = map[string]string{"en": "../docs/handbook.md", "vi": "../docs/huong-dan.md"}
 
 // Two pages hold some 900 words. Whether these fit is seen with -long.
 func TestTheHandbookBeginsWithTenShortSteps(t *testing.T) {
@@ -35,11 +35,12 @@ func TestTheTenStepsArePrintedOnTwoPages(t *testing.T) {
 		}
 	}
 	for l, file := range handbooks {
-		html, err := exec.Command("bash", "../../.ci/packages/handbook", l, file).Output()
+		html, err := exec.Command("bash", "../../.ci/packages/handbook", l).Output()
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, link := range regexp.MustCompile(`(?:href|src)="([^"]*)"`).FindAllStringSubmatch(string(html), -1) {
+		local := strings.ReplaceAll(string(html), `href="https:`, "")
+		for _, link := range regexp.MustCompile(`(?:href|src)="([^"]*)"`).FindAllStringSubmatch(local, -1) {
 			if to, _ := url.PathUnescape(link[1]); !strings.Contains(string(html), `id="`+strings.TrimPrefix(to, "#")+`"`) {
 				t.Errorf("%s: %s leads nowhere", file, to)
 			}

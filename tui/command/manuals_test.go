@@ -62,18 +62,20 @@ func TestTheCommandsOfTheManualsWork(t *testing.T) {
 	setHome(t)
 	t.Chdir(t.TempDir())
 	examples := regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$")
-	for _, file := range examples.FindAllStringSubmatch(pages[filepath.Join(root, "data", "README.md")], -1) {
+	docs := filepath.Join(root, "tui", "docs")
+	withExamples := pages[filepath.Join(docs, "importing.md")] + pages[filepath.Join(docs, "file-formats.md")]
+	for _, file := range examples.FindAllStringSubmatch(withExamples, -1) {
 		fixture.Must(t, os.WriteFile(file[1], []byte(file[2]), 0o600))
 	}
 	thuky(t, "--db", "old.db", "demo", "--finished")
 	thuky(t, "--db", "old.db", "archive", "--out", "cu.jsonl")
 	thuky(t, "restore", "cu.jsonl")
 	filled := strings.NewReplacer(
-		"[MEETING or FILE]", "2020", "[MEETING]", "2020", "MEETING", "2020", "HỘI-NGHỊ", "2020", "[FOLDER]", ".",
+		"[MEETING | FILE]", "2020", "[MEETING]", "2020", "MEETING", "2020", "HỘI-NGHỊ", "2020", "[FOLDER]", ".",
 		"FOLDER", "folder",
 		"backup FILE", "backup copy.db", "FILE", "cu.jsonl", "BACKUP", "old.db", "BẢN-SAO-LƯU", "old.db", "SHELL",
 		"bash",
-		"BALLOTS", "ballots.csv", "RULE", "rule.json",
+		"BALLOTS", "ballots", "RULE", "rule", "[COMMAND]", "list",
 	)
 	named := regexp.MustCompile(`^thuky (count|restore|backup|template|count --json|new --from|verify --fingerprint|--db)$`) // not whole
 	all := slices.DeleteFunc(commandsIn(pages, "thuky"), func(c string) bool { return strings.Contains(c, "etcd://") })

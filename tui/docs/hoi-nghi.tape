@@ -1,5 +1,5 @@
-# The conference of 2020, for the Vietnamese handbook: as demo.tape, and run from the same folder by .ci/film.
-Output tui/hoi-nghi.gif
+# Films the conference of 2020 for the Vietnamese handbook. .ci/film runs it from the top of the repository.
+Output tui/docs/hoi-nghi.gif
 Require go
 
 Set Shell bash
@@ -95,7 +95,7 @@ Sleep 350ms
 Escape
 Sleep 1500ms
 
-# Off the film the tellers are chosen, and the first papers counted.
+# Off camera, the tellers are chosen and the first ballot papers are counted.
 Hide
 Ctrl+B
 Sleep 900ms
@@ -142,7 +142,7 @@ Enter
 Sleep 300ms
 Show
 
-# The count on her screen, with a paper that has a mark too many, and as the hall sees it.
+# The count, with an over-marked paper, on the secretary's screen and in the room view.
 Sleep 600ms
 Type "12345"
 Sleep 900ms

@@ -1,4 +1,4 @@
-// The newest etcd, which the faults of a cluster are tried against and which is no part of the program: .ci/cluster builds it.
+// The latest etcd server, which .ci/cluster builds for its tests. It is not part of the program.
 module thuky
 
 go 1.26.0

@@ -1,4 +1,4 @@
-// The linters, which are no part of the program: go tool -modfile=.ci/tools.mod gofumpt -w .
+// The linters, which are not part of the program. Example: go tool -modfile=.ci/tools.mod gofumpt -w .
 module thuky
 
 go 1.26.0

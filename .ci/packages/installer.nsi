@@ -1,8 +1,8 @@
-; The installer for Windows: for one user, without administrator's rights. .ci/package calls it in the folder with the files
-; of thuky, and gives VERSION, NUMBER (four numbers, as Windows counts), ICON, SIGN and OUT.
-; Meetings lie in %LocalAppData%\thuky. Nothing here touches that folder.
+; The Windows installer. It installs for one user and needs no administrator rights. .ci/package builds it in the
+; folder that contains the program, and defines VERSION, NUMBER (a four-part version), ICON, SIGN and OUT.
+; Meetings are stored in %LocalAppData%\thuky, which this script never touches.
 Unicode true
-Target amd64-unicode ; a 32-bit installer would start on no 64-bit Wine, where it is tried
+Target amd64-unicode ; the tests use 64-bit Wine, which cannot run a 32-bit installer
 RequestExecutionLevel user
 ManifestDPIAware true
 Name "Thuky"
@@ -22,7 +22,7 @@ VIAddVersionKey LegalCopyright ""
 !include MUI2.nsh
 !define MUI_ICON "${ICON}"
 !define MUI_UNICON "${ICON}"
-!define MUI_FINISHPAGE_RUN "$WINDIR\explorer.exe" ; as if she had clicked it herself
+!define MUI_FINISHPAGE_RUN "$WINDIR\explorer.exe" ; starts the program as a double click would
 !define MUI_FINISHPAGE_RUN_PARAMETERS "$\"$SMPROGRAMS\Thuky\Thuky.lnk$\""
 !insertmacro MUI_PAGE_INSTFILES
 !insertmacro MUI_PAGE_FINISH
@@ -42,7 +42,7 @@ LangString OPEN ${LANG_ENGLISH} "Thuky is open. Close all its windows (Ctrl+Q), 
 
 !define UNINSTALL "Software\Microsoft\Windows\CurrentVersion\Uninstall\Thuky"
 
-; A program that runs cannot be deleted: she is asked to close it, and what was there stays as it was if she does not.
+; A running program cannot be deleted. Ask the user to close it, and change nothing if they decline.
 !macro DeleteProgram
   try:
     ClearErrors
@@ -54,11 +54,11 @@ LangString OPEN ${LANG_ENGLISH} "Thuky is open. Close all its windows (Ctrl+Q), 
   deleted:
 !macroend
 
-!macro DeleteShortcuts ; of either language
+!macro DeleteShortcuts ; in both languages
   Delete "$SMPROGRAMS\Thuky\*.lnk"
 !macroend
 
-; Explorer keeps what it knows of kinds of files until the next logon, unless it is told (SHCNE_ASSOCCHANGED).
+; Explorer caches file associations until the next logon unless it is notified (SHCNE_ASSOCCHANGED).
 !macro TellExplorer
   System::Call 'shell32::SHChangeNotify(i 0x08000000, i 0, p 0, p 0)'
 !macroend
@@ -71,12 +71,12 @@ Section
   WriteUninstaller "$INSTDIR\uninstall.exe"
 
   CreateDirectory "$SMPROGRAMS\Thuky"
-  SetOutPath "$DOCUMENTS" ; where they start
+  SetOutPath "$DOCUMENTS" ; the shortcuts' working folder
   CreateShortcut "$SMPROGRAMS\Thuky\Thuky.lnk" "$INSTDIR\thuky.exe"
   CreateShortcut "$SMPROGRAMS\Thuky\$(ROOM).lnk" "$INSTDIR\thuky.exe" room
   CreateShortcut "$SMPROGRAMS\Thuky\$(HANDBOOK).lnk" "$INSTDIR\$(HANDBOOKFILE)"
 
-  WriteRegStr HKCU "Software\Classes\.thuky" "" "Thuky.Handover" ; a double click takes a meeting over
+  WriteRegStr HKCU "Software\Classes\.thuky" "" "Thuky.Handover" ; a double click imports the meeting
   WriteRegStr HKCU "Software\Classes\Thuky.Handover" "" "Thuky"
   WriteRegStr HKCU "Software\Classes\Thuky.Handover\shell\open\command" "" '"$INSTDIR\thuky.exe" "%1"'
   !insertmacro TellExplorer
@@ -98,7 +98,7 @@ Section Uninstall
   Delete "$INSTDIR\huong-dan.html"
   Delete "$INSTDIR\handbook.html"
   Delete "$INSTDIR\uninstall.exe"
-  RMDir "$INSTDIR" ; stays where she put something of her own into it
+  RMDir "$INSTDIR" ; the folder stays if the user has added files to it
   DeleteRegKey HKCU "Software\Classes\.thuky"
   DeleteRegKey HKCU "Software\Classes\Thuky.Handover"
   !insertmacro TellExplorer

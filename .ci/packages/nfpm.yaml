@@ -1,4 +1,4 @@
-# The packages for Linux. .ci/package calls nfpm in the folder with the files of thuky.
+# The Linux packages. .ci/package runs nfpm in the folder that contains the program.
 name: thuky
 arch: amd64
 version: ${VERSION}

@@ -1,4 +1,5 @@
-// Command universal joins programs for macOS, each for one processor, to one file for all: universal OUT PROGRAM...
+// Command universal combines single-processor macOS programs into one universal
+// binary. Usage: universal OUT PROGRAM...
 package main
 
 import (
@@ -9,7 +10,8 @@ import (
 	"os"
 )
 
-// page is the largest that such a processor has, as a power of two: each program begins at one.
+// page is the largest page size of these processors, as a power of two. Each
+// program starts on a page boundary.
 const page = 14
 
 func main() {
@@ -22,7 +24,7 @@ func main() {
 		programs = append(programs, b)
 	}
 	var all bytes.Buffer
-	write := func(numbers ...uint32) { _ = binary.Write(&all, binary.BigEndian, numbers) } // a Buffer takes all
+	write := func(numbers ...uint32) { _ = binary.Write(&all, binary.BigEndian, numbers) } // a Buffer cannot fail
 	align := func(at int) int { return (at + 1<<page - 1) >> page << page }
 	write(macho.MagicFat, uint32(len(programs)))
 	at := align(8 + 20*len(programs))

@@ -11,20 +11,21 @@ import (
 	"thuky/meeting/paper"
 )
 
-// book is a paper of 300 pages, as LibreOffice prints it: prose, lists, headings and tables.
-func book() paper.Document {
-	d := minutes()
+// longDocument returns a document of prose, lists, headings and tables that
+// LibreOffice prints on 300 pages.
+func longDocument() paper.Document {
+	d := sampleMinutes()
 	table := d.Body[5]
 	d.Body = nil
-	// The words come in no order, lest they compress too well.
-	words := strings.Fields(Text(minutes()))
+	// Shuffle the words so that they do not compress unrealistically well.
+	words := strings.Fields(Text(sampleMinutes()))
 	random := rand.New(rand.NewPCG(1, 2))
 	prose := func(n int) string {
-		said := make([]string, n)
-		for i := range said {
-			said[i] = words[random.IntN(len(words))]
+		text := make([]string, n)
+		for i := range text {
+			text[i] = words[random.IntN(len(words))]
 		}
-		return strings.Join(said, " ")
+		return strings.Join(text, " ")
 	}
 	for i := range 138 {
 		d.Body = append(d.Body, paper.Heading{Level: 1, Text: fmt.Sprintf("%d. Phát biểu của đại biểu", i+1)})
@@ -39,7 +40,7 @@ func book() paper.Document {
 }
 
 func BenchmarkDOCX300Pages(b *testing.B) {
-	d := book()
+	d := longDocument()
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := DOCX(io.Discard, d); err != nil {
@@ -48,10 +49,11 @@ func BenchmarkDOCX300Pages(b *testing.B) {
 	}
 }
 
-// BenchmarkDOCX300PagesPeak reports how far the heap rises above the Document itself while it is rendered.
+// BenchmarkDOCX300PagesPeak reports the peak heap growth during rendering,
+// excluding the Document itself.
 func BenchmarkDOCX300PagesPeak(b *testing.B) {
-	d := book()
-	peak := &peak{}
+	d := longDocument()
+	peak := &heapSampler{}
 	for b.Loop() {
 		runtime.GC()
 		peak.start()
@@ -62,19 +64,19 @@ func BenchmarkDOCX300PagesPeak(b *testing.B) {
 	b.ReportMetric(float64(peak.rise)/(1<<20), "peak-MB")
 }
 
-// peak looks at the heap at every write.
-type peak struct{ base, rise uint64 }
+// A heapSampler is a writer that samples the heap size at every write.
+type heapSampler struct{ base, rise uint64 }
 
-func (p *peak) start() { p.base = heap() }
+func (p *heapSampler) start() { p.base = heapInUse() }
 
-func (p *peak) Write(b []byte) (int, error) {
-	if now := heap(); now > p.base {
+func (p *heapSampler) Write(b []byte) (int, error) {
+	if now := heapInUse(); now > p.base {
 		p.rise = max(p.rise, now-p.base)
 	}
 	return len(b), nil
 }
 
-func heap() uint64 {
+func heapInUse() uint64 {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return m.HeapAlloc

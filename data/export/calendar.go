@@ -12,13 +12,15 @@ import (
 	"thuky/meeting/lang"
 )
 
-// calendarFile is the name of the file that puts a meeting into a calendar; it goes with the invitation.
-var calendarFile = lang.Text{"lich-hop.ics", "meeting.ics"}
+// calendarFileName is the name of the calendar file that is exported with the
+// invitation.
+var calendarFileName = lang.Text{"lich-hop.ics", "meeting.ics"}
 
-// Calendar writes a meeting as an entry of a calendar (RFC 5545), with its agenda. Whoever opens it again after a change has one entry
-// still: it is known by the event that made the meeting.
+// Calendar writes m and its agenda to w as an iCalendar entry (RFC 5545). The
+// entry's UID is the hash of the meeting's first event, so importing a later
+// export updates the entry instead of duplicating it.
 func Calendar(w io.Writer, m *meeting.Meeting) (err error) {
-	defer in("calendar", &err)
+	defer prefixError("calendar", &err)
 	info := m.Info
 	c := ics.NewCalendar()
 	c.SetProductId("-//thuky//thuky//EN")

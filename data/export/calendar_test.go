@@ -11,8 +11,9 @@ import (
 	"thuky/meeting"
 )
 
-// A calendar reads when and where the meeting is, and after a change still knows it for the same.
-func TestAMeetingGoesIntoACalendar(t *testing.T) {
+// The entry has the meeting's time and place, and keeps its UID when the
+// meeting changes.
+func TestCalendar_RoundTripsWithStableUID(t *testing.T) {
 	t.Parallel()
 	entry := func(events []meeting.Event) *ics.VEvent {
 		m, err := meeting.Fold(events)
@@ -29,17 +30,19 @@ func TestAMeetingGoesIntoACalendar(t *testing.T) {
 		}
 		return c.Events()[0]
 	}
-	events := recorded(t, "every-signing.jsonl")
-	was, is := entry(events[:1]), entry(events)
-	if was.Id() != is.Id() {
-		t.Errorf("%s has become %s", was.Id(), is.Id())
+	events := loadRecord(t, "every-signing.jsonl")
+	original, updated := entry(events[:1]), entry(events)
+	if original.Id() != updated.Id() {
+		t.Errorf("%s has become %s", original.Id(), updated.Id())
 	}
-	begins, err := is.GetStartAt()
-	ends, err2 := is.GetEndAt()
+	begins, err := updated.GetStartAt()
+	ends, err2 := updated.GetEndAt()
 	if err != nil || err2 != nil || ends.Sub(begins) != 65*time.Minute || begins.UTC().Hour() != 6 {
 		t.Errorf("from %v to %v, %v, %v", begins, ends, err, err2)
 	}
-	if said := is.GetProperty(ics.ComponentPropertyDescription).Value; !strings.Contains(said, "2. Báo cáo") || is.GetProperty(ics.ComponentPropertyLocation).Value != "Phòng họp 2" {
-		t.Errorf("the entry is %s", is.Serialize(&ics.SerializationConfiguration{MaxLength: 75, NewLine: "\r\n"}))
+	description := updated.GetProperty(ics.ComponentPropertyDescription).Value
+	location := updated.GetProperty(ics.ComponentPropertyLocation).Value
+	if !strings.Contains(description, "2. Báo cáo") || location != "Phòng họp 2" {
+		t.Errorf("the entry is %s", updated.Serialize(&ics.SerializationConfiguration{MaxLength: 75, NewLine: "\r\n"}))
 	}
 }

@@ -9,20 +9,24 @@ import (
 	"thuky/meeting/paper"
 )
 
-// What a Document may be refused for. The error that wraps one of these says which block, counted from 1.
+// Errors for a malformed Document. They are returned wrapped, with the number
+// of the offending block, counted from 1.
 var (
-	// ErrBlock is a block of the body that is none of those of package paper, or none at all, or not what it may be there.
+	// ErrBlock means that a block is nil, is not a type from package paper, or
+	// is not allowed in its position. It also reports an invalid logo.
 	ErrBlock = errors.New("unknown block")
-	// ErrColumns is a table without columns, or with more than the 63 that a DOCX can hold.
+	// ErrColumns means that a table has no columns, or more than the 63 that
+	// DOCX allows.
 	ErrColumns = errors.New("a table has from 1 to 63 columns")
-	// ErrCells is a row whose cells are not as many as the table's columns.
+	// ErrCells means that a row does not have exactly one cell per column.
 	ErrCells = errors.New("a row has a cell for each column")
 )
 
-const mostColumns = 63
+const maxColumns = 63
 
-// check refuses what no renderer could show in full. It never looks at the words: any string can be shown.
-func check(d paper.Document) error {
+// checkDocument returns an error if d has a structure that cannot be rendered
+// in full. It does not examine the text, because any string can be rendered.
+func checkDocument(d paper.Document) error {
 	if d.Logo != nil {
 		if _, err := png.DecodeConfig(bytes.NewReader(d.Logo)); err != nil {
 			return fmt.Errorf("%w: the logo: %w", ErrBlock, err)
@@ -49,7 +53,8 @@ func checkBlock(b paper.Block) error {
 	}
 }
 
-// checkSheet wants a sheet that can be cut, and papers that need no page of their own.
+// checkSheet returns an error if s has an invalid grid, or if its ballot paper
+// contains a block that needs a page of its own.
 func checkSheet(s paper.Sheet) error {
 	if min(s.Across, s.Down) < 1 || max(s.Across, s.Down) > paper.MostPapers {
 		return fmt.Errorf("%w: a sheet of %d by %d papers", ErrBlock, s.Across, s.Down)
@@ -67,7 +72,7 @@ func checkSheet(s paper.Sheet) error {
 }
 
 func checkTable(t paper.Table) error {
-	if len(t.Columns) == 0 || len(t.Columns) > mostColumns {
+	if len(t.Columns) == 0 || len(t.Columns) > maxColumns {
 		return fmt.Errorf("table %q: %w: %d", t.Caption, ErrColumns, len(t.Columns))
 	}
 	for i, row := range t.Rows {

@@ -6,62 +6,72 @@ import (
 	"thuky/meeting/paper"
 )
 
-// beside says whether the receivers stand on the left of a single signature, as in most papers (NĐ 30/2020/NĐ-CP,
-// Phụ lục III). Under several signatures, as in minutes (Mẫu 1.9), and in English they follow below.
-func beside(d paper.Document) bool {
-	return typographyOf(d).decree && len(d.Signatures) == 1 && len(d.Receivers) > 0
+// recipientsBesideSignature reports whether the recipients of d appear to the
+// left of a single signature, as in most Vietnamese documents (NĐ
+// 30/2020/NĐ-CP, Phụ lục III). They go below the signatures in English, or if
+// there are several signatures, as in minutes (Mẫu 1.9).
+func recipientsBesideSignature(d paper.Document) bool {
+	return typographyOf(d).followsDecree30 && len(d.Signatures) == 1 && len(d.Receivers) > 0
 }
 
-// receiversBelow says whether receivers follow the signatures.
-func receiversBelow(d paper.Document) bool { return len(d.Receivers) > 0 && !beside(d) }
+// recipientsBelowSignatures reports whether d has recipients that are listed
+// below the signatures.
+func recipientsBelowSignatures(d paper.Document) bool {
+	return len(d.Receivers) > 0 && !recipientsBesideSignature(d)
+}
 
-// closingRows are the rows of what ends a paper, each of places side by side: the signatures, with the receivers where they
-// stand beside a single one. Any other single signatory has half of the width: the right one by the decree, else the left.
-func closingRows[P any](d paper.Document, signatory func(paper.Signature) P, receivers, empty P) [][]P {
-	if beside(d) {
-		return [][]P{{receivers, signatory(d.Signatures[0])}}
+// closingRows arranges the closing of d, its signature blocks, into rows of
+// cells. P is the renderer's type for a cell. The recipients are included only
+// if they go beside a single signature. Otherwise a lone signature shares its
+// row with an empty cell, and goes on the right under Decree 30 or on the left
+// in English.
+func closingRows[P any](d paper.Document, signatureCell func(paper.Signature) P, recipients, empty P) [][]P {
+	if recipientsBesideSignature(d) {
+		return [][]P{{recipients, signatureCell(d.Signatures[0])}}
 	}
-	return all(signatureRows(d.Signatures), func(row []paper.Signature) []P {
-		places := all(row, signatory)
+	return mapSlice(signatureRows(d.Signatures), func(row []paper.Signature) []P {
+		cells := mapSlice(row, signatureCell)
 		switch {
-		case len(places) > 1:
-			return places
-		case typographyOf(d).decree:
-			return []P{empty, places[0]}
+		case len(cells) > 1:
+			return cells
+		case typographyOf(d).followsDecree30:
+			return []P{empty, cells[0]}
 		}
-		return []P{places[0], empty}
+		return []P{cells[0], empty}
 	})
 }
 
-// signatureRows deals the signatures out to rows of at most three, as evenly as they go, the fuller rows first.
-func signatureRows(all []paper.Signature) [][]paper.Signature {
-	const most = 3
-	rows := make([][]paper.Signature, 0, (len(all)+most-1)/most)
-	for left := cap(rows); left > 0; left-- {
-		n := (len(all) + left - 1) / left
-		rows = append(rows, all[:n])
-		all = all[n:]
+// signatureRows divides signatures as evenly as possible into rows of at most
+// three. Longer rows come first.
+func signatureRows(signatures []paper.Signature) [][]paper.Signature {
+	const maxPerRow = 3
+	rows := make([][]paper.Signature, 0, (len(signatures)+maxPerRow-1)/maxPerRow)
+	for remaining := cap(rows); remaining > 0; remaining-- {
+		n := (len(signatures) + remaining - 1) / remaining
+		rows = append(rows, signatures[:n])
+		signatures = signatures[n:]
 	}
 	return rows
 }
 
-// receiverLines are the lines of the receivers. By the decree each has the dash before it and its mark after it: a semicolon,
-// a full stop after the last.
-func (t *typography) receiverLines(receivers []string) []string {
-	marked := make([]string, len(receivers))
-	for i, s := range receivers {
-		s = strings.TrimRight(strings.TrimSpace(clean(s)), ";,")
-		if !t.decree {
+// formatRecipients returns one line per recipient. Under Decree 30, each line
+// starts with a dash and ends with a semicolon, or with a full stop if it is
+// the last.
+func (t *typography) formatRecipients(recipients []string) []string {
+	marked := make([]string, len(recipients))
+	for i, s := range recipients {
+		s = strings.TrimRight(strings.TrimSpace(cleanText(s)), ";,")
+		if !t.followsDecree30 {
 			marked[i] = s
 			continue
 		}
 		switch {
-		case i < len(receivers)-1:
+		case i < len(recipients)-1:
 			s += ";"
-		case !strings.HasSuffix(s, ".") && !strings.HasSuffix(s, "…"): // which ends "Lưu: VT, …" by itself
+		case !strings.HasSuffix(s, ".") && !strings.HasSuffix(s, "…"): // as in "Lưu: VT, …"
 			s += "."
 		}
-		marked[i] = t.dash + s
+		marked[i] = t.bullet + s
 	}
 	return marked
 }

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/paper"
 )
 
-func TestReceiversEndAsTheDecreeSays(t *testing.T) {
+func TestFormatRecipients_PunctuatesPerDecree30(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ in, want []string }{
 		{[]string{"Như trên", "Các đơn vị;", "Lưu: VT"}, []string{"- Như trên;", "- Các đơn vị;", "- Lưu: VT."}},
@@ -18,13 +18,13 @@ func TestReceiversEndAsTheDecreeSays(t *testing.T) {
 		{[]string{"Lưu: VT, HS."}, []string{"- Lưu: VT, HS."}},
 		{nil, []string{}},
 	} {
-		if got := vietnamese.receiverLines(c.in); !slices.Equal(got, c.want) {
+		if got := vietnamese.formatRecipients(c.in); !slices.Equal(got, c.want) {
 			t.Errorf("%q is %q, want %q", c.in, got, c.want)
 		}
 	}
 }
 
-func TestSignaturesStandAtMostThreeToARow(t *testing.T) {
+func TestSignatureRows_AtMostThreePerRow(t *testing.T) {
 	t.Parallel()
 	for n, want := range map[int]string{0: "", 1: "1", 2: "2", 3: "3", 4: "2 2", 5: "3 2", 7: "3 2 2", 9: "3 3 3"} {
 		var got []string
@@ -32,42 +32,45 @@ func TestSignaturesStandAtMostThreeToARow(t *testing.T) {
 			got = append(got, string(rune('0'+len(row))))
 		}
 		if strings.Join(got, " ") != want {
-			t.Errorf("%d signatures stand as %q, want %q", n, got, want)
+			t.Errorf("%d signatures form rows of %q, want %q", n, got, want)
 		}
 	}
 }
 
-func TestTheReceiversFollowSeveralSignaturesAndStandBesideOne(t *testing.T) {
+func TestDOCX_RecipientPositionDependsOnSignatureCount(t *testing.T) {
 	t.Parallel()
 	before := func(d paper.Document) bool {
-		text := words(tree(t, d, "word/document.xml"))
-		return strings.Index(text, vietnamese.sentTo) < strings.Index(text, "(Ký, ghi rõ họ tên)")
+		text := textContent(parseDOCXPart(t, d, "word/document.xml"))
+		return strings.Index(text, vietnamese.recipientsHeading) < strings.Index(text, "(Ký, ghi rõ họ tên)")
 	}
-	if before(minutes()) || !before(proposal()) {
-		t.Error("the receivers stand in the wrong place")
+	if before(sampleMinutes()) || !before(sampleProposal()) {
+		t.Error("the recipients are in the wrong position")
 	}
 }
 
-func TestCentredLinesAreBalanced(t *testing.T) {
+func TestBalancedWidth_KeepsLineCount(t *testing.T) {
 	t.Parallel()
 	const s = "BAN TỔ CHỨC HỘI NGHỊ TỔNG KẾT CỤM THI ĐUA SỐ 1"
-	lines, widest := timesBold.wrap(s, 12, 195)
+	lines, widest := timesBold.measureWrapped(s, 12, 195)
 	if lines != 2 {
 		t.Fatalf("%d lines", lines)
 	}
-	narrow := timesBold.balance(s, 12, 195)
-	if n, w := timesBold.wrap(s, 12, narrow+.01); n != 2 || w > widest {
+	narrow := timesBold.balancedWidth(s, 12, 195)
+	if n, w := timesBold.measureWrapped(s, 12, narrow+.01); n != 2 || w > widest {
 		t.Errorf("balanced, it is %d lines of %.1f points; %.1f before", n, w, widest)
 	}
-	// A word that is wider than the room takes its whole width and no more.
-	if got := timesBold.balance(strings.Repeat("Ư", 100), 14, 200); got > 200 {
+	// A word that is wider than the column counts as exactly the column's
+	// width.
+	if got := timesBold.balancedWidth(strings.Repeat("Ư", 100), 14, 200); got > 200 {
 		t.Errorf("a long word is %.1f points wide", got)
 	}
 }
 
-// closed are papers whose last page is just full at one length or another, each with what must share a page with whom:
-// texts with receivers below several signatures, and wide tables of high rows.
-func closed() (all []paper.Document, together map[string][]string) {
+// closingCases returns documents of increasing length, so that some of them
+// just fill their last page. Some have text, several signatures and recipients.
+// The others have wide tables with tall rows. together maps each file name to
+// strings that must share a page.
+func closingCases() (documents []paper.Document, together map[string][]string) {
 	together = map[string][]string{}
 	signed := []paper.Signature{
 		{Office: "THƯ KÝ", Hint: "(Ký)"}, {Office: "CHỦ TỌA", Hint: "(Ký)", Name: "Bạch Quốc An"},
@@ -83,7 +86,7 @@ func closed() (all []paper.Document, together map[string][]string) {
 			d.Body = append(d.Body, paper.Text("Một dòng."))
 		}
 		d.Body = append(d.Body, paper.Text("KẾT."))
-		all, together[d.File] = append(all, d), []string{"KẾT.", "CHỦ TỌA", "Bạch", "Lưu: VT"}
+		documents, together[d.File] = append(documents, d), []string{"KẾT.", "CHỦ TỌA", "Bạch", "Lưu: VT"}
 	}
 	for n := 1; n <= 20; n++ {
 		t := paper.Table{Columns: make([]paper.Column, 9), Tall: 2}
@@ -93,53 +96,58 @@ func closed() (all []paper.Document, together map[string][]string) {
 		d := paper.Document{
 			File:       fmt.Sprint("bang-diem-", n),
 			Landscape:  true,
-			Letterhead: proposal().Letterhead,
+			Letterhead: sampleProposal().Letterhead,
 			Heading:    "BẢNG ĐIỂM",
 			Subject:    []string{"Năm 2020"},
 			Body:       []paper.Block{t},
 			Signatures: signed,
 		}
-		all, together[d.File] = append(all, d), []string{
+		documents, together[d.File] = append(documents, d), []string{
 			fmt.Sprintf("[%d]", max(n-1, 1)), fmt.Sprintf("[%d]", n), "CHỦ TỌA", "Bạch",
 		}
-		if n > 2 && n < 10 { // nor do empty rows for guests
-			listed, spare := d, paper.Table{
+		if n > 2 && n < 10 { // an empty table for guests must not separate the signatures from the rows
+			withGuests, spare := d, paper.Table{
 				Caption: "Khách", Columns: make([]paper.Column, 2), Rows: [][]string{{"1", ""}},
 			}
-			listed.File, listed.Body = fmt.Sprint("diem-danh-", n), []paper.Block{t, spare}
-			all, together[listed.File] = append(all, listed), append(slices.Clone(together[d.File]), "Khách")
+			withGuests.File, withGuests.Body = fmt.Sprint("diem-danh-", n), []paper.Block{t, spare}
+			documents = append(documents, withGuests)
+			together[withGuests.File] = append(slices.Clone(together[d.File]), "Khách")
 		}
-		if n > 2 && n < 10 { // a last sentence does not part the signatures from the rows
-			told := d
-			told.File, told.Body = fmt.Sprint("thong-bao-", n), []paper.Block{t, paper.Text("KẾT.")}
-			all, together[told.File] = append(all, told), append(slices.Clone(together[d.File]), "KẾT.")
+		if n > 2 && n < 10 { // nor must a final sentence
+			withSentence := d
+			withSentence.File, withSentence.Body = fmt.Sprint("thong-bao-", n), []paper.Block{t, paper.Text("KẾT.")}
+			documents = append(documents, withSentence)
+			together[withSentence.File] = append(slices.Clone(together[d.File]), "KẾT.")
 		}
 	}
-	return all, together
+	return documents, together
 }
 
-// closes complains where what must share a page does not, and where nothing stands below a letterhead.
-func closes(t *testing.T, d paper.Document, pages, together []string) {
+// checkClosing checks that the strings in together share a page, and that the
+// first page of a table has more than a letterhead.
+func checkClosing(t *testing.T, d paper.Document, pages, together []string) {
 	t.Helper()
-	parted(t, pages, [][]string{together})
-	if first := pages[0]; d.Landscape && (!strings.Contains(first, "[1]") || !strings.Contains(first, "Năm 2020")) {
+	checkOnSamePage(t, pages, [][]string{together})
+	hasContent := strings.Contains(pages[0], "[1]") && strings.Contains(pages[0], "Năm 2020")
+	if d.Landscape && !hasContent {
 		t.Errorf("%s: its first page has not even a row", d.File)
 	}
 }
 
-func TestThePDFClosesWithItsLastWordsOrRows(t *testing.T) {
+func TestPDF_KeepsClosingWithEndOfBody(t *testing.T) {
 	t.Parallel()
-	all, together := closed()
-	for _, d := range all {
-		closes(t, d, laidOut(t, d), together[d.File])
+	documents, together := closingCases()
+	for _, d := range documents {
+		checkClosing(t, d, pdfPageTexts(t, d), together[d.File])
 	}
 }
 
-func TestTheDOCXClosesWithItsLastWordsOrRows(t *testing.T) {
+func TestDOCX_KeepsClosingWithEndOfBody(t *testing.T) {
 	t.Parallel()
-	all, together := closed()
-	dir := printed(t, all)
-	for _, d := range all {
-		closes(t, d, strings.Split(pdftotext(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f"), together[d.File])
+	documents, together := closingCases()
+	dir := printWithLibreOffice(t, documents)
+	for _, d := range documents {
+		pages := strings.Split(pdftotext(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f")
+		checkClosing(t, d, pages, together[d.File])
 	}
 }

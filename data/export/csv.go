@@ -7,26 +7,30 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+	"strings"
 
 	"thuky/meeting/paper"
 )
 
-// ErrNoTable is a Document without a table that says anything, asked for as a table.
+// ErrNoTable means that a Document cannot be exported as a spreadsheet, because
+// it has no table with content.
 var ErrNoTable = errors.New("the document has no table with rows")
 
-// byteOrderMark tells Excel that a file is UTF-8.
+// byteOrderMark makes Excel read a file as UTF-8.
 const byteOrderMark = "\ufeff"
 
-// CSV writes a table to w: UTF-8 with a byte order mark, commas, lines ended by CR and LF (RFC 4180), the titles of
-// the columns as the first line. Numbers stand as on paper ("1.234,5"). A cell that a spreadsheet would take for a
-// formula is led by an apostrophe, which makes it text.
+// CSV writes t to w as comma-separated UTF-8 with a byte order mark and CRLF
+// line endings (RFC 4180). The first line has the column titles. Numbers keep
+// their printed form, such as "1.234,5". A cell that a spreadsheet would treat
+// as a formula is prefixed with an apostrophe, which makes it text.
 //
-// A table that is no table is refused with [ErrColumns] or [ErrCells] before anything is written; any other error is
-// w's.
-func CSV(w io.Writer, t paper.Table) error { return separated(w, t, ',') }
+// If t is malformed, CSV returns [ErrColumns] or [ErrCells] and writes nothing.
+// Any other error comes from w.
+func CSV(w io.Writer, t paper.Table) error { return writeCSV(w, t, ',') }
 
-func separated(w io.Writer, t paper.Table, by rune) (err error) {
-	defer in("csv", &err)
+// writeCSV is like CSV, but it uses the given field separator.
+func writeCSV(w io.Writer, t paper.Table, separator rune) (err error) {
+	defer prefixError("csv", &err)
 	if err := checkTable(t); err != nil {
 		return err
 	}
@@ -34,17 +38,18 @@ func separated(w io.Writer, t paper.Table, by rune) (err error) {
 		return err
 	}
 	lines := csv.NewWriter(w) // keeps its first error for Flush
-	lines.UseCRLF, lines.Comma = true, by
+	lines.UseCRLF, lines.Comma = true, separator
 	cells := make([]string, len(t.Columns))
 	write := func(row []string) error {
 		for i, s := range row {
-			if cells[i] = clean(s); beginsFormula(cells[i]) {
+			cells[i] = cleanText(s)
+			if looksLikeFormula(cells[i]) {
 				cells[i] = "'" + cells[i]
 			}
 		}
 		return lines.Write(cells)
 	}
-	if err := write(titles(t)); err != nil {
+	if err := write(columnTitles(t)); err != nil {
 		return err
 	}
 	for _, row := range t.Rows {
@@ -56,25 +61,41 @@ func separated(w io.Writer, t paper.Table, by rune) (err error) {
 	return lines.Error()
 }
 
-// csvFiles are the tables of a Document, a file each: named after it, and after the table where it has several.
-func csvFiles(d paper.Document, o Office) []output {
-	by := ','
+// csvFiles returns one CSV file for each table of d that has content. The files
+// are named after d, and also after their tables if there are several.
+func csvFiles(d paper.Document, o Office) []outputFile {
+	separator := ','
 	if o.Spreadsheet {
-		by = rune(typographyOf(d).list[0])
+		separator = rune(typographyOf(d).listSeparator[0])
 	}
 	tables := dataTables(d)
-	files := make([]output, len(tables))
+	files := make([]outputFile, len(tables))
 	taken := map[string]bool{}
 	for i, t := range tables {
 		name := d.File
 		if len(tables) > 1 {
 			name += "-" + cmp.Or(Slug(t.name), strconv.Itoa(i+1))
 		}
-		if taken[name] { // captions that differ in signs alone
+		if taken[name] { // captions that differ only in punctuation or diacritics
 			name += fmt.Sprintf("-%d", i+1)
 		}
 		taken[name] = true
-		files[i] = output{name + ".csv", func(w io.Writer) error { return separated(w, t.Table, by) }}
+		files[i] = outputFile{name + ".csv", func(w io.Writer) error { return writeCSV(w, t.Table, separator) }}
 	}
 	return files
+}
+
+// looksLikeFormula reports whether a spreadsheet would treat s as a formula
+// when the file is opened or the cell is edited. A signed number is not a
+// formula.
+func looksLikeFormula(s string) bool {
+	if s == "" {
+		return false
+	}
+	for _, t := range []*typography{&vietnamese, &british} {
+		if _, number := t.parseNumber(s); number {
+			return false
+		}
+	}
+	return strings.ContainsAny(s[:1], "=+-@\t\r") || strings.ContainsRune("＝＋－＠−", firstRune(s))
 }

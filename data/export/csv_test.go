@@ -13,8 +13,8 @@ import (
 	"thuky/meeting/paper"
 )
 
-// hostile are cells that a spreadsheet would run, or take for something else.
-var hostile = []string{
+// hostileCells lists values that a spreadsheet would evaluate or misinterpret.
+var hostileCells = []string{
 	"=1+1", "+1+1", "-1+1", "@SUM(A1)", "=cmd|' /C calc'!A0", "=HYPERLINK(\"http://x\")", "＝1+1", "\t=1", "\r=1", "-",
 	"- Như trên", "'=1",
 	"a\n=1", "a,b", "\"q\"", "05", "1/2", "_x0041_",
@@ -22,13 +22,13 @@ var hostile = []string{
 
 func hostileTable() paper.Table {
 	t := paper.Table{Columns: []paper.Column{{Title: "=Tên"}, {Title: "Số"}}}
-	for i, s := range hostile {
+	for i, s := range hostileCells {
 		t.Rows = append(t.Rows, []string{s, strconv.Itoa(i)})
 	}
 	return t
 }
 
-func TestACSVReadsBackAndRunsNothing(t *testing.T) {
+func TestCSV_RoundTripsAndEscapesFormulas(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
 	if err := CSV(&b, hostileTable()); err != nil {
@@ -39,13 +39,13 @@ func TestACSVReadsBackAndRunsNothing(t *testing.T) {
 		t.Errorf("it begins %.20q", b.String())
 	}
 	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()
-	if err != nil || len(rows) != len(hostile)+1 {
+	if err != nil || len(rows) != len(hostileCells)+1 {
 		t.Fatalf("%d rows, %v", len(rows), err)
 	}
 	for i, row := range rows[1:] {
-		want := clean(hostile[i])
+		want := cleanText(hostileCells[i])
 		if row[0] != want && row[0] != "'"+want {
-			t.Errorf("%q is read as %q", hostile[i], row[0])
+			t.Errorf("%q is read as %q", hostileCells[i], row[0])
 		}
 		if strings.ContainsAny(row[0][:1], "=+-@\t\r＝") {
 			t.Errorf("%q would run", row[0])
@@ -53,16 +53,16 @@ func TestACSVReadsBackAndRunsNothing(t *testing.T) {
 	}
 }
 
-func TestANegativeNumberIsNoFormula(t *testing.T) {
+func TestLooksLikeFormula_IgnoresNegativeNumbers(t *testing.T) {
 	t.Parallel()
 	for _, s := range []string{"-2,5", "-1.000", "-5%", "1", ""} {
-		if beginsFormula(s) {
+		if looksLikeFormula(s) {
 			t.Errorf("%q is taken for a formula", s)
 		}
 	}
 }
 
-func TestNumbersAreReadAsAPaperWritesThem(t *testing.T) {
+func TestParseCommaDecimal_AcceptsOnlyPrintedForms(t *testing.T) {
 	t.Parallel()
 	for s, want := range map[string]float64{
 		"0":            0,
@@ -76,7 +76,7 @@ func TestNumbersAreReadAsAPaperWritesThem(t *testing.T) {
 		"100%":         1,
 		"0,5":          .5,
 	} {
-		f, ok := parseFigure(s)
+		f, ok := parseCommaDecimal(s)
 		if !ok || f.value() != want {
 			t.Errorf("%q is %v, %v", s, f, ok)
 		}
@@ -85,18 +85,18 @@ func TestNumbersAreReadAsAPaperWritesThem(t *testing.T) {
 		"", "-", "%", "05", "1,2,3", "1.23", "1.2345", "12345.678", "1,", ",5", "1 000", "1e3", "0x1", "Inf", "NaN",
 		"12/13", "1234567890123456", "١",
 	} {
-		if f, ok := parseFigure(s); ok {
+		if f, ok := parseCommaDecimal(s); ok {
 			t.Errorf("%q is the number %v", s, f)
 		}
 	}
 }
 
-func TestTablesThatSayNothingAreLeftOut(t *testing.T) {
+func TestDataTables_SkipsEmptyTables(t *testing.T) {
 	t.Parallel()
-	if got := dataTables(ballots()); len(got) != 1 || got[0].name != "Bảng 1" {
+	if got := dataTables(sampleBallots()); len(got) != 1 || got[0].name != "Bảng 1" {
 		t.Errorf("%+v", got)
 	}
-	if got := dataTables(proposal()); len(got) != 0 {
+	if got := dataTables(sampleProposal()); len(got) != 0 {
 		t.Errorf("%+v", got)
 	}
 	same := paper.Table{Caption: "A", Columns: make([]paper.Column, 1), Rows: [][]string{{"1"}}}
@@ -104,16 +104,18 @@ func TestTablesThatSayNothingAreLeftOut(t *testing.T) {
 	other.Rows = [][]string{{"2"}}
 	var names []string
 	empty := paper.Table{Columns: make([]paper.Column, 1), Rows: [][]string{{""}, {" "}}}
-	for _, got := range dataTables(paper.Document{Body: []paper.Block{same, paper.Table{Columns: make([]paper.Column, 1)}, empty, other, same}}) {
+	noRows := paper.Table{Columns: make([]paper.Column, 1)}
+	for _, got := range dataTables(paper.Document{Body: []paper.Block{same, noRows, empty, other, same}}) {
 		names = append(names, got.name)
 	}
-	if !slices.Equal(names, []string{"A", "A Bảng 2", "A Bảng 3"}) { // two votes may be answered alike
+	if !slices.Equal(names, []string{"A", "A Bảng 2", "A Bảng 3"}) { // two votes can have the same answers
 		t.Errorf("%q", names)
 	}
 }
 
-// Two roll calls with the same answers are two tables, each called by its motion.
-func TestVotesAnsweredAlikeAreTwoTables(t *testing.T) {
+// Two roll calls with the same answers are separate tables, each named after
+// its motion.
+func TestDataTables_KeepsIdenticalVotesSeparate(t *testing.T) {
 	t.Parallel()
 	answers := paper.Table{
 		Columns: []paper.Column{{Title: "Đơn vị"}, {Title: "Ý kiến"}}, Rows: [][]string{{"Vụ An", "Đồng ý"}},
@@ -127,30 +129,32 @@ func TestVotesAnsweredAlikeAreTwoTables(t *testing.T) {
 	for _, f := range csvFiles(d, Office{}) {
 		files = append(files, f.name)
 	}
-	if !slices.Equal(files, []string{"bien-ban-noi-dung-mot.csv", "bien-ban-noi-dung-hai.csv", "bien-ban-noi-dung-hai-bang-3.csv"}) {
+	want := []string{"bien-ban-noi-dung-mot.csv", "bien-ban-noi-dung-hai.csv", "bien-ban-noi-dung-hai-bang-3.csv"}
+	if !slices.Equal(files, want) {
 		t.Errorf("%q", files)
 	}
-	if sheets := opened(t, d).GetSheetList(); !slices.Equal(sheets, []string{"Nội dung một", "Nội dung hai", "Nội dung hai (2)"}) {
+	want = []string{"Nội dung một", "Nội dung hai", "Nội dung hai (2)"}
+	if sheets := openAsWorkbook(t, d).GetSheetList(); !slices.Equal(sheets, want) {
 		t.Errorf("%q", sheets)
 	}
 }
 
-func TestABrokenTableIsNoCSV(t *testing.T) {
+func TestCSV_ReportsErrors(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
 	if err := CSV(&b, paper.Table{}); !errors.Is(err, ErrColumns) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
-	if err := CSV(&narrow{room: 10_000}, many(10_000)); !errors.Is(err, errFull) {
+	if err := CSV(&limitedWriter{capacity: 10_000}, ballotLogTable(10_000)); !errors.Is(err, errFull) {
 		t.Errorf("%v", err)
 	}
-	if err := CSV(&narrow{}, many(1)); !errors.Is(err, errFull) {
+	if err := CSV(&limitedWriter{}, ballotLogTable(1)); !errors.Is(err, errFull) {
 		t.Errorf("%v", err)
 	}
 }
 
-// many is a log of n papers, of eight columns.
-func many(n int) paper.Table {
+// ballotLogTable returns an eight-column log of n ballot papers.
+func ballotLogTable(n int) paper.Table {
 	t := paper.Table{Caption: "Nhật ký nhập phiếu", Columns: []paper.Column{
 		{Title: "Phiếu"},
 		{Title: "Giờ"},
@@ -163,15 +167,15 @@ func many(n int) paper.Table {
 	}}
 	for i := range n {
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), "14:05:" + strconv.Itoa(10+i%50), units[i%len(units)], strconv.Itoa(i % 14),
-			strconv.Itoa(13 - i%14), shares[i%len(shares)], "x", "",
+			strconv.Itoa(i + 1), "14:05:" + strconv.Itoa(10+i%50), memberNames[i%len(memberNames)],
+			strconv.Itoa(i % 14), strconv.Itoa(13 - i%14), voteShares[i%len(voteShares)], "x", "",
 		})
 	}
 	return t
 }
 
 func BenchmarkCSV100000Rows(b *testing.B) {
-	t := many(100_000)
+	t := ballotLogTable(100_000)
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := CSV(io.Discard, t); err != nil {
@@ -180,7 +184,7 @@ func BenchmarkCSV100000Rows(b *testing.B) {
 	}
 }
 
-func TestSpreadsheetsGetTheDataOfATableThatIsLaidOut(t *testing.T) {
+func TestDataTables_PrefersDataToPrintedTable(t *testing.T) {
 	data := paper.Table{Columns: []paper.Column{{Title: "Tên", Width: 1}}, Rows: [][]string{{"An"}}}
 	printed := paper.Table{Columns: data.Columns, Rows: [][]string{{"CÁ NHÂN: 01"}, {"An"}}, Data: &data}
 	if got := dataTables(paper.Document{Body: []paper.Block{printed}}); len(got) != 1 || len(got[0].Rows) != 1 {

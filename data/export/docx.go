@@ -11,30 +11,33 @@ import (
 	"thuky/meeting/paper"
 )
 
-// DOCX writes d to w as an Office Open XML document (ECMA-376, transitional). The look is in named styles, so that an
-// office can restyle it. The same Document always gives the same bytes: the file carries no date.
+// DOCX writes d to w as an Office Open XML document (ECMA-376, transitional).
+// It formats with named styles, so that users can restyle the file. The file
+// has no timestamp, so the same Document always produces the same bytes.
 //
-// A Document that cannot be shown in full is refused with [ErrBlock], [ErrColumns] or [ErrCells] before anything is
-// written; any other error is w's.
+// If d is malformed, DOCX returns [ErrBlock], [ErrColumns] or [ErrCells] and
+// writes nothing. Any other error comes from w.
 func DOCX(w io.Writer, d paper.Document) (err error) {
-	defer in("docx", &err)
-	if err := check(d); err != nil {
+	defer prefixError("docx", &err)
+	if err := checkDocument(d); err != nil {
 		return err
 	}
 	z := zip.NewWriter(w)
-	x := docx{doc: d, page: pageOf(d)}
+	x := docxWriter{doc: d, page: pageLayoutOf(d)}
 	for _, p := range x.parts() {
-		// Word opens no archive whose times lie before 1980; the first day of that year says "no date".
+		// Word rejects archives dated before 1980, so use the first day of that
+		// year to mean "no date".
 		part, err := z.CreateHeader(&zip.FileHeader{
 			Name: p.name, Method: zip.Deflate, Modified: time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC),
 		})
 		if err != nil {
 			return fmt.Errorf("%s: %w", p.name, err)
 		}
-		// A bufio.Writer keeps its first error for Flush: nothing between here and there need look.
-		x.markup = markup{bufio.NewWriter(part)}
+		// A bufio.Writer returns its first error from Flush, so the writes need
+		// no checks.
+		x.wordMLWriter = wordMLWriter{bufio.NewWriter(part)}
 		if !strings.HasSuffix(p.name, ".png") {
-			x.put(xmlHead)
+			x.writeRaw(xmlDeclaration)
 		}
 		p.write(&x)
 		if err := x.Flush(); err != nil {
@@ -44,37 +47,40 @@ func DOCX(w io.Writer, d paper.Document) (err error) {
 	return z.Close()
 }
 
-// docx writes the parts of one Document.
-type docx struct {
-	markup
+// A docxWriter writes the parts of a DOCX file for one Document.
+type docxWriter struct {
+	wordMLWriter
 
 	doc  paper.Document
-	page page
+	page pageLayout
 }
 
-// docxPart is a file in the archive: its name, the type of what is in it, and what writes it.
+// A docxPart is a file in a DOCX archive, with its content type and the
+// function that writes it.
 type docxPart struct {
-	name, kind string
-	write      func(*docx)
+	name, contentType string
+	write             func(*docxWriter)
 }
 
-// parts are the files in the archive, in the order in which they are written.
-func (x *docx) parts() []docxPart {
-	running := x.running()
+// parts returns the files of the archive in the order in which they are
+// written.
+func (x *docxWriter) parts() []docxPart {
+	partName := x.headerOrFooter()
 	parts := []docxPart{
-		{"[Content_Types].xml", "", (*docx).contentTypes},
-		{"_rels/.rels", "", (*docx).packageRelations},
-		{"docProps/core.xml", packageTypes + "core-properties", (*docx).coreProperties},
-		{"docProps/app.xml", officeTypes + "extended-properties", (*docx).appProperties},
-		{"word/document.xml", officeTypes + "wordprocessingml.document.main", (*docx).document},
-		{"word/_rels/document.xml.rels", "", (*docx).documentRelations},
-		{"word/styles.xml", officeTypes + "wordprocessingml.styles", (*docx).styles},
-		{"word/settings.xml", officeTypes + "wordprocessingml.settings", (*docx).settings},
-		{"word/" + running + "1.xml", officeTypes + "wordprocessingml." + running, (*docx).firstRunning},
-		{"word/" + running + "2.xml", officeTypes + "wordprocessingml." + running, (*docx).laterRunning},
+		{"[Content_Types].xml", "", (*docxWriter).writeContentTypes},
+		{"_rels/.rels", "", (*docxWriter).writePackageRelationships},
+		{"docProps/core.xml", packageTypes + "core-properties", (*docxWriter).writeCoreProperties},
+		{"docProps/app.xml", officeTypes + "extended-properties", (*docxWriter).writeAppProperties},
+		{"word/document.xml", officeTypes + "wordprocessingml.document.main", (*docxWriter).writeDocument},
+		{"word/_rels/document.xml.rels", "", (*docxWriter).writeDocumentRelationships},
+		{"word/styles.xml", officeTypes + "wordprocessingml.styles", (*docxWriter).writeStyles},
+		{"word/settings.xml", officeTypes + "wordprocessingml.settings", (*docxWriter).writeSettings},
+		{"word/" + partName + "1.xml", officeTypes + "wordprocessingml." + partName, (*docxWriter).writeFirstHeaderFooter},
+		{"word/" + partName + "2.xml", officeTypes + "wordprocessingml." + partName, (*docxWriter).writeLaterHeaderFooter},
 	}
 	if x.doc.Logo != nil {
-		parts = append(parts, docxPart{"word/media/logo.png", "", func(x *docx) { x.put(string(x.doc.Logo)) }})
+		writeImage := func(x *docxWriter) { x.writeRaw(string(x.doc.Logo)) }
+		parts = append(parts, docxPart{"word/media/logo.png", "", writeImage})
 	}
 	return parts
 }

@@ -2,68 +2,75 @@ package export
 
 import "thuky/meeting/paper"
 
-// document writes the main part: everything on the page but the page number.
-func (x *docx) document() {
-	x.put(`<w:document ` + wordSpace + ` xmlns:r="` + officeRelations + `"><w:body>` + "\n")
-	if headedDraft(x.doc) {
-		x.draftMark()
+// writeDocument writes the main part, which has everything except the headers
+// and footers.
+func (x *docxWriter) writeDocument() {
+	x.writeRaw(`<w:document ` + wordNamespace + ` xmlns:r="` + officeRelations + `"><w:body>` + "\n")
+	if showsDraftMark(x.doc) {
+		x.writeDraftMark()
 	}
-	x.logo()
-	x.letterhead()
-	x.column(textColumn{x.page.room(), titleLines(x.doc)})
-	x.signedBody()
-	x.section()
-	x.put(`</w:body></w:document>`)
+	x.writeLogo()
+	x.writeLetterhead()
+	x.writeColumn(textColumn{x.page.textWidth(), titleLines(x.doc)})
+	x.writeBodyAndClosing()
+	x.writeSectionProperties()
+	x.writeRaw(`</w:body></w:document>`)
 }
 
-// signedBody writes the body and the closing; a table that stays with the signatures has all that follows it in its last row.
-func (x *docx) signedBody() {
-	stays := staysWithNext(x.doc)
+// writeBodyAndClosing writes the body, the signatures and the recipients. If a
+// table must stay with the signatures, everything after it goes into an extra
+// row of that table.
+func (x *docxWriter) writeBodyAndClosing() {
+	keep := keepWithNextFlags(x.doc)
 	for i, b := range x.doc.Body {
-		if t, ok := b.(paper.Table); ok && stays[i] {
-			x.table(t, true, x.doc.Body[i+1:]...)
+		if t, ok := b.(paper.Table); ok && keep[i] {
+			x.writeTable(t, true, x.doc.Body[i+1:]...)
 			return
 		}
-		x.block(b, stays[i])
+		x.writeBlock(b, keep[i])
 	}
-	x.closing()
+	x.writeClosing()
 }
 
-// block writes one block of the body; stay keeps it on the page of what follows.
-func (x *docx) block(b paper.Block, stay bool) {
+// writeBlock writes one block of the body. If keepNext is true, the block stays
+// on the same page as the next.
+func (x *docxWriter) writeBlock(b paper.Block, keepNext bool) {
 	switch b := b.(type) {
 	case paper.Heading:
-		x.line(para{style: headingStyle(b.Level)}, b.Text) // which stays with what follows
+		x.writePlainParagraph(paragraphProps{style: headingStyle(b.Level)}, b.Text) // the style sets keepNext
 	case paper.Paragraph:
 		style := styleBody
 		if b.Center {
 			style = styleCentred
 		}
-		x.paragraph(para{style: style, keepNext: stay}, b.Runs...)
+		x.writeParagraph(paragraphProps{style: style, keepNext: keepNext}, b.Runs...)
 	case paper.Item:
-		x.paragraph(para{style: styleItem, keepNext: stay}, append([]paper.Run{{Text: x.page.look.dash}}, b.Runs...)...)
+		runs := append([]paper.Run{{Text: x.page.typography.bullet}}, b.Runs...)
+		x.writeParagraph(paragraphProps{style: styleItem, keepNext: keepNext}, runs...)
 	case paper.Table:
-		x.table(b, false) // signedBody writes the one that has the closing in it
+		x.writeTable(b, false) // writeBodyAndClosing handles a table that contains the closing
 	case paper.Sheet:
-		x.sheet(b)
+		x.writeBallotSheet(b)
 	case paper.Plate:
-		x.plate(b)
+		x.writeNamePlate(b)
 	case paper.Break:
-		x.paragraph(para{style: styleNewPage, newPage: true})
+		x.writeParagraph(paragraphProps{style: styleNewPage, newPage: true})
 	}
 }
 
-// section writes the properties of the only section: the headers or footers first, as the schema has it (CT_SectPr).
-func (x *docx) section() {
+// writeSectionProperties writes the properties of the document's only section.
+// The schema (CT_SectPr) requires the header or footer references to come
+// first.
+func (x *docxWriter) writeSectionProperties() {
 	orientation := ""
 	if x.page.landscape() {
 		orientation = ` w:orient="landscape"`
 	}
-	x.put(`<w:sectPr><w:` + x.running() + `Reference w:type="first" r:id="` + firstRunningID + `"/>`)
-	x.put(`<w:` + x.running() + `Reference w:type="default" r:id="` + runningID + `"/>`)
-	x.putf(`<w:pgSz w:w="%d" w:h="%d"%s/>`, twips(x.page.width), twips(x.page.height), orientation)
-	edge := twips(x.page.look.edge / x.page.look.margins.top * x.page.top)
-	x.putf(`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/>`,
-		twips(x.page.top), twips(x.page.right), twips(x.page.bottom), twips(x.page.left), edge, edge)
-	x.put(`<w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr>`)
+	x.writeRaw(`<w:sectPr><w:` + x.headerOrFooter() + `Reference w:type="first" r:id="` + firstHeaderFooterID + `"/>`)
+	x.writeRaw(`<w:` + x.headerOrFooter() + `Reference w:type="default" r:id="` + laterHeaderFooterID + `"/>`)
+	x.writeRawf(`<w:pgSz w:w="%d" w:h="%d"%s/>`, mmToTwips(x.page.width), mmToTwips(x.page.height), orientation)
+	edge := mmToTwips(x.page.typography.headerFooterOffset / x.page.typography.margins.top * x.page.top)
+	x.writeRawf(`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/>`,
+		mmToTwips(x.page.top), mmToTwips(x.page.right), mmToTwips(x.page.bottom), mmToTwips(x.page.left), edge, edge)
+	x.writeRaw(`<w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr>`)
 }

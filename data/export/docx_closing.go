@@ -2,54 +2,60 @@ package export
 
 import "thuky/meeting/paper"
 
-// closing writes the signatures and the receivers. With several signatures, as in minutes (NĐ 30/2020/NĐ-CP,
-// Phụ lục III, Mẫu 1.9), the receivers stand below; beside a single one, they stand on its left.
-func (x *docx) closing() {
-	signatory := func(s paper.Signature) func() { return func() { x.signature(s) } }
-	rows := closingRows(x.doc, signatory, x.receivers, func() { x.line(para{style: styleHint, keepNext: true}, "") })
-	for i, places := range rows {
-		x.signatureRow(places, i < len(rows)-1)
+// writeClosing writes the signatures and the recipients. The recipients go to
+// the left of a single signature, or below several, as in minutes (NĐ
+// 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9).
+func (x *docxWriter) writeClosing() {
+	signatureCell := func(s paper.Signature) func() { return func() { x.writeSignature(s) } }
+	emptyCell := func() { x.writePlainParagraph(paragraphProps{style: styleHint, keepNext: true}, "") }
+	rows := closingRows(x.doc, signatureCell, x.writeRecipients, emptyCell)
+	for i, cells := range rows {
+		x.writeSignatureRow(cells, i < len(rows)-1)
 	}
 	if len(rows) == 0 {
-		x.receivers()
+		x.writeRecipients()
 	}
 }
 
-// signatureRow writes places side by side in a table without borders that stays on one page; further ones follow, or the
-// receivers in a row of their own.
-func (x *docx) signatureRow(places []func(), further bool) {
-	columns := make([]paper.Column, len(places))
-	widths := columnWidths(columns, twips(x.page.room()))
+// writeSignatureRow writes cells side by side in a borderless table that stays
+// on one page. If moreRows is false, it adds a row for any recipients that go
+// below the signatures.
+func (x *docxWriter) writeSignatureRow(cells []func(), moreRows bool) {
+	columns := make([]paper.Column, len(cells))
+	widths := columnWidths(columns, mmToTwips(x.page.textWidth()))
 	x.openTable(styleFrame, widths)
 	x.openRow(false, 0)
-	for i, write := range places {
-		x.openCell(widths[i], x.page.look.signed)
+	for i, write := range cells {
+		x.openCell(widths[i], x.page.typography.signatureAlign)
 		write()
 		x.closeCell()
 	}
 	x.closeRow()
-	if further {
+	if moreRows {
 		x.closeTable(true)
 		return
 	}
-	if receiversBelow(x.doc) {
-		x.frameRow(widths, x.receivers)
+	if recipientsBelowSignatures(x.doc) {
+		x.writeSpanningRow(widths, x.writeRecipients)
 	}
-	x.closeLast()
+	x.closeFinalTable()
 }
 
-// signature writes a signatory's place, which stays on one page, and with the receivers where they follow.
-func (x *docx) signature(s paper.Signature) {
+// writeSignature writes a signature block. The block stays on one page, with
+// the recipients if they follow it.
+func (x *docxWriter) writeSignature(s paper.Signature) {
 	lines := signatureLines(s)
 	for i, l := range lines {
-		x.line(para{style: l.style, keepNext: i < len(lines)-1 || receiversBelow(x.doc)}, l.text)
+		keepNext := i < len(lines)-1 || recipientsBelowSignatures(x.doc)
+		x.writePlainParagraph(paragraphProps{style: l.style, keepNext: keepNext}, l.text)
 	}
 }
 
-// receivers writes the list of receivers, which stays on one page.
-func (x *docx) receivers() {
-	lines := sentToLines(x.doc)
+// writeRecipients writes the list of recipients, which stays on one page.
+func (x *docxWriter) writeRecipients() {
+	lines := recipientLines(x.doc)
 	for i, l := range lines {
-		x.line(para{style: l.style, keepNext: l.style == styleReceivers && i < len(lines)-1}, l.text)
+		keepNext := l.style == styleRecipients && i < len(lines)-1
+		x.writePlainParagraph(paragraphProps{style: l.style, keepNext: keepNext}, l.text)
 	}
 }

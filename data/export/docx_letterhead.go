@@ -1,33 +1,36 @@
 package export
 
-// draftMark writes that it is a draft, in a box that fits the words, above all else.
-func (x *docx) draftMark() {
-	const border = 6.0 // points between the words and the box, as in the style
-	room := points(x.page.room())
-	x.line(para{
-		style: styleDraft, left: border * twipsPerPoint,
-		right: int((room - border - timesBold.width(x.page.look.draft, float64(x.page.look.body)) - play) * twipsPerPoint),
-	}, x.page.look.draft)
+// writeDraftMark writes the draft mark in a box that fits its text.
+func (x *docxWriter) writeDraftMark() {
+	const border = 6.0 // points between the text and the box, as in the style
+	maxWidth := mmToPoints(x.page.textWidth())
+	markWidth := timesBold.width(x.page.typography.draftMark, float64(x.page.typography.bodySize))
+	x.writePlainParagraph(paragraphProps{
+		style: styleDraft,
+		left:  border * twipsPerPoint,
+		right: int((maxWidth - border - markWidth - widthSlack) * twipsPerPoint),
+	}, x.page.typography.draftMark)
 }
 
-// letterhead writes columns side by side as a table without borders.
-func (x *docx) letterhead() {
+// writeLetterhead writes the letterhead, as a borderless table if it has
+// several columns.
+func (x *docxWriter) writeLetterhead() {
 	rows := letterheadRows(x.doc)
 	if len(rows) == 0 {
 		return
 	}
 	if len(rows[0]) == 1 {
-		x.column(rows[0][0])
+		x.writeColumn(rows[0][0])
 		return
 	}
-	x.openTable(styleFrame, all(rows[0], func(c textColumn) int { return twips(c.width) }))
+	x.openTable(styleFrame, mapSlice(rows[0], func(c textColumn) int { return mmToTwips(c.width) }))
 	for i, row := range rows {
 		x.openRow(false, 0)
 		for j, c := range row {
-			x.openCell(twips(c.width), "")
-			x.column(c)
+			x.openCell(mmToTwips(c.width), "")
+			x.writeColumn(c)
 			if i == 0 && j == 0 && x.doc.Letterhead.Agency == "" { // a cell needs a paragraph
-				x.line(para{style: styleAgency}, "")
+				x.writePlainParagraph(paragraphProps{style: styleAgency}, "")
 			}
 			x.closeCell()
 		}
@@ -36,22 +39,23 @@ func (x *docx) letterhead() {
 	x.closeTable(true)
 }
 
-// column writes lines one below the other. The indents that balance a line are the paragraph's own.
-func (x *docx) column(c textColumn) {
-	room := points(c.width)
+// writeColumn writes the lines of c. It balances a line by indenting its
+// paragraph on both sides.
+func (x *docxWriter) writeColumn(c textColumn) {
+	maxWidth := mmToPoints(c.width)
 	for _, l := range c.lines {
-		p := para{style: l.style, after: int(l.after * twipsPerPoint)}
+		p := paragraphProps{style: l.style, after: int(l.spaceAfter * twipsPerPoint)}
 		if l.style == styleRule {
-			x.rule(l.length, room, p.after)
+			x.writeRule(l.length, maxWidth, p.after)
 			continue
 		}
 		if l.balanced {
-			l.text = clean(l.text)
-			if widest, broken := x.page.look.measure(l, room); broken {
-				side := max(int((room-widest-play)/2*twipsPerPoint), 0)
+			l.text = cleanText(l.text)
+			if widest, wraps := x.page.typography.measureBalanced(l, maxWidth); wraps {
+				side := max(int((maxWidth-widest-widthSlack)/2*twipsPerPoint), 0)
 				p.left, p.right = side, side
 			}
 		}
-		x.line(p, l.text)
+		x.writePlainParagraph(p, l.text)
 	}
 }

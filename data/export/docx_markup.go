@@ -9,146 +9,155 @@ import (
 )
 
 const (
-	xmlHead   = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
-	wordSpace = `xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"`
+	xmlDeclaration = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
+	wordNamespace  = `xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"`
 )
 
-// markup writes WordprocessingML. Its errors wait in the bufio.Writer until Flush.
-type markup struct{ *bufio.Writer }
+// A wordMLWriter writes WordprocessingML. Write errors are returned by Flush.
+type wordMLWriter struct{ *bufio.Writer }
 
-// put writes markup as it stands.
-func (m markup) put(s string) { _, _ = m.WriteString(s) }
+// writeRaw writes s without escaping it.
+func (m wordMLWriter) writeRaw(s string) { _, _ = m.WriteString(s) }
 
-// putf writes markup with numbers and names of our own in it, never text from outside.
-func (m markup) putf(format string, args ...any) { _, _ = fmt.Fprintf(m, format, args...) }
+// writeRawf formats and writes markup without escaping it. The arguments must
+// never include user text.
+func (m wordMLWriter) writeRawf(format string, args ...any) { _, _ = fmt.Fprintf(m, format, args...) }
 
 var xmlEscape = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;")
 
-// text writes any text as character data.
-func (m markup) text(s string) { _, _ = xmlEscape.WriteString(m, clean(s)) }
+// writeEscaped writes s as XML character data.
+func (m wordMLWriter) writeEscaped(s string) { _, _ = xmlEscape.WriteString(m, cleanText(s)) }
 
-// para is a paragraph's style, and what a single paragraph has of its own. Lengths are in twips.
-type para struct {
+// paragraphProps holds a paragraph's style and the properties that override it.
+// Lengths are in twips.
+type paragraphProps struct {
 	style       string
-	keepNext    bool // on the page of the next paragraph
-	newPage     bool // at the top of a page of its own
-	after       int  // space below; 0 leaves it to the style
+	keepNext    bool // keep on the same page as the next paragraph
+	newPage     bool // start a new page
+	after       int  // space below; 0 uses the style's
 	left, right int  // indents
 	align       string
 }
 
-// paragraph writes a paragraph of runs. The order of its properties is the schema's (CT_PPr).
-func (m markup) paragraph(p para, runs ...paper.Run) {
-	m.putf(`<w:p><w:pPr><w:pStyle w:val="%s"/>`, p.style)
+// writeParagraph writes a paragraph of runs, with its properties in schema
+// order (CT_PPr).
+func (m wordMLWriter) writeParagraph(p paragraphProps, runs ...paper.Run) {
+	m.writeRawf(`<w:p><w:pPr><w:pStyle w:val="%s"/>`, p.style)
 	if p.keepNext {
-		m.put(`<w:keepNext/>`)
+		m.writeRaw(`<w:keepNext/>`)
 	}
 	if p.newPage {
-		m.put(`<w:pageBreakBefore/>`)
+		m.writeRaw(`<w:pageBreakBefore/>`)
 	}
 	if p.after != 0 {
-		m.putf(`<w:spacing w:after="%d"/>`, p.after)
+		m.writeRawf(`<w:spacing w:after="%d"/>`, p.after)
 	}
 	if p.left != 0 || p.right != 0 {
-		m.putf(`<w:ind w:left="%d" w:right="%d"/>`, p.left, p.right)
+		m.writeRawf(`<w:ind w:left="%d" w:right="%d"/>`, p.left, p.right)
 	}
 	if p.align != "" {
-		m.putf(`<w:jc w:val="%s"/>`, p.align)
+		m.writeRawf(`<w:jc w:val="%s"/>`, p.align)
 	}
-	m.put(`</w:pPr>`)
+	m.writeRaw(`</w:pPr>`)
 	for _, r := range runs {
-		m.run(r)
+		m.writeRun(r)
 	}
-	m.put("</w:p>\n")
+	m.writeRaw("</w:p>\n")
 }
 
-// line writes a paragraph of plain text.
-func (m markup) line(p para, s string) { m.paragraph(p, paper.Run{Text: s}) }
+// writePlainParagraph writes a paragraph of unformatted text.
+func (m wordMLWriter) writePlainParagraph(p paragraphProps, s string) {
+	m.writeParagraph(p, paper.Run{Text: s})
+}
 
-// run writes a stretch of text; a '\n' in it becomes a line break.
-func (m markup) run(r paper.Run) {
+// writeRun writes a run of text. Each '\n' becomes a line break.
+func (m wordMLWriter) writeRun(r paper.Run) {
 	if r.Text == "" {
 		return
 	}
-	m.put(`<w:r>`)
+	m.writeRaw(`<w:r>`)
 	switch {
 	case r.Bold && r.Italic:
-		m.put(`<w:rPr><w:b/><w:bCs/><w:i/><w:iCs/></w:rPr>`)
+		m.writeRaw(`<w:rPr><w:b/><w:bCs/><w:i/><w:iCs/></w:rPr>`)
 	case r.Bold:
-		m.put(`<w:rPr><w:b/><w:bCs/></w:rPr>`)
+		m.writeRaw(`<w:rPr><w:b/><w:bCs/></w:rPr>`)
 	case r.Italic:
-		m.put(`<w:rPr><w:i/><w:iCs/></w:rPr>`)
+		m.writeRaw(`<w:rPr><w:i/><w:iCs/></w:rPr>`)
 	}
-	broken := false
-	for s := range strings.SplitSeq(clean(r.Text), "\n") {
-		if broken {
-			m.put(`<w:br/>`)
+	needsBreak := false
+	for s := range strings.SplitSeq(cleanText(r.Text), "\n") {
+		if needsBreak {
+			m.writeRaw(`<w:br/>`)
 		}
-		m.put(`<w:t xml:space="preserve">`)
-		m.text(s)
-		m.put(`</w:t>`)
-		broken = true
+		m.writeRaw(`<w:t xml:space="preserve">`)
+		m.writeEscaped(s)
+		m.writeRaw(`</w:t>`)
+		needsBreak = true
 	}
-	m.put(`</w:r>`)
+	m.writeRaw(`</w:r>`)
 }
 
-// openTable begins a table of fixed layout, its columns' widths in twips.
-func (m markup) openTable(style string, widths []int) {
+// openTable starts a fixed-layout table with the given column widths, in twips.
+func (m wordMLWriter) openTable(style string, widths []int) {
 	sum := 0
 	for _, w := range widths {
 		sum += w
 	}
-	m.putf(`<w:tbl><w:tblPr><w:tblStyle w:val="%s"/><w:tblW w:w="%d" w:type="dxa"/>`, style, sum)
-	m.put(`<w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid>`)
+	m.writeRawf(`<w:tbl><w:tblPr><w:tblStyle w:val="%s"/><w:tblW w:w="%d" w:type="dxa"/>`, style, sum)
+	m.writeRaw(`<w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid>`)
 	for _, w := range widths {
-		m.putf(`<w:gridCol w:w="%d"/>`, w)
+		m.writeRawf(`<w:gridCol w:w="%d"/>`, w)
 	}
-	m.put("</w:tblGrid>\n")
+	m.writeRaw("</w:tblGrid>\n")
 }
 
-// closeTable ends a table. Word repairs a file whose table ends the text and joins tables that touch: a low empty
-// paragraph follows every one.
-func (m markup) closeTable(keepNext bool) {
-	m.put("</w:tbl>\n")
-	m.paragraph(para{style: styleAfterTable, keepNext: keepNext})
+// closeTable ends a table and adds a short empty paragraph. Without it, Word
+// would merge adjacent tables, and would report a file that ends in a table as
+// damaged.
+func (m wordMLWriter) closeTable(keepNext bool) {
+	m.writeRaw("</w:tbl>\n")
+	m.writeParagraph(paragraphProps{style: styleAfterTable, keepNext: keepNext})
 }
 
-// closeLast is closeTable where nothing follows: as low as can be, or a page that is just full would be followed by an
-// empty one.
-func (m markup) closeLast() {
-	m.put("</w:tbl>\n")
-	m.paragraph(para{style: styleEnd})
+// closeFinalTable is like closeTable for the end of a document. Its paragraph
+// is as short as possible, so that a full page is not followed by an empty one.
+func (m wordMLWriter) closeFinalTable() {
+	m.writeRaw("</w:tbl>\n")
+	m.writeParagraph(paragraphProps{style: styleEnd})
 }
 
-// openRow begins a row that never splits between pages, at least so many twips high; a head repeats on every page.
-func (m markup) openRow(head bool, height int) {
-	m.put(`<w:tr><w:trPr><w:cantSplit/>`)
+// openRow starts a row that is at least height twips high and never splits
+// across pages. A header row repeats on every page.
+func (m wordMLWriter) openRow(isHeader bool, height int) {
+	m.writeRaw(`<w:tr><w:trPr><w:cantSplit/>`)
 	if height > 0 {
-		m.putf(`<w:trHeight w:val="%d" w:hRule="atLeast"/>`, height)
+		m.writeRawf(`<w:trHeight w:val="%d" w:hRule="atLeast"/>`, height)
 	}
-	if head {
-		m.put(`<w:tblHeader/>`)
+	if isHeader {
+		m.writeRaw(`<w:tblHeader/>`)
 	}
-	m.put("</w:trPr>\n")
+	m.writeRaw("</w:trPr>\n")
 }
 
-func (m markup) closeRow() { m.put("</w:tr>\n") }
+func (m wordMLWriter) closeRow() { m.writeRaw("</w:tr>\n") }
 
-// openCell begins a cell, its width in twips, and where in its height the text stands if not as the table has it; the caller
-// puts at least one paragraph in it.
-func (m markup) openCell(width int, upright string) {
-	m.putf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, width)
-	if upright != "" {
-		m.putf(`<w:vAlign w:val="%s"/>`, upright)
+// openCell starts a cell that is width twips wide. If verticalAlign is not
+// empty, it overrides the table's alignment. The caller must write at least one
+// paragraph in the cell.
+func (m wordMLWriter) openCell(width int, verticalAlign string) {
+	m.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, width)
+	if verticalAlign != "" {
+		m.writeRawf(`<w:vAlign w:val="%s"/>`, verticalAlign)
 	}
-	m.put(`</w:tcPr>`)
+	m.writeRaw(`</w:tcPr>`)
 }
 
-func (m markup) closeCell() { m.put("</w:tc>\n") }
+func (m wordMLWriter) closeCell() { m.writeRaw("</w:tc>\n") }
 
-// rule writes the line under a line of text: an empty paragraph, a few points high, with a border below. Length and
-// room, in points, give the indents that centre it.
-func (m markup) rule(length, room float64, after int) {
-	side := int((room - min(length, room)) / 2 * twipsPerPoint)
-	m.paragraph(para{style: styleRule, keepNext: true, after: after, left: side, right: side})
+// writeRule writes a horizontal rule as a short empty paragraph with a bottom
+// border. The rule is length points long, and centred in a column of maxWidth
+// points.
+func (m wordMLWriter) writeRule(length, maxWidth float64, after int) {
+	side := int((maxWidth - min(length, maxWidth)) / 2 * twipsPerPoint)
+	m.writeParagraph(paragraphProps{style: styleRule, keepNext: true, after: after, left: side, right: side})
 }

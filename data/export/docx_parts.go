@@ -6,140 +6,153 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Names of the Open Packaging Conventions (ECMA-376, part 2).
+// Identifiers for the Open Packaging Conventions (ECMA-376, part 2).
 const (
 	officeRelations  = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 	packageRelations = "http://schemas.openxmlformats.org/package/2006/relationships"
 	officeTypes      = "application/vnd.openxmlformats-officedocument."
 	packageTypes     = "application/vnd.openxmlformats-package."
 
-	firstRunningID = "rId3"
-	runningID      = "rId4"
+	firstHeaderFooterID = "rId3"
+	laterHeaderFooterID = "rId4"
 )
 
-func (x *docx) contentTypes() {
-	x.put(`<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">`)
-	x.put(`<Default Extension="rels" ContentType="` + packageTypes + `relationships+xml"/>`)
-	x.put(`<Default Extension="xml" ContentType="application/xml"/>`)
+func (x *docxWriter) writeContentTypes() {
+	x.writeRaw(`<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">`)
+	x.writeRaw(`<Default Extension="rels" ContentType="` + packageTypes + `relationships+xml"/>`)
+	x.writeRaw(`<Default Extension="xml" ContentType="application/xml"/>`)
 	if x.doc.Logo != nil {
-		x.put(`<Default Extension="png" ContentType="image/png"/>`)
+		x.writeRaw(`<Default Extension="png" ContentType="image/png"/>`)
 	}
 	for _, p := range x.parts() {
-		if p.kind != "" {
-			x.put(`<Override PartName="/` + p.name + `" ContentType="` + p.kind + `+xml"/>`)
+		if p.contentType != "" {
+			x.writeRaw(`<Override PartName="/` + p.name + `" ContentType="` + p.contentType + `+xml"/>`)
 		}
 	}
-	x.put(`</Types>`)
+	x.writeRaw(`</Types>`)
 }
 
-// relation is one relationship of the package or of the main part.
-type relation struct{ id, kind, target string }
+// A relationship links the package or its main part to another part.
+type relationship struct{ id, kind, target string }
 
-func (x *docx) relations(all []relation) {
-	x.put(`<Relationships xmlns="` + packageRelations + `">`)
-	for _, r := range all {
-		x.put(`<Relationship Id="` + r.id + `" Type="` + r.kind + `" Target="` + r.target + `"/>`)
+func (x *docxWriter) writeRelationships(relationships []relationship) {
+	x.writeRaw(`<Relationships xmlns="` + packageRelations + `">`)
+	for _, r := range relationships {
+		x.writeRaw(`<Relationship Id="` + r.id + `" Type="` + r.kind + `" Target="` + r.target + `"/>`)
 	}
-	x.put(`</Relationships>`)
+	x.writeRaw(`</Relationships>`)
 }
 
-func (x *docx) packageRelations() {
-	x.relations([]relation{
+func (x *docxWriter) writePackageRelationships() {
+	x.writeRelationships([]relationship{
 		{"rId1", officeRelations + "/officeDocument", "word/document.xml"},
 		{"rId2", packageRelations + "/metadata/core-properties", "docProps/core.xml"},
 		{"rId3", officeRelations + "/extended-properties", "docProps/app.xml"},
 	})
 }
 
-func (x *docx) documentRelations() {
-	all := []relation{
+func (x *docxWriter) writeDocumentRelationships() {
+	relationships := []relationship{
 		{"rId1", officeRelations + "/styles", "styles.xml"},
 		{"rId2", officeRelations + "/settings", "settings.xml"},
-		{firstRunningID, officeRelations + "/" + x.running(), x.running() + "1.xml"},
-		{runningID, officeRelations + "/" + x.running(), x.running() + "2.xml"},
+		{firstHeaderFooterID, officeRelations + "/" + x.headerOrFooter(), x.headerOrFooter() + "1.xml"},
+		{laterHeaderFooterID, officeRelations + "/" + x.headerOrFooter(), x.headerOrFooter() + "2.xml"},
 	}
 	if x.doc.Logo != nil {
-		all = append(all, relation{logoID, officeRelations + "/image", "media/logo.png"})
+		relationships = append(relationships, relationship{logoID, officeRelations + "/image", "media/logo.png"})
 	}
-	x.relations(all)
+	x.writeRelationships(relationships)
 }
 
-// coreProperties names the paper, its language and its maker. It leaves the dates out: the record has them, and the
-// same paper is to give the same bytes on any day.
-func (x *docx) coreProperties() {
-	x.put(`<cp:coreProperties xmlns:cp="http://schemas.openxmlformats.org/package/2006/metadata/core-properties"` +
+// writeCoreProperties writes the document's title, creator and language. It
+// omits dates, so that a document produces the same bytes on any day. The
+// meeting record has the dates.
+func (x *docxWriter) writeCoreProperties() {
+	x.writeRaw(`<cp:coreProperties xmlns:cp="http://schemas.openxmlformats.org/package/2006/metadata/core-properties"` +
 		` xmlns:dc="http://purl.org/dc/elements/1.1/"><dc:title>`)
-	x.text(title(x.doc))
-	x.put(`</dc:title><dc:creator>` + creator + `</dc:creator><dc:language>` + x.page.look.language + `</dc:language>` +
-		`</cp:coreProperties>`)
+	x.writeEscaped(documentTitle(x.doc))
+	x.writeRawf(`</dc:title><dc:creator>%s</dc:creator>`, creator)
+	x.writeRawf(`<dc:language>%s</dc:language></cp:coreProperties>`, x.page.typography.language)
 }
 
-func (x *docx) appProperties() {
-	x.put(`<Properties xmlns="http://schemas.openxmlformats.org/officeDocument/2006/extended-properties">` +
+func (x *docxWriter) writeAppProperties() {
+	x.writeRaw(`<Properties xmlns="http://schemas.openxmlformats.org/officeDocument/2006/extended-properties">` +
 		`<Application>` + creator + `</Application></Properties>`)
 }
 
-func (x *docx) settings() {
-	x.put(`<w:settings ` + wordSpace + `><w:zoom w:percent="100"/>`)
-	x.putf(`<w:defaultTabStop w:val="%d"/>`, twips(firstLine))
-	x.put(`<w:characterSpacingControl w:val="doNotCompress"/><w:compat>` +
-		// A line that ends in a break is not stretched to the right margin.
+func (x *docxWriter) writeSettings() {
+	x.writeRaw(`<w:settings ` + wordNamespace + `><w:zoom w:percent="100"/>`)
+	x.writeRawf(`<w:defaultTabStop w:val="%d"/>`, mmToTwips(firstLineIndent))
+	x.writeRaw(`<w:characterSpacingControl w:val="doNotCompress"/><w:compat>` +
+		// Do not justify a line that ends in a manual break.
 		`<w:doNotExpandShiftReturn/>` +
-		// The layout of Word 2013 and later; without it Word opens the file in compatibility mode.
+		// Use the layout of Word 2013 and later. Otherwise Word opens the file
+		// in compatibility mode.
 		`<w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/>` +
-		`</w:compat><w:themeFontLang w:val="` + x.page.look.language + `"/><w:decimalSymbol w:val="` +
-		x.page.look.decimal + `"/>` +
-		`<w:listSeparator w:val="` + x.page.look.list + `"/></w:settings>`)
+		`</w:compat>`)
+	x.writeRawf(`<w:themeFontLang w:val="%s"/>`, x.page.typography.language)
+	x.writeRawf(`<w:decimalSymbol w:val="%s"/>`, x.page.typography.decimalSeparator)
+	x.writeRawf(`<w:listSeparator w:val="%s"/></w:settings>`, x.page.typography.listSeparator)
 }
 
-// running is where the number of the page stands, as Word calls it: "header" or "footer".
-func (x *docx) running() string { return strings.ToLower(x.page.look.running) }
+// headerOrFooter returns Word's name for the part with the page number:
+// "header" or "footer".
+func (x *docxWriter) headerOrFooter() string {
+	return strings.ToLower(x.page.typography.headerFooterStyle)
+}
 
-// openRunning begins a header or footer and its only paragraph, as low as can be where the margin is narrow: what does not
-// fit into it pushes the text away.
-func (x *docx) openRunning() {
-	style := x.page.look.running
-	if edged(x.doc) {
+// openHeaderFooter starts a header or footer and its only paragraph. On pages
+// with narrow margins the paragraph is as short as possible, because it would
+// otherwise displace the body.
+func (x *docxWriter) openHeaderFooter() {
+	style := x.page.typography.headerFooterStyle
+	if isCutOrFolded(x.doc) {
 		style = styleEnd
 	}
-	x.put(`<w:` + runningTags[x.page.look.running] + ` ` + wordSpace + `><w:p><w:pPr><w:pStyle w:val="` + style +
-		`"/></w:pPr>`)
+	x.writeRawf(`<w:%s %s><w:p><w:pPr><w:pStyle w:val="%s"/></w:pPr>`,
+		headerFooterTags[x.page.typography.headerFooterStyle], wordNamespace, style)
 }
 
-func (x *docx) closeRunning() { x.put(`</w:p></w:` + runningTags[x.page.look.running] + `>`) }
+func (x *docxWriter) closeHeaderFooter() {
+	x.writeRaw(`</w:p></w:` + headerFooterTags[x.page.typography.headerFooterStyle] + `>`)
+}
 
-// runningTags are the elements that a header and a footer are written as.
-var runningTags = map[string]string{styleHeader: "hdr", styleFooter: "ftr"}
+// headerFooterTags maps the header and footer styles to their root elements.
+var headerFooterTags = map[string]string{styleHeader: "hdr", styleFooter: "ftr"}
 
-func (x *docx) firstRunning() { x.runningLine(runningOf(x.doc, true)) }
+func (x *docxWriter) writeFirstHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, true)) }
 
-func (x *docx) laterRunning() { x.runningLine(runningOf(x.doc, false)) }
+func (x *docxWriter) writeLaterHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, false)) }
 
-// runningLine writes a header or footer: a tab leads to the middle of the page, another to its right end.
-func (x *docx) runningLine(m runningLine) {
+// writeHeaderFooter writes a header or footer. The first tab moves to the
+// centre of the page, and the second to the right margin.
+func (x *docxWriter) writeHeaderFooter(content headerFooter) {
 	const tab = `<w:r><w:tab/></w:r>`
 	field := func(name string) {
-		x.put(`<w:fldSimple w:instr=" ` + name + ` "><w:r><w:t>2</w:t></w:r></w:fldSimple>`)
+		x.writeRaw(`<w:fldSimple w:instr=" ` + name + ` "><w:r><w:t>2</w:t></w:r></w:fldSimple>`)
 	}
-	x.openRunning()
-	defer x.closeRunning()
-	if m.of == "" {
-		if x.put(tab); m.numbered {
+	x.openHeaderFooter()
+	defer x.closeHeaderFooter()
+	if content.totalSeparator == "" {
+		x.writeRaw(tab)
+		if content.numbered {
 			field("PAGE")
 		}
-		if m.draft != "" {
-			x.put(tab)
-			x.run(paper.Run{Text: m.draft, Bold: true})
+		if content.draft != "" {
+			x.writeRaw(tab)
+			x.writeRun(paper.Run{Text: content.draft, Bold: true})
 		}
 		return
 	}
-	x.run(paper.Run{Text: m.body})
-	if timesRegular.width(m.body, float64(x.page.look.style(styleFooter).size)) < points(x.page.room())/2 { // else it is past that stop
-		x.put(tab)
+	x.writeRun(paper.Run{Text: content.organisation})
+	// A long name has already passed the centre tab stop.
+	nameWidth := timesRegular.width(content.organisation, float64(x.page.typography.style(styleFooter).size))
+	if nameWidth < mmToPoints(x.page.textWidth())/2 {
+		x.writeRaw(tab)
 	}
-	x.run(paper.Run{Text: m.draft, Bold: true})
-	x.put(tab)
+	x.writeRun(paper.Run{Text: content.draft, Bold: true})
+	x.writeRaw(tab)
 	field("PAGE")
-	x.run(paper.Run{Text: m.of})
+	x.writeRun(paper.Run{Text: content.totalSeparator})
 	field("NUMPAGES")
 }

@@ -2,50 +2,53 @@ package export
 
 import "thuky/meeting/paper"
 
-// sheet writes a page of papers to be cut apart: a table that fills the page, a cell a paper, the lines to cut along
-// between them. A row is that high at least: a paper that holds more than it has room for grows, and loses nothing.
-func (x *docx) sheet(s paper.Sheet) {
-	whole := x.page
-	defer func() { x.page = whole }()
-	columns, rows := cuts(whole.width, s.Across), cuts(whole.height, s.Down)
+// writeBallotSheet writes a page of ballot papers as a table that fills the
+// page, with one ballot paper per cell and cutting lines between them. Row
+// heights are minimums, so a ballot paper with too much text grows instead of
+// being clipped.
+func (x *docxWriter) writeBallotSheet(s paper.Sheet) {
+	fullPage := x.page
+	defer func() { x.page = fullPage }()
+	columns, rows := cutPositions(fullPage.width, s.Across), cutPositions(fullPage.height, s.Down)
 	widths := make([]int, s.Across)
 	for i := range widths {
-		widths[i] = twips(columns[i+1]) - twips(columns[i])
+		widths[i] = mmToTwips(columns[i+1]) - mmToTwips(columns[i])
 	}
 	x.openTable(styleFrame, widths)
 	for j := range s.Down {
-		x.openRow(false, twips(rows[j+1])-twips(rows[j]))
+		x.openRow(false, mmToTwips(rows[j+1])-mmToTwips(rows[j]))
 		for i := range s.Across {
-			x.page = whole.cell(s, i, j)
-			x.openPaper(widths[i], i > 0, j > 0, i < s.Across-1, j < s.Down-1)
+			x.page = fullPage.ballotLayout(s, i, j)
+			x.openBallotCell(widths[i], i > 0, j > 0, i < s.Across-1, j < s.Down-1)
 			for _, b := range s.Paper {
-				x.block(b, false)
+				x.writeBlock(b, false)
 			}
-			x.line(para{style: styleEnd}, "")
+			x.writePlainParagraph(paragraphProps{style: styleEnd}, "")
 			x.closeCell()
 		}
 		x.closeRow()
 	}
-	x.closeLast()
+	x.closeFinalTable()
 }
 
-// openPaper begins the cell of a paper. On the sides where it is cut it has a dashed border, and room up to it.
-func (x *docx) openPaper(width int, left, above, right, below bool) {
+// openBallotCell starts the cell for one ballot paper. Each side whose argument
+// is true will be cut, and gets a dashed border and a margin.
+func (x *docxWriter) openBallotCell(width int, left, above, right, below bool) {
 	sides := []struct {
 		name string
 		cut  bool
 	}{{"top", above}, {"left", left}, {"bottom", below}, {"right", right}}
-	x.putf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:tcBorders>`, width)
+	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:tcBorders>`, width)
 	for _, s := range sides {
 		if s.cut {
-			x.putf(`<w:%s w:val="dashed" w:sz="6" w:space="0" w:color="000000"/>`, s.name)
+			x.writeRawf(`<w:%s w:val="dashed" w:sz="6" w:space="0" w:color="000000"/>`, s.name)
 		}
 	}
-	x.put(`</w:tcBorders><w:tcMar>`)
+	x.writeRaw(`</w:tcBorders><w:tcMar>`)
 	for _, s := range sides {
 		if s.cut {
-			x.putf(`<w:%s w:w="%d" w:type="dxa"/>`, s.name, twips(paper.SheetEdge))
+			x.writeRawf(`<w:%s w:w="%d" w:type="dxa"/>`, s.name, mmToTwips(paper.SheetEdge))
 		}
 	}
-	x.put(`</w:tcMar></w:tcPr>`)
+	x.writeRaw(`</w:tcMar></w:tcPr>`)
 }

@@ -15,28 +15,31 @@ import (
 	"thuky/meeting/paper"
 )
 
-// What Word calls "unreadable content" and other readers let pass: every part of every paper of the conference, before
-// it and after it, is looked through for it.
-func TestAStrictReaderTakesEveryPaper(t *testing.T) {
+// Word reports "unreadable content" for mistakes that other readers accept.
+// This test looks for them in every part of every demo document, both before
+// and after the meeting.
+func TestDOCX_PassesStrictChecks(t *testing.T) {
 	t.Parallel()
-	all := append(append(samples(), demoPapers()...), paper.Document{})
+	documents := append(append(allSamples(), demoDocuments()...), paper.Document{})
 	m := must(meeting.Fold(must(demo.Planned())))
 	for _, k := range paper.Kinds() {
-		all = append(all, k.Build(m)...)
+		documents = append(documents, k.Build(m)...)
 	}
-	all = append(all, english()...)
-	for i, d := range all {
-		strict(t, fmt.Sprintf("%d. %s", i+1, d.File), partsOf(t, d))
+	documents = append(documents, englishDocuments()...)
+	for i, d := range documents {
+		checkDOCXStrictly(t, fmt.Sprintf("%d. %s", i+1, d.File), docxParts(t, d))
 	}
 }
 
-func strict(t *testing.T, name string, parts []part) {
+// checkDOCXStrictly reports every problem in parts that would make Word repair
+// the file.
+func checkDOCXStrictly(t *testing.T, name string, parts []archivePart) {
 	t.Helper()
-	roots := map[string]*element{}
+	roots := map[string]*xmlElement{}
 	for _, p := range parts {
-		root, err := parse(p.data)
+		root, err := parseXML(p.data)
 		if err == nil {
-			err = order(root)
+			err = checkSchemaOrder(root)
 		}
 		if err != nil {
 			t.Fatalf("%s, %s: %v", name, p.name, err)
@@ -45,22 +48,25 @@ func strict(t *testing.T, name string, parts []part) {
 			t.Errorf("%s: the part %s is there twice", name, p.name)
 		}
 		roots[p.name] = root
-		for _, complaint := range slices.Concat(attributes(root), tables(root), strayText(root)) {
-			t.Errorf("%s, %s: %s", name, p.name, complaint)
+		for _, problem := range slices.Concat(attributeProblems(root), tableProblems(root), strayTextProblems(root)) {
+			t.Errorf("%s, %s: %s", name, p.name, problem)
 		}
 	}
-	for _, complaint := range slices.Concat(contentTypes(roots), relations(roots), styleSheetOf(roots["word/styles.xml"])) {
-		t.Errorf("%s: %s", name, complaint)
+	styles := roots["word/styles.xml"]
+	problems := slices.Concat(contentTypeProblems(roots), relationshipProblems(roots), styleProblems(styles))
+	for _, problem := range problems {
+		t.Errorf("%s: %s", name, problem)
 	}
 }
 
-// The values of the attributes of WordprocessingML that this package writes (ECMA-376, transitional): measures in twips,
-// half-points and eighths of a point are whole numbers and have bounds.
+// Patterns for the WordprocessingML attribute values that this package writes
+// (ECMA-376, transitional). Measurements in twips, half-points and eighths of a
+// point are bounded integers.
 const (
-	anyText   = `.+`
-	twipsNum  = `\d{1,5}`
-	name      = `[A-Za-z]\w*`
-	languages = "vi-VN|en-GB|en-US"
+	anyText    = `.+`
+	twipsNum   = `\d{1,5}`
+	identifier = `[A-Za-z]\w*`
+	languages  = "vi-VN|en-GB|en-US"
 )
 
 var wordAttributes = map[string]map[string]string{
@@ -107,12 +113,12 @@ var wordAttributes = map[string]map[string]string{
 	"i":                       {},
 	"iCs":                     {},
 	"doNotExpandShiftReturn":  {},
-	"pStyle":                  {"val": name},
-	"tblStyle":                {"val": name},
-	"basedOn":                 {"val": name},
-	"next":                    {"val": name},
+	"pStyle":                  {"val": identifier},
+	"tblStyle":                {"val": identifier},
+	"basedOn":                 {"val": identifier},
+	"next":                    {"val": identifier},
 	"name":                    {"val": anyText},
-	"style":                   {"type": "paragraph|table", "styleId": name, "default": "1", "customStyle": "1"},
+	"style":                   {"type": "paragraph|table", "styleId": identifier, "default": "1", "customStyle": "1"},
 	"spacing":                 {"before": twipsNum, "after": twipsNum, "line": twipsNum, "lineRule": "auto|exact"},
 	"ind":                     {"left": twipsNum, "right": twipsNum, "firstLine": twipsNum, "hanging": twipsNum},
 	"jc":                      {"val": "both|center|right"},
@@ -134,8 +140,8 @@ var wordAttributes = map[string]map[string]string{
 	"pgSz":                    {"w": twipsNum, "h": twipsNum, "orient": "landscape"},
 	"pgMar":                   {"top": twipsNum, "right": twipsNum, "bottom": twipsNum, "left": twipsNum, "header": twipsNum, "footer": twipsNum, "gutter": "0"},
 	"pgNumType":               {"fmt": "decimal", "start": "1"},
-	"headerReference":         {"type": "first|default", "id": name},
-	"footerReference":         {"type": "first|default", "id": name},
+	"headerReference":         {"type": "first|default", "id": identifier},
+	"footerReference":         {"type": "first|default", "id": identifier},
 	"fldSimple":               {"instr": " (PAGE|NUMPAGES) "},
 	"zoom":                    {"percent": `\d+`},
 	"defaultTabStop":          {"val": twipsNum},
@@ -145,65 +151,67 @@ var wordAttributes = map[string]map[string]string{
 	"listSeparator":           {"val": "[;,]"},
 }
 
-// Borders are of a style, in eighths of a point from 2 to 96, up to 31 points from the text; margins of cells stand in
-// elements of the same names.
+// A borderAttributes has a style, a width of 2 to 96 eighths of a point, and a distance
+// of up to 31 points from the text. Cell margins use the same element names as
+// borders.
 var (
-	border = map[string]string{
+	borderAttributes = map[string]string{
 		"val":   "single|dashed|dotted|nil",
 		"sz":    "[2-9]|[1-8][0-9]|9[0-6]",
 		"space": "[0-9]|[12][0-9]|3[01]",
 		"color": "auto|[0-9A-F]{6}",
 	}
-	margin = map[string]string{"w": twipsNum, "type": "dxa"}
+	marginAttributes = map[string]string{"w": twipsNum, "type": "dxa"}
 )
 
-// patterns are those of values, each compiled once.
-var patterns sync.Map
+// patternCache holds the compiled attribute patterns.
+var patternCache sync.Map
 
-func pattern(of string) *regexp.Regexp {
-	known, ok := patterns.Load(of)
+func compilePattern(expr string) *regexp.Regexp {
+	known, ok := patternCache.Load(expr)
 	if !ok {
-		known, _ = patterns.LoadOrStore(of, regexp.MustCompile(`^(?:`+of+`)$`))
+		known, _ = patternCache.LoadOrStore(expr, regexp.MustCompile(`^(?:`+expr+`)$`))
 	}
-	return known.(*regexp.Regexp) //nolint:forcetypeassert // so it is stored
+	return known.(*regexp.Regexp) //nolint:forcetypeassert // only this type is stored
 }
 
-func attributes(e *element) (complaints []string) {
+func attributeProblems(e *xmlElement) (problems []string) {
 	for _, c := range e.children {
 		known, ok := wordAttributes[c.name]
 		switch {
 		case strings.HasSuffix(e.name, "Mar"):
-			known, ok = margin, true
+			known, ok = marginAttributes, true
 		case strings.HasSuffix(e.name, "Bdr") || strings.HasSuffix(e.name, "Borders"):
-			known, ok = border, true
+			known, ok = borderAttributes, true
 		}
 		if ok {
 			for a, v := range c.attrs {
-				if want, has := known[a]; !has || !pattern(want).MatchString(v) {
-					complaints = append(complaints, fmt.Sprintf("<%s %s=%q>", c.name, a, v))
+				if want, has := known[a]; !has || !compilePattern(want).MatchString(v) {
+					problems = append(problems, fmt.Sprintf("<%s %s=%q>", c.name, a, v))
 				}
 			}
 		}
-		complaints = append(complaints, attributes(c)...)
+		problems = append(problems, attributeProblems(c)...)
 	}
-	return complaints
+	return problems
 }
 
-// tables wants as many columns in the grid as a row has cells, widths that agree, and a sum that is the table's width.
-func tables(root *element) (complaints []string) {
-	for _, tbl := range root.all("tbl") {
+// tableProblems reports tables whose rows do not match their grid, or whose
+// columns do not add up to their width.
+func tableProblems(root *xmlElement) (problems []string) {
+	for _, tbl := range root.findAll("tbl") {
 		var grid []string
 		sum := 0
-		for _, c := range tbl.first("tblGrid").children {
+		for _, c := range tbl.findFirst("tblGrid").children {
 			w, err := strconv.Atoi(c.attrs["w"])
 			if err != nil || w <= 0 {
-				complaints = append(complaints, fmt.Sprintf("a column is %q wide", c.attrs["w"]))
+				problems = append(problems, fmt.Sprintf("a column is %q wide", c.attrs["w"]))
 			}
 			sum += w
 			grid = append(grid, c.attrs["w"])
 		}
-		if own := tbl.first("tblW").attrs["w"]; own != strconv.Itoa(sum) {
-			complaints = append(complaints, fmt.Sprintf("a table is %s wide, its columns %d", own, sum))
+		if own := tbl.findFirst("tblW").attrs["w"]; own != strconv.Itoa(sum) {
+			problems = append(problems, fmt.Sprintf("a table is %s wide, its columns %d", own, sum))
 		}
 		rows := 0
 		for _, tr := range tbl.children {
@@ -215,37 +223,41 @@ func tables(root *element) (complaints []string) {
 				if tc.name != "tc" {
 					continue
 				}
-				w := tc.children[0].first("tcW").attrs["w"]
-				if tc.children[0].first("gridSpan").attrs["val"] == strconv.Itoa(len(grid)) && w == strconv.Itoa(sum) {
-					cells = grid // one across all of them
+				w := tc.children[0].findFirst("tcW").attrs["w"]
+				span := tc.children[0].findFirst("gridSpan").attrs["val"]
+				if span == strconv.Itoa(len(grid)) && w == strconv.Itoa(sum) {
+					cells = grid // one cell spans all columns
 					continue
 				}
 				cells = append(cells, w)
 			}
-			if rows++; !slices.Equal(cells, grid) {
-				complaints = append(complaints, fmt.Sprintf("row %d has cells %v in a grid of %v", rows, cells, grid))
+			rows++
+			if !slices.Equal(cells, grid) {
+				problems = append(problems, fmt.Sprintf("row %d has cells %v in a grid of %v", rows, cells, grid))
 			}
 		}
 		if rows == 0 {
-			complaints = append(complaints, "a table without rows")
+			problems = append(problems, "a table without rows")
 		}
 	}
-	return complaints
+	return problems
 }
 
-// strayText wants text where text may stand, and nowhere else.
-func strayText(e *element) (complaints []string) {
-	if s := strings.TrimSpace(e.text); s != "" && !slices.Contains([]string{"t", "title", "creator", "language", "Application"}, e.name) {
-		complaints = append(complaints, fmt.Sprintf("text in <%s>: %q", e.name, s))
+// strayTextProblems reports text in elements that may not contain any.
+func strayTextProblems(e *xmlElement) (problems []string) {
+	textElements := []string{"t", "title", "creator", "language", "Application"}
+	if s := strings.TrimSpace(e.text); s != "" && !slices.Contains(textElements, e.name) {
+		problems = append(problems, fmt.Sprintf("text in <%s>: %q", e.name, s))
 	}
 	for _, c := range e.children {
-		complaints = append(complaints, strayText(c)...)
+		problems = append(problems, strayTextProblems(c)...)
 	}
-	return complaints
+	return problems
 }
 
-// contentTypes wants a type for each part, none twice, and none for what is not there.
-func contentTypes(roots map[string]*element) (complaints []string) {
+// contentTypeProblems reports parts without a content type, duplicate types,
+// and types for missing parts.
+func contentTypeProblems(roots map[string]*xmlElement) (problems []string) {
 	types := roots["[Content_Types].xml"]
 	named, defaults := map[string]bool{}, map[string]bool{}
 	for _, c := range types.children {
@@ -253,59 +265,63 @@ func contentTypes(roots map[string]*element) (complaints []string) {
 		case c.name == "Default":
 			defaults[c.attrs["Extension"]] = true
 		case named[part] || roots[part] == nil || c.attrs["PartName"] == part:
-			complaints = append(complaints,
-				fmt.Sprintf("the type of %q: there twice, or of no part", c.attrs["PartName"]))
+			problems = append(problems,
+				fmt.Sprintf("the content type of %q is a duplicate, or its part is missing", c.attrs["PartName"]))
 		default:
 			named[part] = true
 		}
 	}
 	for p := range roots {
-		if !named[p] && (path.Ext(p) != ".rels" || !defaults["rels"]) && p != "[Content_Types].xml" {
-			complaints = append(complaints, fmt.Sprintf("the part %s has no type of its own", p))
+		hasDefault := path.Ext(p) == ".rels" && defaults["rels"]
+		if !named[p] && !hasDefault && p != "[Content_Types].xml" {
+			problems = append(problems, fmt.Sprintf("the part %s has no type of its own", p))
 		}
 	}
-	return complaints
+	return problems
 }
 
-// relations wants identifiers that are used once, targets that are there, and every part within reach.
-func relations(roots map[string]*element) (complaints []string) {
+// relationshipProblems reports duplicate IDs, missing targets and unreachable
+// parts.
+func relationshipProblems(roots map[string]*xmlElement) (problems []string) {
 	reached := map[string]bool{"[Content_Types].xml": true}
 	for _, r := range []struct{ part, base string }{{"_rels/.rels", ""}, {"word/_rels/document.xml.rels", "word"}} {
 		ids := map[string]bool{}
 		reached[r.part] = true
 		for _, c := range roots[r.part].children {
 			target := path.Join(r.base, c.attrs["Target"])
-			if ids[c.attrs["Id"]] || roots[target] == nil || !strings.HasPrefix(c.attrs["Type"], "http://schemas.openxmlformats.org/") {
-				complaints = append(complaints, fmt.Sprintf("%s: relation %v", r.part, c.attrs))
+			knownType := strings.HasPrefix(c.attrs["Type"], "http://schemas.openxmlformats.org/")
+			if ids[c.attrs["Id"]] || roots[target] == nil || !knownType {
+				problems = append(problems, fmt.Sprintf("%s: relation %v", r.part, c.attrs))
 			}
 			ids[c.attrs["Id"]], reached[target] = true, true
 		}
 	}
 	for p := range roots {
 		if !reached[p] {
-			complaints = append(complaints, fmt.Sprintf("nothing leads to the part %s", p))
+			problems = append(problems, fmt.Sprintf("nothing leads to the part %s", p))
 		}
 	}
 	headers := map[string]bool{}
-	section := roots["word/document.xml"].first("sectPr")
-	for _, h := range append(section.all("headerReference"), section.all("footerReference")...) {
+	section := roots["word/document.xml"].findFirst("sectPr")
+	for _, h := range append(section.findAll("headerReference"), section.findAll("footerReference")...) {
 		if headers[h.attrs["type"]] {
-			complaints = append(complaints, "two headers for "+h.attrs["type"])
+			problems = append(problems, "two headers for "+h.attrs["type"])
 		}
 		headers[h.attrs["type"]] = true
 	}
-	return complaints
+	return problems
 }
 
-// styleSheetOf wants one default style of a kind, no name or identifier twice, and no style that is based on itself.
-func styleSheetOf(root *element) (complaints []string) {
+// styleProblems reports duplicate style names and IDs, inheritance cycles, and
+// style types without exactly one default.
+func styleProblems(root *xmlElement) (problems []string) {
 	base, seen, defaults := map[string]string{}, map[string]bool{}, map[string]int{}
-	for _, s := range root.all("style") {
-		id, known := s.attrs["styleId"], "name "+strings.ToLower(s.first("name").attrs["val"])
+	for _, s := range root.findAll("style") {
+		id, known := s.attrs["styleId"], "name "+strings.ToLower(s.findFirst("name").attrs["val"])
 		if seen[id] || seen[known] {
-			complaints = append(complaints, "a style twice: "+id)
+			problems = append(problems, "a style twice: "+id)
 		}
-		seen[id], seen[known], base[id] = true, true, s.first("basedOn").attrs["val"]
+		seen[id], seen[known], base[id] = true, true, s.findFirst("basedOn").attrs["val"]
 		if s.attrs["default"] == "1" {
 			defaults[s.attrs["type"]]++
 		}
@@ -316,31 +332,30 @@ func styleSheetOf(root *element) (complaints []string) {
 			steps++
 		}
 		if steps > len(base) {
-			complaints = append(complaints, "a style that is based on itself: "+id)
+			problems = append(problems, "a style that is based on itself: "+id)
 		}
 	}
 	if defaults["paragraph"] != 1 || defaults["table"] != 1 {
-		complaints = append(complaints, fmt.Sprintf("default styles: %v", defaults))
+		problems = append(problems, fmt.Sprintf("default styles: %v", defaults))
 	}
-	return complaints
+	return problems
 }
 
-// What the checks are for, they find.
-func TestTheStrictReaderComplains(t *testing.T) {
+func TestStrictChecks_DetectProblems(t *testing.T) {
 	t.Parallel()
 	for what, c := range map[string]struct {
 		xml   string
-		finds func(*element) []string
+		finds func(*xmlElement) []string
 	}{
-		"a width that is no number":  {`<w:body xmlns:w="w"><w:gridCol w:w="1.5"/></w:body>`, attributes},
-		"a border too thick":         {`<w:pBdr xmlns:w="w"><w:top w:sz="97"/></w:pBdr>`, attributes},
-		"an attribute of no element": {`<w:p xmlns:w="w"><w:pPr w:x="1"/></w:p>`, attributes},
-		"fewer cells than columns":   {`<b xmlns:w="w"><w:tbl><w:tblPr><w:tblW w:w="2"/></w:tblPr><w:tblGrid><w:gridCol w:w="1"/><w:gridCol w:w="1"/></w:tblGrid><w:tr><w:tc><w:tcPr><w:tcW w:w="1"/></w:tcPr></w:tc></w:tr></w:tbl></b>`, tables},
-		"a table without rows":       {`<b xmlns:w="w"><w:tbl><w:tblPr><w:tblW w:w="1"/></w:tblPr><w:tblGrid><w:gridCol w:w="1"/></w:tblGrid></w:tbl></b>`, tables},
-		"text beside the runs":       {`<w:p xmlns:w="w">x</w:p>`, strayText},
-		"a style based on itself":    {`<s xmlns:w="w"><w:style w:styleId="a"><w:name w:val="a"/><w:basedOn w:val="a"/></w:style></s>`, styleSheetOf},
+		"a width that is no number":  {`<w:body xmlns:w="w"><w:gridCol w:w="1.5"/></w:body>`, attributeProblems},
+		"a border too thick":         {`<w:pBdr xmlns:w="w"><w:top w:sz="97"/></w:pBdr>`, attributeProblems},
+		"an attribute of no element": {`<w:p xmlns:w="w"><w:pPr w:x="1"/></w:p>`, attributeProblems},
+		"fewer cells than columns":   {`<b xmlns:w="w"><w:tbl><w:tblPr><w:tblW w:w="2"/></w:tblPr><w:tblGrid><w:gridCol w:w="1"/><w:gridCol w:w="1"/></w:tblGrid><w:tr><w:tc><w:tcPr><w:tcW w:w="1"/></w:tcPr></w:tc></w:tr></w:tbl></b>`, tableProblems},
+		"a table without rows":       {`<b xmlns:w="w"><w:tbl><w:tblPr><w:tblW w:w="1"/></w:tblPr><w:tblGrid><w:gridCol w:w="1"/></w:tblGrid></w:tbl></b>`, tableProblems},
+		"text beside the runs":       {`<w:p xmlns:w="w">x</w:p>`, strayTextProblems},
+		"a style based on itself":    {`<s xmlns:w="w"><w:style w:styleId="a"><w:name w:val="a"/><w:basedOn w:val="a"/></w:style></s>`, styleProblems},
 	} {
-		root, err := parse([]byte(c.xml))
+		root, err := parseXML([]byte(c.xml))
 		if err != nil {
 			t.Fatalf("%s: %v", what, err)
 		}
@@ -348,7 +363,7 @@ func TestTheStrictReaderComplains(t *testing.T) {
 			t.Errorf("not found: %s", what)
 		}
 	}
-	if _, err := parse([]byte(`<a b="1" b="2"/>`)); err == nil {
+	if _, err := parseXML([]byte(`<a b="1" b="2"/>`)); err == nil {
 		t.Error("not found: an attribute twice")
 	}
 	for _, s := range []string{
@@ -356,11 +371,11 @@ func TestTheStrictReaderComplains(t *testing.T) {
 		`<tc/>`,
 		`<pPr><jc/><spacing/></pPr>`, `<sectPr><pgSz/><headerReference/></sectPr>`, `<tcPr><vAlign/><tcW/></tcPr>`,
 	} {
-		root, err := parse([]byte(s))
+		root, err := parseXML([]byte(s))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if order(root) == nil {
+		if checkSchemaOrder(root) == nil {
 			t.Errorf("not found: %s", s)
 		}
 	}

@@ -2,78 +2,88 @@ package export
 
 import "thuky/meeting/paper"
 
-// table writes a table with borders over the whole width of the text, its head repeated on every page; last has the rest of the body
-// and the closing in a row of its own at the end: LibreOffice keeps a row with the next one, but not with what follows the table.
-func (x *docx) table(t paper.Table, last bool, rest ...paper.Block) {
+// writeTable writes a full-width table with borders, and repeats its header row
+// on every page. If withClosing is true, it puts rest and the closing in an
+// extra last row, because LibreOffice can keep a row with the next row but not
+// with text after the table.
+func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.Block) {
 	if t.Caption != "" {
-		x.line(para{style: styleCaption}, t.Caption)
+		x.writePlainParagraph(paragraphProps{style: styleCaption}, t.Caption)
 	}
-	widths := columnWidths(t.Columns, twips(x.page.room()))
+	widths := columnWidths(t.Columns, mmToTwips(x.page.textWidth()))
 	head, cell := x.page.tableStyles(t)
 	height := rowHeight(t.Tall, cell.size)
 	x.openTable(styleGrid, widths)
 	x.openRow(true, 0)
-	for i, title := range titles(t) {
+	for i, title := range columnTitles(t) {
 		x.openCell(widths[i], "")
-		x.line(para{style: head.id, align: head.alignIn(t.Columns[i])}, title)
+		x.writePlainParagraph(paragraphProps{style: head.id, align: head.cellAlignment(t.Columns[i])}, title)
 		x.closeCell()
 	}
 	x.closeRow()
-	stays := rowsStay(t, x.page, last)
+	keep := rowKeepFlags(t, x.page, withClosing)
 	for n, row := range t.Rows {
 		x.openRow(false, height)
 		for i, s := range row {
 			x.openCell(widths[i], "")
-			x.line(para{style: cell.id, keepNext: stays[n], align: cell.alignIn(t.Columns[i])}, s)
+			props := paragraphProps{style: cell.id, keepNext: keep[n], align: cell.cellAlignment(t.Columns[i])}
+			x.writePlainParagraph(props, s)
 			x.closeCell()
 		}
 		x.closeRow()
 	}
-	if last {
-		x.frameRow(widths, func() {
-			x.line(para{style: styleAfterTable}, "")
+	if withClosing {
+		x.writeSpanningRow(widths, func() {
+			x.writePlainParagraph(paragraphProps{style: styleAfterTable}, "")
 			for _, b := range rest {
-				x.block(b, true)
+				x.writeBlock(b, true)
 			}
-			x.closing()
+			x.writeClosing()
 		})
-		x.closeLast()
+		x.closeFinalTable()
 	} else {
 		x.closeTable(false)
 	}
 }
 
-// frameRow adds a row of one cell across a table, without margins and without borders but for that of the row above.
-func (x *docx) frameRow(widths []int, write func()) {
+// writeSpanningRow adds a row with one cell that spans the table, and calls
+// write for its content. The cell has no side margins, and no border except
+// that of the row above.
+func (x *docxWriter) writeSpanningRow(widths []int, write func()) {
 	x.openRow(false, 0)
-	x.putf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:gridSpan w:val="%d"/><w:tcBorders>`, twips(x.page.room()),
-		len(widths))
+	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:gridSpan w:val="%d"/><w:tcBorders>`,
+		mmToTwips(x.page.textWidth()), len(widths))
 	for _, side := range []string{"left", "bottom", "right"} {
-		x.putf(`<w:%s w:val="nil"/>`, side)
+		x.writeRawf(`<w:%s w:val="nil"/>`, side)
 	}
-	x.put(`</w:tcBorders><w:tcMar><w:left w:w="0" w:type="dxa"/><w:right w:w="0" w:type="dxa"/></w:tcMar></w:tcPr>`)
+	x.writeRaw(`</w:tcBorders>`)
+	x.writeRaw(`<w:tcMar><w:left w:w="0" w:type="dxa"/><w:right w:w="0" w:type="dxa"/></w:tcMar></w:tcPr>`)
 	write()
 	x.closeCell()
 	x.closeRow()
 }
 
-// rowHeight is the height in twips of a row with room for so many lines of that size; 0 leaves it to the text.
+// rowHeight returns the height, in twips, of a row with space for the given
+// number of lines at a font size. It returns 0, meaning automatic, if lines is
+// not positive.
 func rowHeight(lines float64, size int) int {
 	const (
-		line = 1.15 // of Times New Roman, of its size
-		most = 1584 // points: Word takes no higher row
+		lineSpacing = 1.15 // line height of Times New Roman, relative to the font size
+		maxHeight   = 1584 // Word's limit on row height, in points
 	)
 	if lines <= 0 {
 		return 0
 	}
-	return int(min(min(lines, most)*float64(size)*line+2*cellUpright/twipsPerPoint, most) * twipsPerPoint)
+	height := min(lines, maxHeight)*float64(size)*lineSpacing + 2*cellPaddingTwips/twipsPerPoint
+	return int(min(height, maxHeight) * twipsPerPoint)
 }
 
-// columnWidths shares room out in proportion to the columns' widths. The shares sum to room exactly: each column ends
-// at its share of the whole, rounded, and begins where the one before ends.
-func columnWidths(columns []paper.Column, room int) []int {
-	const most = 1 << 16 // no column is that much wider than another; the sum cannot overflow
-	width := func(c paper.Column) int { return min(max(c.Width, 1), most) }
+// columnWidths divides total among columns in proportion to their widths. It
+// rounds the boundaries between columns, not the widths, so that the results
+// add up to exactly total.
+func columnWidths(columns []paper.Column, total int) []int {
+	const maxWeight = 1 << 16 // ample for any real ratio, and prevents overflow
+	width := func(c paper.Column) int { return min(max(c.Width, 1), maxWeight) }
 	sum := 0
 	for _, c := range columns {
 		sum += width(c)
@@ -83,14 +93,15 @@ func columnWidths(columns []paper.Column, room int) []int {
 	for i, c := range columns {
 		done += width(c)
 		begin := end
-		end = room * done / sum
+		end = total * done / sum
 		widths[i] = end - begin
 	}
 	return widths
 }
 
-// alignIn is the w:jc of a cell of a column: that of the column, where the style has none.
-func (s style) alignIn(c paper.Column) string {
+// cellAlignment returns the w:jc value for a cell of column c. It returns "" if
+// the cell is left-aligned or s has its own alignment.
+func (s style) cellAlignment(c paper.Column) string {
 	if s.align != "" {
 		return ""
 	}

@@ -10,53 +10,53 @@ import (
 	"thuky/meeting/paper"
 )
 
-func TestEveryPartIsWellFormedAndInTheSchemasOrder(t *testing.T) {
+func TestDOCX_PartsAreInSchemaOrder(t *testing.T) {
 	t.Parallel()
-	for _, d := range append(samples(), paper.Document{}) {
-		for _, p := range partsOf(t, d) {
-			root, err := parse(p.data)
+	for _, d := range append(allSamples(), paper.Document{}) {
+		for _, p := range docxParts(t, d) {
+			root, err := parseXML(p.data)
 			if err != nil {
 				t.Fatalf("%s, %s: %v", d.File, p.name, err)
 			}
-			if err := order(root); err != nil {
+			if err := checkSchemaOrder(root); err != nil {
 				t.Errorf("%s, %s: %v", d.File, p.name, err)
 			}
 		}
 	}
 }
 
-func TestTheSameDocumentGivesTheSameBytes(t *testing.T) {
+func TestDOCX_IsReproducible(t *testing.T) {
 	t.Parallel()
 	var one, two bytes.Buffer
-	if err := errors.Join(DOCX(&one, minutes()), DOCX(&two, minutes())); err != nil {
+	if err := errors.Join(DOCX(&one, sampleMinutes()), DOCX(&two, sampleMinutes())); err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(one.Bytes(), two.Bytes()) {
 		t.Error("two renderings differ")
 	}
-	if first := partsOf(t, minutes())[0].name; first != "[Content_Types].xml" {
+	if first := docxParts(t, sampleMinutes())[0].name; first != "[Content_Types].xml" {
 		t.Errorf("the archive begins with %s", first)
 	}
 }
 
-func TestEveryStyleAndRelationThatIsUsedExists(t *testing.T) {
+func TestDOCX_DefinesUsedStylesAndRelationships(t *testing.T) {
 	t.Parallel()
-	for _, d := range samples() {
-		styles := tree(t, d, "word/styles.xml")
+	for _, d := range allSamples() {
+		styles := parseDOCXPart(t, d, "word/styles.xml")
 		known := map[string]bool{}
-		for _, s := range styles.all("style") {
+		for _, s := range styles.findAll("style") {
 			if known[s.attrs["styleId"]] {
 				t.Errorf("style %s is there twice", s.attrs["styleId"])
 			}
 			known[s.attrs["styleId"]] = true
 		}
-		for _, p := range partsOf(t, d) {
-			root, err := parse(p.data)
+		for _, p := range docxParts(t, d) {
+			root, err := parseXML(p.data)
 			if err != nil {
 				t.Fatal(err)
 			}
 			for _, kind := range []string{"pStyle", "tblStyle", "basedOn", "next"} {
-				for _, e := range root.all(kind) {
+				for _, e := range root.findAll(kind) {
 					if !known[e.attrs["val"]] {
 						t.Errorf("%s: no style %q", p.name, e.attrs["val"])
 					}
@@ -64,11 +64,11 @@ func TestEveryStyleAndRelationThatIsUsedExists(t *testing.T) {
 			}
 		}
 		relations := map[string]bool{}
-		for _, r := range tree(t, d, "word/_rels/document.xml.rels").all("Relationship") {
+		for _, r := range parseDOCXPart(t, d, "word/_rels/document.xml.rels").findAll("Relationship") {
 			relations[r.attrs["Id"]] = true
 		}
-		section := tree(t, d, "word/document.xml").first("sectPr")
-		for _, h := range append(section.all("headerReference"), section.all("footerReference")...) {
+		section := parseDOCXPart(t, d, "word/document.xml").findFirst("sectPr")
+		for _, h := range append(section.findAll("headerReference"), section.findAll("footerReference")...) {
 			if !relations[h.attrs["id"]] {
 				t.Errorf("no relation %q", h.attrs["id"])
 			}
@@ -76,80 +76,86 @@ func TestEveryStyleAndRelationThatIsUsedExists(t *testing.T) {
 	}
 }
 
-func TestATableRepeatsItsHeadAndSplitsNoRow(t *testing.T) {
+func TestDOCX_TableRepeatsHeaderAndKeepsRowsWhole(t *testing.T) {
 	t.Parallel()
-	d := minutes()
-	room := twips(pageOf(d).room())
-	for i, table := range tree(t, d, "word/document.xml").all("tbl") {
-		rows := table.all("tr")
-		heads := table.all("tblHeader")
-		grid := table.first("tblStyle").attrs["val"] == styleGrid
-		if len(table.all("cantSplit")) != len(rows) {
+	d := sampleMinutes()
+	textWidth := mmToTwips(pageLayoutOf(d).textWidth())
+	for i, table := range parseDOCXPart(t, d, "word/document.xml").findAll("tbl") {
+		rows := table.findAll("tr")
+		heads := table.findAll("tblHeader")
+		grid := table.findFirst("tblStyle").attrs["val"] == styleGrid
+		if len(table.findAll("cantSplit")) != len(rows) {
 			t.Errorf("table %d: a row may split", i+1)
 		}
-		if got := len(heads) == 1 && len(rows[0].all("tblHeader")) == 1; got != grid {
+		if got := len(heads) == 1 && len(rows[0].findAll("tblHeader")) == 1; got != grid {
 			t.Errorf("table %d: its head repeats: %v", i+1, got)
 		}
-		closing := 0 // the row that holds it, and its own
-		if inner := slices.IndexFunc(rows, func(r *element) bool { return len(r.all("tbl")) > 0 }); inner >= 0 {
+		closing := 0 // the row that contains the closing, and the rows nested in it
+		if inner := slices.IndexFunc(rows, func(r *xmlElement) bool { return len(r.findAll("tbl")) > 0 }); inner >= 0 {
 			closing = len(rows) - inner
 		}
 		if grid && len(rows)-closing != 14 {
 			t.Errorf("table %d has %d rows", i+1, len(rows))
 		}
-		if table.first("tblLayout").attrs["type"] != "fixed" {
+		if table.findFirst("tblLayout").attrs["type"] != "fixed" {
 			t.Errorf("table %d is not of fixed layout", i+1)
 		}
 		sum := 0.0
-		for _, c := range table.first("tblGrid").children {
-			sum += number(t, c, "w")
+		for _, c := range table.findFirst("tblGrid").children {
+			sum += numberAttr(t, c, "w")
 		}
-		within(t, "sum of the columns", sum, float64(room), float64(room))
+		checkRange(t, "sum of the columns", sum, float64(textWidth), float64(textWidth))
 	}
 }
 
-func TestSheetsAreCutIntoPapersOfOneSize(t *testing.T) {
+func TestDOCX_BallotPapersHaveEqualSize(t *testing.T) {
 	t.Parallel()
-	root := tree(t, ballots(), "word/document.xml")
-	rows, papers := 0, 0
-	for _, r := range root.all("tr") {
-		own := &element{}
-		if r.children[0].name == "trPr" && len(r.children[0].all("trHeight")) > 0 {
-			own = r.children[0].first("trHeight")
+	root := parseDOCXPart(t, sampleBallots(), "word/document.xml")
+	rows, ballots := 0, 0
+	for _, r := range root.findAll("tr") {
+		own := &xmlElement{}
+		if r.children[0].name == "trPr" && len(r.children[0].findAll("trHeight")) > 0 {
+			own = r.children[0].findFirst("trHeight")
 		}
-		switch cuts := r.all("tcMar"); {
-		case len(cuts) > 0: // of papers, at least half the page but for its edge
-			within(t, "height of a row of papers, mm", millimetres(t, own, "val"), 297./2-paper.SheetEdge-.02,
+		switch cuts := r.findAll("tcMar"); {
+		case len(cuts) > 0: // a row of ballot papers: half the page, less the margin
+			checkRange(t, "height of a row of papers, mm", millimetreAttr(t, own, "val"), 297./2-paper.SheetEdge-.02,
 				297./2-paper.SheetEdge+.02)
-			rows, papers = rows+1, papers+len(cuts)
+			rows, ballots = rows+1, ballots+len(cuts)
 		case own.name != "":
-			// Three lines of 13 points, and the margins of the cell.
-			within(t, "height of a row, points", number(t, own, "val")/twipsPerPoint, 3*13+4, 3*13*1.2+4)
+			// Three lines of 13 points, plus the cell margins.
+			checkRange(t, "height of a row, points", numberAttr(t, own, "val")/twipsPerPoint, 3*13+4, 3*13*1.2+4)
 		}
 		if own.name != "" && own.attrs["hRule"] != "atLeast" {
 			t.Errorf("a row is %q so high", own.attrs["hRule"])
 		}
 	}
-	if rows != 4 || papers != 8 {
-		t.Errorf("%d rows of %d papers", rows, papers)
+	if rows != 4 || ballots != 8 {
+		t.Errorf("%d rows of %d papers", rows, ballots)
 	}
-	for _, c := range root.all("tcMar") {
+	for _, c := range root.findAll("tcMar") {
 		for _, side := range c.children {
-			within(t, "room up to the cut, mm", millimetres(t, side, "w"), paper.SheetEdge-.02, paper.SheetEdge+.02)
+			margin := millimetreAttr(t, side, "w")
+			checkRange(t, "margin at the cut, mm", margin, paper.SheetEdge-.02, paper.SheetEdge+.02)
 		}
 	}
 }
 
-func TestARowHasRoomForLines(t *testing.T) {
+func TestRowHeight_StaysWithinWordLimits(t *testing.T) {
 	t.Parallel()
 	for _, lines := range []float64{-1, 0, 1 << 40} {
-		if got := rowHeight(lines, sizeTable); got < 0 || got > 1584*twipsPerPoint || lines <= 0 && got != 0 {
-			t.Errorf("room for %g lines is %d twips", lines, got)
+		got := rowHeight(lines, sizeTable)
+		wantAutomatic := lines <= 0
+		if got < 0 || got > 1584*twipsPerPoint {
+			t.Errorf("rowHeight(%g) = %d twips, which Word does not accept", lines, got)
+		}
+		if wantAutomatic && got != 0 {
+			t.Errorf("rowHeight(%g) = %d twips, want 0", lines, got)
 		}
 	}
 }
 
-func TestColumnsShareTheRoom(t *testing.T) {
+func TestColumnWidths_DividesProportionally(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ widths, want []int }{
 		{[]int{1}, []int{100}},
@@ -170,7 +176,7 @@ func TestColumnsShareTheRoom(t *testing.T) {
 	}
 }
 
-func TestABrokenDocumentIsRefused(t *testing.T) {
+func TestDOCXAndMarkdown_RejectMalformedDocument(t *testing.T) {
 	t.Parallel()
 	two := []paper.Column{{Title: "a"}, {Title: "b"}}
 	for _, c := range []struct {
@@ -195,50 +201,50 @@ func TestABrokenDocumentIsRefused(t *testing.T) {
 	}
 }
 
-func TestAFailingWriterIsReported(t *testing.T) {
+func TestDOCXAndMarkdown_ReportWriteErrors(t *testing.T) {
 	t.Parallel()
-	for room := range 40 {
-		w := &narrow{room: room * 500}
-		if err := DOCX(w, minutes()); w.full && !errors.Is(err, errFull) {
-			t.Errorf("a DOCX of which %d bytes were taken: %v", w.room, err)
+	for capacity := range 40 {
+		w := &limitedWriter{capacity: capacity * 500}
+		if err := DOCX(w, sampleMinutes()); w.full && !errors.Is(err, errFull) {
+			t.Errorf("DOCX with %d bytes of capacity left: %v", w.capacity, err)
 		}
-		w = &narrow{room: room * 100}
-		if err := Markdown(w, minutes()); w.full && !errors.Is(err, errFull) {
-			t.Errorf("a Markdown of which %d bytes were taken: %v", w.room, err)
+		w = &limitedWriter{capacity: capacity * 100}
+		if err := Markdown(w, sampleMinutes()); w.full && !errors.Is(err, errFull) {
+			t.Errorf("Markdown with %d bytes of capacity left: %v", w.capacity, err)
 		}
 	}
 }
 
 var errFull = errors.New("full")
 
-// narrow takes so many bytes and no more.
-type narrow struct {
-	room int
-	full bool
+// A limitedWriter returns errFull once a write exceeds its remaining capacity.
+type limitedWriter struct {
+	capacity int
+	full     bool
 }
 
-func (n *narrow) Write(p []byte) (int, error) {
-	if len(p) > n.room {
+func (n *limitedWriter) Write(p []byte) (int, error) {
+	if len(p) > n.capacity {
 		n.full = true
 		return 0, errFull
 	}
-	n.room -= len(p)
+	n.capacity -= len(p)
 	return len(p), nil
 }
 
-func tree(t testing.TB, d paper.Document, part string) *element {
+func parseDOCXPart(t testing.TB, d paper.Document, part string) *xmlElement {
 	t.Helper()
-	root, err := parse(partOf(t, d, part))
+	root, err := parseXML(docxPartData(t, d, part))
 	if err != nil {
 		t.Fatalf("%s: %v", part, err)
 	}
 	return root
 }
 
-// words are the characters of all text in e.
-func words(e *element) string {
+// textContent returns the text of all runs in e.
+func textContent(e *xmlElement) string {
 	var b strings.Builder
-	for _, c := range e.all("t") {
+	for _, c := range e.findAll("t") {
 		b.WriteString(c.text)
 	}
 	return b.String()

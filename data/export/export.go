@@ -1,10 +1,3 @@
-// Package export renders a paper.Document as a file: DOCX and PDF for the office, HTML and Markdown for reading, XLSX and CSV for
-// its tables; and all data of a meeting as JSON. Every renderer of a whole Document says the same words in the same order, those of
-// [Text], and follows NĐ 30/2020/NĐ-CP, Phụ lục I, where it can. What a paper says is for meeting/paper: renderers see only the
-// Document, never the meeting or which paper it is.
-//
-// A format is a row of formats and the files that begin with its name. typography.go has the look of each country, blocks.go what
-// stands around the body of a paper.
 package export
 
 import (
@@ -18,43 +11,46 @@ import (
 	"thuky/meeting/paper"
 )
 
-// papers are the documents there are.
-var papers = paper.Kinds()
+// documentKinds lists every type of document that can be exported.
+var documentKinds = paper.Kinds()
 
-// formats are the formats there are, by their file extension, and which files of a Document each makes.
+// formats lists the export formats. Each has a file extension, and a function
+// that returns the files to write for a Document.
 var formats = []struct {
 	name  string
-	files func(paper.Document, Office) []output
+	files func(paper.Document, Office) []outputFile
 }{
-	{"docx", whole("docx", DOCX)},
-	{"md", whole("md", Markdown)},
+	{"docx", singleFileFormat("docx", DOCX)},
+	{"md", singleFileFormat("md", Markdown)},
 	{"pdf", pdfFiles},
-	{"html", whole("html", HTML)},
+	{"html", singleFileFormat("html", HTML)},
 	{"xlsx", xlsxFiles},
 	{"csv", csvFiles},
-	{dataFormat, func(paper.Document, Office) []output { return nil }}, // of the meeting, not of a paper
+	{jsonFormat, func(paper.Document, Office) []outputFile { return nil }}, // written per meeting, not per document
 }
 
-// UnknownError says that a paper or a format is not one of those there are.
+// UnknownError reports a request for a document type or format that does not
+// exist.
 type UnknownError struct {
-	What  string // "paper" or "format"
-	Name  string
-	Known []string
+	What  string   // "paper" for a document type, or "format"
+	Name  string   // the name that was requested
+	Known []string // the valid names
 }
 
 func (e *UnknownError) Error() string { return e.Sentence()[lang.English] }
 
-// Sentence says it for a person.
+// Sentence returns the error message for the user, in each language.
 func (e *UnknownError) Sentence() lang.Text {
 	what := map[string]lang.Text{"paper": {"văn bản", "paper"}, "format": {"định dạng", "format"}}[e.What]
 	return lang.Text{"Không có %s %q: chọn trong %s.", "There is no %s %q: choose from %s."}.With(what, e.Name,
 		strings.Join(e.Known, ", "))
 }
 
-// Papers lists the names of the documents there are, Formats those of the formats.
-func Papers() []string { return all(papers, func(k paper.Kind) string { return k.Name }) }
+// Papers returns the names of the document types that can be exported.
+func Papers() []string { return mapSlice(documentKinds, func(k paper.Kind) string { return k.Name }) }
 
-// Formats lists the formats there are.
+// Formats returns the names of the export formats, which are also their file
+// extensions.
 func Formats() []string {
 	var out []string
 	for _, f := range formats {
@@ -63,10 +59,15 @@ func Formats() []string {
 	return out
 }
 
-// Office is what papers take from where they are written. The zero value is a program's: no logo, and CSV by commas.
+// Office holds the local settings for an export. The zero value adds no logo
+// and separates CSV fields with commas, which suits other programs.
 type Office struct {
-	Logo        []byte // a PNG, for papers that have a letterhead
-	Spreadsheet bool   // CSV is separated as Excel in the paper's language expects: in Vietnamese by semicolons
+	// Logo is a PNG image to print on documents that have a letterhead.
+	Logo []byte
+
+	// Spreadsheet selects the CSV separator that Excel expects in the
+	// document's language: a semicolon for Vietnamese, a comma for English.
+	Spreadsheet bool
 
 	// FontDirs are searched for fonts with the characters that the built-in
 	// PDF fonts lack. See [SystemFontDirs].
@@ -75,33 +76,45 @@ type Office struct {
 	fonts *fontSet // from FontDirs, shared by the documents of one export
 }
 
-// Meeting writes the papers of a meeting into a folder of dir named after it, and says which files it wrote, and of which
-// of the papers that were asked for there is nothing. Empty lists of papers or formats mean all there are, but
-// for papers that are written only where they are asked for; a paper of which
-// there is nothing to say is not written, nor is a file of tables where a paper has none. A file that somebody has edited
-// since it was written is kept beside the new one (see folder), and its path is given too. The data of the whole meeting
-// ("json") are written where that format is asked for, and with the minutes where none is. progress, if not nil, is told
-// before each kind of paper which it is, and how many of all are done.
+// Meeting exports m to the subfolder of dir that [MeetingFolder] names. It
+// returns the paths of the files written, and the selected document types for
+// which m has no content.
 //
-// The errors are *UnknownError, *FileError and *GlyphError. A *GlyphError is only a warning: every file was written,
-// and it lists the characters that the PDFs show as placeholders.
+// wantPapers selects from [Papers], and wantFormats from [Formats]. An empty
+// list selects everything, except document types that must be requested by
+// name. Documents without content are skipped, as are the XLSX and CSV files of
+// documents without tables. The meeting's data is written if wantFormats
+// includes "json", or if wantFormats is empty and the minutes are selected.
+//
+// A file that was edited since the last export is renamed, not overwritten, and
+// its new path is returned too. If progress is not nil, it is called before
+// each document type with the type's name, the number of types finished and
+// their total.
+//
+// The error is an [*UnknownError], a [*FileError] or a [*GlyphError]. A
+// *GlyphError is only a warning: every file was written, and it lists the
+// characters that the PDFs show as placeholders.
 func (o Office) Meeting(
-	m *meeting.Meeting, dir string, wantPapers, wantFormats []string, progress func(paper string, done, all int),
+	m *meeting.Meeting, dir string, wantPapers, wantFormats []string, progress func(paper string, done, total int),
 ) (paths []string, lacking []paper.Kind, err error) {
-	if err := known("paper", wantPapers, Papers()); err != nil {
+	if err := checkKnownNames("paper", wantPapers, Papers()); err != nil {
 		return nil, nil, err
 	}
-	if err := known("format", wantFormats, Formats()); err != nil {
+	if err := checkKnownNames("format", wantFormats, Formats()); err != nil {
 		return nil, nil, err
 	}
-	to := openFolder(filepath.Join(dir, MeetingFolder(m)), m.Info.Locale.Lang())
-	defer to.close()
+	to := openExportFolder(filepath.Join(dir, MeetingFolder(m)), m.Info.Locale.Lang())
+	defer to.saveManifest()
 	o.fonts = newFontSet(o.FontDirs...)
 	var glyphs GlyphError
-	wanted := slices.DeleteFunc(slices.Clone(papers), func(k paper.Kind) bool {
-		return !wants(wantPapers, k.Name) || len(wantPapers) == 0 && (k.Asked || k.Lack == paper.NoCongress && !m.Info.Form.Congress())
+	wanted := slices.DeleteFunc(slices.Clone(documentKinds), func(k paper.Kind) bool {
+		if len(wantPapers) > 0 {
+			return !slices.Contains(wantPapers, k.Name)
+		}
+		congressOnly := k.Lack == paper.NoCongress && !m.Info.Form.Congress()
+		return k.Asked || congressOnly
 	})
-	if dataAlone(wantFormats) {
+	if onlyJSON(wantFormats) {
 		wanted = nil
 	}
 	for i, p := range wanted {
@@ -113,21 +126,23 @@ func (o Office) Meeting(
 			lacking = append(lacking, p)
 		}
 		for _, d := range documents {
-			if err := o.inFormats(to, d, wantFormats); err != nil {
+			if err := o.writeDocument(to, d, wantFormats); err != nil {
 				return to.paths, lacking, err
 			}
-			if wants(wantFormats, "pdf") {
+			if isSelected(wantFormats, "pdf") {
 				glyphs.Missing = append(glyphs.Missing, o.fonts.missingGlyphs(d)...)
 			}
 		}
 	}
-	if slices.Contains(wantFormats, dataFormat) || len(wantFormats) == 0 && wants(wantPapers, "minutes") {
-		if err := writeData(to, m); err != nil {
+	jsonByDefault := len(wantFormats) == 0 && isSelected(wantPapers, "minutes")
+	if jsonByDefault || slices.Contains(wantFormats, jsonFormat) {
+		if err := writeJSONFile(to, m); err != nil {
 			return to.paths, lacking, err
 		}
 	}
-	if slices.Contains(wantPapers, "invitation") && !dataAlone(wantFormats) {
-		if err := to.write(calendarFile[to.lang], func(w io.Writer) error { return Calendar(w, m) }); err != nil {
+	if slices.Contains(wantPapers, "invitation") && !onlyJSON(wantFormats) {
+		render := func(w io.Writer) error { return Calendar(w, m) }
+		if err := to.writeFile(calendarFileName[to.lang], render); err != nil {
 			return to.paths, lacking, err
 		}
 	}
@@ -137,23 +152,23 @@ func (o Office) Meeting(
 	return to.paths, lacking, nil
 }
 
-// dataAlone reports whether the data of the meeting are asked for, and no paper.
-func dataAlone(formats []string) bool {
-	return len(formats) > 0 && !slices.ContainsFunc(formats, func(f string) bool { return f != dataFormat })
+// onlyJSON reports whether formats selects JSON and no other format.
+func onlyJSON(formats []string) bool {
+	return len(formats) > 0 && !slices.ContainsFunc(formats, func(f string) bool { return f != jsonFormat })
 }
 
-// inFormats writes one document in every format wanted.
-func (o Office) inFormats(to *folder, d paper.Document, want []string) error {
-	if d.Letterhead.Agency != "" && !edged(d) {
+// writeDocument writes d to a folder in each selected format.
+func (o Office) writeDocument(to *exportFolder, d paper.Document, want []string) error {
+	if d.Letterhead.Agency != "" && !isCutOrFolded(d) {
 		d.Logo = o.Logo
 	}
-	d = fitted(d)
+	d = fitToOnePage(d)
 	for _, f := range formats {
-		if !wants(want, f.name) {
+		if !isSelected(want, f.name) {
 			continue
 		}
 		for _, file := range f.files(d, o) {
-			if err := to.write(file.name, file.render); err != nil {
+			if err := to.writeFile(file.name, file.render); err != nil {
 				return err
 			}
 		}
@@ -162,20 +177,25 @@ func (o Office) inFormats(to *folder, d paper.Document, want []string) error {
 }
 
 // pdfFiles returns the PDF of d, which uses the fonts of o.
-func pdfFiles(d paper.Document, o Office) []output {
+func pdfFiles(d paper.Document, o Office) []outputFile {
 	if o.fonts == nil {
 		o.fonts = newFontSet(o.FontDirs...)
 	}
-	return whole("pdf", o.fonts.writePDF)(d, o)
+	return singleFileFormat("pdf", o.fonts.writePDF)(d, o)
 }
 
-// wants reports whether a name was asked for: none asked for is all.
-func wants(names []string, name string) bool { return len(names) == 0 || slices.Contains(names, name) }
+// isSelected reports whether names includes name. An empty list selects every
+// name.
+func isSelected(names []string, name string) bool {
+	return len(names) == 0 || slices.Contains(names, name)
+}
 
-func known(what string, names, all []string) error {
+// checkKnownNames returns an [*UnknownError] for the first of names that is not
+// in valid.
+func checkKnownNames(what string, names, valid []string) error {
 	for _, n := range names {
-		if !slices.Contains(all, n) {
-			return &UnknownError{what, n, all}
+		if !slices.Contains(valid, n) {
+			return &UnknownError{what, n, valid}
 		}
 	}
 	return nil

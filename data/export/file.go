@@ -14,67 +14,68 @@ import (
 	"thuky/meeting/lang"
 )
 
-// ErrName is a name of which nothing is left that could name a file.
+// ErrName means that a name has no characters that can be used in a file name.
 var ErrName = errors.New("no name for a file")
 
-// FileError says which step of writing a file failed, and where. It wraps the cause.
+// FileError reports which step of writing a file failed. It wraps the cause.
 type FileError struct {
 	Step string // "make folder", "name", "create", "render", "write" or "replace"
-	Path string // of the folder or the file
+	Path string // the folder or file concerned
 	Err  error
 }
 
 func (e *FileError) Error() string { return fmt.Sprintf("%s %s: %v", e.Step, e.Path, e.Err) }
 
-// Unwrap gives the cause.
+// Unwrap returns the underlying error.
 func (e *FileError) Unwrap() error { return e.Err }
 
-// Sentence says it for a person.
+// Sentence returns the error message for the user, in each language.
 func (e *FileError) Sentence() lang.Text {
-	said := lang.Text{
+	message := lang.Text{
 		"Chưa ghi được %s: kiểm tra đĩa hoặc chọn thư mục khác rồi làm lại.",
 		"%s was not written: check the disk or choose another folder, and do it again.",
 	}
 	switch {
 	case errors.Is(e.Err, ErrName):
-		said = lang.Text{
+		message = lang.Text{
 			"Không có tên để ghi tệp trong %s: chọn tên khác.", "There is no name for a file in %s: choose another.",
 		}
 	case e.InTheWay():
-		said = lang.Text{
+		message = lang.Text{
 			"Không lập được thư mục %s vì có một tệp trên đường dẫn ấy: chọn thư mục khác.",
 			"The folder %s cannot be made since a file stands on its path: choose another folder.",
 		}
 	case errors.Is(e.Err, fs.ErrPermission) && e.Step == "replace":
-		said = lang.Text{
+		message = lang.Text{
 			"Không thay được %s: đóng tệp ấy trong chương trình khác rồi làm lại.",
 			"%s cannot be replaced: close it in the other program and do it again.",
 		}
 	case errors.Is(e.Err, fs.ErrPermission):
-		said = lang.Text{
+		message = lang.Text{
 			"Không có quyền ghi %s: kiểm tra quyền truy cập hoặc chọn thư mục khác.",
 			"No permission to write %s: check its permissions, or choose another folder.",
 		}
 	case errors.Is(fault.Saving(e.Path, e.Err), fault.ErrReadOnly):
-		said = lang.Text{
+		message = lang.Text{
 			"Không ghi được %s vì nơi ấy chỉ đọc được: chọn thư mục khác.",
 			"%s lies where nothing can be written: choose another folder.",
 		}
 	case errors.Is(fault.Saving(e.Path, e.Err), fault.ErrFull):
-		said = lang.Text{
+		message = lang.Text{
 			"Đĩa đã đầy, chưa ghi được %s: giải phóng chỗ trống hoặc chọn thư mục khác rồi làm lại.",
 			"The disk is full and %s was not written: make room or choose another folder, and do it again.",
 		}
 	case e.Step == "render":
-		said = lang.Text{
+		message = lang.Text{
 			"Không trình bày được %s: xuất riêng các văn bản khác.",
 			"%s cannot be laid out: export the other papers without it.",
 		}
 	}
-	return said.With(e.Path)
+	return message.With(e.Path)
 }
 
-// InTheWay says whether a file stands where there must be a folder.
+// InTheWay reports whether a folder could not be created because part of its
+// path is a file.
 func (e *FileError) InTheWay() bool {
 	if e.Step != "make folder" {
 		return false
@@ -89,41 +90,48 @@ func (e *FileError) InTheWay() bool {
 	}
 }
 
-// Write puts what render writes into the file name in dir, which it makes (0700) if need be, and gives the path of
-// the file (0600). Name is taken through [FileName] first.
+// Write creates the file name in dir with the output of render, and returns its
+// path. It first sanitises name with [FileName]. It creates dir with mode 0700
+// if necessary, and the file with mode 0600.
 //
-// The file is written beside, synced, and renamed: whatever fails, an old file of that name stays whole and no half
-// of a new one is left. Where the old file cannot be replaced, as on Windows while Word holds it, the new one is
-// called "name-2.ext", or "-3" up to "-9"; the caller sees it from the path. Every error is a [*FileError].
+// Write fills a temporary file, syncs it and renames it. A failure therefore
+// leaves any old file intact, and no partial file behind. If the old file
+// cannot be replaced, as on Windows while Word has it open, the new one is
+// named "name-2.ext", and so on up to "name-9.ext". Every error is a
+// [*FileError].
 func Write(dir, name string, render func(io.Writer) error) (path string, err error) {
-	return write(dir, name, render, disk.Rename)
+	return writeFile(dir, name, render, disk.Rename)
 }
 
-func write(dir, name string, render func(io.Writer) error, rename func(from, to string) error) (string, error) {
-	safe, err := FileName(name)
+// writeFile is like Write, but it calls rename to move the finished file into
+// place.
+func writeFile(dir, name string, render func(io.Writer) error, rename func(from, to string) error) (string, error) {
+	safeName, err := FileName(name)
 	if err != nil {
 		return "", &FileError{Step: "name", Path: dir, Err: err}
 	}
-	return writeAs(dir, safe, render, rename)
+	return writeFileAs(dir, safeName, render, rename)
 }
 
-// writeAs is write for a name that is safe.
-func writeAs(dir, safe string, render func(io.Writer) error, rename func(from, to string) error) (string, error) {
+// writeFileAs is like writeFile, but it does not sanitise the name.
+func writeFileAs(
+	dir, safeName string, render func(io.Writer) error, rename func(from, to string) error,
+) (string, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", &FileError{Step: "make folder", Path: dir, Err: err}
 	}
-	path := filepath.Join(dir, safe)
+	path := filepath.Join(dir, safeName)
 	placed, step := "", "create"
-	err := disk.Write(path, func(beside *os.File) error {
+	err := disk.Write(path, func(temp *os.File) error {
 		step = "render"
-		if err := render(beside); err != nil {
+		if err := render(temp); err != nil {
 			return err
 		}
 		step = "write"
 		return nil
 	}, func(from, _ string) (err error) {
 		step = "replace"
-		placed, err = replace(from, path, rename)
+		placed, err = renameWithFallbackNames(from, path, rename)
 		return err
 	})
 	if err != nil {
@@ -132,9 +140,11 @@ func writeAs(dir, safe string, render func(io.Writer) error, rename func(from, t
 	return placed, nil
 }
 
-// replace renames from to path or, where something stands there that gives no way, to the next free name.
-func replace(from, path string, rename func(from, to string) error) (string, error) {
-	const most = 9
+// renameWithFallbackNames renames from to path. If an existing file there
+// cannot be replaced, it tries the suffixes -2 to -9. It returns the path that
+// it used.
+func renameWithFallbackNames(from, path string, rename func(from, to string) error) (string, error) {
+	const maxSuffix = 9
 	ext := filepath.Ext(path)
 	to := path
 	for n := 2; ; n++ {
@@ -142,8 +152,9 @@ func replace(from, path string, rename func(from, to string) error) (string, err
 		if err == nil {
 			return to, nil
 		}
-		// The reasons differ between systems; that something stands in the way does not.
-		if _, missing := os.Lstat(to); missing != nil || n > most {
+		// The error differs between systems, so check instead whether the
+		// target exists.
+		if _, missing := os.Lstat(to); missing != nil || n > maxSuffix {
 			return "", err
 		}
 		to = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(path, ext), n, ext)

@@ -17,42 +17,42 @@ import (
 	"thuky/meeting/lang"
 )
 
-func says(s string) func(io.Writer) error {
+func renderString(s string) func(io.Writer) error {
 	return func(w io.Writer) error {
 		_, err := io.WriteString(w, s)
 		return err
 	}
 }
 
-// files are the names in dir and what the files say.
-func files(t *testing.T, dir string) map[string]string {
+// readDirContents returns the content of each file in dir, by name.
+func readDirContents(t *testing.T, dir string) map[string]string {
 	t.Helper()
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	all := map[string]string{}
+	contents := map[string]string{}
 	for _, e := range entries {
 		data, _ := os.ReadFile(filepath.Join(dir, e.Name()))
-		all[e.Name()] = string(data)
+		contents[e.Name()] = string(data)
 	}
-	return all
+	return contents
 }
 
-func TestAFileIsMadeAndReplacedForItsOwnerOnly(t *testing.T) {
+func TestWrite_CreatesAndReplacesPrivateFile(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "hoi-nghi", "2020")
 	for _, text := range []string{"cũ", "mới"} {
-		path, err := Write(dir, "biên bản.docx", says(text))
+		path, err := Write(dir, "biên bản.docx", renderString(text))
 		if err != nil || path != filepath.Join(dir, "biên bản.docx") {
 			t.Fatalf("%q, %v", path, err)
 		}
-		if got := files(t, dir); len(got) != 1 || got["biên bản.docx"] != text {
+		if got := readDirContents(t, dir); len(got) != 1 || got["biên bản.docx"] != text {
 			t.Fatalf("the folder holds %q", got)
 		}
 	}
 	if runtime.GOOS == "windows" {
-		return // which has no such permissions
+		return // Windows has no such permission bits
 	}
 	for path, want := range map[string]os.FileMode{dir: 0o700, filepath.Join(dir, "biên bản.docx"): 0o600} {
 		if s, err := os.Stat(path); err != nil || s.Mode().Perm() != want {
@@ -61,34 +61,37 @@ func TestAFileIsMadeAndReplacedForItsOwnerOnly(t *testing.T) {
 	}
 }
 
-func TestAFailedRenderingLeavesTheOldFileAndNothingElse(t *testing.T) {
+func TestWrite_FailedRenderLeavesOnlyOldFile(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	if _, err := Write(dir, "a.md", says("cũ")); err != nil {
+	if _, err := Write(dir, "a.md", renderString("cũ")); err != nil {
 		t.Fatal(err)
 	}
 	broken := errors.New("broken")
-	_, err := Write(dir, "a.md", func(w io.Writer) error { return errors.Join(says("nửa")(w), broken) })
-	var where *FileError
-	if !errors.Is(err, broken) || !errors.As(err, &where) || where.Step != "render" || where.Path != filepath.Join(dir, "a.md") {
+	_, err := Write(dir, "a.md", func(w io.Writer) error { return errors.Join(renderString("nửa")(w), broken) })
+	var fileErr *FileError
+	if !errors.Is(err, broken) || !errors.As(err, &fileErr) {
+		t.Fatalf("the error is %v", err)
+	}
+	if fileErr.Step != "render" || fileErr.Path != filepath.Join(dir, "a.md") {
 		t.Errorf("the error is %v", err)
 	}
 	func() {
 		defer func() { _ = recover() }()
 		_, _ = Write(dir, "a.md", func(io.Writer) error { panic("broken") })
 	}()
-	if got := files(t, dir); len(got) != 1 || got["a.md"] != "cũ" {
+	if got := readDirContents(t, dir); len(got) != 1 || got["a.md"] != "cũ" {
 		t.Errorf("the folder holds %q", got)
 	}
 }
 
-func TestAFileThatWordHoldsGetsANewName(t *testing.T) {
+func TestWrite_UsesNewNameIfFileIsLocked(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	held := []string{"a.docx"}
+	locked := []string{"a.docx"}
 	// Windows refuses to rename over an open file.
 	rename := func(from, to string) error {
-		if slices.Contains(held, filepath.Base(to)) {
+		if slices.Contains(locked, filepath.Base(to)) {
 			return os.ErrPermission
 		}
 		return os.Rename(from, to)
@@ -98,57 +101,58 @@ func TestAFileThatWordHoldsGetsANewName(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	path, err := write(dir, "a.docx", says("mới"), rename)
+	path, err := writeFile(dir, "a.docx", renderString("mới"), rename)
 	if err != nil || filepath.Base(path) != "a-2.docx" {
 		t.Fatalf("%q, %v", path, err)
 	}
-	held = append(held, "a-2.docx")
-	if path, err = write(dir, "a.docx", says("mới nữa"), rename); err != nil || filepath.Base(path) != "a-3.docx" {
+	locked = append(locked, "a-2.docx")
+	path, err = writeFile(dir, "a.docx", renderString("mới nữa"), rename)
+	if err != nil || filepath.Base(path) != "a-3.docx" {
 		t.Fatalf("%q, %v", path, err)
 	}
-	got := files(t, dir)
+	got := readDirContents(t, dir)
 	if len(got) != 3 || got["a.docx"] != "cũ" || got["a-2.docx"] != "mới" || got["a-3.docx"] != "mới nữa" {
 		t.Errorf("the folder holds %q", got)
 	}
 }
 
-func TestARefusalThatNoNameHelpsIsReported(t *testing.T) {
+func TestWrite_ReportsFailedStep(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	never := func(string, string) error { return os.ErrPermission }
-	var where *FileError
-	_, err := write(dir, "a.docx", says("mới"), never)
-	if !errors.Is(err, os.ErrPermission) || !errors.As(err, &where) || where.Step != "replace" {
+	var fileErr *FileError
+	_, err := writeFile(dir, "a.docx", renderString("mới"), never)
+	if !errors.Is(err, os.ErrPermission) || !errors.As(err, &fileErr) || fileErr.Step != "replace" {
 		t.Errorf("the error is %v", err)
 	}
-	if got := files(t, dir); len(got) != 0 {
+	if got := readDirContents(t, dir); len(got) != 0 {
 		t.Errorf("the folder holds %q", got)
 	}
-	_, err = Write(filepath.Join(dir, "a"), "..", says(""))
+	_, err = Write(filepath.Join(dir, "a"), "..", renderString(""))
 	if !errors.Is(err, ErrName) {
 		t.Errorf("the error for the name .. is %v", err)
 	}
 	if err := os.WriteFile(filepath.Join(dir, "file"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	_, err = Write(filepath.Join(dir, "file", "sub"), "a", says(""))
-	if !errors.As(err, &where) || where.Step != "make folder" {
+	_, err = Write(filepath.Join(dir, "file", "sub"), "a", renderString(""))
+	if !errors.As(err, &fileErr) || fileErr.Step != "make folder" {
 		t.Errorf("the error for a file in the place of a folder is %v", err)
 	}
 }
 
-func TestAFolderInTheWayIsLeftAlone(t *testing.T) {
+func TestWrite_LeavesFolderOfSameName(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	if err := os.Mkdir(filepath.Join(dir, "a.md"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if path, err := Write(dir, "a.md", says("mới")); err != nil || filepath.Base(path) != "a-2.md" {
+	if path, err := Write(dir, "a.md", renderString("mới")); err != nil || filepath.Base(path) != "a-2.md" {
 		t.Errorf("%q, %v", path, err)
 	}
 }
 
-func TestFileNames(t *testing.T) {
+func TestFileName_Sanitises(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]string{
 		"bien-ban.docx":                    "bien-ban.docx",
@@ -180,7 +184,7 @@ func TestFileNames(t *testing.T) {
 	}
 }
 
-func TestSlugs(t *testing.T) {
+func TestSlug_ConvertsTitles(t *testing.T) {
 	t.Parallel()
 	for title, want := range map[string]string{
 		"Hội nghị tổng kết Cụm thi đua số 1, năm 2020":                                "hoi-nghi-tong-ket-cum-thi-dua-so-1-nam-2020",
@@ -210,7 +214,8 @@ func FuzzFileName(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if name == "" || filepath.Base(name) != name || !filepath.IsLocal(name) || len(name) > mostName+1 || strings.ContainsAny(name, `/\:`) {
+		staysInFolder := filepath.Base(name) == name && filepath.IsLocal(name) && !strings.ContainsAny(name, `/\:`)
+		if name == "" || !staysInFolder || len(name) > maxNameBytes+1 {
 			t.Errorf("FileName(%q) = %q", s, name)
 		}
 		if again, err := FileName(name); again != name || err != nil {
@@ -222,17 +227,18 @@ func FuzzFileName(f *testing.F) {
 	})
 }
 
-// What cannot be written is one sentence with its place, in either language.
-func TestWhatCannotBeWrittenIsASentence(t *testing.T) {
+// Each failure has a complete message in both languages, which names the path.
+func TestFileError_Sentence(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "file"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	below := filepath.Join(dir, "file", "sub", "deeper")
-	_, err := Write(below, "a.md", says(""))
-	var way *FileError
-	if !errors.As(err, &way) || !way.InTheWay() || (&FileError{Step: "make folder", Path: filepath.Join(dir, "new")}).InTheWay() {
+	_, err := Write(below, "a.md", renderString(""))
+	var blocked *FileError
+	missingFolder := &FileError{Step: "make folder", Path: filepath.Join(dir, "new")}
+	if !errors.As(err, &blocked) || !blocked.InTheWay() || missingFolder.InTheWay() {
 		t.Fatalf("a file in the way: %v", err)
 	}
 	for _, c := range []struct {
@@ -240,7 +246,7 @@ func TestWhatCannotBeWrittenIsASentence(t *testing.T) {
 		vi, en string
 	}{
 		{
-			way, "Không lập được thư mục " + below + " vì có một tệp",
+			blocked, "Không lập được thư mục " + below + " vì có một tệp",
 			"The folder " + below + " cannot be made since a file",
 		},
 		{&FileError{"make folder", "/p", os.ErrPermission}, "Không có quyền ghi /p: ", "No permission to write /p: "},
@@ -276,16 +282,18 @@ func TestWhatCannotBeWrittenIsASentence(t *testing.T) {
 		{&FileError{"render", "/p/a.md", ErrBlock}, "Không trình bày được /p/a.md: ", "/p/a.md cannot be laid out: "},
 		{&FileError{"write", "/p/a.md", errors.New("?")}, "Chưa ghi được /p/a.md: ", "/p/a.md was not written: "},
 	} {
-		said := c.err.Sentence()
-		vi, en := said[lang.Vietnamese], said[lang.English]
-		if !strings.HasPrefix(vi, c.vi) || !strings.HasPrefix(en, c.en) || !strings.HasSuffix(vi, ".") || !strings.HasSuffix(en, ".") {
+		text := c.err.Sentence()
+		vi, en := text[lang.Vietnamese], text[lang.English]
+		complete := strings.HasSuffix(vi, ".") && strings.HasSuffix(en, ".")
+		if !strings.HasPrefix(vi, c.vi) || !strings.HasPrefix(en, c.en) || !complete {
 			t.Errorf("%v: %q, %q", c.err, vi, en)
 		}
 	}
 }
 
-// Meetings of one title have a folder each, and a meeting keeps its own as it goes on.
-func TestEveryMeetingHasItsFolder(t *testing.T) {
+// Meetings with the same title get different folders, and one meeting always
+// gets the same folder.
+func TestMeetingFolder_IsUniqueAndStable(t *testing.T) {
 	t.Parallel()
 	begin := func(title string, year int, at time.Time) *meeting.Meeting {
 		t.Helper()
@@ -305,13 +313,15 @@ func TestEveryMeetingHasItsFolder(t *testing.T) {
 	at := time.Date(2020, 12, 18, 7, 0, 0, 0, time.UTC)
 	first, again := MeetingFolder(begin(title, 2020, at)), MeetingFolder(begin(title, 2020, at))
 	later, year := MeetingFolder(begin(title, 2020, at.Add(time.Hour))), MeetingFolder(begin(title, 2021, at))
-	if first != again || first == later || first == year || !strings.HasPrefix(first, "hoi-nghi-tong-ket-cong-tac-thi-dua-khen-2020-") {
+	const prefix = "hoi-nghi-tong-ket-cong-tac-thi-dua-khen-2020-"
+	if first != again || first == later || first == year || !strings.HasPrefix(first, prefix) {
 		t.Errorf("%q, %q, %q, %q", first, again, later, year)
 	}
 	if !strings.Contains(year, "-2021-") || len(first) > 60 {
 		t.Errorf("%q, %q", first, year)
 	}
-	if got := MeetingFolder(begin("Tổng kết năm 2020", 2020, at)); !strings.HasPrefix(got, "tong-ket-nam-2020-") || strings.Count(got, "2020") > 1 {
+	got := MeetingFolder(begin("Tổng kết năm 2020", 2020, at))
+	if !strings.HasPrefix(got, "tong-ket-nam-2020-") || strings.Count(got, "2020") > 1 {
 		t.Errorf("the year twice: %q", got)
 	}
 	if got := MeetingFolder(begin("…", 2020, at)); !strings.HasPrefix(got, "hoi-nghi-2020-") {

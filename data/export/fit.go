@@ -2,31 +2,36 @@ package export
 
 import "thuky/meeting/paper"
 
-// fitted is a paper as it is printed: in the smaller type that its country allows where that saves it a second page. The PDF's layout
-// decides for all formats. It uses only the built-in fonts, so that a DOCX is the same on every computer.
-func fitted(d paper.Document) paper.Document {
-	const most = 60 // blocks and rows: more than one page holds in any type
+// fitToOnePage returns d in its compact typography if that saves a second page,
+// and d unchanged otherwise. The PDF layout decides for all formats. It uses
+// only the built-in fonts, so that a DOCX is the same on every computer.
+func fitToOnePage(d paper.Document) paper.Document {
+	const maxSize = 60 // more blocks and rows than this never fit on one page
 	size := len(d.Body)
 	for _, b := range d.Body {
 		if t, ok := b.(paper.Table); ok {
 			size += len(t.Rows)
 		}
 	}
-	if size > most || edged(d) || check(d) != nil || onOnePage(d) {
+	if size > maxSize || isCutOrFolded(d) || checkDocument(d) != nil || fitsOnOnePage(d) {
 		return d
 	}
 	small := d
-	if small.Compact = true; onOnePage(small) {
+	small.Compact = true
+	if fitsOnOnePage(small) {
 		return small
 	}
-	if small.Body = all(d.Body, lowered); onOnePage(small) {
+	small.Body = mapSlice(d.Body, withShorterRows)
+	if fitsOnOnePage(small) {
 		return small
 	}
 	return d
 }
 
-// lowered is a block with less room in the rows that are filled in by hand: two lines become about one of a ruled pad, 7 to 8 mm.
-func lowered(b paper.Block) paper.Block {
+// withShorterRows returns b with less space for handwriting in its rows, if it
+// is a table. A two-line row shrinks to 7 or 8 mm, about one line of a ruled
+// pad.
+func withShorterRows(b paper.Block) paper.Block {
 	if t, ok := b.(paper.Table); ok {
 		t.Tall *= 0.7
 		return t
@@ -34,27 +39,30 @@ func lowered(b paper.Block) paper.Block {
 	return b
 }
 
-// onOnePage reports whether a paper has room on one page, with some left: a word processor breaks lines a little differently.
-func onOnePage(d paper.Document) bool {
+// fitsOnOnePage reports whether d fits on one page with a little space to
+// spare, because word processors break lines slightly differently.
+func fitsOnOnePage(d paper.Document) bool {
 	const spare = 10 // points
-	p := newPDF(d)
-	p.flow.dry = true
-	p.lay()
+	p := newPDFRenderer(d)
+	p.flow.dryRun = true
+	p.layOutPages()
 	return p.canvas.PageNo() == 1 && p.flow.y+spare <= p.flow.bottom()
 }
 
-// compact is a typography with text one point smaller, tables two, and less room around the title and for a signature. In Vietnamese
-// the text stays within the sizes of the decree.
-func compact(t typography) typography {
-	t.body--
-	t.builtIn, t.own = all(t.builtIn, tightened), all(t.own, tightened)
+// compactTypography returns t with text one point smaller, tables two points
+// smaller, and less space around the title and for signatures. Vietnamese body
+// text stays within the sizes that Decree 30 allows.
+func compactTypography(t typography) typography {
+	t.bodySize--
+	t.builtInStyles, t.customStyles = mapSlice(t.builtInStyles, compactStyle), mapSlice(t.customStyles, compactStyle)
 	return t
 }
 
-func tightened(s style) style {
+// compactStyle returns s as it appears in a compact typography.
+func compactStyle(s style) style {
 	switch s.id {
 	case styleTableText, styleWideTableText, styleWideTableHead:
-		s.size = max(s.size-2, smallestType)
+		s.size = max(s.size-2, minFontSize)
 	case styleSigner:
 		s.before = s.before * 3 / 4
 	case styleTitle, styleNotice, styleCaption:
@@ -63,7 +71,11 @@ func tightened(s style) style {
 	return s
 }
 
-// smallestType is the size in points below which nothing is set.
-const smallestType = 10
+// minFontSize is the smallest font size of a compact style, in points.
+const minFontSize = 10
 
-var compactVietnamese, compactBritish, compactAmerican = compact(vietnamese), compact(british), compact(american)
+var (
+	compactVietnamese = compactTypography(vietnamese)
+	compactBritish    = compactTypography(british)
+	compactAmerican   = compactTypography(american)
+)

@@ -17,91 +17,98 @@ import (
 	"thuky/meeting/lang"
 )
 
-// manifest is the file in a folder of papers that tells what was written there, so that a paper somebody has edited
-// since is told from one that may be replaced.
-const manifest = ".thuky-papers.json"
+// manifestName is the file that records the checksum of each file in an export
+// folder. It distinguishes files that the user has edited from files that can
+// be replaced.
+const manifestName = ".thuky-papers.json"
 
-// folder is where the papers of a meeting go. A file of an earlier time is replaced, unless it was edited meanwhile.
-type folder struct {
-	dir   string
-	lang  lang.Lang         // of the names of its files
-	sums  map[string]string // of each file as it was written, by its name
-	paths []string          // written, and kept aside
+// An exportFolder is the folder that receives a meeting's documents. It
+// replaces the files of earlier exports unless they have been edited.
+type exportFolder struct {
+	dir       string
+	lang      lang.Lang         // language of the file names
+	checksums map[string]string // SHA-256 of each file as exported, by name
+	paths     []string          // files written, and edited files that were renamed
 }
 
-// leftOver is the age from which a file that is being written is of no writer any more: one that was killed left it.
-const leftOver = time.Minute
+// staleTempAge is the age at which a temporary file is assumed to belong to a
+// process that was killed.
+const staleTempAge = time.Minute
 
-// openFolder reads what was written into a folder, if it is there, and removes what a writer that was killed left in it.
-// What cannot be read is not known: then every file is taken for edited, and kept.
-func openFolder(dir string, l lang.Lang) *folder {
-	disk.RemoveLeft(dir, leftOver)
-	f := &folder{dir: dir, lang: l, sums: map[string]string{}}
-	if raw, err := os.ReadFile(filepath.Join(dir, manifest)); err == nil {
-		_ = json.Unmarshal(raw, &f.sums)
+// openExportFolder reads the manifest in dir, if there is one, and removes
+// stale temporary files. If the manifest is unreadable, existing files count as
+// edited and are preserved.
+func openExportFolder(dir string, l lang.Lang) *exportFolder {
+	disk.RemoveLeft(dir, staleTempAge)
+	f := &exportFolder{dir: dir, lang: l, checksums: map[string]string{}}
+	if raw, err := os.ReadFile(filepath.Join(dir, manifestName)); err == nil {
+		_ = json.Unmarshal(raw, &f.checksums)
 	}
-	if f.sums == nil { // "null"
-		f.sums = map[string]string{}
+	if f.checksums == nil { // the manifest contained "null"
+		f.checksums = map[string]string{}
 	}
 	return f
 }
 
-// edited marks the name of a file that is kept since somebody has edited it.
-var edited = lang.Text{"-da-sua", "-edited"}
+// editedSuffix is added to the name of an edited file to preserve it.
+var editedSuffix = lang.Text{"-da-sua", "-edited"}
 
-// write writes a file. One of that name that was edited is kept beside it first, as "name-edited.ext".
-func (f *folder) write(name string, render func(io.Writer) error) error {
+// writeFile creates the file name with the output of render. If an edited file
+// has that name, it is first renamed to "name-edited.ext".
+func (f *exportFolder) writeFile(name string, render func(io.Writer) error) error {
 	sum := sha256.New()
-	path, err := write(f.dir, name, func(w io.Writer) error { return render(io.MultiWriter(w, sum)) },
+	path, err := writeFile(f.dir, name, func(w io.Writer) error { return render(io.MultiWriter(w, sum)) },
 		func(from, to string) error {
-			kept, err := f.keepEdited(to, from)
+			renamed, err := f.renameIfEdited(to, from)
 			if err != nil {
 				return err
 			}
 			if err := disk.Rename(from, to); err != nil {
 				return err
 			}
-			if kept != "" {
-				f.paths = append(f.paths, kept)
+			if renamed != "" {
+				f.paths = append(f.paths, renamed)
 			}
 			return nil
 		})
 	if err != nil {
 		return err
 	}
-	f.sums[filepath.Base(path)] = hex.EncodeToString(sum.Sum(nil))
+	f.checksums[filepath.Base(path)] = hex.EncodeToString(sum.Sum(nil))
 	f.paths = append(f.paths, path)
 	return nil
 }
 
-// keepEdited gives an edited file another name, and says which; a file that is as it was written, or as it will be, is left to
-// be replaced.
-func (f *folder) keepEdited(path, coming string) (kept string, err error) {
-	now, err := sumOf(path)
+// renameIfEdited renames the file at path if the user has edited it, and
+// returns its new path. It returns "" if the file does not exist, is unchanged
+// since its export, or has the same content as the file at replacement.
+func (f *exportFolder) renameIfEdited(path, replacement string) (renamed string, err error) {
+	currentSum, err := fileChecksum(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
 	}
 	if err != nil {
 		return "", err
 	}
-	next, err := sumOf(coming)
-	if err != nil || now == next || now == f.sums[filepath.Base(path)] {
+	newSum, err := fileChecksum(replacement)
+	if err != nil || currentSum == newSum || currentSum == f.checksums[filepath.Base(path)] {
 		return "", err
 	}
 	ext := filepath.Ext(path)
-	name := strings.TrimSuffix(path, ext) + edited[f.lang]
+	name := strings.TrimSuffix(path, ext) + editedSuffix[f.lang]
 	for n := 1; ; n++ {
-		kept = name + ext
+		renamed = name + ext
 		if n > 1 {
-			kept = fmt.Sprintf("%s-%d%s", name, n, ext)
+			renamed = fmt.Sprintf("%s-%d%s", name, n, ext)
 		}
-		if _, err := os.Lstat(kept); errors.Is(err, fs.ErrNotExist) {
-			return kept, disk.Rename(path, kept)
+		if _, err := os.Lstat(renamed); errors.Is(err, fs.ErrNotExist) {
+			return renamed, disk.Rename(path, renamed)
 		}
 	}
 }
 
-func sumOf(path string) (string, error) {
+// fileChecksum returns the SHA-256 of the file at path, in hexadecimal.
+func fileChecksum(path string) (string, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return "", err
@@ -114,11 +121,13 @@ func sumOf(path string) (string, error) {
 	return hex.EncodeToString(sum.Sum(nil)), nil
 }
 
-// close keeps what is known of the files for the next time. That it could not is no reason to say that no papers were
-// written: they are kept then, instead of replaced.
-func (f *folder) close() {
+// saveManifest saves the checksums for the next export. It ignores errors,
+// because the documents were written, and the next export will only preserve
+// them instead of replacing them.
+func (f *exportFolder) saveManifest() {
 	if len(f.paths) == 0 {
 		return
 	}
-	_, _ = writeAs(f.dir, manifest, func(w io.Writer) error { return json.NewEncoder(w).Encode(f.sums) }, disk.Rename)
+	encode := func(w io.Writer) error { return json.NewEncoder(w).Encode(f.checksums) }
+	_, _ = writeFileAs(f.dir, manifestName, encode, disk.Rename)
 }

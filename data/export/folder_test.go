@@ -10,10 +10,10 @@ import (
 	"time"
 )
 
-// A paper that was edited is kept when it is written anew; one that was not is replaced.
-func TestAnEditedPaperIsKept(t *testing.T) {
+// A second export renames an edited file, and replaces an unedited one.
+func TestExportFolder_PreservesEditedFile(t *testing.T) {
 	t.Parallel()
-	m := finished()
+	m := finishedMeeting()
 	dir := t.TempDir()
 	write := func() []string {
 		t.Helper()
@@ -31,7 +31,7 @@ func TestAnEditedPaperIsKept(t *testing.T) {
 	if got := write(); !slices.Equal(got, both) {
 		t.Fatalf("%q", got)
 	}
-	m.Items[0].Note = "Điều đã bổ sung." // the meeting has gone on: what was written is out of date
+	m.Items[0].Note = "Điều đã bổ sung." // makes the exported files out of date
 	if got := write(); !slices.Equal(got, both) {
 		t.Fatalf("%q", got)
 	}
@@ -43,14 +43,16 @@ func TestAnEditedPaperIsKept(t *testing.T) {
 		if got := write(); !slices.Equal(got, []string{both[0], kept, both[1]}) {
 			t.Fatalf("%d: %q", i, got)
 		}
-		if raw, err := os.ReadFile(filepath.Join(filepath.Dir(path), kept)); err != nil || string(raw) != "Bản của văn thư." {
+		raw, err := os.ReadFile(filepath.Join(filepath.Dir(path), kept))
+		if err != nil || string(raw) != "Bản của văn thư." {
 			t.Errorf("%s, %v", raw, err)
 		}
 	}
 	if got := write(); !slices.Equal(got, both) {
 		t.Fatalf("%q", got)
 	}
-	if err := os.WriteFile(filepath.Join(filepath.Dir(path), manifest), []byte("{"), 0o600); err != nil { // what is not known is kept
+	// With a damaged manifest, every changed file counts as edited.
+	if err := os.WriteFile(filepath.Join(filepath.Dir(path), manifestName), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	m.Items[0].Note += " Và thêm."
@@ -59,16 +61,19 @@ func TestAnEditedPaperIsKept(t *testing.T) {
 	}
 }
 
-// What a writer that was killed left is removed by the next; what another is writing is not.
-func TestLeftOverFilesAreRemoved(t *testing.T) {
+// An export removes old temporary files, but not a recent one that another
+// process may be writing.
+func TestExportFolder_RemovesStaleTempFiles(t *testing.T) {
 	t.Parallel()
-	m, dir := finished(), t.TempDir()
+	m, dir := finishedMeeting(), t.TempDir()
 	folder := filepath.Join(dir, MeetingFolder(m))
 	if err := os.MkdirAll(filepath.Join(folder, ".thuky-0.tmp"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	old := time.Now().Add(-2 * leftOver)
-	for name, at := range map[string]time.Time{".thuky-1.tmp": old, ".thuky-2.tmp": time.Now(), "thuky-3.tmp": old, ".thuky-4.txt": old} {
+	old := time.Now().Add(-2 * staleTempAge)
+	for name, at := range map[string]time.Time{
+		".thuky-1.tmp": old, ".thuky-2.tmp": time.Now(), "thuky-3.tmp": old, ".thuky-4.txt": old,
+	} {
 		path := filepath.Join(folder, name)
 		if err := errors.Join(os.WriteFile(path, nil, 0o600), os.Chtimes(path, at, at)); err != nil {
 			t.Fatal(err)
@@ -82,22 +87,24 @@ func TestLeftOverFilesAreRemoved(t *testing.T) {
 	for _, e := range entries {
 		names = append(names, e.Name())
 	}
-	if want := []string{".thuky-0.tmp", ".thuky-2.tmp", ".thuky-4.txt", manifest, "bien-ban-hoi-nghi.md", "thuky-3.tmp"}; err != nil || !slices.Equal(names, want) {
+	want := []string{
+		".thuky-0.tmp", ".thuky-2.tmp", ".thuky-4.txt", manifestName, "bien-ban-hoi-nghi.md", "thuky-3.tmp",
+	}
+	if err != nil || !slices.Equal(names, want) {
 		t.Errorf("%q, %v", names, err)
 	}
 }
 
-// No paper ends in an empty page.
-func TestNoPaperEndsInAnEmptyPage(t *testing.T) {
+func TestPDF_LastPageIsNotEmpty(t *testing.T) {
 	t.Parallel()
-	all := english()
-	for _, p := range papers {
-		all = append(all, p.Build(finished())...)
+	documents := englishDocuments()
+	for _, p := range documentKinds {
+		documents = append(documents, p.Build(finishedMeeting())...)
 	}
-	for _, d := range all {
+	for _, d := range documents {
 		var pages []string
-		for _, part := range strings.Split(string(sheets(t, d)), "endstream") {
-			if text := strings.TrimSpace(said([]byte(part))); text != "" {
+		for _, part := range strings.Split(string(uncompressedPDF(t, d)), "endstream") {
+			if text := strings.TrimSpace(extractPDFText([]byte(part))); text != "" {
 				pages = append(pages, text)
 			}
 		}

@@ -9,8 +9,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// everywhere is a Document with s in every place where a Document has text.
-func everywhere(s string, n int) paper.Document {
+// documentFilledWith returns a Document that has s in every text field. n
+// varies its layout.
+func documentFilledWith(s string, n int) paper.Document {
 	d := paper.Document{
 		Draft: n%2 == 0, Landscape: n%3 == 0, File: s, Heading: s, Subject: []string{s, s}, Notice: s,
 		Letterhead: paper.Letterhead{Superior: s, Agency: s, Number: s, PlaceDate: s},
@@ -55,10 +56,11 @@ func FuzzDOCX(f *testing.F) {
 		f.Add(s, len(s))
 	}
 	f.Fuzz(func(t *testing.T, s string, n int) {
-		d := everywhere(s, n)
-		strict(t, "", partsOf(t, d))
-		// Every word of the Document is there, in its order.
-		if got, want := pack(words(tree(t, d, "word/document.xml"))), pack(Text(d)); got != want {
+		d := documentFilledWith(s, n)
+		checkDOCXStrictly(t, "", docxParts(t, d))
+		// The file has every word of the Document, in order.
+		got, want := withoutSpaces(textContent(parseDOCXPart(t, d, "word/document.xml"))), withoutSpaces(Text(d))
+		if got != want {
 			t.Fatalf("the file says\n%q\nthe Document\n%q", got, want)
 		}
 		var md bytes.Buffer
@@ -73,8 +75,9 @@ func FuzzDOCX(f *testing.F) {
 	})
 }
 
-// pack leaves out all space, which is a rendering's own.
-func pack(s string) string {
+// withoutSpaces removes all white space from s, because it differs between
+// formats.
+func withoutSpaces(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) {
 			return -1

@@ -13,13 +13,13 @@ import (
 	"testing"
 
 	"thuky/meeting/paper"
-	_ "thuky/meeting/seeded" // for its memory
+	_ "thuky/meeting/seeded" // makes garbage collection less frequent
 )
 
-var update = flag.Bool("update", false, "write the goldens anew")
+var update = flag.Bool("update", false, "rewrite the golden files")
 
-// golden compares got with testdata/name.
-func golden(t *testing.T, name string, got []byte) {
+// checkGolden compares got with testdata/name.
+func checkGolden(t *testing.T, name string, got []byte) {
 	t.Helper()
 	path := filepath.Join("testdata", filepath.FromSlash(name))
 	if *update {
@@ -34,7 +34,7 @@ func golden(t *testing.T, name string, got []byte) {
 	if err != nil {
 		t.Fatalf("%v (go test -update writes it)", err)
 	}
-	// A checkout on Windows may have other line ends.
+	// A checkout on Windows may have CRLF line endings.
 	want = bytes.ReplaceAll(want, []byte("\r\n"), []byte("\n"))
 	if !bytes.Equal(got, want) {
 		at := 0
@@ -46,28 +46,29 @@ func golden(t *testing.T, name string, got []byte) {
 	}
 }
 
-// part is one file of a DOCX.
-type part struct {
+// An archivePart is one file in a ZIP archive.
+type archivePart struct {
 	name string
 	data []byte
 }
 
-// once renders a Document for all tests that look at it.
-func once[T any](render func(paper.Document) (T, error)) func(testing.TB, paper.Document) T {
+// cacheRendering wraps render so that each Document is rendered once for all
+// tests.
+func cacheRendering[T any](render func(paper.Document) (T, error)) func(testing.TB, paper.Document) T {
 	type rendered struct {
 		made T
 		err  error
 	}
-	var all sync.Map
+	var cache sync.Map
 	return func(t testing.TB, d paper.Document) T {
 		t.Helper()
 		do := sync.OnceValue(func() rendered {
 			made, err := render(d)
 			return rendered{made, err}
 		})
-		if !strings.HasPrefix(t.Name(), "Fuzz") { // it has too many to keep
-			first, _ := all.LoadOrStore(fmt.Sprintf("%#v", d), do)
-			do = first.(func() rendered) //nolint:forcetypeassert // so it is stored
+		if !strings.HasPrefix(t.Name(), "Fuzz") { // fuzzing makes too many documents to cache
+			first, _ := cache.LoadOrStore(fmt.Sprintf("%#v", d), do)
+			do = first.(func() rendered) //nolint:forcetypeassert // only this type is stored
 		}
 		r := do()
 		if r.err != nil {
@@ -77,16 +78,17 @@ func once[T any](render func(paper.Document) (T, error)) func(testing.TB, paper.
 	}
 }
 
-// partsOf renders a Document and takes the archive apart, in its order.
-var partsOf = once(func(d paper.Document) ([]part, error) {
+// docxParts renders a Document as DOCX, and returns the files of the archive in
+// order.
+var docxParts = cacheRendering(func(d paper.Document) ([]archivePart, error) {
 	var b bytes.Buffer
 	if err := DOCX(&b, d); err != nil {
 		return nil, err
 	}
-	return unpacked(b.Bytes())
+	return unzip(b.Bytes())
 })
 
-func unpacked(archive []byte) (all []part, err error) {
+func unzip(archive []byte) (parts []archivePart, err error) {
 	z, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		return nil, err
@@ -100,14 +102,14 @@ func unpacked(archive []byte) (all []part, err error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, part{f.Name, data})
+		parts = append(parts, archivePart{f.Name, data})
 	}
-	return all, nil
+	return parts, nil
 }
 
-func partOf(t testing.TB, d paper.Document, name string) []byte {
+func docxPartData(t testing.TB, d paper.Document, name string) []byte {
 	t.Helper()
-	for _, p := range partsOf(t, d) {
+	for _, p := range docxParts(t, d) {
 		if p.name == name {
 			return p.data
 		}
@@ -116,23 +118,24 @@ func partOf(t testing.TB, d paper.Document, name string) []byte {
 	return nil
 }
 
-func TestTheGoldens(t *testing.T) {
+func TestTextMarkdownAndDOCX_Golden(t *testing.T) {
 	t.Parallel()
-	for _, d := range samples() {
+	for _, d := range allSamples() {
 		t.Run(d.File, func(t *testing.T) {
-			golden(t, d.File+".txt", []byte(Text(d)+"\n"))
+			checkGolden(t, d.File+".txt", []byte(Text(d)+"\n"))
 			var md bytes.Buffer
 			if err := Markdown(&md, d); err != nil {
 				t.Fatal(err)
 			}
-			golden(t, d.File+".md", md.Bytes())
-			golden(t, d.File+".document.xml", partOf(t, d, "word/document.xml"))
+			checkGolden(t, d.File+".md", md.Bytes())
+			checkGolden(t, d.File+".document.xml", docxPartData(t, d, "word/document.xml"))
 		})
 	}
-	// The other parts depend on little: the draft has the fullest.
-	for _, p := range partsOf(t, minutes()) {
+	// The other parts vary little, so check them only for the draft minutes,
+	// which use the most features.
+	for _, p := range docxParts(t, sampleMinutes()) {
 		if p.name != "word/document.xml" {
-			golden(t, "docx/"+strings.NewReplacer("[", "", "]", "", "/.", "/").Replace(p.name), p.data)
+			checkGolden(t, "docx/"+strings.NewReplacer("[", "", "]", "", "/.", "/").Replace(p.name), p.data)
 		}
 	}
 }

@@ -7,45 +7,49 @@ import (
 	"thuky/meeting/paper"
 )
 
-// styleSheet is the look of an HTML: the measures of the other renderings, on a sheet in the middle of the window.
-func styleSheet(d paper.Document) string {
-	p := pageOf(d)
-	size := func(id string) int { return p.look.style(id).size }
-	body, align, indent := p.look.style(styleBody), "left", 0.0
+// documentCSS returns the style sheet for d. It shows a page in the middle of
+// the window, with the same measurements as the other formats.
+func documentCSS(d paper.Document) string {
+	p := pageLayoutOf(d)
+	size := func(id string) int { return p.typography.style(id).size }
+	body, align, indent := p.typography.style(styleBody), "left", 0.0
 	if body.align == "both" {
 		align = "justify"
 	}
 	if body.indented {
-		indent = firstLine
+		indent = firstLineIndent
 	}
-	_, wide := p.tableStyles(paper.Table{Columns: make([]paper.Column, wideTable)})
-	return pageRules(d, p) +
-		fmt.Sprintf("article { width: %gmm; padding: %gmm %gmm %gmm %gmm; }\n", p.room(), p.top, p.right, p.bottom,
-			p.left) +
-		fmt.Sprintf(htmlStyle, htmlFont, body.size, gapParagraph, align, indent, p.look.css, size(styleNotice),
-			size(styleTableText), wide.size,
-			size(styleHint), p.look.style(styleSigner).before, size(styleSentTo), size(styleReceivers)) +
-		sheetStyle(d) + plateStyle(d)
+	_, wide := p.tableStyles(paper.Table{Columns: make([]paper.Column, wideTableColumns)})
+	article := fmt.Sprintf("article { width: %gmm; padding: %gmm %gmm %gmm %gmm; }\n",
+		p.textWidth(), p.top, p.right, p.bottom, p.left)
+	base := fmt.Sprintf(baseCSSFormat,
+		htmlFont, body.size, paragraphGap, align, indent, p.typography.css,
+		size(styleNotice), size(styleTableText), wide.size, size(styleHint),
+		p.typography.style(styleSigner).before, size(styleRecipientsHeading), size(styleRecipients))
+	return printPageCSS(d, p) + article + base + ballotSheetCSS(d) + namePlateCSS(d)
 }
 
-// pageRules are for whoever prints the HTML: the paper, its margins, and what stands in them.
-func pageRules(d paper.Document, p page) string {
-	lies := "portrait"
+// printPageCSS returns the @page rules for printing: the paper size, the
+// margins, and the header or footer.
+func printPageCSS(d paper.Document, p pageLayout) string {
+	orientation := "portrait"
 	if p.landscape() {
-		lies = "landscape"
+		orientation = "landscape"
 	}
-	edge, size := "top", p.look.style(p.look.running).size
-	if p.look.running == styleFooter {
+	edge, size := "top", p.typography.style(p.typography.headerFooterStyle).size
+	if p.typography.headerFooterStyle == styleFooter {
 		edge = "bottom"
 	}
-	boxes := func(m runningLine) (css string) {
-		content := map[paper.Align]string{paper.Left: quoted(m.body), paper.Center: "none", paper.Right: "none"}
-		if m.draft != "" {
-			content[m.draftAt] = quoted(m.draft) + "; font-weight: bold"
+	boxes := func(margin headerFooter) (css string) {
+		content := map[paper.Align]string{
+			paper.Left: cssString(margin.organisation), paper.Center: "none", paper.Right: "none",
 		}
-		if m.of != "" {
-			content[paper.Right] = "counter(page) " + quoted(m.of) + " counter(pages)"
-		} else if m.numbered {
+		if margin.draft != "" {
+			content[margin.draftAlign] = cssString(margin.draft) + "; font-weight: bold"
+		}
+		if margin.totalSeparator != "" {
+			content[paper.Right] = "counter(page) " + cssString(margin.totalSeparator) + " counter(pages)"
+		} else if margin.numbered {
 			content[paper.Center] = "counter(page)"
 		}
 		for at, side := range []string{paper.Left: "left", paper.Center: "center", paper.Right: "right"} {
@@ -55,11 +59,13 @@ func pageRules(d paper.Document, p page) string {
 		return css
 	}
 	return fmt.Sprintf("@page { size: %s %s; margin: %gmm %gmm %gmm %gmm;%s }\n@page :first {%s }\n",
-		p.look.size.name, lies, p.top, p.right, p.bottom, p.left, boxes(runningOf(d, false)), boxes(runningOf(d, true)))
+		p.typography.paperSize.name, orientation, p.top, p.right, p.bottom, p.left,
+		boxes(headerFooterOf(d, false)), boxes(headerFooterOf(d, true)))
 }
 
-// quoted is any text as a string of a style sheet, which it cannot end.
-func quoted(s string) string {
+// cssString returns s as a quoted CSS string. It escapes everything but letters
+// and spaces, so that s cannot end the string or the style sheet.
+func cssString(s string) string {
 	out := `"`
 	for _, r := range s {
 		if r == ' ' || unicode.IsLetter(r) {
@@ -73,11 +79,26 @@ func quoted(s string) string {
 
 const htmlFont = `"Times New Roman", "Liberation Serif", Tinos, serif`
 
-// htmlStyle has, in order: the font, the sizes of the body and of the space between paragraphs, how text is aligned and its
-// first line indented, the look of the letterhead, the sizes of the notice, tables, wide ones, the hint, the room for a
-// signature, the sizes of the receivers' heading and of theirs.
-const htmlStyle = `body { margin: 0; background: #ddd; color: #000; font-family: %s; font-size: %dpt; line-height: 1.2; }
-article { box-sizing: content-box; max-width: calc(100vw - 50mm); margin: 8mm auto; background: #fff; box-shadow: 0 0 3mm #888; }
+// baseCSSFormat is the format string for the main style sheet. Its arguments
+// are:
+//
+//  1. the font family
+//  2. the body font size
+//  3. the space between paragraphs
+//  4. the text alignment
+//  5. the first-line indent
+//  6. the typography's own CSS
+//  7. the font size of the notice
+//  8. the font size of tables
+//  9. the font size of wide tables
+//  10. the font size of the signing hint
+//  11. the space for a signature
+//  12. the font size of the recipients' heading
+//  13. the font size of the recipients
+const baseCSSFormat = `body { margin: 0; background: #ddd; color: #000; ` +
+	`font-family: %s; font-size: %dpt; line-height: 1.2; }
+article { box-sizing: content-box; max-width: calc(100vw - 50mm); margin: 8mm auto; ` +
+	`background: #fff; box-shadow: 0 0 3mm #888; }
 p, li, h1, h2, h3, h4 { margin: 0 0 %dpt; font-size: inherit; }
 article > p, li, h2, h3, h4 { text-align: %s; text-indent: %gmm; }
 h2, h3, h4 { break-after: avoid; }

@@ -7,65 +7,50 @@ import (
 	"thuky/meeting/paper"
 )
 
-// table writes a table with its head, which printers repeat.
-func (h hypertext) table(t paper.Table) {
+// writeTable writes t with a header row that repeats on each printed page.
+func (h htmlWriter) writeTable(t paper.Table) {
 	class := ""
-	if len(t.Columns) >= wideTable {
+	if len(t.Columns) >= wideTableColumns {
 		class = "wide"
 	}
-	h.open("table", class)
-	h.put("\n")
-	h.element("caption", "", t.Caption)
-	h.put("<colgroup>")
+	h.openTag("table", class)
+	h.writeRaw("\n")
+	h.writeElement("caption", "", t.Caption)
+	h.writeRaw("<colgroup>")
 	for _, w := range columnWidths(t.Columns, 1000) {
-		h.put(`<col style="width:`, strconv.FormatFloat(float64(w)/10, 'f', 1, 64), `%">`)
+		h.writeRaw(`<col style="width:`, strconv.FormatFloat(float64(w)/10, 'f', 1, 64), `%">`)
 	}
-	h.put("</colgroup>\n<thead><tr>")
-	for i, s := range titles(t) {
-		h.put(`<th scope="col"`)
-		if class := alignClasses[t.Columns[i].Align]; class != "" && h.look.style(styleTableHead).align == "" {
-			h.put(` class="`, class, `"`)
+	h.writeRaw("</colgroup>\n<thead><tr>")
+	for i, s := range columnTitles(t) {
+		h.writeRaw(`<th scope="col"`)
+		if class := alignClasses[t.Columns[i].Align]; class != "" && h.typography.style(styleTableHead).align == "" {
+			h.writeRaw(` class="`, class, `"`)
 		}
-		h.put(">")
-		h.text(s)
-		h.put("</th>")
+		h.writeRaw(">")
+		h.writeEscaped(s)
+		h.writeRaw("</th>")
 	}
-	h.put("</tr></thead>\n<tbody>\n")
+	h.writeRaw("</tr></thead>\n<tbody>\n")
 	for _, row := range t.Rows {
-		h.row(t, row)
+		h.writeTableRow(t, row)
 	}
-	h.put("</tbody>\n</table>\n")
+	h.writeRaw("</tbody>\n</table>\n")
 }
 
-// alignClasses are the classes of cells that do not stand on the left.
+// alignClasses maps centre and right alignment to the CSS classes for table
+// cells.
 var alignClasses = map[paper.Align]string{paper.Center: "centre", paper.Right: "right"}
 
-func (h hypertext) row(t paper.Table, row []string) {
-	h.put("<tr")
+func (h htmlWriter) writeTableRow(t paper.Table, row []string) {
+	h.writeRaw("<tr")
 	if t.Tall > 0 {
-		h.put(fmt.Sprintf(` style="height:%.1fem"`, t.Tall*pdfLineHeight))
+		h.writeRaw(fmt.Sprintf(` style="height:%.1fem"`, t.Tall*pdfLineHeight))
 	}
-	h.put(">")
+	h.writeRaw(">")
 	for i, s := range row {
-		h.open("td", alignClasses[t.Columns[i].Align])
-		h.text(s)
-		h.put("</td>")
+		h.openTag("td", alignClasses[t.Columns[i].Align])
+		h.writeEscaped(s)
+		h.writeRaw("</td>")
 	}
-	h.put("</tr>\n")
-}
-
-// closing writes the signatures and the receivers, in the order of the other renderings.
-func (h hypertext) closing(d paper.Document) {
-	signatory := func(s paper.Signature) func() { return func() { h.division("signature", signatureLines(s)) } }
-	receivers := func() { h.division("receivers", sentToLines(d)) }
-	for _, places := range closingRows(d, signatory, receivers, func() { h.put("<div></div>\n") }) {
-		h.put("<footer class=\"signatures\">\n")
-		for _, write := range places {
-			write()
-		}
-		h.put("</footer>\n")
-	}
-	if receiversBelow(d) {
-		receivers()
-	}
+	h.writeRaw("</tr>\n")
 }

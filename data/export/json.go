@@ -11,74 +11,76 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Schema names the form of what [JSON] writes. Within a version fields are added, never renamed, removed or given
-// another meaning.
+// Schema identifies the format that [JSON] writes. Within one version, fields
+// may be added, but are never renamed, removed or given a new meaning.
 const Schema = "thuky-meeting/1"
 
-// JSON writes all data of a meeting to w: one object, UTF-8, indented, its fields in the order of [Data], which
-// documents them. The same Meeting always gives the same bytes. Every error is w's.
+// JSON writes all data of m to w as one indented object. [Data] documents its
+// fields and their order. The same Meeting always produces the same bytes. Any
+// error comes from w.
 //
-// What may not be known yet is not in it: of a round that is open or void, how anybody voted.
+// The output does not reveal how anyone voted in a vote that is open or void.
 func JSON(w io.Writer, m *meeting.Meeting) (err error) {
-	defer in("json", &err)
+	defer prefixError("json", &err)
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
 	e.SetEscapeHTML(false)
 	return e.Encode(DataOf(m))
 }
 
-// dataFormat is the name of the format of the data.
-const dataFormat = "json"
+// jsonFormat is the name of the format that exports a meeting's data.
+const jsonFormat = "json"
 
-// dataFile is the name of their file.
-var dataFile = lang.Text{"thuky-du-lieu.json", "thuky-data.json"}
+// jsonFileName is the name of the file with a meeting's data.
+var jsonFileName = lang.Text{"thuky-du-lieu.json", "thuky-data.json"}
 
-func writeData(to *folder, m *meeting.Meeting) error {
-	return to.write(dataFile[to.lang], func(w io.Writer) error { return JSON(w, m) })
+func writeJSONFile(to *exportFolder, m *meeting.Meeting) error {
+	return to.writeFile(jsonFileName[to.lang], func(w io.Writer) error { return JSON(w, m) })
 }
 
-// Data is a meeting as [JSON] writes it.
+// Data is the JSON representation of a meeting. See [JSON].
 //
-// Lists are never null, and empty where there is nothing. Times are RFC 3339 in UTC, null where something has not
-// happened. Things are named by the identities that the record gives them; an empty identity names nothing. Shares,
-// percentages and points are text, as the rule, the result and the table give them ("2/3", "92,31", "97,5"). What a
-// word may be is listed behind each field.
+// Lists are never null. Times are in RFC 3339 format and UTC, and are null for
+// something that has not happened. Objects refer to each other by their IDs in
+// the meeting record, and an empty ID refers to nothing. Fractions, percentages
+// and scores are strings in their printed form, such as "2/3", "92,31" and
+// "97,5". The comment on an enumerated field lists its values.
 type Data struct {
-	Schema     string            `json:"schema"`    // "thuky-meeting/1"
-	State      meeting.Phase     `json:"state"`     // planned, running, adjourned
-	Events     uint64            `json:"events"`    // in the record this was made from
-	Hash       string            `json:"hash"`      // of its last event: what `thuky verify` prints
-	Began      *time.Time        `json:"began"`     // when the first item began
-	Adjourned  *time.Time        `json:"adjourned"` // bế mạc
-	Signed     *time.Time        `json:"signed"`    // the minutes; until then they are a draft
-	Info       meeting.Info      `json:"info"`      // title, cluster, place, letterhead
-	Quorum     QuorumData        `json:"quorum"`    // now, or as it was at the end
-	Units      []UnitData        `json:"units"`     // members, with their attendance
-	Guests     []meeting.Guest   `json:"guests"`    // in protocol order
-	Officers   []meeting.Officer `json:"officers"`  // role: chair, secretary, head-teller, teller
-	Items      []ItemData        `json:"items"`     // the agenda, in order
-	Speeches   []SpeechData      `json:"speeches"`  // in the order of the queue
-	Titles     []TitleData       `json:"titles"`    // in the order they are voted on
-	Rounds     []RoundData       `json:"rounds"`    // in the order they were opened
-	Decisions  []DecisionData    `json:"decisions"` // in the order decided
-	Heads      *meeting.Heads    `json:"heads"`     // of next year, once announced
-	Pledge     PledgeData        `json:"pledge"`    // giao ước thi đua
-	Directives []DirectiveData   `json:"directives"`
-	Amendments []AmendmentData   `json:"amendments"` // đính chính
+	Schema     string            `json:"schema"`     // "thuky-meeting/1"
+	State      meeting.Phase     `json:"state"`      // planned, running, adjourned
+	Events     uint64            `json:"events"`     // number of events in the record
+	Hash       string            `json:"hash"`       // the last event's hash, as `thuky verify` prints it
+	Began      *time.Time        `json:"began"`      // when the first item began
+	Adjourned  *time.Time        `json:"adjourned"`  // when the meeting closed (bế mạc)
+	Signed     *time.Time        `json:"signed"`     // when the minutes were signed; null for a draft
+	Info       meeting.Info      `json:"info"`       // title, organisation, place, letterhead
+	Quorum     QuorumData        `json:"quorum"`     // current, or as it was when the meeting closed
+	Units      []UnitData        `json:"units"`      // members, with their attendance
+	Guests     []meeting.Guest   `json:"guests"`     // in protocol order
+	Officers   []meeting.Officer `json:"officers"`   // role: chair, secretary, head-teller, teller
+	Items      []ItemData        `json:"items"`      // the agenda, in order
+	Speeches   []SpeechData      `json:"speeches"`   // in queue order
+	Titles     []TitleData       `json:"titles"`     // elections and awards, in voting order
+	Rounds     []RoundData       `json:"rounds"`     // votes, in the order they were opened
+	Decisions  []DecisionData    `json:"decisions"`  // in the order decided
+	Heads      *meeting.Heads    `json:"heads"`      // next year's heads, once announced
+	Pledge     PledgeData        `json:"pledge"`     // the emulation pledge (giao ước thi đua)
+	Directives []DirectiveData   `json:"directives"` // actions
+	Amendments []AmendmentData   `json:"amendments"` // corrections (đính chính)
 
-	Handovers []meeting.Handover `json:"handovers,omitempty"` // of the chair
+	Handovers []meeting.Handover `json:"handovers,omitempty"` // changes of chair
 
-	ClusterHeads *meeting.ClusterHeads `json:"cluster_heads"` // of this year, where known
-	Criteria     []CriterionData       `json:"criteria"`      // of the table of scores, in its order
-	Scores       []ScoreData           `json:"scores"`        // by unit, then by criterion
-	Ranking      []RankData            `json:"ranking"`       // of the units that are scored, from high to low
-	Register     []RegistrationData    `json:"register"`      // of titles, in the order entered
-	Phrases      phrase.Set            `json:"phrases"`       // the office's own words on its papers, by their keys
+	ClusterHeads *meeting.ClusterHeads `json:"cluster_heads"` // this year's heads, if known
+	Criteria     []CriterionData       `json:"criteria"`      // scoring criteria, in table order
+	Scores       []ScoreData           `json:"scores"`        // by member, then by criterion
+	Ranking      []RankData            `json:"ranking"`       // scored members, highest first
+	Register     []RegistrationData    `json:"register"`      // award registrations, in order of entry
+	Phrases      phrase.Set            `json:"phrases"`       // custom wording for documents, by key
 
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
 }
 
-// QuorumData is whether enough units are present.
+// QuorumData reports whether enough members are present for a quorum.
 type QuorumData struct {
 	Members int  `json:"members"`
 	Present int  `json:"present"`
@@ -86,25 +88,25 @@ type QuorumData struct {
 	Met     bool `json:"met"`
 }
 
-// UnitData is a member unit and its attendance.
+// UnitData describes a member and their attendance.
 type UnitData struct {
 	ID             meeting.ID      `json:"id"`
 	Name           string          `json:"name"`
 	Representative meeting.Person  `json:"representative"`
 	Status         string          `json:"status"`     // unmarked, present, excused, absent, left
-	Substitute     *meeting.Person `json:"substitute"` // who came in the representative's place
-	Authority      string          `json:"authority"`  // by what the substitute is authorised
+	Substitute     *meeting.Person `json:"substitute"` // attended in place of the representative
+	Authority      string          `json:"authority"`  // the substitute's authorisation
 	Arrived        *time.Time      `json:"arrived"`
 	Late           bool            `json:"late"`
 	Moves          []MoveData      `json:"moves"` // every change of status, in the order recorded
 	Phone          string          `json:"phone"`
 
-	Joined    *MembershipData `json:"joined,omitempty"` // while they met
+	Joined    *MembershipData `json:"joined,omitempty"` // set if the member joined during the meeting
 	Resigned  *MembershipData `json:"resigned,omitempty"`
 	Interests []InterestData  `json:"interests,omitempty"`
 }
 
-// MembershipData is the beginning or the end of a membership.
+// MembershipData describes the start or end of a membership.
 type MembershipData struct {
 	At     time.Time       `json:"at"`
 	Item   meeting.ID      `json:"item"`
@@ -112,7 +114,7 @@ type MembershipData struct {
 	Reason string          `json:"reason"`
 }
 
-// InterestData is an interest that a member declared in an item.
+// InterestData describes an interest that a member declared in an agenda item.
 type InterestData struct {
 	At     time.Time  `json:"at"`
 	Item   meeting.ID `json:"item"`
@@ -121,7 +123,7 @@ type InterestData struct {
 	Until  *time.Time `json:"until"` // when the member took part again
 }
 
-// QuorumChangeData is a change of the quorum's rule while they met.
+// QuorumChangeData describes a change to the quorum rule during the meeting.
 type QuorumChangeData struct {
 	At     time.Time `json:"at"`
 	Was    string    `json:"was"`
@@ -129,31 +131,31 @@ type QuorumChangeData struct {
 	Reason string    `json:"reason"`
 }
 
-// MoveData is a change of a unit's status.
+// MoveData describes a change in a member's attendance status.
 type MoveData struct {
 	At     time.Time `json:"at"`
 	Status string    `json:"status"`
 }
 
-// SpanData is a stretch of time; to is null while it lasts.
+// SpanData is a period of time. To is null until the period ends.
 type SpanData struct {
 	From time.Time  `json:"from"`
 	To   *time.Time `json:"to"`
 }
 
-// ItemData is an item of the agenda and how it went.
+// ItemData describes an agenda item and its progress.
 type ItemData struct {
 	meeting.NewItem            // id, name, part, who, minutes (planned)
 	State           string     `json:"state"`    // pending, running, done, skipped
-	Inserted        bool       `json:"inserted"` // during the meeting
+	Inserted        bool       `json:"inserted"` // added during the meeting
 	Spans           []SpanData `json:"spans"`
-	Reason          string     `json:"reason"` // for skipping it
+	Reason          string     `json:"reason"` // why the item was skipped
 	Note            string     `json:"note"`   // for the minutes
 
-	Motions []SubmissionData `json:"motions,omitempty"` // that were handed in for it
+	Motions []SubmissionData `json:"motions,omitempty"` // motions submitted for the item
 }
 
-// SubmissionData is a motion that was handed in.
+// SubmissionData describes a motion that was submitted for an agenda item.
 type SubmissionData struct {
 	ID       meeting.ID `json:"id"`
 	Text     string     `json:"text"`
@@ -161,93 +163,99 @@ type SubmissionData struct {
 	Seconder string     `json:"seconder"`
 }
 
-// SpeechData is a speaker's turn and how it went.
+// SpeechData describes a speaker's turn and its progress.
 type SpeechData struct {
-	meeting.NewSpeech            // id, unit (empty for a guest), speaker, topic, seconds (the limit, 0 for none)
-	State             string     `json:"state"` // queued, running, held, over, withdrawn
-	Item              meeting.ID `json:"item"`  // that ran when it began
-	Spans             []SpanData `json:"spans"`
-	Note              string     `json:"note"` // what was said
+	// NewSpeech adds id, unit (empty for a guest), speaker, topic and seconds
+	// (the time limit, or 0 for none).
+	meeting.NewSpeech
+
+	State string     `json:"state"` // queued, running, held, over, withdrawn
+	Item  meeting.ID `json:"item"`  // the agenda item during which the speech began
+	Spans []SpanData `json:"spans"`
+	Note  string     `json:"note"` // notes on the speech
 }
 
-// TitleData is a title that is voted on, its rule, its nominees and who won it.
+// TitleData describes an election or award, with its voting rule, nominees and
+// winners.
 type TitleData struct {
 	ID       meeting.ID       `json:"id"`
-	Name     string           `json:"name"`     // on screen
-	Official string           `json:"official"` // on paper
+	Name     string           `json:"name"`     // shown on screen
+	Official string           `json:"official"` // printed in documents
 	Office   string           `json:"office"`   // award, head, deputy
-	From     meeting.ID       `json:"from"`     // the title whose winners are the candidates
+	From     meeting.ID       `json:"from"`     // the election whose winners are the candidates
 	Rule     meeting.Rule     `json:"rule"`
-	Ceiling  *meeting.Ceiling `json:"ceiling"`          // a share that the winners should not pass
-	Shared   bool             `json:"shared,omitempty"` // meant for one ballot paper with the others that say so
-	Closed   bool             `json:"closed"`           // the list of nominees
+	Ceiling  *meeting.Ceiling `json:"ceiling"`          // recommended limit on the share of winners
+	Shared   bool             `json:"shared,omitempty"` // intended for a combined ballot paper
+	Closed   bool             `json:"closed"`           // nominations are closed
 	Nominees []NomineeData    `json:"nominees"`
-	Winners  []string         `json:"winners"` // names, of the results declared and settled so far
+	Winners  []string         `json:"winners"` // names, from results declared and settled so far
 }
 
-// DeclineData is a seat that who was elected did not take.
+// DeclineData describes a seat that an elected candidate declined.
 type DeclineData struct {
 	Name string             `json:"name"`
 	Then meeting.Succession `json:"then"` // next, ballot, open
-	Next string             `json:"next"` // who has it instead
+	Next string             `json:"next"` // the candidate who takes the seat instead
 	At   time.Time          `json:"at"`
 }
 
-// NomineeData is a name put forward, and where it stands.
+// NomineeData describes a nominee and their eligibility.
 type NomineeData struct {
 	ID       meeting.ID       `json:"id"`
 	Unit     meeting.ID       `json:"unit"` // empty for a person
 	Name     string           `json:"name"`
-	By       string           `json:"by"`       // who nominated; empty for the unit itself
+	By       string           `json:"by"`       // the nominator; empty for a self-nomination
 	Standing meeting.Standing `json:"standing"` // eligible, withdrawn, ineligible
 	Reason   string           `json:"reason"`
 }
 
-// DecisionData is what the meeting decided.
+// DecisionData describes a decision of the meeting.
 type DecisionData struct {
 	ID     meeting.ID `json:"id"`
-	Number int        `json:"number"` // from 1, never used again
-	Kind   string     `json:"kind"`   // result (of the round), settlement (of its open seats), heads, text
+	Number int        `json:"number"` // from 1; never reused
+	Kind   string     `json:"kind"`   // result (of a vote), settlement (of unfilled seats), heads, text
 	Round  meeting.ID `json:"round"`
 	Text   string     `json:"text"`
 	Item   meeting.ID `json:"item"`
 	At     time.Time  `json:"at"`
-	Struck string     `json:"struck"` // why it no longer holds; empty while it does
+	Struck string     `json:"struck"` // why the decision was struck out; empty if it is in force
 }
 
-// PledgeData is the pledge and who signed it.
+// PledgeData holds the text of the pledge and its signatures.
 type PledgeData struct {
 	Text   string          `json:"text"`
 	Signed []SignatureData `json:"signed"`
 }
 
-// SignatureData is a unit that signed the pledge, and by whom.
+// SignatureData identifies a member that signed the pledge, and the person who
+// signed for it.
 type SignatureData struct {
 	Unit meeting.ID `json:"unit"`
 	By   string     `json:"by"`
 }
 
-// DirectiveData is something to follow up: what the meeting was told to do, what it pledged, or what an earlier one
-// left of either.
+// DirectiveData describes an action to follow up: an instruction given to the
+// meeting, or a commitment in its pledge. Either may be carried over from an
+// earlier meeting.
 type DirectiveData struct {
-	meeting.NewDirective            // id, by, text, owner, due (2006-01-02, or words)
-	Item                 meeting.ID `json:"item"` // empty for all but this meeting's directives
+	meeting.NewDirective            // id, by, text, owner, due (YYYY-MM-DD or free text)
+	Item                 meeting.ID `json:"item"` // set only for instructions given at this meeting
 	Done                 bool       `json:"done"`
-	Origin               string     `json:"origin"`             // the earlier meeting it is from; empty for this one's
-	Pledge               bool       `json:"pledge"`             // a commitment of the pledge
-	Decision             meeting.ID `json:"decision,omitempty"` // that it carries out
-	With                 string     `json:"with,omitempty"`     // who helps
+	Origin               string     `json:"origin"`             // the earlier meeting it came from, if any
+	Pledge               bool       `json:"pledge"`             // is a commitment in the pledge
+	Decision             meeting.ID `json:"decision,omitempty"` // the decision that it carries out
+	With                 string     `json:"with,omitempty"`     // those who assist the owner
 }
 
-// CriterionData is what points are given for.
+// CriterionData describes a criterion for which members are scored.
 type CriterionData struct {
 	ID   meeting.ID `json:"id"`
 	Name string     `json:"name"`
-	Kind string     `json:"kind"` // basic, bonus, penalty (its points are without a sign, and taken off)
-	Max  string     `json:"max"`  // "0": no maximum
+	Kind string     `json:"kind"` // basic, bonus, penalty (points are unsigned and are subtracted)
+	Max  string     `json:"max"`  // "0" means no maximum
 }
 
-// ScoreData is the points of a unit under one criterion.
+// ScoreData holds a member's points for one criterion.
 type ScoreData struct {
 	Unit      meeting.ID    `json:"unit"`
 	Criterion meeting.ID    `json:"criterion"`
@@ -255,22 +263,27 @@ type ScoreData struct {
 	Points    string        `json:"points"`
 }
 
-// RankData is a unit's total and its place; those that tie share theirs.
+// RankData holds a member's total score and rank. Tied members share a rank.
 type RankData struct {
 	Unit  meeting.ID `json:"unit"`
-	Total string     `json:"total"` // may be below 0
+	Total string     `json:"total"` // may be negative
 	Rank  int        `json:"rank"`  // from 1
 	Tied  bool       `json:"tied"`
 }
 
-// RegistrationData is a line of the register of titles.
+// RegistrationData describes an entry in the register of awards.
 type RegistrationData struct {
-	meeting.NewRegistration        // id, title, unit (to which the name belongs, may be empty), name (empty: the unit itself)
-	Struck                  bool   `json:"struck"`
-	Reason                  string `json:"reason"` // of the last ruling
+	// NewRegistration adds id, title, unit and name. The unit is the member
+	// that the name belongs to, and may be empty. An empty name registers the
+	// member itself.
+	meeting.NewRegistration
+
+	Struck bool   `json:"struck"`
+	Reason string `json:"reason"` // reason for the latest ruling
 }
 
-// AmendmentData sets something right.
+// AmendmentData describes a correction to the meeting record. It is not an
+// amendment to a motion.
 type AmendmentData struct {
 	Text   string    `json:"text"`
 	Reason string    `json:"reason"`
@@ -279,87 +292,91 @@ type AmendmentData struct {
 	After  bool      `json:"after_adjournment"`
 }
 
-// RoundData is one vote: on the candidates of a title, or on a motion.
+// RoundData describes one vote, either on a motion or in an election or award.
 type RoundData struct {
 	ID         meeting.ID      `json:"id"`
 	Title      meeting.ID      `json:"title"`   // empty for a motion
-	Subject    string          `json:"subject"` // the title's name, or the motion with the amendments carried
-	Motion     *MotionData     `json:"motion"`  // null for a title
-	Number     int             `json:"number"`  // of the round of its title, from 1; motions are counted together
+	Subject    string          `json:"subject"` // the election's name, or the motion as amended
+	Motion     *MotionData     `json:"motion"`  // null for an election or award
+	Number     int             `json:"number"`  // round number, from 1; all motions share one sequence
 	Item       meeting.ID      `json:"item"`
-	Sheet      meeting.ID      `json:"sheet,omitempty"` // the first of the rounds that share its ballot paper
-	State      string          `json:"state"`           // open, declared, void; of a motion also withdrawn, postponed
+	Sheet      meeting.ID      `json:"sheet,omitempty"` // the first vote on its combined ballot paper
+	State      string          `json:"state"`           // open, declared, void; for a motion also withdrawn, postponed
 	Method     meeting.Method  `json:"method"`          // secret-papers, secret-totals, hands, roll-call, consensus
-	Rule       tally.Rule      `json:"rule"`            // its quota is the seats of this round
-	Recuse     bool            `json:"recuse"`          // a unit does not vote on itself
+	Rule       tally.Rule      `json:"rule"`            // its quota is the number of seats in this round
+	Recuse     bool            `json:"recuse"`          // members do not vote on themselves
 	Sealed     bool            `json:"sealed"`          // totals stay hidden until declared
-	Ties       []meeting.Way   `json:"ties"`            // how open seats may be settled; none: every way
+	Ties       []meeting.Way   `json:"ties"`            // ways to settle unfilled seats; empty allows all
 	Candidates []CandidateData `json:"candidates"`
-	Nobody     meeting.Nobody  `json:"nobody,omitempty"` // the last of the candidates is this line
+	Nobody     meeting.Nobody  `json:"nobody,omitempty"` // set if the last candidate is an option to elect nobody
 	Declined   []DeclineData   `json:"declined,omitempty"`
-	Members    int             `json:"members"` // units, as are the next two, when it opened
+	Members    int             `json:"members"` // this and the next two are counted when the vote opens
 	Present    int             `json:"present"`
-	Written    int             `json:"written"` // absent units that vote in writing
-	Issued     *int            `json:"issued"`  // papers given out
+	Written    int             `json:"written"` // absent members who vote in writing
+	Issued     *int            `json:"issued"`  // number of ballot papers issued
 	Electorate []meeting.ID    `json:"electorate"`
 	Interested []meeting.ID    `json:"interested,omitempty"`
 	Opened     time.Time       `json:"opened"`
 	Ended      *time.Time      `json:"ended"`
 	Voided     *time.Time      `json:"voided"`
-	Again      string          `json:"again"`       // why the title is voted on once more
-	Unbalanced string          `json:"unbalanced"`  // why papers that do not balance were declared
-	VoidReason string          `json:"void_reason"` // why it is void
-	Count      *CountData      `json:"count"`       // once declared
-	Settlement *SettlementData `json:"settlement"`  // of seats left open
+	Again      string          `json:"again"`      // why the vote was repeated
+	Unbalanced string          `json:"unbalanced"` // why it was declared despite a mismatch in ballot papers
+	VoidReason string          `json:"void_reason"`
+	Count      *CountData      `json:"count"`      // null until the result is declared
+	Settlement *SettlementData `json:"settlement"` // how unfilled seats were settled
 }
 
-// MotionData is what is known of a motion besides its text.
+// MotionData holds the details of a motion other than its current text.
 type MotionData struct {
 	Mover    string     `json:"mover"`
 	Seconder string     `json:"seconder"`
-	AsMoved  string     `json:"as_moved"` // its text before any amendment
-	Amends   meeting.ID `json:"amends"`   // the motion that it is an amendment to
-	Reads    string     `json:"reads"`    // the text of that motion once the amendment is carried
-	Until    string     `json:"until"`    // of one that was postponed
+	AsMoved  string     `json:"as_moved"` // the text before any amendment
+	Amends   meeting.ID `json:"amends"`   // for an amendment, the motion that it amends
+	Reads    string     `json:"reads"`    // that motion's text if the amendment is carried
+	Until    string     `json:"until"`    // for a postponed motion, when it is to be resumed
 
-	Together []meeting.ID `json:"together,omitempty"` // the motions that were put in this one vote
+	Together []meeting.ID `json:"together,omitempty"` // the motions combined in this vote
 }
 
-// CandidateData is a name on the ballot, in its order.
+// CandidateData identifies a candidate in a vote. Candidates are listed in
+// ballot paper order.
 type CandidateData struct {
 	ID   meeting.ID `json:"id"`
 	Name string     `json:"name"`
 	Unit meeting.ID `json:"unit"`
 }
 
-// CountData is how a declared round was counted. Marks are a letter a candidate, in ballot order: 1 agree, 0
-// disagree, * both, . none.
+// CountData holds the count of a declared vote. A marks string has one
+// character per candidate, in ballot paper order: "1" for agree, "0" for
+// disagree, "*" for both and "." for neither.
 type CountData struct {
-	Verdict   tally.Verdict  `json:"verdict"`       // as `thuky count --json` gives it
-	Papers    []PaperData    `json:"papers"`        // in the order of the shuffled pile
-	Teller    string         `json:"second_teller"` // who counted the pile again
-	Recount   []PaperData    `json:"recount"`       // as counted again
-	Votes     []UnitVoteData `json:"votes"`         // of a roll call
-	Consensus *bool          `json:"consensus"`     // the hall's answer to the chair
-	Casting   *bool          `json:"casting"`       // the Chair's vote on a motion with as many for it as against
+	Verdict   tally.Verdict  `json:"verdict"`       // as `thuky count --json` prints it
+	Papers    []PaperData    `json:"papers"`        // ballot papers, in shuffled order
+	Teller    string         `json:"second_teller"` // the teller who recounted them
+	Recount   []PaperData    `json:"recount"`       // the ballot papers as recounted
+	Votes     []UnitVoteData `json:"votes"`         // the answers in a roll call
+	Consensus *bool          `json:"consensus"`     // whether the meeting agreed by consensus
+	Casting   *bool          `json:"casting"`       // the chair's casting vote on a tied motion
 }
 
-// PaperData is a ballot paper. It carries no time, which could betray who cast it.
+// PaperData describes a ballot paper. It has no timestamp, because that could
+// identify the voter.
 type PaperData struct {
 	Number  int         `json:"number"`
 	Marks   tally.Marks `json:"marks"`
-	Spoiled string      `json:"spoiled"` // why the tellers set it aside
+	Spoiled string      `json:"spoiled"` // why the tellers rejected it
 }
 
-// UnitVoteData is how a unit voted when it was called.
+// UnitVoteData describes how a member voted in a roll call.
 type UnitVoteData struct {
 	Unit    meeting.ID  `json:"unit"`
 	Marks   tally.Marks `json:"marks"`
-	Asked   []bool      `json:"asked"`   // a candidate each: it has answered
-	Changes int         `json:"changes"` // how often it changed that
+	Asked   []bool      `json:"asked"`   // for each candidate, whether the member has answered
+	Changes int         `json:"changes"` // how many times the member changed an answer
 }
 
-// SettlementData is how seats left open were dealt with.
+// SettlementData describes how the seats that a vote left unfilled were
+// settled.
 type SettlementData struct {
 	Way       meeting.Way `json:"way"` // score, lot, chair, council, open
 	Names     []string    `json:"names"`

@@ -11,57 +11,58 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// DataOf gives all data of a meeting.
+// DataOf returns the JSON representation of m.
 func DataOf(m *meeting.Meeting) Data {
 	q, head := m.Quorum(), m.Head()
 	d := Data{
-		Schema: Schema, State: m.Phase(), Events: head.Seq, Hash: head.Hash.String(),
-		Began: moment(m.Began()), Adjourned: moment(m.Adjourned), Signed: moment(m.Signing), Info: m.Info,
-		Quorum: QuorumData{q.Members, q.Present, q.Needed, q.Met},
-		Units:  all(m.Units, func(u *meeting.Unit) UnitData { return unitData(m, u) }),
-		Guests: listed(m.Guests), Officers: listed(m.Officers), Handovers: m.Handovers,
-		Items: all(m.Items, itemData), Speeches: all(m.Speeches, speechData),
-		Titles:    all(m.Titles, func(t *meeting.Title) TitleData { return titleData(m, t) }),
-		Rounds:    all(m.Rounds, roundData),
-		Decisions: all(m.Decisions, decisionData), Heads: headsData(m.Heads), Pledge: pledgeData(m),
-		Directives: all(m.Directives, func(v *meeting.Directive) DirectiveData {
+		Schema:    Schema,
+		State:     m.Phase(),
+		Events:    head.Seq,
+		Hash:      head.Hash.String(),
+		Began:     utcOrNil(m.Began()),
+		Adjourned: utcOrNil(m.Adjourned),
+		Signed:    utcOrNil(m.Signing),
+		Info:      m.Info,
+		Quorum:    QuorumData{q.Members, q.Present, q.Needed, q.Met},
+		Units:     mapSlice(m.Units, func(u *meeting.Unit) UnitData { return toUnitData(m, u) }),
+		Guests:    nonNilCopy(m.Guests),
+		Officers:  nonNilCopy(m.Officers),
+		Handovers: m.Handovers,
+		Items:     mapSlice(m.Items, toItemData),
+		Speeches:  mapSlice(m.Speeches, toSpeechData),
+		Titles:    mapSlice(m.Titles, func(t *meeting.Title) TitleData { return toTitleData(m, t) }),
+		Rounds:    mapSlice(m.Rounds, toRoundData),
+		Decisions: mapSlice(m.Decisions, toDecisionData),
+		Heads:     toHeadsData(m.Heads),
+		Pledge:    toPledgeData(m),
+		Directives: mapSlice(m.Directives, func(v *meeting.Directive) DirectiveData {
 			return DirectiveData{v.NewDirective, v.Item, v.Done, v.Origin, v.Pledge, v.Decision, v.With}
 		}),
-		Amendments: all(m.Amendments, func(a meeting.Amendment) AmendmentData {
+		Amendments: mapSlice(m.Amendments, func(a meeting.Amendment) AmendmentData {
 			return AmendmentData{paper.AmendmentText(m, a), a.Reason, a.By, a.At.UTC(), a.After}
 		}),
-		ClusterHeads: clusterHeadsData(m.ClusterHeads), Criteria: all(m.Criteria, criterionData), Scores: scoresData(m),
-		Ranking: all(m.Ranking(), func(r meeting.Ranked) RankData {
+		ClusterHeads: toClusterHeadsData(m.ClusterHeads),
+		Criteria:     mapSlice(m.Criteria, toCriterionData),
+		Scores:       toScoresData(m),
+		Ranking: mapSlice(m.Ranking(), func(r meeting.Ranked) RankData {
 			return RankData{r.Unit.ID, r.Total.String(), r.Rank, r.Tied}
 		}),
-		Register: all(m.Register, func(r *meeting.Registration) RegistrationData {
+		Register: mapSlice(m.Register, func(r *meeting.Registration) RegistrationData {
 			return RegistrationData{r.NewRegistration, r.Struck, r.Reason}
 		}),
 		Phrases: phrase.Set{},
 	}
 	for _, c := range m.QuorumChanges {
-		was, now := c.Was.Words()[lang.English], c.Now.Words()[lang.English]
-		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), was, now, c.Reason})
+		oldRule, newRule := c.Was.Words()[lang.English], c.Now.Words()[lang.English]
+		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), oldRule, newRule, c.Reason})
 	}
 	maps.Copy(d.Phrases, m.Phrases)
-	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), listed(d.Info.Receiver)
+	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), nonNilCopy(d.Info.Receiver)
 	return d
 }
 
-// all turns every element of a list; there is always a list.
-func all[A, B any](list []A, turn func(A) B) []B {
-	out := make([]B, len(list))
-	for i, a := range list {
-		out[i] = turn(a)
-	}
-	return out
-}
-
-// listed is a list that is never nil.
-func listed[A any](list []A) []A { return append([]A{}, list...) }
-
-// moment is a time in UTC, or nil for none.
-func moment(t time.Time) *time.Time {
+// utcOrNil returns t in UTC, or nil if t is zero.
+func utcOrNil(t time.Time) *time.Time {
 	if t.IsZero() {
 		return nil
 	}
@@ -69,20 +70,20 @@ func moment(t time.Time) *time.Time {
 	return &t
 }
 
-func spanData(s meeting.Span) SpanData { return SpanData{s.From.UTC(), moment(s.To)} }
+func toSpanData(s meeting.Span) SpanData { return SpanData{s.From.UTC(), utcOrNil(s.To)} }
 
-func unitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
+func toUnitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
 	d := UnitData{
 		ID: u.ID, Name: u.Name, Representative: u.Representative, Status: cmp.Or(string(u.Status), "unmarked"),
-		Authority: u.Authority, Arrived: moment(u.Arrived()), Late: m.Late(u), Phone: u.Phone,
+		Authority: u.Authority, Arrived: utcOrNil(u.Arrived()), Late: m.Late(u), Phone: u.Phone,
 		Joined: (*MembershipData)(u.Joined), Resigned: (*MembershipData)(u.Resigned),
-		Moves: all(u.Moves, func(v meeting.Move) MoveData {
+		Moves: mapSlice(u.Moves, func(v meeting.Move) MoveData {
 			return MoveData{v.At.UTC(), cmp.Or(string(v.Status), "unmarked")}
 		}),
 	}
 	for _, i := range m.Interests {
 		if i.Unit == u.ID {
-			d.Interests = append(d.Interests, InterestData{i.At.UTC(), i.Item, i.Leaves, i.Nature, moment(i.Until)})
+			d.Interests = append(d.Interests, InterestData{i.At.UTC(), i.Item, i.Leaves, i.Nature, utcOrNil(i.Until)})
 		}
 	}
 	if !u.Substitute.IsZero() {
@@ -91,44 +92,44 @@ func unitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
 	return d
 }
 
-func itemData(it *meeting.Item) ItemData {
+func toItemData(it *meeting.Item) ItemData {
 	state := map[meeting.ItemState]string{
 		meeting.ItemPending:     "pending",
 		meeting.ItemRunning:     "running",
 		meeting.ItemDone:        "done",
 		meeting.ItemSkippedOver: "skipped",
 	}[it.State()]
-	motions := all(it.Submissions, func(s *meeting.Submission) SubmissionData {
+	motions := mapSlice(it.Submissions, func(s *meeting.Submission) SubmissionData {
 		return SubmissionData{s.ID, s.Question, s.Mover, s.Seconder}
 	})
-	return ItemData{it.NewItem, state, it.Inserted, all(it.Spans, spanData), it.Reason, it.Note, motions}
+	return ItemData{it.NewItem, state, it.Inserted, mapSlice(it.Spans, toSpanData), it.Reason, it.Note, motions}
 }
 
-func speechData(s *meeting.Speech) SpeechData {
+func toSpeechData(s *meeting.Speech) SpeechData {
 	state := map[meeting.SpeechState]string{
 		meeting.SpeechQueuedUp: "queued", meeting.SpeechRunning: "running", meeting.SpeechHeld: "held",
 		meeting.SpeechOver: "over", meeting.SpeechDropped: "withdrawn",
 	}[s.State()]
-	return SpeechData{s.NewSpeech, state, s.Item, all(s.Spans, spanData), s.Note}
+	return SpeechData{s.NewSpeech, state, s.Item, mapSlice(s.Spans, toSpanData), s.Note}
 }
 
-func titleData(m *meeting.Meeting, t *meeting.Title) TitleData {
+func toTitleData(m *meeting.Meeting, t *meeting.Title) TitleData {
 	d := TitleData{
 		ID: t.ID, Name: t.Name, Official: t.OnPaper(), Office: cmp.Or(string(t.Office), "award"),
 		From: t.From, Rule: t.Rule, Shared: t.Shared, Closed: t.Closed,
-		Nominees: all(t.Nominees, func(n *meeting.Nominee) NomineeData {
+		Nominees: mapSlice(t.Nominees, func(n *meeting.Nominee) NomineeData {
 			return NomineeData{n.ID, n.Unit, m.NomineeName(n), n.By, n.Standing, n.Reason}
 		}),
-		Winners: all(m.Winners(t), func(c meeting.Candidate) string { return c.Name }),
+		Winners: mapSlice(m.Winners(t), func(c meeting.Candidate) string { return c.Name }),
 	}
-	d.Rule.Ties = listed(d.Rule.Ties)
+	d.Rule.Ties = nonNilCopy(d.Rule.Ties)
 	if t.Ceiling != (meeting.Ceiling{}) {
 		d.Ceiling = &t.Ceiling
 	}
 	return d
 }
 
-func decisionData(d *meeting.Decision) DecisionData {
+func toDecisionData(d *meeting.Decision) DecisionData {
 	kind := "text"
 	switch {
 	case d.Settles:
@@ -141,27 +142,27 @@ func decisionData(d *meeting.Decision) DecisionData {
 	return DecisionData{d.ID, d.Number, kind, d.Round, d.Text, d.Item, d.At.UTC(), d.Struck}
 }
 
-func headsData(h *meeting.Heads) *meeting.Heads {
+func toHeadsData(h *meeting.Heads) *meeting.Heads {
 	if h == nil {
 		return nil
 	}
 	heads := *h
-	heads.Deputies = listed(heads.Deputies)
+	heads.Deputies = nonNilCopy(heads.Deputies)
 	return &heads
 }
 
-func clusterHeadsData(h *meeting.ClusterHeads) *meeting.ClusterHeads {
+func toClusterHeadsData(h *meeting.ClusterHeads) *meeting.ClusterHeads {
 	if h == nil {
 		return nil
 	}
-	return &meeting.ClusterHeads{Head: h.Head, Deputies: listed(h.Deputies)}
+	return &meeting.ClusterHeads{Head: h.Head, Deputies: nonNilCopy(h.Deputies)}
 }
 
-func criterionData(c meeting.Criterion) CriterionData {
+func toCriterionData(c meeting.Criterion) CriterionData {
 	return CriterionData{c.ID, c.Name, cmp.Or(string(c.Kind), "basic"), c.Max.String()}
 }
 
-func scoresData(m *meeting.Meeting) []ScoreData {
+func toScoresData(m *meeting.Meeting) []ScoreData {
 	out := []ScoreData{}
 	for _, u := range m.Units {
 		for _, c := range m.Criteria {
@@ -175,7 +176,7 @@ func scoresData(m *meeting.Meeting) []ScoreData {
 	return out
 }
 
-func pledgeData(m *meeting.Meeting) PledgeData {
+func toPledgeData(m *meeting.Meeting) PledgeData {
 	d := PledgeData{Text: m.Info.Pledge, Signed: []SignatureData{}}
 	for _, u := range m.Units {
 		if u.Signed {
@@ -185,7 +186,7 @@ func pledgeData(m *meeting.Meeting) PledgeData {
 	return d
 }
 
-func roundData(r *meeting.Round) RoundData {
+func toRoundData(r *meeting.Round) RoundData {
 	d := RoundData{
 		ID:      r.ID,
 		Title:   r.Title,
@@ -198,57 +199,57 @@ func roundData(r *meeting.Round) RoundData {
 		Sheet:   r.Sheet,
 		Recuse:  r.Recuse,
 		Sealed:  r.Sealed,
-		Ties:    listed(r.Ties),
-		Candidates: all(r.Candidates, func(c meeting.Candidate) CandidateData {
+		Ties:    nonNilCopy(r.Ties),
+		Candidates: mapSlice(r.Candidates, func(c meeting.Candidate) CandidateData {
 			return CandidateData{c.ID, c.Name, c.Unit}
 		}),
 		Members:    r.Members,
 		Present:    r.Present,
 		Written:    r.Written,
 		Issued:     r.Issued,
-		Electorate: listed(r.Electorate),
+		Electorate: nonNilCopy(r.Electorate),
 		Interested: r.Interested,
 		Opened:     r.Opened.UTC(),
-		Ended:      moment(r.Ended),
-		Voided:     moment(r.Voided),
+		Ended:      utcOrNil(r.Ended),
+		Voided:     utcOrNil(r.Voided),
 		Again:      r.Again,
 		Unbalanced: r.Reason,
 		VoidReason: r.VoidReason,
 		Nobody:     r.Nobody,
-		Declined: all(r.Declined, func(x meeting.Decline) DeclineData {
+		Declined: mapSlice(r.Declined, func(x meeting.Decline) DeclineData {
 			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()}
 		}),
 	}
 	if r.Title == "" {
 		d.Motion = &MotionData{
 			r.Mover, r.Seconder, r.AsMoved, r.Amends, r.Reads, r.Until,
-			all(r.Together, func(s *meeting.Submission) meeting.ID { return s.ID }),
+			mapSlice(r.Together, func(s *meeting.Submission) meeting.ID { return s.ID }),
 		}
 	}
 	if r.State == meeting.Declared {
-		d.Count = countData(r)
+		d.Count = toCountData(r)
 	}
 	if s := r.Settlement; s != nil {
-		d.Settlement = &SettlementData{s.Way, listed(s.Names), s.Reason, s.Witnesses, s.At.UTC()}
+		d.Settlement = &SettlementData{s.Way, nonNilCopy(s.Names), s.Reason, s.Witnesses, s.At.UTC()}
 	}
 	return d
 }
 
-func countData(r *meeting.Round) *CountData {
+func toCountData(r *meeting.Round) *CountData {
 	d := &CountData{
 		Verdict:   r.Verdict,
-		Papers:    all(r.Papers, paperData),
+		Papers:    mapSlice(r.Papers, toBallotPaperData),
 		Recount:   []PaperData{},
 		Consensus: r.Consensus,
 		Casting:   r.Cast,
-		Votes: all(r.Votes, func(v meeting.UnitVote) UnitVoteData {
-			return UnitVoteData{v.Unit, v.Marks, listed(v.Asked), v.Changes}
+		Votes: mapSlice(r.Votes, func(v meeting.UnitVote) UnitVoteData {
+			return UnitVoteData{v.Unit, v.Marks, nonNilCopy(v.Asked), v.Changes}
 		}),
 	}
 	if r.Second != nil {
-		d.Teller, d.Recount = r.Second.Teller, all(r.Second.Papers, paperData)
+		d.Teller, d.Recount = r.Second.Teller, mapSlice(r.Second.Papers, toBallotPaperData)
 	}
 	return d
 }
 
-func paperData(p meeting.Paper) PaperData { return PaperData{p.Number, p.Marks, p.Spoiled} }
+func toBallotPaperData(p meeting.Paper) PaperData { return PaperData{p.Number, p.Marks, p.Spoiled} }

@@ -14,8 +14,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// forms are the objects that stand in several places, and what the README calls them.
-var forms = map[reflect.Type]string{
+// sharedObjects maps the types that occur in several places to their names in
+// the manual.
+var sharedObjects = map[reflect.Type]string{
 	reflect.TypeFor[meeting.Person](): "person",
 	reflect.TypeFor[SpanData]():       "span",
 	reflect.TypeFor[tally.Rule]():     "rule",
@@ -23,20 +24,23 @@ var forms = map[reflect.Type]string{
 	reflect.TypeFor[tally.Verdict]():  "verdict",
 }
 
-// fieldsOf adds the path of every field of t to paths, as "units[].moves[].at"; that of a form begins with its name.
-func fieldsOf(t reflect.Type, path string, paths map[string]bool) {
+// collectFieldPaths adds the JSON path of every field of t to paths, such as
+// "units[].moves[].at". The paths of a shared object start with its name.
+func collectFieldPaths(t reflect.Type, path string, paths map[string]bool) {
 	marshals := func(i reflect.Type) bool { return t.Implements(i) || reflect.PointerTo(t).Implements(i) }
-	if t == reflect.TypeFor[time.Time]() || marshals(reflect.TypeFor[encoding.TextMarshaler]()) || marshals(reflect.TypeFor[json.Marshaler]()) {
+	isScalar := t == reflect.TypeFor[time.Time]() ||
+		marshals(reflect.TypeFor[encoding.TextMarshaler]()) || marshals(reflect.TypeFor[json.Marshaler]())
+	if isScalar {
 		return
 	}
 	switch t.Kind() {
 	case reflect.Pointer:
-		fieldsOf(t.Elem(), path, paths)
+		collectFieldPaths(t.Elem(), path, paths)
 	case reflect.Slice:
-		fieldsOf(t.Elem(), path+"[]", paths)
+		collectFieldPaths(t.Elem(), path+"[]", paths)
 	case reflect.Struct:
-		if form, ok := forms[t]; ok && path != form {
-			fieldsOf(t, form, paths)
+		if form, ok := sharedObjects[t]; ok && path != form {
+			collectFieldPaths(t, form, paths)
 			return
 		}
 		for f := range t.Fields() {
@@ -44,25 +48,26 @@ func fieldsOf(t reflect.Type, path string, paths map[string]bool) {
 			switch {
 			case name == "-":
 			case f.Anonymous && name == "":
-				fieldsOf(f.Type, path, paths)
+				collectFieldPaths(f.Type, path, paths)
 			default:
 				at := strings.TrimPrefix(path+"."+name, ".")
 				paths[at] = true
-				fieldsOf(f.Type, at, paths)
+				collectFieldPaths(f.Type, at, paths)
 			}
 		}
 	}
 }
 
-// documented are the paths of the fields that the README tells of: a heading names the object, each row below fields.
-func documented(readme string) map[string]bool {
+// documentedFields returns the paths of the fields that the manual describes. A
+// heading names an object, and each table row below it lists fields.
+func documentedFields(manual string) map[string]bool {
 	paths, object := map[string]bool{}, ""
 	quoted := regexp.MustCompile("`([^`]+)`")
-	_, data, _ := strings.Cut(readme, "\n## Fields")
+	_, data, _ := strings.Cut(manual, "\n## Fields")
 	for line := range strings.Lines(data) {
-		if names := quoted.FindStringSubmatch(line); strings.HasPrefix(line, "### ") {
+		if strings.HasPrefix(line, "### ") {
 			object = ""
-			if names != nil {
+			if names := quoted.FindStringSubmatch(line); names != nil {
 				object = names[1] + "."
 			}
 		}
@@ -76,16 +81,16 @@ func documented(readme string) map[string]bool {
 	return paths
 }
 
-// The README tells of every field of the data, and of none that is not there.
-func TestEveryFieldOfTheDataIsDocumented(t *testing.T) {
+// The manual describes every JSON field, and no field that does not exist.
+func TestData_EveryFieldIsDocumented(t *testing.T) {
 	t.Parallel()
 	want := map[string]bool{}
-	fieldsOf(reflect.TypeFor[Data](), "", want)
+	collectFieldPaths(reflect.TypeFor[Data](), "", want)
 	raw, err := os.ReadFile("../../tui/docs/json-export.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := documented(strings.ReplaceAll(string(raw), "\r\n", "\n"))
+	got := documentedFields(strings.ReplaceAll(string(raw), "\r\n", "\n"))
 	for path := range want {
 		if !got[path] {
 			t.Errorf("%s is not documented", path)

@@ -13,8 +13,8 @@ import (
 	"thuky/meeting"
 )
 
-// dataOf folds events and gives the meeting as JSON.
-func dataOf(t *testing.T, events []meeting.Event) []byte {
+// renderJSON replays events and returns the meeting as JSON.
+func renderJSON(t *testing.T, events []meeting.Event) []byte {
 	t.Helper()
 	m, err := meeting.Fold(events)
 	if err != nil {
@@ -27,8 +27,9 @@ func dataOf(t *testing.T, events []meeting.Event) []byte {
 	return b.Bytes()
 }
 
-// recorded are the events of a record in testdata of the meeting package.
-func recorded(t *testing.T, name string) []meeting.Event {
+// loadRecord returns the events of a meeting record in the testdata of package
+// meeting.
+func loadRecord(t *testing.T, name string) []meeting.Event {
 	t.Helper()
 	file, err := os.ReadFile(filepath.Join("..", "..", "meeting", "testdata", name))
 	if err != nil {
@@ -45,16 +46,16 @@ func recorded(t *testing.T, name string) []meeting.Event {
 	return events
 }
 
-func TestTheJSONGolden(t *testing.T) {
+func TestJSON_Golden(t *testing.T) {
 	t.Parallel()
 	finished, err := demo.Finished()
 	if err != nil {
 		t.Fatal(err)
 	}
-	golden(t, "thuky-du-lieu.json", dataOf(t, finished))
+	checkGolden(t, "thuky-du-lieu.json", renderJSON(t, finished))
 }
 
-func TestTheJSONIsOfItsSchema(t *testing.T) {
+func TestJSON_RoundTripsThroughData(t *testing.T) {
 	t.Parallel()
 	planned, err := demo.Planned()
 	if err != nil {
@@ -62,18 +63,19 @@ func TestTheJSONIsOfItsSchema(t *testing.T) {
 	}
 	for name, events := range map[string][]meeting.Event{
 		"planned":     planned,
-		"kinds":       recorded(t, "every-kind.jsonl"),
-		"signing":     recorded(t, "every-signing.jsonl"),
-		"counts":      recorded(t, "every-count.jsonl"),
-		"answers":     recorded(t, "every-answer.jsonl"),
-		"motions":     recorded(t, "every-motion.jsonl"),
-		"scores":      recorded(t, "every-score.jsonl"),
-		"register":    recorded(t, "every-registration.jsonl"),
-		"follow-ups":  recorded(t, "every-follow-up.jsonl"),
-		"preparation": recorded(t, "every-preparation.jsonl"),
+		"kinds":       loadRecord(t, "every-kind.jsonl"),
+		"signing":     loadRecord(t, "every-signing.jsonl"),
+		"counts":      loadRecord(t, "every-count.jsonl"),
+		"answers":     loadRecord(t, "every-answer.jsonl"),
+		"motions":     loadRecord(t, "every-motion.jsonl"),
+		"scores":      loadRecord(t, "every-score.jsonl"),
+		"register":    loadRecord(t, "every-registration.jsonl"),
+		"follow-ups":  loadRecord(t, "every-follow-up.jsonl"),
+		"preparation": loadRecord(t, "every-preparation.jsonl"),
 	} {
-		file := dataOf(t, events)
-		// It reads back as what it was written from: no field is lost, none unknown.
+		file := renderJSON(t, events)
+		// Decoding and encoding again must neither lose a field nor find an
+		// unknown one.
 		var d Data
 		reader := json.NewDecoder(bytes.NewReader(file))
 		reader.DisallowUnknownFields()
@@ -86,19 +88,19 @@ func TestTheJSONIsOfItsSchema(t *testing.T) {
 		e.SetEscapeHTML(false)
 		if err := e.Encode(d); err != nil || again.String() != string(file) {
 			t.Errorf("%s: read and written again it differs at byte %d, %v", name,
-				differs(again.String(), string(file)), err)
+				firstDifference(again.String(), string(file)), err)
 		}
 		if d.Schema != Schema || d.Events != uint64(len(events)) {
 			t.Errorf("%s: %q of %d events", name, d.Schema, d.Events)
 		}
 		if bytes.Contains(file, []byte("null")) {
-			nullsAreAllowed(t, name, file)
+			checkNullFields(t, name, file)
 		}
 	}
 }
 
-// nullsAreAllowed looks for lists that are null.
-func nullsAreAllowed(t *testing.T, name string, file []byte) {
+// checkNullFields reports fields, such as lists, that must not be null but are.
+func checkNullFields(t *testing.T, name string, file []byte) {
 	t.Helper()
 	allowed := []string{
 		"began", "adjourned", "signed", "heads", "cluster_heads", "substitute", "arrived", "to", "ceiling", "issued",
@@ -113,9 +115,9 @@ func nullsAreAllowed(t *testing.T, name string, file []byte) {
 	}
 }
 
-func TestTheJSONTellsNoOpenVote(t *testing.T) {
+func TestDataOf_HidesUndeclaredCounts(t *testing.T) {
 	t.Parallel()
-	events := recorded(t, "every-count.jsonl")
+	events := loadRecord(t, "every-count.jsonl")
 	rounds := 0
 	for n := 1; n <= len(events); n++ {
 		m, err := meeting.Fold(events[:n])
@@ -134,15 +136,15 @@ func TestTheJSONTellsNoOpenVote(t *testing.T) {
 	}
 }
 
-func TestJSONThatCannotBeWrittenIsReported(t *testing.T) {
+func TestJSON_ReportsErrorIfNotWritten(t *testing.T) {
 	t.Parallel()
 	m := must(meeting.Fold(must(demo.Planned())))
-	if err := JSON(&narrow{room: 10}, m); !errors.Is(err, errFull) {
+	if err := JSON(&limitedWriter{capacity: 10}, m); !errors.Is(err, errFull) {
 		t.Errorf("%v", err)
 	}
 }
 
-func TestTheDataTellOfDeclinesAndOfMotionsInParts(t *testing.T) {
+func TestJSON_IncludesDeclinesAndDividedMotions(t *testing.T) {
 	t.Parallel()
 	for record, wants := range map[string][]string{
 		"every-decline.jsonl": {`"nobody":"reopen"`, `"declined":[{"name":"`, `"then":"next","next":"`, `"then":"open","next":""`, `"winners":[]`},
@@ -150,7 +152,7 @@ func TestTheDataTellOfDeclinesAndOfMotionsInParts(t *testing.T) {
 		"every-panel.jsonl":   {`"role":"credentials"`},
 	} {
 		var got bytes.Buffer
-		if err := json.Compact(&got, dataOf(t, recorded(t, record))); err != nil {
+		if err := json.Compact(&got, renderJSON(t, loadRecord(t, record))); err != nil {
 			t.Fatal(err)
 		}
 		for _, want := range wants {

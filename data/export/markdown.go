@@ -11,210 +11,222 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Markdown writes d to w as GitHub Flavored Markdown, UTF-8, lines ended by '\n'. It says what the DOCX says; blocks
-// side by side become tables. The same Document always gives the same bytes. Errors are those of [DOCX].
+// Markdown writes d to w as GitHub Flavored Markdown, in UTF-8 with '\n' line
+// endings. It has the same text as the DOCX, and uses tables for side-by-side
+// blocks. The same Document always produces the same bytes. Markdown returns
+// the same errors as [DOCX].
 func Markdown(w io.Writer, d paper.Document) (err error) {
-	defer in("markdown", &err)
-	if err := check(d); err != nil {
+	defer prefixError("markdown", &err)
+	if err := checkDocument(d); err != nil {
 		return err
 	}
-	m := markdown{bufio.NewWriter(w), typographyOf(d)} // the writer keeps its first error for Flush
-	m.document(d)
+	m := markdownWriter{bufio.NewWriter(w), typographyOf(d)}
+	m.writeDocument(d)
 	return m.Flush()
 }
 
-type markdown struct {
+// A markdownWriter writes Markdown. Write errors are returned by Flush.
+type markdownWriter struct {
 	*bufio.Writer
 
-	look *typography
+	typography *typography
 }
 
-func (m markdown) document(d paper.Document) {
-	if headedDraft(d) {
-		m.paragraph(strong(m.look.draft))
+func (m markdownWriter) writeDocument(d paper.Document) {
+	if showsDraftMark(d) {
+		m.writeParagraph(boldMarkdown(m.typography.draftMark))
 	}
-	m.letterhead(letterheadRows(d))
-	m.lines(titleLines(d))
-	m.body(d.Body)
-	m.closing(d)
+	m.writeLetterhead(letterheadRows(d))
+	m.writeLines(titleLines(d))
+	m.writeBody(d.Body)
+	m.writeClosing(d)
 }
 
-// body writes the blocks.
-func (m markdown) body(blocks []paper.Block) {
+// writeBody writes blocks, and groups consecutive items into one list.
+func (m markdownWriter) writeBody(blocks []paper.Block) {
 	inList, number := false, 0
 	for _, b := range blocks {
 		_, item := b.(paper.Item)
-		if inList && !item { // items that follow one another are one list, without blank lines between them
-			m.put("\n")
+		if inList && !item { // a blank line ends the list
+			m.writeRaw("\n")
 		}
 		if p, ok := b.(paper.Paragraph); ok {
-			number = m.numbered(p, number)
+			number = m.writeNumberedParagraph(p, number)
 		} else {
-			m.block(b)
+			m.writeBlock(b)
 			number = 0
 		}
 		inList = item
 	}
 	if inList {
-		m.put("\n")
+		m.writeRaw("\n")
 	}
 }
 
-// letterhead writes columns that stand side by side as a table.
-func (m markdown) letterhead(rows [][]textColumn) {
+// writeLetterhead writes the letterhead, as a table if it has several columns.
+func (m markdownWriter) writeLetterhead(rows [][]textColumn) {
 	for i, row := range rows {
 		if len(row) == 1 {
-			m.lines(row[0].lines)
+			m.writeLines(row[0].lines)
 			return
 		}
-		m.row(all(row, func(c textColumn) string { return m.cell(c.lines...) })...)
+		m.writeTableRow(mapSlice(row, func(c textColumn) string { return m.formatLines(c.lines...) })...)
 		if i == 0 {
-			m.rule(slices.Repeat([]paper.Align{paper.Center}, len(row)))
+			m.writeDelimiterRow(slices.Repeat([]paper.Align{paper.Center}, len(row)))
 		}
 	}
 	if len(rows) > 0 {
-		m.put("\n")
+		m.writeRaw("\n")
 	}
 }
 
-// lines writes each as what it is in Markdown, which has no sizes and no places to tell the subject by.
-func (m markdown) lines(lines []line) {
+// writeLines writes each line as the nearest Markdown construct. The subject is
+// bold, because Markdown has no font sizes or centring to distinguish it.
+func (m markdownWriter) writeLines(lines []styledLine) {
 	for _, l := range lines {
 		switch l.style {
 		case styleTitle:
-			m.heading(1, l.text)
+			m.writeHeading(1, l.text)
 		case styleSubject:
-			m.paragraph(strong(l.text))
-		case styleReceivers:
-			m.item(inline(strings.TrimPrefix(l.text, m.look.dash)))
+			m.writeParagraph(boldMarkdown(l.text))
+		case styleRecipients:
+			m.writeListItem(escapeMarkdown(strings.TrimPrefix(l.text, m.typography.bullet)))
 		default:
-			m.paragraph(m.cell(l))
+			m.writeParagraph(m.formatLines(l))
 		}
 	}
 }
 
-// cell is lines one under the other, bold or italic as their styles are.
-func (m markdown) cell(lines ...line) (text string) {
+// formatLines returns lines as inline Markdown separated by '\n', in bold or
+// italic according to their styles.
+func (m markdownWriter) formatLines(lines ...styledLine) (text string) {
 	for _, l := range lines {
-		text = stack(text, spans([]paper.Run{m.look.style(l.style).run(paper.Run{Text: l.text})}))
+		run := m.typography.style(l.style).applyTo(paper.Run{Text: l.text})
+		text = joinNonEmptyLines(text, runsToMarkdown([]paper.Run{run}))
 	}
 	return text
 }
 
-func (m markdown) block(b paper.Block) {
+func (m markdownWriter) writeBlock(b paper.Block) {
 	switch b := b.(type) {
 	case paper.Heading:
-		m.heading(min(max(b.Level, 1), 3)+1, b.Text)
+		m.writeHeading(min(max(b.Level, 1), 3)+1, b.Text)
 	case paper.Paragraph:
-		m.paragraph(spans(b.Runs))
+		m.writeParagraph(runsToMarkdown(b.Runs))
 	case paper.Item:
-		m.item(spans(b.Runs))
+		m.writeListItem(runsToMarkdown(b.Runs))
 	case paper.Table:
-		m.table(b)
+		m.writeTable(b)
 	case paper.Sheet:
-		for _, one := range papersOf(b) {
-			m.body(one)
-			m.put("- - -\n\n")
+		for _, ballot := range ballotCopies(b) {
+			m.writeBody(ballot)
+			m.writeRaw("- - -\n\n")
 		}
 	case paper.Plate:
-		m.paragraph(stack(strong(b.Name), inline(b.Below)))
+		m.writeParagraph(joinNonEmptyLines(boldMarkdown(b.Name), escapeMarkdown(b.Below)))
 	case paper.Break:
-		m.put("---\n\n")
+		m.writeRaw("---\n\n")
 	}
 }
 
-func (m markdown) table(t paper.Table) {
+func (m markdownWriter) writeTable(t paper.Table) {
 	if t.Caption != "" {
-		m.paragraph(strong(t.Caption))
+		m.writeParagraph(boldMarkdown(t.Caption))
 	}
-	m.row(all(titles(t), inline)...)
-	m.rule(all(t.Columns, func(c paper.Column) paper.Align { return c.Align }))
+	m.writeTableRow(mapSlice(columnTitles(t), escapeMarkdown)...)
+	m.writeDelimiterRow(mapSlice(t.Columns, func(c paper.Column) paper.Align { return c.Align }))
 	for _, row := range t.Rows {
-		m.row(all(row, inline)...)
+		m.writeTableRow(mapSlice(row, escapeMarkdown)...)
 	}
-	m.put("\n")
+	m.writeRaw("\n")
 }
 
-// closing writes each row of signatures as a table: office and hint as its head, the name below. The receivers come
-// first where the paper has them on the left.
-func (m markdown) closing(d paper.Document) {
-	if beside(d) {
-		m.receivers(d)
+// writeClosing writes each row of signatures as a table, with the offices and
+// hints in its header and the names below. The recipients come first if the
+// printed document has them on the left.
+func (m markdownWriter) writeClosing(d paper.Document) {
+	if recipientsBesideSignature(d) {
+		m.writeRecipients(d)
 	}
 	for _, row := range signatureRows(d.Signatures) {
-		m.row(all(row, func(s paper.Signature) string {
+		m.writeTableRow(mapSlice(row, func(s paper.Signature) string {
 			lines := signatureLines(s)
-			return m.cell(lines[:len(lines)-1]...)
+			return m.formatLines(lines[:len(lines)-1]...)
 		})...)
-		m.rule(slices.Repeat([]paper.Align{paper.Center}, len(row)))
-		m.row(all(row, func(s paper.Signature) string { return strong(s.Name) })...)
-		m.put("\n")
+		m.writeDelimiterRow(slices.Repeat([]paper.Align{paper.Center}, len(row)))
+		m.writeTableRow(mapSlice(row, func(s paper.Signature) string { return boldMarkdown(s.Name) })...)
+		m.writeRaw("\n")
 	}
-	if receiversBelow(d) {
-		m.receivers(d)
+	if recipientsBelowSignatures(d) {
+		m.writeRecipients(d)
 	}
 }
 
-func (m markdown) receivers(d paper.Document) {
-	m.lines(sentToLines(d))
-	m.put("\n")
+func (m markdownWriter) writeRecipients(d paper.Document) {
+	m.writeLines(recipientLines(d))
+	m.writeRaw("\n")
 }
 
-func (m markdown) put(s string) { _, _ = m.WriteString(s) }
+func (m markdownWriter) writeRaw(s string) { _, _ = m.WriteString(s) }
 
-func (m markdown) heading(level int, s string) {
-	m.put(strings.Repeat("#", level) + " " + inline(oneLine(s)) + "\n\n")
+func (m markdownWriter) writeHeading(level int, s string) {
+	m.writeRaw(strings.Repeat("#", level) + " " + escapeMarkdown(oneLine(s)) + "\n\n")
 }
 
-func (m markdown) paragraph(s string) {
+func (m markdownWriter) writeParagraph(s string) {
 	if s != "" {
-		m.put(broken(s, "") + "\n\n")
+		m.writeRaw(withHardBreaks(s, "") + "\n\n")
 	}
 }
 
-// numbered writes a paragraph behind one with the number before, and gives its own; 0 for none. Markdown counts the lines of a
-// list itself: a number that it would replace is escaped.
-func (m markdown) numbered(p paper.Paragraph, before int) int {
-	s := broken(spans(p.Runs), "")
+// writeNumberedParagraph writes p and returns its list number, or 0 if it has
+// none. previous is the number of the paragraph before it. Markdown renumbers
+// lists, so a number that is out of sequence stays escaped.
+func (m markdownWriter) writeNumberedParagraph(p paper.Paragraph, previous int) int {
+	s := withHardBreaks(runsToMarkdown(p.Runs), "")
 	number := 0
-	if begin := numbering().FindStringSubmatch(s); begin != nil {
-		if number, _ = strconv.Atoi(begin[1]); before == 0 || number == before+1 {
-			s = begin[1] + s[len(begin[1])+1:]
+	if match := escapedListNumber().FindStringSubmatch(s); match != nil {
+		number, _ = strconv.Atoi(match[1])
+		if previous == 0 || number == previous+1 {
+			s = match[1] + s[len(match[1])+1:]
 		} else {
 			number = 0
 		}
 	}
 	if s != "" {
-		m.put(s + "\n\n")
+		m.writeRaw(s + "\n\n")
 	}
 	return number
 }
 
-// numbering is a number that would begin a list, escaped.
-var numbering = lazy.Regexp(`^(\d{1,9})\\[.)] `)
+// escapedListNumber matches a list number that escapeLineStart has escaped.
+var escapedListNumber = lazy.Regexp(`^(\d{1,9})\\[.)] `)
 
-func (m markdown) item(s string) { m.put("- " + broken(s, "  ") + "\n") }
+func (m markdownWriter) writeListItem(s string) { m.writeRaw("- " + withHardBreaks(s, "  ") + "\n") }
 
-// row writes a row of a table; a line break in a cell becomes <br>.
-func (m markdown) row(cells ...string) {
-	m.put("|")
+// writeTableRow writes a table row. A line break in a cell becomes <br>.
+func (m markdownWriter) writeTableRow(cells ...string) {
+	m.writeRaw("|")
 	for _, s := range cells {
-		m.put(" " + strings.ReplaceAll(s, "\n", "<br>") + " |")
+		m.writeRaw(" " + strings.ReplaceAll(s, "\n", "<br>") + " |")
 	}
-	m.put("\n")
+	m.writeRaw("\n")
 }
 
-func (m markdown) rule(aligns []paper.Align) {
-	m.put("|")
+// writeDelimiterRow writes the row that separates a table's header from its
+// body and sets the column alignments.
+func (m markdownWriter) writeDelimiterRow(aligns []paper.Align) {
+	delimiters := [...]string{paper.Left: " --- |", paper.Center: " :---: |", paper.Right: " ---: |"}
+	m.writeRaw("|")
 	for _, a := range aligns {
-		m.put([...]string{paper.Left: " --- |", paper.Center: " :---: |", paper.Right: " ---: |"}[max(0,
-			min(a, paper.Right))])
+		m.writeRaw(delimiters[max(0, min(a, paper.Right))])
 	}
-	m.put("\n")
+	m.writeRaw("\n")
 }
 
-// stack puts what is not empty one under the other.
-func stack(upper, lower string) string {
+// joinNonEmptyLines joins upper and lower with '\n', or returns the other if
+// one is empty.
+func joinNonEmptyLines(upper, lower string) string {
 	if upper == "" || lower == "" {
 		return upper + lower
 	}

@@ -8,36 +8,39 @@ import (
 	"thuky/meeting/paper"
 )
 
-// markdownEscape escapes what Markdown would read as markup anywhere in a line.
+// markdownEscape escapes the characters that Markdown treats as markup anywhere
+// in a line.
 var markdownEscape = strings.NewReplacer(
-	`\`, `\\`, "`", "\\`", `*`, `\*`, `_`, `\_`, `[`, `\[`, `]`, `\]`, `<`, `\<`, `>`, `\>`, `&`, `\&`, `|`, `\|`, `~`,
-	`\~`, `#`, `\#`,
+	`\`, `\\`, "`", "\\`", `*`, `\*`, `_`, `\_`, `[`, `\[`, `]`, `\]`,
+	`<`, `\<`, `>`, `\>`, `&`, `\&`, `|`, `\|`, `~`, `\~`, `#`, `\#`,
 )
 
-// inline is any text as Markdown that reads the same, its line breaks still '\n'. What has a meaning only at the
-// beginning of a line is left to broken.
-func inline(s string) string { return markdownEscape.Replace(clean(s)) }
+// escapeMarkdown returns s with inline markup escaped. It leaves '\n' alone,
+// and also characters that are special only at the start of a line.
+// withHardBreaks handles those.
+func escapeMarkdown(s string) string { return markdownEscape.Replace(cleanText(s)) }
 
-func strong(s string) string { return spans([]paper.Run{{Text: s, Bold: true}}) }
+func boldMarkdown(s string) string { return runsToMarkdown([]paper.Run{{Text: s, Bold: true}}) }
 
-// broken writes the lines of s with hard breaks between them, each but the first after indent, and escapes what
-// would begin a list, a rule or a code block.
-func broken(s, indent string) string {
+// withHardBreaks joins the lines of s with Markdown hard breaks, and prefixes
+// all but the first with indent. It trims and escapes each line so that it
+// cannot start a list, a rule or a code block.
+func withHardBreaks(s, indent string) string {
 	lines := strings.Split(s, "\n")
 	for i, line := range lines {
-		lines[i] = lineStart(strings.TrimSpace(line))
+		lines[i] = escapeLineStart(strings.TrimSpace(line))
 	}
 	return strings.Join(lines, "\\\n"+indent)
 }
 
-func lineStart(s string) string {
+func escapeLineStart(s string) string {
 	if s == "" {
 		return ""
 	}
 	if strings.ContainsRune("+-=:", rune(s[0])) {
 		return `\` + s
 	}
-	// "1. " and "1) " begin a list of numbers.
+	// "1. " and "1) " start a numbered list.
 	digits := len(s) - len(strings.TrimLeft(s, "0123456789"))
 	if digits > 0 && digits < len(s) && (s[digits] == '.' || s[digits] == ')') {
 		return s[:digits] + `\` + s[digits:]
@@ -45,39 +48,45 @@ func lineStart(s string) string {
 	return s
 }
 
-// spans is the Markdown of runs. Neighbours of one style become one span; a span's outer spaces stay outside of it,
-// where Markdown needs them.
-func spans(runs []paper.Run) string {
-	merged := merge(runs)
+// runsToMarkdown returns runs as inline Markdown. It merges adjacent runs of
+// the same style, and moves leading and trailing spaces outside the emphasis,
+// as Markdown requires.
+func runsToMarkdown(runs []paper.Run) string {
+	merged := mergeRuns(runs)
 	var b strings.Builder
 	for i, r := range merged {
 		core := strings.TrimSpace(r.Text)
 		at := strings.Index(r.Text, core)
 		before, after := r.Text[:at], r.Text[at+len(core):]
-		open, closing := marks(r)
-		if i > 0 && before == "" && !parts(merged[i-1], last(merged[i-1].Text), first(core)) ||
-			i+1 < len(merged) && after == "" && !parts(merged[i+1], first(merged[i+1].Text), last(core)) {
-			open, closing = tags(r)
+		open, closing := emphasisAsterisks(r)
+		startClashes := i > 0 && before == "" &&
+			!canUseAsterisks(merged[i-1], lastRune(merged[i-1].Text), firstRune(core))
+		endClashes := i+1 < len(merged) && after == "" &&
+			!canUseAsterisks(merged[i+1], firstRune(merged[i+1].Text), lastRune(core))
+		if startClashes || endClashes {
+			open, closing = emphasisTags(r)
 		}
-		b.WriteString(inline(before))
-		for n, line := range strings.Split(core, "\n") { // no span goes over a line break
+		b.WriteString(escapeMarkdown(before))
+		for n, line := range strings.Split(core, "\n") { // close the emphasis at each line break
 			if n > 0 {
 				b.WriteByte('\n')
 			}
-			if line = strings.TrimSpace(line); line != "" {
-				b.WriteString(open + inline(line) + closing)
+			line = strings.TrimSpace(line)
+			if line != "" {
+				b.WriteString(open + escapeMarkdown(line) + closing)
 			}
 		}
-		b.WriteString(inline(after))
+		b.WriteString(escapeMarkdown(after))
 	}
 	return b.String()
 }
 
-// merge joins runs of one style that follow one another and leaves out the empty ones.
-func merge(runs []paper.Run) []paper.Run {
+// mergeRuns joins adjacent runs of the same style and drops empty runs.
+func mergeRuns(runs []paper.Run) []paper.Run {
 	var merged []paper.Run
 	for _, r := range runs {
-		if r.Text = clean(r.Text); r.Text == "" {
+		r.Text = cleanText(r.Text)
+		if r.Text == "" {
 			continue
 		}
 		if n := len(merged); n > 0 && merged[n-1].Bold == r.Bold && merged[n-1].Italic == r.Italic {
@@ -89,8 +98,8 @@ func merge(runs []paper.Run) []paper.Run {
 	return merged
 }
 
-// marks are the asterisks around a span.
-func marks(r paper.Run) (open, closing string) {
+// emphasisAsterisks returns the Markdown delimiters for the style of r.
+func emphasisAsterisks(r paper.Run) (open, closing string) {
 	stars := ""
 	if r.Italic {
 		stars = "*"
@@ -101,8 +110,9 @@ func marks(r paper.Run) (open, closing string) {
 	return stars, stars
 }
 
-// tags stand for asterisks where those would not be read as markup.
-func tags(r paper.Run) (open, closing string) {
+// emphasisTags returns the HTML tags for the style of r. The Markdown renderer
+// uses them if asterisks would not be parsed as emphasis.
+func emphasisTags(r paper.Run) (open, closing string) {
 	if r.Bold {
 		open, closing = "<strong>", "</strong>"
 	}
@@ -112,22 +122,26 @@ func tags(r paper.Run) (open, closing string) {
 	return open, closing
 }
 
-// parts says whether asterisks may stand between a neighbour, which touches the span with outer, and the span's
-// inner: not beside other asterisks, nor between a letter outside and punctuation inside (CommonMark 0.31, left- and
+// canUseAsterisks reports whether asterisks would be parsed as emphasis at the
+// boundary between a run and its neighbour. inner and outer are the characters
+// on each side of the boundary. Asterisks fail next to other asterisks, and
+// between a letter outside and punctuation inside (CommonMark 0.31, left- and
 // right-flanking delimiter runs).
-func parts(neighbour paper.Run, outer, inner rune) bool {
+func canUseAsterisks(neighbour paper.Run, outer, inner rune) bool {
 	if unicode.IsSpace(outer) {
 		return true
 	}
-	return !neighbour.Bold && !neighbour.Italic && (unicode.IsPunct(outer) || !unicode.IsPunct(inner) && !unicode.IsSymbol(inner))
+	neighbourIsPlain := !neighbour.Bold && !neighbour.Italic
+	punctuationInside := unicode.IsPunct(inner) || unicode.IsSymbol(inner)
+	return neighbourIsPlain && (unicode.IsPunct(outer) || !punctuationInside)
 }
 
-func first(s string) rune {
+func firstRune(s string) rune {
 	r, _ := utf8.DecodeRuneInString(s)
 	return r
 }
 
-func last(s string) rune {
+func lastRune(s string) rune {
 	r, _ := utf8.DecodeLastRuneInString(s)
 	return r
 }

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/paper"
 )
 
-func TestMarkdownEscapesWhatItWouldReadAsMarkup(t *testing.T) {
+func TestMarkdown_EscapesMarkup(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		block paper.Block
@@ -32,13 +32,13 @@ func TestMarkdownEscapesWhatItWouldReadAsMarkup(t *testing.T) {
 			"| a\\|b |\n| ---: |\n| 1<br>2 |",
 		},
 	} {
-		if got := rendered(t, c.block); got != c.want {
+		if got := renderMarkdown(t, c.block); got != c.want {
 			t.Errorf("%+v is\n%s\nwant\n%s", c.block, got, c.want)
 		}
 	}
 }
 
-func TestMarkdownSpansOpenAndClose(t *testing.T) {
+func TestMarkdown_DelimitsEmphasis(t *testing.T) {
 	t.Parallel()
 	bold := func(s string) paper.Run { return paper.Run{Text: s, Bold: true} }
 	italic := func(s string) paper.Run { return paper.Run{Text: s, Italic: true} }
@@ -57,23 +57,25 @@ func TestMarkdownSpansOpenAndClose(t *testing.T) {
 		{[]paper.Run{bold(" \n ")}, ""},
 		{[]paper.Run{bold("một\n\nhai")}, "**một**\\\n\\\n**hai**"},
 	} {
-		if got := rendered(t, paper.Paragraph{Runs: c.runs}); got != c.want && strings.Trim(got, "\\\n ") != c.want {
+		got := renderMarkdown(t, paper.Paragraph{Runs: c.runs})
+		if got != c.want && strings.Trim(got, "\\\n ") != c.want {
 			t.Errorf("%+v is %q, want %q", c.runs, got, c.want)
 		}
 	}
 }
 
-// Markdown numbers a list itself, from its first line on.
-func TestNumbersStayAsTheyAre(t *testing.T) {
+// Markdown renumbers a list from its first item, so numbers out of sequence
+// must be escaped.
+func TestMarkdown_PreservesListNumbers(t *testing.T) {
 	t.Parallel()
-	got := rendered(t, paper.Text("3. ba"), paper.Text("4. bốn"), paper.Text("4. lại bốn"), paper.Text("5. năm"),
+	got := renderMarkdown(t, paper.Text("3. ba"), paper.Text("4. bốn"), paper.Text("4. lại bốn"), paper.Text("5. năm"),
 		paper.Dash("gạch"), paper.Text("6) sáu"))
 	if want := "3. ba\n\n4. bốn\n\n4\\. lại bốn\n\n5. năm\n\n- gạch\n\n6) sáu"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
 
-func rendered(t *testing.T, b ...paper.Block) string {
+func renderMarkdown(t *testing.T, b ...paper.Block) string {
 	t.Helper()
 	var w bytes.Buffer
 	if err := Markdown(&w, paper.Document{Body: b}); err != nil {

@@ -12,8 +12,8 @@ import (
 	"thuky/meeting"
 )
 
-// written exports a meeting and gives the names of the files.
-func written(t *testing.T, events []meeting.Event, papers, formats []string) []string {
+// exportFileNames exports a meeting and returns the names of the files.
+func exportFileNames(t *testing.T, events []meeting.Event, papers, formats []string) []string {
 	t.Helper()
 	m, err := meeting.Fold(events)
 	if err != nil {
@@ -33,13 +33,13 @@ func written(t *testing.T, events []meeting.Event, papers, formats []string) []s
 	return names
 }
 
-func TestPapersAreWrittenWhereThereIsSomethingToSay(t *testing.T) {
+func TestOfficeMeeting_WritesFilesOnlyWithContent(t *testing.T) {
 	t.Parallel()
 	planned, err := demo.Planned()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := written(t, planned, nil, []string{"md"}), []string{
+	if got, want := exportFileNames(t, planned, nil, []string{"md"}), []string{
 		"bien-ban-hoi-nghi.md",
 		"phieu-binh-xet-de-trong-co-thi-dua-nganh-tu-phap.md", "phieu-binh-xet-de-trong-co-thi-dua-cua-chinh-phu.md",
 		"ban-giao-uoc-thi-dua.md", "danh-sach-diem-danh.md", "bang-diem.md", "chuong-trinh.md",
@@ -50,14 +50,14 @@ func TestPapersAreWrittenWhereThereIsSomethingToSay(t *testing.T) {
 	}; !slices.Equal(got, want) {
 		t.Errorf("before the meeting: %q", got)
 	}
-	if got := written(t, planned, []string{"log", "count", "proposal", "list"}, nil); len(got) != 0 {
+	if got := exportFileNames(t, planned, []string{"log", "count", "proposal", "list"}, nil); len(got) != 0 {
 		t.Errorf("before anybody is nominated: %q", got)
 	}
 	finished, err := demo.Finished()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := written(t, finished, nil, []string{"md"}), []string{
+	if got, want := exportFileNames(t, finished, nil, []string{"md"}), []string{
 		"bien-ban-hoi-nghi.md",
 		"nhat-ky-nhap-phieu-co-thi-dua-nganh-tu-phap.md", "nhat-ky-nhap-phieu-co-thi-dua-cua-chinh-phu.md",
 		"bien-ban-kiem-phieu-co-thi-dua-nganh-tu-phap.md", "bien-ban-kiem-phieu-co-thi-dua-cua-chinh-phu.md",
@@ -71,18 +71,21 @@ func TestPapersAreWrittenWhereThereIsSomethingToSay(t *testing.T) {
 	}; !slices.Equal(got, want) {
 		t.Errorf("after it: %q", got)
 	}
-	if got, want := written(t, finished, []string{"minutes", "count", "log"}, []string{"docx", "md"}), 10; len(got) != want {
-		t.Errorf("the papers of the record alone: %q", got)
+	got := exportFileNames(t, finished, []string{"minutes", "count", "log"}, []string{"docx", "md"})
+	if len(got) != 10 {
+		t.Errorf("three document types in two formats: %q, want 10 files", got)
 	}
-	if got := written(t, finished, []string{"count"}, []string{"docx"}); len(got) != 2 || !strings.HasPrefix(got[0], "bien-ban-kiem-phieu") {
-		t.Errorf("one paper alone: %q", got)
+	got = exportFileNames(t, finished, []string{"count"}, []string{"docx"})
+	if len(got) != 2 || !strings.HasPrefix(got[0], "bien-ban-kiem-phieu") {
+		t.Errorf("one document type: %q", got)
 	}
-	if got := written(t, finished, []string{"count", "log"}, []string{"json"}); len(got) != 1 || filepath.Ext(got[0]) != ".json" {
-		t.Errorf("the data, once, whatever the papers: %q", got)
+	got = exportFileNames(t, finished, []string{"count", "log"}, []string{"json"})
+	if len(got) != 1 || filepath.Ext(got[0]) != ".json" {
+		t.Errorf("JSON only: %q, want one file", got)
 	}
 }
 
-func TestPapersAndFormatsThatThereAreNot(t *testing.T) {
+func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ papers, formats []string }{{[]string{"poem"}, nil}, {nil, []string{"odt"}}} {
 		paths, _, err := (Office{}).Meeting(&meeting.Meeting{}, t.TempDir(), c.papers, c.formats, nil)

@@ -16,12 +16,13 @@ import (
 	"thuky/meeting/paper"
 )
 
-func TestShortPapersKeepToOnePage(t *testing.T) {
+func TestFitToOnePage_ShortDocuments(t *testing.T) {
 	t.Parallel()
-	m := finished()
+	m := finishedMeeting()
 	short := slices.Concat(paper.Invitation(m), paper.FollowUps(m), paper.AwardList(m), paper.SignIn(m))
 	for _, country := range []meeting.Language{meeting.Britain, meeting.America} {
-		for _, d := range slices.Concat(paper.Invitation(conference(country)), paper.SignIn(conference(country))) {
+		english := englishMeeting(country)
+		for _, d := range slices.Concat(paper.Invitation(english), paper.SignIn(english)) {
 			d.File += "-" + string(country)
 			short = append(short, d)
 		}
@@ -32,39 +33,40 @@ func TestShortPapersKeepToOnePage(t *testing.T) {
 		}
 	}
 	for _, d := range []paper.Document{paper.Minutes(m), paper.Proposal(m)[0]} {
-		if fitted(d).Compact {
-			t.Errorf("%s is set smaller for nothing", d.File)
+		if fitToOnePage(d).Compact {
+			t.Errorf("%s is compact, although that saves no page", d.File)
 		}
 	}
-	short = all(short, fitted)
-	dir := printed(t, short)
+	short = mapSlice(short, fitToOnePage)
+	dir := printWithLibreOffice(t, short)
 	for _, d := range short {
-		if n := len(printedPages(t, d, filepath.Join(dir, d.File+".pdf"))); n != 1 {
+		if n := len(pageBodies(t, d, filepath.Join(dir, d.File+".pdf"))); n != 1 {
 			t.Errorf("%s.docx has %d pages", d.File, n)
 		}
 	}
 }
 
-func TestEveryEnglishPageSaysWhoseItIsAndWhichOfHowMany(t *testing.T) {
+func TestEnglishFooter_ShowsOrganisationAndPageCount(t *testing.T) {
 	t.Parallel()
-	d := paper.Minutes(conference(meeting.Britain))
+	d := paper.Minutes(englishMeeting(meeting.Britain))
 	pages := strings.Split(pdftotext(t, "-layout", pdfFile(t, d)), "\f")
 	if foot := regexp.MustCompile(d.Letterhead.Agency + ` +2 of \d\s*$`); !foot.MatchString(pages[1]) {
 		t.Errorf("the second page is\n%s", pages[1])
 	}
 	d.Letterhead.Agency = `A "B" </style> ` + strings.Repeat("AND ANOTHER BODY ", 20)
-	if body := runningOf(d, false).body; !strings.HasSuffix(body, "…") || strings.Count(hypertextOf(t, d), "</style>") != 1 {
+	body := headerFooterOf(d, false).organisation
+	if !strings.HasSuffix(body, "…") || strings.Count(renderHTML(t, d), "</style>") != 1 {
 		t.Errorf("a long name is %q, or ends the style sheet", body)
 	}
 }
 
-func TestALogoStandsAboveTheLetterhead(t *testing.T) {
+func TestOfficeMeeting_AddsLogoOnlyWithLetterhead(t *testing.T) {
 	t.Parallel()
 	var logo bytes.Buffer
 	if err := png.Encode(&logo, image.NewGray(image.Rect(0, 0, 30, 20))); err != nil {
 		t.Fatal(err)
 	}
-	paths, _, err := Office{Logo: logo.Bytes()}.Meeting(finished(), t.TempDir(), []string{"proposal", "news"},
+	paths, _, err := Office{Logo: logo.Bytes()}.Meeting(finishedMeeting(), t.TempDir(), []string{"proposal", "news"},
 		[]string{"docx", "pdf", "html"}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -75,21 +77,21 @@ func TestALogoStandsAboveTheLetterhead(t *testing.T) {
 	for _, path := range paths {
 		headed := strings.Contains(filepath.Base(path), "to-trinh")
 		if bytes.Contains(must(os.ReadFile(path)), []byte(holds[filepath.Ext(path)])) != headed {
-			t.Errorf("%s is to have the logo: %t", path, headed)
+			t.Errorf("%s: has logo = %t, want %t", path, !headed, headed)
 		}
 	}
 }
 
-func TestACSVForExcelInVietnameseHasSemicolons(t *testing.T) {
+func TestOfficeMeeting_ChoosesCSVSeparator(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		m    *meeting.Meeting
 		by   Office
 		want string
 	}{
-		{finished(), Office{Spreadsheet: true}, "STT;"},
-		{finished(), Office{}, "STT,"},
-		{conference(meeting.Britain), Office{Spreadsheet: true}, "No.,"},
+		{finishedMeeting(), Office{Spreadsheet: true}, "STT;"},
+		{finishedMeeting(), Office{}, "STT,"},
+		{englishMeeting(meeting.Britain), Office{Spreadsheet: true}, "No.,"},
 	} {
 		paths, _, err := c.by.Meeting(c.m, t.TempDir(), []string{"programme"}, []string{"csv"}, nil)
 		if err != nil {
@@ -101,52 +103,60 @@ func TestACSVForExcelInVietnameseHasSemicolons(t *testing.T) {
 	}
 }
 
-func TestNoLevelOfHeadingsIsLeftOutInHTML(t *testing.T) {
+func TestHTML_SkipsNoHeadingLevel(t *testing.T) {
 	t.Parallel()
-	page := hypertextOf(t, paper.Minutes(conference(meeting.Britain)))
+	page := renderHTML(t, paper.Minutes(englishMeeting(meeting.Britain)))
 	if !strings.Contains(page, `<h2 class="level2">1. `) {
-		t.Error("the items of the minutes are not the level below their name")
+		t.Error("agenda items are not h2, the level below the title")
 	}
 }
 
-// exceljs, for one, knows the properties of a workbook only by their usual prefixes.
-func TestTheWorkbooksPropertiesHaveTheirPrefixes(t *testing.T) {
+// Some readers, such as exceljs, recognise a workbook's properties only by
+// their usual namespace prefixes.
+func TestXLSX_PropertiesHaveNamespacePrefixes(t *testing.T) {
 	t.Parallel()
 	var file bytes.Buffer
-	if err := XLSX(&file, scores()); err != nil {
+	if err := XLSX(&file, sampleScores()); err != nil {
 		t.Fatal(err)
 	}
-	parts := must(unpacked(file.Bytes()))
-	core := parts[slices.IndexFunc(parts, func(p part) bool { return p.name == "docProps/core.xml" })].data
+	parts := must(unzip(file.Bytes()))
+	core := parts[slices.IndexFunc(parts, func(p archivePart) bool { return p.name == "docProps/core.xml" })].data
 	if bare := regexp.MustCompile(`<\w+[ >]`).Find(core); bare != nil || !bytes.Contains(core, []byte("<dc:title>")) {
 		t.Errorf("%s in %s", bare, core)
 	}
 }
 
-func TestNoPageOfTheDemoIsASignatureAloneOrEndsInAHeading(t *testing.T) {
+func TestPDF_StrandsNoSignatureOrHeading(t *testing.T) {
 	t.Parallel()
-	papers := []paper.Document{paper.Minutes(finished()), paper.Minutes(conference(meeting.Britain))}
+	documents := []paper.Document{paper.Minutes(finishedMeeting()), paper.Minutes(englishMeeting(meeting.Britain))}
 	if *fixture.Long {
-		papers = nil
-		for _, m := range []*meeting.Meeting{finished(), conference(meeting.Britain), conference(meeting.America)} {
+		documents = nil
+		for _, m := range []*meeting.Meeting{
+			finishedMeeting(), englishMeeting(meeting.Britain), englishMeeting(meeting.America),
+		} {
 			for _, k := range paper.Kinds() {
-				papers = append(papers, k.Build(m)...)
+				documents = append(documents, k.Build(m)...)
 			}
 		}
 	}
-	for _, d := range all(slices.DeleteFunc(papers, edged), fitted) {
-		pages := printedPages(t, d, pdfFile(t, d))
-		if words := all(Pages(d), pack); !slices.Equal(words, pages) {
+	for _, d := range mapSlice(slices.DeleteFunc(documents, isCutOrFolded), fitToOnePage) {
+		pages := pageBodies(t, d, pdfFile(t, d))
+		if words := mapSlice(Pages(d), withoutSpaces); !slices.Equal(words, pages) {
 			t.Errorf("the pages of %s are\n%q\nnot\n%q", d.File, words, pages)
 		}
 		bare := d
 		bare.Signatures, bare.Receivers = nil, nil
-		if closing := len(pack(Text(d))) - len(pack(Text(bare))); len(pages[len(pages)-1]) <= closing {
+		closing := len(withoutSpaces(Text(d))) - len(withoutSpaces(Text(bare)))
+		if len(pages[len(pages)-1]) <= closing {
 			t.Errorf("%s ends in a page of only %s", d.File, pages[len(pages)-1])
 		}
 		for _, b := range d.Body {
 			h, ok := b.(paper.Heading)
-			if n := slices.IndexFunc(pages, func(p string) bool { return ok && strings.HasSuffix(p, pack(h.Text)) }); n >= 0 {
+			if !ok {
+				continue
+			}
+			endsWithHeading := func(page string) bool { return strings.HasSuffix(page, withoutSpaces(h.Text)) }
+			if n := slices.IndexFunc(pages, endsWithHeading); n >= 0 {
 				t.Errorf("page %d of %s ends in %q", n+1, d.File, h.Text)
 			}
 		}

@@ -7,22 +7,27 @@ import (
 	"thuky/meeting/paper"
 )
 
-// output is a file to be written: its name, and what writes it.
-type output struct {
+// An outputFile is the name of a file to export, and the function that writes
+// its content.
+type outputFile struct {
 	name   string
 	render func(io.Writer) error
 }
 
-// in puts the name of a format before an error of writing in it.
-func in(format string, err *error) {
+// prefixError prefixes *err with the name of a file format, if *err is not nil.
+// It is meant to be deferred.
+func prefixError(format string, err *error) {
 	if *err != nil {
 		*err = fmt.Errorf("%s: %w", format, *err)
 	}
 }
 
-// whole makes a Document one file, named after it.
-func whole(extension string, render func(io.Writer, paper.Document) error) func(paper.Document, Office) []output {
-	return func(d paper.Document, _ Office) []output {
-		return []output{{d.File + "." + extension, func(w io.Writer) error { return render(w, d) }}}
+// singleFileFormat returns a function for the formats table that renders a
+// Document as one file with the given extension.
+func singleFileFormat(
+	extension string, render func(io.Writer, paper.Document) error,
+) func(paper.Document, Office) []outputFile {
+	return func(d paper.Document, _ Office) []outputFile {
+		return []outputFile{{d.File + "." + extension, func(w io.Writer) error { return render(w, d) }}}
 	}
 }

@@ -10,10 +10,10 @@ import (
 	"thuky/meeting/lang"
 )
 
-// finished is the conference of the demo, after it.
-func finished() *meeting.Meeting { return must(meeting.Fold(must(demo.Finished()))) }
+// finishedMeeting returns the demo meeting after it has closed.
+func finishedMeeting() *meeting.Meeting { return must(meeting.Fold(must(demo.Finished()))) }
 
-// must is for what the tests themselves need.
+// must returns v, and panics if err is not nil.
 func must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
@@ -21,10 +21,10 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-func TestFilesOfTablesAreWrittenWhereThereAreTables(t *testing.T) {
+func TestOfficeMeeting_WritesTableFilesOnlyWithTables(t *testing.T) {
 	t.Parallel()
 	names := func(papers, formats []string) []string {
-		paths, _, err := (Office{}).Meeting(finished(), t.TempDir(), papers, formats, nil)
+		paths, _, err := (Office{}).Meeting(finishedMeeting(), t.TempDir(), papers, formats, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -36,7 +36,8 @@ func TestFilesOfTablesAreWrittenWhereThereAreTables(t *testing.T) {
 	if got := names([]string{"pledge"}, []string{"xlsx", "csv"}); len(got) != 0 {
 		t.Errorf("the pledge has tables: %q", got)
 	}
-	if got := names([]string{"minutes"}, []string{"json"}); !slices.Equal(got, []string{dataFile[lang.Vietnamese]}) {
+	jsonFile := jsonFileName[lang.Vietnamese]
+	if got := names([]string{"minutes"}, []string{"json"}); !slices.Equal(got, []string{jsonFile}) {
 		t.Errorf("%q", got)
 	}
 	for _, f := range []string{"xlsx", "csv"} {
@@ -45,9 +46,10 @@ func TestFilesOfTablesAreWrittenWhereThereAreTables(t *testing.T) {
 			t.Errorf("%q", got)
 		}
 	}
-	all := names(nil, nil)
-	slices.Sort(all)
-	if len(slices.Compact(slices.Clone(all))) != len(all) || !slices.Contains(all, dataFile[lang.Vietnamese]) || !slices.Contains(all, "bien-ban-hoi-nghi.pdf") {
-		t.Errorf("%q", all)
+	allNames := names(nil, nil)
+	slices.Sort(allNames)
+	unique := len(slices.Compact(slices.Clone(allNames))) == len(allNames)
+	if !unique || !slices.Contains(allNames, jsonFile) || !slices.Contains(allNames, "bien-ban-hoi-nghi.pdf") {
+		t.Errorf("%q", allNames)
 	}
 }

@@ -14,60 +14,64 @@ import (
 	"thuky/meeting/paper"
 )
 
-// PDF writes d to w as a PDF that looks as the DOCX does on paper: the faces of Liberation Serif embedded with what is used
-// of them, text that can be searched and copied, bookmarks for the headings of a long paper. The same Document always gives the same bytes: the file carries no date of its own.
+// PDF writes d to w as a PDF that looks like the printed DOCX. It embeds
+// subsets of Liberation Serif, and its text can be searched and copied. A long
+// document has bookmarks for its headings. The file has a fixed date, so the
+// same Document always produces the same bytes.
 //
-// A character that Liberation Serif lacks is printed as an equivalent, in the built-in fallback font, or as a
-// [Placeholder]. Placeholders are not an error: [CheckGlyphs] lists them.
-// [Office.Meeting] can also use installed fonts.
+// A character that Liberation Serif lacks is printed as an equivalent, in the
+// built-in fallback font, or as a [Placeholder]. Placeholders are not an error:
+// [CheckGlyphs] lists them. [Office.Meeting] can also use installed fonts.
 //
-// A malformed Document is refused with [ErrBlock], [ErrColumns] or [ErrCells] before anything is written. Any other
-// error is w's.
+// If d is malformed, PDF returns [ErrBlock], [ErrColumns] or [ErrCells] and
+// writes nothing. Any other error comes from w.
 func PDF(w io.Writer, d paper.Document) error { return newFontSet().writePDF(w, d) }
 
 // writePDF is like PDF, but it takes the fallback fonts from fonts.
 func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
-	defer in("pdf", &err)
-	if err := check(d); err != nil {
+	defer prefixError("pdf", &err)
+	if err := checkDocument(d); err != nil {
 		return err
 	}
-	p := newPDF(d)
+	p := newPDFRenderer(d)
 	p.canvas.fonts = fonts
-	p.document()
+	p.render()
 	var file bytes.Buffer
 	if err := p.canvas.Output(&file); err != nil {
 		return err
 	}
-	whole, err := p.canvas.type3.embed(withPartNames(file.Bytes(), p.canvas.used))
+	complete, err := p.canvas.type3.embed(withSubsetNames(file.Bytes(), p.canvas.usedFaces))
 	if err != nil {
 		return err
 	}
-	_, err = w.Write(whole)
+	_, err = w.Write(complete)
 	return err
 }
 
-// Pages gives the words on each page of a paper as it is printed, without what stands in the margins. It makes no file and embeds no
-// font, which is most of what a short PDF costs.
-func Pages(d paper.Document) []string { return pagesOf(fitted(d)) }
+// Pages returns the text of each printed page of d, without headers and
+// footers. It is much faster than [PDF] for a short document, because it builds
+// no file and embeds no fonts.
+func Pages(d paper.Document) []string { return pageTexts(fitToOnePage(d)) }
 
-func pagesOf(d paper.Document) []string {
-	p := newPDF(d)
-	p.canvas.read = []string{""}
-	p.lay()
-	return all(p.canvas.read, func(page string) string { return strings.Join(strings.Fields(page), " ") })
+// pageTexts is like Pages, but it does not try to fit d on one page.
+func pageTexts(d paper.Document) []string {
+	p := newPDFRenderer(d)
+	p.canvas.capturedText = []string{""}
+	p.layOutPages()
+	return mapSlice(p.canvas.capturedText, func(page string) string { return strings.Join(strings.Fields(page), " ") })
 }
 
-// pdf lays out one Document.
-type pdf struct {
+// A pdfRenderer lays out and draws one Document.
+type pdfRenderer struct {
 	doc      paper.Document
-	page     page
+	page     pageLayout
 	canvas   *pdfCanvas
 	flow     *pdfFlow
-	add      func(...pdfBox) // takes what blocks are set as: the flow, but for the papers of a sheet
+	add      func(...pdfBox) // adds boxes to the flow, or to the current ballot paper
 	headings []pdfHeading
 }
 
-// pdfHeading is a heading and where it stands.
+// A pdfHeading records a heading and its position, for a bookmark.
 type pdfHeading struct {
 	text  string
 	level int // from 0
@@ -75,123 +79,134 @@ type pdfHeading struct {
 	top   float64
 }
 
-func newPDF(d paper.Document) *pdf {
+func newPDFRenderer(d paper.Document) *pdfRenderer {
 	orientation := "P"
 	if d.Landscape {
 		orientation = "L"
 	}
-	look := typographyOf(d)
-	f := fpdf.New(orientation, "pt", look.size.name, "")
+	typography := typographyOf(d)
+	f := fpdf.New(orientation, "pt", typography.paperSize.name, "")
 	f.SetAutoPageBreak(false, 0)
 	f.SetCatalogSort(true)
-	// A PDF must have dates; as in the DOCX, the first day of 1980 says that there is none.
-	none := time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC)
-	f.SetCreationDate(none)
-	f.SetModificationDate(none)
-	f.SetTitle(splitSurrogates(title(d)), true)
+	// fpdf always writes dates. As in the DOCX, the first day of 1980 means "no
+	// date".
+	noDate := time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC)
+	f.SetCreationDate(noDate)
+	f.SetModificationDate(noDate)
+	f.SetTitle(splitSurrogates(documentTitle(d)), true)
 	f.SetCreator(creator, true)
 	f.SetProducer(creator, true)
-	f.SetLang(look.language)
-	p := &pdf{doc: d, page: pageOf(d)}
-	p.canvas = &pdfCanvas{Fpdf: f, page: p.page, used: map[*pdfFace]hash.Hash64{}, fonts: newFontSet()}
+	f.SetLang(typography.language)
+	p := &pdfRenderer{doc: d, page: pageLayoutOf(d)}
+	p.canvas = &pdfCanvas{Fpdf: f, page: p.page, usedFaces: map[*pdfFace]hash.Hash64{}, fonts: newFontSet()}
 	p.flow = newPDFFlow(p.canvas)
 	p.add = p.flow.add
 	return p
 }
 
-// document draws everything.
-func (p *pdf) document() {
-	p.lay()
-	p.running()
-	p.bookmarks()
+// render draws the pages, and then adds their headers or footers and the
+// bookmarks.
+func (p *pdfRenderer) render() {
+	p.layOutPages()
+	p.drawHeadersAndFooters()
+	p.addBookmarks()
 }
 
-// lay puts the paper on its pages.
-func (p *pdf) lay() {
-	if headedDraft(p.doc) {
-		p.draftMark()
+// layOutPages places the content of the document on pages.
+func (p *pdfRenderer) layOutPages() {
+	if showsDraftMark(p.doc) {
+		p.addDraftMark()
 	}
-	p.logo()
-	p.letterhead()
-	p.title()
-	stays := staysWithNext(p.doc)
+	p.addLogo()
+	p.addLetterhead()
+	p.addTitle()
+	stays := keepWithNextFlags(p.doc)
 	for i, b := range p.doc.Body {
-		p.block(b, stays[i])
+		p.addBlock(b, stays[i])
 	}
-	p.closing()
-	p.flow.finish()
+	p.addClosing()
+	p.flow.flush()
 }
 
-// block lays out one block of the body; stay keeps it on the page of what follows.
-func (p *pdf) block(b paper.Block, stay bool) {
+// addBlock lays out one block of the body. If keepNext is true, the block stays
+// on the same page as the next.
+func (p *pdfRenderer) addBlock(b paper.Block, keepNext bool) {
 	switch b := b.(type) {
 	case paper.Heading:
-		p.heading(b)
+		p.addHeading(b)
 	case paper.Paragraph:
 		style := styleBody
 		if b.Center {
 			style = styleCentred
 		}
-		p.text(p.styled(style, b.Runs...).staying(stay))
+		p.addParagraph(p.styledParagraph(style, b.Runs...).withKeepNext(keepNext))
 	case paper.Item:
-		p.text(p.styled(styleItem, append([]paper.Run{{Text: p.page.look.dash}}, b.Runs...)...).staying(stay))
+		runs := append([]paper.Run{{Text: p.page.typography.bullet}}, b.Runs...)
+		p.addParagraph(p.styledParagraph(styleItem, runs...).withKeepNext(keepNext))
 	case paper.Table:
-		p.table(b, stay)
+		p.addTable(b, keepNext)
 	case paper.Sheet:
-		p.sheet(b)
+		p.addBallotSheet(b)
 	case paper.Plate:
-		p.plate(b)
+		p.addNamePlate(b)
 	case paper.Break:
-		p.flow.add(pdfBox{turn: true})
+		p.flow.add(pdfBox{pageBreak: true})
 	}
 }
 
-// heading lays out the title of a part, with the first lines of what follows, and notes where it stands.
-func (p *pdf) heading(h paper.Heading) {
-	t := p.styled(headingStyle(h.Level), paper.Run{Text: h.Text})
-	t.mark = func(top float64) {
-		// An outline goes down one level at a time.
+// addHeading lays out h on the same page as the start of its section, and
+// records its position.
+func (p *pdfRenderer) addHeading(h paper.Heading) {
+	t := p.styledParagraph(headingStyle(h.Level), paper.Run{Text: h.Text})
+	t.onFirstLine = func(top float64) {
+		// A PDF outline cannot skip a level.
 		depth := 0
 		if n := len(p.headings); n > 0 {
-			depth = min(p.page.look.style(headingStyle(h.Level)).outline-1, p.headings[n-1].level+1)
+			depth = min(p.page.typography.style(headingStyle(h.Level)).outline-1, p.headings[n-1].level+1)
 		}
 		p.headings = append(p.headings, pdfHeading{oneLine(h.Text), depth, p.canvas.PageNo(), top})
 	}
-	p.text(t)
+	p.addParagraph(t)
 }
 
-// running sets what stands in the margin of each page, now that it is known how many there are.
-func (p *pdf) running() {
-	look, pages := p.page.look, p.canvas.PageNo()
-	left, room, top, size := points(p.page.left), points(p.page.room()), points(look.edge), float64(look.style(look.running).size)
-	if look.running == styleFooter {
-		top = points(p.page.height-look.edge) - pdfLineHeight*size
+// drawHeadersAndFooters draws the header or footer of every page. It runs after
+// layout, when the page count is known.
+func (p *pdfRenderer) drawHeadersAndFooters() {
+	typography, pages := p.page.typography, p.canvas.PageNo()
+	left, textWidth := mmToPoints(p.page.left), mmToPoints(p.page.textWidth())
+	top, size := mmToPoints(typography.headerFooterOffset), float64(typography.style(typography.headerFooterStyle).size)
+	if typography.headerFooterStyle == styleFooter {
+		top = mmToPoints(p.page.height-typography.headerFooterOffset) - pdfLineHeight*size
+	}
+	draw := func(text string, bold bool, align paper.Align) {
+		p.canvas.drawLine(p.canvas.unwrappedLine(text, size, bold), left, top, textWidth, size, align, false)
 	}
 	for n := 1; n <= pages; n++ {
-		m := runningOf(p.doc, n == 1)
+		content := headerFooterOf(p.doc, n == 1)
 		p.canvas.SetPage(n)
 		p.canvas.face = nil
-		if m.body != "" {
-			p.canvas.line(p.canvas.oneOf(m.body, size, false), left, top, room, size, paper.Left, false)
+		if content.organisation != "" {
+			draw(content.organisation, false, paper.Left)
 		}
-		if m.draft != "" {
-			p.canvas.line(p.canvas.oneOf(m.draft, size, true), left, top, room, size, m.draftAt, false)
+		if content.draft != "" {
+			draw(content.draft, true, content.draftAlign)
 		}
-		if number := strconv.Itoa(n); m.of != "" {
-			label := p.canvas.oneOf(number+m.of+strconv.Itoa(pages), size, false)
-			p.canvas.line(label, left, top, room, size, paper.Right, false)
-		} else if m.numbered {
-			p.canvas.line(p.canvas.oneOf(number, size, false), left, top, room, size, paper.Center, false)
+		number := strconv.Itoa(n)
+		if content.totalSeparator != "" {
+			draw(number+content.totalSeparator+strconv.Itoa(pages), false, paper.Right)
+		} else if content.numbered {
+			draw(number, false, paper.Center)
 		}
 	}
 }
 
-// fewPages is the number of pages from which a paper has bookmarks; readers open a column for them.
-const fewPages = 4
+// minPagesForBookmarks is the length at which a PDF gets bookmarks. Short
+// documents have none, because viewers open a side panel for them.
+const minPagesForBookmarks = 4
 
-func (p *pdf) bookmarks() {
+func (p *pdfRenderer) addBookmarks() {
 	last := p.canvas.PageNo()
-	if last < fewPages {
+	if last < minPagesForBookmarks {
 		return
 	}
 	for _, h := range p.headings {

@@ -11,67 +11,80 @@ import (
 	"thuky/meeting/paper"
 )
 
-// pdfCanvas draws on the pages of a PDF. Lengths are in points from the upper left corner.
+// A pdfCanvas draws on the pages of a PDF. Lengths are in points, from the top
+// left corner.
 type pdfCanvas struct {
 	*fpdf.Fpdf
 
-	page page
-	face *pdfFace // of the last text, with its size; fpdf would write them again each time
+	page pageLayout
+
+	// face and size are the current font. They are cached because fpdf writes
+	// them to the file on every call, even if they have not changed.
+	face *pdfFace
 	size float64
-	used map[*pdfFace]hash.Hash64 // of what each face shows: see partName
-	read []string                 // if not nil, texts are not shown but noted here, page by page: see Pages
+
+	// usedFaces holds a hash of the text drawn in each face. See subsetName.
+	usedFaces map[*pdfFace]hash.Hash64
+
+	// capturedText, if not nil, collects the text of each page, which is then
+	// not drawn. See Pages.
+	capturedText []string
 
 	fonts *fontSet // for characters that the main font lacks
 	type3 type3Fonts
 }
 
-// turn begins a page.
-func (s *pdfCanvas) turn() {
+// newPage starts a page.
+func (s *pdfCanvas) newPage() {
 	s.AddPage()
 	s.face = nil
-	if s.read != nil {
-		s.read = append(s.read, "")
+	if s.capturedText != nil {
+		s.capturedText = append(s.capturedText, "")
 	}
 }
 
-// oneOf is a line of one style, however wide.
-func (s *pdfCanvas) oneOf(text string, size float64, bold bool) pdfLine {
-	const anything = 1e6
-	return pdfLines(pdfWords(s.fonts, []paper.Run{{Text: text, Bold: bold}}, size), anything, 0, size)[0]
+// unwrappedLine lays out text as a single line, however wide it is.
+func (s *pdfCanvas) unwrappedLine(text string, size float64, bold bool) pdfLine {
+	const unlimited = 1e6
+	return breakLines(splitWords(s.fonts, []paper.Run{{Text: text, Bold: bold}}, size), unlimited, 0, size)[0]
 }
 
-// line sets a line whose top is at y, in the room right of x. A stretched one fills the room.
-func (s *pdfCanvas) line(l pdfLine, x, y, room, size float64, align paper.Align, stretched bool) {
+// drawLine draws l in a column that starts at x and is maxWidth wide, with its
+// top at y. If justified is true, the line fills the column unless it ends its
+// paragraph.
+func (s *pdfCanvas) drawLine(l pdfLine, x, y, maxWidth, size float64, align paper.Align, justified bool) {
 	baseline := y + (pdfLineHeight-1.107)*size + pdfAscent*size
 	switch {
 	case align == paper.Center:
-		x += (room - l.width) / 2
+		x += (maxWidth - l.width) / 2
 	case align == paper.Right:
-		x += room - l.width
-	case stretched && !l.ends:
-		s.stretch(l, x, baseline, room, size)
+		x += maxWidth - l.width
+	case justified && !l.hardBreak:
+		s.drawJustified(l, x, baseline, maxWidth, size)
 		return
 	}
-	s.words(l.words, x, baseline, size)
+	s.drawWords(l.words, x, baseline, size)
 }
 
-// stretch shares what is left of the room out among the gaps.
-func (s *pdfCanvas) stretch(l pdfLine, x, baseline, room, size float64) {
+// drawJustified draws l with its spare width divided among the gaps between
+// words.
+func (s *pdfCanvas) drawJustified(l pdfLine, x, baseline, maxWidth, size float64) {
 	gaps := len(l.words) - 1
 	if gaps == 0 {
-		s.words(l.words, x, baseline, size)
+		s.drawWords(l.words, x, baseline, size)
 		return
 	}
-	more := (room - l.width) / float64(gaps)
+	extra := (maxWidth - l.width) / float64(gaps)
 	for i, w := range l.words {
-		s.words(l.words[i:i+1], x, baseline, size)
-		x += w.width + w.gap + more
+		s.drawWords(l.words[i:i+1], x, baseline, size)
+		x += w.width + w.gap + extra
 	}
 }
 
-// words sets words at their natural widths, as few texts as there are changes of face. Each text has the spaces that
-// follow it, by which whoever copies the words keeps them apart.
-func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
+// drawWords draws words at their natural widths, with one text operation per
+// change of face. It includes the spaces, so that the words stay separate when
+// they are copied.
+func (s *pdfCanvas) drawWords(words []pdfWord, x, baseline, size float64) {
 	var (
 		face  *pdfFace
 		text  strings.Builder
@@ -79,8 +92,8 @@ func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
 	)
 	flush := func() {
 		if text.Len() > 0 {
-			s.set(face, size)
-			s.text(x, baseline, text.String())
+			s.setFont(face, size)
+			s.drawText(x, baseline, text.String())
 			text.Reset()
 		}
 		x += width
@@ -88,8 +101,8 @@ func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
 	}
 	for _, w := range words {
 		for _, p := range w.pieces {
-			fallback := p.glyph != nil && s.read == nil // Pages needs only the text
-			if p.drawn || fallback || p.face != face {
+			fallback := p.glyph != nil && s.capturedText == nil // Pages needs only the text
+			if p.isTickBox || fallback || p.face != face {
 				flush()
 			}
 			face = p.face
@@ -98,9 +111,9 @@ func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
 				x += p.width
 				continue
 			}
-			if p.drawn {
-				s.set(face, size)
-				s.box(p.text, x, baseline, size)
+			if p.isTickBox {
+				s.setFont(face, size)
+				s.drawTickBox(p.text, x, baseline, size)
 				x += p.width
 				continue
 			}
@@ -115,37 +128,40 @@ func (s *pdfCanvas) words(words []pdfWord, x, baseline, size float64) {
 	flush()
 }
 
-// set changes the face and the size of the text that follows.
-func (s *pdfCanvas) set(face *pdfFace, size float64) {
-	if s.read != nil || s.face == face && s.size == size {
+// setFont sets the face and size for the text that follows.
+func (s *pdfCanvas) setFont(face *pdfFace, size float64) {
+	unchanged := s.face == face && s.size == size
+	if s.capturedText != nil || unchanged {
 		return
 	}
-	if _, used := s.used[face]; !used {
-		s.used[face] = fnv.New64a()
-		s.AddUTF8FontFromBytes(face.family(), "", face.ttf)
+	if _, used := s.usedFaces[face]; !used {
+		s.usedFaces[face] = fnv.New64a()
+		s.AddUTF8FontFromBytes(face.fpdfFamily(), "", face.ttf)
 	}
-	s.SetFont(face.family(), "", size)
+	s.SetFont(face.fpdfFamily(), "", size)
 	s.face, s.size = face, size
 }
 
-// text shows text in the face that is set.
-func (s *pdfCanvas) text(x, baseline float64, text string) {
-	if s.read != nil {
-		s.read[len(s.read)-1] += text + " "
+// drawText draws text in the current font, or only records it if the canvas is
+// capturing text.
+func (s *pdfCanvas) drawText(x, baseline float64, text string) {
+	if s.capturedText != nil {
+		s.capturedText[len(s.capturedText)-1] += text + " "
 		return
 	}
-	_, _ = io.WriteString(s.used[s.face], text) // a hash has no errors
+	_, _ = io.WriteString(s.usedFaces[s.face], text) // writing to a hash cannot fail
 	s.Text(x, baseline, text)
 }
 
-// box draws a box to tick, ticked (☑), crossed (☒) or empty (☐), and leaves the character there unseen to be copied.
-func (s *pdfCanvas) box(sign string, x, baseline, size float64) {
-	const unseen, seen = 3, 0
-	side, left := 0.62*size, x+(boxWidth-0.62)*size/2
+// drawTickBox draws a box that is ticked (☑), crossed (☒) or empty (☐). It adds
+// the character as invisible text, so that it can be copied.
+func (s *pdfCanvas) drawTickBox(char string, x, baseline, size float64) {
+	const invisible, visible = 3, 0
+	side, left := 0.62*size, x+(tickBoxWidth-0.62)*size/2
 	top := baseline - side
 	s.SetLineWidth(size / 20)
 	s.Rect(left, top, side, side, "D")
-	switch sign {
+	switch char {
 	case "☑":
 		s.Line(left+side*.2, top+side*.5, left+side*.42, top+side*.78)
 		s.Line(left+side*.42, top+side*.78, left+side*.82, top+side*.2)
@@ -153,15 +169,16 @@ func (s *pdfCanvas) box(sign string, x, baseline, size float64) {
 		s.Line(left+side*.2, top+side*.2, left+side*.8, top+side*.8)
 		s.Line(left+side*.2, top+side*.8, left+side*.8, top+side*.2)
 	}
-	s.SetTextRenderingMode(unseen)
-	s.text(x, baseline, sign)
-	s.SetTextRenderingMode(seen)
+	s.SetTextRenderingMode(invisible)
+	s.drawText(x, baseline, char)
+	s.SetTextRenderingMode(visible)
 }
 
-// rule draws a line over the middle of the room right of x.
-func (s *pdfCanvas) rule(x, y, room, length float64) {
-	const thick = 0.75 // as the border of the DOCX's rule
-	side := (room - min(length, room)) / 2
-	s.SetLineWidth(thick)
-	s.Line(x+side, y, x+room-side, y)
+// drawRule draws a horizontal rule, centred in a column that starts at x and is
+// maxWidth wide.
+func (s *pdfCanvas) drawRule(x, y, maxWidth, length float64) {
+	const thickness = 0.75 // same as the rule in the DOCX
+	side := (maxWidth - min(length, maxWidth)) / 2
+	s.SetLineWidth(thickness)
+	s.Line(x+side, y, x+maxWidth-side, y)
 }

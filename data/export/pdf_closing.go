@@ -2,57 +2,65 @@ package export
 
 import "thuky/meeting/paper"
 
-// closing sets the signatures and the receivers, where the DOCX has them.
-func (p *pdf) closing() {
-	below := receiversBelow(p.doc)
-	rows := closingRows(p.doc, p.signer, p.receivers, func(float64, float64) pdfCell { return nil })
-	for i, places := range rows {
-		p.signatureRow(places, i < len(rows)-1 || below)
+// addClosing lays out the signatures and the recipients in the same positions
+// as the DOCX.
+func (p *pdfRenderer) addClosing() {
+	below := recipientsBelowSignatures(p.doc)
+	rows := closingRows(p.doc, p.signatureCell, p.recipientsCell, func(float64, float64) pdfCell { return nil })
+	for i, cells := range rows {
+		p.addSignatureRow(cells, i < len(rows)-1 || below)
 	}
 	if below {
-		p.flow.add(keepAll(p.receivers(points(p.page.left), points(p.page.room())))...)
+		p.flow.add(keepTogether(p.recipientsCell(mmToPoints(p.page.left), mmToPoints(p.page.textWidth())))...)
 	}
 }
 
-// pdfPlace sets what stands in a column of the closing, given where it is and how wide.
-type pdfPlace func(left, room float64) pdfCell
+// A pdfCellFunc lays out one cell of the closing, given the left edge and width
+// of its column.
+type pdfCellFunc func(left, width float64) pdfCell
 
-// signatureRow places columns of one width side by side, on one page.
-func (p *pdf) signatureRow(places []pdfPlace, stay bool) {
-	edges := []float64{points(p.page.left)}
-	for _, w := range columnWidths(make([]paper.Column, len(places)), twips(p.page.room())) {
+// addSignatureRow lays out cells side by side in equal columns, on one page.
+func (p *pdfRenderer) addSignatureRow(cells []pdfCellFunc, keepNext bool) {
+	edges := []float64{mmToPoints(p.page.left)}
+	for _, w := range columnWidths(make([]paper.Column, len(cells)), mmToTwips(p.page.textWidth())) {
 		edges = append(edges, edges[len(edges)-1]+float64(w)/twipsPerPoint)
 	}
-	r := pdfRow{canvas: p.canvas, edges: edges, bottom: p.page.look.signed == "bottom"}
-	for i, place := range places {
-		r.cells = append(r.cells, place(edges[i], edges[i+1]-edges[i]))
+	r := pdfRow{canvas: p.canvas, edges: edges, alignBottom: p.page.typography.signatureAlign == "bottom"}
+	for i, layOut := range cells {
+		r.cells = append(r.cells, layOut(edges[i], edges[i+1]-edges[i]))
 	}
 	b := r.box()
-	b.stay = stay
+	b.keepNext = keepNext
 	p.flow.add(b)
-	if stay { // after the last one a page that is just full would be followed by an empty one
-		p.flow.add(pdfBox{height: gapParagraph, stay: true})
+	if keepNext { // a gap after the last row could add an empty page
+		p.flow.add(pdfBox{height: paragraphGap, keepNext: true})
 	}
 }
 
-// signer sets a signatory's place, with a line to sign on where the style of the name has one.
-func (p *pdf) signer(s paper.Signature) pdfPlace {
-	return func(left, room float64) pdfCell {
+// signatureCell returns the layout function for a signature block. The block
+// has a line to sign on if the name's style has a border.
+func (p *pdfRenderer) signatureCell(s paper.Signature) pdfCellFunc {
+	return func(left, width float64) pdfCell {
 		lines := signatureLines(s)
 		name := len(lines) - 1
-		cell, signed := p.column(lines[:name], left, room), p.column(lines[name:], left, room)
-		if look := p.page.look.style(styleSigner); look.border != "" {
-			cell = append(cell, p.signHere(signed[0].before, left, room-float64(look.right)))
-			signed[0].before = 0
+		cell, nameBoxes := p.layOutColumn(lines[:name], left, width), p.layOutColumn(lines[name:], left, width)
+		if nameStyle := p.page.typography.style(styleSigner); nameStyle.border != "" {
+			cell = append(cell, p.signatureRuleBox(nameBoxes[0].before, left, width-float64(nameStyle.rightIndent)))
+			nameBoxes[0].before = 0
 		}
-		return append(cell, signed...)
+		return append(cell, nameBoxes...)
 	}
 }
 
-// signHere is the line to sign on, below the room for the signature.
-func (p *pdf) signHere(above, left, room float64) pdfBox {
-	return pdfBox{before: above, after: signSpace, draw: func(top float64) { p.canvas.rule(left, top, room, room) }}
+// signatureRuleBox returns a box with the line to sign on, and the given space
+// above it.
+func (p *pdfRenderer) signatureRuleBox(above, left, width float64) pdfBox {
+	draw := func(top float64) { p.canvas.drawRule(left, top, width, width) }
+	return pdfBox{before: above, after: signatureLineGap, draw: draw}
 }
 
-// receivers sets the list of receivers, if there is one.
-func (p *pdf) receivers(left, room float64) pdfCell { return p.column(sentToLines(p.doc), left, room) }
+// recipientsCell lays out the list of recipients. The cell is empty if there
+// are none.
+func (p *pdfRenderer) recipientsCell(left, width float64) pdfCell {
+	return p.layOutColumn(recipientLines(p.doc), left, width)
+}

@@ -8,42 +8,47 @@ import (
 	"thuky/meeting/paper"
 )
 
-// pdfMark is what a page does, in order: it changes the size, shows a text, changes the width of lines, or draws one.
-var pdfMark = regexp.MustCompile(`(?s)BT /F\w+ ([0-9.]+) Tf ET|(BT [0-9.-]+ [0-9.-]+ Td \((?:\\.|[^\\()])*\) Tj ET)|([0-9.]+) w\n|([0-9.]+) ([0-9.]+) m ([0-9.]+) ([0-9.]+) l S`)
+// pdfOperation matches an operation that sets the font size, draws text, sets
+// the line width or draws a line.
+var pdfOperation = regexp.MustCompile(`(?s)BT /F\w+ ([0-9.]+) Tf ET` +
+	`|(BT [0-9.-]+ [0-9.-]+ Td \((?:\\.|[^\\()])*\) Tj ET)` +
+	`|([0-9.]+) w\n` +
+	`|([0-9.]+) ([0-9.]+) m ([0-9.]+) ([0-9.]+) l S`)
 
-// setText is a text of a page and its size in points; setRule is a line of the width of rules.
+// A drawnText is a piece of text and its font size in points. A drawnRule is a
+// line with the thickness of a rule.
 type (
-	setText struct {
+	drawnText struct {
 		text string
 		size float64
 	}
-	setRule struct{ length float64 }
+	drawnRule struct{ length float64 }
 )
 
-// marksOf reads the texts and the rules of the pages of d.
-func marksOf(t *testing.T, d paper.Document) (texts []setText, rules []setRule) {
+// drawnTextsAndRules returns the texts and rules that the PDF of d draws.
+func drawnTextsAndRules(t *testing.T, d paper.Document) (texts []drawnText, rules []drawnRule) {
 	t.Helper()
 	size, width := 0.0, 0.0
-	for _, m := range pdfMark.FindAllSubmatch(sheets(t, d), -1) {
+	for _, m := range pdfOperation.FindAllSubmatch(uncompressedPDF(t, d), -1) {
 		switch {
 		case m[1] != nil:
-			size = number64(t, m[1])
+			size = parseFloat(t, m[1])
 		case m[2] != nil:
-			texts = append(texts, setText{said(m[2]), size})
+			texts = append(texts, drawnText{extractPDFText(m[2]), size})
 		case m[3] != nil:
-			width = number64(t, m[3])
+			width = parseFloat(t, m[3])
 		case width == 0.75:
-			rules = append(rules, setRule{number64(t, m[6]) - number64(t, m[4])})
+			rules = append(rules, drawnRule{parseFloat(t, m[6]) - parseFloat(t, m[4])})
 		}
 	}
 	return texts, rules
 }
 
-func TestThePDFsSizesKeepDecree30(t *testing.T) {
+func TestPDF_FontSizesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	d := proposal()
-	d.Body = append(d.Body, paper.Heading{Level: 1, Text: "I. PHẦN"}, scores().Body[0])
-	texts, _ := marksOf(t, d)
+	d := sampleProposal()
+	d.Body = append(d.Body, paper.Heading{Level: 1, Text: "I. PHẦN"}, sampleScores().Body[0])
+	texts, _ := drawnTextsAndRules(t, d)
 	for _, c := range []struct {
 		begins    string
 		low, high float64
@@ -56,7 +61,7 @@ func TestThePDFsSizesKeepDecree30(t *testing.T) {
 		{"Hà Nội, ngày", 13, 14},
 		{"TỜ TRÌNH", 13, 14},
 		{"Về việc", 13, 14},
-		{"Căn ", 13, 14}, // a stretched line is set word by word
+		{"Căn ", 13, 14}, // a justified line is drawn word by word
 		{"I. PHẦN", 13, 14},
 		{"Đơn vị", 12, 13},
 		{"Văn phòng Bộ", 12, 13},
@@ -69,7 +74,7 @@ func TestThePDFsSizesKeepDecree30(t *testing.T) {
 		found := false
 		for _, s := range texts {
 			if strings.HasPrefix(s.text, c.begins) {
-				within(t, "size of "+s.text, s.size, c.low, c.high)
+				checkRange(t, "size of "+s.text, s.size, c.low, c.high)
 				found = true
 			}
 		}
@@ -79,34 +84,34 @@ func TestThePDFsSizesKeepDecree30(t *testing.T) {
 	}
 }
 
-func TestThePDFsPageNumberKeepsDecree30(t *testing.T) {
+func TestPDF_PageNumberFollowsDecree30(t *testing.T) {
 	t.Parallel()
-	texts, _ := marksOf(t, paper.Document{
+	texts, _ := drawnTextsAndRules(t, paper.Document{
 		Body: []paper.Block{paper.Text("Một."), paper.Break{}, paper.Text("Trang sau.")},
 	})
 	if len(texts) != 3 || texts[2].text != "2" {
 		t.Fatalf("%+v", texts)
 	}
-	within(t, "size of the page number", texts[2].size, 13, 14)
+	checkRange(t, "size of the page number", texts[2].size, 13, 14)
 }
 
-func TestThePDFsRulesKeepDecree30(t *testing.T) {
+func TestPDF_RulesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range []paper.Document{minutes(), proposal(), scores()} {
-		_, rules := marksOf(t, d)
+	for _, d := range []paper.Document{sampleMinutes(), sampleProposal(), sampleScores()} {
+		_, rules := drawnTextsAndRules(t, d)
 		if len(rules) != 3 {
 			t.Fatalf("%s has %d rules", d.File, len(rules))
 		}
-		p := pageOf(d)
-		left, _ := p.letterhead()
+		p := pageLayoutOf(d)
+		left, _ := p.letterheadWidths()
 		bold := faceOf(paper.Run{Bold: true})
 		subject := 0.0
 		for _, s := range d.Subject {
-			subject = max(subject, timesBold.balance(s, sizeBody, points(p.room())))
+			subject = max(subject, timesBold.balancedWidth(s, sizeBody, mmToPoints(p.textWidth())))
 		}
-		within(t, "rule of the agency",
-			rules[0].length/timesBold.balance(d.Letterhead.Agency, sizeAgency, points(left)), 1./3, 1./2)
-		within(t, "rule of the motto", rules[1].length/bold.width(motto, sizeMotto), .99, 1.01)
-		within(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
+		checkRange(t, "rule of the agency",
+			rules[0].length/timesBold.balancedWidth(d.Letterhead.Agency, sizeAgency, mmToPoints(left)), 1./3, 1./2)
+		checkRange(t, "rule of the motto", rules[1].length/bold.width(nationalMotto, sizeMotto), .99, 1.01)
+		checkRange(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
 	}
 }

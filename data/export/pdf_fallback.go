@@ -48,7 +48,7 @@ func (fonts *fontSet) spans(s string) []span {
 		run = fallbackRun{}
 	}
 	eachCluster(s, func(cluster string, offset int) {
-		if text, ok := mainFontText(cluster, equivalent); ok {
+		if text, ok := mainFontText(cluster, lookalikeRune); ok {
 			flush()
 			spans = append(spans, span{text: text})
 			return
@@ -99,7 +99,7 @@ func (fonts *fontSet) appendRun(spans []span, text string, run fallbackRun) []sp
 // for each that the main font lacks. The original text has s at offset.
 func appendPlaceholders(spans []span, s string, offset int) []span {
 	for i, r := range s {
-		if text, ok := mainFontText(string(r), equivalent); ok {
+		if text, ok := mainFontText(string(r), lookalikeRune); ok {
 			spans = append(spans, span{text: text})
 		} else {
 			spans = append(spans, span{text: Placeholder, missing: r, offset: offset + i})
@@ -140,17 +140,17 @@ func mainFontText(cluster string, replace func(rune) rune) (string, bool) {
 func inMainFont(s string) bool {
 	face := faceOf(paper.Run{})
 	for _, r := range s {
-		printable := face.has(r) && !rightToLeft(r) || r == '\n' || strings.ContainsRune(tickBoxes, r)
-		if !printable {
+		hasGlyph := face.hasGlyph(r) && !isRightToLeft(r)
+		if !hasGlyph && r != '\n' && !strings.ContainsRune(tickBoxes, r) {
 			return false
 		}
 	}
 	return true
 }
 
-// equivalent returns a common character that looks like r, or r if there is
+// lookalikeRune returns a common character that looks like r, or r if there is
 // none. It returns -1 if r is invisible.
-func equivalent(r rune) rune {
+func lookalikeRune(r rune) rune {
 	switch r {
 	case '\u2010', '\u2011', '\ufe63': // hyphen, non-breaking hyphen, small hyphen-minus
 		return '-'
@@ -176,12 +176,12 @@ func plainForm(r rune) rune {
 	if fullWidth || mathematical {
 		r, _ = utf8.DecodeRuneInString(norm.NFKC.String(string(r)))
 	}
-	return equivalent(r)
+	return lookalikeRune(r)
 }
 
-// rightToLeft reports whether r belongs to a script that runs from right to
+// isRightToLeft reports whether r belongs to a script that runs from right to
 // left. Layout does not reorder words, so it must not print such text.
-func rightToLeft(r rune) bool {
+func isRightToLeft(r rune) bool {
 	if r < '\u0590' || harfbuzz.IsDefaultIgnorable(r) {
 		return false
 	}
@@ -198,7 +198,8 @@ const maxClusterBytes = 256
 // A private-use or unassigned character means something different in each font.
 func mayUseFallback(cluster string) bool {
 	return len(cluster) <= maxClusterBytes && !strings.ContainsFunc(cluster, func(r rune) bool {
-		return rightToLeft(r) || !unicode.IsGraphic(r) && !harfbuzz.IsDefaultIgnorable(r)
+		fontSpecific := !unicode.IsGraphic(r) && !harfbuzz.IsDefaultIgnorable(r)
+		return isRightToLeft(r) || fontSpecific
 	})
 }
 

@@ -79,8 +79,8 @@ func testFont(t testing.TB, letters map[rune]rune, edit func(tables map[string][
 	return opentype.WriteTTF(list)
 }
 
-// collection returns a TrueType collection that holds one font.
-func collection(ttf []byte) []byte {
+// fontCollection returns a TrueType collection that holds one font.
+func fontCollection(ttf []byte) []byte {
 	const header, firstOffset, entrySize = 16, 20, 16
 	ttf = slices.Clone(ttf)
 	for i := range int(binary.BigEndian.Uint16(ttf[4:])) {
@@ -139,12 +139,12 @@ func TestPDF_DrawsFallbackGlyphs(t *testing.T) {
 	t.Parallel()
 	ink := func(run paper.Run) (dark int) {
 		d := paper.Document{Unpaged: true, Body: []paper.Block{paper.Paragraph{Runs: []paper.Run{run}}}}
-		var complaints bytes.Buffer
+		var problems bytes.Buffer
 		render := exec.Command("pdftoppm", "-gray", "-H", "200", fallbackPDF(t, newFontSet(), d))
-		render.Stderr = &complaints
+		render.Stderr = &problems
 		pixels, err := render.Output()
-		if err != nil || complaints.Len() > 0 {
-			t.Fatalf("pdftoppm: %v: %s", err, &complaints)
+		if err != nil || problems.Len() > 0 {
+			t.Fatalf("pdftoppm: %v: %s", err, &problems)
 		}
 		for _, level := range bytes.SplitN(pixels, []byte("\n"), 4)[3] {
 			dark += 255 - int(level)
@@ -173,7 +173,7 @@ func TestPDF_WrapsLongFallbackWord(t *testing.T) {
 func TestPDF_FallbackIsReproducible(t *testing.T) {
 	t.Parallel()
 	var first, second bytes.Buffer
-	d := everywhere("₹ ✓ ★ 王", 2)
+	d := documentFilledWith("₹ ✓ ★ 王", 2)
 	if err := errors.Join(PDF(&first, d), PDF(&second, d)); err != nil || !bytes.Equal(first.Bytes(), second.Bytes()) {
 		t.Errorf("the files differ, or error %v", err)
 	}
@@ -190,9 +190,9 @@ func TestPDF_TitleKeepsCharactersAboveFFFF(t *testing.T) {
 
 func TestPDF_NamePlateHoldsPlaceholders(t *testing.T) {
 	t.Parallel()
-	p, plate := newPDF(paper.Document{}), paper.Plate{Name: "欧阳王小明先生女士"}
-	texts, height := p.page.look.size.plate(plate)
-	lines := p.lines(pdfText{runs: texts[0].runs, size: float64(texts[0].size), room: texts[0].width})
+	p, plate := newPDFRenderer(paper.Document{}), paper.Plate{Name: "欧阳王小明先生女士"}
+	texts, height := p.page.typography.paperSize.layOutNamePlate(plate)
+	lines := p.lineBoxes(pdfParagraph{runs: texts[0].runs, size: float64(texts[0].size), maxWidth: texts[0].width})
 	if got := pdfCell(lines).height(); got > height+tolerance {
 		t.Errorf("the name is %.0f points high, want at most %.0f", got, height)
 	}
@@ -201,7 +201,7 @@ func TestPDF_NamePlateHoldsPlaceholders(t *testing.T) {
 func TestFontSet_UsesInstalledFonts(t *testing.T) {
 	t.Parallel()
 	ttf := testFont(t, chineseLetters, nil)
-	for name, data := range map[string][]byte{"a.ttf": ttf, "A.TTC": collection(ttf)} {
+	for name, data := range map[string][]byte{"a.ttf": ttf, "A.TTC": fontCollection(ttf)} {
 		dir := fontDir(t, map[string][]byte{name: data, "0-empty.ttf": nil, "0-cut.ttf": ttf[:len(ttf)/2]})
 		fonts := newFontSet(filepath.Join(dir, "missing"), dir)
 		if got := printedText(t, fonts, noteDocument("Mr 王小明 and 𠮷")); got != "Mr 王[?]明 and 𠮷" {
@@ -216,7 +216,8 @@ func TestFontSet_UsesInstalledFonts(t *testing.T) {
 func TestFontSet_SearchesFoldersOnlyIfNeeded(t *testing.T) {
 	t.Parallel()
 	fonts := newFontSet(fontDir(t, map[string][]byte{"a.ttf": nil}))
-	if missingChars(fonts, "Hội nghị ₹ ✓ \u2011 שלום"); len(fonts.fonts) != 1 {
+	missingChars(fonts, "Hội nghị ₹ ✓ \u2011 שלום")
+	if len(fonts.fonts) != 1 {
 		t.Errorf("%d fonts were listed, want only the built-in one", len(fonts.fonts))
 	}
 }
@@ -224,7 +225,7 @@ func TestFontSet_SearchesFoldersOnlyIfNeeded(t *testing.T) {
 func TestFontSet_PrefersKnownFonts(t *testing.T) {
 	t.Parallel()
 	ttf := testFont(t, chineseLetters, nil)
-	fonts := newFontSet(fontDir(t, map[string][]byte{"Brush.ttf": ttf, "SimSun.ttc": collection(ttf)}))
+	fonts := newFontSet(fontDir(t, map[string][]byte{"Brush.ttf": ttf, "SimSun.ttc": fontCollection(ttf)}))
 	if f := fonts.find("王"); f == nil || filepath.Base(f.path) != "SimSun.ttc" {
 		t.Errorf("find = %+v", f)
 	}
@@ -270,7 +271,7 @@ func TestFontSet_NeedsShapingRulesForThai(t *testing.T) {
 
 func TestOfficeMeeting_WritesPDFAndWarns(t *testing.T) {
 	t.Parallel()
-	m := finished()
+	m := finishedMeeting()
 	m.Info.Place = "Phòng 王小明 ✓"
 	office := Office{FontDirs: []string{fontDir(t, map[string][]byte{"a.ttf": testFont(t, chineseLetters, nil)})}}
 	paths, _, err := office.Meeting(m, t.TempDir(), []string{"minutes", "programme"}, []string{"pdf"}, nil)
@@ -285,7 +286,7 @@ func TestOfficeMeeting_WritesPDFAndWarns(t *testing.T) {
 
 func TestGlyphError_NamesCharactersAndDOCX(t *testing.T) {
 	t.Parallel()
-	d := minutes()
+	d := sampleMinutes()
 	d.Body = append(d.Body, paper.Text("Cụm \ue000 và \ue000"))
 	d.Body[5].(paper.Table).Rows[2][1] = "Vụ 本"
 	warning, ok := errors.AsType[*GlyphError](CheckGlyphs(d))

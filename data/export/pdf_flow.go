@@ -1,75 +1,83 @@
 package export
 
-// pdfBox is what stands on one page as a whole: a line, a rule, a row of a table. Lengths are in points.
+// A pdfBox is the unit of pagination, such as a line, a rule or a table row.
+// Lengths are in points.
 type pdfBox struct {
-	before float64 // room above, which falls away at the top of a page
-	height float64
-	after  float64           // room below; of two rooms that meet the wider holds, as in Word
-	draw   func(top float64) // nil for mere room
-	stay   bool              // on the page of the next box
-	head   *pdfBox           // drawn again above it at the top of a page
-	split  func(room float64) (first, rest pdfBox)
-	turn   bool // a new page begins here
+	before    float64 // space above; dropped at the top of a new page
+	height    float64
+	after     float64           // space below; adjacent spaces collapse to the larger, as in Word
+	draw      func(top float64) // nil for blank space
+	keepNext  bool              // keep on the same page as the next box
+	header    *pdfBox           // table header to repeat if this box starts a page
+	split     func(maxHeight float64) (first, rest pdfBox)
+	pageBreak bool // start a new page instead of drawing
 }
 
-// pdfFlow puts boxes one below the other, and begins a new page where the next do not fit.
+// A pdfFlow places boxes from top to bottom, and starts a new page when they no
+// longer fit.
 type pdfFlow struct {
 	canvas  *pdfCanvas
 	y       float64
-	gap     float64  // room below what was placed last
-	top     bool     // nothing is on the page yet
-	dry     bool     // nothing is drawn: it is to be known where the paper ends
-	waiting []pdfBox // each but the last to stay with the next
+	gap     float64  // space below the last box placed
+	atTop   bool     // the page is still empty
+	dryRun  bool     // measure without drawing
+	pending []pdfBox // boxes that must stay together, not yet placed
 }
 
 func newPDFFlow(s *pdfCanvas) *pdfFlow {
 	f := &pdfFlow{canvas: s}
-	f.turn()
+	f.newPage()
 	return f
 }
 
-func (f *pdfFlow) turn() {
-	f.canvas.turn()
-	f.y, f.gap, f.top = points(f.canvas.page.top), 0, true
+func (f *pdfFlow) newPage() {
+	f.canvas.newPage()
+	f.y, f.gap, f.atTop = mmToPoints(f.canvas.page.top), 0, true
 }
 
-// bottom is where the text of a page ends, room the height of it.
-func (f *pdfFlow) bottom() float64 { return points(f.canvas.page.height - f.canvas.page.bottom) }
-func (f *pdfFlow) room() float64   { return f.bottom() - points(f.canvas.page.top) }
+// bottom returns the position of the bottom margin, in points.
+func (f *pdfFlow) bottom() float64 { return mmToPoints(f.canvas.page.height - f.canvas.page.bottom) }
 
-// add takes boxes to be placed, together with those before that are to stay with them.
+// textHeight returns the height between the margins, in points.
+func (f *pdfFlow) textHeight() float64 { return f.bottom() - mmToPoints(f.canvas.page.top) }
+
+// add places boxes. It holds back a box marked keepNext until its group is
+// complete.
 func (f *pdfFlow) add(boxes ...pdfBox) {
 	for _, b := range boxes {
-		if b.turn {
-			f.finish()
-			if !f.top {
-				f.turn()
+		if b.pageBreak {
+			f.flush()
+			if !f.atTop {
+				f.newPage()
 			}
 			continue
 		}
-		if f.waiting = append(f.waiting, b); !b.stay {
-			f.finish()
+		f.pending = append(f.pending, b)
+		if !b.keepNext {
+			f.flush()
 		}
 	}
 }
 
-// keepAll keeps boxes with one another and with what follows.
-func keepAll(boxes []pdfBox) []pdfBox {
+// keepTogether marks every box to stay on the same page as the next, and
+// returns boxes.
+func keepTogether(boxes []pdfBox) []pdfBox {
 	for i := range boxes {
-		boxes[i].stay = true
+		boxes[i].keepNext = true
 	}
 	return boxes
 }
 
-// finish places the boxes that wait. What stays together and does not fit on the page goes to the next; of what is higher
-// than a page as much stays together as a page holds.
-func (f *pdfFlow) finish() {
-	group := f.waiting
-	f.waiting = nil
+// flush places the pending boxes. A group that does not fit on the current page
+// moves to the next. A group taller than a page is split into parts that each
+// fill a page.
+func (f *pdfFlow) flush() {
+	group := f.pending
+	f.pending = nil
 	for len(group) > 0 {
-		n, need := f.together(group)
-		if !f.top && f.y+max(f.gap, group[0].before)+need > f.bottom()+tolerance {
-			f.turn()
+		n, need := f.countFitting(group)
+		if !f.atTop && f.y+max(f.gap, group[0].before)+need > f.bottom()+tolerance {
+			f.newPage()
 		}
 		for _, b := range group[:n] {
 			f.place(b)
@@ -78,18 +86,19 @@ func (f *pdfFlow) finish() {
 	}
 }
 
-// together is how many boxes of a group a page holds, at least one, and how high those are from the first on. The head
-// of a table is not the last of them: it goes with the first row.
-func (f *pdfFlow) together(group []pdfBox) (n int, height float64) {
+// countFitting returns how many boxes of group fit on one page, at least one,
+// and their total height. It never ends on a table header, which must stay with
+// the first row.
+func (f *pdfFlow) countFitting(group []pdfBox) (n int, height float64) {
 	height, before := group[0].height, 0.0
-	room := f.room()
-	if f.top && f.canvas.PageNo() == 1 { // where the room above the first does not fall away
-		room -= group[0].before
+	maxHeight := f.textHeight()
+	if f.atTop && f.canvas.PageNo() == 1 { // the first page keeps the space above its first box
+		maxHeight -= group[0].before
 	}
 	for n = 1; n < len(group); n++ {
 		next := max(group[n-1].after, group[n].before) + group[n].height
-		if height+next > room+tolerance {
-			if n > 1 && group[n].head != nil && group[n-1].head == nil {
+		if height+next > maxHeight+tolerance {
+			if n > 1 && group[n].header != nil && group[n-1].header == nil {
 				return n - 1, before
 			}
 			break
@@ -99,37 +108,40 @@ func (f *pdfFlow) together(group []pdfBox) (n int, height float64) {
 	return n, height
 }
 
-// tolerance is what sums of lengths may be off.
+// tolerance is the rounding error allowed when comparing lengths, in points.
 const tolerance = 0.01
 
-// place puts a box on the page, or on the next where it does not fit, its head first at the top.
+// place draws b on the current page, or on a new page if it does not fit. It
+// repeats the table header on a new page, and splits a box that is still too
+// tall.
 func (f *pdfFlow) place(b pdfBox) {
-	if !f.top && f.y+max(f.gap, b.before)+b.height > f.bottom()+tolerance {
-		f.turn()
+	if !f.atTop && f.y+max(f.gap, b.before)+b.height > f.bottom()+tolerance {
+		f.newPage()
 	}
 	switch {
-	case !f.top || f.canvas.PageNo() == 1:
+	case !f.atTop || f.canvas.PageNo() == 1:
 		f.y += max(f.gap, b.before)
-	case b.head != nil:
-		f.put(*b.head)
+	case b.header != nil:
+		f.drawAndAdvance(*b.header)
 	}
-	if left := f.bottom() - f.y; b.height > left+tolerance && b.split != nil {
-		first, rest := b.split(left)
-		f.put(first)
+	if remaining := f.bottom() - f.y; b.height > remaining+tolerance && b.split != nil {
+		first, rest := b.split(remaining)
+		f.drawAndAdvance(first)
 		if rest.height > 0 {
-			f.turn()
-			rest.head, rest.after = b.head, b.after
+			f.newPage()
+			rest.header, rest.after = b.header, b.after
 			f.place(rest)
 		}
 		return
 	}
-	f.put(b)
+	f.drawAndAdvance(b)
 }
 
-func (f *pdfFlow) put(b pdfBox) {
-	if b.draw != nil && !f.dry {
+// drawAndAdvance draws b at the current position and moves below it.
+func (f *pdfFlow) drawAndAdvance(b pdfBox) {
+	if b.draw != nil && !f.dryRun {
 		b.draw(f.y)
 	}
 	f.y += b.height
-	f.gap, f.top = b.after, false
+	f.gap, f.atTop = b.after, false
 }

@@ -13,25 +13,28 @@ import (
 	"thuky/meeting/paper"
 )
 
-// The measures of Liberation Serif, in parts of the size: the rise of a line above its baseline, and the height of a
-// line of single spacing, which has the gap between lines on top of rise and fall.
+// Metrics of Liberation Serif, as fractions of the font size. The line height
+// is for single spacing, and is the sum of the ascent, the descent and the line
+// gap.
 const (
 	pdfAscent     = 0.891
 	pdfLineHeight = 1.149
 )
 
-// glyphless is the width of a character that a face has no glyph for.
-const glyphless = -1
+// noGlyph is the width recorded for a character that a face lacks.
+const noGlyph = -1
 
-// pdfFace is one face of the font of a PDF, Liberation Serif, of the widths of Times New Roman, with all Vietnamese
-// letters: what it has glyphs for and how wide they are.
+// A pdfFace is one face of Liberation Serif, with the width of each of its
+// characters. The font has all Vietnamese letters, and the same widths as Times
+// New Roman.
 type pdfFace struct {
-	name   string // its PostScript name
+	name   string // PostScript name
 	ttf    []byte
-	widths [1 << 16]int16 // in thousandths of the size, by character; glyphless where there is none
+	widths [1 << 16]int16 // by character, in thousandths of the font size, or noGlyph
 }
 
-// pdfFaces are the four faces, upright before italic and regular before bold; faceOf picks. They are read once.
+// pdfFaces returns the regular, bold, italic and bold italic faces, in that
+// order. It parses them once.
 var pdfFaces = sync.OnceValue(func() [4]*pdfFace {
 	return [4]*pdfFace{
 		readFace("LiberationSerif", liberationserifregular.TTF),
@@ -52,29 +55,31 @@ func faceOf(r paper.Run) *pdfFace {
 	return pdfFaces()[at]
 }
 
-// has says whether there is a glyph for r.
-func (f *pdfFace) has(r rune) bool {
-	return r >= 0 && int(r) < len(f.widths) && f.widths[r] != glyphless
+// hasGlyph reports whether f has a glyph for r.
+func (f *pdfFace) hasGlyph(r rune) bool {
+	return r >= 0 && int(r) < len(f.widths) && f.widths[r] != noGlyph
 }
 
-// width is the width of s at size, in points.
+// width returns the width of s at the given font size, in points.
 func (f *pdfFace) width(s string, size float64) float64 {
 	sum := 0
 	for _, r := range s {
-		if f.has(r) {
+		if f.hasGlyph(r) {
 			sum += int(f.widths[r])
 		}
 	}
 	return float64(sum) * size / 1000
 }
 
-// sfnt reads a TrueType file that is built into the program, so that it needs no bounds checked.
+// An sfnt is a TrueType file, or a table in one. It is used only for the
+// built-in fonts, so it does not validate offsets.
 type sfnt []byte
 
 func (s sfnt) u16(at int) int { return int(binary.BigEndian.Uint16(s[at:])) }
 func (s sfnt) u32(at int) int { return int(binary.BigEndian.Uint32(s[at:])) }
 
-// table finds a table by its name of four letters.
+// table returns the data from the start of the table with the given four-letter
+// tag. It panics if there is no such table.
 func (s sfnt) table(name string) sfnt {
 	const directory, entry = 12, 16
 	for i := range s.u16(4) {
@@ -86,24 +91,26 @@ func (s sfnt) table(name string) sfnt {
 	panic("the built-in font has no table " + name)
 }
 
-// readFace reads which characters a face has and how wide they are, rounded as fpdf writes them into the file.
+// readFace reads the character widths from a TrueType file, and rounds them as
+// fpdf does.
 func readFace(name string, ttf []byte) *pdfFace {
 	f := &pdfFace{name: name, ttf: ttf}
 	for r := range f.widths {
-		f.widths[r] = glyphless
+		f.widths[r] = noGlyph
 	}
 	perEm := float64(sfnt(ttf).table("head").u16(18))
-	metrics, measured := sfnt(ttf).table("hmtx"), sfnt(ttf).table("hhea").u16(34)
+	metrics, metricCount := sfnt(ttf).table("hmtx"), sfnt(ttf).table("hhea").u16(34)
 	eachGlyph(sfnt(ttf).table("cmap"), func(r rune, glyph int) {
-		advance := metrics.u16(min(glyph, measured-1) * 4) // the last width is that of all glyphs after it
+		advance := metrics.u16(min(glyph, metricCount-1) * 4) // the last entry applies to all later glyphs
 		f.widths[r] = int16(math.Round(float64(advance) * 1000 / perEm))
 	})
 	return f
 }
 
-// eachGlyph gives every character of the Basic Multilingual Plane that has a glyph (OpenType, cmap, format 4), as
-// fpdf knows no others.
-func eachGlyph(cmap sfnt, give func(r rune, glyph int)) {
+// eachGlyph calls yield for each character that has a glyph in an OpenType cmap
+// table. It reads only format 4, because fpdf supports only the Basic
+// Multilingual Plane.
+func eachGlyph(cmap sfnt, yield func(r rune, glyph int)) {
 	const windows, unicodes = 3, 1
 	var t sfnt
 	for i := range cmap.u16(2) {
@@ -111,19 +118,21 @@ func eachGlyph(cmap sfnt, give func(r rune, glyph int)) {
 			t = cmap[cmap.u32(at+4):]
 		}
 	}
-	segments := t.u16(6) // twice their number, which is the length of each of the four arrays
+	segments := t.u16(6) // twice the segment count: the size in bytes of each of the four arrays
 	for i := 0; i < segments; i += 2 {
 		last, first := t.u16(14+i), t.u16(16+segments+i)
 		delta, at := t.u16(16+2*segments+i), 16+3*segments+i
 		for c := first; c <= last && c < 0xffff; c++ {
 			glyph := c
 			if offset := t.u16(at); offset != 0 {
-				if glyph = t.u16(at + offset + 2*(c-first)); glyph == 0 {
+				glyph = t.u16(at + offset + 2*(c-first))
+				if glyph == 0 {
 					continue
 				}
 			}
-			if glyph = (glyph + delta) & 0xffff; glyph != 0 {
-				give(rune(c), glyph)
+			glyph = (glyph + delta) & 0xffff
+			if glyph != 0 {
+				yield(rune(c), glyph)
 			}
 		}
 	}

@@ -11,26 +11,27 @@ import (
 	"thuky/meeting/paper"
 )
 
-// GlyphError is a warning that PDFs show a [Placeholder] for some characters. The PDFs were written, and the other
-// formats have the full text.
+// GlyphError is a warning that PDFs show a [Placeholder] for some characters.
+// The PDFs were written, and the other formats have the full text.
 type GlyphError struct{ Missing []MissingGlyph }
 
-// MissingGlyph is a character that a PDF cannot print, and the first place where a Document has it.
+// MissingGlyph describes a character that a PDF cannot print, and its first
+// occurrence in a Document.
 type MissingGlyph struct {
-	File  string // of the Document, without extension
+	File  string // the Document's file name, without extension
 	Char  rune
-	Count int // how often the Document has it
+	Count int // occurrences in the Document
 	Place Place
 }
 
-// Place is where in a Document something stands the first time. Numbers count from 1 and are 0 where they do not
-// apply.
+// Place is a position in a Document. Numbers count from 1, and are 0 if they do
+// not apply.
 type Place struct {
 	Part   Part
-	Block  int    // of the body
-	Row    int    // of a table, its head not counted
-	Column string // the title of the column
-	Near   string // the words around it
+	Block  int    // block number in the body
+	Row    int    // table row, not counting the header
+	Column string // column title
+	Near   string // the surrounding text
 }
 
 // Part names a part of a Document.
@@ -39,16 +40,17 @@ type Part string
 // The parts of a Document.
 const (
 	PartHead       Part = "head"       // the letterhead
-	PartTitle      Part = "title"      // the name, the subject, the notice
+	PartTitle      Part = "title"      // the title, subject or notice
 	PartBody       Part = "body"       // a paragraph, a heading or an item
-	PartTable      Part = "table"      // a table of the body
-	PartSignatures Part = "signatures" // of the signatories
-	PartReceivers  Part = "receivers"  // who gets copies
+	PartTable      Part = "table"      // a table in the body
+	PartSignatures Part = "signatures" // the signature blocks
+	PartReceivers  Part = "receivers"  // the list of recipients
 )
 
 func (e *GlyphError) Error() string { return e.Sentence()[lang.English] }
 
-// Warning reports true. It lets a caller that does not import this package tell e from a failure.
+// Warning reports true. It lets a caller that does not import this package
+// distinguish e from a failure.
 func (e *GlyphError) Warning() bool { return true }
 
 // Chars returns each character that got a placeholder, once, in order of first appearance.
@@ -68,7 +70,7 @@ func (e *GlyphError) Sentence() lang.Text {
 	if len(e.Missing) == 0 {
 		return lang.Text{}
 	}
-	const mostChars, mostFiles = 30, 5
+	const maxChars, maxFiles = 30, 5
 	var pdfs, docxs []string
 	for _, m := range e.Missing {
 		if !slices.Contains(pdfs, m.File+".pdf") {
@@ -81,8 +83,8 @@ func (e *GlyphError) Sentence() lang.Text {
 		"The PDF shows %s for characters that it cannot print: %s. See %s, first %s. " +
 			"For the full text, use %s (export the Word format if you have not yet).",
 	}.With(
-		Placeholder, shortList(all(e.Chars(), charName), mostChars),
-		shortList(pdfs, mostFiles), e.Missing[0].Place.words(), shortList(docxs, mostFiles),
+		Placeholder, shortList(mapSlice(e.Chars(), charName), maxChars),
+		shortList(pdfs, maxFiles), e.Missing[0].Place.describe(), shortList(docxs, maxFiles),
 	)
 }
 
@@ -102,14 +104,14 @@ func shortList(items []string, limit int) lang.Text {
 	return lang.Text{"%s và %d mục khác", "%s and %d more"}.With(strings.Join(items[:limit], ", "), len(items)-limit)
 }
 
-// words say where it is: part of a sentence.
-func (p Place) words() lang.Text {
+// describe returns a phrase that locates p, for use in a sentence.
+func (p Place) describe() lang.Text {
+	inTable := lang.Text{"ở bảng (đoạn %d), cột “%s”", "in the table (paragraph %d), column “%s”"}
 	where := map[Part]lang.Text{
-		PartHead:  {"ở phần đầu văn bản", "in the letterhead"},
-		PartTitle: {"ở tên hoặc trích yếu", "in the title"},
-		PartBody:  lang.Text{"ở đoạn %d", "in paragraph %d"}.With(p.Block),
-		PartTable: lang.Text{"ở bảng (đoạn %d), cột “%s”", "in the table (paragraph %d), column “%s”"}.With(p.Block,
-			p.Column),
+		PartHead:       {"ở phần đầu văn bản", "in the letterhead"},
+		PartTitle:      {"ở tên hoặc trích yếu", "in the title"},
+		PartBody:       lang.Text{"ở đoạn %d", "in paragraph %d"}.With(p.Block),
+		PartTable:      inTable.With(p.Block, p.Column),
 		PartSignatures: {"ở phần ký", "in the signatures"},
 		PartReceivers:  {"ở nơi nhận", "in the list of copies"},
 	}[p.Part]
@@ -119,8 +121,8 @@ func (p Place) words() lang.Text {
 	return lang.Same("%s: “%s”").With(where, p.Near)
 }
 
-// CheckGlyphs returns a [*GlyphError] with the characters of d that [PDF] prints as a [Placeholder], or nil if there
-// are none.
+// CheckGlyphs returns a [*GlyphError] with the characters of d that [PDF]
+// prints as a [Placeholder], or nil if there are none.
 func CheckGlyphs(d paper.Document) error {
 	if missing := newFontSet().missingGlyphs(d); len(missing) > 0 {
 		return &GlyphError{missing}
@@ -130,74 +132,76 @@ func CheckGlyphs(d paper.Document) error {
 
 // missingGlyphs returns the characters of d that get a placeholder with these fonts.
 func (fonts *fontSet) missingGlyphs(d paper.Document) []MissingGlyph {
-	c := glyphCheck{fonts: fonts, file: d.File, at: map[rune]int{}}
-	c.document(d)
+	c := glyphCheck{fonts: fonts, file: d.File, index: map[rune]int{}}
+	c.scanDocument(d)
 	return c.missing
 }
 
-// glyphCheck goes through a Document and gathers the characters that get a placeholder, in reading order.
+// A glyphCheck collects the characters of a Document that get a placeholder, in
+// reading order.
 type glyphCheck struct {
 	fonts   *fontSet
 	file    string
 	missing []MissingGlyph
-	at      map[rune]int
+	index   map[rune]int // position of each character in missing
 }
 
-func (c *glyphCheck) document(d paper.Document) {
+func (c *glyphCheck) scanDocument(d paper.Document) {
 	h := d.Letterhead
-	c.texts(Place{Part: PartHead}, h.Superior, h.Agency, h.Number, h.PlaceDate)
-	c.texts(Place{Part: PartTitle}, d.Heading)
-	c.texts(Place{Part: PartTitle}, d.Subject...)
-	c.texts(Place{Part: PartTitle}, d.Notice)
+	c.scanTexts(Place{Part: PartHead}, h.Superior, h.Agency, h.Number, h.PlaceDate)
+	c.scanTexts(Place{Part: PartTitle}, d.Heading)
+	c.scanTexts(Place{Part: PartTitle}, d.Subject...)
+	c.scanTexts(Place{Part: PartTitle}, d.Notice)
 	for i, b := range d.Body {
-		c.block(i+1, b)
+		c.scanBlock(i+1, b)
 	}
 	for _, s := range d.Signatures {
-		c.texts(Place{Part: PartSignatures}, s.Authority, s.Office, s.Hint, s.Post, s.Name)
+		c.scanTexts(Place{Part: PartSignatures}, s.Authority, s.Office, s.Hint, s.Post, s.Name)
 	}
-	c.texts(Place{Part: PartReceivers}, d.Receivers...)
+	c.scanTexts(Place{Part: PartReceivers}, d.Receivers...)
 }
 
-func (c *glyphCheck) block(n int, b paper.Block) {
+func (c *glyphCheck) scanBlock(n int, b paper.Block) {
 	body := Place{Part: PartBody, Block: n}
 	switch b := b.(type) {
 	case paper.Heading:
-		c.texts(body, b.Text)
+		c.scanTexts(body, b.Text)
 	case paper.Paragraph:
-		c.runs(body, b.Runs)
+		c.scanRuns(body, b.Runs)
 	case paper.Item:
-		c.runs(body, b.Runs)
+		c.scanRuns(body, b.Runs)
 	case paper.Sheet:
-		for _, one := range papersOf(b) {
-			for _, b := range one {
-				c.block(n, b)
+		for _, ballot := range ballotCopies(b) {
+			for _, b := range ballot {
+				c.scanBlock(n, b)
 			}
 		}
 	case paper.Plate:
-		c.texts(body, b.Name, b.Below)
+		c.scanTexts(body, b.Name, b.Below)
 	case paper.Table:
-		c.texts(body, b.Caption)
-		for i, title := range titles(b) {
-			c.texts(Place{Part: PartTable, Block: n, Column: oneLine(b.Columns[i].Title)}, title)
+		c.scanTexts(body, b.Caption)
+		for i, title := range columnTitles(b) {
+			c.scanTexts(Place{Part: PartTable, Block: n, Column: oneLine(b.Columns[i].Title)}, title)
 		}
 		for r, row := range b.Rows {
 			for i, s := range row {
-				c.texts(Place{Part: PartTable, Block: n, Row: r + 1, Column: oneLine(b.Columns[i].Title)}, s)
+				c.scanTexts(Place{Part: PartTable, Block: n, Row: r + 1, Column: oneLine(b.Columns[i].Title)}, s)
 			}
 		}
 	}
 }
 
-func (c *glyphCheck) texts(place Place, texts ...string) {
+func (c *glyphCheck) scanTexts(place Place, texts ...string) {
 	for _, s := range texts {
-		s = clean(s)
+		s = cleanText(s)
 		c.scan(place, s, 0, len(s))
 	}
 }
 
-// runs checks each run separately, as layout does, but quotes from all of them.
-func (c *glyphCheck) runs(place Place, runs []paper.Run) {
-	texts := all(runs, func(r paper.Run) string { return clean(r.Text) })
+// scanRuns scans each run separately, as layout does, but quotes context from
+// all of them.
+func (c *glyphCheck) scanRuns(place Place, runs []paper.Run) {
+	texts := mapSlice(runs, func(r paper.Run) string { return cleanText(r.Text) })
 	whole, start := strings.Join(texts, ""), 0
 	for _, s := range texts {
 		c.scan(place, whole, start, start+len(s))
@@ -214,27 +218,27 @@ func (c *glyphCheck) scan(place Place, s string, start, end int) {
 		if span.missing == 0 {
 			continue
 		}
-		if at, known := c.at[span.missing]; known {
+		if at, known := c.index[span.missing]; known {
 			c.missing[at].Count++
 			continue
 		}
-		c.at[span.missing] = len(c.missing)
-		place.Near = near(s, start+span.offset)
+		c.index[span.missing] = len(c.missing)
+		place.Near = textAround(s, start+span.offset)
 		c.missing = append(c.missing, MissingGlyph{File: c.file, Char: span.missing, Count: 1, Place: place})
 	}
 }
 
-// near gives the words around byte i of s, on one line.
-func near(s string, i int) string {
-	const most = 15                         // characters on either side
-	const window = (most + 2) * utf8.UTFMax // bytes that hold more than that
+// textAround returns a short excerpt around byte i of s, on one line.
+func textAround(s string, i int) string {
+	const maxChars = 15                         // characters on either side
+	const window = (maxChars + 2) * utf8.UTFMax // enough bytes to exceed maxChars
 	before, after := []rune(s[max(0, i-window):i]), []rune(s[i:min(len(s), i+window)])
 	start, end := "", ""
-	if len(before) > most {
-		before, start = before[len(before)-most:], "…"
+	if len(before) > maxChars {
+		before, start = before[len(before)-maxChars:], "…"
 	}
-	if len(after) > most {
-		after, end = after[:most], "…"
+	if len(after) > maxChars {
+		after, end = after[:maxChars], "…"
 	}
 	return start + strings.ReplaceAll(string(before)+string(after), "\n", " ") + end
 }

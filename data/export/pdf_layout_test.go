@@ -16,26 +16,27 @@ import (
 	"thuky/meeting/paper"
 )
 
-// sheets lays d out and gives the file with its pages uncompressed.
-var sheets = once(func(d paper.Document) ([]byte, error) {
-	p := newPDF(d)
+// uncompressedPDF renders a Document as a PDF with uncompressed pages.
+var uncompressedPDF = cacheRendering(func(d paper.Document) ([]byte, error) {
+	p := newPDFRenderer(d)
 	p.canvas.SetCompression(false)
-	p.document()
+	p.render()
 	var b bytes.Buffer
 	err := p.canvas.Output(&b)
 	return b.Bytes(), err
 })
 
-// shown is one text of a page: where it is set and what it says.
-var shown = regexp.MustCompile(`(?s)BT ([0-9.-]+) ([0-9.-]+) Td \(((?:\\.|[^\\()])*)\) Tj ET`)
+// textOperation matches an operation that draws text, and captures its position
+// and content.
+var textOperation = regexp.MustCompile(`(?s)BT ([0-9.-]+) ([0-9.-]+) Td \(((?:\\.|[^\\()])*)\) Tj ET`)
 
-var escaped = regexp.MustCompile(`(?s)\\(.)`)
+var escapeSequence = regexp.MustCompile(`(?s)\\(.)`)
 
-// said are the characters of every text on the pages, in order.
-func said(file []byte) string {
-	var all strings.Builder
-	for _, m := range shown.FindAllSubmatch(file, -1) {
-		raw := escaped.ReplaceAllFunc(m[3], func(b []byte) []byte {
+// extractPDFText returns all text in an uncompressed PDF, in drawing order.
+func extractPDFText(file []byte) string {
+	var text strings.Builder
+	for _, m := range textOperation.FindAllSubmatch(file, -1) {
+		raw := escapeSequence.ReplaceAllFunc(m[3], func(b []byte) []byte {
 			if b[1] == 'r' {
 				return []byte{'\r'}
 			}
@@ -45,19 +46,21 @@ func said(file []byte) string {
 		for i := range units {
 			units[i] = uint16(raw[2*i])<<8 | uint16(raw[2*i+1])
 		}
-		all.WriteString(string(utf16.Decode(units)))
+		text.WriteString(string(utf16.Decode(units)))
 	}
-	return all.String()
+	return text.String()
 }
 
-// lacking gives the first character that want has more often than got.
-func lacking(got, want string) (rune, bool) {
+// firstMissingRune returns the first character that occurs more often in want
+// than in got.
+func firstMissingRune(got, want string) (rune, bool) {
 	count := map[rune]int{}
 	for _, r := range got {
 		count[r]++
 	}
 	for _, r := range want {
-		if count[r]--; count[r] < 0 {
+		count[r]--
+		if count[r] < 0 {
 			return r, true
 		}
 	}
@@ -78,39 +81,43 @@ func FuzzPDF(f *testing.F) {
 		if len(s) > 20_000 {
 			t.Skip("a page or two is enough")
 		}
-		d := everywhere(s, n)
+		d := documentFilledWith(s, n)
 		if err := CheckGlyphs(d); err != nil {
 			var glyphs *GlyphError
-			if !errors.As(err, &glyphs) || len(glyphs.Missing) == 0 || strings.Contains(glyphs.Sentence()[lang.Vietnamese], "%!") {
+			if !errors.As(err, &glyphs) || len(glyphs.Missing) == 0 {
+				t.Fatalf("CheckGlyphs = %v, want a GlyphError with characters", err)
+			}
+			if strings.Contains(glyphs.Sentence()[lang.Vietnamese], "%!") {
 				t.Fatalf("%v", err)
 			}
 		}
-		if !inMainFont(clean(s)) { // FuzzPDFFallback checks the text
-			sheets(t, d)
+		if !inMainFont(cleanText(s)) { // FuzzPDFFallback checks the text
+			uncompressedPDF(t, d)
 			return
 		}
-		// A row that goes on on the next page parts its words: every character is there, in whatever order.
-		if r, lacks := lacking(said(sheets(t, d)), pack(Text(d))); lacks {
+		// A row that splits across pages reorders its words, so compare the
+		// characters in any order.
+		if r, lacks := firstMissingRune(extractPDFText(uncompressedPDF(t, d)), withoutSpaces(Text(d))); lacks {
 			t.Fatalf("%q of %q is not on the pages", r, s)
 		}
 	})
 }
 
-func TestARowHigherThanAPageGoesOn(t *testing.T) {
+func TestPDF_SplitsRowTallerThanPage(t *testing.T) {
 	t.Parallel()
 	long := strings.TrimSpace(strings.Repeat("một đoạn dài trong ô ", 600))
 	d := paper.Document{Body: []paper.Block{paper.Table{
 		Columns: []paper.Column{{Title: "A", Width: 1}, {Title: "B", Width: 1}},
 		Rows:    [][]string{{"1", "2"}, {long, "ngắn"}, {"3", "4"}},
 	}}}
-	file := sheets(t, d)
-	if r, lacks := lacking(said(file), pack(Text(d))); lacks {
+	file := uncompressedPDF(t, d)
+	if r, lacks := firstMissingRune(extractPDFText(file), withoutSpaces(Text(d))); lacks {
 		t.Errorf("%q is lacking", r)
 	}
-	low := points(marginBottom)
-	for _, m := range shown.FindAllSubmatch(file, -1) {
-		if y := number64(t, m[2]); y < low {
-			t.Errorf("a text stands %.1f points above the edge", y)
+	low := mmToPoints(marginBottom)
+	for _, m := range textOperation.FindAllSubmatch(file, -1) {
+		if y := parseFloat(t, m[2]); y < low {
+			t.Errorf("text is only %.1f points above the edge", y)
 		}
 	}
 	if pages := bytes.Count(file, []byte("/Type /Page\n")); pages < 3 {
@@ -118,70 +125,70 @@ func TestARowHigherThanAPageGoesOn(t *testing.T) {
 	}
 }
 
-func TestSignaturesStandTogether(t *testing.T) {
+func TestPDF_KeepsSignatureWithLastLine(t *testing.T) {
 	t.Parallel()
-	// However long the text before, the signatures share a page with its last words.
-	for n := 20; n < 45; n++ { // a page holds about thirty
-		d := proposal()
+	// However long the text is, the signatures share a page with its last line.
+	for n := 20; n < 45; n++ { // a page holds about thirty lines
+		d := sampleProposal()
 		d.Body = append(make([]paper.Block, 0, n+1), d.Body...)
 		for range n {
 			d.Body = append(d.Body, paper.Text("Một dòng."))
 		}
 		d.Body = append(d.Body, paper.Text("KẾT."))
-		for _, text := range laidOut(t, d) {
+		for _, text := range pdfPageTexts(t, d) {
 			if strings.Contains(text, "Bạch") != strings.Contains(text, "KẾT.") {
-				t.Fatalf("after %d lines the signature stands alone", n)
+				t.Fatalf("after %d lines the signature is alone on its page", n)
 			}
 		}
 	}
 }
 
-func TestASheetBreaksWhereItIsTold(t *testing.T) {
+func TestPDF_PageBreaksAndCutLines(t *testing.T) {
 	t.Parallel()
 	count := func(body ...paper.Block) int {
-		return bytes.Count(sheets(t, paper.Document{Body: body}), []byte("/Type /Page\n"))
+		return bytes.Count(uncompressedPDF(t, paper.Document{Body: body}), []byte("/Type /Page\n"))
 	}
 	if got := count(paper.Break{}, paper.Text("a"), paper.Break{}, paper.Break{}, paper.Text("b")); got != 2 {
 		t.Errorf("%d pages", got)
 	}
-	if file := sheets(t, ballots()); !bytes.Contains(file, []byte("[4.00 3.00] 0.00 d")) {
+	if file := uncompressedPDF(t, sampleBallots()); !bytes.Contains(file, []byte("[4.00 3.00] 0.00 d")) {
 		t.Error("no line to cut along")
 	}
 }
 
-func TestRowsHaveTheRoomTheyAreGiven(t *testing.T) {
+func TestPDF_HonoursRowHeight(t *testing.T) {
 	t.Parallel()
 	low := paper.Table{Columns: []paper.Column{{Title: "A"}}, Rows: [][]string{{"1"}}}
 	tall := low
 	tall.Tall = 4
 	height := func(table paper.Table) float64 {
-		p := newPDF(paper.Document{})
-		p.table(table, false)
-		p.flow.finish()
+		p := newPDFRenderer(paper.Document{})
+		p.addTable(table, false)
+		p.flow.flush()
 		return p.flow.y
 	}
-	within(t, "room for three more lines, points", height(tall)-height(low), 3*sizeTable, 3*sizeTable*1.2)
+	checkRange(t, "room for three more lines, points", height(tall)-height(low), 3*sizeTable, 3*sizeTable*1.2)
 }
 
-func TestWidthsAreThoseOfTheFaces(t *testing.T) {
+func TestPDFFace_WidthsMatchFpdf(t *testing.T) {
 	t.Parallel()
-	p := newPDF(paper.Document{})
+	p := newPDFRenderer(paper.Document{})
 	for _, f := range pdfFaces() {
-		p.canvas.set(f, 10)
+		p.canvas.setFont(f, 10)
 		for r := ' '; r < 0x2200; r++ {
-			if f.has(r) && f.widths[r] > 0 && int(f.widths[r]) != p.canvas.GetStringSymbolWidth(string(r)) {
+			if f.hasGlyph(r) && f.widths[r] > 0 && int(f.widths[r]) != p.canvas.GetStringSymbolWidth(string(r)) {
 				t.Errorf("%q in %q is %d wide, for fpdf %d", r, f.name, f.widths[r],
 					p.canvas.GetStringSymbolWidth(string(r)))
 			}
-			if f.has(r) != pdfFaces()[0].has(r) {
+			if f.hasGlyph(r) != pdfFaces()[0].hasGlyph(r) {
 				t.Errorf("%q is not in every face", r)
 			}
 		}
 	}
 }
 
-// The font has Hebrew letters, but they would stand from left to right.
-func TestLettersFromRightToLeftAreNotSetTheWrongWayRound(t *testing.T) {
+// The font has Hebrew letters, but they would be printed from left to right.
+func TestCheckGlyphs_ReportsRightToLeftText(t *testing.T) {
 	t.Parallel()
 	err := CheckGlyphs(paper.Document{File: "a", Body: []paper.Block{paper.Text("Vụ שלום")}})
 	var glyphs *GlyphError
@@ -190,28 +197,30 @@ func TestLettersFromRightToLeftAreNotSetTheWrongWayRound(t *testing.T) {
 	}
 }
 
-func TestTheAgencyDoesNotTouchTheNation(t *testing.T) {
+func TestPDF_LetterheadColumnsDoNotTouch(t *testing.T) {
 	t.Parallel()
 	for times := 1; times < 6; times++ {
 		agency := strings.TrimSpace(strings.Repeat("BỘ NÔNG NGHIỆP VÀ PHÁT TRIỂN NÔNG THÔN ", times))
 		d := paper.Document{Letterhead: paper.Letterhead{Superior: agency, Agency: agency}}
 		var book struct {
-			Pages []sheet `xml:"body>doc>page"`
+			Pages []bboxPage `xml:"body>doc>page"`
 		}
 		if err := xml.Unmarshal([]byte(pdftotext(t, "-bbox-layout", pdfFile(t, d))), &book); err != nil {
 			t.Fatal(err)
 		}
-		nation := slices.IndexFunc(book.Pages[0].Words, func(w word) bool { return w.Text == "CỘNG" })
+		nation := slices.IndexFunc(book.Pages[0].Words, func(w bboxWord) bool { return w.Text == "CỘNG" })
 		for _, w := range book.Pages[0].Words {
-			if gap := book.Pages[0].Words[nation].XMin - w.XMax; w.XMin < points(marginLeft+60) && gap < 2*apart {
-				t.Errorf("%d times: %q stands %.1f points from the nation's name", times, w.Text, gap)
+			gap := book.Pages[0].Words[nation].XMin - w.XMax
+			if w.XMin < mmToPoints(marginLeft+60) && gap < 2*columnPadding {
+				t.Errorf("%d times: %q is %.1f points from the nation's name", times, w.Text, gap)
 			}
 		}
 	}
 }
 
-// What Word pastes for a bullet is one in every format, and keeps no PDF from being written.
-func TestTheBulletsOfWordAreBullets(t *testing.T) {
+// The bullets that Word pastes become ordinary bullets, and need no
+// placeholder.
+func TestCleanText_ConvertsWordBullets(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{
 		File: "ghi-chu", Body: []paper.Block{paper.Text("\uf0b7 Hoàn thành trong quý I"), paper.Text("\uf0a7 Mở lớp")},
@@ -224,10 +233,11 @@ func TestTheBulletsOfWordAreBullets(t *testing.T) {
 	}
 }
 
-// risen says how many megabytes the heap rises, at most, while do runs. It looks every few milliseconds.
-func risen(do func()) float64 {
+// peakHeapGrowthMB returns the largest growth of the heap, in megabytes, while
+// do runs. It samples every few milliseconds.
+func peakHeapGrowthMB(do func()) float64 {
 	runtime.GC()
-	base, most := heap(), uint64(0)
+	base, most := heapInUse(), uint64(0)
 	stop, stopped := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(stopped)
@@ -236,7 +246,7 @@ func risen(do func()) float64 {
 			case <-stop:
 				return
 			case <-time.After(2 * time.Millisecond):
-				most = max(most, heap())
+				most = max(most, heapInUse())
 			}
 		}
 	}()
@@ -246,13 +256,14 @@ func risen(do func()) float64 {
 	return (float64(max(most, base)) - float64(base)) / (1 << 20)
 }
 
-func number64(t testing.TB, b []byte) float64 {
+func parseFloat(t testing.TB, b []byte) float64 {
 	t.Helper()
-	return number(t, &element{name: "Td", attrs: map[string]string{"y": string(b)}}, "y")
+	return numberAttr(t, &xmlElement{name: "Td", attrs: map[string]string{"y": string(b)}}, "y")
 }
 
-// A row nearly as high as the page leaves the head of its table alone on no page.
-func TestATablesHeadGoesWithItsFirstRow(t *testing.T) {
+// A row that is nearly as tall as the page must not leave the table header
+// alone at the bottom of a page.
+func TestPDF_KeepsTableHeaderWithFirstRow(t *testing.T) {
 	t.Parallel()
 	long := strings.TrimSpace(strings.Repeat("Trung tâm Ứng dụng ", 90))
 	for lines := range 40 {
@@ -264,7 +275,7 @@ func TestATablesHeadGoesWithItsFirstRow(t *testing.T) {
 			Columns: []paper.Column{{Title: "STT", Width: 1}, {Title: "ĐƠN-VỊ", Width: 2}},
 			Rows:    [][]string{{"1", long}, {"2", long}, {"3", long}},
 		})
-		for i, page := range laidOut(t, d) {
+		for i, page := range pdfPageTexts(t, d) {
 			if strings.HasSuffix(strings.TrimSpace(page), "ĐƠN-VỊ") {
 				t.Errorf("%d lines above: page %d ends with the head", lines, i+1)
 			}

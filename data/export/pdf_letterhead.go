@@ -2,69 +2,75 @@ package export
 
 import "thuky/meeting/paper"
 
-// draftMark sets that it is a draft in a box that fits the words, above all else.
-func (p *pdf) draftMark() {
-	const side, above, thick = 6.0, 2.0, 0.75 // between the words and the box, and of the box, as in the DOCX's style
-	size := float64(p.page.look.body)
-	mark := p.canvas.oneOf(p.page.look.draft, size, true)
-	height := pdfLineHeight*size + 2*above + 2*thick
-	p.flow.add(pdfBox{height: height, after: 12, stay: true, draw: func(top float64) {
-		left := points(p.page.left)
-		p.canvas.SetLineWidth(thick)
+// addDraftMark lays out the draft mark in a box that fits its text.
+func (p *pdfRenderer) addDraftMark() {
+	const side, above, thickness = 6.0, 2.0, 0.75 // padding and border width, as in the DOCX
+	size := float64(p.page.typography.bodySize)
+	mark := p.canvas.unwrappedLine(p.page.typography.draftMark, size, true)
+	height := pdfLineHeight*size + 2*above + 2*thickness
+	p.flow.add(pdfBox{height: height, after: 12, keepNext: true, draw: func(top float64) {
+		left := mmToPoints(p.page.left)
+		p.canvas.SetLineWidth(thickness)
 		p.canvas.Rect(left, top, mark.width+2*side, height, "D")
-		p.canvas.line(mark, left+side, top+above, mark.width, size, paper.Left, false)
+		p.canvas.drawLine(mark, left+side, top+above, mark.width, size, paper.Left, false)
 	}})
 }
 
-// letterhead sets its rows, which stay with what follows.
-func (p *pdf) letterhead() {
+// addLetterhead lays out the letterhead, on the same page as the title.
+func (p *pdfRenderer) addLetterhead() {
 	rows := letterheadRows(p.doc)
 	for _, row := range rows {
-		r := pdfRow{canvas: p.canvas, edges: []float64{points(p.page.left)}}
+		r := pdfRow{canvas: p.canvas, edges: []float64{mmToPoints(p.page.left)}}
 		for i, c := range row {
-			r.cells = append(r.cells, p.column(c.lines, r.edges[i], points(c.width)))
-			r.edges = append(r.edges, r.edges[i]+points(c.width))
+			r.cells = append(r.cells, p.layOutColumn(c.lines, r.edges[i], mmToPoints(c.width)))
+			r.edges = append(r.edges, r.edges[i]+mmToPoints(c.width))
 		}
 		if len(row) == 1 {
-			p.flow.add(keepAll(r.cells[0])...)
+			p.flow.add(keepTogether(r.cells[0])...)
 			return
 		}
-		p.flow.add(keepAll([]pdfBox{r.box()})...)
+		p.flow.add(keepTogether([]pdfBox{r.box()})...)
 	}
 	if len(rows) > 0 {
-		p.flow.add(pdfBox{height: gapParagraph, stay: true})
+		p.flow.add(pdfBox{height: paragraphGap, keepNext: true})
 	}
 }
 
-// title sets its lines, which stay with what follows; only the notice may be too long for that.
-func (p *pdf) title() {
+// addTitle lays out the title, subject and notice, on the same page as the
+// start of the body. Only the notice can split across pages, because it may be
+// long.
+func (p *pdfRenderer) addTitle() {
 	for _, l := range titleLines(p.doc) {
 		if l.style == styleNotice {
-			p.text(p.styled(l.style, paper.Run{Text: l.text}).staying(true))
+			p.addParagraph(p.styledParagraph(l.style, paper.Run{Text: l.text}).withKeepNext(true))
 		} else {
-			p.flow.add(keepAll(p.column([]line{l}, points(p.page.left), points(p.page.room())))...)
+			boxes := p.layOutColumn([]styledLine{l}, mmToPoints(p.page.left), mmToPoints(p.page.textWidth()))
+			p.flow.add(keepTogether(boxes)...)
 		}
 	}
 }
 
-// ruleRoom is the height of the line that a rule stands at the foot of, as the DOCX's style has it.
-const ruleRoom = 4.0
+// ruleHeight is the height, in points, of the empty line whose bottom border
+// forms a rule. It matches the DOCX style.
+const ruleHeight = 4.0
 
-// column sets lines one below the other, as the DOCX does.
-func (p *pdf) column(lines []line, left, room float64) (cell pdfCell) {
+// layOutColumn returns the boxes for a column of lines, arranged as in the
+// DOCX.
+func (p *pdfRenderer) layOutColumn(lines []styledLine, left, maxWidth float64) (cell pdfCell) {
 	for _, l := range lines {
 		switch l.style {
 		case styleRule:
-			draw := func(top float64) { p.canvas.rule(left, top+ruleRoom, room, l.length) }
-			cell = append(cell, pdfBox{height: ruleRoom, after: l.after, stay: true, draw: draw})
+			draw := func(top float64) { p.canvas.drawRule(left, top+ruleHeight, maxWidth, l.length) }
+			cell = append(cell, pdfBox{height: ruleHeight, after: l.spaceAfter, keepNext: true, draw: draw})
 		case styleAfterTable:
-			cell = append(cell, pdfBox{height: gapParagraph, after: l.after})
+			cell = append(cell, pdfBox{height: paragraphGap, after: l.spaceAfter})
 		default:
-			narrow := room
-			if widest, broken := p.page.look.measure(l, room); l.balanced && broken {
-				narrow = min(widest+play, room)
+			width := maxWidth
+			if widest, wraps := p.page.typography.measureBalanced(l, maxWidth); l.balanced && wraps {
+				width = min(widest+widthSlack, maxWidth)
 			}
-			cell = append(cell, p.lines(p.styled(l.style, paper.Run{Text: l.text}).in(left+(room-narrow)/2, narrow))...)
+			paragraph := p.styledParagraph(l.style, paper.Run{Text: l.text}).inColumn(left+(maxWidth-width)/2, width)
+			cell = append(cell, p.lineBoxes(paragraph)...)
 		}
 	}
 	return cell

@@ -8,41 +8,44 @@ import (
 	"thuky/meeting/paper"
 )
 
-// pdfPiece is a stretch of text within a word, set in one face. Where drawn is true it is a single box to tick, which
-// the font lacks.
+// A pdfPiece is a part of a word that is set in one face.
 type pdfPiece struct {
-	face  *pdfFace
-	text  string
-	width float64 // points
-	drawn bool
-	glyph *clusterGlyph // if not nil, the piece is this one fallback glyph
+	face      *pdfFace
+	text      string
+	width     float64       // points
+	isTickBox bool          // the piece is one tick box, which is drawn because the font lacks it
+	glyph     *clusterGlyph // if not nil, the piece is this one fallback glyph
 }
 
-// pdfWord is what no line breaks within, and the spaces after it. Runs may change face in its middle.
+// A pdfWord is text without a break opportunity, and the spaces after it. The
+// face may change within a word.
 type pdfWord struct {
-	pieces []pdfPiece
-	width  float64 // points, spaces not counted
-	spaces string
-	gap    float64 // points, the width of the spaces
-	ends   bool    // a line break follows
+	pieces   []pdfPiece
+	width    float64 // in points, without the spaces
+	spaces   string
+	gap      float64 // width of the spaces, in points
+	endsLine bool    // a line break follows
 }
 
-// pdfLine is a line of words. The gap after its last word does not count.
+// A pdfLine is a line of words. Its width excludes the gap after the last word.
 type pdfLine struct {
-	words []pdfWord
-	width float64
-	ends  bool // the last of its paragraph, or before a line break: it is not stretched
+	words     []pdfWord
+	width     float64
+	hardBreak bool // ends a paragraph or precedes a line break, so is not justified
 }
 
-// Boxes to tick, for which no face has a glyph: they are drawn.
+// tickBoxes lists the characters that are drawn as shapes, because no face has
+// glyphs for them.
 const tickBoxes = "☐☑☒"
 
-// boxWidth is the width of a drawn box in parts of the size. It is that of the font's sign for what it lacks, which
-// stands in the file, unseen, for whoever copies the text.
-const boxWidth = 0.778
+// tickBoxWidth is the width of a tick box, as a fraction of the font size. It
+// equals the width of the font's missing-glyph symbol, which is placed there
+// invisibly so that the character can be copied.
+const tickBoxWidth = 0.778
 
-// pdfWords cuts runs into words at spaces that may break a line, and at line breaks.
-func pdfWords(fonts *fontSet, runs []paper.Run, size float64) []pdfWord {
+// splitWords splits runs into words at breaking spaces and line breaks, and
+// measures them.
+func splitWords(fonts *fontSet, runs []paper.Run, size float64) []pdfWord {
 	spaces := 0
 	for _, r := range runs {
 		spaces += strings.Count(r.Text, " ") + strings.Count(r.Text, "\n")
@@ -52,32 +55,33 @@ func pdfWords(fonts *fontSet, runs []paper.Run, size float64) []pdfWord {
 	}
 	for _, r := range runs {
 		b.face = faceOf(r)
-		b.run(clean(r.Text))
+		b.addRun(cleanText(r.Text))
 	}
 	return b.finish()
 }
 
-// pdfWordBuilder gathers the words of runs; a word goes on from one run to the next.
+// A pdfWordBuilder collects the words of a sequence of runs. A word can
+// continue from one run into the next.
 type pdfWordBuilder struct {
 	fonts  *fontSet
 	face   *pdfFace
 	size   float64
 	words  []pdfWord
-	word   pdfWord
-	pieces []pdfPiece // of all words, one after the other; from start on those of the word
-	start  int
+	word   pdfWord    // the word in progress
+	pieces []pdfPiece // the pieces of all words, in order
+	start  int        // index of the first piece of the word in progress
 }
 
-func (b *pdfWordBuilder) run(s string) {
+func (b *pdfWordBuilder) addRun(s string) {
 	for s != "" {
 		switch s[0] {
 		case '\n':
-			b.word.ends = true
-			b.close()
+			b.word.endsLine = true
+			b.endWord()
 			s = s[1:]
 		case ' ':
 			rest := strings.TrimLeft(s, " ")
-			b.space(s[:len(s)-len(rest)])
+			b.addSpaces(s[:len(s)-len(rest)])
 			s = rest
 		default:
 			at := strings.IndexAny(s, " \n")
@@ -85,38 +89,41 @@ func (b *pdfWordBuilder) run(s string) {
 				at = len(s)
 			}
 			if b.word.spaces != "" {
-				b.close()
+				b.endWord()
 			}
-			// No line ends at a no-break space any more, and a reader searches for it with a space.
-			b.anyText(strings.ReplaceAll(s[:at], "\u00a0", " "))
+			// The words are now split, so replace no-break spaces with ordinary
+			// ones, which a search can match.
+			b.addText(strings.ReplaceAll(s[:at], "\u00a0", " "))
 			s = s[at:]
 		}
 	}
 }
 
-func (b *pdfWordBuilder) space(s string) {
+func (b *pdfWordBuilder) addSpaces(s string) {
 	b.word.spaces += s
 	b.word.gap += b.face.width(s, b.size)
 }
 
-// anyText adds s to the word, with a fallback for each character that the main font lacks.
-func (b *pdfWordBuilder) anyText(s string) {
+// addText adds s to the word, with a fallback for each character that the main
+// font lacks.
+func (b *pdfWordBuilder) addText(s string) {
 	if inMainFont(s) {
-		b.text(s)
+		b.addMainFontText(s)
 		return
 	}
 	for _, span := range b.fonts.spans(s) {
 		if span.glyph == nil {
-			b.text(span.text)
+			b.addMainFontText(span.text)
 			continue
 		}
 		width := float64(span.glyph.width) * b.size / glyphUnits
-		b.piece(pdfPiece{face: b.face, text: span.text, width: width, glyph: span.glyph})
+		b.addPiece(pdfPiece{face: b.face, text: span.text, width: width, glyph: span.glyph})
 	}
 }
 
-// text adds text without spaces to the word, each box a piece of its own.
-func (b *pdfWordBuilder) text(s string) {
+// addMainFontText adds s, which has no breaking spaces, to the word. Each tick
+// box becomes a separate piece.
+func (b *pdfWordBuilder) addMainFontText(s string) {
 	for s != "" {
 		at := strings.IndexAny(s, tickBoxes)
 		switch {
@@ -124,21 +131,21 @@ func (b *pdfWordBuilder) text(s string) {
 			at = len(s)
 			fallthrough
 		case at > 0:
-			b.piece(pdfPiece{face: b.face, text: s[:at], width: b.face.width(s[:at], b.size)})
+			b.addPiece(pdfPiece{face: b.face, text: s[:at], width: b.face.width(s[:at], b.size)})
 		default:
 			at = len("☐")
-			b.piece(pdfPiece{face: b.face, text: s[:at], width: boxWidth * b.size, drawn: true})
+			b.addPiece(pdfPiece{face: b.face, text: s[:at], width: tickBoxWidth * b.size, isTickBox: true})
 		}
 		s = s[at:]
 	}
 }
 
-func (b *pdfWordBuilder) piece(p pdfPiece) {
+func (b *pdfWordBuilder) addPiece(p pdfPiece) {
 	b.pieces = append(b.pieces, p)
 	b.word.width += p.width
 }
 
-func (b *pdfWordBuilder) close() {
+func (b *pdfWordBuilder) endWord() {
 	b.word.pieces = b.pieces[b.start:len(b.pieces):len(b.pieces)]
 	b.words = append(b.words, b.word)
 	b.word, b.start = pdfWord{}, len(b.pieces)
@@ -146,69 +153,72 @@ func (b *pdfWordBuilder) close() {
 
 func (b *pdfWordBuilder) finish() []pdfWord {
 	if len(b.pieces) > b.start || b.word.spaces != "" {
-		b.close()
+		b.endWord()
 	}
 	return b.words
 }
 
-// pdfLines breaks words into lines of at most room points, the first of them indented. A word that is wider than a
-// line is broken where the line is full. Without words there is one empty line.
-func pdfLines(words []pdfWord, room, indent, size float64) []pdfLine {
+// breakLines breaks words into lines of at most maxWidth points, and indents
+// the first line. A word wider than a line is split when the line is full. If
+// there are no words, it returns one empty line.
+func breakLines(words []pdfWord, maxWidth, indent, size float64) []pdfLine {
 	var lines []pdfLine
-	first, width := 0, 0.0                // of the line
-	left, gap := room-indent, 0.0         // of it; the gap before the next word counts once the word is there
-	flush := func(after int, ends bool) { // ends the line before word after
-		lines = append(lines, pdfLine{words: words[first:after], width: width, ends: ends})
-		first, width, left, gap = after, 0, room, 0
+	first, width := 0, 0.0                       // first word and width of the current line
+	remaining, gap := maxWidth-indent, 0.0       // a gap counts only once another word follows it
+	flush := func(after int, isHardBreak bool) { // ends the line before words[after]
+		lines = append(lines, pdfLine{words: words[first:after], width: width, hardBreak: isHardBreak})
+		first, width, remaining, gap = after, 0, maxWidth, 0
 	}
 	for i := 0; i < len(words); i++ {
-		if gap+words[i].width > left && i > first {
+		if gap+words[i].width > remaining && i > first {
 			flush(i, false)
 		}
-		if words[i].width > left {
-			if head, tail := words[i].split(left, size); len(tail.pieces) > 0 {
+		if words[i].width > remaining {
+			if head, tail := words[i].split(remaining, size); len(tail.pieces) > 0 {
 				words = slices.Concat(words[:i], []pdfWord{head, tail}, words[i+1:])
 			}
 		}
 		w := words[i]
 		width += gap + w.width
-		left -= gap + w.width
+		remaining -= gap + w.width
 		gap = w.gap
-		if w.ends {
+		if w.endsLine {
 			flush(i+1, true)
 		}
 	}
 	if first < len(words) || len(lines) == 0 {
 		flush(len(words), true)
 	}
-	lines[len(lines)-1].ends = true
+	lines[len(lines)-1].hardBreak = true
 	return lines
 }
 
-// split breaks a word after as many characters as room holds, at least one. The tail takes over the pieces of w.
-func (w pdfWord) split(room, size float64) (head, tail pdfWord) {
-	tail = pdfWord{spaces: w.spaces, gap: w.gap, ends: w.ends}
+// split divides w after as many characters as fit in maxWidth, and at least
+// one. The tail reuses and modifies the pieces of w.
+func (w pdfWord) split(maxWidth, size float64) (head, tail pdfWord) {
+	tail = pdfWord{spaces: w.spaces, gap: w.gap, endsLine: w.endsLine}
 	for i, p := range w.pieces {
-		if head.width+p.width <= room {
+		if head.width+p.width <= maxWidth {
 			head.add(p)
 			continue
 		}
 		at := 0
 		for at < len(p.text) {
 			_, n := utf8.DecodeRuneInString(p.text[at:])
-			if head.width+p.face.width(p.text[:at+n], size) > room && (at > 0 || len(head.pieces) > 0) {
+			if head.width+p.face.width(p.text[:at+n], size) > maxWidth && (at > 0 || len(head.pieces) > 0) {
 				break
 			}
 			at += n
 		}
-		if p.drawn || p.glyph != nil || p.text == Placeholder { // one sign, which is not broken
+		if p.isTickBox || p.glyph != nil || p.text == Placeholder { // cannot be split
 			at = 0
 			if len(head.pieces) == 0 {
 				at = len(p.text)
 			}
 		}
-		// The rest of a very long word is not measured anew for every line.
-		// Its pieces are not copied either: a Chinese paragraph is one word with a piece for each character.
+		// Avoid measuring or copying the rest of a very long word for every
+		// line: a Chinese paragraph is one word with a piece for each
+		// character.
 		before, after := p, p
 		before.text, after.text = p.text[:at], p.text[at:]
 		tail.pieces = w.pieces[i+1:]

@@ -2,83 +2,88 @@ package export
 
 import "thuky/meeting/paper"
 
-// pdfText is a paragraph to be set. Lengths are in points.
-type pdfText struct {
-	runs          []paper.Run
-	size          float64
-	align         paper.Align
-	full          bool    // stretched to both margins
-	indent        float64 // of the first line; below 0 it stands out to the left
-	left, room    float64 // where it stands; room 0 is the width of the page's text
-	before, after float64
-	stay          bool
-	mark          func(top float64) // told where the first line stands, once it is known
+// A pdfParagraph is a paragraph before line breaking. Lengths are in points.
+type pdfParagraph struct {
+	runs           []paper.Run
+	size           float64
+	align          paper.Align
+	justified      bool
+	indent         float64 // first-line indent; negative for a hanging indent
+	left, maxWidth float64 // the column; a maxWidth of 0 means the whole text area
+	before, after  float64
+	keepNext       bool
+	onFirstLine    func(top float64) // called with the position of the first line
 }
 
-// styled is a paragraph as its style has it.
-func (p *pdf) styled(id string, runs ...paper.Run) pdfText {
-	s := p.page.look.style(id)
-	t := pdfText{
-		size:   float64(s.size),
-		align:  s.alignment(),
-		full:   s.align == "both",
-		before: float64(s.before),
-		after:  float64(s.after),
-		stay:   s.keepNext,
+// styledParagraph returns a paragraph of runs in the style with the given
+// identifier.
+func (p *pdfRenderer) styledParagraph(id string, runs ...paper.Run) pdfParagraph {
+	s := p.page.typography.style(id)
+	t := pdfParagraph{
+		size:      float64(s.size),
+		align:     s.alignment(),
+		justified: s.align == "both",
+		before:    float64(s.before),
+		after:     float64(s.after),
+		keepNext:  s.keepNext,
 	}
 	for _, r := range runs {
-		t.runs = append(t.runs, s.run(r))
+		t.runs = append(t.runs, s.applyTo(r))
 	}
 	switch {
 	case s.indented:
-		t.indent = points(firstLine)
+		t.indent = mmToPoints(firstLineIndent)
 	case s.hanging:
-		t.indent = -p.page.look.hang()
+		t.indent = -p.page.typography.hangingIndent()
 	}
 	return t
 }
 
-// staying keeps a paragraph on the page of what follows, or does not.
-func (t pdfText) staying(stay bool) pdfText {
-	t.stay = stay
+// withKeepNext returns t with its keepNext flag set to the given value.
+func (t pdfParagraph) withKeepNext(keepNext bool) pdfParagraph {
+	t.keepNext = keepNext
 	return t
 }
 
-// in puts a paragraph into a column.
-func (t pdfText) in(left, room float64) pdfText {
-	t.left, t.room = left, room
+// inColumn returns t positioned in a column with the given left edge and width.
+func (t pdfParagraph) inColumn(left, width float64) pdfParagraph {
+	t.left, t.maxWidth = left, width
 	return t
 }
 
-// text places a paragraph in the flow. No page begins with its last line alone, nor ends with its first.
-func (p *pdf) text(t pdfText) {
-	if t.room == 0 {
-		t.left, t.room = points(p.page.left), points(p.page.room())
+// addParagraph lays out t. It never leaves the first or last line alone on a
+// page.
+func (p *pdfRenderer) addParagraph(t pdfParagraph) {
+	if t.maxWidth == 0 {
+		t.left, t.maxWidth = mmToPoints(p.page.left), mmToPoints(p.page.textWidth())
 	}
-	lines := p.lines(t)
+	lines := p.lineBoxes(t)
 	for i := range lines {
-		last := i == len(lines)-1
-		lines[i].stay = last && t.stay || !last && (i == 0 || i == len(lines)-2)
+		if i == len(lines)-1 {
+			lines[i].keepNext = t.keepNext
+		} else {
+			lines[i].keepNext = i == 0 || i == len(lines)-2
+		}
 	}
 	p.add(lines...)
 }
 
-// lines sets a paragraph as boxes, a line each.
-func (p *pdf) lines(t pdfText) []pdfBox {
-	left, right := t.left, t.left+t.room
-	left -= min(t.indent, 0) // where the first line stands out, the others stand in
-	all := pdfLines(pdfWords(p.canvas.fonts, t.runs, t.size), right-left, t.indent, t.size)
-	boxes := make([]pdfBox, len(all))
-	for i, l := range all {
-		x, room := left, right-left
+// lineBoxes breaks t into lines and returns one box for each.
+func (p *pdfRenderer) lineBoxes(t pdfParagraph) []pdfBox {
+	left, right := t.left, t.left+t.maxWidth
+	left -= min(t.indent, 0) // a hanging indent moves the later lines to the right
+	lines := breakLines(splitWords(p.canvas.fonts, t.runs, t.size), right-left, t.indent, t.size)
+	boxes := make([]pdfBox, len(lines))
+	for i, l := range lines {
+		x, width := left, right-left
 		if i == 0 {
-			x, room = x+t.indent, room-t.indent
+			x, width = x+t.indent, width-t.indent
 		}
 		boxes[i] = pdfBox{height: pdfLineHeight * t.size, draw: func(top float64) {
-			if i == 0 && t.mark != nil {
-				t.mark(top)
+			if i == 0 && t.onFirstLine != nil {
+				t.onFirstLine(top)
 			}
-			p.canvas.line(l, x, top, room, t.size, t.align, t.full)
+			p.canvas.drawLine(l, x, top, width, t.size, t.align, t.justified)
 		}}
 	}
 	boxes[0].before = t.before

@@ -7,34 +7,40 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// A font of which a PDF has but a part is named so: six capitals of its own, a plus sign and its name (ISO 32000-1,
-// 9.6.4 and 9.9.2: "ABCDEF+LiberationSerif"). Readers and printers that keep fonts by name would otherwise take the part
-// of one file for that of another. fpdf has its own names and no option for it; they are exchanged in what it has written,
-// each for one of the same length, so that no offset in the file changes.
+// The name of a font subset must be six capital letters, a plus sign and the
+// font's name, as in "ABCDEF+LiberationSerif" (ISO 32000-1, 9.6.4 and 9.9.2).
+// Otherwise viewers and printers that cache fonts by name confuse the subsets
+// of different files. fpdf has no option for this, so its font names are
+// replaced in the finished file. Each new name has the same length as the old
+// one, so no offsets change.
 
-// fpdfName is what fpdf calls a font: its own prefix, and the family.
-var fpdfName = lazy.Regexp(`/utf8of-[a-z-]+`)
+// fpdfFontName matches a font name that fpdf writes: its own prefix, then the
+// family.
+var fpdfFontName = lazy.Regexp(`/utf8of-[a-z-]+`)
 
-// family names a face for fpdf, which takes it in small letters.
-func (f *pdfFace) family() string { return "of-" + strings.ToLower(f.name) }
+// fpdfFamily returns the family name under which f is registered with fpdf,
+// which requires lower case.
+func (f *pdfFace) fpdfFamily() string { return "of-" + strings.ToLower(f.name) }
 
-// partName names the part of a face that shows text of that hash: of what is shown in it, all one after the other.
-func partName(f *pdfFace, text uint64) string {
+// subsetName returns the name for a subset of f. It derives the six letters
+// from textHash, the hash of all the text drawn in that face.
+func subsetName(f *pdfFace, textHash uint64) string {
 	const letters = 26
 	var tag [6]byte
 	for i := range tag {
-		tag[i], text = 'A'+byte(text%letters), text/letters
+		tag[i], textHash = 'A'+byte(textHash%letters), textHash/letters
 	}
 	return string(tag[:]) + "+" + f.name
 }
 
-// withPartNames is a PDF of fpdf with the fonts in it by the names of their parts. A name that is none of its fonts' stays.
-func withPartNames(file []byte, used map[*pdfFace]hash.Hash64) []byte {
+// withSubsetNames returns file, a PDF from fpdf, with the fonts in used renamed
+// as subsets. It leaves other names unchanged.
+func withSubsetNames(file []byte, used map[*pdfFace]hash.Hash64) []byte {
 	names := map[string][]byte{}
-	for f, text := range used {
-		names["/utf8"+f.family()] = []byte("/" + partName(f, text.Sum64()))
+	for f, textHash := range used {
+		names["/utf8"+f.fpdfFamily()] = []byte("/" + subsetName(f, textHash.Sum64()))
 	}
-	return fpdfName().ReplaceAllFunc(file, func(name []byte) []byte {
+	return fpdfFontName().ReplaceAllFunc(file, func(name []byte) []byte {
 		if part, known := names[string(name)]; known {
 			return part
 		}

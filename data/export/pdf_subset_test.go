@@ -11,17 +11,18 @@ import (
 	"thuky/meeting/paper"
 )
 
-// The parts of the fonts have names of their own, and every object stands where the table of offsets says.
-func TestAPDFNamesThePartsOfItsFonts(t *testing.T) {
+// Each font subset has a unique name, and renaming leaves every object at the
+// offset in the cross-reference table.
+func TestPDF_NamesFontSubsets(t *testing.T) {
 	t.Parallel()
 	name := regexp.MustCompile(`/(BaseFont|FontName) /([A-Z]{6}\+LiberationSerif(-Bold)?(-?Italic)?)[\n ]`)
 	tags := map[string]bool{}
-	for _, d := range samples() {
+	for _, d := range allSamples() {
 		var b bytes.Buffer
 		if err := PDF(&b, d); err != nil {
 			t.Fatal(err)
 		}
-		if fpdfName().Match(b.Bytes()) {
+		if fpdfFontName().Match(b.Bytes()) {
 			t.Errorf("%s: a font has the name that fpdf gave it", d.File)
 		}
 		uses := map[string]int{}
@@ -47,7 +48,7 @@ func TestAPDFNamesThePartsOfItsFonts(t *testing.T) {
 	}
 }
 
-func TestOnlyNamesOfFontsAreExchanged(t *testing.T) {
+func TestWithSubsetNames_ReplacesOnlyFontNames(t *testing.T) {
 	t.Parallel()
 	regular, bold := faceOf(paper.Run{}), faceOf(paper.Run{Bold: true})
 	used := map[*pdfFace]hash.Hash64{regular: fnv.New64a(), bold: fnv.New64a()}
@@ -55,10 +56,10 @@ func TestOnlyNamesOfFontsAreExchanged(t *testing.T) {
 	for in, want := range map[string]string{
 		"": "", "abc": "abc",
 		"1 /utf8of-liberationserif\n2 /utf8of-liberationserif-bold /x": "1 /" +
-			partName(regular, used[regular].Sum64()) + "\n2 /" + partName(bold, used[bold].Sum64()) + " /x",
+			subsetName(regular, used[regular].Sum64()) + "\n2 /" + subsetName(bold, used[bold].Sum64()) + " /x",
 		"/utf8of-other\n": "/utf8of-other\n", "utf8of-liberationserif\n": "utf8of-liberationserif\n",
 	} {
-		if got := string(withPartNames([]byte(in), used)); got != want || len(got) != len(in) {
+		if got := string(withSubsetNames([]byte(in), used)); got != want || len(got) != len(in) {
 			t.Errorf("%q: %q", in, got)
 		}
 	}

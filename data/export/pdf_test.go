@@ -18,74 +18,77 @@ import (
 	"thuky/meeting/paper"
 )
 
-// demoPapers are the papers of the conference of the demo, after it.
-var demoPapers = sync.OnceValue(func() []paper.Document {
-	m := finished()
-	all := []paper.Document{paper.Minutes(m)}
+// demoDocuments returns the documents of the finished demo meeting.
+var demoDocuments = sync.OnceValue(func() []paper.Document {
+	m := finishedMeeting()
+	documents := []paper.Document{paper.Minutes(m)}
 	for _, build := range []func(*meeting.Meeting) []paper.Document{
 		paper.Logs, paper.Counts, paper.Ballots, paper.Proposal, paper.AwardList, paper.Pledge, paper.SignIn,
 		paper.Scores, paper.Programme,
 		paper.RunSheet, paper.TallySheets, paper.BlankCounts,
 	} {
-		all = append(all, build(m)...)
+		documents = append(documents, build(m)...)
 	}
-	return slices.Clip(all)
+	return slices.Clip(documents)
 })
 
-var pdfOf = once(func(d paper.Document) ([]byte, error) {
+var renderPDF = cacheRendering(func(d paper.Document) ([]byte, error) {
 	var b bytes.Buffer
 	err := PDF(&b, d)
 	return b.Bytes(), err
 })
 
-// pdfFile writes d as a PDF and gives its path. It skips the test where the program that reads it is missing.
+// pdfFile writes d as a PDF and returns its path. It skips the test if
+// pdftotext is missing.
 func pdfFile(t *testing.T, d paper.Document) string {
 	t.Helper()
 	if _, err := exec.LookPath("pdftotext"); err != nil {
 		t.Skip("not tried: pdftotext is not on the PATH (Debian: poppler-utils)")
 	}
 	path := filepath.Join(t.TempDir(), "paper.pdf")
-	if err := os.WriteFile(path, pdfOf(t, d), 0o600); err != nil {
+	if err := os.WriteFile(path, renderPDF(t, d), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return path
 }
 
-// laidOut gives the words on each page of d; with -long as they are read from its PDF.
-func laidOut(t *testing.T, d paper.Document) []string {
+// pdfPageTexts returns the text of each page of d. With -long, it extracts the
+// text from a real PDF.
+func pdfPageTexts(t *testing.T, d paper.Document) []string {
 	t.Helper()
 	if *fixture.Long {
 		return strings.Split(strings.TrimRight(pdftotext(t, "-raw", pdfFile(t, d)), "\f"), "\f")
 	}
-	return pagesOf(d)
+	return pageTexts(d)
 }
 
-func TestAPDFReadsAsTheDocument(t *testing.T) {
+func TestPDF_MatchesText(t *testing.T) {
 	t.Parallel()
-	papers := slices.Concat(samples(), demoPapers())
+	documents := slices.Concat(allSamples(), demoDocuments())
 	if *fixture.Long {
-		papers = append(papers, english()...)
+		documents = append(documents, englishDocuments()...)
 	}
-	for _, d := range papers {
+	for _, d := range documents {
 		t.Run(d.File, func(t *testing.T) {
-			want := pack(Text(d))
+			want := withoutSpaces(Text(d))
 			got := ""
-			for _, p := range printedPages(t, d, pdfFile(t, d)) {
-				// What a page repeats of a table is not what the Document says next.
+			for _, p := range pageBodies(t, d, pdfFile(t, d)) {
+				// Ignore a table header that the page repeats.
 				if len(got)+len(p) > len(want) || want[len(got):len(got)+len(p)] != p {
-					p = withoutHead(p, d)
+					p = withoutTableHeader(p, d)
 				}
 				got += p
 			}
-			if at := differs(got, want); at >= 0 {
-				t.Errorf("at byte %d it reads\n%.100q\nbut says\n%.100q", at, got[at:], want[at:])
+			if at := firstDifference(got, want); at >= 0 {
+				t.Errorf("at byte %d got\n%.100q\nwant\n%.100q", at, got[at:], want[at:])
 			}
 		})
 	}
 }
 
-// differs gives the first byte at which two texts differ, or -1.
-func differs(a, b string) int {
+// firstDifference returns the offset of the first byte at which a and b differ,
+// or -1 if they are equal.
+func firstDifference(a, b string) int {
 	at := 0
 	for at < min(len(a), len(b)) && a[at] == b[at] {
 		at++
@@ -96,20 +99,20 @@ func differs(a, b string) int {
 	return at
 }
 
-func TestThePDFsWordsStayApart(t *testing.T) {
+func TestPDF_ExtractedWordsAreSeparate(t *testing.T) {
 	t.Parallel()
-	want := strings.Fields(Text(proposal()))
-	got := strings.Fields(pdftotext(t, "-raw", pdfFile(t, proposal())))
+	want := strings.Fields(Text(sampleProposal()))
+	got := strings.Fields(pdftotext(t, "-raw", pdfFile(t, sampleProposal())))
 	if !slices.Equal(got, want) {
 		t.Errorf("the words are\n%q\nnot\n%q", got, want)
 	}
 }
 
-func TestThePagesOfAPDFKeepDecree30(t *testing.T) {
+func TestPDF_PagesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range slices.DeleteFunc(append(official(), demoPapers()...), edged) {
+	for _, d := range slices.DeleteFunc(append(decreeSamples(), demoDocuments()...), isCutOrFolded) {
 		var book struct {
-			Pages []sheet `xml:"body>doc>page"`
+			Pages []bboxPage `xml:"body>doc>page"`
 		}
 		if err := xml.Unmarshal([]byte(pdftotext(t, "-bbox-layout", pdfFile(t, d))), &book); err != nil {
 			t.Fatal(err)
@@ -119,45 +122,45 @@ func TestThePagesOfAPDFKeepDecree30(t *testing.T) {
 			width, height = height, width
 		}
 		for i, s := range book.Pages {
-			within(t, "page width, mm", s.Width/pointsPerInch*millimetresPerInch, width-.1, width+.1)
-			within(t, "page height, mm", s.Height/pointsPerInch*millimetresPerInch, height-.1, height+.1)
+			checkRange(t, "page width, mm", s.Width/pointsPerInch*millimetresPerInch, width-.1, width+.1)
+			checkRange(t, "page height, mm", s.Height/pointsPerInch*millimetresPerInch, height-.1, height+.1)
 			if d.Unpaged {
-				keepsMargins(t, 1, s)
+				checkMargins(t, 1, s)
 			} else {
-				keepsMargins(t, i+1, s)
+				checkMargins(t, i+1, s)
 			}
 			top := s.Height
 			for _, w := range s.Words {
-				if i == 0 || d.Unpaged || w.YMin > points(marginTop)-5 { // but for the number
+				if i == 0 || d.Unpaged || w.YMin > mmToPoints(marginTop)-5 { // skip the page number
 					top = min(top, w.YMin)
 				}
 			}
-			within(t, "top margin, mm", top/pointsPerInch*millimetresPerInch, 20, 300)
+			checkRange(t, "top margin, mm", top/pointsPerInch*millimetresPerInch, 20, 300)
 		}
 	}
 }
 
-func TestThePDFIsTheSameEveryTime(t *testing.T) {
+func TestPDF_IsReproducible(t *testing.T) {
 	t.Parallel()
-	for _, d := range samples() {
+	for _, d := range allSamples() {
 		var again bytes.Buffer
 		if err := PDF(&again, d); err != nil {
 			t.Fatal(err)
 		}
-		if !bytes.Equal(again.Bytes(), pdfOf(t, d)) {
+		if !bytes.Equal(again.Bytes(), renderPDF(t, d)) {
 			t.Errorf("%s: two renderings differ", d.File)
 		}
 	}
 }
 
-func TestAPDFSaysWhatItIs(t *testing.T) {
+func TestPDF_HasMetadataAndEmbeddedSubsets(t *testing.T) {
 	t.Parallel()
 	if _, err := exec.LookPath("pdfinfo"); err != nil {
 		t.Skip("not tried: pdfinfo is not on the PATH (Debian: poppler-utils)")
 	}
-	path := pdfFile(t, minutes())
+	path := pdfFile(t, sampleMinutes())
 	info, err := exec.CommandContext(t.Context(), "pdfinfo", path).Output()
-	if err != nil || !strings.Contains(string(info), title(minutes())) {
+	if err != nil || !strings.Contains(string(info), documentTitle(sampleMinutes())) {
 		t.Errorf("%v: pdfinfo says\n%s", err, info)
 	}
 	file, err := os.ReadFile(path)
@@ -178,21 +181,23 @@ func TestAPDFSaysWhatItIs(t *testing.T) {
 	}
 }
 
-func TestALongPaperHasBookmarks(t *testing.T) {
+func TestPDF_LongDocumentHasBookmarks(t *testing.T) {
 	t.Parallel()
-	long, short := sheets(t, longMinutes(12)), sheets(t, minutes())
+	long, short := uncompressedPDF(t, longMinutes(12)), uncompressedPDF(t, sampleMinutes())
 	if !bytes.Contains(long, []byte("/Type /Outlines")) || bytes.Contains(short, []byte("/Type /Outlines")) {
-		t.Error("bookmarks are for papers of several pages")
+		t.Error("want bookmarks in the long document only")
 	}
-	// One a heading of each of the three levels, the first of which is that of the whole.
+	// Each copy of the body has five headings, and each heading gets a
+	// bookmark.
 	if got := bytes.Count(long, []byte("/Dest [")); got != 12*5 {
 		t.Errorf("%d bookmarks", got)
 	}
 }
 
-// longMinutes has the body of the minutes so many times.
+// longMinutes returns the sample minutes with their body repeated the given
+// number of times.
 func longMinutes(times int) paper.Document {
-	d := minutes()
+	d := sampleMinutes()
 	body := d.Body
 	for range times - 1 {
 		d.Body = append(d.Body, body...)
@@ -200,7 +205,7 @@ func longMinutes(times int) paper.Document {
 	return d
 }
 
-func TestABrokenDocumentIsNoPDF(t *testing.T) {
+func TestPDF_RejectsMalformedDocument(t *testing.T) {
 	t.Parallel()
 	for want, b := range map[error]paper.Block{
 		ErrBlock:   nil,
@@ -214,17 +219,17 @@ func TestABrokenDocumentIsNoPDF(t *testing.T) {
 	}
 }
 
-func TestAPDFThatCannotBeWrittenIsReported(t *testing.T) {
+func TestPDF_ReportsErrorIfNotWritten(t *testing.T) {
 	t.Parallel()
-	for _, room := range []int{0, 1, 1000, 20_000} {
-		if err := PDF(&narrow{room: room}, minutes()); !errors.Is(err, errFull) {
-			t.Errorf("%d bytes: %v", room, err)
+	for _, capacity := range []int{0, 1, 1000, 20_000} {
+		if err := PDF(&limitedWriter{capacity: capacity}, sampleMinutes()); !errors.Is(err, errFull) {
+			t.Errorf("%d bytes: %v", capacity, err)
 		}
 	}
 }
 
 func BenchmarkPDF300Pages(b *testing.B) {
-	d := book()
+	d := longDocument()
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := PDF(io.Discard, d); err != nil {
@@ -233,15 +238,16 @@ func BenchmarkPDF300Pages(b *testing.B) {
 	}
 }
 
-// BenchmarkPDF300PagesPeak reports how far the heap rises above the Document itself until the file is written.
+// BenchmarkPDF300PagesPeak reports the peak heap growth during rendering,
+// excluding the Document itself.
 func BenchmarkPDF300PagesPeak(b *testing.B) {
-	d := book()
-	if err := PDF(io.Discard, d); err != nil { // reads the faces
+	d := longDocument()
+	if err := PDF(io.Discard, d); err != nil { // loads the fonts
 		b.Fatal(err)
 	}
 	var rise float64
 	for b.Loop() {
-		rise = max(rise, risen(func() {
+		rise = max(rise, peakHeapGrowthMB(func() {
 			if err := PDF(io.Discard, d); err != nil {
 				b.Fatal(err)
 			}

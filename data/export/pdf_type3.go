@@ -157,7 +157,7 @@ func (u *pdfUpdate) addType3Font(glyphs []styledGlyph) int {
 		"/CIDSystemInfo <</Registry (Adobe) /Ordering (UCS) /Supplement 0>> def\n" +
 		"/CMapName /Adobe-Identity-UCS def\n/CMapType 2 def\n1 begincodespacerange\n<00> <FF>\nendcodespacerange\n")
 	for i, glyph := range glyphs {
-		procedure, box := glyph.procedure()
+		procedure, box := glyph.drawingProcedure()
 		bounds = bounds.union(box)
 		names = fmt.Appendf(names, "/g%d", i)
 		procedures = fmt.Appendf(procedures, "/g%d %d 0 R\n", i, u.addStream(procedure))
@@ -182,8 +182,8 @@ const (
 	italicSlant = 0.2
 )
 
-// place returns the position of a point of the outline in the style of g.
-func (g styledGlyph) place(p font.SegmentPoint) (x, y int) {
+// transformPoint returns the position of a point of the outline in the style of g.
+func (g styledGlyph) transformPoint(p font.SegmentPoint) (x, y int) {
 	if g.italic {
 		p.X += italicSlant * p.Y
 	}
@@ -202,15 +202,15 @@ func (b glyphBounds) String() string { return fmt.Sprint(b.left, b.bottom, b.rig
 func (g styledGlyph) bounds(outline []font.Segment) (b glyphBounds) {
 	for _, segment := range outline {
 		for _, point := range segment.ArgsSlice() {
-			x, y := g.place(point)
+			x, y := g.transformPoint(point)
 			b = b.union(glyphBounds{x - boldStroke, y - boldStroke, x + boldStroke, y + boldStroke})
 		}
 	}
 	return b
 }
 
-// procedure returns the PDF operators that draw g, and the bounds of the drawing.
-func (g styledGlyph) procedure() ([]byte, glyphBounds) {
+// drawingProcedure returns the PDF operators that draw g, and the bounds of the drawing.
+func (g styledGlyph) drawingProcedure() ([]byte, glyphBounds) {
 	outline := g.outline()
 	bounds := g.bounds(outline)
 	out, paint := fmt.Appendf(nil, "%d 0 %s d1\n", g.width, bounds), "f"
@@ -229,7 +229,7 @@ func (g styledGlyph) procedure() ([]byte, glyphBounds) {
 			points = []font.SegmentPoint{twoThirds(pen, points[0]), twoThirds(points[1], points[0]), points[1]}
 		}
 		for _, point := range points {
-			x, y := g.place(point)
+			x, y := g.transformPoint(point)
 			out, pen = fmt.Appendf(out, "%d %d ", x, y), point
 		}
 		out = append(out, operator...)

@@ -2,63 +2,73 @@ package export
 
 import "thuky/meeting/paper"
 
-// plateText is a text on a side of a name plate, in the middle of its length. Lengths are in points.
+// A plateText is a centred paragraph on one side of a name plate. Lengths are
+// in points.
 type plateText struct {
 	runs   []paper.Run
 	size   int
-	width  float64 // of the room in which its lines are about equally long
-	gap    int     // before and after it
-	height float64 // with both
+	width  float64 // width at which the text wraps into balanced lines
+	gap    int     // space above and below
+	height float64 // including both gaps
 }
 
-// The sizes of names on plates, in points. A name that would be smaller than the least in one line takes several.
+// Font sizes and spacing for name plates, in points. A name wraps if it would
+// have to be smaller than plateOneLine to fit on one line.
 const (
-	plateLargest  = 80
-	plateOneLine  = 56
-	plateSmallest = 10
-	plateBelow    = 36  // what stands below the name, at most
-	plateSmaller  = 0.6 // of the size of the name, at most
-	plateGap      = 6   // between the two
+	plateLargest      = 80
+	plateOneLine      = 56
+	plateSmallest     = 10
+	plateBelowMaxSize = 36  // maximum size of the text below the name
+	plateBelowRatio   = 0.6 // that text's maximum size as a fraction of the name's
+	plateGap          = 6   // space between the name and that text
 )
 
-// plate sets what stands on either side of a name plate, as large as the side holds.
-func (s stock) plate(b paper.Plate) (all []plateText, height float64) {
-	length, room := s.plateRoom()
+// layOutNamePlate returns the paragraphs for one side of the name plate b, and
+// their total height. It uses the largest font size that fits.
+func (s paperSize) layOutNamePlate(b paper.Plate) (texts []plateText, height float64) {
+	length, maxHeight := s.namePlateArea()
 	size := plateLargest
-	if whole := int((length - 2*apart) / max(timesBold.width(clean(b.Name), 1), 1)); whole >= plateOneLine {
-		size = min(size, whole)
+	oneLineSize := int((length - 2*columnPadding) / max(timesBold.width(cleanText(b.Name), 1), 1))
+	if oneLineSize >= plateOneLine {
+		size = min(size, oneLineSize)
 	}
 	for ; ; size -= 2 {
-		name, fits := plateLines(paper.Run{Text: b.Name, Bold: true}, size, length)
-		all, height = []plateText{name}, name.height
+		name, fits := wrapNamePlateText(paper.Run{Text: b.Name, Bold: true}, size, length)
+		texts, height = []plateText{name}, name.height
 		if b.Below != "" {
-			below, fit := plateLines(paper.Run{Text: b.Below}, min(plateBelow, int(plateSmaller*float64(size))), length)
-			below.gap = plateGap // on both sides, which keeps what stands below the name in the middle when LibreOffice swaps them
+			belowSize := min(plateBelowMaxSize, int(plateBelowRatio*float64(size)))
+			below, belowFits := wrapNamePlateText(paper.Run{Text: b.Below}, belowSize, length)
+			// An equal gap on both sides keeps the text centred even if
+			// LibreOffice swaps the space before and after.
+			below.gap = plateGap
 			below.height += 2 * plateGap
-			all, height, fits = append(all, below), height+below.height, fits && fit
+			texts, height, fits = append(texts, below), height+below.height, fits && belowFits
 		}
-		if fits && height <= room || size <= plateSmallest {
-			return all, height
+		fits = fits && height <= maxHeight
+		if fits || size <= plateSmallest {
+			return texts, height
 		}
 	}
 }
 
-// plateRoom is the room on either side of a name plate: along the fold, and from there down.
-func (s stock) plateRoom() (length, height float64) {
-	return points(s.height - 2*paper.SheetEdge), points(s.width/2 - 2*paper.SheetEdge)
+// namePlateArea returns the printable size of one side of a name plate, in
+// points: its length along the fold and its height below the fold.
+func (s paperSize) namePlateArea() (length, height float64) {
+	return mmToPoints(s.height - 2*paper.SheetEdge), mmToPoints(s.width/2 - 2*paper.SheetEdge)
 }
 
-// plateLines sets a text, and says whether its longest word fits.
-func plateLines(r paper.Run, size int, length float64) (t plateText, fits bool) {
-	face, points, room := timesRegular, float64(size), length-2*apart
+// wrapNamePlateText wraps r at the given font size, and reports whether its
+// longest word fits in length points.
+func wrapNamePlateText(r paper.Run, size int, length float64) (t plateText, fits bool) {
+	metrics, fontSize, maxWidth := timesRegular, float64(size), length-2*columnPadding
 	if r.Bold {
-		face = timesBold
+		metrics = timesBold
 	}
-	r.Text = clean(r.Text)
-	lines, widest := face.wrap(r.Text, points, room)
-	t = plateText{runs: []paper.Run{r}, size: size, width: length, height: float64(lines) * pdfLineHeight * points}
+	r.Text = cleanText(r.Text)
+	lines, widest := metrics.measureWrapped(r.Text, fontSize, maxWidth)
+	t = plateText{runs: []paper.Run{r}, size: size, width: length, height: float64(lines) * pdfLineHeight * fontSize}
 	if lines > 1 {
-		t.width = face.balance(r.Text, points, room) + 2*apart
+		t.width = metrics.balancedWidth(r.Text, fontSize, maxWidth) + 2*columnPadding
 	}
-	return t, widest < room
+	return t, widest < maxWidth
 }

@@ -11,46 +11,50 @@ import (
 	"thuky/meeting/paper"
 )
 
-// TestANameOfAnyLengthFitsOnItsPlate, and a name of common length is as large as can be.
-func TestANameOfAnyLengthFitsOnItsPlate(t *testing.T) {
+// A name of any length fits on its plate, and a typical name is set in a large
+// font.
+func TestLayOutNamePlate_FitsAnyName(t *testing.T) {
 	t.Parallel()
 	words := strings.Fields("Nguyễn Thị Hồng Hạnh Ủy ban nhân dân tỉnh Thừa Thiên Huế - Department Commendation")
 	random := rand.New(rand.NewPCG(1, 2))
-	some := func(most int) string {
-		var said []string
+	randomWords := func(most int) string {
+		var text []string
 		for range 1 + random.IntN(most) {
-			said = append(said, words[random.IntN(len(words))])
+			text = append(text, words[random.IntN(len(words))])
 		}
-		return strings.Join(said, " ")
+		return strings.Join(text, " ")
 	}
 	names := 50
 	if *fixture.Long {
 		names = 500
 	}
 	for range names {
-		b := paper.Plate{Name: some(20), Below: some(40)}
-		for _, s := range []stock{a4, letter} {
-			length, room := s.plateRoom()
-			texts, height := s.plate(b)
-			if height > room || texts[0].width > length || texts[1].width > length || texts[0].size <= texts[1].size {
+		b := paper.Plate{Name: randomWords(20), Below: randomWords(40)}
+		for _, s := range []paperSize{a4, letter} {
+			length, maxHeight := s.namePlateArea()
+			texts, height := s.layOutNamePlate(b)
+			tooWide := texts[0].width > length || texts[1].width > length
+			if height > maxHeight || tooWide || texts[0].size <= texts[1].size {
 				t.Errorf("%+v: %+v, %g high", b, texts, height)
 			}
 		}
 	}
-	if texts, _ := a4.plate(paper.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"}); texts[0].size < plateOneLine {
+	texts, _ := a4.layOutNamePlate(paper.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"})
+	if texts[0].size < plateOneLine {
 		t.Errorf("%+v", texts)
 	}
 }
 
-// TestAPlateIsFoldedBetweenItsSides: nothing stands nearer to the fold or to the edge of the page than it may, and a plate has one page.
-func TestAPlateIsFoldedBetweenItsSides(t *testing.T) {
+// Each plate takes one page, and no text is too close to the fold or to an
+// edge.
+func TestPDF_NamePlateClearsFoldAndEdges(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{File: "bien-ten", Lang: lang.Vietnamese, Unpaged: true, Body: []paper.Block{
 		paper.Plate{Name: "Bà Nguyễn Thị Hồng Hạnh", Below: "Sở Nội vụ"},
 		paper.Plate{Name: "Vụ Các vấn đề chung về xây dựng pháp luật"},
 	}}
 	var book struct {
-		Pages []sheet `xml:"body>doc>page"`
+		Pages []bboxPage `xml:"body>doc>page"`
 	}
 	if err := xml.Unmarshal([]byte(pdftotext(t, "-bbox-layout", pdfFile(t, d))), &book); err != nil {
 		t.Fatal(err)
@@ -59,9 +63,11 @@ func TestAPlateIsFoldedBetweenItsSides(t *testing.T) {
 		t.Errorf("%d pages", len(book.Pages))
 	}
 	for _, page := range book.Pages {
-		left, fold, edge := 0, page.Width/2, points(paper.SheetEdge)-1
+		left, fold, edge := 0, page.Width/2, mmToPoints(paper.SheetEdge)-1
 		for _, w := range page.Words {
-			if w.XMin < edge || w.XMax > page.Width-edge || w.YMin < edge || w.YMax > page.Height-edge || w.XMin < fold+edge && w.XMax > fold-edge {
+			nearEdge := w.XMin < edge || w.XMax > page.Width-edge || w.YMin < edge || w.YMax > page.Height-edge
+			nearFold := w.XMin < fold+edge && w.XMax > fold-edge
+			if nearEdge || nearFold {
 				t.Errorf("%+v", w)
 			}
 			if w.XMax < fold {

@@ -6,14 +6,16 @@ import (
 	"thuky/meeting/paper"
 )
 
-// creator is what every file says it was made by.
+// creator is the application name in the properties of exported files.
 const creator = "thuky"
 
-// title is the title in a file's properties: the name of the paper and what it is about, on one line.
-func title(d paper.Document) string {
+// documentTitle returns the title for a file's properties: the name, heading
+// and subject of d on one line.
+func documentTitle(d paper.Document) string {
 	var parts []string
 	for _, s := range append([]string{d.Name, d.Heading}, d.Subject...) {
-		if s = strings.Join(strings.Fields(oneLine(s)), " "); s != "" {
+		s = strings.Join(strings.Fields(oneLine(s)), " ")
+		if s != "" {
 			parts = append(parts, s)
 		}
 	}

@@ -18,9 +18,10 @@ import (
 	"thuky/meeting/paper"
 )
 
-// printed renders the samples as DOCX, lets LibreOffice print them as PDF, and gives the folder of the PDFs. It skips
-// the test where a program is missing.
-func printed(t *testing.T, documents []paper.Document) string {
+// printWithLibreOffice renders documents as DOCX, converts them to PDF with
+// LibreOffice, and returns the folder with the PDFs. It skips the test without
+// -long, or if a program is missing.
+func printWithLibreOffice(t *testing.T, documents []paper.Document) string {
 	t.Helper()
 	if !*fixture.Long {
 		t.Skip("not tried without -long: LibreOffice takes seconds")
@@ -32,7 +33,8 @@ func printed(t *testing.T, documents []paper.Document) string {
 		}
 	}
 	dir := t.TempDir()
-	// A profile of its own, lest a LibreOffice that is open takes the call and answers with nothing.
+	// Use a separate profile. Otherwise a running LibreOffice takes over the
+	// request and produces nothing.
 	args := []string{
 		"-env:UserInstallation=file://" + filepath.ToSlash(filepath.Join(dir, "profile")),
 		"--headless", "--convert-to", "pdf", "--outdir", dir,
@@ -68,39 +70,46 @@ func pdftotext(t *testing.T, args ...string) string {
 	return string(out)
 }
 
-// printedPages are those of a PDF without their spaces, and without what each must have in its margin: before its text or behind it.
-func printedPages(t *testing.T, d paper.Document, file string) []string {
+// pageBodies returns the text of each page of a PDF file without white space.
+// It checks and removes each page's header or footer, which may come first or
+// last.
+func pageBodies(t *testing.T, d paper.Document, file string) []string {
 	t.Helper()
-	// In the order of the page's content, which is the reading order also where blocks stand side by side.
+	// -raw uses the order of the page's content, which is the reading order
+	// even for side-by-side blocks.
 	pages := strings.Split(strings.TrimSuffix(pdftotext(t, "-raw", file), "\f"), "\f")
 	for i, page := range pages {
 		number, draft := "", ""
-		if i > 0 && headedDraft(d) {
+		if i > 0 && showsDraftMark(d) {
 			draft = paper.DraftMark[d.Lang]
 		}
 		if i > 0 && !d.Unpaged {
 			number = strconv.Itoa(i + 1)
 		}
 		wanted := []string{number + draft, draft + number}
-		if d.Lang == lang.English && !d.Unpaged && !edged(d) {
-			wanted = []string{fmt.Sprintf("%s%s%d of %d", runningOf(d, i == 0).body, draft, i+1, len(pages))}
+		if d.Lang == lang.English && !d.Unpaged && !isCutOrFolded(d) {
+			wanted = []string{
+				fmt.Sprintf("%s%s%d of %d", headerFooterOf(d, i == 0).organisation, draft, i+1, len(pages)),
+			}
 		}
-		pages[i] = pack(page)
+		pages[i] = withoutSpaces(page)
 		if !slices.ContainsFunc(wanted, func(line string) (found bool) {
-			if pages[i], found = strings.CutSuffix(pages[i], pack(line)); !found {
-				pages[i], found = strings.CutPrefix(pages[i], pack(line))
+			pages[i], found = strings.CutSuffix(pages[i], withoutSpaces(line))
+			if !found {
+				pages[i], found = strings.CutPrefix(pages[i], withoutSpaces(line))
 			}
 			return found
 		}) {
-			t.Errorf("%s: page %d has not %q in its margin:\n%s", d.File, i+1, wanted[0], page)
+			t.Errorf("%s: page %d lacks the header or footer %q:\n%s", d.File, i+1, wanted[0], page)
 		}
 	}
 	return pages
 }
 
-func TestWhatIsPrintedIsWhatTheDocumentSays(t *testing.T) {
+func TestDOCX_PrintedSamplesMatchText(t *testing.T) {
 	t.Parallel()
-	// Signs that XML escapes, line breaks, and more signatures than stand in a row.
+	// Cover characters that XML escapes, line breaks, and more signatures than
+	// fit in one row.
 	signs := paper.Document{
 		File: "ky-hieu", Heading: "A & B < C > \"D\"", Body: []paper.Block{paper.Text("dòng 1\ndòng 2 & 'e' %d ]]>")},
 		Signatures: make([]paper.Signature, 7), Receivers: []string{"Lưu: VT"},
@@ -110,40 +119,41 @@ func TestWhatIsPrintedIsWhatTheDocumentSays(t *testing.T) {
 			Office: fmt.Sprintf("ỦY VIÊN %d", i+1), Name: fmt.Sprintf("Nguyễn Văn %c", 'A'+i),
 		}
 	}
-	saysWhatItsDocumentSays(t, append(samples(), signs))
+	checkPrintedText(t, append(allSamples(), signs))
 }
 
-func TestThePapersOfAConferenceArePrinted(t *testing.T) { saysWhatItsDocumentSays(t, demoPapers()) }
+func TestDOCX_PrintedDemoMatchesText(t *testing.T) { checkPrintedText(t, demoDocuments()) }
 
-// saysWhatItsDocumentSays prints documents and compares what is printed with what each says.
-func saysWhatItsDocumentSays(t *testing.T, documents []paper.Document) {
+// checkPrintedText prints documents with LibreOffice and compares the result
+// with Text.
+func checkPrintedText(t *testing.T, documents []paper.Document) {
 	t.Helper()
-	dir := printed(t, documents)
+	dir := printWithLibreOffice(t, documents)
 	for _, d := range documents {
-		var said strings.Builder
-		for _, p := range printedPages(t, d, filepath.Join(dir, d.File+".pdf")) {
-			said.WriteString(withoutRepeatedHead(p, said.String(), d))
+		var text strings.Builder
+		for _, p := range pageBodies(t, d, filepath.Join(dir, d.File+".pdf")) {
+			text.WriteString(withoutRepeatedHeader(p, text.String(), d))
 		}
-		if got, want := said.String(), pack(Text(d)); got != want {
-			t.Errorf("%s is printed as\n%s\nbut says\n%s", d.File, got, want)
+		if got, want := text.String(), withoutSpaces(Text(d)); got != want {
+			t.Errorf("%s is printed as\n%s\nwant\n%s", d.File, got, want)
 		}
 	}
 }
 
-// withoutRepeatedHead is withoutHead for a page of a paper of which so much has been read: a head that the paper says
-// there, of a table that begins the page, is no repetition.
-func withoutRepeatedHead(page, before string, d paper.Document) string {
-	if strings.HasPrefix(pack(Text(d)), before+page) {
+// withoutRepeatedHeader is like withoutTableHeader for the page that follows
+// the text before. It keeps the header of a table that starts on this page.
+func withoutRepeatedHeader(page, before string, d paper.Document) string {
+	if strings.HasPrefix(withoutSpaces(Text(d)), before+page) {
 		return page
 	}
-	return withoutHead(page, d)
+	return withoutTableHeader(page, d)
 }
 
-// withoutHead takes the head of a table, which a page that the table runs on to repeats, off the top of the page.
-func withoutHead(page string, d paper.Document) string {
+// withoutTableHeader removes the header of any table of d from the top of page.
+func withoutTableHeader(page string, d paper.Document) string {
 	for _, b := range d.Body {
 		if t, ok := b.(paper.Table); ok {
-			if rest, found := strings.CutPrefix(page, pack(strings.Join(titles(t), ""))); found {
+			if rest, found := strings.CutPrefix(page, withoutSpaces(strings.Join(columnTitles(t), ""))); found {
 				return rest
 			}
 		}
@@ -151,14 +161,15 @@ func withoutHead(page string, d paper.Document) string {
 	return page
 }
 
-// sheet is a page as pdftotext -bbox-layout describes it; lengths in points, from the upper left corner.
-type sheet struct {
-	Width  float64 `xml:"width,attr"`
-	Height float64 `xml:"height,attr"`
-	Words  []word  `xml:"flow>block>line>word"`
+// A bboxPage is a page as pdftotext -bbox-layout describes it. Lengths are in
+// points, from the top left corner.
+type bboxPage struct {
+	Width  float64    `xml:"width,attr"`
+	Height float64    `xml:"height,attr"`
+	Words  []bboxWord `xml:"flow>block>line>word"`
 }
 
-type word struct {
+type bboxWord struct {
 	XMin float64 `xml:"xMin,attr"`
 	XMax float64 `xml:"xMax,attr"`
 	YMin float64 `xml:"yMin,attr"`
@@ -166,12 +177,12 @@ type word struct {
 	Text string  `xml:",chardata"`
 }
 
-func TestThePrintedPageKeepsDecree30(t *testing.T) {
+func TestDOCX_PrintedPageFollowsDecree30(t *testing.T) {
 	t.Parallel()
-	dir := printed(t, official())
-	for _, d := range official() {
+	dir := printWithLibreOffice(t, decreeSamples())
+	for _, d := range decreeSamples() {
 		var book struct {
-			Pages []sheet `xml:"body>doc>page"`
+			Pages []bboxPage `xml:"body>doc>page"`
 		}
 		out := pdftotext(t, "-bbox-layout", filepath.Join(dir, d.File+".pdf"))
 		if err := xml.Unmarshal([]byte(out), &book); err != nil {
@@ -181,14 +192,14 @@ func TestThePrintedPageKeepsDecree30(t *testing.T) {
 			if d.Unpaged {
 				i = 0
 			}
-			keepsMargins(t, i+1, s)
+			checkMargins(t, i+1, s)
 		}
 		first := book.Pages[0].Words
 		for i, w := range first {
-			if w.Text == "Độc" { // to "phúc", seven words on
+			if w.Text == "Độc" { // the motto ends seven words later
 				printedWidth := first[i+7].XMax - w.XMin
-				within(t, "the motto's measured width against the printed one",
-					timesBold.width(motto, sizeMotto)/printedWidth, .99, 1.01)
+				checkRange(t, "the motto's measured width against the printed one",
+					timesBold.width(nationalMotto, sizeMotto)/printedWidth, .99, 1.01)
 			}
 			if w.Text == "CỘNG" && first[i+7].YMin != w.YMin {
 				t.Error("the nation's name wraps")
@@ -197,25 +208,26 @@ func TestThePrintedPageKeepsDecree30(t *testing.T) {
 	}
 }
 
-// keepsMargins checks the text's distance from the edges of page n, and its number in the top margin.
-func keepsMargins(t *testing.T, n int, s sheet) {
+// checkMargins checks the margins of page n, and the position of its page
+// number.
+func checkMargins(t *testing.T, n int, s bboxPage) {
 	t.Helper()
 	const mm = millimetresPerInch / pointsPerInch
 	left, right, bottom := s.Width, 0.0, 0.0
 	for i, w := range s.Words {
-		// The number stands in the top margin, in the middle of the text's width.
+		// The page number is in the top margin, centred over the text.
 		if n > 1 && i == 0 {
 			middle := (marginLeft + s.Width*mm - marginRight) / 2
-			within(t, "middle of the page number, mm", (w.XMin+w.XMax)/2*mm, middle-.5, middle+.5)
-			within(t, "foot of the page number, mm", w.YMax*mm, 10, 20)
+			checkRange(t, "middle of the page number, mm", (w.XMin+w.XMax)/2*mm, middle-.5, middle+.5)
+			checkRange(t, "foot of the page number, mm", w.YMax*mm, 10, 20)
 		}
 		left, right, bottom = min(left, w.XMin), max(right, w.XMax), max(bottom, w.YMax)
 	}
 	most := 35.0
 	if n > 1 {
-		most = 45 // a page that a table fills begins with the middle of its first column
+		most = 45 // a page filled by a table starts with text centred in the first column
 	}
-	within(t, "left margin, mm", left*mm, 29.9, most)
-	within(t, "right margin, mm", (s.Width-right)*mm, 14.9, 200)
-	within(t, "bottom margin, mm", (s.Height-bottom)*mm, 19.9, 300)
+	checkRange(t, "left margin, mm", left*mm, 29.9, most)
+	checkRange(t, "right margin, mm", (s.Width-right)*mm, 14.9, 200)
+	checkRange(t, "bottom margin, mm", (s.Height-bottom)*mm, 19.9, 300)
 }

@@ -6,22 +6,24 @@ import (
 	"thuky/meeting/paper"
 )
 
-// units are the thirteen units of a cluster of the Ministry of Justice, by their full names.
-var units = []string{
+// memberNames lists the thirteen members of an emulation cluster in the
+// Ministry of Justice.
+var memberNames = []string{
 	"Văn phòng Bộ", "Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật dân sự - kinh tế", "Vụ Tổ chức cán bộ",
 	"Vụ Các vấn đề chung về xây dựng pháp luật", "Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế",
 	"Cục Công tác phía Nam", "Vụ Hợp tác quốc tế", "Thanh tra Bộ", "Cục Công nghệ thông tin",
 	"Vụ Thi đua - Khen thưởng", "Văn phòng Đảng - Đoàn thể",
 }
 
-// shares are 13, 12, … 1 of 13 votes, in percent.
-var shares = []string{
+// voteShares lists 13, 12, … 1 out of 13 votes as percentages.
+var voteShares = []string{
 	"100,00%", "92,31%", "84,62%", "76,92%", "69,23%", "61,54%", "53,85%", "46,15%", "38,46%", "30,77%", "23,08%",
 	"15,38%", "7,69%",
 }
 
-// minutes has every kind of block and long Vietnamese names: the draft minutes of a conference, its votes made up.
-func minutes() paper.Document {
+// sampleMinutes returns draft minutes with headings, paragraphs, lists, tables
+// and long Vietnamese names. The votes are invented.
+func sampleMinutes() paper.Document {
 	attendance := paper.Table{
 		Caption: "Bảng 1. Thành phần tham dự có quyền biểu quyết",
 		Columns: []paper.Column{
@@ -42,12 +44,12 @@ func minutes() paper.Document {
 			{Title: "Kết luận", Width: 5, Align: paper.Center},
 		},
 	}
-	for i, u := range units {
+	for i, u := range memberNames {
 		attendance.Rows = append(attendance.Rows, []string{
 			fmt.Sprint(i + 1), u, "Nguyễn Trần Phương Thảo Nguyên", "x",
 		})
 		votes.Rows = append(votes.Rows, []string{
-			fmt.Sprint(i + 1), u, fmt.Sprint(13 - i), fmt.Sprint(i), shares[i], "",
+			fmt.Sprint(i + 1), u, fmt.Sprint(13 - i), fmt.Sprint(i), voteShares[i], "",
 		})
 	}
 	for i := range 4 {
@@ -75,11 +77,13 @@ func minutes() paper.Document {
 			}},
 			paper.Heading{Level: 1, Text: "I. THÀNH PHẦN THAM DỰ"},
 			paper.Dash("Chủ trì (chủ tọa): ông Bạch Quốc An, Vụ trưởng Vụ Pháp luật quốc tế, Trưởng Cụm;"),
-			paper.Dash("Thư ký (người ghi biên bản): bà Lê Thị Hoàng Yến, chuyên viên chính Cục Kế hoạch - Tài chính, là đơn vị Phó Trưởng Cụm năm 2020."),
+			paper.Dash("Thư ký (người ghi biên bản): bà Lê Thị Hoàng Yến, chuyên viên chính " +
+				"Cục Kế hoạch - Tài chính, là đơn vị Phó Trưởng Cụm năm 2020."),
 			attendance,
 			paper.Heading{Level: 1, Text: "II. NỘI DUNG HỘI NGHỊ"},
 			paper.Heading{Level: 2, Text: "1. Báo cáo tổng kết năm 2020 và phương hướng năm 2021"},
-			paper.Text("Thay mặt Cụm, Phó Trưởng Cụm trình bày báo cáo tổng kết. Các phong trào thi đua theo chuyên đề còn ít, " +
+			paper.Text("Thay mặt Cụm, Phó Trưởng Cụm trình bày báo cáo tổng kết. " +
+				"Các phong trào thi đua theo chuyên đề còn ít, " +
 				"chưa đều giữa các đơn vị; việc phát hiện điển hình tiên tiến để nhân rộng còn chậm. Năm 2021, Cụm đổi mới " +
 				"nội dung và hình thức tổ chức phong trào, gắn với nhiệm vụ chính trị của từng đơn vị."),
 			paper.Heading{Level: 2, Text: "2. Bỏ phiếu bình xét, suy tôn"},
@@ -92,7 +96,8 @@ func minutes() paper.Document {
 				{Text: "):"},
 			}},
 			votes,
-			paper.Text("Hội nghị kết thúc vào 16 giờ 45, ngày 18 tháng 12 năm 2020. Biên bản đã được đọc lại, toàn thể đại biểu nhất trí thông qua./."),
+			paper.Text("Hội nghị kết thúc vào 16 giờ 45, ngày 18 tháng 12 năm 2020. " +
+				"Biên bản đã được đọc lại, toàn thể đại biểu nhất trí thông qua./."),
 		},
 		Signatures: []paper.Signature{
 			{Office: "THƯ KÝ", Hint: "(Ký, ghi rõ họ tên)", Name: "Lê Thị Hoàng Yến"},
@@ -102,8 +107,9 @@ func minutes() paper.Document {
 	}
 }
 
-// proposal is a paper of the common kind: place and date, one signature with the receivers on its left.
-func proposal() paper.Document {
+// sampleProposal returns a typical official document, with a place and date,
+// and one signature with the recipients on its left.
+func sampleProposal() paper.Document {
 	return paper.Document{
 		File: "to-trinh",
 		Letterhead: paper.Letterhead{
@@ -115,7 +121,8 @@ func proposal() paper.Document {
 			"Về việc đề nghị tặng Cờ thi đua của Chính phủ và Cờ thi đua Ngành Tư pháp cho các tập thể có thành tích xuất sắc trong phong trào thi đua năm 2020",
 		},
 		Body: []paper.Block{
-			paper.Text("Căn cứ kết quả bỏ phiếu tại Hội nghị ngày 18 tháng 12 năm 2020, Cụm thi đua số 1 đề nghị Hội đồng Thi đua - Khen thưởng xem xét, quyết định./."),
+			paper.Text("Căn cứ kết quả bỏ phiếu tại Hội nghị ngày 18 tháng 12 năm 2020, " +
+				"Cụm thi đua số 1 đề nghị Hội đồng Thi đua - Khen thưởng xem xét, quyết định./."),
 		},
 		Signatures: []paper.Signature{
 			{Office: "TM. CỤM THI ĐUA\nTRƯỞNG CỤM", Hint: "(Ký, ghi rõ họ tên)", Name: "Bạch Quốc An"},
@@ -124,15 +131,15 @@ func proposal() paper.Document {
 	}
 }
 
-// scores is a wide table on a page that lies, signed by the three members of a board.
-func scores() paper.Document {
+// sampleScores returns a wide table on a landscape page, with three signatures.
+func sampleScores() paper.Document {
 	t := paper.Table{
 		Columns: []paper.Column{{Title: "STT", Width: 2, Align: paper.Center}, {Title: "Đơn vị", Width: 12}},
 	}
 	for _, s := range []string{"Điểm chuẩn", "Tự chấm", "Thẩm định", "Thưởng", "Trừ", "Tổng", "Xếp hạng"} {
 		t.Columns = append(t.Columns, paper.Column{Title: s, Width: 4, Align: paper.Right})
 	}
-	for i, u := range units {
+	for i, u := range memberNames {
 		t.Rows = append(t.Rows, []string{
 			fmt.Sprint(i + 1), u, "1.000", "982,5", "975", "10", "-2,5", "982,5", fmt.Sprint(i + 1),
 		})
@@ -155,15 +162,16 @@ func scores() paper.Document {
 	}
 }
 
-// ballots is two sheets of papers to be cut apart, with rows high enough for a mark and a stamp.
-func ballots() paper.Document {
+// sampleBallots returns two printed pages of ballot papers, with rows tall
+// enough for a mark and a stamp.
+func sampleBallots() paper.Document {
 	t := paper.Table{
 		Tall: 3,
 		Columns: []paper.Column{
 			{Title: "Đơn vị", Width: 9}, {Title: "Đồng ý", Width: 3}, {Title: "Không đồng ý", Width: 3},
 		},
 	}
-	for _, u := range units[:3] {
+	for _, u := range memberNames[:3] {
 		t.Rows = append(t.Rows, []string{u, "", ""})
 	}
 	s := paper.Sheet{
@@ -174,10 +182,13 @@ func ballots() paper.Document {
 	return paper.Document{File: "phieu-bau", Unpaged: true, Body: []paper.Block{s, s}}
 }
 
-// official are the samples that NĐ 30/2020/NĐ-CP has measures for: papers that are cut apart have their own.
-func official() []paper.Document { return []paper.Document{minutes(), proposal(), scores()} }
+// decreeSamples returns the samples that NĐ 30/2020/NĐ-CP applies to. Ballot
+// papers have their own measurements.
+func decreeSamples() []paper.Document {
+	return []paper.Document{sampleMinutes(), sampleProposal(), sampleScores()}
+}
 
-// samples are the Documents that the goldens and the round trips share.
-func samples() []paper.Document {
-	return append(official(), ballots(), clubMinutes(), boardLetter(), englishScores(), englishBallots())
+// allSamples returns the Documents that the golden and round-trip tests share.
+func allSamples() []paper.Document {
+	return append(decreeSamples(), sampleBallots(), clubMinutes(), boardLetter(), englishScores(), englishBallots())
 }

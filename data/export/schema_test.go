@@ -10,8 +10,9 @@ import (
 	"strings"
 )
 
-// schemaOrder is, for the elements whose children have an order in ECMA-376 (wml.xsd, transitional) and that this package
-// writes, the whole sequence of the schema, but for tracked changes. Word takes a file that breaks it for damaged.
+// schemaOrder gives the order of children that ECMA-376 (wml.xsd, transitional)
+// requires for each element that this package writes, omitting tracked changes.
+// Word reports a file with a different order as damaged.
 var schemaOrder = map[string]string{
 	"document":    "background body",
 	"hdr":         "p",
@@ -54,8 +55,8 @@ var schemaOrder = map[string]string{
 	"coreProperties": "title creator language",
 }
 
-// unordered are the elements whose children may come in any order.
-var unordered = map[string]string{
+// unorderedChildren lists the children of elements that allow any order.
+var unorderedChildren = map[string]string{
 	"body": "p tbl sectPr",
 	"p":    "pPr r fldSimple",
 	"tc":   "tcPr tbl p",
@@ -63,46 +64,48 @@ var unordered = map[string]string{
 	"r":    "rPr t br tab",
 }
 
-// element is an XML element with its attributes by local name.
-type element struct {
+// An xmlElement is a parsed XML element, with its attributes by local name.
+type xmlElement struct {
 	name     string
 	attrs    map[string]string
 	text     string
-	children []*element
+	children []*xmlElement
 }
 
-func (e *element) all(name string) []*element {
-	var found []*element
+func (e *xmlElement) findAll(name string) []*xmlElement {
+	var found []*xmlElement
 	for _, c := range e.children {
 		if c.name == name {
 			found = append(found, c)
 		}
-		found = append(found, c.all(name)...)
+		found = append(found, c.findAll(name)...)
 	}
 	return found
 }
 
-func (e *element) first(name string) *element {
-	if found := e.all(name); len(found) > 0 {
+func (e *xmlElement) findFirst(name string) *xmlElement {
+	if found := e.findAll(name); len(found) > 0 {
 		return found[0]
 	}
-	return &element{}
+	return &xmlElement{}
 }
 
-// style finds a style by its identifier.
-func (e *element) style(id string) *element {
-	for _, s := range e.all("style") {
+// findStyle returns the style with the given identifier, or an empty element if
+// there is none.
+func (e *xmlElement) findStyle(id string) *xmlElement {
+	for _, s := range e.findAll("style") {
 		if s.attrs["styleId"] == id {
 			return s
 		}
 	}
-	return &element{}
+	return &xmlElement{}
 }
 
-// parse reads well-formed XML, or says why it is not.
-func parse(data []byte) (*element, error) {
-	root := &element{}
-	open := []*element{root}
+// parseXML returns the root element of data, or an error if it is not
+// well-formed.
+func parseXML(data []byte) (*xmlElement, error) {
+	root := &xmlElement{}
+	open := []*xmlElement{root}
 	d := xml.NewDecoder(bytes.NewReader(data))
 	for {
 		token, err := d.Token()
@@ -115,7 +118,7 @@ func parse(data []byte) (*element, error) {
 		top := open[len(open)-1]
 		switch token := token.(type) {
 		case xml.StartElement:
-			e := &element{name: token.Name.Local, attrs: map[string]string{}}
+			e := &xmlElement{name: token.Name.Local, attrs: map[string]string{}}
 			seen := map[xml.Name]bool{}
 			for _, a := range token.Attr {
 				if seen[a.Name] {
@@ -136,10 +139,11 @@ func parse(data []byte) (*element, error) {
 	}
 }
 
-// order says where the children of e, or of any element in it, break the schema's order.
-func order(e *element) error {
+// checkSchemaOrder returns an error if the children of e, or of any descendant,
+// are not in schema order.
+func checkSchemaOrder(e *xmlElement) error {
 	allowed, ordered := schemaOrder[e.name]
-	names := strings.Fields(allowed + " " + unordered[e.name])
+	names := strings.Fields(allowed + " " + unorderedChildren[e.name])
 	last := 0
 	for _, c := range e.children {
 		at := slices.Index(names, c.name)
@@ -150,7 +154,7 @@ func order(e *element) error {
 			return fmt.Errorf("in <%s>, <%s> comes after <%s>", e.name, c.name, names[last])
 		}
 		last = at
-		if err := order(c); err != nil {
+		if err := checkSchemaOrder(c); err != nil {
 			return err
 		}
 	}
@@ -158,13 +162,14 @@ func order(e *element) error {
 	case e.name == "tc" && (len(e.children) == 0 || e.children[len(e.children)-1].name != "p"):
 		return errors.New("a cell that does not end in a paragraph")
 	case e.name == "body":
-		return bodyOrder(e)
+		return checkBodyOrder(e)
 	}
 	return nil
 }
 
-// bodyOrder wants a paragraph after every table and the section's properties last.
-func bodyOrder(body *element) error {
+// checkBodyOrder returns an error unless a paragraph follows every table and
+// the section properties come last.
+func checkBodyOrder(body *xmlElement) error {
 	for i, c := range body.children {
 		last := i == len(body.children)-1
 		switch {

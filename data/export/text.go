@@ -7,86 +7,88 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Text gives the words of a Document in reading order, a line for each paragraph or row of a table, cells parted by
-// tabs. It is what a reader of any rendering reads, page numbers and repeated table heads aside.
+// Text returns the text of d in reading order, with one line per paragraph or
+// table row, and tabs between cells. Every rendering of d has this text, apart
+// from page headers, footers and repeated table headers.
 func Text(d paper.Document) string {
-	t := transcript{look: typographyOf(d)}
-	if headedDraft(d) {
-		t.say(t.look.draft)
+	t := textCollector{typography: typographyOf(d)}
+	if showsDraftMark(d) {
+		t.addLine(t.typography.draftMark)
 	}
 	for _, c := range slices.Concat(letterheadRows(d)...) {
-		t.lines(c.lines)
+		t.addStyledLines(c.lines)
 	}
-	t.lines(titleLines(d))
+	t.addStyledLines(titleLines(d))
 	for _, b := range d.Body {
-		t.block(b)
+		t.addBlock(b)
 	}
-	for _, place := range slices.Concat(closingRows(d, signatureLines, sentToLines(d), nil)...) {
-		t.lines(place)
+	for _, cell := range slices.Concat(closingRows(d, signatureLines, recipientLines(d), nil)...) {
+		t.addStyledLines(cell)
 	}
-	if receiversBelow(d) {
-		t.lines(sentToLines(d))
+	if recipientsBelowSignatures(d) {
+		t.addStyledLines(recipientLines(d))
 	}
-	return strings.Join(t.said, "\n")
+	return strings.Join(t.lines, "\n")
 }
 
-// transcript is what a reader reads, line by line, each clean and none empty.
-type transcript struct {
-	look *typography
-	said []string
+// A textCollector collects a document's text as clean, non-blank lines.
+type textCollector struct {
+	typography *typography
+	lines      []string
 }
 
-func (t *transcript) say(cells ...string) {
-	if line := strings.Join(all(cells, clean), "\t"); strings.TrimSpace(line) != "" {
-		t.said = append(t.said, line)
+func (t *textCollector) addLine(cells ...string) {
+	if line := strings.Join(mapSlice(cells, cleanText), "\t"); strings.TrimSpace(line) != "" {
+		t.lines = append(t.lines, line)
 	}
 }
 
-func (t *transcript) block(b paper.Block) {
+func (t *textCollector) addBlock(b paper.Block) {
 	switch b := b.(type) {
 	case paper.Heading:
-		t.say(b.Text)
+		t.addLine(b.Text)
 	case paper.Paragraph:
-		t.say(plain(b.Runs))
+		t.addLine(plainText(b.Runs))
 	case paper.Item:
-		t.say(t.look.dash + plain(b.Runs))
+		t.addLine(t.typography.bullet + plainText(b.Runs))
 	case paper.Sheet:
-		for _, one := range papersOf(b) {
-			for _, b := range one {
-				t.block(b)
+		for _, ballot := range ballotCopies(b) {
+			for _, b := range ballot {
+				t.addBlock(b)
 			}
 		}
 	case paper.Plate:
-		for range 2 { // sides
-			t.say(b.Name)
-			t.say(b.Below)
+		for range 2 { // both sides of the plate
+			t.addLine(b.Name)
+			t.addLine(b.Below)
 		}
 	case paper.Table:
-		t.say(b.Caption)
-		t.say(titles(b)...)
+		t.addLine(b.Caption)
+		t.addLine(columnTitles(b)...)
 		for _, row := range b.Rows {
-			t.say(row...)
+			t.addLine(row...)
 		}
 	}
 }
 
-func (t *transcript) lines(lines []line) {
+func (t *textCollector) addStyledLines(lines []styledLine) {
 	for _, l := range lines {
-		t.say(l.text)
+		t.addLine(l.text)
 	}
 }
 
-// plain is the clean text of runs without their styles. Each is cleaned by itself: bytes on both sides of a seam are
-// no character.
-func plain(runs []paper.Run) string {
+// plainText returns the clean text of runs, without styles. It cleans each run
+// separately, so that invalid bytes in adjacent runs cannot combine into a
+// character.
+func plainText(runs []paper.Run) string {
 	var b strings.Builder
 	for _, r := range runs {
-		b.WriteString(clean(r.Text))
+		b.WriteString(cleanText(r.Text))
 	}
 	return b.String()
 }
 
-// titles are the heads of a table's columns.
-func titles(t paper.Table) []string {
-	return all(t.Columns, func(c paper.Column) string { return c.Title })
+// columnTitles returns the titles of the columns of t.
+func columnTitles(t paper.Table) []string {
+	return mapSlice(t.Columns, func(c paper.Column) string { return c.Title })
 }

@@ -9,20 +9,24 @@ import (
 	"thuky/meeting/paper"
 )
 
-// face measures text in a face of Times New Roman: Liberation Serif has its widths, but for letters with a horn. That is for rules
-// and for breaking lines well, which have some play, not for setting type.
-type face struct {
+// fontMetrics estimates the width of text in a face of Times New Roman. It uses
+// the widths of Liberation Serif, which differ only for letters with a horn.
+// The estimates are good enough for sizing rules and balancing lines, but not
+// for typesetting.
+type fontMetrics struct {
 	bold bool
-	horn int // what the horn of Ơ and Ư adds, in thousandths of the size
+	horn int // extra width of the horn in Ơ and Ư, in thousandths of the font size
 }
 
-var timesRegular, timesBold = face{horn: 42}, face{bold: true, horn: 50}
+var timesRegular, timesBold = fontMetrics{horn: 42}, fontMetrics{bold: true, horn: 50}
 
-// width is the width of s in points. Signs that are neither ASCII nor Vietnamese count as a digit.
-// A character that needs a fallback counts as a placeholder, which is a little wider than a Chinese character.
-func (f face) width(s string, size float64) float64 {
+// width returns the width of s, in points. A character that is neither ASCII
+// nor Vietnamese counts as a digit. A character that needs a fallback counts as
+// a placeholder, which is a little wider than a Chinese character.
+func (f fontMetrics) width(s string, size float64) float64 {
 	sum, widths := 0, &faceOf(paper.Run{Bold: f.bold}).widths
-	// A letter is as wide as its base, and its tone marks take no room; only the horn widens it.
+	// A letter is as wide as its base letter. Of the combining marks, only the
+	// horn adds width.
 	for _, r := range norm.NFD.String(s) {
 		switch {
 		case r >= ' ' && r <= '~', strings.ContainsRune("Đđ…—\u00a0", r):
@@ -30,36 +34,38 @@ func (f face) width(s string, size float64) float64 {
 		case r == '\u031b': // horn
 			sum += f.horn
 		case r >= '\u1160' && r <= '\u11ff': // the rest of a decomposed Korean syllable
-		case r > '\u036f' && !inMainFont(string(r)) && equivalent(r) == r:
+		case r > '\u036f' && !inMainFont(string(r)) && lookalikeRune(r) == r:
 			sum += int(faceOf(paper.Run{Bold: f.bold}).width(Placeholder, 1000))
-		case r < '\u0300' || r > '\u036f': // no tone mark
+		case r < '\u0300' || r > '\u036f': // not a combining mark
 			sum += int(widths['0'])
 		}
 	}
 	return float64(sum) * size / 1000
 }
 
-// breaks says whether a line may end at r.
-func breaks(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' }
+// isBreakingSpace reports whether a line may break at r.
+func isBreakingSpace(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' }
 
-// wrap breaks s between words as a word processor does in a column of room points. It gives the number of lines and
-// the width in points of the widest.
-func (f face) wrap(s string, size, room float64) (count int, widest float64) {
-	return wrapped(s, room, func(word string) float64 { return f.width(word, size) })
+// measureWrapped wraps s between words in a column of maxWidth points, as a
+// word processor would. It returns the number of lines and the width of the
+// widest, in points.
+func (f fontMetrics) measureWrapped(s string, size, maxWidth float64) (count int, widest float64) {
+	return measureWrappedFunc(s, maxWidth, func(word string) float64 { return f.width(word, size) })
 }
 
-// wrapped is wrap with words of these widths.
-func wrapped(s string, room float64, width func(word string) float64) (count int, widest float64) {
+// measureWrappedFunc is like fontMetrics.measureWrapped, but it calls width to
+// measure each word.
+func measureWrappedFunc(s string, maxWidth float64, width func(word string) float64) (count int, widest float64) {
 	space := width(" ")
 	for paragraph := range strings.SplitSeq(s, "\n") {
 		line := 0.0
 		count++
-		for word := range strings.FieldsFuncSeq(paragraph, breaks) {
+		for word := range strings.FieldsFuncSeq(paragraph, isBreakingSpace) {
 			w := width(word)
 			switch {
 			case line == 0:
 				line = w
-			case line+space+w <= room:
+			case line+space+w <= maxWidth:
 				line += space + w
 			default:
 				line = w
@@ -68,29 +74,30 @@ func wrapped(s string, room float64, width func(word string) float64) (count int
 			widest = max(widest, line)
 		}
 	}
-	return count, min(widest, room)
+	return count, min(widest, maxWidth)
 }
 
-// balance gives the narrowest width, in points, in which s takes no more lines than in room: centred lines of about
-// one length, no single word left over on the last.
-func (f face) balance(s string, size, room float64) float64 {
-	known := map[string]float64{} // the same words are broken some ten times
+// balancedWidth returns the smallest width, in points, at which s needs no more
+// lines than it does at maxWidth. At that width the lines have similar lengths,
+// and no word is stranded on the last.
+func (f fontMetrics) balancedWidth(s string, size, maxWidth float64) float64 {
+	cache := map[string]float64{} // the search wraps the same words about ten times
 	width := func(word string) float64 {
-		w, ok := known[word]
+		w, ok := cache[word]
 		if !ok {
 			w = f.width(word, size)
-			known[word] = w
+			cache[word] = w
 		}
 		return w
 	}
-	count, widest := wrapped(s, room, width)
+	count, widest := measureWrappedFunc(s, maxWidth, width)
 	if count == 1 {
 		return widest
 	}
-	for low := 0.0; room-low > 1; {
-		middle := (low + room) / 2
-		if n, w := wrapped(s, middle, width); n <= count && w < middle {
-			room, widest = middle, w
+	for low := 0.0; maxWidth-low > 1; {
+		middle := (low + maxWidth) / 2
+		if n, w := measureWrappedFunc(s, middle, width); n <= count && w < middle {
+			maxWidth, widest = middle, w
 		} else {
 			low = middle
 		}

@@ -7,73 +7,75 @@ import (
 	"thuky/meeting/paper"
 )
 
-// typography is how the papers of a country look: the page, the styles of all that stands on it, and the words that are
-// the same on every paper. The renderers know no country.
+// A typography defines how one country's documents look: the page, the styles
+// and the fixed labels. It keeps country-specific details out of the renderers.
 type typography struct {
-	language string  // of the files, as BCP 47 names it
-	size     stock   // of the paper
-	margins  margins // of the text
-	running  string  // the style of the line with the number of the page: styleHeader, or styleFooter at its foot
-	edge     float64 // from the edge of the page to that line, in millimetres
-	decree   bool    // laid out as NĐ 30/2020/NĐ-CP has it: see vietnamese
-	dash     string  // leads an item of a list
-	decimal  string  // parts a whole number from its fraction
-	list     string  // parts the values of a list in a formula
-	signed   string  // where in their height signatures stand side by side: empty for the top, or "bottom"
-	draft    string  // heads what is not to be signed yet
-	sentTo   string  // heads the receivers
-	table    string  // names a table that has no caption, with its number
-	frame    string  // names the style of what stands side by side
-	css      string  // the letterhead of an HTML, and what else the country has of its own there
+	language           string // BCP 47 tag
+	paperSize          paperSize
+	margins            margins
+	headerFooterStyle  string  // style of the page number: styleHeader or styleFooter
+	headerFooterOffset float64 // distance from the page edge, in millimetres
+	followsDecree30    bool    // use the layout of NĐ 30/2020/NĐ-CP; see vietnamese
+	bullet             string  // prefix of a list item
+	decimalSeparator   string
+	listSeparator      string // separates values in a formula
+	signatureAlign     string // vertical alignment in a row: "bottom", or empty for top
+	draftMark          string // label of a document that is not ready to sign
+	recipientsHeading  string
+	tableLabel         string // with a number, names a table without a caption
+	frameStyleName     string // name of the style for borderless layout tables
+	css                string // extra HTML styles, including the letterhead's
 
-	body    int     // size of all text whose style has none, in points
-	builtIn []style // that every Word knows
-	own     []style
+	bodySize      int     // default font size, in points
+	builtInStyles []style // styles that Word predefines
+	customStyles  []style
 }
 
-// typographyOf is that of the country whose language and paper a Document has.
+// typographyOf returns the typography for the language, paper size and Compact
+// setting of d.
 func typographyOf(d paper.Document) *typography {
-	usual, small := &british, &compactBritish
+	normal, compact := &british, &compactBritish
 	switch {
 	case d.Lang == lang.Vietnamese:
-		usual, small = &vietnamese, &compactVietnamese
+		normal, compact = &vietnamese, &compactVietnamese
 	case d.Letter:
-		usual, small = &american, &compactAmerican
+		normal, compact = &american, &compactAmerican
 	}
 	if d.Compact {
-		return small
+		return compact
 	}
-	return usual
+	return normal
 }
 
-// stock is a size of paper, upright: its name, its number in a workbook, its sides in millimetres.
-type stock struct {
+// A paperSize is a standard size of paper in portrait orientation.
+type paperSize struct {
 	name          string
-	number        int
-	width, height float64
+	excelCode     int     // paper size code in an XLSX file
+	width, height float64 // in millimetres
 }
 
 var (
-	a4     = stock{"A4", 9, 210, 297}
-	letter = stock{"Letter", 1, 215.9, 279.4}
+	a4     = paperSize{"A4", 9, 210, 297}
+	letter = paperSize{"Letter", 1, 215.9, 279.4}
 )
 
-// margins are those of a page, in millimetres.
+// margins holds the margins of a page, in millimetres.
 type margins struct{ top, right, bottom, left float64 }
 
-// page is a sheet of paper and the margins of the text on it, in millimetres.
-type page struct {
+// A pageLayout holds a page's size and margins, in millimetres, and its
+// typography.
+type pageLayout struct {
 	margins
 
-	look          *typography
+	typography    *typography
 	width, height float64
 }
 
-func pageOf(d paper.Document) page {
-	look := typographyOf(d)
-	p := page{look.margins, look, look.size.width, look.size.height}
-	if edged(d) {
-		p.margins = margins{paper.SheetEdge, paper.SheetEdge, sheetBottom, paper.SheetEdge}
+func pageLayoutOf(d paper.Document) pageLayout {
+	typography := typographyOf(d)
+	p := pageLayout{typography.margins, typography, typography.paperSize.width, typography.paperSize.height}
+	if isCutOrFolded(d) {
+		p.margins = margins{paper.SheetEdge, paper.SheetEdge, sheetBottomMargin, paper.SheetEdge}
 	}
 	if d.Landscape {
 		p.width, p.height = p.height, p.width
@@ -81,31 +83,33 @@ func pageOf(d paper.Document) page {
 	return p
 }
 
-func (p page) landscape() bool { return p.width > p.height }
+func (p pageLayout) landscape() bool { return p.width > p.height }
 
-// room is the width of the text.
-func (p page) room() float64 { return p.width - p.left - p.right }
+// textWidth returns the width between the margins, in millimetres.
+func (p pageLayout) textWidth() float64 { return p.width - p.left - p.right }
 
-// letterhead shares the room between the agency's block and the nation's. Three parts to four leave the nation's
-// name, which may not wrap, just enough on an upright page.
-func (p page) letterhead() (left, right float64) {
-	left = p.room() * 3 / 7
-	return left, p.room() - left
+// letterheadWidths returns the widths of the letterhead's two columns, in
+// millimetres. The ratio of 3 to 4 leaves just enough space on a portrait page
+// for the nation's name, which must not wrap.
+func (p pageLayout) letterheadWidths() (left, right float64) {
+	left = p.textWidth() * 3 / 7
+	return left, p.textWidth() - left
 }
 
-// wideTable is the number of columns from which a table on an upright page is set smaller.
-const wideTable = 6
+// wideTableColumns is the number of columns at which a table on a portrait page
+// switches to a smaller font.
+const wideTableColumns = 6
 
-// tableStyles are the styles of the head and of the cells of a table.
-func (p page) tableStyles(t paper.Table) (head, cell style) {
-	if len(t.Columns) >= wideTable && !p.landscape() {
-		return p.look.style(styleWideTableHead), p.look.style(styleWideTableText)
+// tableStyles returns the styles for the header row and the cells of t.
+func (p pageLayout) tableStyles(t paper.Table) (head, cell style) {
+	if len(t.Columns) >= wideTableColumns && !p.landscape() {
+		return p.typography.style(styleWideTableHead), p.typography.style(styleWideTableText)
 	}
-	return p.look.style(styleTableHead), p.look.style(styleTableText)
+	return p.typography.style(styleTableHead), p.typography.style(styleTableText)
 }
 
-// gapParagraph is the space between two paragraphs in points.
-const gapParagraph = 6
+// paragraphGap is the space between two paragraphs, in points.
+const paragraphGap = 6
 
 const (
 	millimetresPerInch = 25.4
@@ -113,8 +117,8 @@ const (
 	twipsPerPoint      = 20
 )
 
-// points turns millimetres into points.
-func points(mm float64) float64 { return mm * pointsPerInch / millimetresPerInch }
+// mmToPoints converts millimetres to points.
+func mmToPoints(mm float64) float64 { return mm * pointsPerInch / millimetresPerInch }
 
-// twips turns millimetres into twentieths of a point.
-func twips(mm float64) int { return int(math.Round(points(mm) * twipsPerPoint)) }
+// mmToTwips converts millimetres to twips, which are twentieths of a point.
+func mmToTwips(mm float64) int { return int(math.Round(mmToPoints(mm) * twipsPerPoint)) }

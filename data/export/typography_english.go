@@ -5,22 +5,23 @@ import (
 	"thuky/meeting/paper"
 )
 
-// british is how minutes are commonly set in Britain and elsewhere: the body's name above the paper's, text that is not
-// stretched, the number of the page at its foot.
+// british is the usual layout of minutes in Britain and many other countries:
+// the organisation's name above the title, left-aligned text, and the page
+// number in the footer.
 var british = typography{
-	language: "en-GB",
-	size:     a4,
-	margins:  margins{25, 25, 25, 25},
-	running:  styleFooter,
-	edge:     12.5,
-	dash:     "•\u2002",
-	decimal:  ".",
-	list:     ",",
-	draft:    paper.DraftMark[lang.English],
-	sentTo:   "Copies to:",
-	table:    "Table",
-	frame:    "Frame",
-	signed:   "bottom",
+	language:           "en-GB",
+	paperSize:          a4,
+	margins:            margins{25, 25, 25, 25},
+	headerFooterStyle:  styleFooter,
+	headerFooterOffset: 12.5,
+	bullet:             "•\u2002",
+	decimalSeparator:   ".",
+	listSeparator:      ",",
+	draftMark:          paper.DraftMark[lang.English],
+	recipientsHeading:  "Copies to:",
+	tableLabel:         "Table",
+	frameStyleName:     "Frame",
+	signatureAlign:     "bottom",
 	css: `article h1 { margin: 14pt 0 3pt; font-size: 16pt; text-wrap: balance; }
 article .level1 { margin: 14pt 0 4pt; font-size: 13pt; }
 article .level2 { margin: 10pt 0 3pt; }
@@ -42,9 +43,9 @@ article .signatures .signature { margin: 6pt 24pt 0 0; text-align: left; }
 article .signature .signer { border-top: .75pt solid; padding-top: 2pt; font-weight: normal; }
 article .receivers .to { margin-top: 14pt; font-style: normal; }
 `,
-	body: 12,
-	builtIn: []style{
-		{id: styleBody, name: "Body Text", after: gapParagraph},
+	bodySize: 12,
+	builtInStyles: []style{
+		{id: styleBody, name: "Body Text", after: paragraphGap},
 		{id: styleItem, name: "List Paragraph", base: styleBody, after: 4, hanging: true},
 		{
 			id:       "Heading1",
@@ -92,7 +93,7 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 		{id: styleCaption, name: "caption", next: styleBody, size: 11, bold: true, before: 8, after: 4, keepNext: true},
 		{id: styleFooter, name: "footer", size: 10, tabs: true},
 	},
-	own: []style{
+	customStyles: []style{
 		{id: styleDraft, name: "Draft", bold: true, after: 12, keepNext: true, border: "box"},
 		{id: styleSuperior, name: "Parent body", size: 11, align: "center", keepNext: true},
 		{id: styleAgency, name: "Body", bold: true, align: "center", after: 6, keepNext: true},
@@ -103,21 +104,29 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 		{id: styleTableHead, name: "Table head", base: styleTableText, bold: true, keepNext: true},
 		{id: styleWideTableText, name: "Wide table text", base: styleTableText, size: 10},
 		{id: styleWideTableHead, name: "Wide table head", base: styleTableHead, size: 10},
-		{id: styleAfterTable, name: "After a table", size: 2, exact: gapParagraph},
-		{id: styleEnd, name: "End of text", size: 2, exact: 1},
-		{id: styleCentred, name: "Centred text", next: styleBody, align: "center", after: gapParagraph},
-		{id: styleNewPage, name: "New page", size: 2, exact: 1},
+		{id: styleAfterTable, name: "After a table", size: 2, lineHeight: paragraphGap},
+		{id: styleEnd, name: "End of text", size: 2, lineHeight: 1},
+		{id: styleCentred, name: "Centred text", next: styleBody, align: "center", after: paragraphGap},
+		{id: styleNewPage, name: "New page", size: 2, lineHeight: 1},
 		{id: styleOffice, name: "Office", bold: true, before: 9, keepNext: true},
 		{id: styleHint, name: "How to sign", size: 10, italic: true, keepNext: true},
-		{id: styleSigner, name: "Signatory", before: 40, border: "top", right: 24},
-		{id: styleSentTo, name: "Copies to", next: styleReceivers, size: 11, bold: true, before: 14, keepNext: true},
-		{id: styleReceivers, name: "Recipients", size: 11},
+		{id: styleSigner, name: "Signatory", before: 40, border: "top", rightIndent: 24},
+		{
+			id:       styleRecipientsHeading,
+			name:     "Copies to",
+			next:     styleRecipients,
+			size:     11,
+			bold:     true,
+			before:   14,
+			keepNext: true,
+		},
+		{id: styleRecipients, name: "Recipients", size: 11},
 	},
 }
 
-// american is the same on Letter paper.
+// american is the british typography on Letter paper, tagged as US English.
 var american = func() typography {
 	t := british
-	t.language, t.size = "en-US", letter
+	t.language, t.paperSize = "en-US", letter
 	return t
 }()

@@ -7,65 +7,72 @@ import (
 	"thuky/meeting/paper"
 )
 
-// The page of NĐ 30/2020/NĐ-CP, Phụ lục I, in millimetres: A4, top and bottom 20–25, left 30–35, right 15–20.
+// Page measurements in millimetres. Decree 30 (NĐ 30/2020/NĐ-CP, Phụ lục I)
+// requires A4, with margins of 20–25 at the top and bottom, 30–35 on the left
+// and 15–20 on the right.
 const (
-	marginTop    = 20.0
-	marginBottom = 20.0
-	marginLeft   = 30.0
-	marginRight  = 20.0
-	headerTop    = 10.0 // from the edge to the page number, inside the top margin
-	firstLine    = 12.7 // first line of a paragraph: 10 or 12.7
+	marginTop       = 20.0
+	marginBottom    = 20.0
+	marginLeft      = 30.0
+	marginRight     = 20.0
+	headerTop       = 10.0 // from the top edge to the page number
+	firstLineIndent = 12.7 // the decree allows 10 or 12.7
 )
 
-// The sizes of NĐ 30/2020/NĐ-CP, Phụ lục I, in points; its range stands behind each.
+// Font sizes in points. The comments give the ranges that Decree 30 (NĐ
+// 30/2020/NĐ-CP, Phụ lục I) allows.
 const (
-	sizeBody      = 14 // 13–14, as are headings, the name of the paper and its subject
-	sizeNation    = 12 // 12–13
-	sizeMotto     = 13 // 13–14
-	sizeAgency    = 12 // 12–13, as is the superior agency
-	sizeNumber    = 13 // 13
-	sizePlaceDate = 13 // 13–14
-	sizePage      = 13 // 13–14
-	sizeOffice    = 14 // 13–14, as is the signatory's name
-	sizeHint      = 13
-	sizeNotice    = 13
-	sizeTo        = 12 // "Nơi nhận:" 12
-	sizeReceivers = 11 // 11
-	sizeTable     = 13
-	sizeWideTable = 12 // of a table with many columns
+	sizeBody              = 14 // 13–14; also for headings, the title and the subject
+	sizeNation            = 12 // 12–13
+	sizeMotto             = 13 // 13–14
+	sizeAgency            = 12 // 12–13; also for the parent agency
+	sizeNumber            = 13 // 13
+	sizePlaceDate         = 13 // 13–14
+	sizePageNumber        = 13 // 13–14
+	sizeOffice            = 14 // 13–14; also for the signer's name
+	sizeHint              = 13
+	sizeNotice            = 13
+	sizeRecipientsHeading = 12 // 12; for "Nơi nhận:"
+	sizeRecipients        = 11 // 11
+	sizeTable             = 13
+	sizeWideTable         = 12 // for a table with many columns
 )
 
-// signatureRoom is the height in points kept free for a signature and a stamp above the signatory's name.
-const signatureRoom = 64
+// signatureHeight is the space, in points, left for a signature and a stamp
+// above the signer's name.
+const signatureHeight = 64
 
-// ruleShare is the length of the rule under the agency and the subject, of the line above it: a third to a half.
-// The rule under the motto is as long as the motto.
-const ruleShare = 0.4
+// ruleFraction is the length of the rules under the agency and the subject, as
+// a fraction of the text above them. Decree 30 requires a third to a half. The
+// rule under the motto is as long as the motto.
+const ruleFraction = 0.4
 
 // The name of the state and its motto, as NĐ 30/2020/NĐ-CP prescribes them.
 const (
-	nation = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
-	motto  = "Độc lập - Tự do - Hạnh phúc"
+	nationName    = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
+	nationalMotto = "Độc lập - Tự do - Hạnh phúc"
 )
 
-// vietnamese is the look that NĐ 30/2020/NĐ-CP, Phụ lục I, prescribes. Its layout has the letterhead on the left of the
-// name of the state, a rule below either and below the subject; a single signatory on the right, beside the receivers; and
-// these as a list with its marks.
+// vietnamese is the layout that Decree 30 (NĐ 30/2020/NĐ-CP, Phụ lục I)
+// prescribes. The issuing agency appears to the left of the nation's name. Both
+// are underlined by a rule, as is the subject. A single signature goes on the
+// right, beside the recipients, which form a punctuated list.
 var vietnamese = typography{
-	language: "vi-VN",
-	size:     a4,
-	margins:  margins{marginTop, marginRight, marginBottom, marginLeft},
-	running:  styleHeader,
-	edge:     headerTop,
-	decree:   true,
-	dash:     "- ",
-	decimal:  ",",
-	list:     ";",
-	draft:    paper.DraftMark[lang.Vietnamese],
-	sentTo:   "Nơi nhận:",
-	table:    "Bảng",
-	frame:    "Khung",
-	css: fmt.Sprintf(`.ruled::after, .agency::after, .motto::after { content: ""; display: block; width: 40%%; margin: 4pt auto 0; border-top: .75pt solid; }
+	language:           "vi-VN",
+	paperSize:          a4,
+	margins:            margins{marginTop, marginRight, marginBottom, marginLeft},
+	headerFooterStyle:  styleHeader,
+	headerFooterOffset: headerTop,
+	followsDecree30:    true,
+	bullet:             "- ",
+	decimalSeparator:   ",",
+	listSeparator:      ";",
+	draftMark:          paper.DraftMark[lang.Vietnamese],
+	recipientsHeading:  "Nơi nhận:",
+	tableLabel:         "Bảng",
+	frameStyleName:     "Khung",
+	css: fmt.Sprintf(`.ruled::after, .agency::after, .motto::after { content: ""; display: block; `+
+		`width: 40%%; margin: 4pt auto 0; border-top: .75pt solid; }
 .ruled { width: fit-content; max-width: 100%%; margin: 0 auto 12pt; }
 .motto::after { width: 100%%; }
 .motto, .agency { width: fit-content; }
@@ -80,9 +87,9 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 .number { font-size: %dpt; }
 .place { font-size: %dpt; font-style: italic; }
 `, sizeAgency, sizeNation, sizeMotto, sizeNumber, sizePlaceDate),
-	body: sizeBody,
-	builtIn: []style{
-		{id: styleBody, name: "Body Text", align: "both", after: gapParagraph, indented: true},
+	bodySize: sizeBody,
+	builtInStyles: []style{
+		{id: styleBody, name: "Body Text", align: "both", after: paragraphGap, indented: true},
 		{id: styleItem, name: "List Paragraph", base: styleBody},
 		{
 			id:       "Heading1",
@@ -90,7 +97,7 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 			next:     styleBody,
 			bold:     true,
 			before:   6,
-			after:    gapParagraph,
+			after:    paragraphGap,
 			indented: true,
 			keepNext: true,
 			outline:  1,
@@ -101,7 +108,7 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 			name:     "heading 2",
 			next:     styleBody,
 			bold:     true,
-			after:    gapParagraph,
+			after:    paragraphGap,
 			indented: true,
 			keepNext: true,
 			outline:  2,
@@ -113,7 +120,7 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 			next:     styleBody,
 			bold:     true,
 			italic:   true,
-			after:    gapParagraph,
+			after:    paragraphGap,
 			indented: true,
 			keepNext: true,
 			outline:  3,
@@ -131,10 +138,11 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 			after:    4,
 			keepNext: true,
 		},
-		{id: styleHeader, name: "header", size: sizePage, tabs: true},
+		{id: styleHeader, name: "header", size: sizePageNumber, tabs: true},
 	},
-	// The parts that the decree names.
-	own: []style{
+	// These styles are named after the decree's terms for the parts of a
+	// document.
+	customStyles: []style{
 		{id: styleDraft, name: "Dự thảo", bold: true, after: 12, keepNext: true, border: "box"},
 		{id: styleSuperior, name: "Cơ quan chủ quản", size: sizeAgency, align: "center"},
 		{id: styleAgency, name: "Cơ quan ban hành", size: sizeAgency, bold: true, align: "center"},
@@ -149,7 +157,7 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 			align:  "center",
 			before: 6,
 		},
-		{id: styleRule, name: "Đường kẻ", size: 2, exact: 4, border: "bottom"},
+		{id: styleRule, name: "Đường kẻ", size: 2, lineHeight: 4, border: "bottom"},
 		{
 			id:     styleNotice,
 			name:   "Ghi chú đầu văn bản",
@@ -163,11 +171,12 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 		{id: styleTableHead, name: "Đầu bảng", base: styleTableText, bold: true, align: "center", keepNext: true},
 		{id: styleWideTableText, name: "Nội dung bảng rộng", base: styleTableText, size: sizeWideTable},
 		{id: styleWideTableHead, name: "Đầu bảng rộng", base: styleTableHead, size: sizeWideTable},
-		{id: styleAfterTable, name: "Sau bảng", size: 2, exact: gapParagraph},
-		{id: styleEnd, name: "Hết văn bản", size: 2, exact: 1},
-		{id: styleCentred, name: "Đoạn căn giữa", next: styleBody, align: "center", after: gapParagraph},
-		// As low as can be: it stands at the top of a page that is to look like the one before.
-		{id: styleNewPage, name: "Sang trang", size: 2, exact: 1},
+		{id: styleAfterTable, name: "Sau bảng", size: 2, lineHeight: paragraphGap},
+		{id: styleEnd, name: "Hết văn bản", size: 2, lineHeight: 1},
+		{id: styleCentred, name: "Đoạn căn giữa", next: styleBody, align: "center", after: paragraphGap},
+		// This style is as short as possible, so that the new page starts at
+		// the same height as the one before.
+		{id: styleNewPage, name: "Sang trang", size: 2, lineHeight: 1},
 		{
 			id:       styleOffice,
 			name:     "Chức vụ người ký",
@@ -184,18 +193,18 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 			size:   sizeOffice,
 			bold:   true,
 			align:  "center",
-			before: signatureRoom,
+			before: signatureHeight,
 		},
 		{
-			id:       styleSentTo,
+			id:       styleRecipientsHeading,
 			name:     "Nơi nhận",
-			next:     styleReceivers,
-			size:     sizeTo,
+			next:     styleRecipients,
+			size:     sizeRecipientsHeading,
 			bold:     true,
 			italic:   true,
 			before:   6,
 			keepNext: true,
 		},
-		{id: styleReceivers, name: "Danh sách nơi nhận", size: sizeReceivers},
+		{id: styleRecipients, name: "Danh sách nơi nhận", size: sizeRecipients},
 	},
 }

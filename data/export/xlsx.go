@@ -18,16 +18,21 @@ import (
 	"thuky/meeting/paper"
 )
 
-// XLSX writes the tables of d to w as a workbook, a sheet for each: the titles of the columns in the first row, which
-// stays in sight and stands on every page that is printed, and every column as wide as its text asks for. A column of numbers ("1.234,5", "92,31%") holds
-// numbers; every other cell is text whatever it begins with, also after it was edited. Tables without rows
-// are left out, and of the papers of a secret ballot, which are alike, all but one.
+// XLSX writes the tables of d to w as a workbook with one worksheet per table.
+// The first row has the column titles. It is frozen on screen and repeated on
+// every printed page. Each column is sized to its text.
 //
-// A Document without a table is refused with [ErrNoTable], a broken one with [ErrBlock], [ErrColumns] or [ErrCells],
-// before anything is written; any other error is w's, or the file system's, where large tables wait.
+// A column of numbers, such as "1.234,5" or "92,31%", is stored as numbers.
+// Every other cell is text, whatever it starts with, and stays text when it is
+// edited. Tables without content are omitted, and identical secret ballot
+// papers are written once.
+//
+// XLSX writes nothing and returns [ErrNoTable] if d has no table with content,
+// or [ErrBlock], [ErrColumns] or [ErrCells] if d is malformed. Any other error
+// comes from w, or from the temporary files that buffer large tables.
 func XLSX(w io.Writer, d paper.Document) (err error) {
-	defer in("xlsx", &err)
-	if err := check(d); err != nil {
+	defer prefixError("xlsx", &err)
+	if err := checkDocument(d); err != nil {
 		return err
 	}
 	tables := dataTables(d)
@@ -42,18 +47,19 @@ func XLSX(w io.Writer, d paper.Document) (err error) {
 		return z
 	})
 	defer func() { err = errors.Join(err, f.Close()) }()
-	// The library writes the properties without their usual prefix, which some readers refuse.
+	// excelize writes the properties without their usual namespace prefix,
+	// which some readers reject.
 	var core bytes.Buffer
-	x := docx{markup{bufio.NewWriter(&core)}, d, pageOf(d)}
-	x.put(xmlHead)
-	x.coreProperties()
+	x := docxWriter{wordMLWriter{bufio.NewWriter(&core)}, d, pageLayoutOf(d)}
+	x.writeRaw(xmlDeclaration)
+	x.writeCoreProperties()
 	if err := x.Flush(); err != nil {
 		return err
 	}
 	f.Pkg.Store("docProps/core.xml", core.Bytes())
-	book := workbook{File: f, look: typographyOf(d), styles: map[string]int{}, names: map[string]bool{}}
+	book := workbook{File: f, typography: typographyOf(d), styles: map[string]int{}, names: map[string]bool{}}
 	for i, t := range tables {
-		if err := book.sheet(i, t, sheetTitle(d, t, len(tables))); err != nil {
+		if err := book.addWorksheet(i, t, worksheetTitle(d, t, len(tables))); err != nil {
 			return fmt.Errorf("table %q: %w", t.name, err)
 		}
 	}
@@ -61,12 +67,13 @@ func XLSX(w io.Writer, d paper.Document) (err error) {
 	if err != nil {
 		return err
 	}
-	return sorted(w, file.Bytes())
+	return writeSortedZip(w, file.Bytes())
 }
 
-// sorted writes an archive with its parts in the order of their names: the library has them in no order, and the same Document
-// is to give the same bytes.
-func sorted(w io.Writer, archive []byte) error {
+// writeSortedZip copies a ZIP archive to w with its files sorted by name.
+// excelize writes them in random order, but the same Document must produce the
+// same bytes.
+func writeSortedZip(w io.Writer, archive []byte) error {
 	in, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		return err
@@ -74,7 +81,7 @@ func sorted(w io.Writer, archive []byte) error {
 	slices.SortFunc(in.File, func(a, b *zip.File) int { return cmp.Compare(a.Name, b.Name) })
 	out := zip.NewWriter(w)
 	for _, part := range in.File {
-		part.Flags, part.CreatorVersion, part.ReaderVersion = 0, 0, 0 // its size stands before it, not behind
+		part.Flags, part.CreatorVersion, part.ReaderVersion = 0, 0, 0 // put the size in the header, not after the data
 		if err := out.Copy(part); err != nil {
 			return err
 		}
@@ -82,60 +89,62 @@ func sorted(w io.Writer, archive []byte) error {
 	return out.Close()
 }
 
-// xlsxFiles is the workbook of a Document, if it has tables.
-func xlsxFiles(d paper.Document, o Office) []output {
+// xlsxFiles returns the workbook for d, or nil if d has no table with content.
+func xlsxFiles(d paper.Document, o Office) []outputFile {
 	if len(dataTables(d)) == 0 {
 		return nil
 	}
-	return whole("xlsx", XLSX)(d, o)
+	return singleFileFormat("xlsx", XLSX)(d, o)
 }
 
-// workbook is a file under way, with the styles and the names of sheets that it has.
+// A workbook is an XLSX file under construction, with the styles and worksheet
+// names that it uses so far.
 type workbook struct {
 	*excelize.File
 
-	look   *typography
-	styles map[string]int
-	names  map[string]bool // in lower case: Excel takes no two that differ in case
+	typography *typography
+	styles     map[string]int
+	names      map[string]bool // in lower case, because Excel compares them without case
 }
 
-// sheet writes a table as the sheet after those there are.
-func (b workbook) sheet(n int, t dataTable, title string) error {
-	name := b.sheetName(title)
-	if n == 0 { // a new file has a sheet
+// addWorksheet writes t as worksheet n, counted from 0.
+func (b workbook) addWorksheet(n int, t dataTable, title string) error {
+	name := b.uniqueWorksheetName(title)
+	if n == 0 { // a new file already has one worksheet
 		if err := b.SetSheetName(b.GetSheetName(0), name); err != nil {
 			return err
 		}
 	} else if _, err := b.NewSheet(name); err != nil {
 		return err
 	}
-	columns := b.measure(t.Table)
-	if err := b.printed(name, columns); err != nil {
+	columns := b.columnFormats(t.Table)
+	if err := b.setPrintLayout(name, columns); err != nil {
 		return err
 	}
-	s, err := b.NewStreamWriter(name) // which writes the page's setup as it finds it
+	s, err := b.NewStreamWriter(name) // copies the page setup, so it must come after it
 	if err != nil {
 		return err
 	}
-	if err := b.frame(s, t.Table, columns); err != nil {
+	if err := b.setUpColumns(s, t.Table, columns); err != nil {
 		return err
 	}
-	if err := b.rows(s, t.Table, columns); err != nil {
+	if err := b.writeRows(s, t.Table, columns); err != nil {
 		return err
 	}
 	return s.Flush()
 }
 
-// printed sets how a sheet is printed: all columns on one page's width, the first row on every page, and lying
-// down where the columns ask for it.
-func (b workbook) printed(name string, columns []column) error {
-	const upright = 85 // characters that an upright page takes side by side
+// setPrintLayout makes a worksheet print one page wide, with its first row on
+// every page. It uses landscape orientation if the columns are too wide for
+// portrait.
+func (b workbook) setPrintLayout(name string, columns []columnFormat) error {
+	const portraitChars = 85 // characters that fit across a portrait page
 	width := 0.0
 	for _, c := range columns {
-		width += c.across()
+		width += c.displayWidth()
 	}
-	size, orientation, pages, anyNumber, fit := b.look.size.number, "portrait", 1, 0, true
-	if width > upright {
+	size, orientation, pages, anyNumber, fit := b.typography.paperSize.excelCode, "portrait", 1, 0, true
+	if width > portraitChars {
 		orientation = "landscape"
 	}
 	return errors.Join(
@@ -150,19 +159,14 @@ func (b workbook) printed(name string, columns []column) error {
 	)
 }
 
-// across is the width of a column in characters.
-func (c column) across() float64 {
-	const narrow, wide, margin = 5, 60, 2
-	return float64(min(max(c.width, narrow), wide) + margin)
-}
-
-// frame sets what stands before the rows: widths, styles, and the first row that stays.
-func (b workbook) frame(s *excelize.StreamWriter, t paper.Table, columns []column) error {
+// setUpColumns sets the column widths and styles, and freezes the first row. It
+// must be called before writeRows.
+func (b workbook) setUpColumns(s *excelize.StreamWriter, t paper.Table, columns []columnFormat) error {
 	for i, c := range columns {
-		if err := s.SetColWidth(i+1, i+1, c.across()); err != nil {
+		if err := s.SetColWidth(i+1, i+1, c.displayWidth()); err != nil {
 			return err
 		}
-		style, err := b.style(c, t.Columns[i].Align)
+		style, err := b.columnStyle(c, t.Columns[i].Align)
 		if err != nil {
 			return err
 		}
@@ -173,22 +177,22 @@ func (b workbook) frame(s *excelize.StreamWriter, t paper.Table, columns []colum
 	return s.SetPanes(&excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"})
 }
 
-// rows writes the titles and every row.
-func (b workbook) rows(s *excelize.StreamWriter, t paper.Table, columns []column) error {
-	head, err := b.headStyle()
+// writeRows writes the column titles and the rows of t.
+func (b workbook) writeRows(s *excelize.StreamWriter, t paper.Table, columns []columnFormat) error {
+	head, err := b.headerStyle()
 	if err != nil {
 		return err
 	}
 	cells := make([]any, len(columns))
-	for i, title := range titles(t) {
-		cells[i] = excelize.Cell{StyleID: head, Value: fit(clean(title))}
+	for i, title := range columnTitles(t) {
+		cells[i] = excelize.Cell{StyleID: head, Value: truncateToCellLimit(cleanText(title))}
 	}
 	if err := s.SetRow("A1", cells); err != nil {
 		return err
 	}
 	for n, row := range t.Rows {
 		for i, text := range row {
-			cells[i] = b.cellOf(columns[i], clean(text))
+			cells[i] = b.cellValue(columns[i], cleanText(text))
 		}
 		if err := s.SetRow(fmt.Sprintf("A%d", n+2), cells); err != nil {
 			return err
@@ -197,30 +201,33 @@ func (b workbook) rows(s *excelize.StreamWriter, t paper.Table, columns []column
 	return nil
 }
 
-// cellOf is the value of a cell: nil where nothing stands, a number in a column of numbers, else text.
-func (b workbook) cellOf(c column, s string) any {
+// cellValue returns the value to store for s: nil if it is empty, a number in a
+// numeric column, and text otherwise.
+func (b workbook) cellValue(c columnFormat, s string) any {
 	if s == "" {
 		return nil
 	}
-	if f, ok := b.look.figure(strings.TrimSpace(s)); ok && c.numeric {
+	if f, ok := b.typography.parseNumber(strings.TrimSpace(s)); ok && c.numeric {
 		return f.value()
 	}
-	if c.numeric { // spaces
+	if c.numeric { // s has only spaces
 		return nil
 	}
-	return fit(s)
+	return truncateToCellLimit(s)
 }
 
-// fit cuts a text to the characters that a cell can hold, the cut marked. No name or remark comes near it.
-func fit(s string) string {
+// truncateToCellLimit shortens s to the maximum length of a cell, and marks the
+// cut with an ellipsis. No real name or note comes near the limit.
+func truncateToCellLimit(s string) string {
 	if utf8.RuneCountInString(s) <= excelize.TotalCellChars {
 		return s
 	}
 	return string([]rune(s)[:excelize.TotalCellChars-1]) + "…"
 }
 
-// style is that of the cells of a column. Text has the format of text: it stays so when it is edited.
-func (b workbook) style(c column, align paper.Align) (int, error) {
+// columnStyle returns the style ID for the cells of a column. Text columns get
+// the Text format, so that their cells stay text when they are edited.
+func (b workbook) columnStyle(c columnFormat, align paper.Align) (int, error) {
 	format := "@"
 	if c.numeric {
 		format = "0"
@@ -236,7 +243,7 @@ func (b workbook) style(c column, align paper.Align) (int, error) {
 	}
 	side := map[paper.Align]string{paper.Center: "center", paper.Right: "right"}[align]
 	key := format + side
-	if id, made := b.styles[key]; made {
+	if id, ok := b.styles[key]; ok {
 		return id, nil
 	}
 	id, err := b.NewStyle(&excelize.Style{
@@ -246,13 +253,14 @@ func (b workbook) style(c column, align paper.Align) (int, error) {
 	return id, err
 }
 
-// headStyle is that of the titles. A font has a name and a size, or every program takes its own.
-func (b workbook) headStyle() (int, error) {
+// headerStyle returns the style ID for the column titles. It sets the font's
+// name and size, because each program would otherwise choose its own.
+func (b workbook) headerStyle() (int, error) {
 	family, err := b.GetDefaultFont()
 	if err != nil {
 		return 0, err
 	}
-	const size = 11 // of a new workbook
+	const size = 11 // the default in a new workbook
 	return b.NewStyle(&excelize.Style{
 		Font:      &excelize.Font{Bold: true, Family: family, Size: size},
 		Alignment: &excelize.Alignment{Horizontal: "center", Vertical: "center", WrapText: true},

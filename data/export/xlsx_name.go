@@ -12,32 +12,39 @@ import (
 	"thuky/meeting/paper"
 )
 
-// sheetTitle is what the sheet of a table is called: by its caption or its name or, without them, the part it stands in;
-// the only table of a paper as the paper.
-func sheetTitle(d paper.Document, t dataTable, tables int) string {
-	whole := unnumbered(cmp.Or(d.Name, d.Heading))
-	if _, n := utf8.DecodeRuneInString(whole); whole == strings.ToUpper(whole) {
-		whole = whole[:n] + strings.ToLower(whole[n:])
+// worksheetTitle returns the title for the worksheet of t, which is one of the
+// given number of tables in d. It prefers the table's caption or name, then its
+// section heading, then the document's name. It skips the section heading if t
+// is the only table of a named document.
+func worksheetTitle(d paper.Document, t dataTable, tables int) string {
+	documentName := trimHeadingNumber(cmp.Or(d.Name, d.Heading))
+	if documentName == strings.ToUpper(documentName) {
+		_, n := utf8.DecodeRuneInString(documentName)
+		documentName = documentName[:n] + strings.ToLower(documentName[n:])
 	}
-	part := unnumbered(t.heading)
-	if tables == 1 && whole != "" {
-		part = ""
+	section := trimHeadingNumber(t.heading)
+	if tables == 1 && documentName != "" {
+		section = ""
 	}
-	return cmp.Or(tail(unnumbered(cmp.Or(t.Caption, t.Name))), tail(part), firstWords(whole), t.name)
+	caption := trimHeadingNumber(cmp.Or(t.Caption, t.Name))
+	return cmp.Or(lastWordsThatFit(caption), lastWordsThatFit(section), firstWordsThatFit(documentName), t.name)
 }
 
-// leadingNumber leads a caption or a heading: "Bảng 2.", "Table 2.", "IV.", "3.1.", "a)".
+// leadingNumber matches the number at the start of a caption or heading, such
+// as "Bảng 2.", "Table 2.", "IV.", "3.1." or "a)".
 var leadingNumber = lazy.Regexp(`^(?:(?:(?:Bảng|Table)\s+)?\d+(?:\.\d+)*|[IVX]+|\pL)[.)]\s+`)
 
-// unnumbered is a caption or a heading without its number and its colon.
-func unnumbered(s string) string {
+// trimHeadingNumber returns a caption or heading without its leading number and
+// trailing colon.
+func trimHeadingNumber(s string) string {
 	s = strings.TrimSpace(oneLine(s))
 	return strings.TrimRight(s[len(leadingNumber().FindString(s)):], ": ")
 }
 
-// tail is the end of s, whole words as far as they go into the name of a sheet. Of the name of a vote it tells most:
-// "…tặng Cờ thi đua Ngành Tư pháp".
-func tail(s string) string {
+// lastWordsThatFit drops words from the start of s until it fits in a worksheet
+// name. The end of a vote's name is its most distinctive part: "…tặng Cờ thi
+// đua Ngành Tư pháp".
+func lastWordsThatFit(s string) string {
 	words := strings.Fields(s)
 	for from := 1; utf8.RuneCountInString(s) > excelize.MaxSheetNameLength && from < len(words); from++ {
 		s = "…" + strings.Join(words[from:], " ")
@@ -45,8 +52,9 @@ func tail(s string) string {
 	return s
 }
 
-// firstWords is the beginning of s, whole words likewise: "Phiếu bình xét đề nghị tặng Cờ…".
-func firstWords(s string) string {
+// firstWordsThatFit drops words from the end of s until it fits in a worksheet
+// name: "Phiếu bình xét đề nghị tặng Cờ…".
+func firstWordsThatFit(s string) string {
 	words := strings.Fields(s)
 	for to := len(words) - 1; utf8.RuneCountInString(s) > excelize.MaxSheetNameLength && to > 0; to-- {
 		s = strings.Join(words[:to], " ") + "…"
@@ -54,8 +62,9 @@ func firstWords(s string) string {
 	return s
 }
 
-// sheetName makes of a table's name that of a sheet: at most 31 characters, none that Excel forbids, no two alike.
-func (b workbook) sheetName(s string) string {
+// uniqueWorksheetName converts s to an unused worksheet name and reserves it.
+// The name has at most 31 characters, and none that Excel forbids.
+func (b workbook) uniqueWorksheetName(s string) string {
 	plain := strings.Trim(strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`:\/?*[]`, r) {
 			return '-'
@@ -63,22 +72,24 @@ func (b workbook) sheetName(s string) string {
 		return r
 	}, strings.ReplaceAll(s, ": ", " - ")), "' ")
 	if plain == "" {
-		plain = b.look.table
+		plain = b.typography.tableLabel
 	}
-	name := cutRunes(plain, excelize.MaxSheetNameLength)
+	name := truncateWorksheetName(plain, excelize.MaxSheetNameLength)
 	for n := 2; b.names[strings.ToLower(name)]; n++ {
 		mark := fmt.Sprintf(" (%d)", n)
-		name = cutRunes(plain, excelize.MaxSheetNameLength-len(mark)) + mark
+		name = truncateWorksheetName(plain, excelize.MaxSheetNameLength-len(mark)) + mark
 	}
 	b.names[strings.ToLower(name)] = true
 	return name
 }
 
-// cutRunes keeps at most n UTF-16 units of s, as Excel counts, and no apostrophe or space at the end.
-func cutRunes(s string, n int) string {
+// truncateWorksheetName shortens s to at most n UTF-16 code units, which is how
+// Excel counts. It also trims trailing apostrophes and spaces.
+func truncateWorksheetName(s string, n int) string {
 	units := 0
 	for i, r := range s {
-		if units += 1; r > 0xffff {
+		units++
+		if r > 0xffff {
 			units++
 		}
 		if units > n {

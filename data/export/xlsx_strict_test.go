@@ -10,43 +10,44 @@ import (
 	"thuky/meeting/paper"
 )
 
-// worksheetOrder is the sequence of a worksheet's parts (ECMA-376, sml.xsd, CT_Worksheet): Excel repairs a file that
-// breaks it.
-var worksheetOrder = strings.Fields("sheetPr dimension sheetViews sheetFormatPr cols sheetData sheetCalcPr sheetProtection " +
-	"protectedRanges scenarios autoFilter sortState dataConsolidate customSheetViews mergeCells phoneticPr conditionalFormatting " +
-	"dataValidations hyperlinks printOptions pageMargins pageSetup headerFooter rowBreaks colBreaks customProperties cellWatches " +
-	"ignoredErrors smartTags drawing")
+// worksheetOrder is the required order of a worksheet's elements (ECMA-376,
+// sml.xsd, CT_Worksheet). Excel repairs a file with a different order.
+var worksheetOrder = strings.Fields(`sheetPr dimension sheetViews sheetFormatPr cols sheetData sheetCalcPr
+	sheetProtection protectedRanges scenarios autoFilter sortState dataConsolidate customSheetViews mergeCells
+	phoneticPr conditionalFormatting dataValidations hyperlinks printOptions pageMargins pageSetup headerFooter
+	rowBreaks colBreaks customProperties cellWatches ignoredErrors smartTags drawing`)
 
-// Every workbook of the conference is what Excel takes without repair, and is ready to be printed: no formula, the titles in
-// sight and on every page, all columns on one page's width.
-func TestEveryWorkbookIsReadyForExcel(t *testing.T) {
+// Every demo workbook opens in Excel without repair and has no formulas. It
+// prints one page wide, with the column titles frozen and repeated on every
+// page.
+func TestXLSX_IsValidAndReadyToPrint(t *testing.T) {
 	t.Parallel()
-	for _, d := range append(samples(), demoPapers()...) {
+	for _, d := range append(allSamples(), demoDocuments()...) {
 		if len(dataTables(d)) == 0 {
 			continue
 		}
-		f := opened(t, d)
+		f := openAsWorkbook(t, d)
 		for _, sheet := range f.GetSheetList() {
-			printsWell(t, d.File+", "+sheet, f, sheet)
+			checkPrintSetup(t, d.File+", "+sheet, f, sheet)
 		}
 		var b bytes.Buffer
 		if err := XLSX(&b, d); err != nil {
 			t.Fatal(err)
 		}
-		for _, p := range must(unpacked(b.Bytes())) {
-			if root, err := parse(p.data); err != nil {
+		for _, p := range must(unzip(b.Bytes())) {
+			if root, err := parseXML(p.data); err != nil {
 				t.Errorf("%s, %s: %v", d.File, p.name, err)
 			} else if strings.HasPrefix(p.name, "xl/worksheets/") {
-				if len(root.all("f")) > 0 {
+				if len(root.findAll("f")) > 0 {
 					t.Errorf("%s, %s: a formula", d.File, p.name)
 				}
-				inSequence(t, d.File+", "+p.name, root, worksheetOrder)
+				checkChildOrder(t, d.File+", "+p.name, root, worksheetOrder)
 			}
 		}
 	}
 }
 
-func inSequence(t *testing.T, what string, e *element, sequence []string) {
+func checkChildOrder(t *testing.T, what string, e *xmlElement, sequence []string) {
 	t.Helper()
 	at := 0
 	for _, c := range e.children {
@@ -57,11 +58,11 @@ func inSequence(t *testing.T, what string, e *element, sequence []string) {
 			t.Errorf("%s: <%s> is out of its place in <%s>", what, c.name, e.name)
 			return
 		}
-		at++ // each stands there once
+		at++ // each element occurs once
 	}
 }
 
-func printsWell(t *testing.T, what string, f *excelize.File, sheet string) {
+func checkPrintSetup(t *testing.T, what string, f *excelize.File, sheet string) {
 	t.Helper()
 	layout, err := f.GetPageLayout(sheet)
 	if err != nil || *layout.Size != 9 || *layout.FitToWidth != 1 || *layout.FitToHeight != 0 {
@@ -73,9 +74,9 @@ func printsWell(t *testing.T, what string, f *excelize.File, sheet string) {
 	if panes, err := f.GetPanes(sheet); err != nil || !panes.Freeze || panes.YSplit != 1 {
 		t.Errorf("%s: %+v, %v", what, panes, err)
 	}
-	titles := 0
+	titles, firstRow := 0, "'"+strings.ReplaceAll(sheet, "'", "''")+"'!$1:$1"
 	for _, n := range f.GetDefinedName() {
-		if n.Name == "_xlnm.Print_Titles" && n.Scope == sheet && n.RefersTo == "'"+strings.ReplaceAll(sheet, "'", "''")+"'!$1:$1" {
+		if n.Name == "_xlnm.Print_Titles" && n.Scope == sheet && n.RefersTo == firstRow {
 			titles++
 		}
 	}
@@ -84,25 +85,26 @@ func printsWell(t *testing.T, what string, f *excelize.File, sheet string) {
 	}
 }
 
-func TestAWideTableLiesDown(t *testing.T) {
+func TestXLSX_WideTableIsLandscape(t *testing.T) {
 	t.Parallel()
 	for columns, want := range map[int]string{3: "portrait", 8: "landscape"} {
 		table := paper.Table{Columns: make([]paper.Column, columns), Rows: [][]string{make([]string, columns)}}
 		for i := range columns {
 			table.Columns[i].Title, table.Rows[0][i] = "Đơn vị", "Vụ Tổ chức cán bộ"
 		}
-		f := opened(t, paper.Document{Body: []paper.Block{table}})
+		f := openAsWorkbook(t, paper.Document{Body: []paper.Block{table}})
 		if layout, err := f.GetPageLayout(f.GetSheetName(0)); err != nil || *layout.Orientation != want {
 			t.Errorf("%d columns: %v, %v", columns, *layout.Orientation, err)
 		}
 	}
 }
 
-// What a sheet is called may have signs of its own in the reference to its rows.
-func TestThePrintedTitlesOfASheetWithAnApostrophe(t *testing.T) {
+// An apostrophe in a worksheet name must be escaped in the reference to its
+// title row.
+func TestXLSX_PrintTitlesEscapeApostrophe(t *testing.T) {
 	t.Parallel()
-	f := opened(t, paper.Document{Body: []paper.Block{paper.Table{
+	f := openAsWorkbook(t, paper.Document{Body: []paper.Block{paper.Table{
 		Caption: "L'Oréal's", Columns: []paper.Column{{Title: "a"}}, Rows: [][]string{{"x"}},
 	}}})
-	printsWell(t, "apostrophe", f, f.GetSheetName(0))
+	checkPrintSetup(t, "apostrophe", f, f.GetSheetName(0))
 }

@@ -17,8 +17,8 @@ import (
 	"thuky/meeting/paper"
 )
 
-// opened writes the tables of d as a workbook and opens it.
-func opened(t *testing.T, d paper.Document) *excelize.File {
+// openAsWorkbook writes the tables of d as a workbook and opens it.
+func openAsWorkbook(t *testing.T, d paper.Document) *excelize.File {
 	t.Helper()
 	var b bytes.Buffer
 	if err := XLSX(&b, d); err != nil {
@@ -32,19 +32,20 @@ func opened(t *testing.T, d paper.Document) *excelize.File {
 	return f
 }
 
-func TestAWorkbookHasASheetForEachTable(t *testing.T) {
+func TestXLSX_OneWorksheetPerTable(t *testing.T) {
 	t.Parallel()
-	f := opened(t, minutes())
-	if got, want := f.GetSheetList(), []string{"…tham dự có quyền biểu quyết", "…tặng Cờ thi đua Ngành Tư pháp"}; !slices.Equal(got, want) {
+	f := openAsWorkbook(t, sampleMinutes())
+	want := []string{"…tham dự có quyền biểu quyết", "…tặng Cờ thi đua Ngành Tư pháp"}
+	if got := f.GetSheetList(); !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
 	for i, sheet := range f.GetSheetList() {
-		table := dataTables(minutes())[i]
+		table := dataTables(sampleMinutes())[i]
 		rows, err := f.GetRows(sheet, excelize.Options{RawCellValue: true})
 		if err != nil || len(rows) != len(table.Rows)+1 {
 			t.Fatalf("%d rows, %v", len(rows), err)
 		}
-		if !slices.Equal(rows[0], titles(table.Table)) || rows[1][1] != table.Rows[0][1] {
+		if !slices.Equal(rows[0], columnTitles(table.Table)) || rows[1][1] != table.Rows[0][1] {
 			t.Errorf("%q", rows[:2])
 		}
 		panes, err := f.GetPanes(sheet)
@@ -55,11 +56,12 @@ func TestAWorkbookHasASheetForEachTable(t *testing.T) {
 			t.Errorf("the names have %v characters, %v", width, err)
 		}
 	}
-	// Numbers are numbers, and look as on paper.
+	// Numbers are stored as numbers, and formatted as in the document.
 	for cell, want := range map[string]string{"A2": "1", "C2": "13", "E3": "0.9231"} {
 		got, err := f.GetCellValue(f.GetSheetName(1), cell, excelize.Options{RawCellValue: true})
 		kind, err2 := f.GetCellType(f.GetSheetName(1), cell)
-		if err := errors.Join(err, err2); err != nil || got != want || kind != excelize.CellTypeNumber && kind != excelize.CellTypeUnset {
+		numeric := kind == excelize.CellTypeNumber || kind == excelize.CellTypeUnset
+		if err := errors.Join(err, err2); err != nil || got != want || !numeric {
 			t.Errorf("%s is %q of type %v, %v", cell, got, kind, err)
 		}
 	}
@@ -68,31 +70,36 @@ func TestAWorkbookHasASheetForEachTable(t *testing.T) {
 	}
 }
 
-func TestAWorkbookRunsNothing(t *testing.T) {
+func TestXLSX_StoresFormulasAsText(t *testing.T) {
 	t.Parallel()
-	f := opened(t, paper.Document{Body: []paper.Block{hostileTable()}})
+	f := openAsWorkbook(t, paper.Document{Body: []paper.Block{hostileTable()}})
 	sheet := f.GetSheetName(0)
-	for i, s := range hostile {
+	for i, s := range hostileCells {
 		cell, err := excelize.CoordinatesToCellName(1, i+2)
 		if err != nil {
 			t.Fatal(err)
 		}
 		formula, err := f.GetCellFormula(sheet, cell)
 		value, err2 := f.GetCellValue(sheet, cell)
-		if err := errors.Join(err, err2); err != nil || formula != "" || value != clean(s) {
+		if err := errors.Join(err, err2); err != nil || formula != "" || value != cleanText(s) {
 			t.Errorf("%q is %q, formula %q, %v", s, value, formula, err)
 		}
 		id, err := f.GetCellStyle(sheet, cell)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if style, err := f.GetStyle(id); err != nil || (style.NumFmt != 49 && (style.CustomNumFmt == nil || *style.CustomNumFmt != "@")) {
-			t.Errorf("%q is not of the format of text: %+v, %v", s, style, err)
+		style, err := f.GetStyle(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		customText := style.CustomNumFmt != nil && *style.CustomNumFmt == "@"
+		if style.NumFmt != 49 && !customText {
+			t.Errorf("%q does not have the Text format: %+v", s, style)
 		}
 	}
 }
 
-func TestSheetsHaveNamesThatExcelTakes(t *testing.T) {
+func TestXLSX_WorksheetNamesAreValid(t *testing.T) {
 	t.Parallel()
 	var body []paper.Block
 	for i, caption := range []string{
@@ -103,12 +110,12 @@ func TestSheetsHaveNamesThatExcelTakes(t *testing.T) {
 			Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", i+1)}},
 		})
 	}
-	if got := opened(t, paper.Document{Body: body}).GetSheetList(); len(got) != len(body) {
+	if got := openAsWorkbook(t, paper.Document{Body: body}).GetSheetList(); len(got) != len(body) {
 		t.Errorf("%q", got)
 	}
 }
 
-func TestSheetsAreNamedAfterWhatTheyHold(t *testing.T) {
+func TestXLSX_NamesWorksheetsAfterContent(t *testing.T) {
 	t.Parallel()
 	rows := 0
 	table := func(caption string) paper.Table {
@@ -144,7 +151,7 @@ func TestSheetsAreNamedAfterWhatTheyHold(t *testing.T) {
 			},
 		},
 	} {
-		f := opened(t, c.d)
+		f := openAsWorkbook(t, c.d)
 		if got := f.GetSheetList(); !slices.Equal(got, c.want) {
 			t.Errorf("%q", got)
 		}
@@ -154,10 +161,10 @@ func TestSheetsAreNamedAfterWhatTheyHold(t *testing.T) {
 	}
 }
 
-func TestTheWorkbookIsTheSameEveryTime(t *testing.T) {
+func TestXLSX_IsReproducible(t *testing.T) {
 	t.Parallel()
 	var one, two bytes.Buffer
-	if err := errors.Join(XLSX(&one, minutes()), XLSX(&two, minutes())); err != nil {
+	if err := errors.Join(XLSX(&one, sampleMinutes()), XLSX(&two, sampleMinutes())); err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(one.Bytes(), two.Bytes()) {
@@ -165,38 +172,40 @@ func TestTheWorkbookIsTheSameEveryTime(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoWorkbook(t *testing.T) {
+func TestXLSX_ReportsErrorsAndTruncatesLongCell(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	if err := XLSX(&b, proposal()); !errors.Is(err, ErrNoTable) || b.Len() > 0 {
+	if err := XLSX(&b, sampleProposal()); !errors.Is(err, ErrNoTable) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
 	if err := XLSX(&b, paper.Document{Body: []paper.Block{paper.Table{}}}); !errors.Is(err, ErrColumns) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
-	if err := XLSX(&narrow{room: 100}, minutes()); !errors.Is(err, errFull) {
+	if err := XLSX(&limitedWriter{capacity: 100}, sampleMinutes()); !errors.Is(err, errFull) {
 		t.Errorf("%v", err)
 	}
 	long := paper.Table{Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("ư", 40_000)}}}
-	if got, err := opened(t, paper.Document{Body: []paper.Block{long}}).GetCellValue("Bảng 1", "A2"); err != nil || !strings.HasSuffix(got, "ư…") {
+	got, err := openAsWorkbook(t, paper.Document{Body: []paper.Block{long}}).GetCellValue("Bảng 1", "A2")
+	if err != nil || !strings.HasSuffix(got, "ư…") {
 		t.Errorf("%v", err)
 	}
 }
 
-func TestLibreOfficeOpensTheWorkbook(t *testing.T) {
+func TestXLSX_OpensInLibreOffice(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	if err := XLSX(&b, minutes()); err != nil {
+	if err := XLSX(&b, sampleMinutes()); err != nil {
 		t.Fatal(err)
 	}
-	got := converted(t, "bang.xlsx", b.Bytes(), "csv")
+	got := convertWithLibreOffice(t, "bang.xlsx", b.Bytes(), "csv")
 	if !strings.Contains(got, "STT,Đơn vị,Đại diện,Có mặt\n1,Văn phòng Bộ,Nguyễn Trần Phương Thảo Nguyên,x\n") {
 		t.Errorf("LibreOffice reads\n%.500s", got)
 	}
 }
 
-// converted lets LibreOffice turn a file into another format. It skips the test where LibreOffice is missing.
-func converted(t *testing.T, name string, file []byte, to string) string {
+// convertWithLibreOffice converts a file to another format and returns the
+// result. It skips the test without -long, or if LibreOffice is missing.
+func convertWithLibreOffice(t *testing.T, name string, file []byte, to string) string {
 	t.Helper()
 	if !*fixture.Long {
 		t.Skip("not tried without -long: LibreOffice takes seconds")
@@ -223,7 +232,7 @@ func converted(t *testing.T, name string, file []byte, to string) string {
 }
 
 func BenchmarkXLSX100000Rows(b *testing.B) {
-	d := paper.Document{Body: []paper.Block{many(100_000)}}
+	d := paper.Document{Body: []paper.Block{ballotLogTable(100_000)}}
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := XLSX(io.Discard, d); err != nil {
@@ -232,12 +241,13 @@ func BenchmarkXLSX100000Rows(b *testing.B) {
 	}
 }
 
-// BenchmarkXLSX100000RowsPeak reports how far the heap rises above the Document itself until the file is written.
+// BenchmarkXLSX100000RowsPeak reports the peak heap growth during rendering,
+// excluding the Document itself.
 func BenchmarkXLSX100000RowsPeak(b *testing.B) {
-	d := paper.Document{Body: []paper.Block{many(100_000)}}
+	d := paper.Document{Body: []paper.Block{ballotLogTable(100_000)}}
 	var rise float64
 	for b.Loop() {
-		rise = max(rise, risen(func() {
+		rise = max(rise, peakHeapGrowthMB(func() {
 			if err := XLSX(io.Discard, d); err != nil {
 				b.Fatal(err)
 			}

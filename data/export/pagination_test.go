@@ -10,9 +10,10 @@ import (
 	"thuky/meeting/paper"
 )
 
-// keeping is a Document of what must not be parted, each thing after so many lines that it comes to stand at every
-// height of a page, and the marks that must stand together.
-func keeping() (d paper.Document, together [][]string) {
+// paginationCases returns a Document with groups of blocks that must stay on
+// one page, and the markers in each group. It repeats the groups after
+// different numbers of lines, so that a page break falls at every position.
+func paginationCases() (d paper.Document, together [][]string) {
 	d = paper.Document{File: "giu-lien"}
 	for n := 22; n <= 36; n++ { // a page holds about thirty lines
 		mark := func(s string) string { return fmt.Sprintf("[%d%s]", n, s) }
@@ -30,8 +31,8 @@ func keeping() (d paper.Document, together [][]string) {
 				paper.Heading{Level: 3, Text: mark("c")},
 				paper.Text(mark("d") + ":"), paper.Dash(mark("e")),
 			},
-			{paper.Text(mark("f") + ":"), paper.Table{Columns: head("g"), Rows: rows("h", smallTable)}},
-			{paper.Table{Columns: head("k"), Rows: rows("l", smallTable+3)}},
+			{paper.Text(mark("f") + ":"), paper.Table{Columns: head("g"), Rows: rows("h", smallTableRows)}},
+			{paper.Table{Columns: head("k"), Rows: rows("l", smallTableRows+3)}},
 		} {
 			for range n {
 				d.Body = append(d.Body, paper.Text("Một dòng."))
@@ -39,7 +40,7 @@ func keeping() (d paper.Document, together [][]string) {
 			d.Body = append(append(d.Body, blocks...), paper.Break{})
 		}
 		small := []string{mark("f"), mark("g")}
-		for i := range smallTable {
+		for i := range smallTableRows {
 			small = append(small, mark(fmt.Sprint("h", i+1)))
 		}
 		together = append(together, []string{mark("a"), mark("b"), mark("c"), mark("d"), mark("e")}, small,
@@ -49,8 +50,8 @@ func keeping() (d paper.Document, together [][]string) {
 	return d, together
 }
 
-// parted complains of marks of one group that stand on different pages.
-func parted(t *testing.T, pages []string, together [][]string) {
+// checkOnSamePage checks that all markers of each group are on one page.
+func checkOnSamePage(t *testing.T, pages []string, together [][]string) {
 	t.Helper()
 	for _, marks := range together {
 		home := slices.IndexFunc(pages, func(p string) bool { return strings.Contains(p, marks[0]) })
@@ -65,33 +66,34 @@ func parted(t *testing.T, pages []string, together [][]string) {
 	}
 }
 
-func TestNoPageOfThePDFEndsWithALead(t *testing.T) {
+func TestPDF_KeepsRelatedBlocksTogether(t *testing.T) {
 	t.Parallel()
-	d, together := keeping()
+	d, together := paginationCases()
 	var pages []string
-	for p := range strings.SplitSeq(string(sheets(t, d)), "endstream") {
-		pages = append(pages, said([]byte(p)))
+	for p := range strings.SplitSeq(string(uncompressedPDF(t, d)), "endstream") {
+		pages = append(pages, extractPDFText([]byte(p)))
 	}
-	parted(t, pages, together)
-	// The head stands above the rows wherever a table goes on.
+	checkOnSamePage(t, pages, together)
+	// A table repeats its header on each page that it continues on.
 	for _, p := range pages {
 		for n := 22; n <= 36; n++ {
 			if strings.Contains(p, fmt.Sprintf("[%dl9]", n)) && !strings.Contains(p, fmt.Sprintf("[%dk]", n)) {
-				t.Errorf("after %d lines a table goes on without its head", n)
+				t.Errorf("after %d lines, a table continues without its header", n)
 			}
 		}
 	}
 }
 
-func TestNoPageOfTheDOCXEndsWithALead(t *testing.T) {
+func TestDOCX_KeepsRelatedBlocksTogether(t *testing.T) {
 	t.Parallel()
-	d, together := keeping()
-	dir := printed(t, []paper.Document{d})
-	parted(t, strings.Split(pdftotext(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f"), together)
+	d, together := paginationCases()
+	dir := printWithLibreOffice(t, []paper.Document{d})
+	checkOnSamePage(t, strings.Split(pdftotext(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f"), together)
 }
 
-// Without LibreOffice: which paragraphs the DOCX keeps with the next.
-func TestTheDOCXKeepsALeadWithWhatFollows(t *testing.T) {
+// This checks the keepNext properties directly, so it does not need
+// LibreOffice.
+func TestDOCX_SetsKeepNext(t *testing.T) {
 	t.Parallel()
 	row := func(s string) []string { return []string{s} }
 	d := paper.Document{Body: []paper.Block{
@@ -116,9 +118,9 @@ func TestTheDOCXKeepsALeadWithWhatFollows(t *testing.T) {
 		},
 	}}
 	var kept []string
-	for _, p := range tree(t, d, "word/document.xml").all("p") {
-		if len(p.all("keepNext")) > 0 {
-			kept = append(kept, words(p))
+	for _, p := range parseDOCXPart(t, d, "word/document.xml").findAll("p") {
+		if len(p.findAll("keepNext")) > 0 {
+			kept = append(kept, textContent(p))
 		}
 	}
 	want := []string{"Từ 15 giờ.", "Giữ.", "Ý kiến:", "- một:", "…………", "…", "Bảng:", "r1", "r2", "s1", "s6"}
@@ -127,36 +129,38 @@ func TestTheDOCXKeepsALeadWithWhatFollows(t *testing.T) {
 	}
 }
 
-func TestATableTooHighToMoveIsBroken(t *testing.T) {
+func TestRowKeepFlags_SplitsTallTable(t *testing.T) {
 	t.Parallel()
 	high := paper.Table{Columns: []paper.Column{{}}, Rows: make([][]string, 4), Tall: 12}
 	for i := range high.Rows {
 		high.Rows[i] = []string{"x"}
 	}
-	if got := rowsStay(high, pageOf(paper.Document{}), false); !slices.Equal(got, []bool{true, false, true, false}) {
+	page := pageLayoutOf(paper.Document{})
+	if got := rowKeepFlags(high, page, false); !slices.Equal(got, []bool{true, false, true, false}) {
 		t.Errorf("%v", got)
 	}
 	low := high
 	low.Tall = 0
-	if got := rowsStay(low, pageOf(paper.Document{}), false); !slices.Equal(got, []bool{true, true, true, false}) {
+	if got := rowKeepFlags(low, page, false); !slices.Equal(got, []bool{true, true, true, false}) {
 		t.Errorf("%v", got)
 	}
-	// Signatures take the last two rows along, not the table.
-	if got := rowsStay(low, pageOf(paper.Document{}), true); !slices.Equal(got, []bool{true, false, true, true}) {
+	// The signatures stay with the last two rows, not with the whole table.
+	if got := rowKeepFlags(low, page, true); !slices.Equal(got, []bool{true, false, true, true}) {
 		t.Errorf("%v", got)
 	}
 }
 
-// Who signs the minutes of a count written by hand has the whole conclusion on the page of the signatures.
-func TestTheBlankMinutesOfACountEndWithTheirConclusion(t *testing.T) {
+// In vote-count minutes that are filled in by hand, the whole conclusion is on
+// the page with the signatures.
+func TestPDF_BlankCountKeepsConclusionWithSignatures(t *testing.T) {
 	t.Parallel()
 	seen := 0
-	for _, d := range demoPapers() {
+	for _, d := range demoDocuments() {
 		if !strings.HasPrefix(d.File, "bien-ban-kiem-phieu-de-trong") {
 			continue
 		}
 		seen++
-		pages := laidOut(t, d)
+		pages := pdfPageTexts(t, d)
 		for _, what := range []string{"Kết luận", "Bằng phiếu", "Việc kiểm phiếu kết thúc", "TỔ TRƯỞNG"} {
 			if !strings.Contains(pages[len(pages)-1], what) {
 				t.Errorf("%s: not on the last page of %d: %s", d.File, len(pages), what)
@@ -164,18 +168,18 @@ func TestTheBlankMinutesOfACountEndWithTheirConclusion(t *testing.T) {
 		}
 	}
 	if seen == 0 {
-		t.Error("no such paper")
+		t.Error("the demo has no blank vote-count minutes")
 	}
 }
 
-func TestWhatStaysWithTheEndOfAPaperAndWithLinesToWriteOn(t *testing.T) {
+func TestKeepWithNextFlags_ClosingAndHandwritingLines(t *testing.T) {
 	t.Parallel()
 	d := paper.Document{Signatures: make([]paper.Signature, 1), Body: []paper.Block{
 		paper.Text("Trước."), paper.Text("Kết luận, theo thứ tự số phiếu."), paper.Text("……"), paper.Dash("một"),
 		paper.Dash("hai"),
 		paper.Text("Hết."),
 	}}
-	if got := staysWithNext(d); !slices.Equal(got, []bool{false, true, true, false, true, true}) {
+	if got := keepWithNextFlags(d); !slices.Equal(got, []bool{false, true, true, false, true, true}) {
 		t.Errorf("%v", got)
 	}
 }

@@ -1,0 +1,68 @@
+package export
+
+import (
+	"slices"
+
+	"thuky/meeting/paper"
+)
+
+// sheetBottomMargin is the bottom margin, in millimetres, of a page that is cut
+// into ballot papers. It is smaller than their own margin, so that the width of
+// an extra border or two does not push them onto the next page.
+const sheetBottomMargin = paper.SheetEdge - 4
+
+// isCutOrFolded reports whether the pages of d are cut into ballot papers or
+// folded into name plates. Such pages are printed almost to their edges.
+func isCutOrFolded(d paper.Document) bool {
+	return hasBlock[paper.Sheet](d) || hasBlock[paper.Plate](d)
+}
+
+// hasBlock reports whether the body of d has a block of type B.
+func hasBlock[B paper.Block](d paper.Document) bool {
+	return slices.ContainsFunc(d.Body, func(b paper.Block) bool { _, ok := b.(B); return ok })
+}
+
+// showsDraftMark reports whether the renderer prints the draft mark on the
+// pages of d. Ballot papers that are cut apart carry their own mark.
+func showsDraftMark(d paper.Document) bool { return d.Draft && !isCutOrFolded(d) }
+
+// ballotLayout returns the layout for the ballot paper in the given column and
+// row of s, counted from 0. Its margins cover all of the page except that
+// ballot paper's text area.
+func (p pageLayout) ballotLayout(s paper.Sheet, column, row int) pageLayout {
+	width, height := p.width/float64(s.Across), p.height/float64(s.Down)
+	p.left, p.top = float64(column)*width+paper.SheetEdge, float64(row)*height+paper.SheetEdge
+	p.right, p.bottom = p.width-float64(column+1)*width+paper.SheetEdge, p.height-float64(row+1)*height+paper.SheetEdge
+	return p
+}
+
+// cutPositions returns the parts+1 boundaries that divide length millimetres
+// into equal parts. The first and last are moved in to the edges of the
+// printable area.
+func cutPositions(length float64, parts int) []float64 {
+	positions := make([]float64, parts+1)
+	for i := range positions {
+		positions[i] = length * float64(i) / float64(parts)
+	}
+	positions[0], positions[parts] = paper.SheetEdge, length-paper.SheetEdge
+	return positions
+}
+
+// flattenSheets returns body with each paper.Sheet replaced by the blocks of
+// one of its ballot papers.
+func flattenSheets(body []paper.Block) []paper.Block {
+	var blocks []paper.Block
+	for _, b := range body {
+		if s, ok := b.(paper.Sheet); ok {
+			blocks = append(blocks, s.Paper...)
+		} else {
+			blocks = append(blocks, b)
+		}
+	}
+	return blocks
+}
+
+// ballotCopies returns the blocks of each ballot paper on the printed page s.
+func ballotCopies(s paper.Sheet) [][]paper.Block {
+	return slices.Repeat([][]paper.Block{s.Paper}, s.Across*s.Down)
+}

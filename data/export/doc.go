@@ -1,0 +1,23 @@
+// Package export writes a meeting's documents and data to files.
+//
+// [Office.Meeting] exports a whole meeting to a folder. The other functions
+// each write one format:
+//
+//   - [DOCX], [PDF], [HTML] and [Markdown] render a [paper.Document].
+//   - [XLSX] and [CSV] write a document's tables.
+//   - [JSON] writes all of a meeting's [Data].
+//   - [Calendar] writes a meeting as an iCalendar entry.
+//
+// Every rendering of a whole document has the same words in the same order as
+// [Text]. Vietnamese documents follow Decree 30 (NĐ 30/2020/NĐ-CP, Phụ lục I),
+// which prescribes the layout of official documents, as far as the format
+// allows. Package paper decides the wording. A renderer sees only the Document,
+// never the meeting or the document's type.
+//
+// Each format has an entry in the formats table, and source files that start
+// with its name. The typography files define each country's page and styles.
+// layout.go and closing.go arrange the text around a document's body.
+//
+// The package may import the meeting packages and the file helpers data/disk,
+// data/fault and data/regular. It must not import tui.
+package export

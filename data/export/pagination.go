@@ -1,0 +1,125 @@
+package export
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/paper"
+)
+
+// keepWithNextFlags reports, for each block in the body of d, whether it must
+// be on the same page as the next. That applies to:
+//
+//   - a heading, and the paragraph that opens its section, such as the time at
+//     which an agenda item began;
+//   - an introduction that ends with a colon;
+//   - a line for handwriting, and the prompt before it;
+//   - the last two blocks before the signatures, so that nobody signs a page
+//     that only says when the meeting ended.
+func keepWithNextFlags(d paper.Document) []bool {
+	keep := make([]bool, len(d.Body))
+	for i, b := range d.Body {
+		if i == len(d.Body)-1 {
+			keep[i] = len(d.Signatures) > 0
+			continue
+		}
+		nextParagraph, nextIsParagraph := d.Body[i+1].(paper.Paragraph)
+		endsBody := i == len(d.Body)-2 && nextIsParagraph && len(d.Signatures) > 0
+		switch b := b.(type) {
+		case paper.Heading:
+			keep[i] = true
+		case paper.Paragraph:
+			byHand := isHandwritingLine(b.Runs) || isHandwritingLine(nextParagraph.Runs)
+			opensSection := i > 0 && isSectionOpener(d.Body[i-1], d.Body[i+1])
+			keep[i] = endsBody || byHand || introducesBlock(b.Runs, d.Body[i+1]) || opensSection
+		case paper.Table:
+			beforeBlankTable := i == len(d.Body)-2 && isSmallBlankTable(d.Body[i+1]) && len(d.Signatures) > 0
+			keep[i] = endsBody || beforeBlankTable
+		case paper.Item:
+			keep[i] = endsBody || introducesBlock(b.Runs, d.Body[i+1])
+		}
+	}
+	return keep
+}
+
+// isSmallBlankTable reports whether b is a small table whose rows are empty
+// apart from their numbers.
+func isSmallBlankTable(b paper.Block) bool {
+	t, ok := b.(paper.Table)
+	filled := func(row []string) bool { return len(row) < 2 || hasNonBlankCell(row[1:]) }
+	return ok && len(t.Rows) <= smallTableRows && !slices.ContainsFunc(t.Rows, filled)
+}
+
+// introducesBlock reports whether runs end with a colon that introduces next,
+// such as a list, a table or a quotation.
+func introducesBlock(runs []paper.Run, next paper.Block) bool {
+	return strings.HasSuffix(strings.TrimSpace(plainText(runs)), ":") && isContentBlock(next)
+}
+
+// isContentBlock reports whether b is a paragraph, a list item or a table.
+func isContentBlock(b paper.Block) bool {
+	switch b.(type) {
+	case paper.Paragraph, paper.Item, paper.Table:
+		return true
+	}
+	return false
+}
+
+// isHandwritingLine reports whether runs form only a dotted line to write on.
+// Several such lines hold one statement, which must be on the same page as the
+// signature below it.
+func isHandwritingLine(runs []paper.Run) bool {
+	s := plainText(runs)
+	return s != "" && strings.Trim(s, "…") == ""
+}
+
+// isSectionOpener reports whether the block between previous and next is the
+// first in its section, and is followed by more content or by a subheading.
+func isSectionOpener(previous, next paper.Block) bool {
+	heading, ok := previous.(paper.Heading)
+	nextHeading, isHeading := next.(paper.Heading)
+	isSubheading := isHeading && nextHeading.Level > heading.Level
+	return ok && (isContentBlock(next) || isSubheading)
+}
+
+// smallTableRows is the most rows that a table can have and still be kept on
+// one page.
+const smallTableRows = 6
+
+// rowKeepFlags reports, for each row of t, whether it must be on the same page
+// as the next. A small table is not split unless it is too tall to move. Other
+// tables have at least two rows on their first and last pages. If keepLast is
+// true, the last row stays with the signatures after the table. They then take
+// two rows with them to a new page, never the whole table.
+func rowKeepFlags(t paper.Table, p pageLayout, keepLast bool) []bool {
+	keep := make([]bool, len(t.Rows))
+	textHeight := mmToPoints(p.height - p.top - p.bottom)
+	unsplit := !keepLast && len(t.Rows) <= smallTableRows && estimateTableHeight(t, p) < textHeight*2/3
+	for i := range keep {
+		keep[i] = unsplit || i == 0 || i == len(keep)-2
+	}
+	if len(keep) > 0 {
+		keep[len(keep)-1] = keepLast
+	}
+	return keep
+}
+
+// estimateTableHeight returns the approximate height of t in a DOCX, in points.
+func estimateTableHeight(t paper.Table, p pageLayout) float64 {
+	_, cell := p.tableStyles(t)
+	size := float64(cell.size)
+	widths := columnWidths(t.Columns, mmToTwips(p.textWidth()))
+	height := func(cells []string, f fontMetrics, minLines float64) float64 {
+		lines := max(minLines, 1)
+		for i, s := range cells {
+			n, _ := f.measureWrapped(cleanText(s), size, float64(widths[i])/twipsPerPoint-2*cellPaddingX)
+			lines = max(lines, float64(n))
+		}
+		return lines*pdfLineHeight*size + 2*cellPaddingY + borderWidth
+	}
+	sum := height(columnTitles(t), timesBold, 0)
+	for _, row := range t.Rows {
+		sum += height(row, timesRegular, t.Tall)
+	}
+	return sum
+}

@@ -6,8 +6,9 @@ import (
 	"thuky/meeting"
 )
 
-// Clock makes the demo's clock run on the day of its meeting: it starts five minutes before the planned
-// beginning, or where the record of the one begun ends, and goes on as fast as now does.
+// Clock returns a clock that runs on the day of the demo meeting m, at the same
+// rate as now. It starts five minutes before the planned start, or at the last
+// event of m if that is later.
 func Clock(m *meeting.Meeting, now func() time.Time) func() time.Time {
 	start := m.Info.Start.Add(-5 * time.Minute)
 	if last := m.Head().At; last.After(start) {

@@ -7,25 +7,28 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Step is something that happened at the conference, and when.
+// Step is the payload of one event of a demo meeting, and the time at which it
+// occurred.
 type Step struct {
 	At   time.Time
 	Body meeting.Body
 }
 
-// Setup is the conference before it begins.
+// Setup returns the setup from which the conference is created.
 func (c Conference) Setup() meeting.Setup {
 	return Record(c.ID()).steps()[0].Body.(meeting.Created).Setup
 }
 
-// Course is the conference as it went, in order: every step may be entered into a Meeting set up by Planned.
+// Course returns the steps of the conference after its creation, in order. They
+// can be recorded in a meeting created from [Conference.Setup].
 func (c Conference) Course() []Step { return Record(c.ID()).steps()[1:] }
 
-// steps are what was entered, from the set-up on.
+// steps returns the input that produced each event of r, starting with its
+// creation.
 func (r Record) steps() []Step {
 	events, err := r.Finished()
 	if err != nil {
-		panic(err) // the record is part of the program
+		panic(err) // the record is embedded, so this is a bug
 	}
 	steps := make([]Step, len(events))
 	for i, e := range events {
@@ -34,7 +37,7 @@ func (r Record) steps() []Step {
 			panic(err)
 		}
 		if opened, ok := body.(meeting.RoundOpened); ok && opened.Title != "" {
-			opened.Rule, opened.Candidates = nil, nil // the meeting gives them
+			opened.Rule, opened.Candidates = nil, nil // the meeting fills these in
 			body = opened
 		}
 		steps[i] = Step{At: e.Occurred, Body: body}
@@ -42,8 +45,8 @@ func (r Record) steps() []Step {
 	return steps
 }
 
-// Setup is the Vietnamese conference before it begins.
+// Setup returns [Conference.Setup] for the Vietnamese conference.
 func Setup() meeting.Setup { return Conference(lang.Vietnamese).Setup() }
 
-// Course is the Vietnamese conference as it went.
+// Course returns [Conference.Course] for the Vietnamese conference.
 func Course() []Step { return Conference(lang.Vietnamese).Course() }

@@ -1,49 +1,59 @@
-// Package demo holds two meetings to try the program with. The annual meeting of a club is made up from beginning to end.
+// Package demo provides two sample meetings for trying the program. A [Record]
+// identifies one and returns its events.
 //
-// The conference is a real one: that at which Cụm thi đua số 1 of the units of the Ministry of
-// Justice closed the year 2020, on 18 December 2020, as the newspaper Pháp luật Việt Nam reported it. The units, the offices, the
-// two titles and the outcome are those of the report. What it does not tell (counts, scores, attendance, nominations, speeches,
-// times, the place) is made up, and Info.Notice says so on every paper; so are the quorum, the rules and the text of the pledge,
-// since the cluster's own are not public. No person is invented: who is not named in the report is known by the office alone. It is
-// told in Vietnamese and in English, with the English names that the Ministry itself uses for its units, where there are any.
+// [Club] is the annual meeting of an invented club.
 //
-// The package knows no database: it gives events, and others store them.
+// [Conference] is based on a real meeting: the year-end conference of emulation
+// cluster 1 (Cụm thi đua số 1) of the Ministry of Justice on 18 December 2020,
+// as reported by the newspaper Pháp luật Việt Nam. The members, offices, two
+// awards and outcome come from that report. The counts, scores, attendance,
+// nominations, speeches, times and venue are invented, and Info.Notice says so
+// on every document. The quorum, rules and pledge are invented too, because the
+// real ones are not public. No person is invented: anyone that the report does
+// not name appears only by office. The English version uses the Ministry's own
+// English names for its departments if they exist.
+//
+// The package returns events for others to store. It imports only the meeting
+// packages, and never uses a database.
 package demo
 
 import "thuky/meeting/lang"
 
-// ID is the meeting's identity in a database, in Vietnamese.
+// ID is the meeting ID of the Vietnamese conference.
 const ID = "demo-2020"
 
-// Record is a demo by its identity in a database.
+// Record identifies a demo meeting by its meeting ID.
 type Record string
 
-// Club is the annual meeting of a garden club that does not exist. It is held in English.
+// Club is the annual meeting of a fictional garden club, in English.
 const Club Record = "demo-annual"
 
-// Kinds are the keys of the kinds of meeting of which there is a demo, first the one that a speaker of l knows.
+// Kinds returns the keys of the meeting types that have a demo. The type most
+// familiar to a speaker of l comes first.
 func Kinds(l lang.Lang) []string {
 	if l == lang.Vietnamese {
-		return []string{conference, annual}
+		return []string{conferenceKey, annualKey}
 	}
-	return []string{annual, conference}
+	return []string{annualKey, conferenceKey}
 }
 
-const conference, annual = "year-end", "annual"
+const conferenceKey, annualKey = "year-end", "annual"
 
-// Of is the demo of a kind, for a speaker of l: the conference, unless the kind is the club's.
+// Of returns the demo for a meeting type: [Club] for "annual", and otherwise
+// the conference in language l.
 func Of(kind string, l lang.Lang) Record {
-	if kind == annual {
+	if kind == annualKey {
 		return Club
 	}
 	return Record(Conference(l).ID())
 }
 
-// Conference is the conference as told in one language: Conference(lang.English). What happens, when, and how the votes go is
-// the same in each.
+// Conference is the year-end conference in one language, such as
+// Conference(lang.English). The events, times and votes are the same in every
+// language.
 type Conference lang.Lang
 
-// ID is the meeting's identity in a database: "demo-2020", "demo-2020-en".
+// ID returns the meeting ID of c: "demo-2020" or "demo-2020-en".
 func (c Conference) ID() string {
 	if l := lang.Lang(c); l != lang.Vietnamese {
 		return ID + "-" + l.String()
@@ -51,7 +61,7 @@ func (c Conference) ID() string {
 	return ID
 }
 
-// Is reports whether a meeting is a demo, in whichever language.
+// Is reports whether id is the meeting ID of a demo, in any language.
 func Is(id string) bool {
 	for l := range lang.Codes() {
 		if id == Conference(l).ID() {

@@ -14,9 +14,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-var update = flag.Bool("update", false, "write the goldens anew")
+var update = flag.Bool("update", false, "rewrite the golden files")
 
-func TestUnitsAreThoseOfTheReport(t *testing.T) {
+func TestSetup_MembersMatchNewspaperReport(t *testing.T) {
 	want := []string{
 		"Văn phòng Bộ", "Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật dân sự - kinh tế", "Vụ Tổ chức cán bộ",
 		"Vụ Các vấn đề chung về xây dựng pháp luật", "Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế",
@@ -36,13 +36,14 @@ func TestUnitsAreThoseOfTheReport(t *testing.T) {
 	}
 }
 
-func TestReadyToBegin(t *testing.T) {
+func TestPlanned_IsReadyToStart(t *testing.T) {
 	events, err := Planned()
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := fold(t, events)
-	if m.Phase() != meeting.Planned || len(m.Items) != 13 || len(m.Titles) != 2 || len(m.With(meeting.HeadTeller, meeting.Teller)) != 3 {
+	m := mustReplay(t, events)
+	tellers := m.With(meeting.HeadTeller, meeting.Teller)
+	if m.Phase() != meeting.Planned || len(m.Items) != 13 || len(m.Titles) != 2 || len(tellers) != 3 {
 		t.Errorf("phase %s, %d items, %d titles", m.Phase(), len(m.Items), len(m.Titles))
 	}
 	if q := m.Quorum(); q.Members != 13 || q.Needed != 9 {
@@ -53,7 +54,7 @@ func TestReadyToBegin(t *testing.T) {
 	}
 	for _, title := range m.Titles {
 		if !strings.Contains(title.Rule.Source, "minh họa") {
-			t.Errorf("the rule of %s passes for real: %q", title.Name, title.Rule.Source)
+			t.Errorf("the rule of %s is not marked as illustrative: %q", title.Name, title.Rule.Source)
 		}
 	}
 	if !strings.HasPrefix(m.Info.Notice, "Số liệu minh họa") {
@@ -61,12 +62,12 @@ func TestReadyToBegin(t *testing.T) {
 	}
 }
 
-func TestTheOutcomeIsThatOfTheReport(t *testing.T) {
+func TestFinished_OutcomeMatchesNewspaperReport(t *testing.T) {
 	events, err := Finished()
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := fold(t, events)
+	m := mustReplay(t, events)
 	if m.Phase() != meeting.Ended || len(m.OpenRounds()) != 0 {
 		t.Errorf("phase %s, %d open rounds", m.Phase(), len(m.OpenRounds()))
 	}
@@ -82,12 +83,16 @@ func TestTheOutcomeIsThatOfTheReport(t *testing.T) {
 	if v := m.Round("ballot-sector").Verdict; v.Invalid != 1 || v.InvalidReasons[tally.ReasonOverMarked] != 1 {
 		t.Errorf("invalid papers: %v", v.InvalidReasons)
 	}
-	if h := m.Heads; h.Head.Name != "Bạch Quốc An" || len(h.Deputies) != 1 || h.Deputies[0].Name != "Phan Anh Tuấn" || h.Number != "" || h.Date != "" {
+	h := m.Heads
+	rightPeople := h.Head.Name == "Bạch Quốc An" && len(h.Deputies) == 1 && h.Deputies[0].Name == "Phan Anh Tuấn"
+	if !rightPeople || h.Number != "" || h.Date != "" {
 		t.Errorf("heads %+v", h)
 	}
-	if m.Present() != 12 || m.Counted(meeting.Excused) != 1 || m.Signed() != 12 || len(m.Directives) != 5 || len(m.Decisions) != 7 {
-		t.Errorf("%d present, %d signed, %d directives, %d decisions", m.Present(), m.Signed(), len(m.Directives),
-			len(m.Decisions))
+	if m.Present() != 12 || m.Counted(meeting.Excused) != 1 || m.Signed() != 12 {
+		t.Errorf("%d present, %d excused, %d signed", m.Present(), m.Counted(meeting.Excused), m.Signed())
+	}
+	if len(m.Directives) != 5 || len(m.Decisions) != 7 {
+		t.Errorf("%d actions, %d decisions", len(m.Directives), len(m.Decisions))
 	}
 	for _, it := range m.Items {
 		if it.State() != meeting.ItemDone {
@@ -96,25 +101,28 @@ func TestTheOutcomeIsThatOfTheReport(t *testing.T) {
 	}
 }
 
-// An honorific is followed by one of the three whom the report names, wherever in the record it stands.
-func TestNobodyIsInvented(t *testing.T) {
+// Every personal name in the record is one of the three in the newspaper
+// report.
+func TestFinished_HasNoInventedNames(t *testing.T) {
 	events, err := Finished()
 	if err != nil {
 		t.Fatal(err)
 	}
 	known := []string{"Bạch Quốc An", "Phan Anh Tuấn", "Phan Chí Hiếu"}
-	named := regexp.MustCompile(`"name":"((?:\p{Lu}\p{Ll}* ){2,3}\p{Lu}\p{Ll}*)"|(?:[ôÔ]ng|[bB]à|[đĐ]ồng chí|Thứ trưởng|Bộ trưởng) ((?:\p{Lu}\p{Ll}+ ?){2,4})`)
+	named := regexp.MustCompile(`"name":"((?:\p{Lu}\p{Ll}* ){2,3}\p{Lu}\p{Ll}*)"` +
+		`|(?:[ôÔ]ng|[bB]à|[đĐ]ồng chí|Thứ trưởng|Bộ trưởng) ((?:\p{Lu}\p{Ll}+ ?){2,4})`)
 	found := 0
 	for _, e := range events {
 		for _, match := range named.FindAllStringSubmatch(string(e.Body), -1) {
-			who := strings.TrimSpace(match[1] + match[2])
-			if found++; !slices.Contains(known, who) && who != "Bộ Tư" { // "Thứ trưởng Bộ Tư pháp"
-				t.Errorf("event %d names %q", e.Seq, who)
+			name := strings.TrimSpace(match[1] + match[2])
+			found++
+			if !slices.Contains(known, name) && name != "Bộ Tư" { // from "Thứ trưởng Bộ Tư pháp"
+				t.Errorf("event %d names %q", e.Seq, name)
 			}
 		}
 	}
 	if found < 10 {
-		t.Errorf("only %d names found: the pattern is blind", found)
+		t.Errorf("only %d names found: the pattern must be missing some", found)
 	}
 	s := Setup()
 	for _, o := range s.Officers {
@@ -124,9 +132,10 @@ func TestNobodyIsInvented(t *testing.T) {
 	}
 }
 
-// What was entered gives the same record today, counted and sealed anew. When the demo changes, keep the old record in
-// testdata: every one ever written must fold.
-func TestTheCourseMakesTheRecord(t *testing.T) {
+// Recording the steps again, with fresh counts and hashes, reproduces the
+// embedded record. When you change a demo, copy its old record to testdata,
+// because every record ever released must still replay.
+func TestSteps_ReproduceRecord(t *testing.T) {
 	for _, c := range []Record{ID, Record(english.ID()), Club} {
 		m := &meeting.Meeting{}
 		var got bytes.Buffer
@@ -147,11 +156,11 @@ func TestTheCourseMakesTheRecord(t *testing.T) {
 			}
 			got.Write(append(e.Encode(), '\n'))
 		}
-		golden(t, filepath.Join("..", string(c)+".jsonl"), got.Bytes())
+		checkGolden(t, filepath.Join("..", string(c)+".jsonl"), got.Bytes())
 	}
 }
 
-func TestEveryRecordEverWrittenFolds(t *testing.T) {
+func TestOldRecords_StillReplay(t *testing.T) {
 	paths, err := filepath.Glob("testdata/*.jsonl")
 	if err != nil || len(paths) == 0 {
 		t.Fatal("no records", err)
@@ -169,13 +178,13 @@ func TestEveryRecordEverWrittenFolds(t *testing.T) {
 			}
 			events = append(events, e)
 		}
-		if m := fold(t, events); m.Phase() != meeting.Ended {
+		if m := mustReplay(t, events); m.Phase() != meeting.Ended {
 			t.Errorf("%s ends %s", path, m.Phase())
 		}
 	}
 }
 
-func fold(t *testing.T, events []meeting.Event) *meeting.Meeting {
+func mustReplay(t *testing.T, events []meeting.Event) *meeting.Meeting {
 	t.Helper()
 	m, err := meeting.Fold(events)
 	if err != nil {
@@ -184,8 +193,8 @@ func fold(t *testing.T, events []meeting.Event) *meeting.Meeting {
 	return m
 }
 
-// golden compares with a file of testdata, byte for byte.
-func golden(t *testing.T, name string, got []byte) {
+// checkGolden compares got with a file in testdata, byte for byte.
+func checkGolden(t *testing.T, name string, got []byte) {
 	t.Helper()
 	path := filepath.Join("testdata", name)
 	if *update {
@@ -198,6 +207,6 @@ func golden(t *testing.T, name string, got []byte) {
 		t.Fatalf("%v (go test -update writes it)", err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Errorf("%s differs (go test -update writes it anew):\n%s", path, got)
+		t.Errorf("%s differs (go test -update rewrites it):\n%s", path, got)
 	}
 }

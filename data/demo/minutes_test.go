@@ -12,36 +12,37 @@ import (
 	"thuky/meeting/paper"
 )
 
-func TestMinutesBeforeDuringAndAfter(t *testing.T) {
-	m := before(t, func(*meeting.Meeting) bool { return true })
-	golden(t, "minutes-planned.txt", []byte(export.Text(paper.Minutes(m))))
+func TestMinutes_Golden(t *testing.T) {
+	m := replayUntil(t, func(*meeting.Meeting) bool { return true })
+	checkGolden(t, "minutes-planned.txt", []byte(export.Text(paper.Minutes(m))))
 
-	m = before(t, func(m *meeting.Meeting) bool {
+	m = replayUntil(t, func(m *meeting.Meeting) bool {
 		r := m.Round("ballot-government")
 		return r != nil && len(r.Papers) == 5
 	})
-	golden(t, "minutes-counting.txt", []byte(export.Text(paper.Minutes(m))))
+	checkGolden(t, "minutes-counting.txt", []byte(export.Text(paper.Minutes(m))))
 
-	m = before(t, func(*meeting.Meeting) bool { return false })
-	golden(t, "minutes-finished.txt", []byte(export.Text(paper.Minutes(m))))
+	m = replayUntil(t, func(*meeting.Meeting) bool { return false })
+	checkGolden(t, "minutes-finished.txt", []byte(export.Text(paper.Minutes(m))))
 	if d := paper.Minutes(m); d.Draft || d.Notice == "" {
 		t.Errorf("draft %v, notice %q", d.Draft, d.Notice)
 	}
 }
 
-func TestPapersOfTheTellers(t *testing.T) {
-	m := before(t, func(*meeting.Meeting) bool { return false })
-	for name, all := range map[string][]paper.Document{"log.txt": paper.Logs(m), "count.txt": paper.Counts(m)} {
-		if len(all) != 2 {
-			t.Fatalf("%s: %d documents for two ballots", name, len(all))
+func TestTellerDocuments_Golden(t *testing.T) {
+	m := replayUntil(t, func(*meeting.Meeting) bool { return false })
+	for name, documents := range map[string][]paper.Document{"log.txt": paper.Logs(m), "count.txt": paper.Counts(m)} {
+		if len(documents) != 2 {
+			t.Fatalf("%s: %d documents for two ballots", name, len(documents))
 		}
-		golden(t, name, []byte(export.Text(all[0])))
+		checkGolden(t, name, []byte(export.Text(documents[0])))
 	}
 }
 
-// At every step the papers of the tellers tell of what has been declared, and of nothing else.
-func TestPapersOfTheTellersAtEveryStep(t *testing.T) {
-	before(t, func(m *meeting.Meeting) bool {
+// At every step, there are tellers' documents for exactly the secret votes that
+// have been declared.
+func TestTellerDocuments_CoverOnlyDeclaredVotes(t *testing.T) {
+	replayUntil(t, func(m *meeting.Meeting) bool {
 		declared := 0
 		for _, r := range m.Rounds {
 			if r.Method.Secret() && r.State == meeting.Declared {
@@ -61,14 +62,16 @@ func TestPapersOfTheTellersAtEveryStep(t *testing.T) {
 	})
 }
 
-// At every step the minutes can be written, in fit words, and what is being counted stays in the tellers' room.
-func TestMinutesAtEveryStep(t *testing.T) {
+// At every step, the minutes are printable and correctly worded, and show an
+// open vote as still in progress.
+func TestMinutes_ValidAtEveryStep(t *testing.T) {
 	steps := 0
-	before(t, func(m *meeting.Meeting) bool {
+	replayUntil(t, func(m *meeting.Meeting) bool {
 		steps++
 		text := export.Text(paper.Minutes(m))
-		if !norm.NFC.IsNormalString(text) || strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }) {
-			t.Fatalf("step %d: text that is not fit to print", steps)
+		isControl := func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }
+		if !norm.NFC.IsNormalString(text) || strings.ContainsFunc(text, isControl) {
+			t.Fatalf("step %d: the text is not NFC, or has control characters", steps)
 		}
 		if strings.Contains(text, "được tặng") || strings.Contains(text, "%!") {
 			t.Fatalf("step %d: %s", steps, text)
@@ -77,8 +80,9 @@ func TestMinutesAtEveryStep(t *testing.T) {
 			t.Fatalf("step %d: headed as a draft: %v", steps, drafted)
 		}
 		open := len(m.OpenRounds()) > 0
-		if said := strings.Contains(text, "đang kiểm phiếu") || strings.Contains(text, "đang biểu quyết"); said != open {
-			t.Fatalf("step %d: a round is open: %v, the minutes say so: %v", steps, open, said)
+		inProgress := strings.Contains(text, "đang kiểm phiếu") || strings.Contains(text, "đang biểu quyết")
+		if inProgress != open {
+			t.Fatalf("step %d: the minutes show an open vote: %v, want %v", steps, inProgress, open)
 		}
 		return false
 	})
@@ -87,14 +91,15 @@ func TestMinutesAtEveryStep(t *testing.T) {
 	}
 }
 
-// before holds the conference until stop says so, which is asked before every step.
-func before(t *testing.T, stop func(*meeting.Meeting) bool) *meeting.Meeting {
+// replayUntil records the steps of the conference until stop returns true. It
+// calls stop before each step.
+func replayUntil(t *testing.T, stop func(*meeting.Meeting) bool) *meeting.Meeting {
 	t.Helper()
 	events, err := Planned()
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := fold(t, events)
+	m := mustReplay(t, events)
 	for _, s := range Course() {
 		if stop(m) {
 			break

@@ -8,13 +8,15 @@ import (
 	"thuky/meeting"
 )
 
-// records are the demos, an event a line, by its ID. To change one, write the new words into its
-// bodies: go test -update counts and seals it anew.
+// records holds each demo as a file named after its ID, with one event per
+// line. To change a demo, edit the event payloads and run go test -update,
+// which recomputes the results and hashes.
 //
 //go:embed *.jsonl
 var records embed.FS
 
-// Planned gives the record of the meeting ready to begin: set up the day before.
+// Planned returns the record of the meeting before it starts: only its
+// creation, on the previous day.
 func (r Record) Planned() ([]meeting.Event, error) {
 	events, err := r.Finished()
 	if err != nil {
@@ -23,7 +25,8 @@ func (r Record) Planned() ([]meeting.Event, error) {
 	return events[:1], nil
 }
 
-// Finished gives the whole record, from the set-up to the adjournment. It is the same every time.
+// Finished returns the whole record, from the meeting's creation to its close.
+// The result is the same on every call.
 func (r Record) Finished() ([]meeting.Event, error) {
 	record, err := records.ReadFile(string(r) + ".jsonl")
 	if err != nil {
@@ -31,7 +34,7 @@ func (r Record) Finished() ([]meeting.Event, error) {
 	}
 	var events []meeting.Event
 	for line := range bytes.Lines(record) {
-		e, err := meeting.DecodeEvent(bytes.TrimSpace(line)) // a checkout on Windows may end lines otherwise
+		e, err := meeting.DecodeEvent(bytes.TrimSpace(line)) // a Windows checkout may use CRLF
 		if err != nil {
 			return nil, fmt.Errorf("demo: %w", err)
 		}
@@ -40,11 +43,11 @@ func (r Record) Finished() ([]meeting.Event, error) {
 	return events, nil
 }
 
-// Finished is the conference from the set-up to the adjournment.
+// Finished returns the whole record of c. See [Record.Finished].
 func (c Conference) Finished() ([]meeting.Event, error) { return Record(c.ID()).Finished() }
 
-// Planned is the Vietnamese conference ready to begin.
+// Planned returns [Record.Planned] for the Vietnamese conference.
 func Planned() ([]meeting.Event, error) { return Record(ID).Planned() }
 
-// Finished is the Vietnamese conference from the set-up to the adjournment.
+// Finished returns [Record.Finished] for the Vietnamese conference.
 func Finished() ([]meeting.Event, error) { return Record(ID).Finished() }

@@ -1,5 +1,14 @@
-// Package fault has the errors of the record and its files: kinds to ask for, and for each the sentence that a person reads. A new
-// one is a value in kinds.go. All of data may import it, so it knows none of the packages that return them.
+// Package fault defines the errors for meeting records and the files that hold
+// them, with a message for the user in each language.
+//
+// An [Error] combines a sentinel such as [ErrDamaged] with the path, meeting
+// and cause. [Opening], [Reading], [Saving] and [Writing] convert errors from
+// the operating system and bbolt. A [VerifyError] identifies the first invalid
+// event of a record. [Misused] and [DoesNotHold] classify errors. To add a
+// sentinel, declare it with its message in kinds.go.
+//
+// Every package under data may import this one. It therefore imports only the
+// meeting packages and data/regular.
 package fault
 
 import (
@@ -11,60 +20,70 @@ import (
 	"thuky/meeting/lang"
 )
 
-// kind is a fault with all that is told of it. Those that there are stand in kinds.go.
-type kind struct {
-	logged   string    // what Error says
-	said     lang.Text // what a person is told
+// A sentinel is an error value with a message for the user. The sentinels are
+// declared in kinds.go.
+type sentinel struct {
+	logText  string    // returned by Error
+	message  lang.Text // the default message for the user
 	variants []variant
-	misuse   bool // it is the fault of what the command was given
+	misuse   bool // caused by the command's arguments; see Misused
 }
 
-func (k *kind) Error() string { return k.logged }
+func (k *sentinel) Error() string { return k.logText }
 
-// kinds are all that have a sentence.
-var kinds []*kind
+// sentinels lists every sentinel, for tests.
+var sentinels []*sentinel
 
-// failure is a kind of fault that is not due to what a command was given, misuse one that is.
-func failure(logged string, said lang.Text, variants ...variant) error {
-	return listed(&kind{logged: logged, said: said, variants: variants})
+// newFailure returns a sentinel for a problem that the command's arguments did
+// not cause.
+func newFailure(logText string, message lang.Text, variants ...variant) error {
+	return registerSentinel(&sentinel{logText: logText, message: message, variants: variants})
 }
 
-func misuse(logged string, said lang.Text) error {
-	return listed(&kind{logged: logged, said: said, misuse: true})
+// newMisuse returns a sentinel for a problem that the command's arguments
+// caused.
+func newMisuse(logText string, message lang.Text) error {
+	return registerSentinel(&sentinel{logText: logText, message: message, misuse: true})
 }
 
-func listed(k *kind) error {
-	kinds = append(kinds, k)
+func registerSentinel(k *sentinel) error {
+	sentinels = append(sentinels, k)
 	return k
 }
 
-// variant is a sentence that is said instead of the usual one where it fits.
+// A variant is a message that replaces a sentinel's default for some errors.
 type variant struct {
-	fits func(*Error) bool
-	said lang.Text
+	applies func(*Error) bool
+	message lang.Text
 }
 
-// ofArchive is said of a line of an archive.
-func ofArchive(said lang.Text) variant {
-	return variant{func(e *Error) bool { return e.Line != 0 }, said}
+// archiveVariant returns a variant for errors that refer to a line of an
+// archive.
+func archiveVariant(message lang.Text) variant {
+	return variant{func(e *Error) bool { return e.Line != 0 }, message}
 }
 
-// ofOutput is said of a file that is to be written, in which the database has no part.
-func ofOutput(said lang.Text) variant { return variant{func(e *Error) bool { return e.Output }, said} }
+// outputVariant returns a variant for errors that refer to a command's output
+// file, and not to the database.
+func outputVariant(message lang.Text) variant {
+	return variant{func(e *Error) bool { return e.Output }, message}
+}
 
-// Error says what failed (Kind, one of the errors of kinds.go), where, and why.
+// Error describes a failure, its location and its cause. Fields that do not
+// apply are zero.
 type Error struct {
-	Kind    error
-	Path    string // of the database, backup or socket; empty where there is none
-	Meeting string // its id; empty where no meeting is meant
-	Seq     uint64 // of the event that does not hold; 0 where none is meant
-	Line    int    // of an archive, from 1; 0 where none is meant
-	Typed   string // what was typed in place of what was asked for, where no file is meant
-	Output  bool   // Path is where a command was told to write: another place would do
+	Kind    error  // one of this package's sentinels, such as ErrDamaged
+	Path    string // the database, backup, socket or other file
+	Meeting string // the meeting's ID
+	Seq     uint64 // sequence number of the invalid event
+	Line    int    // line of an archive, from 1
+	Typed   string // the invalid input, if it is not a file name
+	Output  bool   // Path is a command's output, so the user can choose another
 	Cause   error  // may be nil
 }
 
-// Error is one line, in English, with all that is known; Sentence is what a person is told.
+// Error returns every detail of e on one line, in English. Use [Error.Sentence]
+// for a message to the user.
 func (e *Error) Error() string {
 	var b strings.Builder
 	b.WriteString("data: ")
@@ -73,7 +92,7 @@ func (e *Error) Error() string {
 		fmt.Fprintf(&b, ": %q", e.Path)
 	}
 	if e.Typed != "" {
-		fmt.Fprintf(&b, ": %q", brief(e.Typed))
+		fmt.Fprintf(&b, ": %q", abbreviateName(e.Typed))
 	}
 	if e.Meeting != "" {
 		fmt.Fprintf(&b, ": meeting %q", e.Meeting)
@@ -91,7 +110,9 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// OneLine keeps what strangers wrote, and errors joined line by line, from moving the cursor of a terminal.
+// OneLine replaces each newline in s with ';' and every other control character
+// with '?'. This stops untrusted text and joined errors from moving a
+// terminal's cursor.
 func OneLine(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -104,7 +125,7 @@ func OneLine(s string) string {
 	}, s)
 }
 
-// Unwrap gives the kind and the cause, so that errors.Is finds both.
+// Unwrap returns Kind and Cause, so that errors.Is matches both.
 func (e *Error) Unwrap() []error {
 	if e.Cause == nil {
 		return []error{e.Kind}
@@ -112,29 +133,35 @@ func (e *Error) Unwrap() []error {
 	return []error{e.Kind, e.Cause}
 }
 
-// Damaged is an ErrDamaged about the file at path.
+// Damaged returns an [ErrDamaged] error for the file at path, with a formatted
+// cause.
 func Damaged(path, format string, args ...any) error {
 	return &Error{Kind: ErrDamaged, Path: path, Cause: fmt.Errorf(format, args...)}
 }
 
-// Misused reports whether err is the fault of what the command was given: another file, or a mended one, would do.
+// Misused reports whether err was caused by a command's arguments, so that the
+// user can fix it by choosing another file or correcting the file.
 func Misused(err error) bool {
-	if known, ok := errors.AsType[*Error](err); ok {
-		k, told := errors.AsType[*kind](known.Kind)
-		return known.Line != 0 || told && k.misuse
+	if detailed, ok := errors.AsType[*Error](err); ok {
+		k, isSentinel := errors.AsType[*sentinel](detailed.Kind)
+		isMisuse := isSentinel && k.misuse
+		return detailed.Line != 0 || isMisuse
 	}
-	if known, ok := errors.AsType[*VerifyError](err); ok {
-		return known.Line != 0
+	if detailed, ok := errors.AsType[*VerifyError](err); ok {
+		return detailed.Line != 0
 	}
-	return one(ErrNoDatabase, ErrNoMeeting, ErrSeveral, ErrAddress)(err) // which also come without an *Error
+	// These are also returned without an *Error around them.
+	return matchesAny(ErrNoDatabase, ErrNoMeeting, ErrSeveral, ErrAddress)(err)
 }
 
-// Broken names the event that does not hold.
+// Broken returns an [ErrDamaged] error for event seq of the meeting id in the
+// file at path.
 func Broken(path, id string, seq uint64, cause error) error {
 	return &Error{Kind: ErrDamaged, Path: path, Meeting: id, Seq: seq, Cause: cause}
 }
 
-// NoMeetings is an ErrNoMeeting about a database without any.
+// NoMeetings returns an [ErrNoMeeting] error for a database that has no
+// meetings at all.
 func NoMeetings() error {
 	return lang.Errorf(ErrNoMeeting, lang.Text{
 		"Chưa có hội nghị nào trong cơ sở dữ liệu: lập bằng “thuky” hoặc chọn tệp khác bằng --db.",

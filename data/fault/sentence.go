@@ -9,29 +9,33 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Sentence says the error as one sentence for a person: what is wrong, where, and what to do.
+// Sentence returns the error message for the user, in each language. It states
+// the problem, its location and the remedy. If Kind has no message, Sentence
+// returns the text of [Error.Error].
 func (e *Error) Sentence() lang.Text {
-	k, told := errors.AsType[*kind](e.Kind)
-	if !told {
+	k, isSentinel := errors.AsType[*sentinel](e.Kind)
+	if !isSentinel {
 		return lang.Same(OneLine(e.Error()))
 	}
-	said := k.said
+	message := k.message
 	for _, v := range k.variants {
-		if v.fits(e) {
-			said = v.said
+		if v.applies(e) {
+			message = v.message
 		}
 	}
 	for l, where := range e.Where() {
-		facts := strings.NewReplacer("%s", where, "%m", e.Meeting, "%t", brief(OneLine(e.Typed)), "%l",
-			strconv.Itoa(e.Line))
-		said[l] = facts.Replace(said[l])
+		facts := strings.NewReplacer(
+			"%s", where, "%m", e.Meeting, "%t", abbreviateName(OneLine(e.Typed)), "%l", strconv.Itoa(e.Line),
+		)
+		message[l] = facts.Replace(message[l])
 	}
-	return said
+	return message
 }
 
-// Where names the file, and the event in it.
+// Where returns the location of the error for use in a message: the file and,
+// in a database, the meeting and event.
 func (e *Error) Where() lang.Text {
-	where := lang.Same(shortened(OneLine(e.Path)))
+	where := lang.Same(abbreviatePath(OneLine(e.Path)))
 	if e.Path == "" {
 		where = lang.Text{"tệp", "the file"}
 	}
@@ -41,22 +45,25 @@ func (e *Error) Where() lang.Text {
 	return where
 }
 
-// longestName is the longest name of a file or folder that a file system takes, in letters.
-const longestName = 255
+// maxNameLength is the longest file or folder name that file systems accept, in
+// characters.
+const maxNameLength = 255
 
-// shortened leaves out the end of names in a path that no file has.
-func shortened(path string) string {
+// abbreviatePath abbreviates each element of path that is too long to be a real
+// file name.
+func abbreviatePath(path string) string {
 	names := strings.Split(path, string(filepath.Separator))
 	for i, name := range names {
-		names[i] = brief(name)
+		names[i] = abbreviateName(name)
 	}
 	return strings.Join(names, string(filepath.Separator))
 }
 
-// brief leaves out the end of what is longer than a name of a file.
-func brief(name string) string {
-	if letters := []rune(name); len(letters) > longestName {
-		return string(letters[:longestName/4]) + "…"
+// abbreviateName shortens name and adds an ellipsis if it exceeds
+// maxNameLength.
+func abbreviateName(name string) string {
+	if letters := []rune(name); len(letters) > maxNameLength {
+		return string(letters[:maxNameLength/4]) + "…"
 	}
 	return name
 }

@@ -14,11 +14,11 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Every kind of error has a sentence in both languages: one line that says where, ends as a sentence does, and is in
-// that language.
-func TestEveryErrorIsASentence(t *testing.T) {
+// Every sentinel has a message in both languages. Each is one sentence on one
+// line, in the right language, and names the location.
+func TestSentence_CoversEverySentinel(t *testing.T) {
 	vietnamese := regexp.MustCompile(`[à-ỹđĐ]`)
-	for _, kind := range kinds {
+	for _, kind := range sentinels {
 		for _, e := range []*Error{
 			{Kind: kind, Path: "/x/thuky.db", Meeting: "m"},
 			{Kind: kind, Path: "/x/thuky.db", Meeting: "m", Seq: 12, Cause: errors.New("why")},
@@ -26,29 +26,33 @@ func TestEveryErrorIsASentence(t *testing.T) {
 			{Kind: kind, Path: "/x/m.jsonl", Output: true},
 			{Kind: kind, Path: "/x/m\n\x1b[1m.jsonl", Meeting: "m"},
 		} {
-			for l, said := range e.Sentence() {
+			for l, message := range e.Sentence() {
 				in := lang.Lang(l)
-				if vietnamese.MatchString(said) == (in == lang.English) || !strings.HasSuffix(said, ".") || strings.ContainsAny(said, "\n\x1b%") {
-					t.Errorf("%v in %s: %q", kind, in, said)
+				wrongLanguage := vietnamese.MatchString(message) == (in == lang.English)
+				if wrongLanguage || !strings.HasSuffix(message, ".") || strings.ContainsAny(message, "\n\x1b%") {
+					t.Errorf("%v in %s: %q", kind, in, message)
 				}
-				if !strings.Contains(said, "/x/") && !errors.Is(kind, ErrNoPlace) && !errors.Is(kind, ErrNotFingerprint) {
-					t.Errorf("%v in %s does not say where: %q", kind, in, said)
+				needsPath := !errors.Is(kind, ErrNoPlace) && !errors.Is(kind, ErrNotFingerprint)
+				if needsPath && !strings.Contains(message, "/x/") {
+					t.Errorf("%v in %s does not name the path: %q", kind, in, message)
 				}
-				if rest := strings.ReplaceAll(strings.TrimSuffix(said, "."), e.Path, ""); strings.Contains(rest, ". ") {
-					t.Errorf("%v in %s is more than one sentence: %q", kind, in, said)
+				rest := strings.ReplaceAll(strings.TrimSuffix(message, "."), e.Path, "")
+				if strings.Contains(rest, ". ") {
+					t.Errorf("%v in %s is more than one sentence: %q", kind, in, message)
 				}
 			}
 		}
 	}
 	for _, err := range []error{ErrFull, ErrNotSaved, ErrReadOnly, ErrNoPermission, ErrInUse, ErrDamaged, ErrTooLarge} {
-		if !errors.As(err, new(*kind)) {
+		if !errors.As(err, new(*sentinel)) {
 			t.Errorf("%v has no sentence", err)
 		}
 	}
 }
 
-// What the system says becomes a kind, and that a sentence. A full disk cannot be had everywhere.
-func TestWhatTheSystemSaysBecomesASentence(t *testing.T) {
+// System errors get the right message. They are constructed here, because a
+// test cannot fill a disk on every system.
+func TestClassify_SystemErrorsGetMessages(t *testing.T) {
 	full := &fs.PathError{Op: "write", Path: "x", Err: fixture.DiskFull}
 	denied := &fs.PathError{Op: "open", Path: "x", Err: fs.ErrPermission}
 	for _, c := range []struct {
@@ -86,15 +90,16 @@ func TestWhatTheSystemSaysBecomesASentence(t *testing.T) {
 			"Nothing was written to /x/m.jsonl",
 		},
 	} {
-		said, _ := lang.Sentence(c.err)
-		if !strings.HasPrefix(said[lang.Vietnamese], c.vi) || !strings.HasPrefix(said[lang.English], c.en) {
-			t.Errorf("%v: %q", c.err, said)
+		message, _ := lang.Sentence(c.err)
+		if !strings.HasPrefix(message[lang.Vietnamese], c.vi) || !strings.HasPrefix(message[lang.English], c.en) {
+			t.Errorf("%v: %q", c.err, message)
 		}
 	}
 }
 
-// What cannot be written for the user has nothing to do with the database, so the advice is not about that.
-func TestForAFileThatCannotBeWrittenAnotherPlaceIsAdvised(t *testing.T) {
+// An error about an output file advises another location, and does not mention
+// --db.
+func TestWriting_AdvisesAnotherLocation(t *testing.T) {
 	for _, cause := range []error{
 		fixture.DiskFull, fixture.WriteProtected, fs.ErrPermission, fs.ErrNotExist, syscall.ENAMETOOLONG,
 		errors.New("the stick was pulled out"),
@@ -102,15 +107,15 @@ func TestForAFileThatCannotBeWrittenAnotherPlaceIsAdvised(t *testing.T) {
 		err := Writing("/x/m.jsonl", &fs.PathError{Op: "open", Path: "/x/m.jsonl", Err: cause})
 		fixture.Advised(t, err, "/x/m.jsonl")
 	}
-	database, _ := lang.Sentence(Saving("/x/t.db",
-		&fs.PathError{Op: "open", Path: "/x/t.db", Err: fixture.WriteProtected}))
+	readOnly := &fs.PathError{Op: "open", Path: "/x/t.db", Err: fixture.WriteProtected}
+	database, _ := lang.Sentence(Saving("/x/t.db", readOnly))
 	if !strings.Contains(database[lang.Vietnamese], "--db") || !strings.Contains(database[lang.English], "--db") {
-		t.Errorf("of a database: %v", database)
+		t.Errorf("the message for a database does not mention --db: %v", database)
 	}
 }
 
-// A record that does not hold is said with its place, and with the kind of fault.
-func TestWhyARecordDoesNotHold(t *testing.T) {
+// The message for an invalid record names the event and the type of problem.
+func TestVerifyError_NamesEventAndCause(t *testing.T) {
 	for cause, vi := range map[error]string{
 		meeting.ErrVerdict:      "kết quả công bố không đúng với số phiếu",
 		meeting.ErrChain:        "các bản ghi không nối tiếp nhau",
@@ -118,14 +123,16 @@ func TestWhyARecordDoesNotHold(t *testing.T) {
 		errors.New("a refusal"): "việc ghi ở đó không thể có",
 	} {
 		e := &VerifyError{Path: "m.jsonl", Line: 8, ID: "m", Seq: 7, Err: cause}
-		if said := e.Sentence()[lang.Vietnamese]; !strings.HasPrefix(said, "Hồ sơ m trong m.jsonl không còn đúng từ bản ghi số 7, dòng 8 ("+vi+"): ") {
-			t.Errorf("%v: %q", cause, said)
+		want := "Hồ sơ m trong m.jsonl không còn đúng từ bản ghi số 7, dòng 8 (" + vi + "): "
+		if message := e.Sentence()[lang.Vietnamese]; !strings.HasPrefix(message, want) {
+			t.Errorf("%v: %q", cause, message)
 		}
-		if said := e.Sentence()[lang.English]; !strings.HasPrefix(said, "The record of m in m.jsonl does not hold from event 7, line 8 on (") {
-			t.Errorf("%v: %q", cause, said)
+		want = "The record of m in m.jsonl does not hold from event 7, line 8 on ("
+		if message := e.Sentence()[lang.English]; !strings.HasPrefix(message, want) {
+			t.Errorf("%v: %q", cause, message)
 		}
 		if !Misused(e) || !DoesNotHold(e) || Misused(&VerifyError{ID: "m", Seq: 7, Err: cause}) {
-			t.Errorf("%v: a damaged archive is what was given, a damaged database is not", cause)
+			t.Errorf("%v: want an invalid record, which is misuse in an archive but not in a database", cause)
 		}
 	}
 }

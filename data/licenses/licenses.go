@@ -1,4 +1,6 @@
-// Package licenses holds the notices that the libraries built into the program ask to be kept with it.
+// Package licenses embeds the licence notices of the libraries that are built
+// into the program. [Write] prints them. The package imports only the standard
+// library.
 package licenses
 
 import (
@@ -12,7 +14,7 @@ import (
 //go:embed *.txt
 var notices embed.FS
 
-// Write prints every notice under the name of its module.
+// Write writes every licence notice to w, each under its module path.
 func Write(w io.Writer) error {
 	return fs.WalkDir(notices, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
@@ -22,12 +24,12 @@ func Write(w io.Writer) error {
 		if err != nil {
 			return err
 		}
-		_, err = fmt.Fprintf(w, "== %s\n\n%s\n", module(path), text)
+		_, err = fmt.Fprintf(w, "== %s\n\n%s\n", modulePath(path), text)
 		return err
 	})
 }
 
-// module is the path of the module whose notice a file holds.
-func module(file string) string {
+// modulePath returns the module that a notice's file name refers to.
+func modulePath(file string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(file, ".txt"), "_", "/")
 }

@@ -1,4 +1,6 @@
-// Package locale finds out which language the user of this system speaks. It knows nothing of what the user has chosen.
+// Package locale detects the user's language from the operating system's
+// settings. See [Lang]. It does not read the language chosen in thuky, and
+// imports only meeting/lang and meeting/lazy from this module.
 package locale
 
 import (
@@ -8,16 +10,20 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Lang is the language that the system speaks for.
-func Lang() lang.Lang { return decide(signs()) }
+// Lang returns Vietnamese if any language, region, keyboard or time zone
+// setting of the system refers to Vietnam, and English otherwise.
+func Lang() lang.Lang { return languageFromSettings(systemSettings()) }
 
-// vietnam finds the language vi, the region or keyboard VN, or a place in Vietnam, in whatever form a system names them.
-// en_VI is English on the Virgin Islands.
-var vietnam = lazy.Regexp(`(?i)(^|[^a-z_-])vi([^a-z]|$)|(^|[^a-z])vn([^a-z]|$)|vietnam|Ho_Chi_Minh|Saigon`)
+// vietnamPattern matches the language vi, the region or keyboard VN, or a place
+// in Vietnam, as any system writes them. It does not match en_VI, which is
+// English in the Virgin Islands.
+var vietnamPattern = lazy.Regexp(`(?i)(^|[^a-z_-])vi([^a-z]|$)|(^|[^a-z])vn([^a-z]|$)|vietnam|Ho_Chi_Minh|Saigon`)
 
-// decide lets any sign of Vietnam decide for Vietnamese, since many offices run a system in English; else it is English.
-func decide(signs []string) lang.Lang {
-	if slices.ContainsFunc(signs, vietnam().MatchString) {
+// languageFromSettings returns Vietnamese if any of settings refers to Vietnam,
+// and English otherwise. One match is enough, because many Vietnamese offices
+// run their systems in English.
+func languageFromSettings(settings []string) lang.Lang {
+	if slices.ContainsFunc(settings, vietnamPattern().MatchString) {
 		return lang.Vietnamese
 	}
 	return lang.English

@@ -6,12 +6,12 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Any sign of Vietnam decides, in the words of each system.
-func TestAnySignOfVietnamDecides(t *testing.T) {
+// One reference to Vietnam selects Vietnamese, in any system's notation.
+func TestLanguageFromSettings_DetectsVietnam(t *testing.T) {
 	for _, c := range []struct {
-		about string
-		signs []string
-		want  lang.Lang
+		name     string
+		settings []string
+		want     lang.Lang
 	}{
 		{"nothing known", nil, lang.English},
 		{"a bare system", []string{"", "C.UTF-8", "POSIX"}, lang.English},
@@ -35,8 +35,8 @@ func TestAnySignOfVietnamDecides(t *testing.T) {
 		{"macOS: keyboard", []string{"en_US\n", "(\n        {\n        \"Bundle ID\" = \"com.apple.inputmethod.VietnameseIM\";\n        InputSourceKind = \"Keyboard Input Method\";\n    }\n)"}, lang.Vietnamese},
 		{"macOS in English", []string{"(\n    \"en-GB\"\n)\n", "en_GB\n", "(\n        {\n        InputSourceKind = \"Keyboard Layout\";\n        \"KeyboardLayout ID\" = 2;\n        \"KeyboardLayout Name\" = British;\n    }\n)"}, lang.English},
 	} {
-		if got := decide(c.signs); got != c.want {
-			t.Errorf("%s: %v", c.about, got)
+		if got := languageFromSettings(c.settings); got != c.want {
+			t.Errorf("%s: %v", c.name, got)
 		}
 	}
 }

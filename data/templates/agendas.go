@@ -11,72 +11,86 @@ import (
 	"thuky/meeting/name"
 )
 
-// AgendaFile is the name of the file of the kinds of meeting, which lies beside the database.
+// AgendaFile is the name of the file of meeting types, in the database's
+// folder.
 const AgendaFile = "agenda.toml"
 
-// aKey is what a kind of meeting is called in commands.
-var aKey = lazy.Regexp(`^[a-z0-9][a-z0-9-]{0,63}$`)
+// keyPattern matches a valid key, the name by which commands refer to a meeting
+// type.
+var keyPattern = lazy.Regexp(`^[a-z0-9][a-z0-9-]{0,63}$`)
 
-// Agendas reads kinds of meeting: at least one, each with at least one item, all in the form in which a meeting takes
-// them. The rules that they name are the standard ones. path is where src is from, for the errors, which are an ErrInput and say
-// the line.
-func Agendas(path string, src io.Reader) ([]meeting.Template, error) { return agendas(path, src, nil) }
-
-// agendas is Agendas where an office has rules of its own.
-func agendas(path string, src io.Reader, rules []meeting.Profile) ([]meeting.Template, error) {
-	return tablesOf(path, src, "meeting", "key", func(t table) meeting.Template { return readTemplate(t, rules) })
+// Agendas parses a file of meeting types. The file must have at least one type,
+// each with at least one agenda item. Every returned Template can be used to
+// create a meeting. Its votes may refer only to the standard rules.
+//
+// An error in the content wraps [ErrInput], and gives path and the line number.
+func Agendas(path string, src io.Reader) ([]meeting.Template, error) {
+	return parseAgendas(path, src, nil)
 }
 
-// agendaKeys are what a kind of meeting may have, in the order in which it is written.
+// parseAgendas is like Agendas, but votes may also refer to the given rules.
+func parseAgendas(path string, src io.Reader, rules []meeting.Profile) ([]meeting.Template, error) {
+	convert := func(t tomlTable) meeting.Template { return readMeetingType(t, rules) }
+	return parseTableArray(path, src, "meeting", "key", convert)
+}
+
+// agendaKeys lists the keys of a meeting type, in the order in which the
+// default file has them.
 var agendaKeys = []string{
 	"key", "name", "name-en", "title", "language", "body", "head", "deputy", "members", "member", "called", "persons",
-	"every", "symbol", "quorum", "asks",
-	"absent-unnamed", "items", "ballots",
+	"every", "symbol", "quorum", "asks", "absent-unnamed", "items", "ballots",
 }
 
-func readTemplate(t table, rules []meeting.Profile) meeting.Template {
-	t.only(agendaKeys...)
-	t.need("key", "name", "title", "items")
-	var kind meeting.Template
-	choice(t, "language", meeting.Languages(), &kind.Language)
-	if kind.Language.Lang() == lang.Vietnamese {
+func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
+	t.rejectUnknownKeys(agendaKeys...)
+	t.requireKeys("key", "name", "title", "items")
+	var meetingType meeting.Template
+	readChoice(t, "language", meeting.Languages(), &meetingType.Language)
+	if meetingType.Language.Lang() == lang.Vietnamese {
 		repairVietnamese(t.values)
 	}
-	kind.Key, kind.Name, kind.English = t.text("key"), t.text("name"), t.text("name-en")
-	kind.Title = t.filled("title", meeting.Placeholders())
-	if !aKey().MatchString(kind.Key) {
-		t.blame("key", ErrForm, lang.Text{
+	meetingType.Key = t.readText("key")
+	meetingType.Name = t.readText("name")
+	meetingType.English = t.readText("name-en")
+	meetingType.Title = t.readTextWithPlaceholders("title", meeting.Placeholders())
+	if !keyPattern().MatchString(meetingType.Key) {
+		t.reportKeyError("key", ErrForm, lang.Text{
 			"chỉ gồm chữ thường không dấu, chữ số và dấu gạch nối, không quá 64 chữ",
 			"consists of small letters without accents, digits and hyphens, at most 64",
 		})
 	}
-	kind.Body, kind.Head, kind.Deputy, kind.Members, kind.Symbol = t.text("body"), t.text("head"), t.text("deputy"), t.text("members"), t.text("symbol")
-	kind.Form = readForm(t)
+	meetingType.Body = t.readText("body")
+	meetingType.Head = t.readText("head")
+	meetingType.Deputy = t.readText("deputy")
+	meetingType.Members = t.readText("members")
+	meetingType.Symbol = t.readText("symbol")
+	meetingType.Form = readMeetingSettings(t)
 	if n, ok := t.values["quorum"].(int64); ok {
 		t.values["quorum"] = strconv.FormatInt(n, 10)
 	}
-	if t.has("quorum") {
-		rule, ok := meeting.ParseQuorum(t.text("quorum"))
-		if kind.Quorum, kind.Form.Over, kind.Form.Least = rule.Share, rule.Over, rule.Least; !ok {
-			t.blame("quorum", ErrForm, lang.Text{
+	if t.hasKey("quorum") {
+		rule, ok := meeting.ParseQuorum(t.readText("quorum"))
+		meetingType.Quorum, meetingType.Form.Over, meetingType.Form.Least = rule.Share, rule.Over, rule.Least
+		if !ok {
+			t.reportKeyError("quorum", ErrForm, lang.Text{
 				`phải là phân số, số người hoặc cả hai, như "2/3", "5" hay "1/5, ít nhất 10"`,
 				`must be a fraction, a number or both, such as "2/3", "5" or "1/5, at least 10"`,
 			})
 		}
 	}
-	if kind.Form.Over && kind.Quorum.Num == kind.Quorum.Den {
-		t.blame("quorum", ErrRange, lang.Text{
+	if meetingType.Form.Over && meetingType.Quorum.Num == meetingType.Quorum.Den {
+		t.reportKeyError("quorum", ErrRange, lang.Text{
 			"không thể đòi nhiều hơn tất cả: bỏ dấu >", "cannot be more than all members: leave out the >",
 		})
 	}
-	kind.Asks = choices(t, "asks", meeting.Topics())
-	for _, item := range t.tables("items", "[[meeting.items]]") {
-		kind.Items = append(kind.Items, readItem(item))
+	meetingType.Asks = readChoices(t, "asks", meeting.Topics())
+	for _, item := range t.readTables("items", "[[meeting.items]]") {
+		meetingType.Items = append(meetingType.Items, readAgendaItem(item))
 	}
-	if t.has("ballots") {
-		readBallots(t.tables("ballots", "[[meeting.ballots]]"), rules, &kind)
+	if t.hasKey("ballots") {
+		readElections(t.readTables("ballots", "[[meeting.ballots]]"), rules, &meetingType)
 	}
-	return kind
+	return meetingType
 }
 
 // repairVietnamese repairs look-alike letters in every string of a decoded TOML
@@ -96,66 +110,69 @@ func repairVietnamese(values map[string]any) {
 	}
 }
 
-// readBallots reads what is voted on; no two may be called the same in a meeting.
-func readBallots(tables []table, rules []meeting.Profile, kind *meeting.Template) {
+// readElections adds the elections and awards in tables to meetingType. Their
+// names must be unique after their placeholders are filled in.
+func readElections(tables []tomlTable, rules []meeting.Profile, meetingType *meeting.Template) {
 	for _, t := range tables {
-		kind.Ballots = append(kind.Ballots, readBallot(t, rules))
+		meetingType.Ballots = append(meetingType.Ballots, readElection(t, rules))
 	}
-	titles, first := kind.Setup(time.Now().Year(), time.Now(), func() meeting.ID { return "" }).Titles, map[string]int{}
+	titles := meetingType.Setup(time.Now().Year(), time.Now(), func() meeting.ID { return "" }).Titles
+	seenLines := map[string]int{}
 	for i, t := range tables {
-		t.once("name", titles[i].Name, first)
+		t.requireUnique("name", titles[i].Name, seenLines)
 	}
 }
 
-// aYear is how the usual period is written.
-const aYear meeting.Period = "year"
+// yearlyKeyword is how the file spells meeting.Yearly, the default period.
+const yearlyKeyword meeting.Period = "year"
 
-func readForm(t table) meeting.Form {
-	f := meeting.Form{Member: t.text("member"), Called: t.text("called")}
-	t.flag("persons", &f.Persons)
-	t.flag("absent-unnamed", &f.AbsentUnnamed)
-	choice(t, "every", append([]meeting.Period{aYear}, meeting.Periods()[1:]...), &f.Every)
-	if f.Every == aYear {
+func readMeetingSettings(t tomlTable) meeting.Form {
+	f := meeting.Form{Member: t.readText("member"), Called: t.readText("called")}
+	t.readBool("persons", &f.Persons)
+	t.readBool("absent-unnamed", &f.AbsentUnnamed)
+	readChoice(t, "every", append([]meeting.Period{yearlyKeyword}, meeting.Periods()[1:]...), &f.Every)
+	if f.Every == yearlyKeyword {
 		f.Every = meeting.Yearly
 	}
 	return f
 }
 
-func readBallot(t table, rules []meeting.Profile) meeting.Ballot {
-	t.only("name", "places", "office", "rule", "shared")
-	t.need("name")
-	b := meeting.Ballot{Name: t.filled("name", meeting.Placeholders()), Places: 1}
-	if t.has("places") {
-		b.Places = t.number("places", 0, mostSeats)
+func readElection(t tomlTable, rules []meeting.Profile) meeting.Ballot {
+	t.rejectUnknownKeys("name", "places", "office", "rule", "shared")
+	t.requireKeys("name")
+	b := meeting.Ballot{Name: t.readTextWithPlaceholders("name", meeting.Placeholders()), Places: 1}
+	if t.hasKey("places") {
+		b.Places = t.readInt("places", 0, maxSeats)
 	}
-	choice(t, "office", offices, &b.Office)
-	t.flag("shared", &b.Shared)
+	readChoice(t, "office", offices, &b.Office)
+	t.readBool("shared", &b.Shared)
 	if b.Office == meeting.HeadOffice && b.Places != 1 {
-		t.blame("places", ErrRange,
+		t.reportKeyError("places", ErrRange,
 			lang.Text{"phải là 1, vì chỉ có một người đứng đầu", "must be 1, since there is one head"})
 	}
-	if called := t.text("rule"); called != "" {
-		known := false
-		if b.Rule, known = meeting.ProfileNamed(called, rules); !known {
-			t.blame("rule", ErrChoice,
+	if ruleName := t.readText("rule"); ruleName != "" {
+		rule, known := meeting.ProfileNamed(ruleName, rules)
+		b.Rule = rule
+		if !known {
+			t.reportKeyError("rule", ErrChoice,
 				lang.Text{"không có thể lệ tên “%s”: ghi đúng tên trong %s", "names no rule: “%s” is not in %s"},
-				called, RulesFile)
+				ruleName, RulesFile)
 		}
 	}
 	return b
 }
 
-// offices are what a ballot may elect to.
+// offices lists the offices that an election can fill.
 var offices = []meeting.Office{meeting.HeadOffice, meeting.DeputyOffice}
 
-func readItem(t table) meeting.NewItem {
-	t.only("name", "part", "who", "minutes")
-	t.need("name", "part")
+func readAgendaItem(t tomlTable) meeting.NewItem {
+	t.rejectUnknownKeys("name", "part", "who", "minutes")
+	t.requireKeys("name", "part")
 	it := meeting.NewItem{
-		Name:    t.filled("name", meeting.Placeholders()),
-		Who:     t.filled("who", meeting.Placeholders()),
-		Minutes: t.number("minutes", 0, meeting.MaxMinutes),
+		Name:    t.readTextWithPlaceholders("name", meeting.Placeholders()),
+		Who:     t.readTextWithPlaceholders("who", meeting.Placeholders()),
+		Minutes: t.readInt("minutes", 0, meeting.MaxMinutes),
 	}
-	choice(t, "part", meeting.Parts(), &it.Part)
+	readChoice(t, "part", meeting.Parts(), &it.Part)
 	return it
 }

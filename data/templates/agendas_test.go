@@ -11,8 +11,8 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// oneKind is a file with one kind of meeting, as short as it may be.
-const oneKind = `[[meeting]]
+// minimalAgenda is the shortest valid file with one meeting type.
+const minimalAgenda = `[[meeting]]
 key = "x"
 name = "Giao ban"
 title = "Giao ban năm {năm}"
@@ -21,10 +21,10 @@ items = [
 ]
 `
 
-func TestWhatAnAgendaMayBe(t *testing.T) {
+func TestAgendas_AcceptsTOMLVariants(t *testing.T) {
 	for name, src := range map[string]string{
-		"short":        oneKind,
-		"bom and crlf": "\ufeff" + strings.ReplaceAll(oneKind, "\n", "\r\n"),
+		"short":        minimalAgenda,
+		"bom and crlf": "\ufeff" + strings.ReplaceAll(minimalAgenda, "\n", "\r\n"),
 		"by headings": `[[meeting]]
 key = "x"
 title = "Giao ban năm {NAM}"
@@ -35,43 +35,55 @@ name = """
 part = 'report'
 name = 'Báo cáo'`,
 	} {
-		kinds, err := Agendas("", strings.NewReader(src))
-		if err != nil || len(kinds) != 1 || kinds[0].Name != "Giao ban" || kinds[0].TitleIn(2026) != "Giao ban năm 2026" {
-			t.Errorf("%s: %+v, %v", name, kinds, err)
+		types, err := Agendas("", strings.NewReader(src))
+		if err != nil || len(types) != 1 {
+			t.Errorf("%s: %+v, %v", name, types, err)
 			continue
 		}
-		if items := kinds[0].Agenda("i", 2026); len(items) != 1 || items[0].ID != "i-01" || items[0].Name != "Báo cáo" || items[0].Part != "report" || items[0].Minutes != 0 {
+		if types[0].Name != "Giao ban" || types[0].TitleIn(2026) != "Giao ban năm 2026" {
+			t.Errorf("%s: %+v", name, types)
+		}
+		items := types[0].Agenda("i", 2026)
+		if len(items) != 1 {
+			t.Errorf("%s: %d items, want 1", name, len(items))
+			continue
+		}
+		if it := items[0]; it.ID != "i-01" || it.Name != "Báo cáo" || it.Part != "report" || it.Minutes != 0 {
 			t.Errorf("%s: %+v", name, items)
 		}
 	}
 }
 
-// fileError is something wrong in a file: what is put in the place of what, and what is then said.
-type fileError struct {
+// An errorCase breaks a valid file by replacing old with new, and describes the
+// expected error.
+type errorCase struct {
 	name, old, new string
 	line           int
 	kind           error
 	vi, en         string
 }
 
-// check reads the file with each error, and looks at what is said of it.
-func check(t *testing.T, file string, read func(src string) error, all []fileError) {
-	for _, c := range all {
+// checkErrorCases applies each case to file, and checks the error that read
+// returns.
+func checkErrorCases(t *testing.T, file string, read func(src string) error, cases []errorCase) {
+	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			src := strings.Replace(file, c.old, c.new, 1)
 			if src == file {
-				t.Fatal("nothing is wrong")
+				t.Fatal("the case does not change the file")
 			}
 			err := read(src)
 			if !errors.Is(err, ErrInput) || !errors.Is(err, c.kind) {
 				t.Fatalf("%v", err)
 			}
-			if line := lineOf(t, "a.toml", err); line != c.line {
+			if line := errorLine(t, "a.toml", err); line != c.line {
 				t.Errorf("line %d, want %d", line, c.line)
 			}
-			said, _ := lang.Sentence(err)
+			message, _ := lang.Sentence(err)
 			for l, want := range []string{c.vi, c.en} {
-				if got := said[l]; !strings.Contains(got, want) || !strings.HasSuffix(got, ".") || strings.Contains(got, "..") || strings.ContainsRune(got, '\x1b') {
+				got := message[l]
+				wellFormed := strings.HasSuffix(got, ".") && !strings.Contains(got, "..")
+				if !strings.Contains(got, want) || !wellFormed || strings.ContainsRune(got, '\x1b') {
 					t.Errorf("%s, want %s", got, want)
 				}
 			}
@@ -79,8 +91,9 @@ func check(t *testing.T, file string, read func(src string) error, all []fileErr
 	}
 }
 
-// lineOf is the line of a file that an error names, 0 where it means the file as a whole.
-func lineOf(t *testing.T, path string, err error) (line int) {
+// errorLine returns the line number in an error message, or 0 if the error is
+// about the whole file.
+func errorLine(t *testing.T, path string, err error) (line int) {
 	t.Helper()
 	where, ok := strings.CutPrefix(err.Error(), path)
 	if !ok {
@@ -94,13 +107,14 @@ func lineOf(t *testing.T, path string, err error) (line int) {
 	return line
 }
 
-func TestWhatIsWrongWithAnAgenda(t *testing.T) {
-	check(t, oneKind, func(src string) error { _, err := Agendas("a.toml", strings.NewReader(src)); return err },
-		[]fileError{
-			{"nothing", oneKind, "# chưa có gì\n", 0, ErrMissing, "a.toml: mục “meeting” chưa có: viết ít nhất một bảng dưới dòng [[meeting]].", "a.toml: “meeting” is missing: write at least one table under a line [[meeting]]."},
+func TestAgendas_ReportsErrors(t *testing.T) {
+	checkErrorCases(t, minimalAgenda,
+		func(src string) error { _, err := Agendas("a.toml", strings.NewReader(src)); return err },
+		[]errorCase{
+			{"nothing", minimalAgenda, "# chưa có gì\n", 0, ErrMissing, "a.toml: mục “meeting” chưa có: viết ít nhất một bảng dưới dòng [[meeting]].", "a.toml: “meeting” is missing: write at least one table under a line [[meeting]]."},
 			{"another heading", "[[meeting]]", "[[meetings]]", 1, ErrUnknownKey, "dòng 1: mục “meetings” không có ở đây; có: meeting.", "line 1: “meetings” is not a key here; there are: meeting."},
 			{"one bracket", "[[meeting]]", "[meeting]", 1, ErrForm, "dòng 1: mục “meeting” phải là các bảng, mỗi bảng dưới một dòng [[meeting]].", "line 1: “meeting” must be tables, each under a line [[meeting]]."},
-			{"a list of no tables", oneKind, "meeting = [\n3]", 1, ErrForm, "chỉ gồm các bảng", "holds only tables"},
+			{"a list of no tables", minimalAgenda, "meeting = [\n3]", 1, ErrForm, "chỉ gồm các bảng", "holds only tables"},
 			{"a key there is not", "title =", "titel =", 4, ErrUnknownKey, "dòng 4: mục “titel” không có ở đây; có: key, name, name-en, title, language, body,", "line 4: “titel” is not a key here; there are: key, name, name-en, title, language, body,"},
 			{"the first of two", "title =", "b = 1\na = 1\ntitle =", 4, ErrUnknownKey, "mục “b”", "“b”"},
 			{"a key of escape sequences", "title =", `"\u001b[31mx" = 1` + "\ntitle =", 4, ErrUnknownKey, "dòng 4: mục “x” không có ở đây", "line 4: “x” is not a key here"},
@@ -134,35 +148,37 @@ func TestWhatIsWrongWithAnAgenda(t *testing.T) {
 			{"two heads", "title =", "ballots = [{name = \"Chủ tịch\", places = 2, office = \"head\"}]\ntitle =", 4, ErrRange, "dòng 4: mục “places” phải là 1", "line 4: “places” must be 1"},
 			{"a rule there is not", "title =", "ballots = [{name = \"Cờ\", rule = \"Quá bán\"}]\ntitle =", 4, ErrChoice, "dòng 4: mục “rule” không có thể lệ tên “Quá bán”: ghi đúng tên trong rules.toml.", "line 4: “rule” names no rule: “Quá bán” is not in rules.toml."},
 			{"an office that stands twice", "title =", "ballots = [\n{name = \"Trưởng cụm\"},\n{name = \"{trưởng}\"}]\ntitle =", 6, ErrTwice, "dòng 6: mục “name” “Trưởng Cụm” đã có ở dòng 5", "line 6: “name” “Trưởng Cụm” stands on line 5 already"},
-			{"a kind that stands twice", oneKind, oneKind + oneKind, 9, ErrTwice, "dòng 9: mục “key” “x” đã có ở dòng 2: đặt từ khác.", "line 9: “key” “x” stands on line 2 already: choose another word."},
+			{"a kind that stands twice", minimalAgenda, minimalAgenda + minimalAgenda, 9, ErrTwice, "dòng 9: mục “key” “x” đã có ở dòng 2: đặt từ khác.", "line 9: “key” “x” stands on line 2 already: choose another word."},
 			{"a line that stands twice", "title =", "name =", 4, ErrInput, "dòng 4: không đọc được", "line 4: cannot be read"},
 			{"curly quotes", `"Giao ban"`, "“Giao ban”", 3, ErrInput, "dòng 3: không đọc được; mỗi mục viết trên một dòng như name = \"…\", dưới dòng [[meeting]], chữ trong ngoặc kép thẳng (", "line 3: cannot be read; each entry is a line such as name = \"…\", under the line [[meeting]], text in straight quotes ("},
 			{"a comma left out", "items = [", "items = [\n{} {},", 6, ErrInput, "dòng 6: không đọc được", "line 6: cannot be read"},
 			{"Windows-1258", "Giao", "Gi\xe0o", 3, errNotUTF8, "dòng 3: không phải là UTF-8", "line 3: not UTF-8"},
-			{"a long file", oneKind, oneKind + "#" + strings.Repeat("x", largest), 0, errTooLong, "a.toml: tệp dài quá 128 KiB", "a.toml: the file is longer than 128 KiB"},
+			{"a long file", minimalAgenda, minimalAgenda + "#" + strings.Repeat("x", maxFileBytes), 0, errTooLong, "a.toml: tệp dài quá 128 KiB", "a.toml: the file is longer than 128 KiB"},
 		})
 }
 
-func TestAKindHasItsQuorumAsAShareANumberOrBoth(t *testing.T) {
-	for written, want := range map[string]string{`5`: "5", `"5"`: "5", `"> 1/2"`: "> 1/2", `"một phần năm, ít nhất 10"`: "1/5, at least 10"} {
-		kinds, err := Agendas("",
-			strings.NewReader(strings.Replace(oneKind, "title =", "quorum = "+written+"\ntitle =", 1)))
+func TestAgendas_QuorumForms(t *testing.T) {
+	for written, want := range map[string]string{
+		`5`: "5", `"5"`: "5", `"> 1/2"`: "> 1/2", `"một phần năm, ít nhất 10"`: "1/5, at least 10",
+	} {
+		src := strings.Replace(minimalAgenda, "title =", "quorum = "+written+"\ntitle =", 1)
+		types, err := Agendas("", strings.NewReader(src))
 		if err != nil {
 			t.Fatalf("%s: %v", written, err)
 		}
-		if got := kinds[0].Setup(2026, time.Time{}, nil).Info.QuorumRule().Words()[lang.English]; got != want {
+		if got := types[0].Setup(2026, time.Time{}, nil).Info.QuorumRule().Words()[lang.English]; got != want {
 			t.Errorf("%s is %s, want %s", written, got, want)
 		}
 	}
 }
 
-func TestAKindSaysWhetherTheAbsentAreNamed(t *testing.T) {
+func TestAgendas_AbsentUnnamed(t *testing.T) {
 	for line, want := range map[string]bool{"": false, "absent-unnamed = false": false, "absent-unnamed = true": true} {
-		kinds, err := Agendas("", strings.NewReader(strings.Replace(oneKind, "title =", line+"\ntitle =", 1)))
+		types, err := Agendas("", strings.NewReader(strings.Replace(minimalAgenda, "title =", line+"\ntitle =", 1)))
 		if err != nil {
 			t.Fatalf("%q: %v", line, err)
 		}
-		if got := kinds[0].Setup(2026, time.Time{}, nil).Info.Form.AbsentUnnamed; got != want {
+		if got := types[0].Setup(2026, time.Time{}, nil).Info.Form.AbsentUnnamed; got != want {
 			t.Errorf("%q gives %t", line, got)
 		}
 	}

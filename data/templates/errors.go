@@ -6,10 +6,12 @@ import (
 	"thuky/meeting/lang"
 )
 
-// ErrInput is every error of what stands in a file of a template: the user mends the file.
+// ErrInput is wrapped by every error in the content of a template file. The
+// user must correct the file.
 var ErrInput = errors.New("templates: the file is not in its form")
 
-// What can be wrong with a key of a file. Of a phrase it is meeting/phrase that tells.
+// Errors about one key of a template file. Package phrase defines the errors
+// for the text of a phrase.
 var (
 	ErrUnknownKey = errors.New("no such key")
 	ErrMissing    = errors.New("must be given")
@@ -20,18 +22,19 @@ var (
 	ErrRule       = errors.New("nothing can be voted by such a rule")
 )
 
-// inFile says where in a file something is wrong: on a line from 1 or, for 0, with the file as a whole. It wraps ErrInput,
-// and what is wrong.
-func inFile(path string, line int, wrong error) error {
-	said, ok := lang.Sentence(wrong)
+// inputError returns an error that wraps [ErrInput] and cause, with the path
+// and line number in its message. Lines count from 1, and 0 means the whole
+// file.
+func inputError(path string, line int, cause error) error {
+	message, ok := lang.Sentence(cause)
 	if !ok {
-		said = lang.Same(wrong.Error())
+		message = lang.Same(cause.Error())
 	}
-	e := lang.Errorf(ErrInput, lang.Same("%s: %s"), path, said)
+	e := lang.Errorf(ErrInput, lang.Same("%s: %s"), path, message)
 	if line > 0 {
-		e.Text = lang.Text{"%s, dòng %d: %s", "%s, line %d: %s"}.With(path, line, said)
+		e.Text = lang.Text{"%s, dòng %d: %s", "%s, line %d: %s"}.With(path, line, message)
 	}
-	e.Cause = wrong
+	e.Cause = cause
 	return e
 }
 

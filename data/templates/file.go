@@ -13,52 +13,55 @@ import (
 	"thuky/meeting/lang"
 )
 
-// largest is how long a file may be, in bytes: some five times what all phrases take. The reader of TOML takes a
-// second for a file of that length that was made to be slow, and a minute for one eight times as long.
-const largest = 128 << 10
+// maxFileBytes limits the size of a TOML file. It is about five times the size
+// of all phrases. A file crafted to slow down the parser takes a second at this
+// size, but a minute at eight times this size.
+const maxFileBytes = 128 << 10
 
-// file is what was read, and where it stands.
-type file struct {
+// A tomlFile holds the state of a file that is being validated.
+type tomlFile struct {
 	path  string
-	lines map[string]int // from 1, by place: see places
-	fault error          // the first that was found
+	lines map[string]int // line of each key path, from 1; see keyLines
+	err   error          // the first error found
 }
 
-// read reads a file of TOML. A line of such a file, and the heading above it, show what one looks like. An error of what
-// was read is an ErrInput.
-func read(path string, src io.Reader, line, heading string) (*file, map[string]any, error) {
-	text, err := io.ReadAll(io.LimitReader(src, largest+1))
+// parseTOML reads and decodes a TOML file. A syntax error quotes exampleLine
+// and exampleHeading to show the expected form. Errors in the content wrap
+// [ErrInput].
+func parseTOML(path string, src io.Reader, exampleLine, exampleHeading string) (*tomlFile, map[string]any, error) {
+	text, err := io.ReadAll(io.LimitReader(src, maxFileBytes+1))
 	if err != nil {
 		return nil, nil, err
 	}
 	text = bytes.TrimPrefix(text, []byte("\ufeff"))
-	if len(text) > largest {
-		return nil, nil, inFile(path, 0, errTooLong)
+	if len(text) > maxFileBytes {
+		return nil, nil, inputError(path, 0, errTooLong)
 	}
 	for i, line := range bytes.Split(text, []byte("\n")) {
 		if !utf8.Valid(line) {
-			return nil, nil, inFile(path, i+1, errNotUTF8)
+			return nil, nil, inputError(path, i+1, errNotUTF8)
 		}
 	}
 	values := map[string]any{}
 	if err := toml.Unmarshal(text, &values); err != nil {
-		at, ok := errors.AsType[*toml.DecodeError](err)
+		syntaxErr, ok := errors.AsType[*toml.DecodeError](err)
 		if !ok {
-			return nil, nil, inFile(path, 0, err)
+			return nil, nil, inputError(path, 0, err)
 		}
-		row, _ := at.Position()
-		return nil, nil, inFile(path, row, lang.Errorf(nil, lang.Text{
+		row, _ := syntaxErr.Position()
+		return nil, nil, inputError(path, row, lang.Errorf(nil, lang.Text{
 			"không đọc được; mỗi mục viết trên một dòng như %s, dưới dòng %s, chữ trong ngoặc kép thẳng (%s).",
 			"cannot be read; each entry is a line such as %s, under the line %s, text in straight quotes (%s).",
-		}, line, heading, remedy(at)))
+		}, exampleLine, exampleHeading, syntaxHint(syntaxErr)))
 	}
-	return &file{path: path, lines: places(text)}, values, nil
+	return &tomlFile{path: path, lines: keyLines(text)}, values, nil
 }
 
-// remedies say what is wrong with the form of a file, by words of what the reader of TOML says in English.
-var remedies = []struct {
-	words string
-	said  lang.Text
+// syntaxHints maps fragments of the TOML parser's English errors to advice for
+// the user.
+var syntaxHints = []struct {
+	fragment string
+	hint     lang.Text
 }{
 	{
 		"already",
@@ -96,11 +99,11 @@ var remedies = []struct {
 	{"expected ']", lang.Text{"dòng tên bảng thiếu dấu ]", "the heading lacks a ]"}},
 }
 
-// remedy says what is wrong with the form of a file, and what to do.
-func remedy(wrong *toml.DecodeError) lang.Text {
-	for _, r := range remedies {
-		if strings.Contains(wrong.Error(), r.words) {
-			return r.said
+// syntaxHint returns an explanation of a TOML syntax error and how to fix it.
+func syntaxHint(err *toml.DecodeError) lang.Text {
+	for _, r := range syntaxHints {
+		if strings.Contains(err.Error(), r.fragment) {
+			return r.hint
 		}
 	}
 	return lang.Text{
@@ -109,12 +112,13 @@ func remedy(wrong *toml.DecodeError) lang.Text {
 	}
 }
 
-// under names the place of a key, and within that of an element of a list.
-func under(place, key string) string {
-	if place == "" {
+// keyPath returns the path of key in the table at parent.
+func keyPath(parent, key string) string {
+	if parent == "" {
 		return key
 	}
-	return place + "." + key
+	return parent + "." + key
 }
 
-func within(place string, i int) string { return fmt.Sprintf("%s[%d]", place, i) }
+// indexPath returns the path of element i of the array at parent.
+func indexPath(parent string, i int) string { return fmt.Sprintf("%s[%d]", parent, i) }

@@ -12,30 +12,31 @@ import (
 	"thuky/meeting/roster"
 )
 
-// Kind is a kind of file in which there is an empty list of members: its extension.
+// Kind is the file format of a blank member list. Its value is the file
+// extension.
 type Kind string
 
-// The kinds of lists.
+// The formats of member lists.
 const (
 	XLSX Kind = "xlsx"
 	CSV  Kind = "csv"
 )
 
-// Kinds lists them, the one to recommend first.
+// Kinds returns the formats of member lists, the recommended one first.
 func Kinds() []Kind { return []Kind{XLSX, CSV} }
 
-// FileName is what the template of that kind is called in a language.
-func (k Kind) FileName(l lang.Lang) string { return forms[l].file + "." + string(k) }
+// FileName returns the name of the blank member list in format k and language
+// l.
+func (k Kind) FileName(l lang.Lang) string { return memberLists[l].file + "." + string(k) }
 
-// form is the template in a language: what its file and its sheet are called, how wide its columns are, in characters, and its
-// rows: the titles, then two examples of what to write.
-type form struct {
-	file, sheet string
-	widths      []float64
-	rows        [][]string
+// A memberList is the content of the blank member list in one language.
+type memberList struct {
+	file, sheet string     // names of the file and the worksheet
+	widths      []float64  // column widths, in characters
+	rows        [][]string // the column titles, then two examples
 }
 
-var forms = [...]form{
+var memberLists = [...]memberList{
 	lang.Vietnamese: {"danh-sach-don-vi", "Danh sách đơn vị", []float64{6, 44, 30, 26, 16, 14, 16}, [][]string{
 		{"STT", "Đơn vị", "Họ và tên người đại diện", "Chức vụ", "Điện thoại", "Điểm tự chấm", "Điểm chấm chéo"},
 		{"1", roster.ExampleMark + " Văn phòng Bộ", "Ông Nguyễn Văn A", "Chánh Văn phòng", "0912 345 678", "97,5", "96"},
@@ -48,21 +49,24 @@ var forms = [...]form{
 	}},
 }
 
-// List is an empty list of members to fill in, with two examples that are not read. The CSV is UTF-8 with a byte-order mark and
-// commas, as every table that is exported: the comma is what Windows in Vietnamese parts lists with, and where Excel is
-// set otherwise and saves semicolons or tabs, they are read too. The cells of the workbook are text, so that a telephone
-// number keeps its zero.
+// List returns a blank member list for the user to fill in. Its two example
+// rows are ignored on import.
+//
+// The CSV is UTF-8 with a byte order mark and commas, like exported tables. The
+// comma is the list separator of Vietnamese Windows. If Excel saves the file
+// with semicolons or tabs instead, it can still be imported. The workbook's
+// cells have the Text format, so that phone numbers keep their leading zero.
 func List(kind Kind, l lang.Lang) ([]byte, error) {
 	switch kind {
 	case XLSX:
-		return forms[l].xlsx()
+		return memberLists[l].encodeXLSX()
 	case CSV:
-		return forms[l].csv()
+		return memberLists[l].encodeCSV()
 	}
 	return nil, fmt.Errorf("templates: no list of kind %q", kind)
 }
 
-func (f form) csv() ([]byte, error) {
+func (f memberList) encodeCSV() ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteString("\ufeff")
 	w := csv.NewWriter(&b)
@@ -71,7 +75,7 @@ func (f form) csv() ([]byte, error) {
 	return b.Bytes(), err
 }
 
-func (f form) xlsx() (raw []byte, err error) {
+func (f memberList) encodeXLSX() (raw []byte, err error) {
 	book, sheet := excelize.NewFile(), f.sheet
 	defer func() { err = errors.Join(err, book.Close()) }()
 	bold, err := book.NewStyle(&excelize.Style{
@@ -80,7 +84,7 @@ func (f form) xlsx() (raw []byte, err error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := book.NewStyle(&excelize.Style{NumFmt: 49}) // "@"
+	text, err := book.NewStyle(&excelize.Style{NumFmt: 49}) // the Text format, "@"
 	if err != nil {
 		return nil, err
 	}

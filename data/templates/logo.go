@@ -66,15 +66,15 @@ func OwnLogo(folder string) ([]byte, error) {
 			continue
 		}
 		if err != nil {
-			return nil, refused(path, err)
+			return nil, wrapReadError(path, err)
 		}
 		file, err := readLogoFile(f)
 		if err = cmp.Or(err, f.Close()); err != nil {
-			return nil, refused(path, err)
+			return nil, wrapReadError(path, err)
 		}
 		logo, err := printableLogo(file)
 		if err != nil {
-			return nil, inFile(path, 0, err)
+			return nil, inputError(path, 0, err)
 		}
 		return logo, nil
 	}
@@ -88,7 +88,7 @@ func readLogoFile(f *os.File) ([]byte, error) {
 		return nil, err
 	}
 	if info.Size() > MaxLogoBytes {
-		return nil, inFile(f.Name(), 0, errLogoBytes)
+		return nil, inputError(f.Name(), 0, errLogoBytes)
 	}
 	file := make([]byte, info.Size())
 	_, err = io.ReadFull(f, file)
@@ -116,6 +116,6 @@ func printableLogo(file []byte) ([]byte, error) {
 	draw.Draw(flat, flat.Rect, image.White, image.Point{}, draw.Src)
 	draw.BiLinear.Scale(flat, flat.Rect, picture, picture.Bounds(), draw.Over, nil)
 	var out bytes.Buffer
-	err = png.Encode(&out, upright(flat, exifOrientation(file)))
+	err = png.Encode(&out, applyOrientation(flat, exifOrientation(file)))
 	return out.Bytes(), err
 }

@@ -90,9 +90,9 @@ func tiffOrientation(tiff []byte) int {
 	return 1
 }
 
-// upright returns a copy of src, rotated and mirrored as its EXIF orientation
+// applyOrientation returns a copy of src, rotated and mirrored as its EXIF orientation
 // requires. The bounds of src must start at the origin.
-func upright(src *image.RGBA, orientation int) *image.RGBA {
+func applyOrientation(src *image.RGBA, orientation int) *image.RGBA {
 	// The stored picture is mirrored first, then its axes are swapped.
 	steps := [...]struct{ mirrorX, mirrorY, swap bool }{
 		2: {mirrorX: true},

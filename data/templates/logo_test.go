@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-func TestALogoIsTakenAsItIsSaved(t *testing.T) {
+func TestOwnLogo_ScalesJPEGAndRejectsTruncatedFile(t *testing.T) {
 	folder := t.TempDir()
 	if logo, err := OwnLogo(folder); logo != nil || err != nil {
 		t.Fatalf("without a file: %d bytes, %v", len(logo), err)
@@ -29,7 +29,8 @@ func TestALogoIsTakenAsItIsSaved(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, "logo.png"), photo.Bytes()[:300], 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if logo, err := OwnLogo(folder); logo != nil || !errors.Is(err, ErrInput) || !strings.Contains(err.Error(), "logo.png") {
-		t.Errorf("of half a picture: %d bytes, %v", len(logo), err)
+	logo, err = OwnLogo(folder)
+	if logo != nil || !errors.Is(err, ErrInput) || !strings.Contains(err.Error(), "logo.png") {
+		t.Errorf("truncated picture: %d bytes, %v", len(logo), err)
 	}
 }

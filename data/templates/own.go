@@ -15,28 +15,30 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// OwnAgendas are the office's own kinds of meeting: those of the file in a folder, if there is one that can be used. They may name
-// rules of the file beside it, of which OwnRules says what is wrong.
+// OwnAgendas returns the meeting types in the [AgendaFile] in folder, or nil if
+// the file is missing or invalid. They may refer to rules in the folder's
+// [RulesFile]. Errors in that file are reported by [OwnRules], not here.
 func OwnAgendas(folder string) ([]meeting.Template, error) {
 	rules, _ := OwnRules(folder)
-	return own(filepath.Join(folder, AgendaFile), func(path string, src io.Reader) ([]meeting.Template, error) {
-		return agendas(path, src, rules)
-	})
+	parse := func(path string, src io.Reader) ([]meeting.Template, error) { return parseAgendas(path, src, rules) }
+	return readOptionalFile(filepath.Join(folder, AgendaFile), parse)
 }
 
-// OwnRules are the rules to choose from: those of the file in a folder or, where there is none, the standard ones. They
-// are the standard ones too where the file cannot be used, which the error then says.
+// OwnRules returns the voting rules in the [RulesFile] in folder, or the
+// standard rules if there is no such file. If the file is invalid, it returns
+// the standard rules and an error.
 func OwnRules(folder string) ([]meeting.Profile, error) {
-	rules, err := own(filepath.Join(folder, RulesFile), Rules)
+	rules, err := readOptionalFile(filepath.Join(folder, RulesFile), Rules)
 	if rules == nil {
 		rules = meeting.Profiles()
 	}
 	return rules, err
 }
 
-// open opens an office's own file, also where Notepad has put ".txt" behind its name, which Explorer does not show; and gives
-// the name that it has.
-func open(path string) (*os.File, string, error) {
+// openWithTxtFallback opens path or, if it does not exist, path with ".txt"
+// appended. Notepad adds that extension and Explorer hides it. The function
+// also returns the path that it used.
+func openWithTxtFallback(path string) (*os.File, string, error) {
 	f, err := regular.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		if text, err := regular.Open(path + ".txt"); !errors.Is(err, fs.ErrNotExist) {
@@ -46,48 +48,53 @@ func open(path string) (*os.File, string, error) {
 	return f, path, err
 }
 
-// alone says that a file that was read has another one beside it, which was not: that is where Notepad may have put the changes.
-func alone(path string) error {
+// checkNoTxtCopy returns an error if path also exists with ".txt" appended.
+// Notepad may have saved the user's changes to that copy, which is ignored.
+func checkNoTxtCopy(path string) error {
 	if _, err := os.Stat(path + ".txt"); err != nil {
 		return nil
 	}
-	return inFile(path, 0, lang.Errorf(nil, lang.Text{
+	return inputError(path, 0, lang.Errorf(nil, lang.Text{
 		"tệp này có hiệu lực, còn %s bên cạnh thì không: giữ tệp đúng, xóa tệp kia.",
 		"this file counts, and %s beside it does not: keep the right one and delete the other.",
 	}, filepath.Base(path)+".txt"))
 }
 
-// own reads an office's own file; there need not be one.
-func own[T any](path string, read func(string, io.Reader) ([]T, error)) ([]T, error) {
-	f, path, err := open(path)
+// readOptionalFile parses the file at path with parse. It returns nil and no
+// error if the file does not exist.
+func readOptionalFile[T any](path string, parse func(string, io.Reader) ([]T, error)) ([]T, error) {
+	f, path, err := openWithTxtFallback(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	var all []T
+	var values []T
 	if err == nil {
-		all, err = read(path, f)
-		err = errors.Join(err, f.Close(), alone(path))
+		values, err = parse(path, f)
+		err = errors.Join(err, f.Close(), checkNoTxtCopy(path))
 	}
-	return all, refused(path, err)
+	return values, wrapReadError(path, err)
 }
 
-// OwnPhrases reads the office's own words for the papers from the file in a folder. Where there is none it is made
-// with the standard words, to be edited: made is true then, and nothing has been read.
+// OwnPhrases returns the custom phrases in the [PhrasesFile] in folder, and the
+// file's path. If the file does not exist, OwnPhrases creates it with the
+// standard phrases in language l for the user to edit. It then returns no
+// phrases, and made is true.
 func OwnPhrases(folder string, l lang.Lang) (own phrase.Set, path string, made bool, err error) {
-	f, path, err := open(filepath.Join(folder, PhrasesFile))
+	f, path, err := openWithTxtFallback(filepath.Join(folder, PhrasesFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		err = disk.Write(path, disk.Holding(StandardPhrases(l)), disk.Link)
 		return nil, path, err == nil, fault.Writing(path, err)
 	case err == nil:
 		own, err = Phrases(path, f)
-		err = errors.Join(err, f.Close(), alone(path))
+		err = errors.Join(err, f.Close(), checkNoTxtCopy(path))
 	}
-	return own, path, false, refused(path, err)
+	return own, path, false, wrapReadError(path, err)
 }
 
-// refused gives what the system said at reading a file its kind.
-func refused(path string, err error) error {
+// wrapReadError converts a system error from reading path to a [*fault.Error].
+// It returns nil and [ErrInput] errors unchanged.
+func wrapReadError(path string, err error) error {
 	if err == nil || errors.Is(err, ErrInput) {
 		return err
 	}

@@ -15,40 +15,43 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// PhrasesFile is the name of the file of phrases, which lies beside the database.
+// PhrasesFile is the name of the file of document phrases, in the database's
+// folder.
 const PhrasesFile = "phrases.toml"
 
-// Phrases reads the office's own words: tables of texts, without what is as standard. path is where src is from, for
-// the errors, which are an ErrInput and say the line.
+// Phrases parses a file of document phrases, and returns those that differ from
+// the standard ones. An error in the content wraps [ErrInput], and gives path
+// and the line number.
 func Phrases(path string, src io.Reader) (phrase.Set, error) {
-	f, values, err := read(path, src, `ended = "…"`, "[minutes]")
+	f, values, err := parseTOML(path, src, `ended = "…"`, "[minutes]")
 	if err != nil {
 		return nil, err
 	}
-	root, set := table{file: f, values: values}, phrase.Set{}
+	root, set := tomlTable{file: f, values: values}, phrase.Set{}
 	for _, group := range slices.Sorted(maps.Keys(values)) {
-		texts, _ := get[map[string]any](root, group, lang.Text{
+		texts, _ := typedValue[map[string]any](root, group, lang.Text{
 			"nhóm các câu, dưới dòng như [minutes]", "a group of texts, under a line such as [minutes]",
 		})
-		t := table{f, group, texts}
+		t := tomlTable{f, group, texts}
 		for _, key := range slices.Sorted(maps.Keys(texts)) {
-			text, _ := get[string](t, key, quoted)
+			text, _ := typedValue[string](t, key, wantText)
 			set[group+"."+key] = name.Normalize(text)
 		}
 	}
-	if f.fault != nil {
-		return nil, f.fault
+	if f.err != nil {
+		return nil, f.err
 	}
 	if err := set.Check(); err != nil {
-		wrong, _ := errors.AsType[*phrase.Error](err)
-		line := f.lines[wrong.Key]
-		wrong.Key = name.Normalize(wrong.Key) // as it is quoted
-		return nil, inFile(path, line, err)
+		phraseErr, _ := errors.AsType[*phrase.Error](err)
+		line := f.lines[phraseErr.Key]
+		phraseErr.Key = name.Normalize(phraseErr.Key) // the message quotes the key
+		return nil, inputError(path, line, err)
 	}
 	return set.Own(), nil
 }
 
-// StandardPhrases is the file with the standard texts in a language, to be edited.
+// StandardPhrases returns a phrases file with the standard texts in language l,
+// for the user to edit.
 func StandardPhrases(l lang.Lang) []byte {
 	var b bytes.Buffer
 	table := ""
@@ -58,16 +61,16 @@ func StandardPhrases(l lang.Lang) []byte {
 			table = head
 			fmt.Fprintf(&b, "\n[%s]\n", table)
 		}
-		free := slices.DeleteFunc(placeholder().FindAllString(p.Text[l], -1), func(place string) bool {
-			return phrase.CheckText(p.Key, place, p.Free) != nil
+		optional := slices.DeleteFunc(placeholderPattern().FindAllString(p.Text[l], -1), func(placeholder string) bool {
+			return phrase.CheckText(p.Key, placeholder, p.Free) != nil
 		})
-		if len(free) > 0 {
-			b.WriteString(lang.Text{"# Bỏ được: %s\n", "# May be left out: %s\n"}.In(l, strings.Join(free, ", ")))
+		if len(optional) > 0 {
+			b.WriteString(lang.Text{"# Bỏ được: %s\n", "# May be left out: %s\n"}.In(l, strings.Join(optional, ", ")))
 		}
 		fmt.Fprintf(&b, "%s = %q\n", key, p.Text[l])
 	}
-	return explained(PhrasesFile, l, bytes.TrimLeft(b.Bytes(), "\n"))
+	return withHeaderComments(PhrasesFile, l, bytes.TrimLeft(b.Bytes(), "\n"))
 }
 
-// placeholder finds what the program fills in.
-var placeholder = lazy.Regexp(`{[^{}]+}`)
+// placeholderPattern matches a placeholder in a phrase, such as {body}.
+var placeholderPattern = lazy.Regexp(`{[^{}]+}`)

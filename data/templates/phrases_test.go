@@ -10,8 +10,9 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// The file of either language is standard, and what it says may be left out may be.
-func TestTheStandardFileIsStandard(t *testing.T) {
+// The default file in each language has every phrase, overrides none, and marks
+// the optional placeholders.
+func TestStandardPhrases_MatchDefaults(t *testing.T) {
 	for l := range lang.Codes() {
 		file := StandardPhrases(lang.Lang(l))
 		set, err := Phrases("", bytes.NewReader(file))
@@ -19,17 +20,17 @@ func TestTheStandardFileIsStandard(t *testing.T) {
 			t.Errorf("%v, %v", set, err)
 		}
 		for _, p := range phrase.Standard() {
-			if places(file)[p.Key] == 0 {
+			if keyLines(file)[p.Key] == 0 {
 				t.Errorf("%s has no line", p.Key)
 			}
 		}
 	}
 	if !strings.Contains(string(StandardPhrases(lang.English)), "# May be left out: {body}\nguide = ") {
-		t.Error("what may be left out is not said in English")
+		t.Error("the English file does not list the optional placeholders")
 	}
 }
 
-func TestPhrasesOfAFile(t *testing.T) {
+func TestPhrases_ParsesAndReportsErrors(t *testing.T) {
 	for _, c := range []struct {
 		name, src string
 		line      int
@@ -45,7 +46,7 @@ func TestPhrasesOfAFile(t *testing.T) {
 		{"an open quote", "[minutes]\nended = \"Bế mạc\n", 2, ErrInput, "dòng 2: "},
 		{"a number", "[minutes]\nended = 3\n", 2, ErrInput, "dòng 2: "},
 		{"no table", "ended = 'x'\n", 1, ErrInput, "dòng 1: "},
-		{"too long", "#" + strings.Repeat("x", largest), 0, errTooLong, "a.toml: tệp dài quá 128 KiB"},
+		{"too long", "#" + strings.Repeat("x", maxFileBytes), 0, errTooLong, "a.toml: tệp dài quá 128 KiB"},
 		{"by a dotted key", "minutes.place = 'x'\nminutes.end = 'x'", 2, phrase.ErrUnknown, "dòng 2: Không có câu nào tên “minutes.end”"},
 		{"a text that looks like a line", "[minutes]\nplace = \"\"\"\nended = 3\"\"\"\nended = 'x'", 4, phrase.ErrMissing, "dòng 4: Câu “minutes.ended” thiếu"},
 		{"twice", "[votes]\npassed = 'x'\npassed = 'y'\n", 3, ErrInput, ""},
@@ -55,8 +56,12 @@ func TestPhrasesOfAFile(t *testing.T) {
 			if !errors.Is(err, c.want) {
 				t.Fatalf("%v, %v", set, err)
 			}
-			if said, ok := lang.Sentence(err); ok && (lineOf(t, "a.toml", err) != c.line || !strings.Contains(said[lang.Vietnamese], c.says) || strings.ContainsRune(said[lang.Vietnamese], '\x1b')) {
-				t.Error(said)
+			if message, ok := lang.Sentence(err); ok {
+				vi := message[lang.Vietnamese]
+				line := errorLine(t, "a.toml", err)
+				if line != c.line || !strings.Contains(vi, c.says) || strings.Contains(vi, "\x1b") {
+					t.Error(message)
+				}
 			}
 			if err == nil && set["votes.passed"] != "Hội nghị tán thành." {
 				t.Errorf("%v", set)

@@ -11,8 +11,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// oneRule is a file with one rule that says everything.
-const oneRule = `[[rule]]
+// completeRule is a file with one rule that sets most keys.
+const completeRule = `[[rule]]
 name = "Cờ thi đua"
 year = 2024
 source = "Quy chế Cụm"
@@ -34,8 +34,8 @@ ceiling = "1/5"
 ceiling-source = "Nghị định"
 `
 
-func TestARuleThatSaysEverything(t *testing.T) {
-	rules, err := Rules("", strings.NewReader(oneRule))
+func TestRules_ReadsCompleteRule(t *testing.T) {
+	rules, err := Rules("", strings.NewReader(completeRule))
 	want := meeting.Profile{Name: "Cờ thi đua", Year: 2024, Rule: meeting.Rule{
 		Method: meeting.SecretPapers,
 		Rule: tally.Rule{
@@ -53,8 +53,9 @@ func TestARuleThatSaysEverything(t *testing.T) {
 	}
 }
 
-// What a rule does not say is as in every count from a file, and as the comments of the standard file have it.
-func TestWhatARuleLeavesOut(t *testing.T) {
+// Omitted keys have the same defaults as in a count from a file, and the
+// comments in the default file describe them correctly.
+func TestRules_AppliesDefaults(t *testing.T) {
 	rules, err := Rules("", strings.NewReader("[[rule]]\nname = 'A'\nmethod = 'hands'\nbase = 'present'\nquota = 3\n"))
 	want := meeting.Rule{Method: meeting.ShowOfHands, Rule: tally.Default(tally.Present)}
 	want.Quota, want.Marks = 3, 3
@@ -80,11 +81,12 @@ func TestWhatARuleLeavesOut(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrongWithARule(t *testing.T) {
-	check(t, oneRule, func(src string) error { _, err := Rules("a.toml", strings.NewReader(src)); return err },
-		[]fileError{
-			{"nothing", oneRule, "\n", 0, ErrMissing, "a.toml: mục “rule” chưa có: viết ít nhất một bảng dưới dòng [[rule]].", "a.toml: “rule” is missing"},
-			{"a heading there is not", oneRule, oneRule + "[x]\n", 21, ErrUnknownKey, "dòng 21: mục “x” không có ở đây; có: rule.", "line 21: “x” is not a key here; there are: rule."},
+func TestRules_ReportsErrors(t *testing.T) {
+	checkErrorCases(t, completeRule,
+		func(src string) error { _, err := Rules("a.toml", strings.NewReader(src)); return err },
+		[]errorCase{
+			{"nothing", completeRule, "\n", 0, ErrMissing, "a.toml: mục “rule” chưa có: viết ít nhất một bảng dưới dòng [[rule]].", "a.toml: “rule” is missing"},
+			{"a heading there is not", completeRule, completeRule + "[x]\n", 21, ErrUnknownKey, "dòng 21: mục “x” không có ở đây; có: rule.", "line 21: “x” is not a key here; there are: rule."},
 			{"a key there is not", "threshold", "treshold", 7, ErrUnknownKey, "dòng 7: mục “treshold” không có ở đây; có: name, year, source, method, base, threshold,", "line 7: “treshold” is not a key here; there are: name, year, source, method, base, threshold,"},
 			{"no method", "method = \"secret-papers\"", "", 1, ErrMissing, "dòng 1: mục “method” chưa có", "line 1: “method” is missing"},
 			{"a method there is not", `"secret-papers"`, `"secret"`, 5, ErrChoice, "dòng 5: mục “method” không thể là “secret”; có: secret-papers, secret-totals, hands, roll-call, consensus.", "line 5: “method” cannot be “secret”; there are: secret-papers, secret-totals, hands, roll-call, consensus."},
@@ -102,20 +104,30 @@ func TestWhatIsWrongWithARule(t *testing.T) {
 			{"both boxes", `both = "name"`, `both = "x"`, 12, ErrChoice, "có: paper, name.", "there are: paper, name."},
 			{"hands that are sealed", `"secret-papers"`, `"hands"`, 13, ErrRule, "dòng 13: mục “sealed” chỉ dùng được khi bỏ phiếu kín: đặt sealed = false.", "line 13: “sealed” is for secret ballots only: set sealed = false."},
 			{"a secret recusal", "recuse = false", "recuse = true", 14, ErrRule, "dòng 14: mục “recuse” chỉ dùng được khi biểu quyết hands hay roll-call: đặt recuse = false.", "line 14: “recuse” is for votes by hands or roll-call only"},
-			{"papers issued for a show of hands", oneRule, "[[rule]]\nname='A'\nmethod='hands'\nbase='issued'", 4, ErrRule, "dòng 4: mục “base” không thể là issued, vì cách biểu quyết này không phát phiếu", "line 4: “base” cannot be issued, since"},
+			{"papers issued for a show of hands", completeRule, "[[rule]]\nname='A'\nmethod='hands'\nbase='issued'", 4, ErrRule, "dòng 4: mục “base” không thể là issued, vì cách biểu quyết này không phát phiếu", "line 4: “base” cannot be issued, since"},
 			{"a way there is not", `"chair"`, `"dice"`, 17, ErrChoice, "dòng 17: mục “ties” không thể là “dice”; có: run-off, score, lot, chair, council, open.", "line 17: “ties” cannot be “dice”; there are: run-off,"},
 			{"a way that is a number", `"chair"`, `3`, 17, ErrForm, "dòng 17: mục “ties” chỉ gồm các từ trong ngoặc kép: run-off,", "line 17: “ties” holds only words in quotes"},
 			{"a way that is a list", `"chair"`, `[]`, 15, ErrForm, "dòng 15: mục “ties” chỉ gồm", "line 15: “ties” holds only"},
-			{"ways without brackets", oneRule[strings.Index(oneRule, "["+"\n  \"run"):strings.Index(oneRule, "ceiling")], "\"run-off\"\n", 15, ErrForm, `dòng 15: mục “ties” phải là danh sách các từ, như ["run-off"]; có: run-off,`, `line 15: “ties” must be a list of words, such as ["run-off"]; there are: run-off,`},
+			{
+				"ways without brackets",
+				"[\n  \"run-off\",\n  \"chair\",\n]\n", "\"run-off\"\n", 15, ErrForm,
+				`dòng 15: mục “ties” phải là danh sách các từ, như ["run-off"]; có: run-off,`,
+				`line 15: “ties” must be a list of words, such as ["run-off"]; there are: run-off,`,
+			},
 			{"a ceiling of a whole number", `"1/5"`, "1", 19, ErrForm, "dòng 19: mục “ceiling” phải là phân số", "line 19: “ceiling” must be a fraction"},
 			{"the source of no ceiling", "ceiling = \"1/5\"\n", "", 1, ErrMissing, "mục “ceiling” chưa có, mà “ceiling-source” nói về mục ấy", "“ceiling” is missing, and “ceiling-source” is about it"},
 			{"a year of two digits", "2024", "24", 3, ErrRange, "dòng 3: mục “year” phải từ 1900 đến 9999.", "line 3: “year” must be from 1900 to 9999."},
-			{"the same name", oneRule, oneRule + strings.Replace(oneRule, "Cờ thi đua", "CỜ  thi đua", 1), 22, ErrTwice, "dòng 22: mục “name” “CỜ thi đua” đã có ở dòng 2: đặt tên khác.", "line 22: “name” “CỜ thi đua” stands on line 2 already"},
+			{
+				"the same name", completeRule,
+				completeRule + strings.Replace(completeRule, "Cờ thi đua", "CỜ  thi đua", 1), 22, ErrTwice,
+				"dòng 22: mục “name” “CỜ thi đua” đã có ở dòng 2: đặt tên khác.",
+				"line 22: “name” “CỜ thi đua” stands on line 2 already",
+			},
 			{"a bracket left open", "]\nceiling", "ceiling", 18, ErrInput, "dòng 18: không đọc được; mỗi mục viết trên một dòng như name = \"…\", dưới dòng [[rule]]", "line 18: cannot be read"},
 		})
 }
 
-func TestARuleWithALineForNobody(t *testing.T) {
+func TestRules_NobodyOption(t *testing.T) {
 	const rule = "[[rule]]\nname = 'A'\nbase = 'present'\n"
 	rules, err := Rules("", strings.NewReader(rule+"method = 'hands'\nnobody = 'reopen'\n"))
 	if err != nil || rules[0].Rule.Nobody != meeting.Reopen {

@@ -13,8 +13,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// The standard files say what the program does without them, and what every word in them means, in either language.
-func TestTheStandardFilesAreStandard(t *testing.T) {
+// In both languages, the default files match the built-in defaults, and explain
+// every key and value.
+func TestFiles_MatchDefaults(t *testing.T) {
 	kinds := [...][]meeting.Template{lang.Vietnamese: meeting.Templates(), lang.English: meeting.EnglishTemplates()}
 	rules := [...][]meeting.Profile{lang.Vietnamese: meeting.Profiles(), lang.English: meeting.Majorities()}
 	for l := range kinds {
@@ -25,21 +26,24 @@ func TestTheStandardFilesAreStandard(t *testing.T) {
 		if got, err := Rules("", bytes.NewReader(files[1].Content)); err != nil || !reflect.DeepEqual(got, rules[l]) {
 			t.Errorf("%+v, %v", got, err)
 		}
-		mayBeSetUp(t, kinds[l][0], rules[l]...)
-		for _, all := range []string{strings.Join(agendaKeys, ", "), words(meeting.Parts()), words(meeting.Topics())} {
-			areExplained(t, files[0], all)
-		}
-		for _, all := range []string{
-			strings.Join(ruleKeys, ", "), words(meeting.Methods()), words(tally.Bases()), words(meeting.Ways()),
+		checkCreatesMeeting(t, kinds[l][0], rules[l]...)
+		for _, words := range []string{
+			strings.Join(agendaKeys, ", "), joinWithCommas(meeting.Parts()), joinWithCommas(meeting.Topics()),
 		} {
-			areExplained(t, files[1], all)
+			checkWordsExplained(t, files[0], words)
+		}
+		for _, words := range []string{
+			strings.Join(ruleKeys, ", "), joinWithCommas(meeting.Methods()), joinWithCommas(tally.Bases()),
+			joinWithCommas(meeting.Ways()),
+		} {
+			checkWordsExplained(t, files[1], words)
 		}
 		for _, file := range files {
 			for _, line := range strings.Split(string(file.Content), "\n") {
 				if strings.HasPrefix(line, "#") && len([]rune(line)) > 120 {
 					t.Errorf("%s: too wide to read: %s", file.Name, line)
 				}
-				if lang.Lang(l) == lang.English && vietnamese.MatchString(line) {
+				if lang.Lang(l) == lang.English && vietnameseLetter.MatchString(line) {
 					t.Errorf("%s: not in English: %s", file.Name, line)
 				}
 			}
@@ -47,13 +51,13 @@ func TestTheStandardFilesAreStandard(t *testing.T) {
 	}
 }
 
-var vietnamese = regexp.MustCompile(`[À-ỹ]`)
+var vietnameseLetter = regexp.MustCompile(`[À-ỹ]`)
 
-func areExplained(t *testing.T, f File, all string) {
+func checkWordsExplained(t *testing.T, f File, words string) {
 	t.Helper()
-	for _, word := range strings.Split(all, ", ") {
+	for _, word := range strings.Split(words, ", ") {
 		if !regexp.MustCompile(`(?m)^#(.*;)? +` + word + ` +\S`).Match(f.Content) {
-			t.Errorf("%s: what %s means stands nowhere", f.Name, word)
+			t.Errorf("%s does not explain %s", f.Name, word)
 		}
 	}
 }

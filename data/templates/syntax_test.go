@@ -8,8 +8,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// TestWhatIsOutOfFormIsSaidInHerLanguage, to the end of the sentence, with its line.
-func TestWhatIsOutOfFormIsSaidInHerLanguage(t *testing.T) {
+// A syntax error has a line number and a fully translated message.
+func TestAgendas_TranslatesSyntaxErrors(t *testing.T) {
 	for src, want := range map[string]string{
 		"key = “x”":              "sau dấu = phải là chữ trong ngoặc kép, số, true hay false",
 		"key \"x\"":              "sau tên mục phải là dấu =",
@@ -23,9 +23,11 @@ func TestWhatIsOutOfFormIsSaidInHerLanguage(t *testing.T) {
 		"key = 01":               "dòng này sai dạng",
 	} {
 		_, err := Agendas("a.toml", strings.NewReader("[[meeting]]\n"+src+"\n"))
-		said, _ := lang.Sentence(err)
-		if !regexp.MustCompile(`^a\.toml, dòng [234]: `).MatchString(said[lang.Vietnamese]) || !strings.Contains(said[lang.Vietnamese], "("+want) || strings.Contains(strings.Join(said[:], ""), "toml:") {
-			t.Errorf("%q: %q", src, said)
+		message, _ := lang.Sentence(err)
+		hasLine := regexp.MustCompile(`^a\.toml, dòng [234]: `).MatchString(message[lang.Vietnamese])
+		quotesParser := strings.Contains(strings.Join(message[:], ""), "toml:")
+		if !hasLine || !strings.Contains(message[lang.Vietnamese], "("+want) || quotesParser {
+			t.Errorf("%q: %q", src, message)
 		}
 	}
 }

@@ -14,40 +14,44 @@ import (
 	"thuky/meeting/tally"
 )
 
-// table is a table of a file that is being read. Its methods give what stands under a key, or nothing after they have
-// told the file what is wrong.
-type table struct {
-	file   *file
-	place  string
+// A tomlTable is a decoded table of a file that is being validated. Its read
+// methods return a key's value. If the value is invalid, they record an error
+// in the file instead of returning one.
+type tomlTable struct {
+	file   *tomlFile
+	path   string
 	values map[string]any
 }
 
-// line is that of a key or, where it is not given, of the table.
-func (t table) line(key string) int {
-	return cmp.Or(t.file.lines[under(t.place, key)], t.file.lines[t.place])
+// lineOf returns the line number of key, or that of the table if key is absent.
+func (t tomlTable) lineOf(key string) int {
+	return cmp.Or(t.file.lines[keyPath(t.path, key)], t.file.lines[t.path])
 }
 
-// blame tells the file what is wrong; the first fault is the one that is said.
-// Why goes on with the sentence that the key begins, and says what to do.
-func (t table) blame(key string, kind error, why lang.Text, args ...any) {
-	t.blameAt(t.line(key), key, kind, why, args...)
+// reportKeyError records an error about key, unless the file already has an
+// error. The message starts with the key's name. detail completes that
+// sentence, and should give the remedy.
+func (t tomlTable) reportKeyError(key string, kind error, detail lang.Text, args ...any) {
+	t.reportKeyErrorAt(t.lineOf(key), key, kind, detail, args...)
 }
 
-func (t table) blameAt(line int, key string, kind error, why lang.Text, args ...any) {
-	t.found(line, lang.Errorf(kind, lang.Text{"mục “%s” %s.", "“%s” %s."}, name.Normalize(key), why.With(args...)))
+// reportKeyErrorAt is like reportKeyError for a specific line.
+func (t tomlTable) reportKeyErrorAt(line int, key string, kind error, detail lang.Text, args ...any) {
+	err := lang.Errorf(kind, lang.Text{"mục “%s” %s.", "“%s” %s."}, name.Normalize(key), detail.With(args...))
+	t.reportError(line, err)
 }
 
-// found tells the file what is wrong on a line.
-func (t table) found(line int, wrong error) {
-	if t.file.fault == nil {
-		t.file.fault = inFile(t.file.path, line, wrong)
+// reportError records an error on a line, unless the file already has an error.
+func (t tomlTable) reportError(line int, err error) {
+	if t.file.err == nil {
+		t.file.err = inputError(t.file.path, line, err)
 	}
 }
 
-func (t table) has(key string) bool { _, given := t.values[key]; return given }
+func (t tomlTable) hasKey(key string) bool { _, given := t.values[key]; return given }
 
-// only refuses every key but these.
-func (t table) only(keys ...string) {
+// rejectUnknownKeys reports the first key of t that is not in keys.
+func (t tomlTable) rejectUnknownKeys(keys ...string) {
 	unknown := slices.DeleteFunc(slices.Collect(maps.Keys(t.values)), func(k string) bool {
 		return slices.Contains(keys, k)
 	})
@@ -55,84 +59,92 @@ func (t table) only(keys ...string) {
 		return
 	}
 	first := slices.MinFunc(unknown, func(a, b string) int {
-		return 2*(t.line(a)-t.line(b)) + strings.Compare(a, b)
+		return 2*(t.lineOf(a)-t.lineOf(b)) + strings.Compare(a, b)
 	})
-	t.blame(first, ErrUnknownKey, lang.Text{"không có ở đây; có: %s", "is not a key here; there are: %s"},
+	t.reportKeyError(first, ErrUnknownKey, lang.Text{"không có ở đây; có: %s", "is not a key here; there are: %s"},
 		strings.Join(keys, ", "))
 }
 
-// need refuses a table in which one of these is not given, or empty.
-func (t table) need(keys ...string) {
+// requireKeys reports any of keys that is missing or an empty string.
+func (t tomlTable) requireKeys(keys ...string) {
 	for _, key := range keys {
-		if !t.has(key) {
-			t.blame(key, ErrMissing, lang.Text{"chưa có: viết thêm dòng %s = …", "is missing: add a line %s = …"}, key)
+		if !t.hasKey(key) {
+			t.reportKeyError(key, ErrMissing,
+				lang.Text{"chưa có: viết thêm dòng %s = …", "is missing: add a line %s = …"}, key)
 		}
 		if s, ok := t.values[key].(string); ok && name.Normalize(s) == "" {
-			t.blame(key, ErrMissing, lang.Text{
+			t.reportKeyError(key, ErrMissing, lang.Text{
 				"để trống: điền vào giữa hai dấu ngoặc kép", "is empty: fill it in between the quotes",
 			})
 		}
 	}
 }
 
-// get gives what stands under a key if it is of the kind that is wanted.
-func get[T any](t table, key string, wanted lang.Text, args ...any) (value T, ok bool) {
+// typedValue returns the value of key, and whether it is present and has type
+// T. If it has another type, typedValue reports an error that describes the
+// wanted type.
+func typedValue[T any](t tomlTable, key string, wanted lang.Text, args ...any) (value T, ok bool) {
 	v, given := t.values[key]
 	if !given {
 		return value, false
 	}
 	if value, ok = v.(T); !ok {
-		t.blame(key, ErrForm, lang.Text{"phải là %s", "must be %s"}, wanted.With(args...))
+		t.reportKeyError(key, ErrForm, lang.Text{"phải là %s", "must be %s"}, wanted.With(args...))
 	}
 	return value, ok
 }
 
-// quoted is how text is wanted.
-var quoted = lang.Text{`chữ trong ngoặc kép, như "…"`, `text in quotes, such as "…"`}
+// wantText describes a TOML string in an error message.
+var wantText = lang.Text{`chữ trong ngoặc kép, như "…"`, `text in quotes, such as "…"`}
 
-// text reads a line of text.
-func (t table) text(key string) string {
-	s, _ := get[string](t, key, quoted)
-	if s = name.Normalize(s); utf8.RuneCountInString(s) > phrase.Longest {
-		t.blame(key, ErrRange, lang.Text{"dài quá %d chữ: viết ngắn lại", "has more than %d letters: make it shorter"},
-			phrase.Longest)
+// readText returns the normalised string at key, or "" if it is absent or
+// invalid.
+func (t tomlTable) readText(key string) string {
+	s, _ := typedValue[string](t, key, wantText)
+	s = name.Normalize(s)
+	if utf8.RuneCountInString(s) > phrase.Longest {
+		t.reportKeyError(key, ErrRange,
+			lang.Text{"dài quá %d chữ: viết ngắn lại", "has more than %d letters: make it shorter"}, phrase.Longest)
 		return ""
 	}
 	return s
 }
 
-// filled reads a line of text with placeholders for what the meeting tells.
-func (t table) filled(key string, may []string) string {
-	s := t.text(key)
+// readTextWithPlaceholders is like readText, but it also reports any
+// placeholder that is not in allowed.
+func (t tomlTable) readTextWithPlaceholders(key string, allowed []string) string {
+	s := t.readText(key)
 	if s == "" {
 		return ""
 	}
-	if err := phrase.CheckText(key, s, may); err != nil {
-		t.found(t.line(key), err)
+	if err := phrase.CheckText(key, s, allowed); err != nil {
+		t.reportError(t.lineOf(key), err)
 	}
 	return s
 }
 
-// number reads a whole number from low to high.
-func (t table) number(key string, low, high int) int {
-	n, ok := get[int64](t, key, lang.Text{"số nguyên, không có ngoặc kép", "a whole number without quotes"})
+// readInt returns the integer at key, which must be from low to high. It
+// returns 0 if the value is absent or invalid.
+func (t tomlTable) readInt(key string, low, high int) int {
+	n, ok := typedValue[int64](t, key, lang.Text{"số nguyên, không có ngoặc kép", "a whole number without quotes"})
 	if ok && (n < int64(low) || n > int64(high)) {
-		t.blame(key, ErrRange, lang.Text{"phải từ %d đến %d", "must be from %d to %d"}, low, high)
+		t.reportKeyError(key, ErrRange, lang.Text{"phải từ %d đến %d", "must be from %d to %d"}, low, high)
 		return 0
 	}
 	return int(n)
 }
 
-// flag reads true or false into a rule, if it is given.
-func (t table) flag(key string, into *bool) {
-	if b, ok := get[bool](t, key, lang.Text{"true (có) hoặc false (không), không có ngoặc kép", "true or false, without quotes"}); ok {
-		*into = b
+// readBool stores the boolean at key in dst, if it is present and valid.
+func (t tomlTable) readBool(key string, dst *bool) {
+	wanted := lang.Text{"true (có) hoặc false (không), không có ngoặc kép", "true or false, without quotes"}
+	if b, ok := typedValue[bool](t, key, wanted); ok {
+		*dst = b
 	}
 }
 
-// fraction reads a share, if it is given.
-func (t table) fraction(key string, into *tally.Fraction) {
-	s, ok := get[string](t, key, lang.Text{
+// readFraction stores the fraction at key in dst, if it is present and valid.
+func (t tomlTable) readFraction(key string, dst *tally.Fraction) {
+	s, ok := typedValue[string](t, key, lang.Text{
 		`phân số trong ngoặc kép, như "2/3" hay "80/100"`, `a fraction in quotes, such as "2/3" or "80/100"`,
 	})
 	if !ok {
@@ -140,38 +152,40 @@ func (t table) fraction(key string, into *tally.Fraction) {
 	}
 	f, err := tally.ParseFraction(s)
 	if err != nil {
-		t.blame(key, ErrForm, lang.Text{
+		t.reportKeyError(key, ErrForm, lang.Text{
 			`phải là phân số lớn hơn 0 và không quá 1, như "2/3" hay "80/100", chứ không phải “%s”`,
 			`must be a fraction above 0 and at most 1, such as "2/3" or "80/100", and not “%s”`,
 		}, name.Normalize(s))
 		return
 	}
-	*into = f
+	*dst = f
 }
 
-// choice reads one of some words, if it is given.
-func choice[T ~string](t table, key string, all []T, into *T) {
-	s, ok := get[string](t, key,
-		lang.Text{"một trong các từ sau, trong ngoặc kép: %s", "one of these words, in quotes: %s"}, words(all))
-	if ok && t.known(t.line(key), key, s, words(all)) {
-		*into = T(s)
+// readChoice stores the string at key in dst, if it is present and one of
+// allowed.
+func readChoice[T ~string](t tomlTable, key string, allowed []T, dst *T) {
+	wanted := lang.Text{"một trong các từ sau, trong ngoặc kép: %s", "one of these words, in quotes: %s"}
+	s, ok := typedValue[string](t, key, wanted, joinWithCommas(allowed))
+	if ok && t.checkChoice(t.lineOf(key), key, s, joinWithCommas(allowed)) {
+		*dst = T(s)
 	}
 }
 
-// choices reads a list of some words.
-func choices[T ~string](t table, key string, all []T) (out []T) {
-	list, _ := get[[]any](t, key,
-		lang.Text{`danh sách các từ, như ["%s"]; có: %s`, `a list of words, such as ["%s"]; there are: %s`}, all[0],
-		words(all))
+// readChoices returns the array of strings at key, each of which must be one of
+// allowed.
+func readChoices[T ~string](t tomlTable, key string, allowed []T) (out []T) {
+	wanted := lang.Text{`danh sách các từ, như ["%s"]; có: %s`, `a list of words, such as ["%s"]; there are: %s`}
+	list, _ := typedValue[[]any](t, key, wanted, allowed[0], joinWithCommas(allowed))
 	for i, v := range list {
-		line := cmp.Or(t.file.lines[within(under(t.place, key), i)], t.line(key))
+		line := cmp.Or(t.file.lines[indexPath(keyPath(t.path, key), i)], t.lineOf(key))
 		s, ok := v.(string)
 		if !ok {
-			t.blameAt(line, key, ErrForm,
-				lang.Text{"chỉ gồm các từ trong ngoặc kép: %s", "holds only words in quotes: %s"}, words(all))
+			t.reportKeyErrorAt(line, key, ErrForm,
+				lang.Text{"chỉ gồm các từ trong ngoặc kép: %s", "holds only words in quotes: %s"},
+				joinWithCommas(allowed))
 			return nil
 		}
-		if !t.known(line, key, s, words(all)) {
+		if !t.checkChoice(line, key, s, joinWithCommas(allowed)) {
 			return nil
 		}
 		out = append(out, T(s))
@@ -179,77 +193,81 @@ func choices[T ~string](t table, key string, all []T) (out []T) {
 	return out
 }
 
-// known reports whether a word is one of a list.
-func (t table) known(line int, key, word, all string) bool {
-	if slices.Contains(strings.Split(all, ", "), word) {
+// checkChoice reports whether word is in the comma-separated list allowed. If
+// not, it records an error.
+func (t tomlTable) checkChoice(line int, key, word, allowed string) bool {
+	if slices.Contains(strings.Split(allowed, ", "), word) {
 		return true
 	}
-	t.blameAt(line, key, ErrChoice, lang.Text{"không thể là “%s”; có: %s", "cannot be “%s”; there are: %s"},
-		name.Normalize(word), all)
+	t.reportKeyErrorAt(line, key, ErrChoice, lang.Text{"không thể là “%s”; có: %s", "cannot be “%s”; there are: %s"},
+		name.Normalize(word), allowed)
 	return false
 }
 
-func words[T ~string](all []T) string {
-	out := make([]string, len(all))
-	for i, w := range all {
+func joinWithCommas[T ~string](words []T) string {
+	out := make([]string, len(words))
+	for i, w := range words {
 		out[i] = string(w)
 	}
 	return strings.Join(out, ", ")
 }
 
-// tables gives the tables of a list, of which there is at least one, each under a heading or on a line of its own.
-func (t table) tables(key, heading string) (out []table) {
-	list, ok := get[[]any](t, key, lang.Text{"các bảng, mỗi bảng dưới một dòng %s", "tables, each under a line %s"},
-		heading)
-	if len(list) == 0 && (ok || !t.has(key)) {
-		t.blame(key, ErrMissing,
-			lang.Text{
-				"chưa có: viết ít nhất một bảng dưới dòng %s", "is missing: write at least one table under a line %s",
-			},
-			heading)
+// readTables returns the array of tables at key, which must not be empty. The
+// tables may be inline or under headings. Error messages quote heading.
+func (t tomlTable) readTables(key, heading string) (out []tomlTable) {
+	wanted := lang.Text{"các bảng, mỗi bảng dưới một dòng %s", "tables, each under a line %s"}
+	list, ok := typedValue[[]any](t, key, wanted, heading)
+	if len(list) == 0 && (ok || !t.hasKey(key)) {
+		t.reportKeyError(key, ErrMissing, lang.Text{
+			"chưa có: viết ít nhất một bảng dưới dòng %s", "is missing: write at least one table under a line %s",
+		}, heading)
 	}
 	for i, v := range list {
 		values, ok := v.(map[string]any)
 		if !ok {
-			t.blame(key, ErrForm,
-				lang.Text{"chỉ gồm các bảng, mỗi bảng dưới một dòng %s", "holds only tables, each under a line %s"},
-				heading)
+			t.reportKeyError(key, ErrForm, lang.Text{
+				"chỉ gồm các bảng, mỗi bảng dưới một dòng %s", "holds only tables, each under a line %s",
+			}, heading)
 			return nil
 		}
-		out = append(out, table{t.file, within(under(t.place, key), i), values})
+		out = append(out, tomlTable{t.file, indexPath(keyPath(t.path, key), i), values})
 	}
 	return out
 }
 
-// tablesOf reads a file that consists of tables under one heading, each with a word or name of its own under a key.
-func tablesOf[T any](path string, src io.Reader, list, key string, one func(table) T) (all []T, err error) {
+// parseTableArray parses a file that consists of one array of tables named
+// list, and converts each table. The tables must have different values for key.
+func parseTableArray[T any](
+	path string, src io.Reader, list, key string, convert func(tomlTable) T,
+) (results []T, err error) {
 	heading := "[[" + list + "]]"
-	f, values, err := read(path, src, `name = "…"`, heading)
+	f, values, err := parseTOML(path, src, `name = "…"`, heading)
 	if err != nil {
 		return nil, err
 	}
-	root, first := table{file: f, values: values}, map[string]int{}
-	root.only(list)
-	for _, t := range root.tables(list, heading) {
-		all = append(all, one(t))
-		t.once(key, t.text(key), first)
+	root, seenLines := tomlTable{file: f, values: values}, map[string]int{}
+	root.rejectUnknownKeys(list)
+	for _, t := range root.readTables(list, heading) {
+		results = append(results, convert(t))
+		t.requireUnique(key, t.readText(key), seenLines)
 	}
-	if f.fault != nil {
-		return nil, f.fault
+	if f.err != nil {
+		return nil, f.err
 	}
-	return all, nil
+	return results, nil
 }
 
-// once refuses what a table before is called too; first keeps their lines.
-func (t table) once(key, called string, first map[string]int) {
-	another := lang.Text{"tên", "name"}
+// requireUnique reports an error if an earlier table has the same value for
+// key. seenLines maps the values seen so far to their lines.
+func (t tomlTable) requireUnique(key, value string, seenLines map[string]int) {
+	noun := lang.Text{"tên", "name"}
 	if key == "key" {
-		another = lang.Text{"từ", "word"}
+		noun = lang.Text{"từ", "word"}
 	}
-	if line := first[name.Fold(called)]; line > 0 {
-		t.blame(key, ErrTwice,
-			lang.Text{"“%s” đã có ở dòng %d: đặt %s khác", "“%s” stands on line %d already: choose another %s"}, called,
-			line, another)
+	if line := seenLines[name.Fold(value)]; line > 0 {
+		t.reportKeyError(key, ErrTwice, lang.Text{
+			"“%s” đã có ở dòng %d: đặt %s khác", "“%s” stands on line %d already: choose another %s",
+		}, value, line, noun)
 	}
-	first[name.Fold(called)] = t.line(key)
+	seenLines[name.Fold(value)] = t.lineOf(key)
 }

@@ -1,5 +1,14 @@
-// Package templates reads and writes the plain files in which an office keeps what its meetings have in common. What is standard is
-// for package meeting to say; this one tells what is wrong in a file, and on which line. It knows no database.
+// Package templates reads and writes the files in which an organisation
+// customises its meetings: meeting types, voting rules, document phrases, a
+// logo and blank member lists.
+//
+// [Agendas], [Rules] and [Phrases] parse the TOML files, and report errors with
+// their line numbers. [OwnAgendas], [OwnRules], [OwnPhrases] and [OwnLogo] load
+// an organisation's files from a folder. [Files], [List] and [Write] produce
+// the default files for the user to edit. Package meeting defines the defaults.
+//
+// The package may import the meeting packages, data/ballots and the file
+// helpers under data. It never uses the database.
 package templates
 
 import (
@@ -11,29 +20,33 @@ import (
 	"thuky/meeting/lang"
 )
 
-// File is one of the files that a user may edit.
+// File is a template file that the user can edit.
 type File struct {
 	Name    string
-	Content []byte // what is standard
+	Content []byte // the default content
 }
 
-// comments stand at the beginning of each file and explain it, down to what each word means.
+// comments holds the header of each template file, which explains every key and
+// value.
 //
 //go:embed comments
 var comments embed.FS
 
-// Files lists the files of templates in a language, as they are before anybody edits them: they say what holds without them
-// by the clock that now is told by. They are read the same way whatever their language.
+// Files returns the default agenda, rules and phrases files in language l. They
+// describe the behaviour that applies if the files do not exist. The time zone
+// of now selects British or American English. Files in any language are parsed
+// in the same way.
 func Files(l lang.Lang, now time.Time) []File {
 	return []File{
-		{AgendaFile, explained(AgendaFile, l, meeting.StandardAgendas(meeting.LanguageIn(l, now)))},
-		{RulesFile, explained(RulesFile, l, meeting.StandardRules(l))},
+		{AgendaFile, withHeaderComments(AgendaFile, l, meeting.StandardAgendas(meeting.LanguageIn(l, now)))},
+		{RulesFile, withHeaderComments(RulesFile, l, meeting.StandardRules(l))},
 		{PhrasesFile, StandardPhrases(l)},
 	}
 }
 
-// explained is a file that begins with its comments.
-func explained(name string, l lang.Lang, content []byte) []byte {
-	head, _ := comments.ReadFile("comments/" + l.String() + "/" + name) // which is in the program
+// withHeaderComments returns content preceded by the explanatory comments for
+// the file name.
+func withHeaderComments(name string, l lang.Lang, content []byte) []byte {
+	head, _ := comments.ReadFile("comments/" + l.String() + "/" + name) // embedded, so it cannot fail
 	return slices.Concat(head, []byte("\n"), content)
 }

@@ -13,7 +13,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// allFiles are the files of templates in a language: lists of units to fill in, then what may stand beside the database.
+// allFiles returns every template file in language l: the blank member lists,
+// then the files that belong in the database's folder.
 func allFiles(l lang.Lang) ([]File, error) {
 	var files []File
 	for _, kind := range Kinds() {
@@ -26,8 +27,9 @@ func allFiles(l lang.Lang) ([]File, error) {
 	return append(files, Files(l, time.Now())...), nil
 }
 
-// Write writes the standard files of templates in a language into a folder, which it makes where there is none, and
-// gives their paths. Where one of them is there already it writes nothing: ErrTaken.
+// Write writes the default template files in language l to dir, and returns
+// their paths. It creates dir if necessary. If any of the files already exists,
+// it writes nothing and returns [fault.ErrTaken].
 func Write(dir string, l lang.Lang) ([]string, error) {
 	files, err := allFiles(l)
 	if err != nil {
@@ -49,7 +51,7 @@ func Write(dir string, l lang.Lang) ([]string, error) {
 	}
 	for i, file := range files {
 		err := disk.Write(paths[i], disk.Holding(file.Content), disk.Link)
-		if errors.Is(err, fs.ErrExist) { // it came meanwhile
+		if errors.Is(err, fs.ErrExist) { // created since the check above
 			err = &fault.Error{Kind: fault.ErrTaken, Path: paths[i], Output: true}
 		}
 		if err != nil {

@@ -12,8 +12,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// TestEveryPaperSpeaksOfItsOwnBody: where a Khối held the same conference, no paper of it, nor of next year's, says Cụm.
-func TestEveryPaperSpeaksOfItsOwnBody(t *testing.T) {
+// Documents use the organisation's own term for itself. If a Khối (bloc) holds
+// the conference, neither its documents nor next year's say Cụm (cluster).
+func TestDocuments_UseOrganisationTerm(t *testing.T) {
 	events, err := Finished()
 	if err != nil {
 		t.Fatal(err)
@@ -49,12 +50,13 @@ func TestEveryPaperSpeaksOfItsOwnBody(t *testing.T) {
 
 	cum := regexp.MustCompile(`(?i)(^|[^\pL])cụm([^\pL]|$)|CTĐ`)
 	for _, k := range paper.Kinds() {
-		made := k.Build(m)
-		// Nobody entered for a title, its minutes are signed, and it is no congress.
-		if len(made) == 0 && !slices.Contains([]string{"register", "draft", "resolution", "delegates"}, k.Name) {
+		documents := k.Build(m)
+		// The demo has no registrations, its minutes are signed, and it is not
+		// a congress.
+		if len(documents) == 0 && !slices.Contains([]string{"register", "draft", "resolution", "delegates"}, k.Name) {
 			t.Errorf("there is no %s", k.Name)
 		}
-		for _, d := range append(made, k.Build(next)...) {
+		for _, d := range append(documents, k.Build(next)...) {
 			for _, line := range strings.Split(export.Text(d), "\n") {
 				if cum.MatchString(line) {
 					t.Errorf("%s: %s", k.Name, line)

@@ -4,7 +4,7 @@ package fault
 
 import "syscall"
 
-// What the system says where no more can be written, and where the whole medium refuses to be written.
+// The system's errors for a full disk and for a read-only medium.
 var (
 	diskFull       = []error{syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG}
 	readOnlyMedium = syscall.EROFS

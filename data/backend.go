@@ -19,39 +19,48 @@ import (
 	units "thuky/meeting/roster"
 )
 
-// Backend is all that the screen needs of the outside: a store with its keeper, an office's own files, and papers.
+// A Backend gives the user interface access to everything outside the process:
+// the database, the organisation's templates, and imported and exported files.
 type Backend struct {
 	Keeper
-	Lang lang.Lang // of what is made for the user: files to edit, and a meeting out of a list of units alone
-	Kind string    // by its key, of a meeting that is begun with a list of members; empty: the first one in Lang
-	Out  string    // where folders of papers are made; empty: beside the user's documents
+	Lang lang.Lang // for new template files, and for a meeting created from a member list
+	Kind string    // meeting type key for Begin; "" means the first type in Lang
+	Out  string    // parent of the export folders; "" means the user's documents folder
 }
 
-// NewID makes an identity of 50 random bits: none of them is ever used twice in a meeting.
+// NewID returns an ID of 50 random bits, enough to be unique within a meeting.
 func (Backend) NewID() meeting.ID { return meeting.ID(store.NewIdentity()) }
 
-// Papers lists the papers there are, and the formats, by their names on the command line.
+// Papers returns the command-line names of the documents and formats that can
+// be exported.
 func (Backend) Papers() (papers, formats []string) { return export.Papers(), export.Formats() }
 
-// Export writes papers of a meeting in formats, by their names, all where none is named, and says where; progress is told how
-// many of the papers are done. The error may be only a warning about placeholders: see [export.GlyphError].
-func (be Backend) Export(m *meeting.Meeting, papers, formats []string, progress func(done, all int)) ([]string, error) {
-	office, unusable := export.Office{Spreadsheet: true, FontDirs: export.SystemFontDirs()}, error(nil)
-	if be.Keeper != nil { // the logo lies beside the database
-		office.Logo, unusable = templates.OwnLogo(be.folder())
+// Export writes the named documents of m in the named formats, and returns the
+// file paths. An empty list selects all of them. It calls progress with the
+// number of documents done and the total. The error may be only a warning about
+// placeholders: see [export.GlyphError].
+func (be Backend) Export(
+	m *meeting.Meeting, papers, formats []string, progress func(done, total int),
+) ([]string, error) {
+	office, logoErr := export.Office{Spreadsheet: true, FontDirs: export.SystemFontDirs()}, error(nil)
+	if be.Keeper != nil { // the logo is next to the database
+		office.Logo, logoErr = templates.OwnLogo(be.databaseDir())
 	}
-	paths, _, err := office.Meeting(m, be.papersFolder(), papers, formats, func(_ string, done, all int) {
-		progress(done, all)
+	paths, _, err := office.Meeting(m, be.exportDir(), papers, formats, func(_ string, done, total int) {
+		progress(done, total)
 	})
-	if err != nil && unusable != nil {
-		return paths, errors.Join(err, unusable)
+	if err != nil && logoErr != nil {
+		return paths, errors.Join(err, logoErr)
 	}
-	return paths, cmp.Or(err, unusable)
+	return paths, cmp.Or(err, logoErr)
 }
 
-func (be Backend) papersFolder() string { return cmp.Or(be.Out, place.PapersFolder()) }
+// exportDir returns the folder in which each meeting's export folder is
+// created.
+func (be Backend) exportDir() string { return cmp.Or(be.Out, place.PapersFolder()) }
 
-// Open shows a folder or a file with the system's own program, which is left running.
+// Open opens a folder or file in the system's default program, without waiting
+// for it.
 func (Backend) Open(path string) error {
 	command := map[string][]string{"windows": {"explorer"}, "darwin": {"open"}}[runtime.GOOS]
 	if command == nil {
@@ -61,25 +70,32 @@ func (Backend) Open(path string) error {
 	if err := cmd.Start(); err != nil {
 		return &fault.Error{Kind: fault.ErrNoViewer, Path: path, Cause: err}
 	}
-	go func() { _ = cmd.Wait() }() // whatever becomes of it: its window is the user's
+	go func() { _ = cmd.Wait() }() // only reap the process; the user controls its window
 	return nil
 }
 
-// Agendas are the office's own kinds of meeting, from its file beside the database.
-func (be Backend) Agendas() ([]meeting.Template, error) { return templates.OwnAgendas(be.folder()) }
-
-// Rules are the rules to choose from: those of the office's own file, or the standard ones.
-func (be Backend) Rules() ([]meeting.Profile, error) { return templates.OwnRules(be.folder()) }
-
-// Phrases are the office's own words for the papers; made says that their file was made, to be edited.
-func (be Backend) Phrases() (own phrase.Set, path string, made bool, err error) {
-	return templates.OwnPhrases(be.folder(), be.Lang)
+// Agendas returns the organisation's own meeting types, from the template next
+// to the database.
+func (be Backend) Agendas() ([]meeting.Template, error) {
+	return templates.OwnAgendas(be.databaseDir())
 }
 
-func (be Backend) folder() string { return filepath.Dir(be.File().Path()) }
+// Rules returns the voting rules to choose from: the organisation's own if it
+// has a rules template, otherwise the standard ones.
+func (be Backend) Rules() ([]meeting.Profile, error) { return templates.OwnRules(be.databaseDir()) }
 
-// Roster reads the list of units in a file, whose path may be as a terminal pastes it. An empty encoding is found by how the
-// text looks; an empty sheet is the one that was in front.
+// Phrases returns the organisation's own wording for documents, and the path of
+// its file. made reports that the file was just created for the user to edit.
+func (be Backend) Phrases() (own phrase.Set, path string, made bool, err error) {
+	return templates.OwnPhrases(be.databaseDir(), be.Lang)
+}
+
+// databaseDir returns the folder of the local database file.
+func (be Backend) databaseDir() string { return filepath.Dir(be.File().Path()) }
+
+// Roster reads a member list from a file. The path may be quoted or escaped as
+// a terminal pastes it. An empty encoding is detected from the text, and an
+// empty sheet selects the active worksheet.
 func (Backend) Roster(path, encoding, sheet string) (units.Roster, error) {
 	sheets, err := table.Read(table.Pasted(path), table.Encoding(encoding))
 	if err != nil {
@@ -88,15 +104,19 @@ func (Backend) Roster(path, encoding, sheet string) (units.Roster, error) {
 	return units.Find(sheets, sheet)
 }
 
-// Encodings lists those in which a roster may be, the one that finds it out first.
+// Encodings returns the supported encodings of a member list, starting with
+// automatic detection.
 func (Backend) Encodings() []string { return table.Encodings() }
 
-// RosterFiles lists the files that may hold a roster where people keep them, the newest first: in the user's own folders, beside
-// the database and in the folder the program was started in.
+// RosterFiles returns the XLSX and CSV files that may be member lists, newest
+// first. It searches the user's folders, the database's folder and the working
+// directory.
 func (be Backend) RosterFiles() []string {
-	return be.files(".xlsx", ".csv")
+	return be.findUserFiles(".xlsx", ".csv")
 }
 
-func (be Backend) files(extensions ...string) []string {
-	return table.Files(append([]string{be.folder(), "."}, place.UserFolders()...), extensions...)
+// findUserFiles returns the files with the given extensions in the database's
+// folder, the working directory and the user's folders, newest first.
+func (be Backend) findUserFiles(extensions ...string) []string {
+	return table.Files(append([]string{be.databaseDir(), "."}, place.UserFolders()...), extensions...)
 }

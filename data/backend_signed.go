@@ -19,26 +19,29 @@ import (
 	"thuky/meeting/lang"
 )
 
-// checkSigned says where the copy of the signed minutes beside the papers is not the one whose hash the record has.
-func checkSigned(m *meeting.Meeting, folder string) error {
-	kept := m.SignedCopy
-	if kept == (meeting.SignedCopyKept{}) {
+// checkSignedCopy returns an error if the record has the hash of a scan of the
+// signed minutes, and the file in folder is missing or does not match it.
+func checkSignedCopy(m *meeting.Meeting, folder string) error {
+	scan := m.SignedCopy
+	if scan == (meeting.SignedCopyKept{}) {
 		return nil
 	}
-	content, err := os.ReadFile(filepath.Join(folder, filepath.Base(kept.File)))
-	if sum := sha256.Sum256(content); err == nil && hex.EncodeToString(sum[:]) == kept.Sum {
+	content, err := os.ReadFile(filepath.Join(folder, filepath.Base(scan.File)))
+	if sum := sha256.Sum256(content); err == nil && hex.EncodeToString(sum[:]) == scan.Sum {
 		return nil
 	}
 	return lang.Errorf(err, lang.Text{
 		"%s không còn là bản biên bản đã ký mà hồ sơ ghi mã: tìm lại bản gốc, rồi F7, “Giữ bản đã ký”.",
 		"%s is not the copy of the signed minutes any more whose hash the record has: find the original, then F7, “Keep the signed minutes”.",
-	}, kept.File)
+	}, scan.File)
 }
 
-// KeepSigned copies a scan or photograph of the signed minutes beside the papers, under a name that no other copy has.
+// KeepSigned copies a scan or photograph of the signed minutes to the meeting's
+// export folder, under a name that includes its hash. It returns the event
+// payload that records the copy.
 func (be Backend) KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCopyKept, error) {
 	path = table.Pasted(path)
-	if !slices.Contains(scans, strings.ToLower(filepath.Ext(path))) {
+	if !slices.Contains(scanExtensions, strings.ToLower(filepath.Ext(path))) {
 		return meeting.SignedCopyKept{}, lang.Errorf(nil, lang.Text{
 			"%s không phải tệp quét hay ảnh: chọn tệp PDF, JPG hoặc PNG.",
 			"%s is no scan or photograph: choose a PDF, JPG or PNG file.",
@@ -52,21 +55,22 @@ func (be Backend) KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCop
 	if err := errors.Join(err, f.Close()); err != nil {
 		return meeting.SignedCopyKept{}, fault.Reading(path, err, fault.ErrNoFile)
 	}
-	if len(content) > handover.MaxPaper { // it could not be handed over
+	if len(content) > handover.MaxPaper { // too large for a handover file
 		return meeting.SignedCopyKept{}, &fault.Error{Kind: fault.ErrTooLarge, Path: path}
 	}
 	sum := sha256.Sum256(content)
-	kept := meeting.SignedCopyKept{Sum: hex.EncodeToString(sum[:])}
-	called := signed.In(m.Info.Locale.Lang()) + "-" + kept.Sum[:8] + strings.ToLower(filepath.Ext(path))
-	path, err = export.Write(filepath.Join(be.papersFolder(), export.MeetingFolder(m)), called,
+	scan := meeting.SignedCopyKept{Sum: hex.EncodeToString(sum[:])}
+	fileName := signedCopyName.In(m.Info.Locale.Lang()) + "-" + scan.Sum[:8] + strings.ToLower(filepath.Ext(path))
+	path, err = export.Write(filepath.Join(be.exportDir(), export.MeetingFolder(m)), fileName,
 		func(w io.Writer) error { _, err := w.Write(content); return err })
-	kept.File = filepath.Base(path)
-	return kept, err
+	scan.File = filepath.Base(path)
+	return scan, err
 }
 
-var signed = lang.Text{"bien-ban-da-ky", "signed-minutes"}
+var signedCopyName = lang.Text{"bien-ban-da-ky", "signed-minutes"}
 
-// SignedFiles lists the files that may be such copies where people keep them, the newest first.
-func (be Backend) SignedFiles() []string { return be.files(scans...) }
+// SignedFiles returns the PDF and image files in the folders that RosterFiles
+// searches, newest first.
+func (be Backend) SignedFiles() []string { return be.findUserFiles(scanExtensions...) }
 
-var scans = []string{".pdf", ".jpg", ".jpeg", ".png"}
+var scanExtensions = []string{".pdf", ".jpg", ".jpeg", ".png"}

@@ -18,9 +18,11 @@ import (
 	"thuky/meeting"
 )
 
-// Standby gives what brings the second place up to date, if there is one: it writes each meeting that is near, has a file there, or has
-// changed since the first time, to a file that TakeOver takes, and copies the last backup. busy is for how long the first kept the
-// processor.
+// Standby returns a function that updates the second backup location, if one is
+// set. The function writes a handover file, which TakeOver can import, for each
+// meeting that is running or planned within a day, already has a file there, or has
+// changed since the first call. It then copies the latest backup. busy is the
+// processor time spent on the handover files.
 func (be Backend) Standby() func() (busy time.Duration, err error) {
 	return NewMirror(be, place.Drives).Sync
 }
@@ -32,15 +34,15 @@ func (be Backend) ChooseSecondPlace(path string) error {
 	if strings.TrimSpace(path) == "" {
 		return be.SaveSetting(backup.SecondPlace, nil)
 	}
-	folder, err := folderPath(path)
+	folder, err := resolveTypedPath(path)
 	if err != nil {
 		return &fault.Error{Kind: fault.ErrNoFolder, Path: path, Output: true, Cause: err}
 	}
 	return backup.Choose(be, folder)
 }
 
-// folderPath returns the absolute path of a folder that was typed or pasted.
-func folderPath(typed string) (string, error) {
+// resolveTypedPath returns the absolute path of a folder that was typed or pasted.
+func resolveTypedPath(typed string) (string, error) {
 	path := table.Pasted(typed)
 	if path == "" { // an empty pair of quotes must not mean the working directory
 		return "", fs.ErrInvalid
@@ -55,8 +57,9 @@ func folderPath(typed string) (string, error) {
 	return filepath.Abs(path)
 }
 
-// isWanted reports whether a meeting is near, or has a file in the second place, which may be behind.
-func (be Backend) isWanted(folder, id string) bool {
+// needsStandbyCopy reports whether the meeting id is running or planned within a day,
+// or has a file in folder that may be out of date.
+func (be Backend) needsStandbyCopy(folder, id string) bool {
 	events, _ := be.File().Events(id)
 	m, err := meeting.Fold(events)
 	if err != nil || len(events) == 0 {
@@ -65,18 +68,20 @@ func (be Backend) isWanted(folder, id string) bool {
 	if near := m.Near(time.Now()); near || folder == "" {
 		return near
 	}
-	_, err = os.Lstat(asideName(folder, events) + handover.Extension)
+	_, err = os.Lstat(standbyPathStem(folder, events) + handover.Extension)
 	return err == nil
 }
 
-// asideName is that of a record's file without its ending. It stays when the title is changed.
-func asideName(folder string, events []meeting.Event) string {
+// standbyPathStem returns the path of a record's handover file in folder,
+// without number or extension. It depends only on the first event, so it
+// survives a change of title.
+func standbyPathStem(folder string, events []meeting.Event) string {
 	created, _ := meeting.Fold(events[:1])
 	return filepath.Join(folder, export.MeetingFolder(created))
 }
 
-// shared is how many events two records begin with alike.
-func shared(a, b []meeting.Event) int {
+// commonPrefixLen returns the number of leading events that two records share.
+func commonPrefixLen(a, b []meeting.Event) int {
 	n := min(len(a), len(b))
 	for n > 0 && a[n-1].Hash != b[n-1].Hash {
 		n--
@@ -84,36 +89,42 @@ func shared(a, b []meeting.Event) int {
 	return n
 }
 
-// Ahead lists the files, oldest first, with something that is not here: in the second place of records that are, and of any where this
-// program lies in such a place, since who starts it there goes on from it.
+// Ahead returns the handover files that have events which this database lacks,
+// oldest first. It searches the second backup location, for meetings that are
+// already here. If the program itself runs from such a location, it includes
+// any meeting there, because the user has started it to take over.
 func (be Backend) Ahead() (files []string) {
-	second, _ := backup.Locate(be, place.Drives)
+	secondBackupDir, _ := backup.Locate(be, place.Drives)
 	program, _ := os.Executable()
-	started := filepath.Dir(program)
-	for _, path := range table.Files([]string{second, started}, handover.Extension) {
+	programDir := filepath.Dir(program)
+	for _, path := range table.Files([]string{secondBackupDir, programDir}, handover.Extension) {
 		a, err := archive.ReadFile(path)
 		if err != nil || !backup.IsPlace(filepath.Dir(path)) {
 			continue
 		}
-		id, _ := be.belongs(a)
-		if here, _ := be.Events(id); len(here) < len(a.Events) && (len(here) > 0 || id != a.ID || filepath.Dir(path) == started) {
+		id, _ := be.localIDFor(a)
+		local, _ := be.Events(id)
+		relevant := len(local) > 0 || id != a.ID || filepath.Dir(path) == programDir
+		if len(local) < len(a.Events) && relevant {
 			files = append([]string{path}, files...)
 		}
 	}
 	return files
 }
 
-// belongs says under which id a record is here, or is to be: one of its own where two computers went on apart.
-func (be Backend) belongs(a archive.Archive) (id string, apart *meeting.ApartError) {
+// localIDFor returns the ID under which the record a is, or should be, stored
+// in this database. If a has diverged from the local record with its ID, the
+// result is a numbered ID, and apart describes the divergence.
+func (be Backend) localIDFor(a archive.Archive) (id string, apart *meeting.ApartError) {
 	id = a.ID
 	for n := 2; ; n++ {
-		here, _ := be.Events(id)
-		both := shared(here, a.Events)
-		if both == 0 || both == min(len(here), len(a.Events)) {
+		local, _ := be.Events(id)
+		common := commonPrefixLen(local, a.Events)
+		if common == 0 || common == min(len(local), len(a.Events)) {
 			return id, apart
 		}
 		if apart == nil {
-			apart = &meeting.ApartError{Shared: both, Here: len(here) - both, There: len(a.Events) - both}
+			apart = &meeting.ApartError{Shared: common, Here: len(local) - common, There: len(a.Events) - common}
 		}
 		id = fmt.Sprintf("%s-%d", a.ID, n)
 	}

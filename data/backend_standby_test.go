@@ -19,7 +19,7 @@ import (
 	"thuky/meeting"
 )
 
-// laptop is a computer of its own with a database of its own.
+// A laptop simulates a computer with its own database.
 type laptop struct {
 	t *testing.T
 	Backend
@@ -29,12 +29,13 @@ type laptop struct {
 
 func newLaptop(t *testing.T) *laptop {
 	t.Helper()
-	be := Backend{Keeper: backup.Keep(newStore(t)), Out: t.TempDir()}
+	be := Backend{Keeper: backup.NewKeeper(newStore(t)), Out: t.TempDir()}
 	return &laptop{t: t, Backend: be, catchUp: be.Standby()}
 }
 
-// begin has a meeting that runs, with a second place.
-func (l *laptop) begin(stick string) {
+// startMeeting creates a running meeting, with stick as the second backup
+// location.
+func (l *laptop) startMeeting(stick string) {
 	l.t.Helper()
 	events, err := demo.Planned()
 	must(l.t, err)
@@ -48,15 +49,15 @@ func (l *laptop) begin(stick string) {
 	must(l.t, l.Backup(backup.Placing))
 }
 
-// note records something more, and has the stick hold it.
-func (l *laptop) note(text string) {
+// recordAndSync records a decision and copies it to the stick.
+func (l *laptop) recordAndSync(text string) {
 	l.t.Helper()
-	l.record(text)
+	l.recordDecision(text)
 	_, err := l.catchUp()
 	must(l.t, err)
 }
 
-func (l *laptop) record(text string) {
+func (l *laptop) recordDecision(text string) {
 	l.t.Helper()
 	events, err := l.Events(demo.ID)
 	must(l.t, err)
@@ -67,8 +68,8 @@ func (l *laptop) record(text string) {
 	l.events = append(events, more[0])
 }
 
-// holds checks that a file has the laptop's whole record.
-func (l *laptop) holds(file string) {
+// checkFileIsCurrent checks that file has the laptop's whole record.
+func (l *laptop) checkFileIsCurrent(file string) {
 	l.t.Helper()
 	a, err := archive.ReadFile(file)
 	must(l.t, err)
@@ -77,33 +78,34 @@ func (l *laptop) holds(file string) {
 	}
 }
 
-// The first laptop dies, the next one goes on from the stick, and the first one has it all when it is back. Where both went on, the
-// stick has both records, and neither is written over.
-func TestAnotherLaptopGoesOnFromTheStick(t *testing.T) {
+// The first laptop fails, a second continues from the stick, and the first
+// catches up when it returns. If both then continue separately, the stick gets
+// both records and neither is overwritten.
+func TestStandby_AnotherLaptopContinuesFromStick(t *testing.T) {
 	first, second, stick := newLaptop(t), newLaptop(t), t.TempDir()
-	first.begin(stick)
-	first.note("một")
+	first.startMeeting(stick)
+	first.recordAndSync("một")
 	files, err := filepath.Glob(filepath.Join(stick, "*.thuky"))
 	if err != nil || len(files) != 1 {
 		t.Fatalf("on the stick are %v, %v", files, err)
 	}
-	first.holds(files[0])
+	first.checkFileIsCurrent(files[0])
 
 	_, err = second.TakeOver(files[0])
 	must(t, err)
 	if place, err := second.Setting(backup.SecondPlace); err != nil || string(place) != stick {
-		t.Errorf("the second place there is %q, %v", place, err)
+		t.Errorf("the second laptop's backup location is %q, %v", place, err)
 	}
-	second.note("hai")
-	second.holds(files[0])
-	first.catchUp = first.Standby() // it is started again, and has nothing that is not there
+	second.recordAndSync("hai")
+	second.checkFileIsCurrent(files[0])
+	first.catchUp = first.Standby() // restart, with nothing that the stick lacks
 	_, err = first.catchUp()
 	must(t, err)
 	if files, err := filepath.Glob(filepath.Join(stick, "*.thuky")); err != nil || len(files) != 1 {
-		t.Errorf("an older copy is beside it: %v, %v", files, err)
+		t.Errorf("an older copy was written too: %v, %v", files, err)
 	}
 	if ahead := first.Ahead(); !slices.Equal(ahead, files) || len(second.Ahead()) > 0 {
-		t.Errorf("more than the first has is in %v; the second is told of %v", ahead, second.Ahead())
+		t.Errorf("Ahead = %v on the first laptop and %v on the second", ahead, second.Ahead())
 	}
 	_, err = first.TakeOver(files[0])
 	must(t, err)
@@ -111,47 +113,49 @@ func TestAnotherLaptopGoesOnFromTheStick(t *testing.T) {
 		t.Errorf("the first has %d events, %v", len(got), err)
 	}
 
-	must(t, first.SaveSetting(backup.SecondPlace, nil)) // both go on, each for itself
-	first.note("ba")
-	second.note("bốn")
-	second.note("năm")
+	must(t, first.SaveSetting(backup.SecondPlace, nil)) // the records now diverge
+	first.recordAndSync("ba")
+	second.recordAndSync("bốn")
+	second.recordAndSync("năm")
 	other, err := first.TakeOver(files[0])
 	apart, ok := errors.AsType[*meeting.ApartError](err)
 	if !ok || *apart != (meeting.ApartError{Shared: len(first.events) - 1, Here: 1, There: 2}) {
-		t.Errorf("they went apart as %+v, %v", apart, err)
+		t.Errorf("the divergence is %+v, %v", apart, err)
 	}
 	if got, err := first.Events(other); err != nil || other == demo.ID || !fixture.Same(got, second.events) {
 		t.Errorf("the other record is %q with %d events, %v", other, len(got), err)
 	}
 	must(t, first.SaveSetting(backup.SecondPlace, []byte(stick)))
-	first.note("sáu")
-	second.holds(files[0])
+	first.recordAndSync("sáu")
+	second.checkFileIsCurrent(files[0])
 	files, err = filepath.Glob(filepath.Join(stick, "*-2.thuky"))
 	if err != nil || len(files) != 1 {
-		t.Fatalf("beside it are %v, %v", files, err)
+		t.Fatalf("the numbered files are %v, %v", files, err)
 	}
-	first.holds(files[0])
+	first.checkFileIsCurrent(files[0])
 }
 
-// In the empty folder that is left where the stick was mounted nothing is written.
-func TestAStickThatIsGoneIsNotItsFolder(t *testing.T) {
+// Nothing is written to the empty mount point that remains after the stick is
+// removed.
+func TestStandby_IgnoresEmptyMountPoint(t *testing.T) {
 	l, stick := newLaptop(t), t.TempDir()
-	l.begin(stick)
+	l.startMeeting(stick)
 	must(t, os.RemoveAll(stick))
 	must(t, os.Mkdir(stick, 0o700))
 	_, err := l.catchUp()
-	fails(t, err, fault.ErrAway)
+	checkError(t, err, fault.ErrAway)
 	if entries, err := os.ReadDir(stick); err != nil || len(entries) > 0 {
-		t.Errorf("there are %v, %v", entries, err)
+		t.Errorf("the mount point contains %v, %v", entries, err)
 	}
 }
 
-// A decision is saved beside the stick's file that follows it, and without one; busy is what that file takes at most.
-func BenchmarkDecisionBesideStandby(b *testing.B) {
+// BenchmarkAppendWithStandby measures saving an event with and without a
+// standby copy. The busy metric is the longest processor time of one copy.
+func BenchmarkAppendWithStandby(b *testing.B) {
 	for _, beside := range []bool{false, true} {
 		b.Run(strconv.FormatBool(beside), func(b *testing.B) {
 			s := openAt(b, filepath.Join(b.TempDir(), "thuky.db"))
-			be := Backend{Keeper: backup.Keep(s)}
+			be := Backend{Keeper: backup.NewKeeper(s)}
 			events, err := demo.Finished()
 			must(b, err)
 			must(b, be.Import(demo.ID, events))
@@ -187,48 +191,50 @@ func BenchmarkDecisionBesideStandby(b *testing.B) {
 	}
 }
 
-// A stick whose files cannot be read is left alone; once they can be, it gets what was recorded meanwhile, of each meeting.
-func TestAStickThatDoesNotAnswerIsLeftAlone(t *testing.T) {
+// A stick with unreadable files is left alone. Once it recovers, it gets the
+// new events of every meeting.
+func TestStandby_LeavesUnreadableFilesAlone(t *testing.T) {
 	l, stick := newLaptop(t), t.TempDir()
-	l.begin(stick)
-	l.note("một")
+	l.startMeeting(stick)
+	l.recordAndSync("một")
 	files, err := filepath.Glob(filepath.Join(stick, "*.thuky"))
 	must(t, err)
 	must(t, os.Rename(files[0], files[0]+"-away"))
-	must(t, os.Mkdir(files[0], 0o700)) // which can be read as little
+	must(t, os.Mkdir(files[0], 0o700)) // a folder is unreadable as a file
 	other, err := meeting.Continue(l.events, []meeting.Body{meeting.DecisionMade{ID: l.NewID(), Text: "khác"}},
 		time.Now(), meeting.SecretarySeat)
 	must(t, err)
 	must(t, l.Import("other", append(slices.Clip(l.events), other...)))
-	l.record("hai")
+	l.recordDecision("hai")
 	if _, err := l.catchUp(); err == nil {
-		t.Error("nothing is said of it")
+		t.Error("the unreadable file was not reported")
 	}
 	must(t, os.Remove(files[0]))
 	_, err = l.catchUp()
 	must(t, err)
 	if files, err = filepath.Glob(filepath.Join(stick, "*.thuky")); err != nil || len(files) != 2 {
-		t.Errorf("there are %v, %v", files, err)
+		t.Errorf("the stick has %v, %v", files, err)
 	}
 }
 
-// The meeting was closed while the stick was out, and the program left: the stick does not go on saying that it runs.
-func TestAStickCatchesUpWithAMeetingThatHasEnded(t *testing.T) {
+// The meeting is closed and the program exits while the stick is out. After a
+// restart, the stick must not keep showing a running meeting.
+func TestStandby_UpdatesClosedMeeting(t *testing.T) {
 	l, stick := newLaptop(t), t.TempDir()
-	l.begin(stick)
-	l.note("một")
+	l.startMeeting(stick)
+	l.recordAndSync("một")
 	must(t, os.Rename(stick, stick+"-out"))
-	l.close()
+	l.closeMeeting()
 	l.catchUp = l.Standby()
-	_, _ = l.catchUp() // it is started without the stick
+	_, _ = l.catchUp() // start without the stick
 	must(t, os.Rename(stick+"-out", stick))
 	_, err := l.catchUp()
 	must(t, err)
-	l.holds(only(t, stick))
+	l.checkFileIsCurrent(onlyHandoverFile(t, stick))
 }
 
-// close ends the meeting; its minutes are not signed.
-func (l *laptop) close() {
+// closeMeeting closes the meeting without signing the minutes.
+func (l *laptop) closeMeeting() {
 	l.t.Helper()
 	more, err := meeting.Continue(l.events, []meeting.Body{meeting.Closed{Draft: true}}, time.Now(),
 		meeting.SecretarySeat)
@@ -237,8 +243,9 @@ func (l *laptop) close() {
 	l.events = append(l.events, more[0])
 }
 
-// only is the one meeting's file on a stick.
-func only(t *testing.T, stick string) string {
+// onlyHandoverFile returns the handover file on a stick that must have exactly
+// one.
+func onlyHandoverFile(t *testing.T, stick string) string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(stick, "*.thuky"))
 	if err != nil || len(files) != 1 {
@@ -247,45 +254,48 @@ func only(t *testing.T, stick string) string {
 	return files[0]
 }
 
-// Who takes a signed meeting from somebody's stick does not go on from it: all her own meetings would be backed up there.
-func TestAStickThatHandsOverIsNoSecondPlace(t *testing.T) {
+// Importing a signed meeting from someone's stick must not adopt the stick, or
+// all of the recipient's meetings would be backed up to it.
+func TestTakeOver_DoesNotAdoptStickOfSignedMeeting(t *testing.T) {
 	first, second, stick := newLaptop(t), newLaptop(t), t.TempDir()
-	first.begin(stick)
-	first.note("một")
-	first.close()
+	first.startMeeting(stick)
+	first.recordAndSync("một")
+	first.closeMeeting()
 	signed, err := meeting.Continue(first.events, []meeting.Body{meeting.MinutesSigned{}}, time.Now(),
 		meeting.SecretarySeat)
 	must(t, err)
 	must(t, first.Append(demo.ID, signed[0]))
 	_, err = first.catchUp()
 	must(t, err)
-	_, err = second.TakeOver(only(t, stick))
+	_, err = second.TakeOver(onlyHandoverFile(t, stick))
 	must(t, err)
 	if place, err := second.Setting(backup.SecondPlace); err != nil || len(place) > 0 {
-		t.Errorf("the second place is %q, %v", place, err)
+		t.Errorf("the second backup location is %q, %v", place, err)
 	}
 }
 
-// The backup that rescues a database that was written over gets to the stick; without a stick none is said to be behind.
-func TestTheStickGetsTheBackupOfAFileThatWasWrittenOver(t *testing.T) {
+// The backup of an overwritten database reaches the stick. Without a second
+// location, syncing reports no error.
+func TestStandby_CopiesBackupOfOverwrittenFile(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("an open database cannot be written over")
 	}
 	for _, plugged := range []bool{true, false} {
 		l, stick := newLaptop(t), t.TempDir()
-		l.begin(stick)
+		l.startMeeting(stick)
 		if !plugged {
 			must(t, l.SaveSetting(backup.SecondPlace, nil))
 		}
-		l.note("một")
+		l.recordAndSync("một")
 		other, err := os.ReadFile(newStore(t).Path())
 		must(t, err)
 		must(t, os.WriteFile(l.Path(), other, 0o600))
-		_, _ = l.IDs() // which finds it out
+		_, _ = l.IDs() // this detects the overwrite
 		must(t, l.Backup("closing"))
 		_, err = l.catchUp()
-		if there, _ := filepath.Glob(filepath.Join(stick, "*-closing.db")); err != nil || (len(there) == 1) != plugged {
-			t.Errorf("plugged in: %v; there are %v, %v", plugged, there, err)
+		copies, _ := filepath.Glob(filepath.Join(stick, "*-closing.db"))
+		if err != nil || (len(copies) == 1) != plugged {
+			t.Errorf("plugged in: %v; the stick has %v, %v", plugged, copies, err)
 		}
 	}
 }

@@ -32,7 +32,7 @@ func TestBackendExport_WritesPDFWithPlaceholder(t *testing.T) {
 		t.Errorf("%v, %v", err, steps)
 	}
 	if len(paths) != 2 || !strings.Contains(filepath.Base(paths[0]), "bien-ban") {
-		t.Errorf("written is %v", paths)
+		t.Errorf("exported %v", paths)
 	}
 	for _, p := range paths {
 		if info, err := os.Stat(p); err != nil || info.Size() == 0 {
@@ -41,39 +41,41 @@ func TestBackendExport_WritesPDFWithPlaceholder(t *testing.T) {
 	}
 }
 
-// What is handed over is taken with all that lies beside it, and once more without a word; the signed minutes are there too.
-func TestAMeetingIsHandedOver(t *testing.T) {
+// A handover brings the record, documents, rules and signed minutes. Importing
+// it a second time is not an error.
+func TestHandOver_RoundTrip(t *testing.T) {
 	t.Parallel()
 	events, err := demo.Finished()
 	must(t, err)
 	m, err := meeting.Fold(events)
 	must(t, err)
-	here, there := newStore(t), newStore(t)
-	must(t, here.Import("demo-2020", events))
+	sender, recipient := newStore(t), newStore(t)
+	must(t, sender.Import("demo-2020", events))
 	scan := filepath.Join(t.TempDir(), "Quét 1.PDF")
-	write(t, scan, []byte("đã ký"))
-	from := Backend{Keeper: backup.Keep(here), Out: t.TempDir()}
+	writeFile(t, scan, []byte("đã ký"))
+	from := Backend{Keeper: backup.NewKeeper(sender), Out: t.TempDir()}
 	kept, err := from.KeepSigned(m, scan)
 	must(t, err)
-	rules := func(of []meeting.Profile) []byte { raw, err := json.Marshal(of); must(t, err); return raw }
-	must(t, here.SaveSetting(meeting.ProfilesKey, rules(meeting.Profiles()[:2])))
-	must(t, there.SaveSetting(meeting.ProfilesKey, rules(meeting.Profiles()[1:2])))
+	rules := func(profiles []meeting.Profile) []byte { raw, err := json.Marshal(profiles); must(t, err); return raw }
+	must(t, sender.SaveSetting(meeting.ProfilesKey, rules(meeting.Profiles()[:2])))
+	must(t, recipient.SaveSetting(meeting.ProfilesKey, rules(meeting.Profiles()[1:2])))
 	file, err := from.HandOver("demo-2020", func(int, int) {})
 	must(t, err)
 
-	to := Backend{Keeper: backup.Keep(there), Out: t.TempDir()}
+	to := Backend{Keeper: backup.NewKeeper(recipient), Out: t.TempDir()}
 	for range 2 {
 		id, err := to.TakeOver(file)
 		if err != nil || id != "demo-2020" {
-			t.Fatalf("taken was %q, %v", id, err)
+			t.Fatalf("TakeOver returned %q, %v", id, err)
 		}
 	}
 	folder := filepath.Join(to.Out, export.MeetingFolder(m))
-	if got := string(read(t, filepath.Join(folder, kept.File))); got != "đã ký" || len(kept.Sum) != 64 {
+	if got := string(readFile(t, filepath.Join(folder, kept.File))); got != "đã ký" || len(kept.Sum) != 64 {
 		t.Errorf("%+v is %q", kept, got)
 	}
-	if rules, err := there.Setting(meeting.ProfilesKey); err != nil || strings.Count(strings.ToLower(string(rules)), `"name":`) != 2 {
-		t.Errorf("the rules kept are %s, %v", rules, err)
+	merged, err := recipient.Setting(meeting.ProfilesKey)
+	if err != nil || strings.Count(strings.ToLower(string(merged)), `"name":`) != 2 {
+		t.Errorf("the saved rules are %s, %v", merged, err)
 	}
 	if _, err := os.Stat(filepath.Join(folder, "bien-ban-hoi-nghi.pdf")); err != nil {
 		t.Error(err)
@@ -82,12 +84,12 @@ func TestAMeetingIsHandedOver(t *testing.T) {
 		[]meeting.Body{meeting.Amended{Amendment: meeting.Amendment{Text: "a", Reason: "b", By: "c"}}}, time.Now(),
 		"secretary")
 	must(t, err)
-	must(t, there.Append("demo-2020", more[0]))
-	if id, err := to.TakeOver(file); err != nil || id != "demo-2020" { // all of it is there, and more
-		t.Errorf("taken again was %q, %v", id, err)
+	must(t, recipient.Append("demo-2020", more[0]))
+	if id, err := to.TakeOver(file); err != nil || id != "demo-2020" { // the file is now an older copy
+		t.Errorf("TakeOver of an older copy returned %q, %v", id, err)
 	}
 	must(t, os.Truncate(file, 1000))
 	if _, err := to.TakeOver(file); err == nil {
-		t.Error("a half of the file is taken")
+		t.Error("a truncated file was accepted")
 	}
 }

@@ -13,40 +13,48 @@ import (
 	units "thuky/meeting/roster"
 )
 
-// Beginning is a meeting that is about to be made, or one that is being prepared and is about to take more.
+// A Beginning is a pending change that creates a meeting, or imports members
+// into a planned one. [Backend.Begin] prepares it and [Backend.Record] saves
+// it.
 type Beginning struct {
 	ID       string
-	Known    bool             // it is in the database already
-	Bodies   []meeting.Body   // what is about to be recorded
-	Plan     units.Plan       // of the roster; zero where there is none
-	SameYear *meeting.Summary // the meeting.Twin of one that follows another; nil where there is none
-	held     []meeting.Event  // what is recorded
-	m        *meeting.Meeting // what they come to
+	Known    bool             // the meeting already exists
+	Bodies   []meeting.Body   // the event payloads to record
+	Plan     units.Plan       // the member import; zero without a member list
+	SameYear *meeting.Summary // for a follow-up meeting, an existing meeting.Twin, or nil
+	recorded []meeting.Event  // the events already recorded
+	m        *meeting.Meeting // the meeting before the import
 }
 
-// AnotherMeeting is what a roster goes into that makes a meeting of its own: no meeting is called so.
+// AnotherMeeting is the value of Begin's into argument that forces a new
+// meeting. No meeting has this ID.
 const AnotherMeeting = "new"
 
-// Begin prepares a meeting from the last one, which after names as Find does, from a roster, or from both. A roster alone
-// is taken by the meeting that into names as Find does, or, where it is "", by the one that is being prepared and has half
-// of its own units in it: so that a roster that is read again updates the meeting it has made. Several such meetings are an
-// error; AnotherMeeting is none of them. Nothing is recorded yet.
+// Begin prepares a meeting without recording anything. If after is set, the new
+// meeting follows the one that [Find] returns for it. If r is not nil, its
+// members are imported.
+//
+// Without after, r goes into the planned meeting that Find returns for into, or
+// into a new meeting if into is [AnotherMeeting]. If into is empty, Begin looks
+// for a planned meeting with at least half of its members in r, so that
+// importing a list again updates the meeting that it created. It creates a
+// meeting if there is none, and fails if there are several.
 func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beginning, error) {
 	b := Beginning{m: &meeting.Meeting{}}
 	var err error
 	switch {
 	case after != "":
-		if b.Bodies, err = be.following(after, now.Location()); err == nil {
-			b.SameYear, err = be.sameYear(b.Bodies[0].(meeting.Created).Info)
+		if b.Bodies, err = be.followUpPayloads(after, now.Location()); err == nil {
+			b.SameYear, err = be.findSameYear(b.Bodies[0].(meeting.Created).Info)
 		}
 	case r == nil, into == AnotherMeeting:
 	case into != "":
-		err = be.named(&b, into)
+		err = be.loadPlannedMeeting(&b, into)
 	default:
-		err = be.beingPrepared(&b, *r)
+		err = be.matchPlannedMeeting(&b, *r)
 	}
 	if err == nil && !b.Known && b.Bodies == nil {
-		b.Bodies, err = be.usual(now, r)
+		b.Bodies, err = be.defaultMeetingPayloads(now, r)
 	}
 	var events []meeting.Event
 	if err == nil && !b.Known {
@@ -63,10 +71,11 @@ func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beg
 	return b, err
 }
 
-// Title is what the meeting is called.
+// Title returns the title of the meeting.
 func (b Beginning) Title() string { return b.m.Info.Title }
 
-// Refused is an error where no row of the roster can be taken.
+// Refused returns an error if the member list has rows but none can be
+// imported.
 func (b Beginning) Refused() error {
 	if n := len(b.Plan.Entries); n > 0 && b.Plan.Count(units.Refused) == n {
 		return lang.Errorf(units.ErrInput, lang.Text{
@@ -77,8 +86,9 @@ func (b Beginning) Refused() error {
 	return nil
 }
 
-// usual gives the bodies that begin a meeting of which no more is said than its kind, today, for the members of a roster.
-func (be Backend) usual(now time.Time, r *units.Roster) ([]meeting.Body, error) {
+// defaultMeetingPayloads returns the payloads that create a meeting of the type
+// be.Kind for today, adapted to the member list r if there is one.
+func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meeting.Body, error) {
 	own, err := be.Agendas()
 	if err != nil {
 		return nil, err
@@ -94,8 +104,9 @@ func (be Backend) usual(now time.Time, r *units.Roster) ([]meeting.Body, error) 
 	return []meeting.Body{meeting.Created{Setup: setup}}, nil
 }
 
-// following gives the bodies that begin the next meeting after the one named.
-func (be Backend) following(after string, local *time.Location) ([]meeting.Body, error) {
+// followUpPayloads returns the payloads that create the meeting after the one
+// that the query after finds.
+func (be Backend) followUpPayloads(after string, local *time.Location) ([]meeting.Body, error) {
 	id, err := Find(be.Source(), after)
 	if err != nil {
 		return nil, err
@@ -107,14 +118,17 @@ func (be Backend) following(after string, local *time.Location) ([]meeting.Body,
 	return meeting.AfterIn(last, local, be.NewID)
 }
 
-// sameYear finds a meeting that is of the year and the cluster of one about to be made. One that cannot be read is none.
-func (be Backend) sameYear(of meeting.Info) (*meeting.Summary, error) {
+// findSameYear returns an existing meeting with the same year and organisation
+// as info, or nil. It ignores unreadable meetings.
+func (be Backend) findSameYear(info meeting.Info) (*meeting.Summary, error) {
 	list, err := be.Summaries()
-	return meeting.SameYear(of, list), err
+	return meeting.SameYear(info, list), err
 }
 
-// named finds the meeting that a roster is to go into; one that has begun takes none from outside.
-func (be Backend) named(b *Beginning, into string) error {
+// loadPlannedMeeting points b at the meeting that the query into finds. It
+// fails if that meeting has begun, since its members can then no longer be
+// imported from the command line.
+func (be Backend) loadPlannedMeeting(b *Beginning, into string) error {
 	id, err := Find(be.Source(), into)
 	if err != nil {
 		return err
@@ -130,12 +144,14 @@ func (be Backend) named(b *Beginning, into string) error {
 	case m.Phase() != meeting.Planned:
 		return &meeting.Refusal{Why: meeting.ErrUnitsFixed}
 	}
-	b.ID, b.Known, b.held, b.m = id, true, events, m
+	b.ID, b.Known, b.recorded, b.m = id, true, events, m
 	return nil
 }
 
-// beingPrepared finds the one meeting that has not begun yet and is the roster's, if there is any.
-func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
+// matchPlannedMeeting points b at the planned meeting that has at least half of
+// its members in r. It does nothing if there is none, and fails if there are
+// several.
+func (be Backend) matchPlannedMeeting(b *Beginning, r units.Roster) error {
 	meetings, err := be.plannedMeetings()
 	if err != nil {
 		return err
@@ -144,7 +160,7 @@ func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
 	for _, row := range r.Rows {
 		listed[name.Fold(row.Unit)] = true
 	}
-	var fit []string
+	var matches []string
 	var id string
 	for _, o := range meetings {
 		shared := 0
@@ -154,17 +170,17 @@ func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
 			}
 		}
 		if shared > 0 && 2*shared >= len(o.MemberNames) {
-			fit, id = append(fit, o.ID+" ("+name.Normalize(o.Title)+")"), o.ID
+			matches, id = append(matches, o.ID+" ("+name.Normalize(o.Title)+")"), o.ID
 		}
 	}
-	if len(fit) == 1 {
-		return be.named(b, id)
+	if len(matches) == 1 {
+		return be.loadPlannedMeeting(b, id)
 	}
-	if len(fit) > 1 {
+	if len(matches) > 1 {
 		return lang.Errorf(units.ErrInput, lang.Text{
 			"Danh sách này là của nhiều hội nghị đang chuẩn bị: %s. Thêm --into và mã của một hội nghị, hoặc --into %s để lập hội nghị khác.",
 			"This list is that of several meetings being prepared: %s. Add --into and the id of one, or --into %s to make another.",
-		}, strings.Join(fit, ", "), AnotherMeeting)
+		}, strings.Join(matches, ", "), AnotherMeeting)
 	}
 	return nil
 }
@@ -173,15 +189,15 @@ func (be Backend) beingPrepared(b *Beginning, r units.Roster) error {
 // leaves out meetings that cannot be read.
 func (be Backend) plannedMeetings() ([]store.Overview, error) {
 	if cached, ok := be.Source().(overviewer); ok {
-		all, err := cached.Overviews()
-		return slices.DeleteFunc(all, func(o store.Overview) bool { return o.State != meeting.Planned }), err
+		list, err := cached.Overviews()
+		return slices.DeleteFunc(list, func(o store.Overview) bool { return o.State != meeting.Planned }), err
 	}
-	all, err := be.Summaries()
+	list, err := be.Summaries()
 	if err != nil {
 		return nil, err
 	}
 	var planned []store.Overview
-	for _, s := range all {
+	for _, s := range list {
 		if s.State != meeting.Planned {
 			continue
 		}
@@ -198,20 +214,20 @@ func (be Backend) plannedMeetings() ([]store.Overview, error) {
 	return planned, nil
 }
 
-// Record records it, in one transaction: nothing where the meeting has all of it.
+// Record saves b in one transaction. It does nothing if b has no changes.
 func (be Backend) Record(b Beginning, now time.Time) error {
 	if len(b.Bodies) == 0 {
 		return nil
 	}
 	recorded := &meeting.Meeting{}
-	if len(b.held) > 0 {
+	if len(b.recorded) > 0 {
 		recorded = b.m
 	}
 	steps, err := recorded.NextSteps(b.Bodies, now, meeting.SecretarySeat)
 	if err != nil {
 		return err
 	}
-	events := slices.Clone(b.held)
+	events := slices.Clone(b.recorded)
 	for _, s := range steps {
 		events = append(events, s.Event)
 	}

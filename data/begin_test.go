@@ -19,8 +19,8 @@ import (
 	units "thuky/meeting/roster"
 )
 
-// listed reads a list of units of these lines.
-func listed(t *testing.T, csv string) *units.Roster {
+// parseRoster returns the member list in csv.
+func parseRoster(t *testing.T, csv string) *units.Roster {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "đơn vị.csv")
 	must(t, os.WriteFile(path, []byte(csv), 0o600))
@@ -29,13 +29,13 @@ func listed(t *testing.T, csv string) *units.Roster {
 	return &r
 }
 
-// A list that is read again updates the meeting it has made, one for other units makes another, and one that has begun is
-// left alone.
-func TestAListIsTakenByTheMeetingItIsOf(t *testing.T) {
-	d, now := Backend{Keeper: backup.Keep(newStore(t))}, time.Date(2026, 11, 1, 9, 0, 0, 0, time.UTC)
+// Importing a list again updates the meeting that it created. A list of other
+// members creates another meeting. A meeting that has begun is not changed.
+func TestBegin_MatchesListToPlannedMeeting(t *testing.T) {
+	d, now := Backend{Keeper: backup.NewKeeper(newStore(t))}, time.Date(2026, 11, 1, 9, 0, 0, 0, time.UTC)
 	begin := func(csv string) Beginning {
 		t.Helper()
-		b, err := d.Begin("", "", listed(t, csv), now)
+		b, err := d.Begin("", "", parseRoster(t, csv), now)
 		must(t, err)
 		must(t, d.Record(b, now))
 		return b
@@ -44,7 +44,8 @@ func TestAListIsTakenByTheMeetingItIsOf(t *testing.T) {
 	again := begin("Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nThanh tra Bộ,\n")
 	more := begin("Đơn vị,Điện thoại\nVĂN PHÒNG BỘ,024 1081\nVụ Tổ chức cán bộ,\n")
 	other := begin("Đơn vị,Điện thoại\nSở Tư pháp,\nSở Nội vụ,\n")
-	if first.Known || !again.Known || again.ID != first.ID || len(again.Bodies) != 0 || more.ID != first.ID || other.ID == first.ID {
+	sameMeeting := again.Known && again.ID == first.ID && more.ID == first.ID
+	if first.Known || !sameMeeting || len(again.Bodies) != 0 || other.ID == first.ID {
 		t.Fatalf("%v, %v, %v, %v", first.ID, again.ID, more.ID, other.ID)
 	}
 	m, err := Fold(d.Source(), first.ID)
@@ -55,33 +56,35 @@ func TestAListIsTakenByTheMeetingItIsOf(t *testing.T) {
 	e, err := m.Decide(meeting.ItemBegun{Item: m.Items[0].ID}, now, now, meeting.SecretarySeat)
 	must(t, errors.Join(err, d.Append(first.ID, e)))
 	if held := begin("Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nThanh tra Bộ,\n"); held.Known {
-		t.Errorf("a meeting that has begun takes a list from the command line")
+		t.Error("the list was imported into a meeting that has begun")
 	}
-	none, err := d.Begin("", "", listed(t, "Đơn vị,Điểm\nVăn phòng Bộ,chín mươi\n"), now)
+	none, err := d.Begin("", "", parseRoster(t, "Đơn vị,Điểm\nVăn phòng Bộ,chín mươi\n"), now)
 	must(t, err)
 	if !errors.Is(none.Refused(), units.ErrInput) {
 		t.Errorf("%v", none.Refused())
 	}
 }
 
-// In English a list becomes an English meeting, on the clock that the day is told by.
-func TestAListBecomesAMeetingInTheUsersLanguage(t *testing.T) {
-	d, now := Backend{Keeper: backup.Keep(newStore(t)), Lang: lang.English}, time.Date(2026, 3, 3, 9, 0, 0, 0,
-		time.FixedZone("", -5*3600))
-	b, err := d.Begin("", "", listed(t, "Name,Office\nAnn Smith,Chair\nBen Jones,Treasurer\n"), now)
+// In English, a list creates an English meeting in the caller's time zone.
+func TestBegin_UsesUsersLanguage(t *testing.T) {
+	d := Backend{Keeper: backup.NewKeeper(newStore(t)), Lang: lang.English}
+	now := time.Date(2026, 3, 3, 9, 0, 0, 0, time.FixedZone("", -5*3600))
+	b, err := d.Begin("", "", parseRoster(t, "Name,Office\nAnn Smith,Chair\nBen Jones,Treasurer\n"), now)
 	must(t, err)
 	must(t, d.Record(b, now))
 	m, err := Fold(d.Source(), b.ID)
 	must(t, err)
-	if m.Info.Locale.Language != meeting.America || m.Info.Start.In(m.Info.Locale.Zone()).Hour() != 14 || len(m.Units) != 2 || m.Units[0].Name != "Ann Smith" {
+	startHour := m.Info.Start.In(m.Info.Locale.Zone()).Hour()
+	hasMembers := len(m.Units) == 2 && m.Units[0].Name == "Ann Smith"
+	if m.Info.Locale.Language != meeting.America || startHour != 14 || !hasMembers {
 		t.Errorf("%+v, %+v", m.Info, m.Units)
 	}
 }
 
-// Where several meetings are prepared for the same units, a list does not choose one by itself.
-func TestAListIsAskedWhichMeetingItIsOf(t *testing.T) {
-	d, now := Backend{Keeper: backup.Keep(newStore(t))}, time.Date(2026, 11, 1, 9, 0, 0, 0, time.UTC)
-	list := listed(t, "Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nThanh tra Bộ,\n")
+// If several planned meetings have the same members, the user must choose one.
+func TestBegin_RejectsAmbiguousList(t *testing.T) {
+	d, now := Backend{Keeper: backup.NewKeeper(newStore(t))}, time.Date(2026, 11, 1, 9, 0, 0, 0, time.UTC)
+	list := parseRoster(t, "Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nThanh tra Bộ,\n")
 	var made []Beginning
 	for range 2 {
 		b, err := d.Begin("", AnotherMeeting, list, now)
@@ -90,12 +93,13 @@ func TestAListIsAskedWhichMeetingItIsOf(t *testing.T) {
 		made = append(made, b)
 	}
 	_, err := d.Begin("", "", list, now)
-	said, ok := lang.Sentence(err)
+	messages, ok := lang.Sentence(err)
 	if !ok || !errors.Is(err, units.ErrInput) {
 		t.Fatalf("%v", err)
 	}
-	for _, s := range said {
-		if !strings.Contains(s, made[0].ID) || !strings.Contains(s, made[1].ID) || !strings.Contains(s, "--into "+AnotherMeeting) {
+	for _, s := range messages {
+		namesBoth := strings.Contains(s, made[0].ID) && strings.Contains(s, made[1].ID)
+		if !namesBoth || !strings.Contains(s, "--into "+AnotherMeeting) {
 			t.Error(s)
 		}
 	}
@@ -115,13 +119,14 @@ func TestAListIsAskedWhichMeetingItIsOf(t *testing.T) {
 	}
 }
 
-// Next year's meeting is begun from the one named, with a list of units besides.
-func TestAMeetingFollowsAnother(t *testing.T) {
-	d, now := Backend{Keeper: backup.Keep(newStore(t))}, time.Date(2026, 11, 1, 9, 0, 0, 0, time.UTC)
+// Next year's meeting is created from the named one, together with a member
+// list.
+func TestBegin_CreatesFollowUpMeeting(t *testing.T) {
+	d, now := Backend{Keeper: backup.NewKeeper(newStore(t))}, time.Date(2026, 11, 1, 9, 0, 0, 0, time.UTC)
 	events, err := demo.Finished()
 	must(t, err)
 	must(t, d.Put(demo.ID, events, false))
-	b, err := d.Begin("2020", "", listed(t, "Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nBáo Pháp luật,\n"), now)
+	b, err := d.Begin("2020", "", parseRoster(t, "Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nBáo Pháp luật,\n"), now)
 	must(t, err)
 	must(t, d.Record(b, now))
 	m, err := Fold(d.Source(), b.ID)
@@ -137,8 +142,9 @@ func TestAMeetingFollowsAnother(t *testing.T) {
 	}
 }
 
-// The files that may hold a list are found where people keep them, the newest first; an address is a path too.
-func TestListsAreFoundWherePeopleKeepThem(t *testing.T) {
+// Member lists are found in the user's folders, newest first. A pasted path may
+// be quoted, escaped or a file URL.
+func TestRosterFiles_SearchesUserFolders(t *testing.T) {
 	home := t.TempDir()
 	for _, name := range []string{"HOME", "USERPROFILE"} {
 		t.Setenv(name, home)
@@ -152,14 +158,14 @@ func TestListsAreFoundWherePeopleKeepThem(t *testing.T) {
 		must(t, os.WriteFile(path, []byte("Đơn vị\nA\n"), 0o600))
 	}
 	must(t, os.Chtimes(old, time.Time{}, time.Now().Add(-time.Hour)))
-	if got := (Backend{Keeper: backup.Keep(newStore(t))}).RosterFiles(); !slices.Equal(got, []string{fresh, old}) {
+	if got := (Backend{Keeper: backup.NewKeeper(newStore(t))}).RosterFiles(); !slices.Equal(got, []string{fresh, old}) {
 		t.Errorf("%v", got)
 	}
 	pasted := []string{
 		old, `"` + old + `" `, "file:///" + strings.TrimPrefix(filepath.ToSlash(old), "/"),
 		filepath.Join("~", "Downloads", "danh sách cũ.CSV"),
 	}
-	if runtime.GOOS != "windows" { // whose paths have backslashes of their own
+	if runtime.GOOS != "windows" { // on Windows a backslash is a separator
 		pasted = append(pasted, strings.ReplaceAll(old, " ", `\ `))
 	}
 	for _, path := range pasted {

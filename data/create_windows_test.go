@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-func TestADatabaseOnADriveThatIsNotThere(t *testing.T) {
+func TestOpen_ReportsMissingDrive(t *testing.T) {
 	drive := `b:\`
 	for letter := 'd'; letter <= 'z'; letter++ {
 		if _, err := os.Stat(string(letter) + `:\`); err != nil {
@@ -18,11 +18,12 @@ func TestADatabaseOnADriveThatIsNotThere(t *testing.T) {
 		}
 	}
 	_, err := Open(drive + `missing\a.db`)
-	fails(t, err, fault.ErrNoDrive)
-	said, ok := lang.Sentence(err)
-	if want := "There is no drive " + drive + ": connect it, or name another place."; !ok || !strings.EqualFold(said[lang.English], want) {
-		t.Errorf("%q, want %q", said, want)
+	checkError(t, err, fault.ErrNoDrive)
+	messages, ok := lang.Sentence(err)
+	want := "There is no drive " + drive + ": connect it, or name another place."
+	if !ok || !strings.EqualFold(messages[lang.English], want) {
+		t.Errorf("%q, want %q", messages, want)
 	}
 	_, err = templates.Write(drive+"missing", lang.English)
-	fails(t, err, fault.ErrNoDrive)
+	checkError(t, err, fault.ErrNoDrive)
 }

@@ -1,17 +1,3 @@
-// Package data keeps what must not be lost, and all else that lies outside the process. It joins what has a package of its own;
-// each of these imports only those after it:
-//
-//	live       other programs read what the running one holds
-//	standby    the running meeting in a second place too
-//	backup     copies that are made by themselves, and what there is to go on from when the database is damaged
-//	store      the database: events, drafts and settings in one file
-//	archive    a meeting's record in a file of its own, and whether it holds
-//	pages      the pages of the database, read without believing them
-//	place      where things lie on this computer
-//	disk       files that are whole at every moment
-//	fault      every error, with its sentence
-//
-// ballots, table and templates read people's files, export writes papers. Nothing here knows the screen or the command line.
 package data
 
 import (
@@ -24,26 +10,29 @@ import (
 	"thuky/meeting"
 )
 
-// Open opens the database at path as store.Open does. Where it is missing, empty or written over its backups are asked.
+// Open is like store.Open, but consults the automatic backups if the file is
+// missing, empty or overwritten.
 func Open(path string) (*Store, error) {
 	return store.OpenWith(path, store.Options{Create: true, Newest: backup.Newest})
 }
 
-// OpenReadOnly opens the database at path as store.OpenReadOnly does. Where it is missing its newest backup is named.
+// OpenReadOnly is like store.OpenReadOnly, but if the file is missing, the
+// error names its newest backup.
 func OpenReadOnly(path string) (*Store, error) {
 	return store.OpenWith(path, store.Options{ReadOnly: true, Newest: backup.Newest})
 }
 
-// Store is an open database.
+// Store is an open database file.
 type Store = store.Store
 
-// Source is what can be read of a database.
+// Source gives read access to a database.
 type Source = store.Source
 
-// BackupFile writes a backup of a database to path, where it replaces nothing but an older one: see store.BackupFile.
+// BackupFile writes a backup of a database to path. It replaces only an older
+// backup of the same records: see store.BackupFile.
 func BackupFile(from Source, path string) error { return store.BackupFile(from, path) }
 
-// Archive is what an archive holds of one meeting.
+// Archive is the record of one meeting, as stored in an archive file.
 //
 // Deprecated: use archive.Archive.
 type Archive = archive.Archive
@@ -65,7 +54,7 @@ func ArchiveFile(path, id string, events []meeting.Event) error {
 	return archive.WriteFile(path, id, events)
 }
 
-// DefaultPath is where the database is kept unless another place is named.
+// DefaultPath returns the default path of the database.
 //
 // Deprecated: use place.DefaultPath.
 func DefaultPath() (string, error) { return place.DefaultPath() }

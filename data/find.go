@@ -13,12 +13,13 @@ import (
 	"thuky/meeting/name"
 )
 
-// notOne says which meetings a word fits, where it does not fit exactly one: ErrNoMeeting or ErrSeveral.
-func notOne(query string, fit []meeting.Summary) error {
+// noUniqueMatchError returns the error for a query that does not match exactly
+// one meeting: fault.ErrSeveral with the matches, or fault.ErrNoMeeting.
+func noUniqueMatchError(query string, matches []meeting.Summary) error {
 	switch {
-	case len(fit) > 0:
+	case len(matches) > 0:
 		var ids []string
-		for _, s := range fit {
+		for _, s := range matches {
 			ids = append(ids, s.ID)
 		}
 		return lang.Errorf(fault.ErrSeveral, lang.Text{
@@ -34,7 +35,7 @@ func notOne(query string, fit []meeting.Summary) error {
 	return fault.NoMeetings()
 }
 
-// Fold reads a meeting and folds it.
+// Fold reads the record of the meeting id and replays it.
 func Fold(from Source, id string) (*meeting.Meeting, error) {
 	events, err := from.Events(id)
 	if err != nil {
@@ -47,9 +48,9 @@ func Fold(from Source, id string) (*meeting.Meeting, error) {
 	return m, nil
 }
 
-// List summarizes every meeting, oldest first.
+// List returns a summary of every meeting, oldest first.
 func List(from Source) ([]meeting.Summary, error) {
-	if known, ok := from.(summarized); ok {
+	if known, ok := from.(summariser); ok {
 		return known.Summaries()
 	}
 	if cached, ok := from.(overviewer); ok {
@@ -96,36 +97,38 @@ func listOverviews(from overviewer) ([]meeting.Summary, error) {
 	return out, nil
 }
 
-var year = lazy.Regexp(`^(19|20|21)\d\d$`)
+var yearPattern = lazy.Regexp(`^(19|20|21)\d\d$`)
 
-// Find gives the one meeting that its year, or, where the query is none, a prefix of its id or a word of its title names. An
-// empty query is the only meeting there is. The error is ErrNoMeeting where it names none, ErrSeveral where it names several.
+// Find returns the ID of the one meeting that query matches. A query is a full
+// ID, a year, or otherwise an ID prefix or a word of the title. An empty query
+// matches every meeting. The error is fault.ErrNoMeeting for no match, and
+// fault.ErrSeveral for more than one.
 func Find(from Source, query string) (string, error) {
 	ids, err := from.IDs()
 	if err != nil {
 		return "", err
 	}
 	if slices.Contains(ids, query) {
-		return query, nil // whatever the others are like
+		return query, nil // even if other records are unreadable
 	}
 	list, err := List(from)
 	if err != nil {
 		return "", err
 	}
-	fits := func(s meeting.Summary) bool {
+	isMatch := func(s meeting.Summary) bool {
 		return query == "" || strings.HasPrefix(s.ID, query) || name.Match(s.Title, query)
 	}
-	if year().MatchString(query) { // the one that a meeting is of, though the titles of others speak of it too
-		fits = func(s meeting.Summary) bool { return strconv.Itoa(s.Year) == query }
+	if yearPattern().MatchString(query) { // ignore titles, which may mention other years
+		isMatch = func(s meeting.Summary) bool { return strconv.Itoa(s.Year) == query }
 	}
-	var fit []meeting.Summary
+	var matches []meeting.Summary
 	for _, s := range list {
-		if fits(s) {
-			fit = append(fit, s)
+		if isMatch(s) {
+			matches = append(matches, s)
 		}
 	}
-	if len(fit) != 1 {
-		return "", notOne(query, fit)
+	if len(matches) != 1 {
+		return "", noUniqueMatchError(query, matches)
 	}
-	return fit[0].ID, nil
+	return matches[0].ID, nil
 }

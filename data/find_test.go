@@ -11,8 +11,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// A year is the one that a meeting is of, even where only the title of another speaks of it.
-func TestAYearIsTheMeetings(t *testing.T) {
+// A year matches a meeting's own year, never a year in its title.
+func TestFind_MatchesYearNotTitle(t *testing.T) {
 	s := newStore(t)
 	record := func(id, title string, year int) {
 		start := time.Date(year, 12, 18, 7, 0, 0, 0, time.UTC)
@@ -33,9 +33,10 @@ func TestAYearIsTheMeetings(t *testing.T) {
 	}
 	record("2027-a", "Tổng kết năm 2027 và ký giao ước năm 2028", 2027)
 	if _, err := Find(s, "2028"); !errors.Is(err, fault.ErrNoMeeting) {
-		t.Errorf("2027's is taken for 2028's: %v", err)
+		t.Errorf("the meeting of 2027 matched 2028: %v", err)
 	}
-	for query, want := range map[string]string{"2027": "2027-a", "2027-": "2027-a", "giao uoc": "2027-a", "": "2027-a"} {
+	matches := map[string]string{"2027": "2027-a", "2027-": "2027-a", "giao uoc": "2027-a", "": "2027-a"}
+	for query, want := range matches {
 		if id, err := Find(s, query); id != want || err != nil {
 			t.Errorf("%q: %q, %v", query, id, err)
 		}
@@ -48,11 +49,11 @@ func TestAYearIsTheMeetings(t *testing.T) {
 	}
 }
 
-// A database speaks for Vietnamese once one of its meetings does.
-func TestADatabaseWithVietnameseMeetings(t *testing.T) {
+// One Vietnamese meeting makes the database count as Vietnamese.
+func TestVietnamese_DetectsVietnameseMeeting(t *testing.T) {
 	s := newStore(t)
 	if s.Vietnamese() {
-		t.Error("an empty database does")
+		t.Error("an empty database counts as Vietnamese")
 	}
 	at := time.Date(2026, 3, 3, 19, 30, 0, 0, time.UTC)
 	english, vietnamese := meeting.EnglishTemplates(), meeting.Templates()
@@ -68,10 +69,10 @@ func TestADatabaseWithVietnameseMeetings(t *testing.T) {
 	}
 }
 
-// A meeting named in full is found whatever the others are like.
-func TestAMeetingNamedInFullIsFound(t *testing.T) {
+// A full ID is found even if records are unreadable.
+func TestFind_AcceptsFullIDOfUnreadableRecord(t *testing.T) {
 	s := newStore(t)
-	appendAll(t, s, "unreadable", chain(meeting.Event{}, 2, ""))
+	appendAll(t, s, "unreadable", makeChain(meeting.Event{}, 2, ""))
 	id, err := Find(s, "unreadable")
 	if id != "unreadable" || err != nil {
 		t.Errorf("%q, %v", id, err)

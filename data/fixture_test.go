@@ -8,15 +8,15 @@ import (
 )
 
 var (
-	chain     = fixture.Chain
-	same      = fixture.Same
-	must      = fixture.Must
-	fails     = fixture.Fails
-	read      = fixture.Read
-	write     = fixture.Write
-	appendAll = fixture.AppendAll
-	holds     = fixture.Holds
-	openAt    = fixture.At(Open)
+	makeChain   = fixture.Chain
+	sameEvents  = fixture.Same
+	must        = fixture.Must
+	checkError  = fixture.Fails
+	readFile    = fixture.Read
+	writeFile   = fixture.Write
+	appendAll   = fixture.AppendAll
+	checkRecord = fixture.Holds
+	openAt      = fixture.At(Open)
 )
 
 // newStore opens a new database that is closed at the end of the test.
@@ -24,7 +24,7 @@ func newStore(t testing.TB) *Store { return openAt(t, filepath.Join(t.TempDir(),
 
 const childVariable = fixture.ChildVariable
 
-// children are what the test binary does when it is started again as another process.
+// children are the functions that the test binary can run as a child process.
 var children = map[string]fixture.Child{}
 
 func TestMain(m *testing.M) { fixture.Main(m, children) }

@@ -16,8 +16,9 @@ import (
 	"thuky/meeting"
 )
 
-// A real full disk, where the test may mount one; TestAFailedSaveIsSettledByReopening covers the rest.
-func TestAFullDiskLosesNothing(t *testing.T) {
+// This fills a real file system, if the test may mount one. In package store,
+// TestReopen_RecoversFromFailedSave covers injected failures.
+func TestFullDisk_LosesNoEvent(t *testing.T) {
 	disk := t.TempDir()
 	if err := syscall.Mount("tmpfs", disk, "tmpfs", 0, "size=1m"); err != nil {
 		t.Skipf("no disk to fill: %v", err)
@@ -27,21 +28,21 @@ func TestAFullDiskLosesNothing(t *testing.T) {
 	must(t, err)
 	defer func() { must(t, s.Close()) }()
 	var saved []meeting.Event
-	next := chain(meeting.Event{}, 1, "")[0]
+	next := makeChain(meeting.Event{}, 1, "")[0]
 	for range 100_000 {
 		if err = s.Append("m", next); err != nil {
 			break
 		}
 		saved = append(saved, next)
-		next = chain(next, 1, "")[0]
+		next = makeChain(next, 1, "")[0]
 	}
-	fails(t, err, fault.ErrFull)
+	checkError(t, err, fault.ErrFull)
 	must(t, s.Reopen())
-	holds(t, s, "m", saved)
-	// Full as it is, what is there can be read, and saving goes on failing in words.
+	checkRecord(t, s, "m", saved)
+	// The record is still readable, and further saves fail with a clear error.
 	for range 3 {
 		if err := s.Append("m", next); err != nil {
-			fails(t, err, fault.ErrFull)
+			checkError(t, err, fault.ErrFull)
 			must(t, s.Reopen())
 		}
 	}
@@ -55,13 +56,14 @@ func TestAFullDiskLosesNothing(t *testing.T) {
 	must(t, s.Append("m", next))
 	events, err := s.Events("m")
 	must(t, err)
-	if !same(events[:len(saved)], saved) {
+	if !sameEvents(events[:len(saved)], saved) {
 		t.Error("what was saved before has changed")
 	}
 }
 
-// Whatever is written for the user goes elsewhere when the place is full or write-protected.
-func TestAFileForAFullOrReadOnlyDiskIsAdvisedElsewhere(t *testing.T) {
+// If the destination is full or write-protected, every export advises another
+// location.
+func TestExport_AdvisesAnotherLocationOnUnwritableDisk(t *testing.T) {
 	disk := t.TempDir()
 	if err := syscall.Mount("tmpfs", disk, "tmpfs", 0, "size=4k"); err != nil {
 		t.Skipf("no disk to fill: %v", err)
@@ -73,7 +75,7 @@ func TestAFileForAFullOrReadOnlyDiskIsAdvisedElsewhere(t *testing.T) {
 	must(t, s.Import(demo.ID, planned))
 	m, err := Fold(s, demo.ID)
 	must(t, err)
-	long := chain(meeting.Event{}, 500, "")
+	long := makeChain(meeting.Event{}, 500, "")
 	writeAll := func() {
 		t.Helper()
 		file, copied := filepath.Join(disk, "m.jsonl"), filepath.Join(disk, "b.db")
@@ -87,7 +89,7 @@ func TestAFileForAFullOrReadOnlyDiskIsAdvisedElsewhere(t *testing.T) {
 	writeAll()
 }
 
-func TestAReadOnlyMediumIsSaid(t *testing.T) {
+func TestOpen_ReportsReadOnlyMedium(t *testing.T) {
 	disk := t.TempDir()
 	if err := syscall.Mount("tmpfs", disk, "tmpfs", 0, "size=4m"); err != nil {
 		t.Skipf("no medium to write-protect: %v", err)
@@ -96,16 +98,16 @@ func TestAReadOnlyMediumIsSaid(t *testing.T) {
 	path := filepath.Join(disk, "thuky.db")
 	s, err := Open(path)
 	must(t, err)
-	events := chain(meeting.Event{}, 3, "")
+	events := makeChain(meeting.Event{}, 3, "")
 	appendAll(t, s, "m", events)
 	must(t, s.Close())
 	must(t, syscall.Mount("tmpfs", disk, "tmpfs", syscall.MS_REMOUNT|syscall.MS_RDONLY, ""))
 	_, err = Open(path)
-	fails(t, err, fault.ErrReadOnly)
+	checkError(t, err, fault.ErrReadOnly)
 	_, err = Open(filepath.Join(disk, "new", "thuky.db"))
-	fails(t, err, fault.ErrReadOnly)
+	checkError(t, err, fault.ErrReadOnly)
 	r, err := OpenReadOnly(path)
 	must(t, err)
-	holds(t, r, "m", events)
+	checkRecord(t, r, "m", events)
 	must(t, r.Close())
 }

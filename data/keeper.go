@@ -8,9 +8,11 @@ import (
 	"thuky/meeting"
 )
 
-// Keeper is an open database as the screen needs it: a file (backup.Keeper), or one at a Place, with a copy on this machine.
+// A Keeper is an open database, as the user interface needs it. It is either a
+// local file (backup.Keeper) or a database at a [Place] with a local copy. The
+// methods behave like those of backup.Keeper.
 type Keeper interface {
-	Path() string // as --db takes it
+	Path() string // in the form that --db accepts
 	IDs() ([]string, error)
 	Summaries() ([]meeting.Summary, error)
 	Events(id string) ([]meeting.Event, error)
@@ -23,55 +25,64 @@ type Keeper interface {
 	SaveSetting(key string, value []byte) error
 	Setting(key string) ([]byte, error)
 	Backup(reason string) error
-	Aside() error // brings the last backup to the second place; once it has been called, Backup leaves that to it
+	// Aside copies the latest backup to the second backup location. After the
+	// first call, Backup leaves that copying to Aside.
+	Aside() error
+	// Vietnamese reports whether any meeting was created in Vietnamese.
 	Vietnamese() bool
 	Warnings() []error
 	Close() error
 
-	Source() Source // what is read
-	File() *Store   // on this machine: the database itself, or the copy
+	// Source returns the database for reading.
+	Source() Source
+	// File returns the file on this machine: the database or its local copy.
+	File() *Store
 }
 
-// OpenKeeper opens the database at path, a file as Open does, or an address.
+// OpenKeeper opens a database for the user interface. path is a file, which it
+// opens as [Open] does, or the address of a [Place].
 func OpenKeeper(path string) (Keeper, error) {
-	switch at, err := placeOf(path); {
+	switch storage, err := placeForAddress(path); {
 	case err != nil:
 		return nil, err
-	case at != nil:
-		return at.Keep(path)
+	case storage != nil:
+		return storage.Keep(path)
 	}
 	s, err := Open(path)
 	if err != nil {
 		return nil, err
 	}
-	return backup.Keep(s), nil
+	return backup.NewKeeper(s), nil
 }
 
-// OpenSource opens the database at path for reading: an address, or as live.OpenSource does the file, or what the program that holds it
-// sends of it.
+// OpenSource opens a database for reading. path is the address of a [Place] or
+// a file. If a running program has the file open, OpenSource reads a snapshot
+// from it, as live.OpenSource does.
 func OpenSource(path string) (Source, io.Closer, error) {
-	switch at, err := placeOf(path); {
+	switch storage, err := placeForAddress(path); {
 	case err != nil:
 		return nil, nil, err
-	case at != nil:
-		s, err := at.Open(path)
+	case storage != nil:
+		s, err := storage.Open(path)
 		return s, s, err
 	}
 	return live.OpenSource(path)
 }
 
-// openShelf opens the database at path for taking a record in.
-func openShelf(path string) (Shelf, error) {
-	switch at, err := placeOf(path); {
+// openForImport opens the database file or address at path for importing a
+// record.
+func openForImport(path string) (Shelf, error) {
+	switch storage, err := placeForAddress(path); {
 	case err != nil:
 		return nil, err
-	case at != nil:
-		return at.Open(path)
+	case storage != nil:
+		return storage.Open(path)
 	}
 	return Open(path)
 }
 
-// summarized is a Source that knows its meetings without reading their records.
-type summarized interface {
+// A summariser is a Source that can list its meetings without reading their
+// records.
+type summariser interface {
 	Summaries() ([]meeting.Summary, error)
 }

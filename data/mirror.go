@@ -68,12 +68,13 @@ func statVersion(path string) (fileVersion, error) {
 
 // syncState is what Sync last did for a meeting.
 type syncState struct {
-	head meeting.Hash // the last event that needs no writing; zero after a failed write
+	head meeting.Hash // the last event known to need no write; zero after a failed write
 	file fileVersion  // the copy that holds head; zero if the meeting needs no copy
 }
 
-// intact reports whether the copy in folder is still the one that Sync left there.
-func (s syncState) intact(folder string) bool {
+// isIntact reports whether the copy in folder is still the one that Sync left
+// there.
+func (s syncState) isIntact(folder string) bool {
 	if s.file == (fileVersion{}) || folder == "" {
 		return true
 	}
@@ -85,10 +86,10 @@ func (s syncState) intact(folder string) bool {
 // describes. It must not be called from two goroutines at once.
 func (m *Mirror) Sync() (busy time.Duration, err error) {
 	be := m.be
-	if !m.enabled() { // an unreadable database needs its backup there all the more
+	if !m.isEnabled() { // the database may be unreadable, and then needs its backup most
 		return 0, be.Aside()
 	}
-	folder, absent := backup.Locate(be, m.drives)
+	folder, absentErr := backup.Locate(be, m.drives)
 	if folder != "" && folder != m.folder { // the stick may hold other files now
 		maps.DeleteFunc(m.synced, func(_ string, s syncState) bool { return s != syncState{} })
 	}
@@ -98,17 +99,17 @@ func (m *Mirror) Sync() (busy time.Duration, err error) {
 		last, known := m.synced[id]
 		head, _ := be.File().Head(id) // an unreadable record is reported when it is opened
 		switch {
-		case head.Hash == last.head && last.intact(folder):
-		case !known && !be.isWanted(folder, id):
+		case head.Hash == last.head && last.isIntact(folder):
+		case !known && !be.needsStandbyCopy(folder, id):
 			m.synced[id] = syncState{head: head.Hash}
 		case folder == "":
-			m.synced[id], err = syncState{}, absent
+			m.synced[id], err = syncState{}, absentErr
 		default:
 			m.synced[id] = syncState{}
-			file, took, writeErr := m.write(folder, id)
+			file, took, writeErr := m.writeCopy(folder, id)
 			if writeErr == nil {
 				m.synced[id] = syncState{head.Hash, file}
-				m.update(id, func(w *watchState) { w.seen = true })
+				m.updateState(id, func(w *watchState) { w.seen = true })
 			}
 			busy, err = busy+took, errors.Join(err, writeErr)
 		}
@@ -116,52 +117,53 @@ func (m *Mirror) Sync() (busy time.Duration, err error) {
 	return busy, errors.Join(err, be.Aside()) // last, because the running meeting comes first
 }
 
-// enabled reports whether a second backup location is set.
-func (m *Mirror) enabled() bool {
+// isEnabled reports whether a second backup location is set.
+func (m *Mirror) isEnabled() bool {
 	folder, _ := m.be.Setting(backup.SecondPlace)
 	return len(folder) > 0
 }
 
-// write copies a meeting record to folder and returns the file that holds it.
+// writeCopy copies a meeting record to folder and returns the file that holds it.
 // It replaces a file only if the record has all of that file's events.
 // Otherwise it writes a numbered file beside it.
-func (m *Mirror) write(folder, id string) (file fileVersion, busy time.Duration, err error) {
+func (m *Mirror) writeCopy(folder, id string) (file fileVersion, busy time.Duration, err error) {
 	begun := time.Now()
 	events, err := m.be.File().Events(id)
 	if err != nil {
 		return fileVersion{}, 0, err
 	}
-	name := asideName(folder, events)
+	name := standbyPathStem(folder, events)
 	path := name + handover.Extension
 	var old fileVersion
 	for n := 2; ; n++ {
 		if old, err = statVersion(path); err != nil {
 			return fileVersion{}, 0, err
 		}
-		there, err := archive.ReadFile(path)
-		both := shared(events, there.Events)
-		if both == len(events) { // another computer may have carried on from it
+		existing, err := archive.ReadFile(path)
+		common := commonPrefixLen(events, existing.Events)
+		if common == len(events) { // another computer may have carried on from it
 			return old, 0, nil
 		}
-		if errors.Is(err, fault.ErrNoFile) || err == nil && both == len(there.Events) {
+		isPrefix := err == nil && common == len(existing.Events)
+		if errors.Is(err, fault.ErrNoFile) || isPrefix {
 			break
 		}
-		if errors.As(err, new(*fs.PathError)) { // the stick does not answer, whatever the name
+		if errors.As(err, new(*fs.PathError)) { // an I/O error, which another name would not avoid
 			return fileVersion{}, 0, err
 		}
 		path = fmt.Sprintf("%s-%d%s", name, n, handover.Extension)
 	}
 	busy = 2 * time.Since(begun)                  // packing takes no longer than reading
-	rules, _ := m.be.Setting(meeting.ProfilesKey) // the record is worth more than all that goes with it
+	rules, _ := m.be.Setting(meeting.ProfilesKey) // copy the record even if the rules are unreadable
 	rename := func(from, to string) error {
 		if file, err = statVersion(from); err != nil {
 			return err
 		}
 		file.name = filepath.Base(to)
-		m.update(id, func(w *watchState) { w.files[file] = true }) // Check need not read it
+		m.updateState(id, func(w *watchState) { w.files[file] = true }) // Check need not read it
 		return disk.RenameIf(from, to, func() error { return m.checkUnchanged(to, old) })
 	}
-	_, err = handover.WriteWith(path, archive.Archive{ID: id, Events: events}, "", m.be.folder(), rules, rename)
+	_, err = handover.WriteWith(path, archive.Archive{ID: id, Events: events}, "", m.be.databaseDir(), rules, rename)
 	return file, busy, err
 }
 

@@ -53,8 +53,9 @@ type foreignCopy struct {
 	meeting *meeting.Meeting
 }
 
-// update calls change with the state of a meeting, while it holds the lock.
-func (m *Mirror) update(id string, change func(*watchState)) {
+// updateState calls change with the state of a meeting, while it holds the
+// lock.
+func (m *Mirror) updateState(id string, change func(*watchState)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.meetings[id] == nil {
@@ -63,9 +64,9 @@ func (m *Mirror) update(id string, change func(*watchState)) {
 	change(m.meetings[id])
 }
 
-// state returns a snapshot of the state of a meeting, without its files.
-func (m *Mirror) state(id string) (snapshot watchState) {
-	m.update(id, func(w *watchState) {
+// snapshotState returns a snapshot of the state of a meeting, without its files.
+func (m *Mirror) snapshotState(id string) (snapshot watchState) {
+	m.updateState(id, func(w *watchState) {
 		snapshot = *w
 		snapshot.files, snapshot.pending = nil, maps.Clone(w.pending)
 	})
@@ -81,6 +82,8 @@ func (m *Mirror) Backend() Backend {
 	return be
 }
 
+// A guardedKeeper refuses to record while Mirror.Check needs an answer from the
+// user.
 type guardedKeeper struct {
 	Keeper
 	mirror *Mirror
@@ -100,8 +103,8 @@ func (k guardedKeeper) Import(id string, events []meeting.Event) error {
 	return k.Keeper.Import(id, events)
 }
 
-// unguarded returns k without the check that Mirror.Backend adds.
-func unguarded(k Keeper) Keeper {
+// withoutMirrorCheck returns k without the check that Mirror.Backend adds.
+func withoutMirrorCheck(k Keeper) Keeper {
 	if guarded, ok := k.(guardedKeeper); ok {
 		return guarded.Keeper
 	}
@@ -116,13 +119,13 @@ func unguarded(k Keeper) Keeper {
 // copy has changed. If the stick has not answered by then, the result rests on
 // earlier checks. Check is safe for concurrent use.
 func (m *Mirror) Check(id string) meeting.CopyStatus {
-	if !m.enabled() {
+	if !m.isEnabled() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		delete(m.meetings, id)
 		return meeting.CopyStatus{}
 	}
-	m.update(id, func(w *watchState) {
+	m.updateState(id, func(w *watchState) {
 		now := time.Now()
 		wall := now.Round(0) // on some systems the monotonic clock stops during sleep
 		if wall.Sub(w.checked).Abs() > sleepGap {
@@ -133,9 +136,9 @@ func (m *Mirror) Check(id string) meeting.CopyStatus {
 	})
 	for {
 		m.awaitScan(id)
-		w := m.state(id)
+		w := m.snapshotState(id)
 		if !w.doubt || !time.Now().Before(w.waitUntil) {
-			return m.status(id, w)
+			return m.computeStatus(id, w)
 		}
 		time.Sleep(retryDelay)
 	}
@@ -154,12 +157,12 @@ func (m *Mirror) awaitScan(id string) {
 			go func() {
 				defer close(done)
 				defer func() { <-m.scanning }()
-				m.scan(id)
+				m.scanStick(id)
 			}()
 		case <-done:
 			return
 		case <-timer.C:
-			left := time.Until(m.state(id).waitUntil)
+			left := time.Until(m.snapshotState(id).waitUntil)
 			if left <= 0 {
 				return
 			}
@@ -168,19 +171,19 @@ func (m *Mirror) awaitScan(id string) {
 	}
 }
 
-// scan looks at the copies of a meeting and notes what it finds.
-func (m *Mirror) scan(id string) {
-	before := m.state(id)
+// scanStick looks at the copies of a meeting and notes what it finds.
+func (m *Mirror) scanStick(id string) {
+	before := m.snapshotState(id)
 	name := before.name
 	if name == "" {
 		events, err := m.be.File().Events(id)
 		if err != nil || len(events) == 0 { // a new meeting has no copies
 			return
 		}
-		name = asideName("", events)
+		name = standbyPathStem("", events)
 	}
 	found, err := m.readCopies(id, name)
-	m.update(id, func(w *watchState) {
+	m.updateState(id, func(w *watchState) {
 		if w.wakes != before.wakes { // the result is out of date
 			return
 		}
@@ -218,9 +221,10 @@ func (m *Mirror) readCopy(id, path string) error {
 		return err
 	}
 	var read bool
-	m.update(id, func(w *watchState) {
+	m.updateState(id, func(w *watchState) {
 		var met bool
-		if read, met = w.files[version]; !met { // only the first attempt is worth a long wait
+		read, met = w.files[version]
+		if !met { // only the first attempt is worth a long wait
 			w.files[version] = false
 			w.doubt, w.waitUntil = w.seen, time.Now().Add(longWait)
 		}
@@ -233,12 +237,12 @@ func (m *Mirror) readCopy(id, path string) error {
 		return err
 	}
 	var other *meeting.Meeting
-	if err == nil && !m.holds(id, a.Events) {
+	if err == nil && !m.hasAllEvents(id, a.Events) {
 		if _, err = a.Verify(path); err == nil {
 			other, err = meeting.Fold(a.Events)
 		}
 	}
-	m.update(id, func(w *watchState) {
+	m.updateState(id, func(w *watchState) {
 		w.files[version] = true
 		switch {
 		case err != nil: // it is damaged, or a later version wrote it
@@ -251,9 +255,9 @@ func (m *Mirror) readCopy(id, path string) error {
 	return nil
 }
 
-// holds reports whether the database has all of events, under id or, after two
+// hasAllEvents reports whether the database has all of events, under id or, after two
 // records diverged, under another ID.
-func (m *Mirror) holds(id string, events []meeting.Event) bool {
+func (m *Mirror) hasAllEvents(id string, events []meeting.Event) bool {
 	if len(events) == 0 {
 		return true
 	}
@@ -265,30 +269,30 @@ func (m *Mirror) holds(id string, events []meeting.Event) bool {
 	})
 }
 
-// status compares a meeting record with what the scans have found.
-func (m *Mirror) status(id string, w watchState) meeting.CopyStatus {
-	var all []meeting.CopyStatus
+// computeStatus compares a meeting record with what the scans have found.
+func (m *Mirror) computeStatus(id string, w watchState) meeting.CopyStatus {
+	var statuses []meeting.CopyStatus
 	for _, name := range slices.Sorted(maps.Keys(w.pending)) {
 		other := w.pending[name]
-		here, err := m.be.Events(id) // on a cluster, this may have more than the local file
+		local, err := m.be.Events(id) // on a cluster, this may have more than the local file
 		if err != nil {
 			break // recording fails too, and reports why
 		}
-		n := shared(here, other.events)
-		if n == 0 || n == len(other.events) || m.holds(id, other.events) {
-			m.dismiss(id, other.meeting)
+		n := commonPrefixLen(local, other.events)
+		if n == 0 || n == len(other.events) || m.hasAllEvents(id, other.events) {
+			m.dismissCopy(id, other.meeting)
 			continue
 		}
-		s := meeting.CopyStatus{Other: other.meeting, Shared: n, Here: len(here) - n, There: len(other.events) - n}
+		s := meeting.CopyStatus{Other: other.meeting, Shared: n, Here: len(local) - n, There: len(other.events) - n}
 		s.State = meeting.CopyAhead
 		if s.Here > 0 {
 			s.State = meeting.CopyApart
 		}
-		all = append(all, s)
+		statuses = append(statuses, s)
 	}
 	switch {
-	case len(all) > 0: // a copy that is ahead comes first, then the longest
-		return slices.MinFunc(all, func(a, b meeting.CopyStatus) int {
+	case len(statuses) > 0: // a copy that is ahead comes first, then the longest
+		return slices.MinFunc(statuses, func(a, b meeting.CopyStatus) int {
 			return cmp.Or(cmp.Compare(a.State, b.State), cmp.Compare(b.There, a.There))
 		})
 	case w.doubt || w.unreadable:
@@ -299,9 +303,9 @@ func (m *Mirror) status(id string, w watchState) meeting.CopyStatus {
 	return meeting.CopyStatus{}
 }
 
-// dismiss stops Check from reporting the copy that holds other.
-func (m *Mirror) dismiss(id string, other *meeting.Meeting) {
-	m.update(id, func(w *watchState) {
+// dismissCopy stops Check from reporting the copy that holds other.
+func (m *Mirror) dismissCopy(id string, other *meeting.Meeting) {
+	m.updateState(id, func(w *watchState) {
 		maps.DeleteFunc(w.pending, func(_ string, c foreignCopy) bool { return c.meeting == other })
 	})
 }
@@ -314,7 +318,7 @@ func (m *Mirror) dismiss(id string, other *meeting.Meeting) {
 // CopyUnchecked it stops asking until the stick has been seen again.
 func (m *Mirror) Resolve(id string, status meeting.CopyStatus) (holder string, err error) {
 	if status.Other == nil {
-		m.update(id, func(w *watchState) { w.seen, w.doubt, w.unreadable = false, false, false })
+		m.updateState(id, func(w *watchState) { w.seen, w.doubt, w.unreadable = false, false, false })
 		return id, nil
 	}
 	var events []meeting.Event
@@ -324,7 +328,7 @@ func (m *Mirror) Resolve(id string, status meeting.CopyStatus) (holder string, e
 	if status.State == meeting.CopyAhead {
 		return id, m.be.Import(id, events)
 	}
-	m.dismiss(id, status.Other) // even if saving fails: the stick keeps that record, and this one must go on
-	holder, _ = m.be.belongs(archive.Archive{ID: id, Events: events})
+	m.dismissCopy(id, status.Other) // even if saving fails: the stick keeps that record, and this one must go on
+	holder, _ = m.be.localIDFor(archive.Archive{ID: id, Events: events})
 	return holder, m.be.Import(holder, events)
 }

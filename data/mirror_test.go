@@ -21,35 +21,36 @@ import (
 // These tests run on the fake clock of testing/synctest. It stands still during
 // file operations, and time.Sleep only moves it on.
 
-// mirrored is a laptop with a running meeting and a stick at drive E. Drive F is empty.
-type mirrored struct {
+// A mirroredLaptop is a laptop with a running meeting and a stick at drive E.
+// Drive F is empty.
+type mirroredLaptop struct {
 	*laptop
 	*Mirror
 	e, f  string // the roots of the drives
 	stick string // the folder on E
 }
 
-func newMirrored(t *testing.T) *mirrored {
+func newMirroredLaptop(t *testing.T) *mirroredLaptop {
 	t.Helper()
 	root := t.TempDir()
-	l := &mirrored{laptop: newLaptop(t), e: filepath.Join(root, "E"), f: filepath.Join(root, "F")}
+	l := &mirroredLaptop{laptop: newLaptop(t), e: filepath.Join(root, "E"), f: filepath.Join(root, "F")}
 	l.stick = filepath.Join(l.e, "club", "thuky")
 	must(t, os.MkdirAll(l.stick, 0o700))
-	l.start()
-	l.begin(l.stick)
-	l.note("first")
+	l.restart()
+	l.startMeeting(l.stick)
+	l.recordAndSync("first")
 	l.wantState(meeting.CopyClear)
 	return l
 }
 
-// start gives the laptop a new Mirror, as starting the program does.
-func (l *mirrored) start() {
-	l.Keeper = unguarded(l.Keeper)
+// restart gives the laptop a new Mirror, as starting the program does.
+func (l *mirroredLaptop) restart() {
+	l.Keeper = withoutMirrorCheck(l.Keeper)
 	l.Mirror = NewMirror(l.laptop.Backend, func() []string { return []string{l.e, l.f} })
 	l.laptop.Backend, l.catchUp = l.Mirror.Backend(), l.Sync
 }
 
-func (l *mirrored) wantState(want meeting.CopyState) meeting.CopyStatus {
+func (l *mirroredLaptop) wantState(want meeting.CopyState) meeting.CopyStatus {
 	l.t.Helper()
 	got := l.Check(demo.ID)
 	if got.State != want {
@@ -59,7 +60,7 @@ func (l *mirrored) wantState(want meeting.CopyState) meeting.CopyStatus {
 }
 
 // wantRefusal checks that neither Append nor Import records anything, and returns the reason.
-func (l *mirrored) wantRefusal(want meeting.CopyState) meeting.CopyStatus {
+func (l *mirroredLaptop) wantRefusal(want meeting.CopyState) meeting.CopyStatus {
 	l.t.Helper()
 	bodies := []meeting.Body{meeting.DecisionMade{ID: l.NewID(), Text: "refused"}}
 	more, err := meeting.Continue(l.events, bodies, time.Now(), meeting.SecretarySeat)
@@ -76,14 +77,14 @@ func (l *mirrored) wantRefusal(want meeting.CopyState) meeting.CopyStatus {
 	return status
 }
 
-func (l *mirrored) wantEvents(id string, want []meeting.Event) {
+func (l *mirroredLaptop) wantEvents(id string, want []meeting.Event) {
 	l.t.Helper()
 	if got, err := l.Events(id); err != nil || !fixture.Same(got, want) {
 		l.t.Fatalf("%s has %d events, want %d (error %v)", id, len(got), len(want), err)
 	}
 }
 
-func (l *mirrored) wantPlace(want string) {
+func (l *mirroredLaptop) wantSecondLocation(want string) {
 	l.t.Helper()
 	if got, err := l.Setting(backup.SecondPlace); err != nil || string(got) != want {
 		l.t.Fatalf("the second backup location is %q, want %q (error %v)", got, want, err)
@@ -91,20 +92,20 @@ func (l *mirrored) wantPlace(want string) {
 }
 
 // unplug takes the stick out of drive E, and returns the root and the folder at which it then is.
-func (l *mirrored) unplug() (root, folder string) {
+func (l *mirroredLaptop) unplug() (root, folder string) {
 	root = filepath.Join(l.t.TempDir(), "elsewhere")
 	must(l.t, os.Rename(l.e, root))
 	return root, filepath.Join(root, "club", "thuky")
 }
 
-// carryOn has another laptop take the meeting from folder and record two events.
-func carryOn(t *testing.T, folder string) *laptop {
+// continueOnAnotherLaptop has another laptop take the meeting from folder and record two events.
+func continueOnAnotherLaptop(t *testing.T, folder string) *laptop {
 	t.Helper()
 	other := newLaptop(t)
-	_, err := other.TakeOver(only(t, folder))
+	_, err := other.TakeOver(onlyHandoverFile(t, folder))
 	must(t, err)
-	other.note("other 1")
-	other.note("other 2")
+	other.recordAndSync("other 1")
+	other.recordAndSync("other 2")
 	return other
 }
 
@@ -114,8 +115,8 @@ func TestMirror_RefusesToRecordUntilCaughtUp(t *testing.T) {
 	for name, pause := range map[string]func(){"asleep": sleepLaptop, "awake": func() {}} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				l := newMirrored(t)
-				other := carryOn(t, l.stick)
+				l := newMirroredLaptop(t)
+				other := continueOnAnotherLaptop(t, l.stick)
 				pause()
 				status := l.wantRefusal(meeting.CopyAhead) // with no Check before it
 				if status.Shared != len(l.events) || status.Here != 0 || status.There != 2 {
@@ -124,8 +125,8 @@ func TestMirror_RefusesToRecordUntilCaughtUp(t *testing.T) {
 				_, err := l.Resolve(demo.ID, status)
 				must(t, err)
 				l.wantEvents(demo.ID, other.events)
-				l.note("after")
-				l.laptop.holds(only(t, l.stick))
+				l.recordAndSync("after")
+				l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 				l.wantState(meeting.CopyClear)
 			})
 		})
@@ -134,8 +135,8 @@ func TestMirror_RefusesToRecordUntilCaughtUp(t *testing.T) {
 
 func TestMirror_CatchesUpAfterStickIsRemovedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
-		other := carryOn(t, l.stick)
+		l := newMirroredLaptop(t)
+		other := continueOnAnotherLaptop(t, l.stick)
 		l.wantState(meeting.CopyAhead)
 		l.unplug()
 		_, err := l.Resolve(demo.ID, l.wantRefusal(meeting.CopyAhead))
@@ -146,10 +147,10 @@ func TestMirror_CatchesUpAfterStickIsRemovedAgain(t *testing.T) {
 
 func TestMirror_LetsTakeOverCatchUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
-		carryOn(t, l.stick)
+		l := newMirroredLaptop(t)
+		continueOnAnotherLaptop(t, l.stick)
 		l.wantState(meeting.CopyAhead)
-		_, err := l.TakeOver(only(t, l.stick))
+		_, err := l.TakeOver(onlyHandoverFile(t, l.stick))
 		must(t, err)
 		l.wantState(meeting.CopyClear)
 	})
@@ -157,9 +158,9 @@ func TestMirror_LetsTakeOverCatchUp(t *testing.T) {
 
 func TestMirror_AsksIfStickIsMissingAfterSleep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
+		l := newMirroredLaptop(t)
 		root, folder := l.unplug()
-		carryOn(t, folder)
+		continueOnAnotherLaptop(t, folder)
 		sleepLaptop()
 		l.wantRefusal(meeting.CopyUnchecked)
 		must(t, os.Rename(root, l.f)) // under another letter
@@ -169,36 +170,36 @@ func TestMirror_AsksIfStickIsMissingAfterSleep(t *testing.T) {
 
 func TestMirror_WaitsForStickThatWakesLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
+		l := newMirroredLaptop(t)
 		root, _ := l.unplug()
 		sleepLaptop()
 		time.AfterFunc(time.Second, func() { must(t, os.Rename(root, l.e)) })
-		l.note("after")
+		l.recordAndSync("after")
 	})
 }
 
 func TestMirror_RecordsIfStickIsRemovedWhileAwake(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
+		l := newMirroredLaptop(t)
 		l.unplug()
 		for range 10 {
 			time.Sleep(time.Second)
 			l.wantState(meeting.CopyMissing)
 		}
-		l.record("after")
+		l.recordDecision("after")
 	})
 }
 
 func TestMirror_KeepsBothRecordsIfTheyDiverge(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
-		theirFile := only(t, l.stick)
+		l := newMirroredLaptop(t)
+		theirFile := onlyHandoverFile(t, l.stick)
 		root, folder := l.unplug()
-		other := carryOn(t, folder)
+		other := continueOnAnotherLaptop(t, folder)
 		sleepLaptop()
 		_, err := l.Resolve(demo.ID, l.wantRefusal(meeting.CopyUnchecked))
 		must(t, err)
-		l.record("here")
+		l.recordDecision("here")
 		must(t, os.Rename(root, l.e))
 		_, err = l.Sync()
 		must(t, err)
@@ -210,23 +211,23 @@ func TestMirror_KeepsBothRecordsIfTheyDiverge(t *testing.T) {
 		holder, err := l.Resolve(demo.ID, status)
 		must(t, err)
 		l.wantEvents(holder, other.events)
-		l.note("here again")
-		other.holds(theirFile)
-		l.laptop.holds(strings.TrimSuffix(theirFile, ".thuky") + "-2.thuky")
-		l.start()
+		l.recordAndSync("here again")
+		other.checkFileIsCurrent(theirFile)
+		l.laptop.checkFileIsCurrent(strings.TrimSuffix(theirFile, ".thuky") + "-2.thuky")
+		l.restart()
 		l.wantState(meeting.CopyClear) // the answer outlasts the program
 	})
 }
 
 func TestMirror_AsksOnceAboutUnreadableCopy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
-		file := only(t, l.stick)
+		l := newMirroredLaptop(t)
+		file := onlyHandoverFile(t, l.stick)
 		const content = "written by a later version"
 		must(t, os.WriteFile(file, []byte(content), 0o600))
 		_, err := l.Resolve(demo.ID, l.wantRefusal(meeting.CopyUnchecked))
 		must(t, err)
-		l.note("after")
+		l.recordAndSync("after")
 		if got, err := os.ReadFile(file); err != nil || string(got) != content {
 			t.Errorf("the file was replaced (error %v)", err)
 		}
@@ -235,7 +236,7 @@ func TestMirror_AsksOnceAboutUnreadableCopy(t *testing.T) {
 
 func TestMirror_DoesNotWaitForHungStick(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
+		l := newMirroredLaptop(t)
 		hung := make(chan []string)
 		defer close(hung)
 		l.unplug()
@@ -245,7 +246,7 @@ func TestMirror_DoesNotWaitForHungStick(t *testing.T) {
 			do()
 			return time.Since(begun)
 		}
-		record := func() { l.record("during") }
+		record := func() { l.recordDecision("during") }
 		for range 3 {
 			if got := waited(record); got > shortWait {
 				t.Errorf("recording waited %v", got)
@@ -279,34 +280,37 @@ func (k pausingKeeper) Setting(key string) ([]byte, error) {
 
 func TestSync_KeepsCopyThatChangedDuringWrite(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
-		file := only(t, l.stick)
-		l.record("just before the sleep")
+		l := newMirroredLaptop(t)
+		file := onlyHandoverFile(t, l.stick)
+		l.recordDecision("just before the sleep")
 		var other *laptop
-		l.Keeper = pausingKeeper{unguarded(l.Keeper), sync.OnceFunc(func() { other = carryOn(t, l.stick) })}
-		l.start()
+		pause := sync.OnceFunc(func() { other = continueOnAnotherLaptop(t, l.stick) })
+		l.Keeper = pausingKeeper{withoutMirrorCheck(l.Keeper), pause}
+		l.restart()
 		_, _ = l.Sync() // interrupted
 		_, err := l.Sync()
 		must(t, err)
-		other.holds(file)
+		other.checkFileIsCurrent(file)
 		l.wantState(meeting.CopyApart)
 	})
 }
 
 // makeLegacy leaves the stick and the database as versions without location IDs did.
-func (l *mirrored) makeLegacy() {
+func (l *mirroredLaptop) makeLegacy() {
 	must(l.t, os.WriteFile(filepath.Join(l.stick, "thuky-sao-luu.txt"), []byte("Please keep this file.\n"), 0o600))
 	must(l.t, l.SaveSetting("backup-folder-id", nil))
-	l.start()
+	l.restart()
 }
 
 // forEachVersion runs test with a location chosen by this version, and with one chosen by an older version.
-func forEachVersion(t *testing.T, test func(*testing.T, *mirrored)) {
-	versions := map[string]func(*mirrored){"current": func(*mirrored) {}, "legacy": (*mirrored).makeLegacy}
+func forEachVersion(t *testing.T, test func(*testing.T, *mirroredLaptop)) {
+	versions := map[string]func(*mirroredLaptop){
+		"current": func(*mirroredLaptop) {}, "legacy": (*mirroredLaptop).makeLegacy,
+	}
 	for name, prepare := range versions {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				l := newMirrored(t)
+				l := newMirroredLaptop(t)
 				prepare(l)
 				test(t, l)
 			})
@@ -315,13 +319,13 @@ func forEachVersion(t *testing.T, test func(*testing.T, *mirrored)) {
 }
 
 func TestSync_FollowsStickToAnotherDrive(t *testing.T) {
-	forEachVersion(t, func(t *testing.T, l *mirrored) {
+	forEachVersion(t, func(t *testing.T, l *mirroredLaptop) {
 		for _, move := range [][2]string{{l.e, l.f}, {l.f, l.e}} {
 			must(t, os.Rename(move[0], move[1]))
 			folder := filepath.Join(move[1], "club", "thuky")
-			l.note("moved to " + filepath.Base(move[1]))
-			l.laptop.holds(only(t, folder))
-			l.wantPlace(folder)
+			l.recordAndSync("moved to " + filepath.Base(move[1]))
+			l.laptop.checkFileIsCurrent(onlyHandoverFile(t, folder))
+			l.wantSecondLocation(folder)
 			must(t, l.Backup("declared"))
 			must(t, l.Aside())
 		}
@@ -329,40 +333,40 @@ func TestSync_FollowsStickToAnotherDrive(t *testing.T) {
 }
 
 func TestSync_ReturnsFromCopyToChosenStick(t *testing.T) {
-	forEachVersion(t, func(t *testing.T, l *mirrored) {
-		l.note("before the copy")
+	forEachVersion(t, func(t *testing.T, l *mirroredLaptop) {
+		l.recordAndSync("before the copy")
 		must(t, os.CopyFS(l.f, os.DirFS(l.e)))
 		away := filepath.Join(t.TempDir(), "away")
 		must(t, os.Rename(l.e, away))
-		l.note("on the copy")
+		l.recordAndSync("on the copy")
 		must(t, os.Rename(away, l.e))
-		l.note("on the stick again")
-		l.wantPlace(l.stick)
-		l.laptop.holds(only(t, l.stick))
+		l.recordAndSync("on the stick again")
+		l.wantSecondLocation(l.stick)
+		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 	})
 }
 
 func TestSync_WritesNothingToAnotherStickAtTheSamePath(t *testing.T) {
-	forEachVersion(t, func(t *testing.T, l *mirrored) {
+	forEachVersion(t, func(t *testing.T, l *mirroredLaptop) {
 		root, _ := l.unplug()
 		must(t, os.MkdirAll(l.stick, 0o700))
 		stranger := newLaptop(t)
-		stranger.begin(l.stick)
+		stranger.startMeeting(l.stick)
 		list := func() []string {
 			files, err := filepath.Glob(filepath.Join(l.stick, "*"))
 			must(t, err)
 			return files
 		}
 		before := list()
-		l.record("private")
+		l.recordDecision("private")
 		must(t, l.Backup("declared"))
 		if _, err := l.Sync(); !errors.Is(err, fault.ErrAway) {
 			t.Errorf("Sync returned %v, want ErrAway", err)
 		}
 
 		must(t, os.Rename(root, l.f))
-		l.note("on the right stick")
-		l.laptop.holds(only(t, filepath.Join(l.f, "club", "thuky")))
+		l.recordAndSync("on the right stick")
+		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, filepath.Join(l.f, "club", "thuky")))
 		if after := list(); !slices.Equal(after, before) {
 			t.Errorf("the other stick had %q, and now has %q", before, after)
 		}
@@ -371,32 +375,32 @@ func TestSync_WritesNothingToAnotherStickAtTheSamePath(t *testing.T) {
 
 func TestSync_UsesLegacyStickAtItsPath(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
+		l := newMirroredLaptop(t)
 		l.makeLegacy()
 		var starts sync.WaitGroup // several parts of the program look for the stick at once
 		for range 4 {
 			starts.Go(func() { _, _ = backup.Locate(l.Keeper, l.drives) })
 		}
 		starts.Wait()
-		l.note("after the upgrade")
-		l.laptop.holds(only(t, l.stick))
+		l.recordAndSync("after the upgrade")
+		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 	})
 }
 
 func TestChooseSecondPlace_KeepsWorkingLocationIfTestFails(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
+		l := newMirroredLaptop(t)
 		for path, want := range map[string]error{
-			l.f:                    fault.ErrNoFolder,
-			only(t, l.stick):       fault.ErrNoFolder,
-			`""`:                   fault.ErrNoFolder,
-			filepath.Dir(l.Path()): fault.ErrFirstPlace,
+			l.f:                          fault.ErrNoFolder,
+			onlyHandoverFile(t, l.stick): fault.ErrNoFolder,
+			`""`:                         fault.ErrNoFolder,
+			filepath.Dir(l.Path()):       fault.ErrFirstPlace,
 		} {
-			fails(t, l.ChooseSecondPlace(path), want)
-			l.wantPlace(l.stick)
+			checkError(t, l.ChooseSecondPlace(path), want)
+			l.wantSecondLocation(l.stick)
 		}
-		l.note("after")
-		l.laptop.holds(only(t, l.stick))
+		l.recordAndSync("after")
+		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 	})
 }
 
@@ -407,34 +411,34 @@ func TestChooseSecondPlace_AcceptsQuotesAndTilde(t *testing.T) {
 	folder := filepath.Join(home, "my stick")
 	must(t, os.Mkdir(folder, 0o700))
 	synctest.Test(t, func(t *testing.T) {
-		l := newMirrored(t)
+		l := newMirroredLaptop(t)
 		for typed, want := range map[string]string{
 			`"` + folder + `"`: folder, "'" + folder + "' ": folder,
 			"~/my stick": folder, `"` + filepath.Join("~", "my stick") + `"`: folder, "~": home,
 		} {
 			must(t, l.ChooseSecondPlace(typed))
-			l.wantPlace(want)
-			l.note("chosen")
-			l.laptop.holds(only(t, want))
+			l.wantSecondLocation(want)
+			l.recordAndSync("chosen")
+			l.laptop.checkFileIsCurrent(onlyHandoverFile(t, want))
 			if made, _ := filepath.Glob(filepath.Join(want, "*-place.db")); len(made) == 0 {
 				t.Errorf("%s has no backup", want)
 			}
 		}
 		must(t, l.ChooseSecondPlace(" "))
-		l.wantPlace("")
+		l.wantSecondLocation("")
 	})
 }
 
 // BenchmarkCheck measures the check that precedes each recorded event.
 func BenchmarkCheck(b *testing.B) {
-	be := Backend{Keeper: backup.Keep(newStore(b))}
+	be := Backend{Keeper: backup.NewKeeper(newStore(b))}
 	events, err := demo.Finished()
 	must(b, err)
 	must(b, be.Import(demo.ID, events))
 	stick := b.TempDir()
 	must(b, be.ChooseSecondPlace(stick))
 	m := NewMirror(be, func() []string { return nil })
-	_, _, err = m.write(stick, demo.ID)
+	_, _, err = m.writeCopy(stick, demo.ID)
 	must(b, err)
 	for b.Loop() {
 		m.Check(demo.ID)

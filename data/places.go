@@ -9,30 +9,40 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Place is where databases lie that are no file, such as on a cluster.
+// A Place is a kind of storage for databases other than a local file, such as
+// an etcd cluster.
 type Place struct {
-	Scheme string                               // begins an address there
-	Usage  lang.Text                            // for the help of --db
-	Keep   func(address string) (Keeper, error) // opens one for the screen
-	Open   func(address string) (Shelf, error)  // opens one for a command
-	Copy   func(address string) (string, error) // is where its copy lies on this machine, which the running program serves to others
-	Meant  func(path string) error              // asks where the name of a new file looks like an address without the Scheme
+	Scheme string    // the prefix of its addresses, such as "etcd://"
+	Usage  lang.Text // added to the help for --db
+	// Keep opens a database for the user interface.
+	Keep func(address string) (Keeper, error)
+	// Open opens a database for a command.
+	Open func(address string) (Shelf, error)
+	// Copy returns the path of the local copy, which the running program serves
+	// to other processes.
+	Copy func(address string) (string, error)
+	// Meant returns an error if the path of a new file looks like an address
+	// that lacks Scheme.
+	Meant func(path string) error
 }
 
-// Shelf is a database from which a command reads records, and into which it puts them.
+// A Shelf is a database that a command has opened to read and import records.
 type Shelf interface {
 	Source
 	Import(id string, events []meeting.Event) error
 	io.Closer
 }
 
-// Places are those that the program was built with: see tui/command/extras.
+// Places lists the kinds of storage in this build. Optional packages such as
+// data/etcd add to it: see tui/command/extras.
 var Places []Place
 
-// placeOf is the place of an address, and nil for a file. An address of no place is refused: a folder of that name would be made.
-func placeOf(path string) (*Place, error) {
-	for i, at := range Places {
-		if strings.HasPrefix(path, at.Scheme) {
+// placeForAddress returns the Place whose scheme path starts with, or nil if
+// path is a file. It rejects an etcd address in a build without etcd, which
+// would otherwise create a folder of that name.
+func placeForAddress(path string) (*Place, error) {
+	for i, storage := range Places {
+		if strings.HasPrefix(path, storage.Scheme) {
 			return &Places[i], nil
 		}
 	}
@@ -45,11 +55,12 @@ func placeOf(path string) (*Place, error) {
 	return nil, nil
 }
 
-// LocalPath is where a database lies on this machine.
+// LocalPath returns the path of a database on this machine: path itself for a
+// file, or the local copy for an address.
 func LocalPath(path string) (string, error) {
-	at, err := placeOf(path)
-	if at == nil {
+	storage, err := placeForAddress(path)
+	if storage == nil {
 		return path, err
 	}
-	return at.Copy(path)
+	return storage.Copy(path)
 }

@@ -21,12 +21,12 @@ import (
 	"thuky/data/place"
 )
 
-// Whatever the program writes is for this user only, even where the system would give everybody everything: folders
-// 0700, files and the socket 0600.
-func TestEverythingWrittenIsForThisUserOnly(t *testing.T) {
-	open := syscall.Umask(0) // no other test runs meanwhile: this one is not parallel
-	t.Cleanup(func() { syscall.Umask(open) })
-	home, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket
+// Everything that the program writes is private, even with a umask of 0.
+// Folders have mode 0700, and files and the socket 0600.
+func TestPermissions_EveryFileIsPrivate(t *testing.T) {
+	oldUmask := syscall.Umask(0) // safe, because this test is not parallel
+	t.Cleanup(func() { syscall.Umask(oldUmask) })
+	home, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket path
 	must(t, err)
 	t.Cleanup(func() { must(t, os.RemoveAll(home)) })
 	t.Setenv("XDG_RUNTIME_DIR", filepath.Join(home, "run"))
@@ -42,11 +42,11 @@ func TestEverythingWrittenIsForThisUserOnly(t *testing.T) {
 	must(t, s.Import(demo.ID, events))
 	must(t, os.MkdirAll(filepath.Join(home, "stick", "thuky"), 0o700))
 	must(t, s.SaveSetting(backup.SecondPlace, []byte(filepath.Join(home, "stick", "thuky"))))
-	desk := Backend{Keeper: backup.Keep(s), Out: filepath.Join(home, "Documents")}
-	must(t, desk.Backup(backup.Placing))
+	be := Backend{Keeper: backup.NewKeeper(s), Out: filepath.Join(home, "Documents")}
+	must(t, be.Backup(backup.Placing))
 	m, err := Fold(s, demo.ID)
 	must(t, err)
-	_, err = desk.Export(m, nil, nil, func(int, int) {})
+	_, err = be.Export(m, nil, nil, func(int, int) {})
 	must(t, err)
 	_, _, err = export.Office{}.Meeting(m, filepath.Join(home, "papers", "of", "2020"), nil, nil, nil)
 	must(t, err)
@@ -58,8 +58,9 @@ func TestEverythingWrittenIsForThisUserOnly(t *testing.T) {
 	must(t, archive.WriteFile(filepath.Join(home, "m.jsonl"), demo.ID, events))
 	_, err = Restore(filepath.Join(home, "restored", "thuky.db"), filepath.Join(home, "m.jsonl"))
 	must(t, err)
-	if fault := ReportFault(path, time.Now(), "1.0", fs.ErrInvalid, nil); !strings.Contains(fault.Error(), "send the file ") {
-		t.Errorf("no report: %v", fault)
+	crash := ReportFault(path, time.Now(), "1.0", fs.ErrInvalid, nil)
+	if !strings.Contains(crash.Error(), "send the file ") {
+		t.Errorf("no report: %v", crash)
 	}
 	must(t, s.Close())
 	rescue, ok := errors.AsType[*backup.RescueError](backup.Rescue(fault.Damaged(path, "as far as this test goes")))
@@ -68,7 +69,7 @@ func TestEverythingWrittenIsForThisUserOnly(t *testing.T) {
 	}
 
 	kinds := map[string]int{}
-	must(t, filepath.WalkDir(home, func(at string, entry fs.DirEntry, err error) error {
+	must(t, filepath.WalkDir(home, func(file string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -81,9 +82,9 @@ func TestEverythingWrittenIsForThisUserOnly(t *testing.T) {
 			want = 0o700
 		}
 		if info.Mode().Perm() != want {
-			t.Errorf("%s is %v, not %v", strings.TrimPrefix(at, home), info.Mode().Perm(), want)
+			t.Errorf("%s is %v, not %v", strings.TrimPrefix(file, home), info.Mode().Perm(), want)
 		}
-		kinds[filepath.Ext(at)]++
+		kinds[filepath.Ext(file)]++
 		return nil
 	}))
 	for _, kind := range []string{".db", ".jsonl", ".docx", ".md", ".txt", ".sock"} {
@@ -92,6 +93,6 @@ func TestEverythingWrittenIsForThisUserOnly(t *testing.T) {
 		}
 	}
 	if kinds[".db"] != 5 || kinds[".jsonl"] != 2 {
-		t.Errorf("not all that was to be written: %v", kinds)
+		t.Errorf("some expected files are missing: %v", kinds)
 	}
 }

@@ -8,33 +8,38 @@ import (
 	"thuky/meeting"
 )
 
-// Seat is one of several places of this program from which a database on this machine is written. Each hears what the others record.
+// A Seat is one of several devices that write to a local database through this
+// process. Each can follow the events that the others record.
 type Seat struct {
 	Store *store.Store
 	Name  string
 }
 
-// Machine is the seat's name: it stands in each of its events.
+// Machine returns the name of the device, which is stored in each of its
+// events.
 func (s Seat) Machine() string { return s.Name }
 
-// Behind is no time: all have one clock.
+// Behind returns 0, because all devices share this process's clock.
 func (Seat) Behind() time.Duration { return 0 }
 
-// Notices are none: what is saved stays.
+// Notices returns nil, because a local database never loses or replaces a saved
+// event.
 func (Seat) Notices() []error { return nil }
 
-// Follow tells what is added to a meeting's record after an event. What it gives waits for that, and ends with ctx.
+// Follow returns a function that yields the new events of the meeting id,
+// starting after the event with Seq after. Each call blocks until there are new
+// events or ctx ends.
 func (s Seat) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
 	return func() ([]meeting.Event, error) {
 		for {
-			changed := s.Store.Changes() // before looking, so that nothing happens between looking and waiting
+			changed := s.Store.Changes() // subscribe before reading, so that no change is missed
 			events, err := s.Store.EventsAfter(id, after)
 			if err == nil && len(events) > 0 {
 				after = events[len(events)-1].Seq
 				return events, nil
 			}
 			select {
-			case <-changed: // also where a failed save has it open its file anew
+			case <-changed: // also fires when the store is reopened after a failed save
 			case <-ctx.Done():
 				return nil, ctx.Err()
 			}

@@ -14,8 +14,9 @@ import (
 	_ "thuky/meeting/seeded"
 )
 
-// randomSession is a meeting that goes as it likes: mostly in the order of the conference of 2020, with steps left out,
-// repeated and taken back, and with texts that nobody would write. What the meeting refuses does not happen.
+// randomSession returns a random meeting record. It mostly follows the demo
+// conference, but skips, repeats and undoes steps, and uses arbitrary text.
+// Steps that the meeting rejects are left out.
 func randomSession(rt *rapid.T) []meeting.Event {
 	events, err := demo.Planned()
 	if err != nil {
@@ -31,11 +32,11 @@ func randomSession(rt *rapid.T) []meeting.Event {
 		var body meeting.Body
 		switch rapid.IntRange(0, 19).Draw(rt, "turn") {
 		case 0:
-			body = meeting.Undone{Seq: back(rt, m)}
+			body = meeting.Undone{Seq: drawRecentSeq(rt, m)}
 		case 1:
-			body = meeting.Redone{Seq: back(rt, m)}
+			body = meeting.Redone{Seq: drawRecentSeq(rt, m)}
 		case 2:
-			body = meeting.Retimed{Seq: back(rt, m), Occurred: now.Add(-time.Minute)}
+			body = meeting.Retimed{Seq: drawRecentSeq(rt, m), Occurred: now.Add(-time.Minute)}
 		case 3:
 			body = meeting.ItemNoted{
 				Item: rapid.SampledFrom(m.Items).Draw(rt, "item").ID, Note: rapid.String().Draw(rt, "note"),
@@ -65,21 +66,21 @@ func randomSession(rt *rapid.T) []meeting.Event {
 	return events
 }
 
-// back is one of the last events.
-func back(rt *rapid.T, m *meeting.Meeting) uint64 {
+// drawRecentSeq returns the Seq of one of the last four events.
+func drawRecentSeq(rt *rapid.T, m *meeting.Meeting) uint64 {
 	return m.Head().Seq - min(m.Head().Seq-1, uint64(rapid.IntRange(0, 3).Draw(rt, "back")))
 }
 
-// Any sequence of events, archived, restored into an empty database and archived again, gives the same bytes. What is
-// restored has been verified.
-func TestAnySessionIsArchivedRestoredAndArchivedTheSame(t *testing.T) {
+// Archiving any record, restoring it into an empty database and archiving it
+// again gives the same bytes. Restoring also verifies it.
+func TestRestore_RoundTripsAnySession(t *testing.T) {
 	t.Parallel()
 	kinds, longest := map[string]int{}, 0
 	rapid.Check(t, func(rt *rapid.T) {
 		events := randomSession(rt)
 		dir := t.TempDir()
-		first, again, db := filepath.Join(dir, "first.jsonl"), filepath.Join(dir, "again.jsonl"), filepath.Join(dir,
-			"new.db")
+		first, again := filepath.Join(dir, "first.jsonl"), filepath.Join(dir, "again.jsonl")
+		db := filepath.Join(dir, "new.db")
 		must(t, archive.WriteFile(first, "m", events))
 		id, err := Restore(db, first)
 		must(t, err)
@@ -89,7 +90,7 @@ func TestAnySessionIsArchivedRestoredAndArchivedTheSame(t *testing.T) {
 		must(t, err)
 		must(t, s.Close())
 		must(t, archive.WriteFile(again, id, restored))
-		if !bytes.Equal(read(t, first), read(t, again)) {
+		if !bytes.Equal(readFile(t, first), readFile(t, again)) {
 			rt.Fatal("the archives differ")
 		}
 		for _, e := range events {
@@ -99,6 +100,6 @@ func TestAnySessionIsArchivedRestoredAndArchivedTheSame(t *testing.T) {
 	})
 	t.Logf("%d kinds of events, up to %d a session", len(kinds), longest)
 	if len(kinds) < 15 {
-		t.Errorf("only these kinds came: %v", kinds)
+		t.Errorf("too few event types were generated: %v", kinds)
 	}
 }

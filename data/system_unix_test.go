@@ -21,8 +21,8 @@ import (
 )
 
 func init() {
-	children["opener"] = tellWhatOpeningSays
-	children["outputs"] = tellWhatWritingSays
+	children["opener"] = printOpenResults
+	children["outputs"] = printWriteErrors
 }
 
 var openingKinds = map[string]error{
@@ -32,28 +32,30 @@ var openingKinds = map[string]error{
 	"in use":        fault.ErrInUse,
 }
 
-// tellWhatOpeningSays opens a database for writing and for reading, and prints what each says.
-func tellWhatOpeningSays(args []string) error {
+// printOpenResults opens a database for writing and then for reading, and
+// prints each result.
+func printOpenResults(args []string) error {
 	for _, open := range []func(string) (*Store, error){Open, OpenReadOnly} {
 		s, err := open(args[0])
-		said := "opened"
+		result := "opened"
 		if err != nil {
-			said = err.Error()
+			result = err.Error()
 			for name, kind := range openingKinds {
 				if errors.Is(err, kind) {
-					said = name
+					result = name
 				}
 			}
 		} else if err := s.Close(); err != nil {
 			return err
 		}
-		fmt.Println(said)
+		fmt.Println(result)
 	}
 	return nil
 }
 
-// asNobody runs a child without the rights of the superuser, who may do anything.
-func asNobody(t *testing.T, child, arg string) string {
+// runUnprivileged runs a child process and returns its output. Under root,
+// which ignores permissions, it runs the child as nobody.
+func runUnprivileged(t *testing.T, child, arg string) string {
 	t.Helper()
 	self, err := os.Executable()
 	must(t, err)
@@ -66,47 +68,48 @@ func asNobody(t *testing.T, child, arg string) string {
 	if os.Geteuid() == 0 {
 		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
 	}
-	var complaint strings.Builder
-	cmd.Stderr = &complaint
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		t.Fatalf("%v: %s", err, complaint.String())
+		t.Fatalf("%v: %s", err, stderr.String())
 	}
 	return strings.TrimSpace(string(out))
 }
 
-// tellWhatWritingSays writes an archive, a backup and the papers of a meeting into a folder, and prints what each says.
-func tellWhatWritingSays(args []string) (err error) {
-	own, err := os.MkdirTemp("", "thuky-*")
+// printWriteErrors tries to write an archive, a backup and a meeting's
+// documents to a folder, and prints each error message.
+func printWriteErrors(args []string) (err error) {
+	tempDir, err := os.MkdirTemp("", "thuky-*")
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(own)) }()
-	s, err := Open(filepath.Join(own, "thuky.db"))
+	defer func() { err = errors.Join(err, os.RemoveAll(tempDir)) }()
+	s, err := Open(filepath.Join(tempDir, "thuky.db"))
 	if err != nil {
 		return err
 	}
-	_, _, papers := export.Office{}.Meeting(&meeting.Meeting{}, args[0], nil, nil, nil)
+	_, _, exportErr := export.Office{}.Meeting(&meeting.Meeting{}, args[0], nil, nil, nil)
 	for _, err := range []error{
-		archive.WriteFile(filepath.Join(args[0], "m.jsonl"), "m", chain(meeting.Event{}, 1, "")),
+		archive.WriteFile(filepath.Join(args[0], "m.jsonl"), "m", makeChain(meeting.Event{}, 1, "")),
 		s.BackupFile(filepath.Join(args[0], "b.db")),
-		papers,
+		exportErr,
 	} {
-		said, ok := lang.Sentence(err)
+		messages, ok := lang.Sentence(err)
 		if !ok {
-			return fmt.Errorf("not said: %w", err)
+			return fmt.Errorf("no message for the user: %w", err)
 		}
-		fmt.Println(said[lang.English])
+		fmt.Println(messages[lang.English])
 	}
 	return s.Close()
 }
 
-func TestIntoAFolderThatCanOnlyBeReadNothingIsWrittenAndAnotherIsAdvised(t *testing.T) {
+func TestExport_AdvisesAnotherLocationForReadOnlyFolder(t *testing.T) {
 	base := t.TempDir()
 	must(t, os.Chmod(filepath.Dir(base), 0o755))
 	dir := filepath.Join(base, "closed")
 	must(t, os.Mkdir(dir, 0o555))
-	said := strings.Split(asNobody(t, "outputs", dir), "\n")
+	messages := strings.Split(runUnprivileged(t, "outputs", dir), "\n")
 	for i, want := range []string{
 		"No permission to read or write " + filepath.Join(dir, "m.jsonl") +
 			": check its permissions, or name another place.",
@@ -114,8 +117,8 @@ func TestIntoAFolderThatCanOnlyBeReadNothingIsWrittenAndAnotherIsAdvised(t *test
 			": check its permissions, or name another place.",
 		"No permission to write " + dir,
 	} {
-		if len(said) != 3 || !strings.HasPrefix(said[i], want) {
-			t.Errorf("%q, want %q", said, want)
+		if len(messages) != 3 || !strings.HasPrefix(messages[i], want) {
+			t.Errorf("%q, want %q", messages, want)
 		}
 	}
 	if names, err := os.ReadDir(dir); err != nil || len(names) > 0 {
@@ -123,7 +126,7 @@ func TestIntoAFolderThatCanOnlyBeReadNothingIsWrittenAndAnotherIsAdvised(t *test
 	}
 }
 
-func TestWhatTheSystemForbidsIsSaid(t *testing.T) {
+func TestOpen_ReportsPermissionErrors(t *testing.T) {
 	base := t.TempDir()
 	must(t, os.Chmod(filepath.Dir(base), 0o755))
 	for name, c := range map[string]struct {
@@ -142,25 +145,25 @@ func TestWhatTheSystemForbidsIsSaid(t *testing.T) {
 		if c.file != 0 || strings.HasPrefix(name, "a file") {
 			s, err := Open(path)
 			must(t, err)
-			must(t, s.Append("m", chain(meeting.Event{}, 1, "")[0]))
+			must(t, s.Append("m", makeChain(meeting.Event{}, 1, "")[0]))
 			must(t, s.Close())
 			must(t, os.Chmod(path, c.file))
 		}
 		must(t, os.Chmod(dir, c.dir))
-		if got := asNobody(t, "opener", path); got != c.want {
+		if got := runUnprivileged(t, "opener", path); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 		must(t, os.Chmod(dir, 0o700))
 	}
 }
 
-func TestADeviceAndAPipeAreNoDatabases(t *testing.T) {
+func TestOpen_RejectsDevicesAndPipes(t *testing.T) {
 	pipe := filepath.Join(t.TempDir(), "pipe")
 	must(t, syscall.Mkfifo(pipe, 0o600))
 	for _, path := range []string{pipe, "/dev/null", "/dev/zero"} {
 		begin := time.Now()
 		_, err := Open(path)
-		fails(t, err, fault.ErrNotDatabase)
+		checkError(t, err, fault.ErrNotDatabase)
 		if time.Since(begin) > time.Second {
 			t.Errorf("%s: took %v", path, time.Since(begin))
 		}

@@ -14,16 +14,17 @@ import (
 )
 
 var (
-	verb       = regexp.MustCompile(`%(\[\d+\])?[-0-9.]*[a-z]`)
-	vietnamese = regexp.MustCompile(`[À-ÖØ-öø-ỹ]`)
+	verbPattern      = regexp.MustCompile(`%(\[\d+\])?[-0-9.]*[a-z]`)
+	vietnameseLetter = regexp.MustCompile(`[À-ÖØ-öø-ỹ]`)
 )
 
-// Every text of the program is there in both languages, takes the same details in each, and has no Vietnamese letter in
-// English but in the name of the other language: each lang.Text that stands in the source is looked at.
-func TestEveryTextIsInBothLanguages(t *testing.T) {
+// Every lang.Text literal in the source must have both languages, with the same
+// format verbs. The English may contain no Vietnamese letters, except in the
+// name of that language.
+func TestTexts_ExistInBothLanguages(t *testing.T) {
 	texts, files := 0, token.NewFileSet()
 	must(t, filepath.WalkDir("..", func(path string, entry fs.DirEntry, err error) error {
-		if err == nil && entry.Name() == "demo" { // what is told of a conference, which may be said in one language alone
+		if err == nil && entry.Name() == "demo" { // the demo's content may be in one language only
 			return fs.SkipDir
 		}
 		if err != nil || entry.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
@@ -34,13 +35,14 @@ func TestEveryTextIsInBothLanguages(t *testing.T) {
 			return err
 		}
 		ast.Inspect(file, func(n ast.Node) bool {
-			for _, text := range textsIn(n) {
+			for _, text := range textLiterals(n) {
 				texts++
-				vi, en := written(text.Elts[0]), ""
+				vi, en := literalText(text.Elts[0]), ""
 				if len(text.Elts) == 2 {
-					en = written(text.Elts[1])
+					en = literalText(text.Elts[1])
 				}
-				if vi == "" || en == "" || !slices.Equal(verbs(vi), verbs(en)) || vietnamese.MatchString(strings.ReplaceAll(en, "Tiếng Việt", "")) {
+				hasVietnamese := vietnameseLetter.MatchString(strings.ReplaceAll(en, "Tiếng Việt", ""))
+				if vi == "" || en == "" || !slices.Equal(formatVerbs(vi), formatVerbs(en)) || hasVietnamese {
 					t.Errorf("%s: %q, %q", files.Position(text.Pos()), vi, en)
 				}
 			}
@@ -53,17 +55,19 @@ func TestEveryTextIsInBothLanguages(t *testing.T) {
 	}
 }
 
-// verbs are the details that a text takes, in their order: that of their numbers where it has them.
-func verbs(text string) []string {
-	all := verb.FindAllString(text, -1)
+// formatVerbs returns the format verbs of text in order, or sorted by index if
+// they are indexed.
+func formatVerbs(text string) []string {
+	all := verbPattern.FindAllString(text, -1)
 	if strings.Contains(text, "%[") {
 		slices.Sort(all)
 	}
 	return all
 }
 
-// textsIn gives n if it is a lang.Text that holds something, and those in n if it is a list or a map of them.
-func textsIn(n ast.Node) (texts []*ast.CompositeLit) {
+// textLiterals returns n if it is a non-empty lang.Text literal, or its
+// elements if it is a slice, array or map of them.
+func textLiterals(n ast.Node) (texts []*ast.CompositeLit) {
 	lit, ok := n.(*ast.CompositeLit)
 	if !ok || len(lit.Elts) == 0 {
 		return nil
@@ -75,7 +79,7 @@ func textsIn(n ast.Node) (texts []*ast.CompositeLit) {
 	case *ast.MapType:
 		elements = of.Value
 	}
-	if of, ok := elements.(*ast.SelectorExpr); !ok || of.Sel.Name != "Text" {
+	if typ, ok := elements.(*ast.SelectorExpr); !ok || typ.Sel.Name != "Text" {
 		return nil
 	}
 	if elements == lit.Type {
@@ -92,15 +96,16 @@ func textsIn(n ast.Node) (texts []*ast.CompositeLit) {
 	return texts
 }
 
-// written is a text as far as it stands in the source: a dot is put for what does not.
-func written(e ast.Expr) string {
+// literalText returns the string that e evaluates to, with "·" for any part
+// that is not a literal.
+func literalText(e ast.Expr) string {
 	switch e := e.(type) {
 	case *ast.BasicLit:
 		if s, err := strconv.Unquote(e.Value); err == nil {
 			return s
 		}
 	case *ast.BinaryExpr:
-		return written(e.X) + written(e.Y)
+		return literalText(e.X) + literalText(e.Y)
 	}
 	return "·"
 }

@@ -7,14 +7,16 @@ import (
 	"thuky/data/fault"
 )
 
-// VerifyIn verifies the meeting that a query finds, or for "" every meeting, and hands on what it finds. It stops at
-// the first that does not hold; where there is none at all the error is ErrNoMeeting.
+// VerifyIn verifies the meeting that [Find] returns for query, or every meeting
+// if query is empty, and calls report with each result. It stops at the first
+// invalid record. If there are no meetings, it returns fault.ErrNoMeeting.
 //
-// A database of which one of the head pages is lost may have lost its last event with it: that is said, after what holds,
-// as an ErrDamaged.
+// A database that has lost a meta page may have lost its last event too.
+// VerifyIn then reports the valid records and returns fault.ErrDamaged.
 func VerifyIn(from Source, query string, report func(archive.Verified) error) error {
-	err := verifyIn(from, query, report)
-	if s, ok := from.(*Store); ok && (err == nil || query == "" && errors.Is(err, fault.ErrNoMeeting)) {
+	err := verifyMatching(from, query, report)
+	foundNone := query == "" && errors.Is(err, fault.ErrNoMeeting)
+	if s, ok := from.(*Store); ok && (err == nil || foundNone) {
 		for _, w := range s.Warnings() {
 			if errors.Is(w, fault.ErrMetaLost) {
 				return fault.Damaged(s.Path(), "%w", w)
@@ -24,7 +26,9 @@ func VerifyIn(from Source, query string, report func(archive.Verified) error) er
 	return err
 }
 
-func verifyIn(from Source, query string, report func(archive.Verified) error) error {
+// verifyMatching implements VerifyIn, apart from the check for a lost meta
+// page.
+func verifyMatching(from Source, query string, report func(archive.Verified) error) error {
 	ids, err := from.IDs()
 	if err != nil {
 		return err
@@ -42,8 +46,8 @@ func verifyIn(from Source, query string, report func(archive.Verified) error) er
 			return err
 		}
 		v, err := archive.Verify(id, events)
-		if wrong, ok := errors.AsType[*fault.VerifyError](err); ok {
-			wrong.Path = from.Path()
+		if verifyErr, ok := errors.AsType[*fault.VerifyError](err); ok {
+			verifyErr.Path = from.Path()
 		}
 		if err != nil {
 			return err

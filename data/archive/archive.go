@@ -1,5 +1,13 @@
-// Package archive has a meeting's record on its own: written into a file to carry, read from there, and verified, wherever it comes
-// from. What was salvaged of a damaged database is a record with gaps. It knows no database.
+// Package archive reads, writes and verifies the portable form of a meeting
+// record, a JSON Lines file.
+//
+// An [Archive] holds one record. [ReadFile] and [WriteFile] handle archive
+// files, and [Verify] recomputes the hashes and results of a record from any
+// source. A record recovered from a damaged database is called a salvage, and
+// lists its missing events in [Gaps].
+//
+// The package knows nothing about databases. It may import packages under
+// meeting, and disk, fault and regular under data.
 package archive
 
 import (
@@ -18,46 +26,50 @@ import (
 	"thuky/meeting"
 )
 
-// What is read of an archive at most, whoever wrote it. A long conference has some thousand events; twenty ballots of
-// five thousand delegates, paper by paper, are a hundred thousand and some fifty megabytes.
+// Limits on an archive, which apply even to a malicious file. A long conference
+// has a few thousand events. Twenty votes of 5,000 delegates, entered one
+// ballot paper at a time, make 100,000 events and about 50 MB.
 const (
 	MaxEvents = 250_000
 	MaxSize   = 128 << 20 // bytes
 )
 
-// Archive is what an archive holds of one meeting.
+// An Archive is the record of one meeting, as stored in an archive file.
 type Archive struct {
 	ID     string
-	Events []meeting.Event // the chain holds; in a salvage, wherever there is no gap
-	Gaps   *Gaps           // what a salvage lacks; nil where this is the whole record
-	Old    bool            // read in a form without a checksum: see archiveTrailer
+	Events []meeting.Event // a valid hash chain, except across the gaps of a salvage
+	Gaps   *Gaps           // the events that a salvage lacks; nil for a complete record
+	Old    bool            // read from a version 1 file, which has no checksum
 }
 
-// An archive is JSON Lines: this header, one encoded event a line, this trailer. Each line ends in "\n" and is
-// the only one that says what it says.
+// An archiveHeader is the first line of an archive. It is followed by one
+// encoded event on each line, and then an archiveTrailer. Every line ends in
+// "\n" and has exactly one valid encoding.
 type archiveHeader struct {
-	Thuky   string    `json:"thuky"`
-	Version int       `json:"version"`
-	Meeting string    `json:"meeting"`
-	Salvage *gapsLine `json:"salvage,omitempty"` // since version 2
+	Thuky   string      `json:"thuky"`
+	Version int         `json:"version"`
+	Meeting string      `json:"meeting"`
+	Salvage *gapsHeader `json:"salvage,omitempty"` // since version 2
 }
 
-// The trailer tells a cut archive from a whole one, and closes the id in, which no event knows. The first version had no
-// sum, and wrote what was salvaged as if it were whole.
+// An archiveTrailer is the last line of an archive. It reveals truncation, and
+// its checksum protects the meeting ID, which is in no event. Version 1 had no
+// checksum, and wrote a salvage as if it were complete.
 type archiveTrailer struct {
 	Events int    `json:"events"`
 	Head   string `json:"head"`          // the hash of the last event: the record's fingerprint
-	Sum    string `json:"sum,omitempty"` // SHA-256 of all lines before; since version 2
+	Sum    string `json:"sum,omitempty"` // SHA-256 of all earlier lines; since version 2
 }
 
 const (
-	archiveName    = "archive"
-	archiveVersion = 2
-	unsummed       = 1 // the version without a sum
+	archiveName       = "archive"
+	archiveVersion    = 2
+	versionWithoutSum = 1
 )
 
-// Write writes an archive, to carry the record and to verify it elsewhere. The same events give the same bytes. It writes
-// nothing and returns ErrDamaged or ErrTooLarge where Read would not read it back.
+// Write writes the archive to w. The same events always produce the same bytes.
+// If [Read] would reject the result, Write writes nothing and returns
+// fault.ErrDamaged or fault.ErrTooLarge.
 func (a Archive) Write(w io.Writer) error {
 	if err := CheckID(a.ID); err != nil {
 		return err
@@ -65,11 +77,11 @@ func (a Archive) Write(w io.Writer) error {
 	if len(a.Events) == 0 {
 		return &fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Cause: errors.New("there are no events")}
 	}
-	header, err := json.Marshal(archiveHeader{archiveName, archiveVersion, a.ID, a.Gaps.line()})
+	header, err := json.Marshal(archiveHeader{archiveName, archiveVersion, a.ID, a.Gaps.toHeader()})
 	if err != nil {
 		return fmt.Errorf("data: %w", err)
 	}
-	size := len(header) + longestTrailer
+	size := len(header) + maxTrailerSize
 	if len(header) > meeting.MaxEventSize {
 		return &fault.Error{Kind: fault.ErrTooLarge, Meeting: a.ID, Cause: fmt.Errorf("%d gaps", len(a.Gaps.Missing))}
 	}
@@ -77,20 +89,21 @@ func (a Archive) Write(w io.Writer) error {
 	for i, e := range a.Events {
 		line := e.Encode()
 		_, err := meeting.DecodeEvent(line)
-		if err := errors.Join(a.follows(e, last), err); err != nil {
+		if err := errors.Join(a.checkFollows(e, last), err); err != nil {
 			return fault.Broken("", a.ID, last.Seq+1, err)
 		}
-		if size += len(line) + 1; size > MaxSize || i >= MaxEvents {
+		size += len(line) + 1
+		if size > MaxSize || i >= MaxEvents {
 			return &fault.Error{Kind: fault.ErrTooLarge, Meeting: a.ID, Cause: fmt.Errorf("from event %d on", e.Seq)}
 		}
 		last = e
 	}
-	if err := a.Gaps.check(last); err != nil {
+	if err := a.Gaps.validate(last); err != nil {
 		return &fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Cause: err}
 	}
 	sum := sha256.New()
 	out := bufio.NewWriter(w)
-	write := func(line []byte) { // the first error stays for Flush
+	write := func(line []byte) { // Flush reports the first error
 		line = append(line, '\n')
 		_, _ = sum.Write(line)
 		_, _ = out.Write(line)
@@ -107,27 +120,29 @@ func (a Archive) Write(w io.Writer) error {
 	return out.Flush()
 }
 
-// WriteHeader begins an archive of a whole record that events are written to as they come.
+// WriteHeader writes the first line of an archive of the meeting id, for a
+// caller that streams the events of a complete record itself.
 func WriteHeader(w io.Writer, id string) error {
 	return json.NewEncoder(w).Encode(archiveHeader{Thuky: archiveName, Version: archiveVersion, Meeting: id})
 }
 
-// File writes the archive into a new file.
+// File writes the archive to f. It is a fill function for disk.Write.
 func (a Archive) File(f *os.File) error { return a.Write(f) }
 
-// longestTrailer is more than any trailer has.
-const longestTrailer = 256
+// maxTrailerSize is an upper bound on the length of the trailer line.
+const maxTrailerSize = 256
 
-// follows reports as an error that e cannot stand after last. In a salvage events may lack between them; each proves
-// itself.
-func (a Archive) follows(e, last meeting.Event) error {
+// checkFollows returns an error unless e may come directly after last. After a
+// gap in a salvage, it checks only e's own hash.
+func (a Archive) checkFollows(e, last meeting.Event) error {
 	if a.Gaps != nil && e.Seq > last.Seq+1 {
 		last = meeting.Event{Seq: e.Seq - 1, Hash: e.Prev}
 	}
 	return e.Follows(last)
 }
 
-// Beginning is how many events stand from the first on without a gap.
+// Beginning returns the number of events before the first gap. For a complete
+// record that is all of them.
 func (a Archive) Beginning() int {
 	for i, e := range a.Events {
 		if e.Seq != uint64(i)+1 {
@@ -137,17 +152,20 @@ func (a Archive) Beginning() int {
 	return len(a.Events)
 }
 
-// Read reads what Write wrote, or an earlier version of it, and nothing else: every line must be as it would be
-// written again, byte for byte, every event must follow the one before it, and nothing may stand after the trailer. Errors
-// name the line: ErrNotArchive, ErrNewerArchive, ErrDamaged, ErrTooLarge. It reads at most MaxSize bytes and keeps
-// at most that much. The id is one that ValidID accepts.
+// Read parses an archive of any version. It is strict: every line must be byte
+// for byte what Write would produce, every event must follow the previous one,
+// and nothing may follow the trailer. It reads and retains at most MaxSize
+// bytes. The resulting ID satisfies [ValidID].
+//
+// Errors give the line number and wrap fault.ErrNotArchive, ErrNewerArchive,
+// ErrDamaged or ErrTooLarge.
 func Read(r io.Reader) (Archive, error) {
-	in := lines{r: bufio.NewReaderSize(io.LimitReader(r, MaxSize+1), 64<<10), sum: sha256.New()}
-	h, err := in.header()
+	in := lineReader{r: bufio.NewReaderSize(io.LimitReader(r, MaxSize+1), 64<<10), sum: sha256.New()}
+	h, err := in.readHeader()
 	if err != nil {
 		return Archive{}, err
 	}
-	a := Archive{ID: h.Meeting, Old: h.Version == unsummed}
+	a := Archive{ID: h.Meeting, Old: h.Version == versionWithoutSum}
 	if h.Salvage != nil {
 		a.Gaps = &Gaps{Known: h.Salvage.Known}
 	}
@@ -161,74 +179,83 @@ func Read(r io.Reader) (Archive, error) {
 			if a.Gaps != nil {
 				a.Gaps = GapsIn(a.Events, a.Gaps.Known)
 			}
-			if err := in.trailer(line, a, h); err != nil {
+			if err := in.checkTrailer(line, a, h); err != nil {
 				return Archive{}, err
 			}
 			return a, nil
 		}
-		in.add(line)
+		in.addToSum(line)
 		e, err := meeting.DecodeEvent(line)
 		if err == nil {
-			err = a.follows(e, last)
+			err = a.checkFollows(e, last)
 		}
 		switch {
 		case err != nil:
 			return Archive{},
-				&fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Seq: last.Seq + 1, Line: in.n, Cause: err}
+				&fault.Error{Kind: fault.ErrDamaged, Meeting: a.ID, Seq: last.Seq + 1, Line: in.lineNumber, Cause: err}
 		case len(a.Events) == MaxEvents:
 			return Archive{}, &fault.Error{
-				Kind: fault.ErrTooLarge, Meeting: a.ID, Line: in.n, Cause: fmt.Errorf("more than %d events", MaxEvents),
+				Kind:    fault.ErrTooLarge,
+				Meeting: a.ID,
+				Line:    in.lineNumber,
+				Cause:   fmt.Errorf("more than %d events", MaxEvents),
 			}
 		}
 		a.Events, last = append(a.Events, e), e
 	}
 }
 
-// lines reads an archive line by line, and counts.
-type lines struct {
-	r    *bufio.Reader
-	n    int // the line read last, from 1
-	size int
-	sum  hash.Hash // of the lines added
+// A lineReader reads the lines of an archive, and tracks the position and
+// checksum.
+type lineReader struct {
+	r          *bufio.Reader
+	lineNumber int       // number of the last line read, from 1
+	size       int       // bytes read
+	sum        hash.Hash // of the lines passed to addToSum
 }
 
-// add adds a line to the sum that the trailer tells.
-func (l *lines) add(line []byte) {
+// addToSum adds line to the checksum that the trailer must match.
+func (l *lineReader) addToSum(line []byte) {
 	_, _ = l.sum.Write(line) // a hash never fails
 	_, _ = l.sum.Write([]byte{'\n'})
 }
 
-// next gives the next line without its end.
-func (l *lines) next() ([]byte, error) {
-	l.n++
+// next returns the next line without its newline.
+func (l *lineReader) next() ([]byte, error) {
+	l.lineNumber++
 	line, err := ReadLine(l.r, meeting.MaxEventSize)
 	l.size += len(line) + 1
 	switch {
 	case l.size > MaxSize:
-		return nil, &fault.Error{Kind: fault.ErrTooLarge, Line: l.n, Cause: fmt.Errorf("more than %d bytes", MaxSize)}
+		return nil, &fault.Error{
+			Kind: fault.ErrTooLarge, Line: l.lineNumber, Cause: fmt.Errorf("more than %d bytes", MaxSize),
+		}
 	case errors.Is(err, fault.ErrTooLarge):
 		return nil, &fault.Error{
-			Kind: fault.ErrTooLarge, Line: l.n, Cause: fmt.Errorf("more than %d bytes in a line", meeting.MaxEventSize),
+			Kind:  fault.ErrTooLarge,
+			Line:  l.lineNumber,
+			Cause: fmt.Errorf("more than %d bytes in a line", meeting.MaxEventSize),
 		}
 	case errors.Is(err, io.EOF):
 		return nil, &fault.Error{
-			Kind: fault.ErrDamaged, Line: l.n, Cause: errors.New("the archive ends before its last line"),
+			Kind: fault.ErrDamaged, Line: l.lineNumber, Cause: errors.New("the archive ends before its last line"),
 		}
 	case err != nil:
-		return nil, &fault.Error{Kind: fault.ErrDamaged, Line: l.n, Cause: err}
+		return nil, &fault.Error{Kind: fault.ErrDamaged, Line: l.lineNumber, Cause: err}
 	}
 	return line, nil
 }
 
-// ReadLine reads up to and without the next "\n". With an error, io.EOF and ErrTooLarge among them, it gives what
-// it has read so far.
-func ReadLine(r *bufio.Reader, most int) ([]byte, error) {
+// ReadLine reads a line and returns it without the "\n". It returns
+// fault.ErrTooLarge if the line is longer than maxLen bytes. With any error,
+// including io.EOF, it also returns the bytes read so far.
+func ReadLine(r *bufio.Reader, maxLen int) ([]byte, error) {
 	var line []byte
 	for {
 		part, err := r.ReadSlice('\n')
 		line = append(line, part...)
 		switch {
-		case len(line) > most+1, len(line) == most+1 && err != nil:
+		case len(line) > maxLen+1, len(line) == maxLen+1 && err != nil:
 			return line, fault.ErrTooLarge
 		case err == nil:
 			return line[:len(line)-1], nil
@@ -238,64 +265,70 @@ func ReadLine(r *bufio.Reader, most int) ([]byte, error) {
 	}
 }
 
-func (l *lines) header() (h archiveHeader, err error) {
+// readHeader reads and validates the first line.
+func (l *lineReader) readHeader() (h archiveHeader, err error) {
 	line, err := l.next()
 	if err != nil {
-		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.n, Cause: err}
+		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.lineNumber, Cause: err}
 	}
-	l.add(line)
+	l.addToSum(line)
 	switch err := json.Unmarshal(line, &h); {
-	case h.Thuky == archiveName && h.Version > archiveVersion: // whatever else its header says
+	case h.Thuky == archiveName && h.Version > archiveVersion: // even if the rest does not parse
 		return h, &fault.Error{
 			Kind:  fault.ErrNewerArchive,
-			Line:  l.n,
+			Line:  l.lineNumber,
 			Cause: fmt.Errorf("version %d, known here up to %d", h.Version, archiveVersion),
 		}
-	case err != nil || h.Thuky != archiveName || h.Version < unsummed:
-		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.n}
+	case err != nil || h.Thuky != archiveName || h.Version < versionWithoutSum:
+		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.lineNumber}
 	case !ValidID(h.Meeting):
-		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.n, Cause: CheckID(h.Meeting)}
-	case h.Version == unsummed && h.Salvage != nil:
-		return h, &fault.Error{Kind: fault.ErrDamaged, Line: l.n, Cause: errors.New("its version knows no salvage")}
+		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.lineNumber, Cause: CheckID(h.Meeting)}
+	case h.Version == versionWithoutSum && h.Salvage != nil:
+		return h, &fault.Error{
+			Kind: fault.ErrDamaged, Line: l.lineNumber, Cause: errors.New("its version knows no salvage"),
+		}
 	}
-	return h, l.same(line, h)
+	return h, l.checkEncoding(line, h)
 }
 
-// trailer checks the last line against all that was read before it.
-func (l *lines) trailer(line []byte, a Archive, h archiveHeader) error {
+// checkTrailer checks the last line against the events and header read before
+// it.
+func (l *lineReader) checkTrailer(line []byte, a Archive, h archiveHeader) error {
 	if len(a.Events) == 0 {
-		return &fault.Error{Kind: fault.ErrDamaged, Line: l.n, Cause: errors.New("there are no events")}
+		return &fault.Error{Kind: fault.ErrDamaged, Line: l.lineNumber, Cause: errors.New("there are no events")}
 	}
 	want := archiveTrailer{len(a.Events), a.Events[len(a.Events)-1].Hash.String(), hex.EncodeToString(l.sum.Sum(nil))}
 	if a.Old {
 		want.Sum = ""
 	}
-	if err := l.same(line, want); err != nil {
+	if err := l.checkEncoding(line, want); err != nil {
 		return err
 	}
-	if err := a.Gaps.check(a.Events[len(a.Events)-1]); err != nil {
+	if err := a.Gaps.validate(a.Events[len(a.Events)-1]); err != nil {
 		return &fault.Error{Kind: fault.ErrDamaged, Line: 1, Cause: err}
 	}
-	if told := h.Salvage; told != nil && *told != *a.Gaps.line() {
+	if declared := h.Salvage; declared != nil && *declared != *a.Gaps.toHeader() {
 		return &fault.Error{Kind: fault.ErrDamaged, Line: 1, Cause: errors.New("it lacks other events than it says")}
 	}
 	if _, err := l.r.ReadByte(); !errors.Is(err, io.EOF) {
 		return &fault.Error{
 			Kind:  fault.ErrDamaged,
-			Line:  l.n + 1,
+			Line:  l.lineNumber + 1,
 			Cause: errors.Join(errors.New("something stands after the last line"), err),
 		}
 	}
 	return nil
 }
 
-// same checks that the line is v as it is written, byte for byte.
-func (l *lines) same(line []byte, v any) error {
-	again, err := json.Marshal(v)
-	if err == nil && bytes.Equal(again, line) {
+// checkEncoding returns an error unless line is exactly the JSON encoding of v.
+func (l *lineReader) checkEncoding(line []byte, v any) error {
+	encoded, err := json.Marshal(v)
+	if err == nil && bytes.Equal(encoded, line) {
 		return nil
 	}
 	return &fault.Error{
-		Kind: fault.ErrDamaged, Line: l.n, Cause: errors.Join(errors.New("the line is not what belongs there"), err),
+		Kind:  fault.ErrDamaged,
+		Line:  l.lineNumber,
+		Cause: errors.Join(errors.New("the line is not what belongs there"), err),
 	}
 }

@@ -14,30 +14,30 @@ import (
 	_ "thuky/meeting/seeded"
 )
 
-func archived(t testing.TB, id string, events []meeting.Event) []byte {
+func encodeArchive(t testing.TB, id string, events []meeting.Event) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	must(t, Archive{ID: id, Events: events}.Write(&b))
 	return b.Bytes()
 }
 
-// Any record, archived, read and archived again, gives the same bytes.
-func TestAnArchiveComesBackByteForByte(t *testing.T) {
+// Writing, reading and writing any record again gives the same bytes.
+func TestArchive_RoundTripsByteForByte(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		events := chain(meeting.Event{}, rapid.IntRange(1, 80).Draw(rt, "n"), rapid.String().Draw(rt, "salt"))
+		events := makeChain(meeting.Event{}, rapid.IntRange(1, 80).Draw(rt, "n"), rapid.String().Draw(rt, "salt"))
 		id := rapid.StringMatching(`[a-z0-9][a-z0-9-]{0,63}`).Draw(rt, "id")
-		first := archived(t, id, events)
+		first := encodeArchive(t, id, events)
 		restored, err := Read(bytes.NewReader(first))
 		must(t, err)
-		if !bytes.Equal(first, archived(t, restored.ID, restored.Events)) {
+		if !bytes.Equal(first, encodeArchive(t, restored.ID, restored.Events)) {
 			rt.Fatal("the archives differ")
 		}
 	})
 }
 
-// Any change of one byte is found, or there was none.
-func TestAChangedArchiveIsRefused(t *testing.T) {
-	b := archived(t, "m", chain(meeting.Event{}, 12, ""))
+// Any changed, inserted or deleted byte is detected, as is truncation.
+func TestRead_RejectsChangedArchive(t *testing.T) {
+	b := encodeArchive(t, "m", makeChain(meeting.Event{}, 12, ""))
 	rapid.Check(t, func(rt *rapid.T) {
 		changed := bytes.Clone(b)
 		at := rapid.IntRange(0, len(b)-1).Draw(rt, "at")
@@ -57,10 +57,10 @@ func TestAChangedArchiveIsRefused(t *testing.T) {
 	})
 }
 
-func TestErrorsOfAnArchiveNameTheLine(t *testing.T) {
-	events, other := chain(meeting.Event{}, 4, ""), chain(meeting.Event{}, 4, "other")
-	lines := strings.SplitAfter(string(archived(t, "m", events)), "\n")
-	foreign := strings.SplitAfter(string(archived(t, "m", other)), "\n")
+func TestRead_ErrorsNameTheLine(t *testing.T) {
+	events, other := makeChain(meeting.Event{}, 4, ""), makeChain(meeting.Event{}, 4, "other")
+	lines := strings.SplitAfter(string(encodeArchive(t, "m", events)), "\n")
+	foreign := strings.SplitAfter(string(encodeArchive(t, "m", other)), "\n")
 	join := func(l ...string) string { return strings.Join(l, "") }
 	huge := `{"seq":1,"at":"` + strings.Repeat("a", meeting.MaxEventSize) + "\n"
 	for name, c := range map[string]struct {
@@ -101,39 +101,39 @@ func TestErrorsOfAnArchiveNameTheLine(t *testing.T) {
 	}
 }
 
-// endless gives the same bytes for ever, and counts.
-type endless struct {
-	pattern string
-	given   int
+// An endlessReader repeats a pattern for ever, and counts the bytes read.
+type endlessReader struct {
+	pattern   string
+	bytesRead int
 }
 
-func (e *endless) Read(p []byte) (int, error) {
+func (e *endlessReader) Read(p []byte) (int, error) {
 	for i := range p {
-		p[i] = e.pattern[(e.given+i)%len(e.pattern)]
+		p[i] = e.pattern[(e.bytesRead+i)%len(e.pattern)]
 	}
-	e.given += len(p)
+	e.bytesRead += len(p)
 	return len(p), nil
 }
 
-func TestAnEndlessArchiveEnds(t *testing.T) {
-	header := archiveBeginning
+func TestRead_StopsOnEndlessInput(t *testing.T) {
+	header := salvageHeaderLine
 	for _, pattern := range []string{"a", "[", "\n", `{"seq":1,`, "\x00"} {
-		e := endless{pattern: pattern}
+		e := endlessReader{pattern: pattern}
 		if _, err := Read(io.MultiReader(strings.NewReader(header), &e)); err == nil {
-			t.Errorf("%q was read", pattern)
+			t.Errorf("%q was accepted", pattern)
 		}
-		if e.given > 2*meeting.MaxEventSize {
-			t.Errorf("%q: %d bytes were read", pattern, e.given)
+		if e.bytesRead > 2*meeting.MaxEventSize {
+			t.Errorf("%q: %d bytes were read", pattern, e.bytesRead)
 		}
 	}
 }
 
-func TestNoArchiveIsWrittenThatCannotBeRead(t *testing.T) {
-	events := chain(meeting.Event{}, 3, "")
+func TestWrite_RejectsInvalidArchive(t *testing.T) {
+	events := makeChain(meeting.Event{}, 3, "")
 	var b bytes.Buffer
-	fails(t, Archive{ID: "m"}.Write(&b), fault.ErrDamaged)
-	fails(t, Archive{ID: "m", Events: events[1:]}.Write(&b), fault.ErrDamaged)
-	fails(t, Archive{ID: "M/..", Events: events}.Write(&b), fault.ErrBadID)
+	checkError(t, Archive{ID: "m"}.Write(&b), fault.ErrDamaged)
+	checkError(t, Archive{ID: "m", Events: events[1:]}.Write(&b), fault.ErrDamaged)
+	checkError(t, Archive{ID: "M/..", Events: events}.Write(&b), fault.ErrBadID)
 	if b.Len() != 0 {
 		t.Errorf("%d bytes were written", b.Len())
 	}
@@ -147,10 +147,10 @@ type failingWriter struct{}
 func (failingWriter) Write([]byte) (int, error) { return 0, diskFull }
 
 func FuzzArchive(f *testing.F) {
-	events := chain(meeting.Event{}, 3, "")
-	f.Add(archived(f, "m", events))
-	f.Add(archived(f, "2020-12-18", events[:1]))
-	f.Add(read(f, "testdata/archive-1.jsonl"))
+	events := makeChain(meeting.Event{}, 3, "")
+	f.Add(encodeArchive(f, "m", events))
+	f.Add(encodeArchive(f, "2020-12-18", events[:1]))
+	f.Add(readFile(f, "testdata/archive-1.jsonl"))
 	var salvage bytes.Buffer
 	must(f, Archive{ID: "m", Events: events[1:2], Gaps: GapsIn(events[1:2], 3)}.Write(&salvage))
 	f.Add(salvage.Bytes())
@@ -170,7 +170,7 @@ func FuzzArchive(f *testing.F) {
 		var again bytes.Buffer
 		must(t, a.Write(&again))
 		if !bytes.Equal(b, again.Bytes()) {
-			t.Error("what was read is not what would be written")
+			t.Error("rewriting the archive changed it")
 		}
 	})
 }

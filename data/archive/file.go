@@ -11,63 +11,78 @@ import (
 	"thuky/meeting"
 )
 
-// WriteFile writes a meeting's archive to path: beside it first, then by renaming. A file that stands there is
-// replaced only when it is an archive of the same record, shorter or as long (ErrOccupied).
+// WriteFile atomically writes the archive of a meeting to path. It replaces an
+// existing file only if that is an archive of the same record with no
+// additional events. Otherwise it returns fault.ErrOccupied.
 func WriteFile(path, id string, events []meeting.Event) error {
 	if err := disk.CheckFolder(path); err != nil {
 		return err
 	}
-	if err := mayReplaceArchive(path, id, events); err != nil {
+	if err := checkReplaceable(path, id, events); err != nil {
 		return err
 	}
 	return fault.Writing(path, disk.Write(path, Archive{ID: id, Events: events}.File, disk.Rename))
 }
 
-func mayReplaceArchive(path, id string, events []meeting.Event) error {
-	old, packed, err := readFile(path)
-	n := len(old.Events)
-	if packed { // other files lie beside it
+// checkReplaceable returns an error if an archive of events must not replace
+// the file at path.
+func checkReplaceable(path, id string, events []meeting.Event) error {
+	old, packed, err := readArchiveFile(path)
+	if packed { // the other files in the ZIP would be lost
 		err = &fault.Error{Kind: fault.ErrConflict, Path: path, Meeting: old.ID}
 	}
 	switch {
 	case errors.Is(err, fault.ErrNoFile):
 		return nil
-	case err == nil && (old.ID != id || old.Gaps != nil || n > len(events) || old.Events[n-1].Hash != events[n-1].Hash):
+	case err == nil && !old.isPrefixOf(id, events):
 		err = &fault.Error{Kind: fault.ErrConflict, Path: path, Meeting: old.ID}
 	}
 	return fault.Occupied(path, err)
 }
 
-// Packed is the name of an archive in a ZIP, with other files beside it.
+// isPrefixOf reports whether a is an earlier or equal state, without gaps, of
+// the given record. a must have at least one event.
+func (a Archive) isPrefixOf(id string, events []meeting.Event) bool {
+	n := len(a.Events)
+	if a.ID != id || a.Gaps != nil || n > len(events) {
+		return false
+	}
+	return a.Events[n-1].Hash == events[n-1].Hash
+}
+
+// Packed is the name of the archive within a ZIP file, such as a handover file.
 const Packed = "meeting.jsonl"
 
-// ReadFile reads the archive at path, also one that is packed; its errors name the file.
+// ReadFile reads the archive at path, which may also be a ZIP file that
+// contains one under the name [Packed]. Its errors name the file.
 func ReadFile(path string) (Archive, error) {
-	a, _, err := readFile(path)
+	a, _, err := readArchiveFile(path)
 	return a, err
 }
 
-func readFile(path string) (a Archive, packed bool, err error) {
+// readArchiveFile implements ReadFile. packed reports whether the file is a
+// ZIP.
+func readArchiveFile(path string) (a Archive, packed bool, err error) {
 	f, err := regular.Open(path)
 	if err != nil {
 		return Archive{}, false, fault.Reading(path, err, fault.ErrNotArchive)
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	a, packed, err = readEither(f)
-	if known, ok := errors.AsType[*fault.Error](err); ok && known.Path == "" {
-		known.Path = path
+	a, packed, err = readPlainOrZip(f)
+	if faultErr, ok := errors.AsType[*fault.Error](err); ok && faultErr.Path == "" {
+		faultErr.Path = path
 	}
 	return a, packed, err
 }
 
-// readEither reads an archive, or the one that is packed in a ZIP.
-func readEither(f *os.File) (a Archive, packed bool, err error) {
+// readPlainOrZip reads an archive from f, or from within f if it is a ZIP file.
+func readPlainOrZip(f *os.File) (a Archive, packed bool, err error) {
 	info, err := f.Stat()
 	if err != nil {
 		return Archive{}, false, err
 	}
 	z, err := zip.NewReader(f, info.Size())
-	if err != nil { // none: reading it at its end has not moved on in it
+	if err != nil { // not a ZIP; the attempt did not move the file offset
 		a, err = Read(f)
 		return a, false, err
 	}

@@ -11,23 +11,23 @@ import (
 	"thuky/meeting"
 )
 
-func TestAnArchiveFileReplacesOnlyLessOfItself(t *testing.T) {
+func TestWriteFile_ReplacesOnlyOlderCopy(t *testing.T) {
 	dir := t.TempDir()
-	events := chain(meeting.Event{}, 10, "")
+	events := makeChain(meeting.Event{}, 10, "")
 	path := filepath.Join(dir, "m.jsonl")
 	must(t, WriteFile(path, "m", events[:5]))
 	must(t, WriteFile(path, "m", events))
 	must(t, WriteFile(path, "m", events))
 	notes, damaged := filepath.Join(dir, "notes.txt"), filepath.Join(dir, "damaged.jsonl")
-	write(t, notes, []byte("mine"))
-	write(t, damaged, read(t, path)[:300])
+	writeFile(t, notes, []byte("mine"))
+	writeFile(t, damaged, readFile(t, path)[:300])
 	for name, c := range map[string]struct {
 		path, id string
 		events   []meeting.Event
 		kinds    []error
 	}{
 		"less than is there": {path, "m", events[:9], []error{fault.ErrOccupied, fault.ErrConflict}},
-		"another record":     {path, "m", chain(meeting.Event{}, 20, "other"), []error{fault.ErrOccupied, fault.ErrConflict}},
+		"another record":     {path, "m", makeChain(meeting.Event{}, 20, "other"), []error{fault.ErrOccupied, fault.ErrConflict}},
 		"another meeting":    {path, "n", events, []error{fault.ErrOccupied, fault.ErrConflict}},
 		"a note":             {notes, "m", events, []error{fault.ErrOccupied, fault.ErrNotArchive}},
 		"a damaged archive":  {damaged, "m", events, []error{fault.ErrOccupied, fault.ErrDamaged}},
@@ -51,9 +51,9 @@ func TestAnArchiveFileReplacesOnlyLessOfItself(t *testing.T) {
 	}
 }
 
-func TestWhatVerifyTakesForAFile(t *testing.T) {
+func TestNamesFile_DistinguishesFilesFromMeetings(t *testing.T) {
 	dir := t.TempDir()
-	write(t, filepath.Join(dir, "2020"), []byte("x"))
+	writeFile(t, filepath.Join(dir, "2020"), []byte("x"))
 	must(t, os.Mkdir(filepath.Join(dir, "demo"), 0o700))
 	t.Chdir(dir)
 	for query, want := range map[string]bool{

@@ -9,22 +9,24 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Fingerprint is what a paper tells of the record that it was printed from.
+// A Fingerprint is printed on a document to identify the state of the record
+// that the document was made from.
 type Fingerprint struct {
-	Events uint64 // the record had so many when it was printed
+	Events uint64 // the number of events at the time of printing
 	Code   string // meeting.Hash.Fingerprint of the last of them
 }
 
-// printed finds the number and the code in what stands on paper, with or without the words around them: the last digits
-// before the code are the number.
-var printed = lazy.Regexp(`(?:^|[^0-9a-f])([0-9]{1,18})(?: | [^0-9]*[^0-9a-f])` +
+// fingerprintPattern matches the event count and the code in printed text, with
+// or without surrounding words. The count is the last number before the code.
+var fingerprintPattern = lazy.Regexp(`(?:^|[^0-9a-f])([0-9]{1,18})(?: | [^0-9]*[^0-9a-f])` +
 	`([0-9a-f]{4}) ?([0-9a-f]{4}) ?([0-9a-f]{4}) ?([0-9a-f]{4})[^\pL\pM\pN]*$`)
 
-// ParseFingerprint reads a fingerprint as it is printed: "57 1a2b 3c4d 5e6f 7a8b", or the whole sentence. The error is an
-// ErrNotFingerprint.
+// ParseFingerprint parses a printed fingerprint, either bare ("57 1a2b 3c4d
+// 5e6f 7a8b") or within its sentence. It returns fault.ErrNotFingerprint if
+// text contains none.
 func ParseFingerprint(text string) (Fingerprint, error) {
-	plain := strings.ToLower(strings.Join(strings.Fields(text), " ")) // a document may have other spaces
-	if parts := printed().FindStringSubmatch(plain); parts != nil {
+	plain := strings.ToLower(strings.Join(strings.Fields(text), " ")) // documents may use non-breaking spaces
+	if parts := fingerprintPattern().FindStringSubmatch(plain); parts != nil {
 		if n, err := strconv.ParseUint(parts[1], 10, 64); err == nil && n > 0 {
 			return Fingerprint{n, strings.Join(parts[2:], " ")}, nil
 		}
@@ -32,26 +34,28 @@ func ParseFingerprint(text string) (Fingerprint, error) {
 	return Fingerprint{}, &fault.Error{Kind: fault.ErrNotFingerprint, Typed: text}
 }
 
-// Printed reports as an ErrOtherRecord that the record is not the one that a paper was printed from. Of an event that a
-// salvage lacks, or that would stand after it, that cannot be told: ErrPartial.
-func (v Verified) Printed(on Fingerprint) error {
+// Printed checks that a document with the given fingerprint was printed from
+// this record, and returns fault.ErrOtherRecord if not. If the record is a
+// salvage that lacks the event in question, or ends before it, the answer is
+// unknown and the error is fault.ErrPartial.
+func (v Verified) Printed(printed Fingerprint) error {
 	for _, event := range v.events {
-		if event.Seq != on.Events {
+		if event.Seq != printed.Events {
 			continue
 		}
-		if found := event.Hash.Fingerprint(); found != on.Code {
+		if found := event.Hash.Fingerprint(); found != printed.Code {
 			return lang.Errorf(fault.ErrOtherRecord, lang.Text{
 				"Hồ sơ %s ở bản ghi số %d có mã %s, không phải %s: không phải hồ sơ mà giấy ấy in từ đó.",
 				"The record of %s has at event %d the code %s, not %s: it is not the record that the paper was printed from.",
-			}, v.ID, on.Events, found, on.Code)
+			}, v.ID, printed.Events, found, printed.Code)
 		}
 		return nil
 	}
-	if v.part != nil {
-		return v.part
+	if v.partialErr != nil {
+		return v.partialErr
 	}
 	return lang.Errorf(fault.ErrOtherRecord, lang.Text{
 		"Hồ sơ %s không có bản ghi số %d, chỉ có %d bản ghi: không phải hồ sơ mà giấy ấy in từ đó, hoặc đã mất phần cuối.",
 		"The record of %s has no event %d, only %d event(s): it is not the record that the paper was printed from, or has lost its end.",
-	}, v.ID, on.Events, v.Events)
+	}, v.ID, printed.Events, v.Events)
 }

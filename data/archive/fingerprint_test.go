@@ -13,7 +13,7 @@ import (
 	"thuky/meeting/paper"
 )
 
-func TestAFingerprintIsReadAsItIsPrinted(t *testing.T) {
+func TestParseFingerprint_AcceptsPrintedForms(t *testing.T) {
 	want := Fingerprint{57, "1a2b 3c4d 5e6f 7a8b"}
 	for _, text := range []string{
 		"57 1a2b 3c4d 5e6f 7a8b", "57 1a2b3c4d5e6f7a8b", " 57\t1A2B 3C4D 5E6F 7A8B. ", "57 1a2b\u00a03c4d 5e6f 7a8b",
@@ -24,7 +24,8 @@ func TestAFingerprintIsReadAsItIsPrinted(t *testing.T) {
 			t.Errorf("%q: %v, %v", text, got, err)
 		}
 	}
-	if got, err := ParseFingerprint("1234 5678 9012 3456 7890"); err != nil || got != (Fingerprint{1234, "5678 9012 3456 7890"}) {
+	got, err := ParseFingerprint("1234 5678 9012 3456 7890")
+	if err != nil || got != (Fingerprint{1234, "5678 9012 3456 7890"}) {
 		t.Errorf("digits alone: %v, %v", got, err)
 	}
 	for _, text := range []string{
@@ -33,14 +34,16 @@ func TestAFingerprintIsReadAsItIsPrinted(t *testing.T) {
 		"57 1a2b 3c4d 5e6f 7a8b ٣",
 	} {
 		_, err := ParseFingerprint(text)
-		if fails(t, err, fault.ErrNotFingerprint); !fault.Misused(err) {
+		checkError(t, err, fault.ErrNotFingerprint)
+		if !fault.Misused(err) {
 			t.Errorf("%q: %v", text, err)
 		}
 	}
 }
 
-// What was typed is no file: it is told as it was typed, all on one line, and a long text not whole.
-func TestWhatIsNoFingerprintIsToldAsItWasTyped(t *testing.T) {
+// The error quotes the input as text, not as a path. It stays on one line and
+// shortens long input.
+func TestParseFingerprint_QuotesInvalidInput(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                        "“”",
 		"a/b\n\x1b[31m":           "“a/b;?[31m”",
@@ -54,8 +57,9 @@ func TestWhatIsNoFingerprintIsToldAsItWasTyped(t *testing.T) {
 	}
 }
 
-// What the paper log of a meeting under way prints is found in the record of the meeting when it is over, and in no other.
-func TestThePaperIsMatchedWithTheRecord(t *testing.T) {
+// A fingerprint printed at any point of a meeting matches its final record. A
+// wrong count or code does not.
+func TestPrinted_MatchesDocumentWithRecord(t *testing.T) {
 	events, err := demo.Finished()
 	must(t, err)
 	v, err := Verify("m", events)
@@ -65,26 +69,27 @@ func TestThePaperIsMatchedWithTheRecord(t *testing.T) {
 	}
 	m, err := meeting.Fold(events)
 	must(t, err)
-	_, said, _ := strings.Cut(fmt.Sprint(paper.Logs(m)[0].Body), "Lập từ")
-	said, _, _ = strings.Cut(said, ".")
-	on, err := ParseFingerprint(said)
-	if err != nil || v.Printed(on) != nil {
-		t.Errorf("%q: %v, %v", said, on, err)
+	_, sentence, _ := strings.Cut(fmt.Sprint(paper.Logs(m)[0].Body), "Lập từ")
+	sentence, _, _ = strings.Cut(sentence, ".")
+	printed, err := ParseFingerprint(sentence)
+	if err != nil || v.Printed(printed) != nil {
+		t.Errorf("%q: %v, %v", sentence, printed, err)
 	}
-	for on, want := range map[Fingerprint]string{
+	for printed, want := range map[Fingerprint]string{
 		{57, events[57].Hash.Fingerprint()}: "has at event 57 the code " +
 			events[56].Hash.Fingerprint() + ", not " + events[57].Hash.Fingerprint(),
 		{97, events[95].Hash.Fingerprint()}:                 "has no event 97, only 96 events",
 		{uint64(len(events)), events[0].Hash.Fingerprint()}: "not " + events[0].Hash.Fingerprint(),
 	} {
-		err := v.Printed(on)
+		err := v.Printed(printed)
 		if !fault.DoesNotHold(err) || !strings.Contains(err.Error(), want) {
-			t.Errorf("%v: %v", on, err)
+			t.Errorf("%v: %v", printed, err)
 		}
 	}
 }
 
-// FuzzParseFingerprint: what is read is what was printed, and stays it when it is printed again.
+// FuzzParseFingerprint checks that a parsed fingerprint survives formatting and
+// parsing again.
 func FuzzParseFingerprint(f *testing.F) {
 	for _, text := range []string{
 		"57 1a2b 3c4d 5e6f 7a8b", "Hồ sơ có 57 việc, mã 1a2b3c4d5e6f7a8b.", "", "57", "0 1a2b 3c4d 5e6f 7a8b",

@@ -7,17 +7,17 @@ import (
 )
 
 var (
-	chain    = fixture.Chain
-	must     = fixture.Must
-	fails    = fixture.Fails
-	read     = fixture.Read
-	write    = fixture.Write
-	diskFull = fixture.DiskFull
+	makeChain  = fixture.Chain
+	must       = fixture.Must
+	checkError = fixture.Fails
+	readFile   = fixture.Read
+	writeFile  = fixture.Write
+	diskFull   = fixture.DiskFull
 )
 
 const childVariable = fixture.ChildVariable
 
-// children are what the test binary does when it is started again as another process.
+// children are the functions that the test binary can run as a child process.
 var children = map[string]fixture.Child{}
 
 func TestMain(m *testing.M) { fixture.Main(m, children) }

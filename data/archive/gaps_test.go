@@ -19,55 +19,66 @@ import (
 	"thuky/meeting/lang"
 )
 
-// salvaged writes the archive of a finished meeting that has lost some of its events.
-func salvaged(t *testing.T, lost ...uint64) (path string, events []meeting.Event) {
+// writeSalvage writes an archive of the finished demo meeting without the
+// events in lost. It returns the path and the complete record.
+func writeSalvage(t *testing.T, lost ...uint64) (path string, events []meeting.Event) {
 	t.Helper()
 	events, err := demo.Finished()
 	must(t, err)
-	left := slices.DeleteFunc(slices.Clone(events), func(e meeting.Event) bool { return slices.Contains(lost, e.Seq) })
+	isLost := func(e meeting.Event) bool { return slices.Contains(lost, e.Seq) }
+	remaining := slices.DeleteFunc(slices.Clone(events), isLost)
 	path = filepath.Join(t.TempDir(), "m-cuu-duoc.jsonl")
-	must(t, disk.Write(path, Archive{ID: "m", Events: left, Gaps: GapsIn(left, uint64(len(events)))}.File, disk.Link))
+	salvage := Archive{ID: "m", Events: remaining, Gaps: GapsIn(remaining, uint64(len(events)))}
+	must(t, disk.Write(path, salvage.File, disk.Link))
 	return path, events
 }
 
-// What was salvaged is never taken for the whole record.
-func TestASalvageSaysWhatItLacks(t *testing.T) {
-	path, events := salvaged(t, 5, 9, 10, 11)
+// A salvage must never be mistaken for a complete record.
+func TestSalvage_ReportsMissingEvents(t *testing.T) {
+	path, events := writeSalvage(t, 5, 9, 10, 11)
 	_, err := VerifyFile(path)
 	if !Partial(err) || fault.DoesNotHold(err) || fault.Misused(err) {
 		t.Fatalf("%v", err)
 	}
-	said, _ := lang.Sentence(err)
-	for l, want := range (lang.Text{"có %d bản ghi đúng như đã ghi, thiếu bản ghi 5, 9-11; ", "it holds %d events as they were written, events 5, 9-11 missing; "}).With(len(events) - 4) {
-		if !strings.Contains(said[l], want) {
-			t.Error(said[l])
+	messages, _ := lang.Sentence(err)
+	phrases := lang.Text{
+		"có %d bản ghi đúng như đã ghi, thiếu bản ghi 5, 9-11; ",
+		"it holds %d events as they were written, events 5, 9-11 missing; ",
+	}
+	for l, want := range phrases.With(len(events) - 4) {
+		if !strings.Contains(messages[l], want) {
+			t.Error(messages[l])
 		}
 	}
-	// What it lacks is in its first line, for whoever has only the file.
-	if first, _, _ := strings.Cut(string(read(t, path)), "\n"); first != `{"thuky":"archive","version":2,"meeting":"m","salvage":{"of":96,"missing":"5, 9-11"}}` {
+	// The header lists the gaps, for readers who have only the file.
+	first, _, _ := strings.Cut(string(readFile(t, path)), "\n")
+	if first != `{"thuky":"archive","version":2,"meeting":"m","salvage":{"of":96,"missing":"5, 9-11"}}` {
 		t.Error(first)
 	}
-	// A line that has gone from it since then is noticed as in any archive.
-	lines := strings.SplitAfter(string(read(t, path)), "\n")
-	write(t, path, []byte(strings.Join(slices.Delete(lines, 20, 21), "")))
+	// A line removed later is detected, as in any archive.
+	lines := strings.SplitAfter(string(readFile(t, path)), "\n")
+	writeFile(t, path, []byte(strings.Join(slices.Delete(lines, 20, 21), "")))
 	if _, err := VerifyFile(path); !fault.DoesNotHold(err) {
 		t.Errorf("a line is gone: %v", err)
 	}
-	if said := (&Gaps{Missing: []Span{{3, 3}}}).Words()[lang.English]; said != "events 3 missing, whether more followed is not known" {
-		t.Error(said)
+	phrase := (&Gaps{Missing: []Span{{3, 3}}}).Words()[lang.English]
+	if phrase != "events 3 missing, whether more followed is not known" {
+		t.Error(phrase)
 	}
 }
 
-// Of a code at an event that a salvage lacks, or after its end, nothing can be told: it is not called false.
-func TestOfAnEventInAGapNothingIsTold(t *testing.T) {
-	path, events := salvaged(t, 5, 9, 10, 11)
+// A fingerprint of an event in a gap, or after the end of a salvage, is
+// reported as unknown and not as wrong.
+func TestPrinted_IsUndecidedInGap(t *testing.T) {
+	path, events := writeSalvage(t, 5, 9, 10, 11)
 	v, err := VerifyFile(path)
 	if !Partial(err) {
 		t.Fatal(err)
 	}
 	for _, seq := range []uint64{5, 9, 10, 11, 97, 1000} {
 		err := v.Printed(Fingerprint{seq, events[0].Hash.Fingerprint()})
-		if !Partial(err) || fault.DoesNotHold(err) || !strings.HasPrefix(err.Error(), path+" is salvaged of the record of m: it holds 92 events") {
+		wantPrefix := path + " is salvaged of the record of m: it holds 92 events"
+		if !Partial(err) || fault.DoesNotHold(err) || !strings.HasPrefix(err.Error(), wantPrefix) {
 			t.Errorf("%d: %v", seq, err)
 		}
 	}
@@ -77,13 +88,13 @@ func TestOfAnEventInAGapNothingIsTold(t *testing.T) {
 	}
 }
 
-// A salvage that says that nothing is missing is none that was ever written.
-func TestASalvageThatLacksNothingIsRefused(t *testing.T) {
+// The program never writes a salvage that claims to lack nothing.
+func TestSalvage_WithoutGapsIsRejected(t *testing.T) {
 	events, err := demo.Finished()
 	must(t, err)
 	for name, gaps := range map[string]*Gaps{
-		"nothing is missing":      {Known: 96},
-		"it has more than it had": {Known: 90},
+		"nothing is missing":     {Known: 96},
+		"more events than known": {Known: 90},
 	} {
 		a := Archive{ID: "m", Events: events, Gaps: gaps}
 		if err := a.Write(io.Discard); !errors.Is(err, fault.ErrDamaged) {
@@ -93,7 +104,7 @@ func TestASalvageThatLacksNothingIsRefused(t *testing.T) {
 		a.Gaps = nil
 		must(t, a.Write(&b))
 		_, rest, _ := strings.Cut(b.String(), "\n")
-		header, err := json.Marshal(archiveHeader{archiveName, archiveVersion, "m", gaps.line()})
+		header, err := json.Marshal(archiveHeader{archiveName, archiveVersion, "m", gaps.toHeader()})
 		must(t, err)
 		whole := string(header) + "\n" + rest
 		end := strings.LastIndex(strings.TrimSuffix(whole, "\n"), "\n") + 1
@@ -107,12 +118,13 @@ func TestASalvageThatLacksNothingIsRefused(t *testing.T) {
 	}
 }
 
-// An archive of every version there has been is read today; of the first, which did not tell a part from the
-// whole, that is said.
-func TestAnArchiveOfEveryVersionIsRead(t *testing.T) {
+// Archives of every version can be read. Version 1, which cannot prove that it
+// is complete, is flagged as Unclosed.
+func TestVerifyFile_ReadsEveryVersion(t *testing.T) {
 	for path, unclosed := range map[string]bool{"testdata/archive-1.jsonl": true, "testdata/archive-2.jsonl": false} {
 		v, err := VerifyFile(path)
-		if err != nil || v.Unclosed != unclosed || v.Events != 96 || v.Results != 6 || v.Head.Fingerprint() != "c7c3 3eed 6713 8d39" {
+		contentsMatch := v.Events == 96 && v.Results == 6 && v.Head.Fingerprint() == "c7c3 3eed 6713 8d39"
+		if err != nil || v.Unclosed != unclosed || !contentsMatch {
 			t.Errorf("%s: %+v, %v", path, v, err)
 		}
 	}

@@ -6,23 +6,26 @@ import (
 	"thuky/data/fault"
 )
 
-// MaxIDLength is the most bytes that a meeting's id has.
+// MaxIDLength is the maximum length of a meeting ID in bytes.
 const MaxIDLength = 64
 
-// ValidID reports whether id can name a meeting: 1 to MaxIDLength lower-case letters, digits and '-', not
-// beginning with '-'. An id ends up in file names and on command lines, and comes from archives that strangers
-// wrote.
+// ValidID reports whether id is a valid meeting ID: 1 to MaxIDLength lower-case
+// letters, digits and hyphens, not starting with a hyphen. The rule is strict
+// because IDs come from untrusted archives and end up in file names and command
+// lines.
 func ValidID(id string) bool {
 	for i := range len(id) {
 		c := id[i]
-		if (c < 'a' || c > 'z') && (c < '0' || c > '9') && c != '-' {
+		isLetter := 'a' <= c && c <= 'z'
+		isDigit := '0' <= c && c <= '9'
+		if !isLetter && !isDigit && c != '-' {
 			return false
 		}
 	}
 	return id != "" && len(id) <= MaxIDLength && id[0] != '-'
 }
 
-// CheckID is ValidID as an error.
+// CheckID returns fault.ErrBadID unless id satisfies [ValidID].
 func CheckID(id string) error {
 	if ValidID(id) {
 		return nil

@@ -11,37 +11,44 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestVerifyTellsWhatTodaysRulesRefuse: the record holds, and says what came of it.
-func TestVerifyTellsWhatTodaysRulesRefuse(t *testing.T) {
-	events := voted(t, func(*meeting.RoundDeclared) {})
+// A record that breaks the current rules is still valid, and the event is
+// reported as a doubt.
+func TestVerify_ReportsRuleBreachAsDoubt(t *testing.T) {
+	events := recordWithVote(t, func(*meeting.RoundDeclared) {})
 	if v, err := Verify("m", events); err != nil || len(v.Doubts) != 0 || v.Results != 1 {
 		t.Errorf("by the rules: %v, %v, %d results", err, v.Doubts, v.Results)
 	}
-	refused := forge(t, events,
+	refused := appendUnchecked(t, events,
 		meeting.RoundOpened{ID: "r2", Question: "Nghỉ", Rule: new(meeting.MotionRule()), Written: 9})
 	v, err := Verify("m", refused)
-	if err != nil || len(v.Doubts) != 1 || v.Doubts[0].Seq != uint64(len(refused)) || !errors.Is(v.Doubts[0].Why, meeting.ErrRange) {
-		t.Errorf("nine votes in writing where nobody is away: %v, %v", err, v.Doubts)
+	if err != nil || len(v.Doubts) != 1 {
+		t.Fatalf("nine written votes with nobody absent: %v, %v", err, v.Doubts)
+	}
+	if doubt := v.Doubts[0]; doubt.Seq != uint64(len(refused)) || !errors.Is(doubt.Why, meeting.ErrRange) {
+		t.Errorf("nine written votes with nobody absent: %v", doubt)
 	}
 }
 
-// TestAWrongResultIsNoDoubt, whatever else the rules say of it.
-func TestAWrongResultIsNoDoubt(t *testing.T) {
+// A wrong result is an error and not just a doubt, even if the event breaks
+// other rules too.
+func TestVerify_RejectsWrongResult(t *testing.T) {
 	for name, change := range map[string]func(*meeting.RoundDeclared){
-		"lost":                   func(b *meeting.RoundDeclared) { b.Verdict.Names[0].Passes = false },
-		"other votes":            func(b *meeting.RoundDeclared) { b.Verdict.Names[0].Agree++ },
-		"nobody elected":         func(b *meeting.RoundDeclared) { b.Verdict.Elected = []string{} },
-		"of no decision, and so": func(b *meeting.RoundDeclared) { b.Decision, b.Verdict.Elected = "d9", []string{} },
+		"lost":                     func(b *meeting.RoundDeclared) { b.Verdict.Names[0].Passes = false },
+		"other votes":              func(b *meeting.RoundDeclared) { b.Verdict.Names[0].Agree++ },
+		"nobody elected":           func(b *meeting.RoundDeclared) { b.Verdict.Elected = []string{} },
+		"also an unknown decision": func(b *meeting.RoundDeclared) { b.Decision, b.Verdict.Elected = "d9", []string{} },
 	} {
-		_, err := Verify("m", voted(t, change))
-		if wrong, ok := errors.AsType[*fault.VerifyError](err); !ok || wrong.Seq != 6 || !errors.Is(err, meeting.ErrVerdict) {
+		_, err := Verify("m", recordWithVote(t, change))
+		verifyErr, ok := errors.AsType[*fault.VerifyError](err)
+		if !ok || verifyErr.Seq != 6 || !errors.Is(err, meeting.ErrVerdict) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
 
-// voted is a record in which a motion is carried; change may have another result declared.
-func voted(t *testing.T, change func(*meeting.RoundDeclared)) []meeting.Event {
+// recordWithVote returns a record in which a motion is carried. change may
+// alter the declared result.
+func recordWithVote(t *testing.T, change func(*meeting.RoundDeclared)) []meeting.Event {
 	t.Helper()
 	at := time.Date(2026, time.March, 3, 19, 30, 0, 0, time.UTC)
 	board := meeting.EnglishTemplates()[1].Setup(2026, at, func() meeting.ID { return "chair" })
@@ -61,11 +68,11 @@ func voted(t *testing.T, change func(*meeting.RoundDeclared)) []meeting.Event {
 	b, err := m.Declare(m.Round("r1"), "")
 	must(t, err)
 	change(&b)
-	return forge(t, events, b)
+	return appendUnchecked(t, events, b)
 }
 
-// forge adds an event without asking whether it may happen.
-func forge(t *testing.T, events []meeting.Event, b meeting.Body) []meeting.Event {
+// appendUnchecked adds an event to a record without checking the rules.
+func appendUnchecked(t *testing.T, events []meeting.Event, b meeting.Body) []meeting.Event {
 	t.Helper()
 	raw, err := meeting.EncodeBody(b)
 	must(t, err)

@@ -8,34 +8,37 @@ import (
 	"thuky/data/store"
 )
 
-// deleting is the reason of the backups that deletions make.
-const deleting = "deleting"
+// reasonDeleting is the reason for the backup made before a meeting is deleted.
+const reasonDeleting = "deleting"
 
-// Delete backs the database up, makes sure that the backup holds the meeting, and deletes the meeting for good. backup
-// is where the backup is, empty where nothing was deleted.
+// Delete backs up the database, checks that the backup contains the meeting id,
+// and then deletes the meeting permanently. It returns the path of the backup,
+// or "" if nothing was deleted.
 //
-// ErrNoMeeting means that the id is unknown. A record that cannot be read is not deleted (ErrDamaged): nothing could
-// tell whether its backup is good.
+// An unknown id gives fault.ErrNoMeeting. An unreadable record gives
+// fault.ErrDamaged and is not deleted, because its backup could not be
+// verified.
 func (k *Keeper) Delete(id string) (backup string, err error) {
 	if _, err := k.Events(id); err != nil {
 		return "", err
 	}
-	backup, err = makeBeside(k.Store, deleting, time.Now(), kept)
+	backup, err = backUpLocally(k.Store, reasonDeleting, time.Now(), backupsPerReason)
 	if err == nil {
-		err = k.heldBy(backup, id)
+		err = k.checkBackupContains(backup, id)
 	}
 	if err != nil {
 		return "", err
 	}
-	k.last.Store(&copied{backup, deleting})
-	if err := k.reopened(k.Store.Delete(id)); err != nil && !k.gone(id) {
+	k.uncopied.Store(&localBackup{backup, reasonDeleting})
+	if err := k.recoverFromSave(k.Store.Delete(id)); err != nil && !k.isDeleted(id) {
 		return "", err
 	}
 	return backup, nil
 }
 
-// heldBy reports as an error that a backup does not hold a meeting, event for event.
-func (k *Keeper) heldBy(backup, id string) (err error) {
+// checkBackupContains returns an error unless the backup has every event of the
+// meeting id.
+func (k *Keeper) checkBackupContains(backup, id string) (err error) {
 	b, err := store.OpenReadOnly(backup)
 	if err != nil {
 		return err
@@ -47,8 +50,9 @@ func (k *Keeper) heldBy(backup, id string) (err error) {
 	return nil
 }
 
-// gone reports whether a meeting is not there any more: a deletion whose commit failed may have landed.
-func (k *Keeper) gone(id string) bool {
+// isDeleted reports whether the meeting id no longer exists. A deletion may
+// take effect even though its commit reported an error.
+func (k *Keeper) isDeleted(id string) bool {
 	head, err := k.Head(id)
 	return err == nil && head.Seq == 0
 }

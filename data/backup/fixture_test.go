@@ -9,18 +9,18 @@ import (
 )
 
 var (
-	chain     = fixture.Chain
-	same      = fixture.Same
-	must      = fixture.Must
-	fails     = fixture.Fails
-	read      = fixture.Read
-	write     = fixture.Write
-	spoil     = fixture.Spoil
-	appendAll = fixture.AppendAll
-	holds     = fixture.Holds
-	times     = fixture.Times
-	onlyUnix  = fixture.OnlyUnix
-	openAt    = fixture.At(func(path string) (*store.Store, error) {
+	makeChain     = fixture.Chain
+	sameEvents    = fixture.Same
+	must          = fixture.Must
+	checkError    = fixture.Fails
+	readFile      = fixture.Read
+	writeFile     = fixture.Write
+	corruptEvent  = fixture.Spoil
+	appendAll     = fixture.AppendAll
+	checkRecord   = fixture.Holds
+	iterations    = fixture.Times
+	skipOnWindows = fixture.OnlyUnix
+	openAt        = fixture.At(func(path string) (*store.Store, error) {
 		return store.OpenWith(path, store.Options{Create: true, Newest: Newest})
 	})
 )
@@ -32,7 +32,7 @@ func newStore(t testing.TB) *store.Store { return openAt(t, filepath.Join(t.Temp
 
 const childVariable = fixture.ChildVariable
 
-// children are what the test binary does when it is started again as another process.
+// children are the functions that the test binary can run as a child process.
 var children = map[string]fixture.Child{}
 
 func TestMain(m *testing.M) { fixture.Main(m, children) }

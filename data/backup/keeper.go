@@ -12,134 +12,156 @@ import (
 	"thuky/meeting"
 )
 
-// Keeper looks after a store while the screen uses it: it backs it up, opens it anew after a failed save, and says of a damaged
-// one what there is to go on from.
+// A Keeper wraps a store for the interactive program. It makes backups, reopens
+// the store after a failed save, and adds recovery advice to errors about
+// damage.
 type Keeper struct {
 	*store.Store
-	moved atomic.Bool            // the file was not in its place at the last save
-	left  atomic.Bool            // the second place is left to whoever calls Aside
-	last  atomic.Pointer[copied] // the backup that the second place has yet to get; nil where it has all
+	moved        atomic.Bool                 // the last save failed with fault.ErrMoved
+	copyDeferred atomic.Bool                 // Aside was called, so Backup leaves the copying to it
+	uncopied     atomic.Pointer[localBackup] // the backup that the second location still needs, or nil
 
 	mu      sync.Mutex
-	rescues map[string]error // by meeting: what has been said of its damage
+	rescues map[string]error // by meeting ID: the error already reported for its damage
 }
 
-// Keep gives a store its keeper.
-func Keep(s *store.Store) *Keeper { return &Keeper{Store: s, rescues: map[string]error{}} }
+// NewKeeper returns a Keeper for s.
+func NewKeeper(s *store.Store) *Keeper { return &Keeper{Store: s, rescues: map[string]error{}} }
 
-// Source is what is read of the database, and File where it lies on this machine: both the store itself.
+// Keep is an older name for [NewKeeper].
+func Keep(s *store.Store) *Keeper { return NewKeeper(s) }
+
+// Source returns the store, for reading.
 func (k *Keeper) Source() store.Source { return k.Store }
 
-// File is the store.
+// File returns the store, which is the database file on this machine.
 func (k *Keeper) File() *store.Store { return k.Store }
 
-// copied is a backup that was made; its path is empty where it could not be.
-type copied struct{ path, reason string }
+// A localBackup is a backup next to the database. Its path is empty if it could
+// not be made.
+type localBackup struct{ path, reason string }
 
-// Backup makes an automatic backup for a reason: a plain word, such as "declared". The second place gets it at once or, from the
-// first call of Aside on, by that; for the reason "place" it is marked, and has it at once. Of a database without meetings no
-// backup is made. Where the file was written over, a *RescueError names the meetings of which the backup does not hold all that was saved.
+// Backup makes an automatic backup. The reason is a lower-case word such as
+// "declared", and becomes part of the file name. A database without meetings is
+// not backed up.
+//
+// Backup also copies the backup to the second location, unless [Keeper.Aside]
+// has ever been called and so does that. With the reason [Placing], it marks
+// the second location and always copies at once.
+//
+// If the database file was overwritten, a *RescueError lists the meetings whose
+// saved events are not all in the backup.
 func (k *Keeper) Backup(reason string) error {
-	if ids, err := k.IDs(); err == nil && len(ids) == 0 && !k.Overwritten() { // nothing is worth the place of an older one
-		folder, err := k.secondPlace()
+	// An empty backup must not displace an older one.
+	if ids, err := k.IDs(); err == nil && len(ids) == 0 && !k.Overwritten() {
+		folder, err := k.secondBackupDir()
 		if err != nil || folder == "" || reason != Placing {
 			return err
 		}
-		if err := mark(folder); err != nil {
+		if err := writeMarker(folder); err != nil {
 			return err
 		}
-		return errors.Join(k.remember(folder), notePlace(k.Store, folder), BringProgram(folder))
+		return errors.Join(k.saveLocationID(folder), writeLocationNote(k.Store, folder), BringProgram(folder))
 	}
-	path, err := makeBeside(k.Store, reason, time.Now(), kept)
+	path, err := backUpLocally(k.Store, reason, time.Now(), backupsPerReason)
 	if err == nil && k.Overwritten() {
-		err = k.rescueUnjoined(path)
+		err = k.rescueUnbackedEvents(path)
 	}
-	made := &copied{path, reason}
-	if reason == Placing || !k.left.Load() {
-		return errors.Join(err, k.copy(made))
+	made := &localBackup{path, reason}
+	if reason == Placing || !k.copyDeferred.Load() {
+		return errors.Join(err, k.copyToSecondLocation(made))
 	}
-	k.last.Store(made)
+	k.uncopied.Store(made)
 	return err
 }
 
-// BackupDiffering backs up a copy before one of its records is replaced by another, and says where.
+// BackupDiffering backs up the local copy of a cluster database before one of
+// its records is replaced by a different one. It returns the path of the
+// backup.
 func (k *Keeper) BackupDiffering() (path string, err error) {
-	if path, err = makeBeside(k.Store, "differing", time.Now(), kept); err == nil {
-		k.last.Store(&copied{path, "differing"})
+	if path, err = backUpLocally(k.Store, "differing", time.Now(), backupsPerReason); err == nil {
+		k.uncopied.Store(&localBackup{path, "differing"})
 	}
 	return path, err
 }
 
-// Aside brings the last backup to the second place, if that is set and does not have it. It takes as long as a stick does.
+// Aside copies the latest backup to the second location, if one is set and
+// lacks it. It may block for as long as a USB stick takes. After the first
+// call, Backup leaves this copying to Aside.
 func (k *Keeper) Aside() error {
-	k.left.Store(true)
-	last := k.last.Load()
+	k.copyDeferred.Store(true)
+	last := k.uncopied.Load()
 	if last == nil {
 		return nil
 	}
-	err := k.copy(last)
+	err := k.copyToSecondLocation(last)
 	if err == nil {
-		k.last.CompareAndSwap(last, nil)
+		k.uncopied.CompareAndSwap(last, nil)
 	}
 	return err
 }
 
-func (k *Keeper) copy(made *copied) (err error) {
-	folder, err := k.secondPlace()
+// copyToSecondLocation writes made to the second backup location, if one is
+// set. If made cannot be read, it backs up the open store instead.
+func (k *Keeper) copyToSecondLocation(made *localBackup) (err error) {
+	folder, err := k.secondBackupDir()
 	if err != nil || folder == "" {
 		return err
 	}
 	if err := k.Identify(); err != nil {
-		return k.reopened(err)
+		return k.recoverFromSave(err)
 	}
-	if made.reason != Placing && IsPlace(folder) { // makeInto deals with a folder that has no marker
+	if made.reason != Placing && IsPlace(folder) { // backUpToSecondLocation deals with an unmarked folder
 		if err := checkLocation(k, folder); err != nil {
 			return err
 		}
 	}
 	from := store.Source(k.Store)
-	if beside, unread := store.OpenReadOnly(made.path); unread == nil { // else there is none
-		defer func() { err = errors.Join(err, beside.Close()) }()
-		from = beside
+	if local, openErr := store.OpenReadOnly(made.path); openErr == nil {
+		defer func() { err = errors.Join(err, local.Close()) }()
+		from = local
 	}
-	if _, err := makeInto(k.Store, from, folder, made.reason, time.Now(), kept); err != nil {
+	if _, err := backUpToSecondLocation(k.Store, from, folder, made.reason, time.Now(), backupsPerReason); err != nil {
 		return err
 	}
 	if made.reason == Placing {
-		err = errors.Join(k.remember(folder), BringProgram(folder))
+		err = errors.Join(k.saveLocationID(folder), BringProgram(folder))
 	}
-	return errors.Join(err, notePlace(k.Store, folder))
+	return errors.Join(err, writeLocationNote(k.Store, folder))
 }
 
-// remember saves the ID of folder, which the SecondPlace setting already names.
-func (k *Keeper) remember(folder string) error {
-	setting, err := k.Setting(SecondPlace) // which may be a relative path
+// saveLocationID saves the ID of folder, which the SecondPlace setting already
+// names.
+func (k *Keeper) saveLocationID(folder string) error {
+	setting, err := k.Setting(SecondPlace) // may be a relative path
 	if err != nil {
 		return err
 	}
-	id, err := identify(folder)
+	id, err := ensureMarkerID(folder)
 	if err != nil {
 		return err
 	}
 	return replaceLocation(k, string(setting), folder, id)
 }
 
-// secondPlace is the folder that is set; where none is it is empty, and no other is noted any more.
-func (k *Keeper) secondPlace() (string, error) {
+// secondBackupDir returns the absolute path of the second backup location. If
+// none is set, it returns "" and removes any stale location note.
+func (k *Keeper) secondBackupDir() (string, error) {
 	if k.Overwritten() {
-		return notedPlace(k.Path()).folder, nil
+		return readLocationNote(k.Path()).folder, nil
 	}
 	folder, err := k.Setting(SecondPlace)
 	if err != nil {
 		return "", err
 	}
 	if len(folder) == 0 {
-		return "", forgetPlace(k.Path())
+		return "", removeLocationNote(k.Path())
 	}
 	return filepath.Abs(string(folder))
 }
 
-// Events is Store.Events; of a damaged record the error tells what there is to go on from (RescueError).
+// Events is like Store.Events, but for a damaged record it salvages the
+// database and returns a *RescueError.
 func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	events, err := k.Store.Events(id)
 	if err != nil {
@@ -148,46 +170,53 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	return events, nil
 }
 
-// Summaries lists what is to be said of each meeting, oldest first.
+// Summaries returns a summary of each meeting, oldest first.
 func (k *Keeper) Summaries() ([]meeting.Summary, error) {
 	overviews, err := k.Overviews()
-	all := make([]meeting.Summary, len(overviews))
+	summaries := make([]meeting.Summary, len(overviews))
 	for i, o := range overviews {
-		all[i] = o.Summary
+		summaries[i] = o.Summary
 		if o.State == meeting.Unreadable {
 			_, _ = k.Events(o.ID) // This salvages a damaged record. Opening the meeting reports the error.
 		}
 	}
-	return all, err
+	return summaries, err
 }
 
-// Append is Store.Append. A store that failed to save refuses everything until it is opened anew: that is done here,
-// so that Events then tells whether the event landed all the same.
+// Append is like Store.Append, but reopens the store after a failed save.
+// Events then shows whether the event was saved despite the error.
 func (k *Keeper) Append(id string, e meeting.Event, drafts ...string) error {
-	return k.reopened(k.Store.Append(id, e, drafts...))
+	return k.recoverFromSave(k.Store.Append(id, e, drafts...))
 }
 
-// SaveDraft keeps something beside the record; after a failure as after that of Append.
+// SaveDraft is like Store.SaveDraft, but reopens the store after a failed save.
 func (k *Keeper) SaveDraft(id, key string, value []byte) error {
-	return k.reopened(k.Store.SaveDraft(id, key, value))
+	return k.recoverFromSave(k.Store.SaveDraft(id, key, value))
 }
 
-// SaveSetting keeps something for every meeting; after a failure as after that of Append.
+// SaveSetting is like Store.SaveSetting, but reopens the store after a failed
+// save.
 func (k *Keeper) SaveSetting(key string, value []byte) error {
-	err := k.reopened(k.Store.SaveSetting(key, value))
-	if err == nil && key == SecondPlace && len(value) == 0 { // at once: the file may be written over before the next backup
-		err = forgetPlace(k.Path())
+	err := k.recoverFromSave(k.Store.SaveSetting(key, value))
+	// Remove the note now, since the file may be overwritten before the next backup.
+	if err == nil && key == SecondPlace && len(value) == 0 {
+		err = removeLocationNote(k.Path())
 	}
 	return err
 }
 
-func (k *Keeper) reopened(err error) error {
-	if moved := errors.Is(err, fault.ErrMoved); k.moved.Swap(moved) != moved && moved {
-		backup := k.Backup("moved") // at once: what was saved may stand nowhere any more
-		if errors.As(backup, new(*RescueError)) {
-			return backup // it says that too, and more
+// recoverFromSave handles the result of a save, and returns the error to
+// report. It makes a backup when the file is first found to have moved, and
+// reopens the store after a failed save.
+func (k *Keeper) recoverFromSave(err error) error {
+	moved := errors.Is(err, fault.ErrMoved)
+	wasMoved := k.moved.Swap(moved)
+	if moved && !wasMoved {
+		backupErr := k.Backup("moved") // the saved events may exist nowhere else
+		if errors.As(backupErr, new(*RescueError)) {
+			return backupErr // this also reports the move
 		}
-		return errors.Join(err, backup)
+		return errors.Join(err, backupErr)
 	}
 	if !errors.Is(err, fault.ErrFull) && !errors.Is(err, fault.ErrNotSaved) {
 		return err

@@ -11,47 +11,47 @@ import (
 	"thuky/meeting"
 )
 
-// A disk that refuses a save, and the opening after it, and is then put right: the next save but one lands, without the
-// program being started again.
-func TestADiskThatIsPutRightIsWrittenTo(t *testing.T) {
+// The disk fails a save and the following Reopen, and then recovers. The second
+// save after that must succeed without restarting the program.
+func TestKeeper_ResumesAfterDiskRecovers(t *testing.T) {
 	t.Parallel()
-	onlyUnix(t, "no open file is renamed")
-	var refused func(committed bool) error
+	skipOnWindows(t, "an open file cannot be renamed")
+	var inject func(committed bool) error
 	s, err := store.OpenWith(filepath.Join(t.TempDir(), "thuky.db"),
 		store.Options{Create: true, Fault: func(committed bool) error {
-			if refused == nil {
+			if inject == nil {
 				return nil
 			}
-			return refused(committed)
+			return inject(committed)
 		}})
 	must(t, err)
-	d := Keep(s)
-	events := chain(meeting.Event{}, 3, "")
+	d := NewKeeper(s)
+	events := makeChain(meeting.Event{}, 3, "")
 	must(t, d.Append("m", events[0]))
-	aside := d.Path() + ".aside"
-	refused = func(bool) error {
-		must(t, os.Rename(s.Path(), aside)) // so that it cannot be opened either
+	movedPath := d.Path() + ".aside"
+	inject = func(bool) error {
+		must(t, os.Rename(s.Path(), movedPath)) // make Reopen fail too
 		return errors.New("operation not permitted")
 	}
 	if err := d.Append("m", events[1]); !errors.Is(err, fault.ErrNotSaved) {
 		t.Error(err)
 	}
-	refused = nil
-	for range 2 { // not yet
+	inject = nil
+	for range 2 { // the file is still missing
 		if err := d.Append("m", events[1]); !errors.Is(err, fault.ErrNotSaved) {
 			t.Error(err)
 		}
 	}
-	must(t, os.Rename(aside, d.Path()))
-	if err := d.Append("m", events[1]); !errors.Is(err, fault.ErrNotSaved) { // it is opened anew
+	must(t, os.Rename(movedPath, d.Path()))
+	if err := d.Append("m", events[1]); !errors.Is(err, fault.ErrNotSaved) { // this save reopens the store
 		t.Error(err)
 	}
 	must(t, d.Append("m", events[1]))
 	must(t, d.Append("m", events[2]))
-	holds(t, s, "m", events)
+	checkRecord(t, s, "m", events)
 
-	refused = func(bool) error { return errors.New("operation not permitted") }
-	fails(t, d.Store.SaveDraft("m", "paper", nil), fault.ErrNotSaved)
+	inject = func(bool) error { return errors.New("operation not permitted") }
+	checkError(t, d.Store.SaveDraft("m", "paper", nil), fault.ErrNotSaved)
 	must(t, d.Close())
-	fails(t, d.SaveDraft("m", "paper", nil), fault.ErrClosed) // what was closed on purpose is not opened again
+	checkError(t, d.SaveDraft("m", "paper", nil), fault.ErrClosed) // a closed store is not reopened
 }

@@ -59,21 +59,21 @@ func Locate(db Database, drives func() []string) (string, error) {
 	}
 	folder, err := filepath.Abs(last) // older versions saved the path as it was typed
 	if err != nil {
-		return "", away(last, err)
+		return "", unavailableError(last, err)
 	}
-	id, absent := knownID(db, folder), checkLocation(db, folder)
-	if absent != nil {
-		folder = search(db.File(), folder, id, drives())
+	id, absentErr := knownLocationID(db, folder), checkLocation(db, folder)
+	if absentErr != nil {
+		folder = findMovedLocation(db.File(), folder, id, drives())
 	}
 	if folder == "" {
-		return "", absent
+		return "", absentErr
 	}
 	folder = preferEarlierPath(db, folder, id)
 	if folder == last && id != "" {
 		return folder, nil
 	}
 	if id == "" {
-		id, _ = identify(folder) // a stick that cannot be written can still be read
+		id, _ = ensureMarkerID(folder) // a read-only stick is still usable for reading
 	}
 	if id == "" && folder == last {
 		return folder, nil
@@ -101,43 +101,43 @@ func preferEarlierPath(db Database, folder, id string) string {
 func Choose(db Database, folder string) error {
 	previous, _ := db.Setting(SecondPlace) // an unreadable setting is replaced
 	s := db.File()
-	if err := elsewhere(folder, s.Path()); err != nil {
+	if err := checkSeparateFolder(folder, s.Path()); err != nil {
 		return err
 	}
-	if err := mark(folder); err != nil { // it writes a file even if the marker exists
+	if err := writeMarker(folder); err != nil { // it writes a file even if the marker exists
 		return err
 	}
-	id, err := identify(folder)
+	id, err := ensureMarkerID(folder)
 	if err != nil {
 		return err
 	}
-	if err := firstBackup(s, folder); err != nil {
+	if err := writeFirstBackup(s, folder); err != nil {
 		return err
 	}
 	if err := replaceLocation(db, string(previous), folder, id); err != nil {
 		return err
 	}
 	// Neither is needed to use the location, and both are tried again later.
-	_, _ = notePlace(s, folder), BringProgram(folder)
+	_, _ = writeLocationNote(s, folder), BringProgram(folder)
 	return nil
 }
 
 // Adopt makes folder, which another computer has marked, the second backup location.
 func Adopt(db Database, folder string) error {
 	previous, _ := db.Setting(SecondPlace) // an unreadable setting is replaced
-	id, _ := identify(folder)              // Locate tries again
+	id, _ := ensureMarkerID(folder)        // Locate tries again
 	return replaceLocation(db, string(previous), folder, id)
 }
 
-// firstBackup writes a backup of s to folder. It writes nothing if s has no meetings.
-func firstBackup(s *store.Store, folder string) (err error) {
+// writeFirstBackup writes a backup of s to folder. It writes nothing if s has no meetings.
+func writeFirstBackup(s *store.Store, folder string) (err error) {
 	if ids, err := s.IDs(); err != nil || len(ids) == 0 {
 		return err
 	}
 	if err := s.Identify(); err != nil {
 		return err
 	}
-	path, err := makeBeside(s, Placing, time.Now(), kept)
+	path, err := backUpLocally(s, Placing, time.Now(), backupsPerReason)
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func firstBackup(s *store.Store, folder string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, from.Close()) }()
-	_, err = makeInto(s, from, folder, Placing, time.Now(), kept)
+	_, err = backUpToSecondLocation(s, from, folder, Placing, time.Now(), backupsPerReason)
 	return err
 }
 
@@ -188,9 +188,9 @@ func readLocation(db Database) location {
 	return known
 }
 
-// knownID returns the ID of the location that was last at folder, or "" if an
-// older version chose that location.
-func knownID(db Database, folder string) string {
+// knownLocationID returns the ID of the location that was last at folder, or ""
+// if an older version chose that location.
+func knownLocationID(db Database, folder string) string {
 	if known := readLocation(db); slices.Contains(known.Paths, folder) {
 		return known.ID
 	}
@@ -201,10 +201,14 @@ func knownID(db Database, folder string) string {
 func checkLocation(db Database, folder string) error {
 	found, err := markerID(folder)
 	if err != nil {
-		return away(folder, err)
+		return unavailableError(folder, err)
 	}
-	want := knownID(db, folder)
-	if want != "" && found != want || want == "" && belongsToAnother(db.File(), folder) {
+	want := knownLocationID(db, folder)
+	swapped := found != want
+	if want == "" {
+		swapped = belongsToAnother(db.File(), folder)
+	}
+	if swapped {
 		return &fault.Error{Kind: fault.ErrAway, Path: folder, Cause: errors.New("another stick has its path")}
 	}
 	return nil
@@ -213,31 +217,31 @@ func checkLocation(db Database, folder string) error {
 // belongsToAnother reports whether a location without a known ID has been
 // swapped: s has used that path, but only other databases have backups there.
 func belongsToAnother(s *store.Store, folder string) bool {
-	if notedPlace(s.Path()).folder != folder {
+	if readLocationNote(s.Path()).folder != folder {
 		return false
 	}
 	entries, _ := os.ReadDir(folder)
 	used := slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return filepath.Ext(e.Name()) == ".db" })
-	return used && !hasBackups(aside(s, folder)) && !hasBackups(asideOf(s.Path(), folder, ""))
+	return used && !hasBackups(secondSeries(s, folder)) && !hasBackups(seriesWithIdentity(s.Path(), folder, ""))
 }
 
-func hasBackups(at series) bool {
-	all, _ := backups(at)
-	return len(all) > 0
+func hasBackups(series backupSeries) bool {
+	files, _ := listBackups(series)
+	return len(files) > 0
 }
 
-// search returns the folder on drives to which the location at last has moved,
-// or "" if there is none. If id is empty, it accepts a marked folder that is
-// the only one to hold backups of s.
-func search(s *store.Store, last, id string, drives []string) string {
+// findMovedLocation returns the folder on drives to which the location at last
+// has moved, or "" if there is none. If id is empty, it accepts a marked folder
+// that is the only one to hold backups of s.
+func findMovedLocation(s *store.Store, last, id string, drives []string) string {
 	var legacy []string
-	for _, folder := range candidates(last, drives) {
+	for _, folder := range candidatePaths(last, drives) {
 		found, err := markerID(folder)
 		switch {
 		case err != nil:
 		case id != "" && found == id:
 			return folder
-		case id == "" && s.Identity() != "" && hasBackups(aside(s, folder)):
+		case id == "" && s.Identity() != "" && hasBackups(secondSeries(s, folder)):
 			legacy = append(legacy, folder)
 		}
 	}
@@ -247,19 +251,19 @@ func search(s *store.Store, last, id string, drives []string) string {
 	return legacy[0]
 }
 
-// candidates returns the paths that folder could have on each of drives. It
+// candidatePaths returns the paths that folder could have on each of drives. It
 // tries every tail of folder, because the old mount point is not known.
-func candidates(folder string, drives []string) []string {
+func candidatePaths(folder string, drives []string) []string {
 	parts := strings.Split(folder[len(filepath.VolumeName(folder)):], string(filepath.Separator))
-	var all []string
+	var paths []string
 	for _, drive := range drives {
 		for i := range len(parts) + 1 {
-			if path := filepath.Join(drive, filepath.Join(parts[i:]...)); !slices.Contains(all, path) {
-				all = append(all, path)
+			if path := filepath.Join(drive, filepath.Join(parts[i:]...)); !slices.Contains(paths, path) {
+				paths = append(paths, path)
 			}
 		}
 	}
-	return all
+	return paths
 }
 
 // markerID returns the ID in the marker file of folder, or "" if an older version wrote the marker.
@@ -285,15 +289,15 @@ func markerID(folder string) (string, error) {
 // ID and a hung stick does not hold up another.
 var markerLocks sync.Map
 
-// identify returns the ID of a marked folder, giving it one if it has none.
-func identify(folder string) (string, error) {
+// ensureMarkerID returns the ID of a marked folder, giving it one if it has none.
+func ensureMarkerID(folder string) (string, error) {
 	value, _ := markerLocks.LoadOrStore(folder, new(sync.Mutex))
 	lock := value.(*sync.Mutex)
 	lock.Lock()
 	defer lock.Unlock()
 	id, err := markerID(folder)
 	if err != nil {
-		return "", away(folder, err)
+		return "", unavailableError(folder, err)
 	}
 	if id != "" {
 		return id, nil

@@ -20,62 +20,65 @@ import (
 	"thuky/meeting"
 )
 
-// content is what a database holds, as lists in memory.
-type content struct {
+// A databaseState is a model of a database's contents.
+type databaseState struct {
 	events map[string][]meeting.Event
-	drafts map[string]string // by meeting and key
+	drafts map[string]string // by meeting ID, a space and the key
 }
 
-func (c content) clone() content { return content{maps.Clone(c.events), maps.Clone(c.drafts)} }
+func (c databaseState) clone() databaseState {
+	return databaseState{maps.Clone(c.events), maps.Clone(c.drafts)}
+}
 
-// change is one thing that a session does, and what the database holds when it is done.
-type change struct {
+// A sessionStep is one operation, with the expected contents after it.
+type sessionStep struct {
 	do    func(*store.Store) error
-	after content
+	after databaseState
 }
 
-// session is the first hour of a meeting: events and drafts, a second meeting, growth of the file, a meeting that
-// is removed, automatic backups. Its content is the same at each call.
-func session() []change {
+// sessionSteps returns the operations of a meeting's first hour: events,
+// drafts, a second meeting, growth of the file, a deletion and automatic
+// backups. The result is deterministic.
+func sessionSteps() []sessionStep {
 	random := rand.New(rand.NewPCG(20201218, 5))
-	now := content{map[string][]meeting.Event{}, map[string]string{}}
-	var all []change
-	then := func(do func(*store.Store) error) { all = append(all, change{do, now.clone()}) }
+	state := databaseState{map[string][]meeting.Event{}, map[string]string{}}
+	var steps []sessionStep
+	addStep := func(do func(*store.Store) error) { steps = append(steps, sessionStep{do, state.clone()}) }
 	last := func(id string) (e meeting.Event) {
-		if n := len(now.events[id]); n > 0 {
-			e = now.events[id][n-1]
+		if n := len(state.events[id]); n > 0 {
+			e = state.events[id][n-1]
 		}
 		return e
 	}
 	event := func(id string) {
-		e := chain(last(id), 1, id)[0]
-		now.events[id] = append(slices.Clip(now.events[id]), e)
-		then(func(s *store.Store) error { return s.Append(id, e) })
+		e := makeChain(last(id), 1, id)[0]
+		state.events[id] = append(slices.Clip(state.events[id]), e)
+		addStep(func(s *store.Store) error { return s.Append(id, e) })
 	}
 	draft := func(id, key string, size int) {
-		value := fmt.Sprint(len(all), strings.Repeat("×", size))
-		now.drafts[id+" "+key] = value
-		then(func(s *store.Store) error { return s.SaveDraft(id, key, []byte(value)) })
+		value := fmt.Sprint(len(steps), strings.Repeat("×", size))
+		state.drafts[id+" "+key] = value
+		addStep(func(s *store.Store) error { return s.SaveDraft(id, key, []byte(value)) })
 	}
-	bring := func(id string, events ...meeting.Event) {
-		now.events[id] = append(slices.Clip(now.events[id]), events...)
-		record := now.events[id]
-		then(func(s *store.Store) error { return s.Import(id, record) })
+	importEvents := func(id string, events ...meeting.Event) {
+		state.events[id] = append(slices.Clip(state.events[id]), events...)
+		record := state.events[id]
+		addStep(func(s *store.Store) error { return s.Import(id, record) })
 	}
 	for i := range 110 {
 		switch {
 		case i == 20:
-			bring("old", chain(meeting.Event{}, 40, "old")...)
+			importEvents("old", makeChain(meeting.Event{}, 40, "old")...)
 		case i == 21, i == 80:
-			draft("old", "long", 600_000) // more than a megabyte: the file grows
+			draft("old", "long", 600_000) // over a megabyte, so the file grows
 		case i == 45:
-			bring("m", chain(last("m"), 3, "m")...)
+			importEvents("m", makeChain(last("m"), 3, "m")...)
 		case i == 60:
-			delete(now.events, "old")
-			delete(now.drafts, "old long")
-			then(func(s *store.Store) error { return s.Delete("old") })
+			delete(state.events, "old")
+			delete(state.drafts, "old long")
+			addStep(func(s *store.Store) error { return s.Delete("old") })
 		case i%35 == 5:
-			then(func(s *store.Store) error { _, err := makeBeside(s, "declared", morning, 9); return err })
+			addStep(func(s *store.Store) error { _, err := backUpLocally(s, "declared", morning, 9); return err })
 		case random.IntN(3) == 0:
 			draft("m", "paper", random.IntN(40))
 		case random.IntN(9) == 0:
@@ -86,19 +89,19 @@ func session() []change {
 			event("m")
 		}
 	}
-	return all
+	return steps
 }
 
-func init() { children["session"] = holdSession }
+func init() { children["session"] = runSession }
 
-// holdSession makes all changes of the session, and prints a line after each.
-func holdSession(args []string) (err error) {
+// runSession performs all session steps, and prints a line after each.
+func runSession(args []string) (err error) {
 	s, err := store.Open(args[0])
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	for i, c := range session() {
+	for i, c := range sessionSteps() {
 		if err := c.do(s); err != nil {
 			return err
 		}
@@ -114,31 +117,32 @@ func holdSession(args []string) (err error) {
 	return nil
 }
 
-var record struct {
+var sessionTrace struct {
 	sync.Once
 	calls []powercut.Call
 	root  string
 }
 
-// recorded gives the calls of the session, and the folder that they are about.
-func recorded(t *testing.T) (calls []powercut.Call, root string) {
+// cachedSessionTrace returns the system calls of the session and the folder
+// that they affect. It traces the session only once.
+func cachedSessionTrace(t *testing.T) (calls []powercut.Call, root string) {
 	t.Helper()
-	record.Do(func() { record.calls, record.root = traced(t) })
-	if record.calls == nil {
-		t.Skip("there is no record: another test says why")
+	sessionTrace.Do(func() { sessionTrace.calls, sessionTrace.root = traceSession(t) })
+	if sessionTrace.calls == nil {
+		t.Skip("there is no trace; another test reports why")
 	}
-	return record.calls, record.root
+	return sessionTrace.calls, sessionTrace.root
 }
 
-// traced runs the session under strace.
-func traced(t *testing.T) (calls []powercut.Call, root string) {
+// traceSession runs the session under strace.
+func traceSession(t *testing.T) (calls []powercut.Call, root string) {
 	t.Helper()
 	root = filepath.Join(t.TempDir(), "disk")
 	must(t, os.Mkdir(root, 0o700))
 	self, err := os.Executable()
 	must(t, err)
 	trace := filepath.Join(t.TempDir(), "trace")
-	line, err := powercut.Command(trace, self, filepath.Join(root, "data", "thuky.db"))
+	line, err := powercut.StraceCommand(trace, self, filepath.Join(root, "data", "thuky.db"))
 	if err != nil {
 		t.Skip(err)
 	}
@@ -150,53 +154,55 @@ func traced(t *testing.T) (calls []powercut.Call, root string) {
 	f, err := os.Open(trace)
 	must(t, err)
 	defer func() { must(t, f.Close()) }()
-	calls, err = powercut.Parse(f)
+	calls, err = powercut.ParseTrace(f)
 	must(t, err)
 	return calls, root
 }
 
-// The power fails at any moment of a session, and any part of what was not synced is lost: whole writes, sectors of
-// them, parts of sectors, new sizes, names. What was done is there, the change under way is there as a whole or not at
-// all, and the meeting goes on.
-func TestEveryStateThatAPowerCutLeavesIsSound(t *testing.T) {
+// The power fails at any moment of a session, and any part of the unsynced
+// changes is lost: whole writes, sectors, parts of sectors, resizes or names.
+// Completed steps must survive, the current step must be atomic, and the
+// database must remain writable.
+func TestPowerCut_LeavesValidDatabase(t *testing.T) {
 	t.Parallel()
-	calls, root := recorded(t)
+	calls, root := cachedSessionTrace(t)
 	disk, done := powercut.NewDisk(root), 0
-	changes := session()
+	changes := sessionSteps()
 	const seed = 20201218
 	random := rand.New(rand.NewPCG(seed, 6))
 	states, subsets, torn, began := 0, 0, 0, time.Now()
-	check := func(keep powercut.Keep, mayTear bool, what string) {
+	check := func(keep powercut.KeepFunc, mayTear bool, what string) {
 		t.Helper()
 		states++
-		if err := sound(disk.Cut(keep), changes, done, mayTear); err != nil {
+		if err := checkAfterPowerCut(disk.FilesAfterCut(keep), changes, done, mayTear); err != nil {
 			t.Fatalf("%s (seed %d), with %d changes done: %v", what, seed, done, err)
 		}
 	}
 	next := 0
 	for i, call := range calls {
 		must(t, disk.Apply(call))
-		if said, ok := call.Prints(); ok {
-			done += strings.Count(said, "done\n")
+		if output, ok := call.Stdout(); ok {
+			done += strings.Count(output, "done\n")
 		}
 		n := disk.Pending()
 		if n == 0 {
 			continue
 		}
-		if n <= 6 && done%times(61, 3) == 1 { // all there are
+		if n <= 6 && done%iterations(61, 3) == 1 { // try every subset
 			for bits := range uint64(1) << n {
-				check(powercut.Subset(bits), false, fmt.Sprintf("call %d, writes %b of %d", i, bits, n))
+				check(powercut.KeepSubset(bits), false, fmt.Sprintf("call %d, writes %b of %d", i, bits, n))
 				subsets++
 			}
 		}
-		if next--; next < 0 {
-			next = times(16, 0)
-			for range times(1, 8) {
+		next--
+		if next < 0 {
+			next = iterations(16, 0)
+			for range iterations(1, 8) {
 				mayTear := random.IntN(3) == 0
 				if mayTear {
 					torn++
 				}
-				check(powercut.Random(random, mayTear), mayTear, fmt.Sprintf("call %d", i))
+				check(powercut.KeepRandom(random, mayTear), mayTear, fmt.Sprintf("call %d", i))
 			}
 		}
 	}
@@ -207,11 +213,12 @@ func TestEveryStateThatAPowerCutLeavesIsSound(t *testing.T) {
 		torn, time.Since(began).Round(time.Millisecond))
 }
 
-// Without the syncs it would find what they are for.
-func TestThePowerCutsWouldFindAMissingSync(t *testing.T) {
+// This tests the simulation itself: with the syncs removed from the trace, it
+// must find data loss.
+func TestPowerCut_DetectsMissingSync(t *testing.T) {
 	t.Parallel()
-	calls, root := recorded(t)
-	changes := session()
+	calls, root := cachedSessionTrace(t)
+	changes := sessionSteps()
 	for _, missing := range []string{"fdatasync", "fsync"} {
 		disk, done := powercut.NewDisk(root), 0
 		random := rand.New(rand.NewPCG(20201218, 7))
@@ -220,25 +227,26 @@ func TestThePowerCutsWouldFindAMissingSync(t *testing.T) {
 			if call.Name != missing {
 				must(t, disk.Apply(call))
 			}
-			if said, ok := call.Prints(); ok && found == nil && done < 40 {
-				done += strings.Count(said, "done\n")
-				found = sound(disk.Cut(powercut.Random(random, false)), changes, done, false)
+			if output, ok := call.Stdout(); ok && found == nil && done < 40 {
+				done += strings.Count(output, "done\n")
+				found = checkAfterPowerCut(disk.FilesAfterCut(powercut.KeepRandom(random, false)), changes, done, false)
 			}
 		}
 		if found == nil {
-			t.Errorf("nothing was found without %s", missing)
+			t.Errorf("no data loss was found without %s", missing)
 		}
 	}
 }
 
-// sound checks the files that a power cut has left after so many changes.
-func sound(left map[string][]byte, changes []change, done int, torn bool) (err error) {
+// checkAfterPowerCut checks the files that a power cut left after done steps.
+// torn allows warnings about a lost meta page.
+func checkAfterPowerCut(files map[string][]byte, steps []sessionStep, done int, torn bool) (err error) {
 	folder, err := os.MkdirTemp("", "thuky-cut-*")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	if err := powercut.Write(folder, left); err != nil {
+	if err := powercut.WriteFiles(folder, files); err != nil {
 		return err
 	}
 	path := filepath.Join(folder, "data", "thuky.db")
@@ -251,27 +259,28 @@ func sound(left map[string][]byte, changes []change, done int, torn bool) (err e
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 	for _, w := range s.Warnings() {
-		if !torn || !errors.Is(w, fault.ErrMetaLost) && !errors.Is(w, fault.ErrEventRestored) {
+		aboutMetaPage := errors.Is(w, fault.ErrMetaLost) || errors.Is(w, fault.ErrEventRestored)
+		if !torn || !aboutMetaPage {
 			return w
 		}
 	}
-	before := content{}
+	before := databaseState{}
 	if done > 0 {
-		before = changes[done-1].after
+		before = steps[done-1].after
 	}
-	if err := equal(s, before); err != nil {
-		if done == len(changes) {
+	if err := checkContents(s, before); err != nil {
+		if done == len(steps) {
 			return err
 		}
-		if nextErr := equal(s, changes[done].after); nextErr != nil {
+		if nextErr := checkContents(s, steps[done].after); nextErr != nil {
 			return fmt.Errorf("neither before (%w) nor after (%w)", err, nextErr)
 		}
 	}
-	return errors.Join(goesOn(s), backedUp(path, changes, done))
+	return errors.Join(checkWritable(s), checkBackupsSurvive(path, steps, done))
 }
 
-// equal compares what a store holds.
-func equal(s *store.Store, want content) error {
+// checkContents returns an error unless s has the contents want.
+func checkContents(s *store.Store, want databaseState) error {
 	ids, err := s.IDs()
 	if err != nil {
 		return err
@@ -297,29 +306,30 @@ func equal(s *store.Store, want content) error {
 	return nil
 }
 
-// goesOn appends to every meeting, and keeps a draft.
-func goesOn(s *store.Store) error {
+// checkWritable appends an event to every meeting and saves a draft.
+func checkWritable(s *store.Store) error {
 	ids, err := s.IDs()
 	for _, id := range append(ids, "new") {
 		head, headErr := s.Head(id)
-		err = errors.Join(err, headErr, s.Append(id, chain(head, 1, "after")[0]))
+		err = errors.Join(err, headErr, s.Append(id, makeChain(head, 1, "after")[0]))
 	}
 	return errors.Join(err, s.SaveDraft("m", "paper", []byte("after")))
 }
 
-// backedUp checks that the newest good backup is one that was made, and that every other is good too.
-func backedUp(path string, changes []change, done int) error {
+// checkBackupsSurvive checks that every backup is valid, and that none from the
+// first done steps is missing.
+func checkBackupsSurvive(path string, steps []sessionStep, done int) error {
 	names, err := filepath.Glob(filepath.Join(Folder(path), "thuky-*.db"))
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
-		if err := checkFile(name, store.Any); err != nil {
+		if err := checkBackup(name, store.Any); err != nil {
 			return err
 		}
 	}
 	made := 0
-	for i := range changes[:done] {
+	for i := range steps[:done] {
 		if i%35 == 5 {
 			made++
 		}

@@ -15,33 +15,35 @@ import (
 	"thuky/meeting/lang"
 )
 
-// RescueError is a damaged database, with what there is to go on from. It wraps the damage.
+// A RescueError wraps an error about a damaged database, and lists the files
+// from which the user can recover.
 type RescueError struct {
-	Err      error            // the damage: an *Error
-	Backup   string           // the newest automatic backup that holds; empty where there is none
-	Archives []RescuedArchive // of what could be read, beside the database
+	Err      error            // the damage, usually a *fault.Error
+	Backup   string           // path of the newest valid automatic backup, or ""
+	Archives []RescuedArchive // the salvaged records, written next to the database
 }
 
-// RescuedArchive is an archive of what could be read of one meeting.
+// A RescuedArchive describes the archive of the salvaged events of one meeting.
 type RescuedArchive struct {
 	Path   string
 	Events int
-	Gaps   *archive.Gaps // nil where nothing is missing
+	Gaps   *archive.Gaps // nil if no event is missing
 }
 
 func (e *RescueError) Error() string { return e.Err.Error() }
 
-// Unwrap gives the damage.
+// Unwrap returns the error that describes the damage.
 func (e *RescueError) Unwrap() error { return e.Err }
 
-// mostNamed is how many archives a sentence names.
-const mostNamed = 3
+// maxArchivesInMessage is the number of archives that a message names.
+const maxArchivesInMessage = 3
 
-// Sentence says it for a person: what is damaged, which backup holds, and where what could be read was written.
+// Sentence returns the message for the user. It says what is damaged, which
+// backup is valid and where the salvaged events were written.
 func (e *RescueError) Sentence() lang.Text {
 	where := lang.Text{"tệp", "the file"}
-	if known, ok := errors.AsType[*fault.Error](e.Err); ok {
-		where = known.Where()
+	if faultErr, ok := errors.AsType[*fault.Error](e.Err); ok {
+		where = faultErr.Where()
 	}
 	backup := lang.Text{"không có bản sao lưu tự động nào còn dùng được", "no automatic backup holds"}
 	if e.Backup != "" {
@@ -50,87 +52,97 @@ func (e *RescueError) Sentence() lang.Text {
 			"keep the damaged file under another name and copy the newest good backup %s to its place",
 		}.With(fault.OneLine(e.Backup))
 	}
-	return lang.Text{"%s bị hỏng: %s; %s.", "%s is damaged: %s; %s."}.With(where, backup, e.written())
+	return lang.Text{"%s bị hỏng: %s; %s.", "%s is damaged: %s; %s."}.With(where, backup, e.describeArchives())
 }
 
-// written says where what could be read was written, and how to take it in.
-func (e *RescueError) written() lang.Text {
+// describeArchives returns the part of the message that lists the archives and
+// says how to restore them.
+func (e *RescueError) describeArchives() lang.Text {
 	if len(e.Archives) == 0 {
 		return lang.Text{"không ghi riêng được gì từ tệp ấy", "nothing of it could be written elsewhere"}
 	}
-	take := lang.Text{
+	advice := lang.Text{
 		"đưa vào tệp mới bằng “thuky --db MỚI.db restore”", "bring it into a new file with “thuky --db NEW.db restore”",
 	}
 	var named []lang.Text
 	for i, a := range e.Archives {
-		if i == mostNamed {
+		if i == maxArchivesInMessage {
 			named = append(named, lang.Text{"%d tệp khác cùng chỗ", "%d more beside them"}.With(len(e.Archives)-i))
 			break
 		}
-		what := lang.Text{"đủ", "all of them"}
+		completeness := lang.Text{"đủ", "all of them"}
 		if a.Gaps != nil {
-			what = a.Gaps.Words()
-			take = lang.Text{
+			completeness = a.Gaps.Words()
+			advice = lang.Text{
 				"“thuky --db MỚI.db restore” đưa vào tệp mới đến chỗ thiếu đầu tiên",
 				"“thuky --db NEW.db restore” takes it into a new file up to the first gap",
 			}
 		}
-		named = append(named,
-			lang.Text{"%s (%d bản ghi, %s)", "%s (%d event(s), %s)"}.With(fault.OneLine(a.Path), a.Events, what))
+		entry := lang.Text{"%s (%d bản ghi, %s)", "%s (%d event(s), %s)"}
+		named = append(named, entry.With(fault.OneLine(a.Path), a.Events, completeness))
 	}
-	return lang.Text{"phần đọc được đã ghi vào %s, %s", "what could be read was written to %s, %s"}.With(lang.Join(named,
-		", "),
-		take)
+	list := lang.Join(named, ", ")
+	return lang.Text{"phần đọc được đã ghi vào %s, %s", "what could be read was written to %s, %s"}.With(list, advice)
 }
 
-// Rescue adds to the news that a database is damaged what there is to go on from, and leaves every other error as it
-// is. It finds the newest good automatic backup and writes what Salvage reads into archives beside the database, for
-// this user only; no file is replaced, and what an earlier rescue wrote is not written again. What cannot be
-// written, or read because a program holds the database, is left out. The database itself stays as it is.
+// Rescue turns an error about a damaged database into a *RescueError, and
+// returns any other error unchanged. It finds the newest valid automatic
+// backup, and writes the records from store.Salvage to archives (mode 0600)
+// next to the database.
 //
-// A file that has lost both its head pages does not look like a database any more: it is taken for a damaged one
-// where events are found in it, or backups of it.
+// Rescue never changes the database, replaces a file or duplicates an earlier
+// rescue. It skips archives that it cannot write, and salvages nothing while a
+// program has the database open.
+//
+// A file that has lost both meta pages no longer looks like a database. Rescue
+// treats it as damaged if it contains events or has backups.
 func Rescue(err error) error {
-	known, ok := errors.AsType[*fault.Error](err)
-	if !ok || known.Path == "" || known.Line != 0 || !errors.Is(known.Kind, fault.ErrDamaged) && !errors.Is(known.Kind, fault.ErrNotDatabase) {
+	faultErr, ok := errors.AsType[*fault.Error](err)
+	if !ok || faultErr.Path == "" || faultErr.Line != 0 { // an error with a line is about an archive
 		return err
 	}
-	// What cannot be read is left out: the damage itself has been told.
-	found, _ := store.Salvage(known.Path)
-	if errors.Is(known.Kind, fault.ErrNotDatabase) {
-		if _, none := Newest(known.Path, store.Any); len(found) == 0 && none != nil {
+	if !errors.Is(faultErr.Kind, fault.ErrDamaged) && !errors.Is(faultErr.Kind, fault.ErrNotDatabase) {
+		return err
+	}
+	// If salvage fails too, err already reports the damage.
+	salvaged, _ := store.Salvage(faultErr.Path)
+	if errors.Is(faultErr.Kind, fault.ErrNotDatabase) {
+		if _, backupErr := Newest(faultErr.Path, store.Any); len(salvaged) == 0 && backupErr != nil {
 			return err
 		}
-		err = fault.Damaged(known.Path, "%w", err)
+		err = fault.Damaged(faultErr.Path, "%w", err)
 	}
-	return rescued(err, known.Path, found)
+	return rescueRecords(err, faultErr.Path, salvaged)
 }
 
-// rescued is Rescue for what has been salvaged.
-func rescued(err error, path string, found []archive.Archive) error {
+// rescueRecords writes the salvaged records to archives next to the database at
+// path, and returns a *RescueError that wraps err.
+func rescueRecords(err error, path string, salvaged []archive.Archive) error {
 	r := &RescueError{Err: err}
 	if backup, backupErr := Newest(path, store.Any); backupErr == nil {
 		r.Backup = backup
 	}
-	for _, s := range found {
-		if at, writeErr := archiveRescued(filepath.Dir(path), s); writeErr == nil {
-			r.Archives = append(r.Archives, RescuedArchive{at, len(s.Events), s.Gaps})
+	for _, s := range salvaged {
+		if archivePath, writeErr := writeRescueArchive(filepath.Dir(path), s); writeErr == nil {
+			r.Archives = append(r.Archives, RescuedArchive{archivePath, len(s.Events), s.Gaps})
 		}
 	}
 	return r
 }
 
-// mostRescues is how many different archives of one meeting are written into a folder.
-const mostRescues = 99
+// maxRescuesPerMeeting limits the number of rescue archives of one meeting in a
+// folder.
+const maxRescuesPerMeeting = 99
 
-// archiveRescued writes an archive under a name that is free, unless it stands there already.
-func archiveRescued(folder string, s archive.Archive) (path string, err error) {
-	for n := 1; n <= mostRescues; n++ {
+// writeRescueArchive writes s to folder under the first free name, and returns
+// the path. If an identical archive is already there, it returns that one.
+func writeRescueArchive(folder string, s archive.Archive) (path string, err error) {
+	for n := 1; n <= maxRescuesPerMeeting; n++ {
 		path = filepath.Join(folder, s.ID+"-cuu-duoc.jsonl")
 		if n > 1 {
 			path = filepath.Join(folder, fmt.Sprintf("%s-cuu-duoc-%d.jsonl", s.ID, n))
 		}
-		if holdsRecord(path, s) {
+		if isSameArchive(path, s) {
 			return path, nil
 		}
 		err = disk.Write(path, s.File, disk.Link)
@@ -141,46 +153,53 @@ func archiveRescued(folder string, s archive.Archive) (path string, err error) {
 	return "", err
 }
 
-// holdsRecord reports whether the archive at path is of these events and no others.
-func holdsRecord(path string, s archive.Archive) bool {
-	there, err := archive.ReadFile(path)
-	return err == nil && !there.Old && there.ID == s.ID && (there.Gaps == nil) == (s.Gaps == nil) &&
-		slices.EqualFunc(there.Events, s.Events, func(a, b meeting.Event) bool { return a.Hash == b.Hash })
+// isSameArchive reports whether the archive at path has exactly the ID and
+// events of s.
+func isSameArchive(path string, s archive.Archive) bool {
+	existing, err := archive.ReadFile(path)
+	if err != nil || existing.Old || existing.ID != s.ID {
+		return false
+	}
+	return (existing.Gaps == nil) == (s.Gaps == nil) &&
+		slices.EqualFunc(existing.Events, s.Events, func(a, b meeting.Event) bool { return a.Hash == b.Hash })
 }
 
-// rescue is Rescue for damage that is found while the store is open. A second time it says the same again.
+// rescue is like Rescue, for damage found while the store is open. It salvages
+// once for each meeting, and then returns the same error again.
 func (k *Keeper) rescue(err error) error {
-	known, ok := errors.AsType[*fault.Error](err)
-	if !ok || !errors.Is(known.Kind, fault.ErrDamaged) {
+	faultErr, ok := errors.AsType[*fault.Error](err)
+	if !ok || !errors.Is(faultErr.Kind, fault.ErrDamaged) {
 		return err
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.rescues[known.Meeting] == nil {
-		found, _ := k.Salvage() // what cannot be read is left out
-		k.rescues[known.Meeting] = rescued(err, k.Path(), found)
+	if k.rescues[faultErr.Meeting] == nil {
+		salvaged, _ := k.Salvage() // err already reports the damage
+		k.rescues[faultErr.Meeting] = rescueRecords(err, k.Path(), salvaged)
 	}
-	return k.rescues[known.Meeting]
+	return k.rescues[faultErr.Meeting]
 }
 
-// rescueUnjoined writes every meeting of which the backup at path does not hold what was saved into an archive beside the
-// database, as it stands, and names them in a *RescueError about its overwriting.
-func (k *Keeper) rescueUnjoined(path string) error {
-	var unjoined []archive.Archive
-	err := checkFile(path, func(made *store.Store) error {
-		for _, end := range k.Saved() {
-			if _, rest, err := made.Lacks(end); err == nil && len(rest) == 0 {
+// rescueUnbackedEvents is called after the database file was overwritten. It
+// finds the meetings whose recently saved events are not in the backup at path,
+// writes those events to archives, and returns a *RescueError that lists them.
+// It returns nil if the backup is complete.
+func (k *Keeper) rescueUnbackedEvents(path string) error {
+	var unbacked []archive.Archive
+	err := checkBackup(path, func(backup *store.Store) error {
+		for _, tail := range k.Saved() {
+			if _, rest, err := backup.Lacks(tail); err == nil && len(rest) == 0 {
 				continue
 			}
-			if gaps := archive.GapsIn(end.Events, end.Events[len(end.Events)-1].Seq); len(gaps.Missing) > 0 {
-				end.Gaps = gaps
+			if gaps := archive.GapsIn(tail.Events, tail.Events[len(tail.Events)-1].Seq); len(gaps.Missing) > 0 {
+				tail.Gaps = gaps
 			}
-			unjoined = append(unjoined, end)
+			unbacked = append(unbacked, tail)
 		}
 		return nil
 	})
-	if err != nil || len(unjoined) == 0 {
+	if err != nil || len(unbacked) == 0 {
 		return err
 	}
-	return rescued(&fault.Error{Kind: fault.ErrMoved, Path: k.Path()}, k.Path(), unjoined)
+	return rescueRecords(&fault.Error{Kind: fault.ErrMoved, Path: k.Path()}, k.Path(), unbacked)
 }

@@ -19,60 +19,70 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// kept is how many automatic backups are kept for each reason.
-const kept = 20
+// backupsPerReason is the number of automatic backups retained for each reason.
+const backupsPerReason = 20
 
-// Folder is where makeBeside keeps the backups of the database at path.
+// Folder returns the folder for the automatic backups of the database at path.
 func Folder(path string) string { return filepath.Join(filepath.Dir(path), "backups") }
 
-// makeBeside backs the database up into Folder and deletes the oldest of the same reason beyond keep; those
-// made for other reasons stay. The reason is a plain word ("opening", "declared", "closing"); now is only written
-// into the name, and a clock set back deletes nothing: the names are numbered. Where the newest backup already
-// holds exactly this, none is made and its path returned; at a declared result, at the adjournment and before a deletion one
-// is made all the same, since the other would go with those of its own reason.
-func makeBeside(s *store.Store, reason string, now time.Time, keep int) (path string, err error) {
-	at := beside(s.Path())
-	if err := makeFolder(at.folder); err != nil {
-		return "", fault.Saving(at.folder, err)
+// backUpLocally writes a backup of s to Folder and returns its path. See
+// writeAndRotate for the details.
+func backUpLocally(s *store.Store, reason string, now time.Time, keep int) (path string, err error) {
+	series := localSeries(s.Path())
+	if err := makeBackupFolder(series.folder); err != nil {
+		return "", fault.Saving(series.folder, err)
 	}
-	return backUp(s, at, reason, now, keep)
+	return writeAndRotate(s, series, reason, now, keep)
 }
 
-// lasting are the reasons whose backups openings and closings must not drive out.
-var lasting = map[string]bool{"declared": true, "adjourned": true, "differing": true, deleting: true}
+// milestoneReasons are the reasons that get their own backup even if it
+// duplicates one made for another reason. That other backup could be rotated
+// out by routine opening and closing.
+var milestoneReasons = map[string]bool{"declared": true, "adjourned": true, "differing": true, reasonDeleting: true}
 
-func backUp(from store.Source, at series, reason string, now time.Time, keep int) (path string, err error) {
-	if !plainReason().MatchString(reason) {
+// writeAndRotate adds a backup of from to series and returns its path. It then
+// deletes the oldest backups with the same reason, leaving keep of them. If the
+// previous backup is identical, it returns that one instead, except as
+// milestoneReasons describes.
+//
+// The reason is a lower-case word such as "opening". The time now only appears
+// in the file name. Backups are ordered by number, so setting the clock back
+// deletes nothing.
+func writeAndRotate(
+	from store.Source, series backupSeries, reason string, now time.Time, keep int,
+) (path string, err error) {
+	if !reasonPattern().MatchString(reason) {
 		return "", fmt.Errorf("data: %q is no reason for a backup: lower-case letters only", reason)
 	}
-	all, err := backups(at)
+	existing, err := listBackups(series)
 	if err != nil {
 		return "", err
 	}
-	made := backup{number: 1, reason: reason}
-	if n := len(all); n > 0 {
-		made.number = all[n-1].number + 1
+	made := backupFile{number: 1, reason: reason}
+	if n := len(existing); n > 0 {
+		made.number = existing[n-1].number + 1
 	}
-	name := fmt.Sprintf("%s%06d-%s-%s.db", at.prefix, made.number, now.Format("20060102T150405"), reason)
-	made.path = filepath.Join(at.folder, name)
+	name := fmt.Sprintf("%s%06d-%s-%s.db", series.prefix, made.number, now.Format("20060102T150405"), reason)
+	made.path = filepath.Join(series.folder, name)
 	if err := store.BackupFile(from, made.path); err != nil {
 		return "", err
 	}
-	if n := len(all); n > 0 && (!lasting[reason] || all[n-1].reason == reason) {
-		if same, err := sameBytes(all[n-1].path, made.path); err != nil || same {
+	if n := len(existing); n > 0 && (!milestoneReasons[reason] || existing[n-1].reason == reason) {
+		if same, err := sameBytes(existing[n-1].path, made.path); err != nil || same {
 			if err == nil {
-				return all[n-1].path, disk.Remove(made.path)
+				return existing[n-1].path, disk.Remove(made.path)
 			}
-			// An old backup that cannot be read is no reason to give up the new one.
+			// The old backup is unreadable, so keep the new one.
 			return made.path, nil
 		}
 	}
-	return made.path, discard(append(all, made), reason, keep)
+	return made.path, pruneBackups(append(existing, made), reason, keep)
 }
 
-// makeFolder makes the last part of folder where it is missing, durably: a power cut must not take the backups
-// away with their folder.
-func makeFolder(folder string) error {
+// makeBackupFolder creates folder, but not its parents, if it is missing. It
+// syncs the parent, so that a power cut cannot lose the folder with its
+// backups.
+func makeBackupFolder(folder string) error {
 	err := os.Mkdir(folder, 0o700)
 	if errors.Is(err, fs.ErrExist) {
 		return nil
@@ -83,13 +93,15 @@ func makeFolder(folder string) error {
 	return disk.SyncFolder(filepath.Dir(folder))
 }
 
-// Newest finds the newest automatic backup of the database at path whose every event holds, and which fits, in Folder and in the
-// second place. fs.ErrNotExist means that there is none.
-func Newest(path string, fits func(*store.Store) error) (string, error) {
-	var newest backup
-	for _, at := range []series{beside(path), notedPlace(path)} {
-		// The numbers of two folders have nothing to do with one another: the time decides.
-		if b, ok := newestIn(at, fits); ok && b.made > newest.made {
+// Newest returns the path of the newest automatic backup of the database at
+// path whose records are all readable and for which accept returns nil. It
+// searches [Folder] and the second backup location. The error wraps
+// fs.ErrNotExist if there is none.
+func Newest(path string, accept func(*store.Store) error) (string, error) {
+	var newest backupFile
+	for _, series := range []backupSeries{localSeries(path), readLocationNote(path)} {
+		// The two folders are numbered independently, so compare times.
+		if b, ok := newestInSeries(series, accept); ok && b.timestamp > newest.timestamp {
 			newest = b
 		}
 	}
@@ -99,25 +111,27 @@ func Newest(path string, fits func(*store.Store) error) (string, error) {
 	return newest.path, nil
 }
 
-// newestIn is Newest for one place; what cannot be read holds none.
-func newestIn(at series, fits func(*store.Store) error) (backup, bool) {
-	if at.folder == "" {
-		return backup{}, false
+// newestInSeries is like Newest for one series. An unreadable folder counts as
+// empty.
+func newestInSeries(series backupSeries, accept func(*store.Store) error) (backupFile, bool) {
+	if series.folder == "" {
+		return backupFile{}, false
 	}
-	all, err := backups(at)
+	files, err := listBackups(series)
 	if err != nil {
-		return backup{}, false
+		return backupFile{}, false
 	}
-	for _, b := range slices.Backward(all) {
-		if checkFile(b.path, fits) == nil {
+	for _, b := range slices.Backward(files) {
+		if checkBackup(b.path, accept) == nil {
 			return b, true
 		}
 	}
-	return backup{}, false
+	return backupFile{}, false
 }
 
-// checkFile checks every event of a database, and asks whether it fits.
-func checkFile(path string, fits func(*store.Store) error) (err error) {
+// checkBackup checks every record of the database at path, and then calls
+// accept on it.
+func checkBackup(path string, accept func(*store.Store) error) (err error) {
 	s, err := store.OpenReadOnly(path)
 	if err != nil {
 		return err
@@ -126,67 +140,72 @@ func checkFile(path string, fits func(*store.Store) error) (err error) {
 	if err := s.CheckRecords(); err != nil {
 		return err
 	}
-	return fits(s)
+	return accept(s)
 }
 
-type backup struct {
-	path   string
-	number int
-	made   string // "20201218T080000"
-	reason string
+// A backupFile describes an automatic backup, as parsed from its name.
+type backupFile struct {
+	path      string
+	number    int
+	timestamp string // "20201218T080000"
+	reason    string
 }
 
 var (
-	plainReason = lazy.Regexp(`^[a-z]{1,20}$`)
-	backupName  = lazy.Regexp(`^(\d{6,9})-(\d{8}T\d{6})-([a-z]+)\.db$`)
+	reasonPattern     = lazy.Regexp(`^[a-z]{1,20}$`)
+	backupNamePattern = lazy.Regexp(`^(\d{6,9})-(\d{8}T\d{6})-([a-z]+)\.db$`)
 )
 
-// series is a folder of backups, and what the names of those of one database begin with there.
-type series struct{ folder, prefix string }
+// A backupSeries locates the backups of one database by their folder and file
+// name prefix.
+type backupSeries struct{ folder, prefix string }
 
-// beside is where the backups of the database at path lie beside it.
-func beside(path string) series { return series{Folder(path), backupPrefix(path)} }
+// localSeries returns the series of backups next to the database at path.
+func localSeries(path string) backupSeries { return backupSeries{Folder(path), backupPrefix(path)} }
 
-// backupPrefix keeps the backups of several databases of one folder apart.
+// backupPrefix returns the file name prefix that distinguishes the backups of
+// several databases in one folder.
 func backupPrefix(path string) string {
 	base := filepath.Base(path)
 	return strings.TrimSuffix(base, filepath.Ext(base)) + "-"
 }
 
-// backups lists what makeBeside has made for a database, oldest first. Other files are not looked at.
-func backups(at series) ([]backup, error) {
-	names, err := os.ReadDir(at.folder)
+// listBackups returns the backups in series, oldest first. It ignores other
+// files.
+func listBackups(series backupSeries) ([]backupFile, error) {
+	names, err := os.ReadDir(series.folder)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fault.Opening(at.folder, err)
+		return nil, fault.Opening(series.folder, err)
 	}
-	var all []backup
+	var files []backupFile
 	for _, name := range names {
-		rest, ours := strings.CutPrefix(name.Name(), at.prefix)
-		parts := backupName().FindStringSubmatch(rest)
+		rest, ours := strings.CutPrefix(name.Name(), series.prefix)
+		parts := backupNamePattern().FindStringSubmatch(rest)
 		if !ours || parts == nil {
 			continue
 		}
 		number, err := strconv.Atoi(parts[1])
 		if err != nil {
-			continue // nine digits at most are a number
+			continue // cannot happen: the pattern allows at most nine digits
 		}
-		all = append(all, backup{filepath.Join(at.folder, name.Name()), number, parts[2], parts[3]})
+		files = append(files, backupFile{filepath.Join(series.folder, name.Name()), number, parts[2], parts[3]})
 	}
-	slices.SortFunc(all, func(a, b backup) int { return a.number - b.number })
-	return all, nil
+	slices.SortFunc(files, func(a, b backupFile) int { return a.number - b.number })
+	return files, nil
 }
 
-// discard deletes the oldest backups of one reason beyond keep, but never the last one, and none for a newest one that
-// does not hold: backups of a damaged database must not drive out the good ones.
-func discard(all []backup, reason string, keep int) error {
-	newest := all[len(all)-1].path
-	all = slices.DeleteFunc(all, func(b backup) bool { return b.reason != reason })
-	if len(all) <= max(keep, 1) || checkFile(newest, store.Any) != nil {
+// pruneBackups deletes the oldest backups with the given reason, leaving keep
+// of them but at least one. It deletes nothing if the newest backup is invalid,
+// so that backups of a damaged database do not displace good ones.
+func pruneBackups(files []backupFile, reason string, keep int) error {
+	newest := files[len(files)-1].path
+	files = slices.DeleteFunc(files, func(b backupFile) bool { return b.reason != reason })
+	if len(files) <= max(keep, 1) || checkBackup(newest, store.Any) != nil {
 		return nil
 	}
 	var errs []error
-	for i := range len(all) - max(keep, 1) {
-		errs = append(errs, disk.Remove(all[i].path))
+	for i := range len(files) - max(keep, 1) {
+		errs = append(errs, disk.Remove(files[i].path))
 	}
 	return errors.Join(errs...)
 }

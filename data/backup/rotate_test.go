@@ -19,10 +19,10 @@ import (
 
 var morning = time.Date(2020, 12, 18, 8, 0, 0, 0, time.FixedZone("+07", 7*3600))
 
-func TestABackupIsAWholeDatabaseOfOneMoment(t *testing.T) {
+func TestBackupFile_IsConsistentDuringWrites(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
-	events := chain(meeting.Event{}, 200, "")
+	events := makeChain(meeting.Event{}, 200, "")
 	appendAll(t, s, "m", events[:100])
 	must(t, s.SaveDraft("m", "paper", []byte("x")))
 	path := filepath.Join(t.TempDir(), "backup.db")
@@ -40,13 +40,13 @@ func TestABackupIsAWholeDatabaseOfOneMoment(t *testing.T) {
 		must(t, err)
 		got, err := b.Events("m")
 		must(t, err)
-		if len(got) < 100 || !same(got, events[:len(got)]) || len(b.Warnings()) > 0 {
+		if len(got) < 100 || !sameEvents(got, events[:len(got)]) || len(b.Warnings()) > 0 {
 			t.Fatalf("%d events, %v", len(got), b.Warnings())
 		}
 		must(t, b.Close())
 	}
 	wg.Wait()
-	if info, err := os.Stat(path); err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != 0o600 {
+	if info, err := os.Stat(path); err != nil || !isPrivateFile(info) {
 		t.Errorf("%v, %v", info.Mode(), err)
 	}
 	if names, err := os.ReadDir(filepath.Dir(path)); err != nil || len(names) != 1 {
@@ -54,11 +54,11 @@ func TestABackupIsAWholeDatabaseOfOneMoment(t *testing.T) {
 	}
 }
 
-func TestABackupReplacesOnlyLessOfItself(t *testing.T) {
+func TestBackupFile_ReplacesOnlyOlderCopy(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	s := newStore(t)
-	events := chain(meeting.Event{}, 10, "")
+	events := makeChain(meeting.Event{}, 10, "")
 	appendAll(t, s, "m", events[:5])
 	target := filepath.Join(dir, "backup.db")
 	must(t, s.BackupFile(target))
@@ -66,13 +66,13 @@ func TestABackupReplacesOnlyLessOfItself(t *testing.T) {
 	must(t, s.BackupFile(target))
 
 	other := newStore(t)
-	appendAll(t, other, "m", chain(meeting.Event{}, 3, "other"))
+	appendAll(t, other, "m", makeChain(meeting.Event{}, 3, "other"))
 	ahead := newStore(t)
 	appendAll(t, ahead, "m", events)
 	word := filepath.Join(dir, "Biên bản.docx")
-	write(t, word, []byte("minutes"))
+	writeFile(t, word, []byte("minutes"))
 	link := filepath.Join(dir, "link.db")
-	if runtime.GOOS == "windows" { // where a symbolic link takes a right of its own
+	if runtime.GOOS == "windows" { // symbolic links need a special privilege
 		must(t, os.Link(s.Path(), link))
 	} else {
 		must(t, os.Symlink(s.Path(), link))
@@ -99,16 +99,16 @@ func TestABackupReplacesOnlyLessOfItself(t *testing.T) {
 		}
 	}
 	must(t, ahead.Close())
-	fails(t, s.BackupFile(ahead.Path()), fault.ErrConflict)
+	checkError(t, s.BackupFile(ahead.Path()), fault.ErrConflict)
 }
 
-func TestAutomaticBackupsRotate(t *testing.T) {
+func TestBackUpLocally_RotatesByNumber(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
-	events := chain(meeting.Event{}, 12, "")
+	events := makeChain(meeting.Event{}, 12, "")
 	auto := func(reason string, now time.Time) string {
 		t.Helper()
-		path, err := makeBeside(s, reason, now, 3)
+		path, err := backUpLocally(s, reason, now, 3)
 		must(t, err)
 		return path
 	}
@@ -116,11 +116,12 @@ func TestAutomaticBackupsRotate(t *testing.T) {
 	if again := auto("closing", morning); again != first {
 		t.Errorf("nothing had changed, and %s was made", again)
 	}
-	if want := "thuky-000001-20201218T080000-opening.db"; filepath.Base(first) != want || filepath.Dir(first) != Folder(s.Path()) {
+	want := "thuky-000001-20201218T080000-opening.db"
+	if filepath.Base(first) != want || filepath.Dir(first) != Folder(s.Path()) {
 		t.Errorf("%s, want %s", first, want)
 	}
 	stranger := filepath.Join(Folder(s.Path()), "thuky-notes.txt")
-	write(t, stranger, []byte("mine"))
+	writeFile(t, stranger, []byte("mine"))
 	var last string
 	for i, e := range events {
 		must(t, s.Append("m", e))
@@ -137,8 +138,11 @@ func TestAutomaticBackupsRotate(t *testing.T) {
 	for _, n := range names {
 		got = append(got, n.Name())
 	}
-	if len(got) != 5 || !strings.Contains(got[0], "000002") || got[4] != filepath.Base(stranger) || !strings.Contains(got[3], "000013") {
-		t.Errorf("kept: %q", got)
+	if len(got) != 5 {
+		t.Fatalf("remaining files: %q", got)
+	}
+	if !strings.Contains(got[0], "000002") || !strings.Contains(got[3], "000013") || got[4] != filepath.Base(stranger) {
+		t.Errorf("remaining files: %q", got)
 	}
 
 	newest, err := Newest(s.Path(), store.Any)
@@ -146,8 +150,8 @@ func TestAutomaticBackupsRotate(t *testing.T) {
 	if newest != last {
 		t.Errorf("the newest is %s, not %s", newest, last)
 	}
-	b := read(t, last)
-	write(t, last, b[:len(b)-os.Getpagesize()])
+	b := readFile(t, last)
+	writeFile(t, last, b[:len(b)-os.Getpagesize()])
 	newest, err = Newest(s.Path(), store.Any)
 	must(t, err)
 	if newest == last || !strings.Contains(newest, "000012") {
@@ -159,56 +163,59 @@ func TestAutomaticBackupsRotate(t *testing.T) {
 	}
 }
 
-func TestASecondPlaceMayVanish(t *testing.T) {
+func TestSecondLocation_MayVanish(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
-	must(t, s.Append("m", chain(meeting.Event{}, 1, "")[0]))
+	must(t, s.Append("m", makeChain(meeting.Event{}, 1, "")[0]))
 	stick := filepath.Join(t.TempDir(), "stick")
-	_, err := makeInto(s, s, filepath.Join(stick, "thuky"), "declared", morning, 3)
+	_, err := backUpToSecondLocation(s, s, filepath.Join(stick, "thuky"), "declared", morning, 3)
 	if !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("no stick: %v", err)
 	}
 	must(t, os.MkdirAll(filepath.Join(stick, "thuky"), 0o700))
-	path, err := makeInto(s, s, filepath.Join(stick, "thuky"), Placing, morning, 3)
+	path, err := backUpToSecondLocation(s, s, filepath.Join(stick, "thuky"), Placing, morning, 3)
 	must(t, err)
-	must(t, checkFile(path, store.Any))
-	must(t, os.RemoveAll(filepath.Join(stick, "thuky"))) // its stick was pulled out of an empty folder
-	if _, err := makeInto(s, s, filepath.Join(stick, "thuky"), "declared", morning, 3); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("it was made again: %v", err)
+	must(t, checkBackup(path, store.Any))
+	must(t, os.RemoveAll(filepath.Join(stick, "thuky"))) // the stick is removed, leaving its mount point
+	_, err = backUpToSecondLocation(s, s, filepath.Join(stick, "thuky"), "declared", morning, 3)
+	if !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("after removing the stick: %v", err)
 	}
 	if _, err := os.Stat(filepath.Join(stick, "thuky")); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("a folder on the disk: %v", err)
+		t.Errorf("the folder was recreated on the local disk: %v", err)
 	}
-	_, err = makeBeside(s, "../x", morning, 3)
+	_, err = backUpLocally(s, "../x", morning, 3)
 	if err == nil {
-		t.Error("a path for a reason")
+		t.Error("a path was accepted as a reason")
 	}
 }
 
-// However often the program is opened and closed, the copies made at the last declared result and at the adjournment stay.
-func TestOpeningsDoNotDriveOutWhatWasDeclared(t *testing.T) {
+// The backups of the last declared result and of closing the meeting survive
+// any number of restarts.
+func TestBackup_KeepsMilestonesAcrossRestarts(t *testing.T) {
 	t.Parallel()
-	d := Keep(newStore(t))
-	for i, e := range chain(meeting.Event{}, 3, "") {
+	d := NewKeeper(newStore(t))
+	for i, e := range makeChain(meeting.Event{}, 3, "") {
 		must(t, d.Append("m", e))
 		if i == 2 {
-			must(t, d.Backup("closing")) // she quits at once: it comes before the one that was under way
+			must(t, d.Backup("closing")) // the user quits before the pending backup is made
 		}
 		must(t, d.Backup([]string{"opening", "declared", "adjourned"}[i]))
 	}
-	for i := range 3 * kept {
+	for i := range 3 * backupsPerReason {
 		must(t, d.SaveSetting("n", []byte{byte(i)})) // so that each differs
 		must(t, d.Backup("opening"))
 		must(t, d.SaveSetting("n", []byte{byte(i), 1}))
 		must(t, d.Backup("closing"))
 	}
-	all, err := backups(beside(d.Path()))
+	all, err := listBackups(localSeries(d.Path()))
 	must(t, err)
 	count := map[string]int{}
 	for _, b := range all {
 		count[b.reason]++
 	}
-	if count["declared"] != 1 || count["adjourned"] != 1 || count["opening"] != kept || count["closing"] != kept {
+	routineRotated := count["opening"] == backupsPerReason && count["closing"] == backupsPerReason
+	if count["declared"] != 1 || count["adjourned"] != 1 || !routineRotated {
 		t.Errorf("%v", count)
 	}
 }

@@ -18,32 +18,38 @@ import (
 	"thuky/data/store"
 )
 
-// SecondPlace is the setting that names a folder, such as one on a USB stick, into which every automatic backup goes
-// too.
+// SecondPlace is the key of the setting that holds the path of the second
+// backup location. That folder, often on a USB stick, gets a copy of every
+// automatic backup.
 const SecondPlace = "backup-folder"
 
-// Placing is the reason of the first backup into a second place.
+// Placing is the reason for the first backup to a newly chosen second location.
 const Placing = "place"
 
-// The marker tells the folder that was chosen from an empty one of the same name: where a stick is mounted, such a folder
-// stays on the disk when the stick is gone.
+// The marker file distinguishes the chosen folder from an empty one at the same
+// path, such as the mount point that remains after a stick is removed.
 const (
 	markerFile = "thuky-sao-luu.txt"
-	markerText = "Thư mục này nhận bản sao lưu của thuky. Xin giữ lại tệp này: không có nó, thuky không ghi vào đây nữa.\n" +
+	markerText = "Thư mục này nhận bản sao lưu của thuky. " +
+		"Xin giữ lại tệp này: không có nó, thuky không ghi vào đây nữa.\n" +
 		"This folder takes backups of thuky. Please keep this file: without it thuky writes here no more.\n"
 )
 
-// makeInto is makeBeside into another folder, such as one on a USB stick. The first backup there, for the reason
-// "place", marks it, and none makes it (ErrNoFolder): a stick that was pulled out must not become a folder on the disk, nor
-// the folder on which it was mounted take its place; nor may it be where the first copies are (ErrFirstPlace). Where the
-// folder is gone or not marked nothing is written: ErrAway. from has what is written, so that s need not wait for a slow stick.
-func makeInto(
+// backUpToSecondLocation is like backUpLocally, but writes to folder. It reads
+// the contents from from, so that s need not wait for a slow stick.
+//
+// With the reason Placing it marks the folder, which must exist
+// (fault.ErrNoFolder) and must not hold the database or its local backups
+// (fault.ErrFirstPlace). With any other reason it returns fault.ErrAway if the
+// folder is missing or unmarked. Backups therefore never go to the local disk
+// in place of a removed stick.
+func backUpToSecondLocation(
 	s *store.Store, from store.Source, folder, reason string, now time.Time, keep int,
 ) (path string, err error) {
 	if reason == Placing {
-		err = elsewhere(folder, s.Path())
+		err = checkSeparateFolder(folder, s.Path())
 		if err == nil {
-			err = mark(folder)
+			err = writeMarker(folder)
 		}
 	} else {
 		err = checkMarker(folder, s.Path())
@@ -51,29 +57,35 @@ func makeInto(
 	if err != nil {
 		return "", err
 	}
-	path, err = backUp(from, aside(s, folder), reason, now, keep)
-	if _, gone := os.Lstat(filepath.Join(folder, markerFile)); err == nil && gone != nil { // pulled out meanwhile
-		return "", errors.Join(away(folder, gone), disk.Remove(path))
+	path, err = writeAndRotate(from, secondSeries(s, folder), reason, now, keep)
+	_, markerErr := os.Lstat(filepath.Join(folder, markerFile))
+	if err == nil && markerErr != nil { // the stick was removed meanwhile
+		return "", errors.Join(unavailableError(folder, markerErr), disk.Remove(path))
 	}
 	return path, err
 }
 
-// IsPlace reports whether a folder was chosen as a second place, on whatever computer.
+// IsPlace reports whether folder has been marked as a second backup location,
+// by any computer.
 func IsPlace(folder string) bool {
 	_, err := os.Lstat(filepath.Join(folder, markerFile))
 	return err == nil
 }
 
-// BringProgram puts this program into a second place: on Windows, where a double click there starts it.
+// BringProgram copies the running executable to the second backup location
+// folder, so that a double click starts it on another computer. It does nothing
+// except on Windows, or if folder is not marked.
 func BringProgram(folder string) error {
 	program, err := os.Executable()
 	if err != nil || !IsPlace(folder) || runtime.GOOS != "windows" {
-		return nil //nolint:nilerr // the backups are there all the same
+		return nil //nolint:nilerr // the backups do not depend on the program
 	}
-	return bring(program, filepath.Join(folder, "thuky.exe"))
+	return copyIfDifferent(program, filepath.Join(folder, "thuky.exe"))
 }
 
-func bring(program, to string) error {
+// copyIfDifferent copies the file program to the path to, unless an identical
+// file is already there.
+func copyIfDifferent(program, to string) error {
 	if same, err := sameBytes(program, to); err == nil && same {
 		return nil
 	}
@@ -84,22 +96,24 @@ func bring(program, to string) error {
 	return fault.Writing(to, disk.Write(to, disk.Holding(content), disk.Rename))
 }
 
-// elsewhere reports as an error that a folder is where a database or its backups are: one disk lost would take both.
-func elsewhere(folder, path string) error {
-	at, err := os.Stat(folder)
+// checkSeparateFolder returns fault.ErrFirstPlace if folder holds the database
+// at path or its local backups. Losing one disk would then lose both copies.
+func checkSeparateFolder(folder, path string) error {
+	info, err := os.Stat(folder)
 	if err != nil {
-		return nil //nolint:nilerr // what is not there is told by mark
+		return nil //nolint:nilerr // writeMarker reports a missing folder
 	}
 	for _, first := range []string{filepath.Dir(path), Folder(path)} {
-		if there, err := os.Stat(first); err == nil && os.SameFile(at, there) {
+		if firstInfo, err := os.Stat(first); err == nil && os.SameFile(info, firstInfo) {
 			return &fault.Error{Kind: fault.ErrFirstPlace, Path: folder}
 		}
 	}
 	return nil
 }
 
-// mark marks a folder as a second place. One that was proposed is made.
-func mark(folder string) error {
+// writeMarker marks folder as a second backup location. It creates the folder
+// only if it is one that place.Sticks proposes.
+func writeMarker(folder string) error {
 	marker := filepath.Join(folder, markerFile)
 	if slices.Contains(place.Sticks(), folder) {
 		if err := disk.MakeFolder(folder); err != nil {
@@ -116,83 +130,94 @@ func mark(folder string) error {
 	return nil
 }
 
-// checkMarker reports as an error that a folder is not the one that was chosen for a database. One that was never noted, in
-// which backups of it were made before there were markers, is marked now.
+// checkMarker returns an error unless folder is marked as a second backup
+// location. Older versions wrote no marker or location note, so it marks a
+// folder that has backups of the database at path but is not in its note.
 func checkMarker(folder, path string) error {
 	if _, err := os.Stat(folder); err != nil {
-		return away(folder, err)
+		return unavailableError(folder, err)
 	}
 	_, err := os.Lstat(filepath.Join(folder, markerFile))
 	if err == nil {
 		return nil
 	}
-	if all, listErr := backups(series{folder, backupPrefix(path)}); listErr == nil && len(all) > 0 && notedPlace(path).folder != folder {
-		return mark(folder)
+	existing, listErr := listBackups(backupSeries{folder, backupPrefix(path)})
+	if listErr == nil && len(existing) > 0 && readLocationNote(path).folder != folder {
+		return writeMarker(folder)
 	}
-	return away(folder, err)
+	return unavailableError(folder, err)
 }
 
-func away(folder string, err error) error {
+// unavailableError classifies an error from accessing the second backup
+// location. A missing file becomes fault.ErrAway.
+func unavailableError(folder string, err error) error {
 	if !errors.Is(err, fs.ErrNotExist) {
 		return fault.Saving(folder, err)
 	}
 	return &fault.Error{Kind: fault.ErrAway, Path: folder, Cause: err}
 }
 
-// aside is how the backups of a database lie in the second place, where there may be others of its name: with its
-// identity in theirs.
-func aside(s *store.Store, folder string) series { return asideOf(s.Path(), folder, s.Identity()) }
-
-func asideOf(path, folder, identity string) series {
-	if identity == "" {
-		return series{folder, backupPrefix(path)} // as before there were identities
-	}
-	return series{folder, backupPrefix(path) + identity + "-"}
+// secondSeries returns the series of the backups of s in the second location
+// folder. The names include the database's identity, because other databases
+// with the same file name may share the folder.
+func secondSeries(s *store.Store, folder string) backupSeries {
+	return seriesWithIdentity(s.Path(), folder, s.Identity())
 }
 
-// placeFile is where the second place of a database is noted beside it, with its identity: the setting is lost with the
-// database, just when the backups are looked for.
-func placeFile(path string) string {
+// seriesWithIdentity is like secondSeries for a database that is not open.
+func seriesWithIdentity(path, folder, identity string) backupSeries {
+	if identity == "" {
+		return backupSeries{folder, backupPrefix(path)} // the naming that predates identities
+	}
+	return backupSeries{folder, backupPrefix(path) + identity + "-"}
+}
+
+// locationNotePath returns the path of the location note, a file next to the
+// database that records its second backup location and identity. The setting
+// alone would be lost with the database, just when the backups are needed.
+func locationNotePath(path string) string {
 	return filepath.Join(filepath.Dir(path), backupPrefix(path)+"noi-sao-luu.txt")
 }
 
-// notePlace notes the second place, unless that has been done.
-func notePlace(s *store.Store, folder string) error {
-	if notedPlace(s.Path()) == aside(s, folder) {
+// writeLocationNote writes the location note of s, unless it is up to date.
+func writeLocationNote(s *store.Store, folder string) error {
+	if readLocationNote(s.Path()) == secondSeries(s, folder) {
 		return nil
 	}
 	note := folder + "\n" + s.Identity() + "\n"
-	file := placeFile(s.Path())
+	file := locationNotePath(s.Path())
 	return fault.Writing(file, disk.Write(file, disk.Holding([]byte(note)), disk.Rename))
 }
 
-// forgetPlace takes back what notePlace noted.
-func forgetPlace(path string) error {
-	file := placeFile(path)
+// removeLocationNote deletes the location note of the database at path, if it
+// exists.
+func removeLocationNote(path string) error {
+	file := locationNotePath(path)
 	if err := disk.Remove(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fault.Writing(file, err)
 	}
 	return nil
 }
 
-// notedPlace is the second place as it was noted; zero where none was.
-func notedPlace(path string) series {
-	f, err := regular.Open(placeFile(path))
+// readLocationNote returns the series that the location note of the database at
+// path describes, or the zero series if there is no valid note.
+func readLocationNote(path string) backupSeries {
+	f, err := regular.Open(locationNotePath(path))
 	if err != nil {
-		return series{}
+		return backupSeries{}
 	}
-	const longest = 1 << 15 // letters of a path
-	b, readErr := io.ReadAll(io.LimitReader(f, longest))
+	const maxBytes = 1 << 15 // enough for the longest path
+	b, readErr := io.ReadAll(io.LimitReader(f, maxBytes))
 	if errors.Join(readErr, f.Close()) != nil {
-		return series{}
+		return backupSeries{}
 	}
 	folder, rest, _ := strings.Cut(string(b), "\n")
 	if !filepath.IsAbs(folder) {
-		return series{}
+		return backupSeries{}
 	}
 	identity, _, _ := strings.Cut(rest, "\n")
 	if !store.IsIdentity(identity) {
 		identity = ""
 	}
-	return asideOf(path, folder, identity)
+	return seriesWithIdentity(path, folder, identity)
 }

@@ -1,5 +1,10 @@
-// Package disk changes files so that each is whole at every moment, also while other programs look into them. It does not know what
-// they hold.
+// Package disk creates, renames and removes files so that a crash never leaves
+// one half-written. On Windows it retries while another program, such as a
+// virus scanner, has the file open.
+//
+// [Write] writes a file atomically, and [MakeFolder] creates folders durably.
+// The package knows nothing about file contents. Within the module it may
+// import only data/fault and meeting/lazy.
 package disk
 
 import (
@@ -12,34 +17,39 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Beside is the pattern of the names of files that are being written. One that is left was of a program that was killed.
+// Beside is the os.CreateTemp pattern for temporary files, which are created
+// next to their destination. A leftover file with such a name comes from a
+// process that was killed.
 const Beside = ".thuky-*.tmp"
 
-// Write fills a new file beside path, for this user only, syncs it, and has it given its name: by Rename, or by Link where
-// the name must be free. On an error path stays as it was.
-func Write(path string, fill func(*os.File) error, give func(from, to string) error) (err error) {
+// Write writes the file at path atomically. It calls fill on a temporary file
+// (mode 0600) in the same folder, syncs the file, and calls publish to move it
+// to path. Pass [Rename] as publish to replace an existing file, or [Link] to
+// refuse to. If writing or publishing fails, path is unchanged.
+func Write(path string, fill func(*os.File) error, publish func(from, to string) error) (err error) {
 	dir := filepath.Dir(path)
 	f, err := os.CreateTemp(dir, Beside) // 0600
 	if err != nil {
 		return err
 	}
-	// The first name goes in every case, after a panic too; a renamed file has lost it.
+	// Always remove the temporary name, even after a panic. After a rename it
+	// no longer exists.
 	defer func() {
 		_ = f.Close()
-		if gone := Remove(f.Name()); !errors.Is(gone, fs.ErrNotExist) {
-			err = errors.Join(err, gone)
+		if removeErr := Remove(f.Name()); !errors.Is(removeErr, fs.ErrNotExist) {
+			err = errors.Join(err, removeErr)
 		}
 	}()
 	if err := errors.Join(fill(f), f.Sync(), f.Close()); err != nil {
 		return err
 	}
-	if err := give(f.Name(), path); err != nil {
+	if err := publish(f.Name(), path); err != nil {
 		return err
 	}
 	return SyncFolder(dir)
 }
 
-// Holding fills a file with what it is to hold.
+// Holding returns a fill function for [Write] that writes content.
 func Holding(content []byte) func(*os.File) error {
 	return func(f *os.File) error {
 		_, err := f.Write(content)
@@ -47,14 +57,16 @@ func Holding(content []byte) func(*os.File) error {
 	}
 }
 
-// Rename is os.Rename, tried again while another program holds a file.
+// Rename is like os.Rename, but on Windows it retries for up to two seconds
+// while another program has either file open.
 func Rename(from, to string) error {
-	return patiently(held, func() error { return os.Rename(from, to) })
+	return retry(isInUseError, func() error { return os.Rename(from, to) })
 }
 
-// RenameIf is like Rename, but calls check before each attempt and stops if it returns an error.
+// RenameIf is like [Rename], but calls check before each attempt and stops if
+// it returns an error.
 func RenameIf(from, to string, check func() error) error {
-	return patiently(held, func() error {
+	return retry(isInUseError, func() error {
 		if err := check(); err != nil {
 			return err
 		}
@@ -62,25 +74,29 @@ func RenameIf(from, to string, check func() error) error {
 	})
 }
 
-// Remove is os.Remove, tried again while another program holds the file.
+// Remove is like os.Remove, but on Windows it retries for up to two seconds
+// while another program has the file open.
 func Remove(path string) error {
-	return patiently(held, func() error { return os.Remove(path) })
+	return retry(isInUseError, func() error { return os.Remove(path) })
 }
 
-// RemoveAll is os.RemoveAll, tried again while another program holds a file in it.
+// RemoveAll is like os.RemoveAll, but on Windows it retries for up to two
+// seconds while another program has one of the files open.
 func RemoveAll(path string) error {
-	return patiently(held, func() error { return os.RemoveAll(path) })
+	return retry(isInUseError, func() error { return os.RemoveAll(path) })
 }
 
-// leftName is what the writing of a file, or the making of a database, leaves beside it when it is killed.
-var leftName = lazy.Regexp(`^\.thuky-\d+\.(tmp|new)$`)
+// leftoverPattern matches the temporary names that remain if a process is
+// killed while it writes a file or creates a database.
+var leftoverPattern = lazy.Regexp(`^\.thuky-\d+\.(tmp|new)$`)
 
-// RemoveLeft takes away what killed programs left in a folder, since a whole database may be in it. What was changed
-// within that age is let be: somebody may be at work. Whatever fails only stays.
+// RemoveLeft deletes the temporary files and folders that killed processes left
+// in dir, because they may contain a whole database. It skips those modified
+// within age, which may still be in use. It ignores errors.
 func RemoveLeft(dir string, age time.Duration) {
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
-		if !leftName().MatchString(e.Name()) {
+		if !leftoverPattern().MatchString(e.Name()) {
 			continue
 		}
 		if info, err := e.Info(); err == nil && time.Since(info.ModTime()) > age {
@@ -89,8 +105,9 @@ func RemoveLeft(dir string, age time.Duration) {
 	}
 }
 
-// Link gives a file a second name, which must be free: fs.ErrExist where it is not. A link cannot replace a file, as a
-// rename can; where the file system knows no links, only a rename is left.
+// Link creates the hard link to for the file from. Unlike a rename it never
+// replaces a file: it returns fs.ErrExist if to exists. On a file system
+// without links, it checks that to is free and then renames the file.
 func Link(from, to string) error {
 	err := os.Link(from, to)
 	if err == nil || errors.Is(err, fs.ErrExist) {
@@ -102,16 +119,18 @@ func Link(from, to string) error {
 	return Rename(from, to)
 }
 
-// patience is how long a virus scanner, or Word, may look into a file before it is in the way: Go's own tools wait as long.
-const patience = 2 * time.Second
+// retryTimeout is how long to wait for a program such as Word or a virus
+// scanner to close a file. Go's own tools wait equally long.
+const retryTimeout = 2 * time.Second
 
-// patiently tries to do something again while its error may pass.
-func patiently(passes func(error) bool, do func() error) error {
-	const longest = 100 * time.Millisecond
-	end := time.Now().Add(patience)
-	for wait := time.Millisecond; ; wait = min(2*wait, longest) {
-		err := do()
-		if err == nil || !passes(err) || time.Now().Add(wait).After(end) {
+// retry calls op until it succeeds, returns an error that is not transient, or
+// retryTimeout passes. It returns the last error.
+func retry(isTransient func(error) bool, op func() error) error {
+	const maxDelay = 100 * time.Millisecond
+	deadline := time.Now().Add(retryTimeout)
+	for wait := time.Millisecond; ; wait = min(2*wait, maxDelay) {
+		err := op()
+		if err == nil || !isTransient(err) || time.Now().Add(wait).After(deadline) {
 			return err
 		}
 		time.Sleep(wait)

@@ -9,32 +9,32 @@ import (
 	"time"
 )
 
-var errHeld = errors.New("a scanner looks into it")
+var errInUse = errors.New("a virus scanner has the file open")
 
-// A scanner lets go after a while; a program that does not is waited for two seconds, and no other error is waited for.
-func TestWhatIsHeldIsTriedAgainForTwoSeconds(t *testing.T) {
+// A file in use is retried for two seconds. Other errors are not retried.
+func TestRetry_WaitsTwoSecondsForFileInUse(t *testing.T) {
 	for name, c := range map[string]struct {
-		free      time.Duration // when it is let go of
-		otherwise error         // what is said until then
-		ends      error
-		least     time.Duration
-		most      time.Duration
+		failFor  time.Duration // how long the operation fails
+		failWith error         // the error that it returns until then
+		wantErr  error
+		minWait  time.Duration
+		maxWait  time.Duration
 	}{
-		"free":             {0, errHeld, nil, 0, 0},
-		"held for a while": {time.Second, errHeld, nil, time.Second, 1100 * time.Millisecond},
-		"held on":          {time.Hour, errHeld, errHeld, 1900 * time.Millisecond, patience},
-		"forbidden":        {time.Hour, os.ErrInvalid, os.ErrInvalid, 0, 0},
+		"free":           {0, errInUse, nil, 0, 0},
+		"briefly in use": {time.Second, errInUse, nil, time.Second, 1100 * time.Millisecond},
+		"always in use":  {time.Hour, errInUse, errInUse, 1900 * time.Millisecond, retryTimeout},
+		"other error":    {time.Hour, os.ErrInvalid, os.ErrInvalid, 0, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				begin := time.Now()
-				err := patiently(func(err error) bool { return errors.Is(err, errHeld) }, func() error {
-					if time.Since(begin) < c.free {
-						return c.otherwise
+				err := retry(func(err error) bool { return errors.Is(err, errInUse) }, func() error {
+					if time.Since(begin) < c.failFor {
+						return c.failWith
 					}
 					return nil
 				})
-				if took := time.Since(begin); !errors.Is(err, c.ends) || took < c.least || took > c.most {
+				if took := time.Since(begin); !errors.Is(err, c.wantErr) || took < c.minWait || took > c.maxWait {
 					t.Errorf("%v after %v", err, took)
 				}
 			})
@@ -42,19 +42,22 @@ func TestWhatIsHeldIsTriedAgainForTwoSeconds(t *testing.T) {
 	}
 }
 
-// Whatever goes wrong, also a panic, leaves the old file and no other.
-func TestAFileIsWrittenWholeOrNotAtAll(t *testing.T) {
+// Any failure, including a panic, leaves the old file and no temporary one.
+func TestWrite_IsAtomic(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "a.txt")
-	write := func(text string, err error, give func(from, to string) error) error {
-		return Write(path, func(f *os.File) error { _, wrong := f.WriteString(text); return errors.Join(wrong, err) },
-			give)
+	write := func(text string, err error, publish func(from, to string) error) error {
+		fill := func(f *os.File) error {
+			_, writeErr := f.WriteString(text)
+			return errors.Join(writeErr, err)
+		}
+		return Write(path, fill, publish)
 	}
-	wants := func(text string) {
+	checkContents := func(text string) {
 		t.Helper()
 		names, err := os.ReadDir(dir)
-		got, wrong := os.ReadFile(path)
-		if err := errors.Join(err, wrong); err != nil || len(names) != 1 || string(got) != text {
+		got, readErr := os.ReadFile(path)
+		if err := errors.Join(err, readErr); err != nil || len(names) != 1 || string(got) != text {
 			t.Errorf("%q among %v, %v; want %q", got, names, err, text)
 		}
 	}
@@ -64,16 +67,16 @@ func TestAFileIsWrittenWholeOrNotAtAll(t *testing.T) {
 	if err := write("new", nil, Link); !errors.Is(err, os.ErrExist) {
 		t.Errorf("the name is taken: %v", err)
 	}
-	if err := write("ne", errHeld, Rename); !errors.Is(err, errHeld) {
-		t.Errorf("it could not be filled: %v", err)
+	if err := write("ne", errInUse, Rename); !errors.Is(err, errInUse) {
+		t.Errorf("Write with a failing fill returned %v", err)
 	}
 	func() {
 		defer func() { _ = recover() }()
 		_ = Write(path, func(*os.File) error { panic("a fault") }, Rename)
 	}()
-	wants("old")
+	checkContents("old")
 	if err := write("new", nil, Rename); err != nil {
 		t.Error(err)
 	}
-	wants("new")
+	checkContents("new")
 }

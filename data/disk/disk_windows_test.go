@@ -10,8 +10,9 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// hold opens a file as Word does, which lets others neither rename nor remove it.
-func hold(t *testing.T, path string) (letGo func()) {
+// openLikeWord opens a file as Word does, so that other programs can neither
+// rename nor remove it.
+func openLikeWord(t *testing.T, path string) (release func()) {
 	t.Helper()
 	name, err := windows.UTF16PtrFromString(path)
 	if err != nil {
@@ -24,17 +25,18 @@ func hold(t *testing.T, path string) (letGo func()) {
 	return func() { _ = windows.CloseHandle(h) }
 }
 
-func TestAFileThatAnotherProgramLetsGoOfIsReplacedAndRemoved(t *testing.T) {
+func TestRenameAndRemove_WaitForOtherProgram(t *testing.T) {
 	dir := t.TempDir()
 	from, to := filepath.Join(dir, "new"), filepath.Join(dir, "old")
-	if err := errors.Join(os.WriteFile(from, []byte("new"), 0o600), os.WriteFile(to, []byte("old"), 0o600)); err != nil {
+	err := errors.Join(os.WriteFile(from, []byte("new"), 0o600), os.WriteFile(to, []byte("old"), 0o600))
+	if err != nil {
 		t.Fatal(err)
 	}
-	for _, do := range []func() error{func() error { return Rename(from, to) }, func() error { return Remove(to) }} {
-		letGo := hold(t, to)
+	for _, op := range []func() error{func() error { return Rename(from, to) }, func() error { return Remove(to) }} {
+		release := openLikeWord(t, to)
 		begin := time.Now()
-		time.AfterFunc(300*time.Millisecond, letGo)
-		if err := do(); err != nil || time.Since(begin) < 300*time.Millisecond {
+		time.AfterFunc(300*time.Millisecond, release)
+		if err := op(); err != nil || time.Since(begin) < 300*time.Millisecond {
 			t.Errorf("%v after %v", err, time.Since(begin))
 		}
 	}

@@ -2,4 +2,4 @@ package disk
 
 import "thuky/data/fixture"
 
-var fails = fixture.Fails
+var checkError = fixture.Fails

@@ -9,11 +9,13 @@ import (
 	"thuky/data/fault"
 )
 
-// MakeFolder makes dir and what is missing above it for this user only, durably. ErrNoDrive says that there is nothing to make
-// it on.
-func MakeFolder(dir string) error { return makeFolderOn(os.Stat, dir) }
+// MakeFolder creates dir and any missing parents with mode 0700, and syncs each
+// new name to disk. It returns fault.ErrNoDrive if even the root of the path
+// does not exist.
+func MakeFolder(dir string) error { return makeFolderWithStat(os.Stat, dir) }
 
-func makeFolderOn(stat func(string) (fs.FileInfo, error), dir string) error {
+// makeFolderWithStat implements MakeFolder. Tests replace stat.
+func makeFolderWithStat(stat func(string) (fs.FileInfo, error), dir string) error {
 	info, err := stat(dir)
 	if err == nil {
 		if !info.IsDir() {
@@ -28,7 +30,7 @@ func makeFolderOn(stat func(string) (fs.FileInfo, error), dir string) error {
 	if parent == dir {
 		return &fault.Error{Kind: fault.ErrNoDrive, Path: dir, Cause: err}
 	}
-	if err := makeFolderOn(stat, parent); err != nil {
+	if err := makeFolderWithStat(stat, parent); err != nil {
 		return err
 	}
 	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
@@ -37,7 +39,9 @@ func makeFolderOn(stat func(string) (fs.FileInfo, error), dir string) error {
 	return SyncFolder(parent)
 }
 
-// CheckFolder reports as an error that there is no folder for a file at path.
+// CheckFolder checks that the folder in which path would be written exists. It
+// returns fault.ErrNoPermission if access is denied, and fault.ErrNoFolder for
+// any other failure.
 func CheckFolder(path string) error {
 	dir := filepath.Dir(path)
 	info, err := os.Stat(dir)

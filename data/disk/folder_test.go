@@ -9,20 +9,21 @@ import (
 	"thuky/data/fixture"
 )
 
-// Where not even the root is there, as on a stick that was pulled out, the way up ends at it.
-func TestNoFolderIsMadeWithoutADrive(t *testing.T) {
-	nowhere := func(path string) (fs.FileInfo, error) {
+// If even the root is missing, as after a USB stick is removed, the search for
+// an existing parent must stop there.
+func TestMakeFolder_FailsWithoutDrive(t *testing.T) {
+	statNothing := func(path string) (fs.FileInfo, error) {
 		return nil, &fs.PathError{Op: "stat", Path: path, Err: fs.ErrNotExist}
 	}
 	dir := filepath.Join(t.TempDir(), "a", "b")
-	err := makeFolderOn(nowhere, dir)
-	fails(t, err, fault.ErrNoDrive)
-	if said := fault.Opening(filepath.Join(dir, "a.db"), err); !fault.Misused(said) {
-		t.Errorf("%v is not the fault of the path", said)
+	err := makeFolderWithStat(statNothing, dir)
+	checkError(t, err, fault.ErrNoDrive)
+	if wrapped := fault.Opening(filepath.Join(dir, "a.db"), err); !fault.Misused(wrapped) {
+		t.Errorf("%v is not classed as a usage error", wrapped)
 	}
 }
 
-func TestForAFileWithoutAFolderAnotherPlaceIsAdvised(t *testing.T) {
+func TestCheckFolder_AdvisesAnotherLocation(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "missing")
 	fixture.Advised(t, CheckFolder(filepath.Join(dir, "m.jsonl")), dir)
 }

@@ -8,17 +8,20 @@ import (
 	"syscall"
 )
 
-// held says no: nobody who has a file open keeps it from being renamed or removed.
-func held(error) bool { return false }
+// isInUseError always returns false: on Unix an open file can be renamed and
+// removed.
+func isInUseError(error) bool { return false }
 
-// SyncFolder makes the names in a folder durable: a file's own sync does not.
+// SyncFolder makes the directory entries of dir durable. Syncing a file does
+// not sync its name.
 func SyncFolder(dir string) error {
 	d, err := os.Open(dir)
 	if err != nil {
 		return err
 	}
 	err = d.Sync()
-	// Some file systems (FAT, network shares) cannot sync a folder, and say so.
+	// Some file systems (FAT, network shares) report that they cannot sync a
+	// folder.
 	if errors.Is(err, syscall.EINVAL) || errors.Is(err, syscall.ENOTSUP) {
 		err = nil
 	}

@@ -6,10 +6,12 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// held reports whether err may say that another program has the file open: it need not, but nothing tells the difference.
-func held(err error) bool {
+// isInUseError reports whether err may mean that another program has the file
+// open. Windows does not distinguish that from a real lack of permission.
+func isInUseError(err error) bool {
 	return errors.Is(err, windows.ERROR_SHARING_VIOLATION) || errors.Is(err, windows.ERROR_ACCESS_DENIED)
 }
 
-// SyncFolder does nothing: Windows has no such call, and its file systems journal names.
+// SyncFolder does nothing. Windows has no such call, and its file systems
+// journal directory entries.
 func SyncFolder(string) error { return nil }

@@ -1,6 +1,13 @@
-// Package handover makes one file of all that next year's secretary needs, in another office and on another computer, and takes it
-// there: the record, the folder of papers, and the office's own kinds of meeting, rules and words. It knows no database, and does
-// not look into the papers.
+// Package handover packs everything that the next secretary needs into one
+// file, and unpacks it on another computer.
+//
+// A handover file is a ZIP. It holds the meeting record, the exported
+// documents, and the organisation's own meeting types, rules and phrases.
+// [Write] creates one. [Unpack] and [Rules] extract everything but the record,
+// which archive.ReadFile reads.
+//
+// The package knows nothing about databases and does not parse the documents.
+// It may import archive, disk, fault, regular and templates under data.
 package handover
 
 import (
@@ -22,89 +29,104 @@ import (
 	"thuky/data/templates"
 )
 
-// Extension is that of the file: a ZIP, so that its papers can be read without this program too.
+// Extension is the file name extension of a handover file. The format is ZIP,
+// so that the documents can be read without this program.
 const Extension = ".thuky"
 
-// Named reports whether a path is that of such a file.
+// Named reports whether path has the extension of a handover file.
 func Named(path string) bool { return strings.EqualFold(filepath.Ext(path), Extension) }
 
-// kept are the rules that were kept from meetings: see meeting.ProfilesKey.
-const kept = "kept-rules.json"
+// savedRulesEntry is the ZIP entry for the voting rules saved from earlier
+// meetings. See meeting.ProfilesKey.
+const savedRulesEntry = "kept-rules.json"
 
-// papers is their folder in it; what is not in a folder is the record and the office's own files.
-const papers = "papers/"
+// documentsDir is the ZIP folder for documents. The record and the templates
+// are at the top level.
+const documentsDir = "papers/"
 
-// What is packed and unpacked beside the record at most, whoever made the file, in bytes.
+// Size limits in bytes for the files other than the record. They apply even to
+// a malicious file.
 const (
-	MaxPaper = 64 << 20 // a scan of many pages
-	maxAll   = 1 << 30
+	MaxPaper     = 64 << 20 // for one file; enough for a scan of many pages
+	maxTotalSize = 1 << 30  // for all unpacked files together
 )
 
-// kinds are the extensions of papers, and of copies of what was signed.
-var kinds = []string{".docx", ".pdf", ".md", ".html", ".xlsx", ".csv", ".json", ".ics", ".jpg", ".jpeg", ".png"}
-
-func isPaper(name string) bool {
-	return !strings.HasPrefix(name, ".") && slices.Contains(kinds, strings.ToLower(filepath.Ext(name)))
+// documentExtensions are the extensions of exported documents and of scans of
+// signed minutes.
+var documentExtensions = []string{
+	".docx", ".pdf", ".md", ".html", ".xlsx", ".csv", ".json", ".ics", ".jpg", ".jpeg", ".png",
 }
 
-// own are the office's own files, and what finds out whether one can be used.
-var own = map[string]func(name string, content io.Reader) error{
+// isDocument reports whether name is a visible file with one of
+// documentExtensions.
+func isDocument(name string) bool {
+	return !strings.HasPrefix(name, ".") && slices.Contains(documentExtensions, strings.ToLower(filepath.Ext(name)))
+}
+
+// templateValidators maps the name of each of the organisation's template files
+// to a function that checks its contents.
+var templateValidators = map[string]func(name string, content io.Reader) error{
 	templates.AgendaFile:  func(name string, r io.Reader) error { _, err := templates.Agendas(name, r); return err },
 	templates.RulesFile:   func(name string, r io.Reader) error { _, err := templates.Rules(name, r); return err },
 	templates.PhrasesFile: func(name string, r io.Reader) error { _, err := templates.Phrases(name, r); return err },
 }
 
-// notepad is what Notepad may have put behind the name of an office's own file.
-const notepad = ".txt"
+// notepadSuffix is the extension that Notepad may append to a template's name.
+const notepadSuffix = ".txt"
 
-// Write writes a meeting's record to a file, with the papers in a folder and the office's own files in another; left says which of
-// those could not be packed, where all else is in the file. rules are those kept from meetings, as they are stored.
-func Write(to string, a archive.Archive, folder, office string, rules []byte) (left, err error) {
-	return WriteWith(to, a, folder, office, rules, disk.Rename)
+// Write writes a handover file to the path to. It contains the record a, the
+// documents in documentDir, the templates in templateDir, and rules, the saved
+// voting rules in their stored form.
+//
+// If err is nil, the file was written. skipped then reports any documents or
+// templates that could not be included.
+func Write(to string, a archive.Archive, documentDir, templateDir string, rules []byte) (skipped, err error) {
+	return WriteWith(to, a, documentDir, templateDir, rules, disk.Rename)
 }
 
 // WriteWith is like Write, but calls rename to move the finished file into
 // place. If rename returns an error, the file at to stays as it was.
 func WriteWith(
-	to string, a archive.Archive, folder, office string, rules []byte, rename func(from, to string) error,
-) (left, err error) {
+	to string, a archive.Archive, documentDir, templateDir string, rules []byte, rename func(from, to string) error,
+) (skipped, err error) {
 	fill := func(f *os.File) error {
 		z := zip.NewWriter(f)
 		w, err := z.Create(archive.Packed)
 		if err == nil {
 			err = a.Write(w)
 		}
-		if w, none := z.Create(kept); none == nil {
-			_, none = w.Write(rules)
-			err = errors.Join(err, none)
+		if w, rulesErr := z.Create(savedRulesEntry); rulesErr == nil {
+			_, rulesErr = w.Write(rules)
+			err = errors.Join(err, rulesErr)
 		}
-		for name := range own {
-			if from := filepath.Join(office, name); !there(from) {
-				left = errors.Join(left, add(z, name, from+notepad))
-			} else {
-				left = errors.Join(left, add(z, name, from))
+		for name := range templateValidators {
+			from := filepath.Join(templateDir, name)
+			if !fileExists(from) {
+				from += notepadSuffix
 			}
+			skipped = errors.Join(skipped, addFile(z, name, from))
 		}
-		entries, readErr := os.ReadDir(folder)
-		left = errors.Join(left, readErr)
+		entries, readErr := os.ReadDir(documentDir)
+		skipped = errors.Join(skipped, readErr)
 		for _, e := range entries {
-			if e.Type().IsRegular() && isPaper(e.Name()) {
-				left = errors.Join(left, add(z, papers+e.Name(), filepath.Join(folder, e.Name())))
+			if e.Type().IsRegular() && isDocument(e.Name()) {
+				skipped = errors.Join(skipped, addFile(z, documentsDir+e.Name(), filepath.Join(documentDir, e.Name())))
 			}
 		}
 		return errors.Join(err, z.Close())
 	}
 	err = fault.Writing(to, disk.Write(to, fill, rename))
-	return left, err
+	return skipped, err
 }
 
-func there(path string) bool {
+func fileExists(path string) bool {
 	_, err := os.Lstat(path)
 	return err == nil
 }
 
-// add packs a file, where there is one.
-func add(z *zip.Writer, name, from string) (err error) {
+// addFile adds the file at from to z under name. It does nothing if the file
+// does not exist.
+func addFile(z *zip.Writer, name, from string) (err error) {
 	f, err := regular.Open(from)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -127,10 +149,11 @@ func add(z *zip.Writer, name, from string) (err error) {
 	return err
 }
 
-// Unpack puts what lies beside the record in its place: papers into one folder, the office's own files into another. What is there
-// already stays as it is, and one that cannot be used is left out. Where something could not be taken the error says what; all else
-// is. An archive alone has nothing beside it.
-func Unpack(from, folder, office string) error {
+// Unpack extracts the documents of the handover file from into documentDir, and
+// its templates into templateDir. It never replaces an existing file. It skips
+// files that are invalid or cannot be written, reports them in the error, and
+// extracts the rest. For a plain archive it does nothing.
+func Unpack(from, documentDir, templateDir string) error {
 	z, err := zip.OpenReader(from)
 	if errors.Is(err, zip.ErrFormat) {
 		return nil
@@ -138,37 +161,38 @@ func Unpack(from, folder, office string) error {
 	if err != nil {
 		return fault.Reading(from, err, fault.ErrNotArchive)
 	}
-	var left error
-	room := int64(maxAll)
+	var skipped error
+	budget := int64(maxTotalSize)
 	for _, f := range z.File {
 		dir, name := path.Split(f.Name)
-		check, isOwn := own[name]
-		to := filepath.Join(folder, name)
+		validate, isTemplate := templateValidators[name]
+		to := filepath.Join(documentDir, name)
 		switch {
 		case !filepath.IsLocal(name) || strings.ContainsAny(name, `\:`):
 			continue
-		case dir == "" && isOwn:
-			to = filepath.Join(office, name)
-			if there(to + notepad) {
+		case dir == "" && isTemplate:
+			to = filepath.Join(templateDir, name)
+			if fileExists(to + notepadSuffix) {
 				continue
 			}
-		case dir != papers || !isPaper(name):
+		case dir != documentsDir || !isDocument(name):
 			continue
 		}
-		content, err := read(f, min(MaxPaper, room))
+		content, err := readEntry(f, min(MaxPaper, budget))
 		if err == nil && dir == "" {
-			err = check(f.Name, bytes.NewReader(content))
+			err = validate(f.Name, bytes.NewReader(content))
 		}
 		if err == nil {
-			room -= int64(len(content))
-			err = put(to, content)
+			budget -= int64(len(content))
+			err = writeIfAbsent(to, content)
 		}
-		left = errors.Join(left, err)
+		skipped = errors.Join(skipped, err)
 	}
-	return errors.Join(left, z.Close())
+	return errors.Join(skipped, z.Close())
 }
 
-// Rules are the rules kept from meetings in such a file, as they are stored; none where there are none.
+// Rules returns the saved voting rules in the handover file from, in their
+// stored form. It returns nil if there are none or they cannot be read.
 func Rules(from string) []byte {
 	z, err := zip.OpenReader(from)
 	if err != nil {
@@ -176,33 +200,35 @@ func Rules(from string) []byte {
 	}
 	defer func() { _ = z.Close() }()
 	for _, f := range z.File {
-		if f.Name == kept {
-			rules, _ := read(f, MaxPaper)
+		if f.Name == savedRulesEntry {
+			rules, _ := readEntry(f, MaxPaper)
 			return rules
 		}
 	}
 	return nil
 }
 
-// read reads a file that is packed, of at most so many bytes.
-func read(f *zip.File, most int64) (content []byte, err error) {
+// readEntry returns the contents of a ZIP entry, or fault.ErrTooLarge if it
+// exceeds limit bytes.
+func readEntry(f *zip.File, limit int64) (content []byte, err error) {
 	r, err := f.Open()
 	if err != nil {
 		return nil, fault.Reading(f.Name, err, fault.ErrNotArchive)
 	}
 	defer func() { err = errors.Join(err, r.Close()) }()
-	content, err = io.ReadAll(io.LimitReader(r, most+1))
+	content, err = io.ReadAll(io.LimitReader(r, limit+1))
 	switch {
 	case err != nil:
 		return nil, fault.Reading(f.Name, err, fault.ErrNotArchive)
-	case int64(len(content)) > most:
+	case int64(len(content)) > limit:
 		return nil, &fault.Error{Kind: fault.ErrTooLarge, Path: f.Name}
 	}
 	return content, nil
 }
 
-// put writes a file where none stands.
-func put(to string, content []byte) error {
+// writeIfAbsent writes content to the path to, creating its folder. It does
+// nothing if the file exists.
+func writeIfAbsent(to string, content []byte) error {
 	if err := disk.MakeFolder(filepath.Dir(to)); err != nil {
 		return fault.MakingFolder(filepath.Dir(to), err)
 	}

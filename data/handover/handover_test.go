@@ -19,53 +19,56 @@ import (
 	"thuky/meeting/lang"
 )
 
-// What another office gets is the record, the papers as they lie there, and the words that the office has; what it has itself stays.
-func TestAFileIsHandedOver(t *testing.T) {
+// The recipient gets the record, the documents and the templates, and keeps any
+// templates of its own.
+func TestHandover_RoundTrip(t *testing.T) {
 	t.Parallel()
 	events, err := demo.Finished()
 	fixture.Must(t, err)
-	papers, office := t.TempDir(), t.TempDir()
-	fixture.Write(t, filepath.Join(papers, "bien-ban.pdf"), []byte("giấy"))
-	fixture.Write(t, filepath.Join(papers, ".thuky-papers.json"), []byte("{}"))
-	own := templates.Files(lang.English, time.Now())
-	for _, f := range own {
-		fixture.Write(t, filepath.Join(office, f.Name), f.Content)
+	documentDir, templateDir := t.TempDir(), t.TempDir()
+	fixture.Write(t, filepath.Join(documentDir, "bien-ban.pdf"), []byte("giấy"))
+	fixture.Write(t, filepath.Join(documentDir, ".thuky-papers.json"), []byte("{}"))
+	standard := templates.Files(lang.English, time.Now())
+	for _, f := range standard {
+		fixture.Write(t, filepath.Join(templateDir, f.Name), f.Content)
 	}
-	fixture.Must(t,
-		os.Rename(filepath.Join(office, templates.PhrasesFile), filepath.Join(office, templates.PhrasesFile+notepad)))
-	file := filepath.Join(papers, "ban-giao"+Extension)
-	for range 2 { // written again it has not itself in it
-		left, err := Write(file, archive.Archive{ID: "demo-2020", Events: events}, papers, office, []byte("[]"))
-		fixture.Must(t, errors.Join(left, err))
+	phrases := filepath.Join(templateDir, templates.PhrasesFile)
+	fixture.Must(t, os.Rename(phrases, phrases+notepadSuffix))
+	file := filepath.Join(documentDir, "ban-giao"+Extension)
+	for range 2 { // the second file must not contain the first
+		record := archive.Archive{ID: "demo-2020", Events: events}
+		skipped, err := Write(file, record, documentDir, templateDir, []byte("[]"))
+		fixture.Must(t, errors.Join(skipped, err))
 	}
 
 	a, err := archive.ReadFile(file)
 	if err != nil || a.ID != "demo-2020" || len(a.Events) != len(events) {
-		t.Fatalf("read was %q of %d events, %v", a.ID, len(a.Events), err)
+		t.Fatalf("read %q with %d events, %v", a.ID, len(a.Events), err)
 	}
 	if got := string(Rules(file)); got != "[]" {
 		t.Errorf("the rules kept are %q", got)
 	}
-	there, theirs := filepath.Join(t.TempDir(), "new", "papers"), t.TempDir()
-	fixture.Write(t, filepath.Join(theirs, templates.RulesFile+notepad), []byte("# của mình"))
-	fixture.Must(t, Unpack(file, there, theirs))
-	if got := string(fixture.Read(t, filepath.Join(there, "bien-ban.pdf"))); got != "giấy" {
-		t.Errorf("the paper is %q", got)
+	newDocumentDir, newTemplateDir := filepath.Join(t.TempDir(), "new", "papers"), t.TempDir()
+	fixture.Write(t, filepath.Join(newTemplateDir, templates.RulesFile+notepadSuffix), []byte("# của mình"))
+	fixture.Must(t, Unpack(file, newDocumentDir, newTemplateDir))
+	if got := string(fixture.Read(t, filepath.Join(newDocumentDir, "bien-ban.pdf"))); got != "giấy" {
+		t.Errorf("the document holds %q", got)
 	}
-	if got := files(t, there); !slices.Equal(got, []string{"bien-ban.pdf"}) {
-		t.Errorf("the papers are %v", got)
+	if got := listFileNames(t, newDocumentDir); !slices.Equal(got, []string{"bien-ban.pdf"}) {
+		t.Errorf("the documents are %v", got)
 	}
-	if got := files(t, theirs); !slices.Equal(got, []string{templates.AgendaFile, templates.PhrasesFile, templates.RulesFile + notepad}) {
-		t.Errorf("the office has %v", got)
+	want := []string{templates.AgendaFile, templates.PhrasesFile, templates.RulesFile + notepadSuffix}
+	if got := listFileNames(t, newTemplateDir); !slices.Equal(got, want) {
+		t.Errorf("the templates are %v, want %v", got, want)
 	}
 
-	// An archive alone would take the place of the papers.
+	// Replacing the file with a plain archive would lose the documents.
 	if err := archive.WriteFile(file, "demo-2020", events); !errors.Is(err, fault.ErrOccupied) {
-		t.Errorf("an archive is written over it: %v", err)
+		t.Errorf("archive.WriteFile returned %v, want ErrOccupied", err)
 	}
 }
 
-func files(t *testing.T, dir string) []string {
+func listFileNames(t *testing.T, dir string) []string {
 	t.Helper()
 	entries, err := os.ReadDir(dir)
 	fixture.Must(t, err)
@@ -76,25 +79,25 @@ func files(t *testing.T, dir string) []string {
 	return names
 }
 
-// packed makes a file that somebody else may have made.
-func packed(t *testing.T, content map[string][]byte) string {
+// writeZip writes a handover file with arbitrary entries, and returns its path.
+func writeZip(t *testing.T, content map[string][]byte) string {
 	t.Helper()
-	var all bytes.Buffer
-	z := zip.NewWriter(&all)
-	for name, said := range content {
+	var buffer bytes.Buffer
+	z := zip.NewWriter(&buffer)
+	for name, data := range content {
 		w, err := z.Create(name)
 		fixture.Must(t, err)
-		_, err = w.Write(said)
+		_, err = w.Write(data)
 		fixture.Must(t, err)
 	}
 	fixture.Must(t, z.Close())
 	path := filepath.Join(t.TempDir(), "x"+Extension)
-	fixture.Write(t, path, all.Bytes())
+	fixture.Write(t, path, buffer.Bytes())
 	return path
 }
 
-// A file that somebody else has made writes only papers, and only where they lie.
-func TestNothingIsUnpackedElsewhere(t *testing.T) {
+// An untrusted file can create only documents, and only in the document folder.
+func TestUnpack_IgnoresUnsafePaths(t *testing.T) {
 	t.Parallel()
 	content := map[string][]byte{"papers/good.pdf": nil}
 	for _, name := range []string{
@@ -104,9 +107,9 @@ func TestNothingIsUnpackedElsewhere(t *testing.T) {
 	} {
 		content[name] = []byte("null")
 	}
-	file, root := packed(t, content), t.TempDir()
-	papers, office := filepath.Join(root, "a", "papers"), filepath.Join(root, "a", "office")
-	fixture.Must(t, Unpack(file, papers, office))
+	file, root := writeZip(t, content), t.TempDir()
+	documentDir, templateDir := filepath.Join(root, "a", "papers"), filepath.Join(root, "a", "office")
+	fixture.Must(t, Unpack(file, documentDir, templateDir))
 	var found []string
 	fixture.Must(t, filepath.WalkDir(root, func(path string, d os.DirEntry, err error) error {
 		if !d.IsDir() {
@@ -115,27 +118,28 @@ func TestNothingIsUnpackedElsewhere(t *testing.T) {
 		return err
 	}))
 	if !slices.Equal(found, []string{"good.pdf"}) {
-		t.Errorf("written was %v", found)
+		t.Errorf("unpacked %v", found)
 	}
 	if _, err := archive.ReadFile(file); !errors.Is(err, fault.ErrNotArchive) {
-		t.Errorf("without a record it is read: %v", err)
+		t.Errorf("reading a file without a record returned %v", err)
 	}
 }
 
-// What cannot be used or is too large is said, and everything else is taken.
-func TestTheRestIsTakenAllTheSame(t *testing.T) {
+// Invalid and oversized files are reported, and the others are still unpacked.
+func TestUnpack_ContinuesAfterBadEntries(t *testing.T) {
 	t.Parallel()
-	file := packed(t, map[string][]byte{
+	file := writeZip(t, map[string][]byte{
 		"papers/large.pdf":  make([]byte, MaxPaper+1),
 		"papers/small.pdf":  []byte("x"),
 		templates.RulesFile: []byte("[[rule]]\nbase = 5"),
 	})
-	papers, office := t.TempDir(), t.TempDir()
-	err := Unpack(file, papers, office)
+	documentDir, templateDir := t.TempDir(), t.TempDir()
+	err := Unpack(file, documentDir, templateDir)
 	if !errors.Is(err, fault.ErrTooLarge) || !strings.Contains(err.Error(), templates.RulesFile) {
-		t.Errorf("it says %v", err)
+		t.Errorf("Unpack returned %v", err)
 	}
-	if got := slices.Concat(files(t, papers), files(t, office)); !slices.Equal(got, []string{"small.pdf"}) {
-		t.Errorf("taken was %v", got)
+	got := slices.Concat(listFileNames(t, documentDir), listFileNames(t, templateDir))
+	if !slices.Equal(got, []string{"small.pdf"}) {
+		t.Errorf("unpacked %v", got)
 	}
 }

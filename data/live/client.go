@@ -15,30 +15,34 @@ import (
 	"thuky/data/store"
 )
 
-var _ store.Source = blank{}
+var _ store.Source = emptySource{}
 
-// OpenSource opens the database at path for reading: the file where nobody writes to it, else what the program that holds
-// it sends of it at this moment. It never creates or changes a database; an empty file has no meetings. ErrInUse means
-// that the holder does not answer, even after a second in which it might have ended or begun to; the other errors are
-// those of OpenReadOnly. Close the Closer in the end.
+// OpenSource opens the database at path for reading. If a running program has
+// it open, OpenSource fetches a snapshot from that program. It never creates or
+// changes a database, and treats an empty file as having no meetings. The
+// caller must close the returned Closer.
+//
+// It returns fault.ErrInUse if the program does not answer within a second,
+// which allows for one that is starting or exiting. Other errors are those of
+// store.OpenReadOnly.
 func OpenSource(path string) (store.Source, io.Closer, error) {
-	const attempt, enough = 50 * time.Millisecond, time.Second
-	for deadline := time.Now().Add(enough); ; time.Sleep(attempt) {
+	const retryDelay, timeout = 50 * time.Millisecond, time.Second
+	for deadline := time.Now().Add(timeout); ; time.Sleep(retryDelay) {
 		s, err := store.OpenWith(path, store.Options{ReadOnly: true, Wait: time.Millisecond, Newest: backup.Newest})
 		if err == nil {
 			return s, s, nil
 		}
-		known, ok := errors.AsType[*fault.Error](err)
+		faultErr, ok := errors.AsType[*fault.Error](err)
 		if ok && errors.Is(err, store.ErrBlank) {
-			empty := blank{known.Path}
+			empty := emptySource{faultErr.Path}
 			return empty, empty, nil
 		}
 		if !errors.Is(err, fault.ErrInUse) {
 			return nil, nil, err
 		}
-		sent, err := fetch(known.Path)
+		snap, err := fetchSnapshot(faultErr.Path)
 		if err == nil {
-			return sent.Store, sent, nil
+			return snap.Store, snap, nil
 		}
 		if time.Now().After(deadline) {
 			return nil, nil, err
@@ -46,28 +50,30 @@ func OpenSource(path string) (store.Source, io.Closer, error) {
 	}
 }
 
-// fetched is a copy of a database that another program holds, in a file of its own until it is closed.
-type fetched struct {
+// A snapshot is a temporary copy of a database that another program has open.
+type snapshot struct {
 	*store.Store
 	file string
 }
 
-func (f fetched) Close() error {
+// Close closes the snapshot and deletes its file.
+func (f snapshot) Close() error {
 	err := f.Store.Close()
-	_ = disk.Remove(f.file) // gone before, but on Windows
+	_ = disk.Remove(f.file) // needed only on Windows; elsewhere it is already unlinked
 	return err
 }
 
 const (
-	patience = 10 * time.Second // with a program that says nothing: it may have been stopped
-	copying  = time.Minute      // for a whole database
+	responseTimeout = 10 * time.Second // for headers; the other program may be suspended
+	transferTimeout = time.Minute      // for a whole database
 )
 
-// fetch has the program that holds the database at path send it.
-func fetch(path string) (f fetched, err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), copying)
+// fetchSnapshot downloads the database at path from the program that has it
+// open.
+func fetchSnapshot(path string) (f snapshot, err error) {
+	ctx, cancel := context.WithTimeout(context.Background(), transferTimeout)
 	defer cancel()
-	body, err := ask(ctx, path, "/backup")
+	body, err := httpGet(ctx, path, "/backup")
 	if err != nil {
 		return f, &fault.Error{Kind: fault.ErrInUse, Path: path, Cause: err}
 	}
@@ -77,20 +83,21 @@ func fetch(path string) (f fetched, err error) {
 		return f, fault.Writing(os.TempDir(), err)
 	}
 	f.file = file.Name()
-	defer func() { _ = os.Remove(f.file) }() // so that a command that is killed leaves nothing
+	defer func() { _ = os.Remove(f.file) }() // unlink now, so that a killed command leaves nothing
 	_, err = io.Copy(file, body)
 	if err := errors.Join(err, file.Close()); err != nil {
 		return f, fault.Writing(f.file, err)
 	}
 	f.Store, err = store.OpenWith(f.file, store.Options{ReadOnly: true, CopyOf: path})
-	if known, ok := errors.AsType[*fault.Error](err); ok {
-		known.Path = path
+	if faultErr, ok := errors.AsType[*fault.Error](err); ok {
+		faultErr.Path = path
 	}
 	return f, err
 }
 
-// Dial reports as an error that no running program has the database at path open (ErrNotRunning), or that the system does
-// not let one answer (ErrNoSockets).
+// Dial checks that a running program serves the database at path. It returns
+// fault.ErrNotRunning if none does, or fault.ErrNoSockets if the system has no
+// Unix sockets.
 func Dial(path string) error {
 	conn, err := connect(context.Background(), path)
 	if err != nil {
@@ -99,23 +106,24 @@ func Dial(path string) error {
 	return conn.Close()
 }
 
-// ask asks the program that holds the database at path. Its answer ends with ctx.
-func ask(ctx context.Context, path, what string) (io.ReadCloser, error) {
-	question, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://thuky"+what, nil)
+// httpGet requests target from the program that serves the database at path,
+// and returns the response body. Cancelling ctx ends the response.
+func httpGet(ctx context.Context, path, target string) (io.ReadCloser, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://thuky"+target, nil)
 	if err != nil {
 		return nil, err
 	}
-	socket := http.Transport{
-		DisableKeepAlives: true, ResponseHeaderTimeout: patience,
+	transport := http.Transport{
+		DisableKeepAlives: true, ResponseHeaderTimeout: responseTimeout,
 		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return connect(ctx, path) },
 	}
-	answer, err := socket.RoundTrip(question)
+	response, err := transport.RoundTrip(request)
 	if err != nil {
 		return nil, err
 	}
-	if answer.StatusCode != http.StatusOK {
-		return nil,
-			errors.Join(errors.New("the running program is of another version: "+answer.Status), answer.Body.Close())
+	if response.StatusCode != http.StatusOK {
+		err := errors.New("the running program is of another version: " + response.Status)
+		return nil, errors.Join(err, response.Body.Close())
 	}
-	return answer.Body, nil
+	return response.Body, nil
 }

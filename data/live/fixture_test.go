@@ -9,13 +9,13 @@ import (
 )
 
 var (
-	chain     = fixture.Chain
-	must      = fixture.Must
-	fails     = fixture.Fails
-	appendAll = fixture.AppendAll
-	holds     = fixture.Holds
-	onlyUnix  = fixture.OnlyUnix
-	openAt    = fixture.At(store.Open)
+	makeChain     = fixture.Chain
+	must          = fixture.Must
+	checkError    = fixture.Fails
+	appendAll     = fixture.AppendAll
+	checkRecord   = fixture.Holds
+	skipOnWindows = fixture.OnlyUnix
+	openAt        = fixture.At(store.Open)
 )
 
 // newStore opens a new database that is closed at the end of the test.

@@ -8,10 +8,10 @@ import (
 )
 
 // TestMain gives the tests a folder for sockets.
-func TestMain(m *testing.M) { os.Exit(run(m)) }
+func TestMain(m *testing.M) { os.Exit(runWithSocketDir(m)) }
 
-func run(m *testing.M) int {
-	dir, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket
+func runWithSocketDir(m *testing.M) int {
+	dir, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket path
 	if err != nil {
 		panic(err)
 	}
@@ -22,9 +22,10 @@ func run(m *testing.M) int {
 	return fixture.Run(m)
 }
 
-// waiting is a test that mostly waits, beside others.
-func waiting(t *testing.T) {
+// runParallelWithSockets marks a test that mostly waits as parallel, and skips
+// it if there are no Unix sockets.
+func runParallelWithSockets(t *testing.T) {
 	t.Helper()
 	t.Parallel()
-	withSockets(t)
+	skipWithoutSockets(t)
 }

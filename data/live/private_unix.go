@@ -9,10 +9,11 @@ import (
 	"syscall"
 )
 
-// noSockets is what the system says where it has no Unix sockets.
-const noSockets = syscall.EAFNOSUPPORT
+// errNoUnixSockets is the system error for missing Unix socket support.
+const errNoUnixSockets = syscall.EAFNOSUPPORT
 
-// checkPrivate reports as an error that others than this user can enter dir.
+// checkPrivate returns an error unless dir is a folder that this user owns and
+// nobody else can access.
 func checkPrivate(dir string) error {
 	info, err := os.Lstat(dir)
 	if err != nil {

@@ -2,8 +2,8 @@ package live
 
 import "golang.org/x/sys/windows"
 
-// noSockets is what the system says where it has no Unix sockets.
-const noSockets = windows.WSAEAFNOSUPPORT
+// errNoUnixSockets is the system error for missing Unix socket support.
+const errNoUnixSockets = windows.WSAEAFNOSUPPORT
 
-// checkPrivate does nothing: a folder in the user's profile is the user's own.
+// checkPrivate does nothing, because folders in a user's profile are private.
 func checkPrivate(string) error { return nil }

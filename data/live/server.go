@@ -1,4 +1,12 @@
-// Package live lets other programs of this user read a database while one has it open: its server, and their side.
+// Package live lets other processes of the same user read a database while the
+// main program has it locked.
+//
+// The main program runs a [Server] on a private Unix socket. Commands read a
+// snapshot through [OpenSource], and the room view follows a meeting through a
+// [Watch].
+//
+// The package may import packages under meeting, and archive, backup, disk,
+// fault and store under data.
 package live
 
 import (
@@ -23,24 +31,25 @@ import (
 	"thuky/meeting"
 )
 
-// Server lets other programs of this user read a Store while this one holds it: by HTTP on a Unix socket that nobody else
-// can reach, never on a network. A question that cannot be answered ends with its connection.
+// A Server serves an open Store to other processes of the same user. It speaks
+// HTTP on a private Unix socket, never on a network. If a request fails, it
+// closes the connection.
 //
-//	GET /backup   the database, which the commands read as they would the file
-//	GET /hall     what the hall's window is to know, without end
+//	GET /backup   a snapshot of the database file
+//	GET /hall     an endless stream of events and views, for the room view
 type Server struct {
-	store *store.Store
-	l     net.Listener
-	http  http.Server
+	store    *store.Store
+	listener net.Listener
+	http     http.Server
 
-	mu       sync.Mutex
-	views    map[string]json.RawMessage // by meeting
-	last     string                     // the meeting that Show was called for last
-	watching map[*http.Request]string   // the meeting that each window follows
+	mu        sync.Mutex
+	views     map[string]json.RawMessage // by meeting ID
+	lastShown string                     // the meeting in the latest call of Show
+	watching  map[*http.Request]string   // the meeting that each room view follows
 }
 
-// Serve begins to serve s. It needs a store opened for writing, whose lock keeps a second server away. Close the server
-// before the store.
+// Serve starts a Server for s. The store must be open for writing, because its
+// lock is what prevents a second server. Close the server before the store.
 func Serve(s *store.Store) (*Server, error) {
 	if s.ReadOnly() {
 		return nil, &fault.Error{
@@ -51,115 +60,127 @@ func Serve(s *store.Store) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	srv := &Server{store: s, l: l, views: map[string]json.RawMessage{}, watching: map[*http.Request]string{}}
+	srv := &Server{store: s, listener: l, views: map[string]json.RawMessage{}, watching: map[*http.Request]string{}}
 	mux := http.NewServeMux()
-	answer := func(question string, how func(http.ResponseWriter, *http.Request) error) {
-		mux.HandleFunc(question, func(w http.ResponseWriter, r *http.Request) {
-			if how(w, r) != nil {
-				panic(http.ErrAbortHandler) // half an answer must not look like a whole one
+	handle := func(pattern string, handler func(http.ResponseWriter, *http.Request) error) {
+		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
+			if handler(w, r) != nil {
+				panic(http.ErrAbortHandler) // a partial response must not look complete
 			}
 		})
 	}
-	answer("GET /backup", srv.backup)
-	answer("GET /hall", srv.hall)
-	silent := log.New(io.Discard, "", 0) // standard error is the secretary's screen
-	srv.http = http.Server{Handler: mux, ReadHeaderTimeout: patience, ErrorLog: silent}
-	go func() { _ = srv.http.Serve(l) }() // until Close
+	handle("GET /backup", srv.handleBackup)
+	handle("GET /hall", srv.handleWatch)
+	silent := log.New(io.Discard, "", 0) // standard error is the user's screen
+	srv.http = http.Server{Handler: mux, ReadHeaderTimeout: responseTimeout, ErrorLog: silent}
+	go func() { _ = srv.http.Serve(l) }() // runs until Close
 	return srv, nil
 }
 
-// Close ends all connections and takes the socket away. Closing twice is no error.
+// Close closes all connections and removes the socket. It may be called more
+// than once.
 func (srv *Server) Close() error {
 	err := srv.http.Close()
-	_ = srv.l.Close() // closed with the server, unless that had not begun
+	_ = srv.listener.Close() // in case the HTTP server had not started yet
 	return err
 }
 
-// backup sends the database. Who reads too slowly gets no more of it: a transaction waits for it meanwhile.
-func (srv *Server) backup(w http.ResponseWriter, _ *http.Request) error {
-	if err := http.NewResponseController(w).SetWriteDeadline(time.Now().Add(copying)); err != nil {
+// handleBackup sends the database. It cuts off a slow client, because a
+// transaction stays open meanwhile.
+func (srv *Server) handleBackup(w http.ResponseWriter, _ *http.Request) error {
+	if err := http.NewResponseController(w).SetWriteDeadline(time.Now().Add(transferTimeout)); err != nil {
 		return err
 	}
 	return srv.store.Backup(w)
 }
 
-// longestView leaves room for what stands around a view in its line.
-const longestView = meeting.MaxEventSize - 16
+// maxViewSize leaves space for the JSON that wraps a view in its line.
+const maxViewSize = meeting.MaxEventSize - 16
 
-// Show tells all who follow a meeting, now and later, what is no event and need not last: what the hall is to see. The
-// view is JSON of the caller's own, of almost 4 MiB at most; the newest replaces the one before.
+// Show sends view to all current and future watchers of the meeting id,
+// replacing the previous one. A view is transient state that says what the room
+// view should display. It is JSON in a format of the caller's choice, and must
+// be just under 4 MiB at most.
 func (srv *Server) Show(id string, view json.RawMessage) error {
 	var line bytes.Buffer
 	if err := json.Compact(&line, view); err != nil {
 		return fmt.Errorf("data: a view is JSON: %w", err)
 	}
-	if line.Len() > longestView {
+	if line.Len() > maxViewSize {
 		return &fault.Error{Kind: fault.ErrTooLarge, Meeting: id, Cause: fmt.Errorf("a view of %d bytes", line.Len())}
 	}
 	srv.mu.Lock()
-	srv.views[id], srv.last = line.Bytes(), id
+	srv.views[id], srv.lastShown = line.Bytes(), id
 	srv.mu.Unlock()
 	srv.store.Announce()
 	return nil
 }
 
-// Watched reports whether anybody follows a meeting now.
+// Watched reports whether a room view is following the meeting id.
 func (srv *Server) Watched(id string) bool {
 	srv.mu.Lock()
 	defer srv.mu.Unlock()
 	return slices.Contains(slices.Collect(maps.Values(srv.watching)), id)
 }
 
-// shown is the meeting that a window follows, the one shown last unless it wants another, and its view.
-func (srv *Server) shown(window *http.Request, want string) (id string, view json.RawMessage) {
+// trackWatcher returns the meeting that a request follows and its current view.
+// That is want, or the meeting shown last if want is empty. It also registers
+// the request for Watched, unless the client opted out.
+func (srv *Server) trackWatcher(request *http.Request, want string) (id string, view json.RawMessage) {
 	srv.mu.Lock()
 	defer srv.mu.Unlock()
-	id = cmp.Or(want, srv.last)
-	if window.FormValue("aside") == "" {
-		srv.watching[window] = id
+	id = cmp.Or(want, srv.lastShown)
+	if request.FormValue("aside") == "" {
+		srv.watching[request] = id
 	}
 	return id, srv.views[id]
 }
 
-func (srv *Server) gone(window *http.Request) {
+// forgetWatcher removes a finished request from the watchers.
+func (srv *Server) forgetWatcher(request *http.Request) {
 	srv.mu.Lock()
 	defer srv.mu.Unlock()
-	delete(srv.watching, window)
+	delete(srv.watching, request)
 }
 
-// hall sends the lines of an archive that does not end: its header wherever a record begins, each event as soon as it is
-// saved, and between them {"view":…} for each Show. It follows the meeting that is asked for, or else the one that is
-// shown, and goes on after what the window has seen of it.
-func (srv *Server) hall(w http.ResponseWriter, r *http.Request) error {
+// handleWatch streams a meeting as an endless archive. It sends a header when a
+// record starts, each event as soon as it is saved, and {"view":…} for each
+// Show.
+//
+// It follows the meeting in the "meeting" parameter, or else the one shown
+// last. A client that already has "after" events of the meeting "seen" resumes
+// from there.
+func (srv *Server) handleWatch(w http.ResponseWriter, r *http.Request) error {
 	want, id := r.FormValue("meeting"), r.FormValue("seen")
 	after, err := strconv.ParseUint(r.FormValue("after"), 10, 64)
 	if err != nil {
 		return err
 	}
 	if head, err := srv.store.Head(id); err != nil || head.Seq < after {
-		id = "" // another record bears that name now
+		id = "" // the ID now belongs to a different record
 	}
-	defer srv.gone(r)
+	defer srv.forgetWatcher(r)
 	var sent json.RawMessage
 	for {
-		changed := srv.store.Changes() // before looking, so that nothing happens between looking and waiting
-		now, view := srv.shown(r, want)
-		if err := archive.CheckID(now); err != nil { // nothing is shown yet
+		changed := srv.store.Changes() // subscribe before reading, so that no change is missed
+		current, view := srv.trackWatcher(r, want)
+		if err := archive.CheckID(current); err != nil { // nothing is shown yet
 			return err
 		}
-		if now != id {
-			id, after, sent = now, 0, nil
+		if current != id {
+			id, after, sent = current, 0, nil
 			if err := archive.WriteHeader(w, id); err != nil {
 				return err
 			}
 		}
 		events, err := srv.store.EventsAfter(id, after)
-		// A meeting may yet begin, and after a failed save the holder reopens: both are announced.
+		// The meeting may still be created, and the store is reopened after a
+		// failed save. Both signal a change.
 		if err != nil && !errors.Is(err, fault.ErrNotSaved) && !errors.Is(err, fault.ErrNoMeeting) {
 			return err
 		}
 		for _, e := range events {
-			_, _ = fmt.Fprintf(w, "%s\n", e.Encode()) // what fails, Flush reports
+			_, _ = fmt.Fprintf(w, "%s\n", e.Encode()) // Flush reports any error
 			after = e.Seq
 		}
 		if !bytes.Equal(view, sent) {

@@ -18,25 +18,25 @@ import (
 	"thuky/meeting/lang"
 )
 
-// atHome gives the test folders of its own for sockets.
-func atHome(t *testing.T) {
+// useTempSocketDirs gives the test its own folders for sockets.
+func useTempSocketDirs(t *testing.T) {
 	t.Helper()
-	dir, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket
+	dir, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket path
 	must(t, err)
 	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })
 	t.Setenv("XDG_RUNTIME_DIR", dir)
 	t.Setenv("XDG_CACHE_HOME", filepath.Join(dir, "cache"))
-	withSockets(t)
+	skipWithoutSockets(t)
 }
 
-func withSockets(t *testing.T) {
+func skipWithoutSockets(t *testing.T) {
 	t.Helper()
 	if err := Dial("thuky.db"); errors.Is(err, fault.ErrNoSockets) {
-		t.Skip("this system has no Unix sockets") // nor has Wine
+		t.Skip("this system has no Unix sockets") // as under Wine
 	}
 }
 
-func serve(t *testing.T, s *store.Store) *Server {
+func startServer(t *testing.T, s *store.Store) *Server {
 	t.Helper()
 	srv, err := Serve(s)
 	must(t, err)
@@ -44,15 +44,15 @@ func serve(t *testing.T, s *store.Store) *Server {
 	return srv
 }
 
-func TestASecondProcessReadsThroughTheRunningProgram(t *testing.T) {
-	atHome(t)
+func TestOpenSource_ReadsThroughServer(t *testing.T) {
+	useTempSocketDirs(t)
 	s := newStore(t)
-	events := chain(meeting.Event{}, 300, "")
+	events := makeChain(meeting.Event{}, 300, "")
 	must(t, s.Import("m", events))
 	must(t, s.SaveSetting("lang", []byte("en")))
 	_, _, err := OpenSource(s.Path())
-	fails(t, err, fault.ErrInUse)
-	serve(t, s)
+	checkError(t, err, fault.ErrInUse)
+	startServer(t, s)
 
 	temporary := t.TempDir()
 	t.Setenv("TMPDIR", temporary)
@@ -62,11 +62,11 @@ func TestASecondProcessReadsThroughTheRunningProgram(t *testing.T) {
 	defer func() {
 		must(t, closer.Close())
 		if left, err := os.ReadDir(temporary); err != nil || len(left) > 0 {
-			t.Errorf("what was read is left: %v, %v", left, err)
+			t.Errorf("temporary files remain: %v, %v", left, err)
 		}
 	}()
 	if source.Path() != s.Path() {
-		t.Errorf("it is called %s", source.Path())
+		t.Errorf("Path = %s, want %s", source.Path(), s.Path())
 	}
 	ids, err := source.IDs()
 	if err != nil || len(ids) != 1 || ids[0] != "m" {
@@ -78,45 +78,45 @@ func TestASecondProcessReadsThroughTheRunningProgram(t *testing.T) {
 	if none, err := source.Setting("none"); err != nil || none != nil {
 		t.Errorf("%q, %v", none, err)
 	}
-	holds(t, source, "m", events)
+	checkRecord(t, source, "m", events)
 	_, err = source.Events("none")
-	fails(t, err, fault.ErrNoMeeting)
+	checkError(t, err, fault.ErrNoMeeting)
 	backup := filepath.Join(t.TempDir(), "b.db")
 	must(t, store.BackupFile(source, backup))
 	r, err := store.OpenReadOnly(backup)
 	must(t, err)
-	holds(t, r, "m", events)
+	checkRecord(t, r, "m", events)
 	must(t, r.Close())
-	fails(t, store.BackupFile(source, s.Path()), fault.ErrItself)
+	checkError(t, store.BackupFile(source, s.Path()), fault.ErrItself)
 }
 
-func TestAFreeDatabaseIsReadFromItsFile(t *testing.T) {
-	atHome(t)
+func TestOpenSource_ReadsUnlockedFile(t *testing.T) {
+	useTempSocketDirs(t)
 	s := newStore(t)
-	events := chain(meeting.Event{}, 3, "")
+	events := makeChain(meeting.Event{}, 3, "")
 	appendAll(t, s, "m", events)
 	must(t, s.Close())
 	source, closer, err := OpenSource(s.Path())
 	must(t, err)
-	holds(t, source, "m", events)
+	checkRecord(t, source, "m", events)
 	must(t, closer.Close())
 	_, _, err = OpenSource(filepath.Join(t.TempDir(), "none.db"))
-	fails(t, err, fault.ErrNoDatabase)
+	checkError(t, err, fault.ErrNoDatabase)
 }
 
-func TestTheRoomFollowsWithin50Milliseconds(t *testing.T) {
-	atHome(t)
+func TestWatch_DeliversEventsWithin50Milliseconds(t *testing.T) {
+	useTempSocketDirs(t)
 	s := newStore(t)
-	srv := serve(t, s)
-	events := chain(meeting.Event{}, 40, "")
+	srv := startServer(t, s)
+	events := makeChain(meeting.Event{}, 40, "")
 	appendAll(t, s, "m", events[:10])
 	w := NewWatch("m", s.Path())
-	begins(t, w, events[:10]...)
+	expectNewRecord(t, w, events[:10]...)
 	slowest, delayed := time.Duration(0), 0
 	for _, want := range events[10:] {
 		must(t, s.Append("m", want))
 		saved := time.Now()
-		tells(t, w, want)
+		expectEvents(t, w, want)
 		took := time.Since(saved)
 		slowest = max(slowest, took)
 		if took > 50*time.Millisecond {
@@ -124,59 +124,60 @@ func TestTheRoomFollowsWithin50Milliseconds(t *testing.T) {
 		}
 	}
 	t.Logf("the slowest came after %v", slowest)
-	if delayed > len(events[10:])/2 { // the machine may have something else to do now and then
+	if delayed > len(events[10:])/2 { // tolerate a busy machine
 		t.Errorf("%d events came late, one after %v", delayed, slowest)
 	}
 	must(t, srv.Show("m", json.RawMessage(`{ "screen": "title" }`)))
-	if got := next(t, w); string(got.View) != `{"screen":"title"}` {
+	if got := nextUpdate(t, w); string(got.View) != `{"screen":"title"}` {
 		t.Errorf("%s", got.View)
 	}
 	late := NewWatch("m", s.Path())
-	begins(t, late, events...)
-	if got := next(t, late); string(got.View) != `{"screen":"title"}` {
-		t.Errorf("who comes late does not see it: %s", got.View)
+	expectNewRecord(t, late, events...)
+	if got := nextUpdate(t, late); string(got.View) != `{"screen":"title"}` {
+		t.Errorf("a late watcher got the view %s", got.View)
 	}
 	if srv.Show("m", []byte("{")) == nil {
-		t.Error("half a view was shown")
+		t.Error("Show accepted invalid JSON")
 	}
 }
 
-func TestFollowingAMeetingThatHasNotBegun(t *testing.T) {
-	atHome(t)
+func TestWatch_WaitsForMeetingToExist(t *testing.T) {
+	useTempSocketDirs(t)
 	s := newStore(t)
-	serve(t, s)
+	startServer(t, s)
 	w := NewWatch("m", s.Path())
-	begins(t, w)
-	events := chain(meeting.Event{}, 2, "")
+	expectNewRecord(t, w)
+	events := makeChain(meeting.Event{}, 2, "")
 	appendAll(t, s, "m", events)
-	must(t, s.Reopen()) // the stream outlives that
-	tells(t, w, events...)
+	must(t, s.Reopen()) // the stream survives this
+	expectEvents(t, w, events...)
 }
 
-// A window goes on where it was when the program is started anew, and begins again where that has another record.
-func TestEitherSideMayStartAnew(t *testing.T) {
-	waiting(t)
+// A watch resumes after the server restarts. It starts from the beginning if
+// the server has a different record.
+func TestWatch_ResumesAfterServerRestart(t *testing.T) {
+	runParallelWithSockets(t)
 	s := newStore(t)
-	events := chain(meeting.Event{}, 6, "")
+	events := makeChain(meeting.Event{}, 6, "")
 	appendAll(t, s, "m", events[:3])
 	srv, err := Serve(s)
 	must(t, err)
 	w := NewWatch("m", s.Path())
-	begins(t, w, events[:3]...)
+	expectNewRecord(t, w, events[:3]...)
 	must(t, srv.Close())
 	must(t, srv.Close())
-	fails(t, Dial(s.Path()), fault.ErrNotRunning)
+	checkError(t, Dial(s.Path()), fault.ErrNotRunning)
 	appendAll(t, s, "m", events)
-	serve(t, s)
-	tells(t, w, events[3:]...)
-	for _, seen := range []int{2, 9} { // less than the record has, and more
-		other := chain(meeting.Event{}, seen, "another")
-		begins(t, &Watch{paths: w.paths, id: "m", want: "m", last: other[seen-1]}, events...)
+	startServer(t, s)
+	expectEvents(t, w, events[3:]...)
+	for _, seen := range []int{2, 9} { // fewer and more events than the record has
+		other := makeChain(meeting.Event{}, seen, "another")
+		expectNewRecord(t, &Watch{paths: w.paths, id: "m", wantID: "m", last: other[seen-1]}, events...)
 	}
 }
 
-func TestWhatAKilledProgramLeftIsReplaced(t *testing.T) {
-	atHome(t)
+func TestServe_ReplacesLeftoverSocket(t *testing.T) {
+	useTempSocketDirs(t)
 	s := newStore(t)
 	paths := socketPaths(s.Path())
 	must(t, os.MkdirAll(filepath.Dir(paths[0]), 0o700))
@@ -184,11 +185,13 @@ func TestWhatAKilledProgramLeftIsReplaced(t *testing.T) {
 	must(t, err)
 	l.(*net.UnixListener).SetUnlinkOnClose(false)
 	must(t, l.Close())
-	fails(t, Dial(s.Path()), fault.ErrNotRunning)
-	srv := serve(t, s)
+	checkError(t, Dial(s.Path()), fault.ErrNotRunning)
+	srv := startServer(t, s)
 	must(t, Dial(s.Path()))
-	if info, err := os.Lstat(paths[0]); err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != 0o600 {
-		t.Errorf("%v, %v", info, err)
+	info, err := os.Lstat(paths[0])
+	must(t, err)
+	if runtime.GOOS != "windows" && info.Mode().Perm() != 0o600 {
+		t.Errorf("the socket has mode %v", info.Mode())
 	}
 	must(t, srv.Close())
 	if _, err := os.Lstat(paths[0]); err == nil {
@@ -196,69 +199,70 @@ func TestWhatAKilledProgramLeftIsReplaced(t *testing.T) {
 	}
 }
 
-func TestTheSocketStaysAwayFromOpenFolders(t *testing.T) {
-	onlyUnix(t, "the user's profile is closed to others")
-	atHome(t)
+func TestServe_AvoidsSharedFolders(t *testing.T) {
+	skipOnWindows(t, "the user's profile is closed to others")
+	useTempSocketDirs(t)
 	s := newStore(t)
 	paths := socketPaths(s.Path())
 	for _, p := range paths {
-		if len(p) > longestSocket {
+		if len(p) > maxSocketPath {
 			t.Errorf("%d bytes: %s", len(p), p)
 		}
 	}
 	must(t, os.MkdirAll(filepath.Dir(paths[0]), 0o700))
 	must(t, os.Chmod(filepath.Dir(paths[0]), 0o755))
-	serve(t, s)
+	startServer(t, s)
 	if _, err := os.Lstat(paths[0]); err == nil {
-		t.Error("the socket stands where others can enter")
+		t.Error("the socket is in a folder that others can access")
 	}
 	must(t, Dial(s.Path()))
 }
 
-func TestNonsenseOnTheSocketHarmsNobody(t *testing.T) {
-	atHome(t)
+func TestServer_SurvivesInvalidRequests(t *testing.T) {
+	useTempSocketDirs(t)
 	s := newStore(t)
-	events := chain(meeting.Event{}, 3, "")
+	events := makeChain(meeting.Event{}, 3, "")
 	appendAll(t, s, "m", events)
-	serve(t, s)
-	say := func(words string) net.Conn {
+	startServer(t, s)
+	send := func(raw string) net.Conn {
 		conn, err := connect(t.Context(), s.Path())
 		must(t, err)
 		t.Cleanup(func() { must(t, conn.Close()) })
-		_, _ = conn.Write([]byte(words)) // what is too long is cut off
+		_, _ = conn.Write([]byte(raw)) // the server may cut off a long request
 		return conn
 	}
-	for _, question := range []string{
+	for _, request := range []string{
 		"hello\r\n\r\n", "DELETE /record?meeting=m HTTP/1.1\r\nHost: x\r\n\r\n",
 		"GET /backup/../../etc HTTP/1.0\r\n\r\n",
 		strings.Repeat("a", 2<<20), "GET /hall?after=-1 HTTP/1.0\r\n\r\n",
 		"GET /hall?after=0&meeting=../m HTTP/1.0\r\n\r\n",
 	} {
-		conn := say(question)
+		conn := send(request)
 		must(t, conn.SetReadDeadline(time.Now().Add(5*time.Second)))
-		answer := make([]byte, 1<<10)
-		n, err := conn.Read(answer)
-		if errors.Is(err, os.ErrDeadlineExceeded) || strings.Contains(string(answer[:n]), " 200 ") {
-			t.Errorf("%.40q: %q, %v", question, answer[:n], err)
+		response := make([]byte, 1<<10)
+		n, err := conn.Read(response)
+		if errors.Is(err, os.ErrDeadlineExceeded) || strings.Contains(string(response[:n]), " 200 ") {
+			t.Errorf("%.40q: %q, %v", request, response[:n], err)
 		}
 	}
-	for range 50 { // windows that never read
-		say("GET /hall?after=0&meeting=m HTTP/1.1\r\nHost: x\r\n\r\n")
+	for range 50 { // watchers that never read
+		send("GET /hall?after=0&meeting=m HTTP/1.1\r\nHost: x\r\n\r\n")
 	}
 	begin := time.Now()
-	appendAll(t, s, "m", append(events, chain(events[2], 50, "")...))
+	appendAll(t, s, "m", append(events, makeChain(events[2], 50, "")...))
 	if took := time.Since(begin); took > 5*time.Second {
 		t.Errorf("saving took %v", took)
 	}
 }
 
-// Old Windows 10 has no Unix sockets: then no second window can follow, and it is told what to do instead.
-func TestWithoutSocketsItIsSaidWhyNothingCanBeFollowed(t *testing.T) {
-	err := unanswered("a.db",
-		errors.Join(&net.OpError{Op: "dial", Net: "unix", Err: os.NewSyscallError("socket", noSockets)}))
-	fails(t, err, fault.ErrNoSockets)
-	if said, ok := lang.Sentence(err); !ok || !strings.Contains(said[lang.English], "F9") {
-		t.Errorf("%q", said)
+// Early Windows 10 has no Unix sockets. The message then suggests F9 instead of
+// a second window.
+func TestConnectError_ExplainsMissingUnixSockets(t *testing.T) {
+	err := connectError("a.db",
+		errors.Join(&net.OpError{Op: "dial", Net: "unix", Err: os.NewSyscallError("socket", errNoUnixSockets)}))
+	checkError(t, err, fault.ErrNoSockets)
+	if messages, ok := lang.Sentence(err); !ok || !strings.Contains(messages[lang.English], "F9") {
+		t.Errorf("%q", messages)
 	}
-	fails(t, unanswered("a.db", syscall.ECONNREFUSED), fault.ErrNotRunning)
+	checkError(t, connectError("a.db", syscall.ECONNREFUSED), fault.ErrNotRunning)
 }

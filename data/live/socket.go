@@ -19,13 +19,15 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// longestSocket is how long a socket's path may be: 104 bytes on macOS, with the end mark.
-const longestSocket = 103
+// maxSocketPath is the longest socket path. macOS allows 104 bytes including
+// the terminator.
+const maxSocketPath = 103
 
-// socketPaths lists where the socket of a database may be, best first. The holder takes the first that works, and
-// whoever looks for it tries them all: the two may have been started in different environments. The name is a
-// digest, for a path may be longer than the system lets a socket's be.
-func socketPaths(path string) (all []string) {
+// socketPaths returns the possible socket paths for the database at path, best
+// first. The server uses the first that works. Clients try all of them, since
+// their environment may differ. The file name is a hash, because the database
+// path may be too long for a socket.
+func socketPaths(path string) (paths []string) {
 	if abs, err := filepath.Abs(path); err == nil {
 		path = abs
 	}
@@ -33,24 +35,26 @@ func socketPaths(path string) (all []string) {
 		path = real
 	}
 	sum := sha256.Sum256([]byte(path))
-	cache, _ := os.UserCacheDir() // none where there is no home
+	cache, _ := os.UserCacheDir() // empty if there is no home folder
 	for _, dir := range []string{
 		filepath.Join(os.Getenv("XDG_RUNTIME_DIR"), "thuky"),
 		filepath.Join(cache, "thuky"),
 		filepath.Join(os.TempDir(), "thuky-"+strconv.Itoa(os.Geteuid())),
 	} {
-		if at := filepath.Join(dir, hex.EncodeToString(sum[:8])+".sock"); filepath.IsAbs(at) && len(at) <= longestSocket {
-			all = append(all, at)
+		socketPath := filepath.Join(dir, hex.EncodeToString(sum[:8])+".sock")
+		if filepath.IsAbs(socketPath) && len(socketPath) <= maxSocketPath {
+			paths = append(paths, socketPath)
 		}
 	}
-	return all
+	return paths
 }
 
-// listen makes the socket of a database that this process holds; what a killed program left there is replaced.
+// listen creates the socket for a database that this process has locked. It
+// replaces a socket left by a killed process.
 func listen(path string) (net.Listener, error) {
 	var errs []error
-	for _, at := range socketPaths(path) {
-		l, err := listenAt(at)
+	for _, socketPath := range socketPaths(path) {
+		l, err := listenAt(socketPath)
 		if err == nil {
 			return l, nil
 		}
@@ -59,70 +63,80 @@ func listen(path string) (net.Listener, error) {
 	return nil, fmt.Errorf("data: no socket: %w", errors.Join(errs...))
 }
 
-// listenAt closes the folder to others before the socket is there, so that at no moment anyone else can connect.
-func listenAt(at string) (net.Listener, error) {
-	dir := filepath.Dir(at)
+// listenAt listens on socketPath. It first makes sure that the folder is
+// private, so that no other user can ever connect.
+func listenAt(socketPath string) (net.Listener, error) {
+	dir := filepath.Dir(socketPath)
 	if err := disk.MakeFolder(dir); err != nil {
 		return nil, err
 	}
 	if err := checkPrivate(dir); err != nil {
 		return nil, err
 	}
-	removeDead(dir, time.Now())
-	if err := os.Remove(at); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	removeStaleSockets(dir, time.Now())
+	if err := os.Remove(socketPath); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	l, err := net.Listen("unix", at)
+	l, err := net.Listen("unix", socketPath)
 	if err != nil {
 		return nil, err
 	}
-	if err := os.Chmod(at, 0o600); err != nil {
+	if err := os.Chmod(socketPath, 0o600); err != nil {
 		return nil, errors.Join(err, l.Close())
 	}
 	return l, nil
 }
 
-var socketName = lazy.Regexp(`^[0-9a-f]{16}\.sock$`)
+var socketNamePattern = lazy.Regexp(`^[0-9a-f]{16}\.sock$`)
 
-// removeDead takes away the sockets that killed programs left in a folder: databases that are never opened again would leave
-// theirs for ever. A socket that has just been made is let be: its program may not listen yet. Whatever fails only stays.
-func removeDead(dir string, now time.Time) {
-	const young = time.Minute
+// removeStaleSockets deletes the sockets that killed processes left in dir.
+// Those of databases that are never reopened would otherwise stay for ever. It
+// skips new sockets, whose process may not be listening yet, and ignores
+// errors.
+func removeStaleSockets(dir string, now time.Time) {
+	const minAge = time.Minute
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
 		info, err := e.Info()
-		if err != nil || e.Type() != fs.ModeSocket || !socketName().MatchString(e.Name()) || now.Sub(info.ModTime()) < young {
+		if err != nil || e.Type() != fs.ModeSocket || !socketNamePattern().MatchString(e.Name()) {
 			continue
 		}
-		at := filepath.Join(dir, e.Name())
-		conn, err := net.DialTimeout("unix", at, time.Second)
+		if now.Sub(info.ModTime()) < minAge {
+			continue
+		}
+		socketPath := filepath.Join(dir, e.Name())
+		conn, err := net.DialTimeout("unix", socketPath, time.Second)
 		if err == nil {
-			_ = conn.Close() // somebody lives there
+			_ = conn.Close() // still in use
 		} else if errors.Is(err, syscall.ECONNREFUSED) {
-			_ = os.Remove(at)
+			_ = os.Remove(socketPath)
 		}
 	}
 }
 
-// connect reaches the program that holds a database; ErrNotRunning means that none answers, ErrNoSockets that none can.
+// connect connects to the program that serves the database at path. It returns
+// fault.ErrNotRunning if none answers, or fault.ErrNoSockets if the system has
+// no Unix sockets.
 func connect(ctx context.Context, path string) (net.Conn, error) {
 	var errs []error
-	for _, at := range socketPaths(path) {
-		if err := checkPrivate(filepath.Dir(at)); err != nil {
+	for _, socketPath := range socketPaths(path) {
+		if err := checkPrivate(filepath.Dir(socketPath)); err != nil {
 			errs = append(errs, err)
 			continue
 		}
-		conn, err := (&net.Dialer{Timeout: time.Second}).DialContext(ctx, "unix", at)
+		conn, err := (&net.Dialer{Timeout: time.Second}).DialContext(ctx, "unix", socketPath)
 		if err == nil {
 			return conn, nil
 		}
 		errs = append(errs, err)
 	}
-	return nil, unanswered(path, errors.Join(errs...))
+	return nil, connectError(path, errors.Join(errs...))
 }
 
-func unanswered(path string, err error) error {
-	if errors.Is(err, noSockets) {
+// connectError classifies a failure to connect as fault.ErrNoSockets or
+// fault.ErrNotRunning.
+func connectError(path string, err error) error {
+	if errors.Is(err, errNoUnixSockets) {
 		return &fault.Error{Kind: fault.ErrNoSockets, Path: path, Cause: err}
 	}
 	return &fault.Error{Kind: fault.ErrNotRunning, Path: path, Cause: err}

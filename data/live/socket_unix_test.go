@@ -11,10 +11,10 @@ import (
 	"time"
 )
 
-// What killed programs left is taken away by the next one, whatever database it is of; what answers stays, and what is
-// another's.
-func TestDeadSocketsAreTakenAway(t *testing.T) {
-	run, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket
+// Serve removes the stale sockets of any database. It leaves sockets that are
+// live, new, or named by another program.
+func TestServe_RemovesStaleSockets(t *testing.T) {
+	run, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket path
 	must(t, err)
 	t.Cleanup(func() { must(t, os.RemoveAll(run)) })
 	t.Setenv("XDG_RUNTIME_DIR", run)

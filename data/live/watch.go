@@ -13,85 +13,93 @@ import (
 	"thuky/meeting"
 )
 
-// Watch follows a meeting through the running program, whichever runs at the moment: it goes on when that program is
-// started anew, and waits while none runs. Use it from one goroutine.
+// A Watch follows a meeting through the running program. It waits while no
+// program is running, and resumes after a restart. It is not safe for
+// concurrent use.
 type Watch struct {
-	paths []string // of the databases; the first whose program answers is followed
-	want  string
-	id    string        // the meeting followed last
-	last  meeting.Event // its last event that was told
-	body  io.ReadCloser // what the program says; nil while none is heard
-	lines *bufio.Reader // of it
-	aside string        // "yes": see Aside
+	paths  []string      // databases, in order of preference
+	wantID string        // the meeting to follow, or "" for the one on screen
+	id     string        // the meeting being followed
+	last   meeting.Event // the last event that Next returned
+	body   io.ReadCloser // the response stream; nil while disconnected
+	lines  *bufio.Reader // reads body
+	aside  string        // "yes" after a call of Aside
 }
 
-// NewWatch watches a meeting of the first of the databases at paths that a program has open; without an id, the meeting
-// on that program's screen.
-func NewWatch(id string, paths ...string) *Watch { return &Watch{paths: paths, want: id} }
+// NewWatch returns a Watch of the meeting id, in the first database in paths
+// that a program has open. If id is empty, it follows the meeting on that
+// program's screen.
+func NewWatch(id string, paths ...string) *Watch { return &Watch{paths: paths, wantID: id} }
 
-// Aside has it not count as a window of the hall's: see Server.Watched.
+// Aside stops w from counting as a room view in [Server.Watched], and returns
+// w.
 func (w *Watch) Aside() *Watch {
 	w.aside = "yes"
 	return w
 }
 
-// Seen is one thing that is to be known about the meeting watched.
+// Seen is one update from a Watch: the start of a record, an event or a view.
 type Seen struct {
-	Fresh bool            // a record begins: forget what was seen
-	Event meeting.Event   // the zero Event where there is none
-	View  json.RawMessage // see Server.Show; nil where there is none
+	Fresh bool            // a record starts; discard all earlier updates
+	Event meeting.Event   // the zero Event unless the update is an event
+	View  json.RawMessage // nil unless the update is a view; see Server.Show
 }
 
-// again is how long to wait before the program is looked for again: a window that waits for it sleeps meanwhile.
-const again = time.Second
+// reconnectDelay is the pause between attempts to connect to the program.
+const reconnectDelay = time.Second
 
-// Restart has the record told anew, from its beginning.
+// Restart makes Next deliver the record again from its start.
 func (w *Watch) Restart() {
-	w.drop()
+	w.closeStream()
 	w.id = ""
 }
 
-// Next waits for the next thing to know. Its only error is that ctx has ended, which is that of all the watching.
+// Next blocks until there is an update. It fails only when ctx ends. The
+// connection outlives the call, so pass a ctx that covers the whole watch.
 func (w *Watch) Next(ctx context.Context) (Seen, error) {
 	for {
 		for i := 0; i < len(w.paths) && w.body == nil; i++ {
-			w.listen(ctx, w.paths[i])
+			w.openStream(ctx, w.paths[i])
 		}
 		if w.body != nil {
 			if line, err := archive.ReadLine(w.lines, meeting.MaxEventSize); err == nil {
-				if seen, ok := w.understand(line); ok {
+				if seen, ok := w.parseLine(line); ok {
 					return seen, nil
 				}
-				w.id = "" // another record than before: read from its beginning
+				w.id = "" // the record was replaced, so start again
 			}
-			w.drop()
+			w.closeStream()
 		}
 		select {
 		case <-ctx.Done():
 			return Seen{}, ctx.Err()
-		case <-time.After(again):
+		case <-time.After(reconnectDelay):
 		}
 	}
 }
 
-// listen begins to hear the program that holds the database at path, if one does.
-func (w *Watch) listen(ctx context.Context, path string) {
-	what := fmt.Sprintf("/hall?meeting=%s&seen=%s&after=%d&aside=%s", url.QueryEscape(w.want), w.id, w.last.Seq,
+// openStream connects to the program that serves the database at path. It
+// leaves w disconnected if there is none.
+func (w *Watch) openStream(ctx context.Context, path string) {
+	target := fmt.Sprintf("/hall?meeting=%s&seen=%s&after=%d&aside=%s", url.QueryEscape(w.wantID), w.id, w.last.Seq,
 		w.aside)
-	if body, err := ask(ctx, path, what); err == nil {
+	if body, err := httpGet(ctx, path, target); err == nil {
 		w.body, w.lines = body, bufio.NewReaderSize(body, 64<<10)
 	}
 }
 
-func (w *Watch) drop() {
+// closeStream closes the connection, if there is one.
+func (w *Watch) closeStream() {
 	if w.body != nil {
-		_ = w.body.Close() // of a program that has gone, or has nothing more to say
+		_ = w.body.Close() // the stream is being abandoned
 		w.body = nil
 	}
 }
 
-// understand tells an event, a view, and the header before a record from one another.
-func (w *Watch) understand(line []byte) (seen Seen, ok bool) {
+// parseLine parses a line of the stream as an event, a view or an archive
+// header, and updates the position of w. ok is false if the line is invalid, or
+// is an event that does not follow the last one.
+func (w *Watch) parseLine(line []byte) (seen Seen, ok bool) {
 	if e, err := meeting.DecodeEvent(line); err == nil {
 		if e.Follows(w.last) != nil {
 			return Seen{}, false
@@ -99,15 +107,18 @@ func (w *Watch) understand(line []byte) (seen Seen, ok bool) {
 		w.last = e
 		return Seen{Event: e}, true
 	}
-	var told struct {
+	var message struct {
 		Meeting string          `json:"meeting"`
 		View    json.RawMessage `json:"view"`
 	}
-	if err := json.Unmarshal(line, &told); err != nil || told.View == nil && !archive.ValidID(told.Meeting) {
+	if err := json.Unmarshal(line, &message); err != nil {
 		return Seen{}, false
 	}
-	if told.View == nil {
-		w.id, w.last = told.Meeting, meeting.Event{}
+	if message.View == nil {
+		if !archive.ValidID(message.Meeting) {
+			return Seen{}, false
+		}
+		w.id, w.last = message.Meeting, meeting.Event{}
 	}
-	return Seen{Fresh: told.View == nil, View: told.View}, true
+	return Seen{Fresh: message.View == nil, View: message.View}, true
 }

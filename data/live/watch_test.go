@@ -14,70 +14,71 @@ import (
 	"thuky/meeting"
 )
 
-func next(t *testing.T, w *Watch) Seen {
+func nextUpdate(t *testing.T, w *Watch) Seen {
 	t.Helper()
 	seen, err := w.Next(t.Context())
 	must(t, err)
 	return seen
 }
 
-// tells waits for events.
-func tells(t *testing.T, w *Watch, events ...meeting.Event) {
+// expectEvents checks that the next updates are the given events.
+func expectEvents(t *testing.T, w *Watch, events ...meeting.Event) {
 	t.Helper()
 	for _, want := range events {
-		if seen := next(t, w); seen.Event.Hash != want.Hash {
+		if seen := nextUpdate(t, w); seen.Event.Hash != want.Hash {
 			t.Fatalf("%+v, want event %d", seen, want.Seq)
 		}
 	}
 }
 
-// begins waits for a record that is told from its beginning.
-func begins(t *testing.T, w *Watch, events ...meeting.Event) {
+// expectNewRecord checks that the next updates start a record with the given
+// events.
+func expectNewRecord(t *testing.T, w *Watch, events ...meeting.Event) {
 	t.Helper()
-	if seen := next(t, w); !seen.Fresh {
-		t.Fatalf("it is not told as a record of its own: %+v", seen)
+	if seen := nextUpdate(t, w); !seen.Fresh {
+		t.Fatalf("got %+v, want the start of a record", seen)
 	}
-	tells(t, w, events...)
+	expectEvents(t, w, events...)
 }
 
-func show(t *testing.T, srv *Server, id string) {
+func showView(t *testing.T, srv *Server, id string) {
 	t.Helper()
 	must(t, srv.Show(id, json.RawMessage(`{"of":"`+id+`"}`)))
 }
 
-// What is watched without a name is the meeting that the program has open, whichever that is.
-func TestAWatchGoesWithTheProgramFromMeetingToMeeting(t *testing.T) {
-	atHome(t)
+// A watch without an ID follows whichever meeting the program shows.
+func TestWatch_FollowsShownMeeting(t *testing.T) {
+	useTempSocketDirs(t)
 	s := newStore(t)
-	first, second := chain(meeting.Event{}, 2, "a"), chain(meeting.Event{}, 1, "b")
+	first, second := makeChain(meeting.Event{}, 2, "a"), makeChain(meeting.Event{}, 1, "b")
 	appendAll(t, s, "a", first)
 	appendAll(t, s, "b", second)
-	srv := serve(t, s)
+	srv := startServer(t, s)
 	w := NewWatch("", s.Path())
-	show(t, srv, "a")
-	begins(t, w, first...)
-	if seen := next(t, w); string(seen.View) != `{"of":"a"}` {
+	showView(t, srv, "a")
+	expectNewRecord(t, w, first...)
+	if seen := nextUpdate(t, w); string(seen.View) != `{"of":"a"}` {
 		t.Fatalf("%+v", seen)
 	}
-	show(t, srv, "b")
-	begins(t, w, second...)
+	showView(t, srv, "b")
+	expectNewRecord(t, w, second...)
 	if !srv.Watched("b") || srv.Watched("a") {
 		t.Error("the server does not know which meeting is watched")
 	}
 	w.Restart()
-	begins(t, w, second...)
+	expectNewRecord(t, w, second...)
 }
 
-// However often the program changes its meeting, nothing is left open.
-func TestAWatchLeavesNothingOpen(t *testing.T) {
+// Switching meetings repeatedly must not leak file descriptors.
+func TestWatch_LeaksNoDescriptors(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("counts the open files of /proc/self")
 	}
-	atHome(t)
+	useTempSocketDirs(t)
 	s := newStore(t)
-	appendAll(t, s, "a", chain(meeting.Event{}, 1, "a"))
-	appendAll(t, s, "b", chain(meeting.Event{}, 1, "b"))
-	srv := serve(t, s)
+	appendAll(t, s, "a", makeChain(meeting.Event{}, 1, "a"))
+	appendAll(t, s, "b", makeChain(meeting.Event{}, 1, "b"))
+	srv := startServer(t, s)
 	w := NewWatch("", s.Path())
 	open := func() int {
 		all, err := os.ReadDir("/proc/self/fd")
@@ -86,8 +87,8 @@ func TestAWatchLeavesNothingOpen(t *testing.T) {
 	}
 	before := 0
 	for i := range 30 {
-		show(t, srv, []string{"a", "b"}[i%2])
-		for next(t, w).View == nil {
+		showView(t, srv, []string{"a", "b"}[i%2])
+		for nextUpdate(t, w).View == nil {
 			continue
 		}
 		if i == 5 {
@@ -99,13 +100,13 @@ func TestAWatchLeavesNothingOpen(t *testing.T) {
 	}
 }
 
-// A program that cannot answer is not asked again and again, and one that says nothing, since it was stopped, is left when
-// the window is closed.
-func TestAWatchIsPatient(t *testing.T) {
+// A watch does not flood a server that closes every connection. It also stops
+// waiting for a suspended server when its context ends.
+func TestWatch_ToleratesUnresponsiveServer(t *testing.T) {
 	t.Parallel()
 	for name, answer := range map[string]string{"ends at once": "HTTP/1.0 200 OK\r\n\r\n", "says nothing": ""} {
 		t.Run(name, func(t *testing.T) {
-			waiting(t)
+			runParallelWithSockets(t)
 			path := filepath.Join(t.TempDir(), "thuky.db")
 			l, err := listen(path)
 			must(t, err)
@@ -117,9 +118,10 @@ func TestAWatchIsPatient(t *testing.T) {
 					if err != nil {
 						return
 					}
-					if asked <- conn; answer != "" {
+					asked <- conn
+					if answer != "" {
 						_, _ = conn.Write([]byte(answer))
-						_ = conn.Close() // the client sees its end
+						_ = conn.Close() // the client sees EOF
 					}
 				}
 			}()
@@ -127,9 +129,9 @@ func TestAWatchIsPatient(t *testing.T) {
 			defer cancel()
 			begin := time.Now()
 			if _, err := NewWatch("a", path).Next(ctx); !errors.Is(err, context.DeadlineExceeded) {
-				t.Errorf("nothing was told, and yet: %v", err)
+				t.Errorf("Next returned %v, want DeadlineExceeded", err)
 			}
-			if took := time.Since(begin); took > patience/2 {
+			if took := time.Since(begin); took > responseTimeout/2 {
 				t.Errorf("it ended after %v", took)
 			}
 			if n := len(asked); n == 0 || n > 8 {

@@ -9,8 +9,9 @@ import (
 	"thuky/data/fault"
 )
 
-// Check walks the whole tree of a bbolt file, and hands on what it finds. lost says that one of the two head pages cannot be
-// read. An error other than ErrNotDatabase says what is rotten.
+// Check walks every page of a bbolt file and calls visit for each key. lost
+// reports that one of the two meta pages is unreadable. Any error other than
+// fault.ErrNotDatabase describes corruption.
 func Check(r io.ReaderAt, size int64, visit Visit) (lost bool, err error) {
 	head, lost, err := FindHead(r, size)
 	if err != nil {
@@ -19,172 +20,191 @@ func Check(r io.ReaderAt, size int64, visit Visit) (lost bool, err error) {
 	return lost, errors.Join(Walk(r, size, head, visit)...)
 }
 
-// Visit is given each key and its bucket; for a bucket itself that is "".
+// A Visit is called for each leaf element, with the name of its bucket. For a
+// top-level element, which is itself a bucket, the name is "".
 type Visit func(bucket string, e Element)
 
-// Walk visits all that a head reaches, as far as it can be read, and gives what is rotten.
+// Walk calls visit for every readable key that is reachable from head. It
+// returns an error for each corruption that it finds, up to 100.
 func Walk(r io.ReaderAt, size int64, head HeadPage, visit Visit) []error {
-	x := examination{r: r, size: size, head: head, visit: visit}
-	x.run()
-	return x.faults
+	w := walker{r: r, size: size, head: head, visit: visit}
+	w.walkFile()
+	return w.errs
 }
 
-// examination is one walk over all pages that a head reaches.
-type examination struct {
-	r      io.ReaderAt
-	size   int64
-	head   HeadPage
-	visit  Visit
-	seen   []bool // by page: reached, or known to be free
-	faults []error
+// A walker holds the state of one walk over the pages of a tree.
+type walker struct {
+	r     io.ReaderAt
+	size  int64
+	head  HeadPage
+	visit Visit
+	seen  []bool // by page ID: already visited, or on the freelist
+	errs  []error
 }
 
-func (x *examination) fault(format string, args ...any) {
-	if len(x.faults) < mostFaults {
-		x.faults = append(x.faults, fmt.Errorf(format, args...))
+// errorf records an error, unless there are already maxErrors.
+func (w *walker) errorf(format string, args ...any) {
+	if len(w.errs) < maxErrors {
+		w.errs = append(w.errs, fmt.Errorf(format, args...))
 	}
 }
 
-func (x *examination) run() {
-	h := x.head
-	if h.PageSize < smallestPageSize || h.PageSize > largestPageSize || h.Pages < 4 || h.Pages > uint64(x.size)/h.PageSize {
-		x.fault("the file is cut short: %d bytes, should be %d pages of %d", x.size, h.Pages, h.PageSize)
+// walkFile checks the file size, and then walks the tree and the freelist.
+func (w *walker) walkFile() {
+	h := w.head
+	validPageSize := h.PageSize >= minPageSize && h.PageSize <= maxPageSize
+	if !validPageSize || h.Pages < 4 || h.Pages > uint64(w.size)/h.PageSize {
+		w.errorf("the file is cut short: %d bytes, should be %d pages of %d", w.size, h.Pages, h.PageSize)
 		return
 	}
-	x.seen = make([]bool, h.Pages)
-	x.seen[0], x.seen[1] = true, true
-	x.tree("", h.Root, nil, nil, 0)
-	x.freelist()
+	w.seen = make([]bool, h.Pages)
+	w.seen[0], w.seen[1] = true, true
+	w.walkTree("", h.Root, nil, nil, 0)
+	w.checkFreelist()
 }
 
-// read reads a page that nothing else may reach.
-func (x *examination) read(id uint64) (page, bool) {
-	if id < 2 || id >= x.head.Pages {
-		x.fault("page %d is outside the file", id)
+// readPage reads the page id with its overflow and marks them as seen. It
+// records an error and returns false if the page is invalid or was seen before.
+func (w *walker) readPage(id uint64) (page, bool) {
+	if id < 2 || id >= w.head.Pages {
+		w.errorf("page %d is outside the file", id)
 		return page{}, false
 	}
-	first := make([]byte, x.head.PageSize)
-	if _, err := x.r.ReadAt(first, int64(id*x.head.PageSize)); err != nil {
-		x.fault("page %d: %w", id, err)
+	first := make([]byte, w.head.PageSize)
+	if _, err := w.r.ReadAt(first, int64(id*w.head.PageSize)); err != nil {
+		w.errorf("page %d: %w", id, err)
 		return page{}, false
 	}
-	p, own, overflow := parsePage(first)
-	if own != id || uint64(overflow) >= x.head.Pages-id {
-		x.fault("page %d calls itself page %d, with %d more", id, own, overflow)
+	p, storedID, overflow := parsePage(first)
+	if storedID != id || uint64(overflow) >= w.head.Pages-id {
+		w.errorf("page %d calls itself page %d, with %d more", id, storedID, overflow)
 		return page{}, false
 	}
 	for i := id; i <= id+uint64(overflow); i++ {
-		if x.seen[i] {
-			x.fault("page %d is reached twice", i)
+		if w.seen[i] {
+			w.errorf("page %d is reached twice", i)
 			return page{}, false
 		}
-		x.seen[i] = true
+		w.seen[i] = true
 	}
 	if overflow == 0 {
 		return p, true
 	}
-	p.data = make([]byte, (uint64(overflow)+1)*x.head.PageSize)
-	if _, err := x.r.ReadAt(p.data, int64(id*x.head.PageSize)); err != nil {
-		x.fault("page %d: %w", id, err)
+	p.data = make([]byte, (uint64(overflow)+1)*w.head.PageSize)
+	if _, err := w.r.ReadAt(p.data, int64(id*w.head.PageSize)); err != nil {
+		w.errorf("page %d: %w", id, err)
 		return page{}, false
 	}
 	return p, true
 }
 
-// tree walks the pages of a bucket below id, whose keys lie in [low, high).
-func (x *examination) tree(bucket string, id uint64, low, high []byte, depth int) {
-	p, ok := x.read(id)
+// walkTree walks the subtree of bucket that is rooted at the page id. Its keys
+// must be in [low, high); a nil high means no upper bound.
+func (w *walker) walkTree(bucket string, id uint64, low, high []byte, depth int) {
+	p, ok := w.readPage(id)
 	if !ok {
 		return
 	}
-	all, err := p.elements()
+	elements, err := p.parseElements()
 	switch {
 	case err != nil:
-		x.fault("page %d: %w", id, err)
+		w.errorf("page %d: %w", id, err)
 		return
-	case p.flags != leafPage && p.flags != branchPage, depth > deepestTree, p.flags == branchPage && p.count == 0:
-		x.fault("page %d has no place in a tree (flags %x, depth %d)", id, p.flags, depth)
+	case p.flags != leafPage && p.flags != branchPage, depth > maxTreeDepth, p.flags == branchPage && p.count == 0:
+		w.errorf("page %d has no place in a tree (flags %x, depth %d)", id, p.flags, depth)
 		return
-	case len(all) > 0 && (bytes.Compare(all[0].Key, low) < 0 || high != nil && bytes.Compare(all[len(all)-1].Key, high) >= 0):
-		x.fault("page %d holds keys of another", id)
+	case !keysInRange(elements, low, high):
+		w.errorf("page %d holds keys of another", id)
 		return
 	}
 	if p.flags == leafPage {
-		x.leaf(bucket, all, depth)
+		w.walkLeaf(bucket, elements, depth)
 		return
 	}
-	for i, e := range all {
+	for i, e := range elements {
 		end := high
-		if i+1 < len(all) {
-			end = all[i+1].Key
+		if i+1 < len(elements) {
+			end = elements[i+1].Key
 		}
-		x.tree(bucket, e.child, e.Key, end, depth+1)
+		w.walkTree(bucket, e.child, e.Key, end, depth+1)
 	}
 }
 
-// leaf visits keys, and the buckets among them.
-func (x *examination) leaf(bucket string, all []Element, depth int) {
-	for _, e := range all {
-		x.visit(bucket, e)
+// keysInRange reports whether the sorted keys of elements are in [low, high).
+// A nil high means no upper bound.
+func keysInRange(elements []Element, low, high []byte) bool {
+	if len(elements) == 0 {
+		return true
+	}
+	belowHigh := high == nil || bytes.Compare(elements[len(elements)-1].Key, high) < 0
+	return belowHigh && bytes.Compare(elements[0].Key, low) >= 0
+}
+
+// walkLeaf visits the elements of a leaf and descends into those that are
+// buckets.
+func (w *walker) walkLeaf(bucket string, elements []Element, depth int) {
+	for _, e := range elements {
+		w.visit(bucket, e)
 		if e.flags&^bucketElement != 0 {
-			x.fault("an element of bucket %q has flags %x", bucket, e.flags)
+			w.errorf("an element of bucket %q has flags %x", bucket, e.flags)
 		}
 		if e.flags&bucketElement == 0 {
 			continue
 		}
 		name := string(e.Key)
-		root, inline, err := e.bucket()
+		root, inline, err := e.parseBucket()
 		if err != nil || bucket != "" {
-			// No schema of this program has a bucket in a bucket.
-			x.fault("bucket %.80q in %.80q: %w", name, bucket, errors.Join(err, fault.ErrDamaged))
+			// No schema of this program has nested buckets.
+			w.errorf("bucket %.80q in %.80q: %w", name, bucket, errors.Join(err, fault.ErrDamaged))
 			continue
 		}
 		if root != 0 {
-			x.tree(name, root, nil, nil, depth+1)
+			w.walkTree(name, root, nil, nil, depth+1)
 			continue
 		}
-		inside, err := inline.elements()
+		inside, err := inline.parseElements()
 		if err != nil {
-			x.fault("bucket %q: %w", name, err)
+			w.errorf("bucket %q: %w", name, err)
 			continue
 		}
-		x.leaf(name, inside, depth+1)
+		w.walkLeaf(name, inside, depth+1)
 	}
 }
 
-// freelist checks that every page is either reached or free, and none both: what a changed pointer reaches in the
-// place of the newest page is an older state of it, sound in itself.
-func (x *examination) freelist() {
-	if x.head.Freelist == NoFreelist {
+// checkFreelist checks that every page is either reachable or free, but not
+// both. This detects a corrupt pointer to an older version of a page, which
+// would look valid by itself.
+func (w *walker) checkFreelist() {
+	if w.head.Freelist == NoFreelist {
 		return
 	}
-	p, ok := x.read(x.head.Freelist)
+	p, ok := w.readPage(w.head.Freelist)
 	if !ok {
 		return
 	}
-	count, at := uint64(p.count), HeaderSize
+	count, offset := uint64(p.count), HeaderSize
 	if p.flags != freelistPage {
-		x.fault("page %d is no list of free pages", x.head.Freelist)
+		w.errorf("page %d is no list of free pages", w.head.Freelist)
 		return
 	}
-	if count == manyFreePages {
-		count, at = order.Uint64(p.data[at:]), at+8
+	if count == freelistCountOverflow {
+		count, offset = byteOrder.Uint64(p.data[offset:]), offset+8
 	}
-	if count > uint64(len(p.data)-at)/8 {
-		x.fault("the list of free pages reaches outside its page")
+	if count > uint64(len(p.data)-offset)/8 {
+		w.errorf("the list of free pages reaches outside its page")
 		return
 	}
 	for i := range int(count) {
-		id := order.Uint64(p.data[at+8*i:])
-		if id < 2 || id >= x.head.Pages || x.seen[id] {
-			x.fault("page %d cannot be free", id)
+		id := byteOrder.Uint64(p.data[offset+8*i:])
+		if id < 2 || id >= w.head.Pages || w.seen[id] {
+			w.errorf("page %d cannot be free", id)
 			continue
 		}
-		x.seen[id] = true
+		w.seen[id] = true
 	}
-	for id, seen := range x.seen {
+	for id, seen := range w.seen {
 		if !seen {
-			x.fault("page %d is neither reached nor free", id)
+			w.errorf("page %d is neither reached nor free", id)
 		}
 	}
 }

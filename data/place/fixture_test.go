@@ -3,6 +3,6 @@ package place
 import "thuky/data/fixture"
 
 var (
-	must  = fixture.Must
-	write = fixture.Write
+	must      = fixture.Must
+	writeFile = fixture.Write
 )

@@ -15,14 +15,15 @@ import (
 	"github.com/adrg/xdg"
 )
 
-// reading guards the variables of xdg.
-var reading sync.Mutex
+// xdgMu guards the global variables of package xdg.
+var xdgMu sync.Mutex
 
-// systemFolder is where one of the user's folders is, by its English name: desktops name them in her language, and note that in
+// systemFolder returns the path of the user's "Documents", "Downloads" or
+// "Desktop" folder. Desktops localise these names and record the paths in
 // user-dirs.dirs.
 func systemFolder(name string) string {
-	reading.Lock()
-	defer reading.Unlock()
+	xdgMu.Lock()
+	defer xdgMu.Unlock()
 	xdg.Reload() // a folder may be renamed while the program runs
 	return map[string]string{
 		"Documents": xdg.UserDirs.Documents, "Downloads": xdg.UserDirs.Download, "Desktop": xdg.UserDirs.Desktop,
@@ -32,13 +33,15 @@ func systemFolder(name string) string {
 // mountPatterns match the folders at which desktops mount removable drives.
 var mountPatterns = []string{"/media/*/*", "/run/media/*/*", "/Volumes/*"}
 
-// Sticks lists a folder on each removable drive that is plugged in, which need not be there yet. Desktops mount drives in these places,
-// and may leave an empty folder there: it is on the same disk as the one above it.
+// Sticks returns the path of the folder "thuky" on each removable drive that is
+// plugged in. The folder need not exist.
 func Sticks() (folders []string) {
-	for _, place := range mountPatterns {
-		found, _ := filepath.Glob(place)
+	for _, pattern := range mountPatterns {
+		found, _ := filepath.Glob(pattern)
 		for _, drive := range found {
-			if diskOf(drive) != diskOf(filepath.Dir(drive)) {
+			// A desktop may leave an empty mount point behind. It is then on
+			// the same device as its parent.
+			if deviceID(drive) != deviceID(filepath.Dir(drive)) {
 				folders = append(folders, filepath.Join(drive, "thuky"))
 			}
 		}
@@ -71,8 +74,8 @@ func deviceMounts(table string) (roots []string) {
 	return roots
 }
 
-// readOnly reports whether the user cannot write to folder or, if it does not exist, to its parent.
-func readOnly(folder string) bool {
+// isReadOnly reports whether the user cannot write to folder or, if it does not exist, to its parent.
+func isReadOnly(folder string) bool {
 	const writeOK = 2 // W_OK
 	err := syscall.Access(folder, writeOK)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -81,7 +84,9 @@ func readOnly(folder string) bool {
 	return err != nil
 }
 
-func diskOf(folder string) any {
+// deviceID returns a comparable value that identifies the device on which
+// folder is stored, or the error if folder cannot be examined.
+func deviceID(folder string) any {
 	info, err := os.Lstat(folder)
 	if err != nil {
 		return err

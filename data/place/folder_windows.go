@@ -7,7 +7,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// systemFolder is where one of the user's folders is, by its English name; empty where there is none.
+// systemFolder returns the path of the user's "Documents", "Downloads" or
+// "Desktop" folder, or "" if there is none.
 func systemFolder(name string) string {
 	id := map[string]*windows.KNOWNFOLDERID{
 		"Documents": windows.FOLDERID_Documents,
@@ -21,7 +22,8 @@ func systemFolder(name string) string {
 	return dir
 }
 
-// Sticks lists a folder on each removable drive that is plugged in, which need not be there yet. A reader without a card is no drive.
+// Sticks returns the path of the folder "thuky" on each removable drive that is
+// plugged in. The folder need not exist. Empty card readers are skipped.
 func Sticks() (folders []string) {
 	for letter := 'A'; letter <= 'Z'; letter++ {
 		drive := string(letter) + `:\`
@@ -53,8 +55,8 @@ func Drives() (roots []string) {
 	return roots
 }
 
-// readOnly reports whether folder is on a write-protected volume.
-func readOnly(folder string) bool {
+// isReadOnly reports whether folder is on a write-protected volume.
+func isReadOnly(folder string) bool {
 	root, err := windows.UTF16PtrFromString(filepath.VolumeName(folder) + `\`)
 	if err != nil {
 		return false

@@ -1,4 +1,8 @@
-// Package place knows where things lie on this computer, and what its user has chosen for the console. It opens no database.
+// Package place finds the standard locations on this computer: the database
+// ([DefaultPath]), the user's folders ([UserFolders]) and removable drives
+// ([Sticks]). It also saves the user's [Preferences].
+//
+// It opens no database. Under data it may import only disk, fault and regular.
 package place
 
 import (
@@ -12,8 +16,8 @@ import (
 	"thuky/data/fault"
 )
 
-// DefaultPath is where the database is kept unless another place is named: thuky/thuky.db in the user's data
-// folder. It creates nothing.
+// DefaultPath returns the default path of the database, thuky/thuky.db in the
+// user's data folder. It creates nothing.
 func DefaultPath() (string, error) {
 	dir, err := dataFolder(runtime.GOOS, os.Getenv, os.UserHomeDir)
 	if err != nil {
@@ -22,7 +26,8 @@ func DefaultPath() (string, error) {
 	return filepath.Join(dir, "thuky", "thuky.db"), nil
 }
 
-// ScratchPath is the demo's database, in the user's cache folder, whose loss would harm nobody. It creates nothing.
+// ScratchPath returns the path of the demo database. It is in the user's cache
+// folder, because losing it does no harm. ScratchPath creates nothing.
 func ScratchPath() (string, error) {
 	dir, err := os.UserCacheDir()
 	if err != nil {
@@ -31,11 +36,12 @@ func ScratchPath() (string, error) {
 	return filepath.Join(dir, "thuky", "demo.db"), nil
 }
 
-// dataFolder is where a system keeps what programs store for a user.
-func dataFolder(system string, env func(string) string, home func() (string, error)) (string, error) {
-	switch system {
+// dataFolder returns the folder for a user's application data on the operating
+// system goos.
+func dataFolder(goos string, getenv func(string) string, home func() (string, error)) (string, error) {
+	switch goos {
 	case "windows":
-		if dir := env("LocalAppData"); dir != "" {
+		if dir := getenv("LocalAppData"); dir != "" {
 			return dir, nil
 		}
 		return "", errors.New("data: no data folder: %LocalAppData% is not set")
@@ -46,8 +52,9 @@ func dataFolder(system string, env func(string) string, home func() (string, err
 		}
 		return filepath.Join(dir, "Library", "Application Support"), nil
 	}
-	// A relative path would mean another database in every folder; the specification has it ignored.
-	if dir := env("XDG_DATA_HOME"); filepath.IsAbs(dir) {
+	// The XDG specification says to ignore a relative path. It would select a
+	// different database in each working directory.
+	if dir := getenv("XDG_DATA_HOME"); filepath.IsAbs(dir) {
 		return dir, nil
 	}
 	dir, err := home()
@@ -57,45 +64,50 @@ func dataFolder(system string, env func(string) string, home func() (string, err
 	return filepath.Join(dir, ".local", "share"), nil
 }
 
-// Folders that every user has, by their names in the home folder.
+// The English and Vietnamese names of the standard folders in the home folder.
 var (
-	documents = []string{"Documents", "Tài liệu"}
-	downloads = []string{"Downloads", "Tải xuống"}
-	desktop   = []string{"Desktop", "Màn hình nền"}
+	documentsNames = []string{"Documents", "Tài liệu"}
+	downloadsNames = []string{"Downloads", "Tải xuống"}
+	desktopNames   = []string{"Desktop", "Màn hình nền"}
 )
 
-// userFolders lists where one of those folders may be. The system is asked first: OneDrive moves them.
-func userFolders(names []string, system func(name string) string) (all []string) {
-	if dir := system(names[0]); dir != "" {
-		all = append(all, dir)
+// candidateFolders returns the possible paths of the standard folder that has
+// the given names. The path that lookup reports comes first, because OneDrive
+// moves these folders.
+func candidateFolders(names []string, lookup func(name string) string) (dirs []string) {
+	if dir := lookup(names[0]); dir != "" {
+		dirs = append(dirs, dir)
 	}
 	if home, err := os.UserHomeDir(); err == nil {
 		for _, name := range names {
-			if dir := filepath.Join(home, name); !slices.Contains(all, dir) {
-				all = append(all, dir)
+			if dir := filepath.Join(home, name); !slices.Contains(dirs, dir) {
+				dirs = append(dirs, dir)
 			}
 		}
 	}
-	return all
+	return dirs
 }
 
-// UserFolders lists where people keep their files: documents, downloads and the desktop, and Sticks.
-func UserFolders() (all []string) {
-	for _, names := range [][]string{documents, downloads, desktop} {
-		all = append(all, userFolders(names, systemFolder)...)
+// UserFolders returns the folders in which users are likely to have files:
+// documents, downloads, the desktop and [Sticks]. They need not exist.
+func UserFolders() (dirs []string) {
+	for _, names := range [][]string{documentsNames, downloadsNames, desktopNames} {
+		dirs = append(dirs, candidateFolders(names, systemFolder)...)
 	}
-	return append(all, Sticks()...)
+	return append(dirs, Sticks()...)
 }
 
 // WritableSticks is like Sticks, but leaves out read-only drives. It writes nothing to find them.
-func WritableSticks() []string { return slices.DeleteFunc(Sticks(), readOnly) }
+func WritableSticks() []string { return slices.DeleteFunc(Sticks(), isReadOnly) }
 
-// PapersFolder is where papers are written unless another folder is named: the user's documents, or the home
-// folder, or the folder the program was started in.
-func PapersFolder() string { return papersFolder(systemFolder) }
+// PapersFolder returns the default folder for exported documents. It is the
+// user's documents folder if that exists, otherwise the home folder, otherwise
+// the working directory.
+func PapersFolder() string { return exportFolder(systemFolder) }
 
-func papersFolder(system func(name string) string) string {
-	for _, dir := range userFolders(documents, system) {
+// exportFolder implements PapersFolder. Tests replace lookup.
+func exportFolder(lookup func(name string) string) string {
+	for _, dir := range candidateFolders(documentsNames, lookup) {
 		if info, err := os.Stat(dir); err == nil && info.IsDir() {
 			return dir
 		}

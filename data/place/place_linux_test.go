@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestFoldersAreFoundAsTheDesktopNamesThem(t *testing.T) {
+func TestUserFolders_FollowXDGUserDirs(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)
 	for _, variable := range []string{"XDG_CONFIG_HOME", "XDG_DOCUMENTS_DIR", "XDG_DOWNLOAD_DIR", "XDG_DESKTOP_DIR"} {
@@ -16,15 +16,17 @@ func TestFoldersAreFoundAsTheDesktopNamesThem(t *testing.T) {
 	for _, dir := range []string{".config", "Documents", "Tệp của tôi"} {
 		must(t, os.Mkdir(filepath.Join(home, dir), 0o700))
 	}
-	write(t, filepath.Join(home, ".config", "user-dirs.dirs"), []byte(`# This file is written by xdg-user-dirs-update
+	userDirs := filepath.Join(home, ".config", "user-dirs.dirs")
+	writeFile(t, userDirs, []byte(`# This file is written by xdg-user-dirs-update
 XDG_DOWNLOAD_DIR="$HOME/Tải về"
 XDG_DOCUMENTS_DIR="$HOME/Tệp của tôi"
 XDG_DESKTOP_DIR="/srv/bureau"
 `))
 	if got := PapersFolder(); got != filepath.Join(home, "Tệp của tôi") {
-		t.Errorf("the papers go to %s", got)
+		t.Errorf("PapersFolder = %s", got)
 	}
-	if got := UserFolders(); !slices.Contains(got, filepath.Join(home, "Tải về")) || !slices.Contains(got, "/srv/bureau") {
-		t.Errorf("files are looked for in %q", got)
+	got := UserFolders()
+	if !slices.Contains(got, filepath.Join(home, "Tải về")) || !slices.Contains(got, "/srv/bureau") {
+		t.Errorf("UserFolders = %q", got)
 	}
 }

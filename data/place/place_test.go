@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestTheDefaultPlaceIsTheUsersDataFolder(t *testing.T) {
+func TestDefaultPath_IsInUserDataFolder(t *testing.T) {
 	home := func() (string, error) { return "/home/thu", nil }
 	for _, c := range []struct{ system, variable, value, want string }{
 		{"linux", "", "", "/home/thu/.local/share"},
@@ -19,7 +19,7 @@ func TestTheDefaultPlaceIsTheUsersDataFolder(t *testing.T) {
 		{"windows", "", "", ""},
 	} {
 		if c.system == "linux" && runtime.GOOS == "windows" {
-			continue // where its paths are not absolute
+			continue // Unix paths are not absolute on Windows
 		}
 		env := func(name string) string {
 			if name == c.variable {
@@ -42,23 +42,23 @@ func TestTheDefaultPlaceIsTheUsersDataFolder(t *testing.T) {
 	}
 }
 
-// OneDrive moves the documents away and may leave an old folder: the papers go where the system says.
-func TestPapersGoToTheDocumentsWhereverTheyAre(t *testing.T) {
+// OneDrive moves the documents folder and may leave the old one behind.
+func TestExportFolder_FollowsMovedDocuments(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home)
 	moved := filepath.Join(home, "OneDrive", "Tài liệu")
-	system := func(name string) string { return map[string]string{"Documents": moved}[name] }
-	wants := func(want string) {
+	lookup := func(name string) string { return map[string]string{"Documents": moved}[name] }
+	check := func(want string) {
 		t.Helper()
-		if got := papersFolder(system); got != want {
-			t.Errorf("the papers go to %s, not to %s", got, want)
+		if got := exportFolder(lookup); got != want {
+			t.Errorf("exportFolder = %s, want %s", got, want)
 		}
 	}
-	wants(home)
+	check(home)
 	own := filepath.Join(home, "Documents")
 	must(t, os.Mkdir(own, 0o700))
-	wants(own)
+	check(own)
 	must(t, os.MkdirAll(moved, 0o700))
-	wants(moved)
+	check(moved)
 }

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/windows/registry"
 )
 
-// What the system says is compared with where it has noted it, which `.ci/wine` has changed as OneDrive does.
-func TestWindowsTellsWhereTheDocumentsAre(t *testing.T) {
+// The result must match the registry, which .ci/wine changes as OneDrive does.
+func TestPapersFolder_MatchesRegistry(t *testing.T) {
 	key, err := registry.OpenKey(registry.CURRENT_USER,
 		`Software\Microsoft\Windows\CurrentVersion\Explorer\User Shell Folders`, registry.QUERY_VALUE)
 	must(t, err)
@@ -19,6 +19,6 @@ func TestWindowsTellsWhereTheDocumentsAre(t *testing.T) {
 	must(t, err)
 	must(t, os.MkdirAll(want, 0o700))
 	if got := PapersFolder(); !strings.EqualFold(got, want) {
-		t.Errorf("the papers go to %q, the documents are in %q", got, want)
+		t.Errorf("PapersFolder = %q, want %q", got, want)
 	}
 }

@@ -13,19 +13,22 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Preferences are what this user has chosen for the console, whichever database is open.
+// Preferences are the user's choices for the terminal interface. They apply to
+// every database.
 type Preferences struct {
 	Lang  string `json:"lang,omitempty"`
 	Theme string `json:"theme,omitempty"`
 }
 
-// preferencesPath is a file beside the user's own database.
+// preferencesPath returns the path of the preferences file, which is next to
+// the default database.
 func preferencesPath() (string, error) {
 	database, err := DefaultPath()
 	return filepath.Join(filepath.Dir(database), "preferences.json"), err
 }
 
-// ReadPreferences gives what was chosen; nothing where nothing was, or where it cannot be read.
+// ReadPreferences returns the saved preferences, or the zero value if there are
+// none or they cannot be read.
 func ReadPreferences() Preferences {
 	path, err := preferencesPath()
 	if err != nil {
@@ -35,15 +38,15 @@ func ReadPreferences() Preferences {
 	if err != nil {
 		return Preferences{}
 	}
-	const longest = 1 << 12 // bytes: some fifty times what is written
+	const maxBytes = 1 << 12 // about fifty times the usual size
 	var p Preferences
-	if errors.Join(json.NewDecoder(io.LimitReader(f, longest)).Decode(&p), f.Close()) != nil {
+	if errors.Join(json.NewDecoder(io.LimitReader(f, maxBytes)).Decode(&p), f.Close()) != nil {
 		return Preferences{}
 	}
 	return p
 }
 
-// Save keeps the preferences for the next start.
+// Save writes the preferences to disk for the next start.
 func (p Preferences) Save() error {
 	path, err := preferencesPath()
 	if err == nil {
@@ -55,10 +58,10 @@ func (p Preferences) Save() error {
 	if err == nil {
 		return nil
 	}
-	unsaved := lang.Errorf(nil, lang.Text{
+	saveErr := lang.Errorf(nil, lang.Text{
 		"Lần mở sau sẽ không nhớ ngôn ngữ và giao diện vừa chọn vì chưa ghi được %s: kiểm tra quyền ghi thư mục ấy và chỗ trống trên đĩa.",
 		"The language and the theme are not kept for the next start, since %s was not written: check the permissions of its folder, and the room on the disk.",
 	}, fault.OneLine(path))
-	unsaved.Cause = err
-	return unsaved
+	saveErr.Cause = err
+	return saveErr
 }

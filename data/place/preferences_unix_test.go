@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// A pipe in the place of the preferences would be waited for by every command.
-func TestAPipeIsNoPreferences(t *testing.T) {
+// Reading from a pipe at the preferences path would block every command.
+func TestReadPreferences_IgnoresPipe(t *testing.T) {
 	home := t.TempDir()
 	for _, variable := range []string{"XDG_DATA_HOME", "HOME"} {
 		t.Setenv(variable, home)

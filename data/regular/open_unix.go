@@ -4,5 +4,5 @@ package regular
 
 import "syscall"
 
-// atOnce keeps a pipe without a writer from being waited for.
-const atOnce = syscall.O_NONBLOCK
+// nonBlockingFlag stops open from waiting for a writer on a named pipe.
+const nonBlockingFlag = syscall.O_NONBLOCK

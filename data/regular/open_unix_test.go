@@ -13,39 +13,45 @@ import (
 	"time"
 )
 
-// Whatever stands there, it is answered for at once.
-func TestOnlyAPlainFileIsOpened(t *testing.T) {
-	dir, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket
+// Open must return promptly for every type of file.
+func TestOpen_AcceptsOnlyRegularFiles(t *testing.T) {
+	dir, err := os.MkdirTemp("", "th") // t.TempDir is too long for a socket path
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
-	at := func(name string) string { return filepath.Join(dir, name) }
-	l, err := net.Listen("unix", at("socket"))
-	if err := errors.Join(err, syscall.Mkfifo(at("pipe"), 0o600), os.Symlink(at("pipe"), at("link")), os.WriteFile(at("file"), []byte("x"), 0o600)); err != nil {
+	inDir := func(name string) string { return filepath.Join(dir, name) }
+	l, err := net.Listen("unix", inDir("socket"))
+	err = errors.Join(
+		err,
+		syscall.Mkfifo(inDir("pipe"), 0o600),
+		os.Symlink(inDir("pipe"), inDir("link")),
+		os.WriteFile(inDir("file"), []byte("x"), 0o600),
+	)
+	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = l.Close() }) // its folder goes with it
+	t.Cleanup(func() { _ = l.Close() })
 	for path, want := range map[string]error{
-		at("pipe"): ErrNotFile, at("link"): ErrNotFile, at("socket"): ErrNotFile, "/dev/zero": ErrNotFile,
-		dir: ErrFolder, at("missing"): os.ErrNotExist, at("file"): nil,
+		inDir("pipe"): ErrNotFile, inDir("link"): ErrNotFile, inDir("socket"): ErrNotFile, "/dev/zero": ErrNotFile,
+		dir: ErrFolder, inDir("missing"): os.ErrNotExist, inDir("file"): nil,
 	} {
-		answered := make(chan error, 1)
+		result := make(chan error, 1)
 		go func() {
 			f, err := Open(path)
 			if err == nil {
 				_, err = io.ReadAll(f)
 				err = errors.Join(err, f.Close())
 			}
-			answered <- err
+			result <- err
 		}()
 		select {
-		case err := <-answered:
+		case err := <-result:
 			if !errors.Is(err, want) {
 				t.Errorf("%s: got %v, want %v", path, err, want)
 			}
 		case <-time.After(5 * time.Second):
-			t.Errorf("%s is waited for", path)
+			t.Errorf("%s: Open or the read blocked", path)
 		}
 	}
 }

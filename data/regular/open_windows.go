@@ -1,4 +1,4 @@
 package regular
 
-// atOnce is not needed: opening a pipe does not wait here.
-const atOnce = 0
+// nonBlockingFlag is zero, because opening a pipe does not block on Windows.
+const nonBlockingFlag = 0

@@ -1,5 +1,9 @@
-// Package standby has a second place follow the record of the running meeting, for another computer to go on from. It knows only
-// when to write: what is written, and where, is given to it.
+// Package standby schedules the writes that keep a copy of the running meeting
+// in the second backup location, so that another computer can take over.
+//
+// [Keep] starts a [Copy] in the background. The package only decides when to
+// write; the caller supplies the function that does it. It imports only the
+// standard library.
 package standby
 
 import (
@@ -8,22 +12,25 @@ import (
 	"time"
 )
 
-// Copy is what is kept there. It is written beside everything else: nobody waits for it but who closes it.
+// A Copy runs a write function in the background after each change. Only Close
+// ever waits for a write.
 type Copy struct {
 	closing, ended chan struct{}
 	changed        chan struct{} // signals that queued has been set
 
-	mu      sync.Mutex
-	missing time.Time // the oldest change in a write that has failed or is under way
-	queued  time.Time // the oldest change since the last write began
+	mu        sync.Mutex
+	unwritten time.Time // the oldest change in a write that has failed or is under way
+	queued    time.Time // the oldest change since the last write began
 }
 
-// Keep begins a copy. changes is closed at the next change; write writes what is missing, and busy is for how long that kept the
-// processor.
+// Keep starts a Copy. changes must return a channel that is closed at the next
+// change. write must bring the copy up to date, and return the processor time
+// that it used. The Copy calls write at once, after each change, and every two
+// seconds when idle.
 func Keep(changes func() <-chan struct{}, write func() (busy time.Duration, err error)) *Copy {
 	c := &Copy{closing: make(chan struct{}), ended: make(chan struct{}), changed: make(chan struct{}, 1)}
-	go c.watch(changes(), changes)
-	go c.run(write)
+	go c.watchChanges(changes(), changes)
+	go c.writeLoop(write)
 	return c
 }
 
@@ -35,28 +42,30 @@ const MaxLag = 2 * time.Second
 func (c *Copy) Behind() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if since := cmp.Or(c.missing, c.queued); time.Since(since) > MaxLag {
+	if since := cmp.Or(c.unwritten, c.queued); time.Since(since) > MaxLag {
 		return since
 	}
 	return time.Time{}
 }
 
-// Close writes what is missing, and waits for that no longer than a few seconds. It says since when something still is, or zero.
+// Close makes a final write and waits up to five seconds for it. It returns the
+// time of the oldest change that the copy still lacks, or the zero time if it
+// is up to date.
 func (c *Copy) Close() time.Time {
-	const patience = 5 * time.Second
+	const timeout = 5 * time.Second
 	close(c.closing)
 	select {
 	case <-c.ended:
-	case <-time.After(patience):
+	case <-time.After(timeout):
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.missing
+	return c.unwritten
 }
 
-// watch notes the time of each change. It has its own goroutine, so that a
+// watchChanges notes the time of each change. It has its own goroutine, so that a
 // change made during a slow write counts from when it was made.
-func (c *Copy) watch(next <-chan struct{}, changes func() <-chan struct{}) {
+func (c *Copy) watchChanges(next <-chan struct{}, changes func() <-chan struct{}) {
 	for {
 		select {
 		case <-next:
@@ -74,44 +83,48 @@ func (c *Copy) watch(next <-chan struct{}, changes func() <-chan struct{}) {
 	}
 }
 
-func (c *Copy) run(write func() (busy time.Duration, err error)) {
-	const again, rest = 2 * time.Second, 9 // a tenth of the time is for writing
+// writeLoop calls write until the Copy is closed, and once more after that.
+func (c *Copy) writeLoop(write func() (busy time.Duration, err error)) {
+	const idleInterval = 2 * time.Second
+	const restFactor = 9 // resting nine times as long leaves a tenth of the time for writing
 	defer close(c.ended)
 	for last := false; ; {
 		c.mu.Lock()
-		c.missing, c.queued = cmp.Or(c.missing, c.queued, time.Now()), time.Time{}
+		c.unwritten, c.queued = cmp.Or(c.unwritten, c.queued, time.Now()), time.Time{}
 		c.mu.Unlock()
 		busy, err := write()
 		if err == nil {
 			c.mu.Lock()
-			c.missing = time.Time{}
+			c.unwritten = time.Time{}
 			c.mu.Unlock()
 		}
 		if last {
 			return
 		}
 		select {
-		case <-time.After(rest * busy):
+		case <-time.After(restFactor * busy):
 		case <-c.closing:
 		}
 		select {
 		case <-c.changed:
-		case <-time.After(again):
+		case <-time.After(idleInterval):
 		case <-c.closing:
 			last = true
 		}
 	}
 }
 
-// Look has the second place looked at, and waits for that no longer than a few seconds: a stick may hang.
+// Look calls files, which searches the second backup location, and waits up to
+// three seconds for the result, because a USB stick may hang. answered is false
+// after a timeout.
 func Look(files func() []string) (found []string, answered bool) {
-	const patience = 3 * time.Second
+	const timeout = 3 * time.Second
 	done := make(chan []string, 1)
 	go func() { done <- files() }()
 	select {
 	case found = <-done:
 		return found, true
-	case <-time.After(patience):
+	case <-time.After(timeout):
 		return nil, false
 	}
 }

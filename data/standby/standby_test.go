@@ -8,18 +8,19 @@ import (
 	"time"
 )
 
-// stick is a second place whose writing takes time, or fails; it holds how much of the record was there when that began.
-type stick struct {
-	sync.Mutex      // held but for the time that writing takes
-	recorded, holds int
-	busy, flush     time.Duration // of the processor, and of the disk
-	err             error
-	changed         chan struct{}
-	writing         time.Duration // altogether
+// A fakeStick is a second backup location whose writes take time or fail. A
+// write stores the events that existed when it began.
+type fakeStick struct {
+	sync.Mutex                     // held by the test except while it sleeps
+	recorded, copied int           // numbers of events
+	busy, flush      time.Duration // processor time and disk time of one write
+	err              error
+	changed          chan struct{}
+	writing          time.Duration // total processor time
 }
 
-// keep begins a copy there, and holds the stick.
-func (s *stick) keep() *Copy {
+// startCopy starts a Copy to s, and returns with s locked.
+func (s *fakeStick) startCopy() *Copy {
 	s.changed = make(chan struct{})
 	c := Keep(s.changes, s.write)
 	synctest.Wait()
@@ -27,127 +28,130 @@ func (s *stick) keep() *Copy {
 	return c
 }
 
-func (s *stick) changes() <-chan struct{} {
+func (s *fakeStick) changes() <-chan struct{} {
 	s.Lock()
 	defer s.Unlock()
 	return s.changed
 }
 
-func (s *stick) write() (time.Duration, error) {
+func (s *fakeStick) write() (time.Duration, error) {
 	s.Lock()
 	defer s.Unlock()
 	now := s.recorded
-	if now == s.holds {
+	if now == s.copied {
 		return 0, nil
 	}
-	s.pass(s.busy + s.flush)
+	s.sleepUnlocked(s.busy + s.flush)
 	s.writing += s.busy
 	if s.err == nil {
-		s.holds = now
+		s.copied = now
 	}
 	return s.busy, s.err
 }
 
-func (s *stick) pass(d time.Duration) {
+func (s *fakeStick) sleepUnlocked(d time.Duration) {
 	s.Unlock()
 	time.Sleep(d)
 	s.Lock()
 }
 
-func (s *stick) close(c *Copy) (missing time.Time) {
+func (s *fakeStick) closeCopy(c *Copy) (missing time.Time) {
 	s.Unlock()
 	defer s.Lock()
 	return c.Close()
 }
 
-func (s *stick) record() {
+func (s *fakeStick) recordEvent() {
 	s.recorded++
 	close(s.changed)
 	s.changed = make(chan struct{})
 }
 
-// A paper every second is there before the next one, on a stick that takes 300 ms to sync a file and its folder.
-func TestEachPaperIsThereWithinASecond(t *testing.T) {
+// At one ballot paper a second, each is copied before the next, on a stick that
+// takes 300 ms each to sync a file and its folder.
+func TestCopy_WritesEachEventWithinASecond(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &stick{busy: 6 * time.Millisecond, flush: 600 * time.Millisecond}
-		c := s.keep()
+		s := &fakeStick{busy: 6 * time.Millisecond, flush: 600 * time.Millisecond}
+		c := s.startCopy()
 		defer s.Unlock()
 		for range 100 {
-			s.record()
-			s.pass(time.Second)
-			if s.holds != s.recorded || !c.Behind().IsZero() {
-				t.Fatalf("%d of %d are there", s.holds, s.recorded)
+			s.recordEvent()
+			s.sleepUnlocked(time.Second)
+			if s.copied != s.recorded || !c.Behind().IsZero() {
+				t.Fatalf("%d of %d events were copied", s.copied, s.recorded)
 			}
 		}
-		s.close(c)
+		s.closeCopy(c)
 	})
 }
 
-// A record that takes half a second to pack takes a tenth of the time, however fast papers come.
-func TestALongRecordTakesATenthOfTheTime(t *testing.T) {
+// If packing the record takes half a second, writing uses a tenth of the time,
+// however fast events arrive.
+func TestCopy_UsesATenthOfProcessorTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &stick{busy: 500 * time.Millisecond}
-		c := s.keep()
+		s := &fakeStick{busy: 500 * time.Millisecond}
+		c := s.startCopy()
 		defer s.Unlock()
 		const hour = time.Hour
-		for begun := time.Now(); time.Since(begun) < hour; s.pass(300 * time.Millisecond) {
-			s.record()
+		for begun := time.Now(); time.Since(begun) < hour; s.sleepUnlocked(300 * time.Millisecond) {
+			s.recordEvent()
 		}
-		if s.writing > hour/10+time.Second || s.recorded-s.holds > 20 {
-			t.Errorf("writing took %v of an hour; %d of %d are there", s.writing, s.holds, s.recorded)
+		if s.writing > hour/10+time.Second || s.recorded-s.copied > 20 {
+			t.Errorf("writing took %v of an hour; %d of %d events were copied", s.writing, s.copied, s.recorded)
 		}
-		if missing := s.close(c); !missing.IsZero() || s.holds != s.recorded {
-			t.Errorf("%d of %d are there at the end", s.holds, s.recorded)
+		if missing := s.closeCopy(c); !missing.IsZero() || s.copied != s.recorded {
+			t.Errorf("%d of %d events were copied after Close", s.copied, s.recorded)
 		}
 	})
 }
 
-// Pulled out or full, it is said since when something is missing; once it is there again, so is the record, without another key.
-func TestAStickThatComesBackCatchesUp(t *testing.T) {
+// While the stick is missing or full, Behind reports the first lost change.
+// When it returns, the copy catches up without a new change.
+func TestCopy_CatchesUpWhenStickReturns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &stick{err: errors.New("it is gone")}
-		c := s.keep()
+		s := &fakeStick{err: errors.New("it is gone")}
+		c := s.startCopy()
 		defer s.Unlock()
 		first := time.Now()
-		s.record()
+		s.recordEvent()
 		for range 10 {
-			s.pass(time.Minute)
-			s.record()
+			s.sleepUnlocked(time.Minute)
+			s.recordEvent()
 		}
 		if got := c.Behind(); !got.Equal(first) {
 			t.Errorf("it is behind since %v, not %v", got, first)
 		}
 		s.err = nil
-		s.pass(3 * time.Second)
-		if s.holds != s.recorded || !c.Behind().IsZero() {
-			t.Errorf("%d of %d are there", s.holds, s.recorded)
+		s.sleepUnlocked(3 * time.Second)
+		if s.copied != s.recorded || !c.Behind().IsZero() {
+			t.Errorf("%d of %d events were copied", s.copied, s.recorded)
 		}
-		s.close(c)
+		s.closeCopy(c)
 	})
 }
 
-// Who leaves the program waits a few seconds for a stick that does not answer, and no longer.
-func TestNobodyWaitsForLong(t *testing.T) {
+// Close waits five seconds for a hung stick, and no longer.
+func TestClose_TimesOutOnHungStick(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &stick{flush: time.Minute}
-		c := s.keep()
+		s := &fakeStick{flush: time.Minute}
+		c := s.startCopy()
 		defer s.Unlock()
-		s.record()
-		s.pass(10 * time.Second)
+		s.recordEvent()
+		s.sleepUnlocked(10 * time.Second)
 		if c.Behind().IsZero() {
-			t.Error("nothing is said of a stick that does not answer")
+			t.Error("Behind does not report the hung stick")
 		}
 		begun := time.Now()
-		missing := s.close(c)
+		missing := s.closeCopy(c)
 		if took := time.Since(begun); took != 5*time.Second || missing.IsZero() {
-			t.Errorf("it took %v, and lacks what came since %v", took, missing)
+			t.Errorf("Close took %v and returned %v", took, missing)
 		}
-		s.pass(2 * time.Minute) // it ends all the same
+		s.sleepUnlocked(2 * time.Minute) // let the goroutine finish
 	})
 }
 
-// A stick that hangs keeps nobody from starting.
-func TestAStickThatHangsIsNotWaitedFor(t *testing.T) {
+// A hung stick must not block start-up.
+func TestLook_TimesOutOnHungStick(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		if found, answered := Look(func() []string { return []string{"a.thuky"} }); !answered || len(found) != 1 {
 			t.Errorf("%v, %t", found, answered)
@@ -161,22 +165,22 @@ func TestAStickThatHangsIsNotWaitedFor(t *testing.T) {
 }
 
 func TestBehind_ReportsLagOverTwoSeconds(t *testing.T) {
-	for name, s := range map[string]*stick{
+	for name, s := range map[string]*fakeStick{
 		"failed write": {err: errors.New("it is gone")},
 		"slow write":   {flush: 4 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				c := s.keep()
+				c := s.startCopy()
 				defer s.Unlock()
-				defer s.close(c)
+				defer s.closeCopy(c)
 				recorded := time.Now()
-				s.record()
-				s.pass(1900 * time.Millisecond)
+				s.recordEvent()
+				s.sleepUnlocked(1900 * time.Millisecond)
 				if got := c.Behind(); !got.IsZero() {
 					t.Errorf("Behind after 1.9 s = %v, want zero", got)
 				}
-				s.pass(200 * time.Millisecond)
+				s.sleepUnlocked(200 * time.Millisecond)
 				if got := c.Behind(); !got.Equal(recorded) {
 					t.Errorf("Behind after 2.1 s = %v, want %v", got, recorded)
 				}
@@ -187,15 +191,15 @@ func TestBehind_ReportsLagOverTwoSeconds(t *testing.T) {
 
 func TestBehind_CountsChangeMadeBetweenWrites(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &stick{busy: time.Second} // the writer then rests for nine seconds
-		c := s.keep()
+		s := &fakeStick{busy: time.Second} // the writer then rests for nine seconds
+		c := s.startCopy()
 		defer s.Unlock()
-		defer s.close(c)
-		s.record()
-		s.pass(500 * time.Millisecond)
+		defer s.closeCopy(c)
+		s.recordEvent()
+		s.sleepUnlocked(500 * time.Millisecond)
 		recorded := time.Now()
-		s.record()
-		s.pass(3 * time.Second)
+		s.recordEvent()
+		s.sleepUnlocked(3 * time.Second)
 		if got := c.Behind(); !got.Equal(recorded) {
 			t.Errorf("Behind = %v, want %v", got, recorded)
 		}

@@ -11,33 +11,36 @@ import (
 	"thuky/meeting"
 )
 
-// race saves events in a Store and, turn by turn, the same bytes under the same keys in one bucket of a bare bbolt
-// database with its own defaults: the least that a key press could wait for. Taking turns, both meet the same disk.
-type race struct {
-	store        *Store
-	bare         *bbolt.DB
-	last         meeting.Event
-	thuky, bbolt []time.Duration // what each save took
+// An appendComparison saves each event in a Store, and then the same key and
+// bytes in a plain bbolt database with default options. The plain database is
+// the baseline for the delay after a key press. Alternating gives both the same
+// disk conditions.
+type appendComparison struct {
+	store                 *Store
+	bare                  *bbolt.DB
+	last                  meeting.Event
+	storeTimes, bareTimes []time.Duration // the duration of each save
 }
 
-var raceBucket = []byte("m")
+var baselineBucket = []byte("m")
 
-// newRace begins with a record of some events.
-func newRace(t testing.TB, begun int) *race {
+// newAppendComparison returns a comparison whose databases start with the given
+// number of events.
+func newAppendComparison(t testing.TB, initialEvents int) *appendComparison {
 	t.Helper()
-	r := &race{store: newStore(t)}
+	r := &appendComparison{store: newStore(t)}
 	bare, err := bbolt.Open(filepath.Join(t.TempDir(), "bare.db"), 0o600, nil)
 	must(t, err)
 	t.Cleanup(func() { must(t, bare.Close()) })
 	r.bare = bare
-	past := chain(meeting.Event{}, begun, "")
-	if begun > 0 {
-		r.last = past[begun-1]
+	past := makeChain(meeting.Event{}, initialEvents, "")
+	if initialEvents > 0 {
+		r.last = past[initialEvents-1]
 		must(t, r.store.Import("m", past))
 	}
 	must(t, bare.Update(func(tx *bbolt.Tx) error {
-		log, err := tx.CreateBucket(raceBucket)
-		for i := 0; err == nil && i < begun; i++ {
+		log, err := tx.CreateBucket(baselineBucket)
+		for i := 0; err == nil && i < initialEvents; i++ {
 			err = log.Put(seqKey(past[i].Seq), past[i].Encode())
 		}
 		return err
@@ -45,47 +48,49 @@ func newRace(t testing.TB, begun int) *race {
 	return r
 }
 
-// turn saves one event in each.
-func (r *race) turn(t testing.TB) {
+// appendToBoth saves one event in each database and times it.
+func (r *appendComparison) appendToBoth(t testing.TB) {
 	t.Helper()
-	e := chain(r.last, 1, "")[0]
+	e := makeChain(r.last, 1, "")[0]
 	key, value := seqKey(e.Seq), e.Encode()
 	begin := time.Now()
 	must(t, r.store.Append("m", e))
 	half := time.Now()
-	must(t, r.bare.Update(func(tx *bbolt.Tx) error { return tx.Bucket(raceBucket).Put(key, value) }))
-	r.bbolt = append(r.bbolt, time.Since(half))
-	r.thuky, r.last = append(r.thuky, half.Sub(begin)), e
+	must(t, r.bare.Update(func(tx *bbolt.Tx) error { return tx.Bucket(baselineBucket).Put(key, value) }))
+	r.bareTimes = append(r.bareTimes, time.Since(half))
+	r.storeTimes, r.last = append(r.storeTimes, half.Sub(begin)), e
 }
 
-// ratio is how many times as long a save takes in the Store as in the bare database, by their medians: a disk that
-// pauses now and then pauses for both.
-func (r *race) ratio() (ratio float64, thuky, bare time.Duration) {
-	thuky, bare = median(r.thuky), median(r.bbolt)
+// medianRatio returns the median save times of the Store and the plain
+// database, and their ratio. Medians discount occasional disk pauses, which
+// affect both.
+func (r *appendComparison) medianRatio() (ratio float64, thuky, bare time.Duration) {
+	thuky, bare = median(r.storeTimes), median(r.bareTimes)
 	return float64(thuky) / float64(bare), thuky, bare
 }
 
-func median(all []time.Duration) time.Duration {
-	all = slices.Clone(all)
-	slices.Sort(all)
-	return all[len(all)/2]
+func median(durations []time.Duration) time.Duration {
+	durations = slices.Clone(durations)
+	slices.Sort(durations)
+	return durations[len(durations)/2]
 }
 
-var records = []struct {
+var benchmarkSizes = []struct {
 	name  string
 	begun int
 }{{"new", 0}, {"10000events", 10_000}}
 
-// What a key press waits for, side by side with the least that bbolt could do: it may take 1.3 times as long.
+// BenchmarkAppend compares the delay after a key press with plain bbolt. The
+// ratio should be at most 1.3.
 func BenchmarkAppend(b *testing.B) {
-	for _, record := range records {
+	for _, record := range benchmarkSizes {
 		b.Run(record.name, func(b *testing.B) {
-			r := newRace(b, record.begun)
+			r := newAppendComparison(b, record.begun)
 			for b.Loop() {
-				r.turn(b)
+				r.appendToBoth(b)
 			}
-			ratio, thuky, bare := r.ratio()
-			b.ReportMetric(0, "ns/op") // of both together: it says nothing
+			ratio, thuky, bare := r.medianRatio()
+			b.ReportMetric(0, "ns/op") // the sum of both is meaningless
 			b.ReportMetric(float64(thuky.Microseconds()), "thuky-µs")
 			b.ReportMetric(float64(bare.Microseconds()), "bbolt-µs")
 			b.ReportMetric(ratio, "ratio")
@@ -93,10 +98,10 @@ func BenchmarkAppend(b *testing.B) {
 	}
 }
 
-// What the program does at its start with a record of many years.
+// BenchmarkOpenAndRead measures start-up with many years of events.
 func BenchmarkOpenAndRead(b *testing.B) {
 	s := newStore(b)
-	must(b, s.Import("m", chain(meeting.Event{}, 100_000, "")))
+	must(b, s.Import("m", makeChain(meeting.Event{}, 100_000, "")))
 	must(b, s.Close())
 	b.Run("open", func(b *testing.B) {
 		for b.Loop() {

@@ -11,8 +11,9 @@ import (
 	"thuky/data/disk"
 )
 
-// create makes a new database whole: beside its place first, then under its name in one step, so that a power cut
-// leaves either a database or none. One that another process has made meanwhile is left alone.
+// create creates a database atomically, so that a power cut leaves either a
+// complete database or none. If another process has created one meanwhile,
+// create leaves it alone.
 func create(path string) error {
 	if err := disk.MakeFolder(filepath.Dir(path)); err != nil {
 		return err
@@ -23,11 +24,12 @@ func create(path string) error {
 			return err
 		}
 		return errors.Join(db.Update(createSchema), db.Close())
-	}, publish)
+	}, linkIfAbsent)
 }
 
-// publish gives a finished file its name, unless the name is taken.
-func publish(from, to string) error {
+// linkIfAbsent links the file from to the name to. It does nothing if that name
+// exists.
+func linkIfAbsent(from, to string) error {
 	if err := disk.Link(from, to); !errors.Is(err, fs.ErrExist) {
 		return err
 	}

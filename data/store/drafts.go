@@ -10,27 +10,32 @@ import (
 	"thuky/data/fault"
 )
 
-// MaxDraftSize is the most bytes that one draft or setting has; MaxKeySize the most that its key has.
+// Limits in bytes on the value and the key of a draft or setting.
 const (
 	MaxDraftSize = 4 << 20
 	MaxKeySize   = 512
 )
 
-// SaveDraft keeps a value beside a meeting's record, on disk when it returns: an unsealed paper's marks, a note
-// half written, where the screen stood. It is no part of the record, is in no archive, and replaces what stood
-// under the key. A nil value deletes it. The meeting need not have begun.
+// SaveDraft saves unfinished input for the meeting id, such as the marks on a
+// ballot paper, a half-written note or the screen position. The value replaces
+// any other under key, and is on disk when SaveDraft returns. A nil value
+// deletes the draft.
+//
+// Drafts are not part of the record or its archives. The meeting need not have
+// any events yet.
 func (s *Store) SaveDraft(id, key string, value []byte) error {
 	if err := archive.CheckID(id); err != nil {
 		return err
 	}
-	return s.save(draftPrefix+id, key, value)
+	return s.saveValue(draftPrefix+id, key, value)
 }
 
-// Draft gives back what SaveDraft kept; nil where there is nothing. An error that wraps ErrDraftLost says that it
-// is not what was kept: the record is not touched by that, and the draft may be saved anew.
-func (s *Store) Draft(id, key string) ([]byte, error) { return s.load(draftPrefix+id, key) }
+// Draft returns the value that SaveDraft saved, or nil if there is none. If the
+// value is corrupt, the error wraps fault.ErrDraftLost. That does not affect
+// the record, and the draft can be saved again.
+func (s *Store) Draft(id, key string) ([]byte, error) { return s.loadValue(draftPrefix+id, key) }
 
-// Drafts lists the keys of a meeting's drafts in byte order.
+// Drafts returns the keys of a meeting's drafts in byte order.
 func (s *Store) Drafts(id string) ([]string, error) {
 	keys := []string{}
 	err := s.view(func(tx *bbolt.Tx) error {
@@ -49,8 +54,9 @@ func (s *Store) Drafts(id string) ([]string, error) {
 	return keys, nil
 }
 
-// drop deletes drafts, there or not.
-func drop(tx *bbolt.Tx, id string, keys []string) error {
+// deleteDrafts deletes the given drafts of the meeting id. It ignores missing
+// keys.
+func deleteDrafts(tx *bbolt.Tx, id string, keys []string) error {
 	b := tx.Bucket([]byte(draftPrefix + id))
 	if b == nil {
 		return nil
@@ -63,15 +69,18 @@ func drop(tx *bbolt.Tx, id string, keys []string) error {
 	return nil
 }
 
-// SaveSetting keeps a value for the whole database, such as its language. A nil value deletes it.
+// SaveSetting saves a value for the whole database, such as its language. A nil
+// value deletes the setting.
 func (s *Store) SaveSetting(key string, value []byte) error {
-	return s.save(string(settingsBucket), key, value)
+	return s.saveValue(string(settingsBucket), key, value)
 }
 
-// Setting gives back what SaveSetting kept; nil where there is nothing, ErrDraftLost as at Draft.
-func (s *Store) Setting(key string) ([]byte, error) { return s.load(string(settingsBucket), key) }
+// Setting returns the value that SaveSetting saved, or nil if there is none. If
+// the value is corrupt, the error wraps fault.ErrDraftLost.
+func (s *Store) Setting(key string) ([]byte, error) { return s.loadValue(string(settingsBucket), key) }
 
-func (s *Store) save(bucket, key string, value []byte) error {
+// saveValue saves a draft or setting with a checksum. A nil value deletes it.
+func (s *Store) saveValue(bucket, key string, value []byte) error {
 	switch {
 	case len(key) == 0 || len(key) > MaxKeySize:
 		return &fault.Error{
@@ -95,11 +104,12 @@ func (s *Store) save(bucket, key string, value []byte) error {
 		case value == nil:
 			return b.Delete(k)
 		}
-		return b.Put(k, pack(name, k, value))
+		return b.Put(k, addChecksum(name, k, value))
 	})
 }
 
-func (s *Store) load(bucket, key string) (value []byte, err error) {
+// loadValue returns a copy of a draft or setting, or nil if there is none.
+func (s *Store) loadValue(bucket, key string) (value []byte, err error) {
 	name, k := []byte(bucket), []byte(key)
 	err = s.view(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(name)
@@ -110,9 +120,9 @@ func (s *Store) load(bucket, key string) (value []byte, err error) {
 		if packed == nil {
 			return nil
 		}
-		found, ok := unpack(name, k, packed)
+		found, ok := stripChecksum(name, k, packed)
 		if !ok {
-			return draftLost(s.path, name, k)
+			return draftLostError(s.path, name, k)
 		}
 		value = append([]byte{}, found...)
 		return nil
@@ -120,8 +130,8 @@ func (s *Store) load(bucket, key string) (value []byte, err error) {
 	return value, err
 }
 
-// draftLost names a draft or a setting that is not what was saved.
-func draftLost(path string, bucket, key []byte) error {
+// draftLostError returns the error for a corrupt draft or setting.
+func draftLostError(path string, bucket, key []byte) error {
 	id, _ := bytes.CutPrefix(bucket, []byte(draftPrefix))
 	return &fault.Error{Kind: fault.ErrDraftLost, Path: path, Cause: fmt.Errorf("%.80q of %.80q", key, id)}
 }

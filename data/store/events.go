@@ -13,15 +13,16 @@ import (
 	"thuky/meeting"
 )
 
-// logFill lets bbolt fill the pages of a log: keys only ever come at its end.
-const logFill = 0.95
+// logFillPercent makes bbolt fill the pages of an event log, because keys are
+// only ever appended.
+const logFillPercent = 0.95
 
-// IDs lists the meetings in order of creation.
+// IDs returns the meeting IDs in order of creation.
 func (s *Store) IDs() ([]string, error) {
 	ids := []string{}
 	err := s.view(func(tx *bbolt.Tx) error {
-		all, err := entries(tx)
-		for _, e := range all {
+		entries, err := readIndex(tx)
+		for _, e := range entries {
 			ids = append(ids, e.id)
 		}
 		return err
@@ -32,43 +33,47 @@ func (s *Store) IDs() ([]string, error) {
 	return ids, nil
 }
 
-// Append saves one event at the end of a meeting's record, and begins the record with an event of seq 1. When it
-// returns nil, the event is on disk, and the drafts under the keys given, of which it was made, are deleted with it.
+// Append saves e at the end of the record of the meeting id. An event with Seq
+// 1 starts a new record. The same transaction deletes the drafts with the given
+// keys, from which the event was made. If Append returns nil, the event is on
+// disk.
 //
-// Appending an event that the record already holds does nothing and succeeds, so that it may be repeated when it
-// is not known whether it was saved. An event that does not follow the last one is refused (ErrConflict), and so
-// is one that DecodeEvent would not read back (meeting.ErrEventForm): neither changes anything. After ErrFull,
-// ErrNotSaved or ErrDamaged the event may or may not have been saved: call Reopen, then compare Head or Append
+// Appending an event that is already in the record succeeds and does nothing,
+// so a caller may retry if the outcome is unknown. Append changes nothing if e
+// does not follow the last event (fault.ErrConflict) or could not be decoded
+// again (meeting.ErrEventForm). After fault.ErrFull, ErrNotSaved or ErrDamaged,
+// the event may or may not be saved: call Reopen, then check Head or Append
 // again.
 func (s *Store) Append(id string, e meeting.Event, drafts ...string) error {
 	line := e.Encode()
-	_, err := meeting.DecodeEvent(line) // a record with one unreadable event is a damaged record
+	_, err := meeting.DecodeEvent(line) // one unreadable event would damage the whole record
 	if err := errors.Join(archive.CheckID(id), err); err != nil {
 		return err
 	}
-	s.turn.Lock()
-	defer s.turn.Unlock()
+	s.recordMu.Lock()
+	defer s.recordMu.Unlock()
 	err = s.update(func(tx *bbolt.Tx) error {
-		log, at, err := lookup(tx, id)
+		log, entry, err := lookupMeeting(tx, id)
 		if err != nil {
 			return err
 		}
-		if log != nil && e.Seq >= 1 && e.Seq <= at.seq {
-			return s.compare(log, id, e.Seq, line)
+		if log != nil && e.Seq >= 1 && e.Seq <= entry.seq {
+			return s.compareStored(log, id, e.Seq, line)
 		}
-		if err := s.extend(tx, log, at, id, []meeting.Event{e}, [][]byte{line}); err != nil {
+		if err := s.appendToLog(tx, log, entry, id, []meeting.Event{e}, [][]byte{line}); err != nil {
 			return err
 		}
-		return drop(tx, id, drafts)
+		return deleteDrafts(tx, id, drafts)
 	})
 	if err == nil || s.hasFailed() {
-		s.noteSaved(id, e)
+		s.rememberSaved(id, e)
 	}
 	return err
 }
 
-// compare answers for an event that comes a second time.
-func (s *Store) compare(log *bbolt.Bucket, id string, seq uint64, line []byte) error {
+// compareStored compares line with the stored event seq. It returns errUpToDate
+// if they are equal, and fault.ErrConflict otherwise.
+func (s *Store) compareStored(log *bbolt.Bucket, id string, seq uint64, line []byte) error {
 	if bytes.Equal(log.Get(seqKey(seq)), line) {
 		return errUpToDate
 	}
@@ -81,39 +86,42 @@ func (s *Store) compare(log *bbolt.Bucket, id string, seq uint64, line []byte) e
 	}
 }
 
-// extend writes events after the head that at describes; a nil log begins the record.
-func (s *Store) extend(
-	tx *bbolt.Tx, log *bbolt.Bucket, at indexEntry, id string, events []meeting.Event, lines [][]byte,
+// appendToLog writes events, encoded as lines, after the last event that entry
+// describes, and updates the index. If log is nil, it creates the record.
+func (s *Store) appendToLog(
+	tx *bbolt.Tx, log *bbolt.Bucket, entry indexEntry, id string, events []meeting.Event, lines [][]byte,
 ) (err error) {
-	if seq, err := verifyChain(at.head(), events); err != nil {
+	if seq, err := verifyChain(entry.lastEvent(), events); err != nil {
 		return &fault.Error{Kind: fault.ErrConflict, Path: s.path, Meeting: id, Seq: seq, Cause: err}
 	}
 	if log == nil {
-		at.id = id
-		if at.number, err = tx.Bucket(indexBucket).NextSequence(); err != nil {
+		entry.id = id
+		if entry.number, err = tx.Bucket(indexBucket).NextSequence(); err != nil {
 			return err
 		}
 		if log, err = tx.CreateBucket([]byte(logPrefix + id)); err != nil {
 			return err
 		}
 	}
-	log.FillPercent = logFill
+	log.FillPercent = logFillPercent
 	for i, e := range events {
 		if err := log.Put(seqKey(e.Seq), lines[i]); err != nil {
 			return err
 		}
-		at.seq, at.hash = e.Seq, e.Hash
+		entry.seq, entry.hash = e.Seq, e.Hash
 	}
-	return at.put(tx)
+	return entry.put(tx)
 }
 
-// Events reads a meeting's whole record. Every event is decoded strictly and must follow the one before it, and
-// the last must be the one that the database says is the last; otherwise the error wraps ErrDamaged and names the
-// first event that does not hold. ErrNoMeeting means that the id is unknown.
+// Events returns the whole record of the meeting id. It decodes each event
+// strictly, verifies the hash chain, and checks the last event against the
+// index. If a check fails, the error wraps fault.ErrDamaged and names the first
+// invalid event. An unknown id gives fault.ErrNoMeeting.
 func (s *Store) Events(id string) ([]meeting.Event, error) { return s.EventsAfter(id, 0) }
 
-// EventsAfter is Events without the first after events. They are not read again; that the next one follows from
-// the last of them is for the caller to check.
+// EventsAfter is like Events, but returns only the events whose Seq is greater
+// than after. It does not read the earlier ones, so the caller must check that
+// the first result follows them.
 func (s *Store) EventsAfter(id string, after uint64) ([]meeting.Event, error) {
 	var events []meeting.Event
 	err := s.view(func(tx *bbolt.Tx) (err error) {
@@ -126,21 +134,22 @@ func (s *Store) EventsAfter(id string, after uint64) ([]meeting.Event, error) {
 	return events, nil
 }
 
+// readLog implements EventsAfter within tx.
 func (s *Store) readLog(tx *bbolt.Tx, id string, after uint64) ([]meeting.Event, error) {
-	log, at, err := lookup(tx, id)
+	log, entry, err := lookupMeeting(tx, id)
 	switch {
 	case err != nil:
 		return nil, err
 	case log == nil:
 		return nil, &fault.Error{Kind: fault.ErrNoMeeting, Path: s.path, Cause: fmt.Errorf("%.80q", id)}
-	case after >= at.seq:
+	case after >= entry.seq:
 		return nil, nil
 	}
 	var events []meeting.Event
 	prev := meeting.Event{Seq: after}
 	cursor := log.Cursor()
 	for key, line := cursor.Seek(seqKey(after + 1)); key != nil; key, line = cursor.Next() {
-		e, err := s.decode(id, prev.Seq+1, key, line)
+		e, err := s.decodeAt(id, prev.Seq+1, key, line)
 		if err != nil {
 			return nil, err
 		}
@@ -152,14 +161,14 @@ func (s *Store) readLog(tx *bbolt.Tx, id string, after uint64) ([]meeting.Event,
 		}
 		events, prev = append(events, e), e
 	}
-	if prev.Seq != at.seq || prev.Hash != at.hash {
-		return nil, fault.Broken(s.path, id, prev.Seq, fmt.Errorf("the record ends here, and had %d events", at.seq))
+	if prev.Seq != entry.seq || prev.Hash != entry.hash {
+		return nil, fault.Broken(s.path, id, prev.Seq, fmt.Errorf("the record ends here, and had %d events", entry.seq))
 	}
 	return events, nil
 }
 
-// decode reads the event that must stand at seq.
-func (s *Store) decode(id string, seq uint64, key, line []byte) (meeting.Event, error) {
+// decodeAt decodes line, and checks that it is stored under the key for seq.
+func (s *Store) decodeAt(id string, seq uint64, key, line []byte) (meeting.Event, error) {
 	e, err := meeting.DecodeEvent(line)
 	if err == nil && !bytes.Equal(key, seqKey(seq)) {
 		err = fmt.Errorf("it stands at key %x", key)
@@ -170,19 +179,21 @@ func (s *Store) decode(id string, seq uint64, key, line []byte) (meeting.Event, 
 	return e, nil
 }
 
-// Head is the last event of a meeting's record, or the zero Event where there is none.
+// Head returns the last event of the meeting id, or the zero Event if there is
+// no such meeting.
 func (s *Store) Head(id string) (head meeting.Event, err error) {
 	err = s.view(func(tx *bbolt.Tx) error {
-		log, at, err := lookup(tx, id)
+		log, entry, err := lookupMeeting(tx, id)
 		if err != nil || log == nil {
 			return err
 		}
 		key, line := log.Cursor().Last()
-		if head, err = s.decode(id, at.seq, key, line); err != nil {
+		if head, err = s.decodeAt(id, entry.seq, key, line); err != nil {
 			return err
 		}
-		if err := head.Follows(meeting.Event{Seq: at.seq - 1, Hash: head.Prev}); err != nil || head.Hash != at.hash {
-			return fault.Broken(s.path, id, at.seq, err)
+		err = head.Follows(meeting.Event{Seq: entry.seq - 1, Hash: head.Prev})
+		if err != nil || head.Hash != entry.hash {
+			return fault.Broken(s.path, id, entry.seq, err)
 		}
 		return nil
 	})
@@ -192,10 +203,10 @@ func (s *Store) Head(id string) (head meeting.Event, err error) {
 	return head, nil
 }
 
-// Import saves the record of a meeting from elsewhere, the whole of it or nothing. Where the id exists, events
-// must begin with all that is recorded here, event for event: then what is new is added, and nothing when they
-// are the same. Anything else, an older copy among it, is refused with ErrConflict. What is said of errors at
-// Append holds here too.
+// Import saves a whole record in one transaction. If the meeting id exists,
+// events must start with every stored event, and Import appends the rest, if
+// any. Anything else, including an older copy, gives fault.ErrConflict. Failed
+// saves are handled as for [Store.Append].
 func (s *Store) Import(id string, events []meeting.Event) error {
 	if err := archive.CheckID(id); err != nil {
 		return err
@@ -212,41 +223,43 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 			return fmt.Errorf("event %d: %w", i+1, err)
 		}
 	}
-	s.turn.Lock()
-	defer s.turn.Unlock()
+	s.recordMu.Lock()
+	defer s.recordMu.Unlock()
 	err := s.update(func(tx *bbolt.Tx) error {
-		log, at, err := lookup(tx, id)
+		log, entry, err := lookupMeeting(tx, id)
 		if err != nil {
 			return err
 		}
-		if at.seq > uint64(len(events)) {
+		if entry.seq > uint64(len(events)) {
 			return &fault.Error{
 				Kind: fault.ErrConflict, Path: s.path, Meeting: id,
-				Cause: fmt.Errorf("%d events are recorded here, %d come", at.seq, len(events)),
+				Cause: fmt.Errorf("%d events are recorded here, %d come", entry.seq, len(events)),
 			}
 		}
-		for seq := uint64(1); seq <= at.seq; seq++ {
-			if err := s.compare(log, id, seq, lines[seq-1]); !errors.Is(err, errUpToDate) {
+		for seq := uint64(1); seq <= entry.seq; seq++ {
+			if err := s.compareStored(log, id, seq, lines[seq-1]); !errors.Is(err, errUpToDate) {
 				return err
 			}
 		}
-		if int(at.seq) == len(events) {
+		if int(entry.seq) == len(events) {
 			return errUpToDate
 		}
-		return s.extend(tx, log, at, id, events[at.seq:], lines[at.seq:])
+		return s.appendToLog(tx, log, entry, id, events[entry.seq:], lines[entry.seq:])
 	})
 	if err == nil || s.hasFailed() {
-		s.noteSaved(id, events...)
+		s.rememberSaved(id, events...)
 	}
 	return err
 }
 
-// Put saves a record where there may be another of that id: it stays unless it is to be replaced.
+// Put imports a record under id. If that meeting exists, Put replaces it if
+// replace is set, and otherwise does nothing.
 func (s *Store) Put(id string, events []meeting.Event, replace bool) error {
 	return Put(s, id, events, replace)
 }
 
-// Put is Store.Put for whatever keeps records.
+// Put implements [Store.Put] for any store with Head, Delete and Import
+// methods.
 func Put(s interface {
 	Head(id string) (meeting.Event, error)
 	Delete(id string) error
@@ -268,13 +281,14 @@ func Put(s interface {
 	return s.Import(id, events)
 }
 
-// Delete deletes a meeting's record and its drafts for good, in one transaction. backup.Keeper makes a backup first.
-// ErrNoMeeting means that the id is unknown.
+// Delete permanently deletes a meeting's record and drafts in one transaction.
+// It makes no backup; backup.Keeper does that first. An unknown id gives
+// fault.ErrNoMeeting.
 func (s *Store) Delete(id string) error {
-	s.turn.Lock()
-	defer s.turn.Unlock()
+	s.recordMu.Lock()
+	defer s.recordMu.Unlock()
 	err := s.update(func(tx *bbolt.Tx) error {
-		log, _, err := lookup(tx, id)
+		log, _, err := lookupMeeting(tx, id)
 		if err != nil {
 			return err
 		}
@@ -292,14 +306,16 @@ func (s *Store) Delete(id string) error {
 		return tx.Bucket(indexBucket).Delete([]byte(id))
 	})
 	if err == nil {
-		s.forget(id)
+		s.forgetSaved(id)
 	}
 	return err
 }
 
+// seqKey returns the key of the event seq in a log bucket.
 func seqKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(nil, seq) }
 
-// verifyChain checks that events follow one another after prev; seq is that of the first that does not.
+// verifyChain checks that events form a hash chain after prev. On error, seq is
+// the position of the first event that breaks it.
 func verifyChain(prev meeting.Event, events []meeting.Event) (seq uint64, err error) {
 	for _, e := range events {
 		if err := e.Follows(prev); err != nil {

@@ -16,9 +16,9 @@ import (
 	_ "thuky/meeting/seeded"
 )
 
-func TestTheRecordComesBackAsItWasSaved(t *testing.T) {
+func TestStore_ReadsBackSavedEvents(t *testing.T) {
 	s := newStore(t)
-	first, second := chain(meeting.Event{}, 30, "a"), chain(meeting.Event{}, 5, "b")
+	first, second := makeChain(meeting.Event{}, 30, "a"), makeChain(meeting.Event{}, 5, "b")
 	for i := range 30 {
 		must(t, s.Append("zz-2020", first[i]))
 		if i < 5 {
@@ -26,8 +26,8 @@ func TestTheRecordComesBackAsItWasSaved(t *testing.T) {
 		}
 	}
 	must(t, s.Reopen())
-	holds(t, s, "zz-2020", first)
-	holds(t, s, "aa-2021", second)
+	checkRecord(t, s, "zz-2020", first)
+	checkRecord(t, s, "aa-2021", second)
 	ids, err := s.IDs()
 	must(t, err)
 	if !slices.Equal(ids, []string{"zz-2020", "aa-2021"}) {
@@ -40,23 +40,23 @@ func TestTheRecordComesBackAsItWasSaved(t *testing.T) {
 	}
 	late, err := s.EventsAfter("zz-2020", 27)
 	must(t, err)
-	if !same(late, first[27:]) {
+	if !sameEvents(late, first[27:]) {
 		t.Errorf("%d events after 27", len(late))
 	}
 }
 
-func TestAppendingIsIdempotentAndRefusesAllElse(t *testing.T) {
+func TestAppend_IsIdempotentAndRejectsInvalidEvents(t *testing.T) {
 	s := newStore(t)
-	events, other := chain(meeting.Event{}, 5, ""), chain(meeting.Event{}, 5, "other")
+	events, other := makeChain(meeting.Event{}, 5, ""), makeChain(meeting.Event{}, 5, "other")
 	appendAll(t, s, "m", events[:3])
 	must(t, s.Append("m", events[2])) // a repeated save
 	must(t, s.Append("m", events[0]))
 
 	forged := events[3]
 	forged.Body = []byte(`{"n":9}`)
-	ugly := events[3]
-	ugly.Body = []byte(`{"n": 9}`)
-	ugly = ugly.Seal(events[2])
+	nonCanonical := events[3]
+	nonCanonical.Body = []byte(`{"n": 9}`)
+	nonCanonical = nonCanonical.Seal(events[2])
 	huge := events[3]
 	huge.Body = []byte(`"` + strings.Repeat("a", meeting.MaxEventSize) + `"`)
 	huge = huge.Seal(events[2])
@@ -65,95 +65,96 @@ func TestAppendingIsIdempotentAndRefusesAllElse(t *testing.T) {
 		e    meeting.Event
 		kind error
 	}{
-		"a gap":             {"m", events[4], fault.ErrConflict},
-		"another record":    {"m", other[3], fault.ErrConflict},
-		"another past":      {"m", other[1], fault.ErrConflict},
-		"forged":            {"m", forged, fault.ErrConflict},
-		"not a beginning":   {"n", events[1], fault.ErrConflict},
-		"not canonical":     {"m", ugly, meeting.ErrEventForm},
-		"larger than large": {"m", huge, meeting.ErrEventForm},
-		"the zero event":    {"m", meeting.Event{}, meeting.ErrEventForm},
-		"no id":             {"", events[0], fault.ErrBadID},
-		"a path":            {"../x", events[0], fault.ErrBadID},
-		"a long id":         {strings.Repeat("a", archive.MaxIDLength+1), events[0], fault.ErrBadID},
+		"a gap":           {"m", events[4], fault.ErrConflict},
+		"another record":  {"m", other[3], fault.ErrConflict},
+		"another past":    {"m", other[1], fault.ErrConflict},
+		"forged":          {"m", forged, fault.ErrConflict},
+		"not a beginning": {"n", events[1], fault.ErrConflict},
+		"not canonical":   {"m", nonCanonical, meeting.ErrEventForm},
+		"too large":       {"m", huge, meeting.ErrEventForm},
+		"the zero event":  {"m", meeting.Event{}, meeting.ErrEventForm},
+		"no id":           {"", events[0], fault.ErrBadID},
+		"a path":          {"../x", events[0], fault.ErrBadID},
+		"a long id":       {strings.Repeat("a", archive.MaxIDLength+1), events[0], fault.ErrBadID},
 	} {
 		if err := s.Append(c.id, c.e); !errors.Is(err, c.kind) {
 			t.Errorf("%s: got %v, want %v", name, err, c.kind)
 		}
 	}
-	must(t, s.Append("m", events[3])) // a refusal does not stop the store
-	holds(t, s, "m", events[:4])
+	must(t, s.Append("m", events[3])) // the store is still usable
+	checkRecord(t, s, "m", events[:4])
 	if ids, err := s.IDs(); err != nil || len(ids) != 1 {
 		t.Errorf("a refusal left a meeting: %q, %v", ids, err)
 	}
 }
 
-func TestALargeEventIsKept(t *testing.T) {
+func TestAppend_SavesLargeEvent(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
-	big := meeting.Event{Seat: "secretary", Kind: "set-up/1", Body: []byte(`"` + strings.Repeat("đ", 1<<20) + `"`)}.Seal(meeting.Event{})
-	events := append([]meeting.Event{big}, chain(big, 300, "")...)
+	payload := []byte(`"` + strings.Repeat("đ", 1<<20) + `"`)
+	big := meeting.Event{Seat: "secretary", Kind: "set-up/1", Body: payload}.Seal(meeting.Event{})
+	events := append([]meeting.Event{big}, makeChain(big, 300, "")...)
 	appendAll(t, s, "m", events)
 	must(t, s.Reopen())
-	holds(t, s, "m", events)
+	checkRecord(t, s, "m", events)
 }
 
-func TestAMeetingThatIsNotThere(t *testing.T) {
+func TestStore_UnknownMeeting(t *testing.T) {
 	s := newStore(t)
 	_, err := s.Events("none")
-	fails(t, err, fault.ErrNoMeeting)
-	fails(t, s.Delete("none"), fault.ErrNoMeeting)
+	checkError(t, err, fault.ErrNoMeeting)
+	checkError(t, s.Delete("none"), fault.ErrNoMeeting)
 	head, err := s.Head("none")
 	if err != nil || head.Seq != 0 {
 		t.Errorf("head of no meeting: %v, %v", head, err)
 	}
 	_, err = s.Events("no\x1b[31mne\n")
-	fails(t, err, fault.ErrNoMeeting)
+	checkError(t, err, fault.ErrNoMeeting)
 }
 
-func TestImportIsAllOrNothing(t *testing.T) {
+func TestImport_IsAtomic(t *testing.T) {
 	s := newStore(t)
-	events, other := chain(meeting.Event{}, 6, ""), chain(meeting.Event{}, 6, "other")
+	events, other := makeChain(meeting.Event{}, 6, ""), makeChain(meeting.Event{}, 6, "other")
 	must(t, s.Import("m", events[:4]))
 	must(t, s.Import("m", events[:4]))
-	fails(t, s.Import("m", events[:3]), fault.ErrConflict)
-	fails(t, s.Import("m", other), fault.ErrConflict)
-	fails(t, s.Import("m", nil), fault.ErrConflict)
+	checkError(t, s.Import("m", events[:3]), fault.ErrConflict)
+	checkError(t, s.Import("m", other), fault.ErrConflict)
+	checkError(t, s.Import("m", nil), fault.ErrConflict)
 	broken := slices.Clone(events)
 	broken[5] = other[5]
-	fails(t, s.Import("m", broken), fault.ErrConflict)
-	fails(t, s.Import("n", broken), fault.ErrConflict)
-	holds(t, s, "m", events[:4])
+	checkError(t, s.Import("m", broken), fault.ErrConflict)
+	checkError(t, s.Import("n", broken), fault.ErrConflict)
+	checkRecord(t, s, "m", events[:4])
 	must(t, s.Import("m", events))
-	holds(t, s, "m", events)
+	checkRecord(t, s, "m", events)
 	if ids, err := s.IDs(); err != nil || len(ids) != 1 {
 		t.Errorf("a refused import left %q, %v", ids, err)
 	}
 }
 
-func TestARemovedMeetingIsGoneAndMayComeBack(t *testing.T) {
+func TestDelete_RemovesMeetingAndFreesID(t *testing.T) {
 	s := newStore(t)
-	events := chain(meeting.Event{}, 50, "")
+	events := makeChain(meeting.Event{}, 50, "")
 	must(t, s.Import("a", events))
-	must(t, s.Import("b", chain(meeting.Event{}, 3, "b")))
+	must(t, s.Import("b", makeChain(meeting.Event{}, 3, "b")))
 	must(t, s.SaveDraft("a", "k", []byte("v")))
 	must(t, s.Delete("a"))
 	_, err := s.Events("a")
-	fails(t, err, fault.ErrNoMeeting)
+	checkError(t, err, fault.ErrNoMeeting)
 	if v, err := s.Draft("a", "k"); err != nil || v != nil {
 		t.Errorf("its draft is left: %q, %v", v, err)
 	}
 	must(t, s.Import("a", events))
 	must(t, s.Reopen())
-	holds(t, s, "a", events)
+	checkRecord(t, s, "a", events)
 	if ids, err := s.IDs(); err != nil || !slices.Equal(ids, []string{"b", "a"}) {
 		t.Errorf("ids: %q, %v", ids, err)
 	}
 }
 
-func TestDamageNamesTheFirstEventThatDoesNotHold(t *testing.T) {
-	events := chain(meeting.Event{}, 20, "")
-	other := chain(meeting.Event{}, 20, "other")
+func TestEvents_NamesFirstDamagedEvent(t *testing.T) {
+	events := makeChain(meeting.Event{}, 20, "")
+	other := makeChain(meeting.Event{}, 20, "other")
 	for name, c := range map[string]struct {
 		change func(*bbolt.Bucket) error
 		seq    uint64
@@ -165,7 +166,7 @@ func TestDamageNamesTheFirstEventThatDoesNotHold(t *testing.T) {
 		"a gap":           {func(b *bbolt.Bucket) error { return b.Delete(seqKey(7)) }, 7},
 		"a lost end":      {func(b *bbolt.Bucket) error { return b.Delete(seqKey(20)) }, 19},
 		"one too many": {func(b *bbolt.Bucket) error {
-			return b.Put(seqKey(21), chain(events[19], 1, "")[0].Encode())
+			return b.Put(seqKey(21), makeChain(events[19], 1, "")[0].Encode())
 		}, 21},
 		"a strange key": {func(b *bbolt.Bucket) error { return b.Put([]byte("zzz"), nil) }, 21},
 	} {
@@ -173,15 +174,16 @@ func TestDamageNamesTheFirstEventThatDoesNotHold(t *testing.T) {
 		must(t, s.Import("m", events))
 		must(t, s.update(func(tx *bbolt.Tx) error { return c.change(tx.Bucket([]byte(logPrefix + "m"))) }))
 		_, err := s.Events("m")
-		fails(t, err, fault.ErrDamaged)
-		if known, ok := errors.AsType[*fault.Error](err); !ok || known.Seq != c.seq || known.Meeting != "m" || known.Path != s.Path() {
+		checkError(t, err, fault.ErrDamaged)
+		known, ok := errors.AsType[*fault.Error](err)
+		if !ok || known.Seq != c.seq || known.Meeting != "m" || known.Path != s.Path() {
 			t.Errorf("%s: %v, want event %d", name, err, c.seq)
 		}
 	}
 }
 
-// Whatever is asked of it in whatever order, the store answers as a list in memory would.
-func TestTheStoreIsAListOfEvents(t *testing.T) {
+// After any sequence of operations, the store agrees with slices in memory.
+func TestStore_MatchesInMemoryModel(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(rt *rapid.T) {
 		s := newStore(t)
@@ -189,29 +191,31 @@ func TestTheStoreIsAListOfEvents(t *testing.T) {
 		model := map[string][]meeting.Event{}
 		id := rapid.SampledFrom([]string{"a", "b", "c"})
 		for range rapid.IntRange(1, 12).Draw(rt, "steps") {
-			at := id.Draw(rt, "id")
+			meetingID := id.Draw(rt, "id")
 			var last meeting.Event
-			if n := len(model[at]); n > 0 {
-				last = model[at][n-1]
+			if n := len(model[meetingID]); n > 0 {
+				last = model[meetingID][n-1]
 			}
-			switch rapid.SampledFrom([]string{"append", "append", "append", "import", "remove", "reopen", "draft"}).Draw(rt, "do") {
+			operations := []string{"append", "append", "append", "import", "remove", "reopen", "draft"}
+			switch rapid.SampledFrom(operations).Draw(rt, "do") {
 			case "append":
-				e := chain(last, 1, rapid.String().Draw(rt, "salt"))[0]
-				must(t, s.Append(at, e))
-				must(t, s.Append(at, e))
-				model[at] = append(model[at], e)
+				e := makeChain(last, 1, rapid.String().Draw(rt, "salt"))[0]
+				must(t, s.Append(meetingID, e))
+				must(t, s.Append(meetingID, e))
+				model[meetingID] = append(model[meetingID], e)
 			case "import":
-				model[at] = append(slices.Clip(model[at]), chain(last, rapid.IntRange(1, 60).Draw(rt, "n"), "i")...)
-				must(t, s.Import(at, model[at]))
+				more := makeChain(last, rapid.IntRange(1, 60).Draw(rt, "n"), "i")
+				model[meetingID] = append(slices.Clip(model[meetingID]), more...)
+				must(t, s.Import(meetingID, model[meetingID]))
 			case "remove":
-				if err := s.Delete(at); (err == nil) != (len(model[at]) > 0) {
+				if err := s.Delete(meetingID); (err == nil) != (len(model[meetingID]) > 0) {
 					rt.Fatal(err)
 				}
-				delete(model, at)
+				delete(model, meetingID)
 			case "reopen":
 				must(t, s.Reopen())
 			case "draft":
-				must(t, s.SaveDraft(at, "k", rapid.SliceOf(rapid.Byte()).Draw(rt, "v")))
+				must(t, s.SaveDraft(meetingID, "k", rapid.SliceOf(rapid.Byte()).Draw(rt, "v")))
 			}
 		}
 		ids, err := s.IDs()
@@ -220,63 +224,65 @@ func TestTheStoreIsAListOfEvents(t *testing.T) {
 			rt.Fatalf("%d meetings, want %d; %v", len(ids), len(model), s.Warnings())
 		}
 		for id, events := range model {
-			holds(t, s, id, events)
+			checkRecord(t, s, id, events)
 		}
 	})
 }
 
-func TestPutKeepsOrReplaces(t *testing.T) {
+func TestPut_KeepsOrReplaces(t *testing.T) {
 	s := newStore(t)
-	first, second := chain(meeting.Event{}, 3, ""), chain(meeting.Event{}, 2, "other")
+	first, second := makeChain(meeting.Event{}, 3, ""), makeChain(meeting.Event{}, 2, "other")
 	must(t, s.Put("m", first, false))
 	must(t, s.Put("m", second, false))
-	holds(t, s, "m", first)
+	checkRecord(t, s, "m", first)
 	must(t, s.Put("m", second, true))
-	holds(t, s, "m", second)
+	checkRecord(t, s, "m", second)
 }
 
-// An event whose save failed, so that it is not known whether it landed, is replaced by the one that then comes.
-func TestOfAFailedSaveTheNextOneCounts(t *testing.T) {
+// An event whose save had an unknown outcome is replaced by the next event with
+// the same Seq.
+func TestSaved_ReplacesEventAfterFailedSave(t *testing.T) {
 	s := &Store{}
-	events, others := chain(meeting.Event{}, 4, ""), []meeting.Event{}
-	s.noteSaved("m", events[:3]...)
-	others = append(others, chain(events[1], 2, "other")...)
-	s.noteSaved("m", others[0])
-	s.noteSaved("m", events[0])
-	s.noteSaved("m", others[1])
-	if got := s.Saved()[0].Events; !same(got, append(events[:2:2], others...)) {
+	events, others := makeChain(meeting.Event{}, 4, ""), []meeting.Event{}
+	s.rememberSaved("m", events[:3]...)
+	others = append(others, makeChain(events[1], 2, "other")...)
+	s.rememberSaved("m", others[0])
+	s.rememberSaved("m", events[0])
+	s.rememberSaved("m", others[1])
+	if got := s.Saved()[0].Events; !sameEvents(got, append(events[:2:2], others...)) {
 		t.Errorf("%d events", len(got))
 	}
-	s.forget("m")
+	s.forgetSaved("m")
 	if got := s.Saved(); len(got) > 0 {
 		t.Errorf("%v", got)
 	}
 }
 
-// Several goroutines save: each event is kept for the worst case too, in the order of the record.
-func TestWhoeverSavesKeepsTheOrder(t *testing.T) {
+// With concurrent writers, Saved still has every event in record order.
+func TestSaved_KeepsOrderWithConcurrentWriters(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
-	var all sync.WaitGroup
+	var writers sync.WaitGroup
 	const events = 300
 	for i := range 4 {
-		all.Go(func() {
+		writers.Go(func() {
 			for {
 				last, err := s.Head("m")
 				if err != nil || last.Seq >= events {
 					return
 				}
-				if err := s.Append("m", chain(last, 1, strings.Repeat("x", i))[0]); err != nil && !errors.Is(err, fault.ErrConflict) {
+				err = s.Append("m", makeChain(last, 1, strings.Repeat("x", i))[0])
+				if err != nil && !errors.Is(err, fault.ErrConflict) {
 					t.Error(err)
 					return
 				}
 			}
 		})
 	}
-	all.Wait()
+	writers.Wait()
 	record, err := s.Events("m")
 	must(t, err)
-	if saved := s.Saved(); len(saved) != 1 || !same(saved[0].Events, record) {
-		t.Errorf("%d events were saved, and %d are kept", len(record), len(saved[0].Events))
+	if saved := s.Saved(); len(saved) != 1 || !sameEvents(saved[0].Events, record) {
+		t.Errorf("the record has %d events, Saved has %d", len(record), len(saved[0].Events))
 	}
 }

@@ -12,42 +12,45 @@ import (
 	"thuky/data/regular"
 )
 
-// finding is what an examination tells of a file that bbolt may open.
-type finding struct {
-	schema   uint64 // 0: none
-	empty    bool   // there is nothing in it, not even the schema
-	blank    bool   // not even a byte
-	lostMeta bool   // one of the two head pages is unreadable
+// A fileStatus describes a file that bbolt can safely open.
+type fileStatus struct {
+	schema   uint64 // the schema version, or 0 if there is none
+	empty    bool   // the database has no buckets, and so no schema
+	blank    bool   // the file has zero length
+	lostMeta bool   // one of the two meta pages is unreadable
 }
 
-// examineFile takes the lock that readers take, examines the file at path and lets go again. Its errors are those
-// of Open, about any file whatever: it neither panics nor waits longer than it is told.
-func examineFile(path string, wait time.Duration) (found finding, err error) {
+// examineFile examines the file at path under a shared lock. It returns the
+// errors that Open documents. Whatever the file contains, it does not panic,
+// and it waits for the lock no longer than wait.
+func examineFile(path string, wait time.Duration) (status fileStatus, err error) {
 	f, err := regular.Open(path)
 	if err != nil {
-		return finding{}, err
+		return fileStatus{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if err := waitForLock(f, path, wait); err != nil {
-		return finding{}, err
+		return fileStatus{}, err
 	}
 	info, err := f.Stat()
 	if err != nil {
-		return finding{}, err
+		return fileStatus{}, err
 	}
-	found, err = examine(f, info.Size())
+	status, err = examine(f, info.Size())
 	if err != nil && !errors.Is(err, fault.ErrNotDatabase) {
-		return finding{}, &fault.Error{Kind: fault.ErrDamaged, Path: path, Cause: err}
+		return fileStatus{}, &fault.Error{Kind: fault.ErrDamaged, Path: path, Cause: err}
 	} else if err != nil {
-		return finding{}, &fault.Error{Kind: fault.ErrNotDatabase, Path: path}
+		return fileStatus{}, &fault.Error{Kind: fault.ErrNotDatabase, Path: path}
 	}
-	return found, nil
+	return status, nil
 }
 
+// waitForLock takes a shared lock on f. It returns fault.ErrInUse if a writer
+// still has the lock after wait.
 func waitForLock(f *os.File, path string, wait time.Duration) error {
 	for deadline := time.Now().Add(wait); ; time.Sleep(20 * time.Millisecond) {
-		free, err := tryLock(f)
-		if free || err != nil {
+		locked, err := tryLock(f)
+		if locked || err != nil {
 			return err
 		}
 		if time.Now().After(deadline) {
@@ -56,19 +59,20 @@ func waitForLock(f *os.File, path string, wait time.Duration) error {
 	}
 }
 
-// examine reads every page of a database, and what there is to know before bbolt may open it. An error other than
-// ErrNotDatabase says what is rotten.
-func examine(r io.ReaderAt, size int64) (finding, error) {
-	found := finding{empty: true, blank: size == 0}
-	if found.blank {
-		return found, nil
+// examine checks every page of a database and reads its schema version, before
+// bbolt is allowed to open it. Any error other than fault.ErrNotDatabase
+// describes corruption.
+func examine(r io.ReaderAt, size int64) (fileStatus, error) {
+	status := fileStatus{empty: true, blank: size == 0}
+	if status.blank {
+		return status, nil
 	}
-	var schema, err error
-	found.lostMeta, err = pages.Check(r, size, func(bucket string, e pages.Element) {
-		found.empty = false
+	var schemaErr, err error
+	status.lostMeta, err = pages.Check(r, size, func(bucket string, e pages.Element) {
+		status.empty = false
 		if bucket == string(programBucket) && bytes.Equal(e.Key, schemaKey) {
-			found.schema, schema = parseSchema(e.Value)
+			status.schema, schemaErr = parseSchemaVersion(e.Value)
 		}
 	})
-	return found, errors.Join(err, schema)
+	return status, errors.Join(err, schemaErr)
 }

@@ -9,50 +9,57 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// identityKey holds the identity of the database as a checked value: random letters that tell its backups from those of
-// another of the same name, where both go to one stick. A copy of the file has the same.
+// identityKey is the key of the database's identity, a random string stored
+// with a checksum. The identity distinguishes the backups of two databases with
+// the same file name on one USB stick. A copy of the file has the same
+// identity.
 var identityKey = []byte("identity")
 
-var identityForm = lazy.Regexp(`^[a-z2-7]{10}$`)
+var identityPattern = lazy.Regexp(`^[a-z2-7]{10}$`)
 
-// NewIdentity is 50 random bits.
+// NewIdentity returns a random database identity: 10 base-32 characters, or 50
+// bits.
 func NewIdentity() string { return strings.ToLower(rand.Text()[:10]) }
 
-// identify gives the database an identity.
-func identify(tx *bbolt.Tx, identity string) error {
-	return tx.Bucket(programBucket).Put(identityKey, pack(programBucket, identityKey, []byte(identity)))
+// writeIdentity stores the identity of the database.
+func writeIdentity(tx *bbolt.Tx, identity string) error {
+	return tx.Bucket(programBucket).Put(identityKey, addChecksum(programBucket, identityKey, []byte(identity)))
 }
 
-// identityOf is the identity of the database; empty where an earlier version wrote it, or where it is not readable.
-func identityOf(tx *bbolt.Tx) string {
+// readIdentity returns the stored identity, or "" if it is corrupt or the
+// database predates identities.
+func readIdentity(tx *bbolt.Tx) string {
 	b := tx.Bucket(programBucket)
 	if b == nil {
 		return ""
 	}
-	value, ok := unpack(programBucket, identityKey, b.Get(identityKey))
-	if !ok || !identityForm().Match(value) {
+	value, ok := stripChecksum(programBucket, identityKey, b.Get(identityKey))
+	if !ok || !identityPattern().Match(value) {
 		return ""
 	}
 	return string(value)
 }
 
-// recognize reads the identity once: it is asked for when the file can no longer be read. The caller holds s.mu or is alone.
-func (s *Store) recognize() error {
-	return s.guard(func() error {
+// cacheIdentity reads the identity into s.identity, because it is still needed
+// after the file becomes unreadable. The caller must hold s.mu or have
+// exclusive access to s.
+func (s *Store) cacheIdentity() error {
+	return s.catchPanics(func() error {
 		return s.db.View(func(tx *bbolt.Tx) error {
-			s.identity = identityOf(tx)
+			s.identity = readIdentity(tx)
 			return nil
 		})
 	})
 }
 
-// Identify gives a database of an earlier version its identity, unless its file is not in its place.
+// Identify assigns an identity to a database that predates identities. It does
+// nothing if the database has one, or if InPlace fails.
 func (s *Store) Identify() error {
 	if s.Identity() != "" || s.InPlace() != nil {
 		return nil
 	}
 	identity := NewIdentity()
-	if err := s.update(func(tx *bbolt.Tx) error { return identify(tx, identity) }); err != nil {
+	if err := s.update(func(tx *bbolt.Tx) error { return writeIdentity(tx, identity) }); err != nil {
 		return err
 	}
 	s.mu.Lock()
@@ -61,12 +68,14 @@ func (s *Store) Identify() error {
 	return nil
 }
 
-// Identity is that of the database; empty where an earlier version made it and nobody has called Identify.
+// Identity returns the random string that identifies the database and its
+// copies. It returns "" for a database that predates identities, until Identify
+// is called.
 func (s *Store) Identity() string {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.identity
 }
 
-// IsIdentity reports whether a text may be an identity.
-func IsIdentity(text string) bool { return identityForm().MatchString(text) }
+// IsIdentity reports whether text has the form of a database identity.
+func IsIdentity(text string) bool { return identityPattern().MatchString(text) }

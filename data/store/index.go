@@ -15,34 +15,36 @@ import (
 	"thuky/meeting/lang"
 )
 
-// indexEntry is what the index says of a meeting. It is written in the transaction of each event, so that a log that
-// has lost its end does not pass for a whole one, and that the next event need not read the last.
+// An indexEntry records where a meeting's log ends. It is written in the same
+// transaction as each event. A truncated log is therefore detected, and an
+// append need not read the previous event.
 type indexEntry struct {
 	id     string
-	number uint64 // order of creation, from 1
-	seq    uint64 // of the last event
-	hash   meeting.Hash
+	number uint64       // order of creation, from 1
+	seq    uint64       // Seq of the last event
+	hash   meeting.Hash // Hash of the last event
 }
 
-const entrySize = 8 + 8 + len(meeting.Hash{})
+const indexEntrySize = 8 + 8 + len(meeting.Hash{})
 
-// head is as much of the last event as Follows looks at.
-func (e indexEntry) head() meeting.Event { return meeting.Event{Seq: e.seq, Hash: e.hash} }
+// lastEvent returns a stub of the last event, with only the fields that
+// Event.Follows needs.
+func (e indexEntry) lastEvent() meeting.Event { return meeting.Event{Seq: e.seq, Hash: e.hash} }
 
-// put writes the entry of a meeting.
+// put writes e to the index.
 func (e indexEntry) put(tx *bbolt.Tx) error {
-	value := make([]byte, 0, entrySize)
+	value := make([]byte, 0, indexEntrySize)
 	value = binary.BigEndian.AppendUint64(value, e.number)
 	value = binary.BigEndian.AppendUint64(value, e.seq)
 	value = append(value, e.hash[:]...)
 	key := []byte(e.id)
-	return tx.Bucket(indexBucket).Put(key, pack(indexBucket, key, value))
+	return tx.Bucket(indexBucket).Put(key, addChecksum(indexBucket, key, value))
 }
 
-// parseEntry reads one line of the index.
-func parseEntry(key, packed []byte) (indexEntry, error) {
-	value, ok := unpack(indexBucket, key, packed)
-	if !ok || len(value) != entrySize {
+// parseIndexEntry decodes an index entry and verifies its checksum.
+func parseIndexEntry(key, packed []byte) (indexEntry, error) {
+	value, ok := stripChecksum(indexBucket, key, packed)
+	if !ok || len(value) != indexEntrySize {
 		return indexEntry{}, &fault.Error{
 			Kind: fault.ErrDamaged, Cause: errors.New("a line of the index of meetings is unreadable"),
 		}
@@ -56,8 +58,9 @@ func parseEntry(key, packed []byte) (indexEntry, error) {
 	return e, nil
 }
 
-// lookup finds the log and the entry of a meeting; a nil bucket means that there is none.
-func lookup(tx *bbolt.Tx, id string) (*bbolt.Bucket, indexEntry, error) {
+// lookupMeeting returns the log bucket and index entry of the meeting id. The
+// bucket is nil if there is no such meeting.
+func lookupMeeting(tx *bbolt.Tx, id string) (*bbolt.Bucket, indexEntry, error) {
 	index := tx.Bucket(indexBucket)
 	if index == nil {
 		return nil, indexEntry{}, nil
@@ -67,42 +70,44 @@ func lookup(tx *bbolt.Tx, id string) (*bbolt.Bucket, indexEntry, error) {
 	case log == nil && packed == nil:
 		return nil, indexEntry{}, nil
 	case log == nil || packed == nil:
-		why := errors.New("the log and the index of meetings do not match")
-		return nil, indexEntry{}, &fault.Error{Kind: fault.ErrDamaged, Meeting: id, Cause: why}
+		cause := errors.New("the log and the index of meetings do not match")
+		return nil, indexEntry{}, &fault.Error{Kind: fault.ErrDamaged, Meeting: id, Cause: cause}
 	}
-	e, err := parseEntry([]byte(id), packed)
+	e, err := parseIndexEntry([]byte(id), packed)
 	return log, e, err
 }
 
-// entries reads the whole index in order of creation.
-func entries(tx *bbolt.Tx) ([]indexEntry, error) {
+// readIndex returns all index entries in order of creation.
+func readIndex(tx *bbolt.Tx) ([]indexEntry, error) {
 	index := tx.Bucket(indexBucket)
 	if index == nil {
 		return nil, nil
 	}
-	var all []indexEntry
+	var list []indexEntry
 	err := index.ForEach(func(key, packed []byte) error {
-		e, err := parseEntry(key, packed)
-		all = append(all, e)
+		e, err := parseIndexEntry(key, packed)
+		list = append(list, e)
 		return err
 	})
-	slices.SortFunc(all, func(a, b indexEntry) int { return cmp.Compare(a.number, b.number) })
-	return all, err
+	slices.SortFunc(list, func(a, b indexEntry) int { return cmp.Compare(a.number, b.number) })
+	return list, err
 }
 
-// checkIndex compares the index with the buckets that are there, and reads every draft and setting once. A
-// missing log is damage; a damaged draft is a warning.
+// checkIndex compares the index with the existing buckets, and verifies every
+// draft and setting. A missing log is an error. A corrupt draft or setting only
+// adds a warning.
 func (s *Store) checkIndex() error {
-	return s.locate(s.guard(func() error { return s.db.View(s.checkBuckets) }))
+	return s.addPath(s.catchPanics(func() error { return s.db.View(s.checkBuckets) }))
 }
 
+// checkBuckets implements checkIndex within tx.
 func (s *Store) checkBuckets(tx *bbolt.Tx) error {
-	all, err := entries(tx)
+	entries, err := readIndex(tx)
 	if err != nil {
 		return err
 	}
-	for _, e := range all {
-		if _, _, err := lookup(tx, e.id); err != nil {
+	for _, e := range entries {
+		if _, _, err := lookupMeeting(tx, e.id); err != nil {
 			return err
 		}
 	}
@@ -115,8 +120,8 @@ func (s *Store) checkBuckets(tx *bbolt.Tx) error {
 			logs++
 		case strings.HasPrefix(string(name), draftPrefix), string(name) == string(settingsBucket):
 			return b.ForEach(func(key, packed []byte) error {
-				if _, ok := unpack(name, key, packed); !ok {
-					s.warnings = append(s.warnings, draftLost(s.path, name, key))
+				if _, ok := stripChecksum(name, key, packed); !ok {
+					s.warnings = append(s.warnings, draftLostError(s.path, name, key))
 				}
 				return nil
 			})
@@ -125,18 +130,18 @@ func (s *Store) checkBuckets(tx *bbolt.Tx) error {
 		}
 		return nil
 	})
-	if err == nil && logs != len(all) {
-		return fault.Damaged(s.path, "%d logs, %d in the index of meetings", logs, len(all))
+	if err == nil && logs != len(entries) {
+		return fault.Damaged(s.path, "%d logs, %d in the index of meetings", logs, len(entries))
 	}
 	return err
 }
 
-// Vietnamese reports whether a meeting here was set up in Vietnamese. It reads no more of each than the first event, and
-// leaves it to others to say what is damaged.
+// Vietnamese reports whether any meeting was created in Vietnamese. It reads
+// only the first event of each record, and ignores damage.
 func (s *Store) Vietnamese() (found bool) {
 	_ = s.view(func(tx *bbolt.Tx) error {
-		all, err := entries(tx)
-		found = slices.ContainsFunc(all, func(e indexEntry) bool {
+		entries, err := readIndex(tx)
+		found = slices.ContainsFunc(entries, func(e indexEntry) bool {
 			line := tx.Bucket([]byte(logPrefix + e.id)).Get(seqKey(1))
 			// Quotes in text are escaped, so this only matches the locale itself.
 			if bytes.Contains(line, []byte(`"locale":{"language":"en-`)) {

@@ -10,102 +10,115 @@ import (
 	"thuky/data/pages"
 )
 
-// InPlace is an ErrMoved where the file that the store writes to is not the one at its path any more, or holds what somebody
-// else has written into it: what is written to a removed file is gone with the program, and what is written into another
-// one's pages is lost in both.
+// InPlace returns fault.ErrMoved if the open file was removed, renamed,
+// replaced or overwritten by another program. Saving must then stop: writes to
+// a removed file vanish when the program exits, and writes into another
+// database's pages corrupt both.
 func (s *Store) InPlace() error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return err
 	}
-	s.saving.Lock()
-	defer s.saving.Unlock()
-	return s.inPlace()
+	s.writeMu.Lock()
+	defer s.writeMu.Unlock()
+	return s.checkInPlace()
 }
 
-// inPlace is InPlace for a caller that holds s.mu and s.saving.
-func (s *Store) inPlace() error {
-	there, err := os.Stat(s.path)
+// checkInPlace is like InPlace, but the caller must hold s.mu and s.writeMu.
+func (s *Store) checkInPlace() error {
+	atPath, err := os.Stat(s.path)
 	if err != nil {
 		if !errors.Is(err, fs.ErrNotExist) {
-			return nil // it cannot be told: writing itself says what is wrong
+			return nil // unknown; the write itself will report any problem
 		}
 		return &fault.Error{Kind: fault.ErrMoved, Path: s.path, Cause: err}
 	}
 	open, err := s.file.Stat()
-	if err == nil && !os.SameFile(there, open) || s.writtenOver(open) {
+	replaced := err == nil && !os.SameFile(atPath, open)
+	if replaced || s.detectOverwrite(open) {
 		return &fault.Error{Kind: fault.ErrMoved, Path: s.path}
 	}
 	return nil
 }
 
-// left is how a store left its file.
-type left struct {
-	modified time.Time
-	size     int64
-	heads    [2][pages.HeadSize]byte
+// A fileSnapshot holds enough of a file's state to detect writes by another
+// program.
+type fileSnapshot struct {
+	modified  time.Time
+	size      int64
+	metaPages [2][pages.HeadSize]byte
 }
 
-// leave notes how the file is now. The caller holds s.saving, or is alone.
-func (s *Store) leave() {
-	s.left = left{}
+// snapshotFile records the current state of the file in s.snapshot. The caller
+// must hold s.writeMu or have exclusive access to s.
+func (s *Store) snapshotFile() {
+	s.snapshot = fileSnapshot{}
 	if info, err := s.file.Stat(); err == nil {
-		s.left.modified, s.left.size = info.ModTime(), info.Size()
-		s.least.Store(info.Size())
+		s.snapshot.modified, s.snapshot.size = info.ModTime(), info.Size()
+		s.minFileSize.Store(info.Size())
 	}
-	s.left.heads = s.headPages()
+	s.snapshot.metaPages = s.readMetaPages()
 }
 
-func (s *Store) headPages() (heads [2][pages.HeadSize]byte) {
-	for i := range heads {
-		if _, err := s.file.ReadAt(heads[i][:], int64(i*s.db.Info().PageSize)); err != nil {
-			clear(heads[i][:]) // one that cannot be read is no head that was left
+// readMetaPages returns the used bytes of both meta pages.
+func (s *Store) readMetaPages() (metas [2][pages.HeadSize]byte) {
+	for i := range metas {
+		if _, err := s.file.ReadAt(metas[i][:], int64(i*s.db.Info().PageSize)); err != nil {
+			clear(metas[i][:]) // so that it differs from any valid page
 		}
 	}
-	return heads
+	return metas
 }
 
-// writtenOver reports whether somebody else has written into the file since it was left: another database was copied over
-// it, say. The time of its last change tells that something did; the heads, which every save and every copy changes, tell
-// whether that is any other database.
-func (s *Store) writtenOver(now fs.FileInfo) bool {
-	if now == nil || s.readOnly || now.ModTime().Equal(s.left.modified) && now.Size() == s.left.size {
+// detectOverwrite reports whether another program has written to the file since
+// the last snapshot, for example by copying another database over it. A new
+// modification time or size shows that something happened. The meta pages,
+// which differ after every save or copy, show whether the contents changed. The
+// caller must hold s.writeMu.
+func (s *Store) detectOverwrite(info fs.FileInfo) bool {
+	if info == nil || s.readOnly {
 		return false
 	}
-	if now.Size() < s.left.size || s.headPages() != s.left.heads {
+	if info.ModTime().Equal(s.snapshot.modified) && info.Size() == s.snapshot.size {
+		return false
+	}
+	if info.Size() < s.snapshot.size || s.readMetaPages() != s.snapshot.metaPages {
 		return true
 	}
-	s.left.modified, s.left.size = now.ModTime(), now.Size() // touched, and no more than that
+	s.snapshot.modified, s.snapshot.size = info.ModTime(), info.Size() // the file was only touched
 	return false
 }
 
-// readsAnother is writtenOver for who only reads. It waits for no save: during one only the size is looked at, since what
-// lies beyond the end of the file must not be touched. The caller holds s.mu.
-func (s *Store) readsAnother() bool {
+// detectOverwriteNoWait is like detectOverwrite, but is for readers and does
+// not wait for a save in progress. During a save it checks only that the file
+// has not shrunk, because reading mapped memory past its end would fault. The
+// caller must hold s.mu.
+func (s *Store) detectOverwriteNoWait() bool {
 	info, err := s.file.Stat()
 	if err != nil {
 		return false
 	}
-	if !s.saving.TryLock() {
-		return info.Size() < s.least.Load()
+	if !s.writeMu.TryLock() {
+		return info.Size() < s.minFileSize.Load()
 	}
-	defer s.saving.Unlock()
+	defer s.writeMu.Unlock()
 	if info, err = s.file.Stat(); err != nil {
 		return false
 	}
-	return s.writtenOver(info)
+	return s.detectOverwrite(info)
 }
 
-// Overwritten reports whether the file was written over, for who does not hold s.mu.
+// Overwritten reports whether another program has overwritten the open file. It
+// returns false if the store is closed or its last save failed.
 func (s *Store) Overwritten() bool {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	s.saving.Lock()
-	defer s.saving.Unlock()
-	if s.usable() != nil {
+	s.writeMu.Lock()
+	defer s.writeMu.Unlock()
+	if s.checkUsable() != nil {
 		return false
 	}
 	info, err := s.file.Stat()
-	return err == nil && s.writtenOver(info)
+	return err == nil && s.detectOverwrite(info)
 }

@@ -9,8 +9,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// tryLock takes the shared form of the lock that bbolt takes, without waiting. It is released when f is closed.
-func tryLock(f *os.File) (free bool, err error) {
+// tryLock tries to take bbolt's file lock in shared mode, without waiting.
+// Closing f releases the lock.
+func tryLock(f *os.File) (locked bool, err error) {
 	err = unix.Flock(int(f.Fd()), unix.LOCK_SH|unix.LOCK_NB)
 	if errors.Is(err, unix.EWOULDBLOCK) {
 		return false, nil
@@ -18,5 +19,6 @@ func tryLock(f *os.File) (free bool, err error) {
 	return err == nil, err
 }
 
-// unlock takes back the lock on a file that is about to be closed: a mapping that stays behind would keep it.
+// unlock releases the lock on a file that is about to be closed. A remaining
+// memory mapping would otherwise keep it locked.
 func unlock(f *os.File) error { return unix.Flock(int(f.Fd()), unix.LOCK_UN) }

@@ -7,10 +7,11 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-const lastByte = 1<<32 - 1 // what bbolt locks: low and high half
+const lastByte = 1<<32 - 1 // both halves of the offset that bbolt locks
 
-// tryLock takes the shared form of the lock that bbolt takes, without waiting. It is released when f is closed.
-func tryLock(f *os.File) (free bool, err error) {
+// tryLock tries to take bbolt's file lock in shared mode, without waiting.
+// Closing f releases the lock.
+func tryLock(f *os.File) (locked bool, err error) {
 	const flags = windows.LOCKFILE_FAIL_IMMEDIATELY
 	err = windows.LockFileEx(windows.Handle(f.Fd()), flags, 0, 1, 0,
 		&windows.Overlapped{Offset: lastByte, OffsetHigh: lastByte})
@@ -20,7 +21,8 @@ func tryLock(f *os.File) (free bool, err error) {
 	return err == nil, err
 }
 
-// unlock takes back the lock on a file that is about to be closed: a mapping that stays behind would keep it.
+// unlock releases the lock on a file that is about to be closed. A remaining
+// memory mapping would otherwise keep it locked.
 func unlock(f *os.File) error {
 	return windows.UnlockFileEx(windows.Handle(f.Fd()), 0, 1, 0,
 		&windows.Overlapped{Offset: lastByte, OffsetHigh: lastByte})

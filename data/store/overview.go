@@ -43,7 +43,7 @@ func (s *Store) Overviews() ([]Overview, error) {
 		return nil, err
 	}
 	cache := s.loadCache()
-	all := make([]Overview, len(ids))
+	overviews := make([]Overview, len(ids))
 	total := 0
 	for i, id := range ids {
 		// One transaction makes sure that the key and the replay see the same record.
@@ -53,22 +53,22 @@ func (s *Store) Overviews() ([]Overview, error) {
 				return err
 			}
 			total += size
-			all[i], err = s.overview(tx, id, key, cache)
+			overviews[i], err = s.loadOverview(tx, id, key, cache)
 			return err
 		})
 		if err != nil {
-			all[i] = Overview{Summary: meeting.Summary{ID: id, Title: id, State: meeting.Unreadable}}
+			overviews[i] = Overview{Summary: meeting.Summary{ID: id, Title: id, State: meeting.Unreadable}}
 		}
 	}
 	if total >= minCachedBytes || len(cache.loaded) > 0 {
 		_ = cache.save() // The next call replays the records again.
 	}
-	return all, nil
+	return overviews, nil
 }
 
-// overview returns the cached Overview of a meeting. If there is none, it
+// loadOverview returns the cached Overview of a meeting. If there is none, it
 // replays the record and adds the result to cache.
-func (s *Store) overview(tx *bbolt.Tx, id string, key cacheKey, cache *summaryCache) (Overview, error) {
+func (s *Store) loadOverview(tx *bbolt.Tx, id string, key cacheKey, cache *summaryCache) (Overview, error) {
 	if o, ok := cache.get(id, key); ok {
 		return o, nil
 	}
@@ -113,7 +113,7 @@ func (s *Store) CheckRecords() error {
 // unchanged. The build matters because another build may accept events that
 // this one refuses.
 func recordKey(tx *bbolt.Tx, id string) (key cacheKey, size int, err error) {
-	log, head, err := lookup(tx, id)
+	log, head, err := lookupMeeting(tx, id)
 	if err != nil || log == nil {
 		return key, 0, err
 	}

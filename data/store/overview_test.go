@@ -87,7 +87,7 @@ func TestOverviews_UsesCache(t *testing.T) {
 	checkCacheUsed(t, s.Store)
 }
 
-// Append, Import and Delete do not know the cache, exactly as in older builds.
+// Append, Import and Delete do not update the cache, just as in older builds.
 func TestOverviews_FollowsChangedRecords(t *testing.T) {
 	s := newCachedStore(t)
 	must(t, s.Append("planned", s.record[1]))
@@ -100,7 +100,7 @@ func TestOverviews_FollowsChangedRecords(t *testing.T) {
 	checkOverviews(t, s.Store)
 	must(t, s.Delete("m2"))
 	checkOverviews(t, s.Store)
-	if bytes.Contains(read(t, s.cacheFile), []byte(`"m2"`)) {
+	if bytes.Contains(readFile(t, s.cacheFile), []byte(`"m2"`)) {
 		t.Error("the cache still holds the deleted meeting")
 	}
 }
@@ -120,7 +120,7 @@ func TestOverviews_FindsDamageBeforeHead(t *testing.T) {
 	s := newCachedStore(t)
 	must(t, s.CheckRecords())
 	must(t, s.Close())
-	spoil(t, s.Path(), s.record[10])
+	corruptEvent(t, s.Path(), s.record[10])
 	damaged := openAt(t, s.Path())
 	if err := damaged.CheckRecords(); !errors.Is(err, fault.ErrDamaged) {
 		t.Errorf("CheckRecords returned %v", err)
@@ -156,7 +156,7 @@ func TestOverviews_IgnoresEntriesOfAnotherBuild(t *testing.T) {
 
 func TestOverviews_RepairsDamagedCache(t *testing.T) {
 	s := newCachedStore(t)
-	good := read(t, s.cacheFile)
+	good := readFile(t, s.cacheFile)
 	swapped := bytes.Replace(good, []byte(`"m0"`), []byte(`"x"`), 1)
 	swapped = bytes.Replace(swapped, []byte(`"planned"`), []byte(`"m0"`), 1)
 	damaged := [][]byte{nil, []byte("null"), []byte(`{"m0":""}`), []byte(`[1]`), good[:len(good)/2], swapped}
@@ -166,7 +166,7 @@ func TestOverviews_RepairsDamagedCache(t *testing.T) {
 		damaged = append(damaged, flipped)
 	}
 	for _, content := range damaged {
-		write(t, s.cacheFile, content)
+		writeFile(t, s.cacheFile, content)
 		checkOverviews(t, s.Store)
 	}
 	checkCacheUsed(t, s.Store)
@@ -176,20 +176,20 @@ func TestOverviews_WorksWithoutCacheFolder(t *testing.T) {
 	s := newCachedStore(t)
 	dir := filepath.Dir(s.cacheFile)
 	must(t, os.RemoveAll(dir))
-	write(t, dir, nil)
+	writeFile(t, dir, nil)
 	checkOverviews(t, s.Store)
 }
 
 func TestOverviews_CachesReadOnlyDatabase(t *testing.T) {
 	s := newCachedStore(t)
 	must(t, errors.Join(s.Close(), os.Remove(s.cacheFile)))
-	before := read(t, s.Path())
+	before := readFile(t, s.Path())
 	readOnly := fixture.At(OpenReadOnly)(t, s.Path())
 	checkOverviews(t, readOnly)
 	checkCacheUsed(t, readOnly)
 	files, err := os.ReadDir(filepath.Dir(s.Path()))
 	must(t, err)
-	if len(files) != 1 || !bytes.Equal(read(t, s.Path()), before) {
+	if len(files) != 1 || !bytes.Equal(readFile(t, s.Path()), before) {
 		t.Errorf("the database or its folder changed: %v", files)
 	}
 }
@@ -223,7 +223,7 @@ func TestSummaryCache_HidesNames(t *testing.T) {
 func TestSummaryCache_RemovesExpiredFiles(t *testing.T) {
 	s := newCachedStore(t)
 	expired := filepath.Join(filepath.Dir(s.cacheFile), "expired.json")
-	write(t, expired, nil)
+	writeFile(t, expired, nil)
 	must(t, os.Chtimes(expired, time.Time{}, time.Now().Add(-2*cacheLifetime)))
 	must(t, s.Delete("planned"))
 	checkOverviews(t, s.Store)

@@ -18,124 +18,135 @@ import (
 	"thuky/meeting/lang"
 )
 
-// What was saved since the store was opened is kept in memory, where the screen has it anyway: should the file be written
-// over, it stands nowhere else.
+// The store remembers every event saved since it was opened, because there is
+// no other copy if the file is overwritten. This costs little: the interface
+// has the same events in memory.
 
-// noteSaved keeps events that were saved, or may have been: after a failed save the next one tells, and takes its place.
-func (s *Store) noteSaved(id string, events ...meeting.Event) {
+// rememberSaved remembers events that were saved, or may have been. After a
+// failed save, a different event with the same Seq replaces the earlier one.
+func (s *Store) rememberSaved(id string, events ...meeting.Event) {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
-	i := slices.IndexFunc(s.saved, func(a archive.Archive) bool { return a.ID == id })
+	i := slices.IndexFunc(s.savedEvents, func(a archive.Archive) bool { return a.ID == id })
 	if i < 0 {
-		i, s.saved = len(s.saved), append(s.saved, archive.Archive{ID: id})
+		i, s.savedEvents = len(s.savedEvents), append(s.savedEvents, archive.Archive{ID: id})
 	}
-	all := s.saved[i].Events
+	tail := s.savedEvents[i].Events
 	for _, e := range events {
-		if len(all) > 0 && e.Seq <= all[len(all)-1].Seq {
-			if e.Seq < all[0].Seq || all[e.Seq-all[0].Seq].Hash == e.Hash {
+		if len(tail) > 0 && e.Seq <= tail[len(tail)-1].Seq {
+			if e.Seq < tail[0].Seq || tail[e.Seq-tail[0].Seq].Hash == e.Hash {
 				continue
 			}
-			all = slices.Clip(all[:e.Seq-all[0].Seq])
+			tail = slices.Clip(tail[:e.Seq-tail[0].Seq])
 		}
-		all = append(all, e)
+		tail = append(tail, e)
 	}
-	s.saved[i].Events = all
+	s.savedEvents[i].Events = tail
 }
 
-// forget forgets what was saved of a meeting that is deleted: another may take its id.
-func (s *Store) forget(id string) {
+// forgetSaved drops the remembered events of a deleted meeting, whose ID may be
+// reused.
+func (s *Store) forgetSaved(id string) {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
-	s.saved = slices.DeleteFunc(s.saved, func(a archive.Archive) bool { return a.ID == id })
+	s.savedEvents = slices.DeleteFunc(s.savedEvents, func(a archive.Archive) bool { return a.ID == id })
 }
 
-// Saved is what was saved since the store was opened, as it is now: the end of each record.
+// Saved returns, for each meeting, the events saved since the store was opened.
+// They are the tail of the record, so they need not start at Seq 1.
 func (s *Store) Saved() []archive.Archive {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
-	return slices.Clone(s.saved)
+	return slices.Clone(s.savedEvents)
 }
 
-// Lacks are the events of the end of a record that a database has not, after those it has: ErrConflict where they do not
-// join.
-func (s *Store) Lacks(end archive.Archive) (recorded, rest []meeting.Event, err error) {
-	recorded, err = s.Events(end.ID)
+// Lacks compares tail, the last events of a record, with the database. It
+// returns the stored events of that meeting, and the events of tail that come
+// after them. It returns fault.ErrConflict if the two do not form one chain.
+func (s *Store) Lacks(tail archive.Archive) (recorded, rest []meeting.Event, err error) {
+	recorded, err = s.Events(tail.ID)
 	if err != nil && !errors.Is(err, fault.ErrNoMeeting) {
 		return nil, nil, err
 	}
-	whole := slices.Concat(recorded[:min(int(end.Events[0].Seq)-1, len(recorded))], end.Events)
-	both := min(len(recorded), len(whole))
+	whole := slices.Concat(recorded[:min(int(tail.Events[0].Seq)-1, len(recorded))], tail.Events)
+	common := min(len(recorded), len(whole))
 	seq, err := verifyChain(meeting.Event{}, whole)
-	if err == nil && both > 0 && recorded[both-1].Hash != whole[both-1].Hash {
-		seq, err = uint64(both), errors.New("another event stands there")
+	if err == nil && common > 0 && recorded[common-1].Hash != whole[common-1].Hash {
+		seq, err = uint64(common), errors.New("another event stands there")
 	}
 	if err != nil {
-		return nil, nil, &fault.Error{Kind: fault.ErrConflict, Path: s.path, Meeting: end.ID, Seq: seq, Cause: err}
+		return nil, nil, &fault.Error{Kind: fault.ErrConflict, Path: s.path, Meeting: tail.ID, Seq: seq, Cause: err}
 	}
-	return recorded, whole[both:], nil
+	return recorded, whole[common:], nil
 }
 
-// newestBackup asks for the newest backup that fits.
-func (s *Store) newestBackup(fits func(*Store) error) (string, error) {
-	if s.newest == nil {
+// newestBackup returns the path of the newest backup for which accept returns
+// nil. It returns fs.ErrNotExist if Options.Newest was not set.
+func (s *Store) newestBackup(accept func(*Store) error) (string, error) {
+	if s.findBackup == nil {
 		return "", fs.ErrNotExist
 	}
-	return s.newest(s.path, fits)
+	return s.findBackup(s.path, accept)
 }
 
-// rebuilt writes the database as it was before its file was written over: the newest backup that what was saved since the
-// store was opened continues, and all of that on it. Drafts of since then are lost, and meetings that do not join are left
-// out: see rescueUnjoined.
-func (s *Store) rebuilt(w io.Writer) (err error) {
+// writeRebuilt reconstructs the database as it was before its file was
+// overwritten, and writes it to w. It takes the newest backup that the
+// remembered events continue, and adds those events. Drafts newer than the
+// backup are lost. Events that do not continue it are left out, and package
+// backup writes them to separate files.
+func (s *Store) writeRebuilt(w io.Writer) (err error) {
 	dir, err := os.MkdirTemp(filepath.Dir(s.path), disk.Beside) // 0700
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, disk.RemoveAll(dir)) }()
 	path := filepath.Join(dir, filepath.Base(s.path))
-	all := s.Saved()
+	tails := s.Saved()
 	base, err := s.newestBackup(func(b *Store) (err error) {
-		for _, end := range all {
-			_, _, conflict := b.Lacks(end)
+		for _, tail := range tails {
+			_, _, conflict := b.Lacks(tail)
 			err = errors.Join(err, conflict)
 		}
 		return err
 	})
-	if err != nil { // then the others that were there at least
+	if err != nil { // settle for any backup, to preserve the other meetings
 		base, err = s.newestBackup(Any)
 	}
 	if err == nil {
-		before, err := os.ReadFile(base)
-		if err := errors.Join(err, os.WriteFile(path, before, 0o600)); err != nil {
+		content, err := os.ReadFile(base)
+		if err := errors.Join(err, os.WriteFile(path, content, 0o600)); err != nil {
 			return err
 		}
 	}
-	again, err := Open(path)
+	rebuilt, err := Open(path)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, again.Close()) }()
-	for _, end := range all {
-		recorded, rest, err := again.Lacks(end)
+	defer func() { err = errors.Join(err, rebuilt.Close()) }()
+	for _, tail := range tails {
+		recorded, rest, err := rebuilt.Lacks(tail)
 		if err == nil && len(rest) > 0 {
-			err = again.Import(end.ID, append(recorded, rest...))
+			err = rebuilt.Import(tail.ID, append(recorded, rest...))
 		}
 		if err != nil && !errors.Is(err, fault.ErrConflict) {
 			return fmt.Errorf("data: rebuilding %q: %w", s.path, err)
 		}
 	}
-	if err := again.update(func(tx *bbolt.Tx) error { return identify(tx, s.Identity()) }); err != nil {
+	if err := rebuilt.update(func(tx *bbolt.Tx) error { return writeIdentity(tx, s.Identity()) }); err != nil {
 		return err
 	}
-	return again.Backup(w)
+	return rebuilt.Backup(w)
 }
 
-// Backup writes the whole database as it stands at one moment, drafts and settings with it. Saving goes on
-// meanwhile; on Windows a save may have to wait for a slow w. What w has when an error is returned is no database. Where
-// the file was written over, the backup is of what it held: see rebuilt.
+// Backup writes a consistent copy of the database to w, including drafts and
+// settings. Saves continue meanwhile, though on Windows they may wait for a
+// slow w. After an error, the output is not a valid database.
+//
+// If the file was overwritten, Backup reconstructs its former contents from the
+// newest backup and the events saved since the store was opened.
 func (s *Store) Backup(w io.Writer) error {
 	if s.Overwritten() {
-		return s.rebuilt(w)
+		return s.writeRebuilt(w)
 	}
 	return s.view(func(tx *bbolt.Tx) error {
 		_, err := tx.WriteTo(w)
@@ -143,9 +154,11 @@ func (s *Store) Backup(w io.Writer) error {
 	})
 }
 
-// lost says that a database is missing, or without a byte, beside backups of it that hold meetings, and whether a new one
-// has been made in its place: an ErrNoDatabase. It is nil where there are no such backups.
-func (s *Store) lost(anew bool) error {
+// lostDatabaseError returns a fault.ErrNoDatabase that points the user of a
+// missing or empty database to the newest backup with meetings. recreated says
+// whether a new, empty database was created. It returns nil if there is no such
+// backup.
+func (s *Store) lostDatabaseError(recreated bool) error {
 	backup, err := s.newestBackup(func(b *Store) error {
 		if ids, err := b.IDs(); err != nil || len(ids) == 0 {
 			return errors.Join(err, fault.ErrNoMeeting)
@@ -155,15 +168,15 @@ func (s *Store) lost(anew bool) error {
 	if err != nil {
 		return nil
 	}
-	said := lang.Text{
+	message := lang.Text{
 		"Tệp %s không còn hoặc rỗng, nhưng có bản sao lưu %s: chép bản ấy vào chỗ tệp dữ liệu khi chương trình đã đóng.",
 		"The file %s is missing or empty, but there is the backup %s: copy it to the place of the database while the program is closed.",
 	}
-	if anew {
-		said = lang.Text{
+	if recreated {
+		message = lang.Text{
 			"Tệp %s không còn hoặc rỗng nên đã lập tệp mới, chưa có hội nghị nào. Có bản sao lưu %s: muốn lấy lại thì đóng chương trình rồi chép bản ấy vào chỗ tệp dữ liệu.",
 			"The file %s was missing or empty, so that a new one was made, without meetings. There is the backup %s: to have it back close the program and copy it to the place of the database.",
 		}
 	}
-	return lang.Errorf(fault.ErrNoDatabase, said, fault.OneLine(s.path), fault.OneLine(backup))
+	return lang.Errorf(fault.ErrNoDatabase, message, fault.OneLine(s.path), fault.OneLine(backup))
 }

@@ -10,9 +10,10 @@ import (
 	"thuky/data/pages"
 )
 
-// resync writes a whole database once more over itself, the same bytes, and syncs it: first all that the head pages
-// point to, then the head pages. After a failed sync a system may show bytes that never reached the disk and never
-// will, because it takes them for written; writing them again makes it try again. The caller holds the lock.
+// resync rewrites a database with its own bytes and syncs it, data pages first
+// and meta pages last. After a failed sync, a system may mark cached pages as
+// written although they never reached the disk. Writing them again makes it
+// retry. The caller must hold the file lock.
 func resync(path string) (err error) {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
@@ -27,15 +28,16 @@ func resync(path string) (err error) {
 	if err != nil {
 		return err
 	}
-	heads, end := int64(2*head.PageSize), int64(head.Pages*head.PageSize)
-	if err := rewrite(f, heads, end); err != nil {
+	metaEnd, end := int64(2*head.PageSize), int64(head.Pages*head.PageSize)
+	if err := rewriteRange(f, metaEnd, end); err != nil {
 		return err
 	}
-	return rewrite(f, 0, heads)
+	return rewriteRange(f, 0, metaEnd)
 }
 
-// rewrite reads the bytes in [from, to), writes them back and syncs the file.
-func rewrite(f *os.File, from, to int64) error {
+// rewriteRange reads the bytes in [from, to), writes them back and syncs the
+// file.
+func rewriteRange(f *os.File, from, to int64) error {
 	buf := make([]byte, 1<<20)
 	for from < to {
 		n, err := f.ReadAt(buf[:min(int64(len(buf)), to-from)], from)

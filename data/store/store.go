@@ -1,9 +1,15 @@
-// Package store keeps what must not be lost: the record of each meeting, event by event, in one file. It does not ask whether an
-// event may be, which is for package meeting, and does not know where backups lie: see Newest.
+// Package store saves meeting records, event by event, in one bbolt file.
 //
-// The file is a bbolt database. Every change is one transaction, on disk before the call returns. Beside the
-// record it keeps drafts and settings, which may be lost without harm to it. Everything read is checked: the
-// form of the pages at opening, the chain of events at reading, a checksum on all the rest.
+// [Open] returns a [Store]. Every change is one transaction, which is on disk
+// before the call returns. The file also holds drafts and settings, whose loss
+// does not harm the records. Everything read is verified: the page structure on
+// opening, the hash chain of the events, and a checksum on all other values.
+// [Salvage] recovers events from a damaged file.
+//
+// The package does not check procedure, which is the job of package meeting. It
+// does not know where backups are either: callers supply a [Newest] function.
+// It may import packages under meeting, and archive, disk, fault, pages and
+// regular under data.
 package store
 
 import (
@@ -27,85 +33,102 @@ import (
 	"thuky/meeting"
 )
 
-// lockTimeout is how long Open waits for another process to let go: a command that only looks is done sooner.
+// lockTimeout is how long Open waits for another process to release the
+// database. A read-only command usually finishes sooner.
 const lockTimeout = time.Second
 
-// Store is an open database. Its methods may be called from several goroutines; writers wait for one another.
+// A Store is an open database. It is safe for concurrent use, and writes are
+// serialised.
 type Store struct {
-	path     string
-	readOnly bool
-	newest   Newest
-	fault    func(committed bool) error // see Options
+	path       string
+	readOnly   bool
+	findBackup Newest
+	faultHook  func(committed bool) error // see Options.Fault
 
-	mu       sync.RWMutex // held for reading by every use of db, for writing by Close and Reopen
-	db       *bbolt.DB    // nil once closed
-	file     *os.File     // what db reads and writes, to let go of when db itself is stuck
-	turn     sync.Mutex   // held by who changes a record, until that is kept: see keep
-	saving   sync.Mutex   // held by every write from looking at the file to leaving it
-	left     left         // the file
-	least    atomic.Int64 // the size of the file, which bbolt never makes less
-	stuck    bool         // bbolt panicked in a write: its locks cannot be trusted
-	warnings []error
-	identity string // see identityOf
+	mu          sync.RWMutex // read-locked by every use of db; write-locked by Close and Reopen
+	db          *bbolt.DB    // nil once closed
+	file        *os.File     // the file under db, so that it can be closed if db is stuck
+	recordMu    sync.Mutex   // held from changing a record until savedEvents is updated
+	writeMu     sync.Mutex   // held by a write from checkInPlace until snapshotFile
+	snapshot    fileSnapshot // the state of the file after this store last wrote it
+	minFileSize atomic.Int64 // the last known file size; bbolt never shrinks the file
+	stuck       bool         // bbolt panicked, and may still hold its locks
+	warnings    []error
+	identity    string // see readIdentity
 
-	stateMu sync.Mutex
-	failed  error             // of the last save; nothing is read or written before Reopen
-	changed chan struct{}     // closed and replaced after each save
-	saved   []archive.Archive // what was saved since the store was opened: see keep
+	stateMu     sync.Mutex        // guards the fields below
+	saveErr     error             // why the last save failed; blocks all use until Reopen
+	changed     chan struct{}     // closed and replaced after each save
+	savedEvents []archive.Archive // events saved since opening; see rememberSaved
 }
 
-// Source is what can be read of a database. It is safe for several goroutines.
+// A Source gives read access to a database. Implementations are safe for
+// concurrent use.
 type Source interface {
-	Path() string                                 // of the database
-	IDs() ([]string, error)                       // in order of creation
-	Events(id string) ([]meeting.Event, error)    // the whole record, verified
-	Backup(w io.Writer) error                     // the whole file
-	Setting(key string) (value []byte, err error) // nil where there is none
+	// Path returns the location of the database.
+	Path() string
+	// IDs returns the meeting IDs in order of creation.
+	IDs() ([]string, error)
+	// Events returns the whole record of a meeting, after verifying it.
+	Events(id string) ([]meeting.Event, error)
+	// Backup writes a complete database file to w.
+	Backup(w io.Writer) error
+	// Setting returns the value of a setting, or nil if it is not set.
+	Setting(key string) (value []byte, err error)
 }
 
 var _ Source = (*Store)(nil)
 
-// ErrBlank is the cause of an ErrNoDatabase about a file that is there, without a byte in it.
+// ErrBlank is the cause of a fault.ErrNoDatabase if the file exists but is
+// empty.
 var ErrBlank = errors.New("the file is empty")
 
-// Open opens the database at path for reading and writing, and makes it, with its folder, where there is none:
-// the file for this user only (0600), the folder too (0700). It holds a lock until Close; a second Open
-// anywhere fails with ErrInUse after about a second.
+// Open opens the database at path for reading and writing. If there is none,
+// Open creates the file (mode 0600) and its folder (0700). The database is
+// locked until Close, and another Open fails with fault.ErrInUse after about a
+// second.
 //
-// The file is examined before anything is written to it. What is not a database of this program (ErrNotDatabase),
-// or is of a newer one (ErrNewerSchema), stays as it is, byte for byte; so does one whose pages are rotten
-// (ErrDamaged: see Newest and Salvage). ErrReadOnly, where OpenReadOnly would do, and ErrNoPermission tell what
-// the system refuses. See Warnings for what was
-// found and could be lived with.
+// Open examines the file before writing to it. It leaves the file unchanged if
+// it is not a database of this program (fault.ErrNotDatabase), comes from a
+// newer version (fault.ErrNewerSchema) or is corrupt (fault.ErrDamaged; see
+// [Newest] and [Salvage]). If access is denied, the error is fault.ErrReadOnly
+// if OpenReadOnly would work, and otherwise fault.ErrNoPermission.
+// [Store.Warnings] reports problems that did not prevent opening.
 func Open(path string) (*Store, error) {
 	return OpenWith(path, Options{Create: true})
 }
 
-// OpenReadOnly opens the database at path for reading, beside other readers. It never creates or changes a file:
-// ErrNoDatabase says that there is none, or only an empty file, ErrInUse that a writer holds it.
+// OpenReadOnly opens the database at path for reading, which several processes
+// may do at once. It never creates or changes a file. It returns
+// fault.ErrNoDatabase if the file is missing or empty, and fault.ErrInUse if a
+// writer has it open.
 func OpenReadOnly(path string) (*Store, error) {
 	return OpenWith(path, Options{ReadOnly: true})
 }
 
-// Options say how a database is opened.
+// Options configure OpenWith.
 type Options struct {
-	Create   bool // it, where there is none
+	Create   bool // create the database if it does not exist
 	ReadOnly bool
-	Wait     time.Duration // for another process; a second if zero
-	Newest   Newest        // nil where there are no backups to ask for
-	CopyOf   string        // the path of the database that this is a copy of, if it is one: errors name that
-	// Fault makes saves fail in tests: before the change is on disk, and when it is committed.
+	Wait     time.Duration // how long to wait for another process's lock; 0 means 1 s
+	Newest   Newest        // finds backups; nil if there are none
+	// CopyOf is the path of the original if the file is a copy. Path and
+	// errors then report the original.
+	CopyOf string
+	// Fault lets tests make saves fail. It is called before each commit with
+	// false, and after it with true.
 	Fault func(committed bool) error
 }
 
-// Newest finds the newest backup of the database at path that holds and fits. It is asked for where the file is missing, empty
-// or written over.
-type Newest func(path string, fits func(*Store) error) (backup string, err error)
+// A Newest returns the path of the newest valid backup of the database at path
+// for which accept returns nil. The store calls it if its file is missing,
+// empty or overwritten.
+type Newest func(path string, accept func(*Store) error) (backup string, err error)
 
-// Any fits where nothing more is asked of a backup.
+// Any is the accept function for a [Newest] that accepts every backup.
 func Any(*Store) error { return nil }
 
-// OpenWith is Open and OpenReadOnly with options.
+// OpenWith is like [Open] and [OpenReadOnly], but takes options.
 func OpenWith(path string, o Options) (*Store, error) {
 	abs, err := filepath.Abs(path)
 	if err != nil {
@@ -114,7 +137,7 @@ func OpenWith(path string, o Options) (*Store, error) {
 	if o.Wait == 0 {
 		o.Wait = lockTimeout
 	}
-	s := &Store{path: abs, readOnly: o.ReadOnly, newest: o.Newest, fault: o.Fault, changed: make(chan struct{})}
+	s := &Store{path: abs, readOnly: o.ReadOnly, findBackup: o.Newest, faultHook: o.Fault, changed: make(chan struct{})}
 	if err := s.open(o.Create, o.Wait); err != nil {
 		return nil, err
 	}
@@ -122,60 +145,63 @@ func OpenWith(path string, o Options) (*Store, error) {
 	return s, nil
 }
 
-// open does the work of Open and Reopen; the caller holds s.mu or is alone.
+// open implements Open and Reopen. The caller must hold s.mu or have exclusive
+// access to s.
 func (s *Store) open(mayCreate bool, wait time.Duration) error {
-	found, err := examineFile(s.path, wait)
+	status, err := examineFile(s.path, wait)
 	missing := errors.Is(err, fs.ErrNotExist)
 	if mayCreate && missing {
 		if err := create(s.path); err != nil {
 			return fault.Opening(s.path, err)
 		}
-		found, err = examineFile(s.path, wait)
+		status, err = examineFile(s.path, wait)
 	}
 	switch {
 	case err != nil:
-		if gone := s.lost(false); s.readOnly && missing && gone != nil {
-			return gone
+		if lostErr := s.lostDatabaseError(false); s.readOnly && missing && lostErr != nil {
+			return lostErr
 		}
 		return fault.Opening(s.path, err)
-	case found.schema > schemaVersion:
+	case status.schema > schemaVersion:
 		return &fault.Error{
 			Kind: fault.ErrNewerSchema, Path: s.path,
-			Cause: fmt.Errorf("schema %d, known here up to %d", found.schema, schemaVersion),
+			Cause: fmt.Errorf("schema %d, known here up to %d", status.schema, schemaVersion),
 		}
-	case found.schema == 0 && !found.empty:
+	case status.schema == 0 && !status.empty:
 		return &fault.Error{Kind: fault.ErrNotDatabase, Path: s.path}
-	case found.blank && s.readOnly:
-		if err := s.lost(false); err != nil {
+	case status.blank && s.readOnly:
+		if err := s.lostDatabaseError(false); err != nil {
 			return err
 		}
 		return &fault.Error{Kind: fault.ErrNoDatabase, Path: s.path, Cause: ErrBlank}
 	}
 	s.warnings, s.stuck = nil, false
-	if found.lostMeta {
+	if status.lostMeta {
 		s.warnings = append(s.warnings, &fault.Error{Kind: fault.ErrMetaLost, Path: s.path})
 	}
-	if mayCreate && (missing || found.blank) {
-		if err := s.lost(true); err != nil {
+	if mayCreate && (missing || status.blank) {
+		if err := s.lostDatabaseError(true); err != nil {
 			s.warnings = append(s.warnings, err)
 		}
 	}
-	if err := s.guard(func() error { return s.openBolt(wait) }); err != nil {
-		s.letGo()
+	if err := s.catchPanics(func() error { return s.openBolt(wait) }); err != nil {
+		s.abandonBolt()
 		return err
 	}
-	if err := s.settle(found); err != nil {
+	if err := s.finishOpen(status); err != nil {
 		return errors.Join(err, s.closeBolt())
 	}
 	return nil
 }
 
+// openBolt opens the file with bbolt, and sets s.db and s.file.
 func (s *Store) openBolt(wait time.Duration) (err error) {
 	options := bbolt.Options{
 		Timeout:  wait,
 		ReadOnly: s.readOnly,
 		OpenFile: func(name string, flag int, mode os.FileMode) (*os.File, error) {
-			// Only create makes files: one that has vanished since it was examined must not come back empty.
+			// Only create makes files. If the file has vanished since it was
+			// examined, it must not come back empty.
 			f, err := os.OpenFile(name, flag&^os.O_CREATE, mode)
 			s.file = f
 			return f, err
@@ -184,75 +210,83 @@ func (s *Store) openBolt(wait time.Duration) (err error) {
 		NoStatistics: true,
 	}
 	if runtime.GOOS != "windows" {
-		// Address space, not memory: below this size a slow reader never makes a key press wait for the file
-		// to be mapped anew. On Windows the file itself would grow to this size.
+		// This reserves address space, not memory. Below this size a save never
+		// has to remap the file, and so never waits for a slow reader. On
+		// Windows the file itself would grow to this size.
 		options.InitialMmapSize = 256 << 20
 	}
 	s.db, err = bbolt.Open(s.path, 0o600, &options)
 	if err != nil {
 		s.db, s.file = nil, nil
-		if errors.Is(err, fs.ErrPermission) && readable(s.path) {
+		if errors.Is(err, fs.ErrPermission) && isReadable(s.path) {
 			return &fault.Error{Kind: fault.ErrReadOnly, Path: s.path, Cause: err}
 		}
 		return fault.Opening(s.path, err)
 	}
 	s.db.AllocSize = 1 << 20 // the file grows by this much at a time
-	s.leave()
+	s.snapshotFile()
 	return nil
 }
 
-// settle brings a database that bbolt has opened into the state that the methods rely on.
-func (s *Store) settle(found finding) error {
+// finishOpen sets up a database that bbolt has just opened. It ensures the
+// schema, loads the identity, checks the index and repairs a lost meta page.
+func (s *Store) finishOpen(status fileStatus) error {
 	if !s.readOnly {
 		disk.RemoveLeft(filepath.Dir(s.path), time.Hour)
 		if err := s.ensureSchema(); err != nil {
 			return err
 		}
 	}
-	if err := s.recognize(); err != nil {
+	if err := s.cacheIdentity(); err != nil {
 		return err
 	}
 	if err := s.checkIndex(); err != nil {
 		return err
 	}
-	if found.lostMeta && !s.readOnly {
+	if status.lostMeta && !s.readOnly {
 		return s.restoreLastSave()
 	}
 	return nil
 }
 
-// Path is the absolute path of the database.
+// Path returns the absolute path of the database.
 func (s *Store) Path() string { return s.path }
 
-// ReadOnly reports whether the database was opened for reading.
+// ReadOnly reports whether the database was opened read-only.
 func (s *Store) ReadOnly() bool { return s.readOnly }
 
-// Warnings lists what was found wrong at opening and could be lived with: errors that wrap ErrMetaLost,
-// ErrEventRestored or ErrDraftLost. The secretary should be told.
+// Warnings returns the problems found on opening that did not prevent it. They
+// wrap fault.ErrMetaLost, ErrEventRestored or ErrDraftLost, or ErrNoDatabase if
+// a new file replaced a lost one. Callers should show them to the user.
 func (s *Store) Warnings() []error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return append([]error(nil), s.warnings...)
 }
 
-// Close lets go of the database after the calls under way have ended. Closing twice is no error.
+// Close waits for calls in progress and closes the database. It may be called
+// more than once.
 func (s *Store) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	err := s.closeBolt()
-	s.fail(nil, false)
+	s.setFailed(nil, false)
 	return err
 }
 
-// Reopen closes and opens the database again. It is the only way on after a failed save: the disk may have kept
-// a change and reported an error, so nothing that was in memory can be believed. Everything that is read back is
-// written to the disk once more before Reopen returns, because a system that fails a sync may forget what it had
-// still to write. Compare Head with the event that was being saved, or simply Append it again. A missing file is
-// not created anew (ErrNoDatabase); after an error the store is closed and Reopen may be tried again.
+// Reopen closes the database and opens it again. It is required after a failed
+// save, because the disk may have stored the change despite the error, so the
+// state in memory is unreliable. In that case Reopen also rewrites and syncs
+// the whole file, since a system may drop pending writes after a failed sync.
+// Afterwards, compare Head with the event that was being saved, or simply
+// Append it again.
+//
+// Reopen does not create a missing file, but returns fault.ErrNoDatabase. After
+// an error the store is closed, and Reopen may be called again.
 func (s *Store) Reopen() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// An error of closing adds nothing: the file is looked at afresh.
+	// An error from closing is not fatal, because open examines the file again.
 	closeErr := s.closeBolt()
 	if err := s.open(false, lockTimeout); err != nil {
 		return errors.Join(err, closeErr)
@@ -261,43 +295,46 @@ func (s *Store) Reopen() error {
 		if err := resync(s.path); err != nil {
 			return errors.Join(fault.Saving(s.path, err), s.closeBolt())
 		}
-		s.leave()
-		s.fail(nil, false)
+		s.snapshotFile()
+		s.setFailed(nil, false)
 	}
 	s.Announce()
 	return nil
 }
 
-// closeBolt closes the file, even where bbolt cannot. The caller holds s.mu.
+// closeBolt closes the database, even if bbolt is stuck. The caller must hold
+// s.mu.
 func (s *Store) closeBolt() error {
 	if s.db == nil {
 		return nil
 	}
 	if s.stuck {
-		s.letGo()
+		s.abandonBolt()
 		return nil
 	}
 	db := s.db
 	s.db, s.file = nil, nil
-	if err := s.guard(db.Close); err != nil {
+	if err := s.catchPanics(db.Close); err != nil {
 		return fmt.Errorf("data: closing %q: %w", s.path, err)
 	}
 	return nil
 }
 
-// letGo gives up a database in which bbolt panicked. Its Close might wait for ever on a lock that the panic left
-// behind, so only the file is let go of; the mapping ends with the process.
-func (s *Store) letGo() {
+// abandonBolt closes the file under a database in which bbolt panicked. bbolt's
+// own Close could wait for ever on a lock that the panic left held. The memory
+// mapping remains until the process exits.
+func (s *Store) abandonBolt() {
 	if s.file != nil {
-		// Whatever these say, what was saved has been synced, and what was not has been reported.
+		// These errors do not matter. Successful saves are synced, and failed
+		// ones have been reported.
 		_ = unlock(s.file)
 		_ = s.file.Close()
 	}
 	s.db, s.file, s.stuck = nil, nil, false
 }
 
-// readable reports whether the file can at least be read.
-func readable(path string) bool {
+// isReadable reports whether the file at path can be opened for reading.
+func isReadable(path string) bool {
 	f, err := os.Open(path)
 	if err != nil {
 		return false

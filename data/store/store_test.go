@@ -15,7 +15,7 @@ import (
 	"thuky/meeting"
 )
 
-func TestTheFirstStartMakesADatabaseForThisUserOnly(t *testing.T) {
+func TestOpen_CreatesPrivateDatabase(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "Hội nghị", "thuky", "thuky.db")
 	s := openAt(t, path)
 	ids, err := s.IDs()
@@ -26,11 +26,12 @@ func TestTheFirstStartMakesADatabaseForThisUserOnly(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		return
 	}
-	for at, want := range map[string]os.FileMode{path: 0o600, filepath.Dir(path): 0o700, filepath.Dir(filepath.Dir(path)): 0o700} {
-		info, err := os.Stat(at)
+	wantModes := map[string]os.FileMode{path: 0o600, filepath.Dir(path): 0o700, filepath.Dir(filepath.Dir(path)): 0o700}
+	for name, want := range wantModes {
+		info, err := os.Stat(name)
 		must(t, err)
 		if info.Mode().Perm() != want {
-			t.Errorf("%s is %v, want %v", at, info.Mode().Perm(), want)
+			t.Errorf("%s is %v, want %v", name, info.Mode().Perm(), want)
 		}
 	}
 	names, err := os.ReadDir(filepath.Dir(path))
@@ -40,40 +41,40 @@ func TestTheFirstStartMakesADatabaseForThisUserOnly(t *testing.T) {
 	}
 }
 
-func TestASecondOpenerIsToldThatItIsInUse(t *testing.T) {
+func TestOpen_ReportsDatabaseInUse(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
 	_, err := Open(s.Path())
-	fails(t, err, fault.ErrInUse)
+	checkError(t, err, fault.ErrInUse)
 	_, err = OpenReadOnly(s.Path())
-	fails(t, err, fault.ErrInUse)
+	checkError(t, err, fault.ErrInUse)
 	must(t, s.Close())
 	must(t, s.Close())
 	again := openAt(t, s.Path())
-	must(t, again.Append("m", chain(meeting.Event{}, 1, "")[0]))
+	must(t, again.Append("m", makeChain(meeting.Event{}, 1, "")[0]))
 	_, err = s.IDs()
-	fails(t, err, fault.ErrClosed)
+	checkError(t, err, fault.ErrClosed)
 }
 
-func TestReadersShareADatabase(t *testing.T) {
+func TestOpenReadOnly_AllowsSeveralReaders(t *testing.T) {
 	s := newStore(t)
-	events := chain(meeting.Event{}, 3, "")
+	events := makeChain(meeting.Event{}, 3, "")
 	appendAll(t, s, "m", events)
 	must(t, s.Close())
-	before := read(t, s.Path())
+	before := readFile(t, s.Path())
 	for range 2 {
 		r, err := OpenReadOnly(s.Path())
 		must(t, err)
 		defer func() { must(t, r.Close()) }()
-		holds(t, r, "m", events)
-		fails(t, r.Append("m", chain(events[2], 1, "")[0]), fault.ErrReadOnly)
+		checkRecord(t, r, "m", events)
+		checkError(t, r.Append("m", makeChain(events[2], 1, "")[0]), fault.ErrReadOnly)
 	}
-	if !bytes.Equal(before, read(t, s.Path())) {
+	if !bytes.Equal(before, readFile(t, s.Path())) {
 		t.Error("reading changed the file")
 	}
 }
 
-func TestWhatIsNotOursIsLeftAlone(t *testing.T) {
+func TestOpen_LeavesForeignFilesUnchanged(t *testing.T) {
 	dir := t.TempDir()
 	foreign := filepath.Join(dir, "foreign.db")
 	db, err := bbolt.Open(foreign, 0o600, nil)
@@ -86,111 +87,111 @@ func TestWhatIsNotOursIsLeftAlone(t *testing.T) {
 		"one byte":  {0},
 		"zeros":     make([]byte, 1<<16),
 		"long text": bytes.Repeat([]byte("phiếu bầu, "), 5000),
-		"foreign":   read(t, foreign),
+		"foreign":   readFile(t, foreign),
 	} {
 		path := filepath.Join(dir, name)
-		write(t, path, content)
+		writeFile(t, path, content)
 		for _, open := range []func(string) (*Store, error){Open, OpenReadOnly} {
 			_, err := open(path)
-			fails(t, err, fault.ErrNotDatabase)
+			checkError(t, err, fault.ErrNotDatabase)
 		}
-		if !bytes.Equal(read(t, path), content) {
+		if !bytes.Equal(readFile(t, path), content) {
 			t.Errorf("%s was changed", name)
 		}
 	}
 	_, err = Open(dir)
-	fails(t, err, fault.ErrNotDatabase)
+	checkError(t, err, fault.ErrNotDatabase)
 	_, err = Open(filepath.Join(dir, "text", "thuky.db"))
 	if err == nil {
 		t.Error("a file served as a folder")
 	}
 	_, err = OpenReadOnly(filepath.Join(dir, "none.db"))
-	fails(t, err, fault.ErrNoDatabase)
+	checkError(t, err, fault.ErrNoDatabase)
 	if _, err := os.Stat(filepath.Join(dir, "none.db")); err == nil {
 		t.Error("opening for reading made a file")
 	}
 }
 
-func TestAnEmptyFileBecomesADatabase(t *testing.T) {
+func TestOpen_InitialisesEmptyFile(t *testing.T) {
 	empty := filepath.Join(t.TempDir(), "empty.db")
-	write(t, empty, nil)
+	writeFile(t, empty, nil)
 	bare := filepath.Join(t.TempDir(), "bare.db")
 	db, err := bbolt.Open(bare, 0o600, nil)
 	must(t, err)
 	must(t, db.Close())
 	for _, path := range []string{empty, bare} {
-		events := chain(meeting.Event{}, 2, "")
+		events := makeChain(meeting.Event{}, 2, "")
 		s := openAt(t, path)
 		appendAll(t, s, "m", events)
 		must(t, s.Close())
-		holds(t, openAt(t, path), "m", events)
+		checkRecord(t, openAt(t, path), "m", events)
 	}
 }
 
-func TestACutFileIsDamaged(t *testing.T) {
+func TestOpen_RejectsTruncatedFile(t *testing.T) {
 	s := newStore(t)
-	appendAll(t, s, "m", chain(meeting.Event{}, 200, ""))
+	appendAll(t, s, "m", makeChain(meeting.Event{}, 200, ""))
 	must(t, s.Close())
-	cut := read(t, s.Path())[:5*os.Getpagesize()]
-	write(t, s.Path(), cut)
+	cut := readFile(t, s.Path())[:5*os.Getpagesize()]
+	writeFile(t, s.Path(), cut)
 	_, err := Open(s.Path())
-	fails(t, err, fault.ErrDamaged)
-	if !bytes.Equal(read(t, s.Path()), cut) {
+	checkError(t, err, fault.ErrDamaged)
+	if !bytes.Equal(readFile(t, s.Path()), cut) {
 		t.Error("the file was changed")
 	}
 }
 
-func TestANewerDatabaseIsRefusedUntouched(t *testing.T) {
+func TestOpen_RejectsNewerSchema(t *testing.T) {
 	s := newStore(t)
-	appendAll(t, s, "m", chain(meeting.Event{}, 2, ""))
+	appendAll(t, s, "m", makeChain(meeting.Event{}, 2, ""))
 	must(t, s.update(func(tx *bbolt.Tx) error {
 		return tx.Bucket(programBucket).Put(schemaKey, binary.BigEndian.AppendUint64(nil, schemaVersion+1))
 	}))
 	must(t, s.Close())
-	before := read(t, s.Path())
+	before := readFile(t, s.Path())
 	info, err := os.Stat(s.Path())
 	must(t, err)
 	for _, open := range []func(string) (*Store, error){Open, OpenReadOnly} {
 		_, err := open(s.Path())
-		fails(t, err, fault.ErrNewerSchema)
+		checkError(t, err, fault.ErrNewerSchema)
 	}
 	after, err := os.Stat(s.Path())
 	must(t, err)
-	if !bytes.Equal(before, read(t, s.Path())) || !info.ModTime().Equal(after.ModTime()) {
+	if !bytes.Equal(before, readFile(t, s.Path())) || !info.ModTime().Equal(after.ModTime()) {
 		t.Error("the newer database was touched")
 	}
 }
 
-// faults makes the next saves fail before or after the commit.
-type faults struct {
-	at  bool
-	err error
+// A faultInjector makes saves fail with err, before or after the commit.
+type faultInjector struct {
+	afterCommit bool
+	err         error
 }
 
-func (f *faults) hit(committed bool) error {
-	if committed == f.at {
+func (f *faultInjector) inject(committed bool) error {
+	if committed == f.afterCommit {
 		return f.err
 	}
 	return nil
 }
 
-func TestADraftEndsWithTheEventThatIsMadeOfIt(t *testing.T) {
-	var f faults
+func TestAppend_DeletesDraftsAtomically(t *testing.T) {
+	var f faultInjector
 	s, err := OpenWith(filepath.Join(t.TempDir(), "thuky.db"),
-		Options{Create: true, Fault: func(committed bool) error { return f.hit(committed) }})
+		Options{Create: true, Fault: func(committed bool) error { return f.inject(committed) }})
 	must(t, err)
 	defer func() { must(t, s.Close()) }()
-	events := chain(meeting.Event{}, 2, "")
+	events := makeChain(meeting.Event{}, 2, "")
 	appendAll(t, s, "m", events[:1])
 	must(t, s.SaveDraft("m", "paper", []byte("1 x·")))
 	must(t, s.SaveDraft("m", "place", []byte("4")))
 
-	f = faults{false, diskFull}
-	fails(t, s.Append("m", events[1], "paper"), fault.ErrFull)
-	f = faults{}
+	f = faultInjector{false, diskFull}
+	checkError(t, s.Append("m", events[1], "paper"), fault.ErrFull)
+	f = faultInjector{}
 	must(t, s.Reopen())
 	if draft, err := s.Draft("m", "paper"); err != nil || string(draft) != "1 x·" {
-		t.Errorf("what was not saved has cost its draft: %q, %v", draft, err)
+		t.Errorf("a failed save deleted the draft: %q, %v", draft, err)
 	}
 	must(t, s.Append("m", events[1], "paper", "never kept"))
 	if keys, err := s.Drafts("m"); err != nil || len(keys) != 1 || keys[0] != "place" {
@@ -198,32 +199,33 @@ func TestADraftEndsWithTheEventThatIsMadeOfIt(t *testing.T) {
 	}
 }
 
-func TestAFailedSaveIsSettledByReopening(t *testing.T) {
+func TestReopen_RecoversFromFailedSave(t *testing.T) {
 	for name, c := range map[string]struct {
-		at      bool
-		cause   error
-		kind    error
-		hasLast bool
+		afterCommit bool
+		cause       error
+		kind        error
+		hasLast     bool
 	}{
-		"nothing landed": {false, diskFull, fault.ErrFull, false},
-		"it landed":      {true, errors.New("input/output error"), fault.ErrNotSaved, true},
+		"before the commit": {false, diskFull, fault.ErrFull, false},
+		"after the commit":  {true, errors.New("input/output error"), fault.ErrNotSaved, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var f faults
+			var f faultInjector
 			s, err := OpenWith(filepath.Join(t.TempDir(), "thuky.db"),
-				Options{Create: true, Fault: func(committed bool) error { return f.hit(committed) }})
+				Options{Create: true, Fault: func(committed bool) error { return f.inject(committed) }})
 			must(t, err)
 			defer func() { must(t, s.Close()) }()
-			events := chain(meeting.Event{}, 4, "")
+			events := makeChain(meeting.Event{}, 4, "")
 			appendAll(t, s, "m", events[:2])
 
-			f = faults{c.at, c.cause}
-			fails(t, s.Append("m", events[2]), c.kind)
-			f = faults{}
-			// What is in memory cannot be believed: neither written after nor shown.
-			fails(t, s.Append("m", events[2]), fault.ErrNotSaved)
+			f = faultInjector{c.afterCommit, c.cause}
+			checkError(t, s.Append("m", events[2]), c.kind)
+			f = faultInjector{}
+			// The state in memory is unreliable, so both writes and reads must
+			// fail.
+			checkError(t, s.Append("m", events[2]), fault.ErrNotSaved)
 			_, err = s.Events("m")
-			fails(t, err, fault.ErrNotSaved)
+			checkError(t, err, fault.ErrNotSaved)
 
 			must(t, s.Reopen())
 			head, err := s.Head("m")
@@ -231,40 +233,40 @@ func TestAFailedSaveIsSettledByReopening(t *testing.T) {
 			if (head.Hash == events[2].Hash) != c.hasLast {
 				t.Errorf("after reopening the head is event %d", head.Seq)
 			}
-			must(t, s.Append("m", events[2])) // whichever it was
+			must(t, s.Append("m", events[2])) // works whether or not it was saved
 			must(t, s.Append("m", events[3]))
-			holds(t, s, "m", events)
+			checkRecord(t, s, "m", events)
 		})
 	}
 }
 
-func TestReopeningAFileThatVanishedDoesNotMakeAnEmptyOne(t *testing.T) {
-	onlyUnix(t, "no open file is removed")
+func TestReopen_DoesNotRecreateMissingFile(t *testing.T) {
+	skipOnWindows(t, "an open file cannot be removed")
 	s := newStore(t)
-	appendAll(t, s, "m", chain(meeting.Event{}, 1, ""))
+	appendAll(t, s, "m", makeChain(meeting.Event{}, 1, ""))
 	must(t, os.Remove(s.Path()))
-	fails(t, s.Reopen(), fault.ErrNoDatabase)
-	fails(t, s.Append("m", chain(meeting.Event{}, 1, "")[0]), fault.ErrClosed)
+	checkError(t, s.Reopen(), fault.ErrNoDatabase)
+	checkError(t, s.Append("m", makeChain(meeting.Event{}, 1, "")[0]), fault.ErrClosed)
 	if _, err := os.Stat(s.Path()); err == nil {
 		t.Error("an empty database took its place")
 	}
 }
 
-func TestAPanicOfBboltLocksNobodyOut(t *testing.T) {
-	onlyUnix(t, "no file is removed that a panic has left mapped")
+func TestStore_ReleasesLockAfterBboltPanic(t *testing.T) {
+	skipOnWindows(t, "a file that a panic left mapped cannot be removed")
 	s := newStore(t)
-	events := chain(meeting.Event{}, 2, "")
+	events := makeChain(meeting.Event{}, 2, "")
 	appendAll(t, s, "m", events[:1])
-	fails(t, s.update(func(*bbolt.Tx) error { panic("rotten page") }), fault.ErrDamaged)
-	fails(t, s.Append("m", events[1]), fault.ErrNotSaved)
+	checkError(t, s.update(func(*bbolt.Tx) error { panic("rotten page") }), fault.ErrDamaged)
+	checkError(t, s.Append("m", events[1]), fault.ErrNotSaved)
 	must(t, s.Reopen())
 	must(t, s.Append("m", events[1]))
-	fails(t, s.update(func(*bbolt.Tx) error { panic("rotten page") }), fault.ErrDamaged)
+	checkError(t, s.update(func(*bbolt.Tx) error { panic("rotten page") }), fault.ErrDamaged)
 	must(t, s.Close())
-	holds(t, openAt(t, s.Path()), "m", events)
+	checkRecord(t, openAt(t, s.Path()), "m", events)
 }
 
-func TestDraftsAndSettingsAreKeptBesideTheRecord(t *testing.T) {
+func TestStore_SavesDraftsAndSettings(t *testing.T) {
 	s := newStore(t)
 	must(t, s.SaveDraft("m", "paper", []byte("x·x")))
 	must(t, s.SaveDraft("m", "empty", []byte{}))
@@ -293,7 +295,7 @@ func TestDraftsAndSettingsAreKeptBesideTheRecord(t *testing.T) {
 	if ids, err := s.IDs(); err != nil || len(ids) != 0 {
 		t.Errorf("drafts made meetings: %q, %v", ids, err)
 	}
-	fails(t, s.SaveDraft("m", "big", make([]byte, MaxDraftSize+1)), fault.ErrTooLarge)
-	fails(t, s.SaveDraft("m", "", []byte{1}), fault.ErrTooLarge)
-	fails(t, s.SaveDraft("../m", "k", []byte{1}), fault.ErrBadID)
+	checkError(t, s.SaveDraft("m", "big", make([]byte, MaxDraftSize+1)), fault.ErrTooLarge)
+	checkError(t, s.SaveDraft("m", "", []byte{1}), fault.ErrTooLarge)
+	checkError(t, s.SaveDraft("../m", "k", []byte{1}), fault.ErrBadID)
 }

@@ -10,8 +10,9 @@ import (
 	"thuky/data/fault"
 )
 
-// guard turns a panic on a rotten page, or a fault on a part of the file that is gone, into ErrDamaged.
-func (s *Store) guard(fn func() error) (err error) {
+// catchPanics calls fn. If fn panics on a corrupt page, or faults on a mapped
+// part of the file that no longer exists, it returns fault.ErrDamaged.
+func (s *Store) catchPanics(fn func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if r := recover(); r != nil {
@@ -25,67 +26,69 @@ func (s *Store) guard(fn func() error) (err error) {
 func (s *Store) view(fn func(*bbolt.Tx) error) error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return err
 	}
-	if s.readsAnother() {
+	if s.detectOverwriteNoWait() {
 		return &fault.Error{Kind: fault.ErrMoved, Path: s.path}
 	}
 	begun := false
-	err := s.guard(func() error {
+	err := s.catchPanics(func() error {
 		return s.db.View(func(tx *bbolt.Tx) error {
 			begun = true
 			return fn(tx)
 		})
 	})
-	if !begun { // bbolt panicked with a lock in its hand: nobody would ever get it again
-		s.fail(err, true)
+	if !begun { // bbolt panicked while holding a lock that it will never release
+		s.setFailed(err, true)
 	}
-	return s.locate(err)
+	return s.addPath(err)
 }
 
-// update runs fn in a write transaction. An error of fn means that nothing was changed and the store goes on; an
-// error of the commit that Reopen is needed.
+// update runs fn in a write transaction. If fn returns an error, nothing
+// changes and the store stays usable. If the commit fails, Reopen is required.
 func (s *Store) update(fn func(*bbolt.Tx) error) error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	if err := s.usable(); err != nil {
+	if err := s.checkUsable(); err != nil {
 		return err
 	}
-	return s.write(fn)
+	return s.updateLocked(fn)
 }
 
-// write is update for a caller that holds s.mu. That there was nothing to do is no error.
-func (s *Store) write(fn func(*bbolt.Tx) error) error {
+// updateLocked is like update, but the caller must hold s.mu. If fn returns
+// errUpToDate, it rolls back and returns nil.
+func (s *Store) updateLocked(fn func(*bbolt.Tx) error) error {
 	if s.readOnly {
 		return &fault.Error{Kind: fault.ErrReadOnly, Path: s.path}
 	}
-	s.saving.Lock()
-	defer s.saving.Unlock()
-	if err := s.inPlace(); err != nil {
+	s.writeMu.Lock()
+	defer s.writeMu.Unlock()
+	if err := s.checkInPlace(); err != nil {
 		return err
 	}
-	var refused error
+	var fnErr error
 	finished := false
-	err := s.guard(func() error {
+	err := s.catchPanics(func() error {
 		err := s.db.Update(func(tx *bbolt.Tx) error {
-			if refused = fn(tx); refused != nil {
-				return refused
+			fnErr = fn(tx)
+			if fnErr != nil {
+				return fnErr
 			}
-			return s.failAt(false)
+			return s.injectedFault(false)
 		})
 		finished = true
 		return err
 	})
-	if finished && errors.Is(refused, errUpToDate) {
+	if finished && errors.Is(fnErr, errUpToDate) {
 		return nil
 	}
-	if refused != nil && finished {
-		return s.locate(refused)
+	if fnErr != nil && finished {
+		return s.addPath(fnErr)
 	}
 	if err == nil {
-		s.leave()
-		err = s.failAt(true)
+		s.snapshotFile()
+		err = s.injectedFault(true)
 	}
 	if err == nil {
 		s.Announce()
@@ -94,33 +97,36 @@ func (s *Store) write(fn func(*bbolt.Tx) error) error {
 	if finished {
 		err = fault.Saving(s.path, err)
 	}
-	s.fail(err, !finished)
+	s.setFailed(err, !finished)
 	return err
 }
 
-// locate names the file in an error of a function that knows only a transaction.
-func (s *Store) locate(err error) error {
-	if known, ok := errors.AsType[*fault.Error](err); ok && known.Path == "" {
-		known.Path = s.path
+// addPath fills in the database path if err wraps a *fault.Error without one,
+// as errors from functions that see only a transaction do.
+func (s *Store) addPath(err error) error {
+	if faultErr, ok := errors.AsType[*fault.Error](err); ok && faultErr.Path == "" {
+		faultErr.Path = s.path
 	}
 	return err
 }
 
-// failAt makes a save fail where a test wants it to.
-func (s *Store) failAt(committed bool) error {
-	if s.fault == nil {
+// injectedFault returns the error, if any, that a test injects through
+// Options.Fault.
+func (s *Store) injectedFault(committed bool) error {
+	if s.faultHook == nil {
 		return nil
 	}
-	return s.fault(committed)
+	return s.faultHook(committed)
 }
 
-// usable says why the store cannot be used now, if so. That the last save failed comes first: after a Reopen that failed too
-// another may do. The caller holds s.mu.
-func (s *Store) usable() error {
+// checkUsable returns an error if the last save failed or the store is closed.
+// The failed save takes priority, because after a failed Reopen another attempt
+// may succeed. The caller must hold s.mu.
+func (s *Store) checkUsable() error {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
-	if s.failed != nil {
-		return &fault.Error{Kind: fault.ErrNotSaved, Path: s.path, Cause: fmt.Errorf("reopen after: %w", s.failed)}
+	if s.saveErr != nil {
+		return &fault.Error{Kind: fault.ErrNotSaved, Path: s.path, Cause: fmt.Errorf("reopen after: %w", s.saveErr)}
 	}
 	if s.db == nil {
 		return &fault.Error{Kind: fault.ErrClosed, Path: s.path}
@@ -128,20 +134,21 @@ func (s *Store) usable() error {
 	return nil
 }
 
-// fail makes the store unusable until it is reopened; a nil err makes it usable again.
-func (s *Store) fail(err error, stuck bool) {
+// setFailed makes the store unusable until it is reopened. A nil err makes it
+// usable again. stuck records that bbolt panicked.
+func (s *Store) setFailed(err error, stuck bool) {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
-	s.failed, s.stuck = err, s.stuck || stuck
+	s.saveErr, s.stuck = err, s.stuck || stuck
 }
 
 func (s *Store) hasFailed() bool {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
-	return s.failed != nil
+	return s.saveErr != nil
 }
 
-// Announce wakes all who wait on Changes.
+// Announce wakes every goroutine that is waiting on Changes.
 func (s *Store) Announce() {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
@@ -149,7 +156,8 @@ func (s *Store) Announce() {
 	s.changed = make(chan struct{})
 }
 
-// Changes is closed at the next save.
+// Changes returns a channel that is closed at the next save, Reopen or
+// Announce.
 func (s *Store) Changes() <-chan struct{} {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()

@@ -9,167 +9,177 @@ import (
 	"strings"
 )
 
-// SectorSize is what a disk writes at once, in bytes.
-const SectorSize = 512
+// sectorSize is the number of bytes that a disk writes atomically.
+const sectorSize = 512
 
-// Disk is a folder as the system and the disk below it know it, in the course of a record.
+// A Disk models a folder tree while a trace is replayed. It tracks which
+// changes are durable and which are still pending.
 type Disk struct {
 	root    string
-	names   map[string]*node // as the program sees them, by absolute path
-	opened  map[string]*handle
-	changes []nameChange // all of them, in order; a synced one is certain
-	nodes   []*node      // in order of creation
-	ended   int          // calls so far
+	names   map[string]*node   // by absolute path, as the program sees them
+	handles map[string]*handle // by file descriptor
+	changes []nameChange       // all name changes, in order
+	nodes   []*node            // in order of creation
+	applied int                // number of calls applied so far
 }
 
-// node is a file, or a folder where folder is not empty.
+// A node is a file or a folder.
 type node struct {
-	folder string
-	bytes  []byte // what is certain
-	writes []write
+	folder  string // the path if the node is a folder, otherwise ""
+	durable []byte // the synced contents
+	writes  []pendingWrite
 }
 
-// write is one change of a file that is not synced: bytes at a place, or a new size.
-type write struct {
-	call int // its number
-	at   int64
-	data []byte // nil: the file is made at bytes long
+// A pendingWrite is an unsynced write to a file, or a change of its size.
+type pendingWrite struct {
+	call   int // index of the system call
+	offset int64
+	data   []byte // nil means that the file is resized to offset bytes
 }
 
-// nameChange is one change of a folder: a name is given to a node or taken away, a renaming does both at once.
+// A nameChange adds a name to a folder or removes one. A rename does both.
 type nameChange struct {
-	call             int
-	synced           bool
-	folder, set, cut string // paths; set or cut may be empty
-	to               *node
+	call                   int
+	synced                 bool
+	folder, added, removed string // paths; added or removed may be empty
+	target                 *node
 }
 
+// A handle is an open file and its current offset.
 type handle struct {
-	node *node
-	at   int64
+	node   *node
+	offset int64
 }
 
-// NewDisk begins with root, an absolute path, as an empty folder that is certain.
+// NewDisk returns a Disk on which root, an absolute path, is an empty folder
+// that is already durable.
 func NewDisk(root string) *Disk {
 	root = filepath.Clean(root)
-	return &Disk{root: root, names: map[string]*node{root: {folder: root}}, opened: map[string]*handle{}}
+	return &Disk{root: root, names: map[string]*node{root: {folder: root}}, handles: map[string]*handle{}}
 }
 
-func (d *Disk) within(path string) bool {
+// contains reports whether path is below the root folder.
+func (d *Disk) contains(path string) bool {
 	return strings.HasPrefix(path, d.root+string(filepath.Separator))
 }
 
-// Apply makes the change of one call. An error says that the record cannot be understood; what is not about the
-// folder changes nothing.
+// Apply replays one system call. It ignores calls that failed or that concern
+// files outside the root folder. It returns an error if it cannot model the
+// call.
 func (d *Disk) Apply(c Call) error {
-	defer func() { d.ended++ }()
-	if c.Result < 0 {
+	defer func() { d.applied++ }()
+	if c.result < 0 {
 		return nil
 	}
-	if err := d.apply(c); err != nil {
-		return fmt.Errorf("call %d, %s: %w", d.ended, c.Name, err)
+	if err := d.dispatch(c); err != nil {
+		return fmt.Errorf("call %d, %s: %w", d.applied, c.Name, err)
 	}
 	return nil
 }
 
-func (d *Disk) apply(c Call) error {
+// dispatch replays a successful call according to its name.
+func (d *Disk) dispatch(c Call) error {
 	switch c.Name {
 	case "openat":
-		return d.open(c)
+		return d.applyOpen(c)
 	case "lseek", "write", "pwrite64", "copy_file_range", "ftruncate", "fdatasync", "fsync":
-		return d.change(c)
+		return d.applyFileCall(c)
 	case "mkdirat":
-		path, err := c.path(1)
-		if err == nil && d.within(path) {
-			d.create(path, &node{folder: path})
+		path, err := c.pathArg(1)
+		if err == nil && d.contains(path) {
+			d.createNode(path, &node{folder: path})
 		}
 		return err
 	case "unlinkat":
-		path, err := c.path(1)
-		if err == nil && d.within(path) {
-			d.rename(nameChange{folder: filepath.Dir(path), cut: path})
+		path, err := c.pathArg(1)
+		if err == nil && d.contains(path) {
+			d.recordNameChange(nameChange{folder: filepath.Dir(path), removed: path})
 		}
 		return err
 	case "renameat", "linkat":
-		return d.move(c)
+		return d.applyRenameOrLink(c)
 	}
-	// Another call would have to be understood; only a file of ours makes that needed.
-	for _, arg := range c.Args {
-		if d.opened[arg] != nil || d.within(arg) {
-			return fmt.Errorf("is not understood: %.200q", c.Args)
+	// Other calls are not modelled, which matters only if they touch our files.
+	for _, arg := range c.args {
+		if d.handles[arg] != nil || d.contains(arg) {
+			return fmt.Errorf("is not understood: %.200q", c.args)
 		}
 	}
 	return nil
 }
 
-func (d *Disk) open(c Call) error {
-	path, err := c.path(1)
+// applyOpen replays openat.
+func (d *Disk) applyOpen(c Call) error {
+	path, err := c.pathArg(1)
 	if err != nil {
 		return err
 	}
-	fd := fmt.Sprint(c.Result)
-	delete(d.opened, fd)
-	if path != d.root && !d.within(path) {
+	fd := fmt.Sprint(c.result)
+	delete(d.handles, fd)
+	if path != d.root && !d.contains(path) {
 		return nil
 	}
-	flags := strings.Split(c.Args[2], "|")
+	flags := strings.Split(c.args[2], "|")
 	if d.names[path] == nil && slices.Contains(flags, "O_CREAT") {
-		d.create(path, &node{})
+		d.createNode(path, &node{})
 	}
 	n := d.names[path]
 	if n == nil {
 		return fmt.Errorf("%q was there before the record", path)
 	}
 	if slices.Contains(flags, "O_TRUNC") {
-		n.writes = append(n.writes, write{call: d.ended})
+		n.writes = append(n.writes, pendingWrite{call: d.applied})
 	}
-	d.opened[fd] = &handle{node: n}
+	d.handles[fd] = &handle{node: n}
 	return nil
 }
 
-func (d *Disk) create(path string, n *node) {
+// createNode adds n under the name path.
+func (d *Disk) createNode(path string, n *node) {
 	d.nodes = append(d.nodes, n)
-	d.rename(nameChange{folder: filepath.Dir(path), set: path, to: n})
+	d.recordNameChange(nameChange{folder: filepath.Dir(path), added: path, target: n})
 }
 
-func (d *Disk) move(c Call) error {
-	from, err := c.path(1)
-	if err != nil || !d.within(from) {
+// applyRenameOrLink replays renameat or linkat.
+func (d *Disk) applyRenameOrLink(c Call) error {
+	from, err := c.pathArg(1)
+	if err != nil || !d.contains(from) {
 		return err
 	}
-	to, err := c.path(3)
+	to, err := c.pathArg(3)
 	if err != nil {
 		return err
 	}
-	change := nameChange{folder: filepath.Dir(to), set: to, to: d.names[from]}
+	change := nameChange{folder: filepath.Dir(to), added: to, target: d.names[from]}
 	if c.Name == "renameat" {
-		change.cut = from
+		change.removed = from
 	}
-	if change.to == nil || filepath.Dir(from) != change.folder {
+	if change.target == nil || filepath.Dir(from) != change.folder {
 		return fmt.Errorf("from %q to %q: not within one folder", from, to)
 	}
-	d.rename(change)
+	d.recordNameChange(change)
 	return nil
 }
 
-func (d *Disk) rename(c nameChange) {
-	c.call = d.ended
+// recordNameChange makes c visible to the program and records it as pending.
+func (d *Disk) recordNameChange(c nameChange) {
+	c.call = d.applied
 	d.changes = append(d.changes, c)
-	c.apply(d.names)
+	c.applyTo(d.names)
 }
 
-func (c nameChange) apply(names map[string]*node) {
-	delete(names, c.cut)
-	if c.set != "" {
-		names[c.set] = c.to
+func (c nameChange) applyTo(names map[string]*node) {
+	delete(names, c.removed)
+	if c.added != "" {
+		names[c.added] = c.target
 	}
 }
 
-// change makes the change of a call about an open file.
-func (d *Disk) change(c Call) error {
-	h := d.opened[c.Args[0]]
+// applyFileCall replays a call on an open file descriptor.
+func (d *Disk) applyFileCall(c Call) error {
+	h := d.handles[c.args[0]]
 	if c.Name == "copy_file_range" {
-		h = d.opened[c.Args[2]]
+		h = d.handles[c.args[2]]
 	}
 	if h == nil {
 		return nil
@@ -177,88 +187,93 @@ func (d *Disk) change(c Call) error {
 	n := h.node
 	switch c.Name {
 	case "lseek":
-		h.at = c.Result
+		h.offset = c.result
 	case "write":
-		n.writes = append(n.writes, write{d.ended, h.at, []byte(c.Args[1][:c.Result])})
-		h.at += c.Result
+		n.writes = append(n.writes, pendingWrite{d.applied, h.offset, []byte(c.args[1][:c.result])})
+		h.offset += c.result
 	case "copy_file_range":
-		source := d.opened[c.Args[0]]
-		if source == nil || c.Args[1] != "NULL" || c.Args[3] != "NULL" {
-			return fmt.Errorf("is not understood: %q", c.Args)
+		source := d.handles[c.args[0]]
+		if source == nil || c.args[1] != "NULL" || c.args[3] != "NULL" {
+			return fmt.Errorf("is not understood: %q", c.args)
 		}
-		data := source.node.visible()
-		data = data[source.at:min(source.at+c.Result, int64(len(data)))]
-		n.writes = append(n.writes, write{d.ended, h.at, data})
-		source.at, h.at = source.at+c.Result, h.at+c.Result
+		data := source.node.visibleContents()
+		data = data[source.offset:min(source.offset+c.result, int64(len(data)))]
+		n.writes = append(n.writes, pendingWrite{d.applied, h.offset, data})
+		source.offset, h.offset = source.offset+c.result, h.offset+c.result
 	case "pwrite64":
-		at, err := c.number(3)
-		n.writes = append(n.writes, write{d.ended, at, []byte(c.Args[1][:c.Result])})
+		at, err := c.intArg(3)
+		n.writes = append(n.writes, pendingWrite{d.applied, at, []byte(c.args[1][:c.result])})
 		return err
 	case "ftruncate":
-		size, err := c.number(1)
-		n.writes = append(n.writes, write{call: d.ended, at: size})
+		size, err := c.intArg(1)
+		n.writes = append(n.writes, pendingWrite{call: d.applied, offset: size})
 		return err
 	default:
-		d.sync(n, c.Begun)
+		d.sync(n, c.callsBefore)
 	}
 	return nil
 }
 
-// sync makes certain what had ended when the sync began.
-func (d *Disk) sync(n *node, begun int) {
+// sync makes the pending changes of n durable, but only those made by the first
+// callsBefore calls, which had finished when the sync began.
+func (d *Disk) sync(n *node, callsBefore int) {
 	if n.folder == "" {
-		first := slices.IndexFunc(n.writes, func(w write) bool { return w.call >= begun })
+		first := slices.IndexFunc(n.writes, func(w pendingWrite) bool { return w.call >= callsBefore })
 		if first < 0 {
 			first = len(n.writes)
 		}
 		for _, w := range n.writes[:first] {
-			n.bytes = w.onto(n.bytes, func(int) int { return SectorSize })
+			n.durable = w.applyTo(n.durable, func(int) int { return sectorSize })
 		}
 		n.writes = n.writes[first:]
 		return
 	}
 	for i, c := range d.changes {
-		if c.folder == n.folder && c.call < begun {
+		if c.folder == n.folder && c.call < callsBefore {
 			d.changes[i].synced = true
 		}
 	}
 }
 
-// visible is the file as the program sees it.
-func (n *node) visible() []byte {
-	b := slices.Clone(n.bytes)
+// visibleContents returns the file as the program sees it, including pending
+// writes.
+func (n *node) visibleContents() []byte {
+	b := slices.Clone(n.durable)
 	for _, w := range n.writes {
-		b = w.onto(b, func(int) int { return SectorSize })
+		b = w.applyTo(b, func(int) int { return sectorSize })
 	}
 	return b
 }
 
-// onto makes the change to b. keep says of each sector, counted within the write, how many of its bytes arrive.
-func (w write) onto(b []byte, keep func(sector int) int) []byte {
+// applyTo applies w to the contents b and returns the result. keep returns how
+// many bytes of a sector reach the disk. Sectors are numbered from the start of
+// w.
+func (w pendingWrite) applyTo(b []byte, keep func(sector int) int) []byte {
 	if w.data == nil {
-		if keep(0) < SectorSize {
+		if keep(0) < sectorSize {
 			return b
 		}
-		if grow := int(w.at) - len(b); grow > 0 {
+		if grow := int(w.offset) - len(b); grow > 0 {
 			return append(b, make([]byte, grow)...)
 		}
-		return b[:w.at]
+		return b[:w.offset]
 	}
-	for at := 0; at < len(w.data); {
-		begin := int(w.at) + at
-		whole := min(SectorSize-begin%SectorSize, len(w.data)-at)
-		if n := min(keep((int(w.at)%SectorSize+at)/SectorSize), whole); n > 0 {
+	for done := 0; done < len(w.data); {
+		begin := int(w.offset) + done
+		length := min(sectorSize-begin%sectorSize, len(w.data)-done)
+		if n := min(keep((int(w.offset)%sectorSize+done)/sectorSize), length); n > 0 {
 			if grow := begin + n - len(b); grow > 0 {
 				b = append(b, make([]byte, grow)...)
 			}
-			copy(b[begin:], w.data[at:at+n])
+			copy(b[begin:], w.data[done:done+n])
 		}
-		at += whole
+		done += length
 	}
 	return b
 }
 
-// Pending is how many changes a power cut could lose now: writes, new sizes and names.
+// Pending returns the number of changes that a power cut could lose now:
+// writes, resizes and name changes.
 func (d *Disk) Pending() int {
 	count := 0
 	for _, n := range d.nodes {
@@ -272,19 +287,21 @@ func (d *Disk) Pending() int {
 	return count
 }
 
-// Keep says of a sector of a pending change how many of its bytes reach the disk, 0 to SectorSize. Changes are
-// numbered from 0 to Pending()-1; of a name and of a new size there is only sector 0, whole or not at all.
-type Keep func(change, sector int) int
+// A KeepFunc decides how many bytes of one sector of a pending change reach the
+// disk, from 0 to 512. Changes are numbered from 0 to Pending()-1. A name
+// change or resize has only sector 0, and survives only if all of it is kept.
+type KeepFunc func(change, sector int) int
 
-// Cut gives the files that a power cut leaves now, by their paths below the root; a folder is a path that ends in
-// "/". The names that reach the disk keep their order.
-func (d *Disk) Cut(keep Keep) map[string][]byte {
+// FilesAfterCut returns the files that a power cut would leave now, keyed by
+// their paths relative to the root. The path of a folder ends in "/". Surviving
+// name changes are applied in their original order.
+func (d *Disk) FilesAfterCut(keep KeepFunc) map[string][]byte {
 	number := 0
 	contents := map[*node][]byte{}
 	for _, n := range d.nodes {
-		b := slices.Clone(n.bytes)
+		b := slices.Clone(n.durable)
 		for _, w := range n.writes {
-			b = w.onto(b, func(sector int) int { return keep(number, sector) })
+			b = w.applyTo(b, func(sector int) int { return keep(number, sector) })
 			number++
 		}
 		contents[n] = b
@@ -293,45 +310,45 @@ func (d *Disk) Cut(keep Keep) map[string][]byte {
 	for _, c := range d.changes {
 		kept := c.synced
 		if !kept {
-			kept = keep(number, 0) == SectorSize
+			kept = keep(number, 0) == sectorSize
 			number++
 		}
 		if kept {
-			c.apply(names)
+			c.applyTo(names)
 		}
 	}
-	left := map[string][]byte{}
+	files := map[string][]byte{}
 	for path, n := range names {
 		folder := filepath.Dir(path)
 		for folder != d.root && names[folder] != nil {
 			folder = filepath.Dir(folder)
 		}
 		if folder != d.root {
-			continue // its folder is lost, and it with it
+			continue // a parent folder was lost
 		}
 		path = strings.TrimPrefix(path, d.root+string(filepath.Separator))
 		if n.folder != "" {
 			path += "/"
 		}
-		left[path] = contents[n]
+		files[path] = contents[n]
 	}
-	return left
+	return files
 }
 
-// Write puts files that Cut has left into an empty folder.
-func Write(folder string, left map[string][]byte) error {
-	for path, b := range left {
-		at := filepath.Join(folder, path)
-		if err := os.MkdirAll(filepath.Dir(at), 0o700); err != nil {
+// WriteFiles writes the result of [Disk.FilesAfterCut] into an empty folder.
+func WriteFiles(folder string, files map[string][]byte) error {
+	for path, b := range files {
+		target := filepath.Join(folder, path)
+		if err := os.MkdirAll(filepath.Dir(target), 0o700); err != nil {
 			return err
 		}
 		if strings.HasSuffix(path, "/") {
-			if err := os.MkdirAll(at, 0o700); err != nil {
+			if err := os.MkdirAll(target, 0o700); err != nil {
 				return err
 			}
 			continue
 		}
-		if err := os.WriteFile(at, b, fs.FileMode(0o600)); err != nil {
+		if err := os.WriteFile(target, b, fs.FileMode(0o600)); err != nil {
 			return err
 		}
 	}

@@ -13,80 +13,86 @@ import (
 	"strings"
 )
 
-// traced are the calls that change a file or a folder, and those that tell which file is meant.
-const traced = "openat,lseek,write,pwrite64,copy_file_range,ftruncate,fdatasync,fsync,mkdirat,renameat,linkat,unlinkat," +
-	"creat,writev,pwritev,pwritev2,sendfile,splice,fallocate,truncate,rename,renameat2,link,unlink,mkdir,rmdir,sync_file_range"
+// tracedCalls lists the system calls that change a file or folder, and those
+// needed to identify the file.
+const tracedCalls = "openat,lseek,write,pwrite64,copy_file_range,ftruncate,fdatasync,fsync," +
+	"mkdirat,renameat,linkat,unlinkat,creat,writev,pwritev,pwritev2,sendfile,splice,fallocate," +
+	"truncate,rename,renameat2,link,unlink,mkdir,rmdir,sync_file_range"
 
-// longestLine is the most bytes that one line of a trace has; a byte that is written takes four.
-const longestLine = 64 << 20
+// maxLineSize is the longest line of a trace, in bytes. Each byte that the
+// program writes takes four.
+const maxLineSize = 64 << 20
 
-// ErrNoStrace is returned where there is no strace, or where the system lets it trace nothing.
-var ErrNoStrace = errors.New("strace cannot be run here")
+// errNoStrace means that strace is not installed or is not allowed to trace.
+var errNoStrace = errors.New("strace cannot be run here")
 
-// Command is the command line that runs a program and records it in the file trace.
-func Command(trace, program string, args ...string) ([]string, error) {
+// StraceCommand returns a command line that runs program under strace and
+// writes the trace to the file trace. It returns an error if strace cannot run
+// on this machine.
+func StraceCommand(trace, program string, args ...string) ([]string, error) {
 	strace, err := exec.LookPath("strace")
 	if err == nil {
 		err = exec.Command(strace, "-qq", "-o", "/dev/null", "true").Run()
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrNoStrace, err)
+		return nil, fmt.Errorf("%w: %w", errNoStrace, err)
 	}
-	most := strconv.Itoa(longestLine / 8)
+	maxString := strconv.Itoa(maxLineSize / 8)
 	line := []string{
-		strace, "-f", "-qq", "-y", "-xx", "-s", most, "-e", "signal=none", "-e", "trace=" + traced, "-o", trace,
-		program,
+		strace, "-f", "-qq", "-y", "-xx", "-s", maxString, "-e", "signal=none", "-e", "trace=" + tracedCalls,
+		"-o", trace, program,
 	}
 	return append(line, args...), nil
 }
 
-// Call is one system call that has ended.
+// A Call is a completed system call.
 type Call struct {
-	Name   string
-	Args   []string // strings as the bytes they are, files as their numbers, all else as strace writes it
-	Result int64
-	Begun  int // how many calls had ended before this one began
+	Name        string
+	args        []string // strings unescaped, descriptors as numbers, the rest as strace prints it
+	result      int64
+	callsBefore int // number of calls that had finished when this one began
 }
 
-// Parse reads a trace. Calls come in the order in which they ended.
-func Parse(r io.Reader) ([]Call, error) {
+// ParseTrace parses the output of strace. It returns the calls in the order in
+// which they finished.
+func ParseTrace(r io.Reader) ([]Call, error) {
 	in := bufio.NewScanner(r)
-	in.Buffer(nil, longestLine)
+	in.Buffer(nil, maxLineSize)
 	var calls []Call
-	type half struct {
-		text  string
-		begun int
+	type unfinishedCall struct {
+		text        string
+		callsBefore int
 	}
-	open := map[string]half{} // by thread: the calls that have begun
+	unfinished := map[string]unfinishedCall{} // unfinished calls, by thread
 	for n := 1; in.Scan(); n++ {
 		thread, text, _ := strings.Cut(in.Text(), " ")
-		text, begun := strings.TrimLeft(text, " "), len(calls)
+		text, callsBefore := strings.TrimLeft(text, " "), len(calls)
 		if start, ok := strings.CutSuffix(text, " <unfinished ...>"); ok {
-			open[thread] = half{start, begun}
+			unfinished[thread] = unfinishedCall{start, callsBefore}
 			continue
 		}
-		if strings.HasSuffix(text, " <detached ...>") { // a thread that ended before its call was known
+		if strings.HasSuffix(text, " <detached ...>") { // the thread exited before its call was known
 			continue
 		}
 		if strings.HasPrefix(text, "<... ") {
 			_, end, _ := strings.Cut(text, " resumed>")
-			text, begun = open[thread].text+end, open[thread].begun
+			text, callsBefore = unfinished[thread].text+end, unfinished[thread].callsBefore
 		}
 		call, err := parseCall(text)
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", n, err)
 		}
-		call.Begun = begun
+		call.callsBefore = callsBefore
 		calls = append(calls, call)
 	}
 	return calls, in.Err()
 }
 
-// parseCall reads a line such as pwrite64(5<\x2f\x74>, "\x68", 1, 0) = 1.
+// parseCall parses a line such as pwrite64(5<\x2f\x74>, "\x68", 1, 0) = 1.
 func parseCall(text string) (c Call, err error) {
 	name, rest, ok := strings.Cut(text, "(")
 	at := strings.LastIndex(rest, ")")
-	for at >= 0 && !strings.HasPrefix(strings.TrimLeft(rest[at+1:], " "), "= ") { // an error is explained in brackets
+	for at >= 0 && !strings.HasPrefix(strings.TrimLeft(rest[at+1:], " "), "= ") { // skip "(error text)"
 		at = strings.LastIndex(rest[:at], ")")
 	}
 	if !ok || at < 0 {
@@ -97,11 +103,11 @@ func parseCall(text string) (c Call, err error) {
 	if end >= 0 {
 		result = result[:end]
 	}
-	if result == "" { // "?": the process ended before
+	if result == "" { // "?": the process exited first
 		result = "-1"
 	}
 	c.Name = name
-	if c.Result, err = strconv.ParseInt(result, 10, 64); err != nil {
+	if c.result, err = strconv.ParseInt(result, 10, 64); err != nil {
 		return Call{}, err
 	}
 	for arg := range strings.SplitSeq(rest[:at], ", ") {
@@ -109,13 +115,14 @@ func parseCall(text string) (c Call, err error) {
 		if err != nil {
 			return Call{}, err
 		}
-		c.Args = append(c.Args, arg)
+		c.args = append(c.args, arg)
 	}
 	return c, nil
 }
 
-// parseArg gives the bytes of a string, and the number of a file without its path, which is in the way: only the
-// folder that relative paths begin at is known by it.
+// parseArg unescapes a string argument, and strips the path that strace adds to
+// a file descriptor. For AT_FDCWD it returns the path instead, which is needed
+// to resolve relative paths.
 func parseArg(arg string) (string, error) {
 	if quoted, ok := strings.CutPrefix(arg, `"`); ok {
 		quoted, ok = strings.CutSuffix(quoted, `"`)
@@ -132,38 +139,40 @@ func parseArg(arg string) (string, error) {
 	return unescape(path)
 }
 
-// unescape reads \xNN\xNN….
+// unescape decodes a sequence of \xNN escapes.
 func unescape(s string) (string, error) {
 	b, err := hex.DecodeString(strings.ReplaceAll(s, `\x`, ""))
 	return string(b), err
 }
 
-// Prints reports whether the call wrote text to standard output, and gives it.
-func (c Call) Prints() (string, bool) {
-	if c.Name != "write" || c.Result < 0 || !slices.Equal(c.Args[:1], []string{"1"}) {
+// Stdout returns the text that the call wrote to standard output, and whether
+// the call was such a write.
+func (c Call) Stdout() (string, bool) {
+	if c.Name != "write" || c.result < 0 || !slices.Equal(c.args[:1], []string{"1"}) {
 		return "", false
 	}
-	return c.Args[1][:c.Result], true
+	return c.args[1][:c.result], true
 }
 
-// number is an argument as a number.
-func (c Call) number(i int) (int64, error) {
-	if i >= len(c.Args) {
-		return 0, fmt.Errorf("%s has %d arguments", c.Name, len(c.Args))
+// intArg returns argument i as an integer.
+func (c Call) intArg(i int) (int64, error) {
+	if i >= len(c.args) {
+		return 0, fmt.Errorf("%s has %d arguments", c.Name, len(c.args))
 	}
-	return strconv.ParseInt(c.Args[i], 0, 64)
+	return strconv.ParseInt(c.args[i], 0, 64)
 }
 
-// path is an argument as an absolute path; the folder it begins at stands before it.
-func (c Call) path(i int) (string, error) {
-	if i >= len(c.Args) {
-		return "", fmt.Errorf("%s has %d arguments", c.Name, len(c.Args))
+// pathArg returns argument i as an absolute path. A relative path is resolved
+// against the folder in argument i-1.
+func (c Call) pathArg(i int) (string, error) {
+	if i >= len(c.args) {
+		return "", fmt.Errorf("%s has %d arguments", c.Name, len(c.args))
 	}
-	if filepath.IsAbs(c.Args[i]) {
-		return filepath.Clean(c.Args[i]), nil
+	if filepath.IsAbs(c.args[i]) {
+		return filepath.Clean(c.args[i]), nil
 	}
-	if !filepath.IsAbs(c.Args[i-1]) {
-		return "", fmt.Errorf("%s(%q): relative to an open folder", c.Name, c.Args)
+	if !filepath.IsAbs(c.args[i-1]) {
+		return "", fmt.Errorf("%s(%q): relative to an open folder", c.Name, c.args)
 	}
-	return filepath.Join(c.Args[i-1], c.Args[i]), nil
+	return filepath.Join(c.args[i-1], c.args[i]), nil
 }

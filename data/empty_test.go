@@ -16,11 +16,11 @@ import (
 	"thuky/meeting"
 )
 
-func TestAnEmptyFileIsReadAsADatabaseWithoutMeetings(t *testing.T) {
+func TestOpenSource_ReadsEmptyFileAsNoMeetings(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "empty.db")
-	write(t, path, nil)
+	writeFile(t, path, nil)
 	_, err := OpenReadOnly(path)
-	fails(t, err, fault.ErrNoDatabase)
+	checkError(t, err, fault.ErrNoDatabase)
 	from, closer, err := live.OpenSource(path)
 	must(t, err)
 	if list, err := List(from); err != nil || list == nil || len(list) > 0 || from.Path() != path {
@@ -30,7 +30,7 @@ func TestAnEmptyFileIsReadAsADatabaseWithoutMeetings(t *testing.T) {
 		t.Errorf("%q, %v", value, err)
 	}
 	_, err = from.Events("m")
-	fails(t, err, fault.ErrNoMeeting)
+	checkError(t, err, fault.ErrNoMeeting)
 	_, err = Find(from, "")
 	for what, err := range map[string]error{
 		"the only meeting": err,
@@ -45,41 +45,41 @@ func TestAnEmptyFileIsReadAsADatabaseWithoutMeetings(t *testing.T) {
 		t.Errorf("left behind: %v, %v", names, err)
 	}
 	must(t, closer.Close())
-	if got := read(t, path); len(got) > 0 {
+	if got := readFile(t, path); len(got) > 0 {
 		t.Errorf("%d bytes were written", len(got))
 	}
-	// Looked at, it can still be begun.
-	events := chain(meeting.Event{}, 2, "")
+	// After being read, the file can still become a database.
+	events := makeChain(meeting.Event{}, 2, "")
 	appendAll(t, openAt(t, path), "m", events)
 }
 
-// What bbolt has laid out, and this program has put nothing into, is as empty.
-func TestADatabaseWithNothingInItIsReadAsOneWithoutMeetings(t *testing.T) {
+// A bbolt file without this program's buckets also counts as empty.
+func TestOpenSource_ReadsBareDatabaseAsNoMeetings(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "bare.db")
 	db, err := bbolt.Open(path, 0o600, nil)
 	must(t, err)
 	must(t, db.Close())
-	before := read(t, path)
+	before := readFile(t, path)
 	from, closer, err := live.OpenSource(path)
 	must(t, err)
 	if list, err := List(from); err != nil || len(list) > 0 {
 		t.Errorf("%v, %v", list, err)
 	}
 	must(t, closer.Close())
-	if !bytes.Equal(read(t, path), before) {
+	if !bytes.Equal(readFile(t, path), before) {
 		t.Error("reading changed it")
 	}
 }
 
-func TestZerosAreNoDatabase(t *testing.T) {
+func TestOpen_RejectsFileOfZeros(t *testing.T) {
 	for _, size := range []int{1, 4095, 4096, 8192, 1 << 16} {
 		path := filepath.Join(t.TempDir(), "zeros.db")
-		write(t, path, make([]byte, size))
+		writeFile(t, path, make([]byte, size))
 		_, _, err := live.OpenSource(path)
-		fails(t, err, fault.ErrNotDatabase)
+		checkError(t, err, fault.ErrNotDatabase)
 		_, err = Open(path)
-		fails(t, err, fault.ErrNotDatabase)
-		if got := read(t, path); !bytes.Equal(got, make([]byte, size)) {
+		checkError(t, err, fault.ErrNotDatabase)
+		if got := readFile(t, path); !bytes.Equal(got, make([]byte, size)) {
 			t.Errorf("%d zeros have become %d bytes", size, len(got))
 		}
 	}

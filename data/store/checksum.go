@@ -5,13 +5,15 @@ import (
 	"hash/crc32"
 )
 
-// Events are tied by their own hashes. Everything else in the database is kept as a checked value: a checksum over
-// its place and its bytes, then the bytes, so that a rotten bit in either is found when it is read.
+// Events are protected by their own hashes. Drafts, settings, index entries and
+// the identity are stored with a leading checksum of their bucket, key and
+// value, so that corruption of any of the three is detected on reading.
 
 const checksumSize = 4
 
+// checksum returns the CRC-32C of value together with its bucket and key.
 func checksum(bucket, key, value []byte) uint32 {
-	castagnoli := crc32.MakeTable(crc32.Castagnoli) // made once, at the first call
+	castagnoli := crc32.MakeTable(crc32.Castagnoli) // cached after the first call
 	sum := crc32.Checksum(binary.BigEndian.AppendUint32(nil, uint32(len(bucket))), castagnoli)
 	sum = crc32.Update(sum, castagnoli, bucket)
 	sum = crc32.Update(sum, castagnoli, binary.BigEndian.AppendUint32(nil, uint32(len(key))))
@@ -19,14 +21,16 @@ func checksum(bucket, key, value []byte) uint32 {
 	return crc32.Update(sum, castagnoli, value)
 }
 
-// pack makes the checked form of value at its place.
-func pack(bucket, key, value []byte) []byte {
+// addChecksum returns value prefixed with its checksum, ready to be stored
+// under key in bucket.
+func addChecksum(bucket, key, value []byte) []byte {
 	packed := binary.BigEndian.AppendUint32(make([]byte, 0, checksumSize+len(value)), checksum(bucket, key, value))
 	return append(packed, value...)
 }
 
-// unpack gives the value back, as a part of packed; !ok means that it is not what was written there.
-func unpack(bucket, key, packed []byte) (value []byte, ok bool) {
+// stripChecksum returns the value within packed, sharing its memory. ok reports
+// whether the checksum matches.
+func stripChecksum(bucket, key, packed []byte) (value []byte, ok bool) {
 	if len(packed) < checksumSize {
 		return nil, false
 	}

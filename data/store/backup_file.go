@@ -10,21 +10,24 @@ import (
 	"thuky/data/fault"
 )
 
-// BackupFile backs the database up to path: see the function BackupFile.
+// BackupFile writes a backup of the database to path. See the function
+// [BackupFile].
 func (s *Store) BackupFile(path string) error { return BackupFile(s, path) }
 
-// BackupFile writes a backup of from to path, for this user only. The file is written beside its place, synced,
-// read again page by page, and only then given its name: path holds a whole backup or what it held before.
+// BackupFile writes a backup of from to path, with mode 0600. It writes a
+// temporary file, syncs it and checks every page before renaming it, so path
+// holds either a complete backup or its previous contents.
 //
-// What stands at path is replaced only by more of itself: it must be empty, or a database of this program that
-// nobody uses and whose meetings are all, event for event, in the new backup too. Otherwise it is left alone:
-// ErrInUse, ErrItself for the database that is being backed up, and ErrOccupied, which wraps the cause. ErrNoFolder
-// and ErrFull tell that there is no place or no room for a backup.
+// An existing file is replaced only if nothing would be lost. It must be empty,
+// or a database that is not in use and whose events are all in the new backup.
+// Otherwise the error is fault.ErrInUse, ErrItself if path is the source
+// database, or ErrOccupied, which wraps the cause. A missing folder gives
+// fault.ErrNoFolder, and a full disk fault.ErrFull.
 func BackupFile(from Source, path string) error {
 	if err := disk.CheckFolder(path); err != nil {
 		return err
 	}
-	if err := mayReplace(from, path); err != nil {
+	if err := checkReplaceable(from, path); err != nil {
 		return err
 	}
 	return fault.Writing(path, disk.Write(path, func(f *os.File) error {
@@ -40,8 +43,9 @@ func BackupFile(from Source, path string) error {
 	}, disk.Rename))
 }
 
-// mayReplace reports as an error why the file at path must stay.
-func mayReplace(from Source, path string) (err error) {
+// checkReplaceable returns an error if a backup of from must not replace the
+// file at path.
+func checkReplaceable(from Source, path string) (err error) {
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -49,7 +53,7 @@ func mayReplace(from Source, path string) (err error) {
 	if err != nil {
 		return fault.Writing(path, err)
 	}
-	if own, err := os.Stat(from.Path()); err == nil && os.SameFile(own, info) {
+	if sourceInfo, err := os.Stat(from.Path()); err == nil && os.SameFile(sourceInfo, info) {
 		return &fault.Error{Kind: fault.ErrItself, Path: path}
 	}
 	if info.Mode().IsRegular() && info.Size() == 0 {
@@ -72,17 +76,18 @@ func mayReplace(from Source, path string) (err error) {
 	return nil
 }
 
-// Contains reports as an error that not all that old records of a meeting is in from.
+// Contains returns an error unless from has every event that old has for the
+// meeting id.
 func Contains(from Source, old *Store, id string) error {
-	before, err := old.Events(id)
+	oldEvents, err := old.Events(id)
 	if err != nil {
 		return err
 	}
-	now, err := from.Events(id)
+	newEvents, err := from.Events(id)
 	if err != nil {
 		return err
 	}
-	if n := len(before); n > len(now) || now[n-1].Hash != before[n-1].Hash {
+	if n := len(oldEvents); n > len(newEvents) || newEvents[n-1].Hash != oldEvents[n-1].Hash {
 		return fmt.Errorf("it holds %d events of its own", n)
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 )
 
-func TestASummaryTellsAMeetingThatStillRuns(t *testing.T) {
+func TestSummary_MarksRunningMeeting(t *testing.T) {
 	events, err := demo.Finished()
 	must(t, err)
 	closed := slices.IndexFunc(events, func(e meeting.Event) bool { return strings.HasPrefix(e.Kind, "adjourned/") })

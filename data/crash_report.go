@@ -11,24 +11,25 @@ import (
 	"thuky/meeting/lang"
 )
 
-// ReportFault writes what is known of a fault of the program itself, which ended it, into a file beside the database. The
-// error says that nothing is lost, and wraps the cause. The report holds nothing of the meetings.
+// ReportFault writes a crash report to a file next to the database. The report
+// contains no meeting data. It returns an error that wraps cause and tells the
+// user that nothing is lost.
 func ReportFault(database string, now time.Time, version string, cause error, stack []byte) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "thuky %s, %s, %s/%s, %s\n%v\n\n%s", version, runtime.Version(), runtime.GOOS, runtime.GOARCH,
 		now.Format(time.RFC3339), cause, stack)
 	path := filepath.Join(filepath.Dir(database), "thuky-loi-"+now.Format("20060102-150405")+".txt")
-	send := lang.Text{
+	advice := lang.Text{
 		", sau cuộc họp gửi tệp %s cho người phụ trách phần mềm",
 		", and after the meeting send the file %s to whoever looks after the software",
 	}.With(path)
 	if err := os.WriteFile(path, b.Bytes(), 0o600); err != nil {
-		send = lang.Text{} // the fault is told all the same
+		advice = lang.Text{} // report the crash without mentioning a file
 	}
-	said := lang.Errorf(nil, lang.Text{
+	reportErr := lang.Errorf(nil, lang.Text{
 		"Chương trình gặp lỗi và đã đóng; mọi việc đã hiện đều được lưu: mở lại “thuky” để họp tiếp%s.",
 		"The program had a fault and closed; all that was shown is saved: start “thuky” again and go on%s.",
-	}, send)
-	said.Cause = cause
-	return said
+	}, advice)
+	reportErr.Cause = cause
+	return reportErr
 }

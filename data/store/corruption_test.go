@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"hash/fnv"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -18,19 +19,19 @@ import (
 	"thuky/meeting"
 )
 
-// rotted is a database of some size and what is in it.
-type rotted struct {
-	path   string
-	bytes  []byte
+// A sampleDatabase is a medium-sized database for tests to corrupt.
+type sampleDatabase struct {
+	path   string // where tests write the corrupted copy
+	bytes  []byte // the intact file
 	events map[string][]meeting.Event
 }
 
-func newRotted(t testing.TB) rotted {
+func newSampleDatabase(t testing.TB) sampleDatabase {
 	s := newStore(t)
-	r := rotted{path: filepath.Join(t.TempDir(), "rotten.db"), events: map[string][]meeting.Event{
-		"m":     chain(meeting.Event{}, 150, "m"),
-		"small": chain(meeting.Event{}, 2, "s"),
-		"other": chain(meeting.Event{}, 40, "o"),
+	r := sampleDatabase{path: filepath.Join(t.TempDir(), "rotten.db"), events: map[string][]meeting.Event{
+		"m":     makeChain(meeting.Event{}, 150, "m"),
+		"small": makeChain(meeting.Event{}, 2, "s"),
+		"other": makeChain(meeting.Event{}, 40, "o"),
 	}}
 	for _, id := range []string{"m", "small", "other"} {
 		must(t, s.Import(id, r.events[id][:1]))
@@ -38,26 +39,29 @@ func newRotted(t testing.TB) rotted {
 	}
 	must(t, s.SaveDraft("m", "paper", []byte("draft")))
 	must(t, s.SaveSetting("lang", []byte("vi")))
-	last := chain(r.events["m"][149], 1, "m")
+	last := makeChain(r.events["m"][149], 1, "m")
 	must(t, s.Append("m", last[0]))
 	r.events["m"] = append(r.events["m"], last...)
 	must(t, s.Close())
-	// Without the room at its end that the file has not come to use: rot there harms nothing and shows nothing.
-	r.bytes = read(t, s.Path())
+	// Drop the unused space at the end, where corruption would have no effect.
+	r.bytes = readFile(t, s.Path())
 	head, _, err := pages.FindHead(bytesAt(r.bytes), int64(len(r.bytes)))
 	must(t, err)
 	r.bytes = r.bytes[:head.Pages*head.PageSize]
 	return r
 }
 
-// verdict opens the file as it is now and reads all of it. found says that something wrong was noticed; what is
-// read without an error must be what was written.
-func (r rotted) verdict(t testing.TB) (found bool) {
+// detectsDamage opens the file at r.path, reads all of it, and reports whether
+// the store noticed damage. It fails the test if anything read without an error
+// differs from what was written.
+func (r sampleDatabase) detectsDamage(t testing.TB) (found bool) {
 	t.Helper()
 	s, err := Open(r.path)
 	if err != nil {
-		if !errors.Is(err, fault.ErrDamaged) && !errors.Is(err, fault.ErrNotDatabase) && !errors.Is(err, fault.ErrNewerSchema) {
-			t.Fatalf("an unforeseen error: %v", err)
+		expected := errors.Is(err, fault.ErrDamaged) || errors.Is(err, fault.ErrNotDatabase) ||
+			errors.Is(err, fault.ErrNewerSchema)
+		if !expected {
+			t.Fatalf("unexpected error: %v", err)
 		}
 		return true
 	}
@@ -75,21 +79,22 @@ func (r rotted) verdict(t testing.TB) (found bool) {
 			continue
 		}
 		must(t, err)
-		if !same(got, events) {
-			t.Fatalf("meeting %q has changed in silence: %d events", id, len(got))
+		if !sameEvents(got, events) {
+			t.Fatalf("meeting %q changed silently: %d events", id, len(got))
 		}
 	}
 	draft, draftErr := s.Draft("m", "paper")
 	setting, settingErr := s.Setting("lang")
-	if !found && (draftErr != nil || settingErr != nil || string(draft) != "draft" || string(setting) != "vi") {
-		t.Fatalf("drafts have changed in silence: %q %v, %q %v", draft, draftErr, setting, settingErr)
+	intact := draftErr == nil && settingErr == nil && string(draft) == "draft" && string(setting) == "vi"
+	if !found && !intact {
+		t.Fatalf("the draft or setting changed silently: %q %v, %q %v", draft, draftErr, setting, settingErr)
 	}
 	return found
 }
 
-func TestRotIsFoundAndNeverPanics(t *testing.T) {
+func TestOpen_DetectsBitRotWithoutPanic(t *testing.T) {
 	t.Parallel()
-	r := newRotted(t)
+	r := newSampleDatabase(t)
 	const seed = 20201218
 	random := rand.New(rand.NewPCG(seed, 3))
 	page := os.Getpagesize()
@@ -109,23 +114,17 @@ func TestRotIsFoundAndNeverPanics(t *testing.T) {
 			}
 		},
 	}
-	for _, name := range slices.Sorted(func(yield func(string) bool) {
-		for name := range rot {
-			if !yield(name) {
-				return
-			}
-		}
-	}) {
+	for _, name := range slices.Sorted(maps.Keys(rot)) {
 		noticed, harmless, slowest := 0, 0, time.Duration(0)
-		for range times(20, 3000) {
+		for range iterations(20, 3000) {
 			b := slices.Clone(r.bytes)
 			rot[name](b)
-			write(t, r.path, b)
+			writeFile(t, r.path, b)
 			begin := time.Now()
-			if r.verdict(t) {
+			if r.detectsDamage(t) {
 				noticed++
 			} else {
-				harmless++ // it fell on unused room: everything reads as it was written
+				harmless++ // only unused space was hit
 			}
 			slowest = max(slowest, time.Since(begin))
 		}
@@ -137,19 +136,19 @@ func TestRotIsFoundAndNeverPanics(t *testing.T) {
 	}
 }
 
-func TestALostHeadPageLosesNoEvent(t *testing.T) {
+func TestOpen_RecoversFromLostMetaPage(t *testing.T) {
 	t.Parallel()
-	r := newRotted(t)
+	r := newSampleDatabase(t)
 	page := os.Getpagesize()
-	head := func(at int) uint64 {
+	txID := func(at int) uint64 {
 		h, _, valid := pages.ReadHead(bytesAt(r.bytes), int64(at*page))
 		if !valid {
-			t.Fatal("no head")
+			t.Fatal("invalid meta page")
 		}
 		return h.Tx
 	}
 	newest := 0
-	if head(1) > head(0) {
+	if txID(1) > txID(0) {
 		newest = 1
 	}
 	for _, lost := range []int{newest, 1 - newest} {
@@ -163,61 +162,61 @@ func TestALostHeadPageLosesNoEvent(t *testing.T) {
 		} {
 			b := slices.Clone(r.bytes)
 			spoil(b[lost*page : (lost+1)*page])
-			write(t, r.path, b)
+			writeFile(t, r.path, b)
 			s, err := Open(r.path)
 			must(t, err)
-			holds(t, s, "m", r.events["m"])
-			told := slices.ContainsFunc(s.Warnings(), func(w error) bool { return errors.Is(w, fault.ErrMetaLost) })
+			checkRecord(t, s, "m", r.events["m"])
+			warned := slices.ContainsFunc(s.Warnings(), func(w error) bool { return errors.Is(w, fault.ErrMetaLost) })
 			restored := slices.ContainsFunc(s.Warnings(), func(w error) bool {
 				return errors.Is(w, fault.ErrEventRestored)
 			})
-			if !told || restored != (lost == newest) {
-				t.Errorf("head %d, way %d: warnings %v", lost, i, s.Warnings())
+			if !warned || restored != (lost == newest) {
+				t.Errorf("meta page %d, corruption %d: warnings %v", lost, i, s.Warnings())
 			}
 			must(t, s.Close())
 			s, err = Open(r.path)
 			must(t, err)
 			if len(s.Warnings()) > 0 {
-				t.Errorf("it has not healed: %v", s.Warnings())
+				t.Errorf("warnings remain after the repair: %v", s.Warnings())
 			}
 			must(t, s.Close())
 		}
 	}
 }
 
-func TestADamagedDraftDoesNotStopTheMeeting(t *testing.T) {
-	r := newRotted(t)
+func TestDraft_DamageLeavesRecordUsable(t *testing.T) {
+	r := newSampleDatabase(t)
 	name, key := []byte(draftPrefix+"m"), []byte("paper")
-	kept := append(slices.Clone(key), pack(name, key, []byte("draft"))...)
+	kept := append(slices.Clone(key), addChecksum(name, key, []byte("draft"))...)
 	if !bytes.Contains(r.bytes, kept) {
 		t.Fatal("no draft in the file")
 	}
-	write(t, r.path, bytes.ReplaceAll(r.bytes, kept, append(kept[:len(kept)-1:len(kept)-1], 'T')))
+	writeFile(t, r.path, bytes.ReplaceAll(r.bytes, kept, append(kept[:len(kept)-1:len(kept)-1], 'T')))
 	s := openAt(t, r.path)
 	_, err := s.Draft("m", "paper")
-	fails(t, err, fault.ErrDraftLost)
+	checkError(t, err, fault.ErrDraftLost)
 	if len(s.Warnings()) == 0 {
 		t.Error("no warning")
 	}
-	holds(t, s, "m", r.events["m"])
+	checkRecord(t, s, "m", r.events["m"])
 	must(t, s.SaveDraft("m", "paper", []byte("anew")))
 	if v, err := s.Draft("m", "paper"); err != nil || string(v) != "anew" {
 		t.Errorf("%q, %v", v, err)
 	}
 }
 
-func TestSalvageReadsWhatCanBeRead(t *testing.T) {
+func TestSalvage_RecoversReadableEvents(t *testing.T) {
 	t.Parallel()
-	r := newRotted(t)
+	r := newSampleDatabase(t)
 	page := os.Getpagesize()
 	random := rand.New(rand.NewPCG(20201218, 4))
-	// Both head pages gone: bbolt has no way in, and nothing is lost.
+	// Without both meta pages bbolt cannot open the file, but no event is lost.
 	b := slices.Clone(r.bytes)
 	clear(b[:2*page])
-	write(t, r.path, b)
+	writeFile(t, r.path, b)
 	_, err := Open(r.path)
 	if err == nil {
-		t.Fatal("it opened")
+		t.Fatal("Open succeeded without meta pages")
 	}
 	found, err := Salvage(r.path)
 	must(t, err)
@@ -225,48 +224,50 @@ func TestSalvageReadsWhatCanBeRead(t *testing.T) {
 		t.Fatalf("%d meetings", len(found))
 	}
 	for i, id := range []string{"m", "small", "other"} {
-		if found[i].ID != id || found[i].Gaps != nil || !same(found[i].Events, r.events[id]) {
+		if found[i].ID != id || found[i].Gaps != nil || !sameEvents(found[i].Events, r.events[id]) {
 			t.Errorf("%q: %d events of %d, gaps %v", found[i].ID, len(found[i].Events), len(r.events[id]),
 				found[i].Gaps)
 		}
 	}
-	if !slices.Equal(b, read(t, r.path)) {
+	if !slices.Equal(b, readFile(t, r.path)) {
 		t.Error("salvaging changed the file")
 	}
-	// Whatever else is wrong, what comes back was written there, and what does not come back is said to be missing.
-	for range times(20, 1000) {
+	// After random damage, every salvaged event is genuine, and a record with
+	// missing events reports gaps.
+	for range iterations(20, 1000) {
 		b := slices.Clone(r.bytes)
 		for range 1 + random.IntN(30) {
 			b[random.IntN(len(b))] = byte(random.Uint32())
 		}
-		write(t, r.path, b)
+		writeFile(t, r.path, b)
 		found, err := Salvage(r.path)
 		must(t, err)
 		for _, f := range found {
 			if events, ok := r.events[f.ID]; ok {
-				told := f.Gaps == nil && len(f.Events) == len(events) || f.Gaps != nil
+				accurate := f.Gaps != nil || len(f.Events) == len(events)
 				for _, e := range f.Events {
-					told = told && e.Seq <= uint64(len(events)) && e.Hash == events[e.Seq-1].Hash
+					accurate = accurate && e.Seq <= uint64(len(events)) && e.Hash == events[e.Seq-1].Hash
 				}
-				if !told {
+				if !accurate {
 					t.Fatalf("%q: %d events that are not those written, gaps %v", f.ID, len(f.Events), f.Gaps)
 				}
 			}
 			var b bytes.Buffer
 			must(t, f.Write(&b))
-			if again, err := archive.Read(&b); err != nil || !same(again.Events, f.Events) {
+			if again, err := archive.Read(&b); err != nil || !sameEvents(again.Events, f.Events) {
 				t.Fatalf("%q: %v", f.ID, err)
 			}
 		}
 	}
 }
 
-// What the examination lets through, bbolt can open, read and write. The rot is a list of bytes and their places;
-// the checksums of the head pages are made to match, as only malice would.
+// FuzzExamine checks that bbolt can open, read and write any file that examine
+// accepts. The input is a list of 3-byte offsets, each followed by a new byte.
+// The meta page checksums are then corrected, as in a maliciously crafted file.
 func FuzzExamine(f *testing.F) {
 	s, err := Open(filepath.Join(f.TempDir(), "seed.db"))
 	must(f, err)
-	must(f, s.Import("m", chain(meeting.Event{}, 30, "")))
+	must(f, s.Import("m", makeChain(meeting.Event{}, 30, "")))
 	must(f, s.SaveDraft("m", "paper", []byte("draft")))
 	var seed bytes.Buffer
 	must(f, s.Backup(&seed))
@@ -288,7 +289,7 @@ func FuzzExamine(f *testing.F) {
 			binary.NativeEndian.PutUint64(head[end:], sum.Sum64())
 		}
 		path := filepath.Join(t.TempDir(), "fuzz.db")
-		write(t, path, b)
+		writeFile(t, path, b)
 		if _, err := Salvage(path); err != nil {
 			t.Fatal(err)
 		}
@@ -305,7 +306,7 @@ func FuzzExamine(f *testing.F) {
 			}
 		}
 		must(t, s.SaveSetting("lang", []byte("vi")))
-		must(t, s.Import("n", chain(meeting.Event{}, 30, "n")))
+		must(t, s.Import("n", makeChain(meeting.Event{}, 30, "n")))
 		must(t, s.Reopen())
 	})
 }

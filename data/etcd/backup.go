@@ -14,8 +14,9 @@ import (
 	"thuky/data/store"
 )
 
-// Backup writes all records and settings as a database of one machine, which any thuky opens.
-func (s *Store) Backup(w io.Writer) (err error) {
+// Backup writes all records and shared settings to w as an ordinary database
+// file, which any build of the program can open.
+func (s *clusterStore) Backup(w io.Writer) (err error) {
 	folder, err := os.MkdirTemp("", "thuky-*")
 	if err != nil {
 		return fault.Writing(os.TempDir(), err)
@@ -39,12 +40,12 @@ func (s *Store) Backup(w io.Writer) (err error) {
 			return err
 		}
 	}
-	settings, err := s.get(root+"setting/", clientv3.WithPrefix(), clientv3.WithKeysOnly())
+	settings, err := s.get(keyPrefix+"setting/", clientv3.WithPrefix(), clientv3.WithKeysOnly())
 	if err != nil {
 		return err
 	}
 	for _, kv := range settings.Kvs {
-		key, first := strings.CutSuffix(strings.TrimPrefix(string(kv.Key), root+"setting/"), "/0")
+		key, first := strings.CutSuffix(strings.TrimPrefix(string(kv.Key), keyPrefix+"setting/"), "/0")
 		if key, err := url.PathUnescape(key); first && err == nil {
 			value, err := s.Setting(key)
 			if err == nil {

@@ -13,27 +13,30 @@ import (
 	"thuky/data/fixture"
 )
 
-// race saves events in a Store and, turn by turn, the same bytes under keys as long in a bare transaction: the least that a key press
-// could wait for. Taking turns, both meet the same servers and disks.
-type race struct {
-	machines    []*machine
-	bare        *clientv3.Client
-	thuky, etcd []time.Duration // what each save took
+// An appendComparison saves each event in a clusterStore, and then the same
+// bytes under keys of the same length in a plain transaction. That is the
+// baseline for the delay after a key press. Alternating gives both the same
+// server and disk conditions.
+type appendComparison struct {
+	machines              []*testMachine
+	bare                  *clientv3.Client
+	storeTimes, bareTimes []time.Duration // the duration of each save
 }
 
-// newRace begins with a record of some events, to which several machines add in turn.
-func newRace(t testing.TB, members, begun, writers int) *race {
+// newAppendComparison starts a cluster with a record of initialEvents events,
+// to which writers machines then append in turn.
+func newAppendComparison(t testing.TB, servers, initialEvents, writers int) *appendComparison {
 	t.Helper()
-	cluster := etcdtest.Start(t, members)
-	r := &race{bare: cluster.Client()}
+	cluster := etcdtest.Start(t, servers)
+	r := &appendComparison{bare: cluster.Client()}
 	for i := range writers {
-		r.machines = append(r.machines, enter(t, cluster.URL(), fmt.Sprint("m", i)))
+		r.machines = append(r.machines, openMachine(t, cluster.URL(), fmt.Sprint("m", i)))
 	}
 	x := r.machines[0]
-	events := planned(t, x.Store)
-	fixture.Must(t, x.read())
-	for len(events) < begun {
-		e, err := x.next()
+	events := importPlannedDemo(t, x.clusterStore)
+	fixture.Must(t, x.catchUp())
+	for len(events) < initialEvents {
+		e, err := x.nextNoteEvent()
 		fixture.Must(t, err)
 		fixture.Must(t, x.m.Apply(e))
 		events = append(events, e)
@@ -42,16 +45,16 @@ func newRace(t testing.TB, members, begun, writers int) *race {
 	return r
 }
 
-// turn saves one event in each.
-func (r *race) turn(t testing.TB) {
+// appendToBoth saves one event in each way and times it.
+func (r *appendComparison) appendToBoth(t testing.TB) {
 	t.Helper()
-	x := r.machines[len(r.thuky)%len(r.machines)]
-	fixture.Must(t, x.read())
-	e, err := x.next()
+	x := r.machines[len(r.storeTimes)%len(r.machines)]
+	fixture.Must(t, x.catchUp())
+	e, err := x.nextNoteEvent()
 	fixture.Must(t, err)
 	begin := time.Now()
 	fixture.Must(t, x.Append(demo.ID, e))
-	r.thuky = append(r.thuky, time.Since(begin))
+	r.storeTimes = append(r.storeTimes, time.Since(begin))
 
 	head, err := r.bare.Get(t.Context(), headKey(demo.ID))
 	fixture.Must(t, err)
@@ -63,23 +66,24 @@ func (r *race) turn(t testing.TB) {
 	begin = time.Now()
 	_, err = r.bare.Txn(t.Context()).Then(puts...).Commit()
 	fixture.Must(t, err)
-	r.etcd = append(r.etcd, time.Since(begin))
+	r.bareTimes = append(r.bareTimes, time.Since(begin))
 }
 
-// ratio is how many times as long a save takes in the Store as in the bare transaction, by their medians: a disk that pauses now and
-// then pauses for both.
-func (r *race) ratio() (ratio float64, thuky, bare time.Duration) {
-	thuky, bare = median(r.thuky), median(r.etcd)
+// medianRatio returns the median save times of the store and the plain
+// transaction, and their ratio. Medians discount occasional disk pauses, which
+// affect both.
+func (r *appendComparison) medianRatio() (ratio float64, thuky, bare time.Duration) {
+	thuky, bare = median(r.storeTimes), median(r.bareTimes)
 	return float64(thuky) / float64(bare), thuky, bare
 }
 
-func median(all []time.Duration) time.Duration {
-	all = slices.Clone(all)
-	slices.Sort(all)
-	return all[len(all)/2]
+func median(durations []time.Duration) time.Duration {
+	durations = slices.Clone(durations)
+	slices.Sort(durations)
+	return durations[len(durations)/2]
 }
 
-var races = []struct {
+var benchmarkCases = []struct {
 	name                    string
 	members, begun, writers int
 }{
@@ -89,16 +93,17 @@ var races = []struct {
 	{"10000events/2machines", 1, 10_000, 2},
 }
 
-// What a key press waits for, side by side with the least that etcd could do: it may cost 1.3 times that.
+// BenchmarkAppend compares the delay after a key press with a plain etcd
+// transaction. The ratio should be at most 1.3.
 func BenchmarkAppend(b *testing.B) {
-	for _, c := range races {
+	for _, c := range benchmarkCases {
 		b.Run(c.name, func(b *testing.B) {
-			r := newRace(b, c.members, c.begun, c.writers)
+			r := newAppendComparison(b, c.members, c.begun, c.writers)
 			for b.Loop() {
-				r.turn(b)
+				r.appendToBoth(b)
 			}
-			ratio, thuky, bare := r.ratio()
-			b.ReportMetric(0, "ns/op") // of both together: it says nothing
+			ratio, thuky, bare := r.medianRatio()
+			b.ReportMetric(0, "ns/op") // the sum of both is meaningless
 			b.ReportMetric(float64(thuky.Microseconds()), "thuky-µs")
 			b.ReportMetric(float64(bare.Microseconds()), "etcd-µs")
 			b.ReportMetric(ratio, "ratio")

@@ -8,107 +8,117 @@ import (
 	"time"
 )
 
-// Events bear the time of the cluster, not that of whichever machine wrote them. etcd tells no time, but its servers answer by HTTP too,
-// with the second in which they do: some answers at different moments tell more than the second.
+// Events carry the cluster's time, not that of the machine that wrote them.
+// etcd has no call for the time, but its HTTP responses have a Date header,
+// accurate to one second. Several samples at different moments narrow that
+// down.
 const (
-	answers = 4
-	apart   = 230 * time.Millisecond
+	clockSamples   = 4
+	sampleInterval = 230 * time.Millisecond
 )
 
-// clock is how far this machine's is behind, as long as nobody sets it.
-type clock struct {
-	mu    sync.Mutex
-	known chan struct{} // closed when it has been measured
-	by    time.Duration
-	at    time.Time // when
+// A clusterClock caches how far this machine's clock is behind the cluster's.
+// The offset is valid until someone sets the clock.
+type clusterClock struct {
+	mu         sync.Mutex
+	measured   chan struct{} // closed when the measurement is complete
+	offset     time.Duration
+	measuredAt time.Time
 }
 
-// set measures it, beside whatever else is done.
-func (c *clock) set(measure func() (time.Duration, bool)) {
-	known := make(chan struct{})
-	c.known, c.at = known, time.Now()
+// startMeasuring measures the offset in the background.
+func (c *clusterClock) startMeasuring(measure func() (time.Duration, bool)) {
+	measured := make(chan struct{})
+	c.measured, c.measuredAt = measured, time.Now()
 	go func() {
-		by, told := measure()
+		offset, ok := measure()
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if told {
-			c.by = by
+		if ok {
+			c.offset = offset
 		}
-		close(known)
+		close(measured)
 	}()
 }
 
-// behind is what was measured. Where the clock has been set since, it shows other hours than have gone by, and is measured again.
-func (c *clock) behind(measure func() (time.Duration, bool)) time.Duration {
+// currentOffset waits for the measurement and returns the offset. It measures
+// again if the wall clock has been set, which shows as a difference from the
+// monotonic clock.
+func (c *clusterClock) currentOffset(measure func() (time.Duration, bool)) time.Duration {
 	c.mu.Lock()
 	now := time.Now()
-	if shown := now.Round(0).Sub(c.at.Round(0)); (shown - now.Sub(c.at)).Abs() > time.Second {
-		c.set(measure)
+	wallElapsed := now.Round(0).Sub(c.measuredAt.Round(0))
+	if (wallElapsed - now.Sub(c.measuredAt)).Abs() > time.Second {
+		c.startMeasuring(measure)
 	}
-	known := c.known
+	measured := c.measured
 	c.mu.Unlock()
-	<-known
+	<-measured
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.by
+	return c.offset
 }
 
-// span is within which something lies.
-type span struct{ least, most time.Duration }
+// An offsetRange holds the bounds of a clock offset. It is empty if lower is
+// greater than upper.
+type offsetRange struct{ lower, upper time.Duration }
 
-// measure finds out how far this machine's clock is behind the servers': the one in the middle decides. It is 0 where no difference can
-// be made out, or no server tells.
-func (s *Store) measure() (behind time.Duration, told bool) {
-	spans := make(chan span)
+// measureClockOffset returns how far this machine's clock is behind the median
+// of the servers' clocks. The offset is 0 if no difference is measurable. ok is
+// false if no server reports its time.
+func (s *clusterStore) measureClockOffset() (behind time.Duration, ok bool) {
+	ranges := make(chan offsetRange)
 	client := &http.Client{
-		Timeout: firstAttempt, Transport: &http.Transport{TLSClientConfig: s.secure, DisableKeepAlives: true},
+		Timeout: attemptTimeout, Transport: &http.Transport{TLSClientConfig: s.tlsConfig, DisableKeepAlives: true},
 	}
 	for _, server := range s.servers {
-		go func() { spans <- ask(s.ctx, client, server) }()
+		go func() { ranges <- sampleServerClock(s.ctx, client, server) }()
 	}
-	all := []time.Duration{}
+	offsets := []time.Duration{}
 	for range s.servers {
-		switch behind := <-spans; {
-		case behind.least > behind.most: // it does not tell
-		case behind.least <= 0 && behind.most >= 0:
-			all = append(all, 0)
+		switch behind := <-ranges; {
+		case behind.lower > behind.upper: // the server did not report its time
+		case behind.lower <= 0 && behind.upper >= 0:
+			offsets = append(offsets, 0)
 		default:
-			all = append(all, (behind.least+behind.most)/2)
+			offsets = append(offsets, (behind.lower+behind.upper)/2)
 		}
 	}
-	if len(all) == 0 {
+	if len(offsets) == 0 {
 		return 0, false
 	}
-	slices.Sort(all)
-	return all[len(all)/2], true
+	slices.Sort(offsets)
+	return offsets[len(offsets)/2], true
 }
 
-// ask asks one server. A span that is empty says that it does not tell.
-func ask(ctx context.Context, client *http.Client, server string) span {
-	const ever = 1 << 62
-	behind, told := span{-ever, ever}, 0
-	for range answers {
-		question, err := http.NewRequestWithContext(ctx, http.MethodGet, server+"/version", nil)
+// sampleServerClock returns the bounds on how far this machine's clock is
+// behind one server's. The range is empty if the server does not report its
+// time.
+func sampleServerClock(ctx context.Context, client *http.Client, server string) offsetRange {
+	const unbounded = 1 << 62
+	bounds, samples := offsetRange{-unbounded, unbounded}, 0
+	for range clockSamples {
+		request, err := http.NewRequestWithContext(ctx, http.MethodGet, server+"/version", nil)
 		if err != nil {
 			break
 		}
-		asked := time.Now()
-		answer, err := client.Do(question)
+		sent := time.Now()
+		response, err := client.Do(request)
 		if err != nil {
 			break
 		}
-		_ = answer.Body.Close()
-		second, err := http.ParseTime(answer.Header.Get("Date"))
+		_ = response.Body.Close()
+		serverTime, err := http.ParseTime(response.Header.Get("Date"))
 		if err != nil {
 			break
 		}
-		behind.least = max(behind.least, time.Until(second))
-		behind.most = min(behind.most, second.Add(time.Second).Sub(asked))
-		told++
-		time.Sleep(apart)
+		bounds.lower = max(bounds.lower, time.Until(serverTime))
+		bounds.upper = min(bounds.upper, serverTime.Add(time.Second).Sub(sent))
+		samples++
+		time.Sleep(sampleInterval)
 	}
-	if told == 0 {
-		return span{1, 0}
+	if samples == 0 {
+		return offsetRange{1, 0}
 	}
-	return behind
+	return bounds
 }

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// TestTheClockInTheMiddleDecides: of three servers one has a clock of its own.
-func TestTheClockInTheMiddleDecides(t *testing.T) {
+// One server with a wrong clock must not affect the result.
+func TestMeasureClockOffset_UsesMedianServer(t *testing.T) {
 	t.Parallel()
 	ahead := func(by time.Duration) string {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -22,13 +22,17 @@ func TestTheClockInTheMiddleDecides(t *testing.T) {
 		-90 * time.Second: {ahead(-90 * time.Second)},
 		0:                 {ahead(0), ahead(0), ahead(time.Hour)},
 	} {
-		s := &Store{ctx: t.Context(), servers: servers}
-		if got, _ := s.measure(); (got - want).Abs() > 600*time.Millisecond {
-			t.Errorf("this machine is %v behind, measured are %v", want, got)
+		s := &clusterStore{ctx: t.Context(), servers: servers}
+		if got, _ := s.measureClockOffset(); (got - want).Abs() > 600*time.Millisecond {
+			t.Errorf("measured an offset of %v, want %v", got, want)
 		}
 	}
-	s := &Store{ctx: t.Context(), servers: []string{"http://127.0.0.1:1"}}
-	if got, told := s.measure(); told {
-		t.Errorf("nobody answers, and this machine is %v behind", got)
+	silent := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		panic(http.ErrAbortHandler) // close the connection without a response
+	}))
+	t.Cleanup(silent.Close)
+	s := &clusterStore{ctx: t.Context(), servers: []string{silent.URL}}
+	if got, ok := s.measureClockOffset(); ok {
+		t.Errorf("measured an offset of %v although no server answers", got)
 	}
 }

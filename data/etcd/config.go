@@ -22,20 +22,20 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Scheme begins the address of a cluster.
+// Scheme is the prefix of a cluster address.
 const Scheme = "etcd://"
 
-// Is reports whether a database is named that lies on a cluster.
-func Is(path string) bool { return strings.HasPrefix(path, Scheme) }
+// serverListPattern matches a list of servers that ends in a port. It needs two
+// characters before the colon, to exclude Windows drive letters.
+var serverListPattern = lazy.Regexp(`^[\w.,:\[\]-]{2,}:\d+/?$`)
 
-// endsInAPort matches servers as an address lists them. One letter before the colon is a drive of Windows.
-var endsInAPort = lazy.Regexp(`^[\w.,:\[\]-]{2,}:\d+/?$`)
-
-// meant asks about servers that are named without the Scheme, or as etcdctl takes them: the meeting would be recorded in a new file
-// of that name, which no other machine sees.
-func meant(path string) error {
+// checkMissingScheme returns an error if path is not an existing file and looks
+// like a list of servers, either bare or as etcdctl takes it. The meeting would
+// otherwise be recorded in a new file of that name, which no other machine
+// sees.
+func checkMissingScheme(path string) error {
 	servers := strings.NewReplacer("http://", "", "https://", "").Replace(path)
-	if !endsInAPort().MatchString(servers) {
+	if !serverListPattern().MatchString(servers) {
 		return nil
 	}
 	if _, err := os.Stat(path); err == nil {
@@ -47,12 +47,13 @@ func meant(path string) error {
 	}, path, Scheme+servers)
 }
 
-// parse reads the servers of an address. A name or a password in it would stand in the list of processes.
-func parse(address string) ([]string, error) {
-	wrong := func(say lang.Text) error { return lang.Errorf(fault.ErrAddress, say) }
+// parseAddress returns the servers of a cluster address as host:port. It
+// rejects a user name or password, which would be visible in the process list.
+func parseAddress(address string) ([]string, error) {
+	addressError := func(message lang.Text) error { return lang.Errorf(fault.ErrAddress, message) }
 	hosts, _ := strings.CutPrefix(address, Scheme)
 	if strings.Contains(hosts, "@") {
-		return nil, wrong(lang.Text{
+		return nil, addressError(lang.Text{
 			"Địa chỉ cụm máy chủ sau --db không được có tên và mật khẩu, vì ai xem được danh sách chương trình đều thấy: ghi vào etcd.toml hoặc ETCDCTL_USER.",
 			"The address after --db must have no name and password, since whoever lists the programs sees them: write them into etcd.toml or ETCDCTL_USER.",
 		})
@@ -60,7 +61,7 @@ func parse(address string) ([]string, error) {
 	servers := strings.Split(strings.TrimSuffix(hosts, "/"), ",")
 	for i, server := range servers {
 		if u, err := url.Parse("//" + server); err != nil || u.Hostname() == "" || u.Path != "" || u.RawQuery != "" {
-			return nil, wrong(lang.Text{
+			return nil, addressError(lang.Text{
 				"Địa chỉ cụm máy chủ sau --db không đúng: viết như etcd://may1:2379,may2:2379,may3:2379.",
 				"The address after --db is not one of a cluster: write it as etcd://host1:2379,host2:2379,host3:2379.",
 			})
@@ -71,86 +72,91 @@ func parse(address string) ([]string, error) {
 	return servers, nil
 }
 
-// Config is how this machine proves itself to a cluster: what etcdctl takes as its variables ETCDCTL_CACERT and so on, or the same
-// names in etcd.toml beside the user's own database.
-type Config struct {
-	User     string `toml:"user"` // or user:password, as etcdctl has it
+// An authConfig says how this machine authenticates to a cluster. It comes from
+// etcd.toml, or from etcdctl's environment variables such as ETCDCTL_CACERT.
+type authConfig struct {
+	User     string `toml:"user"` // or user:password, as in etcdctl
 	Password string `toml:"password"`
 	CACert   string `toml:"cacert"`
 	Cert     string `toml:"cert"`
 	Key      string `toml:"key"`
-	TLS      bool   `toml:"tls"` // with the authorities that the system knows
+	TLS      bool   `toml:"tls"` // use TLS with the system's certificate authorities
 }
 
-// ConfigPath is the file of the Config.
+// ConfigPath returns the path of etcd.toml, the file with this machine's
+// credentials for the cluster. It is next to the default database.
 func ConfigPath() (string, error) {
 	database, err := place.DefaultPath()
 	return filepath.Join(filepath.Dir(database), "etcd.toml"), err
 }
 
-func readConfig() (*Config, error) {
+// readAuthConfig reads etcd.toml, if it exists, and applies the environment.
+func readAuthConfig() (*authConfig, error) {
 	path, err := ConfigPath()
 	if err != nil {
 		return nil, err
 	}
-	c := &Config{}
+	c := &authConfig{}
 	f, err := regular.Open(path)
 	if err == nil {
-		const longest = 1 << 16 // bytes
-		err = errors.Join(toml.NewDecoder(io.LimitReader(f, longest)).DisallowUnknownFields().Decode(c), f.Close())
+		const maxBytes = 1 << 16
+		err = errors.Join(toml.NewDecoder(io.LimitReader(f, maxBytes)).DisallowUnknownFields().Decode(c), f.Close())
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		unread := lang.Errorf(fault.ErrAddress, lang.Text{
+		configErr := lang.Errorf(fault.ErrAddress, lang.Text{
 			"Không đọc được %s, dòng %d: tệp có các dòng user, password, cacert, cert, key, tls, như user = \"thuky\".",
 			"%s cannot be read, line %d: it has lines for user, password, cacert, cert, key and tls, such as user = \"thuky\".",
-		}, fault.OneLine(path), lineOf(err))
-		unread.Cause = err
-		return nil, unread
+		}, fault.OneLine(path), tomlErrorLine(err))
+		configErr.Cause = err
+		return nil, configErr
 	}
-	c.take(os.Getenv)
+	c.applyEnv(os.Getenv)
 	return c, nil
 }
 
-// lineOf is the line of a file that an error is about.
-func lineOf(err error) int {
+// tomlErrorLine returns the line that a TOML error refers to, or 1 if that is
+// unknown.
+func tomlErrorLine(err error) int {
 	line := 1
-	if wrong := new(toml.DecodeError); errors.As(err, &wrong) {
-		line, _ = wrong.Position()
+	if decodeErr := new(toml.DecodeError); errors.As(err, &decodeErr) {
+		line, _ = decodeErr.Position()
 	} else if unknown := new(toml.StrictMissingError); errors.As(err, &unknown) && len(unknown.Errors) > 0 {
 		line, _ = unknown.Errors[0].Position()
 	}
 	return line
 }
 
-// take has etcdctl's own variables go before the file.
-func (c *Config) take(env func(string) string) {
-	for _, user := range []string{c.User, env("ETCDCTL_USER")} {
-		if name, password, both := strings.Cut(user, ":"); both {
+// applyEnv overrides the settings from the file with etcdctl's environment
+// variables.
+func (c *authConfig) applyEnv(getenv func(string) string) {
+	for _, user := range []string{c.User, getenv("ETCDCTL_USER")} {
+		if name, password, hasPassword := strings.Cut(user, ":"); hasPassword {
 			c.User, c.Password = name, password
 		} else {
 			c.User = cmp.Or(user, c.User)
 		}
 	}
-	for field, name := range map[*string]string{&c.Password: "PASSWORD", &c.CACert: "CACERT", &c.Cert: "CERT", &c.Key: "KEY"} {
-		*field = cmp.Or(env("ETCDCTL_"+name), *field)
+	fields := map[*string]string{&c.Password: "PASSWORD", &c.CACert: "CACERT", &c.Cert: "CERT", &c.Key: "KEY"}
+	for field, name := range fields {
+		*field = cmp.Or(getenv("ETCDCTL_"+name), *field)
 	}
-	c.TLS = c.TLS || c.CACert != "" || c.Cert != "" || env("ETCDCTL_INSECURE_TRANSPORT") == "false"
+	c.TLS = c.TLS || c.CACert != "" || c.Cert != "" || getenv("ETCDCTL_INSECURE_TRANSPORT") == "false"
 }
 
-// tls is nil where the line is not secured.
-func (c *Config) tls() (*tls.Config, error) {
+// tlsConfig returns the TLS configuration, or nil if TLS is off.
+func (c *authConfig) tlsConfig() (*tls.Config, error) {
 	if !c.TLS {
 		return nil, nil
 	}
 	files := transport.TLSInfo{TrustedCAFile: c.CACert, CertFile: c.Cert, KeyFile: c.Key}
-	secure, err := files.ClientConfig()
+	config, err := files.ClientConfig()
 	if err != nil {
-		unread := lang.Errorf(fault.ErrAddress, lang.Text{
+		certErr := lang.Errorf(fault.ErrAddress, lang.Text{
 			"Không dùng được chứng thư để nối tới cụm máy chủ: kiểm tra cacert, cert và key trong etcd.toml hoặc ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY.",
 			"The certificates for the cluster cannot be used: check cacert, cert and key in etcd.toml, or ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.",
 		})
-		unread.Cause = err
-		return nil, unread
+		certErr.Cause = err
+		return nil, certErr
 	}
-	return secure, nil
+	return config, nil
 }

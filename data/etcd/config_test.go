@@ -12,7 +12,7 @@ import (
 	"thuky/data/fixture"
 )
 
-func TestAnAddressHasServersAndNothingElse(t *testing.T) {
+func TestParseAddress_AcceptsOnlyServers(t *testing.T) {
 	for address, want := range map[string][]string{
 		"etcd://10.0.0.1:2379,10.0.0.2:2379": {"10.0.0.1:2379", "10.0.0.2:2379"},
 		"etcd://may-chu/":                    {"may-chu:2379"},
@@ -22,7 +22,7 @@ func TestAnAddressHasServersAndNothingElse(t *testing.T) {
 		"etcd://a/b":                         nil,
 		"etcd://thuky:mat-khau@a":            nil,
 	} {
-		got, err := parse(address)
+		got, err := parseAddress(address)
 		if !slices.Equal(got, want) {
 			t.Errorf("%s is %q, want %q", address, got, want)
 		}
@@ -30,13 +30,13 @@ func TestAnAddressHasServersAndNothingElse(t *testing.T) {
 			fixture.Fails(t, err, fault.ErrAddress)
 		}
 		if err != nil && strings.Contains(err.Error(), "mat-khau") {
-			t.Errorf("the password is repeated: %v", err)
+			t.Errorf("the error reveals the password: %v", err)
 		}
 	}
 }
 
-// TestTheVariablesGoBeforeTheFile: the file is the example of the manual.
-func TestTheVariablesGoBeforeTheFile(t *testing.T) {
+// The file is the example from the manual.
+func TestReadAuthConfig_PrefersEnvironment(t *testing.T) {
 	t.Setenv("XDG_DATA_HOME", t.TempDir())
 	t.Setenv("LocalAppData", t.TempDir())
 	page := fixture.Read(t, "../../tui/docs/etcd.md")
@@ -45,19 +45,19 @@ func TestTheVariablesGoBeforeTheFile(t *testing.T) {
 	fixture.Must(t, err)
 	fixture.Must(t, os.MkdirAll(filepath.Dir(path), 0o700))
 	fixture.Write(t, path, manual[1])
-	c, err := readConfig()
+	c, err := readAuthConfig()
 	fixture.Must(t, err)
-	if want := (Config{User: "thuky", Password: "…", CACert: "/etc/thuky/ca.pem", TLS: true}); *c != want {
+	if want := (authConfig{User: "thuky", Password: "…", CACert: "/etc/thuky/ca.pem", TLS: true}); *c != want {
 		t.Errorf("the file says %+v", *c)
 	}
 	t.Setenv("ETCDCTL_USER", "other:secret")
 	t.Setenv("ETCDCTL_CACERT", "ca.pem")
-	c, err = readConfig()
+	c, err = readAuthConfig()
 	fixture.Must(t, err)
 	if c.User != "other" || c.Password != "secret" || c.CACert != "ca.pem" {
 		t.Errorf("with the variables it is %+v", *c)
 	}
 	fixture.Write(t, path, []byte("usr = \"thuky\"\n"))
-	_, err = readConfig()
+	_, err = readAuthConfig()
 	fixture.Fails(t, err, fault.ErrAddress)
 }

@@ -17,8 +17,9 @@ import (
 	"thuky/meeting"
 )
 
-// records is what both stores promise.
-type records interface {
+// A contractStore has the methods that the file store and the cluster store
+// share.
+type contractStore interface {
 	store.Source
 	EventsAfter(id string, after uint64) ([]meeting.Event, error)
 	Head(id string) (meeting.Event, error)
@@ -32,8 +33,8 @@ type records interface {
 	Close() error
 }
 
-// TestBothStoresKeepTheContract: what the program relies on holds in a file as on a cluster.
-func TestBothStoresKeepTheContract(t *testing.T) {
+// The file store and the cluster store must both pass every case in contract.
+func TestStores_MeetSameContract(t *testing.T) {
 	t.Parallel()
 	for name, address := range map[string]func(testing.TB) string{
 		"bbolt": func(t testing.TB) string { return filepath.Join(t.TempDir(), "thuky.db") },
@@ -41,11 +42,11 @@ func TestBothStoresKeepTheContract(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			at := address(t)
-			open := func() records { s, err := open(at); fixture.Must(t, err); return s }
+			open := func() contractStore { s, err := openAnyStore(at); fixture.Must(t, err); return s }
 			for _, c := range contract {
 				t.Run(c.name, func(t *testing.T) {
 					s := open()
-					c.holds(t, s, func() records { fixture.Must(t, s.Close()); s = open(); return s })
+					c.check(t, s, func() contractStore { fixture.Must(t, s.Close()); s = open(); return s })
 					ids, err := s.IDs()
 					fixture.Must(t, err)
 					for _, id := range ids {
@@ -60,9 +61,9 @@ func TestBothStoresKeepTheContract(t *testing.T) {
 
 var contract = []struct {
 	name  string
-	holds func(t *testing.T, s records, again func() records)
+	check func(t *testing.T, s contractStore, reopen func() contractStore)
 }{
-	{"a record comes back as it was saved", func(t *testing.T, s records, again func() records) {
+	{"reads back saved events", func(t *testing.T, s contractStore, reopen func() contractStore) {
 		first, second := fixture.Chain(meeting.Event{}, 30, "a"), fixture.Chain(meeting.Event{}, 5, "b")
 		for i, e := range first {
 			fixture.Must(t, s.Append("zz-2020", e))
@@ -70,9 +71,9 @@ var contract = []struct {
 				fixture.Must(t, s.Append("aa-2021", second[i]))
 			}
 		}
-		s = again()
-		holds(t, s, "zz-2020", first)
-		holds(t, s, "aa-2021", second)
+		s = reopen()
+		checkRecord(t, s, "zz-2020", first)
+		checkRecord(t, s, "aa-2021", second)
 		if ids, err := s.IDs(); err != nil || !slices.Equal(ids, []string{"zz-2020", "aa-2021"}) {
 			t.Errorf("not in order of creation: %q, %v", ids, err)
 		}
@@ -83,7 +84,7 @@ var contract = []struct {
 			t.Errorf("%d events after 27, %v", len(late), err)
 		}
 	}},
-	{"an event is saved once, where it belongs", func(t *testing.T, s records, _ func() records) {
+	{"append is idempotent and checks the chain", func(t *testing.T, s contractStore, _ func() contractStore) {
 		events, other := fixture.Chain(meeting.Event{}, 5, ""), fixture.Chain(meeting.Event{}, 5, "other")
 		for _, e := range []meeting.Event{events[0], events[1], events[2], events[2], events[0]} {
 			fixture.Must(t, s.Append("m", e))
@@ -94,12 +95,12 @@ var contract = []struct {
 		fixture.Fails(t, s.Append("n", events[1]), fault.ErrConflict)
 		fixture.Fails(t, s.Append("m", meeting.Event{}), meeting.ErrEventForm)
 		fixture.Fails(t, s.Append("../x", events[0]), fault.ErrBadID)
-		holds(t, s, "m", events[:3])
+		checkRecord(t, s, "m", events[:3])
 		if ids, err := s.IDs(); err != nil || len(ids) != 1 {
 			t.Errorf("a refusal left a meeting: %q, %v", ids, err)
 		}
 	}},
-	{"of those who race one is next", func(t *testing.T, s records, _ func() records) {
+	{"only one concurrent writer wins", func(t *testing.T, s contractStore, _ func() contractStore) {
 		const racers, events = 4, 40
 		var running sync.WaitGroup
 		var saved [racers]int
@@ -124,10 +125,10 @@ var contract = []struct {
 		all, err := s.Events("m")
 		fixture.Must(t, err)
 		if sum := saved[0] + saved[1] + saved[2] + saved[3]; sum != len(all) || sum < events {
-			t.Errorf("%v were told that they had saved, %d events are there", saved, len(all))
+			t.Errorf("the writers saved %v events, but the record has %d", saved, len(all))
 		}
 	}},
-	{"an import is all or nothing", func(t *testing.T, s records, _ func() records) {
+	{"import is atomic", func(t *testing.T, s contractStore, _ func() contractStore) {
 		events, other := fixture.Chain(meeting.Event{}, 600, ""), fixture.Chain(meeting.Event{}, 600, "other")
 		fixture.Must(t, s.Import("m", events[:400]))
 		fixture.Must(t, s.Import("m", events[:400]))
@@ -138,16 +139,17 @@ var contract = []struct {
 		broken[500] = other[500]
 		fixture.Fails(t, s.Import("m", broken), fault.ErrConflict)
 		fixture.Fails(t, s.Import("n", broken), fault.ErrConflict)
-		holds(t, s, "m", events[:400])
+		checkRecord(t, s, "m", events[:400])
 		fixture.Must(t, s.Import("m", events))
-		holds(t, s, "m", events)
+		checkRecord(t, s, "m", events)
 		if ids, err := s.IDs(); err != nil || len(ids) != 1 {
 			t.Errorf("a refused import left %q, %v", ids, err)
 		}
 	}},
-	{"the longest event is kept", func(t *testing.T, s records, again func() records) {
+	{"saves the largest event", func(t *testing.T, s contractStore, reopen func() contractStore) {
 		sized := func(n int) meeting.Event {
-			return meeting.Event{Seat: "secretary", Kind: "set-up/1", Body: []byte(`"` + strings.Repeat("x", n) + `"`)}.Seal(meeting.Event{})
+			payload := []byte(`"` + strings.Repeat("x", n) + `"`)
+			return meeting.Event{Seat: "secretary", Kind: "set-up/1", Body: payload}.Seal(meeting.Event{})
 		}
 		most := meeting.MaxEventSize - len(sized(0).Encode())
 		longest := sized(most)
@@ -157,17 +159,17 @@ var contract = []struct {
 		}
 		fixture.Must(t, s.Append("m", longest))
 		fixture.Fails(t, s.Append("n", sized(most+1)), meeting.ErrEventForm)
-		holds(t, again(), "m", events)
+		checkRecord(t, reopen(), "m", events)
 	}},
-	{"what was acknowledged outlives an unclean end", func(t *testing.T, s records, again func() records) {
+	{"acknowledged events survive a killed writer", func(t *testing.T, s contractStore, reopen func() contractStore) {
 		random := rand.New(rand.NewPCG(20201218, 3))
 		written := 0
 		for range fixture.Times(3, 50) {
 			fixture.Must(t, s.Close())
-			acknowledged := killed(t, "append", s.Path(), func(kill func()) {
+			acknowledged := runAndKillChild(t, "append", s.Path(), func(kill func()) {
 				time.AfterFunc(time.Duration(random.IntN(30_000))*time.Microsecond, kill)
 			})
-			s = again()
+			s = reopen()
 			events, err := s.Events("m")
 			fixture.Must(t, err)
 			if n := len(events); n < acknowledged || n > acknowledged+1 || acknowledged <= written {
@@ -177,30 +179,30 @@ var contract = []struct {
 		}
 		t.Logf("%d events", written)
 	}},
-	{"of an import that is cut short nothing is seen", func(t *testing.T, s records, again func() records) {
+	{"an interrupted import is invisible", func(t *testing.T, s contractStore, reopen func() contractStore) {
 		random := rand.New(rand.NewPCG(20201218, 4))
 		before := fixture.Chain(meeting.Event{}, 20, "")
 		for cut := 0; cut < fixture.Times(1, 25); {
 			fixture.Must(t, s.Import("m", before))
 			fixture.Must(t, s.Close())
-			acknowledged := killed(t, "import", s.Path(), func(kill func()) {
+			acknowledged := runAndKillChild(t, "import", s.Path(), func(kill func()) {
 				time.AfterFunc(time.Duration(random.IntN(150))*time.Millisecond, kill)
 			})
-			s = again()
+			s = reopen()
 			events, err := s.Events("m")
 			fixture.Must(t, err)
-			if n := len(events); n != imported && (n != len(before) || acknowledged > 0) {
+			if n := len(events); n != importSize && (n != len(before) || acknowledged > 0) {
 				t.Fatalf("%d events are there, %d were acknowledged", n, acknowledged)
 			} else if n == len(before) {
 				cut++
 			}
 			events = append(events, fixture.Chain(events[len(events)-1], 1, "other")...)
 			fixture.Must(t, s.Append("m", events[len(events)-1]))
-			holds(t, s, "m", events)
+			checkRecord(t, s, "m", events)
 			fixture.Must(t, s.Delete("m"))
 		}
 	}},
-	{"a meeting is deleted and comes back", func(t *testing.T, s records, _ func() records) {
+	{"a deleted meeting can be imported again", func(t *testing.T, s contractStore, _ func() contractStore) {
 		events := fixture.Chain(meeting.Event{}, 50, "")
 		fixture.Must(t, s.Import("a", events))
 		fixture.Must(t, s.Import("b", events[:3]))
@@ -213,23 +215,26 @@ var contract = []struct {
 			t.Errorf("its draft is still there: %q, %v", draft, err)
 		}
 		fixture.Must(t, s.Import("a", events[:10]))
-		holds(t, s, "a", events[:10])
+		checkRecord(t, s, "a", events[:10])
 		if ids, err := s.IDs(); err != nil || !slices.Equal(ids, []string{"b", "a"}) {
 			t.Errorf("meetings %q, %v", ids, err)
 		}
 	}},
-	{"drafts and settings lie beside the record", func(t *testing.T, s records, again func() records) {
+	{"saves drafts and settings", func(t *testing.T, s contractStore, reopen func() contractStore) {
 		events := fixture.Chain(meeting.Event{}, 2, "")
 		fixture.Must(t, s.Append("m", events[0]))
 		long := []byte(strings.Repeat("đ", 1<<20))
-		for key, value := range map[string][]byte{"paper 3/x": []byte("1 x·"), "place": []byte("4"), "empty": {}, "long": long} {
+		drafts := map[string][]byte{"paper 3/x": []byte("1 x·"), "place": []byte("4"), "empty": {}, "long": long}
+		for key, value := range drafts {
 			fixture.Must(t, s.SaveDraft("m", key, value))
 		}
 		fixture.Must(t, s.SaveSetting("rules", []byte("[]")))
-		s = again()
+		s = reopen()
 		fixture.Must(t, s.SaveDraft("m", "long", long[:4]))
-		for key, want := range map[string][]byte{"paper 3/x": []byte("1 x·"), "place": []byte("4"), "empty": {}, "long": long[:4], "none": nil} {
-			if got, err := s.Draft("m", key); err != nil || string(got) != string(want) || (got == nil) != (want == nil) {
+		drafts["long"], drafts["none"] = long[:4], nil
+		for key, want := range drafts {
+			got, err := s.Draft("m", key)
+			if err != nil || string(got) != string(want) || (got == nil) != (want == nil) {
 				t.Errorf("%s: %.20q, %v", key, got, err)
 			}
 		}
@@ -247,7 +252,7 @@ var contract = []struct {
 	}},
 }
 
-func holds(t testing.TB, s records, id string, want []meeting.Event) {
+func checkRecord(t testing.TB, s contractStore, id string, want []meeting.Event) {
 	t.Helper()
 	got, err := s.Events(id)
 	fixture.Must(t, err)

@@ -19,141 +19,157 @@ import (
 	"thuky/meeting"
 )
 
-// SaveDraft keeps a value beside a meeting's record, as store.Store does. Each machine has its own. ErrDraftTaken says, once, that another
-// has gone on with it.
-func (s *Store) SaveDraft(id, key string, value []byte) error {
+// A draft or setting is stored in numbered parts under a key prefix. Part 0
+// starts with the SHA-256 of the whole value. An empty part 0 means that the value
+// was deleted. A part 0 that is shorter than a hash is the name of the machine
+// that took the draft over.
+
+// SaveDraft saves a draft for this machine, like store.Store.SaveDraft. It
+// returns fault.ErrDraftTaken, once, if another machine has taken the draft over.
+func (s *clusterStore) SaveDraft(id, key string, value []byte) error {
 	if err := archive.CheckID(id); err != nil {
 		return err
 	}
-	return s.save(s.draftKey(id, key), key, value)
+	return s.saveValue(s.ownDraftPrefix(id, key), key, value)
 }
 
-// Draft gives back what SaveDraft kept: by this machine, or by one that has gone, whichever was the last. What one that has gone
-// has left belongs to this machine from then on.
-func (s *Store) Draft(id, key string) ([]byte, error) {
-	found, err := s.get(draftKeys(id, key), clientv3.WithPrefix())
+// Draft returns the newest draft under key from this machine or from one that
+// has gone, or nil if there is none. This machine takes over a draft that it
+// gets from another.
+func (s *clusterStore) Draft(id, key string) ([]byte, error) {
+	found, err := s.get(draftPrefix(id, key), clientv3.WithPrefix())
 	if err != nil {
 		return nil, err
 	}
-	own, newest := s.draftKey(id, key), ""
+	own, newest := s.ownDraftPrefix(id, key), ""
 	revision := int64(0)
-	s.note(own, 0)
+	s.setKnownRevision(own, 0)
 	for _, kv := range found.Kvs {
-		stored, first := strings.CutSuffix(string(kv.Key), "0")
-		if !first {
+		prefix, isFirstPart := strings.CutSuffix(string(kv.Key), "0")
+		if !isFirstPart {
 			continue
 		}
-		if stored == own {
-			s.note(own, kv.ModRevision)
+		if prefix == own {
+			s.setKnownRevision(own, kv.ModRevision)
 		}
 		if len(kv.Value) < sha256.Size || kv.ModRevision < revision {
 			continue
 		}
-		free := stored == own
-		if !free {
-			free, err = s.absent(machineOf(stored))
+		available := prefix == own
+		if !available {
+			available, err = s.isAbsent(draftOwner(prefix))
 		}
 		if err != nil {
 			return nil, err
 		}
-		if free {
-			newest, revision = stored, kv.ModRevision
+		if available {
+			newest, revision = prefix, kv.ModRevision
 		}
 	}
 	if newest == "" {
 		return nil, nil
 	}
-	value, err := s.join(key,
-		slices.DeleteFunc(found.Kvs, func(kv *mvccpb.KeyValue) bool {
-			return !strings.HasPrefix(string(kv.Key), newest)
-		}))
+	newestParts := slices.DeleteFunc(found.Kvs, func(kv *mvccpb.KeyValue) bool {
+		return !strings.HasPrefix(string(kv.Key), newest)
+	})
+	value, err := s.joinParts(key, newestParts)
 	if err == nil && newest != own {
-		return s.takeDraft(id, key, newest, revision, value)
+		return s.takeOverDraft(id, key, newest, revision, value)
 	}
 	return value, err
 }
 
-// takeDraft makes a draft of a machine that has gone one of this machine. That one may only have been asleep: then it is told when it comes
-// back. Where it has written on meanwhile, the draft is its own.
-func (s *Store) takeDraft(id, key, from string, revision int64, value []byte) ([]byte, error) {
+// takeOverDraft moves the draft at the prefix from, of a machine that has gone,
+// to this machine. If that machine was only asleep, it finds a marker when it
+// returns. If it has changed the draft since revision, it keeps the draft and
+// takeOverDraft returns nil.
+func (s *clusterStore) takeOverDraft(id, key, from string, revision int64, value []byte) ([]byte, error) {
 	if err := s.SaveDraft(id, key, value); err != nil {
 		return nil, err
 	}
-	done, err := s.change([]clientv3.Cmp{clientv3.Compare(clientv3.ModRevision(from+"0"), "=", revision)},
+	response, err := s.transact([]clientv3.Cmp{clientv3.Compare(clientv3.ModRevision(from+"0"), "=", revision)},
 		[]clientv3.Op{clientv3.OpPut(from+"0", s.machine)}, []clientv3.Op{clientv3.OpGet(from + "0")})
-	if err != nil || done.Succeeded {
+	if err != nil || response.Succeeded {
 		return value, err
 	}
-	if now := done.Responses[0].GetResponseRange().Kvs; len(now) == 1 && string(now[0].Value) == s.machine { // the first answer was lost
+	current := response.Responses[0].GetResponseRange().Kvs
+	if len(current) == 1 && string(current[0].Value) == s.machine { // an earlier attempt succeeded
 		return value, nil
 	}
 	return nil, s.SaveDraft(id, key, nil)
 }
 
-// note remembers at which revision this machine knows a value.
-func (s *Store) note(stored string, revision int64) {
+// setKnownRevision records the revision at which this machine last saw the
+// value at prefix.
+func (s *clusterStore) setKnownRevision(prefix string, revision int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.noted[stored] = revision
+	s.knownRevisions[prefix] = revision
 }
 
-// revisionOf is that; where the value was never looked at, it is now.
-func (s *Store) revisionOf(stored string) (int64, error) {
+// knownRevision returns the revision at which this machine last saw the value
+// at prefix. If it has never seen the value, it reads the current revision.
+func (s *clusterStore) knownRevision(prefix string) (int64, error) {
 	s.mu.Lock()
-	revision, known := s.noted[stored]
+	revision, known := s.knownRevisions[prefix]
 	s.mu.Unlock()
 	if known {
 		return revision, nil
 	}
-	found, err := s.get(stored+"0", clientv3.WithKeysOnly())
+	found, err := s.get(prefix+"0", clientv3.WithKeysOnly())
 	if err != nil {
 		return 0, err
 	}
 	for _, kv := range found.Kvs {
 		revision = kv.ModRevision
 	}
-	s.note(stored, revision)
+	s.setKnownRevision(prefix, revision)
 	return revision, nil
 }
 
-// spend are the conditions and operations by which drafts end with the event that is made of them. What was still on its way to one of them
-// comes too late then, since it names a revision that is past.
-func (s *Store) spend(id string, drafts []string) (conditions []clientv3.Cmp, ends []clientv3.Op, err error) {
+// draftDeletionOps returns the conditions and operations that delete drafts in
+// the same transaction as the event made from them. A delayed save of such a
+// draft then fails, because it names an old revision.
+func (s *clusterStore) draftDeletionOps(
+	id string, drafts []string,
+) (conditions []clientv3.Cmp, ops []clientv3.Op, err error) {
 	for _, key := range drafts {
-		stored := s.draftKey(id, key)
-		revision, err := s.revisionOf(stored)
+		prefix := s.ownDraftPrefix(id, key)
+		revision, err := s.knownRevision(prefix)
 		if err != nil {
 			return nil, nil, err
 		}
-		conditions = append(conditions, clientv3.Compare(clientv3.ModRevision(stored+"0"), "=", revision))
-		ends = append(ends, clientv3.OpPut(stored+"0", ""),
-			clientv3.OpDelete(stored+"1", clientv3.WithRange(clientv3.GetPrefixRangeEnd(stored))))
+		conditions = append(conditions, clientv3.Compare(clientv3.ModRevision(prefix+"0"), "=", revision))
+		ops = append(ops, clientv3.OpPut(prefix+"0", ""),
+			clientv3.OpDelete(prefix+"1", clientv3.WithRange(clientv3.GetPrefixRangeEnd(prefix))))
 	}
-	return conditions, ends, nil
+	return conditions, ops, nil
 }
 
-// taken says that another machine has gone on with one of these drafts, if it has. It says so once: who has been told may go on too.
-func (s *Store) taken(id string, drafts []string) (taken error) {
+// checkDraftsNotTaken returns fault.ErrDraftTaken if another machine has taken
+// over one of the drafts. It refreshes the known revisions, so it reports this
+// only once and the user may then continue.
+func (s *clusterStore) checkDraftsNotTaken(id string, drafts []string) (takenErr error) {
 	for _, key := range drafts {
-		stored := s.draftKey(id, key)
-		found, err := s.get(stored + "0")
+		prefix := s.ownDraftPrefix(id, key)
+		found, err := s.get(prefix + "0")
 		if err != nil {
 			return err
 		}
-		s.note(stored, 0)
+		s.setKnownRevision(prefix, 0)
 		for _, kv := range found.Kvs {
-			s.note(stored, kv.ModRevision)
+			s.setKnownRevision(prefix, kv.ModRevision)
 			if n := len(kv.Value); n > 0 && n < sha256.Size {
-				taken = &fault.Error{Kind: fault.ErrDraftTaken, Path: s.url, Meeting: id}
+				takenErr = &fault.Error{Kind: fault.ErrDraftTaken, Path: s.url, Meeting: id}
 			}
 		}
 	}
-	return taken
+	return takenErr
 }
 
-// Drafts lists the keys of this machine's drafts of a meeting in byte order.
-func (s *Store) Drafts(id string) ([]string, error) {
-	found, err := s.get(root+"draft/"+id+"/", clientv3.WithPrefix())
+// Drafts returns the keys of this machine's drafts of a meeting in byte order.
+func (s *clusterStore) Drafts(id string) ([]string, error) {
+	found, err := s.get(keyPrefix+"draft/"+id+"/", clientv3.WithPrefix())
 	if err != nil {
 		return nil, err
 	}
@@ -171,84 +187,95 @@ func (s *Store) Drafts(id string) ([]string, error) {
 	return keys, nil
 }
 
-func draftKeys(id, key string) string { return root + "draft/" + id + "/" + url.PathEscape(key) + "/" }
-
-func (s *Store) draftKey(id, key string) string { return draftKeys(id, key) + s.machine + "/" }
-
-func machineOf(stored string) string { return strings.Split(stored, "/")[5] }
-
-// SaveSetting keeps a value for every machine. A nil value deletes it. Where another machine has saved one since this machine read it,
-// ErrConflict says so: what is added to must be read again.
-func (s *Store) SaveSetting(key string, value []byte) error {
-	return s.save(settingKey(key), key, value)
+// draftPrefix returns the key prefix of a draft on all machines.
+func draftPrefix(id, key string) string {
+	return keyPrefix + "draft/" + id + "/" + url.PathEscape(key) + "/"
 }
 
-// Setting gives back what SaveSetting kept; nil where there is nothing.
-func (s *Store) Setting(key string) ([]byte, error) {
-	stored := settingKey(key)
-	found, err := s.get(stored, clientv3.WithPrefix())
+// ownDraftPrefix returns the key prefix of this machine's version of a draft.
+func (s *clusterStore) ownDraftPrefix(id, key string) string {
+	return draftPrefix(id, key) + s.machine + "/"
+}
+
+// draftOwner returns the machine name in the key prefix of a draft.
+func draftOwner(prefix string) string { return strings.Split(prefix, "/")[5] }
+
+// SaveSetting saves a value for all machines. A nil value deletes it. It
+// returns fault.ErrConflict if another machine has changed the setting since
+// this one read it, and the caller must then read it again.
+func (s *clusterStore) SaveSetting(key string, value []byte) error {
+	return s.saveValue(settingPrefix(key), key, value)
+}
+
+// Setting returns the value that SaveSetting saved, or nil if there is none.
+func (s *clusterStore) Setting(key string) ([]byte, error) {
+	prefix := settingPrefix(key)
+	found, err := s.get(prefix, clientv3.WithPrefix())
 	if err != nil {
 		return nil, err
 	}
 	if len(found.Kvs) == 0 {
-		s.note(stored, 0)
+		s.setKnownRevision(prefix, 0)
 		return nil, nil
 	}
-	s.note(stored, found.Kvs[0].ModRevision)
+	s.setKnownRevision(prefix, found.Kvs[0].ModRevision)
 	if len(found.Kvs[0].Value) == 0 {
 		return nil, nil
 	}
-	return s.join(key, found.Kvs)
+	return s.joinParts(key, found.Kvs)
 }
 
-func settingKey(key string) string { return root + "setting/" + url.PathEscape(key) + "/" }
+func settingPrefix(key string) string { return keyPrefix + "setting/" + url.PathEscape(key) + "/" }
 
-// save writes a value in its parts, the first of them last: with it stands the sum of all, which tells where only some were written. Of no
-// value an empty one stays. It replaces only what this machine knows: what comes late finds another revision, and is no longer wanted.
-func (s *Store) save(stored, key string, value []byte) error {
+// saveValue writes a draft or setting under prefix. It writes part 0 last, and
+// the checksum in it reveals an incomplete write. A nil value leaves an empty
+// part 0. The write is conditional on the revision that this machine knows, so
+// a delayed request cannot overwrite a newer value.
+func (s *clusterStore) saveValue(prefix, key string, value []byte) error {
 	if len(key) == 0 || len(key) > store.MaxKeySize || len(value) > store.MaxDraftSize {
 		return &fault.Error{
 			Kind: fault.ErrTooLarge, Path: s.url, Cause: fmt.Errorf("%.80q has %d bytes", key, len(value)),
 		}
 	}
-	revision, err := s.revisionOf(stored)
+	revision, err := s.knownRevision(prefix)
 	if err != nil {
 		return err
 	}
-	all, first := parts(value), ""
+	parts, first := splitValue(value), ""
 	if value != nil {
 		sum := sha256.Sum256(value)
-		first = string(sum[:]) + all[0]
+		first = string(sum[:]) + parts[0]
 	}
-	for i, part := range all[1:] {
-		if _, err := s.change(nil, []clientv3.Op{clientv3.OpPut(stored+strconv.Itoa(i+1), part)}, nil); err != nil {
+	for i, part := range parts[1:] {
+		if _, err := s.transact(nil, []clientv3.Op{clientv3.OpPut(prefix+strconv.Itoa(i+1), part)}, nil); err != nil {
 			return err
 		}
 	}
-	done, err := s.change([]clientv3.Cmp{clientv3.Compare(clientv3.ModRevision(stored+"0"), "=", revision)},
+	response, err := s.transact([]clientv3.Cmp{clientv3.Compare(clientv3.ModRevision(prefix+"0"), "=", revision)},
 		[]clientv3.Op{
-			clientv3.OpPut(stored+"0", first),
-			clientv3.OpDelete(stored+strconv.Itoa(len(all)), clientv3.WithRange(clientv3.GetPrefixRangeEnd(stored))), // of a longer one before
-		}, []clientv3.Op{clientv3.OpGet(stored + "0")})
+			clientv3.OpPut(prefix+"0", first),
+			// Remove the surplus parts of a longer, earlier value.
+			clientv3.OpDelete(prefix+strconv.Itoa(len(parts)), clientv3.WithRange(clientv3.GetPrefixRangeEnd(prefix))),
+		}, []clientv3.Op{clientv3.OpGet(prefix + "0")})
 	switch {
 	case err != nil:
 		return err
-	case done.Succeeded:
-		s.note(stored, done.Header.Revision)
+	case response.Succeeded:
+		s.setKnownRevision(prefix, response.Header.Revision)
 		return nil
 	}
-	s.note(stored, 0)
-	for _, kv := range done.Responses[0].GetResponseRange().Kvs {
-		s.note(stored, kv.ModRevision)
-		switch now := string(kv.Value); {
-		case now == first: // the answer to an earlier attempt was lost
+	s.setKnownRevision(prefix, 0)
+	for _, kv := range response.Responses[0].GetResponseRange().Kvs {
+		s.setKnownRevision(prefix, kv.ModRevision)
+		switch current := string(kv.Value); {
+		case current == first: // an earlier attempt succeeded
 			return nil
-		case strings.HasPrefix(stored, root+"draft/") && now != "" && len(now) < sha256.Size:
+		case strings.HasPrefix(prefix, keyPrefix+"draft/") && current != "" && len(current) < sha256.Size:
 			return &fault.Error{Kind: fault.ErrDraftTaken, Path: s.url}
 		}
 	}
-	if strings.HasPrefix(stored, root+"draft/") { // an earlier one of this machine stands there, of which the answer was lost
-		return s.save(stored, key, value)
+	if strings.HasPrefix(prefix, keyPrefix+"draft/") { // this machine's earlier save, whose response was lost
+		return s.saveValue(prefix, key, value)
 	}
 	return &fault.Error{
 		Kind:  fault.ErrConflict,
@@ -257,15 +284,16 @@ func (s *Store) save(stored, key string, value []byte) error {
 	}
 }
 
-// join gives a value back that save has written.
-func (s *Store) join(key string, found []*mvccpb.KeyValue) ([]byte, error) {
+// joinParts reassembles a value that saveValue wrote. It returns
+// fault.ErrDraftLost if the checksum does not match.
+func (s *clusterStore) joinParts(key string, found []*mvccpb.KeyValue) ([]byte, error) {
 	value := []byte{}
 	for _, kv := range found {
 		value = append(value, kv.Value...)
 	}
 	if len(value) >= sha256.Size {
 		sum, whole := value[:sha256.Size], value[sha256.Size:]
-		if now := sha256.Sum256(whole); bytes.Equal(sum, now[:]) {
+		if actual := sha256.Sum256(whole); bytes.Equal(sum, actual[:]) {
 			return whole, nil
 		}
 	}

@@ -13,87 +13,91 @@ import (
 	"thuky/data/fixture"
 )
 
-const paper = "paper/1"
+const ballotDraftKey = "paper/1"
 
-// has checks what a machine finds half done.
-func (x *machine) has(t testing.TB, want string) {
+// checkDraft checks the ballot paper draft that the machine finds.
+func (x *testMachine) checkDraft(t testing.TB, want string) {
 	t.Helper()
-	if got, err := x.Draft(demo.ID, paper); err != nil || string(got) != want {
+	if got, err := x.Draft(demo.ID, ballotDraftKey); err != nil || string(got) != want {
 		t.Errorf("%s finds %q, %v, not %q", x.machine, got, err, want)
 	}
 }
 
-// TestWhatAMachineLeavesHalfDoneIsTakenUp: whether it was closed or did not get to that; what one that is there has in hand is its own.
-func TestWhatAMachineLeavesHalfDoneIsTakenUp(t *testing.T) {
+// The drafts of closed and crashed machines are taken over, each by one
+// machine. A running machine keeps its own.
+func TestDraft_IsTakenOverFromAbsentMachine(t *testing.T) {
 	t.Parallel()
 	url := etcdtest.Start(t, 1).URL()
-	closed, killed, here := enter(t, url, "closed"), enter(t, url, "killed"), enter(t, url, "here")
-	for x, marked := range map[*machine]string{closed: "1 x", killed: "2 xx", here: "3 xxx"} {
-		fixture.Must(t, x.Enter())
-		fixture.Must(t, x.SaveDraft(demo.ID, paper, []byte(marked)))
+	closed, killed, here := openMachine(t, url, "closed"), openMachine(t, url, "killed"), openMachine(t, url, "here")
+	for x, marked := range map[*testMachine]string{closed: "1 x", killed: "2 xx", here: "3 xxx"} {
+		fixture.Must(t, x.register())
+		fixture.Must(t, x.SaveDraft(demo.ID, ballotDraftKey, []byte(marked)))
 	}
-	enter(t, url, "idle").has(t, "")
+	openMachine(t, url, "idle").checkDraft(t, "")
 	fixture.Must(t, closed.Close())
-	killed.cancel() // it answers no more, and has not said so
+	killed.cancel() // it stops answering without unregistering
 	left := map[string]bool{}
 	for _, name := range []string{"next", "other", "third"} {
-		x := enter(t, url, name)
-		fixture.Must(t, x.Enter())
-		draft, err := x.Draft(demo.ID, paper)
+		x := openMachine(t, url, name)
+		fixture.Must(t, x.register())
+		draft, err := x.Draft(demo.ID, ballotDraftKey)
 		fixture.Must(t, err)
 		left[string(draft)] = true
-		x.has(t, string(draft))
+		x.checkDraft(t, string(draft))
 	}
 	if want := (map[string]bool{"1 x": true, "2 xx": true, "": true}); !maps.Equal(left, want) {
 		t.Errorf("the next machines found %v", left)
 	}
-	here.has(t, "3 xxx")
+	here.checkDraft(t, "3 xxx")
 }
 
-// TestADraftIsRecordedByOneMachine: one that was asleep, and so taken for gone, comes back with what another has gone on with.
-func TestADraftIsRecordedByOneMachine(t *testing.T) {
+// A sleeping machine counts as gone. When it wakes, it must not record a draft
+// that another machine has taken over.
+func TestDraft_IsRecordedByOneMachine(t *testing.T) {
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
-	for name, wakes := range map[string]func(x *machine) error{
-		"it records at once":   func(*machine) error { return nil },
-		"it goes on with that": func(x *machine) error { return x.SaveDraft(demo.ID, paper, []byte("1 xx")) },
+	for name, wakes := range map[string]func(x *testMachine) error{
+		"records at once": func(*testMachine) error { return nil },
+		"edits the draft": func(x *testMachine) error { return x.SaveDraft(demo.ID, ballotDraftKey, []byte("1 xx")) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			next, asleep := enter(t, cluster.URL(), "next"), enter(t, cluster.URL(), "asleep") // which has not entered: nobody answers for it
-			record := planned(t, next.Store)
-			fixture.Must(t, asleep.SaveDraft(demo.ID, paper, []byte("1 x")))
-			next.has(t, "1 x")
+			next := openMachine(t, cluster.URL(), "next")
+			asleep := openMachine(t, cluster.URL(), "asleep") // not registered, so it misses roll calls
+			record := importPlannedDemo(t, next.clusterStore)
+			fixture.Must(t, asleep.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x")))
+			next.checkDraft(t, "1 x")
 			err := wakes(asleep)
 			if err == nil {
-				err = asleep.note(paper)
+				err = asleep.recordNote(ballotDraftKey)
 			}
 			fixture.Fails(t, err, fault.ErrDraftTaken)
-			fixture.Must(t, next.note(paper))
-			holds(t, next, demo.ID, append(record, next.saved...))
-			fixture.Must(t, asleep.note(paper)) // whoever was told may still do so
+			fixture.Must(t, next.recordNote(ballotDraftKey))
+			checkRecord(t, next, demo.ID, append(record, next.saved...))
+			fixture.Must(t, asleep.recordNote(ballotDraftKey)) // allowed once it has been warned
 			fixture.Must(t, next.Delete(demo.ID))
 		})
 	}
 }
 
-// TestWhoHasEnteredAnswersEveryCall, however soon it comes: else what it has in hand would be taken for left.
-func TestWhoHasEnteredAnswersEveryCall(t *testing.T) {
+// A machine must answer a roll call that comes immediately after it registers.
+// Otherwise its drafts would be taken over.
+func TestRegister_AnswersImmediateRollCall(t *testing.T) {
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
 	for i := range fixture.Times(40, 200) {
 		name := fmt.Sprint("m", i)
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
-		said := cluster.Client().Watch(ctx, machinePrefix+name)
-		fixture.Must(t, enter(t, cluster.URL(), name).Enter())
-		_, err := cluster.Client().Put(ctx, callKey, "anybody?")
+		updates := cluster.Client().Watch(ctx, machinePrefix+name)
+		fixture.Must(t, openMachine(t, cluster.URL(), name).register())
+		_, err := cluster.Client().Put(ctx, rollCallKey, "anybody?")
 		fixture.Must(t, err)
 		answered := false
 		for !answered {
-			news, open := <-said
+			response, open := <-updates
 			if !open {
 				t.Fatalf("%s does not answer", name)
 			}
-			for _, e := range news.Events {
+			for _, e := range response.Events {
 				answered = answered || string(e.Kv.Value) == "anybody?"
 			}
 		}

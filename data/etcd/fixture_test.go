@@ -11,25 +11,27 @@ import (
 	"thuky/meeting"
 )
 
-// machine is one of several that take notes of the same meeting.
-type machine struct {
-	*Store
+// A testMachine is one of several machines that record notes in the same
+// meeting.
+type testMachine struct {
+	*clusterStore
 	m     *meeting.Meeting
 	tried int
 	saved []meeting.Event
 }
 
-// enter opens the cluster on a machine of that name.
-func enter(t testing.TB, url, name string) *machine {
+// openMachine connects to the cluster under the given machine name.
+func openMachine(t testing.TB, url, name string) *testMachine {
 	t.Helper()
-	s, err := Open(url, name)
+	s, err := openCluster(url, name)
 	fixture.Must(t, err)
 	t.Cleanup(func() { fixture.Must(t, s.Close()) })
-	return &machine{Store: s, m: &meeting.Meeting{}}
+	return &testMachine{clusterStore: s, m: &meeting.Meeting{}}
 }
 
-// planned records a conference that has not begun.
-func planned(t testing.TB, s *Store) []meeting.Event {
+// importPlannedDemo imports the demo conference before it begins, and returns
+// its events.
+func importPlannedDemo(t testing.TB, s *clusterStore) []meeting.Event {
 	t.Helper()
 	events, err := demo.Planned()
 	fixture.Must(t, err)
@@ -37,26 +39,27 @@ func planned(t testing.TB, s *Store) []meeting.Event {
 	return events
 }
 
-// next is a note that nobody else takes, behind all that this machine has read.
-func (x *machine) next() (meeting.Event, error) {
+// nextNoteEvent returns a unique note that follows all events the machine has
+// read.
+func (x *testMachine) nextNoteEvent() (meeting.Event, error) {
 	x.tried++
 	at := x.m.Head().At
 	return x.m.Decide(meeting.ItemNoted{Item: x.m.Items[0].ID, Note: fmt.Sprint(x.machine, " ", x.tried)}, at, at,
 		meeting.SecretarySeat)
 }
 
-// note records a note, which is made of drafts. Where others have recorded something before it, it is made anew; where no answer came,
-// the same is asked again.
-func (x *machine) note(drafts ...string) error {
+// recordNote records a note and deletes the given drafts. After a conflict it
+// makes a new note, and after a lost response it repeats the same request.
+func (x *testMachine) recordNote(drafts ...string) error {
 	for {
-		if err := x.read(); err != nil {
+		if err := x.catchUp(); err != nil {
 			return err
 		}
-		e, err := x.next()
+		e, err := x.nextNoteEvent()
 		if err != nil {
 			return err
 		}
-		err = answered(func() error { return x.Append(demo.ID, e, drafts...) })
+		err = retryWhileUnreachable(func() error { return x.Append(demo.ID, e, drafts...) })
 		if err == nil {
 			x.saved = append(x.saved, e)
 		}
@@ -66,9 +69,9 @@ func (x *machine) note(drafts ...string) error {
 	}
 }
 
-// read takes in what has been recorded since.
-func (x *machine) read() error {
-	return answered(func() error {
+// catchUp applies the events that were recorded since the last call.
+func (x *testMachine) catchUp() error {
+	return retryWhileUnreachable(func() error {
 		events, err := x.EventsAfter(demo.ID, x.m.Head().Seq)
 		for _, e := range events {
 			err = errors.Join(err, x.m.Apply(e))
@@ -77,9 +80,11 @@ func (x *machine) read() error {
 	})
 }
 
-func answered(ask func() error) error {
+// retryWhileUnreachable calls request until it returns anything but
+// fault.ErrUnreachable.
+func retryWhileUnreachable(request func() error) error {
 	for {
-		if err := ask(); !errors.Is(err, fault.ErrUnreachable) {
+		if err := request(); !errors.Is(err, fault.ErrUnreachable) {
 			return err
 		}
 	}

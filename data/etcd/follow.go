@@ -11,73 +11,81 @@ import (
 	"thuky/meeting"
 )
 
-// looking is how often a follower looks by itself: a line that was cut says nothing.
-const looking = 5 * time.Second
+// pollInterval is how often a follower reads the head without being notified,
+// because a broken connection sends nothing.
+const pollInterval = 5 * time.Second
 
-// follower goes on by the number of the last event it told, so that nothing that the cluster does with its own history matters to it.
+// A follower yields the new events of one meeting. It tracks its position by
+// Seq and not by etcd revision, so compaction and restores do not affect it.
 type follower struct {
-	ctx   context.Context
-	store *Store
-	id    string
-	after uint64
-	away  bool
-	lost  func() // is called where the record has become shorter; nil: nobody can help
+	ctx         context.Context
+	store       *clusterStore
+	id          string
+	after       uint64
+	failing     bool   // the last read failed
+	onTruncated func() // called if the record has become shorter; may be nil
 }
 
-// Follow tells what is added to a meeting's record after an event, by whichever machine. What it gives waits for what is new: events, or
-// that the cluster has gone out of reach, with the error that says so, or that it is back, with neither. It ends with ctx, and with the store.
-func (s *Store) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
+// Follow returns a function that blocks until any machine adds events later
+// than Seq after to the meeting id, and returns them. It returns an error once
+// when the cluster becomes unreachable, and neither events nor an error when it
+// recovers. It stops when ctx ends or the store is closed.
+func (s *clusterStore) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
 	return (&follower{ctx: ctx, store: s, id: id, after: after}).next
 }
 
+// next blocks until there is a result, as clusterStore.Follow describes.
 func (f *follower) next() ([]meeting.Event, error) {
 	s := f.store
 	for {
 		var events []meeting.Event
-		at, err := s.head(f.id)
-		if err == nil && at.revision == 0 && f.after > 0 {
-			err = &fault.Error{Kind: fault.ErrNoMeeting, Path: s.url, Cause: fmt.Errorf("%.80q", f.id)} // it was deleted elsewhere
+		head, err := s.readHead(f.id)
+		if err == nil && head.revision == 0 && f.after > 0 {
+			// Another machine deleted the meeting.
+			err = &fault.Error{Kind: fault.ErrNoMeeting, Path: s.url, Cause: fmt.Errorf("%.80q", f.id)}
 		}
-		if err == nil && at.Seq > f.after {
+		if err == nil && head.Seq > f.after {
 			events, err = s.EventsAfter(f.id, f.after)
 		}
 		if f.ctx.Err() != nil || s.ctx.Err() != nil {
-			return nil, s.explain(context.Canceled)
+			return nil, s.wrapError(context.Canceled)
 		}
-		if away := err != nil; away != f.away {
-			f.away = away
+		if failing := err != nil; failing != f.failing {
+			f.failing = failing
 			return nil, err
 		}
-		if err == nil && at.Seq < f.after && f.lost != nil {
-			f.lost()
+		if err == nil && head.Seq < f.after && f.onTruncated != nil {
+			f.onTruncated()
 		}
 		if len(events) > 0 {
 			f.after = events[len(events)-1].Seq
 			return events, nil
 		}
-		f.wait(at)
+		f.waitForChange(head)
 	}
 }
 
-// wait ends when the record has gone on, or may have.
-func (f *follower) wait(at head) {
-	ctx, cancel := context.WithTimeout(f.ctx, looking)
+// waitForChange returns when the record may have changed since head was read.
+func (f *follower) waitForChange(head recordHead) {
+	ctx, cancel := context.WithTimeout(f.ctx, pollInterval)
 	defer cancel()
-	if f.away {
+	if f.failing {
 		ctx, cancel = context.WithTimeout(ctx, time.Second)
 		defer cancel()
 		<-ctx.Done()
 		return
 	}
-	watch(ctx, f.store.client, headKey(f.id), at.read)
+	waitForKey(ctx, f.store.client, headKey(f.id), head.readRevision)
 }
 
-// watch ends when a key has changed after a revision, or the server can no longer tell. It has a stream of its own: one that is shared
-// keeps the token with which it began.
-func watch(ctx context.Context, server *clientv3.Client, key string, after int64) {
+// waitForKey returns when key changes after the given revision, or the watch
+// fails. It opens its own stream, because a shared stream keeps the auth token
+// that it started with.
+func waitForKey(ctx context.Context, server *clientv3.Client, key string, after int64) {
 	watcher := clientv3.NewWatcher(server)
 	defer func() { _ = watcher.Close() }()
-	if news := <-watcher.Watch(clientv3.WithRequireLeader(ctx), key, clientv3.WithRev(after+1)); len(news.Events) == 0 {
-		time.Sleep(pause) // it may refuse the next one too
+	response := <-watcher.Watch(clientv3.WithRequireLeader(ctx), key, clientv3.WithRev(after+1))
+	if len(response.Events) == 0 {
+		time.Sleep(retryDelay) // the next watch may fail too
 	}
 }

@@ -18,20 +18,20 @@ import (
 	"thuky/meeting"
 )
 
-// TestAFollowerHearsEveryEventOnceAndInOrder: from wherever it begins, while several write and the cluster forgets all its history again
-// and again.
-func TestAFollowerHearsEveryEventOnceAndInOrder(t *testing.T) {
+// Followers start at different positions, while several machines write and the
+// cluster keeps compacting its history.
+func TestFollow_DeliversEveryEventOnceInOrder(t *testing.T) {
 	t.Parallel()
 	const writers = 3
 	notes := fixture.Times(20, 250)
 	cluster := etcdtest.Start(t, 1)
-	reader := enter(t, cluster.URL(), "reader")
-	planned(t, reader.Store)
+	reader := openMachine(t, cluster.URL(), "reader")
+	importPlannedDemo(t, reader.clusterStore)
 
 	var writing, following sync.WaitGroup
 	heard := make([][]meeting.Event, 5)
 	for start := range heard {
-		after := uint64(start * notes / 4) // some of it is still to be written
+		after := uint64(start * notes / 4) // some of these events do not exist yet
 		next := reader.Follow(t.Context(), demo.ID, after)
 		following.Go(func() {
 			for after+uint64(len(heard[start])) < uint64(1+writers*notes) {
@@ -45,13 +45,13 @@ func TestAFollowerHearsEveryEventOnceAndInOrder(t *testing.T) {
 		})
 	}
 	for i := range writers {
-		x := enter(t, cluster.URL(), fmt.Sprint("m", i))
+		x := openMachine(t, cluster.URL(), fmt.Sprint("m", i))
 		writing.Go(func() {
 			for range notes {
-				if err := x.note(); err != nil {
+				if err := x.recordNote(); err != nil {
 					t.Error(err)
 				}
-				compact(t, cluster.Client())
+				compactHistory(t, cluster.Client())
 			}
 		})
 	}
@@ -67,24 +67,25 @@ func TestAFollowerHearsEveryEventOnceAndInOrder(t *testing.T) {
 	}
 }
 
-// compact has the cluster forget all but what holds now.
-func compact(t testing.TB, client *clientv3.Client) {
+// compactHistory makes the cluster discard all old revisions.
+func compactHistory(t testing.TB, client *clientv3.Client) {
 	now, err := client.Put(t.Context(), "now", "")
 	if err == nil {
 		_, err = client.Compact(t.Context(), now.Header.Revision)
 	}
-	if err != nil && !errors.Is(err, rpctypes.ErrCompacted) { // by another
+	if err != nil && !errors.Is(err, rpctypes.ErrCompacted) { // another writer compacted first
 		t.Error(err)
 	}
 }
 
-// TestAFollowerSaysWhenTheClusterIsAway and when it is back, and goes on with what was recorded next. It ends with its store.
-func TestAFollowerSaysWhenTheClusterIsAway(t *testing.T) {
+// A follower reports an outage and the recovery, then delivers new events. It
+// stops when its store is closed.
+func TestFollow_ReportsUnreachableCluster(t *testing.T) {
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
-	reader, writer := enter(t, cluster.URL(), "reader"), enter(t, cluster.URL(), "writer")
-	planned(t, writer.Store)
-	reader.patient = time.Second
+	reader, writer := openMachine(t, cluster.URL(), "reader"), openMachine(t, cluster.URL(), "writer")
+	importPlannedDemo(t, writer.clusterStore)
+	reader.timeout = time.Second
 	next := reader.Follow(context.Background(), demo.ID, 1)
 
 	cluster.Kill(0)
@@ -94,7 +95,7 @@ func TestAFollowerSaysWhenTheClusterIsAway(t *testing.T) {
 	if events, err := next(); err != nil || events != nil {
 		t.Errorf("when it is back: %d events, %v", len(events), err)
 	}
-	fixture.Must(t, writer.note())
+	fixture.Must(t, writer.recordNote())
 	if events, err := next(); err != nil || !fixture.Same(events, writer.saved) {
 		t.Errorf("then: %d events, %v", len(events), err)
 	}
@@ -103,11 +104,11 @@ func TestAFollowerSaysWhenTheClusterIsAway(t *testing.T) {
 	fixture.Fails(t, err, fault.ErrClosed)
 }
 
-// TestAFollowerSaysWhatItCannotRead, and goes on once that can be read again.
-func TestAFollowerSaysWhatItCannotRead(t *testing.T) {
+// A follower reports a damaged event, and continues once it is repaired.
+func TestFollow_ReportsDamagedEvent(t *testing.T) {
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
-	reader := enter(t, cluster.URL(), "reader")
+	reader := openMachine(t, cluster.URL(), "reader")
 	events := fixture.Chain(meeting.Event{}, 5, "")
 	fixture.Must(t, reader.Import("m", events))
 	next := reader.Follow(t.Context(), "m", 1)
@@ -120,7 +121,7 @@ func TestAFollowerSaysWhatItCannotRead(t *testing.T) {
 	fixture.Fails(t, err, fault.ErrDamaged)
 	put(string(events[2].Encode()))
 	if heard, err := next(); err != nil || heard != nil {
-		t.Errorf("when it is mended: %d events, %v", len(heard), err)
+		t.Errorf("after the repair: %d events, %v", len(heard), err)
 	}
 	if heard, err := next(); err != nil || !fixture.Same(heard, events[1:]) {
 		t.Errorf("then: %d events, %v", len(heard), err)

@@ -13,19 +13,21 @@ import (
 	"thuky/meeting"
 )
 
-// head says where a record ends, and what a list of meetings says of it, so that a list reads no records.
-type head struct {
-	Seq     uint64   `json:"seq"`
-	Hash    string   `json:"hash"`
-	Summary *summary `json:"summary,omitempty"` // nil where the events tell of no meeting
+// A recordHead says where a record ends. It includes the meeting's summary, so
+// that listing meetings reads no records.
+type recordHead struct {
+	Seq     uint64         `json:"seq"`
+	Hash    string         `json:"hash"`
+	Summary *storedSummary `json:"summary,omitempty"` // nil if the events cannot be replayed
 
-	revision int64 // at which it was written; 0: there is none
-	read     int64 // that of the whole cluster when it was read
-	created  int64 // at which the meeting came here: another one where it was deleted and made again
+	revision     int64 // when the head was last written; 0 if there is no record
+	readRevision int64 // the cluster's revision when the head was read
+	created      int64 // when the head was created; changes if the meeting is recreated
 }
 
-// summary is a meeting.Summary with all that it has.
-type summary struct {
+// A storedSummary is a meeting.Summary including the fields that it hides from
+// JSON.
+type storedSummary struct {
 	meeting.Summary
 	Cluster string         `json:"cluster"`
 	City    string         `json:"city"`
@@ -34,21 +36,23 @@ type summary struct {
 	Form    meeting.Form   `json:"form"`
 }
 
-func summarize(id string, m *meeting.Meeting) *summary {
+func newStoredSummary(id string, m *meeting.Meeting) *storedSummary {
 	s := meeting.Summarize(id, m)
-	return &summary{s, s.Cluster, s.City, s.Start, s.Locale, s.Form}
+	return &storedSummary{s, s.Cluster, s.City, s.Start, s.Locale, s.Form}
 }
 
-func (s *summary) whole() meeting.Summary {
-	all := s.Summary
-	all.Cluster, all.City, all.Start, all.Locale, all.Form = s.Cluster, s.City, s.Start, s.Locale, s.Form
-	return all
+func (s *storedSummary) toSummary() meeting.Summary {
+	summary := s.Summary
+	summary.Cluster, summary.City, summary.Start = s.Cluster, s.City, s.Start
+	summary.Locale, summary.Form = s.Locale, s.Form
+	return summary
 }
 
-func headKey(id string) string { return root + "meeting/" + id }
+func headKey(id string) string { return keyPrefix + "meeting/" + id }
 
-// event is as much of the last one as Follows looks at.
-func (h head) event() (e meeting.Event, err error) {
+// lastEvent returns a stub of the last event, with only the fields that
+// Event.Follows needs.
+func (h recordHead) lastEvent() (e meeting.Event, err error) {
 	e.Seq = h.Seq
 	n, err := hex.Decode(e.Hash[:], []byte(h.Hash))
 	if err == nil && n != len(e.Hash) && h.Seq > 0 {
@@ -57,13 +61,15 @@ func (h head) event() (e meeting.Event, err error) {
 	return e, err
 }
 
-// same holds as long as the record ends there.
-func (h head) same(id string) clientv3.Cmp {
+// unchangedCondition returns a transaction condition that is true while h is
+// still the head of the meeting id.
+func (h recordHead) unchangedCondition(id string) clientv3.Cmp {
 	return clientv3.Compare(clientv3.ModRevision(headKey(id)), "=", h.revision)
 }
 
-// head reads where a record ends; the zero head where there is none.
-func (s *Store) head(id string) (h head, err error) {
+// readHead reads the head of the meeting id. Its Seq and revision are 0 if
+// there is no such meeting.
+func (s *clusterStore) readHead(id string) (h recordHead, err error) {
 	found, err := s.get(headKey(id))
 	if err != nil {
 		return h, err
@@ -71,16 +77,16 @@ func (s *Store) head(id string) (h head, err error) {
 	if len(found.Kvs) > 0 {
 		h, err = s.parseHead(id, found.Kvs[0])
 	}
-	h.read = found.Header.Revision
+	h.readRevision = found.Header.Revision
 	return h, err
 }
 
-func (s *Store) parseHead(id string, kv *mvccpb.KeyValue) (h head, err error) {
+func (s *clusterStore) parseHead(id string, kv *mvccpb.KeyValue) (h recordHead, err error) {
 	if err = json.Unmarshal(kv.Value, &h); err == nil {
-		_, err = h.event()
+		_, err = h.lastEvent()
 	}
 	if err != nil {
-		return head{}, fault.Broken(s.url, id, 0, err)
+		return recordHead{}, fault.Broken(s.url, id, 0, err)
 	}
 	h.revision, h.created = kv.ModRevision, kv.CreateRevision
 	return h, nil

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 
 	"thuky/data/fixture"
@@ -16,17 +17,17 @@ func TestMain(m *testing.M) {
 	fixture.Main(m, map[string]fixture.Child{"append": appendUntilKilled, "import": importOnce})
 }
 
-// open opens whichever store lies there.
-func open(address string) (records, error) {
-	if Is(address) {
-		return Open(address, fmt.Sprint("p", os.Getpid()))
+// openAnyStore opens the cluster or database file at address.
+func openAnyStore(address string) (contractStore, error) {
+	if strings.HasPrefix(address, Scheme) {
+		return openCluster(address, fmt.Sprint("p", os.Getpid()))
 	}
 	return store.Open(address)
 }
 
 // appendUntilKilled appends events for ever, and prints the number of each once it is acknowledged.
 func appendUntilKilled(args []string) error {
-	s, err := open(args[0])
+	s, err := openAnyStore(args[0])
 	if err != nil {
 		return err
 	}
@@ -40,26 +41,29 @@ func appendUntilKilled(args []string) error {
 	return err
 }
 
-// imported is how many events importOnce imports.
-const imported = 5000
+// importSize is the number of events that importOnce imports.
+const importSize = 5000
 
-// importOnce says when it begins with a long record, and when that is acknowledged.
+// importOnce imports a long record. It prints 0 before it starts, and
+// importSize when the import is acknowledged.
 func importOnce(args []string) error {
-	s, err := open(args[0])
+	s, err := openAnyStore(args[0])
 	if err != nil {
 		return err
 	}
-	record := fixture.Chain(meeting.Event{}, imported, "")
+	record := fixture.Chain(meeting.Event{}, importSize, "")
 	fmt.Println(0)
 	if err := s.Import("m", record); err != nil {
 		return err
 	}
-	fmt.Println(imported)
+	fmt.Println(importSize)
 	return s.Close()
 }
 
-// killed runs a child and has it killed at some moment after its first words; the last of them is what it had acknowledged.
-func killed(t testing.TB, child, address string, some func(kill func())) (acknowledged int) {
+// runAndKillChild runs a child process. After the child's first line of output,
+// it calls scheduleKill with a function that kills it. It returns the last
+// number that the child printed.
+func runAndKillChild(t testing.TB, child, address string, scheduleKill func(kill func())) (acknowledged int) {
 	t.Helper()
 	self, err := os.Executable()
 	fixture.Must(t, err)
@@ -72,11 +76,11 @@ func killed(t testing.TB, child, address string, some func(kill func())) (acknow
 	lines := bufio.NewScanner(out)
 	for begun := false; lines.Scan(); begun = true {
 		if !begun {
-			some(func() { _ = cmd.Process.Kill() }) // it may have ended
+			scheduleKill(func() { _ = cmd.Process.Kill() }) // it may already have exited
 		}
 		_, err := fmt.Sscan(lines.Text(), &acknowledged)
 		fixture.Must(t, err)
 	}
-	_ = cmd.Wait() // killed, or done before
+	_ = cmd.Wait() // it was killed, or finished first
 	return acknowledged
 }

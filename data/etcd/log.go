@@ -14,160 +14,171 @@ import (
 	"thuky/meeting"
 )
 
-// IDs lists the meetings in order of creation.
-func (s *Store) IDs() ([]string, error) {
-	found, err := s.get(root+"meeting/", clientv3.WithPrefix(), clientv3.WithKeysOnly(), inOrder)
+// IDs returns the meeting IDs in order of creation.
+func (s *clusterStore) IDs() ([]string, error) {
+	found, err := s.get(keyPrefix+"meeting/", clientv3.WithPrefix(), clientv3.WithKeysOnly(), byCreation)
 	if err != nil {
 		return nil, err
 	}
 	ids := make([]string, len(found.Kvs))
 	for i, kv := range found.Kvs {
-		ids[i] = strings.TrimPrefix(string(kv.Key), root+"meeting/")
+		ids[i] = strings.TrimPrefix(string(kv.Key), keyPrefix+"meeting/")
 	}
 	return ids, nil
 }
 
-var inOrder = clientv3.WithSort(clientv3.SortByCreateRevision, clientv3.SortAscend)
+var byCreation = clientv3.WithSort(clientv3.SortByCreateRevision, clientv3.SortAscend)
 
-// Summaries lists what is to be said of each meeting, in order of creation, without reading their records.
-func (s *Store) Summaries() ([]meeting.Summary, error) {
-	found, err := s.get(root+"meeting/", clientv3.WithPrefix(), inOrder)
+// Summaries returns a summary of each meeting in order of creation, without
+// reading the records.
+func (s *clusterStore) Summaries() ([]meeting.Summary, error) {
+	found, err := s.get(keyPrefix+"meeting/", clientv3.WithPrefix(), byCreation)
 	if err != nil {
 		return nil, err
 	}
-	all := make([]meeting.Summary, len(found.Kvs))
+	summaries := make([]meeting.Summary, len(found.Kvs))
 	for i, kv := range found.Kvs {
-		id := strings.TrimPrefix(string(kv.Key), root+"meeting/")
+		id := strings.TrimPrefix(string(kv.Key), keyPrefix+"meeting/")
 		h, err := s.parseHead(id, kv)
 		if err != nil {
 			return nil, err
 		}
-		if all[i] = (meeting.Summary{ID: id, Title: id, State: meeting.Unreadable}); h.Summary != nil {
-			all[i] = h.Summary.whole()
+		summaries[i] = meeting.Summary{ID: id, Title: id, State: meeting.Unreadable}
+		if h.Summary != nil {
+			summaries[i] = h.Summary.toSummary()
 		}
 	}
-	return all, nil
+	return summaries, nil
 }
 
-// Append saves one event at the end of a meeting's record: see store.Store.Append. Where another machine has written since,
-// ErrConflict says so, and nothing is saved. ErrTaken says that another machine has gone on with one of the drafts.
-func (s *Store) Append(id string, e meeting.Event, drafts ...string) error {
+// Append saves one event at the end of a record, like store.Store.Append. It
+// saves nothing and returns fault.ErrConflict if another machine has written
+// first, or fault.ErrDraftTaken if another machine has taken over one of the
+// drafts.
+func (s *clusterStore) Append(id string, e meeting.Event, drafts ...string) error {
 	if err := archive.CheckID(id); err != nil {
 		return err
 	}
-	return s.extend(id, []meeting.Event{e}, drafts)
+	return s.appendMissing(id, []meeting.Event{e}, drafts)
 }
 
-// Import saves the record of a meeting from elsewhere, the whole of it or nothing: see store.Store.Import.
-func (s *Store) Import(id string, events []meeting.Event) error {
+// Import saves a whole record atomically, like store.Store.Import.
+func (s *clusterStore) Import(id string, events []meeting.Event) error {
 	if err := archive.CheckID(id); err != nil {
 		return err
 	}
 	if len(events) == 0 || events[0].Seq != 1 {
-		return s.conflict(id, 1, errors.New("it does not begin with the first event"))
+		return s.conflictError(id, 1, errors.New("it does not begin with the first event"))
 	}
-	at, err := s.head(id)
-	if err == nil && at.Seq > uint64(len(events)) {
-		err = s.conflict(id, 0, fmt.Errorf("%d events are recorded here, %d come", at.Seq, len(events)))
+	head, err := s.readHead(id)
+	if err == nil && head.Seq > uint64(len(events)) {
+		err = s.conflictError(id, 0, fmt.Errorf("%d events are recorded here, %d come", head.Seq, len(events)))
 	}
 	if err != nil {
 		return err
 	}
-	return s.extend(id, events, nil)
+	return s.appendMissing(id, events, nil)
 }
 
-// conflict says that events do not follow what is recorded, perhaps since another machine was faster.
-func (s *Store) conflict(id string, seq uint64, cause error) error {
+// conflictError returns the fault.ErrConflict for events that do not continue
+// the stored record, perhaps because another machine was faster.
+func (s *clusterStore) conflictError(id string, seq uint64, cause error) error {
 	return &fault.Error{
 		Kind: fault.ErrConflict, Path: s.url, Meeting: id, Seq: seq, Cause: errors.Join(meeting.ErrChain, cause),
 	}
 }
 
-// extend adds those events that are not there yet, and compares the others. It is done again where an answer was lost: what has
-// landed meanwhile is there then, byte for byte, and not written twice.
-func (s *Store) extend(id string, events []meeting.Event, drafts []string) error {
+// appendMissing appends those events that are not yet stored, and checks that
+// the others match. It is idempotent: if a write succeeded but its response was
+// lost, the retry finds the same bytes and does not write them again.
+func (s *clusterStore) appendMissing(id string, events []meeting.Event, drafts []string) error {
 	lines := make([][]byte, len(events))
 	for i, e := range events {
 		lines[i] = e.Encode()
-		if _, err := meeting.DecodeEvent(lines[i]); err != nil { // a record with an unreadable event is a damaged one
+		if _, err := meeting.DecodeEvent(lines[i]); err != nil { // one unreadable event would damage the whole record
 			return err
 		}
 	}
-	at, err := s.before(id, events[0])
-	for ; ; at, err = s.head(id) {
+	head, err := s.expectedHead(id, events[0])
+	for ; ; head, err = s.readHead(id) {
 		if err != nil {
 			return err
 		}
-		there, err := s.compare(id, at, events, lines)
-		if err != nil || there == len(events) {
+		stored, err := s.countStored(id, head, events, lines)
+		if err != nil || stored == len(events) {
 			return err
 		}
-		last, err := at.event()
+		last, err := head.lastEvent()
 		if err != nil {
 			return err
 		}
-		for _, e := range events[there:] {
+		for _, e := range events[stored:] {
 			if err := e.Follows(last); err != nil {
-				return s.conflict(id, last.Seq+1, err)
+				return s.conflictError(id, last.Seq+1, err)
 			}
 			last = e
 		}
-		written, err := s.write(id, at, events[there:], lines[there:], drafts)
+		written, err := s.tryAppend(id, head, events[stored:], lines[stored:], drafts)
 		if err != nil || written {
 			return err
 		}
 	}
 }
 
-// compare says how many of the events are recorded already. Others in their place are a conflict.
-func (s *Store) compare(id string, at head, events []meeting.Event, lines [][]byte) (there int, err error) {
-	for there < len(events) && events[there].Seq <= at.Seq {
-		there++
+// countStored returns how many leading events are already in the record that
+// ends at head. It returns fault.ErrConflict if the stored ones differ.
+func (s *clusterStore) countStored(
+	id string, head recordHead, events []meeting.Event, lines [][]byte,
+) (count int, err error) {
+	for count < len(events) && events[count].Seq <= head.Seq {
+		count++
 	}
-	if there == 0 {
+	if count == 0 {
 		return 0, nil
 	}
-	held, err := s.lines(id, events[0].Seq, events[there-1].Seq)
+	stored, err := s.readLines(id, events[0].Seq, events[count-1].Seq)
 	if err != nil {
 		return 0, err
 	}
-	for i, line := range lines[:there] {
-		if i >= len(held) || !bytes.Equal(line, held[i]) {
-			return 0, s.conflict(id, events[i].Seq, errors.New("another event stands there"))
+	for i, line := range lines[:count] {
+		if i >= len(stored) || !bytes.Equal(line, stored[i]) {
+			return 0, s.conflictError(id, events[i].Seq, errors.New("another event stands there"))
 		}
 	}
-	return there, nil
+	return count, nil
 }
 
-// Events reads a meeting's whole record: see store.Store.Events.
-func (s *Store) Events(id string) ([]meeting.Event, error) { return s.EventsAfter(id, 0) }
+// Events returns the whole record of a meeting, like store.Store.Events.
+func (s *clusterStore) Events(id string) ([]meeting.Event, error) { return s.EventsAfter(id, 0) }
 
-// EventsAfter is Events without the first after events.
-func (s *Store) EventsAfter(id string, after uint64) ([]meeting.Event, error) {
-	at, err := s.head(id)
+// EventsAfter is like Events, but returns only the events whose Seq is greater
+// than after.
+func (s *clusterStore) EventsAfter(id string, after uint64) ([]meeting.Event, error) {
+	head, err := s.readHead(id)
 	switch {
 	case err != nil:
 		return nil, err
-	case at.revision == 0:
+	case head.revision == 0:
 		return nil, &fault.Error{Kind: fault.ErrNoMeeting, Path: s.url, Cause: fmt.Errorf("%.80q", id)}
-	case after >= at.Seq:
+	case after >= head.Seq:
 		return nil, nil
 	}
-	events, err := s.read(id, after, at)
+	events, err := s.readEvents(id, after, head)
 	if errors.Is(err, fault.ErrDamaged) {
-		if now, unread := s.head(id); unread == nil && now.revision != at.revision { // it was replaced meanwhile
+		current, headErr := s.readHead(id)
+		if headErr == nil && current.revision != head.revision { // the record was replaced during the read
 			return s.EventsAfter(id, after)
 		}
 	}
 	if err == nil {
-		s.learn(id, after, at, events)
+		s.advanceCache(id, after, head, events)
 	}
 	return events, err
 }
 
-// read reads the events after one of them up to a head.
-func (s *Store) read(id string, after uint64, at head) ([]meeting.Event, error) {
-	lines, err := s.lines(id, after+1, at.Seq)
+// readEvents reads and verifies the events from Seq after+1 up to head.
+func (s *clusterStore) readEvents(id string, after uint64, head recordHead) ([]meeting.Event, error) {
+	lines, err := s.readLines(id, after+1, head.Seq)
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +186,7 @@ func (s *Store) read(id string, after uint64, at head) ([]meeting.Event, error) 
 	for i, line := range lines {
 		e, err := meeting.DecodeEvent(line)
 		if i == 0 && after > 0 {
-			prev.Hash = e.Prev // that it follows from the last one read is for the caller to check
+			prev.Hash = e.Prev // the caller checks the link to the earlier events
 		}
 		if err == nil {
 			err = e.Follows(prev)
@@ -185,20 +196,22 @@ func (s *Store) read(id string, after uint64, at head) ([]meeting.Event, error) 
 		}
 		events[i], prev = e, e
 	}
-	if prev.Seq != at.Seq || prev.Hash.String() != at.Hash {
-		return nil, fault.Broken(s.url, id, prev.Seq, fmt.Errorf("the record ends here, and had %d events", at.Seq))
+	if prev.Seq != head.Seq || prev.Hash.String() != head.Hash {
+		return nil, fault.Broken(s.url, id, prev.Seq, fmt.Errorf("the record ends here, and had %d events", head.Seq))
 	}
 	return events, nil
 }
 
-// Head is the last event of a meeting's record, or the zero Event where there is none.
-func (s *Store) Head(id string) (meeting.Event, error) {
-	at, err := s.head(id)
-	if err != nil || at.Seq == 0 {
+// Head returns the last event of a record, or the zero Event if there is no
+// such meeting.
+func (s *clusterStore) Head(id string) (meeting.Event, error) {
+	head, err := s.readHead(id)
+	if err != nil || head.Seq == 0 {
 		return meeting.Event{}, err
 	}
-	events, err := s.EventsAfter(id, at.Seq-1)
-	if errors.Is(err, fault.ErrNoMeeting) || err == nil && len(events) == 0 { // it was replaced meanwhile
+	events, err := s.EventsAfter(id, head.Seq-1)
+	shrank := err == nil && len(events) == 0
+	if shrank || errors.Is(err, fault.ErrNoMeeting) { // the record was replaced during the read
 		return s.Head(id)
 	}
 	if err != nil {
@@ -207,32 +220,36 @@ func (s *Store) Head(id string) (meeting.Event, error) {
 	return events[len(events)-1], nil
 }
 
-// Put saves a record where there may be another of that id: see store.Store.Put.
-func (s *Store) Put(id string, events []meeting.Event, replace bool) error {
+// Put imports a record, and replaces an existing one only if replace is set,
+// like store.Store.Put.
+func (s *clusterStore) Put(id string, events []meeting.Event, replace bool) error {
 	return store.Put(s, id, events, replace)
 }
 
-// Delete deletes a meeting's record and its drafts for good, in one transaction. ErrNoMeeting means that the id is unknown.
-func (s *Store) Delete(id string) error {
-	at, err := s.head(id)
-	if err == nil && at.revision == 0 {
+// Delete permanently deletes a meeting's record and drafts in one transaction.
+// An unknown id gives fault.ErrNoMeeting.
+func (s *clusterStore) Delete(id string) error {
+	head, err := s.readHead(id)
+	if err == nil && head.revision == 0 {
 		err = &fault.Error{Kind: fault.ErrNoMeeting, Path: s.url, Cause: fmt.Errorf("%.80q", id)}
 	}
 	if err != nil {
 		return err
 	}
-	return s.deleteAt(id, at)
+	return s.deleteIfUnchanged(id, head)
 }
 
-// deleteAt deletes a record that still ends there: one that has gone on, or was put back, is another one.
-func (s *Store) deleteAt(id string, at head) error {
-	done, err := s.change([]clientv3.Cmp{at.same(id)}, []clientv3.Op{
+// deleteIfUnchanged deletes a record if its head is still head. It returns
+// fault.ErrConflict if the record has since grown or been replaced.
+func (s *clusterStore) deleteIfUnchanged(id string, head recordHead) error {
+	response, err := s.transact([]clientv3.Cmp{head.unchangedCondition(id)}, []clientv3.Op{
 		clientv3.OpDelete(headKey(id)),
-		clientv3.OpDelete(logKey(id, 0), clientv3.WithRange(logKey(id, lastSeq))),
-		clientv3.OpDelete(root+"draft/"+id+"/", clientv3.WithPrefix()),
+		clientv3.OpDelete(logKey(id, 0), clientv3.WithRange(logKey(id, maxSeq))),
+		clientv3.OpDelete(keyPrefix+"draft/"+id+"/", clientv3.WithPrefix()),
 	}, []clientv3.Op{clientv3.OpGet(headKey(id), clientv3.WithCountOnly())})
-	if err == nil && !done.Succeeded && done.Responses[0].GetResponseRange().Count > 0 { // else the first answer was lost
-		err = s.conflict(id, at.Seq, errors.New("the record has gone on meanwhile"))
+	// If the head is already gone, an earlier attempt succeeded and its response was lost.
+	if err == nil && !response.Succeeded && response.Responses[0].GetResponseRange().Count > 0 {
+		err = s.conflictError(id, head.Seq, errors.New("the record has gone on meanwhile"))
 	}
 	return err
 }

@@ -10,11 +10,11 @@ import (
 	"thuky/meeting"
 )
 
-// TestARecordIsReadWholeWhileItIsReplaced: as it was, as it is, or not at all, and never as a damaged one.
-func TestARecordIsReadWholeWhileItIsReplaced(t *testing.T) {
+// A reader sees the old record, the new one or none, but never a damaged one.
+func TestEvents_IsConsistentDuringReplacement(t *testing.T) {
 	t.Parallel()
 	url := etcdtest.Start(t, 1).URL()
-	reader, writer := enter(t, url, "reader"), enter(t, url, "writer")
+	reader, writer := openMachine(t, url, "reader"), openMachine(t, url, "writer")
 	longer, shorter := fixture.Chain(meeting.Event{}, 300, ""), fixture.Chain(meeting.Event{}, 200, "other")
 	done := make(chan struct{})
 	go func() {
@@ -29,7 +29,8 @@ func TestARecordIsReadWholeWhileItIsReplaced(t *testing.T) {
 	}()
 	for read := 0; ; read++ {
 		events, err := reader.Events("m")
-		if !errors.Is(err, fault.ErrNoMeeting) && (err != nil || !fixture.Same(events, longer) && !fixture.Same(events, shorter)) {
+		complete := err == nil && (fixture.Same(events, longer) || fixture.Same(events, shorter))
+		if !complete && !errors.Is(err, fault.ErrNoMeeting) {
 			t.Errorf("reading %d: %d events, %v", read, len(events), err)
 		}
 		if _, err := reader.Head("m"); err != nil {

@@ -21,27 +21,32 @@ import (
 	"thuky/meeting"
 )
 
-var outages = flag.Bool("outages", false, "run the tests that wait for servers that fail, in short")
+var outages = flag.Bool("outages", false, "run short versions of the tests that wait for failing servers")
 
-// waits is how a test begins that takes seconds: .ci/cluster runs these against the oldest etcd and the newest.
-func waits(t *testing.T) {
+// skipUnlessOutages skips a test that takes seconds, unless -outages or -long
+// is set. .ci/cluster runs these tests against the oldest and newest etcd.
+func skipUnlessOutages(t *testing.T) {
 	t.Helper()
 	if !*outages && !*fixture.Long {
 		t.Skip("it waits for seconds: -outages or -long")
 	}
 }
 
-// Older servers say so where their own time for a request is over.
-func TestADeadlineOfTheServerPasses(t *testing.T) {
+// Older servers report their own deadline with the code Unknown.
+func TestIsTransient_RecognisesServerDeadline(t *testing.T) {
 	t.Parallel()
-	if !passing(status.Error(codes.Unknown, "context deadline exceeded")) || passing(status.Error(codes.Unknown, "anything else")) {
-		t.Error("a deadline passes, and nothing else that is unknown")
+	if !isTransient(status.Error(codes.Unknown, "context deadline exceeded")) {
+		t.Error("a server's deadline is not transient")
+	}
+	if isTransient(status.Error(codes.Unknown, "anything else")) {
+		t.Error("another unknown error is transient")
 	}
 }
 
-// A machine sleeps for longer than its token lasts. Then it answers who calls, records, and hears what others record.
-func TestOutageOfAToken(t *testing.T) {
-	waits(t)
+// After its token has expired, a machine still answers roll calls, records
+// events and follows others.
+func TestOutage_ExpiredToken(t *testing.T) {
+	skipUnlessOutages(t)
 	cluster := etcdtest.Start(t, 1, "--auth-token-ttl", "1", "--bcrypt-cost", "4")
 	admin, ctx := cluster.Client(), t.Context()
 	must := func(_ any, err error) { t.Helper(); fixture.Must(t, err) }
@@ -53,24 +58,25 @@ func TestOutageOfAToken(t *testing.T) {
 	must(admin.RoleGrantPermission(ctx, "thuky", "thuky/", "thuky0", clientv3.PermissionType(clientv3.PermReadWrite)))
 	must(admin.AuthEnable(ctx))
 	t.Setenv("ETCDCTL_USER", "thuky:wrong")
-	_, err := Open(cluster.URL(), "stranger")
+	_, err := openCluster(cluster.URL(), "stranger")
 	fixture.Fails(t, err, fault.ErrCredentials)
 	t.Setenv("ETCDCTL_USER", "thuky:made-up")
-	writer, reader, idle := enter(t, cluster.URL(), "writer"), enter(t, cluster.URL(), "reader"), enter(t,
-		cluster.URL(), "idle")
-	next := reader.Follow(ctx, demo.ID, uint64(len(planned(t, writer.Store))))
-	fixture.Must(t, errors.Join(idle.Enter(), idle.SaveDraft(demo.ID, paper, []byte("1 x"))))
-	time.Sleep(2500 * time.Millisecond) // the server looks for old tokens once a second
-	fixture.Must(t, writer.note())
+	writer, reader := openMachine(t, cluster.URL(), "writer"), openMachine(t, cluster.URL(), "reader")
+	idle := openMachine(t, cluster.URL(), "idle")
+	next := reader.Follow(ctx, demo.ID, uint64(len(importPlannedDemo(t, writer.clusterStore))))
+	fixture.Must(t, errors.Join(idle.register(), idle.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x"))))
+	time.Sleep(2500 * time.Millisecond) // the server expires tokens once a second
+	fixture.Must(t, writer.recordNote())
 	if events, err := next(); err != nil || !fixture.Same(events, writer.saved) {
 		t.Errorf("%d events are heard, %v", len(events), err)
 	}
-	writer.has(t, "")
+	writer.checkDraft(t, "")
 }
 
-// Each server in turn is the one that the machines speak to, and fails. They hear each other within seconds, and none is taken for gone.
-func TestOutageOfOneServer(t *testing.T) {
-	waits(t)
+// Each server in turn fails while a machine is using it. The machines see each
+// other's events within seconds, and none counts as gone.
+func TestOutage_OneServer(t *testing.T) {
+	skipUnlessOutages(t)
 	type cluster = *etcdtest.Cluster
 	for name, fails := range map[string][2]func(cluster, int){
 		"killed":  {cluster.Kill, cluster.Restart},
@@ -80,25 +86,26 @@ func TestOutageOfOneServer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := etcdtest.StartRelayed(t, 3)
-			planned(t, enter(t, c.URL(), "first").Store)
+			importPlannedDemo(t, openMachine(t, c.URL(), "first").clusterStore)
 			for round := range fixture.Times(1, 6) {
 				failing := (c.Leader() + round) % 3
-				at := func(name string, server int) *machine {
-					x := enter(t, c.URL(), fmt.Sprint(name, round))
-					x.speakTo(server)
+				at := func(name string, server int) *testMachine {
+					x := openMachine(t, c.URL(), fmt.Sprint(name, round))
+					x.useServer(server)
 					return x
 				}
 				working, other := at("working", failing), at("other", failing+1)
-				fixture.Must(t,
-					errors.Join(working.Enter(), working.SaveDraft(demo.ID, paper, []byte("1 x")), working.read()))
+				fixture.Must(t, working.register())
+				fixture.Must(t, working.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x")))
+				fixture.Must(t, working.catchUp())
 				next, heard := working.Follow(t.Context(), demo.ID, working.m.Head().Seq), make(chan error)
 				go func() { _, err := next(); heard <- err }()
-				other.has(t, "")
+				other.checkDraft(t, "")
 				fails[0](c, failing)
 				begun := time.Now()
-				other.called = time.Time{}
-				other.has(t, "")
-				fixture.Must(t, errors.Join(other.note(), <-heard, working.note(paper)))
+				other.lastRollCall = time.Time{}
+				other.checkDraft(t, "")
+				fixture.Must(t, errors.Join(other.recordNote(), <-heard, working.recordNote(ballotDraftKey)))
 				if took := time.Since(begun); took > 15*time.Second {
 					t.Errorf("they went on after %v", took)
 				}
@@ -111,26 +118,31 @@ func TestOutageOfOneServer(t *testing.T) {
 	}
 }
 
-// speakTo has a machine ask one server, until that fails.
-func (x *machine) speakTo(server int) {
-	for x.turn(x.server()); x.server()%len(x.servers) != server%len(x.servers); {
-		x.turn(x.server())
+// useServer makes the machine send its requests to one server, until that
+// fails.
+func (x *testMachine) useServer(server int) {
+	for {
+		x.switchServer(x.currentServer())
+		if x.currentServer()%len(x.servers) == server%len(x.servers) {
+			return
+		}
 	}
 }
 
-// Two of three servers are gone, and the one that a machine spoke to last stays away.
-func TestOutageOfTheMajorityEnds(t *testing.T) {
-	waits(t)
+// Two of three servers fail. One returns, but not the one that the machine used
+// last.
+func TestOutage_MajorityRecovers(t *testing.T) {
+	skipUnlessOutages(t)
 	t.Parallel()
 	c := etcdtest.Start(t, 3)
-	x := enter(t, c.URL(), "x")
-	planned(t, x.Store)
-	x.patient = time.Second
+	x := openMachine(t, c.URL(), "x")
+	importPlannedDemo(t, x.clusterStore)
+	x.timeout = time.Second
 	c.Kill(0)
 	c.Kill(1)
 	_, err := x.IDs()
 	fixture.Fails(t, err, fault.ErrUnreachable)
-	x.speakTo(0)
+	x.useServer(0)
 	c.Restart(1)
 	c.Await(1)
 	for range x.servers {
@@ -141,37 +153,39 @@ func TestOutageOfTheMajorityEnds(t *testing.T) {
 	t.Errorf("two servers run, and still: %v", err)
 }
 
-// The majority is gone in the middle of a meeting, which goes on in the copy. The next start brings the cluster all that was done there.
-func TestOutageOfTheMajorityIsBridgedByTheCopy(t *testing.T) {
-	waits(t)
+// The majority fails during a meeting, which continues in the local copy. The
+// next start uploads everything that was done offline.
+func TestOutage_ContinuesInLocalCopy(t *testing.T) {
+	skipUnlessOutages(t)
 	t.Parallel()
 	c, home, events := etcdtest.Start(t, 3), t.TempDir(), fixture.Chain(meeting.Event{}, 7, "")
-	d := desk(t, c, home)
-	fixture.Must(t, errors.Join(d.Import("m", events[:5]), d.SaveDraft("m", paper, []byte("1 x"))))
-	if d.GoAlone(); d.Alone() {
-		t.Fatal("it leaves a cluster that answers")
+	d := openTestKeeper(t, c, home)
+	fixture.Must(t, errors.Join(d.Import("m", events[:5]), d.SaveDraft("m", ballotDraftKey, []byte("1 x"))))
+	d.GoOffline()
+	if d.Offline() {
+		t.Fatal("went offline although the cluster answers")
 	}
-	d.patient = time.Second
+	d.timeout = time.Second
 	next := d.Follow(t.Context(), "m", 5)
-	leader := c.Leader() // it stays, and may take the event that nobody is told of
+	leader := c.Leader() // it survives, and may store the unacknowledged event
 	c.Kill((leader + 1) % 3)
 	c.Kill((leader + 2) % 3)
-	if err := d.Append("m", events[5], paper); !d.Away(err) {
+	if err := d.Append("m", events[5], ballotDraftKey); !d.IsUnreachable(err) {
 		t.Fatalf("without a majority: %v", err)
 	}
 	_, err := next()
 	fixture.Fails(t, err, fault.ErrUnreachable)
 
-	d.GoAlone()
-	fixture.Must(t,
-		errors.Join(d.Append("m", events[5], paper), d.Append("m", events[6]),
-			d.SaveDraft("m", "note", []byte("half"))))
+	d.GoOffline()
+	fixture.Must(t, d.Append("m", events[5], ballotDraftKey))
+	fixture.Must(t, d.Append("m", events[6]))
+	fixture.Must(t, d.SaveDraft("m", "note", []byte("half")))
 	fixture.Must(t, d.Import("new", events[:2]))
 	if heard, err := next(); heard != nil || err != nil {
-		t.Errorf("as it goes on alone: %d events, %v", len(heard), err)
+		t.Errorf("on going offline: %d events, %v", len(heard), err)
 	}
 	if heard, err := next(); err != nil || !fixture.Same(heard, events[5:]) {
-		t.Errorf("another seat hears %d events, %v", len(heard), err)
+		t.Errorf("another device got %d events, %v", len(heard), err)
 	}
 	if ids, err := d.IDs(); err != nil || len(ids) != 2 {
 		t.Errorf("the list has %q, %v", ids, err)
@@ -180,10 +194,10 @@ func TestOutageOfTheMajorityIsBridgedByTheCopy(t *testing.T) {
 
 	c.Restart((leader + 1) % 3)
 	c.Await(leader)
-	d = desk(t, c, home)
-	holds(t, d.Store, "m", events)
-	holds(t, d.Store, "new", events[:2])
+	d = openTestKeeper(t, c, home)
+	checkRecord(t, d.clusterStore, "m", events)
+	checkRecord(t, d.clusterStore, "new", events[:2])
 	if drafts, err := d.Drafts("m"); err != nil || !slices.Equal(drafts, []string{"note"}) || len(d.Notices()) != 2 {
-		t.Errorf("half done are %q, %v", drafts, err)
+		t.Errorf("the drafts are %q, %v", drafts, err)
 	}
 }

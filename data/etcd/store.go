@@ -1,13 +1,3 @@
-// Package etcd keeps what package store keeps, on a cluster of etcd instead of in a file: several machines may then write one
-// record. All consensus is etcd's; what is here is how a record lies in its keys, and what a machine that is not alone has to know.
-//
-//	thuky/1/meeting/ID                        the head: how long the record is, its last hash, what a list says of the meeting
-//	thuky/1/log/ID/0000000057/0               an event, as its line; a long one in several parts
-//	thuky/1/draft/ID/KEY/MACHINE/0            what a machine keeps beside the record
-//	thuky/1/setting/KEY/0                     what the office keeps for every meeting
-//	thuky/1/machine/MACHINE                   who is there
-//
-// A record ends where its head says: what stands behind that is not written yet.
 package etcd
 
 import (
@@ -29,99 +19,114 @@ import (
 	"thuky/data/fault"
 )
 
-// root begins every key; the number is that of their form.
-const root = "thuky/1/"
+// keyPrefix starts every key. The number is the version of the key layout.
+const keyPrefix = "thuky/1/"
 
-// How long a request may take. A server that has stopped answers nobody, and the next attempt goes to another one; the first
-// attempts are short since a cluster elects a new leader within some seconds.
+// Request timeouts. A hung server answers nobody, so a retry goes to another
+// one. Early attempts are short, because a cluster elects a new leader within
+// seconds.
 const (
-	firstAttempt = time.Second
-	pause        = 50 * time.Millisecond
-	opening      = 5 * time.Second // while there is nothing to be seen yet
-	patience     = 9 * time.Second
+	attemptTimeout = time.Second
+	retryDelay     = 50 * time.Millisecond
+	openTimeout    = 5 * time.Second // for all attempts, while the screen is still empty
+	requestTimeout = 9 * time.Second // for all attempts
 )
 
-// Store is a cluster's records. Its methods are those of store.Store, and may be called from several goroutines.
-type Store struct {
-	url     string
-	client  *clientv3.Client
-	config  clientv3.Config // of that
-	token   *token
-	servers []string    // asked for the time
-	secure  *tls.Config // nil where the lines are not
-	machine string      // this one, under whose name drafts are kept
-	ctx     context.Context
-	cancel  context.CancelFunc
-	patient time.Duration // as long as an answer is waited for
+// A clusterStore holds meeting records on a cluster. Its methods mirror those
+// of store.Store, and it is safe for concurrent use.
+type clusterStore struct {
+	url       string
+	client    *clientv3.Client
+	config    clientv3.Config // of client
+	token     *authToken
+	servers   []string    // URLs of all servers
+	tlsConfig *tls.Config // nil without TLS
+	machine   string      // this machine's name, which is part of its draft keys
+	ctx       context.Context
+	cancel    context.CancelFunc
+	timeout   time.Duration // how long to keep retrying a request
 
-	away atomic.Bool // nobody answered the last request
+	unreachable atomic.Bool // the last request got no answer
 
-	mu      sync.Mutex
-	turned  int // how often another server had to be asked
-	known   known
-	noted   map[string]int64 // drafts and settings, by the revision at which this machine knows them
-	entered bool             // this machine answers
+	mu             sync.Mutex
+	switches       int // number of switches to another server
+	cache          cachedRecord
+	knownRevisions map[string]int64 // the last revision seen of each draft and setting
+	registered     bool             // this machine answers roll calls
 
-	calling sync.Mutex
-	present map[string]bool // the machines that answered
-	called  time.Time       // when they were asked
+	rollCallMu   sync.Mutex
+	present      map[string]bool // the machines that answered the last roll call
+	lastRollCall time.Time
 }
 
-// Open connects to the cluster at url, "etcd://host1:2379,host2:2379", and asks it something: ErrUnreachable where nobody answers,
-// ErrNoPermission where this machine may not read. machine is one plain word, different on every machine.
-func Open(url, machine string) (*Store, error) {
-	servers, err := parse(url)
+// openCluster connects to the cluster at url, such as
+// "etcd://host1:2379,host2:2379", and makes a test request. It returns
+// fault.ErrUnreachable if no server answers, and fault.ErrCredentials if this
+// machine may not read. machine is a plain word that is unique to this machine.
+func openCluster(url, machine string) (*clusterStore, error) {
+	servers, err := parseAddress(url)
 	if err != nil {
 		return nil, err
 	}
-	config, err := readConfig()
+	config, err := readAuthConfig()
 	if err != nil {
 		return nil, err
 	}
-	secure, err := config.tls()
+	tlsConfig, err := config.tlsConfig()
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{url: url, secure: secure, machine: machine, patient: opening, noted: map[string]int64{}}
+	s := &clusterStore{
+		url: url, tlsConfig: tlsConfig, machine: machine, timeout: openTimeout, knownRevisions: map[string]int64{},
+	}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	scheme := "http://"
-	if secure != nil {
+	if tlsConfig != nil {
 		scheme = "https://"
 	}
 	for _, server := range servers {
 		s.servers = append(s.servers, scheme+server)
 	}
-	s.token = &token{user: config.User, password: config.Password}
+	s.token = &authToken{user: config.User, password: config.Password}
+	connectParams := grpc.ConnectParams{ // a short backoff finds a restarted server quickly
+		Backoff: backoff.Config{
+			BaseDelay: retryDelay, Multiplier: 1.6, Jitter: 0.2, MaxDelay: attemptTimeout,
+		},
+		MinConnectTimeout: attemptTimeout,
+	}
+	dialOptions := []grpc.DialOption{grpc.WithConnectParams(connectParams), grpc.WithPerRPCCredentials(s.token)}
 	s.config = clientv3.Config{
-		Endpoints: s.servers, TLS: secure, Context: s.ctx, MaxUnaryRetries: 1, // try asks again, and another server
-		DialOptions: []grpc.DialOption{grpc.WithConnectParams(grpc.ConnectParams{ // a server that is back is soon found
-			Backoff:           backoff.Config{BaseDelay: pause, Multiplier: 1.6, Jitter: 0.2, MaxDelay: firstAttempt},
-			MinConnectTimeout: firstAttempt,
-		}), grpc.WithPerRPCCredentials(s.token)},
-		DialTimeout: firstAttempt, DialKeepAliveTime: 10 * time.Second, DialKeepAliveTimeout: firstAttempt,
-		Logger: zap.NewNop(), // standard error is the secretary's screen
+		Endpoints:            s.servers,
+		TLS:                  tlsConfig,
+		Context:              s.ctx,
+		MaxUnaryRetries:      1, // withRetry retries, on another server
+		DialOptions:          dialOptions,
+		DialTimeout:          attemptTimeout,
+		DialKeepAliveTime:    10 * time.Second,
+		DialKeepAliveTimeout: attemptTimeout,
+		Logger:               zap.NewNop(), // standard error is the user's screen
 	}
 	if s.client, err = clientv3.New(s.config); err != nil {
 		defer s.cancel()
-		return nil, s.explain(err)
+		return nil, s.wrapError(err)
 	}
-	err = s.try(firstAttempt, func(ctx context.Context) error { return s.token.renew(ctx, s.client) })
+	err = s.withRetry(attemptTimeout, func(ctx context.Context) error { return s.token.renew(ctx, s.client) })
 	if err == nil {
-		_, err = s.get(root+"meeting/", clientv3.WithPrefix(), clientv3.WithCountOnly())
+		_, err = s.get(keyPrefix+"meeting/", clientv3.WithPrefix(), clientv3.WithCountOnly())
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
-	s.patient = patience
+	s.timeout = requestTimeout
 	return s, nil
 }
 
-// Path is the cluster's address, as --db takes it.
-func (s *Store) Path() string { return s.url }
+// Path returns the address of the cluster, in the form that --db accepts.
+func (s *clusterStore) Path() string { return s.url }
 
-// Close lets go of the cluster.
-func (s *Store) Close() error {
-	s.leave()
+// Close unregisters this machine and disconnects from the cluster.
+func (s *clusterStore) Close() error {
+	s.unregister()
 	s.cancel()
 	if err := s.client.Close(); err != nil && !errors.Is(err, context.Canceled) {
 		return err
@@ -129,64 +134,72 @@ func (s *Store) Close() error {
 	return nil
 }
 
-// try asks until there is an answer, or patience is over; attempt is how long the first server has for it. What is asked must do no harm when it is done twice.
-func (s *Store) try(attempt time.Duration, ask func(context.Context) error) error {
-	over := time.Now().Add(s.patient)
-	if s.away.Load() { // who waits has waited enough
-		over = time.Now().Add(firstAttempt)
+// withRetry calls request until it gets an answer or s.timeout passes,
+// switching servers after each transient failure. attempt is the time limit for
+// the first call. request must be idempotent.
+func (s *clusterStore) withRetry(attempt time.Duration, request func(context.Context) error) error {
+	deadline := time.Now().Add(s.timeout)
+	if s.unreachable.Load() { // the user has already waited the full timeout once
+		deadline = time.Now().Add(attemptTimeout)
 	}
 	for {
-		server := s.server()
-		ctx, cancel := context.WithTimeout(s.ctx, max(pause, min(attempt, time.Until(over))))
-		err := s.token.with(ctx, s.client, ask)
-		late := ctx.Err() != nil // whatever the server calls it
+		server := s.currentServer()
+		ctx, cancel := context.WithTimeout(s.ctx, max(retryDelay, min(attempt, time.Until(deadline))))
+		err := s.token.withRenewal(ctx, s.client, request)
+		timedOut := ctx.Err() != nil // whatever error the server returned
 		cancel()
-		again := err != nil && (late || passing(err))
-		if again { // also after the last attempt: this one may stay away when the others are back
-			s.turn(server)
+		retry := err != nil && (timedOut || isTransient(err))
+		if retry { // even after the last attempt, since this server may be the last to recover
+			s.switchServer(server)
 		}
-		if !again || time.Now().After(over) || s.ctx.Err() != nil {
-			s.away.Store(again)
-			return s.explain(err)
+		if !retry || time.Now().After(deadline) || s.ctx.Err() != nil {
+			s.unreachable.Store(retry)
+			return s.wrapError(err)
 		}
-		time.Sleep(pause)
-		if late {
-			attempt += attempt / 2 // a slow line needs longer
+		time.Sleep(retryDelay)
+		if timedOut {
+			attempt += attempt / 2 // a slow connection needs longer
 		}
 	}
 }
 
-// server is the number of the one that is asked; at first any is.
-func (s *Store) server() int {
+// currentServer returns a counter that identifies the server in use. It is 0 at
+// first, when the client may use any server.
+func (s *clusterStore) currentServer() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.turned
+	return s.switches
 }
 
-// turn has the next server asked instead of one that did not answer, and it alone: the client would go on asking that one in its turn.
-func (s *Store) turn(from int) {
+// switchServer moves from the server that failed to the next one, unless
+// another goroutine already has. It restricts the client to that server,
+// because round-robin would keep returning to the failed one.
+func (s *clusterStore) switchServer(from int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.turned == from {
-		s.turned++
-		s.client.SetEndpoints(s.servers[s.turned%len(s.servers)])
+	if s.switches == from {
+		s.switches++
+		s.client.SetEndpoints(s.servers[s.switches%len(s.servers)])
 	}
 }
 
-// passing tells what another server, or the same one a moment later, may answer otherwise.
-func passing(err error) bool {
-	switch code(err) {
+// isTransient reports whether a request that failed with err may succeed on
+// another server, or a moment later.
+func isTransient(err error) bool {
+	switch grpcCode(err) {
 	case codes.Unavailable, codes.DeadlineExceeded, codes.Canceled:
 		return true
 	}
-	return errors.Is(err, rpctypes.ErrCompacted) // what was being read was tidied away: it is read anew
+	return errors.Is(err, rpctypes.ErrCompacted) // the revision was compacted, so read again
 }
 
-func code(err error) codes.Code {
-	if known, ok := errors.AsType[rpctypes.EtcdError](err); ok {
-		return known.Code()
+// grpcCode returns the gRPC status code of an etcd, gRPC or context error.
+func grpcCode(err error) codes.Code {
+	if etcdErr, ok := errors.AsType[rpctypes.EtcdError](err); ok {
+		return etcdErr.Code()
 	}
-	if errors.Is(err, context.DeadlineExceeded) || status.Convert(err).Message() == context.DeadlineExceeded.Error() { // 3.4: "Unknown"
+	// etcd 3.4 reports its own deadline with the code Unknown.
+	if errors.Is(err, context.DeadlineExceeded) || status.Convert(err).Message() == context.DeadlineExceeded.Error() {
 		return codes.DeadlineExceeded
 	}
 	if errors.Is(err, context.Canceled) {
@@ -195,8 +208,9 @@ func code(err error) codes.Code {
 	return status.Code(err)
 }
 
-// explain makes an error of the cluster one that a person can read.
-func (s *Store) explain(err error) error {
+// wrapError converts an error from the cluster to a *fault.Error with a message
+// for the user.
+func (s *clusterStore) wrapError(err error) error {
 	if err == nil || errors.As(err, new(*fault.Error)) {
 		return err
 	}
@@ -206,7 +220,7 @@ func (s *Store) explain(err error) error {
 		kind = fault.ErrClosed
 	case errors.Is(err, rpctypes.ErrNoSpace):
 		kind = fault.ErrQuota
-	case code(err) == codes.PermissionDenied, code(err) == codes.Unauthenticated,
+	case grpcCode(err) == codes.PermissionDenied, grpcCode(err) == codes.Unauthenticated,
 		errors.Is(err, rpctypes.ErrAuthFailed),
 		errors.Is(err, rpctypes.ErrUserEmpty), errors.Is(err, rpctypes.ErrAuthNotEnabled):
 		kind = fault.ErrCredentials
@@ -214,23 +228,25 @@ func (s *Store) explain(err error) error {
 	return &fault.Error{Kind: kind, Path: s.url, Cause: err}
 }
 
-func (s *Store) get(key string, how ...clientv3.OpOption) (found *clientv3.GetResponse, err error) {
-	err = s.try(firstAttempt, func(ctx context.Context) (err error) {
-		found, err = s.client.Get(ctx, key, how...)
+// get reads key, with retries.
+func (s *clusterStore) get(key string, options ...clientv3.OpOption) (found *clientv3.GetResponse, err error) {
+	err = s.withRetry(attemptTimeout, func(ctx context.Context) (err error) {
+		found, err = s.client.Get(ctx, key, options...)
 		return err
 	})
 	return found, err
 }
 
-// change does a transaction: what then says if every condition holds, else what otherwise says.
-func (s *Store) change(
+// transact runs a transaction, with retries. It applies then if all conditions
+// are true, and otherwise if not.
+func (s *clusterStore) transact(
 	conditions []clientv3.Cmp, then, otherwise []clientv3.Op,
-) (done *clientv3.TxnResponse, err error) {
-	const each = 30 * time.Millisecond // a slow server needs it for a hundred events
-	attempt := firstAttempt + time.Duration(len(then))*each
-	err = s.try(attempt, func(ctx context.Context) (err error) {
-		done, err = s.client.Txn(ctx).If(conditions...).Then(then...).Else(otherwise...).Commit()
+) (response *clientv3.TxnResponse, err error) {
+	const timePerOp = 30 * time.Millisecond // enough for 100 events on a slow server
+	attempt := attemptTimeout + time.Duration(len(then))*timePerOp
+	err = s.withRetry(attempt, func(ctx context.Context) (err error) {
+		response, err = s.client.Txn(ctx).If(conditions...).Then(then...).Else(otherwise...).Commit()
 		return err
 	})
-	return done, err
+	return response, err
 }

@@ -11,46 +11,57 @@ import (
 	"google.golang.org/grpc/credentials"
 )
 
-// token proves the user with each request. The client would see to that, but sends the expired token along when it asks for a new one,
-// which etcd 3.4 refuses.
-type token struct {
+// An authToken authenticates each request. The etcd client could do this
+// itself, but it sends the expired token when it asks for a new one, which etcd
+// 3.4 rejects.
+type authToken struct {
 	user, password string
-	held           atomic.Value // a string
+	value          atomic.Value // the token, a string
 }
 
-// GetRequestMetadata is what goes with a request.
-func (t *token) GetRequestMetadata(ctx context.Context, _ ...string) (map[string]string, error) {
+// GetRequestMetadata implements credentials.PerRPCCredentials. It adds the
+// token to every request except the one that renews it.
+func (t *authToken) GetRequestMetadata(ctx context.Context, _ ...string) (map[string]string, error) {
 	request, _ := credentials.RequestInfoFromContext(ctx)
-	if held, _ := t.held.Load().(string); held != "" && request.Method != etcdserverpb.Auth_Authenticate_FullMethodName {
-		return map[string]string{rpctypes.TokenFieldNameGRPC: held}, nil
+	token, _ := t.value.Load().(string)
+	if token != "" && request.Method != etcdserverpb.Auth_Authenticate_FullMethodName {
+		return map[string]string{rpctypes.TokenFieldNameGRPC: token}, nil
 	}
 	return nil, nil
 }
 
-// RequireTransportSecurity is false: etcd has users without TLS too.
-func (*token) RequireTransportSecurity() bool { return false }
+// RequireTransportSecurity returns false, because etcd supports users without
+// TLS.
+func (*authToken) RequireTransportSecurity() bool { return false }
 
-// renew asks for a new one, where there are users.
-func (t *token) renew(ctx context.Context, server *clientv3.Client) error {
+// renew gets a new token. It does nothing without credentials, or if the
+// cluster has authentication turned off.
+func (t *authToken) renew(ctx context.Context, server *clientv3.Client) error {
 	if t.user == "" || t.password == "" {
 		return nil
 	}
-	given, err := server.Authenticate(ctx, t.user, t.password)
+	response, err := server.Authenticate(ctx, t.user, t.password)
 	if err == nil {
-		t.held.Store(given.Token)
+		t.value.Store(response.Token)
 	} else if !errors.Is(err, rpctypes.ErrAuthNotEnabled) {
 		return err
 	}
 	return nil
 }
 
-// with asks, and once more where a new token is needed. A server without a leader says so at once, instead of waiting for one.
-func (t *token) with(ctx context.Context, server *clientv3.Client, ask func(context.Context) error) error {
+// withRenewal calls request, and calls it again with a new token if the token
+// was rejected. It also makes a server without a leader fail at once instead of
+// waiting for one.
+func (t *authToken) withRenewal(
+	ctx context.Context, server *clientv3.Client, request func(context.Context) error,
+) error {
 	ctx = clientv3.WithRequireLeader(ctx)
-	err := ask(ctx)
-	if errors.Is(err, rpctypes.ErrInvalidAuthToken) || errors.Is(err, rpctypes.ErrUserEmpty) || errors.Is(err, rpctypes.ErrAuthOldRevision) {
+	err := request(ctx)
+	needsToken := errors.Is(err, rpctypes.ErrInvalidAuthToken) || errors.Is(err, rpctypes.ErrUserEmpty) ||
+		errors.Is(err, rpctypes.ErrAuthOldRevision)
+	if needsToken {
 		if err = t.renew(ctx, server); err == nil {
-			err = ask(ctx)
+			err = request(ctx)
 		}
 	}
 	return err

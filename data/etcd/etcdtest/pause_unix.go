@@ -4,8 +4,8 @@ package etcdtest
 
 import "syscall"
 
-// Pause has a server stop in the middle of whatever it does, its lines still open; Resume has it go on.
+// Pause suspends server i, leaving its connections open, as if it had hung.
 func (c *Cluster) Pause(i int) { _ = c.members[i].process.Process.Signal(syscall.SIGSTOP) }
 
-// Resume has a paused server go on.
+// Resume continues server i after Pause.
 func (c *Cluster) Resume(i int) { _ = c.members[i].process.Process.Signal(syscall.SIGCONT) }

@@ -7,32 +7,36 @@ import (
 	"time"
 )
 
-// StartRelayed is Start with the lines between the servers led through this process, so that Cut can hold them up.
+// StartRelayed is like [Start], but routes the traffic between servers through
+// this process, so that [Cluster.Cut] can block it.
 func StartRelayed(t testing.TB, n int, args ...string) *Cluster {
 	t.Helper()
-	return startAll(t, n, func(c *Cluster, peer string) string {
-		door, err := net.Listen("tcp", "127.0.0.1:0")
+	return startCluster(t, n, func(c *Cluster, peer string) string {
+		listener, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { _ = door.Close() })
+		t.Cleanup(func() { _ = listener.Close() })
 		go func() {
-			for from, err := door.Accept(); err == nil; from, err = door.Accept() {
-				go c.relay(from, peer)
+			for from, err := listener.Accept(); err == nil; from, err = listener.Accept() {
+				go c.relayConnection(from, peer)
 			}
 		}()
-		return door.Addr().String()
+		return listener.Addr().String()
 	}, args)
 }
 
-// Cut has one server hear nothing of the others, nor they of it, while its clients still reach it; Join ends that.
+// Cut isolates server i from the other servers until Join. Its clients can
+// still reach it.
 func (c *Cluster) Cut(i int) { c.cut.Store(c.members[i]) }
 
-// Join ends a Cut.
+// Join reconnects server i after Cut.
 func (c *Cluster) Join(i int) { c.cut.CompareAndSwap(c.members[i], nil) }
 
-// relay carries one line. Its first request names the addresses of both ends, as Host and as X-PeerURLs.
-func (c *Cluster) relay(from net.Conn, peer string) {
+// relayConnection forwards one connection to peer, and stalls it while either
+// end is cut off. The first request identifies both ends, in its Host and
+// X-PeerURLs headers.
+func (c *Cluster) relayConnection(from net.Conn, peer string) {
 	defer func() { _ = from.Close() }()
 	to, err := net.Dial("tcp", peer)
 	if err != nil {
@@ -41,19 +45,20 @@ func (c *Cluster) relay(from net.Conn, peer string) {
 	first := make([]byte, 4<<10)
 	n, _ := from.Read(first)
 	cut := func(m *member) bool { return m != nil && bytes.Contains(first[:n], []byte(m.peer)) }
-	carry := func(to, from net.Conn, said []byte) {
+	forward := func(to, from net.Conn, pending []byte) {
 		defer func() { _ = to.Close() }()
 		for buffer := make([]byte, 32<<10); ; {
 			for cut(c.cut.Load()) && c.t.Context().Err() == nil {
 				time.Sleep(10 * time.Millisecond)
 			}
-			_, unsent := to.Write(said)
+			_, writeErr := to.Write(pending)
 			n, err := from.Read(buffer)
-			if said = buffer[:n]; err != nil || unsent != nil {
+			pending = buffer[:n]
+			if err != nil || writeErr != nil {
 				return
 			}
 		}
 	}
-	go carry(from, to, nil)
-	carry(to, from, first[:n])
+	go forward(from, to, nil)
+	forward(to, from, first[:n])
 }

@@ -1,4 +1,6 @@
-// Package etcdtest starts real servers of etcd for tests, on this machine's loopback alone, and stops them as machines stop.
+// Package etcdtest runs real etcd servers for tests, on the loopback interface
+// only. [Start] returns a [Cluster] whose servers can be killed, paused and
+// isolated. It imports nothing else from this module.
 package etcdtest
 
 import (
@@ -20,30 +22,32 @@ import (
 	"go.uber.org/zap"
 )
 
-// Cluster is some servers that make one cluster.
+// A Cluster is a set of etcd servers, numbered from 0.
 type Cluster struct {
 	t       testing.TB
 	members []*member
 	client  *clientv3.Client
-	cut     atomic.Pointer[member] // see Cut
+	cut     atomic.Pointer[member] // the isolated server, or nil
 }
 
 type member struct {
 	args    []string
 	address string
-	peer    string // at which the other servers reach it
+	peer    string // the address that the other servers use
 	process *exec.Cmd
 	log     *os.File
 }
 
-// Start starts n servers, and ends them with the test. Where no etcd is installed the test is skipped.
+// Start starts a cluster of n servers with the extra arguments args, and stops
+// it when the test ends. It skips the test if etcd is not installed.
 func Start(t testing.TB, n int, args ...string) *Cluster {
 	t.Helper()
-	return startAll(t, n, func(_ *Cluster, peer string) string { return peer }, args)
+	return startCluster(t, n, func(_ *Cluster, peer string) string { return peer }, args)
 }
 
-// startAll has the servers reach each other at the addresses that via gives for those on which they listen.
-func startAll(t testing.TB, n int, via func(c *Cluster, peer string) string, args []string) *Cluster {
+// startCluster implements Start. via maps the peer address on which a server
+// listens to the one that it advertises.
+func startCluster(t testing.TB, n int, via func(c *Cluster, peer string) string, args []string) *Cluster {
 	t.Helper()
 	program, err := exec.LookPath("etcd")
 	if err != nil {
@@ -51,19 +55,19 @@ func startAll(t testing.TB, n int, via func(c *Cluster, peer string) string, arg
 	}
 	c, dir := &Cluster{t: t}, t.TempDir()
 	t.Cleanup(c.stop)
-	var all []string
+	var peers []string
 	for i := range n {
-		client, peer := free(t), free(t)
-		name, told := fmt.Sprintf("m%d", i), via(c, peer)
-		all = append(all, name+"=http://"+told)
-		c.members = append(c.members, &member{address: client, peer: told, args: append([]string{
+		client, peer := freeAddress(t), freeAddress(t)
+		name, advertised := fmt.Sprintf("m%d", i), via(c, peer)
+		peers = append(peers, name+"=http://"+advertised)
+		c.members = append(c.members, &member{address: client, peer: advertised, args: append([]string{
 			program, "--name", name, "--data-dir", filepath.Join(dir, name), "--log-level", "error",
 			"--listen-client-urls", "http://" + client, "--advertise-client-urls", "http://" + client,
-			"--listen-peer-urls", "http://" + peer, "--initial-advertise-peer-urls", "http://" + told,
+			"--listen-peer-urls", "http://" + peer, "--initial-advertise-peer-urls", "http://" + advertised,
 		}, args...)})
 	}
 	for i, m := range c.members {
-		m.args = append(m.args, "--initial-cluster", strings.Join(all, ","))
+		m.args = append(m.args, "--initial-cluster", strings.Join(peers, ","))
 		if m.log, err = os.Create(filepath.Join(dir, fmt.Sprint("log", i))); err != nil {
 			t.Fatal(err)
 		}
@@ -85,30 +89,33 @@ func (c *Cluster) connect(endpoints ...string) *clientv3.Client {
 	return client
 }
 
-// Await waits until a server that runs has all that the cluster has.
+// Await waits until server i is running and has caught up with the cluster.
 func (c *Cluster) Await(i int) {
 	c.t.Helper()
 	client := c.connect(c.endpoints()[i])
 	defer func() { _ = client.Close() }()
-	for over := time.Now().Add(30 * time.Second); time.Now().Before(over); {
+	for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		_, err := client.Get(ctx, "ready")
-		if cancel(); err == nil {
+		cancel()
+		if err == nil {
 			return
 		}
 	}
 	c.t.Fatalf("server %d does not come up", i)
 }
 
-// Ports are tried in turn, so that none is given out twice before its server listens. Each process begins at another.
+// Ports are tried in sequence, so that none is handed out twice before its
+// server listens. Each process starts at a random port.
 var (
 	firstPort  = rand.IntN(17000) //nolint:gosec // no secret
 	portsTried atomic.Int64
 )
 
-// free is an address of this machine that nobody listens on. The system gives ports above 32767 to connections that go out: one of those
-// could be taken again before the server listens.
-func free(t testing.TB) string {
+// freeAddress returns an unused loopback address. It stays below port 32768,
+// because the system assigns higher ports to outgoing connections and could
+// take one before the server listens.
+func freeAddress(t testing.TB) string {
 	t.Helper()
 	for range 100 {
 		l, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", 15000+(firstPort+int(portsTried.Add(1)))%17000))
@@ -121,30 +128,30 @@ func free(t testing.TB) string {
 	return ""
 }
 
-func (c *Cluster) endpoints() (all []string) {
+func (c *Cluster) endpoints() (urls []string) {
 	for _, m := range c.members {
-		all = append(all, "http://"+m.address)
+		urls = append(urls, "http://"+m.address)
 	}
-	return all
+	return urls
 }
 
-// URL is the cluster's address as --db takes it.
+// URL returns the address of the cluster, in the form that --db accepts.
 func (c *Cluster) URL() string {
-	var all []string
+	var addresses []string
 	for _, m := range c.members {
-		all = append(all, m.address)
+		addresses = append(addresses, m.address)
 	}
-	return "etcd://" + strings.Join(all, ",")
+	return "etcd://" + strings.Join(addresses, ",")
 }
 
-// Client speaks to the cluster as etcd's own tools do.
+// Client returns a plain etcd client for the cluster.
 func (c *Cluster) Client() *clientv3.Client { return c.client }
 
-// Leader is the number of the server that decides; -1 while none does.
+// Leader returns the number of the leader, or -1 if there is none.
 func (c *Cluster) Leader() int {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
-	answers := make(chan int, len(c.members)) // one that has stopped holds nobody up
+	answers := make(chan int, len(c.members)) // ask in parallel, since a server may hang
 	for i, m := range c.members {
 		go func() {
 			status, err := c.client.Status(ctx, "http://"+m.address)
@@ -162,25 +169,26 @@ func (c *Cluster) Leader() int {
 	return -1
 }
 
-// Restart starts a server that does not run, with what it had.
+// Restart starts the stopped server i with its existing data.
 func (c *Cluster) Restart(i int) {
 	c.t.Helper()
 	m := c.members[i]
 	m.process = exec.Command(m.args[0], m.args[1:]...) //nolint:gosec // the test's own
 	m.process.Stdout, m.process.Stderr = m.log, m.log
-	m.process.Env = append(os.Environ(), "ETCD_UNSUPPORTED_ARCH=arm64") // said by etcd 3.4 on such a machine
-	if err := start(m.process); err != nil {
+	m.process.Env = append(os.Environ(), "ETCD_UNSUPPORTED_ARCH=arm64") // etcd 3.4 requires this on arm64
+	if err := startProcess(m.process); err != nil {
 		c.t.Fatal(err)
 	}
 }
 
-// Kill ends a server as a power cut does.
+// Kill stops server i abruptly, as a power cut would.
 func (c *Cluster) Kill(i int) {
 	m := c.members[i]
 	_ = m.process.Process.Kill()
 	_ = m.process.Wait()
 }
 
+// stop kills all servers, and logs their output if the test failed.
 func (c *Cluster) stop() {
 	if c.client != nil {
 		_ = c.client.Close()
@@ -194,8 +202,8 @@ func (c *Cluster) stop() {
 		}
 		if c.t.Failed() {
 			_, _ = m.log.Seek(0, io.SeekStart)
-			said, _ := io.ReadAll(io.LimitReader(m.log, 4<<10))
-			c.t.Logf("server %d said: %s", i, said)
+			output, _ := io.ReadAll(io.LimitReader(m.log, 4<<10))
+			c.t.Logf("server %d said: %s", i, output)
 		}
 		if err := m.log.Close(); err != nil && !errors.Is(err, os.ErrClosed) {
 			c.t.Error(err)

@@ -7,17 +7,17 @@ import (
 
 func init() {
 	data.Places = append(data.Places, data.Place{
-		Scheme: Scheme, Copy: CopyPath, Meant: meant,
+		Scheme: Scheme, Copy: localCopyPath, Meant: checkMissingScheme,
 		Usage: lang.Text{"nhiều máy cùng dùng: etcd://máy:2379,…", "for several machines: etcd://host:2379,…"},
 		Keep: func(address string) (data.Keeper, error) {
-			d, err := OpenDesk(address)
-			if err != nil { // and no Keeper that is a nil Desk
+			d, err := OpenKeeper(address)
+			if err != nil { // avoid returning a nil pointer in an interface
 				return nil, err
 			}
 			return d, nil
 		},
 		Open: func(address string) (data.Shelf, error) {
-			s, err := Open(address, "command") // a machine for which no drafts are kept
+			s, err := openCluster(address, "command") // commands save no drafts, so the name need not be unique
 			if err != nil {
 				return nil, err
 			}

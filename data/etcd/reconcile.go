@@ -1,0 +1,136 @@
+package etcd
+
+import (
+	"errors"
+	"strconv"
+
+	"thuky/data/fault"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// createdKey returns the key of a setting in the local copy. It holds
+// recordHead.created, and so distinguishes a meeting from a later one with the
+// same ID.
+func createdKey(id string) string { return "created/" + id }
+
+// Events returns the record of a meeting, and brings the local copy up to date.
+// If the copy has events that the cluster lacks, Events uploads them. That
+// happens after the cluster is restored from a snapshot, or after working
+// offline.
+func (k *Keeper) Events(id string) ([]meeting.Event, error) {
+	if k.Offline() {
+		return k.local.Events(id)
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	head, err := k.readHead(id)
+	if err != nil {
+		return nil, err
+	}
+	remote, err := k.clusterStore.Events(id)
+	if err != nil {
+		return nil, err
+	}
+	local, _ := k.local.Store.Events(id) // an unreadable copy counts as empty
+	created := strconv.FormatInt(head.created, 10)
+	copyCreated, _ := k.local.Setting(createdKey(id))
+	sameMeeting := string(copyCreated) == created || copyCreated == nil // nil: the copy got the meeting while offline
+	switch n := min(len(local), len(remote)); {
+	case n > 0 && local[n-1].Hash != remote[n-1].Hash, len(local) > len(remote) && !sameMeeting:
+		if !k.replaceLocalRecord(id, remote, sameMeeting) {
+			return remote, nil
+		}
+	case len(local) > len(remote):
+		return local, k.restoreToCluster(id, local, len(local)-len(remote))
+	}
+	_ = k.local.Import(id, remote) // the next backup reports any problem
+	if string(copyCreated) != created {
+		_ = k.local.SaveSetting(createdKey(id), []byte(created))
+	}
+	return remote, nil
+}
+
+// restoreToCluster imports events into the cluster, and adds a notice that the
+// last lost of them were missing.
+func (k *Keeper) restoreToCluster(id string, events []meeting.Event, lost int) error {
+	if err := k.clusterStore.Import(id, events); err != nil {
+		return err
+	}
+	k.notices = append(k.notices, lang.Errorf(fault.ErrPartial, lang.Text{
+		"Cụm máy chủ thiếu %d bản ghi cuối của hội nghị %s mà máy này có; đã đưa lại đủ.",
+		"The cluster lacked the last %d event(s) of the meeting %s; this machine had them, and has given them back.",
+	}, lost, id))
+	return nil
+}
+
+// replaceLocalRecord backs up the local copy, and replaces its record with the
+// cluster's different one. If sameMeeting is true, the two have diverged and it
+// adds a notice. Otherwise someone recreated the meeting on purpose. It reports
+// whether it succeeded.
+func (k *Keeper) replaceLocalRecord(id string, events []meeting.Event, sameMeeting bool) (ok bool) {
+	backupPath, err := k.local.BackupDiffering()
+	if err != nil {
+		return false // the next backup reports the problem
+	}
+	if sameMeeting {
+		k.notices = append(k.notices, lang.Errorf(fault.ErrConflict, lang.Text{
+			"Hội nghị %s đã được ghi tiếp ở hai nơi. Đang dùng bản trên cụm máy chủ; thuky --db \"%s\" mở bản của máy này để xem những gì còn thiếu.",
+			"The meeting %s was gone on with in two places. The cluster's record is used; thuky --db \"%s\" opens that of this machine, to see what is missing.",
+		}, id, fault.OneLine(backupPath)))
+	}
+	return k.local.Put(id, events, true) == nil
+}
+
+// uploadLocalChanges reconciles every meeting that has more events in the local
+// copy than on the cluster.
+func (k *Keeper) uploadLocalChanges() error {
+	ids, err := k.local.IDs()
+	if err != nil {
+		return err
+	}
+	for _, id := range ids {
+		local, err := k.local.Head(id)
+		if err != nil {
+			return errors.Join(err, k.local.Backup("damaged"))
+		}
+		remote, err := k.readHead(id)
+		if err == nil && remote.Seq < local.Seq {
+			err = k.uploadMeeting(id, remote)
+		}
+		// A full or read-only cluster can still be viewed.
+		if err != nil && !errors.Is(err, fault.ErrQuota) && !errors.Is(err, fault.ErrCredentials) {
+			return err
+		}
+	}
+	return nil
+}
+
+// uploadMeeting uploads the missing events of one meeting, unless it was
+// deleted from the cluster. It also replaces this machine's drafts on the
+// cluster, which may show a ballot paper that has since been entered.
+func (k *Keeper) uploadMeeting(id string, remote recordHead) error {
+	if remote.Seq == 0 {
+		created, err := k.local.Setting(createdKey(id))
+		if err != nil || created != nil { // it was deleted from the cluster
+			return err
+		}
+		events, err := k.local.Events(id) // it was created offline
+		if err == nil {
+			err = k.restoreToCluster(id, events, len(events))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if _, err := k.Events(id); err != nil {
+		return err
+	}
+	remoteKeys, err := k.Drafts(id)
+	localKeys, _ := k.local.Drafts(id) // unreadable drafts count as absent
+	for _, key := range append(remoteKeys, localKeys...) {
+		value, _ := k.local.Draft(id, key)
+		err = errors.Join(err, k.clusterStore.SaveDraft(id, key, value))
+	}
+	return err
+}

@@ -55,7 +55,7 @@ func TestBegin_MatchesListToPlannedMeeting(t *testing.T) {
 	}
 	e, err := m.Decide(meeting.ItemBegun{Item: m.Items[0].ID}, now, now, meeting.SecretarySeat)
 	must(t, errors.Join(err, d.Append(first.ID, e)))
-	if held := begin("Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nThanh tra Bộ,\n"); held.Known {
+	if late := begin("Đơn vị,Điện thoại\nVăn phòng Bộ,024 1080\nThanh tra Bộ,\n"); late.Known {
 		t.Error("the list was imported into a meeting that has begun")
 	}
 	none, err := d.Begin("", "", parseRoster(t, "Đơn vị,Điểm\nVăn phòng Bộ,chín mươi\n"), now)

@@ -25,7 +25,7 @@ func OpenReadOnly(path string) (*Store, error) {
 // Store is an open database file.
 type Store = store.Store
 
-// Source gives read access to a database.
+// A Source provides read access to a database.
 type Source = store.Source
 
 // BackupFile writes a backup of a database to path. It replaces only an older

@@ -66,7 +66,7 @@ func statVersion(path string) (fileVersion, error) {
 	return versionOf(info), nil
 }
 
-// syncState is what Sync last did for a meeting.
+// A syncState records the outcome of the last Sync for one meeting.
 type syncState struct {
 	head meeting.Hash // the last event known to need no write; zero after a failed write
 	file fileVersion  // the copy that holds head; zero if the meeting needs no copy

@@ -29,7 +29,8 @@ const (
 	retryDelay = 100 * time.Millisecond
 )
 
-// watchState is what a Mirror knows about the copies of one meeting. Mirror.mu guards it.
+// A watchState holds the results of checking the copies of one meeting.
+// Mirror.mu guards it.
 type watchState struct {
 	name       string    // of the meeting's files, without number and extension
 	checked    time.Time // when Check was last called, by the wall clock
@@ -40,10 +41,11 @@ type watchState struct {
 	doubt      bool      // the copy may have changed since the last complete scan
 	unreadable bool      // the copy was replaced by a file that is not valid
 
-	// files has each version of a file that has been met. The value is false until it has been read.
+	// files records each file version that a scan has seen. The value is false
+	// until the file is read.
 	files map[fileVersion]bool
-	// pending has the copies with events that the database lacks, by file
-	// name. They stay here even if the stick is removed again.
+	// pending maps file names to the copies with events that the database
+	// lacks. They stay here even if the stick is removed again.
 	pending map[string]foreignCopy
 }
 
@@ -171,7 +173,7 @@ func (m *Mirror) awaitScan(id string) {
 	}
 }
 
-// scanStick looks at the copies of a meeting and notes what it finds.
+// scanStick reads the copies of a meeting and updates its watchState.
 func (m *Mirror) scanStick(id string) {
 	before := m.snapshotState(id)
 	name := before.name
@@ -269,7 +271,7 @@ func (m *Mirror) hasAllEvents(id string, events []meeting.Event) bool {
 	})
 }
 
-// computeStatus compares a meeting record with what the scans have found.
+// computeStatus compares a meeting record with the copies that the scans found.
 func (m *Mirror) computeStatus(id string, w watchState) meeting.CopyStatus {
 	var statuses []meeting.CopyStatus
 	for _, name := range slices.Sorted(maps.Keys(w.pending)) {
@@ -310,7 +312,8 @@ func (m *Mirror) dismissCopy(id string, other *meeting.Meeting) {
 	})
 }
 
-// Resolve acts on a status from Check that needs an answer, so that recording can go on.
+// Resolve acts on a status from Check that needs an answer, so that recording
+// can continue.
 //
 // For CopyAhead it adds the stick's events to the meeting. For CopyApart it
 // saves the stick's record as a separate meeting, and changes neither record.
@@ -328,7 +331,7 @@ func (m *Mirror) Resolve(id string, status meeting.CopyStatus) (holder string, e
 	if status.State == meeting.CopyAhead {
 		return id, m.be.Import(id, events)
 	}
-	m.dismissCopy(id, status.Other) // even if saving fails: the stick keeps that record, and this one must go on
+	m.dismissCopy(id, status.Other) // even if saving fails: the stick retains that record, and recording must resume
 	holder, _ = m.be.localIDFor(archive.Archive{ID: id, Events: events})
 	return holder, m.be.Import(holder, events)
 }

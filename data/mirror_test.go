@@ -126,7 +126,7 @@ func TestMirror_RefusesToRecordUntilCaughtUp(t *testing.T) {
 				must(t, err)
 				l.wantEvents(demo.ID, other.events)
 				l.recordAndSync("after")
-				l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
+				l.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 				l.wantState(meeting.CopyClear)
 			})
 		})
@@ -213,7 +213,7 @@ func TestMirror_KeepsBothRecordsIfTheyDiverge(t *testing.T) {
 		l.wantEvents(holder, other.events)
 		l.recordAndSync("here again")
 		other.checkFileIsCurrent(theirFile)
-		l.laptop.checkFileIsCurrent(strings.TrimSuffix(theirFile, ".thuky") + "-2.thuky")
+		l.checkFileIsCurrent(strings.TrimSuffix(theirFile, ".thuky") + "-2.thuky")
 		l.restart()
 		l.wantState(meeting.CopyClear) // the answer outlasts the program
 	})
@@ -324,7 +324,7 @@ func TestSync_FollowsStickToAnotherDrive(t *testing.T) {
 			must(t, os.Rename(move[0], move[1]))
 			folder := filepath.Join(move[1], "club", "thuky")
 			l.recordAndSync("moved to " + filepath.Base(move[1]))
-			l.laptop.checkFileIsCurrent(onlyHandoverFile(t, folder))
+			l.checkFileIsCurrent(onlyHandoverFile(t, folder))
 			l.wantSecondLocation(folder)
 			must(t, l.Backup("declared"))
 			must(t, l.Aside())
@@ -342,7 +342,7 @@ func TestSync_ReturnsFromCopyToChosenStick(t *testing.T) {
 		must(t, os.Rename(away, l.e))
 		l.recordAndSync("on the stick again")
 		l.wantSecondLocation(l.stick)
-		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
+		l.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 	})
 }
 
@@ -366,7 +366,7 @@ func TestSync_WritesNothingToAnotherStickAtTheSamePath(t *testing.T) {
 
 		must(t, os.Rename(root, l.f))
 		l.recordAndSync("on the right stick")
-		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, filepath.Join(l.f, "club", "thuky")))
+		l.checkFileIsCurrent(onlyHandoverFile(t, filepath.Join(l.f, "club", "thuky")))
 		if after := list(); !slices.Equal(after, before) {
 			t.Errorf("the other stick had %q, and now has %q", before, after)
 		}
@@ -383,7 +383,7 @@ func TestSync_UsesLegacyStickAtItsPath(t *testing.T) {
 		}
 		starts.Wait()
 		l.recordAndSync("after the upgrade")
-		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
+		l.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 	})
 }
 
@@ -400,7 +400,7 @@ func TestChooseSecondPlace_KeepsWorkingLocationIfTestFails(t *testing.T) {
 			l.wantSecondLocation(l.stick)
 		}
 		l.recordAndSync("after")
-		l.laptop.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
+		l.checkFileIsCurrent(onlyHandoverFile(t, l.stick))
 	})
 }
 
@@ -419,7 +419,7 @@ func TestChooseSecondPlace_AcceptsQuotesAndTilde(t *testing.T) {
 			must(t, l.ChooseSecondPlace(typed))
 			l.wantSecondLocation(want)
 			l.recordAndSync("chosen")
-			l.laptop.checkFileIsCurrent(onlyHandoverFile(t, want))
+			l.checkFileIsCurrent(onlyHandoverFile(t, want))
 			if made, _ := filepath.Glob(filepath.Join(want, "*-place.db")); len(made) == 0 {
 				t.Errorf("%s has no backup", want)
 			}

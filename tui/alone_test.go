@@ -15,10 +15,10 @@ type ownCopy struct {
 	alone bool
 }
 
-func (*ownCopy) Away(err error) bool { return errors.Is(err, errAway) }
-func (c *ownCopy) GoAlone()          { c.alone, c.at.away = true, nil }
-func (c *ownCopy) Alone() bool       { return c.alone }
-func (*ownCopy) CopyPath() string    { return "/nhà/bản-sao.db" }
+func (*ownCopy) IsUnreachable(err error) bool { return errors.Is(err, errAway) }
+func (c *ownCopy) GoOffline()                 { c.alone, c.at.away = true, nil }
+func (c *ownCopy) Offline() bool              { return c.alone }
+func (*ownCopy) LocalCopyPath() string        { return "/nhà/bản-sao.db" }
 
 func withCopy(t *testing.T, d *story.Desk, clock *story.Watch) *machine {
 	t.Helper()

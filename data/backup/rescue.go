@@ -38,8 +38,8 @@ func (e *RescueError) Unwrap() error { return e.Err }
 // maxArchivesInMessage is the number of archives that a message names.
 const maxArchivesInMessage = 3
 
-// Sentence returns the message for the user. It says what is damaged, which
-// backup is valid and where the salvaged events were written.
+// Sentence returns the message for the user. It names the damaged part, the
+// newest valid backup and the archives of salvaged events.
 func (e *RescueError) Sentence() lang.Text {
 	where := lang.Text{"tệp", "the file"}
 	if faultErr, ok := errors.AsType[*fault.Error](e.Err); ok {

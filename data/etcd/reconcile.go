@@ -51,8 +51,8 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	return remote, nil
 }
 
-// restoreToCluster imports events into the cluster, and adds a notice that the
-// last lost of them were missing.
+// restoreToCluster imports a whole record into the cluster, and adds a notice
+// for the user. lost is the number of events that the cluster lacked.
 func (k *Keeper) restoreToCluster(id string, events []meeting.Event, lost int) error {
 	if err := k.clusterStore.Import(id, events); err != nil {
 		return err

@@ -49,7 +49,7 @@ type Server struct {
 }
 
 // Serve starts a Server for s. The store must be open for writing, because its
-// lock is what prevents a second server. Close the server before the store.
+// lock prevents a second server. Close the server before the store.
 func Serve(s *store.Store) (*Server, error) {
 	if s.ReadOnly() {
 		return nil, &fault.Error{
@@ -98,9 +98,9 @@ func (srv *Server) handleBackup(w http.ResponseWriter, _ *http.Request) error {
 const maxViewSize = meeting.MaxEventSize - 16
 
 // Show sends view to all current and future watchers of the meeting id,
-// replacing the previous one. A view is transient state that says what the room
-// view should display. It is JSON in a format of the caller's choice, and must
-// be just under 4 MiB at most.
+// replacing the previous one. A view is the transient display state of the room
+// view. It is JSON in a format of the caller's choice, limited to just under 4
+// MiB.
 func (srv *Server) Show(id string, view json.RawMessage) error {
 	var line bytes.Buffer
 	if err := json.Compact(&line, view); err != nil {

@@ -181,8 +181,8 @@ func locateLogs(r io.ReaderAt, size int64) (ends map[string]indexEntry, owners m
 }
 
 // walkLogs returns the meetings in the first readable tree, and the meeting ID
-// of each event in their logs. It goes on to an older tree only if the newer
-// one is corrupt.
+// of each event in their logs. It tries an older tree only if the newer one is
+// corrupt.
 func walkLogs(
 	r io.ReaderAt, size int64, trees []pages.HeadPage,
 ) (current map[string]bool, owners map[meeting.Hash]string) {

@@ -18,7 +18,7 @@ func TestADeviceCountsOnACluster(t *testing.T) {
 		t.Skip("etcd is not installed")
 	}
 	t.Parallel()
-	desk, err := etcd.OpenDesk(etcdtest.Start(t, 1).URL())
+	desk, err := etcd.OpenKeeper(etcdtest.Start(t, 1).URL())
 	if err != nil {
 		t.Fatal(err)
 	}

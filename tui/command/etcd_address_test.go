@@ -53,3 +53,7 @@ func TestServersWithoutTheSchemeAreAskedAbout(t *testing.T) {
 		t.Errorf("without the extra: %s", said)
 	}
 }
+
+// The screen finds these methods by a type assertion, which would fail silently
+// if one were renamed.
+var _ shared = (*etcd.Keeper)(nil)

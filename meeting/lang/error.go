@@ -2,41 +2,46 @@ package lang
 
 import "errors"
 
-// Error is something that went wrong and that a person is told of, in one sentence: what, where, what to do.
+// Error is an error with a message for the user in every language. The message
+// is one sentence that says what went wrong, where, and what to do.
 type Error struct {
-	Kind  error // what errors.Is finds; nil where nobody need tell it from others
-	Text  Text  // the sentence, with its full stop
-	Cause error // nil where there is none
+	Kind  error // sentinel for errors.Is; nil if callers need not distinguish the error
+	Text  Text  // message for the user, including its full stop
+	Cause error // underlying error, or nil
 }
 
-// Errorf makes an Error of a kind, its sentence filled in with args.
+// Errorf returns an Error of the given kind whose message is text formatted
+// with args.
 func Errorf(kind error, text Text, args ...any) *Error {
 	return &Error{Kind: kind, Text: text.With(args...)}
 }
 
+// Error returns the message in English.
 func (e *Error) Error() string { return e.Text[English] }
 
-// Unwrap gives the kind and the cause.
+// Unwrap returns e.Kind and e.Cause, omitting either if it is nil.
 func (e *Error) Unwrap() []error {
-	var all []error
+	var errs []error
 	for _, err := range []error{e.Kind, e.Cause} {
 		if err != nil {
-			all = append(all, err)
+			errs = append(errs, err)
 		}
 	}
-	return all
+	return errs
 }
 
-// Sentence gives the sentence itself.
+// Sentence returns the message in every language.
 func (e *Error) Sentence() Text { return e.Text }
 
-// Sentence finds what err, or an error that it wraps, says to a person.
+// Sentence returns the user-facing message of the first error in err's tree
+// that has a Sentence method. It reports false if there is no such error.
 func Sentence(err error) (Text, bool) {
-	if said, ok := errors.AsType[interface {
+	type userError interface {
 		error
 		Sentence() Text
-	}](err); ok {
-		return said.Sentence(), true
+	}
+	if found, ok := errors.AsType[userError](err); ok {
+		return found.Sentence(), true
 	}
 	return Text{}, false
 }

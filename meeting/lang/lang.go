@@ -1,7 +1,9 @@
-// Package lang says things to people in their language: a Text holds one thing in every language there is, and an Error
-// says itself so. It is the one place that knows which languages there are.
+// Package lang provides translated messages. A [Text] contains one message in
+// every supported language, a [Lang] selects the translation, and an [Error] is
+// an error whose message is a Text. This is the only package that lists the
+// supported languages.
 //
-// It knows nothing else of the program, so that every package may use it.
+// Within this module it imports only meeting/lazy, so any package may use it.
 package lang
 
 import (
@@ -11,22 +13,23 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Lang is a language.
+// Lang identifies a supported language.
 type Lang int
 
-// The languages.
+// The supported languages.
 const (
 	Vietnamese Lang = iota
 	English
 )
 
-// codes are the languages as they are written on a command line and in files.
+// codes maps each language to its code on the command line and in files.
 var codes = [...]string{Vietnamese: "vi", English: "en"}
 
-// Codes lists the languages as they are written: "vi", "en".
+// Codes returns the codes of the supported languages: "vi" and "en".
 func Codes() []string { return codes[:] }
 
-// Parse reads a language as it is written; any other word is Vietnamese, and not ok.
+// Parse returns the language with the given code. If the code is unknown, it
+// returns Vietnamese and false.
 func Parse(code string) (l Lang, ok bool) {
 	for l, c := range codes {
 		if c == code {
@@ -36,26 +39,27 @@ func Parse(code string) (l Lang, ok bool) {
 	return Vietnamese, false
 }
 
-// String gives "vi" or "en".
+// String returns the language code, "vi" or "en".
 func (l Lang) String() string { return codes[l] }
 
-// Speaker says texts: a language does, and so does who speaks it in words of its own.
+// Speaker formats texts in one language. [Lang] implements it; other
+// implementations may also substitute their own terminology.
 type Speaker interface {
 	T(t Text, args ...any) string
 	Speaks() Lang
 }
 
-// T says a text in the language: see Text.In.
+// T formats t with args in the language l. See [Text.In].
 func (l Lang) T(t Text, args ...any) string { return t.In(l, args...) }
 
-// Speaks gives the language itself.
+// Speaks returns l. It implements [Speaker].
 func (l Lang) Speaks() Lang { return l }
 
-// Text is one thing said in each language, in the order of the languages: Text{"biên bản", "minutes"}. It may hold the
-// verbs of package fmt.
+// Text is a message in every language, indexed by [Lang], as in Text{"biên
+// bản", "minutes"}. It may contain fmt verbs.
 type Text [len(codes)]string
 
-// Same is a text that is one in every language.
+// Same returns a Text that is s in every language.
 func Same(s string) Text {
 	var t Text
 	for l := range t {
@@ -64,26 +68,30 @@ func Same(s string) Text {
 	return t
 }
 
-// In gives the text in a language, with its arguments filled in; an argument that is a Text is given in that language too.
-// In English "%d paper(s)" is 1 paper, 2 papers.
+// In returns the translation of t in l, formatted with args. An argument of
+// type Text is translated too. The suffix "(s)" follows the number before it,
+// so "%d paper(s)" becomes "1 paper" or "2 papers". Without args, In returns
+// the translation unchanged.
 func (t Text) In(l Lang, args ...any) string {
 	if len(args) == 0 {
 		return t[l]
 	}
-	said := make([]any, len(args))
+	localized := make([]any, len(args))
 	for i, arg := range args {
 		if text, ok := arg.(Text); ok {
 			arg = text[l]
-			if !strings.Contains(text[Vietnamese], "(s)") { // where no plural has it: see ours
-				arg = ours(text[l])
+			// Vietnamese has no plural suffix, so an "(s)" there is user input
+			// and must be preserved.
+			if !strings.Contains(text[Vietnamese], "(s)") {
+				arg = markPlurals(text[l])
 			}
 		}
-		said[i] = arg
+		localized[i] = arg
 	}
-	return counted(fmt.Sprintf(ours(t[l]), said...))
+	return resolvePlurals(fmt.Sprintf(markPlurals(t[l]), localized...))
 }
 
-// With fills the same arguments into every language.
+// With returns t with every translation formatted with args, as by [Text.In].
 func (t Text) With(args ...any) Text {
 	var out Text
 	for l := range t {
@@ -92,37 +100,41 @@ func (t Text) With(args ...any) Text {
 	return out
 }
 
-// Join puts texts side by side, with a sign between them.
-func Join(texts []Text, sign string) (all Text) {
-	for l := range all {
-		said := make([]string, len(texts))
+// Join concatenates texts in each language, with sep between them.
+func Join(texts []Text, sep string) (joined Text) {
+	for l := range joined {
+		parts := make([]string, len(texts))
 		for i, t := range texts {
-			said[i] = t[l]
+			parts[i] = t[l]
 		}
-		all[l] = strings.Join(said, sign)
+		joined[l] = strings.Join(parts, sep)
 	}
-	return all
+	return joined
 }
 
-// plural stands for an "(s)" of a Text while it is filled in: one in somebody's own words, such as the name of a file, stays as
-// it was written.
-const plural = "\x00"
+// pluralMarker replaces the "(s)" of a Text during formatting. This
+// distinguishes it from an "(s)" in user input, such as a file name, which must
+// stay unchanged.
+const pluralMarker = "\x00"
 
-func ours(text string) string { return strings.ReplaceAll(text, "(s)", plural) }
+// markPlurals replaces every "(s)" in text with pluralMarker.
+func markPlurals(text string) string { return strings.ReplaceAll(text, "(s)", pluralMarker) }
 
-// amount is a number with what it counts: "2 open place(s)".
-var amount = lazy.Regexp(`\b\d[\d,.]* [A-Za-z -]*` + plural)
+// countedNounPattern matches a number followed by a noun phrase that ends in
+// pluralMarker, such as "2 open place(s)" after markPlurals.
+var countedNounPattern = lazy.Regexp(`\b\d[\d,.]* [A-Za-z -]*` + pluralMarker)
 
-// counted makes "1 paper(s)" one paper, and any other number of them papers.
-func counted(s string) string {
-	if !strings.Contains(s, plural) {
+// resolvePlurals removes each pluralMarker in s whose noun follows the number
+// 1, and replaces the others with "s".
+func resolvePlurals(s string) string {
+	if !strings.Contains(s, pluralMarker) {
 		return s
 	}
-	s = amount().ReplaceAllStringFunc(s, func(part string) string {
+	s = countedNounPattern().ReplaceAllStringFunc(s, func(part string) string {
 		if strings.HasPrefix(part, "1 ") {
-			return strings.TrimSuffix(part, plural)
+			return strings.TrimSuffix(part, pluralMarker)
 		}
 		return part
 	})
-	return strings.ReplaceAll(s, plural, "s")
+	return strings.ReplaceAll(s, pluralMarker, "s")
 }

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-func TestATextIsSaidInEachLanguage(t *testing.T) {
+func TestText_FormatsInEachLanguage(t *testing.T) {
 	papers := lang.Text{"%d phiếu của %s", "%d paper(s) of %s"}
 	for _, c := range []struct {
 		in   lang.Lang
@@ -28,23 +28,24 @@ func TestATextIsSaidInEachLanguage(t *testing.T) {
 	}
 }
 
-func TestTextsAreJoined(t *testing.T) {
+func TestJoin(t *testing.T) {
 	names := []lang.Text{{"biên bản", "minutes"}, lang.Same("A")}
-	if got := lang.Join(names, ", "); got != (lang.Text{"biên bản, A", "minutes, A"}) || lang.Join(nil, ", ") != (lang.Text{}) {
+	got := lang.Join(names, ", ")
+	if got != (lang.Text{"biên bản, A", "minutes, A"}) || lang.Join(nil, ", ") != (lang.Text{}) {
 		t.Errorf("%q", got)
 	}
 }
 
-func TestWhatIsCountedGoesByItsNumber(t *testing.T) {
-	of := lang.Same("%v of %v member(s)")
+func TestTextIn_ResolvesPlurals(t *testing.T) {
+	ratio := lang.Same("%v of %v member(s)")
 	for _, c := range []struct {
 		text lang.Text
 		args []any
 		want string
 	}{
-		{of, []any{0, 1}, "0 of 1 member"},
-		{of, []any{1, 21}, "1 of 21 members"},
-		{of, []any{"half", "the"}, "half of the members"},
+		{ratio, []any{0, 1}, "0 of 1 member"},
+		{ratio, []any{1, 21}, "1 of 21 members"},
+		{ratio, []any{"half", "the"}, "half of the members"},
 		{lang.Same("%s %s"), []any{"1,001", lang.Text{"phiếu", "vote(s)"}}, "1,001 votes"},
 		{
 			lang.Same("%d paper(s): %s"),
@@ -64,7 +65,7 @@ func TestWhatIsCountedGoesByItsNumber(t *testing.T) {
 	}
 }
 
-func TestALanguageIsReadAsItIsWritten(t *testing.T) {
+func TestParse_RoundTripsCodes(t *testing.T) {
 	for _, code := range lang.Codes() {
 		if l, ok := lang.Parse(code); !ok || l.String() != code {
 			t.Errorf("%s is read as %v, %v", code, l, ok)
@@ -75,18 +76,19 @@ func TestALanguageIsReadAsItIsWritten(t *testing.T) {
 	}
 }
 
-func TestAnErrorSaysItselfAndWhatItIs(t *testing.T) {
+func TestError_ExposesKindCauseAndSentence(t *testing.T) {
 	kind := errors.New("no such file")
 	e := lang.Errorf(kind, lang.Text{"Không có tệp %s.", "There is no file %s."}, "a.csv")
 	e.Cause = fs.ErrNotExist
 	wrapped := errors.Join(errors.New("reading"), e)
 	if !errors.Is(wrapped, kind) || !errors.Is(wrapped, fs.ErrNotExist) {
-		t.Error("its kind and its cause are not found")
+		t.Error("errors.Is does not find both the kind and the cause")
 	}
-	if said, ok := lang.Sentence(wrapped); !ok || said != (lang.Text{"Không có tệp a.csv.", "There is no file a.csv."}) {
-		t.Errorf("%q, %v", said, ok)
+	want := lang.Text{"Không có tệp a.csv.", "There is no file a.csv."}
+	if message, ok := lang.Sentence(wrapped); !ok || message != want {
+		t.Errorf("%q, %v", message, ok)
 	}
 	if _, ok := lang.Sentence(fs.ErrExist); ok {
-		t.Error("an error without a sentence has one")
+		t.Error("Sentence found a message in a plain error")
 	}
 }

@@ -1,5 +1,6 @@
-// Package lazy compiles regular expressions when they are first used, so that a start of the program does not pay for all that it
-// might do. It knows nothing else of the program.
+// Package lazy provides [Regexp], which compiles a regular expression on first
+// use so that unused patterns do not slow down start-up. It imports only the
+// standard library.
 package lazy
 
 import (
@@ -7,8 +8,10 @@ import (
 	"sync"
 )
 
-// Regexp is regexp.MustCompile for a package-level variable. A wrong pattern panics only where it is used: each needs a test that
-// reaches it.
+// Regexp returns a function that compiles pattern on its first call and caches
+// the result. Use it instead of regexp.MustCompile for package-level variables.
+// An invalid pattern panics only when the function is called, so every pattern
+// needs a test that uses it.
 func Regexp(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }

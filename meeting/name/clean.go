@@ -9,47 +9,52 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// escapes matches the control sequences a terminal would obey (ECMA-48, sections 5.3 to 5.6): CSI …, the strings
-// OSC, DCS, SOS, PM and APC up to their terminator, and any other ESC sequence. A string that is never ended
-// loses only its opening, not the text behind it.
-var escapes = lazy.Regexp("(?:\x1b\\[|\u009b)[0-?]*[ -/]*[@-~]" +
+// escapePattern matches terminal control sequences (ECMA-48, sections 5.3 to
+// 5.6): CSI sequences, the control strings OSC, DCS, SOS, PM and APC up to
+// their terminator, and any other ESC sequence. For an unterminated control
+// string it matches only the introducer, so the text that follows is preserved.
+var escapePattern = lazy.Regexp("(?:\x1b\\[|\u009b)[0-?]*[ -/]*[@-~]" +
 	"|(?:\x1b[]PX^_]|[\u0090\u0098\u009d-\u009f])[^\x07\x1b\u009c]*(?:\x07|\x1b\\\\|\u009c)" +
 	"|\x1b[ -/]*[0-~]")
 
-// lineBreaks gives every way to end a line as "\n".
+// lineBreaks converts every type of line ending to "\n".
 var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u0085", "\n", "\u2028", "\n", "\u2029", "\n")
 
 // Clean returns s normalised as by [Normalize] and repaired as by
 // [RepairVietnamese]. Use it only for Vietnamese text and for comparisons: it
 // misspells names such as Guðrún. Clean(Clean(s)) = Clean(s).
 func Clean(s string) string {
-	if settled(s) && !spaced(s) {
+	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return s
 	}
-	return clean(s)
+	return cleanSlow(s)
 }
 
 // RepairVietnamese replaces letters that wrong fonts and code pages leave in
 // Vietnamese text, such as Ð for Đ. The result is in NFC. White space is kept,
 // except for a space between a letter and its tone mark.
 func RepairVietnamese(s string) string {
-	if settled(s) {
+	if isSimpleText(s) {
 		return s
 	}
-	return norm.NFC.String(mended.Replace(norm.NFC.String(s)))
+	return norm.NFC.String(lookalikeReplacer.Replace(norm.NFC.String(s)))
 }
 
-// mended gives Vietnamese its own letters for those that look the same in real files: Ð of Icelandic and Ɖ of Ewe for Đ, the Ƣ
-// of old fonts for Ư ("trƣờng"), and the ǎ of Pinyin, which scanned papers have, for ă. A tone that a space has parted from its
-// letter, as in text out of a PDF, goes back to it.
-var mended = strings.NewReplacer("Ð", "Đ", "ð", "đ", "Ɖ", "Đ", "ɖ", "đ", "Ƣ", "Ư", "ƣ", "ư", "Ǎ", "Ă", "ǎ", "ă",
-	" \u0300", "\u0300", " \u0301", "\u0301", " \u0303", "\u0303", " \u0309", "\u0309", " \u0323", "\u0323")
+// lookalikeReplacer replaces lookalike letters found in real files with the
+// Vietnamese ones: Icelandic Ð and Ewe Ɖ with Đ, the Ƣ of old fonts with Ư
+// ("trƣờng"), and the Pinyin ǎ of scanned documents with ă. It also removes a
+// space between a letter and its tone mark, which occurs in text copied from
+// PDFs.
+var lookalikeReplacer = strings.NewReplacer(
+	"Ð", "Đ", "ð", "đ", "Ɖ", "Đ", "ɖ", "đ", "Ƣ", "Ư", "ƣ", "ư", "Ǎ", "Ă", "ǎ", "ă",
+	" \u0300", "\u0300", " \u0301", "\u0301", " \u0303", "\u0303", " \u0309", "\u0309", " \u0323", "\u0323",
+)
 
-// clean is Clean for any text.
-func clean(s string) string {
+// cleanSlow implements Clean without the fast path for simple text.
+func cleanSlow(s string) string {
 	s = Normalize(s)
-	if better := mended.Replace(s); better != s {
-		return Normalize(better)
+	if repaired := lookalikeReplacer.Replace(s); repaired != s {
+		return Normalize(repaired)
 	}
 	return s
 }
@@ -60,27 +65,28 @@ func clean(s string) string {
 // invisible characters are removed. Each run of white space becomes one space,
 // and there is none at either end.
 func Normalize(s string) string {
-	if settled(s) && !spaced(s) {
+	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return s
 	}
-	// Normalised before, so that what an escape swallows does not depend on the form; and after, since what is
-	// dropped may have stood between a letter and its mark.
+	// Convert to NFC first, so that the extent of an escape sequence does not
+	// depend on the Unicode form. Convert again at the end, because a removed
+	// character may have separated a letter from its combining mark.
 	s = norm.NFC.String(s)
 	if strings.ContainsFunc(s, unicode.IsControl) {
-		s = escapes().ReplaceAllLiteralString(s, "")
+		s = escapePattern().ReplaceAllLiteralString(s, "")
 	}
 	var b strings.Builder
 	b.Grow(len(s))
-	owed := false // a space is written only when something visible follows it
+	pendingSpace := false // written only if a visible character follows
 	for _, r := range s {
 		switch {
 		case unicode.IsSpace(r):
-			owed = b.Len() > 0
-		case invisible(r):
+			pendingSpace = b.Len() > 0
+		case isInvisible(r):
 		default:
-			if owed {
+			if pendingSpace {
 				b.WriteByte(' ')
-				owed = false
+				pendingSpace = false
 			}
 			b.WriteRune(r)
 		}
@@ -88,29 +94,39 @@ func Normalize(s string) string {
 	return norm.NFC.String(b.String())
 }
 
-// CleanText is Clean for notes of several lines: line breaks stay, as "\n", except at the ends.
-func CleanText(s string) string { return byLines(s, Clean) }
+// CleanText is [Clean] for text of several lines. It keeps line breaks as "\n",
+// except at the ends.
+func CleanText(s string) string { return mapLines(s, Clean) }
 
 // NormalizeText is [Normalize] for text of several lines. It keeps line breaks
 // as "\n", except at the ends.
-func NormalizeText(s string) string { return byLines(s, Normalize) }
+func NormalizeText(s string) string { return mapLines(s, Normalize) }
 
 // Recordable reports whether an event may contain s, which is the case if
 // [NormalizeText] leaves it unchanged.
-func Recordable(s string) bool { return settled(s) && !spaced(s) || s == byLines(s, Normalize) }
+func Recordable(s string) bool {
+	if isSimpleText(s) && !hasExtraSpaces(s) {
+		return true
+	}
+	return s == mapLines(s, Normalize)
+}
 
-func byLines(s string, clean func(string) string) string {
+// mapLines applies transform to each line of s, joins the results with "\n"
+// and removes leading and trailing empty lines.
+func mapLines(s string, transform func(string) string) string {
 	lines := strings.Split(lineBreaks.Replace(s), "\n")
 	for i, line := range lines {
-		lines[i] = clean(line)
+		lines[i] = transform(line)
 	}
 	return strings.Trim(strings.Join(lines, "\n"), "\n")
 }
 
-// invisible reports whether r draws nothing of its own: C0 and C1 controls, bidi overrides, zero-width
-// characters, fillers and variation selectors.
-func invisible(r rune) bool {
-	return r > unicode.MaxLatin1 && unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point,
-		unicode.Variation_Selector) ||
-		r == '\u00ad' || unicode.IsControl(r)
+// isInvisible reports whether r has no glyph of its own. This covers C0 and C1
+// controls, the soft hyphen, bidi overrides, zero-width characters, fillers and
+// variation selectors.
+func isInvisible(r rune) bool {
+	if r > unicode.MaxLatin1 {
+		return unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
+	}
+	return r == '\u00ad' || unicode.IsControl(r)
 }

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/name"
 )
 
-func TestPeopleStandInVietnameseOrder(t *testing.T) {
+func TestCompare_VietnameseOrder(t *testing.T) {
 	want := []string{
 		"An",
 		"Nguyễn An",
@@ -39,7 +39,7 @@ func TestPeopleStandInVietnameseOrder(t *testing.T) {
 	}
 }
 
-func TestUnitsStandInVietnameseOrder(t *testing.T) {
+func TestAlphabetical_VietnameseOrder(t *testing.T) {
 	want := []string{
 		"Cục Công nghệ thông tin", "Cục Kế hoạch - Tài chính", "Thanh tra Bộ", "Văn phòng Bộ", "Vụ Dân sự", "Vụ Đảng",
 	}
@@ -51,27 +51,29 @@ func TestUnitsStandInVietnameseOrder(t *testing.T) {
 	}
 }
 
-func TestOrderIsTotal(t *testing.T) {
-	for title, compare := range map[string]func(a, b string) int{"Compare": name.Compare, "Alphabetical": name.Alphabetical} {
+func TestCompareAndAlphabetical_TotalOrder(t *testing.T) {
+	comparers := map[string]func(a, b string) int{"Compare": name.Compare, "Alphabetical": name.Alphabetical}
+	for title, compare := range comparers {
 		t.Run(title, rapid.MakeCheck(func(t *rapid.T) {
-			a, b, c := messy().Draw(t, "a"), messy().Draw(t, "b"), messy().Draw(t, "c")
+			text := messyTextGenerator()
+			a, b, c := text.Draw(t, "a"), text.Draw(t, "b"), text.Draw(t, "c")
 			if compare(a, b) != -compare(b, a) {
-				t.Fatalf("%q and %q stand both ways", a, b)
+				t.Fatalf("comparison of %q and %q is not antisymmetric", a, b)
 			}
 			if (compare(a, b) == 0) != (name.Clean(a) == name.Clean(b)) {
-				t.Fatalf("%q and %q are equal and are not", a, b)
+				t.Fatalf("comparison of %q and %q disagrees with equality after Clean", a, b)
 			}
 			if compare(a, b) < 0 && compare(b, c) < 0 && compare(a, c) >= 0 {
-				t.Fatalf("%q, %q, %q go in a circle", a, b, c)
+				t.Fatalf("comparison of %q, %q and %q is not transitive", a, b, c)
 			}
 		}))
 	}
 }
 
-func TestManyMayCompareAtOnce(t *testing.T) {
-	var all sync.WaitGroup
+func TestCompare_Concurrent(t *testing.T) {
+	var wg sync.WaitGroup
 	for range 8 {
-		all.Go(func() {
+		wg.Go(func() {
 			for range 200 {
 				if name.Compare("Lê Văn An", "Lê Văn Bình") >= 0 {
 					t.Error("An does not come before Bình")
@@ -79,5 +81,5 @@ func TestManyMayCompareAtOnce(t *testing.T) {
 			}
 		})
 	}
-	all.Wait()
+	wg.Wait()
 }

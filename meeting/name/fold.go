@@ -8,50 +8,65 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// tones moves a tone mark from the first to the second vowel of oa, oe and uy: the old placement (hòa, khỏe, ủy)
-// becomes the new one (hoà, khoẻ, uỷ), the only point on which the two schools differ. No two Vietnamese words
-// differ by the place of the tone alone, so nothing else becomes equal; qu and gi need no care, since "qúy" is
-// only a slip for "quý" and gi never stands before these pairs as a vowel.
-var tones = strings.NewReplacer(
+// toneReplacer moves a tone mark from the first to the second vowel of oa, oe
+// and uy. This converts the old spelling (hòa, khỏe, ủy) to the new one (hoà,
+// khoẻ, uỷ); the two differ in nothing else.
+//
+// No two Vietnamese words differ only in the position of the tone, so distinct
+// words stay distinct. The initials qu and gi need no special case: "qúy" is
+// only a misspelling of "quý", and the i of gi is never a vowel before these
+// pairs.
+var toneReplacer = strings.NewReplacer(
 	"òa", "oà", "óa", "oá", "ỏa", "oả", "õa", "oã", "ọa", "oạ",
 	"òe", "oè", "óe", "oé", "ỏe", "oẻ", "õe", "oẽ", "ọe", "oẹ",
 	"ùy", "uỳ", "úy", "uý", "ủy", "uỷ", "ũy", "uỹ", "ụy", "uỵ",
 )
 
-// Fold gives the form under which names are compared: cleaned, NFC, lower case, any dash as "-" without spaces
-// around it, old and new tone placement alike, and so letters that look alike (Đ, Ð and Ɖ). The result is for comparing,
-// not for showing. Fold(Fold(s)) = Fold(s).
-func Fold(s string) string { return fold(Clean(s)) }
+// Fold returns the canonical form of s for comparing names. It applies [Clean],
+// which also unifies lookalike letters (Đ, Ð and Ɖ), converts to lower case and
+// NFC, writes every dash as "-" without surrounding spaces, and unifies old and
+// new tone placement. The result is not meant for display. Fold is idempotent.
+func Fold(s string) string { return foldNormalized(Clean(s)) }
 
-// Recorded is Fold as records tell names apart: by it Đ and Ð are two letters. A record in which two names differ in that
-// alone stays what it is; a new one has no such names, since Clean leaves only Đ.
-func Recorded(s string) string { return fold(Normalize(s)) }
+// Recorded is like [Fold] but treats lookalike letters such as Đ and Ð as
+// distinct. It is the form in which names in a meeting record are compared, so
+// that an existing record with two names that differ only in this way remains
+// valid. Names that have passed through [Clean] contain only Đ.
+func Recorded(s string) string { return foldNormalized(Normalize(s)) }
 
-func fold(s string) string {
+// foldNormalized folds the case, dashes and tone placement of s, which must
+// already be normalised.
+func foldNormalized(s string) string {
 	s = strings.Map(func(r rune) rune {
 		if isDash(r) {
 			return '-'
 		}
 		return unicode.ToLower(r)
 	}, s)
-	if !settled(s) {
+	if !isSimpleText(s) {
 		s = norm.NFC.String(s)
 	}
 	if strings.Contains(s, "-") {
 		s = strings.ReplaceAll(strings.ReplaceAll(s, " -", "-"), "- ", "-")
 	}
-	for i := 1; i < len(s); i++ { // few names have a tone before one of these, and the replacer is slow to find that out
+	// The replacer is slow and few names need it, so look for a non-ASCII letter
+	// followed by a, e or y first.
+	for i := 1; i < len(s); i++ {
 		if s[i-1] >= utf8.RuneSelf && (s[i] == 'a' || s[i] == 'e' || s[i] == 'y') {
-			return tones.Replace(s)
+			return toneReplacer.Replace(s)
 		}
 	}
 	return s
 }
 
-// Equal reports whether a and b are the same name: whether their folded forms are.
+// Equal reports whether a and b are the same name after [Fold].
 func Equal(a, b string) bool { return Fold(a) == Fold(b) }
 
-// isDash reports whether people use r as a dash: Unicode's dashes, the minus sign and the hyphen bullet.
+// isDash reports whether r is commonly used as a dash: a Unicode dash, the
+// minus sign or the hyphen bullet.
 func isDash(r rune) bool {
-	return r == '-' || r > unicode.MaxASCII && unicode.Is(unicode.Pd, r) || r == '\u2212' || r == '\u2043'
+	if r <= unicode.MaxASCII {
+		return r == '-'
+	}
+	return unicode.Is(unicode.Pd, r) || r == '\u2212' || r == '\u2043'
 }

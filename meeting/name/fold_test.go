@@ -27,7 +27,7 @@ func TestEqual(t *testing.T) {
 		{"Văn phòng", "V\u01cen phòng", true},
 		{"ĐẮK LẮK", norm.NFD.String("ĐẮK L\u01cd\u0301K"), true},
 		{"Nguyễn Thị Kim", "Nguyễn Thi \u0323 Kim", true},
-		{"Krông Bŭk", "Krông Buk", false}, // a letter of Ede
+		{"Krông Bŭk", "Krông Buk", false}, // ŭ is a letter of the Ede language
 
 		{"hoà", "hòa", true},
 		{"Hoá", "HÓA", true},
@@ -40,7 +40,7 @@ func TestEqual(t *testing.T) {
 		{"thuỳ", "thùy", true},
 		{"tuỵ", "tụy", true},
 		{"xoè", "xòe", true},
-		{"Quý", "Qúy", true}, // only a slip of the same word
+		{"Quý", "Qúy", true}, // a misspelling of the same word
 		{"Hoàn", "Hòan", true},
 
 		{"hoà", "hoa", false},
@@ -64,8 +64,9 @@ func TestEqual(t *testing.T) {
 	}
 }
 
-// TestRecordsTellLettersApart that look alike, as they always have; of what is typed or read now there is one letter.
-func TestRecordsTellLettersApart(t *testing.T) {
+// Existing records rely on lookalike letters being distinct, whereas Clean and
+// Search unify them in new input.
+func TestRecorded_DistinguishesLookalikeLetters(t *testing.T) {
 	const icelandic = "Sở \u00d0à  Nẵng"
 	if name.Recorded(icelandic) == name.Recorded("Sở Đà Nẵng") || name.Recorded(icelandic) != "sở \u00f0à nẵng" {
 		t.Errorf("%q", name.Recorded(icelandic))

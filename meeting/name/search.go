@@ -9,116 +9,126 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Search gives the form in which text is found: lower case, without diacritics or apostrophes, đ as d, and everything else
-// that is neither letter nor digit as one space between words. "Bỏ phiếu – Kiểm phiếu" gives "bo phieu kiem phieu",
-// "Treasurer's report" gives "treasurers report".
+// Search returns the search key of s: lower case, without diacritics or
+// apostrophes, and with đ as d. Each run of other characters that are neither
+// letters nor digits becomes one space between words. For example, "Bỏ phiếu –
+// Kiểm phiếu" becomes "bo phieu kiem phieu", and "Treasurer's report" becomes
+// "treasurers report".
 func Search(s string) string {
-	if !settled(s) {
-		return search(s)
+	if !isSimpleText(s) {
+		return searchSlow(s)
 	}
-	var w words
+	var w wordBuilder
 	w.Grow(len(s))
 	for _, r := range s {
-		switch r = plain()[r]; r {
-		case nothing:
+		r = searchRunes()[r]
+		switch r {
+		case dropRune:
 		case ' ':
-			w.end()
+			w.endWord()
 		default:
-			w.letter(r)
+			w.writeLetter(r)
 		}
 	}
 	return w.String()
 }
 
-// words are put together letter by letter, with one space between them.
-type words struct {
+// wordBuilder builds a string of words separated by single spaces.
+type wordBuilder struct {
 	strings.Builder
-	owed bool // a space, before the next letter
+	pendingSpace bool // a space must precede the next letter
 }
 
-func (w *words) end() { w.owed = w.Len() > 0 }
+func (w *wordBuilder) endWord() { w.pendingSpace = w.Len() > 0 }
 
-func (w *words) letter(r rune) {
-	if w.owed {
+func (w *wordBuilder) writeLetter(r rune) {
+	if w.pendingSpace {
 		w.WriteByte(' ')
-		w.owed = false
+		w.pendingSpace = false
 	}
 	w.WriteRune(r)
 }
 
-// nothing is what becomes of an apostrophe: people leave it out when they look for something.
-const nothing = 0
+// dropRune marks a character in searchRunes that is left out of search keys.
+// Apostrophes are dropped because users omit them when they search.
+const dropRune = 0
 
 func isApostrophe(r rune) bool { return r == '\'' || r == '’' }
 
-// plain gives what search makes of each settled character: a letter or a digit, a space, or nothing.
-var plain = sync.OnceValue(func() []rune {
-	all := make([]rune, '…'+1)
-	for r := range all {
-		if all[r] = ' '; isApostrophe(rune(r)) {
-			all[r] = nothing
-		} else if isSettled(rune(r)) {
-			for _, found := range search(string(rune(r))) {
-				all[r] = found
+// searchRunes returns a table that maps each simple rune (see isSimpleRune) to
+// its form in a search key: a letter, a digit, a space or dropRune.
+var searchRunes = sync.OnceValue(func() []rune {
+	table := make([]rune, '…'+1)
+	for r := range table {
+		table[r] = ' '
+		if isApostrophe(rune(r)) {
+			table[r] = dropRune
+		} else if isSimpleRune(rune(r)) {
+			for _, found := range searchSlow(string(rune(r))) {
+				table[r] = found
 			}
 		}
 	}
-	return all
+	return table
 })
 
-// search is Search for any text.
-func search(s string) string {
-	var w words
+// searchSlow implements Search without the fast path for simple text.
+func searchSlow(s string) string {
+	var w wordBuilder
 	w.Grow(len(s))
 	for _, r := range norm.NFD.String(strings.ToLower(Clean(s))) {
 		switch {
-		case unicode.Is(unicode.M, r), isApostrophe(r): // the diacritics are set apart by NFD
+		case unicode.Is(unicode.M, r), isApostrophe(r): // NFD has split off the diacritics
 			continue
 		case r == 'đ':
 			r = 'd'
 		case !unicode.IsLetter(r) && !unicode.IsDigit(r):
-			w.end()
+			w.endWord()
 			continue
 		}
-		w.letter(r)
+		w.writeLetter(r)
 	}
 	return w.String()
 }
 
-// Match reports whether every word of query occurs in text, in any order, both as Search gives them. An empty
-// query matches everything.
+// Match reports whether every word of query occurs in text, in any order. Both
+// are first converted by [Search]. An empty query matches everything.
 func Match(text, query string) bool { return Rank(text, query) >= 0 }
 
-// Rank tells how well text answers query, lower being better, or -1 when Match does not hold:
+// Rank returns how well text matches query after both are converted by
+// [Search]. Lower is better:
 //
-//	0  text is the query
-//	1  text begins with it
-//	2  it stands in text from the beginning of a word
-//	3  each of its words begins a word of text
-//	4  each of its words occurs somewhere
+//	0  text equals the query, or the query is empty
+//	1  text begins with the query
+//	2  the query occurs at the start of a later word
+//	3  each word of the query begins a word of text
+//	4  each word of the query occurs somewhere in text
 //
-// Sort stably by it, so that equals keep their order.
+// It returns -1 if text does not match. Use a stable sort, so that texts of
+// equal rank keep their order.
 func Rank(text, query string) int { return RankSearched(Search(text), Search(query)) }
 
-// Scattered is the worst rank there is: the words of the query occur somewhere.
+// Scattered is the worst rank of a match: each word of the query occurs
+// somewhere in the text.
 const Scattered = 4
 
-// RankSearched is Rank for what Search has given already: for lists that are searched with every letter typed.
-func RankSearched(t, q string) int {
+// RankSearched is [Rank] for arguments already converted by [Search]. Use it
+// for lists that are searched on every key press.
+func RankSearched(text, query string) int {
 	switch {
-	case t == q || q == "":
+	case text == query || query == "":
 		return 0
-	case strings.HasPrefix(t, q):
+	case strings.HasPrefix(text, query):
 		return 1
-	case strings.Contains(t, " "+q):
+	case strings.Contains(text, " "+query):
 		return 2
 	}
-	words, rank := strings.Fields(t), 3
-	for w := range strings.FieldsSeq(q) {
+	words, rank := strings.Fields(text), 3
+	for w := range strings.FieldsSeq(query) {
 		if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, w) }) {
 			continue
 		}
-		if !strings.Contains(t, w) {
+		if !strings.Contains(text, w) {
 			return -1
 		}
 		rank = Scattered

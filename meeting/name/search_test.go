@@ -48,9 +48,9 @@ func TestRank(t *testing.T) {
 	}
 }
 
-func TestWhatStandsInATextIsFound(t *testing.T) {
+func TestMatch_FindsAnySubstring(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		text := []rune(name.Clean(messy().Draw(t, "text")))
+		text := []rune(name.Clean(messyTextGenerator().Draw(t, "text")))
 		from := rapid.IntRange(0, len(text)).Draw(t, "from")
 		to := rapid.IntRange(from, len(text)).Draw(t, "to")
 		if query := string(text[from:to]); !name.Match(string(text), query) {

@@ -1,8 +1,12 @@
-// Package seeded has the properties of a test package draw the same cases every time, so that a run that failed fails again
-// and a change is not blamed for an old fault, and few enough to be quick. Importing it is enough; -rapid.seed=0 draws new ones,
-// -rapid.checks more. Memory is collected seldom: tests throw away whole meetings after each key.
+// Package seeded makes property tests deterministic and fast. Importing it
+// fixes the seed of the rapid library, so that failures can be reproduced and a
+// change is not blamed for an old bug, and lowers the number of cases. Pass
+// -rapid.seed=0 for new cases and -rapid.checks for more of them.
 //
-// It is for tests alone, and knows nothing of what they test.
+// The package also defines the -long flag ([Long]) and makes garbage collection
+// less frequent, because tests discard whole meetings after each key press.
+//
+// Only tests may import it. It imports no other package of this module.
 package seeded
 
 import (
@@ -13,7 +17,8 @@ import (
 	_ "pgregory.net/rapid" // defines the flags
 )
 
-// Long turns on the long versions of the tests: more cases at random, and what is drawn at every size.
+// Long is the -long flag. It enables the slow versions of tests, which try more
+// random cases and render screens at every size.
 var Long = flag.Bool("long", false, "run the long versions of the tests")
 
 func init() {

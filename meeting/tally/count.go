@@ -9,66 +9,73 @@ import (
 	"thuky/meeting/name"
 )
 
-// Count is a secret ballot being counted, paper by paper. It keeps sums and serials, not papers. It is not safe
-// for concurrent use.
+// Count accumulates the ballot papers of a secret ballot. It stores running
+// totals and serial numbers, not the papers themselves. It is not safe for
+// concurrent use.
 type Count struct {
-	ballot  ballot
-	serials serials
-	papers  Totals               // without Names
-	marks   [][BothBoxes + 1]int // of the valid papers: for each name how often each Mark
+	setup   voteSetup
+	serials serialLog
+	papers  Totals               // totals of papers; Names is unset
+	marks   [][BothBoxes + 1]int // marks[i][m] counts the valid papers with mark m for name i
 }
 
-// ballot is what was fixed before the count: what is asked, of whom, and how it is decided.
-type ballot struct {
+// voteSetup contains the parameters of a vote that are fixed before counting
+// starts.
+type voteSetup struct {
 	title string
 	rule  Rule
 	heads Heads
 	names []string // NFC, in ballot order
 }
 
-// newBallot checks its arguments. The errors wrap ErrRule or ErrNames.
-func newBallot(title string, r Rule, h Heads, names []string) (ballot, error) {
+// newVoteSetup validates its arguments and returns a setup with copies of them.
+// An error wraps ErrRule or ErrNames.
+func newVoteSetup(title string, r Rule, h Heads, names []string) (voteSetup, error) {
 	if err := r.Check(); err != nil {
-		return ballot{}, err
+		return voteSetup{}, err
 	}
 	if err := h.Check(r); err != nil {
-		return ballot{}, err
+		return voteSetup{}, err
 	}
 	if len(names) == 0 {
-		return ballot{}, fmt.Errorf("%w: there is none", ErrNames)
+		return voteSetup{}, fmt.Errorf("%w: there is none", ErrNames)
 	}
-	b := ballot{title: title, rule: r, heads: h.clone(), names: make([]string, len(names))}
-	place := make(map[string]int, len(names))
+	b := voteSetup{title: title, rule: r, heads: h.clone(), names: make([]string, len(names))}
+	indexByName := make(map[string]int, len(names))
 	for i, s := range names {
 		folded := name.Recorded(s)
 		if folded == "" {
-			return ballot{}, fmt.Errorf("%w: name %d is empty", ErrNames, i+1)
+			return voteSetup{}, fmt.Errorf("%w: name %d is empty", ErrNames, i+1)
 		}
-		if first, taken := place[folded]; taken {
-			return ballot{}, &SameNameError{First: first, Second: i, A: names[first], B: s}
+		if first, duplicate := indexByName[folded]; duplicate {
+			return voteSetup{}, &SameNameError{First: first, Second: i, A: names[first], B: s}
 		}
-		place[folded], b.names[i] = i, norm.NFC.String(s)
+		indexByName[folded], b.names[i] = i, norm.NFC.String(s)
 	}
 	return b, nil
 }
 
-// New opens the count of a secret ballot. It returns a *RuleError when r fails Check, a head count is negative or
-// the one that is the base is unknown; and an error that wraps ErrNames when there is no name, an empty one, or two
-// that are equal after folding (*SameNameError).
+// New starts the count of a secret ballot on names.
+//
+// It returns a *RuleError if r fails [Rule.Check] or h fails [Heads.Check]. It
+// returns an error that wraps ErrNames if names is empty, contains an empty
+// name, or contains two names that are equal after folding (a *SameNameError).
 func New(title string, r Rule, h Heads, names []string) (*Count, error) {
-	b, err := newBallot(title, r, h, names)
+	b, err := newVoteSetup(title, r, h, names)
 	if err != nil {
 		return nil, err
 	}
 	return &Count{
-		ballot: b,
+		setup:  b,
 		papers: Totals{Reasons: map[string]int{}},
 		marks:  make([][BothBoxes + 1]int, len(names)),
 	}, nil
 }
 
-// Add counts a paper and returns why it is invalid, "" when it is valid. A serial seen before is a problem of the
-// verdict, not an error. An error wraps ErrPaper, and the paper is then not counted. p's marks are not kept.
+// Add counts the ballot paper p and returns the reason why it is invalid, or ""
+// if it is valid. A duplicate serial number is not an error; it is reported in
+// Verdict.Problems. If p is malformed, Add does not count it and returns an
+// error that wraps ErrPaper. Add does not retain p.Marks.
 func (c *Count) Add(p Paper) (reason string, err error) {
 	if p.Serial == "" {
 		return "", fmt.Errorf("%w: it has no serial", ErrPaper)
@@ -83,7 +90,7 @@ func (c *Count) Add(p Paper) (reason string, err error) {
 	}
 	c.serials.add(p.Serial)
 	c.papers.Returned++
-	reason, blank := c.ballot.rule.Judge(p)
+	reason, blank := c.setup.rule.Judge(p)
 	if reason != "" {
 		c.papers.Invalid++
 		c.papers.Reasons[reason]++
@@ -94,12 +101,13 @@ func (c *Count) Add(p Paper) (reason string, err error) {
 		c.papers.Blank++
 	}
 	for i, m := range p.Marks {
-		c.marks[i][m&BothBoxes]++ // the mask spares a check of bounds; m was checked above
+		c.marks[i][m&BothBoxes]++ // the mask avoids a bounds check; m was validated above
 	}
 	return "", nil
 }
 
-// Totals gives the sums so far: what the tellers would hand over.
+// Totals returns the totals of the ballot papers added so far, in the form in
+// which tellers would report them.
 func (c *Count) Totals() Totals {
 	t := c.papers
 	t.Reasons = maps.Clone(t.Reasons)
@@ -110,11 +118,13 @@ func (c *Count) Totals() Totals {
 	return t
 }
 
-// Verdict decides on the papers counted so far. It compares all their serials, so its time grows with the pile.
+// Verdict returns the result for the ballot papers added so far. Each call
+// checks all serial numbers for duplicates, so its cost grows with the number
+// of papers.
 func (c *Count) Verdict() Verdict {
-	var twice []string
-	for serial := range c.serials.repeated() {
-		twice = append(twice, "paper "+serial+" twice")
+	var duplicates []string
+	for serial := range c.serials.duplicates() {
+		duplicates = append(duplicates, "paper "+serial+" twice")
 	}
-	return c.ballot.decide(c.Totals(), twice)
+	return c.setup.decide(c.Totals(), duplicates)
 }

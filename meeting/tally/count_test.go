@@ -11,8 +11,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// marks reads marks as they are recorded: "11.0*".
-func marks(t interface{ Fatal(...any) }, s string) tally.Marks {
+// parseMarks parses marks in their stored form, such as "11.0*".
+func parseMarks(t interface{ Fatal(...any) }, s string) tally.Marks {
 	var ms tally.Marks
 	if err := ms.UnmarshalText([]byte(s)); err != nil {
 		t.Fatal(err)
@@ -20,7 +20,7 @@ func marks(t interface{ Fatal(...any) }, s string) tally.Marks {
 	return ms
 }
 
-func TestPapersAreJudged(t *testing.T) {
+func TestJudge_InvalidAndBlankPapers(t *testing.T) {
 	base := tally.Default(tally.Valid)
 	base.Marks = 2
 	for _, c := range []struct {
@@ -46,15 +46,15 @@ func TestPapersAreJudged(t *testing.T) {
 		if c.change != nil {
 			c.change(&r)
 		}
-		reason, blank := r.Judge(tally.Paper{Serial: "1", Invalid: c.invalid, Marks: marks(t, c.marks)})
+		reason, blank := r.Judge(tally.Paper{Serial: "1", Invalid: c.invalid, Marks: parseMarks(t, c.marks)})
 		if reason != c.want || blank != c.blank {
 			t.Errorf("%q %s: %q, blank %v, want %q, %v", c.invalid, c.marks, reason, blank, c.want, c.blank)
 		}
 	}
 }
 
-func TestAPaperIsShortInTheLog(t *testing.T) {
-	p := tally.Paper{Serial: "7", Marks: marks(t, "1.0*")}
+func TestPaper_CompactJSON(t *testing.T) {
+	p := tally.Paper{Serial: "7", Marks: parseMarks(t, "1.0*")}
 	data, err := json.Marshal(p)
 	if err != nil || string(data) != `{"serial":"7","marks":"1.0*"}` {
 		t.Errorf("got %s, %v", data, err)
@@ -65,7 +65,7 @@ func TestAPaperIsShortInTheLog(t *testing.T) {
 	}
 	for _, bad := range []string{`{"marks":"12"}`, `{"marks":[1]}`} {
 		if err := json.Unmarshal([]byte(bad), &back); err == nil {
-			t.Errorf("%s is read", bad)
+			t.Errorf("%s was decoded without an error", bad)
 		}
 	}
 	for _, bad := range []string{"", "11", "x"} {
@@ -78,7 +78,7 @@ func TestAPaperIsShortInTheLog(t *testing.T) {
 	}
 }
 
-func TestNamesThatCannotStandOnOneBallot(t *testing.T) {
+func TestNew_RejectsEmptyOrDuplicateNames(t *testing.T) {
 	for _, names := range [][]string{
 		nil,
 		{"A", ""},
@@ -96,26 +96,27 @@ func TestNamesThatCannotStandOnOneBallot(t *testing.T) {
 	}
 }
 
-func TestTheHeadThatIsTheBaseMustBeKnown(t *testing.T) {
+func TestNew_RequiresHeadCountForBase(t *testing.T) {
 	for _, base := range []tally.Base{tally.Members, tally.Present, tally.Voters, tally.Issued} {
 		_, err := tally.New("", tally.Default(base), tally.Heads{}, []string{"A"})
 		if wrong := (*tally.RuleError)(nil); !errors.As(err, &wrong) || wrong.Field != string(base) {
 			t.Errorf("%s: %v", base, err)
 		}
 	}
-	if _, err := tally.New("", tally.Default(tally.Cast), tally.Heads{Issued: new(-1)}, []string{"A"}); !errors.Is(err, tally.ErrRule) {
+	_, err := tally.New("", tally.Default(tally.Cast), tally.Heads{Issued: new(-1)}, []string{"A"})
+	if !errors.Is(err, tally.ErrRule) {
 		t.Errorf("a negative number: %v", err)
 	}
 }
 
-func TestAPaperThatDoesNotFitIsNotCounted(t *testing.T) {
+func TestAdd_RejectsMalformedPaper(t *testing.T) {
 	c, err := tally.New("", tally.Default(tally.Valid), tally.Heads{}, []string{"A", "B"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range []tally.Paper{
-		{Serial: "", Marks: marks(t, "1.")},
-		{Serial: "1", Marks: marks(t, "1")},
+		{Serial: "", Marks: parseMarks(t, "1.")},
+		{Serial: "1", Marks: parseMarks(t, "1")},
 		{Serial: "1", Marks: tally.Marks{tally.Agree, 4}},
 	} {
 		if _, err := c.Add(p); !errors.Is(err, tally.ErrPaper) {
@@ -127,7 +128,7 @@ func TestAPaperThatDoesNotFitIsNotCounted(t *testing.T) {
 	}
 }
 
-func TestWhatDoesNotBalance(t *testing.T) {
+func TestVerdict_ReportsInconsistentHeadCounts(t *testing.T) {
 	for _, c := range []struct {
 		heads tally.Heads
 		want  []string
@@ -149,7 +150,7 @@ func TestWhatDoesNotBalance(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, serial := range []string{"1", "2"} {
-			if _, err := count.Add(tally.Paper{Serial: serial, Marks: marks(t, "1")}); err != nil {
+			if _, err := count.Add(tally.Paper{Serial: serial, Marks: parseMarks(t, "1")}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -159,13 +160,13 @@ func TestWhatDoesNotBalance(t *testing.T) {
 	}
 }
 
-func TestARepeatedSerialIsToldOnce(t *testing.T) {
+func TestVerdict_ReportsDuplicateSerialOnce(t *testing.T) {
 	c, err := tally.New("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, serial := range []string{"7", "07", "7", "8", "10", "7", "10", "x", "x "} {
-		if _, err := c.Add(tally.Paper{Serial: serial, Marks: marks(t, "1")}); err != nil {
+		if _, err := c.Add(tally.Paper{Serial: serial, Marks: parseMarks(t, "1")}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -175,8 +176,8 @@ func TestARepeatedSerialIsToldOnce(t *testing.T) {
 	}
 }
 
-// TestManySerials finds each tenth of many serials come again, whatever they look like.
-func TestManySerials(t *testing.T) {
+// Every tenth serial number is repeated, in several serial number formats.
+func TestVerdict_FindsDuplicatesAmongManySerials(t *testing.T) {
 	const many = 50_000
 	for _, form := range []string{"%d", "%08d", "CTĐ1/%d-A", "%x"} {
 		c, err := tally.New("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"})
@@ -184,13 +185,14 @@ func TestManySerials(t *testing.T) {
 			t.Fatal(err)
 		}
 		var want []string
-		for i := range many + many/10 { // each tenth comes again
+		for i := range many + many/10 { // the last many/10 are duplicates
 			n := i
 			if i >= many {
 				n = (i - many) * 10
 				want = append(want, "paper "+fmt.Sprintf(form, n*7919)+" twice")
 			}
-			if _, err := c.Add(tally.Paper{Serial: fmt.Sprintf(form, n*7919), Marks: tally.Marks{tally.Agree}}); err != nil {
+			paper := tally.Paper{Serial: fmt.Sprintf(form, n*7919), Marks: tally.Marks{tally.Agree}}
+			if _, err := c.Add(paper); err != nil {
 				t.Fatal(err)
 			}
 		}

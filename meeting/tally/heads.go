@@ -1,15 +1,17 @@
 package tally
 
-// Heads are the people and papers counted before the count. A nil one is unknown and not checked.
+// Heads contains the numbers of people and ballot papers that are known before
+// the votes are counted. A nil field is unknown and is not checked.
 type Heads struct {
-	Members *int `json:"members,omitempty"` // units of the cluster
-	Present *int `json:"present,omitempty"` // in the room
-	Voters  *int `json:"voters,omitempty"`  // present, and those who vote in writing
-	Issued  *int `json:"issued,omitempty"`  // papers given out
+	Members *int `json:"members,omitempty"` // all members of the organisation
+	Present *int `json:"present,omitempty"` // members present
+	Voters  *int `json:"voters,omitempty"`  // members present plus those voting in writing
+	Issued  *int `json:"issued,omitempty"`  // ballot papers issued
 }
 
-// of gives the head count that base names, nil when it is unknown or base is not of heads.
-func (h Heads) of(base Base) *int {
+// forBase returns the head count that base refers to. It returns nil if that
+// count is unknown or base is not a head count.
+func (h Heads) forBase(base Base) *int {
 	switch base {
 	case Members:
 		return h.Members
@@ -23,10 +25,11 @@ func (h Heads) of(base Base) *int {
 	return nil
 }
 
-// Check returns a *RuleError for a negative number, or when the one that r's base names is unknown.
+// Check returns a *RuleError if a head count is negative, or if the one that
+// r.Base refers to is unknown.
 func (h Heads) Check(r Rule) error {
 	for _, base := range [...]Base{Members, Present, Voters, Issued} {
-		switch n := h.of(base); {
+		switch n := h.forBase(base); {
 		case n != nil && *n < 0:
 			return &RuleError{string(base), "must not be negative"}
 		case n == nil && r.Base == base:
@@ -36,9 +39,10 @@ func (h Heads) Check(r Rule) error {
 	return nil
 }
 
-// problems compares every known pair of the chain members ≥ voters ≥ issued ≥ returned, and present with voters.
-// A link that does not hold is written "returned>issued".
-func (h Heads) problems(returned int) []string {
+// inconsistencies checks members ≥ voters ≥ issued ≥ returned for every pair of
+// known numbers, and also voters ≥ present. If Voters is unknown, Present
+// replaces it. Each violation is returned in the form "returned>issued".
+func (h Heads) inconsistencies(returned int) []string {
 	type link struct {
 		name Base
 		n    *int
@@ -66,7 +70,8 @@ func (h Heads) problems(returned int) []string {
 	return found
 }
 
-// clone copies the numbers, so that a count keeps the heads of the moment it was opened.
+// clone returns a deep copy of h, so that later changes by the caller do not
+// affect a count.
 func (h Heads) clone() Heads {
 	for _, p := range [...]**int{&h.Members, &h.Present, &h.Voters, &h.Issued} {
 		if *p != nil {

@@ -2,21 +2,23 @@ package tally
 
 import "fmt"
 
-// Mark is what a paper says of one name.
+// Mark is a voter's choice for one name on a ballot paper.
 type Mark uint8
 
-// The marks of a paper.
+// The possible marks.
 const (
 	None      Mark = iota // no box marked
-	Agree                 // đồng ý
-	Disagree              // không đồng ý
+	Agree                 // for (đồng ý)
+	Disagree              // against (không đồng ý)
 	BothBoxes             // both boxes marked
 )
 
-// markText holds the text of every Mark at its number. It is recorded: never change it.
+// markText contains the character for each Mark, indexed by value. These
+// characters are stored in meeting records and must never change.
 const markText = ".10*"
 
-// String gives the mark as one character: "." none, "1" agree, "0" disagree, "*" both.
+// String returns the mark as one character: "." for None, "1" for Agree, "0"
+// for Disagree and "*" for BothBoxes.
 func (m Mark) String() string {
 	if int(m) >= len(markText) {
 		return fmt.Sprintf("Mark(%d)", uint8(m))
@@ -24,10 +26,10 @@ func (m Mark) String() string {
 	return markText[m : m+1]
 }
 
-// MarshalText gives String. The error wraps ErrMark.
+// MarshalText encodes m as by String. An error wraps ErrMark.
 func (m Mark) MarshalText() ([]byte, error) { return Marks{m}.MarshalText() }
 
-// UnmarshalText reads what MarshalText gives. The error wraps ErrMark.
+// UnmarshalText decodes a single mark character. An error wraps ErrMark.
 func (m *Mark) UnmarshalText(text []byte) error {
 	var ms Marks
 	if err := ms.UnmarshalText(text); err != nil {
@@ -40,10 +42,11 @@ func (m *Mark) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// Marks are those of one paper, in ballot order. As text, and so in JSON, they are one character a name: "11.0*".
+// Marks lists the marks on one ballot paper, in ballot order. Its text and JSON
+// form has one character per name, such as "11.0*".
 type Marks []Mark
 
-// MarshalText gives one character a name. The error wraps ErrMark.
+// MarshalText encodes ms as one character per name. An error wraps ErrMark.
 func (ms Marks) MarshalText() ([]byte, error) {
 	text := make([]byte, len(ms))
 	for i, m := range ms {
@@ -55,7 +58,7 @@ func (ms Marks) MarshalText() ([]byte, error) {
 	return text, nil
 }
 
-// UnmarshalText reads what MarshalText gives. The error wraps ErrMark.
+// UnmarshalText decodes one mark per character. An error wraps ErrMark.
 func (ms *Marks) UnmarshalText(text []byte) error {
 	read := make(Marks, len(text))
 	for i, c := range text {
@@ -76,29 +79,31 @@ func (ms *Marks) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// Paper is one paper of the pile.
+// Paper is one returned ballot paper.
 type Paper struct {
-	Serial  string `json:"serial"`            // its number in the pile, compared as text; not empty
-	Invalid string `json:"invalid,omitempty"` // why the tellers set it aside, in their words; empty if they did not
-	Marks   Marks  `json:"marks"`             // one a name, in ballot order
+	Serial  string `json:"serial"`            // serial number, compared as text; must not be empty
+	Invalid string `json:"invalid,omitempty"` // the tellers' reason for rejecting the paper, if any
+	Marks   Marks  `json:"marks"`             // one mark per name, in ballot order
 }
 
-// Why a paper is invalid when the tellers gave no reason of their own.
+// Reasons for which a Rule makes a ballot paper invalid. They apply only if the
+// tellers gave no reason in Paper.Invalid.
 const (
-	ReasonBoth       = "both"        // a name with both boxes marked, where that spoils the paper
-	ReasonOverMarked = "over-marked" // more names agreed than the rule allows
-	ReasonBlank      = "blank"       // no mark at all, where that is invalid
-	ReasonOverLeft   = "over-left"   // more names are not struck out than the rule allows
-	ReasonAllStruck  = "all-struck"  // of several names none is left
+	ReasonBoth       = "both"        // both boxes are marked for a name, under BothPaper
+	ReasonOverMarked = "over-marked" // more names are marked Agree than Rule.Marks allows
+	ReasonBlank      = "blank"       // nothing is marked, under BlankInvalid
+	ReasonOverLeft   = "over-left"   // more names are left unstruck than Rule.Marks allows
+	ReasonAllStruck  = "all-struck"  // there are several names and all are struck out
 )
 
-// Judge says how p stands under r: the first reason that makes it invalid, "" when it is valid, and whether it is
-// blank. A name with both boxes marked leaves no mark for that name, but such a paper is not blank: somebody wrote on
-// it. p is not checked against a ballot.
+// Judge returns the first reason why p is invalid under r, or "" if it is
+// valid, and reports whether p is blank. A paper with both boxes marked for a
+// name is not blank, even if that counts as no mark for the name. Judge does
+// not check that p has the right number of marks.
 func (r Rule) Judge(p Paper) (reason string, blank bool) {
 	var marked [BothBoxes + 1]int
 	for _, m := range p.Marks {
-		marked[m&BothBoxes]++ // the mask keeps a wrong Mark within the array
+		marked[m&BothBoxes]++ // the mask keeps an invalid Mark in range
 	}
 	blank = marked[None] == len(p.Marks)
 	switch {

@@ -6,10 +6,11 @@ import (
 	"strings"
 )
 
-// Share is a percentage as it is shown, "69,23", or "" when there is no base: null in JSON. It never decides.
+// Share is a percentage formatted for display, such as "69,23". It is empty,
+// and null in JSON, if there is no base. It is never used to decide a vote.
 type Share string
 
-// MarshalJSON gives a string, or null for "".
+// MarshalJSON encodes s as a JSON string, or as null if s is empty.
 func (s Share) MarshalJSON() ([]byte, error) {
 	if s == "" {
 		return []byte("null"), nil
@@ -17,9 +18,11 @@ func (s Share) MarshalJSON() ([]byte, error) {
 	return json.Marshal(string(s))
 }
 
-// Percent gives part·100/base as it is shown: rounded half up to two decimals, with a decimal comma, a whole number
-// without decimals, and never "0" or "100" by rounding alone. It reports false when base is not above 0 or part is
-// negative. part may exceed base where the papers do not balance.
+// Percent formats part·100/base for display. It rounds half up to two decimals,
+// uses a decimal comma and omits the decimals of a whole number. It never
+// rounds to "0" or "100". It reports false if base is not positive or part is
+// negative. part may exceed base, as happens if the ballot papers do not
+// balance.
 func Percent(part, base int) (string, bool) {
 	if base <= 0 || part < 0 {
 		return "", false
@@ -29,7 +32,8 @@ func Percent(part, base int) (string, bool) {
 	if percent.IsInt() {
 		return percent.Num().String(), true
 	}
-	// Only what is not whole can be rounded, so "0.00" and "100.00" here are by rounding.
+	// The value is not a whole number, so "0.00" or "100.00" can only be the
+	// result of rounding.
 	shown := percent.FloatString(2)
 	switch {
 	case shown == "0.00":

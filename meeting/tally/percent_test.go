@@ -41,7 +41,7 @@ func TestPercent(t *testing.T) {
 	}
 }
 
-func TestAShareWithoutBaseIsNull(t *testing.T) {
+func TestShare_EmptyIsJSONNull(t *testing.T) {
 	data, err := json.Marshal([]tally.Share{"69,23", ""})
 	if err != nil || string(data) != `["69,23",null]` {
 		t.Errorf("got %s, %v", data, err)

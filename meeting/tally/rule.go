@@ -6,64 +6,68 @@ import (
 	"slices"
 )
 
-// Base is what a share is a share of.
+// Base selects the denominator to which a threshold applies.
 type Base string
 
-// The bases: heads counted before, papers, or what was marked for one name.
+// The available bases. The first four are the head counts in Heads; the others
+// come from the count itself.
 const (
-	Members  Base = "members"  // units of the cluster
-	Present  Base = "present"  // those in the room
-	Voters   Base = "voters"   // those present and those who vote in writing
-	Issued   Base = "issued"   // papers given out
-	Returned Base = "returned" // papers in the pile
-	Valid    Base = "valid"    // valid papers
-	Marked   Base = "marked"   // papers with a mark, invalid ones too: an election in the United States
-	Cast     Base = "cast"     // a name's agreements and disagreements
+	Members  Base = "members"  // all members of the organisation
+	Present  Base = "present"  // members present
+	Voters   Base = "voters"   // members present plus those voting in writing
+	Issued   Base = "issued"   // ballot papers issued
+	Returned Base = "returned" // ballot papers returned
+	Valid    Base = "valid"    // valid ballot papers
+	Marked   Base = "marked"   // non-blank papers, including invalid ones, as in US elections
+	Cast     Base = "cast"     // votes for and against the name
 )
 
-// Bases lists the bases there are.
+// Bases returns all valid bases.
 func Bases() []Base { return []Base{Members, Present, Voters, Issued, Returned, Valid, Marked, Cast} }
 
-// Blank says what a paper without any mark is.
+// Blank specifies how a ballot paper without any mark is treated.
 type Blank string
 
-// The two ways.
+// The treatments of a blank ballot paper.
 const (
-	BlankValid   Blank = "valid"   // it agrees with nobody
-	BlankInvalid Blank = "invalid" // it is set aside
+	BlankValid   Blank = "valid"   // the paper is valid and supports nobody
+	BlankInvalid Blank = "invalid" // the paper is invalid
 )
 
-// Both says what a name with both boxes marked does.
+// Both specifies the effect of marking both boxes for one name.
 type Both string
 
-// The two ways.
+// The effects of marking both boxes.
 const (
-	BothPaper Both = "paper" // it spoils the paper
-	BothName  Both = "name"  // it is no mark for that name
+	BothPaper Both = "paper" // the whole ballot paper is invalid
+	BothName  Both = "name"  // the name counts as unmarked
 )
 
-// Rule is how a vote is decided. Rules are data: every sector and cluster has its own.
+// Rule specifies how a vote is decided. Rules are data because each sector and
+// organisation has its own.
 type Rule struct {
 	Base      Base     `json:"base"`
 	Threshold Fraction `json:"threshold"`
-	Strict    bool     `json:"strict"` // more than the threshold; otherwise at least it
-	Quota     int      `json:"quota"`  // at most so many are elected; 0 = as many as pass
-	Marks     int      `json:"marks"`  // at most so many agreements on a paper; 0 = no limit
+	Strict    bool     `json:"strict"` // the threshold must be exceeded, not just reached
+	Quota     int      `json:"quota"`  // number of seats; 0 elects every name that passes
+	Marks     int      `json:"marks"`  // maximum Agree marks per paper; 0 means no limit
 	Blank     Blank    `json:"blank"`
 	Both      Both     `json:"both"`
 
-	// Strike says that a paper has no boxes: a name that is left is a vote for it, one that is struck out a vote against.
+	// Strike means that the ballot paper has no boxes. Leaving a name is a vote
+	// for it, and striking it out is a vote against.
 	Strike bool `json:"strike,omitempty"`
 }
 
-// Default is the rule of a given base where nothing else is said: more than 1/2, no quota, no limit of marks, blank
-// papers valid, both boxes spoil the paper.
+// Default returns the default rule for base: more than 1/2 is needed, seats and
+// marks are unlimited, blank papers are valid, and marking both boxes makes a
+// paper invalid.
 func Default(base Base) Rule {
 	return Rule{Base: base, Threshold: Fraction{1, 2}, Strict: true, Blank: BlankValid, Both: BothPaper}
 }
 
-// WithQuota is the rule for another number of seats. A paper may bear as many marks as there are seats, unless the rule has set the
-// two numbers apart.
+// WithQuota returns a copy of r with Quota set to seats. If Marks was equal to
+// Quota, it is set to seats too.
 func (r Rule) WithQuota(seats int) Rule {
 	if r.Marks == r.Quota {
 		r.Marks = seats
@@ -72,7 +76,8 @@ func (r Rule) WithQuota(seats int) Rule {
 	return r
 }
 
-// Check returns a *RuleError for the first field that is outside what Rule allows.
+// Check returns a *RuleError for the first invalid field of r, or nil if r is
+// valid.
 func (r Rule) Check() error {
 	switch {
 	case r.Base == "":
@@ -81,7 +86,7 @@ func (r Rule) Check() error {
 		return &RuleError{"base", "must be members, present, voters, issued, returned, valid, marked or cast"}
 	}
 	switch {
-	case !r.Threshold.valid():
+	case !r.Threshold.isValid():
 		return &RuleError{"threshold", `must be "digits/digits", above 0 and at most 1, or "0/1"`}
 	case r.Strict && r.Threshold.Num == r.Threshold.Den:
 		return &RuleError{"threshold", "cannot be met: nobody has more than all; set strict to false"}
@@ -97,16 +102,17 @@ func (r Rule) Check() error {
 	return nil
 }
 
-// Needed is the smallest whole number of agreements, at least 1, that satisfies the threshold of base. It is exact
-// for every int; a rule that fails Check may give math.MaxInt, which nobody reaches.
+// Needed returns the smallest number of votes in favour, at least 1, that
+// satisfies the threshold for the given base. It is exact for every int. If r
+// fails Check, the result may be the unreachable math.MaxInt.
 func (r Rule) Needed(base int) int {
 	num, den := uint64(max(r.Threshold.Num, 0)), uint64(max(r.Threshold.Den, 0))
 	hi, lo := bits.Mul64(num, uint64(max(base, 0)))
-	if hi >= den { // the quotient would not fit, or there is no denominator
+	if hi >= den { // the quotient would overflow, or den is 0
 		return math.MaxInt
 	}
-	n, rest := bits.Div64(hi, lo, den)
-	if r.Strict || rest > 0 {
+	n, remainder := bits.Div64(hi, lo, den)
+	if r.Strict || remainder > 0 {
 		n++
 	}
 	return int(min(max(n, 1), math.MaxInt))

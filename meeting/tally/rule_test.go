@@ -44,20 +44,22 @@ func TestParseFraction(t *testing.T) {
 		{"0.5", tally.Fraction{}, false},
 	} {
 		got, err := tally.ParseFraction(c.in)
-		if got != c.want || (err == nil) != c.ok || err != nil && !errors.Is(err, tally.ErrFraction) {
+		wrongError := err != nil && !errors.Is(err, tally.ErrFraction)
+		if got != c.want || (err == nil) != c.ok || wrongError {
 			t.Errorf("ParseFraction(%q) = %v, %v", c.in, got, err)
 		}
 	}
 }
 
-func TestARuleSurvivesJSON(t *testing.T) {
+func TestRule_JSONRoundTrip(t *testing.T) {
 	r := tally.Default(tally.Members)
 	r.Quota, r.Marks, r.Threshold, r.Both = 4, 4, tally.Fraction{70, 100}, tally.BothName
 	data, err := json.Marshal(r)
 	if err != nil {
 		t.Fatal(err)
 	}
-	const want = `{"base":"members","threshold":"70/100","strict":true,"quota":4,"marks":4,"blank":"valid","both":"name"}`
+	const want = `{"base":"members","threshold":"70/100","strict":true,` +
+		`"quota":4,"marks":4,"blank":"valid","both":"name"}`
 	if string(data) != want {
 		t.Errorf("got  %s\nwant %s", data, want)
 	}
@@ -66,11 +68,11 @@ func TestARuleSurvivesJSON(t *testing.T) {
 		t.Errorf("came back as %+v, %v", back, err)
 	}
 	if _, err := json.Marshal(tally.Rule{}); !errors.Is(err, tally.ErrFraction) {
-		t.Errorf("a rule without threshold is written: %v", err)
+		t.Errorf("encoding a rule without a threshold: got %v, want ErrFraction", err)
 	}
 }
 
-func TestRuleCheckNamesTheField(t *testing.T) {
+func TestRuleCheck_ReportsInvalidField(t *testing.T) {
 	for _, c := range []struct {
 		field string
 		spoil func(*tally.Rule)
@@ -98,8 +100,9 @@ func TestRuleCheckNamesTheField(t *testing.T) {
 	}
 }
 
-// TestNeededVotes is the table that clusters compute by hand: > 50 %, ≥ 2/3, ≥ 70, ≥ 80 and ≥ 90 %.
-func TestNeededVotes(t *testing.T) {
+// The expected values are the table that organisations compute by hand for more
+// than 50%, and for at least 2/3, 70%, 80% and 90%.
+func TestNeeded_CommonThresholds(t *testing.T) {
 	rules := []tally.Rule{
 		{Threshold: tally.Fraction{1, 2}, Strict: true},
 		{Threshold: tally.Fraction{2, 3}},
@@ -124,7 +127,7 @@ func TestNeededVotes(t *testing.T) {
 	}
 }
 
-func TestNeededAtTheEdges(t *testing.T) {
+func TestNeeded_EdgeCases(t *testing.T) {
 	for _, c := range []struct {
 		threshold tally.Fraction
 		strict    bool
@@ -147,8 +150,8 @@ func TestNeededAtTheEdges(t *testing.T) {
 	}
 }
 
-// fractions draws thresholds that Check takes, with their strictness.
-func fractions(t *rapid.T) (tally.Fraction, bool) {
+// drawThreshold draws a threshold and a value of Strict that pass Rule.Check.
+func drawThreshold(t *rapid.T) (tally.Fraction, bool) {
 	den := rapid.Int64Range(1, 999_999_999).Draw(t, "den")
 	f := tally.Fraction{Num: rapid.Int64Range(1, den).Draw(t, "num"), Den: den}
 	if rapid.IntRange(0, 9).Draw(t, "zero") == 0 {
@@ -157,15 +160,18 @@ func fractions(t *rapid.T) (tally.Fraction, bool) {
 	return f, rapid.Bool().Draw(t, "strict") && f.Num < f.Den
 }
 
-func TestNeededIsTheSmallestThatSatisfies(t *testing.T) {
+func TestNeeded_IsSmallestPassingCount(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		f, strict := fractions(t)
+		f, strict := drawThreshold(t)
 		base := rapid.OneOf(rapid.IntRange(0, 20), rapid.IntRange(0, 1_000_000_000), rapid.IntRange(0, math.MaxInt)).
 			Draw(t, "base")
-		satisfies := func(agree int) bool { // by definition, on exact fractions
+		satisfies := func(agree int) bool { // the definition, in exact arithmetic
 			share := new(big.Rat).Mul(big.NewRat(f.Num, f.Den), big.NewRat(int64(base), 1))
 			c := big.NewRat(int64(agree), 1).Cmp(share)
-			return c > 0 || c == 0 && !strict
+			if strict {
+				return c > 0
+			}
+			return c >= 0
 		}
 		needed := tally.Rule{Threshold: f, Strict: strict}.Needed(base)
 		if needed < 1 || !satisfies(needed) {

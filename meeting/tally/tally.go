@@ -1,8 +1,15 @@
-// Package tally is the calculator: a Rule with papers (New), or with totals (OfTotals), gives a Verdict. It decides on integers and
-// exact fractions; a percentage is only ever shown.
+// Package tally computes the results of votes. A [Rule] says how a vote is
+// decided. [New] starts a [Count] of individual ballot papers, and [OfTotals]
+// works from [Totals] instead; both lead to a [Verdict]. Decisions use only
+// integers and exact fractions. Percentages are for display.
 //
-// It knows nothing of meetings, files, clocks or screens.
+// A "name" is one entry on the ballot paper: a candidate or a motion.
+//
+// The package does no I/O and is independent of meetings. Within this module it
+// imports only meeting/name.
 package tally
 
-// Version is that of the calculator, recorded with every declared result. It rises when any verdict would change.
+// Version is the version of the counting algorithm. It is recorded with every
+// declared result, and must be incremented by any change that could alter a
+// verdict.
 const Version = 1

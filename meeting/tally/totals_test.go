@@ -8,12 +8,12 @@ import (
 	"thuky/meeting/tally"
 )
 
-// motion gives the verdict of a show of hands on one question.
-func motion(t *testing.T, r tally.Rule, yes, no, abstain int) tally.Verdict {
+// motionVerdict returns the verdict of a show of hands on one motion.
+func motionVerdict(t *testing.T, r tally.Rule, yes, no, abstain int) tally.Verdict {
 	t.Helper()
-	all := yes + no + abstain
+	total := yes + no + abstain
 	v, err := tally.OfTotals("", r, tally.Heads{}, []string{"Thông qua chương trình"}, tally.Totals{
-		Returned: all, Valid: all, Names: []tally.Votes{{Agree: yes, Disagree: no, None: abstain}},
+		Returned: total, Valid: total, Names: []tally.Votes{{Agree: yes, Disagree: no, None: abstain}},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -21,8 +21,7 @@ func motion(t *testing.T, r tally.Rule, yes, no, abstain int) tally.Verdict {
 	return v
 }
 
-// TestMotions has the answers that textbooks give for yes, no and abstain.
-func TestMotions(t *testing.T) {
+func TestOfTotals_TextbookMajorities(t *testing.T) {
 	simple := tally.Default(tally.Cast)
 	absolute := tally.Default(tally.Valid)
 	twoThirds := tally.Default(tally.Cast)
@@ -43,15 +42,18 @@ func TestMotions(t *testing.T) {
 		{"two thirds", twoThirds, 3, 2, 0, false},
 		{"two thirds", twoThirds, 0, 0, 0, false},
 	} {
-		v := motion(t, c.rule, c.yes, c.no, c.abstain)
-		if n := v.Names[0]; n.Passes != c.want || n.Elected != c.want || len(v.Elected) > 0 != c.want || v.Open != 0 || v.Status != tally.Decided {
+		v := motionVerdict(t, c.rule, c.yes, c.no, c.abstain)
+		n := v.Names[0]
+		outcomeOK := n.Passes == c.want && n.Elected == c.want && (len(v.Elected) > 0) == c.want
+		if !outcomeOK || v.Open != 0 || v.Status != tally.Decided {
 			t.Errorf("%s majority %d-%d-%d: %+v", c.majority, c.yes, c.no, c.abstain, v)
 		}
 	}
 }
 
-// TestWhoWasNotCounted: who did not agree may have been against. How many votes were cast is not known then, how many were there is.
-func TestWhoWasNotCounted(t *testing.T) {
+// Uncounted members may have voted against or abstained, so the number of votes
+// cast is unknown. The number of people asked is still known.
+func TestOfTotals_UncountedVotes(t *testing.T) {
 	for _, c := range []struct {
 		base                      tally.Base
 		agree, wantBase, wantNeed int
@@ -68,19 +70,22 @@ func TestWhoWasNotCounted(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n := v.Names[0]; n.Base != c.wantBase || n.Needed != c.wantNeed || n.Percent != c.wantShare || n.Passes != c.want || n.Uncounted != 15-c.agree {
+		n := v.Names[0]
+		baseOK := n.Base == c.wantBase && n.Needed == c.wantNeed && n.Percent == c.wantShare
+		if !baseOK || n.Passes != c.want || n.Uncounted != 15-c.agree {
 			t.Errorf("%d of 15, a share of %s: %+v", c.agree, c.base, n)
 		}
 	}
 	both := tally.Totals{Returned: 15, Valid: 15, Names: []tally.Votes{{Agree: 6, Disagree: 5, Uncounted: 4}}}
-	if _, err := tally.OfTotals("", tally.Default(tally.Cast), tally.Heads{}, []string{"A"}, both); !errors.Is(err, tally.ErrTotals) {
-		t.Errorf("some against were counted: %v", err)
+	_, err := tally.OfTotals("", tally.Default(tally.Cast), tally.Heads{}, []string{"A"}, both)
+	if !errors.Is(err, tally.ErrTotals) {
+		t.Errorf("both Disagree and Uncounted set: got %v, want ErrTotals", err)
 	}
 }
 
-func TestTotalsThatDoNotAddUpAreRefused(t *testing.T) {
+func TestOfTotals_RejectsInconsistentSums(t *testing.T) {
 	for _, c := range []struct {
-		why    string
+		desc   string
 		marks  int
 		totals tally.Totals
 		want   tally.SumError
@@ -124,12 +129,12 @@ func TestTotalsThatDoNotAddUpAreRefused(t *testing.T) {
 		_, err := tally.OfTotals("", r, tally.Heads{}, []string{"A", "B", "C"}[:len(c.totals.Names)], c.totals)
 		var sum *tally.SumError
 		if !errors.As(err, &sum) || *sum != c.want || !errors.Is(err, tally.ErrTotals) {
-			t.Errorf("%s: %v, want %+v", c.why, err, c.want)
+			t.Errorf("%s: %v, want %+v", c.desc, err, c.want)
 		}
 	}
 }
 
-func TestBlankPapersAreNotAmongTheValidWhereTheyAreInvalid(t *testing.T) {
+func TestOfTotals_RejectsValidBlanksIfBlankIsInvalid(t *testing.T) {
 	r := tally.Default(tally.Valid)
 	r.Blank = tally.BlankInvalid
 	_, err := tally.OfTotals("", r, tally.Heads{}, []string{"A"},
@@ -139,9 +144,10 @@ func TestBlankPapersAreNotAmongTheValidWhereTheyAreInvalid(t *testing.T) {
 	}
 }
 
-// TestTotalsThatExceedTheHeads: three names with 3, 7 and 2 agreements, 9 valid, 16 returned of 11 issued. They add
-// up when 7 are invalid, so there is a verdict, but it says that it does not balance: as with papers.
-func TestTotalsThatExceedTheHeads(t *testing.T) {
+// Sixteen ballot papers are returned although only 11 were issued. The totals
+// add up, so there is a verdict, but it is unbalanced, as it would be for a
+// Count.
+func TestOfTotals_ExceedingHeadCountIsUnbalanced(t *testing.T) {
 	v, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{Issued: new(11)}, []string{"A", "B", "C"},
 		tally.Totals{
 			Returned: 16, Valid: 9, Invalid: 7,
@@ -152,7 +158,7 @@ func TestTotalsThatExceedTheHeads(t *testing.T) {
 	}
 }
 
-func TestNumbersNobodyCountsAreRefused(t *testing.T) {
+func TestOfTotals_RejectsOutOfRangeNumbers(t *testing.T) {
 	for _, totals := range []tally.Totals{
 		{Names: []tally.Votes{{}, {}}},
 		{},
@@ -160,17 +166,18 @@ func TestNumbersNobodyCountsAreRefused(t *testing.T) {
 		{Returned: tally.MaxCount + 1, Valid: tally.MaxCount + 1, Names: []tally.Votes{{Agree: tally.MaxCount + 1}}},
 		{Reasons: map[string]int{"a": 1, "b": -1}, Names: []tally.Votes{{}}},
 	} {
-		if _, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"}, totals); !errors.Is(err, tally.ErrTotals) {
+		_, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"}, totals)
+		if !errors.Is(err, tally.ErrTotals) {
 			t.Errorf("%+v: %v", totals, err)
 		}
 	}
 }
 
-func TestARecusalShrinksThatNamesBase(t *testing.T) {
+func TestOfTotals_RecusalReducesBase(t *testing.T) {
 	votes := []tally.Votes{{Agree: 4, None: 1, Recused: 1}, {Agree: 4, Disagree: 2}}
 	for _, c := range []struct {
 		base         tally.Base
-		recused, all [2]int // base and needed of a name with a recusal, and of one without
+		recused, all [2]int // Base and Needed for a name with and without a recusal
 	}{
 		{tally.Members, [2]int{5, 4}, [2]int{6, 5}},
 		{tally.Present, [2]int{5, 4}, [2]int{6, 5}},
@@ -182,39 +189,43 @@ func TestARecusalShrinksThatNamesBase(t *testing.T) {
 		r := tally.Default(c.base)
 		r.Threshold, r.Strict = tally.Fraction{Num: 4, Den: 5}, false
 		v, err := tally.OfTotals("", r, tally.Heads{Members: new(6), Present: new(6), Voters: new(6)},
-			[]string{"A", "B"},
-			tally.Totals{Returned: 6, Valid: 6, Names: votes})
+			[]string{"A", "B"}, tally.Totals{Returned: 6, Valid: 6, Names: votes})
 		if err != nil {
 			t.Fatal(err)
 		}
 		a, b := v.Names[0], v.Names[1]
-		if [2]int{a.Base, a.Needed} != c.recused || [2]int{b.Base, b.Needed} != c.all || !a.Passes || b.Passes || a.Recused != 1 {
+		basesOK := [2]int{a.Base, a.Needed} == c.recused && [2]int{b.Base, b.Needed} == c.all
+		if !basesOK || !a.Passes || b.Passes || a.Recused != 1 {
 			t.Errorf("%s: %+v and %+v", c.base, a, b)
 		}
 	}
 }
 
-func TestASecretBallotKnowsNoRecusal(t *testing.T) {
+func TestOfTotals_RejectsRecusalInSecretBallot(t *testing.T) {
 	open := tally.Totals{Returned: 2, Valid: 2, Names: []tally.Votes{{Agree: 1, Recused: 1}}}
-	if _, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{Issued: new(2)}, []string{"A"}, open); !errors.Is(err, tally.ErrSecretRecusal) {
+	_, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{Issued: new(2)}, []string{"A"}, open)
+	if !errors.Is(err, tally.ErrSecretRecusal) {
 		t.Errorf("with issued papers: %v", err)
 	}
 	open.Returned, open.Invalid = 3, 1
-	if _, err := tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"}, open); !errors.Is(err, tally.ErrSecretRecusal) {
+	_, err = tally.OfTotals("", tally.Default(tally.Valid), tally.Heads{}, []string{"A"}, open)
+	if !errors.Is(err, tally.ErrSecretRecusal) {
 		t.Errorf("with an invalid paper: %v", err)
 	}
 }
 
-func TestOnlyTheMinorityIsCounted(t *testing.T) {
+func TestFillMajority(t *testing.T) {
 	got, err := tally.FillMajority(13, tally.Votes{Disagree: 2, None: 1, Recused: 1}, tally.Agree)
-	if want := (tally.Votes{Agree: 9, Disagree: 2, None: 1, Recused: 1, Computed: tally.Agree}); err != nil || got != want {
+	want := tally.Votes{Agree: 9, Disagree: 2, None: 1, Recused: 1, Computed: tally.Agree}
+	if err != nil || got != want {
 		t.Errorf("got %+v, %v", got, err)
 	}
 	got, err = tally.FillMajority(13, tally.Votes{Agree: 3, Disagree: 99}, tally.Disagree)
 	if err != nil || got.Disagree != 10 || got.Computed != tally.Disagree {
 		t.Errorf("got %+v, %v", got, err)
 	}
-	if data, err := json.Marshal(got); err != nil || string(data) != `{"agree":3,"disagree":10,"none":0,"computed":"0"}` {
+	data, err := json.Marshal(got)
+	if err != nil || string(data) != `{"agree":3,"disagree":10,"none":0,"computed":"0"}` {
 		t.Errorf("got %s, %v", data, err)
 	}
 	_, err = tally.FillMajority(2, tally.Votes{Disagree: 3}, tally.Agree)

@@ -6,75 +6,81 @@ import (
 	"slices"
 )
 
-// Status is how a vote ended.
+// Status is the overall outcome of a vote.
 type Status string
 
-// A tie or a short result is an answer, not an error.
+// The possible outcomes. Ties and unfilled seats are results, not errors.
 const (
 	Decided Status = "decided" // every seat is filled, or there is no quota
-	Short   Status = "short"   // seats are open, since too few passed
-	Tied    Status = "tied"    // more have the number at the quota than there are seats for
+	Short   Status = "short"   // seats remain open because too few names passed
+	Tied    Status = "tied"    // more names are tied for the last seats than there are seats
 )
 
 // Verdict is the result of a vote. Its slices and its map are never nil.
 type Verdict struct {
 	Title          string         `json:"title"`
-	Issued         *int           `json:"issued"` // nil when unknown
+	Issued         *int           `json:"issued"` // nil if unknown
 	Returned       int            `json:"returned"`
 	Valid          int            `json:"valid"`
 	Invalid        int            `json:"invalid"`
 	InvalidReasons map[string]int `json:"invalid_reasons"`
-	Blank          int            `json:"blank"`    // among the valid ones
-	Balanced       bool           `json:"balanced"` // there is no problem
-	Problems       []string       `json:"problems"` // "returned>issued", "paper 7 twice"; sorted by bytes
+	Blank          int            `json:"blank"`    // valid papers without any mark
+	Balanced       bool           `json:"balanced"` // Problems is empty
+	Problems       []string       `json:"problems"` // sorted; e.g. "returned>issued", "paper 7 twice"
 	Names          []NameResult   `json:"names"`    // in ballot order
-	Elected        []string       `json:"elected"`  // from most agreements to fewest, equal ones in ballot order
-	Tied           []string       `json:"tied"`     // for the open seats, in ballot order
-	Open           int            `json:"open"`     // seats nobody has of those that somebody stood for; 0 without a quota
+	Elected        []string       `json:"elected"`  // by descending votes, then in ballot order
+	Tied           []string       `json:"tied"`     // names tied for the open seats, in ballot order
+	Open           int            `json:"open"`     // unfilled seats that had a candidate; 0 without a quota
 	Status         Status         `json:"status"`
 }
 
-// NameResult is what a vote came to for one name.
+// NameResult is the result of a vote for one name.
 type NameResult struct {
 	Name     string `json:"name"`
 	Agree    int    `json:"agree"`
 	Disagree int    `json:"disagree"`
 	None     int    `json:"none"`
-	Recused  int    `json:"recused,omitempty"` // open votes only; already taken out of Base
-	Away     int    `json:"-"`                 // see Votes; already taken out of Base
+	Recused  int    `json:"recused,omitempty"` // open votes only; already subtracted from Base
+	Away     int    `json:"-"`                 // see Votes.Away; already subtracted from Base
 	Base     int    `json:"base"`
-	Needed   int    `json:"needed"`  // agreements, at least 1
-	Percent  Share  `json:"percent"` // of Base; for show only
+	Needed   int    `json:"needed"`  // votes in favour needed to pass
+	Percent  Share  `json:"percent"` // Agree as a share of Base; for display only
 	Passes   bool   `json:"passes"`
 	Elected  bool   `json:"elected"`
-	Computed Mark   `json:"computed,omitempty"` // see Votes
-	// Uncounted is as in Votes. How many votes were cast is not known then: a share of them has no Base, and nothing is Needed.
+	Computed Mark   `json:"computed,omitempty"` // see Votes.Computed
+	// Uncounted is copied from Votes.Uncounted. If it is positive, the number
+	// of votes cast is unknown, so Base and Needed are 0 under a rule whose
+	// base is Cast.
 	Uncounted int `json:"uncounted,omitempty"`
 }
 
-// Unfilled is how many of the places nobody has. Open leaves out those that nobody stood for.
-func (v Verdict) Unfilled(places int) int { return max(0, places-len(v.Elected)) }
+// Unfilled returns how many of the given number of seats nobody was elected to.
+// Unlike Open, it includes seats for which there was no candidate.
+func (v Verdict) Unfilled(seats int) int { return max(0, seats-len(v.Elected)) }
 
-// OverLast is the verdict where the last name is a line such as "none of these": that wins no seat, nor does a name without more
-// agreements than it has.
+// OverLast returns v recomputed for a ballot paper whose last name is an option
+// such as "none of these". That option cannot win a seat, and a candidate
+// passes only with more votes than it received. quota is the number of seats.
 func (v Verdict) OverLast(quota int) Verdict {
-	all := slices.Clone(v.Names)
-	last := len(all) - 1
-	for i, n := range all {
-		all[i].Passes, all[i].Elected = n.Passes && n.Agree > all[last].Agree, false
+	results := slices.Clone(v.Names)
+	last := len(results) - 1
+	for i, n := range results {
+		results[i].Passes, results[i].Elected = n.Passes && n.Agree > results[last].Agree, false
 	}
-	v.Names, v.Elected, v.Tied = all[:last], []string{}, []string{}
+	v.Names, v.Elected, v.Tied = results[:last], []string{}, []string{}
 	v.elect(quota)
-	v.Names = all
+	v.Names = results
 	return v
 }
 
-// decide makes the verdict of t, which adds up. problems are those of the papers; the heads' are added.
-func (b ballot) decide(t Totals, problems []string) Verdict {
+// decide returns the verdict for t, which must be consistent. problems lists
+// the problems found in the ballot papers; decide adds those of the head
+// counts.
+func (b voteSetup) decide(t Totals, problems []string) Verdict {
 	v := Verdict{
 		Title: b.title, Issued: b.heads.clone().Issued, Returned: t.Returned, Valid: t.Valid, Invalid: t.Invalid,
 		InvalidReasons: map[string]int{}, Blank: t.Blank,
-		Problems: append(b.heads.problems(t.Returned), problems...),
+		Problems: append(b.heads.inconsistencies(t.Returned), problems...),
 		Names:    make([]NameResult, len(b.names)), Elected: []string{}, Tied: []string{},
 	}
 	maps.Copy(v.InvalidReasons, t.Reasons)
@@ -82,18 +88,19 @@ func (b ballot) decide(t Totals, problems []string) Verdict {
 	v.Balanced = len(v.Problems) == 0
 
 	for i, name := range b.names {
-		v.Names[i] = b.result(name, t, t.Names[i])
+		v.Names[i] = b.nameResult(name, t, t.Names[i])
 	}
 	v.elect(b.rule.Quota)
 	return v
 }
 
-// result decides whether one name passes.
-func (b ballot) result(name string, t Totals, votes Votes) NameResult {
+// nameResult computes the base and the votes needed for one name, and whether
+// it passes.
+func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	base := 0
 	switch b.rule.Base {
 	case Cast:
-		base = votes.Agree + votes.Disagree + votes.Uncounted // the recused are not in it
+		base = votes.Agree + votes.Disagree + votes.Uncounted // already excludes recusals
 	case Returned:
 		base = t.Returned - votes.Recused - votes.Gone
 	case Valid:
@@ -101,9 +108,9 @@ func (b ballot) result(name string, t Totals, votes Votes) NameResult {
 	case Marked:
 		base = t.Returned - t.Blank - t.Reasons[ReasonBlank]
 	case Members:
-		base = *b.heads.Members - votes.Recused - votes.Away // known, since newBallot checked it
+		base = *b.heads.Members - votes.Recused - votes.Away // non-nil: checked by newVoteSetup
 	default:
-		base = *b.heads.of(b.rule.Base) - votes.Recused - votes.Gone // known, too
+		base = *b.heads.forBase(b.rule.Base) - votes.Recused - votes.Gone // non-nil: checked by newVoteSetup
 	}
 	base = max(base, 0)
 	n := NameResult{
@@ -122,7 +129,9 @@ func (b ballot) result(name string, t Totals, votes Votes) NameResult {
 	return n
 }
 
-// elect fills the seats from those who pass, by agreements and never by share. Ballot order never breaks a tie.
+// elect fills up to quota seats from the names that pass, and sets v.Elected,
+// v.Tied, v.Open and v.Status. It ranks names by votes in favour, never by
+// percentage, and never uses ballot order to break a tie.
 func (v *Verdict) elect(quota int) {
 	var passing []*NameResult
 	for i := range v.Names {
@@ -135,10 +144,10 @@ func (v *Verdict) elect(quota int) {
 	seats := len(passing)
 	if quota > 0 && quota < seats {
 		seats = quota
-		if at := passing[quota-1].Agree; at == passing[quota].Agree {
-			seats = slices.IndexFunc(passing, func(n *NameResult) bool { return n.Agree == at })
+		if cutoff := passing[quota-1].Agree; cutoff == passing[quota].Agree {
+			seats = slices.IndexFunc(passing, func(n *NameResult) bool { return n.Agree == cutoff })
 			for _, n := range passing {
-				if n.Agree == at {
+				if n.Agree == cutoff {
 					v.Tied = append(v.Tied, n.Name)
 				}
 			}

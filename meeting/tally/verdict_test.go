@@ -13,22 +13,23 @@ import (
 	"thuky/meeting/tally"
 )
 
-// vote is a secret ballot drawn at random: small enough that ties, short results and imbalances are common.
-type vote struct {
+// randomVote is a randomly generated secret ballot. It is small, so that ties,
+// unfilled seats and unbalanced counts are common.
+type randomVote struct {
 	rule   tally.Rule
 	heads  tally.Heads
 	names  []string
 	papers []tally.Paper
 }
 
-func drawVote(t *rapid.T) vote {
+func drawVote(t *rapid.T) randomVote {
 	head := func(name string) *int {
 		if rapid.IntRange(0, 3).Draw(t, name+" unknown") == 0 {
 			return nil
 		}
 		return new(rapid.IntRange(0, 15).Draw(t, name))
 	}
-	v := vote{
+	v := randomVote{
 		heads: tally.Heads{
 			Members: head("members"), Present: head("present"), Voters: head("voters"), Issued: head("issued"),
 		},
@@ -36,8 +37,7 @@ func drawVote(t *rapid.T) vote {
 	v.rule = tally.Rule{
 		Base: rapid.SampledFrom([]tally.Base{
 			tally.Members, tally.Present, tally.Voters, tally.Issued, tally.Returned, tally.Valid, tally.Cast,
-		}).
-			Draw(t, "base"),
+		}).Draw(t, "base"),
 		Quota: rapid.IntRange(0, 5).Draw(t, "quota"),
 		Marks: rapid.IntRange(0, 4).Draw(t, "marks"),
 		Blank: rapid.SampledFrom([]tally.Blank{tally.BlankValid, tally.BlankInvalid}).Draw(t, "blank"),
@@ -72,7 +72,7 @@ func drawVote(t *rapid.T) vote {
 	return v
 }
 
-func (v vote) count(t *rapid.T) *tally.Count {
+func (v randomVote) countPapers(t *rapid.T) *tally.Count {
 	c, err := tally.New("", v.rule, v.heads, v.names)
 	if err != nil {
 		t.Fatal(err)
@@ -85,24 +85,24 @@ func (v vote) count(t *rapid.T) *tally.Count {
 	return c
 }
 
-func (v vote) verdict(t *rapid.T) tally.Verdict { return v.count(t).Verdict() }
+func (v randomVote) verdict(t *rapid.T) tally.Verdict { return v.countPapers(t).Verdict() }
 
-func same(t *rapid.T, got, want tally.Verdict) {
+func assertSameVerdict(t *rapid.T, got, want tally.Verdict) {
 	if !reflect.DeepEqual(got, want) {
 		t.Fatalf("got  %+v\nwant %+v", got, want)
 	}
 }
 
-func TestTheOrderOfPapersChangesNothing(t *testing.T) {
+func TestVerdict_IgnoresPaperOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := drawVote(t)
 		want := v.verdict(t)
 		v.papers = rapid.Permutation(v.papers).Draw(t, "order")
-		same(t, v.verdict(t), want)
+		assertSameVerdict(t, v.verdict(t), want)
 	})
 }
 
-func TestSumsMatch(t *testing.T) {
+func TestVerdict_SumsAreConsistent(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		vote := drawVote(t)
 		v := vote.verdict(t)
@@ -110,7 +110,8 @@ func TestSumsMatch(t *testing.T) {
 		for _, n := range v.InvalidReasons {
 			reasons += n
 		}
-		if v.Returned != len(vote.papers) || v.Valid+v.Invalid != v.Returned || reasons != v.Invalid || v.Blank > v.Valid {
+		papersAddUp := v.Returned == len(vote.papers) && v.Valid+v.Invalid == v.Returned
+		if !papersAddUp || reasons != v.Invalid || v.Blank > v.Valid {
 			t.Fatalf("papers: %+v", v)
 		}
 		for _, n := range v.Names {
@@ -124,22 +125,22 @@ func TestSumsMatch(t *testing.T) {
 	})
 }
 
-func TestTotalsGiveTheVerdictOfTheirPapers(t *testing.T) {
+func TestOfTotals_MatchesCountVerdict(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := drawVote(t)
 		for i := range v.papers {
-			v.papers[i].Serial = fmt.Sprint(i) // totals know nothing of serials
+			v.papers[i].Serial = fmt.Sprint(i) // totals cannot report duplicate serials
 		}
-		c := v.count(t)
+		c := v.countPapers(t)
 		got, err := tally.OfTotals("", v.rule, v.heads, v.names, c.Totals())
 		if err != nil {
 			t.Fatal(err)
 		}
-		same(t, got, c.Verdict())
+		assertSameVerdict(t, got, c.Verdict())
 	})
 }
 
-func TestOtherNamesGiveTheSameResult(t *testing.T) {
+func TestVerdict_UnaffectedByRenaming(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := drawVote(t)
 		data, err := json.Marshal(v.verdict(t))
@@ -161,11 +162,11 @@ func TestOtherNamesGiveTheSameResult(t *testing.T) {
 				list[i] = renamed[list[i]]
 			}
 		}
-		same(t, v.verdict(t), want)
+		assertSameVerdict(t, v.verdict(t), want)
 	})
 }
 
-func TestNamesThatFoldToOneAreOne(t *testing.T) {
+func TestNew_TreatsFoldedNamesAsEqual(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := drawVote(t)
 		want := v.verdict(t)
@@ -183,16 +184,16 @@ func TestNamesThatFoldToOneAreOne(t *testing.T) {
 				list[i] = twin[list[i]]
 			}
 		}
-		same(t, got, want)
+		assertSameVerdict(t, got, want)
 		for old := range maps.Keys(twin) {
 			if _, err := tally.New("", v.rule, v.heads, append(slices.Clone(v.names), old)); err == nil {
-				t.Fatalf("%q stands beside its twin", old)
+				t.Fatalf("New accepted %q beside a name with the same folded form", old)
 			}
 		}
 	})
 }
 
-func TestOneMoreAgreementNeverUnelects(t *testing.T) {
+func TestVerdict_ExtraVoteNeverUnseatsWinner(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := drawVote(t)
 		v.rule.Base, v.heads.Members = tally.Members, new(13)
@@ -207,8 +208,9 @@ func TestOneMoreAgreementNeverUnelects(t *testing.T) {
 	})
 }
 
-// TestSeats holds the verdict against the definition of who is elected, who is tied and what is open.
-func TestSeats(t *testing.T) {
+// The elected names, tied names and open seats are compared with an independent
+// definition of each.
+func TestVerdict_SeatsMatchDefinition(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		vote := drawVote(t)
 		v, quota := vote.verdict(t), vote.rule.Quota
@@ -251,17 +253,17 @@ func TestSeats(t *testing.T) {
 		if v.Open != open || v.Status != status || len(v.Elected) != elected || len(v.Tied) != tied {
 			t.Fatalf("%d passing, %d elected, %d tied: %+v", passing, elected, tied, v)
 		}
-		if !slices.IsSortedFunc(v.Elected, func(a, b string) int { return agreed(v, b) - agreed(v, a) }) {
+		if !slices.IsSortedFunc(v.Elected, func(a, b string) int { return votesFor(v, b) - votesFor(v, a) }) {
 			t.Fatalf("elected out of order: %+v", v)
 		}
 	})
 }
 
-func agreed(v tally.Verdict, name string) int {
+func votesFor(v tally.Verdict, name string) int {
 	return v.Names[slices.IndexFunc(v.Names, func(n tally.NameResult) bool { return n.Name == name })].Agree
 }
 
-func TestAVerdictSurvivesJSON(t *testing.T) {
+func TestVerdict_JSONRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := drawVote(t).verdict(t)
 		data, err := json.Marshal(v)
@@ -272,12 +274,11 @@ func TestAVerdictSurvivesJSON(t *testing.T) {
 		if err := json.Unmarshal(data, &back); err != nil {
 			t.Fatal(err)
 		}
-		same(t, back, v)
+		assertSameVerdict(t, back, v)
 	})
 }
 
-// TestTheObjectOfTheContract holds the JSON of a verdict against the one example its contract gives.
-func TestTheObjectOfTheContract(t *testing.T) {
+func TestVerdict_MatchesDocumentedJSON(t *testing.T) {
 	v := tally.Verdict{
 		Title: "…", Issued: new(13), Returned: 13, Valid: 12, Invalid: 1, InvalidReasons: map[string]int{"rách": 1},
 		Balanced: true, Problems: []string{}, Elected: []string{"…"}, Tied: []string{}, Status: tally.Decided,
@@ -285,8 +286,10 @@ func TestTheObjectOfTheContract(t *testing.T) {
 			{Name: "…", Agree: 9, Disagree: 3, Base: 13, Needed: 7, Percent: "69,23", Passes: true, Elected: true},
 		},
 	}
-	const want = `{"title":"…","issued":13,"returned":13,"valid":12,"invalid":1,"invalid_reasons":{"rách":1},"blank":0,"balanced":true,"problems":[],` +
-		`"names":[{"name":"…","agree":9,"disagree":3,"none":0,"base":13,"needed":7,"percent":"69,23","passes":true,"elected":true}],` +
+	const want = `{"title":"…","issued":13,"returned":13,"valid":12,"invalid":1,"invalid_reasons":{"rách":1},` +
+		`"blank":0,"balanced":true,"problems":[],` +
+		`"names":[{"name":"…","agree":9,"disagree":3,"none":0,"base":13,"needed":7,"percent":"69,23",` +
+		`"passes":true,"elected":true}],` +
 		`"elected":["…"],"tied":[],"open":0,"status":"decided"}`
 	if got, err := json.Marshal(v); err != nil || string(got) != want {
 		t.Errorf("got  %s, %v\nwant %s", got, err, want)
@@ -294,7 +297,10 @@ func TestTheObjectOfTheContract(t *testing.T) {
 	v.Issued, v.Names[0].Percent = nil, ""
 	got, _ := json.Marshal(v)
 	var m map[string]any
-	if err := json.Unmarshal(got, &m); err != nil || m["issued"] != nil || m["names"].([]any)[0].(map[string]any)["percent"] != nil {
+	if err := json.Unmarshal(got, &m); err != nil {
+		t.Fatal(err)
+	}
+	if m["issued"] != nil || m["names"].([]any)[0].(map[string]any)["percent"] != nil {
 		t.Errorf("unknown numbers are not null: %s", got)
 	}
 }

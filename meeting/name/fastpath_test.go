@@ -7,11 +7,10 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Nothing tells a text that took the short way from one that took the long one.
-func TestTheShortWayIsTheLongWay(t *testing.T) {
+func TestFastPath_MatchesSlowPath(t *testing.T) {
 	for r := range rune(0x3000) {
-		if s := "a" + string(r) + "b"; Clean(s) != clean(s) || Search(s) != search(s) {
-			t.Errorf("%U: %q and %q, %q and %q", r, Clean(s), clean(s), Search(s), search(s))
+		if s := "a" + string(r) + "b"; Clean(s) != cleanSlow(s) || Search(s) != searchSlow(s) {
+			t.Errorf("%U: %q and %q, %q and %q", r, Clean(s), cleanSlow(s), Search(s), searchSlow(s))
 		}
 	}
 	rapid.Check(t, func(t *rapid.T) {
@@ -19,8 +18,8 @@ func TestTheShortWayIsTheLongWay(t *testing.T) {
 			"Ủy", " ", "ban", "Đoàn", "-", " – ", "“", "İ", "ß", "ŉ", "ſ", "\u0300", "…", "Ơ", "8", "\t", "ỹ", "\u200b",
 		})
 		s := strings.Join(rapid.SliceOf(piece).Draw(t, "s"), "")
-		if Clean(s) != clean(s) || Search(s) != search(s) {
-			t.Fatalf("%q: %q and %q, %q and %q", s, Clean(s), clean(s), Search(s), search(s))
+		if Clean(s) != cleanSlow(s) || Search(s) != searchSlow(s) {
+			t.Fatalf("%q: %q and %q, %q and %q", s, Clean(s), cleanSlow(s), Search(s), searchSlow(s))
 		}
 	})
 }

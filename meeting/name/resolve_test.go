@@ -9,7 +9,6 @@ import (
 	"thuky/meeting/name"
 )
 
-// Who is meant is one, or several of whom one has to be chosen, or nobody who is known.
 func TestMeant(t *testing.T) {
 	known := []string{
 		"Lạng Sơn", "Sơn La", "Nguyễn Thị Hoa", "Nguyễn Thị Hòa", "Trần Hà", "Ngô Quang Quân", "Ngô Quang Quân Anh",
@@ -43,8 +42,8 @@ func TestMeant(t *testing.T) {
 	}
 }
 
-// Whoever is called exactly so is meant, whoever else is known.
-func TestAFullNameIsItsOwn(t *testing.T) {
+// An exact name resolves to that name alone, whatever the other names are.
+func TestMeant_ExactNameWins(t *testing.T) {
 	letters := rapid.StringOfN(rapid.SampledFrom([]rune("aăâàáoôơòdđ  -")), 1, 6, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		known := rapid.SliceOfN(letters, 1, 8).Draw(t, "known")

@@ -17,12 +17,12 @@ func TestSlips(t *testing.T) {
 		{"Tom", "", 0},
 	} {
 		if got := Slips(Search(c.text), Search(c.query)); got != c.want {
-			t.Errorf("%q has %d slips of %q, want %d", c.query, got, c.text, c.want)
+			t.Errorf("Slips(%q, %q) = %d, want %d", c.text, c.query, got, c.want)
 		}
 	}
 }
 
-func TestASlipIsToldFromAnotherName(t *testing.T) {
+func TestSlipped_DistinguishesTyposFromOtherNames(t *testing.T) {
 	for typed, known := range map[string]string{
 		"Nroa":            "Nora Quinn",
 		"quin":            "Nora Quinn",
@@ -33,7 +33,7 @@ func TestASlipIsToldFromAnotherName(t *testing.T) {
 		"Nguyễn Thị Lam":  "Nguyễn Thị Lan",
 	} {
 		if !Slipped(Search(known), Search(typed)) {
-			t.Errorf("%q is no slip for %q", typed, known)
+			t.Errorf("%q is not recognised as a typo for %q", typed, known)
 		}
 	}
 	for typed, known := range map[string]string{
@@ -46,7 +46,7 @@ func TestASlipIsToldFromAnotherName(t *testing.T) {
 		"Nora Quinn Ltd":  "Nora Quinn",
 	} {
 		if Slipped(Search(known), Search(typed)) {
-			t.Errorf("%q is a slip for %q", typed, known)
+			t.Errorf("%q is wrongly treated as a typo for %q", typed, known)
 		}
 	}
 }

@@ -1,0 +1,80 @@
+package name
+
+import (
+	"slices"
+	"strings"
+)
+
+// Slips returns the smallest edit distance between query and any substring of
+// text: the number of wrong, missing or extra letters. Both arguments must
+// already be converted by [Search].
+func Slips(text, query string) int {
+	runes := []rune(text)
+	// row[j] is the distance between the part of query read so far and the best
+	// substring of text that ends at j.
+	row := make([]int, len(runes)+1)
+	for i, wanted := range []rune(query) {
+		diagonal := row[0]
+		row[0] = i + 1
+		for j, actual := range runes {
+			substitution := diagonal
+			if actual != wanted {
+				substitution++
+			}
+			diagonal = row[j+1]
+			row[j+1] = min(substitution, diagonal+1, row[j]+1)
+		}
+	}
+	return slices.Min(row)
+}
+
+// Slipped reports whether text is the name known, or one word of it, apart from
+// typing errors. Each word may have one letter that is wrong, missing, extra or
+// swapped with the next, and there may be at most one error per four letters.
+// Both arguments must already be converted by [Search], so diacritics are
+// ignored.
+func Slipped(known, text string) bool {
+	words, typed := strings.Fields(known), strings.Fields(text)
+	if len(typed) == 1 {
+		allowTypo := len([]rune(text)) >= lettersPerTypo
+		return slices.ContainsFunc(words, func(w string) bool {
+			if w == text {
+				return true
+			}
+			return allowTypo && differByOneTypo([]rune(w), []rune(text))
+		})
+	}
+	if len(typed) != len(words) {
+		return false
+	}
+	typos := 0
+	for i, w := range typed {
+		if w == words[i] {
+			continue
+		}
+		typos++
+		if !differByOneTypo([]rune(words[i]), []rune(w)) {
+			return false
+		}
+	}
+	return typos*lettersPerTypo <= len([]rune(strings.Join(typed, "")))
+}
+
+// lettersPerTypo is the number of typed letters needed for each typing error
+// that Slipped tolerates.
+const lettersPerTypo = 4
+
+// differByOneTypo reports whether the distinct words a and b differ by one
+// wrong, missing or extra letter, or by two adjacent letters being swapped.
+func differByOneTypo(a, b []rune) bool {
+	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	if len(a) == 2 && len(b) == 2 {
+		return a[0] == b[1] && a[1] == b[0]
+	}
+	return len(a) <= 1 && len(b) <= 1
+}

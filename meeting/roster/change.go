@@ -8,35 +8,39 @@ import (
 	"thuky/meeting/name"
 )
 
-// Change is what the roster says otherwise than the meeting.
+// Change is a value that differs between the meeting (From) and the roster
+// (To).
 type Change struct {
 	Field  Field // Representative, Honorific, Office, Phone or Score
-	Column int   // of Roster.Columns, where it is a Score
+	Column int   // index into Roster.Columns, if Field is Score
 	From   string
 	To     string
 }
 
-// represented is who represents a unit by the roster: what it leaves blank is what is held, if that is the same person.
-func represented(held, listed meeting.Person) meeting.Person {
+// mergeRepresentative returns the member's representative after an import. If
+// listed is a different person, it replaces current. Otherwise its blank fields
+// are filled from current.
+func mergeRepresentative(current, listed meeting.Person) meeting.Person {
 	if listed.IsZero() {
-		return held
+		return current
 	}
-	if listed.Name != "" && held.Name != "" && !name.Equal(listed.Name, held.Name) {
+	if listed.Name != "" && current.Name != "" && !name.Equal(listed.Name, current.Name) {
 		return listed
 	}
-	listed.Name, listed.Office = cmp.Or(listed.Name, held.Name), cmp.Or(listed.Office, held.Office)
-	if listed.Honorific == "" || listed.Name == "" { // nobody is addressed by it
-		listed.Honorific = held.Honorific
+	listed.Name, listed.Office = cmp.Or(listed.Name, current.Name), cmp.Or(listed.Office, current.Office)
+	if listed.Honorific == "" || listed.Name == "" { // an honorific needs a name
+		listed.Honorific = current.Honorific
 	}
 	return listed
 }
 
-// unitChanges lists in what a unit will differ from itself.
-func unitChanges(held *meeting.Unit, taken meeting.RosterUnit) []Change {
+// memberChanges returns the differences in representative and telephone number
+// between current and updated.
+func memberChanges(current *meeting.Unit, updated meeting.RosterUnit) []Change {
 	return slices.DeleteFunc([]Change{
-		{Field: Representative, From: held.Representative.Name, To: taken.Representative.Name},
-		{Field: Honorific, From: held.Representative.Honorific, To: taken.Representative.Honorific},
-		{Field: Office, From: held.Representative.Office, To: taken.Representative.Office},
-		{Field: Phone, From: held.Phone, To: taken.Phone},
+		{Field: Representative, From: current.Representative.Name, To: updated.Representative.Name},
+		{Field: Honorific, From: current.Representative.Honorific, To: updated.Representative.Honorific},
+		{Field: Office, From: current.Representative.Office, To: updated.Representative.Office},
+		{Field: Phone, From: current.Phone, To: updated.Phone},
 	}, func(c Change) bool { return c.From == c.To })
 }

@@ -10,14 +10,18 @@ import (
 )
 
 var (
-	// ErrInput is wrapped by every error that is the fault of what was read, not of the reading: mend the file, or name
-	// another, and try again.
+	// ErrInput is wrapped by every error caused by the content of the input
+	// rather than by a failure to read it. The user should correct the file or
+	// choose another.
 	ErrInput = errors.New("roster: bad input")
-	// ErrUndetected says that the encoding of a file cannot be told: whoever has it is to say.
+	// ErrUndetected reports that the encoding of a file could not be detected,
+	// so the user must specify it.
 	ErrUndetected = errors.New("roster: the encoding cannot be told")
-	// ErrNoHeader says that no column of a sheet is named as the unit's.
+	// ErrNoHeader reports that no column of a worksheet was recognised as the
+	// member column.
 	ErrNoHeader = fmt.Errorf("%w: the columns have no names", ErrInput)
-	// ErrNoRows says that the columns are named, and no unit stands below.
+	// ErrNoRows reports that a header was found but there are no members below
+	// it.
 	ErrNoRows = fmt.Errorf("%w: no units", ErrInput)
 	// ErrManyCells reports that a list exceeds MaxImportedCells.
 	ErrManyCells = fmt.Errorf("%w: too many cells to import", ErrInput)
@@ -44,8 +48,8 @@ func (r *Roster) checkSize(lines []Line) error {
 	return nil
 }
 
-// noSheet says that a workbook has no sheet of that name.
-func noSheet(name string, sheets []Sheet) error {
+// noSheetError returns the error for a worksheet name that is not in sheets.
+func noSheetError(name string, sheets []Sheet) error {
 	var known []string
 	for _, s := range sheets {
 		if s.Name != "" {
@@ -53,24 +57,23 @@ func noSheet(name string, sheets []Sheet) error {
 		}
 	}
 	if len(known) == 0 {
-		return lang.Errorf(ErrInput,
-			lang.Text{
-				"Tệp này không có trang nào tên “%s”: bỏ --sheet.", "This file has no sheet “%s”: leave --sheet out.",
-			},
-			name)
+		return lang.Errorf(ErrInput, lang.Text{
+			"Tệp này không có trang nào tên “%s”: bỏ --sheet.",
+			"This file has no sheet “%s”: leave --sheet out.",
+		}, name)
 	}
-	return lang.Errorf(ErrInput,
-		lang.Text{
-			"Không có trang nào tên “%s”: chọn một trong các trang %s.", "There is no sheet “%s”: choose one of %s.",
-		},
-		name, strings.Join(known, ", "))
+	return lang.Errorf(ErrInput, lang.Text{
+		"Không có trang nào tên “%s”: chọn một trong các trang %s.",
+		"There is no sheet “%s”: choose one of %s.",
+	}, name, strings.Join(known, ", "))
 }
 
-// noHeader is ErrNoHeader about sheets, of which one may have been asked for.
-func noHeader(asked string, sheets []Sheet) error {
+// noHeaderError returns an ErrNoHeader error that quotes the first line of
+// sheets and names the requested worksheet, if any.
+func noHeaderError(requested string, sheets []Sheet) error {
 	where, first := lang.Text{}, ""
-	if asked != "" {
-		where = lang.Text{" ở trang “%s”", " in the sheet “%s”"}.With(asked)
+	if requested != "" {
+		where = lang.Text{" ở trang “%s”", " in the sheet “%s”"}.With(requested)
 	}
 	for _, s := range sheets {
 		if len(s.Lines) > 0 && first == "" {
@@ -80,14 +83,15 @@ func noHeader(asked string, sheets []Sheet) error {
 	return lang.Errorf(ErrNoHeader, lang.Text{
 		"Chưa biết cột nào là tên đơn vị%s (dòng đầu: “%s”): ghi “Đơn vị” trên cột ấy, như trong tệp mẫu của “thuky template”.",
 		"No column is known as the members'%s (the first row: “%s”): write “Member” above it, as in the file that “thuky template” writes.",
-	}, where, short(first))
+	}, where, truncate(first))
 }
 
-// noRows is ErrNoRows, with what stands below the names of the columns instead.
-func (r *Roster) noRows() error {
+// noRowsError returns an ErrNoRows error that describes the lines skipped below
+// the header.
+func (r *Roster) noRowsError() error {
 	header, left := Place(r.Sheet, r.Header, 0), lang.Text{}
 	if len(r.Left) > 0 {
-		left = lang.Text{", đã bỏ qua %s", "; left out: %s"}.With(leftLines(r.Left))
+		left = lang.Text{", đã bỏ qua %s", "; left out: %s"}.With(describeSkippedLines(r.Left))
 		if !slices.ContainsFunc(r.Left, func(l Left) bool { return l.Why != Example }) {
 			return lang.Errorf(ErrNoRows, lang.Text{
 				"Dưới dòng tên cột (%s) chỉ có các dòng ví dụ của tệp mẫu: thay bằng các đơn vị của mình.",
@@ -101,14 +105,15 @@ func (r *Roster) noRows() error {
 	}, header, left)
 }
 
-// leftLines tells the first lines of those left out, each with what it was taken for.
-func leftLines(left []Left) lang.Text {
-	const most = 3
+// describeSkippedLines lists the first few skipped lines with the reason for
+// each.
+func describeSkippedLines(left []Left) lang.Text {
+	const limit = 3
 	var lines []lang.Text
-	for _, l := range left[:min(most, len(left))] {
-		lines = append(lines, lang.Same("%s: %s (%s)").With(Place("", l.Line, 0), short(l.Text), l.Why.Words()))
+	for _, l := range left[:min(limit, len(left))] {
+		lines = append(lines, lang.Same("%s: %s (%s)").With(Place("", l.Line, 0), truncate(l.Text), l.Why.Words()))
 	}
-	if len(left) > most {
+	if len(left) > limit {
 		lines = append(lines, lang.Same("…"))
 	}
 	return lang.Join(lines, "; ")

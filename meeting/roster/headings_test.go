@@ -5,24 +5,24 @@ import (
 	"testing"
 )
 
-// TestEveryHeadingHasOneMeaning: no line of the table is skipped for a misspelt word before its colon, and none says otherwise than another.
-func TestEveryHeadingHasOneMeaning(t *testing.T) {
-	of := map[string]string{}
+// A misspelt label in headings.txt would cause its line to be skipped silently.
+func TestVocabulary_LabelsKnownAndPhrasesUnique(t *testing.T) {
+	labelOf := map[string]string{}
 	for line := range strings.Lines(vocabulary) {
-		is, list, _ := strings.Cut(strings.TrimSpace(line), ": ")
-		if _, ok := meanings[Meaning(is)]; !ok && !strings.HasPrefix(line, "#") {
-			t.Errorf("%q is no meaning", is)
+		label, list, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		if _, ok := meanings[Meaning(label)]; !ok && !strings.HasPrefix(line, "#") {
+			t.Errorf("unknown label %q in headings.txt", label)
 		}
 		for words := range strings.SplitSeq(list, ", ") {
-			if was, ok := of[words]; ok && !strings.HasPrefix(line, "#") {
-				t.Errorf("%s is %s and %s", words, was, is)
+			if previous, ok := labelOf[words]; ok && !strings.HasPrefix(line, "#") {
+				t.Errorf("%s is %s and %s", words, previous, label)
 			}
-			of[words] = is
+			labelOf[words] = label
 		}
 	}
 	for _, m := range Meanings {
 		if _, ok := meanings[m.Meaning]; !ok {
-			t.Errorf("%q is no meaning", m.Meaning)
+			t.Errorf("unknown label %q in Meanings", m.Meaning)
 		}
 	}
 }

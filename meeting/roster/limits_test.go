@@ -18,7 +18,7 @@ func wideSheet(heading string) roster.Sheet {
 	for column := 1; column < roster.MaxColumns; column++ {
 		headings = append(headings, fmt.Sprintf(heading, column))
 	}
-	s := sheet(headings)
+	s := newSheet(headings)
 	for row := range roster.MaxImportedCells / roster.MaxColumns {
 		cells := slices.Repeat([]string{"-"}, roster.MaxColumns)
 		cells[0] = "Branch " + strconv.Itoa(row)
@@ -49,7 +49,7 @@ func TestFind_DoesNotCountIgnoredColumns(t *testing.T) {
 }
 
 func TestNewPlan_LimitsAwardProblems(t *testing.T) {
-	p := newHall(t).plan([]string{"Member", "Entered for"}, []string{"Branch", strings.Repeat("a;", 200)})
+	p := newTestMeeting(t).planImport([]string{"Member", "Entered for"}, []string{"Branch", strings.Repeat("a;", 200)})
 	if e := p.Entries[0]; e.State != roster.New || len(e.Problems) != 50 {
 		t.Errorf("the row is %s, with %d problems", e.State, len(e.Problems))
 	}

@@ -7,43 +7,46 @@ import (
 	"thuky/meeting/name"
 )
 
-// matched are the units of a meeting by the folded names under which rows list them: their own, else the one that they
-// bore formerly, if no other unit bore or bears it and no row lists the unit by its own.
-func matched(units []*meeting.Unit, rows []Row) map[string]*meeting.Unit {
-	if len(units) == 0 { // a new meeting, perhaps of thousands
+// indexMembersByName maps folded names to the members of a meeting. A member is
+// also indexed by its former name, provided that no other member has or had
+// that name and no row uses the member's current name. It returns nil if there
+// are no members.
+func indexMembersByName(units []*meeting.Unit, rows []Row) map[string]*meeting.Unit {
+	if len(units) == 0 { // avoids indexing thousands of rows for a new meeting
 		return nil
 	}
 	listed := map[string]bool{}
 	for _, row := range rows {
 		listed[row.key] = true
 	}
-	held, former := map[string]*meeting.Unit{}, map[string]int{}
+	byName, former := map[string]*meeting.Unit{}, map[string]int{}
 	for _, u := range units {
 		if u.Formerly != "" {
 			former[name.Fold(u.Formerly)]++
 		}
 	}
 	for _, u := range units {
-		if was := name.Fold(u.Formerly); former[was] == 1 && !listed[name.Fold(u.Name)] {
-			held[was] = u
+		if formerName := name.Fold(u.Formerly); former[formerName] == 1 && !listed[name.Fold(u.Name)] {
+			byName[formerName] = u
 		}
 	}
 	for _, u := range units {
-		held[name.Fold(u.Name)] = u
+		byName[name.Fold(u.Name)] = u
 	}
-	return held
+	return byName
 }
 
-// moved reports whether rows name units in another order than theirs.
-func moved(units []*meeting.Unit, held map[string]*meeting.Unit, entries []Entry) bool {
-	at := map[*meeting.Unit]int{}
+// isOrderDifferent reports whether entries list the existing members in a
+// different order from units.
+func isOrderDifferent(units []*meeting.Unit, byName map[string]*meeting.Unit, entries []Entry) bool {
+	position := map[*meeting.Unit]int{}
 	for i, u := range units {
-		at[u] = i
+		position[u] = i
 	}
 	var order []int
 	for _, e := range entries {
-		if u := held[e.key]; u != nil && !e.faulty() {
-			order = append(order, at[u])
+		if u := byName[e.key]; u != nil && !e.isRefused() {
+			order = append(order, position[u])
 		}
 	}
 	return !slices.IsSorted(order)

@@ -8,46 +8,53 @@ import (
 	"thuky/meeting/name"
 )
 
-// TellApart gives persons of one name names of their own, which go wherever a name does: with the office or ward where no other has
-// that, else with a number, since a telephone is for nobody's eyes. It is nil where two of them may be one person.
-func TellApart(all []meeting.RosterUnit) []string {
-	names := make([]string, len(all))
-	for i, u := range all {
-		by, phone := u.Representative.Office, digits.Replace(u.Phone)
-		for j, other := range all {
-			office, rings := name.Equal(u.Representative.Office, other.Representative.Office), phone == digits.Replace(other.Phone)
+// TellApart returns a distinct name for each of several members who share a
+// name, for use wherever the member is named. It appends the member's office or
+// ward if that is unique, and otherwise a number; telephone numbers are private
+// and are never used. It returns nil if two of the members may be the same
+// person.
+func TellApart(members []meeting.RosterUnit) []string {
+	names := make([]string, len(members))
+	for i, u := range members {
+		qualifier, phone := u.Representative.Office, phonePunctuationRemover.Replace(u.Phone)
+		for j, other := range members {
+			sameOffice := name.Equal(u.Representative.Office, other.Representative.Office)
+			samePhone := phone == phonePunctuationRemover.Replace(other.Phone)
+			noDetails := phone == "" && u.Representative.Office == ""
 			switch {
 			case i == j:
-			case rings && (office || phone != ""), i > j && phone == "" && u.Representative.Office == "":
+			case samePhone && sameOffice, samePhone && phone != "", i > j && noDetails:
 				return nil
-			case office || by == "":
-				by = strconv.Itoa(i + 1)
+			case sameOffice || qualifier == "":
+				qualifier = strconv.Itoa(i + 1)
 			}
 		}
-		names[i] = name.Apart(name.Bare(u.Name), by)
+		names[i] = name.Apart(name.Bare(u.Name), qualifier)
 	}
 	return names
 }
 
-// partNamesakes tells apart the rows of persons who have one name.
-func partNamesakes(rows []Row) {
-	const most = 50 // more of one name are no list of persons
-	called := map[string][]*Row{}
+// qualifyNamesakes gives distinct names to rows for different people with the
+// same name, and removes their SameUnit problems.
+func qualifyNamesakes(rows []Row) {
+	const maxNamesakes = 50 // with more, this is not a list of people
+	byName := map[string][]*Row{}
 	for i, row := range rows {
 		key := name.Fold(row.Unit)
-		called[key] = append(called[key], &rows[i])
+		byName[key] = append(byName[key], &rows[i])
 	}
-	for key, same := range called {
-		if key == "" || len(same) < 2 || len(same) > most {
+	for key, namesakes := range byName {
+		if key == "" || len(namesakes) < 2 || len(namesakes) > maxNamesakes {
 			continue
 		}
-		var all []meeting.RosterUnit
-		for _, row := range same {
-			all = append(all, meeting.RosterUnit{Name: row.Unit, Representative: row.Representative, Phone: row.Phone})
+		var members []meeting.RosterUnit
+		for _, row := range namesakes {
+			members = append(members,
+				meeting.RosterUnit{Name: row.Unit, Representative: row.Representative, Phone: row.Phone})
 		}
-		for i, apart := range TellApart(all) {
-			row := same[i]
-			row.Unit, row.key = apart, name.Fold(apart)
+		for i, qualified := range TellApart(members) {
+			row := namesakes[i]
+			row.Unit, row.key = qualified, name.Fold(qualified)
 			row.Problems = slices.DeleteFunc(slices.Clone(row.Problems), func(p Problem) bool {
 				return p.Kind == SameUnit
 			})
@@ -55,14 +62,16 @@ func partNamesakes(rows []Row) {
 	}
 }
 
-// matchNamesakes finds the units of rows where only one of the two is told apart, or both otherwise: by telephone, else by office.
-func matchNamesakes(held map[string]*meeting.Unit, units []*meeting.Unit, rows []Row) {
+// matchNamesakes updates byName for rows whose name differs from a member's
+// only in its qualifier. It matches them by telephone number, or else by
+// office.
+func matchNamesakes(byName map[string]*meeting.Unit, units []*meeting.Unit, rows []Row) {
 	// Each index lists positions in units, in order.
 	type key struct{ bareName, detail string }
 	byPhone, byOffice, withoutPhone := map[key][]int{}, map[key][]int{}, map[key][]int{}
 	keys := func(fullName, phone, office string) (phoneKey, officeKey key) {
 		bare := name.Fold(name.Bare(fullName))
-		return key{bare, digits.Replace(phone)}, key{bare, name.Fold(office)}
+		return key{bare, phonePunctuationRemover.Replace(phone)}, key{bare, name.Fold(office)}
 	}
 	for i, u := range units {
 		phone, office := keys(u.Name, u.Phone, u.Representative.Office)
@@ -73,11 +82,12 @@ func matchNamesakes(held map[string]*meeting.Unit, units []*meeting.Unit, rows [
 			withoutPhone[office] = append(withoutPhone[office], i)
 		}
 	}
-	taken := map[*meeting.Unit]bool{}
-	// firstFree returns the first position under k that no row has, or len(units).
+	matched := map[*meeting.Unit]bool{}
+	// firstFree returns the first position under k that is not yet matched to a
+	// row, or len(units) if there is none.
 	firstFree := func(index map[key][]int, k key) int {
 		for ; len(index[k]) > 0; index[k] = index[k][1:] {
-			if i := index[k][0]; !taken[units[i]] {
+			if i := index[k][0]; !matched[units[i]] {
 				return i
 			}
 		}
@@ -89,12 +99,12 @@ func matchNamesakes(held map[string]*meeting.Unit, units []*meeting.Unit, rows [
 		if row.Phone != "" { // The office decides only if one of the two has no telephone.
 			match, offices = firstFree(byPhone, phone), withoutPhone
 		}
-		if row.Representative.Office != "" && held[row.key] == nil {
+		if row.Representative.Office != "" && byName[row.key] == nil {
 			match = min(match, firstFree(offices, office))
 		}
 		if match < len(units) {
-			held[row.key] = units[match]
+			byName[row.key] = units[match]
 		}
-		taken[held[row.key]] = true
+		matched[byName[row.key]] = true
 	}
 }

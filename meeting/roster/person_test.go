@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 )
 
-func TestAPersonIsReadFromALine(t *testing.T) {
+func TestPerson_ParsesLine(t *testing.T) {
 	for line, want := range map[string]meeting.Person{
 		"ông Nguyễn Văn A, Vụ trưởng Vụ X": {Honorific: "ông", Name: "Nguyễn Văn A", Office: "Vụ trưởng Vụ X"},
 		"Đ/c Trần Thị B":                   {Honorific: "đồng chí", Name: "Trần Thị B"},

@@ -7,48 +7,49 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Kind says what is wrong with a cell or a row.
+// Kind identifies the type of a Problem.
 type Kind string
 
-// The kinds of problems.
+// The types of problem. Text and Other refer to the fields of Problem.
 const (
-	NoUnit        Kind = "no-unit"        // somebody or something is listed, but no unit
-	MoreCells     Kind = "more-cells"     // Text are in the row of a CSV, Other in its headings
-	SameUnit      Kind = "same-unit"      // an earlier row names the unit too: Other is that row
-	TooLong       Kind = "too-long"       // Other is how long it may be, in letters
-	BadPhone      Kind = "bad-phone"      // no telephone number
-	SeveralPeople Kind = "several-people" // a unit sends one representative
-	BadPoints     Kind = "bad-points"     // no points (meeting.ParsePoints)
-	OverMaximum   Kind = "over-maximum"   // points above the most that may be given, which is Other
-	Uncomputed    Kind = "uncomputed"     // a formula without its value
-	ErrorValue    Kind = "error-value"    // a formula whose value is an error, such as #REF!
-	Formula       Kind = "formula"        // a formula as text, such as a CSV has it
-	Unreadable    Kind = "unreadable"     // a letter was lost before the file was written (U+FFFD)
-	UnitsFixed    Kind = "units-fixed"    // the meeting has begun and takes no further unit
-	Adjourned     Kind = "adjourned"      // the meeting is over and takes nothing
-	OnlySum       Kind = "only-sum"       // the list's own total is Text, and there are no points that it adds up
-	OtherSum      Kind = "other-sum"      // the list's own total is Text, its columns add up to Other
-	OtherTotal    Kind = "other-total"    // a row of totals has Text, the rows above it come to Other
-	NoAward       Kind = "no-award"       // the meeting has no award that is called Text
-	OthersAward   Kind = "others-award"   // Text is for persons and the member is none, or the other way round
+	NoUnit        Kind = "no-unit"        // the row has data but no member name
+	MoreCells     Kind = "more-cells"     // a CSV row has Text cells but the header has Other
+	SameUnit      Kind = "same-unit"      // the member is already listed in row Other
+	TooLong       Kind = "too-long"       // the text is longer than Other characters
+	BadPhone      Kind = "bad-phone"      // the text is not a telephone number
+	SeveralPeople Kind = "several-people" // the cell names more than one representative
+	BadPoints     Kind = "bad-points"     // the text is not a score; see meeting.ParsePoints
+	OverMaximum   Kind = "over-maximum"   // the score exceeds the maximum Other
+	Uncomputed    Kind = "uncomputed"     // a formula has no cached value
+	ErrorValue    Kind = "error-value"    // a formula evaluates to an error, such as #REF!
+	Formula       Kind = "formula"        // the cell contains a formula as text, as in a CSV file
+	Unreadable    Kind = "unreadable"     // the text has U+FFFD in place of a lost character
+	UnitsFixed    Kind = "units-fixed"    // the meeting has begun and accepts no new members
+	Adjourned     Kind = "adjourned"      // the meeting is closed and accepts no changes
+	OnlySum       Kind = "only-sum"       // the row has the total Text but no scores
+	OtherSum      Kind = "other-sum"      // the row has the total Text but its scores add up to Other
+	OtherTotal    Kind = "other-total"    // a total row has Text but the rows above add up to Other
+	NoAward       Kind = "no-award"       // the meeting has no award named Text
+	OthersAward   Kind = "others-award"   // the award Text is for people and the member is not one, or vice versa
 )
 
-// Problem is why a row, or one cell of it, is not taken, and where.
+// Problem describes an error in a row or cell, and its location.
 type Problem struct {
 	Kind   Kind
-	Grid   bool   // the file is a workbook, which names its cells
-	Line   int    // within the file or the sheet, from 1
-	Column int    // from 1; 0 where the row as a whole is meant
-	Text   string // what stands there
-	Other  string // see Kind
-	Cell   bool   // the rest of the row is taken without this cell
+	Grid   bool   // the file is a workbook, so cells have references such as B3
+	Line   int    // line number, from 1
+	Column int    // column number, from 1; 0 for the whole row
+	Text   string // the offending text
+	Other  string // a second value, which depends on Kind
+	Cell   bool   // only this cell is skipped; the rest of the row is imported
 }
 
-// Refuses reports whether nothing of the row is taken.
+// Refuses reports whether p prevents the whole row from being imported.
 func (p Problem) Refuses() bool { return !p.Cell }
 
-// problems say what is wrong and how to mend it; %[1]s is Text, %[2]s is Other.
-var problems = map[Kind]lang.Text{
+// problemTexts contains the message for each Kind. %[1]s stands for
+// Problem.Text and %[2]s for Problem.Other.
+var problemTexts = map[Kind]lang.Text{
 	NoUnit:        {"thiếu tên đơn vị: ghi tên đơn vị, hoặc xóa dòng này", "the member's name is missing: write it, or delete the row"},
 	MoreCells:     {"có %[1]s ô mà chỉ có %[2]s tên cột: số có dấu phẩy thì đặt trong ngoặc kép, như \"97,5\"; cột thừa thì ghi tên", "%[1]s cells, and only %[2]s headings: put a number with a comma in quotes, such as \"97,5\"; name a further column"},
 	SameUnit:      {"“%[1]s” đã có ở dòng %[2]s: xóa một dòng, hoặc ghi tên cho khác nhau", "“%[1]s” stands in row %[2]s already: delete one of them, or tell the names apart"},
@@ -70,37 +71,39 @@ var problems = map[Kind]lang.Text{
 	OtherTotal:    {"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s", "the total says %[1]s, the rows above come to %[2]s"},
 }
 
-// Words say where, what and how to mend it.
+// Words returns the full message for the user: the location, the problem and
+// the remedy.
 func (p Problem) Words() lang.Text { return lang.Same("%s: %s").With(p.Place(), p.Why()) }
 
-// Place says where the problem is.
-func (p Problem) Place() lang.Text { return cellPlace(p.Grid, p.Line, p.Column) }
+// Place returns the location of the problem, such as "cell B3".
+func (p Problem) Place() lang.Text { return describeCell(p.Grid, p.Line, p.Column) }
 
-// Why says what is wrong and how to mend it, without where.
+// Why returns the problem and its remedy, without the location.
 func (p Problem) Why() lang.Text {
-	said := problems[p.Kind]
-	for l, s := range said {
-		what, other := short(p.Text), p.Other
-		if lang.Lang(l) == lang.English && slices.Contains([]Kind{OverMaximum, OtherSum, OnlySum, OtherTotal}, p.Kind) { // points
-			what, other = strings.Replace(what, ",", ".", 1), strings.Replace(other, ",", ".", 1)
+	message := problemTexts[p.Kind]
+	quotesPoints := slices.Contains([]Kind{OverMaximum, OtherSum, OnlySum, OtherTotal}, p.Kind)
+	for l, s := range message {
+		text, other := truncate(p.Text), p.Other
+		if lang.Lang(l) == lang.English && quotesPoints {
+			text, other = strings.Replace(text, ",", ".", 1), strings.Replace(other, ",", ".", 1)
 		}
 		// Text comes last, because it may contain a placeholder itself.
-		said[l] = strings.ReplaceAll(strings.ReplaceAll(s, "%[2]s", other), "%[1]s", what)
+		message[l] = strings.ReplaceAll(strings.ReplaceAll(s, "%[2]s", other), "%[1]s", text)
 	}
-	return said
+	return message
 }
 
-// short keeps a text that is quoted to what a line has room for.
-func short(s string) string {
-	const most = 40
-	if r := []rune(s); len(r) > most {
-		return string(r[:most-1]) + "…"
+// truncate shortens s to at most 40 runes, so that it can be quoted in a
+// one-line message.
+func truncate(s string) string {
+	const maxRunes = 40
+	if r := []rune(s); len(r) > maxRunes {
+		return string(r[:maxRunes-1]) + "…"
 	}
 	return s
 }
 
-// fieldWords name the fields.
-var fieldWords = map[Field]lang.Text{
+var fieldTexts = map[Field]lang.Text{
 	Unit:           {"đơn vị", "member"},
 	Representative: {"người đại diện", "representative"},
 	Honorific:      {"danh xưng", "honorific"},
@@ -113,5 +116,5 @@ var fieldWords = map[Field]lang.Text{
 	Ignored:        {"không lấy", "not taken"},
 }
 
-// Words name the field.
-func (f Field) Words() lang.Text { return fieldWords[f] }
+// Words returns the name of the field for the user.
+func (f Field) Words() lang.Text { return fieldTexts[f] }

@@ -12,13 +12,13 @@ import (
 	"thuky/meeting/roster"
 )
 
-// The words of random sheets: names that fold alike, what is refused, what is blank.
+// Cell values for random worksheets. They include names that fold to the same
+// form, invalid values and blanks.
 var (
 	unitWords = []string{
 		"Văn phòng Bộ", "VĂN PHÒNG BỘ", "Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật hình sự – hành chính",
-		"Hoà Bình", "Hòa Bình",
-		"Thanh tra Bộ", "Cục A", "", "Tổng cộng", "I. Khối tham mưu", "=cmd|' /C calc'!A0", "@A", "-", "1",
-		"VÍ DỤ Vụ B", "#REF!", "Ghi chú:", "mất ch\ufffd",
+		"Hoà Bình", "Hòa Bình", "Thanh tra Bộ", "Cục A", "", "Tổng cộng", "I. Khối tham mưu", "=cmd|' /C calc'!A0",
+		"@A", "-", "1", "VÍ DỤ Vụ B", "#REF!", "Ghi chú:", "mất ch\ufffd",
 	}
 	personWords = []string{"", "", "Nguyễn Văn A", "NGUYỄN VĂN A", "bà Trần Thị B", "Đ/c Lê Văn C", "Mr", "ông", "#N/A"}
 	phoneWords  = []string{"", "", "0912 345 678", "912345678", "024 3733 1131 máy lẻ 12", "không có", "12"}
@@ -34,7 +34,8 @@ var (
 	}
 )
 
-// randomSheet is a table of a unit's column and others, with titles above it and anything below.
+// randomSheet generates a table with a member column, other random columns,
+// optional title lines and random cells.
 func randomSheet() *rapid.Generator[roster.Sheet] {
 	return rapid.Custom(func(t *rapid.T) roster.Sheet {
 		titles := append(rapid.SliceOfN(rapid.SampledFrom(otherTitles), 0, 7).Draw(t, "titles"),
@@ -53,7 +54,7 @@ func randomSheet() *rapid.Generator[roster.Sheet] {
 					rapid.SampledFrom(pointWords), rapid.String(),
 				).Draw(t, "cell"))
 			}
-			for i, title := range titles { // mostly what belongs there
+			for i, title := range titles { // most cells suit their column
 				switch {
 				case rapid.IntRange(0, 9).Draw(t, "anything") == 0:
 				case name.Search(title) == "don vi" || name.Search(title) == "ten don vi" || title == "Unit":
@@ -70,15 +71,16 @@ func randomSheet() *rapid.Generator[roster.Sheet] {
 			}
 			rows = append(rows, row)
 		}
-		return sheet(rows...)
+		return newSheet(rows...)
 	})
 }
 
-// randomHall is a meeting in any phase, with units, people, criteria and points of its own.
-func randomHall(t *rapid.T) *hall {
-	h := newHall(t)
+// randomMeeting draws a meeting in any phase, with random members,
+// representatives, criteria and scores.
+func randomMeeting(t *rapid.T) *testMeeting {
+	h := newTestMeeting(t)
 	for _, u := range rapid.SliceOfN(rapid.SampledFrom(unitWords), 0, 5).Draw(t, "units") {
-		_ = h.try(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: meeting.ID(h.id()), Name: u}})
+		_ = h.record(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: meeting.ID(h.newID()), Name: u}})
 	}
 	for range rapid.IntRange(0, 12).Draw(t, "events") {
 		unit, criterion := meeting.ID("nobody"), meeting.ID("nothing")
@@ -94,18 +96,20 @@ func randomHall(t *rapid.T) *hall {
 			Name:      rapid.SampledFrom(personWords).Draw(t, "person"),
 			Office:    rapid.SampledFrom(personWords).Draw(t, "office"),
 		}
-		_ = h.try(rapid.SampledFrom([]meeting.Body{
+		_ = h.record(rapid.SampledFrom([]meeting.Body{
 			meeting.UnitAdded{
-				NewUnit: meeting.NewUnit{ID: meeting.ID(h.id()), Name: rapid.SampledFrom(unitWords).Draw(t, "name")},
+				NewUnit: meeting.NewUnit{ID: meeting.ID(h.newID()), Name: rapid.SampledFrom(unitWords).Draw(t, "name")},
 			},
 			meeting.UnitAdded{
-				NewUnit: meeting.NewUnit{ID: meeting.ID(h.id()), Name: "Đơn vị " + h.id(), Representative: person},
+				NewUnit: meeting.NewUnit{
+					ID: meeting.ID(h.newID()), Name: "Đơn vị " + h.newID(), Representative: person,
+				},
 			},
 			meeting.RosterTaken{
 				Units: []meeting.RosterUnit{{ID: unit, Name: "Văn phòng Bộ", Representative: person, Phone: "0900"}},
 			},
 			meeting.CriteriaSet{Criteria: append(h.m.Criteria[:len(h.m.Criteria):len(h.m.Criteria)], meeting.Criterion{
-				ID: meeting.ID(h.id()),
+				ID: meeting.ID(h.newID()),
 				Name: rapid.SampledFrom([]string{"tiêu chí I", "Tổng điểm", "Điểm", "Điểm thưởng", "Điểm trừ"}).
 					Draw(t, "criterion's name"),
 				Kind: rapid.SampledFrom([]meeting.CriterionKind{meeting.Basic, meeting.Bonus, meeting.Penalty}).
@@ -124,39 +128,42 @@ func randomHall(t *rapid.T) *hall {
 	return h
 }
 
-// TestEveryPlanCanBeTakenOnce: whatever the sheet and the meeting, the bodies are accepted one after the other, the rows
-// refused are not taken, nothing that was known is lost, and the same roster once more changes nothing.
-func TestEveryPlanCanBeTakenOnce(t *testing.T) {
-	taken := map[roster.State]int{}
+// For any worksheet and meeting, all planned events are accepted, refused rows
+// are not imported, no existing data is lost, and a second import changes
+// nothing.
+func TestNewPlan_AppliesCleanlyAndIsIdempotent(t *testing.T) {
+	stateCounts := map[roster.State]int{}
 	rapid.Check(t, func(t *rapid.T) {
 		r, err := roster.Find([]roster.Sheet{randomSheet().Draw(t, "sheet")}, "")
 		if err != nil {
 			return
 		}
-		h := randomHall(t)
-		before, held := known(h.m), copies(h.m)
-		p := roster.NewPlan(h.m, r, h.id)
+		h := randomMeeting(t)
+		before, original := describeMembers(h.m), copyMembers(h.m)
+		p := roster.NewPlan(h.m, r, h.newID)
 		if p.HasChanges() != (len(p.Bodies()) > 0) {
 			t.Fatalf("HasChanges is %v for %+v", p.HasChanges(), p.Bodies())
 		}
 		for _, b := range p.Bodies() {
-			if err := h.try(b); err != nil {
+			if err := h.record(b); err != nil {
 				t.Fatalf("%s: %v\n%+v", b.Kind(), err, b)
 			}
 		}
-		after := known(h.m)
+		after := describeMembers(h.m)
 		for _, e := range p.Entries {
-			taken[e.State]++
-			was, had := before[name.Fold(e.Unit)]
-			is, has := after[name.Fold(e.Unit)]
+			stateCounts[e.State]++
+			old, existed := before[name.Fold(e.Unit)]
+			updated, exists := after[name.Fold(e.Unit)]
 			switch {
 			case (e.State == roster.Refused) != slices.ContainsFunc(e.Problems, roster.Problem.Refuses),
 				(e.State == roster.Changed) != (len(e.Changes) > 0):
 				t.Fatalf("%+v", e)
-			case e.State == roster.New && (had || !has), e.State == roster.Changed && (!had || is == was), e.State == roster.Same && is != was:
-				t.Fatalf("%+v: was %s, is %s", e, was, is)
-			case e.State == roster.Refused && is != was && !another(p, e):
-				t.Fatalf("refused, and taken: %+v: was %s, is %s", e, was, is)
+			case e.State == roster.New && (existed || !exists),
+				e.State == roster.Changed && (!existed || updated == old),
+				e.State == roster.Same && updated != old:
+				t.Fatalf("%+v: was %s, is %s", e, old, updated)
+			case e.State == roster.Refused && updated != old && !hasOtherAcceptedRow(p, e):
+				t.Fatalf("a refused row was imported: %+v: was %s, is %s", e, old, updated)
 			}
 			for _, problem := range e.Problems {
 				for _, s := range problem.Words() {
@@ -166,32 +173,35 @@ func TestEveryPlanCanBeTakenOnce(t *testing.T) {
 				}
 			}
 		}
-		for _, u := range held {
-			is := h.m.Unit(u.ID)
-			if is.Name != u.Name || u.Phone != "" && is.Phone == "" || !u.Representative.IsZero() && is.Representative.IsZero() {
-				t.Fatalf("lost: was %+v, is %+v", u, is)
+		for _, u := range original {
+			updated := h.m.Unit(u.ID)
+			lostPhone := u.Phone != "" && updated.Phone == ""
+			lostRepresentative := !u.Representative.IsZero() && updated.Representative.IsZero()
+			if updated.Name != u.Name || lostPhone || lostRepresentative {
+				t.Fatalf("data was lost: was %+v, is %+v", u, updated)
 			}
 			for _, c := range h.m.Criteria {
-				_, was := u.Score(c.ID, meeting.SelfScored)
-				if _, given := is.Score(c.ID, meeting.SelfScored); was && !given {
+				_, hadScore := u.Score(c.ID, meeting.SelfScored)
+				if _, hasScore := updated.Score(c.ID, meeting.SelfScored); hadScore && !hasScore {
 					t.Fatalf("the score of %s is lost", u.Name)
 				}
 			}
 		}
 		for _, u := range p.Kept {
 			if before[name.Fold(u)] != after[name.Fold(u)] {
-				t.Fatalf("not listed, and changed: %s", u)
+				t.Fatalf("%s is not in the roster but was changed", u)
 			}
 		}
-		if again := roster.NewPlan(h.m, r, h.id); len(again.Bodies()) > 0 || again.Count(roster.New)+again.Count(roster.Changed) > 0 {
-			t.Fatalf("once more it takes %+v", again.Bodies())
+		again := roster.NewPlan(h.m, r, h.newID)
+		if len(again.Bodies()) > 0 || again.Count(roster.New)+again.Count(roster.Changed) > 0 {
+			t.Fatalf("a second import would record %+v", again.Bodies())
 		}
 	})
-	t.Log(taken)
+	t.Log(stateCounts)
 }
 
-// copies are the units as they stand now.
-func copies(m *meeting.Meeting) []meeting.Unit {
+// copyMembers returns shallow copies of the members of m.
+func copyMembers(m *meeting.Meeting) []meeting.Unit {
 	var units []meeting.Unit
 	for _, u := range m.Units {
 		units = append(units, *u)
@@ -199,8 +209,9 @@ func copies(m *meeting.Meeting) []meeting.Unit {
 	return units
 }
 
-// another reports whether another row names the unit, and is not refused.
-func another(p roster.Plan, than roster.Entry) bool {
+// hasOtherAcceptedRow reports whether p has another entry for the same member
+// that is not refused.
+func hasOtherAcceptedRow(p roster.Plan, than roster.Entry) bool {
 	for _, e := range p.Entries {
 		if e.Line != than.Line && name.Equal(e.Unit, than.Unit) && e.State != roster.Refused {
 			return true
@@ -209,9 +220,10 @@ func another(p roster.Plan, than roster.Entry) bool {
 	return false
 }
 
-// known is all that a meeting knows of its units.
-func known(m *meeting.Meeting) map[string]string {
-	all := map[string]string{}
+// describeMembers returns a description of each member's details and scores,
+// keyed by folded name.
+func describeMembers(m *meeting.Meeting) map[string]string {
+	descriptions := map[string]string{}
 	for _, u := range m.Units {
 		s := fmt.Sprintf("%+v %s %s", u.NewUnit, u.Phone, u.Status)
 		for _, c := range m.Criteria {
@@ -221,7 +233,7 @@ func known(m *meeting.Meeting) map[string]string {
 				}
 			}
 		}
-		all[name.Fold(u.Name)] = s
+		descriptions[name.Fold(u.Name)] = s
 	}
-	return all
+	return descriptions
 }

@@ -15,8 +15,8 @@ const maxAwardProblems = 50
 // registration identifies a member's own registration for an award.
 type registration struct{ title, unit meeting.ID }
 
-// registrations returns the set of the members' own registrations in m.
-func registrations(m *meeting.Meeting) map[registration]bool {
+// ownRegistrations returns the set of the members' own registrations in m.
+func ownRegistrations(m *meeting.Meeting) map[registration]bool {
 	set := map[registration]bool{}
 	for _, r := range m.Register {
 		if r.Unit != "" && r.Name == "" {
@@ -26,29 +26,30 @@ func registrations(m *meeting.Meeting) map[registration]bool {
 	return set
 }
 
-// register plans the registrations that a row's cells name and the meeting lacks. What is no award of the meeting, or none that this
-// member may get, is named and left: the rest of the row is taken.
-func (e *Entry) register(m *meeting.Meeting, r Roster, registered map[registration]bool) {
-	other := meeting.Individuals
-	if r.persons {
-		other = meeting.Collectives
+// planRegistrations adds to e.Awards the awards named in the row for which the
+// member is not yet registered. An unknown award, or one for which the member
+// is not eligible, is reported as a Problem that does not refuse the row.
+func (e *Entry) planRegistrations(m *meeting.Meeting, r Roster, registered map[registration]bool) {
+	ineligible := meeting.Individuals
+	if r.membersArePeople {
+		ineligible = meeting.Collectives
 	}
-	most := len(e.Problems) + maxAwardProblems
-	for _, c := range e.entered {
-		left := func(k Kind, text string) {
-			if len(e.Problems) < most {
-				e.Problems = append(e.Problems, r.cellProblem(k, Line{Number: e.Line}, c.at, text))
+	limit := len(e.Problems) + maxAwardProblems
+	for _, c := range e.awardCells {
+		report := func(k Kind, text string) {
+			if len(e.Problems) < limit {
+				e.Problems = append(e.Problems, r.newCellProblem(k, Line{Number: e.Line}, c.column, text))
 			}
 		}
-		titles, unknown := awardsIn(m, c.text)
+		titles, unknown := parseAwardCell(m, c.text)
 		for _, text := range unknown {
-			left(NoAward, text)
+			report(NoAward, text)
 		}
 		for _, t := range titles {
 			switch {
-			case t.Recipients() == other:
-				left(OthersAward, t.Name)
-			case !slices.Contains(e.Awards, t) && !registered[registration{t.ID, e.taken.ID}]:
+			case t.Recipients() == ineligible:
+				report(OthersAward, t.Name)
+			case !slices.Contains(e.Awards, t) && !registered[registration{t.ID, e.member.ID}]:
 				e.Awards = append(e.Awards, t)
 			}
 		}
@@ -58,14 +59,17 @@ func (e *Entry) register(m *meeting.Meeting, r Roster, registered map[registrati
 	}
 }
 
-// awardsIn reads a cell as the names of awards. A name may have a comma itself, so the cell is parted only where it is not understood whole.
-func awardsIn(m *meeting.Meeting, cell string) (titles []*meeting.Title, unknown []string) {
-	if all := spelt(m, cell); all != nil {
-		return all, nil
+// parseAwardCell returns the awards of m that cell names, and the parts of cell
+// that match no award. An award name may contain a comma, so the cell is split
+// only if it does not match as a whole.
+func parseAwardCell(m *meeting.Meeting, cell string) (titles []*meeting.Title, unknown []string) {
+	if whole := matchAwardNames(m, cell); whole != nil {
+		return whole, nil
 	}
 	for part := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(";,\n", r) }) {
-		found := spelt(m, part)
-		if part = name.Normalize(part); found == nil && !isNothing(part) {
+		found := matchAwardNames(m, part)
+		part = name.Normalize(part)
+		if found == nil && !meansNone(part) {
 			unknown = append(unknown, part)
 		}
 		titles = append(titles, found...)
@@ -73,15 +77,17 @@ func awardsIn(m *meeting.Meeting, cell string) (titles []*meeting.Title, unknown
 	return titles, unknown
 }
 
-// spelt are the awards whose whole names make up a text, one after the other; nil where a word is left over: "Cờ thi đua của Bộ" is not
-// "Cờ thi đua".
-func spelt(m *meeting.Meeting, text string) (titles []*meeting.Title) {
+// matchAwardNames returns the awards whose full names, in sequence, make up
+// text. It returns nil if any word is left over, so "Cờ thi đua của Bộ" does
+// not match the award "Cờ thi đua".
+func matchAwardNames(m *meeting.Meeting, text string) (titles []*meeting.Title) {
 	for rest := name.Search(text) + " "; strings.TrimSpace(rest) != ""; {
 		var longest *meeting.Title
 		n := 0
 		for _, t := range m.Titles {
-			for _, called := range []string{t.Name, t.OnPaper()} {
-				if words := name.Search(called) + " "; t.Office == meeting.Award && len(words) > n && strings.HasPrefix(rest, words) {
+			for _, awardName := range []string{t.Name, t.OnPaper()} {
+				words := name.Search(awardName) + " "
+				if t.Office == meeting.Award && len(words) > n && strings.HasPrefix(rest, words) {
 					longest, n = t, len(words)
 				}
 			}

@@ -7,11 +7,11 @@ import (
 	"thuky/meeting/roster"
 )
 
-func TestAnAwardIsNeverGuessed(t *testing.T) {
-	h := newHall(t)
-	for _, called := range []string{"Cờ thi đua", "Giấy khen, loại một", "Chiến sĩ thi đua cơ sở"} {
-		h.do(meeting.TitleAdded{
-			NewTitle: meeting.NewTitle{ID: meeting.ID(h.id()), Name: called, Rule: meeting.MotionRule()},
+func TestNewPlan_RequiresFullAwardNames(t *testing.T) {
+	h := newTestMeeting(t)
+	for _, award := range []string{"Cờ thi đua", "Giấy khen, loại một", "Chiến sĩ thi đua cơ sở"} {
+		h.mustRecord(meeting.TitleAdded{
+			NewTitle: meeting.NewTitle{ID: meeting.ID(h.newID()), Name: award, Rule: meeting.MotionRule()},
 		})
 	}
 	for cell, want := range map[string]struct {
@@ -28,12 +28,13 @@ func TestAnAwardIsNeverGuessed(t *testing.T) {
 		"Không đăng ký Cờ thi đua": {0, roster.NoAward},
 		"Cờ thi đua, Chiến sĩ thi đua cơ sở": {1, roster.OthersAward},
 	} {
-		p := h.plan([]string{"STT", "Đơn vị", "Đăng ký danh hiệu"}, []string{"1", "Vụ A", cell})
+		p := h.planImport([]string{"STT", "Đơn vị", "Đăng ký danh hiệu"}, []string{"1", "Vụ A", cell})
 		e, left := p.Entries[0], roster.Kind("")
 		if len(e.Problems) > 0 {
 			left = e.Problems[0].Kind
 		}
-		if e.State != roster.New || len(e.Awards) != want.awards || left != want.left || (p.Left() != nil) != (left != "") {
+		if e.State != roster.New || len(e.Awards) != want.awards || left != want.left ||
+			(p.Left() != nil) != (left != "") {
 			t.Errorf("%q: %+v", cell, e)
 		}
 	}

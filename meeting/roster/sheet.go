@@ -1,10 +1,11 @@
 package roster
 
-// The bounds of what is read as a roster. The largest real one has a row for each of some thousand delegates.
+// Limits on the size of a table. The largest real lists have a few thousand
+// rows, one per delegate.
 const (
-	MaxLines   = 20_000 // that hold anything, of a sheet
+	MaxLines   = 20_000 // non-empty lines per worksheet
 	MaxColumns = 200
-	MaxCell    = 32_767 // runes: what Excel keeps in a cell
+	MaxCell    = 32_767 // runes per cell, as in Excel
 )
 
 // MaxImportedCells is the most filled cells that a list may have in the columns
@@ -12,30 +13,31 @@ const (
 // hundred bytes of memory. Ignored columns do not count.
 const MaxImportedCells = 1_000_000
 
-// Sheet is a table as a file holds it, without any meaning.
+// Sheet is the uninterpreted content of a worksheet or CSV file.
 type Sheet struct {
-	Name     string // within the workbook; "" of a file that is one table
-	File     string // what the file is called, "" where it has no name
-	Encoding string // in which its letters stood in the file, by the name that --encoding takes; "" of a workbook without such fonts
-	Hidden   bool   // in the workbook
-	Open     bool   // it was in front when the workbook was saved
-	Lines    []Line // those that hold anything, from the top
+	Name     string // worksheet name; "" if the file is a single table
+	File     string // file name; "" if the table is not from a named file
+	Encoding string // source encoding, as named by --encoding; "" for a workbook without legacy fonts
+	Hidden   bool   // the worksheet is hidden
+	Open     bool   // the worksheet was active when the workbook was saved
+	Lines    []Line // the non-empty lines, from the top
 
-	HiddenColumns []int // from 0
+	HiddenColumns []int // zero-based
 }
 
 // Line is one row of a Sheet.
 type Line struct {
-	Number     int      // within the file or the sheet, from 1
-	Hidden     bool     // in the workbook
-	Cells      []string // their values, each clean (name.Normalize), from the first column on; that of a merged area is in each of its cells
-	Width      int      // cells that there are in a CSV, empty ones at the end included
-	Numbers    []int    // the columns, from 0, whose cell is a number and no text: digits, and a point before its decimals
-	Computed   []int    // the columns, from 0, whose cell is the value that a formula has in the file
-	Uncomputed []int    // the columns, from 0, whose formula has no value in the file
+	Number     int      // line number, from 1
+	Hidden     bool     // the row is hidden in the workbook
+	Cells      []string // values after name.Normalize; every cell of a merged area has its value
+	Width      int      // number of cells in a CSV line, including trailing empty ones
+	Numbers    []int    // zero-based columns with numeric cells, written with a decimal point
+	Computed   []int    // zero-based columns that contain a formula's cached value
+	Uncomputed []int    // zero-based columns that contain a formula with no cached value
 }
 
-// cell gives the text in a column, "" where the line is shorter.
+// cell returns the text in the given zero-based column, or "" if it is out of
+// range.
 func (l Line) cell(column int) string {
 	if column < 0 || column >= len(l.Cells) {
 		return ""

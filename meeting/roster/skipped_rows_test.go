@@ -11,10 +11,11 @@ import (
 	"thuky/meeting/roster"
 )
 
-// units lists the units of a list, and what its other lines are.
-func units(t *testing.T, list string) string {
+// describeLines returns the member names in list, one per line, followed by the
+// number and reason of each skipped line.
+func describeLines(t *testing.T, list string) string {
 	t.Helper()
-	r := find(t, csv(list)...)
+	r := mustFind(t, splitRows(list)...)
 	var out []string
 	for _, row := range r.Rows {
 		out = append(out, row.Unit)
@@ -25,19 +26,23 @@ func units(t *testing.T, list string) string {
 	return strings.Join(out, "\n")
 }
 
-// TestASubtotalIsNoUnit, whatever it is called; a unit whose name begins like one is.
-func TestASubtotalIsNoUnit(t *testing.T) {
+// Subtotals are skipped, but members whose names begin with the same word are
+// not.
+func TestFind_SkipsSubtotalRows(t *testing.T) {
 	for _, sum := range []string{
 		"Cộng khối I", "Cộng I", "Cộng mục I", "Tổng khối I", "Tổng cộng khối I", "Tổng (I+II)", "Cộng nhóm A",
 		"Tổng điểm", "CỘNG KHỐI CÁC VỤ", "Tổng cộng (I + II)", "Cộng A",
 		"Cộng Cục Hải quan", "Tổng nhóm các Vụ",
 	} {
-		if got := units(t, "STT;Đơn vị;Họ tên;Điểm\n1;Vụ A;Ông A;90\n2;Vụ B;;80\n;"+sum+";;170\n3;Vụ C;;70"); got != "Vụ A\nVụ B\nVụ C\n- 4 total" {
+		got := describeLines(t, "STT;Đơn vị;Họ tên;Điểm\n1;Vụ A;Ông A;90\n2;Vụ B;;80\n;"+sum+";;170\n3;Vụ C;;70")
+		if got != "Vụ A\nVụ B\nVụ C\n- 4 total" {
 			t.Errorf("%s: %s", sum, got)
 		}
 	}
-	for _, sum := range []string{"Cộng khối I", "Tổng (I+II)", "Tổng điểm", "Tổng cộng: 2 đơn vị"} { // where nothing is numbered
-		if got := units(t, "Đơn vị;Họ tên;Điểm\nVụ A;Ông A;90\nVụ B;;80\n"+sum+";;170"); got != "Vụ A\nVụ B\n- 4 total" {
+	// The same applies in a list without row numbers.
+	for _, sum := range []string{"Cộng khối I", "Tổng (I+II)", "Tổng điểm", "Tổng cộng: 2 đơn vị"} {
+		got := describeLines(t, "Đơn vị;Họ tên;Điểm\nVụ A;Ông A;90\nVụ B;;80\n"+sum+";;170")
+		if got != "Vụ A\nVụ B\n- 4 total" {
 			t.Errorf("%s: %s", sum, got)
 		}
 	}
@@ -46,103 +51,114 @@ func TestASubtotalIsNoUnit(t *testing.T) {
 		"Công an tỉnh", "Công ty X", "Cộng hòa",
 	} {
 		for _, row := range []string{"1;" + unit + ";;90", ";" + unit + ";;90"} {
-			if got := units(t, "STT;Đơn vị;Họ tên;Điểm\n1;Vụ A;;90\n"+row); got != "Vụ A\n"+unit {
+			if got := describeLines(t, "STT;Đơn vị;Họ tên;Điểm\n1;Vụ A;;90\n"+row); got != "Vụ A\n"+unit {
 				t.Errorf("%s: %s", row, got)
 			}
 		}
 	}
 }
 
-// TestOneCellOverSeveralColumnsRepresentsNobody: it is a subtotal where others are numbered, else a unit without anybody.
-func TestOneCellOverSeveralColumnsRepresentsNobody(t *testing.T) {
-	if got := units(t, "STT;Đơn vị;Họ tên;Chức vụ;Điểm\n1;Vụ A;Ông A;;90\n;Các Cục;Các Cục;Các Cục;92"); got != "Vụ A\n- 3 heading" {
+// A member cell merged across several columns is a heading in a numbered list.
+// Otherwise it is a member without a representative.
+func TestFind_MergedMemberCellHasNoRepresentative(t *testing.T) {
+	got := describeLines(t, "STT;Đơn vị;Họ tên;Chức vụ;Điểm\n1;Vụ A;Ông A;;90\n;Các Cục;Các Cục;Các Cục;92")
+	if got != "Vụ A\n- 3 heading" {
 		t.Error(got)
 	}
-	r := find(t, csv("Đơn vị;Họ tên;Chức vụ;Điểm\nVụ A;Vụ A;Vụ A;92")...)
+	r := mustFind(t, splitRows("Đơn vị;Họ tên;Chức vụ;Điểm\nVụ A;Vụ A;Vụ A;92")...)
 	if row := r.Rows[0]; row.Unit != "Vụ A" || !row.Representative.IsZero() {
 		t.Errorf("%+v", row)
 	}
 }
 
-// TestTheMostThatMayBeGivenIsNoUnit, but of the columns above.
-func TestTheMostThatMayBeGivenIsNoUnit(t *testing.T) {
-	for _, most := range []string{"Điểm tối đa", "Thang điểm", "Điểm chuẩn", "ĐIỂM TỐI ĐA", "Mức tối đa"} {
-		for _, row := range []string{";" + most + ";60;40", most + ";;60;40"} {
-			r := find(t, csv("STT;Đơn vị;Tiêu chí I;Tiêu chí II\n"+row+"\n1;Vụ A;50;30")...)
-			if len(r.Rows) != 1 || len(r.Left) != 1 || r.Left[0].Why != roster.Maxima || r.Columns[2].Max != 6000 || r.Columns[3].Max != 4000 {
+func TestFind_ReadsMaximaRow(t *testing.T) {
+	for _, label := range []string{"Điểm tối đa", "Thang điểm", "Điểm chuẩn", "ĐIỂM TỐI ĐA", "Mức tối đa"} {
+		for _, row := range []string{";" + label + ";60;40", label + ";;60;40"} {
+			r := mustFind(t, splitRows("STT;Đơn vị;Tiêu chí I;Tiêu chí II\n"+row+"\n1;Vụ A;50;30")...)
+			skipped := len(r.Rows) == 1 && len(r.Left) == 1 && r.Left[0].Why == roster.Maxima
+			if !skipped || r.Columns[2].Max != 6000 || r.Columns[3].Max != 4000 {
 				t.Errorf("%s: %+v %+v", row, r.Rows, r.Left)
 			}
 		}
 	}
 }
 
-// TestDotsAndNotesAreNoUnits, nor is a heading that is merged over the table in a workbook and not in a CSV.
-func TestDotsAndNotesAreNoUnits(t *testing.T) {
-	if got := units(t, "STT;Đơn vị;Họ tên\n;KHỐI CÁC VỤ;\n1;Vụ A;\n2;Vụ B;Bà B\n;………;\n;...;\n;(*) Đơn vị mới tham gia Cụm;"); got != "Vụ A\nVụ B\n- 2 unnumbered\n- 5 blank\n- 6 blank\n- 7 footnote" {
+// A group heading, which is not merged in a CSV file, is skipped only if the
+// members are numbered.
+func TestFind_SkipsDotsAndFootnotes(t *testing.T) {
+	got := describeLines(t,
+		"STT;Đơn vị;Họ tên\n;KHỐI CÁC VỤ;\n1;Vụ A;\n2;Vụ B;Bà B\n;………;\n;...;\n;(*) Đơn vị mới tham gia Cụm;")
+	if got != "Vụ A\nVụ B\n- 2 unnumbered\n- 5 blank\n- 6 blank\n- 7 footnote" {
 		t.Error(got)
 	}
-	if got := units(t, "Đơn vị;Họ tên\nKHỐI CÁC VỤ;\nVụ A;\nKhối Văn phòng;\nKhối II;"); got != "KHỐI CÁC VỤ\nVụ A\nKhối Văn phòng\nKhối II" {
+	got = describeLines(t, "Đơn vị;Họ tên\nKHỐI CÁC VỤ;\nVụ A;\nKhối Văn phòng;\nKhối II;")
+	if got != "KHỐI CÁC VỤ\nVụ A\nKhối Văn phòng\nKhối II" {
 		t.Error(got)
 	}
 }
 
-// TestAnUnreadableTelephoneIsLeftOutAlone: the unit is taken, and the row says why its telephone is not.
-func TestAnUnreadableTelephoneIsLeftOutAlone(t *testing.T) {
-	h := newHall(t, "Vụ B")
-	h.do(meeting.RosterTaken{Units: []meeting.RosterUnit{{ID: h.unit("Vụ B").ID, Name: "Vụ B", Phone: "0912"}}})
-	p := h.plan(csv("Đơn vị;Họ tên;Điện thoại\nVụ A;Ông A;hỏi văn thư\nVụ B;;=A1+1\nVụ C;Ông C;0912345678")...)
-	if got := states(p); got != "+=+" || p.Left() != nil {
+func TestNewPlan_BadPhoneSkipsOnlyCell(t *testing.T) {
+	h := newTestMeeting(t, "Vụ B")
+	h.mustRecord(meeting.RosterTaken{
+		Units: []meeting.RosterUnit{{ID: h.memberNamed("Vụ B").ID, Name: "Vụ B", Phone: "0912"}},
+	})
+	const list = "Đơn vị;Họ tên;Điện thoại\nVụ A;Ông A;hỏi văn thư\nVụ B;;=A1+1\nVụ C;Ông C;0912345678"
+	p := h.planImport(splitRows(list)...)
+	if got := stateSymbols(p); got != "+=+" || p.Left() != nil {
 		t.Fatalf("%s %+v", got, p.Left())
 	}
-	if got := p.Entries[0].Problems; len(got) != 1 || got[0].Refuses() || got[0].Words()[lang.Vietnamese] != "dòng 2, cột 3: “hỏi văn thư” không phải là số điện thoại: sửa lại, hoặc để trống" {
+	const want = "dòng 2, cột 3: “hỏi văn thư” không phải là số điện thoại: sửa lại, hoặc để trống"
+	if got := p.Entries[0].Problems; len(got) != 1 || got[0].Refuses() || got[0].Words()[lang.Vietnamese] != want {
 		t.Errorf("%+v", got)
 	}
-	h.do(p.Bodies()...)
-	for of, want := range map[string]string{"Vụ A": "", "Vụ B": "0912", "Vụ C": "0912345678"} {
-		if got := h.unit(of).Phone; got != want {
-			t.Errorf("%s: %q", of, got)
+	h.mustRecord(p.Bodies()...)
+	for member, want := range map[string]string{"Vụ A": "", "Vụ B": "0912", "Vụ C": "0912345678"} {
+		if got := h.memberNamed(member).Phone; got != want {
+			t.Errorf("%s: %q", member, got)
 		}
 	}
 }
 
-// TestAUnitIsKnownByItsFormerName, unless the list names it by its own too, or another bears that name.
-func TestAUnitIsKnownByItsFormerName(t *testing.T) {
-	renamed := func() *hall {
-		h := newHall(t, "Văn phòng Bộ", "Vụ A", "Vụ B")
-		for unit, was := range map[string]string{"Văn phòng Bộ": "Văn phòng", "Vụ A": "Vụ X", "Vụ B": "Vụ X"} {
-			h.do(meeting.RosterTaken{Units: []meeting.RosterUnit{{ID: h.unit(unit).ID, Name: unit, Formerly: was}}})
+// A former name does not match if the list also has the current name, or if
+// another member has or had that name.
+func TestNewPlan_MatchesFormerName(t *testing.T) {
+	renamed := func() *testMeeting {
+		h := newTestMeeting(t, "Văn phòng Bộ", "Vụ A", "Vụ B")
+		for unit, former := range map[string]string{"Văn phòng Bộ": "Văn phòng", "Vụ A": "Vụ X", "Vụ B": "Vụ X"} {
+			h.mustRecord(meeting.RosterTaken{
+				Units: []meeting.RosterUnit{{ID: h.memberNamed(unit).ID, Name: unit, Formerly: former}},
+			})
 		}
 		return h
 	}
-	p := renamed().plan(csv("Đơn vị;Họ tên\nVĂN PHÒNG;Ông A\nVụ A;\nVụ B;")...)
-	if got := states(p); got != "~==" || p.Entries[0].Held != "Văn phòng Bộ" || len(p.Kept) > 0 || p.Moved {
+	p := renamed().planImport(splitRows("Đơn vị;Họ tên\nVĂN PHÒNG;Ông A\nVụ A;\nVụ B;")...)
+	if got := stateSymbols(p); got != "~==" || p.Entries[0].Held != "Văn phòng Bộ" || len(p.Kept) > 0 || p.Moved {
 		t.Errorf("%s %+v", got, p)
 	}
 	for list, want := range map[string]string{
 		"Đơn vị;Họ tên\nVăn phòng;\nVăn phòng Bộ;": "+=",
-		"Đơn vị;Họ tên\nVụ X;\nVụ A;":              "+=", // which of the two is it?
+		"Đơn vị;Họ tên\nVụ X;\nVụ A;":              "+=", // two members had this name
 	} {
-		if got := states(renamed().plan(csv(list)...)); got != want {
+		if got := stateSymbols(renamed().planImport(splitRows(list)...)); got != want {
 			t.Errorf("%s: %s", list, got)
 		}
 	}
 	h := renamed()
-	h.do(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "new", Name: "Văn phòng"}})
-	if p := h.plan(csv("Đơn vị;Họ tên\nVăn phòng;Ông A")...); p.Entries[0].Held != "Văn phòng" {
+	h.mustRecord(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "new", Name: "Văn phòng"}})
+	if p := h.planImport(splitRows("Đơn vị;Họ tên\nVăn phòng;Ông A")...); p.Entries[0].Held != "Văn phòng" {
 		t.Errorf("%+v", p.Entries)
 	}
 }
 
-// TestTheNameOfACriterionKeepsItsSigns, commas and dashes, in one row of names and in two.
-func TestTheNameOfACriterionKeepsItsSigns(t *testing.T) {
+func TestNewPlan_PreservesPunctuationInCriterion(t *testing.T) {
 	const want = "Công tác xây dựng Đảng, đoàn thể và đời sống|Kinh tế - xã hội"
 	for _, list := range []string{
 		"Đơn vị;Công tác xây dựng Đảng, đoàn thể và đời sống (40 điểm);;Kinh tế - xã hội (60 điểm);\n;Tự chấm;Thẩm định;Tự chấm;Thẩm định\nVụ A;30;31;50;51",
 		"Đơn vị;Công tác xây dựng Đảng, đoàn thể và đời sống (40 điểm);Kinh tế - xã hội (60 điểm)\nVụ A;31;51",
 		"Đơn vị;Điểm tự chấm Công tác xây dựng Đảng, đoàn thể và đời sống (40 điểm);Kinh tế - xã hội: điểm tự chấm (60 điểm)\nVụ A;31;51",
 	} {
-		h := newHall(t)
-		h.do(h.plan(csv(list)...).Bodies()...)
+		h := newTestMeeting(t)
+		h.mustRecord(h.planImport(splitRows(list)...).Bodies()...)
 		var names []string
 		for _, c := range h.m.Criteria {
 			names = append(names, c.Name)
@@ -153,8 +169,7 @@ func TestTheNameOfACriterionKeepsItsSigns(t *testing.T) {
 	}
 }
 
-// TestSeveralPeopleInOneCellAreNoneOfThem: a unit sends one, and the row says so; the unit is taken.
-func TestSeveralPeopleInOneCellAreNoneOfThem(t *testing.T) {
+func TestNewPlan_SkipsCellWithSeveralPeople(t *testing.T) {
 	for cell, several := range map[string]bool{
 		"Bà Bùi Thị Ích Ông Lê Văn Tám":                                 true,
 		"Ông Bạch Quốc An - Vụ trưởng; Bà Trần Thị Hoa - Phó Vụ trưởng": true,
@@ -167,46 +182,53 @@ func TestSeveralPeopleInOneCellAreNoneOfThem(t *testing.T) {
 		"Đồng chí Bùi Văn Đồng": false,
 		"Mr John 2nd":           false,
 	} {
-		r := find(t, []string{"Đơn vị", "Họ tên", "Chức vụ"}, []string{"Vụ A", cell, "Vụ trưởng"})
-		p := roster.NewPlan(newHall(t).m, r, func() string { return "new" })
-		if e := p.Entries[0]; e.State != roster.New || several != (len(e.Problems) == 1 && e.Problems[0].Kind == roster.SeveralPeople) || several != e.Representative.IsZero() {
+		r := mustFind(t, []string{"Đơn vị", "Họ tên", "Chức vụ"}, []string{"Vụ A", cell, "Vụ trưởng"})
+		p := roster.NewPlan(newTestMeeting(t).m, r, func() string { return "new" })
+		e := p.Entries[0]
+		reported := len(e.Problems) == 1 && e.Problems[0].Kind == roster.SeveralPeople
+		if e.State != roster.New || several != reported || several != e.Representative.IsZero() {
 			t.Errorf("%s: %+v", cell, e)
 		}
 	}
 }
 
-// TestUnitsThatAreCalledLikeNotes, signatures or totals are units, with somebody who represents them or without.
-func TestUnitsThatAreCalledLikeNotes(t *testing.T) {
+func TestFind_MemberNamesResemblingNotes(t *testing.T) {
 	for _, unit := range []string{
 		"KT-HT", "TM-DV", "KT HT", "Nguồn nhân lực", "Khối 10", "Tổng đội Thanh niên", "Cộng tác viên", "TL Sài Gòn",
 		"Ghi chú học", "101",
 	} {
 		for _, who := range []string{"", "Trần Thị B"} {
-			if got := units(t, "Đơn vị;Họ và tên\nVụ A;Ông A\n"+unit+";"+who+"\nVụ C;"); got != "Vụ A\n"+unit+"\nVụ C" {
+			got := describeLines(t, "Đơn vị;Họ và tên\nVụ A;Ông A\n"+unit+";"+who+"\nVụ C;")
+			if got != "Vụ A\n"+unit+"\nVụ C" {
 				t.Errorf("%s, %s: %s", unit, who, got)
 			}
 		}
 	}
-	if got := units(t, "Đơn vị;Họ và tên\nVụ A;Ông A\nKT. Hạ tầng;Trần Thị B\nVụ C;\nNgười lập biểu;\nLê Văn Ký;"); got != "Vụ A\nKT. Hạ tầng\nVụ C\n- 5 signature\n- 6 signature" {
+	got := describeLines(t, "Đơn vị;Họ và tên\nVụ A;Ông A\nKT. Hạ tầng;Trần Thị B\nVụ C;\nNgười lập biểu;\nLê Văn Ký;")
+	if got != "Vụ A\nKT. Hạ tầng\nVụ C\n- 5 signature\n- 6 signature" {
 		t.Error(got)
 	}
-	if got := units(t, "STT;Đơn vị;Họ và tên;Chức vụ\n1;Vụ A;Ông A;\n2;Vụ B;;\n;;;TRƯỞNG CỤM\n;;;Trần Văn Ký"); got != "Vụ A\nVụ B\n- 4 signature\n- 5 signature" {
+	got = describeLines(t, "STT;Đơn vị;Họ và tên;Chức vụ\n1;Vụ A;Ông A;\n2;Vụ B;;\n;;;TRƯỞNG CỤM\n;;;Trần Văn Ký")
+	if got != "Vụ A\nVụ B\n- 4 signature\n- 5 signature" {
 		t.Error(got)
 	}
-	if got := units(t, "STT;Đơn vị;Họ và tên;Chức vụ\n1;Vụ A;Ông A;\n;Vụ B;Bà B;Giám đốc\n;Vụ C;;"); got != "Vụ A\nVụ B\nVụ C" {
+	got = describeLines(t, "STT;Đơn vị;Họ và tên;Chức vụ\n1;Vụ A;Ông A;\n;Vụ B;Bà B;Giám đốc\n;Vụ C;;")
+	if got != "Vụ A\nVụ B\nVụ C" {
 		t.Error(got)
 	}
 	for _, numbers := range []string{"I II III", "A B C", "1.1 1.2 1.3", "01. 02. 03."} {
 		n := strings.Fields(numbers)
-		if got := units(t, "STT;Đơn vị;Họ và tên\n"+n[0]+";Vụ A;\n"+n[1]+";Vụ B;\n"+n[2]+";Vụ C;"); got != "Vụ A\nVụ B\nVụ C" {
+		got := describeLines(t, "STT;Đơn vị;Họ và tên\n"+n[0]+";Vụ A;\n"+n[1]+";Vụ B;\n"+n[2]+";Vụ C;")
+		if got != "Vụ A\nVụ B\nVụ C" {
 			t.Errorf("%s: %s", numbers, got)
 		}
 	}
 }
 
-// TestANameAloneIsAskedAbout where most rows say more, as the heading of a group and a unit without anybody do: it is taken, and below
-// an empty row, or where units have numbers, it is not.
-func TestANameAloneIsAskedAbout(t *testing.T) {
+// If most rows have details, a row with only a name may be a group heading or a
+// member. It is imported and flagged, unless it follows an empty row or lacks
+// the row number that the others have.
+func TestFind_FlagsRowsWithOnlyName(t *testing.T) {
 	for _, c := range []struct{ list, bare, left string }{
 		{"Đơn vị;Họ tên\nKHỐI SỞ, NGÀNH;\nSở A;Lê A\nSở B;Lê B\nA. KHỐI DOANH NGHIỆP;\nCty C;Lê C", "KHỐI SỞ, NGÀNH|A. KHỐI DOANH NGHIỆP", ""},
 		{"Member;Office\nOfficers;\nAnn Lee;Chair\nBob Ray;Treasurer\nHonorary members;\nEd Moe;", "Officers|Honorary members|Ed Moe", ""},
@@ -216,10 +238,10 @@ func TestANameAloneIsAskedAbout(t *testing.T) {
 		{"Đơn vị;Điểm\nKhối I;\nSở A;90\nSở B;80\nCộng khối I;170\nKhối II;\nSở C;70\nTổng cộng;240", "Khối I|Khối II", "Cộng khối I: total|Tổng cộng: total"},
 		{"STT;Đơn vị;Điểm\n1;Sở A;90\n2;Sở B;80\n;;170", "", "170: total"},
 		{"STT;Đơn vị;Điện thoại\n1;Sở A;\n;Sở B;0912345678\n;Sở C;", "", "Sở C: unnumbered"},
-		{"Đơn vị;Họ tên\nTM. Hải Âu;\nGiám đốc;\nNgười lập trình trẻ;\n\nSở B;\nSở C;Lê C", "", ""}, // most say no more
+		{"Đơn vị;Họ tên\nTM. Hải Âu;\nGiám đốc;\nNgười lập trình trẻ;\n\nSở B;\nSở C;Lê C", "", ""}, // most rows have only a name
 		{"Member\nSigned Editions\nTM. Hải Âu\nChair\n\nPrepared Minds\nLast Club", "", ""},
 	} {
-		r := filed(t, c.list)
+		r := findInFile(t, c.list)
 		var bare, left []string
 		for _, row := range r.Rows {
 			if row.Bare {
@@ -235,9 +257,8 @@ func TestANameAloneIsAskedAbout(t *testing.T) {
 	}
 }
 
-// TestWhatIsSaidOfARowHolds: it is taken or left out whatever it says, read as any other, and no other row is told otherwise for it.
-func TestWhatIsSaidOfARowHolds(t *testing.T) {
-	r := filed(t,
+func TestDeciding_OverridesOnlyThatLine(t *testing.T) {
+	r := findInFile(t,
 		"STT;Đơn vị;Họ tên;Điểm\n;KHỐI SỞ;;\n1;Sở A;Lê A;90\n2;Sở B;;80\n;Tổng cộng;;170\n;Người lập;;\n;Hội Luật gia;bà Lê C;70\n;Lê Ký;;")
 	for line, unit := range map[int]bool{2: false, 4: false, 7: true, 5: false} {
 		var err error
@@ -245,8 +266,8 @@ func TestWhatIsSaidOfARowHolds(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	h := newHall(t)
-	h.do(roster.NewPlan(h.m, r, h.id).Bodies()...)
+	h := newTestMeeting(t)
+	h.mustRecord(roster.NewPlan(h.m, r, h.newID).Bodies()...)
 	var got []string
 	for _, u := range h.m.Units {
 		total, _ := h.m.Total(u.ID)
@@ -259,15 +280,17 @@ func TestWhatIsSaidOfARowHolds(t *testing.T) {
 	for _, l := range r.Left {
 		got = append(got, l.Text+": "+string(l.Why))
 	}
-	if s := strings.Join(got, "; "); s != "KHỐI SỞ: declined; Sở B: declined; Tổng cộng: declined; Người lập: signature; Lê Ký: signature" {
+	const want = "KHỐI SỞ: declined; Sở B: declined; Tổng cộng: declined; Người lập: signature; Lê Ký: signature"
+	if s := strings.Join(got, "; "); s != want {
 		t.Error(s)
 	}
 }
 
-// filed reads the roster out of a file with those lines, of which empty ones are none.
-func filed(t *testing.T, list string) roster.Roster {
+// findInFile returns the roster in list as if it were read from a CSV file,
+// which omits empty lines.
+func findInFile(t *testing.T, list string) roster.Roster {
 	t.Helper()
-	s := sheet(csv(list)...)
+	s := newSheet(splitRows(list)...)
 	s.File = "a.csv"
 	s.Lines = slices.DeleteFunc(s.Lines, func(l roster.Line) bool { return strings.Join(l.Cells, "") == "" })
 	r, err := roster.Find([]roster.Sheet{s}, "")
@@ -277,8 +300,9 @@ func filed(t *testing.T, list string) roster.Roster {
 	return r
 }
 
-// A row of totals is compared with the rows above it: with their points, and where it stands below anything else, with how many they are.
-func TestARowOfTotalsThatDiffersIsTold(t *testing.T) {
+// A total row is compared with the sum of the scores above it or, in other
+// columns, with the number of members.
+func TestFind_ReportsMismatchedTotalRow(t *testing.T) {
 	const scored = "STT;Đơn vị;Số người;Điểm\n1;Vụ A;5;90\n2;Vụ B;7;80,5\n"
 	for list, want := range map[string]string{
 		scored + ";Tổng cộng;;300":     "row 4, column 4: the total says 300, the rows above come to 170.5",
@@ -290,7 +314,7 @@ func TestARowOfTotalsThatDiffersIsTold(t *testing.T) {
 		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;5":              "row 4, column 2: the total says 5",
 		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;2":              "",
 	} {
-		p, got := newHall(t).plan(csv(list)...), ""
+		p, got := newTestMeeting(t).planImport(splitRows(list)...), ""
 		for _, l := range p.Roster.Left {
 			if l.Differs != nil {
 				got += l.Differs.Words()[lang.English]
@@ -302,16 +326,18 @@ func TestARowOfTotalsThatDiffersIsTold(t *testing.T) {
 	}
 }
 
-// A row whose total differs is taken, and nothing says that it is not.
-func TestATotalThatDiffersIsNotSaidToBeLeftOut(t *testing.T) {
-	p := newHall(t).plan(csv("Đơn vị;Điểm tự chấm;Điểm thưởng;Tổng điểm\nVụ A;91;1;99")...)
+// A row with a mismatched total is imported, so the summary must not count it
+// as skipped.
+func TestPlanLeft_MismatchedTotalIsNotSkipped(t *testing.T) {
+	p := newTestMeeting(t).planImport(splitRows("Đơn vị;Điểm tự chấm;Điểm thưởng;Tổng điểm\nVụ A;91;1;99")...)
 	if left := p.Left(); left == nil || !strings.HasPrefix(left.Error(), "Totals that do not add up: 1. Look") {
 		t.Error(left)
 	}
 }
 
-// A second table is asked about, whatever its headings, and they are no member's; the headings of the next page part nothing.
-func TestASecondTableIsAskedAbout(t *testing.T) {
+// The rows of a second table are doubtful and its header is skipped. A header
+// repeated for a new page does not start a table.
+func TestFind_DistinguishesSecondTableFromNextPage(t *testing.T) {
 	const first = "Name;Mobile\nAl Kelly;07700 900001\n"
 	const again = first + ";\nName;Mobile\nIvy Lee;07700 900004\nJoe Lee;07700 900005"
 	for list, want := range map[string]string{
@@ -321,11 +347,11 @@ func TestASecondTableIsAskedAbout(t *testing.T) {
 		"STT;Đơn vị\n1;Vụ A\n;\nSTT;Đơn vị\n2;Vụ B":                                       "Vụ A\nVụ B\n- 3 blank\n- 4 heading",
 		"STT;Đơn vị;Đại diện\n1;Vụ A;Lê An\n;;\nSTT;Họ và tên;Cơ quan\n1;Trần Khách;Sở B": "Vụ A\n- 3 blank\n- 4 heading\n- 5 another",
 	} {
-		if got := units(t, list); got != want {
+		if got := describeLines(t, list); got != want {
 			t.Errorf("%s:\n%s", list, got)
 		}
 	}
-	if r, err := find(t, csv(again)...).Deciding(5, true); err != nil || len(r.Rows) != 3 {
-		t.Errorf("with its first row %+v are taken, %v", r.Rows, err)
+	if r, err := mustFind(t, splitRows(again)...).Deciding(5, true); err != nil || len(r.Rows) != 3 {
+		t.Errorf("after accepting the second table's first row: rows %+v, error %v", r.Rows, err)
 	}
 }

@@ -2,17 +2,20 @@ package roster
 
 import "thuky/meeting/lang"
 
-// Place says where in a file a cell is: by the name a spreadsheet gives it where there is a sheet, by line and column in a
-// file that is one table. Line and column are from 1; column 0 means the whole line.
+// Place describes the location of a cell for the user: as a reference such as
+// B3 if sheet is named, and by row and column otherwise. line and column start
+// at 1; column 0 means the whole line.
 func Place(sheet string, line, column int) lang.Text {
-	where := cellPlace(sheet != "", line, column)
+	where := describeCell(sheet != "", line, column)
 	if sheet != "" {
 		where = lang.Text{"trang “%s”, %s", "sheet “%s”, %s"}.With(sheet, where)
 	}
 	return where
 }
 
-func cellPlace(grid bool, line, column int) lang.Text {
+// describeCell is Place without the worksheet name. grid selects a reference
+// such as B3.
+func describeCell(grid bool, line, column int) lang.Text {
 	switch {
 	case grid && column > 0:
 		return lang.Text{"ô %s%d", "cell %s%d"}.With(ColumnName(column), line)
@@ -22,7 +25,8 @@ func cellPlace(grid bool, line, column int) lang.Text {
 	return lang.Text{"dòng %d", "row %d"}.With(line)
 }
 
-// ColumnName is what a spreadsheet calls a column, which is counted from 1: A, Z, AA.
+// ColumnName returns the spreadsheet name of a column numbered from 1, such as
+// A, Z or AA.
 func ColumnName(column int) string {
 	name := ""
 	for ; column > 0; column = (column - 1) / 26 {

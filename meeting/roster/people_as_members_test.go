@@ -7,8 +7,9 @@ import (
 	"thuky/meeting"
 )
 
-// TestPersonsAreMembers where the body's members are, wherever their names stand, and whatever unit they work at.
-func TestPersonsAreMembers(t *testing.T) {
+// In an organisation of people, the personal names are the members, regardless
+// of column order and workplace.
+func TestNewPlan_PeopleAsMembers(t *testing.T) {
 	sheet := func(rows ...[]string) []Sheet {
 		s := Sheet{}
 		for i, cells := range rows {
@@ -17,14 +18,16 @@ func TestPersonsAreMembers(t *testing.T) {
 		return []Sheet{s}
 	}
 	ofPersons := meeting.Setup{Info: meeting.Info{Form: meeting.Form{Persons: true}}}
-	clubs, err := Find(sheet([]string{"Member", "Representative", "Office"},
-		[]string{"Northern Branch", "Mr Ben Jones", "Secretary"}),
-		"")
+	clubs, err := Find(sheet(
+		[]string{"Member", "Representative", "Office"},
+		[]string{"Northern Branch", "Mr Ben Jones", "Secretary"},
+	), "")
 	if err != nil || clubs.Fit(ofPersons).Info.Form.Persons {
-		t.Errorf("who sends somebody is a person: %v", err)
+		t.Errorf("members with representatives are treated as people: %v", err)
 	}
 	whole, err := Find(sheet([]string{"Name", "Office"}, []string{"O'Brien, Seán", "Chair"}), "")
-	if row := whole.Rows[0].Person(); err != nil || row.Unit != "O'Brien, Seán" || row.Representative.Office != "Chair" {
+	row := whole.Rows[0].Person()
+	if err != nil || row.Unit != "O'Brien, Seán" || row.Representative.Office != "Chair" {
 		t.Errorf("a surname that goes first: %+v, %v", row, err)
 	}
 	for name, lines := range map[string][][]string{
@@ -45,11 +48,11 @@ func TestPersonsAreMembers(t *testing.T) {
 			continue
 		}
 		if len(p.LeftOut) > 0 {
-			t.Errorf("%s: %+v is not taken", name, p.LeftOut)
+			t.Errorf("%s: skipped columns %+v", name, p.LeftOut)
 		}
 		first, want := p.Entries[0].Row, meeting.Person{Honorific: "bà", Office: "Giám đốc, Sở Nội vụ"}
-		if taken := p.Entries[0].taken; taken.Representative != want {
-			t.Errorf("%s: %+v is taken", name, taken)
+		if member := p.Entries[0].member; member.Representative != want {
+			t.Errorf("%s: imported as %+v", name, member)
 		}
 		if first.Unit != "Lê Thị Bình" || first.Representative != want || p.Entries[1].Unit != "Trần Văn Cường" {
 			t.Errorf("%s: %+v", name, first)
@@ -57,8 +60,7 @@ func TestPersonsAreMembers(t *testing.T) {
 	}
 }
 
-// TestPeopleAsFormsAndClubsListThem: what is taken of the first row, and nothing is left to be asked.
-func TestPeopleAsFormsAndClubsListThem(t *testing.T) {
+func TestNewPlan_PeopleFromFormsAndClubLists(t *testing.T) {
 	const microsoft = "ID;Start time;Completion time;Email;Name;Last modified time;"
 	for list, want := range map[string]string{
 		microsoft + "Phone number\n1;9:14;9:15;b@example.org;Ben Jones;;07700 900123": "Ben Jones |  |  | 07700 900123",
@@ -82,9 +84,8 @@ func TestPeopleAsFormsAndClubsListThem(t *testing.T) {
 			t.Errorf("%s: %v", list, err)
 			continue
 		}
-		p := NewPlan(&meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true}}}, r, func() string {
-			return "x"
-		})
+		m := &meeting.Meeting{Info: meeting.Info{Form: meeting.Form{Persons: true}}}
+		p := NewPlan(m, r, func() string { return "x" })
 		e := p.Entries[0]
 		got := strings.Join([]string{e.Unit, e.Representative.Honorific, e.Representative.Office, e.Phone}, " | ")
 		if got != want || p.Left() != nil {

@@ -1,0 +1,235 @@
+package roster
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// Aside is the reason why a column that may contain scores or names was
+// skipped.
+type Aside string
+
+// The reasons for skipping a column.
+const (
+	Unknown  Aside = "unknown"  // the heading was not recognised
+	Untitled Aside = "untitled" // the column has no heading
+	Twice    Aside = "twice"    // another column or the meeting already includes this data
+	Earlier  Aside = "earlier"  // the scores are for an earlier year than another column's
+	Unlike   Aside = "unlike"   // the heading and the meeting disagree on bonus or penalty
+)
+
+var asideTexts = map[Aside]lang.Text{
+	Unknown:  {"chưa biết cột này là gì", "it is not known what this is"},
+	Untitled: {"cột chưa có tên: ghi tên cột", "the column has no heading: write one"},
+	Twice:    {"cột khác, hoặc hội nghị, đã có điều này", "another column, or the meeting, has this already"},
+	Earlier:  {"điểm của năm khác", "points of another year"},
+	Unlike:   {"hội nghị tính tiêu chí này cộng hay trừ khác với tên cột: sửa loại tiêu chí, hoặc tên cột", "the meeting adds or takes off this criterion otherwise than the heading says: mend the criterion, or the heading"},
+}
+
+// Words returns the reason as a message for the user.
+func (a Aside) Words() lang.Text { return asideTexts[a] }
+
+// LeftColumn is a skipped column that may contain scores or names.
+type LeftColumn struct {
+	Column
+	Why Aside
+}
+
+// skip marks c as Ignored for the given reason.
+func (c *Column) skip(reason Aside) { c.Field, c.skipReason = Ignored, reason }
+
+// isPoints reports whether the heading of c denotes a score or total, even if c
+// is skipped.
+func (c Column) isPoints() bool { return c.Criterion != "" }
+
+// isCriterionScore reports whether c is the basic score for one named
+// criterion.
+func (c Column) isCriterionScore() bool {
+	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion != TotalCriterion
+}
+
+// isOverallScore reports whether c is a basic score that names no criterion.
+func (c Column) isOverallScore() bool {
+	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion == TotalCriterion
+}
+
+func (c Column) isBonusOrPenalty() bool { return c.Field == Score && c.Kind != meeting.Basic }
+
+// resolveColumnConflicts decides which columns to import if their headings
+// overlap. It looks only at the headings, not at the rows.
+func resolveColumnConflicts(columns []Column) {
+	resolveMemberColumns(columns)
+	skipRedundantScores(columns)
+	resolveTotals(columns)
+}
+
+// alreadyIncludedPattern matches a heading which says that a bonus or penalty
+// is already included in the score.
+var alreadyIncludedPattern = lazy.Regexp(`đã (?:được )?(?:cộng|trừ|tính|gồm|bao gồm)|(?:^|[^t] |[(])incl`)
+
+// skipRedundantScores skips score columns that are for an earlier year or would
+// be counted twice.
+func skipRedundantScores(columns []Column) {
+	for i := range columns {
+		c := &columns[i]
+		hasSameCriterion := func(o Column) bool { return o.isCriterionScore() && o.Criterion == c.Criterion }
+		switch {
+		case !c.isPoints(), c.explicit:
+		case c.latestYear() != "" && slices.ContainsFunc(columns, c.isSupersededBy):
+			c.skip(Earlier)
+		case c.Field == Sum && slices.ContainsFunc(columns, hasSameCriterion): // a criterion's subtotal
+			c.Field = Ignored
+		case isCountedTwice(columns, i):
+			c.skip(Twice)
+		}
+	}
+}
+
+// isCountedTwice reports whether other columns already cover the scores in
+// columns[i].
+func isCountedTwice(columns []Column, i int) bool {
+	c := columns[i]
+	hasSameTitle := func(o Column) bool { return o.isPoints() && !o.explicit && name.Equal(o.Title, c.Title) }
+	includesAdjustments := func(o Column) bool {
+		relevant := o.At == c.At || o.isCriterionScore() || o.isOverallScore()
+		return relevant && alreadyIncludedPattern().MatchString(name.Fold(o.Title))
+	}
+	isSubcriterion := func(o Column) bool { // "Tiêu chí 1.1" of "Tiêu chí 1"
+		return o.isCriterionScore() && strings.HasPrefix(o.Criterion, c.Criterion+".")
+	}
+	switch {
+	case slices.ContainsFunc(columns[:i], hasSameTitle):
+		return true
+	case c.isBonusOrPenalty():
+		return slices.ContainsFunc(columns, includesAdjustments)
+	case c.isCriterionScore():
+		return slices.ContainsFunc(columns, isSubcriterion)
+	}
+	return c.Field == Sum && c.Criterion != TotalCriterion
+}
+
+// isSupersededBy reports whether o replaces c, whose heading has a year. That is
+// so if o has scores for a later year, or if o is undated and both are overall
+// scores that are not self-assessed: "Điểm thẩm định" replaces "Điểm năm 2025".
+func (c Column) isSupersededBy(o Column) bool {
+	// The year may be part of a criterion's name, as in "Chỉ thị năm 2016".
+	sameSubject := !c.isCriterionScore() || o.Criterion == c.Criterion
+	if sameSubject && o.isPoints() && o.latestYear() > c.latestYear() {
+		return true
+	}
+	bothOverall := c.isOverallScore() && o.isOverallScore()
+	selfAssessed := c.Stage == meeting.SelfScored || o.Stage == meeting.SelfScored
+	return bothOverall && !selfAssessed && o.latestYear() == ""
+}
+
+// latestYear returns the latest year in the heading of c, or "" if there is
+// none.
+func (c Column) latestYear() string {
+	return slices.Max(append([]string{""}, yearPattern().FindAllString(c.Title, -1)...))
+}
+
+// resolveTotals decides which columns are scores to import and which are totals
+// to check them against. A total is imported as the score if the table has no
+// components for it, or only self-assessed ones.
+func resolveTotals(columns []Column) {
+	has := func(match func(Column) bool) bool { return slices.ContainsFunc(columns, match) }
+	isTotal := func(c Column) bool { return c.Field == Sum || c.Field == finalScore }
+	for i := range columns {
+		before := func(match func(Column) bool) bool { return slices.ContainsFunc(columns[:i], match) }
+		c := &columns[i]
+		isPlainScore := c.isOverallScore() && c.Stage == "" && !c.explicit
+		switch {
+		case c.Field == averageScore && has(isTotal):
+			c.Field = Ignored
+		case c.Field == averageScore:
+			c.Field = Score
+		case isPlainScore && before(Column.isOverallScore) && before(Column.isBonusOrPenalty):
+			// The net result, as in "Thẩm định", "Điểm trừ", "Điểm đạt".
+			c.Field = Sum
+		}
+	}
+	hasExplicitScore := has(func(c Column) bool {
+		return c.explicit && c.isOverallScore() && c.Stage == meeting.CrossChecked
+	})
+	hasCriteria := has(Column.isCriterionScore) && !hasExplicitScore
+	hasAdjustments, hasOverall := has(Column.isBonusOrPenalty), has(Column.isOverallScore)
+	hasCrossChecked := has(func(c Column) bool { return c.isOverallScore() && c.Stage != meeting.SelfScored })
+	hasSelfScored := has(func(c Column) bool { return c.Field == Score && c.Stage == meeting.SelfScored })
+	isAdjustedScore := hasOverall && hasAdjustments
+	importTotal := has(isTotal) && !hasCriteria && !hasCrossChecked && !isAdjustedScore
+	noComponents := !hasCriteria && !hasAdjustments
+	importFinal := importTotal || noComponents
+	for i := range columns {
+		switch c := &columns[i]; {
+		case c.Field == Sum && importTotal, c.Field == finalScore && importFinal:
+			c.explicit = c.explicit || c.Field == finalScore
+			c.Field = Score
+		case c.Field == finalScore, hasCriteria && c.isOverallScore(): // "Điểm" (score) beside criteria
+			c.Field = Sum
+		case importTotal && c.isBonusOrPenalty(),
+			hasExplicitScore && c.isCriterionScore(),
+			c.Field == Sum && c.Stage == meeting.SelfScored && !hasSelfScored:
+			c.skip(Twice)
+		}
+	}
+}
+
+// resolveMemberColumns keeps only the first column for each single-valued
+// field, although a name may span several columns. If there is no member
+// column, a column of personal names or groups becomes it, unless an
+// unrecognised column comes first.
+func resolveMemberColumns(columns []Column) {
+	if !slices.ContainsFunc(columns, func(c Column) bool { return c.Field == Unit }) {
+		found := false
+		for i, c := range columns {
+			if !c.recognised && hasLetter(c.Title) {
+				break
+			}
+			isFirstGroup := c.isGroup && !found
+			if c.isPersonName || isFirstGroup {
+				columns[i].Field, found = Unit, true
+			}
+			if c.isGroup {
+				break
+			}
+		}
+	}
+	titled := func(title string) func(Column) bool { return func(c Column) bool { return name.Equal(c.Title, title) } }
+	at := slices.IndexFunc(columns, titled("name"))
+	if at >= 0 && slices.ContainsFunc(columns, titled("surname")) {
+		columns[at].part = 1
+	}
+	title := slices.IndexFunc(columns, func(c Column) bool {
+		return c.Field == Office && !c.explicit && titled("title")(c)
+	})
+	other := func(c Column) bool { return c.Field == Office && c.part == 0 && c.At != columns[title].At }
+	if title >= 0 && slices.ContainsFunc(columns, other) {
+		columns[title].Field = Honorific // beside "Job title", "Title" means "Sir" or "Mrs"
+	}
+	first := map[Field]int{}
+	for i, c := range columns {
+		at, seen := first[c.Field]
+		overrides := seen && c.explicit && !columns[at].explicit
+		if !seen || overrides {
+			first[c.Field] = i
+		}
+	}
+	for i := range columns {
+		c, primary := &columns[i], columns[first[columns[i].Field]]
+		switch {
+		case primary.At == c.At, c.Field == Entered:
+		case c.part > 0 && primary.part > 0: // parts of one name
+		case c.part != primary.part && c.Field == Office: // office and workplace
+		case c.Field == Representative && c.Title == primary.Title && columns[i-1].Title == c.Title: // merged heading
+		case c.Field == Unit, c.Field == Representative:
+			c.skip(Twice)
+		case !c.isPoints():
+			c.Field = Ignored
+		}
+	}
+}

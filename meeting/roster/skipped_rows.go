@@ -1,0 +1,311 @@
+package roster
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// Left is a line that was skipped because it does not describe a member.
+type Left struct {
+	Line int // line number, from 1
+	Why  LeftKind
+	Text string // the member cell, or else the first non-empty cell
+
+	Differs *Problem // set for a Total that does not match the rows above it
+}
+
+// LeftKind is the reason why a line was skipped.
+type LeftKind string
+
+// The reasons for skipping a line.
+const (
+	Hidden     LeftKind = "hidden"     // hidden in the workbook
+	Blank      LeftKind = "blank"      // empty apart from its row number
+	Maxima     LeftKind = "maxima"     // the maximum score of each column
+	Total      LeftKind = "total"      // a total, average or other summary
+	Heading    LeftKind = "heading"    // a group heading, repeated header or column numbering
+	Footnote   LeftKind = "footnote"   // a note
+	Signature  LeftKind = "signature"  // part of the signature block or below it
+	Example    LeftKind = "example"    // an example row of the template
+	Declined   LeftKind = "declined"   // excluded by the user; see Roster.Deciding
+	Another    LeftKind = "another"    // part of another table
+	Unnumbered LeftKind = "unnumbered" // lacks the row number that members have
+	Apart      LeftKind = "apart"      // separated from the list by an empty row or signatures
+)
+
+// Doubtful lists the types of skipped line that may be members after all.
+var Doubtful = []LeftKind{Unnumbered, Apart, Another}
+
+var leftKindTexts = map[LeftKind]lang.Text{
+	Hidden:     {"dòng ẩn", "hidden"},
+	Blank:      {"dòng trống", "blank"},
+	Maxima:     {"mức điểm tối đa của các cột", "the most that each column may have"},
+	Total:      {"dòng tổng", "a total"},
+	Heading:    {"đề mục", "a heading"},
+	Footnote:   {"ghi chú", "a note"},
+	Signature:  {"chữ ký", "signatures"},
+	Example:    {"ví dụ của tệp mẫu", "an example of the template"},
+	Declined:   {"đã chọn bỏ", "you left it out"},
+	Another:    {"bảng khác", "another table"},
+	Unnumbered: {"không có số thứ tự", "without a number"},
+	Apart:      {"dưới dòng trống hoặc chữ ký", "below an empty row or signatures"},
+}
+
+// Words returns a short description of k for the user.
+func (k LeftKind) Words() lang.Text { return leftKindTexts[k] }
+
+// outline is the structure of the lines below the header. It provides the
+// context for classifying each line. All positions are indexes into the lines.
+type outline struct {
+	rows            []Row      // each line, parsed as a member
+	kindByText      []LeftKind // skip reason evident from each line's text, or ""
+	lastCertain     int        // last line that satisfies isCertainlyMember, or -1
+	signaturesStart int        // first signature line after lastCertain, or len(rows)
+	lastComplete    int        // last line that satisfies hasMemberDetails, or -1
+	mostlyComplete  bool       // most named lines up to lastComplete have member details
+}
+
+// buildOutline analyses the lines below the header. It also sets r.numbered and
+// reads any row of maximum scores into r.Columns.
+func (r *Roster) buildOutline(lines []Line) outline {
+	n := len(lines)
+	o := outline{
+		rows: make([]Row, n), kindByText: make([]LeftKind, n),
+		lastCertain: -1, signaturesStart: n, lastComplete: -1,
+	}
+	r.numbered = slices.ContainsFunc(lines, func(l Line) bool {
+		return r.hasRowNumber(l) && hasLetter(l.cell(r.columnOf(Unit)))
+	})
+	complete, total := 0, 0
+	sameHeadings := false // the other table repeats the header of the first
+	for i, l := range lines {
+		row := r.parseRow(l)
+		o.rows[i], o.kindByText[i] = row, r.classifyByText(l)
+		// If the user accepts a row of such a table, the rows below it count too.
+		accepted := sameHeadings && r.hints.isMemberRow[l.Number]
+		switch {
+		case i > 0 && o.kindByText[i-1] == Another && !accepted:
+			o.kindByText[i] = Another
+		case o.kindByText[i] == Heading && total > 0 && r.startsNewTable(lines, i, o.lastComplete):
+			o.kindByText[i], sameHeadings = Another, true
+		case o.kindByText[i] == Another:
+			sameHeadings = false
+		case o.kindByText[i] == Maxima && o.lastCertain < 0: // below members, it is the highest score achieved
+			r.readMaxima(l)
+		case o.kindByText[i] != "":
+		case r.isCertainlyMember(l, row):
+			o.lastCertain, o.signaturesStart = i, n
+		case i > 0 && r.startsSignatures(l):
+			o.signaturesStart = min(o.signaturesStart, i)
+		}
+		if o.kindByText[i] != "" || row.Unit == "" || i >= o.signaturesStart {
+			continue
+		}
+		total++
+		if r.hasMemberDetails(l, row) {
+			complete++
+			o.lastComplete, o.mostlyComplete = i, 2*complete > total
+		}
+	}
+	return o
+}
+
+// startsNewTable reports whether the repeated header lines[at] starts another
+// table rather than a new page. That is so if the row numbers restart at 1 or,
+// in an unnumbered list, if there is a gap after lines[last], the last complete
+// member row.
+func (r *Roster) startsNewTable(lines []Line, at, last int) bool {
+	if isColumnNumbering(lines[at]) || at+1 == len(lines) {
+		return false
+	}
+	if r.numbered {
+		next := lines[at+1]
+		number := strings.Trim(strings.TrimLeft(next.cell(r.columnOf(Number)), "(0"), ".)")
+		return number == "1" && !isColumnNumbering(next)
+	}
+	if last < 0 {
+		last = at - 1
+	}
+	return lines[at].Number > lines[last].Number+1
+}
+
+// isCertainlyMember reports whether a line has data that a signature never has:
+// a telephone number, a row number or, in an unnumbered list, scores.
+func (r *Roster) isCertainlyMember(l Line, row Row) bool {
+	hasContent := row.Unit != "" || !row.hasOnlyName()
+	numberedEntry := hasContent && r.hasRowNumber(l)
+	scoredEntry := !r.numbered && len(row.Scores)+len(row.Sums) > 0
+	return row.Phone != "" || numberedEntry || scoredEntry
+}
+
+// hasMemberDetails reports whether a line has enough data to count as a member.
+// It must satisfy isCertainlyMember, or have a member name and a representative
+// with an office. In an unnumbered or hand-typed list, any detail besides the
+// name is enough.
+func (r *Roster) hasMemberDetails(l Line, row Row) bool {
+	if r.isCertainlyMember(l, row) {
+		return true
+	}
+	if row.Unit == "" {
+		return false
+	}
+	if row.Representative.Name != "" && row.Representative.Office != "" {
+		return true
+	}
+	numberOptional := r.typedByHand || !r.numbered
+	return numberOptional && !row.hasOnlyName()
+}
+
+// hasOnlyName reports whether r contains nothing except, possibly, the member's
+// name.
+func (r Row) hasOnlyName() bool {
+	return r.Representative.IsZero() && r.Phone == "" && len(r.Scores)+len(r.Sums) == 0 &&
+		!slices.ContainsFunc(r.Problems, func(p Problem) bool { return p.Kind != NoUnit })
+}
+
+// skipReason returns why l, which is line i of o, is not a member's row. It
+// returns "" if it is one.
+func (r *Roster) skipReason(l Line, i int, o outline) LeftKind {
+	row, unit, first := o.rows[i], l.cell(r.columnOf(Unit)), name.Fold(r.leadingText(l))
+	bare, nobody, nameless := row.hasOnlyName(), row.Representative.IsZero(), unit == ""
+	afterGap := o.mostlyComplete && l.Number-o.rows[o.lastComplete].Line > i-o.lastComplete
+	listHasEnd := r.numbered || afterGap
+	below := i > o.lastComplete && listHasEnd // l is below the end of the list
+	switch {
+	case o.kindByText[i] == Another && i+1 < len(o.rows) &&
+		slices.Contains([]LeftKind{Another, Heading}, r.classifyByText(l)):
+		return Heading // only the rows of the other table are doubtful
+	case o.kindByText[i] != "":
+		return o.kindByText[i]
+	case i >= o.signaturesStart && o.lastCertain < 0 && !nobody && !nameless:
+		return Apart
+	case i >= o.signaturesStart:
+		return Signature
+	case r.isMergedTextRow(l) && !r.isCertainlyMember(l, row):
+		return Heading
+	case r.hasMemberDetails(l, row):
+		return ""
+	case bare && !hasLetter(first) && !rowNumberPattern().MatchString(unit):
+		return Blank
+	case bare && row.Unit == "", (bare || nameless) && (footnotePattern().MatchString(first) || r.startsSignatures(l)):
+		return Footnote
+	case nobody && r.numbered && sectionNumberPattern().MatchString(l.cell(r.columnOf(Number))),
+		nobody && sectionTitlePattern().MatchString(unit):
+		return Heading
+	case nameless && below && len(row.Scores)+len(row.Sums) > 0:
+		return Total
+	case nameless && below:
+		return Signature
+	case nameless, r.typedByHand && i > o.lastComplete: // report the missing name; trust typed lines
+		return ""
+	case r.numbered:
+		return Unnumbered
+	case below:
+		return Apart
+	}
+	return ""
+}
+
+// classifyByText returns the reason for skipping l that is evident from the line
+// alone, or "" if there is none.
+func (r *Roster) classifyByText(l Line) LeftKind {
+	first, who := name.Fold(r.leadingText(l)), l.cell(r.columnOf(Representative))
+	same, moved := 0, 0 // headings repeated in their own column, and in another
+	for _, c := range r.Columns {
+		if cell := l.cell(c.At); hasLetter(cell) && strings.Contains(" "+c.Title+" ", " "+cell+" ") {
+			same++
+		} else if c.Field != Ignored && slices.Contains(l.Cells, c.Title) {
+			moved++
+		}
+	}
+	switch {
+	case l.Hidden:
+		return Hidden
+	case moved > 0 && moved+same > 1, l.isHeaderRow() && same < countDistinctTexts(l):
+		return Another
+	case same > 1, isColumnNumbering(l):
+		return Heading
+	case examplePattern().MatchString(first):
+		return Example
+	case maximaRowPattern().MatchString(first):
+		return Maxima
+	case totalRowPattern().MatchString(first) && !notTotalPattern().MatchString(first):
+		hasRepresentative := who != l.cell(r.columnOf(Unit)) && looksLikePersonName(who)
+		if !hasRepresentative {
+			return Total
+		}
+	}
+	return ""
+}
+
+// isHeaderRow reports whether l has several text cells and all of them are
+// recognised headings.
+func (l Line) isHeaderRow() bool {
+	words := l.textCells()
+	isUnknown := func(cell string) bool { return !parseHeading(cell).recognised }
+	return len(words) > 1 && !slices.ContainsFunc(words, isUnknown)
+}
+
+// hasRowNumber reports whether l has a number in the Number column.
+func (r *Roster) hasRowNumber(l Line) bool {
+	return rowNumberPattern().MatchString(l.cell(r.columnOf(Number)))
+}
+
+// leadingText returns the member cell of l or, if that is empty, its first
+// non-empty cell.
+func (r *Roster) leadingText(l Line) string {
+	return cmp.Or(l.cell(r.columnOf(Unit)), cmp.Or(l.Cells...))
+}
+
+// startsSignatures reports whether l looks like the start of the signature
+// block below a list.
+func (r *Roster) startsSignatures(l Line) bool {
+	isSignature := func(cell string) bool { return signaturePattern().MatchString(name.Fold(cell)) }
+	if isSignature(r.leadingText(l)) {
+		return true
+	}
+	return l.cell(r.columnOf(Unit)) == "" && slices.ContainsFunc(l.Cells, isSignature)
+}
+
+// isMergedTextRow reports whether the only text in l is one cell merged across
+// several columns.
+func (r *Roster) isMergedTextRow(l Line) bool {
+	words := l.textCells()
+	return len(words) > 1 && len(slices.Compact(words)) == 1
+}
+
+// ExampleMark is the prefix of the member names in the example rows of the
+// import template.
+const ExampleMark = "VÍ DỤ"
+
+var (
+	rowNumberPattern     = lazy.Regexp(`^\(?\d{1,5}(?:\.\d{1,3})*\)?[.)]?$`) // "1", "01.", "(1)", "1.2"
+	sectionNumberPattern = lazy.Regexp(`^[IVXLC]{1,6}[.)]?$|^[A-Z][.)]?$`)
+	// sectionTitlePattern matches "II. Khối các Vụ" but not "V. Nguyen".
+	sectionTitlePattern = lazy.Regexp(`^(?:I{1,3}|IV|VI{1,3}|IX)[.)] `)
+)
+
+// These patterns match text converted by name.Fold.
+var (
+	examplePattern  = lazy.Regexp(`^(?:ví dụ|example) `)
+	totalRowPattern = lazy.Regexp(`^(?:điểm )?(?:cộng .*|tổng (?:số|cộng|điểm) .*|` +
+		`(?:cộng|tổng|tổng cộng|tổng số|tổng điểm|cong|tong cong|tong so|` +
+		`(?:grand |sub-?)?total|trung bình|bình quân|tb|average|cao nhất|thấp nhất|max|min|t[ỷỉ] lệ)` +
+		`(?: (?:chung|toàn|khối|mục|nhóm|phần|cụm|các|score|[ivxlc]+|[a-z])(?: .*)?)?(?: ?[:(].*)?)$`)
+	// sumRowPattern matches the total rows that are sums, unlike an average.
+	sumRowPattern = lazy.Regexp(`^(?:điểm )?(?:cộng|tổng|cong|tong|(?:grand |sub-?)?total)`)
+	// notTotalPattern matches member names that begin with the word for "total".
+	notTotalPattern  = lazy.Regexp(`^cộng (?:đồng|hòa|hoà|sự|tác|hưởng)`)
+	maximaRowPattern = lazy.Regexp(`^(?:(?:mức |thang |khung )?(?:điểm )?(?:tối đa|chuẩn)|` +
+		`(?:thang|khung|mức) điểm|maximum(?: score| points)?)$`)
+	footnotePattern = lazy.Regexp(`^(?:ghi chú|lưu ý|nguồn|notes?|source)[^:]{0,40}:|` +
+		`^(?:ấn định )?danh sách\b|^\(\*`)
+	signaturePattern = lazy.Regexp(
+		`^(?:người (?:lập|tổng hợp)(?: biểu| bảng| danh sách)?|nơi nhận|ký tên)(?:$|:| ?\()|^xác nhận của |` +
+			`^(?:prepared|signed)(?: by\b|:)|ngày [\d …./]*(?:tháng [\d ….]*năm|\d{4})`)
+)

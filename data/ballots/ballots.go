@@ -1,5 +1,9 @@
-// Package ballots reads a count from files: the ballots, a table, and the rule, as JSON. It also writes the verdict as a table for
-// people. It decides nothing, which is for meeting/tally, and knows no meeting and no database.
+// Package ballots counts a vote from files: a table of ballot papers and a rule
+// in JSON. [CountFiles] reads both, using [ReadRule] and [Count], and [Table]
+// prints the [Result]. The counting itself is done by meeting/tally.
+//
+// The package uses no meeting record and no database. Within this module it
+// imports only data/table, data/regular and packages under meeting.
 package ballots
 
 import (
@@ -12,10 +16,11 @@ import (
 	"thuky/meeting/tally"
 )
 
-// StandardInput stands for standard input in the place of a path.
+// StandardInput is the path that denotes standard input.
 const StandardInput = table.StandardInput
 
-// CountFiles counts the ballots in a file, or on standard input, by the rule in another.
+// CountFiles counts the ballot papers in the file ballotPath, which may be
+// StandardInput, under the rule in the file rulePath.
 func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	var title string
 	var rule tally.Rule
@@ -37,7 +42,7 @@ func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	return r, withFile(ballotPath, count)
 }
 
-// withFile opens a file and closes it again.
+// withFile opens the file at path, calls read on it and closes it.
 func withFile(path string, read func(io.Reader) error) error {
 	f, err := regular.Open(path)
 	if err != nil {

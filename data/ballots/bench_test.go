@@ -16,50 +16,51 @@ import (
 	"thuky/meeting/tally"
 )
 
-// The size of the largest pile anyone is expected to bring.
+// The size of the largest expected count.
 const (
 	benchPapers = 1_000_000
 	benchNames  = 16
 )
 
-// BenchmarkCount counts a million papers of sixteen names, in turns with encoding/csv, which only reads the same
-// bytes. It reports the ratio of the two, which must stay under 1.5, and the memory that a count takes: it
-// grows with the length of the serials, which are all kept to find one that comes twice.
+// BenchmarkCount counts a million ballot papers with sixteen names. It reports
+// the time relative to just reading the same bytes with encoding/csv, which
+// must stay below 1.5. It also reports peak memory, which grows with the length
+// of the serial numbers because all are stored to detect duplicates.
 func BenchmarkCount(b *testing.B) {
 	for _, serial := range []struct {
-		name string
-		of   func(i int) string
+		name   string
+		format func(i int) string
 	}{
 		{"numbers", strconv.Itoa},
-		{"shuffled", func(i int) string { return strconv.Itoa(i * 7919 % 1_000_003) }}, // a prime: no number twice
+		{"shuffled", func(i int) string { return strconv.Itoa(i * 7919 % 1_000_003) }}, // a prime, so no duplicates
 		{"long", func(i int) string { return fmt.Sprintf("CTĐ1-2020/%09d", i) }},
 	} {
-		data := pile(serial.of)
+		data := generateBallotCSV(serial.format)
 		b.Run(serial.name+"/time", func(b *testing.B) {
-			var alone, counted time.Duration
+			var baseline, counted time.Duration
 			for b.Loop() {
 				start := time.Now()
-				readAlone(b, data)
+				readWithEncodingCSV(b, data)
 				read := time.Now()
 				v, err := ballots.Count("a.csv", bytes.NewReader(data), "", tally.Default(tally.Valid), tally.Heads{})
 				if err != nil || v.Returned != benchPapers || !v.Balanced {
 					b.Fatal(v.Returned, v.Balanced, err)
 				}
-				alone, counted = alone+read.Sub(start), counted+time.Since(read)
+				baseline, counted = baseline+read.Sub(start), counted+time.Since(read)
 			}
 			b.ReportMetric(float64(counted)/float64(b.N), "ns/op")
-			b.ReportMetric(float64(counted)/float64(alone), "×csv")
+			b.ReportMetric(float64(counted)/float64(baseline), "×csv")
 		})
 		b.Run(serial.name+"/memory", func(b *testing.B) {
 			for b.Loop() {
-				b.ReportMetric(peak(b, data)/1e6, "MB")
+				b.ReportMetric(peakHeapGrowth(b, data)/1e6, "MB")
 			}
 		})
 	}
 }
 
-// pile gives ballots with as many agreements as other marks.
-func pile(serial func(i int) string) []byte {
+// generateBallotCSV returns benchPapers ballot papers with random marks.
+func generateBallotCSV(serial func(i int) string) []byte {
 	rng := rand.New(rand.NewPCG(1, 2))
 	var out bytes.Buffer
 	out.WriteString("paper,invalid")
@@ -84,7 +85,7 @@ func pile(serial func(i int) string) []byte {
 	return out.Bytes()
 }
 
-func readAlone(b *testing.B, data []byte) {
+func readWithEncodingCSV(b *testing.B, data []byte) {
 	rd := csv.NewReader(bytes.NewReader(data))
 	rd.ReuseRecord = true
 	for {
@@ -96,35 +97,37 @@ func readAlone(b *testing.B, data []byte) {
 	}
 }
 
-// peak gives by how many bytes the heap grew, garbage included, at its greatest extent during a count.
-func peak(b *testing.B, data []byte) float64 {
-	watch := &watcher{rd: bytes.NewReader(data)}
+// peakHeapGrowth returns the largest growth of the heap during a count, in
+// bytes, including garbage.
+func peakHeapGrowth(b *testing.B, data []byte) float64 {
+	watch := &heapSamplingReader{rd: bytes.NewReader(data)}
 	runtime.GC()
 	var before runtime.MemStats
 	runtime.ReadMemStats(&before)
 	if _, err := ballots.Count("a.csv", watch, "", tally.Default(tally.Valid), tally.Heads{}); err != nil {
 		b.Fatal(err)
 	}
-	watch.look() // the serials are compared after the last read
-	return float64(watch.most - before.HeapInuse)
+	watch.sampleHeap() // duplicates are checked after the last read
+	return float64(watch.peak - before.HeapInuse)
 }
 
-// watcher notes the greatest heap while it is read from.
-type watcher struct {
+// heapSamplingReader records the peak heap size while it is being read.
+type heapSamplingReader struct {
 	rd    io.Reader
 	reads int
-	most  uint64
+	peak  uint64
 }
 
-func (w *watcher) Read(p []byte) (int, error) {
-	if w.reads++; w.reads%8 == 0 {
-		w.look()
+func (w *heapSamplingReader) Read(p []byte) (int, error) {
+	w.reads++
+	if w.reads%8 == 0 {
+		w.sampleHeap()
 	}
 	return w.rd.Read(p)
 }
 
-func (w *watcher) look() {
+func (w *heapSamplingReader) sampleHeap() {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
-	w.most = max(w.most, m.HeapInuse)
+	w.peak = max(w.peak, m.HeapInuse)
 }

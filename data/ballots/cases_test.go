@@ -13,8 +13,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestCases runs the cases whose answers an independent program gave.
-func TestCases(t *testing.T) {
+// The expected results were computed by an independent program.
+func TestCount_MatchesReferenceResults(t *testing.T) {
 	rules, err := filepath.Glob("testdata/count/*.rule.json")
 	if err != nil || len(rules) != 60 {
 		t.Fatalf("%d cases, want 60 (%v)", len(rules), err)
@@ -22,16 +22,16 @@ func TestCases(t *testing.T) {
 	for _, path := range rules {
 		stem := strings.TrimSuffix(path, ".rule.json")
 		t.Run(filepath.Base(stem), func(t *testing.T) {
-			title, rule, heads, err := ballots.ReadRule("rule.json", bytes.NewReader(read(t, path)))
+			title, rule, heads, err := ballots.ReadRule("rule.json", bytes.NewReader(mustReadFile(t, path)))
 			if err != nil {
 				t.Fatal(err)
 			}
-			got, err := ballots.Count("a.csv", bytes.NewReader(read(t, stem+".csv")), title, rule, heads)
+			got, err := ballots.Count("a.csv", bytes.NewReader(mustReadFile(t, stem+".csv")), title, rule, heads)
 			if err != nil {
 				t.Fatal(err)
 			}
 			var want tally.Verdict
-			dec := json.NewDecoder(bytes.NewReader(read(t, stem+".want.json")))
+			dec := json.NewDecoder(bytes.NewReader(mustReadFile(t, stem+".want.json")))
 			dec.DisallowUnknownFields()
 			if err := dec.Decode(&want); err != nil {
 				t.Fatal(err)
@@ -39,14 +39,16 @@ func TestCases(t *testing.T) {
 			if !reflect.DeepEqual(got.Verdict, want) {
 				t.Errorf("got  %+v\nwant %+v", got, want)
 			}
-			if g, w := generic(t, mustJSON(t, got.Verdict)), generic(t, read(t, stem+".want.json")); !reflect.DeepEqual(g, w) {
-				t.Errorf("as JSON:\ngot  %v\nwant %v", g, w)
+			gotJSON := decodeUntypedJSON(t, mustJSON(t, got.Verdict))
+			wantJSON := decodeUntypedJSON(t, mustReadFile(t, stem+".want.json"))
+			if !reflect.DeepEqual(gotJSON, wantJSON) {
+				t.Errorf("as JSON:\ngot  %v\nwant %v", gotJSON, wantJSON)
 			}
 		})
 	}
 }
 
-func read(t *testing.T, path string) []byte {
+func mustReadFile(t *testing.T, path string) []byte {
 	t.Helper()
 	data, err := os.ReadFile(path)
 	if err != nil {
@@ -64,8 +66,9 @@ func mustJSON(t *testing.T, v any) []byte {
 	return data
 }
 
-// generic reads JSON as it is, so that a missing field, or one too many, shows.
-func generic(t *testing.T, data []byte) any {
+// decodeUntypedJSON decodes data into maps and slices, so that a comparison
+// detects missing and extra fields.
+func decodeUntypedJSON(t *testing.T, data []byte) any {
 	t.Helper()
 	var v any
 	if err := json.Unmarshal(data, &v); err != nil {

@@ -14,8 +14,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-func TestHowBallotsMayBeWritten(t *testing.T) {
-	for why, in := range map[string]string{
+func TestCount_AcceptsCSVVariants(t *testing.T) {
+	for desc, in := range map[string]string{
 		"plainly":           "paper,invalid,A,B\n1,,1,0\n2,rách,,\n3,,*,\n",
 		"no last line end":  "paper,invalid,A,B\n1,,1,0\n2,rách,,\n3,,*,",
 		"CRLF":              "paper,invalid,A,B\r\n1,,1,0\r\n2,rách,,\r\n3,,*,\r\n",
@@ -30,19 +30,20 @@ func TestHowBallotsMayBeWritten(t *testing.T) {
 		r := tally.Default(tally.Returned)
 		v, err := ballots.Count("a.csv", strings.NewReader(in), "", r, tally.Heads{})
 		if err != nil {
-			t.Errorf("%s: %v", why, err)
+			t.Errorf("%s: %v", desc, err)
 			continue
 		}
-		if v.Returned != 3 || v.Valid != 1 || v.InvalidReasons["rách"] != 1 || v.InvalidReasons["both"] != 1 || !v.Balanced {
-			t.Errorf("%s: %+v", why, v)
+		reasonsOK := v.InvalidReasons["rách"] == 1 && v.InvalidReasons["both"] == 1
+		if v.Returned != 3 || v.Valid != 1 || !reasonsOK || !v.Balanced {
+			t.Errorf("%s: %+v", desc, v)
 		}
 		if a, b := v.Names[0], v.Names[1]; a.Name != "A" || a.Agree != 1 || b.Name != "B" || b.Disagree != 1 {
-			t.Errorf("%s: %+v", why, v.Names)
+			t.Errorf("%s: %+v", desc, v.Names)
 		}
 	}
 }
 
-func TestNamesAndReasonsMayHoldAnything(t *testing.T) {
+func TestCount_QuotedNamesAndReasons(t *testing.T) {
 	in := "paper,invalid,\"Vụ \"\"A\"\", B\",\"Hai\r\ndòng\"\n1,\"rách, \"\"nát\"\"\",1,\n"
 	v, err := ballots.Count("a.csv", strings.NewReader(in), "", tally.Default(tally.Returned), tally.Heads{})
 	if err != nil {
@@ -53,10 +54,10 @@ func TestNamesAndReasonsMayHoldAnything(t *testing.T) {
 	}
 }
 
-func TestBallotsThatCannotBeReadSayWhere(t *testing.T) {
+func TestCount_ErrorsNameTheCell(t *testing.T) {
 	const head = "paper,invalid,A,B\n"
 	for _, c := range []struct {
-		why, in      string
+		desc, in     string
 		line, column int
 	}{
 		{"nothing", "", 1, 1},
@@ -80,17 +81,18 @@ func TestBallotsThatCannotBeReadSayWhere(t *testing.T) {
 		{"below a line break", head + "1,\"a\nb\",1,0\n2,,,z\n", 4, 4},
 	} {
 		_, err := ballots.Count("a.csv", strings.NewReader(c.in), "", tally.Default(tally.Valid), tally.Heads{})
-		if where := (place{c.line, c.column}).Error(); !errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(err.Error(), where) {
-			t.Errorf("%s: %v, want %s", c.why, err, where)
+		prefix := cellPosition{c.line, c.column}.Error()
+		if !errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(err.Error(), prefix) {
+			t.Errorf("%s: %v, want %s", c.desc, err, prefix)
 		}
 		if err != nil && (strings.Contains(err.Error(), "\n") || !utf8.ValidString(err.Error())) {
-			t.Errorf("%s: the error is not one clean line: %q", c.why, err)
+			t.Errorf("%s: the error is not one line of valid UTF-8: %q", c.desc, err)
 		}
 	}
 }
 
-// What is no paper is told, and what is nothing is not.
-func TestWhatIsNoPaper(t *testing.T) {
+// A skipped totals row is reported, but blank rows are not.
+func TestCount_SkipsTotalsBlankRowsAndNotes(t *testing.T) {
 	const papers = "paper,invalid,A,B,,\n1,0,x,,,\n2,Không,x,,,\n3,no,,x,,\n4,,,x,,\n"
 	for last, total := range map[string]string{
 		"":                                 "",
@@ -109,7 +111,12 @@ func TestWhatIsNoPaper(t *testing.T) {
 				"a.csv, line 6: “%s” is a total and no ballot paper, and was not counted.",
 			}.With(total)
 		}
-		if err != nil || r.Returned != 4 || r.Valid != 4 || r.Names[0].Agree != 2 || r.Names[1].Agree != 2 || r.Total != want {
+		if err != nil {
+			t.Errorf("%q: %v", last, err)
+			continue
+		}
+		votesOK := r.Names[0].Agree == 2 && r.Names[1].Agree == 2
+		if r.Returned != 4 || r.Valid != 4 || !votesOK || r.Total != want {
 			t.Errorf("%q: %+v, %v", last, r, err)
 		}
 	}
@@ -123,36 +130,38 @@ func TestWhatIsNoPaper(t *testing.T) {
 	r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\nTổ 1,,x\nTổ 2,,x\n"), "",
 		tally.Default(tally.Returned), tally.Heads{})
 	if err != nil || r.Returned != 2 || r.Total != (lang.Text{}) {
-		t.Errorf("a paper of a group (tổ) is a paper: %+v, %v", r, err)
+		t.Errorf("a serial number starting with Tổ (group) was not counted: %+v, %v", r, err)
 	}
 }
 
-// A paper is valid whatever people and programs write for "no" under invalid.
-func TestAPaperThatWasNotSetAside(t *testing.T) {
-	for _, says := range []string{
+// Any common spelling of "no" in the invalid column leaves the paper valid.
+func TestCount_InvalidColumnValues(t *testing.T) {
+	for _, value := range []string{
 		"", "0", "0.0", `"0,0"`, "-", "–", "no", "No", "FALSE", "không", "KHÔNG", "khong", "Hợp lệ", "hop le", "valid",
 	} {
-		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+says+",x\n"), "",
+		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+value+",x\n"), "",
 			tally.Default(tally.Returned), tally.Heads{})
 		if err != nil || r.Valid != 1 || r.Names[0].Agree != 1 {
-			t.Errorf("%q: %+v, %v", says, r, err)
+			t.Errorf("%q: %+v, %v", value, r, err)
 		}
 	}
-	for _, says := range []string{"1", "x", "không hợp lệ", "invalid", "TRUE", "không dấu"} {
-		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+says+",x\n"), "",
+	for _, value := range []string{"1", "x", "không hợp lệ", "invalid", "TRUE", "không dấu"} {
+		r, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n1,"+value+",x\n"), "",
 			tally.Default(tally.Returned), tally.Heads{})
-		if err != nil || r.Invalid != 1 || r.InvalidReasons[says] != 1 {
-			t.Errorf("%q: %+v, %v", says, r, err)
+		if err != nil || r.Invalid != 1 || r.InvalidReasons[value] != 1 {
+			t.Errorf("%q: %+v, %v", value, r, err)
 		}
 	}
 }
 
-// place is where the ballots cannot be read, as every error of theirs begins.
-type place struct{ line, column int }
+// cellPosition formats the prefix of an error about a cell of a.csv.
+type cellPosition struct{ line, column int }
 
-func (p place) Error() string { return fmt.Sprintf("a.csv, line %d, column %d: ", p.line, p.column) }
+func (p cellPosition) Error() string {
+	return fmt.Sprintf("a.csv, line %d, column %d: ", p.line, p.column)
+}
 
-func TestARuleThatCannotBeAppliedIsTheCalculators(t *testing.T) {
+func TestCount_ReturnsRuleError(t *testing.T) {
 	_, err := ballots.Count("a.csv", strings.NewReader("paper,invalid,A\n"), "", tally.Default(tally.Members),
 		tally.Heads{})
 	if wrong, ok := errors.AsType[*tally.RuleError](err); !ok || wrong.Field != "members" {
@@ -160,8 +169,9 @@ func TestARuleThatCannotBeAppliedIsTheCalculators(t *testing.T) {
 	}
 }
 
-// TestLongLines has cells longer than any buffer, and a file without line ends, which must not fill the memory.
-func TestLongLines(t *testing.T) {
+// Very long cells are accepted, but an endless line must fail instead of
+// exhausting memory.
+func TestCount_LongLines(t *testing.T) {
 	long := strings.Repeat("dài ", 200_000)
 	for _, in := range []string{
 		"paper,invalid,A\n1," + long + ",1\n2,,1\n",
@@ -173,22 +183,23 @@ func TestLongLines(t *testing.T) {
 		}
 	}
 	for _, in := range []io.Reader{
-		endless("x"), io.MultiReader(strings.NewReader("paper,invalid,\""), endless("x\n")),
+		endlessReader("x"), io.MultiReader(strings.NewReader("paper,invalid,\""), endlessReader("x\n")),
 	} {
-		if _, err := ballots.Count("a.csv", in, "", tally.Default(tally.Valid), tally.Heads{}); !errors.Is(err, ballots.ErrInput) {
-			t.Errorf("without end: %v", err)
+		_, err := ballots.Count("a.csv", in, "", tally.Default(tally.Valid), tally.Heads{})
+		if !errors.Is(err, ballots.ErrInput) {
+			t.Errorf("endless input: %v", err)
 		}
 	}
 }
 
-// endless repeats a text for ever.
-type endless string
+// endlessReader repeats its text for ever.
+type endlessReader string
 
-func (e endless) Read(p []byte) (int, error) {
+func (e endlessReader) Read(p []byte) (int, error) {
 	return copy(p, strings.Repeat(string(e), 1+len(p)/len(e))), nil
 }
 
-func TestATableAPersonCanRead(t *testing.T) {
+func TestTable_Golden(t *testing.T) {
 	rule := tally.Default(tally.Valid)
 	rule.Quota, rule.Marks = 2, 3
 	v, err := ballots.Count("a.csv",
@@ -209,16 +220,16 @@ func TestATableAPersonCanRead(t *testing.T) {
 		if err := ballots.Table(&got, v, lang.Lang(l)); err != nil {
 			t.Fatal(err)
 		}
-		if want := string(read(t, file)); got.String() != want {
+		if want := string(mustReadFile(t, file)); got.String() != want {
 			t.Errorf("got\n%s\nwant\n%s", got.String(), want)
 		}
 		if slices.ContainsFunc([]rune(got.String()), func(r rune) bool { return r < ' ' && r != '\n' }) {
-			t.Error("a control character comes through")
+			t.Error("the output contains a control character")
 		}
 	}
 }
 
-func TestAShareHasThePointOfItsLanguage(t *testing.T) {
+func TestTable_DecimalSeparator(t *testing.T) {
 	papers := "paper,invalid,A\n" + strings.Repeat("1,,1\n", 9) + strings.Repeat("2,,0\n", 4)
 	v, err := ballots.Count("a.csv", strings.NewReader(papers), "", tally.Default(tally.Valid), tally.Heads{})
 	if err != nil {

@@ -18,12 +18,13 @@ import (
 
 const goodBallots, goodRule = "paper,invalid,A,B\n1,,1,0\n", `{"base":"valid"}`
 
-// countOf counts files that say this.
-func countOf(t *testing.T, papers, rule string) error {
+// countFromTempFiles writes papers and rule to temporary files and returns the
+// error from CountFiles.
+func countFromTempFiles(t *testing.T, papers, rule string) error {
 	t.Helper()
 	dir := t.TempDir()
-	for name, said := range map[string]string{"phiếu.csv": papers, "thể-lệ.json": rule} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(said), 0o600); err != nil {
+	for name, content := range map[string]string{"phiếu.csv": papers, "thể-lệ.json": rule} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -32,13 +33,14 @@ func countOf(t *testing.T, papers, rule string) error {
 	return err
 }
 
-// Whatever is wrong with a file is one sentence in either language that names the file and the place in it.
-func TestWhatIsWrongWithAFileIsASentence(t *testing.T) {
-	if err := countOf(t, goodBallots, goodRule); err != nil {
+// Every input error is one sentence in each language, and names the file and
+// the location.
+func TestCountFiles_ErrorMessages(t *testing.T) {
+	if err := countFromTempFiles(t, goodBallots, goodRule); err != nil {
 		t.Fatal(err)
 	}
 	vietnamese := regexp.MustCompile(`[à-ỹđĐ]`)
-	said := map[string]bool{}
+	seen := map[string]bool{}
 	check := func(err error, file, where string) {
 		t.Helper()
 		sentence, ok := lang.Sentence(err)
@@ -54,15 +56,15 @@ func TestWhatIsWrongWithAFileIsASentence(t *testing.T) {
 		if !strings.Contains(vi, where) {
 			t.Errorf("%q does not say %q", vi, where)
 		}
-		why := strings.TrimPrefix(vi, "Thể lệ ")
-		why = strings.NewReplacer("phiếu.csv, dòng", "", "thể-lệ.json", "", "mục", "").Replace(why)
-		if !vietnamese.MatchString(regexp.MustCompile(`"[^"]*"`).ReplaceAllString(why, "")) {
+		detail := strings.TrimPrefix(vi, "Thể lệ ")
+		detail = strings.NewReplacer("phiếu.csv, dòng", "", "thể-lệ.json", "", "mục", "").Replace(detail)
+		if !vietnamese.MatchString(regexp.MustCompile(`"[^"]*"`).ReplaceAllString(detail, "")) {
 			t.Errorf("not in Vietnamese: %q", vi)
 		}
 		if vietnamese.MatchString(strings.NewReplacer("phiếu.csv", "", "thể-lệ.json", "", "Ủy", "").Replace(en)) {
 			t.Errorf("not in English: %q", en)
 		}
-		said[en] = true
+		seen[en] = true
 	}
 	const head = "paper,invalid,A,B\n"
 	for _, papers := range []string{
@@ -71,7 +73,7 @@ func TestWhatIsWrongWithAFileIsASentence(t *testing.T) {
 		head + "1,\"rach\"!,1,\n", head + "1,\"rach,1,\n", strings.Repeat("x", 17<<20),
 		"paper,invalid,\"" + strings.Repeat("x\n", 9<<20),
 	} {
-		check(countOf(t, papers, goodRule), "phiếu.csv", "dòng ")
+		check(countFromTempFiles(t, papers, goodRule), "phiếu.csv", "dòng ")
 	}
 	for rule, field := range map[string]string{
 		`[]`:                                            "",
@@ -96,36 +98,48 @@ func TestWhatIsWrongWithAFileIsASentence(t *testing.T) {
 		`{"base":"valid","blank":"none"}`:               "blank",
 		`{"base":"valid","both":""}`:                    "both",
 	} {
-		check(countOf(t, goodBallots, rule), "thể-lệ.json", field)
+		check(countFromTempFiles(t, goodBallots, rule), "thể-lệ.json", field)
 	}
-	if len(said) < 28 {
-		t.Errorf("only %d sentences: the cases are not what they were", len(said))
+	if len(seen) < 28 {
+		t.Errorf("only %d distinct messages: the cases no longer cover every error", len(seen))
 	}
 }
 
-// Ballots as offices send them: 0 under invalid, a total below, semicolons between quotes; and what cannot be seen.
-func TestBallotsAsOfficesMakeThem(t *testing.T) {
+// The files have 0 in the invalid column, a totals row, quoted cells with
+// semicolons, hidden data and uncomputed formulas.
+func TestCountFiles_SpreadsheetExports(t *testing.T) {
 	const rule = "testdata/lists/rule.json"
 	for file, want := range map[string]struct{ papers, first, second int }{
 		"06-khong-hop-le-0.csv": {3, 2, 1}, "07-dong-tong.csv": {4, 2, 2}, "11a-cham-phay-ngoac-kep.csv": {2, 1, 1},
 		"excel-uk-ballots.csv": {2, 2, 1},
 	} {
 		r, err := ballots.CountFiles("testdata/lists/"+file, rule)
-		if err != nil || r.Returned != want.papers || r.Valid != want.papers || r.Names[0].Agree != want.first || r.Names[1].Agree != want.second || (r.Total != lang.Text{}) != (file[:2] == "07") {
+		if err != nil {
+			t.Errorf("%s: %v", file, err)
+			continue
+		}
+		papersOK := r.Returned == want.papers && r.Valid == want.papers
+		votesOK := r.Names[0].Agree == want.first && r.Names[1].Agree == want.second
+		if !papersOK || !votesOK || (r.Total != lang.Text{}) != (file[:2] == "07") {
 			t.Errorf("%s: %+v, %v", file, r, err)
 		}
 	}
 	book := excelize.NewFile()
 	defer func() { _ = book.Close() }()
-	save := func(says string, change ...error) {
+	save := func(wantErr string, change ...error) {
 		t.Helper()
 		path := filepath.Join(t.TempDir(), "phieu.xlsx")
 		if err := errors.Join(append(change, book.SaveAs(path))...); err != nil {
 			t.Fatal(err)
 		}
 		r, err := ballots.CountFiles(path, rule)
-		if said, _ := lang.Sentence(err); says == "" && (err != nil || r.Returned != 2 || r.Names[0].Agree != 1 || r.Names[1].Agree != 0) || says != "" && !strings.Contains(said[lang.Vietnamese], says) {
-			t.Errorf("%+v, %v, want %q", r, err, says)
+		message, _ := lang.Sentence(err)
+		ok := strings.Contains(message[lang.Vietnamese], wantErr)
+		if wantErr == "" {
+			ok = err == nil && r.Returned == 2 && r.Names[0].Agree == 1 && r.Names[1].Agree == 0
+		}
+		if !ok {
+			t.Errorf("%+v, %v, want %q", r, err, wantErr)
 		}
 	}
 	sheet := "Sheet1"
@@ -142,13 +156,16 @@ func TestBallotsAsOfficesMakeThem(t *testing.T) {
 	save("ô D2: công thức chưa có kết quả", book.SetColVisible(sheet, "C", true),
 		book.SetCellFormula(sheet, "D2", "1+0"))
 
-	_, err := ballots.CountFiles("testdata/lists/cong-thuc.xlsx", rule) // of a program that leaves an empty number
-	if said, _ := lang.Sentence(err); !strings.HasSuffix(said[lang.Vietnamese], "cong-thuc.xlsx, trang “Sheet1”, ô C2: công thức chưa có kết quả: mở bằng Excel, lưu lại, hoặc thay bằng giá trị.") {
+	// This file is from a program that caches an empty number for each formula.
+	_, err := ballots.CountFiles("testdata/lists/cong-thuc.xlsx", rule)
+	const want = "cong-thuc.xlsx, trang “Sheet1”, ô C2: công thức chưa có kết quả: " +
+		"mở bằng Excel, lưu lại, hoặc thay bằng giá trị."
+	if message, _ := lang.Sentence(err); !strings.HasSuffix(message[lang.Vietnamese], want) {
 		t.Errorf("%v", err)
 	}
 }
 
-func TestFilesThatAreNotThere(t *testing.T) {
+func TestCountFiles_MissingFileOrFolder(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := errors.Join(os.WriteFile("rule.json", []byte(goodRule), 0o600), os.Mkdir("folder", 0o700)); err != nil {
 		t.Fatal(err)
@@ -159,23 +176,23 @@ func TestFilesThatAreNotThere(t *testing.T) {
 		{"folder", "rule.json", "folder là một thư mục: ", "folder is a folder: "},
 	} {
 		_, err := ballots.CountFiles(c.papers, c.rule)
-		said, _ := lang.Sentence(err)
-		if !errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(said[lang.Vietnamese], c.vi) || !strings.HasPrefix(said[lang.English], c.en) {
+		message, _ := lang.Sentence(err)
+		if !errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(message[lang.Vietnamese], c.vi) ||
+			!strings.HasPrefix(message[lang.English], c.en) {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
 }
 
-// What the system cannot read is no bad input.
-func TestWhatCannotBeRead(t *testing.T) {
+func TestCountFiles_SystemErrorIsNotErrInput(t *testing.T) {
 	dir := t.TempDir()
 	rule, papers := filepath.Join(dir, "rule.json"), filepath.Join(dir, "a.csv")
-	if err := errors.Join(os.WriteFile(rule, []byte(goodRule), 0o600), os.WriteFile(papers, []byte(goodBallots), 0o000)); err != nil {
+	err := errors.Join(os.WriteFile(rule, []byte(goodRule), 0o600), os.WriteFile(papers, []byte(goodBallots), 0o000))
+	if err != nil {
 		t.Fatal(err)
 	}
 	standardInput := os.Stdin
 	defer func() { os.Stdin = standardInput }()
-	var err error
 	if os.Stdin, err = os.Open(dir); err != nil {
 		t.Fatal(err)
 	}
@@ -184,19 +201,21 @@ func TestWhatCannotBeRead(t *testing.T) {
 		ballots.StandardInput: {"Không đọc được đầu vào chuẩn (", "Standard input cannot be read ("},
 		papers:                {"Không có quyền đọc " + papers + ": kiểm tra quyền truy cập của tệp.", "No permission to read " + papers + ": check the permissions of the file."},
 	} {
-		if path == papers && (runtime.GOOS == "windows" || os.Geteuid() == 0) { // who may read anything
+		if path == papers && (runtime.GOOS == "windows" || os.Geteuid() == 0) { // the file is readable anyway
 			continue
 		}
 		_, err := ballots.CountFiles(path, rule)
-		said, _ := lang.Sentence(err)
-		if errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(said[lang.Vietnamese], want[lang.Vietnamese]) || !strings.HasPrefix(said[lang.English], want[lang.English]) {
-			t.Errorf("%s: %q", path, said)
+		message, _ := lang.Sentence(err)
+		if errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(message[lang.Vietnamese], want[lang.Vietnamese]) ||
+			!strings.HasPrefix(message[lang.English], want[lang.English]) {
+			t.Errorf("%s: %q", path, message)
 		}
 	}
 }
 
-// The answers of a form are counted as they were downloaded: a row is a paper, and a fault is told in the file's own column.
-func TestTheAnswersOfAFormAreBallots(t *testing.T) {
+// A form export is counted unedited: each row is a ballot paper, and errors use
+// the file's own column numbers.
+func TestCountFiles_OnlineFormResponses(t *testing.T) {
 	for head, row := range map[string]string{
 		"Timestamp":                                "2026/11/02 9:14:03",
 		"Dấu thời gian,Email Address":              "02/11/2026 9:14:03,ben@example.org",
@@ -204,17 +223,20 @@ func TestTheAnswersOfAFormAreBallots(t *testing.T) {
 	} {
 		path := filepath.Join(t.TempDir(), "form.csv")
 		count := func(last string) (ballots.Result, error) {
-			if err := os.WriteFile(path, fmt.Appendf(nil, "%s,Ann,Ben\n%s,Yes,No\n%[2]s,Yes,%s\n", head, row, last), 0o600); err != nil {
+			content := fmt.Appendf(nil, "%s,Ann,Ben\n%s,Yes,No\n%[2]s,Yes,%s\n", head, row, last)
+			if err := os.WriteFile(path, content, 0o600); err != nil {
 				t.Fatal(err)
 			}
 			return ballots.CountFiles(path, "testdata/lists/rule.json")
 		}
-		if r, err := count(""); err != nil || r.Valid != 2 || len(r.Names) != 2 || r.Names[0].Agree != 2 || r.Names[1].Disagree != 1 {
+		r, err := count("")
+		countsOK := len(r.Names) == 2 && r.Names[0].Agree == 2 && r.Names[1].Disagree == 1
+		if err != nil || r.Valid != 2 || !countsOK {
 			t.Errorf("%s: %+v, %v", head, r, err)
 		}
-		_, err := count("Maybe")
+		_, err = count("Maybe")
 		cell := fmt.Sprintf("line 3, column %d:", strings.Count(head, ",")+3)
-		if said, _ := lang.Sentence(err); !strings.Contains(said[lang.English], cell) {
+		if message, _ := lang.Sentence(err); !strings.Contains(message[lang.English], cell) {
 			t.Errorf("%s: %v", head, err)
 		}
 	}

@@ -22,7 +22,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// FuzzBallots counts whatever bytes there are, or says in a sentence what is wrong, however they come in.
+// FuzzBallots checks that any input is either counted or rejected with a
+// one-line message, and that reading it byte by byte gives the same outcome.
 func FuzzBallots(f *testing.F) {
 	for _, s := range []string{
 		"", "\ufeffpaper;invalid;A;B\r\n1;;x;-\r\n2;rách;*;\r\n",
@@ -45,26 +46,30 @@ func FuzzBallots(f *testing.F) {
 		if err == nil {
 			err = ballots.Table(io.Discard, got, lang.English)
 		}
-		if err != nil && (!errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(err.Error(), "a.csv") || strings.Contains(err.Error(), "\n") || !utf8.ValidString(err.Error())) {
-			t.Fatalf("no sentence of the file: %q", err)
+		if err != nil {
+			oneLine := !strings.Contains(err.Error(), "\n") && utf8.ValidString(err.Error())
+			if !errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(err.Error(), "a.csv") || !oneLine {
+				t.Fatalf("not a one-line ErrInput that names the file: %q", err)
+			}
 		}
 		if len(data) < 1<<10 {
-			drop, dropErr := ballots.Count("a.csv", iotest.OneByteReader(bytes.NewReader(data)), "t", rule,
+			bytewise, bytewiseErr := ballots.Count("a.csv", iotest.OneByteReader(bytes.NewReader(data)), "t", rule,
 				tally.Heads{})
-			if !reflect.DeepEqual(drop, got) || fmt.Sprint(dropErr) != fmt.Sprint(err) {
-				t.Fatalf("byte by byte: %+v, %v", drop, dropErr)
+			if !reflect.DeepEqual(bytewise, got) || fmt.Sprint(bytewiseErr) != fmt.Sprint(err) {
+				t.Fatalf("byte by byte: %+v, %v", bytewise, bytewiseErr)
 			}
 		}
 	})
 }
 
-// forms are the files that spreadsheets make of a table.
-var forms = map[string]func(t *rapid.T, rows [][]string) []byte{
-	"CSV":             func(t *rapid.T, rows [][]string) []byte { return written(t, rows, ',') },
-	"with semicolons": func(t *rapid.T, rows [][]string) []byte { return written(t, rows, ';') },
-	"with tabs":       func(t *rapid.T, rows [][]string) []byte { return written(t, rows, '\t') },
-	"of a Mac": func(t *rapid.T, rows [][]string) []byte {
-		return bytes.ReplaceAll(written(t, rows, ','), []byte("\n"), []byte("\r"))
+// fileEncoders encodes a table in each of the formats that spreadsheets
+// produce.
+var fileEncoders = map[string]func(t *rapid.T, rows [][]string) []byte{
+	"CSV":             func(t *rapid.T, rows [][]string) []byte { return encodeCSV(t, rows, ',') },
+	"with semicolons": func(t *rapid.T, rows [][]string) []byte { return encodeCSV(t, rows, ';') },
+	"with tabs":       func(t *rapid.T, rows [][]string) []byte { return encodeCSV(t, rows, '\t') },
+	"CR line endings": func(t *rapid.T, rows [][]string) []byte {
+		return bytes.ReplaceAll(encodeCSV(t, rows, ','), []byte("\n"), []byte("\r"))
 	},
 	"all in quotes": func(_ *rapid.T, rows [][]string) []byte {
 		var b strings.Builder
@@ -78,10 +83,10 @@ var forms = map[string]func(t *rapid.T, rows [][]string) []byte{
 		for _, row := range append(rows, make([]string, len(rows[0]))) {
 			wide = append(wide, append(append([]string{}, row...), "", ""))
 		}
-		return written(t, wide, ';')
+		return encodeCSV(t, wide, ';')
 	},
 	"Unicode text": func(t *rapid.T, rows [][]string) []byte {
-		raw, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Bytes(written(t, rows, '\t'))
+		raw, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Bytes(encodeCSV(t, rows, '\t'))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -93,8 +98,9 @@ var forms = map[string]func(t *rapid.T, rows [][]string) []byte{
 		for i, row := range rows {
 			for c, cell := range row {
 				at, _ := excelize.CoordinatesToCellName(c+1, i+1)
+				isSerial := c == 0 && i > 0
 				switch {
-				case cell == "1" || cell == "0" || c == 0 && i > 0:
+				case cell == "1", cell == "0", isSerial:
 					var n int
 					_, bad := fmt.Sscan(cell, &n)
 					err = errors.Join(err, bad, book.SetCellInt("Sheet1", at, int64(n)))
@@ -112,7 +118,7 @@ var forms = map[string]func(t *rapid.T, rows [][]string) []byte{
 	},
 }
 
-func written(t *rapid.T, rows [][]string, comma rune) []byte {
+func encodeCSV(t *rapid.T, rows [][]string, comma rune) []byte {
 	var b bytes.Buffer
 	w := csv.NewWriter(&b)
 	w.Comma = comma
@@ -122,11 +128,10 @@ func written(t *rapid.T, rows [][]string, comma rune) []byte {
 	return b.Bytes()
 }
 
-// The same papers come to the same verdict in whatever file they are.
-func TestAVerdictDoesNotDependOnTheFile(t *testing.T) {
+func TestCount_IndependentOfFileFormat(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		names := []string{"Sở Lao động, Thương binh và Xã hội", "Văn phòng; Thanh tra", "Vụ A"}[:rapid.IntRange(1, 3).
-			Draw(t, "names")]
+		names := []string{"Sở Lao động, Thương binh và Xã hội", "Văn phòng; Thanh tra", "Vụ A"}
+		names = names[:rapid.IntRange(1, 3).Draw(t, "names")]
 		rows := [][]string{append([]string{"paper", "invalid"}, names...)}
 		want := make([]int, len(names))
 		for i := range rapid.IntRange(1, 30).Draw(t, "papers") {
@@ -135,13 +140,14 @@ func TestAVerdictDoesNotDependOnTheFile(t *testing.T) {
 			}
 			for n := range names {
 				mark := rapid.SampledFrom([]string{"", "1", "x", "X", "+", "0", "-"}).Draw(t, "mark")
-				if row = append(row, mark); row[1] != "rách" && strings.Contains("1xX+", mark) && mark != "" {
+				row = append(row, mark)
+				if row[1] != "rách" && strings.Contains("1xX+", mark) && mark != "" {
 					want[n]++
 				}
 			}
 			rows = append(rows, row)
 		}
-		for form, write := range forms {
+		for form, write := range fileEncoders {
 			got, err := ballots.Count("a", bytes.NewReader(write(t, rows)), "", tally.Default(tally.Returned),
 				tally.Heads{})
 			if err != nil || got.Returned != len(rows)-1 || got.Total != (lang.Text{}) {

@@ -16,59 +16,67 @@ import (
 	"thuky/meeting/tally"
 )
 
-// maxRule is how many bytes a rule may have; an honest one has some two hundred.
-const maxRule = 1 << 20
+// maxRuleBytes is the size limit for a rule file. A typical one has about 200
+// bytes.
+const maxRuleBytes = 1 << 20
 
-// byteOrderMark is what some editors put before UTF-8.
+// byteOrderMark is written at the start of UTF-8 files by some editors.
 const byteOrderMark = "\ufeff"
 
-// ReadRule reads one JSON object: the title, the rule and the heads counted before. What it leaves out is as in
-// tally.Default, except that marks is the quota. An unknown or repeated field, a value of another kind or out of
-// bounds, and anything after the object are an ErrInput that names the file at path and the field; an error of rd is
-// returned as it is.
+// ReadRule reads a JSON object with the title, rule and head counts of a vote.
+// Omitted fields are as in [tally.Default], except that "marks" defaults to the
+// quota.
+//
+// An unknown or repeated field, an invalid value, or data after the object
+// yields an error that wraps ErrInput and names path and the field. An error
+// from rd is returned unchanged.
 func ReadRule(path string, rd io.Reader) (title string, r tally.Rule, h tally.Heads, err error) {
-	data, err := io.ReadAll(io.LimitReader(rd, maxRule+1))
+	data, err := io.ReadAll(io.LimitReader(rd, maxRuleBytes+1))
 	if err != nil {
 		return "", tally.Rule{}, tally.Heads{}, err
 	}
 	marks := -1 // not given
 	r = tally.Default("")
-	field, why := readObject(data, map[string]setter{
-		"title":     text(func(s string) lang.Text { title = s; return fine }),
-		"base":      text(func(s string) lang.Text { r.Base = tally.Base(s); return fine }),
-		"threshold": fraction(&r.Threshold),
-		"strict":    flag(&r.Strict),
-		"quota":     number(func(n int) { r.Quota = n }),
-		"marks":     number(func(n int) { marks = n }),
-		"blank":     text(func(s string) lang.Text { r.Blank = tally.Blank(s); return fine }),
-		"both":      text(func(s string) lang.Text { r.Both = tally.Both(s); return fine }),
-		"members":   number(func(n int) { h.Members = &n }),
-		"present":   number(func(n int) { h.Present = &n }),
-		"voters":    number(func(n int) { h.Voters = &n }),
-		"issued":    number(func(n int) { h.Issued = &n }),
+	field, problem := decodeFields(data, map[string]setter{
+		"title":     stringSetter(func(s string) lang.Text { title = s; return noProblem }),
+		"base":      stringSetter(func(s string) lang.Text { r.Base = tally.Base(s); return noProblem }),
+		"threshold": fractionSetter(&r.Threshold),
+		"strict":    boolSetter(&r.Strict),
+		"quota":     intSetter(func(n int) { r.Quota = n }),
+		"marks":     intSetter(func(n int) { marks = n }),
+		"blank":     stringSetter(func(s string) lang.Text { r.Blank = tally.Blank(s); return noProblem }),
+		"both":      stringSetter(func(s string) lang.Text { r.Both = tally.Both(s); return noProblem }),
+		"members":   intSetter(func(n int) { h.Members = &n }),
+		"present":   intSetter(func(n int) { h.Present = &n }),
+		"voters":    intSetter(func(n int) { h.Voters = &n }),
+		"issued":    intSetter(func(n int) { h.Issued = &n }),
 	})
-	if r.Marks = marks; marks < 0 {
+	r.Marks = marks
+	if marks < 0 {
 		r.Marks = r.Quota
 	}
-	if wrong, ok := errors.AsType[*tally.RuleError](cmp.Or(r.Check(), h.Check(r))); ok && why == fine {
-		if field, why = wrong.Field, RuleWords(wrong); field == "base" {
-			why = lang.Join([]lang.Text{why, example}, "; ")
+	if ruleErr, ok := errors.AsType[*tally.RuleError](cmp.Or(r.Check(), h.Check(r))); ok && problem == noProblem {
+		field, problem = ruleErr.Field, RuleWords(ruleErr)
+		if field == "base" {
+			problem = lang.Join([]lang.Text{problem, exampleRule}, "; ")
 		}
 	}
-	if why != fine {
-		return "", tally.Rule{}, tally.Heads{}, inRule(path, field, why)
+	if problem != noProblem {
+		return "", tally.Rule{}, tally.Heads{}, ruleError(path, field, problem)
 	}
 	return title, r, h, nil
 }
 
-// fine is said of what nothing is wrong with.
-var fine lang.Text
+// noProblem is the empty message, which indicates success.
+var noProblem lang.Text
 
-// RuleWords say what the calculator finds wrong with a field of a rule.
-func RuleWords(wrong *tally.RuleError) lang.Text { return lang.Text{ruleWords[wrong.Why], wrong.Why} }
+// RuleWords returns err.Why in every language.
+func RuleWords(err *tally.RuleError) lang.Text {
+	return lang.Text{vietnameseRuleErrors[err.Why], err.Why}
+}
 
-// ruleWords are the calculator's words on a rule in Vietnamese.
-var ruleWords = map[string]string{
+// vietnameseRuleErrors translates the values of tally.RuleError.Why.
+var vietnameseRuleErrors = map[string]string{
 	"must be given": "phải có",
 	"must be members, present, voters, issued, returned, valid, marked or cast": "phải là members, present, voters, issued, returned, valid, marked hoặc cast",
 	`must be "digits/digits", above 0 and at most 1, or "0/1"`:                  `phải là phân số như "1/2", lớn hơn 0 và không quá 1, hoặc "0/1"`,
@@ -79,17 +87,20 @@ var ruleWords = map[string]string{
 	"must be given, since it is the base": "phải có, vì là số để tính tỷ lệ",
 }
 
-// setter takes the value of a field, or says why it cannot be.
-type setter func(value any) (why lang.Text)
+// setter stores the JSON value of a field. It returns noProblem, or a message
+// that says why the value is invalid.
+type setter func(value any) (problem lang.Text)
 
-// example is a rule that can be read.
-var example = lang.Text{`viết như {"base": "valid", "quota": 1}`, `write it like {"base": "valid", "quota": 1}`}
+// exampleRule is a hint that shows a valid rule.
+var exampleRule = lang.Text{`viết như {"base": "valid", "quota": 1}`, `write it like {"base": "valid", "quota": 1}`}
 
-// readObject hands every field of a JSON object to the function of its name, and says what is wrong with which of them,
-// or with the file. encoding/json by itself would let repeated fields pass, and fields in another case.
-func readObject(data []byte, fields map[string]setter) (field string, why lang.Text) {
+// decodeFields passes each field of the JSON object in data to its setter. It
+// returns the first problem and its field, which is "" if the problem concerns
+// the whole file. Unlike json.Unmarshal, it rejects repeated fields and field
+// names in the wrong case.
+func decodeFields(data []byte, fields map[string]setter) (field string, problem lang.Text) {
 	switch {
-	case len(data) > maxRule:
+	case len(data) > maxRuleBytes:
 		return "", lang.Text{"dài hơn 1 MiB", "is longer than 1 MiB"}
 	case !utf8.Valid(data):
 		return "", lang.Text{"không phải là UTF-8: lưu lại tệp theo UTF-8", "is not UTF-8: save the file as UTF-8"}
@@ -102,11 +113,10 @@ func readObject(data []byte, fields map[string]setter) (field string, why lang.T
 		return lang.Text{
 			"không đọc được ở dòng %d: kiểm tra dấu phẩy, dấu hai chấm và ngoặc kép ở đó; %s",
 			"cannot be read on line %d: look at the commas, colons and quotes there; %s",
-		}.With(
-			1+bytes.Count(data[:len(data)-len(rest)], []byte("\n")), example)
+		}.With(1+bytes.Count(data[:len(data)-len(rest)], []byte("\n")), exampleRule)
 	}
 	if t, err := dec.Token(); err != nil || t != json.Delim('{') {
-		return "", lang.Text{"phải bắt đầu bằng dấu {: %s", "must begin with {: %s"}.With(example)
+		return "", lang.Text{"phải bắt đầu bằng dấu {: %s", "must begin with {: %s"}.With(exampleRule)
 	}
 	given := map[string]bool{}
 	for dec.More() {
@@ -118,9 +128,10 @@ func readObject(data []byte, fields map[string]setter) (field string, why lang.T
 		set := fields[field]
 		switch {
 		case set == nil:
-			return field,
-				lang.Text{"không có trong thể lệ: các mục là %s", "is not a field of a rule: they are %s"}.With(strings.Join(slices.Sorted(maps.Keys(fields)),
-					", "))
+			return field, lang.Text{
+				"không có trong thể lệ: các mục là %s",
+				"is not a field of a rule: they are %s",
+			}.With(strings.Join(slices.Sorted(maps.Keys(fields)), ", "))
 		case given[field]:
 			return field, lang.Text{"ghi hai lần: bỏ bớt một", "is given twice: leave one out"}
 		}
@@ -129,23 +140,23 @@ func readObject(data []byte, fields map[string]setter) (field string, why lang.T
 		if err != nil {
 			return field, notJSON()
 		}
-		if why := set(value); why != fine {
-			return field, why
+		if problem := set(value); problem != noProblem {
+			return field, problem
 		}
 	}
 	if _, err := dec.Token(); err != nil {
 		return "", notJSON()
 	}
 	if rest := bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n"); len(rest) > 0 {
-		return "",
-			lang.Text{
-				"còn chữ ở dòng %d sau dấu } đóng: xóa phần ấy", "goes on on line %d behind the closing }: delete that",
-			}.With(1 + bytes.Count(data[:len(data)-len(rest)], []byte("\n")))
+		return "", lang.Text{
+			"còn chữ ở dòng %d sau dấu } đóng: xóa phần ấy",
+			"goes on on line %d behind the closing }: delete that",
+		}.With(1 + bytes.Count(data[:len(data)-len(rest)], []byte("\n")))
 	}
-	return "", fine
+	return "", noProblem
 }
 
-func text(set func(string) lang.Text) setter {
+func stringSetter(set func(string) lang.Text) setter {
 	return func(v any) lang.Text {
 		s, ok := v.(string)
 		if !ok {
@@ -155,18 +166,19 @@ func text(set func(string) lang.Text) setter {
 	}
 }
 
-func flag(to *bool) setter {
+func boolSetter(to *bool) setter {
 	return func(v any) lang.Text {
 		b, ok := v.(bool)
 		if !ok {
 			return lang.Text{"phải là true hoặc false", "must be true or false"}
 		}
 		*to = b
-		return fine
+		return noProblem
 	}
 }
 
-func number(set func(int)) setter {
+// intSetter returns a setter that accepts a non-negative integer.
+func intSetter(set func(int)) setter {
 	return func(v any) lang.Text {
 		s, ok := v.(json.Number)
 		if !ok {
@@ -185,13 +197,13 @@ func number(set func(int)) setter {
 			}
 		}
 		set(n)
-		return fine
+		return noProblem
 	}
 }
 
-// fraction reads a threshold.
-func fraction(to *tally.Fraction) setter {
-	return text(func(s string) lang.Text {
+// fractionSetter returns a setter that parses a string such as "1/2" into *to.
+func fractionSetter(to *tally.Fraction) setter {
+	return stringSetter(func(s string) lang.Text {
 		f, err := tally.ParseFraction(s)
 		if err != nil {
 			return lang.Text{
@@ -200,6 +212,6 @@ func fraction(to *tally.Fraction) setter {
 			}.With(s)
 		}
 		*to = f
-		return fine
+		return noProblem
 	})
 }

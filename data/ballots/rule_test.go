@@ -32,7 +32,7 @@ func TestReadRule(t *testing.T) {
 	}
 }
 
-func TestWhatARuleLeavesOut(t *testing.T) {
+func TestReadRule_Defaults(t *testing.T) {
 	for in, want := range map[string]tally.Rule{
 		`{"base":"valid"}`:                                  tally.Default(tally.Valid),
 		"\ufeff{\"base\":\"cast\"}":                         tally.Default(tally.Cast),
@@ -46,7 +46,7 @@ func TestWhatARuleLeavesOut(t *testing.T) {
 	}
 }
 
-func TestARuleThatIsWrongNamesTheField(t *testing.T) {
+func TestReadRule_ErrorsNameTheField(t *testing.T) {
 	for _, c := range []struct{ in, field string }{
 		{``, ""},
 		{`[]`, ""},
@@ -99,14 +99,16 @@ func TestARuleThatIsWrongNamesTheField(t *testing.T) {
 			t.Errorf("%s: %v, want an error about %q", c.in, err, c.field)
 		}
 	}
-	if _, _, _, err := ballots.ReadRule("rule.json", strings.NewReader(strings.Repeat(" ", 2<<20))); !errors.Is(err, ballots.ErrInput) {
+	_, _, _, err := ballots.ReadRule("rule.json", strings.NewReader(strings.Repeat(" ", 2<<20)))
+	if !errors.Is(err, ballots.ErrInput) {
 		t.Errorf("two megabytes: %v", err)
 	}
 }
 
-func TestAReaderThatFailsIsNotBadInput(t *testing.T) {
+func TestReadRuleAndCount_ReaderErrorIsNotErrInput(t *testing.T) {
 	failed := errors.New("the stick was pulled out")
-	if _, _, _, err := ballots.ReadRule("rule.json", iotest.ErrReader(failed)); !errors.Is(err, failed) || errors.Is(err, ballots.ErrInput) {
+	_, _, _, err := ballots.ReadRule("rule.json", iotest.ErrReader(failed))
+	if !errors.Is(err, failed) || errors.Is(err, ballots.ErrInput) {
 		t.Errorf("rule: %v", err)
 	}
 	for _, begun := range []string{"", "\n", "paper,invalid,A\n1,,1\n2,", "paper,invalid,A\n1,,\"1"} {
@@ -118,8 +120,8 @@ func TestAReaderThatFailsIsNotBadInput(t *testing.T) {
 	}
 }
 
-// FuzzRule looks for input that panics, for a rule the calculator would refuse, and for fields that encoding/json
-// reads otherwise.
+// FuzzRule checks that ReadRule does not panic, returns only rules that package
+// tally accepts, and agrees with encoding/json.
 func FuzzRule(f *testing.F) {
 	for _, s := range []string{
 		``, `{}`, `{"base":"valid"}`,
@@ -159,8 +161,7 @@ func FuzzRule(f *testing.F) {
 	})
 }
 
-// TestARuleThatIsNoJSONIsToldByLine, with one that can be read.
-func TestARuleThatIsNoJSONIsToldByLine(t *testing.T) {
+func TestReadRule_SyntaxErrorsNameTheLine(t *testing.T) {
 	for src, want := range map[string]string{
 		"{\n\"base\": \"valid\",\n}":          "không đọc được ở dòng 3: kiểm tra dấu phẩy, dấu hai chấm và ngoặc kép ở đó; viết như {\"base\": \"valid\", \"quota\": 1}.",
 		"{\n\"base\": “valid”}":               "dòng 2",
@@ -169,8 +170,10 @@ func TestARuleThatIsNoJSONIsToldByLine(t *testing.T) {
 		"{\"base\": \"valid\"}\n\n{}":         "còn chữ ở dòng 3 sau dấu } đóng: xóa phần ấy.",
 	} {
 		_, _, _, err := ballots.ReadRule("a.json", strings.NewReader(src))
-		if said, _ := lang.Sentence(err); !strings.HasPrefix(said[lang.Vietnamese], "Thể lệ a.json") || !strings.Contains(said[lang.Vietnamese], want) {
-			t.Errorf("%q: %q", src, said)
+		message, _ := lang.Sentence(err)
+		if !strings.HasPrefix(message[lang.Vietnamese], "Thể lệ a.json") ||
+			!strings.Contains(message[lang.Vietnamese], want) {
+			t.Errorf("%q: %q", src, message)
 		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-// headings name the columns of the table.
+// headings contains the column headings of the result table.
 var headings = []lang.Text{
 	{"STT", "No."},
 	{"Tên", "Name"},
@@ -28,15 +28,17 @@ var headings = []lang.Text{
 	{"Kết quả", "Result"},
 }
 
-// Table writes v for people: the papers, a line a name in ballot order, the result, and whatever does not balance. Columns
-// are aligned by display width; there are no colours. The error is w's.
+// Table writes v to w as plain text in the language l: a summary of the ballot
+// papers, one row per name in ballot order, the winners and any problems. It
+// aligns columns by display width and uses no colour. It returns any error from
+// w.
 func Table(w io.Writer, v Result, l lang.Lang) error {
 	out := new(strings.Builder)
-	say := func(text lang.Text, args ...any) { fmt.Fprintln(out, text.In(l, args...)) }
+	writeLine := func(text lang.Text, args ...any) { fmt.Fprintln(out, text.In(l, args...)) }
 	if title := name.Normalize(v.Title); title != "" {
 		fmt.Fprintf(out, "%s\n\n", title)
 	}
-	say(papers(v.Verdict))
+	writeLine(summarizePapers(v.Verdict))
 
 	rows := make([][]string, 1, len(v.Names)+1)
 	for _, heading := range headings {
@@ -45,58 +47,60 @@ func Table(w io.Writer, v Result, l lang.Lang) error {
 	for i, n := range v.Names {
 		rows = append(rows, []string{
 			strconv.Itoa(i + 1), name.Normalize(n.Name), strconv.Itoa(n.Agree), strconv.Itoa(n.Disagree),
-			strconv.Itoa(n.None),
-			strconv.Itoa(n.Base), strconv.Itoa(n.Needed), share(n)[l], outcome(v.Verdict, n)[l],
+			strconv.Itoa(n.None), strconv.Itoa(n.Base), strconv.Itoa(n.Needed),
+			formatShare(n)[l], describeOutcome(v.Verdict, n)[l],
 		})
 	}
 	fmt.Fprintln(out)
-	align(out, rows, func(column int) bool { return column == 1 || column == len(headings)-1 })
+	writeAlignedRows(out, rows, func(column int) bool { return column == 1 || column == len(headings)-1 })
 
 	fmt.Fprintln(out)
-	say(lang.Text{"Được chọn: %s", "Elected: %s"}, list(v.Elected))
+	writeLine(lang.Text{"Được chọn: %s", "Elected: %s"}, joinNames(v.Elected))
 	switch left := v.Unfilled(v.Places); {
 	case v.Status == tally.Tied:
-		say(lang.Text{"Bằng phiếu cho %d chỗ còn lại: %s", "Tied for %d open seat(s): %s"}, left, list(v.Tied))
+		tied := lang.Text{"Bằng phiếu cho %d chỗ còn lại: %s", "Tied for %d open seat(s): %s"}
+		writeLine(tied, left, joinNames(v.Tied))
 	case left > 0:
-		say(lang.Text{"Còn thiếu: %d", "Seats still open: %d"}, left)
+		writeLine(lang.Text{"Còn thiếu: %d", "Seats still open: %d"}, left)
 	}
 	for _, p := range v.Problems {
-		say(lang.Text{"KHÔNG KHỚP: %s", "DOES NOT BALANCE: %s"}, problem(p))
+		writeLine(lang.Text{"KHÔNG KHỚP: %s", "DOES NOT BALANCE: %s"}, describeProblem(p))
 	}
 	_, err := io.WriteString(w, out.String())
 	return err
 }
 
-// papers tells what was in the pile.
-func papers(v tally.Verdict) lang.Text {
-	said := lang.Text{"Thu về %d", "Ballot papers returned %d"}.With(v.Returned)
+// summarizePapers returns a line with the numbers of issued, returned, valid
+// and invalid ballot papers.
+func summarizePapers(v tally.Verdict) lang.Text {
+	summary := lang.Text{"Thu về %d", "Ballot papers returned %d"}.With(v.Returned)
 	if v.Issued != nil {
-		said = lang.Text{"Phát ra %d, thu về %d", "Ballot papers issued %d, returned %d"}.With(*v.Issued, v.Returned)
+		summary = lang.Text{"Phát ra %d, thu về %d", "Ballot papers issued %d, returned %d"}.With(*v.Issued, v.Returned)
 	}
-	said = lang.Text{
+	summary = lang.Text{
 		"%s; hợp lệ %d (trong đó phiếu trắng %d), không hợp lệ %d", "%s; valid %d (of which blank %d), invalid %d",
-	}.With(said,
-		v.Valid, v.Blank, v.Invalid)
+	}.With(summary, v.Valid, v.Blank, v.Invalid)
 	if len(v.InvalidReasons) == 0 {
-		return said
+		return summary
 	}
 	var reasons []lang.Text
 	for _, reason := range slices.Sorted(maps.Keys(v.InvalidReasons)) {
-		reasons = append(reasons, lang.Same("%s: %d").With(reasonWords(reason), v.InvalidReasons[reason]))
+		reasons = append(reasons, lang.Same("%s: %d").With(describeInvalidReason(reason), v.InvalidReasons[reason]))
 	}
-	return lang.Same("%s (%s)").With(said, lang.Join(reasons, ", "))
+	return lang.Same("%s (%s)").With(summary, lang.Join(reasons, ", "))
 }
 
-// share is what a name got of the base, in per cent.
-func share(n tally.NameResult) lang.Text {
+// formatShare returns n.Percent with each language's decimal separator, or a
+// dash if it is empty.
+func formatShare(n tally.NameResult) lang.Text {
 	if n.Percent == "" {
 		return lang.Same("–")
 	}
 	return lang.Text{string(n.Percent), strings.Replace(string(n.Percent), ",", ".", 1)}
 }
 
-// outcome says in a word or two how a name fared.
-func outcome(v tally.Verdict, n tally.NameResult) lang.Text {
+// describeOutcome returns a short label for the result of n, such as "Elected".
+func describeOutcome(v tally.Verdict, n tally.NameResult) lang.Text {
 	switch {
 	case n.Elected:
 		return lang.Text{"Được chọn", "Elected"}
@@ -108,7 +112,7 @@ func outcome(v tally.Verdict, n tally.NameResult) lang.Text {
 	return lang.Text{"Không đạt", "Not elected"}
 }
 
-func list(names []string) lang.Text {
+func joinNames(names []string) lang.Text {
 	if len(names) == 0 {
 		return lang.Text{"không có", "none"}
 	}
@@ -119,8 +123,9 @@ func list(names []string) lang.Text {
 	return lang.Same(strings.Join(clean, "; "))
 }
 
-// reasonWords gives the calculator's reasons in words; the tellers' stay as they are.
-func reasonWords(reason string) lang.Text {
+// describeInvalidReason translates a reason code of package tally. A reason
+// written by the tellers is only normalised.
+func describeInvalidReason(reason string) lang.Text {
 	switch reason {
 	case tally.ReasonBoth:
 		return lang.Text{"đánh dấu cả hai ô", "both boxes marked"}
@@ -132,8 +137,9 @@ func reasonWords(reason string) lang.Text {
 	return lang.Same(name.Normalize(reason))
 }
 
-// headWords name what the links of the chain count.
-var headWords = map[string]lang.Text{
+// headCountTexts names the quantities that a problem such as "returned>issued"
+// compares.
+var headCountTexts = map[string]lang.Text{
 	string(tally.Members):  {"số thành viên", "members"},
 	string(tally.Present):  {"số có mặt", "people present"},
 	string(tally.Voters):   {"số người bỏ phiếu", "voters"},
@@ -141,17 +147,20 @@ var headWords = map[string]lang.Text{
 	string(tally.Returned): {"số phiếu thu về", "ballot papers returned"},
 }
 
-// problem puts a problem of the verdict in words.
-func problem(p string) lang.Text {
+// describeProblem converts an entry of Verdict.Problems to a message for the
+// user.
+func describeProblem(p string) lang.Text {
 	if serial, ok := strings.CutSuffix(strings.TrimPrefix(p, "paper "), " twice"); ok {
-		return lang.Text{"phiếu số %s có hơn một lần", "ballot paper no. %s is there more than once"}.With(name.Normalize(serial))
+		text := lang.Text{"phiếu số %s có hơn một lần", "ballot paper no. %s is there more than once"}
+		return text.With(name.Normalize(serial))
 	}
 	more, less, _ := strings.Cut(p, ">")
-	return lang.Text{"%s nhiều hơn %s", "more %s than %s"}.With(headWords[more], headWords[less])
+	return lang.Text{"%s nhiều hơn %s", "more %s than %s"}.With(headCountTexts[more], headCountTexts[less])
 }
 
-// align writes rows in columns two spaces apart, those that left names to the left and the others to the right.
-func align(out *strings.Builder, rows [][]string, left func(column int) bool) {
+// writeAlignedRows writes rows in columns two spaces apart. A column is
+// right-aligned unless isLeftAligned reports true for it.
+func writeAlignedRows(out *strings.Builder, rows [][]string, isLeftAligned func(column int) bool) {
 	widths := make([]int, len(rows[0]))
 	for _, row := range rows {
 		for i, cell := range row {
@@ -165,7 +174,7 @@ func align(out *strings.Builder, rows [][]string, left func(column int) bool) {
 			if i > 0 {
 				line.WriteString("  ")
 			}
-			if left(i) {
+			if isLeftAligned(i) {
 				line.WriteString(cell + pad)
 			} else {
 				line.WriteString(pad + cell)

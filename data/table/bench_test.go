@@ -14,8 +14,8 @@ import (
 	"thuky/meeting/roster"
 )
 
-// tenThousand are the rows of a list of 10,000 units, titles first.
-func tenThousand() [][]any {
+// tenThousandRows returns a list of 10,000 members, with a title and a header.
+func tenThousandRows() [][]any {
 	rows := [][]any{
 		{"DANH SÁCH ĐƠN VỊ"}, {"STT", "Đơn vị", "Họ và tên", "Chức vụ", "Điện thoại", "Điểm tự chấm", "Điểm chấm chéo"},
 	}
@@ -28,11 +28,11 @@ func tenThousand() [][]any {
 	return rows
 }
 
-// tenThousandCSV is the list as a CSV.
+// tenThousandCSV returns tenThousandRows as a CSV file.
 func tenThousandCSV(t testing.TB) []byte {
 	var b bytes.Buffer
 	w := csv.NewWriter(&b)
-	for _, row := range tenThousand() {
+	for _, row := range tenThousandRows() {
 		var cells []string
 		for _, c := range row {
 			cells = append(cells, fmt.Sprint(c))
@@ -43,14 +43,14 @@ func tenThousandCSV(t testing.TB) []byte {
 	return b.Bytes()
 }
 
-// tenThousandXLSX is the list as a workbook, its titles merged.
+// tenThousandXLSX returns tenThousandRows as a workbook with a merged title.
 func tenThousandXLSX(t testing.TB) []byte {
-	return book(t, tenThousand(), merge("A1:G1"), func(f *excelize.File) error {
+	return newWorkbook(t, tenThousandRows(), withMergedCells("A1:G1"), func(f *excelize.File) error {
 		return f.SetCellFormula("Danh sách", "G3", "F3-1.5")
 	})
 }
 
-func findAll(t testing.TB, raw []byte) {
+func checkTenThousandRows(t testing.TB, raw []byte) {
 	t.Helper()
 	sheets, err := data.Parse(raw, data.Auto)
 	must(t, err)
@@ -61,16 +61,16 @@ func findAll(t testing.TB, raw []byte) {
 	}
 }
 
-func TestTenThousandRows(t *testing.T) {
-	findAll(t, tenThousandCSV(t))
-	findAll(t, tenThousandXLSX(t))
+func TestParse_TenThousandRows(t *testing.T) {
+	checkTenThousandRows(t, tenThousandCSV(t))
+	checkTenThousandRows(t, tenThousandXLSX(t))
 }
 
 func BenchmarkTenThousandRowsCSV(b *testing.B) {
 	raw := tenThousandCSV(b)
 	b.ReportAllocs()
 	for b.Loop() {
-		findAll(b, raw)
+		checkTenThousandRows(b, raw)
 	}
 }
 
@@ -78,11 +78,12 @@ func BenchmarkTenThousandRowsXLSX(b *testing.B) {
 	raw := tenThousandXLSX(b)
 	b.ReportAllocs()
 	for b.Loop() {
-		findAll(b, raw)
+		checkTenThousandRows(b, raw)
 	}
 }
 
-// The baselines beside them: the same bytes through encoding/csv and through excelize, which know nothing of rosters.
+// The baseline benchmarks read the same bytes with plain encoding/csv and
+// excelize.
 
 func BenchmarkTenThousandRowsCSVBaseline(b *testing.B) {
 	raw := tenThousandCSV(b)
@@ -113,7 +114,7 @@ func BenchmarkTenThousandRowsXLSXBaseline(b *testing.B) {
 	}
 }
 
-// BenchmarkTenThousandRowsTCVN3 reads rows in an encoding that has to be found.
+// BenchmarkTenThousandRowsTCVN3 includes the cost of detecting the encoding.
 func BenchmarkTenThousandRowsTCVN3(b *testing.B) {
 	row := "1,Phßng Gi¸o dôc vµ §µo t¹o,¤ng NguyÔn V¨n B×nh,Tr\u00adëng phßng,0912 345 678,97.5,96\n"
 	western, err := charmap.Windows1252.NewEncoder().

@@ -18,16 +18,15 @@ import (
 	"thuky/meeting/seeded"
 )
 
-var long = seeded.Long // bombs and giants are read too
-
-// TestWhatIsTooMuchEndsSoon: bombs and giants end with their error, in seconds and in some hundred megabytes.
-func TestWhatIsTooMuchEndsSoon(t *testing.T) {
-	if !*long {
+// Zip bombs and huge files must finish, usually with an error, within 20
+// seconds and 1 GiB.
+func TestRead_BoundsTimeAndMemory(t *testing.T) {
+	if !*seeded.Long {
 		t.Skip("it unpacks a hundred megabytes")
 	}
-	one := book(t, [][]any{{"Đơn vị"}, {"Vụ A"}})
+	one := newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}})
 	const part = "xl/worksheets/sheet1.xml"
-	within := func(rows string) func(string) string {
+	withRows := func(rows string) func(string) string {
 		return func(s string) string {
 			from, to := strings.Index(s, "<sheetData>")+len("<sheetData>"), strings.Index(s, "</sheetData>")
 			return s[:from] + rows + s[to:]
@@ -44,26 +43,28 @@ func TestWhatIsTooMuchEndsSoon(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		raw  []byte
-		want error // nil: no error
+		want error // nil for success
 	}{
 		{"a file above 16 MiB", []byte("Đơn vị\nA\n" + strings.Repeat("\n", 17_000_000)), data.ErrLarge},
-		{"a part that unpacks to a gigabyte", bomb(t, 1<<30, 0), data.ErrBomb},
-		{"a part that says it is small", bomb(t, 64<<20, 1000), data.ErrDamaged},
-		{"many parts", zipped(t, strings.Split(strings.Repeat("a,,", 3000)+"xl/workbook.xml,", ",")...), data.ErrDamaged},
-		{"elements within elements", changed(t, one, part, within(strings.Repeat("<a>", 8_000_000))), data.ErrDamaged},
-		{"elements within elements, in the workbook", changed(t, one, "xl/workbook.xml", func(string) string {
+		{"a part that unpacks to a gigabyte", zipBomb(t, 1<<30, 0), data.ErrBomb},
+		{"a part that says it is small", zipBomb(t, 64<<20, 1000), data.ErrDamaged},
+		{"many parts", zipFiles(t, strings.Split(strings.Repeat("a,,", 3000)+"xl/workbook.xml,", ",")...), data.ErrDamaged},
+		{"elements within elements", editWorkbookPart(t, one, part, withRows(strings.Repeat("<a>", 8_000_000))), data.ErrDamaged},
+		{"elements within elements, in the workbook", editWorkbookPart(t, one, "xl/workbook.xml", func(string) string {
 			return strings.Repeat("<a>", 8_000_000)
 		}), data.ErrDamaged},
-		{"rows of blanks with a cell at the far end", changed(t, one, part,
-			within(rows(50_000, `<c r="XFD#" t="str"><v> </v></c>`))), nil},
-		{"rows with something at the far end", changed(t, one, part, within(rows(5_000, `<c r="XFD#"><v>1</v></c>`))), data.ErrManyColumns},
-		{"more rows than are read", changed(t, one, part, within(rows(30_000, `<c r="A#"><v>1</v></c>`))), data.ErrManyLines},
+		{"rows of blanks with a cell at the far end", editWorkbookPart(t, one, part,
+			withRows(rows(50_000, `<c r="XFD#" t="str"><v> </v></c>`))), nil},
+		{"rows with something at the far end", editWorkbookPart(t, one, part,
+			withRows(rows(5_000, `<c r="XFD#"><v>1</v></c>`))), data.ErrManyColumns},
+		{"more rows than are read", editWorkbookPart(t, one, part, withRows(rows(30_000, `<c r="A#"><v>1</v></c>`))), data.ErrManyLines},
 		{
-			"a unit in the last row of all", changed(t, one, part,
-				within(row(1, `<c r="A1" t="str"><v>Unit</v></c>`)+row(1_048_576, `<c r="A1048576" t="str"><v>A</v></c>`))),
+			"a unit in the last row of all", editWorkbookPart(t, one, part,
+				withRows(row(1, `<c r="A1" t="str"><v>Unit</v></c>`)+
+					row(1_048_576, `<c r="A1048576" t="str"><v>A</v></c>`))),
 			nil,
 		},
-		{"merged areas over everything", changed(t, one, part, func(s string) string {
+		{"merged areas over everything", editWorkbookPart(t, one, part, func(s string) string {
 			return strings.Replace(s, "</sheetData>",
 				"</sheetData><mergeCells>"+strings.Repeat(`<mergeCell ref="A1:XFD1048576"/>`, 30_000)+"</mergeCells>",
 				1)
@@ -77,7 +78,7 @@ func TestWhatIsTooMuchEndsSoon(t *testing.T) {
 		{"quotes", []byte("Đơn vị\n\"" + strings.Repeat(`""`, 8_000_000)), data.ErrInput},
 		{"open quotes", []byte("Đơn vị\n" + strings.Repeat("\"\n", 7_999_999)), data.ErrInput},
 		{"letters of an unknown encoding", []byte(strings.Repeat("N\xcf\xf0i Fran\xe7ois\n", 1_200_000)), data.ErrUndetected},
-		{"many sheets of blanks", sheetsOf(t, 60, rows(200, `<c r="XFD#" t="str"><v> </v></c>`)), nil},
+		{"many sheets of blanks", workbookWithSheets(t, 60, rows(200, `<c r="XFD#" t="str"><v> </v></c>`)), nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "a")
@@ -85,31 +86,32 @@ func TestWhatIsTooMuchEndsSoon(t *testing.T) {
 			var before, after runtime.MemStats
 			runtime.GC()
 			runtime.ReadMemStats(&before)
-			peak := watch()
+			peak := watchPeakHeap()
 			begun := time.Now()
 			sheets, err := data.Read(path, data.Auto)
 			if err == nil {
 				_, err = roster.Find(sheets, "")
 			}
-			took, most := time.Since(begun), peak()
+			took, peakHeap := time.Since(begun), peak()
 			runtime.ReadMemStats(&after)
 			t.Logf("%v, %d MB at the most, %d MB allocated: %v", took.Round(time.Millisecond),
-				(most-before.HeapAlloc)>>20, (after.TotalAlloc-before.TotalAlloc)>>20, err)
-			if errors.Is(err, roster.ErrNoRows) || errors.Is(err, roster.ErrNoHeader) { // there is one row, of titles, or none
+				(peakHeap-before.HeapAlloc)>>20, (after.TotalAlloc-before.TotalAlloc)>>20, err)
+			if errors.Is(err, roster.ErrNoRows) || errors.Is(err, roster.ErrNoHeader) { // content is irrelevant
 				err = nil
 			}
-			if !errors.Is(err, c.want) || err != nil && c.want == nil || took > 20*time.Second {
+			if !errors.Is(err, c.want) || took > 20*time.Second {
 				t.Errorf("%v after %v, want %v", err, took, c.want)
 			}
-			if most > before.HeapAlloc+(1<<30) {
-				t.Errorf("it took %d MB", (most-before.HeapAlloc)>>20)
+			if peakHeap > before.HeapAlloc+(1<<30) {
+				t.Errorf("it took %d MB", (peakHeap-before.HeapAlloc)>>20)
 			}
 		})
 	}
 }
 
-// sheetsOf is a workbook of that many sheets, with these rows in each.
-func sheetsOf(t testing.TB, n int, rows string) []byte {
+// workbookWithSheets returns a workbook of n worksheets, each with the XML
+// rows.
+func workbookWithSheets(t testing.TB, n int, rows string) []byte {
 	t.Helper()
 	files := []string{
 		"[Content_Types].xml",
@@ -127,7 +129,7 @@ func sheetsOf(t testing.TB, n int, rows string) []byte {
 			`<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>`+rows+
 				`</sheetData></worksheet>`)
 	}
-	return zipped(t, append(files,
+	return zipFiles(t, append(files,
 		"xl/workbook.xml",
 		`<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets>`+sheets.String()+`</sheets></workbook>`,
 		"xl/_rels/workbook.xml.rels",
@@ -136,9 +138,10 @@ func sheetsOf(t testing.TB, n int, rows string) []byte {
 	)...)
 }
 
-// watch gives what ends it and tells the most that the heap held meanwhile.
-func watch() func() uint64 {
-	end, most := make(chan struct{}), make(chan uint64)
+// watchPeakHeap starts sampling the heap size. The returned function stops it
+// and returns the peak.
+func watchPeakHeap() func() uint64 {
+	end, result := make(chan struct{}), make(chan uint64)
 	go func() {
 		top := uint64(0)
 		for {
@@ -147,7 +150,7 @@ func watch() func() uint64 {
 			top = max(top, m.HeapAlloc)
 			select {
 			case <-end:
-				most <- top
+				result <- top
 				return
 			case <-time.After(20 * time.Millisecond):
 			}
@@ -155,12 +158,13 @@ func watch() func() uint64 {
 	}()
 	return func() uint64 {
 		close(end)
-		return max(<-most, 0)
+		return max(<-result, 0)
 	}
 }
 
-// bomb is a workbook with a part of that many spaces, which claims to have fewer where claimed is not 0.
-func bomb(t testing.TB, size, claimed int) []byte {
+// zipBomb returns a workbook with a part of size spaces. If claimed is not 0,
+// the archive states that size instead.
+func zipBomb(t testing.TB, size, claimed int) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	w := zip.NewWriter(&b)
@@ -174,7 +178,7 @@ func bomb(t testing.TB, size, claimed int) []byte {
 	must(t, w.Close())
 	raw := b.Bytes()
 	if claimed > 0 {
-		at := bytes.Index(raw, []byte("PK\x01\x02")) // its entry in the directory
+		at := bytes.Index(raw, []byte("PK\x01\x02")) // the central directory entry
 		binary.LittleEndian.PutUint32(raw[at+24:], uint32(claimed))
 	}
 	return raw

@@ -18,8 +18,9 @@ import (
 	"thuky/meeting/roster"
 )
 
-// read gives what a file holds, a line for each unit with its problems, or the sentence of its error.
-func read(t testing.TB, path string, encoding data.Encoding, l lang.Lang) string {
+// describeRoster reads the file at path and returns one line per member and
+// problem, or the error message in the language l.
+func describeRoster(t testing.TB, path string, encoding data.Encoding, l lang.Lang) string {
 	t.Helper()
 	sheets, err := data.Read(path, encoding)
 	var r roster.Roster
@@ -27,11 +28,11 @@ func read(t testing.TB, path string, encoding data.Encoding, l lang.Lang) string
 		r, err = roster.Find(sheets, "")
 	}
 	if err != nil {
-		said, ok := lang.Sentence(err)
+		message, ok := lang.Sentence(err)
 		if !ok || !errors.Is(err, data.ErrInput) {
-			t.Fatalf("%v is no error of the input with a sentence", err)
+			t.Fatalf("%v is not an ErrInput with a message for the user", err)
 		}
-		return strings.ReplaceAll(said[l], path, "FILE")
+		return strings.ReplaceAll(message[l], path, "FILE")
 	}
 	var out []string
 	for _, row := range r.Rows {
@@ -48,8 +49,9 @@ func read(t testing.TB, path string, encoding data.Encoding, l lang.Lang) string
 	return strings.Join(out, "\n")
 }
 
-// cases are files, right and wrong.
-func cases(t testing.TB) []fileCase {
+// fileCases returns valid and invalid files. Their names appear in the golden
+// file.
+func fileCases(t testing.TB) []fileCase {
 	lists := map[templates.Kind][]byte{}
 	for _, k := range templates.Kinds() {
 		raw, err := templates.List(k, lang.Vietnamese)
@@ -58,7 +60,7 @@ func cases(t testing.TB) []fileCase {
 	}
 	return []fileCase{
 		{
-			"titles merged above, names in two rows, totals and signatures below", "a.xlsx", book(t, [][]any{
+			"titles merged above, names in two rows, totals and signatures below", "a.xlsx", newWorkbook(t, [][]any{
 				{"CỤM THI ĐUA SỐ 1", nil, nil, nil, "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"},
 				{},
 				{"DANH SÁCH ĐƠN VỊ VÀ BẢNG ĐIỂM NĂM 2020"},
@@ -72,13 +74,14 @@ func cases(t testing.TB) []fileCase {
 				{nil, nil, nil, nil, "Hà Nội, ngày 18 tháng 12 năm 2020"},
 				{nil, "NGƯỜI LẬP BIỂU"},
 			},
-				merge("A1:C1", "E1:H1", "A3:H3", "A4:A5", "B4:B5", "C4:D4", "E4:F4", "G4:G5", "H4:H5", "B7:H7",
+				withMergedCells("A1:C1", "E1:H1", "A3:H3", "A4:A5", "B4:B5", "C4:D4", "E4:F4", "G4:G5", "H4:H5",
+					"B7:H7",
 					"A10:D10")),
 			"",
 		},
 		{
 			"scores under merged names, a subtotal over several columns and the most that may be given", "a.xlsx",
-			book(t, [][]any{
+			newWorkbook(t, [][]any{
 				{"BẢNG ĐIỂM NĂM 2026"},
 				{"TT", "Tên đơn vị", "Đại diện", nil, "Điểm thi đua năm 2026", nil, nil, nil, "Tổng cộng"},
 				{nil, nil, "Họ tên", "Điện thoại", "Tự chấm", "Cụm chấm", "Điểm thưởng", "Bị trừ"},
@@ -88,16 +91,16 @@ func cases(t testing.TB) []fileCase {
 				{2, "Vụ B", nil, "0912345678", 95, 95, nil, 1.5, 93.5},
 				{"Cộng khối các Vụ", nil, nil, nil, 192.5, 191.25, 2, 1.5, 191.75},
 				{nil, "(*) Đơn vị mới"},
-			}, merge("A1:I1", "A2:A3", "B2:B3", "C2:D2", "E2:H2", "I2:I3", "B5:I5", "A8:D8")), "",
+			}, withMergedCells("A1:I1", "A2:A3", "B2:B3", "C2:D2", "E2:H2", "I2:I3", "B5:I5", "A8:D8")), "",
 		},
-		{"criteria in two rows of merged names", "a.xlsx", book(t, [][]any{
+		{"criteria in two rows of merged names", "a.xlsx", newWorkbook(t, [][]any{
 			{"TT", "Tên đơn vị", "Nội dung thi đua", nil, nil, nil, "Tổng điểm", "Xếp thứ"},
 			{nil, nil, "Kinh tế - xã hội", nil, "Xây dựng Đảng, đoàn thể"},
 			{nil, nil, "Tự chấm", "Thẩm định", "Tự chấm", "Thẩm định"},
 			{1, "Sở Nội vụ", 58, 57.5, 39, 38, 95.5, 1},
 			{"Bình quân", nil, 58, 57.5, 39, 38, 95.5},
-		}, merge("A1:A3", "B1:B3", "C1:F1", "C2:D2", "E2:F2", "G1:G3", "H1:H3", "A5:B5")), ""},
-		{"formulas have their values, and those without are told", "a.xlsx", book(t, [][]any{
+		}, withMergedCells("A1:A3", "B1:B3", "C1:F1", "C2:D2", "E2:F2", "G1:G3", "H1:H3", "A5:B5")), ""},
+		{"formulas have their values, and those without are told", "a.xlsx", newWorkbook(t, [][]any{
 			{"Đơn vị", "Điểm tự chấm", "Điểm chấm chéo"},
 			{"Vụ A", 97.5, 96},
 			{"Vụ B"},
@@ -106,7 +109,7 @@ func cases(t testing.TB) []fileCase {
 			{"+Vụ E"},
 			{"@Vụ F"},
 			{"-Vụ G"},
-		}, formula("B2", "SUM(D2:E2)"), formula("C3", "D3+E3")), ""},
+		}, withFormula("B2", "SUM(D2:E2)"), withFormula("C3", "D3+E3")), ""},
 		{"two rows of one unit", "a.csv", []byte("STT;Đơn vị;Điện thoại\n1;Vụ Hình sự - Hành chính;abc\n2;VỤ HÌNH SỰ – HÀNH CHÍNH;12\n;;0912345678\n"), ""},
 		{"points", "a.csv", []byte("Unit\tScore (max 20)\nA\t21\nB\tmười\nC\t1.234\nD\t19,5\n"), ""},
 		{"semicolons in a list of one row, and an office on two lines", "a.csv", []byte("Đơn vị,Chức vụ\nVụ A; Vụ B,\"Vụ trưởng\nỦy viên; Tổ trưởng\"\n"), ""},
@@ -114,8 +117,11 @@ func cases(t testing.TB) []fileCase {
 		{"a file of one column, its separators text", "a.csv", []byte("sep=|\nĐơn vị\nVụ A, B; C\n"), ""},
 		{"the separator that Excel is told", "a.csv", []byte("SEP=;\r\nĐơn vị;Chức vụ\r\n\"Vụ \"\"A\"\"\r\nB\";Vụ trưởng\r\n"), ""},
 		{"English", "a.csv", []byte("No,Unit,Representative,Position,Phone,Self score,Cross-checked score\n1,Office,Mr John,Chief,024 1234 567,9,8\n"), ""},
-		{"a document of Word called .xlsx", "a.xlsx", zipped(t, "[Content_Types].xml", "<Types/>", "word/document.xml",
-			"<document/>"), ""},
+		{
+			"a document of Word called .xlsx", "a.xlsx",
+			zipFiles(t, "[Content_Types].xml", "<Types/>", "word/document.xml",
+				"<document/>"), "",
+		},
 		{"a quote never closed", "a.csv", []byte("Đơn vị,Chức vụ\nVụ A,\"Vụ trưởng\nVụ B,\n"), ""},
 		{"not the encoding chosen", "a.csv", []byte("Unit\nA\nN\xe9i\n"), data.UTF8},
 		{"an encoding that cannot be told", "a.csv", []byte("Unit\n\xcf\xf0\xe8\xe2\xe5\xf2\n"), ""},
@@ -126,10 +132,10 @@ func cases(t testing.TB) []fileCase {
 		{"the template as it is, a workbook", "a.xlsx", lists[templates.XLSX], ""},
 		{"an old workbook", "a.xls", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1Workbook"), ""},
 		{"a workbook with a password", "a.xlsx", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k\x00a\x00g\x00e\x00"), ""},
-		{"a workbook cut off", "a.xlsx", book(t, [][]any{{"Đơn vị"}, {"Vụ A"}})[:3000], ""},
+		{"a workbook cut off", "a.xlsx", newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}})[:3000], ""},
 		{
 			"a sheet whose XML breaks off", "a.xlsx",
-			changed(t, book(t, [][]any{{"Đơn vị"}, {"Vụ A"}, {"Vụ B"}}), "xl/worksheets/sheet1.xml",
+			editWorkbookPart(t, newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}, {"Vụ B"}}), "xl/worksheets/sheet1.xml",
 				func(s string) string {
 					return s[:strings.LastIndex(s, "<row")]
 				}), "",
@@ -143,7 +149,7 @@ func cases(t testing.TB) []fileCase {
 				"+cmd|' /C calc'!A0,@SUM(A1),+84 912 345 678,=D2\n- Vụ B (mới),Lê C,-SUM(A1),98\n"), "",
 		},
 		{"letters that were lost", "a.csv", []byte("Đơn vị,Họ và tên\nVụ A,Nguy\ufffdn\n"), ""},
-		{"a font of TCVN3 in a workbook", "a.xlsx", book(t,
+		{"a font of TCVN3 in a workbook", "a.xlsx", newWorkbook(t,
 			[][]any{{"§¬n vÞ", "Hä vµ tªn"}, {"V¨n phßng Bé", "NguyÔn ThÞ ¸nh TuyÕt"}}), ""},
 	}
 }
@@ -154,47 +160,46 @@ type fileCase struct {
 	encoding   data.Encoding
 }
 
-// TestEveryFileEndsRightOrWithASentence, which names the row, the column and the remedy.
-func TestEveryFileEndsRightOrWithASentence(t *testing.T) {
+// An error message must name the location and the remedy.
+func TestRead_FileYieldsRosterOrMessage(t *testing.T) {
 	var all strings.Builder
-	for _, c := range cases(t) {
+	for _, c := range fileCases(t) {
 		path := filepath.Join(t.TempDir(), c.file)
 		must(t, os.WriteFile(path, c.raw, 0o600))
 		fmt.Fprintf(&all, "== %s\n", c.name)
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-			fmt.Fprintf(&all, "-- %s\n%s\n", l, read(t, path, c.encoding, l))
+			fmt.Fprintf(&all, "-- %s\n%s\n", l, describeRoster(t, path, c.encoding, l))
 		}
 	}
 	golden.RequireEqual(t, all.String())
 }
 
-// TestTheSameListInEveryEncoding: each file is detected, and read too where its encoding is named.
-func TestTheSameListInEveryEncoding(t *testing.T) {
+// Each file is read correctly with its encoding either detected or specified.
+func TestRead_SameListInEveryEncoding(t *testing.T) {
 	const want = "3 Văn phòng Bộ | Nguyễn Thị Ánh Tuyết, Phó Chánh Văn phòng | 0912 345 678\n" +
 		"4 Vụ Pháp luật hình sự - hành chính | Trần Quốc Khánh, Vụ trưởng | \n" +
 		"5 Cục Kế hoạch - Tài chính | Phan Anh Tuấn, Cục trưởng | 024 3733 1131\n" +
 		"6 Vụ Tổ chức cán bộ | Lê Thị Mỹ Dung, Quyền Vụ trưởng, Bí thư Chi bộ | \n" +
 		"7 Sở Tư pháp tỉnh Đắk Lắk | Y Biêr Niê, Giám đốc | "
-	for _, is := range []data.Encoding{data.TCVN3, data.VNI, data.Windows1258, data.UTF16} {
-		path := filepath.Join("testdata", string(is)+".csv")
-		for _, chosen := range []data.Encoding{"", data.Auto, is} {
-			if got := read(t, path, chosen, lang.Vietnamese); got != want {
-				t.Errorf("%s chosen %q:\n%s", is, chosen, got)
+	for _, enc := range []data.Encoding{data.TCVN3, data.VNI, data.Windows1258, data.UTF16} {
+		path := filepath.Join("testdata", string(enc)+".csv")
+		for _, chosen := range []data.Encoding{"", data.Auto, enc} {
+			if got := describeRoster(t, path, chosen, lang.Vietnamese); got != want {
+				t.Errorf("%s chosen %q:\n%s", enc, chosen, got)
 			}
 		}
 		sheets, err := data.Read(path, data.Auto)
 		must(t, err)
-		if sheets[0].Encoding != string(is) {
-			t.Errorf("%s is found to be %s", is, sheets[0].Encoding)
+		if sheets[0].Encoding != string(enc) {
+			t.Errorf("%s was detected as %s", enc, sheets[0].Encoding)
 		}
 		if got, want := sheets[0].Lines[0].Cells[0], "DANH SÁCH ĐƠN VỊ THÀNH VIÊN CỤM THI ĐUA SỐ 1"; got != want {
-			t.Errorf("%s: %q", is, got)
+			t.Errorf("%s: %q", enc, got)
 		}
 	}
 }
 
-// TestWhatIsNotThere says so, in both languages.
-func TestWhatIsNotThere(t *testing.T) {
+func TestRead_MissingPathOrWorksheet(t *testing.T) {
 	dir := t.TempDir()
 	for path, want := range map[string]lang.Text{
 		filepath.Join(dir, "không có.xlsx"): {
@@ -203,26 +208,32 @@ func TestWhatIsNotThere(t *testing.T) {
 		dir: {"FILE là một thư mục: ghi rõ tên tệp trong đó.", "FILE is a folder: name a file in it."},
 	} {
 		for l, want := range want {
-			if got := read(t, path, "", lang.Lang(l)); got != want {
+			if got := describeRoster(t, path, "", lang.Lang(l)); got != want {
 				t.Errorf("%s: %s", lang.Lang(l), got)
 			}
 		}
 	}
-	sheets, err := data.Parse(book(t, [][]any{{"Đơn vị"}, {"Vụ A"}}), "")
+	sheets, err := data.Parse(newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}}), "")
 	must(t, err)
 	if _, err := roster.Find(sheets, "danh SÁCH"); err != nil {
 		t.Error(err)
 	}
 	_, err = roster.Find(sheets, "Bảng 2")
-	if said, ok := lang.Sentence(err); !ok || said[lang.Vietnamese] != "Không có trang nào tên “Bảng 2”: chọn một trong các trang Danh sách." {
+	const want = "Không có trang nào tên “Bảng 2”: chọn một trong các trang Danh sách."
+	if message, ok := lang.Sentence(err); !ok || message[lang.Vietnamese] != want {
 		t.Error(err)
 	}
 }
 
-// Of a workbook with several lists the first one is read; the others, and what is none, are named.
-func TestTheSheetsOfAWorkbookAreNamed(t *testing.T) {
-	raw := book(t, [][]any{{"Đơn vị"}, {"Vụ A"}}, func(f *excelize.File) error {
-		for name, rows := range map[string][][]any{"Năm 2021": {{"Đơn vị", "Chức vụ"}, {"Vụ B", "Vụ trưởng"}}, "Ghi chép": {{"gọi lại", "chiều"}}, "Trống": nil} {
+// The first member list of a workbook is read by default, and the other
+// worksheets are reported by name.
+func TestParse_ListsOtherWorksheets(t *testing.T) {
+	raw := newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}}, func(f *excelize.File) error {
+		for name, rows := range map[string][][]any{
+			"Năm 2021": {{"Đơn vị", "Chức vụ"}, {"Vụ B", "Vụ trưởng"}},
+			"Ghi chép": {{"gọi lại", "chiều"}},
+			"Trống":    nil,
+		} {
 			if _, err := f.NewSheet(name); err != nil {
 				return err
 			}
@@ -239,8 +250,9 @@ func TestTheSheetsOfAWorkbookAreNamed(t *testing.T) {
 	for asked, want := range map[string]string{"": "Danh sách", "danh sách": "Danh sách", "nam 2021": "Năm 2021"} {
 		r, err := roster.Find(sheets, asked)
 		must(t, err)
-		if r.Sheet != want || !slices.Contains(r.Sheets, "Danh sách") || !slices.Contains(r.Sheets, "Năm 2021") || len(r.Sheets) != 2 || !slices.Equal(r.Unread, []string{"Ghi chép"}) {
-			t.Errorf("asked for %q there are %q of %q, and %q", asked, r.Sheet, r.Sheets, r.Unread)
+		hasBoth := slices.Contains(r.Sheets, "Danh sách") && slices.Contains(r.Sheets, "Năm 2021") && len(r.Sheets) == 2
+		if r.Sheet != want || !hasBoth || !slices.Equal(r.Unread, []string{"Ghi chép"}) {
+			t.Errorf("requested %q: Sheet %q, Sheets %q, Unread %q", asked, r.Sheet, r.Sheets, r.Unread)
 		}
 	}
 	if _, err := roster.Find(sheets, "Ghi chép"); !errors.Is(err, roster.ErrNoHeader) {

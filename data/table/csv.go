@@ -17,79 +17,92 @@ import (
 	"thuky/meeting/roster"
 )
 
-// rows reads a CSV row by row. A quoted cell may hold separators, line breaks and doubled quotes; a quote within a cell that
-// does not begin with one is a letter like others; a first line "sep=;" names the separator, as Excel has it.
-type rows struct {
-	in       *bufio.Reader // UTF-8
-	comma    string        // "\n", which no line has, where a row is one cell
-	line     int           // read so far
-	is, font Encoding      // of the file; of what its Western letters stand for, if for others
-	cells    []string      // of the line that was read last
-	unclean  []int         // which of them may need cleaning
+// csvReader reads a CSV file row by row. A quoted cell may contain separators,
+// line breaks and doubled quotes. A quote inside an unquoted cell is an
+// ordinary character. As in Excel, a first line such as "sep=;" sets the
+// separator.
+type csvReader struct {
+	in           *bufio.Reader // the text, decoded to UTF-8
+	comma        string        // the separator; "\n" if each row is a single cell
+	line         int           // number of lines read
+	fileEncoding Encoding      // encoding of the file's bytes
+	font         Encoding      // legacy font encoding, if any; see decodeLegacyFont
+	cells        []string      // cells of the last row
+	rawCells     []int         // indexes of the cells that may need normalising
 }
 
-func newRows(file *bufio.Reader, chosen Encoding) (*rows, error) {
-	text, is, err := decoded(file, chosen)
+// newCSVReader returns a reader for file. It detects the separator and, unless
+// one is chosen, the encoding. It fails if the file is empty or binary, or has
+// lost its accented letters.
+func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
+	text, fileEncoding, err := newDecodingReader(file, chosen)
 	if err != nil {
 		return nil, err
 	}
-	r := &rows{in: bufio.NewReaderSize(text, sampled), is: is, font: is}
-	head, _ := r.in.Peek(sampled) // an error comes again when the text is read
-	switch sample := string(head); {
-	case strings.ContainsFunc(sample, isBinary), is == UTF16 && strings.Count(sample, "\ufffd")*10 > utf8.RuneCountInString(sample): // as a picture comes out
+	r := &csvReader{in: bufio.NewReaderSize(text, sampleSize), fileEncoding: fileEncoding, font: fileEncoding}
+	head, _ := r.in.Peek(sampleSize) // any error recurs when the text is read
+	sample := string(head)
+	// Binary data such as an image can pass for UTF-16, but decodes badly.
+	badUTF16 := fileEncoding == UTF16 && strings.Count(sample, "\ufffd")*10 > utf8.RuneCountInString(sample)
+	switch {
+	case badUTF16, strings.ContainsFunc(sample, isBinaryControl):
 		return nil, ErrNotText
-	case strings.TrimSpace(sample) == "" && len(sample) < sampled:
+	case strings.TrimSpace(sample) == "" && len(sample) < sampleSize:
 		return nil, ErrEmpty
-	case is == UTF8, is == UTF16:
-		if r.font, err = fontOf(strings.FieldsFuncSeq(sample, func(r rune) bool { return strings.ContainsRune(separators+"\n", r) }), chosen); err != nil {
+	case fileEncoding == UTF8, fileEncoding == UTF16:
+		endsCell := func(r rune) bool { return strings.ContainsRune(separators+"\n", r) }
+		if r.font, err = detectLegacyFont(strings.FieldsFuncSeq(sample, endsCell), chosen); err != nil {
 			return nil, err
 		}
 	}
 	var lost [][]int
-	if bytes.Count(head, []byte("?")) > 1 { // which is quicker told
-		lost = lostLetters().FindAllIndex(head, 2)
+	if bytes.Count(head, []byte("?")) > 1 { // cheaper than the regular expression
+		lost = lostLetterPattern().FindAllIndex(head, 2)
 	}
 	if len(lost) == 2 {
 		at := lost[0]
-		return nil, inCell(ErrLostLetters, "", 1+bytes.Count(head[:at[0]+1], []byte("\n")), 0, lang.Text{
+		return nil, cellError(ErrLostLetters, "", 1+bytes.Count(head[:at[0]+1], []byte("\n")), 0, lang.Text{
 			"chữ có dấu đã mất khi lưu thành “%s”: mở tệp gốc bằng Excel, lưu thành .xlsx hoặc “CSV UTF-8”",
 			"letters were lost when it was saved, as in “%s”: open the original in Excel and save it as .xlsx or “CSV UTF-8”",
 		}.With(strings.Trim(string(head[at[0]:at[1]]), separators+"\r\n \"")))
 	}
-	if mark := separatorMark().FindSubmatch(head); mark != nil {
-		r.comma = string(mark[1])
+	if directive := sepDirectivePattern().FindSubmatch(head); directive != nil {
+		r.comma = string(directive[1])
 		_, err := r.readLine()
 		return r, err
 	}
-	r.comma = separator(string(head[:min(len(head), 64<<10)]))
+	r.comma = detectSeparator(string(head[:min(len(head), 64<<10)]))
 	return r, nil
 }
 
-// lostLetters finds a word in whose midst a question mark stands for a letter that an encoding does not have: "S? N?i v?".
-var lostLetters = lazy.Regexp(`(^|[\s,;"])\pL*\?\pL[\pL?]*([\s,;"]|$)`)
+// lostLetterPattern matches a word in which "?" has replaced a letter that the
+// file's encoding lacks, as in "S? N?i v?".
+var lostLetterPattern = lazy.Regexp(`(^|[\s,;"])\pL*\?\pL[\pL?]*([\s,;"]|$)`)
 
-var separatorMark = lazy.Regexp(`^(?i:sep=)([^\r\n])\r?\n`)
+var sepDirectivePattern = lazy.Regexp(`^(?i:sep=)([^\r\n])\r?\n`)
 
-// encoding is what the file is in, for people.
-func (r *rows) encoding() Encoding { return cmp.Or(r.font, r.is) }
+// effectiveEncoding returns the encoding to report to the user: that of the
+// legacy font, if any, or else that of the file.
+func (r *csvReader) effectiveEncoding() Encoding { return cmp.Or(r.font, r.fileEncoding) }
 
-// next gives the cells of the next line that is not blank, clean and as many as there are; io.EOF at the end. The line after it
-// takes their place in the slice.
-func (r *rows) next() (roster.Line, error) {
-	line, err := r.split()
-	for _, i := range r.unclean {
+// nextRow returns the next non-blank row with its cells normalised, or io.EOF
+// at the end. The next call overwrites the row's Cells.
+func (r *csvReader) nextRow() (roster.Line, error) {
+	line, err := r.splitRow()
+	for _, i := range r.rawCells {
 		cell := line.Cells[i]
 		if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.Index(inner, `"`) == len(inner)-1 {
-			cell = inner[:len(inner)-1] // a number that is to keep its zeros: ="0912"
+			cell = inner[:len(inner)-1] // ="0912" preserves leading zeros in Excel
 		}
-		line.Cells[i] = name.Normalize(redrawn(cell, r.font, r.is != r.font))
+		line.Cells[i] = name.Normalize(decodeLegacyFont(cell, r.font, r.fileEncoding != r.font))
 	}
 	return line, err
 }
 
-// split parts the next line that is not blank, and those that its quotes go on in.
-func (r *rows) split() (line roster.Line, err error) {
-	r.cells, r.unclean = r.cells[:0], r.unclean[:0]
+// splitRow splits the next non-blank line into raw cells. It reads further
+// lines if a quoted cell spans them.
+func (r *csvReader) splitRow() (line roster.Line, err error) {
+	r.cells, r.rawCells = r.cells[:0], r.rawCells[:0]
 	text := ""
 	for text == "" {
 		if text, err = r.readLine(); err != nil {
@@ -99,24 +112,27 @@ func (r *rows) split() (line roster.Line, err error) {
 	line.Number = r.line
 	for more := true; more && err == nil; {
 		var cell string
-		if text, more = r.cleanCells(text); !more {
+		text, more = r.scanPlainCells(text)
+		if !more {
 			break
 		}
 		if quoted, ok := strings.CutPrefix(strings.TrimLeft(text, " "), `"`); ok {
-			cell, text, more, err = r.quoted(quoted, line.Number, len(r.cells)+1)
+			cell, text, more, err = r.readQuotedCell(quoted, line.Number, len(r.cells)+1)
 		} else {
 			cell, text, more = strings.Cut(text, r.comma)
 		}
-		r.cells, r.unclean = append(r.cells, cell), append(r.unclean, len(r.cells))
+		r.cells, r.rawCells = append(r.cells, cell), append(r.rawCells, len(r.cells))
 	}
 	line.Cells = r.cells
 	return line, err
 }
 
-// cleanCells takes cells from the beginning of a text as long as they are visible ASCII without quotes, and gives the rest, if
-// there is a cell of another kind. Nearly all cells of a pile of ballots are such, and each of their bytes is looked at only here.
-func (r *rows) cleanCells(text string) (rest string, more bool) {
-	if len(r.comma) > 1 { // "sep=" may name any character
+// scanPlainCells appends the leading cells of text to r.cells as long as they
+// contain only visible ASCII without quotes. If it meets another cell, it
+// returns the text from that cell on and true. This is the fast path for ballot
+// files: nearly all their cells are plain, and each byte is examined only once.
+func (r *csvReader) scanPlainCells(text string) (rest string, more bool) {
+	if len(r.comma) > 1 { // "sep=" may name a multi-byte character
 		return text, true
 	}
 	cells, comma, start := r.cells, r.comma[0], 0
@@ -133,32 +149,34 @@ func (r *rows) cleanCells(text string) (rest string, more bool) {
 	return "", false
 }
 
-// quoted reads a cell whose opening quote has been read, and what follows its separator, if one does.
-func (r *rows) quoted(text string, line, column int) (cell, rest string, more bool, err error) {
+// readQuotedCell reads a quoted cell from text, which starts after the opening
+// quote. If a separator follows the cell, it also returns the text after it and
+// true. line and column are used in errors.
+func (r *csvReader) readQuotedCell(text string, line, column int) (cell, rest string, more bool, err error) {
 	var b strings.Builder
 	for {
 		part, after, closed := strings.Cut(text, `"`)
 		b.WriteString(part)
 		switch {
-		case b.Len() > sampled:
-			return "", "", false, unclosed(line, column)
+		case b.Len() > sampleSize:
+			return "", "", false, unclosedQuoteError(line, column)
 		case !closed:
 			b.WriteByte('\n')
 			if text, err = r.readLine(); errors.Is(err, io.EOF) {
-				err = unclosed(line, column)
+				err = unclosedQuoteError(line, column)
 			}
 			if err != nil {
 				return "", "", false, err
 			}
 			continue
-		case strings.HasPrefix(after, `"`): // one doubled
+		case strings.HasPrefix(after, `"`): // an escaped quote
 			b.WriteByte('"')
 			text = after[1:]
 			continue
 		}
 		between, rest, more := strings.Cut(after, r.comma)
 		if strings.TrimSpace(between) != "" {
-			return "", "", false, inCell(ErrInput, "", line, column, lang.Text{
+			return "", "", false, cellError(ErrInput, "", line, column, lang.Text{
 				"có chữ sau dấu ngoặc kép đóng ô: đặt cả ô trong ngoặc kép và viết mỗi dấu bên trong hai lần",
 				"text stands behind the quote that closes the cell: quote the whole cell and double each quote within",
 			})
@@ -167,25 +185,24 @@ func (r *rows) quoted(text string, line, column int) (cell, rest string, more bo
 	}
 }
 
-func unclosed(line, column int) error {
-	return inCell(ErrInput, "", line, column, lang.Text{
+func unclosedQuoteError(line, column int) error {
+	return cellError(ErrInput, "", line, column, lang.Text{
 		"dấu ngoặc kép mở ở đây mà không đóng: thêm dấu đóng hoặc xóa dấu mở",
 		"a quote opens here and never closes: close it, or take it out",
 	})
 }
 
-// readLine gives the next line without its end.
-func (r *rows) readLine() (string, error) {
+// readLine returns the next line without its line ending.
+func (r *csvReader) readLine() (string, error) {
 	text, err := r.in.ReadSlice('\n')
 	switch {
 	case errors.Is(err, bufio.ErrBufferFull):
-		return "",
-			inCell(ErrInput, "", r.line+1, 0, lang.Text{
-				"dòng này dài hơn 1 MiB: kiểm tra xem có đúng tệp CSV không",
-				"this row is longer than 1 MiB: check that it is a CSV file",
-			})
+		return "", cellError(ErrInput, "", r.line+1, 0, lang.Text{
+			"dòng này dài hơn 1 MiB: kiểm tra xem có đúng tệp CSV không",
+			"this row is longer than 1 MiB: check that it is a CSV file",
+		})
 	case errors.Is(err, encoding.ErrInvalidUTF8):
-		return "", inCell(ErrBytes, "", r.line+1+strings.Count(string(text), "\n"), 0, lang.Text{
+		return "", cellError(ErrBytes, "", r.line+1+strings.Count(string(text), "\n"), 0, lang.Text{
 			"có byte không phải của UTF-8: bỏ --encoding utf-8, hoặc lưu lại tệp thành UTF-8",
 			"bytes that are not UTF-8: leave --encoding utf-8 out, or save the file as UTF-8",
 		})
@@ -196,41 +213,49 @@ func (r *rows) readLine() (string, error) {
 	return strings.TrimSuffix(strings.TrimSuffix(string(text), "\n"), "\r"), nil
 }
 
-// separators are what parts the cells of a CSV, the one that stands in text the least first.
+// separators lists the candidate CSV separators, starting with the least likely
+// to occur in ordinary text.
 const separators = "\t;,"
 
-// bracketed is what stands in brackets, as in "Đơn vị (sở,ban,ngành)".
-var bracketed = lazy.Regexp(`\([^()]*\)`)
+// parenthesesPattern matches text in parentheses, as in "Đơn vị
+// (sở,ban,ngành)".
+var parenthesesPattern = lazy.Regexp(`\([^()]*\)`)
 
-// separator finds what parts the cells: the sign that parts the most lines into equally many, and of two that do, the one by
-// which quoted cells are whole, so that there are fewer lines. One that stands only as in text, in brackets or before a space,
-// must part most lines, and any other some; else each line is one cell.
-func separator(sample string) string {
-	best, most, fewest := "\n", 0, 0
-	bare := bracketed().ReplaceAllString(sample, "")
+// detectSeparator returns the separator that splits the most lines of sample
+// into the same number of cells. A tie goes to the one that yields fewer rows,
+// which means that it keeps quoted cells whole.
+//
+// A character that occurs only as punctuation, in parentheses or before a
+// space, must split more than half of the lines. Any other must split more than
+// a tenth. If none qualifies, the result is "\n", so each line is one cell.
+func detectSeparator(sample string) string {
+	best, bestConsistent, bestLines := "\n", 0, 0
+	bare := parenthesesPattern().ReplaceAllString(sample, "")
 	for comma := range strings.SplitSeq(separators, "") {
-		r := &rows{in: bufio.NewReaderSize(strings.NewReader(sample), len(sample)+1), comma: comma}
-		as, alike, parted, lines := map[int]int{}, 0, 0, 0
+		r := &csvReader{in: bufio.NewReaderSize(strings.NewReader(sample), len(sample)+1), comma: comma}
+		linesByWidth, consistent, splitLines, lines := map[int]int{}, 0, 0, 0
 		for range 100 {
-			line, err := r.split()
+			line, err := r.splitRow()
 			if err != nil {
 				break
 			}
 			if n := len(line.Cells); n > 1 {
-				as[n]++
-				alike = max(alike, as[n])
-				parted++
+				linesByWidth[n]++
+				consistent = max(consistent, linesByWidth[n])
+				splitLines++
 			}
 			if strings.TrimSpace(strings.Join(line.Cells, "")) != "" {
 				lines++
 			}
 		}
-		share := 2
+		minShareDivisor := 2
 		if strings.Contains(strings.ReplaceAll(bare, comma+" ", ""), comma) {
-			share = 10
+			minShareDivisor = 10
 		}
-		if (alike > most || alike == most && lines < fewest) && share*parted > lines {
-			best, most, fewest = comma, alike, lines
+		winsTie := consistent == bestConsistent && lines < bestLines
+		better := consistent > bestConsistent || winsTie
+		if better && minShareDivisor*splitLines > lines {
+			best, bestConsistent, bestLines = comma, consistent, lines
 		}
 	}
 	return best

@@ -19,13 +19,15 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Encoding is how a file writes letters as bytes. Of a workbook, which is Unicode, it is what its fonts draw in the place
-// of Western letters: see redrawn.
+// Encoding names a text encoding. A workbook is always Unicode, so there it
+// names the legacy font encoding, TCVN3 or VNI, whose fonts draw Vietnamese
+// letters in place of Western ones.
 type Encoding string
 
-// The encodings that Vietnamese offices have used, and in which an English Excel saves a CSV. The empty Encoding is Auto.
+// The supported encodings: those used by Vietnamese offices, and the one in
+// which English versions of Excel save CSV. The empty Encoding means Auto.
 const (
-	Auto        Encoding = "auto" // found by how the text looks
+	Auto        Encoding = "auto" // detect the encoding from the content
 	UTF8        Encoding = "utf-8"
 	UTF16       Encoding = "utf-16"
 	Windows1252 Encoding = "windows-1252"
@@ -34,7 +36,8 @@ const (
 	VNI         Encoding = "vni"   // VNI Windows: fonts VNI-Times, VNI-Helve
 )
 
-// Encodings lists them, Auto first, as a command line takes them.
+// Encodings returns the names of the encodings as accepted on the command line,
+// starting with Auto.
 func Encodings() []string {
 	var out []string
 	for _, e := range []Encoding{Auto, UTF8, UTF16, Windows1252, Windows1258, TCVN3, VNI} {
@@ -43,55 +46,58 @@ func Encodings() []string {
 	return out
 }
 
-const markUTF8 = "\xef\xbb\xbf"
+const utf8BOM = "\xef\xbb\xbf"
 
-// decoded gives the characters of a file as UTF-8, and the encoding that it was found to be in. Those of TCVN3 and VNI are
-// the Western ones on which their fonts are laid: see redrawn.
+// newDecodingReader returns a reader that decodes file to UTF-8, and the
+// detected encoding. TCVN3 and VNI are decoded as Windows-1252, to be converted
+// later by decodeLegacyFont.
 //
-// A byte-order mark decides, whatever was chosen; otherwise what was chosen does. With Auto, text with many zero bytes is
-// UTF-16 of the order in which more of them are high, since most letters of a table are below U+0100; what is valid
-// UTF-8 is that, since no sentence in an encoding of a byte a letter is by chance; else it is the one of Windows-1258,
-// TCVN3 and VNI in which the most words look Vietnamese (looks), or Windows-1252 where none do, or
-// most of the plain words are no Vietnamese ones.
-func decoded(file *bufio.Reader, chosen Encoding) (text io.Reader, is Encoding, err error) {
-	head, _ := file.Peek(sampled) // an error comes again when the file is read
-	from, mark := transform.Transformer(validator{encoding.UTF8Validator}), 0
-	switch zeros := zeros(head); {
-	case bytes.HasPrefix(head, []byte(markUTF8)):
-		is, mark = UTF8, len(markUTF8)
+// A byte-order mark overrides chosen. Text with many zero bytes is UTF-16, in
+// the byte order that makes most of them high bytes, because most characters in
+// a table are below U+0100. Valid UTF-8 is taken to be UTF-8, because
+// single-byte text is practically never valid UTF-8 by chance. Anything else is
+// passed to detectSingleByteEncoding.
+func newDecodingReader(file *bufio.Reader, chosen Encoding) (text io.Reader, detected Encoding, err error) {
+	head, _ := file.Peek(sampleSize) // any error recurs when the file is read
+	decoder, bomSize := transform.Transformer(fastUTF8Validator{encoding.UTF8Validator}), 0
+	switch zeros := countZeroBytes(head); {
+	case bytes.HasPrefix(head, []byte(utf8BOM)):
+		detected, bomSize = UTF8, len(utf8BOM)
 	case bytes.HasPrefix(head, []byte("\xff\xfe")), bytes.HasPrefix(head, []byte("\xfe\xff")):
-		is, mark = UTF16, 2
-		from = fromUTF16(head[0] == 0xfe)
-	case zeros == [2]int{} && chosen == UTF16: // which has one in every line break
+		detected, bomSize = UTF16, 2
+		decoder = newUTF16Decoder(head[0] == 0xfe)
+	case zeros == [2]int{} && chosen == UTF16: // UTF-16 has a zero byte in every line break
 		return nil, "", ErrNotUTF16
-	case 20*(zeros[0]+zeros[1]) > len(head): // some stand behind texts of a fixed width
-		is, from = UTF16, fromUTF16(zeros[0] > zeros[1])
+	case 20*(zeros[0]+zeros[1]) > len(head): // a few zeros may just pad fixed-width text
+		detected, decoder = UTF16, newUTF16Decoder(zeros[0] > zeros[1])
 	case chosen == UTF8, chosen != Windows1258 && isUTF8(head):
-		is = UTF8
+		detected = UTF8
 	default:
-		if is, err = detect(string(head), chosen); err != nil {
+		if detected, err = detectSingleByteEncoding(string(head), chosen); err != nil {
 			return nil, "", err
 		}
-		if from = charmap.Windows1252.NewDecoder(); is == Windows1258 {
-			from = charmap.Windows1258.NewDecoder()
+		decoder = charmap.Windows1252.NewDecoder()
+		if detected == Windows1258 {
+			decoder = charmap.Windows1258.NewDecoder()
 		}
 	}
-	if bytes.IndexByte(head, '\r') >= 0 && bytes.IndexByte(head, '\n') < 0 { // which alone ended a line on old Macs
-		from = transform.Chain(from, runes.Map(func(r rune) rune {
+	if bytes.IndexByte(head, '\r') >= 0 && bytes.IndexByte(head, '\n') < 0 { // classic Mac OS line endings
+		decoder = transform.Chain(decoder, runes.Map(func(r rune) rune {
 			if r == '\r' {
 				return '\n'
 			}
 			return r
 		}))
 	}
-	_, err = file.Discard(mark)
-	return transform.NewReader(file, from), is, err
+	_, err = file.Discard(bomSize)
+	return transform.NewReader(file, decoder), detected, err
 }
 
-// validator is encoding.UTF8Validator, which goes byte by byte, with whole lines left to the quicker utf8.Valid.
-type validator struct{ transform.Transformer }
+// fastUTF8Validator wraps encoding.UTF8Validator, which works byte by byte, and
+// checks complete lines with the faster utf8.Valid.
+type fastUTF8Validator struct{ transform.Transformer }
 
-func (v validator) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+func (v fastUTF8Validator) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
 	whole := 0
 	if lines := src[:1+bytes.LastIndexByte(src[:min(len(dst), len(src))], '\n')]; utf8.Valid(lines) {
 		whole = copy(dst, lines)
@@ -100,10 +106,11 @@ func (v validator) Transform(dst, src []byte, atEOF bool) (written, read int, er
 	return whole + written, whole + read, err
 }
 
-// isUTF8 reports whether the beginning of a file is UTF-8, but for a letter that is cut off.
+// isUTF8 reports whether the file sample head is valid UTF-8, ignoring a
+// character cut off at the end of a full sample.
 func isUTF8(head []byte) bool {
 	for range utf8.UTFMax - 1 {
-		if r, n := utf8.DecodeLastRune(head); r != utf8.RuneError || n != 1 || len(head) < sampled-utf8.UTFMax {
+		if r, n := utf8.DecodeLastRune(head); r != utf8.RuneError || n != 1 || len(head) < sampleSize-utf8.UTFMax {
 			break
 		}
 		head = head[:len(head)-1]
@@ -111,8 +118,8 @@ func isUTF8(head []byte) bool {
 	return utf8.Valid(head)
 }
 
-// zeros counts the first and the second of each two bytes that are zero.
-func zeros(head []byte) (n [2]int) {
+// countZeroBytes returns the numbers of zero bytes at even and at odd offsets.
+func countZeroBytes(head []byte) (n [2]int) {
 	for i, b := range head {
 		if b == 0 {
 			n[i%2]++
@@ -121,149 +128,169 @@ func zeros(head []byte) (n [2]int) {
 	return n
 }
 
-func fromUTF16(bigEndian bool) transform.Transformer {
+func newUTF16Decoder(bigEndian bool) transform.Transformer {
 	if bigEndian {
 		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
 	}
 	return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
 }
 
-// isBinary reports whether r is a control that no text file has.
-func isBinary(r rune) bool {
+// isBinaryControl reports whether r is a control character that does not occur
+// in text files.
+func isBinaryControl(r rune) bool {
 	return r < ' ' && !strings.ContainsRune("\x00\t\n\r\v\f\x1a\x1b", r)
 }
 
-// detect finds out in which of the encodings of a byte a letter s is, unless one was chosen.
-func detect(s string, chosen Encoding) (Encoding, error) {
+// detectSingleByteEncoding returns chosen unless it is Auto. Otherwise it
+// returns whichever of Windows-1258, TCVN3 and VNI makes s look most
+// Vietnamese, or Windows-1252 if s looks Western instead. It returns
+// ErrUndetected if it cannot decide.
+func detectSingleByteEncoding(s string, chosen Encoding) (Encoding, error) {
 	if chosen != Auto && chosen != "" {
 		return chosen, nil
 	}
-	western, foreign := spelling(decodePage(charmap.Windows1252, s))
+	western, foreign := classifySpelling(decodeCodePage(charmap.Windows1252, s))
 	if foreign {
 		return Windows1252, nil
 	}
-	s = telling(s)
-	letters := decodePage(charmap.Windows1252, s)
-	is, err := best(0, map[Encoding]string{
-		Windows1258: norm.NFC.String(decodePage(charmap.Windows1258, s)), // whose tones are marks of their own
-		TCVN3:       tcvn3(letters),
-		VNI:         vni(letters),
+	s = sampleNonASCIILines(s)
+	letters := decodeCodePage(charmap.Windows1252, s)
+	detected, err := mostVietnameseEncoding(0, map[Encoding]string{
+		Windows1258: norm.NFC.String(decodeCodePage(charmap.Windows1258, s)), // its tones are combining marks
+		TCVN3:       decodeTCVN3(letters),
+		VNI:         decodeVNI(letters),
 	})
 	switch {
-	case is == "" && western:
+	case detected == "" && western:
 		return Windows1252, nil
-	case is == "":
+	case detected == "":
 		err = ErrUndetected
 	}
-	return is, err
+	return detected, err
 }
 
-// strange is what no Western name has: two letters side by side that English has not, or a sign beside a letter, as in "h×nh".
-var strange = lazy.Regexp(`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
+// nonWesternPattern matches sequences that do not occur in Western names: two
+// adjacent non-ASCII characters, or a symbol next to a letter, as in "h×nh".
+var nonWesternPattern = lazy.Regexp(
+	`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
 
-// spelling tells how a text is written: spelt as in Western Europe it may be, and foreign it is where most of its plain words are none of
-// Vietnamese, and more than have other letters: "Seán Jones".
-func spelling(text string) (western, foreign bool) {
-	western = !strange().MatchString(text)
-	foreigners, plain, others := 0, 0, 0
-	for word := range strings.FieldsFuncSeq(text, between) {
+// classifySpelling reports whether text could be in a Western European language
+// (western), and whether it also clearly is not Vietnamese (foreign). The
+// latter requires that most words are ASCII and are not Vietnamese syllables.
+func classifySpelling(text string) (western, foreign bool) {
+	western = !nonWesternPattern().MatchString(text)
+	nonVietnamese, syllables, nonASCII := 0, 0, 0
+	for word := range strings.FieldsFuncSeq(text, isWordSeparator) {
 		switch {
 		case !isASCII(word):
-			others++
-		case !isSyllable(word):
-			foreigners++
+			nonASCII++
+		case !isVietnameseSyllable(word):
+			nonVietnamese++
 		default:
-			plain++
+			syllables++
 		}
 	}
-	return western, western && foreigners > plain+others
+	return western, western && nonVietnamese > syllables+nonASCII
 }
 
-func decodePage(page *charmap.Charmap, s string) string {
-	text, _ := page.NewDecoder().String(s) // it has a character for each byte
+func decodeCodePage(page *charmap.Charmap, s string) string {
+	text, _ := page.NewDecoder().String(s) // cannot fail: every byte maps to a character
 	return text
 }
 
-// telling gives the first lines of s that are not ASCII, some 50 kB of them, more than enough to tell the encoding.
-func telling(s string) string {
-	const most = 50_000
+// sampleNonASCIILines returns about the first 50 kB of the lines of s that are
+// not pure ASCII, which is ample for detecting the encoding.
+func sampleNonASCIILines(s string) string {
+	const maxSample = 50_000
 	var b strings.Builder
 	for line := range strings.Lines(s) {
-		if line = line[:min(len(line), most)]; !isASCII(line) {
+		line = line[:min(len(line), maxSample)]
+		if !isASCII(line) {
 			b.WriteString(line)
 		}
-		if b.Len() > most {
+		if b.Len() > maxSample {
 			break
 		}
 	}
 	return b.String()
 }
 
-// best gives the encoding in which text looks the most Vietnamese, and more so than a score, if there is one; ErrUndetected
-// where there are several, in which it reads otherwise.
-func best(score int, texts map[Encoding]string) (is Encoding, err error) {
-	for _, try := range []Encoding{Windows1258, TCVN3, VNI} {
-		switch n := looks(texts[try]); {
+// mostVietnameseEncoding returns the encoding whose text has the highest
+// vietnameseScore, or "" if none exceeds score. It returns ErrUndetected if
+// different texts tie for the highest score.
+func mostVietnameseEncoding(score int, texts map[Encoding]string) (best Encoding, err error) {
+	for _, candidate := range []Encoding{Windows1258, TCVN3, VNI} {
+		switch n := vietnameseScore(texts[candidate]); {
 		case n > score:
-			score, is, err = n, try, nil
-		case is != "" && n == score && texts[try] != texts[is]:
+			score, best, err = n, candidate, nil
+		case best != "" && n == score && texts[candidate] != texts[best]:
 			err = ErrUndetected
 		}
 	}
-	return is, err
+	return best, err
 }
 
-// fonts are the encodings that Western letters stand for.
-var fonts = map[Encoding]func(western string) string{TCVN3: tcvn3, VNI: vni}
+// fontDecoders maps each legacy font encoding to a function that converts its
+// Western characters to Vietnamese.
+var fontDecoders = map[Encoding]func(western string) string{TCVN3: decodeTCVN3, VNI: decodeVNI}
 
-// fontOf finds the encoding that the fonts of a Unicode file have: TCVN3 or VNI, if its Western text looks more
-// Vietnamese in it than as it stands; "" where it is Unicode throughout. Where it could be either, it is ErrUndetected.
-func fontOf(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
-	if fonts[chosen] != nil {
+// detectLegacyFont returns TCVN3 or VNI if that font is chosen, or if it makes
+// the Western text in cells look more Vietnamese. It returns "" for ordinary
+// Unicode text, and ErrUndetected if both fonts fit equally well.
+func detectLegacyFont(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
+	if fontDecoders[chosen] != nil {
 		return chosen, nil
 	}
 	if chosen != Auto && chosen != "" {
 		return "", nil
 	}
-	const most = 50_000 // bytes that tell enough
+	const maxSample = 50_000 // bytes
 	var b strings.Builder
 	for cell := range cells {
-		if !isASCII(cell) && len(cell) < most && isWestern(cell) {
+		if !isASCII(cell) && len(cell) < maxSample && fitsWindows1252(cell) {
 			b.WriteString(cell + "\n")
 		}
-		if b.Len() > most {
+		if b.Len() > maxSample {
 			break
 		}
 	}
 	western := b.String()
-	if !strange().MatchString(western) { // "Paid £"; "Seán" is a word in VNI by chance, but several are not
-		once := slices.Compact(slices.Sorted(strings.FieldsFuncSeq(western, between)))
-		if looks(vni(strings.Join(once, " "))) < 2 {
+	// Plausible Western text, such as "Paid £", needs stronger evidence. One word
+	// such as "Seán" can be valid VNI by chance, but several cannot.
+	if !nonWesternPattern().MatchString(western) {
+		uniqueWords := slices.Compact(slices.Sorted(strings.FieldsFuncSeq(western, isWordSeparator)))
+		if vietnameseScore(decodeVNI(strings.Join(uniqueWords, " "))) < 2 {
 			return "", nil
 		}
 	}
-	return best(max(0, looks(western)), map[Encoding]string{TCVN3: tcvn3(western), VNI: vni(western)})
+	return mostVietnameseEncoding(max(0, vietnameseScore(western)), map[Encoding]string{
+		TCVN3: decodeTCVN3(western),
+		VNI:   decodeVNI(western),
+	})
 }
 
-// redrawn gives a cell as a font of TCVN3 or VNI draws it, whose letters are stored as Western ones. Where both kinds
-// of cells may stand side by side (mixed), a cell that looks no better for it stays as it is.
-func redrawn(cell string, font Encoding, mixed bool) string {
+// decodeLegacyFont converts cell from a TCVN3 or VNI font, which stores
+// Vietnamese letters as Western characters, to Unicode. If mixed is true, the
+// file may also have Unicode cells, so cell is converted only if that makes it
+// look more Vietnamese.
+func decodeLegacyFont(cell string, font Encoding, mixed bool) string {
 	if font == "" || isASCII(cell) {
 		return cell
 	}
-	draw := fonts[font]
-	if draw == nil || mixed && !isWestern(cell) {
+	decode := fontDecoders[font]
+	alreadyUnicode := mixed && !fitsWindows1252(cell)
+	if decode == nil || alreadyUnicode {
 		return cell
 	}
-	drawn := draw(cell)
-	if mixed && looks(drawn) <= looks(cell) {
+	converted := decode(cell)
+	if mixed && vietnameseScore(converted) <= vietnameseScore(cell) {
 		return cell
 	}
-	return drawn
+	return converted
 }
 
-// isWestern reports whether every character of s is one of Windows-1252.
-func isWestern(s string) bool {
+// fitsWindows1252 reports whether Windows-1252 can encode every character of s.
+func fitsWindows1252(s string) bool {
 	return !strings.ContainsFunc(s, func(r rune) bool {
 		_, ok := charmap.Windows1252.EncodeRune(r)
 		return !ok

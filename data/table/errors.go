@@ -10,10 +10,12 @@ import (
 	"thuky/meeting/roster"
 )
 
-// ErrInput is wrapped by every error that is the fault of what was read: with another file, or a mended one, it goes.
+// ErrInput is wrapped by every error caused by the input file rather than by
+// the system. The user should correct the file or choose another.
 var ErrInput = roster.ErrInput
 
-// What a file can be instead of a table. Each comes in a sentence that names the file.
+// Reasons why a file cannot be read as a table. Read and Rows wrap them in an
+// error whose message names the file.
 var (
 	ErrEmpty        = errors.New("table: the file is empty")
 	ErrFolder       = regular.ErrFolder
@@ -42,8 +44,9 @@ var (
 	ErrNotUTF16     = errors.New("table: it is not UTF-16")
 )
 
-// words are what is said of each, after the name of the file.
-var words = map[error]lang.Text{
+// errorTexts contains the message for each sentinel error. The message follows
+// the file name.
+var errorTexts = map[error]lang.Text{
 	ErrEmpty:           {"là tệp rỗng: chọn tệp có danh sách đơn vị", "is empty: name a file with the list of members"},
 	ErrFolder:          {"là một thư mục: ghi rõ tên tệp trong đó", "is a folder: name a file in it"},
 	ErrLarge:           {"lớn hơn 16 MiB: kiểm tra xem có đúng tệp không, hoặc chép riêng danh sách ra tệp mới", "is larger than 16 MiB: check that it is the right file, or copy the list alone to a new one"},
@@ -75,10 +78,11 @@ var words = map[error]lang.Text{
 	},
 }
 
-// StandardInput stands for standard input in the place of a path.
+// StandardInput is the path that denotes standard input.
 const StandardInput = "-"
 
-// FileName is what a file is called in a sentence, which it may begin.
+// FileName returns the name by which a message refers to path. It is suitable
+// for the start of a sentence.
 func FileName(path string) lang.Text {
 	switch path {
 	case "":
@@ -89,49 +93,46 @@ func FileName(path string) lang.Text {
 	return lang.Same(path)
 }
 
-// Unread says of the file at path, or of one that was open, what err says of what it holds. It wraps err; and ErrInput,
-// except where the system could not read a file that is there.
+// Unread wraps err, an error from reading the file at path, with a message for
+// the user. path may be empty for an unnamed file. The result also wraps
+// ErrInput, unless the file exists but the system could not read it.
 func Unread(path string, err error) error {
 	file := FileName(path)
-	say := func(kind error, text lang.Text, args ...any) error {
+	wrap := func(kind error, text lang.Text, args ...any) error {
 		return &lang.Error{Kind: kind, Text: text.With(args...), Cause: err}
 	}
 	if cell, ok := errors.AsType[*lang.Error](err); ok {
-		return say(ErrInput, lang.Same("%s, %s."), file, cell.Text)
+		return wrap(ErrInput, lang.Same("%s, %s."), file, cell.Text)
 	}
-	for what, is := range words {
-		if errors.Is(err, what) {
-			return say(ErrInput, lang.Same("%s %s."), file, is)
+	for sentinel, text := range errorTexts {
+		if errors.Is(err, sentinel) {
+			return wrap(ErrInput, lang.Same("%s %s."), file, text)
 		}
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return say(ErrInput,
-			lang.Text{
-				"Không có tệp %s: kiểm tra tên tệp và thư mục.", "There is no file %s: check its name and folder.",
-			},
-			file)
+		return wrap(ErrInput, lang.Text{
+			"Không có tệp %s: kiểm tra tên tệp và thư mục.",
+			"There is no file %s: check its name and folder.",
+		}, file)
 	case errors.Is(err, fs.ErrPermission):
-		return say(nil,
-			lang.Text{
-				"Không có quyền đọc %s: kiểm tra quyền truy cập của tệp.",
-				"No permission to read %s: check the permissions of the file.",
-			},
-			file)
+		return wrap(nil, lang.Text{
+			"Không có quyền đọc %s: kiểm tra quyền truy cập của tệp.",
+			"No permission to read %s: check the permissions of the file.",
+		}, file)
 	}
 	if path == StandardInput {
 		file[lang.Vietnamese] = "đầu vào chuẩn"
 	}
-	return say(nil,
-		lang.Text{
-			"Không đọc được %s (%v): chép tệp sang nơi khác rồi thử lại.",
-			"%s cannot be read (%v): copy the file elsewhere and try again.",
-		},
-		file, strings.Join(strings.Fields(err.Error()), " "))
+	return wrap(nil, lang.Text{
+		"Không đọc được %s (%v): chép tệp sang nơi khác rồi thử lại.",
+		"%s cannot be read (%v): copy the file elsewhere and try again.",
+	}, file, strings.Join(strings.Fields(err.Error()), " "))
 }
 
-// inCell says what is wrong in a line of a table, and what to do: in a cell or, where the column is 0, in the line as a
-// whole. The sheet is "" where the file is one table. Unread makes a sentence of it.
-func inCell(kind error, sheet string, line, column int, why lang.Text) error {
-	return lang.Errorf(kind, lang.Same("%s: %s"), roster.Place(sheet, line, column), why)
+// cellError returns an error of the given kind with message prefixed by a
+// location. column is 0 for a whole line, and sheet is "" for a CSV file.
+// Unread adds the file name.
+func cellError(kind error, sheet string, line, column int, message lang.Text) error {
+	return lang.Errorf(kind, lang.Same("%s: %s"), roster.Place(sheet, line, column), message)
 }

@@ -16,24 +16,25 @@ import (
 	"thuky/meeting/roster"
 )
 
-// sound holds what was read, or the error in its place, to what is promised: clean text within the bounds, or a sentence.
-func sound(t *testing.T, sheets []roster.Sheet, err error) {
+// checkParseResult checks that Parse returned either normalised sheets within
+// the limits, or an ErrInput with a one-line message.
+func checkParseResult(t *testing.T, sheets []roster.Sheet, err error) {
 	t.Helper()
 	var r roster.Roster
 	if err == nil {
 		for _, s := range sheets {
-			soundSheet(t, s)
+			checkSheet(t, s)
 		}
 		r, err = roster.Find(sheets, "")
 	}
 	if err != nil {
-		said, ok := lang.Sentence(err)
+		message, ok := lang.Sentence(err)
 		if !ok || !errors.Is(err, data.ErrInput) {
-			t.Fatalf("%v is no error of the input with a sentence", err)
+			t.Fatalf("%v is not an ErrInput with a message for the user", err)
 		}
-		for _, s := range said {
+		for _, s := range message {
 			if !utf8.ValidString(s) || strings.Contains(s, "\n") || !strings.HasSuffix(s, ".") {
-				t.Fatalf("no sentence: %q", s)
+				t.Fatalf("the message is not a single sentence: %q", s)
 			}
 		}
 		return
@@ -50,7 +51,7 @@ func sound(t *testing.T, sheets []roster.Sheet, err error) {
 	}
 }
 
-func soundSheet(t *testing.T, s roster.Sheet) {
+func checkSheet(t *testing.T, s roster.Sheet) {
 	t.Helper()
 	if len(s.Lines) > roster.MaxLines || name.Clean(s.Name) != s.Name {
 		t.Fatalf("%d lines of %q", len(s.Lines), s.Name)
@@ -69,7 +70,7 @@ func soundSheet(t *testing.T, s roster.Sheet) {
 	}
 }
 
-// FuzzCSV reads any bytes, in an encoding that is chosen or found.
+// FuzzCSV parses arbitrary bytes with a specified or detected encoding.
 func FuzzCSV(f *testing.F) {
 	for i, s := range []string{
 		"Đơn vị,Họ và tên\nVụ A,\"Ông \"\"B\"\"\"\n",
@@ -79,19 +80,20 @@ func FuzzCSV(f *testing.F) {
 	} {
 		f.Add([]byte(s), byte(i))
 	}
-	for _, is := range data.Encodings() {
-		if raw, err := os.ReadFile(filepath.Join("testdata", is+".csv")); err == nil {
+	for _, enc := range data.Encodings() {
+		if raw, err := os.ReadFile(filepath.Join("testdata", enc+".csv")); err == nil {
 			f.Add(raw, byte(0))
 		}
 	}
 	f.Fuzz(func(t *testing.T, raw []byte, chosen byte) {
 		encodings := data.Encodings()
 		sheets, err := data.Parse(raw, data.Encoding(encodings[int(chosen)%len(encodings)]))
-		sound(t, sheets, err)
+		checkParseResult(t, sheets, err)
 	})
 }
 
-// FuzzXLSX reads workbooks with any XML for a sheet, its shared strings and its styles.
+// FuzzXLSX parses workbooks with arbitrary XML for the worksheet, shared
+// strings and styles.
 func FuzzXLSX(f *testing.F) {
 	const (
 		head   = `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>`
@@ -105,15 +107,16 @@ func FuzzXLSX(f *testing.F) {
 	f.Add(head+`<row r="1048576"><c r="XFD1048576" t="b"><v>1</v></c></row><row r="1"><c r="A1" t="d"><v>2020-12-18</v></c></row></sheetData></worksheet>`,
 		"", styles)
 	f.Fuzz(func(t *testing.T, sheet, shared, styles string) {
-		sheets, err := data.Parse(workbookOf(t, sheet, shared, styles), data.Auto)
-		sound(t, sheets, err)
+		sheets, err := data.Parse(workbookFromXML(t, sheet, shared, styles), data.Auto)
+		checkParseResult(t, sheets, err)
 	})
 }
 
-// workbookOf is a workbook with this XML for its sheet, its shared strings and its styles.
-func workbookOf(t testing.TB, sheet, shared, styles string) []byte {
+// workbookFromXML returns a workbook with the given XML for its worksheet,
+// shared strings and styles.
+func workbookFromXML(t testing.TB, sheet, shared, styles string) []byte {
 	t.Helper()
-	return zipped(t,
+	return zipFiles(t,
 		"[Content_Types].xml",
 		`<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Override PartName="/xl/workbook.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/><Override PartName="/xl/worksheets/sheet1.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.worksheet+xml"/><Override PartName="/xl/sharedStrings.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sharedStrings+xml"/><Override PartName="/xl/styles.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.styles+xml"/></Types>`,
 		"_rels/.rels",

@@ -31,7 +31,8 @@ func TestParse_RefusesWorkbookBeyondLimits(t *testing.T) {
 		"attributes": {1, `<row ` + strings.Repeat(`a="" `, 1<<20) + `/>`, data.ErrDamaged},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if _, err := data.Parse(sheetsOf(t, test.sheets, test.rows), data.Auto); !errors.Is(err, test.want) {
+			_, err := data.Parse(workbookWithSheets(t, test.sheets, test.rows), data.Auto)
+			if !errors.Is(err, test.want) {
 				t.Errorf("got %v, want %v", err, test.want)
 			}
 		})
@@ -42,7 +43,7 @@ func TestParse_ListsEachColumnOnce(t *testing.T) {
 	t.Parallel()
 	xml := strings.Repeat(`<col min="2" max="3" hidden="1"/>`, 3) +
 		`<row>` + strings.Repeat(`<c r="A1"><v>1</v></c>`, 3) + `</row>`
-	sheets, err := data.Parse(sheetsOf(t, 1, xml), data.Auto)
+	sheets, err := data.Parse(workbookWithSheets(t, 1, xml), data.Auto)
 	must(t, err)
 	hidden, numbers := sheets[0].HiddenColumns, sheets[0].Lines[0].Numbers
 	if !slices.Equal(hidden, []int{1, 2}) || !slices.Equal(numbers, []int{0}) {

@@ -13,14 +13,13 @@ import (
 	"thuky/meeting/name"
 )
 
-// TestATableIsTheSameInEveryFile: what stands in its cells does not depend on separators, encoding and kind of the file.
-func TestATableIsTheSameInEveryFile(t *testing.T) {
+// The cells of a table do not depend on the separator, encoding or file type.
+func TestParse_SameCellsInEveryFileFormat(t *testing.T) {
 	words := []string{
 		"", "", "Sở Lao động, Thương binh và Xã hội", "Hội \"Chữ thập đỏ\"", "97,5", "95", "1", "x", "Vụ A; Vụ B",
-		"(sở,ban,ngành)",
-		"Ông Nguyễn\nVăn A", "024 3733 1131", "Thanh tra Bộ", "- Ghi chú", "a;b;c",
+		"(sở,ban,ngành)", "Ông Nguyễn\nVăn A", "024 3733 1131", "Thanh tra Bộ", "- Ghi chú", "a;b;c",
 	}
-	in := func(comma rune, rows [][]string) []byte {
+	encodeCSV := func(comma rune, rows [][]string) []byte {
 		var b bytes.Buffer
 		w := csv.NewWriter(&b)
 		w.Comma = comma
@@ -43,11 +42,16 @@ func TestATableIsTheSameInEveryFile(t *testing.T) {
 			}
 			rows, grid = append(rows, row), append(grid, cells)
 		}
-		unicodeText, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Bytes(in('\t', rows))
+		utf16Encoder := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder()
+		unicodeText, err := utf16Encoder.Bytes(encodeCSV('\t', rows))
 		must(t, err)
 		for form, raw := range map[string][]byte{
-			"commas": in(',', rows), "semicolons": in(';', rows), "tabs": in('\t', rows), "Unicode text": unicodeText,
-			"of a Mac": bytes.ReplaceAll(in(';', rows), []byte("\n"), []byte("\r")), "XLSX": book(t, grid),
+			"commas":          encodeCSV(',', rows),
+			"semicolons":      encodeCSV(';', rows),
+			"tabs":            encodeCSV('\t', rows),
+			"Unicode text":    unicodeText,
+			"CR line endings": bytes.ReplaceAll(encodeCSV(';', rows), []byte("\n"), []byte("\r")),
+			"XLSX":            newWorkbook(t, grid),
 		} {
 			sheets, err := data.Parse(raw, data.Auto)
 			if err != nil {

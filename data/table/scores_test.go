@@ -15,8 +15,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// scored is a meeting with two units, criteria of every kind, and points of both stages.
-func scored(t *testing.T) *meeting.Meeting {
+// newScoredMeeting returns a meeting with two members, criteria of every kind
+// and scores for both stages.
+func newScoredMeeting(t *testing.T) *meeting.Meeting {
 	points := func(p meeting.Points) *meeting.Points { return &p }
 	bodies := []meeting.Body{
 		meeting.Created{Setup: meeting.Setup{
@@ -56,10 +57,10 @@ func scored(t *testing.T) *meeting.Meeting {
 	return m
 }
 
-// TestTheScoreSheetComesBackIn: every table of scores that is exported is read for what it is, by who gave the points and
-// by the meeting's own criteria; whoever mends a score in it gets that score.
-func TestTheScoreSheetComesBackIn(t *testing.T) {
-	m, dir, tables := scored(t), t.TempDir(), 0
+// Importing an exported score table maps it to the right stage and criteria, so
+// only edited scores change.
+func TestRead_ExportedScoresRoundTrip(t *testing.T) {
+	m, dir, tables := newScoredMeeting(t), t.TempDir(), 0
 	for _, b := range paper.Scores(m)[0].Body {
 		table, ok := b.(paper.Table)
 		if !ok {
@@ -74,7 +75,7 @@ func TestTheScoreSheetComesBackIn(t *testing.T) {
 			want     int // scores that change
 		}{{"", "", 0}, {"\"38,5\"", "\"38,25\"", 1}, {",40,", ",39,", 1}} {
 			if table.Caption == "Tổng hợp" {
-				c.want = 0 // sums, of which the meeting has the parts
+				c.want = 0 // totals are not imported beside their components
 			}
 			if c.from != "" && !bytes.Contains(csv.Bytes(), []byte(c.from)) {
 				continue
@@ -103,14 +104,14 @@ func TestTheScoreSheetComesBackIn(t *testing.T) {
 	}
 }
 
-// TestACriterionBesideTheUnitsPartsTheCells of a CSV, though the names of columns are not known by themselves.
-func TestACriterionBesideTheUnitsPartsTheCells(t *testing.T) {
+func TestParse_DetectsSeparatorWithUnknownHeadings(t *testing.T) {
 	for _, comma := range []string{",", ";", "\t"} {
 		sheets, err := data.Parse([]byte("Tên đơn vị"+comma+"Nhiệm vụ chính trị\nVăn phòng Bộ"+comma+"40\n"), data.Auto)
 		must(t, err)
 		r, err := roster.Find(sheets, "")
 		must(t, err)
-		if p := roster.NewPlan(scored(t), r, func() string { return "new" }); p.Entries[0].Held != "Văn phòng Bộ" || len(p.Entries[0].Changes) != 1 {
+		p := roster.NewPlan(newScoredMeeting(t), r, func() string { return "new" })
+		if p.Entries[0].Held != "Văn phòng Bộ" || len(p.Entries[0].Changes) != 1 {
 			t.Errorf("%q: %+v", comma, p.Entries)
 		}
 	}

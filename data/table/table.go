@@ -1,5 +1,12 @@
-// Package table reads the tables that people keep in files: CSV in whatever encoding and with whatever separator, and
-// XLSX. It gives the values of the cells and says what is hidden; what a column or a row means is for others to say.
+// Package table reads tables from CSV and XLSX files. It detects the file type,
+// encoding and separator, and returns the cell values and which rows and
+// columns are hidden. It does not interpret them; see meeting/roster.
+//
+// [Read] loads a whole file, and [Rows] streams a table of any length. [Unread]
+// turns an error into a message for the user.
+//
+// Within this module it imports only data/regular and packages under meeting.
+// It must not import tui.
 package table
 
 import (
@@ -19,19 +26,24 @@ import (
 	"thuky/meeting/roster"
 )
 
-// maxBytes is how large a file may be that is read as a whole. A thousand units with everything about them take some 200 kB.
+// maxBytes is the size limit for a file that is read whole. A detailed list of
+// a thousand members takes about 200 kB.
 const maxBytes = 16 << 20
 
-// sampled is how much of a file tells what it is, its encoding and its separator. No row is longer.
-const sampled = 1 << 20
+// sampleSize is the number of bytes examined to detect a file's type, encoding
+// and separator. It is also the maximum length of a CSV row.
+const sampleSize = 1 << 20
 
-// Read gives the tables of the file at path: the one of a CSV, or every sheet of an XLSX, the hidden ones last. What
-// the file is, is told by what it holds, not by its name. The encoding is Auto where it is known to nobody. Every error
-// says so in a sentence (see Unread), and is of the kind that the file is instead of a table.
+// Read returns the tables in the file at path: one for a CSV file, or every
+// worksheet of an XLSX file with the hidden ones last. It detects the file type
+// from the content, not the name. Pass Auto if the encoding is unknown.
+//
+// An error has a message for the user (see [Unread]). If the file is of another
+// type, it wraps the matching sentinel, such as ErrPDF.
 func Read(path string, encoding Encoding) (sheets []roster.Sheet, err error) {
 	f, err := regular.Open(path)
 	if err == nil {
-		sheets, err = read(f, encoding)
+		sheets, err = readSheets(f, encoding)
 		err = errors.Join(err, f.Close())
 	}
 	if err != nil {
@@ -44,50 +56,54 @@ func Read(path string, encoding Encoding) (sheets []roster.Sheet, err error) {
 	return sheets, nil
 }
 
-func read(in io.Reader, encoding Encoding) ([]roster.Sheet, error) {
-	whole := &io.LimitedReader{R: in, N: maxBytes + 1}
-	sheets, rows, err := start(whole, encoding)
-	if rows != nil && err == nil {
-		sheets = []roster.Sheet{{Encoding: string(rows.encoding())}}
-		sheets[0].Lines, err = lines(rows)
+// readSheets reads all tables from in. It returns ErrLarge if in exceeds
+// maxBytes.
+func readSheets(in io.Reader, encoding Encoding) ([]roster.Sheet, error) {
+	limited := &io.LimitedReader{R: in, N: maxBytes + 1}
+	sheets, reader, err := openTable(limited, encoding)
+	if reader != nil && err == nil {
+		sheets = []roster.Sheet{{Encoding: string(reader.effectiveEncoding())}}
+		sheets[0].Lines, err = readCSVLines(reader)
 	}
-	if whole.N == 0 {
+	if limited.N == 0 {
 		return nil, ErrLarge
 	}
 	return sheets, err
 }
 
-// start begins to read a file: it gives the sheets of a workbook, or the rows of a CSV.
-func start(in io.Reader, encoding Encoding) ([]roster.Sheet, *rows, error) {
-	file := bufio.NewReaderSize(in, sampled)
-	head, err := file.Peek(sampled)
+// openTable detects the type of the file in in. It returns the worksheets of a
+// workbook, or a reader for a CSV file.
+func openTable(in io.Reader, encoding Encoding) ([]roster.Sheet, *csvReader, error) {
+	file := bufio.NewReaderSize(in, sampleSize)
+	head, err := file.Peek(sampleSize)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, nil, err
 	}
-	switch kind := foreign(head); {
-	case bytes.HasPrefix(head, []byte(markZip)), bytes.HasPrefix(head, []byte(markContainer)):
+	switch formatErr := checkFileSignature(head); {
+	case bytes.HasPrefix(head, []byte(zipMagic)), bytes.HasPrefix(head, []byte(oleMagic)):
 		raw, err := io.ReadAll(io.LimitReader(file, maxBytes+1))
 		switch {
 		case err != nil:
 			return nil, nil, err
 		case len(raw) > maxBytes:
 			return nil, nil, ErrLarge
-		case kind != nil:
-			return nil, nil, inContainer(raw)
+		case formatErr != nil:
+			return nil, nil, oleFileError(raw)
 		}
-		sheets, err := workbook(raw, encoding)
+		sheets, err := readWorkbook(raw, encoding)
 		return sheets, nil, err
-	case kind != nil:
-		return nil, nil, kind
+	case formatErr != nil:
+		return nil, nil, formatErr
 	}
-	rows, err := newRows(file, encoding)
-	return nil, rows, err
+	reader, err := newCSVReader(file, encoding)
+	return nil, reader, err
 }
 
-// lines gathers the rows of a CSV that hold anything, within the bounds of a roster.
-func lines(in *rows) (lines []roster.Line, err error) {
+// readCSVLines returns the non-empty rows of in. It fails if they exceed the
+// limits of a roster.
+func readCSVLines(in *csvReader) (lines []roster.Line, err error) {
 	for {
-		line, err := in.next()
+		line, err := in.nextRow()
 		if errors.Is(err, io.EOF) {
 			return lines, nil
 		}
@@ -95,10 +111,11 @@ func lines(in *rows) (lines []roster.Line, err error) {
 			return nil, err
 		}
 		line.Width = len(line.Cells)
-		if line.Cells = used(line.Cells); len(line.Cells) == 0 {
+		line.Cells = trimTrailingEmpty(line.Cells)
+		if len(line.Cells) == 0 {
 			continue
 		}
-		if err := bounded("", len(lines), line); err != nil {
+		if err := checkLineLimits("", len(lines), line); err != nil {
 			return nil, err
 		}
 		line.Cells = slices.Clone(line.Cells)
@@ -106,8 +123,8 @@ func lines(in *rows) (lines []roster.Line, err error) {
 	}
 }
 
-// used gives the cells as far as something stands in them.
-func used(cells []string) []string {
+// trimTrailingEmpty returns cells without the empty ones at the end.
+func trimTrailingEmpty(cells []string) []string {
 	n := len(cells)
 	for n > 0 && cells[n-1] == "" {
 		n--
@@ -115,23 +132,24 @@ func used(cells []string) []string {
 	return cells[:n]
 }
 
-// bounded says what is too much of a line that comes after so many others.
-func bounded(sheet string, before int, line roster.Line) error {
+// checkLineLimits returns an error if line exceeds the limits of a roster.
+// before is the number of lines already read.
+func checkLineLimits(sheet string, before int, line roster.Line) error {
 	switch {
 	case before == roster.MaxLines:
-		return inCell(ErrManyLines, sheet, line.Number, 0, lang.Text{
+		return cellError(ErrManyLines, sheet, line.Number, 0, lang.Text{
 			"từ đây trở đi quá 20.000 dòng có nội dung: chia danh sách ra nhiều tệp",
 			"from here on there are more than 20,000 rows that hold something: split the list into several files",
 		})
 	case len(line.Cells) > roster.MaxColumns:
-		return inCell(ErrManyColumns, sheet, line.Number, roster.MaxColumns+1, lang.Text{
+		return cellError(ErrManyColumns, sheet, line.Number, roster.MaxColumns+1, lang.Text{
 			"nhiều cột hơn một danh sách (200): chép riêng danh sách ra tệp mới",
 			"more columns than a list has (200): copy the list alone to a new file",
 		})
 	}
 	for i, cell := range line.Cells {
 		if len(cell) > roster.MaxCell && utf8.RuneCountInString(cell) > roster.MaxCell {
-			return inCell(ErrInput, sheet, line.Number, i+1, lang.Text{
+			return cellError(ErrInput, sheet, line.Number, i+1, lang.Text{
 				"ô này dài hơn 32.767 chữ: kiểm tra dấu ngoặc kép trước đó, hoặc rút ngắn",
 				"this cell has more than 32,767 characters: look for a stray quote before it, or shorten it",
 			})
@@ -140,21 +158,29 @@ func bounded(sheet string, before int, line roster.Line) error {
 	return nil
 }
 
-// Rows gives one by one the rows of a table that may be larger than any roster: those of a CSV, blank lines left out, or
-// those of the sheet that was in front when a workbook was saved (see front). An error ends them, and says in a sentence
-// what is wrong with the file at path. The slice of a row's cells is used again for the next row.
+// Rows returns an iterator over the rows of a table, which may be longer than a
+// roster. It yields the non-blank lines of a CSV file or of a workbook's active
+// worksheet. In a workbook, hidden data and formulas without a value are
+// errors.
+//
+// An error ends the iteration, and its message names path. The Cells of a row
+// are valid only until the next iteration.
 func Rows(path string, in io.Reader) iter.Seq2[roster.Line, error] {
 	return func(yield func(roster.Line, error) bool) {
-		sheets, rows, err := start(in, Auto)
-		for err == nil && rows != nil {
+		sheets, reader, err := openTable(in, Auto)
+		for err == nil && reader != nil {
 			var line roster.Line
-			if line, err = rows.next(); errors.Is(err, io.EOF) || err == nil && !yield(line, nil) {
+			line, err = reader.nextRow()
+			if errors.Is(err, io.EOF) {
+				return
+			}
+			if err == nil && !yield(line, nil) {
 				return
 			}
 		}
 		var lines []roster.Line
 		if err == nil {
-			lines, err = front(sheets)
+			lines, err = activeSheetLines(sheets)
 		}
 		for _, line := range lines {
 			if !yield(line, nil) {
@@ -171,40 +197,41 @@ func Rows(path string, in io.Reader) iter.Seq2[roster.Line, error] {
 	}
 }
 
-// front gives the lines of the sheet that was in front, each as wide as the widest. What nobody could see there is an error,
-// and so is a formula without a value.
-func front(sheets []roster.Sheet) ([]roster.Line, error) {
-	s, wide := sheets[slices.IndexFunc(sheets, func(s roster.Sheet) bool { return s.Open })], 0
+// activeSheetLines returns the lines of the active worksheet, padded to equal
+// width. It fails if any line fails checkLineVisible.
+func activeSheetLines(sheets []roster.Sheet) ([]roster.Line, error) {
+	s, width := sheets[slices.IndexFunc(sheets, func(s roster.Sheet) bool { return s.Open })], 0
 	for _, line := range s.Lines {
-		if err := unseen(s, line); err != nil {
+		if err := checkLineVisible(s, line); err != nil {
 			return nil, err
 		}
-		wide = max(wide, len(line.Cells))
+		width = max(width, len(line.Cells))
 	}
 	for i, line := range s.Lines {
-		s.Lines[i].Cells = append(line.Cells, make([]string, wide-len(line.Cells))...)
+		s.Lines[i].Cells = append(line.Cells, make([]string, width-len(line.Cells))...)
 	}
 	return s.Lines, nil
 }
 
-// unseen says what cannot be seen of a line of a sheet, if anything.
-func unseen(s roster.Sheet, line roster.Line) error {
+// checkLineVisible returns an error if line is hidden, has data in a hidden
+// column, or has a formula without a cached value.
+func checkLineVisible(s roster.Sheet, line roster.Line) error {
 	if line.Hidden {
-		return inCell(ErrInput, s.Name, line.Number, 0, lang.Text{
+		return cellError(ErrInput, s.Name, line.Number, 0, lang.Text{
 			"dòng này bị ẩn: cho hiện mọi dòng, hoặc xóa dòng này, rồi lưu lại",
 			"this row is hidden: show all rows, or delete it, and save the file",
 		})
 	}
 	for _, column := range s.HiddenColumns {
 		if column < len(line.Cells) && line.Cells[column] != "" {
-			return inCell(ErrInput, s.Name, line.Number, column+1, lang.Text{
+			return cellError(ErrInput, s.Name, line.Number, column+1, lang.Text{
 				"cột này bị ẩn: cho hiện mọi cột, hoặc xóa cột này, rồi lưu lại",
 				"this column is hidden: show all columns, or delete it, and save the file",
 			})
 		}
 	}
 	if len(line.Uncomputed) > 0 {
-		return inCell(ErrInput, s.Name, line.Number, line.Uncomputed[0]+1, lang.Text{
+		return cellError(ErrInput, s.Name, line.Number, line.Uncomputed[0]+1, lang.Text{
 			"công thức chưa có kết quả: mở bằng Excel, lưu lại, hoặc thay bằng giá trị",
 			"the formula has no value yet: open the file in Excel and save it, or put the value in its place",
 		})

@@ -8,9 +8,10 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// tcvn3Letters are the letters of TCVN 5712:1993, of which the ABC fonts (.VnTime) have VN3, in place of the characters
-// U+00A0 to U+00FF: its tones that stand alone from U+00B0 on, its capitals with a tone, which only the wider set VN1
-// has, in the gaps.
+// tcvn3Letters contains the characters that TCVN 5712:1993 assigns to the codes
+// 0xA0 to 0xFF. The ABC fonts (.VnTime) implement its subset VN3. The combining
+// tones from 0xB0 and the toned capitals of the larger set VN1 are included
+// too.
 const tcvn3Letters = "\u00a0ĂÂÊÔƠƯĐăâêôơưđẰ" +
 	"\u0300\u0309\u0303\u0301\u0323àảãáạẲằẳẵắẴ" +
 	"ẮẦẨẪẤỀặầẩẫấậèỂẻẽ" +
@@ -20,9 +21,8 @@ const tcvn3Letters = "\u00a0ĂÂÊÔƠƯĐăâêôơưđẰ" +
 
 var tcvn3Table = []rune(tcvn3Letters)
 
-// tcvn3 gives text that a TCVN3 font draws of characters of Windows-1252. Fonts of capitals (.VnTimeH) draw a letter
-// with a tone large, though it is written small: capitals mends that.
-func tcvn3(western string) string {
+// decodeTCVN3 converts TCVN3 text that was decoded as Windows-1252 to Unicode.
+func decodeTCVN3(western string) string {
 	var b strings.Builder
 	b.Grow(len(western) + len(western)/2)
 	for _, r := range western {
@@ -31,26 +31,32 @@ func tcvn3(western string) string {
 		}
 		b.WriteRune(r)
 	}
-	return capitals(norm.NFC.String(b.String()))
+	return restoreCapitals(norm.NFC.String(b.String()))
 }
 
-// capitals writes words in capitals that were meant to be: "CéNG HßA" of TCVN3 comes out as "CộNG HòA", which cannot be.
-// A letter without a tone tells its size: a word of which two or more do, all of them capitals, is one in capitals. So
-// is a short word ("Bà") in a cell of such words, where nothing is known to be small. A word that begins with a tone
-// among others that begin with capitals does too: "Nguyễn Thị Ánh Tuyết".
-func capitals(cell string) string {
-	if !strings.ContainsFunc(cell, isToned) {
+// restoreCapitals corrects the case of toned letters in decoded TCVN3 text.
+// TCVN3 stores them only in lower case and relies on all-capital fonts such as
+// .VnTimeH, so "CéNG HßA" decodes to "CộNG HòA". Only the letters without a
+// tone have a reliable case. The rules are:
+//   - A word with at least two such letters, all capitals, is made upper case.
+//   - If cell has such a word and no reliably lower-case letter, all its words
+//     are made upper case, even short ones such as "Bà".
+//   - A word that starts with a toned letter is capitalised if the other words
+//     are, as in "Nguyễn Thị Ánh Tuyết".
+func restoreCapitals(cell string) string {
+	if !strings.ContainsFunc(cell, isTonedLower) {
 		return cell
 	}
-	large, small, names, others := false, false, 0, 0
+	hasUpperWord, hasLower, capitalised, others := false, false, 0, 0
 	for word := range strings.FieldsFuncSeq(cell, notLetter) {
-		known, capital := sizes(word)
-		large = large || capital >= 2 && known == capital
-		small = small || known > capital
+		cased, upper := countReliableCase(word)
+		isUpperWord := upper >= 2 && cased == upper
+		hasUpperWord = hasUpperWord || isUpperWord
+		hasLower = hasLower || cased > upper
 		switch first, _ := utf8.DecodeRuneInString(word); {
 		case unicode.IsUpper(first):
-			names++
-		case !isToned(first):
+			capitalised++
+		case !isTonedLower(first):
 			others++
 		}
 	}
@@ -61,11 +67,11 @@ func capitals(cell string) string {
 			end = len(rest)
 		}
 		word := rest[:end]
-		known, capital := sizes(word)
+		cased, upper := countReliableCase(word)
 		switch first, n := utf8.DecodeRuneInString(word); {
-		case large && !small, capital >= 2 && known == capital:
+		case hasUpperWord && !hasLower, upper >= 2 && cased == upper:
 			b.WriteString(strings.ToUpper(word))
-		case isToned(first) && names >= 2 && others == 0:
+		case isTonedLower(first) && capitalised >= 2 && others == 0:
 			b.WriteString(string(unicode.ToUpper(first)) + word[n:])
 		default:
 			b.WriteString(word)
@@ -79,21 +85,23 @@ func capitals(cell string) string {
 
 func notLetter(r rune) bool { return !unicode.IsLetter(r) }
 
-// sizes counts the letters of a word that tell their size, and the capitals among them.
-func sizes(word string) (known, capital int) {
+// countReliableCase returns the number of letters in word whose case TCVN3
+// preserves, and how many of those are capitals.
+func countReliableCase(word string) (cased, upper int) {
 	for _, r := range word {
-		if !isToned(r) {
-			known++
+		if !isTonedLower(r) {
+			cased++
 			if unicode.IsUpper(r) {
-				capital++
+				upper++
 			}
 		}
 	}
-	return known, capital
+	return cased, upper
 }
 
-// isToned reports whether r is a small letter with a tone, of which TCVN3 has no capital.
-func isToned(r rune) bool {
-	_, tone := untone(r)
-	return tone != level && unicode.IsLower(r)
+// isTonedLower reports whether r is a lower-case letter with a tone mark. TCVN3
+// has no capitals for these.
+func isTonedLower(r rune) bool {
+	_, tone := splitTone(r)
+	return tone != toneLevel && unicode.IsLower(r)
 }

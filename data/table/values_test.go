@@ -17,16 +17,17 @@ import (
 	"thuky/meeting/roster"
 )
 
-// drawn writes sheets down, a line for each of theirs: numbers bare, texts in quotes.
-func drawn(sheets []roster.Sheet) string {
+// dumpSheets formats sheets with one line per row. Text cells are quoted and
+// numbers are not.
+func dumpSheets(sheets []roster.Sheet) string {
 	var b strings.Builder
 	for _, s := range sheets {
 		if s.Name != "" {
-			fmt.Fprintf(&b, "%s%s%s%s\n", s.Name, mark(s.Open, " open"), mark(s.Hidden, " hidden"),
-				mark(len(s.HiddenColumns) > 0, fmt.Sprintf(" without %v", s.HiddenColumns)))
+			fmt.Fprintf(&b, "%s%s%s%s\n", s.Name, textIf(s.Open, " open"), textIf(s.Hidden, " hidden"),
+				textIf(len(s.HiddenColumns) > 0, fmt.Sprintf(" without %v", s.HiddenColumns)))
 		}
 		for _, l := range s.Lines {
-			fmt.Fprintf(&b, "%d%s", l.Number, mark(l.Hidden, " hidden"))
+			fmt.Fprintf(&b, "%d%s", l.Number, textIf(l.Hidden, " hidden"))
 			numbers := map[int]bool{}
 			for _, c := range l.Numbers {
 				numbers[c] = true
@@ -37,22 +38,21 @@ func drawn(sheets []roster.Sheet) string {
 				}
 				b.WriteString(" " + cell)
 			}
-			b.WriteString(mark(len(l.Computed) > 0, fmt.Sprintf(" computed %v", l.Computed)) +
-				mark(len(l.Uncomputed) > 0, fmt.Sprintf(" uncomputed %v", l.Uncomputed)) + "\n")
+			b.WriteString(textIf(len(l.Computed) > 0, fmt.Sprintf(" computed %v", l.Computed)) +
+				textIf(len(l.Uncomputed) > 0, fmt.Sprintf(" uncomputed %v", l.Uncomputed)) + "\n")
 		}
 	}
 	return b.String()
 }
 
-func mark(is bool, word string) string {
-	if is {
+func textIf(cond bool, word string) string {
+	if cond {
 		return word
 	}
 	return ""
 }
 
-// TestListsAsOfficesMakeThem: what stands in files of the kinds that offices send.
-func TestListsAsOfficesMakeThem(t *testing.T) {
+func TestRead_CellsOfSampleLists(t *testing.T) {
 	for file, want := range map[string]string{
 		"02-trang-an.xlsx": `Năm 2026 open
 1 “STT” “Đơn vị” “Người đại diện” “Chức vụ”
@@ -83,17 +83,18 @@ Năm 2025 hidden
 		"05-phay-khong-ngoac.csv": "1 “STT” “Đơn vị” “Điểm tự chấm” “Điểm thẩm định”\n2 “1” “Sở A” “97” “5” “96” “5”\n3 “2” “Sở B” “95” “94”\n",
 	} {
 		sheets, err := data.Read(filepath.Join("testdata", "lists", file), data.Auto)
-		if got := drawn(sheets); err != nil || got != want {
+		if got := dumpSheets(sheets); err != nil || got != want {
 			t.Errorf("%s: %v\n%s\nwant\n%s", file, err, got, want)
 		}
 	}
 }
 
-// TestACellIsItsValue and not what its format makes of it, but for dates, shares and the zeros before a telephone number.
-func TestACellIsItsValue(t *testing.T) {
+// A number's format is ignored, except for dates, percentages and leading
+// zeros.
+func TestParse_NumberFormats(t *testing.T) {
 	for _, c := range []struct {
 		value  any
-		format string // the format's number, or its code
+		format string // a built-in format ID, or a format code
 		want   string
 	}{
 		{95.4, "1", "95.4"},
@@ -122,7 +123,7 @@ func TestACellIsItsValue(t *testing.T) {
 		{"a_x000D_\nb", "", "“a b”"},
 		{true, "", "“TRUE”"},
 	} {
-		raw := book(t, [][]any{{c.value}}, func(f *excelize.File) error {
+		raw := newWorkbook(t, [][]any{{c.value}}, func(f *excelize.File) error {
 			if c.format == "" {
 				return nil
 			}
@@ -137,14 +138,13 @@ func TestACellIsItsValue(t *testing.T) {
 			return f.SetCellStyle("Danh sách", "A1", "A1", id)
 		})
 		sheets, err := data.Parse(raw, data.Auto)
-		if got, want := drawn(sheets), "Danh sách open\n1 "+c.want+"\n"; err != nil || got != want {
+		if got, want := dumpSheets(sheets), "Danh sách open\n1 "+c.want+"\n"; err != nil || got != want {
 			t.Errorf("%v in %q: %v\n%s\nwant\n%s", c.value, c.format, err, got, want)
 		}
 	}
 }
 
-// TestANumberHasAsManyDigitsAsASpreadsheetKeeps: what a sum leaves behind them is no part of it.
-func TestANumberHasAsManyDigitsAsASpreadsheetKeeps(t *testing.T) {
+func TestParse_RoundsToFifteenDigits(t *testing.T) {
 	for in, want := range map[string]string{
 		"95.39999999999999":      "95.4",
 		"93.666666666666671":     "93.6666666666667",
@@ -152,18 +152,20 @@ func TestANumberHasAsManyDigitsAsASpreadsheetKeeps(t *testing.T) {
 		"1.2345678901234567E+18": "1234567890123460000",
 		"INF":                    "“INF”",
 	} {
-		raw := changed(t, book(t, [][]any{{1}}), "xl/worksheets/sheet1.xml", func(s string) string {
+		raw := editWorkbookPart(t, newWorkbook(t, [][]any{{1}}), "xl/worksheets/sheet1.xml", func(s string) string {
 			return strings.Replace(s, "<v>1</v>", "<v>"+in+"</v>", 1)
 		})
-		if sheets, err := data.Parse(raw, data.Auto); err != nil || drawn(sheets) != "Danh sách open\n1 "+want+"\n" {
-			t.Errorf("%s: %v %s", in, err, drawn(sheets))
+		sheets, err := data.Parse(raw, data.Auto)
+		if err != nil || dumpSheets(sheets) != "Danh sách open\n1 "+want+"\n" {
+			t.Errorf("%s: %v %s", in, err, dumpSheets(sheets))
 		}
 	}
 }
 
-// TestAFormulaWithoutAResultIsMarked, also where a program leaves an empty number in its place; an empty text is a result.
-func TestAFormulaWithoutAResultIsMarked(t *testing.T) {
-	raw := book(t, [][]any{{"a", 1}})
+// An empty numeric result, which some programs write, counts as uncomputed. An
+// empty string result does not.
+func TestParse_MarksUncomputedFormulas(t *testing.T) {
+	raw := newWorkbook(t, [][]any{{"a", 1}})
 	for cell, want := range map[string]string{
 		`<c r="B1"><f>1+1</f></c>`:                      "“a” uncomputed [1]",
 		`<c r="B1"><f>1+1</f><v/></c>`:                  "“a” uncomputed [1]",
@@ -175,18 +177,18 @@ func TestAFormulaWithoutAResultIsMarked(t *testing.T) {
 		`<c r="B1" t="inlineStr"><is><t/></is></c>`:     "“a”",
 		`<c r="B1" t="inlineStr"><is><t>b</t></is></c>`: "“a” “b”",
 	} {
-		sheets, err := data.Parse(changed(t, raw, "xl/worksheets/sheet1.xml", func(s string) string {
+		sheets, err := data.Parse(editWorkbookPart(t, raw, "xl/worksheets/sheet1.xml", func(s string) string {
 			return strings.Replace(s, `<c r="B1"><v>1</v></c>`, cell, 1)
 		}), data.Auto)
-		if got := drawn(sheets); err != nil || got != "Danh sách open\n1 "+want+"\n" {
+		if got := dumpSheets(sheets); err != nil || got != "Danh sách open\n1 "+want+"\n" {
 			t.Errorf("%s: %v %s", cell, err, got)
 		}
 	}
 }
 
-// TestWhatIsHiddenIsMarked: sheets, rows and columns; and the sheet in front is one that can be seen.
-func TestWhatIsHiddenIsMarked(t *testing.T) {
-	raw := book(t, [][]any{{"a", "b", "c", "d"}, {1, 2, 3, 4}, {5, nil, nil, 8}}, func(f *excelize.File) error {
+// In addition, a hidden worksheet is never reported as the active one.
+func TestParse_MarksHiddenSheetsRowsAndColumns(t *testing.T) {
+	raw := newWorkbook(t, [][]any{{"a", "b", "c", "d"}, {1, 2, 3, 4}, {5, nil, nil, 8}}, func(f *excelize.File) error {
 		for _, name := range []string{"rất kín", "kín", "trước"} {
 			if _, err := f.NewSheet(name); err != nil {
 				return err
@@ -198,23 +200,22 @@ func TestWhatIsHiddenIsMarked(t *testing.T) {
 		must(t, f.SetSheetVisible("rất kín", false, true))
 		f.SetActiveSheet(3)
 		return f.SetCellFormula("Danh sách", "D3", "D2*2")
-	}, merge("A3:B3"))
+	}, withMergedCells("A3:B3"))
 	sheets, err := data.Parse(raw, data.Auto)
 	want := "Danh sách without [1 2]\n1 “a” “b” “c” “d”\n2 hidden 1 2 3 4\n3 5 5 “” “8” computed [3]\ntrước open\nrất kín hidden\nkín hidden\n"
-	if got := drawn(sheets); err != nil || got != want {
+	if got := dumpSheets(sheets); err != nil || got != want {
 		t.Errorf("%v\n%s\nwant\n%s", err, got, want)
 	}
-	sheets, err = data.Parse(changed(t, raw, "xl/workbook.xml", func(s string) string {
+	sheets, err = data.Parse(editWorkbookPart(t, raw, "xl/workbook.xml", func(s string) string {
 		return strings.Replace(s, `activeTab="3"`, `activeTab="2"`, 1)
 	}), data.Auto)
 	if err != nil || !sheets[0].Open || sheets[1].Open {
-		t.Errorf("%v\n%s", err, drawn(sheets))
+		t.Errorf("%v\n%s", err, dumpSheets(sheets))
 	}
 }
 
-// TestAWorkbookIsWhereItsFileSays, whatever that part is called.
-func TestAWorkbookIsWhereItsFileSays(t *testing.T) {
-	raw := book(t, [][]any{{"Đơn vị"}, {"Vụ A"}})
+func TestParse_FindsRenamedWorkbookFile(t *testing.T) {
+	raw := newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}})
 	z, err := zip.NewReader(bytes.NewReader(raw), int64(len(raw)))
 	must(t, err)
 	var files []string
@@ -224,13 +225,13 @@ func TestAWorkbookIsWhereItsFileSays(t *testing.T) {
 		files = append(files, strings.Replace(f.Name, "workbook.xml", "workbook22.xml", 1),
 			strings.ReplaceAll(string(part), "workbook.xml", "workbook22.xml"))
 	}
-	if sheets, err := data.Parse(zipped(t, files...), data.Auto); err != nil || len(sheets) != 1 || len(sheets[0].Lines) != 2 {
+	sheets, err := data.Parse(zipFiles(t, files...), data.Auto)
+	if err != nil || len(sheets) != 1 || len(sheets[0].Lines) != 2 {
 		t.Errorf("%+v, %v", sheets, err)
 	}
 }
 
-// TestWhatPartsTheCells, and what is only a sign in a text.
-func TestWhatPartsTheCells(t *testing.T) {
+func TestParse_DetectsSeparator(t *testing.T) {
 	for text, want := range map[string]string{
 		"STT;Đơn vị;Điểm\n1;Sở A;97,5\n2;Sở B;96,5\n":                    "1 “STT” “Đơn vị” “Điểm”\n2 “1” “Sở A” “97,5”\n3 “2” “Sở B” “96,5”\n",
 		"Đơn vị\tĐiểm\nSở A\t97,5\n":                                     "1 “Đơn vị” “Điểm”\n2 “Sở A” “97,5”\n",
@@ -243,16 +244,18 @@ func TestWhatPartsTheCells(t *testing.T) {
 		"Đơn vị,Chức vụ\nHội \"X\" tỉnh,a\n,\n \n\x1a":                   "1 “Đơn vị” “Chức vụ”\n2 “Hội \"X\" tỉnh” “a”\n",
 	} {
 		sheets, err := data.Parse([]byte(text), data.Auto)
-		if got := drawn(sheets); err != nil || got != want {
+		if got := dumpSheets(sheets); err != nil || got != want {
 			t.Errorf("%q: %v\n%s\nwant\n%s", text, err, got, want)
 		}
 	}
 }
 
-// TestLettersThatWereLostAreTold, and not questions, nor addresses.
-func TestLettersThatWereLostAreTold(t *testing.T) {
+// Question marks in questions and URLs are not lost letters.
+func TestParse_ReportsLostLetters(t *testing.T) {
 	_, err := data.Parse([]byte("Don vi,Diem\nThanh tra,97\nS? N?i v?,95\nPh?ng T? ph\xe1p,95\n"), data.Auto)
-	if said, _ := lang.Sentence(err); !errors.Is(err, data.ErrLostLetters) || !strings.HasPrefix(said[lang.Vietnamese], "Tệp, dòng 3: chữ có dấu đã mất khi lưu thành “N?i”: ") {
+	const want = "Tệp, dòng 3: chữ có dấu đã mất khi lưu thành “N?i”: "
+	message, _ := lang.Sentence(err)
+	if !errors.Is(err, data.ErrLostLetters) || !strings.HasPrefix(message[lang.Vietnamese], want) {
 		t.Error(err)
 	}
 	for _, text := range []string{

@@ -5,18 +5,30 @@ import (
 	"unicode"
 )
 
-// VNI Windows writes a letter and then, as a second character, its marks: those of a tone, of â, ê and ô, or of ă, the
-// latter two with or without a tone. Some letters are one character. Fonts take either size of the second character.
+// VNI Windows writes most accented letters as a base letter followed by a mark
+// character. The mark encodes a tone, a circumflex (â, ê, ô) or a breve (ă); the
+// last two may include a tone. It may be in either case. A few letters are a
+// single character.
 var (
-	vniTones  = map[rune]tone{'ù': sharp, 'ø': falling, 'û': asking, 'õ': tumbling, 'ï': heavy}             // á à ả ã ạ
-	vniRoofs  = map[rune]tone{'â': level, 'á': sharp, 'à': falling, 'å': asking, 'ã': tumbling, 'ä': heavy} // â ấ ầ ẩ ẫ ậ
-	vniBowls  = map[rune]tone{'ê': level, 'é': sharp, 'è': falling, 'ú': asking, 'ü': tumbling, 'ë': heavy} // ă ắ ằ ẳ ẵ ặ
-	vniSingle = map[rune]rune{'ñ': 'đ', 'í': 'í', 'ì': 'ì', 'æ': 'ỉ', 'ó': 'ĩ', 'ò': 'ị', 'ô': 'ơ', 'ö': 'ư', 'î': 'ỵ'}
-	roofed    = map[rune]rune{'a': 'â', 'e': 'ê', 'o': 'ô'}
+	// vniTones has the marks for á à ả ã ạ.
+	vniTones = map[rune]tone{'ù': toneAcute, 'ø': toneGrave, 'û': toneHook, 'õ': toneTilde, 'ï': toneDotBelow}
+	// vniCircumflexTones has the marks for â ấ ầ ẩ ẫ ậ.
+	vniCircumflexTones = map[rune]tone{
+		'â': toneLevel, 'á': toneAcute, 'à': toneGrave, 'å': toneHook, 'ã': toneTilde, 'ä': toneDotBelow,
+	}
+	// vniBreveTones has the marks for ă ắ ằ ẳ ẵ ặ.
+	vniBreveTones = map[rune]tone{
+		'ê': toneLevel, 'é': toneAcute, 'è': toneGrave, 'ú': toneHook, 'ü': toneTilde, 'ë': toneDotBelow,
+	}
+
+	vniSingle = map[rune]rune{
+		'ñ': 'đ', 'í': 'í', 'ì': 'ì', 'æ': 'ỉ', 'ó': 'ĩ', 'ò': 'ị', 'ô': 'ơ', 'ö': 'ư', 'î': 'ỵ',
+	}
+	withCircumflex = map[rune]rune{'a': 'â', 'e': 'ê', 'o': 'ô'}
 )
 
-// vni gives text that a VNI font draws of characters of Windows-1252.
-func vni(western string) string {
+// decodeVNI converts VNI text that was decoded as Windows-1252 to Unicode.
+func decodeVNI(western string) string {
 	var b strings.Builder
 	b.Grow(len(western))
 	runes := []rune(western)
@@ -26,7 +38,7 @@ func vni(western string) string {
 		if i+1 < len(runes) {
 			second = unicode.ToLower(runes[i+1])
 		}
-		letter, marked := vniLetter(unicode.ToLower(r), second)
+		letter, marked := decodeVNILetter(unicode.ToLower(r), second)
 		if unicode.IsUpper(r) {
 			letter = unicode.ToUpper(letter)
 		}
@@ -38,24 +50,25 @@ func vni(western string) string {
 	return b.String()
 }
 
-// vniLetter gives the small letter that first stands for, together with second where that is its mark.
-func vniLetter(first, second rune) (letter rune, marked bool) {
+// decodeVNILetter returns the lower-case letter that starts with first, and
+// reports whether second was consumed as its mark.
+func decodeVNILetter(first, second rune) (letter rune, marked bool) {
 	letter = first
 	if single, ok := vniSingle[first]; ok {
 		letter = single
 	}
-	if roof, ok := roofed[first]; ok {
-		if t, ok := vniRoofs[second]; ok {
-			return toned(roof, t), true
+	if vowel, ok := withCircumflex[first]; ok {
+		if t, ok := vniCircumflexTones[second]; ok {
+			return addTone(vowel, t), true
 		}
 	}
 	if first == 'a' {
-		if t, ok := vniBowls[second]; ok {
-			return toned('ă', t), true
+		if t, ok := vniBreveTones[second]; ok {
+			return addTone('ă', t), true
 		}
 	}
 	if t, ok := vniTones[second]; ok && strings.ContainsRune("aeouyơư", letter) {
-		return toned(letter, t), true
+		return addTone(letter, t), true
 	}
 	return letter, false
 }

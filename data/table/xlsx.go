@@ -16,7 +16,8 @@ import (
 	"thuky/meeting/roster"
 )
 
-// maxUnpacked is how many bytes the parts of a workbook have that are read, and the texts of its cells.
+// maxUnpacked limits both the uncompressed size of the workbook parts that are
+// read and the total size of the cell text, in bytes.
 const maxUnpacked = 32 << 20
 
 // Limits of a whole workbook. A few bytes of XML can describe a worksheet or a
@@ -30,24 +31,24 @@ const (
 // a longer one, and the decoder needs thirty times its size for the attributes.
 const maxTagBytes = 4 << 20
 
-// book is a workbook.
+// book is the state of reading one XLSX workbook.
 type book struct {
-	files   map[string]*zip.File // by their paths in small letters
-	links   map[string]string    // the path of a part by its id, and by its kind of which there is one
-	strings []string             // that cells share
-	formats *formats
-	left    int // bytes that may still be unpacked
-	text    int // and those of texts
-	cells   int // the number of cells so far
+	files         map[string]*zip.File // by normalised part name
+	links         map[string]string    // part name by relationship ID and by relationship type
+	sharedStrings []string
+	formats       *numberFormats
+	unpackBudget  int // bytes that may still be unpacked
+	textBudget    int // bytes of cell text that may still be stored
+	cells         int // the number of cells so far
 }
 
 // reserve counts more cells and more bytes of text towards the limits of the
 // workbook. It returns an error if either limit is exceeded.
 func (b *book) reserve(cells, textBytes int) error {
 	b.cells += cells
-	b.text -= textBytes
+	b.textBudget -= textBytes
 	switch {
-	case b.text < 0:
+	case b.textBudget < 0:
 		return ErrBomb
 	case b.cells > maxCells:
 		return ErrManyCells
@@ -55,50 +56,51 @@ func (b *book) reserve(cells, textBytes int) error {
 	return nil
 }
 
-// workbook reads every sheet of an XLSX, the hidden ones last.
-func workbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) {
+// readWorkbook returns every worksheet of the XLSX file raw, with the hidden
+// ones last.
+func readWorkbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) {
 	z, err := zip.NewReader(bytes.NewReader(raw), int64(len(raw)))
 	if err != nil {
 		return nil, errors.Join(ErrDamaged, err)
 	}
 	b := &book{
-		files:   map[string]*zip.File{},
-		links:   map[string]string{},
-		formats: &formats{},
-		left:    maxUnpacked,
-		text:    maxUnpacked,
+		files:        map[string]*zip.File{},
+		links:        map[string]string{},
+		formats:      &numberFormats{},
+		unpackBudget: maxUnpacked,
+		textBudget:   maxUnpacked,
 	}
 	for _, f := range z.File {
-		b.files[partName(f.Name)] = f
+		b.files[normalizePartName(f.Name)] = f
 	}
 	defer func() { err = errors.Join(err, b.formats.close()) }()
-	if err = b.relations(""); err != nil {
+	if err = b.readRelationships(""); err != nil {
 		return nil, err
 	}
 	main := cmp.Or(b.links["officeDocument"], "xl/workbook.xml")
 	if b.files[main] == nil || !strings.HasPrefix(main, "xl/") || path.Ext(main) != ".xml" {
-		return nil, notBook(b.files)
+		return nil, nonWorkbookZipError(b.files)
 	}
-	parts, err := b.contents(main)
+	parts, err := b.readWorkbookPart(main)
 	if err != nil {
 		return nil, err
 	}
-	var merged [][]area
+	var merged [][]cellRange
 	for _, s := range parts {
-		areas, err := b.sheet(&s.Sheet, s.path)
+		areas, err := b.readSheet(&s.Sheet, s.path)
 		if err != nil {
 			return nil, err
 		}
 		sheets, merged = append(sheets, s.Sheet), append(merged, areas)
 	}
-	font, err := fontOf(cells(sheets), encoding)
+	font, err := detectLegacyFont(allCells(sheets), encoding)
 	if err != nil {
 		return nil, err
 	}
 	for i := range sheets {
 		sheets[i].Encoding = string(font)
-		finish(&sheets[i], font)
-		if err := b.fill(sheets[i].Lines, merged[i]); err != nil {
+		normalizeSheet(&sheets[i], font)
+		if err := b.fillMergedCells(sheets[i].Lines, merged[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -114,8 +116,8 @@ func workbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) 
 	return sheets, nil
 }
 
-// cells goes through the cells of all sheets.
-func cells(sheets []roster.Sheet) func(yield func(string) bool) {
+// allCells returns an iterator over the cells of sheets.
+func allCells(sheets []roster.Sheet) func(yield func(string) bool) {
 	return func(yield func(string) bool) {
 		for _, s := range sheets {
 			for _, line := range s.Lines {
@@ -129,25 +131,31 @@ func cells(sheets []roster.Sheet) func(yield func(string) bool) {
 	}
 }
 
-// finish gives the cells of a sheet as its font draws them, clean, and drops the lines of which nothing is left.
-func finish(s *roster.Sheet, font Encoding) {
+// normalizeSheet converts the cells of s from the legacy font, normalises them
+// and removes lines that become empty.
+func normalizeSheet(s *roster.Sheet, font Encoding) {
 	for i := range s.Lines {
 		line := &s.Lines[i]
 		for c, cell := range line.Cells {
-			line.Cells[c] = name.Normalize(redrawn(cell, font, true))
+			line.Cells[c] = name.Normalize(decodeLegacyFont(cell, font, true))
 		}
-		line.Cells = used(line.Cells)
+		line.Cells = trimTrailingEmpty(line.Cells)
 	}
 	s.Lines = slices.DeleteFunc(s.Lines, func(l roster.Line) bool {
 		return len(l.Cells) == 0 && len(l.Uncomputed) == 0
 	})
 }
 
-// partName is the path of a part, which programs write in small and in large letters, and with either slash.
-func partName(path string) string { return strings.ToLower(strings.ReplaceAll(path, `\`, "/")) }
+// normalizePartName returns path in lower case with forward slashes, because
+// programs differ in both.
+func normalizePartName(path string) string {
+	return strings.ToLower(strings.ReplaceAll(path, `\`, "/"))
+}
 
-// walk goes through the elements of a part: begin is told each as it begins, end as it ends, with the text since.
-func (b *book) walk(part string, begin func(xml.StartElement), end func(element, text string) error) error {
+// walkXML parses the named part. It calls begin for each start tag, and end for
+// each end tag with the text since the previous tag. A missing part is not an
+// error.
+func (b *book) walkXML(part string, begin func(xml.StartElement), end func(element, text string) error) error {
 	f := b.files[part]
 	if f == nil {
 		return nil
@@ -163,23 +171,23 @@ func (b *book) walk(part string, begin func(xml.StartElement), end func(element,
 	}
 	in := xml.NewDecoder(bytes.NewReader(raw))
 	var text []byte
-	for within := 0; ; {
+	for depth := 0; ; {
 		token, err := in.RawToken()
-		if errors.Is(err, io.EOF) && within == 0 {
+		if errors.Is(err, io.EOF) && depth == 0 {
 			return nil
 		}
-		if err != nil { // also where the XML breaks off
+		if err != nil { // includes truncated XML
 			return errors.Join(ErrDamaged, fmt.Errorf("%s: %w", part, err))
 		}
 		switch t := token.(type) {
 		case xml.StartElement:
-			within++
+			depth++
 			text = text[:0]
 			begin(t)
 		case xml.CharData:
 			text = append(text, t...)
 		case xml.EndElement:
-			within--
+			depth--
 			if err := end(t.Name.Local, string(text)); err != nil {
 				return err
 			}
@@ -188,15 +196,17 @@ func (b *book) walk(part string, begin func(xml.StartElement), end func(element,
 	}
 }
 
-// unpack reads a file to its end, so that its checksum is checked.
+// unpack returns the uncompressed content of f. It reads to the end, so that
+// the checksum is verified.
 func (b *book) unpack(f *zip.File) ([]byte, error) {
 	in, err := f.Open()
 	if err != nil {
 		return nil, errors.Join(ErrDamaged, err)
 	}
-	raw, err := io.ReadAll(io.LimitReader(in, int64(b.left)+1))
-	switch b.left -= len(raw); {
-	case b.left < 0:
+	raw, err := io.ReadAll(io.LimitReader(in, int64(b.unpackBudget)+1))
+	b.unpackBudget -= len(raw)
+	switch {
+	case b.unpackBudget < 0:
 		return nil, errors.Join(ErrBomb, in.Close())
 	case err != nil:
 		return nil, errors.Join(ErrDamaged, err, in.Close())
@@ -204,49 +214,55 @@ func (b *book) unpack(f *zip.File) ([]byte, error) {
 	return raw, in.Close()
 }
 
-// sheetPart is a sheet and where it stands in the file.
+// sheetPart is a worksheet and the name of its part in the archive.
 type sheetPart struct {
 	roster.Sheet
 	path string
 }
 
-func ignore(string, string) error { return nil }
+func ignoreEndElement(string, string) error { return nil }
 
-// relations reads what belongs to a part; to the file itself, which has no name, belongs the workbook.
-func (b *book) relations(part string) error {
+// readRelationships adds the relationships of part to b.links. The empty name
+// denotes the package itself, whose relationships point to the workbook.
+func (b *book) readRelationships(part string) error {
 	folder, file := path.Split(part)
-	return b.walk(folder+"_rels/"+file+".rels", func(e xml.StartElement) {
+	return b.walkXML(folder+"_rels/"+file+".rels", func(e xml.StartElement) {
 		target := strings.ReplaceAll(attribute(e, "Target"), `\`, "/")
 		if !strings.HasPrefix(target, "/") {
 			target = folder + target
 		}
-		target = partName(strings.TrimPrefix(path.Clean(target), "/"))
+		target = normalizePartName(strings.TrimPrefix(path.Clean(target), "/"))
 		b.links[attribute(e, "Id")], b.links[path.Base(attribute(e, "Type"))] = target, target
-	}, ignore)
+	}, ignoreEndElement)
 }
 
-// contents reads what belongs to the whole workbook: the names of its sheets, the texts that cells share, their formats.
-func (b *book) contents(main string) (sheets []sheetPart, err error) {
-	if err = b.relations(main); err != nil {
+// readWorkbookPart returns the worksheets listed in the part main, still
+// without their lines. It also reads the shared strings and number formats.
+func (b *book) readWorkbookPart(main string) (sheets []sheetPart, err error) {
+	if err = b.readRelationships(main); err != nil {
 		return nil, err
 	}
-	front := -1
-	err = b.walk(main, func(e xml.StartElement) {
+	active := -1
+	err = b.walkXML(main, func(e xml.StartElement) {
 		switch e.Name.Local {
 		case "workbookPr":
-			b.formats.since1904 = isTrue(attribute(e, "date1904"))
+			b.formats.since1904 = isXMLTrue(attribute(e, "date1904"))
 		case "workbookView":
-			if front < 0 { // the first of its windows
-				front = number(attribute(e, "activeTab"))
+			if active < 0 { // use the first window only
+				active = parseIndex(attribute(e, "activeTab"))
 			}
 		case "sheet":
 			if len(sheets) > maxSheets {
 				return
 			}
 			state := attribute(e, "state")
-			sheets = append(sheets, sheetPart{roster.Sheet{Name: name.Normalize(attribute(e, "name")), Hidden: state == "hidden" || state == "veryHidden"}, b.links[attribute(e, "id")]})
+			sheet := roster.Sheet{
+				Name:   name.Normalize(attribute(e, "name")),
+				Hidden: state == "hidden" || state == "veryHidden",
+			}
+			sheets = append(sheets, sheetPart{sheet, b.links[attribute(e, "id")]})
 		}
-	}, ignore)
+	}, ignoreEndElement)
 	if err != nil || len(sheets) == 0 {
 		return nil, errors.Join(ErrDamaged, err)
 	}
@@ -254,32 +270,36 @@ func (b *book) contents(main string) (sheets []sheetPart, err error) {
 		return nil, ErrManySheets
 	}
 	visible := func(s sheetPart) bool { return !s.Hidden }
-	if front = max(0, front); front >= len(sheets) || sheets[front].Hidden {
-		front = max(0, slices.IndexFunc(sheets, visible))
+	active = max(0, active)
+	if active >= len(sheets) || sheets[active].Hidden {
+		active = max(0, slices.IndexFunc(sheets, visible))
 	}
-	sheets[front].Open = true
-	err = errors.Join(b.walk(b.links["styles"], b.formats.begin, ignore), b.readStrings())
+	sheets[active].Open = true
+	err = errors.Join(b.walkXML(b.links["styles"], b.formats.startElement, ignoreEndElement), b.readSharedStrings())
 	return sheets, err
 }
 
-// readStrings reads the texts that cells share, each in one or several parts.
-func (b *book) readStrings() error {
-	spoken, text := false, []byte(nil)
-	return b.walk(b.links["sharedStrings"], func(e xml.StartElement) {
-		spoken = spoken || e.Name.Local == "rPh"
+// readSharedStrings reads the shared string table. Each string may consist of
+// several runs.
+func (b *book) readSharedStrings() error {
+	phonetic, text := false, []byte(nil)
+	return b.walkXML(b.links["sharedStrings"], func(e xml.StartElement) {
+		phonetic = phonetic || e.Name.Local == "rPh"
 	}, func(element, part string) error {
 		switch {
 		case element == "rPh":
-			spoken = false
-		case element == "t" && !spoken: // how an Eastern text is spoken
+			phonetic = false
+		case element == "t" && !phonetic: // skip East Asian pronunciation hints
 			text = append(text, part...)
 		case element == "si":
-			b.strings, text = append(b.strings, unescaped(string(text))), text[:0]
+			b.sharedStrings, text = append(b.sharedStrings, unescapeCellText(string(text))), text[:0]
 		}
 		return nil
 	})
 }
 
+// attribute returns the value of the named attribute of e, or "" if it is
+// absent.
 func attribute(e xml.StartElement, name string) string {
 	for _, a := range e.Attr {
 		if a.Name.Local == name {
@@ -289,4 +309,4 @@ func attribute(e xml.StartElement, name string) string {
 	return ""
 }
 
-func isTrue(s string) bool { return s == "1" || s == "true" }
+func isXMLTrue(s string) bool { return s == "1" || s == "true" }

@@ -13,151 +13,170 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// formats are how the cells of a workbook show their numbers.
-type formats struct {
+// numberFormats converts numeric cells to text using the formats of a workbook.
+type numberFormats struct {
 	since1904 bool
-	own       map[int]string // the workbook's own formats by their id
-	styles    []style
-	inStyles  bool
-	sheet     *excelize.File   // in which numbers are shown as in the workbook
-	seen      map[value]string // there: the same dates come again and again
+	custom    map[int]string // format codes defined by the workbook, by ID
+	styles    []cellStyle
+	inStyles  bool                    // the parser is inside the cellXfs element
+	scratch   *excelize.File          // a scratch workbook used to format numbers
+	cache     map[styledNumber]string // formatted numbers, since dates repeat often
 }
 
-// value is a number in a style.
-type value struct {
+// styledNumber is a number and the index of its cell style.
+type styledNumber struct {
 	number float64
 	style  int
 }
 
-// style is the format of some cells.
-type style struct {
-	id    int
-	shown formatPart
-	same  int // the one in the sheet that shows the same, 0 where there is none yet
+// cellStyle is the number format of a cell style.
+type cellStyle struct {
+	id           int // number format ID
+	kind         formatKind
+	scratchStyle int // the equivalent style in the scratch workbook; 0 until created
 }
 
-// formatPart is what of a number is taken as it is shown.
-type formatPart int
+// formatKind says how a number format affects the text that is read from a
+// cell.
+type formatKind int
 
 const (
-	nothing formatPart = iota
-	percent            // the sign behind a share
-	leading            // the zeros before a telephone number
-	date               // all
+	formatPlain        formatKind = iota // the format is ignored
+	formatPercent                        // the value is read as a percentage
+	formatLeadingZeros                   // leading zeros are preserved, as in a telephone number
+	formatDate                           // the value is read as displayed
 )
 
-// begin reads the formats as the XML of the styles is gone through.
-func (f *formats) begin(e xml.StartElement) {
+// startElement handles a start tag in the styles part.
+func (f *numberFormats) startElement(e xml.StartElement) {
 	switch e.Name.Local {
 	case "numFmt":
-		if f.own == nil {
-			f.own = map[int]string{}
+		if f.custom == nil {
+			f.custom = map[int]string{}
 		}
-		if code := attribute(e, "formatCode"); len(code) <= 255 { // what Excel takes
-			f.own[number(attribute(e, "numFmtId"))] = code
+		if code := attribute(e, "formatCode"); len(code) <= 255 { // Excel's limit
+			f.custom[parseIndex(attribute(e, "numFmtId"))] = code
 		}
 	case "cellXfs", "cellStyleXfs":
 		f.inStyles = e.Name.Local == "cellXfs"
 	case "xf":
 		if f.inStyles {
-			id := number(attribute(e, "numFmtId"))
-			f.styles = append(f.styles, style{id: id, shown: f.shownBy(id)})
+			id := parseIndex(attribute(e, "numFmtId"))
+			f.styles = append(f.styles, cellStyle{id: id, kind: f.classifyFormat(id)})
 		}
 	}
 }
 
 var (
-	beside      = lazy.Regexp(`"[^"]*"|\\.|[_*].|\[[^\]]*[^\]hms][^\]]*\]|(?i:general)`) // text, room, colours
-	manyZeros   = lazy.Regexp(`^[(+ -]*0[() -]*[0#]`)
-	zerosAtHead = lazy.Regexp(`^\D*0\W*\d`)
+	// formatLiteralPattern matches the parts of a format code that are not value
+	// placeholders: literal text, padding, colours and "General".
+	formatLiteralPattern    = lazy.Regexp(`"[^"]*"|\\.|[_*].|\[[^\]]*[^\]hms][^\]]*\]|(?i:general)`)
+	zeroPaddedFormatPattern = lazy.Regexp(`^[(+ -]*0[() -]*[0#]`)
+	leadingZeroPattern      = lazy.Regexp(`^\D*0\W*\d`)
 )
 
-// shownBy tells by its format what of a number is taken as it is shown.
-func (f *formats) shownBy(id int) formatPart {
-	code, own := f.own[id]
-	positive, _, _ := strings.Cut(code, ";")
-	signs := beside().ReplaceAllString(positive, " ")
-	switch {
-	case !own && (id >= 14 && id <= 22 || id >= 27 && id <= 36 || id >= 45 && id <= 47 || id >= 50 && id <= 58), strings.ContainsAny(signs, "dmyhsDMYHS"):
-		return date
-	case !own && (id == 9 || id == 10), strings.Contains(signs, "%"):
-		return percent
-	case manyZeros().MatchString(signs) && !strings.Contains(signs, "."),
-		strings.HasPrefix(strings.TrimLeft(positive, " "), `"0"`):
-		return leading
-	}
-	return nothing
+// isBuiltinDateFormat reports whether id is a built-in date or time format.
+func isBuiltinDateFormat(id int) bool {
+	between := func(low, high int) bool { return low <= id && id <= high }
+	return between(14, 22) || between(27, 36) || between(45, 47) || between(50, 58)
 }
 
-// value gives a number with all its digits, as many as a spreadsheet keeps, and a point; what is not a number for people, such
-// as a date, as it is shown.
-func (f *formats) value(text string, styled int) (says string, isNumber bool) {
+// classifyFormat returns the kind of the number format with the given ID.
+func (f *numberFormats) classifyFormat(id int) formatKind {
+	code, isCustom := f.custom[id]
+	positive, _, _ := strings.Cut(code, ";")
+	symbols := formatLiteralPattern().ReplaceAllString(positive, " ")
+	switch {
+	case !isCustom && isBuiltinDateFormat(id), strings.ContainsAny(symbols, "dmyhsDMYHS"):
+		return formatDate
+	case !isCustom && (id == 9 || id == 10), strings.Contains(symbols, "%"):
+		return formatPercent
+	case zeroPaddedFormatPattern().MatchString(symbols) && !strings.Contains(symbols, "."),
+		strings.HasPrefix(strings.TrimLeft(positive, " "), `"0"`):
+		return formatLeadingZeros
+	}
+	return formatPlain
+}
+
+// cellText converts the stored value of a numeric cell to text. An ordinary
+// number is written at full precision with a decimal point, and isNumber is
+// true. Dates, percentages and zero-padded numbers follow their format instead.
+func (f *numberFormats) cellText(text string, styleIndex int) (result string, isNumber bool) {
 	n, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 	if err != nil || math.IsInf(n, 0) || math.IsNaN(n) {
 		return text, false
 	}
-	how := nothing
-	if styled < len(f.styles) {
-		how = f.styles[styled].shown
+	kind := formatPlain
+	if styleIndex < len(f.styles) {
+		kind = f.styles[styleIndex].kind
 	}
-	switch how {
-	case percent:
-		return digits(100*n) + "%", false
-	case date, leading:
-		if as := f.show(value{n, styled}); how == date || n == math.Trunc(n) && zerosAtHead().MatchString(as) {
-			return as, false
+	switch kind {
+	case formatPercent:
+		return formatDecimal(100*n) + "%", false
+	case formatDate, formatLeadingZeros:
+		shown := f.formatCached(styledNumber{n, styleIndex})
+		zeroPadded := n == math.Trunc(n) && leadingZeroPattern().MatchString(shown)
+		if kind == formatDate || zeroPadded {
+			return shown, false
 		}
 	}
-	return digits(n), true
+	return formatDecimal(n), true
 }
 
-// digits writes a number without an exponent: 95.39999999999999 is 95.4 to a spreadsheet.
-func digits(n float64) string {
-	n, _ = strconv.ParseFloat(strconv.FormatFloat(n, 'e', 14, 64), 64) // 15 digits are a number
+// formatDecimal formats n without an exponent, rounded to the 15 significant
+// digits that spreadsheets use. So 95.39999999999999 becomes "95.4".
+func formatDecimal(n float64) string {
+	n, _ = strconv.ParseFloat(strconv.FormatFloat(n, 'e', 14, 64), 64) // the output of FormatFloat always parses
 	return strconv.FormatFloat(n, 'f', -1, 64)
 }
 
-// show gives a number as the workbook shows it.
-func (f *formats) show(v value) string {
-	as, ok := f.seen[v]
+// formatCached returns v as the workbook displays it, and caches the result.
+func (f *numberFormats) formatCached(v styledNumber) string {
+	text, ok := f.cache[v]
 	if !ok {
 		var err error
-		if as, err = f.asShown(v); err != nil { // a format of no sense
-			as = digits(v.number)
+		if text, err = f.formatWithExcelize(v); err != nil { // an invalid format
+			text = formatDecimal(v.number)
 		}
-		f.seen[v] = as
+		f.cache[v] = text
 	}
-	return as
+	return text
 }
 
-func (f *formats) asShown(v value) (as string, err error) {
-	if f.sheet == nil {
-		f.seen, f.sheet = map[value]string{}, excelize.NewFile(excelize.Options{ShortDatePattern: "dd/mm/yyyy"})
-		err = f.sheet.SetWorkbookProps(&excelize.WorkbookPropsOptions{Date1904: &f.since1904})
+// formatWithExcelize formats v by writing it to a cell of the scratch workbook
+// and reading it back.
+func (f *numberFormats) formatWithExcelize(v styledNumber) (text string, err error) {
+	if f.scratch == nil {
+		f.cache = map[styledNumber]string{}
+		f.scratch = excelize.NewFile(excelize.Options{ShortDatePattern: "dd/mm/yyyy"})
+		err = f.scratch.SetWorkbookProps(&excelize.WorkbookPropsOptions{Date1904: &f.since1904})
 	}
-	defer func() { // whatever a stranger's format holds
-		if fault := recover(); fault != nil {
-			err = fmt.Errorf("%v", fault)
+	defer func() { // an untrusted format code may make excelize panic
+		if panicked := recover(); panicked != nil {
+			err = fmt.Errorf("%v", panicked)
 		}
 	}()
 	s := &f.styles[v.style]
-	if s.same == 0 && err == nil {
+	if s.scratchStyle == 0 && err == nil {
 		format := excelize.Style{NumFmt: s.id}
-		if code, ok := f.own[s.id]; ok {
+		if code, ok := f.custom[s.id]; ok {
 			format.CustomNumFmt = &code
 		}
-		s.same, err = f.sheet.NewStyle(&format)
+		s.scratchStyle, err = f.scratch.NewStyle(&format)
 	}
 	const sheet, cell = "Sheet1", "A1"
-	if err = errors.Join(err, f.sheet.SetCellStyle(sheet, cell, cell, s.same), f.sheet.SetCellFloat(sheet, cell, v.number, -1, 64)); err != nil {
+	err = errors.Join(err,
+		f.scratch.SetCellStyle(sheet, cell, cell, s.scratchStyle),
+		f.scratch.SetCellFloat(sheet, cell, v.number, -1, 64))
+	if err != nil {
 		return "", err
 	}
-	return f.sheet.GetCellValue(sheet, cell)
+	return f.scratch.GetCellValue(sheet, cell)
 }
 
-func (f *formats) close() error {
-	if f.sheet == nil {
+func (f *numberFormats) close() error {
+	if f.scratch == nil {
 		return nil
 	}
-	return f.sheet.Close()
+	return f.scratch.Close()
 }

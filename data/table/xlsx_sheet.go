@@ -12,81 +12,88 @@ import (
 	"thuky/meeting/roster"
 )
 
-// sheetReader gathers the lines of a sheet as its XML is gone through.
+// sheetReader collects the lines of a worksheet while its XML is parsed.
 type sheetReader struct {
 	*book
 	sheet  *roster.Sheet
 	line   roster.Line
-	last   int // the number of the line before
-	merged []area
+	last   int // number of the last line stored
+	merged []cellRange
 
-	column         int    // of the cell, from 0
-	kind           string // the type of the cell
-	text           []byte // the contents of the cell, which may come in many parts
-	style          int
-	formula, value bool // whether the cell has one
+	// State of the current cell.
+	column     int    // zero-based
+	kind       string // the "t" attribute
+	text       []byte // the contents, which may come in many parts
+	style      int
+	hasFormula bool
+	hasValue   bool
 }
 
-// sheet reads the lines of a sheet that hold anything, and its merged areas.
-func (b *book) sheet(s *roster.Sheet, part string) ([]area, error) {
+// readSheet reads the non-empty lines of the named part into s and returns its
+// merged ranges.
+func (b *book) readSheet(s *roster.Sheet, part string) ([]cellRange, error) {
 	r := &sheetReader{book: b, sheet: s}
-	err := b.walk(part, r.begin, r.end)
+	err := b.walkXML(part, r.startElement, r.endElement)
 	return r.merged, err
 }
 
-// maxMerged is how many merged areas are heeded. A list has a few in its title, or two for each unit at the most.
+// maxMerged is the number of merged ranges that are honoured. A list has a few
+// in its title, and at most two per member.
 const maxMerged = 20_000
 
-func (r *sheetReader) begin(e xml.StartElement) {
+func (r *sheetReader) startElement(e xml.StartElement) {
 	switch e.Name.Local {
 	case "col":
-		if isTrue(attribute(e, "hidden")) || attribute(e, "width") == "0" {
-			for c := number(attribute(e, "min")); 0 < c && c <= min(number(attribute(e, "max")), roster.MaxColumns); c++ {
+		if isXMLTrue(attribute(e, "hidden")) || attribute(e, "width") == "0" {
+			first, last := parseIndex(attribute(e, "min")), parseIndex(attribute(e, "max"))
+			for c := first; 0 < c && c <= min(last, roster.MaxColumns); c++ {
 				r.sheet.HiddenColumns = withColumn(r.sheet.HiddenColumns, c-1)
 			}
 		}
 	case "row":
 		at := r.line.Number + 1
-		if n := number(attribute(e, "r")); n > 0 {
+		if n := parseIndex(attribute(e, "r")); n > 0 {
 			at = n
 		}
-		r.line, r.column = roster.Line{Number: at, Hidden: isTrue(attribute(e, "hidden")) || attribute(e, "ht") == "0"}, -1
+		hidden := isXMLTrue(attribute(e, "hidden")) || attribute(e, "ht") == "0"
+		r.line, r.column = roster.Line{Number: at, Hidden: hidden}, -1
 	case "c":
 		r.column++
 		if column, _, err := excelize.CellNameToCoordinates(attribute(e, "r")); err == nil {
 			r.column = column - 1
 		}
-		r.kind, r.style = attribute(e, "t"), number(attribute(e, "s"))
-		r.text, r.formula, r.value = r.text[:0], false, false
+		r.kind, r.style = attribute(e, "t"), parseIndex(attribute(e, "s"))
+		r.text, r.hasFormula, r.hasValue = r.text[:0], false, false
 	case "f":
-		r.formula = true
+		r.hasFormula = true
 	case "is":
-		r.value = true
+		r.hasValue = true
 	case "mergeCell":
-		if a, ok := areaOf(attribute(e, "ref")); ok && len(r.merged) < maxMerged {
+		if a, ok := parseCellRange(attribute(e, "ref")); ok && len(r.merged) < maxMerged {
 			r.merged = append(r.merged, a)
 		}
 	}
 }
 
-func (r *sheetReader) end(element, text string) error {
+func (r *sheetReader) endElement(element, text string) error {
 	switch element {
 	case "v":
 		r.text = append(r.text, text...)
-		r.value = r.kind == "str" || strings.TrimSpace(text) != "" // a text may be empty; a number that is was never computed
+		// A string result may be empty, but an empty number was never computed.
+		r.hasValue = r.kind == "str" || strings.TrimSpace(text) != ""
 	case "t":
 		r.text = append(r.text, text...)
 	case "c":
-		return r.add()
+		return r.addCell()
 	case "row":
 		lines := r.sheet.Lines
 		switch {
 		case len(r.line.Cells) == 0 && len(r.line.Uncomputed) == 0:
 			return nil
-		case r.line.Number <= r.last: // which Excel never writes, and refuses
+		case r.line.Number <= r.last: // Excel also rejects rows out of order
 			return ErrDamaged
 		}
-		if err := bounded(r.sheet.Name, len(lines), r.line); err != nil {
+		if err := checkLineLimits(r.sheet.Name, len(lines), r.line); err != nil {
 			return err
 		}
 		r.last, r.sheet.Lines = r.line.Number, append(lines, r.line)
@@ -94,25 +101,27 @@ func (r *sheetReader) end(element, text string) error {
 	return nil
 }
 
-// add puts the cell that has been read into its line.
-func (r *sheetReader) add() error {
-	text, isNumber := r.cell()
+// addCell stores the current cell in the current line.
+func (r *sheetReader) addCell() error {
+	text, isNumber := r.cellValue()
 	r.text = r.text[:0]
-	if strings.TrimSpace(text) == "" && (!r.formula || r.value) {
+	uncomputed := r.hasFormula && !r.hasValue
+	if strings.TrimSpace(text) == "" && !uncomputed {
 		return nil
 	}
 	if r.column < 0 || r.column >= roster.MaxColumns {
-		return bounded(r.sheet.Name, 0, roster.Line{Number: r.line.Number, Cells: make([]string, roster.MaxColumns+1)})
+		tooWide := roster.Line{Number: r.line.Number, Cells: make([]string, roster.MaxColumns+1)}
+		return checkLineLimits(r.sheet.Name, 0, tooWide)
 	}
 	more := max(0, r.column+1-len(r.line.Cells))
 	if err := r.reserve(more, len(text)); err != nil {
 		return err
 	}
-	if !r.value && r.formula {
+	if uncomputed {
 		r.line.Uncomputed = withColumn(r.line.Uncomputed, r.column)
 		return nil
 	}
-	if r.formula {
+	if r.hasFormula {
 		r.line.Computed = withColumn(r.line.Computed, r.column)
 	}
 	if isNumber {
@@ -131,38 +140,41 @@ func withColumn(columns []int, column int) []int {
 	return columns
 }
 
-// cell gives the value of the cell that has been read, and whether it is a number.
-func (r *sheetReader) cell() (text string, isNumber bool) {
+// cellValue returns the text of the current cell and reports whether it is a
+// number.
+func (r *sheetReader) cellValue() (text string, isNumber bool) {
 	text = string(r.text)
 	switch r.kind {
 	case "s":
-		if i, err := strconv.Atoi(text); err == nil && i >= 0 && i < len(r.strings) {
-			return r.strings[i], false
+		if i, err := strconv.Atoi(text); err == nil && i >= 0 && i < len(r.sharedStrings) {
+			return r.sharedStrings[i], false
 		}
 		return "", false
 	case "b":
-		return strings.ToUpper(strconv.FormatBool(isTrue(text))), false
+		return strings.ToUpper(strconv.FormatBool(isXMLTrue(text))), false
 	case "", "n":
-		return r.formats.value(text, r.style)
+		return r.formats.cellText(text, r.style)
 	}
-	return unescaped(text), false
+	return unescapeCellText(text), false
 }
 
-// unescaped gives the characters that XML cannot hold and a workbook writes as "_x000D_".
-func unescaped(text string) string {
+// unescapeCellText decodes escapes such as "_x000D_", which XLSX uses for
+// characters that XML cannot contain.
+func unescapeCellText(text string) string {
 	if !strings.Contains(text, "_x") {
 		return text
 	}
-	return escape().ReplaceAllStringFunc(text, func(code string) string {
-		r, _ := strconv.ParseUint(code[2:6], 16, 16) // it is four digits
+	return cellEscapePattern().ReplaceAllStringFunc(text, func(code string) string {
+		r, _ := strconv.ParseUint(code[2:6], 16, 16) // the pattern guarantees four hex digits
 		return string(rune(r))
 	})
 }
 
-var escape = lazy.Regexp(`_x[0-9A-Fa-f]{4}_`)
+var cellEscapePattern = lazy.Regexp(`_x[0-9A-Fa-f]{4}_`)
 
-// number reads a number of rows, columns or styles; 0 for anything else.
-func number(s string) int {
+// parseIndex parses a row, column or style number. It returns 0 if s is invalid
+// or out of range.
+func parseIndex(s string) int {
 	n, err := strconv.Atoi(s)
 	if err != nil || n < 0 || n > excelize.TotalRows {
 		return 0
@@ -170,11 +182,11 @@ func number(s string) int {
 	return n
 }
 
-// area is a merged part of a sheet; its bounds belong to it and count from 1.
-type area struct{ left, top, right, bottom int }
+// cellRange is a rectangle of cells. Its bounds are inclusive and start at 1.
+type cellRange struct{ left, top, right, bottom int }
 
-// areaOf reads the name of an area, such as "A1:C2".
-func areaOf(ref string) (a area, ok bool) {
+// parseCellRange parses a range such as "A1:C2".
+func parseCellRange(ref string) (a cellRange, ok bool) {
 	from, to, ok := strings.Cut(ref, ":")
 	if !ok {
 		return a, false
@@ -185,12 +197,14 @@ func areaOf(ref string) (a area, ok bool) {
 	return a, err == nil && err2 == nil && a.left <= a.right && a.top <= a.bottom
 }
 
-// maxFilled is how many cells get what the first one of their merged area holds.
+// maxFilled limits the number of cells that fillMergedCells fills in a
+// worksheet.
 const maxFilled = 1_000_000
 
-// fill gives every cell of a merged area what its first one holds: in the lines that hold anything, and as far as
-// columns are read. The copies count towards the limits of the workbook.
-func (b *book) fill(lines []roster.Line, merged []area) error {
+// fillMergedCells copies the first cell of each merged range to its other
+// cells. It fills only non-empty lines, up to roster.MaxColumns. The copies
+// count towards the limits of the workbook.
+func (b *book) fillMergedCells(lines []roster.Line, merged []cellRange) error {
 	filled := 0
 	for _, a := range merged {
 		at, ok := slices.BinarySearchFunc(lines, a.top, func(l roster.Line, n int) int { return l.Number - n })
@@ -222,7 +236,8 @@ func (b *book) fill(lines []roster.Line, merged []area) error {
 			})
 			for column := a.left - 1; column < right; column++ {
 				line.Cells[column] = value
-				if filled++; isNumber {
+				filled++
+				if isNumber {
 					line.Numbers = append(line.Numbers, column)
 				}
 			}

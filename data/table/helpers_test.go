@@ -10,8 +10,9 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// book is a workbook with these rows on a sheet "Danh sách", and what more is done to it.
-func book(t testing.TB, rows [][]any, more ...func(f *excelize.File) error) []byte {
+// newWorkbook returns an XLSX file with rows on the worksheet "Danh sách",
+// after applying edits.
+func newWorkbook(t testing.TB, rows [][]any, edits ...func(f *excelize.File) error) []byte {
 	t.Helper()
 	f := excelize.NewFile()
 	defer func() { must(t, f.Close()) }()
@@ -21,7 +22,7 @@ func book(t testing.TB, rows [][]any, more ...func(f *excelize.File) error) []by
 		must(t, err)
 		must(t, f.SetSheetRow("Danh sách", cell, &row))
 	}
-	for _, m := range more {
+	for _, m := range edits {
 		must(t, m(f))
 	}
 	var b bytes.Buffer
@@ -30,8 +31,8 @@ func book(t testing.TB, rows [][]any, more ...func(f *excelize.File) error) []by
 	return b.Bytes()
 }
 
-// merge joins areas such as "A1:C1".
-func merge(areas ...string) func(f *excelize.File) error {
+// withMergedCells returns an edit that merges ranges such as "A1:C1".
+func withMergedCells(areas ...string) func(f *excelize.File) error {
 	return func(f *excelize.File) error {
 		for _, a := range areas {
 			from, to, _ := strings.Cut(a, ":")
@@ -43,13 +44,14 @@ func merge(areas ...string) func(f *excelize.File) error {
 	}
 }
 
-// formula puts one in a cell, which keeps the value that it had.
-func formula(cell, text string) func(f *excelize.File) error {
+// withFormula returns an edit that sets a cell's formula. The cell's value
+// becomes the cached result.
+func withFormula(cell, text string) func(f *excelize.File) error {
 	return func(f *excelize.File) error { return f.SetCellFormula("Danh sách", cell, text) }
 }
 
-// zipped is an archive of those files.
-func zipped(t testing.TB, files ...string) []byte {
+// zipFiles returns a zip archive. files alternates between names and contents.
+func zipFiles(t testing.TB, files ...string) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	w := zip.NewWriter(&b)
@@ -63,8 +65,9 @@ func zipped(t testing.TB, files ...string) []byte {
 	return b.Bytes()
 }
 
-// changed is a workbook with the text of one of its parts changed.
-func changed(t testing.TB, raw []byte, part string, change func(string) string) []byte {
+// editWorkbookPart returns a copy of the workbook raw with change applied to
+// the named part.
+func editWorkbookPart(t testing.TB, raw []byte, part string, change func(string) string) []byte {
 	t.Helper()
 	z, err := zip.NewReader(bytes.NewReader(raw), int64(len(raw)))
 	must(t, err)
@@ -79,7 +82,7 @@ func changed(t testing.TB, raw []byte, part string, change func(string) string) 
 		}
 		files = append(files, f.Name, string(text))
 	}
-	return zipped(t, files...)
+	return zipFiles(t, files...)
 }
 
 func must(t testing.TB, err error) {

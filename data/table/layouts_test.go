@@ -15,34 +15,35 @@ import (
 	"thuky/meeting/roster"
 )
 
-// shape is how a list names one of its columns: two rows of headings, or one, with what stands in it.
-type shape struct {
+// columnLayout describes a column of a list: its heading, an optional upper
+// heading, and its cells.
+type columnLayout struct {
 	above, heading string
-	cells          func(unit listed) []string // a heading may span several columns
+	cells          func(unit listedMember) []string // a heading may span several columns
 }
 
-// listed is a unit of a random list.
-type listed struct {
+// listedMember is a member of a random list.
+type listedMember struct {
 	unit, family, given, office, phone string
 	self, checked                      meeting.Points
 }
 
-func one(of func(listed) string) func(listed) []string {
-	return func(u listed) []string { return []string{of(u)} }
+func singleCell(value func(listedMember) string) func(listedMember) []string {
+	return func(u listedMember) []string { return []string{value(u)} }
 }
 
-// shapes are the ways in which lists have each thing.
-var shapes = func() [][][]shape {
-	unit, office, phone := one(func(u listed) string { return u.unit }), one(func(u listed) string {
-		return u.office
-	}), one(func(u listed) string { return u.phone })
-	whole, family, given := one(func(u listed) string { return u.family + " " + u.given }), one(func(u listed) string {
-		return u.family
-	}), one(func(u listed) string { return u.given })
-	self, checked := one(func(u listed) string { return u.self.String() }), one(func(u listed) string {
-		return u.checked.String()
-	})
-	return [][][]shape{
+// columnLayouts lists, for each part of a list (member, representative,
+// telephone and scores), the alternative sets of columns that can express it.
+var columnLayouts = func() [][][]columnLayout {
+	unit := singleCell(func(u listedMember) string { return u.unit })
+	office := singleCell(func(u listedMember) string { return u.office })
+	phone := singleCell(func(u listedMember) string { return u.phone })
+	whole := singleCell(func(u listedMember) string { return u.family + " " + u.given })
+	family := singleCell(func(u listedMember) string { return u.family })
+	given := singleCell(func(u listedMember) string { return u.given })
+	self := singleCell(func(u listedMember) string { return u.self.String() })
+	checked := singleCell(func(u listedMember) string { return u.checked.String() })
+	return [][][]columnLayout{
 		{{{"", "Đơn vị", unit}}, {{"", "TÊN ĐƠN VỊ", unit}}, {{"", "Co quan, don vi", unit}}, {{"", "Member", unit}}},
 		{
 			{{"", "Họ và tên", whole}, {"", "Chức vụ", office}},
@@ -50,7 +51,7 @@ var shapes = func() [][][]shape {
 			{{"", "Đại biểu tham dự", whole}, {"", "Office", office}},
 			{{"Người đại diện", "Họ tên", whole}, {"Người đại diện", "Chức vụ", office}},
 			{
-				{"", "Họ và tên", func(u listed) []string { return []string{u.family, u.given} }},
+				{"", "Họ và tên", func(u listedMember) []string { return []string{u.family, u.given} }},
 				{"", "Chức vụ", office},
 			},
 		},
@@ -66,10 +67,11 @@ var shapes = func() [][][]shape {
 	}
 }()
 
-// written is a list in one of its shapes, with titles, numbers, a total and signatures or without.
-func written(t *rapid.T, units []listed) [][]string {
-	var columns []shape
-	for _, ways := range rapid.Permutation(shapes).Draw(t, "order") {
+// drawListRows lays out units with random columns and an optional title, row
+// numbers, total and signatures.
+func drawListRows(t *rapid.T, units []listedMember) [][]string {
+	var columns []columnLayout
+	for _, ways := range rapid.Permutation(columnLayouts).Draw(t, "order") {
 		columns = append(columns, rapid.SampledFrom(ways).Draw(t, "shape")...)
 	}
 	yes := func(what string) bool { return rapid.Bool().Draw(t, what) }
@@ -80,13 +82,14 @@ func written(t *rapid.T, units []listed) [][]string {
 		above, heads = []string{"STT"}, []string{""}
 	}
 	for _, c := range columns {
-		if two = two || c.above != ""; c.above == "" {
+		two = two || c.above != ""
+		if c.above == "" {
 			c.above, c.heading = c.heading, ""
 		} else if n := len(heads); n > 0 && heads[n-1] != "" {
 			c.above = "" // merged
 		}
 		above, heads = append(above, c.above), append(heads, c.heading)
-		for range c.cells(listed{})[1:] {
+		for range c.cells(listedMember{})[1:] {
 			above, heads = append(above, ""), append(heads, "")
 		}
 	}
@@ -111,14 +114,15 @@ func written(t *rapid.T, units []listed) [][]string {
 		rows = append(rows, nil, []string{"", "", "", "Hà Nội, ngày 18 tháng 12 năm 2026"},
 			[]string{"Người lập biểu", "", "", "TRƯỞNG CỤM"}, []string{"Nguyễn Thị Lập", "", "", "Trần Văn Ký"})
 	}
-	for i := range rows { // as every spreadsheet saves them
+	for i := range rows { // spreadsheets pad rows to equal width
 		rows[i] = append(rows[i], make([]string, max(0, len(above)-len(rows[i])))...)
 	}
 	return rows
 }
 
-// saved writes rows as a file of one of the kinds there are.
-func saved(t *rapid.T, rows [][]string) []byte {
+// encodeInRandomFormat returns rows as an XLSX file or as CSV with a random
+// separator.
+func encodeInRandomFormat(t *rapid.T, rows [][]string) []byte {
 	var b bytes.Buffer
 	if comma := rapid.SampledFrom([]rune{',', ';', '\t', 0}).Draw(t, "separator"); comma != 0 {
 		w := csv.NewWriter(&b)
@@ -147,17 +151,16 @@ func saved(t *rapid.T, rows [][]string) []byte {
 	return b.Bytes()
 }
 
-// TestAListComesBackTheSame whatever its shape and its kind of file.
-func TestAListComesBackTheSame(t *testing.T) {
+func TestParse_RandomLayoutsRoundTrip(t *testing.T) {
 	word := func(words ...string) *rapid.Generator[string] { return rapid.SampledFrom(words) }
 	rapid.Check(t, func(t *rapid.T) {
-		var units []listed
+		var units []listedMember
 		var want []string
 		for i := range rapid.IntRange(1, 6).Draw(t, "units") {
-			u := listed{
-				unit: word("KT-HT", "TM-DV", "Khối", "Nguồn nhân lực", "Tổng cục", "Cộng đồng", "Sở Đà Nẵng",
-					"Phòng A, B").
-					Draw(t, "unit") + fmt.Sprint(" ", i+10),
+			prefix := word("KT-HT", "TM-DV", "Khối", "Nguồn nhân lực", "Tổng cục", "Cộng đồng", "Sở Đà Nẵng",
+				"Phòng A, B")
+			u := listedMember{
+				unit:    prefix.Draw(t, "unit") + fmt.Sprint(" ", i+10),
 				family:  word("Nguyễn Văn", "Trần Thị", "Lê").Draw(t, "family"),
 				given:   word("Một", "Hai", "Ích").Draw(t, "given"),
 				office:  word("Giám đốc", "Phó Chánh Văn phòng").Draw(t, "office"),
@@ -170,8 +173,8 @@ func TestAListComesBackTheSame(t *testing.T) {
 				fmt.Sprint(u.unit, " · ", u.family, " ", u.given, ", ", u.office, " · ", u.phone, " · ", u.self, " ",
 					u.checked))
 		}
-		rows := written(t, units)
-		sheets, err := data.Parse(saved(t, rows), data.Auto)
+		rows := drawListRows(t, units)
+		sheets, err := data.Parse(encodeInRandomFormat(t, rows), data.Auto)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -181,15 +184,15 @@ func TestAListComesBackTheSame(t *testing.T) {
 		}
 		var got []string
 		for _, row := range r.Rows {
-			said := fmt.Sprint(row.Unit, " · ", row.Representative, " · ", row.Phone, " · ")
+			summary := fmt.Sprint(row.Unit, " · ", row.Representative, " · ", row.Phone, " · ")
 			for _, stage := range []meeting.Stage{meeting.SelfScored, meeting.CrossChecked} {
 				for _, p := range row.Scores {
 					if r.Columns[p.Column].Stage == stage {
-						said += p.Points.String() + " "
+						summary += p.Points.String() + " "
 					}
 				}
 			}
-			got = append(got, strings.TrimSpace(said))
+			got = append(got, strings.TrimSpace(summary))
 			if len(row.Problems) > 0 {
 				t.Fatalf("%+v\n%q", row, rows)
 			}

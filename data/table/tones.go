@@ -1,18 +1,18 @@
 package table
 
-// tone is one of the six of Vietnamese.
+// tone is one of the six Vietnamese tones, named for its mark.
 type tone int
 
 const (
-	level    tone = iota // ngang, unwritten
-	falling              // huyền
-	asking               // hỏi
-	tumbling             // ngã
-	sharp                // sắc
-	heavy                // nặng
+	toneLevel    tone = iota // ngang; unmarked
+	toneGrave                // huyền
+	toneHook                 // hỏi
+	toneTilde                // ngã
+	toneAcute                // sắc
+	toneDotBelow             // nặng
 )
 
-// vowels are the vowels of Vietnamese with their tones, in the order of tone.
+// vowels has one row per Vietnamese vowel, indexed by tone.
 var vowels = [][]rune{
 	[]rune("aàảãáạ"), []rune("ăằẳẵắặ"), []rune("âầẩẫấậ"), []rune("eèẻẽéẹ"), []rune("êềểễếệ"), []rune("iìỉĩíị"),
 	[]rune("oòỏõóọ"), []rune("ôồổỗốộ"), []rune("ơờởỡớợ"), []rune("uùủũúụ"), []rune("ưừửữứự"), []rune("yỳỷỹýỵ"),
@@ -20,33 +20,33 @@ var vowels = [][]rune{
 	[]rune("OÒỎÕÓỌ"), []rune("ÔỒỔỖỐỘ"), []rune("ƠỜỞỠỚỢ"), []rune("UÙỦŨÚỤ"), []rune("ƯỪỬỮỨỰ"), []rune("YỲỶỸÝỴ"),
 }
 
-// letter is a vowel and its tone.
-type letter struct {
+// tonedVowel is a letter split into its base vowel and its tone.
+type tonedVowel struct {
 	vowel rune
 	tone  tone
 }
 
-// spelt tells what each vowel with a tone is made of.
-var spelt = func() map[rune]letter {
-	all := map[rune]letter{}
+// tonedVowels maps each vowel with a tone mark to its components.
+var tonedVowels = func() map[rune]tonedVowel {
+	all := map[rune]tonedVowel{}
 	for _, row := range vowels {
 		for t, r := range row[1:] {
-			all[r] = letter{row[0], tone(t + 1)}
+			all[r] = tonedVowel{row[0], tone(t + 1)}
 		}
 	}
 	return all
 }()
 
-// untone takes the tone off a letter.
-func untone(r rune) (rune, tone) {
-	if s, ok := spelt[r]; ok {
+// splitTone returns r without its tone mark, and the tone.
+func splitTone(r rune) (rune, tone) {
+	if s, ok := tonedVowels[r]; ok {
 		return s.vowel, s.tone
 	}
-	return r, level
+	return r, toneLevel
 }
 
-// toned puts a tone on a small vowel; another letter stays as it is.
-func toned(vowel rune, t tone) rune {
+// addTone returns vowel with the tone t. It returns any other letter unchanged.
+func addTone(vowel rune, t tone) rune {
 	for _, row := range vowels {
 		if row[0] == vowel {
 			return row[t]

@@ -7,20 +7,23 @@ import (
 	"strings"
 )
 
-// What files begin with that are a zip, as workbooks are, or an OLE container, as older ones and those with a password.
+// File signatures. An XLSX workbook is a zip archive. Older and
+// password-protected workbooks are OLE containers.
 const (
-	markZip       = "PK\x03\x04"
-	markContainer = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+	zipMagic = "PK\x03\x04"
+	oleMagic = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 )
 
-// foreign tells by its first bytes what a file is that is neither text nor a zip, nil where it may be either.
-func foreign(raw []byte) error {
+// checkFileSignature returns the sentinel error for a file whose first bytes
+// show that it is empty or of an unsupported type. It returns nil if the file
+// may be text or a zip archive.
+func checkFileSignature(raw []byte) error {
 	if len(bytes.TrimSpace(raw)) == 0 {
 		return ErrEmpty
 	}
-	head := strings.ToLower(string(bytes.TrimSpace(bytes.TrimPrefix(raw[:min(len(raw), 512)], []byte(markUTF8)))))
+	head := strings.ToLower(string(bytes.TrimSpace(bytes.TrimPrefix(raw[:min(len(raw), 512)], []byte(utf8BOM)))))
 	switch {
-	case bytes.HasPrefix(raw, []byte(markContainer)):
+	case bytes.HasPrefix(raw, []byte(oleMagic)):
 		return ErrOldBook
 	case strings.HasPrefix(head, "%pdf-"):
 		return ErrPDF
@@ -32,8 +35,7 @@ func foreign(raw []byte) error {
 		strings.HasPrefix(head, "\x1f\x8b"):
 		return ErrArchive
 	case strings.HasPrefix(head, "<!doctype"), strings.HasPrefix(head, "<html"), strings.HasPrefix(head, "<?xml"),
-		strings.HasPrefix(head, "<table"),
-		strings.HasPrefix(head, "mime-version:"):
+		strings.HasPrefix(head, "<table"), strings.HasPrefix(head, "mime-version:"):
 		return ErrPage
 	case strings.HasPrefix(head, `{\rtf`):
 		return ErrDocument
@@ -41,8 +43,9 @@ func foreign(raw []byte) error {
 	return nil
 }
 
-// inContainer tells what an OLE container holds: the names of its streams stand in it as UTF-16.
-func inContainer(raw []byte) error {
+// oleFileError returns the sentinel error for the content of an OLE container.
+// It identifies the content by searching for stream names in UTF-16.
+func oleFileError(raw []byte) error {
 	for _, c := range []struct {
 		stream string
 		kind   error
@@ -60,8 +63,9 @@ func inContainer(raw []byte) error {
 	return ErrOldBook
 }
 
-// notBook says what a zip is that is no workbook.
-func notBook(files map[string]*zip.File) error {
+// nonWorkbookZipError returns the sentinel error for a zip archive that is not
+// an XLSX workbook.
+func nonWorkbookZipError(files map[string]*zip.File) error {
 	switch {
 	case files["xl/workbook.bin"] != nil:
 		return ErrBinaryBook

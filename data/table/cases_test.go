@@ -145,7 +145,8 @@ func fileCases(t testing.TB) []fileCase {
 		{"a picture", "a.csv", []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR"), ""},
 		{
 			"formulas in a CSV, which has no values of them", "a.csv",
-			[]byte("Đơn vị,Họ và tên,Điện thoại,Điểm\n\"=HYPERLINK(\"\"http://x\"\",\"\"Vụ A\"\")\",=1+2,\"=\"\"0912345678\"\"\",97\n" +
+			[]byte("Đơn vị,Họ và tên,Điện thoại,Điểm\n" +
+				"\"=HYPERLINK(\"\"http://x\"\",\"\"Vụ A\"\")\",=1+2,\"=\"\"0912345678\"\"\",97\n" +
 				"+cmd|' /C calc'!A0,@SUM(A1),+84 912 345 678,=D2\n- Vụ B (mới),Lê C,-SUM(A1),98\n"), "",
 		},
 		{"letters that were lost", "a.csv", []byte("Đơn vị,Họ và tên\nVụ A,Nguy\ufffdn\n"), ""},

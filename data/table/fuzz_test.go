@@ -97,14 +97,21 @@ func FuzzCSV(f *testing.F) {
 func FuzzXLSX(f *testing.F) {
 	const (
 		head   = `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>`
-		shared = `<sst xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><si><t>Đơn vị</t></si><si><r><t>Vụ </t></r><r><t>A</t></r></si></sst>`
-		styles = `<styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><numFmts count="1"><numFmt numFmtId="164" formatCode="#,##0.0&quot; điểm&quot;"/></numFmts><cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="164" applyNumberFormat="1"/></cellXfs></styleSheet>`
+		shared = `<sst xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><si><t>Đơn vị</t></si>` +
+			`<si><r><t>Vụ </t></r><r><t>A</t></r></si></sst>`
+		styles = `<styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main">` +
+			`<numFmts count="1"><numFmt numFmtId="164" formatCode="#,##0.0&quot; điểm&quot;"/></numFmts>` +
+			`<cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="164" applyNumberFormat="1"/></cellXfs></styleSheet>`
 	)
-	f.Add(head+`<row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1" t="inlineStr"><is><t>Điểm</t></is></c></row><row r="3"><c r="A3" t="s"><v>1</v></c><c r="B3" s="1"><f>1+1</f><v>97.5</v></c></row></sheetData><mergeCells><mergeCell ref="A3:A4"/></mergeCells></worksheet>`,
+	f.Add(head+`<row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1" t="inlineStr"><is><t>Điểm</t></is></c></row>`+
+		`<row r="3"><c r="A3" t="s"><v>1</v></c><c r="B3" s="1"><f>1+1</f><v>97.5</v></c></row></sheetData>`+
+		`<mergeCells><mergeCell ref="A3:A4"/></mergeCells></worksheet>`,
 		shared, styles)
-	f.Add(head+`<row><c t="s"><v>0</v></c></row><row><c><f t="shared" si="0" ref="A2:A3">B2</f></c></row><row r="3"><c t="e"><v>#REF!</v></c></row></sheetData></worksheet>`,
+	f.Add(head+`<row><c t="s"><v>0</v></c></row><row><c><f t="shared" si="0" ref="A2:A3">B2</f></c></row>`+
+		`<row r="3"><c t="e"><v>#REF!</v></c></row></sheetData></worksheet>`,
 		shared, "")
-	f.Add(head+`<row r="1048576"><c r="XFD1048576" t="b"><v>1</v></c></row><row r="1"><c r="A1" t="d"><v>2020-12-18</v></c></row></sheetData></worksheet>`,
+	f.Add(head+`<row r="1048576"><c r="XFD1048576" t="b"><v>1</v></c></row><row r="1"><c r="A1" t="d">`+
+		`<v>2020-12-18</v></c></row></sheetData></worksheet>`,
 		"", styles)
 	f.Fuzz(func(t *testing.T, sheet, shared, styles string) {
 		sheets, err := data.Parse(workbookFromXML(t, sheet, shared, styles), data.Auto)

@@ -12,7 +12,7 @@ const (
 	toneDotBelow             // nặng
 )
 
-// vowels has one row per Vietnamese vowel, indexed by tone.
+// vowels contains one row per Vietnamese vowel, indexed by tone.
 var vowels = [][]rune{
 	[]rune("aàảãáạ"), []rune("ăằẳẵắặ"), []rune("âầẩẫấậ"), []rune("eèẻẽéẹ"), []rune("êềểễếệ"), []rune("iìỉĩíị"),
 	[]rune("oòỏõóọ"), []rune("ôồổỗốộ"), []rune("ơờởỡớợ"), []rune("uùủũúụ"), []rune("ưừửữứự"), []rune("yỳỷỹýỵ"),

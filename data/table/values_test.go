@@ -202,7 +202,8 @@ func TestParse_MarksHiddenSheetsRowsAndColumns(t *testing.T) {
 		return f.SetCellFormula("Danh sách", "D3", "D2*2")
 	}, withMergedCells("A3:B3"))
 	sheets, err := data.Parse(raw, data.Auto)
-	want := "Danh sách without [1 2]\n1 “a” “b” “c” “d”\n2 hidden 1 2 3 4\n3 5 5 “” “8” computed [3]\ntrước open\nrất kín hidden\nkín hidden\n"
+	want := "Danh sách without [1 2]\n1 “a” “b” “c” “d”\n2 hidden 1 2 3 4\n3 5 5 “” “8” computed [3]\n" +
+		"trước open\nrất kín hidden\nkín hidden\n"
 	if got := dumpSheets(sheets); err != nil || got != want {
 		t.Errorf("%v\n%s\nwant\n%s", err, got, want)
 	}

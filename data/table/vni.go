@@ -10,13 +10,13 @@ import (
 // last two may include a tone. It may be in either case. A few letters are a
 // single character.
 var (
-	// vniTones has the marks for á à ả ã ạ.
+	// vniTones lists the marks for á à ả ã ạ.
 	vniTones = map[rune]tone{'ù': toneAcute, 'ø': toneGrave, 'û': toneHook, 'õ': toneTilde, 'ï': toneDotBelow}
-	// vniCircumflexTones has the marks for â ấ ầ ẩ ẫ ậ.
+	// vniCircumflexTones lists the marks for â ấ ầ ẩ ẫ ậ.
 	vniCircumflexTones = map[rune]tone{
 		'â': toneLevel, 'á': toneAcute, 'à': toneGrave, 'å': toneHook, 'ã': toneTilde, 'ä': toneDotBelow,
 	}
-	// vniBreveTones has the marks for ă ắ ằ ẳ ẵ ặ.
+	// vniBreveTones lists the marks for ă ắ ằ ẳ ẵ ặ.
 	vniBreveTones = map[rune]tone{
 		'ê': toneLevel, 'é': toneAcute, 'è': toneGrave, 'ú': toneHook, 'ü': toneTilde, 'ë': toneDotBelow,
 	}

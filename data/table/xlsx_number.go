@@ -36,7 +36,7 @@ type cellStyle struct {
 	scratchStyle int // the equivalent style in the scratch workbook; 0 until created
 }
 
-// formatKind says how a number format affects the text that is read from a
+// formatKind defines how a number format affects the text that is read from a
 // cell.
 type formatKind int
 

@@ -69,9 +69,9 @@ func Same(s string) Text {
 }
 
 // In returns the translation of t in l, formatted with args. An argument of
-// type Text is translated too. The suffix "(s)" follows the number before it,
-// so "%d paper(s)" becomes "1 paper" or "2 papers". Without args, In returns
-// the translation unchanged.
+// type Text is translated too. The suffix "(s)" agrees with the preceding
+// number, so "%d paper(s)" becomes "1 paper" or "2 papers".
+// Without args, In returns the translation unchanged.
 func (t Text) In(l Lang, args ...any) string {
 	if len(args) == 0 {
 		return t[l]

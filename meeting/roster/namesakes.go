@@ -34,7 +34,7 @@ func TellApart(members []meeting.RosterUnit) []string {
 	return names
 }
 
-// qualifyNamesakes gives distinct names to rows for different people with the
+// qualifyNamesakes assigns distinct names to rows for different people with the
 // same name, and removes their SameUnit problems.
 func qualifyNamesakes(rows []Row) {
 	const maxNamesakes = 50 // with more, this is not a list of people

@@ -304,15 +304,16 @@ func findInFile(t *testing.T, list string) roster.Roster {
 // columns, with the number of members.
 func TestFind_ReportsMismatchedTotalRow(t *testing.T) {
 	const scored = "STT;Đơn vị;Số người;Điểm\n1;Vụ A;5;90\n2;Vụ B;7;80,5\n"
+	const subtotals = scored + ";Cộng khối I;;170,5\n3;Vụ C;;70\n;Cộng khối II;;70\n"
 	for list, want := range map[string]string{
-		scored + ";Tổng cộng;;300":     "row 4, column 4: the total says 300, the rows above come to 170.5",
-		scored + ";Tổng cộng;12;170,5": "",
-		scored + ";Trung bình;;85,25":  "",
-		scored + ";Cộng khối I;;170,5\n3;Vụ C;;70\n;Cộng khối II;;70\n;Tổng cộng;;240,5": "",
-		scored + ";Cộng khối I;;170,5\n3;Vụ C;;70\n;Cộng khối II;;70\n;Tổng cộng;;250":   "row 7, column 4: the total says 250",
-		"Đơn vị;Điểm\nVụ A;33,3333\nVụ B;33,3333\nVụ C;33,3333\nTổng;100":                "",
-		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;5":              "row 4, column 2: the total says 5",
-		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;2":              "",
+		scored + ";Tổng cộng;;300":      "row 4, column 4: the total says 300, the rows above come to 170.5",
+		scored + ";Tổng cộng;12;170,5":  "",
+		scored + ";Trung bình;;85,25":   "",
+		subtotals + ";Tổng cộng;;240,5": "",
+		subtotals + ";Tổng cộng;;250":   "row 7, column 4: the total says 250",
+		"Đơn vị;Điểm\nVụ A;33,3333\nVụ B;33,3333\nVụ C;33,3333\nTổng;100":   "",
+		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;5": "row 4, column 2: the total says 5",
+		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;2": "",
 	} {
 		p, got := newTestMeeting(t).planImport(splitRows(list)...), ""
 		for _, l := range p.Roster.Left {
@@ -342,7 +343,8 @@ func TestFind_DistinguishesSecondTableFromNextPage(t *testing.T) {
 	const again = first + ";\nName;Mobile\nIvy Lee;07700 900004\nJoe Lee;07700 900005"
 	for list, want := range map[string]string{
 		again: "Al Kelly\n- 3 blank\n- 4 heading\n- 5 another\n- 6 another",
-		first + "Name;Mobile\nIvy Lee;07700 900004":                                       "Al Kelly\nIvy Lee\n- 3 heading",
+		first + "Name;Mobile\nIvy Lee;07700 900004": "Al Kelly\nIvy Lee\n- 3 heading",
+
 		"STT;Đơn vị\n1;Vụ A\nSTT;Đơn vị\n1;Vụ B":                                          "Vụ A\n- 3 heading\n- 4 another",
 		"STT;Đơn vị\n1;Vụ A\n;\nSTT;Đơn vị\n2;Vụ B":                                       "Vụ A\nVụ B\n- 3 blank\n- 4 heading",
 		"STT;Đơn vị;Đại diện\n1;Vụ A;Lê An\n;;\nSTT;Họ và tên;Cơ quan\n1;Trần Khách;Sở B": "Vụ A\n- 3 blank\n- 4 heading\n- 5 another",

@@ -12,237 +12,266 @@ import (
 	"thuky/meeting/name"
 )
 
-// Proposal gives the Tờ trình that hands the proposed up for their awards (văn bản có tên loại, NĐ 30/2020/NĐ-CP,
-// Phụ lục III, Mẫu 1.4), once somebody is proposed. It carries a place and a date, to be filled in when it is signed,
-// and is a draft until the meeting is adjourned. Whom it is for, what it is about and who signs it by which authority are
-// fields of the meeting; where they are empty there is room to write, the usual subject, and the cluster's head.
+// Proposal returns the document that submits the winners for their awards (Tờ
+// trình, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.4), or nil if nobody is proposed.
+// It is a draft until the meeting closes, and its place and date are filled in
+// when it is signed. The addressee, subject and signer come from the meeting's
+// details. They default to a blank, the usual subject and the organisation's
+// head.
 func Proposal(m *meeting.Meeting) []Document {
-	titles := awards(m)
+	titles := awardsWithWinners(m)
 	if len(titles) == 0 {
 		return nil
 	}
-	w, signer := submitting(m)
-	w.middle(w.phrase("proposal.to", "nơi nhận",
-		cmp.Or(clause(name.Normalize(m.Info.Addressee)), strings.Repeat(gap, 10))))
-	w.proposes(titles)
-	d := w.document(w.in(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
+	w, signer := newProposalWriter(m)
+	w.writeCentred(w.phrase("proposal.to",
+		"nơi nhận", cmp.Or(asClause(name.Normalize(m.Info.Addressee)), strings.Repeat(blankField, 10))))
+	w.writeProposalBody(titles)
+	d := w.newDocument(w.localise(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Letterhead.Number = w.numbered(m.Info.ProposalNumber, proposalSymbol(w.m.Info))
-	d.Letterhead.PlaceDate = w.placeDate(w.proposalDay())
-	d.Subject = []string{unbroken(m, w.proposalSubject(titles))}
+	d.Letterhead.Number = w.referenceLine(m.Info.ProposalNumber, proposalSymbol(w.m.Info))
+	d.Letterhead.PlaceDate = w.placeDateLine(w.proposalDate())
+	d.Subject = []string{keepNamesTogether(m, w.proposalSubject(titles))}
 	d.Signatures = []Signature{signer}
-	d.Receivers = w.proposalReceivers()
+	d.Receivers = w.proposalRecipients()
 	return []Document{d}
 }
 
-// submitting gives the writer of a Tờ trình, and who signs. A council only advises: its office submits, unless it was said who signs.
-func submitting(m *meeting.Meeting) (*writer, Signature) {
-	w, own, office := writerOf(m), *m, awarder().ReplaceAllString(issuer(m.Info), "$1")
-	named := office != "" && !strings.HasPrefix(name.Fold(office), "hội đồng")
-	if !w.council() || !named || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
+// newProposalWriter returns a writer for the proposal or its list, and their
+// signature block. A council only advises, so its parent organisation submits
+// the proposal, unless the user named a signer.
+func newProposalWriter(m *meeting.Meeting) (*writer, Signature) {
+	w, submitter, parent := newWriter(m), *m, awardsCouncilPattern().ReplaceAllString(issuerName(m.Info), "$1")
+	hasParent := parent != "" && !strings.HasPrefix(name.Fold(parent), "hội đồng")
+	if !w.isCouncil() || !hasParent || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
 		return w, w.headSignature()
 	}
-	if w.m, own.Info.Agency = &own, office; name.Equal(m.Info.Superior, office) {
-		own.Info.Superior = ""
+	w.m, submitter.Info.Agency = &submitter, parent
+	if name.Equal(m.Info.Superior, parent) {
+		submitter.Info.Superior = ""
 	}
-	if strings.Contains(m.Info.Symbol, "-HĐ") { // the council's own, which only its minutes keep
-		own.Info.Number, own.Info.Symbol = w.numberOf(m.Info.Number, m.Info.Symbol), ""
+	if strings.Contains(m.Info.Symbol, "-HĐ") { // only the minutes use the council's own symbol
+		submitter.Info.Number, submitter.Info.Symbol = w.referenceNumber(m.Info.Number, m.Info.Symbol), ""
 	}
-	for _, chair := range m.With(meeting.Chair) { // other members may head units below the office
-		p, _ := w.only(func(p meeting.Person) bool { return name.Equal(p.Name, chair.Person.Name) && outside(p) != "" })
-		if head := leading().FindStringSubmatch(plain(outside(p), own.Info)); head != nil && head[3] == "" {
-			return w, w.signedBy(head[2], w.holder(head[2]))
+	// Consider only the chairs. Other members may head subordinate
+	// organisations.
+	for _, chair := range m.With(meeting.Chair) {
+		office := officeWithoutOrganisation(w.outsideOfficeOf(chair.Person.Name), submitter.Info)
+		if head := leaderOfficePattern().FindStringSubmatch(office); head != nil && head[3] == "" {
+			return w, w.newSignature(head[2], w.officeHolderName(head[2]))
 		}
 	}
-	return w, w.signedBy("Thủ trưởng cơ quan", "")
+	return w, w.newSignature("Thủ trưởng cơ quan", "")
 }
 
-// proposalDay is the day on the Tờ trình, or room for it.
-func (w *writer) proposalDay() string {
+// proposalDate returns the date of the proposal, or a blank date if it is not
+// set.
+func (w *writer) proposalDate() string {
 	if day, err := time.ParseInLocation(time.DateOnly, w.m.Info.ProposalDate, w.Zone()); err == nil {
-		return w.day(day)
+		return w.formatDate(day)
 	}
-	return w.handDay()
+	return w.blankDate()
 }
 
-// proposalSubject is what the office has the Tờ trình be about, or what it proposes.
+// proposalSubject returns the subject that the user set for the proposal, or
+// else one that names the awards.
 func (w *writer) proposalSubject(titles []*meeting.Title) string {
-	if own := clause(name.Normalize(w.m.Info.Proposal)); own != "" {
-		return own
+	if custom := asClause(name.Normalize(w.m.Info.Proposal)); custom != "" {
+		return custom
 	}
-	return w.phrase("proposal.subject", "danh hiệu", w.conjoined(titles), "năm", strconv.Itoa(w.m.Info.Year))
+	return w.phrase("proposal.subject", "danh hiệu", w.joinAwardNames(titles), "năm", strconv.Itoa(w.m.Info.Year))
 }
 
-// asAttended is among the receivers of minutes. A Tờ trình does not say who attended.
-const asAttended = "Như thành phần dự"
+// attendeesRecipient is the recipient line that means "all who attended". It
+// suits the minutes but not a proposal, which lists no attendees.
+const attendeesRecipient = "Như thành phần dự"
 
-// proposalReceivers are whom the Tờ trình is for ("Như trên"), who is not named again, and the meeting's receivers.
-func (w *writer) proposalReceivers() []string {
-	addressee := name.Fold(clause(name.Normalize(w.m.Info.Addressee)))
-	others := slices.DeleteFunc(w.receivers(), func(s string) bool {
-		return s == asAttended || addressee != "" && strings.Contains(name.Fold(s), addressee)
+// proposalRecipients returns the recipients of the proposal: the addressee as
+// "Như trên" (as above), followed by the meeting's other recipients.
+func (w *writer) proposalRecipients() []string {
+	addressee := name.Fold(asClause(name.Normalize(w.m.Info.Addressee)))
+	others := slices.DeleteFunc(w.recipientLines(), func(s string) bool {
+		namesAddressee := addressee != "" && strings.Contains(name.Fold(s), addressee)
+		return s == attendeesRecipient || namesAddressee
 	})
-	if !w.vietnamese() {
+	if !w.isVietnamese() {
 		return others
 	}
 	return append([]string{"Như trên"}, others...)
 }
 
-// proposalSymbol is the symbol of the Tờ trình; in English its number has none.
+// proposalSymbol returns the reference symbol of the proposal, or "" in
+// English.
 func proposalSymbol(info meeting.Info) string {
 	if info.Locale.Lang() != lang.Vietnamese {
 		return ""
 	}
-	return symbolOf("TTr", info)
+	return documentSymbol("TTr", info)
 }
 
-// proposes is the proposal in prose: a council's law, the meeting, whom it proposes for each title, and what is left to the Council.
-func (w *writer) proposes(titles []*meeting.Title) {
+// writeProposalBody writes the text of the proposal: the law that an awards
+// council cites, the meeting, the winners of each award, and the seats referred
+// to a higher council.
+func (w *writer) writeProposalBody(titles []*meeting.Title) {
 	const law = "Căn cứ Luật Thi đua, khen thưởng số 06/2022/QH15"
 	info := w.m.Info
-	switch day := held(w.m).In(w.Zone()).Format(time.DateOnly); {
-	case !w.council() || !awarder().MatchString(info.Cluster) || strings.Contains(w.m.Phrases["proposal.grounds"], "Luật"):
+	isAwardsCouncil := w.isCouncil() && awardsCouncilPattern().MatchString(info.Cluster)
+	customCitesLaw := strings.Contains(w.m.Phrases["proposal.grounds"], "Luật")
+	switch day := startTime(w.m).In(w.Zone()).Format(time.DateOnly); {
+	case !isAwardsCouncil || customCitesLaw:
 	case day >= "2026-10-01":
-		w.say(law + ", được sửa đổi, bổ sung bởi Luật số 06/2026/QH16.")
+		w.writeParagraph(law + ", được sửa đổi, bổ sung bởi Luật số 06/2026/QH16.")
 	case day >= "2024-01-01":
-		w.say(law + ".")
+		w.writeParagraph(law + ".")
 	}
-	how := "proposal.held-planned"
-	called := w.atRollCall().m
-	came := called.Came()
+	key := "proposal.held-planned"
+	atRollCall := w.rollCallWriter().m
+	came := atRollCall.Came()
 	if came > 0 {
-		how = "proposal.held"
+		key = "proposal.held"
 	}
-	what := w.either(occasion(info.Title), clause(info.Title))
-	if w.council() {
-		what = "phiên họp xét tặng " + w.conjoined(titles) + " năm " + strconv.Itoa(info.Year)
+	meetingName := w.byLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
+	if w.isCouncil() {
+		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles) + " năm " + strconv.Itoa(info.Year)
 	}
-	w.tell(how, "ngày", upperFirst(w.day(held(w.m))), "cụm", clause(info.Cluster), "hội nghị", what,
-		"số", w.number(came), "tổng số", w.number(len(called.Units)))
-	w.tell("proposal.grounds", "số biên bản", w.numberOf(info.Number, info.Symbol), "cụm", clause(info.Cluster))
+	w.writePhrase(key,
+		"ngày", upperFirst(w.formatDate(startTime(w.m))), "cụm", asClause(info.Cluster), "hội nghị", meetingName,
+		"số", w.formatCount(came), "tổng số", w.formatCount(len(atRollCall.Units)))
+	w.writePhrase("proposal.grounds",
+		"số biên bản", w.referenceNumber(info.Number, info.Symbol), "cụm", asClause(info.Cluster))
 	for i, t := range titles {
 		var names []string
 		for _, c := range w.m.Winners(t) {
-			names = append(names, w.proposed(c).String())
+			names = append(names, w.candidateWithOffice(c).String())
 		}
-		what := upperFirst(w.award(t.OnPaper()))
-		w.say("%d. %s", i+1,
-			w.phrase("proposal.title", "danh hiệu", what, "số", w.number(len(names)), "loại", w.kindOfTitle(t)))
-		w.dashes(names)
+		award := upperFirst(w.awardName(t.OnPaper()))
+		w.writeParagraphf("%d. %s", i+1,
+			w.phrase("proposal.title", "danh hiệu", award, "số", w.formatCount(len(names)), "loại", w.nomineeNoun(t)))
+		w.writeList(names)
 	}
-	w.forwarded()
-	w.tell("proposal.attached")
-	who := info.Cluster
-	if w.council() {
-		who = issuer(info)
+	w.writeReferredSeats()
+	w.writePhrase("proposal.attached")
+	submitter := info.Cluster
+	if w.isCouncil() {
+		submitter = issuerName(info)
 	}
-	w.tell("proposal.asks", "cụm", clause(who), "cấp trên", cmp.Or(clause(name.Normalize(info.Addressee)), gap+gap))
+	w.writePhrase("proposal.asks",
+		"cụm", asClause(submitter), "cấp trên", cmp.Or(asClause(name.Normalize(info.Addressee)), blankField+blankField))
 }
 
-// forwarded tells of the seats that the meeting could not fill and handed on to the Council.
-func (w *writer) forwarded() {
+// writeReferredSeats writes the award seats that the meeting could not fill and
+// referred to the awards council.
+func (w *writer) writeReferredSeats() {
 	for _, r := range w.m.Rounds {
-		if r.State == meeting.Declared && r.Settlement != nil && r.Settlement.Way == meeting.Council && !w.elective(r) {
-			w.say("%s%s", w.about(r), w.settlement(r, *r.Settlement))
+		referred := r.Settlement != nil && r.Settlement.Way == meeting.Council
+		if r.State == meeting.Declared && referred && !w.isElection(r) {
+			w.writeParagraphf("%s%s", w.purposePrefix(r), w.settlementSentence(r, *r.Settlement))
 		}
 	}
 }
 
-// conjoined are the official names of titles as part of a sentence.
-func (s style) conjoined(titles []*meeting.Title) string {
+// joinAwardNames joins the official names of awards for use in a sentence.
+func (s style) joinAwardNames(titles []*meeting.Title) string {
 	names := make([]string, len(titles))
 	for i, t := range titles {
-		names[i] = s.award(name.Normalize(t.OnPaper()))
+		names[i] = s.awardName(name.Normalize(t.OnPaper()))
 	}
 	if n := len(names); n > 1 {
-		return strings.Join(names[:n-1], ", ") + s.in(lang.Text{" và ", " and "}) + names[n-1]
+		return strings.Join(names[:n-1], ", ") + s.localise(lang.Text{" và ", " and "}) + names[n-1]
 	}
 	return strings.Join(names, "")
 }
 
-// AwardList gives the list that goes with the Tờ trình (Danh sách đề nghị khen thưởng): every proposed name with its
-// title, votes and share. It is an attached paper (NĐ 30/2020/NĐ-CP, Phụ lục I: phụ lục kèm theo văn bản): it has no
-// number of its own and says which Tờ trình it belongs to.
+// AwardList returns the list attached to the proposal (Danh sách đề nghị khen
+// thưởng): each winner's award, votes and share. As an attachment (NĐ
+// 30/2020/NĐ-CP, Phụ lục I), it has no number of its own and cites the
+// proposal's. It returns nil if nobody is proposed.
 func AwardList(m *meeting.Meeting) []Document {
-	titles := awards(m)
+	titles := awardsWithWinners(m)
 	if len(titles) == 0 {
 		return nil
 	}
-	w, signer := submitting(m)
-	w.middleAside(w.phrase("list.attached", "số tờ trình", w.numberOf(m.Info.ProposalNumber, proposalSymbol(w.m.Info)),
-		"ngày", w.proposalDay(), "cơ quan", issuer(w.m.Info)))
-	w.add(w.awardTable(titles))
-	w.bases(titles)
-	d := w.document(w.in(lang.Text{"danh-sach-de-nghi-khen-thuong", "proposed-awards"}), w.phrase("names.list"))
+	w, signer := newProposalWriter(m)
+	w.writeCentredItalic(w.phrase("list.attached",
+		"số tờ trình", w.referenceNumber(m.Info.ProposalNumber, proposalSymbol(w.m.Info)), "ngày", w.proposalDate(),
+		"cơ quan", issuerName(w.m.Info)))
+	w.writeBlocks(w.awardTable(titles))
+	w.writePercentageBases(titles)
+	d := w.newDocument(w.localise(lang.Text{"danh-sach-de-nghi-khen-thuong", "proposed-awards"}),
+		w.phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Subject = []string{w.year(m.Info.Year)}
+	d.Subject = []string{w.formatYear(m.Info.Year)}
 	d.Signatures = []Signature{signer}
 	d.Landscape = true
 	return []Document{d}
 }
 
-// awardTable is every proposed name. It has no column for scores where none are known, and none for remarks where
-// nothing is out of the ordinary.
+// awardTable returns the table of everyone proposed for an award. It omits
+// empty columns, such as scores or remarks.
 func (w *writer) awardTable(titles []*meeting.Title) Table {
-	kind := w.kindOfTitle(titles[0])
-	if slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.kindOfTitle(t) != kind }) {
-		kind = both
+	noun := w.nomineeNoun(titles[0])
+	if slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.nomineeNoun(t) != noun }) {
+		noun = mixedNoun
 	}
 	t := Table{Columns: []Column{
-		{Title: w.in(numberColumn), Width: 3, Align: Center},
-		{Title: w.namesColumn(kind), Width: 15},
-		{Title: w.in(lang.Text{"Chức vụ, đơn vị", "Office"}), Width: 13},
-		{Title: w.in(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}), Width: 15},
-		{Title: w.votesColumn(titles), Width: 5, Align: Center},
-		{Title: w.in(shareColumn), Width: 5, Align: Center},
-		{Title: w.in(lang.Text{"Điểm", "Score"}), Width: 5, Align: Center},
-		{Title: w.in(remarkColumn), Width: 9},
+		{Title: w.localise(numberColumn), Width: 3, Align: Center},
+		{Title: w.namesColumnTitle(noun), Width: 15},
+		{Title: w.localise(lang.Text{"Chức vụ, đơn vị", "Office"}), Width: 13},
+		{Title: w.localise(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}), Width: 15},
+		{Title: w.votesColumnTitle(titles), Width: 5, Align: Center},
+		{Title: w.localise(shareColumn), Width: 5, Align: Center},
+		{Title: w.localise(lang.Text{"Điểm", "Score"}), Width: 5, Align: Center},
+		{Title: w.localise(remarkColumn), Width: 9},
 	}}
-	var kinds []lang.Text
+	var nouns []lang.Text
 	for _, title := range titles {
 		for _, x := range w.m.Wins(title) {
-			kinds = append(kinds, w.kindOf(title, min(1, len(x.Unit)), 1))
+			nouns = append(nouns, w.chooseCandidateNoun(title, min(1, len(x.Unit)), 1))
 			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), x.Name, w.proposed(x.Candidate).Office, title.OnPaper(), w.votes(x),
-				percent(w.Lang(), x.Result),
-				w.points(w.m.Total(x.Unit)), w.wonBy(x),
+				strconv.Itoa(len(t.Rows) + 1), x.Name, w.candidateWithOffice(x.Candidate).Office, title.OnPaper(),
+				w.formatWinnerVotes(x), formatPercent(w.Lang(), x.Result), w.formatPoints(w.m.Total(x.Unit)),
+				w.winRemark(x),
 			})
 		}
 	}
-	if w.council() {
-		return w.grouped(t, kinds)
+	if w.isCouncil() {
+		return w.groupedAwardTable(t, nouns)
 	}
-	return t.filled()
+	return t.withoutEmptyColumns()
 }
 
-// grouped is a council's list: with room for merits, and collectives apart from persons as far as the record tells them apart.
-func (w *writer) grouped(all Table, kinds []lang.Text) Table {
-	merits, at, letter := Column{Title: "Tóm tắt thành tích", Width: 16}, len(all.Columns)-1, 'A'
-	t := Table{Columns: slices.Insert(slices.Clone(all.Columns), at, merits), Data: new(all.filled())}
+// groupedAwardTable returns a council's version of the award table flat. It
+// adds a column for merits, and groups collectives and individuals by nouns,
+// which has one entry per row.
+func (w *writer) groupedAwardTable(flat Table, nouns []lang.Text) Table {
+	merits, at, letter := Column{Title: "Tóm tắt thành tích", Width: 16}, len(flat.Columns)-1, 'A'
+	t := Table{Columns: slices.Insert(slices.Clone(flat.Columns), at, merits), Data: new(flat.withoutEmptyColumns())}
 	t.Columns[0].Width++
-	for _, kind := range []lang.Text{collectives, persons, both} {
+	// The last group has the winners whom the record does not classify.
+	for _, noun := range []lang.Text{collectivesNoun, individualsNoun, mixedNoun} {
 		var rows [][]string
-		for i, row := range all.Rows {
-			if kinds[i] == kind {
+		for i, row := range flat.Rows {
+			if nouns[i] == noun {
 				rows = append(rows,
 					slices.Concat([]string{strconv.Itoa(len(rows) + 1)}, row[1:at], []string{""}, row[at:]))
 			}
 		}
-		if rows != nil { // of the last group nobody said which they are
-			head := append([]string{string(letter) + ".", capitals(w.in(kind)) + ": " + w.number(len(rows))},
-				make([]string, at)...)
+		if rows != nil {
+			label := normaliseUpper(w.localise(noun)) + ": " + w.formatCount(len(rows))
+			head := append([]string{string(letter) + ".", label}, make([]string, at)...)
 			t.Rows, letter = slices.Concat(t.Rows, [][]string{head}, rows), letter+1
 		}
 	}
-	return t.filled(merits.Title)
+	return t.withoutEmptyColumns(merits.Title)
 }
 
-// votesColumn heads the column of votes: papers, or those who agreed where hands were counted, or both.
-func (w *writer) votesColumn(titles []*meeting.Title) string {
+// votesColumnTitle returns the title of the votes column, which depends on
+// whether the awards were decided by ballot, by hands or both.
+func (w *writer) votesColumnTitle(titles []*meeting.Title) string {
 	var heads []string
 	for _, t := range titles {
 		for _, x := range w.m.Wins(t) {
-			if head := w.in(agreements(x.Round.Method)); !slices.Contains(heads, head) {
+			if head := w.localise(voteCountNoun(x.Round.Method)); !slices.Contains(heads, head) {
 				heads = append(heads, head)
 			}
 		}
@@ -250,66 +279,71 @@ func (w *writer) votesColumn(titles []*meeting.Title) string {
 	return upperFirst(strings.Join(heads, ", "))
 }
 
-// bases says what the shares are shares of: once where all are of the same, else title by title.
-func (w *writer) bases(titles []*meeting.Title) {
-	var all, by []string
+// writePercentageBases writes which totals the percentages refer to: once if
+// all awards share a total, or else for each award.
+func (w *writer) writePercentageBases(titles []*meeting.Title) {
+	var bases, perAward []string
 	for _, t := range titles {
-		var own []string
+		var awardBases []string
 		for _, x := range w.m.Wins(t) {
-			if s := w.baseOf(x); s != "" && !slices.Contains(own, s) {
-				own = append(own, s)
+			if s := w.describePercentageBase(x); s != "" && !slices.Contains(awardBases, s) {
+				awardBases = append(awardBases, s)
 			}
 		}
-		if len(own) > 0 {
-			all, by = append(all, own...), append(by, t.OnPaper()+": "+list(own))
+		if len(awardBases) > 0 {
+			bases = append(bases, awardBases...)
+			perAward = append(perAward, t.OnPaper()+": "+joinSemicolons(awardBases))
 		}
 	}
-	all = slices.Compact(all)
-	switch len(all) {
+	bases = slices.Compact(bases)
+	switch len(bases) {
 	case 0:
 	case 1:
-		w.say("%s", w.in(lang.Text{"Tỷ lệ tính trên %s.", "Percentages are of %s."}, all[0]))
+		w.writeParagraph(w.localise(lang.Text{"Tỷ lệ tính trên %s.", "Percentages are of %s."}, bases[0]))
 	default:
-		w.say("%s",
-			w.in(lang.Text{
-				"Tỷ lệ tính trên tổng số, theo từng danh hiệu: %s.", "Percentages, award by award, are of: %s.",
-			},
-				list(by)))
+		format := lang.Text{
+			"Tỷ lệ tính trên tổng số, theo từng danh hiệu: %s.", "Percentages, award by award, are of: %s.",
+		}
+		w.writeParagraph(w.localise(format, joinSemicolons(perAward)))
 	}
 }
 
-// awards are the titles of which somebody is proposed: awards only, since an office is not proposed but elected to.
-func awards(m *meeting.Meeting) []*meeting.Title {
+// awardsWithWinners returns the awards that have at least one winner. It
+// excludes elections, whose winners need no proposal.
+func awardsWithWinners(m *meeting.Meeting) []*meeting.Title {
 	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
 		return t.Office != meeting.Award || len(m.Winners(t)) == 0
 	})
 }
 
-// votes are those of a winner.
-func (s style) votes(x meeting.Win) string {
+// formatWinnerVotes returns the votes for a winner, or a word for general
+// consent.
+func (s style) formatWinnerVotes(x meeting.Win) string {
 	if x.Round.Method == meeting.Consensus {
-		return s.in(lang.Text{"Nhất trí", "Unopposed"})
+		return s.localise(lang.Text{"Nhất trí", "Unopposed"})
 	}
 	return strconv.Itoa(x.Result.Agree)
 }
 
-// wonBy says how a tie was settled, and which further round the votes are from.
-func (s style) wonBy(x meeting.Win) string {
+// winRemark says how the winner's tie was settled, or in which later round they
+// won. It returns "" for a first-round win.
+func (s style) winRemark(x meeting.Win) string {
 	switch {
 	case x.Settled:
-		return s.in(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.in(level(x.Round.Method))),
-			chosenBy[x.Round.Settlement.Way])
+		return s.localise(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.localise(tiedAdjective(x.Round.Method))),
+			tieBreakLabels[x.Round.Settlement.Way])
 	case x.Round.Number > 1:
-		return s.in(lang.Text{"Kết quả lần %d", "Result of round %d"}, x.Round.Number)
+		return s.localise(lang.Text{"Kết quả lần %d", "Result of round %d"}, x.Round.Number)
 	}
 	return ""
 }
 
-// baseOf says what a winner's share is a share of: "13 đơn vị thành viên".
-func (s style) baseOf(x meeting.Win) string {
+// describePercentageBase names the total that a winner's percentage refers to,
+// such as "13 đơn vị thành viên". It returns "" if there is no percentage.
+func (s style) describePercentageBase(x meeting.Win) string {
 	n := x.Result
 	if n.Percent == "" {
 		return ""
 	}
-	return s.in(lang.Same("%s %s"), s.number(n.Base), basesOf(x.Round.Method)[x.Round.Rule.Base])
+	return s.localise(lang.Same("%s %s"), s.formatCount(n.Base), baseNounsFor(x.Round.Method)[x.Round.Rule.Base])
 }

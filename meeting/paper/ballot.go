@@ -2,11 +2,9 @@ package paper
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -14,471 +12,383 @@ import (
 	"thuky/meeting/tally"
 )
 
-// slip is what the papers of a title's vote by secret ballot are printed with: those in the hall's hands while a round
-// is open, else those of the round to come, else those of the last one. Once the meeting is over they are those of every
-// round that was held.
-type slip struct {
-	m      *meeting.Meeting
-	title  *meeting.Title
-	names  []meeting.Candidate // in ballot order; none while nobody has been nominated
-	rule   tally.Rule
-	number int            // of the round
-	final  bool           // the list no longer changes
-	round  *meeting.Round // nil while it is still to come
-	parts  []slip         // of a paper on which several titles stand
-	shared bool           // it is one of these
-	before int            // lines that stand above its own there
+// ballotPaper holds the data for printing the ballot paper of one secret vote
+// and the forms for counting it by hand.
+type ballotPaper struct {
+	m           *meeting.Meeting
+	title       *meeting.Title
+	names       []meeting.Candidate // in ballot order; empty until someone is nominated
+	rule        tally.Rule
+	roundNumber int
+	final       bool           // the list of candidates can no longer change
+	round       *meeting.Round // nil if the round has not opened
+	parts       []ballotPaper  // the votes on a combined ballot paper; otherwise nil
+	isPart      bool           // this is one of the parts of a combined ballot paper
+	lineOffset  int            // number of lines above this part on a combined ballot paper
 }
 
-// slips are those of every title that is voted on by secret ballot.
-func slips(m *meeting.Meeting) []slip {
-	var out []slip
+// ballotPapersOf returns a ballot paper for each election or award that is
+// decided by secret ballot. After the meeting has closed, it returns one for
+// each round that was held.
+func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
+	var out []ballotPaper
 	for _, t := range m.Titles {
 		if m.Phase() == meeting.Ended {
-			out = append(out, heldOn(m, t)...)
-		} else if s, secret := slipOf(m, t); secret {
+			out = append(out, heldBallotPapers(m, t)...)
+		} else if s, secret := currentBallotPaper(m, t); secret {
 			out = append(out, s)
 		}
 	}
-	return together(out)
+	return mergeCombinedPapers(out)
 }
 
-// heldOn are those of the rounds of a title that were held and stand.
-func heldOn(m *meeting.Meeting, t *meeting.Title) []slip {
-	var out []slip
+// heldBallotPapers returns the ballot papers of the secret rounds on t that are
+// not void.
+func heldBallotPapers(m *meeting.Meeting, t *meeting.Title) []ballotPaper {
+	var out []ballotPaper
 	for _, r := range m.RoundsOn(t) {
 		if r.State != meeting.Void && r.Method.Secret() {
-			out = append(out, slipIn(m, r))
+			out = append(out, ballotPaperForRound(m, r))
 		}
 	}
 	return out
 }
 
-func slipOf(m *meeting.Meeting, t *meeting.Title) (s slip, secret bool) {
+// currentBallotPaper returns the ballot paper for the open round on t, or else
+// for the next round, or else for the last. It also reports whether that vote
+// is secret.
+func currentBallotPaper(m *meeting.Meeting, t *meeting.Title) (s ballotPaper, secret bool) {
 	last := m.LastRound(t)
 	next, err := m.NextRound(t)
 	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
-	s = slip{m: m, title: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule, number: len(m.RoundsOn(t)) + 1}
+	s = ballotPaper{
+		m: m, title: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule, roundNumber: len(m.RoundsOn(t)) + 1,
+	}
 	switch {
 	case coming:
 		s.names, s.rule, s.final = next.Candidates, t.Rule.WithQuota(next.Seats), true
 	case last != nil:
-		return slipIn(m, last), last.Method.Secret()
+		return ballotPaperForRound(m, last), last.Method.Secret()
 	}
 	return s, t.Rule.Method.Secret()
 }
 
-func slipIn(m *meeting.Meeting, r *meeting.Round) slip {
-	return slip{
-		m: m, title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, number: r.Number, final: true, round: r,
+func ballotPaperForRound(m *meeting.Meeting, r *meeting.Round) ballotPaper {
+	return ballotPaper{
+		m: m, title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, roundNumber: r.Number, final: true, round: r,
 	}
 }
 
-// about is what the vote is on: "đề nghị tặng Cờ thi đua của Chính phủ, lần 2".
-func (s slip) about() string { return s.writer().purposes(s.titles()) + s.again() }
+// purpose returns the purpose of the vote, such as "đề nghị tặng Cờ thi đua của
+// Chính phủ, lần 2".
+func (s ballotPaper) purpose() string {
+	return s.newWriter().combinedPurpose(s.electionsAndAwards()) + s.roundSuffix()
+}
 
-// writer writes the sentences of the paper.
-func (s slip) writer() *writer { return writerOf(s.m) }
+// newWriter returns an empty writer for the ballot paper's meeting.
+func (s ballotPaper) newWriter() *writer { return newWriter(s.m) }
 
-func (s slip) in(t lang.Text, args ...any) string { return s.writer().in(t, args...) }
+func (s ballotPaper) localise(t lang.Text, args ...any) string {
+	return s.newWriter().localise(t, args...)
+}
 
-// count writes a number as the papers do.
-func (s slip) count(n int) string { return s.writer().number(n) }
+func (s ballotPaper) formatCount(n int) string { return s.newWriter().formatCount(n) }
 
-// again tells a further round from the first; it is empty for that.
-func (s slip) again() string {
-	if s.number > 1 {
-		return ", " + s.writer().nth(s.number)
+// roundSuffix returns a suffix such as ", round 2", or "" for the first round.
+func (s ballotPaper) roundSuffix() string {
+	if s.roundNumber > 1 {
+		return ", " + s.newWriter().roundLabel(s.roundNumber)
 	}
 	return ""
 }
 
-// file names the file of such a paper.
-func (s slip) file(used files, kind lang.Text) string {
-	about := s.writer().filed(s.titles())
-	if s.number > 1 {
-		about += " " + s.writer().nth(s.number)
+// fileName returns an unused file name that starts with prefix and identifies
+// the vote.
+func (s ballotPaper) fileName(used fileNamer, prefix lang.Text) string {
+	subject := s.newWriter().fileSubject(s.electionsAndAwards())
+	if s.roundNumber > 1 {
+		subject += " " + s.newWriter().roundLabel(s.roundNumber)
 	}
-	return used.name(s.in(kind), about)
+	return used.uniqueName(s.localise(prefix), subject)
 }
 
-// kind is what the candidates are called; while there are none, what clusters commonly vote on.
-func (s slip) kind() lang.Text {
-	n := 0
+// candidateNoun returns the noun for the candidates. If there are none yet, it
+// returns the usual noun for the election or award.
+func (s ballotPaper) candidateNoun() lang.Text {
+	members := 0
 	for _, c := range s.names {
 		if c.Unit != "" {
-			n++
+			members++
 		}
 	}
-	return s.writer().kindOf(s.title, n, len(s.names))
+	return s.newWriter().chooseCandidateNoun(s.title, members, len(s.names))
 }
 
-// column is the head of the column of names.
-func (s slip) column() string {
+// namesColumnTitle returns the title of the column of candidates.
+func (s ballotPaper) namesColumnTitle() string {
 	if s.parts != nil {
-		return s.in(listColumn)
+		return s.localise(candidateColumn)
 	}
-	if kind := s.kind(); kind != persons && kind != comrades {
-		return s.writer().namesColumn(kind)
+	if noun := s.candidateNoun(); noun != individualsNoun && noun != comradesNoun {
+		return s.newWriter().namesColumnTitle(noun)
 	}
-	return s.in(nameColumn)
+	return s.localise(nameColumn)
 }
 
-// quota says how many are to be chosen.
-func (s slip) quota() string { return s.writer().quotaWords(s.rule) }
+// formatQuota formats the number of seats to fill.
+func (s ballotPaper) formatQuota() string { return s.newWriter().formatQuota(s.rule) }
 
-// draft reports whether what the papers say may still change: not where the names are yet to be written in.
-func (s slip) draft() bool { return !s.final && !s.blank() }
+// isDraft reports whether the printed names may still change. A ballot paper
+// without names is never a draft.
+func (s ballotPaper) isDraft() bool { return !s.final && !s.hasNoCandidates() }
 
-// blank reports whether no names are known yet.
-func (s slip) blank() bool { return len(s.names) == 0 }
+func (s ballotPaper) hasNoCandidates() bool { return len(s.names) == 0 }
 
-// rows gives each name its row, numbered, with empty cells after it; where no names are known, rows to write them in.
-func (s slip) rows(empty int) [][]string { return numbered(s.lines(), s.before, empty) }
+// candidateRows returns a numbered table row for each candidate line, followed
+// by emptyCells empty cells.
+func (s ballotPaper) candidateRows(emptyCells int) [][]string {
+	return numberedRows(s.candidateLines(), s.lineOffset, emptyCells)
+}
 
-// lines are the names or, where none are known, as many empty lines as names may be needed.
-func (s slip) lines() []string {
-	const unknown = 8 // as many as clusters commonly nominate
-	if s.blank() {
-		return make([]string, max(s.rule.Quota, min(unknown, max(1, len(s.m.Units)))))
+// candidateLines returns the candidates' names or, if there are none yet,
+// enough empty lines to write them on.
+func (s ballotPaper) candidateLines() []string {
+	const usualCandidates = 8
+	if s.hasNoCandidates() {
+		return make([]string, max(s.rule.Quota, min(usualCandidates, max(1, len(s.m.Units)))))
 	}
 	return meeting.Names(s.names)
 }
 
-// numbered makes rows of these names with their numbers and so many empty cells.
-func numbered(names []string, before, empty int) [][]string {
+// numberedRows returns a row for each name: its number, counting from offset+1,
+// the name, and emptyCells empty cells.
+func numberedRows(names []string, offset, emptyCells int) [][]string {
 	out := make([][]string, len(names))
 	for i, n := range names {
-		out[i] = append([]string{strconv.Itoa(before + i + 1), n}, make([]string, empty)...)
+		out[i] = append([]string{strconv.Itoa(offset + i + 1), n}, make([]string, emptyCells)...)
 	}
 	return out
 }
 
-// Ballots gives the ballot papers (phiếu bình xét, phiếu bầu), one Document for each title that is voted on by secret
-// ballot and has candidates: a paper for every unit and a sheet to spare, several to a sheet where they fit. No
-// regulation gives their form: they follow what the guidance of the sectors has in common. A
-// paper names no voter and bears no number; the tellers' stamp tells the ones they issued. It is a draft while the list
-// of candidates can change. While nobody has been nominated its lines are left blank, to be printed before the meeting.
+// Ballots returns the ballot papers (phiếu bình xét, phiếu bầu), as one
+// Document for each secret vote. It has a ballot paper for every member and one
+// spare page, with several to a page if they fit.
+//
+// No regulation prescribes their form, so it follows what the sectors' guidance
+// has in common. A ballot paper has no voter's name or serial number; the
+// tellers' stamp shows that they issued it. It is a draft while the list of
+// candidates can change. If nobody has been nominated, it has blank lines, so
+// that it can be printed before the meeting.
 func Ballots(m *meeting.Meeting) []Document {
 	var out []Document
-	used := files{}
-	for _, s := range slips(m) {
-		kind := lang.Text{"phieu-binh-xet", "ballot-paper"}
-		if s.elective() {
-			kind[lang.Vietnamese] = "phieu-bau"
+	used := fileNamer{}
+	for _, s := range ballotPapersOf(m) {
+		prefix := lang.Text{"phieu-binh-xet", "ballot-paper"}
+		if s.isElection() {
+			prefix[lang.Vietnamese] = "phieu-bau"
 		}
 		name := s.heading()
-		if s.blank() {
-			kind = lang.Text{kind[lang.Vietnamese] + "-de-trong", "blank-ballot-paper"}
-			name += s.in(lang.Text{" (danh sách để trống)", " (without names)"})
+		if s.hasNoCandidates() {
+			prefix = lang.Text{prefix[lang.Vietnamese] + "-de-trong", "blank-ballot-paper"}
+			name += s.localise(lang.Text{" (danh sách để trống)", " (without names)"})
 		}
-		d := s.writer().document(s.file(used, kind), "")
-		d.Letterhead, d.Notice = Letterhead{}, "" // each paper says all itself
-		d.Name, d.Body = name, s.sheets()
-		d.Draft, d.Blank, d.Unpaged = s.draft(), s.blank(), true
+		d := s.newWriter().newDocument(s.fileName(used, prefix), "")
+		d.Letterhead, d.Notice = Letterhead{}, "" // each ballot paper has its own heading
+		d.Name, d.Body = name, s.printedPages()
+		d.Draft, d.Blank, d.Unpaged = s.isDraft(), s.hasNoCandidates(), true
 		out = append(out, d)
 	}
 	return out
 }
 
-// sheets are all the papers, each sheet full: the units' and one sheet more, for those that are spoiled.
-func (s slip) sheets() []Block {
-	g := s.grid()
+// printedPages returns enough full pages of ballot papers for all members, and
+// one more page to replace spoiled ones.
+func (s ballotPaper) printedPages() []Block {
+	g := s.chooseGrid()
 	perSheet := g.across * g.down
 	sheets := (len(s.m.Units)+perSheet-1)/perSheet + 1
-	one := s.paper(g)
+	content := s.contentBlocks(g)
 	var body []Block
 	for n := range sheets {
 		switch {
 		case perSheet > 1:
-			body = append(body, Sheet{Across: g.across, Down: g.down, Paper: one})
+			body = append(body, Sheet{Across: g.across, Down: g.down, Paper: content})
 			continue
 		case n > 0:
 			body = append(body, Break{})
 		}
-		body = append(body, one...)
+		body = append(body, content...)
 	}
 	return body
 }
 
-// paper is one ballot paper: room for the stamp beside what is voted on and how, and the names below.
-func (s slip) paper(g grid) []Block {
-	boxes := []string{s.in(agreeColumn), s.in(againstColumn)}
+// contentBlocks returns the content of one ballot paper: a space for the stamp
+// beside the heading and instructions, and the candidates below.
+func (s ballotPaper) contentBlocks(g pageGrid) []Block {
+	boxes := []string{s.localise(agreeColumn), s.localise(againstColumn)}
 	switch {
 	case s.rule.Strike:
 		boxes = nil
-	case s.single():
+	case s.hasOneBoxPerName():
 		boxes = []string{"Vote"}
 	}
-	marks := Table{Rows: s.rows(len(boxes)), Tall: g.tall}
-	marks.Columns = []Column{{Title: s.in(numberColumn), Align: Center}, {Title: s.column()}}
+	marks := Table{Rows: s.candidateRows(len(boxes)), Tall: g.rowHeight}
+	marks.Columns = []Column{{Title: s.localise(numberColumn), Align: Center}, {Title: s.namesColumnTitle()}}
 	for _, box := range boxes {
 		marks.Columns = append(marks.Columns, Column{Title: box, Align: Center})
 	}
-	widths := s.columns(g)
+	widths := s.columnWidths(g)
 	for i := range marks.Columns {
 		marks.Columns[i].Width = widths[i]
 	}
 	var out []Block
-	if s.draft() && g.across*g.down > 1 { // a page of its own is headed so anyway
-		out = append(out, Paragraph{Runs: []Run{{Text: s.in(DraftMark), Bold: true}}, Center: true})
+	if s.isDraft() && g.across*g.down > 1 { // a full page gets the Document's own draft mark
+		out = append(out, Paragraph{Runs: []Run{{Text: s.localise(DraftMark), Bold: true}}, Center: true})
 	}
 	return append(out, Table{
 		Columns: []Column{
-			{Title: s.writer().phrase("ballot.stamp"), Width: stampWidth, Align: Center},
-			{Title: s.heading(), Width: guideWidth},
+			{Title: s.newWriter().phrase("ballot.stamp"), Width: stampWidth, Align: Center},
+			{Title: s.heading(), Width: instructionsWidth},
 		},
-		Rows: [][]string{{"", s.guide()}}, Tall: stampLines,
+		Rows: [][]string{{"", s.instructions()}}, Tall: stampLines,
 	}, marks)
 }
 
-// single reports whether a paper has one box a name.
-func (s slip) single() bool {
-	return !slices.ContainsFunc(s.each(), func(part slip) bool { return !oneBox(s.writer(), part.rule) })
+// hasOneBoxPerName reports whether every vote on the ballot paper has a single
+// box beside each name.
+func (s ballotPaper) hasOneBoxPerName() bool {
+	return !slices.ContainsFunc(s.partsOrSelf(), func(part ballotPaper) bool {
+		return !usesOneBox(s.newWriter(), part.rule)
+	})
 }
 
-// oneBox reports whether nobody votes against a name: in English where the most votes elect, or a majority of the papers, to which
-// a mark against a name is no more than none.
-func oneBox(l lang.Speaker, r tally.Rule) bool {
-	return l.Speaks() == lang.English && !r.Strike && (r.Threshold.Num == 0 || r.Base == tally.Valid || r.Base == tally.Marked)
+// usesOneBox reports whether ballot papers under the rule r have no box for
+// voting against. That applies in English if the most votes win or a majority
+// of the ballot papers is needed, because a mark against then counts the same
+// as no mark.
+func usesOneBox(l lang.Speaker, r tally.Rule) bool {
+	againstHasNoEffect := r.Threshold.Num == 0 || r.Base == tally.Valid || r.Base == tally.Marked
+	return l.Speaks() == lang.English && !r.Strike && againstHasNoEffect
 }
 
-func (s slip) elective() bool { return s.title.Office != meeting.Award }
+func (s ballotPaper) isElection() bool { return s.title.Office != meeting.Award }
 
-// heading is the name of the paper: "PHIẾU BÌNH XÉT ĐỀ NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ NĂM 2020".
-func (s slip) heading() string {
+// heading returns the heading of the ballot paper, such as "PHIẾU BÌNH XÉT ĐỀ
+// NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ NĂM 2020".
+func (s ballotPaper) heading() string {
 	key, year := "ballot.name", s.m.Info.Year
-	if s.elective() { // "phiếu bầu Trưởng Cụm"
+	if s.isElection() { // as in "phiếu bầu Trưởng Cụm", for next year
 		key, year = "ballot.name-office", year+1
 	}
-	what := s.writer().phrase(key, "mục đích", s.writer().purposes(s.titles()))
-	if !s.writer().vietnamese() {
-		return upperFirst(what + s.again())
+	heading := s.newWriter().phrase(key, "mục đích", s.newWriter().combinedPurpose(s.electionsAndAwards()))
+	if !s.newWriter().isVietnamese() {
+		return upperFirst(heading + s.roundSuffix())
 	}
-	byRules := s.elective() && s.m.Info.Form.Persons // who is elected takes office by the body's own rules: no year is said
-	if !byRules && !yearNamed().MatchString(what) {
-		what += fmt.Sprintf(" năm %d", year)
+	// If the members are people, their own rules say when a term starts.
+	omitYear := s.isElection() && s.m.Info.Form.Persons
+	if !omitYear && !yearPattern().MatchString(heading) {
+		heading += fmt.Sprintf(" năm %d", year)
 	}
-	return capitals(what + s.again())
+	return normaliseUpper(heading + s.roundSuffix())
 }
 
-// yearNamed is a title that says its year itself, such as "Trưởng Cụm năm 2021".
-var yearNamed = lazy.Regexp(`năm \d{4}`)
+// yearPattern matches a name that includes its year, such as "Trưởng Cụm năm
+// 2021".
+var yearPattern = lazy.Regexp(`năm \d{4}`)
 
-// guide says whose vote it is, how a paper is marked and what makes it invalid under this rule.
-func (s slip) guide() string {
+// instructions returns the text that names the organisation, explains how to
+// mark the ballot paper, and says what makes it invalid.
+func (s ballotPaper) instructions() string {
 	if s.parts != nil {
-		return s.sheetGuide()
+		return s.combinedInstructions()
 	}
-	if s.blank() {
-		return s.writer().phrase("ballot.guide-blank", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "loại",
-			s.in(s.kind()), "cách đánh dấu", s.marking(),
-			"lý do", s.anyOf(s.spoils()), "ghi chú", s.m.Info.Notice)
+	if s.hasNoCandidates() {
+		return s.newWriter().phrase("ballot.guide-blank",
+			"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatQuota(), "loại", s.localise(s.candidateNoun()),
+			"cách đánh dấu", s.markingInstructions(), "lý do", s.joinAlternatives(s.invalidityReasons()),
+			"ghi chú", s.m.Info.Notice)
 	}
-	return s.writer().phrase("ballot.guide", "cụm", clause(s.m.Info.Cluster), "số lượng", s.quota(), "cách đánh dấu",
-		s.marking(),
-		"lý do", s.anyOf(s.spoils()), "ghi chú", s.m.Info.Notice)
+	return s.newWriter().phrase("ballot.guide",
+		"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatQuota(), "cách đánh dấu", s.markingInstructions(),
+		"lý do", s.joinAlternatives(s.invalidityReasons()), "ghi chú", s.m.Info.Notice)
 }
 
-// marking says how a paper is marked, and what of it is no mark.
-func (s slip) marking() string {
+// markingInstructions explains how to mark the ballot paper, and what counts as
+// no mark.
+func (s ballotPaper) markingInstructions() string {
 	switch {
 	case s.rule.Strike:
-		return s.in(lang.Text{
+		return s.localise(lang.Text{
 			"Không chọn ai thì gạch ngang cả họ và tên người đó.", "Strike out each name you do not vote for.",
 		})
-	case s.single() && s.rule.Marks == 1:
+	case s.hasOneBoxPerName() && s.rule.Marks == 1:
 		return "Put an X beside the name you vote for."
-	case s.single() && s.rule.Marks > 0:
+	case s.hasOneBoxPerName() && s.rule.Marks > 0:
 		return fmt.Sprintf("Vote for up to %d names: put an X beside each.", s.rule.Marks)
-	case s.single():
+	case s.hasOneBoxPerName():
 		return "Put an X beside each name you vote for."
 	}
-	how := s.writer().phrase("ballot.mark", "loại", s.one())
+	text := s.newWriter().phrase("ballot.mark", "loại", s.singularCandidateNoun())
 	if s.rule.Marks > 0 {
-		how = s.writer().phrase("ballot.mark-limit", "loại", s.one(), "số", s.count(s.rule.Marks))
+		text = s.newWriter().phrase("ballot.mark-limit",
+			"loại", s.singularCandidateNoun(), "số", s.formatCount(s.rule.Marks))
 	}
 	if s.rule.Both == tally.BothName {
-		how += s.in(lang.Text{
+		format := lang.Text{
 			" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked.",
-		},
-			upperFirst(s.in(lang.Text{s.one(), "a name"})))
+		}
+		text += s.localise(format, upperFirst(s.localise(lang.Text{s.singularCandidateNoun(), "a name"})))
 	}
-	return how
+	return text
 }
 
-// anyOf lists conditions of which one is enough.
-func (s slip) anyOf(conditions []string) string {
-	if s.writer().vietnamese() {
-		return list(conditions)
+// joinAlternatives joins conditions of which any one is enough.
+func (s ballotPaper) joinAlternatives(conditions []string) string {
+	if s.newWriter().isVietnamese() {
+		return joinSemicolons(conditions)
 	}
 	return strings.Join(conditions, ", or ")
 }
 
-// spoils are the reasons for which a paper does not count.
-func (s slip) spoils() []string {
-	all := []string{s.writer().phrase("ballot.foreign")}
+// invalidityReasons returns the conditions that make the ballot paper invalid.
+func (s ballotPaper) invalidityReasons() []string {
+	reasons := []string{s.newWriter().phrase("ballot.foreign")}
 	if s.rule.Strike {
-		return append(all, s.spoilsStruck()...)
+		return append(reasons, s.strikeOutInvalidityReasons()...)
 	}
 	if s.rule.Marks > 0 {
-		all = append(all,
-			s.in(lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}, s.count(s.rule.Marks), s.one()))
+		format := lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}
+		reasons = append(reasons, s.localise(format, s.formatCount(s.rule.Marks), s.singularCandidateNoun()))
 	}
-	if s.rule.Both == tally.BothPaper && !s.single() {
-		all = append(all, s.in(lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}, s.one()))
+	if s.rule.Both == tally.BothPaper && !s.hasOneBoxPerName() {
+		format := lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}
+		reasons = append(reasons, s.localise(format, s.singularCandidateNoun()))
 	}
 	if s.rule.Blank == tally.BlankInvalid {
-		all = append(all, s.in(lang.Text{"không đánh dấu ô nào", "no box is marked"}))
+		reasons = append(reasons, s.localise(lang.Text{"không đánh dấu ô nào", "no box is marked"}))
 	}
-	return all
+	return reasons
 }
 
-// spoilsStruck are those of a paper without boxes. Whether it bears more than strokes is for the tellers to say.
-func (s slip) spoilsStruck() (all []string) {
-	if s.rule.Marks > 0 && s.rule.Marks < len(s.lines()) {
-		all = append(all, s.in(lang.Text{"để lại quá %s tên", "it leaves more than %s name(s)"}, s.count(s.rule.Marks)))
+// strikeOutInvalidityReasons returns the conditions that invalidate a ballot
+// paper on which voters strike out names. The tellers judge whether it has any
+// other marks.
+func (s ballotPaper) strikeOutInvalidityReasons() (reasons []string) {
+	if s.rule.Marks > 0 && s.rule.Marks < len(s.candidateLines()) {
+		reasons = append(reasons,
+			s.localise(lang.Text{"để lại quá %s tên", "it leaves more than %s name(s)"}, s.formatCount(s.rule.Marks)))
 	}
-	if len(s.lines()) > 1 {
-		all = append(all, s.in(lang.Text{"gạch hết các tên", "all names are struck out"}))
+	if len(s.candidateLines()) > 1 {
+		reasons = append(reasons, s.localise(lang.Text{"gạch hết các tên", "all names are struck out"}))
 	}
-	return append(all, s.in(lang.Text{"ghi thêm tên hoặc ký hiệu riêng", "a name or a sign is added"}),
-		s.in(lang.Text{"rách hoặc gạch không rõ", "it is torn or unclear"}))
+	return append(reasons, s.localise(lang.Text{"ghi thêm tên hoặc ký hiệu riêng", "a name or a sign is added"}),
+		s.localise(lang.Text{"rách hoặc gạch không rõ", "it is torn or unclear"}))
 }
 
-// one is what a single candidate is called.
-func (s slip) one() string {
-	if kind := s.kind(); kind != both {
-		return s.in(lang.Text{kind[lang.Vietnamese], "name"})
+// singularCandidateNoun returns the noun for one candidate.
+func (s ballotPaper) singularCandidateNoun() string {
+	if noun := s.candidateNoun(); noun != mixedNoun {
+		return s.localise(lang.Text{noun[lang.Vietnamese], "name"})
 	}
-	return s.in(lang.Text{"tên", "name"})
-}
-
-// grid is how the papers of a title lie on a sheet, and how high the rows of their names are, in lines.
-type grid struct {
-	across, down int
-	tall         float64
-}
-
-// What stands beside what on a ballot paper, in shares of its width, and the room for the stamp, in lines of text.
-const (
-	stampWidth, guideWidth = 3, 8
-	stampLines             = 4
-)
-
-// columns are the widths of a paper's table of names: number, name, and the two boxes.
-func (s slip) columns(g grid) [4]int {
-	english := s.m.Info.Locale.Lang() == lang.English // whose two boxes have short names
-	switch {
-	case s.rule.Strike:
-		return [...]int{7, 40, 0, 0}
-	case g.across > 1 && english:
-		return [...]int{6, 21, 10, 10}
-	case g.across > 1:
-		return [...]int{7, 17, 10, 13} // the words "Đồng ý" on one line
-	case english:
-		return [...]int{4, 27, 8, 8}
-	}
-	return [...]int{4, 28, 6, 9}
-}
-
-// grid finds how many papers a sheet takes: four where all that is said finds room, else two, else one, with its rows
-// as high as there is room for. It reckons in the measures which every renderer keeps, and in letters of middling width.
-func (s slip) grid() grid {
-	least := 1.0
-	if s.blank() {
-		least = handLine
-	}
-	for _, g := range []grid{{2, 2, least}, {1, 2, least}, {1, 2, 1}} {
-		if width, height := s.printable(g); s.height(g, width)(g.tall) <= height {
-			return s.heightened(g)
-		}
-	}
-	return s.heightened(grid{1, 1, least})
-}
-
-// handLine is the height of a row for a hand to write a name in, in lines of text: 8 mm, as ruled paper has. Where two
-// papers of a sheet have no room for that, 7 mm are enough.
-const handLine = 1.25
-
-// heightened gives the rows as much height as there is room for.
-func (s slip) heightened(g grid) grid {
-	const most, step = 3.0, 0.125 // lines to a row: higher ones are easier to mark no longer
-	width, height := s.printable(g)
-	for with := s.height(g, width); g.tall < most && with(g.tall+step) <= height; {
-		g.tall += step
-	}
-	return g
-}
-
-// printable is what a paper has room for, in points: its share of the page but for the edges. A paper that has the page to
-// itself has the margins of every Document.
-func (s slip) printable(g grid) (width, height int) {
-	const (
-		edges             = 2 * SheetEdge * 72 * 10 / 254
-		sides, topAndFoot = 142, 166 // with what DRAFT takes of the first page
-	)
-	width, height = 595, 841 // A4
-	if s.m.Info.Locale.American() {
-		width, height = 612, 792 // Letter
-	}
-	if g.across*g.down == 1 {
-		return width - sides, height - topAndFoot
-	}
-	return width/g.across - edges, height/g.down - edges
-}
-
-// height is about how high a paper is, in points, with rows of so many lines. Its words are measured once for all heights that are tried.
-func (s slip) height(g grid, width int) func(tall float64) int {
-	const (
-		line, edges  = 15, 5 // of a row in a table
-		below        = 6     // of a table, and of a paragraph
-		sides        = 9     // of a cell
-		letter, wide = 62, 90
-		tenths       = 10
-	)
-	lines := func(text string, share, of, letter int) int {
-		return linesTaken(text, (width*share/of-sides)*tenths/letter)
-	}
-	row := func(lines int) int { return lines*line + edges }
-	h := 0
-	if s.draft() {
-		h += line + 2 + below
-	}
-	const beside = stampWidth + guideWidth
-	h += row(max(lines(s.writer().phrase("ballot.stamp"), stampWidth, beside, wide),
-		lines(s.heading(), guideWidth, beside, wide)))
-	h += row(max(stampLines, lines(s.guide(), guideWidth, beside, letter))) + below
-	columns := s.columns(g)
-	whole := columns[0] + columns[1] + columns[2] + columns[3]
-	h += row(lines(s.in(againstColumn), columns[3], whole, wide)) + below
-	var names []int
-	for _, name := range s.lines() {
-		names = append(names, lines(name, columns[1], whole, letter)*line)
-	}
-	return func(tall float64) int {
-		sum := h
-		for _, name := range names {
-			sum += max(int(math.Ceil(tall*line)), name) + edges
-		}
-		return sum
-	}
-}
-
-// linesTaken is how many lines of so many letters the words of a text take.
-func linesTaken(text string, letters int) int {
-	lines, left := 1, letters
-	for word := range strings.FieldsSeq(text) {
-		n := utf8.RuneCountInString(word)
-		if left < letters && n+1 > left { // not the first of its line
-			lines, left = lines+1, letters
-		} else if left < letters {
-			left--
-		}
-		for ; n > letters && letters > 0; n -= letters {
-			lines++
-		}
-		left -= n
-	}
-	return lines
+	return s.localise(lang.Text{"tên", "name"})
 }

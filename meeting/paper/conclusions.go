@@ -12,127 +12,143 @@ import (
 	"thuky/meeting/name"
 )
 
-// Conclusions give what was decided, with what is to be done by whom, to those who were not there (Thông báo kết luận, NĐ 30/2020/NĐ-CP,
-// Phụ lục III, Mẫu 1.4), once there is anything. The office in charge signs them, often not who was in the chair.
+// Conclusions returns the notice of decisions and actions for those who did not
+// attend (Thông báo kết luận, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.4), or nil
+// if there are none. The organisation's head or an authorised person signs it,
+// who often is not the chair.
 func Conclusions(m *meeting.Meeting) []Document {
-	w := writerOf(m)
-	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool { return d.Struck != "" || w.procedural(d) })
-	if w.vietnamese() {
-		w.conclusionsAndTasks(decisions)
+	w := newWriter(m)
+	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
+		return d.Struck != "" || w.isProcedural(d)
+	})
+	if w.isVietnamese() {
+		w.writeConclusionsAndActions(decisions)
 	} else {
 		for i, d := range decisions {
-			w.decision(strconv.Itoa(i+1)+". ", d)
+			w.writeDecision(strconv.Itoa(i+1)+". ", d)
 		}
-		w.directives(func(*meeting.Directive) bool { return true })
+		w.writeActions(func(*meeting.Directive) bool { return true })
 	}
 	if len(w.body) == 0 {
 		return nil
 	}
-	d := w.document(w.in(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.phrase("names.conclusions"))
+	d := w.newDocument(w.localise(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.phrase("names.conclusions"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Signatures = []Signature{w.headSignature()}
-	if w.vietnamese() {
-		w.asNotice(&d)
+	if w.isVietnamese() {
+		w.applyVietnameseNoticeForm(&d)
 	} else {
 		w.body = nil
-		w.attended()
+		w.writeAttendanceCount()
 		d.Body = append(w.body, d.Body...)
-		d.Heading, d.Subject = w.heldAs(d.Heading)
+		d.Heading, d.Subject = w.englishHeading(d.Heading)
 	}
 	return []Document{d}
 }
 
-// asNotice puts the Vietnamese form around who came and what was concluded. At a giao ban who chairs concludes, elsewhere the meeting.
-func (w *writer) asNotice(d *Document) {
-	info, day := w.m.Info, held(w.m)
+// applyVietnameseNoticeForm adds the opening, closing, subject and letterhead
+// of a Vietnamese notice to d. It attributes the conclusions to the chair at a
+// staff meeting, and to the meeting otherwise.
+func (w *writer) applyVietnameseNoticeForm(d *Document) {
+	info, day := w.m.Info, startTime(w.m)
 	var chairs []string
 	for _, o := range w.m.With(meeting.Chair) {
-		chairs = append(chairs, comrade(o.Person))
+		chairs = append(chairs, nameAsComrade(o.Person))
 	}
-	what, who := occasion(info.Title), orGap(list(chairs))
-	opening := upperFirst(w.day(day)) + "," + w.atPlace() + " " + apposed(who) + " chủ trì " + what + "."
-	if came := list(w.attendees()); came != "" && w.m.Came() > 0 { // else nobody called the roll
-		opening += " Tham dự có " + came + "."
+	meetingName, chairNames := meetingNameInSentence(info.Title), orBlank(joinSemicolons(chairs))
+	opening := upperFirst(w.formatDate(day)) + "," + w.placeClause() + " " +
+		withClosingComma(chairNames) + " chủ trì " + meetingName + "."
+	attendees := joinSemicolons(w.noticeAttendees())
+	if attendees != "" && w.m.Came() > 0 { // otherwise the roll was never called
+		opening += " Tham dự có " + attendees + "."
 	}
-	if !strings.ContainsAny(what, "0123456789") { // nothing else tells it from the one of last week
-		what += " ngày " + w.Date(day)
+	if !strings.ContainsAny(meetingName, "0123456789") { // distinguish it from last week's meeting
+		meetingName += " ngày " + w.Date(day)
 	}
-	subject, concludes := "Kết luận của "+what, w.acting().
-		in(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
-	if w.words.Concludes() {
+	subject := "Kết luận của " + meetingName
+	concludes := w.decisionStyle().localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
+	if w.settings.Concludes() {
 		reports := ""
-		if len(w.taken(meeting.Report)) > 0 {
+		if len(w.minutedItemsOfType(meeting.Report)) > 0 {
 			reports = "báo cáo"
 		}
-		subject, concludes = "Kết luận của "+apposed(who)+" tại "+what, w.concluder(w.after(reports))+
-			" kết luận như sau:"
+		subject = "Kết luận của " + withClosingComma(chairNames) + " tại " + meetingName
+		concludes = w.leadWithChairOffice(w.afterHearingClause(reports)) + " kết luận như sau:"
 		day = cmp.Or(w.m.Adjourned, day)
 	}
-	signed := w.handDay()
+	signed := w.blankDate()
 	if given, err := time.ParseInLocation(time.DateOnly, info.Conclusions.Date, w.Zone()); err == nil {
-		signed = w.day(given)
-	} else if w.words.Concludes() {
-		signed = w.day(day)
+		signed = w.formatDate(given)
+	} else if w.settings.Concludes() {
+		signed = w.formatDate(day)
 	}
-	closing := clause(name.Normalize(info.Cluster)) + " thông báo để biết, thực hiện./."
+	closing := asClause(name.Normalize(info.Cluster)) + " thông báo để biết, thực hiện./."
 	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body, []Block{Text(closing)})
-	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered(info.Conclusions.Number, symbolOf("TB", info)), w.placeDate(signed)
-	d.Subject, d.Receivers = []string{unbroken(w.m, subject)}, w.receivers()
-	tasks := slices.ContainsFunc(d.Body, func(b Block) bool { _, ok := b.(Table); return ok })
-	if i := slices.Index(d.Receivers, asAttended); i >= 0 && tasks { // not all who have a task came
+	d.Letterhead.Number = w.referenceLine(info.Conclusions.Number, documentSymbol("TB", info))
+	d.Letterhead.PlaceDate = w.placeDateLine(signed)
+	d.Subject, d.Receivers = []string{keepNamesTogether(w.m, subject)}, w.recipientLines()
+	hasActions := slices.ContainsFunc(d.Body, func(b Block) bool { _, ok := b.(Table); return ok })
+	// Some of those who have an action may not have attended.
+	if i := slices.Index(d.Receivers, attendeesRecipient); i >= 0 && hasActions {
 		d.Receivers = slices.Insert(d.Receivers, i+1, "Các tập thể, cá nhân được giao nhiệm vụ")
 	}
 }
 
-// attendees are who came beside the chair. More members than a few lines take are counted.
-func (w *writer) attendees() (all []string) {
-	const mostNamed = 15
+// noticeAttendees returns the attendees other than the chair, for the notice.
+// If the members would take more than a few lines, it gives their number
+// instead.
+func (w *writer) noticeAttendees() (attendees []string) {
+	const maxNamed = 15
 	for _, u := range w.m.Units {
-		chairs := slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool {
+		isChair := slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool {
 			return name.Equal(o.Person.Name, u.Name)
 		})
-		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.words.Persons {
-			all = append(all, u.Name)
-		} else if came && !chairs {
-			all = append(all, comrade(u.Attendee()))
+		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.settings.Persons {
+			attendees = append(attendees, u.Name)
+		} else if came && !isChair {
+			attendees = append(attendees, nameAsComrade(u.Attendee()))
 		}
 	}
 	switch {
-	case len(all) > mostNamed:
-		all = []string{
-			w.in(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}, w.number(w.m.Came()), w.number(len(w.m.Units))),
+	case len(attendees) > maxNamed:
+		attendees = []string{
+			w.localise(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}, w.formatCount(w.m.Came()),
+				w.formatCount(len(w.m.Units))),
 		}
-	case len(all) > 0 && !w.words.Persons:
-		all[0] = w.in(lang.Same("đại diện các đơn vị: %s"), all[0])
+	case len(attendees) > 0 && !w.settings.Persons:
+		attendees[0] = w.localise(lang.Same("đại diện các đơn vị: %s"), attendees[0])
 	}
 	var guests []string
 	for _, g := range w.m.Guests {
-		guests = append(guests, comrade(g.Person))
+		guests = append(guests, nameAsComrade(g.Person))
 	}
-	if w.words.Concludes() { // the guests of an office's own staff are no superiors
-		return append(all, guests...)
+	if w.settings.Concludes() { // guests at a staff meeting are not superiors, so they come last
+		return append(attendees, guests...)
 	}
-	return append(guests, all...)
+	return append(guests, attendees...)
 }
 
-// atPlace is the place behind the day in a sentence; nothing where it is not known.
-func (w *writer) atPlace() string {
-	if place := clause(name.Normalize(w.m.Info.Place)); place != "" {
+// placeClause returns the Vietnamese clause " tại PLACE,", or "" if the place
+// is not set.
+func (w *writer) placeClause() string {
+	if place := asClause(name.Normalize(w.m.Info.Place)); place != "" {
 		return " tại " + place + ","
 	}
 	return ""
 }
 
-// taken are the items of a part that were held, as the minutes have them.
-func (w *writer) taken(part meeting.Part) []*meeting.Item {
+// minutedItemsOfType returns the agenda items of type part that were held and
+// appear in the minutes.
+func (w *writer) minutedItemsOfType(part meeting.Part) []*meeting.Item {
 	return slices.DeleteFunc(slices.Clone(w.m.Items), func(it *meeting.Item) bool {
-		return it.Part != part || it.Skipped || len(it.Spans) == 0 || w.leftOut(it)
+		return it.Part != part || it.Skipped || len(it.Spans) == 0 || w.omitsItem(it)
 	})
 }
 
-// after leads to a conclusion with what went before it: these reports, and the discussion if there was one.
-func (w *writer) after(reports string) string {
-	switch discussed := len(w.taken(meeting.Discussion)) > 0; {
+// afterHearingClause returns the Vietnamese clause "After hearing …, " for the
+// given reports and any discussion. It returns "" if there was neither.
+func (w *writer) afterHearingClause(reports string) string {
+	switch discussed := len(w.minutedItemsOfType(meeting.Discussion)) > 0; {
 	case reports != "" && discussed:
 		return "Sau khi nghe " + reports + " và ý kiến thảo luận, "
 	case reports != "":
@@ -143,132 +159,148 @@ func (w *writer) after(reports string) string {
 	return ""
 }
 
-// concluder is who concludes, behind what leads to it: by the office where one chairs and has one.
-func (w *writer) concluder(after string) string {
-	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && clause(chairs[0].Person.Office) != "" {
-		return after + upperFirst(clause(chairs[0].Person.Office))
+// leadWithChairOffice returns lead followed by the subject of "concluded": the
+// chair's office if there is one chair who has one, or else a generic term.
+func (w *writer) leadWithChairOffice(lead string) string {
+	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && asClause(chairs[0].Person.Office) != "" {
+		return lead + upperFirst(asClause(chairs[0].Person.Office))
 	}
-	return upperFirst(after + "chủ trì cuộc họp")
+	return upperFirst(lead + "chủ trì cuộc họp")
 }
 
-// conclusionsAndTasks are the two parts of a notice. What who chairs said for nobody in particular to do is a conclusion, no task.
-func (w *writer) conclusionsAndTasks(decisions []*meeting.Decision) {
-	var said []string
-	var tasks []meeting.Directive
+// writeConclusionsAndActions writes the two parts of a Vietnamese notice. An
+// instruction from the chair that has no owner or deadline counts as a
+// conclusion and not as an action.
+func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
+	var conclusions []string
+	var actions []meeting.Directive
 	for i, d := range decisions {
-		said = append(said, DecisionText(w.m, d))
+		conclusions = append(conclusions, DecisionText(w.m, d))
 		if t := w.m.Task(d.ID); t != nil {
-			tasks = append(tasks, *t)
-			tasks[len(tasks)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)
+			actions = append(actions, *t)
+			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)
 		}
 	}
 	for _, d := range w.m.Directives {
 		switch {
 		case !d.Own():
-		case d.Owner+d.With+d.Due+w.giver(*d) == "":
-			said = append(said, w.agreed(d.Text))
+		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
+			conclusions = append(conclusions, w.typedDecisionText(d.Text))
 		default:
-			tasks = append(tasks, *d)
+			actions = append(actions, *d)
 		}
 	}
 	for _, it := range w.m.Items {
-		if it.Part == meeting.Directing && w.words.Concludes() {
-			w.note(it.Note)
+		if it.Part == meeting.Directing && w.settings.Concludes() {
+			w.writeNote(it.Note)
 		}
 	}
-	for i, s := range said {
+	for i, s := range conclusions {
 		s, more, _ := strings.Cut(s, "\n")
-		w.point(strconv.Itoa(i+1)+". ", s, more)
+		w.writeNumberedPoint(strconv.Itoa(i+1)+". ", s, more)
 	}
 	heading := "Nhiệm vụ cụ thể:"
-	if giver := w.soleGiver(tasks); giver != "" { // said once, and not in each row
-		heading = "Nhiệm vụ do " + addressed(giver) + ":"
-		for i := range tasks {
-			tasks[i].By = ""
+	if assigner := w.commonAssignerRemark(actions); assigner != "" { // name them once instead of in every row
+		heading = "Nhiệm vụ do " + lowerHonorific(assigner) + ":"
+		for i := range actions {
+			actions[i].By = ""
 		}
 	}
-	w.under(heading, func() { w.taskTable(tasks) })
+	w.writeSection(heading, func() { w.writeActionTable(actions) })
 }
 
-// soleGiver is the giver of every row of a table of several tasks; empty where they differ, or earlier meetings add rows.
-func (w *writer) soleGiver(tasks []meeting.Directive) string {
-	if len(tasks) < 2 || len(w.m.Carried()) > 0 || slices.ContainsFunc(tasks, func(t meeting.Directive) bool { return t.By != tasks[0].By }) {
+// commonAssignerRemark returns the assignerRemark that all actions share. It
+// returns "" if there are fewer than two, if they differ, or if earlier
+// meetings add rows to the table.
+func (w *writer) commonAssignerRemark(actions []meeting.Directive) string {
+	differs := func(t meeting.Directive) bool { return t.By != actions[0].By }
+	if len(actions) < 2 || len(w.m.Carried()) > 0 || slices.ContainsFunc(actions, differs) {
 		return ""
 	}
-	return w.giver(tasks[0])
+	return w.assignerRemark(actions[0])
 }
 
-// taskTable is who must do what by when: these tasks, then what is left of earlier meetings at a giao ban, or has got a new deadline.
-func (w *writer) taskTable(tasks []meeting.Directive) {
+// writeActionTable writes who must do what by when. After actions, it lists the
+// open actions of earlier meetings: all of them at a staff meeting, and
+// otherwise those with a new deadline.
+func (w *writer) writeActionTable(actions []meeting.Directive) {
 	t := Table{Columns: []Column{
-		{Title: w.in(numberColumn), Width: 4, Align: Center},
+		{Title: w.localise(numberColumn), Width: 4, Align: Center},
 		{Title: "Nội dung", Width: 18},
 		{Title: "Chủ trì", Width: 10},
 		{Title: "Phối hợp", Width: 8},
 		{Title: "Thời hạn", Width: 8, Align: Center},
 		{Title: "Ghi chú", Width: 9},
 	}}
-	row := func(d meeting.Directive, remark string) {
-		owner, with, _ := strings.Cut(w.owner(&d), "phối hợp: ") // as a task is carried over
-		task := upperFirst(clause(name.NormalizeText(d.Text)))
+	addRow := func(d meeting.Directive, remark string) {
+		owner, with, _ := strings.Cut(w.actionOwners(&d), "phối hợp: ") // as a task is carried over
+		task := upperFirst(asClause(name.NormalizeText(d.Text)))
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(len(t.Rows) + 1), task, w.inFull(owner), w.inFull(with), w.due(d.Due), remark,
+			strconv.Itoa(len(t.Rows) + 1), task, w.expandInformalNames(owner), w.expandInformalNames(with),
+			w.formatDeadline(d.Due), remark,
 		})
 	}
-	for _, d := range tasks {
-		row(d, w.giver(d))
+	for _, d := range actions {
+		addRow(d, w.assignerRemark(d))
 	}
 	if carried := w.m.Carried(); len(carried) > 0 {
-		was := map[meeting.ID]string{}
+		previousDue := map[meeting.ID]string{}
 		for _, d := range w.m.Prepared().Carried() {
-			was[d.ID] = d.Due
+			previousDue[d.ID] = d.Due
 		}
 		for _, d := range carried {
-			switch due, known := was[d.ID]; {
+			switch due, known := previousDue[d.ID]; {
 			case d.Done:
 			case known && due != d.Due:
-				row(*d, "Thời hạn mới; hạn cũ: "+cmp.Or(w.due(due), "chưa có"))
-			case w.words.Concludes():
-				row(*d, "Đã giao tại "+occasion(d.Origin))
+				addRow(*d, "Thời hạn mới; hạn cũ: "+cmp.Or(w.formatDeadline(due), "chưa có"))
+			case w.settings.Concludes():
+				addRow(*d, "Đã giao tại "+meetingNameInSentence(d.Origin))
 			}
 		}
 	}
 	if len(t.Rows) > 0 {
-		w.add(t.filled())
+		w.writeBlocks(t.withoutEmptyColumns())
 	}
 }
 
-// giver says who gave a task, where that was not who chairs.
-func (w *writer) giver(d meeting.Directive) string {
-	by := w.inFull(d.By)
-	if by == "" || slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool {
-		return o.Person.Name != "" && strings.Contains(by, o.Person.Name) || name.Equal(by, o.Person.Office)
-	}) {
+// assignerRemark returns the Vietnamese remark "assigned by …" for d. It
+// returns "" if the chair or nobody assigned it.
+func (w *writer) assignerRemark(d meeting.Directive) string {
+	by := w.expandInformalNames(d.By)
+	isAssigner := func(o meeting.Officer) bool {
+		named := o.Person.Name != "" && strings.Contains(by, o.Person.Name)
+		return named || name.Equal(by, o.Person.Office)
+	}
+	if by == "" || slices.ContainsFunc(w.m.With(meeting.Chair), isAssigner) {
 		return ""
 	}
-	return apposed(by) + " giao"
+	return withClosingComma(by) + " giao"
 }
 
-// inFull names those who were noted in haste, "chị Hạnh, Văn phòng", by name and office, where only one at the meeting is called so.
-func (w *writer) inFull(noted string) string {
-	var said string
+// expandInformalNames replaces each informal name in noted, such as "chị Hạnh,
+// Văn phòng", with the full name and office, if exactly one person at the
+// meeting matches it.
+func (w *writer) expandInformalNames(noted string) string {
+	var text string
 	var last meeting.Person
-	for s := range strings.SplitSeq(clause(name.Normalize(noted)), ", ") {
-		called := " " + name.Fold(familiar().ReplaceAllString(s, ""))
-		switch p, ok := w.only(func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), called) }); {
+	for s := range strings.SplitSeq(asClause(name.Normalize(noted)), ", ") {
+		suffix := " " + name.Fold(formOfAddressPattern().ReplaceAllString(s, ""))
+		matches := func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), suffix) }
+		switch p, ok := w.findUniquePerson(matches); {
 		case ok:
-			said, last = said+"; "+upperFirst(comrade(p)), p
-		case last.IsZero(): // the name of a unit may have commas
-			said += ", " + s
+			text, last = text+"; "+upperFirst(nameAsComrade(p)), p
+		case last.IsZero(): // an organisation's name may contain commas
+			text += ", " + s
 		case !name.Equal(s, last.Office):
-			said, last = said+"; "+s, meeting.Person{}
+			text, last = text+"; "+s, meeting.Person{}
 		}
 	}
-	return upperFirst(strings.TrimLeft(said, ";, "))
+	return upperFirst(strings.TrimLeft(text, ";, "))
 }
 
-// comrade names somebody as a notice does.
-func comrade(p meeting.Person) string {
+// nameAsComrade returns p's name and office with the honorific "đồng chí",
+// which official notices use.
+func nameAsComrade(p meeting.Person) string {
 	p.Honorific = "đồng chí"
 	return p.String()
 }

@@ -7,17 +7,19 @@ import (
 	"thuky/meeting"
 )
 
-func wantIn(t *testing.T, d Document, want ...string) {
+// wantInDocument checks that d, including its headings and signatures, contains
+// each string in want.
+func wantInDocument(t *testing.T, d Document, want ...string) {
 	t.Helper()
 	for _, s := range want {
-		if said := strings.ReplaceAll(whole(d), noBreakSpace, " "); !strings.Contains(said, s) {
-			t.Errorf("%q is not in\n%s", s, said)
+		if text := strings.ReplaceAll(dumpDocument(d), noBreakSpace, " "); !strings.Contains(text, s) {
+			t.Errorf("%q is not in\n%s", s, text)
 		}
 	}
 }
 
-func TestTheNoticeOfAWeek(t *testing.T) {
-	h := concluding(t)
+func TestConclusions_StaffMeetingGolden(t *testing.T) {
+	h := newStaffMeeting(t)
 	info, old := h.m.Info, h.m.Directives[0].NewDirective
 	info.Title, info.City, info.Authority, info.Signatory = "Họp giao ban", "An Bình", "TL.", "Chánh Văn phòng Sở"
 	info.Conclusions.Number = "7"
@@ -34,25 +36,25 @@ func TestTheNoticeOfAWeek(t *testing.T) {
 			NewDirective: meeting.NewDirective{ID: "v2", Text: "giữ nghiêm giờ làm việc", By: "Trần Văn An"},
 		})
 	h.at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
-	golden(t, "persons/notice", Conclusions(h.m)[0])
+	checkGolden(t, "persons/notice", Conclusions(h.m)[0])
 }
 
-func TestANewDeadlineIsInTheNotice(t *testing.T) {
-	h := newHall(t, func(*meeting.Setup) {})
+func TestConclusions_ShowsNewDeadline(t *testing.T) {
+	h := newTestMeeting(t, func(*meeting.Setup) {})
 	task := meeting.NewDirective{ID: "old", Text: "Nộp báo cáo", Owner: "Sở A", Due: "2024-12-01"}
 	h.at(7, 0, meeting.FollowUpsCarried{
 		FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "Hội nghị năm 2023"}},
 	}).
-		open()
+		callRoll()
 	if len(Conclusions(h.m)) > 0 {
-		t.Error("a conference gives notice of what it did not touch")
+		t.Error("got a notice although the earlier action is unchanged")
 	}
 	task.Due = "2024-12-31"
-	wantIn(t, Conclusions(h.at(8, 20, meeting.DirectiveChanged{NewDirective: task}).m)[0],
+	wantInDocument(t, Conclusions(h.at(8, 20, meeting.DirectiveChanged{NewDirective: task}).m)[0],
 		"Sở A | 31/12/2024 | Thời hạn mới; hạn cũ: 01/12/2024")
 }
 
-func TestWhoSignsForAStaff(t *testing.T) {
+func TestConclusions_StaffMeetingSigner(t *testing.T) {
 	for _, c := range []struct{ chair, authority, signatory, want string }{
 		{"Giám đốc Sở", "", "", "/GIÁM ĐỐC/Trần Văn An"},
 		{"Phó Giám đốc Sở Ngoại vụ", "", "", "KT. GIÁM ĐỐC/PHÓ GIÁM ĐỐC/Trần Văn An"},
@@ -60,7 +62,7 @@ func TestWhoSignsForAStaff(t *testing.T) {
 		{"Giám đốc", "TL. Giám đốc Sở", "Chánh Văn phòng", "TL. GIÁM ĐỐC/CHÁNH VĂN PHÒNG/Đỗ Thị Dung"},
 		{"Giám đốc Trung tâm Lễ tân", "", "", "/GIÁM ĐỐC TRUNG TÂM LỄ TÂN/Trần Văn An"},
 	} {
-		h := concluding(t)
+		h := newStaffMeeting(t)
 		info, chair := h.m.Info, h.m.Officers[0]
 		info.City, info.Authority, info.Signatory, chair.Person.Office = "An Bình", c.authority, c.signatory, c.chair
 		h.at(8, 40, meeting.InfoChanged{Info: info})
@@ -73,11 +75,11 @@ func TestWhoSignsForAStaff(t *testing.T) {
 	}
 }
 
-func TestACouncilProposesATitleForSomebodyWithAnOffice(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) {
+func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Info.Cluster, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
 		s.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
-		s.Units = people("ông Trần Văn An, Giám đốc Sở", "bà Đỗ Thị Dung, Chánh Văn phòng")
+		s.Units = parsePersonMembers("ông Trần Văn An, Giám đốc Sở", "bà Đỗ Thị Dung, Chánh Văn phòng")
 		s.Officers = []meeting.Officer{
 			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An", Office: "Giám đốc Sở"}},
 		}
@@ -87,18 +89,19 @@ func TestACouncilProposesATitleForSomebodyWithAnOffice(t *testing.T) {
 		meeting.ItemBegun{Item: "vote"},
 		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
 		meeting.NominationsClosed{Title: "flag"}).
-		ballot(9, "r", "1", "1").declare(9, 30, "r", "").
-		says("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
-	wantIn(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ",
+		enterBallots(9, "r", "1", "1").declare(9, 30, "r", "").
+		wantMinutes("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
+	wantInDocument(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ",
 		"- Bà Đỗ Thị Dung, Chánh Văn phòng.",
 		"GIÁM ĐỐC /  / Trần Văn An", "\nSỞ NGOẠI VỤ\n", "\nSở Ngoại vụ kính trình")
-	if s := Minutes(h.m).Signatures[1]; s.Office != "CHỦ TỊCH HỘI ĐỒNG" || s.Post != "Giám đốc Sở" || s.Name != "Trần Văn An" {
+	s := Minutes(h.m).Signatures[1]
+	if s.Office != "CHỦ TỊCH HỘI ĐỒNG" || s.Post != "Giám đốc Sở" || s.Name != "Trần Văn An" {
 		t.Errorf("the minutes are signed by %+v", s)
 	}
-	wantIn(t, AwardList(h.m)[0], "1 | Đỗ Thị Dung | Chánh Văn phòng | Chiến sĩ")
+	wantInDocument(t, AwardList(h.m)[0], "1 | Đỗ Thị Dung | Chánh Văn phòng | Chiến sĩ")
 }
 
-func TestAMotionIsAdoptedOnce(t *testing.T) {
+func TestVietnameseMotionDecision_DoesNotRepeatVerb(t *testing.T) {
 	for subject, want := range map[string][2]string{
 		"- Thông qua báo cáo":    {"Thông qua báo cáo", "Không thông qua báo cáo"},
 		"Bầu Tổ kiểm phiếu":      {"Bầu Tổ kiểm phiếu", "Không thông qua việc bầu Tổ kiểm phiếu"},
@@ -107,29 +110,31 @@ func TestAMotionIsAdoptedOnce(t *testing.T) {
 		"Giao ước thi đua":       {"Thông qua: Giao ước thi đua", "Không thông qua: Giao ước thi đua"},
 		"Thông qua: Quy chế mới": {"Thông qua: Quy chế mới", "Không thông qua: Quy chế mới"},
 	} {
-		if got := [2]string{adopting(true, subject), adopting(false, subject)}; got != want {
+		got := [2]string{vietnameseMotionDecision(true, subject), vietnameseMotionDecision(false, subject)}
+		if got != want {
 			t.Errorf("%q is %q", subject, got)
 		}
 	}
 }
 
-func TestWhoIsProposedHasTheUnitOfTheRegisterBesideHerName(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) { s.Titles[0].Name = "Bằng khen" }).
+func TestProposal_ShowsRegisteredOrganisation(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) { s.Titles[0].Name = "Bằng khen" }).
 		at(7, 10, meeting.Registered{Registrations: []meeting.NewRegistration{
 			{ID: "g1", Title: "flag", Unit: "b", Name: "Vũ Văn Em"},
 			{ID: "g2", Title: "flag", Unit: "a", Name: "Hồ Thị Giang"},
 			{ID: "g3", Title: "flag", Unit: "c", Name: "Hồ Thị Giang"},
-		}}).open()
+		}}).callRoll()
 	h.at(8, 10, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n1", Name: "Vũ Văn Em"}},
 		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Hồ Thị Giang"}},
 		meeting.NominationsClosed{Title: "flag"}).
-		ballot(9, "r", "11", "11", "11", "11", "11").declare(9, 30, "r", "")
-	wantIn(t, Proposal(h.m)[0], "- Vũ Văn Em, Sở B;", "- Hồ Thị Giang.") // of namesakes the unit is not guessed
-	wantIn(t, AwardList(h.m)[0], "1 | Vũ Văn Em | Sở B |", "2 | Hồ Thị Giang |  |")
+		enterBallots(9, "r", "11", "11", "11", "11", "11").declare(9, 30, "r", "")
+	// Two people are called Hồ Thị Giang, so her organisation is unknown.
+	wantInDocument(t, Proposal(h.m)[0], "- Vũ Văn Em, Sở B;", "- Hồ Thị Giang.")
+	wantInDocument(t, AwardList(h.m)[0], "1 | Vũ Văn Em | Sở B |", "2 | Hồ Thị Giang |  |")
 }
 
-func TestWhoHasATaskGetsTheNoticeAndNobodySignsTwice(t *testing.T) {
-	h := concluding(t)
+func TestConclusions_ActionOwnersReceiveNoticeAndNobodySignsTwice(t *testing.T) {
+	h := newStaffMeeting(t)
 	info := h.m.Info
 	info.Receiver = []string{"Như thành phần dự", "Lưu: VT"}
 	info.Authority, info.Signatory, info.Signer = "TL.", "Chánh Văn phòng", "Hồ Thị Giang"
@@ -142,8 +147,8 @@ func TestWhoHasATaskGetsTheNoticeAndNobodySignsTwice(t *testing.T) {
 	}
 }
 
-func TestNoHeadingIsReadAloudAlone(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) {
+func TestReading_OmitsEmptyHeadings(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Items = []meeting.NewItem{
 			{ID: "ia", Name: "Khai mạc", Part: meeting.Opening},
 			{ID: "ib", Name: "Thảo luận", Part: meeting.Discussion},
@@ -153,19 +158,21 @@ func TestNoHeadingIsReadAloudAlone(t *testing.T) {
 	h.at(8, 0, meeting.ItemBegun{Item: "ia"}).
 		at(8, 5, meeting.ItemBegun{Item: "ib"}, meeting.ItemNoted{Item: "ib", Note: "Có hai ý kiến"}).
 		at(8, 9, meeting.ItemBegun{Item: "ic"})
-	if said := whole(Reading(h.m)[0]); strings.Count(said, "\n## ") != 1 || !strings.Contains(said, "## Thảo luận") {
-		t.Error(said)
+	text := dumpDocument(Reading(h.m)[0])
+	if strings.Count(text, "\n## ") != 1 || !strings.Contains(text, "## Thảo luận") {
+		t.Error(text)
 	}
 }
 
-func TestWhoGaveAllTasksIsNamedOnce(t *testing.T) {
+func TestConclusions_NamesCommonAssignerOnce(t *testing.T) {
 	task := func(id meeting.ID, text string) meeting.Body {
 		return meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{ID: id, By: "Thứ trưởng", Text: text, Owner: "Sở A"},
 		}
 	}
-	said := whole(Conclusions(newHall(t).open().at(8, 10, task("t1", "Mở lớp"), task("t2", "Xây nhà")).m)[0])
-	if !strings.Contains(said, "Nhiệm vụ do Thứ trưởng giao:") || strings.Count(said, "Thứ trưởng giao") != 1 {
-		t.Error(said)
+	got := dumpDocument(Conclusions(newTestMeeting(t).callRoll().
+		at(8, 10, task("t1", "Mở lớp"), task("t2", "Xây nhà")).m)[0])
+	if !strings.Contains(got, "Nhiệm vụ do Thứ trưởng giao:") || strings.Count(got, "Thứ trưởng giao") != 1 {
+		t.Error(got)
 	}
 }

@@ -14,80 +14,92 @@ import (
 	"thuky/meeting/name"
 )
 
-// congress reports whether the papers are those of a đại hội, which are Vietnamese.
-func (s style) congress() bool { return s.words.Congress() && s.vietnamese() }
+// isCongress reports whether the meeting is a Vietnamese congress (đại hội).
+func (s style) isCongress() bool { return s.settings.Congress() && s.isVietnamese() }
 
-// Resolution gives what a congress has decided and whom it has elected (Nghị quyết đại hội), without how it ran. It is a draft until
-// the congress has ended, and stays one where the last vote on it was lost.
+// Resolution returns the resolution of a congress (Nghị quyết đại hội): its
+// decisions and the people it elected, without procedural matters. It is a
+// draft until the congress closes, and stays one if the last vote on it was
+// lost. It returns nil for other meetings, and if nothing was decided.
 func Resolution(m *meeting.Meeting) []Document {
-	w := writerOf(m)
-	if !w.congress() {
+	w := newWriter(m)
+	if !w.isCongress() {
 		return nil
 	}
-	w.preamble()
-	var adoption *meeting.Round // of the resolution itself
+	w.writeResolutionPreamble()
+	var adoption *meeting.Round // the vote on the resolution itself
 	n, lost := 0, false
-	late := func(at time.Time) bool { return adoption != nil && !lost && at.After(adoption.Ended) } // nobody voted on it with the rest
-	next := func() string { n++; return strconv.Itoa(n) + ". " }
+	// Anything recorded after the adoption was not part of the adopted text.
+	afterAdoption := func(at time.Time) bool { return adoption != nil && !lost && at.After(adoption.Ended) }
+	nextNumber := func() string { n++; return strconv.Itoa(n) + ". " }
 	for _, d := range m.Decisions {
-		r, about := m.Round(d.Round), d.Text
+		r, subject := m.Round(d.Round), d.Text
 		if r != nil {
-			about = r.Subject
+			subject = r.Subject
 		}
-		switch failed := r != nil && !r.Carried(); {
-		case d.Struck != "" || r != nil && r.Title != "":
-		case ownResolution().MatchString(name.Search(about)):
+		failed := r != nil && !r.Carried()
+		onCandidates := r != nil && r.Title != ""
+		switch {
+		case d.Struck != "" || onCandidates:
+		case adoptResolutionPattern().MatchString(name.Search(subject)):
 			lost, adoption = failed, r
-		case !failed && !late(d.At) && !w.procedural(d):
-			w.decision(next(), d)
+		case !failed && !afterAdoption(d.At) && !w.isProcedural(d):
+			w.writeDecision(nextNumber(), d)
 		}
 	}
 	for _, t := range m.Titles {
 		var names []string
 		for _, c := range m.Winners(t) {
-			names = append(names, w.proposed(c).String())
+			names = append(names, w.candidateWithOffice(c).String())
 		}
 		if len(names) > 0 {
-			w.say("%s%s:", next(), upperFirst(w.elects(m.LastRound(t), len(names))))
-			w.dashes(names)
+			w.writeParagraphf("%s%s:", nextNumber(), upperFirst(w.resultPredicate(m.LastRound(t), len(names))))
+			w.writeList(names)
 			if left := t.Rule.Quota - len(names); left > 0 {
-				w.tell("votes.seats-left", "số chỗ", w.seats(m.LastRound(t), left))
+				w.writePhrase("votes.seats-left", "số chỗ", w.formatSeats(m.LastRound(t), left))
 			}
 		}
 	}
 	for _, d := range m.Directives {
-		if w.ofCongress(d) && !late(d.At) {
-			said, more, _ := strings.Cut(w.withTask(d), "\n")
-			w.point(next(), own(said), more)
+		if w.isCongressOwnAction(d) && !afterAdoption(d.At) {
+			text, more, _ := strings.Cut(w.actionWithAssignment(d), "\n")
+			w.writeNumberedPoint(nextNumber(), typedSentence(text), more)
 		}
 	}
 	if n == 0 {
 		return nil
 	}
 	if adoption != nil && !lost {
-		w.say("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.", w.clock(adoption.Opened))
+		w.writeParagraphf("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.",
+			w.formatTime(adoption.Opened))
 	} else {
-		w.stop()
+		w.writeEndMark()
 	}
-	d := w.document("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
-	d.Letterhead.Number, d.Letterhead.PlaceDate = w.numbered("", "NQ-ĐH"), w.placeDate(w.day(held(m)))
-	d.Letterhead.Agency = cmp.Or(w.congressHead(), d.Letterhead.Agency)
-	d.Subject, d.Signatures, d.Receivers = w.subject(), w.chairSignatures(), w.receivers()
+	d := w.newDocument("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
+	d.Letterhead.Number = w.referenceLine("", "NQ-ĐH")
+	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(startTime(m)))
+	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
+	d.Subject, d.Signatures, d.Receivers = w.subjectLines(), w.chairSignatures(), w.recipientLines()
 	d.Draft = m.Phase() != meeting.Ended || lost
 	return []Document{d}
 }
 
-// procedural reports whether a decision is only about how the meeting ran: a congress elects its panels too.
-func (w *writer) procedural(d *meeting.Decision) bool {
-	about := d.Text
+// isProcedural reports whether d concerns only how the meeting ran. At a
+// congress, that includes electing its own panels.
+func (w *writer) isProcedural(d *meeting.Decision) bool {
+	subject := d.Text
 	if r := w.m.Round(d.Round); r != nil {
-		about = r.Subject
+		subject = r.Subject
 	}
-	return w.m.Procedural(d) || w.congress() && ownPanels().MatchString(name.Search(about))
+	if w.m.Procedural(d) {
+		return true
+	}
+	return w.isCongress() && congressProcedurePattern().MatchString(name.Search(subject))
 }
 
-// stop ends what was written as a Vietnamese paper ends, with "./.".
-func (w *writing) stop() {
+// writeEndMark turns the last full stop of the body into "./.", which ends a
+// Vietnamese document.
+func (w *blockWriter) writeEndMark() {
 	var runs []Run
 	switch last := w.body[len(w.body)-1].(type) {
 	case Paragraph:
@@ -100,143 +112,164 @@ func (w *writing) stop() {
 	}
 }
 
-// preamble leads to what a congress resolves: when it met, how many came, and what it heard.
-func (w *writer) preamble() {
-	w.say("%s họp %s,%s %s.", apposed(clause(w.m.Info.Title)), w.day(held(w.m)), w.atPlace(),
-		w.in(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"}, w.number(w.m.Came()),
-			w.number(len(w.m.Units))))
+// writeResolutionPreamble writes when the congress met, how many attended, and
+// which reports it heard.
+func (w *writer) writeResolutionPreamble() {
+	attendance := w.localise(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"},
+		w.formatCount(w.m.Came()), w.formatCount(len(w.m.Units)))
+	w.writeParagraphf("%s họp %s,%s %s.",
+		withClosingComma(asClause(w.m.Info.Title)), w.formatDate(startTime(w.m)), w.placeClause(), attendance)
 	var reports []string
-	for _, it := range w.taken(meeting.Report) {
-		if strings.HasPrefix(it.Name, "Báo cáo ") { // the others are named for what is done with one
-			reports = append(reports, clause(it.Name))
+	for _, it := range w.minutedItemsOfType(meeting.Report) {
+		if strings.HasPrefix(it.Name, "Báo cáo ") { // other names describe a step, not a report
+			reports = append(reports, asClause(it.Name))
 		}
 	}
-	if after := w.after(list(reports)); after != "" {
-		w.say("%sĐại hội", after)
-		w.add(Paragraph{Runs: []Run{{Text: "QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	if after := w.afterHearingClause(joinSemicolons(reports)); after != "" {
+		w.writeParagraphf("%sĐại hội", after)
+		w.writeBlocks(Paragraph{Runs: []Run{{Text: "QUYẾT NGHỊ:", Bold: true}}, Center: true})
 	} else {
-		w.add(Paragraph{Runs: []Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
+		w.writeBlocks(Paragraph{Runs: []Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
 	}
 }
 
-// congressHead is the congress as who issues its resolution: "ĐẠI HỘI CÔNG ĐOÀN … / LẦN THỨ V, NHIỆM KỲ 2025 - 2030". It is empty where
-// the title does not say whose congress it is, and which.
-func (w *writer) congressHead() string {
-	part := numberedCongress().FindStringSubmatch(name.Normalize(w.m.Info.Title))
+// congressLetterheadName returns the congress as the issuer of its resolution:
+// "ĐẠI HỘI CÔNG ĐOÀN … / LẦN THỨ V, NHIỆM KỲ 2025 - 2030". It returns "" unless
+// the title names both the organisation and the number of the congress.
+func (w *writer) congressLetterheadName() string {
+	part := congressNumberPattern().FindStringSubmatch(name.Normalize(w.m.Info.Title))
 	if part == nil || !strings.Contains(name.Fold(part[1]), name.Fold(w.m.Info.Cluster)) {
 		return ""
 	}
-	whole := func(s string) string { return strings.ReplaceAll(capitals(s), " ", noBreakSpace) }
-	return strings.TrimSpace(w.headed(part[1]) + " " + whole(part[2]) + " " + whole(part[3]))
+	unbreakable := func(s string) string { return strings.ReplaceAll(normaliseUpper(s), " ", noBreakSpace) }
+	return strings.TrimSpace(w.letterheadName(part[1]) + " " + unbreakable(part[2]) + " " + unbreakable(part[3]))
 }
 
-// partedAtNumber is a title that is parted, if at all, before it says which congress it is: "… / lần thứ V, nhiệm kỳ 2025 - 2030".
-func partedAtNumber(title string) string {
-	at := numberedCongress().FindStringSubmatchIndex(title)
+// breakBeforeCongressNumber adds no-break spaces to a congress's title, so that
+// it wraps before the number: "… / lần thứ V, nhiệm kỳ 2025 - 2030". Other
+// titles are returned unchanged.
+func breakBeforeCongressNumber(title string) string {
+	at := congressNumberPattern().FindStringSubmatchIndex(title)
 	if at == nil {
 		return title
 	}
-	whose, which := strings.TrimSpace(title[:at[4]]), title[at[4]:]
-	if utf8.RuneCountInString(whose) <= longestUnbroken {
-		whose = strings.ReplaceAll(whose, " ", noBreakSpace)
+	organisation, numberAndTerm := strings.TrimSpace(title[:at[4]]), title[at[4]:]
+	if utf8.RuneCountInString(organisation) <= maxUnbrokenLength {
+		organisation = strings.ReplaceAll(organisation, " ", noBreakSpace)
 	}
-	return whose + " " + strings.ReplaceAll(which, " ", noBreakSpace)
+	return organisation + " " + strings.ReplaceAll(numberAndTerm, " ", noBreakSpace)
 }
 
-// How the title of a congress says which one it is, and for which term it elects.
+// Patterns that find the number and the term of office in a congress's title.
 var (
-	numberedCongress = lazy.Regexp(`^(?i)(đại hội .+?),? (lần thứ \S+) ?(nhiệm kỳ [\d –-]+)?$`)
-	termOfOffice     = lazy.Regexp(`(?i)nhiệm kỳ \(?(\d{4}) ?[-–] ?(\d{4})`)
+	congressNumberPattern = lazy.Regexp(`^(?i)(đại hội .+?),? (lần thứ \S+) ?(nhiệm kỳ [\d –-]+)?$`)
+	termOfOfficePattern   = lazy.Regexp(`(?i)nhiệm kỳ \(?(\d{4}) ?[-–] ?(\d{4})`)
 )
 
-// termed is an office with the term that the title of the congress names. One that ends this year is the term that it looks back on.
-func (w *writer) termed(office string) string {
-	terms := termOfOffice().FindAllStringSubmatch(name.Normalize(w.m.Info.Title), -1)
-	ahead := len(terms) == 1 && terms[0][2] > strconv.Itoa(held(w.m).In(w.Zone()).Year())
-	if !w.congress() || !ahead || takesNoTerm().MatchString(name.Search(office)) {
+// withTermOfOffice appends the term in the congress's title to office. It
+// ignores a term that ends this year, which is the one under review.
+func (w *writer) withTermOfOffice(office string) string {
+	terms := termOfOfficePattern().FindAllStringSubmatch(name.Normalize(w.m.Info.Title), -1)
+	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(startTime(w.m).In(w.Zone()).Year())
+	if !w.isCongress() || !isFutureTerm || takesNoTermPattern().MatchString(name.Search(office)) {
 		return office
 	}
 	return office + " nhiệm kỳ " + terms[0][1] + " - " + terms[0][2]
 }
 
-// takesNoTerm is what name.Search makes of an office that names its own, of delegates to a higher congress, and of this one's panels.
-var takesNoTerm = lazy.Regexp(`nhiem ky|dai bieu|doan chu tich|^(?:doan )?thu ky|kiem phieu|bau cu`)
+// takesNoTermPattern matches, in name.Search form, an office that gets no term:
+// one that already names a term, a delegate to a higher congress, or one of
+// this congress's panels.
+var takesNoTermPattern = lazy.Regexp(`nhiem ky|dai bieu|doan chu tich|^(?:doan )?thu ky|kiem phieu|bau cu`)
 
-// ofCongress reports whether a task is one that a congress gave itself, and not its superior, who speaks under an item of her own.
-func (w *writer) ofCongress(d *meeting.Directive) bool {
-	if it := w.m.Item(d.Item); !w.congress() || !d.Own() || it != nil && it.Part == meeting.Directing {
+// isCongressOwnAction reports whether a congress set the action d itself.
+// Actions from a superior, who speaks under a separate item, do not count.
+func (w *writer) isCongressOwnAction(d *meeting.Directive) bool {
+	it := w.m.Item(d.Item)
+	fromSuperior := it != nil && it.Part == meeting.Directing
+	if !w.isCongress() || !d.Own() || fromSuperior {
 		return false
 	}
-	return w.giver(*d) == "" || name.Equal(d.By, "Đại hội") || name.Equal(d.By, "Đoàn Chủ tịch")
+	return w.assignerRemark(*d) == "" || name.Equal(d.By, "Đại hội") || name.Equal(d.By, "Đoàn Chủ tịch")
 }
 
-// What name.Search makes of motions that adopt the resolution itself, and of those by which a congress constitutes itself.
+// These patterns match, in name.Search form, the motion that adopts the
+// resolution itself and the motions that set up a congress's panels and rules.
 var (
-	ownResolution = lazy.Regexp(`^(?:dai hoi |nhat tri )*thong qua (?:du thao |toan van )?nghi quyet(?: (?:cua )?dai hoi.*)?$`)
-	ownPanels     = lazy.Regexp(`^(?:dai hoi |nhat tri )*(?:bau|thong qua) (?:danh sach )?` +
+	adoptResolutionPattern = lazy.Regexp(
+		`^(?:dai hoi |nhat tri )*thong qua (?:du thao |toan van )?nghi quyet(?: (?:cua )?dai hoi.*)?$`)
+	congressProcedurePattern = lazy.Regexp(`^(?:dai hoi |nhat tri )*(?:bau|thong qua) (?:danh sach )?` +
 		`(?:doan chu tich|(?:doan )?thu ky|(?:ban|bao cao) tham tra tu cach|quy che (?:dai hoi|lam viec cua dai hoi|bau cu))`)
 )
 
-// Delegates gives the list that is attached to the minutes of a congress: who came, and who of them late or for a part of it.
+// Delegates returns the list of delegates that is attached to the minutes of a
+// congress, with remarks on those who attended only part of it. It returns nil
+// for other meetings, and if nobody came.
 func Delegates(m *meeting.Meeting) []Document {
-	w := writerOf(m)
-	if !w.congress() || m.Came() == 0 {
+	w := newWriter(m)
+	if !w.isCongress() || m.Came() == 0 {
 		return nil
 	}
 	t := Table{Columns: []Column{
-		{Title: w.in(numberColumn), Width: 3, Align: Center},
+		{Title: w.localise(numberColumn), Width: 3, Align: Center},
 		{Title: "Đơn vị", Width: 11},
-		{Title: w.in(nameColumn), Width: 11},
-		{Title: w.in(officeColumn), Width: 12},
-		{Title: w.in(remarkColumn), Width: 10},
+		{Title: w.localise(nameColumn), Width: 11},
+		{Title: w.localise(officeColumn), Width: 12},
+		{Title: w.localise(remarkColumn), Width: 10},
 	}}
 	for _, u := range m.Units {
-		if p := u.Attendee(); u.Status == meeting.Present || u.Status == meeting.Left {
-			unit := u.Name
-			if w.words.Persons {
-				unit = ""
+		if u.Status == meeting.Present || u.Status == meeting.Left {
+			p := u.Attendee()
+			member := u.Name
+			if w.settings.Persons {
+				member = ""
 			}
-			t.Rows = append(t.Rows,
-				[]string{strconv.Itoa(len(t.Rows) + 1), unit, p.Name, p.Office, upperFirst(list(w.remarks(u)))})
+			remarks := upperFirst(joinSemicolons(w.attendanceRemarks(u)))
+			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), member, p.Name, p.Office, remarks})
 		}
 	}
-	w.middleAside("(Kèm theo Biên bản số " + w.numberOf(m.Info.Number, m.Info.Symbol) + " " + w.day(held(m)) + ")")
-	w.add(t.filled())
-	d := w.document("danh-sach-dai-bieu", capitals(w.in(lang.Text{"Danh sách đơn vị có mặt", "Members present"})))
-	d.Subject, d.Signatures, d.Draft = w.subject(), []Signature{w.secretarySignature()}, m.Phase() != meeting.Ended
+	w.writeCentredItalic("(Kèm theo Biên bản số " + w.referenceNumber(m.Info.Number, m.Info.Symbol) + " " +
+		w.formatDate(startTime(m)) + ")")
+	w.writeBlocks(t.withoutEmptyColumns())
+	d := w.newDocument("danh-sach-dai-bieu",
+		normaliseUpper(w.localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})))
+	d.Subject, d.Signatures, d.Draft = w.subjectLines(), []Signature{w.secretarySignature()}, m.Phase() != meeting.Ended
 	return []Document{d}
 }
 
-// returned announces whom a congress has elected in a round; it is empty for any other round, and where the office has words of its own.
-func (w *writer) returned(r *meeting.Round) string {
-	own := slices.ContainsFunc([]string{"concluded", "concluded-order", "concluded-order-open", "result-office"},
-		func(key string) bool {
-			return w.m.Phrases["votes."+key] != ""
-		})
-	if own || !w.congress() || !w.elective(r) {
+// congressWinnersSentence announces the winners of the election r at a
+// congress. It returns "" for any other vote, and if the organisation has
+// custom phrases for results.
+func (w *writer) congressWinnersSentence(r *meeting.Round) string {
+	keys := []string{"concluded", "concluded-order", "concluded-order-open", "result-office"}
+	hasCustomPhrase := slices.ContainsFunc(keys, func(key string) bool { return w.m.Phrases["votes."+key] != "" })
+	if hasCustomPhrase || !w.isCongress() || !w.isElection(r) {
 		return ""
 	}
-	who := "Đồng chí trúng cử "
+	lead := "Đồng chí trúng cử "
 	if len(r.Verdict.Elected) > 1 {
-		who = "Các đồng chí trúng cử "
+		lead = "Các đồng chí trúng cử "
 	}
-	return who + strings.Replace(w.title(r), "Đại biểu ", "đại biểu ", 1) + ": " + w.names(w.withVotes(r)) + "."
+	return lead + strings.Replace(w.officeOrAwardName(r), "Đại biểu ", "đại biểu ", 1) + ": " +
+		w.joinNames(w.winnersWithVotes(r)) + "."
 }
 
-// admitted explains why a round has more members than the roll call had; it is empty where it has not.
-func (w *writer) admitted(r *meeting.Round) string {
+// lateMembersSentence names the members in r who joined after the roll call, to
+// explain the higher total. The result starts with a space, or is empty if
+// there are none.
+func (w *writer) lateMembersSentence(r *meeting.Round) string {
 	var names []string
-	later := w.joinedLater()
+	joinedLater := w.joinedAfterRollCall()
 	for _, u := range w.m.Units {
-		if later(u) && (!u.Joined.At.After(r.Opened) || slices.Contains(r.Electorate, u.ID)) {
-			names = append(names, w.bracketing(u, u.Name, w.passage(u.Joined)))
+		if joinedLater(u) && (!u.Joined.At.After(r.Opened) || slices.Contains(r.Electorate, u.ID)) {
+			names = append(names, w.nameWithRemarks(u, u.Name, w.membershipRemark(u.Joined)))
 		}
 	}
 	if names == nil {
 		return ""
 	}
-	return w.in(lang.Text{
+	format := lang.Text{
 		" Đã tính %s đơn vị bổ sung sau khi điểm danh: %s.", " This includes %s who joined after the roll call: %s.",
-	},
-		w.number(len(names)), w.names(names))
+	}
+	return w.localise(format, w.formatCount(len(names)), w.joinNames(names))
 }

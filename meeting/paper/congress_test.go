@@ -9,14 +9,17 @@ import (
 	"thuky/meeting"
 )
 
-// congressOf has five delegates and one who is admitted late; two preside, and two of three are elected to its committee.
-func congressOf(t *testing.T, called string) *hall {
+// newCongress returns a congress of five delegates and one who joins late. It
+// has two chairs, and has elected two of three candidates to its committee. The
+// vote on its resolution is open.
+func newCongress(t *testing.T, meetingNoun string) *testMeeting {
 	t.Helper()
-	h := newHall(t, func(s *meeting.Setup) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Info.Title = "Đại hội Công đoàn Công ty Mẫu lần thứ V, nhiệm kỳ 2024 - 2029"
 		s.Info.Cluster, s.Info.Symbol = "Công đoàn Công ty Mẫu", "BB-ĐH"
-		s.Info.Form, s.Guests = meeting.Form{Persons: true, Member: "đại biểu", Called: called}, nil
-		s.Units = people("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán", "ông Lê Văn Bình, Thợ in",
+		s.Info.Form, s.Guests = meeting.Form{Persons: true, Member: "đại biểu", Called: meetingNoun}, nil
+		s.Units = parsePersonMembers("ông Trần Văn An, Quản đốc", "bà Nguyễn Thị Hạnh, Kế toán",
+			"ông Lê Văn Bình, Thợ in",
 			"bà Đỗ Thị Dung", "ông Vũ Văn Em")
 		s.Officers = []meeting.Officer{
 			{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An"}},
@@ -33,7 +36,7 @@ func congressOf(t *testing.T, called string) *hall {
 	rule := meeting.MotionRule()
 	move := func(minute int, id meeting.ID, question string, agree, against int) {
 		h.at(8, minute, meeting.RoundOpened{ID: id, Question: question, Rule: &rule}).
-			seen(8, minute+1, id, agree, against, 0)
+			countHands(8, minute+1, id, agree, against, 0)
 	}
 	move(6, "m1", "Bầu Đoàn Chủ tịch gồm Trần Văn An, Nguyễn Thị Hạnh", 5, 0)
 	move(8, "m2", "Thông qua Báo cáo của Ban Chấp hành khóa IV", 5, 0)
@@ -44,35 +47,36 @@ func congressOf(t *testing.T, called string) *hall {
 	for _, n := range []meeting.ID{"p1", "p2", "p3"} {
 		h.at(8, 30, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n" + n, Unit: n}})
 	}
-	h.at(8, 31, meeting.NominationsClosed{Title: "flag"}).ballot(9, "r1", "110", "110", "110", "110", "101", "011").
+	h.at(8, 31, meeting.NominationsClosed{Title: "flag"}).
+		enterBallots(9, "r1", "110", "110", "110", "110", "101", "011").
 		declare(9, 30, "r1", "")
 	h.at(9, 35, meeting.RoundOpened{ID: "m4", Question: "Thông qua Nghị quyết Đại hội", Rule: &rule})
 	return h
 }
 
-func TestThePapersOfACongress(t *testing.T) {
-	h := congressOf(t, "đại hội công đoàn").seen(9, 36, "m4", 6, 0, 0).
+func TestCongress_Golden(t *testing.T) {
+	h := newCongress(t, "đại hội công đoàn").countHands(9, 36, "m4", 6, 0, 0).
 		at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
-	var said []string
+	var texts []string
 	for _, d := range []Document{Minutes(h.m), Resolution(h.m)[0], Delegates(h.m)[0], Counts(h.m)[0]} {
-		said = append(said, whole(d))
+		texts = append(texts, dumpDocument(d))
 	}
-	goldenText(t, "persons/congress", strings.Join(said, "\n"))
+	checkGoldenText(t, "persons/congress", strings.Join(texts, "\n"))
 }
 
-func TestAnyCongressHasAPresidium(t *testing.T) {
-	h := congressOf(t, "đại hội").seen(9, 36, "m4", 6, 0, 0)
-	h.says("Đoàn Chủ tịch: Ông Trần Văn An; Bà Nguyễn Thị Hạnh.", "Đoàn Thư ký: ", "được bổ sung làm đại biểu",
+func TestCongress_HasPresidium(t *testing.T) {
+	h := newCongress(t, "đại hội").countHands(9, 36, "m4", 6, 0, 0)
+	h.wantMinutes("Đoàn Chủ tịch: Ông Trần Văn An; Bà Nguyễn Thị Hạnh.", "Đoàn Thư ký: ", "được bổ sung làm đại biểu",
 		"Các đồng chí trúng cử Ban Chấp hành nhiệm kỳ 2024 - 2029: ", "làm ủy viên Ban Chấp hành").
-		never("cá nhân", "giữ nhiệm vụ", "làm thành viên")
+		wantNotInMinutes("cá nhân", "giữ nhiệm vụ", "làm thành viên")
 	if s := Minutes(h.m).Signatures; len(s) != 2 || s[1].Office != "TM. ĐOÀN CHỦ TỊCH" {
 		t.Errorf("signed by %+v", s)
 	}
 }
 
-func TestATermIsOnlyThatWhichTheTitleNames(t *testing.T) {
+func TestWithTermOfOffice(t *testing.T) {
 	const board = "Ban Chấp hành"
-	h := congressOf(t, "đại hội")
+	h := newCongress(t, "đại hội")
 	for _, c := range [][3]string{
 		{"Đại hội lần thứ V, Nhiệm kỳ 2024–2029", board, board + " nhiệm kỳ 2024 - 2029"},
 		{"Đại hội năm 2024", board, board},
@@ -81,17 +85,18 @@ func TestATermIsOnlyThatWhichTheTitleNames(t *testing.T) {
 		{"Đại hội nhiệm kỳ 2024 - 2029", "Đại biểu dự đại hội cấp trên", "Đại biểu dự đại hội cấp trên"},
 		{"Đại hội nhiệm kỳ 2024 - 2029", board + " nhiệm kỳ mới", board + " nhiệm kỳ mới"},
 	} {
-		if h.m.Info.Title = c[0]; writerOf(h.m).termed(c[1]) != c[2] {
-			t.Errorf("%s: %s", c[0], writerOf(h.m).termed(c[1]))
+		h.m.Info.Title = c[0]
+		if got := newWriter(h.m).withTermOfOffice(c[1]); got != c[2] {
+			t.Errorf("%s: got %q, want %q", c[0], got, c[2])
 		}
 	}
 }
 
-func TestACongressResolvesItsOwnTasksAndNotThoseOfItsSuperior(t *testing.T) {
+func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 	task := func(id meeting.ID, by, text string) meeting.Body {
 		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: by, Text: text}}
 	}
-	h := newHall(t, func(s *meeting.Setup) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Info.Form.Called = "đại hội"
 		s.Items = []meeting.NewItem{
 			{ID: "report", Name: "Báo cáo kiểm điểm", Part: meeting.Report},
@@ -104,102 +109,109 @@ func TestACongressResolvesItsOwnTasksAndNotThoseOfItsSuperior(t *testing.T) {
 		at(8, 20, meeting.ItemBegun{Item: "above"}, task("t1", "", "Chăm lo đoàn viên")).
 		at(8, 30, meeting.ItemBegun{Item: "last"}, task("t2", "", "Giao Ban Chấp hành thực hiện"),
 			task("t3", "Hồ Văn Khôi", "Đổi mới sinh hoạt"))
-	h.says("Chăm lo đoàn viên", "Đổi mới sinh hoạt", "## 4. Nghị quyết", "Giao Ban Chấp hành thực hiện")
-	wantIn(t, Resolution(h.m)[0], "Sau khi nghe Báo cáo kiểm điểm, Đại hội") // nothing tells of a discussion yet
-	said := whole(Resolution(h.at(8, 31, meeting.ItemNoted{Item: "talk", Note: "Có hai ý kiến"}).m)[0])
-	const want = "Sau khi nghe Báo cáo kiểm điểm và ý kiến thảo luận, Đại hội\nQUYẾT NGHỊ:\n1. Giao Ban Chấp hành thực hiện./.\nsign"
-	if !strings.Contains(said, want) {
-		t.Error(said)
+	h.wantMinutes("Chăm lo đoàn viên", "Đổi mới sinh hoạt", "## 4. Nghị quyết", "Giao Ban Chấp hành thực hiện")
+	// The discussion item is still empty.
+	wantInDocument(t, Resolution(h.m)[0], "Sau khi nghe Báo cáo kiểm điểm, Đại hội")
+	got := dumpDocument(Resolution(h.at(8, 31, meeting.ItemNoted{Item: "talk", Note: "Có hai ý kiến"}).m)[0])
+	const want = "Sau khi nghe Báo cáo kiểm điểm và ý kiến thảo luận, Đại hội\nQUYẾT NGHỊ:\n1. " +
+		"Giao Ban Chấp hành thực hiện./.\nsign"
+	if !strings.Contains(got, want) {
+		t.Error(got)
 	}
 }
 
-func TestAResolutionThatWasLostStaysADraft(t *testing.T) {
-	h := congressOf(t, "đại hội").seen(9, 36, "m4", 1, 5, 0).
+func TestResolution_StaysDraftIfLost(t *testing.T) {
+	h := newCongress(t, "đại hội").countHands(9, 36, "m4", 1, 5, 0).
 		at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
-	if d := Resolution(h.m)[0]; !d.Draft || !strings.Contains(whole(d), "Kế toán./.") {
-		t.Errorf("it is ready to be signed, or has no end: %s", whole(d))
+	if d := Resolution(h.m)[0]; !d.Draft || !strings.Contains(dumpDocument(d), "Kế toán./.") {
+		t.Errorf("want a draft with an end mark, got: %s", dumpDocument(d))
 	}
 }
 
-func TestAPledgeHasAWitnessOnlyIfOneCame(t *testing.T) {
+func TestPledge_WitnessOnlyIfGuestAttends(t *testing.T) {
 	for guests, want := range []int{1, 2} {
-		h := newHall(t, func(s *meeting.Setup) {
+		h := newTestMeeting(t, func(s *meeting.Setup) {
 			s.Info.Pledge, s.Officers = "Hoàn thành kế hoạch.", nil
 			s.Guests = []meeting.Guest{{ID: "g1", Person: meeting.Person{Name: "Hồ Văn Khôi"}}}[:guests]
 			s.Units[0].Representative = meeting.Person{Honorific: "bà", Name: "Mai Thị Lan"}
 		})
-		if d := Pledge(h.m)[0]; len(d.Signatures) != want || !strings.Contains(whole(d), " (bà Mai Thị Lan)") {
-			t.Errorf("with %d guests: %s", guests, whole(d))
+		if d := Pledge(h.m)[0]; len(d.Signatures) != want || !strings.Contains(dumpDocument(d), " (bà Mai Thị Lan)") {
+			t.Errorf("with %d guests: %s", guests, dumpDocument(d))
 		}
 	}
 }
 
-func TestTheListOfACongressOfUnitsNamesThem(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).open()
-	wantIn(t, one(t, Delegates(h.m)), "1 | Sở A | Lê A")
+func TestDelegates_NamesMemberOrganisations(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).callRoll()
+	wantInDocument(t, onlyDocument(t, Delegates(h.m)), "1 | Sở A | Lê A")
 }
 
-func TestAResolutionHoldsNoTaskFromAfterItsAdoption(t *testing.T) {
+func TestResolution_ExcludesActionsAfterAdoption(t *testing.T) {
 	task := func(id meeting.ID, text string) meeting.Body {
 		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, Text: text}}
 	}
-	h := congressOf(t, "đại hội").at(9, 35, task("t1", "Chăm lo đoàn viên")).seen(9, 36, "m4", 6, 0, 0).
+	h := newCongress(t, "đại hội").at(9, 35, task("t1", "Chăm lo đoàn viên")).countHands(9, 36, "m4", 6, 0, 0).
 		at(9, 50, task("t2", "Gửi hồ sơ"))
-	h.says("Gửi hồ sơ")
-	if said := whole(Resolution(h.m)[0]); !strings.Contains(said, "Chăm lo đoàn viên") || strings.Contains(said, "Gửi hồ sơ") {
-		t.Error(said)
+	h.wantMinutes("Gửi hồ sơ")
+	got := dumpDocument(Resolution(h.m)[0])
+	if !strings.Contains(got, "Chăm lo đoàn viên") || strings.Contains(got, "Gửi hồ sơ") {
+		t.Error(got)
 	}
 }
 
-func TestWhoStandsForElectionDoesNotRegister(t *testing.T) {
-	h := congressOf(t, "đại hội")
+func TestNominatorClause_SelfNominationForElection(t *testing.T) {
+	h := newCongress(t, "đại hội")
 	h.m.Titles[0].Nominees[0].By = "Trần Văn An"
-	if said := writerOf(h.m).proposer(h.m.Titles[0], h.m.Titles[0].Nominees[0]); said != "tự ứng cử" {
-		t.Error(said)
+	if text := newWriter(h.m).nominatorClause(h.m.Titles[0], h.m.Titles[0].Nominees[0]); text != "tự ứng cử" {
+		t.Error(text)
 	}
 }
 
-func TestTheNoticeAndTheNewsOfACongressLeaveItsPanelsOut(t *testing.T) {
-	m := congressOf(t, "đại hội").m
+func TestCongress_NoticeAndNewsOmitPanels(t *testing.T) {
+	m := newCongress(t, "đại hội").m
 	for _, d := range slices.Concat(Conclusions(m), News(m)) {
-		if said := whole(d); strings.Contains(said, "Bầu Đoàn Chủ tịch") || !strings.Contains(said, "Thông qua Báo cáo") {
-			t.Error(said)
+		text := dumpDocument(d)
+		if strings.Contains(text, "Bầu Đoàn Chủ tịch") || !strings.Contains(text, "Thông qua Báo cáo") {
+			t.Error(text)
 		}
 	}
 }
 
-func TestTheLogOfACongressIsFiledWithoutItsTerm(t *testing.T) {
-	if file := Logs(congressOf(t, "đại hội").m)[0].File; file != "nhat-ky-nhap-phieu-ban-chap-hanh" {
+func TestLogs_FileNameOmitsTermOfOffice(t *testing.T) {
+	if file := Logs(newCongress(t, "đại hội").m)[0].File; file != "nhat-ky-nhap-phieu-ban-chap-hanh" {
 		t.Error(file)
 	}
 }
 
-func TestDelegatesAreWelcomedOnce(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) { s.Items[1].Part, s.Items[2].Part = meeting.Opening, meeting.Opening })
-	if said := whole(RunSheet(h.m)[0]); strings.Count(said, "chào mừng") != 1 {
-		t.Error(said)
+func TestRunSheet_WelcomesOnce(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
+		s.Items[1].Part, s.Items[2].Part = meeting.Opening, meeting.Opening
+	})
+	if text := dumpDocument(RunSheet(h.m)[0]); strings.Count(text, "chào mừng") != 1 {
+		t.Error(text)
 	}
 }
 
-func TestSoManyDelegatesAreCountedInStrokes(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) {
+func TestTallySheets_UseStrokesForManyMembers(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		for i := range 100 {
 			s.Units = append(s.Units, meeting.NewUnit{ID: meeting.ID(fmt.Sprint("d", i)), Name: fmt.Sprint("Tổ ", i)})
 		}
 	})
-	wantIn(t, TallySheets(h.m)[0], "thì ghi một vạch")
+	wantInDocument(t, TallySheets(h.m)[0], "thì ghi một vạch")
 }
 
-func TestAMotionIsNotReadOutAgainUnderItsOwnHeading(t *testing.T) {
-	h := congressOf(t, "đại hội")
+func TestReading_DoesNotRepeatMotionInHeading(t *testing.T) {
+	h := newCongress(t, "đại hội")
 	h.m.Item("vote").Name = "Thông qua Báo cáo của Ban Chấp hành khóa IV"
-	if said := whole(Reading(h.m)[0]); strings.Count(said, "Ban Chấp hành khóa IV") != 1 || !strings.Contains(said, "Đại hội thông qua.") {
-		t.Error(said)
+	text := dumpDocument(Reading(h.m)[0])
+	if strings.Count(text, "Ban Chấp hành khóa IV") != 1 || !strings.Contains(text, "Đại hội thông qua.") {
+		t.Error(text)
 	}
 }
 
-func TestAResolutionSaysThatASeatIsLeft(t *testing.T) {
-	h := congressOf(t, "đại hội")
+func TestResolution_ReportsOpenSeat(t *testing.T) {
+	h := newCongress(t, "đại hội")
 	h.m.Titles[0].Rule.Quota = 3
-	wantIn(t, Resolution(h.m)[0], "Còn 01 ")
+	wantInDocument(t, Resolution(h.m)[0], "Còn 01 ")
 }

@@ -8,13 +8,15 @@ import (
 	"thuky/meeting"
 )
 
-// awarding is a council that proposes a member and, for the other title, a name that is none.
-func awarding(t *testing.T, other string) *hall {
+// councilWithTwoAwards returns a council that proposes a member for one award,
+// and a non-member for the award named other.
+func councilWithTwoAwards(t *testing.T, other string) *testMeeting {
 	t.Helper()
-	h := newHall(t, func(s *meeting.Setup) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Info.Cluster, s.Info.Head = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng"
 		s.Info.Form, s.Info.Symbol = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}, "BB-HĐTĐKT"
-		s.Units = people("ông Trần Văn An, Giám đốc Sở, Chủ tịch Hội đồng", "bà Đỗ Thị Dung, Chánh Văn phòng")
+		s.Units = parsePersonMembers("ông Trần Văn An, Giám đốc Sở, Chủ tịch Hội đồng",
+			"bà Đỗ Thị Dung, Chánh Văn phòng")
 		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Trần Văn An"}}}
 		s.Titles[0].Name = "Chiến sĩ thi đua cơ sở"
 		s.Titles = append(s.Titles[:1], meeting.NewTitle{ID: "other", Name: other, Rule: s.Titles[0].Rule})
@@ -26,35 +28,39 @@ func awarding(t *testing.T, other string) *hall {
 		meeting.NominationsClosed{Title: "flag"},
 		meeting.Nominated{Title: "other", NewNominee: meeting.NewNominee{ID: "o", Name: "Phòng Hợp tác"}},
 		meeting.NominationsClosed{Title: "other"}).
-		ballot(9, "r", "1", "1").declare(9, 30, "r", "").
+		enterBallots(9, "r", "1", "1").declare(9, 30, "r", "").
 		at(9, 40, meeting.RoundOpened{ID: "r2", Title: "other"},
 			meeting.ConsensusAsked{Round: "r2", Agreed: true}).declare(9, 45, "r2", "")
 }
 
-func TestTheListOfACouncilHasGroupsAndKeepsItsDataWhole(t *testing.T) {
-	d := AwardList(awarding(t, "Cờ thi đua").m)[0]
-	wantIn(t, d, "Tóm tắt thành tích", "A. | TẬP THỂ: 01", "1 | Phòng Hợp tác", "B. | CÁ NHÂN: 01", "1 | Đỗ Thị Dung")
-	if all := d.Body[1].(Table).Data; len(all.Rows) != 2 || len(all.Columns) != 6 {
-		t.Errorf("spreadsheets get %+v", all)
+func TestAwardList_CouncilGroupsRowsButKeepsFlatData(t *testing.T) {
+	d := AwardList(councilWithTwoAwards(t, "Cờ thi đua").m)[0]
+	wantInDocument(t, d, "Tóm tắt thành tích", "A. | TẬP THỂ: 01", "1 | Phòng Hợp tác", "B. | CÁ NHÂN: 01",
+		"1 | Đỗ Thị Dung")
+	if data := d.Body[1].(Table).Data; len(data.Rows) != 2 || len(data.Columns) != 6 {
+		t.Errorf("spreadsheets get %+v", data)
 	}
-	wantIn(t, AwardList(awarding(t, "Giấy khen").m)[0], "A. | CÁ NHÂN: 01", "B. | TẬP THỂ, CÁ NHÂN: 01") // which it is, is not guessed
+	// The record does not say whether this award's winner is a collective.
+	wantInDocument(t, AwardList(councilWithTwoAwards(t, "Giấy khen").m)[0], "A. | CÁ NHÂN: 01",
+		"B. | TẬP THỂ, CÁ NHÂN: 01")
 }
 
-func TestACouncilCitesTheLawOfItsDay(t *testing.T) {
+func TestProposal_CitesLawInForce(t *testing.T) {
 	for day, want := range map[string]int{"2023-12-31": 0, "2026-09-30": 1, "2026-10-01": 2} {
 		m := &meeting.Meeting{
 			Info: meeting.Info{Cluster: "Hội đồng Thi đua - Khen thưởng", Form: meeting.Form{Persons: true}},
 		}
 		m.Info.Start, _ = time.Parse(time.DateOnly, day)
-		w := writerOf(m)
-		if w.proposes(nil); strings.Count(whole(Document{Body: w.body}), "Luật") != want {
+		w := newWriter(m)
+		w.writeProposalBody(nil)
+		if strings.Count(dumpDocument(Document{Body: w.body}), "Luật") != want {
 			t.Errorf("%s: %v", day, w.body)
 		}
 	}
 }
 
-func TestTheHeadOfAUnitDoesNotSignForTheOffice(t *testing.T) {
-	m := awarding(t, "Cờ thi đua").m
+func TestProposal_SubordinateHeadDoesNotSign(t *testing.T) {
+	m := councilWithTwoAwards(t, "Cờ thi đua").m
 	m.Units[0].Representative.Office, m.Units[1].Representative.Office = "Chủ tịch Hội đồng", "Chi cục trưởng"
-	wantIn(t, Proposal(m)[0], "sign: THỦ TRƯỞNG CƠ QUAN")
+	wantInDocument(t, Proposal(m)[0], "sign: THỦ TRƯỞNG CƠ QUAN")
 }

@@ -9,206 +9,221 @@ import (
 	"thuky/meeting/tally"
 )
 
-// BlankCounts gives records of counting to be filled in by hand where there is no program to (Biên bản kiểm phiếu), one
-// for each title voted on by secret ballot. They say what Counts says, in its order, with gaps for what only the count
-// tells.
+// BlankCounts returns tellers' reports to fill in by hand if no computer is
+// available (Biên bản kiểm phiếu), one for each secret vote. They follow the
+// layout of Counts, with blanks for the results.
 func BlankCounts(m *meeting.Meeting) []Document {
 	var out []Document
-	used := files{}
-	for _, s := range slips(m) {
-		w := s.writer()
-		s.record(w)
+	used := fileNamer{}
+	for _, s := range ballotPapersOf(m) {
+		w := s.newWriter()
+		s.writeBlankReport(w)
 		out = append(out,
-			w.tellersPaper(s.file(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"}),
-				"names.count", upperFirst(s.about())))
+			w.newTellersDocument(s.fileName(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"}),
+				"names.count", upperFirst(s.purpose())))
 	}
 	return out
 }
 
-// papersByHand accounts for the papers of a ballot that is counted without a program.
-var papersByHand = lang.Text{
+// blankPaperCountsFormat formats the numbers of ballot papers in a count by
+// hand.
+var blankPaperCountsFormat = lang.Text{
 	"Số phiếu phát ra: %s; thu về: %s; hợp lệ: %s; không hợp lệ: %s (lý do: %s).",
 	"Papers issued: %s; returned: %s; valid: %s; invalid: %s (reasons: %s).",
 }
 
-// papersByHand leaves room for the papers of a title, and so much for why some are invalid.
-func (s slip) papersByHand(w *writer, why string) {
-	if s.shared {
-		w.say("%s", w.in(partPapers, gap, gap+" ("+why+")"))
+// writeBlankPaperCounts writes blanks for the numbers of ballot papers.
+// reasonBlank is the blank for the reasons why some are invalid.
+func (s ballotPaper) writeBlankPaperCounts(w *writer, reasonBlank string) {
+	if s.isPart {
+		w.writeParagraph(w.localise(partPaperCountsFormat, blankField, blankField+" ("+reasonBlank+")"))
 		return
 	}
-	valid := gap
+	valid := blankField
 	if !s.rule.Strike {
-		valid = w.in(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, gap, gap)
+		valid = w.localise(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, blankField, blankField)
 	}
-	w.say("%s", w.in(papersByHand, gap, gap, valid, gap, why))
+	w.writeParagraph(w.localise(blankPaperCountsFormat, blankField, blankField, valid, blankField, reasonBlank))
 }
 
-func (s slip) record(w *writer) {
-	w.field("minutes.begun", w.handMoment())
-	w.field("minutes.place", sentence(orGap(s.m.Info.Place)))
-	w.field("minutes.tellers", sentence(w.names(w.tellers())))
-	if len(w.tellers()) == 0 {
-		w.blank()
+func (s ballotPaper) writeBlankReport(w *writer) {
+	w.writeField("minutes.begun", w.blankDateTime())
+	w.writeField("minutes.place", asSentence(orBlank(s.m.Info.Place)))
+	w.writeField("minutes.tellers", asSentence(w.joinNames(w.tellerNames())))
+	if len(w.tellerNames()) == 0 {
+		w.writeBlankLine()
 	}
-	w.field("count.units", w.phrase("count.called", "triệu tập", w.number(s.members()), "có mặt", gap, "vắng mặt", gap))
-	s.eachPart(w, slip.countByHand)
-	w.tell("count.ended", "thời gian", w.handMoment())
+	attendance := w.phrase("count.called",
+		"triệu tập", w.formatCount(s.memberCount()), "có mặt", blankField, "vắng mặt", blankField)
+	w.writeField("count.units", attendance)
+	s.writeEachPart(w, ballotPaper.writeBlankResult)
+	w.writePhrase("count.ended", "thời gian", w.blankDateTime())
 }
 
-// countByHand is what is counted for one title, and what comes of it.
-func (s slip) countByHand(w *writer) {
-	w.field("count.quota", s.quota()+".")
-	w.tell("votes.rule", "thể lệ",
-		RuleWords(w, meeting.SecretPapers, s.rule, w.number)+"; "+MarkWords(w, s.rule, w.number))
-	s.papersByHand(w, gap+gap+gap)
-	w.say("%s", s.needed())
-	t := Table{Tall: handLines, Columns: []Column{
-		{Title: w.in(numberColumn), Width: 4, Align: Center},
-		{Title: w.in(listColumn), Width: 15},
-		{Title: w.in(agreeColumn), Width: 5, Align: Center},
-		{Title: w.in(againstColumn), Width: 5, Align: Center},
-		{Title: w.in(blankColumn), Width: 5, Align: Center},
-		{Title: w.in(shareColumn), Width: 5, Align: Center},
-		{Title: w.in(resultColumn), Width: 6, Align: Center},
+// writeBlankResult writes the rule of one vote, and blanks for its figures and
+// result.
+func (s ballotPaper) writeBlankResult(w *writer) {
+	w.writeField("count.quota", s.formatQuota()+".")
+	w.writePhrase("votes.rule",
+		"thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount)+"; "+MarkWords(w, s.rule, w.formatCount))
+	s.writeBlankPaperCounts(w, blankField+blankField+blankField)
+	w.writeParagraph(s.votesNeededSentence())
+	t := Table{Tall: handwrittenFigureHeight, Columns: []Column{
+		{Title: w.localise(numberColumn), Width: 4, Align: Center},
+		{Title: w.localise(candidateColumn), Width: 15},
+		{Title: w.localise(agreeColumn), Width: 5, Align: Center},
+		{Title: w.localise(againstColumn), Width: 5, Align: Center},
+		{Title: w.localise(noMarkColumn), Width: 5, Align: Center},
+		{Title: w.localise(shareColumn), Width: 5, Align: Center},
+		{Title: w.localise(resultColumn), Width: 6, Align: Center},
 	}}
 	switch {
 	case s.rule.Strike:
-		t.Columns = slices.Delete(t.Columns, 4, 5) // no mark
-	case s.single():
-		t.Columns = slices.Delete(t.Columns, 3, 5) // against, and no mark
+		t.Columns = slices.Delete(t.Columns, 4, 5) // drop the "no mark" column
+	case s.hasOneBoxPerName():
+		t.Columns = slices.Delete(t.Columns, 3, 5) // drop the "against" and "no mark" columns
 	}
-	t.Rows = s.rows(len(t.Columns) - 2)
-	w.add(t)
-	w.label(w.in(concluded, w.handClock()), s.concludes())
-	for range s.chosenLines() {
-		w.blank()
+	t.Rows = s.candidateRows(len(t.Columns) - 2)
+	w.writeBlocks(t)
+	w.writeLabelled(w.localise(declaredResultLabel, w.blankTime()), s.winnersIntroduction())
+	for range s.winnerLineCount() {
+		w.writeBlankLine()
 	}
-	w.label(w.in(lang.Text{
+	tieLabel := lang.Text{
 		"Bằng phiếu, cách giải quyết và lý do (nếu có)", "A tie, how it was settled, and why (if any)",
-	}),
-		"")
-	w.blank()
+	}
+	w.writeLabelled(w.localise(tieLabel), "")
+	w.writeBlankLine()
 }
 
-// handLines is the height of a row in which figures are written by hand, in lines of text.
-const handLines = 2
+// handwrittenFigureHeight is the height, in lines, of a row for handwritten
+// figures.
+const handwrittenFigureHeight = 2
 
-// chosenLines is how many lines there are to write the chosen on: one a name, as far as their number is known.
-func (s slip) chosenLines() int {
-	const least, most = 2, 6
+// winnerLineCount returns the number of blank lines for the winners: one per
+// seat or candidate, within limits.
+func (s ballotPaper) winnerLineCount() int {
+	const minLines, maxLines = 2, 6
 	n := len(s.names)
 	if s.rule.Quota > 0 {
 		n = s.rule.Quota
 	}
-	return min(max(n, least), most)
+	return min(max(n, minLines), maxLines)
 }
 
-// concludes is the sentence that names the chosen, without them.
-func (s slip) concludes() string {
+// winnersIntroduction returns the words that introduce the handwritten names of
+// the winners.
+func (s ballotPaper) winnersIntroduction() string {
 	switch {
-	case !s.writer().vietnamese():
+	case !s.newWriter().isVietnamese():
 		return "in order of votes"
-	case s.elective():
-		return s.in(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"},
-			s.writer().seat(bare(true, s.title.OnPaper())))
+	case s.isElection():
+		return s.localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"},
+			s.newWriter().electedRoleName(trimElectionVerb(true, s.title.OnPaper())))
 	}
-	return s.writer().acting().in(lang.Text{
-		"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:",
-	},
-		s.writer().titlePurpose(s.title), gap, s.in(s.kind()))
+	format := lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}
+	return s.newWriter().decisionStyle().localise(format, s.newWriter().electionOrAwardPurpose(s.title), blankField,
+		s.localise(s.candidateNoun()))
 }
 
-// members are those of the round, or of one that would be opened now.
-func (s slip) members() int {
+// memberCount returns the number of members in the round or, if it has not
+// opened, the current number.
+func (s ballotPaper) memberCount() int {
 	if s.round != nil {
 		return s.round.Members
 	}
 	return s.m.Quorum().Members
 }
 
-// needed says how many votes a name needs: in figures where that is known before the count, which is where all members
-// are counted.
-func (s slip) needed() string {
-	l, members := s.writer(), s.members()
+// votesNeededSentence says how many votes a candidate needs. It gives the
+// number if that is known before the count, as it is for a share of all
+// members. Otherwise it has blanks.
+func (s ballotPaper) votesNeededSentence() string {
+	w, members := s.newWriter(), s.memberCount()
 	switch {
 	case s.rule.Threshold.Num == 0 || s.rule.Base == tally.Members:
-		return Needed(l, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
-			s.count)
+		return Needed(w, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
+			s.formatCount)
 	default:
-		of := lang.Same("%s (" + gap + ")").With(baseWords[s.rule.Base])
-		return s.in(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
-			portion(l, s.rule.Threshold, s.rule.Strict, of, s.count), gap)
+		base := lang.Same("%s (" + blankField + ")").With(ballotBaseNouns[s.rule.Base])
+		return s.localise(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
+			describeShare(w, s.rule.Threshold, s.rule.Strict, base, s.formatCount), blankField)
 	}
 }
 
-// TallySheets gives the sheets on which the tellers count by hand where there is no program to (Phiếu kiểm), one for
-// each title voted on by secret ballot: a box a paper, in fives, for either mark of each name. Where no names are known
-// yet there are rows to write them in. Their form is custom, not regulation.
+// TallySheets returns the sheets on which tellers count by hand if no computer
+// is available (Phiếu kiểm), one for each secret vote. Each candidate has a box
+// per ballot paper, in groups of five, for each mark. If there are no
+// candidates yet, the rows are blank. No regulation prescribes this form.
 func TallySheets(m *meeting.Meeting) []Document {
 	var out []Document
-	used := files{}
-	for _, s := range slips(m) {
-		w := s.writer()
-		s.eachPart(w, func(part slip, w *writer) {
-			part.papersByHand(w, gap+gap)
-			w.add(part.tally())
+	used := fileNamer{}
+	for _, s := range ballotPapersOf(m) {
+		w := s.newWriter()
+		s.writeEachPart(w, func(part ballotPaper, w *writer) {
+			part.writeBlankPaperCounts(w, blankField+blankField)
+			w.writeBlocks(part.tallyTable())
 		})
-		how, stroke := twoBoxes, lang.Text{"gạch một ô vuông", "strike one square"}
+		instructions, stroke := twoBoxTallyInstructions, lang.Text{"gạch một ô vuông", "strike one square"}
 		switch {
 		case s.rule.Strike:
-			how = noBoxes
-		case s.single():
-			how = oneMark
+			instructions = strikeOutTallyInstructions
+		case s.hasOneBoxPerName():
+			instructions = oneBoxTallyInstructions
 		}
-		if fives(len(m.Units)) == "" {
+		if tallyBoxes(len(m.Units)) == "" {
 			stroke = lang.Text{"ghi một vạch", "make one stroke"}
 		}
-		w.aside(w.in(how, stroke))
-		d := w.tellersPaper(s.file(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally", upperFirst(s.about()))
+		w.writeItalic(w.localise(instructions, stroke))
+		d := w.newTellersDocument(s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally",
+			upperFirst(s.purpose()))
 		d.Letterhead.Number = ""
 		out = append(out, d)
 	}
 	return out
 }
 
-// noBoxes is how the sheet is filled where names are struck out.
-var noBoxes = lang.Text{
+// strikeOutTallyInstructions explains the tally sheet for a vote in which names
+// are struck out.
+var strikeOutTallyInstructions = lang.Text{
 	"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: %s ở cột ấy, từ trái sang phải. " +
 		"Hai số của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
 	"On each valid paper a name that is left is For, one that is struck out Against: %s in that column, from left to " +
 		"right. The two sums of each name must add up to the valid papers.",
 }
 
-// oneMark is how the sheet is filled where a paper has one box for each name.
-var oneMark = lang.Text{
+// oneBoxTallyInstructions explains the tally sheet for a ballot paper with one
+// box per name.
+var oneBoxTallyInstructions = lang.Text{
 	"Mỗi phiếu hợp lệ đánh dấu X cho tên nào thì %s ở hàng ấy, từ trái sang phải; cộng khi đã đọc hết phiếu.",
 	"For each valid paper %s beside each name with an X, from left to right, and add up when all papers have been read.",
 }
 
-// twoBoxes is how the sheet is filled where a paper has a box for each name and one against it.
-var twoBoxes = lang.Text{
+// twoBoxTallyInstructions explains the tally sheet for a ballot paper with
+// boxes for and against each name.
+var twoBoxTallyInstructions = lang.Text{
 	"Mỗi phiếu hợp lệ được đánh dấu ô nào thì %s ở cột ấy, từ trái sang phải; cộng khi đã đọc hết " +
 		"phiếu. Đồng ý, không đồng ý và không đánh dấu của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
 	"For each valid paper %s in the column of the box marked, from left to right, and add up when all papers " +
 		"have been read. For, against and no mark of each name must add up to the valid papers.",
 }
 
-// tally is the table: the boxes of a name for either mark, and their sums.
-func (s slip) tally() Table {
-	boxes := fives(len(s.m.Units))
-	t := Table{Tall: signLines, Columns: []Column{
-		{Title: s.in(numberColumn), Width: 6, Align: Center},
-		{Title: s.column(), Width: 15},
-		{Title: s.in(agreeColumn), Width: 19},
-		{Title: s.in(sumColumn), Width: 7},
-		{Title: s.in(againstColumn), Width: 19},
-		{Title: s.in(sumColumn), Width: 7},
+// tallyTable returns the table of a tally sheet, with boxes and a total for
+// each candidate and mark.
+func (s ballotPaper) tallyTable() Table {
+	boxes := tallyBoxes(len(s.m.Units))
+	t := Table{Tall: signatureRowHeight, Columns: []Column{
+		{Title: s.localise(numberColumn), Width: 6, Align: Center},
+		{Title: s.namesColumnTitle(), Width: 15},
+		{Title: s.localise(agreeColumn), Width: 19},
+		{Title: s.localise(totalColumn), Width: 7},
+		{Title: s.localise(againstColumn), Width: 19},
+		{Title: s.localise(totalColumn), Width: 7},
 	}}
-	if s.single() {
+	if s.hasOneBoxPerName() {
 		t.Columns = t.Columns[:4]
 	}
-	for _, row := range s.rows(len(t.Columns) - 2) {
+	for _, row := range s.candidateRows(len(t.Columns) - 2) {
 		for i := 2; i < len(row); i += 2 {
 			row[i] = boxes
 		}
@@ -217,11 +232,11 @@ func (s slip) tally() Table {
 	return t
 }
 
-// fives is a box for every paper, in groups of five. Of so many that they would fill the page there are none: then it
-// is counted in strokes.
-func fives(papers int) string {
-	const box, most = "□", 100
-	if papers > most {
+// tallyBoxes returns one box per ballot paper, in groups of five. If the boxes
+// would fill the page it returns "", and the tellers make strokes instead.
+func tallyBoxes(papers int) string {
+	const box, maxBoxes = "□", 100
+	if papers > maxBoxes {
 		return ""
 	}
 	var groups []string

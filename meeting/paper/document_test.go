@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAColumnInWhichNothingStandsIsLeftOut(t *testing.T) {
+func TestTable_WithoutEmptyColumns(t *testing.T) {
 	head := []Column{
 		{Title: "STT", Width: 1}, {Title: "Điểm", Width: 2}, {Title: "Ký", Width: 3}, {Title: "Ghi chú", Width: 4},
 	}
@@ -23,7 +23,8 @@ func TestAColumnInWhichNothingStandsIsLeftOut(t *testing.T) {
 			Table{Columns: []Column{head[0], head[2], head[3]}, Rows: [][]string{{"1", "", "c"}}},
 		},
 	} {
-		if got := (Table{Columns: head, Rows: c.rows}).filled(c.byHand...); !reflect.DeepEqual(got, c.want) {
+		got := (Table{Columns: head, Rows: c.rows}).withoutEmptyColumns(c.byHand...)
+		if !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}

@@ -9,11 +9,13 @@ import (
 	"thuky/meeting/tally"
 )
 
-// club is the annual general meeting of a club of twelve, each a member with a vote, before it begins.
-func club(t *testing.T, change ...func(*meeting.Setup)) *hall {
+// newClub returns the annual general meeting of a British club of twelve
+// members, before it begins.
+func newClub(t *testing.T, change ...func(*meeting.Setup)) *testMeeting {
 	t.Helper()
-	h := &hall{
-		t, &meeting.Meeting{}, time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC), readEnglish, map[string]bool{},
+	h := &testMeeting{
+		t, &meeting.Meeting{}, time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC), proofreadEnglish,
+		map[string]bool{},
 	}
 	seats := tally.Default(tally.Cast)
 	seats.Threshold, seats.Strict, seats.Quota, seats.Marks = tally.Fraction{Num: 0, Den: 1}, false, 5, 5
@@ -65,34 +67,36 @@ func club(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	return h.at(18, 0, meeting.Created{Setup: s})
 }
 
-// hands is a motion on which hands were counted.
-func (h *hall) hands(hour, min int, id meeting.ID, motion string, agree, disagree int) *hall {
+// voteByHands opens a motion, enters a show of hands, and declares the result.
+func (h *testMeeting) voteByHands(hour, min int, id meeting.ID, motion string, agree, disagree int) *testMeeting {
 	h.t.Helper()
 	rule := meeting.MotionRule()
 	return h.at(hour, min, meeting.RoundOpened{ID: id, Question: motion, Rule: &rule}).
-		seen(hour, min, id, agree, disagree, 0)
+		countHands(hour, min, id, agree, disagree, 0)
 }
 
-// moved is a motion before the meeting, which a majority of the votes cast carries; the Chair has a casting vote.
-func (h *hall) moved(hour, min int, id meeting.ID, text string, about meeting.Motion) *hall {
+// moveMotion opens a motion that needs a majority of the votes cast. The chair
+// has a casting vote.
+func (h *testMeeting) moveMotion(hour, min int, id meeting.ID, text string, motion meeting.Motion) *testMeeting {
 	h.t.Helper()
 	rule := meeting.Rule{
 		Method: meeting.ShowOfHands, Rule: tally.Default(tally.Cast), Ties: []meeting.Way{meeting.ChairWay},
 	}
-	return h.at(hour, min, meeting.RoundOpened{ID: id, Question: text, Rule: &rule, Motion: about})
+	return h.at(hour, min, meeting.RoundOpened{ID: id, Question: text, Rule: &rule, Motion: motion})
 }
 
-// seen are the hands for a motion and against it.
-func (h *hall) seen(hour, min int, id meeting.ID, agree, disagree, none int) *hall {
+// countHands enters the show of hands on an open motion, and declares the
+// result.
+func (h *testMeeting) countHands(hour, min int, id meeting.ID, agree, disagree, none int) *testMeeting {
 	h.t.Helper()
-	return h.at(hour, min, counted(id, tally.Votes{Agree: agree, Disagree: disagree, None: none})).
+	return h.at(hour, min, totalsEvent(id, tally.Votes{Agree: agree, Disagree: disagree, None: none})).
 		declare(hour, min, id, "")
 }
 
-// held is that meeting as it went.
-func heldClub(t *testing.T, change ...func(*meeting.Setup)) *hall {
+// closedClub returns the meeting of newClub after it has run and closed.
+func closedClub(t *testing.T, change ...func(*meeting.Setup)) *testMeeting {
 	t.Helper()
-	h := club(t, change...).
+	h := newClub(t, change...).
 		at(19, 25,
 			meeting.UnitsMarked{
 				Units: []meeting.ID{"k", "l", "a", "b", "c", "d", "e", "f", "m"}, Status: meeting.Present,
@@ -105,10 +109,10 @@ func heldClub(t *testing.T, change ...func(*meeting.Setup)) *hall {
 		at(19, 35, meeting.ItemBegun{Item: "arising"}, meeting.ItemNoted{Item: "arising", Note: "None"}).
 		at(19, 36, meeting.UnitsMarked{Units: []meeting.ID{"g"}, Status: meeting.Present},
 			meeting.ItemBegun{Item: "accounts"}).
-		moved(19, 45, "m1", "That the accounts for 2025 be approved",
+		moveMotion(19, 45, "m1", "That the accounts for 2025 be approved",
 			meeting.Motion{Mover: "Member A", Seconder: "Member B"}).
-		seen(19, 45, "m1", 9, 0, 1).
-		hands(19, 48, "m2", "That the annual fee be raised to £30", 4, 6).
+		countHands(19, 45, "m1", 9, 0, 1).
+		voteByHands(19, 48, "m2", "That the annual fee be raised to £30", 4, 6).
 		at(19, 49, meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{
 				ID: "d1", Text: "send the accounts to the bank", Owner: "Treasurer", Due: "2026-04-03",
@@ -127,7 +131,7 @@ func heldClub(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	for _, p := range []string{
 		"1111100", "1111100", "1111100", "1111100", "1111010", "1110011", "1110011", "1001101", "0000010", "1111110",
 	} {
-		h.at(20, 5, meeting.PaperSealed{Round: "r2", Marks: h.marks(p)})
+		h.at(20, 5, meeting.PaperSealed{Round: "r2", Marks: h.parseMarks(p)})
 	}
 	return h.declare(20, 10, "r2", "").
 		at(20, 15, meeting.ItemBegun{Item: "other"}, meeting.ItemNoted{Item: "other", Note: "None"}).
@@ -137,35 +141,35 @@ func heldClub(t *testing.T, change ...func(*meeting.Setup)) *hall {
 		at(20, 25, meeting.ItemFinished{Item: "next"}, meeting.Closed{})
 }
 
-func TestTheMinutesOfAClub(t *testing.T) {
-	golden(t, "english/minutes-of-a-club", Minutes(heldClub(t).m))
+func TestMinutes_ClubGolden(t *testing.T) {
+	checkGolden(t, "english/minutes-of-a-club", Minutes(closedClub(t).m))
 }
 
-// A club of one member still meets.
-func TestTheMinutesOfOneMember(t *testing.T) {
-	h := club(t, func(s *meeting.Setup) { s.Units = s.Units[:1] }).
+func TestMinutes_ClubOfOneMember(t *testing.T) {
+	h := newClub(t, func(s *meeting.Setup) { s.Units = s.Units[:1] }).
 		at(19, 30, meeting.UnitsMarked{Units: []meeting.ID{"k"}, Status: meeting.Present},
 			meeting.ItemBegun{Item: "roll"}).
-		hands(19, 45, "m1", "That the accounts be approved", 1, 0)
-	golden(t, "english/minutes-of-one-member", Minutes(h.m))
+		voteByHands(19, 45, "m1", "That the accounts be approved", 1, 0)
+	checkGolden(t, "english/minutes-of-one-member", Minutes(h.m))
 }
 
-// What nobody attended says so; a rule may have a name with two marks count as none, and an office be named with its verb.
-func TestTheMinutesOfAMeetingToWhichNobodyCame(t *testing.T) {
-	h := club(t, func(s *meeting.Setup) {
+// TestMinutes_NobodyAttended also covers a rule under which two marks count as
+// none, and an office whose name starts with "Election of".
+func TestMinutes_NobodyAttended(t *testing.T) {
+	h := newClub(t, func(s *meeting.Setup) {
 		s.Units, s.Titles[1].Name, s.Titles[1].Rule.Both = s.Units[:2], "Election of the Committee", tally.BothName
 	}).
 		at(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"k", "l"}, Status: meeting.Absent}).
 		at(19, 30, meeting.ItemBegun{Item: "roll"}, meeting.ItemFinished{Item: "roll"})
-	golden(t, "english/ballot-paper-of-nobody", Ballots(h.m)[0])
-	golden(t, "english/minutes-of-nobody", Minutes(h.at(19, 30, meeting.Closed{}).m))
+	checkGolden(t, "english/ballot-paper-of-nobody", Ballots(h.m)[0])
+	checkGolden(t, "english/minutes-of-nobody", Minutes(h.at(19, 30, meeting.Closed{}).m))
 }
 
-// heldBoard is a meeting of a board in the United States.
-func heldBoard(t *testing.T, change ...func(*meeting.Setup)) *hall {
+// closedAmericanBoard returns a closed meeting of a board in the United States.
+func closedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *testMeeting {
 	t.Helper()
 	day := time.Date(2026, time.March, 10, 0, 0, 0, 0, time.FixedZone("", -5*60*60))
-	h := &hall{t, &meeting.Meeting{}, day, readEnglish, map[string]bool{}}
+	h := &testMeeting{t, &meeting.Meeting{}, day, proofreadEnglish, map[string]bool{}}
 	s := meeting.Setup{
 		Info: meeting.Info{
 			Title:   "Regular Meeting of the Board of Directors",
@@ -201,13 +205,13 @@ func heldBoard(t *testing.T, change ...func(*meeting.Setup)) *hall {
 			Item: "last", Note: "The minutes of February 10 were approved as distributed",
 		}).
 		at(18, 10, meeting.ItemBegun{Item: "new"}).
-		moved(18, 10, "m1", "That the Association buy two laptops for up to $2,000.",
+		moveMotion(18, 10, "m1", "That the Association buy two laptops for up to $2,000.",
 			meeting.Motion{Mover: "Director A"}).
-		moved(18, 15, "m2", "to replace “two” with “three” and “$2,000” with “$3,000”", meeting.Motion{
+		moveMotion(18, 15, "m2", "to replace “two” with “three” and “$2,000” with “$3,000”", meeting.Motion{
 			Mover: "Director B", Amends: "m1", Reads: "That the Association buy three laptops for up to $3,000.",
-		}).seen(18, 15, "m2", 3, 2, 0).
+		}).countHands(18, 15, "m2", 3, 2, 0).
 		at(18, 20, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present}).
-		seen(18, 30, "m1", 5, 1, 0).
+		countHands(18, 30, "m1", 5, 1, 0).
 		at(18, 31, meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{
 				ID: "d1", Text: "Order the laptops", Owner: "Secretary", Due: "2026-04-03",
@@ -216,28 +220,31 @@ func heldBoard(t *testing.T, change ...func(*meeting.Setup)) *hall {
 		at(18, 45, meeting.ItemFinished{Item: "new"}, meeting.Closed{})
 }
 
-func TestTheMinutesOfAnAmericanBoard(t *testing.T) {
-	golden(t, "english/minutes-of-an-american-board", Minutes(heldBoard(t).m))
+func TestMinutes_AmericanBoardGolden(t *testing.T) {
+	checkGolden(t, "english/minutes-of-an-american-board", Minutes(closedAmericanBoard(t).m))
 }
 
-// Who presided may be known by the office alone, with or without its article.
-func TestWhoCalledAnAmericanMeetingToOrder(t *testing.T) {
-	h := heldBoard(t)
-	for who, want := range map[meeting.Person]string{
+// TestMinutes_AmericanCallToOrder covers a chair who is known only by an
+// office, with or without an article.
+func TestMinutes_AmericanCallToOrder(t *testing.T) {
+	h := closedAmericanBoard(t)
+	for chair, want := range map[meeting.Person]string{
 		{Name: "Ann Lee", Office: "President"}: "Ann Lee",
 		{Office: "Vice President"}:             "the Vice President",
 		{Office: "The Treasurer"}:              "the Treasurer",
 	} {
-		h.m.Officers[0].Person = who
-		if said := lines(Minutes(h.m))[0]; said != "The meeting was called to order at 6:00 p.m., "+want+" presiding." {
-			t.Errorf("%+v: %s", who, said)
+		h.m.Officers[0].Person = chair
+		got := bodyLines(Minutes(h.m))[0]
+		if got != "The meeting was called to order at 6:00 p.m., "+want+" presiding." {
+			t.Errorf("%+v: %s", chair, got)
 		}
 	}
 }
 
-// A place may say itself how it stands in a sentence, or not be known yet.
-func TestWhereAMeetingWasHeld(t *testing.T) {
-	h := club(t)
+// TestMinutes_EnglishPlace covers places that are empty or have their own
+// preposition.
+func TestMinutes_EnglishPlace(t *testing.T) {
+	h := newClub(t)
 	for place, want := range map[string]string{
 		"":                    "held on",
 		"online (Zoom)":       "held online (Zoom) on",
@@ -253,21 +260,20 @@ func TestWhereAMeetingWasHeld(t *testing.T) {
 	}
 }
 
-// Where the most votes elect nobody votes against a name: there is one box beside it.
-func TestTheBallotPaperOfAClub(t *testing.T) {
-	golden(t, "english/ballot-paper-of-a-club", Ballots(heldClub(t).m)[0])
+func TestBallots_OneBoxIfMostVotesWin(t *testing.T) {
+	checkGolden(t, "english/ballot-paper-of-a-club", Ballots(closedClub(t).m)[0])
 }
 
-// What was decided by a vote is carried out by somebody too, and is told below it.
-func TestAMotionCarriedIsAnAction(t *testing.T) {
-	h := club(t).
+func TestMinutes_ActionFollowsCarriedMotion(t *testing.T) {
+	h := newClub(t).
 		at(19, 25, meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d"}, Status: meeting.Present}).
 		at(19, 30, meeting.ItemBegun{Item: "accounts"}).
-		hands(19, 40, "rent", "That the rent be raised", 4, 0).
+		voteByHands(19, 40, "rent", "That the rent be raised", 4, 0).
 		at(19, 41, meeting.TaskGiven{
 			ID: "task", Decision: "rent", Owner: "Treasurer", With: "Secretary", Due: "2026-04-03",
 		})
-	if said := strings.Join(lines(Minutes(h.m)), "\n"); !strings.Contains(said, "\nAction: Treasurer, with Secretary, by 3 April 2026.\n") {
-		t.Error(said)
+	text := strings.Join(bodyLines(Minutes(h.m)), "\n")
+	if !strings.Contains(text, "\nAction: Treasurer, with Secretary, by 3 April 2026.\n") {
+		t.Error(text)
 	}
 }

@@ -14,54 +14,60 @@ import (
 )
 
 var (
-	sentenceEnd = regexp.MustCompile(`[.?!] +`)
-	emptyLabel  = regexp.MustCompile(`: *[.;,](?: |$)|\(\s*\)|“”|\{[^}]*\}|%!`)
-	ownPart     = regexp.MustCompile(`^(?:file: |===|#|in the United States:)`)
-	notProse    = regexp.MustCompile(`^(?:sign: |to: |on screen: )| \||^[…_]+$`)
+	sentenceEndPattern  = regexp.MustCompile(`[.?!] +`)
+	emptyLabelPattern   = regexp.MustCompile(`: *[.;,](?: |$)|\(\s*\)|“”|\{[^}]*\}|%!`)
+	sectionStartPattern = regexp.MustCompile(`^(?:file: |===|#|in the United States:)`)
+	nonProsePattern     = regexp.MustCompile(`^(?:sign: |to: |on screen: )| \||^[…_]+$`)
 )
 
-// blemishes are what nobody would sign in the text of a golden: a sentence twice in a paragraph or in a row, a paragraph twice under one
-// heading, and a label that leads to nothing. What is filled in by hand has a gap behind its label.
-func blemishes(text string) (found []string) {
-	all := strings.Split(text, "\n")
-	var part []string
+// findProseFlaws returns the flaws in the text of a golden file: a sentence
+// that is repeated within a paragraph or straight after itself, a paragraph
+// that is repeated under one heading, and a label with nothing after it. A
+// blank to fill in by hand counts as content.
+func findProseFlaws(text string) (found []string) {
+	lines := strings.Split(text, "\n")
+	var section []string
 	last := ""
-	for i, line := range all {
-		if ownPart.MatchString(line) {
-			part, last = nil, ""
+	for i, line := range lines {
+		if sectionStartPattern.MatchString(line) {
+			section, last = nil, ""
 			continue
 		}
-		if line == "" || notProse.MatchString(line) {
+		if line == "" || nonProsePattern.MatchString(line) {
 			continue
 		}
-		next := strings.Join(all[i+1:min(i+2, len(all))], "")
+		next := strings.Join(lines[i+1:min(i+2, len(lines))], "")
 		leadsNowhere := next == "" || strings.HasPrefix(next, "sign: ") || strings.HasPrefix(next, "#")
-		if emptyLabel.MatchString(line) || strings.HasSuffix(line, ":") && leadsNowhere {
+		danglingColon := strings.HasSuffix(line, ":") && leadsNowhere
+		if emptyLabelPattern.MatchString(line) || danglingColon {
 			found = append(found, "empty: "+line)
 		}
 		if !strings.HasSuffix(line, ".") {
 			last = ""
 			continue
 		}
-		said := sentenceEnd.Split(strings.TrimSuffix(line, "."), -1)
-		listed := strings.HasPrefix(line, "- ") // a name may end two lists
-		if !listed && slices.Contains(part, line) || said[0] == last || len(slices.Compact(slices.Sorted(slices.Values(said)))) < len(said) {
+		sentences := sentenceEndPattern.Split(strings.TrimSuffix(line, "."), -1)
+		listed := strings.HasPrefix(line, "- ") // two lists may have the same item
+		repeatsParagraph := !listed && slices.Contains(section, line)
+		distinct := slices.Compact(slices.Sorted(slices.Values(sentences)))
+		repeatsSentence := sentences[0] == last || len(distinct) < len(sentences)
+		if repeatsParagraph || repeatsSentence {
 			found = append(found, "twice: "+line)
 		}
-		part, last = append(part, line), said[len(said)-1]
+		section, last = append(section, line), sentences[len(sentences)-1]
 	}
 	return found
 }
 
-func TestNoGoldenRepeatsItselfOrLeavesALabelEmpty(t *testing.T) {
+func TestGoldens_HaveNoRepeatsOrEmptyLabels(t *testing.T) {
 	goldens, read := os.DirFS("testdata"), 0
 	err := fs.WalkDir(goldens, ".", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".txt") {
 			return err
 		}
 		text, err := fs.ReadFile(goldens, path)
-		for _, slip := range blemishes(strings.ReplaceAll(string(text), "\r\n", "\n")) {
-			t.Errorf("%s: %s", path, slip)
+		for _, flaw := range findProseFlaws(strings.ReplaceAll(string(text), "\r\n", "\n")) {
+			t.Errorf("%s: %s", path, flaw)
 		}
 		read++
 		return err
@@ -71,22 +77,24 @@ func TestNoGoldenRepeatsItselfOrLeavesALabelEmpty(t *testing.T) {
 	}
 }
 
-// avoided is what no clerk writes: on any paper, and on those of which the path has the key.
-var avoided = map[string]*regexp.Regexp{
+// forbiddenPhrases matches wording that a clerk would never use. Each pattern
+// applies to the golden files whose path contains its key.
+var forbiddenPhrases = map[string]*regexp.Regexp{
 	"": regexp.MustCompile(`tại (?:Họp|Giao ban|……)|THÔNG BÁO KẾT LUẬN|đắc cử|được tặng|Hội đồng (?:thống nhất )?tặng|GIÁM ĐỐC SỞ|` +
 		`Thông qua: Bầu|do tính ra|[ ;]0 (?:\pL+ ){0,2}không đủ điều kiện|chưa có ai đạt|[Nn]gày[^:\n]*: ngày`),
 	"congress": regexp.MustCompile(`(?i:chủ trì|chủ tọa|tổ kiểm phiếu|cá nhân|đề nghị tặng|hội nghị)|, đại hội `),
 	"council":  regexp.MustCompile(`Đơn vị: |\(\d+ phiếu, |CHỦ TỌA`),
 }
 
-func TestNoGoldenHasAPhraseToAvoid(t *testing.T) {
+func TestGoldens_HaveNoForbiddenPhrases(t *testing.T) {
 	var paths []string
 	for _, pattern := range []string{
 		"testdata/*.txt", "testdata/persons/*.txt", "testdata/*/vi.txt", "../../data/demo/testdata/*.txt",
 	} {
 		found, _ := filepath.Glob(pattern)
-		if paths = append(paths, found...); len(found) == 0 {
-			t.Errorf("no goldens are %s", pattern)
+		paths = append(paths, found...)
+		if len(found) == 0 {
+			t.Errorf("no golden files match %s", pattern)
 		}
 	}
 	for _, path := range paths {
@@ -94,8 +102,8 @@ func TestNoGoldenHasAPhraseToAvoid(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for of, phrases := range avoided {
-			if !strings.Contains(path, of) {
+		for pathPart, phrases := range forbiddenPhrases {
+			if !strings.Contains(path, pathPart) {
 				continue
 			}
 			if found := phrases.FindAllString(strings.ReplaceAll(string(text), noBreakSpace, " "), -1); found != nil {
@@ -105,7 +113,7 @@ func TestNoGoldenHasAPhraseToAvoid(t *testing.T) {
 	}
 }
 
-func TestBlemishesAreFound(t *testing.T) {
+func TestFindProseFlaws(t *testing.T) {
 	for text, want := range map[string]int{
 		"Carried. Carried.":                    1,
 		"Put. Lost.\nLost.":                    1,
@@ -116,31 +124,33 @@ func TestBlemishesAreFound(t *testing.T) {
 		"Chair: ……":                            0,
 		"Actions:\n- Pay.":                     0,
 	} {
-		if got := blemishes(text); len(got) != want {
+		if got := findProseFlaws(text); len(got) != want {
 			t.Errorf("%q: %q", text, got)
 		}
 	}
 }
 
-// PageFaults is pageFaults of pages_test.go.
+// PageFaults returns the layout flaws of a document. pages_test.go sets it.
 var PageFaults func(Document) []string
 
-// withGolden are the tests that have compared a golden.
-var withGolden sync.Map
+// testsWithGolden is the set of tests that have compared a golden file.
+var testsWithGolden sync.Map
 
-// layOut checks the pages of every paper of a meeting, when its test ends: of one that has a golden, and with -long of any.
-func (h *hall) layOut() {
-	if _, has := withGolden.Load(h.t); !has && !*seeded.Long {
+// checkAllLayouts checks the page layout of every document of the meeting. It
+// runs at the end of each test that has a golden file, or of every test with
+// -long.
+func (h *testMeeting) checkAllLayouts() {
+	if _, has := testsWithGolden.Load(h.t); !has && !*seeded.Long {
 		return
 	}
 	for _, k := range Kinds() {
 		for _, d := range k.Build(h.m) {
-			checkPages(h.t, d)
+			checkLayout(h.t, d)
 		}
 	}
 }
 
-func checkPages(t *testing.T, d Document) {
+func checkLayout(t *testing.T, d Document) {
 	t.Helper()
 	for _, fault := range PageFaults(d) {
 		t.Errorf("%s: %s", d.File, fault)

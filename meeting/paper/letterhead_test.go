@@ -10,8 +10,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Who signs for others says for whom, as NĐ 30/2020/NĐ-CP has it; the letters alone are enough.
-func TestTheAuthorityOfWhoSigns(t *testing.T) {
+// TestHeadSignature_Authority checks that the block says for whom the signer
+// acts, as NĐ 30/2020/NĐ-CP requires, even if only the abbreviation was typed.
+func TestHeadSignature_Authority(t *testing.T) {
 	for _, c := range []struct{ authority, signatory, signer, want string }{
 		{"", "", "", "|TRƯỞNG CỤM|Trần A"},
 		{"Tm", "", "", "TM. CỤM THI ĐUA SỐ 5|TRƯỞNG CỤM|Trần A"},
@@ -29,56 +30,56 @@ func TestTheAuthorityOfWhoSigns(t *testing.T) {
 		{"Q. Trưởng Cụm", "", "Lê D", "|Q. TRƯỞNG CỤM|Lê D"},
 		{"Thừa lệnh Trưởng Cụm", "Thư ký", "", "THỪA LỆNH TRƯỞNG CỤM|THƯ KÝ|"},
 	} {
-		m := newHall(t, func(s *meeting.Setup) {
+		m := newTestMeeting(t, func(s *meeting.Setup) {
 			s.Info.Authority, s.Info.Signatory, s.Info.Signer = c.authority, c.signatory, c.signer
 		}).
 			at(7, 1, meeting.ClusterHeadsNamed{
 				ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: "Trần A"}},
 			}).m
-		s := writerOf(m).headSignature()
+		s := newWriter(m).headSignature()
 		if got := s.Authority + "|" + s.Office + "|" + s.Name; got != c.want {
 			t.Errorf("%q, %q, %q sign as %s, want %s", c.authority, c.signatory, c.signer, got, c.want)
 		}
 	}
 }
 
-// Who has a name printed is not told to write it.
-func TestHowToSignIsSaidWhereANameIsToBeWritten(t *testing.T) {
+func TestHeadSignature_HintOnlyWithoutName(t *testing.T) {
 	for signer, want := range map[string]string{"": "(Ký, ghi rõ họ tên)", "Lê B": ""} {
-		m := newHall(t, func(s *meeting.Setup) { s.Info.Signer = signer }).m
-		if s := writerOf(m).headSignature(); s.Hint != want {
+		m := newTestMeeting(t, func(s *meeting.Setup) { s.Info.Signer = signer }).m
+		if s := newWriter(m).headSignature(); s.Hint != want {
 			t.Errorf("%q: %q", signer, s.Hint)
 		}
 	}
 }
 
-// A record may lack a term for the deputies: room is left to write it.
-func TestADeputyWithoutATermHasRoomForIt(t *testing.T) {
-	m := newHall(t).m
+func TestHeadSignature_BlankIfNoDeputyTerm(t *testing.T) {
+	m := newTestMeeting(t).m
 	m.Info.Authority, m.Info.Deputy = "KT.", ""
-	if s := writerOf(m).headSignature(); s.Authority != "KT. TRƯỞNG CỤM" || s.Office != gap || s.Name != "" {
+	if s := newWriter(m).headSignature(); s.Authority != "KT. TRƯỞNG CỤM" || s.Office != blankField || s.Name != "" {
 		t.Errorf("signed by %+v", s)
 	}
 }
 
-// What an office fills in about the Tờ trình stands on it, on its list, and where the minutes are named.
-func TestTheProposalIsHeadedAsTheOfficeHasIt(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) {
+// TestProposal_UsesLetterheadSettings checks the proposal, its list, and their
+// references to the minutes.
+func TestProposal_UsesLetterheadSettings(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		l := &s.Info.Letterhead
-		l.Number, l.ProposalNumber, l.Addressee, l.Proposal = "5", "12", "Hội đồng Thi đua - Khen thưởng tỉnh.", "V/v khen thưởng năm 2024"
+		l.Number, l.ProposalNumber = "5", "12"
+		l.Addressee, l.Proposal = "Hội đồng Thi đua - Khen thưởng tỉnh.", "V/v khen thưởng năm 2024"
 		l.Authority, l.Signer = "KT.", "Lê B"
 		l.Receiver = []string{"Hội đồng Thi đua – Khen thưởng tỉnh (để xem xét);", "Lưu: VT."}
-	}).adjourned("1100", "1100", "1100", "1100", "1100")
-	d := one(t, Proposal(h.m))
-	tells(t, d, "Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh", "(Biên bản số 05/BB-CTĐ5)",
+	}).voteAndClose("1100", "1100", "1100", "1100", "1100")
+	d := onlyDocument(t, Proposal(h.m))
+	wantInOrder(t, d, "Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh", "(Biên bản số 05/BB-CTĐ5)",
 		"kính trình Hội đồng Thi đua - Khen thưởng tỉnh xem xét")
 	if d.Subject[0] != "V/v khen thưởng năm 2024" || d.Letterhead.Number != "Số: 12/TTr-CTĐ5" {
 		t.Errorf("%q, %q", d.Subject, d.Letterhead.Number)
 	}
 	if want := []string{"Như trên", "Lưu: VT."}; !slices.Equal(d.Receivers, want) {
-		t.Errorf("whom it is for is named again: %q", d.Receivers)
+		t.Errorf("the recipients repeat the addressee: %q", d.Receivers)
 	}
-	tells(t, one(t, AwardList(h.m)), "(Kèm theo Tờ trình số 12/TTr-CTĐ5 ")
+	wantInOrder(t, onlyDocument(t, AwardList(h.m)), "(Kèm theo Tờ trình số 12/TTr-CTĐ5 ")
 	for _, d := range append(Proposal(h.m), AwardList(h.m)...) {
 		if s := d.Signatures[0]; s.Authority != "KT. TRƯỞNG CỤM" || s.Office != "PHÓ TRƯỞNG CỤM" || s.Name != "Lê B" {
 			t.Errorf("%s is signed by %+v", d.Heading, s)
@@ -94,16 +95,17 @@ func TestTheProposalIsHeadedAsTheOfficeHasIt(t *testing.T) {
 	}
 }
 
-// After the end the office still settles what its papers are headed with: the minutes say so, and are headed so.
-func TestTheHeadOfThePapersIsAmended(t *testing.T) {
-	h := newHall(t).open().at(9, 0, meeting.Closed{})
+// TestMinutes_LetterheadCorrectedAfterClosing checks that the minutes use the
+// new letterhead and record the correction.
+func TestMinutes_LetterheadCorrectedAfterClosing(t *testing.T) {
+	h := newTestMeeting(t).callRoll().at(9, 0, meeting.Closed{})
 	l := h.m.Info.Letterhead
 	l.Number, l.Symbol, l.Receiver = "7", "BB-CTĐ05", []string{"Các đơn vị;", "Lưu: VT."}
 	h.at(10, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"})
 	h.at(10, 5, meeting.PhrasesAmended{
 		Phrases: map[string]string{"minutes.place": "Nơi họp"}, Reason: "theo mẫu", By: "Chánh Văn phòng",
 	}).
-		says("Nơi họp: ",
+		wantMinutes("Nơi họp: ",
 			"# Đính chính:",
 			"Lúc 10 giờ 00, ngày 05 tháng 12 năm 2024 (sau khi Hội nghị kết thúc), Thư ký đính chính: "+
 				"số biên bản ghi là “07”; ký hiệu biên bản “BB-CTĐ5” sửa thành “BB-CTĐ05”; nơi nhận ghi là “Các đơn vị; Lưu: VT.”. Lý do: văn thư cấp số.",
@@ -113,37 +115,37 @@ func TestTheHeadOfThePapersIsAmended(t *testing.T) {
 	}
 	l.Symbol = ""
 	h.at(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "ghi nhầm", By: "Thư ký"}).
-		says("đính chính: ký hiệu biên bản bỏ “BB-CTĐ05”.")
+		wantMinutes("đính chính: ký hiệu biên bản bỏ “BB-CTĐ05”.")
 }
 
-// A number that the office gives after the meeting fills a line that was left open: nothing is set right by it.
-func TestFillingInTheHeadIsNoCorrection(t *testing.T) {
-	h := newHall(t).open().at(9, 0, meeting.Closed{})
+func TestMinutes_FillingEmptyLetterheadFieldIsNoCorrection(t *testing.T) {
+	h := newTestMeeting(t).callRoll().at(9, 0, meeting.Closed{})
 	l := h.m.Info.Letterhead
 	l.Number = "7"
-	h.at(10, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"}).never("Đính chính")
+	h.at(10, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "văn thư cấp số", By: "Thư ký"}).
+		wantNotInMinutes("Đính chính")
 	if d := Minutes(h.m); !strings.HasPrefix(d.Letterhead.Number, "Số: 07/") {
 		t.Errorf("%+v", d.Letterhead)
 	}
 	l.Number = "8"
 	h.at(11, 0, meeting.LetterheadAmended{Letterhead: l, Reason: "cấp lại", By: "Thư ký"}).
-		says("đính chính: số biên bản “07” sửa thành “08”")
+		wantMinutes("đính chính: số biên bản “07” sửa thành “08”")
 }
 
-// What is amended on the head of the papers is named, whichever field it is.
-func TestEveryFieldOfTheLetterheadHasItsWords(t *testing.T) {
+func TestLetterheadFieldNames_CoverEveryField(t *testing.T) {
 	fields := reflect.TypeFor[meeting.Letterhead]()
 	for i := range fields.NumField() {
-		if name, _, _ := strings.Cut(fields.Field(i).Tag.Get("json"), ","); changedWords[name] == (lang.Text{}) {
-			t.Errorf("%s has no words", name)
+		name, _, _ := strings.Cut(fields.Field(i).Tag.Get("json"), ",")
+		if letterheadFieldNames[name] == (lang.Text{}) {
+			t.Errorf("%s has no display name", name)
 		}
 	}
-	if len(changedWords) != fields.NumField() {
-		t.Errorf("%d words for %d fields", len(changedWords), fields.NumField())
+	if len(letterheadFieldNames) != fields.NumField() {
+		t.Errorf("%d words for %d fields", len(letterheadFieldNames), fields.NumField())
 	}
 }
 
-func TestNoLineOfASubjectEndsInATitlesName(t *testing.T) {
+func TestKeepNamesTogether(t *testing.T) {
 	m := &meeting.Meeting{Titles: []*meeting.Title{
 		{NewTitle: meeting.NewTitle{ID: "a", Name: "Cờ thi đua"}},
 		{NewTitle: meeting.NewTitle{ID: "b", Name: "Cờ", Official: "Cờ thi đua  của Chính phủ"}},
@@ -155,13 +157,13 @@ func TestNoLineOfASubjectEndsInATitlesName(t *testing.T) {
 		"Bầu Trưởng Cụm, lần 2":                       "Bầu Trưởng~Cụm, lần 2",
 		m.Titles[2].Name:                              m.Titles[2].Name,
 	} {
-		if got := strings.ReplaceAll(unbroken(m, in), noBreakSpace, "~"); got != want {
+		if got := strings.ReplaceAll(keepNamesTogether(m, in), noBreakSpace, "~"); got != want {
 			t.Errorf("%q is %q", in, got)
 		}
 	}
 }
 
-func TestASubstitutesPaperIsNamed(t *testing.T) {
+func TestDescribeAuthorisation(t *testing.T) {
 	const paper = "Giấy ủy quyền số "
 	for in, want := range map[string]string{
 		"12/GUQ ngày 20/11/2026":               paper + "12/GUQ ngày 20 tháng 11 năm 2026",
@@ -178,14 +180,14 @@ func TestASubstitutesPaperIsNamed(t *testing.T) {
 		"SỐ 12/GUQ":                            paper + "12/GUQ",
 	} {
 		for _, s := range []style{{}, {Locale: meeting.Locale{Language: meeting.Vietnam, Offset: -8 * 60}}} {
-			if got := s.authority(in); got != want {
+			if got := s.describeAuthorisation(in); got != want {
 				t.Errorf("%q is %q", in, got)
 			}
 		}
 	}
 }
 
-func TestANameInALetterheadIsNotBrokenInside(t *testing.T) {
+func TestLetterheadName_BreaksOnlyBetweenParts(t *testing.T) {
 	for in, want := range map[string]string{
 		"Sở Tài chính":                          "SỞ TÀI CHÍNH",
 		"Sở Tài chính tỉnh An Bình":             "SỞ~TÀI~CHÍNH TỈNH~AN~BÌNH",
@@ -195,20 +197,20 @@ func TestANameInALetterheadIsNotBrokenInside(t *testing.T) {
 		"Hội đồng Thi đua - Khen thưởng":        "HỘI~ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",
 		"Công đoàn Công ty Cổ phần In Sông Hậu": "CÔNG~ĐOÀN CÔNG~TY CỔ~PHẦN IN~SÔNG~HẬU",
 	} {
-		if got := strings.ReplaceAll(style{}.headed(in), noBreakSpace, "~"); got != want {
+		if got := strings.ReplaceAll(style{}.letterheadName(in), noBreakSpace, "~"); got != want {
 			t.Errorf("%q is %q", in, got)
 		}
 	}
 }
 
-func TestNoLineOfALetterheadBeginsWithADash(t *testing.T) {
+func TestKeepDashedWordsTogether(t *testing.T) {
 	for in, want := range map[string]string{
 		"HỘI ĐỒNG THI ĐUA - KHEN THƯỞNG":                 "HỘI ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",
 		"VỤ KẾ HOẠCH – TÀI CHÍNH BỘ":                     "VỤ KẾ~HOẠCH~–~TÀI~CHÍNH BỘ",
 		"HIGHLANDS ASSOCIATION - CONSERVATION COMMITTEE": "HIGHLANDS ASSOCIATION~- CONSERVATION COMMITTEE",
 		"SỞ TƯ PHÁP": "SỞ TƯ PHÁP",
 	} {
-		if got := strings.ReplaceAll(unparted(in), noBreakSpace, "~"); got != want {
+		if got := strings.ReplaceAll(keepDashedWordsTogether(in), noBreakSpace, "~"); got != want {
 			t.Errorf("%q is %q", in, got)
 		}
 	}

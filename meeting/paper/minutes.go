@@ -11,135 +11,145 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// Minutes gives the minutes of the meeting as it stands (Biên bản hội nghị, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9):
-// a draft until the meeting is adjourned. Fields to be filled in by hand are printed as gaps; narrative of which
-// nothing is known is left out.
-func Minutes(m *meeting.Meeting) Document { return writerOf(m).minutes() }
+// Minutes returns the minutes for the current state of m (Biên bản hội nghị, NĐ
+// 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9). They are a draft until the meeting
+// closes. Form fields with no value get a blank to fill in by hand, and
+// sections with no content are omitted.
+func Minutes(m *meeting.Meeting) Document { return newWriter(m).buildMinutes() }
 
-func (w *writer) minutes() Document {
+func (w *writer) buildMinutes() Document {
 	m := w.m
-	if w.minuted = true; w.vietnamese() {
-		w.form()
-		if w.short() {
-			w.under(w.phrase("minutes.course")+":", w.course)
-			w.under(w.in(lang.Same("Kết luận, giao nhiệm vụ:")), w.conclusions)
+	w.isMinutes = true
+	if w.isVietnamese() {
+		w.writeVietnameseOpening()
+		if w.usesShortMinutes() {
+			w.writeSection(w.phrase("minutes.course")+":", w.writeAgendaItems)
+			w.writeSection(w.localise(lang.Same("Kết luận, giao nhiệm vụ:")), w.writeConclusions)
 		} else {
-			w.part("minutes.course")
-			w.course()
-			if !w.aloud { // each was heard under its item
-				w.decisions()
+			w.writeSectionHeading("minutes.course")
+			w.writeAgendaItems()
+			if !w.forReading { // listeners have heard each decision under its item
+				w.writeDecisionList()
 			}
 		}
-		w.amendments()
-		w.attached()
-		w.end()
+		w.writeCorrections()
+		w.writeAttachments()
+		w.writeClosingTime()
 	} else {
-		w.opening()
-		w.course()
-		w.end()
-		w.attached()
-		w.amendments()
+		w.writeEnglishOpening()
+		w.writeAgendaItems()
+		w.writeClosingTime()
+		w.writeAttachments()
+		w.writeCorrections()
 	}
-	d := w.document(slug(w.in(lang.Text{"biên bản Hội nghị", "minutes"})), w.phrase("names.minutes"))
+	d := w.newDocument(slug(w.localise(lang.Text{"biên bản Hội nghị", "minutes"})), w.phrase("names.minutes"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Letterhead.Number = w.numbered(m.Info.Number, m.Info.Symbol)
-	d.Subject = w.subject()
-	if w.short() {
-		d.Subject = w.briefSubject()
+	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
+	d.Subject = w.subjectLines()
+	if w.usesShortMinutes() {
+		d.Subject = w.briefSubjectLines()
 	}
-	if !w.vietnamese() {
-		d.Heading, d.Subject = w.heldAs(d.Heading)
+	if !w.isVietnamese() {
+		d.Heading, d.Subject = w.englishHeading(d.Heading)
 	}
-	d.Signatures = w.signatures()
-	d.Receivers = w.receivers()
+	d.Signatures = w.minutesSignatures()
+	d.Receivers = w.recipientLines()
 	return d
 }
 
-// Draft gives the minutes to be read before they are signed: headed as a draft, in a file of their own.
+// Draft returns a copy of the minutes for review, marked as a draft and with
+// its own file name. It returns nil before the meeting begins and after the
+// minutes are signed.
 func Draft(m *meeting.Meeting) []Document {
 	if m.Began().IsZero() || !m.Signing.IsZero() {
 		return nil
 	}
 	d := Minutes(m)
-	d.File += styleOf(m).in(lang.Text{"-du-thao", "-draft"})
+	d.File += newStyle(m).localise(lang.Text{"-du-thao", "-draft"})
 	d.Draft = true
 	return []Document{d}
 }
 
-// form is the head of the Vietnamese form: when and where, who came, and who runs the meeting.
-func (w *writer) form() {
-	w.whenAndWhere()
-	w.attendance()
-	w.officers()
+// writeVietnameseOpening writes the top of Vietnamese minutes: the time, place,
+// attendance and officers.
+func (w *writer) writeVietnameseOpening() {
+	w.writeTimeAndPlace()
+	w.writeAttendance()
+	w.writeOfficers()
 }
 
-// conclusions are what short minutes are for: what was decided, by a vote or without one, and what somebody has to do, whenever it
-// was entered. What was said to conclude stands before it, and what was said of it, as it was read out, behind.
-func (w *writer) conclusions() {
-	w.concluding(meeting.Directing)
-	for _, d := range slices.DeleteFunc(slices.Clone(w.m.Decisions), w.approval) {
-		number := w.cited(d)
+// writeConclusions writes the main section of short minutes: the decisions,
+// with or without a vote, and the actions, whenever they were recorded. The
+// chair's concluding remarks come before them, and the notes of the closing
+// item after.
+func (w *writer) writeConclusions() {
+	w.writeItemsOfType(meeting.Directing)
+	for _, d := range slices.DeleteFunc(slices.Clone(w.m.Decisions), w.onlyApprovesMinutes) {
+		number := w.decisionNumberPrefix(d)
 		if r := w.m.Round(d.Round); r != nil && d.Struck == "" {
 			start := len(w.body)
-			w.round(r)
+			w.writeVote(r)
 			if p, ok := w.body[start].(Paragraph); ok {
 				p.Runs[0].Text = number + p.Runs[0].Text
 			}
-			w.say("%s", strings.TrimSpace(w.assigned(d)))
+			w.writeParagraph(strings.TrimSpace(w.decisionActionSentence(d)))
 		} else if d.Number > 0 {
-			w.decision(number, d)
+			w.writeDecision(number, d)
 		}
 	}
-	w.directives(func(*meeting.Directive) bool { return true })
-	w.concluding(meeting.Closing)
+	w.writeActions(func(*meeting.Directive) bool { return true })
+	w.writeItemsOfType(meeting.Closing)
 }
 
-// concluding tells what was said in the items of that part, without their names.
-func (w *writer) concluding(part meeting.Part) {
-	for _, it := range inOrder(w.m.Items) {
+// writeItemsOfType writes the content of each agenda item of type part that has
+// begun, without its heading.
+func (w *writer) writeItemsOfType(part meeting.Part) {
+	for _, it := range sortedByStart(w.m.Items) {
 		if it.Part == part && len(it.Spans) > 0 {
-			w.during(it.ID)
+			w.writeItemContent(it.ID)
 		}
 	}
 }
 
-// concluded reports whether short minutes tell of a vote among the conclusions, and not under its item.
-func (w *writer) concluded(r *meeting.Round) bool {
-	return w.short() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
-		return d.Round == r.ID && d.Number > 0 && d.Struck == "" && !w.approval(d)
+// isListedInConclusions reports whether the vote r appears among the
+// conclusions of short minutes instead of under its agenda item.
+func (w *writer) isListedInConclusions(r *meeting.Round) bool {
+	return w.usesShortMinutes() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
+		return d.Round == r.ID && d.Number > 0 && d.Struck == "" && !w.onlyApprovesMinutes(d)
 	})
 }
 
-func (w *writer) whenAndWhere() {
-	begun := w.handClock() + ", " + w.day(w.m.Info.Start)
+func (w *writer) writeTimeAndPlace() {
+	begun := w.blankTime() + ", " + w.formatDate(w.m.Info.Start)
 	if t := w.m.Began(); !t.IsZero() {
-		begun = w.moment(t)
+		begun = w.formatDateTime(t)
 	}
-	w.field("minutes.begun", sentence(begun))
-	w.field("minutes.place", sentence(orGap(w.m.Info.Place)))
+	w.writeField("minutes.begun", asSentence(begun))
+	w.writeField("minutes.place", asSentence(orBlank(w.m.Info.Place)))
 }
 
-// officers are who run the meeting. There may be no tellers where nothing is voted on by ballot.
-func (w *writer) officers() {
-	w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
-	w.presided()
-	w.field("minutes.secretaries", sentence(orGap(list(w.named(meeting.Secretary)))))
-	if panel := w.named(meeting.Credentials); len(panel) > 0 {
-		w.label("Ban thẩm tra tư cách đại biểu", sentence(list(panel)))
+// writeOfficers writes the chairs and secretaries and, if there are any, the
+// credentials committee and the tellers.
+func (w *writer) writeOfficers() {
+	w.writeField("minutes.chairs", asSentence(orBlank(joinSemicolons(w.officerNames(meeting.Chair)))))
+	w.writeChairsByItem()
+	w.writeField("minutes.secretaries", asSentence(orBlank(joinSemicolons(w.officerNames(meeting.Secretary)))))
+	if panel := w.officerNames(meeting.Credentials); len(panel) > 0 {
+		w.writeLabelled("Ban thẩm tra tư cách đại biểu", asSentence(joinSemicolons(panel)))
 	}
-	if tellers := w.tellers(); len(tellers) > 0 {
-		w.field("minutes.tellers", sentence(list(tellers)))
+	if tellers := w.tellerNames(); len(tellers) > 0 {
+		w.writeField("minutes.tellers", asSentence(joinSemicolons(tellers)))
 	}
 }
 
-func (w *writer) named(role meeting.Role) []string {
-	bare := w.words.Persons && w.vietnamese() && slices.ContainsFunc(w.m.With(meeting.Chair, meeting.Secretary),
-		func(o meeting.Officer) bool {
-			return o.Person.Honorific == "" && o.Person.Name != ""
-		})
+// officerNames returns the names and offices of the officers who have role.
+func (w *writer) officerNames(role meeting.Role) []string {
+	lacksHonorific := func(o meeting.Officer) bool { return o.Person.Honorific == "" && o.Person.Name != "" }
+	omitHonorifics := w.settings.Persons && w.isVietnamese() &&
+		slices.ContainsFunc(w.m.With(meeting.Chair, meeting.Secretary), lacksHonorific)
 	var names []string
 	for _, o := range w.m.With(role) {
-		if bare { // "Bà" stands before all who run the meeting, or before none
+		if omitHonorifics { // either all officers have an honorific or none does
 			o.Person.Honorific = ""
 		}
 		names = append(names, upperFirst(o.Person.String()))
@@ -147,184 +157,144 @@ func (w *writer) named(role meeting.Role) []string {
 	return names
 }
 
-// end is the last sentence of the form.
-func (w *writer) end() {
-	ended := w.either(w.handMoment(), w.handClock())
+// writeClosingTime writes the sentence that says when the meeting closed.
+func (w *writer) writeClosingTime() {
+	ended := w.byLanguage(w.blankDateTime(), w.blankTime())
 	if t := w.m.Adjourned; !t.IsZero() {
-		ended = w.either(w.moment(t), w.clock(t))
+		ended = w.byLanguage(w.formatDateTime(t), w.formatTime(t))
 	}
-	w.tell("minutes.ended", "thời gian", ended)
+	w.writePhrase("minutes.ended", "thời gian", ended)
 }
 
-// Minutes in English are no form to be filled in. They are headed by what was held where and when; then come those who
-// were there, and the business in short sentences.
-
-// american are the phrases that are worded otherwise in the United States.
-var american = phrase.Set{
+// americanPhrases replaces the standard English phrases that differ in the
+// United States.
+var americanPhrases = phrase.Set{
 	"minutes.ended":             "The meeting was adjourned at {moment}.",
 	"votes.passed":              "Adopted.",
 	"votes.concluded-unanimous": "{names} {result} by acclamation.",
 }
 
-// heldAs is the head of minutes: "Minutes of the Annual General Meeting", "held at the Village Hall on Tuesday 3 March 2026
-// at 7.30 pm". American ones tell the hour in their first sentence.
-func (w *writer) heldAs(minutes string) (heading string, subject []string) {
-	lines := w.subject()
-	at := name.Normalize(w.m.Info.Place)
-	if at != "" && !located().MatchString(at) {
-		at = "at " + at
+// englishHeading returns the heading and subject of an English document about a
+// past meeting: "Minutes of the Annual General Meeting" and "held at the
+// Village Hall on Tuesday 3 March 2026 at 7.30 pm". The American subject omits
+// the time, which is in the first sentence of the minutes.
+func (w *writer) englishHeading(documentName string) (heading string, subject []string) {
+	lines := w.subjectLines()
+	place := name.Normalize(w.m.Info.Place)
+	if place != "" && !placePrepositionPattern().MatchString(place) {
+		place = "at " + place
 	}
-	day := held(w.m)
-	when := "on " + day.In(w.Zone()).Format("Monday ") + w.day(day) + " at " + w.style.clock(day)
+	start := startTime(w.m)
+	when := "on " + start.In(w.Zone()).Format("Monday ") + w.formatDate(start) + " at " + w.style.formatClock(start)
 	if w.American() {
-		when = "on " + w.day(day)
+		when = "on " + w.formatDate(start)
 	}
-	return minutes + " of " + the(lines[0]), append(lines[1:], name.Normalize("held "+at+" "+when))
+	return documentName + " of " + withDefiniteArticle(lines[0]),
+		append(lines[1:], name.Normalize("held "+place+" "+when))
 }
 
-// the puts the article before a name that may have one already.
-func the(name string) string { return "the " + articled().ReplaceAllString(name, "") }
+// withDefiniteArticle returns name with exactly one leading "the".
+func withDefiniteArticle(name string) string {
+	return "the " + leadingArticlePattern().ReplaceAllString(name, "")
+}
 
-var articled = lazy.Regexp(`^(?i:the) `)
+var leadingArticlePattern = lazy.Regexp(`^(?i:the) `)
 
-// located is a place that says itself how it stands in a sentence: "in the Village Hall", "online".
-var located = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Online$)`)
+// placePrepositionPattern matches a place that needs no "at" before it, such as
+// "in the Village Hall" or "online".
+var placePrepositionPattern = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Online$)`)
 
-// opening tells who ran the meeting, who came, who sent apologies, and whether that was a quorum.
-func (w *writer) opening() {
+// writeEnglishOpening writes the top of English minutes: the officers,
+// attendance, apologies and quorum. Unlike Vietnamese minutes, they are short
+// sentences and not a form.
+func (w *writer) writeEnglishOpening() {
 	if w.American() && !w.m.Began().IsZero() {
-		w.calledToOrder()
+		w.writeCallToOrder()
 	}
-	w.ran("minutes.chairs", meeting.Chair)
-	w.presided()
-	w.ran("minutes.secretaries", meeting.Secretary)
-	w.members()
-	w.guests()
-	unneeded := w.m.Phase() == meeting.Ended && len(w.m.Rounds) == 0
-	if tellers := w.tellers(); len(tellers) > 0 && !unneeded && w.m.ItemAbout(meeting.Tellers) == "" { // else their item names them
-		w.people(w.phrase("minutes.tellers"), tellers)
+	w.writeOfficersInRole("minutes.chairs", meeting.Chair)
+	w.writeChairsByItem()
+	w.writeOfficersInRole("minutes.secretaries", meeting.Secretary)
+	w.writeMembers()
+	w.writeGuests()
+	closedWithoutVotes := w.m.Phase() == meeting.Ended && len(w.m.Rounds) == 0
+	hasOwnItem := w.m.ItemAbout(meeting.Tellers) != "" // that item names the tellers
+	if tellers := w.tellerNames(); len(tellers) > 0 && !closedWithoutVotes && !hasOwnItem {
+		w.writeNameList(w.phrase("minutes.tellers"), tellers)
 	}
-	if w.words.Persons {
-		w.quorate()
+	if w.settings.Persons {
+		w.writeBriefQuorum()
 	} else {
-		w.quorum()
+		w.writeQuorum()
 	}
 }
 
-func (w *writer) calledToOrder() {
+// writeCallToOrder writes the first sentence of American minutes.
+func (w *writer) writeCallToOrder() {
 	presiding := ""
 	if chairs := w.m.With(meeting.Chair); len(chairs) > 0 {
-		who := chairs[0].Person.Called()
-		if chairs[0].Person.Name == "" || officeAlone().MatchString(who) {
-			who = the(who)
+		chair := chairs[0].Person.Called()
+		if chairs[0].Person.Name == "" || officeAsNamePattern().MatchString(chair) {
+			chair = withDefiniteArticle(chair)
 		}
-		presiding = ", " + who + " presiding"
+		presiding = ", " + chair + " presiding"
 	}
-	w.say("The meeting was called to order at %s%s.", w.clock(w.m.Began()), presiding)
+	w.writeParagraphf("The meeting was called to order at %s%s.", w.formatTime(w.m.Began()), presiding)
 }
 
-// officeAlone is a person who is known by her office alone, whatever field that was typed into.
-var officeAlone = lazy.Regexp(`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
+// officeAsNamePattern matches an office that the user typed in place of a
+// person's name.
+var officeAsNamePattern = lazy.Regexp(
+	`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
 
-// people names those who are meant by a word: in one paragraph while that is short, else in a line each, unless those would
-// fill the page.
-func (w *writer) people(word string, names []string) {
-	const few = 3 // names in Vietnamese, each with its office
-	running := len(names) <= few || !w.vietnamese() || w.short()
-	if s := sentence(orGap(w.names(names))); len(names) > mostLines || len(s) <= longList && running {
-		w.label(word, s)
+// writeNameList writes names after a bold label. A short list is one paragraph.
+// A longer one has a line per name, unless that would fill the page.
+func (w *writer) writeNameList(label string, names []string) {
+	const maxVietnameseInline = 3 // each Vietnamese name comes with an office
+	joined := asSentence(orBlank(w.joinNames(names)))
+	inlineAllowed := len(names) <= maxVietnameseInline || !w.isVietnamese() || w.usesShortMinutes()
+	fitsInline := inlineAllowed && len(joined) <= maxInlineListBytes
+	if fitsInline || len(names) > maxNameLines {
+		w.writeLabelled(label, joined)
 		return
 	}
-	w.label(word, "")
-	w.dashes(names)
+	w.writeLabelled(label, "")
+	w.writeList(names)
 }
 
-// longList is how many letters a list may have to stand in a paragraph.
-const longList = 240
+// maxInlineListBytes is the length of the longest list that is written as one
+// paragraph.
+const maxInlineListBytes = 240
 
-// mostLines is how many names may have a line each.
-const mostLines = 10
+// maxNameLines is the largest number of names that get a line each.
+const maxNameLines = 10
 
-// amendments are what was set right by saying so (đính chính): what was recorded before stays as it is. A line of a
-// paper's head that was left open and is filled in now sets nothing right: it is read where it stands.
-func (w *writer) amendments() {
-	all := slices.Clone(w.m.Amendments)
-	all = slices.DeleteFunc(all, func(a meeting.Amendment) bool {
-		return len(a.Of) > 0 && !slices.ContainsFunc(a.Of, func(c meeting.Change) bool { return c.Was != "" || changedWords[c.Field] == (lang.Text{}) })
-	})
-	if len(all) == 0 {
-		return
-	}
-	w.part("minutes.amendments")
-	for _, a := range all {
-		when := w.moment(a.At)
-		if a.After {
-			when += w.in(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
-		}
-		w.tell("minutes.amended", "giờ", when, "người", clause(a.By), "nội dung", clause(AmendmentText(w.m, a)),
-			"lý do", reason(a.Reason))
-	}
-}
-
-// AmendmentText says what an amendment sets right: its own words, or what it changed on the papers.
-func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
-	s := styleOf(m)
-	var parts []string
-	phrases := 0
-	for _, c := range a.Of {
-		if strings.HasPrefix(c.Field, "phrases.") {
-			phrases++
-		} else {
-			parts = append(parts, s.change(c))
-		}
-	}
-	if phrases > 0 {
-		parts = append(parts,
-			s.in(lang.Text{"câu chữ của các văn bản (%s câu)", "the wording of the papers (%s sentence(s))"},
-				s.number(phrases)))
-	}
-	if len(parts) == 0 {
-		return a.Text
-	}
-	return list(parts)
-}
-
-// changedWords name what papers are headed and signed with.
-var changedWords = map[string]lang.Text{
-	"superior":        {"cơ quan chủ quản", "parent body"},
-	"agency":          {"cơ quan ban hành", "issuing body"},
-	"number":          {"số biên bản", "number of the minutes"},
-	"symbol":          {"ký hiệu biên bản", "reference of the minutes"},
-	"proposal_number": {"số Tờ trình", "number of the proposal"},
-	"proposal_date":   {"ngày của Tờ trình", "date of the proposal"},
-	"proposal":        {"trích yếu Tờ trình", "subject of the proposal"},
-	"addressee":       {"nơi Tờ trình kính gửi", "addressee of the proposal"},
-	"authority":       {"quyền hạn của người ký", "authority of the signatory"},
-	"signatory":       {"chức vụ của người ký", "office of the signatory"},
-	"signer":          {"họ tên người ký", "name of the signatory"},
-	"receiver":        {"nơi nhận", "recipients"},
-}
-
-func (s style) change(c meeting.Change) string {
-	was, now := inOneLine(c.Was), inOneLine(c.Now)
-	if strings.HasSuffix(c.Field, "number") {
-		was, now = s.figures(was), s.figures(now)
-	}
-	switch what := changedWords[c.Field]; {
-	case was == "":
-		return s.in(lang.Text{"%s ghi là “%s”", "%s: “%s”"}, what, now)
-	case now == "":
-		return s.in(lang.Text{"%s bỏ “%s”", "%s: “%s” left out"}, what, was)
-	default:
-		return s.in(lang.Text{"%s “%s” sửa thành “%s”", "%s: “%s” changed to “%s”"}, what, was, now)
-	}
-}
-
-// inOneLine joins lines by semicolons.
-func inOneLine(s string) string {
+// joinLines joins the lines of s with semicolons.
+func joinLines(s string) string {
 	lines := strings.Split(s, "\n")
 	for i, line := range lines {
 		lines[i] = strings.TrimRight(name.Normalize(line), ";, ")
 	}
-	return list(lines)
+	return joinSemicolons(lines)
+}
+
+// writeAttachments lists the documents attached to the minutes: a congress's
+// delegate list, the tellers' reports, and any that the secretary named.
+func (w *writer) writeAttachments() {
+	var attachments []string
+	if w.isCongress() && w.m.Came() > 0 {
+		attachments = append(attachments, "Danh sách đại biểu")
+	}
+	isEndedBallot := func(r *meeting.Round) bool { return r.Method.Secret() && r.State != meeting.Open }
+	for _, titles := range groupByBallotPaper(w.m) {
+		if slices.ContainsFunc(w.m.RoundsOn(titles[0]), isEndedBallot) {
+			attachments = append(attachments,
+				w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.combinedPurpose(titles)))
+		}
+	}
+	if typed := joinLines(w.m.Info.Attached); asClause(typed) != "" {
+		attachments = append(attachments, typed)
+	}
+	if len(attachments) > 0 && !w.forReading {
+		w.writeLabelled(w.localise(lang.Text{"Tài liệu kèm theo", "Attached"}), asSentence(joinSemicolons(attachments)))
+	}
 }

@@ -13,88 +13,99 @@ import (
 	"thuky/meeting/name"
 )
 
-// attendance is who was invited and who came, as the form has it.
-func (w *writer) attendance() {
-	w.part("minutes.attendance")
-	w.guests()
-	if w.words.Persons || w.aloud || len(w.m.Units) > mostRows {
-		w.members()
+// writeAttendance writes the attendance section of Vietnamese minutes.
+func (w *writer) writeAttendance() {
+	w.writeSectionHeading("minutes.attendance")
+	w.writeGuests()
+	if w.settings.Persons || w.forReading || len(w.m.Units) > maxAttendanceRows {
+		w.writeMembers()
 	} else {
-		w.field("minutes.members", w.atRollCall().sums())
-		w.add(w.units())
+		w.writeField("minutes.members", w.rollCallWriter().attendanceTotals())
+		w.writeBlocks(w.attendanceTable())
 	}
-	if !w.short() {
-		w.quorum()
+	if !w.usesShortMinutes() {
+		w.writeQuorum()
 	}
 }
 
-// mostRows is how many units stand in a table; more are running text.
-const mostRows = 20
+// maxAttendanceRows is the largest number of members that are shown in a table.
+// More are listed as running text.
+const maxAttendanceRows = 20
 
-func (w *writer) guests() {
+func (w *writer) writeGuests() {
 	var names []string
 	for _, g := range w.m.Guests {
-		names = append(names, w.either(upperFirst(g.Person.String()), g.Person.String()))
+		names = append(names, w.byLanguage(upperFirst(g.Person.String()), g.Person.String()))
 	}
 	if len(names) > 0 {
-		w.people(w.phrase("minutes.guests"), names)
+		w.writeNameList(w.phrase("minutes.guests"), names)
 	}
 }
 
-// unnamed reports whether those of a status are only counted: who stayed away, where the body wants it so.
-func (w *writer) unnamed(s meeting.Status) bool {
-	return w.words.AbsentUnnamed && (s == meeting.Excused || s == meeting.Absent)
+// hidesNames reports whether members with status s are counted but not named.
+// An organisation can choose this for its absentees.
+func (w *writer) hidesNames(s meeting.Status) bool {
+	return w.settings.AbsentUnnamed && (s == meeting.Excused || s == meeting.Absent)
 }
 
-// short reports whether the minutes tell only what was concluded, and who has to do what: of a meeting of persons that elects nobody
-// and, but for those of a staff (họp giao ban), votes on nothing.
-func (w *writer) short() bool {
-	return w.words.Persons && w.vietnamese() && len(w.m.Titles) == 0 && (w.words.Concludes() || len(w.m.Rounds) == 0)
+// usesShortMinutes reports whether the minutes focus on conclusions and
+// actions. That applies to a Vietnamese meeting of people that has no elections
+// or awards, and that either is a staff meeting (họp giao ban) or holds no
+// votes.
+func (w *writer) usesShortMinutes() bool {
+	if !w.settings.Persons || !w.isVietnamese() || len(w.m.Titles) > 0 {
+		return false
+	}
+	return w.settings.Concludes() || len(w.m.Rounds) == 0
 }
 
-// sums says how many were invited, came and stayed away.
-func (w *writer) sums() string {
-	all, came := w.number(len(w.m.Units)), w.number(w.m.Came())
-	excused, absent := w.number(w.m.Counted(meeting.Excused)), w.number(w.m.Counted(meeting.Absent))
+// attendanceTotals returns the phrase with the numbers of members invited,
+// present and absent.
+func (w *writer) attendanceTotals() string {
+	total, came := w.formatCount(len(w.m.Units)), w.formatCount(w.m.Came())
+	excused, absent := w.formatCount(w.m.Counted(meeting.Excused)), w.formatCount(w.m.Counted(meeting.Absent))
 	switch unmarked := w.m.Counted(meeting.Unmarked); unmarked {
 	case len(w.m.Units):
-		return w.phrase("minutes.sums-planned", "tổng số", all)
+		return w.phrase("minutes.sums-planned", "tổng số", total)
 	case 0:
-		return w.phrase("minutes.sums", "tổng số", all, "có mặt", came, "có lý do", excused, "không lý do", absent)
+		return w.phrase("minutes.sums", "tổng số", total, "có mặt", came, "có lý do", excused, "không lý do", absent)
 	default:
-		return w.phrase("minutes.sums-unmarked", "tổng số", all, "chưa điểm danh", w.number(unmarked), "có mặt", came,
-			"có lý do", excused, "không lý do", absent)
+		return w.phrase("minutes.sums-unmarked",
+			"tổng số", total, "chưa điểm danh", w.formatCount(unmarked), "có mặt", came, "có lý do", excused,
+			"không lý do", absent)
 	}
 }
 
-func (w *writer) units() Table {
+// attendanceTable returns the Vietnamese table of members, with their attendees
+// and status.
+func (w *writer) attendanceTable() Table {
 	t := Table{Columns: []Column{
 		{Title: "STT", Width: 3, Align: Center},
-		{Title: w.in(unitColumn), Width: 10},
+		{Title: w.localise(memberColumn), Width: 10},
 		{Title: "Người dự họp", Width: 11},
 		{Title: "Điểm danh", Width: 6},
 		{Title: "Ghi chú", Width: 7},
 	}}
 	byHand := w.m.Counted(meeting.Unmarked) == len(w.m.Units)
 	for _, u := range w.m.Units {
-		status := statusWords[u.Status]
+		status := attendanceLabels[u.Status]
 		if u.Status == meeting.Unmarked && !byHand {
 			status = "Chưa điểm danh"
 		}
-		if !w.unnamed(u.Status) {
+		if !w.hidesNames(u.Status) {
 			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendee(u), status,
-				upperFirst(strings.Join(w.remarks(u), "; ")),
+				strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendeeName(u), status,
+				upperFirst(strings.Join(w.attendanceRemarks(u), "; ")),
 			})
 		}
 	}
 	if byHand {
 		return t
 	}
-	return t.filled()
+	return t.withoutEmptyColumns()
 }
 
-var statusWords = map[meeting.Status]string{
+var attendanceLabels = map[meeting.Status]string{
 	meeting.Unmarked: "",
 	meeting.Present:  "Có mặt",
 	meeting.Left:     "Có mặt",
@@ -102,51 +113,60 @@ var statusWords = map[meeting.Status]string{
 	meeting.Absent:   "Vắng không lý do",
 }
 
-// attendee is who sits for the unit; nobody where the unit stayed away.
-func (w *writer) attendee(u *meeting.Unit) string {
+// attendeeName returns the person who attends for the member u, or "" if u is
+// absent.
+func (w *writer) attendeeName(u *meeting.Unit) string {
 	if u.Status == meeting.Excused || u.Status == meeting.Absent {
 		return ""
 	}
 	return upperFirst(u.Attendee().String())
 }
 
-// remarks are what is out of the ordinary about a unit that came.
-func (w *writer) remarks(u *meeting.Unit) []string {
-	moves, out := stay(u), w.passage(u.Joined)
+// attendanceRemarks returns notes on anything unusual about u's attendance:
+// joining or resigning, a substitute, and late arrivals, departures and
+// returns.
+func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
+	moves, remarks := reportedMoves(u), w.membershipRemark(u.Joined)
 	if len(moves) > 0 && !u.Substitute.IsZero() {
-		s := w.in(lang.Text{"được ủy quyền", "substitute"})
-		switch sent := addressed(u.Sent().Called()); {
-		case w.words.Persons:
-			s = w.either("dự thay "+sent, s)
+		s := w.localise(lang.Text{"được ủy quyền", "substitute"})
+		sent := lowerHonorific(u.Sent().Called())
+		switch {
+		case w.settings.Persons:
+			s = w.byLanguage("dự thay "+sent, s)
 		case u.Representative.Name != "":
-			s = w.in(lang.Text{"dự thay %s, được ủy quyền", "for %s"}, sent)
+			s = w.localise(lang.Text{"dự thay %s, được ủy quyền", "for %s"}, sent)
 		}
 		if u.Authority != "" {
-			s += w.in(lang.Text{" theo %s", ", by %s"}, w.authority(u.Authority))
+			s += w.localise(lang.Text{" theo %s", ", by %s"}, w.describeAuthorisation(u.Authority))
 		}
-		out = append(out, s)
+		remarks = append(remarks, s)
 	}
-	called, before := w.rollCalled(), meeting.Unmarked
+	rollCall, previous := w.rollCallTime(), meeting.Unmarked
 	for _, mv := range moves {
 		switch {
-		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At): // which is said
+		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
+			// The remark on joining or resigning covers this move.
 		case mv.Status == meeting.Left:
-			out = append(out, w.in(lang.Text{"ra về lúc %s", "left at %s"}, w.clock(mv.At)))
-		case mv.Status == meeting.Present && before == meeting.Left:
-			out = append(out, w.in(lang.Text{"trở lại lúc %s", "returned at %s"}, w.clock(mv.At)))
-		case mv.Status == meeting.Present && mv.At.After(called):
-			out = append(out, w.in(lang.Text{"đến lúc %s", "joined at %s"}, w.clock(mv.At)))
+			remarks = append(remarks, w.localise(lang.Text{"ra về lúc %s", "left at %s"}, w.formatTime(mv.At)))
+		case mv.Status == meeting.Present && previous == meeting.Left:
+			remarks = append(remarks, w.localise(lang.Text{"trở lại lúc %s", "returned at %s"}, w.formatTime(mv.At)))
+		case mv.Status == meeting.Present && mv.At.After(rollCall):
+			remarks = append(remarks, w.localise(lang.Text{"đến lúc %s", "joined at %s"}, w.formatTime(mv.At)))
 		}
-		before = mv.Status
+		previous = mv.Status
 	}
-	return append(out, w.passage(u.Resigned)...)
+	return append(remarks, w.membershipRemark(u.Resigned)...)
 }
 
-// stay is the unit's Stay as minutes tell it: who leaves and is back within a minute was marked by mistake.
-func stay(u *meeting.Unit) []meeting.Move {
+// reportedMoves returns u's arrivals and departures for the minutes. It drops a
+// departure that is followed by a return within a minute, which is taken as a
+// mistaken entry.
+func reportedMoves(u *meeting.Unit) []meeting.Move {
 	var out []meeting.Move
 	for _, mv := range u.Stay() {
-		if last := len(out) - 1; last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left && mv.At.Sub(out[last].At) < time.Minute {
+		last := len(out) - 1
+		returned := last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left
+		if returned && mv.At.Sub(out[last].At) < time.Minute {
 			out = out[:last]
 			continue
 		}
@@ -155,103 +175,117 @@ func stay(u *meeting.Unit) []meeting.Move {
 	return out
 }
 
-// authority is the paper by which a substitute is authorised. Where only its number was typed, as the field asks for, it
-// is named, and its date written as papers do; words of the office's own stay as they are.
-func (s style) authority(typed string) string {
-	typed = clause(typed)
-	number := numberOnly().FindStringSubmatch(typed)
+// describeAuthorisation describes the letter that authorises a substitute. If
+// the user typed only its number and date, as the field asks, it adds the
+// letter's name and formats the date. Other text is returned as typed.
+func (s style) describeAuthorisation(typed string) string {
+	typed = asClause(typed)
+	number := letterNumberPattern().FindStringSubmatch(typed)
 	switch {
 	case number == nil:
 		return typed
-	case !s.vietnamese():
+	case !s.isVietnamese():
 		return "letter of authority " + typed
 	}
-	said := "Giấy ủy quyền số " + number[1]
+	text := "Giấy ủy quyền số " + number[1]
 	if day, err := time.ParseInLocation("2/1/2006", number[2], s.Zone()); err == nil {
-		said += " " + s.day(day)
+		text += " " + s.formatDate(day)
 	} else if number[2] != "" {
-		said += " ngày " + number[2]
+		text += " ngày " + number[2]
 	}
-	return said
+	return text
 }
 
-// numberOnly is the number of a paper, which has a digit in it, and perhaps its date.
-var numberOnly = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
+// letterNumberPattern matches a reference number, which contains a digit, and
+// an optional date.
+var letterNumberPattern = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
 
-// roll names who came, who sent apologies, and who did neither: persons with their offices.
-func (w *writer) roll() {
-	by := map[meeting.Status][]string{}
-	for _, u := range w.chairsFirst() {
+// writeMembersByStatus lists the members who were present, excused, absent or
+// not marked.
+func (w *writer) writeMembersByStatus() {
+	namesByStatus := map[meeting.Status][]string{}
+	for _, u := range w.membersChairsFirst() {
 		status := u.Status
 		if status == meeting.Left {
 			status = meeting.Present
 		}
-		by[status] = append(by[status], w.member(u))
+		namesByStatus[status] = append(namesByStatus[status], w.attendanceEntry(u))
 	}
-	if len(by[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 {
-		by[meeting.Present] = []string{w.in(lang.Text{"không có ai", "none"})}
+	if len(namesByStatus[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 {
+		namesByStatus[meeting.Present] = []string{w.localise(lang.Text{"không có ai", "none"})}
 	}
-	if present := by[meeting.Present]; w.aloud {
-		w.say("%s.", strings.NewReplacer(" (", ": ", ")", "").Replace(w.presentLabel()))
-	} else if w.congress() && w.m.Came() > 0 {
-		w.label(w.presentLabel(), "có danh sách kèm theo.")
-	} else if w.words.Persons && len(present) > mostListed {
-		w.label(w.presentLabel(), w.in(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
+	present := namesByStatus[meeting.Present]
+	if w.forReading {
+		w.writeParagraphf("%s.", strings.NewReplacer(" (", ": ", ")", "").Replace(w.presentLabel()))
+	} else if w.isCongress() && w.m.Came() > 0 {
+		w.writeLabelled(w.presentLabel(), "có danh sách kèm theo.")
+	} else if w.settings.Persons && len(present) > maxListedAttendees {
+		w.writeLabelled(w.presentLabel(),
+			w.localise(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
 	} else {
-		w.people(w.presentLabel(), present)
+		w.writeNameList(w.presentLabel(), present)
 	}
 	excused := lang.Text{"Vắng có lý do", "Apologies"}
 	if w.American() {
 		excused[lang.English] = "Excused"
 	}
-	for _, away := range []struct {
+	absences := []struct {
 		status meeting.Status
 		label  lang.Text
-	}{{meeting.Excused, excused}, {meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}}, {
-		meeting.Unmarked, uncalled,
-	}} {
-		switch names := by[away.status]; {
+	}{
+		{meeting.Excused, excused},
+		{meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}},
+		{meeting.Unmarked, notMarkedLabel},
+	}
+	for _, away := range absences {
+		switch names := namesByStatus[away.status]; {
 		case len(names) == 0, away.status == meeting.Unmarked && len(names) == len(w.m.Units):
-		case w.unnamed(away.status), w.aloud && len(names) > mostLines,
-			away.status == meeting.Unmarked && len(names) > mostListed:
-			w.label(w.in(away.label), w.in(lang.Text{"%s đơn vị.", "%s member(s)."}, w.number(len(names))))
+		case w.hidesNames(away.status), w.forReading && len(names) > maxNameLines,
+			away.status == meeting.Unmarked && len(names) > maxListedAttendees:
+			w.writeLabelled(w.localise(away.label),
+				w.localise(lang.Text{"%s đơn vị.", "%s member(s)."}, w.formatCount(len(names))))
 		default:
-			w.people(w.in(away.label), names)
+			w.writeNameList(w.localise(away.label), names)
 		}
 	}
 }
 
-var uncalled = lang.Text{"Chưa điểm danh", "Not marked"}
+var notMarkedLabel = lang.Text{"Chưa điểm danh", "Not marked"}
 
-// mostListed is how many persons the minutes name: of a congress they are on the sheet that they signed.
-const mostListed = 50
+// maxListedAttendees is the largest number of people that the minutes name. For
+// a larger meeting, they refer to the signed attendance sheet.
+const maxListedAttendees = 50
 
-// presentLabel leads to those who came, with how many they are of how many.
+// presentLabel returns the label of the list of members present, which includes
+// their number and the total.
 func (w *writer) presentLabel() string {
-	if w.vietnamese() {
-		came := w.number(w.m.Came())
+	if w.isVietnamese() {
+		came := w.formatCount(w.m.Came())
 		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // to be filled in by hand
-			came = gap
+			came = blankField
 		}
-		return w.in(lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}, came,
-			w.number(len(w.m.Units)))
+		return w.localise(lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}, came,
+			w.formatCount(len(w.m.Units)))
 	}
-	sums := w.sums()
-	if w.words.Persons && !w.American() {
-		sums += fmt.Sprintf("; quorum %d", w.calledQuorum().Needed)
+	sums := w.attendanceTotals()
+	if w.settings.Persons && !w.American() {
+		sums += fmt.Sprintf("; quorum %d", w.quorumAtRollCall().Needed)
 	}
 	return w.phrase("minutes.members") + " (" + sums + ")"
 }
 
-// chairsFirst are the members in their order; among persons those who chair come first.
-func (w *writer) chairsFirst() []*meeting.Unit {
-	if !w.words.Persons {
+// membersChairsFirst returns the members in their usual order. If they are
+// people, the chairs come first.
+func (w *writer) membersChairsFirst() []*meeting.Unit {
+	if !w.settings.Persons {
 		return w.m.Units
 	}
 	chairs := w.m.With(meeting.Chair)
 	var first, others []*meeting.Unit
 	for _, u := range w.m.Units {
-		if who := u.Attendee().Name; slices.ContainsFunc(chairs, func(o meeting.Officer) bool { return o.Person.Name != "" && name.Equal(o.Person.Name, who) }) {
+		attendee := u.Attendee().Name
+		isAttendee := func(o meeting.Officer) bool { return o.Person.Name != "" && name.Equal(o.Person.Name, attendee) }
+		if slices.ContainsFunc(chairs, isAttendee) {
 			first = append(first, u)
 		} else {
 			others = append(others, u)
@@ -260,169 +294,188 @@ func (w *writer) chairsFirst() []*meeting.Unit {
 	return append(first, others...)
 }
 
-// member is a member with who came for it where that is another, and what was out of the ordinary. A person has her office
-// behind her name.
-func (w *writer) member(u *meeting.Unit) string {
+// attendanceEntry returns the entry for u in an attendance list: the member's
+// name, with its attendee or office and any remarks.
+func (w *writer) attendanceEntry(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
-	if w.vietnamese() && w.words.Persons {
+	if w.isVietnamese() && w.settings.Persons {
 		if away {
-			return w.bracketing(u, upperFirst(u.Sent().String()), w.remarks(u))
+			return w.nameWithRemarks(u, upperFirst(u.Sent().String()), w.attendanceRemarks(u))
 		}
-		return w.bracketing(u, upperFirst(u.Attendee().String()), w.remarks(u))
+		return w.nameWithRemarks(u, upperFirst(u.Attendee().String()), w.attendanceRemarks(u))
 	}
 	if away {
-		return w.bracketing(u, u.Name, w.remarks(u))
+		return w.nameWithRemarks(u, u.Name, w.attendanceRemarks(u))
 	}
-	var about []string
-	who := u.Attendee()
-	if who.Office = post(who, u.Name); name.Tells(u.Name, who.Office) {
-		who.Office = ""
+	var remarks []string
+	attendee := u.Attendee()
+	attendee.Office = officeWithinMember(attendee, u.Name)
+	if name.Tells(u.Name, attendee.Office) {
+		attendee.Office = ""
 	}
-	if name.Equal(who.Name, u.Name) {
-		who.Name = ""
+	if name.Equal(attendee.Name, u.Name) {
+		attendee.Name = ""
 	}
-	if !who.IsZero() {
-		about = append(about, who.String())
+	if !attendee.IsZero() {
+		remarks = append(remarks, attendee.String())
 	}
-	return w.bracketing(u, u.Name, append(about, w.remarks(u)...))
+	return w.nameWithRemarks(u, u.Name, append(remarks, w.attendanceRemarks(u)...))
 }
 
-// bracketing puts what is said of somebody behind the name, in one bracket with what tells two persons of one name apart.
-func (w *writer) bracketing(u *meeting.Unit, who string, about []string) string {
-	if len(about) == 0 {
-		return who
+// nameWithRemarks appends remarks in brackets to label, which names the member
+// u. If the name already ends with a bracket that tells namesakes apart, the
+// remarks join that bracket.
+func (w *writer) nameWithRemarks(u *meeting.Unit, label string, remarks []string) string {
+	if len(remarks) == 0 {
+		return label
 	}
-	told := name.Tells(u.Name, u.Representative.Office) || numberedApart().MatchString(u.Name)
-	if told && w.words.Persons && strings.HasSuffix(who, u.Name) {
-		return strings.TrimSuffix(who, ")") + "; " + strings.Join(about, "; ") + ")"
+	hasQualifier := name.Tells(u.Name, u.Representative.Office) || namesakeNumberPattern().MatchString(u.Name)
+	if hasQualifier && w.settings.Persons && strings.HasSuffix(label, u.Name) {
+		return strings.TrimSuffix(label, ")") + "; " + strings.Join(remarks, "; ") + ")"
 	}
-	return who + " (" + strings.Join(about, "; ") + ")"
+	return label + " (" + strings.Join(remarks, "; ") + ")"
 }
 
-var numberedApart = lazy.Regexp(` \(\d\d?\)$`)
+var namesakeNumberPattern = lazy.Regexp(` \(\d\d?\)$`)
 
-// ran says who had a role. Among persons it is not said again of who is named with that office, or by it, nor who chaired where an
-// American meeting's first sentence has it.
-func (w *writer) ran(key string, role meeting.Role) {
-	called, all := w.phrase(key), w.m.With(role)
-	others := slices.DeleteFunc(slices.Clone(all), func(o meeting.Officer) bool {
+// writeOfficersInRole writes the officers who have role, labelled by the phrase
+// with the given key. If the members are people, it omits the line when the
+// attendance list already shows them all in that office, or when the first
+// sentence of American minutes names the chair.
+func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
+	label, officers := w.phrase(key), w.m.With(role)
+	unlisted := slices.DeleteFunc(slices.Clone(officers), func(o meeting.Officer) bool {
 		return slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool {
-			who := u.Attendee()
-			return name.Equal(who.Name, o.Person.Name) && (name.Equal(who.Office, called) || name.Equal(who.Name, called))
+			attendee := u.Attendee()
+			showsRole := name.Equal(attendee.Office, label) || name.Equal(attendee.Name, label)
+			return showsRole && name.Equal(attendee.Name, o.Person.Name)
 		})
 	})
-	opened := role == meeting.Chair && w.American() && !w.m.Began().IsZero()
-	if !w.words.Persons || !opened && (len(all) == 0 || len(others) > 0 || w.aloud) { // aloud, members are only counted
-		w.people(called, w.named(role))
+	inCallToOrder := role == meeting.Chair && w.American() && !w.m.Began().IsZero()
+	// Minutes for reading aloud have no attendance list, only a count.
+	inAttendanceList := len(officers) > 0 && len(unlisted) == 0 && !w.forReading
+	alreadyNamed := inCallToOrder || inAttendanceList
+	if !w.settings.Persons || !alreadyNamed {
+		w.writeNameList(label, w.officerNames(role))
 	}
 }
 
-// rollCalled is when the roll had been called; who comes later is late. While it has not, that is the distant future.
-func (w *writer) rollCalled() time.Time {
+// rollCallTime returns when the roll call ended. Anyone who arrives after it is
+// late. Before the roll call, the result is in the distant future.
+func (w *writer) rollCallTime() time.Time {
 	if called := w.m.RollCalled(); !called.IsZero() {
 		return called
 	}
 	return time.Unix(1<<40, 0)
 }
 
-// quorum says how many must come, and how the number present went from the roll call on: votes are counted on it.
-func (w *writer) quorum() {
-	q := w.calledQuorum()
-	s := w.phrase("minutes.quorum", "tỷ lệ", w.quorumWords(w.m.QuorumRuleAt(w.rollCalled())),
-		"số cần", w.number(q.Needed), "tổng số", w.number(q.Members))
+// writeQuorum writes the quorum rule, the number present at the roll call, and
+// the later changes to that number, on which votes are based.
+func (w *writer) writeQuorum() {
+	q := w.quorumAtRollCall()
+	s := w.phrase("minutes.quorum",
+		"tỷ lệ", w.describeQuorumRule(w.m.QuorumRuleAt(w.rollCallTime())), "số cần", w.formatCount(q.Needed),
+		"tổng số", w.formatCount(q.Members))
 	if w.m.Phase() != meeting.Planned {
-		s += " " + w.phrase("minutes.came", "số", w.number(q.Present)) + w.quorumTurns(!w.aloud)
+		s += " " + w.phrase("minutes.came", "số", w.formatCount(q.Present)) + w.quorumChangeSentences(!w.forReading)
 	}
-	w.say("%s", s)
+	w.writeParagraph(s)
 }
 
-// quorate says whether there was a quorum where nothing else does: British minutes give its number beside who came, and the item
-// about the roll call says it. When it was lost or reached later is always said.
-func (w *writer) quorate() {
+// writeBriefQuorum writes whether an English meeting of people had a quorum,
+// unless that is clear already. British minutes show the quorum beside the
+// attendance, and a roll-call item states the result. It always writes when the
+// quorum was later lost or reached.
+func (w *writer) writeBriefQuorum() {
 	if w.m.Phase() == meeting.Planned {
 		return
 	}
-	said := ""
+	text := ""
 	switch {
 	case w.m.ItemAbout(meeting.RollCall) != "":
-	case !w.calledQuorum().Met:
-		said = "There was no quorum."
+	case !w.quorumAtRollCall().Met:
+		text = "There was no quorum."
 	case w.American():
-		said = "A quorum was present."
+		text = "A quorum was present."
 	}
-	w.say("%s%s", said, w.quorumTurns(false))
+	w.writeParagraphf("%s%s", text, w.quorumChangeSentences(false))
 }
 
-// rollCall gives the result of the roll call under its item.
-func (w *writer) rollCall(item meeting.ID) {
-	if item == "" || w.short() || w.m.ItemAbout(meeting.RollCall) != item || w.m.Item(item).Spans[0].To.IsZero() {
+// writeRollCallResult writes the result of the roll call, if item is the
+// roll-call item and has ended.
+func (w *writer) writeRollCallResult(item meeting.ID) {
+	isRollCall := item != "" && w.m.ItemAbout(meeting.RollCall) == item
+	if !isRollCall || w.usesShortMinutes() || w.m.Item(item).Spans[0].To.IsZero() {
 		return
 	}
-	enough, q := "minutes.not-enough", w.calledQuorum()
+	key, q := "minutes.not-enough", w.quorumAtRollCall()
 	if q.Met {
-		enough = "minutes.enough"
+		key = "minutes.enough"
 	}
-	w.tell(enough, "số", w.number(q.Present), "tổng số", w.number(q.Members))
+	w.writePhrase(key, "số", w.formatCount(q.Present), "tổng số", w.formatCount(q.Members))
 }
 
-// headCount is how many units are present from a time on.
+// headCount is the number of members present from a given time.
 type headCount struct {
-	at      time.Time
-	present int
-	met     bool // the quorum as it was then; not known of the first
+	at        time.Time
+	present   int
+	quorumMet bool // under the rule at that time; not set for the roll call
 
-	came, went []string // who did at that time
+	arrived, departed []string // names of the members who arrived or left at that time
 }
 
-// presence gives the count at the roll call, which is of those who had come by then, whoever left before it was over; and each
-// later one, at which somebody came or went or the quorum changed.
-func (w *writer) presence() []headCount {
+// headCounts returns the count at the roll call, followed by one for each
+// minute in which someone arrived or left or the quorum changed. The first
+// count includes everyone who had arrived by the roll call, even if they left
+// before it ended.
+func (w *writer) headCounts() []headCount {
 	type move struct {
 		at    time.Time
 		delta int
 		who   string
 	}
-	out := []headCount{{at: w.rollCalled()}}
+	counts := []headCount{{at: w.rollCallTime()}}
 	var moves []move
 	for _, u := range w.m.Units {
-		here := 0
-		for i, mv := range stay(u) {
-			now := 0
+		wasPresent := 0
+		for i, mv := range reportedMoves(u) {
+			isPresent := 0
 			if mv.Status == meeting.Present {
-				now = 1
+				isPresent = 1
 			}
-			if i == 0 && !mv.At.After(out[0].at) {
-				out[0].present += now
+			if i == 0 && !mv.At.After(counts[0].at) {
+				counts[0].present += isPresent
 			} else {
-				moves = append(moves, move{mv.At, now - here, u.Name})
+				moves = append(moves, move{mv.At, isPresent - wasPresent, u.Name})
 			}
-			here = now
+			wasPresent = isPresent
 		}
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
-			if c != nil && c.At.After(out[0].at) {
+			if c != nil && c.At.After(counts[0].at) {
 				moves = append(moves, move{at: c.At})
 			}
 		}
 	}
 	for _, c := range w.m.QuorumChanges {
-		if c.At.After(out[0].at) {
+		if c.At.After(counts[0].at) {
 			moves = append(moves, move{at: c.At})
 		}
 	}
 	slices.SortStableFunc(moves, func(a, b move) int { return a.at.Compare(b.at) })
 	for i, mv := range moves {
-		if last := out[len(out)-1]; len(out) == 1 || w.moment(mv.at) != w.moment(last.at) {
-			out = append(out, headCount{at: mv.at, present: last.present})
+		if last := counts[len(counts)-1]; len(counts) == 1 || w.formatDateTime(mv.at) != w.formatDateTime(last.at) {
+			counts = append(counts, headCount{at: mv.at, present: last.present})
 		}
-		last := &out[len(out)-1]
+		last := &counts[len(counts)-1]
 		if mv.delta > 0 {
-			last.came = append(last.came, mv.who)
+			last.arrived = append(last.arrived, mv.who)
 		} else if mv.delta < 0 {
-			last.went = append(last.went, mv.who)
+			last.departed = append(last.departed, mv.who)
 		}
-		if last.present += mv.delta; i+1 == len(moves) || w.moment(moves[i+1].at) != w.moment(mv.at) {
-			last.met = w.m.QuorumAt(mv.at, "").MetBy(last.present)
+		last.present += mv.delta
+		if i+1 == len(moves) || w.formatDateTime(moves[i+1].at) != w.formatDateTime(mv.at) {
+			last.quorumMet = w.m.QuorumAt(mv.at, "").MetBy(last.present)
 		}
 	}
-	return out
+	return counts
 }

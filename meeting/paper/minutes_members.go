@@ -9,54 +9,66 @@ import (
 	"thuky/meeting/tally"
 )
 
-// atRollCall writes of those who were members when the roll was called: who had resigned by then without coming is not missed.
-func (w *writer) atRollCall() *writer {
-	called, later := w.rollCalled(), w.joinedLater()
-	return writerOf(w.m.LeavingOut(func(u *meeting.Unit) bool {
-		return later(u) || u.Resigned != nil && !u.Resigned.At.After(called) && u.Arrived().IsZero()
+// rollCallWriter returns a new writer whose meeting has only the members at the
+// time of the roll call. It leaves out those who joined later, and those who
+// had resigned without attending.
+func (w *writer) rollCallWriter() *writer {
+	rollCall, joinedLater := w.rollCallTime(), w.joinedAfterRollCall()
+	return newWriter(w.m.LeavingOut(func(u *meeting.Unit) bool {
+		resignedUnseen := u.Resigned != nil && !u.Resigned.At.After(rollCall) && u.Arrived().IsZero()
+		return joinedLater(u) || resignedUnseen
 	}))
 }
 
-// attended says how many of them came.
-func (w *writer) attended() {
-	m := w.atRollCall().m
-	w.say("%s",
-		w.in(lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}, w.number(m.Came()),
-			w.number(len(m.Units))))
+// writeAttendanceCount writes how many of the members at the roll call
+// attended.
+func (w *writer) writeAttendanceCount() {
+	m := w.rollCallWriter().m
+	w.writeParagraph(
+		w.localise(lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}, w.formatCount(m.Came()),
+			w.formatCount(len(m.Units))))
 }
 
-func (w *writer) joinedLater() func(*meeting.Unit) bool {
-	called := w.rollCalled()
-	return func(u *meeting.Unit) bool { return u.Joined != nil && u.Joined.At.After(called) }
+// joinedAfterRollCall returns a function that reports whether a member joined
+// after the roll call.
+func (w *writer) joinedAfterRollCall() func(*meeting.Unit) bool {
+	rollCall := w.rollCallTime()
+	return func(u *meeting.Unit) bool { return u.Joined != nil && u.Joined.At.After(rollCall) }
 }
 
-// calledQuorum is the quorum at the roll call, whatever changed later.
-func (w *writer) calledQuorum() meeting.Quorum {
-	return w.m.QuorumRuleAt(w.rollCalled()).Of(len(w.atRollCall().m.Units), w.presence()[0].present)
+// quorumAtRollCall returns the state of the quorum at the roll call, ignoring
+// later changes.
+func (w *writer) quorumAtRollCall() meeting.Quorum {
+	return w.m.QuorumRuleAt(w.rollCallTime()).Of(len(w.rollCallWriter().m.Units), w.headCounts()[0].present)
 }
 
-// members names those of the roll call, and who became a member after it.
-func (w *writer) members() {
-	first, later := w.atRollCall(), w.joinedLater()
-	first.aloud = w.aloud
-	first.roll()
-	w.add(first.body...)
+// writeMembers lists the members at the roll call, followed by those who joined
+// after it.
+func (w *writer) writeMembers() {
+	atRollCall, joinedLater := w.rollCallWriter(), w.joinedAfterRollCall()
+	atRollCall.forReading = w.forReading
+	atRollCall.writeMembersByStatus()
+	w.writeBlocks(atRollCall.body...)
 	var joined []string
 	for _, u := range w.m.Units {
-		if later(u) {
-			joined = append(joined, w.member(u))
+		if joinedLater(u) {
+			joined = append(joined, w.attendanceEntry(u))
 		}
 	}
 	if len(joined) > 0 {
-		w.people(w.in(lang.Text{"Bổ sung tại Hội nghị", "Joined during the meeting"}), joined)
-		if w.congress() { // as its other papers count them
-			all := lang.Text{"Tính cả số bổ sung, có mặt %s trên %s đơn vị.", "With them, %s of %s member(s) attended."}
-			w.say("%s", w.in(all, w.number(w.m.Came()), w.number(len(w.m.Units))))
+		w.writeNameList(w.localise(lang.Text{"Bổ sung tại Hội nghị", "Joined during the meeting"}), joined)
+		if w.isCongress() { // match the totals in the congress's other documents
+			format := lang.Text{
+				"Tính cả số bổ sung, có mặt %s trên %s đơn vị.", "With them, %s of %s member(s) attended.",
+			}
+			w.writeParagraph(w.localise(format, w.formatCount(w.m.Came()), w.formatCount(len(w.m.Units))))
 		}
 	}
 }
 
-var passages = map[meeting.Passage]struct{ remark, told lang.Text }{
+// membershipTexts holds, for each way to join or leave, a remark for the
+// attendance list and a sentence for the agenda item.
+var membershipTexts = map[meeting.Passage]struct{ remark, sentence lang.Text }{
 	meeting.CoOpted: {
 		lang.Text{"được bổ sung lúc %s", "co-opted at %s"},
 		lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted as a member at %s"},
@@ -71,142 +83,159 @@ var passages = map[meeting.Passage]struct{ remark, told lang.Text }{
 	},
 }
 
-// passage remarks on the beginning or end of a membership, where that was in the meeting.
-func (w *writer) passage(c *meeting.Membership) []string {
+// membershipRemark returns a slice with the remark on the membership change c,
+// or nil if c is nil.
+func (w *writer) membershipRemark(c *meeting.Membership) []string {
 	if c == nil {
 		return nil
 	}
-	return []string{w.in(passages[c.How].remark, w.clock(c.At))}
+	return []string{w.localise(membershipTexts[c.How].remark, w.formatTime(c.At))}
 }
 
-// who names a member at the head of a sentence.
-func (w *writer) who(u *meeting.Unit) string {
-	if w.words.Persons && w.vietnamese() {
+// memberName returns the name of u for the start of a sentence.
+func (w *writer) memberName(u *meeting.Unit) string {
+	if w.settings.Persons && w.isVietnamese() {
 		return upperFirst(u.Sent().Called())
 	}
 	return u.Name
 }
 
-// quorumWords says a rule of the quorum.
-func (w *writer) quorumWords(r meeting.QuorumRule) string {
-	share := portion(w, r.Share, r.Over, baseWords[tally.Members], w.number)
+// describeQuorumRule returns the quorum rule r in words.
+func (w *writer) describeQuorumRule(r meeting.QuorumRule) string {
+	share := describeShare(w, r.Share, r.Over, ballotBaseNouns[tally.Members], w.formatCount)
 	switch {
 	case r.Least == 0:
 		return share
 	case r.Share.Num == 0:
-		return w.in(lang.Text{"ít nhất %s đơn vị", "at least %s member(s)"}, w.number(r.Least))
+		return w.localise(lang.Text{"ít nhất %s đơn vị", "at least %s member(s)"}, w.formatCount(r.Least))
 	}
-	return w.in(lang.Text{"%s và không dưới %s đơn vị", "%s and no fewer than %s"}, share, w.number(r.Least))
+	return w.localise(lang.Text{"%s và không dưới %s đơn vị", "%s and no fewer than %s"}, share, w.formatCount(r.Least))
 }
 
-// countedIn is what changed in an item about who counts: members who joined or resigned, and the quorum's rule.
-func (w *writer) countedIn(item meeting.ID) (all []happening) {
-	changed := func(c meeting.Membership, done string) {
-		said, q := w.because(done, c.Reason), w.m.QuorumAt(c.At, "")
-		if !w.words.Concludes() && w.m.QuorumRuleAt(c.At).Share.Num > 0 { // a number stays what it is
-			from := lang.Text{
+// membershipEntries returns the entries for the members who joined or resigned
+// during item, and for changes to the quorum rule.
+func (w *writer) membershipEntries(item meeting.ID) (entries []timedEntry) {
+	addEntry := func(c meeting.Membership, change string) {
+		text, q := w.sentenceWithReason(change, c.Reason), w.m.QuorumAt(c.At, "")
+		// A quorum that is a fixed number does not depend on the membership.
+		if !w.settings.Concludes() && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
+			format := lang.Text{
 				" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s.",
 			}
-			said += w.in(from, w.number(q.Members), w.number(q.Needed))
+			text += w.localise(format, w.formatCount(q.Members), w.formatCount(q.Needed))
 		}
-		all = append(all, happening{c.At, func() { w.say("%s", said) }})
+		entries = append(entries, timedEntry{c.At, func() { w.writeParagraph(text) }})
 	}
 	for _, u := range w.m.Units {
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
 			if c != nil && c.Item == item {
-				changed(*c, w.in(passages[c.How].told, w.who(u), w.clock(c.At)))
+				addEntry(*c, w.localise(membershipTexts[c.How].sentence, w.memberName(u), w.formatTime(c.At)))
 			}
 		}
 	}
 	for _, c := range w.m.QuorumChanges {
 		if c.Item == item {
-			told := lang.Text{
+			format := lang.Text{
 				"Lúc %s, điều kiện tiến hành được đổi từ “%s” thành “%s”",
 				"At %s the quorum was changed from “%s” to “%s”",
 			}
-			changed(meeting.Membership{At: c.At, Reason: c.Reason},
-				w.in(told, w.clock(c.At), w.quorumWords(c.Was), w.quorumWords(c.Now)))
+			addEntry(meeting.Membership{At: c.At, Reason: c.Reason},
+				w.localise(format, w.formatTime(c.At), w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
 		}
 	}
-	return all
+	return entries
 }
 
-// interestsIn are the interests in an item, each before the votes that it bears on, and the quorum that the last one left.
-func (w *writer) interestsIn(item meeting.ID) (all []happening) {
+// interestEntries returns the entries for the interests declared in item. Each
+// sorts before the votes that it affects, and the last one states the remaining
+// quorum.
+func (w *writer) interestEntries(item meeting.ID) (entries []timedEntry) {
 	declared := slices.DeleteFunc(slices.Clone(w.m.Interests), func(i *meeting.Interest) bool { return i.Item != item })
 	slices.SortStableFunc(declared, func(a, b *meeting.Interest) int { return a.At.Compare(b.At) })
 	for n, i := range declared {
-		told, counted, further := i.At, i.At, false
-		if spans := w.m.Item(item).Spans; len(spans) > 0 && spans[0].From.After(counted) {
-			counted = spans[0].From
+		entryTime, quorumTime, hasVoted := i.At, i.At, false
+		if spans := w.m.Item(item).Spans; len(spans) > 0 && spans[0].From.After(quorumTime) {
+			quorumTime = spans[0].From
 		}
 		for _, r := range slices.Backward(w.m.Rounds) {
-			if slices.Contains(r.Interested, i.Unit) && r.Item == item && r.Opened.Before(told) && (r.Ended.IsZero() || !r.Ended.Before(i.At)) {
-				told = r.Opened
+			overlaps := r.Opened.Before(entryTime) && (r.Ended.IsZero() || !r.Ended.Before(i.At))
+			if r.Item == item && overlaps && slices.Contains(r.Interested, i.Unit) {
+				entryTime = r.Opened
 			}
-			further = further || r.Item == item && r.State == meeting.Declared && slices.Contains(r.Electorate, i.Unit)
+			if r.Item == item && r.State == meeting.Declared && slices.Contains(r.Electorate, i.Unit) {
+				hasVoted = true
+			}
 		}
-		said := w.interest(i, further)
-		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.words.Concludes() {
-			said += " " + w.itemQuorum(w.m.QuorumAt(counted, item))
+		text := w.interestSentence(i, hasVoted)
+		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.settings.Concludes() {
+			text += " " + w.remainingQuorumSentence(w.m.QuorumAt(quorumTime, item))
 		}
-		all = append(all, happening{told, func() { w.say("%s", said) }})
+		entries = append(entries, timedEntry{entryTime, func() { w.writeParagraph(text) }})
 		if !i.Until.IsZero() {
-			again := w.in(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
-				w.who(w.m.Unit(i.Unit)), w.clock(i.Until))
-			all = append(all, happening{i.Until, func() { w.say("%s", again) }})
+			again := w.localise(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
+				w.memberName(w.m.Unit(i.Unit)), w.formatTime(i.Until))
+			entries = append(entries, timedEntry{i.Until, func() { w.writeParagraph(again) }})
 		}
 	}
-	return all
+	return entries
 }
 
-// interest says that one was declared; further: after the member had voted in that item.
-func (w *writer) interest(i *meeting.Interest, further bool) string {
-	said := w.in(lang.Text{"%s báo cáo có lợi ích liên quan", "%s declared an interest"}, w.who(w.m.Unit(i.Unit)))
-	if nature := clause(i.Nature); nature != "" {
-		said += " (" + nature + ")"
+// interestSentence returns the sentence that records the declared interest i.
+// hasVoted says whether the member had already voted in that item.
+func (w *writer) interestSentence(i *meeting.Interest, hasVoted bool) string {
+	text := w.localise(lang.Text{"%s báo cáo có lợi ích liên quan", "%s declared an interest"},
+		w.memberName(w.m.Unit(i.Unit)))
+	if nature := asClause(i.Nature); nature != "" {
+		text += " (" + nature + ")"
 	}
 	if i.Leaves {
-		said += w.in(lang.Text{", rời phòng họp", ", left the room"})
+		text += w.localise(lang.Text{", rời phòng họp", ", left the room"})
 	}
 	if !i.Until.IsZero() {
-		return said + w.in(lang.Text{
+		return text + w.localise(lang.Text{
 			" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business.",
 		})
 	}
-	if further {
-		return said + w.in(lang.Text{
+	if hasVoted {
+		return text + w.localise(lang.Text{
 			" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item.",
 		})
 	}
-	return said + w.in(lang.Text{" và không tham gia biểu quyết nội dung này.", " and took no part in this item."})
+	return text + w.localise(lang.Text{
+		" và không tham gia biểu quyết nội dung này.", " and took no part in this item.",
+	})
 }
 
-func (w *writer) itemQuorum(q meeting.Quorum) string {
-	said := lang.Text{
+// remainingQuorumSentence says whether a quorum remained without the members
+// who declared an interest.
+func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
+	format := lang.Text{
 		"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s).",
 	}
 	if !q.Met {
-		said = lang.Text{
+		format = lang.Text{
 			"Có mặt %s trên %s đơn vị còn lại, chưa đủ điều kiện tiến hành.",
 			"No quorum remained: %s of the other %s member(s).",
 		}
 	}
-	return w.in(said, w.number(q.Present), w.number(q.Members))
+	return w.localise(format, w.formatCount(q.Present), w.formatCount(q.Members))
 }
 
-// notCounting follows the figures of a round with whom they leave out; it is empty where that is nobody.
-func (w *writer) notCounting(r *meeting.Round) string {
+// interestedMembersSentence names the members whom the figures of r exclude
+// because they declared an interest. The result starts with a space, or is
+// empty if there are none.
+func (w *writer) interestedMembersSentence(r *meeting.Round) string {
 	var names []string
 	for _, id := range r.Interested {
-		names = append(names, w.unitName(id))
+		names = append(names, w.memberNameByID(id))
 	}
 	if names == nil {
 		return ""
 	}
-	if !w.vietnamese() { // its item has told the rest
-		return " Not counted: " + w.names(names) + " (interest declared)."
+	if !w.isVietnamese() { // the agenda item already gives the details
+		return " Not counted: " + w.joinNames(names) + " (interest declared)."
 	}
-	return w.in(lang.Same(" Không tính %s do có lợi ích liên quan."), strings.Join(names, ", ")) +
-		w.in(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " %s member(s) could vote."}, w.number(r.Members))
+	return w.localise(lang.Same(" Không tính %s do có lợi ích liên quan."), strings.Join(names, ", ")) +
+		w.localise(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " %s member(s) could vote."},
+			w.formatCount(r.Members))
 }

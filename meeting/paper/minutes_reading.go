@@ -6,55 +6,64 @@ import (
 	"thuky/meeting/name"
 )
 
-// Reading gives the minutes at the length in which they are read aloud: how many came, what was noted and decided, and who has to do
-// what. Lists of names, hours, speeches, rules and tables are in the full ones, which alone are signed.
+// Reading returns the minutes shortened for reading aloud: the number present,
+// the notes, the decisions and the actions. Lists of names, times, speeches,
+// rules and tables appear only in the full minutes, which are the ones that are
+// signed. It returns nil before the meeting begins.
 func Reading(m *meeting.Meeting) []Document {
 	if m.Began().IsZero() {
 		return nil
 	}
-	w := writerOf(m)
-	w.aloud = true
-	d := w.minutes()
-	d.File += w.in(lang.Text{"-ban-doc", "-to-read"})
-	d.Subject = append(d.Subject, w.in(lang.Text{"(Bản rút gọn để đọc)", "(shortened for reading aloud)"}))
+	w := newWriter(m)
+	w.forReading = true
+	d := w.buildMinutes()
+	d.File += w.localise(lang.Text{"-ban-doc", "-to-read"})
+	d.Subject = append(d.Subject, w.localise(lang.Text{"(Bản rút gọn để đọc)", "(shortened for reading aloud)"}))
 	d.Signatures, d.Receivers = nil, nil
 	return []Document{d}
 }
 
-// briefly tells what came of a vote that was declared, with its figures. English motions are that short already.
-func (w *writer) briefly(r *meeting.Round) {
+// writeBriefResult writes the outcome and figures of the declared vote r, for
+// reading aloud. English motions do not need it, because they are already
+// short.
+func (w *writer) writeBriefResult(r *meeting.Round) {
 	switch v := r.Verdict; {
 	case r.Title == "":
-		said := w.motionText(r)
-		if it := w.m.Item(w.m.VotedUnder(r)); it != nil && name.Equal(clause(said), it.Name) { // its heading has just been read
-			said = w.acting().in(lang.Text{"Hội nghị thông qua.", "Carried."})
+		text := w.motionDecisionText(r)
+		it := w.m.Item(w.m.VotedUnder(r))
+		if it != nil && name.Equal(asClause(text), it.Name) { // the heading has just been read out
+			text = w.decisionStyle().localise(lang.Text{"Hội nghị thông qua.", "Carried."})
 		}
-		w.note(said)
+		w.writeNote(text)
 		if r.Consensus == nil {
-			w.say("Đồng ý: %s; %s.", w.number(v.Names[0].Agree), w.others(r, v.Names[0]))
+			w.writeParagraphf("Đồng ý: %s; %s.", w.formatCount(v.Names[0].Agree),
+				w.votesNotInFavourClause(r, v.Names[0]))
 		}
 	case len(v.Elected) == 0:
-		w.say("%s%s%s", w.about(r), upperFirst(w.nobody(r)), w.openSeats(r))
+		w.writeParagraphf("%s%s%s", w.purposePrefix(r), upperFirst(w.noWinnerSentence(r)), w.openSeatsSentence(r))
 	case r.Method == meeting.Consensus:
-		w.say("%s%s%s", w.about(r), w.elected(r, v.Elected), w.openSeats(r))
+		w.writeParagraphf("%s%s%s", w.purposePrefix(r), w.winnersSentence(r, v.Elected), w.openSeatsSentence(r))
 	default:
-		w.say("%s%s%s", w.about(r), w.elected(r, w.withVotes(r)), w.openSeats(r))
+		w.writeParagraphf("%s%s%s", w.purposePrefix(r), w.winnersSentence(r, w.winnersWithVotes(r)),
+			w.openSeatsSentence(r))
 	}
-	w.settled(r)
-	w.total(r)
-	if !w.concluded(r) { // else the conclusions say it
-		w.assignments(r)
+	w.writeSettlement(r)
+	w.writeOverallResult(r)
+	if !w.isListedInConclusions(r) { // otherwise the conclusions list the actions
+		w.writeVoteActions(r)
 	}
 }
 
-// speakers says how many spoke in an item.
-func (w *writer) speakers(speeches []*meeting.Speech) []happening {
+// briefSpeechEntries returns an entry that counts the speeches, for reading
+// aloud.
+func (w *writer) briefSpeechEntries(speeches []*meeting.Speech) []timedEntry {
 	switch len(speeches) {
 	case 0:
 		return nil
-	case 1: // an address, or a report
-		return []happening{{speeches[0].Spans[0].From, func() { w.speech(speeches[0], false) }}}
+	case 1: // a single address or report is kept in full
+		return []timedEntry{{speeches[0].Spans[0].From, func() { w.writeSpeech(speeches[0], false) }}}
 	}
-	said := w.in(lang.Text{"Có %s ý kiến phát biểu.", "There were %s contributions."}, w.number(len(speeches)))
-	return []happening{{speeches[0].Spans[0].From, func() { w.say("%s", said) }}}
+	text := w.localise(lang.Text{"Có %s ý kiến phát biểu.", "There were %s contributions."},
+		w.formatCount(len(speeches)))
+	return []timedEntry{{speeches[0].Spans[0].From, func() { w.writeParagraph(text) }}}
 }

@@ -9,18 +9,20 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Pages are made by export, which imports paper: only a test from outside can hand them in.
-func init() { paper.PageFaults = pageFaults }
+// Package export lays out pages and imports paper, so only an external test can
+// use it. This passes the check to the internal tests.
+func init() { paper.PageFaults = findLayoutFlaws }
 
-// pageFaults are the pages of a paper that nobody would sign: one that ends in a heading, and a last one that has only the signatures.
-func pageFaults(d paper.Document) []string {
-	if slices.ContainsFunc(d.Body, cutOrFolded) {
+// findLayoutFlaws lays out d and returns the flaws of its pages. It skips
+// ballot papers and name plates.
+func findLayoutFlaws(d paper.Document) []string {
+	if slices.ContainsFunc(d.Body, isSheetOrPlate) {
 		return nil
 	}
-	return faultsOf(d, export.Pages(d))
+	return findPageFlaws(d, export.Pages(d))
 }
 
-func cutOrFolded(b paper.Block) bool {
+func isSheetOrPlate(b paper.Block) bool {
 	switch b.(type) {
 	case paper.Sheet, paper.Plate:
 		return true
@@ -28,16 +30,20 @@ func cutOrFolded(b paper.Block) bool {
 	return false
 }
 
-func faultsOf(d paper.Document, pages []string) (found []string) {
-	bare := d
-	bare.Signatures, bare.Receivers = nil, nil
-	if last := pages[len(pages)-1]; len(packed(last)) <= len(packed(export.Text(d)))-len(packed(export.Text(bare))) {
+// findPageFlaws reports each page that ends with a heading, and a last page
+// that has only the signatures.
+func findPageFlaws(d paper.Document, pages []string) (found []string) {
+	unsigned := d
+	unsigned.Signatures, unsigned.Receivers = nil, nil
+	last := pages[len(pages)-1]
+	signatureLength := len(removeSpaces(export.Text(d))) - len(removeSpaces(export.Text(unsigned)))
+	if len(removeSpaces(last)) <= signatureLength {
 		found = append(found, "the last page has only: "+last)
 	}
 	for _, page := range pages {
-		page = packed(page)
+		page = removeSpaces(page)
 		for _, b := range d.Body {
-			if h := headingOf(b); h != "" && strings.HasSuffix(page, packed(h)) {
+			if h := headingOrCaption(b); h != "" && strings.HasSuffix(page, removeSpaces(h)) {
 				found = append(found, "a page ends in: "+h)
 			}
 		}
@@ -45,7 +51,7 @@ func faultsOf(d paper.Document, pages []string) (found []string) {
 	return found
 }
 
-func headingOf(b paper.Block) string {
+func headingOrCaption(b paper.Block) string {
 	switch b := b.(type) {
 	case paper.Heading:
 		return b.Text
@@ -55,9 +61,9 @@ func headingOf(b paper.Block) string {
 	return ""
 }
 
-func packed(s string) string { return strings.Join(strings.Fields(s), "") }
+func removeSpaces(s string) string { return strings.Join(strings.Fields(s), "") }
 
-func TestFaultsOfPagesAreFound(t *testing.T) {
+func TestFindPageFlaws(t *testing.T) {
 	d := paper.Document{
 		Body: []paper.Block{
 			paper.Text("Opened."), paper.Heading{Level: 2, Text: "1. Fees"}, paper.Text("Raised."),
@@ -70,7 +76,7 @@ func TestFaultsOfPagesAreFound(t *testing.T) {
 		"Opened. 1. Fees|Raised. Chair Ann": 1,
 		"Opened. 1. Fees Raised.|Chair Ann": 1,
 	} {
-		if got := faultsOf(d, strings.Split(pages, "|")); len(got) != want {
+		if got := findPageFlaws(d, strings.Split(pages, "|")); len(got) != want {
 			t.Errorf("%q: %q", pages, got)
 		}
 	}

@@ -1,8 +1,3 @@
-// Package paper says what each document of a meeting says. It builds a neutral Document from a meeting; Kinds has a row for each
-// kind of paper.
-//
-// It decides nothing: who won, what is vacant and to which item something belongs, it asks the meeting. It does not know how a
-// Document looks in DOCX, Markdown or on screen, nor any file or clock.
 package paper
 
 import (
@@ -11,41 +6,42 @@ import (
 	"thuky/meeting"
 )
 
-// Kind is a kind of paper: its name in commands and settings, what makes the documents of it, and what a meeting lacks that
-// has none. Of some a meeting has several.
+// Kind describes one type of document, such as the minutes or a ballot paper. A
+// meeting may have several documents of one type.
 type Kind struct {
-	Name  string
-	Build func(*meeting.Meeting) []Document
-	Lack  Lack
-	Asked bool // written only where it is asked for by its name
+	Name  string                            // identifies the type in commands and settings
+	Build func(*meeting.Meeting) []Document // returns the meeting's documents of this type
+	Lack  Lack                              // the reason why Build may return nothing
+	Asked bool                              // written only if it is requested by name
 
-	byHand    bool // see ByHand
-	handedOut bool // see Copies
+	byHand    bool // filled in by hand; see ByHand
+	handedOut bool // printed for everyone invited; see Copies
 }
 
-// Lack is what a meeting has not where there is nothing of a kind of paper.
+// Lack is the reason why a meeting has no document of some type.
 type Lack int
 
-// What may be lacking.
+// The reasons why a meeting has no document of some type.
 const (
-	Nothing     Lack = iota // there is always such a paper
-	NoPile                  // no secret ballot was entered paper by paper
+	Nothing     Lack = iota // the document always exists
+	NoPile                  // no ballot papers were entered one by one
 	NoBallot                // no secret ballot has ended
-	NoTitle                 // no title is voted on by secret ballot
+	NoTitle                 // no election or award is decided by secret ballot
 	NoProposed              // nobody is proposed for an award
 	NoPledge                // the pledge has no text
-	NoDirective             // there is nothing to follow up
-	NoUnits                 // there are no units
-	NoRegister              // nothing is registered for
+	NoDirective             // there are no actions to follow up
+	NoUnits                 // there are no members
+	NoRegister              // nobody has registered for an award
 	NoItems                 // there is no agenda
-	NoScores                // nobody is scored
+	NoScores                // nobody has a score
 	NoDecision              // nothing was decided
-	NotHeld                 // it has not begun
-	NoDraft                 // it has not begun, or its minutes are signed
-	NoCongress              // it is no đại hội, or nobody has come and nothing is decided yet
+	NotHeld                 // the meeting has not begun
+	NoDraft                 // the meeting has not begun, or its minutes are signed
+	NoCongress              // the meeting is not a congress, or it has no attendance or decisions yet
 )
 
-// Kinds lists the kinds of papers, those that are signed at the end of the meeting first.
+// Kinds returns every type of document. Those that are signed at the end of the
+// meeting come first.
 func Kinds() []Kind {
 	return []Kind{
 		{Name: "minutes", Build: func(m *meeting.Meeting) []Document { return []Document{Minutes(m)} }},
@@ -75,14 +71,15 @@ func Kinds() []Kind {
 	}
 }
 
-// ByHand reports whether a kind of paper is one to be filled in by hand while the meeting lasts: once it is over, an empty
-// one is of no use.
+// ByHand reports whether the document type named kind is a form to fill in by
+// hand during the meeting. A blank form is useless once the meeting has closed.
 func ByHand(kind string) bool {
 	return slices.ContainsFunc(Kinds(), func(k Kind) bool { return k.Name == kind && k.byHand })
 }
 
-// Copies is how many of a kind of paper are printed: of what is handed out one for everybody invited. Ballot papers are in their file as
-// often as they are needed.
+// Copies returns how many copies of the document type named kind to print: one
+// for each member and guest if it is a handout, and otherwise one. A file of
+// ballot papers already contains as many as are needed.
 func Copies(m *meeting.Meeting, kind string) int {
 	if slices.ContainsFunc(Kinds(), func(k Kind) bool { return k.Name == kind && k.handedOut }) {
 		return max(1, len(m.Units)+len(m.Guests))

@@ -13,10 +13,11 @@ import (
 	"thuky/meeting/tally"
 )
 
-// heldKind is a meeting of a kind that comes with the program, of five members, in which whatever its items are about happens.
-func heldKind(t *testing.T, k meeting.Template) *hall {
+// runMeetingOfType returns a closed meeting of the built-in type k. It has five
+// members, and typical business in every item.
+func runMeetingOfType(t *testing.T, k meeting.Template) *testMeeting {
 	t.Helper()
-	h := &hall{t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.UTC), nil, nil}
+	h := &testMeeting{t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.UTC), nil, nil}
 	n := 0
 	id := func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("x%d", n)) }
 	s := k.For("Ada").Setup(2026, h.day, id)
@@ -60,57 +61,61 @@ func heldKind(t *testing.T, k meeting.Template) *hall {
 		case meeting.Pledging:
 			h.at(hour, 5, meeting.PledgeSigned{Units: members[:2]})
 		default:
-			decision, speech, motion, amendment, left := id(), id(), id(), id(), id()
+			decision, speech, motion, amendment, postponed := id(), id(), id(), id(), id()
 			h.at(hour, 6,
 				meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: speech, Unit: members[1], Speaker: "Ben"}},
 				meeting.SpeechBegun{Speech: speech}).
-				at(hour, 9, meeting.SpeechEnded{Speech: speech}).hands(hour, 10, id(), "Abc", 3, 1).
+				at(hour, 9, meeting.SpeechEnded{Speech: speech}).voteByHands(hour, 10, id(), "Abc", 3, 1).
 				at(hour, 11, meeting.DecisionMade{ID: decision, Text: "Abc"},
 					meeting.TaskGiven{ID: id(), Decision: decision, Owner: "Cara"},
 					meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id(), Text: "Abc", Owner: "Dan"}}).
-				moved(hour, 12, motion, "Abc", meeting.Motion{Mover: "Ben"}).
-				moved(hour, 13, amendment, "Xyz", meeting.Motion{Amends: motion, Reads: "Abc xyz"}).
-				seen(hour, 14, amendment, 3, 1, 0).at(hour, 15, meeting.ConsensusAsked{Round: motion, Agreed: true}).
+				moveMotion(hour, 12, motion, "Abc", meeting.Motion{Mover: "Ben"}).
+				moveMotion(hour, 13, amendment, "Xyz", meeting.Motion{Amends: motion, Reads: "Abc xyz"}).
+				countHands(hour, 14, amendment, 3, 1, 0).
+				at(hour, 15, meeting.ConsensusAsked{Round: motion, Agreed: true}).
 				declare(hour, 15, motion, "").
-				moved(hour, 16, left, "Def", meeting.Motion{}).
-				at(hour, 17, meeting.MotionLeft{Round: left, State: meeting.PutOff})
+				moveMotion(hour, 16, postponed, "Def", meeting.Motion{}).
+				at(hour, 17, meeting.MotionLeft{Round: postponed, State: meeting.PutOff})
 		}
 	}
 	return h.at(23, 0, meeting.Closed{})
 }
 
-// TestEveryKindSpeaksOfItsOwnBody on each of its papers: persons are no units, and a club has neither pledge nor awards.
-func TestEveryKindSpeaksOfItsOwnBody(t *testing.T) {
+// TestKinds_UseTermsOfEachMeetingType checks, for example, that people are not
+// called units, and that a club's documents mention no pledge or awards.
+func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 	t.Parallel()
 	foreign := map[string]*regexp.Regexp{
-		"can-bo": regexp.MustCompile(`(?i)đơn vị|cụm|đại diện`), // it is a hội nghị itself
+		"can-bo": regexp.MustCompile(`(?i)đơn vị|cụm|đại diện`), // this type is itself called a hội nghị
 		"annual": regexp.MustCompile(`(?i)\bunits?\b|cluster|emulation|pledge|representative|conference|award`),
 	}
 	foreign["board"] = foreign["annual"]
 	for _, k := range append(meeting.Templates(), meeting.EnglishTemplates()...) {
 		words := foreign[k.Key]
 		if words == nil {
-			words = another
+			words = conferenceTermPattern
 		}
-		if !k.Form.Persons { // a conference of units
+		if !k.Form.Persons { // a conference of organisations
 			words = regexp.MustCompile(`(?i)thành viên có mặt trên|cuộc họp|phiên họp|đại hội`)
 		}
-		h := heldKind(t, k)
+		h := runMeetingOfType(t, k)
 		for _, kind := range Kinds() {
 			for _, d := range kind.Build(h.m) {
-				if said := words.FindString(whole(d)); said != "" {
-					t.Errorf("%s, %s says %q:\n%s", k.Key, d.File, said, whole(d))
+				if found := words.FindString(dumpDocument(d)); found != "" {
+					t.Errorf("%s, %s contains %q:\n%s", k.Key, d.File, found, dumpDocument(d))
 				}
 			}
 		}
 	}
 }
 
-// equipped is a hall of which the office has filled in everything.
-func equipped(t *testing.T, change ...func(*meeting.Setup)) *hall {
+// meetingWithAllDetails returns a test meeting with every optional detail
+// filled in.
+func meetingWithAllDetails(t *testing.T, change ...func(*meeting.Setup)) *testMeeting {
 	t.Helper()
-	return newHall(t, append([]func(*meeting.Setup){func(s *meeting.Setup) {
-		s.Info.Superior, s.Info.Agency, s.Info.City, s.Info.Place = "Ủy ban nhân dân tỉnh", "Cụm thi đua số 5", "Cần Thơ", "Hội trường A"
+	return newTestMeeting(t, append([]func(*meeting.Setup){func(s *meeting.Setup) {
+		s.Info.Superior, s.Info.Agency = "Ủy ban nhân dân tỉnh", "Cụm thi đua số 5"
+		s.Info.City, s.Info.Place = "Cần Thơ", "Hội trường A"
 		s.Info.Pledge = "Các đơn vị cùng nhau giao ước:\n1. Thi đua hoàn thành nhiệm vụ.\n- Khen thưởng công khai"
 		s.Info.Notice = "Số liệu minh họa."
 		s.Info.Receiver = []string{"Các đơn vị thuộc Cụm", "Lưu: VT"}
@@ -135,21 +140,24 @@ func equipped(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	}}, change...)...)
 }
 
-// adjourned votes by these papers and closes the meeting.
-func (h *hall) adjourned(papers ...string) *hall {
-	return h.open().list().at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", papers...).declare(9, 30, "r", "").
+// voteAndClose holds a vote with the given ballot papers, and closes the
+// meeting.
+func (h *testMeeting) voteAndClose(papers ...string) *testMeeting {
+	return h.callRoll().nominateFour().at(8, 30, meeting.ItemBegun{Item: "vote"}).enterBallots(9, "r", papers...).
+		declare(9, 30, "r", "").
 		at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
 }
 
-func one(t *testing.T, all []Document) Document {
+func onlyDocument(t *testing.T, docs []Document) Document {
 	t.Helper()
-	if len(all) != 1 {
-		t.Fatalf("%d documents: %q", len(all), names(all))
+	if len(docs) != 1 {
+		t.Fatalf("%d documents: %q", len(docs), fileNames(docs))
 	}
-	return all[0]
+	return docs[0]
 }
 
-// builders are the papers of this package but the minutes, by their goldens' names.
+// builders maps the names of golden files to the functions that build those
+// documents.
 var builders = map[string]func(*meeting.Meeting) []Document{
 	"count":       Counts,
 	"log":         Logs,
@@ -167,94 +175,104 @@ var builders = map[string]func(*meeting.Meeting) []Document{
 	"blank-count": BlankCounts,
 }
 
-func TestFormsBeforeTheMeeting(t *testing.T) {
-	h := equipped(t).open().list()
+func TestForms_BeforeVotingGolden(t *testing.T) {
+	h := meetingWithAllDetails(t).callRoll().nominateFour()
 	for _, name := range []string{"pledge", "signin", "scores", "programme", "runsheet", "tally", "blank-count"} {
-		golden(t, name, one(t, builders[name](h.m)))
+		checkGolden(t, name, onlyDocument(t, builders[name](h.m)))
 	}
 }
 
-func TestPapersAfterTheMeeting(t *testing.T) {
-	h := equipped(t).adjourned("1100", "1100", "1010", "1100", "....")
+func TestProposal_Golden(t *testing.T) {
+	h := meetingWithAllDetails(t).voteAndClose("1100", "1100", "1010", "1100", "....")
 	for _, name := range []string{"proposal", "list"} {
-		golden(t, name, one(t, builders[name](h.m)))
+		checkGolden(t, name, onlyDocument(t, builders[name](h.m)))
 	}
 }
 
-// Of nothing there is nothing to say, and no paper breaks off for what the office did not fill in.
-func TestFormsOfWhatIsNotKnown(t *testing.T) {
+// TestKinds_WithMissingData checks that documents without content are omitted,
+// and that the others tolerate empty details.
+func TestKinds_WithMissingData(t *testing.T) {
 	for name, build := range builders {
 		if got := build(&meeting.Meeting{}); len(got) != 0 {
-			t.Errorf("%s of an empty meeting: %q", name, names(got))
+			t.Errorf("%s of an empty meeting: %q", name, fileNames(got))
 		}
 	}
-	h := newHall(t)
+	h := newTestMeeting(t)
 	for _, name := range []string{"count", "log", "proposal", "list", "pledge", "follow-ups", "register"} {
 		if got := builders[name](h.m); len(got) != 0 {
-			t.Errorf("%s before anything is known: %q", name, names(got))
+			t.Errorf("%s before anything is known: %q", name, fileNames(got))
 		}
 	}
-	tells(t, one(t, Programme(h.m)), "1 | 08 giờ 00 | Điểm danh", "2 |  | Thảo luận")
-	tells(t, one(t, RunSheet(h.m)), "08 giờ 00, ngày 05 tháng 12 năm 2024, ……", "1 | 08 giờ 00 | Điểm danh | ",
+	wantInOrder(t, onlyDocument(t, Programme(h.m)), "1 | 08 giờ 00 | Điểm danh", "2 |  | Thảo luận")
+	wantInOrder(t, onlyDocument(t, RunSheet(h.m)), "08 giờ 00, ngày 05 tháng 12 năm 2024, ……",
+		"1 | 08 giờ 00 | Điểm danh | ",
 		"2 |  | Thảo luận | ")
-	for _, build := range []func(*meeting.Meeting) []Document{TallySheets, BlankCounts} { // rows to write names in
-		tells(t, one(t, build(h.m)), "1 |  | ", "5 |  | ")
+	for _, build := range []func(*meeting.Meeting) []Document{TallySheets, BlankCounts} { // they have blank rows
+		wantInOrder(t, onlyDocument(t, build(h.m)), "1 |  | ", "5 |  | ")
 	}
-	h.open().list().at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "1100", "1100", "1100", "1100", "1100").
+	h.callRoll().nominateFour().at(8, 30, meeting.ItemBegun{Item: "vote"}).
+		enterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").
 		declare(9, 30, "r", "")
-	d := one(t, Proposal(h.m))
+	d := onlyDocument(t, Proposal(h.m))
 	if d.Letterhead.Number != "Số: ……/TTr-CTĐ5" || d.Letterhead.PlaceDate != "……, ngày …… tháng …… năm ……" || !d.Draft {
 		t.Errorf("%+v, draft %v", d.Letterhead, d.Draft)
 	}
 }
 
-// Whatever stands in the record, the words of every paper are fit to print, propose instead of awarding, and say that
-// figures are made up.
-func TestTheWordsOfEveryPaper(t *testing.T) {
+// TestKinds_WithSpecialCharacters checks that every document prints unusual
+// input safely, only proposes awards, and shows the notice that its figures are
+// examples.
+func TestKinds_WithSpecialCharacters(t *testing.T) {
 	const odd = "Cờ 100% %s & “hoá” <b>"
-	h := equipped(t, func(s *meeting.Setup) {
+	h := meetingWithAllDetails(t, func(s *meeting.Setup) {
 		s.Titles[0].Name, s.Info.Place, s.Info.Cluster, s.Items[1].Name, s.Units[0].Name = odd, odd, odd, odd, odd
 	}).at(7, 1, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f1", Text: odd, Owner: odd, By: odd}},
 		meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "q1", Title: "flag", Name: odd}}}).
-		adjourned("1100", "1100", "1100", "1100", "1100")
+		voteAndClose("1100", "1100", "1100", "1100", "1100")
 	for name, build := range builders {
-		all := build(h.m)
-		if len(all) == 0 {
+		docs := build(h.m)
+		if len(docs) == 0 {
 			t.Errorf("%s: nothing", name)
 		}
-		for _, d := range all {
-			text := whole(d)
-			if strings.Contains(text, "%!") || strings.Contains(text, "được tặng") || !strings.Contains(text, "Số liệu minh họa.") {
+		for _, d := range docs {
+			text := dumpDocument(d)
+			badWording := strings.Contains(text, "%!") || strings.Contains(text, "được tặng")
+			if badWording || !strings.Contains(text, "Số liệu minh họa.") {
 				t.Errorf("%s: %s", name, text)
 			}
-			if said := strings.Join(d.Subject, "") + d.Heading; !norm.NFC.IsNormalString(said) || strings.ContainsAny(said, "\n\x07") {
-				t.Errorf("%s: %q", name, said)
+			heading := strings.Join(d.Subject, "") + d.Heading
+			if !norm.NFC.IsNormalString(heading) || strings.ContainsAny(heading, "\n\x07") {
+				t.Errorf("%s: %q", name, heading)
 			}
 		}
 	}
 }
 
-func TestThePlannedTimes(t *testing.T) {
-	h := equipped(t).at(7, 1, meeting.ItemSkipped{Item: "talk", Reason: "hết giờ"})
-	tells(t, one(t, Programme(h.m)), "08 giờ 00 - 08 giờ 10 | Điểm danh | Thư ký",
+func TestProgramme_PlannedTimes(t *testing.T) {
+	h := meetingWithAllDetails(t).at(7, 1, meeting.ItemSkipped{Item: "talk", Reason: "hết giờ"})
+	wantInOrder(t, onlyDocument(t, Programme(h.m)), "08 giờ 00 - 08 giờ 10 | Điểm danh | Thư ký",
 		"08 giờ 10 - 08 giờ 40 | Bỏ phiếu | Tổ kiểm phiếu",
 		"08 giờ 40 | Việc khác | ", "Dự kiến kết thúc: 08 giờ 40./.")
-	if text := whole(one(t, Programme(h.m))); strings.Contains(text, "Thảo luận") {
+	if text := dumpDocument(onlyDocument(t, Programme(h.m))); strings.Contains(text, "Thảo luận") {
 		t.Error(text)
 	}
-	tells(t, one(t, RunSheet(h.m)), "08 giờ 00 - 08 giờ 40 (40 phút), ngày 05 tháng 12 năm 2024, Hội trường A",
+	wantInOrder(t, onlyDocument(t, RunSheet(h.m)),
+		"08 giờ 00 - 08 giờ 40 (40 phút), ngày 05 tháng 12 năm 2024, Hội trường A",
 		"2 |  | Thảo luận | Các đơn vị |  |  | Không tiến hành. Lý do: hết giờ.",
 		"3 | 08 giờ 10 - 08 giờ 40 | Bỏ phiếu | Tổ kiểm phiếu | 30 | ")
 
-	late := equipped(t, func(s *meeting.Setup) { s.Info.Start = time.Date(2024, 12, 5, 23, 30, 0, 0, meeting.Zone) })
-	tells(t, one(t, Programme(late.m)), "23 giờ 30 - 23 giờ 40 | Điểm danh",
+	late := meetingWithAllDetails(t, func(s *meeting.Setup) {
+		s.Info.Start = time.Date(2024, 12, 5, 23, 30, 0, 0, meeting.Zone)
+	})
+	wantInOrder(t, onlyDocument(t, Programme(late.m)), "23 giờ 30 - 23 giờ 40 | Điểm danh",
 		"23 giờ 40 - 00 giờ 25, ngày 06 tháng 12 năm 2024 | Thảo luận")
 }
 
-// No unit has a row of the pledge for itself, and each has its place.
-func TestPlacesToSignThePledge(t *testing.T) {
-	for count, want := range map[int][]int{1: {1}, 2: {2}, 3: {3}, 4: {2, 2}, 5: {3, 2}, 7: {3, 2, 2}, 13: {3, 3, 3, 2, 2}} {
-		h := equipped(t, func(s *meeting.Setup) {
+func TestPledge_SpreadsSignatureBoxesEvenly(t *testing.T) {
+	for count, want := range map[int][]int{
+		1: {1}, 2: {2}, 3: {3}, 4: {2, 2}, 5: {3, 2}, 7: {3, 2, 2}, 13: {3, 3, 3, 2, 2},
+	} {
+		h := meetingWithAllDetails(t, func(s *meeting.Setup) {
 			s.Units = nil
 			for i := range count {
 				id := string(rune('a' + i))
@@ -262,7 +280,7 @@ func TestPlacesToSignThePledge(t *testing.T) {
 			}
 		})
 		var got []int
-		for _, b := range one(t, Pledge(h.m)).Body {
+		for _, b := range onlyDocument(t, Pledge(h.m)).Body {
 			if t, ok := b.(Table); ok {
 				got = append(got, len(t.Columns))
 			}
@@ -278,7 +296,7 @@ func TestPlacesToSignThePledge(t *testing.T) {
 	}
 }
 
-func TestWhoSignsIn(t *testing.T) {
+func TestSignIn_AttendeesAndOffices(t *testing.T) {
 	for _, c := range []struct {
 		person     meeting.Person
 		unit, want string
@@ -289,26 +307,26 @@ func TestWhoSignsIn(t *testing.T) {
 		{meeting.Person{Office: "Đại diện Sở A"}, "Sở A", ""},
 		{meeting.Person{Office: "Giám đốc Sở B"}, "Sở A", "Giám đốc Sở B"},
 	} {
-		if got := post(c.person, c.unit); got != c.want {
+		if got := officeWithinMember(c.person, c.unit); got != c.want {
 			t.Errorf("%+v: %q, want %q", c.person, got, c.want)
 		}
 	}
-	h := equipped(t).open().at(8, 10, meeting.SubstituteNamed{
+	h := meetingWithAllDetails(t).callRoll().at(8, 10, meeting.SubstituteNamed{
 		Unit: "a", Person: meeting.Person{Name: "Vũ F", Office: "Phó Giám đốc"},
 	})
-	tells(t, one(t, SignIn(h.m)), "1 | Sở A | Vũ F | Phó Giám đốc | ", "2 | Sở B |  |  | ",
+	wantInOrder(t, onlyDocument(t, SignIn(h.m)), "1 | Sở A | Vũ F | Phó Giám đốc | ", "2 | Sở B |  |  | ",
 		"1 | Đỗ M | Phó Chủ tịch Ủy ban nhân dân tỉnh | ", "3 |  |  | ")
 }
 
-func TestBoxesOfATallySheet(t *testing.T) {
+func TestTallyBoxes(t *testing.T) {
 	for papers, want := range map[int]string{0: "", 1: "□", 5: "□□□□□", 7: "□□□□□  □□", 101: ""} {
-		if got := fives(papers); got != want {
+		if got := tallyBoxes(papers); got != want {
 			t.Errorf("%d papers: %q", papers, got)
 		}
 	}
 }
 
-func TestVotesNeededOnABlankRecord(t *testing.T) {
+func TestBallotPaper_VotesNeededSentence(t *testing.T) {
 	rule := tally.Default(tally.Members)
 	for _, c := range []struct {
 		change func(*tally.Rule)
@@ -326,7 +344,7 @@ func TestVotesNeededOnABlankRecord(t *testing.T) {
 	} {
 		r := rule
 		c.change(&r)
-		if got := (slip{m: newHall(t).m, rule: r}).needed(); got != c.want {
+		if got := (ballotPaper{m: newTestMeeting(t).m, rule: r}).votesNeededSentence(); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
 		}
 	}

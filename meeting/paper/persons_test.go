@@ -10,20 +10,23 @@ import (
 	"thuky/meeting/tally"
 )
 
-// staff is a monthly họp giao ban of six persons, held by its own words.
-func staff(t *testing.T) *hall {
-	return concluding(t).at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
+// closedStaffMeeting returns a closed monthly staff meeting (họp giao ban) of
+// six people.
+func closedStaffMeeting(t *testing.T) *testMeeting {
+	return newStaffMeeting(t).at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
 }
 
-// concluding is the same before it ends.
-func concluding(t *testing.T) *hall {
+// newStaffMeeting returns the meeting of closedStaffMeeting during its last
+// item.
+func newStaffMeeting(t *testing.T) *testMeeting {
 	t.Helper()
-	h := newHall(t, func(s *meeting.Setup) {
-		s.Info.Title, s.Info.Cluster, s.Info.Head, s.Info.Deputy = "Họp giao ban tháng 12", "Sở Ngoại vụ", "Thủ trưởng", "Phó Thủ trưởng"
+	h := newTestMeeting(t, func(s *meeting.Setup) {
+		s.Info.Title, s.Info.Cluster = "Họp giao ban tháng 12", "Sở Ngoại vụ"
+		s.Info.Head, s.Info.Deputy = "Thủ trưởng", "Phó Thủ trưởng"
 		s.Info.Place, s.Info.Symbol = "Phòng họp tầng 2", "BB-SNgV"
 		s.Info.Form = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp", Every: meeting.Monthly}
 		s.Titles = nil
-		s.Units = people("ông Trần Văn An, Giám đốc", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
+		s.Units = parsePersonMembers("ông Trần Văn An, Giám đốc", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
 			"ông Lê Văn Bình, Trưởng phòng Kế hoạch",
 			"bà Đỗ Thị Dung, Chánh Văn phòng", "ông Vũ Văn Em, Phó phòng Hợp tác", "bà Hồ Thị Giang")
 		s.Officers = []meeting.Officer{
@@ -69,25 +72,28 @@ func concluding(t *testing.T) *hall {
 		})
 }
 
-// TestAStaffConcludes on all that it agreed on, each thing in one place, whether or not hands were raised for it.
-func TestAStaffConcludes(t *testing.T) {
-	h := concluding(t)
+// TestMinutes_StaffMeetingConclusions checks that each decision appears once
+// among the conclusions, with or without a vote.
+func TestMinutes_StaffMeetingConclusions(t *testing.T) {
+	h := newStaffMeeting(t)
 	rule := meeting.MotionRule()
-	h.at(8, 35, meeting.RoundOpened{ID: "r1", Question: "Họp vào sáng thứ Hai", Rule: &rule}).seen(8, 36, "r1", 4, 1, 0)
+	h.at(8, 35, meeting.RoundOpened{ID: "r1", Question: "Họp vào sáng thứ Hai", Rule: &rule}).
+		countHands(8, 36, "r1", 4, 1, 0)
 	h.at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
-	h.says("# Kết luận, giao nhiệm vụ:", "1. Giữ lịch",
+	h.wantMinutes("# Kết luận, giao nhiệm vụ:", "1. Giữ lịch",
 		"2. Lúc 08 giờ 35, cuộc họp biểu quyết giơ tay: “Họp vào sáng thứ Hai”.", "Cuộc họp thông qua.", "Nhiệm vụ:").
-		never("điều kiện", "được tiến hành khi", "uyết định", "## 4.", "Thông qua: Họp")
+		wantNotInMinutes("điều kiện", "được tiến hành khi", "uyết định", "## 4.", "Thông qua: Họp")
 }
 
-// TestWhoChairedSignsByHerOffice, and is called as the secretary is.
-func TestWhoChairedSignsByHerOffice(t *testing.T) {
-	h := concluding(t)
+// TestHeadSignature_ChairSignsUnderOwnOffice also checks that the chair and the
+// secretary both have an honorific.
+func TestHeadSignature_ChairSignsUnderOwnOffice(t *testing.T) {
+	h := newStaffMeeting(t)
 	info, chair := h.m.Info, h.m.Officers[0]
 	info.Head, chair.Person.Honorific, chair.Person.Office = "Chánh Văn phòng", "", "Chánh Văn phòng"
 	h.at(8, 40, meeting.OfficerChanged{Officer: chair})
 	if s := FollowUps(h.m)[0].Signatures[1]; s.Office != "CHÁNH VĂN PHÒNG" || s.Name != "Trần Văn An" {
-		t.Errorf("where nothing says who heads the body, it is signed by %+v", s)
+		t.Errorf("without a defined head, the signature is %+v", s)
 	}
 	h.at(8, 40, meeting.InfoChanged{Info: info})
 	h.at(8, 41,
@@ -96,34 +102,38 @@ func TestWhoChairedSignsByHerOffice(t *testing.T) {
 		},
 		meeting.SpeechBegun{Speech: "s2"})
 	h.at(8, 44, meeting.SpeechEnded{Speech: "s2"})
-	h.says("Ông Trần Văn An, Chánh Văn phòng.", "(người ghi biên bản): Bà Hồ Thị Giang.", "về công tác lưu trữ")
+	h.wantMinutes("Ông Trần Văn An, Chánh Văn phòng.", "(người ghi biên bản): Bà Hồ Thị Giang.", "về công tác lưu trữ")
 	if s := FollowUps(h.m)[0].Signatures[1]; s.Office != "CHÁNH VĂN PHÒNG" || s.Name != "Trần Văn An" {
 		t.Errorf("the list of tasks is signed by %+v", s)
 	}
 }
 
-// people are members who are persons, as one names them: "bà Nguyễn Thị Hạnh, Trưởng phòng".
-func people(named ...string) []meeting.NewUnit {
-	out := make([]meeting.NewUnit, len(named))
-	for i, s := range named {
-		who, office, _ := strings.Cut(s, ", ")
-		honorific, called, _ := strings.Cut(who, " ")
+// parsePersonMembers returns members who are people, from strings such as "bà
+// Nguyễn Thị Hạnh, Trưởng phòng".
+func parsePersonMembers(descriptions ...string) []meeting.NewUnit {
+	out := make([]meeting.NewUnit, len(descriptions))
+	for i, s := range descriptions {
+		person, office, _ := strings.Cut(s, ", ")
+		honorific, fullName, _ := strings.Cut(person, " ")
 		out[i] = meeting.NewUnit{
 			ID:             meeting.ID("p" + string(rune('1'+i))),
-			Name:           called,
+			Name:           fullName,
 			Representative: meeting.Person{Honorific: honorific, Office: office},
 		}
 	}
 	return out
 }
 
-// council is a Hội đồng that votes on an award by secret ballot, somebody standing in for a member.
-func council(t *testing.T) *hall {
+// closedCouncil returns a closed council (Hội đồng) that decided an award by
+// secret ballot. A substitute attended for one member.
+func closedCouncil(t *testing.T) *testMeeting {
 	t.Helper()
-	h := newHall(t, func(s *meeting.Setup) {
-		s.Info.Title, s.Info.Cluster, s.Info.Head, s.Info.Deputy = "Phiên họp xét khen thưởng năm 2024", "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ", "Chủ tịch Hội đồng", "Phó Chủ tịch Hội đồng"
+	h := newTestMeeting(t, func(s *meeting.Setup) {
+		s.Info.Title = "Phiên họp xét khen thưởng năm 2024"
+		s.Info.Cluster = "Hội đồng Thi đua - Khen thưởng Sở Ngoại vụ"
+		s.Info.Head, s.Info.Deputy = "Chủ tịch Hội đồng", "Phó Chủ tịch Hội đồng"
 		s.Info.Symbol, s.Info.Form = "BB-HĐTĐKT", meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
-		s.Units = people("ông Trần Văn An, Chủ tịch Hội đồng", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
+		s.Units = parsePersonMembers("ông Trần Văn An, Chủ tịch Hội đồng", "bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức",
 			"ông Lê Văn Bình, Chủ tịch Công đoàn", "bà Đỗ Thị Dung, Chánh Văn phòng",
 			"ông Vũ Văn Em, Phó phòng Hợp tác")
 		s.Officers = []meeting.Officer{
@@ -150,36 +160,41 @@ func council(t *testing.T) *hall {
 	for _, n := range []meeting.NewNominee{{ID: "n1", Name: "Phòng Hợp tác"}, {ID: "n2", Unit: "p4"}} {
 		h.at(8, 6, meeting.Nominated{Title: "flag", NewNominee: n})
 	}
-	return h.at(8, 7, meeting.NominationsClosed{Title: "flag"}).ballot(9, "r1", "11", "11", "10", "10").
+	return h.at(8, 7, meeting.NominationsClosed{Title: "flag"}).enterBallots(9, "r1", "11", "11", "10", "10").
 		declare(9, 30, "r1", "").
 		at(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})
 }
 
-func TestThePapersOfAStaffMeeting(t *testing.T) { goldenText(t, "persons/staff", all(staff(t).m)) }
+func TestKinds_StaffMeetingGolden(t *testing.T) {
+	checkGoldenText(t, "persons/staff", dumpAllDocuments(closedStaffMeeting(t).m))
+}
 
-func TestThePapersOfACouncil(t *testing.T) { goldenText(t, "persons/council", all(council(t).m)) }
+func TestKinds_CouncilGolden(t *testing.T) {
+	checkGoldenText(t, "persons/council", dumpAllDocuments(closedCouncil(t).m))
+}
 
-// all is what every paper of a meeting says.
-func all(m *meeting.Meeting) string {
+// dumpAllDocuments returns the text of every document of m.
+func dumpAllDocuments(m *meeting.Meeting) string {
 	var out []string
 	for _, k := range Kinds() {
 		for _, d := range k.Build(m) {
-			out = append(out, whole(d))
+			out = append(out, dumpDocument(d))
 		}
 	}
 	return strings.Join(out, "\n")
 }
 
-// TestWhoCameToAnEnglishMeeting is told once, with offices, and how many had to.
-func TestWhoCameToAnEnglishMeeting(t *testing.T) {
+// TestMinutes_EnglishAttendanceOfPeople checks that attendees are named once,
+// with their offices and the quorum.
+func TestMinutes_EnglishAttendanceOfPeople(t *testing.T) {
 	t.Parallel()
-	club := heldClub(t, func(s *meeting.Setup) {
+	club := closedClub(t, func(s *meeting.Setup) {
 		s.Info.Form.Persons = true
 		s.Officers[0].Person.Office, s.Officers[1].Person.Office = "Chair", "Secretary"
 	})
-	golden(t, "persons/club-minutes", Minutes(club.m))
-	golden(t, "persons/club-attendance-sheet", SignIn(club.m)[0])
-	golden(t, "persons/board-minutes", Minutes(heldBoard(t, func(s *meeting.Setup) {
+	checkGolden(t, "persons/club-minutes", Minutes(club.m))
+	checkGolden(t, "persons/club-attendance-sheet", SignIn(club.m)[0])
+	checkGolden(t, "persons/board-minutes", Minutes(closedAmericanBoard(t, func(s *meeting.Setup) {
 		s.Info.Form = meeting.Form{Persons: true, Member: "director"}
 		for i, office := range []string{"President", "Secretary"} {
 			s.Units[i].Representative.Office, s.Officers[i].Person.Office = office, office
@@ -187,12 +202,11 @@ func TestWhoCameToAnEnglishMeeting(t *testing.T) {
 	}).m))
 }
 
-// TestManyDelegatesAreOnTheirSheet and not in the minutes.
-func TestManyDelegatesAreOnTheirSheet(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) {
+func TestMinutes_RefersToListForManyDelegates(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Info.Form = meeting.Form{Persons: true, Member: "đại biểu", Called: "đại hội"}
 		s.Units = nil
-		for n := range mostListed + 1 {
+		for n := range maxListedAttendees + 1 {
 			s.Units = append(s.Units,
 				meeting.NewUnit{ID: meeting.ID(strconv.Itoa(n)), Name: "Đại biểu " + strconv.Itoa(n)})
 		}
@@ -200,17 +214,16 @@ func TestManyDelegatesAreOnTheirSheet(t *testing.T) {
 	for _, u := range h.m.Units {
 		h.at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
 	}
-	h.says("Có mặt 51 trên 51 đại biểu: có danh sách kèm theo.").never("Đại biểu 7")
+	h.wantMinutes("Có mặt 51 trên 51 đại biểu: có danh sách kèm theo.").wantNotInMinutes("Đại biểu 7")
 }
 
-// TestACommitteeIsNoDeputy: who is elected to one by a congress does not head it next year, nor does a ballot paper say a year.
-func TestACommitteeIsNoDeputy(t *testing.T) {
+func TestMinutes_CommitteeMemberIsNotNextYearsDeputy(t *testing.T) {
 	agreed := meeting.Rule{Method: meeting.Consensus, Rule: tally.Default(tally.Present)}
 	agreed.Quota = 1
-	h := newHall(t, func(s *meeting.Setup) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Info.Form = meeting.Form{Persons: true, Member: "đại biểu", Called: "đại hội"}
 		s.Info.Head, s.Info.Deputy = "Chủ tịch", "Phó Chủ tịch"
-		s.Units = people("bà Lê An, Hội viên", "ông Đỗ Bình, Hội viên", "bà Hồ Chi, Hội viên")
+		s.Units = parsePersonMembers("bà Lê An, Hội viên", "ông Đỗ Bình, Hội viên", "bà Hồ Chi, Hội viên")
 		s.Titles = []meeting.NewTitle{
 			{ID: "head", Name: "Chủ tịch", Office: meeting.HeadOffice, Rule: agreed},
 			{ID: "committee", Name: "Ban Chấp hành", Office: meeting.DeputyOffice, Rule: agreed},
@@ -226,46 +239,50 @@ func TestACommitteeIsNoDeputy(t *testing.T) {
 			meeting.RoundOpened{ID: round, Title: title}, meeting.ConsensusAsked{Round: round, Agreed: true}).
 			declare(8, 6, round, "")
 	}
-	h.says("bầu", "Lê An", "Đỗ Bình").never("Phó Chủ tịch", "năm 2025")
+	h.wantMinutes("bầu", "Lê An", "Đỗ Bình").wantNotInMinutes("Phó Chủ tịch", "năm 2025")
 }
 
-// another is what speaks of a conference of units.
-var another = regexp.MustCompile(`(?i)đơn vị|cụm|đại diện|hội nghị`)
+// conferenceTermPattern matches terms that suit only a conference of
+// organisations.
+var conferenceTermPattern = regexp.MustCompile(`(?i)đơn vị|cụm|đại diện|hội nghị`)
 
-// TestNoPaperOfPersonsSpeaksOfUnits, before the meeting, while it lasts or after it, but for what somebody typed.
-func TestNoPaperOfPersonsSpeaksOfUnits(t *testing.T) {
+// TestKinds_MeetingsOfPeopleAvoidConferenceTerms checks every document after
+// every event, ignoring text that the user typed.
+func TestKinds_MeetingsOfPeopleAvoidConferenceTerms(t *testing.T) {
 	t.Parallel()
 	const typed = "Sở Ngoại vụ, đơn vị chủ trì Hội nghị hợp tác, đã gửi giấy mời"
-	for _, held := range []func(*testing.T) *hall{staff, council} {
-		papers := 0
-		look := func(m *meeting.Meeting, _ meeting.Step) {
+	for _, newMeeting := range []func(*testing.T) *testMeeting{closedStaffMeeting, closedCouncil} {
+		documents := 0
+		check := func(m *meeting.Meeting, _ meeting.Step) {
 			for _, k := range Kinds() {
 				for _, d := range k.Build(m) {
-					papers++
-					for _, line := range strings.Split(strings.ReplaceAll(whole(d), typed, ""), "\n") {
-						if another.MatchString(line) {
+					documents++
+					for _, line := range strings.Split(strings.ReplaceAll(dumpDocument(d), typed, ""), "\n") {
+						if conferenceTermPattern.MatchString(line) {
 							t.Errorf("%s: %s", k.Name, line)
 						}
 					}
 				}
 			}
 		}
-		m := held(t).m
+		m := newMeeting(t).m
 		m.Replay(func(before *meeting.Meeting, s meeting.Step) {
 			if s.Event.Seq > 1 {
-				look(before, s)
+				check(before, s)
 			}
 		})
-		look(m, meeting.Step{})
-		if papers < 50 {
-			t.Errorf("there are only %d papers", papers)
+		check(m, meeting.Step{})
+		if documents < 50 {
+			t.Errorf("there are only %d papers", documents)
 		}
 	}
 }
 
-// TestConclusionsStandOnce, below the business, whenever they were entered; that they were read out comes after them.
-func TestConclusionsStandOnce(t *testing.T) {
-	h := concluding(t)
+// TestMinutes_ConclusionsAppearOnce checks that the conclusions follow the
+// business, whenever they were recorded, and precede the note that they were
+// read out.
+func TestMinutes_ConclusionsAppearOnce(t *testing.T) {
+	h := newStaffMeeting(t)
 	h.at(8, 32, meeting.ItemNoted{Item: "concluding", Note: "Giám đốc ghi nhận cố gắng của các phòng"})
 	h.at(8, 40,
 		meeting.ItemInserted{
@@ -275,29 +292,32 @@ func TestConclusionsStandOnce(t *testing.T) {
 	h.at(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"},
 		meeting.ItemNoted{Item: "closing", Note: "Thư ký đọc lại kết luận, các thành viên nhất trí"})
 	h.at(8, 45, meeting.ItemFinished{Item: "closing"}, meeting.Closed{})
-	h.says("## Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo",
+	h.wantMinutes("## Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo",
 		"Nhiệm vụ:", "Thư ký đọc lại kết luận", "Cuộc họp kết thúc").
-		never("## 4", "Thông qua kết luận, kết thúc", "chưa tiến hành")
-	if text := strings.Join(lines(Minutes(h.m)), "\n"); strings.Count(text, "Kết luận, giao nhiệm vụ") != 1 || strings.Count(text, "Giữ lịch") != 1 {
-		t.Errorf("something stands twice:\n%s", text)
+		wantNotInMinutes("## 4", "Thông qua kết luận, kết thúc", "chưa tiến hành")
+	text := strings.Join(bodyLines(Minutes(h.m)), "\n")
+	if strings.Count(text, "Kết luận, giao nhiệm vụ") != 1 || strings.Count(text, "Giữ lịch") != 1 {
+		t.Errorf("want the heading and the decision once each:\n%s", text)
 	}
 }
 
-// TestACorrectedNameReachesEveryPlace where that person is named: as chair, secretary, teller and speaker.
-func TestACorrectedNameReachesEveryPlace(t *testing.T) {
-	h := concluding(t)
+// TestMinutes_CorrectedNameAppearsEverywhere covers the chair, the secretary, a
+// teller and a speaker.
+func TestMinutes_CorrectedNameAppearsEverywhere(t *testing.T) {
+	h := newStaffMeeting(t)
 	h.at(8, 40, meeting.OfficerAdded{
 		Officer: meeting.Officer{ID: "teller", Role: meeting.Teller, Person: meeting.Person{Name: "Nguyễn Thị Hạnh"}},
 	})
-	for i, called := range []string{"Trần Văn Ân", "Nguyễn Thị Hằng", "", "", "", "Hồ Thị Giàng"} {
-		if u := h.m.Units[i].NewUnit; called != "" {
-			u.Name = called
+	for i, corrected := range []string{"Trần Văn Ân", "Nguyễn Thị Hằng", "", "", "", "Hồ Thị Giàng"} {
+		if corrected != "" {
+			u := h.m.Units[i].NewUnit
+			u.Name = corrected
 			h.at(8, 41, meeting.UnitChanged{NewUnit: u})
 		}
 	}
-	h.says("Chủ trì (chủ tọa): Ông Trần Văn Ân", "Thư ký (người ghi biên bản): Bà Hồ Thị Giàng",
+	h.wantMinutes("Chủ trì (chủ tọa): Ông Trần Văn Ân", "Thư ký (người ghi biên bản): Bà Hồ Thị Giàng",
 		"Tổ kiểm phiếu: Bà Nguyễn Thị Hằng", "Bà Nguyễn Thị Hằng phát biểu").
-		never("Trần Văn An", "Hạnh", "Giang")
+		wantNotInMinutes("Trần Văn An", "Hạnh", "Giang")
 	if s := Minutes(h.m).Signatures; s[0].Name != "Hồ Thị Giàng" || s[1].Name != "Trần Văn Ân" {
 		t.Errorf("the minutes are signed by %+v", s)
 	}

@@ -8,10 +8,11 @@ import (
 	"thuky/meeting"
 )
 
-func points(p meeting.Points) *meeting.Points { return &p }
+func pointsPtr(p meeting.Points) *meeting.Points { return &p }
 
-// scored is a hall with criteria and scores; Sở B and Sở C tie, and Sở E is not scored.
-func scored(t *testing.T, more ...meeting.Criterion) *hall {
+// meetingWithScores returns a meeting with criteria and scores. Sở B and Sở C
+// are tied, and Sở E has no score.
+func meetingWithScores(t *testing.T, more ...meeting.Criterion) *testMeeting {
 	t.Helper()
 	criteria := append([]meeting.Criterion{
 		{ID: "c1", Name: "Nhiệm vụ chính trị", Max: 70_00},
@@ -21,7 +22,7 @@ func scored(t *testing.T, more ...meeting.Criterion) *hall {
 	}, more...)
 	var b meeting.ScoresEntered
 	add := func(unit, criterion meeting.ID, stage meeting.Stage, p meeting.Points) {
-		b.Scores = append(b.Scores, meeting.Score{Unit: unit, Criterion: criterion, Stage: stage, Points: points(p)})
+		b.Scores = append(b.Scores, meeting.Score{Unit: unit, Criterion: criterion, Stage: stage, Points: pointsPtr(p)})
 	}
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		add(u, "c1", meeting.SelfScored, 70_00)
@@ -30,44 +31,46 @@ func scored(t *testing.T, more ...meeting.Criterion) *hall {
 	}
 	add("a", "c3", meeting.SelfScored, 2_00)
 	add("d", "c4", meeting.CrossChecked, 1_50)
-	return equipped(t).at(7, 1, meeting.CriteriaSet{Criteria: criteria}, b)
+	return meetingWithAllDetails(t).at(7, 1, meeting.CriteriaSet{Criteria: criteria}, b)
 }
 
-func TestScoresAreFilledIn(t *testing.T) {
-	golden(t, "scores-filled", one(t, Scores(scored(t).m)))
+func TestScores_FilledIn(t *testing.T) {
+	checkGolden(t, "scores-filled", onlyDocument(t, Scores(meetingWithScores(t).m)))
 
-	// One criterion, scored by the units alone: no second table, and no word of a cross-check.
-	h := equipped(t).at(7, 1, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}})
-	if text := whole(one(t, Scores(h.m))); !strings.Contains(text, "]^^") {
-		t.Errorf("nothing is scored, yet there is no room to write:\n%s", text)
+	// With one self-assessed criterion, there is no second table and no mention
+	// of checked scores.
+	h := meetingWithAllDetails(t).at(7, 1,
+		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}})
+	if text := dumpDocument(onlyDocument(t, Scores(h.m))); !strings.Contains(text, "]^^") {
+		t.Errorf("the blank table has no space for handwriting:\n%s", text)
 	}
 	h.at(7, 2, meeting.ScoresEntered{
-		Scores: []meeting.Score{{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: points(95_25)}},
+		Scores: []meeting.Score{{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)}},
 	})
-	d := one(t, Scores(h.m))
-	tells(t, d, "1 | Sở A |  |  | ", "2 | Sở B | 95,25 | 95,25 | 1")
+	d := onlyDocument(t, Scores(h.m))
+	wantInOrder(t, d, "1 | Sở A |  |  | ", "2 | Sở B | 95,25 | 95,25 | 1")
 	if len(d.Body) != 1 {
 		t.Errorf("%d blocks", len(d.Body))
 	}
 }
 
-func TestScoresOfManyCriteria(t *testing.T) {
+func TestScores_ManyCriteria(t *testing.T) {
 	var more []meeting.Criterion
 	for i := range 9 {
 		more = append(more, meeting.Criterion{
 			ID: meeting.ID(fmt.Sprint("m", i)), Name: fmt.Sprint("Tiêu chí thêm ", i), Kind: meeting.Bonus,
 		})
 	}
-	h := scored(t, more...)
-	if text := whole(one(t, Scores(h.m))); strings.Contains(text, "Tiêu chí thêm") {
+	h := meetingWithScores(t, more...)
+	if text := dumpDocument(onlyDocument(t, Scores(h.m))); strings.Contains(text, "Tiêu chí thêm") {
 		t.Errorf("a column for a criterion by which nobody has a score:\n%s", text)
 	}
 	for _, c := range h.m.Criteria {
 		h.at(7, 2, meeting.ScoresEntered{
-			Scores: []meeting.Score{{Unit: "a", Criterion: c.ID, Stage: meeting.SelfScored, Points: points(1_00)}},
+			Scores: []meeting.Score{{Unit: "a", Criterion: c.ID, Stage: meeting.SelfScored, Points: pointsPtr(1_00)}},
 		})
 	}
-	text := whole(one(t, Scores(h.m)))
+	text := dumpDocument(onlyDocument(t, Scores(h.m)))
 	for _, want := range []string{
 		"Điểm tự chấm theo từng tiêu chí, các cột theo số thứ tự của tiêu chí: (1) Nhiệm vụ chính trị (tối đa 70); (2) ",
 		"(13) Tiêu chí thêm 8 (thưởng).",
@@ -75,44 +78,44 @@ func TestScoresOfManyCriteria(t *testing.T) {
 		"Điểm tự chấm theo từng tiêu chí (11 - 13)\n[ STT | Đơn vị | (11) | (12) | (13) ]",
 	} {
 		if !strings.Contains(text, want) {
-			t.Errorf("not said: %q\n%s", want, text)
+			t.Errorf("%q is missing from\n%s", want, text)
 		}
 	}
 }
 
-func TestScoresOnTheListOfAwards(t *testing.T) {
-	h := scored(t)
-	h.adjourned("1010", "1010", "1010", "1010", "....")
-	tells(t, one(t, AwardList(h.m)), "1 | Sở A | Cờ thi đua | 4 | 80% | 100,75",
+func TestAwardList_ShowsScores(t *testing.T) {
+	h := meetingWithScores(t)
+	h.voteAndClose("1010", "1010", "1010", "1010", "....")
+	wantInOrder(t, onlyDocument(t, AwardList(h.m)), "1 | Sở A | Cờ thi đua | 4 | 80% | 100,75",
 		"2 | Sở C | Cờ thi đua | 4 | 80% | 97,5")
 }
 
-// The minutes tell the totals from high to low where they were approved, and nowhere else.
-func TestTheScoresAreToldWhereTheyWereApproved(t *testing.T) {
+func TestMinutes_RanksScoresUnderTheirItem(t *testing.T) {
 	points := meeting.ScoresEntered{Scores: []meeting.Score{
-		{Unit: "a", Criterion: "c1", Stage: meeting.SelfScored, Points: points(95_25)},
-		{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: points(97_00)},
-		{Unit: "c", Criterion: "c1", Stage: meeting.SelfScored, Points: points(95_25)},
+		{Unit: "a", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)},
+		{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(97_00)},
+		{Unit: "c", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)},
 	}}
-	h := newHall(t, func(s *meeting.Setup) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Items[1].Part, s.Items[1].Name = meeting.Scores, "Thông qua bảng điểm"
 	}).
-		at(7, 1, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}}, points).open().
-		never("chấm điểm")
+		at(7, 1, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}}, points).callRoll().
+		wantNotInMinutes("chấm điểm")
 	h.at(8, 10, meeting.ItemBegun{Item: "talk"}).
-		says("## 2. Thông qua bảng điểm", "Kết quả chấm điểm của 03 đơn vị, từ cao xuống thấp:",
+		wantMinutes("## 2. Thông qua bảng điểm", "Kết quả chấm điểm của 03 đơn vị, từ cao xuống thấp:",
 			"- Hạng 1: Sở B, 97 điểm", "- Hạng 2 (đồng hạng): Sở A, 95,25 điểm",
 			"- Hạng 2 (đồng hạng): Sở C, 95,25 điểm",
 			"Chưa có điểm: Sở D")
 }
 
-// reminded is a hall that earlier meetings left something to do.
-func reminded(t *testing.T) *hall {
+// meetingWithEarlierActions returns a meeting with actions carried over from
+// earlier meetings.
+func meetingWithEarlierActions(t *testing.T) *testMeeting {
 	t.Helper()
 	give := func(id, by, text, owner, due string) meeting.NewDirective {
 		return meeting.NewDirective{ID: meeting.ID(id), By: by, Text: text, Owner: owner, Due: due}
 	}
-	return equipped(t, func(s *meeting.Setup) {
+	return meetingWithAllDetails(t, func(s *meeting.Setup) {
 		s.Items[1].Part, s.Items[1].Name, s.Items[3].Part = meeting.FollowUp, "Việc năm trước", meeting.Pledging
 	}).at(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
@@ -130,14 +133,14 @@ func reminded(t *testing.T) *hall {
 		meeting.PledgeGiven{NewDirective: give("f4", "", "Tiết kiệm 10%", "các đơn vị", "2025-11-05")})
 }
 
-func TestWhatWasLeftToDoIsTold(t *testing.T) {
-	h := reminded(t).open()
-	golden(t, "follow-ups", one(t, FollowUps(h.m)))
-	h.never("Việc thực hiện", "Tiết kiệm").at(8, 10, meeting.ItemBegun{Item: "talk"}).
+func TestMinutes_ReviewsEarlierActions(t *testing.T) {
+	h := meetingWithEarlierActions(t).callRoll()
+	checkGolden(t, "follow-ups", onlyDocument(t, FollowUps(h.m)))
+	h.wantNotInMinutes("Việc thực hiện", "Tiết kiệm").at(8, 10, meeting.ItemBegun{Item: "talk"}).
 		at(8, 20, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Giữ kỷ luật"}},
 			meeting.ItemBegun{Item: "rest"}).
 		at(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{}).
-		says("## 2. Việc năm trước",
+		wantMinutes("## 2. Việc năm trước",
 			"Việc thực hiện 02 ý kiến chỉ đạo, nội dung giao ước của Hội nghị tổng kết năm 2023: đã thực hiện 02, chưa hoàn thành 0.",
 			"- Đổi mới nội dung (thực hiện: các đơn vị; thời hạn: ngày 31 tháng 3 năm 2024): đã thực hiện;",
 			"- Xây 02 nhà tình nghĩa (thực hiện: Sở A; thời hạn: Quý II năm 2024): đã thực hiện.",
@@ -146,22 +149,24 @@ func TestWhatWasLeftToDoIsTold(t *testing.T) {
 			"Ý kiến chỉ đạo:", "- Giữ kỷ luật.",
 			"## 4. Việc khác", "Nội dung giao ước thi đua năm 2025:",
 			"- Tiết kiệm 10% (thực hiện: các đơn vị; thời hạn: ngày 05 tháng 11 năm 2025).", "Đại diện 01 trên 05")
-	tells(t, one(t, FollowUps(h.m)), "3 | Giữ kỷ luật |  |  |  | Chưa hoàn thành")
+	wantInOrder(t, onlyDocument(t, FollowUps(h.m)), "3 | Giữ kỷ luật |  |  |  | Chưa hoàn thành")
 }
 
-// A meeting that did not go through them tells of none, and a pledge signed without an item still says what for.
-func TestWhatWasLeftToDoWithoutAnItem(t *testing.T) {
-	newHall(t).at(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
+// TestMinutes_EarlierActionsAndPledgeWithoutItems checks that earlier actions
+// are omitted if no item reviews them, and that a signed pledge still lists its
+// commitments.
+func TestMinutes_EarlierActionsAndPledgeWithoutItems(t *testing.T) {
+	newTestMeeting(t).at(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{NewDirective: meeting.NewDirective{ID: "f1", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
-	}}, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f2", Text: "Xây nhà"}}).open().
-		never("Mở lớp", "Xây nhà").
+	}}, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f2", Text: "Xây nhà"}}).callRoll().
+		wantNotInMinutes("Mở lớp", "Xây nhà").
 		at(8, 10, meeting.PledgeSigned{Units: []meeting.ID{"a"}}).
-		says("Nội dung khác", "Nội dung giao ước thi đua năm 2025:", "- Xây nhà.", "Đại diện 01 trên 05").
-		never("Mở lớp")
+		wantMinutes("Nội dung khác", "Nội dung giao ước thi đua năm 2025:", "- Xây nhà.", "Đại diện 01 trên 05").
+		wantNotInMinutes("Mở lớp")
 }
 
-func TestTheFunnelOfTheRegister(t *testing.T) {
-	register := func(h *hall, title meeting.ID, names ...string) {
+func TestMinutes_RegistrationTotals(t *testing.T) {
+	register := func(h *testMeeting, title meeting.ID, names ...string) {
 		var b meeting.Registered
 		for i, s := range names {
 			b.Registrations = append(b.Registrations,
@@ -178,7 +183,7 @@ func TestTheFunnelOfTheRegister(t *testing.T) {
 		s.Titles = append(s.Titles, s.Titles[0])
 		s.Titles[1].ID, s.Titles[1].Name, s.Titles[1].From = "state", "Cờ Chính phủ", "flag"
 	}
-	h := newHall(t, withItem)
+	h := newTestMeeting(t, withItem)
 	register(h, "flag", many...)
 	h.at(7, 2, meeting.Registered{
 		Registrations: []meeting.NewRegistration{
@@ -194,8 +199,8 @@ func TestTheFunnelOfTheRegister(t *testing.T) {
 			Registration: meeting.ID(fmt.Sprint("flag-", i)), Struck: true, Reason: reason,
 		})
 	}
-	h.open().never("đăng ký").at(8, 10, meeting.ItemBegun{Item: "talk"}).list().
-		says("## 2. Đề cử",
+	h.callRoll().wantNotInMinutes("đăng ký").at(8, 10, meeting.ItemBegun{Item: "talk"}).nominateFour().
+		wantMinutes("## 2. Đề cử",
 			"Cờ thi đua: có 72 tập thể đăng ký; 22 tập thể không đủ điều kiện (lý do: chưa đủ hồ sơ: 16; chậm báo cáo: 06); còn 50 tập thể.",
 			"- Chưa đủ hồ sơ: Tập thể 1; Tập thể 2; Tập thể 3; Tập thể 5;",
 			"- Chậm báo cáo: Tập thể 0; Tập thể 4; Tập thể 8; Tập thể 12; Tập thể 16; Tập thể 20.",
@@ -203,25 +208,24 @@ func TestTheFunnelOfTheRegister(t *testing.T) {
 			"Cờ Chính phủ: có 02 đơn vị đăng ký, đều đủ điều kiện.",
 			"Tính chung 02 danh hiệu: có 74 lượt đăng ký; 22 lượt không đủ điều kiện; còn 52 lượt.")
 
-	// Without an item of that part it is told before the vote.
-	h = newHall(t)
+	// Without a nominations item, the totals appear before the vote.
+	h = newTestMeeting(t)
 	register(h, "flag", "Lê A", "Lê B")
 	h.at(7, 1, meeting.Registered{
 		Registrations: []meeting.NewRegistration{{ID: "u1", Title: "flag", Unit: "a", Name: "Phòng Tổ chức"}},
 	})
 	h.at(7, 2, meeting.RegistrationRuled{Registration: "flag-0", Struck: true, Reason: "Chưa đủ hồ sơ"})
-	golden(t, "register", one(t, Register(h.m)))
-	h.open().never("đăng ký; ").list().
-		at(8, 30, meeting.ItemBegun{Item: "vote"}).ballot(9, "r", "1100").
-		says("## 3. Bỏ phiếu",
+	checkGolden(t, "register", onlyDocument(t, Register(h.m)))
+	h.callRoll().wantNotInMinutes("đăng ký; ").nominateFour().
+		at(8, 30, meeting.ItemBegun{Item: "vote"}).enterBallots(9, "r", "1100").
+		wantMinutes("## 3. Bỏ phiếu",
 			"Cờ thi đua: có 03 tập thể đăng ký; 01 tập thể không đủ điều kiện (lý do: chưa đủ hồ sơ); còn 02 tập thể.",
 			"- Chưa đủ hồ sơ: Lê A.", "được giới thiệu:")
 }
 
-// Who heads the cluster this year has the name printed under what the head signs.
-func TestTheHeadsNameIsPrinted(t *testing.T) {
-	head := func(h *hall) Signature { return one(t, Scores(h.m)).Signatures[1] }
-	h := newHall(t)
+func TestScores_PrintsCurrentHeadsName(t *testing.T) {
+	head := func(h *testMeeting) Signature { return onlyDocument(t, Scores(h.m)).Signatures[1] }
+	h := newTestMeeting(t)
 	if s := head(h); s.Office != "TRƯỞNG CỤM" || s.Name != "" {
 		t.Errorf("%+v", s)
 	}

@@ -1,7 +1,6 @@
 package paper
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,86 +11,91 @@ import (
 	"thuky/meeting/name"
 )
 
-// Programme gives the programme for the delegates (Chương trình hội nghị): when, what and who, without what only the
-// secretary needs. It is handed out, so it has no number and no signature; its form is custom, not regulation.
+// Programme returns the agenda for attendees (Chương trình hội nghị), with each
+// item's time, name and presenter. As a handout, it has no reference number or
+// signature. It returns nil if there are no items. No regulation prescribes
+// this form.
 func Programme(m *meeting.Meeting) []Document {
 	m = m.Prepared()
-	w := writerOf(m)
-	t, end := w.programme()
+	w := newWriter(m)
+	t, end := w.agendaTable()
 	if len(t.Rows) == 0 {
 		return nil
 	}
-	w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
-	w.field("minutes.place", sentence(orGap(m.Info.Place)))
-	w.add(t.filled())
+	w.writeLabelled(w.localise(timeColumn), asSentence(w.formatDateTime(m.Info.Start)))
+	w.writeField("minutes.place", asSentence(orBlank(m.Info.Place)))
+	w.writeBlocks(t.withoutEmptyColumns())
 	if !end.IsZero() {
-		w.tell("programme.ends", "giờ", w.slot(slot{from: end, to: end}))
+		w.writePhrase("programme.ends", "giờ", w.formatSlot(timeSlot{from: end, to: end}))
 	}
-	w.notice()
-	d := w.document(w.in(lang.Text{"chuong-trinh", "agenda"}), w.phrase("names.programme"))
-	d.Subject = w.subject()
+	w.writeSubmittedMotions()
+	d := w.newDocument(w.localise(lang.Text{"chuong-trinh", "agenda"}), w.phrase("names.programme"))
+	d.Subject = w.subjectLines()
 	return []Document{d}
 }
 
-// programme are the items with their hours, and when the last one ends, where that is known.
-func (w *writer) programme() (t Table, end time.Time) {
+// agendaTable returns the table of agenda items with their planned times, and
+// the planned end. The end is zero if no item has a duration.
+func (w *writer) agendaTable() (t Table, end time.Time) {
 	t.Columns = []Column{
-		{Title: w.in(numberColumn), Width: 3, Align: Center},
-		{Title: w.in(timeColumn), Width: 10},
-		{Title: w.in(itemColumn), Width: 15},
-		{Title: w.in(whoColumn), Width: 8},
+		{Title: w.localise(numberColumn), Width: 3, Align: Center},
+		{Title: w.localise(timeColumn), Width: 10},
+		{Title: w.localise(itemColumn), Width: 15},
+		{Title: w.localise(responsibleColumn), Width: 8},
 	}
-	slots, end := schedule(w.m)
-	known := timed(w.m)
+	slots, end := scheduleItems(w.m)
+	hasTimes := hasItemDurations(w.m)
 	for _, s := range slots {
 		if s.from.IsZero() {
 			continue
 		}
-		when := w.slot(s)
-		if !known && len(t.Rows) > 0 {
-			when = "" // only the beginning is known
+		when := w.formatSlot(s)
+		if !hasTimes && len(t.Rows) > 0 {
+			when = "" // only the start of the meeting is known
 		}
 		t.Rows = append(t.Rows, []string{s.item.Number, when, name.Normalize(s.item.Name), name.Normalize(s.item.Who)})
 	}
-	if !known {
+	if !hasTimes {
 		end = time.Time{}
 	}
 	return t, end
 }
 
-// Invitation gives the invitation with the agenda (Giấy mời, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7; in English the notice of the
-// meeting). Who is invited is written in by hand, so that one paper does for all.
+// Invitation returns the invitation with the agenda (Giấy mời, NĐ
+// 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7), which in English is the notice of the
+// meeting. The invitee's name is written by hand, so that one document serves
+// everyone. It returns nil if there are no items.
 func Invitation(m *meeting.Meeting) []Document {
 	m = m.Prepared()
-	w := writerOf(m)
-	t, _ := w.programme()
+	w := newWriter(m)
+	t, _ := w.agendaTable()
 	if len(t.Rows) == 0 {
 		return nil
 	}
-	if w.vietnamese() {
-		w.say("%s trân trọng kính mời:", issuer(m.Info))
-		w.blank()
-		w.say("Tới dự %s.", occasion(m.Info.Title))
-		if !w.congress() { // which has yet to elect who chairs it
-			w.field("minutes.chairs", sentence(orGap(list(w.named(meeting.Chair)))))
+	if w.isVietnamese() {
+		w.writeParagraphf("%s trân trọng kính mời:", issuerName(m.Info))
+		w.writeBlankLine()
+		w.writeParagraphf("Tới dự %s.", meetingNameInSentence(m.Info.Title))
+		if !w.isCongress() { // a congress has yet to elect its chairs
+			w.writeField("minutes.chairs", asSentence(orBlank(joinSemicolons(w.officerNames(meeting.Chair)))))
 		}
-		w.label(w.in(timeColumn), sentence(w.moment(m.Info.Start)))
-		w.field("minutes.place", sentence(orGap(m.Info.Place)))
+		w.writeLabelled(w.localise(timeColumn), asSentence(w.formatDateTime(m.Info.Start)))
+		w.writeField("minutes.place", asSentence(orBlank(m.Info.Place)))
 		t = outline(t)
 	}
-	w.add(t.filled())
-	w.notice()
-	if w.vietnamese() {
-		w.say("Rất mong được đón tiếp./.")
+	w.writeBlocks(t.withoutEmptyColumns())
+	w.writeSubmittedMotions()
+	if w.isVietnamese() {
+		w.writeParagraph("Rất mong được đón tiếp./.")
 	}
-	d := w.document(w.in(lang.Text{"giay-moi", "notice"}), w.phrase("names.invitation"))
-	if w.vietnamese() {
-		d.Letterhead.Number = w.numbered("", symbolOf("GM", m.Info))
-		d.Letterhead.PlaceDate = w.placeDate(w.handDay())
+	d := w.newDocument(w.localise(lang.Text{"giay-moi", "notice"}), w.phrase("names.invitation"))
+	if w.isVietnamese() {
+		d.Letterhead.Number = w.referenceLine("", documentSymbol("GM", m.Info))
+		d.Letterhead.PlaceDate = w.placeDateLine(w.blankDate())
 		d.Signatures = []Signature{w.headSignature()}
-		d.Receivers, d.Subject = w.receivers(), w.subject()[:1] // who invites stands in its first line
+		d.Receivers, d.Subject = w.recipientLines(), w.subjectLines()[:1] // the first line already names the host
 	} else {
-		d.Heading, d.Subject = w.planned(d.Heading)
+		d.Heading, d.Subject = w.englishNoticeHeading(d.Heading)
 		d.Signatures = []Signature{w.secretarySignature()}
 	}
 	return []Document{d}
@@ -108,85 +112,96 @@ func outline(t Table) Table {
 	return t
 }
 
-// planned is the head of a notice: where and when the meeting is to be held, with room for a place that is not known yet.
-func (w *writer) planned(notice string) (heading string, subject []string) {
+// englishNoticeHeading returns the heading and subject of an English notice,
+// which say where and when the meeting will be held. An unknown place becomes a
+// blank.
+func (w *writer) englishNoticeHeading(documentName string) (heading string, subject []string) {
 	info := w.m.Info
-	lines, at := w.subject(), orGap(info.Place)
-	if !located().MatchString(at) {
-		at = "at " + at
+	lines, place := w.subjectLines(), orBlank(info.Place)
+	if !placePrepositionPattern().MatchString(place) {
+		place = "at " + place
 	}
-	day := info.Start.In(w.Zone()).Format("Monday ") + w.day(info.Start)
-	return notice + " of " + the(lines[0]),
-		append(lines[1:], "to be held "+at+" on "+day+" at "+w.style.clock(info.Start))
+	day := info.Start.In(w.Zone()).Format("Monday ") + w.formatDate(info.Start)
+	return documentName + " of " + withDefiniteArticle(lines[0]),
+		append(lines[1:], "to be held "+place+" on "+day+" at "+w.style.formatClock(info.Start))
 }
 
-// laptopDies is what to do then: it has to stand on paper.
-var laptopDies = lang.Text{
+// laptopFailureAdvice explains how to continue if the computer fails. It is
+// printed, because the screen is then unavailable.
+var laptopFailureAdvice = lang.Text{
 	"Máy tính hỏng: cắm USB của máy ấy vào máy khác, mở thuky.exe hoặc tệp hội nghị trên đó, nhấn Enter. Hội nghị tiếp tục từ sau việc ghi cuối cùng.",
 	"If the laptop fails: plug its USB stick into another one, open thuky.exe or the meeting's file there, and press Enter. " +
 		"The meeting goes on after the last thing recorded.",
 }
 
-// RunSheet gives the secretary's own programme (Chương trình điều hành): every item with its planned beginning and end,
-// its minutes, what the chair says and room for remarks. It stays in the secretary's hand; its form is custom, not regulation.
+// RunSheet returns the secretary's own agenda (Chương trình điều hành). It has
+// each item's planned times and duration, the chair's cue, and space for
+// remarks. It returns nil if there are no items. No regulation prescribes this
+// form.
 func RunSheet(m *meeting.Meeting) []Document {
 	if len(m.Items) == 0 {
 		return nil
 	}
-	w := writerOf(m)
+	w := newWriter(m)
 	t := Table{Columns: []Column{
-		{Title: w.in(numberColumn), Width: 7, Align: Center},
-		{Title: w.in(lang.Text{"Dự kiến", "Planned"}), Width: 25},
-		{Title: w.in(itemColumn), Width: 27},
-		{Title: w.in(whoColumn), Width: 17},
-		{Title: w.in(lang.Text{"Phút", "Min."}), Width: 7, Align: Center},
-		{Title: w.in(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 42},
-		{Title: w.in(remarkColumn), Width: 11},
+		{Title: w.localise(numberColumn), Width: 7, Align: Center},
+		{Title: w.localise(lang.Text{"Dự kiến", "Planned"}), Width: 25},
+		{Title: w.localise(itemColumn), Width: 27},
+		{Title: w.localise(responsibleColumn), Width: 17},
+		{Title: w.localise(lang.Text{"Phút", "Min."}), Width: 7, Align: Center},
+		{Title: w.localise(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 42},
+		{Title: w.localise(remarkColumn), Width: 11},
 	}}
-	slots, end := schedule(m)
-	total, known := 0, timed(m)
+	slots, end := scheduleItems(m)
+	total, hasTimes := 0, hasItemDurations(m)
 	for i, s := range slots {
 		row := []string{
-			s.item.Number, w.slot(s), name.Normalize(s.item.Name), name.Normalize(s.item.Who), "", w.cue(s.item), "",
+			s.item.Number, w.formatSlot(s), name.Normalize(s.item.Name), name.Normalize(s.item.Who), "",
+			w.itemCue(s.item), "",
 		}
 		switch {
 		case s.from.IsZero():
-			row[5], row[6] = "", w.skipped(s.item)
-		case known:
+			row[5], row[6] = "", w.skippedSentence(s.item)
+		case hasTimes:
 			total += s.item.Minutes
 			row[4] = strconv.Itoa(s.item.Minutes)
 		case i > 0:
-			row[1] = "" // only the beginning is known
+			row[1] = "" // only the start of the meeting is known
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	when := w.style.clock(m.Info.Start)
-	if known {
-		when = w.in(lang.Text{"%s (%d phút)", "%s (%d minute(s))"}, w.slot(slot{from: m.Info.Start, to: end}), total)
+	when := w.style.formatClock(m.Info.Start)
+	if hasTimes {
+		when = w.localise(lang.Text{"%s (%d phút)", "%s (%d minute(s))"},
+			w.formatSlot(timeSlot{from: m.Info.Start, to: end}), total)
 	}
-	w.middle(when + ", " + w.day(m.Info.Start) + ", " + orGap(m.Info.Place))
-	w.add(t.filled(w.in(remarkColumn)))
-	w.say("%s", w.in(laptopDies))
-	d := w.document(w.in(lang.Text{"chuong-trinh-dieu-hanh", "running-order"}), w.phrase("names.runsheet"))
-	if w.vietnamese() { // it stays in the secretary's hand; in English the head is no more than whose it is
+	w.writeCentred(when + ", " + w.formatDate(m.Info.Start) + ", " + orBlank(m.Info.Place))
+	w.writeBlocks(t.withoutEmptyColumns(w.localise(remarkColumn)))
+	w.writeParagraph(w.localise(laptopFailureAdvice))
+	d := w.newDocument(w.localise(lang.Text{"chuong-trinh-dieu-hanh", "running-order"}), w.phrase("names.runsheet"))
+	// A private document needs no official letterhead. The English one has only
+	// the organisation's name, so it stays.
+	if w.isVietnamese() {
 		d.Letterhead = Letterhead{}
 	}
-	d.Subject = w.subject()
+	d.Subject = w.subjectLines()
 	d.Landscape = true
 	return []Document{d}
 }
 
-// slot is an item of the agenda with its planned time; one that was passed over has none.
-type slot struct {
+// timeSlot is an agenda item with its planned times, which are zero if it was
+// skipped.
+type timeSlot struct {
 	item     *meeting.Item
 	from, to time.Time
 }
 
-// schedule plans the items one after the other from the planned start.
-func schedule(m *meeting.Meeting) (slots []slot, end time.Time) {
+// scheduleItems returns consecutive slots for the agenda items from the planned
+// start, and the time when the last one ends.
+func scheduleItems(m *meeting.Meeting) (slots []timeSlot, end time.Time) {
 	end = m.Info.Start
 	for _, it := range m.Items {
-		s := slot{item: it}
+		s := timeSlot{item: it}
 		if it.State() != meeting.ItemSkippedOver {
 			s.from = end
 			end = end.Add(time.Duration(it.Minutes) * time.Minute)
@@ -197,18 +212,19 @@ func schedule(m *meeting.Meeting) (slots []slot, end time.Time) {
 	return slots, end
 }
 
-// timed reports whether anything is known of how long the items take.
-func timed(m *meeting.Meeting) bool {
+// hasItemDurations reports whether any agenda item has a planned duration.
+func hasItemDurations(m *meeting.Meeting) bool {
 	return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Minutes > 0 })
 }
 
-// slot writes a planned time: "14 giờ 00 - 14 giờ 10", with the date of another day than the first.
-func (w *writer) slot(s slot) string {
+// formatSlot formats planned times: "14 giờ 00 - 14 giờ 10". It adds the date
+// to a time that is not on the first day.
+func (w *writer) formatSlot(s timeSlot) string {
 	clock := func(t time.Time) string {
-		if w.day(t) != w.day(w.m.Info.Start) {
-			return w.moment(t)
+		if w.formatDate(t) != w.formatDate(w.m.Info.Start) {
+			return w.formatDateTime(t)
 		}
-		return w.style.clock(t)
+		return w.style.formatClock(t)
 	}
 	switch {
 	case s.from.IsZero():
@@ -217,64 +233,4 @@ func (w *writer) slot(s slot) string {
 		return clock(s.from)
 	}
 	return clock(s.from) + " - " + clock(s.to)
-}
-
-// Cue is what the chair says as something comes next (lời dẫn), with the names that are known; empty where nothing is said.
-func Cue(m *meeting.Meeting, next meeting.Due) string {
-	w := writerOf(m)
-	switch {
-	case next.Item != nil:
-		return w.cue(next.Item)
-	case next.Duty == meeting.InviteSpeaker:
-		after := ""
-		for _, s := range m.Speeches {
-			if s != next.Speech && s.State() == meeting.SpeechQueuedUp {
-				after = name.Normalize(s.Speaker)
-				break
-			}
-		}
-		return w.phrase("chair.speaker", "người", name.Normalize(next.Speech.Speaker), "tên", after)
-	case next.Duty == meeting.DeclareResult:
-		return w.phrase("chair.result", "nội dung", name.Normalize(next.Round.Subject))
-	case next.Duty == meeting.CloseMeeting:
-		return w.phrase("chair.closing")
-	}
-	return ""
-}
-
-// cue is what is said as an item begins: the phrase of its part, with whatever facts that names.
-func (w *writer) cue(it *meeting.Item) string {
-	part, who, what := it.Part, orGap(name.Normalize(it.Who)), name.Normalize(it.Name)
-	if rest, several := strings.CutPrefix(who, "Các "); several {
-		who = "các " + rest
-	}
-	motion := ""
-	if asks := w.m.Proposed(it); asks != "" {
-		motion = w.phrase("chair.motion", "nội dung", lowerFirst(asks))
-	}
-	present, all := "", ""
-	if q := w.m.Quorum(); q.Met {
-		present, all = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
-	}
-	tellers, before := w.tellers(), w.m.Items[:max(0, slices.Index(w.m.Items, it))]
-	switch {
-	case motion != "" && (part == meeting.Opening || part == meeting.Other):
-		return motion
-	case part == meeting.Opening && slices.ContainsFunc(before, func(x *meeting.Item) bool {
-		return x.Part == part && !x.Skipped
-	}):
-		part = meeting.Other // they are welcomed once
-	case part == meeting.Tellers && len(tellers) == 1: // one is not put to the vote
-		part = meeting.Other
-	case part == meeting.Directing && (len(w.m.Guests) == 0 || strings.HasPrefix(name.Search(what), "ket luan")): // the chair speaks
-		part = meeting.Other
-	case part == meeting.Directing: // the first guest in protocol order
-		who = name.Normalize(w.m.Guests[0].Person.Called())
-	}
-	said := w.phrase("chair."+string(cmp.Or(part, meeting.Other)), "nội dung", what, "người", who,
-		"có mặt", present, "tổng số", all, "cụm", w.m.Info.Cluster, "danh sách", orGap(w.names(tellers)))
-	if part == meeting.Closing {
-		return strings.TrimSpace(motion + " " + said)
-	}
-	return said
 }

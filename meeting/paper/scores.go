@@ -11,40 +11,47 @@ import (
 	"thuky/meeting/name"
 )
 
-// Scores gives the table of scores (Bảng điểm) with a row for every unit. Its columns are those that clusters have in
-// common. Where nothing is scored it is to be filled in by hand; where something is, every score
-// follows criterion by criterion, if there are several.
+// Scores returns the score table (Bảng điểm), with a row for every member and
+// the columns that most organisations use. If there are no scores yet, it is a
+// form to fill in by hand. If there are scores for several criteria, tables by
+// criterion follow. It returns nil if the meeting has no members or does not
+// deal with scores.
 func Scores(m *meeting.Meeting) []Document {
 	if len(m.Units) == 0 || !m.About(meeting.Scores) {
 		return nil
 	}
-	w := writerOf(m)
+	w := newWriter(m)
 	ranking := m.Ranking()
-	sums, several := w.scoreTable(ranking), len(ranking) > 0 && len(m.Criteria) > 1
+	sums, several := w.scoreTotalsTable(ranking), len(ranking) > 0 && len(m.Criteria) > 1
 	if several {
-		sums.Caption = w.in(lang.Text{"Tổng hợp", "Totals"})
+		sums.Caption = w.localise(lang.Text{"Tổng hợp", "Totals"})
 	}
-	w.add(sums)
+	w.writeBlocks(sums)
 	if len(ranking) > 0 {
-		w.scoreRule()
+		w.writeScoringNote()
 		if several {
-			w.byCriterion(meeting.SelfScored,
-				w.in(lang.Text{"Điểm tự chấm theo từng tiêu chí", "Members' own scores by criterion"}))
-			w.byCriterion(meeting.CrossChecked,
-				w.in(lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}))
+			w.writeScoresByCriterion(meeting.SelfScored,
+				w.localise(lang.Text{"Điểm tự chấm theo từng tiêu chí", "Members' own scores by criterion"}))
+			w.writeScoresByCriterion(meeting.CrossChecked,
+				w.localise(lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}))
 		}
 	}
-	d := w.document(w.in(lang.Text{"bang-diem", "scores"}), w.phrase("names.scores"))
-	d.Subject = w.yearly(m.Info.Year)
-	d.Signatures = []Signature{w.signedBy(w.in(lang.Text{"Người lập bảng", "Prepared by"}), ""), w.headSignature()}
+	d := w.newDocument(w.localise(lang.Text{"bang-diem", "scores"}), w.phrase("names.scores"))
+	d.Subject = w.yearSubjectLines(m.Info.Year)
+	d.Signatures = []Signature{
+		w.newSignature(w.localise(lang.Text{"Người lập bảng", "Prepared by"}), ""), w.headSignature(),
+	}
 	d.Landscape = true
 	return []Document{d}
 }
 
-// scoreTable is the sums of every unit, in the order of the units, and its place.
-func (w *writer) scoreTable(ranking []meeting.Ranked) Table {
+// scoreTotalsTable returns each member's totals and rank, in the order of the
+// member list.
+func (w *writer) scoreTotalsTable(ranking []meeting.Ranked) Table {
 	t := Table{
-		Columns: []Column{{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 17}},
+		Columns: []Column{
+			{Title: w.localise(numberColumn), Width: 4, Align: Center}, {Title: w.localise(memberColumn), Width: 17},
+		},
 	}
 	for _, head := range []lang.Text{
 		{"Điểm chuẩn", "Maximum"},
@@ -54,37 +61,37 @@ func (w *writer) scoreTable(ranking []meeting.Ranked) Table {
 		{"Điểm trừ", "Penalty"},
 		{"Tổng điểm", "Total"},
 	} {
-		t.Columns = append(t.Columns, Column{Title: w.in(head), Width: 7, Align: Center})
+		t.Columns = append(t.Columns, Column{Title: w.localise(head), Width: 7, Align: Center})
 	}
-	t.Columns = append(t.Columns, Column{Title: w.in(lang.Text{"Xếp hạng", "Rank"}), Width: 9, Align: Center})
+	t.Columns = append(t.Columns, Column{Title: w.localise(lang.Text{"Xếp hạng", "Rank"}), Width: 9, Align: Center})
 	ranks := map[meeting.ID]meeting.Ranked{}
 	for _, r := range ranking {
 		ranks[r.Unit.ID] = r
 	}
-	most := w.mostPoints()
+	maxPoints := w.formatMaxPoints()
 	for i, u := range w.m.Units {
 		sum := func(kind meeting.CriterionKind, stages ...meeting.Stage) string {
 			p, ok := w.m.Subtotal(u.ID, kind, stages...)
-			return w.points(p, ok)
+			return w.formatPoints(p, ok)
 		}
 		r, ranked := ranks[u.ID]
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), u.Name, most,
-			sum(meeting.Basic, meeting.SelfScored), sum(meeting.Basic, meeting.CrossChecked),
-			sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
-			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored),
-			w.points(r.Total, ranked), w.rank(r),
+			strconv.Itoa(i + 1), u.Name, maxPoints, sum(meeting.Basic, meeting.SelfScored),
+			sum(meeting.Basic, meeting.CrossChecked), sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
+			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored), w.formatPoints(r.Total, ranked),
+			w.formatRank(r),
 		})
 	}
 	if len(ranking) == 0 { // to be filled in by hand
-		t.Tall = signLines
+		t.Tall = signatureRowHeight
 		return t
 	}
-	return t.filled()
+	return t.withoutEmptyColumns()
 }
 
-// mostPoints is the sum of the basic criteria's maxima; empty where one of them has none.
-func (w *writer) mostPoints() string {
+// formatMaxPoints formats the sum of the basic criteria's maximum scores. It
+// returns "" if one of them has no maximum.
+func (w *writer) formatMaxPoints() string {
 	sum := meeting.Points(0)
 	for _, c := range w.m.Criteria {
 		if c.Kind != meeting.Basic {
@@ -95,64 +102,68 @@ func (w *writer) mostPoints() string {
 		}
 		sum += c.Max
 	}
-	return w.points(sum, sum > 0)
+	return w.formatPoints(sum, sum > 0)
 }
 
-// ranked tells the totals from high to low, under the item at which they were approved.
-func (w *writer) ranked(item meeting.ID) {
+// writeScoreRanking writes the total scores in descending order, if item is the
+// one that approves them.
+func (w *writer) writeScoreRanking(item meeting.ID) {
 	ranking := w.m.Ranking()
 	if item == "" || w.m.ItemAbout(meeting.Scores) != item || len(ranking) == 0 {
 		return
 	}
-	w.tell("minutes.scored", "số", w.number(len(ranking)))
+	w.writePhrase("minutes.scored", "số", w.formatCount(len(ranking)))
 	var lines, missing []string
 	for _, r := range ranking {
 		lines = append(lines,
-			w.in(lang.Text{"Hạng %s: %s, %s điểm", "Rank %s: %s, %s"}, w.rank(r), r.Unit.Name, w.points(r.Total, true)))
+			w.localise(lang.Text{"Hạng %s: %s, %s điểm", "Rank %s: %s, %s"}, w.formatRank(r), r.Unit.Name,
+				w.formatPoints(r.Total, true)))
 	}
-	w.dashes(lines)
+	w.writeList(lines)
 	for _, u := range w.m.Units {
 		if _, ok := w.m.Total(u.ID); !ok {
 			missing = append(missing, u.Name)
 		}
 	}
 	if len(missing) > 0 {
-		w.tell("minutes.unscored", "đơn vị", list(missing))
+		w.writePhrase("minutes.unscored", "đơn vị", joinSemicolons(missing))
 	}
 }
 
-func (s style) points(p meeting.Points, known bool) string {
+func (s style) formatPoints(p meeting.Points, known bool) string {
 	if !known {
 		return ""
 	}
-	return decimal(s.Lang(), p.String())
+	return localiseDecimal(s.Lang(), p.String())
 }
 
-// rank is a unit's rank, with a word where others share it.
-func (s style) rank(r meeting.Ranked) string {
+// formatRank formats a member's rank, and says if it is tied. It returns "" for
+// an unranked member.
+func (s style) formatRank(r meeting.Ranked) string {
 	switch {
 	case r.Rank == 0:
 		return ""
 	case r.Tied:
-		return s.in(lang.Text{"%d (đồng hạng)", "%d (tied)"}, r.Rank)
+		return s.localise(lang.Text{"%d (đồng hạng)", "%d (tied)"}, r.Rank)
 	}
 	return strconv.Itoa(r.Rank)
 }
 
-// scoreRule says which scores the totals are of, where two stages gave some.
-func (w *writer) scoreRule() {
-	if w.scoredIn(meeting.SelfScored) && w.scoredIn(meeting.CrossChecked) {
-		w.say("%s", w.in(lang.Text{
+// writeScoringNote explains which scores the totals use, if there are both
+// self-assessed and checked scores.
+func (w *writer) writeScoringNote() {
+	if w.hasScoresIn(meeting.SelfScored) && w.hasScoresIn(meeting.CrossChecked) {
+		w.writeParagraph(w.localise(lang.Text{
 			"Tổng điểm tính theo điểm thẩm định, chấm chéo; tiêu chí nào chưa thẩm định thì tính theo điểm tự chấm.",
 			"Totals are of the checked scores and, where a criterion has not been checked, of the members' own.",
 		}))
 	}
 }
 
-func (w *writer) scoredIn(stage meeting.Stage) bool { return len(w.scoredBy(stage)) > 0 }
+func (w *writer) hasScoresIn(stage meeting.Stage) bool { return len(w.criteriaScoredIn(stage)) > 0 }
 
-// scoredBy are the criteria by which a stage gave a score.
-func (w *writer) scoredBy(stage meeting.Stage) []meeting.Criterion {
+// criteriaScoredIn returns the criteria that have at least one score in stage.
+func (w *writer) criteriaScoredIn(stage meeting.Stage) []meeting.Criterion {
 	return slices.DeleteFunc(slices.Clone(w.m.Criteria), func(c meeting.Criterion) bool {
 		return !slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool {
 			_, ok := w.m.Score(u.ID, c.ID, stage)
@@ -161,30 +172,31 @@ func (w *writer) scoredBy(stage meeting.Stage) []meeting.Criterion {
 	})
 }
 
-// byCriterion is every score of one stage, in several tables where there are many criteria; a column is then headed by
-// the criterion's number. Criteria without a score have no column.
-func (w *writer) byCriterion(stage meeting.Stage, caption string) {
-	all := w.scoredBy(stage)
-	numbered := len(all) > mostNamed
+// writeScoresByCriterion writes every score of stage, with a column for each
+// criterion that has any. Many criteria are split over several tables and
+// headed by numbers.
+func (w *writer) writeScoresByCriterion(stage meeting.Stage, caption string) {
+	criteria := w.criteriaScoredIn(stage)
+	numbered := len(criteria) > maxNamedColumns
 	if numbered {
 		var key []string
-		for i, c := range all {
-			key = append(key, fmt.Sprintf("(%d) %s", i+1, w.criterion(c)))
+		for i, c := range criteria {
+			key = append(key, fmt.Sprintf("(%d) %s", i+1, w.criterionLabel(c)))
 		}
-		w.say("%s",
-			w.in(lang.Text{"%s, các cột theo số thứ tự của tiêu chí: %s.", "%s; the columns are numbered: %s."},
-				caption, list(key)))
+		w.writeParagraph(
+			w.localise(lang.Text{"%s, các cột theo số thứ tự của tiêu chí: %s.", "%s; the columns are numbered: %s."},
+				caption, joinSemicolons(key)))
 	}
-	for from := 0; from < len(all); from += mostAcross {
-		to := min(from+mostAcross, len(all))
+	for from := 0; from < len(criteria); from += maxColumnsPerTable {
+		to := min(from+maxColumnsPerTable, len(criteria))
 		t := Table{Caption: caption, Columns: []Column{
-			{Title: w.in(numberColumn), Width: 3, Align: Center}, {Title: w.in(unitColumn), Width: 15},
+			{Title: w.localise(numberColumn), Width: 3, Align: Center}, {Title: w.localise(memberColumn), Width: 15},
 		}}
-		if to-from < len(all) {
+		if to-from < len(criteria) {
 			t.Caption += fmt.Sprintf(" (%d - %d)", from+1, to)
 		}
-		for i, c := range all[from:to] {
-			head := Column{Title: w.criterion(c), Width: 7, Align: Center}
+		for i, c := range criteria[from:to] {
+			head := Column{Title: w.criterionLabel(c), Width: 7, Align: Center}
 			if numbered {
 				head.Title, head.Width = fmt.Sprintf("(%d)", from+i+1), 3
 			}
@@ -192,29 +204,30 @@ func (w *writer) byCriterion(stage meeting.Stage, caption string) {
 		}
 		for i, u := range w.m.Units {
 			row := []string{strconv.Itoa(i + 1), u.Name}
-			for _, c := range all[from:to] {
-				row = append(row, w.points(w.m.Score(u.ID, c.ID, stage)))
+			for _, c := range criteria[from:to] {
+				row = append(row, w.formatPoints(w.m.Score(u.ID, c.ID, stage)))
 			}
 			t.Rows = append(t.Rows, row)
 		}
-		w.add(t)
+		w.writeBlocks(t)
 	}
 }
 
-// criterion is a criterion with how its points count: "Sáng kiến (thưởng, tối đa 5)".
-func (s style) criterion(c meeting.Criterion) string {
-	var how []string
+// criterionLabel returns the name of c with its type and maximum: "Sáng kiến
+// (thưởng, tối đa 5)".
+func (s style) criterionLabel(c meeting.Criterion) string {
+	var details []string
 	switch c.Kind {
 	case meeting.Bonus:
-		how = append(how, s.in(lang.Text{"thưởng", "bonus"}))
+		details = append(details, s.localise(lang.Text{"thưởng", "bonus"}))
 	case meeting.Penalty:
-		how = append(how, s.in(lang.Text{"trừ", "penalty"}))
+		details = append(details, s.localise(lang.Text{"trừ", "penalty"}))
 	}
 	if c.Max > 0 {
-		how = append(how, s.in(lang.Text{"tối đa %s", "at most %s"}, s.points(c.Max, true)))
+		details = append(details, s.localise(lang.Text{"tối đa %s", "at most %s"}, s.formatPoints(c.Max, true)))
 	}
-	if len(how) == 0 {
+	if len(details) == 0 {
 		return name.Normalize(c.Name)
 	}
-	return fmt.Sprintf("%s (%s)", name.Normalize(c.Name), strings.Join(how, ", "))
+	return fmt.Sprintf("%s (%s)", name.Normalize(c.Name), strings.Join(details, ", "))
 }

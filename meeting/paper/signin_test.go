@@ -7,9 +7,10 @@ import (
 	"thuky/meeting"
 )
 
-// TestEverybodyAtATableHasOnePlate, whoever has two parts in the meeting too; who is known by a body alone has its name.
-func TestEverybodyAtATableHasOnePlate(t *testing.T) {
-	h := newHall(t, func(s *meeting.Setup) {
+// TestNamePlates_OnePerPerson covers people with two roles, and people who are
+// known only by their organisation.
+func TestNamePlates_OnePerPerson(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Units[1].Representative = meeting.Person{Office: "Đại diện Sở B"}
 		s.Guests = []meeting.Guest{
 			{ID: "g1", Person: meeting.Person{Honorific: "ông", Name: "Lê An", Office: "Thứ trưởng Bộ Nội vụ"}},
@@ -21,7 +22,7 @@ func TestEverybodyAtATableHasOnePlate(t *testing.T) {
 			{ID: "o3", Role: meeting.Secretary, Person: meeting.Person{Name: "Võ Bình", Office: "chuyên viên Sở A"}},
 		}
 	})
-	if got, want := lines(NamePlates(h.m)[0]), []string{
+	if got, want := bodyLines(NamePlates(h.m)[0]), []string{
 		"Ông Lê An / Thứ trưởng Bộ Nội vụ", "Ban Thi đua / ", "Bà Lê A / Sở A", "Sở B / ", "Bà Lê C / Sở C",
 		"Bà Lê D / Sở D", "Bà Lê E / Sở E",
 		"Võ Bình / Chuyên viên Sở A",
@@ -30,9 +31,10 @@ func TestEverybodyAtATableHasOnePlate(t *testing.T) {
 	}
 }
 
-// TestAPersonsPlateHasHerOffice, and no name twice.
-func TestAPersonsPlateHasHerOffice(t *testing.T) {
-	if got, want := lines(NamePlates(club(t).m)[0]), []string{"Member K / Chair", "Member L / Treasurer", "Member A / ", "Member B / "}; !slices.Equal(got[:len(want)], want) {
+func TestNamePlates_ShowsPersonsOffice(t *testing.T) {
+	got := bodyLines(NamePlates(newClub(t).m)[0])
+	want := []string{"Member K / Chair", "Member L / Treasurer", "Member A / ", "Member B / "}
+	if !slices.Equal(got[:len(want)], want) {
 		t.Errorf("%q", got)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-func TestDatesAndHours(t *testing.T) {
+func TestFormatDateTime_Vietnamese(t *testing.T) {
 	for _, c := range []struct {
 		at   time.Time
 		want string
@@ -20,31 +20,35 @@ func TestDatesAndHours(t *testing.T) {
 		{time.Date(2020, 12, 18, 7, 0, 0, 0, time.UTC), "14 giờ 00, ngày 18 tháng 12 năm 2020"},
 		{time.Date(2020, 12, 31, 17, 0, 0, 0, time.UTC), "00 giờ 00, ngày 01 tháng 01 năm 2021"},
 	} {
-		if got := (style{}).moment(c.at); got != c.want {
-			t.Errorf("moment(%v) = %q, want %q", c.at, got, c.want)
+		if got := (style{}).formatDateTime(c.at); got != c.want {
+			t.Errorf("formatDateTime(%v) = %q, want %q", c.at, got, c.want)
 		}
 	}
 }
 
-func TestHoursInEnglish(t *testing.T) {
-	for hour, want := range map[int][2]string{0: {"12.05 am", "12:05 a.m."}, 12: {"12.05 pm", "12:05 p.m."}, 19: {"7.05 pm", "7:05 p.m."}} {
+func TestFormatClock_English(t *testing.T) {
+	for hour, want := range map[int][2]string{
+		0:  {"12.05 am", "12:05 a.m."},
+		12: {"12.05 pm", "12:05 p.m."},
+		19: {"7.05 pm", "7:05 p.m."},
+	} {
 		at := time.Date(2026, time.March, 3, hour, 5, 0, 0, time.UTC)
 		for i, l := range []meeting.Language{meeting.Britain, meeting.America} {
-			if got := (style{Locale: meeting.LocaleAt(l, at)}).clock(at); got != want[i] {
+			if got := (style{Locale: meeting.LocaleAt(l, at)}).formatClock(at); got != want[i] {
 				t.Errorf("%s: %s, want %s", l, got, want[i])
 			}
 		}
 	}
 	noon := time.Date(2026, time.March, 3, 12, 0, 0, 0, time.UTC)
-	if got := (style{Locale: meeting.LocaleAt(meeting.Britain, noon)}).clock(noon); got != "12 noon" {
+	if got := (style{Locale: meeting.LocaleAt(meeting.Britain, noon)}).formatClock(noon); got != "12 noon" {
 		t.Errorf("noon is %s", got)
 	}
 }
 
-func TestNumbersAndLengths(t *testing.T) {
+func TestStyle_FormatsCountsAndDurations(t *testing.T) {
 	for n, want := range map[int]string{0: "0", 1: "01", 9: "09", 10: "10", 123: "123"} {
-		if got := (style{}).number(n); got != want {
-			t.Errorf("number(%d) = %q, want %q", n, got, want)
+		if got := (style{}).formatCount(n); got != want {
+			t.Errorf("formatCount(%d) = %q, want %q", n, got, want)
 		}
 	}
 	for d, want := range map[time.Duration]string{
@@ -54,13 +58,13 @@ func TestNumbersAndLengths(t *testing.T) {
 		61400 * time.Millisecond: "01 phút 01 giây",
 		75 * time.Minute:         "75 phút",
 	} {
-		if got := (style{}).length(d); got != want {
-			t.Errorf("length(%v) = %q, want %q", d, got, want)
+		if got := (style{}).formatDuration(d); got != want {
+			t.Errorf("formatDuration(%v) = %q, want %q", d, got, want)
 		}
 	}
 }
 
-func TestSentences(t *testing.T) {
+func TestText_PunctuationAndCapitals(t *testing.T) {
 	for s, want := range map[string]string{
 		"":                       "",
 		"  ":                     "",
@@ -77,8 +81,8 @@ func TestSentences(t *testing.T) {
 		"Tại TP.HCM":             "Tại TP.HCM.",
 		"gồm v.v":                "gồm v.v.",
 	} {
-		if got := sentence(s); got != want {
-			t.Errorf("sentence(%q) = %q, want %q", s, got, want)
+		if got := asSentence(s); got != want {
+			t.Errorf("asSentence(%q) = %q, want %q", s, got, want)
 		}
 	}
 	for s, want := range map[string]string{
@@ -109,61 +113,68 @@ func TestSentences(t *testing.T) {
 		"QR trên phiếu":             "QR trên phiếu",
 		"công tác":                  "công tác",
 	} {
-		if got := (style{}).within(s); got != want {
-			t.Errorf("within(%q) = %q, want %q", s, got, want)
+		if got := (style{}).lowerFirstUnlessName(s); got != want {
+			t.Errorf("lowerFirstUnlessName(%q) = %q, want %q", s, got, want)
 		}
 	}
-	if got := clause(" Xong; . "); got != "Xong" {
-		t.Errorf("clause: %q", got)
+	if got := asClause(" Xong; . "); got != "Xong" {
+		t.Errorf("asClause: %q", got)
 	}
 }
 
-func rule(base tally.Base, num, den int64, strict bool, quota int) tally.Rule {
+func newRule(base tally.Base, num, den int64, strict bool, quota int) tally.Rule {
 	r := tally.Default(base)
 	r.Threshold, r.Strict, r.Quota = tally.Fraction{Num: num, Den: den}, strict, quota
 	return r
 }
 
-func TestRulesInWords(t *testing.T) {
+func TestRuleWords(t *testing.T) {
 	for _, c := range []struct {
 		rule tally.Rule
 		want string
 	}{
-		{rule(tally.Members, 1, 2, true, 0), "đạt trên 1/2 tổng số đơn vị thành viên"},
+		{newRule(tally.Members, 1, 2, true, 0), "đạt trên 1/2 tổng số đơn vị thành viên"},
 		{
-			rule(tally.Members, 2, 3, false, 4),
+			newRule(tally.Members, 2, 3, false, 4),
 			"đạt từ 2/3 tổng số đơn vị thành viên trở lên; lấy không quá 04 theo thứ tự số phiếu từ cao xuống thấp",
 		},
-		{rule(tally.Voters, 70, 100, false, 0), "đạt từ 70% tổng số đơn vị tham gia bỏ phiếu trở lên"},
+		{newRule(tally.Voters, 70, 100, false, 0), "đạt từ 70% tổng số đơn vị tham gia bỏ phiếu trở lên"},
 		{
-			rule(tally.Valid, 90, 100, true, 12),
+			newRule(tally.Valid, 90, 100, true, 12),
 			"đạt trên 90% tổng số phiếu hợp lệ; lấy không quá 12 theo thứ tự số phiếu từ cao xuống thấp",
 		},
-		{rule(tally.Present, 1, 1, false, 0), "đạt 100% tổng số đơn vị có mặt"},
+		{newRule(tally.Present, 1, 1, false, 0), "đạt 100% tổng số đơn vị có mặt"},
 		{
-			rule(tally.Cast, 0, 1, false, 1),
+			newRule(tally.Cast, 0, 1, false, 1),
 			"đạt ít nhất 01, không tính theo tỷ lệ; lấy không quá 01 theo thứ tự số phiếu từ cao xuống thấp",
 		},
 	} {
-		if got := RuleWords(lang.Vietnamese, meeting.SecretPapers, c.rule, (style{}).number); got != c.want {
+		if got := RuleWords(lang.Vietnamese, meeting.SecretPapers, c.rule, (style{}).formatCount); got != c.want {
 			t.Errorf("RuleWords: %q, want %q", got, c.want)
 		}
 	}
 }
 
-func TestPapersInWords(t *testing.T) {
+func TestMarkWords(t *testing.T) {
 	r := tally.Default(tally.Members)
-	if got, want := MarkWords(lang.Vietnamese, r, (style{}).number), "phiếu đánh dấu cả hai ô của một tên là không hợp lệ; phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý"; got != want {
+	got := MarkWords(lang.Vietnamese, r, style{}.formatCount)
+	want := "phiếu đánh dấu cả hai ô của một tên là không hợp lệ; " +
+		"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý"
+	if got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	r.Marks, r.Blank, r.Both = 3, tally.BlankInvalid, tally.BothName
-	if got, want := MarkWords(lang.Vietnamese, r, (style{}).number), "mỗi phiếu đồng ý không quá 03 tên; tên bị đánh dấu cả hai ô coi như không đánh dấu; phiếu không đánh dấu là không hợp lệ"; got != want {
+	got = MarkWords(lang.Vietnamese, r, style{}.formatCount)
+	want = "mỗi phiếu đồng ý không quá 03 tên; tên bị đánh dấu cả hai ô coi như không đánh dấu; " +
+		"phiếu không đánh dấu là không hợp lệ"
+	if got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
 
-// The verdicts are the calculator's own, so that the words are those of what it decides.
-func TestArithmeticInWords(t *testing.T) {
+// TestArithmetic uses real verdicts from package tally, so that the text
+// matches what it decides.
+func TestArithmetic(t *testing.T) {
 	members, present := 13, 12
 	heads := tally.Heads{Members: &members, Present: &present}
 	for _, c := range []struct {
@@ -172,26 +183,30 @@ func TestArithmeticInWords(t *testing.T) {
 		want  string
 	}{
 		{
-			rule(tally.Members, 1, 2, true, 0), 9,
+			newRule(tally.Members, 1, 2, true, 0), 9,
 			"Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu. Được 09 (69,23%). Đạt.",
 		},
 		{
-			rule(tally.Members, 80, 100, false, 0), 10,
+			newRule(tally.Members, 80, 100, false, 0), 10,
 			"Cần ít nhất 80% tổng số 13 đơn vị thành viên: 11 phiếu. Được 10 (76,92%). Không đạt.",
 		},
 		{
-			rule(tally.Members, 2, 3, false, 0), 9,
+			newRule(tally.Members, 2, 3, false, 0), 9,
 			"Cần ít nhất 2/3 tổng số 13 đơn vị thành viên: 09 phiếu. Được 09 (69,23%). Đạt.",
 		},
-		{rule(tally.Present, 1, 1, false, 0), 12, "Cần 100% tổng số 12 đơn vị có mặt: 12 phiếu. Được 12 (100%). Đạt."},
-		{rule(tally.Members, 0, 1, false, 0), 0, "Cần ít nhất 01 phiếu. Được 0 (0%). Không đạt."},
+		{
+			newRule(tally.Present, 1, 1, false, 0), 12,
+			"Cần 100% tổng số 12 đơn vị có mặt: 12 phiếu. Được 12 (100%). Đạt.",
+		},
+		{newRule(tally.Members, 0, 1, false, 0), 0, "Cần ít nhất 01 phiếu. Được 0 (0%). Không đạt."},
 	} {
 		totals := tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: c.agree, Disagree: 12 - c.agree}}}
 		v, err := tally.OfTotals("t", c.rule, heads, []string{"A"}, totals)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := Arithmetic(lang.Vietnamese, meeting.SecretPapers, c.rule, v.Names[0], (style{}).number); got != c.want {
+		got := Arithmetic(lang.Vietnamese, meeting.SecretPapers, c.rule, v.Names[0], style{}.formatCount)
+		if got != c.want {
 			t.Errorf("Arithmetic: %q, want %q", got, c.want)
 		}
 	}
@@ -200,26 +215,30 @@ func TestArithmeticInWords(t *testing.T) {
 		meeting.ShowOfHands:  "Cần trên 1/2 tổng số 06 đơn vị tham gia biểu quyết: 04 ý kiến đồng ý. Được 05 (83,33%). Đạt.",
 		meeting.RollCallVote: "Cần trên 1/2 tổng số 06 đơn vị tham gia biểu quyết: 04 ý kiến đồng ý. Được 05 (83,33%). Đạt.",
 	} {
-		if got := Arithmetic(lang.Vietnamese, method, rule(tally.Voters, 1, 2, true, 0), hands, (style{}).number); got != want {
+		got := Arithmetic(lang.Vietnamese, method, newRule(tally.Voters, 1, 2, true, 0), hands, style{}.formatCount)
+		if got != want {
 			t.Errorf("Arithmetic of an open vote: %q, want %q", got, want)
 		}
 	}
 	nobody := tally.NameResult{Needed: 1}
-	if got, want := Arithmetic(lang.Vietnamese, meeting.SecretPapers, rule(tally.Cast, 1, 2, true, 0), nobody, (style{}).number), "Cần trên 1/2 tổng số 0 phiếu bày tỏ ý kiến: 01 phiếu. Được 0. Không đạt."; got != want {
+	got := Arithmetic(lang.Vietnamese, meeting.SecretPapers, newRule(tally.Cast, 1, 2, true, 0), nobody,
+		style{}.formatCount)
+	if want := "Cần trên 1/2 tổng số 0 phiếu bày tỏ ý kiến: 01 phiếu. Được 0. Không đạt."; got != want {
 		t.Errorf("Arithmetic without a base: %q, want %q", got, want)
 	}
 }
 
-func TestReasonsAndProblemsInWords(t *testing.T) {
+func TestStyle_DescribesInvalidPapersAndDiscrepancies(t *testing.T) {
 	for reason, want := range map[string]string{
 		tally.ReasonBlank: "không đánh dấu", tally.ReasonBoth: "đánh dấu cả hai ô của một tên",
 		tally.ReasonOverMarked: "đánh dấu quá số lượng", "phiếu rách": "phiếu rách",
 	} {
-		if got := (style{}).invalid(reason); got != want {
-			t.Errorf("invalid(%q) = %q, want %q", reason, got, want)
+		if got := (style{}).describeInvalidReason(reason); got != want {
+			t.Errorf("describeInvalidReason(%q) = %q, want %q", reason, got, want)
 		}
 	}
-	if got, want := (style{}).invalidReasons(map[string]int{"phiếu rách": 1, tally.ReasonBlank: 2}), "không đánh dấu: 02; phiếu rách: 01"; got != want {
+	got := style{}.describeInvalidPapers(map[string]int{"phiếu rách": 1, tally.ReasonBlank: 2})
+	if want := "không đánh dấu: 02; phiếu rách: 01"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	for problem, want := range map[string]string{
@@ -228,8 +247,8 @@ func TestReasonsAndProblemsInWords(t *testing.T) {
 		"paper 7 twice":   "phiếu số 7 được nhập hai lần",
 		"a>b":             "a>b", "paper": "paper",
 	} {
-		if got := (style{}).problem(problem, false); got != want {
-			t.Errorf("problem(%q) = %q, want %q", problem, got, want)
+		if got := (style{}).describeDiscrepancy(problem, false); got != want {
+			t.Errorf("describeDiscrepancy(%q) = %q, want %q", problem, got, want)
 		}
 	}
 }

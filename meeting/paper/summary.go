@@ -11,67 +11,82 @@ import (
 	"thuky/meeting/name"
 )
 
-// Proposed is somebody whom a meeting proposes for an award, with the votes that decided it: a row of the table that a council makes
-// of many meetings.
+// Proposed is a candidate whom a meeting proposes for an award, with the
+// deciding votes. It is one row of the table that Summary makes from many
+// meetings.
 type Proposed struct {
-	Meeting string `json:"meeting"` // its id
+	Meeting string `json:"meeting"` // ID of the meeting
 	Year    int    `json:"year"`
-	Body    string `json:"body"`  // which met: the cluster
-	Award   string `json:"award"` // under its official name
+	Body    string `json:"body"`  // the organisation that met
+	Award   string `json:"award"` // official name of the award
 	Name    string `json:"name"`
-	Rank    int    `json:"rank"`  // among those proposed for it there; as many votes give the same
-	Votes   int    `json:"votes"` // in favour; 0 where all agreed and nobody counted
-	Of      int    `json:"of"`    // what they are a share of
+	Rank    int    `json:"rank"`  // among the meeting's winners of this award; equal votes share a rank
+	Votes   int    `json:"votes"` // votes in favour; 0 for general consent
+	Of      int    `json:"of"`    // the total that Votes is a share of
 	Rule    string `json:"rule"`
-	Remark  string `json:"remark"` // how a tie was settled, or that all agreed
-	Code    string `json:"code"`   // of the record that this was read from
+	Remark  string `json:"remark"` // how a tie was settled, or that there was general consent
+	Code    string `json:"code"`   // fingerprint of the meeting record
 
-	Running bool `json:"running,omitempty"` // the meeting has not closed: more may be proposed, or a result declared void
-	Demo    bool `json:"demo,omitempty"`    // its figures are illustrations
+	Running bool `json:"running,omitempty"` // the meeting is still open, so its results may change
+	Demo    bool `json:"demo,omitempty"`    // the figures are only examples
 }
 
-// remarks are the meeting's own, behind what makes the row less than final.
-func (p Proposed) remarks(l lang.Lang) string {
-	var all []string
+// fullRemark returns p.Remark, preceded by warnings if the row is from a demo
+// or an open meeting.
+func (p Proposed) fullRemark(l lang.Lang) string {
+	var remarks []string
 	if p.Demo {
-		all = append(all, lang.Text{"Bản minh họa", "Demo"}.In(l))
+		remarks = append(remarks, lang.Text{"Bản minh họa", "Demo"}.In(l))
 	}
 	if p.Running {
-		all = append(all, lang.Text{"Đang họp, chưa bế mạc", "Meeting still running"}.In(l))
+		remarks = append(remarks, lang.Text{"Đang họp, chưa bế mạc", "Meeting still running"}.In(l))
 	}
 	if p.Remark != "" {
-		all = append(all, p.Remark)
+		remarks = append(remarks, p.Remark)
 	}
-	return strings.Join(all, "; ")
+	return strings.Join(remarks, "; ")
 }
 
-// ProposedBy lists whom a meeting proposes for awards, in its language, award by award.
+// ProposedBy returns the candidates whom m proposes, award by award, in the
+// meeting's language. id identifies the meeting in each row.
 func ProposedBy(id string, m *meeting.Meeting) []Proposed {
-	w := writerOf(m)
+	w := newWriter(m)
 	var out []Proposed
-	for _, t := range awards(m) {
+	for _, t := range awardsWithWinners(m) {
 		rank, last, round := 0, -1, (*meeting.Round)(nil)
 		for i, x := range m.Wins(t) {
 			n, rule := x.Result, x.Round.Rule
 			if n.Agree != last || x.Settled || x.Round != round {
 				rank, last, round = i+1, n.Agree, x.Round
 			}
-			remark := w.wonBy(x)
+			remark := w.winRemark(x)
 			if x.Round.Method == meeting.Consensus {
-				remark = w.votes(x)
+				remark = w.formatWinnerVotes(x)
 			}
+			base := baseNounsFor(x.Round.Method)[rule.Base]
+			share := describeShare(w, rule.Threshold, rule.Strict, base, strconv.Itoa)
 			out = append(out, Proposed{
-				id, m.Info.Year, name.Normalize(m.Info.Cluster), name.Normalize(t.OnPaper()), x.Name, rank, n.Agree,
-				n.Base,
-				portion(w, rule.Threshold, rule.Strict, basesOf(x.Round.Method)[rule.Base], strconv.Itoa), remark,
-				m.Head().Hash.Fingerprint(), m.Phase() != meeting.Ended, m.Info.Notice != "",
+				Meeting: id,
+				Year:    m.Info.Year,
+				Body:    name.Normalize(m.Info.Cluster),
+				Award:   name.Normalize(t.OnPaper()),
+				Name:    x.Name,
+				Rank:    rank,
+				Votes:   n.Agree,
+				Of:      n.Base,
+				Rule:    share,
+				Remark:  remark,
+				Code:    m.Head().Hash.Fingerprint(),
+				Running: m.Phase() != meeting.Ended,
+				Demo:    m.Info.Notice != "",
 			})
 		}
 	}
 	return out
 }
 
-// Summary is the table of what many meetings propose: award by award, then by the bodies' names.
+// Summary returns a table of the proposals of many meetings, sorted by year,
+// award, organisation and rank.
 func Summary(l lang.Lang, rows []Proposed) Document {
 	t := Table{Columns: []Column{
 		{Title: numberColumn.In(l), Width: 3, Align: Center},
@@ -92,13 +107,13 @@ func Summary(l lang.Lang, rows []Proposed) Document {
 			cmp.Compare(a.Rank, b.Rank))
 	})
 	for i, r := range rows {
-		votes, of := strconv.Itoa(r.Votes), strconv.Itoa(r.Of)
+		votes, total := strconv.Itoa(r.Votes), strconv.Itoa(r.Of)
 		if r.Of == 0 {
-			votes, of = "", ""
+			votes, total = "", ""
 		}
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, of, r.Rule,
-			r.remarks(l), r.Code,
+			strconv.Itoa(i + 1), strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, total,
+			r.Rule, r.fullRemark(l), r.Code,
 		})
 	}
 	return Document{

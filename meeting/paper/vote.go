@@ -13,290 +13,320 @@ import (
 	"thuky/meeting/tally"
 )
 
-// round is one vote, from its rule to its result.
-func (w *writer) round(r *meeting.Round) {
-	if w.aloud && r.State == meeting.Declared && (r.Title != "" || w.vietnamese()) {
-		w.briefly(r)
+// writeVote writes the vote r in the minutes, from its rule to its result.
+func (w *writer) writeVote(r *meeting.Round) {
+	if w.forReading && r.State == meeting.Declared && (r.Title != "" || w.isVietnamese()) {
+		w.writeBriefResult(r)
 		return
 	}
-	w.sheet(r)
+	w.writeCombinedPaperNote(r)
 	switch {
-	case r.Title == "" && w.vietnamese():
-		if !w.inParts(r) {
-			w.motion(r)
+	case r.Title == "" && w.isVietnamese():
+		if !w.writeMultipartMotion(r) {
+			w.writeVietnameseMotion(r)
 		}
 		return
 	case r.Title == "":
-		if !w.inParts(r) {
-			w.voted(r)
+		if !w.writeMultipartMotion(r) {
+			w.writeEnglishMotion(r)
 		}
-		w.assignments(r)
+		w.writeVoteActions(r)
 		return
-	case !w.vietnamese():
-		w.election(r)
-		return
-	}
-	w.heading(3, upperFirst(w.ballotName(r)))
-	w.stood(r)
-	w.again(r)
-	w.say("%s", w.rule(r))
-	if s := w.unfinished(r); s != "" {
-		w.say("%s %s", w.electorate(r), s)
+	case !w.isVietnamese():
+		w.writeEnglishElection(r)
 		return
 	}
-	w.say("%s %s", w.electorate(r), w.papers(r))
-	w.counted(r)
+	w.writeHeading(3, upperFirst(w.voteName(r)))
+	w.writeCandidatesBeforeVote(r)
+	w.writeRepeatVoteReason(r)
+	w.writeParagraph(w.openingAndRuleSentences(r))
+	if s := w.noResultSentence(r); s != "" {
+		w.writeParagraphf("%s %s", w.electorateSentences(r), s)
+		return
+	}
+	w.writeParagraphf("%s %s", w.electorateSentences(r), w.ballotPaperCounts(r))
+	w.writeCountAndResult(r)
 }
 
-// stood tells before the first round of a title who stood, where no item did.
-func (w *writer) stood(r *meeting.Round) {
+// writeCandidatesBeforeVote lists the candidates before the first round of an
+// election or award, unless a nominations item does.
+func (w *writer) writeCandidatesBeforeVote(r *meeting.Round) {
 	t := w.m.Title(r.Title)
 	if t == nil || w.firstRound(t) != r {
 		return
 	}
-	held := w.m.ItemAbout(meeting.Nomination) != ""
-	if !held {
-		w.registered(t)
+	hasNominationItem := w.m.ItemAbout(meeting.Nomination) != ""
+	if !hasNominationItem {
+		w.writeRegistrations(t)
 	}
 	switch {
 	case t.From != "":
-		w.drawn(t, r.Method)
-	case !held:
-		w.nominees(t)
+		w.writeCandidatesFromWinners(t, r.Method)
+	case !hasNominationItem:
+		w.writeNominees(t)
 	}
 }
 
-// counted is what was counted in a round and what came of it.
-func (w *writer) counted(r *meeting.Round) {
-	w.irregular(r)
-	w.checked(r)
+// writeCountAndResult writes the figures of the vote r and its outcome.
+func (w *writer) writeCountAndResult(r *meeting.Round) {
+	w.writeDiscrepancies(r)
+	w.writeCorrectionsAndRecount(r)
 	if r.Method == meeting.Consensus {
-		w.consensus(r)
+		w.writeConsensusQuestion(r)
 	} else {
-		w.called(r)
-		w.result(r)
+		w.writeRollCallTable(r)
+		w.writeResultTable(r)
 	}
-	w.conclusion(r)
-	w.settled(r)
-	w.total(r)
+	w.writeDeclaredResult(r)
+	w.writeSettlement(r)
+	w.writeOverallResult(r)
 }
 
-// ballotName says what the round is: "bỏ phiếu kín đề nghị tặng Cờ thi đua Ngành Tư pháp, lần 2".
-func (w *writer) ballotName(r *meeting.Round) string {
+// voteName returns the method and purpose of r, such as "bỏ phiếu kín đề nghị
+// tặng Cờ thi đua Ngành Tư pháp, lần 2".
+func (w *writer) voteName(r *meeting.Round) string {
 	if r.Title == "" {
-		return w.in(methodWords(r.Method)) + ": " + clause(r.Subject)
+		return w.localise(methodName(r.Method)) + ": " + asClause(r.Subject)
 	}
-	s := w.in(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, methodWords(r.Method), w.purpose(r))
+	s := w.localise(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, methodName(r.Method), w.votePurpose(r))
 	if r.Number > 1 {
-		s += ", " + w.nth(r.Number)
+		s += ", " + w.roundLabel(r.Number)
 	}
 	return s
 }
 
-// nth tells a further round of a title from the first.
-func (s style) nth(round int) string { return s.in(lang.Text{"lần %d", "round %d"}, round) }
+// roundLabel returns a label such as "round 2".
+func (s style) roundLabel(round int) string {
+	return s.localise(lang.Text{"lần %d", "round %d"}, round)
+}
 
-// rule says when the round was opened and how it is decided; a rule that did not change is told once.
-func (w *writer) rule(r *meeting.Round) string {
-	opened := w.phrase("votes.opened", "giờ", w.clock(r.Opened))
-	rule := w.ruleOf(r)
+// openingAndRuleSentences says when r opened and how it is decided. If the rule
+// is that of the previous round, it refers to that round instead.
+func (w *writer) openingAndRuleSentences(r *meeting.Round) string {
+	opened := w.phrase("votes.opened", "giờ", w.formatTime(r.Opened))
+	rule := w.ruleSentence(r)
 	for _, x := range w.m.Rounds {
-		if x.Title == r.Title && x.Number == r.Number-1 && w.ruleOf(x) == rule {
+		if x.Title == r.Title && x.Number == r.Number-1 && w.ruleSentence(x) == rule {
 			return opened + " " + w.phrase("votes.rule-as-before", "lần", strconv.Itoa(x.Number))
 		}
 	}
 	return opened + " " + rule
 }
 
-// ruleOf says how a round is decided, as frozen when it opened.
-func (w *writer) ruleOf(r *meeting.Round) string {
+// ruleSentence describes the rule of r, as fixed when the vote opened.
+func (w *writer) ruleSentence(r *meeting.Round) string {
 	var s string
 	switch {
 	case r.Method == meeting.Consensus:
-		s = w.acting().in(lang.Text{
+		s = w.decisionStyle().localise(lang.Text{
 			"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count",
 		})
 	case r.Method.Secret():
-		s = w.in(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.wins(r),
-			RuleWords(w, r.Method, r.Rule, w.number))
-		s += "; " + MarkWords(w, r.Rule, w.number)
+		s = w.localise(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.successVerb(r),
+			RuleWords(w, r.Method, r.Rule, w.formatCount))
+		s += "; " + MarkWords(w, r.Rule, w.formatCount)
 	default:
-		s = w.in(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.wins(r), RuleWords(w, r.Method, r.Rule, w.number))
+		s = w.localise(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.successVerb(r),
+			RuleWords(w, r.Method, r.Rule, w.formatCount))
 	}
 	if r.Nobody != "" {
-		s += w.in(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"}, r.Nobody.Name())
+		s += w.localise(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"},
+			r.Nobody.Name())
 	}
 	if r.Recuse {
-		s += w.in(lang.Text{
+		s += w.localise(lang.Text{
 			"; đơn vị không biểu quyết về chính đơn vị mình", "; no member votes on their own candidacy",
 		})
 	}
 	if len(r.Ties) > 0 && r.Method != meeting.Consensus {
 		var ways []string
 		for _, way := range r.Ties {
-			ways = append(ways, w.wayWords(way, r.Method))
+			ways = append(ways, w.describeTieBreak(way, r.Method))
 		}
-		s += w.in(lang.Text{". Khi %s: %s", ". If %s: %s"}, level(r.Method), list(ways))
+		s += w.localise(lang.Text{". Khi %s: %s", ". If %s: %s"}, tiedAdjective(r.Method), joinSemicolons(ways))
 	}
-	if t := w.m.Title(r.Title); t != nil && clause(t.Rule.Source) != "" && !meeting.Outlived(t.Rule.Source, r.Opened.In(w.Zone())) {
-		s += w.in(lang.Text{". Căn cứ: %s", ". Source: %s"}, clause(t.Rule.Source))
+	if t := w.m.Title(r.Title); t != nil {
+		source := asClause(t.Rule.Source)
+		if source != "" && !meeting.Outlived(t.Rule.Source, r.Opened.In(w.Zone())) {
+			s += w.localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, source)
+		}
 	}
 	return w.phrase("votes.rule", "thể lệ", s)
 }
 
-// wins is what becomes of a name that has enough votes.
-func (w *writer) wins(r *meeting.Round) lang.Text {
+// successVerb returns the word for winning the vote r: carried, elected or
+// chosen.
+func (w *writer) successVerb(r *meeting.Round) lang.Text {
 	if r.Title == "" {
 		return lang.Text{"được thông qua", "carried"}
 	}
-	if w.elective(r) && w.congress() {
+	if w.isElection(r) && w.isCongress() {
 		return lang.Text{"trúng cử", "elected"}
 	}
-	if w.elective(r) {
+	if w.isElection(r) {
 		return lang.Text{"được bầu", "elected"}
 	}
 	return lang.Text{"được chọn", "chosen"}
 }
 
-// electorate is the base as it was frozen when the round opened.
-func (w *writer) electorate(r *meeting.Round) string {
-	if w.toldSheet(r) {
+// electorateSentences says how many members there were when r opened, how many
+// were present, and who did not take part. It returns "" if the description of
+// a combined ballot paper has already said so.
+func (w *writer) electorateSentences(r *meeting.Round) string {
+	if w.hasDescribedCombinedPaper(r) {
 		return ""
 	}
-	members, present, doing := w.number(membership(r)), w.number(r.Present), w.in(act(r.Method))
+	members, present, noun := w.formatCount(totalMembers(r)), w.formatCount(r.Present), w.localise(votingNoun(r.Method))
 	if r.Written == 0 {
-		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", doing, "có mặt", present) +
-			w.outOfRoom(r) + w.notCounting(r)
+		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", noun, "có mặt", present) +
+			w.missedVoteSentences(r) + w.interestedMembersSentence(r)
 	}
-	what := w.in(lang.Text{"ý kiến", "votes"})
+	submitted := w.localise(lang.Text{"ý kiến", "votes"})
 	if r.Method.Secret() {
-		what = w.in(lang.Text{"phiếu", "papers"})
+		submitted = w.localise(lang.Text{"phiếu", "papers"})
 	}
-	return w.phrase("votes.electorate-written", "thành viên", members, "cách biểu quyết", doing, "có mặt", present,
-		"hình thức", what, "số gửi", w.number(r.Written), "tham gia", w.number(r.Voters())) + w.outOfRoom(r) +
-		w.notCounting(r)
+	return w.phrase("votes.electorate-written",
+		"thành viên", members, "cách biểu quyết", noun, "có mặt", present, "hình thức", submitted,
+		"số gửi", w.formatCount(r.Written), "tham gia", w.formatCount(r.Voters())) +
+		w.missedVoteSentences(r) +
+		w.interestedMembersSentence(r)
 }
 
-// unfinished tells of a round that has no result to show; it is empty for one that has.
-func (w *writer) unfinished(r *meeting.Round) string {
+// noResultSentence explains why r has no result: it is still open, or was
+// withdrawn, postponed, divided or called off. It returns "" if r has a result.
+func (w *writer) noResultSentence(r *meeting.Round) string {
 	switch {
-	case left(r):
-		return w.leaving(r)
+	case isSetAside(r):
+		return w.setAsideSentence(r)
 	case r.State == meeting.Open && r.Method.Secret():
 		return w.phrase("votes.counting")
 	case r.State == meeting.Open:
 		return w.phrase("votes.voting")
 	case len(r.Verdict.Names) == 0:
-		return w.voided(r) + w.handsBefore(r)
+		return w.voidSentence(r) + w.cancelledHandsSentence(r)
 	}
 	return ""
 }
 
-// handsBefore says what hands had been counted when a vote was called off: those in the room have seen them.
-func (w *writer) handsBefore(r *meeting.Round) string {
+// cancelledHandsSentence reports the hands that were counted before the motion
+// r was called off, since everyone in the room saw them. The result starts with
+// a space, or is empty if there was no such count.
+func (w *writer) cancelledHandsSentence(r *meeting.Round) string {
 	v, err := r.Count()
 	if err != nil || r.Title != "" || r.Totals == nil || r.Method.Secret() {
 		return ""
 	}
 	n := v.Names[0]
-	if w.vietnamese() {
-		return " Trước đó đã đếm: đồng ý: " + w.number(n.Agree) + "; " + w.others(r, n) + "."
+	if w.isVietnamese() {
+		return " Trước đó đã đếm: đồng ý: " + w.formatCount(n.Agree) + "; " + w.votesNotInFavourClause(r, n) + "."
 	}
-	return " The hands counted were " + w.sides(n, true) + "."
+	return " The hands counted were " + w.formatForAndAgainst(n, true) + "."
 }
 
-// voided says that a round does not hold: before its result was announced, or afterwards.
-func (w *writer) voided(r *meeting.Round) string {
-	return w.because(w.cancelled(r)+w.in(lang.Text{" (lúc %s)", " at %s"}, w.clock(r.Voided)), r.VoidReason)
+// voidSentence says when and why r was cancelled, before or after its result
+// was declared.
+func (w *writer) voidSentence(r *meeting.Round) string {
+	when := w.localise(lang.Text{" (lúc %s)", " at %s"}, w.formatTime(r.Voided))
+	return w.sentenceWithReason(w.cancellationClause(r)+when, r.VoidReason)
 }
 
-// because says what was done and, where that is known, why.
-func (s style) because(done, why string) string {
-	if why = reason(why); why == "" {
-		return done + "."
+// sentenceWithReason returns statement as a sentence, followed by the reason if
+// there is one.
+func (s style) sentenceWithReason(statement, reason string) string {
+	reason = reasonClause(reason)
+	if reason == "" {
+		return statement + "."
 	}
-	return s.in(lang.Text{"%s. Lý do: %s.", "%s. Reason: %s."}, done, why)
+	return s.localise(lang.Text{"%s. Lý do: %s.", "%s. Reason: %s."}, statement, reason)
 }
 
-func (s style) cancelled(r *meeting.Round) string {
+// cancellationClause says that r was called off, or that its result was
+// declared void.
+func (s style) cancellationClause(r *meeting.Round) string {
 	if len(r.Verdict.Names) == 0 {
-		return s.in(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "This %s was called off"}, act(r.Method))
+		return s.localise(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "This %s was called off"},
+			votingNoun(r.Method))
 	}
-	return s.in(lang.Text{"Kết quả lần này bị hủy", "This result was declared void"})
+	return s.localise(lang.Text{"Kết quả lần này bị hủy", "This result was declared void"})
 }
 
-// election is a vote on candidates in English minutes: who stood, the papers, each one's votes, and who was elected.
-func (w *writer) election(r *meeting.Round) {
-	title := upperFirst(w.purpose(r))
+// writeEnglishElection writes a vote on candidates in English minutes: the
+// candidates, the ballot papers, the votes and the winners.
+func (w *writer) writeEnglishElection(r *meeting.Round) {
+	title := upperFirst(w.votePurpose(r))
 	if r.Number > 1 {
-		title += ", " + w.nth(r.Number)
+		title += ", " + w.roundLabel(r.Number)
 	}
-	if it := w.m.Item(r.Item); it == nil || !name.Equal(it.Name, title) { // else it stands there already
-		w.heading(3, title)
+	if it := w.m.Item(r.Item); it == nil || !name.Equal(it.Name, title) { // do not repeat the item's heading
+		w.writeHeading(3, title)
 	}
-	w.stood(r)
-	w.again(r)
-	if s := w.unfinished(r); s != "" {
-		w.say("%s %s", w.electorate(r), s)
+	w.writeCandidatesBeforeVote(r)
+	w.writeRepeatVoteReason(r)
+	if s := w.noResultSentence(r); s != "" {
+		w.writeParagraphf("%s %s", w.electorateSentences(r), s)
 		return
 	}
 	switch {
 	case r.Method != meeting.Consensus:
-		how := upperFirst(w.in(methodWords(r.Method)))
-		if before, _ := w.before(r); before == nil && r.Rule.Quota > 0 {
-			how += " for " + w.seats(r, r.Rule.Quota)
+		method := upperFirst(w.localise(methodName(r.Method)))
+		if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 {
+			method += " for " + w.formatSeats(r, r.Rule.Quota)
 		}
-		w.say("%s at %s. %s %s", how, w.clock(votedAt(r)), w.electorate(r), w.papers(r))
-		w.irregular(r)
-		w.called(r)
-		w.say("Votes: %s.", w.ranking(r))
-		if r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 { // another number for each
-			w.say("Needed: %s.", portion(w, r.Rule.Threshold, r.Rule.Strict, baseWords[tally.Cast], w.number))
+		w.writeParagraphf("%s at %s. %s %s", method, w.formatTime(voteTime(r)), w.electorateSentences(r),
+			w.ballotPaperCounts(r))
+		w.writeDiscrepancies(r)
+		w.writeRollCallTable(r)
+		w.writeParagraphf("Votes: %s.", w.englishVoteRanking(r))
+		if r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 { // the number needed differs for each candidate
+			w.writeParagraphf("Needed: %s.",
+				describeShare(w, r.Rule.Threshold, r.Rule.Strict, ballotBaseNouns[tally.Cast], w.formatCount))
 		} else {
-			w.needed(r)
+			w.writeVotesNeeded(r)
 		}
-	case !passed(r):
-		w.consensus(r)
+	case !hasPassed(r):
+		w.writeConsensusQuestion(r)
 	}
-	w.chosen(r)
-	w.settled(r)
-	w.total(r)
+	w.writeEnglishWinners(r)
+	w.writeSettlement(r)
+	w.writeOverallResult(r)
 }
 
-// chosen says who was elected or chosen.
-func (w *writer) chosen(r *meeting.Round) {
+// writeEnglishWinners writes who was elected or chosen in r.
+func (w *writer) writeEnglishWinners(r *meeting.Round) {
 	v := r.Verdict
 	switch {
 	case r.State == meeting.Void:
-		w.say("%s", w.voided(r))
+		w.writeParagraph(w.voidSentence(r))
 	case len(v.Elected) == 0:
-		w.say("%s%s", upperFirst(w.nobody(r)), w.openSeats(r))
+		w.writeParagraphf("%s%s", upperFirst(w.noWinnerSentence(r)), w.openSeatsSentence(r))
 	case r.Method == meeting.Consensus:
-		unopposed := w.phrase("votes.concluded-unanimous", "kết quả", w.elects(r, len(v.Elected)), "tên",
-			w.names(v.Elected))
-		w.say("%s%s %s", upperFirst(unopposed), w.openSeats(r), w.room(r))
+		unopposed := w.phrase("votes.concluded-unanimous",
+			"kết quả", w.resultPredicate(r, len(v.Elected)), "tên", w.joinNames(v.Elected))
+		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.openSeatsSentence(r), w.presentAtVoteSentence(r))
 	default:
-		w.say("%s%s", w.elected(r, v.Elected), w.openSeats(r))
+		w.writeParagraphf("%s%s", w.winnersSentence(r, v.Elected), w.openSeatsSentence(r))
 	}
 }
 
-// ranking lists the candidates by their votes: "Member A 8, Member B 7" or, where that would be unclear, "Member A: 8 for, 1
-// against; …", "Branch 1: 8; …".
-func (w *writer) ranking(r *meeting.Round) string {
-	all := slices.Clone(r.Verdict.Names)
-	slices.SortStableFunc(all, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
-	against := r.Rule.Threshold.Num > 0 && slices.ContainsFunc(all, func(n tally.NameResult) bool {
+// englishVoteRanking lists the candidates of r by descending votes: "Member A
+// 8, Member B 7". If that would be unclear, it uses the form "Member A: 8 for,
+// 1 against; …" or "Branch 1: 8; …".
+func (w *writer) englishVoteRanking(r *meeting.Round) string {
+	results := slices.Clone(r.Verdict.Names)
+	slices.SortStableFunc(results, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
+	showAgainst := r.Rule.Threshold.Num > 0 && slices.ContainsFunc(results, func(n tally.NameResult) bool {
 		return n.Disagree > 0
 	})
-	is, sep := " ", ", "
-	if against || slices.ContainsFunc(all, func(n tally.NameResult) bool { return unclear().MatchString(n.Name) }) {
-		is, sep = ": ", "; "
+	afterName, sep := " ", ", "
+	isAmbiguous := func(n tally.NameResult) bool { return ambiguousNamePattern().MatchString(n.Name) }
+	if showAgainst || slices.ContainsFunc(results, isAmbiguous) {
+		afterName, sep = ": ", "; "
 	}
-	lines := make([]string, len(all))
-	for i, n := range all {
-		lines[i] = fmt.Sprintf("%s%s%d", n.Name, is, n.Agree)
+	lines := make([]string, len(results))
+	for i, n := range results {
+		lines[i] = fmt.Sprintf("%s%s%d", n.Name, afterName, n.Agree)
 		switch {
-		case !against:
+		case !showAgainst:
 		case n.Uncounted > 0:
 			lines[i] += " for"
 		default:
@@ -306,127 +336,149 @@ func (w *writer) ranking(r *meeting.Round) string {
 	return strings.Join(lines, sep)
 }
 
-// unclear is a name that a number cannot stand behind: it has a comma, or ends with a number itself.
-var unclear = lazy.Regexp(`,|\d$`)
+// ambiguousNamePattern matches a name that cannot be followed directly by a
+// number, because it contains a comma or ends with a digit.
+var ambiguousNamePattern = lazy.Regexp(`,|\d$`)
 
-// again says why a title is voted on once more: for which seats, among whom, and which voided round this one replaces.
-func (w *writer) again(r *meeting.Round) {
-	before, voided := w.before(r)
-	if before != nil {
-		doing, seats, number := upperFirst(w.in(act(r.Method))), w.seats(r, r.Rule.Quota), w.number(len(r.Standing()))
-		said, names := "", w.names(meeting.Names(r.Standing()))
+// writeRepeatVoteReason explains why r is a further round: for which seats,
+// among which candidates, and which void round it replaces. It writes nothing
+// for a first round.
+func (w *writer) writeRepeatVoteReason(r *meeting.Round) {
+	previous, voided := w.previousRounds(r)
+	if previous != nil {
+		noun := upperFirst(w.localise(votingNoun(r.Method)))
+		seats, number := w.formatSeats(r, r.Rule.Quota), w.formatCount(len(r.Standing()))
+		text, names := "", w.joinNames(meeting.Names(r.Standing()))
 		switch {
-		case before.Renominates():
-			said = w.in(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
-				seats, names)
-		case before.Verdict.Status == tally.Tied:
-			said = w.phrase("votes.again-tied", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại",
-				w.kind(r),
-				"bằng phiếu", level(before.Method), "lần", strconv.Itoa(before.Number), "tên", names)
+		case previous.Renominates():
+			text = w.localise(lang.Text{
+				"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s.",
+			}, seats, names)
+		case previous.Verdict.Status == tally.Tied:
+			text = w.phrase("votes.again-tied",
+				"cách biểu quyết", noun, "số chỗ", seats, "số", number, "loại", w.candidateNounForVote(r),
+				"bằng phiếu", tiedAdjective(previous.Method), "lần", strconv.Itoa(previous.Number), "tên", names)
 		default:
-			said = w.phrase("votes.again-short", "cách biểu quyết", doing, "số chỗ", seats, "số", number, "loại",
-				w.kind(r),
-				"lần", strconv.Itoa(before.Number), "tên", names)
+			text = w.phrase("votes.again-short",
+				"cách biểu quyết", noun, "số chỗ", seats, "số", number, "loại", w.candidateNounForVote(r),
+				"lần", strconv.Itoa(previous.Number), "tên", names)
 		}
-		if why := reason(r.Again); why != "" && !onlyTied().MatchString(why) {
-			said += " " + w.phrase("votes.again-why", "lý do", why)
+		if reason := reasonClause(r.Again); reason != "" && !defaultRunOffReasonPattern().MatchString(reason) {
+			text += " " + w.phrase("votes.again-why", "lý do", reason)
 		}
-		w.say("%s", said)
+		w.writeParagraph(text)
 	}
 	if voided != nil {
-		w.tell("votes.replaces", "lần", strconv.Itoa(voided.Number))
+		w.writePhrase("votes.replaces", "lần", strconv.Itoa(voided.Number))
 	}
 }
 
-// before is the round of the same title that r goes on from, and the last one after it that had been voided when r
-// was opened; nil where there is none.
-func (w *writer) before(r *meeting.Round) (stood, voided *meeting.Round) {
+// previousRounds returns the round of the same election or award that r
+// continues, and the last round after that one that was already void when r
+// opened. Either may be nil.
+func (w *writer) previousRounds(r *meeting.Round) (previous, voided *meeting.Round) {
 	for _, x := range w.m.Rounds {
 		switch {
 		case x == r:
-			return stood, voided
+			return previous, voided
 		case x.Title != r.Title:
 		case x.State == meeting.Void && !x.Voided.After(r.Opened):
 			voided = x
 		default:
-			stood, voided = x, nil
+			previous, voided = x, nil
 		}
 	}
-	return stood, voided
+	return previous, voided
 }
 
-// candidates are the names of a round, in ballot order. What is answered to a motion has no name of its own.
-func (s style) candidates(r *meeting.Round) []string {
+// candidateNames returns the names in r in ballot order. A motion has a single
+// generic label instead.
+func (s style) candidateNames(r *meeting.Round) []string {
 	if r.Title == "" {
-		return []string{s.in(lang.Text{"Ý kiến", "The motion"})}
+		return []string{s.localise(lang.Text{"Ý kiến", "The motion"})}
 	}
 	return meeting.Names(r.Candidates)
 }
 
-// total tells who declined, and sums up a title after its last round:
-// who was elected over several, and who heads the cluster next year. That
-// the proposed may be more than a share set by somebody is for the hall to know, not for a paper that is signed: such a
-// share counts the whole ministry (shown on screen, never a bar).
-func (w *writer) total(r *meeting.Round) {
-	w.say("%s", w.declined(r))
+// writeOverallResult writes who declined a seat after r. If r is the last
+// round, it also writes the winners of all rounds together, and next year's
+// heads.
+//
+// It does not say whether the winners exceed a recommended share. Such a share
+// applies to the whole ministry, so it is only shown on screen and never blocks
+// a result.
+func (w *writer) writeOverallResult(r *meeting.Round) {
+	w.writeParagraph(w.declinedSeatsText(r))
 	t := w.m.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || w.m.LastRound(t) != r {
 		return
 	}
 	winners := meeting.Names(w.m.Winners(t))
-	told := r.Verdict.Elected
+	alreadyNamed := r.Verdict.Elected
 	if s := r.Settlement; s != nil && len(s.Names) > 0 {
-		told = s.Names
+		alreadyNamed = s.Names
 	}
-	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.vietnamese() || len(w.m.DeclaredOn(t)) > 1)
-	if len(winners) > len(told) || changed {
-		w.tell("votes.total", "kết quả", w.elects(r, len(winners)), "tên", w.names(winners))
+	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.isVietnamese() || len(w.m.DeclaredOn(t)) > 1)
+	if len(winners) > len(alreadyNamed) || changed {
+		w.writePhrase("votes.total", "kết quả", w.resultPredicate(r, len(winners)), "tên", w.joinNames(winners))
 	}
-	w.nextHeads(r)
+	w.writeNextYearsHeads(r)
 }
 
-// nextHeads sums up, after the last round that elects to an office, who heads the cluster next year where both the head
-// and deputies were elected. Heads that were announced are a decision of their own. In English, and among persons, who is elected takes
-// office by the body's own rules: no year is said.
-func (w *writer) nextHeads(r *meeting.Round) {
-	last := slices.Index(w.m.Rounds, r)
-	later := slices.ContainsFunc(w.m.Rounds[last+1:], func(x *meeting.Round) bool {
-		return x.State == meeting.Declared && w.elective(x)
+// writeNextYearsHeads names next year's head and deputies, if r is the last
+// election and both offices were filled. Heads that were announced are a
+// separate decision. It applies only to Vietnamese conferences of
+// organisations. Elsewhere the organisation's own rules say when a term starts,
+// so no year is given.
+func (w *writer) writeNextYearsHeads(r *meeting.Round) {
+	if !w.isVietnamese() || w.settings.Persons || !w.isElection(r) {
+		return
+	}
+	index := slices.Index(w.m.Rounds, r)
+	hasLaterElection := slices.ContainsFunc(w.m.Rounds[index+1:], func(x *meeting.Round) bool {
+		return x.State == meeting.Declared && w.isElection(x)
 	})
 	h := w.m.NextHeads()
-	if !w.vietnamese() || w.words.Persons || !w.elective(r) || later || w.m.Heads != nil || h == nil || h.Head.IsZero() || len(h.Deputies) == 0 {
+	bothElected := h != nil && !h.Head.IsZero() && len(h.Deputies) > 0
+	if hasLaterElection || w.m.Heads != nil || !bothElected {
 		return
 	}
 	deputies := make([]string, len(h.Deputies))
 	for i, p := range h.Deputies {
 		deputies[i] = upperFirst(p.String())
 	}
-	w.say("%s năm %d: %s. %s năm %d: %s.", w.m.Info.Head, h.Year, upperFirst(h.Head.String()), w.m.Info.Deputy, h.Year,
-		list(deputies))
+	w.writeParagraphf("%s năm %d: %s. %s năm %d: %s.",
+		w.m.Info.Head, h.Year, upperFirst(h.Head.String()), w.m.Info.Deputy, h.Year, joinSemicolons(deputies))
 }
 
-// title is the official name of what a round is held on, as it was when the round opened.
-func (w *writer) title(r *meeting.Round) string { return w.votedOn(w.elective(r), w.officialName(r)) }
+// officeOrAwardName returns the name of the office or award that r decides, as
+// it was when r opened, for use in a sentence.
+func (w *writer) officeOrAwardName(r *meeting.Round) string {
+	return w.subjectWithTerm(w.isElection(r), w.officialSubject(r))
+}
 
-// officialName is what a round is on, as papers call it.
-func (w *writer) officialName(r *meeting.Round) string {
+// officialSubject returns the official name of r's election or award. If that
+// has been renamed since r opened, or r is a motion, it returns r.Subject.
+func (w *writer) officialSubject(r *meeting.Round) string {
 	if t := w.m.Title(r.Title); t != nil && t.Name == r.Subject {
 		return t.OnPaper()
 	}
 	return r.Subject
 }
 
-// votedOn is the bare name of an award, or of an office with its term.
-func (w *writer) votedOn(elective bool, name string) string {
-	if elective {
-		return w.termed(bare(elective, name))
+// subjectWithTerm returns an office without its leading verb and with its term
+// of office. It returns the name of an award unchanged.
+func (w *writer) subjectWithTerm(isElection bool, name string) string {
+	if isElection {
+		return w.withTermOfOffice(trimElectionVerb(isElection, name))
 	}
 	return name
 }
 
-// bare is the name of what is voted on without the verb that the sentences say themselves.
-func bare(elective bool, name string) string {
-	if elective {
+// trimElectionVerb removes a leading "Election of" or similar from name if
+// isElection is set, because the surrounding sentence supplies the verb.
+func trimElectionVerb(isElection bool, name string) string {
+	if isElection {
 		for _, verb := range []string{"Bầu ", "bầu ", "Election of ", "election of ", "Elect "} {
 			name = strings.TrimPrefix(name, verb)
 		}
@@ -434,121 +486,142 @@ func bare(elective bool, name string) string {
 	return name
 }
 
-// titlePurpose is what a title is voted on for, with its official name, before any round of it and after.
-func (w *writer) titlePurpose(t *meeting.Title) string {
-	elective := t.Office != meeting.Award
-	return w.purposeOf(elective, w.votedOn(elective, t.OnPaper()))
+// electionOrAwardPurpose is like votePurpose, but takes the election or award
+// t, so it works before any vote is held.
+func (w *writer) electionOrAwardPurpose(t *meeting.Title) string {
+	isElection := t.Office != meeting.Award
+	return w.purposePhrase(isElection, w.subjectWithTerm(isElection, t.OnPaper()))
 }
 
-// elective reports whether a round elects to an office instead of proposing an award.
-func (w *writer) elective(r *meeting.Round) bool {
+// isElection reports whether r elects someone to an office, as opposed to
+// deciding an award or a motion.
+func (w *writer) isElection(r *meeting.Round) bool {
 	t := w.m.Title(r.Title)
 	return t != nil && t.Office != meeting.Award
 }
 
-// purpose is what a round of a title is for: "đề nghị tặng Cờ thi đua của Chính phủ", "bầu Trưởng Cụm năm 2021".
-func (w *writer) purpose(r *meeting.Round) string { return w.purposeOf(w.elective(r), w.title(r)) }
+// votePurpose returns the purpose of a vote on candidates, such as "đề nghị
+// tặng Cờ thi đua của Chính phủ" or "bầu Trưởng Cụm năm 2021".
+func (w *writer) votePurpose(r *meeting.Round) string {
+	return w.purposePhrase(w.isElection(r), w.officeOrAwardName(r))
+}
 
-func (w *writer) purposeOf(elective bool, title string) string {
-	if elective {
+func (w *writer) purposePhrase(isElection bool, title string) string {
+	if isElection {
 		return w.phrase("votes.purpose-office", "chức vụ", title)
 	}
-	return w.phrase("votes.purpose", "danh hiệu", w.award(title))
+	return w.phrase("votes.purpose", "danh hiệu", w.awardName(title))
 }
 
-// elects is what was come to, without the names: "đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị", "was elected".
-func (w *writer) elects(r *meeting.Round, n int) string {
-	said := w.phrase("votes.result", "danh hiệu", w.award(w.title(r)), "số", w.number(n), "loại", w.kind(r))
-	if w.elective(r) {
-		said = w.phrase("votes.result-office", "số", w.number(n), "loại", w.kind(r), "chức vụ", w.seat(w.title(r)))
+// resultPredicate returns the outcome of r for n winners, without their names:
+// "đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị" or "was elected".
+func (w *writer) resultPredicate(r *meeting.Round, n int) string {
+	text := w.phrase("votes.result",
+		"danh hiệu", w.awardName(w.officeOrAwardName(r)), "số", w.formatCount(n), "loại", w.candidateNounForVote(r))
+	if w.isElection(r) {
+		text = w.phrase("votes.result-office",
+			"số", w.formatCount(n), "loại", w.candidateNounForVote(r),
+			"chức vụ", w.electedRoleName(w.officeOrAwardName(r)))
 	}
 	switch {
-	case w.vietnamese():
-		return said
+	case w.isVietnamese():
+		return text
 	case n == 1:
-		return "was " + said
+		return "was " + text
 	}
-	return "were " + said
+	return "were " + text
 }
 
-// seat is what somebody becomes who is elected: of a committee, a member.
-func (s style) seat(office string) string {
+// electedRoleName returns the Vietnamese name of the role that the winner of an
+// election to office takes. For a committee, that is "member of" the committee.
+func (s style) electedRoleName(office string) string {
 	switch {
-	case !committee().MatchString(office):
+	case !committeePattern().MatchString(office):
 		return strings.Replace(office, "Đại biểu ", "đại biểu ", 1)
-	case s.congress():
+	case s.isCongress():
 		return "ủy viên " + office
 	}
 	return "thành viên " + office
 }
 
-var committee = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
+var committeePattern = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
 
-// about names what a decision is about where its words do not.
-func (w *writer) about(r *meeting.Round) string {
-	if w.vietnamese() {
+// purposePrefix returns the purpose of r and a colon, to start an English
+// decision. It returns "" in Vietnamese, where the decision itself states the
+// purpose.
+func (w *writer) purposePrefix(r *meeting.Round) string {
+	if w.isVietnamese() {
 		return ""
 	}
-	return upperFirst(w.purpose(r)) + ": "
+	return upperFirst(w.votePurpose(r)) + ": "
 }
 
-// elected says who was come to: "Đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị: …", "Member A was elected."
-func (w *writer) elected(r *meeting.Round, names []string) string {
-	result, who := w.elects(r, len(names)), w.names(names)
-	if w.vietnamese() {
-		return upperFirst(result) + ": " + who + "."
+// winnersSentence returns the sentence that names the winners of r: "Đề nghị
+// tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị: …" or "Member A was elected."
+func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
+	result, winners := w.resultPredicate(r, len(names)), w.joinNames(names)
+	if w.isVietnamese() {
+		return upperFirst(result) + ": " + winners + "."
 	}
-	if strings.Contains(who, ";") { // a long list
-		return w.phrase("votes.concluded-order", "kết quả", result, "tên", who)
+	if strings.Contains(winners, ";") { // a complex list reads better at the end
+		return w.phrase("votes.concluded-order", "kết quả", result, "tên", winners)
 	}
-	return upperFirst(w.phrase("votes.concluded", "kết quả", result, "tên", who))
+	return upperFirst(w.phrase("votes.concluded", "kết quả", result, "tên", winners))
 }
 
-// nobody says that the round elected nobody.
-func (w *writer) nobody(r *meeting.Round) string {
-	if w.elective(r) {
-		return w.phrase("votes.nobody-office", "chức vụ", w.title(r))
+// noWinnerSentence says that r elected or chose nobody. The result is not
+// capitalised.
+func (w *writer) noWinnerSentence(r *meeting.Round) string {
+	if w.isElection(r) {
+		return w.phrase("votes.nobody-office", "chức vụ", w.officeOrAwardName(r))
 	}
-	return w.phrase("votes.nobody", "loại", w.kind(r), "mục đích", w.purpose(r))
+	return w.phrase("votes.nobody", "loại", w.candidateNounForVote(r), "mục đích", w.votePurpose(r))
 }
 
-// seats are places to be filled: "01 chỉ tiêu", or "01 vị trí" of an office.
-func (w *writer) seats(r *meeting.Round, n int) string {
-	if w.elective(r) {
-		return w.in(lang.Text{"%s vị trí", "%s place(s)"}, w.number(n))
+// formatSeats formats a number of seats: "01 chỉ tiêu" for an award, or "01 vị
+// trí" for an office.
+func (w *writer) formatSeats(r *meeting.Round, n int) string {
+	if w.isElection(r) {
+		return w.localise(lang.Text{"%s vị trí", "%s place(s)"}, w.formatCount(n))
 	}
-	return w.in(lang.Text{"%s chỉ tiêu", "%s place(s)"}, w.number(n))
+	return w.localise(lang.Text{"%s chỉ tiêu", "%s place(s)"}, w.formatCount(n))
 }
 
-// kind is what the candidates of a round are called.
-func (w *writer) kind(r *meeting.Round) lang.Text {
+// candidateNounForVote returns the noun for the candidates in r.
+func (w *writer) candidateNounForVote(r *meeting.Round) lang.Text {
 	if t := w.m.Title(r.Title); t != nil {
-		return w.kindOfTitle(t)
+		return w.nomineeNoun(t)
 	}
-	return units
+	return membersNoun
 }
 
-// consensus tells what the chair asked the hall about a title, and its answer. Nobody was counted.
-func (w *writer) consensus(r *meeting.Round) {
-	w.say("%s", w.in(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.m, r), w.unanimity(r)))
+// writeConsensusQuestion writes the question that the chair asked about the
+// candidates in r, and the meeting's answer. No votes were counted.
+func (w *writer) writeConsensusQuestion(r *meeting.Round) {
+	w.writeParagraph(w.localise(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.m, r),
+		w.consensusAnswer(r)))
 }
 
-// Question is what the chair asks the hall where all are to agree (nhất trí): about a title, or the motion itself.
+// Question returns the question that the chair asks when r is decided by
+// general consent (nhất trí). For a motion, it is the motion's text.
 func Question(m *meeting.Meeting, r *meeting.Round) string {
 	if r.Title == "" {
 		return r.Subject
 	}
-	w := writerOf(m)
-	return w.phrase("votes.question", "kết quả", w.elects(r, len(r.Candidates)), "tên", w.names(w.candidates(r)))
+	w := newWriter(m)
+	return w.phrase("votes.question",
+		"kết quả", w.resultPredicate(r, len(r.Candidates)), "tên", w.joinNames(w.candidateNames(r)))
 }
 
-// unanimity is the hall's answer to the chair.
-func (w *writer) unanimity(r *meeting.Round) string {
-	if passed(r) {
+// consensusAnswer returns the sentence that says whether the meeting agreed to
+// r by general consent.
+func (w *writer) consensusAnswer(r *meeting.Round) string {
+	if hasPassed(r) {
 		return w.phrase("votes.unanimous")
 	}
 	return w.phrase("votes.not-unanimous")
 }
 
-// onlyTied is a reason for a run-off that says what the sentence before it has said.
-var onlyTied = lazy.Regexp(`^(?:Bằng phiếu cho \d+ chỉ tiêu còn lại|A tie for \d+ seats?)$`)
+// defaultRunOffReasonPattern matches a reason for a run-off that only repeats
+// that there was a tie.
+var defaultRunOffReasonPattern = lazy.Regexp(`^(?:Bằng phiếu cho \d+ chỉ tiêu còn lại|A tie for \d+ seats?)$`)

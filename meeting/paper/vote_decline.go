@@ -7,31 +7,34 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Declines say who did not take a seat after a round, and what became of it: on paper, on the screen and to the hall.
-func Declines(l lang.Speaker, r *meeting.Round) (said []string) {
+// Declines returns two sentences for each winner of r who declined a seat: who
+// declined, and what became of the seat. Documents, screens and the room view
+// all use them.
+func Declines(l lang.Speaker, r *meeting.Round) (sentences []string) {
 	for _, d := range r.Declined {
-		then := l.T(lang.Text{"Vị trí này để trống.", "The place was left vacant."})
+		outcome := l.T(lang.Text{"Vị trí này để trống.", "The place was left vacant."})
 		switch d.Then {
 		case meeting.NextInVotes:
-			then = l.T(lang.Text{
+			format := lang.Text{
 				"%s có số phiếu cao liền kề, trúng cử thay.", "The place went to %s, who was next in votes.",
-			},
-				d.Next.Name)
+			}
+			outcome = l.T(format, d.Next.Name)
 		case meeting.NewBallot:
-			then = l.T(lang.Text{"Vị trí này được bầu lại.", "A new election was called for the place."})
+			outcome = l.T(lang.Text{"Vị trí này được bầu lại.", "A new election was called for the place."})
 		case meeting.StaysOpen:
 		}
-		said = append(said,
-			l.T(lang.Text{"%s trúng cử nhưng xin không nhận nhiệm vụ.", "%s declined to serve."}, d.By.Name), then)
+		sentences = append(sentences,
+			l.T(lang.Text{"%s trúng cử nhưng xin không nhận nhiệm vụ.", "%s declined to serve."}, d.By.Name), outcome)
 	}
-	return said
+	return sentences
 }
 
-// declined tells that of these rounds; it is empty where all took their seats.
-func (w *writer) declined(rounds ...*meeting.Round) string {
-	var said []string
+// declinedSeatsText joins the results of Declines for rounds. It returns "" if
+// nobody declined.
+func (w *writer) declinedSeatsText(rounds ...*meeting.Round) string {
+	var sentences []string
 	for _, r := range rounds {
-		said = append(said, Declines(w, r)...)
+		sentences = append(sentences, Declines(w, r)...)
 	}
-	return strings.Join(said, " ")
+	return strings.Join(sentences, " ")
 }

@@ -6,10 +6,10 @@ import (
 	"thuky/meeting/lang"
 )
 
-func TestTheWordsOfAnAmendment(t *testing.T) {
+func TestDifference(t *testing.T) {
 	for _, c := range []struct {
-		l             lang.Lang
-		was, is, want string
+		l                   lang.Lang
+		before, after, want string
 	}{
 		{
 			lang.English, "That the Association buy two laptops for up to $2,000.",
@@ -62,8 +62,8 @@ func TestTheWordsOfAnAmendment(t *testing.T) {
 		},
 		{lang.English, "That Ann Lee be thanked", "That Ann Day be thanked", "to replace “Ann Lee” with “Ann Day”"},
 	} {
-		if got := Difference(c.l, c.was, c.is); got != c.want {
-			t.Errorf("%q, %q:\n%s\nwant %s", c.was, c.is, got, c.want)
+		if got := Difference(c.l, c.before, c.after); got != c.want {
+			t.Errorf("%q, %q:\n%s\nwant %s", c.before, c.after, got, c.want)
 		}
 	}
 }

@@ -11,223 +11,242 @@ import (
 	"thuky/meeting/tally"
 )
 
-// cell is one column of the table of a result.
-type cell struct {
+// resultColumnSpec defines one column of a result table and the text of its
+// cells.
+type resultColumnSpec struct {
 	column Column
 	text   func(tally.NameResult) string
 }
 
-// result is the table of a round, a row a name in ballot order, with how many votes a name needs.
-func (w *writer) result(r *meeting.Round) {
-	all := r.Verdict.Names
-	w.needed(r)
-	cells := w.resultCells(r)
-	t := Table{Columns: []Column{{Title: w.in(numberColumn), Width: 3, Align: Center}}}
-	for _, c := range cells {
+// writeResultTable writes the number of votes needed in r, and a table with a
+// row for each candidate in ballot order.
+func (w *writer) writeResultTable(r *meeting.Round) {
+	results := r.Verdict.Names
+	w.writeVotesNeeded(r)
+	columns := w.resultColumns(r)
+	t := Table{Columns: []Column{{Title: w.localise(numberColumn), Width: 3, Align: Center}}}
+	for _, c := range columns {
 		t.Columns = append(t.Columns, c.column)
 	}
-	for i, n := range all {
+	for i, n := range results {
 		row := []string{strconv.Itoa(i + 1)}
-		for _, c := range cells {
+		for _, c := range columns {
 			row = append(row, c.text(n))
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	w.add(t)
+	w.writeBlocks(t)
 	for _, mark := range []tally.Mark{tally.Agree, tally.Disagree} {
-		if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Computed == mark }) {
-			w.say("(*) %s", w.computed(mark))
+		if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Computed == mark }) {
+			w.writeParagraphf("(*) %s", w.remainderSentence(mark))
 		}
 	}
 }
 
-// needed says how many votes a name needs, and which names need fewer since their unit did not vote on itself. Where the most
-// votes elect, English papers say nothing of it.
-func (w *writer) needed(r *meeting.Round) {
-	if r.Rule.Threshold.Num == 0 && !w.vietnamese() {
+// writeVotesNeeded writes how many votes a candidate needs in r, and which
+// candidates need fewer because they may not vote on themselves. English
+// documents omit this if the most votes win.
+func (w *writer) writeVotesNeeded(r *meeting.Round) {
+	if r.Rule.Threshold.Num == 0 && !w.isVietnamese() {
 		return
 	}
-	var free, recused []tally.NameResult
-	var selves []string
+	var others, recused []tally.NameResult
+	var recusedNames []string
 	for _, n := range r.Verdict.Names {
 		if n.Recused > 0 {
-			recused, selves = append(recused, n), append(selves, n.Name)
+			recused, recusedNames = append(recused, n), append(recusedNames, n.Name)
 		} else {
-			free = append(free, n)
+			others = append(others, n)
 		}
 	}
-	if alike(free) && free[0].Needed > 0 {
-		w.say("%s", Needed(w, r.Method, r.Rule, free[0], w.number))
+	if haveSameThreshold(others) && others[0].Needed > 0 {
+		w.writeParagraph(Needed(w, r.Method, r.Rule, others[0], w.formatCount))
 	}
 	switch {
 	case len(recused) == 0:
-	case !alike(recused):
-		w.say("%s",
-			w.in(lang.Text{
-				"Đơn vị không biểu quyết về chính đơn vị mình: %s.", "Did not vote on their own candidacy: %s.",
-			},
-				w.names(selves)))
-	case len(free) == 0:
-		w.say("%s", Needed(w, r.Method, r.Rule, recused[0], w.number))
+	case !haveSameThreshold(recused):
+		format := lang.Text{
+			"Đơn vị không biểu quyết về chính đơn vị mình: %s.", "Did not vote on their own candidacy: %s.",
+		}
+		w.writeParagraph(w.localise(format, w.joinNames(recusedNames)))
+	case len(others) == 0:
+		w.writeParagraph(Needed(w, r.Method, r.Rule, recused[0], w.formatCount))
 	default:
-		w.say("%s",
-			w.in(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.names(selves),
-				needs(w, r.Method, r.Rule, recused[0], w.number)))
+		w.writeParagraph(
+			w.localise(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.joinNames(recusedNames),
+				votesNeededClause(w, r.Method, r.Rule, recused[0], w.formatCount)))
 	}
 }
 
-// alike reports whether every name needs as many votes of as many: not so where units may not vote on themselves, or
-// where only the marks for a name count.
-func alike(all []tally.NameResult) bool {
-	return len(all) > 0 && !slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Base != all[0].Base || n.Needed != all[0].Needed })
+// haveSameThreshold reports whether results is not empty and every candidate
+// needs the same number of votes out of the same total. They differ if members
+// may not vote on themselves, or if only the marks for each candidate count.
+func haveSameThreshold(results []tally.NameResult) bool {
+	differs := func(n tally.NameResult) bool { return n.Base != results[0].Base || n.Needed != results[0].Needed }
+	return len(results) > 0 && !slices.ContainsFunc(results, differs)
 }
 
-// resultCells are the columns that this round needs.
-func (w *writer) resultCells(r *meeting.Round) []cell {
-	all := r.Verdict.Names
-	number := func(title lang.Text, f func(tally.NameResult) int) cell {
-		return cell{Column{Title: w.in(title), Width: 4, Align: Center}, func(n tally.NameResult) string {
-			if n.Uncounted > 0 && f(n) == 0 { // nobody knows it
-				return "–"
-			}
-			return strconv.Itoa(f(n))
-		}}
+// resultColumns returns the columns that the result table of r needs.
+func (w *writer) resultColumns(r *meeting.Round) []resultColumnSpec {
+	results := r.Verdict.Names
+	numberSpec := func(title lang.Text, f func(tally.NameResult) int) resultColumnSpec {
+		return resultColumnSpec{
+			Column{Title: w.localise(title), Width: 4, Align: Center},
+			func(n tally.NameResult) string {
+				if n.Uncounted > 0 && f(n) == 0 { // the number is unknown
+					return "–"
+				}
+				return strconv.Itoa(f(n))
+			},
+		}
 	}
-	counted := func(title lang.Text, mark tally.Mark, f func(tally.NameResult) int) cell {
-		c := number(title, f)
+	markSpec := func(title lang.Text, mark tally.Mark, f func(tally.NameResult) int) resultColumnSpec {
+		c := numberSpec(title, f)
 		known := c.text
 		c.text = func(n tally.NameResult) string {
 			switch {
 			case n.Computed == mark:
 				return known(n) + " (*)"
-			case mark == tally.Agree: // which is always known
+			case mark == tally.Agree: // the votes in favour are always known
 				return strconv.Itoa(f(n))
 			}
 			return known(n)
 		}
 		return c
 	}
-	cells := []cell{
-		{Column{Title: w.in(listColumn), Width: 11}, func(n tally.NameResult) string { return n.Name }},
-		counted(agreeColumn, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
+	columns := []resultColumnSpec{
+		{Column{Title: w.localise(candidateColumn), Width: 11}, func(n tally.NameResult) string { return n.Name }},
+		markSpec(agreeColumn, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
 	}
-	if !r.Method.Secret() || !oneBox(w, r.Rule) {
-		cells = append(cells,
-			counted(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
-		if !r.Rule.Strike || slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.None > 0 }) {
-			cells = append(cells, number(unmarked(r.Method), func(n tally.NameResult) int { return n.None }))
+	if !r.Method.Secret() || !usesOneBox(w, r.Rule) {
+		columns = append(columns,
+			markSpec(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
+		if !r.Rule.Strike || slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.None > 0 }) {
+			columns = append(columns, numberSpec(noVoteLabel(r.Method), func(n tally.NameResult) int { return n.None }))
 		}
 	}
-	if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
-		cells = append(cells,
-			number(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted }))
+	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
+		columns = append(columns,
+			numberSpec(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted }))
 	}
-	if slices.ContainsFunc(all, func(n tally.NameResult) bool { return n.Recused > 0 }) {
-		cells = append(cells, number(recusedColumn, func(n tally.NameResult) int { return n.Recused }))
+	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Recused > 0 }) {
+		columns = append(columns, numberSpec(recusedColumn, func(n tally.NameResult) int { return n.Recused }))
 	}
-	if !alike(all) {
-		cells = append(cells, number(lang.Text{"Tính trên", "Out of"}, func(n tally.NameResult) int { return n.Base }),
-			number(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed }))
+	if !haveSameThreshold(results) {
+		columns = append(columns,
+			numberSpec(lang.Text{"Tính trên", "Out of"}, func(n tally.NameResult) int { return n.Base }),
+			numberSpec(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed }))
 	}
-	return append(cells,
-		cell{
-			Column{Title: w.in(shareColumn), Width: 4, Align: Center},
-			func(n tally.NameResult) string { return percent(w.Lang(), n) },
+	return append(columns,
+		resultColumnSpec{
+			Column{Title: w.localise(shareColumn), Width: 4, Align: Center},
+			func(n tally.NameResult) string { return formatPercent(w.Lang(), n) },
 		},
-		cell{
-			Column{Title: w.in(resultColumn), Width: 6, Align: Center},
-			func(n tally.NameResult) string { return w.resultOf(r, n) },
+		resultColumnSpec{
+			Column{Title: w.localise(resultColumn), Width: 6, Align: Center},
+			func(n tally.NameResult) string { return w.candidateResultLabel(r, n) },
 		},
 	)
 }
 
-// unmarked is what those are called that neither agreed nor disagreed: a ballot paper says nothing of an opinion.
-func unmarked(m meeting.Method) lang.Text {
+// noVoteLabel returns the label for those who voted neither for nor against. A
+// secret ballot says "no mark", because a blank does not show that the voter
+// meant to abstain.
+func noVoteLabel(m meeting.Method) lang.Text {
 	if m.Secret() {
-		return blankColumn
+		return noMarkColumn
 	}
-	return answerWords[tally.None]
+	return answerLabels[tally.None]
 }
 
-// resultOf says whether a name passed, and why one that did is not elected.
-func (w *writer) resultOf(r *meeting.Round, n tally.NameResult) string {
+// candidateResultLabel returns the result of the candidate n for the table. If
+// n had enough votes but did not win, it says why.
+func (w *writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) string {
 	switch {
 	case r.IsNobody(n.Name):
 		return "–"
-	case w.congress() && w.elective(r) && n.Elected:
+	case w.isCongress() && w.isElection(r) && n.Elected:
 		return "Trúng cử"
-	case w.congress() && w.elective(r) && !slices.Contains(r.Verdict.Tied, n.Name):
+	case w.isCongress() && w.isElection(r) && !slices.Contains(r.Verdict.Tied, n.Name):
 		return "Không trúng cử"
 	case !n.Passes:
-		return w.in(lang.Text{"Không đạt", "Too few votes"})
+		return w.localise(lang.Text{"Không đạt", "Too few votes"})
 	case n.Elected:
-		return w.in(lang.Text{"Đạt", upperFirst(w.wins(r)[lang.English])})
+		return w.localise(lang.Text{"Đạt", upperFirst(w.successVerb(r)[lang.English])})
 	case !slices.Contains(r.Verdict.Tied, n.Name):
-		return w.in(lang.Text{"Đạt, ngoài số lượng", "Not " + w.wins(r)[lang.English]})
+		return w.localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.successVerb(r)[lang.English]})
 	case r.Settlement == nil || len(r.Settlement.Names) == 0:
-		return upperFirst(w.in(level(r.Method)))
+		return upperFirst(w.localise(tiedAdjective(r.Method)))
 	case slices.Contains(r.Settlement.Names, n.Name):
-		return upperFirst(w.in(lang.Same("%s, %s"), w.wins(r), chosenBy[r.Settlement.Way]))
+		return upperFirst(w.localise(lang.Same("%s, %s"), w.successVerb(r), tieBreakLabels[r.Settlement.Way]))
 	}
-	return w.in(lang.Text{"Không %s", "Not %s"}, w.wins(r))
+	return w.localise(lang.Text{"Không %s", "Not %s"}, w.successVerb(r))
 }
 
-// computed says of a number that it was not counted itself; it is empty where all were.
-func (s style) computed(mark tally.Mark) string {
-	what := agreeColumn
+// remainderSentence says that the votes with the given mark were calculated as
+// the remainder and not counted. It returns "" unless mark is Agree or
+// Disagree.
+func (s style) remainderSentence(mark tally.Mark) string {
+	label := agreeColumn
 	switch mark {
 	case tally.Agree:
 	case tally.Disagree:
-		what = againstColumn
+		label = againstColumn
 	default:
 		return ""
 	}
-	return s.in(lang.Text{
+	return s.localise(lang.Text{
 		"Số %s là số còn lại, không đếm riêng.", "The votes %s were not counted but taken as the remainder.",
-	}, lowerFirst(s.in(what)))
+	}, lowerFirst(s.localise(label)))
 }
 
-// conclusion says who was elected, from high to low, and which seats stay open and why.
-func (w *writer) conclusion(r *meeting.Round) {
+// writeDeclaredResult writes the winners of r by descending votes, and which
+// seats remain open and why.
+func (w *writer) writeDeclaredResult(r *meeting.Round) {
 	if r.State == meeting.Void {
-		w.say("%s", w.voided(r))
+		w.writeParagraph(w.voidSentence(r))
 		return
 	}
 	v := r.Verdict
-	s := upperFirst(w.nobody(r))
-	switch elected := w.elects(r, len(v.Elected)); {
+	s := upperFirst(w.noWinnerSentence(r))
+	elected := w.resultPredicate(r, len(v.Elected))
+	switch {
 	case len(v.Elected) == 0:
 	case r.Method == meeting.Consensus:
-		s = w.phrase("votes.concluded-unanimous", "kết quả", elected, "tên", w.names(v.Elected))
-	case w.returned(r) != "":
-		s = w.returned(r)
+		s = w.phrase("votes.concluded-unanimous", "kết quả", elected, "tên", w.joinNames(v.Elected))
+	case w.congressWinnersSentence(r) != "":
+		s = w.congressWinnersSentence(r)
 	case len(v.Elected) == 1:
-		s = w.phrase("votes.concluded", "kết quả", elected, "tên", w.names(w.withVotes(r)))
+		s = w.phrase("votes.concluded", "kết quả", elected, "tên", w.joinNames(w.winnersWithVotes(r)))
 	case !r.Method.Secret():
-		s = w.phrase("votes.concluded-order-open", "kết quả", elected, "tên", w.names(w.withVotes(r)))
+		s = w.phrase("votes.concluded-order-open", "kết quả", elected, "tên", w.joinNames(w.winnersWithVotes(r)))
 	default:
-		s = w.phrase("votes.concluded-order", "kết quả", elected, "tên", w.names(w.withVotes(r)))
+		s = w.phrase("votes.concluded-order", "kết quả", elected, "tên", w.joinNames(w.winnersWithVotes(r)))
 	}
-	w.label(w.in(concluded, w.clock(r.Ended)), s+w.openSeats(r))
+	w.writeLabelled(w.localise(declaredResultLabel, w.formatTime(r.Ended)), s+w.openSeatsSentence(r))
 }
 
-// concluded leads to the conclusion of a count, with its hour.
-var concluded = lang.Text{"Kết luận (công bố lúc %s)", "Result (declared at %s)"}
+// declaredResultLabel labels the result of a count, with the time of its
+// declaration.
+var declaredResultLabel = lang.Text{"Kết luận (công bố lúc %s)", "Result (declared at %s)"}
 
-// withVotes lists the elected with their votes.
-func (w *writer) withVotes(r *meeting.Round) []string {
+// winnersWithVotes returns the name of each winner of r, with the votes in
+// brackets.
+func (w *writer) winnersWithVotes(r *meeting.Round) []string {
 	v := r.Verdict
 	var out []string
 	for _, elected := range v.Elected {
 		for _, n := range v.Names {
 			if n.Name == elected {
-				votes := w.number(n.Agree)
-				if n.Percent != "" && (w.council() || w.congress()) { // whose base is seldom those present
-					votes += "/" + w.number(n.Base)
+				votes := w.formatCount(n.Agree)
+				// Their rules seldom count out of those present, so show the
+				// total.
+				if n.Percent != "" && (w.isCouncil() || w.isCongress()) {
+					votes += "/" + w.formatCount(n.Base)
 				}
-				s := w.in(lang.Same("%s %s"), votes, voices(r.Method))
+				s := w.localise(lang.Same("%s %s"), votes, voteUnitNoun(r.Method))
 				if n.Percent != "" {
-					s += ", " + percent(w.Lang(), n)
+					s += ", " + formatPercent(w.Lang(), n)
 				}
 				out = append(out, n.Name+" ("+s+")")
 			}
@@ -236,50 +255,56 @@ func (w *writer) withVotes(r *meeting.Round) []string {
 	return out
 }
 
-// openSeats says which seats nobody has: for a tie, or since too few passed.
-func (w *writer) openSeats(r *meeting.Round) string {
+// openSeatsSentence says how many seats r left open, and whether a tie or too
+// few votes caused it. The result starts with a space, or is empty if all seats
+// were filled.
+func (w *writer) openSeatsSentence(r *meeting.Round) string {
 	v := r.Verdict
 	switch unfilled := r.Vacant(); {
 	case v.Status == tally.Tied:
-		return w.tied(r, v.Tied)
+		return w.tieSentence(r, v.Tied)
 	case r.Rejects(v):
-		return w.in(lang.Text{
+		return w.localise(lang.Text{
 			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.",
 			" This left %s unfilled, as no remaining candidate had more votes than “%s”.",
-		}, w.seats(r, unfilled), r.Nobody.Name())
-	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // nobody else stood
-		return " " + w.phrase("votes.seats-left", "số chỗ", w.seats(r, unfilled))
-	case v.Status == tally.Short && len(deadlocked(v)) > 0:
-		return w.tied(r, deadlocked(v)) + w.either(" Số đồng ý này chưa đủ theo thể lệ.", "")
+		}, w.formatSeats(r, unfilled), r.Nobody.Name())
+	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // no other candidates
+		return " " + w.phrase("votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
+	case v.Status == tally.Short && len(tiedBelowThreshold(v)) > 0:
+		return w.tieSentence(r, tiedBelowThreshold(v)) + w.byLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
 	case v.Status == tally.Short:
-		return " " + w.phrase("votes.seats-short", "số chỗ", w.seats(r, unfilled), "loại", w.kind(r))
+		return " " + w.phrase("votes.seats-short",
+			"số chỗ", w.formatSeats(r, unfilled), "loại", w.candidateNounForVote(r))
 	}
 	return ""
 }
 
-// tied says that these have as many votes as each other for the open seats.
-func (w *writer) tied(r *meeting.Round, names []string) string {
+// tieSentence says that the named candidates tied for the open seats. The
+// result starts with a space.
+func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 	votes := 0
 	for _, n := range r.Verdict.Names {
 		if n.Name == names[0] {
 			votes = n.Agree
 		}
 	}
-	return " " + w.phrase("votes.tied", "số", w.number(len(names)), "loại", w.kind(r), "bằng phiếu", level(r.Method),
-		"số phiếu", w.in(lang.Same("%s %s"), w.number(votes), voices(r.Method)),
-		"số chỗ", w.seats(r, r.Vacant()), "tên", w.names(names))
+	return " " + w.phrase("votes.tied",
+		"số", w.formatCount(len(names)), "loại", w.candidateNounForVote(r), "bằng phiếu", tiedAdjective(r.Method),
+		"số phiếu", w.localise(lang.Same("%s %s"), w.formatCount(votes), voteUnitNoun(r.Method)),
+		"số chỗ", w.formatSeats(r, r.Vacant()), "tên", w.joinNames(names))
 }
 
-// deadlocked are more candidates than there are open seats who lead with as many votes as each other, though none has enough: that
-// is a tie too.
-func deadlocked(v tally.Verdict) []string {
-	most := 1
+// tiedBelowThreshold returns the leading unelected candidates if they have
+// equal votes and outnumber the open seats. That counts as a tie, although none
+// of them has enough votes. Otherwise it returns nil.
+func tiedBelowThreshold(v tally.Verdict) []string {
+	topVotes := 1
 	var names []string
 	for _, n := range v.Names {
 		switch {
-		case n.Elected || n.Agree < most:
-		case n.Agree > most:
-			most, names = n.Agree, []string{n.Name}
+		case n.Elected || n.Agree < topVotes:
+		case n.Agree > topVotes:
+			topVotes, names = n.Agree, []string{n.Name}
 		default:
 			names = append(names, n.Name)
 		}
@@ -290,61 +315,69 @@ func deadlocked(v tally.Verdict) []string {
 	return names
 }
 
-// Tie reports whether a round left seats open between names with as many votes as each other.
+// Tie reports whether v left seats open between candidates with equal votes.
 func Tie(v tally.Verdict) bool {
-	return v.Status == tally.Tied || v.Status == tally.Short && len(deadlocked(v)) > 0
+	if v.Status == tally.Short {
+		return len(tiedBelowThreshold(v)) > 0
+	}
+	return v.Status == tally.Tied
 }
 
-// settled tells how the seats that a round left open were dealt with, other than by a further round.
-func (w *writer) settled(r *meeting.Round) {
+// writeSettlement writes how the seats that r left open were settled without a
+// further round, if they were.
+func (w *writer) writeSettlement(r *meeting.Round) {
 	s := r.Settlement
 	if s == nil {
 		return
 	}
-	label := w.phrase("votes.settling", "giờ", w.clock(s.At))
+	label := w.phrase("votes.settling", "giờ", w.formatTime(s.At))
 	if r.Verdict.Status == tally.Tied {
-		label = w.phrase("votes.settling-tie", "bằng phiếu", level(r.Method), "giờ", w.clock(s.At))
+		label = w.phrase("votes.settling-tie", "bằng phiếu", tiedAdjective(r.Method), "giờ", w.formatTime(s.At))
 	}
-	w.label(label, w.settlement(r, *s))
+	w.writeLabelled(label, w.settlementSentence(r, *s))
 }
 
-// settlement says how open seats were dealt with: the way, who got them, why, and who saw the lot drawn.
-func (w *writer) settlement(r *meeting.Round, s meeting.Settlement) string {
-	purpose := w.purpose(r)
-	if w.elective(r) {
-		purpose = w.title(r)
+// settlementSentence describes the settlement s of r's open seats: the method,
+// the winners, the reason, and the witnesses if lots were drawn.
+func (w *writer) settlementSentence(r *meeting.Round, s meeting.Settlement) string {
+	purpose := w.votePurpose(r)
+	if w.isElection(r) {
+		purpose = w.officeOrAwardName(r)
 	}
-	seats, chosen, why := w.seats(r, r.Vacant()), w.elects(r, len(s.Names)), reason(s.Reason)
-	kind, tied, names := w.kind(r), w.in(level(r.Method)), w.names(s.Names)
-	said := ""
+	seats, chosen, reason := w.formatSeats(r, r.Vacant()), w.resultPredicate(r, len(s.Names)), reasonClause(s.Reason)
+	noun, tied, names := w.candidateNounForVote(r), w.localise(tiedAdjective(r.Method)), w.joinNames(s.Names)
+	text := ""
 	switch s.Way {
 	case meeting.Council:
-		said = w.phrase("votes.settled-council", "số chỗ", seats, "mục đích", purpose, "loại", kind, "bằng phiếu", tied,
-			"tên", w.names(r.Verdict.Tied), "lý do", why)
+		text = w.phrase("votes.settled-council",
+			"số chỗ", seats, "mục đích", purpose, "loại", noun, "bằng phiếu", tied, "tên", w.joinNames(r.Verdict.Tied),
+			"lý do", reason)
 	case meeting.HigherScore:
-		said = w.phrase("votes.settled-score", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
-			"lý do", why)
+		text = w.phrase("votes.settled-score",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
 	case meeting.Lot:
-		said = w.phrase("votes.settled-lot", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
-			"người chứng kiến", clause(s.Witnesses), "lý do", why)
+		text = w.phrase("votes.settled-lot",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names,
+			"người chứng kiến", asClause(s.Witnesses), "lý do", reason)
 	case meeting.ChairWay:
-		said = w.phrase("votes.settled-chair", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
-			"lý do", why)
+		text = w.phrase("votes.settled-chair",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
 	case meeting.HeadsWay:
 		head, deputy := w.m.Info.Head, w.m.Info.Deputy
-		said = w.phrase("votes.settled-heads", "kết quả", chosen, "trưởng", head, "phó", deputy, "loại", kind,
-			"bằng phiếu", tied, "tên", names, "lý do", why)
+		text = w.phrase("votes.settled-heads",
+			"kết quả", chosen, "trưởng", head, "phó", deputy, "loại", noun, "bằng phiếu", tied, "tên", names,
+			"lý do", reason)
 	case meeting.ChairVote:
-		said = w.phrase("votes.settled-vote", "kết quả", chosen, "loại", kind, "bằng phiếu", tied, "tên", names,
-			"lý do", why)
+		text = w.phrase("votes.settled-vote",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
 	default:
-		said = w.phrase("votes.settled-open", "số chỗ", seats, "mục đích", purpose, "lý do", why)
+		text = w.phrase("votes.settled-open", "số chỗ", seats, "mục đích", purpose, "lý do", reason)
 	}
-	return upperFirst(said)
+	return upperFirst(text)
 }
 
-// chosenBy says how somebody got one of the places for which several had tied.
-var chosenBy = map[meeting.Way]lang.Text{
+// tieBreakLabels names each way in which a tied candidate can win a seat.
+var tieBreakLabels = map[meeting.Way]lang.Text{
 	meeting.HigherScore: {"lấy điểm cao hơn", "higher score"},
 	meeting.Lot:         {"bốc thăm", "drawn by lot"},
 	meeting.ChairWay:    {"theo kết luận của chủ tọa", "decided by the Chair"},
@@ -352,85 +385,93 @@ var chosenBy = map[meeting.Way]lang.Text{
 	meeting.ChairVote:   {"theo phiếu của chủ tọa", "by the Chair's vote"},
 }
 
-// papers accounts for the papers of a secret ballot.
-func (w *writer) papers(r *meeting.Round) string {
+// ballotPaperCounts returns the sentences with the numbers of ballot papers
+// issued, returned, valid and invalid in r. It returns "" for an open vote.
+func (w *writer) ballotPaperCounts(r *meeting.Round) string {
 	if !r.Method.Secret() {
 		return ""
 	}
 	v := r.Verdict
-	valid, invalid := w.number(v.Valid), w.number(v.Invalid)
+	valid, invalid := w.formatCount(v.Valid), w.formatCount(v.Invalid)
 	if v.Blank > 0 {
-		valid = w.phrase("votes.papers-blank", "số", valid, "số trắng", w.number(v.Blank))
+		valid = w.phrase("votes.papers-blank", "số", valid, "số trắng", w.formatCount(v.Blank))
 	}
-	if reasons := w.invalidReasons(v.InvalidReasons); reasons != "" {
+	if reasons := w.describeInvalidPapers(v.InvalidReasons); reasons != "" {
 		invalid = w.phrase("votes.papers-why", "số", invalid, "lý do", reasons)
 	}
-	if w.toldSheet(r) {
-		return w.in(partPapers, valid, invalid)
+	if w.hasDescribedCombinedPaper(r) {
+		return w.localise(partPaperCountsFormat, valid, invalid)
 	}
 	if v.Issued == nil {
-		return w.phrase("votes.papers-returned", "thu về", w.number(v.Returned), "hợp lệ", valid, "không hợp lệ",
-			invalid)
+		return w.phrase("votes.papers-returned",
+			"thu về", w.formatCount(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
 	}
-	said := w.phrase("votes.papers", "phát ra", w.number(*v.Issued), "thu về", w.number(v.Returned), "hợp lệ", valid,
+	text := w.phrase("votes.papers",
+		"phát ra", w.formatCount(*v.Issued), "thu về", w.formatCount(v.Returned), "hợp lệ", valid,
 		"không hợp lệ", invalid)
-	if *v.Issued > v.Returned && len(r.Left) > 0 { // nobody knows whose papers are missing
+	// Nobody knows whose ballot papers are missing, so only say who had left.
+	if *v.Issued > v.Returned && len(r.Left) > 0 {
 		left := make([]string, len(r.Left))
 		for i, id := range r.Left {
-			left[i] = w.unitName(id)
+			left[i] = w.memberNameByID(id)
 		}
-		said += " " + w.in(lang.Text{
+		format := lang.Text{
 			"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s.",
-		},
-			w.names(left))
+		}
+		text += " " + w.localise(format, w.joinNames(left))
 	}
-	return said
+	return text
 }
 
-// irregular says what does not balance, and why the result was announced all the same.
-func (w *writer) irregular(r *meeting.Round) {
+// writeDiscrepancies writes which figures of r do not add up, if any, and why
+// the result was declared anyway.
+func (w *writer) writeDiscrepancies(r *meeting.Round) {
 	v := r.Verdict
 	if v.Balanced {
 		return
 	}
 	var problems []string
 	for _, p := range v.Problems {
-		problems = append(problems, w.problem(p, !r.Method.Secret()))
+		problems = append(problems, w.describeDiscrepancy(p, !r.Method.Secret()))
 	}
-	w.tell("votes.unbalanced", "sai lệch", list(problems), "lý do", clause(r.Reason))
+	w.writePhrase("votes.unbalanced", "sai lệch", joinSemicolons(problems), "lý do", asClause(r.Reason))
 }
 
-// invalid says why a paper is not counted. A reason in the tellers' own words stays as it is.
-func (s style) invalid(reason string) string {
+// describeInvalidReason translates a reason why a ballot paper is invalid. A
+// reason that the tellers typed is returned unchanged.
+func (s style) describeInvalidReason(reason string) string {
 	switch reason {
 	case tally.ReasonBoth:
-		return s.in(lang.Text{"đánh dấu cả hai ô của một tên", "both boxes of a name marked"})
+		return s.localise(lang.Text{"đánh dấu cả hai ô của một tên", "both boxes of a name marked"})
 	case tally.ReasonOverMarked:
-		return s.in(lang.Text{"đánh dấu quá số lượng", "too many names marked"})
+		return s.localise(lang.Text{"đánh dấu quá số lượng", "too many names marked"})
 	case tally.ReasonBlank:
-		return s.in(lang.Text{"không đánh dấu", "blank"})
+		return s.localise(lang.Text{"không đánh dấu", "blank"})
 	case tally.ReasonOverLeft:
-		return s.in(lang.Text{"để lại quá số lượng", "too many names left"})
+		return s.localise(lang.Text{"để lại quá số lượng", "too many names left"})
 	case tally.ReasonAllStruck:
-		return s.in(lang.Text{"gạch hết các tên", "all names struck out"})
+		return s.localise(lang.Text{"gạch hết các tên", "all names struck out"})
 	}
 	return reason
 }
 
-// invalidReasons lists why papers are invalid and how many: "đánh dấu quá số lượng: 01". In English one reason stands alone.
-func (s style) invalidReasons(reasons map[string]int) string {
+// describeInvalidPapers lists the reasons for invalid ballot papers with their
+// counts: "đánh dấu quá số lượng: 01". In English, a single reason has no
+// count.
+func (s style) describeInvalidPapers(reasons map[string]int) string {
 	var parts []string
 	for _, r := range slices.Sorted(maps.Keys(reasons)) {
-		if len(reasons) == 1 && !s.vietnamese() {
-			return clause(s.invalid(r))
+		if len(reasons) == 1 && !s.isVietnamese() {
+			return asClause(s.describeInvalidReason(r))
 		}
-		parts = append(parts, clause(s.invalid(r))+": "+s.number(reasons[r]))
+		parts = append(parts, asClause(s.describeInvalidReason(r))+": "+s.formatCount(reasons[r]))
 	}
-	return list(parts)
+	return joinSemicolons(parts)
 }
 
-// problemNouns are the numbers that problems of a verdict compare.
-var problemNouns = map[string]lang.Text{
+// discrepancyNouns names the numbers that the problems of a tally.Verdict
+// compare.
+var discrepancyNouns = map[string]lang.Text{
 	string(tally.Members):  {"số đơn vị thành viên", "members"},
 	string(tally.Present):  {"số đơn vị có mặt", "members present"},
 	string(tally.Voters):   {"số đơn vị tham gia bỏ phiếu", "members voting"},
@@ -438,66 +479,70 @@ var problemNouns = map[string]lang.Text{
 	string(tally.Returned): {"số phiếu thu về", "papers returned"},
 }
 
-// problem says what does not balance: "returned>issued" is "số phiếu thu về nhiều hơn số phiếu phát ra". In an open vote
-// what came back is what was answered. What is not a problem of a tally.Verdict stays as it is.
-func (s style) problem(problem string, open bool) string {
+// describeDiscrepancy puts a problem of a tally.Verdict into words:
+// "returned>issued" becomes "more papers returned than papers issued". An open
+// vote has votes counted instead of papers returned. An unknown problem is
+// returned unchanged.
+func (s style) describeDiscrepancy(problem string, open bool) string {
 	more, than, _ := strings.Cut(problem, ">")
-	a, b := problemNouns[more], problemNouns[than]
+	a, b := discrepancyNouns[more], discrepancyNouns[than]
 	if open && more == string(tally.Returned) {
 		a = lang.Text{"số ý kiến ghi nhận", "votes counted"}
 		b[lang.Vietnamese] = strings.ReplaceAll(b[lang.Vietnamese], "bỏ phiếu", "biểu quyết")
 	}
 	if a != (lang.Text{}) && b != (lang.Text{}) {
-		return s.in(lang.Text{"%s nhiều hơn %s", "more %s than %s"}, a, b)
+		return s.localise(lang.Text{"%s nhiều hơn %s", "more %s than %s"}, a, b)
 	}
 	if serial, ok := strings.CutPrefix(problem, "paper "); ok {
 		if serial, ok = strings.CutSuffix(serial, " twice"); ok {
-			return s.in(lang.Text{"phiếu số %s được nhập hai lần", "paper %s entered twice"}, serial)
+			return s.localise(lang.Text{"phiếu số %s được nhập hai lần", "paper %s entered twice"}, serial)
 		}
 	}
 	return problem
 }
 
-// How a unit's answer is shown: in words where the columns are wide enough, else by a sign.
+// Labels for a member's answer in a roll call. Narrow columns use signs instead
+// of words, and the bool keys say whether a sign is wanted.
 var (
-	answerWords = map[tally.Mark]lang.Text{
+	answerLabels = map[tally.Mark]lang.Text{
 		tally.Agree: agreeColumn, tally.Disagree: againstColumn, tally.None: {"Không ý kiến", "Abstained"},
 	}
 	answerSigns = map[tally.Mark]lang.Text{
 		tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"),
 	}
-	unanswered = map[bool]lang.Text{false: {"Không trả lời", "No answer"}, true: lang.Same("0")}
-	missed     = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
+	noAnswerLabels = map[bool]lang.Text{false: {"Không trả lời", "No answer"}, true: lang.Same("0")}
+	absentLabels   = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
 )
 
-// called tells how each unit answered when it was called, in the order of the list of units.
-func (w *writer) called(r *meeting.Round) {
+// writeRollCallTable writes each member's answers, in the order of the member
+// list, if r was decided by roll call.
+func (w *writer) writeRollCallTable(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}
-	names, shown, recused, signs := w.candidates(r), answerWords, recusedColumn, false
+	names, labels, recused, useSigns := w.candidateNames(r), answerLabels, recusedColumn, false
 	motion := ""
-	if r.Title == "" { // the answers to a motion stand under no heading of their own
-		motion = upperFirst(clause(r.Subject))
-		w.say("%s",
-			w.in(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},
+	if r.Title == "" { // a motion has no heading, so name it here
+		motion = upperFirst(asClause(r.Subject))
+		w.writeParagraph(
+			w.localise(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},
 				motion))
 	} else {
-		w.say("%s", w.in(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
+		w.writeParagraph(w.localise(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
 	}
-	if len(names) > mostNamed {
-		shown, recused, signs = answerSigns, lang.Text{"KBQ", "R"}, true
-		w.aside(w.in(lang.Text{
+	if len(names) > maxNamedColumns {
+		labels, recused, useSigns = answerSigns, lang.Text{"KBQ", "R"}, true
+		w.writeItalic(w.localise(lang.Text{
 			"Ký hiệu: Đ là đồng ý; K là không đồng ý; – là không ý kiến; 0 là không trả lời, tính là không ý kiến; V là vắng khi gọi, không tính; KBQ là không biểu quyết về chính đơn vị mình.",
 			"F: for; A: against; –: abstained; 0: no answer, counted as abstaining; X: absent when called, not counted; " +
 				"R: no vote on own candidacy.",
 		}))
 	}
-	s := markList{name: motion, names: names, leads: []Column{
-		{Title: w.in(numberColumn), Width: 4, Align: Center}, {Title: w.in(unitColumn), Width: 9},
+	s := markGrid{name: motion, names: names, leadColumns: []Column{
+		{Title: w.localise(numberColumn), Width: 4, Align: Center}, {Title: w.localise(memberColumn), Width: 9},
 	}}
 	for i, id := range r.Electorate {
-		row := markRow{lead: []string{strconv.Itoa(i + 1), w.unitName(id)}, note: w.changedVote(r, id)}
+		row := markRow{lead: []string{strconv.Itoa(i + 1), w.memberNameByID(id)}, note: w.rollCallRemark(r, id)}
 		marks := make(tally.Marks, len(r.Candidates))
 		if v := r.Vote(id); v != nil {
 			marks = v.Marks
@@ -505,43 +550,48 @@ func (w *writer) called(r *meeting.Round) {
 		for j, c := range r.Candidates {
 			switch {
 			case r.Recused(id, c):
-				row.marks = append(row.marks, w.in(recused))
+				row.marks = append(row.marks, w.localise(recused))
 			case r.Missed(id, j):
-				row.marks = append(row.marks, w.in(missed[signs]))
+				row.marks = append(row.marks, w.localise(absentLabels[useSigns]))
 			case !r.Answered(id, j):
-				row.marks = append(row.marks, w.in(unanswered[signs]))
+				row.marks = append(row.marks, w.localise(noAnswerLabels[useSigns]))
 			default:
-				row.marks = append(row.marks, w.in(shown[marks[j]]))
+				row.marks = append(row.marks, w.localise(labels[marks[j]]))
 			}
 		}
 		s.rows = append(s.rows, row)
 	}
-	w.markTables(s)
+	w.writeMarkTables(s)
 }
 
-func (w *writer) unitName(id meeting.ID) string {
+func (w *writer) memberNameByID(id meeting.ID) string {
 	if u := w.m.Unit(id); u != nil {
 		return u.Name
 	}
 	return string(id)
 }
 
-// changedVote is the remark on a unit that changed its vote before the result was announced, or gave no answer.
-func (s style) changedVote(r *meeting.Round, unit meeting.ID) string {
+// rollCallRemark returns the remark on a member who missed part of the roll
+// call r, gave no answer, or changed an answer before the result. It returns ""
+// for other members.
+func (s style) rollCallRemark(r *meeting.Round, member meeting.ID) string {
 	missed, silent := false, false
 	for i, c := range r.Candidates {
-		missed = missed || r.Missed(unit, i)
-		silent = silent || !r.Answered(unit, i) && !r.Missed(unit, i) && !r.Recused(unit, c)
+		missed = missed || r.Missed(member, i)
+		if !r.Answered(member, i) && !r.Missed(member, i) && !r.Recused(member, c) {
+			silent = true
+		}
 	}
 	switch {
 	case missed:
-		return s.in(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
+		return s.localise(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
 	case silent:
-		return s.in(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
+		return s.localise(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
 	}
-	if v := r.Vote(unit); v != nil && v.Changes > 0 {
-		return s.in(lang.Text{"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts"},
-			s.number(v.Changes))
+	if v := r.Vote(member); v != nil && v.Changes > 0 {
+		return s.localise(lang.Text{
+			"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts",
+		}, s.formatCount(v.Changes))
 	}
 	return ""
 }

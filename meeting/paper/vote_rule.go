@@ -8,8 +8,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// baseWords says what a share is a share of.
-var baseWords = map[tally.Base]lang.Text{
+// ballotBaseNouns names each total that a majority can be calculated from in a
+// secret ballot.
+var ballotBaseNouns = map[tally.Base]lang.Text{
 	tally.Members:  {"đơn vị thành viên", "member(s)"},
 	tally.Present:  {"đơn vị có mặt", "member(s) present"},
 	tally.Voters:   {"đơn vị tham gia bỏ phiếu", "member(s) voting"},
@@ -20,117 +21,123 @@ var baseWords = map[tally.Base]lang.Text{
 	tally.Cast:     {"phiếu bày tỏ ý kiến", "vote(s) cast"},
 }
 
-// answering are the members in an open vote, where there are no papers.
-var answering = lang.Text{"đơn vị tham gia biểu quyết", "member(s) voting"}
+// membersVotingNoun replaces the nouns for ballot papers in an open vote.
+var membersVotingNoun = lang.Text{"đơn vị tham gia biểu quyết", "member(s) voting"}
 
-// openBaseWords says it of an open vote.
-var openBaseWords = map[tally.Base]lang.Text{
-	tally.Members:  baseWords[tally.Members],
-	tally.Present:  baseWords[tally.Present],
-	tally.Voters:   answering,
-	tally.Issued:   answering,
-	tally.Returned: answering,
-	tally.Valid:    answering,
-	tally.Marked:   answering,
+// openVoteBaseNouns is the equivalent of ballotBaseNouns for an open vote.
+var openVoteBaseNouns = map[tally.Base]lang.Text{
+	tally.Members:  ballotBaseNouns[tally.Members],
+	tally.Present:  ballotBaseNouns[tally.Present],
+	tally.Voters:   membersVotingNoun,
+	tally.Issued:   membersVotingNoun,
+	tally.Returned: membersVotingNoun,
+	tally.Valid:    membersVotingNoun,
+	tally.Marked:   membersVotingNoun,
 	tally.Cast:     {"ý kiến đồng ý và không đồng ý", "vote(s) cast"},
 }
 
-// Figures writes the counts in a sentence: as papers do ("04"), or bare (strconv.Itoa), where bare ones stand beside it.
+// Figures formats the numbers in a sentence. Documents pad them ("04"). Use
+// strconv.Itoa where the sentence appears beside unpadded numbers.
 type Figures func(n int) string
 
-// RuleWords says a rule of votes counted so in one sentence without a full stop.
-func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, write Figures) string {
+// RuleWords describes the rule r for a vote by method m, as one sentence
+// without a full stop.
+func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) string {
 	if l.Speaks() == lang.English && r.Threshold.Num == 0 && r.Quota > 0 {
 		if r.Quota == 1 {
 			return l.T(lang.Text{"nhiều đồng ý nhất", "the most votes in favour"})
 		}
 		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s places"},
-			write(r.Quota))
+			format(r.Quota))
 	}
-	s := l.T(lang.Text{"đạt %s", "%s in favour"}, portion(l, r.Threshold, r.Strict, basesOf(m)[r.Base], write))
+	s := l.T(lang.Text{"đạt %s", "%s in favour"},
+		describeShare(l, r.Threshold, r.Strict, baseNounsFor(m)[r.Base], format))
 	if r.Threshold.Num == 0 {
 		s = l.T(lang.Text{"đạt ít nhất %s, không tính theo tỷ lệ", "at least %s in favour, whatever the share"},
-			write(1))
+			format(1))
 	}
 	if r.Quota > 0 {
 		s += l.T(lang.Text{
 			"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s",
-		},
-			write(r.Quota), agreements(m))
+		}, format(r.Quota), voteCountNoun(m))
 	}
 	return s
 }
 
-// portion says what share of all there are is needed.
-func portion(l lang.Speaker, f tally.Fraction, strict bool, of lang.Text, write Figures) string {
+// describeShare describes the share f of base that is needed, such as "more
+// than half of the members".
+func describeShare(l lang.Speaker, f tally.Fraction, strict bool, base lang.Text, format Figures) string {
 	switch {
 	case f.Num == 0:
-		return l.T(lang.Text{"ít nhất %s, không tính theo tỷ lệ", "at least %s"}, write(1))
+		return l.T(lang.Text{"ít nhất %s, không tính theo tỷ lệ", "at least %s"}, format(1))
 	case strict:
-		return l.T(lang.Text{"trên %s tổng số %s", "more than %s of the %s"}, share(f), of)
+		return l.T(lang.Text{"trên %s tổng số %s", "more than %s of the %s"}, formatFraction(f), base)
 	case f.Num == f.Den:
-		return l.T(lang.Text{"100%% tổng số %s", "all of the %s"}, of)
+		return l.T(lang.Text{"100%% tổng số %s", "all of the %s"}, base)
 	}
-	return l.T(lang.Text{"từ %s tổng số %s trở lên", "at least %s of the %s"}, share(f), of)
+	return l.T(lang.Text{"từ %s tổng số %s trở lên", "at least %s of the %s"}, formatFraction(f), base)
 }
 
-// MarkWords says in one sentence without a full stop how a ballot paper is marked and what makes it invalid.
-func MarkWords(l lang.Speaker, r tally.Rule, write Figures) string {
+// MarkWords describes how a ballot paper is marked under the rule r and what
+// makes it invalid, as one sentence without a full stop.
+func MarkWords(l lang.Speaker, r tally.Rule, format Figures) string {
 	var parts []string
-	say := func(t lang.Text, args ...any) { parts = append(parts, l.T(t, args...)) }
+	add := func(t lang.Text, args ...any) { parts = append(parts, l.T(t, args...)) }
 	if r.Strike {
-		say(lang.Text{"tên không bị gạch tính là đồng ý", "a name that is not struck out counts as a vote for it"})
+		add(lang.Text{"tên không bị gạch tính là đồng ý", "a name that is not struck out counts as a vote for it"})
 		if r.Marks > 0 {
-			say(lang.Text{"mỗi phiếu để lại không quá %s tên", "at most %s name(s) left on a paper"}, write(r.Marks))
+			add(lang.Text{"mỗi phiếu để lại không quá %s tên", "at most %s name(s) left on a paper"}, format(r.Marks))
 		}
-		return list(parts)
+		return joinSemicolons(parts)
 	}
 	if r.Marks > 0 {
-		say(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"}, write(r.Marks))
+		add(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"}, format(r.Marks))
 	}
 	switch {
-	case oneBox(l, r):
+	case usesOneBox(l, r):
 	case r.Both == tally.BothPaper:
-		say(lang.Text{
+		add(lang.Text{
 			"phiếu đánh dấu cả hai ô của một tên là không hợp lệ",
 			"a paper with both boxes of a name marked is invalid",
 		})
 	default:
-		say(lang.Text{
+		add(lang.Text{
 			"tên bị đánh dấu cả hai ô coi như không đánh dấu", "both boxes of a name marked count as no mark",
 		})
 	}
 	if r.Blank == tally.BlankInvalid {
-		say(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank paper is invalid"})
+		add(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank paper is invalid"})
 	} else {
-		say(lang.Text{
+		add(lang.Text{
 			"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid but not a vote in favour",
 		})
 	}
-	return list(parts)
+	return joinSemicolons(parts)
 }
 
-// Arithmetic says why a name passes or not, so that anybody can check it: "Cần trên 1/2 tổng số 13 đơn vị thành viên:
-// 07 phiếu. Được 09 (69,23%). Đạt."
-func Arithmetic(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, write Figures) string {
-	if n.Needed == 0 { // it is not known of how many
-		return Got(l, r, n, write)
+// Arithmetic explains why the candidate n passes or fails, so that anyone can
+// check it: "Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu. Được 09
+// (69,23%). Đạt."
+func Arithmetic(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
+	if n.Needed == 0 { // the total is unknown
+		return Got(l, r, n, format)
 	}
-	return Needed(l, m, r, n, write) + " " + Got(l, r, n, write)
+	return Needed(l, m, r, n, format) + " " + Got(l, r, n, format)
 }
 
-// Got says what a name got and whether that is enough: "Được 09 (69,23%). Đạt." Where the most votes win, English says
-// the votes alone.
-func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, write Figures) string {
-	s := l.T(lang.Text{"Được %s", "Received %s"}, write(n.Agree))
+// Got says how many votes the candidate n received and whether they are enough:
+// "Được 09 (69,23%). Đạt." If the most votes win, the English text gives only
+// the votes.
+func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) string {
+	s := l.T(lang.Text{"Được %s", "Received %s"}, format(n.Agree))
 	if r.Threshold.Num == 0 && l.Speaks() == lang.English {
 		return s + "."
 	}
 	if n.Percent != "" {
-		s += " (" + percent(l.Speaks(), n) + ")"
+		s += " (" + formatPercent(l.Speaks(), n) + ")"
 	}
 	switch {
-	case n.Passes && n.Agree < n.Needed: // by the Chair's casting vote
+	case n.Passes && n.Agree < n.Needed: // passed on the chair's casting vote
 		return s + "."
 	case n.Passes:
 		return s + l.T(lang.Text{". Đạt.", ": enough."})
@@ -138,55 +145,58 @@ func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, write Figures) string
 	return s + l.T(lang.Text{". Không đạt.", ": not enough."})
 }
 
-// Needed says how many votes a name needs: "Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu." A member that does not vote
-// on itself has left the number they are a share of.
-func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, write Figures) string {
-	return l.T(lang.Text{"Cần %s.", "Needed: %s."}, needs(l, m, r, n, write))
+// Needed says how many votes the candidate n needs: "Cần trên 1/2 tổng số 13
+// đơn vị thành viên: 07 phiếu." The total excludes a member who may not vote on
+// their own candidacy.
+func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
+	return l.T(lang.Text{"Cần %s.", "Needed: %s."}, votesNeededClause(l, m, r, n, format))
 }
 
-func needs(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, write Figures) string {
+// votesNeededClause returns the text of Needed without its label and full stop.
+func votesNeededClause(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
 	if r.Threshold.Num == 0 {
-		return l.T(lang.Text{"ít nhất %s %s", "at least %s %s"}, write(n.Needed), voices(m))
+		return l.T(lang.Text{"ít nhất %s %s", "at least %s %s"}, format(n.Needed), voteUnitNoun(m))
 	}
-	return l.T(lang.Text{"%[3]s: %[1]s %[2]s", "%[1]s %[2]s, %[3]s"}, write(n.Needed), voices(m),
-		leastOf(l, m, r, n, write))
+	return l.T(lang.Text{"%[3]s: %[1]s %[2]s", "%[1]s %[2]s, %[3]s"}, format(n.Needed), voteUnitNoun(m),
+		thresholdClause(l, m, r, n, format))
 }
 
-// leastOf says what share of whom a name needs: "trên 1/2 tổng số 13 đơn vị thành viên".
-func leastOf(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, write Figures) string {
-	least := lang.Text{"ít nhất %s tổng số %s %s", "at least %s of %s %s"}
+// thresholdClause describes the share of the total that n needs: "trên 1/2 tổng
+// số 13 đơn vị thành viên".
+func thresholdClause(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
+	template := lang.Text{"ít nhất %s tổng số %s %s", "at least %s of %s %s"}
 	switch {
 	case r.Strict:
-		least = lang.Text{"trên %s tổng số %s %s", "more than %s of %s %s"}
+		template = lang.Text{"trên %s tổng số %s %s", "more than %s of %s %s"}
 	case r.Threshold.Num == r.Threshold.Den:
-		least = lang.Text{"%s tổng số %s %s", "%s of %s %s"}
+		template = lang.Text{"%s tổng số %s %s", "%s of %s %s"}
 	}
-	s := l.T(least, share(r.Threshold), write(n.Base), basesOf(m)[r.Base])
-	if out := n.Recused + n.Away; out > 0 && r.Base != tally.Cast {
+	s := l.T(template, formatFraction(r.Threshold), format(n.Base), baseNounsFor(m)[r.Base])
+	if excluded := n.Recused + n.Away; excluded > 0 && r.Base != tally.Cast {
 		s += l.T(lang.Text{
 			" (không tính %s đơn vị không biểu quyết về chính đơn vị mình)", ", excluding %s as the candidate",
-		},
-			write(out))
+		}, format(excluded))
 	}
 	return s
 }
 
-// share writes hundredths, and all there are, as a percentage, as the rules themselves do, and halves and the like in
-// English words; other fractions as they are.
-func share(f tally.Fraction) lang.Text {
+// formatFraction formats f as voting rules do: hundredths as a percentage, the
+// whole as "100%" or "all", and common fractions in English words. Other
+// fractions stay as figures.
+func formatFraction(f tally.Fraction) lang.Text {
 	switch f.Den {
 	case 100:
 		return lang.Same(fmt.Sprintf("%d%%", f.Num))
 	case f.Num:
 		return lang.Text{"100%", "all"}
 	}
-	if words, ok := shareWords[f]; ok {
+	if words, ok := englishFractionNames[f]; ok {
 		return lang.Text{f.String(), words}
 	}
 	return lang.Same(f.String())
 }
 
-var shareWords = map[tally.Fraction]string{
+var englishFractionNames = map[tally.Fraction]string{
 	{Num: 1, Den: 2}: "half",
 	{Num: 1, Den: 3}: "one-third",
 	{Num: 2, Den: 3}: "two-thirds",
@@ -194,16 +204,17 @@ var shareWords = map[tally.Fraction]string{
 	{Num: 3, Den: 4}: "three-quarters",
 }
 
-// percent writes a name's share: "69,23%", "69.23%"; nothing where there is none.
-func percent(l lang.Lang, n tally.NameResult) string {
+// formatPercent formats the candidate's share of the votes: "69,23%" or
+// "69.23%". It returns "" if the share is unknown.
+func formatPercent(l lang.Lang, n tally.NameResult) string {
 	if n.Percent == "" {
 		return ""
 	}
-	return decimal(l, string(n.Percent)) + "%"
+	return localiseDecimal(l, string(n.Percent)) + "%"
 }
 
-// methodWords says how a round is held.
-func methodWords(m meeting.Method) lang.Text {
+// methodName returns the name of the voting method m.
+func methodName(m meeting.Method) lang.Text {
 	switch {
 	case m.Secret():
 		return lang.Text{"bỏ phiếu kín", "secret ballot"}
@@ -215,8 +226,9 @@ func methodWords(m meeting.Method) lang.Text {
 	return lang.Text{"biểu quyết giơ tay", "show of hands"}
 }
 
-// act is what the hall does in a round.
-func act(m meeting.Method) lang.Text {
+// votingNoun returns the general word for a vote by method m, such as "ballot"
+// or "vote".
+func votingNoun(m meeting.Method) lang.Text {
 	switch {
 	case m.Secret():
 		return lang.Text{"bỏ phiếu", "ballot"}
@@ -226,51 +238,56 @@ func act(m meeting.Method) lang.Text {
 	return lang.Text{"biểu quyết", "vote"}
 }
 
-// voices are what is counted for a name: papers, or those who agree.
-func voices(m meeting.Method) lang.Text {
+// voteUnitNoun returns the word that follows a number of votes in favour under
+// method m.
+func voteUnitNoun(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return lang.Text{"phiếu", "vote(s)"}
 	}
 	return lang.Text{"ý kiến đồng ý", "vote(s)"}
 }
 
-// agreements is what names are put in order by: papers, or those who agree where there are none.
-func agreements(m meeting.Method) lang.Text {
+// voteCountNoun returns the name of the number by which candidates are ranked
+// under method m.
+func voteCountNoun(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return lang.Text{"số phiếu", "votes"}
 	}
 	return lang.Text{"số tán thành", "votes"}
 }
 
-// level says that names have as many votes as each other.
-func level(m meeting.Method) lang.Text {
+// tiedAdjective returns the word for candidates who have equal votes under
+// method m.
+func tiedAdjective(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return lang.Text{"bằng phiếu", "tied"}
 	}
 	return lang.Text{"bằng nhau", "tied"}
 }
 
-// basesOf says what a share is a share of where votes are counted so.
-func basesOf(m meeting.Method) map[tally.Base]lang.Text {
+// baseNounsFor returns the names of the totals that a majority can be
+// calculated from under method m.
+func baseNounsFor(m meeting.Method) map[tally.Base]lang.Text {
 	if m.Secret() {
-		return baseWords
+		return ballotBaseNouns
 	}
-	return openBaseWords
+	return openVoteBaseNouns
 }
 
-// wayWords says how a tie may be settled, as a rule names it.
-func (s style) wayWords(way meeting.Way, m meeting.Method) string {
+// describeTieBreak describes a way to settle a tie, for the text of a rule.
+func (s style) describeTieBreak(way meeting.Way, m meeting.Method) string {
 	switch way {
 	case meeting.RunOff:
-		return s.in(lang.Text{"%s lại giữa những tên %s", "a further %s between the %s"}, act(m), level(m))
+		return s.localise(lang.Text{"%s lại giữa những tên %s", "a further %s between the %s"}, votingNoun(m),
+			tiedAdjective(m))
 	case meeting.HigherScore:
-		return s.in(lang.Text{"chọn theo điểm cao hơn", "the higher score"})
+		return s.localise(lang.Text{"chọn theo điểm cao hơn", "the higher score"})
 	case meeting.Lot:
-		return s.in(lang.Text{"bốc thăm", "a lot"})
+		return s.localise(lang.Text{"bốc thăm", "a lot"})
 	case meeting.ChairWay:
-		return s.in(lang.Text{"theo kết luận của chủ tọa", "the Chair's decision"})
+		return s.localise(lang.Text{"theo kết luận của chủ tọa", "the Chair's decision"})
 	case meeting.Council:
-		return s.in(lang.Text{"chuyển Hội đồng Thi đua - Khen thưởng xem xét", "referral to the parent body"})
+		return s.localise(lang.Text{"chuyển Hội đồng Thi đua - Khen thưởng xem xét", "referral to the parent body"})
 	}
-	return s.in(lang.Text{"để trống", "the place stays vacant"})
+	return s.localise(lang.Text{"để trống", "the place stays vacant"})
 }

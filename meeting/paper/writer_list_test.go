@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 )
 
-func TestNote_KeepsSignsAndPunctuation(t *testing.T) {
+func TestWriteNote_KeepsSignsAndPunctuation(t *testing.T) {
 	for line, want := range map[string]Block{
 		"-£120.50 summer fair.": Text("-£120.50 summer fair."),
 		"+£300 quiz night.":     Text("+£300 quiz night."),
@@ -17,10 +17,10 @@ func TestNote_KeepsSignsAndPunctuation(t *testing.T) {
 		"•Hedges.":              Dash("Hedges."),
 		"Guðrún said “no”.":     Text("Guðrún said “no”."),
 	} {
-		w := writing{style: style{Locale: meeting.Locale{Language: meeting.America}}}
-		w.note(line)
+		w := blockWriter{style: style{Locale: meeting.Locale{Language: meeting.America}}}
+		w.writeNote(line)
 		if !reflect.DeepEqual(w.body, []Block{want}) {
-			t.Errorf("note(%q) wrote %#v, want %#v", line, w.body, want)
+			t.Errorf("writeNote(%q) wrote %#v, want %#v", line, w.body, want)
 		}
 	}
 }

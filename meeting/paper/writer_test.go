@@ -20,19 +20,21 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// texts are all that the package says in both languages, as it stands in its source.
-func texts(t *testing.T) []lang.Text {
+// textLiterals returns the lang.Text literals in the package's source.
+func textLiterals(t *testing.T) []lang.Text {
 	t.Helper()
 	var out []lang.Text
-	for _, file := range sources(t) {
+	for _, file := range parseSourceFiles(t) {
 		ast.Inspect(file, func(n ast.Node) bool {
 			lit, ok := n.(*ast.CompositeLit)
 			if !ok || len(lit.Elts) != len(lang.Codes()) {
 				return true
 			}
-			if name, named := lit.Type.(*ast.SelectorExpr); lit.Type == nil || named && name.Sel.Name == "Text" {
-				vi, ok1 := constant(lit.Elts[0])
-				en, ok2 := constant(lit.Elts[1])
+			name, qualified := lit.Type.(*ast.SelectorExpr)
+			isText := qualified && name.Sel.Name == "Text"
+			if lit.Type == nil || isText {
+				vi, ok1 := constantString(lit.Elts[0])
+				en, ok2 := constantString(lit.Elts[1])
 				if ok1 && ok2 {
 					out = append(out, lang.Text{vi, en})
 				}
@@ -43,21 +45,24 @@ func texts(t *testing.T) []lang.Text {
 	return out
 }
 
-// constant is the string that an expression is, over as many lines as it may stand.
-func constant(e ast.Expr) (string, bool) {
+// constantString returns the value of e if it is a string literal or a
+// concatenation of them.
+func constantString(e ast.Expr) (string, bool) {
 	if sum, ok := e.(*ast.BinaryExpr); ok {
-		a, ok1 := constant(sum.X)
-		b, ok2 := constant(sum.Y)
+		a, ok1 := constantString(sum.X)
+		b, ok2 := constantString(sum.Y)
 		return a + b, ok1 && ok2
 	}
 	lit, ok := e.(*ast.BasicLit)
-	return literal(e), ok && lit.Kind == token.STRING
+	return stringLiteral(e), ok && lit.Kind == token.STRING
 }
 
-// verbs are what a text is filled in with: the number of each argument, and how it is written.
-func verbs(text string) []string {
+// formatVerbs returns the fmt verbs in text, each with the number of its
+// argument, in sorted order.
+func formatVerbs(text string) []string {
 	var out []string
-	for i, v := range regexp.MustCompile(`%(?:\[(\d)\])?([a-z])`).FindAllStringSubmatch(strings.ReplaceAll(text, "%%", ""), -1) {
+	verbPattern := regexp.MustCompile(`%(?:\[(\d)\])?([a-z])`)
+	for i, v := range verbPattern.FindAllStringSubmatch(strings.ReplaceAll(text, "%%", ""), -1) {
 		if v[1] == "" {
 			v[1] = fmt.Sprint(i + 1)
 		}
@@ -67,33 +72,34 @@ func verbs(text string) []string {
 	return out
 }
 
-func TestEveryTextIsInBothLanguagesWithTheSameVerbs(t *testing.T) {
-	all := texts(t)
-	if len(all) < 150 {
-		t.Fatalf("only %d texts were found", len(all))
+func TestTexts_HaveBothLanguagesAndSameVerbs(t *testing.T) {
+	texts := textLiterals(t)
+	if len(texts) < 150 {
+		t.Fatalf("only %d texts were found", len(texts))
 	}
-	for _, text := range all {
+	for _, text := range texts {
 		vi, en := text[lang.Vietnamese], text[lang.English]
 		switch {
 		case strings.TrimSpace(vi) == "" || strings.TrimSpace(en) == "":
 			t.Errorf("a language is missing: %q", text)
-		case !slices.Equal(verbs(vi), verbs(en)):
-			t.Errorf("%q takes %v, %q takes %v", vi, verbs(vi), en, verbs(en))
+		case !slices.Equal(formatVerbs(vi), formatVerbs(en)):
+			t.Errorf("%q takes %v, %q takes %v", vi, formatVerbs(vi), en, formatVerbs(en))
 		case !norm.NFC.IsNormalString(vi):
 			t.Errorf("%q is not in NFC", vi)
 		}
 	}
 }
 
-// Every phrase that an office can word is said by some paper, with all its placeholders filled.
-func TestEveryPhraseIsSaidWithItsFacts(t *testing.T) {
+// TestPhrases_AllUsedWithEveryPlaceholder checks that some document uses each
+// standard phrase, and that callers supply all of its placeholders.
+func TestPhrases_AllUsedWithEveryPlaceholder(t *testing.T) {
 	texts, used := map[string]string{}, map[string]bool{}
 	for _, p := range phrase.Standard() {
 		texts[p.Key] = p.Text[lang.Vietnamese]
 	}
-	for _, file := range sources(t) {
+	for _, file := range parseSourceFiles(t) {
 		ast.Inspect(file, func(n ast.Node) bool {
-			if lit := literal(n); texts[lit] != "" {
+			if lit := stringLiteral(n); texts[lit] != "" {
 				used[lit] = true
 			}
 			call, ok := n.(*ast.CallExpr)
@@ -101,24 +107,24 @@ func TestEveryPhraseIsSaidWithItsFacts(t *testing.T) {
 				return true
 			}
 			f, ok := call.Fun.(*ast.SelectorExpr)
-			if !ok || (f.Sel.Name != "phrase" && f.Sel.Name != "tell" && f.Sel.Name != "Say") {
+			if !ok || !slices.Contains([]string{"phrase", "writePhrase", "Say"}, f.Sel.Name) {
 				return true
 			}
-			keys := []string{literal(call.Args[0])}
-			if sum, ok := call.Args[0].(*ast.BinaryExpr); ok { // the phrase of a part
+			keys := []string{stringLiteral(call.Args[0])}
+			if sum, ok := call.Args[0].(*ast.BinaryExpr); ok { // a prefix plus an item type
 				for _, part := range meeting.Parts() {
-					keys = append(keys, literal(sum.X)+string(part))
+					keys = append(keys, stringLiteral(sum.X)+string(part))
 				}
 			}
 			given := map[string]bool{}
 			for i := 1; i < len(call.Args); i += 2 {
-				given[name.Search(literal(call.Args[i]))] = true
+				given[name.Search(stringLiteral(call.Args[i]))] = true
 			}
 			for _, key := range keys {
 				used[key] = true
 				for _, piece := range strings.Split(texts[key], "{")[1:] {
-					if what, _, _ := strings.Cut(piece, "}"); !given[name.Search(what)] {
-						t.Errorf("%s is said without {%s}", key, what)
+					if placeholder, _, _ := strings.Cut(piece, "}"); !given[name.Search(placeholder)] {
+						t.Errorf("%s is used without {%s}", key, placeholder)
 					}
 				}
 			}
@@ -127,12 +133,12 @@ func TestEveryPhraseIsSaidWithItsFacts(t *testing.T) {
 	}
 	for key := range texts {
 		if !used[key] {
-			t.Errorf("no paper says %s", key)
+			t.Errorf("no document uses %s", key)
 		}
 	}
 }
 
-func sources(t *testing.T) (all []*ast.File) {
+func parseSourceFiles(t *testing.T) (files []*ast.File) {
 	t.Helper()
 	list, err := os.ReadDir(".")
 	if err != nil {
@@ -146,13 +152,13 @@ func sources(t *testing.T) (all []*ast.File) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		all = append(all, file)
+		files = append(files, file)
 	}
-	return all
+	return files
 }
 
-// literal is the string that a node stands for; empty for every other node.
-func literal(n ast.Node) string {
+// stringLiteral returns the value of n if it is a string literal, or else "".
+func stringLiteral(n ast.Node) string {
 	lit, ok := n.(*ast.BasicLit)
 	if !ok || lit.Kind != token.STRING {
 		return ""

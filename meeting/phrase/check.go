@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// Why a text cannot stand for a phrase.
+// The reasons why a custom text is rejected. They are the values of Error.Kind.
 var (
 	ErrUnknown     = errors.New("no such phrase")
 	ErrPlaceholder = errors.New("no such placeholder") // Error.What names it
@@ -21,15 +21,15 @@ var (
 	ErrTooLong     = errors.New("a text of more than 2,000 letters")
 )
 
-// Longest is how long a text may be, in letters.
+// Longest is the maximum length of a custom text, in runes.
 const Longest = 2000
 
-// Error says which phrase is wrong, and why.
+// Error reports which custom text is invalid, and why.
 type Error struct {
-	Kind error
-	Key  string
-	What string   // the placeholder
-	Has  []string // the placeholders, or the keys, that there are
+	Kind error    // one of the Err values of this package
+	Key  string   // key of the phrase
+	What string   // the placeholder at fault, if any
+	Has  []string // the valid placeholders or, for ErrUnknown, suggested keys
 }
 
 func (e *Error) Error() string {
@@ -40,74 +40,81 @@ func (e *Error) Error() string {
 	return s
 }
 
-// Unwrap gives the kind of the error.
+// Unwrap returns e.Kind.
 func (e *Error) Unwrap() error { return e.Kind }
 
-// Check holds one text to its phrase: it names no placeholder that the phrase has not, and leaves out none that tells
-// a fact. The error is an *Error.
+// Check validates text as a custom wording of the phrase key. The text may use
+// only that phrase's placeholders, and must use all the required ones. Any
+// error is an *Error.
 func Check(key, text string) error {
-	p, known := byKey()[key]
+	p, known := phrasesByKey()[key]
 	if !known {
-		return &Error{Kind: ErrUnknown, Key: key, Has: near(key)}
+		return &Error{Kind: ErrUnknown, Key: key, Has: suggestKeys(key)}
 	}
-	has := placeholders(p.Text[0])
-	if err := CheckText(key, text, has); err != nil {
+	allowed := placeholderNames(p.Text[0])
+	if err := CheckText(key, text, allowed); err != nil {
 		return err
 	}
-	if fact := p.missing(text); fact != "" {
-		return &Error{Kind: ErrMissing, Key: key, What: fact, Has: has}
+	if fact := p.missingPlaceholder(text); fact != "" {
+		return &Error{Kind: ErrMissing, Key: key, What: fact, Has: allowed}
 	}
 	return nil
 }
 
-// CheckText holds a text that stands under key to the placeholders it may have, whether or not it is a phrase. The
-// error is an *Error.
-func CheckText(key, text string, may []string) error {
-	refused := func(kind error, what string) error { return &Error{Kind: kind, Key: key, What: what, Has: may} }
+// CheckText validates a text that may use only the allowed placeholders. The
+// text need not be a phrase; key only identifies it in the error. Any error is
+// an *Error.
+func CheckText(key, text string, allowed []string) error {
+	newError := func(kind error, placeholder string) error {
+		return &Error{Kind: kind, Key: key, What: placeholder, Has: allowed}
+	}
 	if name.Normalize(text) == "" {
-		return refused(ErrBlank, "")
+		return newError(ErrBlank, "")
 	}
 	if len([]rune(text)) > Longest {
-		return refused(ErrTooLong, "")
+		return newError(ErrTooLong, "")
 	}
-	for _, part := range parts(text) {
+	for _, part := range parseTemplate(text) {
 		if strings.ContainsAny(part.text+part.name, "{}") || (part.name == "" && part.text == "") {
-			return refused(ErrBraces, "")
+			return newError(ErrBraces, "")
 		}
 	}
-	for _, n := range placeholders(text) {
-		if !holds(may, n) {
-			return refused(ErrPlaceholder, n)
+	for _, n := range placeholderNames(text) {
+		if !containsPlaceholder(allowed, n) {
+			return newError(ErrPlaceholder, n)
 		}
 	}
 	return nil
 }
 
-// holds reports whether a placeholder is among others, by either of its names.
-func holds(all []string, one string) bool {
-	return slices.ContainsFunc(all, func(s string) bool { return same(s, one) })
+// containsPlaceholder reports whether names contains placeholder, by its name
+// in either language.
+func containsPlaceholder(names []string, placeholder string) bool {
+	return slices.ContainsFunc(names, func(s string) bool { return samePlaceholder(s, placeholder) })
 }
 
-// near are the keys of the same paper as a key that there is not, or all papers.
-func near(key string) []string {
-	paper, _, _ := strings.Cut(key, ".")
-	var same, papers []string
-	for _, p := range standard {
-		head, _, _ := strings.Cut(p.Key, ".")
-		if head == paper {
-			same = append(same, p.Key)
+// suggestKeys returns suggestions for an unknown key: the keys with the same
+// prefix or, if there are none, all prefixes.
+func suggestKeys(key string) []string {
+	wanted, _, _ := strings.Cut(key, ".")
+	var keys, prefixes []string
+	for _, p := range standardPhrases {
+		prefix, _, _ := strings.Cut(p.Key, ".")
+		if prefix == wanted {
+			keys = append(keys, p.Key)
 		}
-		if !slices.Contains(papers, head) {
-			papers = append(papers, head)
+		if !slices.Contains(prefixes, prefix) {
+			prefixes = append(prefixes, prefix)
 		}
 	}
-	if len(same) > 0 {
-		return same
+	if len(keys) > 0 {
+		return keys
 	}
-	return papers
+	return prefixes
 }
 
-// Check holds every text of the set to its phrase, in the order of the keys.
+// Check validates every text in s, in the order of the keys, and returns the
+// first error.
 func (s Set) Check() error {
 	for _, key := range slices.Sorted(maps.Keys(s)) {
 		if err := Check(key, s[key]); err != nil {
@@ -117,12 +124,14 @@ func (s Set) Check() error {
 	return nil
 }
 
-// Own is the set without what is standard anyway, each text on one line. It is nil where nothing is left.
+// Own returns the texts in s that differ from the standard ones, each
+// normalised to one line. It returns nil if there are none.
 func (s Set) Own() Set {
 	var out Set
 	for key, text := range s {
-		standard := byKey()[key].Text
-		if text = name.Normalize(text); !slices.Contains(standard[:], text) {
+		standard := phrasesByKey()[key].Text
+		text = name.Normalize(text)
+		if !slices.Contains(standard[:], text) {
 			if out == nil {
 				out = Set{}
 			}
@@ -132,8 +141,9 @@ func (s Set) Own() Set {
 	return out
 }
 
-// sentences say what is wrong with a text, of the phrase that it stands for and of a placeholder.
-var sentences = map[error]lang.Text{
+// errorMessages holds the message for each Error.Kind. The arguments are the
+// key and the placeholder.
+var errorMessages = map[error]lang.Text{
 	ErrUnknown:     {"Không có câu nào tên “%[1]s”", "There is no phrase “%[1]s”"},
 	ErrPlaceholder: {"Câu “%[1]s” không có chỗ điền {%[2]s}", "The phrase “%[1]s” has no placeholder {%[2]s}"},
 	ErrMissing:     {"Câu “%[1]s” thiếu {%[2]s}, là số liệu mà văn bản phải có", "The phrase “%[1]s” leaves out {%[2]s}, a fact that the paper must tell"},
@@ -142,15 +152,16 @@ var sentences = map[error]lang.Text{
 	ErrTooLong:     {"Câu “%[1]s” dài quá 2.000 chữ", "The phrase “%[1]s” has more than 2,000 letters"},
 }
 
-// Sentence says what is wrong with a text and what to do.
+// Sentence returns the error as a message for the user, with the valid choices
+// if there are any.
 func (e *Error) Sentence() lang.Text {
-	said := sentences[e.Kind].With(e.Key, e.What)
+	message := errorMessages[e.Kind].With(e.Key, e.What)
 	if len(e.Has) == 0 {
-		return lang.Text{"%s.", "%s."}.With(said)
+		return lang.Text{"%s.", "%s."}.With(message)
 	}
-	there := strings.Join(e.Has, ", ")
+	choices := strings.Join(e.Has, ", ")
 	if !errors.Is(e.Kind, ErrUnknown) {
-		there = "{" + strings.Join(e.Has, "}, {") + "}"
+		choices = "{" + strings.Join(e.Has, "}, {") + "}"
 	}
-	return lang.Text{"%s; có: %s.", "%s; there are: %s."}.With(said, there)
+	return lang.Text{"%s; có: %s.", "%s; there are: %s."}.With(message, choices)
 }

@@ -2,8 +2,9 @@ package phrase
 
 import "thuky/meeting/lang"
 
-// cues are what the chair, or who leads through the meeting, says as an item begins.
-var cues = []Phrase{
+// cuePhrases are the words with which the chair introduces an agenda item or
+// another step.
+var cuePhrases = []Phrase{
 	{
 		Key:  "chair.roll-call",
 		Text: lang.Text{"Kính mời các đại biểu ổn định chỗ ngồi. Mời thư ký điểm danh.", "Please take your seats. The Secretary will take attendance."},

@@ -2,8 +2,9 @@ package phrase
 
 import "thuky/meeting/lang"
 
-// forms are what the papers around the meeting say: the count, the proposal, the ballot paper, the lists.
-var forms = []Phrase{
+// formPhrases are the phrases of the documents other than the minutes, such as
+// the tellers' report, the proposal and the ballot paper.
+var formPhrases = []Phrase{
 	{Key: "count.units", Text: lang.Text{"Số đơn vị", "Members"}},
 	{
 		Key:  "count.called",

@@ -1,7 +1,13 @@
-// Package phrase holds the standard sentences of the papers. An office may put its own words in their place: a Set,
-// which a meeting keeps in its record, so that its papers read the same wherever they are made.
+// Package phrase holds the standard sentences of a meeting's documents, and
+// fills in their placeholders.
 //
-// It knows no meeting and no paper: the facts of a sentence are given to it.
+// A [Phrase] is a template in each language, found by its key. An organisation
+// can reword phrases with a [Set], which the meeting stores in its record, so
+// that its documents read the same on every computer. [Check] validates a
+// custom text, and [Fill] fills in a template.
+//
+// The package knows nothing about meetings or documents: callers pass in the
+// facts. Of this module, it may import only meeting/lang and meeting/name.
 package phrase
 
 import (
@@ -15,126 +21,142 @@ import (
 	"thuky/meeting/name"
 )
 
-// Phrase is one standard sentence, or a part of one.
+// Phrase is the template of one standard sentence, or of part of one.
 type Phrase struct {
-	Key  string    // where it stands: the paper, a dot, the place in it
-	Text lang.Text // with {placeholders} for what the record tells
-	Free []string  // the placeholders that an office may leave out
+	Key  string    // the document, a dot, and the position in it: "minutes.ended"
+	Text lang.Text // has {placeholders} for facts from the meeting record
+	Free []string  // placeholders that a custom text may omit
 }
 
-// missing is a fact that a text leaves out; empty where it tells, but for the free ones, all that the standard text of its
-// language does. Vietnamese is known by its letters; of a text without any either language will do.
-func (p Phrase) missing(text string) string {
-	given := placeholders(text)
-	lacks := func(l lang.Lang) string {
-		for _, n := range placeholders(p.Text[l]) {
-			if !holds(given, n) && !holds(p.Free, n) {
+// missingPlaceholder returns a required placeholder that text omits, or "" if
+// it has all those of the standard text in its language. A text with non-ASCII
+// letters is taken as Vietnamese. Any other text may match either language.
+func (p Phrase) missingPlaceholder(text string) string {
+	given := placeholderNames(text)
+	firstMissing := func(l lang.Lang) string {
+		for _, n := range placeholderNames(p.Text[l]) {
+			if !containsPlaceholder(given, n) && !containsPlaceholder(p.Free, n) {
 				return n
 			}
 		}
 		return ""
 	}
-	if !accented(text) && lacks(lang.English) == "" {
+	if !hasNonASCIILetter(text) && firstMissing(lang.English) == "" {
 		return ""
 	}
-	return lacks(lang.Vietnamese)
+	return firstMissing(lang.Vietnamese)
 }
 
-// accented reports whether there is a letter in the words of a text that English has not.
-func accented(text string) bool {
-	return slices.ContainsFunc(parts(text), func(p part) bool {
+// hasNonASCIILetter reports whether text has a non-ASCII letter outside its
+// placeholders.
+func hasNonASCIILetter(text string) bool {
+	return slices.ContainsFunc(parseTemplate(text), func(p segment) bool {
 		return strings.ContainsFunc(p.text, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsLetter(r) })
 	})
 }
 
-// Standard lists all phrases, in the order of a paper.
-func Standard() []Phrase { return slices.Clone(standard) }
+// Standard returns all standard phrases, in the order in which they appear in
+// documents.
+func Standard() []Phrase { return slices.Clone(standardPhrases) }
 
-// byKey finds a phrase.
-var byKey = sync.OnceValue(func() map[string]Phrase {
+// phrasesByKey returns the standard phrases, indexed by key.
+var phrasesByKey = sync.OnceValue(func() map[string]Phrase {
 	all := map[string]Phrase{}
-	for _, p := range standard {
+	for _, p := range standardPhrases {
 		all[p.Key] = p
 	}
 	return all
 })
 
-// Text gives the standard text of a phrase.
-func Text(key string) lang.Text { return byKey()[key].Text }
+// Text returns the standard text of the phrase key, or an empty Text if there
+// is no such phrase.
+func Text(key string) lang.Text { return phrasesByKey()[key].Text }
 
-// Set is an office's own words by the keys of the phrases they stand for. What it does not have is standard.
+// Set maps the keys of phrases to an organisation's custom texts. Phrases that
+// it lacks keep their standard text.
 type Set map[string]string
 
-// Say gives the words of a phrase in a language, filled in as by Fill.
+// Say returns the phrase key, filled in as by Fill. It uses the custom text in
+// s if there is one, or else the standard text in l.
 func (s Set) Say(l lang.Lang, key string, pairs ...any) string {
-	text, own := s[key]
-	if !own {
-		text = byKey()[key].Text[l]
+	text, isCustom := s[key]
+	if !isCustom {
+		text = phrasesByKey()[key].Text[l]
 	}
 	return Fill(l, text, pairs...)
 }
 
-// Fill gives a text on one line with what stands in it, which is named in pairs: a placeholder, and its value. A placeholder
-// is found by its name in either language, with or without diacritics; a value that is a lang.Text is given in that language.
-// A sentence that has nothing to tell is left out: "Lý do: {lý do}." where there is none.
+// Fill returns text on one line, with its placeholders replaced. pairs
+// alternates placeholder names and values. A name matches in either language,
+// with or without diacritics. A lang.Text value is written in l.
+//
+// A sentence whose placeholders are all empty is omitted, such as "Lý do: {lý
+// do}." if there is no reason.
 func Fill(l lang.Lang, text string, pairs ...any) string {
-	var said []any
+	var pieces []any
 	for _, sentence := range strings.SplitAfter(text, ". ") {
-		said = append(said, filled(l, sentence, pairs)...)
+		pieces = append(pieces, fillSentence(l, sentence, pairs)...)
 	}
-	return name.Normalize(lang.Same(strings.Repeat("%v", len(said))).In(l, said...))
+	return name.Normalize(lang.Same(strings.Repeat("%v", len(pieces))).In(l, pieces...))
 }
 
-// filled gives the words of a sentence and the values in it; nothing where all of those are empty.
-func filled(l lang.Lang, sentence string, pairs []any) []any {
-	var said []any
-	told := len(placeholders(sentence)) == 0
-	for _, p := range parts(sentence) {
+// fillSentence returns the literal text and placeholder values of sentence, in
+// order. It returns nil if the sentence has placeholders and all are empty.
+func fillSentence(l lang.Lang, sentence string, pairs []any) []any {
+	var pieces []any
+	hasContent := len(placeholderNames(sentence)) == 0
+	for _, p := range parseTemplate(sentence) {
 		if p.name == "" {
-			var words lang.Text // in which an “(s)” is a plural
+			var words lang.Text // as a Text, so that "(s)" marks a plural
 			words[l] = p.text
-			said = append(said, words)
+			pieces = append(pieces, words)
 			continue
 		}
-		wanted := searched(p.name)
+		wanted := canonicalName(p.name)
 		for i := 0; i+1 < len(pairs); i += 2 {
-			if fact := pairs[i+1]; searched(fmt.Sprint(pairs[i])) == wanted {
-				said = append(said, fact)
-				told = told || fact != "" && fact != lang.Text{}
+			if canonicalName(fmt.Sprint(pairs[i])) != wanted {
+				continue
+			}
+			fact := pairs[i+1]
+			pieces = append(pieces, fact)
+			if fact != "" && fact != (lang.Text{}) {
+				hasContent = true
 			}
 		}
 	}
-	if !told {
+	if !hasContent {
 		return nil
 	}
-	return said
+	return pieces
 }
 
-// part is a piece of a text: words, or a placeholder.
-type part struct{ text, name string }
+// segment is a piece of a template: either literal text or the name of a
+// placeholder.
+type segment struct{ text, name string }
 
-// parts takes a text apart. A brace without its other half is kept as it is: Check has refused it.
-func parts(text string) []part {
-	var out []part
+// parseTemplate splits text into segments. It treats an unmatched brace as
+// literal text, which Check rejects.
+func parseTemplate(text string) []segment {
+	var out []segment
 	for text != "" {
 		before, rest, open := strings.Cut(text, "{")
 		inside, after, closed := strings.Cut(rest, "}")
 		if !open || !closed {
-			return append(out, part{text: text})
+			return append(out, segment{text: text})
 		}
 		if before != "" {
-			out = append(out, part{text: before})
+			out = append(out, segment{text: before})
 		}
-		out = append(out, part{name: strings.TrimSpace(inside)})
+		out = append(out, segment{name: strings.TrimSpace(inside)})
 		text = after
 	}
 	return out
 }
 
-// placeholders are the names in a text, each once.
-func placeholders(text string) []string {
+// placeholderNames returns the distinct names of the placeholders in text.
+func placeholderNames(text string) []string {
 	var out []string
-	for _, p := range parts(text) {
+	for _, p := range parseTemplate(text) {
 		if p.name != "" && !slices.Contains(out, p.name) {
 			out = append(out, p.name)
 		}

@@ -12,39 +12,41 @@ import (
 	_ "thuky/meeting/seeded"
 )
 
-// Every standard text holds to itself, and says what it is given.
-func TestStandardPhrases(t *testing.T) {
+// TestStandard_ValidAndFillable checks that every standard text passes Check
+// and shows the values that it is given.
+func TestStandard_ValidAndFillable(t *testing.T) {
 	seen := map[string]bool{}
 	for _, p := range Standard() {
 		if seen[p.Key] {
-			t.Errorf("%s stands there twice", p.Key)
+			t.Errorf("%s is defined twice", p.Key)
 		}
 		seen[p.Key] = true
 		for _, n := range p.Free {
 			if !strings.Contains(p.Text[lang.Vietnamese], "{"+n+"}") {
-				t.Errorf("%s may leave out {%s}, which it has not", p.Key, n)
+				t.Errorf("%s lists {%s} as optional, but does not use it", p.Key, n)
 			}
 		}
 		var pairs []any
-		for _, n := range placeholders(p.Text[lang.Vietnamese]) {
+		for _, n := range placeholderNames(p.Text[lang.Vietnamese]) {
 			pairs = append(pairs, n, "«"+n+"»")
 		}
 		for l, text := range p.Text {
 			if err := Check(p.Key, text); err != nil {
 				t.Error(err)
 			}
-			if got := Set(nil).Say(lang.Lang(l), p.Key, pairs...); strings.ContainsAny(got, "{}") || strings.Count(got, "«") != strings.Count(text, "{") {
-				t.Errorf("%s says %q", p.Key, got)
+			got := Set(nil).Say(lang.Lang(l), p.Key, pairs...)
+			if strings.ContainsAny(got, "{}") || strings.Count(got, "«") != strings.Count(text, "{") {
+				t.Errorf("%s gives %q", p.Key, got)
 			}
 		}
 	}
 }
 
-func TestWrongTexts(t *testing.T) {
+func TestCheck_RejectsInvalidTexts(t *testing.T) {
 	for _, c := range []struct {
 		key, text string
 		want      error
-		says      string
+		message   string
 	}{
 		{"minutes.ended", "Hội nghị bế mạc {thời gian}.", nil, ""},
 		{"minutes.ended", "Hội nghị bế mạc {THOI GIAN}.", nil, ""},
@@ -65,64 +67,68 @@ func TestWrongTexts(t *testing.T) {
 			t.Errorf("%s = %q: %v", c.key, c.text, err)
 		}
 		var e *Error
-		if errors.As(err, &e) && (!strings.Contains(e.Sentence()[lang.Vietnamese], c.says) || e.Sentence()[lang.English] == e.Sentence()[lang.Vietnamese]) {
+		if !errors.As(err, &e) {
+			continue
+		}
+		vi, en := e.Sentence()[lang.Vietnamese], e.Sentence()[lang.English]
+		if !strings.Contains(vi, c.message) || en == vi {
 			t.Errorf("%s = %q: %q", c.key, c.text, e.Sentence())
 		}
 	}
 	if err := (Set{"minutes.ended": "x", "a.b": "y"}).Check(); !errors.Is(err, ErrUnknown) {
-		t.Errorf("the first by its key is told: %v", err)
+		t.Errorf("got %v, want the error of the first key", err)
 	}
 }
 
-func TestOwnPhrases(t *testing.T) {
+func TestSet_OwnAndSay(t *testing.T) {
 	s := Set{"minutes.ended": "Hội nghị  kết thúc\nvào {thời gian}./.", "votes.passed": "Hội nghị tán thành."}
 	if own := s.Own(); len(own) != 1 || own["votes.passed"] == "" {
 		t.Errorf("%v", own)
 	}
-	if got := s.Say(lang.Vietnamese, "minutes.ended", "thoi gian", "16 giờ 30"); got != "Hội nghị kết thúc vào 16 giờ 30./." {
+	got := s.Say(lang.Vietnamese, "minutes.ended", "thoi gian", "16 giờ 30")
+	if got != "Hội nghị kết thúc vào 16 giờ 30./." {
 		t.Error(got)
 	}
 }
 
-func TestASentenceWithNothingToTellIsLeftOut(t *testing.T) {
-	for _, c := range []struct{ text, why, want string }{
+func TestFill_OmitsSentenceWithEmptyValues(t *testing.T) {
+	for _, c := range []struct{ text, reason, want string }{
 		{"Để trống {số chỗ}. Lý do: {lý do}.", "chờ ý kiến", "Để trống 2. Lý do: chờ ý kiến."},
 		{"Để trống {số chỗ}. Lý do: {lý do}.", "", "Để trống 2."},
 		{"Lý do: {lý do}. Để trống {số chỗ}.", "", "Để trống 2."},
 		{"Để trống {số chỗ}, lý do: {lý do}", "", "Để trống 2, lý do:"},
 		{"Hội nghị tán thành. Hết.", "", "Hội nghị tán thành. Hết."},
 	} {
-		if got := Fill(lang.Vietnamese, c.text, "số chỗ", 2, "lý do", c.why); got != c.want {
-			t.Errorf("%q says %q", c.text, got)
+		if got := Fill(lang.Vietnamese, c.text, "số chỗ", 2, "lý do", c.reason); got != c.want {
+			t.Errorf("%q gives %q", c.text, got)
 		}
 	}
 }
 
-// Whatever text is let by, nothing of a brace comes on paper, and every fact does.
-func TestATextThatHoldsSaysEveryFact(t *testing.T) {
+// TestCheck_AcceptedTextShowsEveryFact checks that any text that Check accepts
+// prints no braces and all required values.
+func TestCheck_AcceptedTextShowsEveryFact(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := rapid.SampledFrom(Standard()).Draw(t, "phrase")
-		text := ""
-		for _, piece := range rapid.SliceOfN(rapid.SampledFrom([]string{"{", "}", "x", " ", "{số}", "{giờ}", "{time}", p.Text[0], p.Text[1]}), 1, 6).Draw(t, "pieces") {
-			text += piece
-		}
+		pieces := rapid.SampledFrom([]string{"{", "}", "x", " ", "{số}", "{giờ}", "{time}", p.Text[0], p.Text[1]})
+		text := strings.Join(rapid.SliceOfN(pieces, 1, 6).Draw(t, "pieces"), "")
 		if Check(p.Key, text) != nil {
 			return
 		}
 		var pairs []any
-		for _, n := range placeholders(p.Text[lang.Vietnamese]) {
-			pairs = append(pairs, n, "«"+searched(n)+"»")
+		for _, n := range placeholderNames(p.Text[lang.Vietnamese]) {
+			pairs = append(pairs, n, "«"+canonicalName(n)+"»")
 		}
-		said := Set{p.Key: text}.Say(lang.English, p.Key, pairs...)
-		if strings.ContainsAny(said, "{}") {
-			t.Fatalf("%q says %q", text, said)
+		got := Set{p.Key: text}.Say(lang.English, p.Key, pairs...)
+		if strings.ContainsAny(got, "{}") {
+			t.Fatalf("%q gives %q", text, got)
 		}
 		if !slices.ContainsFunc(p.Text[:], func(standard string) bool {
-			return !slices.ContainsFunc(placeholders(standard), func(n string) bool {
-				return !holds(p.Free, n) && !strings.Contains(said, "«"+searched(n)+"»")
+			return !slices.ContainsFunc(placeholderNames(standard), func(n string) bool {
+				return !containsPlaceholder(p.Free, n) && !strings.Contains(got, "«"+canonicalName(n)+"»")
 			})
 		}) {
-			t.Fatalf("%q leaves something out", text)
+			t.Fatalf("%q omits a required value", text)
 		}
 	})
 }

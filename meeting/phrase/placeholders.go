@@ -6,9 +6,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// english are the placeholders by their English names. Texts in either language may use either, and the record keeps them
-// as they were written.
-var english = map[string]string{
+// englishNames maps each placeholder's Vietnamese name to its English one. A
+// text in either language may use either name, and the record stores it as
+// typed.
+var englishNames = map[string]string{
 	"bằng phiếu":       "tied",
 	"chưa điểm danh":   "unmarked",
 	"chức vụ":          "office",
@@ -77,21 +78,24 @@ var english = map[string]string{
 	"đơn vị trưởng":    "host",
 }
 
-// viSearched finds the Vietnamese name of an English one, as names are searched for.
-var viSearched = sync.OnceValue(func() map[string]string {
+// canonicalByEnglishName returns a map from each English placeholder name to
+// its canonical name.
+var canonicalByEnglishName = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
-	for vi, en := range english {
+	for vi, en := range englishNames {
 		all[en] = name.Search(vi)
 	}
 	return all
 })
 
-// same reports whether two placeholders stand for one thing.
-func same(a, b string) bool { return searched(a) == searched(b) }
+// samePlaceholder reports whether a and b name the same placeholder.
+func samePlaceholder(a, b string) bool { return canonicalName(a) == canonicalName(b) }
 
-func searched(placeholder string) string {
+// canonicalName returns a placeholder's Vietnamese name in name.Search form,
+// given its name in either language.
+func canonicalName(placeholder string) string {
 	s := name.Search(placeholder)
-	if vi, ok := viSearched()[s]; ok {
+	if vi, ok := canonicalByEnglishName()[s]; ok {
 		return vi
 	}
 	return s

@@ -6,13 +6,18 @@ import (
 	"thuky/meeting/lang"
 )
 
-// standard is what the papers say where the office has no words of its own, in each language with the same placeholders. The forms are those of NĐ 30/2020/NĐ-CP;
-// the sentences follow the custom of the clusters (see the papers in meeting/paper for the source of each). A key once
-// here stays, and so do its placeholders: records hold texts that were checked against it.
-var standard = slices.Concat(minutes, forms, cues)
+// standardPhrases are the default texts, with the same placeholders in each
+// language. The forms follow NĐ 30/2020/NĐ-CP, and the sentences follow the
+// custom of emulation clusters. Package paper cites the source of each
+// document.
+//
+// Never remove a key or a placeholder: stored records have custom texts that
+// were validated against them.
+var standardPhrases = slices.Concat(minutesPhrases, formPhrases, cuePhrases)
 
-// minutes are the names and signatures of all papers, and what the minutes say.
-var minutes = []Phrase{
+// minutesPhrases are the names and signature labels of all documents, and the
+// sentences of the minutes.
+var minutesPhrases = []Phrase{
 	{Key: "names.minutes", Text: lang.Text{"BIÊN BẢN", "Minutes"}},
 	{Key: "names.count", Text: lang.Text{"BIÊN BẢN KIỂM PHIẾU", "Tellers' report"}},
 	{Key: "names.log", Text: lang.Text{"NHẬT KÝ NHẬP PHIẾU", "Record of ballot papers"}},

@@ -16,17 +16,20 @@ import (
 	"thuky/meeting/tally"
 )
 
-// hall is a small meeting that a test holds: five units, two items, one title with two places.
-type hall struct {
+// testMeeting drives a meeting in a test, and checks its minutes.
+type testMeeting struct {
 	t   *testing.T
 	m   *meeting.Meeting
-	day time.Time // midnight, on the meeting's own clock
+	day time.Time // midnight in the meeting's time zone
 
-	read  func(*hall)     // after all that happens
-	known map[string]bool // lines that were read before
+	afterEvent     func(*testMeeting) // if not nil, called after every event
+	proofreadLines map[string]bool    // lines that proofreadEnglish has already checked
 }
 
-func newHall(t *testing.T, change ...func(*meeting.Setup)) *hall {
+// newTestMeeting returns a Vietnamese conference of five members that has not
+// begun. It has four items, and one award with two seats. Each change edits its
+// setup.
+func newTestMeeting(t *testing.T, change ...func(*meeting.Setup)) *testMeeting {
 	t.Helper()
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 	rule.Quota, rule.Marks = 2, 2
@@ -35,7 +38,7 @@ func newHall(t *testing.T, change ...func(*meeting.Setup)) *hall {
 			Title:      "Hội nghị tổng kết năm 2024",
 			Cluster:    "Cụm thi đua số 5",
 			Year:       2024,
-			Start:      minute(8, 0),
+			Start:      testTime(8, 0),
 			Head:       "Trưởng Cụm",
 			Deputy:     "Phó Trưởng Cụm",
 			Quorum:     tally.Fraction{Num: 2, Den: 3},
@@ -61,19 +64,19 @@ func newHall(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	for _, f := range change {
 		f(&s)
 	}
-	h := &hall{t, &meeting.Meeting{}, minute(0, 0), nil, nil}
+	h := &testMeeting{t, &meeting.Meeting{}, testTime(0, 0), nil, nil}
 	h.at(7, 0, meeting.Created{Setup: s})
 	return h
 }
 
-// open has all five come and the roll called until 8:05.
-func (h *hall) open() *hall {
+// callRoll marks all five members present, and runs the roll call until 8:05.
+func (h *testMeeting) callRoll() *testMeeting {
 	return h.at(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d", "e"}, Status: meeting.Present}).
 		at(8, 0, meeting.ItemBegun{Item: "roll"}).at(8, 5, meeting.ItemFinished{Item: "roll"})
 }
 
-// list nominates four units and closes the list.
-func (h *hall) list() *hall {
+// nominateFour nominates four members and closes the list.
+func (h *testMeeting) nominateFour() *testMeeting {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		h.at(8, 10, meeting.Nominated{
 			Title: "flag",
@@ -85,16 +88,16 @@ func (h *hall) list() *hall {
 	return h.at(8, 11, meeting.NominationsClosed{Title: "flag"})
 }
 
-// ballot opens a round and enters these papers.
-func (h *hall) ballot(hour int, id meeting.ID, papers ...string) *hall {
+// enterBallots opens a round on the award and enters the given ballot papers.
+func (h *testMeeting) enterBallots(hour int, id meeting.ID, papers ...string) *testMeeting {
 	h.at(hour, 0, meeting.RoundOpened{ID: id, Title: "flag"}, meeting.PapersIssued{Round: id, Issued: len(papers)})
 	for _, p := range papers {
-		h.at(hour, 10, meeting.PaperSealed{Round: id, Marks: h.marks(p)})
+		h.at(hour, 10, meeting.PaperSealed{Round: id, Marks: h.parseMarks(p)})
 	}
 	return h
 }
 
-func (h *hall) marks(s string) tally.Marks {
+func (h *testMeeting) parseMarks(s string) tally.Marks {
 	h.t.Helper()
 	var marks tally.Marks
 	if err := marks.UnmarshalText([]byte(s)); err != nil {
@@ -103,7 +106,7 @@ func (h *hall) marks(s string) tally.Marks {
 	return marks
 }
 
-func (h *hall) declare(hour, min int, id meeting.ID, reason string) *hall {
+func (h *testMeeting) declare(hour, min int, id meeting.ID, reason string) *testMeeting {
 	h.t.Helper()
 	b, err := h.m.Declare(h.m.Round(id), reason)
 	if err != nil {
@@ -112,7 +115,8 @@ func (h *hall) declare(hour, min int, id meeting.ID, reason string) *hall {
 	return h.at(hour, min, b)
 }
 
-func (h *hall) at(hour, min int, bodies ...meeting.Body) *hall {
+// at records the events at the given time of the meeting's day.
+func (h *testMeeting) at(hour, min int, bodies ...meeting.Body) *testMeeting {
 	h.t.Helper()
 	at := h.day.Add(time.Duration(hour)*time.Hour + time.Duration(min)*time.Minute)
 	for _, b := range bodies {
@@ -124,21 +128,22 @@ func (h *hall) at(hour, min int, bodies ...meeting.Body) *hall {
 			h.t.Fatalf("%s: %v", b.Kind(), err)
 		}
 		if _, created := b.(meeting.Created); created {
-			h.t.Cleanup(h.layOut)
+			h.t.Cleanup(h.checkAllLayouts)
 		}
-		if h.read != nil {
-			h.read(h)
+		if h.afterEvent != nil {
+			h.afterEvent(h)
 		}
 	}
 	return h
 }
 
-func minute(hour, min int) time.Time { return time.Date(2024, 12, 5, hour, min, 0, 0, meeting.Zone) }
+func testTime(hour, min int) time.Time { return time.Date(2024, 12, 5, hour, min, 0, 0, meeting.Zone) }
 
-// says checks that the minutes say every one of these, in this order, and are fit to print.
-func (h *hall) says(want ...string) *hall {
+// wantMinutes checks that the minutes are in NFC and contain each string in
+// want, in order.
+func (h *testMeeting) wantMinutes(want ...string) *testMeeting {
 	h.t.Helper()
-	text := strings.Join(lines(Minutes(h.m)), "\n")
+	text := strings.Join(bodyLines(Minutes(h.m)), "\n")
 	if !norm.NFC.IsNormalString(text) {
 		h.t.Error("the text is not in NFC")
 	}
@@ -146,30 +151,31 @@ func (h *hall) says(want ...string) *hall {
 	for _, s := range want {
 		_, after, ok := strings.Cut(rest, s)
 		if !ok {
-			h.t.Fatalf("not said, or not in its place: %q\n%s", s, text)
+			h.t.Fatalf("%q is missing or out of order in\n%s", s, text)
 		}
 		rest = after
 	}
 	return h
 }
 
-func (h *hall) never(words ...string) *hall {
+func (h *testMeeting) wantNotInMinutes(words ...string) *testMeeting {
 	h.t.Helper()
-	text := strings.Join(lines(Minutes(h.m)), "\n")
+	text := strings.Join(bodyLines(Minutes(h.m)), "\n")
 	for _, s := range words {
 		if strings.Contains(text, s) {
-			h.t.Errorf("said: %q\n%s", s, text)
+			h.t.Errorf("unexpected %q in\n%s", s, text)
 		}
 	}
 	return h
 }
 
-// lines are the words of a Document's body, a line a block or a row.
-func lines(d Document) []string {
+// bodyLines returns the text of d's body, with a line for each block or table
+// row.
+func bodyLines(d Document) []string {
 	var out []string
-	runs := func(all []Run) string {
+	join := func(runs []Run) string {
 		var b strings.Builder
-		for _, r := range all {
+		for _, r := range runs {
 			b.WriteString(r.Text)
 		}
 		return b.String()
@@ -179,9 +185,9 @@ func lines(d Document) []string {
 		case Heading:
 			out = append(out, strings.Repeat("#", b.Level)+" "+b.Text)
 		case Paragraph:
-			out = append(out, runs(b.Runs))
+			out = append(out, join(b.Runs))
 		case Item:
-			out = append(out, "- "+runs(b.Runs))
+			out = append(out, "- "+join(b.Runs))
 		case Table:
 			for _, row := range b.Rows {
 				out = append(out, strings.Join(row, " | "))
@@ -189,29 +195,30 @@ func lines(d Document) []string {
 		case Plate:
 			out = append(out, b.Name+" / "+b.Below)
 		case Sheet:
-			out = append(out, lines(Document{Body: b.Paper})...)
+			out = append(out, bodyLines(Document{Body: b.Paper})...)
 		}
 	}
 	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
 }
 
-func mustMarks(t *testing.T, s string) tally.Marks {
+func mustParseMarks(t *testing.T, s string) tally.Marks {
 	t.Helper()
-	return (&hall{t: t}).marks(s)
+	return (&testMeeting{t: t}).parseMarks(s)
 }
 
-var update = flag.Bool("update", false, "write the goldens anew")
+var update = flag.Bool("update", false, "rewrite the golden files")
 
-// golden compares what a document says with testdata/name.
-func golden(t *testing.T, name string, d Document) {
+// checkGolden compares d with the golden file testdata/name.txt, and checks its
+// page layout.
+func checkGolden(t *testing.T, name string, d Document) {
 	t.Helper()
-	goldenText(t, name, whole(d))
-	checkPages(t, d)
+	checkGoldenText(t, name, dumpDocument(d))
+	checkLayout(t, d)
 }
 
-func goldenText(t *testing.T, name, got string) {
+func checkGoldenText(t *testing.T, name, got string) {
 	t.Helper()
-	withGolden.Store(t, true)
+	testsWithGolden.Store(t, true)
 	path := filepath.Join("testdata", name+".txt")
 	if *update {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
@@ -230,16 +237,20 @@ func goldenText(t *testing.T, name, got string) {
 	}
 }
 
-// whole is all that a document says and how it is laid out, a line a block or a row.
-func whole(d Document) string {
+// dumpDocument returns all the text and layout options of d, with a line for
+// each block or table row.
+func dumpDocument(d Document) string {
 	out := []string{"file: " + d.File}
 	for _, f := range []struct {
-		said bool
+		set  bool
 		word string
-	}{{d.Draft, DraftMark.In(d.Lang)}, {d.Landscape, "(landscape)"}, {d.Unpaged, "(no page numbers)"}, {
-		d.Letter, "(Letter)",
-	}} {
-		if f.said {
+	}{
+		{d.Draft, DraftMark.In(d.Lang)},
+		{d.Landscape, "(landscape)"},
+		{d.Unpaged, "(no page numbers)"},
+		{d.Letter, "(Letter)"},
+	} {
+		if f.set {
 			out = append(out, f.word)
 		}
 	}
@@ -253,7 +264,7 @@ func whole(d Document) string {
 		} else if n == 0 {
 			blocks = append(append(blocks, s), s.Paper...)
 		} else {
-			blocks = append(blocks, Sheet{s.Across, s.Down, nil}) // the same paper again
+			blocks = append(blocks, Sheet{s.Across, s.Down, nil}) // omit the repeated content
 		}
 	}
 	for _, b := range blocks {
@@ -264,13 +275,13 @@ func whole(d Document) string {
 				heads = append(heads, c.Title)
 			}
 			out = append(out, b.Caption, "[ "+strings.Join(heads, " | ")+" ]"+strings.Repeat("^", int(b.Tall)))
-			out = append(out, lines(Document{Body: []Block{b}})...)
+			out = append(out, bodyLines(Document{Body: []Block{b}})...)
 		case Sheet:
 			out = append(out, fmt.Sprintf("=== sheet: %d x %d ===", b.Across, b.Down))
 		case Break:
 			out = append(out, "=== new page ===")
 		default:
-			out = append(out, lines(Document{Body: []Block{b}})...)
+			out = append(out, bodyLines(Document{Body: []Block{b}})...)
 		}
 	}
 	for _, s := range d.Signatures {

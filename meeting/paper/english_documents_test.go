@@ -13,12 +13,13 @@ import (
 	"thuky/meeting/tally"
 )
 
-// federation is an English meeting of five regions, each with a delegate, that gives awards and elects. Whatever happens in
-// it, all its papers are read.
-func federation(t *testing.T, change ...func(*meeting.Setup)) *hall {
+// newFederation returns an English meeting of five regions, each with a
+// delegate, that has an award and an election. All of its documents are
+// proofread after every event.
+func newFederation(t *testing.T, change ...func(*meeting.Setup)) *testMeeting {
 	t.Helper()
-	h := &hall{
-		t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.FixedZone("", 60*60)), readEnglish,
+	h := &testMeeting{
+		t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.FixedZone("", 60*60)), proofreadEnglish,
 		map[string]bool{},
 	}
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
@@ -81,55 +82,62 @@ func federation(t *testing.T, change ...func(*meeting.Setup)) *hall {
 	return h.at(7, 0, meeting.Created{Setup: s})
 }
 
-// slips of the pen that no English paper may have.
-var slipsOfThePen = regexp.MustCompile(`%!|\(s\)|[{}]| [.,;:]|[.,;:][.,;:]|\.\.|\(\)|\b1 (candidates|places|votes|papers|members)\b|\b([02-9]|\d\d+) (candidate|place|vote|paper|member)\b`)
+// typoPattern matches formatting and grammar mistakes in an English document.
+var typoPattern = regexp.MustCompile(
+	`%!|\(s\)|[{}]| [.,;:]|[.,;:][.,;:]|\.\.|\(\)|\b1 (candidates|places|votes|papers|members)\b|` +
+		`\b([02-9]|\d\d+) (candidate|place|vote|paper|member)\b`)
 
-// british words have no place on an American paper.
-var british = regexp.MustCompile(`(?i)favour|organis|authoris|spoilt`)
+// britishWordPattern matches words that must not appear in an American
+// document.
+var britishWordPattern = regexp.MustCompile(`(?i)favour|organis|authoris|spoilt`)
 
-// american is the same meeting in the United States.
-func (h *hall) american() {
-	there := &meeting.Meeting{}
+// replayAsAmerican replays the meeting with an American locale, and proofreads
+// its documents.
+func (h *testMeeting) replayAsAmerican() {
+	replayed := &meeting.Meeting{}
 	for _, s := range h.m.Actions() {
-		if made, ok := s.Body.(meeting.Created); ok {
-			made.Info.Locale = meeting.LocaleAt(meeting.America, h.day)
-			s.Body = made
+		if created, ok := s.Body.(meeting.Created); ok {
+			created.Info.Locale = meeting.LocaleAt(meeting.America, h.day)
+			s.Body = created
 		}
-		e, err := there.Decide(s.Body, s.Event.At, s.Event.Occurred, s.Event.Seat)
+		e, err := replayed.Decide(s.Body, s.Event.At, s.Event.Occurred, s.Event.Seat)
 		if err == nil {
-			err = there.Apply(e)
+			err = replayed.Apply(e)
 		}
 		if err != nil {
 			h.t.Fatal(err)
 		}
 	}
-	*h.m = *there
-	clear(h.known)
-	readEnglish(h)
+	*h.m = *replayed
+	clear(h.proofreadLines)
+	proofreadEnglish(h)
 }
 
-// readEnglish reads every paper of a meeting whose own texts are English.
-func readEnglish(h *hall) {
+// proofreadEnglish checks every document of an English meeting for Vietnamese
+// text, typos and the wrong spelling.
+func proofreadEnglish(h *testMeeting) {
 	h.t.Helper()
 	for _, k := range Kinds() {
 		for _, d := range k.Build(h.m) {
-			if !regexp.MustCompile(`^[a-z0-9-]+$`).MatchString(d.File) || d.Lang != lang.English || d.Letter != h.m.Info.Locale.American() {
+			validName := regexp.MustCompile(`^[a-z0-9-]+$`).MatchString(d.File)
+			if !validName || d.Lang != lang.English || d.Letter != h.m.Info.Locale.American() {
 				h.t.Errorf("%s is in %v, on Letter: %v", d.File, d.Lang, d.Letter)
 			}
-			text := whole(d)
+			text := dumpDocument(d)
 			for line := range strings.Lines(text) {
-				if h.known[line] {
+				if h.proofreadLines[line] {
 					continue
 				}
-				h.known[line] = true
-				if strings.ContainsFunc(line, func(r rune) bool { return unicode.IsLetter(r) && r > unicode.MaxASCII }) {
+				h.proofreadLines[line] = true
+				isForeignLetter := func(r rune) bool { return unicode.IsLetter(r) && r > unicode.MaxASCII }
+				if strings.ContainsFunc(line, isForeignLetter) {
 					h.t.Errorf("%s is not all English: %s", d.File, line)
 				}
 				line = strings.NewReplacer("a.m.", "am", "p.m.", "pm").Replace(line)
-				if slip := slipsOfThePen.FindString(line); slip != "" {
-					h.t.Errorf("%s: %q in %s", d.File, slip, line)
+				if typo := typoPattern.FindString(line); typo != "" {
+					h.t.Errorf("%s: %q in %s", d.File, typo, line)
 				}
-				if d.Letter && british.MatchString(line) {
+				if d.Letter && britishWordPattern.MatchString(line) {
 					h.t.Errorf("%s is spelt as in Britain: %s", d.File, line)
 				}
 			}
@@ -140,8 +148,8 @@ func readEnglish(h *hall) {
 	}
 }
 
-// stand nominates four regions for the cup and closes the list.
-func (h *hall) stand() *hall {
+// nominateRegions nominates four regions for the cup and closes the list.
+func (h *testMeeting) nominateRegions() *testMeeting {
 	for i, u := range []meeting.ID{"a", "b", "c", "d"} {
 		h.at(8, 10, meeting.Nominated{
 			Title:      "flag",
@@ -151,12 +159,14 @@ func (h *hall) stand() *hall {
 	return h.at(8, 11, meeting.NominationsClosed{Title: "flag"})
 }
 
-// A whole day, after which the meeting has every paper there is.
-func conference(t *testing.T) *hall {
+// closedFederation returns a closed English meeting that produces every type of
+// document.
+func closedFederation(t *testing.T) *testMeeting {
 	t.Helper()
-	h := federation(t, func(s *meeting.Setup) {
+	h := newFederation(t, func(s *meeting.Setup) {
 		national := s.Titles[0]
-		national.ID, national.Name, national.Official, national.From, national.Rule.Quota, national.Rule.Marks = "state", "National Cup", "", "flag", 1, 1
+		national.ID, national.Name, national.Official, national.From = "state", "National Cup", "", "flag"
+		national.Rule.Quota, national.Rule.Marks = 1, 1
 		s.Titles = append(s.Titles, national)
 	})
 	var scores meeting.ScoresEntered
@@ -217,34 +227,34 @@ func conference(t *testing.T) *hall {
 		}).
 		at(8, 11, meeting.SpeechBegun{Speech: "s1"}).
 		at(8, 15, meeting.SpeechEnded{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: "it opens in June"}).
-		hands(8, 20, "m1", "That the report be received", 4, 0).
+		voteByHands(8, 20, "m1", "That the report be received", 4, 0).
 		at(8, 25, meeting.DecisionMade{ID: "d1", Text: "That the office be moved to Leeds"}).
 		at(8, 30, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Present},
 			meeting.ItemBegun{Item: "marks"}).
 		at(8, 35, meeting.ItemBegun{Item: "names"},
 			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n-e", Unit: "e"}},
-			meeting.NomineeRuled{Title: "flag", Nominee: "n-e", Standing: meeting.Withdrawn}).stand().
+			meeting.NomineeRuled{Title: "flag", Nominee: "n-e", Standing: meeting.Withdrawn}).nominateRegions().
 		at(8, 40, meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-1", Name: "Ms Ann Lee"}},
 			meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n-2", Name: "Mr Tim Day"}},
 			meeting.NominationsClosed{Title: "head"}, meeting.ItemBegun{Item: "vote"})
-	h.ballot(9, "r1", "1100", "1010", "1100", "1010", "1111").
-		at(9, 20, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.marks("1001"), Reason: "misread"},
-			meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.marks("1010"), Reason: "it was right"},
+	h.enterBallots(9, "r1", "1100", "1010", "1100", "1010", "1111").
+		at(9, 20, meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.parseMarks("1001"), Reason: "misread"},
+			meeting.PaperMended{Round: "r1", Paper: 2, Marks: h.parseMarks("1010"), Reason: "it was right"},
 			meeting.RecountBegun{Round: "r1", Teller: "Mr Sam Fox"})
 	for _, p := range []string{"1100", "1010", "1100", "1010", "1111"} {
-		h.at(9, 25, meeting.PaperRecounted{Round: "r1", Marks: h.marks(p)})
+		h.at(9, 25, meeting.PaperRecounted{Round: "r1", Marks: h.parseMarks(p)})
 	}
 	h.at(9, 26, meeting.RecountEnded{Round: "r1"}).declare(9, 30, "r1", "")
 	h.at(9, 35, meeting.RoundSettled{ID: "open", Round: "r1", Way: meeting.LeaveOpen, Reason: "under rule 12"},
 		meeting.NominationsClosed{Title: "state"},
 		meeting.RoundOpened{ID: "r3", Title: "state"}, meeting.PapersIssued{Round: "r3", Issued: 5})
 	for range 5 {
-		h.at(9, 36, meeting.PaperSealed{Round: "r3", Marks: h.marks("1")})
+		h.at(9, 36, meeting.PaperSealed{Round: "r3", Marks: h.parseMarks("1")})
 	}
 	h.declare(9, 38, "r3", "").at(9, 40, meeting.RoundOpened{ID: "r2", Title: "head"},
 		meeting.PapersIssued{Round: "r2", Issued: 5})
 	for _, p := range []string{"10", "10", "10", "01", "01"} {
-		h.at(9, 45, meeting.PaperSealed{Round: "r2", Marks: h.marks(p)})
+		h.at(9, 45, meeting.PaperSealed{Round: "r2", Marks: h.parseMarks(p)})
 	}
 	return h.declare(9, 50, "r2", "").
 		at(10, 0, meeting.ItemBegun{Item: "sign"}, meeting.PledgeSigned{Units: []meeting.ID{"a", "b", "c"}}).
@@ -265,17 +275,17 @@ func conference(t *testing.T) *hall {
 		})
 }
 
-func TestEveryPaperOfAnEnglishConference(t *testing.T) {
+func TestKinds_EnglishGolden(t *testing.T) {
 	t.Parallel()
-	h := conference(t)
+	h := closedFederation(t)
 	for _, k := range Kinds() {
-		all := k.Build(h.m)
-		if len(all) == 0 && k.Lack != NoDraft && k.Lack != NoCongress {
+		docs := k.Build(h.m)
+		if len(docs) == 0 && k.Lack != NoDraft && k.Lack != NoCongress {
 			t.Errorf("there is no %s", k.Name)
 		}
-		for _, d := range all {
-			golden(t, fmt.Sprintf("english/%s", d.File), d)
+		for _, d := range docs {
+			checkGolden(t, fmt.Sprintf("english/%s", d.File), d)
 		}
 	}
-	h.american()
+	h.replayAsAmerican()
 }

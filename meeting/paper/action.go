@@ -1,0 +1,232 @@
+package paper
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+)
+
+// FollowUps returns the list of the organisation's actions and pledged
+// commitments, with the open ones first (Danh mục theo dõi thực hiện ý kiến chỉ
+// đạo, giao ước). It returns nil if there are none. No regulation prescribes
+// this form.
+func FollowUps(m *meeting.Meeting) []Document {
+	actions := m.FollowUps()
+	if len(actions) == 0 {
+		return nil
+	}
+	w := newWriter(m)
+	t := Table{Columns: []Column{
+		{Title: w.localise(numberColumn), Width: 3, Align: Center},
+		{Title: w.localise(lang.Text{"Nội dung", "Action"}), Width: 20},
+		{Title: w.localise(lang.Text{"Người giao, nguồn", "Source"}), Width: 14},
+		{Title: w.localise(responsibleColumn), Width: 9},
+		{Title: w.localise(lang.Text{"Thời hạn", "Due"}), Width: 6, Align: Center},
+		{Title: w.localise(lang.Text{"Trạng thái", "State"}), Width: 6, Align: Center},
+	}}
+	for i, d := range actions {
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(i + 1), upperFirst(asClause(name.NormalizeText(d.Text))), w.actionSource(d),
+			upperFirst(w.actionOwners(d)), w.formatDeadline(d.Due), upperFirst(w.localise(actionStatus(d))),
+		})
+	}
+	w.writeBlocks(t.withoutEmptyColumns())
+	d := w.newDocument(w.localise(lang.Text{"theo-doi-y-kien-chi-dao", "action-list"}), w.phrase("names.follow-ups"))
+	d.Subject = w.subjectLines()
+	d.Signatures = []Signature{w.secretarySignature(), w.headSignature()}
+	if name.Equal(d.Signatures[0].Name, d.Signatures[1].Name) && d.Signatures[0].Name != "" { // nobody signs twice
+		d.Signatures = d.Signatures[1:]
+	}
+	d.Landscape = true
+	return []Document{d}
+}
+
+// actionOwners names who is responsible for the action d, and who assists.
+func (s style) actionOwners(d *meeting.Directive) string {
+	owner, with := asClause(name.Normalize(d.Owner)), asClause(name.Normalize(d.With))
+	if with == "" {
+		return owner
+	}
+	return strings.Trim(s.localise(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, owner, with), "; ,")
+}
+
+// actionSource names who assigned the action d and, if it is from an earlier
+// meeting, that meeting.
+func (w *writer) actionSource(d *meeting.Directive) string {
+	var parts []string
+	if by := asClause(name.Normalize(d.By)); by != "" {
+		parts = append(parts, by)
+	}
+	switch {
+	case d.Pledge && d.Origin == "":
+		parts = append(parts, w.localise(lang.Text{"giao ước thi đua năm %d", "pledge for %d"}, w.m.Info.Year+1))
+	case d.Pledge:
+		parts = append(parts, w.localise(lang.Text{"giao ước thi đua", "pledge"}))
+	}
+	if origin := asClause(name.Normalize(d.Origin)); origin != "" {
+		parts = append(parts, origin)
+	}
+	return upperFirst(joinSemicolons(parts))
+}
+
+// formatDeadline formats a YYYY-MM-DD deadline for a table cell. A deadline in
+// words is returned as typed.
+func (s style) formatDeadline(due string) string {
+	t, err := time.ParseInLocation(time.DateOnly, due, s.Zone())
+	switch {
+	case err != nil:
+		return asClause(name.Normalize(due))
+	case s.isVietnamese():
+		return t.Format("02/01/2006")
+	}
+	return s.formatDate(t)
+}
+
+func actionStatus(d *meeting.Directive) lang.Text {
+	if d.Done {
+		return lang.Text{"đã thực hiện", "done"}
+	}
+	return lang.Text{"chưa hoàn thành", "open"}
+}
+
+// writeEarlierActions writes the actions of earlier meetings with their owners
+// and status, grouped by meeting, if item is the one that reviews them.
+func (w *writer) writeEarlierActions(item meeting.ID) {
+	if item == "" || w.m.ItemAbout(meeting.FollowUp) != item {
+		return
+	}
+	var origins []string
+	byOrigin := map[string][]*meeting.Directive{}
+	for _, d := range w.m.Directives {
+		if d.Origin == "" {
+			continue
+		}
+		if byOrigin[d.Origin] == nil {
+			origins = append(origins, d.Origin)
+		}
+		byOrigin[d.Origin] = append(byOrigin[d.Origin], d)
+	}
+	for _, origin := range origins {
+		var lines []string
+		done := 0
+		for _, d := range byOrigin[origin] {
+			if d.Done {
+				done++
+			}
+			lines = append(lines, name.Normalize(w.actionWithAssignment(d))+": "+w.localise(actionStatus(d)))
+		}
+		from := asClause(name.Normalize(origin))
+		w.writePhrase("minutes.followed-up",
+			"số", w.formatCount(len(lines)),
+			"hội nghị", w.byLanguage(meetingNameInSentence(from), withDefiniteArticle(from)),
+			"số xong", w.formatCount(done), "số chưa xong", w.formatCount(len(lines)-done))
+		w.writeList(lines)
+	}
+}
+
+// writeCommitments lists the commitments in this meeting's pledge, if item is
+// the pledge item. They appear nowhere until that item begins, unless members
+// sign the pledge without one.
+func (w *writer) writeCommitments(item meeting.ID) {
+	noPledgeYet := item == "" && w.m.Signed() == 0
+	if w.m.ItemAbout(meeting.Pledging) != item || noPledgeYet {
+		return
+	}
+	var lines []string
+	for _, d := range w.m.Directives {
+		if d.Pledge && d.Origin == "" {
+			lines = append(lines, w.actionWithAssignment(d))
+		}
+	}
+	if len(lines) > 0 {
+		w.writePhrase("minutes.committed", "năm", strconv.Itoa(w.m.Info.Year+1))
+		w.writeList(lines)
+	}
+}
+
+// writeActions writes this meeting's own actions that satisfy include.
+func (w *writer) writeActions(include func(*meeting.Directive) bool) {
+	for _, group := range w.actionsByAssigner(include) {
+		w.writeActionGroup(group)
+	}
+}
+
+// actionsByAssigner returns this meeting's own actions that satisfy include.
+// Consecutive actions from the same person form a group.
+func (w *writer) actionsByAssigner(include func(*meeting.Directive) bool) [][]*meeting.Directive {
+	var groups [][]*meeting.Directive
+	for _, d := range w.m.Directives {
+		if !d.Own() || !include(d) {
+			continue
+		}
+		if last := len(groups) - 1; last >= 0 && groups[last][0].By == d.By {
+			groups[last] = append(groups[last], d)
+		} else {
+			groups = append(groups, []*meeting.Directive{d})
+		}
+	}
+	return groups
+}
+
+// writeActionGroup writes the actions that one person assigned. If they all
+// have the same owner and deadline, it states those once.
+func (w *writer) writeActionGroup(group []*meeting.Directive) {
+	if by := asClause(group[0].By); by != "" {
+		w.writePhrase("minutes.directed-by", "người", lowerHonorific(by))
+	} else {
+		w.writePhrase("minutes.directed")
+	}
+	common := len(group) > 1
+	for _, d := range group {
+		common = common && w.assignmentClause(d) == w.assignmentClause(group[0])
+	}
+	var lines []string
+	for _, d := range group {
+		if common {
+			lines = append(lines, name.NormalizeText(d.Text))
+		} else {
+			lines = append(lines, w.actionWithAssignment(d))
+		}
+	}
+	w.writeList(lines)
+	if common {
+		w.writeParagraph(w.localise(lang.Text{"%s", "Responsible for all of these: %s"},
+			asSentence(upperFirst(w.assignmentClause(group[0])))))
+	}
+}
+
+// actionWithAssignment returns the text of the action d, with its owner and
+// deadline in brackets after the first line.
+func (s style) actionWithAssignment(d *meeting.Directive) string {
+	text, list, more := strings.Cut(name.NormalizeText(d.Text), "\n")
+	text = asClause(text)
+	if t := s.assignmentClause(d); t != "" {
+		text += " (" + t + ")"
+	}
+	if more {
+		text += "\n" + list
+	}
+	return text
+}
+
+// assignmentClause says who must do the action d and by when: "thực hiện: các
+// đơn vị; thời hạn: ngày 31 tháng 01 năm 2021".
+func (s style) assignmentClause(d *meeting.Directive) string {
+	var parts []string
+	if owner := asClause(d.Owner); owner != "" {
+		parts = append(parts, s.localise(lang.Text{"thực hiện: %s", "%s"}, owner))
+	}
+	if with := asClause(d.With); with != "" {
+		parts = append(parts, s.localise(lang.Text{"phối hợp: %s", "with %s"}, with))
+	}
+	if due, err := time.ParseInLocation(time.DateOnly, d.Due, s.Zone()); err == nil {
+		parts = append(parts, s.localise(lang.Text{"thời hạn: %s", "by %s"}, s.formatDate(due)))
+	} else if words := asClause(d.Due); words != "" {
+		parts = append(parts, s.localise(lang.Text{"thời hạn: %s", "%s"}, words))
+	}
+	return strings.Join(parts, s.localise(lang.Text{"; ", ", "}))
+}

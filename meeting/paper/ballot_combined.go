@@ -1,0 +1,182 @@
+package paper
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Texts about a combined ballot paper and each vote on it.
+var (
+	combinedPaperFormat = lang.Text{
+		"Hội nghị bỏ phiếu kín chung trên một phiếu cho %s nội dung: %s. Mỗi nội dung được kiểm riêng.",
+		"One ballot paper was used for %s votes, each counted separately: %s.",
+	}
+	combinedPaperCountsFormat = lang.Text{"Số phiếu phát ra: %s; thu về: %s.", "Papers issued %s, returned %s."}
+	partPaperCountsFormat     = lang.Text{
+		"Ở nội dung này, số phiếu hợp lệ: %s; không hợp lệ: %s.", "Papers for this vote: valid %s, invalid %s.",
+	}
+)
+
+// writeCombinedPaperNote writes, once per document, that r shared a combined
+// ballot paper, with the electorate and the number of ballot papers.
+func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
+	if r.Sheet == "" || w.hasDescribedCombinedPaper(r) {
+		return
+	}
+	var titles []string
+	papers := "" // stays empty until a result is declared
+	for _, part := range w.m.OnSheet(r) {
+		titles = append(titles, w.officeOrAwardName(part))
+		if part.Verdict.Issued != nil {
+			papers = w.localise(combinedPaperCountsFormat, w.formatCount(*part.Verdict.Issued),
+				w.formatCount(part.Verdict.Returned))
+		}
+	}
+	w.writeParagraphf("%s %s %s",
+		w.decisionStyle().localise(combinedPaperFormat, w.formatCount(len(titles)), joinSemicolons(titles)),
+		w.electorateSentences(r), papers)
+	w.describedSheets = append(w.describedSheets, r.Sheet)
+}
+
+func (w *writer) hasDescribedCombinedPaper(r *meeting.Round) bool {
+	return slices.Contains(w.describedSheets, r.Sheet)
+}
+
+// groupByBallotPaper groups the elections and awards by the combined ballot
+// paper that they last shared. Most groups have one element.
+func groupByBallotPaper(m *meeting.Meeting) (groups [][]*meeting.Title) {
+	groupIndex := map[meeting.ID]int{}
+	for _, t := range m.Titles {
+		key := t.ID
+		for _, r := range m.RoundsOn(t) {
+			if r.Sheet != "" {
+				key = r.Sheet
+			}
+		}
+		if _, known := groupIndex[key]; !known {
+			groupIndex[key], groups = len(groups), append(groups, nil)
+		}
+		groups[groupIndex[key]] = append(groups[groupIndex[key]], t)
+	}
+	return groups
+}
+
+// combinedPurpose returns the purpose of a vote on titles. For several it
+// returns a general term, because their names appear below it.
+func (w *writer) combinedPurpose(titles []*meeting.Title) string {
+	switch {
+	case len(titles) == 1:
+		return w.electionOrAwardPurpose(titles[0])
+	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office != meeting.Award }):
+		return w.localise(lang.Text{"thi đua, khen thưởng", "awards"})
+	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office == meeting.Award }):
+		return w.localise(lang.Text{"bầu cử", "elections"})
+	}
+	return w.localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})
+}
+
+// fileSubject returns the text from which the file name of a document about
+// titles is made.
+func (w *writer) fileSubject(titles []*meeting.Title) string {
+	if len(titles) == 1 {
+		return titles[0].OnPaper()
+	}
+	return w.combinedPurpose(titles)
+}
+
+// mergeCombinedPapers replaces the ballot papers of votes that share a combined
+// ballot paper with that single one.
+func mergeCombinedPapers(papers []ballotPaper) (out []ballotPaper) {
+	for _, s := range papers {
+		s = s.combinedPaper()
+		isSame := func(o ballotPaper) bool { return o.parts != nil && o.title == s.title && o.round == s.round }
+		if s.parts == nil || !slices.ContainsFunc(out, isSame) {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// combinedPaper returns the combined ballot paper that s is part of, or s
+// itself if there is none. The lines are numbered continuously, in the order in
+// which they are entered.
+func (s ballotPaper) combinedPaper() ballotPaper {
+	var parts []ballotPaper
+	if s.round != nil {
+		for _, r := range s.m.OnSheet(s.round) {
+			parts = append(parts, ballotPaperForRound(s.m, r))
+		}
+	}
+	for _, t := range s.m.SheetOf(s.title) {
+		part, _ := currentBallotPaper(s.m, t)
+		parts = append(parts, part)
+	}
+	if len(parts) < 2 {
+		return s
+	}
+	s = parts[0]
+	s.parts, s.names = parts, nil
+	for i, part := range parts {
+		parts[i].isPart, parts[i].lineOffset, s.final = true, len(s.names), s.final && part.final
+		subject := trimElectionVerb(part.isElection(), part.title.OnPaper())
+		s.names = append(s.names, meeting.Lines(subject, part.names)...)
+	}
+	return s
+}
+
+// partsOrSelf returns the parts of a combined ballot paper, or else just s.
+func (s ballotPaper) partsOrSelf() []ballotPaper {
+	if s.parts == nil {
+		return []ballotPaper{s}
+	}
+	return s.parts
+}
+
+func (s ballotPaper) electionsAndAwards() (titles []*meeting.Title) {
+	for _, part := range s.partsOrSelf() {
+		titles = append(titles, part.title)
+	}
+	return titles
+}
+
+// combinedInstructions explains how to mark a combined ballot paper, and what
+// invalidates one vote on it or all of them.
+func (s ballotPaper) combinedInstructions() string {
+	w := s.newWriter()
+	sentences := []string{
+		asSentence(asClause(s.m.Info.Cluster)), w.phrase("ballot.mark", "loại", s.localise(lang.Text{"dòng", "name"})),
+	}
+	if s.hasOneBoxPerName() {
+		sentences[1] = "Put an X beside each name you vote for."
+	}
+	for _, part := range s.parts {
+		if part.rule.Marks > 0 {
+			limit := lang.Text{"%s: đồng ý không quá %s.", "%s: vote for no more than %s."}
+			subject := trimElectionVerb(part.isElection(), part.title.OnPaper())
+			sentences = append(sentences, s.localise(limit, subject, s.formatCount(part.rule.Marks)))
+		}
+	}
+	validity := lang.Text{
+		"Mỗi nội dung được kiểm riêng: đánh dấu sai ở nội dung nào thì chỉ ảnh hưởng nội dung đó. Cả phiếu không hợp lệ nếu %s.",
+		"Each vote is counted separately: a mistake in one does not affect the others. The whole paper is invalid if %s.",
+	}
+	sentences = append(sentences, s.localise(validity, w.phrase("ballot.foreign")), s.m.Info.Notice)
+	return strings.TrimSpace(strings.Join(sentences, " "))
+}
+
+// writeEachPart calls write for each vote on the ballot paper. For a combined
+// one, it first writes blanks for the totals, and gives each vote a heading.
+func (s ballotPaper) writeEachPart(w *writer, write func(ballotPaper, *writer)) {
+	if s.parts == nil {
+		write(s, w)
+		return
+	}
+	w.writeParagraph(w.localise(combinedPaperCountsFormat, blankField, blankField))
+	for _, part := range s.parts {
+		w.writeHeading(1, upperFirst(part.purpose()))
+		write(part, w)
+	}
+}

@@ -1,0 +1,194 @@
+package paper
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// Logs returns the ballot logs (Nhật ký nhập phiếu), one for each round whose
+// ballot papers were entered one by one. A log shows every ballot paper, the
+// corrections, and the arithmetic of the result.
+//
+// It has no times, because with few voters the time of entry could identify a
+// voter. An open round has no log, which would reveal the result early and show
+// the first count to the second teller.
+func Logs(m *meeting.Meeting) []Document {
+	var out []Document
+	used := fileNamer{}
+	for _, r := range m.Rounds {
+		if r.State == meeting.Open || len(r.Papers) == 0 {
+			continue
+		}
+		w := newWriter(m)
+		subject := trimElectionVerb(w.isElection(r), w.officialSubject(r))
+		if r.Title != "" && r.Number > 1 {
+			subject += " " + w.roundLabel(r.Number)
+		}
+		out = append(out,
+			w.buildBallotLog(r, used.uniqueName(w.localise(lang.Text{"nhat-ky-nhap-phieu", "ballot-record"}), subject)))
+	}
+	return out
+}
+
+func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
+	w.writeLabelled(w.localise(lang.Text{"Thời gian bỏ phiếu", "Date of the ballot"}),
+		asSentence(w.formatDate(r.Opened)))
+	w.writeField("minutes.tellers", asSentence(orBlank(w.joinNames(w.tellerNames()))))
+	w.writeParagraph(w.ruleSentence(r))
+	w.writeHeading(1, w.localise(lang.Text{"Các phiếu đã nhập:", "Papers as entered"}))
+	w.writeEnteredPapers(r)
+	if len(r.Corrected) > 0 {
+		w.writeHeading(1, w.localise(lang.Text{"Phiếu nhập sai đã sửa:", "Entries corrected"}))
+		w.writePaperCorrections(r)
+	}
+	if r.Second != nil {
+		w.writeHeading(1, w.localise(lang.Text{"Kiểm lần thứ hai:", "Second count"}))
+		w.writeRecount(r)
+	}
+	w.writeHeading(1, w.localise(lang.Text{"Kết quả:", "Result"}))
+	w.writeLogResult(r)
+	w.writeFingerprint()
+	d := w.newDocument(file, w.phrase("names.log"))
+	d.Subject = append([]string{keepNamesTogether(w.m, upperFirst(w.voteName(r)))}, w.briefSubjectLines()...)
+	d.Signatures = w.tellersSignatures()
+	return d
+}
+
+// logMarkSigns are the abbreviations for marks in a ballot log.
+var logMarkSigns = map[tally.Mark]lang.Text{
+	tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"), tally.BothBoxes: {"ĐK", "FA"},
+}
+
+// writeEnteredPapers writes a table of every ballot paper in r, with a key to
+// its signs.
+func (w *writer) writeEnteredPapers(r *meeting.Round) {
+	signs := lang.Text{
+		"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu",
+		"F: for; A: against; FA: both boxes marked; –: no mark",
+	}
+	switch {
+	case r.Rule.Strike:
+		signs = lang.Text{
+			"Đ là đồng ý (tên để lại); K là không đồng ý (tên bị gạch); – là không kiểm",
+			"F: for (left); A: against (struck out); –: not read",
+		}
+	case usesOneBox(w, r.Rule):
+		signs[lang.English] = "F: for; –: no mark"
+	}
+	legend := lang.Text{
+		"Ký hiệu: %s. Số phiếu là thứ tự trong xấp phiếu; nhật ký không ghi giờ nhập phiếu.",
+		"%s. Papers are numbered by their place in the pile, and no time is recorded with them.",
+	}
+	if r.Apart {
+		legend = lang.Text{
+			"Ký hiệu: %s. Phiếu được nhập ở nhiều máy và đánh số theo thứ tự nhập; nhật ký không ghi giờ nhập phiếu.",
+			"%s. Papers were entered at several machines and are numbered as they came in, and no time is recorded with them.",
+		}
+	}
+	w.writeItalic(w.localise(legend, signs))
+	s := markGrid{
+		leadColumns: []Column{{Title: w.localise(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: Center}},
+		names:       w.candidateNames(r),
+	}
+	for i, p := range r.Papers {
+		row := markRow{lead: []string{strconv.Itoa(i + 1)}}
+		for _, mark := range p.Marks {
+			row.marks = append(row.marks, w.localise(logMarkSigns[mark]))
+		}
+		if reason := asClause(w.describeInvalidReason(r.Invalid(p))); reason != "" {
+			row.note = w.localise(lang.Text{"Không hợp lệ: %s", "Invalid: %s"}, reason)
+		}
+		s.rows = append(s.rows, row)
+	}
+	w.writeMarkTables(s)
+}
+
+// writePaperCorrections lists each correction to the ballot papers of r.
+func (w *writer) writePaperCorrections(r *meeting.Round) {
+	var lines []string
+	for _, c := range r.Corrected {
+		change := w.describePaperCorrection(c, w.candidateNames(r))
+		lines = append(lines, w.localise(paperChangeFormat, c.Paper, change, asClause(c.Reason)))
+	}
+	w.writeList(lines)
+}
+
+// logResultLabel labels the result in a ballot log, which gives no times.
+var logResultLabel = lang.Text{"Kết luận", "Result"}
+
+// writeLogResult writes the result of r, with the arithmetic for each
+// candidate.
+func (w *writer) writeLogResult(r *meeting.Round) {
+	if len(r.Verdict.Names) == 0 {
+		w.writeParagraph(w.sentenceWithReason(w.cancellationClause(r), r.VoidReason))
+		return
+	}
+	w.writeParagraph(w.ballotPaperCounts(r))
+	w.writeDiscrepancies(r)
+	sameThreshold := haveSameThreshold(r.Verdict.Names) // if so, state the threshold only once
+	if sameThreshold {
+		w.writeVotesNeeded(r)
+	}
+	for i, n := range r.Verdict.Names {
+		explanation := Got(w, r.Rule, n, w.formatCount)
+		if !sameThreshold {
+			explanation = Arithmetic(w, r.Method, r.Rule, n, w.formatCount)
+		}
+		if r.IsNobody(n.Name) { // the "none of these" line neither passes nor fails
+			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.formatCount(n.Agree))
+		}
+		if usesOneBox(w, r.Rule) || r.Rule.Strike {
+			w.writeBlocks(Dash(w.candidateNames(r)[i] + ": " + lowerFirst(explanation)))
+			continue
+		}
+		format := lang.Text{
+			"%s. Đồng ý: %s; không đồng ý: %s; không đánh dấu: %s. %s", "%s: for %s, against %s, no mark %s. %s",
+		}
+		agree, disagree, none := w.formatCount(n.Agree), w.formatCount(n.Disagree), w.formatCount(n.None)
+		w.writeBlocks(Dash(w.localise(format, w.candidateNames(r)[i], agree, disagree, none, explanation)))
+	}
+	switch {
+	case r.State == meeting.Void:
+		w.writeParagraph(w.sentenceWithReason(w.cancellationClause(r), r.VoidReason))
+	case r.Title == "":
+		w.writeLabelled(w.localise(logResultLabel), w.outcomeUnlessVoid(r))
+	case len(r.Verdict.Elected) == 0:
+		w.writeLabelled(w.localise(logResultLabel), upperFirst(w.noWinnerSentence(r))+w.openSeatsSentence(r))
+	default:
+		w.writeLabelled(w.localise(logResultLabel), w.winnersSentence(r, r.Verdict.Elected)+w.openSeatsSentence(r))
+	}
+	w.writeOpenSeatsOutcome(r)
+	w.writeParagraph(w.declinedSeatsText(r))
+}
+
+// writeOpenSeatsOutcome writes what became of the seats that r left open, which
+// its ballot papers cannot show.
+func (w *writer) writeOpenSeatsOutcome(r *meeting.Round) {
+	if r.State != meeting.Declared || r.Verdict.Open == 0 {
+		return
+	}
+	label := w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled places"})
+	if r.Verdict.Status == tally.Tied {
+		label = w.localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
+	}
+	if r.Settlement != nil {
+		w.writeLabelled(label, w.settlementSentence(r, *r.Settlement))
+		return
+	}
+	for _, x := range w.m.Rounds {
+		if previous, _ := w.previousRounds(x); previous == r && x.State != meeting.Void {
+			format := lang.Text{"%s tiếp, %s.", "a further %s, %s."}
+			w.writeLabelled(label, upperFirst(w.localise(format, votingNoun(x.Method), w.roundLabel(x.Number))))
+		}
+	}
+}
+
+// writeFingerprint writes the fingerprint of the meeting record from which the
+// document was made.
+func (w *writer) writeFingerprint() {
+	head := w.m.Head()
+	w.writePhrase("log.record", "số", strconv.FormatUint(head.Seq, 10), "mã", head.Hash.Fingerprint())
+}

@@ -1,0 +1,164 @@
+package paper
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// writeCorrectionsAndRecount writes which ballot papers of r were corrected,
+// except in the minutes, and the outcome of any second count.
+func (w *writer) writeCorrectionsAndRecount(r *meeting.Round) {
+	if len(r.Corrected) > 0 && !w.isMinutes {
+		w.writeCorrectionSummary(r.Corrected)
+	}
+	w.writeRecount(r)
+}
+
+// writeCorrectionSummary lists each corrected ballot paper once, with the
+// reasons.
+func (w *writer) writeCorrectionSummary(corrected []meeting.Correction) {
+	reasons, order := map[int][]string{}, []int{}
+	for _, c := range corrected {
+		if reasons[c.Paper] == nil {
+			order = append(order, c.Paper)
+		}
+		reasons[c.Paper] = append(reasons[c.Paper], asClause(c.Reason))
+	}
+	var out []string
+	for _, n := range order {
+		out = append(out, w.localise(lang.Text{"phiếu số %d (%s)", "paper %d (%s)"}, n, strings.Join(reasons[n], ", ")))
+	}
+	w.writePhrase("votes.mended", "số", w.formatCount(len(out)), "phiếu", joinSemicolons(out))
+}
+
+// writeRecount writes who made the second count of r, whether it matched the
+// first, and how each difference was settled.
+func (w *writer) writeRecount(r *meeting.Round) {
+	if r.Second == nil {
+		return
+	}
+	s := w.phrase("votes.second", "người kiểm", asClause(r.Second.Teller))
+	unsettled := len(r.Differences())
+	switch n := len(r.Agreed) + unsettled; {
+	case !r.Second.Ended:
+		w.writeParagraphf("%s %s", s, w.phrase("votes.second-open"))
+	case n == 0:
+		w.writeParagraphf("%s %s", s, w.phrase("votes.second-alike", "số", w.formatCount(len(r.Papers))))
+	case unsettled > 0:
+		w.writeParagraphf("%s %s", s,
+			w.phrase("votes.second-left", "số", w.formatCount(n), "số còn lại", w.formatCount(unsettled)))
+	case w.isMinutes:
+		w.writeParagraphf("%s %s.", s, asClause(w.phrase("votes.second-agreed", "số", w.formatCount(n))))
+		return
+	default:
+		w.writeParagraphf("%s %s", s, w.phrase("votes.second-agreed", "số", w.formatCount(n)))
+	}
+	var lines []string
+	for _, a := range r.Agreed {
+		agreement := w.describeRecountAgreement(a, w.candidateNames(r))
+		lines = append(lines, w.localise(paperChangeFormat, a.Paper, agreement, asClause(a.Reason)))
+	}
+	w.writeList(lines)
+}
+
+// paperChangeFormat formats the number of a ballot paper, a change to it, and
+// the reason.
+var paperChangeFormat = lang.Text{"Phiếu số %d: %s (lý do: %s)", "Paper %d: %s (reason: %s)"}
+
+// describeRecountAgreement says how each count read a ballot paper, and what
+// the tellers agreed.
+func (s style) describeRecountAgreement(a meeting.Agreement, names []string) string {
+	switch {
+	case a.First == nil || a.Second == nil:
+		only := s.localise(lang.Text{"chỉ có ở lần thứ nhất", "only in the first count"})
+		if a.First == nil {
+			only = s.localise(lang.Text{"chỉ có ở lần thứ hai", "only in the second count"})
+		}
+		if a.Final == nil {
+			return s.localise(lang.Text{
+				"%s; thống nhất là không có phiếu này", "%s; agreed that there is no such paper",
+			}, only)
+		}
+		return s.localise(lang.Text{"%s; thống nhất là có phiếu này, %s", "%s; agreed that there is such a paper, %s"},
+			only, s.describePaperMarks(*a.Final, names))
+	case a.Final == nil: // impossible: both counts have this ballot paper
+		return ""
+	}
+	var parts []string
+	for i, n := range names {
+		x, y, z := a.First.Marks[i], a.Second.Marks[i], a.Final.Marks[i]
+		if x != y || y != z {
+			format := lang.Text{
+				"%s: lần thứ nhất %s, lần thứ hai %s, thống nhất là %s",
+				"%s: first count “%s”, second count “%s”, agreed “%s”",
+			}
+			parts = append(parts, s.localise(format, n, markNames[x], markNames[y], markNames[z]))
+		}
+	}
+	if x, y, z := a.First.Spoiled, a.Second.Spoiled, a.Final.Spoiled; x != y || y != z {
+		format := lang.Text{
+			"lần thứ nhất %s, lần thứ hai %s, thống nhất là %s",
+			"%s at the first count, %s at the second, finally %s",
+		}
+		parts = append(parts,
+			s.localise(format, s.describeRejection(x), s.describeRejection(y), s.describeRejection(z)))
+	}
+	return joinSemicolons(parts)
+}
+
+// markNames names each way in which a ballot paper can mark a candidate.
+var markNames = map[tally.Mark]lang.Text{
+	tally.Agree:     {"đồng ý", "for"},
+	tally.Disagree:  {"không đồng ý", "against"},
+	tally.None:      {"không đánh dấu", "no mark"},
+	tally.BothBoxes: {"đánh dấu cả hai ô", "both boxes"},
+}
+
+// describeRejection says that the tellers rejected a ballot paper for the
+// reason spoiled, or accepted it if spoiled is empty.
+func (s style) describeRejection(spoiled string) string {
+	spoiled = asClause(spoiled)
+	if spoiled != "" {
+		return s.localise(lang.Text{"không hợp lệ (%s)", "rejected (%s)"}, spoiled)
+	}
+	return s.localise(lang.Text{"không loại", "accepted"})
+}
+
+// describePaperMarks lists the candidates on one ballot paper by their mark.
+func (s style) describePaperMarks(a meeting.Reading, names []string) string {
+	var parts []string
+	for _, mark := range []tally.Mark{tally.Agree, tally.Disagree, tally.BothBoxes, tally.None} {
+		var marked []string
+		for i, n := range names {
+			if a.Marks[i] == mark {
+				marked = append(marked, n)
+			}
+		}
+		if len(marked) > 0 {
+			parts = append(parts, s.localise(markNames[mark])+": "+strings.Join(marked, ", "))
+		}
+	}
+	if a.Spoiled != "" {
+		parts = append(parts, s.describeRejection(a.Spoiled))
+	}
+	return joinSemicolons(parts)
+}
+
+// describePaperCorrection says what the correction c changed on a ballot paper.
+func (s style) describePaperCorrection(c meeting.Correction, names []string) string {
+	var parts []string
+	for i, n := range names {
+		if x, y := c.Before.Marks[i], c.After.Marks[i]; x != y {
+			format := lang.Text{"%s: trước ghi %s, sửa thành %s", "%s: from “%s” to “%s”"}
+			parts = append(parts, s.localise(format, n, markNames[x], markNames[y]))
+		}
+	}
+	if x, y := c.Before.Spoiled, c.After.Spoiled; x != y {
+		format := lang.Text{"trước ghi %s, sửa thành %s", "from %s to %s"}
+		parts = append(parts, s.localise(format, s.describeRejection(x), s.describeRejection(y)))
+	}
+	return joinSemicolons(parts)
+}

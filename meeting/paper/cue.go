@@ -1,0 +1,74 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+)
+
+// Cue returns the words with which the chair introduces the next step (lời
+// dẫn), or "" if that step has none.
+func Cue(m *meeting.Meeting, next meeting.Due) string {
+	w := newWriter(m)
+	switch {
+	case next.Item != nil:
+		return w.itemCue(next.Item)
+	case next.Duty == meeting.InviteSpeaker:
+		nextSpeaker := ""
+		for _, s := range m.Speeches {
+			if s != next.Speech && s.State() == meeting.SpeechQueuedUp {
+				nextSpeaker = name.Normalize(s.Speaker)
+				break
+			}
+		}
+		return w.phrase("chair.speaker", "người", name.Normalize(next.Speech.Speaker), "tên", nextSpeaker)
+	case next.Duty == meeting.DeclareResult:
+		return w.phrase("chair.result", "nội dung", name.Normalize(next.Round.Subject))
+	case next.Duty == meeting.CloseMeeting:
+		return w.phrase("chair.closing")
+	}
+	return ""
+}
+
+// itemCue returns the words with which the chair opens the item: the phrase for
+// its type, with the facts filled in.
+func (w *writer) itemCue(it *meeting.Item) string {
+	part, presenter, title := it.Part, orBlank(name.Normalize(it.Who)), name.Normalize(it.Name)
+	if rest, several := strings.CutPrefix(presenter, "Các "); several {
+		presenter = "các " + rest
+	}
+	motion := ""
+	if asks := w.m.Proposed(it); asks != "" {
+		motion = w.phrase("chair.motion", "nội dung", lowerFirst(asks))
+	}
+	present, total := "", ""
+	if q := w.m.Quorum(); q.Met {
+		present, total = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
+	}
+	tellers, earlierItems := w.tellerNames(), w.m.Items[:max(0, slices.Index(w.m.Items, it))]
+	isOpening := func(x *meeting.Item) bool { return x.Part == meeting.Opening && !x.Skipped }
+	chairConcludes := len(w.m.Guests) == 0 || strings.HasPrefix(name.Search(title), "ket luan")
+	switch {
+	case motion != "" && (part == meeting.Opening || part == meeting.Other):
+		return motion
+	case part == meeting.Opening && slices.ContainsFunc(earlierItems, isOpening):
+		part = meeting.Other // welcome the attendees only once
+	case part == meeting.Tellers && len(tellers) == 1: // a single teller is not put to the vote
+		part = meeting.Other
+	case part == meeting.Directing && chairConcludes:
+		part = meeting.Other
+	case part == meeting.Directing: // the first guest in protocol order speaks
+		presenter = name.Normalize(w.m.Guests[0].Person.Called())
+	}
+	text := w.phrase("chair."+string(cmp.Or(part, meeting.Other)),
+		"nội dung", title, "người", presenter, "có mặt", present, "tổng số", total, "cụm", w.m.Info.Cluster,
+		"danh sách", orBlank(w.joinNames(tellers)))
+	if part == meeting.Closing {
+		return strings.TrimSpace(motion + " " + text)
+	}
+	return text
+}

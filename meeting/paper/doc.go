@@ -1,0 +1,20 @@
+// Package paper composes the documents of a meeting: the minutes, ballot papers,
+// tellers' reports, agendas and so on.
+//
+// Each builder, such as [Minutes] or [Ballots], turns a meeting into one or more
+// [Document] values, which are independent of any file format. [Kinds] lists all
+// the builders. Functions such as [DecisionText] and [RuleWords] return single
+// sentences, so that the screens can use the same wording.
+//
+// The package decides nothing: it asks the meeting who won, which seats are
+// vacant and which agenda item an event belongs to. Package data/export renders
+// a Document as DOCX, PDF or another format.
+//
+// Inside the package, a writer builds one document. Its methods that start with
+// "write" append to the body, and the others return text. Sentences that an
+// organisation may reword come from package phrase. Calls name their placeholders
+// in Vietnamese, and these names also match their English equivalents.
+//
+// The package does no I/O and reads no clock. Of this module, it may import only
+// meeting and the packages below it.
+package paper

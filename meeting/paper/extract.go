@@ -1,0 +1,58 @@
+package paper
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Extracts returns a certified extract of the minutes for each decision in
+// force that is not procedural (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25 and
+// Phụ lục I). It has the heading of the minutes, the decision, and the
+// certification below a line.
+func Extracts(m *meeting.Meeting) []Document {
+	var out []Document
+	for _, d := range m.Decisions {
+		if d.Number > 0 && d.Struck == "" && !m.Procedural(d) {
+			out = append(out, buildExtract(m, d))
+		}
+	}
+	return out
+}
+
+func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
+	w := newWriter(m)
+	w.writeParagraph("…")
+	w.writeDecision(w.decisionNumberPrefix(decision), decision)
+	w.writeParagraph("…")
+	w.writeCentred(extractSeparator)
+	if w.isVietnamese() {
+		w.writeBlocks(Paragraph{Runs: []Run{{Text: normaliseUpper(issuerName(m.Info)), Bold: true}}, Center: true})
+		w.writeCentred("Số: " + w.referenceNumber("", documentSymbol("TrS", m.Info)))
+	}
+	w.writeBlocks(Paragraph{Runs: []Run{{Text: w.phrase("names.extract"), Bold: true}}, Center: true})
+	if w.isVietnamese() {
+		w.writeParagraphf("Trích từ Biên bản số %s, %s.", w.referenceNumber(m.Info.Number, m.Info.Symbol),
+			w.formatDate(startTime(m)))
+		w.writeCentredItalic(w.placeDateLine(w.blankDate()))
+	} else {
+		w.writeParagraph("Certified as a true extract from the minutes.")
+	}
+	d := w.newDocument(w.localise(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number),
+		w.phrase("names.minutes"))
+	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
+	d.Subject = w.subjectLines()
+	if !w.isVietnamese() {
+		d.Heading, d.Subject = w.englishHeading(d.Heading)
+	}
+	d.Draft = m.Signing.IsZero() // only signed minutes can be certified
+	d.Signatures = []Signature{w.secretarySignature()}
+	if w.isVietnamese() {
+		d.Signatures = []Signature{w.headSignature()}
+	}
+	return d
+}
+
+// extractSeparator is the line between the copied text and its certification.
+const extractSeparator = "______________________________________________________________"

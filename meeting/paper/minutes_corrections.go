@@ -1,0 +1,91 @@
+package paper
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// writeCorrections writes the formal corrections (đính chính), which leave the
+// earlier text unchanged. Filling in an empty letterhead field is not listed,
+// because it corrects nothing and the value appears in its place.
+func (w *writer) writeCorrections() {
+	isCorrection := func(c meeting.Change) bool { return c.Was != "" || letterheadFieldNames[c.Field] == (lang.Text{}) }
+	corrections := slices.DeleteFunc(slices.Clone(w.m.Amendments), func(a meeting.Amendment) bool {
+		return len(a.Of) > 0 && !slices.ContainsFunc(a.Of, isCorrection)
+	})
+	if len(corrections) == 0 {
+		return
+	}
+	w.writeSectionHeading("minutes.amendments")
+	for _, a := range corrections {
+		when := w.formatDateTime(a.At)
+		if a.After {
+			when += w.localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
+		}
+		w.writePhrase("minutes.amended",
+			"giờ", when, "người", asClause(a.By), "nội dung", asClause(AmendmentText(w.m, a)),
+			"lý do", reasonClause(a.Reason))
+	}
+}
+
+// AmendmentText describes the correction a to the minutes. It lists the
+// letterhead fields and phrases that a changed or, if there are none, returns
+// its text.
+func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
+	s := newStyle(m)
+	var parts []string
+	phrases := 0
+	for _, c := range a.Of {
+		if strings.HasPrefix(c.Field, "phrases.") {
+			phrases++
+		} else {
+			parts = append(parts, s.describeFieldChange(c))
+		}
+	}
+	if phrases > 0 {
+		parts = append(parts,
+			s.localise(lang.Text{"câu chữ của các văn bản (%s câu)", "the wording of the papers (%s sentence(s))"},
+				s.formatCount(phrases)))
+	}
+	if len(parts) == 0 {
+		return a.Text
+	}
+	return joinSemicolons(parts)
+}
+
+// letterheadFieldNames maps the JSON key of each letterhead and signature field
+// to its display name.
+var letterheadFieldNames = map[string]lang.Text{
+	"superior":        {"cơ quan chủ quản", "parent body"},
+	"agency":          {"cơ quan ban hành", "issuing body"},
+	"number":          {"số biên bản", "number of the minutes"},
+	"symbol":          {"ký hiệu biên bản", "reference of the minutes"},
+	"proposal_number": {"số Tờ trình", "number of the proposal"},
+	"proposal_date":   {"ngày của Tờ trình", "date of the proposal"},
+	"proposal":        {"trích yếu Tờ trình", "subject of the proposal"},
+	"addressee":       {"nơi Tờ trình kính gửi", "addressee of the proposal"},
+	"authority":       {"quyền hạn của người ký", "authority of the signatory"},
+	"signatory":       {"chức vụ của người ký", "office of the signatory"},
+	"signer":          {"họ tên người ký", "name of the signatory"},
+	"receiver":        {"nơi nhận", "recipients"},
+}
+
+// describeFieldChange describes a change to one letterhead field.
+func (s style) describeFieldChange(c meeting.Change) string {
+	before, after := joinLines(c.Was), joinLines(c.Now)
+	if strings.HasSuffix(c.Field, "number") {
+		before, after = s.padDocumentNumber(before), s.padDocumentNumber(after)
+	}
+	field := letterheadFieldNames[c.Field]
+	switch {
+	case before == "":
+		return s.localise(lang.Text{"%s ghi là “%s”", "%s: “%s”"}, field, after)
+	case after == "":
+		return s.localise(lang.Text{"%s bỏ “%s”", "%s: “%s” left out"}, field, before)
+	default:
+		return s.localise(lang.Text{"%s “%s” sửa thành “%s”", "%s: “%s” changed to “%s”"}, field, before, after)
+	}
+}

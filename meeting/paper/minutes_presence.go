@@ -1,0 +1,200 @@
+package paper
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// writeChairsByItem writes who chaired which items, if the chair changed hands.
+// An item during which it changed is listed for both people.
+func (w *writer) writeChairsByItem() {
+	if len(w.m.Handovers) == 0 {
+		return
+	}
+	var first, parts []string
+	for _, o := range w.m.With(meeting.Chair) {
+		first = append(first, o.Person.Called())
+	}
+	turns := append([]meeting.Handover{{Who: orBlank(w.joinNames(first))}}, w.m.Handovers...)
+	for i, turn := range turns {
+		var items []string
+		for _, it := range sortedByStart(w.m.Items) {
+			if slices.ContainsFunc(it.Spans, func(s meeting.Span) bool {
+				return (s.To.IsZero() || s.To.After(turn.At)) && (i+1 == len(turns) || s.From.Before(turns[i+1].At))
+			}) {
+				items = append(items, it.Number)
+			}
+		}
+		if len(items) == 0 {
+			continue
+		}
+		format := lang.Text{"%s, nội dung %s", "%s for items %s"}
+		if len(items) == 1 {
+			format[lang.English] = "%s for item %s"
+		}
+		ranges := collapseRanges(items)
+		parts = append(parts,
+			w.localise(format, upperFirst(turn.Who), w.byLanguage(strings.Join(ranges, ", "), w.joinNames(ranges))))
+	}
+	w.writeLabelled(w.localise(lang.Text{"Điều hành", "In the chair"}), asSentence(orBlank(joinSemicolons(parts))))
+}
+
+// chairHandoverEntries returns the entries for changes of chair during item. A
+// change that precedes all of the item's nominations gets the zero time, so
+// that it sorts before their list, which has no time either.
+func (w *writer) chairHandoverEntries(item meeting.ID) (entries []timedEntry) {
+	var nominated []time.Time
+	for _, t := range w.m.Titles {
+		if i := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
+			nominated = append(nominated, t.Course[i].At)
+		}
+	}
+	for _, h := range w.m.Handovers {
+		if h.Item != item {
+			continue
+		}
+		text := w.localise(lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."}, upperFirst(h.Who),
+			w.formatTime(h.At))
+		at := h.At
+		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {
+			at = time.Time{}
+		}
+		entries = append(entries, timedEntry{at, func() { w.writeParagraph(text) }})
+	}
+	return entries
+}
+
+// collapseRanges replaces each run of three or more consecutive numbers with a
+// range, such as "1–4".
+func collapseRanges(numbers []string) (out []string) {
+	for from := 0; from < len(numbers); from++ {
+		first, err := strconv.Atoi(numbers[from])
+		to := from
+		for err == nil && to+1 < len(numbers) && numbers[to+1] == strconv.Itoa(first+to+1-from) {
+			to++
+		}
+		out = append(out, numbers[from])
+		if to-from > 1 {
+			out[len(out)-1], from = numbers[from]+"–"+numbers[to], to
+		}
+	}
+	return out
+}
+
+// totalMembers returns the number of members at the vote r. It includes those
+// who declared an interest, whom the vote's own figures exclude.
+func totalMembers(r *meeting.Round) int { return r.Members + len(r.Interested) }
+
+// presentAtVoteSentence returns the English sentence that says when the vote r
+// was taken and how many members were present. It returns "" in minutes for
+// reading aloud.
+func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
+	if w.forReading {
+		return ""
+	}
+	text := w.electorateSentences(r)
+	if rest, ok := strings.CutPrefix(text, "Present: "); ok { // unless the office words it otherwise
+		return "Present at " + w.formatTime(voteTime(r)) + ": " + rest
+	}
+	return "Vote at " + w.formatTime(voteTime(r)) + ". " + text
+}
+
+// voteTime returns when the ballot papers of r were issued, or when its hands
+// had been counted.
+func voteTime(r *meeting.Round) time.Time {
+	if r.Method.Secret() || r.Ended.IsZero() {
+		return r.Opened
+	}
+	return r.Ended
+}
+
+// missedVoteSentences names the members who attended the meeting but missed the
+// vote r. Members who never came are named only in the attendance section. Each
+// sentence starts with a space.
+func (w *writer) missedVoteSentences(r *meeting.Round) string {
+	var gone, late, uncalled, uncounted []string
+	accountedFor := map[meeting.ID]bool{}
+	for _, id := range slices.Concat(r.Electorate, r.Interested) {
+		accountedFor[id] = true
+	}
+	for _, u := range w.m.Units {
+		moves := u.Stay()
+		joinedLater := u.Joined != nil && u.Joined.At.After(r.Opened)
+		presentAtVote := isPresentAt(moves, voteTime(r))
+		switch {
+		case accountedFor[u.ID] || len(moves) == 0 || joinedLater:
+		case u.Resigned != nil && !u.Resigned.At.After(voteTime(r)):
+		case r.Method == meeting.RollCallVote && presentAtVote && !isPresentJustBefore(moves, r.Opened):
+			uncalled = append(uncalled, u.Name)
+		case presentAtVote && isPresentJustBefore(moves, voteTime(r)):
+			// The member's arrival time was corrected after the vote.
+			uncounted = append(uncounted, u.Name)
+		case moves[0].At.Before(voteTime(r)):
+			gone = append(gone, u.Name)
+		default:
+			late = append(late, u.Name)
+		}
+	}
+	return w.formatWithMembers(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) +
+		w.formatWithMembers(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
+		w.formatWithMembers(uncalled,
+			lang.Text{" Không được gọi tên: %s.", " %s came in during the roll call and did not vote."}) +
+		w.formatWithMembers(uncounted, lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
+}
+
+func isPresentAt(moves []meeting.Move, at time.Time) (present bool) {
+	for _, mv := range moves {
+		if !mv.At.After(at) {
+			present = mv.Status == meeting.Present
+		}
+	}
+	return present
+}
+
+// isPresentJustBefore is like isPresentAt, but ignores a move at exactly that
+// time, which may have been entered after the vote.
+func isPresentJustBefore(moves []meeting.Move, at time.Time) bool {
+	return isPresentAt(moves, at.Add(-time.Nanosecond))
+}
+
+// formatWithMembers fills format with the members' names, or with their number
+// if there are many. It returns "" if names is empty.
+func (w *writer) formatWithMembers(names []string, format lang.Text) string {
+	switch {
+	case len(names) == 0:
+		return ""
+	case len(names) > maxNameLines:
+		return w.localise(format, w.localise(lang.Text{"%s đơn vị", "%s member(s)"}, w.formatCount(len(names))))
+	}
+	return w.localise(format, w.joinNames(names))
+}
+
+// quorumChangeSentences says when the quorum was lost or reached after the roll
+// call, and whose departure or arrival caused it. If withCounts is set, it also
+// reports each change in the number present. Each sentence starts with a space.
+func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
+	counts := w.headCounts()
+	counts[0].quorumMet = w.quorumAtRollCall().Met
+	for i, c := range counts[1:] {
+		if withCounts && c.present != counts[i].present {
+			text += " " + w.phrase("minutes.came-later", "giờ", w.formatTime(c.at), "số", w.formatCount(c.present))
+		}
+		switch {
+		case c.quorumMet == counts[i].quorumMet:
+		case c.quorumMet:
+			format := lang.Text{" Đủ điều kiện tiến hành từ %s", " A quorum was present from %s"}
+			text += w.localise(format, w.formatTime(c.at)) +
+				w.formatWithMembers(c.arrived, lang.Text{", khi %s đến", ", when %s arrived"}) + "."
+		default:
+			format := lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"}
+			text += w.localise(format, w.formatTime(c.at)) +
+				w.formatWithMembers(c.departed, lang.Text{", khi %s ra về", ", when %s left"}) + "."
+		}
+	}
+	return text
+}

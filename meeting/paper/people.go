@@ -1,0 +1,171 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+var (
+	// leaderOfficePattern matches the office of an organisation's leader. Its
+	// groups are the word for deputy, the office, and the organisation's name.
+	leaderOfficePattern = lazy.Regexp(
+		`^(?i)(phó )?((?:tổng )?giám đốc|chủ tịch|(?:bộ|(?:chi |tổng )?cục|vụ|viện|hiệu) trưởng)(?: (.+))?$`)
+	// awardsCouncilPattern matches the name of an awards council. Its group is
+	// the organisation that the council advises, if the name includes it.
+	awardsCouncilPattern = lazy.Regexp(`^(?i:hội đồng .*khen thưởng)(?: (\p{Lu}.+)|.*)`)
+	// councilOfficePattern matches an empty office or a position on a council.
+	councilOfficePattern = lazy.Regexp(
+		`^(?i)(?:$|(?:phó )?chủ tịch(?: thường trực)?(?:$| hội đồng| hđ)|ủy viên|thư ký)`)
+	// formOfAddressPattern matches a leading word by which colleagues address
+	// each other.
+	formOfAddressPattern = lazy.Regexp(`^(?i:ông|bà|anh|chị|đồng chí|đ/c\.?|đc\.?) `)
+)
+
+// isCouncil reports whether the organisation that meets is a council (Hội
+// đồng).
+func (w *writer) isCouncil() bool {
+	return w.settings.Persons && strings.HasPrefix(meeting.WordsOf(w.m.Info.Cluster, w.Lang()).Kind, "Hội đồng")
+}
+
+// officeOutsideCouncil returns the first of p's offices that is not a position
+// on a council, or "" if there is none.
+func officeOutsideCouncil(p meeting.Person) string {
+	offices := strings.Split(name.Normalize(p.Office), ", ")
+	return cmp.Or(slices.DeleteFunc(offices, councilOfficePattern().MatchString)...)
+}
+
+// outsideOfficeOf returns officeOutsideCouncil for the person called fullName, or
+// "" if the record shows no such office.
+func (w *writer) outsideOfficeOf(fullName string) string {
+	p, _ := w.findUniquePerson(func(p meeting.Person) bool {
+		return name.Equal(p.Name, fullName) && officeOutsideCouncil(p) != ""
+	})
+	return officeOutsideCouncil(p)
+}
+
+// decisionStyle returns the style for sentences in which the meeting votes or
+// decides. For a council, their subject is the council itself and not its
+// session.
+func (w *writer) decisionStyle() style {
+	s := w.style
+	if w.isCouncil() {
+		s.settings.Called = "Hội đồng"
+	}
+	return s
+}
+
+// findUniquePerson returns the first member, officer or guest who satisfies
+// match, and reports whether that person is the only one.
+func (w *writer) findUniquePerson(match func(meeting.Person) bool) (meeting.Person, bool) {
+	var people []meeting.Person
+	for _, u := range w.m.Units {
+		people = append(people, u.Sent())
+	}
+	// Two members may share a name, but an officer or guest with the name of an
+	// earlier match is the same person.
+	members := len(people)
+	for _, o := range w.m.Officers {
+		people = append(people, o.Person)
+	}
+	for _, g := range w.m.Guests {
+		people = append(people, g.Person)
+	}
+	var found []meeting.Person
+	for i, p := range people {
+		if p.Name == "" || !match(p) {
+			continue
+		}
+		sameName := func(f meeting.Person) bool { return name.Equal(f.Name, p.Name) }
+		if i < members || !slices.ContainsFunc(found, sameName) {
+			found = append(found, p)
+		}
+	}
+	return cmp.Or(found...), len(found) == 1
+}
+
+// officeWithoutOrganisation returns office as it appears in a signature. It
+// omits the organisation, which the letterhead already names: "GIÁM ĐỐC", not
+// "GIÁM ĐỐC SỞ".
+func officeWithoutOrganisation(office string, info meeting.Info) string {
+	office = name.Normalize(office)
+	for at, organisation := 0, name.Fold(issuerName(info))+" "; at < len(office); at++ {
+		if office[at] != ' ' || !standaloneOfficePattern().MatchString(office[:at]) {
+			continue
+		}
+		rest := name.Fold(office[at:]) + " "
+		namesOrganisation := strings.HasPrefix(organisation, rest) || strings.HasPrefix(rest, organisation)
+		if namesOrganisation && !strings.HasPrefix(rest, "hội đồng") {
+			return office[:at]
+		}
+	}
+	return office
+}
+
+// standaloneOfficePattern matches an office that is complete without the
+// organisation's name after it. "Trưởng phòng" is not.
+var standaloneOfficePattern = lazy.Regexp(
+	`(?i:giám đốc|chủ tịch|(?:bộ|thứ|cục|vụ|viện|hiệu) trưởng|chánh văn phòng|chánh thanh tra)$`)
+
+// inferHeadOffice infers the office of the organisation's head from the offices
+// of the chairs and members. It is for organisations that set no term for their
+// head, and returns "" if no office fits.
+func (w *writer) inferHeadOffice() string {
+	var offices []string
+	for _, o := range w.m.With(meeting.Chair) {
+		offices = append(offices, o.Person.Office)
+	}
+	for _, u := range w.m.Units {
+		offices = append(offices, u.Sent().Office)
+	}
+	for _, office := range offices {
+		part := leaderOfficePattern().FindStringSubmatch(officeWithoutOrganisation(office, w.m.Info))
+		if part != nil && part[3] == "" {
+			return upperFirst(part[2])
+		}
+	}
+	return ""
+}
+
+// officeHolderName returns the name of the person who holds office, possibly
+// among others, as in "Giám đốc Sở, Chủ tịch Hội đồng". A chair takes
+// precedence. Otherwise the result is "" unless exactly one person holds it.
+func (w *writer) officeHolderName(office string) string {
+	holds := func(p meeting.Person) bool {
+		return slices.ContainsFunc(strings.Split(p.Office, ","), func(s string) bool {
+			return name.Equal(officeWithoutOrganisation(s, w.m.Info), office)
+		})
+	}
+	for _, o := range w.m.With(meeting.Chair) {
+		if holds(o.Person) {
+			return o.Person.Name
+		}
+	}
+	if p, ok := w.findUniquePerson(holds); ok {
+		return p.Name
+	}
+	return ""
+}
+
+// candidateWithOffice returns the candidate c as a Person. The office is the
+// member's own, or the organisation under which c registered, if the record has
+// either.
+func (w *writer) candidateWithOffice(c meeting.Candidate) meeting.Person {
+	if u := w.m.Unit(c.Unit); u != nil && w.settings.Persons {
+		return u.Sent()
+	}
+	p := meeting.Person{Name: c.Name}
+	for _, r := range w.m.Register {
+		if u := w.m.Unit(r.Unit); u != nil && !w.settings.Persons && name.Equal(r.Name, c.Name) {
+			if p.Office != "" && p.Office != u.Name { // two people share the name
+				return meeting.Person{Name: c.Name}
+			}
+			p.Office = u.Name
+		}
+	}
+	return p
+}

@@ -43,7 +43,7 @@ func Proposal(m *meeting.Meeting) []Document {
 func newProposalWriter(m *meeting.Meeting) (*writer, Signature) {
 	w, submitter, parent := newWriter(m), *m, awardsCouncilPattern().ReplaceAllString(issuerName(m.Info), "$1")
 	hasParent := parent != "" && !strings.HasPrefix(name.Fold(parent), "hội đồng")
-	if !w.isCouncil() || !hasParent || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
+	if !w.meetingType.isCouncil || !hasParent || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
 		return w, w.headSignature()
 	}
 	w.m, submitter.Info.Agency = &submitter, parent
@@ -79,7 +79,8 @@ func (w *writer) proposalSubject(titles []*meeting.Title) string {
 	if custom := asClause(name.Normalize(w.m.Info.Proposal)); custom != "" {
 		return custom
 	}
-	return w.phrase("proposal.subject", "danh hiệu", w.joinAwardNames(titles), "năm", strconv.Itoa(w.m.Info.Year))
+	awards := w.joinAwardNames(titles, w.phraseHasAwardNoun("proposal.subject"))
+	return w.phrase("proposal.subject", "danh hiệu", awards, "năm", strconv.Itoa(w.m.Info.Year))
 }
 
 // attendeesRecipient is the recipient line that means "all who attended". It
@@ -115,10 +116,9 @@ func proposalSymbol(info meeting.Info) string {
 func (w *writer) writeProposalBody(titles []*meeting.Title) {
 	const law = "Căn cứ Luật Thi đua, khen thưởng số 06/2022/QH15"
 	info := w.m.Info
-	isAwardsCouncil := w.isCouncil() && awardsCouncilPattern().MatchString(info.Cluster)
 	customCitesLaw := strings.Contains(w.m.Phrases["proposal.grounds"], "Luật")
 	switch day := startTime(w.m).In(w.Zone()).Format(time.DateOnly); {
-	case !isAwardsCouncil || customCitesLaw:
+	case !w.meetingType.isAwardsCouncil || customCitesLaw:
 	case day >= "2026-10-01":
 		w.writeParagraph(law + ", được sửa đổi, bổ sung bởi Luật số 06/2026/QH16.")
 	case day >= "2024-01-01":
@@ -131,8 +131,8 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 		key = "proposal.held"
 	}
 	meetingName := w.byLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
-	if w.isCouncil() {
-		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles) + " năm " + strconv.Itoa(info.Year)
+	if w.meetingType.isCouncil {
+		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
 	}
 	w.writePhrase(key,
 		"ngày", upperFirst(w.formatDate(startTime(w.m))), "cụm", asClause(info.Cluster), "hội nghị", meetingName,
@@ -152,7 +152,7 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 	w.writeReferredSeats()
 	w.writePhrase("proposal.attached")
 	submitter := info.Cluster
-	if w.isCouncil() {
+	if w.meetingType.isCouncil {
 		submitter = issuerName(info)
 	}
 	w.writePhrase("proposal.asks",
@@ -171,10 +171,16 @@ func (w *writer) writeReferredSeats() {
 }
 
 // joinAwardNames joins the official names of awards for use in a sentence.
-func (s style) joinAwardNames(titles []*meeting.Title) string {
+// afterNoun says that the sentence already has "danh hiệu" before the first one.
+func (s style) joinAwardNames(titles []*meeting.Title, afterNoun bool) string {
 	names := make([]string, len(titles))
 	for i, t := range titles {
-		names[i] = s.awardName(name.Normalize(t.OnPaper()))
+		award := name.Normalize(t.OnPaper())
+		if i == 0 && afterNoun {
+			names[i] = strings.TrimPrefix(award, "danh hiệu ")
+		} else {
+			names[i] = s.awardName(award)
+		}
 	}
 	if n := len(names); n > 1 {
 		return strings.Join(names[:n-1], ", ") + s.localise(lang.Text{" và ", " and "}) + names[n-1]
@@ -234,7 +240,7 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 			})
 		}
 	}
-	if w.isCouncil() {
+	if w.meetingType.isCouncil {
 		return w.groupedAwardTable(t, nouns)
 	}
 	return t.withoutEmptyColumns()

@@ -67,7 +67,7 @@ func (w *writer) applyVietnameseNoticeForm(d *Document) {
 	}
 	subject := "Kết luận của " + meetingName
 	concludes := w.decisionStyle().localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
-	if w.settings.Concludes() {
+	if w.meetingType.isStaffMeeting {
 		reports := ""
 		if len(w.minutedItemsOfType(meeting.Report)) > 0 {
 			reports = "báo cáo"
@@ -79,7 +79,7 @@ func (w *writer) applyVietnameseNoticeForm(d *Document) {
 	signed := w.blankDate()
 	if given, err := time.ParseInLocation(time.DateOnly, info.Conclusions.Date, w.Zone()); err == nil {
 		signed = w.formatDate(given)
-	} else if w.settings.Concludes() {
+	} else if w.meetingType.isStaffMeeting {
 		signed = w.formatDate(day)
 	}
 	closing := asClause(name.Normalize(info.Cluster)) + " thông báo để biết, thực hiện./."
@@ -122,7 +122,7 @@ func (w *writer) noticeAttendees() (attendees []string) {
 	for _, g := range w.m.Guests {
 		guests = append(guests, nameAsComrade(g.Person))
 	}
-	if w.settings.Concludes() { // guests at a staff meeting are not superiors, so they come last
+	if w.meetingType.isStaffMeeting { // guests at a staff meeting are not superiors, so they come last
 		return append(attendees, guests...)
 	}
 	return append(guests, attendees...)
@@ -191,7 +191,7 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 		}
 	}
 	for _, it := range w.m.Items {
-		if it.Part == meeting.Directing && w.settings.Concludes() {
+		if it.Part == meeting.Directing && w.meetingType.isStaffMeeting {
 			w.writeNote(it.Note)
 		}
 	}
@@ -232,8 +232,13 @@ func (w *writer) writeActionTable(actions []meeting.Directive) {
 		{Title: "Thời hạn", Width: 8, Align: Center},
 		{Title: "Ghi chú", Width: 9},
 	}}
+	isEmpty := func(s string) bool { return s == "" }
 	addRow := func(d meeting.Directive, remark string) {
-		owner, with, _ := strings.Cut(w.actionOwners(&d), "phối hợp: ") // as a task is carried over
+		// An action from an earlier meeting is stored with its assistants in Owner.
+		owner, with, _ := strings.Cut(name.Normalize(d.Owner), "phối hợp: ")
+		if assistants := asClause(d.With); assistants != "" {
+			with = joinSemicolons(slices.DeleteFunc([]string{asClause(with), assistants}, isEmpty))
+		}
 		task := upperFirst(asClause(name.NormalizeText(d.Text)))
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(len(t.Rows) + 1), task, w.expandInformalNames(owner), w.expandInformalNames(with),
@@ -253,7 +258,7 @@ func (w *writer) writeActionTable(actions []meeting.Directive) {
 			case d.Done:
 			case known && due != d.Due:
 				addRow(*d, "Thời hạn mới; hạn cũ: "+cmp.Or(w.formatDeadline(due), "chưa có"))
-			case w.settings.Concludes():
+			case w.meetingType.isStaffMeeting:
 				addRow(*d, "Đã giao tại "+meetingNameInSentence(d.Origin))
 			}
 		}

@@ -14,16 +14,13 @@ import (
 	"thuky/meeting/name"
 )
 
-// isCongress reports whether the meeting is a Vietnamese congress (đại hội).
-func (s style) isCongress() bool { return s.settings.Congress() && s.isVietnamese() }
-
 // Resolution returns the resolution of a congress (Nghị quyết đại hội): its
 // decisions and the people it elected, without procedural matters. It is a
 // draft until the congress closes, and stays one if the last vote on it was
 // lost. It returns nil for other meetings, and if nothing was decided.
 func Resolution(m *meeting.Meeting) []Document {
 	w := newWriter(m)
-	if !w.isCongress() {
+	if !w.meetingType.isCongress {
 		return nil
 	}
 	w.writeResolutionPreamble()
@@ -94,7 +91,7 @@ func (w *writer) isProcedural(d *meeting.Decision) bool {
 	if w.m.Procedural(d) {
 		return true
 	}
-	return w.isCongress() && congressProcedurePattern().MatchString(name.Search(subject))
+	return w.meetingType.isCongress && congressProcedurePattern().MatchString(name.Search(subject))
 }
 
 // writeEndMark turns the last full stop of the body into "./.", which ends a
@@ -171,7 +168,7 @@ var (
 func (w *writer) withTermOfOffice(office string) string {
 	terms := termOfOfficePattern().FindAllStringSubmatch(name.Normalize(w.m.Info.Title), -1)
 	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(startTime(w.m).In(w.Zone()).Year())
-	if !w.isCongress() || !isFutureTerm || takesNoTermPattern().MatchString(name.Search(office)) {
+	if !w.meetingType.isCongress || !isFutureTerm || takesNoTermPattern().MatchString(name.Search(office)) {
 		return office
 	}
 	return office + " nhiệm kỳ " + terms[0][1] + " - " + terms[0][2]
@@ -187,7 +184,7 @@ var takesNoTermPattern = lazy.Regexp(`nhiem ky|dai bieu|doan chu tich|^(?:doan )
 func (w *writer) isCongressOwnAction(d *meeting.Directive) bool {
 	it := w.m.Item(d.Item)
 	fromSuperior := it != nil && it.Part == meeting.Directing
-	if !w.isCongress() || !d.Own() || fromSuperior {
+	if !w.meetingType.isCongress || !d.Own() || fromSuperior {
 		return false
 	}
 	return w.assignerRemark(*d) == "" || name.Equal(d.By, "Đại hội") || name.Equal(d.By, "Đoàn Chủ tịch")
@@ -207,7 +204,7 @@ var (
 // for other meetings, and if nobody came.
 func Delegates(m *meeting.Meeting) []Document {
 	w := newWriter(m)
-	if !w.isCongress() || m.Came() == 0 {
+	if !w.meetingType.isCongress || m.Came() == 0 {
 		return nil
 	}
 	t := Table{Columns: []Column{
@@ -243,7 +240,7 @@ func Delegates(m *meeting.Meeting) []Document {
 func (w *writer) congressWinnersSentence(r *meeting.Round) string {
 	keys := []string{"concluded", "concluded-order", "concluded-order-open", "result-office"}
 	hasCustomPhrase := slices.ContainsFunc(keys, func(key string) bool { return w.m.Phrases["votes."+key] != "" })
-	if hasCustomPhrase || !w.isCongress() || !w.isElection(r) {
+	if hasCustomPhrase || !w.meetingType.isCongress || !w.isElection(r) {
 		return ""
 	}
 	lead := "Đồng chí trúng cử "

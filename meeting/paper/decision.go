@@ -17,7 +17,12 @@ import (
 // and the screen. The result of a vote only proposes an award ("đề nghị tặng"),
 // because another organisation grants it.
 func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
-	w := newWriter(m)
+	return newWriter(m).decisionText(d)
+}
+
+// decisionText implements DecisionText in the style of w's document.
+func (w *writer) decisionText(d *meeting.Decision) string {
+	m := w.m
 	switch {
 	case d.Heads:
 		return w.appointmentText(d)
@@ -65,11 +70,17 @@ func (w *writer) overallResultText(t *meeting.Title) string {
 
 // typedDecisionText returns a decision that the secretary typed as a sentence.
 // Any further lines follow unchanged.
-func (s style) typedDecisionText(text string) string {
+func (w *writer) typedDecisionText(text string) string {
 	text, list, more := strings.Cut(name.NormalizeText(text), "\n")
 	text = typedSentence(text)
-	if !s.isVietnamese() && strings.HasPrefix(text, "That ") {
-		text = "RESOLVED: " + text
+	// The secretary may or may not have typed the label.
+	motion := strings.TrimPrefix(text, "RESOLVED: ")
+	switch {
+	case w.isVietnamese():
+	case strings.HasPrefix(motion, "That "):
+		text = w.resolvedLine(motion)
+	case text == "RESOLVED:" && more:
+		text = w.resolvedLine("")
 	}
 	if more {
 		text += "\n" + list

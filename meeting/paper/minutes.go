@@ -8,7 +8,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
-	"thuky/meeting/phrase"
 )
 
 // Minutes returns the minutes for the current state of m (Biên bản hội nghị, NĐ
@@ -166,14 +165,6 @@ func (w *writer) writeClosingTime() {
 	w.writePhrase("minutes.ended", "thời gian", ended)
 }
 
-// americanPhrases replaces the standard English phrases that differ in the
-// United States.
-var americanPhrases = phrase.Set{
-	"minutes.ended":             "The meeting was adjourned at {moment}.",
-	"votes.passed":              "Adopted.",
-	"votes.concluded-unanimous": "{names} {result} by acclamation.",
-}
-
 // englishHeading returns the heading and subject of an English document about a
 // past meeting: "Minutes of the Annual General Meeting" and "held at the
 // Village Hall on Tuesday 3 March 2026 at 7.30 pm". The American subject omits
@@ -281,7 +272,7 @@ func joinLines(s string) string {
 // delegate list, the tellers' reports, and any that the secretary named.
 func (w *writer) writeAttachments() {
 	var attachments []string
-	if w.isCongress() && w.m.Came() > 0 {
+	if w.meetingType.isCongress && w.m.Came() > 0 {
 		attachments = append(attachments, "Danh sách đại biểu")
 	}
 	isEndedBallot := func(r *meeting.Round) bool { return r.Method.Secret() && r.State != meeting.Open }

@@ -56,7 +56,7 @@ func (w *writer) usesShortMinutes() bool {
 	if !w.settings.Persons || !w.isVietnamese() || len(w.m.Titles) > 0 {
 		return false
 	}
-	return w.settings.Concludes() || len(w.m.Rounds) == 0
+	return w.meetingType.isStaffMeeting || len(w.m.Rounds) == 0
 }
 
 // attendanceTotals returns the phrase with the numbers of members invited,
@@ -216,8 +216,8 @@ func (w *writer) writeMembersByStatus() {
 	}
 	present := namesByStatus[meeting.Present]
 	if w.forReading {
-		w.writeParagraphf("%s.", strings.NewReplacer(" (", ": ", ")", "").Replace(w.presentLabel()))
-	} else if w.isCongress() && w.m.Came() > 0 {
+		w.writeParagraph(w.presentCountSentence())
+	} else if w.meetingType.isCongress && w.m.Came() > 0 {
 		w.writeLabelled(w.presentLabel(), "có danh sách kèm theo.")
 	} else if w.settings.Persons && len(present) > maxListedAttendees {
 		w.writeLabelled(w.presentLabel(),
@@ -261,17 +261,31 @@ const maxListedAttendees = 50
 func (w *writer) presentLabel() string {
 	if w.isVietnamese() {
 		came := w.formatCount(w.m.Came())
-		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // to be filled in by hand
+		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // nobody is marked, so leave a blank
 			came = blankField
 		}
 		return w.localise(lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}, came,
 			w.formatCount(len(w.m.Units)))
 	}
-	sums := w.attendanceTotals()
-	if w.settings.Persons && !w.American() {
-		sums += fmt.Sprintf("; quorum %d", w.quorumAtRollCall().Needed)
+	return w.phrase("minutes.members") + " (" + w.englishAttendanceFigures() + ")"
+}
+
+// presentCountSentence says how many members are present, for minutes that do not
+// list them.
+func (w *writer) presentCountSentence() string {
+	if w.isVietnamese() {
+		return w.presentLabel() + "."
 	}
-	return w.phrase("minutes.members") + " (" + sums + ")"
+	return w.phrase("minutes.members") + ": " + w.englishAttendanceFigures() + "."
+}
+
+// englishAttendanceFigures returns the attendance totals. For a British meeting
+// of people, it adds the quorum.
+func (w *writer) englishAttendanceFigures() string {
+	if w.settings.Persons && !w.American() {
+		return fmt.Sprintf("%s; quorum %d", w.attendanceTotals(), w.quorumAtRollCall().Needed)
+	}
+	return w.attendanceTotals()
 }
 
 // membersChairsFirst returns the members in their usual order. If they are

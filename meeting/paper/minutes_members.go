@@ -57,7 +57,7 @@ func (w *writer) writeMembers() {
 	}
 	if len(joined) > 0 {
 		w.writeNameList(w.localise(lang.Text{"Bổ sung tại Hội nghị", "Joined during the meeting"}), joined)
-		if w.isCongress() { // match the totals in the congress's other documents
+		if w.meetingType.isCongress { // match the totals in the congress's other documents
 			format := lang.Text{
 				"Tính cả số bổ sung, có mặt %s trên %s đơn vị.", "With them, %s of %s member(s) attended.",
 			}
@@ -118,7 +118,7 @@ func (w *writer) membershipEntries(item meeting.ID) (entries []timedEntry) {
 	addEntry := func(c meeting.Membership, change string) {
 		text, q := w.sentenceWithReason(change, c.Reason), w.m.QuorumAt(c.At, "")
 		// A quorum that is a fixed number does not depend on the membership.
-		if !w.settings.Concludes() && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
+		if !w.meetingType.isStaffMeeting && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
 			format := lang.Text{
 				" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s.",
 			}
@@ -167,7 +167,7 @@ func (w *writer) interestEntries(item meeting.ID) (entries []timedEntry) {
 			}
 		}
 		text := w.interestSentence(i, hasVoted)
-		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.settings.Concludes() {
+		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.meetingType.isStaffMeeting {
 			text += " " + w.remainingQuorumSentence(w.m.QuorumAt(quorumTime, item))
 		}
 		entries = append(entries, timedEntry{entryTime, func() { w.writeParagraph(text) }})

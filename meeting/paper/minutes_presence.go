@@ -97,11 +97,28 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 	if w.forReading {
 		return ""
 	}
-	text := w.electorateSentences(r)
-	if rest, ok := strings.CutPrefix(text, "Present: "); ok { // unless the office words it otherwise
-		return "Present at " + w.formatTime(voteTime(r)) + ": " + rest
+	at := w.formatTime(voteTime(r))
+	key, facts := w.electorateFacts(r)
+	template := w.timedElectorateTemplate(key)
+	if template == "" || w.hasDescribedCombinedPaper(r) {
+		return "Vote at " + at + ". " + w.electorateSentences(r)
 	}
-	return "Vote at " + w.formatTime(voteTime(r)) + ". " + text
+	return w.fillTemplate(template, append(facts, "giờ", at)...) +
+		w.missedVoteSentences(r) + w.interestedMembersSentence(r)
+}
+
+// timedElectorateTemplate returns the English template of the phrase key with a
+// placeholder for the time of the vote. It returns "" if the organisation's
+// custom text does not start with the label that the time belongs in.
+func (w *writer) timedElectorateTemplate(key string) string {
+	custom := w.m.Phrases[key]
+	if custom == "" {
+		return w.localise(lang.Text{lang.English: timedElectoratePhrases[key]})
+	}
+	if counts, ok := strings.CutPrefix(custom, "Present: "); ok {
+		return "Present at {time}: " + counts
+	}
+	return ""
 }
 
 // voteTime returns when the ballot papers of r were issued, or when its hands

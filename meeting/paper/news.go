@@ -1,8 +1,6 @@
 package paper
 
 import (
-	"strings"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
@@ -16,6 +14,7 @@ func News(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := newWriter(m)
+	w.isNews = true
 	day, title, organisation := w.formatDate(startTime(m)), name.Normalize(m.Info.Title), name.Normalize(m.Info.Cluster)
 	if w.isVietnamese() {
 		w.writeParagraphf("%s,%s %s tổ chức %s.", upperFirst(day), w.placeClause(), organisation,
@@ -34,19 +33,14 @@ func News(m *meeting.Meeting) []Document {
 	for _, t := range m.Titles {
 		names := meeting.Names(m.Winners(t))
 		if len(names) > 0 {
-			r := m.LastRound(t)
-			text := w.winnersSentence(r, names)
-			if w.isVietnamese() {
-				text = w.decisionStyle().localise(lang.Text{"Hội nghị %s", "%s"}, lowerFirst(text))
-			}
-			w.writeParagraphf("%s%s", w.purposePrefix(r), text)
+			w.writeParagraph(w.newsWinnersSentence(m.LastRound(t), names))
 		}
 	}
 	for _, d := range m.Decisions {
 		r := m.Round(d.Round)
 		carriedMotion := r != nil && r.Title == "" && r.Carried()
 		if d.Struck == "" && !w.isProcedural(d) && (r == nil || carriedMotion) {
-			w.writeNote(reported.Replace(DecisionText(m, d)))
+			w.writeNote(w.decisionText(d))
 		}
 	}
 	d := w.newDocument(w.localise(lang.Text{"tin-ngan", "news"}), name.Normalize(m.Info.Title))
@@ -55,6 +49,12 @@ func News(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// reported is a resolution as news tell it.
-var reported = strings.NewReplacer("RESOLVED: That ", "The meeting resolved that ",
-	"RESOLVED:\n", "The meeting resolved:\n")
+// newsWinnersSentence returns the sentence of a news item that names the winners
+// of the vote r. In Vietnamese its subject is the meeting.
+func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
+	if !w.isVietnamese() {
+		return w.purposePrefix(r) + w.winnersSentence(r, names)
+	}
+	result := lowerFirst(w.resultPredicate(r, len(names)))
+	return w.decisionStyle().localise(lang.Text{lang.Vietnamese: "Hội nghị %s: %s."}, result, w.joinNames(names))
+}

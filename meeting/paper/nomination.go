@@ -77,6 +77,7 @@ func (w *writer) writeNominees(t *meeting.Title) {
 		return
 	}
 	subject := w.byLanguage(t.OnPaper(), trimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
+	subject = w.typedAwardNameFor("minutes.nominated", subject)
 	lead := w.phrase("minutes.nominated",
 		"danh hiệu", subject, "số", w.formatCount(len(list)), "loại", w.nomineeNoun(t))
 	var lines []string
@@ -210,7 +211,7 @@ func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 // be an organisation, unless t is an election.
 func (s style) chooseCandidateNoun(t *meeting.Title, members, total int) lang.Text {
 	switch recipients := t.Recipients(); {
-	case s.isCongress() && s.settings.Persons && t.Office != meeting.Award:
+	case s.meetingType.isCongress && s.settings.Persons && t.Office != meeting.Award:
 		return comradesNoun
 	case recipients == meeting.Individuals:
 		return individualsNoun

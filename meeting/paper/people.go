@@ -26,12 +26,6 @@ var (
 	formOfAddressPattern = lazy.Regexp(`^(?i:ông|bà|anh|chị|đồng chí|đ/c\.?|đc\.?) `)
 )
 
-// isCouncil reports whether the organisation that meets is a council (Hội
-// đồng).
-func (w *writer) isCouncil() bool {
-	return w.settings.Persons && strings.HasPrefix(meeting.WordsOf(w.m.Info.Cluster, w.Lang()).Kind, "Hội đồng")
-}
-
 // officeOutsideCouncil returns the first of p's offices that is not a position
 // on a council, or "" if there is none.
 func officeOutsideCouncil(p meeting.Person) string {
@@ -53,7 +47,7 @@ func (w *writer) outsideOfficeOf(fullName string) string {
 // session.
 func (w *writer) decisionStyle() style {
 	s := w.style
-	if w.isCouncil() {
+	if w.meetingType.isCouncil {
 		s.settings.Called = "Hội đồng"
 	}
 	return s

@@ -3,7 +3,6 @@ package paper
 import (
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"thuky/meeting"
@@ -18,7 +17,7 @@ import (
 func Programme(m *meeting.Meeting) []Document {
 	m = m.Prepared()
 	w := newWriter(m)
-	t, end := w.agendaTable()
+	t, end := w.agendaTable(false)
 	if len(t.Rows) == 0 {
 		return nil
 	}
@@ -36,12 +35,19 @@ func Programme(m *meeting.Meeting) []Document {
 
 // agendaTable returns the table of agenda items with their planned times, and
 // the planned end. The end is zero if no item has a duration.
-func (w *writer) agendaTable() (t Table, end time.Time) {
+//
+// A brief table has only start times and no presenters, so that each item takes
+// one line.
+func (w *writer) agendaTable(brief bool) (t Table, end time.Time) {
 	t.Columns = []Column{
 		{Title: w.localise(numberColumn), Width: 3, Align: Center},
 		{Title: w.localise(timeColumn), Width: 10},
 		{Title: w.localise(itemColumn), Width: 15},
 		{Title: w.localise(responsibleColumn), Width: 8},
+	}
+	if brief {
+		t.Columns = t.Columns[:3]
+		t.Columns[1].Width, t.Columns[2].Width = 5, 28
 	}
 	slots, end := scheduleItems(w.m)
 	hasTimes := hasItemDurations(w.m)
@@ -49,11 +55,15 @@ func (w *writer) agendaTable() (t Table, end time.Time) {
 		if s.from.IsZero() {
 			continue
 		}
+		if brief {
+			s.to = s.from
+		}
 		when := w.formatSlot(s)
 		if !hasTimes && len(t.Rows) > 0 {
 			when = "" // only the start of the meeting is known
 		}
-		t.Rows = append(t.Rows, []string{s.item.Number, when, name.Normalize(s.item.Name), name.Normalize(s.item.Who)})
+		row := []string{s.item.Number, when, name.Normalize(s.item.Name), name.Normalize(s.item.Who)}
+		t.Rows = append(t.Rows, row[:len(t.Columns)])
 	}
 	if !hasTimes {
 		end = time.Time{}
@@ -68,7 +78,7 @@ func (w *writer) agendaTable() (t Table, end time.Time) {
 func Invitation(m *meeting.Meeting) []Document {
 	m = m.Prepared()
 	w := newWriter(m)
-	t, _ := w.agendaTable()
+	t, _ := w.agendaTable(w.isVietnamese()) // a Vietnamese invitation must fit on one page
 	if len(t.Rows) == 0 {
 		return nil
 	}
@@ -76,12 +86,11 @@ func Invitation(m *meeting.Meeting) []Document {
 		w.writeParagraphf("%s trân trọng kính mời:", issuerName(m.Info))
 		w.writeBlankLine()
 		w.writeParagraphf("Tới dự %s.", meetingNameInSentence(m.Info.Title))
-		if !w.isCongress() { // a congress has yet to elect its chairs
+		if !w.meetingType.isCongress { // a congress has yet to elect its chairs
 			w.writeField("minutes.chairs", asSentence(orBlank(joinSemicolons(w.officerNames(meeting.Chair)))))
 		}
 		w.writeLabelled(w.localise(timeColumn), asSentence(w.formatDateTime(m.Info.Start)))
 		w.writeField("minutes.place", asSentence(orBlank(m.Info.Place)))
-		t = outline(t)
 	}
 	w.writeBlocks(t.withoutEmptyColumns())
 	w.writeSubmittedMotions()
@@ -99,17 +108,6 @@ func Invitation(m *meeting.Meeting) []Document {
 		d.Signatures = []Signature{w.secretarySignature()}
 	}
 	return []Document{d}
-}
-
-// outline is the programme with when each item begins and what it is, a line each: an invitation keeps to one page.
-func outline(t Table) Table {
-	t.Columns = t.Columns[:3]
-	t.Columns[1].Width, t.Columns[2].Width = 5, 28
-	for i, row := range t.Rows {
-		from, _, _ := strings.Cut(row[1], " - ")
-		t.Rows[i] = []string{row[0], from, row[2]}
-	}
-	return t
 }
 
 // englishNoticeHeading returns the heading and subject of an English notice,

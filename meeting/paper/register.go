@@ -85,11 +85,13 @@ func (w *writer) writeRegistrationTotals(t *meeting.Title) {
 	}
 	noun := w.chooseCandidateNoun(t, members, f.Registered)
 	if f.Struck == 0 {
-		w.writePhrase("minutes.registered", "danh hiệu", t.OnPaper(), "số", w.formatCount(f.Registered), "loại", noun)
+		award := w.typedAwardNameFor("minutes.registered", t.OnPaper())
+		w.writePhrase("minutes.registered", "danh hiệu", award, "số", w.formatCount(f.Registered), "loại", noun)
 		return
 	}
+	award := w.typedAwardNameFor("minutes.registered-struck", t.OnPaper())
 	w.writePhrase("minutes.registered-struck",
-		"danh hiệu", t.OnPaper(), "số", w.formatCount(f.Registered), "loại", noun,
+		"danh hiệu", award, "số", w.formatCount(f.Registered), "loại", noun,
 		"số không đủ", w.formatCount(f.Struck), "lý do", w.describeIneligibility(f),
 		"số còn lại", w.formatCount(f.Remaining))
 }

@@ -31,7 +31,7 @@ func (w *writer) newSignature(office, signer string) Signature {
 	}
 	if s.Name == "" {
 		s.Hint = w.phrase("signatures.hint")
-	} else if w.isCouncil() && strings.HasSuffix(s.Office, "CHỦ TỊCH HỘI ĐỒNG") {
+	} else if w.meetingType.isCouncil && strings.HasSuffix(s.Office, "CHỦ TỊCH HỘI ĐỒNG") {
 		// A council's chair signs with their post outside the council.
 		s.Post = w.outsideOfficeOf(signer)
 	}
@@ -70,7 +70,7 @@ func (w *writer) secretarySignature() Signature {
 // I).
 func (w *writer) chairSignatures() []Signature {
 	chairs := w.m.With(meeting.Chair)
-	if w.isCongress() { // one chair signs for the presidium (Đoàn Chủ tịch)
+	if w.meetingType.isCongress { // one chair signs for the presidium (Đoàn Chủ tịch)
 		chairs = chairs[:min(1, len(chairs))]
 	}
 	switch len(chairs) {
@@ -130,7 +130,10 @@ func (w *writer) headSignature() Signature {
 // isCouncilHead reports whether the meeting is a council's and p is its head
 // (Chủ tịch), who signs under that title.
 func (w *writer) isCouncilHead(p meeting.Person) bool {
-	return w.isCouncil() && p.Name != "" && name.Equal(p.Name, cmp.Or(w.headName(), w.officeHolderName(w.m.Info.Head)))
+	if !w.meetingType.isCouncil || p.Name == "" {
+		return false
+	}
+	return name.Equal(p.Name, cmp.Or(w.headName(), w.officeHolderName(w.m.Info.Head)))
 }
 
 // headName returns the name of the organisation's head, or "" if the record
@@ -148,7 +151,7 @@ func (w *writer) headName() string {
 	}
 	for _, o := range w.m.With(meeting.Chair) {
 		part := leaderOfficePattern().FindStringSubmatch(name.Normalize(o.Person.Office))
-		if w.isCouncil() && part != nil && part[1] == "" && w.officeHolderName(w.m.Info.Head) == "" {
+		if w.meetingType.isCouncil && part != nil && part[1] == "" && w.officeHolderName(w.m.Info.Head) == "" {
 			return o.Person.Name
 		}
 	}

@@ -15,10 +15,13 @@ import (
 // with the dates, times and numbers of its country.
 type style struct {
 	meeting.Locale
-	settings meeting.Form
+	settings    meeting.Form
+	meetingType meetingType
 }
 
-func newStyle(m *meeting.Meeting) style { return style{m.Info.Locale, m.Info.Form} }
+func newStyle(m *meeting.Meeting) style {
+	return style{Locale: m.Info.Locale, settings: m.Info.Form, meetingType: meetingTypeOf(m.Info)}
+}
 
 // localise formats t with args in the meeting's language, spelling and terms.
 func (s style) localise(t lang.Text, args ...any) string {
@@ -82,8 +85,10 @@ func (s style) formatClock(t time.Time) string {
 		return fmt.Sprintf("%02d giờ %02d", t.Hour(), t.Minute())
 	case t.Hour() == 12 && t.Minute() == 0:
 		return "12 noon"
+	case s.American() && t.Hour() < 12:
+		return t.Format("3:04") + " a.m."
 	case s.American():
-		return strings.NewReplacer("AM", "a.m.", "PM", "p.m.").Replace(t.Format("3:04 PM"))
+		return t.Format("3:04") + " p.m."
 	}
 	return t.Format("3.04 pm")
 }

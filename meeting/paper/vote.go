@@ -160,7 +160,7 @@ func (w *writer) successVerb(r *meeting.Round) lang.Text {
 	if r.Title == "" {
 		return lang.Text{"được thông qua", "carried"}
 	}
-	if w.isElection(r) && w.isCongress() {
+	if w.isElection(r) && w.meetingType.isCongress {
 		return lang.Text{"trúng cử", "elected"}
 	}
 	if w.isElection(r) {
@@ -176,20 +176,27 @@ func (w *writer) electorateSentences(r *meeting.Round) string {
 	if w.hasDescribedCombinedPaper(r) {
 		return ""
 	}
-	members, present, noun := w.formatCount(totalMembers(r)), w.formatCount(r.Present), w.localise(votingNoun(r.Method))
+	key, facts := w.electorateFacts(r)
+	return w.phrase(key, facts...) + w.missedVoteSentences(r) + w.interestedMembersSentence(r)
+}
+
+// electorateFacts returns the key of the phrase that counts the members at the
+// vote r, and the names and values of its placeholders.
+func (w *writer) electorateFacts(r *meeting.Round) (key string, facts []any) {
+	facts = []any{
+		"thành viên", w.formatCount(totalMembers(r)),
+		"cách biểu quyết", w.localise(votingNoun(r.Method)),
+		"có mặt", w.formatCount(r.Present),
+	}
 	if r.Written == 0 {
-		return w.phrase("votes.electorate", "thành viên", members, "cách biểu quyết", noun, "có mặt", present) +
-			w.missedVoteSentences(r) + w.interestedMembersSentence(r)
+		return "votes.electorate", facts
 	}
 	submitted := w.localise(lang.Text{"ý kiến", "votes"})
 	if r.Method.Secret() {
 		submitted = w.localise(lang.Text{"phiếu", "papers"})
 	}
-	return w.phrase("votes.electorate-written",
-		"thành viên", members, "cách biểu quyết", noun, "có mặt", present, "hình thức", submitted,
-		"số gửi", w.formatCount(r.Written), "tham gia", w.formatCount(r.Voters())) +
-		w.missedVoteSentences(r) +
-		w.interestedMembersSentence(r)
+	return "votes.electorate-written", append(facts,
+		"hình thức", submitted, "số gửi", w.formatCount(r.Written), "tham gia", w.formatCount(r.Voters()))
 }
 
 // noResultSentence explains why r has no result: it is still open, or was
@@ -510,14 +517,14 @@ func (w *writer) purposePhrase(isElection bool, title string) string {
 	if isElection {
 		return w.phrase("votes.purpose-office", "chức vụ", title)
 	}
-	return w.phrase("votes.purpose", "danh hiệu", w.awardName(title))
+	return w.phrase("votes.purpose", "danh hiệu", w.awardNameFor("votes.purpose", title))
 }
 
 // resultPredicate returns the outcome of r for n winners, without their names:
 // "đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị" or "was elected".
 func (w *writer) resultPredicate(r *meeting.Round, n int) string {
-	text := w.phrase("votes.result",
-		"danh hiệu", w.awardName(w.officeOrAwardName(r)), "số", w.formatCount(n), "loại", w.candidateNounForVote(r))
+	award := w.awardNameFor("votes.result", w.officeOrAwardName(r))
+	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", w.candidateNounForVote(r))
 	if w.isElection(r) {
 		text = w.phrase("votes.result-office",
 			"số", w.formatCount(n), "loại", w.candidateNounForVote(r),
@@ -538,7 +545,7 @@ func (s style) electedRoleName(office string) string {
 	switch {
 	case !committeePattern().MatchString(office):
 		return strings.Replace(office, "Đại biểu ", "đại biểu ", 1)
-	case s.isCongress():
+	case s.meetingType.isCongress:
 		return "ủy viên " + office
 	}
 	return "thành viên " + office

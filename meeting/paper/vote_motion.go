@@ -75,16 +75,10 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 		w.writeParagraphf("%s %s Chủ tọa kết luận theo số giơ tay, không đếm. %s", opening, w.electorateSentences(r),
 			w.outcomeUnlessVoid(r))
 	default:
-		explanation := Arithmetic(w, r.Method, r.Rule, n, w.formatCount)
-		explanation = strings.TrimSuffix(strings.TrimSuffix(explanation, " Đạt."), " Không đạt.") // the answer says it
-		if r.Cast != nil && r.Casting() {
-			explanation = "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " +
-				lowerFirst(w.localise(answerLabels[castingVoteMark(*r.Cast)])) + "."
-		}
 		w.writeParagraphf("%s %s %s Đồng ý: %s; %s. %s %s %s",
 			opening, w.electorateSentences(r), w.ballotPaperCounts(r),
 			w.formatCount(n.Agree), w.votesNotInFavourClause(r, n),
-			w.remainderSentence(n.Computed), explanation, w.outcomeUnlessVoid(r))
+			w.remainderSentence(n.Computed), w.vietnameseMotionArithmetic(r), w.outcomeUnlessVoid(r))
 	}
 	w.writeDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
@@ -92,6 +86,22 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidSentence(r))
 	}
+}
+
+// vietnameseMotionArithmetic explains the result of the motion r: the votes
+// needed and received, or the chair's casting vote. It does not say whether the
+// motion was carried, because the next sentence does.
+func (w *writer) vietnameseMotionArithmetic(r *meeting.Round) string {
+	if r.Cast != nil && r.Casting() {
+		return "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " +
+			lowerFirst(w.localise(answerLabels[castingVoteMark(*r.Cast)])) + "."
+	}
+	n := r.Verdict.Names[0]
+	received := votesReceivedClause(w, n, w.formatCount) + "."
+	if n.Needed == 0 { // the total is unknown
+		return received
+	}
+	return Needed(w, r.Method, r.Rule, n, w.formatCount) + " " + received
 }
 
 // votesNotInFavourClause returns the Vietnamese clause with the votes against a
@@ -125,6 +135,27 @@ func (w *writer) moverSentence(r *meeting.Round) string {
 	}
 	return w.localise(lang.Text{"Người đề xuất: %s; người tán thành: %s.", "Proposed %s, seconded %s."}, mover,
 		seconder)
+}
+
+// moverClause is like moverSentence, but returns a clause to put in brackets
+// after one of several motions that are taken together.
+func (w *writer) moverClause(r *meeting.Round) string {
+	if w.isClauseOfDividedMotion(r) {
+		return ""
+	}
+	moved := lang.Text{"người đề xuất: %s", "proposed %s"}
+	seconded := lang.Text{"người tán thành: %s", "seconded %s"}
+	if w.narratesMotions() {
+		moved[lang.English], seconded[lang.English] = "moved by %s", "seconded by %s"
+	}
+	var clauses []string
+	if mover := asClause(r.Mover); mover != "" {
+		clauses = append(clauses, w.localise(moved, mover))
+	}
+	if seconder := asClause(r.Seconder); seconder != "" {
+		clauses = append(clauses, w.localise(seconded, seconder))
+	}
+	return strings.Join(clauses, w.byLanguage("; ", ", "))
 }
 
 // isClauseOfDividedMotion reports whether r is one clause of a motion that was
@@ -253,9 +284,25 @@ const approvalVerbs = `thông qua|nhất trí|thống nhất|đồng ý|tán th�
 func (w *writer) motionLine(r *meeting.Round) string {
 	text := w.motionAsSentence(r.Subject)
 	if isResolution(r) {
-		return "RESOLVED: " + text
+		return w.resolvedLine(text)
 	}
 	return w.questionSentence(r, text)
+}
+
+// resolvedLine returns the English line that records a carried motion. An empty
+// motion gives the line that introduces a list of clauses. A news item uses a
+// full sentence where the motion's wording allows it.
+func (w *writer) resolvedLine(motion string) string {
+	proposal, isThatClause := strings.CutPrefix(motion, "That ")
+	switch {
+	case w.isNews && isThatClause:
+		return "The meeting resolved that " + proposal
+	case w.isNews && motion == "":
+		return "The meeting resolved:"
+	case motion == "":
+		return "RESOLVED:"
+	}
+	return "RESOLVED: " + motion
 }
 
 // motionAsSentence returns the text of a motion on one line, with a capital and
@@ -373,9 +420,15 @@ func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead st
 // number needed if the votes alone do not explain the result. See
 // writeEnglishMotionVote for outcomeLead.
 func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) string {
-	n, outcome := r.Verdict.Names[0], asClause(w.motionOutcome(r))
-	if outcomeLead != "" {
-		outcome = outcomeLead + " " + lowerFirst(outcome)
+	n := r.Verdict.Names[0]
+	var outcome string
+	switch {
+	case outcomeLead == "":
+		outcome = asClause(w.motionOutcome(r))
+	case n.Passes:
+		outcome = outcomeLead + " adopted"
+	default:
+		outcome = outcomeLead + " lost"
 	}
 	casting := r.Cast != nil && r.Casting()
 	switch {
@@ -432,9 +485,10 @@ func (w *writer) writeEnglishRollCall(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}
+	noAnswer := lang.Text{lang.English: "No answer, counted as abstaining"}
 	namesByAnswer := map[lang.Text][]string{}
 	for _, id := range r.Electorate {
-		answer := noAnswerLabels[false]
+		answer := noAnswer
 		if r.Answered(id, 0) {
 			answer = answerLabels[r.Vote(id).Marks[0]]
 		}
@@ -442,12 +496,10 @@ func (w *writer) writeEnglishRollCall(r *meeting.Round) {
 	}
 	var sentences []string
 	for _, answer := range []lang.Text{
-		answerLabels[tally.Agree], answerLabels[tally.Disagree], answerLabels[tally.None], noAnswerLabels[false],
+		answerLabels[tally.Agree], answerLabels[tally.Disagree], answerLabels[tally.None], noAnswer,
 	} {
 		if len(namesByAnswer[answer]) > 0 {
-			sentences = append(sentences,
-				strings.Replace(w.localise(answer), "No answer", "No answer, counted as abstaining", 1)+": "+
-					w.joinNames(namesByAnswer[answer])+".")
+			sentences = append(sentences, w.localise(answer)+": "+w.joinNames(namesByAnswer[answer])+".")
 		}
 	}
 	w.writeParagraph(strings.Join(sentences, " "))

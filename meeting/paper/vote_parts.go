@@ -26,14 +26,8 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 		movers = ""
 	}
 	for i, s := range r.Together {
-		by := asClause(w.moverSentence(&meeting.Round{Motion: s.Motion}))
-		if w.narratesMotions() {
-			by = strings.NewReplacer("Proposed ", "moved by ",
-				"seconded ", "seconded by ", "Seconded ", "seconded by ").
-				Replace(by)
-		}
-		if by != "" {
-			parts[i] = asClause(parts[i]) + " (" + lowerFirst(by) + ")"
+		if by := w.moverClause(&meeting.Round{Motion: s.Motion}); by != "" {
+			parts[i] = asClause(parts[i]) + " (" + by + ")"
 		}
 	}
 	opening := w.multipartIntroduction(r, isResolution(r))
@@ -104,7 +98,7 @@ func (w *writer) multipartDecisionText(r *meeting.Round) string {
 	if len(parts) == 0 || !isResolution(r) {
 		return ""
 	}
-	opening := strings.TrimSpace("RESOLVED: " + upperFirst(lead))
+	opening := w.resolvedLine(strings.TrimSpace(upperFirst(lead)))
 	switch {
 	case w.isVietnamese() && lead == "":
 		// The opening has the verb, so the lines do not repeat it.

@@ -165,9 +165,9 @@ func (w *writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 	switch {
 	case r.IsNobody(n.Name):
 		return "–"
-	case w.isCongress() && w.isElection(r) && n.Elected:
+	case w.meetingType.isCongress && w.isElection(r) && n.Elected:
 		return "Trúng cử"
-	case w.isCongress() && w.isElection(r) && !slices.Contains(r.Verdict.Tied, n.Name):
+	case w.meetingType.isCongress && w.isElection(r) && !slices.Contains(r.Verdict.Tied, n.Name):
 		return "Không trúng cử"
 	case !n.Passes:
 		return w.localise(lang.Text{"Không đạt", "Too few votes"})
@@ -241,7 +241,7 @@ func (w *writer) winnersWithVotes(r *meeting.Round) []string {
 				votes := w.formatCount(n.Agree)
 				// Their rules seldom count out of those present, so show the
 				// total.
-				if n.Percent != "" && (w.isCouncil() || w.isCongress()) {
+				if n.Percent != "" && (w.meetingType.isCouncil || w.meetingType.isCongress) {
 					votes += "/" + w.formatCount(n.Base)
 				}
 				s := w.localise(lang.Same("%s %s"), votes, voteUnitNoun(r.Method))
@@ -488,7 +488,9 @@ func (s style) describeDiscrepancy(problem string, open bool) string {
 	a, b := discrepancyNouns[more], discrepancyNouns[than]
 	if open && more == string(tally.Returned) {
 		a = lang.Text{"số ý kiến ghi nhận", "votes counted"}
-		b[lang.Vietnamese] = strings.ReplaceAll(b[lang.Vietnamese], "bỏ phiếu", "biểu quyết")
+		if than == string(tally.Voters) {
+			b = lang.Text{"số đơn vị tham gia biểu quyết", "members voting"}
+		}
 	}
 	if a != (lang.Text{}) && b != (lang.Text{}) {
 		return s.localise(lang.Text{"%s nhiều hơn %s", "more %s than %s"}, a, b)

@@ -129,20 +129,27 @@ func Arithmetic(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResu
 // "Được 09 (69,23%). Đạt." If the most votes win, the English text gives only
 // the votes.
 func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) string {
-	s := l.T(lang.Text{"Được %s", "Received %s"}, format(n.Agree))
 	if r.Threshold.Num == 0 && l.Speaks() == lang.English {
-		return s + "."
+		return l.T(lang.Text{"Được %s.", "Received %s."}, format(n.Agree))
 	}
+	received := votesReceivedClause(l, n, format)
+	switch {
+	case n.Passes && n.Agree < n.Needed: // passed on the chair's casting vote
+		return received + "."
+	case n.Passes:
+		return received + l.T(lang.Text{". Đạt.", ": enough."})
+	}
+	return received + l.T(lang.Text{". Không đạt.", ": not enough."})
+}
+
+// votesReceivedClause says how many votes the candidate n received, with their
+// share if it is known: "Được 09 (69,23%)".
+func votesReceivedClause(l lang.Speaker, n tally.NameResult, format Figures) string {
+	s := l.T(lang.Text{"Được %s", "Received %s"}, format(n.Agree))
 	if n.Percent != "" {
 		s += " (" + formatPercent(l.Speaks(), n) + ")"
 	}
-	switch {
-	case n.Passes && n.Agree < n.Needed: // passed on the chair's casting vote
-		return s + "."
-	case n.Passes:
-		return s + l.T(lang.Text{". Đạt.", ": enough."})
-	}
-	return s + l.T(lang.Text{". Không đạt.", ": not enough."})
+	return s
 }
 
 // Needed says how many votes the candidate n needs: "Cần trên 1/2 tổng số 13

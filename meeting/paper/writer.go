@@ -10,7 +10,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
-	"thuky/meeting/phrase"
 )
 
 // blockWriter accumulates the body of a Document. Its write methods normalise
@@ -165,31 +164,11 @@ type writer struct {
 
 	isMinutes  bool // the document is the minutes, which omit the tellers' entry mistakes
 	forReading bool // the minutes are shortened for reading aloud
+	isNews     bool // the document is a news item, which reports resolutions in prose
 }
 
 func newWriter(m *meeting.Meeting) *writer {
 	return &writer{blockWriter: blockWriter{style: newStyle(m)}, m: m}
-}
-
-// phrase returns the phrase with the given key, with its placeholders filled
-// from pairs of names and values. The organisation's custom wording takes
-// precedence over the standard text.
-func (w *writer) phrase(key string, pairs ...any) string {
-	text := w.m.Phrases[key]
-	if text == "" {
-		standard := phrase.Text(key)
-		if in, ok := americanPhrases[key]; ok && w.American() {
-			standard[lang.English] = in
-		}
-		text = w.localise(standard)
-		isDecision := strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions"
-		if w.isCouncil() && isDecision {
-			text = strings.Replace(w.decisionStyle().localise(standard), "Hội đồng {kết quả}",
-				"Hội đồng thống nhất {kết quả}", 1)
-		}
-	}
-	filled := phrase.Fill(w.Lang(), text, w.settings.Worded(w.Lang(), pairs)...)
-	return strings.ReplaceAll(filled, "anh hiệu danh hiệu ", "anh hiệu ") // a custom phrase may already have the noun
 }
 
 // writePhrase writes the phrase with the given key as a paragraph.

@@ -1,0 +1,98 @@
+package paper
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/phrase"
+)
+
+// americanPhrases replaces the standard English phrases that differ in the
+// United States.
+var americanPhrases = phrase.Set{
+	"minutes.ended":             "The meeting was adjourned at {moment}.",
+	"votes.passed":              "Adopted.",
+	"votes.concluded-unanimous": "{names} {result} by acclamation.",
+}
+
+// councilPhrases replaces the standard Vietnamese phrases that announce a result.
+// A council is said to agree (thống nhất) on it.
+var councilPhrases = phrase.Set{
+	"votes.concluded":            "Hội đồng thống nhất {kết quả}: {tên}.",
+	"votes.concluded-order":      "Hội đồng thống nhất {kết quả}, theo số phiếu từ cao xuống thấp: {tên}.",
+	"votes.concluded-order-open": "Hội đồng thống nhất {kết quả}, theo số tán thành từ cao xuống thấp: {tên}.",
+	"votes.total":                "Kết quả chung: Hội đồng thống nhất {kết quả}: {tên}.",
+}
+
+// timedElectoratePhrases are the English phrases for the members present, with
+// the time of the vote included.
+var timedElectoratePhrases = phrase.Set{
+	"votes.electorate":         "Present at {time}: {present} of {membership} member(s).",
+	"votes.electorate-written": "Present at {time}: {present} of {membership} member(s); voting in writing: {sent}.",
+}
+
+// phrase returns the phrase with the given key, with its placeholders filled
+// from pairs of names and values. The organisation's custom wording takes
+// precedence over the standard text.
+func (w *writer) phrase(key string, pairs ...any) string {
+	template := w.m.Phrases[key]
+	if template == "" {
+		template = w.standardTemplate(key)
+	}
+	return w.fillTemplate(template, pairs...)
+}
+
+// standardTemplate returns the standard text of the phrase key for the meeting's
+// dialect and type, with its placeholders unfilled.
+func (w *writer) standardTemplate(key string) string {
+	text := phrase.Text(key)
+	if american, ok := americanPhrases[key]; ok && w.American() {
+		text[lang.English] = american
+	}
+	if council, ok := councilPhrases[key]; ok && w.meetingType.isCouncil {
+		text[lang.Vietnamese] = council
+	}
+	if strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions" {
+		return w.decisionStyle().localise(text)
+	}
+	return w.localise(text)
+}
+
+// fillTemplate fills the placeholders of template from pairs of names and values.
+func (s style) fillTemplate(template string, pairs ...any) string {
+	return phrase.Fill(s.Lang(), template, s.settings.Worded(s.Lang(), pairs)...)
+}
+
+// awardNounPattern matches the noun "danh hiệu" before a placeholder. Its group
+// is the placeholder's name.
+var awardNounPattern = lazy.Regexp(`[Dd]anh hiệu \{([^}]*)\}`)
+
+// phraseHasAwardNoun reports whether the custom text of the phrase key has the
+// noun "danh hiệu" just before the name of the award.
+func (w *writer) phraseHasAwardNoun(key string) bool {
+	isAwardName := func(match []string) bool {
+		placeholder := name.Search(match[1])
+		return placeholder == "danh hieu" || placeholder == "title"
+	}
+	return slices.ContainsFunc(awardNounPattern().FindAllStringSubmatch(w.m.Phrases[key], -1), isAwardName)
+}
+
+// typedAwardNameFor returns the name of an award, as the user typed it, for the
+// phrase key. It drops a leading "danh hiệu" if the phrase has that noun itself.
+func (w *writer) typedAwardNameFor(key, award string) string {
+	if w.phraseHasAwardNoun(key) {
+		return strings.TrimPrefix(award, "danh hiệu ")
+	}
+	return award
+}
+
+// awardNameFor is like awardName, but omits the noun if the phrase key has it.
+func (w *writer) awardNameFor(key, award string) string {
+	if w.phraseHasAwardNoun(key) {
+		return w.typedAwardNameFor(key, award)
+	}
+	return w.awardName(award)
+}

@@ -213,8 +213,8 @@ func (s style) actionWithAssignment(d *meeting.Directive) string {
 	return text
 }
 
-// assignmentClause says who must do the action d and by when: "thực hiện: các
-// đơn vị; thời hạn: ngày 31 tháng 01 năm 2021".
+// assignmentClause returns a clause stating who must do the action d and by
+// when: "thực hiện: các đơn vị; thời hạn: ngày 31 tháng 01 năm 2021".
 func (s style) assignmentClause(d *meeting.Directive) string {
 	var parts []string
 	if owner := asClause(d.Owner); owner != "" {

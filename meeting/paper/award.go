@@ -171,7 +171,8 @@ func (w *writer) writeReferredSeats() {
 }
 
 // joinAwardNames joins the official names of awards for use in a sentence.
-// afterNoun says that the sentence already has "danh hiệu" before the first one.
+// afterNoun is true if the sentence already has "danh hiệu" before the first
+// one.
 func (s style) joinAwardNames(titles []*meeting.Title, afterNoun bool) string {
 	names := make([]string, len(titles))
 	for i, t := range titles {
@@ -331,8 +332,8 @@ func (s style) formatWinnerVotes(x meeting.Win) string {
 	return strconv.Itoa(x.Result.Agree)
 }
 
-// winRemark says how the winner's tie was settled, or in which later round they
-// won. It returns "" for a first-round win.
+// winRemark returns text stating how the winner's tie was settled, or in which
+// later round they won. It returns "" for a first-round win.
 func (s style) winRemark(x meeting.Win) string {
 	switch {
 	case x.Settled:

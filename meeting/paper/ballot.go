@@ -174,11 +174,11 @@ func numberedRows(names []string, offset, emptyCells int) [][]string {
 // Document for each secret vote. It has a ballot paper for every member and one
 // spare page, with several to a page if they fit.
 //
-// No regulation prescribes their form, so it follows what the sectors' guidance
-// has in common. A ballot paper has no voter's name or serial number; the
-// tellers' stamp shows that they issued it. It is a draft while the list of
-// candidates can change. If nobody has been nominated, it has blank lines, so
-// that it can be printed before the meeting.
+// No regulation prescribes their form, so it follows the points that the
+// sectors' guidelines share. A ballot paper has no voter's name or serial
+// number; the tellers' stamp shows that they issued it. It is a draft while the
+// list of candidates can change. If nobody has been nominated, it has blank
+// lines, so that it can be printed before the meeting.
 func Ballots(m *meeting.Meeting) []Document {
 	var out []Document
 	used := fileNamer{}
@@ -297,7 +297,7 @@ func (s ballotPaper) heading() string {
 var yearPattern = lazy.Regexp(`năm \d{4}`)
 
 // instructions returns the text that names the organisation, explains how to
-// mark the ballot paper, and says what makes it invalid.
+// mark the ballot paper, and lists the conditions that make it invalid.
 func (s ballotPaper) instructions() string {
 	if s.parts != nil {
 		return s.combinedInstructions()
@@ -313,8 +313,8 @@ func (s ballotPaper) instructions() string {
 		"lý do", s.joinAlternatives(s.invalidityReasons()), "ghi chú", s.m.Info.Notice)
 }
 
-// markingInstructions explains how to mark the ballot paper, and what counts as
-// no mark.
+// markingInstructions explains how to mark the ballot paper, and which marks
+// are ignored.
 func (s ballotPaper) markingInstructions() string {
 	switch {
 	case s.rule.Strike:

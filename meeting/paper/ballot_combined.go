@@ -142,8 +142,8 @@ func (s ballotPaper) electionsAndAwards() (titles []*meeting.Title) {
 	return titles
 }
 
-// combinedInstructions explains how to mark a combined ballot paper, and what
-// invalidates one vote on it or all of them.
+// combinedInstructions explains how to mark a combined ballot paper, and which
+// mistakes invalidate one vote on it or all of them.
 func (s ballotPaper) combinedInstructions() string {
 	w := s.newWriter()
 	sentences := []string{

@@ -15,7 +15,7 @@ import (
 // Conclusions returns the notice of decisions and actions for those who did not
 // attend (Thông báo kết luận, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.4), or nil
 // if there are none. The organisation's head or an authorised person signs it,
-// who often is not the chair.
+// and often that is not the chair.
 func Conclusions(m *meeting.Meeting) []Document {
 	w := newWriter(m)
 	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
@@ -220,9 +220,9 @@ func (w *writer) commonAssignerRemark(actions []meeting.Directive) string {
 	return w.assignerRemark(actions[0])
 }
 
-// writeActionTable writes who must do what by when. After actions, it lists the
-// open actions of earlier meetings: all of them at a staff meeting, and
-// otherwise those with a new deadline.
+// writeActionTable writes a table of actions with their owners and deadlines.
+// After those, it lists the open actions of earlier meetings: all of them at a
+// staff meeting, and otherwise those with a new deadline.
 func (w *writer) writeActionTable(actions []meeting.Directive) {
 	t := Table{Columns: []Column{
 		{Title: w.localise(numberColumn), Width: 4, Align: Center},
@@ -234,7 +234,8 @@ func (w *writer) writeActionTable(actions []meeting.Directive) {
 	}}
 	isEmpty := func(s string) bool { return s == "" }
 	addRow := func(d meeting.Directive, remark string) {
-		// An action from an earlier meeting is stored with its assistants in Owner.
+		// An action from an earlier meeting is stored with its assistants in
+		// Owner.
 		owner, with, _ := strings.Cut(name.Normalize(d.Owner), "phối hợp: ")
 		if assistants := asClause(d.With); assistants != "" {
 			with = joinSemicolons(slices.DeleteFunc([]string{asClause(with), assistants}, isEmpty))

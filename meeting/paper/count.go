@@ -87,8 +87,8 @@ func (s style) formatQuota(r tally.Rule) string {
 	return s.localise(lang.Text{"không hạn chế", "no limit"})
 }
 
-// writeTellersRound writes the round r in the tellers' report. several says
-// whether the election or award had more than one round.
+// writeTellersRound writes the round r in the tellers' report. several is true
+// if the election or award had more than one round.
 func (w *writer) writeTellersRound(r *meeting.Round, several bool) {
 	if several {
 		w.writeHeading(1, w.localise(lang.Text{"Lần %d:", "Round %d"}, r.Number))

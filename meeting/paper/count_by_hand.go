@@ -135,9 +135,9 @@ func (s ballotPaper) memberCount() int {
 	return s.m.Quorum().Members
 }
 
-// votesNeededSentence says how many votes a candidate needs. It gives the
-// number if that is known before the count, as it is for a share of all
-// members. Otherwise it has blanks.
+// votesNeededSentence returns a sentence stating how many votes a candidate
+// needs. It gives the number if that is known before the count, as it is for a
+// share of all members. Otherwise it has blanks.
 func (s ballotPaper) votesNeededSentence() string {
 	w, members := s.newWriter(), s.memberCount()
 	switch {

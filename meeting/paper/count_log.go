@@ -164,8 +164,8 @@ func (w *writer) writeLogResult(r *meeting.Round) {
 	w.writeParagraph(w.declinedSeatsText(r))
 }
 
-// writeOpenSeatsOutcome writes what became of the seats that r left open, which
-// its ballot papers cannot show.
+// writeOpenSeatsOutcome writes the outcome for the seats that r left open,
+// which its ballot papers cannot show.
 func (w *writer) writeOpenSeatsOutcome(r *meeting.Round) {
 	if r.State != meeting.Declared || r.Verdict.Open == 0 {
 		return

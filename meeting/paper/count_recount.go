@@ -68,8 +68,8 @@ func (w *writer) writeRecount(r *meeting.Round) {
 // the reason.
 var paperChangeFormat = lang.Text{"Phiếu số %d: %s (lý do: %s)", "Paper %d: %s (reason: %s)"}
 
-// describeRecountAgreement says how each count read a ballot paper, and what
-// the tellers agreed.
+// describeRecountAgreement returns text stating how each count read a ballot
+// paper, and the reading that the tellers agreed on.
 func (s style) describeRecountAgreement(a meeting.Agreement, names []string) string {
 	switch {
 	case a.First == nil || a.Second == nil:
@@ -117,8 +117,8 @@ var markNames = map[tally.Mark]lang.Text{
 	tally.BothBoxes: {"đánh dấu cả hai ô", "both boxes"},
 }
 
-// describeRejection says that the tellers rejected a ballot paper for the
-// reason spoiled, or accepted it if spoiled is empty.
+// describeRejection returns text stating that the tellers rejected a ballot
+// paper for the reason spoiled, or accepted it if spoiled is empty.
 func (s style) describeRejection(spoiled string) string {
 	spoiled = asClause(spoiled)
 	if spoiled != "" {
@@ -147,7 +147,8 @@ func (s style) describePaperMarks(a meeting.Reading, names []string) string {
 	return joinSemicolons(parts)
 }
 
-// describePaperCorrection says what the correction c changed on a ballot paper.
+// describePaperCorrection describes the changes that the correction c made to a
+// ballot paper.
 func (s style) describePaperCorrection(c meeting.Correction, names []string) string {
 	var parts []string
 	for i, n := range names {

@@ -172,8 +172,9 @@ func (w *writer) writeNumberedPoint(number, text, list string) {
 
 var numberedClausePattern = lazy.Regexp(`(?m)^(\d+\. )`)
 
-// decisionActionSentence says who carries out the decision d. The result starts
-// with a space, or is empty if nobody was assigned.
+// decisionActionSentence returns a sentence stating who carries out the
+// decision d. The result starts with a space, or is empty if nobody was
+// assigned.
 func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	t := w.m.Task(d.ID)
 	if t == nil {
@@ -245,8 +246,8 @@ func (w *writer) voidDecisionNote(d *meeting.Decision) string {
 	return w.localise(lang.Text{" (Không còn hiệu lực. Lý do: %s.)", " (Void: %s.)"}, reasonClause(d.Struck))
 }
 
-// appointeeClause says that p takes post: "ông Bạch Quốc An, Vụ trưởng Vụ Pháp
-// luật quốc tế, làm Trưởng Cụm".
+// appointeeClause returns a clause stating that p takes post: "ông Bạch Quốc
+// An, Vụ trưởng Vụ Pháp luật quốc tế, làm Trưởng Cụm".
 func (s style) appointeeClause(p meeting.Person, post string) string {
 	person := lowerHonorific(p.String())
 	if p.Name != "" && p.Office != "" {

@@ -12,8 +12,9 @@
 //
 // Inside the package, a writer builds one document. Its methods that start with
 // "write" append to the body, and the others return text. Sentences that an
-// organisation may reword come from package phrase. Calls name their placeholders
-// in Vietnamese, and these names also match their English equivalents.
+// organisation may reword come from package phrase. Calls name their
+// placeholders in Vietnamese, and these names also match their English
+// equivalents.
 //
 // The package does no I/O and reads no clock. Of this module, it may import only
 // meeting and the packages below it.

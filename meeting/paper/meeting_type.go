@@ -17,9 +17,9 @@ type meetingType struct {
 	isAwardsCouncil bool // a council that advises on awards; implies isCouncil
 }
 
-// meetingTypeOf derives the type of a meeting from its details. The record stores
-// no type, so only the organisation's name can identify a council. No other code
-// in this package may infer the type.
+// meetingTypeOf derives the type of a meeting from its details. The record
+// stores no type, so only the organisation's name can identify a council. No
+// other code in this package may infer the type.
 func meetingTypeOf(info meeting.Info) meetingType {
 	t := meetingType{isStaffMeeting: info.Form.Concludes()}
 	if info.Locale.Lang() != lang.Vietnamese {

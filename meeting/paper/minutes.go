@@ -176,7 +176,7 @@ func (w *writer) englishHeading(documentName string) (heading string, subject []
 		place = "at " + place
 	}
 	start := startTime(w.m)
-	when := "on " + start.In(w.Zone()).Format("Monday ") + w.formatDate(start) + " at " + w.style.formatClock(start)
+	when := "on " + start.In(w.Zone()).Format("Monday ") + w.formatDate(start) + " at " + w.formatClock(start)
 	if w.American() {
 		when = "on " + w.formatDate(start)
 	}

@@ -270,8 +270,8 @@ func (w *writer) presentLabel() string {
 	return w.phrase("minutes.members") + " (" + w.englishAttendanceFigures() + ")"
 }
 
-// presentCountSentence says how many members are present, for minutes that do not
-// list them.
+// presentCountSentence returns a sentence stating how many members are present,
+// for minutes that do not list them.
 func (w *writer) presentCountSentence() string {
 	if w.isVietnamese() {
 		return w.presentLabel() + "."

@@ -123,8 +123,8 @@ func (w *writer) endedEmpty(it *meeting.Item) bool {
 }
 
 // omitsItem reports whether the minutes leave the item out because it is empty.
-// An empty ceremony, report or address stays, since its name alone says what
-// happened, except in minutes for reading aloud.
+// An empty ceremony, report or address stays, since its name alone records the
+// event, except in minutes for reading aloud.
 func (w *writer) omitsItem(it *meeting.Item) bool {
 	if w.forReading && len(it.Spans) > 0 && it.State() != meeting.ItemSkippedOver {
 		return w.isItemEmpty(it)
@@ -342,9 +342,9 @@ func isAccidentalSpeech(s *meeting.Speech) bool {
 	return s.State() == meeting.SpeechOver && s.Elapsed(time.Time{}) < minSpeechDuration && asClause(s.Note) == ""
 }
 
-// writeSpeech writes who spoke, on what topic, and the note of what they said.
-// It writes a list item if asListItem is set. The minutes do not say whether
-// the speaker kept to the time limit.
+// writeSpeech writes the speaker, the topic and the secretary's note. It writes
+// a list item if asListItem is set. The minutes do not say whether the speaker
+// kept to the time limit.
 func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	write := func(text string) {
 		text = name.Normalize(text)
@@ -366,7 +366,7 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	}
 }
 
-// speechIntroduction returns the clause that says who spoke and on what topic.
+// speechIntroduction returns the clause that says who spoke and on which topic.
 // For a Vietnamese conference of organisations it adds the duration, if that is
 // at least a minute; a timer that ran for seconds did not time the speech.
 func (w *writer) speechIntroduction(s *meeting.Speech) string {

@@ -181,7 +181,7 @@ func (w *writer) interestEntries(item meeting.ID) (entries []timedEntry) {
 }
 
 // interestSentence returns the sentence that records the declared interest i.
-// hasVoted says whether the member had already voted in that item.
+// hasVoted is true if the member had already voted in that item.
 func (w *writer) interestSentence(i *meeting.Interest, hasVoted bool) string {
 	text := w.localise(lang.Text{"%s báo cáo có lợi ích liên quan", "%s declared an interest"},
 		w.memberName(w.m.Unit(i.Unit)))
@@ -206,8 +206,8 @@ func (w *writer) interestSentence(i *meeting.Interest, hasVoted bool) string {
 	})
 }
 
-// remainingQuorumSentence says whether a quorum remained without the members
-// who declared an interest.
+// remainingQuorumSentence returns a sentence stating whether a quorum remained
+// without the members who declared an interest.
 func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
 	format := lang.Text{
 		"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s).",

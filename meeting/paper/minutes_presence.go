@@ -191,9 +191,10 @@ func (w *writer) formatWithMembers(names []string, format lang.Text) string {
 	return w.localise(format, w.joinNames(names))
 }
 
-// quorumChangeSentences says when the quorum was lost or reached after the roll
-// call, and whose departure or arrival caused it. If withCounts is set, it also
-// reports each change in the number present. Each sentence starts with a space.
+// quorumChangeSentences returns text stating when the quorum was lost or
+// reached after the roll call, and whose departure or arrival caused it. If
+// withCounts is set, it also reports each change in the number present. Each
+// sentence starts with a space.
 func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
 	counts := w.headCounts()
 	counts[0].quorumMet = w.quorumAtRollCall().Met

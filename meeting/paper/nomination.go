@@ -61,9 +61,9 @@ func (w *writer) firstRound(t *meeting.Title) *meeting.Round {
 	return nil
 }
 
-// writeNominees writes the list of nominees for t, with who nominated them and
-// who withdrew or is ineligible. Changes during later items appear under those
-// items.
+// writeNominees writes the list of nominees for t, with their nominators and
+// any withdrawals or disqualifications. Changes during later items appear under
+// those items.
 func (w *writer) writeNominees(t *meeting.Title) {
 	list, closed := replayNominations(t, t.Course[:w.changesInNomineeList(t)])
 	removedEarlier := map[meeting.ID]bool{} // an earlier item reports the removal
@@ -113,7 +113,8 @@ func (w *writer) writeUnfilledOffices(item meeting.ID) {
 	}
 }
 
-// nominatorClause says who nominated n, or returns "" if that is not known.
+// nominatorClause returns a clause stating who nominated n, or returns "" if
+// that is not known.
 func (w *writer) nominatorClause(t *meeting.Title, n *meeting.Nominee) string {
 	switch nominator := asClause(n.By); {
 	case nominator == "":
@@ -168,8 +169,8 @@ func (w *writer) nomineeEntry(n *meeting.Nominee, nominator string) string {
 	return s
 }
 
-// nomineeStatus says that n withdrew or is ineligible, and why. It returns ""
-// if n is a candidate.
+// nomineeStatus returns text stating that n withdrew or is ineligible, and why.
+// It returns "" if n is a candidate.
 func (s style) nomineeStatus(n *meeting.Nominee) string {
 	status := lang.Text{"xin rút", "withdrawn"}
 	switch n.Standing {

@@ -33,8 +33,8 @@ func officeOutsideCouncil(p meeting.Person) string {
 	return cmp.Or(slices.DeleteFunc(offices, councilOfficePattern().MatchString)...)
 }
 
-// outsideOfficeOf returns officeOutsideCouncil for the person called fullName, or
-// "" if the record shows no such office.
+// outsideOfficeOf returns officeOutsideCouncil for the person called fullName,
+// or "" if the record shows no such office.
 func (w *writer) outsideOfficeOf(fullName string) string {
 	p, _ := w.findUniquePerson(func(p meeting.Person) bool {
 		return name.Equal(p.Name, fullName) && officeOutsideCouncil(p) != ""

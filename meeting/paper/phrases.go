@@ -18,8 +18,8 @@ var americanPhrases = phrase.Set{
 	"votes.concluded-unanimous": "{names} {result} by acclamation.",
 }
 
-// councilPhrases replaces the standard Vietnamese phrases that announce a result.
-// A council is said to agree (thống nhất) on it.
+// councilPhrases replaces the standard Vietnamese phrases that announce a
+// result. A council is said to agree (thống nhất) on it.
 var councilPhrases = phrase.Set{
 	"votes.concluded":            "Hội đồng thống nhất {kết quả}: {tên}.",
 	"votes.concluded-order":      "Hội đồng thống nhất {kết quả}, theo số phiếu từ cao xuống thấp: {tên}.",
@@ -61,7 +61,8 @@ func (w *writer) standardTemplate(key string) string {
 	return w.localise(text)
 }
 
-// fillTemplate fills the placeholders of template from pairs of names and values.
+// fillTemplate fills the placeholders of template from pairs of names and
+// values.
 func (s style) fillTemplate(template string, pairs ...any) string {
 	return phrase.Fill(s.Lang(), template, s.settings.Worded(s.Lang(), pairs)...)
 }

@@ -121,7 +121,7 @@ func (w *writer) englishNoticeHeading(documentName string) (heading string, subj
 	}
 	day := info.Start.In(w.Zone()).Format("Monday ") + w.formatDate(info.Start)
 	return documentName + " of " + withDefiniteArticle(lines[0]),
-		append(lines[1:], "to be held "+place+" on "+day+" at "+w.style.formatClock(info.Start))
+		append(lines[1:], "to be held "+place+" on "+day+" at "+w.formatClock(info.Start))
 }
 
 // laptopFailureAdvice explains how to continue if the computer fails. It is
@@ -168,7 +168,7 @@ func RunSheet(m *meeting.Meeting) []Document {
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	when := w.style.formatClock(m.Info.Start)
+	when := w.formatClock(m.Info.Start)
 	if hasTimes {
 		when = w.localise(lang.Text{"%s (%d phút)", "%s (%d minute(s))"},
 			w.formatSlot(timeSlot{from: m.Info.Start, to: end}), total)
@@ -222,7 +222,7 @@ func (w *writer) formatSlot(s timeSlot) string {
 		if w.formatDate(t) != w.formatDate(w.m.Info.Start) {
 			return w.formatDateTime(t)
 		}
-		return w.style.formatClock(t)
+		return w.formatClock(t)
 	}
 	switch {
 	case s.from.IsZero():

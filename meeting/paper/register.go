@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// Register returns the list of who registered for each award, with those found
+// Register returns the list of registrations for each award, with those found
 // ineligible and why (Danh sách đăng ký thi đua). It returns nil if nobody
 // registered. No regulation prescribes this form.
 func Register(m *meeting.Meeting) []Document {

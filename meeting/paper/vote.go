@@ -100,8 +100,9 @@ func (s style) roundLabel(round int) string {
 	return s.localise(lang.Text{"lần %d", "round %d"}, round)
 }
 
-// openingAndRuleSentences says when r opened and how it is decided. If the rule
-// is that of the previous round, it refers to that round instead.
+// openingAndRuleSentences returns text stating when r opened and how it is
+// decided. If the rule is that of the previous round, it refers to that round
+// instead.
 func (w *writer) openingAndRuleSentences(r *meeting.Round) string {
 	opened := w.phrase("votes.opened", "giờ", w.formatTime(r.Opened))
 	rule := w.ruleSentence(r)
@@ -169,9 +170,9 @@ func (w *writer) successVerb(r *meeting.Round) lang.Text {
 	return lang.Text{"được chọn", "chosen"}
 }
 
-// electorateSentences says how many members there were when r opened, how many
-// were present, and who did not take part. It returns "" if the description of
-// a combined ballot paper has already said so.
+// electorateSentences returns text stating how many members there were when r
+// opened, how many were present, and who did not take part. It returns "" if
+// the description of a combined ballot paper has already said so.
 func (w *writer) electorateSentences(r *meeting.Round) string {
 	if w.hasDescribedCombinedPaper(r) {
 		return ""
@@ -230,8 +231,8 @@ func (w *writer) cancelledHandsSentence(r *meeting.Round) string {
 	return " The hands counted were " + w.formatForAndAgainst(n, true) + "."
 }
 
-// voidSentence says when and why r was cancelled, before or after its result
-// was declared.
+// voidSentence returns a sentence stating when and why r was cancelled, before
+// or after its result was declared.
 func (w *writer) voidSentence(r *meeting.Round) string {
 	when := w.localise(lang.Text{" (lúc %s)", " at %s"}, w.formatTime(r.Voided))
 	return w.sentenceWithReason(w.cancellationClause(r)+when, r.VoidReason)
@@ -247,8 +248,8 @@ func (s style) sentenceWithReason(statement, reason string) string {
 	return s.localise(lang.Text{"%s. Lý do: %s.", "%s. Reason: %s."}, statement, reason)
 }
 
-// cancellationClause says that r was called off, or that its result was
-// declared void.
+// cancellationClause returns a clause stating that r was called off, or that
+// its result was declared void.
 func (s style) cancellationClause(r *meeting.Round) string {
 	if len(r.Verdict.Names) == 0 {
 		return s.localise(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "This %s was called off"},
@@ -554,7 +555,7 @@ func (s style) electedRoleName(office string) string {
 var committeePattern = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
 
 // purposePrefix returns the purpose of r and a colon, to start an English
-// decision. It returns "" in Vietnamese, where the decision itself states the
+// decision. It returns "" in Vietnamese, because the decision itself states the
 // purpose.
 func (w *writer) purposePrefix(r *meeting.Round) string {
 	if w.isVietnamese() {
@@ -576,8 +577,8 @@ func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
 	return upperFirst(w.phrase("votes.concluded", "kết quả", result, "tên", winners))
 }
 
-// noWinnerSentence says that r elected or chose nobody. The result is not
-// capitalised.
+// noWinnerSentence returns a sentence stating that r elected or chose nobody.
+// The result is not capitalised.
 func (w *writer) noWinnerSentence(r *meeting.Round) string {
 	if w.isElection(r) {
 		return w.phrase("votes.nobody-office", "chức vụ", w.officeOrAwardName(r))

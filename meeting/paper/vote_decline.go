@@ -7,8 +7,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Declines returns two sentences for each winner of r who declined a seat: who
-// declined, and what became of the seat. Documents, screens and the room view
+// Declines returns two sentences for each winner of r who declined a seat: the
+// refusal, and the outcome for the seat. Documents, screens and the room view
 // all use them.
 func Declines(l lang.Speaker, r *meeting.Round) (sentences []string) {
 	for _, d := range r.Declined {

@@ -174,7 +174,8 @@ func isSetAside(r *meeting.Round) bool {
 	return r.State == meeting.Dropped || r.State == meeting.PutOff || r.State == meeting.Divided
 }
 
-// setAsideSentence says that the motion r was withdrawn, postponed or divided.
+// setAsideSentence returns a sentence stating that the motion r was withdrawn,
+// postponed or divided.
 func (w *writer) setAsideSentence(r *meeting.Round) string {
 	if r.State == meeting.Divided {
 		return w.dividedMotionSentence(r)
@@ -251,9 +252,9 @@ func (w *writer) motionDecisionText(r *meeting.Round) string {
 	return asSentence(vietnameseMotionDecision(hasPassed(r), r.Subject))
 }
 
-// vietnameseMotionDecision says in Vietnamese that the motion subject was
-// carried or lost. A motion that starts with a verb of decision, such as "Bầu"
-// or "Thông qua", needs no second verb.
+// vietnameseMotionDecision returns a Vietnamese clause stating that the motion
+// subject was carried or lost. A motion that starts with a verb of decision,
+// such as "Bầu" or "Thông qua", needs no second verb.
 func vietnameseMotionDecision(passed bool, subject string) string {
 	subject = bulletPattern().ReplaceAllString(name.Normalize(subject), "")
 	switch verb := decisionVerbPattern().FindString(subject); {
@@ -290,7 +291,7 @@ func (w *writer) motionLine(r *meeting.Round) string {
 }
 
 // resolvedLine returns the English line that records a carried motion. An empty
-// motion gives the line that introduces a list of clauses. A news item uses a
+// motion yields the line that introduces a list of clauses. A news item uses a
 // full sentence where the motion's wording allows it.
 func (w *writer) resolvedLine(motion string) string {
 	proposal, isThatClause := strings.CutPrefix(motion, "That ")
@@ -382,8 +383,8 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 	}
 }
 
-// americanMovedSentence says that motion was moved, naming the mover and
-// seconder of r if they are known.
+// americanMovedSentence returns a sentence stating that motion was moved,
+// naming the mover and seconder of r if they are known.
 func americanMovedSentence(r *meeting.Round, motion string) string {
 	switch mover, seconder := asClause(r.Mover), asClause(r.Seconder); {
 	case mover != "" && seconder != "":

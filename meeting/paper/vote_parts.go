@@ -116,8 +116,8 @@ func (w *writer) multipartDecisionText(r *meeting.Round) string {
 
 var approvalLinePattern = lazy.Regexp(`(?m)^(\S{1,2} )?[Tt]hông qua (.+)`)
 
-// dividedMotionSentence says that the motion r was divided for separate votes,
-// and at whose request.
+// dividedMotionSentence returns a sentence stating that the motion r was
+// divided for separate votes, and at whose request.
 func (w *writer) dividedMotionSentence(r *meeting.Round) string {
 	text := w.decisionStyle().localise(lang.Text{
 		"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on separately",

@@ -183,9 +183,9 @@ func (w *writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 	return w.localise(lang.Text{"Không %s", "Not %s"}, w.successVerb(r))
 }
 
-// remainderSentence says that the votes with the given mark were calculated as
-// the remainder and not counted. It returns "" unless mark is Agree or
-// Disagree.
+// remainderSentence returns a sentence stating that the votes with the given
+// mark were calculated as the remainder and not counted. It returns "" unless
+// mark is Agree or Disagree.
 func (s style) remainderSentence(mark tally.Mark) string {
 	label := agreeColumn
 	switch mark {
@@ -255,9 +255,9 @@ func (w *writer) winnersWithVotes(r *meeting.Round) []string {
 	return out
 }
 
-// openSeatsSentence says how many seats r left open, and whether a tie or too
-// few votes caused it. The result starts with a space, or is empty if all seats
-// were filled.
+// openSeatsSentence returns a sentence stating how many seats r left open, and
+// whether a tie or too few votes caused it. The result starts with a space, or
+// is empty if all seats were filled.
 func (w *writer) openSeatsSentence(r *meeting.Round) string {
 	v := r.Verdict
 	switch unfilled := r.Vacant(); {
@@ -279,8 +279,8 @@ func (w *writer) openSeatsSentence(r *meeting.Round) string {
 	return ""
 }
 
-// tieSentence says that the named candidates tied for the open seats. The
-// result starts with a space.
+// tieSentence returns a sentence stating that the named candidates tied for the
+// open seats. The result starts with a space.
 func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 	votes := 0
 	for _, n := range r.Verdict.Names {

@@ -78,8 +78,8 @@ func describeShare(l lang.Speaker, f tally.Fraction, strict bool, base lang.Text
 	return l.T(lang.Text{"từ %s tổng số %s trở lên", "at least %s of the %s"}, formatFraction(f), base)
 }
 
-// MarkWords describes how a ballot paper is marked under the rule r and what
-// makes it invalid, as one sentence without a full stop.
+// MarkWords describes how a ballot paper is marked under the rule r and when it
+// is invalid, as one sentence without a full stop.
 func MarkWords(l lang.Speaker, r tally.Rule, format Figures) string {
 	var parts []string
 	add := func(t lang.Text, args ...any) { parts = append(parts, l.T(t, args...)) }
@@ -125,9 +125,9 @@ func Arithmetic(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResu
 	return Needed(l, m, r, n, format) + " " + Got(l, r, n, format)
 }
 
-// Got says how many votes the candidate n received and whether they are enough:
-// "Được 09 (69,23%). Đạt." If the most votes win, the English text gives only
-// the votes.
+// Got returns text stating how many votes the candidate n received and whether
+// they are enough: "Được 09 (69,23%). Đạt." If the most votes win, the English
+// text gives only the votes.
 func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) string {
 	if r.Threshold.Num == 0 && l.Speaks() == lang.English {
 		return l.T(lang.Text{"Được %s.", "Received %s."}, format(n.Agree))
@@ -142,8 +142,8 @@ func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) strin
 	return received + l.T(lang.Text{". Không đạt.", ": not enough."})
 }
 
-// votesReceivedClause says how many votes the candidate n received, with their
-// share if it is known: "Được 09 (69,23%)".
+// votesReceivedClause returns a clause stating how many votes the candidate n
+// received, with their share if it is known: "Được 09 (69,23%)".
 func votesReceivedClause(l lang.Speaker, n tally.NameResult, format Figures) string {
 	s := l.T(lang.Text{"Được %s", "Received %s"}, format(n.Agree))
 	if n.Percent != "" {
@@ -152,9 +152,9 @@ func votesReceivedClause(l lang.Speaker, n tally.NameResult, format Figures) str
 	return s
 }
 
-// Needed says how many votes the candidate n needs: "Cần trên 1/2 tổng số 13
-// đơn vị thành viên: 07 phiếu." The total excludes a member who may not vote on
-// their own candidacy.
+// Needed returns a sentence stating how many votes the candidate n needs: "Cần
+// trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu." The total excludes a member
+// who may not vote on their own candidacy.
 func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
 	return l.T(lang.Text{"Cần %s.", "Needed: %s."}, votesNeededClause(l, m, r, n, format))
 }

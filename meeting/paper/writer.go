@@ -128,10 +128,10 @@ func (w *blockWriter) nestedListItem(s string) Block {
 	return Dash(s)
 }
 
-// bulletPattern matches the marker at the start of a list line. A dash or a plus is a
-// marker only if a space follows, so that -£120 keeps its sign. Word's bullets
-// are code points of its symbol fonts, U+F020 to U+F0FF, and "o" on the second
-// level.
+// bulletPattern matches the marker at the start of a list line. A dash or a
+// plus is a marker only if a space follows, so that -£120 keeps its sign.
+// Word's bullets are code points of its symbol fonts, U+F020 to U+F0FF, and "o"
+// on the second level.
 var bulletPattern = lazy.Regexp(`^(?:[•·▪◦\x{f020}-\x{f0ff}]+ ?|[-–—+]+(?: |$)|o )`)
 
 // writeNote writes text that the secretary typed. Each line becomes a
@@ -205,7 +205,7 @@ func (w *writer) formatTime(t time.Time) string {
 	if w.formatDate(t) != w.formatDate(w.m.Began()) {
 		return w.formatDateTime(t)
 	}
-	return w.style.formatClock(t)
+	return w.formatClock(t)
 }
 
 // Column titles that several documents share.

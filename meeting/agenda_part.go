@@ -10,73 +10,79 @@ import (
 	"thuky/meeting/name"
 )
 
-// Part says which of the meeting's business an item is about, so that its screen is at hand.
+// Part is the type of business that an agenda item deals with. The UI uses it
+// to offer the matching screen.
 type Part string
 
 // The parts of a year-end conference, in the usual order.
 const (
-	RollCall   Part = "roll-call"  // ổn định tổ chức, điểm danh
-	Opening    Part = "opening"    // tuyên bố lý do, giới thiệu đại biểu; chủ trì, thông qua chương trình
-	Report     Part = "report"     // báo cáo
-	LastTime   Part = "minutes"    // thông qua biên bản lần họp trước
-	FollowUp   Part = "follow-ups" // kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước
-	Discussion Part = "discussion" // thảo luận, tham luận
-	Scores     Part = "scores"     // thông qua bảng điểm
-	Nomination Part = "nomination" // đề cử, xin rút, chốt danh sách
-	Tellers    Part = "tellers"    // bầu Tổ kiểm phiếu
-	Balloting  Part = "balloting"  // bỏ phiếu, kiểm phiếu, công bố
-	NewHeads   Part = "heads"      // cử hoặc bầu Trưởng, Phó năm sau
-	Pledging   Part = "pledging"   // ký giao ước
-	Directing  Part = "directing"  // phát biểu chỉ đạo
-	Closing    Part = "closing"    // thông qua biên bản, bế mạc
+	RollCall   Part = "roll-call"  // attendance (ổn định tổ chức, điểm danh)
+	Opening    Part = "opening"    // introductions and adoption of the agenda (tuyên bố lý do, giới thiệu đại biểu)
+	Report     Part = "report"     // reports (báo cáo)
+	LastTime   Part = "minutes"    // approval of the previous minutes (thông qua biên bản lần họp trước)
+	FollowUp   Part = "follow-ups" // review of earlier actions and pledges (kiểm điểm ý kiến chỉ đạo, giao ước)
+	Discussion Part = "discussion" // discussion and speeches (thảo luận, tham luận)
+	Scores     Part = "scores"     // approval of the score table (thông qua bảng điểm)
+	Nomination Part = "nomination" // nominations and withdrawals (đề cử, xin rút, chốt danh sách)
+	Tellers    Part = "tellers"    // election of tellers (bầu Tổ kiểm phiếu)
+	Balloting  Part = "balloting"  // voting, counting and results (bỏ phiếu, kiểm phiếu, công bố)
+	NewHeads   Part = "heads"      // appointing or electing next year's heads (Trưởng, Phó năm sau)
+	Pledging   Part = "pledging"   // signing the pledge (ký giao ước)
+	Directing  Part = "directing"  // a leader's instructions (phát biểu chỉ đạo)
+	Closing    Part = "closing"    // approval of the minutes and close (thông qua biên bản, bế mạc)
 	Other      Part = "other"
 )
 
-// partRow is what the program knows of a part. What the chair says as it begins is the phrase "chair." with the part's word.
-type partRow struct {
-	part  Part
-	name  lang.Text // to choose it by
-	clues clues
+// partInfo describes a Part. The chair's script for the part is not here: it is
+// the phrase whose key is "chair." followed by the Part.
+type partInfo struct {
+	part     Part
+	name     lang.Text // the label in pickers
+	keywords keywords
 
-	preliminary bool // it comes before the business: what is carried over to the next meeting stands behind it
-	election    bool // the next meeting does without it where nothing is left to elect
-	added       bool // since the first records: see withParts
+	preliminary bool // precedes the main business; carried-over items go after it
+	election    bool // left off the next agenda if no seats remain to be filled
+	addedLater  bool // newer than the first record format; see kindWithParts
 
-	usual func(*Meeting) bool // of a part that few bodies have: whether this meeting is to be asked about it
+	// relevantTo reports whether a meeting uses the part even without an agenda
+	// item for it. It is set only for parts that few organisations use.
+	relevantTo func(*Meeting) bool
 }
 
-// clues are words by which the name of an item tells its part, as name.Search gives them; "^" stands before those that it must begin
-// with. Of all that fit, those of the lowest number decide: "thông qua bảng điểm" is about scores, and "Giới thiệu Trưởng Cụm" opens,
-// whatever it names besides.
-type clues map[int][]string
+// keywords maps a rank to phrases that identify a part in an item's name. The
+// phrases are in the form that name.Search returns, and a leading "^" anchors
+// one to the start of the name. The match with the lowest rank wins: "thông qua
+// bảng điểm" is Scores, and "Giới thiệu Trưởng Cụm" is Opening whatever else it
+// contains.
+type keywords map[int][]string
 
-// parts has a row for each, in the order in which they are offered.
-var parts = []partRow{
+// partTable describes every Part, in the order in which pickers list them.
+var partTable = []partInfo{
 	{
 		part: RollCall, name: lang.Text{"Điểm danh", "Roll call"}, preliminary: true,
-		clues: clues{20: {"diem danh", "on dinh to chuc", "roll call", "attendance", "apologies"}},
+		keywords: keywords{20: {"diem danh", "on dinh to chuc", "roll call", "attendance", "apologies"}},
 	},
 	{
 		part: Opening, name: lang.Text{"Khai mạc, giới thiệu", "Opening"}, preliminary: true,
-		clues: clues{
+		keywords: keywords{
 			10:  {"^gioi thieu", "^tuyen bo ly do", "^khai mac", "^call to order"},
 			160: {"khai mac", "chao co", "thong qua chuong trinh", "bau doan chu tich", "opening"},
 		},
 	},
 	{
 		part: LastTime, name: lang.Text{"Biên bản lần trước", "Minutes of the last meeting"}, preliminary: true,
-		clues: clues{40: {
+		keywords: keywords{40: {
 			"^minutes", "the minutes", "bien ban hoi nghi truoc", "bien ban cuoc hop truoc",
 			"bien ban phien hop truoc", "bien ban ky truoc", "bien ban lan truoc", "bien ban ngay",
 		}},
 	},
 	{
 		part: Report, name: lang.Text{"Báo cáo", "Report"},
-		clues: clues{110: {"trinh bay"}, 150: {"bao cao", "phuong huong", "report"}},
+		keywords: keywords{110: {"trinh bay"}, 150: {"bao cao", "phuong huong", "report"}},
 	},
 	{
 		part: FollowUp, name: lang.Text{"Kiểm điểm việc đã giao", "Actions from the last meeting"}, preliminary: true,
-		clues: clues{30: {
+		keywords: keywords{30: {
 			"kiem diem viec", "kiem diem nhiem vu", "viec thuc hien y kien chi dao", "viec da giao",
 			"viec hoi nghi truoc",
 			"follow up", "^action", "matters arising", "unfinished business",
@@ -84,53 +90,54 @@ var parts = []partRow{
 	},
 	{
 		part: Discussion, name: lang.Text{"Thảo luận", "Discussion"},
-		clues: clues{100: {
+		keywords: keywords{100: {
 			"thao luan", "tham luan", "gop y", "y kien cac don vi", "discussion",
 			"any other business", "aob", "general business", "new business",
 		}},
 	},
 	{
 		part: Scores, name: lang.Text{"Bảng điểm", "Scores"},
-		clues: clues{50: {"bang diem", "cham diem", "diem thi dua", "scores"}},
-		usual: func(m *Meeting) bool { return !m.Info.Form.Persons || len(m.Criteria)+len(m.Register) > 0 },
+		keywords:   keywords{50: {"bang diem", "cham diem", "diem thi dua", "scores"}},
+		relevantTo: func(m *Meeting) bool { return !m.Info.Form.Persons || len(m.Criteria)+len(m.Register) > 0 },
 	},
 	{
 		part: Nomination, name: lang.Text{"Đề cử", "Nominations"}, election: true,
-		clues: clues{80: {"de cu", "ung cu", "xin rut", "chot danh sach", "nomination"}},
+		keywords: keywords{80: {"de cu", "ung cu", "xin rut", "chot danh sach", "nomination"}},
 	},
 	{
 		part: Tellers, name: lang.Text{"Bầu Tổ kiểm phiếu", "Appointing tellers"}, election: true,
-		clues: clues{60: {"to kiem phieu", "ban kiem phieu", "ban bau cu", "the le", "tellers", "scrutineers"}},
+		keywords: keywords{60: {"to kiem phieu", "ban kiem phieu", "ban bau cu", "the le", "tellers", "scrutineers"}},
 	},
 	{
 		part: Balloting, name: lang.Text{"Bỏ phiếu, công bố", "Voting and results"}, election: true,
-		clues: clues{70: {
+		keywords: keywords{70: {
 			"bo phieu", "kiem phieu", "ket qua bau", "^bau ban", "binh xet",
 			"voting", "ballot", "^election", " election",
 		}},
 	},
 	{
 		part: NewHeads, name: lang.Text{"Trưởng, Phó năm sau", "Who leads next year"}, election: true,
-		clues: clues{90: {
+		keywords: keywords{90: {
 			"cong bo truong", "cong bo don vi truong", "cong bo quyet dinh", "bau truong",
 			"bau don vi truong", "cu truong", "ban giao", "new heads",
 		}},
-		usual: func(m *Meeting) bool { return !m.Info.Form.Persons || m.Heads != nil },
+		relevantTo: func(m *Meeting) bool { return !m.Info.Form.Persons || m.Heads != nil },
 	},
 	{
 		part: Pledging, name: lang.Text{"Ký giao ước", "Pledge"},
-		clues: clues{120: {"giao uoc", "ky ket", "pledge"}},
-		usual: func(m *Meeting) bool {
-			return !m.Info.Form.Persons && m.Info.Locale.Lang() == lang.Vietnamese || m.Info.Pledge != ""
+		keywords: keywords{120: {"giao uoc", "ky ket", "pledge"}},
+		relevantTo: func(m *Meeting) bool {
+			pledges := !m.Info.Form.Persons && m.Info.Locale.Lang() == lang.Vietnamese
+			return pledges || m.Info.Pledge != ""
 		},
 	},
 	{
 		part: Directing, name: lang.Text{"Phát biểu chỉ đạo", "Instructions"},
-		clues: clues{130: {"chi dao", "^ket luan", "directives"}},
+		keywords: keywords{130: {"chi dao", "^ket luan", "directives"}},
 	},
 	{
 		part: Closing, name: lang.Text{"Thông qua biên bản, bế mạc", "Closing"},
-		clues: clues{140: {
+		keywords: keywords{140: {
 			"be mac", "thong qua bien ban", "thong qua ket luan", "closing",
 			"^close", "and close", "adjournment", "next meeting",
 		}},
@@ -138,40 +145,46 @@ var parts = []partRow{
 	{part: Other, name: lang.Text{"Khác", "Other"}},
 }
 
-// Parts lists the parts an item may be about.
+// Parts returns every Part, in the order in which pickers list them.
 func Parts() []Part {
-	all := make([]Part, len(parts))
-	for i, row := range parts {
-		all[i] = row.part
+	list := make([]Part, len(partTable))
+	for i, row := range partTable {
+		list[i] = row.part
 	}
-	return all
+	return list
 }
 
-func (p Part) row() partRow { return which(parts, func(row partRow) bool { return row.part == p }) }
+func (p Part) info() partInfo {
+	return findFunc(partTable, func(row partInfo) bool { return row.part == p })
+}
 
-// Name is what the part is called where one is chosen.
-func (p Part) Name() lang.Text { return p.row().name }
+// Name returns the part's label for pickers.
+func (p Part) Name() lang.Text { return p.info().name }
 
-// Rare reports whether few bodies have the part: it is offered only to a meeting that is About it.
-func (p Part) Rare() bool { return p.row().usual != nil }
+// Rare reports whether few organisations use the part. A rare part is offered
+// only if [Meeting.About] returns true for it.
+func (p Part) Rare() bool { return p.info().relevantTo != nil }
 
-// About reports whether the meeting has to do with what items of a part are for. A conference of units may come to all of them; a
-// meeting of persons has to do with scores, a pledge, or who leads in turn only where its agenda or its record says so, and is not
-// to be asked for them otherwise.
+// About reports whether part p is relevant to the meeting. Any part may be
+// relevant to a conference of organisations. For a meeting of persons, parts
+// such as scores, the pledge and rotating heads are relevant only if its agenda
+// or record includes them, so that it is not prompted for them needlessly.
 func (m *Meeting) About(p Part) bool {
-	if usual := p.row().usual; usual != nil {
-		return usual(m) || m.onAgenda(p)
+	if usual := p.info().relevantTo; usual != nil {
+		return usual(m) || m.hasItemOfPart(p)
 	}
-	return !m.Info.Form.Persons || m.onAgenda(p)
+	return !m.Info.Form.Persons || m.hasItemOfPart(p)
 }
 
-// PartOf tells what part of a conference an item of this name is: Other where its name does not tell.
+// PartOf guesses the Part of an agenda item from its name. It returns Other if
+// no keyword matches.
 func PartOf(item string) Part {
-	said := "^" + name.Search(item)
+	searched := "^" + name.Search(item)
 	found, lowest := Other, math.MaxInt
-	for _, row := range parts {
-		for rank, words := range row.clues {
-			if rank < lowest && slices.ContainsFunc(words, func(w string) bool { return strings.Contains(said, w) }) {
+	for _, row := range partTable {
+		for rank, words := range row.keywords {
+			inName := func(keyword string) bool { return strings.Contains(searched, keyword) }
+			if rank < lowest && slices.ContainsFunc(words, inName) {
 				found, lowest = row.part, rank
 			}
 		}
@@ -179,12 +192,13 @@ func PartOf(item string) Part {
 	return found
 }
 
-// withParts is the kind of an event that has these items. No version of an event takes a new word, so a part that was added makes a
-// version of its own, which bears its name: "item-inserted/1/lunch".
-func withParts(kind string, items ...NewItem) string {
+// kindWithParts returns the event type for a payload that contains items. An
+// existing event version never accepts new values, so each newer part in items
+// is appended to kind to form a new version: "item-inserted/1/lunch".
+func kindWithParts(kind string, items ...NewItem) string {
 	var added []string
 	for _, it := range items {
-		if it.Part.row().added {
+		if it.Part.info().addedLater {
 			added = append(added, "/"+string(it.Part))
 		}
 	}
@@ -192,22 +206,25 @@ func withParts(kind string, items ...NewItem) string {
 	return kind + strings.Join(slices.Compact(added), "")
 }
 
-// ListedKind is the kind of an event as Kinds lists it: without the added parts of the agenda that it names.
+// ListedKind returns kind as [Kinds] lists it, without any suffixes that name
+// newer agenda parts.
 func ListedKind(kind string) string {
-	if at := strings.LastIndex(kind, "/"); at >= 0 && Part(kind[at+1:]).row().added {
+	if at := strings.LastIndex(kind, "/"); at >= 0 && Part(kind[at+1:]).info().addedLater {
 		return ListedKind(kind[:at])
 	}
 	return kind
 }
 
-// business is the item to which what happens now belongs: the one under way or, between items, the one that was last.
-func (m *Meeting) business() ID {
+// currentItemID returns the item under which new events are minuted: the
+// running item or, between items, the one that ran last. It returns "" if no
+// item has begun.
+func (m *Meeting) currentItemID() ID {
 	var last *Item
 	for _, it := range m.Items {
 		switch {
 		case it.State() == ItemRunning:
 			return it.ID
-		case len(it.Spans) > 0 && (last == nil || latest(it.Spans).After(latest(last.Spans))):
+		case len(it.Spans) > 0 && (last == nil || lastSpanTime(it.Spans).After(lastSpanTime(last.Spans))):
 			last = it
 		}
 	}
@@ -217,45 +234,54 @@ func (m *Meeting) business() ID {
 	return last.ID
 }
 
-// begunAbout are the items of a part that have begun, in the order of the agenda.
-func (m *Meeting) begunAbout(p Part) []*Item {
-	return where(m.Items, func(it *Item) bool { return it.Part == p && len(it.Spans) > 0 })
+// begunItems returns the items of part p that have begun, in agenda order.
+func (m *Meeting) begunItems(p Part) []*Item {
+	return filter(m.Items, func(it *Item) bool { return it.Part == p && len(it.Spans) > 0 })
 }
 
-// itemOf is the item in which a piece of business is recorded: the one about that part, once it has begun, even where the
-// piece comes between items or while another runs; else the one under way, or that was last.
-func (m *Meeting) itemOf(p Part) ID {
-	if begun := m.begunAbout(p); len(begun) > 0 {
+// itemIDForPart returns the item under which business of part p is minuted.
+// This is the first item of that part that has begun, even if it is no longer
+// running. If there is none, it is the current item.
+func (m *Meeting) itemIDForPart(p Part) ID {
+	if begun := m.begunItems(p); len(begun) > 0 {
 		return begun[0].ID
 	}
-	return m.business()
+	return m.currentItemID()
 }
 
-// ItemAbout is the item of a part that was begun first, or empty. What has no moment of its own belongs there, such as the scores.
+// ItemAbout returns the item of part p that began first, or "" if none has
+// begun. Content without a time of its own, such as the scores, is minuted
+// there.
 func (m *Meeting) ItemAbout(p Part) ID {
-	begun := m.begunAbout(p)
+	begun := m.begunItems(p)
 	if len(begun) == 0 {
 		return ""
 	}
 	return slices.MinFunc(begun, func(a, b *Item) int { return a.Spans[0].From.Compare(b.Spans[0].From) }).ID
 }
 
-// Belongs is the item to which something belongs that is about one of these parts, the likeliest first. That is the item it was
-// recorded in, unless that is about something else and one about the likeliest part on the agenda has begun. This may have been
-// later, so the answer is not kept with what is recorded.
+// Belongs returns the item under which to minute something that was entered
+// during the item recorded and concerns one of the given parts, the most likely
+// first.
+//
+// If that item has one of the parts, Belongs returns it. Otherwise Belongs
+// takes the most likely part that is on the agenda and returns its item, or
+// recorded if no item of that part has begun. That item may begin later, so the
+// result is computed on demand rather than stored.
 func (m *Meeting) Belongs(recorded ID, about ...Part) ID {
 	if it := m.Item(recorded); it != nil && slices.Contains(about, it.Part) {
 		return recorded
 	}
 	for _, p := range about {
-		if m.onAgenda(p) {
+		if m.hasItemOfPart(p) {
 			return cmp.Or(m.ItemAbout(p), recorded)
 		}
 	}
 	return recorded
 }
 
-// onAgenda reports whether there is an item of a part, be it skipped.
-func (m *Meeting) onAgenda(p Part) bool {
+// hasItemOfPart reports whether the agenda has an item of part p, even a
+// skipped one.
+func (m *Meeting) hasItemOfPart(p Part) bool {
 	return slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Part == p })
 }

@@ -11,8 +11,9 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// Every item of the templates is told by its name alone, and so is what others call it.
-func TestAnItemIsToldByItsName(t *testing.T) {
+// TestPartOf_RecognisesItemNames covers every item of the standard meeting
+// types, and other common names.
+func TestPartOf_RecognisesItemNames(t *testing.T) {
 	for _, k := range slices.Concat(Templates(), EnglishTemplates(), TemplatesOf(America, nil)) {
 		for _, it := range k.Agenda("item", 2026) {
 			if got := PartOf(it.Name); got != it.Part && it.Part != Other {
@@ -60,7 +61,7 @@ func TestAnItemIsToldByItsName(t *testing.T) {
 	}
 }
 
-func TestWhatADecisionOnProcedureIs(t *testing.T) {
+func TestProcedure_ClassifiesDecisionText(t *testing.T) {
 	for text, want := range map[string]Part{
 		"Thông qua biên bản Hội nghị":                           Closing,
 		"Nhất trí thông qua dự thảo biên bản.":                  Closing,
@@ -87,17 +88,17 @@ func TestWhatADecisionOnProcedureIs(t *testing.T) {
 	}
 }
 
-// TestAPartIsWhole names what a new part still lacks. A test of data/templates asks for its line in the files of an office.
-func TestAPartIsWhole(t *testing.T) {
+// TestPartTable_IsComplete reports anything that a new Part still lacks. A test
+// in data/templates checks that the template files mention it.
+func TestPartTable_IsComplete(t *testing.T) {
 	ranks := map[int]Part{}
 	page, _ := os.ReadFile("../tui/docs/json-export.md")
 	_, listed, _ := strings.Cut(string(page), "| `part` |")
 	listed, _, _ = strings.Cut(listed, "\n")
-	for _, word := range wordsOfSource(t, "agenda*.go")["meeting.Part"] {
+	for _, word := range stringConstantsByType(t, "agenda*.go")["meeting.Part"] {
 		p := Part(word)
 		if p.Name()[lang.Vietnamese] == "" || p.Name()[lang.English] == "" || !ID(p).valid() {
-			t.Errorf("%s needs a row in parts with its name in each language, and a word of small letters and dashes",
-				p)
+			t.Errorf("%s needs a row in partTable with a name in each language, and must be a valid ID", p)
 		}
 		if phrase.Text("chair."+word) == (lang.Text{}) {
 			t.Errorf("%s needs the phrase chair.%s in phrase/cues.go", p, p)
@@ -105,28 +106,30 @@ func TestAPartIsWhole(t *testing.T) {
 		if !strings.Contains(listed, " "+word) {
 			t.Errorf("%s is not among the parts in tui/docs/json-export.md", p)
 		}
-		for rank := range p.row().clues {
+		for rank := range p.info().keywords {
 			if other, taken := ranks[rank]; taken {
-				t.Errorf("clues of %s and of %s have the number %d", p, other, rank)
+				t.Errorf("the keywords of %s and %s have the same rank, %d", p, other, rank)
 			}
 			ranks[rank] = p
 		}
 	}
 }
 
-// TestAnAddedPartMakesAVersionOfItsOwn, which a program without it takes for that of a newer one.
-func TestAnAddedPartMakesAVersionOfItsOwn(t *testing.T) {
-	known := parts
-	defer func() { parts = known }()
-	parts = append(slices.Clip(known), partRow{part: "tea", added: true}, partRow{part: "song", added: true})
-	r, s := newRoom(t), setup()
+// TestKindWithParts_AddedPartMakesNewVersion checks that a program which lacks
+// the part reports the event as coming from a newer version.
+func TestKindWithParts_AddedPartMakesNewVersion(t *testing.T) {
+	known := partTable
+	defer func() { partTable = known }()
+	partTable = append(slices.Clip(known), partInfo{part: "tea", addedLater: true},
+		partInfo{part: "song", addedLater: true})
+	r, s := newHarness(t), defaultSetup()
 	s.Items = append(s.Items, NewItem{ID: "a", Name: "A", Part: "tea"}, NewItem{ID: "b", Name: "B", Part: "song"})
 	r.do(Created{s})
-	r.sound()
+	r.checkConsistent()
 	if kind := r.events[0].Kind; kind != "created/1/song/tea" || ListedKind(kind) != "created/1" {
 		t.Errorf("%s, listed as %s", kind, ListedKind(kind))
 	}
-	parts = known
+	partTable = known
 	if _, err := Fold(r.events); !errors.Is(err, ErrUnknownKind) {
 		t.Error(err)
 	}

@@ -5,25 +5,27 @@ import (
 	"time"
 )
 
-// Status is whether a unit is there.
+// Status is a member's attendance status.
 type Status string
 
-// The statuses of a unit.
+// The attendance statuses.
 const (
 	Unmarked Status = ""
 	Present  Status = "present"
-	Excused  Status = "excused" // vắng có lý do
-	Absent   Status = "absent"  // vắng không lý do
-	Left     Status = "left"    // came, and left before the end
+	Excused  Status = "excused" // absent with apologies (vắng có lý do)
+	Absent   Status = "absent"  // absent without apologies (vắng không lý do)
+	Left     Status = "left"    // attended, but left before the end
 )
 
-// Move is a change of a unit's status and when it happened.
+// Move records when a member's attendance status changed.
 type Move struct {
 	At     time.Time
 	Status Status
 }
 
-// Stay is how the unit came and went. Who has come can only leave: a unit marked absent after that had been marked present by mistake.
+// Stay returns the member's arrivals and departures. A member who has arrived
+// can only leave, so any other status marks the moves before it as mistakes,
+// and Stay omits them.
 func (u *Unit) Stay() []Move {
 	for i, mv := range slices.Backward(u.Moves) {
 		if mv.Status != Present && mv.Status != Left {
@@ -33,28 +35,33 @@ func (u *Unit) Stay() []Move {
 	return u.Moves
 }
 
-// Arrived is when the unit first came; zero if it has not.
+// Arrived returns the time at which the member first arrived, or zero if they
+// have not.
 func (u *Unit) Arrived() time.Time {
-	return which(u.Stay(), func(mv Move) bool { return mv.Status == Present }).At
+	return findFunc(u.Stay(), func(mv Move) bool { return mv.Status == Present }).At
 }
 
-// Late reports whether the unit came after the first roll call.
+// Late reports whether the member arrived after the first roll call ended.
 func (m *Meeting) Late(u *Unit) bool {
 	t, called := u.Arrived(), m.RollCalled()
 	return !t.IsZero() && !called.IsZero() && t.After(called)
 }
 
-// RollCalled is when the first roll call was over, zero before: who is marked in it was there from the beginning. It begins with
-// the item about it, and the first unit marked, and lasts until the meeting goes on.
+// RollCalled returns the time at which the first roll call ended, or zero if it
+// has not. Members marked present by then count as present from the start.
+//
+// The roll call starts once its agenda item, if any, has begun and a member has
+// been marked. It ends when the meeting moves on to other business.
 func (m *Meeting) RollCalled() time.Time {
 	var begun time.Time
 	for _, u := range m.Units {
-		if at := u.firstMarked(); !at.IsZero() && (begun.IsZero() || at.Before(begun)) {
+		if at := u.firstMarkedAt(); !at.IsZero() && (begun.IsZero() || at.Before(begun)) {
 			begun = at
 		}
 	}
 	for _, it := range m.Items {
-		if it.Part != RollCall || it.Skipped || len(it.Spans) == 0 && m.Phase() == Ended {
+		neverReached := len(it.Spans) == 0 && m.Phase() == Ended
+		if it.Part != RollCall || it.Skipped || neverReached {
 			continue
 		}
 		if len(it.Spans) == 0 {
@@ -65,19 +72,22 @@ func (m *Meeting) RollCalled() time.Time {
 		}
 		break
 	}
-	return m.goesOn(begun)
+	return m.nextActivityAfter(begun)
 }
 
-// firstMarked is when the unit was marked for the first time; zero while it has not been.
-func (u *Unit) firstMarked() time.Time {
+// firstMarkedAt returns the time at which the member's attendance was first
+// marked, or zero if it has not been.
+func (u *Unit) firstMarkedAt() time.Time {
 	if len(u.Moves) == 0 {
 		return time.Time{}
 	}
 	return u.Moves[0].At
 }
 
-// goesOn is when after that time the item that ran then ended, or the next item, speech or vote began; zero where none has.
-func (m *Meeting) goesOn(after time.Time) time.Time {
+// nextActivityAfter returns the first time after the given one at which an item
+// began or ended, a speech began or a vote opened. It returns zero if there is
+// none.
+func (m *Meeting) nextActivityAfter(after time.Time) time.Time {
 	var times []time.Time
 	for _, it := range m.Items {
 		for _, s := range it.Spans {
@@ -99,45 +109,50 @@ func (m *Meeting) goesOn(after time.Time) time.Time {
 	return slices.MinFunc(times, time.Time.Compare)
 }
 
-// Present counts the units present now.
+// Present returns the number of members who are present now.
 func (m *Meeting) Present() int { return m.Counted(Present) }
 
-// Came counts the units that have come, whether or not they have left since.
+// Came returns the number of members who have attended, including those who
+// have left.
 func (m *Meeting) Came() int { return m.Counted(Present) + m.Counted(Left) }
 
-// Counted counts the units of this status.
+// Counted returns the number of members with status s.
 func (m *Meeting) Counted(s Status) int {
-	return howMany(m.Units, func(u *Unit) bool { return u.Status == s })
+	return countFunc(m.Units, func(u *Unit) bool { return u.Status == s })
 }
 
-// UnitsMarked sets the status of one unit or several at once.
+// UnitsMarked sets the attendance status of one or more members.
 type UnitsMarked struct {
 	Units  []ID   `json:"units"`
 	Status Status `json:"status"`
 }
 
-// SubstituteNamed records that somebody else sits for the unit; the zero Person takes that back.
+// SubstituteNamed records that a substitute attends for a member. A zero Person
+// removes the substitute.
 type SubstituteNamed struct {
 	Unit      ID     `json:"unit"`
 	Person    Person `json:"person"`
 	Authority string `json:"authority"`
 }
 
-var _, _ = register[UnitsMarked](), register[SubstituteNamed]()
+var (
+	_ = registerEvent[UnitsMarked]()
+	_ = registerEvent[SubstituteNamed]()
+)
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (UnitsMarked) Kind() string { return "units-marked/1" }
 
 func (b UnitsMarked) check(m *Meeting, at time.Time) error {
 	if len(b.Units) == 0 {
 		return refuse(ErrEmpty)
 	}
-	if err := oneOf(b.Status, Unmarked, Present, Excused, Absent, Left); err != nil {
+	if err := checkOneOf(b.Status, Unmarked, Present, Excused, Absent, Left); err != nil {
 		return err
 	}
 	seen := make(map[ID]bool, len(b.Units))
 	for _, id := range b.Units {
-		u, err := m.findUnit(id)
+		u, err := m.requireUnit(id)
 		if err != nil {
 			return err
 		}
@@ -145,7 +160,7 @@ func (b UnitsMarked) check(m *Meeting, at time.Time) error {
 		if n := len(u.Moves); n > 0 {
 			last = u.Moves[n-1].At
 		}
-		err = first(
+		err = firstError(
 			refuseIf(seen[id], ErrTaken, id),
 			refuseIf(u.Resigned != nil, ErrResigned, u.Name),
 			refuseIf(u.Status == b.Status, ErrStatusTwice, u.Name),
@@ -166,20 +181,22 @@ func (b UnitsMarked) apply(m *Meeting, e Event) {
 		u.Status = b.Status
 		u.Moves = append(u.Moves, Move{At: e.Occurred, Status: b.Status})
 	}
-	m.follow()
+	m.updateVoters()
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SubstituteNamed) Kind() string { return "substitute-named/1" }
 
 func (b SubstituteNamed) check(m *Meeting, _ time.Time) error {
-	u, err := m.findUnit(b.Unit)
+	u, err := m.requireUnit(b.Unit)
 	if err != nil {
 		return err
 	}
 	nobody := b.Person.IsZero() && (b.Person.Honorific != "" || b.Authority != "")
-	return first(refuseIf(nobody, ErrEmpty),
-		refuseIf(u.Substitute == b.Person && u.Authority == b.Authority, ErrNoChange))
+	return firstError(
+		refuseIf(nobody, ErrEmpty),
+		refuseIf(u.Substitute == b.Person && u.Authority == b.Authority, ErrNoChange),
+	)
 }
 
 func (b SubstituteNamed) apply(m *Meeting, _ Event) {
@@ -187,42 +204,45 @@ func (b SubstituteNamed) apply(m *Meeting, _ Event) {
 	u.Substitute, u.Authority = b.Person, b.Authority
 }
 
-// StayCorrected sets right when a unit came and, where it has left, when it did: of several that were marked at once, or
-// where it was marked as gone by mistake. Who is there now does not change by it.
+// StayCorrected corrects a member's arrival and departure times, for example
+// after several members were marked at once, or one was wrongly marked as
+// having left. It does not change who is present now.
 type StayCorrected struct {
 	Unit ID        `json:"unit"`
-	Came time.Time `json:"came"`          // whole milliseconds, as is the next
-	Left time.Time `json:"left,omitzero"` // zero for a unit that is there
+	Came time.Time `json:"came"`          // in whole milliseconds, like Left
+	Left time.Time `json:"left,omitzero"` // zero if the member is still present
 }
 
-var _ = register[StayCorrected]()
+var _ = registerEvent[StayCorrected]()
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (StayCorrected) Kind() string { return "stay-corrected/1" }
 
 func (b StayCorrected) check(m *Meeting, at time.Time) error {
-	u, err := m.findUnit(b.Unit)
+	u, err := m.requireUnit(b.Unit)
 	if err != nil {
 		return err
 	}
 	for _, t := range []time.Time{b.Came, b.Left} {
-		if err := first(refuseIf(t.After(at), ErrFuture), refuseIf(!t.Equal(t.Truncate(time.Millisecond)), ErrTimeOrder)); err != nil {
+		wholeMilliseconds := t.Equal(t.Truncate(time.Millisecond))
+		if err := firstError(refuseIf(t.After(at), ErrFuture), refuseIf(!wholeMilliseconds, ErrTimeOrder)); err != nil {
 			return err
 		}
 	}
-	return first(
+	cameBeforeJoining := u.Joined != nil && b.Came.Before(u.Joined.At)
+	leftAfterResigning := u.Resigned != nil && b.Left.After(u.Resigned.At)
+	return firstError(
 		refuseIf(u.Status != Present && u.Status != Left, ErrUnitAway, u.Name),
 		refuseIf(b.Came.IsZero() || (u.Status == Left) == b.Left.IsZero(), ErrTimeOrder),
 		refuseIf(u.Status == Left && b.Left.Before(b.Came), ErrTimeOrder, b.Came),
-		refuseIf(u.Joined != nil && b.Came.Before(u.Joined.At) || u.Resigned != nil && b.Left.After(u.Resigned.At),
-			ErrTimeOrder),
-		refuseIf(sameStay(u.Moves, b.moves()), ErrNoChange),
+		refuseIf(cameBeforeJoining || leftAfterResigning, ErrTimeOrder),
+		refuseIf(sameMoves(u.Moves, b.toMoves()), ErrNoChange),
 	)
 }
 
-func (b StayCorrected) apply(m *Meeting, _ Event) { m.Unit(b.Unit).Moves = b.moves() }
+func (b StayCorrected) apply(m *Meeting, _ Event) { m.Unit(b.Unit).Moves = b.toMoves() }
 
-func (b StayCorrected) moves() []Move {
+func (b StayCorrected) toMoves() []Move {
 	moves := []Move{{b.Came.UTC(), Present}}
 	if !b.Left.IsZero() {
 		moves = append(moves, Move{b.Left.UTC(), Left})
@@ -230,26 +250,32 @@ func (b StayCorrected) moves() []Move {
 	return moves
 }
 
-func sameStay(a, b []Move) bool {
+func sameMoves(a, b []Move) bool {
 	return slices.EqualFunc(a, b, func(a, b Move) bool { return a.Status == b.Status && a.At.Equal(b.At) })
 }
 
-// Quorum is whether enough units are present, with its arithmetic (TT 35/2015; Hà Nội's guidance of 2021: commonly 2/3).
+// Quorum reports whether enough members are present, with the numbers behind
+// that result. The usual requirement is two thirds (Thông tư 35/2015; Hà Nội's
+// guidance of 2021).
 type Quorum struct {
-	Members, Present, Needed int // units
+	Members, Present, Needed int // numbers of members
 	Met                      bool
 }
 
-// MetBy reports whether so many units would be enough.
+// MetBy reports whether the given number of members would form a quorum.
 func (q Quorum) MetBy(present int) bool { return present >= q.Needed && q.Members > 0 }
 
-// Quorum counts the members present now, but for those who have an interest in what is before the meeting.
+// Quorum returns the current quorum. It excludes members who have declared an
+// interest in the current business.
 func (m *Meeting) Quorum() Quorum { return m.quorumWithout(m.Interested()) }
 
-// Voting is the Quorum of a vote that is opened now: between two items it is held under the last one.
-func (m *Meeting) Voting() Quorum { return m.quorumWithout(m.interestedIn(m.business())) }
+// Voting returns the quorum for a vote that is opened now. Between items, such
+// a vote belongs to the item that ran last, so interests in that item still
+// apply.
+func (m *Meeting) Voting() Quorum { return m.quorumWithout(m.interestedMembers(m.currentItemID())) }
 
+// quorumWithout returns the current quorum, excluding the interested members.
 func (m *Meeting) quorumWithout(interested []ID) Quorum {
-	here := howMany(interested, func(id ID) bool { return m.Unit(id).Status == Present })
+	here := countFunc(interested, func(id ID) bool { return m.Unit(id).Status == Present })
 	return m.Info.QuorumRule().Of(m.Members()-len(interested), m.Present()-here)
 }

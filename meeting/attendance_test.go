@@ -7,8 +7,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestQuorum13 is the arithmetic of the conference of 2020: 13 units, two thirds, so 9.
-func TestQuorum13(t *testing.T) {
+// TestQuorum_NumberNeeded starts with the conference of 2020, at which two
+// thirds of 13 members made 9.
+func TestQuorum_NumberNeeded(t *testing.T) {
 	for _, c := range []struct{ members, num, den, needed int }{
 		{13, 2, 3, 9},
 		{5, 2, 3, 4},
@@ -17,9 +18,9 @@ func TestQuorum13(t *testing.T) {
 		{1, 2, 3, 1},
 		{13, 1, 2, 7},
 		{13, 1, 1, 13},
-		{13, 0, 1, 1}, // somebody must be there
+		{13, 0, 1, 1}, // at least one member must be present
 	} {
-		s := setup()
+		s := defaultSetup()
 		s.Info.Quorum = tally.Fraction{Num: int64(c.num), Den: int64(c.den)}
 		s.Units = nil
 		var all []ID
@@ -27,7 +28,7 @@ func TestQuorum13(t *testing.T) {
 			all = append(all, ID(fmt.Sprint("u", i)))
 			s.Units = append(s.Units, NewUnit{ID: all[i], Name: fmt.Sprint("Đơn vị ", i)})
 		}
-		r := newRoom(t)
+		r := newHarness(t)
 		r.do(Created{s})
 		if short := all[:c.needed-1]; len(short) > 0 {
 			r.do(UnitsMarked{short, Present})
@@ -42,67 +43,69 @@ func TestQuorum13(t *testing.T) {
 	}
 }
 
-// TestComingLateAndLeavingEarly, with the time it happened rather than the time it was noticed.
-func TestComingLateAndLeavingEarly(t *testing.T) {
-	r := stage(t, "item") // begun at 13:30 with u1 to u4
+// TestLate_UsesTimeOfOccurrence checks that arrivals and departures count from
+// when they happened, not from when they were entered.
+func TestLate_UsesTimeOfOccurrence(t *testing.T) {
+	r := newHarnessAt(t, "item") // begun at 13:30 with u1 to u4
 	late, early := r.m.Unit("u5"), r.m.Unit("u1")
 	if r.m.Late(early) || !late.Arrived().IsZero() || r.m.Late(late) {
-		t.Error("u1 was there from the beginning, u5 has not come")
+		t.Error("u1 was on time and u5 has not arrived, so neither should be late")
 	}
 	r.now = clock(14, 10)
-	r.enter(UnitsMarked{[]ID{"u5"}, Present}, clock(14, 5))
-	r.enter(UnitsMarked{[]ID{"u1"}, Left}, clock(14, 8))
+	r.doBackdated(UnitsMarked{[]ID{"u5"}, Present}, clock(14, 5))
+	r.doBackdated(UnitsMarked{[]ID{"u1"}, Left}, clock(14, 8))
 	late, early = r.m.Unit("u5"), r.m.Unit("u1")
 	if !r.m.Late(late) || !late.Arrived().Equal(clock(14, 5)) {
 		t.Errorf("arrived at %v", late.Arrived())
 	}
-	if last := early.Moves[len(early.Moves)-1]; early.Status != Left || !last.At.Equal(clock(14, 8)) || early.Arrived().IsZero() {
+	last := early.Moves[len(early.Moves)-1]
+	if early.Status != Left || !last.At.Equal(clock(14, 8)) || early.Arrived().IsZero() {
 		t.Errorf("%+v", early)
 	}
 	if r.m.Present() != 4 || r.m.Counted(Left) != 1 || r.m.Counted(Absent) != 0 {
 		t.Errorf("%d present", r.m.Present())
 	}
-	r.at(14, 30, UnitsMarked{[]ID{"u1"}, Present})
+	r.doAt(14, 30, UnitsMarked{[]ID{"u1"}, Present})
 	if u := r.m.Unit("u1"); r.m.Late(u) {
-		t.Error("who came back had not come late")
+		t.Error("a member who left and came back counts as late")
 	}
 }
 
-// TestNobodyIsLateDuringTheRollCall: units are ticked while it runs.
-func TestNobodyIsLateDuringTheRollCall(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()})
+func TestLate_NotDuringRollCall(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
 	late := func(want bool) {
 		t.Helper()
 		if u := r.m.Unit("u1"); r.m.Late(u) != want {
 			t.Errorf("late: %t", !want)
 		}
 	}
-	r.at(13, 30, ItemBegun{"i1"})
-	r.at(13, 35, UnitsMarked{[]ID{"u1"}, Present})
+	r.doAt(13, 30, ItemBegun{"i1"})
+	r.doAt(13, 35, UnitsMarked{[]ID{"u1"}, Present})
 	late(false)
-	r.at(13, 40, ItemFinished{"i1"})
+	r.doAt(13, 40, ItemFinished{"i1"})
 	late(false)
 	r.undo()
 	r.undo()
-	r.at(13, 43, UnitsMarked{[]ID{"u2"}, Present}, ItemBegun{"i2"}, UnitsMarked{[]ID{"u1"}, Present})
+	r.doAt(13, 43, UnitsMarked{[]ID{"u2"}, Present}, ItemBegun{"i2"}, UnitsMarked{[]ID{"u1"}, Present})
 	late(true)
 	r.do(ItemChanged{NewItem{ID: "i1", Name: "Ổn định", Part: Other, Minutes: 5}}) // an agenda without a roll call
 	late(true)
-	r.do(ItemChanged{NewItem{ID: "i3", Name: "Điểm danh", Part: RollCall}}) // or one later on
+	r.do(ItemChanged{NewItem{ID: "i3", Name: "Điểm danh", Part: RollCall}}) // the roll call is still to come
 	late(false)
 }
 
-// TestTheFirstRollCallMakesNobodyLate, whenever it is taken; who comes after it is late.
-func TestTheFirstRollCallMakesNobodyLate(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()})
-	r.at(13, 30, ItemBegun{"i1"}, ItemFinished{"i1"}) // the roll call on the agenda, and nobody is marked
-	r.at(13, 40, ItemBegun{"i2"})
-	r.at(13, 50, UnitsMarked{[]ID{"u1"}, Present})
-	r.at(14, 10, UnitsMarked{[]ID{"u2"}, Present})
-	r.at(14, 20, ItemFinished{"i2"}, ItemBegun{"i3"})
-	r.at(14, 30, UnitsMarked{[]ID{"u3"}, Present})
+// TestLate_OnlyAfterFirstRollCall checks that the first marking of attendance
+// counts as the roll call, whenever it happens.
+func TestLate_OnlyAfterFirstRollCall(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
+	r.doAt(13, 30, ItemBegun{"i1"}, ItemFinished{"i1"}) // the roll call item passes with nobody marked
+	r.doAt(13, 40, ItemBegun{"i2"})
+	r.doAt(13, 50, UnitsMarked{[]ID{"u1"}, Present})
+	r.doAt(14, 10, UnitsMarked{[]ID{"u2"}, Present})
+	r.doAt(14, 20, ItemFinished{"i2"}, ItemBegun{"i3"})
+	r.doAt(14, 30, UnitsMarked{[]ID{"u3"}, Present})
 	var late []ID
 	for _, u := range r.m.Units {
 		if r.m.Late(u) {
@@ -110,51 +113,56 @@ func TestTheFirstRollCallMakesNobodyLate(t *testing.T) {
 		}
 	}
 	if fmt.Sprint(late) != "[u3]" {
-		t.Errorf("late are %v", late)
+		t.Errorf("the late members are %v, want [u3]", late)
 	}
 }
 
-// TestWhoComesAfterAVoteIsLate, though the item about the roll call still runs.
-func TestWhoComesAfterAVoteIsLate(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()})
-	r.at(13, 30, ItemBegun{"i1"})
-	r.at(13, 35, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+// TestLate_AfterVoteDuringRollCall checks that a vote ends the roll call, even
+// while its item is running.
+func TestLate_AfterVoteDuringRollCall(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
+	r.doAt(13, 30, ItemBegun{"i1"})
+	r.doAt(13, 35, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	motion := MotionRule()
-	r.at(13, 40, RoundOpened{ID: "r1", Question: "Thông qua chương trình", Rule: &motion})
-	r.at(13, 45, UnitsMarked{[]ID{"u5"}, Present})
+	r.doAt(13, 40, RoundOpened{ID: "r1", Question: "Thông qua chương trình", Rule: &motion})
+	r.doAt(13, 45, UnitsMarked{[]ID{"u5"}, Present})
 	if !r.m.Late(r.m.Unit("u5")) || r.m.Late(r.m.Unit("u4")) {
 		t.Errorf("the roll call was over at %v", r.m.RollCalled())
 	}
 }
 
-// TestAMistakenTickIsNoArrival: marked present, set right to absent, came later.
-func TestAMistakenTickIsNoArrival(t *testing.T) {
-	r := stage(t, "planned")
+// TestArrived_IgnoresMistakenMark marks a member present, corrects that to
+// absent, and then records their real arrival.
+func TestArrived_IgnoresMistakenMark(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	r.do(UnitsMarked{[]ID{"u5"}, Present}, UnitsMarked{[]ID{"u5"}, Absent})
-	r.at(13, 30, ItemBegun{"i1"})
-	r.at(13, 40, ItemFinished{"i1"})
+	r.doAt(13, 30, ItemBegun{"i1"})
+	r.doAt(13, 40, ItemFinished{"i1"})
 	if !r.m.Unit("u5").Arrived().IsZero() {
-		t.Error("it has not come")
+		t.Error("the mistaken mark counts as an arrival")
 	}
-	r.at(14, 0, UnitsMarked{[]ID{"u5"}, Present})
+	r.doAt(14, 0, UnitsMarked{[]ID{"u5"}, Present})
 	if u := r.m.Unit("u5"); !r.m.Late(u) || !u.Arrived().Equal(clock(14, 0)) {
 		t.Errorf("arrived at %v", u.Arrived())
 	}
 }
 
-// TestWhoSitsForAUnit: its representative, or who is authorised instead; the pledge is signed by that person.
-func TestWhoSitsForAUnit(t *testing.T) {
-	r := stage(t, "item")
+// TestAttendee_PrefersSubstitute also checks that the attendee signs the
+// pledge.
+func TestAttendee_PrefersSubstitute(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	deputy := Person{Honorific: "bà", Name: "Nguyễn Thị C", Office: "Phó Vụ trưởng"}
 	r.do(SubstituteNamed{"u2", deputy, "Giấy uỷ quyền số 05"}, PledgeSigned{[]ID{"u2"}, ""},
 		PledgeSigned{[]ID{"u3"}, "Vụ trưởng"})
 	u := r.m.Unit("u2")
-	if u.Attendee() != deputy || u.SignedBy != "bà Nguyễn Thị C" || deputy.String() != "bà Nguyễn Thị C, Phó Vụ trưởng" {
+	signedByDeputy := u.Attendee() == deputy && u.SignedBy == "bà Nguyễn Thị C"
+	if !signedByDeputy || deputy.String() != "bà Nguyễn Thị C, Phó Vụ trưởng" {
 		t.Errorf("%+v", u)
 	}
 	r.do(SubstituteNamed{Unit: "u2"})
-	if u := r.m.Unit("u2"); u.Attendee() != u.Representative || u.Authority != "" || u.Attendee().String() != "Đại diện Vụ Tổ chức cán bộ" {
+	u = r.m.Unit("u2")
+	if u.Attendee() != u.Representative || u.Authority != "" || u.Attendee().String() != "Đại diện Vụ Tổ chức cán bộ" {
 		t.Errorf("%+v", u)
 	}
 	if r.m.Signed() != 3 || r.m.Unit("u3").SignedBy != "Vụ trưởng" {
@@ -166,11 +174,12 @@ func TestWhoSitsForAUnit(t *testing.T) {
 	}
 }
 
-// TestGuestsStandInProtocolOrder and officers in the order of their roles.
-func TestGuestsStandInProtocolOrder(t *testing.T) {
-	r := stage(t, "planned")
+// TestGuestsAndOfficers_Order checks that guests are in protocol order, and
+// officers in the order of the requested roles.
+func TestGuestsAndOfficers_Order(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	r.do(GuestAdded{Guest{"g3", Person{Name: "Phan Chí Hiếu"}}, "g1"}, GuestMoved{"g1", ""}, GuestRemoved{"g2"})
-	if got := fmt.Sprint(ids(r.m.Guests)); got != "[g3 g1]" {
+	if got := fmt.Sprint(idsOf(r.m.Guests)); got != "[g3 g1]" {
 		t.Error(got)
 	}
 	r.do(OfficerAdded{Officer{"o3", Secretary, Person{Name: "B"}}},

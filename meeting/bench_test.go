@@ -7,10 +7,11 @@ import (
 	"thuky/meeting/tally"
 )
 
-// longRecord is a count of so many papers, entered one by one in one round.
-func longRecord(b *testing.B, events int) *room {
+// longRecord returns a meeting with the given number of events, most of which
+// enter ballot papers in one vote.
+func longRecord(b *testing.B, events int) *harness {
 	b.Helper()
-	r := stage(b, "opened")
+	r := newHarnessAt(b, "opened")
 	r.do(PapersIssued{"r1", 1_000_000})
 	for len(r.events) < events {
 		paper := PaperSealed{Round: "r1", Marks: tally.Marks{tally.Agree, tally.Disagree, tally.None, tally.Agree}}
@@ -45,7 +46,7 @@ func BenchmarkFold100000(b *testing.B) {
 	}
 }
 
-// BenchmarkUndo takes the last paper back and does it again.
+// BenchmarkUndo undoes and redoes the last ballot paper.
 func BenchmarkUndo(b *testing.B) {
 	for _, events := range []int{10_000, 100_000} {
 		b.Run(strconv.Itoa(events), func(b *testing.B) {
@@ -58,10 +59,11 @@ func BenchmarkUndo(b *testing.B) {
 	}
 }
 
-// BenchmarkRetime asks whether a time early in a long record may be set back: every later event is tried.
+// BenchmarkRetime checks a correction of an early time in a long record, which
+// revalidates every later event.
 func BenchmarkRetime(b *testing.B) {
 	r := longRecord(b, 10_000)
-	retime := attempts[len(attempts)-1](r)
+	retime := sampleBodies[len(sampleBodies)-1](r)
 	for b.Loop() {
 		if err := r.m.Check(retime, r.now); err != nil {
 			b.Fatal(err)
@@ -69,13 +71,13 @@ func BenchmarkRetime(b *testing.B) {
 	}
 }
 
-// BenchmarkSetup5000 sets a meeting of 5,000 units up.
+// BenchmarkSetup5000 sets up a meeting with 5,000 members.
 func BenchmarkSetup5000(b *testing.B) {
-	s := setup()
+	s := defaultSetup()
 	for i := range 5000 {
 		s.Units = append(s.Units, NewUnit{ID: ID("d" + strconv.Itoa(i)), Name: "Đại biểu " + strconv.Itoa(i)})
 	}
 	for b.Loop() {
-		newRoom(b).do(Created{s})
+		newHarness(b).do(Created{s})
 	}
 }

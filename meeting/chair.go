@@ -6,33 +6,35 @@ import (
 	"thuky/meeting/name"
 )
 
-// ChairTaken records that somebody presides from now on, as the deputy does while the chair stands for election. The officers stay
-// who they are, and sign: OfficerChanged only corrects who was down as one.
+// ChairTaken records that another person presides from now on, as a deputy does
+// while the chair stands for election. The officers do not change, and still
+// sign the minutes. To correct an officer's name, use [OfficerChanged].
 type ChairTaken struct {
 	Who string `json:"who"`
 }
 
-// Handover is a change in the chair.
+// Handover records that another person took the chair.
 type Handover struct {
 	At   time.Time `json:"at"`
-	Item ID        `json:"item"` // in or after which it was
+	Item ID        `json:"item"` // the item during or after which it happened
 	Who  string    `json:"who"`
 }
 
-var _ = register[ChairTaken]()
+var _ = registerEvent[ChairTaken]()
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (ChairTaken) Kind() string { return "chair-taken/1" }
 
 func (b ChairTaken) check(m *Meeting, at time.Time) error {
-	return first(m.running(at), notBlank(b.Who), refuseIf(name.Equal(b.Who, m.Presiding()), ErrNoChange))
+	return firstError(m.checkRunning(at), checkNotBlank(b.Who), refuseIf(name.Equal(b.Who, m.Presiding()), ErrNoChange))
 }
 
 func (b ChairTaken) apply(m *Meeting, e Event) {
-	m.Handovers = append(m.Handovers, Handover{e.Occurred, m.business(), b.Who})
+	m.Handovers = append(m.Handovers, Handover{e.Occurred, m.currentItemID(), b.Who})
 }
 
-// Presiding is who took the chair last; empty while it is with those who were named to it.
+// Presiding returns the name of the person who last took the chair, or "" if
+// the chair has not been handed over.
 func (m *Meeting) Presiding() string {
 	if len(m.Handovers) == 0 {
 		return ""

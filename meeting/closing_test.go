@@ -13,9 +13,10 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// everySigning: what was forgotten is finished after the end, then the minutes are signed.
-func everySigning(r *room) {
-	r.do(Created{setup()}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"})
+// recordSigning adds forgotten details after the close, and then signs the
+// minutes.
+func recordSigning(r *harness) {
+	r.do(Created{defaultSetup()}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"})
 	heads := Heads{ID: "h1", Year: 2021, Head: Person{Name: "Trần A"}}
 	r.do(HeadsAnnounced{heads}, PledgeSigned{Units: []ID{"u1", "u2"}}, Closed{Draft: true})
 	i := r.m.Info
@@ -27,14 +28,15 @@ func everySigning(r *room) {
 	r.do(Amended{Amendment{Text: "Có mặt 04 đơn vị.", Reason: "ghi thiếu", By: "Chủ tọa"}})
 }
 
-func TestMinutesAreFinishedUntilTheyAreSigned(t *testing.T) {
-	r := newRoom(t)
-	everySigning(r)
-	if d := r.m.announced(); len(r.m.Decisions) != 1 || d.ID != "h2" || r.m.Heads.Number != "12/QĐ-BTP" || len(r.m.Amendments) != 1 {
+func TestMinutesSigned_EndsEditing(t *testing.T) {
+	r := newHarness(t)
+	recordSigning(r)
+	d := r.m.headsAnnouncement()
+	if len(r.m.Decisions) != 1 || d.ID != "h2" || r.m.Heads.Number != "12/QĐ-BTP" || len(r.m.Amendments) != 1 {
 		t.Errorf("the announcement is %+v, the amendments %+v", d, r.m.Amendments)
 	}
 	i := r.m.Info
-	i.ProposalNumber = "12" // the office gives it after signing
+	i.ProposalNumber = "12" // the number is assigned after signing
 	r.do(InfoChanged{Info: i})
 	r.undo()
 	r.redo()
@@ -42,22 +44,26 @@ func TestMinutesAreFinishedUntilTheyAreSigned(t *testing.T) {
 		t.Errorf("%+v, %+v", r.m.Info.Letterhead, r.m.Amendments)
 	}
 	i.ProposalNumber = "13"
-	r.refuse(InfoChanged{Info: i}, ErrAdjourned)
+	r.wantRefusal(InfoChanged{Info: i}, ErrAdjourned)
 	i.Place = "Hội trường"
-	r.refuse(InfoChanged{Info: i}, ErrAdjourned)
-	r.refuse(MinutesSigned{}, ErrAdjourned)
+	r.wantRefusal(InfoChanged{Info: i}, ErrAdjourned)
+	r.wantRefusal(MinutesSigned{}, ErrAdjourned)
 }
 
-// Whoever has marked the minutes as signed by mistake takes that back, and what was finished before, but not the end.
-func TestTheEndIsNotTakenBack(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()}, ItemBegun{"i1"}, Closed{Draft: true}, ItemNoted{"i1", "Đủ thành phần."})
+// TestUndo_StopsAtClose checks that the signing and the edits before it can be
+// undone, but the close cannot.
+func TestUndo_StopsAtClose(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, Closed{Draft: true}, ItemNoted{"i1", "Đủ thành phần."})
 	r.do(PhrasesSet{phrase.Set{"minutes.place": "Nơi họp"}})
-	r.refuse(PhrasesSet{phrase.Set{"votes.passed": "Hội nghị không thông qua."}}, ErrAdjourned) // a vote went as it did
+	// The wording of results is fixed.
+	r.wantRefusal(PhrasesSet{phrase.Set{"votes.passed": "Hội nghị không thông qua."}}, ErrAdjourned)
 	r.undo()
-	r.refuse(LetterheadAmended{Letterhead{Number: "5"}, "cấp số", "Thư ký"}, ErrAdjourned) // it is no correction yet
+	// Formal corrections start after signing.
+	r.wantRefusal(LetterheadAmended{Letterhead{Number: "5"}, "cấp số", "Thư ký"}, ErrAdjourned)
 	r.do(UnitChanged{NewUnit{ID: "u1", Name: "Văn phòng bộ"}})
-	r.refuse(UnitChanged{NewUnit{ID: "u1", Name: "Thanh tra Chính phủ"}}, ErrAdjourned) // that would have another come
+	// That would change who attended.
+	r.wantRefusal(UnitChanged{NewUnit{ID: "u1", Name: "Thanh tra Chính phủ"}}, ErrAdjourned)
 	r.undo()
 	r.do(MinutesSigned{})
 	r.undo()
@@ -66,18 +72,21 @@ func TestTheEndIsNotTakenBack(t *testing.T) {
 		t.Errorf("signed %v, noted %q", r.m.Signing, r.m.Items[0].Note)
 	}
 	if _, err := r.m.LastAction(); err == nil {
-		t.Error("the end can be taken back")
+		t.Error("the close can be undone")
 	}
 }
 
-// elect elects a head and a deputy by general consent.
-func (r *room) elect() {
+// electHeads elects a head and a deputy by consensus.
+func (r *harness) electHeads() {
 	r.t.Helper()
 	for i, office := range []Office{HeadOffice, DeputyOffice} {
 		title, nominee, round := ID(fmt.Sprint("t", i)), ID(fmt.Sprint("e", i)), ID(fmt.Sprint("w", i))
 		r.do(TitleAdded{
 			NewTitle{
-				ID: title, Name: []string{"Trưởng Cụm", "Phó Trưởng Cụm"}[i], Office: office, Rule: rule(Consensus, 1),
+				ID:     title,
+				Name:   []string{"Trưởng Cụm", "Phó Trưởng Cụm"}[i],
+				Office: office,
+				Rule:   newRule(Consensus, 1),
 			},
 		})
 		r.do(Nominated{title, NewNominee{ID: nominee, Unit: ID(fmt.Sprint("u", i+1))}}, NominationsClosed{title},
@@ -87,16 +96,18 @@ func (r *room) elect() {
 	}
 }
 
-// people is who was announced or elected as head.
-func people(h *Heads) any {
+// headAndYear returns the year and head of h for comparison, or nil if h is
+// nil.
+func headAndYear(h *Heads) any {
 	if h == nil {
 		return nil
 	}
 	return []any{h.Year, h.Head}
 }
 
-// Whatever is finished between closing and signing: who came and when, how votes went and what was declared stay as they were.
-func TestWhatIsFinishedChangesNothingThatHappened(t *testing.T) {
+// TestFinishing_CannotChangeWhatHappened checks that no event between closing
+// and signing changes attendance, votes or declared results.
+func TestFinishing_CannotChangeWhatHappened(t *testing.T) {
 	kinds := slices.DeleteFunc(Kinds(), isCreated)
 	happened := func(m *Meeting) any {
 		var late []bool
@@ -110,44 +121,45 @@ func TestWhatIsFinishedChangesNothingThatHappened(t *testing.T) {
 			}
 		}
 		var came []any
-		for _, u := range m.Units { // however they are spelt
+		for _, u := range m.Units { // names are omitted, because their spelling may change
 			came = append(came, []any{u.ID, u.Status, u.Moves, u.Signed, u.Substitute})
 		}
-		return []any{came, late, m.Rounds, decided, m.Quorum(), m.Began(), m.Adjourned, people(m.NextHeads())}
+		return []any{came, late, m.Rounds, decided, m.Quorum(), m.Began(), m.Adjourned, headAndYear(m.NextHeads())}
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		d := beginAt(t, []string{"idle", "decided", "tied", "short", "settled", "voided"})
-		if d.yes() {
+		d := newGeneratorAt(t, []string{"idle", "decided", "tied", "short", "settled", "voided"})
+		if d.coinFlip() {
 			d.r.do(HeadsAnnounced{Heads{ID: "next", Year: 2021, Head: Person{Name: "Trần A"}}})
 		} else {
-			d.r.elect()
+			d.r.electHeads()
 		}
 		d.r.do(Closed{Draft: true})
 		before := happened(d.r.snapshot())
 		for range 30 {
-			if _, err := d.throw(kinds); err == nil && !reflect.DeepEqual(happened(d.r.m), before) {
+			if _, err := d.tryRandomEvent(kinds); err == nil && !reflect.DeepEqual(happened(d.r.m), before) {
 				t.Fatalf("%s has changed what happened", d.r.m.Trail()[len(d.r.m.Trail())-1].Body.Kind())
 			}
 		}
 	})
 }
 
-// After the end an office may still settle what its papers are headed and signed with, and nothing of what happened.
-func TestTheHeadsOfThePapersAreSettledAfterTheMeeting(t *testing.T) {
-	r := stage(t, "adjourned")
+// TestLetterheadAmended_AfterSigning checks that the letterhead and phrases can
+// be formally corrected after signing, but not changed directly.
+func TestLetterheadAmended_AfterSigning(t *testing.T) {
+	r := newHarnessAt(t, "adjourned")
 	l := r.m.Info.Letterhead
-	l.Number, l.Addressee, l.Receiver = "05", "Hội đồng Thi đua - Khen thưởng", append(slices.Clone(l.Receiver),
-		"Ban Thi đua")
+	l.Number, l.Addressee = "05", "Hội đồng Thi đua - Khen thưởng"
+	l.Receiver = append(slices.Clone(l.Receiver), "Ban Thi đua")
 	words := phrase.Set{"votes.passed": "Hội nghị tán thành."}
 	for _, b := range []Body{LetterheadAmended{l, "", "Thư ký"}, PhrasesAmended{words, "", "Thư ký"}} {
-		r.refuse(b, ErrReason)
+		r.wantRefusal(b, ErrReason)
 	}
 	for _, b := range []Body{LetterheadAmended{l, "Văn thư cấp số", ""}, PhrasesAmended{words, "Theo mẫu", ""}} {
-		r.refuse(b, ErrEmpty)
+		r.wantRefusal(b, ErrEmpty)
 	}
-	r.refuse(LetterheadAmended{r.m.Info.Letterhead, "Văn thư cấp số", "Thư ký"}, ErrNoChange)
-	r.refuse(PhrasesAmended{phrase.Set{"votes.passed": "{gì đó}"}, "Theo mẫu", "Thư ký"}, phrase.ErrPlaceholder)
-	r.refuseAt(LetterheadAmended{l, "Văn thư cấp số", "Thư ký"}, r.m.Adjourned.Add(-time.Second), ErrTimeOrder)
+	r.wantRefusal(LetterheadAmended{r.m.Info.Letterhead, "Văn thư cấp số", "Thư ký"}, ErrNoChange)
+	r.wantRefusal(PhrasesAmended{phrase.Set{"votes.passed": "{gì đó}"}, "Theo mẫu", "Thư ký"}, phrase.ErrPlaceholder)
+	r.wantRefusalAt(LetterheadAmended{l, "Văn thư cấp số", "Thư ký"}, r.m.Adjourned.Add(-time.Second), ErrTimeOrder)
 	before := len(r.m.Amendments)
 	r.do(LetterheadAmended{l, "Văn thư cấp số", "Thư ký"}, PhrasesAmended{words, "Theo mẫu", "Thư ký"})
 	got := r.m.Amendments[before:]
@@ -164,12 +176,13 @@ func TestTheHeadsOfThePapersAreSettledAfterTheMeeting(t *testing.T) {
 	}
 	info := r.m.Info
 	info.Agency = "Cụm"
-	r.refuse(InfoChanged{Info: info}, ErrAdjourned)
+	r.wantRefusal(InfoChanged{Info: info}, ErrAdjourned)
 }
 
-// Every field of a letterhead is told when it becomes another, and by its own name in the record; a mark at the end is
-// part of what a line says, and a line that is parted is two.
-func TestEveryFieldOfTheLetterheadIsTold(t *testing.T) {
+// TestLetterheadChanges_CoversEveryField checks that each field is reported by
+// its JSON name. Final punctuation and line breaks in the distribution list
+// count as changes.
+func TestLetterheadChanges_CoversEveryField(t *testing.T) {
 	var was Letterhead
 	fields := reflect.TypeFor[Letterhead]()
 	for i := range fields.NumField() {
@@ -192,10 +205,10 @@ func TestEveryFieldOfTheLetterheadIsTold(t *testing.T) {
 	}
 }
 
-// What the papers are headed and signed with goes on to next year; numbers are given anew, and a new head signs in a
-// name of its own.
-func TestTheLetterheadGoesOnToNextYear(t *testing.T) {
-	s := setup()
+// TestAfter_CarriesLetterheadOver checks that reference numbers are cleared,
+// and that the signer is cleared if there is a new head.
+func TestAfter_CarriesLetterheadOver(t *testing.T) {
+	s := defaultSetup()
 	s.Info.Letterhead = Letterhead{
 		Agency:         "Cụm thi đua số 1",
 		Number:         "05",
@@ -206,14 +219,14 @@ func TestTheLetterheadGoesOnToNextYear(t *testing.T) {
 		Signatory:      "Trưởng Cụm",
 		Signer:         "Trần Văn A",
 	}
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(Created{s}, ItemBegun{"i1"})
 	heir := func() Letterhead {
-		bodies, err := After(r.m, r.id)
+		bodies, err := After(r.m, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return bodies[0].(Created).Info.Letterhead //nolint:forcetypeassert // every record begins so
+		return bodies[0].(Created).Info.Letterhead //nolint:forcetypeassert // every record begins with Created
 	}
 	want := s.Info.Letterhead
 	want.Number, want.ProposalNumber, want.Proposal = "", "", "Đề nghị khen thưởng năm 2021"

@@ -2,7 +2,8 @@ package meeting
 
 import "thuky/meeting/lang"
 
-// CopyState says how the copy of a meeting on a USB stick relates to the record on this computer.
+// CopyState describes how the copy of a meeting on a USB stick relates to the
+// record on this computer.
 type CopyState int
 
 // The states of a copy.
@@ -20,7 +21,8 @@ const (
 	CopyApart
 )
 
-// NeedsAnswer reports whether the secretary must decide what to do before anything more is recorded.
+// NeedsAnswer reports whether the secretary must decide what to do before
+// anything more is recorded.
 func (s CopyState) NeedsAnswer() bool { return s >= CopyUnchecked }
 
 // CopyStatus is the result of comparing a meeting record with its copy on a USB stick.
@@ -33,7 +35,8 @@ type CopyStatus struct {
 	There  int      // the number of later events on the stick
 }
 
-// CopyError reports that an event was not recorded, because the state of the copy needs an answer.
+// CopyError reports that an event was not recorded, because the state of the
+// copy needs an answer.
 type CopyError struct{ Status CopyStatus }
 
 func (e *CopyError) Error() string { return e.Sentence()[lang.English] }

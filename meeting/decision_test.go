@@ -2,9 +2,10 @@ package meeting
 
 import "testing"
 
-// TestHeadsAnnouncedAgainReplaceTheFirst: the earlier one no longer holds, and neither is numbered among what the meeting decided.
-func TestHeadsAnnouncedAgainReplaceTheFirst(t *testing.T) {
-	r := stage(t, "item")
+// TestHeadsAnnounced_ReplacesEarlierAnnouncement also checks that announcements
+// get no decision number.
+func TestHeadsAnnounced_ReplacesEarlierAnnouncement(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	heads := Heads{
 		ID: "h1", Year: 2021, Head: Person{Name: "Bạch Quốc An"}, Deputies: []Person{{Name: "Phan Anh Tuấn"}},
 	}
@@ -16,22 +17,22 @@ func TestHeadsAnnouncedAgainReplaceTheFirst(t *testing.T) {
 	}
 	r.do(DecisionStruck{"h2", "Chưa có Quyết định"})
 	if r.m.Heads != nil {
-		t.Error("struck, and still announced")
+		t.Error("the heads remain after their announcement was cancelled")
 	}
 	r.undo()
 	if r.m.Heads == nil || r.m.Decision("h2").Struck != "" {
-		t.Error("striking was not taken back")
+		t.Error("undo did not restore the announcement")
 	}
 }
 
-// TestDirectivesBecomeFollowUps with who must do what by when.
-func TestDirectivesBecomeFollowUps(t *testing.T) {
-	r := stage(t, "item")
+func TestDirectiveChanged_UpdatesAction(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	d := NewDirective{ID: "v2", By: "Thứ trưởng", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"}
 	r.do(DirectiveGiven{NewDirective: d})
 	d.Due = "2021-06-30"
 	r.do(DirectiveChanged{d, "Thanh tra Bộ"}, DirectiveDone{"v2", true})
-	if got := *r.m.directive("v2"); got.NewDirective != d || got.With != "Thanh tra Bộ" || !got.Done || got.Item != "i2" {
+	got := *r.m.findDirective("v2")
+	if got.NewDirective != d || got.With != "Thanh tra Bộ" || !got.Done || got.Item != "i2" {
 		t.Errorf("%+v", got)
 	}
 }

@@ -8,24 +8,25 @@ import (
 	"thuky/meeting/tally"
 )
 
-// From every state that random sessions reach, what comes next, done with its questions answered, leads to a meeting that is closed.
-func TestWhatComesNextLeadsToTheEnd(t *testing.T) {
+// TestDues_LeadToClose checks that following the suggested steps closes the
+// meeting from any state that random events reach.
+func TestDues_LeadToClose(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		d := begin(t)
-		kinds := kindsButUndo()
-		for range d.n(30) {
-			_, _ = d.throw(kinds)
+		d := newGenerator(t)
+		kinds := userActionKinds()
+		for range d.upTo(30) {
+			_, _ = d.tryRandomEvent(kinds)
 		}
-		const enough = 500 // of a meeting of so few members
+		const enough = 500 // far more steps than such a small meeting needs
 		passed := map[Duty]bool{}
 		for range enough {
 			if d.r.m.Phase() == Ended {
 				return
 			}
-			due := next(d.r.m, passed)
-			b := d.answer(due)
+			due := nextDue(d.r.m, passed)
+			b := d.eventForDue(due)
 			d.r.now = d.r.now.Add(d.minutes(1))
-			if b == nil { // it is left for another time
+			if b == nil { // skip this step from now on
 				passed[due.Duty] = true
 				continue
 			}
@@ -37,11 +38,13 @@ func TestWhatComesNextLeadsToTheEnd(t *testing.T) {
 				t.Fatalf("%s is due, and %s refused: %v", due.Duty, b.Kind(), err)
 			}
 		}
-		t.Fatalf("the meeting goes round in circles: %s is due", next(d.r.m, passed).Duty)
+		t.Fatalf("the suggested steps do not end: %s is still due", nextDue(d.r.m, passed).Duty)
 	})
 }
 
-func next(m *Meeting, passed map[Duty]bool) Due {
+// nextDue returns the first suggested step whose duty was not skipped, or else
+// the last one.
+func nextDue(m *Meeting, passed map[Duty]bool) Due {
 	all := m.Dues()
 	for _, due := range all {
 		if !passed[due.Duty] {
@@ -51,8 +54,9 @@ func next(m *Meeting, passed map[Duty]bool) Due {
 	return all[len(all)-1]
 }
 
-// answer does what is due as somebody would who has the papers before her; nil where it needs somebody who is not there.
-func (d dice) answer(due Due) Body {
+// eventForDue returns an event that carries out the suggested step, or nil if
+// the test should skip it.
+func (d generator) eventForDue(due Due) Body {
 	m, ann := d.r.m, Person{Name: "Ann"}
 	switch due.Duty {
 	case NamePlace:
@@ -60,18 +64,18 @@ func (d dice) answer(due Due) Body {
 		info.Place = "Hội trường"
 		return InfoChanged{Info: info}
 	case NameChair:
-		return OfficerAdded{Officer{ID: d.r.id(), Role: Chair, Person: ann}}
+		return OfficerAdded{Officer{ID: d.r.newID(), Role: Chair, Person: ann}}
 	case NameSecretary:
-		return OfficerAdded{Officer{ID: d.r.id(), Role: Secretary, Person: ann}}
+		return OfficerAdded{Officer{ID: d.r.newID(), Role: Secretary, Person: ann}}
 	case NameTellers:
 		if due.Another {
 			return nil
 		}
-		return OfficerAdded{Officer{ID: d.r.id(), Role: HeadTeller, Person: ann}}
+		return OfficerAdded{Officer{ID: d.r.newID(), Role: HeadTeller, Person: ann}}
 	case BeginItem:
 		return ItemBegun{due.Item.ID}
 	case MarkAttendance:
-		return UnitsMarked{m.unmarked(), Present}
+		return UnitsMarked{m.unmarkedMembers(), Present}
 	case EndSpeech:
 		return SpeechEnded{due.Speech.ID}
 	case NoteSpeech:
@@ -81,23 +85,23 @@ func (d dice) answer(due Due) Body {
 	case CloseList:
 		return NominationsClosed{due.Title.ID}
 	case OpenVote:
-		if !due.Title.Closed { // its candidates are drawn from another vote
+		if !due.Title.Closed { // its candidates come from another vote
 			return NominationsClosed{due.Title.ID}
 		}
-		return RoundOpened{ID: d.r.id(), Title: due.Title.ID}
+		return RoundOpened{ID: d.r.newID(), Title: due.Title.ID}
 	case IssuePapers:
 		return PapersIssued{Round: due.Round.ID, Issued: due.Round.Voters()}
 	case CountVotes:
-		return d.count(due.Round)
+		return d.countingEvent(due.Round)
 	case DeclareResult:
 		b, err := m.Declare(due.Round, "as the chair decides")
-		if err != nil || m.Check(b, d.r.now) != nil { // the papers do not allow it
+		if err != nil || m.Check(b, d.r.now) != nil { // the count cannot be declared
 			return RoundVoided{Round: due.Round.ID, Reason: "as the chair decides"}
 		}
 		return b
 	case CompareCounts:
 		x := due.Round.Differences()[0]
-		if x.First == nil || x.Second == nil { // the last ones of a pile that one of the counts has not
+		if x.First == nil || x.Second == nil { // one count has extra papers at the end
 			return DifferenceSettled{
 				Round:  due.Round.ID,
 				Paper:  max(len(due.Round.Papers), len(due.Round.Second.Papers)),
@@ -107,14 +111,14 @@ func (d dice) answer(due Due) Body {
 		}
 		return DifferenceSettled{Round: due.Round.ID, Paper: x.Number, Marks: x.First.Marks, Reason: "looked at again"}
 	case MarkAbsent:
-		return UnitsMarked{d.r.m.unmarked(), Absent}
+		return UnitsMarked{d.r.m.unmarkedMembers(), Absent}
 	case CloseMeeting:
 		return Closed{Draft: true}
 	}
 	return nil
 }
 
-func (m *Meeting) unmarked() (rest []ID) {
+func (m *Meeting) unmarkedMembers() (rest []ID) {
 	for _, u := range m.Units {
 		if u.Status == Unmarked {
 			rest = append(rest, u.ID)
@@ -123,8 +127,9 @@ func (m *Meeting) unmarked() (rest []ID) {
 	return rest
 }
 
-// count enters one paper more, or all votes at once.
-func (d dice) count(r *Round) Body {
+// countingEvent returns an event that advances the count of r by one ballot
+// paper or answer, or completes it.
+func (d generator) countingEvent(r *Round) Body {
 	switch {
 	case r.Recounting() && len(r.Second.Papers) < len(r.Papers):
 		return PaperRecounted{Round: r.ID, Marks: r.Papers[len(r.Second.Papers)].Marks}
@@ -156,7 +161,7 @@ func (d dice) count(r *Round) Body {
 	return TotalsEntered{r.ID, all}
 }
 
-func TestAnItemAsksForAMotion(t *testing.T) {
+func TestProposed_DerivesMotionFromItemName(t *testing.T) {
 	for name, want := range map[string]string{
 		"Giới thiệu chủ trì, thư ký; thông qua chương trình": "thông qua chương trình",
 		"Bầu Tổ kiểm phiếu, phổ biến thể lệ":                 "Bầu Tổ kiểm phiếu",

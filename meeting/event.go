@@ -23,80 +23,97 @@ import (
 	"thuky/meeting/name"
 )
 
-// Hash is the SHA-256 that ties an event to the one before it.
+// Hash is the SHA-256 hash that links an event to the one before it.
 type Hash [sha256.Size]byte
 
-// String gives the hash as 64 lower-case hexadecimal digits.
+// String returns the hash as 64 lower-case hexadecimal digits.
 func (h Hash) String() string { return hex.EncodeToString(h[:]) }
 
-// Short gives the first eight digits, enough to tell things apart.
+// Short returns the first eight digits, which are enough to tell hashes apart
+// in a list.
 func (h Hash) Short() string { return h.String()[:8] }
 
-// Fingerprint gives the first sixteen digits, in fours: the form printed on paper, long enough that nobody finds another
-// record with the same.
+// Fingerprint returns the first sixteen digits in groups of four. This form is
+// printed on documents, and is long enough that finding another record with the
+// same fingerprint is impractical.
 func (h Hash) Fingerprint() string {
 	s := h.String()
 	return s[:4] + " " + s[4:8] + " " + s[8:12] + " " + s[12:16]
 }
 
-// MaxEventSize is the largest encoded event, in bytes, that is read or written. The largest honest one, the
-// set-up of a meeting with thousands of delegates, stays well below it.
+// MaxEventSize is the size in bytes of the largest encoded event that can be
+// read or written. The largest legitimate event, the set-up of a meeting with
+// thousands of delegates, is well below it.
 const MaxEventSize = 4 << 20
 
-// timeLayout is how an event's times are written: UTC, milliseconds, always the same width.
+// timeLayout formats an event's times in UTC, with milliseconds, at a fixed
+// width.
 const timeLayout = "2006-01-02T15:04:05.000Z"
 
-// Errors of a record, not of a decision: what is read is not what was written.
+// These errors indicate a damaged record, rather than a request that the rules
+// reject.
 var (
-	// ErrEventForm is returned for a line that is not an event in its one canonical form.
-	ErrEventForm = fault("not an event in canonical form", lang.Text{"Bản ghi bị hỏng.", "The record is damaged."})
+	// ErrEventForm is returned for a line that is not an event in canonical
+	// form.
+	ErrEventForm = newUserError("not an event in canonical form",
+		lang.Text{"Bản ghi bị hỏng.", "The record is damaged."})
 	// ErrChain is returned for an event that does not follow from the one before it.
-	ErrChain = fault("event does not follow the one before it",
+	ErrChain = newUserError("event does not follow the one before it",
 		lang.Text{"Bản ghi không nối tiếp nhau.", "The record's chain is broken."})
 )
 
-// SecretarySeat is the seat of who keeps the record: unless another is named, it is there that things are entered.
+// SecretarySeat is the Event.Seat of the secretary's own device. It is the
+// default source of events.
 const SecretarySeat = "secretary"
 
-// Event is one line of the record. It is never changed once sealed: what happened later is a later event.
+// Event is one entry in a meeting record. A sealed event is never changed;
+// corrections are recorded as later events.
 type Event struct {
-	Seq      uint64          // 1 for the first, no gaps
-	At       time.Time       // when it was recorded; UTC, whole milliseconds
-	Occurred time.Time       // when it happened; the secretary may have set it back
-	Seat     string          // who entered it: SecretarySeat, or who helps there; of several machines with its own: "secretary/laptop-2"
-	Kind     string          // what it is, with its version: "item-begun/1"
-	Body     json.RawMessage // the Body of that kind, compact JSON, as first written
-	Prev     Hash            // the hash of the event before; zero for the first
-	Hash     Hash            // over all of the above
+	Seq      uint64    // starts at 1 and has no gaps
+	At       time.Time // when it was recorded; UTC, whole milliseconds
+	Occurred time.Time // when it happened; the secretary may set an earlier time
+	// Seat is the device on which the event was entered, such as SecretarySeat.
+	// If several machines share the record, the machine's name follows a slash:
+	// "secretary/laptop-2".
+	Seat string
+	Kind string          // the event type and version: "item-begun/1"
+	Body json.RawMessage // the payload as compact JSON, exactly as first written
+	Prev Hash            // the hash of the previous event; zero for the first
+	Hash Hash            // the hash of all other fields
 }
 
-// EnteredBy is the seat without the machine it is at, and that machine: empty where one machine holds the record.
+// EnteredBy splits e.Seat into the device and the machine name. The machine
+// name is empty if the record is on a single machine.
 func (e Event) EnteredBy() (seat, machine string) {
 	seat, machine, _ = strings.Cut(e.Seat, "/")
 	return seat, machine
 }
 
-// enteredAt reports whether e was entered at a machine; the empty name stands for all of them but the devices of those who help. What
-// names none, from before the record came to several machines, is everybody's.
-func (e Event) enteredAt(machine string) bool {
+// enteredOnMachine reports whether e was entered on the named machine. An empty
+// name matches every machine except the named devices of assistants. An event
+// without a machine name dates from before the record was shared, and matches
+// every machine.
+func (e Event) enteredOnMachine(machine string) bool {
 	seat, at := e.EnteredBy()
-	if _, helps := seatKinds[seat]; helps && at != "" {
+	if _, isAssistant := kindsByDevice[seat]; isAssistant && at != "" {
 		return at == machine
 	}
 	return machine == "" || at == "" || at == machine
 }
 
-// Seal gives e its place after prev and computes its hash. Pass the zero Event to seal a first event.
+// Seal returns e with its sequence number, previous hash and own hash set so
+// that it follows prev. Pass the zero Event to seal the first event.
 func (e Event) Seal(prev Event) Event {
 	e.Seq, e.Prev = prev.Seq+1, prev.Hash
 	e.At, e.Occurred = e.At.UTC().Truncate(time.Millisecond), e.Occurred.UTC().Truncate(time.Millisecond)
-	e.Hash = e.digest()
+	e.Hash = e.computeHash()
 	return e
 }
 
-// Follows reports, as an error that wraps ErrChain, why e cannot stand after prev in a record.
+// Follows returns an error that wraps ErrChain unless e is intact and directly
+// follows prev in a record.
 func (e Event) Follows(prev Event) error {
-	sum := e.digest()
+	sum := e.computeHash()
 	switch {
 	case e.Seq != prev.Seq+1:
 		return fmt.Errorf("%w: event %d stands after event %d", ErrChain, e.Seq, prev.Seq)
@@ -108,8 +125,9 @@ func (e Event) Follows(prev Event) error {
 	return nil
 }
 
-// digest hashes the length-prefixed raw bytes of every field but Hash, so that no two events share an input.
-func (e Event) digest() Hash {
+// computeHash hashes every field except Hash. Each field is prefixed with its
+// length, so that no two events produce the same input.
+func (e Event) computeHash() Hash {
 	var buf bytes.Buffer
 	field := func(b []byte) {
 		buf.Write(binary.BigEndian.AppendUint64(nil, uint64(len(b))))
@@ -125,7 +143,8 @@ func (e Event) digest() Hash {
 	return sha256.Sum256(buf.Bytes())
 }
 
-// Encode writes e as one line of JSON without a line break, the only form DecodeEvent accepts.
+// Encode returns e as one line of JSON without a line break. This is the only
+// form that DecodeEvent accepts.
 func (e Event) Encode() []byte {
 	b := make([]byte, 0, len(e.Body)+320)
 	b = append(b, `{"seq":`...)
@@ -147,26 +166,28 @@ func (e Event) Encode() []byte {
 	return append(b, `"}`...)
 }
 
-// writable says why a new event could not be read back. Its body is for DecodeBody to look at.
-func (e Event) writable() error {
+// checkWritable returns an error if e could not be read back after encoding.
+// The payload is checked separately, by DecodeBody.
+func (e Event) checkWritable() error {
 	if n := len(e.Encode()); n > MaxEventSize {
-		return tooLarge(n)
+		return tooLargeError(n)
 	}
-	if !plainWord(e.Seat) {
+	if !isPlainWord(e.Seat) {
 		return fmt.Errorf("%w: the seat %q is not one word", ErrEventForm, e.Seat)
 	}
 	return nil
 }
 
-func tooLarge(n int) error {
+func tooLargeError(n int) error {
 	return fmt.Errorf("%w: %d bytes, more than %d", ErrEventForm, n, MaxEventSize)
 }
 
-// DecodeEvent reads one encoded event. A line that would not be written again byte for byte is refused with an
-// error that wraps ErrEventForm; whether the event follows from the one before is for Follows to say.
+// DecodeEvent parses one encoded event. It returns an error that wraps
+// ErrEventForm unless encoding the event again yields exactly line. It does not
+// check the hash chain; use [Event.Follows] for that.
 func DecodeEvent(line []byte) (Event, error) {
 	if len(line) > MaxEventSize {
-		return Event{}, tooLarge(len(line))
+		return Event{}, tooLargeError(len(line))
 	}
 	var raw struct {
 		Seq      uint64          `json:"seq"`
@@ -194,7 +215,7 @@ func DecodeEvent(line []byte) (Event, error) {
 	if err := json.Compact(&compact, e.Body); err != nil || !bytes.Equal(compact.Bytes(), e.Body) {
 		return Event{}, fmt.Errorf("%w: the body of event %d is not compact", ErrEventForm, e.Seq)
 	}
-	if !plainWord(e.Seat) || !plainWord(e.Kind) || !bytes.Equal(e.Encode(), line) {
+	if !isPlainWord(e.Seat) || !isPlainWord(e.Kind) || !bytes.Equal(e.Encode(), line) {
 		return Event{}, fmt.Errorf("%w: event %d is not written as this program writes it", ErrEventForm, e.Seq)
 	}
 	return e, nil
@@ -208,59 +229,75 @@ func decodeHash(h *Hash, s string) error {
 	return err
 }
 
-// plainWord reports whether s needs no escaping: lower-case letters, digits, '-' and '/'.
-func plainWord(s string) bool {
+// isPlainWord reports whether s is not empty and has only lower-case letters,
+// digits, '-' and '/', so that it needs no escaping in JSON.
+func isPlainWord(s string) bool {
 	for i := range len(s) {
 		c := s[i]
-		if (c < 'a' || c > 'z') && (c < '0' || c > '9') && c != '-' && c != '/' {
+		isLetter, isDigit := 'a' <= c && c <= 'z', '0' <= c && c <= '9'
+		if !isLetter && !isDigit && c != '-' && c != '/' {
 			return false
 		}
 	}
 	return s != ""
 }
 
-// MaxText is the longest text, in runes, that any field of an event may hold.
+// MaxText is the maximum length, in runes, of any string in an event.
 const MaxText = 20_000
 
-// Body is what happened: one of the exported types of this package that end in a past participle. A body is both
-// the question ("may the item begin?") and, once recorded, the answer.
+// Body is the payload of an event. It is implemented by the types of this
+// package whose names end in a past participle, such as [ItemBegun]. The same
+// value serves as a request to [Meeting.Check] and as the recorded fact.
 type Body interface {
-	// Kind is the body's name in the record, with its version. The form of a version never changes: records of earlier years
-	// must fold for ever.
+	// Kind returns the name and version of the event in the record. The format
+	// of a version never changes, because old records must remain readable.
 	Kind() string
-	// check says why the body may not happen to m at that time, as a Refusal, or nil.
+	// check returns a Refusal if the rules do not allow the event in m at the
+	// given time.
 	check(m *Meeting, at time.Time) error
-	// apply makes it so. It cannot fail: the body has been checked, or fits.
+	// apply updates m. It cannot fail, because the payload has passed check or
+	// checkReplay.
 	apply(m *Meeting, e Event)
 }
 
-// fitter is a body whose event keeps what was decided. Its rules are asked once, by Decide; whoever reads the event only asks
-// whether it fits, and apply copies it. So a rule may change without a new version. A body that is no fitter is held to its check
-// whenever it is read: what must be stricter there becomes the next version.
-type fitter interface {
-	// fits says why apply could not make it so: what it names is not there, or a number is out of range.
-	fits(m *Meeting) error
+// replayChecker is a Body whose event stores the outcome of a decision. Its
+// rules are checked once, by Decide. Replay calls only checkReplay and then
+// copies the outcome, so the rules can change without a new event version.
+//
+// Any other Body must pass check on every replay, so making its check stricter
+// requires a new version.
+type replayChecker interface {
+	// checkReplay returns an error if apply could not succeed, because the
+	// payload refers to a missing entity or has a number out of range.
+	checkReplay(m *Meeting) error
 }
 
-// completer is a body that one asks for with less than its event keeps: the rules give the rest.
-type completer interface {
-	// complete is the body with the rest. Where the rules give none it stays as it is, and its check says why.
-	complete(m *Meeting) Body
+// fieldDeriver is a Body with stored fields that callers leave empty, because
+// the rules derive them from the meeting.
+type fieldDeriver interface {
+	// withDerivedFields returns the payload with those fields filled in. If
+	// they cannot be derived it returns the payload unchanged, and check
+	// reports why.
+	withDerivedFields(m *Meeting) Body
 }
 
-// complete is a body as its event keeps it.
-func (m *Meeting) complete(b Body) Body {
-	if c, ok := b.(completer); ok {
-		return c.complete(m)
+// withDerivedFields returns b as it will be stored, with any fields that the
+// rules derive filled in.
+func (m *Meeting) withDerivedFields(b Body) Body {
+	if c, ok := b.(fieldDeriver); ok {
+		return c.withDerivedFields(m)
 	}
 	return b
 }
 
-// kinds decodes each kind there is.
-var kinds = map[string]func([]byte) (Body, error){}
+// decoders maps each registered event type to a function that decodes its
+// payload.
+var decoders = map[string]func([]byte) (Body, error){}
 
-// register makes a body known under its kind, and under the kinds of the later versions of its form.
-func register[B Body](later ...string) struct{} {
+// registerEvent registers a decoder for B under the Kind of its zero value and
+// under each of laterKinds. It returns a value only so that it can be called in
+// a variable declaration.
+func registerEvent[B Body](laterKinds ...string) struct{} {
 	var zero B
 	decode := func(raw []byte) (Body, error) {
 		var b B
@@ -274,24 +311,26 @@ func register[B Body](later ...string) struct{} {
 		}
 		return b, nil
 	}
-	for _, kind := range append(later, zero.Kind()) {
-		kinds[kind] = decode
+	for _, kind := range append(laterKinds, zero.Kind()) {
+		decoders[kind] = decode
 	}
 	return struct{}{}
 }
 
-// versioned is a kind in its second version where a body needs that, else in its first.
-func versioned(kind string, second bool) string {
+// versionedKind returns kind with the suffix "/2" if second is true, and "/1"
+// otherwise.
+func versionedKind(kind string, second bool) string {
 	if second {
 		return kind + "/2"
 	}
 	return kind + "/1"
 }
 
-// Kinds lists every kind of event, sorted.
-func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
+// Kinds returns the names of all event types and versions, sorted.
+func Kinds() []string { return slices.Sorted(maps.Keys(decoders)) }
 
-// EncodeBody writes a body as compact JSON. Text that is not clean (see name.NormalizeText) is refused with ErrText.
+// EncodeBody encodes a payload as compact JSON. It returns ErrText if a string
+// is not normalised (see name.NormalizeText) or is too long.
 func EncodeBody(b Body) (json.RawMessage, error) {
 	var buf bytes.Buffer
 	enc := json.NewEncoder(&buf)
@@ -306,16 +345,17 @@ func EncodeBody(b Body) (json.RawMessage, error) {
 	return raw, nil
 }
 
-// sameBody reports whether two bodies would be recorded alike.
-func sameBody(a, b Body) (bool, error) {
+// samePayload reports whether a and b have the same encoding.
+func samePayload(a, b Body) (bool, error) {
 	x, err := EncodeBody(a)
 	y, err2 := EncodeBody(b)
-	return bytes.Equal(x, y), first(err, err2)
+	return bytes.Equal(x, y), firstError(err, err2)
 }
 
-// DecodeBody reads the body of an event: a known kind, no unknown or repeated field, clean text.
+// DecodeBody decodes the payload of e. It rejects an unknown event type,
+// unknown or repeated fields, and text that is not normalised.
 func DecodeBody(e Event) (Body, error) {
-	decode, ok := kinds[ListedKind(e.Kind)]
+	decode, ok := decoders[ListedKind(e.Kind)]
 	if !ok {
 		return nil, refuse(ErrUnknownKind, e.Kind)
 	}
@@ -323,7 +363,8 @@ func DecodeBody(e Event) (Body, error) {
 	if err != nil {
 		return nil, refuse(ErrBody, e.Kind, err.Error())
 	}
-	// Writing it again shows repeated fields, other spellings of a number and whatever else a lenient reader lets by.
+	// Re-encoding detects repeated fields, alternative spellings of numbers and
+	// anything else that the JSON decoder tolerates.
 	again, err := EncodeBody(b)
 	if err != nil {
 		return nil, err
@@ -334,7 +375,8 @@ func DecodeBody(e Event) (Body, error) {
 	return b, nil
 }
 
-// checkText looks at every string in raw, which encoding/json has written.
+// checkText returns an error if a string in raw is not normalised or is too
+// long. raw must be the output of encoding/json.
 func checkText(raw []byte) error {
 	for i := 0; i < len(raw); i++ {
 		if raw[i] != '"' {
@@ -350,10 +392,10 @@ func checkText(raw []byte) error {
 			}
 		}
 		if plain && i-begin <= MaxText {
-			continue // a word of ASCII, as most are, is clean
+			continue // fast path: most strings are a single ASCII word
 		}
 		var s string
-		if within := raw[begin+1 : i]; bytes.IndexByte(within, '\\') < 0 && utf8.Valid(within) { // it stands for itself
+		if within := raw[begin+1 : i]; bytes.IndexByte(within, '\\') < 0 && utf8.Valid(within) { // no escapes to decode
 			s = string(within)
 		} else if err := json.Unmarshal(raw[begin:i+1], &s); err != nil {
 			return refuse(ErrBody, err.Error())
@@ -365,13 +407,14 @@ func checkText(raw []byte) error {
 	return nil
 }
 
-// identityFields keeps what identities has found, by the type of body.
-var identityFields sync.Map
+// idFieldCache caches the results of idFields by payload type.
+var idFieldCache sync.Map
 
-// identities are the fields of a body that name a thing of the meeting.
-func identities(b Body) map[string][]int {
+// idFields returns the reflection index of each field of b that has type ID,
+// keyed by field name.
+func idFields(b Body) map[string][]int {
 	body := reflect.TypeOf(b)
-	if fields, known := identityFields.Load(body); known {
+	if fields, known := idFieldCache.Load(body); known {
 		return fields.(map[string][]int)
 	}
 	fields := map[string][]int{}
@@ -382,40 +425,43 @@ func identities(b Body) map[string][]int {
 			}
 		}
 	}
-	identityFields.Store(body, fields)
+	idFieldCache.Store(body, fields)
 	return fields
 }
 
-// named is the identity that a body has in a field; empty where there is no such field.
-func named(b Body, field string) ID {
-	at, ok := identities(b)[field]
+// idInField returns the ID in the named field of b, or "" if b has no such
+// field.
+func idInField(b Body, field string) ID {
+	at, ok := idFields(b)[field]
 	if !ok {
 		return ""
 	}
 	return ID(reflect.ValueOf(b).FieldByIndex(at).String())
 }
 
-// sameThing reports whether two bodies of one type are about the same thing, as far as they name one.
-func sameThing(a, b Body) bool {
+// sameTarget reports whether a and b have the same type and refer to the same
+// entities. It returns false if they refer to none.
+func sameTarget(a, b Body) bool {
 	if reflect.TypeOf(a) != reflect.TypeOf(b) {
 		return false
 	}
-	one := false
-	for field := range identities(a) {
-		id := named(a, field)
-		if id != named(b, field) {
+	hasID := false
+	for field := range idFields(a) {
+		id := idInField(a, field)
+		if id != idInField(b, field) {
 			return false
 		}
-		one = one || id != ""
+		hasID = hasID || id != ""
 	}
-	return one
+	return hasID
 }
 
-// SetsAnew reports whether a body gives something a value that another has given one: whoever decides it should have seen that.
-// What only adds, as a paper to its pile, does not.
+// SetsAnew reports whether b overwrites a value that set has written. If so,
+// the user who entered b should have seen set first. Events that only append,
+// such as a ballot paper added to a count, overwrite nothing.
 func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
-	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed: // there is one of each
+	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed: // these have no ID
 		return reflect.TypeOf(b) == reflect.TypeOf(set)
 	case PaperMended:
 		other, ok := set.(PaperMended)
@@ -423,72 +469,20 @@ func SetsAnew(b, set Body) bool {
 	case PaperSealed, PaperRecounted, PaperHanded:
 		return false
 	}
-	return sameThing(b, set)
+	return sameTarget(b, set)
 }
 
-// RoundOf is the round that an event is about, or nil: the one it has opened, or changed in whatever way.
+// RoundOf returns the vote that b opens or changes, or nil if there is none.
 func (m *Meeting) RoundOf(b Body) *Round {
-	if r := m.Round(named(b, "Round")); r != nil {
+	if r := m.Round(idInField(b, "Round")); r != nil {
 		return r
 	}
-	return m.Round(named(b, "ID"))
+	return m.Round(idInField(b, "ID"))
 }
 
-// DecisionOf is the decision that an event has made, or nil.
-func (m *Meeting) DecisionOf(b Body) *Decision { return m.Decision(named(b, "ID")) }
+// DecisionOf returns the decision that b created, or nil if there is none.
+func (m *Meeting) DecisionOf(b Body) *Decision { return m.Decision(idInField(b, "ID")) }
 
-// TitleOf is the title whose candidates an event has changed, or nil.
-func (m *Meeting) TitleOf(b Body) *Title { return m.Title(named(b, "Title")) }
-
-// Seats of those who help the secretary. Each enters what is its own and nothing else, and takes back only that.
-const (
-	TellerSeat = "second-teller" // the teller who counts again
-	CountSeat  = "teller"        // a teller who counts in another room
-	NotesSeat  = "deputy"        // who writes down what is said
-	// ObserverSeat is that of somebody who only reads.
-	ObserverSeat = "observer"
-)
-
-// seatKinds is what is entered at a seat, by its kind without the version. Who is not in it may enter everything.
-var seatKinds = map[string][]string{
-	TellerSeat:   {"recount-begun", "paper-recounted", "recount-ended"},
-	CountSeat:    {"paper-sealed", "paper-mended"},
-	ObserverSeat: nil,
-	NotesSeat:    {"speech-noted", "directive-given", "directive-changed"},
-}
-
-// MayEnter says why something is not for a seat to enter, or nil.
-func MayEnter(seat string, b Body) error {
-	seat, _, _ = strings.Cut(seat, "/")
-	kinds, bound := seatKinds[seat]
-	if !bound {
-		return nil
-	}
-	switch b.(type) {
-	case Undone, UndoneAlone, Redone:
-		return nil // of what, the meeting knows
-	}
-	kind, _, _ := strings.Cut(b.Kind(), "/")
-	return refuseIf(!slices.Contains(kinds, kind), ErrSeat)
-}
-
-// entitled says why an event does not belong to the seat at which it was entered, or nil.
-func (m *Meeting) entitled(e Event, b Body) error {
-	if err := MayEnter(e.Seat, b); err != nil {
-		return err
-	}
-	var seq uint64
-	switch b := b.(type) {
-	case Undone:
-		seq = b.Seq
-	case UndoneAlone:
-		seq = b.Seq
-	case Redone:
-		seq = b.Seq
-	}
-	seat, _ := e.EnteredBy()
-	if _, bound := seatKinds[seat]; !bound || seq == 0 || seq > uint64(len(m.history.trail)) {
-		return nil
-	}
-	return refuseIf(m.history.trail[seq-1].Event.Seat != e.Seat, ErrSeat)
-}
+// TitleOf returns the election or award that b refers to, such as by changing
+// its candidates, or nil if there is none.
+func (m *Meeting) TitleOf(b Body) *Title { return m.Title(idInField(b, "Title")) }

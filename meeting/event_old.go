@@ -8,8 +8,10 @@ import (
 	"thuky/meeting/tally"
 )
 
-// RoundOpenedFirst is how a round was opened in the first records: without a reason for a further round, and with a
-// nominated unit that is absent left in its own base where units do not vote on themselves. What was declared then stands.
+// RoundOpenedFirst is version 1 of [RoundOpened], kept so that old results
+// remain as declared. It has no reason for a further round. Under a recusal
+// rule, it leaves an absent nominated member in the base for their own
+// candidacy.
 type RoundOpenedFirst struct {
 	ID       ID     `json:"id"`
 	Title    ID     `json:"title,omitempty"`
@@ -18,38 +20,44 @@ type RoundOpenedFirst struct {
 	Written  int    `json:"written"`
 }
 
-// RoundOpenedSecond is how a round was opened before who votes followed the attendance: those present at that moment vote,
-// whoever comes or goes later. What was declared then stands.
+// RoundOpenedSecond is version 2 of [RoundOpened], kept so that old results
+// remain as declared. The voters are the members present when the vote opens,
+// regardless of later arrivals and departures.
 type RoundOpenedSecond RoundOpened
 
-var _, _ = register[RoundOpenedFirst](), register[RoundOpenedSecond]()
+var (
+	_ = registerEvent[RoundOpenedFirst]()
+	_ = registerEvent[RoundOpenedSecond]()
+)
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (RoundOpenedFirst) Kind() string { return "round-opened/1" }
 
-// next is the same in the form that came after it.
-func (b RoundOpenedFirst) next() RoundOpenedSecond {
+// toSecondVersion converts b to the next version of the event.
+func (b RoundOpenedFirst) toSecondVersion() RoundOpenedSecond {
 	return RoundOpenedSecond{ID: b.ID, Title: b.Title, Question: b.Question, Rule: b.Rule, Written: b.Written}
 }
 
-func (b RoundOpenedFirst) check(m *Meeting, at time.Time) error { return b.next().check(m, at) }
+func (b RoundOpenedFirst) check(m *Meeting, at time.Time) error {
+	return b.toSecondVersion().check(m, at)
+}
 
-func (b RoundOpenedFirst) fits(m *Meeting) error { return b.next().fits(m) }
+func (b RoundOpenedFirst) checkReplay(m *Meeting) error { return b.toSecondVersion().checkReplay(m) }
 
 func (b RoundOpenedFirst) apply(m *Meeting, e Event) {
-	b.next().apply(m, e)
+	b.toSecondVersion().apply(m, e)
 	m.Round(b.ID).Alike = false
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (RoundOpenedSecond) Kind() string { return "round-opened/2" }
 
 func (b RoundOpenedSecond) check(m *Meeting, at time.Time) error {
-	return RoundOpened(b).complete(m).check(m, at)
+	return RoundOpened(b).withDerivedFields(m).check(m, at)
 }
 
-func (b RoundOpenedSecond) fits(m *Meeting) error {
-	return first(refuseIf(RoundOpened(b).sixth(), errNewer, b.Kind()), RoundOpened(b).fits(m))
+func (b RoundOpenedSecond) checkReplay(m *Meeting) error {
+	return firstError(refuseIf(RoundOpened(b).needsVersion6(), errUnsupported, b.Kind()), RoundOpened(b).checkReplay(m))
 }
 
 func (b RoundOpenedSecond) apply(m *Meeting, e Event) {
@@ -57,9 +65,11 @@ func (b RoundOpenedSecond) apply(m *Meeting, e Event) {
 	m.Round(b.ID).Follows = false
 }
 
-// ballotThen gives the rule and the candidates of a round whose event names only its title, as each did before the fifth version. This
-// is how they were found then, and never changes: today's way is NextRound and ruleFor.
-func (m *Meeting) ballotThen(t *Title) (*Rule, []Candidate) {
+// legacyRuleAndCandidates returns the rule and candidates for a RoundOpened
+// that names only its election, as all did before version 5. It reproduces the
+// logic of that time and must never change. New votes use NextRound and
+// ruleForSeats.
+func (m *Meeting) legacyRuleAndCandidates(t *Title) (*Rule, []Candidate) {
 	rule, candidates := t.Rule, m.Candidates(t)
 	if last := m.LastRound(t); last != nil {
 		v := last.Verdict
@@ -77,15 +87,15 @@ func (m *Meeting) ballotThen(t *Title) (*Rule, []Candidate) {
 	return &rule, candidates
 }
 
-// HeadsAnnouncedFirst is how next year's heads were announced in the first records: numbered among the decisions of the
-// meeting, as the papers of that time list it.
+// HeadsAnnouncedFirst is version 1 of [HeadsAnnounced]. It numbers the
+// announcement among the meeting's decisions, as documents of that time did.
 type HeadsAnnouncedFirst struct {
 	Heads
 }
 
-var _ = register[HeadsAnnouncedFirst]()
+var _ = registerEvent[HeadsAnnouncedFirst]()
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (HeadsAnnouncedFirst) Kind() string { return "heads-announced/1" }
 
 func (b HeadsAnnouncedFirst) check(m *Meeting, at time.Time) error {
@@ -93,6 +103,6 @@ func (b HeadsAnnouncedFirst) check(m *Meeting, at time.Time) error {
 }
 
 func (b HeadsAnnouncedFirst) apply(m *Meeting, e Event) {
-	m.announce(b.Heads, Superseded+" "+strconv.Itoa(len(m.Decisions)+1))
-	m.decide(Decision{ID: b.ID, Heads: true, Item: m.itemOf(NewHeads), At: e.Occurred})
+	m.setNextHeads(b.Heads, Superseded+" "+strconv.Itoa(len(m.Decisions)+1))
+	m.addDecision(Decision{ID: b.ID, Heads: true, Item: m.itemIDForPart(NewHeads), At: e.Occurred})
 }

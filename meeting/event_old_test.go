@@ -6,9 +6,10 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestTheFirstFormOfARoundKeepsItsArithmetic: what was declared in an early record must fold for ever. There a nominated
-// unit that was absent stayed in its own base, though units did not vote on themselves.
-func TestTheFirstFormOfARoundKeepsItsArithmetic(t *testing.T) {
+// TestRoundOpenedFirst_KeepsAbsentNomineeInBase checks that old results replay
+// as they were declared. In version 1, an absent nominee stayed in their own
+// base even under a recusal rule.
+func TestRoundOpenedFirst_KeepsAbsentNomineeInBase(t *testing.T) {
 	for _, c := range []struct {
 		open func(Rule) Body
 		base int
@@ -16,7 +17,7 @@ func TestTheFirstFormOfARoundKeepsItsArithmetic(t *testing.T) {
 		{func(Rule) Body { return RoundOpenedFirst{ID: "r9", Title: "team"} }, 5},
 		{func(Rule) Body { return RoundOpened{ID: "r9", Title: "team"} }, 4},
 	} {
-		r := stage(t, "closed")
+		r := newHarnessAt(t, "closed")
 		rule := r.m.Titles[0].Rule
 		rule.Method, rule.Base, rule.Recuse, rule.Marks = RollCallVote, tally.Members, true, 0
 		r.do(TitleAdded{NewTitle{ID: "team", Name: "Tập thể", Rule: rule}},
@@ -29,6 +30,6 @@ func TestTheFirstFormOfARoundKeepsItsArithmetic(t *testing.T) {
 		if v.Names[0].Base != c.base || v.Names[0].Away != 5-c.base {
 			t.Errorf("%+v, want a base of %d", v.Names[0], c.base)
 		}
-		r.sound()
+		r.checkConsistent()
 	}
 }

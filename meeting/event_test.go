@@ -15,8 +15,8 @@ import (
 	_ "thuky/meeting/seeded"
 )
 
-// first2 are two events that never change, nor may their encoding.
-func first2() (Event, Event) {
+// fixedEvents returns two events whose content and encoding must never change.
+func fixedEvents() (Event, Event) {
 	at := time.Date(2020, time.December, 18, 6, 30, 0, 123_456_789, time.UTC)
 	one := Event{
 		At:       at,
@@ -25,13 +25,17 @@ func first2() (Event, Event) {
 		Kind:     "item-noted/1",
 		Body:     json.RawMessage(`{"item":"i1","note":"Đủ \"13\" đơn vị"}`),
 	}.Seal(Event{})
-	two := Event{At: at.In(hanoi), Occurred: at, Seat: "seat-2", Kind: "adjourned/1", Body: json.RawMessage(`{}`)}.Seal(one)
+	two := Event{
+		At: at.In(hanoi), Occurred: at, Seat: "seat-2", Kind: "adjourned/1", Body: json.RawMessage(`{}`),
+	}.Seal(one)
 	return one, two
 }
 
-// TestTheHashOfAnEventNeverChanges: every record and every printed fingerprint depends on it. Do not mend this test.
-func TestTheHashOfAnEventNeverChanges(t *testing.T) {
-	one, two := first2()
+// TestEvent_HashAndEncodingAreStable pins the format on which every stored
+// record and printed fingerprint depends. If it fails, fix the code and not the
+// test.
+func TestEvent_HashAndEncodingAreStable(t *testing.T) {
+	one, two := fixedEvents()
 	for _, c := range []struct {
 		e          Event
 		hash, line string
@@ -54,13 +58,12 @@ func TestTheHashOfAnEventNeverChanges(t *testing.T) {
 	}
 }
 
-// TestWhatIsEncodedIsDecoded, for every event of a session of anything.
-func TestWhatIsEncodedIsDecoded(t *testing.T) {
-	kinds := kindsButUndo()
+func TestDecodeEvent_RoundTrip(t *testing.T) {
+	kinds := userActionKinds()
 	rapid.Check(t, func(t *rapid.T) {
-		d := begin(t)
+		d := newGenerator(t)
 		for range 10 {
-			_, _ = d.throw(kinds)
+			_, _ = d.tryRandomEvent(kinds)
 		}
 		var prev Event
 		for _, e := range d.r.events {
@@ -76,9 +79,10 @@ func TestWhatIsEncodedIsDecoded(t *testing.T) {
 	})
 }
 
-// TestOneChangedByteIsFound, whichever it is and whatever it becomes: by the form, the chain or the hash.
-func TestOneChangedByteIsFound(t *testing.T) {
-	one, two := first2()
+// TestEvent_DetectsAnyChangedByte checks that the format, the chain or the hash
+// catches every change.
+func TestEvent_DetectsAnyChangedByte(t *testing.T) {
+	one, two := fixedEvents()
 	line := two.Encode()
 	for i := range line {
 		for _, c := range []byte("0179ae\x00 \"\\,{}/-Z\xff") {
@@ -98,10 +102,13 @@ func TestOneChangedByteIsFound(t *testing.T) {
 	}
 }
 
-// TestAChainHasNoGap: nothing is left out, put in, repeated or exchanged.
-func TestAChainHasNoGap(t *testing.T) {
-	one, two := first2()
-	other := Event{At: one.At, Occurred: one.At, Seat: "secretary", Kind: "adjourned/1", Body: json.RawMessage(`{}`)}.Seal(Event{})
+// TestFollows_RejectsBrokenChain covers missing, inserted, repeated and swapped
+// events.
+func TestFollows_RejectsBrokenChain(t *testing.T) {
+	one, two := fixedEvents()
+	other := Event{
+		At: one.At, Occurred: one.At, Seat: "secretary", Kind: "adjourned/1", Body: json.RawMessage(`{}`),
+	}.Seal(Event{})
 	for _, c := range []struct {
 		what    string
 		e, prev Event
@@ -122,9 +129,8 @@ func TestAChainHasNoGap(t *testing.T) {
 	}
 }
 
-// TestOnlyTheCanonicalFormIsRead.
-func TestOnlyTheCanonicalFormIsRead(t *testing.T) {
-	_, two := first2()
+func TestDecodeEvent_RejectsNonCanonicalForm(t *testing.T) {
+	_, two := fixedEvents()
 	line := string(two.Encode())
 	for _, c := range []struct{ what, from, to string }{
 		{"a space", `"seq":2`, `"seq": 2`},
@@ -158,11 +164,10 @@ func TestOnlyTheCanonicalFormIsRead(t *testing.T) {
 	}
 }
 
-// TestAnEventHasASize: one that is too large is neither written nor read.
-func TestAnEventHasASize(t *testing.T) {
+func TestMaxEventSize_LimitsWritingAndReading(t *testing.T) {
 	t.Parallel()
-	r := newRoom(t)
-	s := setup()
+	r := newHarness(t)
+	s := defaultSetup()
 	s.Info.Receiver = nil
 	for range MaxEventSize/MaxText + 1 {
 		s.Info.Receiver = append(s.Info.Receiver, strings.Repeat("a", MaxText))
@@ -177,9 +182,8 @@ func TestAnEventHasASize(t *testing.T) {
 	r.do(Created{s})
 }
 
-// TestASeatIsOneWord.
-func TestASeatIsOneWord(t *testing.T) {
-	r := stage(t, "item")
+func TestDecide_RejectsInvalidDeviceName(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	for _, seat := range []string{"", "Secretary", "thư ký", `a"b`} {
 		if _, err := r.m.Decide(ItemBegun{"i3"}, r.now, r.now, seat); !errors.Is(err, ErrEventForm) {
 			t.Errorf("%q: %v", seat, err)
@@ -187,8 +191,7 @@ func TestASeatIsOneWord(t *testing.T) {
 	}
 }
 
-// TestABodyIsReadStrictly.
-func TestABodyIsReadStrictly(t *testing.T) {
+func TestDecodeBody_IsStrict(t *testing.T) {
 	for _, c := range []struct {
 		kind, body string
 		want       error
@@ -220,8 +223,9 @@ func TestABodyIsReadStrictly(t *testing.T) {
 	}
 }
 
-// What an event is about is found for every version of its kind, without a line for it.
-func TestWhatAnEventIsAbout(t *testing.T) {
+// TestRoundOf_FindsTargetOfAnyEvent checks that RoundOf, DecisionOf and TitleOf
+// work for every event version without code for each.
+func TestRoundOf_FindsTargetOfAnyEvent(t *testing.T) {
 	m := &Meeting{
 		Titles:    []*Title{{NewTitle: NewTitle{ID: "t1"}}},
 		Rounds:    []*Round{{ID: "r1", Title: "t1"}},
@@ -241,14 +245,16 @@ func TestWhatAnEventIsAbout(t *testing.T) {
 		{ItemNoted{Item: "r1"}, false, false, false},
 		{PaperSealed{Round: "r2"}, false, false, false},
 	} {
-		if round, decision, title := m.RoundOf(c.body) != nil, m.DecisionOf(c.body) != nil, m.TitleOf(c.body) != nil; round != c.round || decision != c.decision || title != c.title {
+		round, decision, title := m.RoundOf(c.body) != nil, m.DecisionOf(c.body) != nil, m.TitleOf(c.body) != nil
+		if round != c.round || decision != c.decision || title != c.title {
 			t.Errorf("%#v is about a round %v, a decision %v, a title %v", c.body, round, decision, title)
 		}
 	}
 }
 
-// Whoever helps enters what is asked of them and nothing else, and takes back nothing that others did.
-func TestASeatEntersOnlyWhatIsItsOwn(t *testing.T) {
+// TestCheckDevice_RestrictsAssistants checks that an assistant's device enters
+// only its own event types, and undoes only its own events.
+func TestCheckDevice_RestrictsAssistants(t *testing.T) {
 	own := map[string]string{
 		TellerSeat + "/minh":  "recount-begun paper-recounted recount-ended",
 		CountSeat + "/lan":    "paper-sealed paper-mended",
@@ -260,19 +266,19 @@ func TestASeatEntersOnlyWhatIsItsOwn(t *testing.T) {
 		seats = append(seats, seat)
 	}
 	slices.Sort(seats)
-	kinds, refused, entered := kindsButUndo(), 0, 0
+	kinds, refused, entered := userActionKinds(), 0, 0
 	rapid.Check(t, func(t *rapid.T) {
-		d := begin(t)
+		d := newGenerator(t)
 		for range 60 {
 			d.r.seat = rapid.SampledFrom(seats).Draw(t, "seat")
-			if d.n(8) == 0 {
+			if d.upTo(8) == 0 {
 				undo := Undone{Seq: d.r.m.Head().Seq}
 				if last, err := d.r.m.LastAction(); err == nil {
 					undo.Seq = last.Event.Seq
 				}
 				if e, err := d.r.m.Decide(undo, d.r.now, d.r.now, d.r.seat); err == nil {
 					if undone := d.r.m.Trail()[undo.Seq-1].Event.Seat; own[d.r.seat] != "" && undone != d.r.seat {
-						t.Fatalf("%s took back what %s did", d.r.seat, undone)
+						t.Fatalf("%s undid an event of %s", d.r.seat, undone)
 					}
 					if err := d.r.m.Apply(e); err != nil {
 						t.Fatal(err)
@@ -280,7 +286,7 @@ func TestASeatEntersOnlyWhatIsItsOwn(t *testing.T) {
 				}
 				continue
 			}
-			if _, err := d.throw(kinds); errors.Is(err, ErrSeat) {
+			if _, err := d.tryRandomEvent(kinds); errors.Is(err, ErrSeat) {
 				refused++
 			}
 		}
@@ -290,12 +296,13 @@ func TestASeatEntersOnlyWhatIsItsOwn(t *testing.T) {
 			if !bound || kind == "undone" {
 				continue
 			}
-			if entered++; !slices.Contains(strings.Fields(allowed), kind) {
+			entered++
+			if !slices.Contains(strings.Fields(allowed), kind) {
 				t.Fatalf("%s entered %s", s.Event.Seat, s.Event.Kind)
 			}
 		}
 	})
 	if refused == 0 || entered == 0 {
-		t.Errorf("%d were refused and %d entered: this shows nothing", refused, entered)
+		t.Errorf("%d events were refused and %d entered; the test needs some of each", refused, entered)
 	}
 }

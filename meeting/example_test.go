@@ -56,8 +56,8 @@ func Example() {
 	// true meeting: the units are fixed once the meeting has begun
 }
 
-// The page shows the examples as they are tested.
-func TestExamplesStandInThePage(t *testing.T) {
+// TestExamples_MatchManual checks that the manual quotes the examples exactly.
+func TestExamples_MatchManual(t *testing.T) {
 	page, err := os.ReadFile("../tui/docs/library.md")
 	if err != nil {
 		t.Fatal(err)

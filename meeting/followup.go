@@ -2,79 +2,87 @@ package meeting
 
 import "time"
 
-// NewDirective is something the meeting was told to do (ý kiến chỉ đạo): a follow-up until it is done.
+// NewDirective holds the details of an action (ý kiến chỉ đạo): work that is
+// assigned at a meeting and tracked until it is done.
 type NewDirective struct {
 	ID    ID     `json:"id"`
-	By    string `json:"by"` // who directed it
+	By    string `json:"by"` // who assigned it
 	Text  string `json:"text"`
-	Owner string `json:"owner"` // who must do it
-	Due   string `json:"due"`   // 2006-01-02, or in words ("Quý I năm 2021"), or empty
+	Owner string `json:"owner"` // the person or member responsible
+	Due   string `json:"due"`   // a YYYY-MM-DD date, free text ("Quý I năm 2021"), or empty
 }
 
-// Directive is what must be followed up, and whether it is done: a directive, a commitment of the pledge, or what an
-// earlier meeting left of either.
+// Directive is an action and its status. It may be an instruction given at the
+// meeting, a commitment in the pledge, the work that carries out a decision, or
+// any of these carried over from an earlier meeting.
 type Directive struct {
 	NewDirective
-	Item   ID // while which it was given; empty where it was not given as a directive of this meeting
+	Item   ID // the item during which it was assigned; empty unless Own returns true
 	At     time.Time
 	Done   bool
-	Origin string // the earlier meeting it is from; empty for this one's
-	Pledge bool   // a commitment of the pledge
+	Origin string // the earlier meeting that it comes from; empty for this meeting
+	Pledge bool   // it is a commitment in the pledge
 
-	Decision ID     // that it carries out: see TaskGiven
-	With     string // who helps the owner
+	Decision ID     // the decision that it carries out; see TaskGiven
+	With     string // the owner's assistant
 }
 
-// DirectiveGiven records a directive. The first version names nobody who helps its owner.
+// DirectiveGiven records a new action. Version 1 of the event has no With.
 type DirectiveGiven struct {
 	NewDirective
 	With string `json:"with,omitempty"`
 }
 
-// DirectiveChanged words it anew, or gives it an owner, who helps, or a date. The first version names nobody who helps.
+// DirectiveChanged changes an action's text, owner, assistant or due date.
+// Version 1 of the event has no With.
 type DirectiveChanged struct {
 	NewDirective
 	With string `json:"with,omitempty"`
 }
 
-// DirectiveDone says whether it is done.
+// DirectiveDone marks an action as done or not done.
 type DirectiveDone struct {
 	Directive ID   `json:"directive"`
 	Done      bool `json:"done"`
 }
 
-// DirectiveStruck takes a directive back that was recorded wrongly.
+// DirectiveStruck removes an action that was recorded by mistake.
 type DirectiveStruck struct {
 	Directive ID `json:"directive"`
 }
 
-var _, _, _, _ = register[DirectiveGiven]("directive-given/2"), register[DirectiveChanged]("directive-changed/2"), register[DirectiveDone](), register[DirectiveStruck]()
+var (
+	_ = registerEvent[DirectiveGiven]("directive-given/2")
+	_ = registerEvent[DirectiveChanged]("directive-changed/2")
+	_ = registerEvent[DirectiveDone]()
+	_ = registerEvent[DirectiveStruck]()
+)
 
-func (m *Meeting) directive(id ID) *Directive { return find(m.Directives, id) }
+func (m *Meeting) findDirective(id ID) *Directive { return findByID(m.Directives, id) }
 
-func (n NewDirective) check() error { return notBlank(n.Text) }
+func (n NewDirective) check() error { return checkNotBlank(n.Text) }
 
-// Kind is the body's name in the record.
-func (b DirectiveGiven) Kind() string { return versioned("directive-given", b.With != "") }
+// Kind returns the name and version of the event in the record.
+func (b DirectiveGiven) Kind() string { return versionedKind("directive-given", b.With != "") }
 
 func (b DirectiveGiven) check(m *Meeting, at time.Time) error {
-	return first(m.begun(at), m.fresh(b.ID), b.NewDirective.check())
+	return firstError(m.checkBegun(at), m.checkNewID(b.ID), b.NewDirective.check())
 }
 
 func (b DirectiveGiven) apply(m *Meeting, e Event) {
 	m.Directives = append(m.Directives,
-		&Directive{NewDirective: b.NewDirective, With: b.With, Item: m.business(), At: e.Occurred})
+		&Directive{NewDirective: b.NewDirective, With: b.With, Item: m.currentItemID(), At: e.Occurred})
 }
 
-// Kind is the body's name in the record.
-func (b DirectiveChanged) Kind() string { return versioned("directive-changed", b.With != "") }
+// Kind returns the name and version of the event in the record.
+func (b DirectiveChanged) Kind() string { return versionedKind("directive-changed", b.With != "") }
 
 func (b DirectiveChanged) check(m *Meeting, _ time.Time) error {
-	d, err := require(m.Directives, b.ID)
+	d, err := requireByID(m.Directives, b.ID)
 	if err != nil {
 		return err
 	}
-	return first(
+	return firstError(
 		refuseIf(d.Decision != "", ErrOfDecision),
 		b.NewDirective.check(),
 		refuseIf(d.NewDirective == b.NewDirective && d.With == b.With, ErrNoChange),
@@ -82,71 +90,82 @@ func (b DirectiveChanged) check(m *Meeting, _ time.Time) error {
 }
 
 func (b DirectiveChanged) apply(m *Meeting, _ Event) {
-	d := m.directive(b.ID)
+	d := m.findDirective(b.ID)
 	d.NewDirective, d.With = b.NewDirective, b.With
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (DirectiveDone) Kind() string { return "directive-done/1" }
 
 func (b DirectiveDone) check(m *Meeting, _ time.Time) error {
-	d, err := require(m.Directives, b.Directive)
+	d, err := requireByID(m.Directives, b.Directive)
 	if err != nil {
 		return err
 	}
 	return refuseIf(d.Done == b.Done, ErrNoChange)
 }
 
-func (b DirectiveDone) apply(m *Meeting, _ Event) { m.directive(b.Directive).Done = b.Done }
+func (b DirectiveDone) apply(m *Meeting, _ Event) { m.findDirective(b.Directive).Done = b.Done }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (DirectiveStruck) Kind() string { return "directive-struck/1" }
 
 func (b DirectiveStruck) check(m *Meeting, _ time.Time) error {
-	return whyNot(require(m.Directives, b.Directive))
+	return errorOf(requireByID(m.Directives, b.Directive))
 }
 
-func (b DirectiveStruck) apply(m *Meeting, _ Event) { m.Directives = remove(m.Directives, b.Directive) }
+func (b DirectiveStruck) apply(m *Meeting, _ Event) {
+	m.Directives = removeByID(m.Directives, b.Directive)
+}
 
-// TaskGiven says who carries a decision out, with whom and by when (giao việc): something to follow up from then on. Given again
-// it replaces what was said.
+// TaskGiven assigns the action that carries out a decision (giao việc), with
+// its owner, assistant and due date. A later TaskGiven for the same decision
+// replaces the earlier one.
 type TaskGiven struct {
 	ID       ID     `json:"id"`
 	Decision ID     `json:"decision"`
 	Owner    string `json:"owner"`
 	With     string `json:"with"`
-	Due      string `json:"due"` // as a directive's
+	Due      string `json:"due"` // in the same form as NewDirective.Due
 }
 
-var _ = register[TaskGiven]()
+var _ = registerEvent[TaskGiven]()
 
-// Task is what was given to somebody to carry a decision out, or nil.
+// Task returns the action that carries out the given decision, or nil if none
+// was assigned.
 func (m *Meeting) Task(decision ID) *Directive {
-	return which(m.Directives, func(d *Directive) bool { return decision != "" && d.Decision == decision })
+	return findFunc(m.Directives, func(d *Directive) bool { return decision != "" && d.Decision == decision })
 }
 
-// duty is what a decision says is to be done: its words, or the motion that was carried. An award is no duty of the meeting's.
-func (m *Meeting) duty(d *Decision) string {
+// directiveText returns the text of an action that would carry out d: the
+// carried motion or the decision's own text. It returns "" for an election or
+// award, which assigns no work.
+func (m *Meeting) directiveText(d *Decision) string {
 	if r := m.Round(d.Round); r != nil && r.Title == "" && len(r.Verdict.Elected) > 0 {
 		return r.Subject
 	}
 	return d.Text
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (TaskGiven) Kind() string { return "task-given/1" }
 
 func (b TaskGiven) check(m *Meeting, _ time.Time) error {
-	d, err := require(m.Decisions, b.Decision)
+	d, err := requireByID(m.Decisions, b.Decision)
 	if err != nil {
 		return err
 	}
-	if err := first(refuseIf(d.Struck != "", ErrStruck, d.Number), refuseIf(m.duty(d) == "", ErrNoDuty), notBlank(b.Owner)); err != nil {
+	err = firstError(
+		refuseIf(d.Struck != "", ErrStruck, d.Number),
+		refuseIf(m.directiveText(d) == "", ErrNoDuty),
+		checkNotBlank(b.Owner),
+	)
+	if err != nil {
 		return err
 	}
 	given := m.Task(b.Decision)
 	if given == nil || given.ID != b.ID {
-		return first(m.fresh(b.ID), refuseIf(given != nil, ErrTaken, b.ID))
+		return firstError(m.checkNewID(b.ID), refuseIf(given != nil, ErrTaken, b.ID))
 	}
 	return refuseIf(given.Owner == b.Owner && given.With == b.With && given.Due == b.Due, ErrNoChange)
 }
@@ -157,61 +176,72 @@ func (b TaskGiven) apply(m *Meeting, _ Event) {
 		t = &Directive{Decision: b.Decision}
 		m.Directives = append(m.Directives, t)
 	}
-	t.NewDirective = NewDirective{ID: b.ID, Text: m.duty(m.Decision(b.Decision)), Owner: b.Owner, Due: b.Due}
+	t.NewDirective = NewDirective{ID: b.ID, Text: m.directiveText(m.Decision(b.Decision)), Owner: b.Owner, Due: b.Due}
 	t.With = b.With
 }
 
-// reword has the task say what its decision says now, and none where that no longer holds.
-func (m *Meeting) reword(d *Decision) {
+// syncDirective updates the text of the action that carries out d, or removes
+// the action if d has been cancelled.
+func (m *Meeting) syncDirective(d *Decision) {
 	t := m.Task(d.ID)
 	switch {
 	case t == nil:
 	case d.Struck != "":
-		m.Directives = remove(m.Directives, t.ID)
+		m.Directives = removeByID(m.Directives, t.ID)
 	default:
-		t.Text = m.duty(d)
+		t.Text = m.directiveText(d)
 	}
 }
 
-// CarriedFollowUp is what an earlier meeting was told to do, or pledged, and how far it is.
+// CarriedFollowUp is an action or pledge commitment from an earlier meeting,
+// with its status.
 type CarriedFollowUp struct {
 	NewDirective
-	Origin string `json:"origin"` // the meeting it is from: "Hội nghị tổng kết công tác thi đua năm 2020"
+	Origin string `json:"origin"` // the meeting it comes from: "Hội nghị tổng kết công tác thi đua năm 2020"
 	Done   bool   `json:"done"`
-	Pledge bool   `json:"pledge,omitempty"` // a commitment of the pledge, not a directive
+	Pledge bool   `json:"pledge,omitempty"` // it is a commitment in the pledge
 }
 
-// FollowUpsCarried takes over what earlier meetings left to do. All of them are one action.
+// FollowUpsCarried carries actions over from earlier meetings. They are undone
+// together.
 type FollowUpsCarried struct {
 	FollowUps []CarriedFollowUp `json:"follow_ups"`
 }
 
-// PledgeGiven records a commitment of the pledge that somebody must keep by some day.
+// PledgeGiven records a commitment in the pledge as an action with an owner and
+// a due date.
 type PledgeGiven struct {
 	NewDirective
 }
 
-var _, _ = register[FollowUpsCarried](), register[PledgeGiven]()
+var (
+	_ = registerEvent[FollowUpsCarried]()
+	_ = registerEvent[PledgeGiven]()
+)
 
-// Own reports whether it was given at this meeting as a directive: neither carried over, nor a commitment, nor the task of a
-// decision.
+// Own reports whether the action is an instruction given at this meeting. It
+// returns false for a carried-over action, a pledge commitment, and an action
+// that carries out a decision.
 func (d *Directive) Own() bool { return d.Origin == "" && !d.Pledge && d.Decision == "" }
 
-// Carried is what earlier meetings left to do, in the order in which it was carried over.
+// Carried returns the actions carried over from earlier meetings, in the order
+// recorded.
 func (m *Meeting) Carried() []*Directive {
-	return where(m.Directives, func(d *Directive) bool { return d.Origin != "" })
+	return filter(m.Directives, func(d *Directive) bool { return d.Origin != "" })
 }
 
-// FollowUps are all there is to follow up, directives, commitments and what earlier meetings left: what is open first,
-// each part in the order recorded.
+// FollowUps returns all actions, including pledge commitments and carried-over
+// ones. Open actions come first, and each group is in the order recorded.
 func (m *Meeting) FollowUps() []*Directive {
-	open := where(m.Directives, func(d *Directive) bool { return !d.Done })
-	return append(open, where(m.Directives, func(d *Directive) bool { return d.Done })...)
+	open := filter(m.Directives, func(d *Directive) bool { return !d.Done })
+	return append(open, filter(m.Directives, func(d *Directive) bool { return d.Done })...)
 }
 
-func (f CarriedFollowUp) check() error { return first(f.NewDirective.check(), notBlank(f.Origin)) }
+func (f CarriedFollowUp) check() error {
+	return firstError(f.NewDirective.check(), checkNotBlank(f.Origin))
+}
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (FollowUpsCarried) Kind() string { return "follow-ups-carried/1" }
 
 func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
@@ -225,10 +255,11 @@ func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
 		}
 		added = append(added, f.ID)
 	}
-	return m.allFresh(added)
+	return m.checkNewIDs(added)
 }
 
-// apply gives them no item: they were not given while one of this meeting's ran.
+// apply leaves Item empty, because the actions were not assigned during this
+// meeting.
 func (b FollowUpsCarried) apply(m *Meeting, _ Event) {
 	for _, f := range b.FollowUps {
 		m.Directives = append(m.Directives,
@@ -236,40 +267,44 @@ func (b FollowUpsCarried) apply(m *Meeting, _ Event) {
 	}
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (PledgeGiven) Kind() string { return "pledge-given/1" }
 
 func (b PledgeGiven) check(m *Meeting, _ time.Time) error {
-	return first(m.fresh(b.ID), b.NewDirective.check())
+	return firstError(m.checkNewID(b.ID), b.NewDirective.check())
 }
 
 func (b PledgeGiven) apply(m *Meeting, _ Event) {
 	m.Directives = append(m.Directives, &Directive{NewDirective: b.NewDirective, Pledge: true})
 }
 
-// PledgeSigned records that units signed the pledge (giao ước thi đua).
+// PledgeSigned records that members signed the pledge (giao ước thi đua).
 type PledgeSigned struct {
 	Units []ID   `json:"units"`
-	By    string `json:"by"` // who signed; empty: whoever sits for the unit
+	By    string `json:"by"` // who signed; empty means each member's attendee
 }
 
-// PledgeStruck takes a signature back that was recorded wrongly.
+// PledgeStruck removes a signature that was recorded by mistake.
 type PledgeStruck struct {
 	Unit   ID     `json:"unit"`
 	Reason string `json:"reason"`
 }
 
-var _, _ = register[PledgeSigned](), register[PledgeStruck]()
+var (
+	_ = registerEvent[PledgeSigned]()
+	_ = registerEvent[PledgeStruck]()
+)
 
-// Signed counts the units that have signed the pledge.
-func (m *Meeting) Signed() int { return howMany(m.Units, func(u *Unit) bool { return u.Signed }) }
+// Signed returns the number of members who have signed the pledge.
+func (m *Meeting) Signed() int { return countFunc(m.Units, func(u *Unit) bool { return u.Signed }) }
 
-// Signatories are the units whose pledge it is: who has resigned is not asked for it.
+// Signatories returns the members who have signed the pledge or are expected
+// to. Members who resigned without signing are omitted.
 func (m *Meeting) Signatories() []*Unit {
-	return where(m.Units, func(u *Unit) bool { return u.Signed || u.Resigned == nil })
+	return filter(m.Units, func(u *Unit) bool { return u.Signed || u.Resigned == nil })
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (PledgeSigned) Kind() string { return "pledge-signed/1" }
 
 func (b PledgeSigned) check(m *Meeting, at time.Time) error {
@@ -278,7 +313,7 @@ func (b PledgeSigned) check(m *Meeting, at time.Time) error {
 	}
 	seen := map[ID]bool{}
 	for _, id := range b.Units {
-		u, err := m.findUnit(id)
+		u, err := m.requireUnit(id)
 		if err != nil {
 			return err
 		}
@@ -287,7 +322,7 @@ func (b PledgeSigned) check(m *Meeting, at time.Time) error {
 		}
 		seen[id] = true
 	}
-	return m.running(at)
+	return m.checkRunning(at)
 }
 
 func (b PledgeSigned) apply(m *Meeting, _ Event) {
@@ -300,11 +335,11 @@ func (b PledgeSigned) apply(m *Meeting, _ Event) {
 	}
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (PledgeStruck) Kind() string { return "pledge-struck/1" }
 
 func (b PledgeStruck) check(m *Meeting, _ time.Time) error {
-	u, err := m.findUnit(b.Unit)
+	u, err := m.requireUnit(b.Unit)
 	if err != nil {
 		return err
 	}

@@ -5,9 +5,10 @@ import (
 	"testing"
 )
 
-// TestFollowUpsOfThisYearAndTheLast: all that must be done, what is open first, done or not at any time before the end.
-func TestFollowUpsOfThisYearAndTheLast(t *testing.T) {
-	list := func(r *room) string {
+// TestFollowUps_ListsOpenActionsFirst also checks that actions can be marked
+// done before and during the meeting.
+func TestFollowUps_ListsOpenActionsFirst(t *testing.T) {
+	list := func(r *harness) string {
 		var out []string
 		for _, d := range r.m.FollowUps() {
 			word := string(d.ID)
@@ -21,8 +22,8 @@ func TestFollowUpsOfThisYearAndTheLast(t *testing.T) {
 		}
 		return strings.Join(out, ", ")
 	}
-	r := newRoom(t)
-	r.do(Created{setup()}, FollowUpsCarried{[]CarriedFollowUp{
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, FollowUpsCarried{[]CarriedFollowUp{
 		{NewDirective{ID: "f1", Text: "Một"}, "Hội nghị năm 2019", true, false},
 		{NewDirective{ID: "f2", Text: "Hai"}, "Hội nghị năm 2019", false, true},
 		{NewDirective{ID: "f3", Text: "Ba"}, "Hội nghị năm 2018", false, false},

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// FuzzDecodeEvent: whatever is read is written again byte for byte.
+// FuzzDecodeEvent checks that every accepted line encodes to the same bytes.
 func FuzzDecodeEvent(f *testing.F) {
 	for _, name := range slices.Sorted(maps.Keys(goldenRecords)) {
 		for _, line := range goldenLines(f, name) {
@@ -28,7 +28,8 @@ func FuzzDecodeEvent(f *testing.F) {
 	})
 }
 
-// FuzzDecodeBody: whatever is read is written again byte for byte, and may be tried on any meeting without a panic.
+// FuzzDecodeBody checks that every accepted payload encodes to the same bytes,
+// and can be tried on a meeting in any state without a panic.
 func FuzzDecodeBody(f *testing.F) {
 	added := map[string]bool{}
 	for _, name := range slices.Sorted(maps.Keys(goldenRecords)) {
@@ -37,15 +38,15 @@ func FuzzDecodeBody(f *testing.F) {
 			if err != nil {
 				f.Fatal(err)
 			}
-			if !added[e.Kind] { // one of each is enough to begin with
+			if !added[e.Kind] { // one seed per event type is enough
 				f.Add(e.Kind, []byte(e.Body), int64(0))
 				added[e.Kind] = true
 			}
 		}
 	}
-	var rooms []*room
-	for _, s := range stages {
-		rooms = append(rooms, stage(f, s.name))
+	var rooms []*harness
+	for _, s := range states {
+		rooms = append(rooms, newHarnessAt(f, s.name))
 	}
 	f.Fuzz(func(t *testing.T, kind string, body []byte, later int64) {
 		b, err := DecodeBody(Event{Kind: kind, Body: json.RawMessage(body)})
@@ -56,15 +57,15 @@ func FuzzDecodeBody(f *testing.F) {
 			t.Fatalf("written again as %s (%v)", raw, err)
 		}
 		for _, staged := range rooms {
-			m := staged.copied()
-			r := &room{t: t, m: m, events: staged.events, now: clock(16, 0)}
+			m := staged.cloneMeeting()
+			r := &harness{t: t, m: m, events: staged.events, now: clock(16, 0)}
 			occurred := r.now.Add(-time.Duration(later))
 			if e, err := m.Decide(b, r.now, occurred, "secretary"); err == nil {
 				if err := m.Apply(e); err != nil {
 					t.Fatalf("decided, and refused: %v", err)
 				}
 				r.events = append(slices.Clip(r.events), e)
-				r.sound()
+				r.checkConsistent()
 			}
 		}
 	})

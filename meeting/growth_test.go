@@ -16,15 +16,15 @@ func TestNameIndex_MatchesMembers(t *testing.T) {
 		"undone/1", "redone/1",
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		d := beginAt(t, []string{"planned", "called"})
+		d := newGeneratorAt(t, []string{"planned", "called"})
 		for range 40 {
-			_, _ = d.throw(kinds) // A refused event must leave the index valid too.
+			_, _ = d.tryRandomEvent(kinds) // A refused event must leave the index valid too.
 			want := map[string]int{}
 			for _, u := range d.r.m.Units {
-				want[u.folded]++
+				want[u.foldedName]++
 			}
-			if !maps.Equal(d.r.m.names, want) {
-				t.Fatalf("the index is %v, want %v", d.r.m.names, want)
+			if !maps.Equal(d.r.m.nameCounts, want) {
+				t.Fatalf("the index is %v, want %v", d.r.m.nameCounts, want)
 			}
 		}
 	})
@@ -32,25 +32,25 @@ func TestNameIndex_MatchesMembers(t *testing.T) {
 
 // An answer skips the update of the voters. That is only correct if the update
 // would change nothing.
-func TestFollowAnswer_MatchesFullUpdate(t *testing.T) {
+func TestUpdateVotersAfterAnswer_MatchesFullUpdate(t *testing.T) {
 	kinds := []string{
 		"vote-cast/1", "vote-cast/1", "answer-given/1", "answer-given/1", "units-marked/1", "interest-declared/1",
 		"membership-changed/1", "item-begun/1", "round-opened/3", "undone/1", "redone/1",
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		d := beginAt(t, []string{"called"})
+		d := newGeneratorAt(t, []string{"called"})
 		for range 60 {
-			body, err := d.throw(kinds)
+			body, err := d.tryRandomEvent(kinds)
 			answered := body.Kind() == VoteCast{}.Kind() || body.Kind() == AnswerGiven{}.Kind()
 			if err != nil || !answered {
 				continue
 			}
-			updated := d.r.copied()
-			updated.follow()
-			alike(t, d.r.m, updated)
+			updated := d.r.cloneMeeting()
+			updated.updateVoters()
+			wantSameState(t, d.r.m, updated)
 			for _, r := range d.r.m.Rounds {
 				for _, u := range d.r.m.Units {
-					if r.Vote(u.ID) != ref(r.Votes, u.ID) {
+					if r.Vote(u.ID) != pointerByID(r.Votes, u.ID) {
 						t.Fatalf("the index has the wrong vote for %s", u.ID)
 					}
 				}
@@ -63,8 +63,8 @@ func TestAfter_SplitsMembersWhoExceedOneEvent(t *testing.T) {
 	t.Parallel()
 	const members, perEvent = 600, 100
 	office := strings.Repeat("x", MaxEventSize/500)
-	r := newRoom(t)
-	r.do(Created{setup()})
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
 	var list []RosterUnit
 	for i := range members {
 		number := strconv.Itoa(i)
@@ -79,11 +79,11 @@ func TestAfter_SplitsMembersWhoExceedOneEvent(t *testing.T) {
 	}
 	r.do(ItemBegun{"i1"})
 
-	bodies, err := After(r.m, r.id)
+	bodies, err := After(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}
-	next := newRoom(t)
+	next := newHarness(t)
 	next.do(bodies...)
 	same := func(a, b *Unit) bool {
 		return a.Name == b.Name && a.Phone == b.Phone && a.Representative == b.Representative

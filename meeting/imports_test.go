@@ -118,7 +118,7 @@ func sources(root string) ([]string, error) {
 func breaches(file string, parsed *ast.File) []string {
 	var found []string
 	for _, wall := range walls {
-		if !below(file, wall.in) || wall.notIn != "" && below(file, wall.notIn) {
+		if !below(file, wall.in) || (wall.notIn != "" && below(file, wall.notIn)) {
 			continue
 		}
 		for _, spec := range parsed.Imports {

@@ -2,103 +2,122 @@ package meeting
 
 import "time"
 
-// InterestDeclared records that a member has an interest in an item, and takes no part in it: for that item it is neither among the
-// members nor among those present. Declared again, it is set right; or it is over, where the item goes on to other business.
+// InterestDeclared records that a member has an interest in an item and takes
+// no part in it. For that item they count neither as a member nor as present. A
+// second event for the same member and item corrects the declaration or, if
+// Over is true, ends it because the item has moved on to other business.
 type InterestDeclared struct {
 	Unit   ID     `json:"unit"`
 	Item   ID     `json:"item"`
-	Leaves bool   `json:"leaves,omitempty"` // the room, for that item; else it stays without a vote
-	Nature string `json:"nature,omitempty"` // of the interest
+	Leaves bool   `json:"leaves,omitempty"` // the member leaves the room, rather than staying without a vote
+	Nature string `json:"nature,omitempty"` // a description of the interest
 	Over   bool   `json:"over,omitempty"`   // the member takes part again
 }
 
-// Interest is one that was declared.
+// Interest is a declared interest and the period for which it applies.
 type Interest struct {
 	InterestDeclared
 	At    time.Time
-	Until time.Time // zero where it holds to the end of its item
+	Until time.Time // zero if it applies until the item ends
 }
 
-var _ = register[InterestDeclared]()
+var _ = registerEvent[InterestDeclared]()
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (InterestDeclared) Kind() string { return "interest-declared/1" }
 
 func (b InterestDeclared) check(m *Meeting, at time.Time) error {
-	if err := first(m.running(at), b.fits(m)); err != nil {
+	if err := firstError(m.checkRunning(at), b.checkReplay(m)); err != nil {
 		return err
 	}
 	u, it := m.Unit(b.Unit), m.Item(b.Item)
-	if was := m.Interest(b.Item, b.Unit); was != nil || b.Over {
-		return refuseIf(was == nil || was.InterestDeclared == b, ErrNoChange)
+	if existing := m.Interest(b.Item, b.Unit); existing != nil || b.Over {
+		return refuseIf(existing == nil || existing.InterestDeclared == b, ErrNoChange)
 	}
 	for _, r := range m.OpenRounds() {
-		voted := r.Vote(b.Unit) != nil || r.Method != RollCallVote && r.Counted()
-		err := first(refuseIf(voted && r.served()[b.Unit], ErrHasVoted, u.Name), whyNot(m.findPile(r.ID)))
+		voted := r.Vote(b.Unit) != nil || (r.Method != RollCallVote && r.Counted())
+		err := firstError(
+			refuseIf(voted && r.ballotPaperHolders()[b.Unit], ErrHasVoted, u.Name),
+			errorOf(m.requireChangeablePile(r.ID)),
+		)
 		if r.Item == b.Item && err != nil {
 			return err
 		}
 	}
-	return first(refuseIf(u.Status != Present, ErrUnitAway, u.Name), refuseIf(!m.Ahead(it), ErrItemDone))
+	return firstError(refuseIf(u.Status != Present, ErrUnitAway, u.Name), refuseIf(!m.Ahead(it), ErrItemDone))
 }
 
-// fits refuses one before the meeting too, when its member or its item could still be removed.
-func (b InterestDeclared) fits(m *Meeting) error {
-	return first(
+// checkReplay also rejects a declaration before the meeting begins, because its
+// member or item could still be removed then.
+func (b InterestDeclared) checkReplay(m *Meeting) error {
+	return firstError(
 		refuseIf(m.Phase() == Planned, ErrNotHeld),
-		whyNot(m.findUnit(b.Unit)),
-		whyNot(require(m.Items, b.Item)),
+		errorOf(m.requireUnit(b.Unit)),
+		errorOf(requireByID(m.Items, b.Item)),
 		refuseIf(b.Over && m.Interest(b.Item, b.Unit) == nil, ErrNoChange),
 	)
 }
 
 func (b InterestDeclared) apply(m *Meeting, e Event) {
-	switch was := m.Interest(b.Item, b.Unit); {
+	switch existing := m.Interest(b.Item, b.Unit); {
 	case b.Over:
-		was.Until = e.Occurred
-		m.follow()
+		existing.Until = e.Occurred
+		m.updateVoters()
 		return
-	case was != nil:
-		was.InterestDeclared = b
+	case existing != nil:
+		existing.InterestDeclared = b
 		return
 	}
 	m.Interests = append(m.Interests, &Interest{InterestDeclared: b, At: e.Occurred})
 	for _, r := range m.OpenRounds() {
-		if r.Item == b.Item && r.Follows && r.Method.Secret() && r.certain() {
-			r.takePaper(m, b.Unit)
+		if r.Item == b.Item && r.Follows && r.Method.Secret() && r.votersFixed() {
+			r.withdrawBallotPaper(m, b.Unit)
 		}
 	}
-	m.follow()
+	m.updateVoters()
 }
 
-// takePaper takes a member out of a ballot whose papers are issued. One paper less is out, unless it had taken none.
-func (r *Round) takePaper(m *Meeting, unit ID) {
-	votes, had := r.inRoom(), r.served()[unit] && *r.Issued >= r.Voters()
-	delete(votes, unit)
+// withdrawBallotPaper removes a member from a secret vote whose ballot papers
+// have been issued. It reduces the number issued by one if the member had a
+// paper.
+func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
+	voters := r.electorateSet()
+	hadPaper := r.ballotPaperHolders()[unit] && *r.Issued >= r.Voters()
+	delete(voters, unit)
 	r.Interested = append(r.Interested, unit)
-	if r.admit(m, votes); had {
+	r.setVoters(m, voters)
+	if hadPaper {
 		r.Issued = new(*r.Issued - 1)
 	}
 }
 
-// Ahead reports whether something can still be voted on under an item: it is before the meeting, or to come.
-func (m *Meeting) Ahead(it *Item) bool { return it.ID == m.business() || it.State() == ItemPending }
-
-// Interest is the one that a member has declared in an item and that is not over, or nil.
-func (m *Meeting) Interest(item, unit ID) *Interest {
-	return which(m.Interests, func(i *Interest) bool { return i.Item == item && i.Unit == unit && i.Until.IsZero() })
+// Ahead reports whether a vote can still be held under the item, because it is
+// the current item or has not begun.
+func (m *Meeting) Ahead(it *Item) bool {
+	return it.ID == m.currentItemID() || it.State() == ItemPending
 }
 
-// Interested are the members who take no part in what is before the meeting now. An interest ends with its item; a vote that is
-// opened before the next one begins is minuted under it, though, and so is held without them.
+// Interest returns the interest that a member has declared in an item, or nil
+// if there is none or it has ended.
+func (m *Meeting) Interest(item, unit ID) *Interest {
+	return findFunc(m.Interests, func(i *Interest) bool { return i.Item == item && i.Unit == unit && i.Until.IsZero() })
+}
+
+// Interested returns the members who are excluded from the current business by
+// a declared interest. An interest ends with its item. However, a vote that
+// opens before the next item is minuted under the same item, so it still
+// excludes them.
 func (m *Meeting) Interested() []ID {
-	if len(m.Interests) == 0 || m.RunningItem() == nil && len(m.OpenRounds()) == 0 {
+	idle := func() bool { return m.RunningItem() == nil && len(m.OpenRounds()) == 0 }
+	if len(m.Interests) == 0 || idle() {
 		return nil
 	}
-	return m.interestedIn(m.business())
+	return m.interestedMembers(m.currentItemID())
 }
 
-func (m *Meeting) interestedIn(item ID) (units []ID) {
+// interestedMembers returns the current members whose declared interest in item
+// has not ended.
+func (m *Meeting) interestedMembers(item ID) (units []ID) {
 	for _, i := range m.Interests {
 		if i.Item == item && i.Until.IsZero() && m.Unit(i.Unit).Resigned == nil {
 			units = append(units, i.Unit)

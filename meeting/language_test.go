@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-func TestAMeetingSpeaksItsLanguageInItsOwnTime(t *testing.T) {
+func TestLocale_LanguageAndZone(t *testing.T) {
 	at := time.Date(2026, time.March, 3, 19, 30, 0, 0, time.UTC)
 	for _, c := range []struct {
 		locale Locale
@@ -31,24 +31,23 @@ func TestAMeetingSpeaksItsLanguageInItsOwnTime(t *testing.T) {
 		}
 	}
 	if LocaleAt(Vietnam, at.In(Zone)) != (Locale{}) {
-		t.Error("a Vietnamese meeting is recorded in another way than until now")
+		t.Error("the locale of Vietnam is not the zero Locale")
 	}
 }
 
-func TestALocaleThatNoClockHasIsRefused(t *testing.T) {
+func TestLocaleCheck_RejectsInvalidLocale(t *testing.T) {
 	for _, l := range []Locale{
 		{Language: "fr"}, {Offset: 60}, {Britain, 15 * 60}, {Britain, -15 * 60}, {Vietnam, vietnamOffset},
 	} {
 		var refusal *Refusal
 		if !errors.As(l.check(), &refusal) {
-			t.Errorf("%+v is taken", l)
+			t.Errorf("%+v is accepted", l)
 		}
 	}
 }
 
-// A form with a Locale is the second version of its kind, and no other.
-func TestALocaleHasAVersionOfItsOwn(t *testing.T) {
-	s := setup()
+func TestCreated_LocaleRequiresVersion2(t *testing.T) {
+	s := defaultSetup()
 	s.Info.Locale = Locale{Language: Britain}
 	raw, err := EncodeBody(Created{s})
 	if err != nil {
@@ -57,21 +56,23 @@ func TestALocaleHasAVersionOfItsOwn(t *testing.T) {
 	if _, err := DecodeBody(Event{Kind: "created/1", Body: raw}); !errors.Is(err, ErrBody) {
 		t.Errorf("the first version has a locale: %v", err)
 	}
-	if b, err := DecodeBody(Event{Kind: "created/2", Body: raw}); err != nil || b.(Created).Info.Locale != s.Info.Locale {
+	b, err := DecodeBody(Event{Kind: "created/2", Body: raw})
+	if err != nil || b.(Created).Info.Locale != s.Info.Locale {
 		t.Errorf("the second version has none: %v", err)
 	}
 }
 
-func TestEnglishTemplatesMakeEnglishMeetings(t *testing.T) {
+func TestEnglishTemplates_CreateEnglishMeetings(t *testing.T) {
 	day := time.Date(2026, time.March, 3, 9, 0, 0, 0, time.UTC)
 	for _, template := range EnglishTemplates() {
 		n := 0
-		r := newRoom(t)
+		r := newHarness(t)
 		r.do(Created{template.Setup(2026, day, func() ID { n++; return ID("x" + string(rune('a'+n))) })})
 		if r.m.Info.Locale.Lang() != lang.English || r.m.Info.Start.In(r.m.Info.Locale.Zone()).Hour() != 14 {
 			t.Errorf("%s: %+v at %v", template.Key, r.m.Info.Locale, r.m.Info.Start)
 		}
-		if elections := slices.ContainsFunc(r.m.Items, func(it *Item) bool { return it.Part == Balloting }); elections != (len(r.m.Titles) > 0) {
+		elections := slices.ContainsFunc(r.m.Items, func(it *Item) bool { return it.Part == Balloting })
+		if elections != (len(r.m.Titles) > 0) {
 			t.Errorf("%s has elections: %v; it elects to %d offices", template.Key, elections, len(r.m.Titles))
 		}
 		for _, title := range r.m.Titles {
@@ -82,30 +83,30 @@ func TestEnglishTemplatesMakeEnglishMeetings(t *testing.T) {
 	}
 }
 
-// A meeting that was planned in summer time and is held in winter is minuted by the clock on the wall; one with a clock of
-// its own keeps it.
-func TestAMeetingFollowsItsClocksWhenTheyChange(t *testing.T) {
+// TestLocaleOn_FollowsSummerTime checks that a meeting planned in summer and
+// held in winter uses winter time, unless its offset was set explicitly.
+func TestLocaleOn_FollowsSummerTime(t *testing.T) {
 	london, err := time.LoadLocation("Europe/London")
 	if err != nil {
 		t.Skip("this machine knows no time zones")
 	}
-	planned, held := time.Date(2027, time.June, 24, 19, 0, 0, 0, london), time.Date(2026, time.December, 18, 18, 37, 0,
-		0, london)
+	planned := time.Date(2027, time.June, 24, 19, 0, 0, 0, london)
+	held := time.Date(2026, time.December, 18, 18, 37, 0, 0, london)
 	i := Info{Start: planned.UTC(), Locale: LocaleAt(Britain, planned)}
 	if got := held.In(i.LocaleOn(held).Zone()).Format("15:04"); got != "18:37" {
 		t.Errorf("it is minuted at %s", got)
 	}
 	i.Locale.Offset = 5 * 60
 	if i.LocaleOn(held) != i.Locale {
-		t.Error("a clock that was chosen has changed")
+		t.Error("an explicitly chosen offset has changed")
 	}
 	if v := (Info{Start: planned.UTC()}); v.LocaleOn(held) != (Locale{}) {
 		t.Error("a Vietnamese meeting has left Vietnam's time")
 	}
 }
 
-// TestAFormHasItsOwnWords: our texts speak as the meeting's people do, and what somebody typed stays as it is.
-func TestAFormHasItsOwnWords(t *testing.T) {
+// TestSay_UsesMeetingTerms also checks that user input is left unchanged.
+func TestSay_UsesMeetingTerms(t *testing.T) {
 	staff := Form{Persons: true, Called: "cuộc họp"}
 	council := Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 	board := Form{Persons: true, Member: "director", Called: "session"}
@@ -157,10 +158,12 @@ func TestAFormHasItsOwnWords(t *testing.T) {
 	}
 }
 
-// TestAPersonSitsForHerself, with her office, whoever may stand in for her; in any other meeting a unit sends somebody.
-func TestAPersonSitsForHerself(t *testing.T) {
-	r := newRoom(t)
-	s := setup()
+// TestAttendee_IsMemberIfMembersArePersons checks that a person attends with
+// their own name and office unless a substitute is named, while an organisation
+// sends a representative.
+func TestAttendee_IsMemberIfMembersArePersons(t *testing.T) {
+	r := newHarness(t)
+	s := defaultSetup()
 	s.Units = []NewUnit{
 		{ID: "u1", Name: "Nguyễn Thị Hạnh", Representative: Person{Honorific: "bà", Office: "Trưởng phòng"}},
 		{ID: "u2", Name: "Lê Văn Bình", Representative: Person{Office: "Đại diện Lê Văn Bình"}},
@@ -178,12 +181,11 @@ func TestAPersonSitsForHerself(t *testing.T) {
 	}
 	r.do(SubstituteNamed{"u1", Person{Name: "Trần Mai"}, ""})
 	if got := r.m.Unit("u1").Attendee().Name; got != "Trần Mai" {
-		t.Errorf("%q stands in", got)
+		t.Errorf("the attendee is %q, want the substitute", got)
 	}
 }
 
-// TestABodyIsToldByItsName, whatever else the name says.
-func TestABodyIsToldByItsName(t *testing.T) {
+func TestWordsOf_RecognisesOrganisationType(t *testing.T) {
 	for body, want := range map[string]string{
 		"Cụm thi đua số 1, khối các đơn vị thuộc Bộ Tư pháp": "Trưởng Cụm, BB-CTĐ",
 		"Khối thi đua các sở, ngành":                         "Trưởng Khối, BB-KTĐ",
@@ -203,29 +205,31 @@ func TestABodyIsToldByItsName(t *testing.T) {
 	}
 }
 
-// yearEnd is a year-end conference as its template proposes it.
-func yearEnd() Setup { return Templates()[0].Setup(2026, start, numbered()) }
+// yearEndSetup returns the default set-up of a year-end conference.
+func yearEndSetup() Setup { return Templates()[0].Setup(2026, plannedStart, sequentialIDs()) }
 
-// who lists who is in charge of the items that the body's own words name.
-func who(m *Meeting) [4]string {
+// agendaTerms returns the texts of the year-end agenda that contain the
+// organisation's terms.
+func agendaTerms(m *Meeting) [4]string {
 	return [4]string{m.Items[1].Who, m.Items[2].Who, m.Items[5].Who, m.Items[9].Name}
 }
 
 var (
-	ofCum = [4]string{
+	cumTerms = [4]string{
 		"Đơn vị Trưởng Cụm", "Trưởng Cụm", "Phó Trưởng Cụm", "Công bố Trưởng Cụm, Phó Trưởng Cụm năm 2027",
 	}
-	ofKhoi = [4]string{
+	khoiTerms = [4]string{
 		"Đơn vị Trưởng Khối", "Trưởng Khối", "Phó Trưởng Khối", "Công bố Trưởng Khối, Phó Trưởng Khối năm 2027",
 	}
 )
 
-// TestTheAgendaFollowsTheBody when it is called otherwise, and goes back with it; what the secretary wrote stays.
-func TestTheAgendaFollowsTheBody(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{yearEnd()})
-	if who(r.m) != ofCum || r.m.Info.Symbol != "BB-CTĐ" {
-		t.Fatalf("%q, %s", who(r.m), r.m.Info.Symbol)
+// TestChangeInfo_UpdatesAgendaTerms checks that the agenda follows a renamed
+// organisation and its undo, while the secretary's own texts are kept.
+func TestChangeInfo_UpdatesAgendaTerms(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{yearEndSetup()})
+	if agendaTerms(r.m) != cumTerms || r.m.Info.Symbol != "BB-CTĐ" {
+		t.Fatalf("%q, %s", agendaTerms(r.m), r.m.Info.Symbol)
 	}
 	own := r.m.Items[3].NewItem
 	own.Who = "Trưởng Cụm thi đua số 5"
@@ -233,42 +237,45 @@ func TestTheAgendaFollowsTheBody(t *testing.T) {
 	i := r.m.Info
 	i.Cluster = "Khối thi đua số 2"
 	r.do(r.m.ChangeInfo(i))
-	if who(r.m) != ofKhoi || r.m.Info.Head != "Trưởng Khối" || r.m.Info.Symbol != "BB-KTĐ" || r.m.Items[3].Who != own.Who {
-		t.Fatalf("%q, %+v", who(r.m), r.m.Info)
+	updated := r.m.Info.Head == "Trưởng Khối" && r.m.Info.Symbol == "BB-KTĐ"
+	if agendaTerms(r.m) != khoiTerms || !updated || r.m.Items[3].Who != own.Who {
+		t.Fatalf("%q, %+v", agendaTerms(r.m), r.m.Info)
 	}
 	i = r.m.Info
 	i.Head = "Khối trưởng"
 	r.do(r.m.ChangeInfo(i))
-	if got := who(r.m); got[0] != "Đơn vị Khối trưởng" || got[1] != "Khối trưởng" {
+	if got := agendaTerms(r.m); got[0] != "Đơn vị Khối trưởng" || got[1] != "Khối trưởng" {
 		t.Fatalf("%q", got)
 	}
 	r.do(Undone{r.m.Head().Seq})
-	if who(r.m) != ofKhoi {
-		t.Fatalf("%q", who(r.m))
+	if agendaTerms(r.m) != khoiTerms {
+		t.Fatalf("%q", agendaTerms(r.m))
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestAnEarlierKhoiKeepsItsRecord: it was made with the words of a Cụm, which its papers bear. Next year's has its own.
-func TestAnEarlierKhoiKeepsItsRecord(t *testing.T) {
-	s := yearEnd()
+// TestAfter_ReplacesLegacyClusterTerms covers a Khối that an early version
+// created with the terms of a Cụm. Its own record keeps them, but its next
+// meeting gets the right ones.
+func TestAfter_ReplacesLegacyClusterTerms(t *testing.T) {
+	s := yearEndSetup()
 	s.Info.Cluster = "Khối thi đua số 2"
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(Created{s})
-	if who(r.m) != ofCum || r.m.Info.Head != "Trưởng Cụm" {
-		t.Fatalf("%q, %+v", who(r.m), r.m.Info)
+	if agendaTerms(r.m) != cumTerms || r.m.Info.Head != "Trưởng Cụm" {
+		t.Fatalf("%q, %+v", agendaTerms(r.m), r.m.Info)
 	}
 	i := r.m.Info
 	i.Head = "Khối trưởng"
-	r.do(InfoChanged{Info: i}) // as it was once recorded: the agenda stays
-	if who(r.m) != ofCum {
-		t.Errorf("%q", who(r.m))
+	r.do(InfoChanged{Info: i}) // old events of this type left the agenda unchanged
+	if agendaTerms(r.m) != cumTerms {
+		t.Errorf("%q", agendaTerms(r.m))
 	}
 	r.do(Undone{2}, ItemBegun{r.m.Items[0].ID})
-	r.sound()
-	next := begun(t, r.m).m
+	r.checkConsistent()
+	next := setUpNextMeeting(t, r.m).m
 	next.Items[9].Name = strings.ReplaceAll(next.Items[9].Name, "2028", "2027")
-	if next.Info.Symbol != "BB-KTĐ" || next.Info.Head != "Trưởng Khối" || who(next) != ofKhoi {
-		t.Errorf("%q, %+v", who(next), next.Info)
+	if next.Info.Symbol != "BB-KTĐ" || next.Info.Head != "Trưởng Khối" || agendaTerms(next) != khoiTerms {
+		t.Errorf("%q, %+v", agendaTerms(next), next.Info)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// identified is a thing of the meeting that is known by its identity.
+// identified is an entity of the meeting that has an ID.
 type identified interface{ id() ID }
 
 func (u *Unit) id() ID         { return u.ID }
@@ -24,8 +24,9 @@ func (r *Registration) id() ID { return r.ID }
 func (s *Submission) id() ID   { return s.ID }
 func (v UnitVote) id() ID      { return v.Unit }
 
-// index is where in a list stands what bears an identity; -1 where nothing does.
-func index[T identified](list []T, id ID) int {
+// indexByID returns the index of the element with the given ID, or -1 if there
+// is none.
+func indexByID[T identified](list []T, id ID) int {
 	for i, x := range list {
 		if x.id() == id {
 			return i
@@ -34,100 +35,110 @@ func index[T identified](list []T, id ID) int {
 	return -1
 }
 
-// find is what bears an identity; the zero T, nil for a pointer, where nothing does.
-func find[T identified](list []T, id ID) (found T) {
-	if i := index(list, id); i >= 0 {
+// findByID returns the element with the given ID, or the zero T if there is
+// none.
+func findByID[T identified](list []T, id ID) (found T) {
+	if i := indexByID(list, id); i >= 0 {
 		found = list[i]
 	}
 	return found
 }
 
-// require is find, and refuses an identity that nothing bears.
-func require[T identified](list []T, id ID) (found T, err error) {
-	if i := index(list, id); i >= 0 {
+// requireByID returns the element with the given ID, or ErrUnknown if there is
+// none.
+func requireByID[T identified](list []T, id ID) (found T, err error) {
+	if i := indexByID(list, id); i >= 0 {
 		return list[i], nil
 	}
 	return found, refuse(ErrUnknown, id)
 }
 
-// position is the index before which something goes in a list: that of before, or the end where before is empty.
-func position[T identified](list []T, before ID) (int, error) {
+// insertionIndex returns the index of the element with ID before, or len(list)
+// if before is empty. It returns ErrUnknown if there is no such element.
+func insertionIndex[T identified](list []T, before ID) (int, error) {
 	if before == "" {
 		return len(list), nil
 	}
-	i := index(list, before)
+	i := indexByID(list, before)
 	return i, refuseIf(i < 0, ErrUnknown, before)
 }
 
-// insert puts x where position has found that it goes.
-func insert[T identified](list []T, x T, before ID) []T {
-	i, _ := position(list, before) // checked
+// insertBefore inserts x in front of the element with ID before, or at the end
+// if before is empty.
+func insertBefore[T identified](list []T, x T, before ID) []T {
+	i, _ := insertionIndex(list, before) // the event's check has validated before
 	return slices.Insert(list, i, x)
 }
 
-// checkMove refuses to put what or before when either is not in the list, and a move to where what stands already.
-func checkMove[T identified](list []T, what, before ID) error {
-	from, err := position(list, what)
-	to, err2 := position(list, before)
-	return first(refuseIf(what == "", ErrUnknown, what), err, err2, refuseIf(to == from || to == from+1, ErrNoChange))
+// checkMove returns an error if id or before is not in the list, or if moving
+// id in front of before would change nothing.
+func checkMove[T identified](list []T, id, before ID) error {
+	from, fromErr := insertionIndex(list, id)
+	to, toErr := insertionIndex(list, before)
+	unmoved := to == from || to == from+1
+	return firstError(refuseIf(id == "", ErrUnknown, id), fromErr, toErr, refuseIf(unmoved, ErrNoChange))
 }
 
-// move puts what before another, or last.
-func move[T identified](list []T, what, before ID) []T {
-	x := find(list, what)
-	return insert(remove(list, what), x, before)
+// moveBefore moves the element with the given ID in front of the element with
+// ID before, or to the end if before is empty.
+func moveBefore[T identified](list []T, id, before ID) []T {
+	x := findByID(list, id)
+	return insertBefore(removeByID(list, id), x, before)
 }
 
-// remove takes away what bears an identity.
-func remove[T identified](list []T, id ID) []T {
+// removeByID removes the element with the given ID, modifying list in place.
+func removeByID[T identified](list []T, id ID) []T {
 	return slices.DeleteFunc(list, func(x T) bool { return x.id() == id })
 }
 
-// which is the first in a list of which something holds; the zero T, nil for a pointer, where it holds of none.
-func which[T any](list []T, holds func(T) bool) (found T) {
-	if i := slices.IndexFunc(list, holds); i >= 0 {
+// findFunc returns the first element that satisfies match, or the zero T if
+// there is none.
+func findFunc[T any](list []T, match func(T) bool) (found T) {
+	if i := slices.IndexFunc(list, match); i >= 0 {
 		found = list[i]
 	}
 	return found
 }
 
-// where are all of which it holds.
-func where[T any](list []T, holds func(T) bool) (all []T) {
+// filter returns a new slice of the elements that satisfy match.
+func filter[T any](list []T, match func(T) bool) (matches []T) {
 	for _, x := range list {
-		if holds(x) {
-			all = append(all, x)
+		if match(x) {
+			matches = append(matches, x)
 		}
 	}
-	return all
+	return matches
 }
 
-// howMany counts those of which it holds.
-func howMany[T any](list []T, holds func(T) bool) (n int) {
+// countFunc returns the number of elements that satisfy match.
+func countFunc[T any](list []T, match func(T) bool) (n int) {
 	for _, x := range list {
-		if holds(x) {
+		if match(x) {
 			n++
 		}
 	}
 	return n
 }
 
-// ref is find for a list of values: it points into the list, or is nil.
-func ref[T identified](list []T, id ID) *T {
-	if i := index(list, id); i >= 0 {
+// pointerByID returns a pointer into list to the element with the given ID, or
+// nil if there is none.
+func pointerByID[T identified](list []T, id ID) *T {
+	if i := indexByID(list, id); i >= 0 {
 		return &list[i]
 	}
 	return nil
 }
 
-// fresh refuses an identity that is malformed or that something in the meeting already bears.
-func (m *Meeting) fresh(id ID) error {
+// checkNewID returns an error if id is malformed or is already used in the
+// meeting.
+func (m *Meeting) checkNewID(id ID) error {
 	if !id.valid() {
 		return refuse(ErrUnknown, id)
 	}
 	if m.Unit(id) != nil {
 		return refuse(ErrTaken, id)
 	}
-	for taken := range m.identitiesButUnits() {
+	for taken := range m.nonMemberIDs() {
 		if taken == id {
 			return refuse(ErrTaken, id)
 		}
@@ -135,20 +146,21 @@ func (m *Meeting) fresh(id ID) error {
 	return nil
 }
 
-// allFresh refuses what fresh does, for many at once, and what stands among them twice.
-func (m *Meeting) allFresh(ids []ID) error {
+// checkNewIDs is like checkNewID for many IDs at once. It also rejects
+// duplicates among them.
+func (m *Meeting) checkNewIDs(ids []ID) error {
 	if len(ids) == 0 {
 		return nil
 	}
 	taken := map[ID]bool{}
-	for id := range m.units {
+	for id := range m.membersByID {
 		taken[id] = true
 	}
-	for id := range m.identitiesButUnits() {
+	for id := range m.nonMemberIDs() {
 		taken[id] = true
 	}
 	for _, id := range ids {
-		if err := first(refuseIf(!id.valid(), ErrUnknown, id), refuseIf(taken[id], ErrTaken, id)); err != nil {
+		if err := firstError(refuseIf(!id.valid(), ErrUnknown, id), refuseIf(taken[id], ErrTaken, id)); err != nil {
 			return err
 		}
 		taken[id] = true
@@ -156,30 +168,31 @@ func (m *Meeting) allFresh(ids []ID) error {
 	return nil
 }
 
-// identitiesButUnits are all that something in the meeting bears that is no unit.
-func (m *Meeting) identitiesButUnits() iter.Seq[ID] {
+// nonMemberIDs returns the IDs of all entities in the meeting except members.
+func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 	return func(yield func(ID) bool) {
-		more := each(yield, m.Guests) &&
-			each(yield, m.Officers) &&
-			each(yield, m.Items) &&
-			each(yield, m.Speeches) &&
-			each(yield, m.Titles) &&
-			each(yield, m.Rounds) &&
-			each(yield, m.Decisions) &&
-			each(yield, m.Directives) &&
-			each(yield, m.Criteria) &&
-			each(yield, m.Register)
+		more := yieldIDs(yield, m.Guests)
+		more = more && yieldIDs(yield, m.Officers)
+		more = more && yieldIDs(yield, m.Items)
+		more = more && yieldIDs(yield, m.Speeches)
+		more = more && yieldIDs(yield, m.Titles)
+		more = more && yieldIDs(yield, m.Rounds)
+		more = more && yieldIDs(yield, m.Decisions)
+		more = more && yieldIDs(yield, m.Directives)
+		more = more && yieldIDs(yield, m.Criteria)
+		more = more && yieldIDs(yield, m.Register)
 		for _, t := range m.Titles {
-			more = more && each(yield, t.Nominees)
+			more = more && yieldIDs(yield, t.Nominees)
 		}
 		for _, it := range m.Items {
-			more = more && each(yield, it.Submissions)
+			more = more && yieldIDs(yield, it.Submissions)
 		}
 	}
 }
 
-// each yields the identities of a list, and reports whether more are wanted.
-func each[T identified](yield func(ID) bool, list []T) bool {
+// yieldIDs calls yield with the ID of each element. It stops and returns false
+// if yield returns false.
+func yieldIDs[T identified](yield func(ID) bool, list []T) bool {
 	for _, x := range list {
 		if !yield(x.id()) {
 			return false
@@ -190,7 +203,8 @@ func each[T identified](yield func(ID) bool, list []T) bool {
 
 func (id ID) valid() bool {
 	for _, c := range []byte(id) {
-		if (c < 'a' || c > 'z') && (c < '0' || c > '9') && c != '-' {
+		isLetter, isDigit := 'a' <= c && c <= 'z', '0' <= c && c <= '9'
+		if !isLetter && !isDigit && c != '-' {
 			return false
 		}
 	}

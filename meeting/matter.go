@@ -8,40 +8,46 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Matter is what a motion is about: the body's business, or how the meeting itself runs. Only business is a resolution that others
-// are told of.
+// Matter classifies a motion as substantive business or as one of several
+// procedural matters. Only business counts as a resolution that is reported to
+// others.
 type Matter string
 
-// The matters.
+// The matters that a motion can concern.
 const (
 	Business        Matter = "business"
-	OwnAgenda       Matter = "agenda" // and the scores that it goes by
+	OwnAgenda       Matter = "agenda" // adoption of the agenda or the score table
 	ChoosingTellers Matter = "tellers"
 	LastMinutes     Matter = "last-minutes"
 	OwnMinutes      Matter = "minutes"
 )
 
-// Matters lists them, the usual one first.
+// Matters returns every Matter, the default first.
 func Matters() []Matter {
 	return []Matter{Business, OwnAgenda, ChoosingTellers, LastMinutes, OwnMinutes}
 }
 
-// doneUnder are the parts of the agenda that a matter belongs to, the likeliest first.
-var doneUnder = map[Matter][]Part{
+// partsByMatter lists the agenda parts under which each procedural matter is
+// minuted, the most likely first.
+var partsByMatter = map[Matter][]Part{
 	ChoosingTellers: {Tellers}, LastMinutes: {LastTime, Closing}, OwnMinutes: {Closing, LastTime},
 }
 
-// MatterOf is what a text seems to be about. A form proposes it, and it holds for what was recorded without one. Business may name
-// the tellers, or the minutes of a committee.
+// MatterOf guesses the Matter of a motion or decision from its text. The guess
+// is the default in forms, and applies to votes recorded without a Matter. A
+// text that merely mentions tellers, or the minutes of a committee, is
+// Business.
 func MatterOf(text string) Matter {
-	switch named := func(word string) bool { return strings.Contains(text, word) }; {
-	case adopted().MatchString(text):
+	mentions := func(word string) bool { return strings.Contains(text, word) }
+	switch {
+	case agendaAdoptedPattern().MatchString(text):
 		return OwnAgenda
-	case !slices.ContainsFunc(procedureWords, named): // long minutes ask this of each text under each item
+	case !slices.ContainsFunc(procedureWords, mentions):
+		// Skip the slower patterns: long minutes classify every text for every item.
 		return Business
-	case tellersChosen().MatchString(text):
+	case tellersChosenPattern().MatchString(text):
 		return ChoosingTellers
-	case !minutesApproved().MatchString(text):
+	case !minutesApprovedPattern().MatchString(text):
 		return Business
 	case PartOf(text) == LastTime:
 		return LastMinutes
@@ -49,24 +55,28 @@ func MatterOf(text string) Matter {
 	return OwnMinutes
 }
 
-// procedureWords are those of which a text on tellers or minutes has one.
+// procedureWords lists words of which every motion about tellers or minutes
+// contains at least one.
 var procedureWords = []string{"kiểm phiếu", "bầu cử", "biên bản", "teller", "scrutineer", "minutes"}
 
-// How such texts are worded, in Vietnamese and in English.
+// These patterns match procedural motions in Vietnamese and English.
 var (
-	tellersChosen = lazy.Regexp(`(?i)` +
+	tellersChosenPattern = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*(?:thông qua|bầu|cử|chọn) (?:[^.;]* (?:làm|vào) )?` +
 		`(?:(?:danh sách|thành viên|tổ trưởng|trưởng|\d+) )*(?:(?:tổ|ban) kiểm phiếu|ban bầu cử)` +
 		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)\b`)
-	minutesApproved = lazy.Regexp(`(?i)` +
+	minutesApprovedPattern = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:dự thảo )?biên bản` +
 		`(?: (?:họp|hội nghị|đại hội|cuộc họp|phiên họp|kỳ họp|lần trước|ngày)(?: [^.;]*)?)?\.?$` +
 		`|^(?:that )?the minutes (?:of the (?:last|previous|annual|meeting|conference)|of \d|be|were)\b` +
 		`.* (?:approved|accepted|adopted|confirmed)\b`)
-	adopted = lazy.Regexp(`^(?i:(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:chương trình|nghị trình|bảng điểm)\b|` +
+	agendaAdoptedPattern = lazy.Regexp(`^(?i:` +
+		`(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:chương trình|nghị trình|bảng điểm)\b|` +
 		`(?:that )?the (?:agenda|scores) be\b)`)
 )
 
+// matter returns the recorded Matter of the vote, or a guess from its text if
+// none was recorded. An election or award is always Business.
 func (r *Round) matter() Matter {
 	switch {
 	case r.Title != "":
@@ -77,18 +87,21 @@ func (r *Round) matter() Matter {
 	return r.About
 }
 
-// matter is that of the vote; a decision without one can be worded anew, and is about what it says.
-func (m *Meeting) matter(d *Decision) Matter {
+// decisionMatter returns the Matter of the vote behind d. A decision without a
+// vote can be reworded, so its Matter is guessed from its current text.
+func (m *Meeting) decisionMatter(d *Decision) Matter {
 	if r := m.Round(d.Round); r != nil {
 		return r.matter()
 	}
 	return MatterOf(d.Text)
 }
 
-// VotedUnder is the item to which a round belongs: a motion may be about another one than it was put in.
-func (m *Meeting) VotedUnder(r *Round) ID { return m.Belongs(r.Item, doneUnder[r.matter()]...) }
+// VotedUnder returns the item under which r is minuted. For a procedural motion
+// this may differ from the item during which it was put.
+func (m *Meeting) VotedUnder(r *Round) ID { return m.Belongs(r.Item, partsByMatter[r.matter()]...) }
 
-// DecidedUnder is the item to which a decision belongs, or the announcement of next year's heads.
+// DecidedUnder returns the item under which a decision, or the announcement of
+// next year's heads, is minuted.
 func (m *Meeting) DecidedUnder(d *Decision) ID {
 	if r := m.Round(d.Round); r != nil {
 		return m.VotedUnder(r)
@@ -96,11 +109,13 @@ func (m *Meeting) DecidedUnder(d *Decision) ID {
 	if d.Heads {
 		return m.Belongs(d.Item, NewHeads)
 	}
-	return m.Belongs(d.Item, doneUnder[m.matter(d)]...)
+	return m.Belongs(d.Item, partsByMatter[m.decisionMatter(d)]...)
 }
 
-// Procedure is the part whose business a decision does, where it appoints tellers or approves minutes; else it is empty.
-func (m *Meeting) Procedure(d *Decision) Part { return cmp.Or(doneUnder[m.matter(d)]...) }
+// Procedure returns the agenda part that d deals with if it appoints tellers or
+// approves minutes, and "" otherwise.
+func (m *Meeting) Procedure(d *Decision) Part { return cmp.Or(partsByMatter[m.decisionMatter(d)]...) }
 
-// Procedural reports whether a decision is only about how the meeting ran: its agenda, scores, tellers and minutes.
-func (m *Meeting) Procedural(d *Decision) bool { return m.matter(d) != Business }
+// Procedural reports whether d only concerns the running of the meeting: its
+// agenda, scores, tellers or minutes.
+func (m *Meeting) Procedural(d *Decision) bool { return m.decisionMatter(d) != Business }

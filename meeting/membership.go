@@ -5,53 +5,55 @@ import (
 	"time"
 )
 
-// Passage is how somebody becomes a member while they meet, or ceases to be one.
+// Passage is the way in which a member joins or leaves the organisation during
+// a meeting.
 type Passage string
 
-// The passages.
+// The ways of joining and leaving.
 const (
 	CoOpted  Passage = "co-opted"
-	Admitted Passage = "admitted" // at the door
+	Admitted Passage = "admitted" // admitted at the door
 	Resigned Passage = "resigned"
 )
 
-// MembershipChanged adds a member while they meet, or ends a membership for good. Who resigns stays among the Units, since all that
-// was before is as it was, but counts for nothing from then on.
+// MembershipChanged adds a member during the meeting, or ends a membership
+// permanently. A member who resigns stays in Meeting.Units so that earlier
+// events are unaffected, but is not counted from then on.
 type MembershipChanged struct {
 	Unit   ID      `json:"unit"`
 	How    Passage `json:"how"`
 	Reason string  `json:"reason,omitempty"`
 
-	// Of who joins.
+	// These fields describe a member who joins.
 	Name           string `json:"name,omitempty"`
 	Representative Person `json:"representative,omitzero"`
 	Phone          string `json:"phone,omitempty"`
 	Status         Status `json:"status,omitempty"`
 }
 
-// Membership is the beginning of one, or its end, while they met.
+// Membership records that a member joined or resigned during the meeting.
 type Membership struct {
 	At     time.Time
-	Item   ID // in which it was
+	Item   ID // the item during which it happened
 	How    Passage
 	Reason string
 }
 
-var _ = register[MembershipChanged]()
+var _ = registerEvent[MembershipChanged]()
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (MembershipChanged) Kind() string { return "membership-changed/1" }
 
-func (b MembershipChanged) member() NewUnit {
+func (b MembershipChanged) toNewUnit() NewUnit {
 	return NewUnit{ID: b.Unit, Name: b.Name, Representative: b.Representative}
 }
 
 func (b MembershipChanged) check(m *Meeting, at time.Time) error {
-	if err := first(m.running(at), b.fits(m)); err != nil {
+	if err := firstError(m.checkRunning(at), b.checkReplay(m)); err != nil {
 		return err
 	}
 	if b.How != Resigned {
-		return m.checkUnit(b.member())
+		return m.checkUnit(b.toNewUnit())
 	}
 	u := m.Unit(b.Unit)
 	for _, mv := range u.Moves {
@@ -59,49 +61,63 @@ func (b MembershipChanged) check(m *Meeting, at time.Time) error {
 			return refuse(ErrTimeOrder, mv.At)
 		}
 	}
-	return first(refuseIf(u.Resigned != nil, ErrResigned, u.Name), refuseIf(u.Status == Unmarked, ErrUnmarked, u.Name))
+	return firstError(
+		refuseIf(u.Resigned != nil, ErrResigned, u.Name),
+		refuseIf(u.Status == Unmarked, ErrUnmarked, u.Name),
+	)
 }
 
-func (b MembershipChanged) fits(m *Meeting) error {
+func (b MembershipChanged) checkReplay(m *Meeting) error {
 	if b.How == Resigned {
-		return first(whyNot(m.findUnit(b.Unit)), oneOf(b.Status, Unmarked))
+		return firstError(errorOf(m.requireUnit(b.Unit)), checkOneOf(b.Status, Unmarked))
 	}
-	return first(oneOf(b.How, CoOpted, Admitted), oneOf(b.Status, Present, Excused, Absent), m.fresh(b.Unit))
+	return firstError(
+		checkOneOf(b.How, CoOpted, Admitted),
+		checkOneOf(b.Status, Present, Excused, Absent),
+		m.checkNewID(b.Unit),
+	)
 }
 
 func (b MembershipChanged) apply(m *Meeting, e Event) {
-	change := &Membership{e.Occurred, m.business(), b.How, b.Reason}
-	if u := m.Unit(b.Unit); b.How == Resigned {
-		if u.Resigned = change; u.Status == Present {
+	change := &Membership{e.Occurred, m.currentItemID(), b.How, b.Reason}
+	if b.How == Resigned {
+		u := m.Unit(b.Unit)
+		u.Resigned = change
+		if u.Status == Present {
 			UnitsMarked{[]ID{b.Unit}, Left}.apply(m, e)
 		}
-		m.follow()
+		m.updateVoters()
 		return
 	}
-	UnitAdded{b.member()}.apply(m, e)
+	UnitAdded{b.toNewUnit()}.apply(m, e)
 	u := m.Unit(b.Unit)
 	u.Joined, u.Phone = change, b.Phone
-	for _, r := range m.OpenRounds() { // until it is asked, or handed a paper
-		if r.outside = append(r.outside, b.Unit); r.Method == RollCallVote {
-			r.posting = append(r.posting, b.Unit)
+	// The new member is not part of an open vote until asked, or handed a
+	// ballot paper.
+	for _, r := range m.OpenRounds() {
+		r.nonMembers = append(r.nonMembers, b.Unit)
+		if r.Method == RollCallVote {
+			r.absentAtOpening = append(r.absentAtOpening, b.Unit)
 		}
 	}
 	UnitsMarked{[]ID{b.Unit}, b.Status}.apply(m, e)
 }
 
-// Members counts those who are members now.
+// Members returns the number of members who have not resigned.
 func (m *Meeting) Members() int {
-	return howMany(m.Units, func(u *Unit) bool { return u.Resigned == nil })
+	return countFunc(m.Units, func(u *Unit) bool { return u.Resigned == nil })
 }
 
-// memberAt reports whether the unit was a member at a time.
-func (u *Unit) memberAt(at time.Time) bool {
+// wasMemberAt reports whether u had joined, and had not resigned, at the given
+// time.
+func (u *Unit) wasMemberAt(at time.Time) bool {
 	return (u.Joined == nil || !u.Joined.At.After(at)) && (u.Resigned == nil || u.Resigned.At.After(at))
 }
 
-// LeavingOut is the meeting with some of its members left off the list, to be read only.
-func (m *Meeting) LeavingOut(off func(*Unit) bool) *Meeting {
-	less := *m
-	less.Units = slices.DeleteFunc(slices.Clone(m.Units), off)
-	return &less
+// LeavingOut returns a shallow copy of m whose Units omits the members for
+// which omit returns true. The copy must not be modified.
+func (m *Meeting) LeavingOut(omit func(*Unit) bool) *Meeting {
+	reduced := *m
+	reduced.Units = slices.DeleteFunc(slices.Clone(m.Units), omit)
+	return &reduced
 }

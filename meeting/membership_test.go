@@ -7,36 +7,38 @@ import (
 	"thuky/meeting/tally"
 )
 
-// everyMember has one join, one resign and one declare an interest, and the quorum become a number.
-func everyMember(r *room) {
-	s, by := setup(), MotionRule()
+// recordMembershipChanges has one member join, one resign and one declare an
+// interest, and changes the quorum's minimum number.
+func recordMembershipChanges(r *harness) {
+	s, by := defaultSetup(), MotionRule()
 	s.Info.Form.Least = 2
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
 	r.do(MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Phone: "0912345678", Status: Present})
 	r.do(RoundOpened{ID: "r1", Question: "Gia hạn hợp đồng", Rule: &by},
 		InterestDeclared{"u2", "i2", true, "Là một bên của hợp đồng", false})
-	r.do(TotalsEntered{"r1", hands(3, 1)})
+	r.do(TotalsEntered{"r1", handTotals(3, 1)})
 	r.declare("r1")
 	s.Info.Form.Least = 4
 	r.do(MembershipChanged{Unit: "u3", How: Resigned, Reason: "Sáp nhập"},
 		InfoChanged{Info: s.Info, Reason: "Theo Điều 5 Quy chế"}, Closed{})
 }
 
-// underWay has five members, of whom four are there, at the second item.
-func underWay(t *testing.T, change func(*Setup)) *room {
+// newRunningMeeting applies change to the default set-up, and returns the
+// meeting at its second item with four of five members present.
+func newRunningMeeting(t *testing.T, change func(*Setup)) *harness {
 	t.Helper()
-	r, s := newRoom(t), setup()
+	r, s := newHarness(t), defaultSetup()
 	change(&s)
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
 	return r
 }
 
-func asItIs(*Setup) {}
+func keepSetup(*Setup) {}
 
-var admitted = MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Status: Present}
+var admitMember = MembershipChanged{Unit: "u9", How: Admitted, Name: "Báo Pháp luật", Status: Present}
 
-func TestWhoJoinsDuringARollCallCountsFromItsAnswer(t *testing.T) {
-	r := underWay(t, func(s *Setup) {
+func TestMembershipChanged_JoinerCountsFromFirstAnswer(t *testing.T) {
+	r := newRunningMeeting(t, func(s *Setup) {
 		s.Titles[0].Rule = Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)}
 	})
 	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, Nominated{"flag", NewNominee{ID: "x2", Unit: "u2"}},
@@ -45,7 +47,7 @@ func TestWhoJoinsDuringARollCallCountsFromItsAnswer(t *testing.T) {
 	for _, u := range []ID{"u1", "u2", "u3", "u4"} {
 		r.do(AnswerGiven{Round: "r1", Unit: u, Candidate: "x1", Mark: tally.Agree})
 	}
-	r.do(admitted)
+	r.do(admitMember)
 	if x := r.m.Round("r1"); x.Members != 5 || x.Present != 4 {
 		t.Errorf("before its answer %d of %d vote", x.Present, x.Members)
 	}
@@ -55,10 +57,12 @@ func TestWhoJoinsDuringARollCallCountsFromItsAnswer(t *testing.T) {
 	}
 }
 
-func TestWhoHasResignedIsNoMember(t *testing.T) {
-	r := underWay(t, func(s *Setup) { s.Titles[0].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Quy chế"} })
+func TestMembershipChanged_ResignedMemberIsExcluded(t *testing.T) {
+	r := newRunningMeeting(t, func(s *Setup) {
+		s.Titles[0].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Quy chế"}
+	})
 	by := MotionRule()
-	r.do(admitted, InterestDeclared{Unit: "u3", Item: "i2"})
+	r.do(admitMember, InterestDeclared{Unit: "u3", Item: "i2"})
 	r.do(MembershipChanged{Unit: "u3", How: Resigned}, RoundOpened{ID: "r1", Question: "Mua xe", Rule: &by})
 	if x := r.m.Round("r1"); len(x.Interested) > 0 || x.Members != 5 {
 		t.Errorf("of %d members %v are left out for an interest", x.Members, x.Interested)
@@ -66,57 +70,61 @@ func TestWhoHasResignedIsNoMember(t *testing.T) {
 	if _, of, _ := r.m.AboveCeiling(r.m.Title("flag"), 0); of != 5 {
 		t.Errorf("the ceiling is a share of %d", of)
 	}
-	r.refuse(Nominated{"flag", NewNominee{ID: "x1", Unit: "u3"}}, ErrResigned)
+	r.wantRefusal(Nominated{"flag", NewNominee{ID: "x1", Unit: "u3"}}, ErrResigned)
 }
 
-func TestWhoHasResignedDoesNotHeadTheNextMeeting(t *testing.T) {
-	r := underWay(t, func(s *Setup) {
+func TestAfter_OmitsResignedHead(t *testing.T) {
+	r := newRunningMeeting(t, func(s *Setup) {
 		s.Info.Form.Every = Weekly
 		s.Titles[1].From, s.Titles[0].Shared, s.Titles[1].Shared = "", true, true
 	})
 	r.do(ClusterHeadsNamed{ClusterHeads{Person{Name: "Thanh tra Bộ"}, []Person{{Name: "Văn phòng Bộ"}}}})
 	r.do(MembershipChanged{Unit: "u4", How: Resigned})
-	bodies, err := After(r.m, r.id)
+	bodies, err := After(r.m, r.newID)
 	if err != nil {
 		t.Fatal(err)
 	}
-	next := newRoom(t)
+	next := newHarness(t)
 	next.do(bodies...)
-	if h := next.m.ClusterHeads; !h.Head.IsZero() || len(h.Deputies) != 1 || next.m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
-		t.Errorf("%+v head it, and %+v chair", h, next.m.With(Chair))
+	h := next.m.ClusterHeads
+	if !h.Head.IsZero() || len(h.Deputies) != 1 || next.m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
+		t.Errorf("the heads are %+v and the chairs %+v", h, next.m.With(Chair))
 	}
 	if !next.m.Titles[0].Shared || !next.m.Titles[1].Shared {
-		t.Error("its titles do not share a paper any more")
+		t.Error("the elections no longer share a ballot paper")
 	}
 }
 
-func TestAStayLiesWithinTheMembership(t *testing.T) {
-	r := underWay(t, asItIs)
-	r.at(15, 0, admitted)
-	r.at(15, 10, MembershipChanged{Unit: "u3", How: Resigned})
-	r.at(15, 30, ItemBegun{"i3"})
-	r.refuse(StayCorrected{Unit: "u9", Came: clock(14, 50)}, ErrTimeOrder)
-	r.refuse(StayCorrected{Unit: "u3", Came: clock(14, 50), Left: clock(15, 20)}, ErrTimeOrder)
+func TestStayCorrected_MustBeWithinMembership(t *testing.T) {
+	r := newRunningMeeting(t, keepSetup)
+	r.doAt(15, 0, admitMember)
+	r.doAt(15, 10, MembershipChanged{Unit: "u3", How: Resigned})
+	r.doAt(15, 30, ItemBegun{"i3"})
+	r.wantRefusal(StayCorrected{Unit: "u9", Came: clock(14, 50)}, ErrTimeOrder)
+	r.wantRefusal(StayCorrected{Unit: "u3", Came: clock(14, 50), Left: clock(15, 20)}, ErrTimeOrder)
 	r.do(StayCorrected{Unit: "u3", Came: clock(14, 50), Left: clock(15, 5)})
 }
 
-func TestAnInterestIsNotReadBeforeTheMeeting(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()})
+// TestInterestDeclared_DoesNotReplayBeforeMeeting matters because its member or
+// item could still be removed then.
+func TestInterestDeclared_DoesNotReplayBeforeMeeting(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
 	if err := r.m.Apply(r.forge(InterestDeclared{Unit: "u1", Item: "i1"}, r.now)); !errors.Is(err, ErrNotHeld) {
-		t.Errorf("its member or its item could be removed from under it: %v", err)
+		t.Errorf("Apply: %v, want ErrNotHeld", err)
 	}
 }
 
-func TestAnInterestMeetsASheet(t *testing.T) {
-	r := newRoom(t)
-	sheetOpened(r)
+func TestInterestDeclared_WithCombinedBallotPaper(t *testing.T) {
+	r := newHarness(t)
+	openCombinedPaper(r)
 	r.do(InterestDeclared{Unit: "u2", Item: "i1"}, UnitsMarked{[]ID{"u5"}, Present})
 	for range 3 {
-		r.do(PaperSealed{"r1", sheetMarks("ada"), ""})
+		r.do(PaperSealed{"r1", marksFromLetters("ada"), ""})
 	}
 	r.declare("r1")
-	r.refuse(InterestDeclared{Unit: "u5", Item: "i1"}, ErrPartDeclared) // the parts of one paper have the same members
+	// All votes on one paper have the same members.
+	r.wantRefusal(InterestDeclared{Unit: "u5", Item: "i1"}, ErrPartDeclared)
 	r.declare("r2")
 	for _, x := range r.m.Rounds {
 		if *x.Issued != 3 || x.Members != 4 || !x.Verdict.Balanced {
@@ -125,8 +133,8 @@ func TestAnInterestMeetsASheet(t *testing.T) {
 	}
 }
 
-func TestAnInterestMeetsAVoteInWriting(t *testing.T) {
-	r := underWay(t, asItIs)
+func TestInterestDeclared_WithWrittenVote(t *testing.T) {
+	r := newRunningMeeting(t, keepSetup)
 	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, NominationsClosed{"flag"})
 	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{"r1", 5}, UnitsMarked{[]ID{"u5"}, Present})
 	r.do(InterestDeclared{Unit: "u5", Item: "i2"})
@@ -134,6 +142,6 @@ func TestAnInterestMeetsAVoteInWriting(t *testing.T) {
 		t.Errorf("%d papers are out for %d voters", *x.Issued, x.Voters())
 	}
 	r.undo()
-	r.do(PaperSealed{"r1", sheetMarks("a"), ""})
-	r.refuse(InterestDeclared{Unit: "u5", Item: "i2"}, ErrHasVoted)
+	r.do(PaperSealed{"r1", marksFromLetters("a"), ""})
+	r.wantRefusal(InterestDeclared{Unit: "u5", Item: "i2"}, ErrHasVoted)
 }

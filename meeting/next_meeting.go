@@ -2,32 +2,31 @@ package meeting
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"thuky/meeting/lang"
-	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
-// After gives the bodies that begin the next meeting as this one's heir, a year, a month or a week later as its Form has it, to be
-// recorded one after the other in an empty record: its units, guests, chairs and secretaries, agenda, titles, texts and criteria,
-// with the years in them moved on where the date's has; its phrases as they are; the new heads of the cluster; and what is left
-// to follow up. What was scored,
-// registered, nominated, voted and noted is not taken over, nor who came. Everything gets an identity of its own from
-// id, which must never give one twice.
+// After returns the payloads that set up the meeting following last, to be
+// recorded in order in an empty record. Form.Every determines its date.
 //
-// A meeting that has not begun is refused with ErrNotHeld. Any other error would be that of a body, such as ErrRange
-// after the year 9999.
+// The new meeting inherits the members, guests, chairs, secretaries, agenda,
+// elections, awards, texts and criteria, with the years in them advanced if the
+// date's year changes. It also inherits the phrases unchanged, the newly chosen
+// heads and the outstanding actions. Attendance, scores, registrations,
+// nominations, votes and notes are not carried over. Every entity gets a new ID
+// from id, which must never repeat a value.
 //
-// After keeps the UTC offset of the last meeting. Use [AfterIn] to follow summer
-// time.
+// After returns ErrNotHeld if last has not begun. Any other error comes from
+// validating a payload, such as ErrRange after the year 9999.
+//
+// After keeps the UTC offset of the last meeting. Use [AfterIn] to follow
+// summer time.
 func After(last *Meeting, id func() ID) ([]Body, error) {
 	return AfterIn(last, last.Info.Locale.Zone(), id)
 }
@@ -40,27 +39,27 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 		return nil, refuse(ErrNotHeld)
 	}
 	resigned := func(u *Unit) bool { return u.Resigned != nil }
-	h := heir{last.LeavingOut(resigned), last.Prepared(), where(last.Units, resigned), local, id}
-	followUps := h.followUps()
+	builder := nextMeetingBuilder{last.LeavingOut(resigned), last.Prepared(), filter(last.Units, resigned), local, id}
+	followUps := builder.carriedFollowUps()
 	setup := Setup{
-		Info:     h.info(),
-		Units:    h.units(),
-		Guests:   h.guests(),
-		Officers: h.officers(),
-		Items:    h.items(len(followUps) > 0),
-		Titles:   h.titles(),
+		Info:     builder.nextInfo(),
+		Units:    builder.nextMembers(),
+		Guests:   builder.nextGuests(),
+		Officers: builder.nextOfficers(),
+		Items:    builder.nextAgenda(len(followUps) > 0),
+		Titles:   builder.nextElections(),
 	}
-	bodies := h.setupBodies(setup)
-	if heads := h.clusterHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
+	bodies := builder.setupEvents(setup)
+	if heads := builder.nextHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}
-	if criteria := h.criteria(); len(criteria) > 0 {
+	if criteria := builder.nextCriteria(); len(criteria) > 0 {
 		bodies = append(bodies, CriteriaSet{Criteria: criteria})
 	}
 	if len(last.Phrases) > 0 {
 		bodies = append(bodies, PhrasesSet{maps.Clone(last.Phrases)})
 	}
-	bodies = append(bodies, h.preparedText(setup.Items)...)
+	bodies = append(bodies, builder.preparedTextEvents(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})
 	}
@@ -68,183 +67,212 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	for i, b := range bodies {
 		steps[i] = Step{Event{Seq: uint64(i + 1), Occurred: setup.Info.Start}, b}
 	}
-	return bodies, trial(steps, 0, allowed)
+	return bodies, simulate(steps, 0, checkStepRules)
 }
 
-// heir makes the parts of the next meeting out of the last one's.
-type heir struct {
-	last     *Meeting
-	prepared *Meeting       // the same before it began: what came up in it was for that time
-	gone     []*Unit        // who has resigned, and is not among the last one's units
-	local    *time.Location // time zone of the machine
-	id       func() ID
+// nextMeetingBuilder derives the set-up of the next meeting from the last one.
+type nextMeetingBuilder struct {
+	last            *Meeting       // without the members who resigned
+	prepared        *Meeting       // last as it was before it began, without one-off changes
+	resignedMembers []*Unit        // the members omitted from last
+	local           *time.Location // time zone of the machine
+	newID           func() ID
 }
 
-// start is when the next meeting begins, by the clock of the last one.
-func (h heir) start() time.Time {
-	i := h.last.Info
+// startTime returns the start of the next meeting, in the UTC offset of the
+// last one.
+func (b nextMeetingBuilder) startTime() time.Time {
+	i := b.last.Info
 	return i.Form.Every.After(i.Start.In(i.Locale.Zone()))
 }
 
-// later is by how many years its date is.
-func (h heir) later() int {
-	i := h.last.Info
-	return h.start().Year() - i.Start.In(i.Locale.Zone()).Year()
+// yearsLater returns the difference between the calendar years in which the two
+// meetings start.
+func (b nextMeetingBuilder) yearsLater() int {
+	i := b.last.Info
+	return b.startTime().Year() - i.Start.In(i.Locale.Zone()).Year()
 }
 
-func (h heir) moved(s string) string {
-	if i := h.last.Info; i.Form.Every != Yearly {
-		s = moveMonth(s, i.Start.In(i.Locale.Zone()), h.start())
+// advanceDates updates the month and years mentioned in s for the next meeting.
+func (b nextMeetingBuilder) advanceDates(s string) string {
+	if i := b.last.Info; i.Form.Every != Yearly {
+		s = advanceMonth(s, i.Start.In(i.Locale.Zone()), b.startTime())
 	}
-	if h.later() == 0 {
+	if b.yearsLater() == 0 {
 		return s
 	}
-	return moveYears(s, h.last.Info.Year)
+	return advanceYears(s, b.last.Info.Year)
 }
 
-// in says a text in the language of the meetings.
-func (h heir) in(t lang.Text, args ...any) string { return t.In(h.last.Info.Locale.Lang(), args...) }
+// format formats t in the meeting's language.
+func (b nextMeetingBuilder) format(t lang.Text, args ...any) string {
+	return t.In(b.last.Info.Locale.Lang(), args...)
+}
 
-// info is of the next date. Where the rules and their sources are written stays as it is.
-func (h heir) info() Info {
-	i := h.last.Info.own()
-	i.Title, i.Cluster, i.Pledge = h.moved(i.Title), h.moved(i.Cluster), h.moved(i.Pledge)
+// nextInfo returns the details of the next meeting, with its new date.
+// References to rules and their sources are left unchanged.
+func (b nextMeetingBuilder) nextInfo() Info {
+	i := b.last.Info.withOrganisationWords()
+	i.Title, i.Cluster, i.Pledge = b.advanceDates(i.Title), b.advanceDates(i.Cluster), b.advanceDates(i.Pledge)
 	i.Attached = ""
-	i.Letterhead, i.Notice = i.next(h.moved, !h.clusterHeads().Head.IsZero()), "" // what was remarked of last year's figures
+	i.Letterhead = i.forNextMeeting(b.advanceDates, !b.nextHeads().Head.IsZero())
+	i.Notice = "" // it was a remark on the last meeting's figures
 	i.Conclusions = Dated{}
-	i.Year += h.later()
-	last := h.last.Info
-	zone := InferZone(last.Start.In(last.Locale.Zone()), h.local)
-	i.Start = h.start().UTC()
-	if start, locale := StartIn(h.start(), i.Locale.Language, zone); locale.Offset != last.Locale.Offset {
+	i.Year += b.yearsLater()
+	last := b.last.Info
+	zone := InferZone(last.Start.In(last.Locale.Zone()), b.local)
+	i.Start = b.startTime().UTC()
+	if start, locale := StartIn(b.startTime(), i.Locale.Language, zone); locale.Offset != last.Locale.Offset {
 		i.Start, i.Locale = start, locale
 	}
 	return i
 }
 
-func (h heir) units() []NewUnit {
-	out, offices := make([]NewUnit, len(h.last.Units)), h.offices()
-	for i, u := range h.last.Units {
-		out[i] = NewUnit{ID: h.id(), Name: u.Name, Representative: h.member(u, offices)}
+func (b nextMeetingBuilder) nextMembers() []NewUnit {
+	out, offices := make([]NewUnit, len(b.last.Units)), b.electedOffices()
+	for i, u := range b.last.Units {
+		out[i] = NewUnit{ID: b.newID(), Name: u.Name, Representative: b.nextRepresentative(u, offices)}
 	}
 	return out
 }
 
-func (h heir) guests() []Guest {
-	out := make([]Guest, len(h.last.Guests))
-	for i, g := range h.last.Guests {
-		out[i] = Guest{h.id(), g.Person}
+func (b nextMeetingBuilder) nextGuests() []Guest {
+	out := make([]Guest, len(b.last.Guests))
+	for i, g := range b.last.Guests {
+		out[i] = Guest{b.newID(), g.Person}
 	}
 	return out
 }
 
-// officers are the chairs and the secretaries; the new head of the cluster is the first chair, in the place of who headed
-// it until now. Tellers are elected anew.
-func (h heir) officers() []Officer {
-	then := *h.last // by the names that they have now
-	then.Officers = h.prepared.Officers
-	chairs, offices := then.With(Chair), h.offices()
-	if head := h.chair(); !head.IsZero() {
-		if len(chairs) == 1 { // whoever stood in, or headed the body until now
+// nextOfficers returns the chairs and secretaries of the next meeting. The
+// organisation's new head becomes the first chair, replacing the outgoing head.
+// Tellers are omitted, because each meeting elects its own.
+func (b nextMeetingBuilder) nextOfficers() []Officer {
+	withOriginalOfficers := *b.last // so that With uses the members' current names
+	withOriginalOfficers.Officers = b.prepared.Officers
+	chairs, offices := withOriginalOfficers.With(Chair), b.electedOffices()
+	if head := b.nextChair(); !head.IsZero() {
+		if len(chairs) == 1 { // a sole chair was the outgoing head or a stand-in
 			chairs = nil
 		}
-		chairs = slices.DeleteFunc(chairs, func(o Officer) bool { return o.Person.same(head) || h.outgoing(o.Person) })
+		chairs = slices.DeleteFunc(chairs, func(o Officer) bool {
+			return o.Person.sameAs(head) || b.isOutgoingHead(o.Person)
+		})
 		chairs = slices.Insert(chairs, 0, Officer{Role: Chair, Person: head})
 	}
-	out := append(chairs, then.With(Secretary)...)
+	out := append(chairs, withOriginalOfficers.With(Secretary)...)
 	for i := range out {
-		out[i].ID, out[i].Person = h.id(), h.successor(out[i].Person, offices)
+		out[i].ID, out[i].Person = b.newID(), b.officerSuccessor(out[i].Person, offices)
 	}
-	return slices.DeleteFunc(out, func(o Officer) bool { return h.resigned(o.Person) })
+	return slices.DeleteFunc(out, func(o Officer) bool { return b.hasResigned(o.Person) })
 }
 
-// resigned reports whether somebody is a member that has resigned, by its name before the meeting or after it.
-func (h heir) resigned(p Person) bool {
-	was := h.prepared.personCalled(p.Name)
-	return slices.ContainsFunc(h.gone, func(u *Unit) bool { return name.Equal(u.Name, p.Name) || was != nil && was.ID == u.ID })
+// hasResigned reports whether p is a member who resigned. It matches the name
+// that the member had either before or after the last meeting.
+func (b nextMeetingBuilder) hasResigned(p Person) bool {
+	original := b.prepared.memberByPersonName(p.Name)
+	return slices.ContainsFunc(b.resignedMembers, func(u *Unit) bool {
+		return name.Equal(u.Name, p.Name) || (original != nil && original.ID == u.ID)
+	})
 }
 
-// chair is the head of the body in person: where a unit was elected, whoever represents it; among persons whoever has the office.
-func (h heir) chair() Person {
-	head := h.clusterHeads().Head
-	for _, u := range h.last.Units {
-		if next := h.sent(u, h.offices()); head.IsZero() && u.person && name.Equal(next.Office, h.last.Info.Head) {
+// nextChair returns the person who will head the organisation. If a member
+// organisation was elected, this is its representative. If members are persons
+// and no head is recorded, it is the member who holds that office.
+func (b nextMeetingBuilder) nextChair() Person {
+	head := b.nextHeads().Head
+	for _, u := range b.last.Units {
+		next := b.nextAttendee(u, b.electedOffices())
+		if head.IsZero() && u.isPerson && name.Equal(next.Office, b.last.Info.Head) {
 			return next
 		}
 		if name.Equal(u.Name, head.Name) && !u.Sent().IsZero() {
-			return h.sent(u, h.offices())
+			return b.nextAttendee(u, b.electedOffices())
 		}
 	}
 	return head
 }
 
-// outgoing reports whether a person headed the cluster until now: as the record says, or by the office, which names the
-// cluster's word for its head: "Vụ trưởng, Trưởng Cụm".
-func (h heir) outgoing(p Person) bool {
-	if now := h.last.ClusterHeads; now != nil && !now.Head.IsZero() && p.same(now.Head) {
+// isOutgoingHead reports whether p headed the organisation until now. Either
+// the record says so, or p's office contains the organisation's term for its
+// head, as in "Vụ trưởng, Trưởng Cụm".
+func (b nextMeetingBuilder) isOutgoingHead(p Person) bool {
+	if now := b.last.ClusterHeads; now != nil && !now.Head.IsZero() && p.sameAs(now.Head) {
 		return true
 	}
-	head, deputy := name.Search(h.last.Info.Head), name.Search(h.last.Info.Deputy)
+	head, deputy := name.Search(b.last.Info.Head), name.Search(b.last.Info.Deputy)
 	return strings.Contains(strings.ReplaceAll(name.Search(p.Office), deputy, ""), head)
 }
 
-// same reports whether two are the same person as far as can be told: of one name or, where there is none, one office.
-func (p Person) same(other Person) bool {
+// sameAs reports whether p and other appear to be the same person. It compares
+// their names, or their offices if neither has a name.
+func (p Person) sameAs(other Person) bool {
 	if p.Name == "" && other.Name == "" {
 		return name.Equal(p.Office, other.Office)
 	}
 	return name.Equal(p.Name, other.Name)
 }
 
-// clusterHeads are who was announced or elected to head the body; where the year has not changed, else who heads it now.
-func (h heir) clusterHeads() (heads ClusterHeads) {
-	next, now := h.last.NextHeads(), h.last.ClusterHeads
+// nextHeads returns the heads who were announced or elected. If there are none
+// and the year is unchanged, it returns the current heads. It omits anyone who
+// resigned.
+func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
+	next, now := b.last.NextHeads(), b.last.ClusterHeads
 	switch {
 	case next != nil:
 		heads = ClusterHeads{next.Head, next.Deputies}
-	case now != nil && h.later() == 0:
+	case now != nil && b.yearsLater() == 0:
 		heads = ClusterHeads{now.Head, now.Deputies}
 	}
-	if h.resigned(heads.Head) {
+	if b.hasResigned(heads.Head) {
 		heads.Head = Person{}
 	}
-	heads.Deputies = slices.DeleteFunc(slices.Clone(heads.Deputies), func(p Person) bool { return p.IsZero() || h.resigned(p) })
+	heads.Deputies = slices.DeleteFunc(slices.Clone(heads.Deputies), func(p Person) bool {
+		return p.IsZero() || b.hasResigned(p)
+	})
 	return heads
 }
 
-// items are the agenda as it was planned. What is left to follow up has an item of its own, after the report of the yearly
-// conference of units, else before the reports; where there is nothing it has none. The motions that were put off come behind it. Where
-// nothing is left to elect there is no election.
-func (h heir) items(followUps bool) []NewItem {
+// nextAgenda returns the agenda of the next meeting, based on the last one as
+// it was planned.
+//
+// It has an item for reviewing actions only if hasFollowUps is true. If that
+// item has to be added, it goes after the report in a yearly conference of
+// organisations, and before the reports otherwise. Postponed motions and
+// deferred items follow it. Election items are dropped if every seat is filled.
+func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) []NewItem {
 	var out []NewItem
-	form, elected := h.last.Info.Form, h.elected()
-	at, planned, reworded := 0, false, h.last.Info.reworded(h.last.Info.own())
-	for _, it := range h.prepared.Items {
-		if it.Part == FollowUp && !followUps || it.Motion() != "" || it.isCarriedOver() || elected && it.Part.row().election {
+	form, elected := b.last.Info.Form, b.allSeatsFilled()
+	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withOrganisationWords())
+	for _, it := range b.prepared.Items {
+		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && it.Part.info().election)
+		oneOff := it.Motion() != "" || it.isCarriedOver()
+		if unneeded || oneOff {
 			continue
 		}
-		called := h.moved(reworded(it.Name))
+		itemName := b.advanceDates(reworded(it.Name))
 		if it.Part == LastTime {
-			called = h.minutes()
+			itemName = b.minutesItemName()
 		}
-		out = append(out, NewItem{h.id(), called, it.Part, h.moved(reworded(it.Who)), it.plan})
+		out = append(out, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
 		planned = planned || it.Part == FollowUp
-		if it.Part.row().preliminary || it.Part == Report && form.usual() && form.Every == Yearly {
+		yearlyReport := it.Part == Report && form.hasDefaultTerms() && form.Every == Yearly
+		if it.Part.info().preliminary || yearlyReport {
 			at = len(out)
 		}
 	}
-	if followUps && !planned {
+	if hasFollowUps && !planned {
 		name := lang.Text{
 			"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước", "Actions from the previous meeting",
 		}
-		if !form.usual() {
+		if !form.hasDefaultTerms() {
 			name[lang.Vietnamese] = "Kiểm điểm nhiệm vụ đã giao"
 		}
-		item := NewItem{h.id(), h.in(name), FollowUp, h.in(lang.Text{"Thư ký", "Secretary"}), 10}
+		item := NewItem{b.newID(), b.format(name), FollowUp, b.format(lang.Text{"Thư ký", "Secretary"}), 10}
 		out = slices.Insert(out, at, item)
 		at++
 	}
-	return slices.Insert(out, at, append(h.motions(), h.deferredItems()...)...)
+	return slices.Insert(out, at, append(b.postponedMotionItems(), b.deferredItems()...)...)
 }
 
 // carriedOver is the suffix of the name of an item that was deferred from an
@@ -260,37 +288,37 @@ func (it *Item) isCarriedOver() bool {
 // added during the meeting, and those carried over to it. [After] puts them on
 // the next agenda, as it does with every recurring item.
 func (m *Meeting) Deferred() []*Item {
-	return where(m.Items, func(it *Item) bool {
+	return filter(m.Items, func(it *Item) bool {
 		oneOff := it.Inserted || it.isCarriedOver()
 		return oneOff && len(it.Spans) == 0 && it.Motion() == ""
 	})
 }
 
 // deferredItems returns a new item for each deferred item of the last meeting.
-func (h heir) deferredItems() []NewItem {
+func (b nextMeetingBuilder) deferredItems() []NewItem {
 	var items []NewItem
-	for _, it := range h.last.Deferred() {
-		items = append(items, NewItem{h.id(), h.deferredName(it), it.Part, it.Who, it.Minutes})
+	for _, it := range b.last.Deferred() {
+		items = append(items, NewItem{b.newID(), b.deferredName(it), it.Part, it.Who, it.Minutes})
 	}
 	return items
 }
 
 // deferredName returns the name that a deferred item has on the next agenda.
-func (h heir) deferredName(it *Item) string {
+func (b nextMeetingBuilder) deferredName(it *Item) string {
 	if it.isCarriedOver() {
 		return it.Name
 	}
-	return it.Name + h.in(carriedOver)
+	return it.Name + b.format(carriedOver)
 }
 
-// preparedText returns events that enter again the notes and motions of items
-// that never began. Each goes under the item of the same name in agenda.
-func (h heir) preparedText(agenda []NewItem) []Body {
+// preparedTextEvents returns events that enter again the notes and motions of
+// items that never began. Each goes under the item of the same name in agenda.
+func (b nextMeetingBuilder) preparedTextEvents(agenda []NewItem) []Body {
 	var bodies []Body
 	used := map[ID]bool{}
-	for _, old := range h.last.Items {
+	for _, old := range b.last.Items {
 		at := slices.IndexFunc(agenda, func(n NewItem) bool {
-			return !used[n.ID] && (n.Name == h.deferredName(old) || n.Name == h.moved(old.Name))
+			return !used[n.ID] && (n.Name == b.deferredName(old) || n.Name == b.advanceDates(old.Name))
 		})
 		if at < 0 {
 			continue
@@ -302,145 +330,161 @@ func (h heir) preparedText(agenda []NewItem) []Body {
 		if old.Note != "" {
 			bodies = append(bodies, ItemNoted{agenda[at].ID, old.Note})
 		}
-		for _, s := range h.last.Waiting(old) {
-			again := Submission{ID: h.id(), Question: s.Question, Rule: s.Rule, Motion: Motion{About: s.About}}
+		for _, s := range b.last.Waiting(old) {
+			again := Submission{ID: b.newID(), Question: s.Question, Rule: s.Rule, Motion: Motion{About: s.About}}
 			bodies = append(bodies, MotionSubmitted{agenda[at].ID, again})
 		}
 	}
 	return bodies
 }
 
-// motions are items for what was put off, and for what an item was to take up again that has not been put to the vote.
-func (h heir) motions() []NewItem {
+// postponedMotionItems returns an item for each motion that the last meeting
+// postponed, and for each earlier postponed motion that it did not put to the
+// vote.
+func (b nextMeetingBuilder) postponedMotionItems() []NewItem {
 	const minutes = 10
 	var out []NewItem
-	for _, it := range h.last.Items {
-		if it.Motion() != "" && !put(h.last.Rounds, it.Motion()) {
-			out = append(out, NewItem{h.id(), it.Name, it.Part, it.Who, minutes})
+	for _, it := range b.last.Items {
+		if it.Motion() != "" && !wasMotionPut(b.last.Rounds, it.Motion()) {
+			out = append(out, NewItem{b.newID(), it.Name, it.Part, it.Who, minutes})
 		}
 	}
-	for i, r := range h.last.Rounds {
+	for i, r := range b.last.Rounds {
 		motions := r.Together
 		if len(motions) == 0 {
 			motions = []*Submission{{Question: r.Subject, Motion: r.Motion}}
 		}
 		for _, s := range motions {
-			if r.State == PutOff && r.Amends == "" && !put(h.last.Rounds[i+1:], s.Question) {
-				out = append(out, NewItem{h.id(), h.in(takenUpAgain, s.Question), Other, s.Mover, minutes})
+			if r.State == PutOff && r.Amends == "" && !wasMotionPut(b.last.Rounds[i+1:], s.Question) {
+				out = append(out, NewItem{b.newID(), b.format(postponedItemName, s.Question), Other, s.Mover, minutes})
 			}
 		}
 	}
 	return out
 }
 
-// minutes are the last meeting's, which the next one approves or corrects.
-func (h heir) minutes() string {
-	return h.in(lang.Text{"Thông qua biên bản ngày %s", "Minutes of %s"}, h.last.Info.Locale.Date(h.last.Began()))
+// minutesItemName returns the name of the item in which the next meeting
+// approves or corrects the last meeting's minutes.
+func (b nextMeetingBuilder) minutesItemName() string {
+	return b.format(lang.Text{"Thông qua biên bản ngày %s", "Minutes of %s"}, b.last.Info.Locale.Date(b.last.Began()))
 }
 
-// titles keep their rules, ceilings and offices, and draw from each other as they did, as far as anything of them is left to vote on.
-func (h heir) titles() []NewTitle {
-	names := movedNames(h, h.last.Titles, func(t *Title) string { return t.Name })
+// nextElections returns the elections and awards that still need a vote. They
+// keep their rules, ceilings, offices and sources of candidates.
+func (b nextMeetingBuilder) nextElections() []NewTitle {
+	names := advancedNames(b, b.last.Titles, func(t *Title) string { return t.Name })
 	var out []NewTitle
-	now := map[ID]ID{}
-	for i, t := range h.last.Titles {
-		rule, ok := h.left(t)
+	newIDs := map[ID]ID{}
+	for i, t := range b.last.Titles {
+		rule, ok := b.remainingRule(t)
 		if !ok {
 			continue
 		}
 		n := t.NewTitle
-		n.ID, n.Name, n.Official, n.From = h.id(), names[i], h.moved(n.Official), now[n.From]
+		n.ID, n.Name, n.Official, n.From = b.newID(), names[i], b.advanceDates(n.Official), newIDs[n.From]
 		n.Rule = rule
-		out, now[t.ID] = append(out, n), n.ID
+		out, newIDs[t.ID] = append(out, n), n.ID
 	}
 	return out
 }
 
-// movedNames are what things that must stay apart are called next year.
-func movedNames[T any](h heir, list []T, called func(T) string) []string {
+// advancedNames returns the names of the elements of list for the next meeting.
+// Years in them are advanced, provided that the names stay distinct.
+func advancedNames[T any](b nextMeetingBuilder, list []T, nameOf func(T) string) []string {
 	names := make([]string, len(list))
 	for i, x := range list {
-		names[i] = called(x)
+		names[i] = nameOf(x)
 	}
-	if h.later() == 0 {
+	if b.yearsLater() == 0 {
 		return names
 	}
-	return moveNames(names, h.last.Info.Year)
+	return advanceYearsInNames(names, b.last.Info.Year)
 }
 
-func (h heir) criteria() []Criterion {
-	names := movedNames(h, h.last.Criteria, func(c Criterion) string { return c.Name })
-	out := slices.Clone(h.last.Criteria)
+func (b nextMeetingBuilder) nextCriteria() []Criterion {
+	names := advancedNames(b, b.last.Criteria, func(c Criterion) string { return c.Name })
+	out := slices.Clone(b.last.Criteria)
 	for i := range out {
-		out[i].ID, out[i].Name = h.id(), names[i]
+		out[i].ID, out[i].Name = b.newID(), names[i]
 	}
 	return out
 }
 
-// origin names the last meeting in the next one's papers: by its year or, where there are several in one, by its date.
-func (h heir) origin() string {
-	i := h.last.Info
+// lastMeetingName returns the name by which the next meeting's documents refer
+// to the last one. It includes the year, or the date if meetings are more
+// frequent than yearly.
+func (b nextMeetingBuilder) lastMeetingName() string {
+	i := b.last.Info
 	title, year := name.Normalize(i.Title), strconv.Itoa(i.Year)
 	switch {
 	case i.Form.Every != Yearly:
-		return h.in(lang.Text{"%s ngày %s", "%s, %s"}, title, i.Locale.Date(h.last.Began()))
+		return b.format(lang.Text{"%s ngày %s", "%s, %s"}, title, i.Locale.Date(b.last.Began()))
 	case strings.Contains(title, year):
 		return title
 	}
-	return h.in(lang.Text{"%s năm %s", "%s %s"}, title, year)
+	return b.format(lang.Text{"%s năm %s", "%s %s"}, title, year)
 }
 
-// followUps are what is open, from whatever meeting, and what a yearly one gave that is done already. What the last meeting took
-// over and found done it has told of itself.
-func (h heir) followUps() []CarriedFollowUp {
-	origin, yearly := h.origin(), h.last.Info.Form.Every == Yearly
+// carriedFollowUps returns the actions to carry over: all open ones and, for a
+// yearly meeting, the completed ones that it assigned itself. Completed actions
+// that it inherited are omitted, because it has already reported them.
+func (b nextMeetingBuilder) carriedFollowUps() []CarriedFollowUp {
+	origin, yearly := b.lastMeetingName(), b.last.Info.Form.Every == Yearly
 	var out []CarriedFollowUp
-	for _, d := range h.last.FollowUps() {
+	for _, d := range b.last.FollowUps() {
 		f := CarriedFollowUp{d.NewDirective, d.Origin, d.Done, d.Pledge}
 		if d.With != "" {
-			f.Owner = strings.Trim(h.in(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, d.Owner, d.With), "; ,")
+			f.Owner = strings.Trim(b.format(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, d.Owner, d.With), "; ,")
 		}
 		if d.Done && (f.Origin != "" || !yearly) {
 			continue
 		}
 		f.Origin = cmp.Or(f.Origin, origin)
-		f.ID = h.id()
+		f.ID = b.newID()
 		out = append(out, f)
 	}
 	return out
 }
 
-// office is one that a person has by herself, and who was elected to it.
-type office struct {
-	name string
-	by   []Candidate
+// electedOffice is an office held by individuals, with the winners of its
+// election.
+type electedOffice struct {
+	name    string
+	holders []Candidate
 }
 
-func (o office) has(u *Unit) bool {
-	return slices.ContainsFunc(o.by, func(c Candidate) bool { return c.Unit == u.ID || c.Unit == "" && name.Equal(c.Name, u.Name) })
+// isHeldBy reports whether the member u was elected to the office.
+func (o electedOffice) isHeldBy(u *Unit) bool {
+	return slices.ContainsFunc(o.holders, func(c Candidate) bool {
+		return c.Unit == u.ID || (c.Unit == "" && name.Equal(c.Name, u.Name))
+	})
 }
 
-// offices are those to which members were elected, where these are persons. That of several, such as a committee, is nobody's own.
-func (h heir) offices() []office {
-	if !h.last.Info.Form.Persons {
+// electedOffices returns the offices that the last meeting filled, or nil
+// unless its members are persons. It omits collective offices such as a
+// committee, but includes that of deputy.
+func (b nextMeetingBuilder) electedOffices() []electedOffice {
+	if !b.last.Info.Form.Persons {
 		return nil
 	}
-	var out []office
-	for _, t := range h.last.Titles {
-		own := t.Rule.Quota == 1 || name.Equal(t.Name, h.last.Info.Deputy)
-		if by := h.last.Winners(t); t.Office != Award && own && len(by) > 0 {
-			out = append(out, office{capital(strings.TrimPrefix(t.Name, "Bầu ")), by})
+	var out []electedOffice
+	for _, t := range b.last.Titles {
+		own := t.Rule.Quota == 1 || name.Equal(t.Name, b.last.Info.Deputy)
+		if winners := b.last.Winners(t); t.Office != Award && own && len(winners) > 0 {
+			out = append(out, electedOffice{capitalise(strings.TrimPrefix(t.Name, "Bầu ")), winners})
 		}
 	}
 	return out
 }
 
-// member is whom a unit sends; a person has the office to which she was elected, and none that is another's now.
-func (h heir) member(u *Unit, offices []office) Person {
+// nextRepresentative returns the Representative of u for the next meeting. A
+// person gains the office to which they were elected, and loses an office that
+// someone else won.
+func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice) Person {
 	p := u.Representative
 	for _, o := range offices {
 		switch {
-		case o.has(u):
+		case o.isHeldBy(u):
 			p.Office = o.name
 			return p
 		case name.Equal(o.name, u.Representative.Office):
@@ -450,141 +494,55 @@ func (h heir) member(u *Unit, offices []office) Person {
 	return p
 }
 
-// successor takes the place of an officer of the meeting: whoever was elected to her office, else she herself.
-func (h heir) successor(p Person, offices []office) Person {
+// officerSuccessor returns the person who replaces the officer p at the next
+// meeting. This is whoever was elected to p's office, or else p, with any
+// change of office.
+func (b nextMeetingBuilder) officerSuccessor(p Person, offices []electedOffice) Person {
 	for _, o := range offices {
 		if !name.Equal(o.name, p.Office) {
 			continue
 		}
-		for _, u := range h.last.Units {
-			if o.has(u) {
-				return h.sent(u, offices)
+		for _, u := range b.last.Units {
+			if o.isHeldBy(u) {
+				return b.nextAttendee(u, offices)
 			}
 		}
 	}
-	for _, u := range h.last.Units {
-		if now := h.sent(u, offices); u.person && name.Equal(u.Name, p.Name) && now.Office != u.Sent().Office {
+	for _, u := range b.last.Units {
+		now := b.nextAttendee(u, offices)
+		if u.isPerson && name.Equal(u.Name, p.Name) && now.Office != u.Sent().Office {
 			return now
 		}
 	}
 	return p
 }
 
-// sent is who comes for a unit next time.
-func (h heir) sent(u *Unit, offices []office) Person {
+// nextAttendee returns the person who will attend the next meeting for u.
+func (b nextMeetingBuilder) nextAttendee(u *Unit, offices []electedOffice) Person {
 	next := *u
-	next.Representative = h.member(u, offices)
+	next.Representative = b.nextRepresentative(u, offices)
 	return next.Sent()
 }
 
-// left is what of a title the next meeting votes on; ok reports whether that is anything. What is held every year is elected
-// anew, and else only the seats that nobody has got.
-func (h heir) left(t *Title) (rule Rule, ok bool) {
+// remainingRule returns the rule for t at the next meeting, and reports whether
+// anything remains to be voted on. A yearly meeting fills every seat again.
+// More frequent meetings fill only vacant seats.
+func (b nextMeetingBuilder) remainingRule(t *Title) (rule Rule, ok bool) {
 	rule = t.Rule.Contested()
 	rule.Ties = slices.Clone(rule.Ties)
-	last := h.last.LastRound(t)
-	if h.last.Info.Form.Every == Yearly || t.Office == Award || last == nil || last.State != Declared {
+	last := b.last.LastRound(t)
+	if b.last.Info.Form.Every == Yearly || t.Office == Award || last == nil || last.State != Declared {
 		return rule, true
 	}
-	rule.Rule = rule.WithQuota(h.last.vacant(t))
+	rule.Rule = rule.WithQuota(b.last.vacantSeats(t))
 	return rule, rule.Quota > 0
 }
 
-// elected reports whether there was something to vote on and nothing is left of it.
-func (h heir) elected() bool {
-	return len(h.last.Titles) > 0 && !slices.ContainsFunc(h.last.Titles, func(t *Title) bool {
-		_, ok := h.left(t)
+// allSeatsFilled reports whether the last meeting had elections and none of
+// them carries over to the next.
+func (b nextMeetingBuilder) allSeatsFilled() bool {
+	return len(b.last.Titles) > 0 && !slices.ContainsFunc(b.last.Titles, func(t *Title) bool {
+		_, ok := b.remainingRule(t)
 		return ok
-	})
-}
-
-var (
-	years      = lazy.Regexp(`\b(\d{4})\s*[-–—/]\s*(\d{4}|\d\d)\b|\d+`) // two side by side, or a number
-	monthNamed = lazy.Regexp(`(?i)(ngày \d{1,2} )?(tháng )(\d{1,2})\b|\b(?:January|February|March|April|May|June|July|August|September|October|November|December)\b`)
-	dateBefore = lazy.Regexp(`(?i)(?:^|\D)\d{1,2}/\d{1,2}/$|(?:tháng|quý)\s+[0-9ivx]{1,3}/$`)
-)
-
-// moveYears moves the years in a text that is about year on by one: that year, the one before and the one after. Years
-// of others stay: those in the number of a law or decision ("91/2020/NĐ-CP") and those of a period ("2020 - 2025"),
-// except for one of two years ("năm học 2020 - 2021", "season 2020/21"). What it cannot know is that a law is named by its
-// year alone.
-func moveYears(s string, year int) string {
-	var out strings.Builder
-	done := 0
-	move := func(from, to int) {
-		n, _ := strconv.Atoi(s[from:to])
-		next := strconv.Itoa(n + 1)
-		out.WriteString(s[done:from] + next[len(next)-(to-from):])
-		done = to
-	}
-	for _, at := range years().FindAllStringSubmatchIndex(s, -1) {
-		found := at[:2] // from, to
-		if at[2] >= 0 {
-			found = at[2:] // from, to, from, to
-			switch yearsBetween(s[at[2]:at[3]], s[at[4]:at[5]]) {
-			case 0:
-				found = at[2:4]
-			case 1:
-			default:
-				continue
-			}
-		}
-		from, to, end := found[0], found[1], found[len(found)-1]
-		n, err := strconv.Atoi(s[from:to])
-		if err != nil || to-from != 4 || n < year-1 || n > year+1 || !comesAgain(s[:from], s[end:]) {
-			continue
-		}
-		for at := range slices.Chunk(found, 2) {
-			move(at[0], at[1])
-		}
-	}
-	return out.String() + s[done:]
-}
-
-// yearsBetween is how long a period is whose last year may be written with two digits. It is 0 where those are a month:
-// "2020-12-18".
-func yearsBetween(first, last string) int {
-	a, _ := strconv.Atoi(first)
-	b, _ := strconv.Atoi(last)
-	if len(last) == 4 {
-		return max(b-a, a-b)
-	}
-	return max(b-a%100, 0)
-}
-
-// comesAgain reports whether a year, or two, that stand between these are of something that comes again.
-func comesAgain(before, after string) bool {
-	last, _ := utf8.DecodeLastRuneInString(before)
-	next, _ := utf8.DecodeRuneInString(after)
-	return !unicode.IsLetter(last) && !unicode.IsLetter(next) && next != '/' && (last != '/' || dateBefore().MatchString(before))
-}
-
-// moveNames moves the years in names that must stay apart: where two would become one, all stay as they are.
-func moveNames(names []string, year int) []string {
-	moved, seen := make([]string, len(names)), map[string]bool{}
-	for i, s := range names {
-		moved[i] = moveYears(s, year)
-		folded := name.Fold(moved[i])
-		if seen[folded] {
-			return names
-		}
-		seen[folded] = true
-	}
-	return moved
-}
-
-// moveMonth names in a text the month of the next meeting for that of the last one: "Họp giao ban tháng 12", "Board meeting,
-// December". That of a date stays.
-func moveMonth(text string, last, next time.Time) string {
-	return monthNamed().ReplaceAllStringFunc(text, func(said string) string {
-		part := monthNamed().FindStringSubmatch(said)
-		n, _ := strconv.Atoi(part[3])
-		switch {
-		case said == last.Month().String():
-			return next.Month().String()
-		case part[1] == "" && n == int(last.Month()):
-			return fmt.Sprintf("%s%02d", part[2], next.Month())
-		}
-		return said
 	})
 }

@@ -11,15 +11,15 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := setup()
+	s := defaultSetup()
 	s.Info.Form.Every = Monthly
 	s.Info.Start, s.Info.Locale = StartIn(time.Date(2020, 10, 13, 19, 30, 0, 0, time.UTC), Britain, london)
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(Created{s}, ItemBegun{"i1"}, Closed{})
 
 	// A machine in another zone cannot know that the clocks change.
 	for local, want := range map[*time.Location]string{london: "19:30", Zone: "18:30"} {
-		bodies, err := AfterIn(r.m, local, r.id)
+		bodies, err := AfterIn(r.m, local, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -32,17 +32,18 @@ func TestAfterIn_FollowsSummerTime(t *testing.T) {
 }
 
 func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()}, ItemBegun{"i1"}, ItemInserted{NewItem: NewItem{ID: "i9", Name: "Trụ sở", Part: Other}})
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
+		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Trụ sở", Part: Other}})
 	r.do(ItemNoted{"i9", "Có báo giá"}, Closed{})
 	for _, take := range []bool{false, true} {
-		bodies, err := After(r.m, r.id)
+		bodies, err := After(r.m, r.newID)
 		if err != nil {
 			t.Fatal(err)
 		}
-		r = newRoom(t)
+		r = newHarness(t)
 		r.do(bodies...)
-		carried := where(r.m.Items, (*Item).isCarriedOver)
+		carried := filter(r.m.Items, (*Item).isCarriedOver)
 		if len(carried) != 1 || carried[0].Note != "Có báo giá" {
 			t.Fatalf("the items that are carried over are %+v", carried)
 		}
@@ -52,8 +53,8 @@ func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 		}
 		r.do(Closed{})
 	}
-	bodies, err := After(r.m, r.id)
-	if n := len(bodies[0].(Created).Items); err != nil || n != len(setup().Items) {
+	bodies, err := After(r.m, r.newID)
+	if n := len(bodies[0].(Created).Items); err != nil || n != len(defaultSetup().Items) {
 		t.Errorf("the third agenda has %d items (error %v)", n, err)
 	}
 }

@@ -16,7 +16,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-func TestYearsAreMoved(t *testing.T) {
+func TestAdvanceYears(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"", ""},
 		{"Hội nghị tổng kết", "Hội nghị tổng kết"},
@@ -41,39 +41,42 @@ func TestYearsAreMoved(t *testing.T) {
 		{"điểm 12020, 20201, 02020, A2020, 2020B", "điểm 12020, 20201, 02020, A2020, 2020B"},
 		{"2020 2020", "2021 2021"},
 	} {
-		if got := moveYears(c.text, 2020); got != c.want {
+		if got := advanceYears(c.text, 2020); got != c.want {
 			t.Errorf("%q becomes %q, want %q", c.text, got, c.want)
 		}
 	}
-	if got := moveNames([]string{"Cờ 2021", "Cờ 2022"}, 2020); !slices.Equal(got, []string{"Cờ 2021", "Cờ 2022"}) {
+	distinct := []string{"Cờ 2021", "Cờ 2022"}
+	if got := advanceYearsInNames(slices.Clone(distinct), 2020); !slices.Equal(got, distinct) {
 		t.Errorf("two names become one: %q", got)
 	}
 }
 
-// numbered gives identities of its own.
-func numbered() func() ID {
+// sequentialIDs returns a function that generates the IDs w1, w2 and so on.
+func sequentialIDs() func() ID {
 	n := 0
 	return func() ID { n++; return ID(fmt.Sprintf("w%d", n)) }
 }
 
-// begun begins next year's meeting.
-func begun(t tb, last *Meeting) *room {
+// setUpNextMeeting records the set-up of the meeting that follows last.
+func setUpNextMeeting(t testingT, last *Meeting) *harness {
 	t.Helper()
-	bodies, err := After(last, numbered())
+	bodies, err := After(last, sequentialIDs())
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(bodies...)
-	r.sound()
+	r.checkConsistent()
 	return r
 }
 
-// heirs is a meeting with something of everything that is taken over, adjourned.
-func heirs(t tb) *room {
+// newMeetingWithCarryOvers returns a running meeting that has some of
+// everything that After carries over.
+func newMeetingWithCarryOvers(t testingT) *harness {
 	t.Helper()
-	s := setup()
-	s.Info.Title, s.Info.Pledge, s.Info.Symbol = "Hội nghị tổng kết năm 2020 và ký giao ước năm 2021", "Giao ước năm 2021.", "BB-CTĐ1"
+	s := defaultSetup()
+	s.Info.Title = "Hội nghị tổng kết năm 2020 và ký giao ước năm 2021"
+	s.Info.Pledge, s.Info.Symbol = "Giao ước năm 2021.", "BB-CTĐ1"
 	s.Items[1].Name = "Báo cáo năm 2020, phương hướng năm 2021"
 	s.Titles[0].Name, s.Titles[0].Rule.Source = "Cờ thi đua Ngành năm 2020", "Quy chế năm 2020"
 	s.Titles[1].Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Luật"}
@@ -81,9 +84,9 @@ func heirs(t tb) *room {
 		Officer{"o4", Chair, Person{Name: "Phan Anh Tuấn"}},
 		Officer{"o5", Chair, Person{Office: "Trưởng Cụm thi đua số 1 năm 2020"}},
 		Officer{"o6", Chair, Person{Name: "Hồ E", Office: "Phó Trưởng Cụm"}})
-	r := newRoom(t)
-	r.do(Created{s}, CriteriaSet{Criteria: criteria()},
-		ScoresEntered{Scores: []Score{{"u1", "c1", SelfScored, points(1)}}})
+	r := newHarness(t)
+	r.do(Created{s}, CriteriaSet{Criteria: sampleCriteria()},
+		ScoresEntered{Scores: []Score{{"u1", "c1", SelfScored, pointsPtr(1)}}})
 	r.do(RosterTaken{Units: []RosterUnit{{"u2", "Vụ Tổ chức cán bộ", Person{Name: "Lê D"}, "0912", ""}}},
 		SubstituteNamed{"u2", Person{Name: "Hồ E"}, ""})
 	r.do(PhrasesSet{phrase.Set{"votes.passed": "Hội nghị năm 2020 tán thành."}})
@@ -115,33 +118,43 @@ func heirs(t tb) *room {
 	return r
 }
 
-func TestNextYearBeginsWhereThisOneEnds(t *testing.T) {
-	last := heirs(t)
+func TestAfter_CarriesEverythingOver(t *testing.T) {
+	last := newMeetingWithCarryOvers(t)
 	last.do(Closed{})
-	m := begun(t, last.m).m
-	if m.Info.Title != "Hội nghị tổng kết năm 2021 và ký giao ước năm 2022" || m.Info.Year != 2021 || m.Info.Pledge != "Giao ước năm 2022." ||
-		!m.Info.Start.Equal(start.AddDate(1, 0, -1)) || m.Info.Symbol != "BB-CTĐ1" || !slices.Equal(m.Info.Receiver, setup().Info.Receiver) {
+	m := setUpNextMeeting(t, last.m).m
+	textsOK := m.Info.Title == "Hội nghị tổng kết năm 2021 và ký giao ước năm 2022" &&
+		m.Info.Pledge == "Giao ước năm 2022."
+	datesOK := m.Info.Year == 2021 && m.Info.Start.Equal(plannedStart.AddDate(1, 0, -1))
+	letterheadOK := m.Info.Symbol == "BB-CTĐ1" && slices.Equal(m.Info.Receiver, defaultSetup().Info.Receiver)
+	if !textsOK || !datesOK || !letterheadOK {
 		t.Errorf("%+v", m.Info)
 	}
-	if u := m.Units[1]; len(m.Units) != 5 || u.Name != "Vụ Tổ chức cán bộ" || u.Representative.Name != "Lê D" || u.Phone != "0912" || !u.Substitute.IsZero() || u.Status != Unmarked {
+	u := m.Units[1]
+	detailsKept := u.Name == "Vụ Tổ chức cán bộ" && u.Representative.Name == "Lê D" && u.Phone == "0912"
+	attendanceCleared := u.Substitute.IsZero() && u.Status == Unmarked
+	if len(m.Units) != 5 || !detailsKept || !attendanceCleared {
 		t.Errorf("%+v", u)
 	}
 	var officers, items []string
 	for _, o := range m.Officers {
 		officers = append(officers, string(o.Role)+" "+o.Person.String())
 	}
-	if got, want := strings.Join(officers, "; "), "chair ông Phan Anh Tuấn, Cục trưởng; chair Hồ E, Phó Trưởng Cụm; secretary Thư ký A"; got != want {
+	const wantOfficers = "chair ông Phan Anh Tuấn, Cục trưởng; chair Hồ E, Phó Trưởng Cụm; secretary Thư ký A"
+	if got, want := strings.Join(officers, "; "), wantOfficers; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	for _, it := range m.Items {
 		items = append(items, fmt.Sprintf("%s (%s, %d)", it.Name, it.Part, it.Minutes))
 	}
-	if got, want := strings.Join(items, "; "), "Điểm danh (roll-call, 10); Báo cáo năm 2021, phương hướng năm 2022 (report, 20); "+
-		"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước (follow-ups, 10); Giải lao (chuyển từ lần họp trước) (other, 15); Thảo luận (discussion, 30); Bế mạc (closing, 5)"; got != want {
+	const wantItems = "Điểm danh (roll-call, 10); Báo cáo năm 2021, phương hướng năm 2022 (report, 20); " +
+		"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước (follow-ups, 10); " +
+		"Giải lao (chuyển từ lần họp trước) (other, 15); Thảo luận (discussion, 30); Bế mạc (closing, 5)"
+	if got, want := strings.Join(items, "; "), wantItems; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	flag, state := m.Titles[0], m.Titles[1]
-	if flag.Name != "Cờ thi đua Ngành năm 2021" || flag.Rule.Source != "Quy chế năm 2020" || flag.Rule.Quota != 2 || state.From != flag.ID || state.Ceiling.Source != "Luật" {
+	flagOK := flag.Name == "Cờ thi đua Ngành năm 2021" && flag.Rule.Source == "Quy chế năm 2020" && flag.Rule.Quota == 2
+	if !flagOK || state.From != flag.ID || state.Ceiling.Source != "Luật" {
 		t.Errorf("%+v, %+v", flag, state)
 	}
 	if h := m.ClusterHeads; h == nil || h.Head.Name != "Phan Anh Tuấn" || len(h.Deputies) != 1 || m.Heads != nil {
@@ -167,80 +180,83 @@ func TestNextYearBeginsWhereThisOneEnds(t *testing.T) {
 	}
 }
 
-// TestWhatAnHeirDoesNotNeed: a meeting of which little is known begins another of which as little is known.
-func TestWhatAnHeirDoesNotNeed(t *testing.T) {
-	r := newRoom(t)
-	s := setup()
+func TestAfter_MinimalMeetingAndErrors(t *testing.T) {
+	r := newHarness(t)
+	s := defaultSetup()
 	s.Items = append(s.Items, NewItem{ID: "i9", Name: "Việc năm trước", Part: FollowUp})
 	r.do(Created{s})
-	if _, err := After(r.m, numbered()); !errors.Is(err, ErrNotHeld) {
+	if _, err := After(r.m, sequentialIDs()); !errors.Is(err, ErrNotHeld) {
 		t.Errorf("before it was held: %v", err)
 	}
-	if _, err := After(&Meeting{}, numbered()); !errors.Is(err, ErrNotHeld) {
-		t.Errorf("of nothing: %v", err)
+	if _, err := After(&Meeting{}, sequentialIDs()); !errors.Is(err, ErrNotHeld) {
+		t.Errorf("after an empty record: %v", err)
 	}
 	r.do(ItemBegun{"i1"})
-	bodies, err := After(r.m, numbered())
+	bodies, err := After(r.m, sequentialIDs())
 	if err != nil || len(bodies) != 1 {
 		t.Fatalf("%d bodies, %v", len(bodies), err)
 	}
-	m := begun(t, r.m).m
+	m := setUpNextMeeting(t, r.m).m
 	if len(m.Items) != 4 || m.ClusterHeads != nil || m.With(Chair)[0].Person.Name != "Bạch Quốc An" {
 		t.Errorf("%+v", m)
 	}
 	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm"}})
-	m = begun(t, r.m).m
-	if it := m.Items[4]; it.Part != FollowUp || it.Name != "Việc năm trước" || m.FollowUps()[0].Origin != "Hội nghị tổng kết năm 2020" {
+	m = setUpNextMeeting(t, r.m).m
+	it := m.Items[4]
+	if it.Part != FollowUp || it.Name != "Việc năm trước" || m.FollowUps()[0].Origin != "Hội nghị tổng kết năm 2020" {
 		t.Errorf("%+v, %+v", it, m.FollowUps()[0])
 	}
 	s.Info.Year = 9999
-	r = newRoom(t)
+	r = newHarness(t)
 	r.do(Created{s}, ItemBegun{"i1"})
-	if _, err := After(r.m, numbered()); !errors.Is(err, ErrRange) {
+	if _, err := After(r.m, sequentialIDs()); !errors.Is(err, ErrRange) {
 		t.Errorf("after the year 9999: %v", err)
 	}
-	if _, err := After(heirs(t).m, func() ID { return "same" }); !errors.Is(err, ErrTaken) {
-		t.Errorf("with one identity for all: %v", err)
+	if _, err := After(newMeetingWithCarryOvers(t).m, func() ID { return "same" }); !errors.Is(err, ErrTaken) {
+		t.Errorf("with a repeated ID: %v", err)
 	}
 }
 
-// TestAnElectedUnitIsHeadedByItsRepresentative.
-func TestAnElectedUnitIsHeadedByItsRepresentative(t *testing.T) {
-	s := setup()
-	s.Titles = []NewTitle{{ID: "head", Name: "Trưởng Cụm", Rule: rule(Consensus, 1), Office: HeadOffice}}
-	r := newRoom(t)
+func TestAfter_RepresentativeOfElectedMemberChairs(t *testing.T) {
+	s := defaultSetup()
+	s.Titles = []NewTitle{{ID: "head", Name: "Trưởng Cụm", Rule: newRule(Consensus, 1), Office: HeadOffice}}
+	r := newHarness(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"},
 		Nominated{"head", NewNominee{ID: "n1", Unit: "u2"}})
 	r.do(NominationsClosed{"head"}, RoundOpened{ID: "r1", Title: "head"}, ConsensusAsked{"r1", true})
 	r.declare("r1")
-	m := begun(t, r.m).m
-	if m.ClusterHeads.Head.Name != "Vụ Tổ chức cán bộ" || m.With(Chair)[0].Person.Office != "Đại diện Vụ Tổ chức cán bộ" {
+	m := setUpNextMeeting(t, r.m).m
+	chair := m.With(Chair)[0].Person
+	if m.ClusterHeads.Head.Name != "Vụ Tổ chức cán bộ" || chair.Office != "Đại diện Vụ Tổ chức cán bộ" {
 		t.Errorf("%+v, %+v", m.ClusterHeads, m.With(Chair))
 	}
 }
 
-// TestAnyMeetingHasAnHeir: whatever happened, the next meeting can begin, has the same units and nothing of the votes.
-func TestAnyMeetingHasAnHeir(t *testing.T) {
+// TestAfter_WorksForAnyMeeting checks that the next meeting can always be set
+// up, with the same members and open actions, and no votes.
+func TestAfter_WorksForAnyMeeting(t *testing.T) {
 	kinds := slices.DeleteFunc(Kinds(), func(k string) bool { return isCreated(k) })
 	rapid.Check(t, func(t *rapid.T) {
-		d := begin(t)
+		d := newGenerator(t)
 		for range 30 {
-			_, _ = d.throw(kinds)
+			_, _ = d.tryRandomEvent(kinds)
 		}
 		last := d.r.m
 		if last.Phase() == Planned {
-			if _, err := After(last, numbered()); !errors.Is(err, ErrNotHeld) {
+			if _, err := After(last, sequentialIDs()); !errors.Is(err, ErrNotHeld) {
 				t.Fatalf("%v", err)
 			}
 			return
 		}
 		before := d.r.snapshot()
-		next := begun(t, last).m
-		alike(t, last, before)
-		if next.Phase() != Planned || next.Info.Year-last.Info.Year != next.Info.Start.In(Zone).Year()-last.Info.Start.In(Zone).Year() || len(next.Rounds)+len(next.Decisions)+len(next.Speeches)+len(next.Register) > 0 {
-			t.Fatalf("%s", dump(next))
+		next := setUpNextMeeting(t, last).m
+		wantSameState(t, last, before)
+		yearsLater := next.Info.Start.In(Zone).Year() - last.Info.Start.In(Zone).Year()
+		leftOver := len(next.Rounds) + len(next.Decisions) + len(next.Speeches) + len(next.Register)
+		if next.Phase() != Planned || next.Info.Year-last.Info.Year != yearsLater || leftOver > 0 {
+			t.Fatalf("%s", dumpJSON(next))
 		}
-		for i, u := range where(last.Units, func(u *Unit) bool { return u.Resigned == nil }) {
+		for i, u := range filter(last.Units, func(u *Unit) bool { return u.Resigned == nil }) {
 			if !name.Equal(next.Units[i].Name, u.Name) || next.Units[i].Phone != u.Phone {
 				t.Fatalf("%+v follows %+v", next.Units[i], u)
 			}
@@ -256,15 +272,15 @@ func TestAnyMeetingHasAnHeir(t *testing.T) {
 				open--
 			}
 		}
-		if open != 0 || len(next.FollowUps()) > 0 != slices.ContainsFunc(next.Items, func(it *Item) bool { return it.Part == FollowUp }) {
-			t.Fatalf("%d follow-ups are lost; %s", open, dump(next))
+		hasReviewItem := slices.ContainsFunc(next.Items, func(it *Item) bool { return it.Part == FollowUp })
+		if open != 0 || hasReviewItem != (len(next.FollowUps()) > 0) {
+			t.Fatalf("%d follow-ups are lost; %s", open, dumpJSON(next))
 		}
 	})
 }
 
-// TestAnEnglishMeetingHasAnEnglishHeir: its years move on, and what is added to it is English.
-func TestAnEnglishMeetingHasAnEnglishHeir(t *testing.T) {
-	s := EnglishTemplates()[0].Setup(2026, start, numbered())
+func TestAfter_AddsEnglishTextToEnglishMeeting(t *testing.T) {
+	s := EnglishTemplates()[0].Setup(2026, plannedStart, sequentialIDs())
 	s.Info.Title, s.Info.Deputy = "Annual General Meeting", "Vice-President"
 	s.Info.Head = "President"
 	s.Items = slices.DeleteFunc(s.Items, func(n NewItem) bool { return n.Part == FollowUp })
@@ -272,26 +288,29 @@ func TestAnEnglishMeetingHasAnEnglishHeir(t *testing.T) {
 		{"o1", Chair, Person{Name: "Ann Lee", Office: "President"}},
 		{"o2", Chair, Person{Name: "Bob Ray", Office: "Vice President"}},
 	}
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(Created{s}, ItemBegun{s.Items[0].ID},
 		DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Thank the hosts"}})
 	r.do(HeadsAnnounced{Heads{ID: "h1", Year: 2027, Head: Person{Name: "Tim Day"}}})
-	m := begun(t, r.m).m
+	m := setUpNextMeeting(t, r.m).m
 	if m.Info.Locale != s.Info.Locale || m.FollowUps()[0].Origin != "Annual General Meeting 2026" {
 		t.Errorf("%+v from %q", m.Info.Locale, m.FollowUps()[0].Origin)
 	}
-	if at := slices.IndexFunc(m.Items, func(it *Item) bool { return it.Part == FollowUp }); at < 0 || m.Items[at].Name != "Actions from the previous meeting" || m.Items[at].Who != "Secretary" {
-		t.Errorf("what is left to do has no item: %d", at)
+	at := slices.IndexFunc(m.Items, func(it *Item) bool { return it.Part == FollowUp })
+	if at < 0 || m.Items[at].Name != "Actions from the previous meeting" || m.Items[at].Who != "Secretary" {
+		t.Errorf("the item for reviewing actions is missing or wrong (index %d)", at)
 	}
-	if chairs := m.With(Chair); len(chairs) != 2 || chairs[0].Person.Name != "Tim Day" || chairs[1].Person.Name != "Bob Ray" {
+	chairs := m.With(Chair)
+	if len(chairs) != 2 || chairs[0].Person.Name != "Tim Day" || chairs[1].Person.Name != "Bob Ray" {
 		t.Errorf("chaired by %+v", chairs)
 	}
 }
 
-// TestTheNextMeetingFollowsWhenItsKindDoes, at the same hour of the same weekday; its year moves only where the date's does.
-func TestTheNextMeetingFollowsWhenItsKindDoes(t *testing.T) {
+// TestAfter_SchedulesByPeriod checks that the weekday and time are kept, and
+// that the year advances only with the date.
+func TestAfter_SchedulesByPeriod(t *testing.T) {
 	at := func(day string) time.Time {
-		when, err := time.ParseInLocation("2006-01-02 15:04", day+" 07:30", Zone) // the day before, by UTC
+		when, err := time.ParseInLocation("2006-01-02 15:04", day+" 07:30", Zone) // still the previous day in UTC
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -305,60 +324,64 @@ func TestTheNextMeetingFollowsWhenItsKindDoes(t *testing.T) {
 		{Weekly, "2026-12-15", "2026-12-22", "Họp giao ban năm 2026"},
 		{Weekly, "2026-12-29", "2027-01-05", "Họp giao ban năm 2027"},
 		{Monthly, "2026-01-31", "2026-02-28", "Họp giao ban năm 2026"},
-		{Monthly, "2026-12-08", "2027-01-12", "Họp giao ban năm 2027"}, // the second Tuesday,
+		{Monthly, "2026-12-08", "2027-01-12", "Họp giao ban năm 2027"}, // the second Tuesday
 		{Quarterly, "2026-11-30", "2027-02-22", "Họp giao ban năm 2027"},
 		{HalfYearly, "2026-03-31", "2026-09-29", "Họp giao ban năm 2026"},
 		{Yearly, "2028-02-29", "2029-02-27", "Họp giao ban năm 2029"},
 	} {
-		s := setup()
+		s := defaultSetup()
 		s.Info.Start, s.Info.Year, s.Info.Form = at(c.day).UTC(), at(c.day).Year(), Form{Every: c.every}
 		s.Info.Title = fmt.Sprintf("Họp giao ban năm %d", s.Info.Year)
-		r := newRoom(t)
+		r := newHarness(t)
 		r.do(Created{s}, ItemBegun{"i1"})
-		m := begun(t, r.m).m
+		m := setUpNextMeeting(t, r.m).m
 		if !m.Info.Start.Equal(at(c.next)) || m.Info.Title != c.title || m.Info.Year != at(c.next).Year() {
 			t.Errorf("%s after %s: %v, %s, %d", c.every, c.day, m.Info.Start.In(Zone), m.Info.Title, m.Info.Year)
 		}
 	}
 }
 
-// TestTheNextMeetingBeginsWithWhatIsOpen: what was done is gone, and what is left says of which day it is.
-func TestTheNextMeetingBeginsWithWhatIsOpen(t *testing.T) {
+// TestAfter_CarriesOnlyOpenActionsOfFrequentMeeting also checks that each
+// action names the date of its meeting.
+func TestAfter_CarriesOnlyOpenActionsOfFrequentMeeting(t *testing.T) {
 	k := TemplateOf("giao-ban", Templates())
-	s := k.Setup(2026, start, numbered())
+	s := k.Setup(2026, plannedStart, sequentialIDs())
 	s.Units = []NewUnit{
 		{ID: "u1", Name: "Nguyễn Văn An", Representative: Person{Office: "Giám đốc"}}, {ID: "u2", Name: "Lê Thị Bình"},
 	}
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(Created{s}, ClusterHeadsNamed{ClusterHeads{Head: Person{Name: "Nguyễn Văn An"}}}, ItemBegun{s.Items[0].ID})
 	r.do(DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm xong ngay"}}, DirectiveDone{"v1", true},
 		DirectiveGiven{NewDirective: NewDirective{ID: "v2", Text: "Làm tiếp"}})
-	second := begun(t, r.m)
+	second := setUpNextMeeting(t, r.m)
 	m := second.m
-	if all := m.FollowUps(); len(all) != 1 || all[0].Text != "Làm tiếp" || all[0].Origin != "Họp giao ban ngày "+start.In(Zone).Format("02/01/2006") {
+	all, origin := m.FollowUps(), "Họp giao ban ngày "+plannedStart.In(Zone).Format("02/01/2006")
+	if len(all) != 1 || all[0].Text != "Làm tiếp" || all[0].Origin != origin {
 		t.Errorf("%+v", all)
 	}
-	if it := m.Items[1]; it.Part != FollowUp || m.ClusterHeads == nil || m.With(Chair)[0].Person != (Person{Name: "Nguyễn Văn An", Office: "Giám đốc"}) {
+	it, head := m.Items[1], Person{Name: "Nguyễn Văn An", Office: "Giám đốc"}
+	if it.Part != FollowUp || m.ClusterHeads == nil || m.With(Chair)[0].Person != head {
 		t.Errorf("%+v, %+v, %+v", it, m.ClusterHeads, m.With(Chair))
 	}
 	second.do(ItemBegun{m.Items[0].ID}, DirectiveDone{m.FollowUps()[0].ID, true})
-	if third := begun(t, m).m; len(third.FollowUps()) != 0 || third.Info.Form != k.Form {
+	if third := setUpNextMeeting(t, m).m; len(third.FollowUps()) != 0 || third.Info.Form != k.Form {
 		t.Errorf("%+v", third.FollowUps())
 	}
 }
 
-// TestAMotionThatWasPutOffComesToTheNextMeeting in its words, whose years are its own, until it is put to the vote.
-func TestAMotionThatWasPutOffComesToTheNextMeeting(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"})
+// TestAfter_CarriesPostponedMotion checks that the motion keeps its exact
+// wording, including years, until it is put to the vote.
+func TestAfter_CarriesPostponedMotion(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i1"})
 	rule := MotionRule()
-	putOff := func(r *room, id ID, words string) {
+	putOff := func(r *harness, id ID, words string) {
 		r.do(RoundOpened{ID: id, Question: words, Rule: &rule, Motion: Motion{Mover: "Vụ Tổ chức cán bộ"}},
 			MotionLeft{id, PutOff, ""})
 	}
 	putOff(r, "m1", "Thông qua quyết toán năm 2020")
 	putOff(r, "m2", "Đổi tên Cụm")
-	r.do(RoundOpened{ID: "m3", Question: "Đổi tên Cụm", Rule: &rule}, TotalsEntered{"m3", hands(4, 0)}) // the same day
+	r.do(RoundOpened{ID: "m3", Question: "Đổi tên Cụm", Rule: &rule}, TotalsEntered{"m3", handTotals(4, 0)})
 	r.declare("m3")
 
 	waiting := func(m *Meeting) []string {
@@ -371,11 +394,13 @@ func TestAMotionThatWasPutOffComesToTheNextMeeting(t *testing.T) {
 		return out
 	}
 	want := []string{"Thông qua quyết toán năm 2020 (Vụ Tổ chức cán bộ)"}
-	second := begun(t, r.m)
-	if got := waiting(second.m); !slices.Equal(got, want) || second.m.Items[1].Motion() != "" || second.m.Items[2].Motion() == "" {
-		t.Errorf("%q of %s", got, dump(second.m))
+	second := setUpNextMeeting(t, r.m)
+	got := waiting(second.m)
+	if !slices.Equal(got, want) || second.m.Items[1].Motion() != "" || second.m.Items[2].Motion() == "" {
+		t.Errorf("%q of %s", got, dumpJSON(second.m))
 	}
-	third := begun(t, func() *Meeting { second.do(ItemBegun{second.m.Items[0].ID}); return second.m }()) // nobody came to it
+	second.do(ItemBegun{second.m.Items[0].ID}) // the meeting never reaches the motion
+	third := setUpNextMeeting(t, second.m)
 	if got := waiting(third.m); !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
@@ -384,22 +409,24 @@ func TestAMotionThatWasPutOffComesToTheNextMeeting(t *testing.T) {
 	},
 		ItemBegun{third.m.Items[2].ID})
 	putOff(third, "m4", third.m.Items[2].Motion())
-	fourth := begun(t, third.m)
+	fourth := setUpNextMeeting(t, third.m)
 	if got := waiting(fourth.m); !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
 	third.do(RoundOpened{ID: "m5", Question: "Thông qua quyết toán năm 2020", Rule: &rule},
-		TotalsEntered{"m5", hands(1, 3)})
+		TotalsEntered{"m5", handTotals(1, 3)})
 	third.declare("m5")
-	if got := waiting(begun(t, third.m).m); len(got) > 0 {
+	if got := waiting(setUpNextMeeting(t, third.m).m); len(got) > 0 {
 		t.Errorf("%q", got)
 	}
 }
 
-// board is a monthly board of four persons that elects to offices, by votes for each title as "3-1".
-func board(t tb, votes ...string) *Meeting {
+// boardAfterElections holds a monthly board meeting of four persons and returns
+// the next one. Each element of votes gives the candidates' votes in one
+// election, as in "3-1".
+func boardAfterElections(t testingT, votes ...string) *Meeting {
 	t.Helper()
-	s := EnglishTemplates()[1].Setup(2026, start, numbered())
+	s := EnglishTemplates()[1].Setup(2026, plannedStart, sequentialIDs())
 	s.Units = []NewUnit{
 		{ID: "u1", Name: "Ann", Representative: Person{Office: "President"}},
 		{ID: "u2", Name: "Ben", Representative: Person{Office: "Treasurer"}},
@@ -420,7 +447,7 @@ func board(t tb, votes ...string) *Meeting {
 			ID: ID(strings.ToLower(called)), Name: called, Rule: rule, Office: s.Info.OfficeOf(called, rule.Quota),
 		})
 	}
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{s.Items[0].ID})
 	for i, v := range votes {
 		title, round := s.Titles[i].ID, ID(fmt.Sprint("r", i))
@@ -430,15 +457,18 @@ func board(t tb, votes ...string) *Meeting {
 			r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprintf("n%d%d", i, j)), Unit: ID(fmt.Sprintf("u%d", 2+j))}})
 			totals.Names = append(totals.Names, tally.Votes{Agree: agree, None: 4 - agree})
 		}
-		r.do(NominationsClosed{title}, RoundOpened{ID: round, Title: title}, PapersIssued{round, 4}, TotalsEntered{round, totals}) // without tellers
+		// A meeting of persons needs no tellers.
+		r.do(NominationsClosed{title}, RoundOpened{ID: round, Title: title}, PapersIssued{round, 4},
+			TotalsEntered{round, totals})
 		r.declare(round)
 	}
-	return begun(t, r.m).m
+	return setUpNextMeeting(t, r.m).m
 }
 
-// TestWhoWasElectedHasTheOfficeInTheNextList, and whoever had it has not: she gives up her place on the platform too.
-func TestWhoWasElectedHasTheOfficeInTheNextList(t *testing.T) {
-	m := board(t, "3-1", "1-3", "4-3")
+// TestAfter_TransfersElectedOffices checks that the previous holder loses both
+// the office and the matching role in the meeting.
+func TestAfter_TransfersElectedOffices(t *testing.T) {
+	m := boardAfterElections(t, "3-1", "1-3", "4-3")
 	var list []string
 	for _, u := range m.Units {
 		list = append(list, u.Label())
@@ -446,13 +476,15 @@ func TestWhoWasElectedHasTheOfficeInTheNextList(t *testing.T) {
 	if got := strings.Join(list, "; "); got != "Ann; Ben, President; Cara, Secretary; Dan" {
 		t.Error(got)
 	}
-	if chairs, by := m.With(Chair), m.With(Secretary); len(chairs) != 1 || chairs[0].Person.String() != "Ben, President" || len(by) != 1 || by[0].Person.String() != "Cara, Secretary" {
-		t.Errorf("%+v, %+v", chairs, by)
+	chairs, secretaries := m.With(Chair), m.With(Secretary)
+	chairOK := len(chairs) == 1 && chairs[0].Person.String() == "Ben, President"
+	secretaryOK := len(secretaries) == 1 && secretaries[0].Person.String() == "Cara, Secretary"
+	if !chairOK || !secretaryOK {
+		t.Errorf("%+v, %+v", chairs, secretaries)
 	}
 }
 
-// TestOnlyWhatIsOpenIsElectedNextMonth; the whole of it a year later.
-func TestOnlyWhatIsOpenIsElectedNextMonth(t *testing.T) {
+func TestAfter_MonthlyMeetingElectsOnlyVacantSeats(t *testing.T) {
 	for _, c := range []struct {
 		votes []string
 		left  string
@@ -462,7 +494,7 @@ func TestOnlyWhatIsOpenIsElectedNextMonth(t *testing.T) {
 		{[]string{"3-1", "1-3", "4"}, "Auditors 1, with elections"},
 		{[]string{"3-1", "1-3", "4-3"}, ""},
 	} {
-		m := board(t, c.votes...)
+		m := boardAfterElections(t, c.votes...)
 		var left []string
 		for _, title := range m.Titles {
 			left = append(left, fmt.Sprint(title.Name, " ", title.Rule.Marks))
@@ -476,22 +508,23 @@ func TestOnlyWhatIsOpenIsElectedNextMonth(t *testing.T) {
 	}
 }
 
-// TestWhatIsOpenComesFirst but at the yearly conference of units, which hears its report before.
-func TestWhatIsOpenComesFirst(t *testing.T) {
+// TestAfter_PositionOfActionsItem checks that actions are reviewed before the
+// reports, except at a yearly conference of organisations.
+func TestAfter_PositionOfActionsItem(t *testing.T) {
 	for key, want := range map[string]string{
 		"hoi-dong": "roll-call opening follow-ups other report",
 		"giao-ban": "roll-call follow-ups other report discussion",
 		"year-end": "roll-call opening opening report follow-ups",
 	} {
-		s := TemplateOf(key, Templates()).Setup(2026, start, numbered())
+		s := TemplateOf(key, Templates()).Setup(2026, plannedStart, sequentialIDs())
 		s.Units = []NewUnit{{ID: "u1", Name: "Nguyễn Văn An"}}
 		rule := MotionRule()
-		r := newRoom(t)
+		r := newHarness(t)
 		r.do(Created{s}, UnitsMarked{[]ID{"u1"}, Present}, ItemBegun{s.Items[0].ID},
 			DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Làm tiếp"}})
 		r.do(RoundOpened{ID: "m1", Question: "Đổi tên", Rule: &rule}, MotionLeft{"m1", PutOff, ""})
 		var parts []string
-		for _, it := range begun(t, r.m).m.Items[:5] {
+		for _, it := range setUpNextMeeting(t, r.m).m.Items[:5] {
 			parts = append(parts, string(it.Part))
 		}
 		if got := strings.Join(parts, " "); got != want {
@@ -500,21 +533,21 @@ func TestWhatIsOpenComesFirst(t *testing.T) {
 	}
 }
 
-// Whoever stood in for the head has not the chair at the next meeting.
-func TestTheHeadTakesTheChairAgain(t *testing.T) {
-	next := board(t)
-	bodies, err := After(held(t, next), numbered())
+func TestAfter_HeadReplacesStandInChair(t *testing.T) {
+	next := boardAfterElections(t)
+	bodies, err := After(beginWithStandInChair(t, next), sequentialIDs())
 	if err != nil {
 		t.Fatal(err)
 	}
 	if chair := bodies[0].(Created).Officers[0]; chair.Role != Chair || chair.Person.String() != "Ann, President" {
-		t.Errorf("in the chair is %+v", chair)
+		t.Errorf("the chair is %+v", chair)
 	}
 }
 
-// A name that is corrected in the meeting is right at the next one, in every list.
-func TestACorrectedNameStaysCorrected(t *testing.T) {
-	m := held(t, board(t))
+// TestAfter_UsesCorrectedName checks that a member's corrected name also
+// appears among the next meeting's officers.
+func TestAfter_UsesCorrectedName(t *testing.T) {
+	m := beginWithStandInChair(t, boardAfterElections(t))
 	e, err := m.Decide(UnitChanged{
 		NewUnit{ID: m.Units[3].ID, Name: "Daniel", Representative: m.Units[3].Representative},
 	},
@@ -522,7 +555,7 @@ func TestACorrectedNameStaysCorrected(t *testing.T) {
 	if err = cmp.Or(err, m.Apply(e)); err != nil {
 		t.Fatal(err)
 	}
-	bodies, err := After(m, numbered())
+	bodies, err := After(m, sequentialIDs())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -531,8 +564,8 @@ func TestACorrectedNameStaysCorrected(t *testing.T) {
 	}
 }
 
-// held is a meeting that somebody else has opened in the chair.
-func held(t tb, m *Meeting) *Meeting {
+// beginWithStandInChair begins m with Cara in the chair, and returns it.
+func beginWithStandInChair(t testingT, m *Meeting) *Meeting {
 	t.Helper()
 	bodies := []Body{
 		ItemBegun{m.Items[0].ID}, OfficerChanged{Officer{m.With(Chair)[0].ID, Chair, Person{Name: "Cara"}}},
@@ -549,7 +582,7 @@ func held(t tb, m *Meeting) *Meeting {
 	return m
 }
 
-func TestTheMonthInATitleMovesOn(t *testing.T) {
+func TestAdvanceMonth(t *testing.T) {
 	last := time.Date(2026, 12, 22, 9, 0, 0, 0, Zone)
 	for was, want := range map[string]string{
 		"Họp giao ban tháng 12 năm 2026":     "Họp giao ban tháng 01 năm 2026",
@@ -560,11 +593,11 @@ func TestTheMonthInATitleMovesOn(t *testing.T) {
 		"Kế hoạch tháng 11":                  "Kế hoạch tháng 11",
 		"Board meeting, December":            "Board meeting, January",
 	} {
-		if got := moveMonth(was, last, last.AddDate(0, 1, 0)); got != want {
+		if got := advanceMonth(was, last, last.AddDate(0, 1, 0)); got != want {
 			t.Errorf("%q became %q", was, got)
 		}
 	}
-	if got := moveMonth("Họp tháng 12", last, last.AddDate(0, 0, 7)); got != "Họp tháng 12" {
+	if got := advanceMonth("Họp tháng 12", last, last.AddDate(0, 0, 7)); got != "Họp tháng 12" {
 		t.Errorf("a week later it is %q", got)
 	}
 }

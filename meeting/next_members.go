@@ -6,15 +6,15 @@ import "encoding/json"
 // room under MaxEventSize for the rest of the set-up.
 const maxMemberBytes = MaxEventSize - 512<<10
 
-// setupBodies returns the bodies that create the next meeting from setup and
-// give its members their telephone numbers. Members who do not fit in the
-// first event are added by the events after it.
-func (h heir) setupBodies(setup Setup) []Body {
+// setupEvents returns the payloads that create the next meeting from setup and
+// give its members their telephone numbers. Members who do not fit in the first
+// event are added by the events after it.
+func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
 	members := setup.Units
 	setup.Units = members[:countFitting(members)]
 	var rest []RosterUnit
 	for i, n := range members {
-		if phone := h.last.Units[i].Phone; phone != "" || i >= len(setup.Units) {
+		if phone := b.last.Units[i].Phone; phone != "" || i >= len(setup.Units) {
 			rest = append(rest, RosterUnit{ID: n.ID, Name: n.Name, Representative: n.Representative, Phone: phone})
 		}
 	}

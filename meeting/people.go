@@ -9,14 +9,16 @@ import (
 	"thuky/meeting/name"
 )
 
-// Person is somebody at the meeting. One without a name is known by the office alone ("Đại diện Thanh tra Bộ").
+// Person identifies someone at the meeting. A person without a name is known by
+// their office alone, as in "Đại diện Thanh tra Bộ".
 type Person struct {
-	Honorific string `json:"honorific,omitempty"` // đồng chí, ông, bà
+	Honorific string `json:"honorific,omitempty"` // such as đồng chí, ông or bà
 	Name      string `json:"name,omitempty"`
 	Office    string `json:"office,omitempty"`
 }
 
-// String names the person as minutes do: honorific, name, office.
+// String returns the person's honorific, name and office, as written in
+// minutes.
 func (p Person) String() string {
 	s := p.Called()
 	if p.Name != "" && p.Office != "" && !name.Tells(p.Name, p.Office) {
@@ -25,7 +27,8 @@ func (p Person) String() string {
 	return s
 }
 
-// Called names the person briefly: honorific and name, or the office where there is no name.
+// Called returns the person's honorific and name, or their office if they have
+// no name.
 func (p Person) Called() string {
 	switch {
 	case p.Name == "":
@@ -36,26 +39,30 @@ func (p Person) Called() string {
 	return p.Honorific + " " + p.Name
 }
 
-// IsZero reports whether nobody is meant.
+// IsZero reports whether p has neither a name nor an office.
 func (p Person) IsZero() bool { return p.Name == "" && p.Office == "" }
 
-// Guest attends without a vote (đại biểu, khách mời).
+// Guest is a person who attends without a vote (đại biểu, khách mời).
 type Guest struct {
 	ID     ID     `json:"id"`
 	Person Person `json:"person"`
 }
 
-// GuestCalled is the guest whom the words for a speaker mean, or nil: as the list of guests has them, also with another office
-// behind the name, or before a full name ("Thứ trưởng Phan Chí Hiếu").
+// GuestCalled returns the guest that the text speaker refers to, or nil if
+// there is none. The text may match the guest list exactly, have a different
+// office after the name, or have an office before the full name, as in "Thứ
+// trưởng Phan Chí Hiếu".
 func (m *Meeting) GuestCalled(speaker string) *Guest {
-	said := name.Fold(speaker)
+	folded := name.Fold(speaker)
 	for i, g := range m.Guests {
 		full, called := name.Fold(g.Person.Name), name.Fold(g.Person.Called())
-		if said == name.Fold(g.Person.String()) {
+		if folded == name.Fold(g.Person.String()) {
 			return &m.Guests[i]
 		}
-		for part := range strings.SplitSeq(said, ",") {
-			if part = strings.TrimSpace(part); part == called || strings.Contains(full, " ") && strings.HasSuffix(" "+part, " "+full) {
+		for part := range strings.SplitSeq(folded, ",") {
+			part = strings.TrimSpace(part)
+			endsWithFullName := strings.Contains(full, " ") && strings.HasSuffix(" "+part, " "+full)
+			if part == called || endsWithFullName {
 				return &m.Guests[i]
 			}
 		}
@@ -63,31 +70,33 @@ func (m *Meeting) GuestCalled(speaker string) *Guest {
 	return nil
 }
 
-// GuestsFor are the guests who may speak at an item, the likely one first: who is named by it, then the others in protocol order. There
-// are none where it is no guest's item.
+// GuestsFor returns the guests who may speak during an item. Guests whom the
+// item names come first, then the others in protocol order. It returns nil if
+// no guest is expected to speak.
 func (m *Meeting) GuestsFor(it *Item) []Guest {
-	has := func(text, part string) bool {
+	mentions := func(text, part string) bool {
 		return part != "" && strings.Contains(" "+name.Search(text)+" ", " "+name.Search(part)+" ")
 	}
-	leads := func(words ...string) bool {
-		return slices.ContainsFunc(words, func(w string) bool { return has(it.Who, w) })
+	inChargeIs := func(words ...string) bool {
+		return slices.ContainsFunc(words, func(w string) bool { return mentions(it.Who, w) })
 	}
 	var named, others []Guest
 	for _, g := range m.Guests {
-		if leads(g.Person.Name, g.Person.Office) || has(it.Name, g.Person.Name) {
+		if inChargeIs(g.Person.Name, g.Person.Office) || mentions(it.Name, g.Person.Name) {
 			named = append(named, g)
 		} else {
 			others = append(others, g)
 		}
 	}
-	directs := it.Part == Directing && !leads("chủ trì", "chair", m.Info.Head)
-	if len(named) == 0 && !directs && !leads("cấp trên", "khách mời", "guest") {
+	directs := it.Part == Directing && !inChargeIs("chủ trì", "chair", m.Info.Head)
+	if len(named) == 0 && !directs && !inChargeIs("cấp trên", "khách mời", "guest") {
 		return nil
 	}
 	return append(named, others...)
 }
 
-// GuestAdded welcomes a guest before another in protocol order, or last.
+// GuestAdded adds a guest in front of the guest Before in protocol order, or at
+// the end if Before is empty.
 type GuestAdded struct {
 	Guest
 	Before ID `json:"before"`
@@ -99,86 +108,99 @@ type GuestMoved struct {
 	Before ID `json:"before"`
 }
 
-// GuestRemoved strikes a guest who did not come.
+// GuestRemoved removes a guest who did not attend.
 type GuestRemoved struct {
 	Guest ID `json:"guest"`
 }
 
-var _, _, _, _ = register[GuestAdded](), register[GuestMoved](), register[GuestRemoved](), register[GuestChanged]()
+var (
+	_ = registerEvent[GuestAdded]()
+	_ = registerEvent[GuestMoved]()
+	_ = registerEvent[GuestRemoved]()
+	_ = registerEvent[GuestChanged]()
+)
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (GuestAdded) Kind() string { return "guest-added/1" }
 
 func (b GuestAdded) check(m *Meeting, _ time.Time) error {
-	return first(whyNot(position(m.Guests, b.Before)), m.fresh(b.ID), refuseIf(b.Person.IsZero(), ErrEmpty))
+	return firstError(
+		errorOf(insertionIndex(m.Guests, b.Before)),
+		m.checkNewID(b.ID),
+		refuseIf(b.Person.IsZero(), ErrEmpty),
+	)
 }
 
-func (b GuestAdded) apply(m *Meeting, _ Event) { m.Guests = insert(m.Guests, b.Guest, b.Before) }
+func (b GuestAdded) apply(m *Meeting, _ Event) { m.Guests = insertBefore(m.Guests, b.Guest, b.Before) }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (GuestMoved) Kind() string { return "guest-moved/1" }
 
 func (b GuestMoved) check(m *Meeting, _ time.Time) error {
 	return checkMove(m.Guests, b.Guest, b.Before)
 }
 
-func (b GuestMoved) apply(m *Meeting, _ Event) { m.Guests = move(m.Guests, b.Guest, b.Before) }
+func (b GuestMoved) apply(m *Meeting, _ Event) { m.Guests = moveBefore(m.Guests, b.Guest, b.Before) }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (GuestRemoved) Kind() string { return "guest-removed/1" }
 
-func (b GuestRemoved) check(m *Meeting, _ time.Time) error { return whyNot(require(m.Guests, b.Guest)) }
+func (b GuestRemoved) check(m *Meeting, _ time.Time) error {
+	return errorOf(requireByID(m.Guests, b.Guest))
+}
 
-func (b GuestRemoved) apply(m *Meeting, _ Event) { m.Guests = remove(m.Guests, b.Guest) }
+func (b GuestRemoved) apply(m *Meeting, _ Event) { m.Guests = removeByID(m.Guests, b.Guest) }
 
-// GuestChanged corrects how a guest is named.
+// GuestChanged corrects a guest's name or office.
 type GuestChanged struct {
 	Guest
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (GuestChanged) Kind() string { return "guest-changed/1" }
 
 func (b GuestChanged) check(m *Meeting, _ time.Time) error {
-	g, err := require(m.Guests, b.ID)
+	g, err := requireByID(m.Guests, b.ID)
 	if err != nil {
 		return err
 	}
-	return first(refuseIf(b.Person.IsZero(), ErrEmpty), refuseIf(g == b.Guest, ErrNoChange))
+	return firstError(refuseIf(b.Person.IsZero(), ErrEmpty), refuseIf(g == b.Guest, ErrNoChange))
 }
 
-func (b GuestChanged) apply(m *Meeting, _ Event) { *ref(m.Guests, b.ID) = b.Guest }
+func (b GuestChanged) apply(m *Meeting, _ Event) { *pointerByID(m.Guests, b.ID) = b.Guest }
 
-// Role is what an officer of the meeting does.
+// Role is the function of an officer of the meeting.
 type Role string
 
-// The roles. Chair (chủ trì) is not the cluster's head: there may be several chairs.
+// The roles of officers. A Chair (chủ trì) need not be the organisation's head,
+// and there may be several.
 const (
 	Chair      Role = "chair"
 	Secretary  Role = "secretary"
-	HeadTeller Role = "head-teller" // Tổ trưởng Tổ kiểm phiếu
-	Teller     Role = "teller"      // thành viên Tổ kiểm phiếu
+	HeadTeller Role = "head-teller" // leads the tellers (Tổ trưởng Tổ kiểm phiếu)
+	Teller     Role = "teller"      // counts votes (thành viên Tổ kiểm phiếu)
 
-	Credentials Role = "credentials" // Ban thẩm tra tư cách đại biểu, of a congress
+	Credentials Role = "credentials" // a congress's credentials panel (Ban thẩm tra tư cách đại biểu)
 )
 
 var roles = []Role{Chair, Secretary, Credentials, HeadTeller, Teller}
 
-// Officer is somebody who runs the meeting, with one role.
+// Officer is a person with one role in running the meeting.
 type Officer struct {
 	ID     ID     `json:"id"`
 	Role   Role   `json:"role"`
 	Person Person `json:"person"`
 }
 
-// With lists the officers of these roles, in the order of the roles. A member among them is called as the list of members has
-// her: her name may have been corrected there since.
+// With returns the officers who have the given roles, grouped in the order of
+// roles. An officer who is a member gets their name from the member list, where
+// it may have been corrected since.
 func (m *Meeting) With(roles ...Role) []Officer {
 	var out []Officer
 	for _, r := range roles {
 		for _, o := range m.Officers {
 			if o.Role == r {
-				if u := m.personCalled(o.Person.Name); u != nil {
+				if u := m.memberByPersonName(o.Person.Name); u != nil {
 					o.Person.Honorific, o.Person.Name = cmp.Or(o.Person.Honorific, u.Representative.Honorific), u.Name
 				}
 				out = append(out, o)
@@ -188,36 +210,41 @@ func (m *Meeting) With(roles ...Role) []Officer {
 	return out
 }
 
-// OfficerAdded gives somebody a role.
+// OfficerAdded appoints a person to a role.
 type OfficerAdded struct {
 	Officer
 }
 
-// OfficerRemoved takes it away.
+// OfficerRemoved removes an officer.
 type OfficerRemoved struct {
 	Officer ID `json:"officer"`
 }
 
-var _, _, _, _ = register[OfficerAdded]("officer-added/2"), register[OfficerRemoved](), register[OfficerChanged]("officer-changed/2"),
-	register[OfficerMoved]()
+var (
+	_ = registerEvent[OfficerAdded]("officer-added/2")
+	_ = registerEvent[OfficerRemoved]()
+	_ = registerEvent[OfficerChanged]("officer-changed/2")
+	_ = registerEvent[OfficerMoved]()
+)
 
-// Kind is the body's name in the record: its second version knows one more role.
-func (b OfficerAdded) Kind() string { return versioned("officer-added", b.Role == Credentials) }
+// Kind returns the name and version of the event in the record. Version 2 adds
+// the Credentials role.
+func (b OfficerAdded) Kind() string { return versionedKind("officer-added", b.Role == Credentials) }
 
 func (b OfficerAdded) check(m *Meeting, _ time.Time) error {
-	return first(m.fresh(b.ID), oneOf(b.Role, roles...), refuseIf(b.Person.IsZero(), ErrEmpty))
+	return firstError(m.checkNewID(b.ID), checkOneOf(b.Role, roles...), refuseIf(b.Person.IsZero(), ErrEmpty))
 }
 
 func (b OfficerAdded) apply(m *Meeting, _ Event) { m.Officers = append(m.Officers, b.Officer) }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (OfficerRemoved) Kind() string { return "officer-removed/1" }
 
 func (b OfficerRemoved) check(m *Meeting, _ time.Time) error {
-	return whyNot(require(m.Officers, b.Officer))
+	return errorOf(requireByID(m.Officers, b.Officer))
 }
 
-func (b OfficerRemoved) apply(m *Meeting, _ Event) { m.Officers = remove(m.Officers, b.Officer) }
+func (b OfficerRemoved) apply(m *Meeting, _ Event) { m.Officers = removeByID(m.Officers, b.Officer) }
 
 // OfficerChanged corrects an officer's name or role.
 type OfficerChanged struct {
@@ -230,25 +257,34 @@ type OfficerMoved struct {
 	Before  ID `json:"before"`
 }
 
-// Kind is the body's name in the record.
-func (b OfficerChanged) Kind() string { return versioned("officer-changed", b.Role == Credentials) }
+// Kind returns the name and version of the event in the record.
+func (b OfficerChanged) Kind() string { return versionedKind("officer-changed", b.Role == Credentials) }
 
 func (b OfficerChanged) check(m *Meeting, _ time.Time) error {
-	o, err := require(m.Officers, b.ID)
+	o, err := requireByID(m.Officers, b.ID)
 	if err != nil {
 		return err
 	}
-	return first(oneOf(b.Role, roles...), refuseIf(b.Person.IsZero(), ErrEmpty), refuseIf(o == b.Officer, ErrNoChange))
+	return firstError(
+		checkOneOf(b.Role, roles...),
+		refuseIf(b.Person.IsZero(), ErrEmpty),
+		refuseIf(o == b.Officer, ErrNoChange),
+	)
 }
 
-func (b OfficerChanged) apply(m *Meeting, _ Event) { *ref(m.Officers, b.ID) = b.Officer }
+func (b OfficerChanged) apply(m *Meeting, _ Event) { *pointerByID(m.Officers, b.ID) = b.Officer }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (OfficerMoved) Kind() string { return "officer-moved/1" }
 
 func (b OfficerMoved) check(m *Meeting, _ time.Time) error {
-	return first(whyNot(require(m.Officers, b.Officer)), whyNot(position(m.Officers, b.Before)),
-		refuseIf(b.Officer == b.Before, ErrNoChange))
+	return firstError(
+		errorOf(requireByID(m.Officers, b.Officer)),
+		errorOf(insertionIndex(m.Officers, b.Before)),
+		refuseIf(b.Officer == b.Before, ErrNoChange),
+	)
 }
 
-func (b OfficerMoved) apply(m *Meeting, _ Event) { m.Officers = move(m.Officers, b.Officer, b.Before) }
+func (b OfficerMoved) apply(m *Meeting, _ Event) {
+	m.Officers = moveBefore(m.Officers, b.Officer, b.Before)
+}

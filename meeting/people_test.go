@@ -2,7 +2,7 @@ package meeting
 
 import "testing"
 
-func TestWhomTheWordsForASpeakerMean(t *testing.T) {
+func TestGuestCalled_MatchesSpeakerText(t *testing.T) {
 	m := &Meeting{Guests: []Guest{
 		{ID: "g1", Person: Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp"}},
 		{ID: "g2", Person: Person{Office: "Đại diện Ban Thi đua - Khen thưởng Trung ương"}},

@@ -13,30 +13,33 @@ import (
 	"thuky/meeting/tally"
 )
 
-// QuorumRule is how many must be present: a share of the members, a number of them, or whichever of the two is more.
+// QuorumRule specifies how many members must be present: a share of them, a
+// fixed number, or the greater of the two.
 type QuorumRule struct {
-	Share tally.Fraction // 0/1: the number alone
-	Over  bool           // more than the share, not just as many
-	Least int            // 0: the share alone
+	Share tally.Fraction // 0/1 if only Least applies
+	Over  bool           // the share must be exceeded, not just reached
+	Least int            // the minimum number; 0 if only Share applies
 }
 
-// QuorumRule is the body's.
+// QuorumRule returns the organisation's quorum rule.
 func (i Info) QuorumRule() QuorumRule { return QuorumRule{i.Quorum, i.Form.Over, i.Form.Least} }
 
-func (r QuorumRule) share() tally.Rule {
+// tallyRule returns the rule's share as a voting rule over all members.
+func (r QuorumRule) tallyRule() tally.Rule {
 	rule := tally.Default(tally.Members)
 	rule.Threshold, rule.Strict = r.Share, r.Over
 	return rule
 }
 
-// Of applies the rule to so many members, of whom so many are present.
+// Of returns the Quorum for the given numbers of members and of members
+// present.
 func (r QuorumRule) Of(members, present int) Quorum {
-	q := Quorum{Members: members, Present: present, Needed: max(r.share().Needed(members), r.Least)}
+	q := Quorum{Members: members, Present: present, Needed: max(r.tallyRule().Needed(members), r.Least)}
 	q.Met = q.MetBy(present)
 	return q
 }
 
-// Words writes the rule as ParseQuorum reads it.
+// Words formats the rule in a form that ParseQuorum accepts.
 func (r QuorumRule) Words() lang.Text {
 	share := Info{Quorum: r.Share, Form: Form{Over: r.Over}}.QuorumShare()
 	switch {
@@ -48,22 +51,23 @@ func (r QuorumRule) Words() lang.Text {
 	return lang.Text{"%s, ít nhất %d", "%s, at least %d"}.With(share, r.Least)
 }
 
-// ParseQuorum reads a rule as a constitution has it, in either language: "5", "> 1/2", "one fifth, at least 10", "hai phần ba". Whether
-// it can be met is the meeting's to say.
+// ParseQuorum parses a quorum rule as a constitution would word it, in either
+// language: "5", "> 1/2", "one fifth, at least 10" or "hai phần ba". It does
+// not check that the rule can be met.
 func ParseQuorum(s string) (r QuorumRule, ok bool) {
-	said := ""
+	spaced := ""
 	for word := range strings.FieldsSeq(quorumSigns.Replace(s)) {
-		if plainLetters().MatchString(word) {
+		if wordPattern().MatchString(word) {
 			word = name.Search(word)
 		}
-		said += " " + strings.ReplaceAll(word, " ", "  ") + " " // each word has its own spaces
+		spaced += " " + strings.ReplaceAll(word, " ", "  ") + " " // so that adjacent matches do not share a space
 	}
-	found := quorumForm().FindStringSubmatch(name.Normalize(quorumWords.Replace(said)))
+	found := quorumPattern().FindStringSubmatch(name.Normalize(quorumWords.Replace(spaced)))
 	if found == nil {
 		return r, false
 	}
 	r.Over = found[1] != ""
-	r.Least, _ = strconv.Atoi(found[4] + found[5]) // none where none is said
+	r.Least, _ = strconv.Atoi(found[4] + found[5]) // 0 if no number is given
 	share, err := tally.ParseFraction(cmp.Or(found[2], "1") + "/" + found[3])
 	if found[5] != "" {
 		share, err = tally.Fraction{Den: 1}, nil
@@ -73,10 +77,10 @@ func ParseQuorum(s string) (r QuorumRule, ok bool) {
 }
 
 var (
-	quorumSigns  = strings.NewReplacer(">", " > ", "/", " / ", "%", " / 100 ", ",", " min ")
-	plainLetters = lazy.Regexp(`^[\pL\pM]+(-\pL+)?$`)
-	quorumForm   = lazy.Regexp(`^(?:min )?(?:(> )?(?:(\d+) )?/ (\d+)(?:(?: min)+ ([1-9]\d{0,5}))?|([1-9]\d{0,5}))$`)
-	quorumWords  = meanings(map[string]string{
+	quorumSigns   = strings.NewReplacer(">", " > ", "/", " / ", "%", " / 100 ", ",", " min ")
+	wordPattern   = lazy.Regexp(`^[\pL\pM]+(-\pL+)?$`)
+	quorumPattern = lazy.Regexp(`^(?:min )?(?:(> )?(?:(\d+) )?/ (\d+)(?:(?: min)+ ([1-9]\d{0,5}))?|([1-9]\d{0,5}))$`)
+	quorumWords   = newWordReplacer(map[string]string{
 		"min":   "at least|minimum|it nhat|toi thieu",
 		">":     "more than|over|tren|qua|hon",
 		"> / 2": "majority|da so",
@@ -100,26 +104,28 @@ var (
 	})
 )
 
-// meanings replaces words and phrases, each between spaces of its own, by what they mean.
-func meanings(of map[string]string) *strings.Replacer {
+// newWordReplacer returns a replacer that turns words and phrases into tokens.
+// synonyms maps each token to its phrases, separated by "|". Every word in the
+// input must have its own space on each side.
+func newWordReplacer(synonyms map[string]string) *strings.Replacer {
 	var pairs []string
-	for meant, words := range of {
+	for token, words := range synonyms {
 		for word := range strings.SplitSeq(words, "|") {
-			pairs = append(pairs, " "+strings.ReplaceAll(word, " ", "  ")+" ", " "+meant+" ")
+			pairs = append(pairs, " "+strings.ReplaceAll(word, " ", "  ")+" ", " "+token+" ")
 		}
 	}
 	return strings.NewReplacer(pairs...)
 }
 
-// QuorumChange is a change of the rule while they met.
+// QuorumChange records a change of the quorum rule during the meeting.
 type QuorumChange struct {
 	At       time.Time
-	Item     ID // in which it was made
+	Item     ID // the item during which it was made
 	Was, Now QuorumRule
 	Reason   string
 }
 
-// QuorumRuleAt is the rule that held at a time.
+// QuorumRuleAt returns the quorum rule that applied at the given time.
 func (m *Meeting) QuorumRuleAt(at time.Time) QuorumRule {
 	if next := slices.IndexFunc(m.QuorumChanges, func(c QuorumChange) bool { return c.At.After(at) }); next >= 0 {
 		return m.QuorumChanges[next].Was
@@ -127,18 +133,20 @@ func (m *Meeting) QuorumRuleAt(at time.Time) QuorumRule {
 	return m.Info.QuorumRule()
 }
 
-// QuorumAt is the quorum as it was at a time, for an item or, without one, for the meeting.
+// QuorumAt returns the quorum at the given time. If item is not empty, it
+// excludes members who then had an interest in that item.
 func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
 	members, present := 0, 0
 	for _, u := range m.Units {
-		holds := func(i *Interest) bool {
-			return i.Item == item && i.Unit == u.ID && !i.At.After(at) && (i.Until.IsZero() || i.Until.After(at))
+		excludes := func(i *Interest) bool {
+			active := !i.At.After(at) && (i.Until.IsZero() || i.Until.After(at))
+			return i.Item == item && i.Unit == u.ID && active
 		}
-		if !u.memberAt(at) || slices.ContainsFunc(m.Interests, holds) {
+		if !u.wasMemberAt(at) || slices.ContainsFunc(m.Interests, excludes) {
 			continue
 		}
 		members++
-		stay := where(u.Stay(), func(mv Move) bool { return !mv.At.After(at) })
+		stay := filter(u.Stay(), func(mv Move) bool { return !mv.At.After(at) })
 		if len(stay) > 0 && stay[len(stay)-1].Status == Present {
 			present++
 		}

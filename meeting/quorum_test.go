@@ -6,7 +6,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-func TestAQuorumIsReadAsAConstitutionHasIt(t *testing.T) {
+func TestParseQuorum(t *testing.T) {
 	for typed, want := range map[string]string{
 		"5":                "5",
 		"5 members":        "5",
@@ -37,7 +37,7 @@ func TestAQuorumIsReadAsAConstitutionHasIt(t *testing.T) {
 		"1/5 or 10":                   "",
 	} {
 		r, ok := ParseQuorum(typed)
-		if ok != (want != "") || ok && r.Words()[lang.English] != want {
+		if ok != (want != "") || (ok && r.Words()[lang.English] != want) {
 			t.Errorf("%q is read as %+v, %v; want %q", typed, r, ok, want)
 		}
 		for _, written := range r.Words() {
@@ -48,7 +48,7 @@ func TestAQuorumIsReadAsAConstitutionHasIt(t *testing.T) {
 	}
 }
 
-func TestAQuorumIsTheMoreOfShareAndNumber(t *testing.T) {
+func TestQuorumRule_UsesGreaterOfShareAndNumber(t *testing.T) {
 	r, _ := ParseQuorum("1/5, at least 10")
 	for members, want := range map[int]int{8: 10, 50: 10, 51: 11} {
 		if got := r.Of(members, 10); got.Needed != want || got.Met != (want == 10) {

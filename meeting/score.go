@@ -11,34 +11,36 @@ import (
 	"thuky/meeting/name"
 )
 
-// CriterionKind says how the points of a criterion count.
+// CriterionKind determines how a criterion's points count towards the total.
 type CriterionKind string
 
-// The kinds of criteria. A penalty's points are given without a sign, and taken off.
+// The types of criterion. Penalty points are entered as positive numbers and
+// subtracted.
 const (
 	Basic   CriterionKind = ""
 	Bonus   CriterionKind = "bonus"   // điểm thưởng
 	Penalty CriterionKind = "penalty" // điểm trừ
 )
 
-// Criterion is what points are given for (tiêu chí chấm điểm).
+// Criterion is a heading under which members are scored (tiêu chí chấm điểm).
 type Criterion struct {
 	ID   ID            `json:"id"`
 	Name string        `json:"name"`
 	Kind CriterionKind `json:"kind,omitempty"`
-	Max  Points        `json:"max"` // điểm chuẩn; 0: no maximum
+	Max  Points        `json:"max"` // the maximum score (điểm chuẩn); 0 means no maximum
 }
 
-// Stage is who gave the points.
+// Stage identifies who gave a score: the member itself or a reviewer.
 type Stage string
 
 // The stages of scoring.
 const (
-	SelfScored   Stage = "self"    // tự chấm
-	CrossChecked Stage = "crossed" // thẩm định, chấm chéo
+	SelfScored   Stage = "self"    // by the member itself (tự chấm)
+	CrossChecked Stage = "crossed" // by a reviewer or another member (thẩm định, chấm chéo)
 )
 
-// Score is the points of a unit under one criterion; nil where none are given.
+// Score is a member's points for one criterion and stage. Points is nil if no
+// score is given.
 type Score struct {
 	Unit      ID      `json:"unit"`
 	Criterion ID      `json:"criterion"`
@@ -46,34 +48,37 @@ type Score struct {
 	Points    *Points `json:"points"`
 }
 
-// scored is what a unit keeps a score under.
-type scored struct {
+// scoreKey is the key of a member's map of scores.
+type scoreKey struct {
 	criterion ID
 	stage     Stage
 }
 
-// CriteriaSet sets the whole list of criteria, in its order.
+// CriteriaSet replaces the whole ordered list of criteria.
 type CriteriaSet struct {
 	Criteria []Criterion `json:"criteria"`
-	With     bool        `json:"with,omitempty"` // see joined
+	With     bool        `json:"with,omitempty"` // undone together with the previous event
 }
 
-// ScoresEntered enters scores, or takes them away. All of them are one action.
+// ScoresEntered sets or clears several scores in one event.
 type ScoresEntered struct {
 	Scores []Score `json:"scores"`
-	With   bool    `json:"with,omitempty"` // see joined
+	With   bool    `json:"with,omitempty"` // undone together with the previous event
 }
 
-func (b CriteriaSet) joins() bool   { return b.With }
-func (b ScoresEntered) joins() bool { return b.With }
+func (b CriteriaSet) joinsPrevious() bool   { return b.With }
+func (b ScoresEntered) joinsPrevious() bool { return b.With }
 
-var _, _ = register[CriteriaSet](), register[ScoresEntered]()
+var (
+	_ = registerEvent[CriteriaSet]()
+	_ = registerEvent[ScoresEntered]()
+)
 
-// Criterion finds a criterion, or nil.
-func (m *Meeting) Criterion(id ID) *Criterion { return ref(m.Criteria, id) }
+// Criterion returns the criterion with the given ID, or nil if there is none.
+func (m *Meeting) Criterion(id ID) *Criterion { return pointerByID(m.Criteria, id) }
 
-// most is the most that may be given under the criterion.
-func (c Criterion) most() Points {
+// maxPoints returns the highest score allowed for the criterion.
+func (c Criterion) maxPoints() Points {
 	if c.Max == 0 {
 		return MostPoints
 	}
@@ -81,24 +86,26 @@ func (c Criterion) most() Points {
 }
 
 func (c Criterion) check() error {
-	return first(
-		notBlank(c.Name),
-		oneOf(c.Kind, Basic, Bonus, Penalty),
+	return firstError(
+		checkNotBlank(c.Name),
+		checkOneOf(c.Kind, Basic, Bonus, Penalty),
 		refuseIf(c.Max < 0 || c.Max > MostPoints, ErrRange, c.Max),
 	)
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (CriteriaSet) Kind() string { return "criteria-set/1" }
 
-// check lets no criterion disappear under which there are scores, nor its maximum fall below one of them.
+// check rejects removing a criterion that has scores, or lowering its maximum
+// below one of them.
 func (b CriteriaSet) check(m *Meeting, _ time.Time) error {
 	given, names := map[ID]Criterion{}, map[string]bool{}
 	var added []ID
 	for _, c := range b.Criteria {
 		_, twice := given[c.ID]
 		folded := name.Recorded(c.Name)
-		if err := first(c.check(), refuseIf(twice, ErrTaken, c.ID), refuseIf(names[folded], ErrSameName, c.Name)); err != nil {
+		err := firstError(c.check(), refuseIf(twice, ErrTaken, c.ID), refuseIf(names[folded], ErrSameName, c.Name))
+		if err != nil {
 			return err
 		}
 		given[c.ID], names[folded] = c, true
@@ -109,23 +116,26 @@ func (b CriteriaSet) check(m *Meeting, _ time.Time) error {
 	for _, u := range m.Units {
 		for _, c := range m.Criteria {
 			for _, stage := range []Stage{SelfScored, CrossChecked} {
-				p, ok := u.scores[scored{c.ID, stage}]
+				p, ok := u.scores[scoreKey{c.ID, stage}]
 				if !ok {
 					continue
 				}
-				now, stays := given[c.ID]
-				if err := first(refuseIf(!stays, ErrScored), refuseIf(stays && p > now.most(), ErrScore, u.Name, c.Name, now.most())); err != nil {
-					return err
+				updated, kept := given[c.ID]
+				if !kept {
+					return refuse(ErrScored)
+				}
+				if p > updated.maxPoints() {
+					return refuse(ErrScore, u.Name, c.Name, updated.maxPoints())
 				}
 			}
 		}
 	}
-	return first(m.allFresh(added), refuseIf(slices.Equal(b.Criteria, m.Criteria), ErrNoChange))
+	return firstError(m.checkNewIDs(added), refuseIf(slices.Equal(b.Criteria, m.Criteria), ErrNoChange))
 }
 
 func (b CriteriaSet) apply(m *Meeting, _ Event) { m.Criteria = slices.Clone(b.Criteria) }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (ScoresEntered) Kind() string { return "scores-entered/1" }
 
 func (b ScoresEntered) check(m *Meeting, _ time.Time) error {
@@ -134,15 +144,15 @@ func (b ScoresEntered) check(m *Meeting, _ time.Time) error {
 	}
 	type cell struct {
 		unit ID
-		scored
+		scoreKey
 	}
 	seen, changes := map[cell]bool{}, false
 	for _, s := range b.Scores {
-		if err := oneOf(s.Stage, SelfScored, CrossChecked); err != nil {
+		if err := checkOneOf(s.Stage, SelfScored, CrossChecked); err != nil {
 			return err
 		}
 		u, c := m.Unit(s.Unit), m.Criterion(s.Criterion)
-		key := scored{s.Criterion, s.Stage}
+		key := scoreKey{s.Criterion, s.Stage}
 		switch {
 		case u == nil:
 			return refuse(ErrUnknown, s.Unit)
@@ -150,41 +160,43 @@ func (b ScoresEntered) check(m *Meeting, _ time.Time) error {
 			return refuse(ErrUnknown, s.Criterion)
 		case seen[cell{s.Unit, key}]:
 			return refuse(ErrStatusTwice, u.Name)
-		case s.Points != nil && (*s.Points < 0 || *s.Points > c.most()):
-			return refuse(ErrScore, u.Name, c.Name, c.most())
+		case s.Points != nil && (*s.Points < 0 || *s.Points > c.maxPoints()):
+			return refuse(ErrScore, u.Name, c.Name, c.maxPoints())
 		}
 		seen[cell{s.Unit, key}] = true
 		old, had := u.scores[key]
-		changes = changes || had != (s.Points != nil) || had && old != *s.Points
+		addedOrCleared := had != (s.Points != nil)
+		changes = changes || addedOrCleared || (had && old != *s.Points)
 	}
 	return refuseIf(!changes, ErrNoChange)
 }
 
 func (b ScoresEntered) apply(m *Meeting, _ Event) {
 	for _, s := range b.Scores {
-		u, key := m.Unit(s.Unit), scored{s.Criterion, s.Stage}
+		u, key := m.Unit(s.Unit), scoreKey{s.Criterion, s.Stage}
 		switch {
 		case s.Points == nil:
 			delete(u.scores, key)
 		case u.scores == nil:
-			u.scores = map[scored]Points{key: *s.Points}
+			u.scores = map[scoreKey]Points{key: *s.Points}
 		default:
 			u.scores[key] = *s.Points
 		}
 		if len(u.scores) == 0 {
-			u.scores = nil // as if none had ever been given
+			u.scores = nil // the same state as if no score had ever been entered
 		}
 	}
 }
 
-// Points are points of a score, in hundredths: 9750 is "97,5".
+// Points is a score in hundredths of a point: 9750 is 97.5 points.
 type Points int64
 
-// MostPoints is the most that one score may be: a million points.
+// MostPoints is the highest single score: one million points.
 const MostPoints Points = 1_000_000_00
 
-// String writes points as they are written in Vietnamese, without needless zeros: "97,5", "100", "-2,25". Thousands are
-// not parted, so that ParsePoints reads it back.
+// String formats p with a decimal comma and no trailing zeros, as in
+// Vietnamese: "97,5", "100", "-2,25". It uses no thousands separator, so that
+// ParsePoints can read the result.
 func (p Points) String() string {
 	sign := ""
 	if p < 0 {
@@ -197,10 +209,13 @@ func (p Points) String() string {
 	return s
 }
 
-// ParsePoints reads points as people write them: "97,5", "97.5", "1.234,5", "1,234.5", "1.234.567". The last sign that
-// stands once and has one or two digits behind it is the decimal one; the other parts groups of three. Anything else is
-// refused with ErrPoints: words, more than two decimals, what is negative or above MostPoints, and "1.234", which is a
-// thousand to one reader and one to another.
+// ParsePoints parses a score such as "97,5", "97.5", "1.234,5", "1,234.5" or
+// "1.234.567". The last separator is the decimal one if it occurs once and is
+// followed by one or two digits. The other separator may group thousands.
+//
+// ParsePoints returns ErrPoints for anything else, including words, more than
+// two decimals, negative numbers, numbers above MostPoints, and the ambiguous
+// "1.234".
 func ParsePoints(s string) (Points, error) {
 	text := name.Normalize(s)
 	whole, cents, groups := text, "", ""
@@ -215,9 +230,11 @@ func ParsePoints(s string) (Points, error) {
 			whole, cents, groups = text[:at], tail, map[string]string{",": ".", ".": ","}[sign]
 		}
 	}
-	whole, grouped := ungroup(whole, groups)
-	const most = 12 // digits: above MostPoints, and far from what an int64 holds
-	if !grouped || !digits(whole) || len(whole) > most || cents != "" && !digits(cents) {
+	whole, grouped := removeGroupSeparators(whole, groups)
+	const maxDigits = 12 // more than MostPoints has, and far too few to overflow an int64
+	validWhole := grouped && isDigits(whole) && len(whole) <= maxDigits
+	validCents := cents == "" || isDigits(cents)
+	if !validWhole || !validCents {
 		return 0, refuse(ErrPoints, text)
 	}
 	n, err := strconv.ParseInt(whole+(cents + "00")[:2], 10, 64)
@@ -227,24 +244,27 @@ func ParsePoints(s string) (Points, error) {
 	return Points(n), nil
 }
 
-// ungroup takes the sign out that parts a number into groups of three digits, and reports whether it does part it so.
-func ungroup(s, sign string) (string, bool) {
+// removeGroupSeparators removes the thousands separator sign from s. It returns
+// false if sign does not divide s into groups of three.
+func removeGroupSeparators(s, sign string) (string, bool) {
 	if sign == "" || !strings.Contains(s, sign) {
 		return s, true
 	}
 	groups := strings.Split(s, sign)
 	for i, g := range groups {
-		if i == 0 && (len(g) < 1 || len(g) > 3) || i > 0 && len(g) != 3 {
+		validLeadingGroup := i == 0 && len(g) >= 1 && len(g) <= 3
+		if !validLeadingGroup && len(g) != 3 {
 			return "", false
 		}
 	}
 	return strings.Join(groups, ""), true
 }
 
-// digits reports whether s is one digit or more, and nothing else.
-func digits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
+// isDigits reports whether s consists of one or more ASCII digits.
+func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 
-// Score is what a unit was given under a criterion; false where it was given nothing.
+// Score returns a member's points for a criterion and stage, and reports
+// whether there is such a score.
 func (m *Meeting) Score(unit, criterion ID, stage Stage) (Points, bool) {
 	u := m.Unit(unit)
 	if u == nil {
@@ -253,27 +273,30 @@ func (m *Meeting) Score(unit, criterion ID, stage Stage) (Points, bool) {
 	return u.Score(criterion, stage)
 }
 
-// Score is what the unit was given under a criterion; false where it was given nothing.
+// Score returns the member's points for a criterion and stage, and reports
+// whether there is such a score.
 func (u *Unit) Score(criterion ID, stage Stage) (Points, bool) {
-	p, ok := u.scores[scored{criterion, stage}]
+	p, ok := u.scores[scoreKey{criterion, stage}]
 	return p, ok
 }
 
-// Subtotal adds up a unit's scores under the criteria of one kind, each as the first of these stages that gave one. A
-// penalty is added up without its sign. It is false where nothing is scored.
+// Subtotal returns the sum of a member's scores for the criteria of one type.
+// For each criterion it uses the first of stages that has a score. Penalties
+// are summed as positive numbers. It returns false if there are no such scores.
 func (m *Meeting) Subtotal(unit ID, kind CriterionKind, stages ...Stage) (Points, bool) {
 	u := m.Unit(unit)
 	if u == nil || len(u.scores) == 0 {
 		return 0, false
 	}
-	return m.add(kind, u.first(stages))
+	return m.sumByKind(kind, u.scoreLookup(stages))
 }
 
-// first looks up what a unit was given under a criterion, as the first of these stages that gave something.
-func (u *Unit) first(stages []Stage) func(criterion ID) (Points, bool) {
+// scoreLookup returns a function that looks up the member's score for a
+// criterion, using the first of stages that has one.
+func (u *Unit) scoreLookup(stages []Stage) func(criterion ID) (Points, bool) {
 	return func(criterion ID) (Points, bool) {
 		for _, s := range stages {
-			if p, ok := u.scores[scored{criterion, s}]; ok {
+			if p, ok := u.scores[scoreKey{criterion, s}]; ok {
 				return p, true
 			}
 		}
@@ -281,8 +304,9 @@ func (u *Unit) first(stages []Stage) func(criterion ID) (Points, bool) {
 	}
 }
 
-// add adds up points under the criteria of one kind.
-func (m *Meeting) add(kind CriterionKind, points func(criterion ID) (Points, bool)) (sum Points, given bool) {
+// sumByKind returns the sum of points over the criteria of one type, and
+// reports whether any of them has a score.
+func (m *Meeting) sumByKind(kind CriterionKind, points func(criterion ID) (Points, bool)) (sum Points, given bool) {
 	for _, c := range m.Criteria {
 		if c.Kind != kind {
 			continue
@@ -294,45 +318,50 @@ func (m *Meeting) add(kind CriterionKind, points func(criterion ID) (Points, boo
 	return sum, given
 }
 
-// Sum adds up points under all criteria: bonuses are added and penalties taken off. It is false where there are none.
+// Sum returns the total of points over all criteria, adding bonuses and
+// subtracting penalties. It returns false if no criterion has a score.
 func (m *Meeting) Sum(points func(criterion ID) (Points, bool)) (Points, bool) {
-	basic, given := m.add(Basic, points)
-	bonus, more := m.add(Bonus, points)
-	penalty, less := m.add(Penalty, points)
+	basic, given := m.sumByKind(Basic, points)
+	bonus, more := m.sumByKind(Bonus, points)
+	penalty, less := m.sumByKind(Penalty, points)
 	return basic + bonus - penalty, given || more || less
 }
 
-// Total is a unit's points: under each criterion the cross-checked score, else the self-scored one; bonuses are added
-// and penalties taken off. It is false where nothing is scored.
+// Total returns a member's total score, adding bonuses and subtracting
+// penalties. For each criterion it uses the cross-checked score if there is
+// one, and the member's own otherwise. It returns false if the member has no
+// scores.
 func (m *Meeting) Total(unit ID) (Points, bool) {
-	return m.total(m.Unit(unit), CrossChecked, SelfScored)
+	return m.totalScore(m.Unit(unit), CrossChecked, SelfScored)
 }
 
-// SelfTotal is a unit's points as it scored itself alone, added up as Total is.
+// SelfTotal is like [Meeting.Total], but uses only the scores that the member
+// gave itself.
 func (m *Meeting) SelfTotal(unit ID) (Points, bool) {
-	return m.total(m.Unit(unit), SelfScored)
+	return m.totalScore(m.Unit(unit), SelfScored)
 }
 
-func (m *Meeting) total(u *Unit, stages ...Stage) (Points, bool) {
+func (m *Meeting) totalScore(u *Unit, stages ...Stage) (Points, bool) {
 	if u == nil || len(u.scores) == 0 {
 		return 0, false
 	}
-	return m.Sum(u.first(stages))
+	return m.Sum(u.scoreLookup(stages))
 }
 
-// Ranked is a unit with its total and its place.
+// Ranked is a member with its total score and rank.
 type Ranked struct {
 	Unit  *Unit
 	Total Points
-	Rank  int  // from 1; of two that tie for the second place, both are 2 and the next is 4
-	Tied  bool // another unit has the same total
+	Rank  int  // from 1; if two tie for second place, both are 2 and the next is 4
+	Tied  bool // another member has the same total
 }
 
-// Ranking lists the units that have a total, from high to low; those that tie stand in the order of the units.
+// Ranking returns the members that have scores, highest total first. Tied
+// members keep their order in the member list.
 func (m *Meeting) Ranking() []Ranked {
 	var out []Ranked
 	for _, u := range m.Units {
-		if total, ok := m.total(u, CrossChecked, SelfScored); ok {
+		if total, ok := m.totalScore(u, CrossChecked, SelfScored); ok {
 			out = append(out, Ranked{Unit: u, Total: total})
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// criteria are one of each kind.
-func criteria() []Criterion {
+// sampleCriteria returns one criterion of each type.
+func sampleCriteria() []Criterion {
 	return []Criterion{
 		{ID: "c1", Name: "Thực hiện nhiệm vụ", Max: 100_00},
 		{ID: "c2", Name: "Thưởng", Kind: Bonus, Max: 5_00},
@@ -18,9 +18,9 @@ func criteria() []Criterion {
 	}
 }
 
-func points(p Points) *Points { return &p }
+func pointsPtr(p Points) *Points { return &p }
 
-func TestPointsAreReadAndWritten(t *testing.T) {
+func TestPoints_ParseAndFormat(t *testing.T) {
 	for text, want := range map[string]Points{
 		"97,5":         9750,
 		"97.5":         9750,
@@ -51,7 +51,10 @@ func TestPointsAreReadAndWritten(t *testing.T) {
 			t.Errorf("%q is read as %d, %v", text, got, err)
 		}
 	}
-	for p, want := range map[Points]string{0: "0", 5: "0,05", 50: "0,5", 9750: "97,5", 9725: "97,25", 10000: "100", 123450: "1234,5", -225: "-2,25", -50: "-0,5"} {
+	for p, want := range map[Points]string{
+		0: "0", 5: "0,05", 50: "0,5", 9750: "97,5", 9725: "97,25", 10000: "100", 123450: "1234,5",
+		-225: "-2,25", -50: "-0,5",
+	} {
 		if got := p.String(); got != want {
 			t.Errorf("%d is written %q, want %q", p, got, want)
 		}
@@ -64,7 +67,7 @@ func TestPointsAreReadAndWritten(t *testing.T) {
 	})
 }
 
-// rankingLine gives the ranking in a line: "1 u3 97,75; 2= u1 96".
+// rankingLine formats the ranking as one line: "1 u3 97,75; 2= u1 96".
 func rankingLine(m *Meeting) string {
 	var out []string
 	for _, r := range m.Ranking() {
@@ -77,17 +80,22 @@ func rankingLine(m *Meeting) string {
 	return strings.Join(out, "; ")
 }
 
-func TestTotalsAndRanks(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()}, CriteriaSet{Criteria: criteria()})
+func TestRanking_TotalsAndTies(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, CriteriaSet{Criteria: sampleCriteria()})
 	if got := rankingLine(r.m); got != "" {
 		t.Errorf("nothing is scored, but %s", got)
 	}
 	r.do(ScoresEntered{Scores: []Score{
-		{"u1", "c1", SelfScored, points(9000)}, {"u1", "c2", SelfScored, points(500)}, {"u1", "c3", CrossChecked, points(100)}, // 94
-		{"u2", "c1", SelfScored, points(9900)}, {"u2", "c1", CrossChecked, points(9500)}, // 95: the check holds
-		{"u3", "c1", CrossChecked, points(9500)}, // 95
-		{"u4", "c3", SelfScored, points(50)},     // -0,5
+		// u1 has 94.
+		{"u1", "c1", SelfScored, pointsPtr(9000)},
+		{"u1", "c2", SelfScored, pointsPtr(500)},
+		{"u1", "c3", CrossChecked, pointsPtr(100)},
+		// u2 has 95, because the cross-checked score takes precedence.
+		{"u2", "c1", SelfScored, pointsPtr(9900)},
+		{"u2", "c1", CrossChecked, pointsPtr(9500)},
+		{"u3", "c1", CrossChecked, pointsPtr(9500)}, // 95
+		{"u4", "c3", SelfScored, pointsPtr(50)},     // -0.5
 	}})
 	if got, want := rankingLine(r.m), "1= u2 95; 1= u3 95; 3 u1 94; 4 u4 -0,5"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
@@ -117,14 +125,15 @@ func TestTotalsAndRanks(t *testing.T) {
 	}
 	r.undo()
 	if got := rankingLine(r.m); got != "" {
-		t.Errorf("a batch is one action, but %s is left", got)
+		t.Errorf("one undo should clear all scores, but left %s", got)
 	}
 }
 
-// A score goes with its unit, and a criterion once nothing is scored by it.
-func TestWhatBecomesOfScores(t *testing.T) {
-	r := stage(t, "planned")
-	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, points(1)}}}, UnitRemoved{"u5"},
+// TestScores_RemovedWithMember also checks that a criterion can be removed once
+// it has no scores.
+func TestScores_RemovedWithMember(t *testing.T) {
+	r := newHarnessAt(t, "planned")
+	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, pointsPtr(1)}}}, UnitRemoved{"u5"},
 		UnitAdded{NewUnit{ID: "u5", Name: "Cục Công nghệ thông tin"}})
 	if p, ok := r.m.Total("u5"); ok {
 		t.Errorf("the scores of a unit that was removed: %s", p)
@@ -135,12 +144,13 @@ func TestWhatBecomesOfScores(t *testing.T) {
 	}
 }
 
-// TestTheRankingIsOne: whatever is scored, ranks go up by one, ties share theirs and the order is that of the totals.
-func TestTheRankingIsOne(t *testing.T) {
+// TestRanking_IsConsistent checks that ranks follow the totals and that ties
+// share a rank, for any scores.
+func TestRanking_IsConsistent(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		d := beginAt(t, []string{"planned", "item"})
+		d := newGeneratorAt(t, []string{"planned", "item"})
 		for range 10 {
-			_, _ = d.throw([]string{
+			_, _ = d.tryRandomEvent([]string{
 				"criteria-set/1", "scores-entered/1", "scores-entered/1", "unit-removed/1", "undone/1",
 			})
 		}
@@ -157,10 +167,12 @@ func TestTheRankingIsOne(t *testing.T) {
 					ties++
 				}
 			}
-			if !ok || total != r.Total || r.Rank != above+1 || r.Tied != (ties > 1) || i > 0 && all[i-1].Total < r.Total {
+			rankOK := r.Rank == above+1 && r.Tied == (ties > 1)
+			sorted := i == 0 || all[i-1].Total >= r.Total
+			if !ok || total != r.Total || !rankOK || !sorted {
 				t.Fatalf("%s", rankingLine(d.r.m))
 			}
 		}
-		d.r.sound()
+		d.r.checkConsistent()
 	})
 }

@@ -7,20 +7,23 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Whenever a meeting was held, the next one is in the month that is its turn, at the same hour of the same weekday.
-func TestAnyNextMeetingIsOnTheSameWeekday(t *testing.T) {
+// TestPeriodAfter_KeepsWeekdayAndTime also checks that the next meeting is in
+// the right month.
+func TestPeriodAfter_KeepsWeekdayAndTime(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		last := time.Unix(rapid.Int64Range(0, 4e9).Draw(t, "last"), 0).In(Zone)
 		every := rapid.SampledFrom(Periods()).Draw(t, "every")
 		next := every.After(last)
-		turn := (int(last.Month())-1+months[every])%12 + 1
-		if next.Weekday() != last.Weekday() || next.Format(time.TimeOnly) != last.Format(time.TimeOnly) || every != Weekly && int(next.Month()) != turn || !next.After(last) {
+		wantMonth := (int(last.Month())-1+monthsPerPeriod[every])%12 + 1
+		sameSlot := next.Weekday() == last.Weekday() && next.Format(time.TimeOnly) == last.Format(time.TimeOnly)
+		monthOK := every == Weekly || int(next.Month()) == wantMonth
+		if !sameSlot || !monthOK || !next.After(last) {
 			t.Fatalf("after %v it is on %v", last, next)
 		}
 	})
 }
 
-func TestABodysNameTellsItsPlace(t *testing.T) {
+func TestPlaceIn(t *testing.T) {
 	for body, want := range map[string]string{
 		"Sở Nội vụ tỉnh Hòa Bình":                            "Hòa Bình",
 		"Tỉnh Hòa Bình - Khối thi đua các cụm công nghiệp":   "Hòa Bình",
@@ -42,7 +45,7 @@ func TestABodysNameTellsItsPlace(t *testing.T) {
 	}
 }
 
-func TestPapersAreDatedWhereTheVenueIs(t *testing.T) {
+func TestTown_PrefersVenue(t *testing.T) {
 	for venue, want := range map[string]string{
 		"Sơn La":                        "Sơn La",
 		"Khách sạn Mường Thanh, Sơn La": "Sơn La",

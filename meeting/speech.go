@@ -2,26 +2,26 @@ package meeting
 
 import "time"
 
-// NewSpeech is a place in the queue of speakers.
+// NewSpeech holds the details of an entry in the speaker queue.
 type NewSpeech struct {
 	ID      ID     `json:"id"`
-	Unit    ID     `json:"unit"`    // empty for a guest
-	Speaker string `json:"speaker"` // as called up
+	Unit    ID     `json:"unit"`    // the member; empty for a guest
+	Speaker string `json:"speaker"` // the name by which the speaker is called
 	Topic   string `json:"topic"`
-	Seconds int    `json:"seconds"` // the limit, 0 for none
+	Seconds int    `json:"seconds"` // the time limit; 0 for none
 }
 
-// Speech is a speaker's turn and how it went.
+// Speech is an entry in the speaker queue and its progress.
 type Speech struct {
 	NewSpeech
-	Item      ID // the item that ran when it began
+	Item      ID // the item during which it began
 	Spans     []Span
 	Over      bool
 	Withdrawn bool
-	Note      string // what was said, for the minutes
+	Note      string // a summary for the minutes
 }
 
-// SpeechState is how far a speech is.
+// SpeechState is the progress of a speech.
 type SpeechState int
 
 // The states of a speech.
@@ -33,7 +33,7 @@ const (
 	SpeechDropped // withdrawn
 )
 
-// State derives how far the speech is.
+// State returns the progress of the speech.
 func (s *Speech) State() SpeechState {
 	switch n := len(s.Spans); {
 	case s.Withdrawn:
@@ -48,28 +48,30 @@ func (s *Speech) State() SpeechState {
 	return SpeechHeld
 }
 
-// Elapsed is how long the speaker has spoken, pauses left out.
-func (s *Speech) Elapsed(now time.Time) time.Duration { return total(s.Spans, now) }
+// Elapsed returns how long the speaker has spoken up to now, excluding pauses.
+func (s *Speech) Elapsed(now time.Time) time.Duration { return totalDuration(s.Spans, now) }
 
-// Limit is the time given; 0 for none.
+// Limit returns the time limit, or 0 if there is none.
 func (s *Speech) Limit() time.Duration { return time.Duration(s.Seconds) * time.Second }
 
-// Speaking is the speech under way or paused, or nil.
+// Speaking returns the speech that is in progress or paused, or nil if there is
+// none.
 func (m *Meeting) Speaking() *Speech {
-	return which(m.Speeches, func(s *Speech) bool { return s.State() == SpeechRunning || s.State() == SpeechHeld })
+	return findFunc(m.Speeches, func(s *Speech) bool { return s.State() == SpeechRunning || s.State() == SpeechHeld })
 }
 
-// floorUntil is the last time known of any speech: one speaks at a time, so the next begins no earlier.
-func (m *Meeting) floorUntil() (end time.Time) {
+// lastSpeechTime returns the latest time at which a speech began, paused or
+// ended. Speeches do not overlap, so the next one cannot begin earlier.
+func (m *Meeting) lastSpeechTime() (end time.Time) {
 	for _, s := range m.Speeches {
-		end = lastOf(end, latest(s.Spans))
+		end = latestTime(end, lastSpanTime(s.Spans))
 	}
 	return end
 }
 
-func (m *Meeting) speech(id ID) *Speech { return find(m.Speeches, id) }
+func (m *Meeting) findSpeech(id ID) *Speech { return findByID(m.Speeches, id) }
 
-// SpeechQueued puts a speaker at the end of the queue.
+// SpeechQueued adds a speaker to the end of the queue.
 type SpeechQueued struct {
 	NewSpeech
 }
@@ -85,45 +87,54 @@ type SpeechMoved struct {
 	Before ID `json:"before"`
 }
 
-// SpeechBegun gives the floor, or gives it back after a pause.
+// SpeechBegun starts a speech, or resumes it after a pause.
 type SpeechBegun struct {
 	Speech ID `json:"speech"`
 }
 
-// SpeechPaused stops the clock.
+// SpeechPaused pauses a speech and its timer.
 type SpeechPaused struct {
 	Speech ID `json:"speech"`
 }
 
-// SpeechEnded closes a speech.
+// SpeechEnded ends a speech.
 type SpeechEnded struct {
 	Speech ID `json:"speech"`
 }
 
-// SpeechWithdrawn takes a speaker off the queue, or says that a speech that is over never was.
+// SpeechWithdrawn removes a speaker from the queue, or cancels a finished
+// speech that was recorded by mistake.
 type SpeechWithdrawn struct {
 	Speech ID `json:"speech"`
 }
 
-// SpeechNoted replaces what the minutes say of a speech.
+// SpeechNoted replaces a speech's summary for the minutes.
 type SpeechNoted struct {
 	Speech ID     `json:"speech"`
 	Note   string `json:"note"`
 }
 
-var _, _, _, _, _, _, _, _ = register[SpeechQueued](), register[SpeechChanged](), register[SpeechMoved](), register[SpeechBegun](),
-	register[SpeechPaused](), register[SpeechEnded](), register[SpeechWithdrawn](), register[SpeechNoted]()
+var (
+	_ = registerEvent[SpeechQueued]()
+	_ = registerEvent[SpeechChanged]()
+	_ = registerEvent[SpeechMoved]()
+	_ = registerEvent[SpeechBegun]()
+	_ = registerEvent[SpeechPaused]()
+	_ = registerEvent[SpeechEnded]()
+	_ = registerEvent[SpeechWithdrawn]()
+	_ = registerEvent[SpeechNoted]()
+)
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechQueued) Kind() string { return "speech-queued/1" }
 
 func (b SpeechQueued) check(m *Meeting, _ time.Time) error {
-	return first(m.fresh(b.ID), m.checkSpeech(b.NewSpeech))
+	return firstError(m.checkNewID(b.ID), m.checkSpeech(b.NewSpeech))
 }
 
 func (m *Meeting) checkSpeech(n NewSpeech) error {
-	return first(
-		notBlank(n.Speaker),
+	return firstError(
+		checkNotBlank(n.Speaker),
 		refuseIf(n.Unit != "" && m.Unit(n.Unit) == nil, ErrUnknown, n.Unit),
 		refuseIf(n.Seconds < 0 || n.Seconds > 24*3600, ErrRange, n.Seconds),
 	)
@@ -133,44 +144,48 @@ func (b SpeechQueued) apply(m *Meeting, _ Event) {
 	m.Speeches = append(m.Speeches, &Speech{NewSpeech: b.NewSpeech})
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechChanged) Kind() string { return "speech-changed/1" }
 
 func (b SpeechChanged) check(m *Meeting, _ time.Time) error {
-	s, err := require(m.Speeches, b.ID)
+	s, err := requireByID(m.Speeches, b.ID)
 	if err != nil {
 		return err
 	}
-	return first(m.checkSpeech(b.NewSpeech), refuseIf(s.NewSpeech == b.NewSpeech, ErrNoChange))
+	return firstError(m.checkSpeech(b.NewSpeech), refuseIf(s.NewSpeech == b.NewSpeech, ErrNoChange))
 }
 
-func (b SpeechChanged) apply(m *Meeting, _ Event) { m.speech(b.ID).NewSpeech = b.NewSpeech }
+func (b SpeechChanged) apply(m *Meeting, _ Event) { m.findSpeech(b.ID).NewSpeech = b.NewSpeech }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechMoved) Kind() string { return "speech-moved/1" }
 
 func (b SpeechMoved) check(m *Meeting, _ time.Time) error {
-	s, err := require(m.Speeches, b.Speech)
+	s, err := requireByID(m.Speeches, b.Speech)
 	if err != nil {
 		return err
 	}
-	return first(s.queued(), checkMove(m.Speeches, b.Speech, b.Before))
+	return firstError(s.checkQueued(), checkMove(m.Speeches, b.Speech, b.Before))
 }
 
-func (b SpeechMoved) apply(m *Meeting, _ Event) { m.Speeches = move(m.Speeches, b.Speech, b.Before) }
+func (b SpeechMoved) apply(m *Meeting, _ Event) {
+	m.Speeches = moveBefore(m.Speeches, b.Speech, b.Before)
+}
 
-// queued refuses what only a speech can undergo that has not begun.
-func (s *Speech) queued() error {
+// checkQueued returns an error unless the speech is still waiting in the queue.
+func (s *Speech) checkQueued() error {
 	st := s.State()
-	return first(refuseIf(st == SpeechRunning || st == SpeechHeld, ErrSpeaking, s.Speaker),
-		refuseIf(st != SpeechQueuedUp, ErrSpeechDone, s.Speaker))
+	return firstError(
+		refuseIf(st == SpeechRunning || st == SpeechHeld, ErrSpeaking, s.Speaker),
+		refuseIf(st != SpeechQueuedUp, ErrSpeechDone, s.Speaker),
+	)
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechBegun) Kind() string { return "speech-begun/1" }
 
 func (b SpeechBegun) check(m *Meeting, at time.Time) error {
-	s, err := require(m.Speeches, b.Speech)
+	s, err := requireByID(m.Speeches, b.Speech)
 	if err != nil {
 		return err
 	}
@@ -178,83 +193,88 @@ func (b SpeechBegun) check(m *Meeting, at time.Time) error {
 		return refuse(ErrSpeaking, now.Speaker)
 	}
 	st := s.State()
-	return first(
-		m.running(at),
+	return firstError(
+		m.checkRunning(at),
 		refuseIf(st == SpeechOver || st == SpeechDropped, ErrSpeechDone, s.Speaker),
-		notBefore(at, m.floorUntil()),
+		checkNotBefore(at, m.lastSpeechTime()),
 	)
 }
 
 func (b SpeechBegun) apply(m *Meeting, e Event) {
-	s := m.speech(b.Speech)
+	s := m.findSpeech(b.Speech)
 	s.Spans = append(s.Spans, Span{From: e.Occurred})
 	if s.Item == "" {
-		s.Item = m.business()
+		s.Item = m.currentItemID()
 	}
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechPaused) Kind() string { return "speech-paused/1" }
 
 func (b SpeechPaused) check(m *Meeting, at time.Time) error {
-	s, err := require(m.Speeches, b.Speech)
+	s, err := requireByID(m.Speeches, b.Speech)
 	if err != nil {
 		return err
 	}
-	return first(refuseIf(s.State() != SpeechRunning, ErrNotSpeaking, s.Speaker), notBefore(at, latest(s.Spans)))
+	return firstError(
+		refuseIf(s.State() != SpeechRunning, ErrNotSpeaking, s.Speaker),
+		checkNotBefore(at, lastSpanTime(s.Spans)),
+	)
 }
 
 func (b SpeechPaused) apply(m *Meeting, e Event) {
-	s := m.speech(b.Speech)
+	s := m.findSpeech(b.Speech)
 	s.Spans[len(s.Spans)-1].To = e.Occurred
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechEnded) Kind() string { return "speech-ended/1" }
 
 func (b SpeechEnded) check(m *Meeting, at time.Time) error {
-	s, err := require(m.Speeches, b.Speech)
+	s, err := requireByID(m.Speeches, b.Speech)
 	if err != nil {
 		return err
 	}
 	st := s.State()
-	return first(refuseIf(st != SpeechRunning && st != SpeechHeld, ErrNotSpeaking, s.Speaker),
-		notBefore(at, latest(s.Spans)))
+	return firstError(
+		refuseIf(st != SpeechRunning && st != SpeechHeld, ErrNotSpeaking, s.Speaker),
+		checkNotBefore(at, lastSpanTime(s.Spans)),
+	)
 }
 
 func (b SpeechEnded) apply(m *Meeting, e Event) {
-	s := m.speech(b.Speech)
+	s := m.findSpeech(b.Speech)
 	if last := &s.Spans[len(s.Spans)-1]; last.To.IsZero() {
 		last.To = e.Occurred
 	}
 	s.Over = true
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechWithdrawn) Kind() string { return "speech-withdrawn/1" }
 
 func (b SpeechWithdrawn) check(m *Meeting, _ time.Time) error {
-	s, err := require(m.Speeches, b.Speech)
+	s, err := requireByID(m.Speeches, b.Speech)
 	if err != nil {
 		return err
 	}
 	if s.State() == SpeechOver {
 		return nil
 	}
-	return s.queued()
+	return s.checkQueued()
 }
 
-func (b SpeechWithdrawn) apply(m *Meeting, _ Event) { m.speech(b.Speech).Withdrawn = true }
+func (b SpeechWithdrawn) apply(m *Meeting, _ Event) { m.findSpeech(b.Speech).Withdrawn = true }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SpeechNoted) Kind() string { return "speech-noted/1" }
 
 func (b SpeechNoted) check(m *Meeting, _ time.Time) error {
-	s, err := require(m.Speeches, b.Speech)
+	s, err := requireByID(m.Speeches, b.Speech)
 	if err != nil {
 		return err
 	}
 	return refuseIf(s.Note == b.Note, ErrNoChange)
 }
 
-func (b SpeechNoted) apply(m *Meeting, _ Event) { m.speech(b.Speech).Note = b.Note }
+func (b SpeechNoted) apply(m *Meeting, _ Event) { m.findSpeech(b.Speech).Note = b.Note }

@@ -14,109 +14,121 @@ import (
 	"thuky/meeting/tally"
 )
 
-// The placeholders in the texts of a Template; they are found without their diacritics, and by their English names: {year}, {next year}, {head}, {deputy}, {host}, {membership}.
+// The placeholders for the texts of a [Template]. They also match without
+// diacritics, and by their English names: {year}, {next year}, {head},
+// {deputy}, {host} and {membership}.
 const (
-	ThisYear   = "năm"           // the year the meeting is about
-	NextYear   = "năm sau"       // the one after
-	TheHead    = "trưởng"        // the body's words: see Words
-	TheDeputy  = "phó"           //
-	TheHost    = "đơn vị trưởng" //
-	TheMembers = "thành viên"    //
+	ThisYear   = "năm"           // the year under review
+	NextYear   = "năm sau"       // the year after that
+	TheHead    = "trưởng"        // Words.Head
+	TheDeputy  = "phó"           // Words.Deputy
+	TheHost    = "đơn vị trưởng" // Words.Host
+	TheMembers = "thành viên"    // Words.Members
 )
 
-// Placeholders lists what the texts of a Template may leave to be filled in.
+// Placeholders returns the placeholders that the texts of a Template may
+// contain.
 func Placeholders() []string {
 	return []string{ThisYear, NextYear, TheHead, TheDeputy, TheHost, TheMembers}
 }
 
-// Template is a kind of meeting: what a meeting of it is called, its usual agenda, and what its body is like. All but the first
-// may be left to what is usual.
+// Template is a meeting type, such as a board meeting or an AGM. It supplies
+// the title, agenda and settings of a new meeting. Fields that are left empty
+// take default values.
 type Template struct {
-	Key     string    // for files and commands: small letters, digits and hyphens
-	Name    string    // to choose it by
-	English string    `toml:"name-en"` // the same for an English screen; empty: Name
-	Title   string    // of a meeting, with placeholders
-	Items   []NewItem // with placeholders in Name and Who, and no identities yet
+	Key     string    // the name in files and commands: lower-case letters, digits and hyphens
+	Name    string    // the label in pickers
+	English string    `toml:"name-en"` // the label on English screens; defaults to Name
+	Title   string    // the meeting's title, with placeholders
+	Items   []NewItem // without IDs; Name and Who may have placeholders
 
-	Language Language // of such a meeting; empty: Vietnamese
+	Language Language // defaults to Vietnamese
 
-	Body    string         // that meets; empty: still to be said
-	Head    string         // the body's words, where its name does not tell them: see Words
-	Deputy  string         //
-	Members string         //
-	Symbol  string         //
-	Form    Form           // whether they are persons, what they and the meeting are called, when the next one follows
-	Quorum  tally.Fraction // of the members; zero: two thirds, or half of those who speak English
-	Ballots []Ballot       // what is voted on; none: the usual, where the agenda has a ballot
-	Asks    []Topic        // what is asked for when such a meeting is made, besides its name and hour; none: all of it
+	Body    string         // the organisation that meets; empty if not known yet
+	Head    string         // overrides Words.Head, which is otherwise derived from Body
+	Deputy  string         // overrides Words.Deputy
+	Members string         // overrides Words.Members
+	Symbol  string         // overrides Words.Symbol
+	Form    Form           // the meeting settings
+	Quorum  tally.Fraction // defaults to two thirds in Vietnamese, and half in English
+	Ballots []Ballot       // if empty and the agenda has a Balloting item, a default is used
+	Asks    []Topic        // the set-up topics to ask about; empty means all
 }
 
-// Ballot is what names are voted on for: an award, or an office to which somebody is elected.
+// Ballot describes an election or award in a [Template].
 type Ballot struct {
-	Name   string  // with placeholders
-	Places int     // 0: as many as pass
-	Office Office  // to which it elects; empty: an award
-	Rule   Profile // by which; without a name: the usual one
-	Shared bool    // on one ballot paper with the others that say so
+	Name   string  // may have placeholders
+	Places int     // the number of seats; 0 means as many as pass
+	Office Office  // the office to fill; empty for an award
+	Rule   Profile // the voting rule; the default is used if it has no name
+	Shared bool    // shares a combined ballot paper with others marked Shared
 }
 
-// Topic is something that a new meeting is asked about.
+// Topic is a group of questions in the set-up of a new meeting.
 type Topic string
 
-// The topics. What is not asked is as the kind has it.
+// The set-up topics. A topic that is not asked keeps the values of the meeting
+// type.
 const (
 	AskMembers Topic = "members"
 	AskPeople  Topic = "people" // chair, secretary, tellers, guests
 	AskAgenda  Topic = "agenda"
 	AskBallots Topic = "ballots"
-	AskPapers  Topic = "papers" // quorum, words and letterhead
+	AskPapers  Topic = "papers" // quorum, terms and letterhead
 )
 
-// Topics lists the topics, in the order in which they are asked.
+// Topics returns the set-up topics in the order in which they are asked.
 func Topics() []Topic { return []Topic{AskMembers, AskPeople, AskAgenda, AskBallots, AskPapers} }
 
-// Asked reports whether a meeting of the kind is asked about a topic.
+// Asked reports whether the set-up of this meeting type asks about topic.
 func (t Template) Asked(topic Topic) bool { return len(t.Asks) == 0 || slices.Contains(t.Asks, topic) }
 
-// usualBody is who meets, as long as nobody says so; anyAgency where that is no conference of units.
+// These organisation names are used until the user enters one: defaultCluster
+// for a conference of organisations, and defaultAgency for other Vietnamese
+// meetings.
 const (
-	usualBody = "Cụm thi đua"
-	anyAgency = "Cơ quan"
+	defaultCluster = "Cụm thi đua"
+	defaultAgency  = "Cơ quan"
 )
 
-// For is the template for a meeting of a body, by its name.
+// For returns a copy of t for the organisation named body.
 func (t Template) For(body string) Template {
 	t.Body = body
 	return t
 }
 
-// who is the body that meets, by its name as far as it is known.
-func (t Template) who() string {
+// organisationName returns t.Body, or a generic name if it is empty.
+func (t Template) organisationName() string {
 	switch {
 	case t.Body != "":
 		return t.Body
 	case t.Language.Lang() != lang.Vietnamese:
 		return "Organisation"
-	case !t.Form.usual():
-		return anyAgency
+	case !t.Form.hasDefaultTerms():
+		return defaultAgency
 	}
-	return usualBody
+	return defaultCluster
 }
 
-func (t Template) words() Words {
-	own := WordsOf(t.who(), t.Language.Lang()).headed(t.Head, t.Deputy)
-	own.Members, own.Symbol = cmp.Or(t.Members, t.Form.members(t.Language.Lang()), own.Members), cmp.Or(t.Symbol,
-		own.Symbol)
+// effectiveWords returns the terms for the organisation's type, overridden by
+// those that the template sets.
+func (t Template) effectiveWords() Words {
+	own := WordsOf(t.organisationName(), t.Language.Lang()).withHeads(t.Head, t.Deputy)
+	own.Members = cmp.Or(t.Members, t.Form.membersLabel(t.Language.Lang()), own.Members)
+	own.Symbol = cmp.Or(t.Symbol, own.Symbol)
 	return own
 }
 
-// TemplatesIn are the kinds of meeting to choose from in l, the one to propose first: those of an office's own that are in that
-// language or, where none is, the standard ones. English is American where the clock is that now is told by.
+// TemplatesIn returns the meeting types to offer in language l, the default
+// first. These are the types in own that use l or, if there are none, the
+// standard types. The time zone of now selects British or American English; see
+// [LanguageIn].
 func TemplatesIn(l lang.Lang, own []Template, now time.Time) []Template {
 	return TemplatesOf(LanguageIn(l, now), own)
 }
 
-// TemplatesOf are they where it is known how the language is spoken.
+// TemplatesOf is like [TemplatesIn], but takes a Language that already
+// specifies the country.
 func TemplatesOf(l Language, own []Template) []Template {
 	kinds := slices.DeleteFunc(slices.Clone(own), func(t Template) bool { return t.Language.Lang() != l.Lang() })
 	if len(kinds) == 0 {
@@ -125,7 +137,7 @@ func TemplatesOf(l Language, own []Template) []Template {
 	return kinds
 }
 
-// AllTemplates are the kinds of meeting in every language, those in l first.
+// AllTemplates returns the meeting types of every language, those in l first.
 func AllTemplates(l lang.Lang, own []Template, now time.Time) []Template {
 	all := TemplatesIn(l, own, now)
 	for other := range lang.Codes() {
@@ -136,12 +148,13 @@ func AllTemplates(l lang.Lang, own []Template, now time.Time) []Template {
 	return all
 }
 
-// TemplateOf finds a kind by its key, and is the first where none is named so.
+// TemplateOf returns the meeting type with the given key, or the first one if
+// there is no match. all must not be empty.
 func TemplateOf(key string, all []Template) Template {
 	return all[max(0, slices.IndexFunc(all, func(t Template) bool { return t.Key == key }))]
 }
 
-// In is the template's name on a screen in "vi" or "en".
+// In returns the template's label for a screen in the language "vi" or "en".
 func (t Template) In(lang string) string {
 	if lang == "en" && t.English != "" {
 		return t.English
@@ -149,27 +162,29 @@ func (t Template) In(lang string) string {
 	return t.Name
 }
 
-// TitleIn is the title of such a meeting about year.
-func (t Template) TitleIn(year int) string { return t.fill(t.Title, year) }
+// TitleIn returns the title of a meeting of this type for the given year.
+func (t Template) TitleIn(year int) string { return t.fillPlaceholders(t.Title, year) }
 
-// Agenda makes the items of such a meeting about year, each with an identity of its own made of prefix.
+// Agenda returns the agenda of a meeting of this type for the given year. Each
+// item's ID consists of prefix and a number.
 func (t Template) Agenda(prefix string, year int) []NewItem {
 	items := make([]NewItem, len(t.Items))
 	for i, it := range t.Items {
 		it.ID = ID(fmt.Sprintf("%s-%02d", prefix, i+1))
-		it.Name, it.Who = t.fill(it.Name, year), t.fill(it.Who, year)
+		it.Name, it.Who = t.fillPlaceholders(it.Name, year), t.fillPlaceholders(it.Who, year)
 		items[i] = it
 	}
 	return items
 }
 
-func (t Template) fill(text string, year int) string {
-	return t.words().fill(t.Language.Lang(), text, year)
+func (t Template) fillPlaceholders(text string, year int) string {
+	return t.effectiveWords().fillPlaceholders(t.Language.Lang(), text, year)
 }
 
-// usual is what a meeting in a language has where its kind says nothing: how many must be there and, where the agenda has a ballot,
-// what it is on.
-var usual = [...]struct {
+// languageDefaults holds, by language, the quorum and the election to use if a
+// meeting type specifies none. The election is added only if the agenda has a
+// Balloting item.
+var languageDefaults = [...]struct {
 	quorum tally.Fraction
 	ballot Ballot
 }{
@@ -177,17 +192,20 @@ var usual = [...]struct {
 	lang.English:    {tally.Fraction{Num: 1, Den: 2}, Ballot{Name: "{head}", Places: 1, Office: HeadOffice}},
 }
 
-// Setup makes a meeting of the template about a year, on a day at 14:00, with what is usual wherever the kind says nothing. Its
-// members and officers are still to come, and the body, where the template is For none.
+// Setup returns a new meeting of this type that reviews year and starts at
+// 14:00 on day. Defaults fill in whatever the template leaves empty. The caller
+// must add members and officers, and name the organisation unless it used
+// [Template.For].
 func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
-	start, words, usual, ballots := t.afternoon(day), t.words(), usual[t.Language.Lang()], t.Ballots
+	start, words, ballots := t.defaultStart(day), t.effectiveWords(), t.Ballots
+	defaults := languageDefaults[t.Language.Lang()]
 	s := Setup{
 		Info: Info{
 			Title:      t.TitleIn(year),
-			Cluster:    t.who(),
+			Cluster:    t.organisationName(),
 			Year:       year,
 			Start:      start.UTC(),
-			Quorum:     cmp.Or(t.Quorum, usual.quorum),
+			Quorum:     cmp.Or(t.Quorum, defaults.quorum),
 			Head:       words.Head,
 			Deputy:     words.Deputy,
 			Letterhead: Letterhead{Symbol: words.Symbol},
@@ -196,30 +214,32 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 		Items: t.Agenda("item", year),
 	}
 	if t.Language.Lang() == lang.Vietnamese {
-		s.Info.City, s.Info.Receiver = PlaceIn(t.who()), []string{"Như thành phần dự", "Lưu: VT"}
+		s.Info.City, s.Info.Receiver = PlaceIn(t.organisationName()), []string{"Như thành phần dự", "Lưu: VT"}
 	} else {
 		s.Info.Locale = LocaleAt(t.Language, start)
 	}
 	if len(ballots) == 0 && slices.ContainsFunc(t.Items, func(it NewItem) bool { return it.Part == Balloting }) {
-		ballots = []Ballot{usual.ballot}
+		ballots = []Ballot{defaults.ballot}
 	}
 	for _, b := range ballots {
-		s.Titles = append(s.Titles, b.title(id(), t.fill(b.Name, year), t.Language))
+		s.Titles = append(s.Titles, b.newTitle(id(), t.fillPlaceholders(b.Name, year), t.Language))
 	}
 	return s
 }
 
-// afternoon is 14:00 of a day, by the clock that it is told by; of a conference in Vietnamese, by that of Vietnam.
-func (t Template) afternoon(day time.Time) time.Time {
+// defaultStart returns 14:00 on day, in the time zone of day. Meetings in
+// Vietnamese use Vietnam's time zone instead.
+func (t Template) defaultStart(day time.Time) time.Time {
 	if t.Language.Lang() == lang.Vietnamese {
 		day = day.In(Zone)
 	}
 	return time.Date(day.Year(), day.Month(), day.Day(), 14, 0, 0, 0, day.Location())
 }
 
-// title makes a title of the ballot, which is called so in a meeting.
-func (b Ballot) title(id ID, called string, l Language) NewTitle {
-	t := NewTitle{ID: id, Name: called, Office: b.Office}
+// newTitle returns the election or award that b describes, with the given ID
+// and name.
+func (b Ballot) newTitle(id ID, titleName string, l Language) NewTitle {
+	t := NewTitle{ID: id, Name: titleName, Office: b.Office}
 	t.Rule.Quota, t.Rule.Marks = b.Places, b.Places
 	if b.Rule.Name == "" {
 		b.Rule = ElectionRule(l)
@@ -228,12 +248,14 @@ func (b Ballot) title(id ID, called string, l Language) NewTitle {
 	return b.Rule.On(t).WithRecipients()
 }
 
-// standard are the kinds of meeting and the rules that are there before an office writes its own, in the form in which it does.
+// standardFiles holds the built-in meeting types and voting rules. They use the
+// same format as the files in which an organisation defines its own.
 //
 //go:embed standard
-var standard embed.FS
+var standardFiles embed.FS
 
-// StandardAgendas is the file of the standard kinds of meeting where a language is spoken so.
+// StandardAgendas returns the TOML file that defines the standard meeting types
+// for l.
 func StandardAgendas(l Language) []byte {
 	switch {
 	case l.Lang() == lang.Vietnamese:
@@ -241,24 +263,27 @@ func StandardAgendas(l Language) []byte {
 	case l != America:
 		l = Britain
 	}
-	return standardFile("agenda." + string(l))
+	return readStandardFile("agenda." + string(l))
 }
 
-// StandardRules is the file of the standard rules in a language.
-func StandardRules(l lang.Lang) []byte { return standardFile("rules." + l.String()) }
+// StandardRules returns the TOML file that defines the standard voting rules
+// for l.
+func StandardRules(l lang.Lang) []byte { return readStandardFile("rules." + l.String()) }
 
-func standardFile(name string) []byte {
-	text, _ := standard.ReadFile("standard/" + name + ".toml") // which is in the program
+func readStandardFile(name string) []byte {
+	text, _ := standardFiles.ReadFile("standard/" + name + ".toml") // the file is embedded, so this cannot fail
 	return text
 }
 
-// Templates lists the kinds of meeting that are ready to be set up, the usual one first. Names are Vietnamese: they go
-// into the minutes. Their order follows the custom of the clusters; each may be changed before the meeting and in it. Who
-// heads the body that meets is named by its own words.
+// Templates returns the standard Vietnamese meeting types, the default first.
+// Item names are in Vietnamese because they appear in the minutes, and use the
+// organisation's own terms for its heads. Agendas follow the customary order of
+// emulation clusters, and can be changed before and during the meeting.
 func Templates() []Template { return standardTemplates(Vietnam) }
 
-// EnglishTemplates lists the kinds of meeting that are minuted in English, the usual one first. Their agendas are those
-// common in Britain and elsewhere; a body's own constitution or by-laws come before any of it.
+// EnglishTemplates returns the standard British meeting types, the default
+// first. Their agendas follow common practice in Britain and elsewhere; an
+// organisation's own constitution or by-laws take precedence.
 func EnglishTemplates() []Template { return standardTemplates(Britain) }
 
 func standardTemplates(l Language) []Template {
@@ -273,14 +298,14 @@ func standardTemplates(l Language) []Template {
 			}
 		}
 	}
-	decode(StandardAgendas(l), &file)
+	mustDecodeTOML(StandardAgendas(l), &file)
 	kinds := make([]Template, len(file.Meeting))
 	for i, k := range file.Meeting {
 		kind := k.Template
-		quorum, _ := ParseQuorum(k.Quorum) // none where none is said
+		quorum, _ := ParseQuorum(k.Quorum) // zero if the file gives no quorum
 		kind.Form = k.Form
 		kind.Quorum, kind.Form.Least = quorum.Share, quorum.Least
-		kind.Form.Over = quorum.Over || l == America // where more than the usual half must come
+		kind.Form.Over = quorum.Over || l == America // a US quorum is more than half
 		for _, b := range k.Ballots {
 			b.Ballot.Rule, _ = ProfileNamed(b.Rule, nil)
 			kind.Ballots = append(kind.Ballots, b.Ballot)
@@ -290,7 +315,8 @@ func standardTemplates(l Language) []Template {
 	return kinds
 }
 
-// standardRules are the standard rules, by language. They leave the quota to each title: see Profile.On.
+// standardRules returns the standard voting rules, indexed by language. They
+// leave the number of seats to each election; see Profile.On.
 var standardRules = sync.OnceValue(func() (all [][]Profile) {
 	for l := range lang.Codes() {
 		var file struct {
@@ -299,11 +325,12 @@ var standardRules = sync.OnceValue(func() (all [][]Profile) {
 				Rule
 			}
 		}
-		decode(StandardRules(lang.Lang(l)), &file)
+		mustDecodeTOML(StandardRules(lang.Lang(l)), &file)
 		rules := make([]Profile, len(file.Rule))
 		for i, r := range file.Rule {
 			r.Profile.Rule = r.Rule
-			r.Profile.Rule.Blank, r.Profile.Rule.Both = tally.BlankValid, tally.BothPaper // as where nothing is said
+			// These are the defaults in a rules file.
+			r.Profile.Rule.Blank, r.Profile.Rule.Both = tally.BlankValid, tally.BothPaper
 			rules[i] = r.Profile
 		}
 		all = append(all, rules)
@@ -311,20 +338,21 @@ var standardRules = sync.OnceValue(func() (all [][]Profile) {
 	return all
 })
 
-// decode reads a standard file, which is in form.
-func decode(text []byte, into any) {
+// mustDecodeTOML decodes an embedded file. It panics if the file is invalid.
+func mustDecodeTOML(text []byte, into any) {
 	if err := toml.Unmarshal(text, into); err != nil {
 		panic(err)
 	}
 }
 
-// StandardAgenda is the usual agenda of a year-end conference that sums up year, each item with an identity of its
-// own made of prefix.
+// StandardAgenda returns the default agenda of a year-end conference that
+// reviews year. Each item's ID consists of prefix and a number.
 func StandardAgenda(prefix string, year int) []NewItem { return Templates()[0].Agenda(prefix, year) }
 
-// LanguageIn is how a language is spoken where such a clock is: English is American from Hawaii to the east coast.
+// LanguageIn returns the regional variant of l for the time zone of now.
+// English is American from Hawaii to the US east coast, and British elsewhere.
 func LanguageIn(l lang.Lang, now time.Time) Language {
-	const eastern, hawaii = -4 * 3600, -10 * 3600 // seconds
+	const eastern, hawaii = -4 * 3600, -10 * 3600 // UTC offsets in seconds
 	switch _, offset := now.Zone(); {
 	case l == lang.Vietnamese:
 		return Vietnam
@@ -334,12 +362,12 @@ func LanguageIn(l lang.Lang, now time.Time) Language {
 	return Britain
 }
 
-// ElectionRule is the usual rule for an office where a language is spoken.
+// ElectionRule returns the default voting rule for an election in language l.
 func ElectionRule(l Language) Profile {
 	switch {
 	case l.Lang() == lang.Vietnamese:
 		return Profile{Rule: UsualRule(lang.Vietnamese)}
-	case l == America: // where each of the elected needs a majority
+	case l == America: // each winner needs a majority
 		p, _ := ProfileNamed("Majority of the papers", nil)
 		return p
 	}

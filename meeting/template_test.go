@@ -13,33 +13,35 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestEveryTemplateCanBeSetUp: a meeting takes its title and agenda, with a roll call to begin with, its minutes at the
-// end, and nothing left to be filled in.
-func TestEveryTemplateCanBeSetUp(t *testing.T) {
+// TestTemplates_AreValid checks that each agenda starts with a roll call, ends
+// with the closing and has no unfilled placeholders.
+func TestTemplates_AreValid(t *testing.T) {
 	var keys []string
 	for _, k := range Templates() {
 		if slices.Contains(keys, k.Key) || k.In("vi") == k.In("en") {
-			t.Errorf("%s cannot be told from another", k.Key)
+			t.Errorf("%s has a duplicate key or no English name", k.Key)
 		}
 		keys = append(keys, k.Key)
-		r, s := newRoom(t), setup()
+		r, s := newHarness(t), defaultSetup()
 		s.Info.Title, s.Items = k.TitleIn(2026), k.Agenda("item", 2026)
 		r.do(Created{s})
-		for _, text := range append([]string{s.Info.Title}, names(s.Items)...) {
+		for _, text := range append([]string{s.Info.Title}, itemTexts(s.Items)...) {
 			if strings.ContainsAny(text, "{}") {
 				t.Errorf("%s: %s", k.Key, text)
 			}
 		}
-		if n := len(s.Items); s.Items[0].Part != RollCall || s.Items[n-1].Part != Closing || s.Items[n-1].ID == s.Items[0].ID {
+		last := s.Items[len(s.Items)-1]
+		if s.Items[0].Part != RollCall || last.Part != Closing || last.ID == s.Items[0].ID {
 			t.Errorf("%s: %+v", k.Key, s.Items)
 		}
-		for _, text := range append([]string{k.Title}, names(k.Items)...) {
+		for _, text := range append([]string{k.Title}, itemTexts(k.Items)...) {
 			if err := phrase.CheckText("text", text, Placeholders()); err != nil {
 				t.Errorf("%s: %v", k.Key, err)
 			}
 		}
 	}
-	if strings.Join(keys, " ") != "year-end mid-year pledge general hoi-dong can-bo dai-hoi cong-doan giao-ban-thang giao-ban" {
+	const wantKeys = "year-end mid-year pledge general hoi-dong can-bo dai-hoi cong-doan giao-ban-thang giao-ban"
+	if strings.Join(keys, " ") != wantKeys {
 		t.Errorf("%v", keys)
 	}
 	Templates()[0].Items[0].Name = "x"
@@ -48,9 +50,10 @@ func TestEveryTemplateCanBeSetUp(t *testing.T) {
 	}
 }
 
-// An office's own kinds of meeting are proposed where there are any in that language; their country is theirs, that of the
-// standard ones is told by the clock.
-func TestTheKindThatIsProposed(t *testing.T) {
+// TestTemplatesIn_ChoosesDefault checks that an organisation's own meeting
+// types come first and keep their country, while the time zone selects that of
+// the standard ones.
+func TestTemplatesIn_ChoosesDefault(t *testing.T) {
 	clock := func(hours int) time.Time {
 		return time.Date(2026, time.March, 3, 9, 0, 0, 0, time.FixedZone("", hours*3600))
 	}
@@ -77,15 +80,16 @@ func TestTheKindThatIsProposed(t *testing.T) {
 	}
 }
 
-func names(items []NewItem) (all []string) {
+func itemTexts(items []NewItem) (all []string) {
 	for _, it := range items {
 		all = append(all, it.Name, it.Who)
 	}
 	return all
 }
 
-// TestYearsAreFilledIn, as often as they stand there, and however they are written.
-func TestYearsAreFilledIn(t *testing.T) {
+// TestTemplate_FillsInYears covers repeated placeholders and different
+// spellings.
+func TestTemplate_FillsInYears(t *testing.T) {
 	k := Template{
 		Title: "{năm} - {nam sau} ({ NĂM })",
 		Items: []NewItem{{Name: "A {năm}", Who: "B {năm sau}", Part: Other, Minutes: 3}},
@@ -99,8 +103,7 @@ func TestYearsAreFilledIn(t *testing.T) {
 	}
 }
 
-// TestTheFieldAtFault of a rule is named, with why.
-func TestTheFieldAtFault(t *testing.T) {
+func TestRuleFault_NamesInvalidField(t *testing.T) {
 	for _, c := range []struct {
 		field string
 		spoil func(r *Rule)
@@ -117,7 +120,7 @@ func TestTheFieldAtFault(t *testing.T) {
 		{"base", func(r *Rule) { r.Base, r.Method = tally.Issued, RollCallVote }, ErrWrongMethod},
 		{"base", func(r *Rule) { r.Base = "all" }, tally.ErrRule},
 	} {
-		r := rule(SecretPapers, 1)
+		r := newRule(SecretPapers, 1)
 		c.spoil(&r)
 		if field, why := r.Fault(); field != c.field || !errors.Is(why, c.want) {
 			t.Errorf("%s: %s, %v", c.field, field, why)
@@ -125,29 +128,32 @@ func TestTheFieldAtFault(t *testing.T) {
 	}
 }
 
-// TestAProfileIsTakenWhole: with its quota, marks and ceiling where it says them; else the title keeps its own.
-func TestAProfileIsTakenWhole(t *testing.T) {
+// TestProfileOn_OverridesOnlyWhatItSets covers the number of seats, the limit
+// on marks and the ceiling.
+func TestProfileOn_OverridesOnlyWhatItSets(t *testing.T) {
 	fifth := Ceiling{Share: tally.Fraction{Num: 1, Den: 5}}
-	p := Profile{Name: "Cụm", Rule: rule(SecretPapers, 2), Ceiling: fifth}
+	p := Profile{Name: "Cụm", Rule: newRule(SecretPapers, 2), Ceiling: fifth}
 	p.Rule.Ties, p.Rule.Marks = []Way{RunOff}, 3
-	n := p.On(NewTitle{ID: "t9", Name: "Cờ thi đua", Rule: rule(ShowOfHands, 5)})
-	r := stage(t, "item")
+	n := p.On(NewTitle{ID: "t9", Name: "Cờ thi đua", Rule: newRule(ShowOfHands, 5)})
+	r := newHarnessAt(t, "item")
 	r.do(TitleAdded{n})
 	n.Rule.Ties[0] = Lot
-	if got := r.m.Title("t9"); got.Name != "Cờ thi đua" || got.Rule.Method != SecretPapers || got.Rule.Quota != 2 || got.Rule.Marks != 3 || got.Ceiling != fifth || p.Rule.Ties[0] != RunOff {
+	got := r.m.Title("t9")
+	ruleOK := got.Rule.Method == SecretPapers && got.Rule.Quota == 2 && got.Rule.Marks == 3
+	if got.Name != "Cờ thi đua" || !ruleOK || got.Ceiling != fifth || p.Rule.Ties[0] != RunOff {
 		t.Errorf("%+v", got)
 	}
 	p = Profiles()[0]
-	if got := p.On(n); got.Rule.Quota != 2 || got.Rule.Marks != 3 || got.Ceiling != fifth || got.Rule.Source != p.Rule.Source {
-		t.Errorf("%+v", got)
+	if n := p.On(n); n.Rule.Quota != 2 || n.Rule.Marks != 3 || n.Ceiling != fifth || n.Rule.Source != p.Rule.Source {
+		t.Errorf("%+v", n)
 	}
 }
 
-// TestEveryKindIsAMeeting: what a kind says of its body and its ballots makes a meeting that can be held, of which no text speaks of
-// another body.
-func TestEveryKindIsAMeeting(t *testing.T) {
+// TestTemplateSetup_CreatesValidMeeting also checks that a meeting of persons
+// does not mention clusters or units.
+func TestTemplateSetup_CreatesValidMeeting(t *testing.T) {
 	for _, k := range append(Templates(), EnglishTemplates()...) {
-		r, s := newRoom(t), k.Setup(2026, start, numbered())
+		r, s := newHarness(t), k.Setup(2026, plannedStart, sequentialIDs())
 		r.do(Created{s})
 		if i := s.Info; i.Form != k.Form || i.Head == "" || i.Deputy == "" || i.Quorum.Den == 0 {
 			t.Errorf("%s: %+v", k.Key, i)
@@ -161,16 +167,16 @@ func TestEveryKindIsAMeeting(t *testing.T) {
 				t.Errorf("%s: nothing says how %s is voted on", k.Key, b.Name)
 			}
 		}
-		for _, text := range append([]string{s.Info.Title, s.Info.Head, s.Info.Cluster}, names(s.Items)...) {
-			if k.Form.Persons && strings.Contains(name.Search(text)+" ", "cum ") || k.Form.Persons && strings.Contains(name.Search(text), "don vi") {
+		for _, text := range append([]string{s.Info.Title, s.Info.Head, s.Info.Cluster}, itemTexts(s.Items)...) {
+			searched := name.Search(text) + " "
+			if k.Form.Persons && (strings.Contains(searched, "cum ") || strings.Contains(searched, "don vi")) {
 				t.Errorf("%s: %s", k.Key, text)
 			}
 		}
 	}
 }
 
-// TestWhatAKindSaysOfItsBody stands in the meeting, whatever the body's name tells.
-func TestWhatAKindSaysOfItsBody(t *testing.T) {
+func TestTemplateSetup_OverridesOrganisationTerms(t *testing.T) {
 	k := Template{
 		Title: "Giao ban",
 		Items: []NewItem{
@@ -185,40 +191,48 @@ func TestWhatAKindSaysOfItsBody(t *testing.T) {
 		Quorum:  tally.Fraction{Num: 1, Den: 4},
 		Ballots: []Ballot{{Name: "Phó {trưởng}", Places: 2, Office: DeputyOffice}},
 	}
-	s := k.Setup(2026, start, numbered())
-	if i := s.Info; i.Cluster != "Cụm 2" || i.Head != "Giám đốc" || i.Deputy != "Phó Trưởng Cụm" || i.Symbol != "BB-GB" || i.Quorum.Den != 4 || i.Form != k.Form {
+	s := k.Setup(2026, plannedStart, sequentialIDs())
+	i := s.Info
+	termsOK := i.Head == "Giám đốc" && i.Deputy == "Phó Trưởng Cụm" && i.Symbol == "BB-GB"
+	if i.Cluster != "Cụm 2" || !termsOK || i.Quorum.Den != 4 || i.Form != k.Form {
 		t.Errorf("%+v", i)
 	}
 	if s.Items[0].Who != "Trưởng các phòng" || s.Items[1].Who != "Đơn vị Giám đốc, Phó Trưởng Cụm" {
 		t.Errorf("%+v", s.Items)
 	}
-	if title := s.Titles[0]; title.Name != "Phó Giám đốc" || title.Rule.Quota != 2 || title.Rule.Marks != 2 || title.Office != DeputyOffice || title.Rule.Base != tally.Members {
+	title := s.Titles[0]
+	ruleOK := title.Rule.Quota == 2 && title.Rule.Marks == 2 && title.Rule.Base == tally.Members
+	if title.Name != "Phó Giám đốc" || title.Office != DeputyOffice || !ruleOK {
 		t.Errorf("%+v", title)
 	}
-	if k.Members = ""; k.Setup(2026, start, numbered()).Items[0].Who != "Các trưởng phòng" {
-		t.Errorf("%+v", k.Setup(2026, start, numbered()).Items)
+	k.Members = ""
+	if k.Setup(2026, plannedStart, sequentialIDs()).Items[0].Who != "Các trưởng phòng" {
+		t.Errorf("%+v", k.Setup(2026, plannedStart, sequentialIDs()).Items)
 	}
 }
 
-// TestMoreThanHalfMustCome where a kind says so: half of them is then not enough.
-func TestMoreThanHalfMustCome(t *testing.T) {
+func TestQuorum_MoreThanHalf(t *testing.T) {
 	k := TemplateOf("dai-hoi", Templates())
-	s := k.Setup(2026, start, numbered())
+	s := k.Setup(2026, plannedStart, sequentialIDs())
 	s.Units = []NewUnit{
 		{ID: "u1", Name: "An"}, {ID: "u2", Name: "Bình"}, {ID: "u3", Name: "Cường"}, {ID: "u4", Name: "Dung"},
 	}
-	r := newRoom(t)
+	r := newHarness(t)
 	r.do(Created{s}, UnitsMarked{[]ID{"u1", "u2"}, Present})
 	if q := r.m.Quorum(); q.Needed != 3 || q.Met || s.Info.QuorumShare() != "> 1/2" {
 		t.Errorf("%+v, %s", q, s.Info.QuorumShare())
 	}
 }
 
-// TestAnAmericanMeetingBeginsWithARollCall, of which more than half must answer; elsewhere half are enough.
-func TestAnAmericanMeetingBeginsWithARollCall(t *testing.T) {
-	for language, want := range map[Language]string{America: "Roll call, > 1/2", Britain: "Attendance and apologies, 1/2"} {
+// TestTemplatesOf_AmericanAndBritishDefaults checks the first item and the
+// quorum: more than half in the United States, and half in Britain.
+func TestTemplatesOf_AmericanAndBritishDefaults(t *testing.T) {
+	for language, want := range map[Language]string{
+		America: "Roll call, > 1/2",
+		Britain: "Attendance and apologies, 1/2",
+	} {
 		for _, k := range TemplatesOf(language, nil) {
-			s := k.Setup(2026, start, numbered())
+			s := k.Setup(2026, plannedStart, sequentialIDs())
 			if got := s.Items[0].Name + ", " + s.Info.QuorumShare(); got != want {
 				t.Errorf("%s: %s, want %s", k.Name, got, want)
 			}

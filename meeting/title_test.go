@@ -10,9 +10,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// TestCandidatesAreAnotherTitlesWinners and nobody else; once voted on, the list stays what its papers said.
-func TestCandidatesAreAnotherTitlesWinners(t *testing.T) {
-	r := stage(t, "short") // n1 is elected, one seat is open
+// TestDrawnNominees_AreSourceWinners also checks that the list is frozen once
+// it has been voted on.
+func TestDrawnNominees_AreSourceWinners(t *testing.T) {
+	r := newHarnessAt(t, "short") // n1 is elected, one seat is open
 	names := func() []Candidate { return r.m.Candidates(r.m.Title("state")) }
 	if got := names(); !slices.Equal(got, []Candidate{{"n1", "Văn phòng Bộ", "u1"}}) {
 		t.Fatalf("%v", got)
@@ -20,15 +21,16 @@ func TestCandidatesAreAnotherTitlesWinners(t *testing.T) {
 	if by := r.m.Title("state").Nominees[0].By; by != "Cờ thi đua Ngành" {
 		t.Errorf("nominated by %q", by)
 	}
-	r.refuse(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, ErrDrawn)
+	r.wantRefusal(Nominated{"state", NewNominee{ID: "n9", Unit: "u5"}}, ErrDrawn)
 	r.do(NomineeRuled{"state", "n1", Withdrawn, "nhường đơn vị khác"})
-	r.refuse(NominationsClosed{"state"}, ErrNoCandidates)
+	r.wantRefusal(NominationsClosed{"state"}, ErrNoCandidates)
 	r.do(NomineeRuled{"state", "n1", Eligible, ""}, NominationsClosed{"state"})
 
-	// The open seat is voted on after all: who wins it is a candidate too, so the list is open again, and waited for.
+	// The open seat is voted on after all. Its winner becomes a candidate too,
+	// so the second award must wait and its list reopens.
 	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
-	r.refuse(RoundOpened{ID: "r3", Title: "state"}, ErrSourcePending)
-	r.seal("r2", "1.. 1.. 1.. 1..")
+	r.wantRefusal(RoundOpened{ID: "r3", Title: "state"}, ErrSourcePending)
+	r.enterPapers("r2", "1.. 1.. 1.. 1..")
 	r.declare("r2")
 	if got := names(); len(got) != 2 || r.m.Title("state").Closed {
 		t.Fatalf("%v, closed %v", got, r.m.Title("state").Closed)
@@ -37,26 +39,24 @@ func TestCandidatesAreAnotherTitlesWinners(t *testing.T) {
 	if got := r.m.Round("r3").Candidates; !slices.Equal(got, names()) {
 		t.Errorf("on the ballot: %v", got)
 	}
-	r.refuse(RoundVoided{"r2", "Nhầm"}, ErrStillNeeded)
-	r.refuse(NomineeRuled{"state", "n1", Withdrawn, ""}, ErrListFrozen)
-	r.sound()
+	r.wantRefusal(RoundVoided{"r2", "Nhầm"}, ErrStillNeeded)
+	r.wantRefusal(NomineeRuled{"state", "n1", Withdrawn, ""}, ErrListFrozen)
+	r.checkConsistent()
 }
 
-// TestAFrozenListDoesNotGrow when the title it was drawn from has another winner later.
-func TestAFrozenListDoesNotGrow(t *testing.T) {
-	r := stage(t, "short")
+func TestDrawnNominees_IgnoreLaterWinnersOnceFrozen(t *testing.T) {
+	r := newHarnessAt(t, "short")
 	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{"r2", 4})
 	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{"r3", 4})
-	r.seal("r3", "1.. 1.. 1.. 1..")
+	r.enterPapers("r3", "1.. 1.. 1.. 1..")
 	r.declare("r3")
 	if got := r.m.Title("state"); len(got.Nominees) != 1 || !got.Closed {
 		t.Errorf("%d nominees, closed %v", len(got.Nominees), got.Closed)
 	}
 }
 
-// TestATitleMayBeSetFree of the one it draws from: its list begins anew.
-func TestATitleMayBeSetFree(t *testing.T) {
-	r := stage(t, "decided")
+func TestTitleChanged_RemovingSourceClearsList(t *testing.T) {
+	r := newHarnessAt(t, "decided")
 	r.do(NominationsClosed{"state"})
 	free := r.m.Title("state").NewTitle
 	free.From = ""
@@ -68,28 +68,29 @@ func TestATitleMayBeSetFree(t *testing.T) {
 		RoundOpened{ID: "r2", Title: "state"})
 }
 
-// TestTheListIsFrozenWhenVotingOpens, and the rule with it; taking the opening back thaws them.
-func TestTheListIsFrozenWhenVotingOpens(t *testing.T) {
-	r := stage(t, "opened")
+// TestRoundOpened_FreezesListAndRule also checks that undoing the event
+// unfreezes them.
+func TestRoundOpened_FreezesListAndRule(t *testing.T) {
+	r := newHarnessAt(t, "opened")
 	changed := r.m.Title("flag").NewTitle
 	changed.Rule.Quota = 1
-	r.refuse(TitleChanged{changed}, ErrListFrozen)
-	r.refuse(NominationsReopened{"flag"}, ErrListFrozen)
+	r.wantRefusal(TitleChanged{changed}, ErrListFrozen)
+	r.wantRefusal(NominationsReopened{"flag"}, ErrListFrozen)
 	r.undo()
 	r.do(TitleChanged{changed}, NominationsReopened{"flag"}, NominationsClosed{"flag"},
 		RoundOpened{ID: "r1", Title: "flag"})
 	if got := r.m.Round("r1").Rule.Quota; got != 1 {
 		t.Errorf("quota %d", got)
 	}
-	// A unit's later change of name does not reach the papers that were printed.
+	// Renaming a member does not affect ballot papers that were already
+	// printed.
 	r.do(UnitChanged{NewUnit{ID: "u1", Name: "Văn phòng"}})
 	if got := r.m.Round("r1").Candidates[0].Name; got != "Văn phòng Bộ" {
 		t.Errorf("the ballot says %q", got)
 	}
 }
 
-// TestATitleIsAnOfficeByItsName: who is elected to one is not proposed for it.
-func TestATitleIsAnOfficeByItsName(t *testing.T) {
+func TestOfficeOf_GuessesFromName(t *testing.T) {
 	vietnamese, english := Info{Head: "Trưởng Cụm"}, Info{Head: "Chair", Locale: Locale{Language: Britain}}
 	for _, c := range []struct {
 		info   Info
@@ -115,10 +116,11 @@ func TestATitleIsAnOfficeByItsName(t *testing.T) {
 	}
 }
 
-// TestSeventyTwoRegisteredAndFiftyRemained, as in one real cluster.
-func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()})
+// TestFunnel_CountsAndGroupsReasons uses the figures of a real cluster: 72
+// registered and 50 remained.
+func TestFunnel_CountsAndGroupsReasons(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
 	if f := r.m.Funnel("flag"); !reflect.DeepEqual(f, Funnel{}) {
 		t.Errorf("%+v of an empty register", f)
 	}
@@ -141,7 +143,8 @@ func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
 	for _, x := range f.Reasons {
 		reasons = append(reasons, fmt.Sprint(x.Reason, " ", len(x.Struck)))
 	}
-	if got := fmt.Sprintf("%d %d %d: %s", f.Registered, f.Struck, f.Remaining, strings.Join(reasons, ", ")); got != want {
+	got := fmt.Sprintf("%d %d %d: %s", f.Registered, f.Struck, f.Remaining, strings.Join(reasons, ", "))
+	if got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	if got := len(r.m.RegisteredFor(r.m.Title("flag"))); got != 50 {
@@ -153,8 +156,8 @@ func TestSeventyTwoRegisteredAndFiftyRemained(t *testing.T) {
 	}
 }
 
-func TestWhoMayBeNominated(t *testing.T) {
-	r := stage(t, "planned") // u1 to u4 are nominated
+func TestNominatedAll_FromScoresAndRegister(t *testing.T) {
+	r := newHarnessAt(t, "planned") // u1 to u4 are nominated
 	flag := r.m.Title("flag")
 	r.do(Registered{
 		Registrations: []NewRegistration{
@@ -165,7 +168,10 @@ func TestWhoMayBeNominated(t *testing.T) {
 		},
 	})
 	r.do(RegistrationRuled{"q7", true, "Nhầm"})
-	r.do(ScoresEntered{Scores: []Score{{"u5", "c1", SelfScored, points(7950)}, {"u3", "c1", SelfScored, points(100)}}}) // u1 79,5 and u5 too; u2 2; u3 1
+	// The totals are now 79.5 for u1 and u5, 2 for u2, and 1 for u3.
+	r.do(ScoresEntered{
+		Scores: []Score{{"u5", "c1", SelfScored, pointsPtr(7950)}, {"u3", "c1", SelfScored, pointsPtr(100)}},
+	})
 	for _, c := range []struct {
 		n    int
 		want string
@@ -187,7 +193,9 @@ func TestWhoMayBeNominated(t *testing.T) {
 		got += fmt.Sprintf("%s %s|%s; ", q.ID, n.Unit, n.Name)
 		all.Nominees = append(all.Nominees, n)
 	}
-	if want := "q2 |Phòng Tổ chức, Thanh tra Bộ; q3 |Trần Thị B; q4 u5|; q5 |Phòng Tổ chức, Văn phòng Bộ; q6 |Phòng Tài vụ, Cục Công nghệ thông tin; "; got != want {
+	const want = "q2 |Phòng Tổ chức, Thanh tra Bộ; q3 |Trần Thị B; q4 u5|; q5 |Phòng Tổ chức, Văn phòng Bộ; " +
+		"q6 |Phòng Tài vụ, Cục Công nghệ thông tin; "
+	if got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 	all.Title = "flag"
@@ -204,12 +212,12 @@ func TestWhoMayBeNominated(t *testing.T) {
 	}
 }
 
-func TestATieForTheLastPlaceIsTakenWhole(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()}, CriteriaSet{Criteria: criteria()})
+func TestTopByScore_IncludesWholeTie(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, CriteriaSet{Criteria: sampleCriteria()})
 	var b ScoresEntered
 	for i, p := range []Points{90_00, 80_00, 80_00, 80_00, 70_00} {
-		b.Scores = append(b.Scores, Score{ID(fmt.Sprint("u", i+1)), "c1", SelfScored, points(p)})
+		b.Scores = append(b.Scores, Score{ID(fmt.Sprint("u", i+1)), "c1", SelfScored, pointsPtr(p)})
 	}
 	r.do(b)
 	for n, want := range []int{0, 1, 4, 4, 4, 5} {

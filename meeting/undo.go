@@ -7,66 +7,80 @@ import (
 	"time"
 )
 
-// joined is a body that may go with the event before it: both are one action, taken back and done again together. So a list
-// from a file, its units, criteria and points, is one.
-type joined interface{ joins() bool }
+// joiner is a Body that can be joined to the previous event. Joined events form
+// one user action, and are undone and redone together. For example, importing a
+// file's members, criteria and scores is one user action.
+type joiner interface{ joinsPrevious() bool }
 
-func (s Step) joins() bool {
-	b, ok := s.Body.(joined)
-	return ok && b.joins()
+func (s Step) joinsPrevious() bool {
+	b, ok := s.Body.(joiner)
+	return ok && b.joinsPrevious()
 }
 
-// Undone takes the last action back: Ctrl+Z.
+// Undone undoes the last user action (Ctrl+Z).
 type Undone struct {
-	Seq uint64 `json:"seq"` // of the event taken back, the first of its action
+	Seq uint64 `json:"seq"` // the first event of the user action
 }
 
-// Redone does the action that was taken back last again: Ctrl+Y.
+// Redone redoes the user action that was undone last (Ctrl+Y).
 type Redone struct {
 	Seq uint64 `json:"seq"`
 }
 
-// Retimed sets right when an earlier event happened. What was decided then stays as decided, in the same order.
+// Retimed corrects the time at which an earlier event happened. It changes
+// neither the outcome nor the order of events.
 type Retimed struct {
 	Seq      uint64    `json:"seq"`
 	Occurred time.Time `json:"occurred"` // whole milliseconds
 }
 
-var _, _, _ = register[Undone](), register[Redone](), register[Retimed]()
+var (
+	_ = registerEvent[Undone]()
+	_ = registerEvent[Redone]()
+	_ = registerEvent[Retimed]()
+)
 
-// LastAction is the action Ctrl+Z would take back, and nil with the reason where it may not be taken back. Its event
-// is as recorded: a time set right later shows in the Meeting alone.
-func (m *Meeting) LastAction() (*Step, error) { return m.lastAction(anybody, ErrNothingToUndo) }
+// LastAction returns the first step of the user action that Ctrl+Z would undo,
+// or an error if nothing can be undone. The step's event is as recorded,
+// without any later correction of its time.
+func (m *Meeting) LastAction() (*Step, error) {
+	return m.lastActionMatching(anyEvent, ErrNothingToUndo)
+}
 
-// LastActionAt is the last action that was entered at a machine, or at none by name; the empty name stands for all of them but the devices of
-// those who help. Whether those that others entered since hold without it is for TakeBack to say.
+// LastActionAt is like [Meeting.LastAction], but considers only events that
+// were entered on the named machine or have no machine name. An empty name
+// matches every machine except the devices of assistants. Use
+// [Meeting.TakeBack] to find out whether later events from other machines
+// depend on the result.
 func (m *Meeting) LastActionAt(machine string) (*Step, error) {
 	none := ErrNothingToUndo
 	if machine != "" && len(m.history.done) > 1 {
 		none = ErrNothingHere
 	}
-	return m.lastAction(func(e Event) bool { return e.enteredAt(machine) }, none)
+	return m.lastActionMatching(func(e Event) bool { return e.enteredOnMachine(machine) }, none)
 }
 
-// anybody may have entered an event.
-func anybody(Event) bool { return true }
+// anyEvent is a filter that accepts every event.
+func anyEvent(Event) bool { return true }
 
-// lastAction is the last one that some have entered; none says that there is none.
-func (m *Meeting) lastAction(by func(Event) bool, none error) (*Step, error) {
-	from := m.lastBegins(by)
+// lastActionMatching returns the first step of the last user action that match
+// accepts. If there is none, it returns a Refusal with the reason errNone.
+func (m *Meeting) lastActionMatching(match func(Event) bool, errNone error) (*Step, error) {
+	from := m.lastActionStart(match)
 	if from < 1 {
-		return nil, refuse(none)
+		return nil, refuse(errNone)
 	}
-	if err := m.final(from); err != nil {
+	if err := m.checkUndoable(from); err != nil {
 		return nil, err
 	}
 	last := m.history.done[from]
 	return &last, nil
 }
 
-// final says why nothing is taken back any more from there on in what is done. What the hall was told, the end of the meeting and
-// the signing rest on all that was before them.
-func (m *Meeting) final(from int) error {
+// checkUndoable returns an error if the step at index from in history.done is
+// final. A declared result, the close of the meeting and the signing of the
+// minutes each make every earlier step final.
+func (m *Meeting) checkUndoable(from int) error {
 	for after, s := range slices.Backward(m.history.done[from:]) {
 		switch s.Body.(type) {
 		case Closed:
@@ -77,7 +91,7 @@ func (m *Meeting) final(from int) error {
 			if after > 0 {
 				return refuse(ErrAdjourned)
 			}
-		case SignedCopyKept, InfoChanged: // after signing this can only have given a number
+		case SignedCopyKept, InfoChanged: // after signing, InfoChanged can only have added a number
 		default:
 			if !m.Signing.IsZero() {
 				return refuse(ErrAdjourned)
@@ -87,59 +101,65 @@ func (m *Meeting) final(from int) error {
 	return nil
 }
 
-// lastBegins is where in what is done the last action begins that some have entered; below 1 where there is none, since the set-up is never
-// taken back.
-func (m *Meeting) lastBegins(by func(Event) bool) int {
+// lastActionStart returns the index in history.done of the last user action
+// that match accepts. It returns a value below 1 if there is none, since the
+// set-up at index 0 is never undone.
+func (m *Meeting) lastActionStart(match func(Event) bool) int {
 	i := len(m.history.done) - 1
-	for i > 0 && (!m.begins(i) || !by(m.history.done[i].Event)) {
+	for i > 0 && (!m.startsAction(i) || !match(m.history.done[i].Event)) {
 		i--
 	}
 	return i
 }
 
-// begins reports whether an action begins there in what is done.
-func (m *Meeting) begins(i int) bool { return i <= 1 || !m.history.done[i].joins() }
+// startsAction reports whether the step at index i in history.done is the first
+// of a user action.
+func (m *Meeting) startsAction(i int) bool { return i <= 1 || !m.history.done[i].joinsPrevious() }
 
-// span is where in what is done the action begins that has this event as its first, and where the next one does; both are 0 where
-// there is none that could be taken back.
-func (m *Meeting) span(seq uint64) (from, to int) {
+// actionRange returns the range in history.done of the user action whose first
+// event is seq. It returns 0, 0 if there is no such action or it is the set-up.
+func (m *Meeting) actionRange(seq uint64) (from, to int) {
 	done := m.history.done
 	from, found := slices.BinarySearchFunc(done, seq, func(s Step, seq uint64) int {
 		return cmp.Compare(s.Event.Seq, seq)
 	})
-	if !found || from == 0 || !m.begins(from) {
+	if !found || from == 0 || !m.startsAction(from) {
 		return 0, 0
 	}
-	for to = from + 1; to < len(done) && !m.begins(to); {
+	for to = from + 1; to < len(done) && !m.startsAction(to); {
 		to++
 	}
 	return from, to
 }
 
-// Together are the steps of the action in force that begins with s: they are taken back together.
+// Together returns the steps of the user action that begins with s. They are
+// undone together.
 func (m *Meeting) Together(s *Step) []Step {
-	from, to := m.span(s.Event.Seq)
+	from, to := m.actionRange(s.Event.Seq)
 	return m.history.done[from:to]
 }
 
-// NextAction is the action Ctrl+Y would do again.
-func (m *Meeting) NextAction() (*Step, error) { return m.nextAction(anybody) }
+// NextAction returns the first step of the user action that Ctrl+Y would redo,
+// or ErrNothingToRedo.
+func (m *Meeting) NextAction() (*Step, error) { return m.nextActionMatching(anyEvent) }
 
-// NextActionAt is that, where it had been entered at this machine; the empty name stands for all of them.
+// NextActionAt is like [Meeting.NextAction], but fails unless the action was
+// entered on the named machine. An empty name matches every machine except the
+// devices of assistants.
 func (m *Meeting) NextActionAt(machine string) (*Step, error) {
-	return m.nextAction(func(e Event) bool { return e.enteredAt(machine) })
+	return m.nextActionMatching(func(e Event) bool { return e.enteredOnMachine(machine) })
 }
 
-func (m *Meeting) nextAction(by func(Event) bool) (*Step, error) {
-	n := len(m.history.taken)
-	if n == 0 || !by(m.history.taken[n-1].Event) {
+func (m *Meeting) nextActionMatching(match func(Event) bool) (*Step, error) {
+	n := len(m.history.undone)
+	if n == 0 || !match(m.history.undone[n-1].Event) {
 		return nil, refuse(ErrNothingToRedo)
 	}
-	next := m.history.taken[n-1]
+	next := m.history.undone[n-1]
 	return &next, nil
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (Undone) Kind() string { return "undone/1" }
 
 func (b Undone) check(m *Meeting, _ time.Time) error {
@@ -151,14 +171,14 @@ func (b Undone) check(m *Meeting, _ time.Time) error {
 }
 
 func (b Undone) apply(m *Meeting, _ Event) {
-	n := m.lastBegins(anybody)
+	n := m.lastActionStart(anyEvent)
 	for _, s := range slices.Backward(m.history.done[n:]) {
-		m.history.taken = append(m.history.taken, s)
+		m.history.undone = append(m.history.undone, s)
 	}
-	m.refold(m.history.done[:n])
+	m.rebuild(m.history.done[:n])
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (Redone) Kind() string { return "redone/1" }
 
 func (b Redone) check(m *Meeting, _ time.Time) error {
@@ -170,54 +190,59 @@ func (b Redone) check(m *Meeting, _ time.Time) error {
 }
 
 func (b Redone) apply(m *Meeting, _ Event) {
-	n := len(m.history.taken) - 1
-	next := m.history.taken[n]
-	m.history.taken = m.history.taken[:n]
+	n := len(m.history.undone) - 1
+	next := m.history.undone[n]
+	m.history.undone = m.history.undone[:n]
 	if _, ok := next.Body.(Retimed); ok {
-		m.refold(append(m.history.done, next))
+		m.rebuild(append(m.history.done, next))
 		return
 	}
-	m.again(next)
-	for n--; n >= 0 && m.history.taken[n].joins(); n-- {
-		next, m.history.taken = m.history.taken[n], m.history.taken[:n]
-		m.again(next)
+	m.reapply(next)
+	for n--; n >= 0 && m.history.undone[n].joinsPrevious(); n-- {
+		next, m.history.undone = m.history.undone[n], m.history.undone[:n]
+		m.reapply(next)
 	}
 }
 
-// again does what was taken back.
-func (m *Meeting) again(s Step) {
+// reapply applies an undone step again.
+func (m *Meeting) reapply(s Step) {
 	m.history.done = append(m.history.done, s)
 	s.Body.apply(m, s.Event)
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (Retimed) Kind() string { return "retimed/1" }
 
 func (b Retimed) check(m *Meeting, at time.Time) error {
-	i, err := b.step(m)
+	i, err := b.targetIndex(m)
 	if err != nil {
 		return err
 	}
 	done := m.history.done
-	err = first(refuseIf(b.Occurred.IsZero() || !b.Occurred.Equal(b.Occurred.Truncate(time.Millisecond)), ErrTimeOrder),
+	err = firstError(
+		refuseIf(b.Occurred.IsZero() || !b.Occurred.Equal(b.Occurred.Truncate(time.Millisecond)),
+			ErrTimeOrder),
 		refuseIf(b.Occurred.After(at), ErrFuture),
-		refuseIf(retimings(done).set(done[i].Event).Occurred.Equal(b.Occurred), ErrNoChange))
+		refuseIf(collectCorrectedTimes(done).applyTo(done[i].Event).Occurred.Equal(b.Occurred), ErrNoChange),
+	)
 	if err != nil {
 		return err
 	}
-	return m.possible(append(slices.Clip(done), Step{Body: b}), i)
+	return m.checkSequence(append(slices.Clip(done), Step{Body: b}), i)
 }
 
-func (b Retimed) fits(m *Meeting) error {
-	i, err := b.step(m)
+func (b Retimed) checkReplay(m *Meeting) error {
+	i, err := b.targetIndex(m)
 	if err != nil {
 		return err
 	}
-	return trial(append(slices.Clip(m.history.done), Step{Body: b}), i, readable)
+	return simulate(append(slices.Clip(m.history.done), Step{Body: b}), i, checkStepReplay)
 }
 
-// step is where the event stands in what is done. The set-up has no time worth setting, and a Retimed none of its own.
-func (b Retimed) step(m *Meeting) (int, error) {
+// targetIndex returns the index in history.done of the event to correct. It
+// rejects the set-up, whose time is irrelevant, and other Retimed events, which
+// have no time of their own.
+func (b Retimed) targetIndex(m *Meeting) (int, error) {
 	i := slices.IndexFunc(m.history.done, func(s Step) bool { return s.Event.Seq == b.Seq })
 	if i <= 0 {
 		return 0, refuse(ErrUnknown, b.Seq)
@@ -226,18 +251,20 @@ func (b Retimed) step(m *Meeting) (int, error) {
 	return i, refuseIf(retimed, ErrUnknown, b.Seq)
 }
 
-func (b Retimed) apply(m *Meeting, e Event) { m.refold(append(m.history.done, Step{e, b})) }
+func (b Retimed) apply(m *Meeting, e Event) { m.rebuild(append(m.history.done, Step{e, b})) }
 
-// times are those that were set right, by the seq of the event they are of.
-type times map[uint64]time.Time
+// correctedTimes maps the Seq of an event to the corrected time at which it
+// happened.
+type correctedTimes map[uint64]time.Time
 
-// retimings collects them: where a time was set right twice, the last one holds.
-func retimings(done []Step) times {
-	var t times
+// collectCorrectedTimes returns the times set by the Retimed events in done. If
+// an event was corrected twice, the later correction wins.
+func collectCorrectedTimes(done []Step) correctedTimes {
+	var t correctedTimes
 	for _, s := range done {
 		if r, ok := s.Body.(Retimed); ok {
 			if t == nil {
-				t = times{}
+				t = correctedTimes{}
 			}
 			t[r.Seq] = r.Occurred.UTC()
 		}
@@ -245,22 +272,23 @@ func retimings(done []Step) times {
 	return t
 }
 
-// set gives the event with its time set right; the record's own stays as it is.
-func (t times) set(e Event) Event {
+// applyTo returns a copy of e with its corrected time, if it has one.
+func (t correctedTimes) applyTo(e Event) Event {
 	if at, ok := t[e.Seq]; ok {
 		e.Occurred = at
 	}
 	return e
 }
 
-// refold makes the state anew of these actions, which are possible in this very order; the rest of the history stays. So what
-// is taken back leaves nothing behind.
-func (m *Meeting) refold(done []Step) {
+// rebuild recomputes the state of m from done, which must be valid in that
+// order, and keeps the rest of the history. Starting from scratch ensures that
+// undone steps leave nothing behind.
+func (m *Meeting) rebuild(done []Step) {
 	again := &Meeting{}
-	t := retimings(done)
+	t := collectCorrectedTimes(done)
 	for _, s := range done {
 		if _, ok := s.Body.(Retimed); !ok {
-			s.Body.apply(again, t.set(s.Event))
+			s.Body.apply(again, t.applyTo(s.Event))
 		}
 	}
 	again.history = m.history
@@ -268,110 +296,123 @@ func (m *Meeting) refold(done []Step) {
 	*m = *again
 }
 
-// possible says why today's rules do not allow the actions in force at other times, in another order or without some of them. The
-// first so many are as they were. What the rules do not allow as it stands either was decided by earlier ones: it only has to fit.
-func (m *Meeting) possible(done []Step, known int) error {
-	if trial(done, known, allowed) == nil {
+// checkSequence returns an error if the current rules reject done, a version of
+// the steps in force in which some are retimed, reordered or omitted. The first
+// known steps are unchanged and are not checked. A step that the current rules
+// reject even in its original place was recorded under earlier rules, so it
+// only has to pass checkReplay.
+func (m *Meeting) checkSequence(done []Step, known int) error {
+	if simulate(done, known, checkStepRules) == nil {
 		return nil
 	}
 	earlier := map[uint64]bool{}
-	_ = trial(m.history.done, known, func(m *Meeting, s Step) error {
-		earlier[s.Event.Seq] = allowed(m, s) != nil
+	_ = simulate(m.history.done, known, func(m *Meeting, s Step) error {
+		earlier[s.Event.Seq] = checkStepRules(m, s) != nil
 		return nil
 	})
-	return trial(done, known, func(m *Meeting, s Step) error {
+	return simulate(done, known, func(m *Meeting, s Step) error {
 		if earlier[s.Event.Seq] {
-			return readable(m, s)
+			return checkStepReplay(m, s)
 		}
-		return allowed(m, s)
+		return checkStepRules(m, s)
 	})
 }
 
-// allowed says why today's rules do not allow an action next, or nil.
-func allowed(m *Meeting, s Step) error { return m.Check(s.Body, s.Event.Occurred) }
+// checkStepRules returns an error if the current rules do not allow s next in
+// m.
+func checkStepRules(m *Meeting, s Step) error { return m.Check(s.Body, s.Event.Occurred) }
 
-// readable says why an action cannot be read next, or nil.
-func readable(m *Meeting, s Step) error { return m.fits(s.Body, s.Event.Occurred) }
+// checkStepReplay returns an error if s cannot be replayed next in m.
+func checkStepReplay(m *Meeting, s Step) error { return m.checkReplay(s.Body, s.Event.Occurred) }
 
-// trial does these actions one after the other, with their times set right, until ask has something against one. The first so
-// many are known to be possible.
-func trial(done []Step, known int, ask func(m *Meeting, s Step) error) error {
+// simulate applies done to an empty meeting, with corrected times, and returns
+// the first error from check. It calls check before each step except the first
+// known, which are assumed to be valid.
+func simulate(done []Step, known int, check func(m *Meeting, s Step) error) error {
 	m := &Meeting{}
-	t := retimings(done)
+	t := collectCorrectedTimes(done)
 	for i, s := range done {
 		if _, ok := s.Body.(Retimed); ok {
 			continue
 		}
-		s.Event = t.set(s.Event)
+		s.Event = t.applyTo(s.Event)
 		if i >= known {
-			if err := ask(m, s); err != nil {
+			if err := check(m, s); err != nil {
 				return err
 			}
 		}
 		s.Body.apply(m, s.Event)
-		m.history.last = s.Event // the set-up is over
+		m.history.last = s.Event // lets Check see that the meeting has been created
 	}
 	return nil
 }
 
-// Retell is Replay.
+// Retell is the former name of Replay.
 //
 // Deprecated: use Replay.
-func (m *Meeting) Retell(tell func(before *Meeting, s Step)) { m.Replay(tell) }
+func (m *Meeting) Retell(visit func(before *Meeting, s Step)) { m.Replay(visit) }
 
-// Replay goes through the record once more from its beginning, and tells of each event beside the meeting as it stood
-// before it. That meeting is lent: it goes on with the next event.
-func (m *Meeting) Replay(tell func(before *Meeting, s Step)) {
+// Replay replays the record from the start, and calls visit with each step and
+// the state before it. visit must not modify or retain that state, which is
+// reused for the next step.
+func (m *Meeting) Replay(visit func(before *Meeting, s Step)) {
 	before := &Meeting{}
 	for _, s := range m.history.trail {
-		tell(before, s)
-		before.take(s)
+		visit(before, s)
+		before.applyStep(s)
 	}
 }
 
-// WithoutLast is the meeting as it would stand if its last action were taken back; m stays as it is.
+// WithoutLast returns the state that undoing the last user action would
+// produce. It does not change m.
 func (m *Meeting) WithoutLast() *Meeting {
 	before := &Meeting{history: m.history}
-	before.refold(slices.Clip(m.history.done[:max(0, m.lastBegins(anybody))]))
+	before.rebuild(slices.Clip(m.history.done[:max(0, m.lastActionStart(anyEvent))]))
 	return before
 }
 
-// Prepared is the meeting as it stood when its first item began: what had been sent out by then stays so. m stays as it is.
+// Prepared returns the state just before the first item began, so that
+// documents sent out in advance can be reproduced. It returns m itself if no
+// item has begun, and never changes m.
 func (m *Meeting) Prepared() *Meeting {
 	begun := slices.IndexFunc(m.history.done, func(s Step) bool { _, ok := s.Body.(ItemBegun); return ok })
 	if begun < 0 {
 		return m
 	}
 	before := &Meeting{history: m.history}
-	before.refold(slices.Clip(m.history.done[:begun]))
+	before.rebuild(slices.Clip(m.history.done[:begun]))
 	return before
 }
 
-// InForce are the actions in force as they were recorded, oldest first. The list is the meeting's own: only read it.
+// InForce returns the steps that have not been undone, as recorded, oldest
+// first. The caller must not modify the slice.
 func (m *Meeting) InForce() []Step { return m.history.done }
 
-// Actions are the actions in force, oldest first, each with the time it happened as last set right.
+// Actions returns a copy of the steps that have not been undone, oldest first,
+// with any corrected times applied.
 func (m *Meeting) Actions() []Step {
 	acts := slices.Clone(m.history.done)
-	t := retimings(acts)
+	t := collectCorrectedTimes(acts)
 	for i := range acts {
-		acts[i].Event = t.set(acts[i].Event)
+		acts[i].Event = t.applyTo(acts[i].Event)
 	}
 	return acts
 }
 
-// UndoneAlone takes an action back that others have followed, and leaves theirs: Ctrl+Z at one of several machines. It cannot be
-// done again: its place was in the middle of what is done.
+// UndoneAlone undoes a user action but keeps those that followed it. It
+// implements Ctrl+Z when several machines share a record. The action cannot be
+// redone, because it was in the middle of the history.
 type UndoneAlone struct {
-	Seq uint64 `json:"seq"` // of the event taken back, the first of its action
+	Seq uint64 `json:"seq"` // the first event of the user action
 }
 
-var _ = register[UndoneAlone]()
+var _ = registerEvent[UndoneAlone]()
 
-// TakeBack makes the body that takes back the action in force that begins with s, or says why what others recorded since does
-// not let it: it needs that action, or has written over all that it did.
+// TakeBack returns the payload that undoes the user action beginning with s. It
+// returns an error if a later event depends on that action or has overwritten
+// all of its effects.
 func (m *Meeting) TakeBack(s *Step) (Body, error) {
-	if _, to := m.span(s.Event.Seq); to == len(m.history.done) {
+	if _, to := m.actionRange(s.Event.Seq); to == len(m.history.done) {
 		return Undone{s.Event.Seq}, nil
 	}
 	b := UndoneAlone{s.Event.Seq}
@@ -381,42 +422,46 @@ func (m *Meeting) TakeBack(s *Step) (Body, error) {
 	return b, refuseIf(m.sameState(m.Without(s)), ErrFollowed)
 }
 
-// Without is the meeting as it would stand if the action in force that begins with s were taken back; m stays as it is.
+// Without returns the state that undoing the user action beginning with s would
+// produce. It does not change m.
 func (m *Meeting) Without(s *Step) *Meeting {
 	left := &Meeting{history: m.history}
-	left.refold(m.others(s.Event.Seq))
+	left.rebuild(m.stepsWithout(s.Event.Seq))
 	return left
 }
 
-// others are the actions in force but for the one that begins with this event.
-func (m *Meeting) others(seq uint64) []Step {
-	from, to := m.span(seq)
+// stepsWithout returns the steps in force, except for the user action whose
+// first event is seq.
+func (m *Meeting) stepsWithout(seq uint64) []Step {
+	from, to := m.actionRange(seq)
 	return append(slices.Clip(m.history.done[:from]), m.history.done[to:]...)
 }
 
-// sameState reports whether two meetings have come to the same, in whatever way.
+// sameState reports whether two meetings are equal apart from their histories.
 func (m *Meeting) sameState(other *Meeting) bool {
 	a, b := *m, *other
 	a.history, b.history = history{}, history{}
 	return reflect.DeepEqual(a, b)
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (UndoneAlone) Kind() string { return "undone/2" }
 
-// check asks whether the action might as well have come last: what followed must hold without it, and it after that. So no
-// candidate leaves a list that was closed since, and no unit a meeting that has begun.
+// check requires that the action could equally have come last: the later steps
+// must be valid without it, and it must be valid after them. This prevents, for
+// example, removing a candidate from a list that has since closed, or a member
+// from a meeting that has since begun.
 func (b UndoneAlone) check(m *Meeting, _ time.Time) error {
-	from, to := m.span(b.Seq)
+	from, to := m.actionRange(b.Seq)
 	if from == 0 {
 		return refuse(ErrNothingToUndo)
 	}
-	if err := m.final(from); err != nil {
+	if err := m.checkUndoable(from); err != nil {
 		return err
 	}
 	action, after := slices.Clone(m.history.done[from:to]), m.history.done[to:]
 	for _, s := range after {
-		if slices.ContainsFunc(action, s.builds) {
+		if slices.ContainsFunc(action, s.dependsOn) {
 			return refuse(ErrFollowed)
 		}
 	}
@@ -424,35 +469,37 @@ func (b UndoneAlone) check(m *Meeting, _ time.Time) error {
 		action[i].Event.Occurred = m.history.last.At
 	}
 	if _, ok := action[0].Body.(Retimed); ok {
-		action = nil // the time that it set would do again, as it does now
+		action = nil // the time that it set is valid, since it is in force now
 	}
-	return refuseIf(m.possible(slices.Concat(m.history.done[:from], after, action), from) != nil, ErrFollowed)
+	return refuseIf(m.checkSequence(slices.Concat(m.history.done[:from], after, action), from) != nil, ErrFollowed)
 }
 
-// fits asks only whether what followed can do without the action.
-func (b UndoneAlone) fits(m *Meeting) error {
-	from, _ := m.span(b.Seq)
+// checkReplay only requires that the later steps can be replayed without the
+// action.
+func (b UndoneAlone) checkReplay(m *Meeting) error {
+	from, _ := m.actionRange(b.Seq)
 	if from == 0 {
 		return refuse(ErrNothingToUndo)
 	}
-	return trial(m.others(b.Seq), from, readable)
+	return simulate(m.stepsWithout(b.Seq), from, checkStepReplay)
 }
 
-// builds reports whether a step goes on from an earlier one in a way that no check can tell: it sets the same thing anew, sets right
-// when that happened, or knows a paper by its place in the pile.
-func (s Step) builds(on Step) bool {
+// dependsOn reports whether s depends on an earlier step in a way that no check
+// detects: it overwrites the same entity, corrects that step's time, or refers
+// to a ballot paper by its position in the count.
+func (s Step) dependsOn(earlier Step) bool {
 	switch b := s.Body.(type) {
 	case Retimed:
-		return b.Seq == on.Event.Seq
+		return b.Seq == earlier.Event.Seq
 	case PaperMended:
-		if paper, ok := on.Body.(PaperSealed); ok {
+		if paper, ok := earlier.Body.(PaperSealed); ok {
 			return paper.Round == b.Round
 		}
 	}
-	return sameThing(s.Body, on.Body)
+	return sameTarget(s.Body, earlier.Body)
 }
 
 func (b UndoneAlone) apply(m *Meeting, _ Event) {
-	m.history.taken = nil
-	m.refold(m.others(b.Seq))
+	m.history.undone = nil
+	m.rebuild(m.stepsWithout(b.Seq))
 }

@@ -12,58 +12,59 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestUndoStopsAtADeclaredResult: what the hall was told is voided or corrected, never unsaid.
-func TestUndoStopsAtADeclaredResult(t *testing.T) {
-	r := stage(t, "decided")
+// TestUndo_StopsAtDeclaredResult checks that an announced result can be voided,
+// but not undone.
+func TestUndo_StopsAtDeclaredResult(t *testing.T) {
+	r := newHarnessAt(t, "decided")
 	declared := r.m.Head().Seq
-	r.refuse(Undone{declared}, ErrDeclaredFinal)
+	r.wantRefusal(Undone{declared}, ErrDeclaredFinal)
 	r.do(ItemNoted{"i2", "Đã công bố"})
 	r.undo()
-	r.refuse(Undone{declared}, ErrDeclaredFinal)
+	r.wantRefusal(Undone{declared}, ErrDeclaredFinal)
 	r.do(RoundVoided{"r1", "Nhầm"})
 	r.undo()
 	if r.m.Round("r1").State != Declared {
-		t.Error("taking the voiding back declares it again")
+		t.Error("undoing the voiding did not restore the declared result")
 	}
 }
 
-// TestUndoTakesBackOneActionAtATime and nothing but the last, so that two seats never cross.
-func TestUndoTakesBackOneActionAtATime(t *testing.T) {
-	r := stage(t, "planned")
-	r.refuse(Redone{r.m.Head().Seq}, ErrNothingToRedo)
+// TestUndo_AppliesOnlyToLastAction matters because it keeps two devices from
+// undoing each other's work by accident.
+func TestUndo_AppliesOnlyToLastAction(t *testing.T) {
+	r := newHarnessAt(t, "planned")
+	r.wantRefusal(Redone{r.m.Head().Seq}, ErrNothingToRedo)
 	r.do(ItemNoted{"i1", "một"}, ItemNoted{"i1", "hai"})
-	r.refuse(Undone{r.m.Head().Seq - 1}, ErrNothingToUndo)
+	r.wantRefusal(Undone{r.m.Head().Seq - 1}, ErrNothingToUndo)
 	r.undo()
 	r.undo()
 	if note := r.m.Item("i1").Note; note != "" {
 		t.Errorf("note %q", note)
 	}
 	r.redo()
-	r.refuse(Redone{2}, ErrNothingToRedo)
-	r.do(ItemNoted{"i2", "khác"}) // another action: what was taken back is gone
-	r.refuse(Redone{r.m.Head().Seq - 4}, ErrNothingToRedo)
+	r.wantRefusal(Redone{2}, ErrNothingToRedo)
+	r.do(ItemNoted{"i2", "khác"}) // a new action clears the redo stack
+	r.wantRefusal(Redone{r.m.Head().Seq - 4}, ErrNothingToRedo)
 	if got := r.m.Item("i1").Note + r.m.Item("i2").Note; got != "mộtkhác" {
 		t.Errorf("notes %q", got)
 	}
 	acts, trail := len(r.m.Actions()), len(r.m.Trail())
-	if trail != acts+4 { // two undone, one redone, and the note that stays taken back
+	if trail != acts+4 { // two undos, one redo, and the note that stays undone
 		t.Errorf("%d actions in force, %d events in the trail", acts, trail)
 	}
 }
 
-// TestTheSetUpCannotBeTakenBack.
-func TestTheSetUpCannotBeTakenBack(t *testing.T) {
-	r := newRoom(t)
-	r.do(Created{setup()})
-	r.refuse(Undone{1}, ErrNothingToUndo)
-	r.refuse(Retimed{1, start.Add(-24 * time.Hour)}, ErrUnknown)
+func TestUndo_RejectsSetup(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
+	r.wantRefusal(Undone{1}, ErrNothingToUndo)
+	r.wantRefusal(Retimed{1, plannedStart.Add(-24 * time.Hour)}, ErrUnknown)
 }
 
-// TestTimesCanBeSetBack tells of a secretary who forgot to press a key.
-func TestTimesCanBeSetBack(t *testing.T) {
-	r := stage(t, "planned")
+// TestRetimed_CorrectsTime follows a secretary who pressed a key too late.
+func TestRetimed_CorrectsTime(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	r.now = clock(14, 7)
-	begun := r.enter(ItemBegun{"i1"}, clock(14, 0)).Seq // "14:00" typed at 14:07
+	begun := r.doBackdated(ItemBegun{"i1"}, clock(14, 0)).Seq // "14:00" typed at 14:07
 	began := func(h, m int) {
 		t.Helper()
 		if got := r.m.Began(); !got.Equal(clock(h, m)) {
@@ -71,15 +72,15 @@ func TestTimesCanBeSetBack(t *testing.T) {
 		}
 	}
 	began(14, 0)
-	r.at(14, 8, Retimed{begun, clock(13, 55)})
+	r.doAt(14, 8, Retimed{begun, clock(13, 55)})
 	began(13, 55)
-	r.at(14, 9, Retimed{begun, clock(14, 2)})
+	r.doAt(14, 9, Retimed{begun, clock(14, 2)})
 	began(14, 2)
-	r.refuse(Retimed{begun, clock(14, 2)}, ErrNoChange)
-	r.refuse(Retimed{r.m.Head().Seq, clock(14, 5)}, ErrUnknown) // a Retimed has no time of its own
-	r.refuse(Retimed{begun, clock(15, 0)}, ErrFuture)
-	r.refuse(Retimed{begun, clock(14, 0).Add(time.Microsecond)}, ErrTimeOrder)
-	r.refuse(Retimed{begun, time.Time{}}, ErrTimeOrder)
+	r.wantRefusal(Retimed{begun, clock(14, 2)}, ErrNoChange)
+	r.wantRefusal(Retimed{r.m.Head().Seq, clock(14, 5)}, ErrUnknown) // a Retimed has no time of its own
+	r.wantRefusal(Retimed{begun, clock(15, 0)}, ErrFuture)
+	r.wantRefusal(Retimed{begun, clock(14, 0).Add(time.Microsecond)}, ErrTimeOrder)
+	r.wantRefusal(Retimed{begun, time.Time{}}, ErrTimeOrder)
 	r.undo()
 	began(13, 55)
 	r.undo()
@@ -92,28 +93,29 @@ func TestTimesCanBeSetBack(t *testing.T) {
 		t.Errorf("the list of actions says %v", got)
 	}
 	if got := r.m.Trail()[begun-1].Event.Occurred; !got.Equal(clock(14, 0)) {
-		t.Errorf("the record says %v, and is never rewritten", got)
+		t.Errorf("the recorded time was rewritten to %v", got)
 	}
 	r.undo()
 	r.undo()
-	r.undo() // the beginning itself
-	r.refuse(Retimed{begun, clock(14, 1)}, ErrUnknown)
+	r.undo() // undoes ItemBegun itself
+	r.wantRefusal(Retimed{begun, clock(14, 1)}, ErrUnknown)
 	r.redo()
 	began(14, 0)
 	r.do(ItemNoted{"i1", "một"})
 	noted := r.m.Head().Seq
 	r.undo()
-	r.do(Retimed{begun, clock(13, 58)}) // an action like any other: what was taken back is gone
-	r.refuse(Redone{noted}, ErrNothingToRedo)
+	r.do(Retimed{begun, clock(13, 58)}) // this clears the redo stack, like any other action
+	r.wantRefusal(Redone{noted}, ErrNothingToRedo)
 	began(13, 58)
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestTimesKeepTheirOrder: what is set back may not pass what it follows, nor be passed by what follows it.
-func TestTimesKeepTheirOrder(t *testing.T) {
-	r := stage(t, "planned")
+// TestEventTimes_KeepTheirOrder checks that a backdated or corrected time
+// cannot cross that of a related earlier or later event.
+func TestEventTimes_KeepTheirOrder(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	r.now = clock(16, 0)
-	enter := func(h, m int, b Body) uint64 { t.Helper(); return r.enter(b, clock(h, m)).Seq }
+	enter := func(h, m int, b Body) uint64 { t.Helper(); return r.doBackdated(b, clock(h, m)).Seq }
 	begun := enter(14, 0, ItemBegun{"i1"})
 	next := enter(14, 10, ItemBegun{"i2"})
 	speech := enter(14, 15, SpeechBegun{"s1"})
@@ -134,7 +136,7 @@ func TestTimesKeepTheirOrder(t *testing.T) {
 		{"a unit leaves before it came back", UnitsMarked{[]ID{"u1"}, Left}, 14, 45},
 		{"the meeting ends before its last decision", Closed{}, 14, 54},
 	} {
-		t.Run(c.what, func(*testing.T) { r.refuseAt(c.b, clock(c.h, c.m), ErrTimeOrder) })
+		t.Run(c.what, func(*testing.T) { r.wantRefusalAt(c.b, clock(c.h, c.m), ErrTimeOrder) })
 	}
 	for _, c := range []struct {
 		what string
@@ -147,7 +149,7 @@ func TestTimesKeepTheirOrder(t *testing.T) {
 		{"the unit leaves after it came back", left, 14, 51},
 		{"the decision is made before the meeting", decided, 13, 59},
 	} {
-		t.Run(c.what, func(*testing.T) { r.refuse(Retimed{c.seq, clock(c.h, c.m)}, ErrTimeOrder) })
+		t.Run(c.what, func(*testing.T) { r.wantRefusal(Retimed{c.seq, clock(c.h, c.m)}, ErrTimeOrder) })
 	}
 	r.do(Retimed{next, clock(14, 5)}, Retimed{speech, clock(14, 12)}, Retimed{left, clock(14, 45)})
 	if got := r.m.Item("i1").Elapsed(r.now); got != 5*time.Minute {
@@ -156,73 +158,73 @@ func TestTimesKeepTheirOrder(t *testing.T) {
 	if got := r.m.Speeches[0].Elapsed(r.now); got != 8*time.Minute {
 		t.Errorf("the speech took %v", got)
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestARoundEndsAfterItOpened, and the next one opens after that.
-func TestARoundEndsAfterItOpened(t *testing.T) {
-	r := stage(t, "entered")
+// TestRound_TimesKeepTheirOrder checks that a vote ends after it opens, and
+// that the next round opens after that.
+func TestRound_TimesKeepTheirOrder(t *testing.T) {
+	r := newHarnessAt(t, "entered")
 	opened := r.m.Round("r1").Opened
 	b, err := r.m.Declare(r.m.Round("r1"), "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.refuseAt(b, opened.Add(-time.Minute), ErrTimeOrder)
-	r.refuseAt(RoundVoided{"r1", "Nhầm"}, opened.Add(-time.Minute), ErrTimeOrder)
+	r.wantRefusalAt(b, opened.Add(-time.Minute), ErrTimeOrder)
+	r.wantRefusalAt(RoundVoided{"r1", "Nhầm"}, opened.Add(-time.Minute), ErrTimeOrder)
 	ended := r.now
 	r.do(b)
-	r.refuseAt(RoundVoided{"r1", "Nhầm"}, ended.Add(-time.Minute), ErrTimeOrder)
+	r.wantRefusalAt(RoundVoided{"r1", "Nhầm"}, ended.Add(-time.Minute), ErrTimeOrder)
 	voided := r.now
 	r.do(RoundVoided{"r1", "Nhầm"})
 	if got := r.m.Round("r1"); !got.Ended.Equal(ended) || !got.Voided.Equal(voided) {
 		t.Errorf("declared at %v, voided at %v", got.Ended, got.Voided)
 	}
-	r.refuseAt(RoundOpened{ID: "r2", Title: "flag"}, ended, ErrTimeOrder)
+	r.wantRefusalAt(RoundOpened{ID: "r2", Title: "flag"}, ended, ErrTimeOrder)
 }
 
-// TestNothingHappensInTheFutureOrNever.
-func TestNothingHappensInTheFutureOrNever(t *testing.T) {
-	r := stage(t, "item")
-	r.refuseAt(ItemBegun{"i3"}, r.now.Add(time.Millisecond), ErrFuture)
-	r.refuseAt(ItemBegun{"i3"}, time.Time{}, ErrTimeOrder)
+func TestDecide_RejectsFutureAndZeroTimes(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.wantRefusalAt(ItemBegun{"i3"}, r.now.Add(time.Millisecond), ErrFuture)
+	r.wantRefusalAt(ItemBegun{"i3"}, time.Time{}, ErrTimeOrder)
 }
 
-// TestAClockSetBackDoesNotStopTheMeeting: until it has caught up, what happens now happens when the last thing did.
-func TestAClockSetBackDoesNotStopTheMeeting(t *testing.T) {
-	r := stage(t, "item")
+// TestDecide_ToleratesClockSetBack checks that events get the time of the last
+// one until the clock catches up.
+func TestDecide_ToleratesClockSetBack(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	last := r.m.Head().At
 	r.now = last.Add(-time.Hour)
-	e := r.enter(ItemBegun{"i3"}, r.now)
+	e := r.doBackdated(ItemBegun{"i3"}, r.now)
 	if !e.At.Equal(last) || !e.Occurred.Equal(last) {
 		t.Errorf("recorded at %v as of %v", e.At, e.Occurred)
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestAfterAdjournmentOnlyAmendments.
-func TestAfterAdjournmentOnlyAmendments(t *testing.T) {
-	r := stage(t, "decided")
+func TestClosed_AllowsOnlyCorrections(t *testing.T) {
+	r := newHarnessAt(t, "decided")
 	a := Amendment{Text: "Đính chính số phiếu phát ra", Reason: "Ghi nhầm", By: "Thư ký"}
 	r.do(Amended{a}, Closed{})
 	ended := r.m.Adjourned
-	r.refuse(Undone{r.m.Head().Seq}, ErrAdjourned)
-	r.refuse(Retimed{r.m.Head().Seq, ended.Add(-time.Minute)}, ErrAdjourned)
-	r.refuse(ItemNoted{"i1", "muộn"}, ErrAdjourned)
-	r.refuseAt(Amended{a}, ended.Add(-time.Minute), ErrTimeOrder)
+	r.wantRefusal(Undone{r.m.Head().Seq}, ErrAdjourned)
+	r.wantRefusal(Retimed{r.m.Head().Seq, ended.Add(-time.Minute)}, ErrAdjourned)
+	r.wantRefusal(ItemNoted{"i1", "muộn"}, ErrAdjourned)
+	r.wantRefusalAt(Amended{a}, ended.Add(-time.Minute), ErrTimeOrder)
 	r.do(Amended{a})
-	r.refuse(Undone{r.m.Head().Seq}, ErrAdjourned)
+	r.wantRefusal(Undone{r.m.Head().Seq}, ErrAdjourned)
 	if got := r.m.Amendments; len(got) != 2 || got[0].After || !got[1].After || got[1].At.Before(ended) {
 		t.Errorf("%+v", got)
 	}
 	if r.m.Phase() != Ended || r.m.RunningItem() != nil || !r.m.ExpectedEnd(r.now).Equal(ended) {
-		t.Error("the running item is over, and the end is known")
+		t.Error("closing did not end the running item or fix the end time")
 	}
 }
 
-// TestARecordIsRetold: each event beside the meeting as it stood before it, whatever was taken back meanwhile; and the
-// meeting that is told of stays as it is.
-func TestARecordIsRetold(t *testing.T) {
-	r := stage(t, "planned")
+// TestReplay_VisitsEachEventWithPriorState includes undone events, and checks
+// that the meeting itself is unchanged.
+func TestReplay_VisitsEachEventWithPriorState(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	r.do(ItemNoted{"i1", "một"}, ItemNoted{"i1", "hai"})
 	r.undo()
 	r.do(ItemNoted{"i1", "ba"})
@@ -230,7 +232,7 @@ func TestARecordIsRetold(t *testing.T) {
 	seq := uint64(0)
 	r.m.Replay(func(before *Meeting, s Step) {
 		if before.Head().Seq != seq || s.Event.Seq != seq+1 {
-			t.Errorf("event %d is told after event %d", s.Event.Seq, before.Head().Seq)
+			t.Errorf("event %d is visited after event %d", s.Event.Seq, before.Head().Seq)
 		}
 		seq++
 		if it := before.Item("i1"); it != nil {
@@ -238,131 +240,134 @@ func TestARecordIsRetold(t *testing.T) {
 		}
 	})
 	if got := strings.Join(notes[len(notes)-4:], ","); seq != r.m.Head().Seq || got != ",một,hai,một" {
-		t.Errorf("%d events were told, the notes were %s", seq, got)
+		t.Errorf("%d events were visited, and the notes were %s", seq, got)
 	}
 	if note := r.m.Item("i1").Note; note != "ba" {
 		t.Errorf("the note is %q", note)
 	}
 }
 
-// TestWhatUndoLeavesIsKnownBeforehand, and knowing it changes nothing.
-func TestWhatUndoLeavesIsKnownBeforehand(t *testing.T) {
-	r := stage(t, "planned")
-	state := func(m *Meeting) string { // without the head of the record
-		_, rest, _ := strings.Cut(summary(m), "\n")
+func TestWithoutLast_PredictsUndo(t *testing.T) {
+	r := newHarnessAt(t, "planned")
+	state := func(m *Meeting) string { // omits the first line, which has the last hash
+		_, rest, _ := strings.Cut(summarizeState(m), "\n")
 		return rest
 	}
 	r.do(ItemNoted{"i1", "một"}, ItemNoted{"i1", "hai"})
 	now, left := state(r.m), state(r.m.WithoutLast())
 	if state(r.m) != now {
-		t.Errorf("looking made it\n%s", state(r.m))
+		t.Errorf("WithoutLast changed the meeting to\n%s", state(r.m))
 	}
 	r.undo()
 	if got := state(r.m); got != left || got == now {
-		t.Errorf("undo left\n%s\nand was to leave\n%s", got, left)
+		t.Errorf("undo produced\n%s\nwant\n%s", got, left)
 	}
 }
 
-// TestAListIsTakenBackAsOneAction: its units, criteria and points go together, back and again, whatever was before.
-func TestAListIsTakenBackAsOneAction(t *testing.T) {
-	r := stage(t, "planned")
+// TestUndo_TreatsImportAsOneAction checks that imported members, criteria and
+// scores are undone and redone together.
+func TestUndo_TreatsImportAsOneAction(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	r.do(ItemNoted{"i1", "trước"})
 	before := r.snapshot()
 	list := RosterTaken{Units: []RosterUnit{{"u9", "Báo Pháp luật", Person{}, "0913", ""}}}
 	more := RosterTaken{Units: []RosterUnit{{"u8", "Tạp chí Dân chủ", Person{}, "0914", ""}}, With: true}
-	r.do(list, more, CriteriaSet{Criteria: append(criteria(), Criterion{ID: "c9", Name: "Sáng kiến"}), With: true},
-		ScoresEntered{Scores: []Score{{"u9", "c9", SelfScored, points(1)}}, With: true})
+	r.do(list, more,
+		CriteriaSet{Criteria: append(sampleCriteria(), Criterion{ID: "c9", Name: "Sáng kiến"}), With: true},
+		ScoresEntered{Scores: []Score{{"u9", "c9", SelfScored, pointsPtr(1)}}, With: true})
 	taken := r.snapshot()
 	for range 2 {
 		r.undo()
-		alike(t, r.m, before)
+		wantSameState(t, r.m, before)
 		r.redo()
-		alike(t, r.m, taken)
+		wantSameState(t, r.m, taken)
 	}
-	r.refuse(Undone{r.m.Head().Seq}, ErrNothingToUndo)
+	r.wantRefusal(Undone{r.m.Head().Seq}, ErrNothingToUndo)
 	r.undo()
 	r.undo()
 	if r.m.Item("i1").Note != "" {
-		t.Error("the action before the list is not taken back")
+		t.Error("the action before the import was not undone")
 	}
 	r.redo()
-	alike(t, r.m, before)
+	wantSameState(t, r.m, before)
 	r.redo()
-	alike(t, r.m, taken)
+	wantSameState(t, r.m, taken)
 }
 
-// never is the meeting of a record in which these steps were not written, and all others in force were, each with the time it has
-// now.
-func (r *room) never(steps []Step) *Meeting {
+// replayWithout returns the meeting that results from recording only the other
+// steps in force, with their corrected times.
+func (r *harness) replayWithout(steps []Step) *Meeting {
 	r.t.Helper()
 	kept := slices.DeleteFunc(slices.Clone(r.m.InForce()), func(s Step) bool {
 		return slices.ContainsFunc(steps, func(x Step) bool { return x.Event.Seq == s.Event.Seq })
 	})
-	m, times := &Meeting{}, retimings(kept)
+	m, times := &Meeting{}, collectCorrectedTimes(kept)
 	for _, s := range kept {
 		if _, ok := s.Body.(Retimed); ok {
 			continue
 		}
-		e := times.set(s.Event)
+		e := times.applyTo(s.Event)
 		e.At = r.now
 		if err := m.Apply(e.Seal(m.Head())); err != nil {
-			r.t.Fatalf("event %d, %s, does not hold: %v", s.Event.Seq, e.Kind, err)
+			r.t.Fatalf("event %d, %s, is rejected: %v", s.Event.Seq, e.Kind, err)
 		}
 	}
 	return m
 }
 
-// TestAMachineTakesBackWhatItDid: in any session of two machines each takes back its own last action. That is refused, or leaves the
-// meeting as if it had never been done.
-func TestAMachineTakesBackWhatItDid(t *testing.T) {
+// TestTakeBack_UndoesOwnActionOnEachMachine uses random events from two
+// machines. Each undo is either rejected, or leaves the meeting as if the
+// action had never happened.
+func TestTakeBack_UndoesOwnActionOnEachMachine(t *testing.T) {
 	t.Parallel()
-	kinds, machines := kindsButUndo(), []string{"laptop-1", "laptop-2"}
+	kinds, machines := userActionKinds(), []string{"laptop-1", "laptop-2"}
 	alone := 0
 	rapid.Check(t, func(t *rapid.T) {
-		d := begin(t)
+		d := newGenerator(t)
 		machine := func() string { return rapid.SampledFrom(machines).Draw(t, "machine") }
 		for range 30 {
-			d.r.goTo(machine())
-			_, _ = d.throw(kinds)
+			d.r.useMachine(machine())
+			_, _ = d.tryRandomEvent(kinds)
 			here := machine()
 			last, err := d.r.m.LastActionAt(here)
-			if err != nil || d.n(2) > 0 {
+			if err != nil || d.upTo(2) > 0 {
 				continue
 			}
-			if !last.Event.enteredAt(here) {
-				t.Fatalf("%s takes back event %d, of %s", here, last.Event.Seq, last.Event.Seat)
+			if !last.Event.enteredOnMachine(here) {
+				t.Fatalf("%s would undo event %d, which came from %s", here, last.Event.Seq, last.Event.Seat)
 			}
 			b, err := d.r.m.TakeBack(last)
 			if err != nil {
 				if last.Event.Seq == d.r.m.Head().Seq {
-					t.Fatalf("%s is the last event, and is not taken back: %v", last.Event.Kind, err)
+					t.Fatalf("%s is the last event, but cannot be undone: %v", last.Event.Kind, err)
 				}
 				continue
 			}
-			never, left := d.r.never(d.r.m.Together(last)), d.r.m.Without(last)
+			never, left := d.r.replayWithout(d.r.m.Together(last)), d.r.m.Without(last)
 			d.r.do(b)
-			alike(t, d.r.m, never)
-			alike(t, d.r.m, left)
+			wantSameState(t, d.r.m, never)
+			wantSameState(t, d.r.m, left)
 			_, among := b.(UndoneAlone)
 			if _, err := d.r.m.NextAction(); errors.Is(err, ErrNothingToRedo) != among {
-				t.Fatalf("after %s there is this to do again: %v", b.Kind(), err)
+				t.Fatalf("NextAction after %s: unexpected result %v", b.Kind(), err)
 			}
 			if among {
 				alone++
 			}
 		}
-		d.r.sound()
+		d.r.checkConsistent()
 	})
 	if alone == 0 {
-		t.Error("nothing was taken back from among what others did")
+		t.Error("no UndoneAlone was recorded, so the test proves nothing")
 	}
 }
 
-// TestWhatFollowedMustHold without the action that is taken back, and mean the same.
-func TestWhatFollowedMustHold(t *testing.T) {
+// TestTakeBack_RejectsActionWithDependants checks that later events must remain
+// valid, and keep their meaning, without the action.
+func TestTakeBack_RejectsActionWithDependants(t *testing.T) {
 	motion := Rule{Method: RollCallVote, Rule: tally.Default(tally.Present)}
 	about := func(place, city string) Body {
-		i := setup().Info
+		i := defaultSetup().Info
 		i.Place, i.City = place, city
 		return InfoChanged{Info: i}
 	}
@@ -388,119 +393,119 @@ func TestWhatFollowedMustHold(t *testing.T) {
 		{"the place, and all of the details", "idle", about("Hội trường", ""), about("Hội trường", "Hà Nội"), ErrFollowed},
 		{
 			"a paper, and one on top of it", "issued",
-			PaperSealed{Round: "r1", Marks: marks(t, "11..")},
-			PaperSealed{Round: "r1", Marks: marks(t,
-				"1...")},
+			PaperSealed{Round: "r1", Marks: parseMarks(t, "11..")},
+			PaperSealed{Round: "r1", Marks: parseMarks(t, "1...")},
 			ErrFollowed,
 		},
-		{"a paper, and a motion is put", "issued", PaperSealed{Round: "r1", Marks: marks(t, "11..")}, RoundOpened{ID: "r2", Question: "Thông qua báo cáo", Rule: &motion}, nil},
-		{"a paper, and the pile is counted again", "entered", PaperSealed{Round: "r1", Marks: marks(t, "11..")}, RecountBegun{Round: "r1", Teller: "Trần Thị B"}, ErrFollowed},
-		{"what the hall was told before it", "decided", ItemNoted{"i1", "một"}, ItemNoted{"i2", "hai"}, nil},
+		{"a paper, and a motion is put", "issued", PaperSealed{Round: "r1", Marks: parseMarks(t, "11..")}, RoundOpened{ID: "r2", Question: "Thông qua báo cáo", Rule: &motion}, nil},
+		{"a paper, and the pile is counted again", "entered", PaperSealed{Round: "r1", Marks: parseMarks(t, "11..")}, RecountBegun{Round: "r1", Teller: "Trần Thị B"}, ErrFollowed},
+		{"a note after a declared result", "decided", ItemNoted{"i1", "một"}, ItemNoted{"i2", "hai"}, nil},
 		{"a note, and the end", "decided", ItemNoted{"i1", "một"}, Closed{Draft: true}, ErrAdjourned},
 		{"a note, and the minutes are signed", "finishing", ItemNoted{"i1", "một"}, MinutesSigned{}, ErrAdjourned},
 	} {
 		t.Run(c.what, func(t *testing.T) {
-			r := stage(t, c.stage)
-			r.goTo("laptop-1")
+			r := newHarnessAt(t, c.stage)
+			r.useMachine("laptop-1")
 			r.do(c.here)
 			done := r.m.Head().Seq
-			r.goTo("laptop-2")
+			r.useMachine("laptop-2")
 			r.do(c.there)
 			last, err := r.m.LastActionAt("laptop-1")
 			if err == nil {
 				_, err = r.m.TakeBack(last)
 			}
 			if !errors.Is(err, c.want) {
-				t.Fatalf("taking it back: %v, want %v", err, c.want)
+				t.Fatalf("TakeBack: %v, want %v", err, c.want)
 			}
 			if c.want != nil {
 				return
 			}
-			want := r.never(r.m.Trail()[done-1 : done])
+			want := r.replayWithout(r.m.Trail()[done-1 : done])
 			r.undoAt("laptop-1")
-			alike(t, r.m, want)
-			r.sound()
+			wantSameState(t, r.m, want)
+			r.checkConsistent()
 		})
 	}
 }
 
-// TestADeclaredResultRestsOnWhatWasBefore: nobody takes anything back past it.
-func TestADeclaredResultRestsOnWhatWasBefore(t *testing.T) {
-	r := stage(t, "entered")
-	r.goTo("laptop-1")
+func TestUndoneAlone_StopsAtDeclaredResult(t *testing.T) {
+	r := newHarnessAt(t, "entered")
+	r.useMachine("laptop-1")
 	r.do(ItemNoted{"i1", "một"})
 	noted := r.m.Head().Seq
-	r.goTo("laptop-2")
+	r.useMachine("laptop-2")
 	r.declare("r1")
 	r.do(ItemNoted{"i2", "hai"})
 	if _, err := r.m.LastActionAt("laptop-1"); !errors.Is(err, ErrDeclaredFinal) {
 		t.Errorf("the note before it: %v", err)
 	}
-	r.refuse(UndoneAlone{noted}, ErrDeclaredFinal)
+	r.wantRefusal(UndoneAlone{noted}, ErrDeclaredFinal)
 	r.undoAt("laptop-2")
 }
 
-// TestWhatNamesNoMachineIsEverybodys: it was recorded before the record came to several.
-func TestWhatNamesNoMachineIsEverybodys(t *testing.T) {
-	r := stage(t, "planned")
+// TestLastActionAt_MatchesEventsWithoutMachine covers events recorded before
+// the record was shared.
+func TestLastActionAt_MatchesEventsWithoutMachine(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	before := r.snapshot()
 	r.do(ItemNoted{"i1", "một"})
 	r.undoAt("laptop-1")
-	alike(t, r.m, before)
+	wantSameState(t, r.m, before)
 	if _, err := r.m.NextActionAt("laptop-2"); err != nil {
-		t.Errorf("it is not done again at the other: %v", err)
+		t.Errorf("the other machine cannot redo it: %v", err)
 	}
-	r.goTo("laptop-1")
+	r.useMachine("laptop-1")
 	r.do(ItemNoted{"i1", "hai"})
 	if last, err := r.m.LastActionAt("laptop-2"); err == nil && last.Event.Seq == r.m.Head().Seq {
-		t.Error("what one machine did is the other's too")
+		t.Error("one machine can undo the other's action")
 	}
 }
 
-// TestATimeIsOfAnAction: what had its time set right elsewhere stays, and the time itself can be taken back.
-func TestATimeIsOfAnAction(t *testing.T) {
-	r := stage(t, "planned")
-	r.goTo("laptop-1")
+// TestUndoneAlone_WithRetimed checks that an action whose time another machine
+// corrected cannot be undone, while the correction can.
+func TestUndoneAlone_WithRetimed(t *testing.T) {
+	r := newHarnessAt(t, "planned")
+	r.useMachine("laptop-1")
 	r.do(ItemBegun{"i1"})
 	begun := r.m.Head()
-	r.goTo("laptop-2")
+	r.useMachine("laptop-2")
 	r.do(Retimed{begun.Seq, begun.Occurred.Add(-1e9)})
-	r.refuse(UndoneAlone{begun.Seq}, ErrFollowed)
-	r.goTo("laptop-1")
+	r.wantRefusal(UndoneAlone{begun.Seq}, ErrFollowed)
+	r.useMachine("laptop-1")
 	r.do(ItemNoted{"i1", "một"})
 	r.undoAt("laptop-2")
 	if got := r.m.Began(); !got.Equal(begun.Occurred) || r.m.Item("i1").Note == "" {
 		t.Errorf("the meeting began at %v", got)
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestAListIsTakenBackFromAmongOthers as the one action that it is, and only from its beginning.
-func TestAListIsTakenBackFromAmongOthers(t *testing.T) {
-	r := stage(t, "planned")
+// TestUndoneAlone_TreatsImportAsOneAction also checks that it must name the
+// first event of the import.
+func TestUndoneAlone_TreatsImportAsOneAction(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	before := r.snapshot()
-	r.goTo("laptop-1")
+	r.useMachine("laptop-1")
 	r.do(RosterTaken{Units: []RosterUnit{{ID: "u9", Name: "Báo Pháp luật"}}},
 		RosterTaken{Units: []RosterUnit{{ID: "u8", Name: "Tạp chí Dân chủ"}}, With: true})
 	list := r.m.Head().Seq - 1
-	r.goTo("laptop-2")
+	r.useMachine("laptop-2")
 	r.do(ItemNoted{"i1", "một"})
-	r.refuse(UndoneAlone{list + 1}, ErrNothingToUndo)
+	r.wantRefusal(UndoneAlone{list + 1}, ErrNothingToUndo)
 	r.undoAt("laptop-1")
 	r.undoAt("laptop-2")
-	alike(t, r.m, before)
+	wantSameState(t, r.m, before)
 }
 
-// TestWhatAnotherMachineTookBackIsDoneAgainThere.
-func TestWhatAnotherMachineTookBackIsDoneAgainThere(t *testing.T) {
-	r := stage(t, "planned")
-	r.goTo("laptop-1")
+func TestNextActionAt_OnlyOnMachineThatUndid(t *testing.T) {
+	r := newHarnessAt(t, "planned")
+	r.useMachine("laptop-1")
 	r.do(ItemNoted{"i1", "một"})
 	r.undoAt("laptop-1")
 	if _, err := r.m.NextActionAt("laptop-2"); !errors.Is(err, ErrNothingToRedo) {
-		t.Errorf("at the other: %v", err)
+		t.Errorf("on the other machine: %v", err)
 	}
 	if next, err := r.m.NextActionAt("laptop-1"); err != nil || next.Event.Kind != "item-noted/1" {
-		t.Errorf("where it was taken back: %v", err)
+		t.Errorf("on the machine that undid it: %v", err)
 	}
 }

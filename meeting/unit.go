@@ -8,34 +8,37 @@ import (
 	"thuky/meeting/name"
 )
 
-// NewUnit is a member unit and whom it sends. One unit has one vote. Where the members are persons (Form.Persons), Name is that of
-// the person, and Representative only tells how she is addressed, and her office.
+// NewUnit holds the details of a member, who has one vote. A member is usually
+// an organisation with a representative. If members are persons (see
+// Form.Persons), Name is the person's name, and Representative holds only their
+// honorific and office.
 type NewUnit struct {
 	ID             ID     `json:"id"`
 	Name           string `json:"name"`
 	Representative Person `json:"representative"`
-	Formerly       string `json:"formerly,omitempty"` // trước là: the name it bore in meetings of earlier years
+	Formerly       string `json:"formerly,omitempty"` // the member's name in earlier years (trước là)
 }
 
-// Unit is a member unit and its attendance.
+// Unit is a member and their attendance.
 type Unit struct {
 	NewUnit
 	Status     Status
-	Substitute Person // người được uỷ quyền; zero when the representative came
-	Authority  string // by what the substitute is authorised, such as the letter's number
-	Moves      []Move // every change of status, in the order it was recorded
-	Signed     bool   // the pledge
+	Substitute Person // attends for the representative (người được uỷ quyền); zero if none
+	Authority  string // the substitute's authorisation, such as the number of a letter
+	Moves      []Move // every change of status, in the order recorded
+	Signed     bool   // has signed the pledge
 	SignedBy   string
-	Phone      string      // whom the secretary calls; nothing the hall sees shows it
-	Joined     *Membership // nil for who was a member before the meeting
-	Resigned   *Membership // nil for who still is one
-	folded     string      // the name, as names are compared
-	person     bool        // it is a person: see Form
-	borne      []string    // names it has borne in this record
-	scores     map[scored]Points
+	Phone      string      // for the secretary only; never shown in the room view
+	Joined     *Membership // nil if they were a member before the meeting
+	Resigned   *Membership // nil if they are still a member
+	foldedName string      // Name in the form used for comparisons
+	isPerson   bool        // a copy of Form.Persons
+	pastNames  []string    // earlier names in this record
+	scores     map[scoreKey]Points
 }
 
-// Attendee is who sits for the unit: the substitute where there is one. A person sits for herself.
+// Attendee returns the person who attends for the member: the substitute if
+// there is one, and otherwise the result of [Unit.Sent].
 func (u *Unit) Attendee() Person {
 	if !u.Substitute.IsZero() {
 		return u.Substitute
@@ -43,21 +46,23 @@ func (u *Unit) Attendee() Person {
 	return u.Sent()
 }
 
-// Sent is whom the unit sends, substitute or none: of a person, she herself with her office.
+// Sent returns the member's regular representative, ignoring any substitute.
+// For a member who is a person, it returns that person with their office.
 func (u *Unit) Sent() Person {
-	if !u.person {
+	if !u.isPerson {
 		return u.Representative
 	}
 	p := Person{Honorific: u.Representative.Honorific, Name: u.Name, Office: u.Representative.Office}
-	if strings.HasPrefix(p.Office, madeUp) {
+	if strings.HasPrefix(p.Office, placeholderOffice) {
 		p.Office = ""
 	}
 	return p
 }
 
-// Label names the unit in a list for the eye: a person with her office.
+// Label returns the member's name for display in a list. A person's office is
+// appended.
 func (u *Unit) Label() string {
-	if !u.person {
+	if !u.isPerson {
 		return u.Name
 	}
 	p := u.Sent()
@@ -65,79 +70,87 @@ func (u *Unit) Label() string {
 	return p.String()
 }
 
-// madeUp begins the office of whom a unit sends while nobody knows who that is.
-const madeUp = "Đại diện "
+// placeholderOffice is the prefix of the office that is generated for a
+// representative who is not known yet.
+const placeholderOffice = "Đại diện "
 
-// Unit finds a unit, or nil.
-func (m *Meeting) Unit(id ID) *Unit { return m.units[id] }
+// Unit returns the member with the given ID, or nil if there is none.
+func (m *Meeting) Unit(id ID) *Unit { return m.membersByID[id] }
 
-// addUnit adds a unit, last. Its identity stays as long as it is there, whatever else of it changes.
+// addUnit appends u to the members and indexes it. The ID of u must not change
+// afterwards.
 func (m *Meeting) addUnit(u *Unit) {
-	if m.units == nil {
-		m.units, m.names = map[ID]*Unit{}, map[string]int{}
+	if m.membersByID == nil {
+		m.membersByID, m.nameCounts = map[ID]*Unit{}, map[string]int{}
 	}
-	m.Units, m.units[u.ID] = append(m.Units, u), u
-	m.names[u.folded]++
-	u.person = m.Info.Form.Persons
+	m.Units, m.membersByID[u.ID] = append(m.Units, u), u
+	m.nameCounts[u.foldedName]++
+	u.isPerson = m.Info.Form.Persons
 }
 
 // changeUnit replaces the details of u with n, and keeps the index of names up
 // to date.
 func (m *Meeting) changeUnit(u *Unit, n NewUnit) {
 	m.releaseName(u)
-	u.become(n)
-	m.names[u.folded]++
+	u.setDetails(n)
+	m.nameCounts[u.foldedName]++
 }
 
 // releaseName removes the name of u from the index of names.
 func (m *Meeting) releaseName(u *Unit) {
-	m.names[u.folded]--
-	if m.names[u.folded] == 0 {
-		delete(m.names, u.folded)
+	m.nameCounts[u.foldedName]--
+	if m.nameCounts[u.foldedName] == 0 {
+		delete(m.nameCounts, u.foldedName)
 	}
 }
 
-func (m *Meeting) findUnit(id ID) (*Unit, error) {
+func (m *Meeting) requireUnit(id ID) (*Unit, error) {
 	if u := m.Unit(id); u != nil {
 		return u, nil
 	}
 	return nil, refuse(ErrUnknown, id)
 }
 
-// UnitAdded adds a member unit before the meeting begins.
+// UnitAdded adds a member before the meeting begins.
 type UnitAdded struct {
 	NewUnit
 }
 
-// UnitChanged corrects a unit's name or names its representative.
+// UnitChanged changes a member's name or representative.
 type UnitChanged struct {
 	NewUnit
 }
 
-// UnitRemoved takes a unit off the list before the meeting begins.
+// UnitRemoved removes a member before the meeting begins.
 type UnitRemoved struct {
 	Unit ID `json:"unit"`
 }
 
-var _, _, _ = register[UnitAdded](), register[UnitChanged](), register[UnitRemoved]()
+var (
+	_ = registerEvent[UnitAdded]()
+	_ = registerEvent[UnitChanged]()
+	_ = registerEvent[UnitRemoved]()
+)
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (UnitAdded) Kind() string { return "unit-added/1" }
 
 func (b UnitAdded) check(m *Meeting, _ time.Time) error {
-	return first(refuseIf(m.Phase() != Planned, ErrUnitsFixed), m.fresh(b.ID), m.checkUnit(b.NewUnit))
+	return firstError(refuseIf(m.Phase() != Planned, ErrUnitsFixed), m.checkNewID(b.ID), m.checkUnit(b.NewUnit))
 }
 
+// checkUnit returns an error if the name of n is blank or belongs to another
+// member.
 func (m *Meeting) checkUnit(n NewUnit) error {
-	if err := notBlank(n.Name); err != nil {
+	if err := checkNotBlank(n.Name); err != nil {
 		return err
 	}
 	folded := name.Recorded(n.Name)
-	if m.names[folded] == 0 {
+	if m.nameCounts[folded] == 0 {
 		return nil
 	}
 	for _, u := range m.Units {
-		if u.ID != n.ID && u.folded == folded {
+		if u.ID != n.ID && u.foldedName == folded {
 			return refuse(ErrSameName, u.Name)
 		}
 	}
@@ -145,78 +158,82 @@ func (m *Meeting) checkUnit(n NewUnit) error {
 }
 
 func (b UnitAdded) apply(m *Meeting, _ Event) {
-	m.addUnit(&Unit{NewUnit: b.NewUnit, folded: name.Recorded(b.Name)})
+	m.addUnit(&Unit{NewUnit: b.NewUnit, foldedName: name.Recorded(b.Name)})
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (UnitChanged) Kind() string { return "unit-changed/1" }
 
 func (b UnitChanged) check(m *Meeting, _ time.Time) error {
-	u, err := m.findUnit(b.ID)
+	u, err := m.requireUnit(b.ID)
 	if err != nil {
 		return err
 	}
-	return first(m.checkUnit(b.NewUnit), refuseIf(u.NewUnit == b.NewUnit, ErrNoChange))
+	return firstError(m.checkUnit(b.NewUnit), refuseIf(u.NewUnit == b.NewUnit, ErrNoChange))
 }
 
 func (b UnitChanged) apply(m *Meeting, _ Event) {
 	m.changeUnit(m.Unit(b.ID), b.NewUnit)
 }
 
-// become makes a unit what is said of it. What it was called remains known.
-func (u *Unit) become(n NewUnit) {
-	if folded := name.Recorded(n.Name); folded != u.folded {
-		if u.folded != "" {
-			u.borne = append(u.borne, u.Name)
+// setDetails replaces the member's details with n. If the name changes, it adds
+// the old one to pastNames.
+func (u *Unit) setDetails(n NewUnit) {
+	if folded := name.Recorded(n.Name); folded != u.foldedName {
+		if u.foldedName != "" {
+			u.pastNames = append(u.pastNames, u.Name)
 		}
-		u.folded = folded
+		u.foldedName = folded
 	}
 	u.NewUnit = n
 }
 
-// Names are what the unit is known to be or to have been called, the present name first.
+// Names returns the member's current name, followed by all known former names.
 func (u *Unit) Names() []string {
 	names := []string{u.Name}
 	if u.Formerly != "" {
 		names = append(names, u.Formerly)
 	}
-	return append(names, u.borne...)
+	return append(names, u.pastNames...)
 }
 
-// Renamed gives a text about a person who is a member with her name as it is now, where it was corrected since.
+// Renamed returns text with the member's earlier names replaced by the current
+// one. It returns text unchanged if the member is not a person, or if text
+// already has the current name.
 func (u *Unit) Renamed(text string) string {
-	if !u.person || strings.Contains(text, u.Name) {
+	if !u.isPerson || strings.Contains(text, u.Name) {
 		return text
 	}
-	for _, was := range u.borne {
-		text = strings.ReplaceAll(text, was, u.Name)
+	for _, pastName := range u.pastNames {
+		text = strings.ReplaceAll(text, pastName, u.Name)
 	}
 	return text
 }
 
-// personCalled is the member, a person, who is called so or was before her name was corrected; nil where none is.
-func (m *Meeting) personCalled(who string) *Unit {
-	if !m.Info.Form.Persons || who == "" {
+// memberByPersonName returns the member with the given current or corrected
+// name. It returns nil if there is none, or if members are not persons.
+func (m *Meeting) memberByPersonName(personName string) *Unit {
+	if !m.Info.Form.Persons || personName == "" {
 		return nil
 	}
 	var renamed *Unit
-	folded := name.Recorded(who)
+	folded := name.Recorded(personName)
 	for _, u := range m.Units {
-		if u.folded == folded {
+		if u.foldedName == folded {
 			return u
 		}
-		if slices.ContainsFunc(u.borne, func(was string) bool { return name.Recorded(was) == folded }) {
+		if slices.ContainsFunc(u.pastNames, func(pastName string) bool { return name.Recorded(pastName) == folded }) {
 			renamed = u
 		}
 	}
 	return renamed
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (UnitRemoved) Kind() string { return "unit-removed/1" }
 
 func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
-	if _, err := m.findUnit(b.Unit); err != nil {
+	if _, err := m.requireUnit(b.Unit); err != nil {
 		return err
 	}
 	for _, t := range m.Titles {
@@ -241,23 +258,26 @@ func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
 
 func (b UnitRemoved) apply(m *Meeting, _ Event) {
 	m.releaseName(m.Unit(b.Unit))
-	m.Units = remove(m.Units, b.Unit)
-	delete(m.units, b.Unit)
+	m.Units = removeByID(m.Units, b.Unit)
+	delete(m.membersByID, b.Unit)
 }
 
-// unitOf is the unit a person is of: whom the unit sends, or of whose name the person's office tells ("Vụ trưởng Vụ Pháp
-// luật quốc tế"); nil where none is. A unit that was elected is itself.
-func (m *Meeting) unitOf(p Person) *Unit {
+// memberOf returns the member to which p belongs, or nil if there is none. p
+// may be the member's representative or substitute, have an office that names
+// the member ("Vụ trưởng Vụ Pháp luật quốc tế"), or be an elected member
+// itself.
+func (m *Meeting) memberOf(p Person) *Unit {
 	for _, u := range m.Units {
-		if !p.IsZero() && (p.same(u.Sent()) || p.same(u.Attendee())) {
+		if !p.IsZero() && (p.sameAs(u.Sent()) || p.sameAs(u.Attendee())) {
 			return u
 		}
 	}
-	return m.unitNamed(p.Name + " " + p.Office)
+	return m.memberNamedIn(p.Name + " " + p.Office)
 }
 
-// unitNamed is the unit that a text names, nil where it names none: of names within one another the longest.
-func (m *Meeting) unitNamed(text string) *Unit {
+// memberNamedIn returns the member whose name occurs in text, or nil if there
+// is none. If several match, it returns the one with the longest name.
+func (m *Meeting) memberNamedIn(text string) *Unit {
 	var found *Unit
 	longest, text := 0, " "+name.Search(text)+" "
 	for _, u := range m.Units {
@@ -268,30 +288,32 @@ func (m *Meeting) unitNamed(text string) *Unit {
 	return found
 }
 
-// RosterUnit is a member unit as a roster gives it.
+// RosterUnit is a member as given in an imported member list.
 type RosterUnit struct {
 	ID             ID     `json:"id"`
 	Name           string `json:"name"`
 	Representative Person `json:"representative"`
-	Phone          string `json:"phone,omitempty"` // whom the secretary calls; the hall never sees it
+	Phone          string `json:"phone,omitempty"` // for the secretary only; never shown in the room view
 	Formerly       string `json:"formerly,omitempty"`
 }
 
-// RosterTaken takes a roster over: units that are not there are added, last, and those that are become what it says,
-// whatever was known of them before. All of it is one action.
+// RosterTaken imports a member list in one event. It appends new members, and
+// overwrites all details of existing ones.
 type RosterTaken struct {
 	Units []RosterUnit `json:"units"`
-	With  bool         `json:"with,omitempty"` // see joined: a long list is several events
+	With  bool         `json:"with,omitempty"` // undone with the previous event; a long list takes several
 }
 
-func (b RosterTaken) joins() bool { return b.With }
+func (b RosterTaken) joinsPrevious() bool { return b.With }
 
-var _ = register[RosterTaken]("roster-taken/2")
+var _ = registerEvent[RosterTaken]("roster-taken/2")
 
-// Kind is the body's name in the record: the second version joins the event before it.
-func (b RosterTaken) Kind() string { return versioned("roster-taken", b.With) }
+// Kind returns the name and version of the event in the record. Version 2 is
+// joined to the previous event.
+func (b RosterTaken) Kind() string { return versionedKind("roster-taken", b.With) }
 
-// check holds names apart as they will be: two units may change theirs for each other's.
+// check requires names to be unique after the import, so two members may swap
+// names.
 func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 	if len(b.Units) == 0 {
 		return refuse(ErrEmpty)
@@ -301,24 +323,29 @@ func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 	changes := false
 	for _, n := range b.Units {
 		folded := name.Recorded(n.Name)
-		if err := first(notBlank(n.Name), refuseIf(listed[n.ID], ErrTaken, n.ID), refuseIf(names[folded], ErrSameName, n.Name)); err != nil {
+		err := firstError(
+			checkNotBlank(n.Name),
+			refuseIf(listed[n.ID], ErrTaken, n.ID),
+			refuseIf(names[folded], ErrSameName, n.Name),
+		)
+		if err != nil {
 			return err
 		}
 		listed[n.ID], names[folded] = true, true
 		if u := m.Unit(n.ID); u == nil {
 			added = append(added, n.ID)
 		} else {
-			changes = changes || u.NewUnit != n.unit() || u.Phone != n.Phone
+			changes = changes || u.NewUnit != n.toNewUnit() || u.Phone != n.Phone
 		}
 	}
 	for _, u := range m.Units {
-		if !listed[u.ID] && names[u.folded] {
+		if !listed[u.ID] && names[u.foldedName] {
 			return refuse(ErrSameName, u.Name)
 		}
 	}
-	return first(
+	return firstError(
 		refuseIf(len(added) > 0 && m.Phase() != Planned, ErrUnitsFixed),
-		m.allFresh(added),
+		m.checkNewIDs(added),
 		refuseIf(len(added) == 0 && !changes, ErrNoChange),
 	)
 }
@@ -327,12 +354,12 @@ func (b RosterTaken) apply(m *Meeting, _ Event) {
 	for _, n := range b.Units {
 		u := m.Unit(n.ID)
 		if u == nil {
-			u = &Unit{NewUnit: n.unit()}
+			u = &Unit{NewUnit: n.toNewUnit()}
 			m.addUnit(u)
 		}
-		m.changeUnit(u, n.unit())
+		m.changeUnit(u, n.toNewUnit())
 		u.Phone = n.Phone
 	}
 }
 
-func (n RosterUnit) unit() NewUnit { return NewUnit{n.ID, n.Name, n.Representative, n.Formerly} }
+func (n RosterUnit) toNewUnit() NewUnit { return NewUnit{n.ID, n.Name, n.Representative, n.Formerly} }

@@ -10,7 +10,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// drawPile draws at least so many papers of the round in state "issued": over-marked, blank and spoiled ones among them.
+// drawPile draws from least to 6 ballot papers for the vote in the state
+// "issued", including over-marked, blank and spoiled ones.
 func drawPile(t *rapid.T, least int) []Paper {
 	mark := rapid.SampledFrom([]tally.Mark{
 		tally.None, tally.None, tally.Agree, tally.Agree, tally.Disagree, tally.BothBoxes,
@@ -23,49 +24,48 @@ func drawPile(t *rapid.T, least int) []Paper {
 	}), least, 6).Draw(t, "pile")
 }
 
-func (r *room) enterPile(pile []Paper) {
+func (r *harness) enterPile(pile []Paper) {
 	r.t.Helper()
 	for _, p := range pile {
 		r.do(PaperSealed{"r1", p.Marks, p.Spoiled})
 	}
 }
 
-// verdictOf enters a pile and counts it.
-func verdictOf(r *room, pile []Paper) (tally.Verdict, error) {
+// verdictOf enters the ballot papers of pile and returns their result.
+func verdictOf(r *harness, pile []Paper) (tally.Verdict, error) {
 	r.enterPile(pile)
 	return r.m.Round("r1").Count()
 }
 
-// TestTheOrderOfPapersChangesNoVerdict.
-func TestTheOrderOfPapersChangesNoVerdict(t *testing.T) {
+func TestCount_IgnoresOrderOfPapers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		pile := drawPile(t, 0)
-		want, err := verdictOf(stage(t, "issued"), pile)
-		got, err2 := verdictOf(stage(t, "issued"), rapid.Permutation(pile).Draw(t, "order"))
+		want, err := verdictOf(newHarnessAt(t, "issued"), pile)
+		got, err2 := verdictOf(newHarnessAt(t, "issued"), rapid.Permutation(pile).Draw(t, "order"))
 		if err != nil || err2 != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("%+v, %v\nwant %+v, %v", got, err, want, err2)
 		}
 	})
 }
 
-// TestEnteringUndoingAndReenteringGivesTheSameVerdict: however clumsily the pile is entered, with papers taken back,
-// entered again and mended, it counts as if it had been entered once.
-func TestEnteringUndoingAndReenteringGivesTheSameVerdict(t *testing.T) {
+// TestCount_UnaffectedByUndoAndCorrections checks that ballot papers count as
+// if each had been entered correctly once.
+func TestCount_UnaffectedByUndoAndCorrections(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		pile, wrong := drawPile(t, 1), drawPile(t, 6)
-		r := stage(t, "issued")
+		r := newHarnessAt(t, "issued")
 		for i, p := range pile {
 			right := PaperSealed{"r1", p.Marks, p.Spoiled}
 			switch rapid.IntRange(0, 4).Draw(t, "how") {
-			case 0: // wrongly, taken back, and rightly
+			case 0: // entered wrongly, undone, and entered correctly
 				r.do(PaperSealed{"r1", wrong[i].Marks, wrong[i].Spoiled})
 				r.undo()
 				r.do(right)
-			case 1: // rightly, taken back, and done again
+			case 1: // entered correctly, undone and redone
 				r.do(right)
 				r.undo()
 				r.redo()
-			case 2: // wrongly, and mended
+			case 2: // entered wrongly, then corrected
 				r.do(PaperSealed{"r1", wrong[i].Marks, wrong[i].Spoiled})
 				mended := PaperMended{"r1", i + 1, p.Marks, p.Spoiled, "đọc nhầm"}
 				if r.m.Check(mended, r.now) == nil {
@@ -84,23 +84,23 @@ func TestEnteringUndoingAndReenteringGivesTheSameVerdict(t *testing.T) {
 			}
 		}
 		got, err := r.m.Round("r1").Count()
-		want, err2 := verdictOf(stage(t, "issued"), pile)
+		want, err2 := verdictOf(newHarnessAt(t, "issued"), pile)
 		if err != nil || err2 != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("%+v, %v\nwant %+v, %v", got, err, want, err2)
 		}
-		r.sound()
+		r.checkConsistent()
 	})
 }
 
-// TestARollCallCountsAsHandsDo: in whatever order units are called and however often they change their vote, the
-// result is that of the hands that would have been raised.
-func TestARollCallCountsAsHandsDo(t *testing.T) {
+// TestRollCall_MatchesShowOfHands calls members in any order, and lets them
+// change their answers.
+func TestRollCall_MatchesShowOfHands(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		recuse := rapid.Bool().Draw(t, "recuse")
-		open := func(method Method) *room {
-			r := stage(t, "item")
+		open := func(method Method) *harness {
+			r := newHarnessAt(t, "item")
 			flag := r.m.Title("flag").NewTitle
-			flag.Rule = rule(method, 2)
+			flag.Rule = newRule(method, 2)
 			flag.Rule.Recuse = recuse
 			r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"})
 			return r
@@ -144,17 +144,18 @@ func TestARollCallCountsAsHandsDo(t *testing.T) {
 	})
 }
 
-// struck is a rule for papers on which names are struck out.
-func struck(r Rule) Rule {
+// withStrike returns r changed so that voters strike names out.
+func withStrike(r Rule) Rule {
 	r.Strike = true
 	return r
 }
 
-// everyStroke elects two of three by striking out: one paper leaves too many, one nobody.
-func everyStroke(r *room) {
-	rule := struck(secretly(1, 3, true, tally.Returned))
+// recordStrikingOut fills two seats from three candidates by striking out
+// names. One ballot paper leaves too many names, and one leaves none.
+func recordStrikingOut(r *harness) {
+	rule := withStrike(secretBallotRule(1, 3, true, tally.Returned))
 	rule.Quota, rule.Marks = 2, 2
-	s := setup()
+	s := defaultSetup()
 	s.Titles = []NewTitle{{ID: "office", Name: "Ban Chấp hành", Rule: rule, Office: DeputyOffice}}
 	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	r.do(TitleAdded{NewTitle{ID: "more", Name: "Đại biểu", Rule: rule}},
@@ -163,16 +164,17 @@ func everyStroke(r *room) {
 		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
 	}
 	r.do(NominationsClosed{"office"})
-	r.ballotAgain("e1", "110 100 111 000")
+	r.holdRound("e1", "110 100 111 000")
 }
 
-func TestNamesAreStruckOut(t *testing.T) {
-	r := newRoom(t)
-	everyStroke(r)
+func TestCount_NamesStruckOut(t *testing.T) {
+	r := newHarness(t)
+	recordStrikingOut(r)
 	r.wantWinners(r.m.Title("office"), "k1")
 	round := r.m.Round("e1")
-	if why := round.Verdict.InvalidReasons; len(why) != 2 || why[tally.ReasonOverLeft] != 1 || why[tally.ReasonAllStruck] != 1 {
-		t.Errorf("invalid are %v", why)
+	reasons := round.Verdict.InvalidReasons
+	if len(reasons) != 2 || reasons[tally.ReasonOverLeft] != 1 || reasons[tally.ReasonAllStruck] != 1 {
+		t.Errorf("the reasons for invalid papers are %v", reasons)
 	}
 	if why := round.Invalid(Paper{Marks: tally.Marks{tally.Disagree}}); why != "" {
 		t.Errorf("a vote against the only name is invalid: %s", why)
@@ -182,19 +184,22 @@ func TestNamesAreStruckOut(t *testing.T) {
 	}
 	more := r.m.Title("more").NewTitle
 	if r.m.MayShare(r.m.Title("more")) {
-		t.Error("it may stand on a sheet with boxes")
+		t.Error("an election by striking out may share a ballot paper that has boxes")
 	}
-	r.refuse(RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(struck(MotionRule()))}, ErrBallot)
+	r.wantRefusal(RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(withStrike(MotionRule()))}, ErrBallot)
 	more.Rule.Nobody = NoneOfThese
-	r.refuse(TitleChanged{more}, ErrNobodyStruck)
+	r.wantRefusal(TitleChanged{more}, ErrNobodyStruck)
 	more.Rule.Method = ShowOfHands
 	r.do(TitleChanged{more})
 }
 
-// No version of that event says how a paper is marked.
-func TestWhoIsUnopposedHasNoPaperToStrike(t *testing.T) {
-	r := newRoom(t).fourPresent()
-	r.do(TitleAdded{NewTitle{ID: "office", Name: "Chủ tịch", Rule: struck(rule(SecretPapers, 1)), Office: HeadOffice}},
+// TestUnopposedDeclared_ClearsStrike matters because no version of that event
+// can store how ballot papers are marked.
+func TestUnopposedDeclared_ClearsStrike(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	r.do(TitleAdded{
+		NewTitle{ID: "office", Name: "Chủ tịch", Rule: withStrike(newRule(SecretPapers, 1)), Office: HeadOffice},
+	},
 		Nominated{"office", NewNominee{ID: "k1", Unit: "u1"}}, NominationsClosed{"office"},
 		UnopposedDeclared{ID: "e1", Title: "office"})
 	if r.m.Round("e1").Rule.Strike || !r.m.Title("office").Rule.Strike {

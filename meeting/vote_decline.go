@@ -7,41 +7,43 @@ import (
 	"thuky/meeting/name"
 )
 
-// Succession is what becomes of a seat that was declined.
+// Succession specifies what happens to a seat that its winner declines.
 type Succession string
 
-// The successions. The body's rules say which it is.
+// The ways of dealing with a declined seat. The organisation's rules determine
+// which applies.
 const (
 	NextInVotes Succession = "next"
 	NewBallot   Succession = "ballot"
 	StaysOpen   Succession = "open"
 )
 
-// Successions lists them.
+// Successions returns every Succession.
 func Successions() []Succession { return []Succession{NextInVotes, NewBallot, StaysOpen} }
 
-// Decline is a seat that who was elected did not take.
+// Decline records that a winner did not take their seat.
 type Decline struct {
 	By   Candidate
 	Then Succession
-	Next Candidate // who has it instead, as the next in votes
+	Next Candidate // the runner-up who takes the seat, if Then is NextInVotes
 	At   time.Time
 }
 
-// SeatDeclined says that somebody who was elected to an office does not take it. The verdict stays as it was declared.
+// SeatDeclined records that someone elected to an office declines it. The
+// declared verdict does not change.
 type SeatDeclined struct {
-	Round   ID         `json:"round"` // the last of the office, in whichever the seat was won
+	Round   ID         `json:"round"` // the election's last round, even if the seat was won earlier
 	Nominee ID         `json:"nominee"`
 	Then    Succession `json:"then"`
-	Next    ID         `json:"next,omitempty"` // who is next in votes: the meeting gives it
+	Next    ID         `json:"next,omitempty"` // the runner-up; derived from the meeting
 }
 
-var _ = register[SeatDeclined]()
+var _ = registerEvent[SeatDeclined]()
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (SeatDeclined) Kind() string { return "seat-declined/1" }
 
-func (b SeatDeclined) complete(m *Meeting) Body {
+func (b SeatDeclined) withDerivedFields(m *Meeting) Body {
 	if r := m.Round(b.Round); r != nil && b.Then == NextInVotes && b.Next == "" {
 		b.Next = m.RunnerUp(r).ID
 	}
@@ -49,24 +51,24 @@ func (b SeatDeclined) complete(m *Meeting) Body {
 }
 
 func (b SeatDeclined) check(m *Meeting, at time.Time) error {
-	if err := b.fits(m); err != nil {
+	if err := b.checkReplay(m); err != nil {
 		return err
 	}
 	r := m.Round(b.Round)
 	t := m.Title(r.Title)
-	return first(
-		m.running(at),
+	return firstError(
+		m.checkRunning(at),
 		refuseIf(t.Office == Award, ErrWrongMethod),
-		refuseIf(m.openRound(t) != nil, ErrRoundOpen, t.Name),
+		refuseIf(m.openRoundOn(t) != nil, ErrRoundOpen, t.Name),
 		refuseIf(m.LastRound(t) != r, ErrRoundClosed),
 		refuseIf(len(r.Verdict.Tied) > 0 && r.Settlement == nil, ErrTieFirst),
 		refuseIf(b.Then == NextInVotes && (b.Next == "" || b.Next != m.RunnerUp(r).ID), ErrNobodyNext),
-		notBefore(at, r.Ended),
+		checkNotBefore(at, r.Ended),
 	)
 }
 
-func (b SeatDeclined) fits(m *Meeting) error {
-	r, err := require(m.Rounds, b.Round)
+func (b SeatDeclined) checkReplay(m *Meeting) error {
+	r, err := requireByID(m.Rounds, b.Round)
 	if err != nil {
 		return err
 	}
@@ -74,32 +76,37 @@ func (b SeatDeclined) fits(m *Meeting) error {
 	if t == nil {
 		return refuse(ErrWrongMethod)
 	}
-	return first(oneOf(b.Then, Successions()...), whyNot(require(m.Winners(t), b.Nominee)),
-		refuseIf(b.Next != "" && (b.Then != NextInVotes || index(r.Candidates, b.Next) < 0), ErrUnknown, b.Next))
+	return firstError(
+		checkOneOf(b.Then, Successions()...),
+		errorOf(requireByID(m.Winners(t), b.Nominee)),
+		refuseIf(b.Next != "" && (b.Then != NextInVotes || indexByID(r.Candidates, b.Next) < 0), ErrUnknown, b.Next),
+	)
 }
 
 func (b SeatDeclined) apply(m *Meeting, e Event) {
 	r := m.Round(b.Round)
 	t := m.Title(r.Title)
 	r.Declined = append(r.Declined,
-		Decline{find(m.Winners(t), b.Nominee), b.Then, find(r.Candidates, b.Next), e.Occurred})
-	if b.Then == NewBallot && len(m.unseated(t)) == 0 {
-		m.reopen(t, e)
+		Decline{findByID(m.Winners(t), b.Nominee), b.Then, findByID(r.Candidates, b.Next), e.Occurred})
+	if b.Then == NewBallot && len(m.remainingCandidates(t)) == 0 {
+		m.reopenNominations(t, e)
 	}
-	m.draw()
+	m.refreshDrawnNominees()
 }
 
-// RunnerUp is who has enough votes in a round, and more than all others without a seat. It is zero where nobody has: the order on the
-// ballot never decides.
+// RunnerUp returns the candidate without a seat who passed the threshold in r
+// and has more votes than every other such candidate. It returns the zero
+// Candidate if there is none or there is a tie; ballot paper order never
+// decides.
 func (m *Meeting) RunnerUp(r *Round) (next Candidate) {
 	t, most := m.Title(r.Title), 0
 	if t == nil {
 		return next
 	}
-	left := m.unseated(t)
+	left := m.remainingCandidates(t)
 	for i, n := range r.Verdict.Names {
 		switch c := r.Candidates[i]; {
-		case !n.Passes || n.Agree < most || index(left, c.ID) < 0:
+		case !n.Passes || n.Agree < most || indexByID(left, c.ID) < 0:
 		case n.Agree == most:
 			next = Candidate{}
 		default:
@@ -109,31 +116,40 @@ func (m *Meeting) RunnerUp(r *Round) (next Candidate) {
 	return next
 }
 
-// returned is how many seats that were declined go to a new ballot.
-func (r *Round) returned() int {
-	return howMany(r.Declined, func(d Decline) bool { return d.Then == NewBallot })
+// seatsForNewBallot returns the number of declined seats that are to be filled
+// by a new vote.
+func (r *Round) seatsForNewBallot() int {
+	return countFunc(r.Declined, func(d Decline) bool { return d.Then == NewBallot })
 }
 
-// HasDeclined reports whether a nominee was elected and did not take the seat.
+// HasDeclined reports whether a nominee was elected in t and declined the seat.
 func (m *Meeting) HasDeclined(t *Title, nominee ID) bool {
 	return slices.ContainsFunc(m.DeclaredOn(t), func(r *Round) bool {
 		return slices.ContainsFunc(r.Declined, func(d Decline) bool { return d.By.ID == nominee })
 	})
 }
 
-// unseated are those who stand for a title and have neither got a seat nor declined one.
-func (m *Meeting) unseated(t *Title) []Candidate {
+// remainingCandidates returns the candidates for t who have neither won nor
+// declined a seat.
+func (m *Meeting) remainingCandidates(t *Title) []Candidate {
 	won := m.Winners(t)
-	return where(m.Candidates(t), func(c Candidate) bool { return index(won, c.ID) < 0 && !m.HasDeclined(t, c.ID) })
+	return filter(m.Candidates(t), func(c Candidate) bool {
+		return indexByID(won, c.ID) < 0 && !m.HasDeclined(t, c.ID)
+	})
 }
 
-// Holds are the other offices to which this meeting has elected who stands for one; that from which its candidates come is none of them.
+// Holds returns the other offices to which this meeting has elected c, a
+// candidate for t. It omits the election from which t takes its candidates, and
+// returns nil if t is an award.
 func (m *Meeting) Holds(t *Title, c Candidate) []*Title {
-	same := func(w Candidate) bool {
-		return w.Unit != "" && w.Unit == c.Unit || (w.Unit == "" || c.Unit == "") && name.Equal(w.Name, c.Name)
+	isCandidate := func(winner Candidate) bool {
+		if winner.Unit != "" && c.Unit != "" {
+			return winner.Unit == c.Unit
+		}
+		return name.Equal(winner.Name, c.Name)
 	}
-	return where(m.Titles, func(o *Title) bool {
-		return t.Office != Award && o.Office != Award && o != t && o.ID != t.From && slices.ContainsFunc(m.Winners(o),
-			same)
+	return filter(m.Titles, func(other *Title) bool {
+		bothOffices := t.Office != Award && other.Office != Award
+		return bothOffices && other != t && other.ID != t.From && slices.ContainsFunc(m.Winners(other), isCandidate)
 	})
 }

@@ -8,31 +8,32 @@ import (
 	"thuky/meeting/tally"
 )
 
-// ballotOn holds a ballot by the most votes on an office for which three units stand, and declares it.
-func (r *room) ballotOn(seats int, line Nobody, papers string) *Title {
-	rule := secretly(0, 1, false, tally.Valid)
+// holdElection holds and declares a most-votes election with three candidates
+// and the given ballot papers.
+func (r *harness) holdElection(seats int, line Nobody, papers string) *Title {
+	rule := secretBallotRule(0, 1, false, tally.Valid)
 	rule.Quota, rule.Marks, rule.Nobody = seats, seats, line
 	r.do(TitleAdded{NewTitle{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}})
 	for i, u := range []ID{"u1", "u2", "u3"} {
 		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
 	}
 	r.do(NominationsClosed{"office"})
-	r.ballotAgain("e1", papers)
+	r.holdRound("e1", papers)
 	return r.m.Title("office")
 }
 
-func (r *room) ballotAgain(id ID, papers string) {
+func (r *harness) holdRound(id ID, papers string) {
 	r.do(RoundOpened{ID: id, Title: "office"}, PapersIssued{id, 4})
-	r.seal(id, papers)
+	r.enterPapers(id, papers)
 	r.declare(id)
 }
 
-func (r *room) fourPresent() *room {
-	r.do(Created{setup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+func (r *harness) beginWithFourPresent() *harness {
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	return r
 }
 
-func (r *room) wantWinners(t *Title, want ...ID) {
+func (r *harness) wantWinners(t *Title, want ...ID) {
 	r.t.Helper()
 	var got []ID
 	for _, c := range r.m.Winners(t) {
@@ -43,22 +44,22 @@ func (r *room) wantWinners(t *Title, want ...ID) {
 	}
 }
 
-func everyDecline(r *room) {
-	r.fourPresent().ballotOn(1, Reopen, "1... ...1 ...1 ...1")
+func recordDeclinedSeats(r *harness) {
+	r.beginWithFourPresent().holdElection(1, Reopen, "1... ...1 ...1 ...1")
 	r.do(Nominated{"office", NewNominee{ID: "k4", Unit: "u4"}}, NominationsClosed{"office"})
-	r.ballotAgain("e2", "...1. ...1. ...1. 1....")
+	r.holdRound("e2", "...1. ...1. ...1. 1....")
 	r.do(SeatDeclined{Round: "e2", Nominee: "k4", Then: NextInVotes},
 		SeatDeclined{Round: "e2", Nominee: "k1", Then: NewBallot})
-	r.ballotAgain("e3", "1.. 1.. 1.. .1.")
+	r.holdRound("e3", "1.. 1.. 1.. .1.")
 	r.do(SeatDeclined{Round: "e3", Nominee: "k2", Then: StaysOpen}, Closed{})
 }
 
-func TestASeatThatIsDeclined(t *testing.T) {
+func TestSeatDeclined_EachSuccession(t *testing.T) {
 	for then, want := range map[Succession][]ID{NextInVotes: {"k2", "k3"}, NewBallot: {"k2"}, StaysOpen: {"k2"}} {
-		r := newRoom(t).fourPresent()
-		office := r.ballotOn(2, "", "11. 11. 11. 1.1")
+		r := newHarness(t).beginWithFourPresent()
+		office := r.holdElection(2, "", "11. 11. 11. 1.1")
 		declared := slices.Clone(r.m.Round("e1").Verdict.Elected)
-		r.refuse(SeatDeclined{Round: "e1", Nominee: "k3", Then: then}, ErrUnknown)
+		r.wantRefusal(SeatDeclined{Round: "e1", Nominee: "k3", Then: then}, ErrUnknown)
 		r.do(SeatDeclined{Round: "e1", Nominee: "k1", Then: then})
 		r.wantWinners(office, want...)
 		next, err := r.m.NextRound(office)
@@ -66,7 +67,7 @@ func TestASeatThatIsDeclined(t *testing.T) {
 		case !slices.Equal(r.m.Round("e1").Verdict.Elected, declared):
 			t.Errorf("%s: the verdict was rewritten", then)
 		case r.m.Endings(office)[0].Outcome != Declined, len(r.m.NextHeads().Deputies) != len(want),
-			r.m.vacant(office) != 2-len(want):
+			r.m.vacantSeats(office) != 2-len(want):
 			t.Errorf("%s: endings %+v, heads %+v", then, r.m.Endings(office), r.m.NextHeads())
 		case (err == nil) != (then == NewBallot), err == nil && (next.Seats != 1 || len(next.Candidates) != 1):
 			t.Errorf("%s: next is %+v, %v", then, next, err)
@@ -74,53 +75,53 @@ func TestASeatThatIsDeclined(t *testing.T) {
 	}
 }
 
-func TestASeatOfAnEarlierRoundIsDeclined(t *testing.T) {
-	r := newRoom(t).fourPresent()
-	office := r.ballotOn(2, "", "11. 11. 1.1 1.1")
-	r.ballotAgain("e2", "1. 1. 1. .1")
+func TestSeatDeclined_WonInEarlierRound(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	office := r.holdElection(2, "", "11. 11. 1.1 1.1")
+	r.holdRound("e2", "1. 1. 1. .1")
 	r.do(SeatDeclined{Round: "e2", Nominee: "k1", Then: NextInVotes})
 	r.wantWinners(office, "k2", "k3")
-	r.refuse(RoundVoided{Round: "e2", Reason: "Kiểm nhầm"}, ErrStillNeeded)
+	r.wantRefusal(RoundVoided{Round: "e2", Reason: "Kiểm nhầm"}, ErrStillNeeded)
 }
 
-func TestTheLineForNobody(t *testing.T) {
-	r := newRoom(t).fourPresent()
-	office := r.ballotOn(2, Reopen, "1..1 1..1 11.. 1...") // 4, 1 and 0 against 2
+func TestNobody_LeavesSeatsOpen(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	office := r.holdElection(2, Reopen, "1..1 1..1 11.. 1...") // 4, 1 and 0 votes, against 2 for nobody
 	r.wantWinners(office, "k1")
-	r.refuse(NomineeRuled{Title: "office", Nominee: "k1", Standing: Withdrawn}, ErrListFrozen)
-	r.refuse(RoundOpened{ID: "e2", Title: "office"}, ErrNominationsOpen)
+	r.wantRefusal(NomineeRuled{Title: "office", Nominee: "k1", Standing: Withdrawn}, ErrListFrozen)
+	r.wantRefusal(RoundOpened{ID: "e2", Title: "office"}, ErrNominationsOpen)
 	r.do(NomineeRuled{Title: "office", Nominee: "k3", Standing: Withdrawn}, NominationsClosed{"office"})
-	r.refuse(UnopposedDeclared{ID: "e2", Title: "office"}, ErrWrongMethod)
-	r.ballotAgain("e2", "1. 1. .1 .1") // as many are not more
+	r.wantRefusal(UnopposedDeclared{ID: "e2", Title: "office"}, ErrWrongMethod)
+	r.holdRound("e2", "1. 1. .1 .1") // a tie with nobody is not enough
 	r.wantWinners(office, "k1")
 	r.do(RoundSettled{ID: "s", Round: "e2", Way: LeaveOpen, Reason: "Không còn ai"})
-	r.refuse(Nominated{"office", NewNominee{ID: "k4", Unit: "u4"}}, ErrListFrozen)
+	r.wantRefusal(Nominated{"office", NewNominee{ID: "k4", Unit: "u4"}}, ErrListFrozen)
 
-	r = newRoom(t).fourPresent()
-	r.wantWinners(r.ballotOn(1, NoneOfThese, "1... ...1 ...1 ...1"))
-	r.refuse(NominationsReopened{"office"}, ErrListFrozen)
+	r = newHarness(t).beginWithFourPresent()
+	r.wantWinners(r.holdElection(1, NoneOfThese, "1... ...1 ...1 ...1"))
+	r.wantRefusal(NominationsReopened{"office"}, ErrListFrozen)
 }
 
-func TestARoundWithoutItsLineForNobodyDoesNotFit(t *testing.T) {
-	r := newRoom(t).fourPresent()
-	rule := r.ballotOn(1, NoneOfThese, "1... ...1 ...1 ...1").Rule
+func TestRoundOpened_ReplayRequiresNobodyLine(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	rule := r.holdElection(1, NoneOfThese, "1... ...1 ...1 ...1").Rule
 	for _, candidates := range [][]Candidate{nil, {{ID: "k1", Name: "A"}}} {
-		if (RoundOpened{ID: "e2", Title: "office", Rule: &rule, Candidates: candidates}).fits(r.m) == nil {
-			t.Errorf("the last of %v would be counted as the line", candidates)
+		if (RoundOpened{ID: "e2", Title: "office", Rule: &rule, Candidates: candidates}).checkReplay(r.m) == nil {
+			t.Errorf("the last of %v would be counted as the \"none of these\" option", candidates)
 		}
 	}
 }
 
-func TestEachPartOfASheetHasItsOwnLineForNobody(t *testing.T) {
-	r := newRoom(t).fourPresent()
+func TestNobody_IsSeparateOnCombinedPaper(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
 	for _, id := range []ID{"a", "b"} {
-		rule := secretly(0, 1, false, tally.Valid)
+		rule := secretBallotRule(0, 1, false, tally.Valid)
 		rule.Quota, rule.Marks, rule.Nobody = 1, 1, Reopen
 		r.do(TitleAdded{NewTitle{ID: id, Name: "Chức " + string(id), Rule: rule, Office: DeputyOffice, Shared: true}},
 			Nominated{id, NewNominee{ID: id + "1", Unit: "u1"}}, NominationsClosed{id})
 	}
 	r.do(RoundOpened{ID: "ra", Title: "a", With: []RoundOpened{{ID: "rb", Title: "b"}}}, PapersIssued{"ra", 4})
-	r.seal("ra", ".11. .11. .11. 1..1")
+	r.enterPapers("ra", ".11. .11. .11. 1..1")
 	r.declare("ra")
 	r.declare("rb")
 	a, b := r.m.Title("a"), r.m.Title("b")

@@ -7,19 +7,21 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Nobody is a line below the names of a ballot, for those who want none of them. It wins no seat, and a name needs more votes than it has.
+// Nobody is a "none of these" option printed below the candidates on a ballot
+// paper. It never wins a seat, but a candidate needs more votes than it to be
+// elected.
 type Nobody string
 
-// The lines that a rule may have.
+// The types of "none of these" option.
 const (
-	Reopen      Nobody = "reopen" // where it keeps a seat open, names are taken again
+	Reopen      Nobody = "reopen" // nominations reopen if it leaves a seat unfilled
 	NoneOfThese Nobody = "none"
 )
 
-// Nobodies lists them.
+// Nobodies returns every type of "none of these" option.
 func Nobodies() []Nobody { return []Nobody{Reopen, NoneOfThese} }
 
-// Name is how the line reads.
+// Name returns the option's label on the ballot paper.
 func (n Nobody) Name() lang.Text {
 	if n == Reopen {
 		return lang.Text{"Đề cử lại", "Re-open nominations"}
@@ -27,7 +29,8 @@ func (n Nobody) Name() lang.Text {
 	return lang.Text{"Không chọn ai", "None of these"}
 }
 
-// Ballot is what stands on a title's ballot among these candidates. The line for nobody is the last, and bears the title's identity.
+// Ballot returns the lines of the ballot paper for t: candidates, followed by
+// the "none of these" option if the rule has one. That option has the ID of t.
 func (m *Meeting) Ballot(t *Title, candidates []Candidate) []Candidate {
 	if t.Rule.Nobody == "" || len(candidates) == 0 {
 		return candidates
@@ -35,17 +38,19 @@ func (m *Meeting) Ballot(t *Title, candidates []Candidate) []Candidate {
 	return append(slices.Clip(candidates), Candidate{ID: t.ID, Name: t.Rule.Nobody.Name().In(m.Info.Locale.Lang())})
 }
 
-// Standing are the candidates of a round without the line for nobody.
+// Standing returns the candidates of the vote, without the "none of these"
+// option.
 func (r *Round) Standing() []Candidate {
-	return where(r.Candidates, func(c Candidate) bool { return c.ID != r.Title })
+	return filter(r.Candidates, func(c Candidate) bool { return c.ID != r.Title })
 }
 
-// IsNobody reports whether a name of a round is that line.
+// IsNobody reports whether name is the vote's "none of these" option.
 func (r *Round) IsNobody(name string) bool {
 	return r.Nobody != "" && name == r.Candidates[len(r.Candidates)-1].Name
 }
 
-// Rejects reports whether the line for nobody has kept seats open: none of those who are not elected has more votes.
+// Rejects reports whether, in verdict v, the "none of these" option left seats
+// unfilled because no unelected candidate has more votes.
 func (r *Round) Rejects(v tally.Verdict) bool {
 	if r.Nobody == "" || v.Open == 0 {
 		return false
@@ -56,13 +61,19 @@ func (r *Round) Rejects(v tally.Verdict) bool {
 	})
 }
 
-// Renominates reports whether seats go to a new election after a declared round, for which others may stand too.
+// Renominates reports whether the declared round r leaves seats for a new
+// election, in which new candidates may stand.
 func (r *Round) Renominates() bool {
-	return r.State == Declared && (r.Nobody == Reopen && r.Settlement == nil && r.Rejects(r.Verdict) || r.returned() > 0)
+	if r.State != Declared {
+		return false
+	}
+	votedToReopen := r.Nobody == Reopen && r.Settlement == nil && r.Rejects(r.Verdict)
+	return votedToReopen || r.seatsForNewBallot() > 0
 }
 
-// reopen takes names for a title again, unless they are another one's winners.
-func (m *Meeting) reopen(t *Title, e Event) {
+// reopenNominations reopens the list of nominees for t, unless its candidates
+// are the winners of another vote.
+func (m *Meeting) reopenNominations(t *Title, e Event) {
 	if t.From == "" && t.Closed {
 		NominationsReopened{t.ID}.apply(m, e)
 	}

@@ -10,7 +10,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// Submission is a motion that was handed in, and waits on its item until it is put.
+// Submission is a motion that was submitted for an agenda item. It waits
+// until it is put to the vote.
 type Submission struct {
 	ID       ID     `json:"id"`
 	Question string `json:"question"`
@@ -18,14 +19,17 @@ type Submission struct {
 	Motion
 }
 
-// MotionSubmitted hands a motion in for an item, or words one anew that still waits there. Without words it is taken off.
+// MotionSubmitted submits a motion for an item, or changes one that is still
+// waiting. An empty Question removes the motion.
 type MotionSubmitted struct {
 	Item ID `json:"item"`
 	Submission
 }
 
-// MotionDivided ends a vote before anybody is counted, so that what it was on is voted on apart. One gives the round, who asked for it
-// and, of motions that were put together, which is taken out; the event keeps the motions that clauses become.
+// MotionDivided ends a vote before any count, so that its parts can be voted on
+// separately. The caller sets Round, By (who asked for the division) and, for
+// motions that were put together, Out (the one to separate). Clauses is derived
+// from the motion's text and stored in the event.
 type MotionDivided struct {
 	Round   ID           `json:"round"`
 	By      string       `json:"by"`
@@ -33,37 +37,50 @@ type MotionDivided struct {
 	Clauses []Submission `json:"clauses,omitempty"`
 }
 
-var _, _ = register[MotionSubmitted](), register[MotionDivided]()
+var (
+	_ = registerEvent[MotionSubmitted]()
+	_ = registerEvent[MotionDivided]()
+)
 
-// Waiting are the motions of an item that have not been put yet, or only in a vote for several that was divided or declared void.
-// One whose own vote is void is put again by its round.
+// Waiting returns the item's submitted motions that have not been put, or were
+// put only in a joint vote that was divided or voided. It omits a motion whose
+// own vote was voided, because that is put again from its Round.
 func (m *Meeting) Waiting(it *Item) []*Submission {
-	return where(it.Submissions, func(s *Submission) bool {
-		among := func(r *Round) bool { return r.State != Divided && r.State != Void && find(r.Together, s.ID) != nil }
-		return !m.movedFor(it, s.Question) && !slices.ContainsFunc(m.Rounds, among)
+	return filter(it.Submissions, func(s *Submission) bool {
+		among := func(r *Round) bool {
+			return r.State != Divided && r.State != Void && findByID(r.Together, s.ID) != nil
+		}
+		return !m.wasPutSinceItemBegan(it, s.Question) && !slices.ContainsFunc(m.Rounds, among)
 	})
 }
 
-// movedFor reports whether these words were put since an item began: "that the report be received" is another motion under each.
-func (m *Meeting) movedFor(it *Item, words string) bool {
+// wasPutSinceItemBegan reports whether a motion in the given words was put
+// since the item began. The same words, such as "that the report be received",
+// are a different motion under each item.
+func (m *Meeting) wasPutSinceItemBegan(it *Item, words string) bool {
 	return len(it.Spans) > 0 && slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		return r.Title == "" && (r.Item == it.ID || r.Opened.After(it.Spans[0].From)) && name.Equal(r.AsMoved, words)
 	})
 }
 
-// Combinable are those of them that one vote can decide: all that have the rule of the first, but for what a member has taken out.
+// Combinable returns the item's waiting motions that one vote can decide: all
+// those with the same rule as the first. It omits motions that a member asked
+// to have voted on separately.
 func (m *Meeting) Combinable(it *Item) []*Submission {
-	all := where(m.Waiting(it), func(s *Submission) bool {
+	eligible := filter(m.Waiting(it), func(s *Submission) bool {
 		return !slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Division.Out == s.ID })
 	})
-	return where(all, func(s *Submission) bool { return s.Rule.alike(all[0].Rule) })
+	return filter(eligible, func(s *Submission) bool { return s.Rule.sameProcedure(eligible[0].Rule) })
 }
 
-func (r Rule) alike(other Rule) bool {
+// sameProcedure reports whether two rules have the same method, threshold and
+// ways of settling ties.
+func (r Rule) sameProcedure(other Rule) bool {
 	return r.Method == other.Method && r.Rule == other.Rule && slices.Equal(r.Ties, other.Ties)
 }
 
-// Put opens the vote on one motion that waits, or on several together.
+// Put returns the payload that opens one vote on the given waiting motions.
+// There must be at least one.
 func Put(id ID, motions ...*Submission) RoundOpened {
 	b := RoundOpened{ID: id, Question: motions[0].Question, Rule: new(motions[0].Rule), Motion: motions[0].Motion}
 	if len(motions) == 1 {
@@ -81,35 +98,40 @@ func Put(id ID, motions ...*Submission) RoundOpened {
 	return b
 }
 
-// submitted are the motions with these identities, under whatever item.
-func (m *Meeting) submitted(ids []ID) (all []*Submission) {
+// submissionsByID returns the submitted motions with the given IDs, from any
+// item.
+func (m *Meeting) submissionsByID(ids []ID) (submissions []*Submission) {
 	for _, it := range m.Items {
-		all = append(all, where(it.Submissions, func(s *Submission) bool { return slices.Contains(ids, s.ID) })...)
+		submissions = append(submissions,
+			filter(it.Submissions, func(s *Submission) bool { return slices.Contains(ids, s.ID) })...)
 	}
-	return all
+	return submissions
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (MotionSubmitted) Kind() string { return "motion-submitted/1" }
 
 func (b MotionSubmitted) check(m *Meeting, _ time.Time) error {
-	it, err := require(m.Items, b.Item)
+	it, err := requireByID(m.Items, b.Item)
 	if err != nil {
 		return err
 	}
-	old, waiting := find(it.Submissions, b.ID), m.Waiting(it)
+	old, waiting := findByID(it.Submissions, b.ID), m.Waiting(it)
 	if old == nil {
-		err = notBlank(b.Question)
+		err = checkNotBlank(b.Question)
 	} else {
-		same := old.Question == b.Question && old.Motion == b.Motion && old.Rule.alike(b.Rule)
-		err = first(refuseIf(find(waiting, b.ID) == nil, ErrVotedOn, old.Question), refuseIf(same, ErrNoChange))
+		same := old.Question == b.Question && old.Motion == b.Motion && old.Rule.sameProcedure(b.Rule)
+		err = firstError(
+			refuseIf(findByID(waiting, b.ID) == nil, ErrVotedOn, old.Question),
+			refuseIf(same, ErrNoChange),
+		)
 	}
 	twice := slices.ContainsFunc(it.Submissions, func(s *Submission) bool {
 		return s != old && name.Equal(s.Question, b.Question)
 	})
-	return first(
+	return firstError(
 		err,
-		refuseIf(twice || m.movedFor(it, b.Question), ErrSameName, b.Question),
+		refuseIf(twice || m.wasPutSinceItemBegan(it, b.Question), ErrSameName, b.Question),
 		refuseIf(b.Amends != "", ErrWrongMethod),
 		b.Motion.check(m),
 		b.Rule.check(),
@@ -117,25 +139,30 @@ func (b MotionSubmitted) check(m *Meeting, _ time.Time) error {
 	)
 }
 
-func (b MotionSubmitted) fits(m *Meeting) error {
-	it, err := require(m.Items, b.Item)
-	if err == nil && find(it.Submissions, b.ID) == nil {
-		err = m.fresh(b.ID)
+func (b MotionSubmitted) checkReplay(m *Meeting) error {
+	it, err := requireByID(m.Items, b.Item)
+	if err == nil && findByID(it.Submissions, b.ID) == nil {
+		err = m.checkNewID(b.ID)
 	}
-	return first(err, b.known())
+	return firstError(err, b.checkSupported())
 }
 
-// known refuses words that this program does not know.
-func (s Submission) known() error {
-	return first(whyNot(s.Rule.known()), oneOf(s.Rule.Nobody, ""), refuseIf(s.Rule.Strike, ErrBallot),
-		oneOf(cmp.Or(s.About, Business), Matters()...))
+// checkSupported returns an error if s has a value that this version does not
+// support for motions.
+func (s Submission) checkSupported() error {
+	return firstError(
+		errorOf(s.Rule.unsupportedField()),
+		checkOneOf(s.Rule.Nobody, ""),
+		refuseIf(s.Rule.Strike, ErrBallot),
+		checkOneOf(cmp.Or(s.About, Business), Matters()...),
+	)
 }
 
 func (b MotionSubmitted) apply(m *Meeting, _ Event) {
 	it := m.Item(b.Item)
-	switch at := index(it.Submissions, b.ID); {
+	switch at := indexByID(it.Submissions, b.ID); {
 	case b.Question == "":
-		it.Submissions = remove(it.Submissions, b.ID)
+		it.Submissions = removeByID(it.Submissions, b.ID)
 	case at >= 0:
 		it.Submissions[at] = &b.Submission
 	default:
@@ -143,10 +170,10 @@ func (b MotionSubmitted) apply(m *Meeting, _ Event) {
 	}
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (MotionDivided) Kind() string { return "motion-divided/1" }
 
-func (b MotionDivided) complete(m *Meeting) Body {
+func (b MotionDivided) withDerivedFields(m *Meeting) Body {
 	r := m.Round(b.Round)
 	if r == nil || len(b.Clauses) > 0 || len(r.Together) > 0 {
 		return b
@@ -154,7 +181,7 @@ func (b MotionDivided) complete(m *Meeting) Body {
 	lead, clauses := Clauses(r.Subject)
 	for i, c := range clauses {
 		b.Clauses = append(b.Clauses, Submission{
-			ID: r.ID + ID("-"+strconv.Itoa(i+1)), Question: alone(lead, c), Motion: r.Motion,
+			ID: r.ID + ID("-"+strconv.Itoa(i+1)), Question: clauseAsMotion(lead, c), Motion: r.Motion,
 			Rule: Rule{Method: r.Method, Rule: r.Rule, Ties: r.Ties},
 		})
 	}
@@ -162,43 +189,49 @@ func (b MotionDivided) complete(m *Meeting) Body {
 }
 
 func (b MotionDivided) check(m *Meeting, at time.Time) error {
-	r, err := m.findOpen(b.Round)
+	r, err := m.requireActiveRound(b.Round)
 	if err != nil {
 		return err
 	}
-	return first(
+	return firstError(
 		refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod),
 		refuseIf(r.Counted(), ErrVotedOn, r.Subject),
-		refuseIf(len(b.Clauses) == 0 && find(r.Together, b.Out) == nil, ErrUndivided),
+		refuseIf(len(b.Clauses) == 0 && findByID(r.Together, b.Out) == nil, ErrUndivided),
 		checkMovers(b.By, ""),
-		notBefore(at, r.Opened),
+		checkNotBefore(at, r.Opened),
 	)
 }
 
-func (b MotionDivided) fits(m *Meeting) error {
-	r, err := m.findUndecided(b.Round)
+func (b MotionDivided) checkReplay(m *Meeting) error {
+	r, err := m.requireOpenRound(b.Round)
 	if err != nil {
 		return err
 	}
 	var ids []ID
 	for _, s := range b.Clauses {
-		ids, err = append(ids, s.ID), first(err, s.known())
+		ids, err = append(ids, s.ID), firstError(err, s.checkSupported())
 	}
-	return first(err, refuseIf(r.Title != "", ErrWrongMethod), whyNot(require(m.Items, r.Item)), m.allFresh(ids),
-		refuseIf(b.Out != "" && find(r.Together, b.Out) == nil, ErrUnknown, b.Out))
+	return firstError(
+		err,
+		refuseIf(r.Title != "", ErrWrongMethod),
+		errorOf(requireByID(m.Items, r.Item)),
+		m.checkNewIDs(ids),
+		refuseIf(b.Out != "" && findByID(r.Together, b.Out) == nil, ErrUnknown, b.Out),
+	)
 }
 
 func (b MotionDivided) apply(m *Meeting, e Event) {
 	r := m.Round(b.Round)
 	r.State, r.Ended, r.Division = Divided, e.Occurred, b
 	it := m.Item(r.Item)
-	for _, s := range slices.Backward(b.Clauses) { // they come before whatever else waits
+	for _, s := range slices.Backward(b.Clauses) { // the clauses go to the front of the queue
 		it.Submissions = slices.Insert(it.Submissions, 0, &s)
 	}
 }
 
-// Lines is a motion as it is set out: the words that lead to its clauses and these, or the motions that were put together.
-// A motion of one piece has no parts.
+// Lines splits the vote's text for display. It returns the introduction and
+// clauses of a motion, or the list of motions that were put together. parts is
+// empty for a motion without clauses, an amendment and an election.
 func (r *Round) Lines() (lead string, parts []string) {
 	for _, s := range r.Together {
 		parts = append(parts, "- "+s.Question)
@@ -209,26 +242,34 @@ func (r *Round) Lines() (lead string, parts []string) {
 	return Clauses(r.Subject)
 }
 
-// numberings are the ways in which clauses are marked, each with its marks in their order.
+// numberings lists the sequences of labels that clauses can have.
 var numberings = []string{
 	"1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20", "a b c d e f g h i j k l", "a b c d đ e g h i k l m",
 	"i ii iii iv v vi vii viii ix x",
 }
 
-// Clauses parts a text at its marks, "1." "2." or "(a)" "(b)" or bullets, of which there must be two. Each clause keeps its mark.
+// Clauses splits text into an introduction and its clauses, which are labelled
+// "1." "2.", "(a)" "(b)" or with bullets. Each clause keeps its label. If there
+// are fewer than two, Clauses returns text and nil.
 func Clauses(text string) (lead string, clauses []string) {
 	words := strings.Fields(text)
-	at := bulleted(words)
+	at := bulletIndexes(words)
 	for _, numbering := range numberings {
 		for _, form := range [][2]string{{"", "."}, {"", ")"}, {"(", ")"}} {
 			marks, found := strings.Fields(numbering), []int(nil)
 			for i, word := range words[:max(0, len(words)-1)] {
-				if len(found) < len(marks) && word == form[0]+marks[len(found)]+form[1] && (i == 0 || !cites(words[i-1])) {
+				isNextLabel := len(found) < len(marks) && word == form[0]+marks[len(found)]+form[1]
+				if isNextLabel && (i == 0 || !introducesReference(words[i-1])) {
 					found = append(found, i)
 				}
 			}
-			if len(found) > 1 && (len(at) < 2 || found[0] < at[0] || found[0] == at[0] && len(found) > len(at)) {
-				at = found // the outermost
+			if len(found) < 2 {
+				continue
+			}
+			// Prefer the outermost list: the one that starts first or, failing
+			// that, the longer one.
+			if len(at) < 2 || found[0] < at[0] || (found[0] == at[0] && len(found) > len(at)) {
+				at = found
 			}
 		}
 	}
@@ -241,26 +282,30 @@ func Clauses(text string) (lead string, clauses []string) {
 	return strings.Join(words[:at[0]], " "), clauses
 }
 
-// cites reports whether a number behind this word names a place in another text: "rule 1."
-func cites(word string) bool {
+// introducesReference reports whether a number after word refers to another
+// text, as in "rule 1.", rather than labelling a clause.
+func introducesReference(word string) bool {
 	return slices.Contains(strings.Fields("rule article clause section item paragraph điều khoản mục điểm số"),
 		strings.ToLower(word))
 }
 
-// bulleted is where the lines of a list begin. A dash is a bullet only where something has ended before it.
-func bulleted(words []string) (at []int) {
+// bulletIndexes returns the indexes of the words that are bullets. A dash
+// counts only at the start of the text or after punctuation.
+func bulletIndexes(words []string) (at []int) {
 	for i, word := range words[:max(0, len(words)-1)] {
 		ended := i == 0 || strings.TrimRight(words[i-1], ":;.,") != words[i-1]
-		if word == "•" || ended && (word == "-" || word == "–") {
+		isDash := word == "-" || word == "–"
+		if word == "•" || (ended && isDash) {
 			at = append(at, i)
 		}
 	}
 	return at
 }
 
-// alone is a clause as a motion of its own: behind the words that led to it, without what joined it to the next. Where it goes on with
-// their sentence it loses its mark; behind a colon it stays as it was written.
-func alone(lead, clause string) string {
+// clauseAsMotion returns clause as a separate motion: the introduction lead,
+// then the clause without its trailing conjunction and punctuation. The
+// clause's label is dropped unless lead ends in a colon.
+func clauseAsMotion(lead, clause string) string {
 	if !strings.HasSuffix(lead, ":") {
 		_, clause, _ = strings.Cut(clause, " ")
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestClausesAreToldByTheirMarks(t *testing.T) {
+func TestClauses_SplitsAtLabels(t *testing.T) {
 	for _, want := range []string{
 		"That the club|1. raises the fee to 12 pounds;|2. asks the Treasurer to report;|3. thanks the volunteers.",
 		"That we:|(a) buy (i) nets and (ii) balls; and|(b) sell the van",
@@ -30,20 +30,20 @@ func TestClausesAreToldByTheirMarks(t *testing.T) {
 	}
 }
 
-func TestAMotionThatWasPutIsNotWordedAnew(t *testing.T) {
-	r := stage(t, "item")
+func TestMotionSubmitted_CannotChangeOncePut(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	b := MotionSubmitted{"i2", Submission{ID: "m1", Question: "Mua máy", Rule: MotionRule()}}
 	r.do(b)
-	r.refuse(MotionSubmitted{"i2", Submission{ID: "m2", Question: "mua máy", Rule: MotionRule()}}, ErrSameName)
+	r.wantRefusal(MotionSubmitted{"i2", Submission{ID: "m2", Question: "mua máy", Rule: MotionRule()}}, ErrSameName)
 	r.do(Put("r1", &b.Submission))
-	r.refuse(MotionDivided{Round: "r1"}, ErrUndivided)
+	r.wantRefusal(MotionDivided{Round: "r1"}, ErrUndivided)
 	b.Question = ""
-	r.refuse(b, ErrVotedOn)
+	r.wantRefusal(b, ErrVotedOn)
 }
 
-// together hands in three motions, and puts them in one vote.
-func together(t *testing.T) (*room, []*Submission) {
-	r := stage(t, "item")
+// putThreeMotionsTogether submits three motions and opens one vote on them.
+func putThreeMotionsTogether(t *testing.T) (*harness, []*Submission) {
+	r := newHarnessAt(t, "item")
 	for i, words := range []string{"Mua máy", "Sửa mái", "Bán xe"} {
 		r.do(MotionSubmitted{"i2", Submission{ID: ID("m" + strconv.Itoa(i+1)), Question: words, Rule: MotionRule()}})
 	}
@@ -52,7 +52,7 @@ func together(t *testing.T) (*room, []*Submission) {
 	return r, all
 }
 
-func (r *room) wantMotionsDue(want ...string) {
+func (r *harness) wantMotionsDue(want ...string) {
 	r.t.Helper()
 	var got []string
 	for _, due := range r.m.Dues() {
@@ -63,20 +63,20 @@ func (r *room) wantMotionsDue(want ...string) {
 		}
 	}
 	if !slices.Equal(got, want) {
-		r.t.Fatalf("due are %q, want %q", got, want)
+		r.t.Fatalf("the motions due are %q, want %q", got, want)
 	}
 }
 
-func TestMotionsOfAVoidVoteWaitAgain(t *testing.T) {
-	r, all := together(t)
+func TestWaiting_IncludesMotionsOfVoidedJointVote(t *testing.T) {
+	r, all := putThreeMotionsTogether(t)
 	r.do(RoundVoided{Round: "r1", Reason: "Nhầm"}, Put("r2", all...), MotionDivided{Round: "r2", Out: "m2"},
 		Put("r3", all[0], all[2]))
 	r.wantMotionsDue("Sửa mái")
-	r.refuse(RoundVoided{Round: "r2", Reason: "Nhầm"}, ErrRoundClosed)
+	r.wantRefusal(RoundVoided{Round: "r2", Reason: "Nhầm"}, ErrRoundClosed)
 }
 
-func TestTheSameWordsAreMovedUnderTwoItems(t *testing.T) {
-	r := stage(t, "item")
+func TestWaiting_SameWordsUnderTwoItems(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	first := Submission{ID: "m1", Question: "Thông qua báo cáo", Rule: MotionRule()}
 	second := first
 	second.ID = "m2"
@@ -87,11 +87,11 @@ func TestTheSameWordsAreMovedUnderTwoItems(t *testing.T) {
 	r.wantMotionsDue()
 }
 
-func TestMotionsThatWerePutOffTogetherComeBackOneByOne(t *testing.T) {
-	r, all := together(t)
+func TestPostponedMotionItems_SeparatesJointMotions(t *testing.T) {
+	r, all := putThreeMotionsTogether(t)
 	r.do(MotionLeft{Round: "r1", State: PutOff}, Put("r2", all[1]))
 	var got []string
-	for _, it := range (heir{last: r.m, id: func() ID { return "x" }}).motions() {
+	for _, it := range (nextMeetingBuilder{last: r.m, newID: func() ID { return "x" }}).postponedMotionItems() {
 		got = append(got, it.Motion())
 	}
 	if want := []string{"Mua máy", "Bán xe"}; !slices.Equal(got, want) {

@@ -8,36 +8,41 @@ import (
 	"thuky/meeting/tally"
 )
 
-// SecondCount is the same pile entered again by another teller, who does not see the first count.
+// SecondCount is an independent count of the same ballot papers by another
+// teller, who does not see the first count.
 type SecondCount struct {
 	Teller string
 	Papers []Paper
-	Loose  bool // they bear no numbers, and may have been entered in another order
+	Loose  bool // the papers are unnumbered, so may have been entered in another order
 	Ended  bool
 
-	origin
+	entryOrigin
 }
 
-// origin is where the papers of a count were entered.
-type origin struct {
-	Apart   bool // at several machines: their numbers are no order of one pile
+// entryOrigin tracks the machines on which the ballot papers of a count were
+// entered.
+type entryOrigin struct {
+	Apart   bool // entered on several machines, so the numbers do not reflect one pile
 	machine string
 }
 
-// entered notes where one more paper was, after so many.
-func (o *origin) entered(e Event, after int) {
+// noteEntry notes the machine on which e entered a ballot paper. earlier is the
+// number of papers entered before it.
+func (o *entryOrigin) noteEntry(e Event, earlier int) {
 	_, machine := e.EnteredBy()
-	o.Apart = o.Apart || after > 0 && machine != o.machine
+	o.Apart = o.Apart || (earlier > 0 && machine != o.machine)
 	o.machine = machine
 }
 
-// Difference is a paper that the two counts read differently, or that only one of them has (the other is nil).
+// Difference is a ballot paper on which the two counts disagree. First or
+// Second is nil if that count lacks the paper.
 type Difference struct {
 	Number        int
 	First, Second *Paper
 }
 
-// Differences compares the two counts paper by paper, once the second has ended.
+// Differences compares the two counts paper by paper. It returns nil until the
+// second count has ended.
 func (r *Round) Differences() []Difference {
 	if r.Second == nil || !r.Second.Ended {
 		return nil
@@ -51,58 +56,68 @@ func (r *Round) Differences() []Difference {
 		if i < len(r.Second.Papers) {
 			d.Second = &r.Second.Papers[i]
 		}
-		if d.First == nil || d.Second == nil || !slices.Equal(d.First.Marks, d.Second.Marks) || name.Recorded(d.First.Spoiled) != name.Recorded(d.Second.Spoiled) {
+		if d.First == nil || d.Second == nil || !readAlike(*d.First, *d.Second) {
 			out = append(out, d)
 		}
 	}
 	return out
 }
 
-// Reading is what stands on a paper as somebody read it.
+// readAlike reports whether two entries of a ballot paper have the same marks
+// and the same reason for rejection, if any.
+func readAlike(a, b Paper) bool {
+	return slices.Equal(a.Marks, b.Marks) && name.Recorded(a.Spoiled) == name.Recorded(b.Spoiled)
+}
+
+// Reading is the content of a ballot paper as one teller entered it.
 type Reading struct {
 	Marks   tally.Marks
 	Spoiled string
 }
 
-// Correction is a paper that was entered wrongly, and set right.
+// Correction records the correction of a wrongly entered ballot paper.
 type Correction struct {
 	Paper         int
 	Before, After Reading
 	Reason        string
 }
 
-// Agreement is a paper that the two counts read differently, and what was agreed on: nil where there is no such paper.
+// Agreement records how a difference between the two counts was resolved. A nil
+// Reading means that there is no such ballot paper.
 type Agreement struct {
 	Paper                int
 	First, Second, Final *Reading
 	Reason               string
 }
 
-// Recounting reports whether a second count is under way: until it ends nobody sees totals.
+// Recounting reports whether a second count is in progress. Totals stay hidden
+// until it ends.
 func (r *Round) Recounting() bool { return r.Second != nil && !r.Second.Ended }
 
-// RecountBegun begins a second, independent count of the pile. Loose says that its papers bear no numbers: then the two counts are compared
-// whatever the order in which it is read.
+// RecountBegun begins a second, independent count of the ballot papers. Loose
+// means that the papers are unnumbered, so the counts are compared regardless
+// of order.
 type RecountBegun struct {
 	Round  ID     `json:"round"`
 	Teller string `json:"teller"`
 	Loose  bool   `json:"loose,omitempty"`
 }
 
-// PaperRecounted enters the next paper of the pile in the second count.
+// PaperRecounted enters the next ballot paper of the second count.
 type PaperRecounted struct {
 	Round   ID          `json:"round"`
 	Marks   tally.Marks `json:"marks"`
 	Spoiled string      `json:"spoiled"`
 }
 
-// RecountEnded ends the second count: from then on the two are compared.
+// RecountEnded ends the second count, after which the two counts are compared.
 type RecountEnded struct {
 	Round ID `json:"round"`
 }
 
-// DifferenceSettled says what a paper bears that the two counts read differently. Absent says that there is no such
-// paper: possible for the last one of a pile.
+// DifferenceSettled records the agreed content of a ballot paper on which the
+// two counts disagree. Absent means that the paper does not exist, which is
+// allowed only for the last one.
 type DifferenceSettled struct {
 	Round   ID          `json:"round"`
 	Paper   int         `json:"paper"`
@@ -112,55 +127,68 @@ type DifferenceSettled struct {
 	Reason  string      `json:"reason"`
 }
 
-var _, _, _, _ = register[RecountBegun]("recount-begun/2"), register[PaperRecounted](),
-	register[RecountEnded](), register[DifferenceSettled]()
+var (
+	_ = registerEvent[RecountBegun]("recount-begun/2")
+	_ = registerEvent[PaperRecounted]()
+	_ = registerEvent[RecountEnded]()
+	_ = registerEvent[DifferenceSettled]()
+)
 
-// Kind is the body's name in the record: its second version tells of papers without numbers.
-func (b RecountBegun) Kind() string { return versioned("recount-begun", b.Loose) }
+// Kind returns the name and version of the event in the record. Version 2 adds
+// Loose.
+func (b RecountBegun) Kind() string { return versionedKind("recount-begun", b.Loose) }
 
 func (b RecountBegun) check(m *Meeting, _ time.Time) error {
-	r, err := m.findOpen(b.Round)
+	r, err := m.requireActiveRound(b.Round)
 	if err != nil {
 		return err
 	}
-	return first(refuseIf(r.Method != SecretPapers, ErrWrongMethod), refuseIf(len(r.Papers) == 0, ErrNoCount),
-		refuseIf(r.Second != nil, ErrRecount), notBlank(b.Teller))
+	return firstError(
+		refuseIf(r.Method != SecretPapers, ErrWrongMethod),
+		refuseIf(len(r.Papers) == 0, ErrNoCount),
+		refuseIf(r.Second != nil, ErrRecount),
+		checkNotBlank(b.Teller),
+	)
 }
 
-func (b RecountBegun) fits(m *Meeting) error {
-	r, err := m.findUndecided(b.Round)
-	return first(err, refuseIf(err == nil && r.Sheet != "", ErrSheetOnce))
+func (b RecountBegun) checkReplay(m *Meeting) error {
+	r, err := m.requireOpenRound(b.Round)
+	return firstError(err, refuseIf(err == nil && r.Sheet != "", ErrSheetOnce))
 }
 
 func (b RecountBegun) apply(m *Meeting, _ Event) {
 	m.Round(b.Round).Second = &SecondCount{Teller: b.Teller, Loose: b.Loose}
 }
 
-// findRecount finds an open round whose second count is under way.
-func (m *Meeting) findRecount(id ID) (*Round, error) {
-	r, err := m.findOpen(id)
+// requireRecounting returns the active vote with the given ID, and an error
+// unless its second count is in progress.
+func (m *Meeting) requireRecounting(id ID) (*Round, error) {
+	r, err := m.requireActiveRound(id)
 	if err != nil {
 		return nil, err
 	}
 	return r, refuseIf(!r.Recounting(), ErrNoRecount)
 }
 
-// findCountedTwice finds an open round of which there is a second count, be it that this has ended.
-func (m *Meeting) findCountedTwice(id ID) (*Round, error) {
-	r, err := m.findUndecided(id)
+// requireSecondCount returns the open vote with the given ID, and an error
+// unless it has a second count, finished or not.
+func (m *Meeting) requireSecondCount(id ID) (*Round, error) {
+	r, err := m.requireOpenRound(id)
 	if err != nil {
 		return nil, err
 	}
 	return r, refuseIf(r.Second == nil, ErrNoRecount)
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (PaperRecounted) Kind() string { return "paper-recounted/1" }
 
-func (b PaperRecounted) check(m *Meeting, _ time.Time) error { return whyNot(m.findRecount(b.Round)) }
+func (b PaperRecounted) check(m *Meeting, _ time.Time) error {
+	return errorOf(m.requireRecounting(b.Round))
+}
 
-func (b PaperRecounted) fits(m *Meeting) error {
-	r, err := m.findCountedTwice(b.Round)
+func (b PaperRecounted) checkReplay(m *Meeting) error {
+	r, err := m.requireSecondCount(b.Round)
 	if err != nil {
 		return err
 	}
@@ -169,48 +197,50 @@ func (b PaperRecounted) fits(m *Meeting) error {
 
 func (b PaperRecounted) apply(m *Meeting, e Event) {
 	s := m.Round(b.Round).Second
-	s.entered(e, len(s.Papers))
+	s.noteEntry(e, len(s.Papers))
 	s.Papers = append(s.Papers, Paper{Number: len(s.Papers) + 1, Marks: b.Marks, Spoiled: b.Spoiled})
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (RecountEnded) Kind() string { return "recount-ended/1" }
 
 func (b RecountEnded) check(m *Meeting, _ time.Time) error {
-	r, err := m.findRecount(b.Round)
+	r, err := m.requireRecounting(b.Round)
 	if err != nil {
 		return err
 	}
 	return refuseIf(len(r.Second.Papers) == 0, ErrNoCount)
 }
 
-func (b RecountEnded) fits(m *Meeting) error { return whyNot(m.findCountedTwice(b.Round)) }
+func (b RecountEnded) checkReplay(m *Meeting) error { return errorOf(m.requireSecondCount(b.Round)) }
 
 func (b RecountEnded) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
-	if r.Second.Ended = true; r.Second.Loose || r.Apart || r.Second.Apart {
-		r.Second.Papers = alongside(r.Papers, r.Second.Papers)
+	r.Second.Ended = true
+	if r.Second.Loose || r.Apart || r.Second.Apart {
+		r.Second.Papers = alignPapers(r.Papers, r.Second.Papers)
 	}
 }
 
-// alongside puts the papers of a second count into the order of the first, where nothing tells that: each beside
-// one that bears the same, and those that are left in the places that are left.
-func alongside(first, second []Paper) []Paper {
-	type bears struct{ marks, spoiled string }
-	read := func(p Paper) bears {
-		marks, _ := p.Marks.MarshalText() // made of known marks
-		return bears{string(marks), name.Recorded(p.Spoiled)}
+// alignPapers reorders and renumbers the second count to match the first, for
+// counts whose order is unknown. Each paper is paired with an identical one if
+// possible, and the rest fill the remaining positions.
+func alignPapers(first, second []Paper) []Paper {
+	type content struct{ marks, spoiled string }
+	contentOf := func(p Paper) content {
+		marks, _ := p.Marks.MarshalText() // cannot fail for valid marks
+		return content{string(marks), name.Recorded(p.Spoiled)}
 	}
-	same := map[bears][]int{} // places in the second count
+	unpaired := map[content][]int{} // indexes into second
 	for i, p := range second {
-		same[read(p)] = append(same[read(p)], i)
+		unpaired[contentOf(p)] = append(unpaired[contentOf(p)], i)
 	}
 	const none = -1
-	places := make([]int, len(first)) // for each paper of the first count that in the second
+	places := make([]int, len(first)) // for each paper in first, its index in second
 	for i, p := range first {
 		places[i] = none
-		if at := same[read(p)]; len(at) > 0 {
-			places[i], same[read(p)] = at[0], at[1:]
+		if at := unpaired[contentOf(p)]; len(at) > 0 {
+			places[i], unpaired[contentOf(p)] = at[0], at[1:]
 		}
 	}
 	for i := range second {
@@ -222,7 +252,8 @@ func alongside(first, second []Paper) []Paper {
 			places[free] = i
 		}
 	}
-	for free := slices.Index(places, none); free != none; free = slices.Index(places, none) { // a paper is missing: the last takes its place
+	// If the second count has fewer papers, fill each gap with the last one.
+	for free := slices.Index(places, none); free != none; free = slices.Index(places, none) {
 		last := len(places) - 1
 		places[free], places = places[last], places[:last]
 	}
@@ -234,11 +265,11 @@ func alongside(first, second []Paper) []Paper {
 	return out
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (DifferenceSettled) Kind() string { return "difference-settled/1" }
 
 func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {
-	r, err := m.findOpen(b.Round)
+	r, err := m.requireActiveRound(b.Round)
 	if err != nil {
 		return err
 	}
@@ -248,31 +279,36 @@ func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {
 	}
 	last := max(len(r.Papers), len(r.Second.Papers))
 	lone := len(r.Papers) != len(r.Second.Papers) && b.Paper == last
-	// A paper that one count lacks joins it in the order of the pile.
+	// A paper that one count lacks is appended to it, so such papers must be
+	// settled in order.
 	ahead := b.Paper > min(len(r.Papers), len(r.Second.Papers))+1
-	return first(
+	return firstError(
 		refuseIf(b.Absent && !lone, ErrStillNeeded, b.Paper),
 		refuseIf(!b.Absent && ahead, ErrStillNeeded, b.Paper),
-		refuseIf(b.Absent && (len(b.Marks) > 0 || b.Spoiled != ""), ErrRange, b.Paper), // nothing stands on it
-		reasoned(b.Reason),
+		// A missing paper has no content.
+		refuseIf(b.Absent && (len(b.Marks) > 0 || b.Spoiled != ""), ErrRange, b.Paper),
+		checkReason(b.Reason),
 	)
 }
 
-func (b DifferenceSettled) fits(m *Meeting) error {
-	r, err := m.findCountedTwice(b.Round)
+func (b DifferenceSettled) checkReplay(m *Meeting) error {
+	r, err := m.requireSecondCount(b.Round)
 	if err != nil {
 		return err
 	}
 	next := min(len(r.Papers), len(r.Second.Papers)) + 1
-	return first(refuseIf(b.Paper < 1 || !b.Absent && b.Paper > next, ErrRange, b.Paper),
-		refuseIf(!b.Absent && len(b.Marks) != len(r.Candidates), ErrRange, len(b.Marks)))
+	outOfRange := b.Paper < 1 || (!b.Absent && b.Paper > next)
+	return firstError(
+		refuseIf(outOfRange, ErrRange, b.Paper),
+		refuseIf(!b.Absent && len(b.Marks) != len(r.Candidates), ErrRange, len(b.Marks)),
+	)
 }
 
 func (b DifferenceSettled) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	i := b.Paper - 1
 	agreed := Agreement{
-		Paper: b.Paper, First: readOn(r.Papers, i), Second: readOn(r.Second.Papers, i), Reason: b.Reason,
+		Paper: b.Paper, First: readingAt(r.Papers, i), Second: readingAt(r.Second.Papers, i), Reason: b.Reason,
 	}
 	if !b.Absent {
 		agreed.Final = &Reading{b.Marks, b.Spoiled}
@@ -286,15 +322,17 @@ func (b DifferenceSettled) apply(m *Meeting, _ Event) {
 	r.Second.Papers = settlePaper(r.Second.Papers, b)
 }
 
-// readOn is what a count read on the paper at a place; nil where it has none there.
-func readOn(papers []Paper, at int) *Reading {
+// readingAt returns the content of the ballot paper at the given index, or nil
+// if there is none.
+func readingAt(papers []Paper, at int) *Reading {
 	if at >= len(papers) {
 		return nil
 	}
 	return &Reading{papers[at].Marks, papers[at].Spoiled}
 }
 
-// settlePaper sets a paper of one count to what was agreed; what stood there stays as its trace.
+// settlePaper sets a ballot paper in one count to the agreed content, appending
+// it if it is missing. The previous content is kept in Mends.
 func settlePaper(papers []Paper, b DifferenceSettled) []Paper {
 	if b.Paper > len(papers) {
 		return append(papers, Paper{Number: b.Paper, Marks: b.Marks, Spoiled: b.Spoiled})

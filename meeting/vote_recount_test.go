@@ -10,39 +10,42 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestTheSecondCountStandsAlone: nothing of the first changes while it goes on, nor is a result declared.
-func TestTheSecondCountStandsAlone(t *testing.T) {
-	r := stage(t, "entered")
+// TestRecount_FreezesFirstCount also checks that no result can be declared
+// during the second count.
+func TestRecount_FreezesFirstCount(t *testing.T) {
+	r := newHarnessAt(t, "entered")
 	r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
 	round := r.m.Round("r1")
 	verdict := RoundDeclared{Round: "r1", Calculator: tally.Version}
-	r.refuse(RecountEnded{"r1"}, ErrNoCount)
-	r.recount("11.. 11.. 11..")
+	r.wantRefusal(RecountEnded{"r1"}, ErrNoCount)
+	r.recountPapers("11.. 11.. 11..")
 	if !round.Recounting() || round.Differences() != nil {
 		t.Error("differences are shown before the second count has ended")
 	}
-	r.refuse(verdict, ErrRecount)
-	r.refuse(PaperMended{"r1", 1, marks(t, "1..."), "", "đọc nhầm"}, ErrRecount)
-	r.refuse(PaperSealed{Round: "r1", Marks: marks(t, "1...")}, ErrRecount)
-	r.recount("1..1")
+	r.wantRefusal(verdict, ErrRecount)
+	r.wantRefusal(PaperMended{"r1", 1, parseMarks(t, "1..."), "", "đọc nhầm"}, ErrRecount)
+	r.wantRefusal(PaperSealed{Round: "r1", Marks: parseMarks(t, "1...")}, ErrRecount)
+	r.recountPapers("1..1")
 	r.do(RecountEnded{"r1"})
-	if round = r.m.Round("r1"); round.Recounting() || len(round.Differences()) != 0 {
+	round = r.m.Round("r1")
+	if round.Recounting() || len(round.Differences()) != 0 {
 		t.Errorf("%+v", round.Differences())
 	}
-	r.refuse(PaperMended{"r1", 1, marks(t, "1..."), "", "đọc nhầm"}, ErrRecount)
-	r.refuse(RecountBegun{Round: "r1", Teller: "Lê Văn C"}, ErrRecount)
+	r.wantRefusal(PaperMended{"r1", 1, parseMarks(t, "1..."), "", "đọc nhầm"}, ErrRecount)
+	r.wantRefusal(RecountBegun{Round: "r1", Teller: "Lê Văn C"}, ErrRecount)
 	r.declare("r1")
 	if len(r.m.Round("r1").Second.Papers) != 4 {
-		t.Error("the second count is forgotten")
+		t.Error("the second count was discarded")
 	}
 }
 
-// TestADifferenceIsSettledPaperByPaper: in favour of either count or of neither, with the trace of what stood there.
-func TestADifferenceIsSettledPaperByPaper(t *testing.T) {
-	r := stage(t, "entered") // 11.. 11.. 11.. 1..1
+// TestDifferenceSettled_KeepsPreviousEntries settles in favour of the first
+// count, the second, and neither.
+func TestDifferenceSettled_KeepsPreviousEntries(t *testing.T) {
+	r := newHarnessAt(t, "entered") // 11.. 11.. 11.. 1..1
 	r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
-	r.recount("11.. 1.1. 1...")
-	r.do(PaperRecounted{Round: "r1", Marks: marks(t, "1..1"), Spoiled: "rách"}, RecountEnded{"r1"})
+	r.recountPapers("11.. 1.1. 1...")
+	r.do(PaperRecounted{Round: "r1", Marks: parseMarks(t, "1..1"), Spoiled: "rách"}, RecountEnded{"r1"})
 	var numbers []int
 	for _, d := range r.m.Round("r1").Differences() {
 		numbers = append(numbers, d.Number)
@@ -50,30 +53,32 @@ func TestADifferenceIsSettledPaperByPaper(t *testing.T) {
 	if !slices.Equal(numbers, []int{2, 3, 4}) {
 		t.Fatalf("papers %v differ", numbers)
 	}
-	r.refuse(RoundDeclared{Round: "r1", Calculator: tally.Version}, ErrDiffer)
-	r.refuse(DifferenceSettled{Round: "r1", Paper: 1, Marks: marks(t, "1..."), Reason: "?"}, ErrRange)
-	r.do(DifferenceSettled{Round: "r1", Paper: 2, Marks: marks(t, "11.."), Reason: "xem phiếu"}, // the first was right
-		DifferenceSettled{Round: "r1", Paper: 3, Marks: marks(t, "1..."), Reason: "xem phiếu"}, // the second
-		DifferenceSettled{Round: "r1", Paper: 4, Marks: marks(t, "...1"), Reason: "xem phiếu"}) // neither
+	r.wantRefusal(RoundDeclared{Round: "r1", Calculator: tally.Version}, ErrDiffer)
+	r.wantRefusal(DifferenceSettled{Round: "r1", Paper: 1, Marks: parseMarks(t, "1..."), Reason: "?"}, ErrRange)
+	r.do(
+		DifferenceSettled{Round: "r1", Paper: 2, Marks: parseMarks(t, "11.."), Reason: "xem phiếu"}, // first count
+		DifferenceSettled{Round: "r1", Paper: 3, Marks: parseMarks(t, "1..."), Reason: "xem phiếu"}, // second count
+		DifferenceSettled{Round: "r1", Paper: 4, Marks: parseMarks(t, "...1"), Reason: "xem phiếu"}, // neither
+	)
 	round := r.m.Round("r1")
-	mend := func(text, spoiled string) []Mend { return []Mend{{marks(t, text), spoiled, "xem phiếu"}} }
+	mend := func(text, spoiled string) []Mend { return []Mend{{parseMarks(t, text), spoiled, "xem phiếu"}} }
 	for _, c := range []struct {
 		got, want []Paper
 	}{
 		{
 			round.Papers[1:],
 			[]Paper{
-				{2, marks(t, "11.."), "", nil},
-				{3, marks(t, "1..."), "", mend("11..", "")},
-				{4, marks(t, "...1"), "", mend("1..1", "")},
+				{2, parseMarks(t, "11.."), "", nil},
+				{3, parseMarks(t, "1..."), "", mend("11..", "")},
+				{4, parseMarks(t, "...1"), "", mend("1..1", "")},
 			},
 		},
 		{
 			round.Second.Papers[1:],
 			[]Paper{
-				{2, marks(t, "11.."), "", mend("1.1.", "")},
-				{3, marks(t, "1..."), "", nil},
-				{4, marks(t, "...1"), "", mend("1..1", "rách")},
+				{2, parseMarks(t, "11.."), "", mend("1.1.", "")},
+				{3, parseMarks(t, "1..."), "", nil},
+				{4, parseMarks(t, "...1"), "", mend("1..1", "rách")},
 			},
 		},
 	} {
@@ -81,76 +86,80 @@ func TestADifferenceIsSettledPaperByPaper(t *testing.T) {
 			t.Errorf("%+v, want %+v", c.got, c.want)
 		}
 	}
-	r.refuse(DifferenceSettled{Round: "r1", Paper: 2, Marks: marks(t, "...."), Reason: "?"}, ErrRange) // it is settled
+	// Already settled.
+	r.wantRefusal(DifferenceSettled{Round: "r1", Paper: 2, Marks: parseMarks(t, "...."), Reason: "?"}, ErrRange)
 	r.undo()
-	if got := r.m.Round("r1"); len(got.Differences()) != 1 || !slices.Equal(got.Papers[3].Marks, marks(t, "1..1")) {
-		t.Errorf("settling paper 4 was not taken back: %+v", got.Papers[3])
+	got := r.m.Round("r1")
+	if len(got.Differences()) != 1 || !slices.Equal(got.Papers[3].Marks, parseMarks(t, "1..1")) {
+		t.Errorf("settling paper 4 was not undone: %+v", got.Papers[3])
 	}
 	r.redo()
 	r.declare("r1")
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestPilesOfDifferentLength: what one count has and the other lacks comes off the end of the pile, or is taken in
-// where it stands; no number is skipped.
-func TestPilesOfDifferentLength(t *testing.T) {
-	longer := func(t *testing.T) *room {
+// TestDifferenceSettled_CountsOfDifferentLength checks that extra ballot papers
+// are dropped from the end or adopted in order, so that no number is skipped.
+func TestDifferenceSettled_CountsOfDifferentLength(t *testing.T) {
+	longer := func(t *testing.T) *harness {
 		t.Helper()
-		r := stage(t, "entered")
+		r := newHarnessAt(t, "entered")
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
-		r.recount("11.. 11.. 11.. 1..1 .1.. ..1.")
+		r.recountPapers("11.. 11.. 11.. 1..1 .1.. ..1.")
 		r.do(RecountEnded{"r1"})
-		if got := r.m.Round("r1").Differences(); len(got) != 2 || got[0].First != nil || got[0].Second == nil || got[1].Number != 6 {
+		got := r.m.Round("r1").Differences()
+		if len(got) != 2 || got[0].First != nil || got[0].Second == nil || got[1].Number != 6 {
 			t.Fatalf("%+v", got)
 		}
 		return r
 	}
 	settle := func(n int, text string) DifferenceSettled {
-		return DifferenceSettled{Round: "r1", Paper: n, Marks: marks(t, text), Reason: "đếm lại"}
+		return DifferenceSettled{Round: "r1", Paper: n, Marks: parseMarks(t, text), Reason: "đếm lại"}
 	}
 	absent := func(n int) DifferenceSettled {
 		return DifferenceSettled{Round: "r1", Paper: n, Absent: true, Reason: "đếm lại"}
 	}
 	t.Run("there are six", func(t *testing.T) {
 		r := longer(t)
-		r.refuse(settle(6, "..1."), ErrStillNeeded)
+		r.wantRefusal(settle(6, "..1."), ErrStillNeeded)
 		r.do(settle(5, ".1.."), settle(6, "..1."))
-		checkNumbers(t, r.m.Round("r1"), 6)
+		wantCountsAgree(t, r.m.Round("r1"), 6)
 	})
 	t.Run("there are four", func(t *testing.T) {
 		r := longer(t)
-		r.refuse(absent(5), ErrStillNeeded)
+		r.wantRefusal(absent(5), ErrStillNeeded)
 		r.do(absent(6), absent(5))
-		checkNumbers(t, r.m.Round("r1"), 4)
+		wantCountsAgree(t, r.m.Round("r1"), 4)
 		r.undo()
 		r.undo()
-		if got := r.m.Round("r1").Second.Papers; len(got) != 6 || !slices.Equal(got[5].Marks, marks(t, "..1.")) {
+		if got := r.m.Round("r1").Second.Papers; len(got) != 6 || !slices.Equal(got[5].Marks, parseMarks(t, "..1.")) {
 			t.Errorf("%+v", got)
 		}
 	})
 	t.Run("there are five", func(t *testing.T) {
 		r := longer(t)
 		r.do(settle(5, "...."))
-		r.refuse(absent(5), ErrRange)
+		r.wantRefusal(absent(5), ErrRange)
 		r.do(absent(6))
-		checkNumbers(t, r.m.Round("r1"), 5)
+		wantCountsAgree(t, r.m.Round("r1"), 5)
 	})
 	t.Run("the first had too many", func(t *testing.T) {
-		r := stage(t, "entered")
+		r := newHarnessAt(t, "entered")
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
-		r.recount("11.. 11.. 1.1.")
+		r.recountPapers("11.. 11.. 1.1.")
 		r.do(RecountEnded{"r1"}, absent(4))
-		r.refuse(absent(3), ErrStillNeeded) // both have a third paper
+		r.wantRefusal(absent(3), ErrStillNeeded) // both have a third paper
 		r.do(settle(3, "11.."))
-		checkNumbers(t, r.m.Round("r1"), 3)
+		wantCountsAgree(t, r.m.Round("r1"), 3)
 		if v := r.declare("r1"); v.Returned != 3 {
 			t.Errorf("%+v", v)
 		}
 	})
 }
 
-// checkNumbers expects two counts that agree, of so many papers.
-func checkNumbers(t tb, r *Round, papers int) {
+// wantCountsAgree checks that both counts of r agree and have the given number
+// of consecutively numbered ballot papers.
+func wantCountsAgree(t testingT, r *Round, papers int) {
 	t.Helper()
 	if len(r.Differences()) != 0 || len(r.Papers) != papers || len(r.Second.Papers) != papers {
 		t.Fatalf("%d and %d papers, %d differ", len(r.Papers), len(r.Second.Papers), len(r.Differences()))
@@ -162,10 +171,9 @@ func checkNumbers(t tb, r *Round, papers int) {
 	}
 }
 
-// TestTwoEqualCountsNeverDiffer, whichever the papers.
-func TestTwoEqualCountsNeverDiffer(t *testing.T) {
+func TestDifferences_NoneForEqualCounts(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		r := stage(t, "issued")
+		r := newHarnessAt(t, "issued")
 		pile := drawPile(t, 1)
 		r.enterPile(pile)
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
@@ -173,15 +181,15 @@ func TestTwoEqualCountsNeverDiffer(t *testing.T) {
 			r.do(PaperRecounted{"r1", p.Marks, p.Spoiled})
 		}
 		r.do(RecountEnded{"r1"})
-		checkNumbers(t, r.m.Round("r1"), len(pile))
+		wantCountsAgree(t, r.m.Round("r1"), len(pile))
 	})
 }
 
-// TestSettledDifferencesGiveOnePile: any two counts agree once every difference is settled, and settling always for
-// one count gives the verdict of that count.
-func TestSettledDifferencesGiveOnePile(t *testing.T) {
+// TestDifferenceSettled_MakesCountsAgree also checks that always settling in
+// favour of one count gives the verdict of that count.
+func TestDifferenceSettled_MakesCountsAgree(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		r := stage(t, "issued")
+		r := newHarnessAt(t, "issued")
 		piles := [2][]Paper{drawPile(t, 1), drawPile(t, 1)}
 		r.enterPile(piles[0])
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
@@ -205,44 +213,46 @@ func TestSettledDifferencesGiveOnePile(t *testing.T) {
 			r.do(b)
 		}
 		round := r.m.Round("r1")
-		checkNumbers(t, round, len(piles[right]))
+		wantCountsAgree(t, round, len(piles[right]))
 		got, err := round.Count()
-		want, err2 := verdictOf(stage(t, "issued"), piles[right])
+		want, err2 := verdictOf(newHarnessAt(t, "issued"), piles[right])
 		if err != nil || err2 != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("%+v, %v\nwant %+v, %v", got, err, want, err2)
 		}
-		r.sound()
+		r.checkConsistent()
 	})
 }
 
-// A pile that was read out at two machines is compared paper by paper all the same: there are as many differences as papers were misread.
-func TestASecondCountFindsWhatWasMisreadInAnyOrder(t *testing.T) {
+// TestAlignPapers_FindsMisreadPapersInAnyOrder checks that there are as many
+// differences as misread papers, even if the order is unknown.
+func TestAlignPapers_FindsMisreadPapersInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		marks := rapid.SliceOfN(rapid.SampledFrom([]tally.Mark{tally.Agree, tally.None}), 3, 3)
 		pile := rapid.SliceOfN(marks, 1, 12).Draw(t, "pile")
 		first := paperPile(pile)
 		order := rapid.Permutation(pile).Draw(t, "order")
-		r := Round{Papers: first, Second: &SecondCount{Ended: true, Papers: alongside(first, paperPile(order))}}
+		r := Round{Papers: first, Second: &SecondCount{Ended: true, Papers: alignPapers(first, paperPile(order))}}
 		if d := r.Differences(); len(d) > 0 {
 			t.Fatalf("the same papers differ: %+v", d)
 		}
 		misread := slices.Clone(order)
 		misread[0] = tally.Marks{tally.Disagree, tally.Disagree, tally.Disagree}
-		r.Second.Papers = alongside(first, paperPile(misread))
+		r.Second.Papers = alignPapers(first, paperPile(misread))
 		if d := r.Differences(); len(d) != 1 {
 			t.Fatalf("one was misread, %d differ", len(d))
 		}
-		r.Second.Papers = alongside(first, paperPile(order[1:]))
+		r.Second.Papers = alignPapers(first, paperPile(order[1:]))
 		if d := r.Differences(); len(d) < 1 || len(d) > 2 {
 			t.Fatalf("one is missing, %d differ", len(d))
 		}
 	})
 }
 
-// Only a count that was itself entered at several machines is in no order: a paper that one machine reads in another place is misread.
-func TestACountAtOneMachineKeepsItsOrder(t *testing.T) {
+// TestRecountEnded_AlignsOnlyCountsFromSeveralMachines checks that order
+// matters if each count was entered on a single machine.
+func TestRecountEnded_AlignsOnlyCountsFromSeveralMachines(t *testing.T) {
 	for _, c := range []struct {
-		first, second []string // where each paper is entered
+		first, second []string // the machine on which each paper is entered
 		differ        int
 	}{
 		{[]string{"a", "a"}, []string{"a", "a"}, 2},
@@ -250,15 +260,15 @@ func TestACountAtOneMachineKeepsItsOrder(t *testing.T) {
 		{[]string{"a", "b"}, []string{"b", "b"}, 0},
 		{[]string{"a", "a"}, []string{"a", "b"}, 0},
 	} {
-		r := stage(t, "issued")
+		r := newHarnessAt(t, "issued")
 		for i, paper := range []string{"1...", ".1.."} {
-			r.goTo(c.first[i])
-			r.do(PaperSealed{Round: "r1", Marks: marks(t, paper)})
+			r.useMachine(c.first[i])
+			r.do(PaperSealed{Round: "r1", Marks: parseMarks(t, paper)})
 		}
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
 		for i, paper := range []string{".1..", "1..."} {
-			r.goTo(c.second[i])
-			r.recount(paper)
+			r.useMachine(c.second[i])
+			r.recountPapers(paper)
 		}
 		r.do(RecountEnded{"r1"})
 		round := r.m.Round("r1")

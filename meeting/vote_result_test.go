@@ -9,11 +9,14 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestATieIsSettledInEveryWay the rule offers: the seat has somebody, or is given up, and there is no further round.
-func TestATieIsSettledInEveryWay(t *testing.T) {
-	for way, chosen := range map[Way][]ID{HigherScore: {"n3"}, Lot: {"n2"}, ChairWay: {"n3"}, Council: nil, LeaveOpen: nil} {
+// TestRoundSettled_EachWay checks that the seat is filled or given up, and that
+// no further round can be held.
+func TestRoundSettled_EachWay(t *testing.T) {
+	for way, chosen := range map[Way][]ID{
+		HigherScore: {"n3"}, Lot: {"n2"}, ChairWay: {"n3"}, Council: nil, LeaveOpen: nil,
+	} {
 		t.Run(string(way), func(t *testing.T) {
-			r := stage(t, "tied")
+			r := newHarnessAt(t, "tied")
 			at := r.now
 			r.do(RoundSettled{
 				ID: "d9", Round: "r1", Way: way, Chosen: chosen, Reason: "Bằng phiếu", Witnesses: "Thanh tra Bộ",
@@ -21,7 +24,7 @@ func TestATieIsSettledInEveryWay(t *testing.T) {
 			var names []string
 			winners := []Candidate{{"n1", "Văn phòng Bộ", "u1"}}
 			for _, id := range chosen {
-				c := find(r.m.Round("r1").Candidates, id)
+				c := findByID(r.m.Round("r1").Candidates, id)
 				names, winners = append(names, c.Name), append(winners, c)
 			}
 			want := Settlement{Way: way, Names: names, Reason: "Bằng phiếu", Witnesses: "Thanh tra Bộ", At: at.UTC()}
@@ -34,72 +37,79 @@ func TestATieIsSettledInEveryWay(t *testing.T) {
 			if got := r.m.Candidates(r.m.Title("state")); !slices.Equal(got, winners) {
 				t.Errorf("the other title draws %v", got)
 			}
-			if d := r.m.Decision("r1"); !d.Whole || d.Number != 2 || d.Item != "i2" || r.m.Decision("d9") != nil { // one for all rounds
+			// One decision covers all rounds and the settlement.
+			if d := r.m.Decision("r1"); !d.Whole || d.Number != 2 || d.Item != "i2" || r.m.Decision("d9") != nil {
 				t.Errorf("%+v", d)
 			}
-			r.refuse(RoundOpened{ID: "r2", Title: "flag"}, ErrNoSeats)
-			r.refuse(RoundSettled{ID: "d8", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrSettled)
-			r.refuse(DecisionStruck{"r1", "Nhầm"}, ErrDeclaredFinal)
-			r.refuse(DecisionChanged{"r1", "Khác"}, ErrDeclaredFinal)
+			r.wantRefusal(RoundOpened{ID: "r2", Title: "flag"}, ErrNoSeats)
+			r.wantRefusal(RoundSettled{ID: "d8", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrSettled)
+			r.wantRefusal(DecisionStruck{"r1", "Nhầm"}, ErrDeclaredFinal)
+			r.wantRefusal(DecisionChanged{"r1", "Khác"}, ErrDeclaredFinal)
 			r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"})
-			r.refuse(RoundVoided{"r1", "Nhầm"}, ErrStillNeeded)
+			r.wantRefusal(RoundVoided{"r1", "Nhầm"}, ErrStillNeeded)
 		})
 	}
 }
 
-// TestWithdrawingASettlementBringsTheTieBack: taken back, it may be settled otherwise; the result stays announced.
-func TestWithdrawingASettlementBringsTheTieBack(t *testing.T) {
-	r := stage(t, "settled")
+// TestRoundSettled_UndoRestoresTie checks that the tie can then be settled
+// differently, while the result stays declared.
+func TestRoundSettled_UndoRestoresTie(t *testing.T) {
+	r := newHarnessAt(t, "settled")
 	r.undo()
-	if r.m.Round("r1").Settlement != nil || len(r.m.Winners(r.m.Title("flag"))) != 1 || len(r.m.Title("state").Nominees) != 1 {
+	winners, drawn := r.m.Winners(r.m.Title("flag")), r.m.Title("state").Nominees
+	if r.m.Round("r1").Settlement != nil || len(winners) != 1 || len(drawn) != 1 {
 		t.Error("the seat is still taken")
 	}
-	r.refuse(Undone{r.latest(r.m.history.done)}, ErrDeclaredFinal)
-	r.refuse(NominationsClosed{"state"}, ErrSourcePending)
+	r.wantRefusal(Undone{r.lastSeq(r.m.history.done)}, ErrDeclaredFinal)
+	r.wantRefusal(NominationsClosed{"state"}, ErrSourcePending)
 	r.do(RoundOpened{ID: "r2", Title: "flag"})
-	r.refuse(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundOpen)
+	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundOpen)
 }
 
-// TestVoidingASettledRoundStrikesItsDecision, and the title is voted on anew.
-func TestVoidingASettledRoundStrikesItsDecision(t *testing.T) {
-	r := stage(t, "settled")
+// TestRoundVoided_CancelsSettlement also checks that the election starts again.
+func TestRoundVoided_CancelsSettlement(t *testing.T) {
+	r := newHarnessAt(t, "settled")
 	settled := r.m.Round("r1").Settlement.At
-	r.refuseAt(RoundVoided{"r1", "In nhầm phiếu"}, settled.Add(-time.Second), ErrTimeOrder)
+	r.wantRefusalAt(RoundVoided{"r1", "In nhầm phiếu"}, settled.Add(-time.Second), ErrTimeOrder)
 	r.do(NominationsClosed{"state"}, RoundVoided{"r1", "In nhầm phiếu"})
 	if d := r.m.Decision("r1"); d.Struck != "In nhầm phiếu" {
 		t.Errorf("%+v", d)
 	}
 	flag, state := r.m.Title("flag"), r.m.Title("state")
 	if len(r.m.Winners(flag)) != 0 || len(state.Nominees) != 0 || state.Closed {
-		t.Error("who was elected still is")
+		t.Error("the winners remain after the vote was voided")
 	}
-	r.refuse(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundClosed)
+	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundClosed)
 	next, err := r.m.NextRound(flag)
 	if err != nil || next.Seats != 2 || len(next.Candidates) != 4 || next.RunOff {
 		t.Errorf("%+v, %v", next, err)
 	}
 	r.undo()
-	if r.m.Round("r1").Settlement == nil || r.m.Decision("r1").Struck != "" || len(state.Nominees) != 0 || len(r.m.Title("state").Nominees) != 2 {
-		t.Error("voiding was not taken back whole")
+	restored := r.m.Round("r1").Settlement != nil && r.m.Decision("r1").Struck == ""
+	if !restored || len(state.Nominees) != 0 || len(r.m.Title("state").Nominees) != 2 {
+		t.Error("the voiding was not completely undone")
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestRoundsChain: a short result, another round, a tie in it, a run-off, a tie again and a lot; each round goes on from
-// the one before, and voiding the last gives back the tie.
-func TestRoundsChain(t *testing.T) {
-	r := stage(t, "short") // n1 has 4, the others too few
-	r.refuse(RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n3"}, Reason: "?", Witnesses: "?"}, ErrNoTie)
+// TestNextRound_ChainsRounds covers unfilled seats, a second round that ties,
+// run-offs that tie again, and a lot. Voiding the last round restores the
+// previous tie.
+func TestNextRound_ChainsRounds(t *testing.T) {
+	r := newHarnessAt(t, "short") // n1 has 4, the others too few
+	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n3"}, Reason: "?", Witnesses: "?"},
+		ErrNoTie)
 	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
-	r.seal("r2", "1.. 1.. .1. .1.")
+	r.enterPapers("r2", "1.. 1.. .1. .1.")
 	r.declare("r2")
-	r.refuse(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundClosed)
+	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundClosed)
 	for _, id := range []ID{"r3", "r4"} {
 		r.do(RoundOpened{ID: id, Title: "flag"}, PapersIssued{id, 4})
-		if got := r.m.Round(id); len(got.Candidates) != 2 || got.Rule.Quota != 1 || got.Rule.Marks != 1 || got.Number != len(r.m.Rounds) {
+		got := r.m.Round(id)
+		if len(got.Candidates) != 2 || got.Rule.Quota != 1 || got.Rule.Marks != 1 || got.Number != len(r.m.Rounds) {
 			t.Fatalf("%+v", got)
 		}
-		r.seal(id, "1. 1. .1 .1")
+		r.enterPapers(id, "1. 1. .1 .1")
 		r.declare(id)
 	}
 	r.do(RoundVoided{"r4", "Thiếu một phiếu"})
@@ -113,70 +123,72 @@ func TestRoundsChain(t *testing.T) {
 	for _, d := range r.m.Decisions {
 		numbers = append(numbers, d.Number)
 	}
-	if !slices.Equal(numbers, []int{1, 2}) || r.m.Decision("r1").Struck != "" { // of four rounds and a lot
+	// Four rounds and a lot make one decision.
+	if !slices.Equal(numbers, []int{1, 2}) || r.m.Decision("r1").Struck != "" {
 		t.Errorf("decisions %v", numbers)
 	}
 	r.do(Closed{})
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestSeatsMayBeLeftOpen where too few passed; what draws from the title goes on with those who were elected, and
-// says that there is nobody where none was.
-func TestSeatsMayBeLeftOpen(t *testing.T) {
-	r := stage(t, "short")
+// TestRoundSettled_LeaveOpen checks that an award which draws on the winners
+// can then proceed, or reports that it has no candidates.
+func TestRoundSettled_LeaveOpen(t *testing.T) {
+	r := newHarnessAt(t, "short")
 	r.do(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Không ai đủ phiếu"})
-	r.refuse(RoundOpened{ID: "r2", Title: "flag"}, ErrNoSeats)
+	r.wantRefusal(RoundOpened{ID: "r2", Title: "flag"}, ErrNoSeats)
 	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"})
 
-	r = stage(t, "issued")
-	r.seal("r1", ".... .... .... ....")
+	r = newHarnessAt(t, "issued")
+	r.enterPapers("r1", ".... .... .... ....")
 	r.declare("r1")
-	r.refuse(NominationsClosed{"state"}, ErrSourcePending)
+	r.wantRefusal(NominationsClosed{"state"}, ErrSourcePending)
 	r.do(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Không ai đủ phiếu"})
-	r.refuse(NominationsClosed{"state"}, ErrNoCandidates)
+	r.wantRefusal(NominationsClosed{"state"}, ErrNoCandidates)
 }
 
-// TestTheRuleNamesTheWays: another is refused, a run-off too; seats may always be left open.
-func TestTheRuleNamesTheWays(t *testing.T) {
-	r := stage(t, "item")
+// TestOffers_OnlyWaysInRule checks that other ways are rejected, including a
+// run-off, but that seats may always be left open.
+func TestOffers_OnlyWaysInRule(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	flag := r.m.Title("flag").NewTitle
 	flag.Rule.Ties = []Way{}
-	r.refuse(TitleChanged{flag}, ErrNoChange) // no way listed is every way, as before
+	r.wantRefusal(TitleChanged{flag}, ErrNoChange) // an empty list allows every way, like nil
 	flag.Rule.Ties = []Way{Lot, "duel"}
-	r.refuse(TitleChanged{flag}, ErrUnknown)
+	r.wantRefusal(TitleChanged{flag}, ErrUnknown)
 	flag.Rule.Ties = []Way{Lot}
 	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 4})
 	flag.Rule.Ties = nil
-	r.refuse(TitleChanged{flag}, ErrListFrozen)
-	r.seal("r1", "11.. 11.. 1.1. 1.1.")
+	r.wantRefusal(TitleChanged{flag}, ErrListFrozen)
+	r.enterPapers("r1", "11.. 11.. 1.1. 1.1.")
 	r.declare("r1")
 	for _, w := range Ways() {
 		if got, want := r.m.Round("r1").Offers(w), w == Lot || w == LeaveOpen; got != want {
 			t.Errorf("%s: %t", w, got)
 		}
 	}
-	r.refuse(RoundOpened{ID: "r2", Title: "flag"}, ErrWay)
-	r.refuse(RoundSettled{ID: "d9", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}, Reason: "Kết luận"}, ErrWay)
+	r.wantRefusal(RoundOpened{ID: "r2", Title: "flag"}, ErrWay)
+	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}, Reason: "Kết luận"}, ErrWay)
 	r.do(RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n2"}, Reason: "Bằng phiếu", Witnesses: "Hội nghị"})
 }
 
-// TestAShortResultMayBeVotedOnAgain even where the rule knows no run-off: that is of ties.
-func TestAShortResultMayBeVotedOnAgain(t *testing.T) {
-	r := stage(t, "item")
+// TestNextRound_UnfilledSeatsNeedNoRunOffRule checks that Rule.Ties restricts
+// only ties.
+func TestNextRound_UnfilledSeatsNeedNoRunOffRule(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	flag := r.m.Title("flag").NewTitle
 	flag.Rule.Ties = []Way{Lot}
 	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 4})
-	r.seal("r1", "1... 1... 1... 1...")
+	r.enterPapers("r1", "1... 1... 1... 1...")
 	if v := r.declare("r1"); v.Status != tally.Short {
 		t.Fatalf("%+v", v)
 	}
 	r.do(RoundOpened{ID: "r2", Title: "flag"})
 }
 
-// TestOnlyWaysThatMakeSenseAreOnOffer.
-func TestOnlyWaysThatMakeSenseAreOnOffer(t *testing.T) {
-	conference := &Meeting{Info: setup().Info}
-	club := &Meeting{Info: EnglishTemplates()[0].Setup(2026, start, numbered()).Info}
+func TestWaysFor_OmitsIrrelevantWays(t *testing.T) {
+	conference := &Meeting{Info: defaultSetup().Info}
+	club := &Meeting{Info: EnglishTemplates()[0].Setup(2026, plannedStart, sequentialIDs()).Info}
 	branch := &Meeting{Info: club.Info, Items: []*Item{{NewItem: NewItem{Part: Scores}}}}
 	branch.Info.Superior = "The Association"
 	for _, c := range []struct {

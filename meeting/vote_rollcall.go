@@ -7,43 +7,51 @@ import (
 	"thuky/meeting/tally"
 )
 
-// UnitVote is how a unit voted when it was called (gọi tên), and how often it changed that.
+// UnitVote holds a member's answers in a roll-call vote (gọi tên), and how
+// often they changed them.
 type UnitVote struct {
 	Unit    ID
-	Marks   tally.Marks // one a candidate: agree, disagree, or none for abstaining
-	Asked   []bool      // one a candidate: it has answered, be it that it abstains
+	Marks   tally.Marks // one per candidate: agree, disagree, or none for an abstention
+	Asked   []bool      // one per candidate: whether the member answered, even by abstaining
 	Changes int
 }
 
-// VoteCast records a unit's answers on all candidates of a roll call at once; until the result is declared it may
-// change them.
+// VoteCast records a member's answers on all candidates of a roll call at once.
+// They can be changed until the result is declared.
 type VoteCast struct {
 	Round ID          `json:"round"`
 	Unit  ID          `json:"unit"`
 	Marks tally.Marks `json:"marks"`
 }
 
-// AnswerGiven records a unit's answer on one candidate of a roll call; until the result is declared it may change it.
+// AnswerGiven records a member's answer on one candidate of a roll call. It can
+// be changed until the result is declared.
 type AnswerGiven struct {
 	Round     ID         `json:"round"`
 	Unit      ID         `json:"unit"`
 	Candidate ID         `json:"candidate"`
-	Mark      tally.Mark `json:"mark"` // agree, disagree, or none for abstaining
+	Mark      tally.Mark `json:"mark"` // agree, disagree, or none for an abstention
 }
 
-// ConsensusAsked records the hall's answer to the chair's question, without counting anybody; of a motion also what the
-// chair has declared of hands that nobody counted.
+// ConsensusAsked records whether the meeting agreed when the chair asked for
+// consensus, without a count. For a motion it can also record the chair's
+// judgement of an uncounted show of hands.
 type ConsensusAsked struct {
 	Round  ID   `json:"round"`
 	Agreed bool `json:"agreed"` // nhất trí
 }
 
-var _, _, _ = register[VoteCast](), register[AnswerGiven](), register[ConsensusAsked]()
+var (
+	_ = registerEvent[VoteCast]()
+	_ = registerEvent[AnswerGiven]()
+	_ = registerEvent[ConsensusAsked]()
+)
 
-// Vote is a unit's answer in a roll call, or nil.
+// Vote returns a member's answers in a roll call, or nil if they have not
+// answered.
 func (r *Round) Vote(unit ID) *UnitVote {
 	if len(r.voteIndex) != len(r.Votes) { // The caller built the Round itself.
-		return ref(r.Votes, unit)
+		return pointerByID(r.Votes, unit)
 	}
 	if i, ok := r.voteIndex[unit]; ok {
 		return &r.Votes[i]
@@ -61,23 +69,24 @@ func (r *Round) addVote(v UnitVote) *UnitVote {
 	return &r.Votes[len(r.Votes)-1]
 }
 
-// followAnswer updates the voters after unit has answered in the roll call r.
-// An answer from an existing voter changes nothing, so the member list is not
-// scanned again for it.
-func (m *Meeting) followAnswer(r *Round, unit ID) {
-	if !r.electors[unit] || len(m.OpenRounds()) > 1 {
-		m.follow()
+// updateVotersAfterAnswer updates the voters after unit has answered in the
+// roll call r. An answer from an existing voter changes nothing, so the member
+// list is not scanned again for it.
+func (m *Meeting) updateVotersAfterAnswer(r *Round, unit ID) {
+	if !r.voterSet[unit] || len(m.OpenRounds()) > 1 {
+		m.updateVoters()
 	}
 }
 
-// Answered reports whether a unit has answered on a candidate, by its place on the ballot.
+// Answered reports whether a member has answered on the candidate at the given
+// index.
 func (r *Round) Answered(unit ID, candidate int) bool {
 	v := r.Vote(unit)
 	return v != nil && v.Asked[candidate]
 }
 
-// Unanswered counts the answers still missing in a roll call, unit by unit and candidate by candidate: they count as
-// abstentions.
+// Unanswered returns the number of answers missing from a roll call, over all
+// voters and candidates. They count as abstentions.
 func (r *Round) Unanswered() int {
 	n := 0
 	for i := range r.Candidates {
@@ -86,39 +95,46 @@ func (r *Round) Unanswered() int {
 	return n
 }
 
-// UnansweredOn is Unanswered for one candidate, by its place on the ballot. Who may not vote on it is not missing.
+// UnansweredOn returns the number of answers missing for the candidate at the
+// given index. It excludes members who may not vote on that candidate.
 func (r *Round) UnansweredOn(candidate int) int {
-	return howMany(r.Called(candidate), func(u ID) bool { return !r.Answered(u, candidate) })
+	return countFunc(r.Called(candidate), func(u ID) bool { return !r.Answered(u, candidate) })
 }
 
-// Called are the units that count on a candidate, by its place on the ballot: who votes, but for those that may not vote on it,
-// and those that missed it.
+// Called returns the voters who count for the candidate at the given index. It
+// omits those who are recused or missed that candidate.
 func (r *Round) Called(candidate int) []ID {
 	return slices.DeleteFunc(slices.Clone(r.Electorate), func(u ID) bool {
 		return r.Recused(u, r.Candidates[candidate]) || r.Missed(u, candidate)
 	})
 }
 
-// Missed reports whether a unit that answered on other candidates was not there for this one: it had left before, or came after
-// the roll call had begun and has not answered on it.
+// Missed reports whether a voter was not present for the candidate at the given
+// index: they left, or arrived after the roll call began, and have not answered
+// on that candidate.
 func (r *Round) Missed(unit ID, candidate int) bool {
-	away := slices.Contains(r.Left, unit) || r.Follows && slices.Contains(r.posting, unit)
+	arrivedLate := r.Follows && slices.Contains(r.absentAtOpening, unit)
+	away := arrivedLate || slices.Contains(r.Left, unit)
 	return away && !r.Answered(unit, candidate) && !r.Recused(unit, r.Candidates[candidate])
 }
 
-// MayAnswer reports whether a unit can be called on a candidate, by its place on the ballot: it is there, whenever it came, or sets
-// right what it has said.
+// MayAnswer reports whether a member may answer on the candidate at the given
+// index. They must be present, however late they arrived, or be correcting an
+// earlier answer.
 func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
 	if !r.Follows {
 		return slices.Contains(r.Electorate, unit)
 	}
-	return m.Unit(unit).Status == Present && !slices.Contains(r.Interested, unit) || r.Answered(unit, candidate)
+	takesPart := m.Unit(unit).Status == Present && !slices.Contains(r.Interested, unit)
+	return takesPart || r.Answered(unit, candidate)
 }
 
-// Recused reports whether a unit may not vote on a candidate: on itself, where the rule says so.
+// Recused reports whether the rule bars a member from voting on c, because c is
+// that member.
 func (r *Round) Recused(unit ID, c Candidate) bool { return r.Recuse && c.Unit != "" && c.Unit == unit }
 
-// Recusals counts who may not vote on a candidate: 1 where its own unit is in the room, else 0.
+// Recusals returns the number of voters who may not vote on c. It is 1 if the
+// rule requires recusal and c is a voter in the room, and 0 otherwise.
 func (r *Round) Recusals(c Candidate) int {
 	if r.Recuse && c.Unit != "" && slices.Contains(r.Electorate, c.Unit) {
 		return 1
@@ -126,29 +142,33 @@ func (r *Round) Recusals(c Candidate) int {
 	return 0
 }
 
-// withAway adds to hands counted, or to a roll call, which nominated units may not vote on themselves without having
-// been asked, since they are not in the room: they leave a base of all members all the same, so that nominees are
-// measured alike whether they came or not.
-func (r *Round) withAway(t tally.Totals) tally.Totals {
+// withAbsentNominees returns t with Away set for each nominated member who is
+// recused but not in the room. Such a member is still excluded from a base of
+// all members, so that present and absent nominees need the same number of
+// votes.
+func (r *Round) withAbsentNominees(t tally.Totals) tally.Totals {
 	t.Names = slices.Clone(t.Names)
 	for i, c := range r.Candidates {
 		if i < len(t.Names) {
-			t.Names[i].Away = r.absentee(c)
+			t.Names[i].Away = r.absentNomineeCount(c)
 		}
 	}
 	return t
 }
 
-// absentee counts the nominated unit that is not in the room: 0 or 1.
-func (r *Round) absentee(c Candidate) int {
-	if r.Recuse && r.Alike && c.Unit != "" && r.Recusals(c) == 0 && r.member(c.Unit) {
+// absentNomineeCount returns 1 if c is a recused member who is not in the room,
+// and 0 otherwise.
+func (r *Round) absentNomineeCount(c Candidate) int {
+	recused := r.Recuse && r.Alike && c.Unit != ""
+	if recused && r.Recusals(c) == 0 && r.countsAsMember(c.Unit) {
 		return 1
 	}
 	return 0
 }
 
-// called are the totals of a roll call: who was called and has not answered abstained.
-func (r *Round) called() tally.Totals {
+// rollCallTotals adds up the answers of a roll call. A voter who has not
+// answered counts as abstaining.
+func (r *Round) rollCallTotals() tally.Totals {
 	t := tally.Totals{Returned: r.Voters(), Valid: r.Voters(), Names: make([]tally.Votes, len(r.Candidates))}
 	for i, c := range r.Candidates {
 		n := tally.Votes{Recused: r.Recusals(c), Gone: len(r.Electorate) - len(r.Called(i)) - r.Recusals(c)}
@@ -166,8 +186,9 @@ func (r *Round) called() tally.Totals {
 	return t
 }
 
-// agreed is the verdict of a consensus: no count is invented.
-func (r *Round) agreed() tally.Verdict {
+// consensusVerdict returns the verdict of a vote decided without a count. All
+// its vote counts are zero.
+func (r *Round) consensusVerdict() tally.Verdict {
 	yes := r.Consensus != nil && *r.Consensus
 	v := tally.Verdict{
 		Title:          r.Subject,
@@ -191,11 +212,11 @@ func (r *Round) agreed() tally.Verdict {
 	return v
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (VoteCast) Kind() string { return "vote-cast/1" }
 
 func (b VoteCast) check(m *Meeting, _ time.Time) error {
-	r, u, err := m.findCalled(b.Round, b.Unit)
+	r, u, err := m.requireRollCallVoter(b.Round, b.Unit)
 	if err == nil {
 		err = r.checkMarks(b.Marks)
 	}
@@ -204,7 +225,7 @@ func (b VoteCast) check(m *Meeting, _ time.Time) error {
 	}
 	for i, mark := range b.Marks {
 		recused := r.Recused(b.Unit, r.Candidates[i])
-		err := first(
+		err := firstError(
 			refuseIf(mark == tally.BothBoxes, ErrRange, mark),
 			refuseIf(recused && mark != tally.None, ErrRecused, u.Name),
 			refuseIf(!recused && !m.MayAnswer(r, b.Unit, i), ErrUnitAway, u.Name),
@@ -217,36 +238,37 @@ func (b VoteCast) check(m *Meeting, _ time.Time) error {
 	return refuseIf(old != nil && slices.Equal(old.Marks, b.Marks), ErrNoChange)
 }
 
-// findCalled finds the open roll call and the unit that is called in it.
-func (m *Meeting) findCalled(round, unit ID) (*Round, *Unit, error) {
-	r, err := m.findOpen(round)
+// requireRollCallVoter returns the active roll call and the member with the
+// given IDs, and an error unless that member may answer in it.
+func (m *Meeting) requireRollCallVoter(round, unit ID) (*Round, *Unit, error) {
+	r, err := m.requireActiveRound(round)
 	if err != nil {
 		return nil, nil, err
 	}
-	u, err := m.findUnit(unit)
+	u, err := m.requireUnit(unit)
 	if err != nil {
 		return nil, nil, err
 	}
-	called := r.Follows && u.Status == Present || slices.Contains(r.Electorate, unit)
-	return r, u, first(
+	called := (r.Follows && u.Status == Present) || slices.Contains(r.Electorate, unit)
+	return r, u, firstError(
 		refuseIf(r.Method != RollCallVote, ErrWrongMethod),
 		refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),
 		refuseIf(!called, ErrUnitAway, u.Name),
 	)
 }
 
-func (b VoteCast) fits(m *Meeting) error {
-	r, err := m.findUndecided(b.Round)
+func (b VoteCast) checkReplay(m *Meeting) error {
+	r, err := m.requireOpenRound(b.Round)
 	if err != nil {
 		return err
 	}
-	return first(whyNot(m.findUnit(b.Unit)), r.checkMarks(b.Marks))
+	return firstError(errorOf(m.requireUnit(b.Unit)), r.checkMarks(b.Marks))
 }
 
 func (b VoteCast) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	if old := r.Vote(b.Unit); old != nil {
-		// An answer on a further name is not a change of one given before.
+		// A first answer on another candidate does not count as a change.
 		for i, mark := range old.Marks {
 			if mark != tally.None && mark != b.Marks[i] {
 				old.Changes++
@@ -261,23 +283,23 @@ func (b VoteCast) apply(m *Meeting, _ Event) {
 		asked[i] = true
 	}
 	r.addVote(UnitVote{Unit: b.Unit, Marks: b.Marks, Asked: asked})
-	m.followAnswer(r, b.Unit)
+	m.updateVotersAfterAnswer(r, b.Unit)
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (AnswerGiven) Kind() string { return "answer-given/1" }
 
 func (b AnswerGiven) check(m *Meeting, _ time.Time) error {
-	r, u, err := m.findCalled(b.Round, b.Unit)
+	r, u, err := m.requireRollCallVoter(b.Round, b.Unit)
 	if err != nil {
 		return err
 	}
-	at := index(r.Candidates, b.Candidate)
+	at := indexByID(r.Candidates, b.Candidate)
 	if at < 0 {
 		return refuse(ErrUnknown, b.Candidate)
 	}
 	same := r.Answered(b.Unit, at) && r.Vote(b.Unit).Marks[at] == b.Mark
-	return first(
+	return firstError(
 		refuseIf(b.Mark > tally.Disagree, ErrRange, b.Mark),
 		refuseIf(r.Recused(b.Unit, r.Candidates[at]), ErrRecused, u.Name),
 		refuseIf(!m.MayAnswer(r, b.Unit, at), ErrUnitAway, u.Name),
@@ -285,17 +307,20 @@ func (b AnswerGiven) check(m *Meeting, _ time.Time) error {
 	)
 }
 
-func (b AnswerGiven) fits(m *Meeting) error {
-	r, err := m.findUndecided(b.Round)
+func (b AnswerGiven) checkReplay(m *Meeting) error {
+	r, err := m.requireOpenRound(b.Round)
 	if err != nil {
 		return err
 	}
-	return first(whyNot(m.findUnit(b.Unit)), refuseIf(index(r.Candidates, b.Candidate) < 0, ErrUnknown, b.Candidate))
+	return firstError(
+		errorOf(m.requireUnit(b.Unit)),
+		refuseIf(indexByID(r.Candidates, b.Candidate) < 0, ErrUnknown, b.Candidate),
+	)
 }
 
 func (b AnswerGiven) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
-	at, n := index(r.Candidates, b.Candidate), len(r.Candidates)
+	at, n := indexByID(r.Candidates, b.Candidate), len(r.Candidates)
 	v := r.Vote(b.Unit)
 	if v == nil {
 		v = r.addVote(UnitVote{Unit: b.Unit, Marks: make(tally.Marks, n), Asked: make([]bool, n)})
@@ -305,23 +330,23 @@ func (b AnswerGiven) apply(m *Meeting, _ Event) {
 	}
 	v.Marks, v.Asked = slices.Clone(v.Marks), slices.Clone(v.Asked)
 	v.Marks[at], v.Asked[at] = b.Mark, true
-	m.followAnswer(r, b.Unit)
+	m.updateVotersAfterAnswer(r, b.Unit)
 }
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (ConsensusAsked) Kind() string { return "consensus-asked/1" }
 
 func (b ConsensusAsked) check(m *Meeting, _ time.Time) error {
-	r, err := m.findOpen(b.Round)
+	r, err := m.requireActiveRound(b.Round)
 	if err != nil {
 		return err
 	}
 	same := r.Consensus != nil && *r.Consensus == b.Agreed && slices.Equal(m.Asked(r).Electorate, r.Electorate)
 	seen := r.Method == ShowOfHands && r.Title == ""
-	return first(refuseIf(r.Method != Consensus && !seen, ErrWrongMethod), refuseIf(same, ErrNoChange))
+	return firstError(refuseIf(r.Method != Consensus && !seen, ErrWrongMethod), refuseIf(same, ErrNoChange))
 }
 
-func (b ConsensusAsked) fits(m *Meeting) error { return whyNot(m.findUndecided(b.Round)) }
+func (b ConsensusAsked) checkReplay(m *Meeting) error { return errorOf(m.requireOpenRound(b.Round)) }
 
 func (b ConsensusAsked) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)

@@ -10,9 +10,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TestProfilesSayWhereTheyAreFrom, and each is a rule that may be voted by.
-func TestProfilesSayWhereTheyAreFrom(t *testing.T) {
-	want := map[string]string{ // base and threshold, as domain texts have them
+// TestProfiles_MatchTheirSources also checks that each is a valid rule.
+func TestProfiles_MatchTheirSources(t *testing.T) {
+	want := map[string]string{ // base, threshold and year, as in the regulations
 		"Kiểm sát": "members ≥ 4/5, 2019",
 		"Tòa án":   "members ≥ 2/3, 2016",
 		"Giáo dục": "voters ≥ 7/10, 2015",
@@ -30,15 +30,18 @@ func TestProfilesSayWhereTheyAreFrom(t *testing.T) {
 	}
 	for _, p := range Profiles() {
 		sign := map[bool]string{true: ">", false: "≥"}[p.Rule.Strict]
-		if got := fmt.Sprintf("%s %s %d/%d, %d", p.Rule.Base, sign, p.Rule.Threshold.Num, p.Rule.Threshold.Den, p.Year); got != want[p.Name] {
+		got := fmt.Sprintf("%s %s %d/%d, %d", p.Rule.Base, sign, p.Rule.Threshold.Num, p.Rule.Threshold.Den, p.Year)
+		if got != want[p.Name] {
 			t.Errorf("%s: %s, want %s", p.Name, got, want[p.Name])
 		}
 		delete(want, p.Name)
-		if p.Year != 0 && !strings.Contains(p.Rule.Source, fmt.Sprint(p.Year)) || (p.Rule.Source == "") != strings.HasPrefix(p.Name, "Quy chế") {
+		yearOK := p.Year == 0 || strings.Contains(p.Rule.Source, fmt.Sprint(p.Year))
+		isOwnRule := strings.HasPrefix(p.Name, "Quy chế")
+		if !yearOK || (p.Rule.Source == "") != isOwnRule {
 			t.Errorf("%s of %d is from %q", p.Name, p.Year, p.Rule.Source)
 		}
-		if _, known := outlived[p.Rule.Source]; known != (p.Outdated != "" && p.Name != unionRule) {
-			t.Errorf("%s: whether %q is outdated is said in two ways", p.Name, p.Rule.Source)
+		if _, known := outdatedSince[p.Rule.Source]; known != (p.Outdated != "" && p.Name != unionRuleName) {
+			t.Errorf("%s: Outdated and outdatedSince disagree about %q", p.Name, p.Rule.Source)
 		}
 		if err := p.Rule.check(); err != nil {
 			t.Errorf("%s: %v", p.Name, err)
@@ -49,16 +52,17 @@ func TestProfilesSayWhereTheyAreFrom(t *testing.T) {
 	}
 	Profiles()[0].Rule.Quota = 9
 	if Profiles()[0].Rule.Quota != 0 {
-		t.Error("one user's profile is another's")
+		t.Error("modifying a returned profile changed the standard one")
 	}
 }
 
-// TestAnElectionCountsVotesAlone: one seat and three who stand for it. Who is for one of them has not voted against the others, and
-// a blank paper is no vote.
-func TestAnElectionCountsVotesAlone(t *testing.T) {
+// TestMajorities_CountOnlyVotesFor uses one seat and three candidates. A vote
+// for one is not a vote against the others, and a blank ballot paper is not a
+// vote.
+func TestMajorities_CountOnlyVotesFor(t *testing.T) {
 	for _, c := range []struct {
-		votes   [4]int // for each of the three, and blank
-		elected string // by which rules the first is
+		votes   [4]int // for each of the three candidates, then blank
+		elected string // the rules under which the first candidate is elected
 	}{
 		{[4]int{3, 2, 1, 0}, "Most votes"},
 		{[4]int{3, 2, 0, 1}, "Most votes, Simple majority, Majority of the papers"},
@@ -98,16 +102,19 @@ func TestAnElectionCountsVotesAlone(t *testing.T) {
 			t.Errorf("%v: elected by %s, want %s", c.votes, got, c.elected)
 		}
 	}
-	for language, want := range map[Language]string{Britain: "Most votes", America: "Majority of the papers", Vietnam: ""} {
+	for language, want := range map[Language]string{
+		Britain: "Most votes", America: "Majority of the papers", Vietnam: "",
+	} {
 		if got := ElectionRule(language).Name; got != want {
 			t.Errorf("in %s the usual rule is %q", language, got)
 		}
 	}
 }
 
-// TestEachNameIsVotedOnByItselfWhereAllMayPass, and where hands are counted: there, one is against it or for it.
-func TestEachNameIsVotedOnByItselfWhereAllMayPass(t *testing.T) {
-	own := Profile{Name: "Ours", Rule: secretly(1, 2, true, tally.Cast)}
+// TestContested_KeepsBaseWithoutSeatLimitOrPapers checks the cases in which
+// voters vote for or against each candidate separately.
+func TestContested_KeepsBaseWithoutSeatLimitOrPapers(t *testing.T) {
+	own := Profile{Name: "Ours", Rule: secretBallotRule(1, 2, true, tally.Cast)}
 	for seats, want := range map[int]tally.Base{0: tally.Cast, 1: tally.Valid, 3: tally.Valid} {
 		if got := own.On(NewTitle{Rule: Rule{Rule: tally.Rule{Quota: seats}}}).Rule.Base; got != want {
 			t.Errorf("%d seats: a share of %s", seats, got)
@@ -119,9 +126,10 @@ func TestEachNameIsVotedOnByItselfWhereAllMayPass(t *testing.T) {
 	}
 }
 
-// TestNeededVotes of the thresholds that texts are known to have.
-func TestNeededVotes(t *testing.T) {
-	for base, want := range map[int][5]int{5: {3, 4, 4, 4, 5}, 6: {4, 4, 5, 5, 6}, 8: {5, 6, 6, 7, 8}, 10: {6, 7, 7, 8, 9}, 13: {7, 9, 10, 11, 12}} {
+func TestProfiles_VotesNeeded(t *testing.T) {
+	for base, want := range map[int][5]int{
+		5: {3, 4, 4, 4, 5}, 6: {4, 4, 5, 5, 6}, 8: {5, 6, 6, 7, 8}, 10: {6, 7, 7, 8, 9}, 13: {7, 9, 10, 11, 12},
+	} {
 		p := Profiles()
 		flag, court, school, prosecutors, council := p[3], p[1], p[2], p[0], p[5]
 		for i, p := range []Profile{flag, court, school, prosecutors, council} {
@@ -132,9 +140,8 @@ func TestNeededVotes(t *testing.T) {
 	}
 }
 
-// TestWhatARuleMustBe.
-func TestWhatARuleMustBe(t *testing.T) {
-	r := stage(t, "item")
+func TestTitleAdded_RejectsInvalidRule(t *testing.T) {
+	r := newHarnessAt(t, "item")
 	for _, c := range []struct {
 		what   string
 		change func(n *NewTitle)
@@ -152,13 +159,13 @@ func TestWhatARuleMustBe(t *testing.T) {
 		{"a ceiling above all", func(n *NewTitle) { n.Ceiling.Share = tally.Fraction{Num: 6, Den: 5} }, ErrRange},
 		{"a ceiling below nothing", func(n *NewTitle) { n.Ceiling.Share = tally.Fraction{Num: -1, Den: 5} }, ErrRange},
 	} {
-		n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: rule(SecretPapers, 1)}
+		n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(SecretPapers, 1)}
 		c.change(&n)
 		if err := r.m.Check(TitleAdded{n}, r.now); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", c.what, err, c.want)
 		}
 	}
-	n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: rule(SecretPapers, 1)}
+	n := NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(SecretPapers, 1)}
 	n.Rule.Sealed, n.Rule.Ties = true, []Way{RunOff, LeaveOpen}
 	r.do(TitleAdded{n}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u1"}}, NominationsClosed{"t9"},
 		RoundOpened{ID: "r9", Title: "t9"})
@@ -167,12 +174,13 @@ func TestWhatARuleMustBe(t *testing.T) {
 	}
 }
 
-// TestACeilingWarnsAndNeverBlocks: of the winners a title draws from, else of all units.
-func TestACeilingWarnsAndNeverBlocks(t *testing.T) {
-	r := stage(t, "decided") // two are elected
+// TestAboveCeiling_WarnsButNeverBlocks covers both bases: the winners of the
+// source award, and all members.
+func TestAboveCeiling_WarnsButNeverBlocks(t *testing.T) {
+	r := newHarnessAt(t, "decided") // two are elected
 	flag, state := r.m.Title("flag"), r.m.Title("state").NewTitle
 	if _, _, above := r.m.AboveCeiling(flag, 0); above {
-		t.Error("there is no ceiling")
+		t.Error("an award without a ceiling is above it")
 	}
 	state.Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Nghị định 91/2017/NĐ-CP"}
 	r.do(TitleChanged{state}, NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{"r2", 4})
@@ -183,30 +191,33 @@ func TestACeilingWarnsAndNeverBlocks(t *testing.T) {
 		}
 	}
 	check("state", 0, 2, false)
-	r.seal("r2", "1. 1. 1. 1.")
+	r.enterPapers("r2", "1. 1. 1. 1.")
 	r.declare("r2")
 	check("state", 1, 2, true)
 	r.do(Closed{})
 
-	for den, above := range map[int64]bool{5: true, 2: false} { // two of five units
-		r = stage(t, "item")
+	for den, above := range map[int64]bool{5: true, 2: false} { // two of five members win
+		r = newHarnessAt(t, "item")
 		free := r.m.Title("flag").NewTitle
 		free.Ceiling = Ceiling{tally.Fraction{Num: 1, Den: den}, ""}
 		r.do(TitleChanged{free}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 4})
-		r.seal("r1", "11.. 11.. 11.. 11..")
+		r.enterPapers("r1", "11.. 11.. 11.. 11..")
 		r.declare("r1")
 		check("flag", 2, 5, above)
 	}
 }
 
-// TestNextHeads are those announced, else those elected, as long as that stands.
+// TestNextHeads checks that an announcement takes precedence over elections,
+// and that cancelled ones are ignored.
 func TestNextHeads(t *testing.T) {
-	r := stage(t, "item")
+	r := newHarnessAt(t, "item")
 	if r.m.NextHeads() != nil {
-		t.Fatal("nobody is known yet")
+		t.Fatal("heads are known before any election or announcement")
 	}
-	r.do(TitleAdded{NewTitle{ID: "head", Name: "Trưởng Cụm", Rule: rule(ShowOfHands, 1), Office: HeadOffice}})
-	r.do(TitleAdded{NewTitle{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: rule(ShowOfHands, 2), Office: DeputyOffice}})
+	r.do(TitleAdded{NewTitle{ID: "head", Name: "Trưởng Cụm", Rule: newRule(ShowOfHands, 1), Office: HeadOffice}})
+	r.do(TitleAdded{
+		NewTitle{ID: "deputy", Name: "Phó Trưởng Cụm", Rule: newRule(ShowOfHands, 2), Office: DeputyOffice},
+	})
 	elect := func(title, nominee ID, people ...string) {
 		t.Helper()
 		totals := tally.Totals{Returned: 4, Valid: 4}
@@ -238,18 +249,19 @@ func TestNextHeads(t *testing.T) {
 	}
 }
 
-// A treasurer is elected to an office, but is nobody's deputy.
-func TestOnlyADeputyIsNextYearsDeputy(t *testing.T) {
-	r := stage(t, "planned")
+// TestNextHeads_ExcludesOtherOffices checks that an elected treasurer is not
+// listed as a deputy.
+func TestNextHeads_ExcludesOtherOffices(t *testing.T) {
+	r := newHarnessAt(t, "planned")
 	info := r.m.Info
 	info.Head, info.Deputy, info.Locale = "President", "Vice-President", Locale{Language: Britain}
 	r.do(InfoChanged{Info: info}, ItemBegun{"i1"})
 	for i, office := range []string{"Treasurer", "Vice-President"} {
 		title, round := ID(fmt.Sprint("t", i)), ID(fmt.Sprint("x", i))
-		r.do(TitleAdded{NewTitle{ID: title, Name: office, Rule: rule(ShowOfHands, 1), Office: DeputyOffice}})
+		r.do(TitleAdded{NewTitle{ID: title, Name: office, Rule: newRule(ShowOfHands, 1), Office: DeputyOffice}})
 		r.do(Nominated{title, NewNominee{ID: ID(fmt.Sprint("y", i)), Name: "Candidate for " + office}},
 			NominationsClosed{title})
-		r.do(RoundOpened{ID: round, Title: title}, TotalsEntered{round, hands(4, 0)})
+		r.do(RoundOpened{ID: round, Title: title}, TotalsEntered{round, handTotals(4, 0)})
 		r.declare(round)
 	}
 	if h := r.m.NextHeads(); h == nil || len(h.Deputies) != 1 || h.Deputies[0].Name != "Candidate for Vice-President" {

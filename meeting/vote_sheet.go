@@ -9,47 +9,58 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Several titles may stand on one ballot paper, a sheet. Each has a round of its own, with its rule, its part of every paper and its
-// result. They are opened by one event; papers are issued, entered and set right by one event for all of them, with the marks of the whole
-// sheet. So the record never has half a paper.
+// Several elections can share a combined ballot paper, which identifiers call a
+// sheet. Each election has its own Round, with its own rule, its part of every
+// paper and its result. A single event opens them all. Likewise, each event
+// that issues, enters or corrects papers covers them all, so the record never
+// holds part of a paper.
 
-// MayShare reports whether a title could stand on a sheet: its first ballot is still to come, by papers with boxes that are entered one by
-// one, and its names do not wait for another result.
+// MayShare reports whether t can share a combined ballot paper. It must not
+// have been voted on or take its candidates from another vote, and must use
+// ballot papers that have boxes and are entered one by one.
 func (m *Meeting) MayShare(t *Title) bool {
 	return t.Rule.Method == SecretPapers && !t.Rule.Strike && t.From == "" && m.LastRound(t) == nil
 }
 
-// shares reports whether a title is meant for the sheet, and can stand there.
-func (m *Meeting) shares(t *Title) bool { return t.Shared && m.MayShare(t) }
+// usesCombinedPaper reports whether t is marked for a combined ballot paper and
+// is eligible for one.
+func (m *Meeting) usesCombinedPaper(t *Title) bool { return t.Shared && m.MayShare(t) }
 
-// SheetOf lists the titles of the sheet to come on which a title stands, in their order; none where it has a paper to itself.
+// SheetOf returns the elections that will be on the same combined ballot paper
+// as t, including t, in order. It returns nil if t has its own paper.
 func (m *Meeting) SheetOf(t *Title) []*Title {
-	all := where(m.Titles, func(o *Title) bool { return m.shares(o) && len(m.Candidates(o)) > 0 })
-	if len(all) < 2 || !slices.Contains(all, t) {
+	titles := filter(m.Titles, func(o *Title) bool { return m.usesCombinedPaper(o) && len(m.Candidates(o)) > 0 })
+	if len(titles) < 2 || !slices.Contains(titles, t) {
 		return nil
 	}
-	return all
+	return titles
 }
 
-// waitsForSheet reports whether the vote on a title is not due by itself: it goes with an earlier title, or another list is still open.
-func (m *Meeting) waitsForSheet(t *Title) bool {
-	sheet := m.SheetOf(t)
-	return len(sheet) > 0 && sheet[0] != t || m.shares(t) && slices.ContainsFunc(m.Titles, func(o *Title) bool {
-		return m.shares(o) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.turn(o, Balloting))
+// waitsForCombinedPaper reports whether the vote on t must wait, because it
+// opens with an earlier election on the same paper, or because nominations for
+// one on that paper are still open.
+func (m *Meeting) waitsForCombinedPaper(t *Title) bool {
+	if sheet := m.SheetOf(t); len(sheet) > 0 && sheet[0] != t {
+		return true
+	}
+	return m.usesCombinedPaper(t) && slices.ContainsFunc(m.Titles, func(o *Title) bool {
+		return m.usesCombinedPaper(o) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o, Balloting))
 	})
 }
 
-// parts are the openings of all titles on the paper, each as if it stood alone.
-func (b RoundOpened) parts() []RoundOpened {
-	all := append([]RoundOpened{b}, b.With...)
-	for i := range all {
-		all[i].With, all[i].Written = nil, b.Written
+// splitByElection returns a separate RoundOpened for each election on the
+// ballot paper.
+func (b RoundOpened) splitByElection() []RoundOpened {
+	parts := append([]RoundOpened{b}, b.With...)
+	for i := range parts {
+		parts[i].With, parts[i].Written = nil, b.Written
 	}
-	return all
+	return parts
 }
 
-// withEach is the body with a change made to each further title of its paper.
-func (b RoundOpened) withEach(change func(RoundOpened) RoundOpened) RoundOpened {
+// mapOtherElections returns a copy of b with change applied to each element of
+// b.With.
+func (b RoundOpened) mapOtherElections(change func(RoundOpened) RoundOpened) RoundOpened {
 	b.With = slices.Clone(b.With)
 	for i, part := range b.With {
 		b.With[i] = change(part)
@@ -57,9 +68,9 @@ func (b RoundOpened) withEach(change func(RoundOpened) RoundOpened) RoundOpened 
 	return b
 }
 
-func (b RoundOpened) checkSheet(m *Meeting, at time.Time) error {
-	for _, part := range b.parts() {
-		if err := part.checkBallot(m, at); err != nil {
+func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
+	for _, part := range b.splitByElection() {
+		if err := part.checkElection(m, at); err != nil {
 			return err
 		}
 		if t := m.Title(part.Title); !m.MayShare(t) {
@@ -69,28 +80,31 @@ func (b RoundOpened) checkSheet(m *Meeting, at time.Time) error {
 	return nil
 }
 
-func (b RoundOpened) fitsSheet(m *Meeting) error {
+func (b RoundOpened) checkCombinedPaperReplay(m *Meeting) error {
 	var rounds, titles []ID
-	for _, part := range b.parts() {
-		alone := part.Title == "" || part.Rule != nil && part.Rule.Strike
-		if err := first(part.fits(m), refuseIf(alone || slices.Contains(titles, part.Title), ErrBallot)); err != nil {
+	for _, part := range b.splitByElection() {
+		needsOwnPaper := part.Title == "" || (part.Rule != nil && part.Rule.Strike)
+		repeated := slices.Contains(titles, part.Title)
+		if err := firstError(part.checkReplay(m), refuseIf(needsOwnPaper || repeated, ErrBallot)); err != nil {
 			return err
 		}
 		rounds, titles = append(rounds, part.ID), append(titles, part.Title)
 	}
-	return m.allFresh(rounds)
+	return m.checkNewIDs(rounds)
 }
 
-// OnSheet lists the rounds that are on one ballot paper with a round, itself among them.
+// OnSheet returns the votes that share a ballot paper with r, including r.
 func (m *Meeting) OnSheet(r *Round) []*Round {
 	if r.Sheet == "" {
 		return []*Round{r}
 	}
-	return where(m.Rounds, func(x *Round) bool { return x.Sheet == r.Sheet })
+	return filter(m.Rounds, func(x *Round) bool { return x.Sheet == r.Sheet })
 }
 
-// Pile is a round as its papers are handled. Of a sheet that is one round with all its lines and whole papers, to be read only: it goes by
-// the identity of the first part that is still open, and elects nobody itself. Any other round, and nil, is its own pile.
+// Pile returns r as the tellers handle it. For a combined ballot paper this is
+// a read-only Round with the candidates and marks of all its votes. It has the
+// ID of the first vote that is still open, and elects nobody itself. For any
+// other vote, and for nil, Pile returns r.
 func (m *Meeting) Pile(r *Round) *Round {
 	if r == nil || r.Sheet == "" {
 		return r
@@ -99,7 +113,7 @@ func (m *Meeting) Pile(r *Round) *Round {
 	pile := *parts[max(0, slices.IndexFunc(parts, func(x *Round) bool { return x.State == Open }))]
 	pile.parts, pile.Candidates, pile.Papers = parts, nil, slices.Clone(pile.Papers)
 	pile.Rule, pile.Nobody = tally.Default(tally.Returned), ""
-	pile.Rule.Both = tally.BothName // only the tellers spoil a whole paper
+	pile.Rule.Both = tally.BothName // only the tellers can reject a whole paper
 	var subjects []string
 	for _, part := range parts {
 		subjects, pile.Sealed = append(subjects, part.Subject), pile.Sealed || part.Sealed
@@ -115,7 +129,8 @@ func (m *Meeting) Pile(r *Round) *Round {
 	return &pile
 }
 
-// Lines are candidates as they stand on a sheet: each behind its title, since one may stand for several.
+// Lines returns candidates as they appear on a combined ballot paper. Each name
+// is prefixed with title, because one person may stand in several elections.
 func Lines(title string, candidates []Candidate) []Candidate {
 	lines := slices.Clone(candidates)
 	for i := range lines {
@@ -124,17 +139,19 @@ func Lines(title string, candidates []Candidate) []Candidate {
 	return lines
 }
 
-// Piles lists the votes that are open: a sheet is one.
-func (m *Meeting) Piles() (all []*Round) {
+// Piles returns the open votes, with those on a combined ballot paper merged
+// into one [Meeting.Pile].
+func (m *Meeting) Piles() (piles []*Round) {
 	for _, r := range m.OpenRounds() {
 		if pile := m.Pile(r); pile.ID == r.ID {
-			all = append(all, pile)
+			piles = append(piles, pile)
 		}
 	}
-	return all
+	return piles
 }
 
-// Parts are the rounds of which a pile consists.
+// Parts returns the votes that make up a combined [Meeting.Pile]. For any other
+// vote it returns r alone.
 func (r *Round) Parts() []*Round {
 	if r.parts == nil {
 		return []*Round{r}
@@ -142,12 +159,13 @@ func (r *Round) Parts() []*Round {
 	return r.parts
 }
 
-// Split gives each part of a pile with its share of the marks of a whole paper.
+// Split yields each of [Round.Parts] with its portion of the marks of a whole
+// ballot paper.
 func (r *Round) Split(marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
-	return split(r.Parts(), marks)
+	return splitMarks(r.Parts(), marks)
 }
 
-func split(parts []*Round, marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
+func splitMarks(parts []*Round, marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
 	return func(yield func(*Round, tally.Marks) bool) {
 		from := 0
 		for _, part := range parts {
@@ -160,41 +178,47 @@ func split(parts []*Round, marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
 	}
 }
 
-// countedApart is how a sheet stands: its whole papers, and each line by the rule of its title.
-func (r *Round) countedApart() (v tally.Verdict, err error) {
+// countParts returns the current count of a combined ballot paper. The totals
+// refer to whole papers, and each candidate is judged by the rule of their own
+// election.
+func (r *Round) countParts() (v tally.Verdict, err error) {
 	var lines []tally.NameResult
 	for _, part := range r.parts {
 		if v, err = part.Count(); err != nil {
 			return v, err
 		}
 		for _, n := range v.Names {
-			if n.Name = r.Candidates[len(lines)].Name; part.Rule.Threshold.Num == 0 { // the most votes elect
+			n.Name = r.Candidates[len(lines)].Name
+			if part.Rule.Threshold.Num == 0 { // the most votes win, so there is no minimum
 				n.Needed = 0
 			}
 			lines = append(lines, n)
 		}
 	}
-	aside := howMany(r.Papers, func(p Paper) bool { return p.Spoiled != "" })
+	aside := countFunc(r.Papers, func(p Paper) bool { return p.Spoiled != "" })
 	return tally.Verdict{
 		Names: lines, Issued: v.Issued, Returned: v.Returned, Valid: v.Returned - aside, Invalid: aside,
 		Balanced: v.Balanced, Problems: v.Problems,
 	}, nil
 }
 
-// findPile finds a pile whose number of papers may change: no result rests on them yet.
-func (m *Meeting) findPile(id ID) (*Round, error) {
-	r, err := m.findUndecided(id)
+// requireChangeablePile returns the Pile of the open vote with the given ID. It
+// returns an error if another vote on the same ballot paper has ended, because
+// the number of papers is then fixed.
+func (m *Meeting) requireChangeablePile(id ID) (*Round, error) {
+	r, err := m.requireOpenRound(id)
 	if err != nil {
 		return nil, err
 	}
-	if over := which(m.OnSheet(r), func(x *Round) bool { return x.State != Open }); over != nil {
+	if over := findFunc(m.OnSheet(r), func(x *Round) bool { return x.State != Open }); over != nil {
 		return nil, refuse(ErrPartDeclared, over.Subject)
 	}
 	return m.Pile(r), nil
 }
 
-// mends reports whether setting a paper right changes this round's part of it.
-func (b PaperMended) mends(part *Round, marks tally.Marks) bool {
+// changesPaper reports whether the correction changes the portion of the ballot
+// paper that belongs to part. marks is the corrected portion.
+func (b PaperMended) changesPaper(part *Round, marks tally.Marks) bool {
 	p := part.Papers[b.Paper-1]
 	return p.Spoiled != b.Spoiled || !slices.Equal(p.Marks, marks)
 }

@@ -8,9 +8,10 @@ import (
 	"thuky/meeting/tally"
 )
 
-// sheetOpened has two awards on one paper, with two names for one place and one name.
-func sheetOpened(r *room) {
-	s, rule := setup(), Rule{Method: SecretPapers, Rule: tally.Default(tally.Members)}
+// openCombinedPaper opens two awards on one ballot paper. The first has two
+// candidates for one seat, and the second has one candidate.
+func openCombinedPaper(r *harness) {
+	s, rule := defaultSetup(), Rule{Method: SecretPapers, Rule: tally.Default(tally.Members)}
 	one := rule
 	one.Quota, one.Marks = 1, 1
 	s.Titles = []NewTitle{
@@ -25,31 +26,31 @@ func sheetOpened(r *room) {
 	r.do(RoundOpened{ID: "r1", Title: "t1", With: []RoundOpened{{ID: "r2", Title: "t2"}}}, PapersIssued{"r1", 4})
 }
 
-func sheetMarks(s string) (marks tally.Marks) {
+func marksFromLetters(s string) (marks tally.Marks) {
 	for _, c := range s {
 		marks = append(marks, map[rune]tally.Mark{'a': tally.Agree, 'd': tally.Disagree}[c])
 	}
 	return marks
 }
 
-func sheetCounted(r *room) {
-	sheetOpened(r)
+func countCombinedPaper(r *harness) {
+	openCombinedPaper(r)
 	for _, p := range []string{"ada", "aaa", "a-d"} {
-		r.do(PaperSealed{"r1", sheetMarks(p), ""})
+		r.do(PaperSealed{"r1", marksFromLetters(p), ""})
 	}
-	r.do(PaperSealed{"r1", sheetMarks("a-a"), "không có dấu"})
+	r.do(PaperSealed{"r1", marksFromLetters("a-a"), "không có dấu"})
 }
 
-func everySheet(r *room) {
-	sheetCounted(r)
+func recordCombinedPaper(r *harness) {
+	countCombinedPaper(r)
 	r.declare("r1")
-	r.do(PaperMended{"r2", 3, sheetMarks("a-a"), "", "đọc nhầm"})
+	r.do(PaperMended{"r2", 3, marksFromLetters("a-a"), "", "đọc nhầm"})
 	r.declare("r2")
 }
 
-func TestThePartsOfASheetAreCountedApart(t *testing.T) {
-	r := newRoom(t)
-	everySheet(r)
+func TestCombinedPaper_CountsVotesSeparately(t *testing.T) {
+	r := newHarness(t)
+	recordCombinedPaper(r)
 	flag, letter := r.m.Round("r1"), r.m.Round("r2")
 	if v := flag.Verdict; v.Returned != 4 || v.Invalid != 2 || v.Names[0].Agree != 2 || len(flag.Corrected) != 0 {
 		t.Errorf("the flag has %+v", v)
@@ -59,23 +60,23 @@ func TestThePartsOfASheetAreCountedApart(t *testing.T) {
 	}
 }
 
-func TestWhatASheetRefuses(t *testing.T) {
-	r := newRoom(t)
-	sheetCounted(r)
+func TestCombinedPaper_RejectsInvalidEvents(t *testing.T) {
+	r := newHarness(t)
+	countCombinedPaper(r)
 	refused := func(b Body, why error) {
 		t.Helper()
 		if err := r.m.Check(b, r.m.Head().At); !errors.Is(err, why) {
 			t.Errorf("%+v: %v, not %v", b, err, why)
 		}
 	}
-	refused(PaperSealed{"r1", sheetMarks("ad"), ""}, ErrRange)
-	refused(PaperMended{"r1", 1, sheetMarks("a"), "", "nhầm"}, ErrRange)
+	refused(PaperSealed{"r1", marksFromLetters("ad"), ""}, ErrRange)
+	refused(PaperMended{"r1", 1, marksFromLetters("a"), "", "nhầm"}, ErrRange)
 	refused(RecountBegun{Round: "r2", Teller: "An"}, ErrSheetOnce)
 	r.declare("r1")
-	refused(PaperSealed{"r2", sheetMarks("ada"), ""}, ErrPartDeclared)
+	refused(PaperSealed{"r2", marksFromLetters("ada"), ""}, ErrPartDeclared)
 	refused(PapersIssued{"r2", 5}, ErrPartDeclared)
-	refused(PaperMended{"r2", 1, sheetMarks("dda"), "", "nhầm"}, ErrPartDeclared)
-	refused(PaperMended{"r2", 1, sheetMarks("ada"), "rách", "nhầm"}, ErrPartDeclared)
+	refused(PaperMended{"r2", 1, marksFromLetters("dda"), "", "nhầm"}, ErrPartDeclared)
+	refused(PaperMended{"r2", 1, marksFromLetters("ada"), "rách", "nhầm"}, ErrPartDeclared)
 	r.do(RoundVoided{"r2", "sai danh sách"})
 	refused(RoundOpened{ID: "r3", Title: "t2", With: []RoundOpened{{ID: "r4", Title: "t1"}}}, ErrOwnPaper)
 	r.do(RoundVoided{"r1", "sai danh sách"})
@@ -83,11 +84,12 @@ func TestWhatASheetRefuses(t *testing.T) {
 	refused(RoundOpened{ID: "r3", Title: "t1", With: []RoundOpened{{ID: "r3", Title: "t2"}}}, ErrTaken)
 }
 
-func TestASheetIsHandedOutAndCalledOffWhole(t *testing.T) {
-	r := newRoom(t)
-	sheetOpened(r)
+func TestCombinedPaper_IsHandedOutAndVoidedWhole(t *testing.T) {
+	r := newHarness(t)
+	openCombinedPaper(r)
 	r.do(UnitsMarked{[]ID{"u5"}, Present}, PaperHanded{"r1", "u5"}, RoundVoided{"r2", "in sai"})
-	if slices.ContainsFunc(r.m.Rounds, func(x *Round) bool { return *x.Issued != 5 || x.Present != 5 || x.State != Void }) {
+	wrong := func(x *Round) bool { return *x.Issued != 5 || x.Present != 5 || x.State != Void }
+	if slices.ContainsFunc(r.m.Rounds, wrong) {
 		t.Errorf("%+v, %+v", r.m.Rounds[0], r.m.Rounds[1])
 	}
 }

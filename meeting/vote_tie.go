@@ -9,82 +9,92 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Way is how seats that a round left open are dealt with. The rule of the title names the ways, and the choice and its reason go
-// into the minutes.
+// Way is a method of dealing with seats that a round left open, usually after a
+// tie. The election's rule lists the permitted ways. The minutes record the
+// choice and its reason.
 type Way string
 
-// The ways. A run-off, or another round, is a round of its own.
+// The ways of dealing with open seats. A run-off is held as a separate round.
 const (
-	RunOff      Way = "run-off" // bỏ phiếu lại giữa những tên bằng phiếu
-	HigherScore Way = "score"   // điểm cao hơn
-	Lot         Way = "lot"     // bốc thăm: drawn by hand, witnessed; the program never draws
-	ChairWay    Way = "chair"   // kết luận của chủ trì
-	Council     Way = "council" // chuyển Hội đồng Thi đua - Khen thưởng
-	LeaveOpen   Way = "open"    // để trống chỉ tiêu
+	RunOff      Way = "run-off" // vote again on the tied candidates (bỏ phiếu lại)
+	HigherScore Way = "score"   // the higher score wins (điểm cao hơn)
+	Lot         Way = "lot"     // lots are drawn by hand before witnesses, never by the program (bốc thăm)
+	ChairWay    Way = "chair"   // the chair decides (kết luận của chủ trì)
+	Council     Way = "council" // refer to the awards council (Hội đồng Thi đua - Khen thưởng)
+	LeaveOpen   Way = "open"    // leave the seat unfilled (để trống chỉ tiêu)
 )
 
-// Ways that public rules have for a tie, on offer where the rule of the title names none.
+// These ways of settling a tie come from published regulations. They are
+// offered only if the election's rule lists no ways.
 const (
-	HeadsWay  Way = "heads"      // after two ballots the body's head and deputies decide: Thông tư 01/2024/TT-TANDTC, Điều 29
-	ChairVote Way = "chair-vote" // the side on which the chair has voted, who has to say so: Thông tư 25/2025/TT-BKHCN
+	HeadsWay  Way = "heads"      // the head and deputies decide after two rounds (Thông tư 01/2024/TT-TANDTC, Điều 29)
+	ChairVote Way = "chair-vote" // the chair discloses their vote, and that side wins (Thông tư 25/2025/TT-BKHCN)
 )
 
 var ways = []Way{RunOff, HigherScore, Lot, ChairWay, Council, LeaveOpen}
 
-// Ways lists the ways that a rule may name.
+// Ways returns the ways that a rule may list.
 func Ways() []Way { return slices.Clone(ways) }
 
-// AllWays lists those in which seats may be dealt with.
+// AllWays returns every Way, including those that a rule cannot list.
 func AllWays() []Way { return append(Ways(), HeadsWay, ChairVote) }
 
-// WaysFor lists those that make sense in this meeting for what is voted on: no score where nobody is scored, no body above one that
-// has none, and no decision of the head's while the head is being elected.
+// WaysFor returns the ways that make sense in this meeting for a vote on the
+// given type of office. For example, it omits HigherScore if the meeting has no
+// scores, Council if there is no higher body, and HeadsWay if the head is being
+// elected.
 func (m *Meeting) WaysFor(elects Office) []Way {
-	conference := m.Info.Form.usual() && m.Info.Locale.Lang() == lang.Vietnamese // which proposes to the Council
-	// In Vietnamese the body above is the Council for awards, which fills no office of another body.
+	// Such a conference reports to the awards council.
+	conference := m.Info.Form.hasDefaultTerms() && m.Info.Locale.Lang() == lang.Vietnamese
+	// In Vietnam the higher body is the awards council, which does not fill the
+	// offices of other organisations.
 	above := m.Info.Superior != "" && (m.Info.Locale.Lang() != lang.Vietnamese || elects == Award)
 	union := m.Info.Form.Union()
-	club := m.Info.Form.Persons && m.Info.Locale.Lang() == lang.English // whose rules leave no election to its officers
-	pointless := map[Way]bool{
-		HigherScore: !m.About(Scores), Council: !conference && !above || union,
-		HeadsWay: elects == HeadOffice || union || club, ChairVote: union,
+	club := m.Info.Form.Persons && m.Info.Locale.Lang() == lang.English // its officers do not decide elections
+	irrelevant := map[Way]bool{
+		HigherScore: !m.About(Scores),
+		Council:     (!conference && !above) || union,
+		HeadsWay:    elects == HeadOffice || union || club,
+		ChairVote:   union,
 	}
-	return slices.DeleteFunc(AllWays(), func(w Way) bool { return pointless[w] })
+	return slices.DeleteFunc(AllWays(), func(w Way) bool { return irrelevant[w] })
 }
 
-// Settlement is how the seats a round left open were dealt with.
+// Settlement records how the seats that a round left open were dealt with.
 type Settlement struct {
 	Way       Way
-	Names     []string // who got the seats, in the order given
+	Names     []string // those who got the seats, in the order given
 	Reason    string
-	Witnesses string // of a lot
+	Witnesses string // set if lots were drawn
 	At        time.Time
 }
 
-// RoundSettled deals with the seats that the last round of a title left open, other than by a further round.
+// RoundSettled deals with the seats that an election's last round left open,
+// without holding a further round.
 type RoundSettled struct {
-	ID        ID     `json:"id"` // of the decision it makes where its round made one of its own
+	ID        ID     `json:"id"` // for the decision it creates, if each round has its own (old records)
 	Round     ID     `json:"round"`
 	Way       Way    `json:"way"`
-	Chosen    []ID   `json:"chosen"` // of the tied: as many as there are seats; none for the Council and for leaving open
+	Chosen    []ID   `json:"chosen"` // one tied candidate per seat; empty for Council and LeaveOpen
 	Reason    string `json:"reason"`
 	Witnesses string `json:"witnesses"`
 }
 
-var _ = register[RoundSettled]("round-settled/2")
+var _ = registerEvent[RoundSettled]("round-settled/2")
 
-// Offers reports whether the rule under which a round is held knows this way.
+// Offers reports whether the vote's rule permits settling open seats by w.
 func (r *Round) Offers(w Way) bool {
 	return len(r.Ties) == 0 || slices.Contains(r.Ties, w) || w == LeaveOpen
 }
 
-// Kind is the body's name in the record: its second version knows more ways.
+// Kind returns the name and version of the event in the record. Version 2 adds
+// HeadsWay and ChairVote.
 func (b RoundSettled) Kind() string {
-	return versioned("round-settled", b.Way == HeadsWay || b.Way == ChairVote)
+	return versionedKind("round-settled", b.Way == HeadsWay || b.Way == ChairVote)
 }
 
 func (b RoundSettled) check(m *Meeting, at time.Time) error {
-	r, err := require(m.Rounds, b.Round)
+	r, err := requireByID(m.Rounds, b.Round)
 	if err != nil {
 		return err
 	}
@@ -92,9 +102,9 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 	switch {
 	case t == nil:
 		return refuse(ErrWrongMethod)
-	case m.openRound(t) != nil:
+	case m.openRoundOn(t) != nil:
 		return refuse(ErrRoundOpen, t.Name)
-	case m.LastRound(t) != r: // voided, or held again since
+	case m.LastRound(t) != r: // voided, or followed by another round
 		return refuse(ErrRoundClosed)
 	case r.Settlement != nil:
 		return refuse(ErrSettled)
@@ -107,12 +117,17 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 	case b.Way == HeadsWay && r.Number < 2:
 		return refuse(ErrOneBallot)
 	}
-	return first(r.checkChosen(b), m.checkScores(r, b), notBefore(at, r.Ended),
-		reasoned(b.Reason),
-		refuseIf(b.Way == Lot && name.Normalize(b.Witnesses) == "", ErrWitness))
+	return firstError(
+		r.checkChosen(b),
+		m.checkScores(r, b),
+		checkNotBefore(at, r.Ended),
+		checkReason(b.Reason),
+		refuseIf(b.Way == Lot && name.Normalize(b.Witnesses) == "", ErrWitness),
+	)
 }
 
-// checkChosen holds the chosen against the tied and the seats.
+// checkChosen returns an error unless b chooses one distinct tied candidate for
+// each seat that it fills.
 func (r *Round) checkChosen(b RoundSettled) error {
 	seats := r.Verdict.Open
 	if b.Way == Council || b.Way == LeaveOpen {
@@ -122,7 +137,7 @@ func (r *Round) checkChosen(b RoundSettled) error {
 		return refuse(ErrSeats, seats, len(b.Chosen))
 	}
 	for i, id := range b.Chosen {
-		c, err := require(r.Candidates, id)
+		c, err := requireByID(r.Candidates, id)
 		if err != nil || !slices.Contains(r.Verdict.Tied, c.Name) {
 			return refuse(ErrUnknown, id)
 		}
@@ -133,8 +148,10 @@ func (r *Round) checkChosen(b RoundSettled) error {
 	return nil
 }
 
-// checkScores lets the higher score decide only where it does: every one of the chosen has more points than every other of
-// the tied. Where one of them has no points, the reason must say what decides.
+// checkScores returns an error if b settles a tie by HigherScore, but a chosen
+// candidate does not have more points than every other tied one. If a tied
+// candidate has no score, it accepts the choice and relies on the stated
+// reason.
 func (m *Meeting) checkScores(r *Round, b RoundSettled) error {
 	if b.Way != HigherScore {
 		return nil
@@ -157,34 +174,37 @@ func (m *Meeting) checkScores(r *Round, b RoundSettled) error {
 	return refuseIf(least <= most, ErrScoreOrder, least, most)
 }
 
-func (b RoundSettled) fits(m *Meeting) error {
-	r, err := require(m.Rounds, b.Round)
+func (b RoundSettled) checkReplay(m *Meeting) error {
+	r, err := requireByID(m.Rounds, b.Round)
 	if err != nil {
 		return err
 	}
 	for _, id := range b.Chosen {
-		if _, err := require(r.Candidates, id); err != nil {
+		if _, err := requireByID(r.Candidates, id); err != nil {
 			return err
 		}
 	}
-	return first(m.fresh(b.ID), oneOf(b.Way, AllWays()[1:]...)) // a run-off is a round of its own
+	// Every way is valid except RunOff, which is a separate round.
+	return firstError(m.checkNewID(b.ID), checkOneOf(b.Way, AllWays()[1:]...))
 }
 
 func (b RoundSettled) apply(m *Meeting, e Event) {
 	r := m.Round(b.Round)
 	s := &Settlement{Way: b.Way, Reason: b.Reason, Witnesses: b.Witnesses, At: e.Occurred}
 	for _, id := range b.Chosen {
-		s.Names = append(s.Names, find(r.Candidates, id).Name)
+		s.Names = append(s.Names, findByID(r.Candidates, id).Name)
 	}
 	r.Settlement = s
-	if t := m.Title(r.Title); t != nil && !r.Renominates() { // no more names are taken
-		if n := len(t.Course) - 1; !t.Closed && n >= 0 && t.Course[n].Body == (NominationsReopened{t.ID}) { // and none was
+	if t := m.Title(r.Title); t != nil && !r.Renominates() {
+		// Nominations close. If they were reopened and nobody was added, drop
+		// the reopening from the list's history.
+		if n := len(t.Course) - 1; !t.Closed && n >= 0 && t.Course[n].Body == (NominationsReopened{t.ID}) {
 			t.Course = t.Course[:n]
 		}
 		t.Closed = true
 	}
-	if d := m.Decision(m.concluding(r)); d == nil || !d.Whole {
-		m.decide(Decision{ID: b.ID, Round: r.ID, Settles: true, Settlement: s, Item: r.Item, At: e.Occurred})
+	if d := m.Decision(m.decisionIDFor(r)); d == nil || !d.Whole {
+		m.addDecision(Decision{ID: b.ID, Round: r.ID, Settles: true, Settlement: s, Item: r.Item, At: e.Occurred})
 	}
-	m.draw()
+	m.refreshDrawnNominees()
 }

@@ -5,108 +5,124 @@ import (
 	"time"
 )
 
-// Who votes follows the attendance, in the order of the record, until it is certain:
+// The voters of an open vote follow the attendance, in record order, until they
+// are fixed:
 //
-//   - hands are counted, and the hall is asked, among those present at that moment; done again, among those present then;
-//   - in a roll call who was there when it opened is asked, and who leaves before its call is absent; who comes later counts from
-//     its answer on, name by name, and whoever has answered stays;
-//   - papers are of those they were handed to: who is present when they are issued, and who comes later and gets one. Who is
-//     marked as absent after that was never there.
+//   - In a show of hands or a consensus, the voters are those present when the
+//     result is entered. Entering it again uses those present then.
+//   - In a roll call, they are those present when it opened. A member who leaves
+//     before being called is absent. A latecomer counts for each candidate on
+//     which they answer, and anyone who has answered remains a voter.
+//   - In a secret vote, they are those who got a ballot paper: members present
+//     when the papers were issued, and latecomers who were handed one. A voter
+//     who is later marked absent is treated as never having been there.
 //
-// Who has an interest in the item, or has resigned, is not among the members either.
+// Members who have an interest in the item or have resigned are not voters, and
+// do not count towards the number of members either.
 
-// follow brings the open rounds up to the attendance.
-func (m *Meeting) follow() {
+// updateVoters updates the voters of every open vote from the attendance.
+func (m *Meeting) updateVoters() {
 	for _, r := range m.Rounds {
 		switch {
 		case !r.Follows || r.State != Open:
-		case r.certain() && r.Method.Secret():
-			r.admit(m, r.handed(m))
-		case r.certain():
-			r.seeOff(m)
+		case r.votersFixed() && r.Method.Secret():
+			r.setVoters(m, r.votersWhoAttended(m))
+		case r.votersFixed():
+			r.noteDepartures(m)
 		default:
-			r.ask(m)
+			r.setVotersFromAttendance(m)
 		}
 	}
 }
 
-// handed are the voters of a ballot who were there when they got their papers.
-func (r *Round) handed(m *Meeting) map[ID]bool {
-	votes := map[ID]bool{}
+// votersWhoAttended returns the set of the current voters who really were
+// present to get a ballot paper, and have not been marked absent since.
+func (r *Round) votersWhoAttended(m *Meeting) map[ID]bool {
+	voters := map[ID]bool{}
 	for _, id := range r.Electorate {
-		votes[id] = slices.Contains([]Status{Present, Left}, m.Unit(id).Status)
+		voters[id] = slices.Contains([]Status{Present, Left}, m.Unit(id).Status)
 	}
-	return votes
+	return voters
 }
 
-// certain reports whether who votes does not change any more with who comes and goes.
-func (r *Round) certain() bool {
+// votersFixed reports whether arrivals and departures no longer change who
+// votes.
+func (r *Round) votersFixed() bool {
 	if r.Method.Secret() {
 		return r.Issued != nil
 	}
 	return r.Method != RollCallVote && r.Counted()
 }
 
-// ask makes those present the voters; in a roll call those of them that were there when it opened, and whoever has answered.
-func (r *Round) ask(m *Meeting) {
-	votes, joined := map[ID]bool{}, r.outside
-	r.Interested, r.outside = m.interestedIn(r.Item), nil
+// setVotersFromAttendance makes the members who are present the voters. In a
+// roll call it takes only those who were present at the opening, and anyone who
+// has answered.
+func (r *Round) setVotersFromAttendance(m *Meeting) {
+	voters, joined := map[ID]bool{}, r.nonMembers
+	r.Interested, r.nonMembers = m.interestedMembers(r.Item), nil
 	for _, u := range m.Units {
-		if u.Resigned != nil || r.Method == RollCallVote && slices.Contains(joined, u.ID) {
-			r.outside = append(r.outside, u.ID)
+		joinedDuringRollCall := r.Method == RollCallVote && slices.Contains(joined, u.ID)
+		if u.Resigned != nil || joinedDuringRollCall {
+			r.nonMembers = append(r.nonMembers, u.ID)
 		}
-		votes[u.ID] = u.Status == Present && r.member(u.ID)
+		voters[u.ID] = u.Status == Present && r.countsAsMember(u.ID)
 	}
 	if r.Method == RollCallVote {
-		for _, late := range r.posting {
-			delete(votes, late)
+		for _, late := range r.absentAtOpening {
+			delete(voters, late)
 		}
 	}
 	for _, v := range r.Votes {
-		votes[v.Unit] = true
+		voters[v.Unit] = true
 	}
-	r.admit(m, votes)
+	r.setVoters(m, voters)
 }
 
-// admit makes units the voters. There are never more votes in writing than units that have been absent all the time.
-func (r *Round) admit(m *Meeting, votes map[ID]bool) {
+// setVoters makes the given members the voters, and updates the vote's figures.
+// It caps the written votes at the number of members who have been absent
+// throughout.
+func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 	r.Electorate, r.Members = nil, 0
 	for _, u := range m.Units {
-		if votes[u.ID] || r.member(u.ID) {
+		if voters[u.ID] || r.countsAsMember(u.ID) {
 			r.Members++
 		}
-		if votes[u.ID] {
+		if voters[u.ID] {
 			r.Electorate = append(r.Electorate, u.ID)
 		}
 	}
 	if r.Method == RollCallVote {
-		r.electors = r.inRoom()
+		r.voterSet = r.electorateSet()
 	}
-	r.Present, r.Written = len(r.Electorate), min(r.posted, len(r.away()))
-	r.seeOff(m)
+	r.Present, r.Written = len(r.Electorate), min(r.writtenAtOpening, len(r.possibleWrittenVoters()))
+	r.noteDepartures(m)
 }
 
-// member reports whether a unit counts among the members in the round, whether or not it votes.
-func (r *Round) member(id ID) bool {
-	return !slices.Contains(r.Interested, id) && !slices.Contains(r.outside, id)
+// countsAsMember reports whether a member counts towards r.Members, whether or
+// not they vote.
+func (r *Round) countsAsMember(id ID) bool {
+	return !slices.Contains(r.Interested, id) && !slices.Contains(r.nonMembers, id)
 }
 
-// away are the units that were absent when the round opened and do not vote in the room: who may have sent its vote in writing.
-func (r *Round) away() []ID {
-	votes := r.inRoom()
-	return slices.DeleteFunc(slices.Clone(r.posting), func(id ID) bool { return votes[id] || !r.member(id) })
+// possibleWrittenVoters returns the members who were absent when the vote
+// opened and do not vote in the room. Only they can have voted in writing.
+func (r *Round) possibleWrittenVoters() []ID {
+	voters := r.electorateSet()
+	return slices.DeleteFunc(slices.Clone(r.absentAtOpening), func(id ID) bool {
+		return voters[id] || !r.countsAsMember(id)
+	})
 }
 
-func (r *Round) inRoom() map[ID]bool {
-	votes := map[ID]bool{}
+func (r *Round) electorateSet() map[ID]bool {
+	voters := map[ID]bool{}
 	for _, id := range r.Electorate {
-		votes[id] = true
+		voters[id] = true
 	}
-	return votes
+	return voters
 }
 
-// seeOff notes which of the voters have left.
-func (r *Round) seeOff(m *Meeting) {
+// noteDepartures sets r.Left to the voters who are no longer present.
+func (r *Round) noteDepartures(m *Meeting) {
 	r.Left = nil
 	for _, id := range r.Electorate {
 		if m.Unit(id).Status != Present {
@@ -115,84 +131,91 @@ func (r *Round) seeOff(m *Meeting) {
 	}
 }
 
-// Asked is an open round as it would be counted now. It differs from the round where somebody has come or left since
-// hands were counted, or the hall was asked.
+// Asked returns the open vote r with the voters that it would have if it were
+// counted now. The result differs from r if members have arrived or left since
+// hands were counted or consensus was asked for. It does not change r.
 func (m *Meeting) Asked(r *Round) *Round {
 	if !r.Follows || r.Method.Secret() {
 		return r
 	}
 	now := *r
-	now.ask(m)
+	now.setVotersFromAttendance(m)
 	return &now
 }
 
-// Unserved are the units that came after the papers of an open ballot were issued, and have none.
+// Unserved returns the members who arrived after the ballot papers of the open
+// vote r were issued, and have not been handed one.
 func (m *Meeting) Unserved(r *Round) []*Unit {
 	if !r.Follows || r.State != Open || !r.Method.Secret() || r.Issued == nil {
 		return nil
 	}
-	if m.Present() == r.Present-len(r.Left) { // as mostly: a list of thousands is not gone through at each key
+	// In the usual case, avoid filtering thousands of members on each key
+	// press.
+	if m.Present() == r.Present-len(r.Left) {
 		return nil
 	}
-	has := r.served()
+	holders := r.ballotPaperHolders()
 	return slices.DeleteFunc(slices.Clone(m.Units), func(u *Unit) bool {
-		return u.Status != Present || has[u.ID] || slices.Contains(r.Interested, u.ID)
+		return u.Status != Present || holders[u.ID] || slices.Contains(r.Interested, u.ID)
 	})
 }
 
-// served are the units that have a paper, be it that all who were away have sent theirs in.
-func (r *Round) served() map[ID]bool {
-	has := r.inRoom()
-	if away := r.away(); len(away) == r.Written {
+// ballotPaperHolders returns the set of members known to have a ballot paper:
+// the voters in the room, and the absent members if all of them voted in
+// writing.
+func (r *Round) ballotPaperHolders() map[ID]bool {
+	holders := r.electorateSet()
+	if away := r.possibleWrittenVoters(); len(away) == r.Written {
 		for _, id := range away {
-			has[id] = true
+			holders[id] = true
 		}
 	}
-	return has
+	return holders
 }
 
-// PaperHanded gives a unit a ballot paper that came after they were issued. It votes from then on, and one more is issued.
+// PaperHanded issues a ballot paper to a member who arrived after the papers
+// were issued. The member becomes a voter, and the number issued rises by one.
 type PaperHanded struct {
 	Round ID `json:"round"`
 	Unit  ID `json:"unit"`
 }
 
-var _ = register[PaperHanded]()
+var _ = registerEvent[PaperHanded]()
 
-// Kind is the body's name in the record.
+// Kind returns the name and version of the event in the record.
 func (PaperHanded) Kind() string { return "paper-handed/1" }
 
 func (b PaperHanded) check(m *Meeting, _ time.Time) error {
-	r, err := m.findOpen(b.Round)
+	r, err := m.requireActiveRound(b.Round)
 	if err != nil {
 		return err
 	}
-	u, err := m.findUnit(b.Unit)
+	u, err := m.requireUnit(b.Unit)
 	if err != nil {
 		return err
 	}
-	return first(
+	return firstError(
 		refuseIf(!r.Method.Secret() || !r.Follows, ErrWrongMethod),
 		refuseIf(r.Issued == nil, ErrIssuedFirst),
 		refuseIf(u.Status != Present, ErrUnitAway, u.Name),
 		refuseIf(slices.Contains(r.Interested, b.Unit), ErrInterested, u.Name),
-		refuseIf(r.served()[b.Unit], ErrHasPaper, u.Name),
+		refuseIf(r.ballotPaperHolders()[b.Unit], ErrHasPaper, u.Name),
 	)
 }
 
-func (b PaperHanded) fits(m *Meeting) error {
-	r, err := m.findPile(b.Round)
+func (b PaperHanded) checkReplay(m *Meeting) error {
+	r, err := m.requireChangeablePile(b.Round)
 	if err != nil {
 		return err
 	}
-	return first(whyNot(m.findUnit(b.Unit)), refuseIf(r.Issued == nil, ErrIssuedFirst))
+	return firstError(errorOf(m.requireUnit(b.Unit)), refuseIf(r.Issued == nil, ErrIssuedFirst))
 }
 
 func (b PaperHanded) apply(m *Meeting, _ Event) {
 	for _, r := range m.OnSheet(m.Round(b.Round)) {
-		votes := r.inRoom()
-		votes[b.Unit] = true
-		r.admit(m, votes)
+		voters := r.electorateSet()
+		voters[b.Unit] = true
+		r.setVoters(m, voters)
 		r.Issued = new(*r.Issued + 1)
 	}
 }

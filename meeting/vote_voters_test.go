@@ -11,16 +11,19 @@ import (
 	"thuky/meeting/tally"
 )
 
-// motion opens a round on a question, decided by more than half of those present.
-func motion(id ID, method Method) RoundOpened {
+// openMotion returns the payload that opens a vote on a motion, to be carried
+// by more than half of those present.
+func openMotion(id ID, method Method) RoundOpened {
 	return RoundOpened{
 		ID: id, Question: "Thông qua " + string(id), Rule: &Rule{Method: method, Rule: tally.Default(tally.Present)},
 	}
 }
 
-// votedBy says from the actions in force alone who votes on a name of a round: the attendance at that moment of the record. In a
-// roll call that is who was there when it opened and still is, and who has answered on that name.
-func votedBy(m *Meeting, r *Round, candidate ID) []ID {
+// expectedVoters computes the voters on one candidate of r independently, from
+// the steps in force. They are the members present at the relevant point in the
+// record. In a roll call they are those present both at the opening and now,
+// plus those who answered on that candidate.
+func expectedVoters(m *Meeting, r *Round, candidate ID) []ID {
 	here, asked, votes, answered := map[ID]bool{}, map[ID]bool{}, map[ID]bool{}, map[ID]bool{}
 	certain, over := false, false
 	freeze := func() { votes, certain = maps.Clone(here), true }
@@ -29,7 +32,7 @@ func votedBy(m *Meeting, r *Round, candidate ID) []ID {
 		case UnitsMarked:
 			for _, u := range b.Units {
 				here[u] = b.Status == Present
-				if r.Method.Secret() && !over && b.Status != Present && b.Status != Left { // it was never there
+				if r.Method.Secret() && !over && b.Status != Present && b.Status != Left { // it was never present
 					delete(votes, u)
 				}
 			}
@@ -58,11 +61,13 @@ func votedBy(m *Meeting, r *Round, candidate ID) []ID {
 				answered[b.Unit] = true
 			}
 		case RoundDeclared:
-			if over = over || b.Round == r.ID; over && !certain {
+			over = over || b.Round == r.ID
+			if over && !certain {
 				freeze()
 			}
 		case RoundVoided:
-			if over = over || b.Round == r.ID; over && !certain {
+			over = over || b.Round == r.ID
+			if over && !certain {
 				freeze()
 			}
 		}
@@ -72,16 +77,17 @@ func votedBy(m *Meeting, r *Round, candidate ID) []ID {
 	}
 	var out []ID
 	for _, u := range m.Units {
-		if votes[u.ID] && (r.Method != RollCallVote || asked[u.ID]) || answered[u.ID] {
+		eligible := votes[u.ID] && (r.Method != RollCallVote || asked[u.ID])
+		if eligible || answered[u.ID] {
 			out = append(out, u.ID)
 		}
 	}
 	return out
 }
 
-// TestWhoVotesIsWhoTheAttendanceHad at that moment of the record, whoever comes and goes, whatever is taken back and done
-// again, and whichever times are corrected.
-func TestWhoVotesIsWhoTheAttendanceHad(t *testing.T) {
+// TestUpdateVoters_MatchesAttendance uses random arrivals, departures, undos,
+// redos and corrected times.
+func TestUpdateVoters_MatchesAttendance(t *testing.T) {
 	kinds := []string{
 		"units-marked/1", "units-marked/1", "units-marked/1", "units-marked/1", "totals-entered/1", "totals-entered/1",
 		"consensus-asked/1", "answer-given/1", "answer-given/1",
@@ -89,44 +95,50 @@ func TestWhoVotesIsWhoTheAttendanceHad(t *testing.T) {
 		"undone/1", "undone/1", "redone/1", "retimed/1",
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		d := beginAt(t, []string{"item"})
-		d.r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: rule(RollCallVote, 1)}})
+		d := newGeneratorAt(t, []string{"item"})
+		d.r.do(TitleAdded{NewTitle{ID: "t9", Name: "Bằng khen", Rule: newRule(RollCallVote, 1)}})
 		d.r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}},
 			NominationsClosed{"t9"})
-		d.r.do(motion("hands", ShowOfHands), motion("all", Consensus), motion("papers", SecretPapers),
-			motion("totals", SecretTotals), RoundOpened{ID: "called", Title: "t9"})
+		d.r.do(openMotion("hands", ShowOfHands), openMotion("all", Consensus), openMotion("papers", SecretPapers),
+			openMotion("totals", SecretTotals), RoundOpened{ID: "called", Title: "t9"})
 		for range 50 {
-			_, _ = d.throw(kinds)
+			_, _ = d.tryRandomEvent(kinds)
 			for _, r := range d.r.m.Rounds {
-				d.votes(r)
+				d.checkVoters(r)
 			}
 		}
-		d.r.sound()
+		d.r.checkConsistent()
 	})
 }
 
-// votes holds a round's base to the attendance, name by name.
-func (d dice) votes(r *Round) {
+// checkVoters checks the voters and the base of each candidate of r against
+// expectedVoters.
+func (d generator) checkVoters(r *Round) {
 	v := r.Verdict
 	if r.State == Open && r.Counted() {
 		v, _ = r.Count()
 	}
 	for i, c := range r.Candidates {
-		want := votedBy(d.r.m, r, c.ID)
-		if got := r.Called(i); r.Method == RollCallVote && !slices.Equal(got, want) || r.Method != RollCallVote && !slices.Equal(r.Electorate, want) {
-			d.t.Fatalf("%s on %s: %v vote (%v), the attendance had %v", r.ID, c.ID, r.Electorate, got, want)
+		want := expectedVoters(d.r.m, r, c.ID)
+		got := r.Electorate
+		if r.Method == RollCallVote {
+			got = r.Called(i)
+		}
+		if !slices.Equal(got, want) {
+			d.t.Fatalf("%s on %s: the voters are %v, want %v", r.ID, c.ID, got, want)
 		}
 		if r.Consensus == nil && i < len(v.Names) && v.Names[i].Base != len(want) {
-			d.t.Fatalf("%s on %s is decided of %d, the attendance had %v", r.ID, c.ID, v.Names[i].Base, want)
+			d.t.Fatalf("%s on %s: the base is %d, but the voters are %v", r.ID, c.ID, v.Names[i].Base, want)
 		}
 	}
 }
 
-// TestHandsAreCountedAmongThosePresent at the count, not when the vote was opened; counted again, among those present then.
-func TestHandsAreCountedAmongThosePresent(t *testing.T) {
-	r := stage(t, "item")
-	r.do(UnitsMarked{[]ID{"u5"}, Present}, motion("r1", ShowOfHands), UnitsMarked{[]ID{"u5"}, Left})
-	r.do(TotalsEntered{"r1", hands(2, 2)})
+// TestShowOfHands_UsesThosePresentAtCount also checks that a second count uses
+// those present then.
+func TestShowOfHands_UsesThosePresentAtCount(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, openMotion("r1", ShowOfHands), UnitsMarked{[]ID{"u5"}, Left})
+	r.do(TotalsEntered{"r1", handTotals(2, 2)})
 	base := func(want int, passes bool) {
 		t.Helper()
 		v, err := r.m.Round("r1").Count()
@@ -146,40 +158,42 @@ func TestHandsAreCountedAmongThosePresent(t *testing.T) {
 	if v := r.declare("r1"); v.Names[0].Base != 3 || r.m.Round("r1").Present != 3 {
 		t.Errorf("%+v", v)
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestWhoWasMarkedByMistakeHasNoPaper: set to absent, a unit leaves the base of the ballot; who has left stays in it.
-func TestWhoWasMarkedByMistakeHasNoPaper(t *testing.T) {
-	r := stage(t, "item")
-	r.do(UnitsMarked{[]ID{"u5"}, Present}, motion("r1", SecretPapers), PapersIssued{"r1", 4})
+// TestSecretVote_DropsMemberMarkedByMistake checks that a member corrected to
+// absent leaves the base, while one who left stays in it.
+func TestSecretVote_DropsMemberMarkedByMistake(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, openMotion("r1", SecretPapers), PapersIssued{"r1", 4})
 	r.do(UnitsMarked{[]ID{"u5"}, Absent}, UnitsMarked{[]ID{"u4"}, Left})
 	if round := r.m.Round("r1"); round.Present != 4 || fmt.Sprint(round.Left) != "[u4]" {
 		t.Errorf("%d vote, %v have left", round.Present, round.Left)
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestAVoteOpenedEarlierKeepsItsBase: who was present when it was opened, whoever came or left since.
-func TestAVoteOpenedEarlierKeepsItsBase(t *testing.T) {
-	r := stage(t, "item")
-	r.do(UnitsMarked{[]ID{"u5"}, Present}, RoundOpenedSecond(motion("r1", ShowOfHands)), UnitsMarked{[]ID{"u5"}, Left})
+func TestRoundOpenedSecond_FixesVotersAtOpening(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, RoundOpenedSecond(openMotion("r1", ShowOfHands)),
+		UnitsMarked{[]ID{"u5"}, Left})
 	r.do(TotalsEntered{"r1", tally.Totals{Returned: 5, Valid: 5, Names: []tally.Votes{{Agree: 3, Disagree: 2}}}})
 	if v := r.declare("r1"); v.Names[0].Base != 5 || !v.Names[0].Passes || len(r.m.Round("r1").Left) != 0 {
 		t.Errorf("%+v", v)
 	}
 	r.do(NominationsClosed{"flag"}, RoundOpenedSecond{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
 	r.do(UnitsMarked{[]ID{"u5"}, Present})
-	r.refuse(PaperHanded{"r2", "u5"}, ErrWrongMethod)
-	r.seal("r2", "11.. 11.. 11.. 11.. 1...")
+	r.wantRefusal(PaperHanded{"r2", "u5"}, ErrWrongMethod)
+	r.enterPapers("r2", "11.. 11.. 11.. 11.. 1...")
 	b, _ := r.m.Declare(r.m.Round("r2"), "Ghi thiếu số phát ra")
-	r.do(b) // more came back than were issued: the chair decided
-	r.sound()
+	r.do(b) // in this version, the chair may accept more papers than were issued
+	r.checkConsistent()
 }
 
-// TestWhoComesDuringARollCallCountsFromItsAnswerOn: until then it is in no base, and has not abstained.
-func TestWhoComesDuringARollCallCountsFromItsAnswerOn(t *testing.T) {
-	r := openVote(t, rule(RollCallVote, 1)) // on n8 and n9; u1 to u4 are there
+// TestRollCall_LatecomerCountsFromFirstAnswer checks that until then the member
+// is in no base and has not abstained.
+func TestRollCall_LatecomerCountsFromFirstAnswer(t *testing.T) {
+	r := newOpenAwardVote(t, newRule(RollCallVote, 1)) // the candidates are n8 and n9; u1 to u4 are present
 	r.do(AnswerGiven{"r9", "u1", "n8", tally.Agree}, UnitsMarked{[]ID{"u5"}, Present})
 	bases := func(first, second, voters int) {
 		t.Helper()
@@ -196,22 +210,24 @@ func TestWhoComesDuringARollCallCountsFromItsAnswerOn(t *testing.T) {
 	bases(4, 4, 4)
 	r.redo()
 	r.do(UnitsMarked{[]ID{"u5"}, Left})
-	r.refuse(AnswerGiven{"r9", "u5", "n8", tally.Agree}, ErrUnitAway)
+	r.wantRefusal(AnswerGiven{"r9", "u5", "n8", tally.Agree}, ErrUnitAway)
 	bases(4, 5, 5)
 	r.declare("r9")
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestWhoIsCalledCounts: who left before its call is absent, who answered and left stays, who comes is called too.
-func TestWhoIsCalledCounts(t *testing.T) {
-	r := openVote(t, rule(RollCallVote, 1)) // on n8 and n9; u1 to u4 are there
+// TestRollCall_ArrivalsAndDepartures checks that a member who leaves before
+// being called is absent, one who answered and left still counts, and a
+// latecomer is called too.
+func TestRollCall_ArrivalsAndDepartures(t *testing.T) {
+	r := newOpenAwardVote(t, newRule(RollCallVote, 1)) // the candidates are n8 and n9; u1 to u4 are present
 	answer := func(u, on ID, mark tally.Mark) AnswerGiven { return AnswerGiven{"r9", u, on, mark} }
 	r.do(answer("u1", "n8", tally.Agree), answer("u2", "n8", tally.Agree), answer("u3", "n8", tally.Disagree))
 	r.do(UnitsMarked{[]ID{"u3", "u4"}, Left}, UnitsMarked{[]ID{"u5"}, Present})
-	r.refuse(answer("u4", "n8", tally.Agree), ErrUnitAway)
-	r.refuse(answer("u3", "n9", tally.Agree), ErrUnitAway) // it left between the two names
-	r.refuse(VoteCast{"r9", "u3", marks(t, "11")}, ErrUnitAway)
-	r.do(answer("u5", "n8", tally.Agree), answer("u3", "n8", tally.None)) // what it had said may be set right
+	r.wantRefusal(answer("u4", "n8", tally.Agree), ErrUnitAway)
+	r.wantRefusal(answer("u3", "n9", tally.Agree), ErrUnitAway) // u3 left between the two candidates
+	r.wantRefusal(VoteCast{"r9", "u3", parseMarks(t, "11")}, ErrUnitAway)
+	r.do(answer("u5", "n8", tally.Agree), answer("u3", "n8", tally.None)) // u3 may still correct an earlier answer
 	r.do(answer("u1", "n9", tally.Agree), answer("u2", "n9", tally.Agree), answer("u5", "n9", tally.Disagree))
 	if n := r.m.Round("r9").Unanswered(); n != 0 {
 		t.Errorf("%d answers are missing", n)
@@ -224,13 +240,14 @@ func TestWhoIsCalledCounts(t *testing.T) {
 	if !slices.Equal(v.Names, want) || !v.Balanced {
 		t.Errorf("%+v", v)
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestPapersAreOfThoseTheyWereHandedTo: who comes later may get one, who leaves has one, and a number set right changes
-// nobody.
-func TestPapersAreOfThoseTheyWereHandedTo(t *testing.T) {
-	r := stage(t, "opened")
+// TestPaperHanded_AddsLatecomer also checks that a member who leaves keeps
+// their ballot paper, and that correcting the number issued does not change the
+// voters.
+func TestPaperHanded_AddsLatecomer(t *testing.T) {
+	r := newHarnessAt(t, "opened")
 	r.do(UnitsMarked{[]ID{"u1"}, Left}, UnitsMarked{[]ID{"u1"}, Present}, PapersIssued{"r1", 3})
 	r.do(UnitsMarked{[]ID{"u5"}, Present}, PapersIssued{"r1", 4})
 	round := r.m.Round("r1")
@@ -238,13 +255,14 @@ func TestPapersAreOfThoseTheyWereHandedTo(t *testing.T) {
 		t.Fatalf("%d vote, %v have no paper", round.Present, free)
 	}
 	r.do(PaperHanded{"r1", "u5"})
-	r.refuse(PaperHanded{"r1", "u5"}, ErrHasPaper)
+	r.wantRefusal(PaperHanded{"r1", "u5"}, ErrHasPaper)
 	r.do(UnitsMarked{[]ID{"u2"}, Left})
 	round = r.m.Round("r1")
-	if *round.Issued != 5 || round.Present != 5 || !slices.Equal(round.Left, []ID{"u2"}) || len(r.m.Unserved(round)) != 0 {
+	allServed := *round.Issued == 5 && len(r.m.Unserved(round)) == 0
+	if !allServed || round.Present != 5 || !slices.Equal(round.Left, []ID{"u2"}) {
 		t.Errorf("%+v", round)
 	}
-	r.seal("r1", "11.. 11.. 11.. 1...")
+	r.enterPapers("r1", "11.. 11.. 11.. 1...")
 	if v := r.declare("r1"); v.Names[0].Base != 5 || !v.Balanced { // a missing paper needs no reason
 		t.Errorf("%+v", v)
 	}
@@ -252,12 +270,13 @@ func TestPapersAreOfThoseTheyWereHandedTo(t *testing.T) {
 	if left := r.m.Round("r1").Left; !slices.Equal(left, []ID{"u2"}) {
 		t.Errorf("%v left before the result", left)
 	}
-	r.sound()
+	r.checkConsistent()
 }
 
-// TestAVoteInWritingIsOneVote, though the unit comes after all.
-func TestAVoteInWritingIsOneVote(t *testing.T) {
-	r := stage(t, "closed") // u5 is absent
+// TestWrittenVotes_NotCountedTwice covers a member who votes in writing and
+// then attends after all.
+func TestWrittenVotes_NotCountedTwice(t *testing.T) {
+	r := newHarnessAt(t, "closed") // u5 is absent
 	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, UnitsMarked{[]ID{"u5"}, Present},
 		UnitsMarked{[]ID{"u1"}, Left})
 	if round := r.m.Round("r1"); round.Voters() != 4 || round.Written != 0 {
@@ -266,5 +285,5 @@ func TestAVoteInWritingIsOneVote(t *testing.T) {
 	r.undo()
 	r.undo()
 	r.do(PapersIssued{"r1", 5}, UnitsMarked{[]ID{"u5"}, Present})
-	r.refuse(PaperHanded{"r1", "u5"}, ErrHasPaper)
+	r.wantRefusal(PaperHanded{"r1", "u5"}, ErrHasPaper)
 }

@@ -5,7 +5,8 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Papers are asked too, of every record that the laws of this package read: they come from a package that imports this one.
+// init lets the package's property tests build every document. It is in the
+// external test package because package paper imports meeting.
 func init() {
 	meeting.BuildPapers = func(m *meeting.Meeting) {
 		for _, k := range paper.Kinds() {

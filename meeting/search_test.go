@@ -12,8 +12,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// TestATwinIsOfTheSameYearAndCluster, however the cluster is written; its title may have been changed.
-func TestATwinIsOfTheSameYearAndCluster(t *testing.T) {
+// TestSameYear_MatchesYearAndOrganisation checks that case, spacing and the
+// meeting's title do not matter.
+func TestSameYear_MatchesYearAndOrganisation(t *testing.T) {
 	list := []Summary{
 		{ID: "a", Year: 2020, Cluster: "Cụm 1"},
 		{ID: "b", Year: 2021, Cluster: "Cụm 2"},
@@ -27,8 +28,9 @@ func TestATwinIsOfTheSameYearAndCluster(t *testing.T) {
 	}
 }
 
-// endings gives how the nominations for the flag ended, in a line.
-func endings(m *Meeting) string {
+// endingsLine formats the outcomes of the nominations for the award "flag" as
+// one line.
+func endingsLine(m *Meeting) string {
 	var out []string
 	for _, e := range m.Endings(m.Title("flag")) {
 		s := fmt.Sprintf("%s %s", e.Nominee.ID, e.Outcome)
@@ -40,7 +42,7 @@ func endings(m *Meeting) string {
 	return strings.Join(out, ", ")
 }
 
-func TestHowANominationEnds(t *testing.T) {
+func TestEndings_InEachState(t *testing.T) {
 	for state, want := range map[string]string{
 		"item":    "n1 undecided, n2 undecided, n3 undecided, n4 undecided",
 		"entered": "n1 undecided, n2 undecided, n3 undecided, n4 undecided", // counted, not declared
@@ -50,31 +52,32 @@ func TestHowANominationEnds(t *testing.T) {
 		"settled": "n1 proposed 4, n2 not-proposed 2, n3 proposed 2, n4 not-proposed 0",
 		"voided":  "n1 undecided, n2 undecided, n3 undecided, n4 undecided",
 	} {
-		if got := endings(stage(t, state).m); got != want {
+		if got := endingsLine(newHarnessAt(t, state).m); got != want {
 			t.Errorf("%s: %s\nwant %s", state, got, want)
 		}
 	}
-	r := stage(t, "tied")
+	r := newHarnessAt(t, "tied")
 	r.do(RoundSettled{ID: "d2", Round: "r1", Way: Council, Reason: "Chuyển Hội đồng"})
-	if got, want := endings(r.m), "n1 proposed 4, n2 to-council 2, n3 to-council 2, n4 not-proposed 0"; got != want {
+	const wantReferred = "n1 proposed 4, n2 to-council 2, n3 to-council 2, n4 not-proposed 0"
+	if got, want := endingsLine(r.m), wantReferred; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	r = stage(t, "tied")
-	r.do(RoundOpened{ID: "r2", Title: "flag"}) // between the tied alone
-	if got, want := endings(r.m), "n1 proposed 4, n2 undecided 2, n3 undecided 2, n4 not-proposed 0"; got != want {
+	r = newHarnessAt(t, "tied")
+	r.do(RoundOpened{ID: "r2", Title: "flag"}) // a run-off between the tied candidates
+	if got, want := endingsLine(r.m), "n1 proposed 4, n2 undecided 2, n3 undecided 2, n4 not-proposed 0"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	r = stage(t, "item")
+	r = newHarnessAt(t, "item")
 	r.do(NomineeRuled{"flag", "n2", Withdrawn, ""}, NomineeRuled{"flag", "n3", Ineligible, "Bị kỷ luật"})
-	if got, want := endings(r.m), "n1 undecided, n2 withdrawn, n3 ineligible, n4 undecided"; got != want {
+	if got, want := endingsLine(r.m), "n1 undecided, n2 withdrawn, n3 ineligible, n4 undecided"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
 }
 
-// archived is a meeting with something of every kind to be found.
-func archived(t tb) *Meeting {
+// newSearchableMeeting returns a meeting with a finding of every type.
+func newSearchableMeeting(t testingT) *Meeting {
 	t.Helper()
-	r := stage(t, "settled")
+	r := newHarnessAt(t, "settled")
 	r.do(
 		SubstituteNamed{"u2", Person{"ông", "Trần Văn B", "Phó Vụ trưởng"}, ""},
 		OfficerAdded{Officer{"o9", Secretary, Person{Name: "Lê Thị C"}}},
@@ -98,8 +101,8 @@ func archived(t tb) *Meeting {
 	return r.m
 }
 
-func TestWhatIsFound(t *testing.T) {
-	m := archived(t)
+func TestFind_ReturnsExpectedFindings(t *testing.T) {
+	m := newSearchableMeeting(t)
 	for query, want := range map[string]string{
 		"van phong 2020": `
 			unit Văn phòng Bộ · 2020 present
@@ -132,7 +135,8 @@ func TestWhatIsFound(t *testing.T) {
 		}
 		var lines []string
 		for line := range strings.Lines(want) {
-			if line = strings.TrimSpace(line); line != "" {
+			line = strings.TrimSpace(line)
+			if line != "" {
 				lines = append(lines, line)
 			}
 		}
@@ -145,16 +149,17 @@ func TestWhatIsFound(t *testing.T) {
 	}
 }
 
-// TestWhateverIsThereIsFoundByItsName: each finding answers the words it shows, without diacritics and in any order,
-// together with its year; and Find gives what Rank lets pass, best first.
-func TestWhateverIsThereIsFoundByItsName(t *testing.T) {
-	kinds := slices.Sorted(maps.Keys(throws))
+// TestFind_FindsEveryFindingByItsWords searches for each finding's words and
+// year, without diacritics and in reverse order. It also checks that results
+// are sorted by rank.
+func TestFind_FindsEveryFindingByItsWords(t *testing.T) {
+	kinds := slices.Sorted(maps.Keys(randomBodies))
 	rapid.Check(t, func(t *rapid.T) {
-		d := beginAt(t, []string{
+		d := newGeneratorAt(t, []string{
 			"planned", "item", "closed", "opened", "entered", "decided", "tied", "settled", "voided", "hands",
 		})
 		for range 8 {
-			_, _ = d.throw(kinds)
+			_, _ = d.tryRandomEvent(kinds)
 		}
 		m := d.r.m
 		for _, f := range m.Findings() {
@@ -185,7 +190,7 @@ func TestWhateverIsThereIsFoundByItsName(t *testing.T) {
 	})
 }
 
-// yearLine gives what a meeting records of a unit, in a line.
+// yearLine formats a UnitYear as one line.
 func yearLine(y *UnitYear) string {
 	out := []string{string(y.Unit.Status), y.Unit.Attendee().String()}
 	if y.Rank != nil {
@@ -209,8 +214,8 @@ func yearLine(y *UnitYear) string {
 	return strings.Join(out, "; ")
 }
 
-func TestTheYearOfAUnit(t *testing.T) {
-	m := archived(t)
+func TestUnitYear(t *testing.T) {
+	m := newSearchableMeeting(t)
 	for unit, want := range map[string]string{
 		"Văn phòng Bộ":            "present; Đại diện Văn phòng Bộ; 79,5 points, 1 of 2; registered q1; flag proposed 4; state undecided 0; signed",
 		"VỤ TỔ CHỨC  CÁN BỘ":      "present; ông Trần Văn B, Phó Vụ trưởng; 2 points, 2 of 2; flag not-proposed 2",
@@ -228,16 +233,16 @@ func TestTheYearOfAUnit(t *testing.T) {
 		}
 	}
 	if y := m.UnitYear("Vụ Pháp luật quốc tế"); y != nil {
-		t.Errorf("a unit of another cluster: %s", yearLine(y))
+		t.Errorf("found a member that is not in the meeting: %s", yearLine(y))
 	}
 }
 
-// TestARenamedUnitIsFollowed through the years: renamed in a meeting, or said in one to have been called otherwise; both
-// ways, and from one new name to the next.
-func TestARenamedUnitIsFollowed(t *testing.T) {
+// TestUnitNames_FollowsRenames covers renaming and recorded former names, in
+// both directions and across several meetings.
+func TestUnitNames_FollowsRenames(t *testing.T) {
 	year := func(change ...Body) *Meeting {
-		r := newRoom(t)
-		r.do(append([]Body{Created{setup()}}, change...)...)
+		r := newHarness(t)
+		r.do(append([]Body{Created{defaultSetup()}}, change...)...)
 		return r.m
 	}
 	old := year()
@@ -254,7 +259,7 @@ func TestARenamedUnitIsFollowed(t *testing.T) {
 				t.Errorf("%s in year %d of the list is %+v; names %q", unit, j, y, names)
 			}
 		}
-		if got := all[2].Find(unit); i < 1 && len(got) != 0 || i > 0 && len(got) == 0 {
+		if got, wantFound := all[2].Find(unit), i > 0; (len(got) > 0) != wantFound {
 			t.Errorf("%s: %+v", unit, got)
 		}
 	}
@@ -266,10 +271,11 @@ func TestARenamedUnitIsFollowed(t *testing.T) {
 	}
 }
 
-// TestWhoIsOfWhichUnit: by whom the unit sends, else by the longest name of a unit in what the person is called.
-func TestWhoIsOfWhichUnit(t *testing.T) {
-	r := newRoom(t)
-	s := setup()
+// TestMemberOf checks that a representative's name is tried first, and then the
+// longest member name in the person's name and office.
+func TestMemberOf(t *testing.T) {
+	r := newHarness(t)
+	s := defaultSetup()
 	s.Units[3].Representative = Person{Name: "Nguyễn Văn A"}
 	s.Units = append(s.Units, NewUnit{ID: "u6", Name: "Văn phòng"}, NewUnit{ID: "u7", Name: "Thanh tra"})
 	r.do(Created{s})
@@ -288,7 +294,7 @@ func TestWhoIsOfWhichUnit(t *testing.T) {
 		{Person{Office: "Vụ trưởng Vụ Hợp tác"}, ""},
 	} {
 		got := ID("")
-		if u := r.m.unitOf(c.person); u != nil {
+		if u := r.m.memberOf(c.person); u != nil {
 			got = u.ID
 		}
 		if got != c.unit {

@@ -1,0 +1,37 @@
+// Package meeting models a formal meeting as its secretary records it: the
+// attendance, agenda, speeches, nominations, votes and decisions.
+//
+// # Events and state
+//
+// A meeting record is a hash-chained sequence of [Event] values. Each has a
+// payload, a [Body] such as [ItemBegun] or [RoundDeclared]. A [Meeting] is the
+// state that those events produce, and [Fold] rebuilds it from a record.
+//
+// To record something, pass its payload to [Meeting.Decide], save the event that
+// it returns, and then call [Meeting.Apply]. If the rules reject the payload,
+// the error is a [Refusal]. Events are never rewritten: even an undo is a new
+// event. A [Template] sets up a new meeting, [After] derives one from the
+// previous meeting, and [Meeting.Dues] suggests the secretary's next step.
+//
+// Each area of a meeting has a file with its state, its events and their rules,
+// such as agenda.go, attendance.go and vote.go.
+//
+// # Terms
+//
+// Some exported names differ from the terms that the comments use:
+//
+//   - A [Unit] is a member: a person or organisation with one vote.
+//   - A cluster, as in Info.Cluster, is the organisation that meets.
+//   - A [Title] is an election or award, and a [Round] is one vote.
+//   - A [Paper] is a ballot paper, and a sheet is a combined ballot paper.
+//   - A [Directive] is an action: work assigned at a meeting.
+//   - A [Template] is a meeting type, and a [Form] holds its settings.
+//   - Event.Seat is the device on which an event was entered.
+//
+// # Dependencies
+//
+// The package does no I/O and reads no clock: times and IDs are arguments. It
+// may import its sub-packages lang, lazy, name, phrase and tally, but nothing
+// under data or tui. The wording of documents belongs to package paper, which
+// imports this one.
+package meeting

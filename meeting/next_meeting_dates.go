@@ -1,0 +1,114 @@
+package meeting
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+var (
+	yearPattern  = lazy.Regexp(`\b(\d{4})\s*[-–—/]\s*(\d{4}|\d\d)\b|\d+`) // a pair of years, or any number
+	monthPattern = lazy.Regexp(`(?i)(ngày \d{1,2} )?(tháng )(\d{1,2})\b|` +
+		`\b(?:January|February|March|April|May|June|July|August|September|October|November|December)\b`)
+	datePrefixPattern = lazy.Regexp(`(?i)(?:^|\D)\d{1,2}/\d{1,2}/$|(?:tháng|quý)\s+[0-9ivx]{1,3}/$`)
+)
+
+// advanceYears adds one to each year in s that is within one of year. It leaves
+// years in the reference number of a law or decision ("91/2020/NĐ-CP") and in a
+// period ("2020 - 2025"), unless the period spans two consecutive years ("năm
+// học 2020 - 2021", "season 2020/21"). It cannot recognise a law that is cited
+// by its year alone.
+func advanceYears(s string, year int) string {
+	var out strings.Builder
+	done := 0
+	move := func(from, to int) {
+		n, _ := strconv.Atoi(s[from:to])
+		next := strconv.Itoa(n + 1)
+		out.WriteString(s[done:from] + next[len(next)-(to-from):])
+		done = to
+	}
+	for _, at := range yearPattern().FindAllStringSubmatchIndex(s, -1) {
+		found := at[:2] // from, to
+		if at[2] >= 0 {
+			found = at[2:] // from, to, from, to
+			switch yearsBetween(s[at[2]:at[3]], s[at[4]:at[5]]) {
+			case 0:
+				found = at[2:4]
+			case 1:
+			default:
+				continue
+			}
+		}
+		from, to, end := found[0], found[1], found[len(found)-1]
+		n, err := strconv.Atoi(s[from:to])
+		isNearYear := err == nil && to-from == 4 && n >= year-1 && n <= year+1
+		if !isNearYear || !isRecurringYear(s[:from], s[end:]) {
+			continue
+		}
+		for at := range slices.Chunk(found, 2) {
+			move(at[0], at[1])
+		}
+	}
+	return out.String() + s[done:]
+}
+
+// yearsBetween returns the number of years from first to last, which may have
+// only two digits. It returns 0 if last is really a month, as in "2020-12-18".
+func yearsBetween(first, last string) int {
+	a, _ := strconv.Atoi(first)
+	b, _ := strconv.Atoi(last)
+	if len(last) == 4 {
+		return max(b-a, a-b)
+	}
+	return max(b-a%100, 0)
+}
+
+// isRecurringYear reports whether a year or pair of years, with the given text
+// before and after it, should advance with each meeting. It returns false for a
+// year inside a word or a reference number.
+func isRecurringYear(before, after string) bool {
+	last, _ := utf8.DecodeLastRuneInString(before)
+	next, _ := utf8.DecodeRuneInString(after)
+	inWord := unicode.IsLetter(last) || unicode.IsLetter(next)
+	inReference := next == '/' || (last == '/' && !datePrefixPattern().MatchString(before))
+	return !inWord && !inReference
+}
+
+// advanceYearsInNames applies advanceYears to each name. It returns names
+// unchanged if two of the results would be equal.
+func advanceYearsInNames(names []string, year int) []string {
+	moved, seen := make([]string, len(names)), map[string]bool{}
+	for i, s := range names {
+		moved[i] = advanceYears(s, year)
+		folded := name.Fold(moved[i])
+		if seen[folded] {
+			return names
+		}
+		seen[folded] = true
+	}
+	return moved
+}
+
+// advanceMonth replaces the month of last with the month of next in text, as in
+// "Họp giao ban tháng 12" or "Board meeting, December". It leaves the month in
+// a full Vietnamese date unchanged.
+func advanceMonth(text string, last, next time.Time) string {
+	return monthPattern().ReplaceAllStringFunc(text, func(match string) string {
+		part := monthPattern().FindStringSubmatch(match)
+		n, _ := strconv.Atoi(part[3])
+		switch {
+		case match == last.Month().String():
+			return next.Month().String()
+		case part[1] == "" && n == int(last.Month()):
+			return fmt.Sprintf("%s%02d", part[2], next.Month())
+		}
+		return match
+	})
+}

@@ -1,0 +1,164 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/phrase"
+)
+
+// Words holds the terms that a type of organisation uses for its leaders,
+// members and documents.
+type Words struct {
+	Kind    string // the word in an organisation's name that identifies its type: "Cụm", "Khối"
+	Head    string // "Trưởng Cụm"
+	Deputy  string // "Phó Trưởng Cụm"
+	Host    string // the party that opens its meetings: "Đơn vị Trưởng Cụm"
+	Members string // "Các đơn vị"
+	Symbol  string // the symbol in the reference number of its minutes: "BB-CTĐ"
+}
+
+// organisationWords lists the known types of organisation, the default first.
+// If several match at the same position in a name, the earlier entry is used.
+var organisationWords = []Words{
+	{"Cụm", "Trưởng Cụm", "Phó Trưởng Cụm", "Đơn vị Trưởng Cụm", "Các đơn vị", "BB-CTĐ"},
+	{"Khối", "Trưởng Khối", "Phó Trưởng Khối", "Đơn vị Trưởng Khối", "Các đơn vị", "BB-KTĐ"},
+	{"Hội đồng Thi đua", "Chủ tịch Hội đồng", "Phó Chủ tịch Hội đồng", "Chủ tịch Hội đồng", "Các ủy viên", "BB-HĐTĐKT"},
+	{"Hội đồng", "Chủ tịch Hội đồng", "Phó Chủ tịch Hội đồng", "Chủ tịch Hội đồng", "Các ủy viên", "BB-HĐ"},
+	{"Ban Chỉ đạo", "Trưởng ban", "Phó Trưởng ban", "Trưởng ban", "Các thành viên", "BB-BCĐ"},
+}
+
+// genericWords is used for a Vietnamese organisation of unknown type, and
+// englishWords for every organisation that meets in English.
+var (
+	genericWords = Words{
+		Head: "Thủ trưởng", Deputy: "Phó Thủ trưởng", Host: "Ban tổ chức", Members: "Các đơn vị", Symbol: "BB",
+	}
+	englishWords = Words{Head: "Chair", Deputy: "Vice-Chair", Host: "Chair", Members: "Members"}
+)
+
+// WordsOf returns the terms for the organisation named body. The type that
+// appears first in the name decides: "Cụm thi đua số 1, khối các đơn vị thuộc
+// Bộ Tư pháp" is a Cụm, not a Khối.
+func WordsOf(body string, l lang.Lang) Words {
+	if l != lang.Vietnamese {
+		return englishWords
+	}
+	text := " " + name.Search(body) + " "
+	found, first := genericWords, len(text)
+	for _, w := range organisationWords {
+		if at := strings.Index(text, " "+name.Search(w.Kind)+" "); at >= 0 && at < first {
+			found, first = w, at
+		}
+	}
+	return found
+}
+
+// fillPlaceholders returns an agenda text with its [Placeholders] replaced by
+// the terms in w and by the year.
+func (w Words) fillPlaceholders(l lang.Lang, text string, year int) string {
+	return phrase.Fill(l, text, ThisYear, year, NextYear, year+1, TheHead, w.Head, TheDeputy, w.Deputy, TheHost, w.Host,
+		TheMembers, w.Members)
+}
+
+// withHeads returns w with other terms for the head and deputy. An empty
+// argument leaves that term unchanged.
+func (w Words) withHeads(head, deputy string) Words {
+	w.Host = strings.ReplaceAll(w.Host, w.Head, cmp.Or(head, w.Head))
+	w.Head, w.Deputy = cmp.Or(head, w.Head), cmp.Or(deputy, w.Deputy)
+	return w
+}
+
+// effectiveWords returns the terms for the organisation's type, overridden by
+// those that the meeting sets itself.
+func (i Info) effectiveWords() Words {
+	w := WordsOf(i.Cluster, i.Locale.Lang()).withHeads(i.Head, i.Deputy)
+	w.Members = cmp.Or(i.Form.membersLabel(i.Locale.Lang()), w.Members)
+	return w
+}
+
+// ChangeInfo returns the event that replaces the meeting's details with i. If
+// the organisation is renamed, any terms and symbol that still have their
+// default values follow the new name, and so do standard agenda items.
+func (m *Meeting) ChangeInfo(i Info) InfoChanged {
+	b := InfoChanged{Info: i.withUpdatedDefaults(m.Info)}
+	reworded := m.Info.agendaRewriter(b.Info)
+	for _, it := range m.Items {
+		n := it.NewItem
+		n.Name, n.Who = reworded(n.Name), reworded(n.Who)
+		if n != it.NewItem {
+			b.Items = append(b.Items, n)
+		}
+	}
+	return b
+}
+
+// Reword updates the standard agenda items and election names in s from the
+// terms of old to those of s.Info.
+func (s *Setup) Reword(old Info) {
+	reworded := old.agendaRewriter(s.Info)
+	for i := range s.Items {
+		s.Items[i].Name, s.Items[i].Who = reworded(s.Items[i].Name), reworded(s.Items[i].Who)
+	}
+	for i := range s.Titles {
+		s.Titles[i].Name = reworded(s.Titles[i].Name)
+	}
+}
+
+// withUpdatedDefaults returns i with its terms, symbol and city updated after a
+// change from previous. A field is updated only if it still has the default
+// that previous implied.
+func (i Info) withUpdatedDefaults(previous Info) Info {
+	before, after := WordsOf(previous.Cluster, previous.Locale.Lang()), WordsOf(i.Cluster, i.Locale.Lang())
+	for _, field := range []struct {
+		value                  *string
+		oldDefault, newDefault string
+	}{
+		{&i.Head, before.Head, after.Head},
+		{&i.Deputy, before.Deputy, after.Deputy},
+		{&i.Symbol, before.Symbol, after.Symbol},
+		{&i.City, previous.Town(), i.Town()},
+	} {
+		if *field.value == field.oldDefault {
+			*field.value = field.newDefault
+		}
+	}
+	return i
+}
+
+// withOrganisationWords returns i with any terms of a Cụm replaced by those of
+// the organisation's actual type. Early versions gave every meeting the terms
+// of a Cụm.
+func (i Info) withOrganisationWords() Info {
+	if WordsOf(i.Cluster, i.Locale.Lang()).Kind == "" {
+		return i
+	}
+	return i.withUpdatedDefaults(Info{Cluster: organisationWords[0].Kind})
+}
+
+// standardAgendaTexts lists the texts in standard agendas that contain an
+// organisation's terms. An item that matches one exactly is updated when the
+// terms change.
+var standardAgendaTexts = map[lang.Lang][]string{
+	lang.Vietnamese: {"{trưởng}", "{phó}", "{đơn vị trưởng}", "{thành viên}", "Công bố {trưởng}, {phó} năm {năm sau}"},
+	lang.English:    {"{head}", "{deputy}", "Reports of the {head}, the Secretary and the Treasurer"},
+}
+
+// agendaRewriter returns a function that converts a standard agenda text from
+// the terms of i to those of next. It leaves other texts unchanged.
+func (i Info) agendaRewriter(next Info) func(text string) string {
+	l, replacements := i.Locale.Lang(), map[string]string{}
+	for _, s := range slices.Backward(standardAgendaTexts[l]) { // backwards, so that the first of two equal texts wins
+		replacements[i.effectiveWords().fillPlaceholders(l, s, i.Year)] = next.effectiveWords().
+			fillPlaceholders(l, s, i.Year)
+	}
+	return func(text string) string {
+		if replacement, ok := replacements[text]; ok {
+			return replacement
+		}
+		return text
+	}
+}

@@ -1,0 +1,192 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// FindingKind is the type of entity in a search result.
+type FindingKind string
+
+// The types of entity that a search can find.
+const (
+	FoundUnit         FindingKind = "unit"
+	FoundProposal     FindingKind = "proposal" // a nominee for an election or award
+	FoundHead         FindingKind = "head"     // a head or deputy of the organisation
+	FoundDecision     FindingKind = "decision"
+	FoundDirective    FindingKind = "directive" // an action of any type
+	FoundRegistration FindingKind = "registration"
+	FoundPerson       FindingKind = "person"
+	FoundSpeech       FindingKind = "speech"
+)
+
+// The outcomes of findings other than nominations. The outcome of a member is
+// their Status, and that of an officer is their Role.
+const (
+	Done        Outcome = "done" // an action that is done
+	ToDo        Outcome = "to-do"
+	InForce     Outcome = "in-force" // a decision that is in force
+	StruckOut   Outcome = "struck"
+	OnRegister  Outcome = "registered"
+	OffRegister Outcome = "struck-off"
+	Represents  Outcome = "represents" // a person who attends for a member
+	Replaced    Outcome = "replaced"   // a representative who sent a substitute
+	Invited     Outcome = "guest"
+	Spoke       Outcome = "spoke"
+	DidNot      Outcome = "did-not-speak"
+)
+
+// Finding is a searchable entity of a meeting, with its recorded text and
+// outcome.
+type Finding struct {
+	Kind       FindingKind
+	Name       string // the name of a member, person, nominee or speaker, or the text of a decision or action
+	About      string // the context: an election, post, action's owner, speech topic or person's member
+	Year       int    // the year of a headship; otherwise the meeting's year
+	Outcome    Outcome
+	ID         ID     // the entity's ID; for a person, that of the member, guest or officer; empty for an elected head
+	Title      ID     // the election or award, for FoundProposal
+	searchText string // all searchable text, in the form that name.Search returns
+}
+
+// Rank scores how well the finding matches query, as name.RankSearched does.
+// query must be in the form that name.Search returns.
+func (f Finding) Rank(query string) int { return name.RankSearched(f.searchText, query) }
+
+// Find returns the findings that match query, the best first. Every word of the
+// query must occur in the finding or be the meeting's year. Diacritics are
+// ignored.
+func (m *Meeting) Find(query string) []Finding {
+	query = name.Search(query)
+	out := slices.DeleteFunc(m.Findings(), func(f Finding) bool { return f.Rank(query) < 0 })
+	slices.SortStableFunc(out, func(a, b Finding) int { return cmp.Compare(a.Rank(query), b.Rank(query)) })
+	return out
+}
+
+// Findings returns everything searchable in the meeting, grouped by type and in
+// record order within each group.
+func (m *Meeting) Findings() []Finding {
+	fs := &findingList{year: m.Info.Year}
+	for _, u := range m.Units {
+		f := Finding{Kind: FoundUnit, ID: u.ID, Name: u.Name, Outcome: Outcome(u.Status)}
+		if u.isPerson {
+			f.About = u.Sent().Office
+		}
+		fs.add(f, u.Names()[1:]...)
+	}
+	for _, t := range m.Titles {
+		for _, e := range m.Endings(t) {
+			fs.add(Finding{
+				Kind: FoundProposal, ID: e.Nominee.ID, Title: t.ID, Name: e.Name, About: t.Name, Outcome: e.Outcome,
+			},
+				t.Official, e.Nominee.By)
+		}
+	}
+	announced := ID("")
+	if m.Heads != nil {
+		announced = m.Heads.ID
+	}
+	for _, h := range m.Headships() {
+		fs.add(Finding{Kind: FoundHead, ID: announced, Name: h.Person.String(), About: h.Post, Year: h.Year})
+	}
+	for _, d := range m.Decisions {
+		fs.add(m.decisionFinding(d))
+	}
+	for _, d := range m.Directives {
+		fs.add(Finding{
+			Kind: FoundDirective, ID: d.ID, Name: d.Text, About: d.Owner, Outcome: outcomeIf(d.Done, Done, ToDo),
+		},
+			d.By)
+	}
+	for _, r := range m.Register {
+		fs.add(Finding{
+			Kind:    FoundRegistration,
+			ID:      r.ID,
+			Name:    m.RegisteredName(r),
+			About:   m.Title(r.Title).Name,
+			Outcome: outcomeIf(r.Struck, OffRegister, OnRegister),
+		})
+	}
+	m.addPeopleFindings(fs)
+	for _, s := range m.Speeches {
+		fs.add(Finding{
+			Kind:    FoundSpeech,
+			ID:      s.ID,
+			Name:    s.Speaker,
+			About:   s.Topic,
+			Outcome: outcomeIf(len(s.Spans) > 0 && !s.Withdrawn, Spoke, DidNot),
+		})
+	}
+	return fs.all
+}
+
+// findingList collects the findings of a meeting that reviews year.
+type findingList struct {
+	year int
+	all  []Finding
+}
+
+// add appends f. It can also be found by the words in also, which are not
+// displayed.
+func (fs *findingList) add(f Finding, also ...string) {
+	words := append([]string{f.Name, f.About}, also...)
+	words = append(words, strconv.Itoa(fs.year))
+	if f.Year == 0 {
+		f.Year = fs.year
+	} else {
+		words = append(words, strconv.Itoa(f.Year))
+	}
+	f.searchText = name.Search(strings.Join(words, " "))
+	fs.all = append(fs.all, f)
+}
+
+// decisionFinding returns the Finding for d. It holds the decision's text or,
+// for a result, the subject and winners of the vote.
+func (m *Meeting) decisionFinding(d *Decision) Finding {
+	f := Finding{Kind: FoundDecision, ID: d.ID, Name: d.Text, Outcome: outcomeIf(d.Struck != "", StruckOut, InForce)}
+	if r := m.Round(d.Round); r != nil {
+		won := r.Verdict.Elected
+		if t := m.Title(r.Title); t != nil && d.Whole && d.Struck == "" {
+			won = Names(m.Winners(t))
+		}
+		if s := r.Settlement; d.Settles && s != nil { // a voided round has no Settlement
+			won = s.Names
+		}
+		f.Name, f.About = r.Subject, strings.Join(won, "; ")
+	}
+	if h := m.Heads; d.Heads && h != nil && h.ID == d.ID {
+		f.Name = h.Head.String()
+	}
+	return f
+}
+
+// addPeopleFindings adds every named attendee and representative to fs, and
+// every guest and officer, even those known only by their office.
+func (m *Meeting) addPeopleFindings(fs *findingList) {
+	for _, u := range m.Units {
+		if p := u.Attendee(); p.Name != "" && p.Name != u.Name { // a member who is a person is already listed
+			fs.add(Finding{Kind: FoundPerson, ID: u.ID, Name: p.String(), About: u.Name, Outcome: Represents})
+		}
+		if p := u.Representative; p.Name != "" && p != u.Attendee() {
+			fs.add(Finding{Kind: FoundPerson, ID: u.ID, Name: p.String(), About: u.Name, Outcome: Replaced})
+		}
+	}
+	for _, o := range m.Officers {
+		fs.add(Finding{Kind: FoundPerson, ID: o.ID, Name: o.Person.String(), Outcome: Outcome(o.Role)})
+	}
+	for _, g := range m.Guests {
+		fs.add(Finding{Kind: FoundPerson, ID: g.ID, Name: g.Person.String(), Outcome: Invited})
+	}
+}
+
+// outcomeIf returns yes if cond is true, and no otherwise.
+func outcomeIf(cond bool, yes, no Outcome) Outcome {
+	if cond {
+		return yes
+	}
+	return no
+}

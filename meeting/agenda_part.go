@@ -97,8 +97,10 @@ var partTable = []partInfo{
 	},
 	{
 		part: Scores, name: lang.Text{"Bảng điểm", "Scores"},
-		keywords:   keywords{50: {"bang diem", "cham diem", "diem thi dua", "scores"}},
-		relevantTo: func(m *Meeting) bool { return !m.Info.Form.Persons || len(m.Criteria)+len(m.Register) > 0 },
+		keywords: keywords{50: {"bang diem", "cham diem", "diem thi dua", "scores"}},
+		relevantTo: func(m *Meeting) bool {
+			return m.Info.conventions().expectsAllParts || len(m.Criteria)+len(m.Register) > 0
+		},
 	},
 	{
 		part: Nomination, name: lang.Text{"Đề cử", "Nominations"}, election: true,
@@ -121,15 +123,12 @@ var partTable = []partInfo{
 			"cong bo truong", "cong bo don vi truong", "cong bo quyet dinh", "bau truong",
 			"bau don vi truong", "cu truong", "ban giao", "new heads",
 		}},
-		relevantTo: func(m *Meeting) bool { return !m.Info.Form.Persons || m.Heads != nil },
+		relevantTo: func(m *Meeting) bool { return m.Info.conventions().expectsAllParts || m.Heads != nil },
 	},
 	{
 		part: Pledging, name: lang.Text{"Ký giao ước", "Pledge"},
-		keywords: keywords{120: {"giao uoc", "ky ket", "pledge"}},
-		relevantTo: func(m *Meeting) bool {
-			pledges := !m.Info.Form.Persons && m.Info.Locale.Lang() == lang.Vietnamese
-			return pledges || m.Info.Pledge != ""
-		},
+		keywords:   keywords{120: {"giao uoc", "ky ket", "pledge"}},
+		relevantTo: func(m *Meeting) bool { return m.Info.conventions().expectsPledge || m.Info.Pledge != "" },
 	},
 	{
 		part: Directing, name: lang.Text{"Phát biểu chỉ đạo", "Instructions"},
@@ -173,7 +172,7 @@ func (m *Meeting) About(p Part) bool {
 	if usual := p.info().relevantTo; usual != nil {
 		return usual(m) || m.hasItemOfPart(p)
 	}
-	return !m.Info.Form.Persons || m.hasItemOfPart(p)
+	return m.Info.conventions().expectsAllParts || m.hasItemOfPart(p)
 }
 
 // PartOf guesses the Part of an agenda item from its name. It returns Other if

@@ -14,7 +14,8 @@
 // previous meeting, and [Meeting.Dues] suggests the secretary's next step.
 //
 // Each area of a meeting has a file with its state, its events and their rules,
-// such as agenda.go, attendance.go and vote.go.
+// such as agenda.go, attendance.go and vote.go. Rules never test the language
+// or the meeting type directly: conventions.go derives every such difference.
 //
 // # Terms
 //

@@ -23,7 +23,7 @@ func (f Form) Say(l lang.Lang, t lang.Text, args ...any) string {
 // Worded returns values with the meeting's own terms substituted in each
 // lang.Text, as [Form.Say] does. It does not modify values.
 func (f Form) Worded(l lang.Lang, values []any) []any {
-	if f.hasDefaultTerms() {
+	if f.typeConventions().defaultTerms {
 		return values
 	}
 	values = slices.Clone(values)
@@ -35,14 +35,10 @@ func (f Form) Worded(l lang.Lang, values []any) []any {
 	return values
 }
 
-// hasDefaultTerms reports whether the program's texts suit the meeting without
-// any replacement of terms.
-func (f Form) hasDefaultTerms() bool { return !f.Persons && f.Member == "" && f.Called == "" }
-
 // replaceTerms returns t with the meeting's own terms substituted in its text
 // for language l. It preserves an initial capital.
 func (f Form) replaceTerms(l lang.Lang, t lang.Text) lang.Text {
-	if f.hasDefaultTerms() || t == lang.Same(t[l]) {
+	if f.typeConventions().defaultTerms || t == lang.Same(t[l]) {
 		return t
 	}
 	replaced := mapUnquoted(t[l], f.termReplacer(l).Replace)
@@ -85,16 +81,17 @@ func (f Form) termReplacer(l lang.Lang) *strings.Replacer {
 // followed by its replacement. Longer phrases come before those they contain.
 func (f Form) termPairs(l lang.Lang) []string {
 	pairs := slices.Clone(protectedPlaceholders[l])
-	if f.Concludes() && l == lang.Vietnamese {
+	c := f.typeConventions()
+	if c.staffMeeting && l == lang.Vietnamese {
 		pairs = append(pairs, staffMeetingTerms...)
 	}
-	if f.Union() && l == lang.Vietnamese {
+	if c.tradeUnion && l == lang.Vietnamese {
 		pairs, f.Called = append(pairs, unionTerms...), congressName
 	}
-	if f.Called == congressName && l == lang.Vietnamese {
+	if c.congress && l == lang.Vietnamese {
 		pairs = append(pairs, congressTerms...)
 	}
-	if f.Persons {
+	if c.membersArePersons {
 		pairs = append(pairs, personTerms[l]...)
 	}
 	if l == lang.English {
@@ -104,7 +101,7 @@ func (f Form) termPairs(l lang.Lang) []string {
 			"meeting", called, "Meeting", capitalise(called),
 		)
 	}
-	if member := f.Member; f.Persons || member != "" {
+	if member := f.Member; c.membersArePersons || member != "" {
 		member = cmp.Or(member, "thành viên")
 		pairs = append(pairs,
 			"CÁC ĐƠN VỊ", "CÁC "+strings.ToUpper(member),
@@ -119,16 +116,13 @@ func (f Form) termPairs(l lang.Lang) []string {
 	return pairs
 }
 
-// staffMeetingName is the Form.Called of a routine working meeting. Such a
-// meeting "begins" and "ends", whereas others are formally opened and closed.
-const staffMeetingName = "cuộc họp"
-
 // Concludes reports whether the meeting is a staff meeting (họp giao ban), in
 // which the chair draws conclusions and assigns actions instead of putting
 // motions to the vote.
-func (f Form) Concludes() bool { return f.Persons && f.Called == staffMeetingName }
+func (f Form) Concludes() bool { return f.typeConventions().staffMeeting }
 
-// staffMeetingTerms holds the Vietnamese replacement pairs for a staff meeting.
+// staffMeetingTerms holds the Vietnamese replacement pairs for a staff meeting,
+// which "begins" and "ends" whereas others are formally opened and closed.
 var staffMeetingTerms = []string{
 	"khai mạc, bắt đầu", "bắt đầu cuộc họp,",
 	"khai mạc", "bắt đầu", "Khai mạc", "Bắt đầu",
@@ -136,13 +130,9 @@ var staffMeetingTerms = []string{
 	"QUYẾT ĐỊNH", "KẾT LUẬN", "Quyết định", "Kết luận", "quyết định", "kết luận",
 }
 
-// congressName is the Form.Called of an association's congress, its highest
-// meeting.
-const congressName = "đại hội"
-
 // Congress reports whether the meeting is the congress of an association or a
 // trade union.
-func (f Form) Congress() bool { return f.Called == congressName || f.Union() }
+func (f Form) Congress() bool { return f.typeConventions().congress }
 
 // congressTerms holds the Vietnamese replacement pairs for a congress.
 var congressTerms = []string{

@@ -242,7 +242,7 @@ func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
 // deferred items follow it. Election items are dropped if every seat is filled.
 func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) []NewItem {
 	var out []NewItem
-	form, elected := b.last.Info.Form, b.allSeatsFilled()
+	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
 	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withOrganisationWords())
 	for _, it := range b.prepared.Items {
 		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && it.Part.info().election)
@@ -256,17 +256,18 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) []NewItem {
 		}
 		out = append(out, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
 		planned = planned || it.Part == FollowUp
-		yearlyReport := it.Part == Report && form.hasDefaultTerms() && form.Every == Yearly
+		yearlyReport := it.Part == Report && conventions.reportBeforeActions
 		if it.Part.info().preliminary || yearlyReport {
 			at = len(out)
 		}
 	}
 	if hasFollowUps && !planned {
-		name := lang.Text{
-			"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước", "Actions from the previous meeting",
-		}
-		if !form.hasDefaultTerms() {
-			name[lang.Vietnamese] = "Kiểm điểm nhiệm vụ đã giao"
+		name := lang.Text{"Kiểm điểm nhiệm vụ đã giao", "Actions from the previous meeting"}
+		if conventions.defaultTerms {
+			name = lang.Text{
+				"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước",
+				"Actions from the previous meeting",
+			}
 		}
 		item := NewItem{b.newID(), b.format(name), FollowUp, b.format(lang.Text{"Thư ký", "Secretary"}), 10}
 		out = slices.Insert(out, at, item)
@@ -434,7 +435,7 @@ func (b nextMeetingBuilder) carriedFollowUps() []CarriedFollowUp {
 	for _, d := range b.last.FollowUps() {
 		f := CarriedFollowUp{d.NewDirective, d.Origin, d.Done, d.Pledge}
 		if d.With != "" {
-			f.Owner = strings.Trim(b.format(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, d.Owner, d.With), "; ,")
+			f.Owner = b.ownerWithAssistant(d)
 		}
 		if d.Done && (f.Origin != "" || !yearly) {
 			continue
@@ -444,6 +445,20 @@ func (b nextMeetingBuilder) carriedFollowUps() []CarriedFollowUp {
 		out = append(out, f)
 	}
 	return out
+}
+
+// ownerWithAssistant returns one text that names the owner and the assistant of
+// d, because a carried-over action has no field for the assistant.
+func (b nextMeetingBuilder) ownerWithAssistant(d *Directive) string {
+	const separators = "; ,"
+	owner, assistant := strings.TrimLeft(d.Owner, separators), strings.TrimRight(d.With, separators)
+	switch {
+	case assistant == "":
+		return owner
+	case owner == "":
+		return b.format(lang.Text{"phối hợp: %s", "with %s"}, assistant)
+	}
+	return b.format(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, owner, assistant)
 }
 
 // electedOffice is an office held by individuals, with the winners of its
@@ -464,7 +479,7 @@ func (o electedOffice) isHeldBy(u *Unit) bool {
 // unless its members are persons. It omits collective offices such as a
 // committee, but includes that of deputy.
 func (b nextMeetingBuilder) electedOffices() []electedOffice {
-	if !b.last.Info.Form.Persons {
+	if !b.last.Info.conventions().membersArePersons {
 		return nil
 	}
 	var out []electedOffice

@@ -58,3 +58,22 @@ func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 		t.Errorf("the third agenda has %d items (error %v)", n, err)
 	}
 }
+
+func TestOwnerWithAssistant(t *testing.T) {
+	for _, c := range []struct {
+		language          Language
+		owner, with, want string
+	}{
+		{Vietnam, "An", "Bình", "An; phối hợp: Bình"},
+		{Vietnam, "", "Bình;", "phối hợp: Bình"},
+		{Britain, "Ann", "Ben", "Ann, with Ben"},
+		{Britain, "", "Ben", "with Ben"},
+		{Britain, "Ann", ",", "Ann"},
+	} {
+		builder := nextMeetingBuilder{last: &Meeting{Info: Info{Locale: Locale{Language: c.language}}}}
+		action := &Directive{NewDirective: NewDirective{Owner: c.owner}, With: c.with}
+		if got := builder.ownerWithAssistant(action); got != c.want {
+			t.Errorf("owner %q with %q: got %q, want %q", c.owner, c.with, got, c.want)
+		}
+	}
+}

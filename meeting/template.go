@@ -104,7 +104,7 @@ func (t Template) organisationName() string {
 		return t.Body
 	case t.Language.Lang() != lang.Vietnamese:
 		return "Organisation"
-	case !t.Form.hasDefaultTerms():
+	case !t.Form.typeConventions().defaultTerms:
 		return defaultAgency
 	}
 	return defaultCluster
@@ -181,31 +181,20 @@ func (t Template) fillPlaceholders(text string, year int) string {
 	return t.effectiveWords().fillPlaceholders(t.Language.Lang(), text, year)
 }
 
-// languageDefaults holds, by language, the quorum and the election to use if a
-// meeting type specifies none. The election is added only if the agenda has a
-// Balloting item.
-var languageDefaults = [...]struct {
-	quorum tally.Fraction
-	ballot Ballot
-}{
-	lang.Vietnamese: {tally.Fraction{Num: 2, Den: 3}, Ballot{Name: "Cờ thi đua", Places: 1}},
-	lang.English:    {tally.Fraction{Num: 1, Den: 2}, Ballot{Name: "{head}", Places: 1, Office: HeadOffice}},
-}
-
 // Setup returns a new meeting of this type that reviews year and starts at
 // 14:00 on day. Defaults fill in whatever the template leaves empty. The caller
 // must add members and officers, and name the organisation unless it used
 // [Template.For].
 func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 	start, words, ballots := t.defaultStart(day), t.effectiveWords(), t.Ballots
-	defaults := languageDefaults[t.Language.Lang()]
+	conventions := conventionsOf(t.Language, t.Form)
 	s := Setup{
 		Info: Info{
 			Title:      t.TitleIn(year),
 			Cluster:    t.organisationName(),
 			Year:       year,
 			Start:      start.UTC(),
-			Quorum:     cmp.Or(t.Quorum, defaults.quorum),
+			Quorum:     cmp.Or(t.Quorum, conventions.defaultQuorum),
 			Head:       words.Head,
 			Deputy:     words.Deputy,
 			Letterhead: Letterhead{Symbol: words.Symbol},
@@ -213,18 +202,33 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 		},
 		Items: t.Agenda("item", year),
 	}
-	if t.Language.Lang() == lang.Vietnamese {
-		s.Info.City, s.Info.Receiver = PlaceIn(t.organisationName()), []string{"Như thành phần dự", "Lưu: VT"}
-	} else {
-		s.Info.Locale = LocaleAt(t.Language, start)
-	}
+	t.localise(&s.Info, start)
 	if len(ballots) == 0 && slices.ContainsFunc(t.Items, func(it NewItem) bool { return it.Part == Balloting }) {
-		ballots = []Ballot{defaults.ballot}
+		ballots = []Ballot{defaultBallot(conventions)}
 	}
 	for _, b := range ballots {
 		s.Titles = append(s.Titles, b.newTitle(id(), t.fillPlaceholders(b.Name, year), t.Language))
 	}
 	return s
+}
+
+// localise sets the details of a new meeting that depend on the language of its
+// documents: the letterhead in Vietnamese, and the locale otherwise.
+func (t Template) localise(info *Info, start time.Time) {
+	if t.Language.Lang() == lang.Vietnamese {
+		info.City, info.Receiver = PlaceIn(t.organisationName()), []string{"Như thành phần dự", "Lưu: VT"}
+	} else {
+		info.Locale = LocaleAt(t.Language, start)
+	}
+}
+
+// defaultBallot returns the award or election for a meeting type that has a
+// Balloting item but does not say what is voted on.
+func defaultBallot(c conventions) Ballot {
+	if c.awardByDefault {
+		return Ballot{Name: "Cờ thi đua", Places: 1}
+	}
+	return Ballot{Name: "{head}", Places: 1, Office: HeadOffice}
 }
 
 // defaultStart returns 14:00 on day, in the time zone of day. Meetings in
@@ -305,7 +309,7 @@ func standardTemplates(l Language) []Template {
 		quorum, _ := ParseQuorum(k.Quorum) // zero if the file gives no quorum
 		kind.Form = k.Form
 		kind.Quorum, kind.Form.Least = quorum.Share, quorum.Least
-		kind.Form.Over = quorum.Over || l == America // a US quorum is more than half
+		kind.Form.Over = quorum.Over || conventionsOf(l, kind.Form).quorumExceedsShare
 		for _, b := range k.Ballots {
 			b.Ballot.Rule, _ = ProfileNamed(b.Rule, nil)
 			kind.Ballots = append(kind.Ballots, b.Ballot)
@@ -364,10 +368,10 @@ func LanguageIn(l lang.Lang, now time.Time) Language {
 
 // ElectionRule returns the default voting rule for an election in language l.
 func ElectionRule(l Language) Profile {
-	switch {
-	case l.Lang() == lang.Vietnamese:
-		return Profile{Rule: UsualRule(lang.Vietnamese)}
-	case l == America: // each winner needs a majority
+	switch c := conventionsOf(l, Form{}); {
+	case !c.namedMajorities:
+		return Profile{Rule: majorityOfMembers()}
+	case c.winnerNeedsHalf:
 		p, _ := ProfileNamed("Majority of the papers", nil)
 		return p
 	}

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -255,7 +254,7 @@ func namesOffice(title string) bool {
 func (i Info) OfficeOf(title string, places int) Office {
 	head := strings.ToLower(i.Head)
 	switch {
-	case i.Locale.Lang() != lang.Vietnamese:
+	case !i.conventions().awardByDefault:
 		if places == 1 && name.Equal(title, i.Head) {
 			return HeadOffice
 		}
@@ -336,5 +335,6 @@ func (m *Meeting) AboveCeiling(t *Title, pending int) (winners, base int, above 
 // Awards reports whether the meeting may propose awards as well as hold
 // elections.
 func (m *Meeting) Awards() bool {
-	return !m.Info.Form.Persons || slices.ContainsFunc(m.Titles, func(t *Title) bool { return t.Office == Award })
+	return m.Info.conventions().expectsAwards ||
+		slices.ContainsFunc(m.Titles, func(t *Title) bool { return t.Office == Award })
 }

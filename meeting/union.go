@@ -7,13 +7,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// unionCongressName is the Form.Called of a trade union congress. Texts shorten
-// it to "đại hội".
-const unionCongressName = "đại hội công đoàn"
-
 // Union reports whether the meeting is a trade union congress, which has its
 // own panels and uses only the union's voting rules.
-func (f Form) Union() bool { return f.Called == unionCongressName }
+func (f Form) Union() bool { return f.typeConventions().tradeUnion }
 
 // unionTerms holds the Vietnamese replacement pairs for the panels of a trade
 // union congress.
@@ -26,13 +22,14 @@ var unionTerms = []string{
 // included only for a trade union congress, or if someone already has that
 // role.
 func (m *Meeting) Roles() []Role {
-	return filter(roles, func(r Role) bool { return r != Credentials || m.Info.Form.Union() || len(m.With(r)) > 0 })
+	hasPanel := m.Info.conventions().electsCredentialsPanel || len(m.With(Credentials)) > 0
+	return filter(roles, func(r Role) bool { return r != Credentials || hasPanel })
 }
 
 // lacksCredentialsPanel reports whether the item is about to elect a
 // credentials panel for which nobody has been named. The item may be nil.
 func (m *Meeting) lacksCredentialsPanel(it *Item) bool {
-	return it != nil && m.Info.Form.Union() && len(m.With(Credentials)) == 0 &&
+	return it != nil && m.Info.conventions().electsCredentialsPanel && len(m.With(Credentials)) == 0 &&
 		strings.HasPrefix(name.Search(m.Proposed(it)), "bau ban tham tra")
 }
 
@@ -45,7 +42,7 @@ func (m *Meeting) tellerWhoIsCandidate() (*Officer, *Title) {
 				called, _, _ := strings.Cut(c.Name, ",") // an office may follow the name
 				return name.Equal(called, o.Person.Name) || name.Equal(called, o.Person.Called())
 			})
-			if stands && m.Info.Form.Congress() && m.LastRound(t) == nil {
+			if stands && m.Info.conventions().tellersMayNotStand && m.LastRound(t) == nil {
 				return &o, t
 			}
 		}
@@ -53,13 +50,10 @@ func (m *Meeting) tellerWhoIsCandidate() (*Officer, *Title) {
 	return nil, nil
 }
 
-// unionRuleName is the name of the standard rule for trade union elections.
-const unionRuleName = "Đại hội công đoàn"
-
 // ElectionRule returns the default voting rule for a new election or award in
 // this meeting.
 func (m *Meeting) ElectionRule() Profile {
-	if own, ok := ProfileNamed(unionRuleName, nil); ok && m.Info.Form.Union() {
+	if own, ok := ProfileNamed(unionRuleName, nil); ok && m.Info.conventions().tradeUnion {
 		return own
 	}
 	return ElectionRule(m.Info.Locale.Language)

@@ -85,7 +85,7 @@ func (m *Meeting) addUnit(u *Unit) {
 	}
 	m.Units, m.membersByID[u.ID] = append(m.Units, u), u
 	m.nameCounts[u.foldedName]++
-	u.isPerson = m.Info.Form.Persons
+	u.isPerson = m.Info.conventions().membersArePersons
 }
 
 // changeUnit replaces the details of u with n, and keeps the index of names up
@@ -213,7 +213,7 @@ func (u *Unit) Renamed(text string) string {
 // memberByPersonName returns the member with the given current or corrected
 // name. It returns nil if there is none, or if members are not persons.
 func (m *Meeting) memberByPersonName(personName string) *Unit {
-	if !m.Info.Form.Persons || personName == "" {
+	if !m.Info.conventions().membersArePersons || personName == "" {
 		return nil
 	}
 	var renamed *Unit

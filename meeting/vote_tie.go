@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -44,18 +43,14 @@ func AllWays() []Way { return append(Ways(), HeadsWay, ChairVote) }
 // scores, Council if there is no higher body, and HeadsWay if the head is being
 // elected.
 func (m *Meeting) WaysFor(elects Office) []Way {
-	// Such a conference reports to the awards council.
-	conference := m.Info.Form.hasDefaultTerms() && m.Info.Locale.Lang() == lang.Vietnamese
-	// In Vietnam the higher body is the awards council, which does not fill the
-	// offices of other organisations.
-	above := m.Info.Superior != "" && (m.Info.Locale.Lang() != lang.Vietnamese || elects == Award)
-	union := m.Info.Form.Union()
-	club := m.Info.Form.Persons && m.Info.Locale.Lang() == lang.English // its officers do not decide elections
+	c := m.Info.conventions()
+	superiorDecides := m.Info.Superior != "" && (c.superiorSettlesSeats || elects == Award)
+	hasHigherBody := c.reportsToCouncil || superiorDecides
 	irrelevant := map[Way]bool{
 		HigherScore: !m.About(Scores),
-		Council:     (!conference && !above) || union,
-		HeadsWay:    elects == HeadOffice || union || club,
-		ChairVote:   union,
+		Council:     !c.mayReferTies || !hasHigherBody,
+		HeadsWay:    !c.headsMaySettleTies || elects == HeadOffice,
+		ChairVote:   !c.chairVoteSettlesTies,
 	}
 	return slices.DeleteFunc(AllWays(), func(w Way) bool { return irrelevant[w] })
 }

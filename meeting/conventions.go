@@ -1,0 +1,149 @@
+package meeting
+
+import (
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// conventions holds the points of procedure that differ between countries and
+// meeting types. It is derived from the stored Locale and Form, and is never
+// stored itself.
+//
+// Rules read these fields, and never the language or the meeting's terms. Some
+// rules also run during replay, so a change to the derivation of an existing
+// field can make old records unreadable.
+type conventions struct {
+	// The type of meeting.
+	membersArePersons bool // members are individuals, without representatives
+	defaultTerms      bool // a conference of organisations, as the program's texts assume
+	staffMeeting      bool // the chair draws conclusions instead of putting motions
+	congress          bool // the congress of an association or a trade union
+	tradeUnion        bool // a trade union congress
+
+	// The agenda.
+	expectsGuests       bool // the set-up asks for guests and officers
+	expectsAllParts     bool // scores, heads and other parts are relevant even without an item
+	expectsPledge       bool // the members normally sign a pledge
+	reportBeforeActions bool // a yearly meeting hears its report before reviewing actions
+
+	// Officers.
+	needsTellers           bool // a secret vote cannot open without tellers
+	tellersMayNotStand     bool // a teller who is a candidate should be replaced
+	electsCredentialsPanel bool // a panel examines the delegates' credentials
+
+	// Elections and awards.
+	expectsAwards       bool // the meeting may propose awards even if none is listed yet
+	awardByDefault      bool // a vote is for an award unless its name indicates an office
+	deputyByDefault     bool // a lesser office is a deputy unless its name indicates another post
+	writesAwardProposal bool // winners of awards are submitted in a proposal (Tờ trình)
+	ballotIfUnopposed   bool // a vote is held even if candidates do not outnumber seats
+
+	// Ties.
+	reportsToCouncil     bool // an awards council stands above the meeting, named or not
+	superiorSettlesSeats bool // a parent organisation may settle ties for offices as well as awards
+	mayReferTies         bool // a tie may be referred to a higher body at all
+	headsMaySettleTies   bool // the head and deputies may settle a tie
+	chairVoteSettlesTies bool // the side on which the chair voted may win a tie
+
+	// Defaults for new meetings and votes.
+	defaultQuorum      tally.Fraction
+	quorumExceedsShare bool // in the standard meeting types, reaching the share is not enough
+	namedMajorities    bool // default rules are the named Majorities of by-laws in English
+	winnerNeedsHalf    bool // with namedMajorities, having the most votes is not enough
+}
+
+// These values of Form.Called identify a meeting type. Records store no other
+// indication of it.
+const (
+	staffMeetingName  = "cuộc họp"          // a routine working meeting
+	congressName      = "đại hội"           // the highest meeting of an association
+	unionCongressName = "đại hội công đoàn" // texts shorten it to congressName
+)
+
+// conventionsOf derives the conventions of a meeting from its language and
+// settings. It is the only place where they determine procedure.
+func conventionsOf(language Language, form Form) conventions {
+	vietnamese := language.Lang() == lang.Vietnamese
+	persons := form.Persons
+	defaultTerms := !persons && form.Member == "" && form.Called == ""
+	tradeUnion := form.Called == unionCongressName
+	congress := form.Called == congressName || tradeUnion
+	// The rules of a club or board leave no election to its officers.
+	club := persons && !vietnamese
+
+	quorum := tally.Fraction{Num: 1, Den: 2}
+	if vietnamese {
+		quorum = tally.Fraction{Num: 2, Den: 3}
+	}
+	return conventions{
+		membersArePersons: persons,
+		defaultTerms:      defaultTerms,
+		staffMeeting:      persons && form.Called == staffMeetingName,
+		congress:          congress,
+		tradeUnion:        tradeUnion,
+
+		expectsGuests:       !persons, // meetings of persons rarely have any
+		expectsAllParts:     !persons,
+		expectsPledge:       vietnamese && !persons,
+		reportBeforeActions: defaultTerms && form.Every == Yearly,
+
+		needsTellers:           !persons, // a few people in a room can do without
+		tellersMayNotStand:     congress,
+		electsCredentialsPanel: tradeUnion,
+
+		expectsAwards:       !persons,
+		awardByDefault:      vietnamese,
+		deputyByDefault:     vietnamese && !persons,
+		writesAwardProposal: vietnamese,
+		ballotIfUnopposed:   vietnamese,
+
+		reportsToCouncil: vietnamese && defaultTerms,
+		// In Vietnam the higher body is the awards council, which does not fill
+		// the offices of other organisations.
+		superiorSettlesSeats: !vietnamese,
+		mayReferTies:         !tradeUnion,
+		headsMaySettleTies:   !tradeUnion && !club,
+		chairVoteSettlesTies: !tradeUnion,
+
+		defaultQuorum:      quorum,
+		quorumExceedsShare: language == America,
+		namedMajorities:    !vietnamese,
+		winnerNeedsHalf:    language == America,
+	}
+}
+
+// conventions returns the conventions of the meeting that i describes.
+func (i Info) conventions() conventions { return conventionsOf(i.Locale.Language, i.Form) }
+
+// typeConventions returns the conventions of a meeting with the settings f. Use
+// it only for the fields that describe the type of meeting, which do not depend
+// on the language.
+func (f Form) typeConventions() conventions { return conventionsOf(Vietnam, f) }
+
+// languageConventions returns the conventions of a default meeting in l, for
+// callers that know neither its country nor its settings.
+func languageConventions(l lang.Lang) conventions {
+	if l == lang.Vietnamese {
+		return conventionsOf(Vietnam, Form{})
+	}
+	return conventionsOf(Britain, Form{})
+}
+
+// unionRuleName is the name of the standard rule for trade union elections.
+const unionRuleName = "Đại hội công đoàn"
+
+// suitsStandardRule reports whether the named standard rule is meant for this
+// type of meeting. Sector regulations apply to clusters of organisations.
+func (c conventions) suitsStandardRule(rule string) bool {
+	switch issuer, _, _ := strings.Cut(rule, ","); {
+	case c.tradeUnion || issuer == unionRuleName:
+		return c.tradeUnion && issuer == unionRuleName
+	case issuer == "Quy chế của Hội đồng", issuer == "Hội nghị cán bộ":
+		return c.membersArePersons
+	case issuer == "Đại hội của hội":
+		return true
+	}
+	return !c.membersArePersons
+}

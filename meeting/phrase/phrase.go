@@ -29,7 +29,7 @@ type Phrase struct {
 }
 
 // missingPlaceholder returns a required placeholder that text omits, or "" if
-// it has all those of the standard text in its language. A text with non-ASCII
+// it uses all those of the standard text in its language. A text with non-ASCII
 // letters is taken as Vietnamese. Any other text may match either language.
 func (p Phrase) missingPlaceholder(text string) string {
 	given := placeholderNames(text)

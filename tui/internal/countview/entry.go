@@ -9,39 +9,41 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Entry is where a hand stands on a paper that is being entered: its marks, one a name, and the name under the cursor.
+// A PaperEntry is the state of a ballot paper that is being entered: a mark for
+// each candidate, and the cursor.
 type Entry struct {
 	Marks  tally.Marks
-	Cursor int
-	Typing bool // the number of that name, which may go on
+	Cursor int  // index of the candidate under the cursor
+	Typing bool // the candidate's number is being typed and may get more digits
 }
 
-// How many cells stand before a name.
+// Widths in cells of the parts before a candidate's name.
 const (
-	handCursor = 2 // "▸ "
-	handNumber = 4 // "12. "
-	handBox    = 4 // "[✓] "
-	EntryWidth = handCursor + handNumber + handBox
+	cursorWidth  = 2 // "▸ "
+	numberWidth  = 4 // "12. "
+	markBoxWidth = 4 // "[✓] "
+	EntryWidth   = cursorWidth + numberWidth + markBoxWidth
 )
 
-// Head draws what stands before the name of candidate i, and the style in which that follows: its own, or that of the row
-// under the cursor.
-func (e *Entry) Head(f widget.Frame, i int, own theme.Style) (string, theme.Style) {
-	number := widget.FitRight(strconv.Itoa(i+1)+".", handNumber-1) + " "
-	mark, style := e.mark(f, i)
+// RowPrefix draws the cursor, number and mark box that precede candidate i. It
+// also returns the style for the name: the selection style on the cursor row,
+// and otherwise nameStyle.
+func (e *Entry) Head(f widget.Frame, i int, nameStyle theme.Style) (string, theme.Style) {
+	number := widget.FitRight(strconv.Itoa(i+1)+".", numberWidth-1) + " "
+	mark, style := e.markSymbol(f, i)
 	if i == e.Cursor {
-		own = f.Theme.Selected
+		nameStyle = f.Theme.Selected
 		if e.Typing {
-			return own.Render("▸ ") + f.Theme.Badge.Padded(0).Render(strings.TrimRight(number, ". ")+"_") +
-				own.Render(" ["+mark+"] "), own
+			return nameStyle.Render("▸ ") + f.Theme.Badge.Padded(0).Render(strings.TrimRight(number, ". ")+"_") +
+				nameStyle.Render(" ["+mark+"] "), nameStyle
 		}
-		return own.Render("▸ " + number + "[" + mark + "] "), own
+		return nameStyle.Render("▸ " + number + "[" + mark + "] "), nameStyle
 	}
-	return own.Render("  "+number+"[") + style.Render(mark) + own.Render("] "), own
+	return nameStyle.Render("  "+number+"[") + style.Render(mark) + nameStyle.Render("] "), nameStyle
 }
 
-// mark is what stands in the box beside a name, and its colour.
-func (e *Entry) mark(f widget.Frame, i int) (string, theme.Style) {
+// markSymbol returns the symbol and style for the mark box of candidate i.
+func (e *Entry) markSymbol(f widget.Frame, i int) (string, theme.Style) {
 	switch e.Marks[i] {
 	case tally.Agree:
 		return "✓", f.Theme.Good

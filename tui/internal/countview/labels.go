@@ -6,8 +6,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// wrapped are names in lines of w cells.
-func wrapped(names []string, w int) [][]string {
+// wrapNames wraps each name to w cells.
+func wrapNames(names []string, w int) [][]string {
 	out := make([][]string, len(names))
 	for i, n := range names {
 		out[i] = widget.Wrap(n, w)
@@ -15,10 +15,11 @@ func wrapped(names []string, w int) [][]string {
 	return out
 }
 
-// fitted wraps names into w cells and so many lines altogether. Where they need more, the others are cut to one line and
-// told apart when the first have taken what lines there are.
-func fitted(names []string, w, lines int) [][]string {
-	out := wrapped(names, w)
+// fitNames wraps names to w cells, using at most the given total of lines.
+// Earlier names get the spare lines first. The rest are truncated to one line
+// each, so that they still look different.
+func fitNames(names []string, w, lines int) [][]string {
+	out := wrapNames(names, w)
 	spare := lines - len(names)
 	for i, cut := range widget.Distinguish(names, w) {
 		if more := len(out[i]) - 1; more <= spare {
@@ -30,10 +31,11 @@ func fitted(names []string, w, lines int) [][]string {
 	return out
 }
 
-func flat(entries [][]string) []string { return slices.Concat(entries...) }
+func flatten(entries [][]string) []string { return slices.Concat(entries...) }
 
-// figures draws figures at a scale, without the empty line at their feet: what belongs to them stands right under them.
-func figures(s string, scale int) []string { return widget.Digits(s, scale)[:tall(scale)] }
+// compactDigits draws s in big digits without their blank bottom line, so that
+// other content can follow directly.
+func compactDigits(s string, scale int) []string { return widget.Digits(s, scale)[:digitHeight(scale)] }
 
-// tall is how many lines figures of a scale take.
-func tall(scale int) int { return (5*scale + 1) / 2 }
+// digitHeight returns the number of lines that compactDigits uses at scale.
+func digitHeight(scale int) int { return (5*scale + 1) / 2 }

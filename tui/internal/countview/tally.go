@@ -13,132 +13,138 @@ import (
 )
 
 const (
-	shortestBar  = 8
-	shortestName = 20
-	shortestNeed = 4 // the bar over which it is said how many are needed
+	minBarWidth         = 8
+	minNameWidth        = 20
+	minLabelledBarWidth = 4 // narrowest bar that gets a label with the votes needed
 )
 
-// Tally draws the candidates in ballot order with a bar and a number each: as large as there is room for, down to a
-// line a name. Where there is a line left, the number needed stands above its mark. hand is nil where nobody enters
-// anything.
-func Tally(f widget.Frame, r *meeting.Round, v tally.Verdict, hand *Entry, motion Motion) []string {
+// DrawTally draws the candidates in ballot paper order, each with a bar and a
+// total. The rows are as large as the frame allows, down to one line each. If a
+// line is spare, the number of votes needed appears above its marker. The entry
+// is nil unless a ballot paper is being entered.
+func Tally(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *Entry, transition Motion) []string {
 	v = roomview.Ranked(r, v, false)
-	t := newRows(f, v, hand)
-	lines := t.draw(v, motion)
+	t := newTallyLayout(f, v, entry)
+	lines := t.draw(v, transition)
 	if len(lines) > f.H {
-		at := 0 // the line in hand
-		if hand != nil {
-			at = len(lines) - len(flat(t.entries(v, motion)[hand.Cursor:]))
+		cursorLine := 0 // first line of the cursor row
+		if entry != nil {
+			cursorLine = len(lines) - len(flatten(t.drawRows(v, transition)[entry.Cursor:]))
 		}
-		from := min(max(0, at-f.H/2), len(lines)-f.H)
+		from := min(max(0, cursorLine-f.H/2), len(lines)-f.H)
 		lines = lines[from : from+f.H]
 	}
 	return lines
 }
 
-// rows is how the rows of a tally share the room.
-type rows struct {
+// A tallyLayout holds the dimensions of the rows that DrawTally draws.
+type tallyLayout struct {
 	widget.Frame
-	hand                *Entry
-	whole               int        // the longest bar
-	digits              int        // of the largest figure there may be
-	scale               int        // of the digits; 0: plain figures
-	height, gap         int        // lines of a row at the least, and between rows
-	head, name, bar, no int        // cells
-	labels              [][]string // the names, in lines
+	entry                                        *Entry
+	fullScale                                    int        // votes that fill a bar
+	digits                                       int        // in the largest possible total
+	scale                                        int        // of the big digits; 0 for ordinary ones
+	height, gap                                  int        // minimum lines per row, and lines between rows
+	prefixWidth, nameWidth, barWidth, totalWidth int        // in cells
+	labels                                       [][]string // the lines of each name
 }
 
-// newRows deals the room of a frame out. Where the names do not fit they are cut, told apart.
-func newRows(f widget.Frame, v tally.Verdict, hand *Entry) rows {
-	t := rows{Frame: f, hand: hand, whole: 1, height: 1, head: 4}
+// newTallyLayout chooses the largest layout that fits f. Names that do not fit
+// are truncated so that they still look different.
+func newTallyLayout(f widget.Frame, v tally.Verdict, entry *Entry) tallyLayout {
+	t := tallyLayout{Frame: f, entry: entry, fullScale: 1, height: 1, prefixWidth: 4}
 	var names []string
 	for _, x := range v.Names {
-		t.whole = max(t.whole, x.Base, x.Agree+x.Uncounted)
+		t.fullScale = max(t.fullScale, x.Base, x.Agree+x.Uncounted)
 		names = append(names, x.Name)
 	}
-	if hand != nil {
-		t.head = EntryWidth
+	if entry != nil {
+		t.prefixWidth = EntryWidth
 	}
-	most := t.whole
-	if v.Issued != nil { // a base of papers grows with them
-		most = max(most, *v.Issued)
+	maxTotal := t.fullScale
+	if v.Issued != nil { // a base that counts ballot papers grows as they are entered
+		maxTotal = max(maxTotal, *v.Issued)
 	}
-	t.digits = len(strconv.Itoa(most))
-	t.no = max(2, t.digits)
-	t.share(names)
+	t.digits = len(strconv.Itoa(maxTotal))
+	t.totalWidth = max(2, t.digits)
+	t.allocateWidths(names)
 	n, free := len(names), f.H
 	_, same := roomview.SameNeed(v)
 	if same {
-		free-- // for what is needed, above the bars
+		free-- // for the label with the votes needed
 	}
-	for large := t.large(names, 1); large.fits(free); large = large.large(names, large.scale+1) {
+	for large := t.withBigDigits(names, 1); large.fits(free); large = large.withBigDigits(names, large.scale+1) {
 		t = large
 	}
 	if t.scale > 0 {
 		return t
 	}
-	t.labels = fitted(names, t.name, f.H)
-	if same && t.bar < shortestNeed { // it is not said
+	t.labels = fitNames(names, t.nameWidth, f.H)
+	if same && t.barWidth < minLabelledBarWidth { // the label is not shown
 		free++
 	}
-	if t.lines()+n-1 <= free {
+	if t.totalHeight()+n-1 <= free {
 		t.gap = 1
 	}
-	if t.height = 2; t.lines()+n-1 > free { // of a thick bar
+	t.height = 2 // for a thick bar
+	if t.totalHeight()+n-1 > free {
 		t.height = 1
 	}
 	return t
 }
 
-// large are the rows with figures at a scale.
-func (t rows) large(names []string, scale int) rows {
-	t.scale, t.height, t.gap, t.no = scale, tall(scale), scale, 4*scale*t.digits+1
-	t.share(names)
-	t.labels = wrapped(names, t.name)
+// withBigDigits returns a copy of t that draws the totals in big digits at
+// scale.
+func (t tallyLayout) withBigDigits(names []string, scale int) tallyLayout {
+	t.scale, t.height, t.gap, t.totalWidth = scale, digitHeight(scale), scale, 4*scale*t.digits+1
+	t.allocateWidths(names)
+	t.labels = wrapNames(names, t.nameWidth)
 	return t
 }
 
-// fits reports whether large figures leave room for the names and the bars, in so many lines.
-func (t rows) fits(lines int) bool {
-	return t.no <= t.W/3 && t.lines()+(len(t.labels)-1)*t.gap <= lines
+// fits reports whether the totals leave enough width for the names and bars,
+// and the rows fit in the given number of lines.
+func (t tallyLayout) fits(lines int) bool {
+	return t.totalWidth <= t.W/3 && t.totalHeight()+(len(t.labels)-1)*t.gap <= lines
 }
 
-// share deals the cells of a row out: to the name, the bar and the figure. Where there is too little for all, there is no bar.
-func (t *rows) share(names []string) {
+// allocateWidths divides the width of a row between the name and the bar. If
+// there is too little for both, the bar is dropped.
+func (t *tallyLayout) allocateWidths(names []string) {
 	longest := 0
 	for _, n := range names {
 		longest = max(longest, widget.Width(n))
 	}
-	const between, bare = 4, 3 // cells: before the bar, its sign, before the figures; the same without a bar
-	most := t.W - t.head - t.no - between - shortestBar
-	if most >= min(shortestName, longest+1) {
-		t.name = min(longest+1, most)
-		t.bar = t.W - t.head - t.name - t.no - between
+	// Cells around the bar and its tick, with and without a bar.
+	const paddingWithBar, paddingWithoutBar = 4, 3
+	available := t.W - t.prefixWidth - t.totalWidth - paddingWithBar - minBarWidth
+	if available >= min(minNameWidth, longest+1) {
+		t.nameWidth = min(longest+1, available)
+		t.barWidth = t.W - t.prefixWidth - t.nameWidth - t.totalWidth - paddingWithBar
 		return
 	}
-	t.name = max(1, t.W-t.head-t.no-bare)
+	t.nameWidth = max(1, t.W-t.prefixWidth-t.totalWidth-paddingWithoutBar)
 }
 
-// draw draws all rows, and where a line is left how many agreements are needed.
-func (t rows) draw(v tally.Verdict, motion Motion) []string {
-	lines := flat(t.entries(v, motion))
-	if needed, same := roomview.SameNeed(v); same && needed > 0 && t.bar >= shortestNeed && len(lines) < t.H {
-		before := t.head + t.name + 1
-		words := t.T(text.HallNeeded, needed)
-		x := before + mark(needed, t.whole, t.bar) - widget.Width(words)/2
-		lines = append([]string{
-			strings.Repeat(" ", max(0, min(x, t.W-widget.Width(words)))) + t.Theme.Dim.Render(words),
-		},
-			lines...)
+// draw draws all rows and, if a line is spare, the label with the votes needed.
+func (t tallyLayout) draw(v tally.Verdict, transition Motion) []string {
+	lines := flatten(t.drawRows(v, transition))
+	hasSpace := t.barWidth >= minLabelledBarWidth && len(lines) < t.H
+	if needed, same := roomview.SameNeed(v); same && needed > 0 && hasSpace {
+		before := t.prefixWidth + t.nameWidth + 1
+		label := t.T(text.HallNeeded, needed)
+		x := before + thresholdCell(needed, t.fullScale, t.barWidth) - widget.Width(label)/2
+		indent := strings.Repeat(" ", max(0, min(x, t.W-widget.Width(label))))
+		lines = append([]string{indent + t.Theme.Dim.Render(label)}, lines...)
 	}
 	return lines
 }
 
-// entries are the rows, with the gaps between them.
-func (t rows) entries(v tally.Verdict, motion Motion) [][]string {
+// drawRows returns the lines of each row, including the gap above it.
+func (t tallyLayout) drawRows(v tally.Verdict, transition Motion) [][]string {
 	var out [][]string
 	for i, x := range v.Names {
-		row := t.row(i, x, motion.agree(i, x.Agree))
+		row := t.drawRow(i, x, transition.barLength(i, x.Agree))
 		if i > 0 {
 			row = append(make([]string, t.gap), row...)
 		}
@@ -147,91 +153,99 @@ func (t rows) entries(v tally.Verdict, motion Motion) [][]string {
 	return out
 }
 
-// lines is how many lines the rows take, without the gaps between them.
-func (t rows) lines() int {
+// totalHeight returns the number of lines in all rows, without the gaps.
+func (t tallyLayout) totalHeight() int {
 	n := 0
 	for i := range t.labels {
-		n += t.tall(i)
+		n += t.rowHeight(i)
 	}
 	return n
 }
 
-// tall is how many lines a row takes: as many as its name needs.
-func (t rows) tall(i int) int { return max(t.height, len(t.labels[i])) }
+// rowHeight returns the number of lines in row i, which grows with a wrapped
+// name.
+func (t tallyLayout) rowHeight(i int) int { return max(t.height, len(t.labels[i])) }
 
-// row draws one name.
-func (t rows) row(i int, x tally.NameResult, shown int) []string {
-	style := t.Theme.Text // whether it passes says its sign
-	head := style.Render(widget.FitRight(strconv.Itoa(i+1)+".", 3) + " ")
-	if t.hand != nil { // the whole row under the cursor is marked, up to its bar
-		head, style = t.hand.Head(t.Frame, i, style)
+// drawRow draws candidate i with a bar of the given length, in thousandths of a
+// vote.
+func (t tallyLayout) drawRow(i int, x tally.NameResult, length int) []string {
+	style := t.Theme.Text // a tick, not the style, shows whether the candidate passes
+	prefix := style.Render(widget.FitRight(strconv.Itoa(i+1)+".", 3) + " ")
+	if t.entry != nil { // the cursor row is highlighted up to its bar
+		prefix, style = t.entry.Head(t.Frame, i, style)
 	}
-	label, height := t.labels[i], t.tall(i)
-	drawn := []string{strconv.Itoa(x.Agree)}
-	thick := min(t.height, 2) // lines of the bar, the same in every row
+	label, height := t.labels[i], t.rowHeight(i)
+	total := []string{strconv.Itoa(x.Agree)}
+	barHeight := min(t.height, 2) // the same in every row
 	if t.scale > 0 {
-		const thickest = 3
-		drawn = figures(drawn[0], t.scale)
-		thick = min(thickest, t.height)
+		const maxBarHeight = 3
+		total = compactDigits(total[0], t.scale)
+		barHeight = min(maxBarHeight, t.height)
 	}
-	first := (height - thick) / 2 // where the bar begins beside the figures
-	named := max(0, min(first+(thick-1)/2, height-len(label)))
-	bar := bar(t.Frame, x, shown, t.whole, t.bar, thick+t.gap == 1)
+	barTop := (height - barHeight) / 2 // first line of the bar
+	nameTop := max(0, min(barTop+(barHeight-1)/2, height-len(label)))
+	bar := drawBar(t.Frame, x, length, t.fullScale, t.barWidth, barHeight+t.gap == 1)
 	out := make([]string, height)
 	for j := range out {
-		start, name, b, figure, passed := widget.Fit("", t.head), widget.Fit("", t.name), widget.Fit("", t.bar), "", "  "
-		if i := j - named; i >= 0 && i < len(label) {
-			name = style.Render(widget.Fit(label[i], t.name))
+		start, name, b := widget.Fit("", t.prefixWidth), widget.Fit("", t.nameWidth), widget.Fit("", t.barWidth)
+		digits, tick := "", "  "
+		if i := j - nameTop; i >= 0 && i < len(label) {
+			name = style.Render(widget.Fit(label[i], t.nameWidth))
 		}
-		if j == named {
-			start = head
+		if j == nameTop {
+			start = prefix
 			if x.Passes {
-				passed = t.Theme.Good.Render(" ✓")
+				tick = t.Theme.Good.Render(" ✓")
 			}
 		}
-		if j >= first && j < first+thick {
+		if j >= barTop && j < barTop+barHeight {
 			b = bar
 		}
-		if j < len(drawn) {
-			figure = drawn[j]
+		if j < len(total) {
+			digits = total[j]
 		}
-		out[j] = start + name + " " + b + passed + " " + t.Theme.Strong.Render(widget.FitRight(figure, t.no))
+		out[j] = start + name + " " + b + tick + " " + t.Theme.Strong.Render(widget.FitRight(digits, t.totalWidth))
 	}
 	return out
 }
 
-// bar draws a name's agreements, in thousandths, against the whole, with a mark where the number needed stands: the bar is
-// green once it has come as far, and the mark stands through it. A thin bar is half a line high: bars of lines that follow
-// each other are seen apart.
-func bar(f widget.Frame, x tally.NameResult, shown, whole, w int, thin bool) string {
+// drawBar draws a bar of w cells for a length in thousandths of a vote, out of
+// fullScale votes. A marker shows the number needed, and stays visible when the
+// bar passes it. The bar is green if x passes. A thin bar is half a line high,
+// so that bars on adjacent lines do not merge.
+func drawBar(f widget.Frame, x tally.NameResult, length, fullScale, w int, thin bool) string {
 	if w < 4 {
 		return widget.Fit("", w)
 	}
-	style, draw, through := f.Theme.Bar, widget.ThickBar, "│"
+	style, draw, crossedMarker := f.Theme.Bar, widget.ThickBar, "│"
 	if x.Passes {
 		style = f.Theme.Good
 	}
 	crossed := style.Reverse(true)
 	if thin {
-		draw, through, crossed = widget.ThinBar, "█", f.Theme.Strong
+		draw, crossedMarker, crossed = widget.ThinBar, "█", f.Theme.Strong
 	}
-	at := mark(x.Needed, whole, w)
-	cells := []rune(draw(shown, whole*1000, w))
+	at := thresholdCell(x.Needed, fullScale, w)
+	cells := []rune(draw(length, fullScale*1000, w))
 	if at < 0 || at >= len(cells) {
-		return stretch(f, style, string(cells))
+		return renderBarSegment(f, style, string(cells))
 	}
-	marked := f.Theme.Strong.Render("│")
-	if shown >= x.Needed*1000 {
-		marked = crossed.Render(through)
+	marker := f.Theme.Strong.Render("│")
+	if length >= x.Needed*1000 {
+		marker = crossed.Render(crossedMarker)
 	}
-	return stretch(f, style, string(cells[:at])) + marked + stretch(f, style, string(cells[at+1:]))
+	return renderBarSegment(f, style, string(cells[:at])) + marker + renderBarSegment(f, style, string(cells[at+1:]))
 }
 
-// stretch draws a stretch of a bar: as far as it has come, and what is left.
-func stretch(f widget.Frame, style theme.Style, cells string) string {
-	come := strings.TrimRight(cells, "·")
-	return style.Render(come) + f.Theme.Rule.Render(cells[len(come):])
+// renderBarSegment styles a part of a bar: the filled cells in style, and the
+// empty ones dimly.
+func renderBarSegment(f widget.Frame, style theme.Style, cells string) string {
+	filled := strings.TrimRight(cells, "·")
+	return style.Render(filled) + f.Theme.Rule.Render(cells[len(filled):])
 }
 
-// mark is in which cell of a bar the number needed stands; below 0 where it is none.
-func mark(needed, whole, w int) int { return (min(needed, whole)*w+whole-1)/whole - 1 }
+// thresholdCell returns the index of the cell that marks needed votes in a bar
+// of w cells. It is negative if needed is 0.
+func thresholdCell(needed, fullScale, w int) int {
+	return (min(needed, fullScale)*w+fullScale-1)/fullScale - 1
+}

@@ -1,5 +1,11 @@
-// Package ledger keeps the record of the meeting that is open. What is decided is a Write: Run puts it on the disk beside everything
-// else, and only Land makes it hold. The package knows no screen.
+// Package ledger holds the open meeting and saves changes to it.
+//
+// A change takes three steps, so that nothing appears as recorded before it is
+// on disk. [Ledger.Prepare] validates a [Request] and returns a pending [Write].
+// [Write.Run] saves it in the background. [Ledger.Apply] then updates the
+// meeting in memory.
+//
+// The package may import meeting, but no UI or storage package.
 package ledger
 
 import (
@@ -10,8 +16,8 @@ import (
 	"thuky/meeting"
 )
 
-// Store is where a record lies, with the drafts beside it. An Append or Import that does not follow the record is refused with
-// meeting.ErrChain.
+// A Store saves meeting records and their drafts. Append and Import return
+// meeting.ErrChain if the events do not continue the stored record.
 type Store interface {
 	Events(id string) ([]meeting.Event, error)
 	Append(id string, e meeting.Event, drafts ...string) error
@@ -19,69 +25,77 @@ type Store interface {
 	SaveDraft(id, key string, value []byte) error
 }
 
-// Ledger is the record that is open, as far as it is on the disk, and the drafts beside it.
+// A Ledger holds the saved state of the open meeting, and its drafts.
 type Ledger struct {
 	ID     string
-	M      *meeting.Meeting // nil where none is open
+	M      *meeting.Meeting // nil if no meeting is open
 	Drafts map[string]string
 	store  Store
 
-	deciding bool            // a decision is on its way
-	news     []meeting.Event // from other machines, which wait for it
-	doubted  map[string]bool // drafts that were refused, and may lie there all the same
+	writing         bool            // a Write of events is in progress
+	remoteEvents    []meeting.Event // events from other machines, not yet applied
+	uncertainDrafts map[string]bool // keys of drafts that failed to save but may be stored anyway
 }
 
-// New opens a record with its drafts.
+// New returns a Ledger for the meeting m, stored under id. It copies drafts.
 func New(store Store, id string, m *meeting.Meeting, drafts map[string]string) Ledger {
-	kept := map[string]string{}
-	maps.Copy(kept, drafts)
-	return Ledger{ID: id, M: m, Drafts: kept, store: store, doubted: map[string]bool{}}
+	copied := map[string]string{}
+	maps.Copy(copied, drafts)
+	return Ledger{ID: id, M: m, Drafts: copied, store: store, uncertainDrafts: map[string]bool{}}
 }
 
-// Request is what somebody asks to be recorded.
+// A Request asks for one or more events to be recorded.
 type Request struct {
 	Bodies []meeting.Body
-	// Anew says what is to be recorded where another machine has been faster: on what the record has become. Nil: the same.
+	// Rebuild returns the event payload for the updated meeting if another
+	// machine recorded an event first. If it is nil, Bodies is used again.
 	Anew func(*meeting.Meeting) (meeting.Body, error)
 	At   time.Time
-	Seat string
-	// In is the form in which it was typed, and Known the last event that was known when that opened; nil and 0 where there was none.
+	Seat string // stored as meeting.Event.Seat
+	// Form identifies the dialog in which the request was typed, and KnownSeq
+	// is the number of the last event when that dialog opened. Both are zero if
+	// there was no dialog.
 	In     any
 	Known  uint64
-	Drafts []string // of which it is made: they end with it
-	Failed []*Write // earlier ones that could not be saved, as far as is known: see ErrRepeated
+	Drafts []string // keys of the drafts to delete when the events are saved
+	Failed []*Write // earlier writes that appeared to fail; see ErrRepeated
 }
 
-// Decide asks whether something may be recorded, now that the record is as it is. Several bodies are saved together: all, or none.
+// Prepare validates r against the current meeting and returns the Write that
+// saves it. Several events are saved atomically.
 func (l *Ledger) Decide(r Request) (*Write, error) {
 	w := &Write{id: l.ID, store: l.store, request: r}
 	w.Spent = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool {
-		return l.Drafts[key] == "" && !l.doubted[key]
+		return l.Drafts[key] == "" && !l.uncertainDrafts[key]
 	})
-	if err := w.decide(l.M, r.Known); err != nil {
+	if err := w.prepare(l.M, r.Known); err != nil {
 		return nil, err
 	}
-	l.deciding = true
+	l.writing = true
 	return w, nil
 }
 
-// Retry says that what could not be saved is on its way once more.
-func (l *Ledger) Retry(w *Write) { l.deciding = w.Steps != nil }
+// Retry notes that w, which failed to save, is being run again.
+func (l *Ledger) Retry(w *Write) { l.writing = w.Steps != nil }
 
-// Keep keeps a draft beside the record; an empty value deletes it.
+// PrepareDraft returns a Write that saves a draft. An empty value deletes the
+// draft.
 func (l *Ledger) Keep(key, value string) *Write {
 	return &Write{id: l.ID, store: l.store, Draft: Draft{key, value}}
 }
 
-// Land makes hold what is on the disk now. The error says what is not: then the record is as the disk has it, as far as that is known.
+// Apply updates the ledger with the outcome of running w. It returns an error
+// if w was not saved. The meeting then matches the store, as far as that is
+// known.
 func (l *Ledger) Land(w *Write, o Outcome) error {
 	if w.Steps == nil {
-		if l.doubted[w.Draft.Key] = o.Err != nil; o.Err == nil {
-			l.keep(w.Draft)
+		l.uncertainDrafts[w.Draft.Key] = o.Err != nil
+		if o.Err == nil {
+			l.applyDraft(w.Draft)
 		}
 		return o.Err
 	}
-	l.deciding = false
+	l.writing = false
 	if o.Held != nil {
 		l.Hold(o.Held)
 	}
@@ -89,7 +103,7 @@ func (l *Ledger) Land(w *Write, o Outcome) error {
 		return o.Err
 	}
 	for _, s := range w.Steps {
-		if s.Event.Seq <= l.M.Head().Seq { // it was read back
+		if s.Event.Seq <= l.M.Head().Seq { // already in the reloaded meeting
 			continue
 		}
 		if err := l.M.Take(s); err != nil {
@@ -100,17 +114,18 @@ func (l *Ledger) Land(w *Write, o Outcome) error {
 	return nil
 }
 
-// Hold takes the record as it was read again. Whoever has the meeting has it too.
+// ReplaceMeeting overwrites the open meeting with the reloaded meeting m. It
+// copies in place, so existing pointers to l.M see the change.
 func (l *Ledger) Hold(m *meeting.Meeting) { *l.M = *m }
 
-// Spend lets go of the drafts that stand in the record now.
+// DropUsedDrafts forgets the drafts that w has turned into events.
 func (l *Ledger) Spend(w *Write) {
 	for _, key := range w.Spent {
 		delete(l.Drafts, key)
 	}
 }
 
-func (l *Ledger) keep(d Draft) {
+func (l *Ledger) applyDraft(d Draft) {
 	if d.Value == "" {
 		delete(l.Drafts, d.Key)
 	} else {
@@ -118,23 +133,25 @@ func (l *Ledger) keep(d Draft) {
 	}
 }
 
-// Hear takes what other machines have recorded. It is to be entered by CatchUp.
-func (l *Ledger) Hear(events []meeting.Event) { l.news = append(l.news, events...) }
+// QueueRemoteEvents queues events recorded by other machines for CatchUp.
+func (l *Ledger) Hear(events []meeting.Event) { l.remoteEvents = append(l.remoteEvents, events...) }
 
-// Behind reports whether there is anything to catch up with. While a decision of this machine is on its way there is not: it may come
-// before the news.
+// IsBehind reports whether CatchUp has events to apply. It returns false while
+// a local Write is in progress, because that write may precede the queued
+// events.
 func (l *Ledger) Behind() bool {
-	l.news = slices.DeleteFunc(l.news, func(e meeting.Event) bool { return e.Seq <= l.M.Head().Seq }) // this machine's own among them
-	return len(l.news) > 0 && !l.deciding
+	// The queue also receives this machine's own events.
+	l.remoteEvents = slices.DeleteFunc(l.remoteEvents, func(e meeting.Event) bool { return e.Seq <= l.M.Head().Seq })
+	return len(l.remoteEvents) > 0 && !l.writing
 }
 
-// CatchUp enters what others have recorded.
+// CatchUp applies the queued events from other machines.
 func (l *Ledger) CatchUp() error {
-	news := l.news
-	l.news = nil
-	for _, e := range news {
+	events := l.remoteEvents
+	l.remoteEvents = nil
+	for _, e := range events {
 		if err := l.M.Apply(e); err != nil {
-			return err //nolint:wrapcheck // the meeting's own
+			return err //nolint:wrapcheck // meeting errors need no context
 		}
 	}
 	return nil

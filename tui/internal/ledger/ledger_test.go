@@ -15,50 +15,54 @@ var (
 	errDisk = errors.New("the disk is full")
 )
 
-// disk is a store that may fail before it has written, after it, and when it is read again.
-type disk struct {
-	events        []meeting.Event
-	drafts        map[string]string
-	before, after error
-	unread        error
+// fakeStore is a Store that can fail before writing, after writing, or when
+// reading.
+type fakeStore struct {
+	events                        []meeting.Event
+	drafts                        map[string]string
+	errBeforeWrite, errAfterWrite error
+	errOnRead                     error
 }
 
-func (d *disk) Events(string) ([]meeting.Event, error) { return slices.Clone(d.events), d.unread }
+func (d *fakeStore) Events(string) ([]meeting.Event, error) {
+	return slices.Clone(d.events), d.errOnRead
+}
 
-func (d *disk) Append(_ string, e meeting.Event, drafts ...string) error {
+func (d *fakeStore) Append(_ string, e meeting.Event, drafts ...string) error {
 	return d.write(append(slices.Clone(d.events), e), drafts)
 }
 
-func (d *disk) Import(_ string, events []meeting.Event) error { return d.write(events, nil) }
+func (d *fakeStore) Import(_ string, events []meeting.Event) error { return d.write(events, nil) }
 
-func (d *disk) write(record []meeting.Event, spent []string) error {
-	if d.before != nil {
-		return d.before
+func (d *fakeStore) write(record []meeting.Event, usedDrafts []string) error {
+	if d.errBeforeWrite != nil {
+		return d.errBeforeWrite
 	}
 	if n := len(d.events); n > 0 && (len(record) <= n || record[n].Prev != d.events[n-1].Hash) {
 		return meeting.ErrChain
 	}
 	d.events = record
-	for _, key := range spent {
+	for _, key := range usedDrafts {
 		delete(d.drafts, key)
 	}
-	return d.after
+	return d.errAfterWrite
 }
 
-func (d *disk) SaveDraft(_, key string, value []byte) error {
-	if d.before == nil {
+func (d *fakeStore) SaveDraft(_, key string, value []byte) error {
+	if d.errBeforeWrite == nil {
 		d.drafts[key] = string(value)
 	}
-	return d.before
+	return d.errBeforeWrite
 }
 
-// open gives a committee of two in which each machine has a ledger on the same disk.
-func open(t *testing.T, machines int) (*disk, []*ledger.Ledger) {
+// openLedgers creates a committee of two members, and returns its store and a
+// ledger for each machine.
+func openLedgers(t *testing.T, machines int) (*fakeStore, []*ledger.Ledger) {
 	t.Helper()
-	d := &disk{drafts: map[string]string{}}
-	setup := meeting.EnglishTemplates()[1].Setup(2026, evening, ids())
+	d := &fakeStore{drafts: map[string]string{}}
+	setup := meeting.EnglishTemplates()[1].Setup(2026, evening, idGenerator())
 	setup.Units = []meeting.NewUnit{{ID: "ann", Name: "Ann"}, {ID: "ben", Name: "Ben"}}
-	var all []*ledger.Ledger
+	var ledgers []*ledger.Ledger
 	for i := range machines {
 		if i == 0 {
 			l := ledger.New(d, "m", &meeting.Meeting{}, nil)
@@ -71,17 +75,17 @@ func open(t *testing.T, machines int) (*disk, []*ledger.Ledger) {
 			t.Fatal(err)
 		}
 		l := ledger.New(d, "m", m, nil)
-		all = append(all, &l)
+		ledgers = append(ledgers, &l)
 	}
-	return d, all
+	return d, ledgers
 }
 
-func ids() func() meeting.ID {
+func idGenerator() func() meeting.ID {
 	n := 0
 	return func() meeting.ID { n++; return meeting.ID("i" + string(rune('a'+n))) }
 }
 
-// record decides, writes and lands, as the program does one after the other.
+// record prepares, runs and applies r, as the program does.
 func record(t *testing.T, l *ledger.Ledger, r ledger.Request) error {
 	t.Helper()
 	if r.At.IsZero() {
@@ -97,34 +101,36 @@ func record(t *testing.T, l *ledger.Ledger, r ledger.Request) error {
 	return l.Land(w, w.Run())
 }
 
-func present(who meeting.ID) meeting.Body {
-	return meeting.UnitsMarked{Units: []meeting.ID{who}, Status: meeting.Present}
+func markPresent(member meeting.ID) meeting.Body {
+	return meeting.UnitsMarked{Units: []meeting.ID{member}, Status: meeting.Present}
 }
 
-// What is decided holds only once it is on the disk, whatever the disk says of it.
-func TestNothingHoldsBeforeItIsOnTheDisk(t *testing.T) {
+// A change takes effect only if it is on disk, whatever error the store
+// reports.
+func TestApply_OnlyAfterSave(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name                  string
-		before, after, unread error
-		holds, told           bool
+		before, after, onRead error
+		wantApplied, wantErr  bool
 	}{
-		{name: "written", holds: true},
-		{name: "not written", before: errDisk, told: true},
-		{name: "written, and said not to be", after: errDisk, holds: true},
-		{name: "nobody knows", after: errDisk, unread: errDisk, told: true},
+		{name: "written", wantApplied: true},
+		{name: "not written", before: errDisk, wantErr: true},
+		{name: "written despite an error", after: errDisk, wantApplied: true},
+		{name: "outcome unknown", after: errDisk, onRead: errDisk, wantErr: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			d, all := open(t, 1)
-			l := all[0]
-			held := l.M
-			if err := l.Land(l.Keep("note", "half"), ledger.Outcome{}); err != nil || l.Drafts["note"] != "half" {
+			d, ledgers := openLedgers(t, 1)
+			l := ledgers[0]
+			original := l.M
+			draft := l.Keep("note", "half")
+			if err := l.Land(draft, ledger.Outcome{}); err != nil || l.Drafts["note"] != "half" {
 				t.Fatal(err, l.Drafts)
 			}
-			d.before, d.after, d.unread = c.before, c.after, c.unread
+			d.errBeforeWrite, d.errAfterWrite, d.errOnRead = c.before, c.after, c.onRead
 			w, err := l.Decide(ledger.Request{
-				Bodies: []meeting.Body{present("ann")},
+				Bodies: []meeting.Body{markPresent("ann")},
 				At:     evening,
 				Seat:   meeting.SecretarySeat,
 				Drafts: []string{"note"},
@@ -134,163 +140,171 @@ func TestNothingHoldsBeforeItIsOnTheDisk(t *testing.T) {
 			}
 			o := w.Run()
 			if l.M.Present() != 0 {
-				t.Error("it holds before it has landed")
+				t.Error("the change took effect before it was applied")
 			}
-			if err := l.Land(w, o); (err != nil) != c.told {
-				t.Errorf("told: %v", err)
+			if err := l.Land(w, o); (err != nil) != c.wantErr {
+				t.Errorf("error = %v, want an error: %v", err, c.wantErr)
 			}
-			if got := l.M.Present() == 1; got != c.holds || l.M != held {
-				t.Errorf("it holds: %v", got)
+			if got := l.M.Present() == 1; got != c.wantApplied || l.M != original {
+				t.Errorf("change took effect: %v", got)
 			}
-			if spent := l.Drafts["note"] == ""; spent != c.holds {
-				t.Errorf("the draft is spent: %v", spent)
+			if deleted := l.Drafts["note"] == ""; deleted != c.wantApplied {
+				t.Errorf("draft was deleted: %v", deleted)
 			}
 		})
 	}
 }
 
-// Two machines record at once: the second decides again on what the first has made of the record.
-func TestWhoeverIsOutrunDecidesAgain(t *testing.T) {
+// If two machines record at once, the second validates its request again
+// against the first one's event.
+func TestRun_RevalidatesAfterConflict(t *testing.T) {
 	t.Parallel()
 	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "guest", Person: meeting.Person{Name: "Eve"}}}
 	for _, c := range []struct {
 		name     string
 		first    meeting.Body
-		asks     ledger.Request
+		request  ledger.Request
 		want     error
 		recorded int
 	}{
 		{
 			name:     "something else",
-			first:    present("ann"),
-			asks:     ledger.Request{Bodies: []meeting.Body{present("ben")}},
+			first:    markPresent("ann"),
+			request:  ledger.Request{Bodies: []meeting.Body{markPresent("ben")}},
 			recorded: 2,
 		},
 		{
 			name:     "several at once",
-			first:    present("ann"),
-			asks:     ledger.Request{Bodies: []meeting.Body{present("ben"), guest}},
+			first:    markPresent("ann"),
+			request:  ledger.Request{Bodies: []meeting.Body{markPresent("ben"), guest}},
 			recorded: 3,
 		},
 		{
 			name:     "the same",
-			first:    present("ann"),
-			asks:     ledger.Request{Bodies: []meeting.Body{present("ann")}},
+			first:    markPresent("ann"),
+			request:  ledger.Request{Bodies: []meeting.Body{markPresent("ann")}},
 			want:     meeting.ErrStatusTwice,
 			recorded: 1,
 		},
-		{name: "what makes no sense any more", first: present("ann"), want: errDisk, recorded: 1, asks: ledger.Request{
-			Bodies: []meeting.Body{present("ben")},
+		{name: "no longer valid", first: markPresent("ann"), want: errDisk, recorded: 1, request: ledger.Request{
+			Bodies: []meeting.Body{markPresent("ben")},
 			Anew:   func(*meeting.Meeting) (meeting.Body, error) { return nil, errDisk },
 		}},
-		{name: "another thing instead", first: present("ann"), recorded: 2, asks: ledger.Request{
-			Bodies: []meeting.Body{present("ann")},
-			Anew:   func(*meeting.Meeting) (meeting.Body, error) { return present("ben"), nil },
+		{name: "rebuilt as another event", first: markPresent("ann"), recorded: 2, request: ledger.Request{
+			Bodies: []meeting.Body{markPresent("ann")},
+			Anew:   func(*meeting.Meeting) (meeting.Body, error) { return markPresent("ben"), nil },
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			d, all := open(t, 2)
+			d, ledgers := openLedgers(t, 2)
 			before := len(d.events)
-			if err := record(t, all[0], ledger.Request{Bodies: []meeting.Body{c.first}, Seat: "secretary/a"}); err != nil {
+			first := ledger.Request{Bodies: []meeting.Body{c.first}, Seat: "secretary/a"}
+			if err := record(t, ledgers[0], first); err != nil {
 				t.Fatal(err)
 			}
-			c.asks.Seat = "secretary/b"
-			err := record(t, all[1], c.asks)
-			if _, outrun := errors.AsType[*ledger.OutrunError](err); outrun != (c.want != nil) || !errors.Is(err, c.want) {
-				t.Errorf("it says %v, not %v", err, c.want)
+			c.request.Seat = "secretary/b"
+			err := record(t, ledgers[1], c.request)
+			_, conflict := errors.AsType[*ledger.OutrunError](err)
+			if conflict != (c.want != nil) || !errors.Is(err, c.want) {
+				t.Errorf("error = %v, want %v", err, c.want)
 			}
 			if got := len(d.events) - before; got != c.recorded {
 				t.Errorf("%d events were recorded, not %d", got, c.recorded)
 			}
-			if all[1].M.Head().Hash != d.events[len(d.events)-1].Hash {
-				t.Error("it does not know what the disk has")
+			if ledgers[1].M.Head().Hash != d.events[len(d.events)-1].Hash {
+				t.Error("the second ledger does not match the store")
 			}
 		})
 	}
 }
 
-// Two write what happened in one item. The second is told before the first one's words are gone, and may mean it.
-func TestNobodyWritesOverAnotherUnasked(t *testing.T) {
+// Two machines write a note on the same item. The second gets an error before
+// it overwrites the first note, and may then insist.
+func TestRun_RefusesToOverwriteOtherMachine(t *testing.T) {
 	t.Parallel()
-	d, all := open(t, 2)
-	item := all[0].M.Items[0].ID
-	noted := func(words string, known uint64) ledger.Request {
+	d, ledgers := openLedgers(t, 2)
+	item := ledgers[0].M.Items[0].ID
+	noteRequest := func(note string, known uint64) ledger.Request {
 		return ledger.Request{
-			Bodies: []meeting.Body{meeting.ItemNoted{Item: item, Note: words}}, Seat: "secretary/b", Known: known,
+			Bodies: []meeting.Body{meeting.ItemNoted{Item: item, Note: note}}, Seat: "secretary/b", Known: known,
 		}
 	}
-	known := all[1].M.Head().Seq
-	first := noted("Ann spoke", known)
+	known := ledgers[1].M.Head().Seq
+	first := noteRequest("Ann spoke", known)
 	first.Seat = "secretary/a"
-	if err := record(t, all[0], first); err != nil {
+	if err := record(t, ledgers[0], first); err != nil {
 		t.Fatal(err)
 	}
-	over, ok := errors.AsType[*ledger.OverwriteError](record(t, all[1], noted("Ben spoke", known)))
-	if !ok || over.By.Seat != "secretary/a" {
-		t.Fatalf("it says %v", over)
+	overwrite, ok := errors.AsType[*ledger.OverwriteError](record(t, ledgers[1], noteRequest("Ben spoke", known)))
+	if !ok || overwrite.By.Seat != "secretary/a" {
+		t.Fatalf("overwrite error = %v", overwrite)
 	}
-	if err := record(t, all[1], noted("Ben spoke", all[1].M.Head().Seq)); err != nil {
+	if err := record(t, ledgers[1], noteRequest("Ben spoke", ledgers[1].M.Head().Seq)); err != nil {
 		t.Fatal(err)
 	}
-	if got := all[1].M.Items[0].Note; got != "Ben spoke" || len(d.events) != int(known)+2 {
+	if got := ledgers[1].M.Items[0].Note; got != "Ben spoke" || len(d.events) != int(known)+2 {
 		t.Errorf("the note is %q after %d events", got, len(d.events))
 	}
 }
 
-// The answer to a paper is lost, and it is entered once more: it counts once.
-func TestWhatIsTriedTwiceStandsThereOnce(t *testing.T) {
+// If a successful write is reported as failed and entered again, it is recorded
+// once.
+func TestRun_RecordsRepeatedRequestOnce(t *testing.T) {
 	t.Parallel()
-	d, all := open(t, 1)
-	l := all[0]
-	asks := ledger.Request{Bodies: []meeting.Body{present("ann")}, At: evening, Seat: meeting.SecretarySeat}
-	d.after, d.unread = errDisk, errDisk
-	lost, err := l.Decide(asks)
+	d, ledgers := openLedgers(t, 1)
+	l := ledgers[0]
+	request := ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, At: evening, Seat: meeting.SecretarySeat}
+	d.errAfterWrite, d.errOnRead = errDisk, errDisk
+	lost, err := l.Decide(request)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if err := l.Land(lost, lost.Run()); !errors.Is(err, errDisk) {
 		t.Fatal(err)
 	}
-	d.after, d.unread = nil, nil
-	asks.Failed, asks.At = []*ledger.Write{lost}, evening.Add(time.Minute)
-	if err := record(t, l, asks); !errors.Is(err, ledger.ErrRepeated) {
-		t.Errorf("it says %v", err)
+	d.errAfterWrite, d.errOnRead = nil, nil
+	request.Failed, request.At = []*ledger.Write{lost}, evening.Add(time.Minute)
+	if err := record(t, l, request); !errors.Is(err, ledger.ErrRepeated) {
+		t.Errorf("error = %v, want ErrRepeated", err)
 	}
 	if l.M.Present() != 1 {
-		t.Errorf("%d are there", l.M.Present())
+		t.Errorf("%d members are present, want 1", l.M.Present())
 	}
 }
 
-// What others record while a decision is on its way waits for that, which may come before it.
-func TestNewsWaitForADecisionOnItsWay(t *testing.T) {
+// Events from other machines wait for a local write in progress, which may
+// precede them.
+func TestIsBehind_FalseDuringLocalWrite(t *testing.T) {
 	t.Parallel()
-	d, all := open(t, 2)
-	a, b := all[0], all[1]
-	w, err := b.Decide(ledger.Request{Bodies: []meeting.Body{present("ben")}, At: evening, Seat: "secretary/b"})
+	d, ledgers := openLedgers(t, 2)
+	a, b := ledgers[0], ledgers[1]
+	w, err := b.Decide(ledger.Request{Bodies: []meeting.Body{markPresent("ben")}, At: evening, Seat: "secretary/b"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := record(t, a, ledger.Request{Bodies: []meeting.Body{present("ann")}, Seat: "secretary/a"}); err != nil {
+	remote := ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, Seat: "secretary/a"}
+	if err := record(t, a, remote); err != nil {
 		t.Fatal(err)
 	}
 	b.Hear(d.events[len(d.events)-1:])
 	if b.Behind() {
-		t.Error("it catches up before its own decision has landed")
+		t.Error("the ledger wants to catch up before its own write is applied")
 	}
 	if err := b.Land(w, w.Run()); err != nil || b.M.Present() != 2 || b.Behind() {
-		t.Errorf("%v, %d are there", err, b.M.Present())
+		t.Errorf("error %v, %d members present", err, b.M.Present())
 	}
 }
 
-// A draft that was refused may lie somewhere all the same, as in the copy of a cluster: left there, it would be offered to be recorded again.
-func TestADraftThatSeemedLostEndsWithItsDecision(t *testing.T) {
-	d, all := open(t, 1)
-	l := all[0]
+// A draft that failed to save may be stored anyway, for example in a cluster's
+// copy. If it stayed there, it would be offered for recording again.
+func TestPrepare_DeletesDraftThatFailedToSave(t *testing.T) {
+	d, ledgers := openLedgers(t, 1)
+	l := ledgers[0]
 	d.drafts["note"] = "half"
 	_ = l.Land(l.Keep("note", "half"), ledger.Outcome{Err: errDisk})
-	err := record(t, l, ledger.Request{Bodies: []meeting.Body{present("ann")}, Drafts: []string{"note"}})
+	err := record(t, l, ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, Drafts: []string{"note"}})
 	if err != nil || len(d.drafts) > 0 {
-		t.Errorf("there is left %v, %v", d.drafts, err)
+		t.Errorf("drafts left: %v, error %v", d.drafts, err)
 	}
 }

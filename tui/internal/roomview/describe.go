@@ -14,32 +14,33 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// State is all that a picture is made of.
+// State holds everything from which Describe builds a Picture.
 type State struct {
 	M         *meeting.Meeting
 	Choice    Choice
 	Sight     Sight
 	Now       time.Time // by the meeting's clock
-	Rehearsal bool      // nothing of it is for the record, and the hall is told so
+	Rehearsal bool      // nothing is being recorded, and the footer says so
 }
 
-// narrator puts into words what the hall is told.
-type narrator struct {
+// A pictureBuilder builds the Picture for each type of scene.
+type pictureBuilder struct {
 	widget.Frame
 	State
 }
 
-// Describe makes the picture that the hall sees, in a language.
+// Describe returns the Picture that the audience sees in state s, in language
+// l.
 func Describe(l lang.Lang, s State) Picture {
-	n, scene := narrator{widget.Frame{Lang: l}.Of(s.M), s}, s.Choice.Shown(s.M)
-	p := n.scene(scene)
-	p.About, p.Words, p.Then = tied(p.About), tied(p.Words), filled(p.Then...)
+	n, scene := pictureBuilder{widget.Frame{Lang: l}.Of(s.M), s}, s.Choice.Shown(s.M)
+	p := n.scenePicture(scene)
+	p.About, p.Words, p.Then = preventBadBreaks(p.About), preventBadBreaks(p.Words), nonBlank(p.Then...)
 	for i, line := range p.Then {
-		p.Then[i] = tied(line)
+		p.Then[i] = preventBadBreaks(line)
 	}
 	p.Foot.Hour = n.Hour(s.Now)
 	if scene.Kind != Slide {
-		p.Foot.Meeting = strings.Join(filled(s.M.Info.Title, s.M.Info.Cluster), " · ")
+		p.Foot.Meeting = strings.Join(nonBlank(s.M.Info.Title, s.M.Info.Cluster), " · ")
 	}
 	switch {
 	case s.Rehearsal:
@@ -50,7 +51,7 @@ func Describe(l lang.Lang, s State) Picture {
 	return p
 }
 
-func (n narrator) scene(s Scene) Picture {
+func (n pictureBuilder) scenePicture(s Scene) Picture {
 	switch s.Kind {
 	case Item:
 		it := n.M.RunningItem()
@@ -60,44 +61,45 @@ func (n narrator) scene(s Scene) Picture {
 			Words: it.Name,
 			Then:  []string{it.Who},
 		}
-		return n.without(p, n.M.Interested())
+		return n.withInterestedMembers(p, n.M.Interested())
 	case Roll:
-		return n.roll()
+		return n.rollCallPicture()
 	case Speaker:
-		return n.speaker(n.M.Speaking())
+		return n.speakerPicture(n.M.Speaking())
 	case Candidates:
 		t := n.M.Title(s.ID)
-		return n.nominees(t.Name, n.M.Candidates(t), t.Rule.Quota)
+		return n.candidatesPicture(t.Name, n.M.Candidates(t), t.Rule.Quota)
 	case Count:
-		return n.without(n.count(n.M.Pile(n.M.Round(s.ID))), n.M.Round(s.ID).Interested)
+		return n.withInterestedMembers(n.countPicture(n.M.Pile(n.M.Round(s.ID))), n.M.Round(s.ID).Interested)
 	case Result:
 		if s != n.Choice.Scene {
-			return n.result(n.M.Round(s.ID), 0)
+			return n.resultPicture(n.M.Round(s.ID), 0)
 		}
-		return n.result(n.M.Round(s.ID), n.Choice.Read)
+		return n.resultPicture(n.M.Round(s.ID), n.Choice.Read)
 	case Table:
-		return n.table(n.M.Round(s.ID))
+		return n.resultTablePicture(n.M.Round(s.ID))
 	case Decision:
-		return n.decision(n.M.Decision(s.ID))
+		return n.decisionPicture(n.M.Decision(s.ID))
 	case Pledge:
-		return n.pledge()
+		return n.pledgePicture()
 	case Scores:
-		return n.scores()
+		return n.scoresPicture()
 	case Tasks:
-		return n.tasks()
+		return n.carriedActionsPicture()
 	case Message:
 		return Picture{State: "message", Words: n.Choice.Text}
 	case Break:
-		return n.pause()
+		return n.breakPicture()
 	}
-	return n.title()
+	return n.titleSlidePicture()
 }
 
-// without adds to a picture who takes no part for an interest.
-func (n narrator) without(p Picture, interested []meeting.ID) Picture {
+// withInterestedMembers adds a line to p that names the members who take no
+// part because they have declared an interest.
+func (n pictureBuilder) withInterestedMembers(p Picture, interested []meeting.ID) Picture {
 	var names []string
 	for _, id := range interested {
-		names = append(names, whole(n.M.Unit(id).Name))
+		names = append(names, withNoBreakSpaces(n.M.Unit(id).Name))
 	}
 	if names != nil {
 		p.Then = append(p.Then, n.T(text.InterestOf, strings.Join(names, ", ")))
@@ -105,27 +107,29 @@ func (n narrator) without(p Picture, interested []meeting.ID) Picture {
 	return p
 }
 
-func (n narrator) title() Picture {
+func (n pictureBuilder) titleSlidePicture() Picture {
 	info := n.M.Info
 	if n.M.Phase() == meeting.Ended {
 		return Picture{State: "closed", Names: []string{n.T(text.HallEnded)}, Then: []string{info.Title}}
 	}
-	between := ", "
-	if n.Lang != lang.Vietnamese { // where the place would be taken for a part of the date
-		between = " · "
+	separator := ", "
+	if n.Lang != lang.Vietnamese { // after a comma, the place would look like part of the date
+		separator = " · "
 	}
-	when := filled(cmp.Or(info.Place, info.City), whole(text.Date(n.Lang, n.Locale, info.Start)))
+	date := withNoBreakSpaces(text.Date(n.Lang, n.Locale, info.Start))
+	placeAndDate := nonBlank(cmp.Or(info.Place, info.City), date)
 	return Picture{
 		State: "title",
 		About: info.Cluster,
 		Words: info.Title,
-		Then:  []string{text.Capital(strings.Join(when, between))},
+		Then:  []string{text.Capital(strings.Join(placeAndDate, separator))},
 	}
 }
 
-// roll is how many are here, and who is missing where these are few. That they are too few is said once the chair needs it: when all
-// have been called, or the roll call is over.
-func (n narrator) roll() Picture {
+// rollCallPicture shows how many members are present, and names the missing
+// ones if there are few. It reports a lack of quorum only when the chair needs
+// to know: after all members have been called or the roll call has ended.
+func (n pictureBuilder) rollCallPicture() Picture {
 	q, it := n.M.Quorum(), n.M.RunningItem()
 	calling := n.M.Counted(meeting.Unmarked) > 0 && (it == nil || it.Part == meeting.RollCall)
 	p := Picture{State: "roll", About: n.T(text.HallRoll), Names: []string{n.T(text.HallHere, q.Present, q.Members)}}
@@ -136,32 +140,35 @@ func (n narrator) roll() Picture {
 	case !calling:
 		p.Then = []string{n.T(text.HallNoQuorum, q.Needed-q.Present)}
 	}
-	const few = 6
-	if missing := q.Members - q.Present; missing == 0 || missing > few || 2*n.M.Counted(meeting.Unmarked) > q.Present { // most have not been called yet
+	const maxNamed = 6
+	missing := q.Members - q.Present
+	manyUncalled := 2*n.M.Counted(meeting.Unmarked) > q.Present
+	if missing == 0 || missing > maxNamed || manyUncalled {
 		return p
 	}
 	var names []string
 	for _, u := range n.M.Units {
 		if u.Status != meeting.Present && u.Resigned == nil {
-			names = append(names, whole(u.Name))
+			names = append(names, withNoBreakSpaces(u.Name))
 		}
 	}
 	p.Then = append(p.Then, n.T(text.HallMissing, strings.Join(names, ", ")))
 	return p
 }
 
-// speaker is who has the floor: a guest with honorific and office, a member with the time that is left.
-func (n narrator) speaker(sp *meeting.Speech) Picture {
+// speakerPicture shows the current speaker: a guest with honorific and office,
+// or a member with the time left.
+func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	if g := n.M.GuestCalled(sp.Speaker); g != nil {
-		return guest(g.Person, sp)
+		return guestPicture(g.Person, sp)
 	}
 	p := Picture{State: "member", Names: []string{sp.Speaker}}
 	if u := n.M.Unit(sp.Unit); u != nil {
-		switch who := u.Attendee(); {
+		switch attendee := u.Attendee(); {
 		case n.Form.Persons:
-			p.Then = []string{text.Capital(who.Office)}
-		case sp.Speaker == u.Name && who.Name != "":
-			p.Names, p.Then = []string{who.Name}, []string{u.Name}
+			p.Then = []string{text.Capital(attendee.Office)}
+		case sp.Speaker == u.Name && attendee.Name != "":
+			p.Names, p.Then = []string{attendee.Name}, []string{u.Name}
 		case !strings.Contains(sp.Speaker, u.Name):
 			p.Then = []string{u.Name}
 		}
@@ -177,37 +184,37 @@ func (n narrator) speaker(sp *meeting.Speech) Picture {
 		p.Clock = n.T(text.HallTimeLeft, strings.TrimPrefix(text.Clock(left+time.Second-1), "0"))
 	}
 	if sp.State() == meeting.SpeechHeld {
-		p.Clock = strings.Join(filled(n.T(text.ClockHeld), p.Clock), ", ")
+		p.Clock = strings.Join(nonBlank(n.T(text.ClockHeld), p.Clock), ", ")
 	}
 	p.Then = append(p.Then, text.Capital(sp.Topic))
 	return p
 }
 
-func guest(who meeting.Person, sp *meeting.Speech) Picture {
-	if who.Name == "" { // known by the office alone, until somebody came
-		who = roster.Person(sp.Speaker)
+func guestPicture(person meeting.Person, sp *meeting.Speech) Picture {
+	if person.Name == "" { // the guest was listed by office only
+		person = roster.Person(sp.Speaker)
 	}
-	p := Picture{State: "guest", Tone: Honour, Names: []string{text.Capital(who.Office)}}
-	if who.Name != "" {
-		p.About, p.Names, p.Then = text.Capital(who.Honorific), []string{who.Name}, p.Names
+	p := Picture{State: "guest", Tone: Honour, Names: []string{text.Capital(person.Office)}}
+	if person.Name != "" {
+		p.About, p.Names, p.Then = text.Capital(person.Honorific), []string{person.Name}, p.Names
 	}
 	p.Then = append(p.Then, text.Capital(sp.Topic))
 	return p
 }
 
-func (n narrator) decision(d *meeting.Decision) Picture {
+func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 	if r := n.M.Round(d.Round); r != nil && r.State == meeting.Declared {
-		return n.result(r, 0)
+		return n.resultPicture(r, 0)
 	}
 	h := n.M.Heads
 	if !d.Heads || h == nil {
 		return Picture{State: "decision", About: n.T(text.HallDecision, d.Number), Words: d.Text}
 	}
 	p, office := Picture{State: "heads", Then: []string{n.T(text.HallYear, h.Year)}}, n.M.Info.Head
-	for _, who := range append([]meeting.Person{h.Head}, h.Deputies...) {
-		if !who.IsZero() {
+	for _, person := range append([]meeting.Person{h.Head}, h.Deputies...) {
+		if !person.IsZero() {
 			p.Rows = append(p.Rows, Row{
-				Name: cmp.Or(who.Name, text.Capital(who.Office)), Value: text.Capital(office), Tone: Honour,
+				Name: cmp.Or(person.Name, text.Capital(person.Office)), Value: text.Capital(office), Tone: Honour,
 			})
 		}
 		office = n.M.Info.Deputy
@@ -215,8 +222,9 @@ func (n narrator) decision(d *meeting.Decision) Picture {
 	return p
 }
 
-// pledge is how many have signed, and who did last where they sign one by one.
-func (n narrator) pledge() Picture {
+// pledgePicture shows how many members have signed the pledge. If they sign one
+// by one, it also names the latest.
+func (n pictureBuilder) pledgePicture() Picture {
 	p := Picture{
 		State: "pledge", Words: n.T(text.HallPledge, n.M.Info.Year+1),
 		Then: []string{n.T(text.HallSigned, n.M.Signed(), len(n.M.Signatories()))},
@@ -224,7 +232,7 @@ func (n narrator) pledge() Picture {
 	for _, step := range slices.Backward(n.M.InForce()) {
 		if signed, ok := step.Body.(meeting.PledgeSigned); ok {
 			if u := n.M.Unit(signed.Units[0]); len(signed.Units) == 1 && u != nil && u.Signed {
-				p.Then = append(p.Then, n.T(text.HallSignedLast, whole(u.Name)))
+				p.Then = append(p.Then, n.T(text.HallSignedLast, withNoBreakSpaces(u.Name)))
 			}
 			break
 		}
@@ -232,8 +240,9 @@ func (n narrator) pledge() Picture {
 	return p
 }
 
-// scores are the units with their points, from high to low: a place that several share has a sign.
-func (n narrator) scores() Picture {
+// scoresPicture lists the members with their points, highest first. A shared
+// rank is marked as tied.
+func (n pictureBuilder) scoresPicture() Picture {
 	p := Picture{State: "scores", About: n.T(text.HallScores)}
 	for _, r := range n.M.Ranking() {
 		row := Row{Mark: strconv.Itoa(r.Rank), Name: r.Unit.Name, Value: text.Points(n.Lang, r.Total)}
@@ -245,14 +254,15 @@ func (n narrator) scores() Picture {
 	return p
 }
 
-// tasks are what earlier meetings left to do, by whom and by when.
-func (n narrator) tasks() Picture {
+// carriedActionsPicture lists the actions carried over from earlier meetings,
+// with their owners and due dates.
+func (n pictureBuilder) carriedActionsPicture() Picture {
 	p := Picture{State: "tasks", About: n.T(text.HallTasks)}
 	for i, d := range n.M.Carried() {
 		row := Row{
 			Mark:  strconv.Itoa(i + 1),
-			Name:  tied(d.Text),
-			Value: strings.Join(filled(d.Owner, text.DayKept(n.Locale, d.Due)), ", "),
+			Name:  preventBadBreaks(d.Text),
+			Value: strings.Join(nonBlank(d.Owner, text.DayKept(n.Locale, d.Due)), ", "),
 		}
 		if d.Done {
 			row.Mark, row.Tone = "✓", Good
@@ -262,17 +272,18 @@ func (n narrator) tasks() Picture {
 	return p
 }
 
-// pause is a break: when it ends, and from then on that it has.
-func (n narrator) pause() Picture {
-	words, left := cmp.Or(n.Choice.Text, n.T(text.HallBreak)), n.Choice.Until.Sub(n.Now)
+// breakPicture shows when the break ends or, after that time, asks the audience
+// to return.
+func (n pictureBuilder) breakPicture() Picture {
+	label, left := cmp.Or(n.Choice.Text, n.T(text.HallBreak)), n.Choice.Until.Sub(n.Now)
 	switch {
 	case n.Choice.Until.IsZero():
-		return Picture{State: "break", Words: words}
+		return Picture{State: "break", Words: label}
 	case left <= 0:
 		return Picture{State: "break", Names: []string{n.T(text.HallBack)}}
 	}
 	return Picture{
-		State: "break", About: words, Names: []string{n.T(text.HallBackAt, n.Hour(n.Choice.Until))},
+		State: "break", About: label, Names: []string{n.T(text.HallBackAt, n.Hour(n.Choice.Until))},
 		Clock: n.T(text.HallMinutesLeft, int((left+time.Minute-1)/time.Minute)),
 	}
 }

@@ -13,133 +13,147 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Draw draws a picture for a terminal that has shown it for some time: exactly f.H lines of at most f.W cells.
+// Draw draws p as exactly f.H lines of at most f.W cells. If p has several
+// pages, the time for which it has been shown selects one.
 func Draw(f widget.Frame, p Picture, shown time.Duration) []string {
 	if f.H < 2 || f.W < 3 {
 		return make([]string, f.H)
 	}
 	l := newLayout(f.Inner(f.W, f.H-1), p, shown)
 	l.sizes = letters.Sizes()
-	return append(l.print(l.arrange()), l.foot())
+	return append(l.render(l.arrangeBlocks()), l.renderFooter())
 }
 
-// Outline draws a picture in plain letters and without its foot: for the secretary, in a corner of her screen.
+// DrawPreview is like Draw, but uses ordinary text and omits the footer. It is
+// for the preview in a corner of the secretary's screen.
 func Outline(f widget.Frame, p Picture, shown time.Duration) []string {
 	l := newLayout(f, p, shown)
-	return l.print(l.arrange())
+	return l.render(l.arrangeBlocks())
 }
 
 func newLayout(f widget.Frame, p Picture, shown time.Duration) *layout {
-	cell := 2
+	dotsPerCell := 2
 	if f.Coarse {
-		cell = 1
+		dotsPerCell = 1
 	}
 	return &layout{
-		Frame: f, Picture: p, setter: setter{cell: cell, width: (f.W - 2) * cell}, height: 2 * f.H, shown: shown,
+		Frame:      f,
+		Picture:    p,
+		typesetter: typesetter{dotsPerCell: dotsPerCell, width: (f.W - 2) * dotsPerCell},
+		height:     2 * f.H,
+		shown:      shown,
 	}
 }
 
-// boxMargin is how far a box stands off its letters, above and below; at the sides a dot is half as long.
+// boxMargin is the padding in dots above and below boxed letters. It is doubled
+// at the sides, because a dot is half as wide as it is high.
 const boxMargin = 2
 
-// row is a line of the terminal: dots, or plain runs.
-type row struct {
-	dots  []uint8 // of each cell, as quadrants has them
+// A screenRow is one line of the terminal. It holds either dots or runs of
+// ordinary text.
+type screenRow struct {
+	dots  []uint8 // for each cell, an index into quadrants
 	tones []Tone
-	plain []run
+	plain []textRun
 }
 
-// quadrants are the signs for the dots of a cell: at the left above and below, then at the right.
+// quadrants holds the block character for each combination of a cell's dots.
+// From the lowest bit up, they are upper left, lower left, upper right and
+// lower right.
 var quadrants = []rune(" ▘▖▌▝▀▞▛▗▚▄▙▐▜▟█")
 
-// print puts blocks under each other, with equal room between them, above and below; plain ones keep together in the middle.
-func (l *layout) print(blocks []block) []string {
-	_, end := stack(blocks, 0)
+// render draws blocks from top to bottom, with equal space between and around
+// them. If all blocks are ordinary text, they stay together in the middle.
+func (l *layout) render(blocks []block) []string {
+	_, end := stackBlocks(blocks, 0)
 	gap := min(2, l.height-end)
-	if slices.ContainsFunc(blocks, block.drawn) {
+	if slices.ContainsFunc(blocks, block.hasLargeLetters) {
 		gap = max(gap, (l.height-end)/(len(blocks)+1))
 	}
-	tops, end := stack(blocks, gap)
-	for ; end > l.height && gap > 0; tops, end = stack(blocks, gap) {
+	tops, end := stackBlocks(blocks, gap)
+	for ; end > l.height && gap > 0; tops, end = stackBlocks(blocks, gap) {
 		gap--
 	}
-	rows := make([]row, l.H)
+	rows := make([]screenRow, l.H)
 	for i, b := range blocks {
-		l.put(rows, b, (l.height-end)/4*2+tops[i])
+		l.placeBlock(rows, b, (l.height-end)/4*2+tops[i])
 	}
 	out := make([]string, len(rows))
 	for i, r := range rows {
-		out[i] = l.text(r)
+		out[i] = l.renderRow(r)
 	}
 	return out
 }
 
-// put puts a block with its top at a dot.
-func (l *layout) put(rows []row, b block, y int) {
-	widest, pitch := 0, b.pitch()
-	for _, one := range b.lines {
-		widest = max(widest, one.width)
+// placeBlock draws b into rows with its top edge at dot y.
+func (l *layout) placeBlock(rows []screenRow, b block, y int) {
+	widest, spacing := 0, b.lineSpacing()
+	for _, ln := range b.lines {
+		widest = max(widest, ln.width)
 	}
-	for i, one := range b.lines {
-		if !b.flush {
-			widest = one.width
+	for i, ln := range b.lines {
+		if !b.alignLeft {
+			widest = ln.width
 		}
-		left, base := (l.W*l.cell-widest)/2/l.cell*l.cell, y+b.lines[0].up+i*pitch
-		for _, r := range one.runs {
-			if r.x += left; !r.drawn {
-				at := min(len(rows)-1, max(0, (base-1)/2))
+		left, baseline := (l.W*l.dotsPerCell-widest)/2/l.dotsPerCell*l.dotsPerCell, y+b.lines[0].ascent+i*spacing
+		for _, r := range ln.runs {
+			r.x += left
+			if !r.large {
+				at := min(len(rows)-1, max(0, (baseline-1)/2))
 				rows[at].plain = append(rows[at].plain, r)
 				continue
 			}
 			if r.tone == Urgent {
 				for y := -r.Up - boxMargin; y < r.Down+boxMargin; y++ {
 					for x := -2 * boxMargin; x < r.Width+2*boxMargin; x++ {
-						l.flip(rows, r.x+x, base+y, r.tone)
+						l.toggleDot(rows, r.x+x, baseline+y, r.tone)
 					}
 				}
 			}
 			for x, y := range r.Dots() {
-				l.flip(rows, r.x+x, base+y, r.tone)
+				l.toggleDot(rows, r.x+x, baseline+y, r.tone)
 			}
 		}
 	}
 }
 
-// flip sets a dot, or clears it in a box.
-func (l *layout) flip(rows []row, x, y int, tone Tone) {
-	if x < 0 || y < 0 || x >= l.W*l.cell || y >= 2*len(rows) {
+// toggleDot inverts the dot at x, y. Inverting makes letters show up inside a
+// filled box.
+func (l *layout) toggleDot(rows []screenRow, x, y int, tone Tone) {
+	if x < 0 || y < 0 || x >= l.W*l.dotsPerCell || y >= 2*len(rows) {
 		return
 	}
 	r, dot := &rows[y/2], uint8(0b101)
 	if r.dots == nil {
 		r.dots, r.tones = make([]uint8, l.W), make([]Tone, l.W)
 	}
-	if l.cell == 2 {
+	if l.dotsPerCell == 2 {
 		dot = 1 << (x % 2 * 2)
 	}
-	r.dots[x/l.cell] ^= dot << (y % 2)
-	r.tones[x/l.cell] = tone
+	r.dots[x/l.dotsPerCell] ^= dot << (y % 2)
+	r.tones[x/l.dotsPerCell] = tone
 }
 
-// text writes a row out.
-func (l *layout) text(r row) string {
+// renderRow returns r as a styled string.
+func (l *layout) renderRow(r screenRow) string {
 	var b strings.Builder
-	at := 0 // cells so far
-	slices.SortFunc(r.plain, func(a, b run) int { return cmp.Compare(a.x, b.x) })
+	column := 0 // cells written so far
+	slices.SortFunc(r.plain, func(a, b textRun) int { return cmp.Compare(a.x, b.x) })
 	for _, p := range r.plain {
-		b.WriteString(strings.Repeat(" ", max(0, p.x/l.cell-at)))
-		if at = max(at, p.x/l.cell) + p.Width/l.cell; p.bar.Of > 0 {
-			b.WriteString(p.bar.Draw(l.Frame, p.Width/l.cell))
+		b.WriteString(strings.Repeat(" ", max(0, p.x/l.dotsPerCell-column)))
+		column = max(column, p.x/l.dotsPerCell) + p.Width/l.dotsPerCell
+		if p.bar.Of > 0 {
+			b.WriteString(p.bar.Draw(l.Frame, p.Width/l.dotsPerCell))
 		} else {
-			b.WriteString(l.style(p.tone).Reverse(p.tone == Urgent).Render(p.text))
+			b.WriteString(l.toneStyle(p.tone).Reverse(p.tone == Urgent).Render(p.text))
 		}
 	}
-	for from := 0; from < len(r.dots) && r.plain == nil; from = at {
-		signs, tone := []rune{}, r.tones[from]
-		for at = from; at < len(r.dots) && (r.dots[at] == 0 || r.tones[at] == tone); at++ {
-			signs = append(signs, quadrants[r.dots[at]])
+	for from := 0; from < len(r.dots) && r.plain == nil; from = column {
+		glyphs, tone := []rune{}, r.tones[from]
+		for column = from; column < len(r.dots) && (r.dots[column] == 0 || r.tones[column] == tone); column++ {
+			glyphs = append(glyphs, quadrants[r.dots[column]])
 		}
-		b.WriteString(l.style(tone).Bold(false).Render(string(signs)))
+		b.WriteString(l.toneStyle(tone).Bold(false).Render(string(glyphs)))
 	}
 	if widget.Width(b.String()) <= l.W {
 		return b.String()
@@ -147,7 +161,7 @@ func (l *layout) text(r row) string {
 	return ansi.Truncate(b.String(), l.W, "")
 }
 
-func (l *layout) style(tone Tone) theme.Style {
+func (l *layout) toneStyle(tone Tone) theme.Style {
 	switch tone {
 	case Honour, Urgent:
 		return l.Theme.Warn.Bold(true)
@@ -159,13 +173,14 @@ func (l *layout) style(tone Tone) theme.Style {
 	return l.Theme.Strong
 }
 
-// foot is small: the meeting, and at the right what is never left out.
-func (l *layout) foot() string {
+// renderFooter returns the footer line. The meeting's name, on the left, is
+// truncated to make space for the notice, page number and time.
+func (l *layout) renderFooter() string {
 	notice := l.Foot.Notice
 	if 3*widget.Width(notice) > l.W {
 		notice = l.Foot.Brief
 	}
-	right := l.Theme.Dim.Render(strings.Join(filled(l.page, l.Foot.Beneath, l.Foot.Hour), "  ")) + " "
+	right := l.Theme.Dim.Render(strings.Join(nonBlank(l.pageLabel, l.Foot.Beneath, l.Foot.Hour), "  ")) + " "
 	if notice != "" {
 		right = l.Theme.Badge.Render(notice) + " " + right
 	}
@@ -175,18 +190,19 @@ func (l *layout) foot() string {
 	return widget.Spread(" "+l.Theme.Dim.Render(l.Foot.Meeting), right, l.W)
 }
 
-// Large sets a few words in the largest letters that have room in a frame; nil where none have.
-func Large(f widget.Frame, words string) (lines []string) {
+// LargeText draws s on one line in the largest letters that fit f. It returns
+// nil if no size fits.
+func Large(f widget.Frame, s string) (lines []string) {
 	l := newLayout(f, Picture{}, 0)
 	for _, size := range slices.Backward(letters.Sizes()) {
-		set, ok := size.Set(words)
-		if ok && set.Width <= f.W*l.cell && set.Up+set.Down <= l.height {
-			rows := make([]row, (set.Up+set.Down+1)/2)
-			for x, y := range set.Dots() {
-				l.flip(rows, x, set.Up+y, "")
+		typeset, ok := size.Set(s)
+		if ok && typeset.Width <= f.W*l.dotsPerCell && typeset.Up+typeset.Down <= l.height {
+			rows := make([]screenRow, (typeset.Up+typeset.Down+1)/2)
+			for x, y := range typeset.Dots() {
+				l.toggleDot(rows, x, typeset.Up+y, "")
 			}
 			for _, r := range rows {
-				lines = append(lines, strings.TrimRight(ansi.Strip(l.text(r)), " "))
+				lines = append(lines, strings.TrimRight(ansi.Strip(l.renderRow(r)), " "))
 			}
 			break
 		}

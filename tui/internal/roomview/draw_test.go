@@ -13,24 +13,28 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// On the usual projector, and on a larger one, what is largest is drawn in every state. A few drawings are kept as they look.
-func TestTheHallIsDrawn(t *testing.T) {
-	kept := map[string][2]int{"guest": {80, 24}, "counting-many": {80, 24}, "time-up": {100, 30}, "result": {120, 33}}
+// At a typical projector size and a larger one, every state uses large letters.
+// A few states are also compared with golden files.
+func TestDraw_EveryState(t *testing.T) {
+	goldenSizes := map[string][2]int{
+		"guest": {80, 24}, "counting-many": {80, 24}, "time-up": {100, 30}, "result": {120, 33},
+	}
 	for _, v := range story.HallSights(t) {
 		s := v.See(t, lang.Vietnamese)
 		for _, size := range [][2]int{{120, 33}, {200, 50}} {
 			s.Resize(size[0], size[1])
-			s.That(strings.ContainsAny(s.Screen(), "█▀▄"), "nothing of %s is drawn", v.Name)
+			s.That(strings.ContainsAny(s.Screen(), "█▀▄"), "%s has no large letters", v.Name)
 		}
-		if size, ok := kept[v.Name]; ok {
+		if size, ok := goldenSizes[v.Name]; ok {
 			s.Resize(size[0], size[1])
 			s.Golden(v.Name)
 		}
 	}
 }
 
-// The pages of a list begin at the first when it comes up, and those of a count go on while papers come in.
-func TestPagesAreTurned(t *testing.T) {
+// A list starts at its first page, and the pages of a count keep turning while
+// ballot papers are entered.
+func TestDraw_TurnsPages(t *testing.T) {
 	s := story.On(t, story.Nominated(13, 13, 13))
 	s.Resize(120, 33)
 	s.Press("f9").Want("Trang 1/")
@@ -49,8 +53,8 @@ func TestPagesAreTurned(t *testing.T) {
 		"the second page is never seen")
 }
 
-// BenchmarkPicture draws all states in turn.
-func BenchmarkPicture(b *testing.B) {
+// BenchmarkDraw draws the pictures of all states in turn.
+func BenchmarkDraw(b *testing.B) {
 	var pictures []roomview.Picture
 	for _, v := range story.HallSights(b) {
 		p, _ := v.See(b, lang.Vietnamese).App.Picture()
@@ -58,7 +62,8 @@ func BenchmarkPicture(b *testing.B) {
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 33}, {200, 50}} {
 		b.Run(fmt.Sprintf("%d×%d", size[0], size[1]), func(b *testing.B) {
-			f, n, bytes := widget.Frame{W: size[0], H: size[1], Theme: theme.New(theme.Dark, true, theme.Full)}, 0, 0
+			f := widget.Frame{W: size[0], H: size[1], Theme: theme.New(theme.Dark, true, theme.Full)}
+			n, bytes := 0, 0
 			for ; b.Loop(); n++ {
 				bytes += len(strings.Join(roomview.Draw(f, pictures[n%len(pictures)], 0), "\n"))
 			}

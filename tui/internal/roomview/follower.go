@@ -11,80 +11,96 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// Notice is what the hall is told besides the record.
+// ViewState is everything, apart from the meeting record, that the main program
+// sends to a room view.
 type Notice struct {
 	Choice
 	Sight     Sight      `json:"sight,omitempty"`
 	Now       time.Time  `json:"now"`  // by the meeting's clock
-	At        time.Time  `json:"at"`   // the time of day at that moment
-	Lang      string     `json:"lang"` // the meeting's
+	At        time.Time  `json:"at"`   // the wall-clock time that corresponds to Now
+	Lang      string     `json:"lang"` // the meeting's language
 	Theme     theme.Name `json:"theme,omitempty"`
 	Rehearsal bool       `json:"rehearsal,omitempty"`
-	Tried     string     `json:"tried,omitempty"` // what a rehearsal has made of the meeting: its events, encoded, a line each
+	Tried     string     `json:"tried,omitempty"` // events of a rehearsal, encoded one per line
 }
 
-// News is one thing that the hall is told.
+// A FeedItem is one update from the main program to a room view.
 type News struct {
-	Fresh bool            // what was told before is of another record: all comes anew
-	Event meeting.Event   // one more event; the zero Event where there is none
-	View  json.RawMessage // a Notice; nil where there is none
+	Fresh bool            // discard earlier items, which belong to another record
+	Event meeting.Event   // the next event, or the zero Event if there is none
+	View  json.RawMessage // an encoded ViewState, or nil
 }
 
-// Feed brings the news of the running program, in order, and waits for them: while that program does not answer, the hall keeps what
-// it sees. again asks for the whole record anew. It ends with an error when there will be no more.
+// A Feed waits for and returns the next update from the main program. While
+// that program does not respond, the room view keeps its picture. If resend is
+// true, the feed starts again with the whole record. It returns an error when
+// there will be no more updates.
 type Feed func(again bool) (News, error)
 
-// Follower keeps up with the running program, for a window or a page of the hall's.
+// A Follower keeps a copy of the main program's meeting, for a room view in
+// another window or a browser.
 type Follower struct {
-	Told   Notice
-	record meeting.Meeting
-	m      *meeting.Meeting // what a rehearsal has made of the record; nil where that itself is shown
-	tried  string           // by that rehearsal
+	Told            Notice
+	record          meeting.Meeting
+	rehearsal       *meeting.Meeting // record plus the rehearsal's events; nil outside a rehearsal
+	rehearsalEvents string           // the encoded rehearsal events applied so far
 }
 
-// Learn takes one piece of news in. Where an event cannot be applied, what is shown stays, and the record is to be asked for again.
-func (f *Follower) Learn(news News) (again bool) {
-	if news.Fresh {
-		f.record, f.m, f.Told.Choice, f.Told.Tried = meeting.Meeting{}, nil, Choice{}, ""
+// Apply applies one update. If its event does not fit the record, the picture
+// stays as it is and Apply returns true, meaning that the caller must request
+// the whole record again.
+func (f *Follower) Learn(item News) (resend bool) {
+	if item.Fresh {
+		f.record, f.rehearsal, f.Told.Choice, f.Told.Tried = meeting.Meeting{}, nil, Choice{}, ""
 	}
-	if news.Event.Seq > 0 {
-		again = f.record.Apply(news.Event) != nil
+	if item.Event.Seq > 0 {
+		resend = f.record.Apply(item.Event) != nil
 	}
-	var told Notice
-	if news.View != nil && json.Unmarshal(news.View, &told) == nil { // one of a later version is passed over
-		f.Told = told
+	var view Notice
+	if item.View != nil && json.Unmarshal(item.View, &view) == nil { // ignore a format that cannot be parsed
+		f.Told = view
 	}
-	f.try(f.Told.Tried)
-	return again
+	f.applyRehearsal(f.Told.Tried)
+	return resend
 }
 
-// try shows what a rehearsal has made of the meeting; the record where there is none, or it does not follow from that.
-func (f *Follower) try(tried string) {
-	more, goesOn := strings.CutPrefix(tried, f.tried)
-	if f.tried = tried; tried == "" {
-		f.m = nil
+// applyRehearsal applies the encoded rehearsal events to a copy of the record.
+// If there are none, or they do not follow from the record, the record itself
+// is shown.
+func (f *Follower) applyRehearsal(encoded string) {
+	pending, continues := strings.CutPrefix(encoded, f.rehearsalEvents)
+	f.rehearsalEvents = encoded
+	if encoded == "" {
+		f.rehearsal = nil
 		return
 	}
-	if !goesOn || f.m == nil {
-		more = tried
+	if !continues || f.rehearsal == nil {
+		pending = encoded
 		events := make([]meeting.Event, 0, len(f.record.Trail()))
 		for _, s := range f.record.Trail() {
 			events = append(events, s.Event)
 		}
-		f.m, _ = meeting.Fold(events) // they have been folded before
+		f.rehearsal, _ = meeting.Fold(events) // these events have been applied successfully before
 	}
-	for line := range strings.Lines(more) {
+	for line := range strings.Lines(pending) {
 		e, err := meeting.DecodeEvent([]byte(strings.TrimSuffix(line, "\n")))
-		if err != nil || f.m.Apply(e) != nil {
-			f.m = nil
+		if err != nil || f.rehearsal.Apply(e) != nil {
+			f.rehearsal = nil
 			return
 		}
 	}
 }
 
-// State is what the picture is made of at a time of day. The program has told how the meeting's clock stands to that.
+// State returns the input for Describe at the wall-clock time now. It converts
+// now to the meeting's clock with the offset that the main program sent.
 func (f *Follower) State(now time.Time) State {
-	s := State{M: f.m, Choice: f.Told.Choice, Sight: f.Told.Sight, Now: now, Rehearsal: f.Told.Rehearsal}
+	s := State{
+		M:         f.rehearsal,
+		Choice:    f.Told.Choice,
+		Sight:     f.Told.Sight,
+		Now:       now,
+		Rehearsal: f.Told.Rehearsal,
+	}
 	if s.M == nil {
 		s.M = &f.record
 	}
@@ -97,15 +113,17 @@ func (f *Follower) State(now time.Time) State {
 	return s
 }
 
-// Lang is the language that the program has told, until then another.
-func (f *Follower) Lang(until lang.Lang) lang.Lang {
+// Lang returns the language that the main program sent, or fallback if it has
+// sent none.
+func (f *Follower) Lang(fallback lang.Lang) lang.Lang {
 	if l, ok := lang.Parse(f.Told.Lang); ok {
 		return l
 	}
-	return until
+	return fallback
 }
 
-// Picture is what the hall sees at a time of day, or that the program is waited for.
+// Picture returns the picture at the wall-clock time now. Until the first event
+// arrives, it is a waiting message.
 func (f *Follower) Picture(l lang.Lang, now time.Time) Picture {
 	if f.record.Head().Seq == 0 {
 		return Picture{State: "waiting", Then: []string{text.HallGone.In(l)}}

@@ -10,53 +10,55 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// pageTime is how long a page stands where a list has more than one.
+// pageTime is how long each page of a long list is shown.
 const pageTime = 8 * time.Second
 
-// layout shares the height of a terminal out: what is largest as large as there is room for, and around it what explains it, in letters,
-// without room for these plain, then left out.
+// A layout fits one Picture into a terminal. The main content gets the largest
+// letters that fit. The captions around it use large letters if there is space,
+// otherwise ordinary text, and are dropped as a last resort.
 type layout struct {
 	widget.Frame
 	Picture
-	setter
-	height int
-	shown  time.Duration // for how long the picture has been
-	page   string        // "Trang 1/3", where it has several
+	typesetter
+	height    int           // in dots
+	shown     time.Duration // how long the picture has been shown
+	pageLabel string        // such as "Page 1/3"; empty if there is one page
 }
 
-// note explains what is largest.
-type note struct {
+// A caption is secondary text above or below the main content.
+type caption struct {
 	above        bool
-	drawn, plain block // drawn is empty where it cannot be
+	large, plain block // large is empty if the text does not fit in large letters
 }
 
-// arrange gives the blocks from above.
-func (l *layout) arrange() []block {
-	notes := l.notes()
-	if blocks := l.drawn(notes); blocks != nil {
+// arrangeBlocks returns the blocks of the picture from top to bottom.
+func (l *layout) arrangeBlocks() []block {
+	captions := l.captions()
+	if blocks := l.arrangeLarge(captions); blocks != nil {
 		return blocks
 	}
-	if len(l.Names) > 1 { // equals, which are too long or too many
+	if len(l.Names) > 1 { // the names are too long or too many, so list them as rows
 		for _, name := range l.Names {
 			l.Rows = append(l.Rows, Row{Mark: "✓", Name: name, Tone: l.Tone})
 		}
 		l.Names = nil
 	}
-	const most = 40 // rows: more would take minutes to turn
-	if l.list() && len(l.sizes) > 0 && len(l.Rows) <= most {
-		if blocks := l.drawnInPart(notes); blocks != nil {
+	const maxPagedRows = 40 // more rows would take minutes to page through
+	if l.isList() && len(l.sizes) > 0 && len(l.Rows) <= maxPagedRows {
+		if blocks := l.arrangeLongList(captions); blocks != nil {
 			return blocks
 		}
 	}
-	return l.plainly(notes)
+	return l.arrangePlain(captions)
 }
 
-// notes are all that explains, the weightiest first: the second line, what is above, the rest.
-func (l *layout) notes() (notes []note) {
-	add := func(above bool, words string, tone Tone) {
-		if words != "" {
-			notes = append(notes,
-				note{above, l.explain(words, tone), block{lines: l.wrap(plain, words, tone, l.width)}})
+// captions returns the picture's secondary text in order of importance: the
+// first detail line, the heading, then the rest.
+func (l *layout) captions() (captions []caption) {
+	add := func(above bool, s string, tone Tone) {
+		if s != "" {
+			plainText := block{lines: l.wrap(plainSize, s, tone, l.width)}
+			captions = append(captions, caption{above, l.typesetCaption(s, tone), plainText})
 		}
 	}
 	lines, tone := append(slices.Clone(l.Then), l.Clock), Tone("")
@@ -65,35 +67,40 @@ func (l *layout) notes() (notes []note) {
 	}
 	add(false, lines[0], tone)
 	add(true, l.About, Faint)
-	for _, words := range lines[1:] {
-		add(false, words, Faint)
+	for _, s := range lines[1:] {
+		add(false, s, Faint)
 	}
-	if !l.list() && len(l.Rows) > 0 {
-		before := note{plain: block{slices.Concat(l.table(plain, l.Rows)...), true}}
+	if !l.isList() && len(l.Rows) > 0 {
+		earlierWinners := caption{plain: block{slices.Concat(l.typesetTable(plainSize, l.Rows)...), true}}
 		if len(l.sizes) > 0 {
-			before.drawn = block{slices.Concat(l.table(l.sizes[l.small()], l.Rows)...), true}
+			earlierWinners.large = block{slices.Concat(l.typesetTable(l.sizes[l.captionSizeIndex()], l.Rows)...), true}
 		}
-		notes = append(notes, before)
+		captions = append(captions, earlierWinners)
 	}
-	return notes
+	return captions
 }
 
-// small is the size of what explains: the smallest in a usual window, larger in one that fills a wall.
-func (l *layout) small() int {
-	const share = 14 // of the height
-	return max(0, slices.IndexFunc(l.sizes, func(s letters.Size) bool { return s.X > l.height/share })-1)
+// captionSizeIndex returns the index in l.sizes of the size for captions. It is
+// the smallest size in an ordinary window, and grows with a very large one.
+func (l *layout) captionSizeIndex() int {
+	const heightDivisor = 14 // a caption's x-height is at most 1/14 of the height
+	return max(0, slices.IndexFunc(l.sizes, func(s letters.Size) bool { return s.X > l.height/heightDivisor })-1)
 }
 
-// explain draws a note in one line; in two of the smallest letters where these are not taken for rows of a list.
-func (l *layout) explain(words string, tone Tone) block {
-	largest := l.small()
+// typesetCaption sets a caption in large letters on one line. It allows two
+// lines of the smallest size unless they could be mistaken for rows of a list.
+// The block is empty if the caption does not fit.
+func (l *layout) typesetCaption(s string, tone Tone) block {
+	largest := l.captionSizeIndex()
 	if tone == Urgent {
 		largest += 2
 	}
 	for i := min(largest, len(l.sizes)-1); i >= 0; i-- {
-		if lines := l.wrap(l.sizes[i], words, tone, l.width); len(lines) == 1 || len(lines) == 2 && i == 0 && !l.list() {
+		lines := l.wrap(l.sizes[i], s, tone, l.width)
+		twoLinesAllowed := i == 0 && !l.isList()
+		if len(lines) == 1 || (len(lines) == 2 && twoLinesAllowed) {
 			if tone == Urgent {
-				lines[0].up, lines[0].down = lines[0].up+boxMargin, lines[0].down+boxMargin
+				lines[0].ascent, lines[0].descent = lines[0].ascent+boxMargin, lines[0].descent+boxMargin
 			}
 			return block{lines: lines}
 		}
@@ -101,164 +108,184 @@ func (l *layout) explain(words string, tone Tone) block {
 	return block{}
 }
 
-// largest sets what is largest at a size, an entry for each name or row; none where it does not fit the width. A name or a row takes
-// several lines only in the smallest letters.
-func (l *layout) largest(size letters.Size) (entries [][]line) {
+// typesetMain sets the main content at size, with one entry for each name or
+// row. It returns nil if the content is too wide. A name or row may wrap only
+// at the smallest size.
+func (l *layout) typesetMain(size letters.Size) (entries [][]line) {
 	tone := l.Tone
-	if tone == Urgent { // which is that of the second line
+	if tone == Urgent { // Urgent applies to the first detail line only
 		tone = ""
 	}
 	switch {
 	case l.Words != "":
-		for _, one := range l.wrap(size, l.Words, tone, l.width) {
-			entries = append(entries, []line{one})
+		for _, ln := range l.wrap(size, l.Words, tone, l.width) {
+			entries = append(entries, []line{ln})
 		}
 		return entries
-	case l.list():
-		entries = l.table(size, l.Rows)
+	case l.isList():
+		entries = l.typesetTable(size, l.Rows)
 	}
 	for _, name := range l.Names {
 		entries = append(entries, l.wrap(size, name, tone, l.width))
 	}
-	several := size.X == 0 || size.X == l.sizes[0].X && len(l.Names) < 2
-	if slices.ContainsFunc(entries, func(e []line) bool { return len(e) == 0 || len(e) > 1 && !several }) {
+	mayWrap := size.X == 0 || (size.X == l.sizes[0].X && len(l.Names) < 2)
+	doesNotFit := func(e []line) bool { return len(e) == 0 || (len(e) > 1 && !mayWrap) }
+	if slices.ContainsFunc(entries, doesNotFit) {
 		return nil
 	}
 	return entries
 }
 
-// drawn has all of what is largest in letters, if it can be. The two weightiest notes are drawn too where that leaves it clearly the
-// largest, further ones where it costs nothing.
-func (l *layout) drawn(notes []note) []block {
+// arrangeLarge lays out all of the main content in large letters, or returns
+// nil if that is impossible. The two most important captions also get large
+// letters if the main content stays clearly the largest. Further captions do
+// only if that shrinks nothing.
+func (l *layout) arrangeLarge(captions []caption) []block {
 	var fitting []block // from the largest size down
-	var xs []int
+	var xHeights []int
 	for _, size := range slices.Backward(l.sizes) {
-		if (len(l.Rows)+len(l.Names))*size.X > l.height && (l.list() || len(l.Names) > 1) {
+		if (len(l.Rows)+len(l.Names))*size.X > l.height && (l.isList() || len(l.Names) > 1) {
 			continue
 		}
-		if b := (block{slices.Concat(l.largest(size)...), l.list()}); len(b.lines) > 0 && l.around(b, notes, 0) != nil {
-			fitting, xs = append(fitting, b), append(xs, size.X)
+		b := block{slices.Concat(l.typesetMain(size)...), l.isList()}
+		if len(b.lines) > 0 && l.withCaptions(b, captions, 0) != nil {
+			fitting, xHeights = append(fitting, b), append(xHeights, size.X)
 		}
 	}
-	if len(fitting) > 0 && !fitting[0].drawn() { // it has a letter without a shape: nothing else is to be larger
+	// If the main content has a letter without a glyph, it is ordinary text,
+	// and no caption may be larger.
+	if len(fitting) > 0 && !fitting[0].hasLargeLetters() {
 		return nil
 	}
-	for n := min(2, len(notes)); n >= 0; n-- {
-		i := slices.IndexFunc(fitting, func(b block) bool { return l.around(b, notes, n) != nil })
-		if i < 0 || i > 0 && (2*xs[i] <= xs[0] || !l.list() && xs[i] <= l.sizes[l.small()].X) {
+	for n := min(2, len(captions)); n >= 0; n-- {
+		i := slices.IndexFunc(fitting, func(b block) bool { return l.withCaptions(b, captions, n) != nil })
+		if i < 0 {
 			continue
 		}
-		for n < len(notes) && l.around(fitting[i], notes, n+1) != nil {
+		halved := 2*xHeights[i] <= xHeights[0]
+		asSmallAsCaptions := !l.isList() && xHeights[i] <= l.sizes[l.captionSizeIndex()].X
+		if i > 0 && (halved || asSmallAsCaptions) {
+			continue
+		}
+		for n < len(captions) && l.withCaptions(fitting[i], captions, n+1) != nil {
 			n++
 		}
-		if n > 0 && l.Tone != Urgent && 5*xs[i] < 7*l.sizes[l.small()].X { // where sizes do not tell them apart
-			for _, one := range notes[0].drawn.lines {
-				one.runs[0].tone = Faint
+		// Dim the first caption if its size is close to that of the main content.
+		if n > 0 && l.Tone != Urgent && 5*xHeights[i] < 7*l.sizes[l.captionSizeIndex()].X {
+			for _, ln := range captions[0].large.lines {
+				ln.runs[0].tone = Faint
 			}
 		}
-		return l.around(fitting[i], notes, n)
+		return l.withCaptions(fitting[i], captions, n)
 	}
 	return nil
 }
 
-// around puts the notes around a block, so many of them in letters; nil where they do not fit. The more are drawn, the more air each needs.
-func (l *layout) around(main block, notes []note, drawn int) []block {
-	blocks, air := []block{main}, 0
-	for i, n := range notes {
-		b := n.plain
-		if i < drawn {
-			b, air = n.drawn, air+2+i/2*6
+// withCaptions returns main with the captions above and below it, the first
+// largeCount of them in large letters. It returns nil if they do not fit. Each
+// further large caption requires more spacing.
+func (l *layout) withCaptions(main block, captions []caption, largeCount int) []block {
+	blocks, spacing := []block{main}, 0
+	for i, c := range captions {
+		b := c.plain
+		if i < largeCount {
+			b, spacing = c.large, spacing+2+i/2*6
 		}
 		switch {
 		case len(b.lines) == 0:
 			return nil
-		case n.above:
+		case c.above:
 			blocks = slices.Insert(blocks, 0, b)
 		default:
 			blocks = append(blocks, b)
 		}
 	}
-	if _, end := stack(blocks, 0); end+air > l.height {
+	if _, end := stackBlocks(blocks, 0); end+spacing > l.height {
 		return nil
 	}
 	return blocks
 }
 
-// drawnInPart is a list that is too long for one picture: a count shows who leads, and how many follow how closely, any other turns pages. It is nil
-// where fewer than three rows would be seen at once.
-func (l *layout) drawnInPart(notes []note) []block {
-	const least = 3
+// arrangeLongList lays out a list that is too long for one picture, in large
+// letters. A count shows the leaders and a summary of the rest. Any other list
+// is split into pages. It returns nil if fewer than three rows would be visible
+// at once.
+func (l *layout) arrangeLongList(captions []caption) []block {
+	const minRows = 3
 	if l.State != "counting" {
-		pages := paged(l.table(l.sizes[0], l.Rows), l.room(notes))
-		if len(pages) == 0 || len(pages) > (len(l.Rows)+least-1)/least {
+		pages := paginate(l.typesetTable(l.sizes[0], l.Rows), l.heightLeftBy(captions))
+		if len(pages) == 0 || len(pages) > (len(l.Rows)+minRows-1)/minRows {
 			return nil
 		}
-		return l.around(l.turn(pages), notes, 0)
+		return l.withCaptions(l.currentPage(pages), captions, 0)
 	}
 	leading := slices.SortedStableFunc(slices.Values(l.Rows), func(a, b Row) int {
 		return cmp.Compare(b.Bar.Votes, a.Bar.Votes)
 	})
-	entries := l.table(l.sizes[0], leading)
-	for n := len(entries) - 1; n >= least; n-- {
-		rest := note{
-			plain: block{
-				lines: l.wrap(plain, l.T(text.HallOthers, len(entries)-n, leading[n].Bar.Votes), Faint, l.width),
-			},
-		}
-		if blocks := l.around(block{slices.Concat(entries[:n]...), true}, append([]note{rest}, notes...), 0); blocks != nil {
+	entries := l.typesetTable(l.sizes[0], leading)
+	for n := len(entries) - 1; n >= minRows; n-- {
+		summary := l.T(text.HallOthers, len(entries)-n, leading[n].Bar.Votes)
+		rest := caption{plain: block{lines: l.wrap(plainSize, summary, Faint, l.width)}}
+		leaders := block{slices.Concat(entries[:n]...), true}
+		if blocks := l.withCaptions(leaders, append([]caption{rest}, captions...), 0); blocks != nil {
 			return blocks
 		}
 	}
 	return nil
 }
 
-// plainly has everything in the terminal's own letters, and leaves the last notes out while they take half of a window that is too low.
-func (l *layout) plainly(notes []note) []block {
-	entries := l.largest(plain)
-	high := block{lines: slices.Concat(entries...)}.height()
-	for len(notes) > 0 && l.room(notes) < min(high, l.height/2) {
-		notes = notes[:len(notes)-1]
+// arrangePlain lays out everything as ordinary text. In a window that is too
+// low, it drops the least important captions until the main content has half of
+// the height.
+func (l *layout) arrangePlain(captions []caption) []block {
+	entries := l.typesetMain(plainSize)
+	mainHeight := block{lines: slices.Concat(entries...)}.height()
+	for len(captions) > 0 && l.heightLeftBy(captions) < min(mainHeight, l.height/2) {
+		captions = captions[:len(captions)-1]
 	}
-	if high > l.room(notes) {
-		var lone [][]line // an entry that is higher than a page is parted
+	if mainHeight > l.heightLeftBy(captions) {
+		var split [][]line // entries taller than a page are split
 		for _, e := range entries {
-			lone = slices.AppendSeq(lone, slices.Chunk(e, max(1, l.room(notes)/2)))
+			split = slices.AppendSeq(split, slices.Chunk(e, max(1, l.heightLeftBy(captions)/2)))
 		}
-		entries = lone
+		entries = split
 	}
-	return l.around(l.turn(paged(entries, l.room(notes))), notes, 0)
+	return l.withCaptions(l.currentPage(paginate(entries, l.heightLeftBy(captions))), captions, 0)
 }
 
-// room is what plain notes leave.
-func (l *layout) room(notes []note) int {
-	room := l.height
-	for _, n := range notes {
-		room -= n.plain.height()
+// heightLeftBy returns the height in dots that remains when the captions are
+// set as ordinary text.
+func (l *layout) heightLeftBy(captions []caption) int {
+	height := l.height
+	for _, c := range captions {
+		height -= c.plain.height()
 	}
-	return room
+	return height
 }
 
-// turn gives the page whose turn it is.
-func (l *layout) turn(pages [][]line) block {
+// currentPage returns the page that is due to be shown, and sets l.pageLabel.
+func (l *layout) currentPage(pages [][]line) block {
 	if len(pages) == 0 {
 		return block{}
 	}
-	at := int(max(0, l.shown)/pageTime) % len(pages)
-	if l.page = ""; len(pages) > 1 {
-		l.page = l.T(text.HallPage, at+1, len(pages))
+	index := int(max(0, l.shown)/pageTime) % len(pages)
+	l.pageLabel = ""
+	if len(pages) > 1 {
+		l.pageLabel = l.T(text.HallPage, index+1, len(pages))
 	}
-	return block{pages[at], l.list()}
+	return block{pages[index], l.isList()}
 }
 
-// paged deals entries to as few pages as they need, of about as many lines.
-func paged(entries [][]line, room int) [][]line {
+// paginate distributes entries over as few pages of the given height as
+// possible, with about the same number of lines on each.
+func paginate(entries [][]line, height int) [][]line {
 	all := block{lines: slices.Concat(entries...)}
-	if all.height() <= room {
+	if all.height() <= height {
 		return slices.DeleteFunc([][]line{all.lines}, func(page []line) bool { return len(page) == 0 })
 	}
-	deal := func(most int) (pages [][]line) {
+	distribute := func(maxLines int) (pages [][]line) {
 		for _, e := range entries {
-			if last := len(pages) - 1; last < 0 || len(pages[last])+len(e) > most {
+			if last := len(pages) - 1; last < 0 || len(pages[last])+len(e) > maxLines {
 				pages = append(pages, nil)
 			}
 			pages[len(pages)-1] = append(pages[len(pages)-1], e...)
@@ -267,12 +294,12 @@ func paged(entries [][]line, room int) [][]line {
 	}
 	tallest := 0
 	for _, l := range all.lines {
-		tallest = max(tallest, l.up+l.down)
+		tallest = max(tallest, l.ascent+l.descent)
 	}
-	most := 1 + max(0, room-tallest)/all.pitch()
-	pages := deal(most)
-	for ; most > 1 && len(deal(most-1)) == len(pages); most-- {
-		pages = deal(most - 1)
+	maxLines := 1 + max(0, height-tallest)/all.lineSpacing()
+	pages := distribute(maxLines)
+	for ; maxLines > 1 && len(distribute(maxLines-1)) == len(pages); maxLines-- {
+		pages = distribute(maxLines - 1)
 	}
 	return pages
 }

@@ -1,6 +1,3 @@
-// Package roomview is what the hall sees. A Scene names what it looks at; Describe tells that as a Picture, in which the largest is what the
-// chair says aloud at that moment; terminal (Draw) and browser are drawn from the Picture alone. Notes, drafts, sealed totals and overtime
-// are never in one.
 package roomview
 
 import (
@@ -11,79 +8,95 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Picture is what the hall is told now, by weight. Whoever reads it learns no more than the hall.
+// A Picture is the content of the room view, grouped by importance. It is sent
+// to browsers as JSON, so it must contain nothing that the audience may not
+// see.
 type Picture struct {
-	State string   `json:"state"`           // "guest", "winner": the page's class
-	About string   `json:"about,omitempty"` // above: what this belongs to
-	Names []string `json:"names,omitempty"` // largest: each in one line while that can be read
-	Words string   `json:"words,omitempty"` // largest, where it is a sentence
-	Rows  []Row    `json:"rows,omitempty"`  // a list or a table; largest where there is neither
-	Then  []string `json:"then,omitempty"`  // the second line, the third
-	Clock string   `json:"clock,omitempty"` // the last line: it changes while the picture stays
+	State string `json:"state"`           // CSS class of the web page, such as "guest" or "winner"
+	About string `json:"about,omitempty"` // context, shown above the main content
+
+	// The main content, drawn largest, is Names or Sentence, or Rows if both
+	// are empty. Each name stays on one line as long as that is legible.
+	Names []string `json:"names,omitempty"`
+	Words string   `json:"words,omitempty"`
+	Rows  []Row    `json:"rows,omitempty"`
+
+	Then  []string `json:"then,omitempty"`  // lines below the main content
+	Clock string   `json:"clock,omitempty"` // the last line, which changes while the rest stays
 	Tone  Tone     `json:"tone,omitempty"`
 	Foot  Foot     `json:"foot"`
 }
 
-// Row is a name in a list.
+// A Row is one entry of a list in a Picture.
 type Row struct {
-	Mark  string     `json:"mark,omitempty"` // "3", "✓", "="
+	Mark  string     `json:"mark,omitempty"` // before the name: "3", "✓" or "="
 	Name  string     `json:"name"`
-	Value string     `json:"value,omitempty"` // at its end: votes, points, an office
+	Value string     `json:"value,omitempty"` // after the name: votes, points or an office
 	Tone  Tone       `json:"tone,omitempty"`
 	Bar   widget.Bar `json:"bar,omitzero"`
 }
 
-// Tone is a colour. It never says anything that no word or sign says.
+// A Tone selects a colour. It only reinforces what a word or symbol already
+// shows.
 type Tone string
 
 // The tones.
 const (
 	Honour Tone = "honour"
 	Good   Tone = "good"
-	Urgent Tone = "urgent" // the second line stands in a box
+	Urgent Tone = "urgent" // the first detail line appears in a box
 	Faint  Tone = "faint"
 )
 
-// Foot is small.
+// A Footer is the small bottom line of a Picture.
 type Foot struct {
-	Meeting string `json:"meeting,omitempty"` // not under its own title
-	Notice  string `json:"notice,omitempty"`  // that nothing here is for the record: it is never left out
-	Brief   string `json:"-"`                 // the same in a narrow window
+	Meeting string `json:"meeting,omitempty"` // name of the meeting; empty on the title slide
+	Notice  string `json:"notice,omitempty"`  // rehearsal or sample-data warning; always shown
+	Brief   string `json:"-"`                 // replaces Notice in a narrow window
 	Hour    string `json:"hour,omitempty"`
-	Beneath string `json:"-"` // what waits under the picture, on the secretary's own terminal
+	Beneath string `json:"-"` // on the secretary's terminal, what the picture is covering
 }
 
-// String reads a picture from above, a line for each thing, without its foot.
+// String returns the text of p from top to bottom, one element per line,
+// without the footer.
 func (p Picture) String() string {
 	lines := append(append([]string{p.About}, p.Names...), p.Words)
 	for _, r := range p.Rows {
-		lines = append(lines, strings.Join(filled(r.Mark, r.Name, r.Value), " "))
+		lines = append(lines, strings.Join(nonBlank(r.Mark, r.Name, r.Value), " "))
 	}
-	return untied(strings.Join(filled(append(append(lines, p.Then...), p.Clock)...), "\n"))
+	return withPlainSpaces(strings.Join(nonBlank(append(append(lines, p.Then...), p.Clock)...), "\n"))
 }
 
-// list reports whether the rows are what is largest.
-func (p Picture) list() bool { return len(p.Names) == 0 && p.Words == "" }
+// isList reports whether Rows is the main content of p.
+func (p Picture) isList() bool { return len(p.Names) == 0 && p.Words == "" }
 
-// filled are those lines that say anything.
-func filled(lines ...string) []string {
+// nonBlank returns lines without those that are empty or only white space. It
+// may modify its argument.
+func nonBlank(lines ...string) []string {
 	return slices.DeleteFunc(lines, func(l string) bool { return strings.TrimSpace(l) == "" })
 }
 
-// No line is parted at a no-break space while it can be elsewhere: so terminal and page part theirs alike.
+// noBreak is the no-break space. The terminal and the web page both avoid
+// breaking a line at it, so they wrap text alike.
 const noBreak = "\u00a0"
 
-// compounds are Vietnamese words of two syllables that meetings speak of: no typesetter parts them.
-const compounds = "hội nghị|hội đồng|đại hội|đơn vị|thi đua|khen thưởng|công tác|tổng kết|sơ kết|giao ước|ký kết|chương trình|báo cáo|" +
-	"phương hướng|nhiệm vụ|thông qua|bỏ phiếu|kiểm phiếu|biểu quyết|biên bản|phong trào|thảo luận|tham luận|phát biểu|chỉ đạo|công bố|" +
-	"kết quả|giới thiệu|đại biểu|chủ trì|thư ký|tổ chức|điểm danh|đề cử|danh sách|quy chế|kế hoạch|bế mạc|khai mạc|thành viên"
+// compoundWords lists two-syllable Vietnamese words that are common in meetings
+// and must not be split across lines.
+const compoundWords = "hội nghị|hội đồng|đại hội|đơn vị|thi đua|khen thưởng|công tác|tổng kết|sơ kết|giao ước|ký kết|" +
+	"chương trình|báo cáo|phương hướng|nhiệm vụ|thông qua|bỏ phiếu|kiểm phiếu|biểu quyết|biên bản|phong trào|" +
+	"thảo luận|tham luận|phát biểu|chỉ đạo|công bố|kết quả|giới thiệu|đại biểu|chủ trì|thư ký|tổ chức|điểm danh|" +
+	"đề cử|danh sách|quy chế|kế hoạch|bế mạc|khai mạc|thành viên"
 
-var together = lazy.Regexp(`(?i)[^,·] \d| [-–—·]|` + compounds)
+var unbreakablePattern = lazy.Regexp(`(?i)[^,·] \d| [-–—·]|` + compoundWords)
 
-// tied keeps such words together, and figures and dashes with the word before them.
-func tied(s string) string { return together().ReplaceAllStringFunc(s, whole) }
+// preventBadBreaks puts no-break spaces inside compound words, and before
+// numbers and dashes.
+func preventBadBreaks(s string) string {
+	return unbreakablePattern().ReplaceAllStringFunc(s, withNoBreakSpaces)
+}
 
-// whole keeps the words of a name together within a sentence.
-func whole(name string) string { return strings.ReplaceAll(name, " ", noBreak) }
+// withNoBreakSpaces replaces every space in name with a no-break space, to keep
+// the name on one line.
+func withNoBreakSpaces(name string) string { return strings.ReplaceAll(name, " ", noBreak) }
 
-func untied(s string) string { return strings.ReplaceAll(s, noBreak, " ") }
+func withPlainSpaces(s string) string { return strings.ReplaceAll(s, noBreak, " ") }

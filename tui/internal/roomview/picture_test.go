@@ -18,8 +18,9 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Every state, as browsers are sent it. It is in the meeting's language, whatever the console speaks.
-func TestWhatTheHallIsTold(t *testing.T) {
+// The golden files hold the JSON that browsers receive for every state. It is
+// in the meeting's language, whatever the console's language is.
+func TestDescribe_EveryState(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		t.Run(l.String(), func(t *testing.T) {
 			var all strings.Builder
@@ -29,15 +30,15 @@ func TestWhatTheHallIsTold(t *testing.T) {
 				s.Covered(strings.Replace(state, "_", "-", 1))
 				p, _ := s.App.Picture()
 				p.Foot.Hour = ""
-				told, _ := json.Marshal(p)
-				fmt.Fprintf(&all, "%s\n", told)
+				encoded, _ := json.Marshal(p)
+				fmt.Fprintf(&all, "%s\n", encoded)
 			}
 			golden.RequireEqual(t, all.String())
 		})
 	}
 }
 
-func TestTooFewAreSaidOnceTheChairNeedsIt(t *testing.T) {
+func TestRollCall_ReportsNoQuorumOnlyAfterCalling(t *testing.T) {
 	s := story.On(t, story.Begun(5, 2))
 	p, _ := s.App.Picture()
 	s.That(!strings.Contains(p.String(), "Cần thêm"), "while names are called the hall sees\n%s", p)
@@ -51,8 +52,8 @@ func TestTooFewAreSaidOnceTheChairNeedsIt(t *testing.T) {
 	s.Press("f4", "enter").Hall("roll", "Cần thêm 2 đơn vị để họp")
 }
 
-// Nobody has put the deputy minister on the list of speakers.
-func TestAGuestIsHonouredAtHisItem(t *testing.T) {
+// The guest is introduced although nobody added them to the list of speakers.
+func TestSpeaker_GuestIntroducedAtTheirItem(t *testing.T) {
 	guests := []meeting.Guest{
 		{ID: "g1", Person: meeting.Person{Honorific: "đồng chí", Name: "Trần Văn Mẫu", Office: "Thứ trưởng"}},
 		{ID: "g2", Person: meeting.Person{Honorific: "bà", Name: "Lê Thị Thử", Office: "Chủ tịch Công đoàn"}},
@@ -66,14 +67,14 @@ func TestAGuestIsHonouredAtHisItem(t *testing.T) {
 	s.Unchanged(func() { s.Press("f4") })
 	s.Hall("item")
 	s.Press("enter").Hall("guest", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng", "Phát biểu chỉ đạo")
-	s.Says(text.DueDirective) // which is noted while the hall sees him
+	s.Says(text.DueDirective) // the action is noted while the guest is on screen
 
 	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).Press("f4", "enter").
 		Hall("guest", "Lê Thị Thử")
 	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Part: meeting.Directing}).WantNot("Trần Văn Mẫu")
 }
 
-func TestAMemberIsNamedWithHerUnitAndNeverWithOvertime(t *testing.T) {
+func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {
 	s := story.On(t, story.With(story.Queued(), func(s *meeting.Setup) {
 		s.Units = slices.Clone(s.Units)
 		s.Units[0].Representative = meeting.Person{Honorific: "bà", Name: "Lê Thị Thử"}
@@ -85,8 +86,9 @@ func TestAMemberIsNamedWithHerUnitAndNeverWithOvertime(t *testing.T) {
 	s.That(p.String() == "Lê Thị Thử\nHết giờ\n"+story.UnitNames[0], "the hall sees\n%s", p)
 }
 
-// The choice is made as the ballot opens. That totals are hidden stands in the record: another computer goes on without showing them.
-func TestHowMuchOfACountIsSeenIsChosen(t *testing.T) {
+// The visibility is chosen when the vote opens. The record stores that totals
+// are hidden, so that another computer can continue without showing them.
+func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 	for presses, want := range [][]string{
 		{"counting", story.UnitNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, cần 3"},
 		{"sealed", "Đang kiểm phiếu", "1 trên 5 phiếu"},
@@ -100,15 +102,16 @@ func TestHowMuchOfACountIsSeenIsChosen(t *testing.T) {
 		s.Hall(want[0], want[1:]...)
 		p, _ := s.App.Picture()
 		s.That(s.M().Rounds[0].Sealed == (presses > 0) && (presses < 2 || len(p.Then) == 0), "the hall sees\n%s", p)
-		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen) // and is proposed next time
+		// The same visibility is offered for the next vote.
+		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen)
 	}
 	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true })).Press("5", "enter", "up")
 	for range 3 {
-		s.Press("right").WantNot(text.Sights[""][lang.Vietnamese] + " ◂") // which the rule forbids
+		s.Press("right").WantNot(text.Sights[""][lang.Vietnamese] + " ◂") // the rule forbids this choice
 	}
 }
 
-func TestItIsAskedOnceWhetherTheHallSeesThisScreen(t *testing.T) {
+func TestSingleScreen_AskedOnce(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	delete(s.Desk.Settings, "one-screen")
 	s.Restart()
@@ -124,10 +127,10 @@ func TestItIsAskedOnceWhetherTheHallSeesThisScreen(t *testing.T) {
 	s = story.On(t, story.Created(5))
 	delete(s.Desk.Settings, "one-screen")
 	s.Restart(func(o *tui.Options) { o.Hall = &story.HallWindow{Open: true} })
-	s.Press("enter").WantNot(text.MirrorAsk[lang.Vietnamese]) // it has a window of its own
+	s.Press("enter").WantNot(text.MirrorAsk[lang.Vietnamese]) // the room view has its own window
 }
 
-func TestWhatKeepsTheHallLitIsSaidOnce(t *testing.T) {
+func TestStayAwakeAdvice_ShownOnce(t *testing.T) {
 	hall := func(o *tui.Options) { o.Hall = &story.HallWindow{} }
 	s := story.On(t, story.Created(5), hall)
 	s.Want("ắm sạc")
@@ -138,8 +141,9 @@ func TestWhatKeepsTheHallLitIsSaidOnce(t *testing.T) {
 	story.On(t, week, hall).WantNot("ắm sạc")
 }
 
-// In a roll call those who had not been called yet stood as abstentions.
-func TestWhoHasNotBeenCalledHasNotAbstained(t *testing.T) {
+// In a roll-call vote, members who have not been called yet must not appear as
+// abstentions.
+func TestRollCallVote_UncalledMembersDoNotAbstain(t *testing.T) {
 	rule := meeting.MotionRule()
 	rule.Method = meeting.RollCallVote
 	bodies := append(story.Begun(13, 12),
@@ -150,7 +154,7 @@ func TestWhoHasNotBeenCalledHasNotAbstained(t *testing.T) {
 	story.On(t, bodies).Hall("motion", "3 đồng ý, 1 không đồng ý, 1 không ý kiến", "Đã gọi 5 trên 12 đơn vị")
 }
 
-func TestWhatHappenedDuringASpeechIsShownAfterIt(t *testing.T) {
+func TestAutoScene_DefersEventsDuringSpeech(t *testing.T) {
 	speech := func(id meeting.ID, during ...meeting.Body) []meeting.Body {
 		queued := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: "Thanh tra Bộ", Seconds: 300}}
 		return slices.Concat([]meeting.Body{queued, meeting.SpeechBegun{Speech: id}}, during,
@@ -173,15 +177,16 @@ func TestWhatHappenedDuringASpeechIsShownAfterIt(t *testing.T) {
 	}
 }
 
-// What was recorded by an earlier version leads the hall to the same picture.
-func TestAnAnnouncementOfTheFirstFormIsShown(t *testing.T) {
+// An event in the format of an earlier version produces the same picture.
+func TestDescribe_HeadsAnnouncedInOldFormat(t *testing.T) {
 	heads := meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Trần Văn Mẫu"}}
 	story.On(t, append(story.Begun(13, 12), meeting.HeadsAnnouncedFirst{Heads: heads})).
 		Hall("heads", "Trần Văn Mẫu Trưởng Cụm", "Năm 2021")
 }
 
-// After a run-off the winners stand together, and the tie before it is no longer waited for.
-func TestTheWinnersOfTwoRoundsAreShownTogether(t *testing.T) {
+// After a run-off, the winners of both rounds appear together, and the first
+// round no longer shows an open tie.
+func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Press("5", "enter")
 	s.Declare()
 	s.Press("enter").Hall("tie", "= "+story.UnitNames[1])

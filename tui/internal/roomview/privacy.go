@@ -7,93 +7,118 @@ import (
 	"thuky/meeting"
 )
 
-// Sight is how much the hall sees of a secret count.
+// A CountVisibility is how much of a secret count the audience sees.
 type Sight string
 
-// The sights. All but the first seal the round, which its record keeps.
+// The levels of visibility. All but EveryPaper seal the vote, which is stored
+// in the meeting record.
 const (
 	EveryPaper Sight = ""
 	PapersOnly Sight = "number"
 	NothingYet Sight = "nothing"
 )
 
-// Privacy is what the secretary has chosen for the hall, and how her own terminal serves it where the hall sees that: by itself, or
-// as a projector's mirror. The hall's picture then covers the console, and what is private on it.
+// Privacy holds the secretary's choices for the room view. If the audience can
+// see the secretary's terminal, directly or mirrored by a projector, Privacy
+// also decides when the room view covers the console and its private content.
 type Privacy struct {
-	Choice  Choice
-	Sight   Sight // as it was chosen last
-	One     bool  // there is one screen only: it shows the hall what holds its eyes
-	Asked   bool  // whether that is so has been said
-	covered bool  // F9: the hall's picture covers the console
-	slide   bool  // F12 was pressed here: the title slide covers it
-	lifted  Scene // the scene that was taken off again
-	read    any   // what is private, and was uncovered nevertheless
-	Refused bool  // a key came while the title slide stood, and was not taken
+	Choice    Choice
+	Sight     Sight // the most recent choice
+	One       bool  // the audience sees this terminal, so important scenes take it over
+	Asked     bool  // the secretary has answered whether there is a single screen
+	covered   bool  // F9 has put the room view over the console
+	slide     bool  // F12 on this terminal has put the title slide over the console
+	dismissed Scene // the scene that the secretary dismissed with F9
+	uncovered any   // the private content that the secretary chose to uncover
+	Refused   bool  // the last input was ignored because the title slide was showing
 }
 
-// Console is what is on a console, as far as it matters to the hall.
+// ConsoleState describes the secretary's console, as far as Privacy needs to
+// know it.
 type Console struct {
-	Scene   Scene // what the hall is to see
-	Private any   // what is not for the hall; nil where there is nothing
-	Window  bool  // the hall has a window of its own
+	Scene   Scene // the scene that the audience should see
+	Private any   // identifies content that the audience must not see; nil if none
+	Window  bool  // the room view has its own window
 }
 
-// Covers reports whether the terminal shows the hall's picture. What opens under it waits there until it is uncovered.
+// CoversConsole reports whether the terminal shows the room view instead of the
+// console. A dialog that opens meanwhile waits until the console is uncovered.
 func (p *Privacy) Covers(c Console) bool {
-	return p.Slides(c) || p.covered || p.One && (p.holds(c.Scene) && c.Scene != p.lifted || p.Guards(c))
+	sceneTakesOver := p.One && p.claimsScreen(c.Scene) && c.Scene != p.dismissed
+	return p.Slides(c) || p.covered || sceneTakesOver || p.Guards(c)
 }
 
-// holds reports whether the one screen belongs to the hall: something holds its eyes, or was chosen for it.
-func (p *Privacy) holds(s Scene) bool { return s.Clears() || s == p.Choice.Scene }
+// claimsScreen reports whether s should fill a single screen, because it always
+// takes over or because it is pinned.
+func (p *Privacy) claimsScreen(s Scene) bool { return s.Clears() || s == p.Choice.Scene }
 
-// Guards reports whether the one screen is covered because of what would be seen on it.
-func (p *Privacy) Guards(c Console) bool { return p.One && c.Private != nil && c.Private != p.read }
+// HidesPrivateContent reports whether a single screen is covered because the
+// console shows private content.
+func (p *Privacy) Guards(c Console) bool {
+	return p.One && c.Private != nil && c.Private != p.uncovered
+}
 
-// Slides reports whether the title slide stands on this terminal: where there is no other that the hall sees.
-func (p *Privacy) Slides(c Console) bool { return p.slide && p.Choice.Hidden && p.mirrored(c) }
+// ShowsSlide reports whether the title slide covers this terminal. It does so
+// only if the audience has no other screen.
+func (p *Privacy) Slides(c Console) bool {
+	return p.slide && p.Choice.Hidden && p.audienceSeesTerminal(c)
+}
 
-// Refuses reports whether a key or a paste is not taken: the title slide stands on this terminal.
+// RefuseInput reports whether a key or paste must be ignored because the title
+// slide covers this terminal. It stores the result in p.InputRefused.
 func (p *Privacy) Refuses(c Console) bool {
 	p.Refused = p.Slides(c)
 	return p.Refused
 }
 
-// mirrored reports whether the hall sees this terminal, as far as can be known: it has no window of its own.
-func (p *Privacy) mirrored(c Console) bool { return p.One || !c.Window }
+// audienceSeesTerminal reports whether the audience is assumed to see this
+// terminal: in single-screen mode, or if the room view has no window of its
+// own.
+func (p *Privacy) audienceSeesTerminal(c Console) bool { return p.One || !c.Window }
 
-// Turn is F9: the terminal shows the hall's picture, or the console again.
+// ToggleCover handles F9, which switches between the room view and the console.
 func (p *Privacy) Turn(c Console) {
+	sceneDismissed := p.dismissed != Scene{} && p.claimsScreen(c.Scene)
 	switch {
 	case p.Covers(c):
-		p.covered, p.slide, p.lifted, p.read = false, false, c.Scene, c.Private
-	case p.One && (p.lifted != Scene{} && p.holds(c.Scene) || p.read != nil):
-		p.lifted, p.read = Scene{}, nil
+		p.covered, p.slide, p.dismissed, p.uncovered = false, false, c.Scene, c.Private
+	case p.One && (sceneDismissed || p.uncovered != nil):
+		p.dismissed, p.uncovered = Scene{}, nil
 	default:
 		p.covered = true
 	}
 }
 
-// Hide is F12: the title slide stands before everything, at once. Pressed again, what was there comes back. Where F9 has
-// uncovered the console since, it is the slide that comes back.
+// ToggleSlide handles F12, which immediately replaces everything with the title
+// slide, or restores the previous view. If F9 has uncovered the console since
+// the last F12, the slide comes back instead.
 func (p *Privacy) Hide(c Console) {
-	p.Choice.Hidden = !p.Choice.Hidden || p.mirrored(c) && !p.slide
+	consoleExposed := p.audienceSeesTerminal(c) && !p.slide
+	p.Choice.Hidden = !p.Choice.Hidden || consoleExposed
 	p.slide, p.Refused = p.Choice.Hidden, false
 }
 
-// SetOne says whether there is one screen only.
-func (p *Privacy) SetOne(one bool) { p.One, p.Asked, p.lifted, p.read = one, true, Scene{}, nil }
+// SetSingleScreen turns single-screen mode on or off, and forgets anything that
+// was dismissed or uncovered.
+func (p *Privacy) SetOne(single bool) {
+	p.One, p.Asked = single, true
+	p.dismissed, p.uncovered = Scene{}, nil
+}
 
-// Follow lets the hall's picture come up again once the one has passed that was taken off, or what was uncovered.
+// ExpireDismissals forgets the dismissed scene and the uncovered private
+// content once they are no longer current, so that the room view can cover the
+// console again.
 func (p *Privacy) Follow(c Console) {
-	if p.lifted != c.Scene {
-		p.lifted = Scene{}
+	if p.dismissed != c.Scene {
+		p.dismissed = Scene{}
 	}
-	if p.read != c.Private {
-		p.read = nil
+	if p.uncovered != c.Private {
+		p.uncovered = nil
 	}
 }
 
-// Public is what the hall is shown: nothing of what waits behind the title slide.
+// PublicChoice returns the Choice to send to the room view. While the title
+// slide is showing, it omits everything behind the slide.
 func (p *Privacy) Public() Choice {
 	if p.Choice.Hidden {
 		return Choice{Hidden: true}
@@ -101,44 +126,53 @@ func (p *Privacy) Public() Choice {
 	return p.Choice
 }
 
-// kept is what is kept of it for the next start.
-type kept struct {
+// savedPrivacy is the part of Privacy that is stored for the next start.
+type savedPrivacy struct {
 	Choice
 	Cover bool `json:"cover,omitempty"`
 }
 
-// Save gives what is kept for the next start; empty where there is nothing.
+// Encode returns the state to store for the next start, or "" if there is none.
 func (p *Privacy) Save() string {
-	k := kept{p.Choice, p.covered}
-	if k == (kept{}) {
+	saved := savedPrivacy{p.Choice, p.covered}
+	if saved == (savedPrivacy{}) {
 		return ""
 	}
-	raw, err := json.Marshal(k)
-	if err != nil { // made of texts and times: there is nothing that cannot be written
+	raw, err := json.Marshal(saved)
+	if err != nil { // cannot happen for strings and times
 		return ""
 	}
 	return string(raw)
 }
 
-// Resume takes up what was saved. What a later version has written is passed over: the hall then follows the meeting.
+// Restore loads state from the result of Encode. It ignores data that it cannot
+// parse, such as that of a later version; the room view then follows the
+// meeting.
 func (p *Privacy) Resume(raw string) {
-	var k kept
-	if raw != "" && json.Unmarshal([]byte(raw), &k) != nil {
-		k = kept{}
+	var saved savedPrivacy
+	if raw != "" && json.Unmarshal([]byte(raw), &saved) != nil {
+		saved = savedPrivacy{}
 	}
-	*p = Privacy{Choice: k.Choice, Sight: p.Sight, One: p.One, Asked: p.Asked, covered: k.Cover, slide: k.Hidden}
+	*p = Privacy{
+		Choice:  saved.Choice,
+		Sight:   p.Sight,
+		One:     p.One,
+		Asked:   p.Asked,
+		covered: saved.Cover,
+		slide:   saved.Hidden,
+	}
 }
 
-// Seated reports whether the hall is taken to be there: while the meeting runs, from shortly before it is to begin, and
-// until shortly after it was adjourned.
+// AudiencePresent reports whether the audience is assumed to be in the room:
+// from shortly before the planned start until shortly after the meeting closes.
 func Seated(m *meeting.Meeting, now time.Time) bool {
-	const come, gone = time.Hour, 15 * time.Minute
+	const arriveBefore, leaveAfter = time.Hour, 15 * time.Minute
 	switch m.Phase() {
 	case meeting.Planned:
 		until := m.Info.Start.Sub(now)
-		return until <= come && until > -24*time.Hour
+		return until <= arriveBefore && until > -24*time.Hour
 	case meeting.Ended:
-		return now.Sub(m.Adjourned) <= gone
+		return now.Sub(m.Adjourned) <= leaveAfter
 	}
 	return true
 }

@@ -7,89 +7,105 @@ import (
 	"thuky/meeting"
 )
 
-// Kind is what a scene is about.
+// A SceneKind is the type of content that a Scene shows.
 type Kind string
 
-// The kinds of scenes.
+// The types of scene.
 const (
-	Slide      Kind = "slide"      // the conference's title
-	Item       Kind = "item"       // the running item
-	Roll       Kind = "roll"       // who is here, the quorum
-	Speaker    Kind = "speaker"    // who speaks, the clock
-	Candidates Kind = "candidates" // who stands for a title
-	Count      Kind = "count"      // a round being counted
-	Result     Kind = "result"     // a declared round: who won
-	Table      Kind = "table"      // the same with its arithmetic
+	Slide      Kind = "slide"      // the meeting's title
+	Item       Kind = "item"       // the current agenda item
+	Roll       Kind = "roll"       // attendance and quorum
+	Speaker    Kind = "speaker"    // the speaker and the time left
+	Candidates Kind = "candidates" // the candidates for an election or award
+	Count      Kind = "count"      // a vote being counted
+	Result     Kind = "result"     // the winners of a declared vote
+	Table      Kind = "table"      // a declared vote with the totals for each name
 	Decision   Kind = "decision"
 	Pledge     Kind = "pledge"
-	Scores     Kind = "scores"  // the units with their points, from high to low
-	Message    Kind = "message" // a text of the secretary's
-	Tasks      Kind = "tasks"   // what earlier meetings left to do
-	Break      Kind = "break"   // until a time
+	Scores     Kind = "scores"  // the members ranked by points
+	Message    Kind = "message" // a text typed by the secretary
+	Tasks      Kind = "tasks"   // actions carried over from earlier meetings
+	Break      Kind = "break"   // a break, with its end time
 )
 
-// Scene names what the hall looks at: its kind, and the thing it is about where there are several.
+// A Scene identifies what the room view shows. ID selects the vote, election or
+// resolution, for the types that need one.
 type Scene struct {
 	Kind Kind       `json:"kind"`
 	ID   meeting.ID `json:"id,omitempty"`
 }
 
-// Choice is what the secretary has chosen for the hall. It is no part of the record. The zero Choice follows the meeting.
+// A Choice is what the secretary has selected for the room view. It is not part
+// of the meeting record. The zero Choice follows the meeting automatically.
 type Choice struct {
-	Scene  Scene     `json:"scene"`            // pinned; without a kind the meeting is followed
-	Read   int       `json:"read,omitempty"`   // of a result: so many winners have been read out; 0, or more than there are: all of them
-	Text   string    `json:"text,omitempty"`   // of a message, or of a break
-	Until  time.Time `json:"until"`            // the end of a break
-	After  uint64    `json:"after,omitempty"`  // the event after which it was chosen: what passes ends with the next thing for the hall to see
-	Over   Scene     `json:"over,omitzero"`    // what the meeting had come to when it was chosen
-	Hidden bool      `json:"hidden,omitempty"` // the title slide stands before all else
+	// Scene is the pinned scene. If its Kind is empty, nothing is pinned.
+	Scene Scene `json:"scene"`
+	// WinnersRead is how many winners of a result have been read out. If it is
+	// 0 or exceeds the number of winners, all of them are shown.
+	Read  int       `json:"read,omitempty"`
+	Text  string    `json:"text,omitempty"` // text of a message or a break
+	Until time.Time `json:"until"`          // end of a break
+	// ChosenAfter is the number of the last event when the scene was pinned. A
+	// temporary scene ends at the next event that the audience should see.
+	After  uint64 `json:"after,omitempty"`
+	Over   Scene  `json:"over,omitzero"`    // the automatic scene when Scene was pinned
+	Hidden bool   `json:"hidden,omitempty"` // show the title slide instead of everything else
 }
 
-// Choose is a scene that is chosen now.
-func Choose(m *meeting.Meeting, p Scene) Choice {
-	return Choice{Scene: p, After: m.Head().Seq, Over: Follow(m)}
+// PinScene returns a Choice that pins scene, starting from the current state of
+// m.
+func Choose(m *meeting.Meeting, scene Scene) Choice {
+	return Choice{Scene: scene, After: m.Head().Seq, Over: Follow(m)}
 }
 
-// Shown is the scene the hall sees of a meeting: the one chosen, as long as there is still such a thing, or the one the
-// meeting has come to.
+// VisibleScene returns the scene that the audience sees. It is the pinned scene
+// while that still exists and has not been superseded, and otherwise the result
+// of AutoScene.
 func (c Choice) Shown(m *meeting.Meeting) Scene {
 	if c.Hidden {
 		return Scene{Kind: Slide}
 	}
-	next, since := follow(m)
-	switch {
-	case c.Scene.Kind == "" || !exists(m, c.Scene):
-		return next
-	case since > c.After && (c.passes() || next != c.Over && next.Clears()):
-		// What holds the hall's eyes and has begun since comes before what was chosen and forgotten.
-		return next
+	auto, since := autoSceneSince(m)
+	if c.Scene.Kind == "" || !sceneExists(m, c.Scene) {
+		return auto
+	}
+	// A speech, count or result that began later replaces a pinned scene,
+	// which the secretary may have forgotten.
+	superseded := auto != c.Over && auto.Clears()
+	if since > c.After && (c.isTemporary() || superseded) {
+		return auto
 	}
 	return c.Scene
 }
 
-// passes reports whether what was chosen ends with the next thing there is to see: a message, a break, names that are read out
-// or their table.
-func (c Choice) passes() bool {
+// isTemporary reports whether the pinned scene ends as soon as there is
+// something new to show. That applies to a message, a break, a result table and
+// winners being read out.
+func (c Choice) isTemporary() bool {
 	return slices.Contains([]Kind{Message, Break, Table}, c.Scene.Kind) || c.Read > 0
 }
 
-// Clears reports whether a scene holds the hall's eyes: a clock, a count or a result. Where there is one screen only, it
-// is given to them.
-func (p Scene) Clears() bool { return slices.Contains([]Kind{Speaker, Count, Result, Table}, p.Kind) }
+// TakesOverScreen reports whether the scene is a speaker's clock, a count or a
+// result. In single-screen mode such a scene replaces the secretary's console.
+func (s Scene) Clears() bool { return slices.Contains([]Kind{Speaker, Count, Result, Table}, s.Kind) }
 
-// Follow is the scene a meeting has come to: what happened last in sight of the hall. Who has the floor comes before
-// all; what happened meanwhile is seen once the speech has ended. A count that goes on in another room, while other items
-// run, is not shown.
+// AutoScene returns the scene for the latest event that the audience should
+// see. A current speaker takes priority, and events during a speech are shown
+// after it ends. A count that continues elsewhere during other agenda items is
+// not shown.
 func Follow(m *meeting.Meeting) Scene {
-	s, _ := follow(m)
+	s, _ := autoSceneSince(m)
 	return s
 }
 
-// follow is Follow, with the number of the event that has led there; 0 for none.
-func follow(m *meeting.Meeting) (s Scene, since uint64) {
+// autoSceneSince is like AutoScene, but also returns the number of the event
+// that led to the scene, or 0 if there is none.
+func autoSceneSince(m *meeting.Meeting) (s Scene, since uint64) {
 	speaking := m.Speaking()
-	var ended uint64 // the event that ended the last speech, while what happened during it is looked through
-	begun := 0       // how often that speech was begun: anew after each pause
+	// The events are scanned backwards. While the scan is inside the last
+	// speech, these describe that speech.
+	var speechEnd uint64 // number of the event that ended it
+	startsLeft := 0      // its starts still to be passed; each resumption is one
 	for _, step := range slices.Backward(m.InForce()) {
 		seq := step.Event.Seq
 		switch b := step.Body.(type) {
@@ -99,50 +115,53 @@ func follow(m *meeting.Meeting) (s Scene, since uint64) {
 			switch {
 			case speaking != nil:
 				return Scene{Speaker, speaking.ID}, seq
-			case begun == 1: // nothing was to be seen meanwhile
-				return itemScene(m), ended
+			case startsLeft == 1: // nothing to show happened during the speech
+				return itemScene(m), speechEnd
 			}
-			begun--
+			startsLeft--
 		case meeting.SpeechEnded:
-			if ended = max(ended, seq); speaking == nil {
-				begun = spans(m, b.Speech)
+			speechEnd = max(speechEnd, seq)
+			if speaking == nil {
+				startsLeft = speechStartCount(m, b.Speech)
 			}
 		}
 		if speaking != nil {
 			continue
 		}
-		if s, ok := sceneOf(m, step.Body); ok {
-			return s, max(seq, ended)
+		if s, ok := sceneForEvent(m, step.Body); ok {
+			return s, max(seq, speechEnd)
 		}
 	}
-	return Scene{Kind: Slide}, ended
+	return Scene{Kind: Slide}, speechEnd
 }
 
-// spans is how often a speech was begun.
-func spans(m *meeting.Meeting, speech meeting.ID) int {
+// speechStartCount returns how many times a speech was started or resumed.
+func speechStartCount(m *meeting.Meeting, speech meeting.ID) int {
 	at := slices.IndexFunc(m.Speeches, func(s *meeting.Speech) bool { return s.ID == speech })
 	return len(m.Speeches[at].Spans)
 }
 
-// sceneOf is the scene that something leads to; ok is false for what the hall sees nothing of. Whatever is about a round, a
-// new decision or the candidates of a title shows these: only other kinds of events need a line of their own.
-func sceneOf(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
+// sceneForEvent returns the scene that the event payload b leads to. It returns
+// false if the audience should not see the event. Events about a vote, a new
+// resolution or an election's candidates are handled generically, so only other
+// event types need their own case.
+func sceneForEvent(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
 	switch b.(type) {
 	case meeting.ItemBegun, meeting.ItemFinished:
 		return itemScene(m), true
 	case meeting.UnitsMarked, meeting.MembershipChanged:
 		it := m.RunningItem()
-		return Scene{Kind: Roll}, it != nil && it.Part == meeting.RollCall && !voting(m, it)
+		return Scene{Kind: Roll}, it != nil && it.Part == meeting.RollCall && !hasOpenVote(m, it)
 	case meeting.PledgeSigned:
 		return Scene{Kind: Pledge}, true
 	case meeting.MoversCorrected:
 		return Scene{}, false
 	}
 	if r := m.RoundOf(b); r != nil {
-		return round(m, r)
+		return voteScene(m, r)
 	}
 	if d := m.DecisionOf(b); d != nil {
-		return decision(m, d.ID)
+		return decisionScene(m, d.ID)
 	}
 	if t := m.TitleOf(b); t != nil {
 		return Scene{Candidates, t.ID}, true
@@ -150,12 +169,14 @@ func sceneOf(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
 	return Scene{}, false
 }
 
-// voting reports whether a vote of an item is open: it stays in sight, whoever comes or leaves.
-func voting(m *meeting.Meeting, it *meeting.Item) bool {
+// hasOpenVote reports whether the agenda item has an open vote. The vote stays
+// on screen even if members arrive or leave.
+func hasOpenVote(m *meeting.Meeting, it *meeting.Item) bool {
 	return slices.ContainsFunc(m.OpenRounds(), func(r *meeting.Round) bool { return r.Item == it.ID })
 }
 
-// itemScene is the running item, or the title slide between items.
+// itemScene returns the scene for the current agenda item, or the title slide
+// between items.
 func itemScene(m *meeting.Meeting) Scene {
 	it := m.RunningItem()
 	switch {
@@ -169,8 +190,10 @@ func itemScene(m *meeting.Meeting) Scene {
 	return Scene{Kind: Item}
 }
 
-// round is the count of a round, or its result; what runs where it was given up or its result was declared void.
-func round(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
+// voteScene returns the count or result scene for r, or the current item if r
+// was abandoned or declared void. It returns false if r is being counted during
+// a different agenda item.
+func voteScene(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 	switch r.State {
 	case meeting.Void, meeting.Dropped, meeting.PutOff, meeting.Divided:
 		return itemScene(m), true
@@ -178,7 +201,9 @@ func round(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 		return Scene{Result, r.ID}, true
 	}
 	it, open := m.RunningItem(), m.Piles()
-	for _, x := range open { // of several that are counted at once the newest, whoever enters a paper
+	// Of several simultaneous counts, show the newest, whichever of them
+	// received the last ballot paper.
+	for _, x := range open {
 		if x.Item == r.Item && x.Title != "" && r.Title != "" {
 			r = x
 		}
@@ -186,13 +211,16 @@ func round(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 	return Scene{Count, r.ID}, it == nil || it.ID == r.Item
 }
 
-func decision(m *meeting.Meeting, id meeting.ID) (Scene, bool) {
+// decisionScene returns the scene for a resolution. It returns false if the
+// resolution does not exist or was struck out.
+func decisionScene(m *meeting.Meeting, id meeting.ID) (Scene, bool) {
 	d := m.Decision(id)
 	return Scene{Decision, id}, d != nil && d.Struck == ""
 }
 
-// exists reports whether what a scene is about is there, and in the state it shows: an undo may have taken it back.
-func exists(m *meeting.Meeting, s Scene) bool {
+// sceneExists reports whether the subject of s exists and is in the state that
+// s shows. An undo may have removed it.
+func sceneExists(m *meeting.Meeting, s Scene) bool {
 	switch s.Kind {
 	case Item:
 		return m.RunningItem() != nil
@@ -211,13 +239,14 @@ func exists(m *meeting.Meeting, s Scene) bool {
 		r := m.Round(s.ID)
 		return r != nil && r.State == meeting.Declared
 	case Decision:
-		_, ok := decision(m, s.ID)
+		_, ok := decisionScene(m, s.ID)
 		return ok
 	}
 	return true
 }
 
-// Scenes lists what of a meeting can be shown to the hall, in the order in which it is looked for.
+// AvailableScenes returns the scenes of m that can be shown, in the order in
+// which they are offered.
 func Scenes(m *meeting.Meeting) []Scene {
 	out := []Scene{{Kind: Slide}}
 	if m.RunningItem() != nil {

@@ -11,59 +11,65 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Texts are set in lines, and lines in blocks. All measures are dots: a cell has two above each other, and two beside each other where the
-// terminal has quadrants.
+// Text is set in lines, and lines are grouped in blocks. All measurements are
+// in dots. A cell is two dots high. It is two dots wide if the terminal has
+// quadrant characters, and otherwise one.
 
-// plain is the size of the terminal's own letters.
-var plain letters.Size
+// plainSize, the zero Size, stands for the terminal's ordinary text.
+var plainSize letters.Size
 
-// run is a text at a place in its line.
-type run struct {
-	letters.Line // its measures; without dots where it is plain
+// A textRun is a piece of text at a position in its line.
+type textRun struct {
+	letters.Line // measurements; has no dots for ordinary text
 	text         string
-	drawn        bool
+	large        bool // set in large letters
 	x            int
 	tone         Tone
-	bar          widget.Bar // in the place of a text
+	bar          widget.Bar // if set, drawn instead of text
 }
 
-// line is what stands on one baseline.
+// A line is a group of runs on one baseline.
 type line struct {
-	runs            []run
-	width, up, down int
+	runs                   []textRun
+	width, ascent, descent int
 }
 
-func (l *line) add(r run, x int) {
+func (l *line) addRun(r textRun, x int) {
 	r.x = x
-	l.runs, l.width, l.up, l.down = append(l.runs, r), max(l.width, x+r.Width), max(l.up, r.Up), max(l.down, r.Down)
+	l.runs = append(l.runs, r)
+	l.width = max(l.width, x+r.Width)
+	l.ascent, l.descent = max(l.ascent, r.Up), max(l.descent, r.Down)
 }
 
-// block is lines that are evenly spaced.
+// A block is a group of evenly spaced lines.
 type block struct {
-	lines []line
-	flush bool // at the left; else each stands in the middle
+	lines     []line
+	alignLeft bool // otherwise each line is centred
 }
 
-// pitch is how far one baseline is below the other. Plain lines need nothing between them.
-func (b block) pitch() int {
-	pitch := 2
-	for i := 1; i < len(b.lines) && b.drawn(); i++ {
-		pitch = max(pitch, b.lines[i-1].down+b.lines[i].up+1)
+// lineSpacing returns the distance between baselines. Lines of ordinary text
+// need no extra gap.
+func (b block) lineSpacing() int {
+	spacing := 2
+	for i := 1; i < len(b.lines) && b.hasLargeLetters(); i++ {
+		spacing = max(spacing, b.lines[i-1].descent+b.lines[i].ascent+1)
 	}
-	return pitch
+	return spacing
 }
 
-func (b block) drawn() bool {
-	return slices.ContainsFunc(b.lines, func(l line) bool { return l.runs[0].drawn })
+func (b block) hasLargeLetters() bool {
+	return slices.ContainsFunc(b.lines, func(l line) bool { return l.runs[0].large })
 }
 
-// stack gives where each block begins, one below the other with a gap, and where the last ends. Plain ones begin on whole rows.
-func stack(blocks []block, gap int) (tops []int, end int) {
+// stackBlocks returns the top of each block, and the bottom of the last, when
+// they are stacked with gap dots between them. A block of ordinary text starts
+// on a terminal row.
+func stackBlocks(blocks []block, gap int) (tops []int, end int) {
 	for i, b := range blocks {
 		if i > 0 {
 			end += gap
 		}
-		if !b.drawn() {
+		if !b.hasLargeLetters() {
 			end += end % 2
 		}
 		tops, end = append(tops, end), end+b.height()
@@ -76,51 +82,56 @@ func (b block) height() int {
 		return 0
 	}
 	last := b.lines[len(b.lines)-1]
-	if !last.runs[0].drawn && b.drawn() { // it may have to move down to a whole row
-		last.down++
+	if !last.runs[0].large && b.hasLargeLetters() { // ordinary text may move down to a terminal row
+		last.descent++
 	}
-	return b.lines[0].up + (len(b.lines)-1)*b.pitch() + last.down
+	return b.lines[0].ascent + (len(b.lines)-1)*b.lineSpacing() + last.descent
 }
 
-// setter sets texts for a terminal.
-type setter struct {
-	cell  int            // dots beside each other in a cell
-	width int            // of a line, at the most
-	sizes []letters.Size // from the smallest up
+// A typesetter sets text in lines for one terminal.
+type typesetter struct {
+	dotsPerCell int            // horizontal dots per cell: 1 or 2
+	width       int            // maximum width of a line
+	sizes       []letters.Size // smallest first
 }
 
-// set sets a text in one line: plain, where it has a letter that cannot be drawn.
-func (s setter) set(size letters.Size, text string, tone Tone) run {
+// typesetRun sets text on one line at size. It falls back to ordinary text if a
+// letter has no glyph.
+func (s typesetter) typesetRun(size letters.Size, text string, tone Tone) textRun {
 	if size.X > 0 {
 		if l, ok := size.Set(text); ok {
-			return run{Line: l, text: text, drawn: true, tone: tone}
+			return textRun{Line: l, text: text, large: true, tone: tone}
 		}
 	}
-	return run{Line: letters.Line{Width: widget.Width(text) * s.cell, Up: 2}, text: untied(text), tone: tone}
+	bounds := letters.Line{Width: widget.Width(text) * s.dotsPerCell, Up: 2}
+	return textRun{Line: bounds, text: withPlainSpaces(text), tone: tone}
 }
 
-// wrap sets a text in as few lines as it needs, of about one length. There are none where a word is too wide to be drawn.
-func (s setter) wrap(size letters.Size, text string, tone Tone, width int) (lines []line) {
+// wrap sets text in as few lines of similar length as fit width. It returns nil
+// if a word is too wide at size.
+func (s typesetter) wrap(size letters.Size, text string, tone Tone, width int) (lines []line) {
 	for paragraph := range strings.Lines(text) {
 		parts := []string{strings.TrimSpace(paragraph)}
-		all := s.set(size, parts[0], tone)
-		if size := size; all.Width > width {
-			if !all.drawn {
-				size = plain
+		unbroken := s.typesetRun(size, parts[0], tone)
+		if unbroken.Width > width {
+			breakSize := size
+			if !unbroken.large {
+				breakSize = plainSize
 			}
-			if parts = s.part(size, parts[0], width); parts == nil {
+			parts = s.breakLines(breakSize, parts[0], width)
+			if parts == nil {
 				return nil
 			}
 		}
-		for _, part := range filled(parts...) {
+		for _, part := range nonBlank(parts...) {
 			var l line
 			switch {
 			case len(parts) == 1:
-				l.add(all, 0)
-			case all.drawn:
-				l.add(s.set(size, part, tone), 0)
+				l.addRun(unbroken, 0)
+			case unbroken.large:
+				l.addRun(s.typesetRun(size, part, tone), 0)
 			default:
-				l.add(s.set(plain, part, tone), 0)
+				l.addRun(s.typesetRun(plainSize, part, tone), 0)
 			}
 			lines = append(lines, l)
 		}
@@ -128,17 +139,19 @@ func (s setter) wrap(size letters.Size, text string, tone Tone, width int) (line
 	return lines
 }
 
-// part parts a text that is too wide for one line.
-func (s setter) part(size letters.Size, text string, width int) []string {
-	words, widths := s.words(size, text, " ", width)
-	space := s.cell
+// breakLines splits text that is too wide for one line into lines of similar
+// length.
+func (s typesetter) breakLines(size letters.Size, text string, width int) []string {
+	words, widths := s.splitWords(size, text, " ", width)
+	space := s.dotsPerCell
 	if size.X > 0 {
-		space = size.X*7/8 + 3 // at the most
+		space = size.X*7/8 + 3 // upper bound
 	}
 	fill := func(width int) (lines []string) {
 		used := 0
 		for i, word := range words {
-			if used += space + widths[i]; i == 0 || used > width {
+			used += space + widths[i]
+			if i == 0 || used > width {
 				lines, used = append(lines, word), widths[i]
 			} else {
 				lines[len(lines)-1] += " " + word
@@ -148,64 +161,68 @@ func (s setter) part(size letters.Size, text string, width int) []string {
 	}
 	lines := fill(width)
 	for step := max(1, width/32); len(lines) > 1; width -= step {
-		even := fill(width - step)
-		if len(even) > len(lines) || width < step {
+		narrower := fill(width - step)
+		if len(narrower) > len(lines) || width < step {
 			break
 		}
-		lines = even
+		lines = narrower
 	}
 	return lines
 }
 
-// words are what no line is parted within. What is too wide is parted all the same where no smaller letters are left: at its no-break
-// spaces, and a plain word anywhere. Else there are none.
-func (s setter) words(size letters.Size, text, space string, width int) (words []string, widths []int) {
-	for _, word := range filled(strings.Split(text, space)...) {
-		parts, wide := []string{word}, []int{s.set(size, word, "").Width}
-		switch last := size.X == 0 || size.X == s.sizes[0].X; {
-		case wide[0] <= width:
-		case last && space == " ":
-			parts, wide = s.words(size, word, noBreak, width)
+// splitWords splits text at separator and returns the words with their widths.
+// At the smallest size, a word that is too wide is split at its no-break
+// spaces, and in ordinary text anywhere. If a word is still too wide,
+// splitWords returns nil.
+func (s typesetter) splitWords(size letters.Size, text, separator string, width int) (words []string, widths []int) {
+	for _, word := range nonBlank(strings.Split(text, separator)...) {
+		parts, partWidths := []string{word}, []int{s.typesetRun(size, word, "").Width}
+		switch smallest := size.X == 0 || size.X == s.sizes[0].X; {
+		case partWidths[0] <= width:
+		case smallest && separator == " ":
+			parts, partWidths = s.splitWords(size, word, noBreak, width)
 		case size.X == 0:
-			parts = strings.Split(ansi.Hardwrap(word, max(1, width/s.cell), false), "\n")
-			wide = slices.Repeat([]int{width}, len(parts))
+			parts = strings.Split(ansi.Hardwrap(word, max(1, width/s.dotsPerCell), false), "\n")
+			partWidths = slices.Repeat([]int{width}, len(parts))
 		default:
 			parts = nil
 		}
 		if parts == nil {
 			return nil, nil
 		}
-		words, widths = append(words, parts...), append(widths, wide...)
+		words, widths = append(words, parts...), append(widths, partWidths...)
 	}
 	return words, widths
 }
 
-// table sets rows: marks, names and values each in a column, and in plain letters a bar between the last two. A name takes the lines
-// that it needs, a long value one of its own. There are none where they cannot be drawn at that size.
-func (s setter) table(size letters.Size, rows []Row) (entries [][]line) {
-	gap := max(size.X*5/4, s.cell)
-	column := func(of func(Row) string) (width int) {
+// typesetTable sets rows with their marks, names and values in columns. In
+// ordinary text, a bar appears between the name and the value. A name wraps as
+// needed, and a long value gets its own line. It returns nil if the rows do not
+// fit at size.
+func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]line) {
+	gap := max(size.X*5/4, s.dotsPerCell)
+	columnWidth := func(field func(Row) string) (width int) {
 		for _, r := range rows {
-			if text := of(r); text != "" {
-				width = max(width, s.set(size, text, "").Width+gap)
+			if text := field(r); text != "" {
+				width = max(width, s.typesetRun(size, text, "").Width+gap)
 			}
 		}
 		return width
 	}
-	marks, names := column(func(r Row) string { return r.Mark }), column(func(r Row) string { return r.Name })
-	values := column(func(r Row) string {
-		if r.Bar.Of > 0 { // nothing moves when the votes get a figure more
+	marks, names := columnWidth(func(r Row) string { return r.Mark }), columnWidth(func(r Row) string { return r.Name })
+	values := columnWidth(func(r Row) string {
+		if r.Bar.Of > 0 { // reserve the full width, so that nothing moves when a total gains a digit
 			return strings.Repeat("0", len(strconv.Itoa(r.Bar.Of)))
 		}
 		return r.Value
 	})
-	beneath := marks+names+values > s.width && values > s.width/3
-	if beneath {
+	valueOnOwnLine := marks+names+values > s.width && values > s.width/3
+	if valueOnOwnLine {
 		values = 0
 	}
-	const shortest, longest = 8, 40 // cells of a bar
-	bar := min(s.width-marks-names-values-2*gap, longest*s.cell)
-	if size.X > 0 || len(rows) == 0 || rows[0].Bar.Of == 0 || bar < shortest*s.cell {
+	const minBarWidth, maxBarWidth = 8, 40 // in cells
+	bar := min(s.width-marks-names-values-2*gap, maxBarWidth*s.dotsPerCell)
+	if size.X > 0 || len(rows) == 0 || rows[0].Bar.Of == 0 || bar < minBarWidth*s.dotsPerCell {
 		bar = 0
 	}
 	end := min(s.width, marks+names+bar+values+2*gap)
@@ -214,28 +231,30 @@ func (s setter) table(size letters.Size, rows []Row) (entries [][]line) {
 		if lines == nil {
 			return nil
 		}
-		own := size // of the row's mark and value
-		if !lines[0].runs[0].drawn {
-			own = plain
+		rowSize := size // for the row's mark and value
+		if !lines[0].runs[0].large {
+			rowSize = plainSize
 		}
-		if beneath {
-			lines = append(lines, s.wrap(own, r.Value, Faint, s.width-marks)...)
+		if valueOnOwnLine {
+			lines = append(lines, s.wrap(rowSize, r.Value, Faint, s.width-marks)...)
 		}
-		for i, l := range lines { // further lines are set in, or they would be read as further names
+		for i, l := range lines { // indent continuation lines, so that they do not look like more names
 			lines[i] = line{}
-			lines[i].add(l.runs[0], marks+min(i, 1)*min(2*gap, s.width-marks-l.width))
+			lines[i].addRun(l.runs[0], marks+min(i, 1)*min(2*gap, s.width-marks-l.width))
 		}
-		if mark := s.set(own, r.Mark, r.Tone); r.Mark != "" {
-			lines[0].add(mark, marks-gap-mark.Width)
+		if r.Mark != "" {
+			mark := s.typesetRun(rowSize, r.Mark, r.Tone)
+			lines[0].addRun(mark, marks-gap-mark.Width)
 		}
 		if bar > 0 {
-			lines[0].add(run{Line: letters.Line{Width: bar}, bar: r.Bar, tone: r.Tone}, marks+names+gap)
+			lines[0].addRun(textRun{Line: letters.Line{Width: bar}, bar: r.Bar, tone: r.Tone}, marks+names+gap)
 		}
-		if value := s.set(own, r.Value, r.Tone); values > 0 {
-			if r.Tone == Honour { // which is the name's
+		if values > 0 {
+			value := s.typesetRun(rowSize, r.Value, r.Tone)
+			if r.Tone == Honour { // Honour applies to the name only
 				value.tone = Faint
 			}
-			lines[0].add(value, end-value.Width)
+			lines[0].addRun(value, end-value.Width)
 		}
 		entries = append(entries, lines)
 	}

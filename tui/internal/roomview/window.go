@@ -12,65 +12,66 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// WindowOptions are what the command line decides for the hall's window.
+// WindowOptions holds the command-line settings of a Window.
 type WindowOptions struct {
-	Lang     lang.Lang // until the program says another
-	KeepLang bool      // or also then
-	Waits    string    // the file that is waited for, where the user has named one
+	Lang     lang.Lang // used until the main program sends its language
+	KeepLang bool      // ignore the main program's language
+	Waits    string    // shown while waiting, if the user named a file
 	Theme    theme.Name
 	Now      func() time.Time
 	After    func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 }
 
-// Window is the hall's own window (thuky room): it shows the picture of the meeting that the running program holds, and takes no keys
-// but those that close it.
+// A Window is the Bubble Tea model of "thuky room". It shows the room view of
+// the meeting that is open in the main program. Its only commands are the keys
+// that close it.
 type Window struct {
 	terminal.Terminal
-	feed     Feed
-	opts     WindowOptions
-	follower Follower
-	turn     Turn
+	feed      Feed
+	opts      WindowOptions
+	follower  Follower
+	pageTimer Turn
 }
 
-// NewWindow makes the hall's window.
+// NewWindow returns a Window that shows the updates from feed.
 func NewWindow(feed Feed, opts WindowOptions) *Window {
 	return &Window{feed: feed, opts: opts, Terminal: terminal.New(opts.Theme)}
 }
 
-// RunWindow shows the hall's window on this terminal until it is closed.
+// RunWindow runs a Window on this terminal until it is closed.
 func RunWindow(feed Feed, opts WindowOptions) error {
 	opts.Now, opts.After = time.Now, tea.Tick
 	return terminal.Run(NewWindow(feed, opts))
 }
 
-// Init begins to listen, and starts the clock.
+// Init starts reading the feed and starts the clock.
 func (w *Window) Init() tea.Cmd {
-	return tea.Batch(w.listen(false), w.tick(), tea.RequestBackgroundColor)
+	return tea.Batch(w.readFeed(false), w.scheduleTick(), tea.RequestBackgroundColor)
 }
 
 type tickMsg struct{}
 
-func (w *Window) listen(again bool) tea.Cmd {
+func (w *Window) readFeed(resend bool) tea.Cmd {
 	feed := w.feed
 	return func() tea.Msg {
-		n, err := feed(again)
+		item, err := feed(resend)
 		if err != nil {
 			return tea.Quit()
 		}
-		return n
+		return item
 	}
 }
 
-func (w *Window) tick() tea.Cmd {
+func (w *Window) scheduleTick() tea.Cmd {
 	if w.opts.After == nil {
 		return nil
 	}
 	return w.opts.After(time.Second, func(time.Time) tea.Msg { return tickMsg{} })
 }
 
-// Update takes the news.
+// Update handles feed items, clock ticks and keys.
 func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if cmd, done := w.Hear(msg); done {
+	if cmd, handled := w.Hear(msg); handled {
 		return w, cmd
 	}
 	switch msg := msg.(type) {
@@ -78,17 +79,17 @@ func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		if s := w.follower.State(w.opts.Now()); Seated(s.M, s.Now) {
 			terminal.StayAwake()
 		}
-		return w, w.tick()
+		return w, w.scheduleTick()
 	case News:
-		again := w.follower.Learn(msg)
+		resend := w.follower.Learn(msg)
 		s := w.follower.State(w.opts.Now())
-		w.turn.To(s.M, s.Choice, w.opts.Now())
-		return w, w.listen(again)
+		w.pageTimer.To(s.M, s.Choice, w.opts.Now())
+		return w, w.readFeed(resend)
 	case tea.KeyPressMsg:
 		if key := msg.String(); key == "ctrl+c" || key == "ctrl+q" {
 			return w, tea.Quit
 		}
-		return w, terminal.Repaint // somebody else may have written on the wall
+		return w, terminal.Repaint // another program may have written to the terminal
 	}
 	return w, nil
 }
@@ -100,16 +101,17 @@ func (w *Window) lang() lang.Lang {
 	return w.follower.Lang(w.opts.Lang)
 }
 
-// Picture is what the window shows.
+// Picture returns the picture that the window currently shows.
 func (w *Window) Picture() Picture {
 	p := w.follower.Picture(w.lang(), w.opts.Now())
 	if p.State == "waiting" {
-		p.Then = filled(append(p.Then, name.Normalize(w.opts.Waits))...)
+		p.Then = nonBlank(append(p.Then, name.Normalize(w.opts.Waits))...)
 	}
 	return p
 }
 
-// View draws it.
+// View draws the current picture.
 func (w *Window) View() tea.View {
-	return w.Show(widget.Block(Draw(w.In(w.lang()), w.Picture(), w.opts.Now().Sub(w.turn.Since)), w.W, w.H), nil)
+	lines := Draw(w.In(w.lang()), w.Picture(), w.opts.Now().Sub(w.pageTimer.Since))
+	return w.Show(widget.Block(lines, w.W, w.H), nil)
 }

@@ -9,8 +9,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// orphan tells whether a line has a combining mark whose letter was cut away.
-func orphan(line string) bool {
+// hasOrphanedMark reports whether line has a combining mark whose base letter
+// was cut off.
+func hasOrphanedMark(line string) bool {
 	before := ' '
 	for _, r := range line {
 		if unicode.Is(unicode.Mn, r) && strings.ContainsRune(" …─│", before) {
@@ -21,8 +22,8 @@ func orphan(line string) bool {
 	return false
 }
 
-// WellFormed says what is wrong with a frame: its lines are as many as the window's, each is as wide as it, and no letter has lost a
-// part.
+// CheckFrame returns an error unless there are exactly h lines, none is wider
+// than w cells, and no letter is separated from its combining marks.
 func WellFormed(lines []string, w, h int) error {
 	if len(lines) != h {
 		return fmt.Errorf("%d lines", len(lines))
@@ -32,7 +33,7 @@ func WellFormed(lines []string, w, h int) error {
 		switch {
 		case ansi.StringWidth(l) > w:
 			return fmt.Errorf("line %d has %d cells: %q", i, ansi.StringWidth(l), plain)
-		case orphan(plain) || !norm.NFC.IsNormalString(plain):
+		case hasOrphanedMark(plain) || !norm.NFC.IsNormalString(plain):
 			return fmt.Errorf("line %d has torn letters: %q", i, plain)
 		}
 	}

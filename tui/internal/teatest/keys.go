@@ -8,7 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// Keys are the keys that write nothing, by their names; space is one that people know by its name.
+// NamedKeys maps key names to key codes, for the keys that type no text and for
+// the space bar.
 var Keys = map[string]rune{
 	"enter":     tea.KeyEnter,
 	"esc":       tea.KeyEscape,
@@ -37,8 +38,9 @@ var Keys = map[string]rune{
 	"f12":       tea.KeyF12,
 }
 
-// Key is the message of the key that Bubble Tea calls by this name, such as "enter", "ctrl+z" or "+". It panics for one that a plain
-// terminal cannot send: no program can rely on that.
+// Key returns the message for the key with the given Bubble Tea name, such as
+// "enter", "ctrl+z" or "+". It panics if a basic terminal cannot send the key,
+// because no program should rely on such a key.
 func Key(name string) tea.KeyPressMsg {
 	var key tea.KeyPressMsg
 	rest := name
@@ -53,23 +55,26 @@ func Key(name string) tea.KeyPressMsg {
 		code, _ = utf8.DecodeRuneInString(rest)
 	}
 	key.Code = code
-	sent := named || utf8.RuneCountInString(rest) == 1
+	sendable := named || utf8.RuneCountInString(rest) == 1
 	switch {
 	case key.Mod == 0 && (!named || code == tea.KeySpace):
 		key.Text = string(code)
-	case key.Mod == tea.ModCtrl && !named: // Ctrl+I and Ctrl+M are Tab and Enter
-		sent = sent && code >= 'a' && code <= 'z' && code != 'i' && code != 'm'
-	case key.Mod != 0 && code < utf8.RuneSelf: // these have no room for a modifier
-		sent = rest == "tab" && key.Mod == tea.ModShift || rest == "space" && key.Mod == tea.ModCtrl
+	case key.Mod == tea.ModCtrl && !named:
+		isLetter := code >= 'a' && code <= 'z'
+		sendable = sendable && isLetter && code != 'i' && code != 'm' // Ctrl+I and Ctrl+M are Tab and Enter
+	case key.Mod != 0 && code < utf8.RuneSelf: // an ASCII code cannot carry a modifier
+		shiftTab := rest == "tab" && key.Mod == tea.ModShift
+		ctrlSpace := rest == "space" && key.Mod == tea.ModCtrl
+		sendable = shiftTab || ctrlSpace
 	}
-	if !sent {
+	if !sendable {
 		panic(fmt.Sprintf("a plain terminal cannot send %q", name))
 	}
 	return key
 }
 
-// letter is the key that a terminal sends as this character.
-func letter(r rune) tea.KeyPressMsg {
+// keyForRune returns the key press that a terminal sends as the character r.
+func keyForRune(r rune) tea.KeyPressMsg {
 	switch {
 	case r == '\r' || r == '\n':
 		return tea.KeyPressMsg{Code: tea.KeyEnter}

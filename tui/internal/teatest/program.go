@@ -1,5 +1,10 @@
-// Package teatest runs Bubble Tea models in tests. A [Program] has no terminal: the test is the event loop, which makes it fast
-// and the same each time. What only bytes show is seen on a [Terminal].
+// Package teatest runs Bubble Tea models in tests.
+//
+// A [Program] needs no terminal: the test drives the event loop, which is fast
+// and deterministic. A [Terminal] emulates a real terminal, for behaviour that
+// only shows in the output bytes.
+//
+// The package is for tests only, and imports no other package of this module.
 package teatest
 
 import (
@@ -18,26 +23,29 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 )
 
-// Program is a model, and the event loop around it: Send gives it a message, runs the commands that come of it one after the other,
-// and returns when none is left.
+// A Program runs a model with a synchronous event loop. Send delivers a
+// message, runs the resulting commands one at a time, and returns when none is
+// left.
 type Program struct {
-	// Drawn reads what stands on the screen in letters of dots; nil where nothing ever does.
+	// LargeText, if set, returns the text that the screen shows in large
+	// letters, so that Want and WantNot can search it.
 	Drawn func() string
 
 	t        testing.TB
 	model    tea.Model
-	commands []tea.Cmd // to be run
-	waiting  []tea.Cmd // see ErrNoNews
-	held     []tea.Cmd // see Hold
+	commands []tea.Cmd // queued to run
+	blocked  []tea.Cmd // see ErrWouldBlock
+	held     []tea.Cmd // see HoldCommands
 	holding  bool
 	ended    bool
 
 	outside []string     // see Start
-	arrived chan tea.Msg // from there
+	arrived chan tea.Msg // results of the outside commands
 }
 
-// Start starts a model in a window of this size. Commands that wait for something outside of the test, such as another device, are named
-// by the function that makes them. They run beside the test: see Await.
+// Start starts model in a window of the given size. The outside arguments name
+// the functions whose commands wait for something external, such as another
+// device. Those commands run concurrently with the test; see Await.
 func Start(t testing.TB, model tea.Model, width, height int, outside ...string) *Program {
 	t.Helper()
 	p := &Program{t: t, model: model, outside: outside, arrived: make(chan tea.Msg, 100)}
@@ -46,11 +54,14 @@ func Start(t testing.TB, model tea.Model, width, height int, outside ...string) 
 	return p
 }
 
-// ErrNoNews is what a test's stand-in for the outside panics with where a command asks it for news and there are none: a real one would
-// wait. The command is run anew, from its beginning, before each message that the test sends and each look at the screen.
+// ErrWouldBlock is the value that a test fake panics with if a command asks it
+// for input and the real implementation would block. The command runs again
+// from its start before each message that the test sends and each time the test
+// reads the screen.
 var ErrNoNews = errors.New("there are no news")
 
-// Send gives the program messages, all of them before the first command that comes of them: so keys arrive that are read at once.
+// Send delivers all of msgs before it runs any resulting command, as happens
+// with keys that are read together.
 func (p *Program) Send(msgs ...tea.Msg) {
 	p.t.Helper()
 	if p.ended {
@@ -60,7 +71,7 @@ func (p *Program) Send(msgs ...tea.Msg) {
 	for _, msg := range msgs {
 		p.update(msg)
 	}
-	p.run()
+	p.runCommands()
 }
 
 func (p *Program) update(msg tea.Msg) {
@@ -68,18 +79,18 @@ func (p *Program) update(msg tea.Msg) {
 	case nil:
 	case tea.BatchMsg:
 		for _, cmd := range msg {
-			p.add(cmd)
+			p.queueCommand(cmd)
 		}
 	case tea.QuitMsg:
-		p.ended, p.commands, p.waiting, p.held = true, nil, nil, nil
+		p.ended, p.commands, p.blocked, p.held = true, nil, nil, nil
 	default:
 		var cmd tea.Cmd
 		p.model, cmd = p.model.Update(msg)
-		p.add(cmd)
+		p.queueCommand(cmd)
 	}
 }
 
-func (p *Program) add(cmd tea.Cmd) {
+func (p *Program) queueCommand(cmd tea.Cmd) {
 	switch {
 	case cmd == nil:
 	case p.holding:
@@ -89,8 +100,8 @@ func (p *Program) add(cmd tea.Cmd) {
 	}
 }
 
-// run runs commands, those too that come of them.
-func (p *Program) run() {
+// runCommands runs the queued commands, including any that they produce.
+func (p *Program) runCommands() {
 	for len(p.commands) > 0 {
 		cmd := p.commands[0]
 		p.commands = p.commands[1:]
@@ -98,24 +109,27 @@ func (p *Program) run() {
 			go func() { p.arrived <- cmd() }()
 			continue
 		}
-		p.update(p.result(cmd))
+		p.update(p.runCommand(cmd))
 	}
 }
 
-// within is what a stack trace adds to the name of a function for those that it makes.
+// within matches the suffix that the runtime adds to a function's name for its
+// closures and method values.
 var within = regexp.MustCompile(`(\.(func)?\d+)+$|-fm$`)
 
-// maker names the function that made a command, or is it. Others may stand before it, into which the compiler has put it.
+// maker returns the name of the function that is cmd or created it. It drops
+// the names of any functions into which the compiler inlined that function.
 func maker(cmd tea.Cmd) string {
 	name := within.ReplaceAllString(runtime.FuncForPC(reflect.ValueOf(cmd).Pointer()).Name(), "")
 	return name[strings.LastIndex(name, ".")+1:]
 }
 
-// result is what a command brings; nil where that has to wait for news.
-func (p *Program) result(cmd tea.Cmd) tea.Msg {
+// runCommand runs cmd and returns its message. If cmd panics with
+// ErrWouldBlock, it is saved for a retry and the result is nil.
+func (p *Program) runCommand(cmd tea.Cmd) tea.Msg {
 	defer func() {
-		if cause := recover(); cause == ErrNoNews { //nolint:errorlint // nobody wraps it
-			p.waiting = append(p.waiting, cmd)
+		if cause := recover(); cause == ErrNoNews { //nolint:errorlint // never wrapped
+			p.blocked = append(p.blocked, cmd)
 		} else if cause != nil {
 			panic(cause)
 		}
@@ -123,48 +137,52 @@ func (p *Program) result(cmd tea.Cmd) tea.Msg {
 	return cmd()
 }
 
-// catchUp asks again for news, and takes what has arrived from outside.
+// catchUp retries the blocked commands and delivers the results of outside
+// commands.
 func (p *Program) catchUp() {
-	p.commands, p.waiting = append(p.commands, p.waiting...), nil
-	p.run()
+	p.commands, p.blocked = append(p.commands, p.blocked...), nil
+	p.runCommands()
 	for len(p.arrived) > 0 {
 		p.update(<-p.arrived)
-		p.run()
+		p.runCommands()
 	}
 }
 
-// Hold holds commands back that come from now on, as a slow disk does: keys are taken and frames drawn meanwhile.
+// HoldCommands delays all new commands, to simulate a slow disk. Keys are still
+// handled and frames drawn.
 func (p *Program) Hold() { p.holding = true }
 
-// HoldNoMore lets commands run again that come from now on; those that are held back stay so.
+// StopHolding lets new commands run again. Commands that are already held stay
+// held.
 func (p *Program) HoldNoMore() { p.holding = false }
 
-// Step runs the command that has been held back the longest; it reports whether there was one.
+// RunNextHeld runs the oldest held command. It reports whether there was one.
 func (p *Program) Step() bool {
 	for len(p.held) > 0 {
 		cmd := p.held[0]
 		p.held = p.held[1:]
-		msg := p.result(cmd)
+		msg := p.runCommand(cmd)
 		p.update(msg)
-		p.run()
-		if _, group := msg.(tea.BatchMsg); !group { // which does nothing itself
+		p.runCommands()
+		if _, isBatch := msg.(tea.BatchMsg); !isBatch { // a batch does no work itself
 			return true
 		}
 	}
 	return false
 }
 
-// Release runs what was held back, and holds nothing back any more.
+// ReleaseCommands runs all held commands and stops holding new ones.
 func (p *Program) Release() {
 	p.HoldNoMore()
 	p.commands, p.held = p.held, nil
-	p.run()
+	p.runCommands()
 }
 
-// Ended reports whether the program has ended by itself.
+// Ended reports whether the model has quit.
 func (p *Program) Ended() bool { return p.ended }
 
-// Press presses keys by the names that Bubble Tea gives them, each when all has been done that came of the one before.
+// Press presses keys by their Bubble Tea names. It runs each key's commands
+// before it presses the next.
 func (p *Program) Press(keys ...string) {
 	p.t.Helper()
 	for _, name := range keys {
@@ -172,55 +190,58 @@ func (p *Program) Press(keys ...string) {
 	}
 }
 
-// Type types a text letter by letter; combining marks are keys of their own.
+// Type types text one rune at a time. A combining mark is a separate key.
 func (p *Program) Type(text string) {
 	p.t.Helper()
 	for _, r := range text {
-		p.Send(letter(r))
+		p.Send(keyForRune(r))
 	}
 }
 
-// Burst types a text that is read at once, as an input method writes it, or a hand that is faster than the disk.
+// TypeBurst delivers all keys of text before it runs any command, like an input
+// method or a typist who is faster than the disk.
 func (p *Program) Burst(text string) {
 	p.t.Helper()
 	var keys []tea.Msg
 	for _, r := range text {
-		keys = append(keys, letter(r))
+		keys = append(keys, keyForRune(r))
 	}
 	p.Send(keys...)
 }
 
-// Paste pastes a text as terminals do, which make carriage returns of its line breaks.
+// Paste pastes text as a terminal does, with its line breaks as carriage
+// returns.
 func (p *Program) Paste(text string) {
 	p.t.Helper()
 	p.Send(tea.PasteMsg{Content: strings.NewReplacer("\r\n", "\r", "\n", "\r").Replace(text)})
 }
 
-// Resize gives the window another size.
+// Resize changes the size of the window.
 func (p *Program) Resize(width, height int) {
 	p.t.Helper()
 	p.Send(tea.WindowSizeMsg{Width: width, Height: height})
 }
 
-// View is what the program shows, with colours and cursor.
+// View returns the model's current view, with colours and cursor.
 func (p *Program) View() tea.View {
 	p.catchUp()
 	return p.model.View()
 }
 
-// Frame is what is shown in a window of this size, line by line, with colours.
+// LinesAtSize resizes the window and returns the lines of the view, with
+// colours.
 func (p *Program) Frame(width, height int) []string {
 	p.t.Helper()
 	p.Resize(width, height)
 	return strings.Split(p.View().Content, "\n")
 }
 
-// Screen is what is shown: its lines without colours, blanks at their ends cut off.
+// Screen returns the current view without colours or trailing spaces.
 func (p *Program) Screen() string {
-	return trimmed(ansi.Strip(p.View().Content))
+	return trimTrailingSpaces(ansi.Strip(p.View().Content))
 }
 
-func trimmed(screen string) string {
+func trimTrailingSpaces(screen string) string {
 	lines := strings.Split(screen, "\n")
 	for i, l := range lines {
 		lines[i] = strings.TrimRight(l, " ")
@@ -228,18 +249,20 @@ func trimmed(screen string) string {
 	return strings.Join(lines, "\n")
 }
 
-// read is all that a person reads on the screen.
-func (p *Program) read() string {
+// visibleText returns the screen followed by any text that it shows in large
+// letters.
+func (p *Program) visibleText() string {
 	if p.Drawn == nil {
 		return p.Screen()
 	}
 	return p.Screen() + p.Drawn()
 }
 
-// Want fails the test unless each text is on the screen, within one line or over several.
+// Want fails the test unless the screen contains each text. A text may span
+// several lines.
 func (p *Program) Want(texts ...string) {
 	p.t.Helper()
-	screen := p.read()
+	screen := p.visibleText()
 	for _, text := range texts {
 		if !strings.Contains(screen, text) {
 			p.t.Fatalf("the screen does not show %q\n%s", text, screen)
@@ -247,39 +270,42 @@ func (p *Program) Want(texts ...string) {
 	}
 }
 
-// Await is Want for what comes from outside, in its own time.
+// Await is like Want, but waits for outside commands to produce the texts.
 func (p *Program) Await(texts ...string) {
 	p.t.Helper()
-	for late := time.After(patience); slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(p.Screen(), text) }); {
+	isMissing := func(text string) bool { return !strings.Contains(p.Screen(), text) }
+	for timeout := time.After(waitTimeout); slices.ContainsFunc(texts, isMissing); {
 		select {
 		case msg := <-p.arrived:
 			p.update(msg)
-			p.run()
-		case <-late:
+			p.runCommands()
+		case <-timeout:
 			p.Want(texts...)
 		}
 	}
 }
 
-// WantNot fails the test if one of the texts is on the screen.
+// WantNot fails the test if the screen contains any of the texts.
 func (p *Program) WantNot(texts ...string) {
 	p.t.Helper()
-	screen := p.read()
+	screen := p.visibleText()
 	if i := slices.IndexFunc(texts, func(text string) bool { return strings.Contains(screen, text) }); i >= 0 {
 		p.t.Fatalf("the screen shows %q\n%s", texts[i], screen)
 	}
 }
 
-// Golden compares the screen with the file testdata/TestName/name.golden beside the test, which go test -update writes.
+// Golden compares the screen with the file testdata/TestName/name.golden. Run
+// go test -update to write the file.
 func (p *Program) Golden(name string) {
 	p.t.Helper()
-	golden.RequireEqual(part{p.t, name}, p.Screen()+"\n")
+	golden.RequireEqual(suffixedTest{p.t, name}, p.Screen()+"\n")
 }
 
-// part is a test with one more part in its name, of which golden makes the name of the file.
-type part struct {
+// suffixedTest adds an element to a test's name, from which package golden
+// derives the file name.
+type suffixedTest struct {
 	testing.TB
 	name string
 }
 
-func (p part) Name() string { return p.TB.Name() + "/" + p.name }
+func (p suffixedTest) Name() string { return p.TB.Name() + "/" + p.name }

@@ -11,22 +11,22 @@ import (
 	"thuky/tui/internal/teatest"
 )
 
-// diary writes down each key in a command, then shows it, and hears news.
-type diary struct {
+// logModel logs each key through a command, and also logs the lines in news.
+type logModel struct {
 	lines []string
 	news  []string
 }
 
-func (d *diary) Init() tea.Cmd { return d.hear }
+func (d *logModel) Init() tea.Cmd { return d.readNews }
 
-func (d *diary) hear() tea.Msg {
+func (d *logModel) readNews() tea.Msg {
 	if len(d.news) == 0 {
 		panic(teatest.ErrNoNews)
 	}
 	return d.news
 }
 
-func (d *diary) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+func (d *logModel) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		return d, tea.Batch(nil, func() tea.Msg { return "wrote " + msg.String() }, func() tea.Msg { return nil })
@@ -34,15 +34,15 @@ func (d *diary) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		d.lines = append(d.lines, msg)
 	case []string:
 		d.lines, d.news = append(d.lines, msg...), nil
-		return d, d.hear
+		return d, d.readNews
 	}
 	return d, nil
 }
 
-func (d *diary) View() tea.View { return tea.NewView(strings.Join(d.lines, "\n")) }
+func (d *logModel) View() tea.View { return tea.NewView(strings.Join(d.lines, "\n")) }
 
-func TestCommandsAreHeldBack(t *testing.T) {
-	d := &diary{}
+func TestProgram_HoldsCommands(t *testing.T) {
+	d := &logModel{}
 	p := teatest.Start(t, d, 40, 10)
 	p.Press("a")
 	p.Want("wrote a")
@@ -58,8 +58,8 @@ func TestCommandsAreHeldBack(t *testing.T) {
 	p.Want("wrote a\nwrote b\nwrote d\nwrote c")
 }
 
-func TestNewsAreThereAtTheNextLook(t *testing.T) {
-	d := &diary{}
+func TestProgram_RetriesBlockedCommands(t *testing.T) {
+	d := &logModel{}
 	p := teatest.Start(t, d, 40, 10)
 	for i := range 3 {
 		d.news = []string{fmt.Sprint("news ", i)}
@@ -67,7 +67,7 @@ func TestNewsAreThereAtTheNextLook(t *testing.T) {
 	}
 }
 
-func TestNoKeyIsPressedThatATerminalCannotSend(t *testing.T) {
+func TestKey_RejectsUnsendableKeys(t *testing.T) {
 	sent := func(name string) (ok bool) {
 		defer func() { ok = recover() == nil }()
 		return teatest.Key(name).String() == name
@@ -76,10 +76,11 @@ func TestNoKeyIsPressedThatATerminalCannotSend(t *testing.T) {
 		"a", "+", "ế", "f10", "enter", "space", "shift+tab", "ctrl+space", "ctrl+z", "ctrl+up", "shift+f5",
 	} {
 		if !sent(name) {
-			t.Errorf("%s is not sent", name)
+			t.Errorf("Key rejects %q", name)
 		}
 	}
-	if i := slices.IndexFunc([]string{"", "ab", "ctrl+enter", "ctrl+i", "ctrl+1", "shift+enter", "shift+a"}, sent); i >= 0 {
-		t.Errorf("number %d is sent", i)
+	unsendable := []string{"", "ab", "ctrl+enter", "ctrl+i", "ctrl+1", "shift+enter", "shift+a"}
+	if i := slices.IndexFunc(unsendable, sent); i >= 0 {
+		t.Errorf("Key accepts %q", unsendable[i])
 	}
 }

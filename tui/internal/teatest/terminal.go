@@ -15,7 +15,8 @@ import (
 	"github.com/charmbracelet/x/vt"
 )
 
-// Terminal is an xterm in memory, for what only bytes show. It is told of each write, and so waits for a screen.
+// A Terminal is an in-memory xterm, for testing a program's output bytes. Its
+// waiting methods wake up on each write.
 type Terminal struct {
 	t       testing.TB
 	program *tea.Program
@@ -28,10 +29,12 @@ type Terminal struct {
 	written []byte
 }
 
-// patience is how long a test waits for what comes from outside: only a failure takes that long.
-const patience = 15 * time.Second
+// waitTimeout limits how long a test waits for concurrent work. Only a failing
+// test waits that long.
+const waitTimeout = 15 * time.Second
 
-// NewTerminal is a terminal on which nothing runs yet; whoever has it reads what is typed, and writes to it.
+// NewTerminal returns a terminal with no program running on it. A program reads
+// the typed keys from it and writes its output to it.
 func NewTerminal(t testing.TB, width, height int) *Terminal {
 	x := &Terminal{
 		t:       t,
@@ -41,7 +44,7 @@ func NewTerminal(t testing.TB, width, height int) *Terminal {
 		changed: make(chan struct{}),
 	}
 	t.Cleanup(func() { _ = x.screen.Close() })
-	go func() { // its answers to what it is asked
+	go func() { // forward the emulator's replies to queries as input
 		for answer := make([]byte, 256); ; {
 			n, err := x.screen.Read(answer)
 			if err != nil {
@@ -53,9 +56,10 @@ func NewTerminal(t testing.TB, width, height int) *Terminal {
 	return x
 }
 
-// Run runs a program on the terminal.
+// Run starts model on the terminal and returns immediately.
 func (x *Terminal) Run(model tea.Model) {
-	if runtime.GOOS != "windows" { // there alone Bubble Tea does not take it that a line feed leads to a new line
+	// Except on Windows, Bubble Tea expects a line feed to start a new line.
+	if runtime.GOOS != "windows" {
 		_, _ = x.screen.WriteString(ansi.SetModeLineFeedNewLine)
 	}
 	x.program = tea.NewProgram(model, tea.WithContext(x.t.Context()), tea.WithInput(x), tea.WithOutput(x),
@@ -65,14 +69,14 @@ func (x *Terminal) Run(model tea.Model) {
 	go func() {
 		_, err := x.program.Run()
 		x.ended <- err
-		_, _ = x.Write(nil) // whoever waits looks again
+		_, _ = x.Write(nil) // wake up WaitUntil
 	}()
 }
 
-// Type sends keys, all in one.
+// Type sends keys to the program in a single read.
 func (x *Terminal) Type(keys string) { x.keys <- keys }
 
-// Read gives what was typed, and what the terminal answers.
+// Read returns typed keys and the terminal's replies to queries.
 func (x *Terminal) Read(p []byte) (int, error) {
 	select {
 	case keys := <-x.keys:
@@ -82,7 +86,8 @@ func (x *Terminal) Read(p []byte) (int, error) {
 	}
 }
 
-// Write shows bytes, whoever they are from.
+// Write displays p on the terminal. Tests may call it to simulate another
+// program's output.
 func (x *Terminal) Write(p []byte) (int, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -91,10 +96,10 @@ func (x *Terminal) Write(p []byte) (int, error) {
 	return x.screen.Write(p)
 }
 
-// Send sends the program a message.
+// Send sends msg to the program.
 func (x *Terminal) Send(msg tea.Msg) { x.program.Send(msg) }
 
-// Resize gives the terminal another size, and tells the program.
+// Resize changes the size of the terminal and notifies the program.
 func (x *Terminal) Resize(width, height int) {
 	x.mu.Lock()
 	x.screen.Resize(width, height)
@@ -102,37 +107,40 @@ func (x *Terminal) Resize(width, height int) {
 	x.Send(tea.WindowSizeMsg{Width: width, Height: height})
 }
 
-// Screen is what is shown, without colours, blanks at the ends of lines cut off.
+// Screen returns the terminal's contents without colours or trailing spaces.
 func (x *Terminal) Screen() string {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return trimmed(x.screen.String())
+	return trimTrailingSpaces(x.screen.String())
 }
 
-// Written is how many bytes have been written to the terminal.
+// BytesWritten returns the number of bytes written to the terminal.
 func (x *Terminal) Written() int {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return len(x.written)
 }
 
-// Changed names what is not as in a new terminal, but for what stands on it.
-func (x *Terminal) Changed() (what []string) {
+// ChangedSettings returns the names of the modes and colours that differ from
+// those of a new terminal.
+func (x *Terminal) Changed() (names []string) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	fresh := state(vt.NewEmulator(1, 1))
-	for name, now := range state(x.screen) {
-		if now != fresh[name] {
-			what = append(what, name)
+	defaults := emulatorSettings(vt.NewEmulator(1, 1))
+	for name, value := range emulatorSettings(x.screen) {
+		if value != defaults[name] {
+			names = append(names, name)
 		}
 	}
-	if bytes.LastIndex(x.written, []byte(ansi.SetModeBracketedPaste)) > bytes.LastIndex(x.written, []byte(ansi.ResetModeBracketedPaste)) {
-		what = append(what, "bracketed paste")
+	pasteOn := bytes.LastIndex(x.written, []byte(ansi.SetModeBracketedPaste))
+	pasteOff := bytes.LastIndex(x.written, []byte(ansi.ResetModeBracketedPaste))
+	if pasteOn > pasteOff {
+		names = append(names, "bracketed paste")
 	}
-	return what
+	return names
 }
 
-func state(e *vt.Emulator) map[string]any {
+func emulatorSettings(e *vt.Emulator) map[string]any {
 	shape, blinks := e.CursorStyle()
 	return map[string]any{
 		"the alternate screen":  e.IsAltScreen(),
@@ -144,20 +152,21 @@ func state(e *vt.Emulator) map[string]any {
 	}
 }
 
-// Until waits until something holds, of which it is asked after each write.
-func (x *Terminal) Until(holds func() bool, what string) {
+// WaitUntil waits until condition is true, checking it after each write. After
+// a timeout it fails the test with description.
+func (x *Terminal) Until(condition func() bool, description string) {
 	x.t.Helper()
-	for late := time.After(patience); ; {
+	for timeout := time.After(waitTimeout); ; {
 		x.mu.Lock()
 		changed := x.changed
 		x.mu.Unlock()
-		if holds() {
+		if condition() {
 			return
 		}
 		select {
 		case <-changed:
-		case <-late:
-			x.t.Fatalf("in vain it was waited for %s\n%s", what, x.Screen())
+		case <-timeout:
+			x.t.Fatalf("timed out waiting for %s\n%s", description, x.Screen())
 		}
 	}
 }
@@ -170,9 +179,9 @@ func (x *Terminal) Want(texts ...string) {
 	}
 }
 
-// Ended waits until the program has ended, and gives its error.
+// WaitForExit waits until the program has ended and returns its error.
 func (x *Terminal) Ended() error {
 	x.t.Helper()
-	x.Until(func() bool { return len(x.ended) > 0 }, "its end")
+	x.Until(func() bool { return len(x.ended) > 0 }, "the program to end")
 	return <-x.ended
 }

@@ -12,29 +12,30 @@ import (
 	"thuky/tui/internal/teatest"
 )
 
-// poster shows the lines it is sent.
-type poster struct{ lines []string }
+// linesModel shows the lines that it is sent.
+type linesModel struct{ lines []string }
 
-func (m *poster) Init() tea.Cmd { return nil }
+func (m *linesModel) Init() tea.Cmd { return nil }
 
-func (m *poster) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+func (m *linesModel) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if lines, ok := msg.([]string); ok {
 		m.lines = lines
 	}
 	return m, nil
 }
 
-func (m *poster) View() tea.View {
+func (m *linesModel) View() tea.View {
 	view := tea.NewView(strings.Join(m.lines, "\n"))
 	view.AltScreen = true
 	return view
 }
 
-// Whatever the differences between two frames, a terminal shows the later one. Tests without a terminal rely on that.
-func TestEveryFrameComesThrough(t *testing.T) {
+// After any two frames, the terminal shows exactly the second. Tests that use
+// no terminal rely on this.
+func TestTerminal_ShowsLatestFrame(t *testing.T) {
 	width, height := 30, 8
 	term := teatest.NewTerminal(t, width, height)
-	term.Run(&poster{lines: []string{"first"}})
+	term.Run(&linesModel{lines: []string{"first"}})
 	term.Want("first")
 	letters := []string{
 		"a", " ", " ", "  ", "-", "ế", "Ờ", "e\u0302\u0301", "đ", "│", "═", "☐", "会", "\x1b[1;44m", "\x1b[m",

@@ -5,13 +5,15 @@ import (
 	"strings"
 )
 
-// The console of Windows 10 is no terminal as others are: it lacks signs and brackets no paste. Windows Terminal has both.
+// Unlike Windows Terminal, the Windows 10 console lacks many symbols and has no
+// bracketed paste.
 
-// consoleVariable makes any terminal be taken for that console, or none, whatever the system says: "windows" or "none".
+// consoleVariable names the environment variable that overrides detection of
+// the Windows 10 console. Its value is "windows" or "none".
 const consoleVariable = "THUKY_CONSOLE"
 
-// isConsole reports whether this program is shown by that console.
-func isConsole() bool {
+// isWindowsConsole reports whether the program runs in the Windows 10 console.
+func isWindowsConsole() bool {
 	switch os.Getenv(consoleVariable) {
 	case "windows":
 		return true
@@ -21,9 +23,11 @@ func isConsole() bool {
 	return false
 }
 
-// consoleSigns puts in the place of each sign that the console's fonts lack one of WGL4, which they all have. Each is one cell
-// wide, and what marks votes stays different. The end of a bar is rounded down to half a cell.
-var consoleSigns = strings.NewReplacer(
+// consoleSymbols replaces the symbols that the Windows console's fonts lack
+// with symbols from WGL4, which they all have. Each replacement is one cell
+// wide, and different vote marks stay different. The end of a bar is rounded
+// down to half a cell.
+var consoleSymbols = strings.NewReplacer(
 	"✓", "√", "✗", "×", "✱", "*", "✎", "…",
 	"▸", "►", "◂", "◄", "▶", "»", "⌫", "◄", "↵", "┘",
 	"╭", "┌", "╮", "┐", "╰", "└", "╯", "┘",

@@ -4,5 +4,5 @@ package terminal
 
 func hasConsoleWindow() bool { return false }
 
-// StayAwake does nothing: only Windows has one call for it.
+// StayAwake does nothing. Only Windows has a single call that prevents sleep.
 func StayAwake() {}

@@ -13,9 +13,10 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Its fonts have every sign that is drawn anywhere, in a cell as wide, and those of different votes differ.
-func TestTheConsoleHasEverySign(t *testing.T) {
-	looks := 0
+// After replacement, the golden screens contain only symbols that the console's
+// fonts have, and their width is unchanged.
+func TestWindowsConsole_ReplacesMissingSymbols(t *testing.T) {
+	checked := 0
 	console := New(theme.Dark)
 	console.Console = true
 	check := func(path string, file fs.DirEntry, err error) error {
@@ -26,16 +27,16 @@ func TestTheConsoleHasEverySign(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		looks++
-		look := console.Show(string(golden), nil).Content
-		for _, r := range look {
-			if r > unicode.MaxASCII && !unicode.IsLetter(r) && !strings.ContainsRune(wgl4+quarters, r) {
+		checked++
+		screen := console.Show(string(golden), nil).Content
+		for _, r := range screen {
+			if r > unicode.MaxASCII && !unicode.IsLetter(r) && !strings.ContainsRune(wgl4+quadrantBlocks, r) {
 				t.Errorf("%s has %c, %U", path, r, r)
 				break
 			}
 		}
-		if ansi.StringWidth(look) != ansi.StringWidth(string(golden)) {
-			t.Errorf("%s has another width", path)
+		if ansi.StringWidth(screen) != ansi.StringWidth(string(golden)) {
+			t.Errorf("the width of %s changed", path)
 		}
 		return nil
 	}
@@ -44,13 +45,15 @@ func TestTheConsoleHasEverySign(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if looks == 0 {
-		t.Fatal("there is nothing to look at")
+	if checked == 0 {
+		t.Fatal("no golden files were found")
 	}
 }
 
-// wgl4 is what is drawn of the signs in Windows Glyph List 4, which the fonts of every console have.
+// wgl4 lists the symbols of Windows Glyph List 4 that the program uses. Every
+// console font has them.
 const wgl4 = "\u00a0·×–—‘’“”•…′›»−≤≥←↑→↓─│┬┴┼═┌┐└┘▀▄█▌■□▪►◄○●◦√"
 
-// quarters are of large letters, which are set without them for a console.
-const quarters = "▘▖▝▞▛▗▚▙▐▜▟"
+// quadrantBlocks appear only in large letters, which are drawn without them in
+// the Windows console.
+const quadrantBlocks = "▘▖▝▞▛▗▚▙▐▜▟"

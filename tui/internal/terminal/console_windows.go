@@ -2,8 +2,10 @@ package terminal
 
 import "golang.org/x/sys/windows"
 
-// hasConsoleWindow asks for the class of the window that shows the program. Other terminals have the console work for them behind
-// a window of another class; that they name themselves in the environment (WT_SESSION) fails them after a double click.
+// hasConsoleWindow reports whether the program's window has the class of the
+// classic console. Other terminals run the console behind a window of another
+// class. WT_SESSION cannot be used instead, because it is not set when the
+// program is started by a double click.
 func hasConsoleWindow() bool {
 	window, _, _ := windows.NewLazySystemDLL("kernel32.dll").NewProc("GetConsoleWindow").Call()
 	var class [64]uint16
@@ -11,11 +13,12 @@ func hasConsoleWindow() bool {
 	return err == nil && windows.UTF16ToString(class[:n]) == "ConsoleWindowClass"
 }
 
-var executionState = windows.NewLazySystemDLL("kernel32.dll").NewProc("SetThreadExecutionState")
+var setThreadExecutionState = windows.NewLazySystemDLL("kernel32.dll").NewProc("SetThreadExecutionState")
 
-// StayAwake starts the system's count until the screen goes dark, or the computer to sleep, anew. Nothing is left set once it is no longer
-// called.
+// StayAwake resets the idle timers that turn off the display and put the
+// computer to sleep. It leaves no setting behind, so it must be called
+// repeatedly.
 func StayAwake() {
 	const system, display = 1, 2
-	_, _, _ = executionState.Call(system | display) // there is no other way to try
+	_, _, _ = setThreadExecutionState.Call(system | display) // there is no fallback if this fails
 }

@@ -7,8 +7,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// Crash is a fault of the program itself that ended the screen. What had been shown was saved; the terminal is as it was
-// before.
+// A Crash is the error that Run returns after a panic. Everything shown before
+// the panic has been saved, and the terminal has been restored.
 type Crash struct {
 	Cause any
 	Stack []byte
@@ -16,17 +16,18 @@ type Crash struct {
 
 func (c *Crash) Error() string { return fmt.Sprintf("tui: the program has a fault: %v", c.Cause) }
 
-// guard keeps a fault of the program from taking the terminal with it: the screen closes in order, and Run tells of the
-// fault. It knows nothing of what it guards.
-type guard struct {
+// A panicGuard wraps any model and recovers its panics, so that the program
+// quits normally and restores the terminal. Run then reports the panic.
+type panicGuard struct {
 	tea.Model
-	crash *Crash
-	last  tea.View
-	quit  func() // ends the program where nothing else would; may be nil
+	crash    *Crash
+	lastView tea.View // the last view drawn successfully
+	quit     func()   // quits the program after a panic in View; may be nil
 }
 
-// caught takes a panic down; the first one counts.
-func (g *guard) caught() {
+// recoverPanic recovers a panic and records it, unless one is recorded already.
+// It must be deferred.
+func (g *panicGuard) recoverPanic() {
 	if cause := recover(); cause != nil && g.crash == nil {
 		g.crash = &Crash{cause, debug.Stack()}
 	}
@@ -34,12 +35,13 @@ func (g *guard) caught() {
 
 type crashMsg struct{ *Crash }
 
-// Init guards the model's Init.
-func (g *guard) Init() tea.Cmd { return g.watch(g.Model.Init()) }
+// Init calls the model's Init and guards the command that it returns.
+func (g *panicGuard) Init() tea.Cmd { return g.guardCommand(g.Model.Init()) }
 
-// Update guards the model's Update, and what it returns.
-func (g *guard) Update(msg tea.Msg) (m tea.Model, cmd tea.Cmd) {
-	m = g // also where Update panics
+// Update calls the model's Update and guards the command that it returns. After
+// a panic it returns tea.Quit.
+func (g *panicGuard) Update(msg tea.Msg) (m tea.Model, cmd tea.Cmd) {
+	m = g // the result must be set even if Update panics
 	if crash, ok := msg.(crashMsg); ok && g.crash == nil {
 		g.crash = crash.Crash
 	}
@@ -49,32 +51,33 @@ func (g *guard) Update(msg tea.Msg) (m tea.Model, cmd tea.Cmd) {
 		}
 	}()
 	if g.crash == nil {
-		defer g.caught()
+		defer g.recoverPanic()
 		g.Model, cmd = g.Model.Update(msg)
-		cmd = g.watch(cmd)
+		cmd = g.guardCommand(cmd)
 	}
 	return m, cmd
 }
 
-// View guards the model's View; what cannot be drawn leaves the picture as it was.
-func (g *guard) View() (v tea.View) {
-	v = g.last
+// View calls the model's View. After a panic it returns the previous view.
+func (g *panicGuard) View() (v tea.View) {
+	v = g.lastView
 	if g.crash != nil {
 		return v
 	}
 	defer func() {
 		if g.crash != nil && g.quit != nil {
-			go g.quit() // not before this frame is done with
+			go g.quit() // Quit blocks until this frame is finished
 		}
 	}()
-	defer g.caught()
+	defer g.recoverPanic()
 	v = g.Model.View()
-	g.last = v
+	g.lastView = v
 	return v
 }
 
-// watch guards a command, which runs beside the program, and those that it brings.
-func (g *guard) watch(cmd tea.Cmd) tea.Cmd {
+// guardCommand wraps cmd, which runs in another goroutine, so that a panic
+// becomes a crashMsg. It also wraps the commands of a batch that cmd returns.
+func (g *panicGuard) guardCommand(cmd tea.Cmd) tea.Cmd {
 	if cmd == nil {
 		return nil
 	}
@@ -87,7 +90,7 @@ func (g *guard) watch(cmd tea.Cmd) tea.Cmd {
 		msg = cmd()
 		if batch, ok := msg.(tea.BatchMsg); ok {
 			for i := range batch {
-				batch[i] = g.watch(batch[i])
+				batch[i] = g.guardCommand(batch[i])
 			}
 		}
 		return msg

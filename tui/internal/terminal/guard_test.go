@@ -11,16 +11,16 @@ import (
 	"thuky/tui/internal/teatest"
 )
 
-// faulty is a program with a fault wherever it is told to have one.
-type faulty struct{ where string }
+// panickingModel panics in the place that the last key selects.
+type panickingModel struct{ lastKey string }
 
-func (f *faulty) Init() tea.Cmd { return nil }
+func (f *panickingModel) Init() tea.Cmd { return nil }
 
-func (f *faulty) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+func (f *panickingModel) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if key, ok := msg.(tea.KeyPressMsg); ok {
-		f.where = key.String()
+		f.lastKey = key.String()
 	}
-	switch f.where {
+	switch f.lastKey {
 	case "u":
 		panic("in Update")
 	case "c":
@@ -31,8 +31,8 @@ func (f *faulty) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return f, nil
 }
 
-func (f *faulty) View() tea.View {
-	if f.where == "v" {
+func (f *panickingModel) View() tea.View {
+	if f.lastKey == "v" {
 		panic("in View")
 	}
 	v := tea.NewView("all is well")
@@ -40,24 +40,24 @@ func (f *faulty) View() tea.View {
 	return v
 }
 
-// A fault of the program closes the screen in order, and is told with its stack.
-func TestAFaultClosesTheScreenInOrder(t *testing.T) {
+// A panic restores the terminal and is reported with its stack.
+func TestPanicGuard_RestoresTerminal(t *testing.T) {
 	for key, want := range map[string]string{"u": "in Update", "c": "in a command", "b": "in a batch", "v": "in View"} {
-		g := &guard{Model: &faulty{}}
+		g := &panicGuard{Model: &panickingModel{}}
 		term := teatest.NewTerminal(t, 40, 5)
 		term.Run(g)
 		term.Want("all is well")
 		term.Type(key)
 		if key == "v" {
-			term.Type("x") // the next message finds it
+			term.Type("x") // the next message makes the guard quit
 		}
 		if err := term.Ended(); err != nil {
 			t.Fatalf("%s: %v", key, err)
 		}
 		if left := term.Changed(); len(left) > 0 {
-			t.Errorf("%s: the terminal has still %q", key, left)
+			t.Errorf("%s: terminal settings were not restored: %q", key, left)
 		}
-		if g.crash == nil || g.crash.Cause != want || !strings.Contains(string(g.crash.Stack), "faulty") {
+		if g.crash == nil || g.crash.Cause != want || !strings.Contains(string(g.crash.Stack), "panickingModel") {
 			t.Errorf("%s: the crash is %+v", key, g.crash)
 		}
 		if err := error(g.crash); !errors.As(err, new(*Crash)) || !strings.Contains(err.Error(), want) {

@@ -29,14 +29,17 @@ const (
 	pasteLength = 64
 )
 
-// Waits reports whether the burst is holding back any keys.
+// Pending reports whether the burst is holding back any keys.
 func (b *Burst) Waits() bool { return len(b.keys) > 0 }
 
 // Accepts reports whether key can be the next key of a paste. A tab or a line
 // break can begin one only if takesRows is true.
 func (b *Burst) Accepts(key tea.KeyPressMsg, takesRows bool) bool {
 	_, separator := separators[key.String()]
-	return key.Text != "" || separator && (takesRows || b.Waits())
+	if key.Text != "" {
+		return true
+	}
+	return separator && (takesRows || b.Waits())
 }
 
 // Add holds back a key that the burst accepts. The caller must call End with
@@ -48,7 +51,9 @@ func (b *Burst) Add(key tea.KeyPressMsg, takesRows bool) (wait time.Duration, nu
 	if key.Text != "" {
 		b.text.WriteString(key.Text)
 		b.hasLetter = true
-		b.pastingRows = b.pastingRows || takesRows && b.hasBreak
+		if takesRows && b.hasBreak {
+			b.pastingRows = true
+		}
 	} else {
 		b.text.WriteByte(separators[key.String()])
 		b.hasBreak = b.hasLetter

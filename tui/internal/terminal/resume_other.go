@@ -4,5 +4,6 @@ package terminal
 
 import tea "charm.land/bubbletea/v2"
 
-// resume does nothing: a process is not stopped here.
-func resume(*tea.Program) (stop func()) { return func() {} }
+// restoreOnResume does nothing, because processes cannot be suspended on this
+// system.
+func restoreOnResume(*tea.Program) (stop func()) { return func() {} }

@@ -11,26 +11,28 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// resume takes the terminal back when the process goes on after it was stopped, until stop is called: whoever had it
-// meanwhile has set it up for himself, and written on it. To Bubble Tea that is a program that it ran in between.
-func resume(p *tea.Program) (stop func()) {
-	again := make(chan os.Signal, 1)
-	signal.Notify(again, syscall.SIGCONT)
+// restoreOnResume sets up and redraws the terminal each time the process
+// continues after being suspended, until stop is called. Another program may
+// have changed the terminal in the meantime. Running an empty external command
+// makes Bubble Tea do this.
+func restoreOnResume(p *tea.Program) (stop func()) {
+	resumed := make(chan os.Signal, 1)
+	signal.Notify(resumed, syscall.SIGCONT)
 	go func() {
-		for range again {
-			p.Send(tea.Exec(gone{}, nil)())
+		for range resumed {
+			p.Send(tea.Exec(noopCommand{}, nil)())
 		}
 	}()
 	return func() {
-		signal.Stop(again)
-		close(again)
+		signal.Stop(resumed)
+		close(resumed)
 	}
 }
 
-// gone is a program that has ended already.
-type gone struct{}
+// noopCommand is a tea.ExecCommand that returns immediately.
+type noopCommand struct{}
 
-func (gone) Run() error          { return nil }
-func (gone) SetStdin(io.Reader)  {}
-func (gone) SetStdout(io.Writer) {}
-func (gone) SetStderr(io.Writer) {}
+func (noopCommand) Run() error          { return nil }
+func (noopCommand) SetStdin(io.Reader)  {}
+func (noopCommand) SetStdout(io.Writer) {}
+func (noopCommand) SetStderr(io.Writer) {}

@@ -9,15 +9,18 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// Run runs a model on this terminal. That the terminal has gone (SIGHUP: a window closed, a connection lost) or that the
-// program is told to end (SIGQUIT) is no error: all that was shown is saved, and it ends in order. Windows tells a closed window as SIGTERM, which
-// Bubble Tea takes for the wish to quit.
+// Run runs m on the process's terminal. It returns a *Crash if m panics.
+//
+// Losing the terminal (SIGHUP, from a closed window or a lost connection) and
+// SIGQUIT are not errors: everything shown has been saved, and the program
+// quits normally. Windows reports a closed window as SIGTERM, which Bubble Tea
+// treats as a request to quit.
 func Run(m tea.Model) error {
 	hangUp, stop := signal.NotifyContext(context.Background(), syscall.SIGHUP, syscall.SIGQUIT)
 	defer stop()
-	p, g := program(m)
+	p, g := newGuardedProgram(m)
 	defer context.AfterFunc(hangUp, p.Quit)()
-	defer resume(p)()
+	defer restoreOnResume(p)()
 	_, err := p.Run()
 	switch {
 	case g.crash != nil:
@@ -28,16 +31,18 @@ func Run(m tea.Model) error {
 	return err
 }
 
-// NewProgram is a program for another terminal than this one. A fault of it ends it alone.
+// NewProgram returns a program that runs m on another terminal, such as an SSH
+// session. A panic in m ends only that program.
 func NewProgram(m tea.Model, options ...tea.ProgramOption) *tea.Program {
-	p, _ := program(m, options...)
+	p, _ := newGuardedProgram(m, options...)
 	return p
 }
 
-func program(m tea.Model, options ...tea.ProgramOption) (*tea.Program, *guard) {
-	g := &guard{Model: m}
-	// Of two keys within a twentieth of a second the second waits for it. Bubble Tea looks thirty times after every change of a
-	// running clock else, and the computer hardly sleeps.
+func newGuardedProgram(m tea.Model, options ...tea.ProgramOption) (*tea.Program, *panicGuard) {
+	g := &panicGuard{Model: m}
+	// At 20 frames per second, a key waits at most 50 ms to be drawn. At the
+	// default rate, Bubble Tea wakes 30 times after each tick of a running
+	// clock, and the processor hardly sleeps.
 	p := tea.NewProgram(g, append(options, tea.WithFPS(20))...)
 	g.quit = p.Quit
 	return p, g

@@ -1,5 +1,11 @@
-// Package terminal is the terminal under a program: what is known of it, the look that follows from that, and what makes up for
-// the console of Windows 10. Run has a program shown on it, and gives it back as it was, whatever happens.
+// Package terminal adapts a Bubble Tea program to the terminal that it runs on.
+//
+// A model embeds [Terminal] to track the size, colour depth and theme. [Run]
+// runs a model and restores the terminal afterwards, even after a panic. The
+// package also makes up for the Windows 10 console: it replaces missing symbols,
+// and [Burst] detects pastes.
+//
+// Of the UI packages it may import only theme and widget.
 package terminal
 
 import (
@@ -19,44 +25,50 @@ const (
 	MinHeight = 18
 )
 
-// Terminal is what a program knows of the terminal it is drawn on, and the look that follows from it.
+// A Terminal holds the known properties of a terminal and the theme that suits
+// them.
 type Terminal struct {
 	W, H    int
-	Dark    bool // its background
+	Dark    bool
 	Depth   theme.Depth
-	Look    theme.Name
+	Look    theme.Name // as chosen by the user; may be theme.Auto
 	Theme   *theme.Theme
-	Console bool // see isConsole
+	Console bool // the Windows 10 console, which lacks many symbols
 
-	textMode bool // it is the text console of Linux, whose fonts have as few signs
+	linuxConsole bool // the Linux text console, whose fonts also lack symbols
 }
 
-// New is a terminal of which nothing is known yet, with the theme that was chosen.
-func New(look theme.Name) Terminal {
-	t := Terminal{Dark: true, Console: isConsole(), textMode: os.Getenv("TERM") == "linux"}
-	t.SetTheme(look)
+// New returns a Terminal with the given theme. Its size and colours are unknown
+// until HandleTerminalMsg receives them.
+func New(name theme.Name) Terminal {
+	t := Terminal{Dark: true, Console: isWindowsConsole(), linuxConsole: os.Getenv("TERM") == "linux"}
+	t.SetTheme(name)
 	return t
 }
 
-// SetTheme has the terminal in another theme.
-func (t *Terminal) SetTheme(look theme.Name) {
-	t.Look = look
-	t.paint()
+// SetTheme switches to the named theme.
+func (t *Terminal) SetTheme(name theme.Name) {
+	t.Look = name
+	t.rebuildTheme()
 }
 
-// paint makes the look anew, for what is known of the terminal.
-func (t *Terminal) paint() { t.Theme = theme.New(t.Look, t.Dark, t.Depth) }
+// rebuildTheme updates t.Theme for the current theme name, background and
+// colour depth.
+func (t *Terminal) rebuildTheme() { t.Theme = theme.New(t.Look, t.Dark, t.Depth) }
 
-// Hear takes what the terminal says of itself, and the key that has it painted anew; it reports whether that was all there was
-// to msg.
-func (t *Terminal) Hear(msg tea.Msg) (cmd tea.Cmd, done bool) {
+// HandleTerminalMsg handles the terminal's size and colour reports, and the
+// redraw key F10. It reports whether it consumed msg.
+func (t *Terminal) Hear(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		switch msg.String() {
 		case "f10":
-			return Repaint, true // somebody else may have written on it: the system does, to all who are logged in
+			// The system may have broadcast a message to all terminals.
+			return Repaint, true
 		case "ctrl+space":
-			return nil, true // so says Windows' console of Shift, Ctrl and Alt alone: it has no meaning anywhere
+			// The Windows console sends this for Shift, Ctrl or Alt alone, so
+			// it is never bound to an action.
+			return nil, true
 		}
 		return nil, false
 	case tea.WindowSizeMsg:
@@ -64,43 +76,47 @@ func (t *Terminal) Hear(msg tea.Msg) (cmd tea.Cmd, done bool) {
 		return Repaint, true
 	case tea.BackgroundColorMsg:
 		t.Dark = msg.IsDark()
-		t.paint()
+		t.rebuildTheme()
 	case tea.ColorProfileMsg:
 		t.Depth = theme.DepthOf(msg.Profile)
-		t.paint()
+		t.rebuildTheme()
 	default:
 		return nil, false
 	}
 	return nil, true
 }
 
-// Repaint draws everything anew, on all lines: a picture that was drawn while the window grew may have left it scrolling no more
-// lines than it had before.
+// Repaint is a command that redraws the whole screen. It first resets the
+// scrolling region, which a frame drawn while the window grew may have left at
+// the old height.
 func Repaint() tea.Msg {
-	const allLines = ansi.SaveCursor + "\x1b[r" + ansi.RestoreCursor
-	return tea.Sequence(tea.Raw(allLines), tea.ClearScreen)()
+	const resetScrollRegion = ansi.SaveCursor + "\x1b[r" + ansi.RestoreCursor
+	return tea.Sequence(tea.Raw(resetScrollRegion), tea.ClearScreen)()
 }
 
-// In is the whole of the terminal, to be drawn on in a language.
+// NewFrame returns a frame that covers the whole terminal, for drawing in the
+// given language.
 func (t *Terminal) In(lang lang.Lang) widget.Frame {
-	return widget.Frame{W: t.W, H: t.H, Theme: t.Theme, Lang: lang, Coarse: t.Console || t.textMode}
+	return widget.Frame{W: t.W, H: t.H, Theme: t.Theme, Lang: lang, Coarse: t.Console || t.linuxConsole}
 }
 
-// ownShape is the shape that the user has chosen for the terminal's cursor. Bubble Tea has no name for it, but asks for just that
-// where this one does not blink.
-const ownShape tea.CursorShape = -1
+// defaultCursorShape selects the cursor shape that the user has configured.
+// Bubble Tea has no constant for it, but sends the right sequence for this
+// value if the cursor does not blink.
+const defaultCursorShape tea.CursorShape = -1
 
-// Show puts a picture on the terminal, alone.
+// NewView returns a view that shows content on the alternate screen in the
+// theme's colours. The cursor may be nil.
 func (t *Terminal) Show(content string, cursor *tea.Cursor) tea.View {
 	if t.Console {
-		content = consoleSigns.Replace(content)
+		content = consoleSymbols.Replace(content)
 	}
 	v := tea.NewView(content)
 	v.AltScreen = true
 	if cursor != nil {
-		own := *cursor
-		own.Shape, own.Blink = ownShape, false
-		v.Cursor = &own
+		adjusted := *cursor
+		adjusted.Shape, adjusted.Blink = defaultCursorShape, false
+		v.Cursor = &adjusted
 	}
 	v.WindowTitle = "thuky"
 	v.BackgroundColor, v.ForegroundColor = t.Theme.Background, t.Theme.Foreground

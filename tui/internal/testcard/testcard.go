@@ -1,5 +1,8 @@
-// Package testcard is the test card for a projector (thuky check-screen): what must be seen well from the back of the hall
-// before the meeting begins.
+// Package testcard implements "thuky check-screen", a test card for checking
+// before a meeting that a projector is legible from the back of the room.
+//
+// [Run] shows a [Card] on the terminal. Of the UI packages it may import
+// roomview, terminal, text, theme and widget.
 package testcard
 
 import (
@@ -22,23 +25,26 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Card is a program of its own: a page, and keys that lead through the themes.
+// A Card is the Bubble Tea model of the test card. Its keys cycle through the
+// themes.
 type Card struct {
-	lang   lang.Lang
-	themes []theme.Name
-	at     int
-	now    func() time.Time
+	lang       lang.Lang
+	themes     []theme.Name
+	themeIndex int // index of the current theme
+	now        func() time.Time
 
 	terminal.Terminal
-	out     io.Writer       // to the terminal
-	asked   time.Time       // when the terminal was asked something
-	answers []time.Duration // how long it took, each time
+	out        io.Writer       // the terminal's output
+	probeSent  time.Time       // when the last latency probe was sent
+	roundTrips []time.Duration // round-trip time of each probe
 }
 
-// asks is how often the terminal is asked how fast it is: once may be by chance.
-const asks = 5
+// probeCount is the number of latency probes to send. A single one may be slow
+// by chance.
+const probeCount = 5
 
-// New makes the test card for the terminal behind out; it begins with a theme, the others follow.
+// New returns a Card for the terminal that out writes to, starting with the
+// theme first.
 func New(lang lang.Lang, first theme.Name, now func() time.Time, out io.Writer) *Card {
 	c := &Card{lang: lang, now: now, Terminal: terminal.New(first), themes: []theme.Name{first}, out: out}
 	for _, n := range theme.Names() {
@@ -54,69 +60,76 @@ func Run(lang lang.Lang, first theme.Name) error {
 	return terminal.Run(New(lang, first, time.Now, os.Stdout))
 }
 
-// Init asks for the terminal's background, and how fast it answers.
-func (c *Card) Init() tea.Cmd { return tea.Batch(tea.RequestBackgroundColor, c.ask()) }
+// Init requests the terminal's background colour and starts measuring its
+// latency.
+func (c *Card) Init() tea.Cmd { return tea.Batch(tea.RequestBackgroundColor, c.sendProbe()) }
 
-// ask asks the terminal what every one of them answers: the time it takes is the least that a key takes to be seen. Bubble Tea
-// would send the question with the next frame, and that time would be its own.
-func (c *Card) ask() tea.Cmd {
-	c.asked = c.now()
+// sendProbe sends a query that every terminal answers. The round trip is a
+// lower bound on the delay before a key press is seen. The query is written
+// directly, because Bubble Tea would hold it until the next frame and add its
+// own delay.
+func (c *Card) sendProbe() tea.Cmd {
+	c.probeSent = c.now()
 	return func() tea.Msg {
-		_, _ = io.WriteString(c.out, ansi.RequestPrimaryDeviceAttributes) // where it fails, no answer comes
+		_, _ = io.WriteString(c.out, ansi.RequestPrimaryDeviceAttributes) // after a failure the card keeps waiting
 		return nil
 	}
 }
 
-// heard takes down how long an answer took, and asks again until it is known well enough.
-func (c *Card) heard() tea.Cmd {
-	if len(c.answers) == asks {
+// recordProbeReply records the round-trip time of a probe, and sends another
+// until there are enough.
+func (c *Card) recordProbeReply() tea.Cmd {
+	if len(c.roundTrips) == probeCount {
 		return nil
 	}
-	if c.answers = append(c.answers, c.now().Sub(c.asked)); len(c.answers) == asks {
+	c.roundTrips = append(c.roundTrips, c.now().Sub(c.probeSent))
+	if len(c.roundTrips) == probeCount {
 		return nil
 	}
-	return c.ask()
+	return c.sendProbe()
 }
 
-// latency is the median of the answers.
-func (c *Card) latency() time.Duration {
-	sorted := slices.Sorted(slices.Values(c.answers))
+// medianLatency returns the median round-trip time of the probes.
+func (c *Card) medianLatency() time.Duration {
+	sorted := slices.Sorted(slices.Values(c.roundTrips))
 	return sorted[len(sorted)/2]
 }
 
-// Update turns to the next theme, measures anew, or closes.
+// Update handles probe replies and the keys that change the theme or close the
+// card.
 func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if cmd, done := c.Hear(msg); done {
+	if cmd, handled := c.Hear(msg); handled {
 		return c, cmd
 	}
 	switch msg := msg.(type) {
 	case uv.PrimaryDeviceAttributesEvent:
-		return c, c.heard()
+		return c, c.recordProbeReply()
 	case tea.KeyPressMsg:
 		switch msg.String() {
 		case "esc", "ctrl+c", "ctrl+q":
 			return c, tea.Quit
 		case "space", "right", "down", "enter":
-			return c, c.turn(1)
+			return c, c.cycleTheme(1)
 		case "left", "up":
-			return c, c.turn(-1)
+			return c, c.cycleTheme(-1)
 		}
 	}
 	return c, nil
 }
 
-// turn goes to another theme.
-func (c *Card) turn(by int) tea.Cmd {
-	c.at = (c.at + by + len(c.themes)) % len(c.themes)
-	c.SetTheme(c.themes[c.at])
-	if len(c.answers) < asks { // it is being asked already
+// cycleTheme moves step places through the themes and measures the latency
+// again.
+func (c *Card) cycleTheme(step int) tea.Cmd {
+	c.themeIndex = (c.themeIndex + step + len(c.themes)) % len(c.themes)
+	c.SetTheme(c.themes[c.themeIndex])
+	if len(c.roundTrips) < probeCount { // a measurement is already in progress
 		return nil
 	}
-	c.answers = nil
-	return c.ask()
+	c.roundTrips = nil
+	return c.sendProbe()
 }
 
-// View draws the card, with a margin where there is room for one.
+// View draws the card, with a margin if the window is large enough.
 func (c *Card) View() tea.View {
 	f := c.In(c.lang)
 	margin := max(0, (f.W-80)/20)
@@ -129,51 +142,53 @@ func (c *Card) View() tea.View {
 
 func (c *Card) draw(f widget.Frame) []string {
 	t := f.Theme
-	top := append([]string{t.Title.Render(f.T(text.CardTitle)) + "  " + t.Dim.Render(f.T(text.CardKeys))}, c.facts(f)...)
+	title := t.Title.Render(f.T(text.CardTitle)) + "  " + t.Dim.Render(f.T(text.CardKeys))
+	top := append([]string{title}, c.terminalReport(f)...)
 	parts := []struct {
-		word  lang.Text
+		label lang.Text
 		lines []string
-	}{{text.CardLetters, letters(f)}, {text.CardBars, bars(f, 1)}, {text.CardColours, c.colours(f)}}
-	const smallest = 6 // lines of the hall's letters
-	least := len(top) + 1 + smallest
+	}{{text.CardLetters, sampleLetters(f)}, {text.CardBars, sampleBars(f, 1)}, {text.CardColours, c.sampleStyles(f)}}
+	const minSampleHeight = 6 // for the sample of large letters
+	minHeight := len(top) + 1 + minSampleHeight
 	for _, p := range parts {
-		least += 1 + len(p.lines)
+		minHeight += 1 + len(p.lines)
 	}
-	var gap []string // before each part, where there is room
-	if least+len(parts)+1 <= f.H {
-		gap, least = []string{""}, least+len(parts)+1
+	var gap []string // a blank line before each part, if there is space
+	if minHeight+len(parts)+1 <= f.H {
+		gap, minHeight = []string{""}, minHeight+len(parts)+1
 	}
-	if thick := bars(f, 2); least+len(thick)-len(parts[1].lines) <= f.H {
+	if thick := sampleBars(f, 2); minHeight+len(thick)-len(parts[1].lines) <= f.H {
 		parts[1].lines = thick
 	}
 	lines := top
 	for _, p := range parts {
-		lines = append(append(append(lines, gap...), widget.Rule(f, f.T(p.word))), p.lines...)
+		lines = append(append(append(lines, gap...), widget.Rule(f, f.T(p.label))), p.lines...)
 	}
 	lines = append(append(lines, gap...), widget.Rule(f, f.T(text.CardHall)))
-	return append(lines,
-		roomview.Draw(f.Inner(f.W, max(0, f.H-len(lines))+1), roomview.Picture{Names: []string{f.T(text.CardSample)}},
-			0)...)
+	sample := roomview.Picture{Names: []string{f.T(text.CardSample)}}
+	return append(lines, roomview.Draw(f.Inner(f.W, max(0, f.H-len(lines))+1), sample, 0)...)
 }
 
-// bars are bars of several lengths, each so many lines high, without what is missing of them.
-func bars(f widget.Frame, high int) []string {
+// sampleBars draws bars of several lengths, each height lines high, without
+// their empty parts.
+func sampleBars(f widget.Frame, height int) []string {
 	var out []string
 	for i, n := range []int{1, 4, 9, 13} {
 		bar := f.Theme.Bar.Render(strings.TrimRight(widget.ThickBar(n, 13, max(1, f.W-8)), "·"))
 		if i > 0 {
-			out = append(out, make([]string, high-1)...)
+			out = append(out, make([]string, height-1)...)
 		}
 		out = append(out, widget.FitRight(strconv.Itoa(n), 3)+" "+bar)
-		for range high - 1 {
+		for range height - 1 {
 			out = append(out, "    "+bar)
 		}
 	}
 	return out
 }
 
-// facts say how large the screen is and what that is enough for, how many colours there are, and how fast it answers.
-func (c *Card) facts(f widget.Frame) []string {
+// terminalReport describes the terminal: its size and whether that is enough,
+// its colours and its latency.
+func (c *Card) terminalReport(f widget.Frame) []string {
 	t := f.Theme
 	enough, style := f.T(text.CardGood), t.Good
 	switch {
@@ -183,10 +198,10 @@ func (c *Card) facts(f widget.Frame) []string {
 		enough, style = f.T(text.CardSmall), t.Warn
 	}
 	latency, speed := f.T(text.CardWaiting), t.Dim
-	if len(c.answers) == asks {
-		ms := float64(c.latency().Microseconds()) / 1000
+	if len(c.roundTrips) == probeCount {
+		ms := float64(c.medianLatency().Microseconds()) / 1000
 		latency, speed = f.T(text.CardLatency, text.Decimal(f.Lang, ms)), t.Good
-		if c.latency() > 100*time.Millisecond {
+		if c.medianLatency() > 100*time.Millisecond {
 			latency, speed = latency+" "+f.T(text.CardSlow), t.Warn
 		}
 	}
@@ -202,7 +217,7 @@ func (c *Card) facts(f widget.Frame) []string {
 		s     string
 	}{
 		{style, f.T(text.CardSize, c.W, c.H) + enough},
-		{t.Text, f.T(text.CardTheme, c.shown(f)) + " · " + f.T(colours) + c.contrast(f)},
+		{t.Text, f.T(text.CardTheme, c.themeLabel(f)) + " · " + f.T(colours) + c.contrastLabel(f)},
 		{speed, latency},
 	} {
 		out = append(out, widget.Styled(l.style, widget.Wrap(l.s, f.W))...)
@@ -210,27 +225,30 @@ func (c *Card) facts(f widget.Frame) []string {
 	return out
 }
 
-// shown names the theme, and what it has become on this background.
-func (c *Card) shown(f widget.Frame) string {
-	if on := c.Look.On(c.Dark); on != c.Look {
-		return f.T(text.CardBecame, text.Themes[on])
+// themeLabel returns the name of the theme. For Auto it names the theme that
+// suits the background.
+func (c *Card) themeLabel(f widget.Frame) string {
+	if resolved := c.Look.On(c.Dark); resolved != c.Look {
+		return f.T(text.CardBecame, text.Themes[resolved])
 	}
 	return f.T(text.Themes[c.Look])
 }
 
-// contrast says by how much the least visible text stands out, where the program chooses its colours itself.
-func (c *Card) contrast(f widget.Frame) string {
-	switch least := theme.Least(c.Look, c.Dark, c.Depth); {
-	case least > 0:
-		return " · " + f.T(text.CardContrast, text.Decimal(f.Lang, least))
+// contrastLabel returns the theme's lowest contrast ratio as text, or a note if
+// the terminal defines the colours.
+func (c *Card) contrastLabel(f widget.Frame) string {
+	switch ratio := theme.Least(c.Look, c.Dark, c.Depth); {
+	case ratio > 0:
+		return " · " + f.T(text.CardContrast, text.Decimal(f.Lang, ratio))
 	case c.Depth == theme.Sixteen:
 		return " · " + f.T(text.CardOwnColours)
 	}
 	return ""
 }
 
-// letters are all the Vietnamese letters: a row in which every letter is as wide as the figure under it.
-func letters(f widget.Frame) []string {
+// sampleLetters draws all Vietnamese letters above a row of digits, to show
+// whether each letter takes exactly one cell.
+func sampleLetters(f widget.Frame) []string {
 	const all = "aàảãáạăằẳẵắặâầẩẫấậeèẻẽéẹêềểễếệiìỉĩíịoòỏõóọôồổỗốộơờởỡớợuùủũúụưừửữứựyỳỷỹýỵđ"
 	rows := [][]rune{[]rune(strings.ToUpper(all)), []rune(all), nil}
 	for i := range rows[0] {
@@ -245,14 +263,15 @@ func letters(f widget.Frame) []string {
 	return out
 }
 
-// colours name each meaning in its own style, with the sign that tells it without colour.
-func (c *Card) colours(f widget.Frame) []string {
+// sampleStyles draws the name of each style in that style, with the symbol that
+// identifies it without colour.
+func (c *Card) sampleStyles(f widget.Frame) []string {
 	t := f.Theme
 	var out []string
 	line := ""
 	for _, s := range []struct {
 		style theme.Style
-		word  lang.Text
+		label lang.Text
 	}{
 		{t.Title, text.CardTitleStyle},
 		{t.Text, text.CardText},
@@ -265,7 +284,7 @@ func (c *Card) colours(f widget.Frame) []string {
 		{t.Selected, text.CardSelected},
 		{t.Badge, text.CardBadge},
 	} {
-		part := s.style.Render(f.T(s.word))
+		part := s.style.Render(f.T(s.label))
 		if line != "" && widget.Width(line)+widget.Width(part)+2 > f.W {
 			out, line = append(out, line), ""
 		}

@@ -18,17 +18,17 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// start is when the clock of a test stands.
+// start is the fixed time of the tests' clock.
 var start = time.Date(2020, 12, 18, 14, 0, 0, 0, time.UTC)
 
-func TestTheTestCard(t *testing.T) {
+func TestCard_Golden(t *testing.T) {
 	for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 		t.Run(lang.String(), func(t *testing.T) {
 			card := teatest.Start(t, New(lang, theme.Auto, func() time.Time { return start }, io.Discard), 80, 24)
 			for range 5 {
 				card.Send(uv.PrimaryDeviceAttributesEvent{})
 			}
-			card.Want(text.CardLatency.In(lang, text.Decimal(lang, 0))) // the clock of the test stands
+			card.Want(text.CardLatency.In(lang, text.Decimal(lang, 0))) // the test's clock does not advance
 			card.Golden("80x24")
 			card.Resize(160, 45)
 			card.Golden("160x45")
@@ -40,14 +40,15 @@ func TestTheTestCard(t *testing.T) {
 			card.Want("60×18")
 			card.Press("esc")
 			if !card.Ended() {
-				t.Error("it goes on")
+				t.Error("Esc did not close the card")
 			}
 		})
 	}
 }
 
-// The terminal is asked five times how fast it is, and the median of it is told: one answer may be late by chance.
-func TestTheLatencyIsAMedian(t *testing.T) {
+// The card reports the median of five probes, because one reply may be late by
+// chance.
+func TestCard_ReportsMedianLatency(t *testing.T) {
 	now := start
 	c := New(lang.Vietnamese, theme.Dark, func() time.Time { return now }, io.Discard)
 	c.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
@@ -56,13 +57,15 @@ func TestTheLatencyIsAMedian(t *testing.T) {
 		now = now.Add(ms * time.Millisecond)
 		c.Update(uv.PrimaryDeviceAttributesEvent{})
 	}
-	if want, all := text.CardLatency.In(lang.Vietnamese, "5,0"), ansi.Strip(c.View().Content); !strings.Contains(all, want) {
-		t.Errorf("not %q:\n%s", want, all)
+	want, all := text.CardLatency.In(lang.Vietnamese, "5,0"), ansi.Strip(c.View().Content)
+	if !strings.Contains(all, want) {
+		t.Errorf("the card does not show %q:\n%s", want, all)
 	}
 }
 
-// What the card says is of the colours that are seen: in 256 they are others, of sixteen the terminal decides.
-func TestTheCardTellsTheContrastShown(t *testing.T) {
+// The reported contrast is that of the colours actually shown. They differ with
+// 256 colours, and with 16 the terminal defines them.
+func TestCard_ReportsDisplayedContrast(t *testing.T) {
 	for p, want := range map[colorprofile.Profile]string{
 		colorprofile.TrueColor: text.CardContrast.In(lang.Vietnamese,
 			text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Full))),
@@ -81,14 +84,15 @@ func TestTheCardTellsTheContrastShown(t *testing.T) {
 		all := ansi.Strip(c.View().Content)
 		for _, want := range []string{want, text.CardBecame.In(lang.Vietnamese, text.Themes[theme.Light])} {
 			if !strings.Contains(all, want) {
-				t.Errorf("%v: not %q:\n%s", p, want, all)
+				t.Errorf("%v: the card does not show %q:\n%s", p, want, all)
 			}
 		}
 	}
 }
 
-// Every Vietnamese letter is on the card, each above its figure, at every size that can show them.
-func TestTheTestCardAtEverySize(t *testing.T) {
+// The card is well formed at every size, and shows every Vietnamese letter at
+// 80×24.
+func TestCard_FitsEverySize(t *testing.T) {
 	c := New(lang.Vietnamese, theme.Contrast, time.Now, io.Discard)
 	for _, w := range []int{20, 59, 60, 61, 80, 99, 119, 120, 160, 240} {
 		for _, h := range []int{8, 17, 18, 24, 36, 70} {

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Words of the agenda.
+// Texts of the agenda screen.
 var (
 	AgendaName  = lang.Text{"Nghị trình", "Agenda"}
 	ItemBegin   = lang.Text{"bắt đầu mục", "begin item"}
@@ -54,34 +54,40 @@ var (
 	SkippedBecause = lang.Text{"Bỏ qua: %s", "Not taken: %s"}
 )
 
-// Approved are the minutes of the last meeting where nobody has anything to correct, "Thông qua biên bản ngày 05/11/2026" being
-// the item's name. Americans approve them as distributed.
+// MinutesApproved returns the sentence that records the approval of the
+// previous minutes without corrections. The date is taken from the agenda
+// item's name, such as "Thông qua biên bản ngày 05/11/2026". American minutes
+// are approved "as distributed".
 func Approved(l meeting.Locale, item string) string {
-	return lastMinutes(l, item, "được thông qua.", "were approved as a correct record.",
+	return lastMinutesSentence(l, item, "được thông qua.", "were approved as a correct record.",
 		"were approved as distributed.")
 }
 
-// Corrected are they where somebody has; the correction is typed after it.
+// MinutesCorrected returns the start of the sentence that records the approval
+// of the previous minutes with a correction. The user types the correction
+// after it.
 func Corrected(l meeting.Locale, item string) string {
-	return lastMinutes(l, item, "được thông qua, sau khi sửa: ", "were approved with this correction: ",
+	return lastMinutesSentence(l, item, "được thông qua, sau khi sửa: ", "were approved with this correction: ",
 		"were approved as corrected: ")
 }
 
-// lastMinutes says something of them, by the date in the item's name where there is one.
-func lastMinutes(l meeting.Locale, item, vietnamese, british, american string) string {
-	prefix, called, said := "biên bản", "Biên bản", vietnamese
+// lastMinutesSentence returns a sentence about the previous minutes, with the
+// ending for the locale's language. It includes the date from the item's name,
+// if there is one.
+func lastMinutesSentence(l meeting.Locale, item, vietnamese, british, american string) string {
+	prefix, subject, ending := "biên bản", "Biên bản", vietnamese
 	switch l.Language {
 	case meeting.Britain:
-		prefix, called, said = "Minutes", "The minutes", british
+		prefix, subject, ending = "Minutes", "The minutes", british
 	case meeting.America:
-		prefix, called, said = "Minutes", "The minutes", american
+		prefix, subject, ending = "Minutes", "The minutes", american
 	}
 	_, date, _ := strings.Cut(item, prefix)
-	return called + date + " " + said
+	return subject + date + " " + ending
 }
 
-// agendaSteps name the events of the agenda.
-var agendaSteps = map[string]lang.Text{
+// agendaEventNames names the event types of the agenda.
+var agendaEventNames = map[string]lang.Text{
 	"item-begun":       {"bắt đầu mục", "item begun"},
 	"item-finished":    {"kết thúc mục", "item finished"},
 	"item-skipped":     {"bỏ qua mục", "item skipped"},

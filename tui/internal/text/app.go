@@ -6,7 +6,7 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// Words of the program as a whole.
+// Texts used throughout the program.
 var (
 	Up          = lang.Text{"lên", "up"}
 	Down        = lang.Text{"xuống", "down"}
@@ -191,10 +191,10 @@ var (
 	HelpNot = lang.Text{"lúc này không dùng được: %s", "not now: %s"}
 )
 
-// Words of the list of meetings and of a new one.
+// Texts of the list of meetings and of the form for a new meeting.
 var (
 	Program       = lang.Text{"THƯ KÝ", "THUKY"}
-	OtherLanguage = lang.Text{"English", "Tiếng Việt"} // each in itself
+	OtherLanguage = lang.Text{"English", "Tiếng Việt"} // names the other language in that language
 	HomeTitle     = lang.Text{"Thư ký hội nghị", "Meeting secretary"}
 	HomeMotto     = lang.Text{"từ điểm danh đến biên bản", "from the roll call to the minutes"}
 	HomeEmpty     = lang.Text{"Ở đây sẽ là các hội nghị của bạn.", "Your meetings will be listed here."}
@@ -260,12 +260,12 @@ var (
 	}
 )
 
-// Languages names the languages of a meeting, each in itself.
+// Languages holds the name of each meeting language, written in that language.
 var Languages = map[meeting.Language]string{
 	meeting.Vietnam: "Tiếng Việt", meeting.Britain: "English (UK)", meeting.America: "English (US)",
 }
 
-// Themes names the looks of the console.
+// Themes holds the display name of each theme.
 var Themes = map[theme.Name]lang.Text{
 	theme.Auto:     {"theo nền của cửa sổ", "that of the terminal"},
 	theme.Dark:     {"tối", "dark"},
@@ -273,8 +273,9 @@ var Themes = map[theme.Name]lang.Text{
 	theme.Contrast: {"tương phản cao", "high contrast"},
 }
 
-// meetingSteps name the events of the meeting and its record.
-var meetingSteps = map[string]lang.Text{
+// meetingEventNames names the event types that concern the whole meeting or its
+// record.
+var meetingEventNames = map[string]lang.Text{
 	"created":         {"lập hội nghị", "meeting set up"},
 	"info-changed":    {"sửa thông tin hội nghị", "meeting's details edited"},
 	"undone":          {"hoàn tác", "undone"},

@@ -2,7 +2,8 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words of the questions that close the meeting, and say that its minutes are signed. Each thing that is missing comes with what to do about it.
+// Texts of the dialogs that close the meeting, mark its minutes as signed, and
+// hand it over. Each message about something missing also says how to fix it.
 var (
 	AdjournLine = lang.Text{
 		"Mục đang diễn ra kết thúc. Thành phần dự, phiếu, kết quả không đổi được nữa; lời văn của biên bản thì sửa đến khi ký.",

@@ -2,7 +2,7 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words of the decisions, the pledge and the directives.
+// Texts about resolutions, the pledge and actions.
 var (
 	DecisionsName     = lang.Text{"Quyết định", "Decisions"}
 	DecisionsSection  = lang.Text{"Quyết định", "Resolutions"}
@@ -81,8 +81,8 @@ var (
 	ExportName   = lang.Text{"xuất văn bản", "export papers"}
 )
 
-// decisionSteps name the events of decisions and what is to be followed up.
-var decisionSteps = map[string]lang.Text{
+// decisionEventNames names the event types of resolutions and actions.
+var decisionEventNames = map[string]lang.Text{
 	"decision-made":      {"thêm quyết định", "resolution"},
 	"decision-changed":   {"sửa quyết định", "resolution reworded"},
 	"decision-struck":    {"bỏ quyết định", "resolution struck out"},

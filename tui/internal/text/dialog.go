@@ -2,7 +2,7 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words of forms, lists to choose from and questions.
+// Texts of forms, pick lists and confirmation dialogs.
 var (
 	FormSelected = lang.Text{
 		"Gõ là thay cả phần được tô; ← → để giữ lại và sửa.",
@@ -44,13 +44,13 @@ var (
 	No = lang.Text{"không", "no"}
 )
 
-// Words of a question in which things are ticked.
+// Texts of a dialog with checkboxes.
 var (
 	ChecksMend = lang.Text{"→ bổ sung", "→ go there"}
 	ChecksNone = lang.Text{"Mỗi nhóm cần ít nhất một mục.", "At least one of each group is needed."}
 )
 
-// What the keys of dialogs do, as the foot of the screen names it.
+// Labels for the keys of dialogs, as shown in the footer.
 var (
 	KeySave     = lang.Text{"ghi", "save"}
 	KeyKeep     = lang.Text{"giữ như vậy, làm tiếp", "keep it, and go on"}
@@ -82,7 +82,7 @@ var (
 	KeyEncoding = lang.Text{"bảng mã", "encoding"}
 )
 
-// Words of the help of a dialog: what its keys do.
+// Descriptions of the keys of dialogs, as shown in the help.
 var (
 	HelpForm     = lang.Text{"Ô nhập", "Form"}
 	HelpPick     = lang.Text{"Danh sách để chọn", "List to choose from"}

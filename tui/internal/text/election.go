@@ -5,7 +5,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Of offices that are declined or held already, and of ballots on which nobody may be chosen.
+// Texts about offices that are declined or already held, and about ballot
+// papers with an option to choose nobody.
 var (
 	Decline      = lang.Text{"người trúng cử từ chối, không nhận: %s", "who was elected declines: %s"}
 	DeclineShort = lang.Text{"không nhận", "declines"}
@@ -31,14 +32,14 @@ var (
 	Rejected      = lang.Text{"Không còn ai nhiều phiếu hơn “%s”.", "Nobody left has more votes than “%s”."}
 )
 
-// Successions say where a seat goes that was declined.
+// Successions describes what happens to a seat that its winner declines.
 var Successions = map[meeting.Succession]lang.Text{
 	meeting.NextInVotes: {"lấy người liền kề", "goes to the next in votes"},
 	meeting.NewBallot:   {"bầu lại", "goes to a new election"},
 	meeting.StaysOpen:   {"để trống", "stays open"},
 }
 
-// A ballot paper on which names are struck out.
+// Texts for ballot papers on which voters strike out names.
 var (
 	StrikePaper  = lang.Text{"phiếu gạch tên", "names are struck out"}
 	StrikeName   = lang.Text{"gạch tên", "strike out"}

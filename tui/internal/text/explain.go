@@ -9,7 +9,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// What can be wrong with what was typed, before the meeting is asked.
+// Errors in user input that are detected before the meeting validates it.
+// Explain turns them into sentences.
 var (
 	ErrNumber      = errors.New("not a whole number")
 	ErrYear        = errors.New("not a year")
@@ -62,9 +63,11 @@ var (
 	ErrNotOne      = errors.New("no meeting is under the cursor")
 )
 
-// reasons are the sentences of what is wrong with typed text, of the calculator's errors, and of those refusals of a meeting that name
-// the key which helps. The others have theirs: see meeting.Wording. Verbs take a refusal's details in order.
-var reasons = map[error]lang.Text{
+// errorSentences holds the sentences for input errors, for errors of package
+// tally, and for meeting errors whose remedy names a key or screen. Other
+// meeting errors have their own; see meeting.Wording. The format verbs take the
+// details of a meeting.Refusal in order.
+var errorSentences = map[error]lang.Text{
 	ErrPaste: {
 		"Đoạn vừa dán quá dài cho ô một dòng này. Ô vẫn giữ nội dung cũ. Muốn thay, hãy xóa ô rồi dán lại.",
 		"The text is too long for this one-line field, which keeps its old value. " +
@@ -194,8 +197,8 @@ var reasons = map[error]lang.Text{
 	tally.ErrTotals: {"Số liệu không khớp.", "The totals do not add up."},
 }
 
-// sums says which relation of totals does not hold.
-var sums = map[tally.Sum]lang.Text{
+// sumErrorTexts describes each way in which vote totals can be inconsistent.
+var sumErrorTexts = map[tally.Sum]lang.Text{
 	tally.SumReturned: {"hợp lệ + không hợp lệ (%d) khác thu về (%d)", "valid + invalid (%d) is not returned (%d)"},
 	tally.SumReasons:  {"phiếu không hợp lệ theo lý do (%d) khác tổng số (%d)", "invalid ballot papers by reason (%d) are not all (%d)"},
 	tally.SumName: {
@@ -212,60 +215,66 @@ var sums = map[tally.Sum]lang.Text{
 	tally.SumAsked: {"số đếm được (%d) nhiều hơn số người (%d)", "more were counted (%d) than asked (%d)"},
 }
 
-// Explain turns an error into one sentence in a language. An error that has sentences of its own says them.
+// Explain returns a sentence that describes err to the user, in the language of
+// l. It prefers a sentence that the error provides itself, and falls back to
+// err.Error().
 func Explain(l lang.Speaker, err error) string {
-	if said, ok := lang.Sentence(err); ok {
-		return said[l.Speaks()]
+	if sentence, ok := lang.Sentence(err); ok {
+		return sentence[l.Speaks()]
 	}
 	var sum *tally.SumError
 	if errors.As(err, &sum) {
-		s := l.T(sums[sum.Sum], sum.Left, sum.Right)
+		s := l.T(sumErrorTexts[sum.Sum], sum.Left, sum.Right)
 		if sum.Name != "" {
 			s = sum.Name + ": " + s
 		}
 		return l.T(lang.Text{"Số liệu không khớp: ", "The totals do not add up: "}) + s + "."
 	}
-	word, worded := meeting.Wording(err)
-	for why, own := range reasons {
-		if errors.Is(err, why) {
-			word, worded = own, true
+	format, found := meeting.Wording(err)
+	for target, sentence := range errorSentences {
+		if errors.Is(err, target) {
+			format, found = sentence, true
 		}
 	}
-	if !worded {
+	if !found {
 		return err.Error()
 	}
-	return l.T(word, details(l.Speaks(), err, strings.Count(word[l.Speaks()], "%v"))...)
+	return l.T(format, refusalDetails(l.Speaks(), err, strings.Count(format[l.Speaks()], "%v"))...)
 }
 
-// ExplainAll says each of several errors that were joined, a line each.
+// ExplainAll is like Explain, but returns one line for each of several joined
+// errors.
 func ExplainAll(l lang.Speaker, err error) string {
-	_, says := err.(interface{ Sentence() lang.Text }) // the error itself, not one that it wraps
-	if all, joined := err.(interface{ Unwrap() []error }); joined && !says {
+	_, hasSentence := err.(interface{ Sentence() lang.Text }) // check only err itself, not the errors it wraps
+	if multi, joined := err.(interface{ Unwrap() []error }); joined && !hasSentence {
 		var lines []string
-		for _, one := range all.Unwrap() {
-			lines = append(lines, ExplainAll(l, one))
+		for _, inner := range multi.Unwrap() {
+			lines = append(lines, ExplainAll(l, inner))
 		}
 		return strings.Join(lines, "\n")
 	}
 	return Explain(l, err)
 }
 
-// details are what a refusal tells, as many as a sentence has room for: a question mark stands for one that is missing.
-func details(l lang.Lang, err error, n int) []any {
-	told := make([]any, n)
+// refusalDetails returns exactly n details of the meeting.Refusal in err, as
+// format arguments. A missing detail becomes "?".
+func refusalDetails(l lang.Lang, err error, n int) []any {
+	args := make([]any, n)
 	refusal, _ := errors.AsType[*meeting.Refusal](err)
-	for i := range told {
-		if told[i] = "?"; refusal != nil && i < len(refusal.Details) {
-			told[i] = refusal.Details[i]
+	for i := range args {
+		args[i] = "?"
+		if refusal != nil && i < len(refusal.Details) {
+			args[i] = refusal.Details[i]
 		}
-		if p, ok := told[i].(meeting.Points); ok {
-			told[i] = Points(l, p)
+		if p, ok := args[i].(meeting.Points); ok {
+			args[i] = Points(l, p)
 		}
 	}
-	return told
+	return args
 }
 
-// Reasoned says why a paper is invalid: the tellers' words, or the calculator's.
+// InvalidPaperReason translates a reason from package tally for which a ballot
+// paper is invalid. A reason typed by the tellers is returned unchanged.
 func Reasoned(l lang.Lang, reason string) string {
 	switch reason {
 	case tally.ReasonBoth:
@@ -282,9 +291,11 @@ func Reasoned(l lang.Lang, reason string) string {
 	return reason
 }
 
-// Problems says how papers do not balance: "returned>issued" becomes "thu về nhiều hơn phát ra".
+// FormatImbalances describes the ways in which the numbers of ballot papers do
+// not balance. For example, "returned>issued" becomes "returned more than
+// issued".
 func Problems(l lang.Lang, problems []string) string {
-	heads := map[string]lang.Text{
+	labels := map[string]lang.Text{
 		"members":  {"thành viên", "members"},
 		"present":  {"có mặt", "present"},
 		"voters":   {"tham gia bỏ phiếu", "voters"},
@@ -293,12 +304,12 @@ func Problems(l lang.Lang, problems []string) string {
 	}
 	var out []string
 	for _, p := range problems {
-		small, large, ok := strings.Cut(p, ">")
+		excess, limit, ok := strings.Cut(p, ">")
 		if !ok {
 			out = append(out, p)
 			continue
 		}
-		out = append(out, heads[small].In(l)+lang.Text{" nhiều hơn ", " more than "}.In(l)+heads[large].In(l))
+		out = append(out, labels[excess].In(l)+lang.Text{" nhiều hơn ", " more than "}.In(l)+labels[limit].In(l))
 	}
 	return strings.Join(out, "; ")
 }

@@ -14,28 +14,31 @@ import (
 	"thuky/meeting/tally"
 )
 
-// sentinels are the exported errors of a package that have no sentence of their own, by their names, and the sentences of the others.
-func sentinels(t *testing.T, dir string) (bare []string, own []lang.Text) {
+// sentinelErrors scans the package in dir for Err variables. It returns the
+// names of those without their own sentence, and the sentences of the others.
+func sentinelErrors(t *testing.T, dir string) (withoutSentence []string, sentences []lang.Text) {
 	t.Helper()
-	for _, file := range parse(t, dir) {
+	for _, file := range parseGoFiles(t, dir) {
 		ast.Inspect(file, func(n ast.Node) bool {
 			if value, ok := n.(*ast.ValueSpec); ok && strings.HasPrefix(value.Names[0].Name, "Err") {
-				said := wordsIn(value)
-				if own = append(own, said...); len(said) == 0 {
-					bare = append(bare, value.Names[0].Name)
+				texts := textLiteralsIn(value)
+				sentences = append(sentences, texts...)
+				if len(texts) == 0 {
+					withoutSentence = append(withoutSentence, value.Names[0].Name)
 				}
 			}
 			return true
 		})
 	}
-	return bare, own
+	return withoutSentence, sentences
 }
 
-// explained are the errors that have a sentence, as "package.Name", read from the source of the table.
-func explained(t *testing.T) []string {
+// explainedErrors returns the keys of the map literals in this package's
+// source, as "package.Name". They include every error in errorSentences.
+func explainedErrors(t *testing.T) []string {
 	t.Helper()
 	var out []string
-	for _, file := range parse(t, ".") {
+	for _, file := range parseGoFiles(t, ".") {
 		ast.Inspect(file, func(n ast.Node) bool {
 			pair, ok := n.(*ast.KeyValueExpr)
 			if !ok {
@@ -55,57 +58,59 @@ func explained(t *testing.T) []string {
 	return out
 }
 
-func TestEveryReasonHasASentence(t *testing.T) {
-	said := explained(t)
+func TestExplain_CoversEverySentinelError(t *testing.T) {
+	explained := explainedErrors(t)
 	for pkg, dir := range map[string]string{"meeting": "../../../meeting", "text": "."} {
-		names, _ := sentinels(t, dir)
+		names, _ := sentinelErrors(t, dir)
 		if len(names) < 6 {
 			t.Fatalf("only %v were found in %s", names, dir)
 		}
 		for _, name := range names {
-			if !slices.Contains(said, pkg+"."+name) {
+			if !slices.Contains(explained, pkg+"."+name) {
 				t.Errorf("%s.%s has no sentence", pkg, name)
 			}
 		}
 	}
 }
 
-func TestASentenceIsWholeWhateverItIsTold(t *testing.T) {
-	defer func(kept map[error]lang.Text) { reasons = kept }(maps.Clone(reasons))
-	_, own := sentinels(t, "../../../meeting")
-	for _, w := range own { // no list has these errors, but the source has their sentences
-		reasons[errors.New(w[lang.English])] = w
+func TestExplain_AnyNumberOfDetails(t *testing.T) {
+	defer func(saved map[error]lang.Text) { errorSentences = saved }(maps.Clone(errorSentences))
+	_, sentences := sentinelErrors(t, "../../../meeting")
+	for _, w := range sentences { // these errors are not listed anywhere, so take their sentences from the source
+		errorSentences[errors.New(w[lang.English])] = w
 	}
-	for why, w := range reasons {
+	for cause, w := range errorSentences {
 		for n := range 5 {
 			details := []any{"Thanh tra Bộ", 3, 12, nil}[:min(n, 4)]
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-				err := fmt.Errorf("saving: %w", &meeting.Refusal{Why: why, Details: details})
+				err := fmt.Errorf("saving: %w", &meeting.Refusal{Why: cause, Details: details})
 				s := Explain(l, err)
 				if s == "" || strings.Contains(s, "%!") || strings.Contains(s, "%v") {
-					t.Errorf("%v with %d details: %q", why, n, s)
+					t.Errorf("%v with %d details: %q", cause, n, s)
 				}
 				if !strings.HasSuffix(s, ".") {
-					t.Errorf("%q is no sentence", s)
+					t.Errorf("%q does not end with a full stop", s)
 				}
 			}
 		}
-		if bare := Explain(lang.Vietnamese, why); strings.Contains(bare, "%") && !strings.Contains(w[lang.Vietnamese], "%%") {
+		bare := Explain(lang.Vietnamese, cause)
+		if strings.Contains(bare, "%") && !strings.Contains(w[lang.Vietnamese], "%%") {
 			t.Errorf("without details: %q", bare)
 		}
 	}
 }
 
-// A detail with a percent sign, such as a name, is no format.
-func TestADetailIsNoFormat(t *testing.T) {
+// A percent sign in a detail, such as a name, is not treated as a format verb.
+func TestExplain_PercentSignInDetail(t *testing.T) {
 	got := Explain(lang.Vietnamese, &meeting.Refusal{Why: meeting.ErrSameName, Details: []any{"Đạt 100% %d %v"}})
 	if !strings.Contains(got, "Đạt 100% %d %v") {
 		t.Error(got)
 	}
 }
 
-func TestAnErrorMaySpeakForItself(t *testing.T) {
-	if got := Explain(lang.English, fmt.Errorf("opening: %w", lang.Errorf(nil, lang.Text{"Đã đóng.", "Closed."}))); got != "Closed." {
+func TestExplain_UsesErrorsOwnSentence(t *testing.T) {
+	wrapped := fmt.Errorf("opening: %w", lang.Errorf(nil, lang.Text{"Đã đóng.", "Closed."}))
+	if got := Explain(lang.English, wrapped); got != "Closed." {
 		t.Error(got)
 	}
 	if got := Explain(lang.English, errors.New("no sentence for this")); got != "no sentence for this" {
@@ -113,7 +118,7 @@ func TestAnErrorMaySpeakForItself(t *testing.T) {
 	}
 }
 
-func TestEverySumThatDoesNotAddUpIsTold(t *testing.T) {
+func TestExplain_EverySumError(t *testing.T) {
 	for _, sum := range []tally.Sum{
 		tally.SumReturned, tally.SumReasons, tally.SumName, tally.SumNone, tally.SumBlank, tally.SumMarks,
 		tally.SumLeft, tally.SumAsked,
@@ -123,14 +128,14 @@ func TestEverySumThatDoesNotAddUpIsTold(t *testing.T) {
 				&meeting.Refusal{Why: &tally.SumError{Sum: sum, Name: "Thanh tra Bộ", Left: 41, Right: 57}})
 			for _, want := range []string{"41", "57", "Thanh tra Bộ"} {
 				if !strings.Contains(got, want) {
-					t.Errorf("sum %v: %q does not say %s", sum, got, want)
+					t.Errorf("sum %v: %q does not contain %s", sum, got, want)
 				}
 			}
 		}
 	}
 }
 
-func TestProblemsAreTold(t *testing.T) {
+func TestFormatImbalances_TranslatesProblemsAndReasons(t *testing.T) {
 	for _, small := range []string{"present", "voters", "issued", "returned"} {
 		for _, large := range []string{"members", "present", "voters", "issued"} {
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
@@ -146,10 +151,10 @@ func TestProblemsAreTold(t *testing.T) {
 	}
 	for _, reason := range []string{tally.ReasonBoth, tally.ReasonOverMarked, tally.ReasonBlank} {
 		if Reasoned(lang.Vietnamese, reason) == reason {
-			t.Errorf("%s has no words", reason)
+			t.Errorf("%s is not translated", reason)
 		}
 	}
 	if Reasoned(lang.English, "bị rách") != "bị rách" {
-		t.Error("the tellers' own words are not kept")
+		t.Error("a reason typed by the tellers was changed")
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Words of the export.
+// Texts for exporting documents.
 var (
 	PapersGroup  = lang.Text{"Văn bản", "Papers"}
 	FormatsGroup = lang.Text{"Định dạng", "Formats"}
@@ -49,7 +49,8 @@ var (
 	ShowFiles           = lang.Text{"xem các tệp", "show the files"}
 )
 
-// PaperNames names the papers by their names on the command line.
+// DocumentNames maps the command-line name of each document type to its display
+// name.
 var PaperNames = map[string]lang.Text{
 	"minutes":     {"Biên bản Hội nghị", "Minutes"},
 	"count":       {"Biên bản kiểm phiếu", "Tellers' report"},
@@ -77,8 +78,9 @@ var PaperNames = map[string]lang.Text{
 	"news":        {"Tin ngắn", "News item"},
 }
 
-// paperLacks say what a meeting lacks that has nothing of a kind of paper, and what to do about it.
-var paperLacks = map[paper.Lack]struct{ what, do lang.Text }{
+// emptyDocumentTexts explains why a type of document has no content, and what
+// to do about it.
+var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 	paper.NoPile: {
 		lang.Text{"chưa có phiếu kín nào được nhập từng phiếu", "no secret ballot was entered paper by paper"},
 		lang.Text{"bỏ phiếu ở màn hình 5", "vote on screen 5"},
@@ -146,53 +148,57 @@ var paperLacks = map[paper.Lack]struct{ what, do lang.Text }{
 	},
 }
 
-// Lacking says why there is nothing of a kind of paper, and what to do about it unless the meeting is over.
-func Lacking(l lang.Speaker, k paper.Kind, over bool) string {
-	why := paperLacks[k.Lack]
-	if over {
-		return l.T(why.what)
+// EmptyDocumentReason explains why a document of type k has no content. Unless
+// the meeting is closed, it adds what to do about that.
+func Lacking(l lang.Speaker, k paper.Kind, closed bool) string {
+	texts := emptyDocumentTexts[k.Lack]
+	if closed {
+		return l.T(texts.reason)
 	}
-	return l.T(why.what) + " (" + l.T(why.do) + ")"
+	return l.T(texts.reason) + " (" + l.T(texts.remedy) + ")"
 }
 
-// LackingAll says it of several kinds, each with its name on the command line: "pledge: chưa có nội dung giao ước (…)".
-func LackingAll(l lang.Speaker, kinds []paper.Kind, over bool) string {
-	all := make([]string, len(kinds))
+// EmptyDocumentReasons joins the EmptyDocumentReason of several document types,
+// each after its command-line name, as in "pledge: the pledge has no text (…)".
+func LackingAll(l lang.Speaker, kinds []paper.Kind, closed bool) string {
+	reasons := make([]string, len(kinds))
 	for i, k := range kinds {
-		all[i] = k.Name + ": " + Lacking(l, k, over)
+		reasons[i] = k.Name + ": " + Lacking(l, k, closed)
 	}
-	return strings.Join(all, "; ")
+	return strings.Join(reasons, "; ")
 }
 
-// NothingError says that nothing was written of the papers that were asked for, all where none was.
+// An EmptyExportError reports that an export wrote no files.
 type NothingError struct {
-	Papers  []string
-	Lacking []paper.Kind // of which there is nothing yet; the others have nothing in the formats asked for
-	Over    bool         // the meeting is
+	Papers  []string     // the requested documents; empty if all were requested
+	Lacking []paper.Kind // types without content; the others have none in the requested formats
+	Over    bool         // omit the advice, which can no longer be followed
 }
 
 func (e *NothingError) Error() string { return e.Sentence()[lang.English] }
 
-// Sentence says it for a person.
+// Sentence returns the error as a sentence for the user.
 func (e *NothingError) Sentence() lang.Text {
-	var said lang.Text
-	for i := range said {
+	var sentence lang.Text
+	for i := range sentence {
 		l := lang.Lang(i)
-		which := cmp.Or(strings.Join(e.Papers, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
+		documents := cmp.Or(strings.Join(e.Papers, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
 		if len(e.Lacking) == 0 {
-			said[l] = lang.Text{
+			sentence[l] = lang.Text{
 				"%s không có bảng để ghi ở định dạng đã chọn.", "There is no table in %s for the formats chosen.",
-			}.In(l,
-				which)
+			}.In(l, documents)
 		} else {
-			said[l] = lang.Text{"Chưa có gì để ghi vào %s: %s.", "There is nothing yet in %s: %s."}.In(l, which,
-				LackingAll(l, e.Lacking, e.Over))
+			reasons := LackingAll(l, e.Lacking, e.Over)
+			sentence[l] = lang.Text{
+				"Chưa có gì để ghi vào %s: %s.", "There is nothing yet in %s: %s.",
+			}.In(l, documents, reasons)
 		}
 	}
-	return said
+	return sentence
 }
 
-// FormatNames names the formats by their names on the command line.
+// FormatNames maps the command-line name of each file format to its display
+// name.
 var FormatNames = map[string]lang.Text{
 	"docx": {"Word (.docx)", "Word (.docx)"},
 	"pdf":  {"PDF (.pdf)", "PDF (.pdf)"},

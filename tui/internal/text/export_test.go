@@ -6,17 +6,18 @@ import (
 	"thuky/meeting/paper"
 )
 
-// What a meeting lacks that has nothing of a kind of paper is said of every kind but the minutes, of which there are always some.
-func TestWhatEveryPaperLacksIsSaid(t *testing.T) {
+// Every document type has a reason for being empty, except the minutes, which
+// never are.
+func TestEmptyDocumentReason_CoversEveryType(t *testing.T) {
 	for _, k := range paper.Kinds() {
-		if _, said := paperLacks[k.Lack]; said == (k.Lack == paper.Nothing) {
-			t.Errorf("%s: %v", k.Name, said)
+		if _, got := emptyDocumentTexts[k.Lack]; got == (k.Lack == paper.Nothing) {
+			t.Errorf("%s: %v", k.Name, got)
 		}
 	}
-	said := (&NothingError{
+	got := (&NothingError{
 		Papers: []string{"pledge"}, Lacking: []paper.Kind{{Name: "pledge", Lack: paper.NoPledge}}, Over: true,
 	}).Error()
-	if want := "There is nothing yet in pledge: pledge: the pledge has no text."; said != want {
-		t.Errorf("%q, want %q", said, want)
+	if want := "There is nothing yet in pledge: pledge: the pledge has no text."; got != want {
+		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Words of the history.
+// Texts of the history dialog.
 var (
 	HistoryName  = lang.Text{"Nhật ký Hội nghị", "History"}
 	HistoryOpen  = lang.Text{"nhật ký Hội nghị", "history"}
@@ -27,7 +27,7 @@ var (
 	RedoOf       = lang.Text{"làm lại: %s", "redo: %s"}
 )
 
-// Words of what an event says.
+// Texts that describe the details of an event.
 var (
 	About        = lang.Text{"%s: %s", "%s: %s"}
 	ToldPaper    = lang.Text{"%s %d", "%s %d"}
@@ -54,7 +54,7 @@ var (
 	TaskOpen  = lang.Text{"chưa xong", "not done"}
 )
 
-// Seats names who entered an event.
+// DeviceRoles names the role of each device that can enter events.
 var Seats = map[string]lang.Text{
 	meeting.SecretarySeat: {"thư ký", "secretary"},
 	meeting.TellerSeat:    {"người kiểm lần hai", "second teller"},
@@ -63,7 +63,8 @@ var Seats = map[string]lang.Text{
 	meeting.ObserverSeat:  {"người theo dõi", "observer"},
 }
 
-// EnteredBy names who entered an event and, where several machines write the record, on which.
+// EnteredBy returns the role of the person who entered e. If several machines
+// write the record, it also names the machine.
 func EnteredBy(l lang.Speaker, e meeting.Event) string {
 	seat, machine := e.EnteredBy()
 	who := l.T(Seats[seat])
@@ -73,71 +74,77 @@ func EnteredBy(l lang.Speaker, e meeting.Event) string {
 	return l.T(SeatOn, who, machine)
 }
 
-// Answers names what a unit answers when it is called.
+// Answers names a member's possible answers in a roll-call vote.
 var Answers = map[tally.Mark]lang.Text{
 	tally.Agree:    RollYes,
 	tally.Disagree: RollNo,
 	tally.None:     RollNone,
 }
 
-// MostHands is what the Chair has seen of hands that nobody counted, by whether it carries.
+// MostHands describes the chair's estimate of an uncounted show of hands. The
+// key is whether the motion was carried.
 var MostHands = map[bool]lang.Text{
 	true:  {"đa số giơ tay đồng ý", "most hands in favour"},
 	false: {"đa số giơ tay không đồng ý", "most hands against"},
 }
 
-// Stages names by whom points were given.
+// Stages names the stages of scoring: a member's own scores and the verified
+// ones.
 var Stages = map[meeting.Stage]lang.Text{
 	meeting.SelfScored:   {"tự chấm", "own"},
 	meeting.CrossChecked: {"thẩm định", "verified"},
 }
 
-// stepGroups are the events by what they are about, as a person looks for them, and what each records. These words stand with
-// those of the keys that record it.
-var stepGroups = []struct {
+// eventGroups groups the event types by topic, for browsing the history, and
+// holds their names. Each map of names is declared next to the texts of the
+// actions that record those events.
+var eventGroups = []struct {
 	name  lang.Text
-	steps map[string]lang.Text
+	names map[string]lang.Text
 }{
-	{lang.Text{"nghị trình", "agenda"}, agendaSteps},
-	{lang.Text{"điểm danh", "attendance"}, attendanceSteps},
-	{lang.Text{"phát biểu", "speakers"}, speechSteps},
-	{lang.Text{"đề cử", "nominations"}, nominationSteps},
-	{lang.Text{"chấm điểm", "scores"}, scoreSteps},
-	{lang.Text{"bỏ phiếu", "votes"}, voteSteps},
-	{lang.Text{"quyết định", "resolutions"}, decisionSteps},
-	{lang.Text{"việc khác", "other"}, meetingSteps},
+	{lang.Text{"nghị trình", "agenda"}, agendaEventNames},
+	{lang.Text{"điểm danh", "attendance"}, attendanceEventNames},
+	{lang.Text{"phát biểu", "speakers"}, speechEventNames},
+	{lang.Text{"đề cử", "nominations"}, nominationEventNames},
+	{lang.Text{"chấm điểm", "scores"}, scoreEventNames},
+	{lang.Text{"bỏ phiếu", "votes"}, voteEventNames},
+	{lang.Text{"quyết định", "resolutions"}, decisionEventNames},
+	{lang.Text{"việc khác", "other"}, meetingEventNames},
 }
 
-// StepGroups names the groups of events.
+// EventGroups returns the names of the groups of event types.
 func StepGroups() []lang.Text {
-	out := make([]lang.Text, len(stepGroups))
-	for i, g := range stepGroups {
+	out := make([]lang.Text, len(eventGroups))
+	for i, g := range eventGroups {
 		out[i] = g.name
 	}
 	return out
 }
 
-// StepGroup is the group that a kind of event belongs to, by its place in StepGroups; -1 for one unknown.
+// EventGroupIndex returns the index in EventGroups of the group that contains
+// the event type kind, or -1 if the type is unknown.
 func StepGroup(kind string) int {
-	for i, g := range stepGroups {
-		if _, ok := g.steps[unversioned(kind)]; ok {
+	for i, g := range eventGroups {
+		if _, ok := g.names[withoutVersion(kind)]; ok {
 			return i
 		}
 	}
 	return -1
 }
 
-// Step names what a body records.
+// EventName returns the display name of the event with payload b. For an
+// unknown type it returns the stored type name.
 func Step(l lang.Speaker, b meeting.Body) string {
 	kind := meeting.ListedKind(b.Kind())
 	if i := StepGroup(kind); i >= 0 {
-		return l.T(stepGroups[i].steps[unversioned(kind)])
+		return l.T(eventGroups[i].names[withoutVersion(kind)])
 	}
 	return kind
 }
 
-// unversioned is a kind of event as all its versions are called.
-func unversioned(kind string) string {
+// withoutVersion returns the event type kind without its version suffix, such
+// as "/2".
+func withoutVersion(kind string) string {
 	kind, _, _ = strings.Cut(kind, "/")
 	return kind
 }

@@ -2,7 +2,8 @@ package text
 
 import "thuky/meeting/lang"
 
-// What a screen is for and what one does there, in two lines: said when it first opens in a meeting.
+// Two-line introductions to the screens, each shown when its screen first opens
+// in a meeting.
 var (
 	AgendaIntro = lang.Text{
 		"▶ là mục đang diễn ra. Câu sau vạch ▌ là lời chủ trì. F4 làm việc tiếp theo.",

@@ -2,15 +2,17 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words of what the papers are headed and signed with.
+// Texts about the letterheads and signatures of documents.
 var (
 	PaperNo          = lang.Text{"Số biên bản", "Number of the minutes"}
 	PaperNoHint      = lang.Text{"Để trống: chừa chỗ ghi tay.", "Left empty: room to write it in by hand."}
 	ProposalNo       = lang.Text{"Số Tờ trình", "Number of the proposal"}
 	ProposalDate     = lang.Text{"Ngày Tờ trình", "Date of the proposal"}
-	ProposalDateHint = lang.Text{"Như %s; để trống thì ghi tay khi ký.", "Such as %s; empty, it is written in by hand."}
-	ProposalSubject  = lang.Text{"Trích yếu Tờ trình", "Subject of the proposal"}
-	ProposalHint     = lang.Text{
+	ProposalDateHint = lang.Text{
+		"Như %s; để trống thì ghi tay khi ký.", "Such as %s; empty, it is written in by hand.",
+	}
+	ProposalSubject = lang.Text{"Trích yếu Tờ trình", "Subject of the proposal"}
+	ProposalHint    = lang.Text{
 		"Để trống: “Về việc đề nghị tặng …” theo kết quả.", "Left empty, it names what was decided.",
 	}
 	Addressee     = lang.Text{"Tờ trình kính gửi", "The proposal is for"}

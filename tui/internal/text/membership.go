@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Words of interests, and of members who join or resign.
+// Texts about declared interests, and about members who join or resign.
 var (
 	InterestName   = lang.Text{"báo có lợi ích liên quan", "declare an interest"}
 	InterestItem   = lang.Text{"Ở nội dung", "In item"}
@@ -33,10 +33,10 @@ var (
 	}
 )
 
-// ErrQuorum is what was typed for a quorum, and is none.
+// ErrQuorum reports input that is not a valid quorum.
 var ErrQuorum = errors.New("not a quorum")
 
-// Passages name how a membership begins or ends.
+// Passages names the ways in which a membership begins or ends.
 var Passages = map[meeting.Passage]lang.Text{
 	meeting.CoOpted:  {"được bổ sung", "co-opted"},
 	meeting.Admitted: {"được kết nạp", "admitted"},

@@ -2,7 +2,8 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words of who presides, and of whom and what the minutes name.
+// Texts about who chairs the meeting, and about the absentees and attachments
+// that the minutes list.
 var (
 	ChairHand = lang.Text{"chuyển quyền điều hành", "hand over the chair"}
 	ChairWho  = lang.Text{"Người điều hành", "Who presides"}

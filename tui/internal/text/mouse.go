@@ -2,7 +2,7 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words about the mouse.
+// Texts about the mouse.
 var (
 	MouseBegin = lang.Text{"dùng chuột", "use the mouse"}
 	MouseEnd   = lang.Text{"thôi dùng chuột", "no longer use the mouse"}

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Words of the steps in which a new meeting is made.
+// Texts of the steps that create a meeting.
 var (
 	KindPick   = lang.Text{"Hội nghị loại nào?", "What kind of meeting?"}
 	KindOfList = lang.Text{"Những người trong danh sách họp gì?", "What do the people on this list meet for?"}
@@ -48,7 +48,8 @@ var (
 	RuleYear    = lang.Text{"văn bản năm %d", "a text of %d"}
 )
 
-// When says of what year a meeting is or, where there are several in one, of what day.
+// MeetingPeriod returns a phrase such as "for 2021" for a yearly meeting, and
+// one with the date for any other.
 func When(s meeting.Summary) lang.Text {
 	if s.Form.Every == meeting.Yearly {
 		return lang.Text{"Năm %d", "for %d"}.With(s.Year)
@@ -56,7 +57,8 @@ func When(s meeting.Summary) lang.Text {
 	return lang.Text{"Ngày %s", "on %s"}.With(DayOf(s))
 }
 
-// DayOf is the day, or the year, by which a meeting is told from others of its name.
+// YearOrDate returns the year of a yearly meeting and the date of any other. It
+// distinguishes meetings with the same name.
 func DayOf(s meeting.Summary) string {
 	if s.Form.Every == meeting.Yearly {
 		return strconv.Itoa(s.Year)
@@ -64,13 +66,13 @@ func DayOf(s meeting.Summary) string {
 	return Day(s.Locale, s.Start)
 }
 
-// Outdated says what has become of the text that a rule is from.
+// Outdated describes why the regulation that a rule comes from is out of date.
 var Outdated = map[meeting.Outdated]lang.Text{
 	meeting.TextReplaced: {"theo %s, đã được thay", "from %s, since replaced"},
 	meeting.LawChanged:   {"theo %s, luật đã đổi", "from %s, the law has changed"},
 }
 
-// Words of a meeting begun from another or from a file.
+// Texts for creating a meeting from an earlier meeting or from a file.
 var (
 	HomeAfter = lang.Text{
 		"Lập cuộc họp kế tiếp: năm sau, tháng sau, tuần sau", "Make the next meeting: in a year, a month or a week",
@@ -85,7 +87,7 @@ var (
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d việc cần theo dõi.",
 		"Taken from the last meeting: %d member(s), %d item(s), %d ballot(s), %d action(s).",
 	}
-	AfterPlain = lang.Text{ // where nothing was voted on by ballot
+	AfterPlain = lang.Text{ // for a meeting without elections or awards
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d việc cần theo dõi.",
 		"Taken from the last meeting: %d member(s), %d item(s), %d action(s).",
 	}

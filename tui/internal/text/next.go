@@ -5,7 +5,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// What naturally comes next, in the secretary's words.
+// Labels for the next step that the program suggests to the secretary.
 var (
 	NotSaid        = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
 	DuePlace       = lang.Text{"Ghi địa điểm họp", "Say where the meeting is"}
@@ -59,7 +59,9 @@ var (
 	DueHandOver   = lang.Text{"Bàn giao", "Hand over"}
 )
 
-// DueSetUp are the topics of a new meeting as what comes next, Unsaid what nobody has said of it yet, in few words.
+// DueSetUp holds the next-step label for each setup topic of a new meeting.
+// MissingTopics holds the short name of each topic or duty that has not been
+// entered yet.
 var (
 	DueSetUp = map[meeting.Topic]lang.Text{
 		meeting.AskMembers: {"Ghi danh sách đơn vị", "Enter the members"},

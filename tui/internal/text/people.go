@@ -5,7 +5,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Words of attendance.
+// Texts of the attendance screen.
 var (
 	AttendanceName  = lang.Text{"Điểm danh", "People"}
 	UnitsSection    = lang.Text{"Đơn vị", "Members"}
@@ -80,7 +80,7 @@ var (
 	Role = lang.Text{"Nhiệm vụ", "Role"}
 )
 
-// Statuses names a unit's attendance.
+// Statuses names each attendance status of a member.
 var Statuses = map[meeting.Status]lang.Text{
 	meeting.Unmarked: {"chưa điểm danh", "not marked"},
 	meeting.Present:  {"có mặt", "present"},
@@ -89,14 +89,14 @@ var Statuses = map[meeting.Status]lang.Text{
 	meeting.Left:     {"đã về sớm", "left early"},
 }
 
-// StatusAlso are other words that people look for a status by.
+// StatusAlso holds other search terms for each attendance status.
 var StatusAlso = map[meeting.Status]lang.Text{
 	meeting.Excused: {"có phép, xin phép, xin nghỉ", "excused, excuse, regrets, sent apologies"},
 	meeting.Absent:  {"không phép, không lý do, đến muộn, trễ", "late, missing, away, not here, no show"},
 	meeting.Left:    {"ra về", "gone, went home"},
 }
 
-// Roles names what an officer does.
+// Roles names the roles of officers.
 var Roles = map[meeting.Role]lang.Text{
 	meeting.Chair:       {"Chủ trì", "Chair"},
 	meeting.Secretary:   {"Thư ký", "Secretary"},
@@ -105,7 +105,7 @@ var Roles = map[meeting.Role]lang.Text{
 	meeting.Teller:      {"Thành viên kiểm phiếu", "Teller"},
 }
 
-// Words of the speakers.
+// Texts of the speakers screen.
 var (
 	SpeakersName   = lang.Text{"Phát biểu", "Speakers"}
 	SpeechAdd      = lang.Text{"đăng ký phát biểu", "add speaker"}
@@ -132,7 +132,7 @@ var (
 	ClockHeld    = lang.Text{"Tạm dừng", "Paused"}
 )
 
-// SpeechStates names how far a speech is.
+// SpeechStates names the states of a speech.
 var SpeechStates = map[meeting.SpeechState]lang.Text{
 	meeting.SpeechQueuedUp: {"· chờ", "· waiting"},
 	meeting.SpeechRunning:  {"▶ đang nói", "▶ speaking"},
@@ -141,11 +141,11 @@ var SpeechStates = map[meeting.SpeechState]lang.Text{
 	meeting.SpeechDropped:  {"✗ thôi", "✗ withdrawn"},
 }
 
-// Comrade is how a guest is addressed in Vietnamese minutes.
+// Comrade is the honorific for a guest in Vietnamese minutes.
 const Comrade = "đồng chí"
 
-// attendanceSteps name the events of who takes part.
-var attendanceSteps = map[string]lang.Text{
+// attendanceEventNames names the event types of members, guests and officers.
+var attendanceEventNames = map[string]lang.Text{
 	"guest-added":         {"thêm khách mời", "guest added"},
 	"guest-moved":         {"đổi thứ tự khách mời", "guest moved"},
 	"guest-removed":       {"bỏ khách mời", "guest removed"},
@@ -167,8 +167,8 @@ var attendanceSteps = map[string]lang.Text{
 	"cluster-heads-named": {"Trưởng, Phó năm nay", "who leads this year"},
 }
 
-// speechSteps name the events of the speakers.
-var speechSteps = map[string]lang.Text{
+// speechEventNames names the event types of speeches.
+var speechEventNames = map[string]lang.Text{
 	"speech-queued":    {"đăng ký phát biểu", "speaker added"},
 	"speech-changed":   {"sửa đăng ký phát biểu", "speaker edited"},
 	"speech-moved":     {"đổi thứ tự phát biểu", "speaker moved"},

@@ -14,12 +14,13 @@ import (
 	"thuky/meeting/roster"
 )
 
-// RosterRow is what is said of a row of a roster before it is taken.
+// A RosterRow is one entry in the preview of a member list that is about to be
+// imported.
 type RosterRow struct {
-	Line  int  // in the file; 0 where it is about something else
-	Bad   bool // it, or a cell of it, is not taken
-	Out   bool // it is left out as no member's
-	Doubt bool // whether it is a member's cannot be told for certain
+	Line  int  // line in the file; 0 if the entry is not about a row
+	Bad   bool // the row, or one of its cells, cannot be imported
+	Out   bool // the row is skipped because it is not a member
+	Doubt bool // it is uncertain whether the row is a member
 
 	// Text returns a line about the row, then an indented line for each change
 	// or problem. The text of a whole list can be far larger than its file, so
@@ -30,13 +31,14 @@ type RosterRow struct {
 // fixedText returns a RosterRow.Text that returns lines.
 func fixedText(lines ...string) func() []string { return func() []string { return lines } }
 
-// RosterHead says where the units were found and what becomes of the columns; of a list of names it tells at most so
-// many, and how many more there are.
-func RosterHead(l lang.Speaker, p roster.Plan, most int) []string {
-	list := func(names []string, apart string) string { return listed(l, names, most, apart) }
+// RosterHeader returns the first lines of the import preview: where the members
+// were found and how each column is used. Each list in it shows at most
+// maxNames names, then the number of the rest.
+func RosterHead(l lang.Speaker, p roster.Plan, maxNames int) []string {
+	list := func(names []string, separator string) string { return joinAtMost(l, names, maxNames, separator) }
 	r := p.Roster
-	var where []string
-	add := func(w lang.Text, args ...any) { where = append(where, l.T(w, args...)) }
+	var facts []string
+	add := func(w lang.Text, args ...any) { facts = append(facts, l.T(w, args...)) }
 	if r.Sheet != "" {
 		add(RosterSource, name.Normalize(r.Sheet))
 	}
@@ -45,34 +47,35 @@ func RosterHead(l lang.Speaker, p roster.Plan, most int) []string {
 		add(RosterSheets, list(others, ", "))
 	}
 	for _, l := range []struct {
-		words lang.Text
-		names []string
+		format lang.Text
+		names  []string
 	}{{RosterUnread, r.Unread}, {RosterUnseen, r.Unseen}, {RosterHidden, r.Hidden}} {
 		if len(l.names) > 0 {
-			add(l.words, list(l.names, ", "))
+			add(l.format, list(l.names, ", "))
 		}
 	}
-	if word := accented(r); word != "" && r.Encoding != "" && r.Encoding != "utf-8" {
+	if word := firstAccentedWord(r); word != "" && r.Encoding != "" && r.Encoding != "utf-8" {
 		add(RosterCode, r.Encoding, word)
 	}
 	if r.Computed > 0 {
 		add(RosterComputed, r.Computed)
 	}
-	var taken, ignored, sums []string
+	var imported, ignored, sums []string
 	for i, c := range r.Columns {
 		switch {
-		case i > 0 && c.Title == r.Columns[i-1].Title && c.Field == roster.Representative: // one name in two columns
+		case i > 0 && c.Title == r.Columns[i-1].Title && c.Field == roster.Representative:
+			// One name that spans two columns.
 		case p.Leaves(c), c.Field == roster.Number, c.Title == "":
 		case c.Field == roster.Ignored:
 			ignored = append(ignored, c.Title)
 		case c.Field == roster.Sum:
 			sums = append(sums, c.Title)
 		default:
-			taken = append(taken, c.Title)
+			imported = append(imported, c.Title)
 		}
 	}
-	if len(taken) > 0 {
-		add(RosterColumns, list(taken, ", "))
+	if len(imported) > 0 {
+		add(RosterColumns, list(imported, ", "))
 	}
 	if len(sums) > 0 {
 		add(RosterSums, list(sums, ", "))
@@ -88,11 +91,11 @@ func RosterHead(l lang.Speaker, p roster.Plan, most int) []string {
 		add(RosterAlike, alike[0].Title, strings.Join(others, ", "))
 	}
 	for _, m := range p.Maxima {
-		most := l.T(RosterNoMax)
+		maximum := l.T(RosterNoMax)
 		if m.Held > 0 {
-			most = l.T(RosterMax, Points(l.Speaks(), m.Held))
+			maximum = l.T(RosterMax, Points(l.Speaks(), m.Held))
 		}
-		add(RosterMaxHeld, m.Title, most)
+		add(RosterMaxHeld, m.Title, maximum)
 	}
 	rounded := 0
 	for _, e := range p.Entries {
@@ -105,19 +108,20 @@ func RosterHead(l lang.Speaker, p roster.Plan, most int) []string {
 	if rounded > 0 {
 		add(RosterRounded, rounded)
 	}
-	head := []string{Capital(strings.Join(where, " · "))}
+	header := []string{Capital(strings.Join(facts, " · "))}
 	if added := p.Added(); len(added) > 0 {
 		var names []string
 		for _, c := range added {
 			names = append(names, CriterionAdded(l, c))
 		}
-		head = append(head, l.T(RosterAdds, list(names, "; ")))
+		header = append(header, l.T(RosterAdds, list(names, "; ")))
 	}
-	return head
+	return header
 }
 
-// accented is the first word of a list by which one sees whether it is read as it was written.
-func accented(r roster.Roster) string {
+// firstAccentedWord returns the first word in r with a non-ASCII letter, or ""
+// if there is none. It lets the user check that the encoding is right.
+func firstAccentedWord(r roster.Roster) string {
 	for _, l := range r.Lines() {
 		for word := range strings.FieldsSeq(strings.Join(l.Cells, " ")) {
 			if strings.ContainsFunc(word, func(c rune) bool { return c > unicode.MaxASCII && unicode.IsLetter(c) }) {
@@ -128,86 +132,93 @@ func accented(r roster.Roster) string {
 	return ""
 }
 
-// RosterCounts accounts for every row: taken, updated, as it was, or left out, and why.
+// RosterCounts returns how many rows are added, updated, unchanged and skipped,
+// with the reasons for skipping.
 func RosterCounts(l lang.Speaker, p roster.Plan) string {
-	said := []string{l.T(RosterCount, len(p.Entries)+len(p.Roster.Left), p.Count(roster.New))}
+	parts := []string{l.T(RosterCount, len(p.Entries)+len(p.Roster.Left), p.Count(roster.New))}
 	for _, c := range []struct {
-		words lang.Text
-		n     int
+		format lang.Text
+		n      int
 	}{{RosterUpdated, p.Count(roster.Changed)}, {RosterSame, p.Count(roster.Same)}} {
 		if c.n > 0 {
-			said = append(said, l.T(c.words, c.n))
+			parts = append(parts, l.T(c.format, c.n))
 		}
 	}
-	var kinds []string
+	var reasons []string
 	counts := map[string]int{}
-	leave := func(why string, n int) {
-		if counts[why] += n; n > 0 && counts[why] == n {
-			kinds = append(kinds, why)
+	skip := func(reason string, n int) {
+		counts[reason] += n
+		if n > 0 && counts[reason] == n {
+			reasons = append(reasons, reason)
 		}
 	}
-	leave(l.T(RosterFaulty), p.Count(roster.Refused))
+	skip(l.T(RosterFaulty), p.Count(roster.Refused))
 	for _, left := range p.Roster.Left {
-		leave(l.T(left.Why.Words()), 1)
+		skip(l.T(left.Why.Words()), 1)
 	}
 	n := 0
-	for i, why := range kinds {
-		if n += counts[why]; len(kinds) > 1 {
-			kinds[i] = strconv.Itoa(counts[why]) + " " + why
+	for i, reason := range reasons {
+		n += counts[reason]
+		if len(reasons) > 1 {
+			reasons[i] = strconv.Itoa(counts[reason]) + " " + reason
 		}
 	}
 	if n > 0 {
-		said = append(said, l.T(RosterOut, n, strings.Join(kinds, ", ")))
+		parts = append(parts, l.T(RosterOut, n, strings.Join(reasons, ", ")))
 	}
-	return strings.Join(said, ", ")
+	return strings.Join(parts, ", ")
 }
 
-// RosterDoubts names the rows of which it cannot be told for certain whether they are members', and says what becomes of them: at
-// most so many of each kind.
-func RosterDoubts(l lang.Speaker, p roster.Plan, most int) []string {
+// RosterDoubts lists the rows that may or may not be members, and whether they
+// are imported. Each line names at most maxNames rows.
+func RosterDoubts(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	var bare []string
 	for _, e := range p.Entries {
 		if e.Bare {
 			bare = append(bare, e.Unit)
 		}
 	}
-	var said []string
+	var lines []string
 	if len(bare) > 0 {
-		said = append(said, l.T(RosterBare, len(bare), listed(l, bare, most, "; ")))
+		lines = append(lines, l.T(RosterBare, len(bare), joinAtMost(l, bare, maxNames, "; ")))
 	}
-	for _, why := range roster.Doubtful {
-		var left []string
+	for _, reason := range roster.Doubtful {
+		var skipped []string
 		for _, row := range p.Roster.Left {
-			if row.Why == why {
-				left = append(left, name.Normalize(row.Text))
+			if row.Why == reason {
+				skipped = append(skipped, name.Normalize(row.Text))
 			}
 		}
-		if len(left) > 0 {
-			said = append(said, l.T(RosterDoubtful, len(left), why.Words(), listed(l, left, most, "; ")))
+		if len(skipped) > 0 {
+			names := joinAtMost(l, skipped, maxNames, "; ")
+			lines = append(lines, l.T(RosterDoubtful, len(skipped), reason.Words(), names))
 		}
 	}
-	return said
+	return lines
 }
 
-// listed joins names, so many of them at the most, and says how many more there are.
-func listed(l lang.Speaker, names []string, most int, apart string) string {
-	if left := len(names) - most; left > 0 {
-		names = append(slices.Clone(names[:most]), l.T(RosterMore, left))
+// joinAtMost joins up to maxNames names with separator, followed by the number
+// of the rest.
+func joinAtMost(l lang.Speaker, names []string, maxNames int, separator string) string {
+	if rest := len(names) - maxNames; rest > 0 {
+		names = append(slices.Clone(names[:maxNames]), l.T(RosterMore, rest))
 	}
-	return strings.Join(names, apart)
+	return strings.Join(names, separator)
 }
 
-// CriterionAdded is a criterion that is about to be made, with how it counts.
+// DescribeNewCriterion returns the name, type and maximum of a scoring
+// criterion that an import will add.
 func CriterionAdded(l lang.Speaker, c meeting.Criterion) string {
-	most := l.T(RosterNoMax)
+	maximum := l.T(RosterNoMax)
 	if c.Max > 0 {
-		most = l.T(RosterMax, Points(l.Speaks(), c.Max))
+		maximum = l.T(RosterMax, Points(l.Speaks(), c.Max))
 	}
-	return c.Name + " (" + l.T(CriterionKinds[c.Kind]) + ", " + most + ")"
+	return c.Name + " (" + l.T(CriterionKinds[c.Kind]) + ", " + maximum + ")"
 }
 
-// RosterPage yields the whole preview line by line, and whether each line is
-// about something that is not imported. It names the flag for another worksheet.
+// RosterPreview yields the whole preview line by line, and whether each line is
+// about something that is not imported. It names the flag for another
+// worksheet.
 func RosterPage(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 	head := RosterHead(l, p, math.MaxInt)
 	if len(p.Roster.Sheets) > 1 {
@@ -228,8 +239,10 @@ func RosterPage(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 	}
 }
 
-// RosterRows say which columns that may be wanted are left out, and why; of each row, as they stand in the file, what will be taken of
-// it, or why not and what to do; then what is left as it is. Where the hall reads it too, no telephone is told.
+// RosterRows returns the body of the import preview. It lists the skipped
+// columns that the user may have wanted, then each row in file order with its
+// changes or problems, then what stays unchanged. If public is true, the
+// audience can see the preview and telephone numbers are omitted.
 func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	var out []RosterRow
 	for _, c := range p.LeftOut {
@@ -264,14 +277,15 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	return out
 }
 
-// RosterLeftLine says which line was no unit's, and what it was taken for.
+// RosterSkippedLine describes a row that is not a member, and what it appears
+// to be instead.
 func RosterLeftLine(l lang.Speaker, left roster.Left) string {
 	return l.T(RosterLeft, left.Line, name.Normalize(left.Text), left.Why.Words())
 }
 
 // entryLines returns the RosterRow.Text of the entry e.
 func entryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bool) []string {
-	lines := rosterRow(l, p, e, public)
+	lines := entrySummaryLines(l, p, e, public)
 	var awards []string
 	for _, t := range e.Awards {
 		awards = append(awards, t.Name)
@@ -302,26 +316,27 @@ func scoreHeading(c roster.Column) string {
 	return c.Title
 }
 
-// rosterRow says what becomes of a row, but for its problems: all that is taken of a new one, of any other what it is
-// known by and what is said under it.
-func rosterRow(l lang.Speaker, p *roster.Plan, e roster.Entry, public bool) []string {
+// entrySummaryLines describes how e is imported, apart from its problems. For a
+// changed member it lists the changes, and for a new or unchanged one all
+// values.
+func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bool) []string {
 	number := l.T(RosterLine) + " " + strconv.Itoa(e.Line) + "  "
-	named := e.Unit
-	if who := e.Representative; who.Name == "" && who.Honorific != "" { // a member who is a person
-		named = who.Honorific + " " + named
+	label := e.Unit
+	if e.Representative.Name == "" && e.Representative.Honorific != "" { // the member is a person
+		label = e.Representative.Honorific + " " + label
 	}
 	if e.Held != "" && e.Held != e.Unit {
-		named += " " + l.T(RosterHeld, e.Held)
+		label += " " + l.T(RosterHeld, e.Held)
 	}
-	about := named
-	if who := e.Representative.String(); who != "" {
-		about += " · " + who
+	summary := label
+	if representative := e.Representative.String(); representative != "" {
+		summary += " · " + representative
 	}
 	if e.State == roster.Refused {
-		return []string{number + "✗ " + about}
+		return []string{number + "✗ " + summary}
 	}
 	if e.State == roster.Changed {
-		lines := []string{number + "~ " + named}
+		lines := []string{number + "~ " + label}
 		for _, c := range e.Changes {
 			if c.Field == roster.Phone && public {
 				c.From, c.To = "…", "…"
@@ -338,22 +353,22 @@ func rosterRow(l lang.Speaker, p *roster.Plan, e roster.Entry, public bool) []st
 		return lines
 	}
 	if e.Phone != "" && !public {
-		about += " · " + e.Phone
+		summary += " · " + e.Phone
 	}
-	parts := []string{about}
+	parts := []string{summary}
 	for _, s := range e.Scores {
 		if c := p.Roster.Columns[s.Column]; !p.Leaves(c) {
 			parts = append(parts, scoreHeading(c)+" "+Points(l.Speaks(), s.Points))
 		}
 	}
-	about = strings.Join(parts, " · ")
+	summary = strings.Join(parts, " · ")
 	if e.State == roster.Same {
-		return []string{number + "= " + about}
+		return []string{number + "= " + summary}
 	}
 	if e.Bare {
-		about += " " + l.T(RosterBareMark)
+		summary += " " + l.T(RosterBareMark)
 	}
-	lines := []string{number + "+ " + about}
+	lines := []string{number + "+ " + summary}
 	if e.Like != "" {
 		lines = append(lines, "    "+l.T(RosterLike, e.Like))
 	}

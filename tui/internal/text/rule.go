@@ -10,7 +10,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// RuleLine says a title's rule in full, as the minutes do, with figures as a screen has them: method, threshold, quota, source.
+// FormatRule describes a voting rule in full: method, threshold, seats and
+// source. It uses the wording of the minutes, with numbers formatted for the
+// screen.
 func RuleLine(l lang.Speaker, r meeting.Rule) string {
 	s := l.T(Methods[r.Method]) + ": " + RuleShort(l, r.Method, r.Rule)
 	if r.Nobody != "" {
@@ -25,22 +27,26 @@ func RuleLine(l lang.Speaker, r meeting.Rule) string {
 	return s
 }
 
-// RuleShort says threshold, base and quota.
+// FormatRuleShort describes only the threshold, base and seats of a voting
+// rule.
 func RuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {
 	return paper.RuleWords(l, m, r, strconv.Itoa)
 }
 
-// Needed says how many votes a name needs.
+// VotesNeededSentence returns the sentence that states how many votes the
+// candidate n needs.
 func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult) string {
 	return paper.Needed(l, m, r, n, strconv.Itoa)
 }
 
-// Outcome is how many votes a name has, and whether it passes: what paper.Arithmetic says after Needed.
+// OutcomeSentence returns the sentence that states the votes of n and whether
+// they are enough. In paper.Arithmetic it follows the votes needed.
 func Outcome(l lang.Speaker, r tally.Rule, n tally.NameResult) string {
 	return paper.Got(l, r, n, strconv.Itoa)
 }
 
-// Got is how many votes a name has, without a full stop: "Được 9 (69,23%)".
+// FormatVotes returns the votes of n with their percentage and no full stop, as
+// in "9 votes (69.23%)".
 func Got(l lang.Lang, n tally.NameResult) string {
 	s := HasVotes.In(l, n.Agree)
 	if n.Percent != "" {
@@ -49,7 +55,8 @@ func Got(l lang.Lang, n tally.NameResult) string {
 	return s
 }
 
-// Percent writes a name's share the way the language does: "69,23%", "69.23%".
+// FormatPercent returns the share of n with the language's decimal separator:
+// "69,23%" or "69.23%".
 func Percent(l lang.Lang, n tally.NameResult) string {
 	s := string(n.Percent)
 	if l == lang.English {
@@ -58,7 +65,7 @@ func Percent(l lang.Lang, n tally.NameResult) string {
 	return s + "%"
 }
 
-// Points writes points the way the language does: "97,5", "97.5".
+// FormatPoints returns p with the language's separators: "97,5" or "97.5".
 func Points(l lang.Lang, p meeting.Points) string {
 	s := p.String()
 	if l == lang.English {
@@ -67,21 +74,24 @@ func Points(l lang.Lang, p meeting.Points) string {
 	return s
 }
 
-// openVote says of an open vote, where there are no papers, what words say of a secret ballot.
-var openVote = strings.NewReplacer(
+// openVoteReplacer replaces Vietnamese terms for a secret ballot with those for
+// an open vote, which has no ballot papers.
+var openVoteReplacer = strings.NewReplacer(
 	"gửi phiếu", "gửi ý kiến", "bỏ phiếu", "biểu quyết", "Bỏ phiếu", "Biểu quyết", "bằng phiếu", "bằng nhau",
 	"Bằng phiếu", "Bằng nhau",
 )
 
-// Of gives a word about a vote as it is said where votes are counted so: nobody casts a paper by raising a hand.
+// ForMethod adapts a text about a vote to the voting method m. For an open
+// vote, the Vietnamese text must not mention ballot papers.
 func Of(m meeting.Method, w lang.Text) lang.Text {
 	if !m.Secret() {
-		w[lang.Vietnamese] = openVote.Replace(w[lang.Vietnamese])
+		w[lang.Vietnamese] = openVoteReplacer.Replace(w[lang.Vietnamese])
 	}
 	return w
 }
 
-// Elected gives a word about who won a vote as it is said of an office: nobody is chosen for one.
+// ForElection adapts a text about the winners of an award to an election, by
+// replacing "chosen" with "elected".
 func Elected(w lang.Text) lang.Text {
 	w[lang.Vietnamese] = strings.Replace(w[lang.Vietnamese], "đạt", "trúng cử", 1)
 	w[lang.English] = strings.Replace(w[lang.English], "chosen", "elected", 1)

@@ -5,7 +5,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Words of the scores and the criteria they are given under.
+// Texts about scores and scoring criteria.
 var (
 	ScoresName      = lang.Text{"Điểm", "Scores"}
 	ScoresOf        = lang.Text{"%d / %d đơn vị có điểm", "%d of %d have scores"}
@@ -47,14 +47,15 @@ var (
 	MaxOf           = lang.Text{"%s · tối đa %s", "%s · at most %s"}
 )
 
-// CriterionKinds names how the points of a criterion count.
+// CriterionKinds names the types of criterion, which determine how its points
+// count.
 var CriterionKinds = map[meeting.CriterionKind]lang.Text{
 	meeting.Basic:   {"điểm chuẩn", "basic"},
 	meeting.Bonus:   {"điểm thưởng", "bonus"},
 	meeting.Penalty: {"điểm trừ", "penalty"},
 }
 
-// Words of the register of titles.
+// Texts of the register of entries for awards.
 var (
 	RegisterAdd     = lang.Text{"thêm đăng ký", "add an entry"}
 	RegisterUnits   = lang.Text{"mọi đơn vị đăng ký", "enter every member"}
@@ -73,11 +74,11 @@ var (
 	RegisterStands = lang.Text{"✓ đủ điều kiện", "✓ eligible"}
 	RegisterStruck = lang.Text{"✗ bị loại", "✗ ruled out"}
 	FunnelLine     = lang.Text{"%d đăng ký · %d bị loại · còn %d", "%d entered · %d ruled out · %d remain"}
-	FunnelReason   = lang.Text{"%s\u00a0(%d)", "%s\u00a0(%d)"} // the number does not stand alone on a line
+	FunnelReason   = lang.Text{"%s\u00a0(%d)", "%s\u00a0(%d)"} // keeps the number on the same line
 	FunnelWhole    = lang.Text{"cả %d danh hiệu: %s", "all %d together: %s"}
 )
 
-// Words of what scores and register do at nomination and for a tie.
+// Texts for using scores and entries in nominations and tie-breaks.
 var (
 	NominateTop      = lang.Text{"đề cử theo điểm", "nominate by score"}
 	NominateTopCount = lang.Text{"Số đơn vị điểm cao nhất", "How many of the best"}
@@ -94,8 +95,8 @@ var (
 	ScoreReason        = lang.Text{"Điểm: %s.", "Scores: %s."}
 )
 
-// scoreSteps name the events of scores.
-var scoreSteps = map[string]lang.Text{
+// scoreEventNames names the event types of scoring.
+var scoreEventNames = map[string]lang.Text{
 	"criteria-set":   {"tiêu chí chấm điểm", "scoring criteria"},
 	"scores-entered": {"nhập điểm", "scores entered"},
 }

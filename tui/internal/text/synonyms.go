@@ -5,7 +5,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Synonyms are other words that people look for an action by (F2), in either language.
+// Synonyms maps an action's name to other terms, in both languages, that find
+// it in the command palette (F2).
 var Synonyms = map[lang.Text]lang.Text{
 	ExportName:      {"in, pdf, word, excel, lưu thành tệp, biên bản", "print, pdf, word, excel, save, minutes"},
 	MotionOpen:      {"bỏ phiếu, giơ tay, nghị quyết", "ballot, poll, show of hands, question, resolution"},

@@ -1,4 +1,3 @@
-// Package text holds every word the screen says, in Vietnamese and in English, side by side.
 package text
 
 import (
@@ -12,7 +11,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Clock shows a stretch of time as a clock does: "05:09", "1:05:09".
+// FormatDuration formats d like a timer, as in "05:09" or "1:05:09". A negative
+// duration is shown as zero.
 func Clock(d time.Duration) string {
 	d = max(0, d).Truncate(time.Second)
 	h, m, s := int(d/time.Hour), int(d%time.Hour/time.Minute), int(d%time.Minute/time.Second)
@@ -22,7 +22,8 @@ func Clock(d time.Duration) string {
 	return fmt.Sprintf("%02d:%02d", m, s)
 }
 
-// Decimal shows a number with one decimal, after a comma in Vietnamese: "8,0".
+// FormatDecimal formats v with one decimal place. Vietnamese uses a decimal
+// comma, as in "8,0".
 func Decimal(l lang.Lang, v float64) string {
 	s := strconv.FormatFloat(v, 'f', 1, 64)
 	if l == lang.Vietnamese {
@@ -31,7 +32,8 @@ func Decimal(l lang.Lang, v float64) string {
 	return s
 }
 
-// Capital gives s with its first letter large: words are kept as they stand within a line.
+// Capitalise returns s with its first letter in upper case. Most texts are
+// stored as they would appear in the middle of a line.
 func Capital(s string) string {
 	r, n := utf8.DecodeRuneInString(s)
 	if n == 0 {

@@ -6,7 +6,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Words of the nominations.
+// Texts of the nominations screen.
 var (
 	RuleContested = lang.Text{
 		"%s: tỷ lệ tính trên phiếu hợp lệ có đánh dấu, vì không ai bỏ phiếu chống.",
@@ -120,7 +120,7 @@ var (
 	}
 )
 
-// Standings names where a nominee stands.
+// Standings names the states of a nominee.
 var Standings = map[meeting.Standing]lang.Text{
 	meeting.Eligible:   {"đủ điều kiện", "eligible"},
 	meeting.Withdrawn:  {"xin rút", "withdrawn"},
@@ -136,7 +136,7 @@ var Methods = map[meeting.Method]lang.Text{
 	meeting.Consensus:    {"hỏi ý kiến, nhất trí chung", "general consent"},
 }
 
-// Bases names what a share is a share of.
+// Bases names the totals that a share of the votes can be measured against.
 var Bases = map[tally.Base]lang.Text{
 	tally.Members:  {"đơn vị thành viên", "members"},
 	tally.Present:  {"đơn vị có mặt", "members present"},
@@ -148,7 +148,7 @@ var Bases = map[tally.Base]lang.Text{
 	tally.Cast:     {"phiếu bày tỏ ý kiến", "votes cast"},
 }
 
-// Words of the voting.
+// Texts of the voting screen.
 var (
 	VoteName  = lang.Text{"Bỏ phiếu", "Vote"}
 	VotesHead = lang.Text{"Các nội dung bỏ phiếu, biểu quyết", "Votes and ballots"}
@@ -195,14 +195,15 @@ var (
 		"%d đơn vị thành viên, %d có mặt; %d ứng viên, chỉ tiêu %d.",
 		"%d member(s), %d present; %d candidate(s), %d seat(s).",
 	}
-	FrozenLine      = lang.Text{"Lúc mở: %d đơn vị thành viên, %d có mặt", "On opening: %d member(s), %d present"}
-	VotersLine      = lang.Text{"%d đơn vị thành viên, %d biểu quyết", "%d member(s), %d voting"}
-	ServedLine      = lang.Text{"%d đơn vị thành viên, %d nhận phiếu", "%d member(s), %d given a paper"}
-	FrozenWritten   = lang.Text{", %d gửi phiếu bằng văn bản", ", %d in writing"}
-	MotionOpen      = lang.Text{"biểu quyết một nội dung", "put a motion to the vote"}
-	Question        = lang.Text{"Nội dung", "Motion"}
-	QuestionHint    = lang.Text{"Viết như trong biên bản: %s", "As in the minutes: %s"}
-	QuestionExample = lang.Text{"Thông qua chương trình Hội nghị.", "That the accounts be approved."} // in the meeting's language
+	FrozenLine    = lang.Text{"Lúc mở: %d đơn vị thành viên, %d có mặt", "On opening: %d member(s), %d present"}
+	VotersLine    = lang.Text{"%d đơn vị thành viên, %d biểu quyết", "%d member(s), %d voting"}
+	ServedLine    = lang.Text{"%d đơn vị thành viên, %d nhận phiếu", "%d member(s), %d given a paper"}
+	FrozenWritten = lang.Text{", %d gửi phiếu bằng văn bản", ", %d in writing"}
+	MotionOpen    = lang.Text{"biểu quyết một nội dung", "put a motion to the vote"}
+	Question      = lang.Text{"Nội dung", "Motion"}
+	QuestionHint  = lang.Text{"Viết như trong biên bản: %s", "As in the minutes: %s"}
+	// QuestionExample is shown in the meeting's language.
+	QuestionExample = lang.Text{"Thông qua chương trình Hội nghị.", "That the accounts be approved."}
 	MovedBy         = lang.Text{"Đề xuất", "Moved by"}
 	SecondedBy      = lang.Text{"Tán thành", "Seconded by"}
 	MoversEdit      = lang.Text{"sửa người đề xuất", "correct who moved it"}
@@ -389,7 +390,7 @@ var (
 	Provisional      = lang.Text{"Tạm tính, đã kiểm %d/%d phiếu", "Provisional: %d/%d papers counted"}
 )
 
-// Words of what a change of attendance does to an open vote.
+// Texts about how a change in attendance affects an open vote.
 var (
 	TurnoutUnits    = lang.Text{"%d đơn vị", "%d member(s)"}
 	TurnoutCame     = lang.Text{"%s đến", "%s came"}
@@ -409,7 +410,7 @@ var (
 	OtherUnits = lang.Text{"và %d đơn vị khác", "and %d more"}
 )
 
-// Words of how far an open round is.
+// Texts about the progress of an open vote.
 var (
 	StateVoting   = lang.Text{"đang biểu quyết", "voting"}
 	StateCounting = lang.Text{"đang kiểm phiếu", "counting"}
@@ -417,7 +418,7 @@ var (
 	PaperAll      = lang.Text{"Đã nhập đủ %d phiếu: Enter xem kết quả", "All %d papers entered: Enter shows the result"}
 )
 
-// RoundStates names how far a round is.
+// RoundStates names the states of a vote.
 var RoundStates = map[meeting.RoundState]lang.Text{
 	meeting.Open:     {"đang bỏ phiếu", "open"},
 	meeting.Declared: {"đã công bố", "declared"},
@@ -427,20 +428,21 @@ var RoundStates = map[meeting.RoundState]lang.Text{
 	meeting.Divided:  {"đã tách ra", "divided"},
 }
 
-// ComputedVotes say which votes were not counted, but are all the others.
+// ComputedVotes holds the note for a side whose votes were not counted but
+// computed as the remainder.
 var ComputedVotes = map[tally.Mark]lang.Text{
 	tally.Agree:    {" Còn lại đồng ý.", " The rest in favour."},
 	tally.Disagree: {" Còn lại không đồng ý.", " The rest against."},
 }
 
-// MotionEnds names what becomes of a motion that is not voted on.
+// MotionEnds names the ways in which a motion ends without a vote.
 var MotionEnds = map[meeting.RoundState]lang.Text{
 	meeting.Void:    VoteStop,
 	meeting.Dropped: {"người đề xuất rút", "withdrawn by its mover"},
 	meeting.PutOff:  {"hoãn lại", "put off"},
 }
 
-// SpoilReasons are the usual reasons for which tellers set a paper aside.
+// SpoilReasons lists the usual reasons why tellers rule a ballot paper invalid.
 var SpoilReasons = []lang.Text{
 	{"không do Tổ kiểm phiếu phát ra", "not issued by the tellers"},
 	{"bị rách", "torn"},
@@ -448,7 +450,7 @@ var SpoilReasons = []lang.Text{
 	{"ghi thêm tên ngoài danh sách", "other names written in"},
 }
 
-// Ways names how open seats are settled.
+// Ways names the methods of settling open seats.
 var Ways = map[meeting.Way]lang.Text{
 	meeting.RunOff:      {"bỏ phiếu lại giữa những đơn vị bằng phiếu", "another ballot between the tied"},
 	meeting.HigherScore: {"lấy đơn vị có điểm cao hơn", "the higher score"},
@@ -460,14 +462,14 @@ var Ways = map[meeting.Way]lang.Text{
 	meeting.LeaveOpen:   {"để trống chỉ tiêu còn lại", "leave the seats open"},
 }
 
-// Recipients names who may get an award.
+// Recipients names the groups that can be eligible for an award.
 var Recipients = map[meeting.Recipients]lang.Text{
 	meeting.Anybody:     {"tập thể và cá nhân", "groups and individuals"},
 	meeting.Individuals: {"cá nhân", "individuals"},
 	meeting.Collectives: {"tập thể", "groups"},
 }
 
-// Matters names what a motion is about.
+// Matters names the subjects of a motion: business, or a type of procedure.
 var Matters = map[meeting.Matter]lang.Text{
 	meeting.Business:        {"công việc, không phải thủ tục", "business, not procedure"},
 	meeting.OwnAgenda:       {"thủ tục: chương trình, bảng điểm", "procedure: the agenda"},
@@ -476,14 +478,15 @@ var Matters = map[meeting.Matter]lang.Text{
 	meeting.OwnMinutes:      {"thủ tục: biên bản lần này", "procedure: these minutes"},
 }
 
-// Offices names what a title elects to.
+// Offices names what a vote decides: an award or a type of office.
 var Offices = map[meeting.Office]lang.Text{
 	meeting.Award:        {"đề nghị khen thưởng", "award"},
 	meeting.HeadOffice:   {"bầu người đứng đầu", "election: the head"},
 	meeting.DeputyOffice: {"bầu cấp phó", "election: deputy or other office"},
 }
 
-// Words of the ways a room votes.
+// Texts for roll-call votes, general consent, second counts and settling open
+// seats.
 var (
 	RollYes  = lang.Text{"đồng ý", "in favour"}
 	RollNo   = lang.Text{"không đồng ý", "against"}
@@ -546,8 +549,9 @@ var (
 	}
 )
 
-// nominationSteps name the events of titles, nominations and entries.
-var nominationSteps = map[string]lang.Text{
+// nominationEventNames names the event types of elections, awards, nominations
+// and entries.
+var nominationEventNames = map[string]lang.Text{
 	"title-added":          {"thêm danh hiệu", "office or award added"},
 	"title-changed":        {"sửa danh hiệu", "office or award edited"},
 	"title-removed":        {"xóa danh hiệu", "office or award removed"},
@@ -563,8 +567,8 @@ var nominationSteps = map[string]lang.Text{
 	"registration-removed": {"xóa đăng ký thi đua", "entry deleted"},
 }
 
-// voteSteps name the events of votes.
-var voteSteps = map[string]lang.Text{
+// voteEventNames names the event types of voting.
+var voteEventNames = map[string]lang.Text{
 	"round-opened":       {"mở bỏ phiếu", "voting opened"},
 	"motion-submitted":   {"ghi sẵn nội dung biểu quyết", "motion handed in"},
 	"motion-divided":     {"tách nội dung biểu quyết", "motion divided"},

@@ -8,7 +8,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// zones are the clocks that can be chosen by name; the file is that of the time zone database.
+// zones lists the time zones that can be chosen by name. The file field is the
+// name in the time zone database.
 var zones = []struct {
 	name lang.Text
 	file string
@@ -43,7 +44,7 @@ var zones = []struct {
 	{lang.Same("UTC"), "UTC"},
 }
 
-// Zones lists the clocks that can be chosen by name.
+// ZoneNames returns the names of the time zones that can be chosen.
 func Zones(l lang.Lang) []string {
 	names := make([]string, len(zones))
 	for i, z := range zones {
@@ -52,15 +53,16 @@ func Zones(l lang.Lang) []string {
 	return names
 }
 
-// ZoneNamed is the one clock that is called so, in either language, or by a part of its name; nil where none is, or several are.
+// FindZone returns the time zone whose name, in either language, matches s
+// completely or in part. It returns nil unless exactly one matches.
 func ZoneNamed(s string) *time.Location {
 	file, query := "", name.Search(s)
 	for _, z := range zones {
-		answers := func(called string) bool {
-			r := name.RankSearched(name.Search(called), query)
+		matches := func(zoneName string) bool {
+			r := name.RankSearched(name.Search(zoneName), query)
 			return r >= 0 && r < name.Scattered
 		}
-		if !slices.ContainsFunc(z.name[:], answers) {
+		if !slices.ContainsFunc(z.name[:], matches) {
 			continue
 		}
 		if file != "" {

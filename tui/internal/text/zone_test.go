@@ -6,9 +6,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// A clock is found by a part of its name that no other has, and is named where it tells the same time in summer and in winter.
-func TestAClockIsKnownByItsName(t *testing.T) {
-	for said, want := range map[string]string{
+// A time zone is found by any part of its name that no other zone has.
+func TestFindZone_ByPartOfName(t *testing.T) {
+	for query, want := range map[string]string{
 		"chicago":  "America/Chicago",
 		"New York": "America/New_York",
 		"pacific":  "America/Los_Angeles",
@@ -23,16 +23,16 @@ func TestAClockIsKnownByItsName(t *testing.T) {
 		"":         "",
 	} {
 		got := ""
-		if zone := ZoneNamed(said); zone != nil {
+		if zone := ZoneNamed(query); zone != nil {
 			got = zone.String()
 		}
 		if got != want {
-			t.Errorf("%q is %q", said, got)
+			t.Errorf("%q is %q", query, got)
 		}
 	}
-	for _, named := range Zones(lang.English) {
-		if ZoneNamed(named) == nil {
-			t.Errorf("%s is not found by its own name", named)
+	for _, zoneName := range Zones(lang.English) {
+		if ZoneNamed(zoneName) == nil {
+			t.Errorf("%s is not found by its own name", zoneName)
 		}
 	}
 }

@@ -7,29 +7,31 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// Least is by how much the least visible text of a theme stands out from what it stands on, in the colours that a terminal
-// of that depth shows: the contrast ratio of WCAG 2.1, of which 7 is its highest level. Where the terminal keeps its own
-// background the usual one is taken. It is 0 where all colours are the terminal's own.
+// MinContrast returns the lowest WCAG 2.1 contrast ratio of any text in the
+// theme n, as a terminal of depth d shows it. The highest WCAG level requires
+// 7. If the theme keeps the terminal's background, a typical one is assumed.
+// The result is 0 if the terminal defines all the colours.
 func Least(n Name, dark bool, d Depth) float64 {
 	if d == Sixteen || d == None {
 		return 0
 	}
-	least := math.Inf(1)
-	for _, x := range paletteOf(n, dark).texts() {
-		least = min(least, contrast(d.shown(x.fg), d.shown(x.bg)))
+	lowest := math.Inf(1)
+	for _, x := range themePalette(n, dark).textColourPairs() {
+		lowest = min(lowest, contrastRatio(d.displayedColour(x.fg), d.displayedColour(x.bg)))
 	}
-	return least
+	return lowest
 }
 
-// shown is a colour as a terminal of that depth shows it.
-func (d Depth) shown(c string) color.Color {
+// displayedColour returns the palette colour c as a terminal of depth d shows
+// it.
+func (d Depth) displayedColour(c string) color.Color {
 	if d == Indexed {
-		return colorprofile.ANSI256.Convert(colour(c))
+		return colorprofile.ANSI256.Convert(parseColour(c))
 	}
-	return colour(c)
+	return parseColour(c)
 }
 
-// luminance is the relative luminance of WCAG 2.1.
+// luminance returns the relative luminance of c, as defined by WCAG 2.1.
 func luminance(c color.Color) float64 {
 	r, g, b, _ := c.RGBA()
 	linear := func(v uint32) float64 {
@@ -42,20 +44,20 @@ func luminance(c color.Color) float64 {
 	return 0.2126*linear(r) + 0.7152*linear(g) + 0.0722*linear(b)
 }
 
-// contrast is the contrast ratio of WCAG 2.1, from 1 to 21.
-func contrast(a, b color.Color) float64 {
+// contrastRatio returns the WCAG 2.1 contrast ratio of a and b, from 1 to 21.
+func contrastRatio(a, b color.Color) float64 {
 	x, y := luminance(a), luminance(b)
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }
 
-// pair is a text and what it stands on.
-type pair struct {
+// A colourPair is the foreground and background colour of one text style.
+type colourPair struct {
 	name   string
 	fg, bg string
 }
 
-func (p palette) texts() []pair {
-	return []pair{
+func (p palette) textColourPairs() []colourPair {
+	return []colourPair{
 		{"text", p.text, p.back},
 		{"strong", p.strong, p.back},
 		{"dim", p.dim, p.back},

@@ -6,56 +6,57 @@ import (
 	"charm.land/lipgloss/v2"
 )
 
-// Style is one of Lip Gloss that remembers what it puts around a line. A frame has hundreds of short texts, and for each Lip Gloss would
-// work out borders, margins and colours anew.
+// A Style is a Lip Gloss style that caches the escape sequences around a line.
+// A frame has hundreds of short texts, and Lip Gloss would compute borders,
+// margins and colours again for each.
 type Style struct {
 	*lipgloss.Style
-	begin, end string
-	around     bool   // it leaves the line itself as it is; an underlined one does not
-	other      *Style // the same in the other weight
+	prefix, suffix string // the output before and after the text
+	wrapsText      bool   // the text itself is unchanged; false for underlining
+	boldToggled    *Style // the same style with bold toggled
 }
 
-func styleOf(s lipgloss.Style) Style {
-	one := func(s lipgloss.Style) *Style {
-		begin, end, around := strings.Cut(s.Render("x y"), "x y")
-		return &Style{Style: &s, begin: begin, end: end, around: around}
+func newStyle(s lipgloss.Style) Style {
+	cache := func(s lipgloss.Style) *Style {
+		prefix, suffix, wrapsText := strings.Cut(s.Render("x y"), "x y")
+		return &Style{Style: &s, prefix: prefix, suffix: suffix, wrapsText: wrapsText}
 	}
-	this, other := one(s), one(s.Bold(!s.GetBold()))
-	this.other, other.other = other, this
-	return *this
+	style, toggled := cache(s), cache(s.Bold(!s.GetBold()))
+	style.boldToggled, toggled.boldToggled = toggled, style
+	return *style
 }
 
-// Render puts the style on a text.
+// Render returns text in the style s.
 func (s Style) Render(text string) string {
-	if !s.around || strings.Contains(text, "\n") || strings.Contains(text, "\t") {
+	if !s.wrapsText || strings.Contains(text, "\n") || strings.Contains(text, "\t") {
 		return s.Style.Render(text)
 	}
-	return s.begin + text + s.end
+	return s.prefix + text + s.suffix
 }
 
-// Bold is the style with or without weight.
+// Bold returns s with bold turned on or off.
 func (s Style) Bold(on bool) Style {
 	if s.GetBold() == on {
 		return s
 	}
-	return *s.other
+	return *s.boldToggled
 }
 
-// Reverse is the style with or without its colours exchanged.
+// Reverse returns s with reverse video turned on or off.
 func (s Style) Reverse(on bool) Style {
 	if s.GetReverse() == on {
 		return s
 	}
-	return styleOf(s.Style.Reverse(on))
+	return newStyle(s.Style.Reverse(on))
 }
 
-// Underline is the style with or without a line under it.
+// Underline returns s with underlining turned on or off.
 func (s Style) Underline(on bool) Style {
 	if s.GetUnderline() == on {
 		return s
 	}
-	return styleOf(s.Style.Underline(on))
+	return newStyle(s.Style.Underline(on))
 }
 
-// Padded is the style with so many cells on either side of the text.
-func (s Style) Padded(cells int) Style { return styleOf(s.Padding(0, cells)) }
+// Padded returns s with the given padding on the left and right of the text.
+func (s Style) Padded(cells int) Style { return newStyle(s.Padding(0, cells)) }

@@ -1,4 +1,9 @@
-// Package theme is the look of the screen: styles named by what they mean.
+// Package theme defines the colours and text styles of the screen.
+//
+// [New] returns a [Theme], a set of styles named by meaning, for a theme [Name]
+// and a colour [Depth]. [MinContrast] measures how legible a theme is.
+//
+// The package imports no other package of this module.
 package theme
 
 import (
@@ -9,29 +14,31 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// Theme is a set of styles with one meaning each. No meaning is told by colour alone.
+// A Theme is a set of styles, each with one meaning. No meaning may be shown by
+// colour alone.
 type Theme struct {
 	Title    Style // names of screens and of the meeting
-	Text     Style // what is read
-	Strong   Style // what is read first
-	Dim      Style // what may be passed over
-	Rule     Style // lines between parts, and the empty part of a bar
+	Text     Style // ordinary text
+	Strong   Style // the most important text
+	Dim      Style // secondary text
+	Rule     Style // dividers, and the empty part of a bar
 	Key      Style // names of keys
 	Selected Style // the row under the cursor
 	Good     Style // present, passed, elected
 	Bad      Style // refused, invalid, absent
 	Warn     Style // needs attention; rehearsal
-	Bar      Style // a bar's filled part; Good once it has come as far as it must
-	Badge    Style // a word in a box: DIỄN TẬP, DỰ THẢO
+	Bar      Style // the filled part of a bar, until it reaches its target
+	Badge    Style // a boxed label, such as REHEARSAL or DRAFT
 	Tab      Style // the open screen's name
-	Next     Style // the field of the key for what comes next, and no other
-	Band     Style // the ground of the frame's lines
+	Next     Style // only for the key that performs the next step
+	Band     Style // background of the header and footer lines
 
-	// Of the whole terminal; nil where its own are kept.
+	// Background and Foreground apply to the whole terminal. They are nil if
+	// the terminal keeps its own colours.
 	Background, Foreground color.Color
 }
 
-// Name chooses a theme.
+// A Name identifies a theme.
 type Name string
 
 // The themes. Auto follows the terminal's background.
@@ -45,7 +52,8 @@ const (
 // Names lists the themes.
 func Names() []Name { return []Name{Auto, Dark, Light, Contrast} }
 
-// On is the theme that is shown on a background, dark or not: Auto becomes Dark or Light.
+// Resolve returns Dark or Light for Auto, depending on whether the terminal's
+// background is dark. It returns any other name unchanged.
 func (n Name) On(dark bool) Name {
 	switch {
 	case n != Auto:
@@ -56,10 +64,11 @@ func (n Name) On(dark bool) Name {
 	return Light
 }
 
-// Depth is how many colours a terminal has.
+// A Depth is the number of colours that a terminal can show.
 type Depth int
 
-// The depths: every colour, the nearest of 256, the sixteen that the terminal itself defines, or none.
+// The colour depths. With Colours256 the nearest colour is used. With Colours16
+// the terminal defines the colours.
 const (
 	Full Depth = iota
 	Indexed
@@ -67,7 +76,8 @@ const (
 	None
 )
 
-// DepthOf gives the depth of what a terminal says of itself (or NO_COLOR says of it).
+// DepthOf returns the Depth for a colour profile, which the terminal or
+// NO_COLOR determines.
 func DepthOf(p colorprofile.Profile) Depth {
 	switch p {
 	case colorprofile.TrueColor, colorprofile.Unknown:
@@ -80,48 +90,54 @@ func DepthOf(p colorprofile.Profile) Depth {
 	return None
 }
 
-// made has the themes that were asked for: each time a terminal says something of itself, one is asked for again.
-var made sync.Map
+// themeCache holds the themes built so far. New is called again each time a
+// terminal reports one of its properties.
+var themeCache sync.Map
 
-// New gives the styles of a theme for a terminal of that depth; dark says what its background is, for Auto.
+// New returns the theme n for a terminal of depth d. The dark flag describes
+// the terminal's background and matters only for Auto.
 func New(n Name, dark bool, d Depth) *Theme {
 	key := [...]any{n, dark, d}
-	known, ok := made.Load(key)
+	cached, ok := themeCache.Load(key)
 	if !ok {
-		known, _ = made.LoadOrStore(key, *fresh(n, dark, d))
+		cached, _ = themeCache.LoadOrStore(key, *buildTheme(n, dark, d))
 	}
-	t, _ := known.(Theme)
+	t, _ := cached.(Theme)
 	return &t
 }
 
-func fresh(n Name, dark bool, d Depth) *Theme {
-	p := paletteOf(n, dark)
+func buildTheme(n Name, dark bool, d Depth) *Theme {
+	p := themePalette(n, dark)
 	switch d {
 	case None:
-		return plain()
+		return monochromeTheme()
 	case Sixteen:
-		return build(sixteen(n.On(dark) == Light), func(t *Theme) {
-			t.Selected, t.Tab, t.Badge = reversed(t.Text), reversed(t.Text), reversed(t.Warn).Padded(1)
-			t.Next, t.Band = reversed(t.Text).Padded(1), styleOf(lipgloss.NewStyle())
+		return themeFromPalette(sixteenColourPalette(n.On(dark) == Light), func(t *Theme) {
+			t.Selected, t.Tab, t.Badge = boldReversed(t.Text), boldReversed(t.Text), boldReversed(t.Warn).Padded(1)
+			t.Next, t.Band = boldReversed(t.Text).Padded(1), newStyle(lipgloss.NewStyle())
 			t.Key, t.Bad, t.Warn = t.Key.Underline(true), t.Bad.Bold(true), t.Warn.Bold(true)
 		})
 	}
-	return build(p, func(t *Theme) {
+	return themeFromPalette(p, func(t *Theme) {
 		if n != Auto {
-			t.Background, t.Foreground = colour(p.back), colour(p.text)
+			t.Background, t.Foreground = parseColour(p.back), parseColour(p.text)
 		}
 	})
 }
 
-// palette is the colours of a theme: as "#RRGGBB", or as the number of one of 256, of which the first sixteen are as the
-// terminal defines them; an empty one is the terminal's own. What is drawn at every paper has a number: it is sent in half
-// the bytes. back is the background, accent the colour of titles. Titles are blue in every theme, keys violet, what
-// is good green, warnings amber, refusals red: a colour says one thing.
+// A palette holds the colours of a theme. Each is "#RRGGBB", an index into the
+// 256 terminal colours (the terminal defines the first 16), or empty for the
+// terminal's default. Colours that are redrawn for every ballot paper use an
+// index, which takes half as many bytes to send.
+//
+// The background is back, and titles use accent. Each hue has one meaning in
+// every theme: titles are blue, keys violet, success green, warnings amber and
+// errors red.
 type palette struct {
 	back, band, text, strong, dim, rule, bar, accent, key, good, bad, warn, selFg, selBg, badgeFg string
 }
 
-func paletteOf(n Name, dark bool) palette {
+func themePalette(n Name, dark bool) palette {
 	switch n.On(dark) {
 	case Contrast:
 		return palette{
@@ -179,19 +195,21 @@ func paletteOf(n Name, dark bool) palette {
 	}
 }
 
-// sixteen is the palette of terminals that know sixteen colours: text and background are their own. Of those that they
-// define, few can be read on white, and no red on either: such a meaning has the colour of the text, and its weight.
-func sixteen(light bool) palette {
+// sixteenColourPalette returns the palette for 16-colour terminals, which keep
+// their own text and background colours. Few of the 16 are legible on white,
+// and red is legible on neither background. A meaning without a legible colour
+// uses the text colour and relies on bold.
+func sixteenColourPalette(light bool) palette {
 	if light {
 		return palette{rule: "8", bar: "8", accent: "4"}
 	}
 	return palette{strong: "15", dim: "7", rule: "8", bar: "7", accent: "14", good: "10", warn: "11"}
 }
 
-func build(p palette, finish func(*Theme)) *Theme {
-	fg := func(c string) Style { return styleOf(lipgloss.NewStyle().Foreground(colour(c))) }
-	on := func(fg, bg string) Style {
-		return styleOf(lipgloss.NewStyle().Foreground(colour(fg)).Background(colour(bg)).Bold(true))
+func themeFromPalette(p palette, finish func(*Theme)) *Theme {
+	fg := func(c string) Style { return newStyle(lipgloss.NewStyle().Foreground(parseColour(c))) }
+	boldOn := func(fg, bg string) Style {
+		return newStyle(lipgloss.NewStyle().Foreground(parseColour(fg)).Background(parseColour(bg)).Bold(true))
 	}
 	t := &Theme{
 		Title:    fg(p.accent).Bold(true),
@@ -200,23 +218,24 @@ func build(p palette, finish func(*Theme)) *Theme {
 		Dim:      fg(p.dim),
 		Rule:     fg(p.rule),
 		Key:      fg(p.key).Bold(true),
-		Selected: on(p.selFg, p.selBg),
+		Selected: boldOn(p.selFg, p.selBg),
 		Good:     fg(p.good),
 		Bad:      fg(p.bad),
 		Warn:     fg(p.warn),
 		Bar:      fg(p.bar),
-		Badge:    on(p.badgeFg, p.warn).Padded(1),
-		Tab:      on(p.selFg, p.selBg),
-		Next:     on(p.badgeFg, p.key).Padded(1),
-		Band:     styleOf(lipgloss.NewStyle().Background(colour(p.band))),
+		Badge:    boldOn(p.badgeFg, p.warn).Padded(1),
+		Tab:      boldOn(p.selFg, p.selBg),
+		Next:     boldOn(p.badgeFg, p.key).Padded(1),
+		Band:     newStyle(lipgloss.NewStyle().Background(parseColour(p.band))),
 	}
 	finish(t)
 	return t
 }
 
-// plain tells everything by weight and inversion.
-func plain() *Theme {
-	text, bold := styleOf(lipgloss.NewStyle()), styleOf(lipgloss.NewStyle().Bold(true))
+// monochromeTheme returns a theme that uses only bold, underlining and reverse
+// video.
+func monochromeTheme() *Theme {
+	text, bold := newStyle(lipgloss.NewStyle()), newStyle(lipgloss.NewStyle().Bold(true))
 	return &Theme{
 		Title:    bold,
 		Text:     text,
@@ -224,21 +243,21 @@ func plain() *Theme {
 		Dim:      text,
 		Rule:     text,
 		Key:      bold.Underline(true),
-		Selected: reversed(text),
+		Selected: boldReversed(text),
 		Good:     text,
 		Bad:      bold,
 		Warn:     bold,
 		Bar:      text,
-		Badge:    reversed(bold).Padded(1),
-		Tab:      reversed(bold),
-		Next:     reversed(bold).Padded(1),
+		Badge:    boldReversed(bold).Padded(1),
+		Tab:      boldReversed(bold),
+		Next:     boldReversed(bold).Padded(1),
 		Band:     text,
 	}
 }
 
-func reversed(s Style) Style { return s.Reverse(true).Bold(true) }
+func boldReversed(s Style) Style { return s.Reverse(true).Bold(true) }
 
-func colour(c string) color.Color {
+func parseColour(c string) color.Color {
 	if c == "" {
 		return lipgloss.NoColor{}
 	}

@@ -6,89 +6,97 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// Every text stands out from what it stands on by 7:1 at least (WCAG 2.1, level AAA), and what is drawn by 3:1: as it was
-// chosen, and in the nearest of 256 colours.
-func TestContrast(t *testing.T) {
+// Text has a contrast of at least 7:1 (WCAG 2.1, level AAA) and graphics at
+// least 3:1, both in true colour and in the nearest of 256 colours.
+func TestContrast_MeetsWCAG(t *testing.T) {
 	for _, n := range Names() {
 		for _, dark := range []bool{true, false} {
 			for _, d := range []Depth{Full, Indexed} {
-				p := paletteOf(n, dark)
-				for _, x := range p.texts() {
-					if c := contrast(d.shown(x.fg), d.shown(x.bg)); c < 7 {
-						t.Errorf("%s, dark %v, depth %d: %s stands out by %.1f:1 only", n, dark, d, x.name, c)
+				p := themePalette(n, dark)
+				for _, x := range p.textColourPairs() {
+					if c := contrastRatio(d.displayedColour(x.fg), d.displayedColour(x.bg)); c < 7 {
+						t.Errorf("%s, dark %v, depth %d: %s has a contrast of only %.1f:1", n, dark, d, x.name, c)
 					}
 				}
 				for name, drawn := range map[string]string{"rule": p.rule, "bar": p.bar} {
-					if c := contrast(d.shown(drawn), d.shown(p.back)); c < 3 {
-						t.Errorf("%s, dark %v, depth %d: a %s stands out by %.1f:1 only", n, dark, d, name, c)
+					if c := contrastRatio(d.displayedColour(drawn), d.displayedColour(p.back)); c < 3 {
+						t.Errorf("%s, dark %v, depth %d: a %s has a contrast of only %.1f:1", n, dark, d, name, c)
 					}
 				}
 				if Least(n, dark, d) < 7 {
-					t.Errorf("%s, dark %v, depth %d: the least is %.1f", n, dark, d, Least(n, dark, d))
+					t.Errorf("%s, dark %v, depth %d: the minimum contrast is %.1f", n, dark, d, Least(n, dark, d))
 				}
 			}
 		}
 	}
-	// A terminal's own background is kept by Auto: the usual ones are as good.
+	// Auto keeps the terminal's background, so check the common ones too.
 	for _, back := range []string{"#000000", "#1E1E1E", "#0C0C0C", "#300A24"} {
 		for _, d := range []Depth{Full, Indexed} {
-			for _, x := range paletteOf(Auto, true).texts()[:8] {
-				if c := contrast(d.shown(x.fg), colour(back)); c < 7 {
-					t.Errorf("on %s, %s stands out by %.1f:1 only", back, x.name, c)
+			for _, x := range themePalette(Auto, true).textColourPairs()[:8] {
+				if c := contrastRatio(d.displayedColour(x.fg), parseColour(back)); c < 7 {
+					t.Errorf("on %s, %s has a contrast of only %.1f:1", back, x.name, c)
 				}
 			}
 		}
 	}
 }
 
-// Sixteen colours are what the terminal makes of them: those that are used can be read as xterm, the Linux console and
-// Windows Terminal define them, on black and on white. Green on white was at 2:1.
-func TestContrastOfSixteenColours(t *testing.T) {
+// The terminal defines the 16 colours. The ones in use must be legible on black
+// and on white as xterm, the Linux console and Windows Terminal define them.
+// Green on white, for example, reaches only 2:1.
+func TestContrast_SixteenColours(t *testing.T) {
 	defined := map[string]map[string]string{
 		"xterm":   {"4": "#0000EE", "7": "#E5E5E5", "8": "#7F7F7F", "10": "#00FF00", "11": "#FFFF00", "14": "#00FFFF", "15": "#FFFFFF"},
 		"console": {"4": "#0000AA", "7": "#AAAAAA", "8": "#555555", "10": "#55FF55", "11": "#FFFF55", "14": "#55FFFF", "15": "#FFFFFF"},
 		"windows": {"4": "#0037DA", "7": "#CCCCCC", "8": "#767676", "10": "#16C60C", "11": "#F9F1A5", "14": "#61D6D6", "15": "#F2F2F2"},
 	}
 	for terminal, colours := range defined {
-		for back, p := range map[string]palette{"#000000": sixteen(false), "#FFFFFF": sixteen(true)} {
-			for _, x := range p.texts()[:8] {
+		for back, p := range map[string]palette{
+			"#000000": sixteenColourPalette(false), "#FFFFFF": sixteenColourPalette(true),
+		} {
+			for _, x := range p.textColourPairs()[:8] {
 				if x.fg == "" {
 					continue
 				}
 				c, ok := colours[x.fg]
 				if !ok {
-					t.Fatalf("%s: nobody has looked at colour %s", x.name, x.fg)
+					t.Fatalf("%s: the test has no value for colour %s", x.name, x.fg)
 				}
-				if c := contrast(colour(c), colour(back)); c < 7 {
-					t.Errorf("%s on %s: %s stands out by %.1f:1 only", terminal, back, x.name, c)
+				if c := contrastRatio(parseColour(c), parseColour(back)); c < 7 {
+					t.Errorf("%s on %s: %s has a contrast of only %.1f:1", terminal, back, x.name, c)
 				}
 			}
 		}
 	}
 }
 
-// What is titled, what warns, what is refused, what is good, and keys: a colour says one thing, in every theme.
-func TestAColourSaysOneThing(t *testing.T) {
+// Titles, keys, success, errors, warnings and bars have different colours in
+// every theme.
+func TestPalette_OneMeaningPerColour(t *testing.T) {
 	for _, n := range Names() {
 		for _, dark := range []bool{true, false} {
-			for depth, p := range map[string]palette{"full": paletteOf(n, dark), "sixteen": sixteen(!dark)} {
-				said := map[string]string{}
-				for what, c := range map[string]string{"title": p.accent, "key": p.key, "good": p.good, "bad": p.bad, "warn": p.warn, "bar": p.bar} {
+			for depth, p := range map[string]palette{
+				"full": themePalette(n, dark), "sixteen": sixteenColourPalette(!dark),
+			} {
+				meanings := map[string]string{}
+				for meaning, c := range map[string]string{
+					"title": p.accent, "key": p.key, "good": p.good, "bad": p.bad, "warn": p.warn, "bar": p.bar,
+				} {
 					if c == "" {
-						continue // told by its weight and its sign
+						continue // shown by bold and a symbol instead
 					}
-					if other, ok := said[c]; ok {
-						t.Errorf("%s, %s: %s is the colour of %s and of %s", n, depth, c, what, other)
+					if other, ok := meanings[c]; ok {
+						t.Errorf("%s, %s: %s is the colour of %s and of %s", n, depth, c, meaning, other)
 					}
-					said[c] = what
+					meanings[c] = meaning
 				}
 			}
 		}
 	}
 }
 
-// Where there are few colours or none, the row under the cursor and a badge are told by inversion.
-func TestFewColours(t *testing.T) {
+// With few or no colours, the cursor row, the tab and badges use reverse video.
+func TestNew_FewOrNoColours(t *testing.T) {
 	for p, want := range map[colorprofile.Profile]Depth{
 		colorprofile.TrueColor: Full,
 		colorprofile.ANSI256:   Indexed,
@@ -108,7 +116,9 @@ func TestFewColours(t *testing.T) {
 					t.Errorf("%s at depth %d: %s is not inverted", n, d, name)
 				}
 			}
-			if th.Key.Render("F4 á") != th.Key.Style.Render("F4 á") || th.Badge.Bold(false).Render("") != th.Badge.Style.Bold(false).Render("") {
+			thinBadge, lipglossBadge := th.Badge.Bold(false), th.Badge.Style.Bold(false)
+			keyDiffers := th.Key.Render("F4 á") != th.Key.Style.Render("F4 á")
+			if keyDiffers || thinBadge.Render("") != lipglossBadge.Render("") {
 				t.Errorf("%s at depth %d is not drawn as Lip Gloss draws it", n, d)
 			}
 			if th.Background != nil {
@@ -117,6 +127,6 @@ func TestFewColours(t *testing.T) {
 		}
 	}
 	if th := New(Light, true, Full); th.Background == nil {
-		t.Error("a light theme stands on a dark background")
+		t.Error("the light theme keeps a dark terminal background")
 	}
 }

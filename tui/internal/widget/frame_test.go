@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A meeting's own words are those of its language: a console in another one has words of ours for persons.
-func TestAFrameHasTheWordsOfItsMeeting(t *testing.T) {
+// A meeting's own terms apply only in the meeting's language. In the other
+// language the frame uses the program's default terms.
+func TestFrame_UsesMeetingTerms(t *testing.T) {
 	council := &meeting.Meeting{
 		Info: meeting.Info{Form: meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}},
 	}
@@ -35,7 +36,8 @@ func TestAFrameHasTheWordsOfItsMeeting(t *testing.T) {
 			t.Errorf("in %s: %s, want %s", c.l, got, c.want)
 		}
 	}
-	if got := (widget.Frame{Lang: lang.English}).Of(council).Own(text.QuestionExample); got != "Thông qua chương trình phiên họp." {
-		t.Errorf("its hall reads %q", got)
+	got := widget.Frame{Lang: lang.English}.Of(council).Own(text.QuestionExample)
+	if got != "Thông qua chương trình phiên họp." {
+		t.Errorf("in the meeting's language: %q", got)
 	}
 }

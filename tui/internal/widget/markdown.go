@@ -9,32 +9,34 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Markdown draws a page of the handbook: headings, paragraphs, lists and tables.
+// RenderMarkdown draws a page of the handbook. It supports headings,
+// paragraphs, lists and two-column tables.
 func Markdown(f Frame, page string) []string {
 	var out []string
-	for _, b := range blocks(page) {
-		mark := listMark().FindString(b)
+	for _, b := range splitMarkdownBlocks(page) {
+		mark := listMarkerPattern().FindString(b)
 		switch {
 		case strings.HasPrefix(b, "#"):
 			out = append(out, Styled(f.Theme.Title, Wrap(strings.TrimLeft(b, "# "), f.W))...)
 		case strings.HasPrefix(b, "|"):
-			out = append(out, table(f, strings.Split(b, "\n"))...)
+			out = append(out, drawMarkdownTable(f, strings.Split(b, "\n"))...)
 		default:
-			out = append(out, hanging(f.Theme.Text.Render(mark), emphasised(f, strings.TrimPrefix(b, mark)), f.W)...)
+			body := styleInlineMarkup(f, strings.TrimPrefix(b, mark))
+			out = append(out, wrapHanging(f.Theme.Text.Render(mark), body, f.W)...)
 		}
 	}
 	return out
 }
 
 var (
-	alone    = lazy.Regexp(`^($|#|\|)`) // a line that is joined to no other
-	listMark = lazy.Regexp(`^(- |\d+\. )`)
-	link     = lazy.Regexp(`\[([^\]]+)\]\([^)]*\)`)
+	standaloneLinePattern = lazy.Regexp(`^($|#|\|)`) // a line that never joins its neighbours
+	listMarkerPattern     = lazy.Regexp(`^(- |\d+\. )`)
+	linkPattern           = lazy.Regexp(`\[([^\]]+)\]\([^)]*\)`)
 )
 
-// blocks are what a page is made of: headings, paragraphs and what a list has, each in one line, tables, and what is empty
-// between them.
-func blocks(page string) []string {
+// splitMarkdownBlocks splits page into headings, paragraphs, list items, tables
+// and empty lines. Every block except a table is joined into one line.
+func splitMarkdownBlocks(page string) []string {
 	var out []string
 	last := ""
 	for _, l := range strings.Split(page, "\n") {
@@ -42,7 +44,9 @@ func blocks(page string) []string {
 		switch {
 		case strings.HasPrefix(last, "|") && strings.HasPrefix(l, "|"):
 			out[len(out)-1] += "\n" + l
-		case alone().MatchString(last) || alone().MatchString(l) || listMark().MatchString(l):
+		case standaloneLinePattern().MatchString(last),
+			standaloneLinePattern().MatchString(l),
+			listMarkerPattern().MatchString(l):
 			out = append(out, l)
 		default:
 			out[len(out)-1] += " " + l
@@ -52,13 +56,14 @@ func blocks(page string) []string {
 	return out
 }
 
-// emphasised puts styles in the place of the marks in a text, word by word, so that it can be wrapped. What is to be typed
-// looks like a key, and stays in one line.
-func emphasised(f Frame, s string) string {
+// styleInlineMarkup replaces the inline Markdown in s with styles. It styles
+// each word separately so that the result can be wrapped. A code span gets the
+// key style and is kept on one line.
+func styleInlineMarkup(f Frame, s string) string {
 	var out strings.Builder
 	strong := false
-	if strings.Contains(s, "](") { // which is seen much faster
-		s = link().ReplaceAllString(s, "$1")
+	if strings.Contains(s, "](") { // much cheaper than the regular expression
+		s = linkPattern().ReplaceAllString(s, "$1")
 	}
 	for i, part := range strings.Split(s, "`") {
 		if i%2 == 1 {
@@ -78,34 +83,37 @@ func emphasised(f Frame, s string) string {
 	return out.String()
 }
 
-// hanging draws a text behind a mark, its lines under each other.
-func hanging(mark, s string, w int) []string {
-	in := Width(mark)
-	lines := Wrap(s, max(1, w-in))
+// wrapHanging wraps s to w cells, with prefix before the first line and a
+// matching indent before the others.
+func wrapHanging(prefix, s string, w int) []string {
+	prefixWidth := Width(prefix)
+	lines := Wrap(s, max(1, w-prefixWidth))
 	for i, l := range lines {
-		lines[i] = strings.ReplaceAll(mark+l, "\u00a0", " ")
-		mark = strings.Repeat(" ", in)
+		lines[i] = strings.ReplaceAll(prefix+l, "\u00a0", " ")
+		prefix = strings.Repeat(" ", prefixWidth)
 	}
 	return lines
 }
 
-// table draws rows of two columns under a dim head: the second takes the room that the first leaves. A first one that is too wide
-// stands above the second.
-func table(f Frame, rows []string) []string {
-	rows = slices.Delete(rows, 1, 2) // the line below the head
+// drawMarkdownTable draws a two-column table under a dim header. The second
+// column takes the space that the first leaves. A first cell that is too wide
+// gets its own line.
+func drawMarkdownTable(f Frame, rows []string) []string {
+	rows = slices.Delete(rows, 1, 2) // the separator below the header
 	left, right, w := make([]string, len(rows)), make([]string, len(rows)), 0
 	for i, r := range rows {
-		one, two, _ := strings.Cut(strings.Trim(r, "|"), "|")
-		left[i], right[i] = emphasised(f, strings.TrimSpace(one)), emphasised(f, strings.TrimSpace(two))
+		first, second, _ := strings.Cut(strings.Trim(r, "|"), "|")
+		left[i] = styleInlineMarkup(f, strings.TrimSpace(first))
+		right[i] = styleInlineMarkup(f, strings.TrimSpace(second))
 		w = max(w, Width(left[i]))
 	}
 	w = min(w, f.W/2)
 	var out []string
 	for i := range rows {
 		if Width(left[i]) > w {
-			out, left[i] = append(out, hanging("  ", strings.ReplaceAll(left[i], "\u00a0", " "), f.W)...), ""
+			out, left[i] = append(out, wrapHanging("  ", strings.ReplaceAll(left[i], "\u00a0", " "), f.W)...), ""
 		}
-		lines := hanging("  "+Fit(left[i], w)+"  ", right[i], f.W)
+		lines := wrapHanging("  "+Fit(left[i], w)+"  ", right[i], f.W)
 		if i == 0 {
 			lines = Styled(f.Theme.Dim, strings.Split(ansi.Strip(strings.Join(lines, "\n")), "\n"))
 		}

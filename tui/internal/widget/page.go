@@ -2,85 +2,98 @@ package widget
 
 import "thuky/tui/internal/theme"
 
-// Page is what a screen has to say, as data: its answer, its list, and what is to be known of the row under the cursor. Only Draw knows
-// where each of them stands.
+// A Page describes the content of a screen: a summary, a list, and details of
+// the row under the cursor. Draw decides where each part appears.
 type Page struct {
-	Tabs []string // the screen's parts, where it has several; one without a name is left out
-	Tab  int      // the one shown
+	Tabs []string // names of the screen's sections, if it has several; "" is omitted
+	Tab  int      // index of the selected tab
 
 	Answer Answer
-	Head   []Passage // what the list is about
+	Head   []Passage // text above the list
 
-	List    Table
-	Pinned  Table                // stands under it however long that is, and has its cursor beyond its end
-	Board   func(Frame) []string // in the place of both: what is no list, such as a sheet of paper
-	Tall    int                  // lines that it would have
-	Remarks []Words              // what it comes to, or what is wrong with it: they give way to nothing, and take up to half the page
-	Least   int                  // cells that these need, whatever stands beside them
+	List Table
+	// Pinned follows List and stays visible however long List is. A cursor
+	// beyond the last row of List selects a row of Pinned.
+	Pinned Table
+	// DrawBody, if set, draws content that is not a list, such as a ballot
+	// paper, in place of the list.
+	Board func(Frame) []string
+	Tall  int // preferred number of lines for DrawBody
+	// Remarks are totals or problems shown below the list. They take priority
+	// over the other parts, and use up to half of the page.
+	Remarks []Words
+	Least   int // minimum width of the list's column, in cells
 
-	Name   string    // of the row under the cursor, in full: under the list only where the row has cut it
-	Detail []Passage // under the list, or in a wide window beside it
-	Below  int       // lines that it keeps under a long list, so that rows do not jump
+	// RowName is the full name of the row under the cursor. In a narrow window
+	// it appears only if the row truncates the name.
+	Name   string
+	Detail []Passage // shown below the list, or beside it in a wide window
+	Below  int       // lines reserved for Detail below a long list, so that rows do not jump
 
 	Room Room
-	Leaf int // of a text that has no room at once
+	Leaf int // index of the page to show of a text that is too long to fit
 }
 
-// Answer is what a screen is looked at for, in one line.
+// A Summary is the line at the top of a Page that gives its most important
+// fact, such as the number of members present.
 type Answer struct {
-	Verdict Words // in a field
-	Says    string
-	More    string
+	Verdict Words  // shown first, in reverse video
+	Says    string // the main text
+	More    string // secondary text, which may move to the next line
 	Bar     Bar
-	Outcome Words // at the right end: whether that is enough
+	Outcome Words // shown last; reports whether a count is sufficient
 }
 
-// Passage is a part of a page's text.
+// A Passage is a block of text on a Page, with an optional title.
 type Passage struct {
 	Title  string
-	Aloud  string   // is read out: whole, a sentence a line, never faint
-	Figure []string // drawn large, beside the lines
+	Aloud  string   // text to read aloud: never cut or dimmed, one sentence per line
+	Figure []string // lines of large digits, drawn beside the text
 	Lines  []Words
-	Aside  bool // it stands only beside the list
+	Aside  bool // show only in the side panel of a wide window
 }
 
-// Room is what the hall sees, for a corner of the page; without Draw there is none.
+// A RoomPreview draws a small copy of the room view in a corner of a Page. If
+// Draw is nil, there is no preview.
 type Room struct {
 	Title string
 	Draw  func(Frame) []string
 }
 
-// Words are said in one tone.
+// A Span is a text with a tone.
 type Words struct {
 	Text string
 	Tone Tone
 }
 
-// Tone is what words are to their reader. Good, Lacks and Bad come with a sign or a word, so that no colour is needed to tell them.
+// A Tone is the meaning of a text, which determines its style. Text in the
+// Good, Warning or Bad tone must include a symbol or word, so that it can be
+// understood without colour.
 type Tone int
 
 // The tones.
 const (
 	Plain  Tone = iota
-	Strong      // the answer
-	Faint       // what is over, units, hints
-	Good        // an outcome
-	Lacks       // what is missing
+	Strong      // the most important text
+	Faint       // finished items, units of measure and hints
+	Good        // a successful outcome
+	Lacks       // something is missing
 	Bad
 )
 
-// Say is a text in a tone.
+// Span returns text as a Span in the tone t.
 func (t Tone) Say(text string) Words { return Words{text, t} }
 
-// Told is a passage of plain lines.
+// NewPassage returns a Passage of lines without a title.
 func Told(lines ...Words) Passage { return Passage{Lines: lines} }
 
-// Style is how a tone looks.
+// Style returns the theme's style for the tone t.
 func (f Frame) Style(t Tone) theme.Style {
 	return [...]theme.Style{f.Theme.Text, f.Theme.Strong, f.Theme.Dim, f.Theme.Good, f.Theme.Warn, f.Theme.Bad}[t]
 }
 
-// Cell is words for a cell of a table.
+// RenderTone returns text styled in the tone t, for example for a table cell.
+// It returns "" if text is empty.
 func (f Frame) Cell(t Tone, text string) string {
 	if text == "" {
 		return ""

@@ -10,136 +10,164 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// The measures of a page, in cells and lines.
+// Page dimensions, in cells and lines.
 const (
-	twoColumns            = 108 // from which on the detail stands beside the list: a window of 110
-	measure               = 76  // of a text, at the most
-	roomWidth, roomHeight = 36, 8
-	leastRows             = 3 // that a long text leaves of a list
-	indent                = "  "
+	// twoColumnWidth is the width from which the detail appears beside the
+	// list. It corresponds to a window of 110 cells.
+	twoColumnWidth = 108
+	maxTextWidth   = 76 // maximum width of wrapped text
+
+	minPreviewWidth, minPreviewHeight = 36, 8 // minimum size of the room preview
+
+	minListRows = 3 // list rows that stay visible beside a long text
+	indent      = "  "
 )
 
-// Draw draws a page in at most f.H lines, and says how many leaves its text has.
-func (p Page) Draw(f Frame) (lines []string, leaves int) {
-	if f.W < twoColumns || p.Name == "" && p.Detail == nil && p.Room.Draw == nil {
-		f.W = min(f.W, twoColumns)
-		return p.column(f, p.under(f), p.Below)
+// Draw lays out p in at most f.H lines. It also returns the number of pages
+// that its text is split into; see Page.TextPage.
+func (p Page) Draw(f Frame) (lines []string, pageCount int) {
+	hasSidePanel := p.Name != "" || p.Detail != nil || p.Room.Draw != nil
+	if f.W < twoColumnWidth || !hasSidePanel {
+		f.W = min(f.W, twoColumnWidth)
+		return p.drawMainColumn(f, p.drawDetailBelow(f), p.Below)
 	}
-	left := f.Inner(max(p.Least, min(f.W*55/100, f.W-roomWidth-11)), f.H)
+	left := f.Inner(max(p.Least, min(f.W*55/100, f.W-minPreviewWidth-11)), f.H)
 	right := f.Inner(f.W-left.W-2, f.H)
-	lines, leaves = p.column(left, nil, 0)
-	beside, more := p.beside(right)
-	lines, beside = append(lines, make([]string, f.H)...), append(beside, make([]string, f.H)...)
-	between := " " + f.Theme.Rule.Render("│")
+	lines, pageCount = p.drawMainColumn(left, nil, 0)
+	panel, panelPageCount := p.drawSidePanel(right)
+	lines, panel = append(lines, make([]string, f.H)...), append(panel, make([]string, f.H)...)
+	separator := " " + f.Theme.Rule.Render("│")
 	for y := 1; y < f.H; y++ {
-		lines[y] = Fit(lines[y], left.W) + between + beside[y]
+		lines[y] = Fit(lines[y], left.W) + separator + panel[y]
 	}
-	return lines[:f.H], max(leaves, more)
+	return lines[:f.H], max(pageCount, panelPageCount)
 }
 
-// under is the detail as it stands under the list.
-func (p Page) under(f Frame) []string {
+// drawDetailBelow draws the detail for the single-column layout, in which it
+// follows the list.
+func (p Page) drawDetailBelow(f Frame) []string {
 	detail := slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.Aside })
-	if at := p.List.At; p.Name != "" && at >= 0 && at < p.List.Len && p.List.cuts(p.List.Row(at), p.List.widths(f.W)) {
+	cursor := p.List.At
+	hasCursorRow := cursor >= 0 && cursor < p.List.Len
+	if p.Name != "" && hasCursorRow && p.List.truncatesName(p.List.Row(cursor), p.List.columnWidths(f.W)) {
 		detail = append([]Passage{Told(Plain.Say(p.Name))}, detail...)
 	}
-	const around = 6 // lines of tabs and answer, with their air
-	if airy := passages(f, detail, true); around+len(passages(f, p.Head, false))+max(p.List.Len, p.Tall)+len(airy) <= f.H {
-		return airy
+	const headerHeight = 6 // lines of the tabs and the summary, including spacing
+	spaced := drawPassages(f, detail, true)
+	if headerHeight+len(drawPassages(f, p.Head, false))+max(p.List.Len, p.Tall)+len(spaced) <= f.H {
+		return spaced
 	}
-	return passages(f, detail, false)
+	return drawPassages(f, detail, false)
 }
 
-// beside is the detail beside the list, above what the room sees. A long text takes that place too.
-func (p Page) beside(f Frame) (lines []string, leaves int) {
-	const tall = 23 // lines of a page in a window of 30
-	lines, leaves = Leaf(f, passages(f, append([]Passage{Told(Strong.Say(p.Name))}, p.Detail...), true), f.H-1, p.Leaf)
+// drawSidePanel draws the right column of the two-column layout: the detail,
+// and below it the room preview if the detail leaves enough space.
+func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
+	const minHeight = 23 // for the preview: the page height in a 30-line window
+	detail := drawPassages(f, append([]Passage{Told(Strong.Say(p.Name))}, p.Detail...), true)
+	lines, pageCount = Leaf(f, detail, f.H-1, p.Leaf)
 	lines = append([]string{""}, lines...)
-	box := f.Inner(f.W-1, min(f.H-len(lines)-1, max(roomHeight+4, f.H*2/5)))
-	if p.Room.Draw == nil || f.H < tall || box.H < roomHeight || box.W < roomWidth {
-		return lines, leaves
+	box := f.Inner(f.W-1, min(f.H-len(lines)-1, max(minPreviewHeight+4, f.H*2/5)))
+	if p.Room.Draw == nil || f.H < minHeight || box.H < minPreviewHeight || box.W < minPreviewWidth {
+		return lines, pageCount
 	}
 	lines = append(lines, make([]string, f.H-len(lines)-box.H)...)
-	for l := range strings.SplitSeq(Box(box, p.Room.Title, p.Room.Draw(box.Inner(box.W-4, box.H-2))), "\n") {
+	preview := Box(box, p.Room.Title, p.Room.Draw(box.Inner(box.W-4, box.H-2)))
+	for l := range strings.SplitSeq(preview, "\n") {
 		lines = append(lines, " "+l)
 	}
-	return lines, leaves
+	return lines, pageCount
 }
 
-// column draws tabs, answer, head, list and what stands under it. Blank lines part them as far as the list leaves any.
-func (p Page) column(f Frame, under []string, below int) (lines []string, leaves int) {
-	tabs, answer, head := p.tabs(f), p.Answer.draw(f), passages(f, p.Head, false)
-	pins := p.Pinned
-	pins.At = p.List.At - p.List.Len
-	remarks := passages(f, []Passage{Told(p.Remarks...)}, false)
+// drawMainColumn draws the tabs, summary, introduction and list, followed by
+// the lines of detail. It reserves at least detailHeight lines for the detail.
+// Blank lines separate the parts only if the list leaves space for them.
+func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (lines []string, pageCount int) {
+	tabs, summary, intro := p.drawTabs(f), p.Answer.draw(f), drawPassages(f, p.Head, false)
+	pinnedTable := p.Pinned
+	pinnedTable.At = p.List.At - p.List.Len
+	remarks := drawPassages(f, []Passage{Told(p.Remarks...)}, false)
 	if len(remarks) > f.H/2 {
 		remarks = append(remarks[:f.H/2-1], indent+"…")
 	}
-	last := append(pins.Draw(f), remarks...)
-	rows, pinned := p.List.Len+p.List.more(), len(last)
+	footer := append(pinnedTable.Draw(f), remarks...)
+	rows, footerHeight := p.List.Len+p.List.extraLines(), len(footer)
 	if p.Board != nil {
-		rows = max(p.Tall, leastRows)
+		rows = max(p.Tall, minListRows)
 	}
-	below = max(below, len(under))
-	if len(tabs) > 0 && len(answer) == 1 && len(tabs)+1+len(head)+rows+pinned+below+2 > f.H {
-		tabs, answer = p.joined(f, tabs, answer)
+	detailHeight = max(detailHeight, len(detail))
+	if len(tabs) > 0 && len(summary) == 1 && len(tabs)+1+len(intro)+rows+footerHeight+detailHeight+2 > f.H {
+		tabs, summary = p.mergeTabsAndSummary(f, tabs, summary)
 	}
-	free := f.H - len(tabs) - len(answer) - pinned - min(rows, leastRows+p.List.more())
-	if leaves = 1; len(head)+len(under) > free {
-		if 2*len(head) > free {
-			head, under, below = append(head, under...), nil, 0
-			head, leaves = Leaf(f, head, free, p.Leaf)
+	free := f.H - len(tabs) - len(summary) - footerHeight - min(rows, minListRows+p.List.extraLines())
+	pageCount = 1
+	if len(intro)+len(detail) > free {
+		if 2*len(intro) > free {
+			intro, detail, detailHeight = append(intro, detail...), nil, 0
+			intro, pageCount = Leaf(f, intro, free, p.Leaf)
 		} else {
-			under, leaves = Leaf(f, under, free-len(head), p.Leaf)
+			detail, pageCount = Leaf(f, detail, free-len(intro), p.Leaf)
 		}
 	}
-	below = min(below, max(0, free-len(head)))
-	room := f.H - len(tabs) - len(answer) - len(head) - pinned - below // for the list, and for air
-	kept := rows                                                       // a list that is seen at once gives no row for a blank line
-	if rows > room {
-		kept = max(leastRows+p.List.more(), room-2)
+	detailHeight = min(detailHeight, max(0, free-len(intro)))
+	// The list and the blank lines share this space. A list that fits
+	// completely gives up no row for a blank line.
+	space := f.H - len(tabs) - len(summary) - len(intro) - footerHeight - detailHeight
+	listHeight := rows
+	if rows > space {
+		listHeight = max(minListRows+p.List.extraLines(), space-2)
 	}
-	air := func(wanted bool) []string {
-		if !wanted || room <= kept {
+	blankLine := func(wanted bool) []string {
+		if !wanted || space <= listHeight {
 			return nil
 		}
-		room--
+		space--
 		return []string{""}
 	}
-	overDetail, overList := air(below > 0 && rows > 0), air(rows+pinned > 0 && len(tabs)+len(answer)+len(head) > 0)
-	overPinned, overHead, top := air(pinned > 0 && rows > 0), air(len(head) > 0 && len(tabs)+len(answer) > 0), air(true)
-	overAnswer := air(len(tabs) > 0 && len(answer) > 0)
-	list := p.List.Draw(f.Inner(f.W, room))
+	// The blank lines are allocated in order of importance.
+	overDetail := blankLine(detailHeight > 0 && rows > 0)
+	overList := blankLine(rows+footerHeight > 0 && len(tabs)+len(summary)+len(intro) > 0)
+	overFooter := blankLine(footerHeight > 0 && rows > 0)
+	overIntro := blankLine(len(intro) > 0 && len(tabs)+len(summary) > 0)
+	top := blankLine(true)
+	overSummary := blankLine(len(tabs) > 0 && len(summary) > 0)
+	list := p.List.Draw(f.Inner(f.W, space))
 	if p.Board != nil {
-		list = p.Board(f.Inner(f.W, room))
+		list = p.Board(f.Inner(f.W, space))
 	}
-	return slices.Concat(top, tabs, overAnswer, answer, overHead, head, overList, list, overPinned, last, overDetail,
-		under), leaves
+	return slices.Concat(
+		top, tabs, overSummary, summary, overIntro, intro, overList, list, overFooter, footer, overDetail, detail,
+	), pageCount
 }
 
-// joined has the answer beside the tabs, where there is room for both.
-func (p Page) joined(f Frame, tabs, answer []string) (_, _ []string) {
+// mergeTabsAndSummary moves a short form of the summary onto the line of the
+// tabs. It returns its arguments unchanged if both do not fit on one line.
+func (p Page) mergeTabsAndSummary(f Frame, tabs, summary []string) (_, _ []string) {
 	brief := p.Answer
 	brief.Bar, brief.More = Bar{}, ""
-	if said := brief.words(f); Width(tabs[0]+said)+2 <= f.W {
-		return []string{Spread(tabs[0], said, f.W)}, nil
+	if line := brief.line(f); Width(tabs[0]+line)+2 <= f.W {
+		return []string{Spread(tabs[0], line, f.W)}, nil
 	}
-	return tabs, answer
+	return tabs, summary
 }
 
-// Leaf is the part of a text that has been turned to, where so many lines are too few for it.
-func Leaf(f Frame, text []string, room, turned int) (shown []string, leaves int) {
-	if len(text) <= room || room < 2 {
-		return text[:min(len(text), max(0, room))], 1
+// Paginate splits text into pages of height lines and returns the page with the
+// given index, which wraps around, and the page count. If there are several
+// pages, the last line of each is a PgDn hint with the page number.
+func Leaf(f Frame, text []string, height, index int) (shown []string, pageCount int) {
+	if len(text) <= height || height < 2 {
+		return text[:min(len(text), max(0, height))], 1
 	}
-	all := slices.Collect(slices.Chunk(text, room-1))
-	at := turned % len(all)
-	turn := f.Theme.Key.Render("PgDn") + f.Theme.Text.Render(fmt.Sprintf(" %d/%d", at+1, len(all)))
-	return append(append(slices.Clone(all[at]), make([]string, room-1-len(all[at]))...), indent+turn), len(all)
+	pages := slices.Collect(slices.Chunk(text, height-1))
+	page := index % len(pages)
+	hint := f.Theme.Key.Render("PgDn") + f.Theme.Text.Render(fmt.Sprintf(" %d/%d", page+1, len(pages)))
+	padding := make([]string, height-1-len(pages[page]))
+	return slices.Concat(pages[page], padding, []string{indent + hint}), len(pages)
 }
 
-// tabs names the parts; where there is no room for all, those around the one that is shown.
-func (p Page) tabs(f Frame) []string {
+// drawTabs draws the tab bar. If the tabs do not all fit, it scrolls so that
+// the selected tab is visible.
+func (p Page) drawTabs(f Frame) []string {
 	if len(p.Tabs) == 0 {
 		return nil
 	}
@@ -161,37 +189,45 @@ func (p Page) tabs(f Frame) []string {
 	return []string{" " + Truncate(strings.Join(parts[from:], ""), f.W-4) + arrows}
 }
 
-// words are the answer without its bar, in one line however long.
-func (a Answer) words(f Frame) string {
-	verdict := ""
-	if a.Verdict.Text != "" {
-		verdict = f.Style(a.Verdict.Tone).Bold(true).Reverse(true).Render(" " + a.Verdict.Text + " ")
+// line formats the summary without its bar, as a single line of any width.
+func (s Answer) line(f Frame) string {
+	badge := ""
+	if s.Verdict.Text != "" {
+		badge = f.Style(s.Verdict.Tone).Bold(true).Reverse(true).Render(" " + s.Verdict.Text + " ")
 	}
-	parts := []string{verdict, f.Cell(Strong, a.Says), f.Cell(Plain, a.More), f.Cell(a.Outcome.Tone, a.Outcome.Text)}
-	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "   ")
+	parts := []string{
+		badge,
+		f.Cell(Strong, s.Says),
+		f.Cell(Plain, s.More),
+		f.Cell(s.Outcome.Tone, s.Outcome.Text),
+	}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "   ")
 }
 
-// draw draws it with its bar where there is room for one; what is too long for a line goes on in others.
-func (a Answer) draw(f Frame) []string {
-	const shortest, longest = 10, 40 // cells of the bar
-	switch free := f.W - len(indent) - 3 - Width(a.words(f)); {
-	case a == Answer{}:
+// draw draws the summary, with its bar if there is space. If the line is too
+// long, Extra moves to the following lines.
+func (s Answer) draw(f Frame) []string {
+	const minBarWidth, maxBarWidth = 10, 40 // bar width in cells
+	switch free := f.W - len(indent) - 3 - Width(s.line(f)); {
+	case s == Answer{}:
 		return nil
-	case free >= shortest && a.Bar.Of > 0:
-		return []string{indent + a.words(f) + "   " + a.Bar.Draw(f, min(free, longest))}
-	case free >= -3 || a.More == "":
-		return []string{indent + a.words(f)}
+	case free >= minBarWidth && s.Bar.Of > 0:
+		return []string{indent + s.line(f) + "   " + s.Bar.Draw(f, min(free, maxBarWidth))}
+	case free >= -3 || s.More == "":
+		return []string{indent + s.line(f)}
 	}
-	more := passages(f, []Passage{Told(Plain.Say(a.More))}, false)
-	a.More = ""
-	return append(a.draw(f), more...)
+	extra := drawPassages(f, []Passage{Told(Plain.Say(s.More))}, false)
+	s.More = ""
+	return append(s.draw(f), extra...)
 }
 
-// passages draws them one below the other; airy parts them.
-func passages(f Frame, all []Passage, airy bool) (lines []string) {
-	for _, p := range all {
-		drawn := p.draw(f.Inner(min(f.W-len(indent), measure), f.H))
-		if len(drawn) > 0 && len(lines) > 0 && (airy || p.Title != "" && f.H > 20) {
+// drawPassages draws passages one below another. If spaced is true, a blank
+// line separates them.
+func drawPassages(f Frame, passages []Passage, spaced bool) (lines []string) {
+	for _, p := range passages {
+		drawn := p.draw(f.Inner(min(f.W-len(indent), maxTextWidth), f.H))
+		spaceBefore := spaced || (p.Title != "" && f.H > 20)
+		if len(drawn) > 0 && len(lines) > 0 && spaceBefore {
 			lines = append(lines, "")
 		}
 		for _, l := range drawn {
@@ -202,11 +238,11 @@ func passages(f Frame, all []Passage, airy bool) (lines []string) {
 }
 
 func (p Passage) draw(f Frame) (lines []string) {
-	bar, beside := "", 0
+	bar, figureWidth := "", 0
 	for _, l := range p.Figure {
-		beside = max(beside, Width(l)+3)
+		figureWidth = max(figureWidth, Width(l)+3)
 	}
-	f.W -= beside
+	f.W -= figureWidth
 	if p.Aloud != "" {
 		bar = f.Theme.Title.Render("▌") + " "
 	}
@@ -215,14 +251,15 @@ func (p Passage) draw(f Frame) (lines []string) {
 			lines = append(lines, bar+f.Theme.Strong.Render(l))
 		}
 	}
-	for _, words := range p.Lines {
-		if words.Text != "" {
-			lines = append(lines, Styled(f.Style(words.Tone), Wrap(words.Text, f.W))...)
+	for _, span := range p.Lines {
+		if span.Text != "" {
+			lines = append(lines, Styled(f.Style(span.Tone), Wrap(span.Text, f.W))...)
 		}
 	}
-	if beside > 0 {
+	if figureWidth > 0 {
 		lines = append(make([]string, max(0, len(p.Figure)-len(lines))/2), lines...)
-		lines = strings.Split(Beside(Block(p.Figure, beside, len(p.Figure)), strings.Join(lines, "\n")), "\n")
+		figure := Block(p.Figure, figureWidth, len(p.Figure))
+		lines = strings.Split(Beside(figure, strings.Join(lines, "\n")), "\n")
 	}
 	if p.Title != "" && lines != nil {
 		lines = append([]string{bar + f.Theme.Title.Render(strings.ToUpper(p.Title))}, lines...)
@@ -230,24 +267,30 @@ func (p Passage) draw(f Frame) (lines []string) {
 	return lines
 }
 
-// abbreviated is a word whose full stop ends no sentence: a title, an initial, or one with another stop or a slash in it.
-var abbreviated = lazy.Regexp(`^(Mrs?|Ms|Dr|Prof|Assoc|Rev|Hon|Cllr|St|No|ThS|TP|Tp|\p{Lu}|[GPT]G?S|BS|KS|LS)\.$|[./]\pL+\.$`)
+// abbreviationPattern matches a word whose full stop does not end a sentence: a
+// title, an initial, or a word that contains another full stop or a slash.
+var abbreviationPattern = lazy.Regexp(
+	`^(Mrs?|Ms|Dr|Prof|Assoc|Rev|Hon|Cllr|St|No|ThS|TP|Tp|\p{Lu}|[GPT]G?S|BS|KS|LS)\.$|[./]\pL+\.$`,
+)
 
-// Sentences parts a text where it is paused in reading: not after "Mr." or "TS.", nor before a small letter or a figure.
-func Sentences(text string) (all []string) {
+// SplitSentences splits text into sentences for reading aloud. It does not
+// split after an abbreviation such as "Mr." or "TS.", or before a lower-case
+// letter or a digit.
+func Sentences(text string) (sentences []string) {
 	for line := range strings.Lines(text) {
 		words, from := strings.Fields(line), 0
 		for i, word := range words {
-			ends := strings.ContainsAny(word[len(word)-1:], "?!") || strings.HasSuffix(word, ".") && !abbreviated().MatchString(word) &&
-				(i > from || !unicode.IsDigit(rune(word[0]))) // a clause's number
+			isClauseNumber := i == from && unicode.IsDigit(rune(word[0]))
+			hasFullStop := strings.HasSuffix(word, ".") && !abbreviationPattern().MatchString(word) && !isClauseNumber
+			ends := hasFullStop || strings.ContainsAny(word[len(word)-1:], "?!")
 			if i+1 < len(words) {
 				next, _ := utf8.DecodeRuneInString(words[i+1])
 				ends = ends && unicode.IsUpper(next)
 			}
 			if ends || i+1 == len(words) {
-				all, from = append(all, strings.Join(words[from:i+1], " ")), i+1
+				sentences, from = append(sentences, strings.Join(words[from:i+1], " ")), i+1
 			}
 		}
 	}
-	return all
+	return sentences
 }

@@ -8,98 +8,107 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Table is rows in columns, one of them under the cursor. Only the rows in sight are made.
+// A Table is a scrolling list of rows in columns, with a cursor. Only the
+// visible rows are built.
 type Table struct {
 	Title   string
 	Columns []Column
-	Len     int
-	Row     func(int) Row
-	Opens   bool // the row under the cursor has its second line even where the others have no room for theirs
-	At      int  // the cursor; outside the rows there is none
+	Len     int           // number of rows
+	Row     func(int) Row // builds the row with the given index
+	Opens   bool          // show the cursor row's second line even if the others have no space
+	At      int           // index of the cursor row; out of range for no cursor
 }
 
-// Column is a column of a table. One without a width or a share takes what the others leave: it has the names.
+// A Column describes one column of a Table. A column with neither Width nor
+// WidthDivisor takes the remaining space. The first such column is the name
+// column.
 type Column struct {
-	Head  string // only over what does not speak for itself
-	Width int    // cells
-	Share int    // or that part of the table: 4 is a quarter
+	Head  string // set only if the content is not self-explanatory
+	Width int    // fixed width in cells
+	Share int    // width as a fraction of the table: 4 means a quarter
 	Right bool
-	Bar   bool // it has the rows' bars
-	Spare bool // it gives way where the names would have little room
+	Bar   bool // the column shows each row's Bar
+	Spare bool // hide the column if the names would be cramped
 }
 
-// Row is a line of a table.
+// A Row is one entry of a Table.
 type Row struct {
 	Cells []string
-	Under string // a second line, where every row has room for one
+	Under string // shown only if every row has space for two lines
 	Bar   Bar
-	Dim   bool // it may be passed over
+	Dim   bool // the row is less important
 }
 
-// Listed is a table of rows that are all there.
-func Listed(columns []Column, rows []Row, at int) Table {
-	return Table{Columns: columns, Len: len(rows), Row: func(i int) Row { return rows[i] }, At: at}
+// NewTable returns a Table of the given rows, with the cursor on the row at
+// index cursor.
+func Listed(columns []Column, rows []Row, cursor int) Table {
+	return Table{Columns: columns, Len: len(rows), Row: func(i int) Row { return rows[i] }, At: cursor}
 }
 
-// RowMark marks a row of a table, with how far it is below the cursor.
+// RowTarget is the click target of a table row. A space and the row's offset
+// from the cursor follow it.
 const RowMark = "row"
 
 const cursorWidth = 2
 
-// Draw draws at most f.H lines: the cursor's row is marked, and in sight.
+// Draw draws the table in at most f.H lines. It highlights the cursor row and
+// scrolls to keep it visible.
 func (t Table) Draw(f Frame) []string {
 	if t.Len == 0 {
 		return nil
 	}
-	widths, lines := t.widths(f.W), []string(nil)
+	widths, lines := t.columnWidths(f.W), []string(nil)
 	if t.Title != "" {
 		lines = append(lines, "  "+f.Theme.Title.Render(t.Title))
 	}
-	if t.headed() {
-		var heads Row
+	if t.hasHeader() {
+		var header Row
 		for _, c := range t.Columns {
-			heads.Cells = append(heads.Cells, c.Head)
+			header.Cells = append(header.Cells, c.Head)
 		}
-		lines = append(lines, f.Theme.Dim.Render("  "+t.cells(f, widths, heads)))
+		lines = append(lines, f.Theme.Dim.Render("  "+t.formatRow(f, widths, header)))
 	}
-	room := max(1, f.H-len(lines))
-	under := t.roomy(room)
-	if t.Opens && !under {
-		room = max(1, room-1)
+	height := max(1, f.H-len(lines))
+	twoLines := t.showsSecondLines(height)
+	if t.Opens && !twoLines {
+		height = max(1, height-1)
 	}
-	from := min(max(0, t.At-room/2), max(0, t.Len-room))
+	from := min(max(0, t.At-height/2), max(0, t.Len-height))
 	var rows []Row
-	for i := from; i < min(t.Len, from+room); i++ {
+	for i := from; i < min(t.Len, from+height); i++ {
 		rows = append(rows, t.Row(i))
 	}
-	t.tellApart(rows, widths)
-	indent := strings.Repeat(" ", t.namesAt(widths))
+	t.truncateNames(rows, widths)
+	indent := strings.Repeat(" ", t.nameOffset(widths))
 	for i, r := range rows {
-		cursor, style, second := "  ", f.Theme.Text, f.Theme.Dim
-		drawn := t.cells(f, widths, r)
+		cursor, style, secondStyle := "  ", f.Theme.Text, f.Theme.Dim
+		drawn := t.formatRow(f, widths, r)
 		if from+i == t.At {
-			cursor, style, second, drawn = "▸ ", f.Theme.Selected, f.Theme.Selected.Bold(false), ansi.Strip(drawn)
+			cursor, style, secondStyle, drawn = "▸ ", f.Theme.Selected, f.Theme.Selected.Bold(false), ansi.Strip(drawn)
 		} else if r.Dim {
 			style = f.Theme.Dim
 		}
-		if under && i > 0 && 3*t.Len-1 <= room {
+		if twoLines && i > 0 && 3*t.Len-1 <= height {
 			lines = append(lines, "")
 		}
-		mark := RowMark + " " + strconv.Itoa(from+i-t.At)
-		if lines = append(lines, f.Mark(mark, Within(style, Fit(cursor+drawn, f.W)))); under || t.Opens && from+i == t.At {
-			lines = append(lines, f.Mark(mark, second.Render(Fit(indent+r.Under, f.W))))
+		target := RowMark + " " + strconv.Itoa(from+i-t.At)
+		lines = append(lines, f.Mark(target, Within(style, Fit(cursor+drawn, f.W))))
+		expanded := t.Opens && from+i == t.At
+		if twoLines || expanded {
+			lines = append(lines, f.Mark(target, secondStyle.Render(Fit(indent+r.Under, f.W))))
 		}
 	}
 	return lines
 }
 
-func (t Table) headed() bool {
+func (t Table) hasHeader() bool {
 	return slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Head != "" })
 }
 
-// more is how many lines it needs besides one for each row.
-func (t Table) more() (n int) {
-	for _, has := range []bool{t.Title != "", t.headed(), t.Opens} {
+// extraLines returns the number of lines that the table needs in addition to
+// one per row.
+func (t Table) extraLines() (n int) {
+	for _, has := range []bool{t.Title != "", t.hasHeader(), t.Opens} {
 		if has && t.Len > 0 {
 			n++
 		}
@@ -107,18 +116,20 @@ func (t Table) more() (n int) {
 	return n
 }
 
-// Fitting is a column as wide as its widest cell in some rows.
-func Fitting(rows []Row, at int) (c Column) {
+// FitColumn returns a Column as wide as the widest cell at index column in
+// rows.
+func Fitting(rows []Row, column int) (c Column) {
 	c.Width = 1
 	for _, r := range rows {
-		c.Width = max(c.Width, Width(r.Cells[at]))
+		c.Width = max(c.Width, Width(r.Cells[column]))
 	}
 	return c
 }
 
-// roomy reports whether the rows have second lines, and room for them in so many.
-func (t Table) roomy(room int) bool {
-	for i := 0; i < t.Len && 2*t.Len <= room; i++ {
+// showsSecondLines reports whether any row has a second line and all rows fit
+// in height at two lines each.
+func (t Table) showsSecondLines(height int) bool {
+	for i := 0; i < t.Len && 2*t.Len <= height; i++ {
 		if t.Row(i).Under != "" {
 			return true
 		}
@@ -126,55 +137,60 @@ func (t Table) roomy(room int) bool {
 	return false
 }
 
-// names is the column that has them.
-func (t Table) names() int {
+// nameColumn returns the index of the first column without a set width, or -1
+// if there is none.
+func (t Table) nameColumn() int {
 	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Width == 0 && c.Share == 0 })
 }
 
-// gap is what stands after a column: little after a sign or a number.
-func (t Table) gap(i int) int {
-	if i < t.names() && t.Columns[i].Width <= 4 {
+// gapAfter returns the number of spaces after column i. The gap is smaller
+// after a narrow symbol or number column that precedes the names.
+func (t Table) gapAfter(i int) int {
+	if i < t.nameColumn() && t.Columns[i].Width <= 4 {
 		return 1
 	}
 	return 2
 }
 
-// namesAt is where the names begin.
-func (t Table) namesAt(widths []int) int {
-	at := cursorWidth
-	for i := range t.names() {
-		at += widths[i] + t.gap(i)
+// nameOffset returns the cell at which the name column starts.
+func (t Table) nameOffset(widths []int) int {
+	offset := cursorWidth
+	for i := range t.nameColumn() {
+		offset += widths[i] + t.gapAfter(i)
 	}
-	return at
+	return offset
 }
 
-// widths shares w cells out. Spare columns get none, the last first, while the names have little room.
-func (t Table) widths(w int) []int {
-	const little = 28
-	widths, free, left := make([]int, len(t.Columns)), 0, w-cursorWidth+1 // a cell stays free at the end
+// columnWidths divides w cells among the columns. While the names are cramped,
+// optional columns get a width of 0, starting with the last.
+func (t Table) columnWidths(w int) []int {
+	const minNameWidth = 28
+	widths, flexible := make([]int, len(t.Columns)), 0
+	remaining := w - cursorWidth + 1 // one cell stays free at the end
 	for i, c := range t.Columns {
-		if widths[i] = c.Width; c.Share > 0 {
+		widths[i] = c.Width
+		if c.Share > 0 {
 			widths[i] = w / c.Share
 		} else if c.Width == 0 {
-			free++
+			flexible++
 		}
-		left -= widths[i] + t.gap(i)
+		remaining -= widths[i] + t.gapAfter(i)
 	}
 	for i, c := range slices.Backward(t.Columns) {
-		if c.Spare && left < little {
-			left, widths[i] = left+widths[i]+t.gap(i), 0
+		if c.Spare && remaining < minNameWidth {
+			remaining, widths[i] = remaining+widths[i]+t.gapAfter(i), 0
 		}
 	}
 	for i, c := range t.Columns {
 		if c.Width == 0 && c.Share == 0 {
-			widths[i] = max(1, left/free)
-			left, free = left-widths[i], free-1
+			widths[i] = max(1, remaining/flexible)
+			remaining, flexible = remaining-widths[i], flexible-1
 		}
 	}
 	return widths
 }
 
-func (t Table) cells(f Frame, widths []int, r Row) string {
+func (t Table) formatRow(f Frame, widths []int, r Row) string {
 	var b strings.Builder
 	for i, c := range t.Columns {
 		cell := ""
@@ -192,32 +208,33 @@ func (t Table) cells(f Frame, widths []int, r Row) string {
 			b.WriteString(Fit(cell, widths[i]))
 		}
 		if i < len(t.Columns)-1 {
-			b.WriteString(strings.Repeat(" ", t.gap(i)))
+			b.WriteString(strings.Repeat(" ", t.gapAfter(i)))
 		}
 	}
 	return strings.TrimRight(b.String(), " ")
 }
 
-// tellApart cuts names that are too long so that they are told apart.
-func (t Table) tellApart(rows []Row, widths []int) {
-	at := t.names()
-	if at < 0 || !slices.ContainsFunc(rows, func(r Row) bool { return t.cuts(r, widths) }) {
+// truncateNames shortens the names in rows that are too wide, so that different
+// names still look different.
+func (t Table) truncateNames(rows []Row, widths []int) {
+	column := t.nameColumn()
+	if column < 0 || !slices.ContainsFunc(rows, func(r Row) bool { return t.truncatesName(r, widths) }) {
 		return
 	}
 	var names []string
 	for _, r := range rows {
-		names = append(names, ansi.Strip(r.Cells[at]))
+		names = append(names, ansi.Strip(r.Cells[column]))
 	}
-	for i, short := range Distinguish(names, widths[at]) {
-		if t.cuts(rows[i], widths) {
+	for i, short := range Distinguish(names, widths[column]) {
+		if t.truncatesName(rows[i], widths) {
 			rows[i].Cells = slices.Clone(rows[i].Cells)
-			rows[i].Cells[at] = short
+			rows[i].Cells[column] = short
 		}
 	}
 }
 
-// cuts reports whether a row has no room for its name.
-func (t Table) cuts(r Row, widths []int) bool {
-	at := t.names()
-	return at >= 0 && Width(Beginning(r.Cells[at], widths[at])) > widths[at]
+// truncatesName reports whether the name in r is wider than its column.
+func (t Table) truncatesName(r Row, widths []int) bool {
+	column := t.nameColumn()
+	return column >= 0 && Width(Beginning(r.Cells[column], widths[column])) > widths[column]
 }

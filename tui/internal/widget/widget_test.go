@@ -13,10 +13,11 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-var plain = Frame{W: 40, H: 10, Theme: theme.New(theme.Dark, true, theme.Full)}
+var testFrame = Frame{W: 40, H: 10, Theme: theme.New(theme.Dark, true, theme.Full)}
 
-// vietnamese draws words as they stand on the screen, some of them longer than a line.
-func vietnamese() *rapid.Generator[string] {
+// screenTextGen generates mostly Vietnamese text, including words that are
+// longer than a line.
+func screenTextGen() *rapid.Generator[string] {
 	word := rapid.SampledFrom([]string{
 		"Vụ", "Pháp", "luật", "nghĩa", "M̃ẫu", "tr̂̃ị", "á", "một-từ-rất-dài-không-có-dấu-cách", "2020", "…", "会议", "▸",
 	})
@@ -26,12 +27,17 @@ func vietnamese() *rapid.Generator[string] {
 	})
 }
 
-func TestFitIsAsWideAsAsked(t *testing.T) {
+func TestFit_HasExactWidth(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s, w := strings.ReplaceAll(vietnamese().Draw(t, "s"), "\n", " "), rapid.IntRange(-1, 50).Draw(t, "w")
-		for name, got := range map[string]string{"Fit": Fit(s, w), "FitRight": FitRight(s, w), "Spread": Spread(s, "12:00", w), "Rule": Rule(plain.Inner(w, 1), s)} {
-			if name == "Rule" && w < 8 {
-				continue // there is no room for a word
+		s, w := strings.ReplaceAll(screenTextGen().Draw(t, "s"), "\n", " "), rapid.IntRange(-1, 50).Draw(t, "w")
+		for name, got := range map[string]string{
+			"Fit":           Fit(s, w),
+			"FitRight":      FitRight(s, w),
+			"JoinLeftRight": Spread(s, "12:00", w),
+			"Divider":       Rule(testFrame.Inner(w, 1), s),
+		} {
+			if name == "Divider" && w < 8 {
+				continue // too narrow for a label
 			}
 			if n := ansi.StringWidth(got); n != max(0, w) || n != Width(got) {
 				t.Fatalf("%s(%q, %d) has %d cells: %q", name, s, w, n, got)
@@ -40,48 +46,50 @@ func TestFitIsAsWideAsAsked(t *testing.T) {
 		if kept := Fit(s, w); ansi.StringWidth(s) <= w && !strings.HasPrefix(kept, s) {
 			t.Fatalf("%q fits, and became %q", s, kept)
 		}
-		if torn(Fit(s, w)) || torn(FitRight(s, w)) {
-			t.Fatalf("a letter of %q is torn: %q", s, Fit(s, w))
+		if hasSplitCharacter(Fit(s, w)) || hasSplitCharacter(FitRight(s, w)) {
+			t.Fatalf("a character of %q was split: %q", s, Fit(s, w))
 		}
 	})
 }
 
-// torn reports whether s begins with the mark of a letter that is not there, or ends with half a rune.
-func torn(s string) bool {
+// hasSplitCharacter reports whether s is invalid UTF-8 or starts with a
+// combining mark that has no base letter.
+func hasSplitCharacter(s string) bool {
 	s = strings.TrimLeft(s, " ")
 	r, _ := utf8.DecodeRuneInString(s)
 	return !utf8.ValidString(s) || norm.NFC.PropertiesString(string(r)).CCC() != 0
 }
 
-func TestWrapLosesNothingAndIsNoWiderThanAsked(t *testing.T) {
+func TestWrap_KeepsAllTextWithinWidth(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s, w := vietnamese().Draw(t, "s"), rapid.IntRange(2, 60).Draw(t, "w")
+		s, w := screenTextGen().Draw(t, "s"), rapid.IntRange(2, 60).Draw(t, "w")
 		lines := Wrap(s, w)
 		for _, l := range lines {
-			if ansi.StringWidth(l) > w || torn(l) {
+			if ansi.StringWidth(l) > w || hasSplitCharacter(l) {
 				t.Fatalf("%q at %d: %q", s, w, l)
 			}
 		}
-		if got, want := letters(strings.Join(lines, "")), letters(s); got != want {
+		if got, want := withoutSpaces(strings.Join(lines, "")), withoutSpaces(s); got != want {
 			t.Fatalf("%q at %d became %q", s, w, lines)
 		}
-		if w >= 34 { // no word is longer
-			if got, want := strings.Join(strings.Fields(strings.Join(lines, " ")), " "), strings.Join(strings.Fields(s), " "); got != want {
+		if w >= 34 { // every word fits on a line
+			got := strings.Join(strings.Fields(strings.Join(lines, " ")), " ")
+			if want := strings.Join(strings.Fields(s), " "); got != want {
 				t.Fatalf("a word was broken: %q became %q", want, got)
 			}
 		}
 	})
 	if got := Wrap("abc", 0); got != nil {
-		t.Errorf("no room gives %q", got)
+		t.Errorf("Wrap to width 0 = %q, want nil", got)
 	}
 	if got := Wrap("    Thời gian bắt đầu", 14); got[0] != "    Thời gian" || got[1] != "bắt đầu" {
 		t.Errorf("the indent is %q", got)
 	}
 }
 
-func letters(s string) string { return strings.Join(strings.Fields(s), "") }
+func withoutSpaces(s string) string { return strings.Join(strings.Fields(s), "") }
 
-func exact(t *rapid.T, block string, w, h int) {
+func checkBlockSize(t *rapid.T, block string, w, h int) {
 	lines := strings.Split(block, "\n")
 	if len(lines) != h {
 		t.Fatalf("%d lines, not %d", len(lines), h)
@@ -93,11 +101,11 @@ func exact(t *rapid.T, block string, w, h int) {
 	}
 }
 
-// eighthsOf is how long a bar is drawn.
-func eighthsOf(bar string) int {
+// barLengthInEighths returns the filled length of bar in eighths of a cell.
+func barLengthInEighths(bar string) int {
 	n := 0
 	for _, c := range bar {
-		for i, e := range append(eighths, "█") {
+		for i, e := range append(eighthBlocks, "█") {
 			if e == string(c) {
 				n += i
 			}
@@ -106,7 +114,7 @@ func eighthsOf(bar string) int {
 	return n
 }
 
-func TestABarIsExactToAnEighth(t *testing.T) {
+func TestThickBar_AccurateToAnEighth(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		whole, w := rapid.IntRange(-1, 100_000).Draw(t, "whole"), rapid.IntRange(-1, 200).Draw(t, "w")
 		value := rapid.IntRange(0, max(1, whole+2)).Draw(t, "value")
@@ -118,22 +126,22 @@ func TestABarIsExactToAnEighth(t *testing.T) {
 		if whole > 0 && w > 0 {
 			want = min(value, whole) * w * 8 / whole
 		}
-		if got := eighthsOf(bar); got != want {
+		if got := barLengthInEighths(bar); got != want {
 			t.Fatalf("ThickBar(%d, %d, %d) is %d eighths long, not %d: %s", value, whole, w, got, want, bar)
 		}
 	})
 	if got := ThickBar(13, 13, 20); got != strings.Repeat("█", 20) {
-		t.Errorf("all of them are %s", got)
+		t.Errorf("a full bar is %s", got)
 	}
 	if got := ThickBar(0, 13, 4); got != "····" {
-		t.Errorf("none of them is %s", got)
+		t.Errorf("an empty bar is %s", got)
 	}
 	if got := ThickBar(1, 16, 4); got != "▎···" {
 		t.Errorf("a quarter of a cell is %s", got)
 	}
 }
 
-func TestDigitsAreRectangular(t *testing.T) {
+func TestBigDigits_Rectangular(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := rapid.StringOfN(rapid.SampledFrom([]rune("0123456789:/- đ")), 0, 8, -1).Draw(t, "s")
 		scale := rapid.IntRange(-1, 4).Draw(t, "scale")
@@ -143,17 +151,17 @@ func TestDigitsAreRectangular(t *testing.T) {
 		}
 		for _, l := range lines {
 			if ansi.StringWidth(l) != ansi.StringWidth(lines[0]) {
-				t.Fatalf("%q at scale %d is not straight:\n%s", s, scale, strings.Join(lines, "\n"))
+				t.Fatalf("%q at scale %d has lines of different widths:\n%s", s, scale, strings.Join(lines, "\n"))
 			}
 		}
 	})
 }
 
-// No two figures look alike, and each keeps its look when it grows.
-func TestDigitsAreTold(t *testing.T) {
+// No two glyphs look alike, and scaling preserves their shapes.
+func TestBigDigits_DistinctAtEveryScale(t *testing.T) {
 	for scale := 1; scale <= 3; scale++ {
 		seen := map[string]rune{}
-		for c := range digits {
+		for c := range digitGlyphs {
 			drawn := strings.Join(Digits(string(c), scale), "\n")
 			if other, ok := seen[drawn]; ok {
 				t.Errorf("%q and %q look alike", c, other)
@@ -169,19 +177,20 @@ func TestDigitsAreTold(t *testing.T) {
 	}
 }
 
-func TestWrapKeepsWhatMayNotPart(t *testing.T) {
-	if got := Wrap("tặng Cờ\u00a0thi\u00a0đua năm", 12); !slices.Equal(got, []string{"tặng", "Cờ\u00a0thi\u00a0đua", "năm"}) {
+func TestWrap_KeepsNoBreakSpaces(t *testing.T) {
+	got := Wrap("tặng Cờ\u00a0thi\u00a0đua năm", 12)
+	if !slices.Equal(got, []string{"tặng", "Cờ\u00a0thi\u00a0đua", "năm"}) {
 		t.Errorf("%q", got)
 	}
 }
 
-func TestABlockIsExact(t *testing.T) {
+func TestFitBlock_HasExactSize(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		lines := strings.Split(vietnamese().Draw(t, "s"), "\n")
+		lines := strings.Split(screenTextGen().Draw(t, "s"), "\n")
 		w, h := rapid.IntRange(1, 60).Draw(t, "w"), rapid.IntRange(1, 12).Draw(t, "h")
-		exact(t, Block(lines, w, h), w, h)
+		checkBlockSize(t, Block(lines, w, h), w, h)
 		if w >= 6 && h >= 3 {
-			exact(t, Box(plain.Inner(w, h), lines[0], lines), w, h)
+			checkBlockSize(t, Box(testFrame.Inner(w, h), lines[0], lines), w, h)
 		}
 	})
 }

@@ -6,7 +6,8 @@ import (
 	"sync"
 )
 
-// The accents of a font melt together at these sizes. These are drawn by hand: a small and a large form of each, row after row.
+// accents holds a small and a large hand-drawn form of each accent, because a
+// font's accents merge at these sizes. Spaces separate the rows.
 var accents = map[rune][2]string{
 	'\u0300':   {"###.. ..###", "#####.... ..####... ...####.. .....####"}, // grave
 	'\u0301':   {"..### ###..", "....##### ...####.. .####.... ####....."}, // acute
@@ -31,58 +32,61 @@ const (
 	dotBelow, commaBelow, cedilla, ogonek = '\u0323', '\u0326', '\u0327', '\u0328'
 )
 
-// horned are the letters that the table has with their horn.
-var horned = map[rune]rune{'o': 'ơ', 'u': 'ư', 'O': 'Ơ', 'U': 'Ư'}
+// hornedLetters maps a letter to its form with a horn, which has its own glyph.
+var hornedLetters = map[rune]rune{'o': 'ơ', 'u': 'ư', 'O': 'Ơ', 'U': 'Ư'}
 
-func hangs(mark rune) bool { return mark >= dotBelow }
+func isMarkBelow(mark rune) bool { return mark >= dotBelow }
 
-// accented is a letter with its accents, each a dot above it. The second stands right of a circumflex, as Vietnamese type has it, but a
-// tilde above that.
-func (s Size) accented(base rune, marks []rune) (letter []shape, g glyph, ok bool) {
-	if base == 'i' && slices.ContainsFunc(marks, func(m rune) bool { return !hangs(m) }) {
+// composeLetter returns the shapes of base and its combining marks, and the
+// glyph of base. An accent sits one dot above the letter. Following Vietnamese
+// typography, a second accent goes to the right of a circumflex, except that a
+// tilde goes above it. It returns false if the letter or a mark is unknown.
+func (s Size) composeLetter(base rune, marks []rune) (letter []shape, g glyph, ok bool) {
+	if base == 'i' && slices.ContainsFunc(marks, func(m rune) bool { return !isMarkBelow(m) }) {
 		base = 'ı'
 	}
 	g, ok = s.glyphs[base]
-	under := g.width // a horn is no part of what an accent stands over
+	baseWidth := g.width // accents are centred on the letter without its horn
 	if len(marks) > 0 && marks[0] == horn {
-		g, ok = s.glyphs[horned[base]]
+		g, ok = s.glyphs[hornedLetters[base]]
 		marks = marks[1:]
 	}
-	form := min(1, s.X/s.times/9) // large from an x of nine dots on
+	form := min(1, s.X/s.scale/9) // the large form, from an x-height of nine dots
 	letter = []shape{g.shape}
-	top, hat := g.y, (*shape)(nil)
+	top, circumflexShape := g.y, (*shape)(nil)
 	for _, mark := range marks {
 		forms, known := accentShapes()[mark]
 		if !known {
 			return nil, g, false
 		}
 		a := forms[form]
-		a.x, a.y = (under-a.width)/2, top-1-len(a.rows)
+		a.x, a.y = (baseWidth-a.width)/2, top-1-len(a.rows)
 		switch {
 		case mark == ogonek:
-			a.x, a.y = under-a.width, 0
+			a.x, a.y = baseWidth-a.width, 0
 		case mark == cedilla:
 			a.y = 0
-		case hangs(mark) && base == 'y': // beside its tail
-			a.x, a.y = under-a.width+1, 1
-		case hangs(mark):
+		case isMarkBelow(mark) && base == 'y': // beside the descender
+			a.x, a.y = baseWidth-a.width+1, 1
+		case isMarkBelow(mark):
 			a.y = 1
-		case hat != nil && mark == hook:
-			a.x, a.y = hat.x+hat.width+1, hat.y-1-2*form
-		case hat != nil && mark != tilde:
-			a.x, a.y = hat.x+hat.width+1, hat.y-1-form
+		case circumflexShape != nil && mark == hook:
+			a.x, a.y = circumflexShape.x+circumflexShape.width+1, circumflexShape.y-1-2*form
+		case circumflexShape != nil && mark != tilde:
+			a.x, a.y = circumflexShape.x+circumflexShape.width+1, circumflexShape.y-1-form
 		default:
 			top = a.y
 		}
-		if letter = append(letter, a); mark == circumflex {
-			hat = &a
+		letter = append(letter, a)
+		if mark == circumflex {
+			circumflexShape = &a
 		}
 	}
 	return letter, g, ok
 }
 
-// drawn reads a shape as it is written above.
-func drawn(rows string) (s shape) {
+// parseShape parses a shape in the notation of the accents table.
+func parseShape(rows string) (s shape) {
 	for row := range strings.FieldsSeq(rows) {
 		var dots uint64
 		for x := range row {
@@ -95,12 +99,13 @@ func drawn(rows string) (s shape) {
 	return s
 }
 
-// accentShapes are the accents in dots: a text is set in many sizes before one is chosen.
+// accentShapes returns the parsed accents. They are cached because a text is
+// set in many sizes before one is chosen.
 var accentShapes = sync.OnceValue(func() map[rune][]shape {
 	all := map[rune][]shape{}
 	for mark, forms := range accents {
 		for _, rows := range forms {
-			all[mark] = append(all[mark], drawn(rows))
+			all[mark] = append(all[mark], parseShape(rows))
 		}
 	}
 	return all

@@ -1,11 +1,18 @@
-// Package letters sets texts in large letters of dots, each half a column wide and half a row high. Their shapes are those of
-// Liberation Sans Bold, narrowed, from a table that is made once (see generate): the program holds no font for them.
+// Package letters sets text in large letters made of dots. A dot is half a
+// terminal cell wide and half a cell high.
+//
+// [Sizes] lists the available sizes, [Size.Typeset] lays out a [Line], and
+// [Line.Dots] yields its dots. The glyphs are narrowed forms of Liberation Sans
+// Bold. They come from a table that the generate command builds, so no font is
+// needed at run time.
+//
+// The package imports no other package of this module.
 package letters
 
 //go:generate go run ./generate
 
 import (
-	_ "embed" // the table
+	_ "embed" // for letters.bin
 	"encoding/binary"
 	"iter"
 	"math/bits"
@@ -17,104 +24,109 @@ import (
 )
 
 //go:embed letters.bin
-var table []byte
+var glyphTable []byte
 
-// Size is one of the sizes in which there are letters.
+// A Size is the set of letters at one size.
 type Size struct {
-	X      int // the height of an x, in dots
-	times  int // as large as in the table
+	X      int // in dots
+	scale  int // factor by which the glyphs are enlarged
 	glyphs map[rune]glyph
 }
 
-// shape is dots at a place.
+// A shape is a bitmap with a position.
 type shape struct {
-	x, y, width int      // of the first dot, from the baseline downwards
-	rows        []uint64 // the lowest bit is the dot at the left
+	x, y, width int      // x and y locate the top left dot; y grows downwards from the baseline
+	rows        []uint64 // the lowest bit is the leftmost dot
 }
 
-// glyph is a letter with the room beside it, in eighths of a dot.
+// A glyph is the shape of a letter with the spacing before and after it, in
+// eighths of a dot.
 type glyph struct {
 	shape
 	before, after int
 }
 
-// Sizes are all there are, from the smallest up. The largest, for a window that fills a wall, are others doubled.
+// Sizes returns all sizes, smallest first. The largest ones, for very large
+// windows, are doubled copies of smaller ones.
 var Sizes = sync.OnceValue(func() (all []Size) {
-	rest := table
+	rest := glyphTable
 	next := func() int {
 		v, n := binary.Varint(rest)
 		rest = rest[n:]
 		return int(v)
 	}
 	for len(rest) > 0 {
-		s := Size{X: next(), times: 1, glyphs: map[rune]glyph{}}
+		s := Size{X: next(), scale: 1, glyphs: map[rune]glyph{}}
 		for range next() {
-			r := rune(next()) //nolint:gosec // it was one
+			r := rune(next()) //nolint:gosec // the table stores a rune here
 			g := glyph{
 				before: next(), after: next(), shape: shape{y: next(), width: next(), rows: make([]uint64, next())},
 			}
 			for i := range g.rows {
-				g.rows[i] = uint64(next()) //nolint:gosec // never below zero
+				g.rows[i] = uint64(next()) //nolint:gosec // never negative
 			}
 			s.glyphs[r] = g
 		}
 		all = append(all, s)
 	}
 	for _, s := range all {
-		if s.X, s.times = 2*s.X, 2; s.X > all[len(all)-1].X*9/8 {
+		s.X, s.scale = 2*s.X, 2
+		if s.X > all[len(all)-1].X*9/8 {
 			all = append(all, s)
 		}
 	}
 	return all
 })
 
-// Line is a text that is set. All its measures are dots.
+// A Line is a typeset line of text. Its measurements are in dots.
 type Line struct {
 	Width    int
-	Up, Down int // from the baseline
+	Up, Down int // extent above and below the baseline
 	shapes   []shape
-	left     int // of what leans out furthest
-	times    int
+	left     int // x of the leftmost dot, which may be negative
+	scale    int
 }
 
-// Set sets a text in one line. It is not ok where a letter has no shape: nothing is ever set with a gap.
+// Typeset lays out text on one line. It returns false if any letter has no
+// glyph, so that text never appears with gaps.
 func (s Size) Set(text string) (l Line, ok bool) {
-	end, reach := 0, 0 // of the last letter, and of its accents
-	room, spaced := 0, false
+	end, reach := 0, 0 // right edge of the last letter, without and with accents
+	spacing, afterSpace := 0, false
 	l.shapes = make([]shape, 0, len(text))
-	for base, marks := range spelt(text) {
+	for base, marks := range lettersWithMarks(text) {
 		if unicode.IsSpace(base) {
-			room, spaced = room+5*s.X/s.times, true // a little more than half an x
+			spacing, afterSpace = spacing+5*s.X/s.scale, true // a little more than half the x-height
 			continue
 		}
-		letter, g, ok := s.accented(base, marks)
+		letter, g, ok := s.composeLetter(base, marks)
 		if !ok {
 			return Line{}, false
 		}
 		at := 0
 		if len(l.shapes) > 0 {
-			at = end + max(1, (room+g.before+4)/8)
-			if spaced { // an accent that leans over the space leaves some of it
+			at = end + max(1, (spacing+g.before+4)/8)
+			if afterSpace { // an overhanging accent must not fill the space
 				at = max(at, reach+3)
 			}
 		}
-		for touches(l.shapes, letter, at) {
+		for wouldTouch(l.shapes, letter, at) {
 			at++
 		}
 		for _, part := range letter {
 			part.x += at
 			l.shapes, reach = append(l.shapes, part), max(reach, part.x+part.width)
-			l.left, l.Up, l.Down = min(l.left, part.x), max(l.Up, -part.y), max(l.Down, part.y+len(part.rows))
+			l.left = min(l.left, part.x)
+			l.Up, l.Down = max(l.Up, -part.y), max(l.Down, part.y+len(part.rows))
 		}
-		end, room, spaced = at+g.width, g.after, false
+		end, spacing, afterSpace = at+g.width, g.after, false
 	}
-	l.times = s.times
-	l.Width, l.Up, l.Down = (reach-l.left)*s.times, l.Up*s.times, l.Down*s.times
+	l.scale = s.scale
+	l.Width, l.Up, l.Down = (reach-l.left)*s.scale, l.Up*s.scale, l.Down*s.scale
 	return l, true
 }
 
-// spelt gives each letter of a text with its accents.
-func spelt(text string) iter.Seq2[rune, []rune] {
+// lettersWithMarks yields each base letter of text with its combining marks.
+func lettersWithMarks(text string) iter.Seq2[rune, []rune] {
 	return func(yield func(rune, []rune) bool) {
 		for runes := []rune(norm.NFD.String(text)); len(runes) > 0; {
 			n := 1
@@ -129,9 +141,10 @@ func spelt(text string) iter.Seq2[rune, []rune] {
 	}
 }
 
-// touches reports whether a letter at a place would come too near to those before it: a dot stays free, also across a corner.
-func touches(before, letter []shape, at int) bool {
-	const near = 8 // shapes: two letters with all their accents
+// wouldTouch reports whether letter, placed at x position at, would touch the
+// preceding shapes. One dot must stay free between them, even diagonally.
+func wouldTouch(before, letter []shape, at int) bool {
+	const near = 8 // shapes to check: two letters with all their accents
 	return slices.ContainsFunc(before[max(0, len(before)-near):], func(a shape) bool {
 		for _, b := range letter {
 			if at+b.x > a.x+a.width {
@@ -150,15 +163,16 @@ func touches(before, letter []shape, at int) bool {
 	})
 }
 
-// Dots gives where each dot stands: right of the line's beginning, and below its baseline.
+// Dots yields the position of each dot: x from the start of the line, and y
+// downwards from the baseline.
 func (l Line) Dots() iter.Seq2[int, int] {
 	return func(yield func(x, y int) bool) {
 		for _, s := range l.shapes {
 			for i, row := range s.rows {
 				for ; row != 0; row &= row - 1 {
 					x, y := s.x-l.left+bits.TrailingZeros64(row), s.y+i
-					for n := range l.times * l.times {
-						if !yield(x*l.times+n%l.times, y*l.times+n/l.times) {
+					for n := range l.scale * l.scale {
+						if !yield(x*l.scale+n%l.scale, y*l.scale+n/l.scale) {
 							return
 						}
 					}

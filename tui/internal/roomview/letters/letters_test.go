@@ -8,23 +8,24 @@ import (
 	"thuky/tui/internal/roomview/letters"
 )
 
-func dots(t *testing.T, size letters.Size, text string) (all [][2]int) {
+func typesetDots(t *testing.T, size letters.Size, text string) (all [][2]int) {
 	t.Helper()
 	l, ok := size.Set(text)
 	if !ok {
-		t.Fatalf("%q cannot be set with an x of %d", text, size.X)
+		t.Fatalf("%q cannot be set at x-height %d", text, size.X)
 	}
 	for x, y := range l.Dots() {
 		if x < 0 || x >= l.Width || y < -l.Up || y >= l.Down {
-			t.Fatalf("with an x of %d, %q has a dot at %d, %d, outside its measures", size.X, text, x, y)
+			t.Fatalf("at x-height %d, %q has a dot at %d, %d, outside its bounds", size.X, text, x, y)
 		}
 		all = append(all, [2]int{x, y})
 	}
 	return all
 }
 
-// No letter looks like another, in any size; but for I, which is an l in the font too.
-func TestEveryLetterIsToldApart(t *testing.T) {
+// No two letters look alike at any size. The exception is I, which looks like l
+// in the font too.
+func TestTypeset_LettersLookDifferent(t *testing.T) {
 	const vietnamese = "aàảãáạăằẳẵắặâầẩẫấậbcdđeèẻẽéẹêềểễếệghiìỉĩíịklmnoòỏõóọôồổỗốộơờởỡớợpqrstuùủũúụưừửữứựvxyỳỷỹýỵ"
 	const european = "fjwzäëïöüÿçñåæøœłšžčćřőűąężșțğāēþ"
 	all := vietnamese + european
@@ -32,24 +33,24 @@ func TestEveryLetterIsToldApart(t *testing.T) {
 	for _, size := range letters.Sizes() {
 		seen := map[string]rune{}
 		for _, r := range all {
-			look := fmt.Sprint(dots(t, size, string(r)))
+			look := fmt.Sprint(typesetDots(t, size, string(r)))
 			if other, known := seen[look]; known {
-				t.Errorf("with an x of %d, %c looks like %c", size.X, r, other)
+				t.Errorf("at x-height %d, %c looks like %c", size.X, r, other)
 			}
 			seen[look] = r
 		}
 	}
 }
 
-func TestLettersNeverRunIntoEachOther(t *testing.T) {
+func TestTypeset_LettersDoNotOverlap(t *testing.T) {
 	for _, size := range letters.Sizes() {
 		for _, word := range []string{
 			"Hiếu", "đổi", "Thứ trưởng", "Nguyễn Mỹ Lệ", "Zoë François Müller", "Đẩy", "ỉìị",
 		} {
 			seen := map[[2]int]bool{}
-			for _, dot := range dots(t, size, word) {
+			for _, dot := range typesetDots(t, size, word) {
 				if seen[dot] {
-					t.Errorf("with an x of %d, two letters of %q share a dot", size.X, word)
+					t.Errorf("at x-height %d, two letters of %q share a dot", size.X, word)
 				}
 				seen[dot] = true
 			}
@@ -57,10 +58,10 @@ func TestLettersNeverRunIntoEachOther(t *testing.T) {
 	}
 }
 
-func TestNothingIsSetWithAGap(t *testing.T) {
+func TestTypeset_RejectsMissingGlyphs(t *testing.T) {
 	for _, text := range []string{"Ông 中村", "Ольга", "a\u0361b", "e\u031b"} {
 		if _, ok := letters.Sizes()[0].Set(text); ok {
-			t.Errorf("%q is set", text)
+			t.Errorf("%q was typeset despite a missing glyph", text)
 		}
 	}
 }

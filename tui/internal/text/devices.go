@@ -2,7 +2,8 @@ package text
 
 import "thuky/meeting/lang"
 
-// What other devices are told before they have a seat. Their terminals may know no letters but English ones yet.
+// Messages to another device before it is admitted. Its terminal may support
+// only ASCII at this point.
 var (
 	RemoteCode  = lang.Text{"Ma so: ", "Code: "}
 	RemoteWrong = lang.Text{"Ma sai, da dung hoac het han.", "That code is wrong, used up or too old."}
@@ -16,7 +17,7 @@ var (
 	}
 )
 
-// What stands at the seat of somebody who helps.
+// Texts on the screen of a helper's device.
 var (
 	SeatReturn = lang.Text{"mất kết nối thì vào lại bằng mã %s", "after a cut link come back with code %s"}
 	SeatLeave  = lang.Text{"rời chỗ này", "leave this seat"}
@@ -56,7 +57,7 @@ var (
 	}
 )
 
-// Of other devices, at the secretary's.
+// Texts on the secretary's screen about other devices.
 var (
 	RemoteName   = lang.Text{"mời máy khác", "invite other devices"}
 	RemoteEnd    = lang.Text{"ngắt mọi máy khác", "send all other devices away"}

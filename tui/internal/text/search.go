@@ -5,7 +5,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Words of the search over all meetings.
+// Texts of the search across all meetings.
 var (
 	SearchName    = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
 	SearchReading = lang.Text{"đang đọc hội nghị %d trên %d…", "reading meeting %d of %d…"}
@@ -17,7 +17,8 @@ var (
 	}
 )
 
-// Outcomes say what became of something that was found; for a unit see Statuses, for an officer Roles.
+// Outcomes holds the label for the outcome of each search result. For a
+// member's attendance see Statuses, and for an officer see Roles.
 var Outcomes = map[meeting.Outcome]lang.Text{
 	meeting.Undecided:    {"chưa có kết quả", "no result yet"},
 	meeting.Proposed:     {"đề nghị tặng", "chosen"},
@@ -41,7 +42,7 @@ var Outcomes = map[meeting.Outcome]lang.Text{
 	meeting.DidNot:       {"chưa phát biểu", "did not speak"},
 }
 
-// Words of a unit's history.
+// Texts of a member's history over the years.
 var (
 	UnitYears      = lang.Text{"%s qua các năm", "%s over the years"}
 	YearMeeting    = lang.Text{"%d · %s", "%d · %s"}
@@ -64,7 +65,7 @@ var (
 	YearSigned     = lang.Text{"đã ký: %s", "signed: %s"}
 )
 
-// Words of the deletion of a meeting.
+// Texts for deleting a meeting.
 var (
 	DeleteName     = lang.Text{"xóa hội nghị", "delete the meeting"}
 	DeleteState    = lang.Text{"Năm %d, %s.", "%d, %s."}

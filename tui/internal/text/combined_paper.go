@@ -2,7 +2,7 @@ package text
 
 import "thuky/meeting/lang"
 
-// Several titles on one ballot paper.
+// Texts about a combined ballot paper, which holds several votes.
 var (
 	SheetChoose = lang.Text{"phiếu chung cho nhiều nội dung", "one ballot paper for several votes"}
 	SheetWhich  = lang.Text{"Nội dung nào ghi chung một phiếu?", "Which of them stand on the same paper?"}

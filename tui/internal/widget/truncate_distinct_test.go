@@ -12,8 +12,9 @@ import (
 	_ "thuky/meeting/seeded"
 )
 
-// TestLongNamesAreToldApart: names of one list that differ only where they would be cut were shown alike.
-func TestLongNamesAreToldApart(t *testing.T) {
+// Names that differ only in the part that plain truncation removes must still
+// look different.
+func TestTruncateDistinct_LongCommonPrefix(t *testing.T) {
 	names := []string{"Thanh tra Bộ"}
 	for i := range 13 {
 		names = append(names,
@@ -21,14 +22,16 @@ func TestLongNamesAreToldApart(t *testing.T) {
 	}
 	for w, want := range map[int]string{40: "Ban Quản lý khu vực đồng b…duyên hải số 7", 80: names[7]} {
 		shown := Distinguish(names, w)
-		if shown[7] != want && w == 80 || !strings.HasSuffix(shown[7], "số 7") {
+		wronglyCut := w == 80 && shown[7] != want
+		if wronglyCut || !strings.HasSuffix(shown[7], "số 7") {
 			t.Errorf("in %d cells: %q", w, shown[7])
 		}
 		if shown[0] != names[0] {
 			t.Errorf("in %d cells: %q", w, shown[0])
 		}
 	}
-	// What differs may stand in the middle, and some go on alike.
+	// The difference may be in the middle, and some names share a longer
+	// prefix.
 	names = []string{
 		"Trường Đại học Kinh tế và Quản trị kinh doanh phía Bắc, khoa Luật dân sự của Đại học Quốc gia",
 		"Trường Đại học Kinh tế và Quản trị kinh doanh phía Bắc, khoa Luật hình sự của Đại học Quốc gia",
@@ -37,13 +40,14 @@ func TestLongNamesAreToldApart(t *testing.T) {
 	shown := Distinguish(names, 32)
 	for i, want := range []string{"dân sự", "hình sự", "phía Nam"} {
 		if !strings.Contains(shown[i], want) {
-			t.Errorf("%q does not tell %q", shown[i], want)
+			t.Errorf("%q does not contain %q", shown[i], want)
 		}
 	}
 }
 
-// Whatever names differ, in 16 cells or more they are shown apart; what fits is whole.
-func TestNamesAreApart(t *testing.T) {
+// Different names look different at any width of 16 cells or more, and a name
+// that fits is unchanged.
+func TestTruncateDistinct_RandomNames(t *testing.T) {
 	part := rapid.SampledFrom([]string{
 		"Ban Quản lý ", "khu vực ", "số ", "1", "2", "3", "13", "ă", "ặ", " ", "của các tỉnh duyên hải miền Trung ",
 		"Q̣uản ", "漢",

@@ -2,7 +2,8 @@ package text
 
 import "thuky/meeting/lang"
 
-// Short are the names of what keys do that have no room at the foot of a screen. The help and the commands have them in full.
+// ShortLabels maps action names that are too long for the footer to shorter
+// ones. The help and the command palette use the full names.
 var Short = map[lang.Text]lang.Text{
 	SearchName:         {"tìm", "search"},
 	DeleteName:         {"xóa", "delete"},

@@ -2,7 +2,7 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words of the test card.
+// Texts of the projector test card.
 var (
 	CardTitle   = lang.Text{"BẢNG THỬ MÀN HÌNH", "TEST CARD"}
 	CardKeys    = lang.Text{"Space: giao diện khác · Esc: đóng", "Space: next theme · Esc: close"}

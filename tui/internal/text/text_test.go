@@ -19,8 +19,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// parse reads the Go files of a folder, those of its tests left out.
-func parse(t *testing.T, dir string) []*ast.File {
+// parseGoFiles parses the Go files in dir, except tests.
+func parseGoFiles(t *testing.T, dir string) []*ast.File {
 	t.Helper()
 	names, err := filepath.Glob(filepath.Join(dir, "*.go"))
 	if err != nil {
@@ -44,26 +44,29 @@ func parse(t *testing.T, dir string) []*ast.File {
 	return files
 }
 
-// words are all the words of this package as they stand in its source, also those in maps and in functions, and those of
-// the meeting's refusals.
-func words(t *testing.T) []lang.Text {
+// allTexts returns every lang.Text literal in the source of this package,
+// including those in maps and functions, and the sentences of the meeting's
+// errors.
+func allTexts(t *testing.T) []lang.Text {
 	t.Helper()
-	_, out := sentinels(t, "../../../meeting")
-	for _, file := range parse(t, ".") {
-		out = append(out, wordsIn(file)...)
+	_, out := sentinelErrors(t, "../../../meeting")
+	for _, file := range parseGoFiles(t, ".") {
+		out = append(out, textLiteralsIn(file)...)
 	}
 	return out
 }
 
-func wordsIn(source ast.Node) (out []lang.Text) {
+func textLiteralsIn(source ast.Node) (out []lang.Text) {
 	ast.Inspect(source, func(n ast.Node) bool {
 		lit, ok := n.(*ast.CompositeLit)
 		if !ok || len(lit.Elts) != 2 {
 			return true
 		}
-		vi, ok1 := literal(lit.Elts[0])
-		en, ok2 := literal(lit.Elts[1])
-		if name, named := lit.Type.(*ast.SelectorExpr); ok1 && ok2 && (lit.Type == nil || named && name.Sel.Name == "Text") {
+		vi, ok1 := stringLiteral(lit.Elts[0])
+		en, ok2 := stringLiteral(lit.Elts[1])
+		name, named := lit.Type.(*ast.SelectorExpr)
+		isText := lit.Type == nil || (named && name.Sel.Name == "Text")
+		if ok1 && ok2 && isText {
 			out = append(out, lang.Text{vi, en})
 		}
 		return true
@@ -71,7 +74,7 @@ func wordsIn(source ast.Node) (out []lang.Text) {
 	return out
 }
 
-func literal(e ast.Expr) (string, bool) {
+func stringLiteral(e ast.Expr) (string, bool) {
 	lit, ok := e.(*ast.BasicLit)
 	if !ok || lit.Kind != token.STRING {
 		return "", false
@@ -80,15 +83,16 @@ func literal(e ast.Expr) (string, bool) {
 	return s, err == nil
 }
 
-var verb = regexp.MustCompile(`%[-+# 0]*\d*(?:\.\d+)?[a-zA-Z%]`)
+var formatVerbPattern = regexp.MustCompile(`%[-+# 0]*\d*(?:\.\d+)?[a-zA-Z%]`)
 
-func TestEveryWordIsInBothLanguagesWithTheSameVerbs(t *testing.T) {
-	all := words(t)
+func TestTexts_BothLanguagesHaveSameVerbs(t *testing.T) {
+	all := allTexts(t)
 	if len(all) < 300 {
-		t.Fatalf("only %d words were found", len(all))
+		t.Fatalf("only %d texts were found", len(all))
 	}
 	for _, w := range all {
-		vi, en := verb.FindAllString(w[lang.Vietnamese], -1), verb.FindAllString(w[lang.English], -1)
+		vi := formatVerbPattern.FindAllString(w[lang.Vietnamese], -1)
+		en := formatVerbPattern.FindAllString(w[lang.English], -1)
 		switch {
 		case strings.TrimSpace(w[lang.Vietnamese]) == "" || strings.TrimSpace(w[lang.English]) == "":
 			t.Errorf("a language is missing: %q, %q", w[lang.Vietnamese], w[lang.English])
@@ -102,16 +106,16 @@ func TestEveryWordIsInBothLanguagesWithTheSameVerbs(t *testing.T) {
 	}
 }
 
-func TestEveryKindOfEventHasAName(t *testing.T) {
+func TestEventGroups_NameEveryEventType(t *testing.T) {
 	kinds := map[string]bool{}
 	for _, kind := range meeting.Kinds() {
-		kinds[unversioned(kind)] = true
+		kinds[withoutVersion(kind)] = true
 		if StepGroup(kind) < 0 {
 			t.Errorf("%s has no name", kind)
 		}
 	}
-	for _, g := range stepGroups {
-		for kind := range g.steps {
+	for _, g := range eventGroups {
+		for kind := range g.names {
 			if !kinds[kind] {
 				t.Errorf("there is no kind %s", kind)
 			}
@@ -119,7 +123,7 @@ func TestEveryKindOfEventHasAName(t *testing.T) {
 	}
 }
 
-func TestEverythingThatIsChosenHasAName(t *testing.T) {
+func TestTexts_NameEveryMethodAndPhase(t *testing.T) {
 	for _, m := range meeting.Methods() {
 		if Methods[m] == (lang.Text{}) {
 			t.Errorf("the method %s has no name", m)
@@ -132,17 +136,20 @@ func TestEverythingThatIsChosenHasAName(t *testing.T) {
 	}
 }
 
-func TestAWordIsSaid(t *testing.T) {
+func TestTexts_FormattingBasics(t *testing.T) {
 	w := lang.Text{"có %d, cần 100%%", "%d here, 100%% needed"}
 	if got := w.In(lang.Vietnamese, 3); got != "có 3, cần 100%" {
 		t.Error(got)
 	}
-	if got := (lang.Text{"Đạt 100%", "100%"}).In(lang.Vietnamese); got != "Đạt 100%" { // a name, say, that is no format
+	// Without arguments, a text such as a name is not treated as a format.
+	if got := (lang.Text{"Đạt 100%", "100%"}).In(lang.Vietnamese); got != "Đạt 100%" {
 		t.Error(got)
 	}
-	for in, want := range map[string]string{"đơn vị": "Đơn vị", "": "", "ủy quyền": "Ủy quyền", "ABC": "ABC", "▶ x": "▶ x"} {
+	for in, want := range map[string]string{
+		"đơn vị": "Đơn vị", "": "", "ủy quyền": "Ủy quyền", "ABC": "ABC", "▶ x": "▶ x",
+	} {
 		if got := Capital(in); got != want {
-			t.Errorf("Capital(%q) = %q", in, got)
+			t.Errorf("Capitalise(%q) = %q", in, got)
 		}
 	}
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
@@ -151,12 +158,17 @@ func TestAWordIsSaid(t *testing.T) {
 		}
 	}
 	if _, ok := lang.Parse("fr"); ok {
-		t.Error("a third language is known")
+		t.Error("lang.Parse accepts a third language")
 	}
 }
 
-func TestEnglishCountsAreSingularAndPlural(t *testing.T) {
-	for n, want := range map[int]string{1: "Tied for 1 seat: A.", 2: "Tied for 2 seats: A.", 11: "Tied for 11 seats: A.", 21: "Tied for 21 seats: A."} {
+func TestTexts_EnglishPlurals(t *testing.T) {
+	for n, want := range map[int]string{
+		1:  "Tied for 1 seat: A.",
+		2:  "Tied for 2 seats: A.",
+		11: "Tied for 11 seats: A.",
+		21: "Tied for 21 seats: A.",
+	} {
 		if got := TiedAre.In(lang.English, n, "A"); got != want {
 			t.Errorf("of %d: %q", n, got)
 		}
@@ -164,34 +176,37 @@ func TestEnglishCountsAreSingularAndPlural(t *testing.T) {
 	if got := RoundOpenHint.In(lang.English, 13, 1, 1, 2); got != "13 members, 1 present; 1 candidate, 2 seats." {
 		t.Error(got)
 	}
-	if got := Explain(lang.English, &meeting.Refusal{Why: meeting.ErrDiffer, Details: []any{1}}); !strings.Contains(got, "1 ballot paper:") {
+	got := Explain(lang.English, &meeting.Refusal{Why: meeting.ErrDiffer, Details: []any{1}})
+	if !strings.Contains(got, "1 ballot paper:") {
 		t.Error(got)
 	}
 }
 
-// The English screen says its numbers the English way.
-func TestEnglishHasADecimalPoint(t *testing.T) {
+// English uses a decimal point and Vietnamese a decimal comma.
+func TestArithmetic_DecimalSeparator(t *testing.T) {
 	n := tally.NameResult{Name: "A", Agree: 11, Base: 12, Needed: 7, Percent: "91,67", Passes: true}
-	if got := paper.Arithmetic(lang.English, meeting.ShowOfHands, tally.Default(tally.Present), n, strconv.Itoa); !strings.Contains(got, "(91.67%)") {
-		t.Error(got)
-	}
-	if got := paper.Arithmetic(lang.Vietnamese, meeting.ShowOfHands, tally.Default(tally.Present), n, strconv.Itoa); !strings.Contains(got, "(91,67%)") {
-		t.Error(got)
+	for l, want := range map[lang.Lang]string{lang.English: "(91.67%)", lang.Vietnamese: "(91,67%)"} {
+		got := paper.Arithmetic(l, meeting.ShowOfHands, tally.Default(tally.Present), n, strconv.Itoa)
+		if !strings.Contains(got, want) {
+			t.Error(got)
+		}
 	}
 }
 
-// Figures beside a sentence on a screen have no zero before them: nor do the sentences, wherever the number stands.
-func TestNumbersOnAScreenHaveNoZeroBefore(t *testing.T) {
+// On the screen, numbers in sentences have no leading zero, to match the
+// numbers beside them.
+func TestFormatRule_NoLeadingZeros(t *testing.T) {
 	r := tally.Default(tally.Cast)
 	r.Quota = 3
 	for _, method := range meeting.Methods() {
-		said := RuleLine(lang.Vietnamese, meeting.Rule{Method: method, Rule: r}) +
+		got := RuleLine(lang.Vietnamese, meeting.Rule{Method: method, Rule: r}) +
 			paper.Arithmetic(lang.Vietnamese, method, r,
 				tally.NameResult{Agree: 9, Base: 8, Needed: 5, Recused: 1, Passes: true}, strconv.Itoa)
 		r.Threshold = tally.Fraction{Den: 1}
-		said += RuleShort(lang.Vietnamese, method, r) + Needed(lang.Vietnamese, method, r, tally.NameResult{Needed: 1})
-		if zero := regexp.MustCompile(`\b0[1-9]`).FindString(said); zero != "" {
-			t.Errorf("%s: %s in %q", method, zero, said)
+		got += RuleShort(lang.Vietnamese, method, r)
+		got += Needed(lang.Vietnamese, method, r, tally.NameResult{Needed: 1})
+		if zero := regexp.MustCompile(`\b0[1-9]`).FindString(got); zero != "" {
+			t.Errorf("%s: %s in %q", method, zero, got)
 		}
 		r.Threshold = tally.Default(tally.Cast).Threshold
 	}

@@ -9,12 +9,12 @@ import (
 	"thuky/meeting/lang"
 )
 
-// here is a Vietnamese meeting.
-var here meeting.Locale
+// vietnam, the zero Locale, is that of a Vietnamese meeting.
+var vietnam meeting.Locale
 
 var today = time.Date(2020, 12, 18, 14, 7, 30, 0, meeting.Zone)
 
-func TestADayIsRead(t *testing.T) {
+func TestParseDate_Formats(t *testing.T) {
 	for in, want := range map[string]string{
 		"":                     "",
 		"31/3/2021":            "2021-03-31",
@@ -27,65 +27,74 @@ func TestADayIsRead(t *testing.T) {
 		"29/2/2024":            "2024-02-29",
 		"31/12":                "2020-12-31",
 		"18/12":                "2020-12-18", // today
-		"17/12":                "2020-12-17", // it is overdue
+		"17/12":                "2020-12-17", // overdue
 		"7/11":                 "2020-11-07",
 		"6/11":                 "2021-11-06",
 		"15 tháng 12 năm 2021": "2021-12-15",
 		"ngày 15 tháng 12":     "2020-12-15",
 		"31/3":                 "2021-03-31",
 	} {
-		if got, err := ReadDay(here, in, today); err != nil || got != want {
+		if got, err := ReadDay(vietnam, in, today); err != nil || got != want {
 			t.Errorf("%q is read as %q, %v; want %q", in, got, err, want)
 		}
 	}
 	for _, in := range []string{"mai", "1/13/2021", "31", "31/3/21/1", "31/3/", " ", "٣١/٣"} {
-		if got, err := ReadDay(here, in, today); !errors.Is(err, ErrDay) {
+		if got, err := ReadDay(vietnam, in, today); !errors.Is(err, ErrDay) {
 			t.Errorf("%q is read as %q, %v", in, got, err)
 		}
 	}
 }
 
-// A day that no calendar has is told from what is no day; other words say when something is due, too.
-func TestADayThatThereIsNotIsRefused(t *testing.T) {
+// A date that does not exist is an error, while free text is a valid deadline.
+func TestParseDueDate_RejectsImpossibleDates(t *testing.T) {
 	british := meeting.Locale{Language: meeting.Britain}
 	for _, c := range []struct {
-		in   meeting.Locale
-		said string
-	}{{here, "30/2/2021"}, {here, "31/4"}, {here, "31 tháng 2 năm 2027"}, {british, "31 February 2027"}, {
-		british, "31 Feb",
-	}, {british, "February 30, 2027"}} {
-		if got, err := ReadDue(c.in, c.said, today); !errors.Is(err, ErrNoDay) {
-			t.Errorf("%q is read as %q, %v", c.said, got, err)
+		locale meeting.Locale
+		input  string
+	}{
+		{vietnam, "30/2/2021"},
+		{vietnam, "31/4"},
+		{vietnam, "31 tháng 2 năm 2027"},
+		{british, "31 February 2027"},
+		{british, "31 Feb"},
+		{british, "February 30, 2027"},
+	} {
+		if got, err := ReadDue(c.locale, c.input, today); !errors.Is(err, ErrNoDay) {
+			t.Errorf("%q is read as %q, %v", c.input, got, err)
 		}
-		if got, err := PaperDay(c.in, c.said+" 2027"); c.said == "31 Feb" && !errors.Is(err, ErrNoDay) {
-			t.Errorf("%q is written as %q, %v", c.said, got, err)
+		if got, err := PaperDay(c.locale, c.input+" 2027"); c.input == "31 Feb" && !errors.Is(err, ErrNoDay) {
+			t.Errorf("%q is written as %q, %v", c.input, got, err)
 		}
 	}
-	for _, said := range []string{"Quý I năm 2021", "tháng 12 năm 2026", "trước ngày 15 tháng 1", ""} {
-		if got, err := ReadDue(here, said, today); err != nil || got != said {
-			t.Errorf("%q is read as %q, %v", said, got, err)
+	for _, input := range []string{"Quý I năm 2021", "tháng 12 năm 2026", "trước ngày 15 tháng 1", ""} {
+		if got, err := ReadDue(vietnam, input, today); err != nil || got != input {
+			t.Errorf("%q is read as %q, %v", input, got, err)
 		}
 	}
-	if got := Due(lang.Vietnamese, here, "15/12", today); got != "Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)" {
+	got := Due(lang.Vietnamese, vietnam, "15/12", today)
+	if got != "Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)" {
 		t.Error(got)
 	}
-	if got := Due(lang.English, british, "31 March", today) + Due(lang.English, british, "soon", today); got != "Wednesday, 31 March 2021" {
+	got = Due(lang.English, british, "31 March", today) +
+		Due(lang.English, british, "soon", today)
+	if got != "Wednesday, 31 March 2021" {
 		t.Error(got)
 	}
 }
 
-// Where this year has no such day, the next that has is meant.
-func TestTheTwentyNinthOfFebruary(t *testing.T) {
-	got, err := ReadDay(here, "29/2", time.Date(2022, 1, 10, 8, 0, 0, 0, meeting.Zone))
+// If the current year has no 29 February, the next leap year is meant.
+func TestParseDate_LeapDay(t *testing.T) {
+	got, err := ReadDay(vietnam, "29/2", time.Date(2022, 1, 10, 8, 0, 0, 0, meeting.Zone))
 	if err != nil || got != "2024-02-29" {
 		t.Errorf("29/2 is read as %s, %v", got, err)
 	}
-	if got, err := ReadDay(here, "29/2", time.Date(2024, 1, 10, 8, 0, 0, 0, meeting.Zone)); err != nil || got != "2024-02-29" {
+	got, err = ReadDay(vietnam, "29/2", time.Date(2024, 1, 10, 8, 0, 0, 0, meeting.Zone))
+	if err != nil || got != "2024-02-29" {
 		t.Errorf("29/2 is read as %s, %v", got, err)
 	}
 }
 
-func TestAnHourIsRead(t *testing.T) {
+func TestParseTime_Formats(t *testing.T) {
 	for in, want := range map[string]string{
 		"14:00":          "14:00:00",
 		"14:5":           "14:05:00",
@@ -103,28 +112,28 @@ func TestAnHourIsRead(t *testing.T) {
 		"0:00":           "00:00:00",
 		" 9 : 15 ":       "09:15:00",
 	} {
-		got, err := ReadHour(here, in, today)
-		if err != nil || got.In(meeting.Zone).Format("15:04:05") != want || got.In(meeting.Zone).Format(time.DateOnly) != "2020-12-18" {
+		got, err := ReadHour(vietnam, in, today)
+		if err != nil || got.In(meeting.Zone).Format(time.DateTime) != "2020-12-18 "+want {
 			t.Errorf("%q is read as %v, %v; want %s", in, got, err, want)
 		}
 	}
 	for _, in := range []string{"", "24:00", "25:00", "14:60", "hai giờ", "14:00:60", "-1:00", "14:00 chiều"} {
-		if got, err := ReadHour(here, in, today); !errors.Is(err, ErrHour) {
+		if got, err := ReadHour(vietnam, in, today); !errors.Is(err, ErrHour) {
 			t.Errorf("%q is read as %v, %v", in, got, err)
 		}
 	}
 }
 
-// The day is that of Vietnam, wherever the clock of near is from.
-func TestAnHourIsOnTheDayOfVietnam(t *testing.T) {
-	near := time.Date(2020, 12, 17, 23, 30, 0, 0, time.UTC) // half past six on the 18th
-	got, err := ReadHour(here, "6:00", near)
+// The date is taken in the meeting's time zone, whatever the zone of near is.
+func TestParseTime_UsesMeetingTimeZone(t *testing.T) {
+	near := time.Date(2020, 12, 17, 23, 30, 0, 0, time.UTC) // 06:30 on the 18th in Vietnam
+	got, err := ReadHour(vietnam, "6:00", near)
 	if err != nil || !got.Equal(time.Date(2020, 12, 17, 23, 0, 0, 0, time.UTC)) {
 		t.Errorf("%v, %v", got, err)
 	}
 }
 
-func TestAStretchOfTimeIsShown(t *testing.T) {
+func TestFormat_DurationsTimesAndDates(t *testing.T) {
 	for d, want := range map[time.Duration]string{
 		0:                             "00:00",
 		-time.Second:                  "00:00",
@@ -138,64 +147,65 @@ func TestAStretchOfTimeIsShown(t *testing.T) {
 			t.Errorf("%v is shown as %s", d, got)
 		}
 	}
-	if got := Hour(here, time.Date(2020, 12, 18, 7, 5, 0, 0, time.UTC)); got != "14:05" {
+	if got := Hour(vietnam, time.Date(2020, 12, 18, 7, 5, 0, 0, time.UTC)); got != "14:05" {
 		t.Error(got)
 	}
 	for in, want := range map[string]string{"2021-03-31": "31/03/2021", "": "", "quý I": "quý I"} {
-		if got := DayKept(here, in); got != want {
+		if got := DayKept(vietnam, in); got != want {
 			t.Errorf("%q is shown as %q", in, got)
 		}
 	}
 }
 
-// What is read is shown in a form that is read as the same.
-func FuzzReadDay(f *testing.F) {
+// A parsed date, once formatted, parses to the same date.
+func FuzzParseDate(f *testing.F) {
 	for _, s := range []string{"31/3", "31/3/2021", "29/2", "0001-01-01", "1.1.1", ""} {
 		f.Add(s, int64(0))
 	}
 	f.Fuzz(func(t *testing.T, s string, after int64) {
 		now := today.Add(time.Duration(after) % (50 * 365 * 24 * time.Hour))
-		day, err := ReadDay(here, s, now)
+		day, err := ReadDay(vietnam, s, now)
 		if err != nil {
 			return
 		}
-		if again, err := ReadDay(here, DayKept(here, day), now); err != nil || again != day {
-			t.Errorf("%q is %q, and %q is %q, %v", s, day, DayKept(here, day), again, err)
+		if again, err := ReadDay(vietnam, DayKept(vietnam, day), now); err != nil || again != day {
+			t.Errorf("%q is %q, and %q is %q, %v", s, day, DayKept(vietnam, day), again, err)
 		}
 	})
 }
 
-func FuzzReadHour(f *testing.F) {
+func FuzzParseTime(f *testing.F) {
 	for _, s := range []string{"14:00", "14h05", "14 giờ 5", "7", "", "23:59:59"} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		at, err := ReadHour(here, s, today)
+		at, err := ReadHour(vietnam, s, today)
 		if err != nil {
 			return
 		}
 		if y, m, d := at.In(meeting.Zone).Date(); y != 2020 || m != 12 || d != 18 {
 			t.Errorf("%q is on another day: %v", s, at)
 		}
-		if again, err := ReadHour(here, at.In(meeting.Zone).Format("15:04:05"), today); err != nil || !again.Equal(at) {
+		again, err := ReadHour(vietnam, at.In(meeting.Zone).Format("15:04:05"), today)
+		if err != nil || !again.Equal(at) {
 			t.Errorf("%q is %v and then %v, %v", s, at, again, err)
 		}
 	})
 }
 
-// An hour and a date are read in either order, with the words and marks that people put between them, by the custom of the
-// meeting's country; figures with the year first are read in every one.
-func TestAMomentIsReadAsItsCountryWritesIt(t *testing.T) {
-	london, boston := meeting.Locale{Language: meeting.Britain}, meeting.Locale{
-		Language: meeting.America, Offset: -5 * 60,
-	}
+// A time and a date parse in either order, with the usual separators, in the
+// format of the meeting's country. A date with the year first parses in every
+// locale.
+func TestParseDateTime_EachLocale(t *testing.T) {
+	london := meeting.Locale{Language: meeting.Britain}
+	boston := meeting.Locale{Language: meeting.America, Offset: -5 * 60}
 	want := time.Date(2026, 4, 3, 19, 30, 0, 0, time.UTC)
 	for _, c := range []struct {
-		in   meeting.Locale
-		said []string
+		locale meeting.Locale
+		inputs []string
 	}{
 		{
-			here,
+			vietnam,
 			[]string{
 				"2:30 4/4/2026", "02:30 04/04/2026", "2h30 4-4-2026", "4/4/2026 2 giờ 30",
 				"2 giờ 30 phút, ngày 4.4.2026", "2026-04-04 02:30",
@@ -210,9 +220,9 @@ func TestAMomentIsReadAsItsCountryWritesIt(t *testing.T) {
 			},
 		},
 	} {
-		for _, s := range append(c.said, Moment(c.in, want)) {
-			if got, err := ReadMoment(c.in, s); err != nil || !got.Equal(want) {
-				t.Errorf("%s: %q is read as %v, %v", c.in.Language, s, got, err)
+		for _, s := range append(c.inputs, Moment(c.locale, want)) {
+			if got, err := ReadMoment(c.locale, s); err != nil || !got.Equal(want) {
+				t.Errorf("%s: %q is read as %v, %v", c.locale.Language, s, got, err)
 			}
 		}
 	}
@@ -228,23 +238,35 @@ func TestAMomentIsReadAsItsCountryWritesIt(t *testing.T) {
 		"8 am": "08:00 2026-04-03", "4/5/2026": "14:30 2026-04-05", "9:15 am 4/5/2026": "09:15 2026-04-05",
 		"8h 12/23": "08:00 2026-12-23", "2h chieu 12/26": "14:00 2026-12-26", "7h30 tối": "19:30 2026-04-03",
 		"1/9, 7 pm": "19:00 2027-01-09", "4/5": "14:30 2026-04-05",
-	} { // the rest as it is proposed
+	} { // missing parts come from want
 		if got, err := MomentNear(boston, s, want); err != nil || got.Format("15:04 2006-01-02") != moment {
 			t.Errorf("%q is read as %v, %v", s, got, err)
 		}
 	}
-	if day, err := ReadDay(boston, "4/3", want); err != nil || day != "2026-04-03" || DayKept(boston, day) != "04/03/2026" {
+	day, err := ReadDay(boston, "4/3", want)
+	if err != nil || day != "2026-04-03" || DayKept(boston, day) != "04/03/2026" {
 		t.Errorf("4/3 is %s, %v", day, err)
 	}
-	if got := Date(lang.English, london, want) + Date(lang.English, boston, want) + Date(lang.Vietnamese, here, want); got != "3 April 2026April 3, 2026ngày 04 tháng 4 năm 2026" {
+	got := Date(lang.English, london, want) +
+		Date(lang.English, boston, want) +
+		Date(lang.Vietnamese, vietnam, want)
+	if got != "3 April 2026April 3, 2026ngày 04 tháng 4 năm 2026" {
 		t.Error(got)
 	}
 }
 
-func TestAnOffsetIsRead(t *testing.T) {
-	for s, want := range map[string]int{"+07:00": 420, "7": 420, "+7": 420, "-5": -300, "−05:30": -330, "+0530": 330, "UTC+7": 420, "GMT -3": -180, "0": 0, "UTC": -1, "": -1, "+15": -1, "+7:60": -1, "+7:0:0": -1, "Hanoi": -1} {
+func TestParseUTCOffset_Formats(t *testing.T) {
+	const invalid = -1
+	for s, want := range map[string]int{
+		"+07:00": 420, "7": 420, "+7": 420, "-5": -300, "−05:30": -330, "+0530": 330,
+		"UTC+7": 420, "GMT -3": -180, "0": 0,
+		"UTC": invalid, "": invalid, "+15": invalid, "+7:60": invalid, "+7:0:0": invalid, "Hanoi": invalid,
+	} {
 		got, err := ReadOffset(s)
-		if refused := err != nil; refused != (want == -1) || !refused && got != want {
+		if err != nil {
+			got = invalid
+		}
+		if got != want || (err == nil && want == invalid) {
 			t.Errorf("%q is read as %d, %v", s, got, err)
 		}
 	}

@@ -12,7 +12,8 @@ import (
 	uv "github.com/charmbracelet/ultraviolet"
 )
 
-// Picture writes what is shown to an SVG file: for people to look at, not for tests to compare.
+// WriteSVG writes the screen to an SVG file. The file is for people to look at,
+// not for tests to compare.
 func (p *Program) Picture(file string) {
 	p.t.Helper()
 	const cellWidth, cellHeight = 10, 20
@@ -22,35 +23,38 @@ func (p *Program) Picture(file string) {
 	uv.NewStyledString(v.Content).Draw(cells, cells.Bounds())
 	var b strings.Builder
 	fmt.Fprintf(&b,
-		`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" font-family="DejaVu Sans Mono, monospace" font-size="16">`+"\n",
+		`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" `+
+			`font-family="DejaVu Sans Mono, monospace" font-size="16">`+"\n",
 		cells.Width()*cellWidth, cells.Height()*cellHeight)
 	rect := func(x, y, width int, c color.Color) {
 		fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n", x*cellWidth, y*cellHeight,
-			width*cellWidth, cellHeight, hex(c))
+			width*cellWidth, cellHeight, hexColour(c))
 	}
-	ground := cmp.Or(v.BackgroundColor, color.Color(color.Black))
+	background := cmp.Or(v.BackgroundColor, color.Color(color.Black))
 	for y := range lines {
-		rect(0, y, cells.Width(), ground)
+		rect(0, y, cells.Width(), background)
 		for x, cell := range cells.Line(y) {
-			// Each cell is drawn by itself, so that columns stay columns in any font.
-			ink, paper := cmp.Or(cell.Style.Fg, v.ForegroundColor, color.Color(color.White)), cell.Style.Bg
+			// Each cell is drawn separately, so that columns line up in any
+			// font.
+			fg, bg := cmp.Or(cell.Style.Fg, v.ForegroundColor, color.Color(color.White)), cell.Style.Bg
 			if cell.Style.Attrs&uv.AttrReverse != 0 {
-				ink, paper = cmp.Or(paper, ground), ink
+				fg, bg = cmp.Or(bg, background), fg
 			}
 			if v.Cursor != nil && v.Cursor.X == x && v.Cursor.Y == y {
-				ink, paper = ground, ink
+				fg, bg = background, fg
 			}
-			if paper != nil {
-				rect(x, y, cell.Width, paper)
+			if bg != nil {
+				rect(x, y, cell.Width, bg)
 			}
 			if strings.TrimSpace(cell.Content) == "" {
 				continue
 			}
-			if dots := slices.Index([]rune(" ▘▖▌▝▀▞▛▗▚▄▙▐▜▟█"), []rune(cell.Content)[0]); dots > 0 { // which terminals draw themselves
+			// Terminals draw block characters themselves, without the font.
+			if dots := slices.Index([]rune(" ▘▖▌▝▀▞▛▗▚▄▙▐▜▟█"), []rune(cell.Content)[0]); dots > 0 {
 				for dot := range 4 {
 					if dots>>dot&1 == 1 {
 						fmt.Fprintf(&b, `<rect x="%d" y="%d" width="%d" height="%d" fill="%s"/>`+"\n",
-							(2*x+dot/2)*cellWidth/2, (2*y+dot%2)*cellHeight/2, cellWidth/2, cellHeight/2, hex(ink))
+							(2*x+dot/2)*cellWidth/2, (2*y+dot%2)*cellHeight/2, cellWidth/2, cellHeight/2, hexColour(fg))
 					}
 				}
 				continue
@@ -60,7 +64,7 @@ func (p *Program) Picture(file string) {
 				weight = ` font-weight="bold"`
 			}
 			fmt.Fprintf(&b, `<text x="%d" y="%d" fill="%s"%s>%s</text>`+"\n",
-				x*cellWidth, y*cellHeight+15, hex(ink), weight, html.EscapeString(cell.Content))
+				x*cellWidth, y*cellHeight+15, hexColour(fg), weight, html.EscapeString(cell.Content))
 		}
 	}
 	b.WriteString("</svg>\n")
@@ -69,7 +73,7 @@ func (p *Program) Picture(file string) {
 	}
 }
 
-func hex(c color.Color) string {
+func hexColour(c color.Color) string {
 	r, g, b, _ := c.RGBA()
 	return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8)
 }

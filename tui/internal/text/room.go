@@ -2,7 +2,7 @@ package text
 
 import "thuky/meeting/lang"
 
-// Words of what the hall sees.
+// Texts shown to the audience in the room view.
 var (
 	HallEnded       = lang.Text{"Hội nghị đã bế mạc", "The meeting is closed"}
 	HallItem        = lang.Text{"Mục %s trên %d", "Item %s of %d"}
@@ -49,7 +49,7 @@ var (
 	ClockDone       = lang.Text{"Hết thời gian", "Time is up"}
 )
 
-// Words of the secretary's hand on the hall's screen.
+// Texts of the secretary's controls for the room view.
 var (
 	HallHideKey  = lang.Text{"hiện trang tiêu đề", "title slide"}
 	HallWould    = lang.Text{"F9 phòng xem: %s", "F9 room: %s"}
@@ -89,7 +89,7 @@ var (
 	HallOthers      = lang.Text{"và %d tên khác, cao nhất %d phiếu", "and %d other name(s), with up to %d"}
 )
 
-// Words of what is asked and said about the hall before it matters.
+// Questions and advice about the room view, shown before they are needed.
 var (
 	MirrorAsk    = lang.Text{"Phòng họp có nhìn thấy màn hình này không?", "Does the room see this screen?"}
 	MirrorNo     = lang.Text{"Không, chỉ tôi thấy", "No, only I see it"}
@@ -118,14 +118,15 @@ var (
 	}
 )
 
-// Sights are how much the hall sees of a secret count.
+// CountVisibilities describes how much of a secret count the audience sees. Its
+// keys are the values of roomview.CountVisibility.
 var Sights = map[string]lang.Text{
 	"":        {"từng phiếu", "paper by paper"},
 	"number":  {"chỉ số phiếu đã kiểm", "the number of papers only"},
 	"nothing": {"không gì cả, đến khi công bố", "nothing until it is declared"},
 }
 
-// Words for the pictures that the hall can see.
+// Names of the scenes of the room view.
 var (
 	SceneSlide      = lang.Text{"trang tiêu đề", "title slide"}
 	SceneItem       = lang.Text{"mục đang diễn ra", "the running item"}

@@ -1,0 +1,124 @@
+package countview
+
+import (
+	"slices"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/roomview"
+)
+
+// GrowthTime is how long a bar takes to reach its new length.
+const Growth = 100 * time.Millisecond
+
+// A Transition is one moment in the animation of the bars from old totals to
+// new ones. The zero Transition shows the new totals.
+type Motion struct {
+	from     []int   // previous votes in favour, in ballot paper order
+	progress float64 // from 0 to 1
+}
+
+// barLength returns the length to draw for bar i, whose new total is votes, in
+// thousandths of a vote.
+func (t Motion) barLength(i, votes int) int {
+	if i >= len(t.from) {
+		return votes * 1000
+	}
+	return int(1000 * (float64(t.from[i]) + t.progress*float64(votes-t.from[i])))
+}
+
+// frameTime is the time between animation frames.
+const frameTime = 50 * time.Millisecond
+
+// FrameMsg is the message that requests the next animation frame.
+type Frame struct{}
+
+// An Animation moves the bars from their previous totals to the current ones.
+// It runs on wall-clock time.
+type Animation struct {
+	after   func(time.Duration, func(time.Time) tea.Msg) tea.Cmd // nil if animation is off
+	running bool
+	from    []int
+	started time.Time
+}
+
+// NewAnimation returns an Animation that schedules its frames with after. If
+// off is true or after is nil, nothing is animated.
+func NewAnimation(off bool, after func(time.Duration, func(time.Time) tea.Msg) tea.Cmd) Animation {
+	if off {
+		after = nil
+	}
+	return Animation{after: after}
+}
+
+// Start begins animating from the totals before to the totals after, if they
+// differ and belong to the same vote. It returns the command for the first
+// frame, or nil if none is needed. The time now is wall-clock time, not the
+// meeting's.
+func (a *Animation) Turn(before, after Standing, now time.Time) tea.Cmd {
+	a.from = nil
+	if a.after == nil || before.Round == "" || before.Round != after.Round {
+		return nil
+	}
+	a.started = now
+	if before.votes != nil && after.votes != nil && !slices.Equal(before.votes, after.votes) {
+		a.from = before.votes
+	}
+	if a.running || a.from == nil {
+		return nil
+	}
+	return a.scheduleFrame()
+}
+
+func (a *Animation) scheduleFrame() tea.Cmd {
+	a.running = true
+	return a.after(frameTime, func(time.Time) tea.Msg { return Frame{} })
+}
+
+// Step handles a FrameMsg. It returns the command for the next frame, or nil if
+// the animation has finished.
+func (a *Animation) Go(now time.Time) tea.Cmd {
+	if _, done := a.At(now); done {
+		a.running = false
+		return nil
+	}
+	return a.scheduleFrame()
+}
+
+// TransitionAt returns the state of the animation at now, and whether it has
+// finished.
+func (a *Animation) At(now time.Time) (t Motion, done bool) {
+	if elapsed := now.Sub(a.started); a.from != nil && elapsed < Growth {
+		return Motion{from: a.from, progress: float64(elapsed) / float64(Growth)}, false
+	}
+	return Motion{}, true
+}
+
+// A Snapshot holds the totals of a vote at one moment.
+type Standing struct {
+	Round meeting.ID
+	votes []int // in ballot paper order; nil while the totals are hidden
+}
+
+// TakeSnapshot returns the current totals of the vote id. It returns the zero
+// Snapshot if there is no such vote.
+func Look(m *meeting.Meeting, id meeting.ID) Standing {
+	r := m.Pile(m.Round(id))
+	if r == nil {
+		return Standing{}
+	}
+	snapshot := Standing{Round: r.ID}
+	if r.State != meeting.Open || roomview.Hidden(r) {
+		return snapshot
+	}
+	v, err := r.Count()
+	if err != nil { // no ballot papers issued yet, or inconsistent totals
+		return snapshot
+	}
+	for _, n := range v.Names {
+		snapshot.votes = append(snapshot.votes, n.Agree)
+	}
+	return snapshot
+}

@@ -1,0 +1,8 @@
+// Package countview draws a vote on the secretary's screen.
+//
+// [DrawTally] draws the bars during a count, and [Animation] makes them grow.
+// [ResultTable] lists a result with its arithmetic, and [OutcomeSentences]
+// states the outcome.
+//
+// Of the UI packages it may import roomview, text, theme and widget.
+package countview

@@ -1,0 +1,163 @@
+package countview
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// OutcomeText returns the sentences of OutcomeSentences as one string, without
+// their symbols.
+func Conclusion(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) string {
+	var sentences []string
+	for _, sentence := range Conclusions(f, m, r, v) {
+		sentences = append(sentences, strings.TrimLeft(sentence.Text, "✓✗= "))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// OutcomeSentences describes the outcome of r in sentences, most with a leading
+// symbol. The winners come first.
+func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) (out []widget.Words) {
+	if r.Title == "" {
+		carried, lost := text.MotionCarried, text.MotionLost
+		if r.Amends != "" {
+			carried, lost = text.AmendmentCarried, text.AmendmentLost
+		}
+		outcome := widget.Strong.Say("✗ " + f.T(lost))
+		if v.Names[0].Passes {
+			outcome = widget.Good.Say("✓ " + f.T(carried))
+		}
+		if r.Cast != nil && r.Casting() {
+			outcome.Text += " " + f.T(text.CastingGiven)
+		}
+		return []widget.Words{outcome}
+	}
+	elected := v.Elected
+	if len(r.Declined) > 0 {
+		elected = r.Winners()
+	}
+	switch {
+	case len(elected) > 0:
+		format := text.ElectedAre
+		if t := m.Title(r.Title); t != nil && t.Office != meeting.Award {
+			format = text.ElectedOffice
+			if r.Method == meeting.Consensus {
+				format = text.ElectedUnopposed
+			}
+		}
+		out = append(out, widget.Good.Say("✓ "+f.T(format, strings.Join(elected, "; "))))
+	case v.Status != tally.Tied && len(v.Elected) == 0:
+		out = append(out, widget.Strong.Say(f.T(text.ElectedNone)))
+	}
+	switch left := v.Unfilled(r.Rule.Quota); {
+	case v.Status == tally.Tied && r.Settlement != nil: // SettlementSentence describes this
+	case v.Status == tally.Tied:
+		tie := f.T(text.Of(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))
+		out = append(out, widget.Lacks.Say("= "+tie))
+	case r.Rejects(v):
+		out = append(out, widget.Plain.Say(f.T(text.SeatsOpen, left)+" "+f.T(text.Rejected, r.Nobody.Name())))
+	case left > 0:
+		out = append(out, widget.Plain.Say(f.T(text.SeatsOpen, left)))
+	}
+	if outcome := paper.Declines(f, r); len(outcome) > 0 {
+		out = append(out, widget.Lacks.Say(strings.Join(outcome, " ")))
+	}
+	return out
+}
+
+// VotersLine returns the number of members and of voters: the members present,
+// or those given a ballot paper. For a vote recorded in an earlier format, it
+// counts the members present when the vote opened.
+func VotersLine(f widget.Frame, r *meeting.Round) string {
+	format, voting := text.VotersLine, r.Present
+	switch {
+	case !r.Follows:
+		format = text.FrozenLine
+	case r.Method.Secret() && r.Issued != nil:
+		format, voting = text.ServedLine, max(0, *r.Issued-r.Written)
+	}
+	s := f.T(format, r.Members+len(r.Interested), voting)
+	if r.Written > 0 {
+		s += f.T(text.Of(r.Method, text.FrozenWritten), r.Written)
+	}
+	if n := len(r.Interested); n > 0 {
+		s += f.T(text.InterestsOff, n)
+	}
+	return s
+}
+
+// InvalidReasonsText lists the reasons for invalid ballot papers with their
+// counts, in brackets. It returns "" if there are none.
+func InvalidWords(f widget.Frame, v tally.Verdict) string {
+	var out []string
+	for _, p := range slices.Sorted(maps.Keys(v.InvalidReasons)) {
+		out = append(out, text.Reasoned(f.Lang, p)+" "+strconv.Itoa(v.InvalidReasons[p]))
+	}
+	if len(out) == 0 {
+		return ""
+	}
+	return " (" + strings.Join(out, ", ") + ")"
+}
+
+// IsTied reports whether name is one of the candidates tied for the remaining
+// seats.
+func Tied(v tally.Verdict, name string) bool { return slices.Contains(v.Tied, name) }
+
+// inUnsettledTie reports whether name is tied and no winner of the tie has been
+// named.
+func inUnsettledTie(r *meeting.Round, v tally.Verdict, name string) bool {
+	return Tied(v, name) && (r.Settlement == nil || len(r.Settlement.Names) == 0)
+}
+
+// TopResultLines returns at most n lines with the votes of the leading names.
+// If some names do not fit, the last line gives their number.
+func Figures(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
+	list := roomview.ByVotes(v)
+	var out []string
+	for i, x := range list {
+		if i == n-1 && len(list) > n {
+			return append(out, f.T(text.OtherNames, len(list)-i))
+		}
+		prefix := strings.TrimSuffix(x.Name, ".") + ": "
+		if r.Title == "" { // the motion is shown above, and may be long
+			prefix = ""
+		}
+		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.Got(f.Lang, x)
+		if r.Title == "" && !r.Method.Secret() { // the votes against are declared too
+			line += ". " + strings.TrimSuffix(otherVotesText(f, r, x), ".")
+		}
+		out = append(out, line)
+	}
+	return out
+}
+
+// SettlementSentence describes how the open seats of r were settled. It returns
+// "" if they were not.
+func SettledWords(f widget.Frame, r *meeting.Round) string {
+	if r.Settlement == nil {
+		return ""
+	}
+	return f.T(text.Settled, SettledBy(f, r, r.Settlement), r.Settlement.Reason)
+}
+
+// SettlementDetails returns the method of the settlement s, its winners and its
+// witnesses.
+func SettledBy(f widget.Frame, r *meeting.Round, s *meeting.Settlement) string {
+	details := f.T(text.Of(r.Method, text.Ways[s.Way]))
+	if len(s.Names) > 0 {
+		details += ": " + strings.Join(s.Names, "; ")
+	}
+	if s.Witnesses != "" {
+		details += " (" + f.T(text.SettleWitness) + ": " + s.Witnesses + ")"
+	}
+	return details
+}

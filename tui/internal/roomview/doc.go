@@ -1,0 +1,14 @@
+// Package roomview produces the room view: the display that the audience sees
+// on a projector or in a browser.
+//
+// A [Scene] identifies what to show, and a [Choice] selects one. [Describe] turns
+// the scene into a [Picture], whose largest text is what the chair is saying at
+// that moment. The terminal ([Draw]) and the web page are drawn from the Picture
+// alone. A Picture never contains notes, drafts, sealed totals or overtime.
+//
+// [Privacy] decides when the room view covers the secretary's own console.
+// [Follower] and [Window] show the room view in another process.
+//
+// Of the UI packages it may import terminal, text, theme, widget and its own
+// subpackage letters.
+package roomview

@@ -1,0 +1,30 @@
+package roomview
+
+import (
+	"time"
+
+	"thuky/meeting"
+)
+
+// A PageTimer records when the current picture appeared. A picture with several
+// pages cycles through them from that time.
+type Turn struct {
+	Since   time.Time
+	scene   Scene
+	text    string
+	lastSeq uint64 // number of the last event
+}
+
+// Update restarts the timer if the scene or its text has changed, or if an
+// event was recorded. Events during a count do not restart it.
+func (t *Turn) To(m *meeting.Meeting, choice Choice, now time.Time) {
+	next := Turn{now, choice.Shown(m), choice.Text, m.Head().Seq}
+	if next.scene.Kind == Count { // ballot papers arrive faster than pages turn
+		next.lastSeq = t.lastSeq
+	}
+	next.Since = t.Since
+	if next != *t || t.Since.IsZero() {
+		next.Since = now
+		*t = next
+	}
+}

@@ -1,0 +1,344 @@
+package text
+
+import (
+	"cmp"
+	"errors"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+)
+
+// Times and dates are shown and typed in the meeting's time zone and in its
+// country's format. The form 2021-03-31 is accepted in every locale.
+
+// FormatTime formats the time of day of t: "14:05", or "2:05 pm" in an American
+// meeting.
+func Hour(locale meeting.Locale, t time.Time) string {
+	if locale.American() {
+		return t.In(locale.Zone()).Format("3:04 pm")
+	}
+	return t.In(locale.Zone()).Format("15:04")
+}
+
+// TimeWidth returns the maximum width in cells of a result of FormatTime.
+func HourWidth(locale meeting.Locale) int {
+	if locale.American() {
+		return len("12:00 pm")
+	}
+	return len("12:00")
+}
+
+// FormatDate formats t as a numeric date: "31/03/2021", or "03/31/2021" in an
+// American meeting.
+func Day(locale meeting.Locale, t time.Time) string {
+	return t.In(locale.Zone()).Format(localDateLayout(locale, "02/01/2006"))
+}
+
+// FormatISODate formats a YYYY-MM-DD date for the locale. It returns s
+// unchanged if s does not parse.
+func DayKept(locale meeting.Locale, s string) string {
+	t, err := time.Parse(time.DateOnly, s)
+	if err != nil {
+		return s
+	}
+	return t.Format(localDateLayout(locale, "02/01/2006"))
+}
+
+// FormatDateTime formats the time and date of t in a form that ParseDateTime
+// accepts.
+func Moment(locale meeting.Locale, t time.Time) string { return Hour(locale, t) + " " + Day(locale, t) }
+
+// FormatLongDate formats t with the month in words, as documents do: "ngày 18
+// tháng 12 năm 2020", "18 December 2020" or "December 18, 2020".
+func Date(l lang.Lang, locale meeting.Locale, t time.Time) string {
+	if l != locale.Lang() { // the display language differs from the meeting's
+		other := map[lang.Lang]meeting.Language{lang.Vietnamese: meeting.Vietnam, lang.English: meeting.Britain}[l]
+		locale = meeting.LocaleAt(other, t.In(locale.Zone()))
+	}
+	return paper.Day(locale, t)
+}
+
+// weekdays is indexed by time.Weekday.
+var weekdays = [7]lang.Text{
+	{"Chủ nhật", "Sunday"},
+	{"Thứ Hai", "Monday"},
+	{"Thứ Ba", "Tuesday"},
+	{"Thứ Tư", "Wednesday"},
+	{"Thứ Năm", "Thursday"},
+	{"Thứ Sáu", "Friday"},
+	{"Thứ Bảy", "Saturday"},
+}
+
+// FormatDateWithWeekday is like FormatLongDate, with the weekday first:
+// "Friday, 18 December 2020".
+func Weekday(l lang.Lang, locale meeting.Locale, t time.Time) string {
+	return weekdays[t.In(locale.Zone()).Weekday()].In(l) + ", " + Date(l, locale, t)
+}
+
+// localDateLayout swaps the day and month of a day-first layout if the locale
+// is American.
+func localDateLayout(locale meeting.Locale, layout string) string {
+	if !locale.American() {
+		return layout
+	}
+	parts := strings.SplitN(layout, "/", 3)
+	parts[0], parts[1] = parts[1], parts[0]
+	return strings.Join(parts, "/")
+}
+
+// dateNormaliser converts the various separators in a typed date to one form.
+var dateNormaliser = strings.NewReplacer("-", "/", ".", "/", ",", " ", "ngày ", "", " tháng ", "/", " năm ", "/")
+
+// parseCalendarDate parses a date in numbers or words. A two-digit year is in
+// this century. If yearOptional is true, a date without a year gets the year 0.
+// The error is ErrNoDay for a date that does not exist, and ErrDay for text
+// that is not a date.
+func parseCalendarDate(locale meeting.Locale, s string, yearOptional bool) (time.Time, error) {
+	short, layouts := []string{localDateLayout(locale, "2/1")}, []string{"2006/01/02"}
+	if locale.Lang() == lang.English {
+		short = append(short, "2 January", "January 2", "2 Jan", "Jan 2")
+	}
+	for _, l := range short {
+		layouts = append(layouts, l+map[bool]string{true: "/2006", false: " 2006"}[strings.Contains(l, "/")])
+	}
+	layouts = append(layouts, short[0]+"/06")
+	if yearOptional {
+		layouts = append(layouts, short...)
+	}
+	normalised := strings.Join(strings.Fields(dateNormaliser.Replace(s)), " ")
+	failure := parseErrorWithExample(locale, ErrDay, s)
+	for _, l := range layouts {
+		t, err := time.ParseInLocation(l, normalised, locale.Zone())
+		if err == nil {
+			if strings.HasSuffix(l, "/06") && t.Year() < 2000 {
+				t = t.AddDate(100, 0, 0)
+			}
+			return t, nil
+		}
+		if parseErr, ok := errors.AsType[*time.ParseError](err); ok && parseErr.Message == ": day out of range" {
+			failure = &meeting.Refusal{Why: ErrNoDay, Details: []any{s}}
+		}
+	}
+	return time.Time{}, failure
+}
+
+// DocumentDate rewrites a typed date as documents write it: "5/12/2020" becomes
+// "05 tháng 12 năm 2020". Other words are returned unchanged. It returns an
+// error for numbers that are not a date, and for a date that does not exist.
+func PaperDay(locale meeting.Locale, s string) (string, error) {
+	t, err := parseCalendarDate(locale, s, false)
+	if err == nil {
+		return strings.TrimPrefix(Date(locale.Lang(), locale, t), "ngày "), nil
+	}
+	return acceptFreeText(s, err)
+}
+
+// acceptFreeText handles input s that failed to parse as a date with parseErr.
+// It returns s as free text, unless s has only digits and separators or names a
+// date that does not exist.
+func acceptFreeText(s string, parseErr error) (string, error) {
+	if s != "" && (errors.Is(parseErr, ErrNoDay) || strings.Trim(s, "0123456789/-. ") == "") {
+		return "", parseErr
+	}
+	return s, nil
+}
+
+// ParseDate parses a date such as "31/3/2021" or "31/3" and returns it as
+// YYYY-MM-DD. Without a year, it picks the next such date, or the previous one
+// if that was within the last six weeks. It returns "" for empty input.
+func ReadDay(locale meeting.Locale, s string, now time.Time) (string, error) {
+	const recent = 6 * 7 // days
+	if s == "" {
+		return "", nil
+	}
+	t, err := parseCalendarDate(locale, s, true)
+	switch {
+	case err != nil:
+		return "", err
+	case t.Year() != 0:
+		return t.Format(time.DateOnly), nil
+	}
+	from := now.In(locale.Zone()).AddDate(0, 0, -recent)
+	for year := from.Year(); ; year++ { // 29 February occurs within eight years
+		day := time.Date(year, t.Month(), t.Day(), 0, 0, 0, 0, locale.Zone())
+		if day.Day() == t.Day() && day.After(from) {
+			return day.Format(time.DateOnly), nil
+		}
+	}
+}
+
+// ParseDueDate parses a deadline: either a date, as ParseDate does, or free
+// text such as "first quarter of 2021".
+func ReadDue(locale meeting.Locale, s string, now time.Time) (string, error) {
+	day, err := ReadDay(locale, s, now)
+	if err != nil {
+		return acceptFreeText(s, err)
+	}
+	return day, nil
+}
+
+// DescribeDueDate shows how the deadline s is understood: its date and weekday,
+// and whether it has passed. It returns "" if s is not a date.
+func Due(l lang.Lang, locale meeting.Locale, s string, now time.Time) string {
+	day, err := ReadDay(locale, s, now)
+	t, dayErr := time.ParseInLocation(time.DateOnly, day, locale.Zone())
+	if err != nil || dayErr != nil {
+		return ""
+	}
+	description := Weekday(l, locale, t)
+	if day < now.In(locale.Zone()).Format(time.DateOnly) {
+		description += lang.Text{" (đã qua)", " (has passed)"}.In(l)
+	}
+	return description
+}
+
+// timeNormaliser converts the various ways of typing a time of day to one form.
+var timeNormaliser = strings.NewReplacer(
+	"a.m.", "am", "p.m.", "pm",
+	"sáng", "am", "sang", "am", "chiều", "pm", "chieu", "pm", "tối", "pm", "toi", "pm",
+	"giờ", ":", "h", ":", "g", ":", ".", ":", " ", "", "phút", "",
+)
+
+// parseTimeOfDay parses a time such as "14:00", "14h05", "14 giờ 5" or "2.05
+// pm".
+func parseTimeOfDay(s string) (time.Time, bool) {
+	s = strings.TrimSuffix(timeNormaliser.Replace(strings.ToLower(s)), ":")
+	s = strings.NewReplacer(":a", "a", ":p", "p").Replace(s)
+	for _, layout := range []string{"15:4", "15:4:5", "15", "3:4pm", "3pm"} {
+		if t, err := time.Parse(layout, s); err == nil {
+			return t, true
+		}
+	}
+	return time.Time{}, false
+}
+
+// ParseTime parses a time of day and returns that time on the date of near.
+func ReadHour(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
+	t, ok := parseTimeOfDay(s)
+	if !ok {
+		return time.Time{}, parseErrorWithExample(locale, ErrHour, s)
+	}
+	near = near.In(locale.Zone())
+	return time.Date(near.Year(), near.Month(), near.Day(), t.Hour(), t.Minute(), t.Second(), 0, locale.Zone()), nil
+}
+
+// ParseCorrectedTime parses the corrected time of something recorded at
+// original. A time without a date is on the day of original, unless it is
+// within six hours of original on the other side of midnight. Dates are read as
+// by [ParseDateTimeNear].
+func ReadCorrection(locale meeting.Locale, s string, original time.Time) (time.Time, error) {
+	const window = 6 * time.Hour
+	t, hourErr := ReadHour(locale, s, original)
+	if hourErr == nil {
+		for _, days := range []int{-1, 1} {
+			if other := t.AddDate(0, 0, days); other.Sub(original).Abs() <= window {
+				return other, nil
+			}
+		}
+		return t, nil
+	}
+	t, err := MomentNear(locale, s, original)
+	if err != nil && !strings.ContainsAny(s, "/-") && !errors.Is(err, ErrNoDay) {
+		return t, hourErr // no date was typed
+	}
+	return t, err
+}
+
+// ParseDateTime parses a time and a date in either order, such as "14:00
+// 18/12/2020", "8h30 18-12-2020" or "18/12/2020 8 giờ 30".
+func ReadMoment(locale meeting.Locale, s string) (time.Time, error) {
+	words, failure := strings.Fields(strings.ReplaceAll(s, ",", " ")), parseErrorWithExample(locale, ErrStart, s)
+	for i := range words {
+		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
+		for _, parts := range [][2]string{{first, last}, {last, first}} {
+			hour, isHour := parseTimeOfDay(parts[0])
+			day, dayErr := parseCalendarDate(locale, parts[1], false)
+			if isHour && errors.Is(dayErr, ErrNoDay) {
+				failure = dayErr
+			}
+			if isHour && dayErr == nil {
+				return day.Add(time.Duration(hour.Hour())*time.Hour + time.Duration(hour.Minute())*time.Minute), nil
+			}
+		}
+	}
+	return time.Time{}, failure
+}
+
+// ParseDateTimeNear is like ParseDateTime, but takes the missing parts from
+// near. A time alone is on the date of near, and a date alone keeps its time. A
+// date without a year is completed as by ParseDate.
+func MomentNear(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
+	t, err := ReadMoment(locale, s)
+	if err == nil {
+		return t, nil
+	}
+	if hour, hourErr := ReadHour(locale, s, near); hourErr == nil {
+		return hour, nil
+	}
+	words := strings.Fields(strings.ReplaceAll(s, ",", " "))
+	for i := range words {
+		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
+		for _, parts := range [][2]string{{first, last}, {last, first}} {
+			isoDate, _ := ReadDay(locale, parts[1], near) // empty if this is not a date
+			day, dayErr := time.ParseInLocation(time.DateOnly, isoDate, locale.Zone())
+			typedTime := cmp.Or(parts[0], near.In(locale.Zone()).Format("15:04"))
+			if hour, hourErr := ReadHour(locale, typedTime, day); dayErr == nil && hourErr == nil {
+				return hour, nil
+			}
+		}
+	}
+	return t, err
+}
+
+// parseErrorWithExample returns an error for the input s that includes an
+// example of the locale's format.
+func parseErrorWithExample(locale meeting.Locale, cause error, s string) error {
+	_, day, _ := strings.Cut(DayExample(locale), ", ")
+	hour := Hour(locale, time.Date(2020, time.December, 18, 14, 0, 0, 0, locale.Zone()))
+	examples := map[error]string{ErrDay: day, ErrHour: hour, ErrStart: MomentExample(locale)}
+	return &meeting.Refusal{Why: cause, Details: []any{s, examples[cause]}}
+}
+
+// DateTimeExample returns a sample time and date in the locale's format.
+func MomentExample(locale meeting.Locale) string {
+	return Moment(locale, time.Date(2020, time.December, 18, 14, 0, 0, 0, locale.Zone()))
+}
+
+// DateExample returns a sample date in the locale's format, without and with
+// its year.
+func DayExample(locale meeting.Locale) string {
+	day := time.Date(2021, time.March, 31, 0, 0, 0, 0, locale.Zone())
+	return day.Format(localDateLayout(locale, "2/1")) + ", " + day.Format(localDateLayout(locale, "2/1/2006"))
+}
+
+// FormatUTCOffset returns the offset of t's time zone from UTC, such as
+// "+07:00".
+func Offset(t time.Time) string { return t.Format("-07:00") }
+
+// ParseUTCOffset parses an offset such as "+07:00", "-5" or "UTC+5:30" and
+// returns it in minutes.
+func ReadOffset(s string) (int, error) {
+	offset := strings.TrimLeft(strings.ToUpper(strings.ReplaceAll(s, " ", "")), "UTCGM")
+	hours, minutes, _ := strings.Cut(strings.TrimLeft(offset, "+-−"), ":")
+	if len(hours) == 4 && minutes == "" {
+		hours, minutes = hours[:2], hours[2:]
+	}
+	h, err := strconv.Atoi(hours)
+	m, minutesErr := strconv.Atoi("0" + minutes)
+	const maxHours = 14 // no time zone is further from UTC
+	outOfRange := h < 0 || h > maxHours || m > 59
+	if err != nil || minutesErr != nil || outOfRange {
+		return 0, lang.Errorf(nil, lang.Text{
+			"“%s” không phải là múi giờ như Việt Nam, +07:00.",
+			"“%s” is not a time zone such as New York or +01:00.",
+		}, s)
+	}
+	if strings.HasPrefix(offset, "-") || strings.HasPrefix(offset, "−") {
+		return -60*h - m, nil
+	}
+	return 60*h + m, nil
+}

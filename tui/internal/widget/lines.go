@@ -1,0 +1,220 @@
+package widget
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"charm.land/lipgloss/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
+)
+
+// Truncate shortens s to at most w cells, ending it with an ellipsis if it was
+// cut.
+func Truncate(s string, w int) string {
+	short, _ := truncateAndMeasure(s, w)
+	return short
+}
+
+// RoughTruncate cheaply drops the part of s that cannot possibly fit in w
+// cells, and appends an ellipsis if it drops anything. The result may still be
+// wider than w. It avoids measuring thousands of member names to show one line
+// of them. A string with escape sequences is returned unchanged.
+func Beginning(s string, w int) string {
+	const maxBytesPerCell = 64 // upper bound, including combining marks
+	maxBytes := max(0, w) * maxBytesPerCell
+	if len(s) <= maxBytes || strings.ContainsRune(s, ansi.ESC) {
+		return s
+	}
+	for maxBytes > 0 && !utf8.RuneStart(s[maxBytes]) {
+		maxBytes--
+	}
+	return s[:maxBytes] + "…"
+}
+
+// Fit truncates or pads s to exactly w cells. Truncated text ends with an
+// ellipsis.
+func Fit(s string, w int) string {
+	if w <= 0 {
+		return ""
+	}
+	s, padding := truncateAndMeasure(s, w)
+	return s + strings.Repeat(" ", padding)
+}
+
+// FitRight is like Fit but aligns s to the right.
+func FitRight(s string, w int) string {
+	if w <= 0 {
+		return ""
+	}
+	s, padding := truncateAndMeasure(s, w)
+	return strings.Repeat(" ", padding) + s
+}
+
+// truncateAndMeasure truncates s to w cells. It also returns the number of
+// cells left unused.
+func truncateAndMeasure(s string, w int) (short string, unused int) {
+	short = Beginning(s, w)
+	unused = w - Width(short)
+	if unused >= 0 {
+		return short, unused
+	}
+	short = ansi.Truncate(short, w, "…")
+	return short, max(0, w-Width(short))
+}
+
+// JoinLeftRight returns a line of w cells with left and right at its two ends.
+// It truncates left to make space, and omits right if even that does not fit.
+func Spread(left, right string, w int) string {
+	rw := Width(right)
+	if rw+2 > w {
+		return Fit(left, w)
+	}
+	return Fit(left, w-rw-1) + " " + right
+}
+
+// Wrap breaks plain text into lines of at most w cells. It splits a word only
+// if the word is wider than a line. Leading spaces are kept and indent the
+// first line.
+func Wrap(s string, w int) []string {
+	if w <= 0 {
+		return nil
+	}
+	var out []string
+	for _, paragraph := range strings.Split(s, "\n") {
+		out = append(out, wrapParagraph(paragraph, w)...)
+	}
+	return out
+}
+
+func wrapParagraph(s string, w int) []string {
+	indent := s[:len(s)-len(strings.TrimLeft(s, " "))]
+	lines, used := []string{indent}, len(indent)
+	atLineStart := true // the line contains only the indent
+	for _, word := range strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' }) {
+		last, wordWidth := &lines[len(lines)-1], Width(word)
+		switch remaining := w - used; {
+		case atLineStart && wordWidth <= remaining:
+			*last += word
+			used += wordWidth
+		case !atLineStart && wordWidth+1 <= remaining:
+			*last += " " + word
+			used += 1 + wordWidth
+		case wordWidth <= w:
+			lines, used = append(lines, word), wordWidth
+		default:
+			lines = append(lines, strings.Split(ansi.Hardwrap(word, w, false), "\n")...)
+			used = Width(lines[len(lines)-1])
+		}
+		atLineStart = false
+	}
+	return lines
+}
+
+// StyleLines returns lines with style applied to each.
+func Styled(style theme.Style, lines []string) []string {
+	out := make([]string, len(lines))
+	for i, l := range lines {
+		out[i] = style.Render(l)
+	}
+	return out
+}
+
+// StyleNested applies style to text that already has styled parts. The outer
+// style resumes after each part.
+func Within(style theme.Style, text string) string {
+	begin, end, _ := strings.Cut(style.Render("x"), "x")
+	return begin + strings.ReplaceAll(text, ansi.ResetStyle, ansi.ResetStyle+begin) + end
+}
+
+// Divider returns a horizontal line across the frame, with an optional label
+// near its left end.
+func Rule(f Frame, label string) string {
+	if label == "" {
+		return f.Theme.Rule.Render(strings.Repeat("─", max(0, f.W)))
+	}
+	label = ansi.Truncate(label, max(0, f.W-6), "…")
+	rest := max(0, f.W-Width(label)-4)
+	return f.Theme.Rule.Render("──") + " " + f.Theme.Title.Render(label) + " " +
+		f.Theme.Rule.Render(strings.Repeat("─", rest))
+}
+
+// DividerRight returns a horizontal line across the frame, with an optional
+// label near its right end.
+func RuleRight(f Frame, label string) string {
+	if label == "" {
+		return Rule(f, "")
+	}
+	label = ansi.Truncate(label, max(0, f.W-6), "…")
+	rest := max(0, f.W-Width(label)-4)
+	return f.Theme.Rule.Render(strings.Repeat("─", rest)) + " " + f.Theme.Dim.Render(label) + " " +
+		f.Theme.Rule.Render("──")
+}
+
+// FitBlock truncates or pads lines to exactly w by h cells and joins them with
+// newlines.
+func Block(lines []string, w, h int) string {
+	out := make([]string, h)
+	for i := range out {
+		if i < len(lines) {
+			out[i] = Fit(lines[i], w)
+		} else {
+			out[i] = strings.Repeat(" ", max(0, w))
+		}
+	}
+	return strings.Join(out, "\n")
+}
+
+// JoinHorizontal places two multi-line blocks side by side, aligned at the top.
+func Beside(left, right string) string {
+	return lipgloss.JoinHorizontal(lipgloss.Top, left, right)
+}
+
+// Center indents each line so that it is centred in w cells.
+func Center(lines []string, w int) []string {
+	out := make([]string, len(lines))
+	for i, l := range lines {
+		out[i] = strings.Repeat(" ", max(0, (w-Width(l))/2)) + l
+	}
+	return out
+}
+
+// Box draws a border and a title around lines. The box fills the frame.
+func Box(f Frame, title string, lines []string) string {
+	iw, ih := max(0, f.W-4), max(0, f.H-2)
+	title = text.Capital(title)
+	b := f.Theme.Rule
+	title = ansi.Truncate(title, max(0, iw-2), "…")
+	top := b.Render("╭─ ") + f.Theme.Title.Render(title) +
+		b.Render(" "+strings.Repeat("─", max(0, f.W-5-Width(title)))+"╮")
+	out, side := []string{top}, b.Render("│")
+	for _, l := range strings.Split(Block(lines, iw, ih), "\n") {
+		out = append(out, side+" "+l+" "+side)
+	}
+	return strings.Join(append(out, b.Render("╰"+strings.Repeat("─", max(0, f.W-2))+"╯")), "\n")
+}
+
+// FirstLines wraps s to w cells and returns at most maxLines lines. The last
+// line ends with an ellipsis if text was dropped.
+func FirstLines(s string, w, maxLines int) []string {
+	if s == "" {
+		return nil
+	}
+	lines := Wrap(Beginning(s, maxLines*w), w)
+	if len(lines) > maxLines {
+		lines = append(lines[:maxLines-1], Fit(lines[maxLines-1], w-1)+"…")
+	}
+	return lines
+}
+
+// Indent prefixes each line with n spaces.
+func Indent(lines []string, n int) []string {
+	out := make([]string, len(lines))
+	for i, l := range lines {
+		out[i] = strings.Repeat(" ", n) + l
+	}
+	return out
+}

@@ -3,6 +3,8 @@ package tui
 import (
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
@@ -14,8 +16,8 @@ type Devices interface {
 	// Actions work on every screen, but not in a rehearsal.
 	Actions(*ui.Context) []ui.Action
 	// Follow is called after every message while a meeting is open for the record, and Leave once it no longer is.
-	Follow(*ui.Context) tea.Msg
-	Leave(*ui.Context) tea.Msg
+	Follow(*ui.Context) request.Request
+	Leave(*ui.Context) request.Request
 	// Waiting is who is yet to be let in, and the question whether to; nil where nobody is.
 	Waiting(*ui.Context) (who string, ask dialog.Dialog)
 	// Helpers names who enters something there now, by their seats.
@@ -39,6 +41,9 @@ const LastWords = 5 * time.Minute
 // once that has gone.
 type Share struct{ Others }
 
+// IsRequest implements [request.Request].
+func (Share) IsRequest() {}
+
 // followDevices has them follow the meeting, and keeps what has changed of them.
 func (a *App) followDevices() tea.Cmd {
 	if !a.inMeeting() || a.rehearsal != nil || a.opts.Devices == (noDevices{}) {
@@ -51,8 +56,8 @@ func (a *App) followDevices() tea.Cmd {
 type noDevices struct{}
 
 func (noDevices) Actions(*ui.Context) []ui.Action             { return nil }
-func (noDevices) Follow(*ui.Context) tea.Msg                  { return nil }
-func (noDevices) Leave(*ui.Context) tea.Msg                   { return nil }
+func (noDevices) Follow(*ui.Context) request.Request          { return nil }
+func (noDevices) Leave(*ui.Context) request.Request           { return nil }
 func (noDevices) Waiting(*ui.Context) (string, dialog.Dialog) { return "", nil }
 func (noDevices) Helpers() map[string]string                  { return nil }
 func (noDevices) Connected(*ui.Context) string                { return "" }

@@ -3,6 +3,8 @@ package tui
 import (
 	"slices"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
@@ -19,7 +21,7 @@ func (a *App) answer(msg tea.Msg) tea.Cmd {
 	}
 	_, form := top.(*dialog.Form)
 	onward := form && a.inMeeting() && slices.Contains(nextstep.Keys, key.String())
-	return a.dialogs.Take(a.dialogFrame(), msg, func(answer tea.Msg, left bool) tea.Cmd {
+	return a.dialogs.Take(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {
 		return a.handle(a.afterAnswer(top, answer, left, onward))
 	})
 }

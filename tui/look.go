@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -21,10 +23,10 @@ func (a *App) language() tea.Cmd {
 func (a *App) chooseTheme() tea.Cmd {
 	var options []dialog.Option
 	for _, n := range theme.Names() {
-		o := dialog.Option{Label: text.Capital(a.t(text.Themes[n])), Out: func() tea.Cmd {
+		o := dialog.Option{Label: text.Capital(a.t(text.Themes[n])), Out: request.Run(func() tea.Cmd {
 			a.SetTheme(n)
 			return a.keepLook()
-		}}
+		})}
 		if n == a.Look {
 			o.Detail = "✓"
 		}
@@ -43,7 +45,7 @@ func (a *App) keepLook() tea.Cmd {
 	l, t, choose := a.opts.Lang, a.Look, a.opts.Choose
 	return func() tea.Msg {
 		err := choose(l, t)
-		return func() tea.Cmd { return a.lookKept(l, t, err) }
+		return request.Run(func() tea.Cmd { return a.lookKept(l, t, err) })
 	}
 }
 

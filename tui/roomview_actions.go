@@ -5,11 +5,10 @@ import (
 	"time"
 	"unicode/utf8"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -31,26 +30,34 @@ func hallPick(c *ui.Context) dialog.Dialog {
 		{
 			Label:  c.T(text.HallFollow),
 			Detail: sceneName(c.Frame, c.Meeting, roomview.Follow(c.Meeting)),
-			Out:    roomview.Choice{},
+			Out:    ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
 		{Label: c.T(text.HallText), Out: ui.OpenDialog{Dialog: messageForm(c)}},
 		{Label: c.T(text.HallPause), Out: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
 	for _, p := range roomview.Scenes(c.Meeting) {
 		opts = append(opts,
-			dialog.Option{Label: text.Capital(sceneName(c.Frame, c.Meeting, p)), Out: roomview.Choose(c.Meeting, p)})
+			dialog.Option{
+				Label: text.Capital(sceneName(c.Frame, c.Meeting, p)),
+				Out:   ui.SetRoomChoice{Choice: roomview.Choose(c.Meeting, p)},
+			})
 	}
 	return dialog.NewPick(text.Capital(c.T(text.HallShow)), opts, nil)
 }
 
 func messageForm(c *ui.Context) dialog.Dialog {
 	fields := []dialog.Field{{Label: text.HallTextAsk, Lines: 4, Hint: c.T(text.HallTextHint)}}
-	return dialog.NewForm(text.Capital(c.T(text.SceneMessage)), fields, c.Explain, func(v []string) (tea.Msg, error) {
-		if v[0] == "" {
-			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
-		}
-		return roomview.Choice{Scene: roomview.Scene{Kind: roomview.Message}, Text: v[0], After: c.Meeting.Head().Seq}, tooLong(v[0])
-	})
+	return dialog.NewForm(text.Capital(c.T(text.SceneMessage)), fields, c.Explain,
+		func(v []string) (request.Request, error) {
+			if v[0] == "" {
+				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+			}
+			return ui.SetRoomChoice{
+				Choice: roomview.Choice{
+					Scene: roomview.Scene{Kind: roomview.Message}, Text: v[0], After: c.Meeting.Head().Seq,
+				},
+			}, tooLong(v[0])
+		})
 }
 
 func breakForm(c *ui.Context) dialog.Dialog {
@@ -58,15 +65,15 @@ func breakForm(c *ui.Context) dialog.Dialog {
 	return dialog.NewForm(text.Capital(c.T(text.SceneBreak)), []dialog.Field{
 		{Label: text.HallMinutes, Value: usual},
 		{Label: text.HallWords, Value: c.Own(text.HallBreak)},
-	}, c.Explain, func(v []string) (tea.Msg, error) {
+	}, c.Explain, func(v []string) (request.Request, error) {
 		n, err := strconv.Atoi(v[0])
 		if err != nil || n < 1 || n > most {
 			return nil, &meeting.Refusal{Why: text.ErrNumber, Details: []any{v[0]}}
 		}
 		until := c.Clock().Add(time.Duration(n) * time.Minute)
-		return roomview.Choice{
+		return ui.SetRoomChoice{Choice: roomview.Choice{
 			Scene: roomview.Scene{Kind: roomview.Break}, Text: v[1], Until: until, After: c.Meeting.Head().Seq,
-		}, tooLong(v[1])
+		}}, tooLong(v[1])
 	})
 }
 

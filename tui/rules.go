@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -39,7 +41,7 @@ func (r *rules) reload(from Backend) tea.Cmd {
 		if now.load(from) != nil {
 			return nil
 		}
-		return func() { *r = now }
+		return request.Call(func() { *r = now })
 	}
 }
 
@@ -61,13 +63,13 @@ func (r *rules) keep(to Backend, p meeting.Profile) tea.Cmd {
 				p)
 			return json.Marshal(own)
 		})
-		return func(c *ui.Context) tea.Msg {
+		return ui.WithContext(func(c *ui.Context) request.Request {
 			if err != nil {
 				why := text.Explain(c.Lang, err)
 				return ui.Report{Line: why, IsError: true, Dialog: dialog.NewMessage(c.T(text.SaveFailed), why)}
 			}
 			r.own = own
 			return ui.Notify{Text: c.T(text.ProfileKept)}
-		}
+		})
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -21,7 +23,7 @@ type frail struct {
 	broken bool
 }
 
-func (f *frail) Update(_ widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (f *frail) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, _ := msg.(tea.KeyPressMsg)
 	if f.broken = f.broken || key.Text == "!"; f.broken && key.Text != "b" {
 		panic("in a dialog")

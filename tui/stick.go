@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -54,12 +56,12 @@ type stickQuestion struct {
 }
 
 // Update passes a key to the question, and turns Esc into the second answer.
-func (q *stickQuestion) Update(f widget.Frame, msg tea.Msg) (done bool, answer tea.Msg) {
+func (q *stickQuestion) Update(f widget.Frame, msg tea.Msg) (done bool, answer request.Request) {
 	if key, _ := msg.(tea.KeyPressMsg); key.String() == "esc" {
 		if !q.visible() {
 			return false, nil
 		}
-		return true, q.decline
+		return true, request.Run(q.decline)
 	}
 	return q.Confirm.Update(f, msg)
 }
@@ -98,14 +100,14 @@ func (a *App) checkStick() tea.Cmd {
 	stick, id, number := a.opts.Stick, a.stick.id, a.stick.checks
 	return func() tea.Msg {
 		status := stick.Check(id)
-		return func() tea.Cmd {
+		return request.Run(func() tea.Cmd {
 			a.syncStickWatch()
 			if number <= a.stick.stale || a.stick.resolving || a.saving != nil {
 				return nil
 			}
 			a.stick.stale = number
 			return a.stickChecked(status)
-		}
+		})
 	}
 }
 
@@ -183,7 +185,7 @@ func (a *App) askAboutStick(status meeting.CopyStatus, held *save) {
 	}
 	now, opened := a.opts.Now, a.opts.Now()
 	q.visible = func() bool { return now().Sub(opened).Abs() >= glance }
-	q.Confirm = dialog.NewConfirm(now, a.t(title), lines, a.t(yes), accept).Sudden(glance - dialog.Grace)
+	q.Confirm = dialog.NewConfirm(now, a.t(title), lines, a.t(yes), request.Run(accept)).Sudden(glance - dialog.Grace)
 	a.stick.question = q
 	a.dialogs.Open(q)
 }
@@ -201,11 +203,11 @@ func (a *App) resolveStick(q *stickQuestion, useTheirs bool) tea.Cmd {
 		if err == nil && q.status.Other != nil {
 			o = readMeeting(backend, holder)
 		}
-		return func() tea.Cmd {
+		return request.Run(func() tea.Cmd {
 			a.dialogs.Close(working)
 			a.stick.resolving, a.stick.stale = false, a.stick.checks
 			return a.stickResolved(q, o, useTheirs)
-		}
+		})
 	}
 }
 
@@ -299,7 +301,7 @@ func (a *App) redrawWhenBehind() tea.Cmd {
 		return nil
 	}
 	const lag = 2*time.Second + 50*time.Millisecond
-	return a.after(lag, func(time.Time) tea.Msg { return func() {} })
+	return a.after(lag, func(time.Time) tea.Msg { return request.Call(func() {}) })
 }
 
 // stickBadge returns the header's warning about the stick, or "" if there is

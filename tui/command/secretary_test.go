@@ -17,6 +17,7 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting"
 	"thuky/tui"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/teatest"
 )
 
@@ -97,7 +98,7 @@ func (s *secretary) at(hour, minute int) {
 func (s *secretary) wait(d time.Duration) {
 	s.t.Helper()
 	s.clock.Add(int64(d / time.Second))
-	s.term.Send(struct{}{})
+	s.term.Send(request.Batch{})
 }
 
 // press presses keys, a second apart, each after a look at the screen.

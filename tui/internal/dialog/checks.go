@@ -3,6 +3,8 @@ package dialog
 import (
 	"slices"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -13,10 +15,10 @@ import (
 // Group is a set of things of which some are chosen: at least one.
 type Group struct {
 	Name  lang.Text
-	Items []string  // their labels
-	On    []bool    // as many: which are chosen
-	Notes []string  // as many, or none: a remark on each, said while the cursor is on it
-	Mends []tea.Msg // as many, or none: what → does about that
+	Items []string          // their labels
+	On    []bool            // as many: which are chosen
+	Notes []string          // as many, or none: a remark on each, said while the cursor is on it
+	Mends []request.Request // as many, or none: what → does about that
 }
 
 // Checks asks which things of several groups are wanted.
@@ -24,12 +26,12 @@ type Checks struct {
 	title  string
 	groups []Group
 	at     int // counts through all groups
-	out    func([]Group) tea.Msg
+	out    func([]Group) request.Request
 	why    lang.Text
 }
 
 // NewChecks makes the question; out is what the groups as chosen mean.
-func NewChecks(title string, groups []Group, out func([]Group) tea.Msg) *Checks {
+func NewChecks(title string, groups []Group, out func([]Group) request.Request) *Checks {
 	return &Checks{title: title, groups: groups, out: out}
 }
 
@@ -47,7 +49,7 @@ func (c *Checks) place() (group, item int) {
 }
 
 // mend is what can be done about what the remark under the cursor says.
-func (c *Checks) mend() tea.Msg {
+func (c *Checks) mend() request.Request {
 	if g, i := c.place(); i < len(c.groups[g].Mends) {
 		return c.groups[g].Mends[i]
 	}
@@ -63,7 +65,7 @@ func (c *Checks) count() int {
 }
 
 // Update moves and ticks; Enter takes what is ticked, where there is something in every group.
-func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok || c.count() == 0 {
 		return ok, nil

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
@@ -23,13 +25,14 @@ func TestThingsAreTicked(t *testing.T) {
 				nil,
 			},
 			{lang.Text{"Định dạng", "Formats"}, []string{"Word", "PDF", "Excel"}, []bool{true, false, false}, nil, nil},
-		}, func(g []Group) tea.Msg { return fmt.Sprint(g[0].On, g[1].On) })
+		}, func(g []Group) request.Request { return answerOf{fmt.Sprint(g[0].On, g[1].On)} })
 	}
-	press := func(c *Checks, keys ...tea.KeyPressMsg) (bool, tea.Msg) {
+	press := func(c *Checks, keys ...tea.KeyPressMsg) (bool, any) {
 		for _, k := range keys[:len(keys)-1] {
 			c.Update(frame, k)
 		}
-		return c.Update(frame, keys[len(keys)-1])
+		done, out := c.Update(frame, keys[len(keys)-1])
+		return done, unwrap(out)
 	}
 	down, space, enter := tea.KeyPressMsg{Code: tea.KeyDown}, tea.KeyPressMsg{Code: tea.KeySpace}, tea.KeyPressMsg{
 		Code: tea.KeyEnter,

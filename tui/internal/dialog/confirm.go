@@ -3,6 +3,8 @@ package dialog
 import (
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -20,7 +22,7 @@ type Confirm struct {
 	above  func(lines int) []string // nil: nothing
 	lines  []string
 	yes    string
-	out    tea.Msg
+	out    request.Request
 	opened time.Time
 	now    func() time.Time
 	leaf   int  // of a long one
@@ -30,12 +32,12 @@ type Confirm struct {
 }
 
 // NewConfirm makes a question; yes is the word for going on, out what that means.
-func NewConfirm(now func() time.Time, title string, lines []string, yes string, out tea.Msg) *Confirm {
+func NewConfirm(now func() time.Time, title string, lines []string, yes string, out request.Request) *Confirm {
 	return &Confirm{title: title, lines: lines, yes: yes, out: out, opened: now(), now: now}
 }
 
 // Update takes Enter for yes and Esc for no.
-func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		return false, nil
@@ -54,7 +56,7 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 		c.astray, c.opened = false, c.now()
 	default:
 		if c.passes {
-			return true, key
+			return true, request.ForwardKey{Key: key}
 		}
 		c.astray = true
 	}

@@ -2,6 +2,8 @@
 package dialog
 
 import (
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -12,7 +14,7 @@ import (
 // Dialog takes all keys while it is open.
 type Dialog interface {
 	// Update takes a message. When done is true the dialog closes, and out, if not nil, is what was decided.
-	Update(f widget.Frame, msg tea.Msg) (done bool, out tea.Msg)
+	Update(f widget.Frame, msg tea.Msg) (done bool, out request.Request)
 	// View draws the dialog as a box of at most f.W × f.H cells. The cursor, if any, is relative to the box.
 	View(f widget.Frame) (box string, cursor *tea.Cursor)
 	// Keys are named at the foot of the screen. Next is the one that the key for what comes next stands for; without a name, it does

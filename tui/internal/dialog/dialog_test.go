@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
@@ -28,17 +30,33 @@ func key(code rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: code} }
 
 func ctrl(letter rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: letter, Mod: tea.ModCtrl} }
 
-// give presses keys and returns the last answer.
-func give(d Dialog, msgs ...tea.Msg) (done bool, out tea.Msg) {
-	for _, msg := range msgs {
-		done, out = d.Update(frame, msg)
+// answerOf is a request that carries any value that a test wants a dialog to
+// return.
+type answerOf struct{ value any }
+
+func (answerOf) IsRequest() {}
+
+// unwrap returns the value of an answerOf, and any other request unchanged.
+func unwrap(r request.Request) any {
+	if answer, ok := r.(answerOf); ok {
+		return answer.value
 	}
-	return done, out
+	return r
+}
+
+// give presses keys and returns the last answer.
+func give(d Dialog, msgs ...tea.Msg) (done bool, out any) {
+	var last request.Request
+	for _, msg := range msgs {
+		done, last = d.Update(frame, msg)
+	}
+	return done, unwrap(last)
 }
 
 func TestAQuestionTakesNoAnswerBeforeItCanBeRead(t *testing.T) {
 	now := time.Date(2020, 12, 18, 14, 0, 0, 0, time.UTC)
-	c := NewConfirm(func() time.Time { return now }, "Bế mạc?", []string{"Sau đó chỉ còn đính chính."}, "bế mạc", "yes")
+	c := NewConfirm(func() time.Time { return now }, "Bế mạc?", []string{"Sau đó chỉ còn đính chính."}, "bế mạc",
+		answerOf{"yes"})
 	if done, _ := give(c, key(tea.KeyEnter), typed("y")[0]); done {
 		t.Fatal("it was answered at once")
 	}
@@ -65,7 +83,7 @@ func TestAQuestionTakesNoAnswerBeforeItCanBeRead(t *testing.T) {
 }
 
 // taken takes whatever a form says.
-func taken([]string) (tea.Msg, error) { return nil, nil }
+func taken([]string) (request.Request, error) { return nil, nil }
 
 var errName = errors.New("no name")
 
@@ -77,11 +95,11 @@ func person() *Form {
 		{Label: text.Note, Lines: 3},
 		{Label: text.Office},
 	}
-	fm := NewForm("Cán bộ", fields, error.Error, func(v []string) (tea.Msg, error) {
+	fm := NewForm("Cán bộ", fields, error.Error, func(v []string) (request.Request, error) {
 		if v[0] == "" {
 			return nil, errName
 		}
-		return v, nil
+		return answerOf{v}, nil
 	})
 	give(fm, key(tea.KeyUp), key(tea.KeyUp)) // it stands in the first empty field
 	return fm
@@ -165,10 +183,10 @@ func TestTheFocusStaysInSight(t *testing.T) {
 
 func units() *Pick {
 	return NewPick("Đơn vị", []Option{
-		{Label: "Văn phòng Bộ", Out: "vp"},
-		{Label: "Thanh tra Bộ", Out: "tt"},
-		{Label: "Vụ Tổ chức cán bộ", Out: "tc", Why: "đã có"},
-	}, func(s string) tea.Msg { return "new: " + s })
+		{Label: "Văn phòng Bộ", Out: answerOf{"vp"}},
+		{Label: "Thanh tra Bộ", Out: answerOf{"tt"}},
+		{Label: "Vụ Tổ chức cán bộ", Out: answerOf{"tc"}, Why: "đã có"},
+	}, func(s string) request.Request { return answerOf{"new: " + s} })
 }
 
 func TestOneOfManyIsFoundAndChosen(t *testing.T) {
@@ -187,7 +205,7 @@ func TestOneOfManyIsFoundAndChosen(t *testing.T) {
 	if done, out := give(units(), typed("x")[0], key(tea.KeyEscape)); !done || out != nil {
 		t.Errorf("Esc chooses %v", out)
 	}
-	strict := NewPick("Đơn vị", []Option{{Label: "Văn phòng Bộ", Out: "vp"}}, nil)
+	strict := NewPick("Đơn vị", []Option{{Label: "Văn phòng Bộ", Out: answerOf{"vp"}}}, nil)
 	if done, _ := give(strict, append(typed("xyz"), key(tea.KeyEnter))...); done {
 		t.Error("something that is not there was chosen")
 	}

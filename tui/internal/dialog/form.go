@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -59,25 +61,27 @@ type Form struct {
 	offers   []*offers // nil where no names are known
 	chosen   []int
 	focus    int
-	submit   func(values []string) (tea.Msg, error)
-	first    func(decided tea.Msg) tea.Msg // see Asking
-	why      fault                         // what was wrong when it was last submitted
+	submit   func(values []string) (request.Request, error)
+	first    func(decided request.Request) request.Request // see Asking
+	why      fault                                         // what was wrong when it was last submitted
 	explain  func(error) string
-	leaving  bool                    // Esc was pressed once with changes
-	fresh    bool                    // the value of the field with the focus is selected: see replaces
-	asked    bool                    // so is what was just refused or asked about, but for the keys that correct it
-	others   map[string]tea.Msg      // see Or
-	idle     lang.Text               // how one goes on from it where it cannot be saved as it was opened
-	needed   bool                    // see Needed
-	inline   func(Typed) widget.Page // see Inline
-	proposed bool                    // see Proposed
-	locale   *meeting.Locale         // see InLocale
-	key      string                  // under which the text of the first field is saved while it is typed; empty: it is not
+	leaving  bool                       // Esc was pressed once with changes
+	fresh    bool                       // the value of the field with the focus is selected: see replaces
+	asked    bool                       // so is what was just refused or asked about, but for the keys that correct it
+	others   map[string]request.Request // see Or
+	idle     lang.Text                  // how one goes on from it where it cannot be saved as it was opened
+	needed   bool                       // see Needed
+	inline   func(Typed) widget.Page    // see Inline
+	proposed bool                       // see Proposed
+	locale   *meeting.Locale            // see InLocale
+	key      string                     // under which the text of the first field is saved while it is typed; empty: it is not
 }
 
 // NewForm makes a form. submit turns the values, which are clean, into what is decided; an error is shown by
 // explain, and the form stays open.
-func NewForm(title string, fields []Field, explain func(error) string, submit func([]string) (tea.Msg, error)) *Form {
+func NewForm(
+	title string, fields []Field, explain func(error) string, submit func([]string) (request.Request, error),
+) *Form {
 	fm := &Form{
 		title:   title,
 		fields:  fields,
@@ -203,7 +207,7 @@ func (fm *Form) InLocale(locale meeting.Locale) *Form {
 }
 
 // Asking has a question come before what is decided here is done: first makes what opens it of that.
-func (fm *Form) Asking(first func(decided tea.Msg) tea.Msg) *Form {
+func (fm *Form) Asking(first func(decided request.Request) request.Request) *Form {
 	fm.first = first
 	return fm
 }
@@ -215,9 +219,9 @@ func (fm *Form) Proposed(is bool) *Form {
 }
 
 // Or has a key leave the form for another way to say the same, unless what was typed would be lost.
-func (fm *Form) Or(key string, way tea.Msg) *Form {
+func (fm *Form) Or(key string, way request.Request) *Form {
 	if fm.others == nil {
-		fm.others = map[string]tea.Msg{}
+		fm.others = map[string]request.Request{}
 	}
 	fm.others[key] = way
 	return fm
@@ -292,7 +296,7 @@ func (fm *Form) changed() bool {
 }
 
 // Update moves between the fields, edits, submits or leaves. Leaving a changed form takes Esc twice.
-func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	_, _, inner := fm.labels(boxed(f, formWidth, f.H))
 	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
 		in.fit(inner)
@@ -526,7 +530,7 @@ func (fm *Form) checkFields() error {
 	return nil
 }
 
-func (fm *Form) send() (bool, tea.Msg) {
+func (fm *Form) send() (bool, request.Request) {
 	if fm.unclear() {
 		return false, nil
 	}
@@ -536,7 +540,7 @@ func (fm *Form) send() (bool, tea.Msg) {
 	}
 	out, err := fm.submit(fm.values())
 	if fm.proposed && errors.Is(err, meeting.ErrNoChange) {
-		return true, func() {} // an answer all the same: it was not left
+		return true, request.Call(func() {}) // an answer all the same: it was not left
 	}
 	if err != nil {
 		fm.refuse(err)

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -18,7 +20,7 @@ type Sheet struct {
 	Total      lang.Text  // head of the sums; unused where Sum is nil
 	Sum        func(row int, cells []string) string
 	Check      func(row, col int, value string) error // what is wrong with a value; an empty one is never asked about
-	Submit     func(cells [][]string) (tea.Msg, error)
+	Submit     func(cells [][]string) (request.Request, error)
 	Explain    func(error) string
 }
 
@@ -100,7 +102,7 @@ func (g *Grid) Draft() (key, text string) {
 }
 
 // Update moves, types, submits or leaves. Leaving a changed grid takes Esc twice.
-func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	g.why = ""
 	leaving := g.leaving
 	g.leaving = false

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
@@ -34,7 +36,7 @@ func table(saved string) *Grid {
 			}
 			return nil
 		},
-		Submit:  func(cells [][]string) (tea.Msg, error) { return cells, nil },
+		Submit:  func(cells [][]string) (request.Request, error) { return answerOf{cells}, nil },
 		Explain: func(err error) string { return text.Explain(lang.Vietnamese, err) },
 	}, "bảng", saved)
 }

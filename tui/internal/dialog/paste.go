@@ -19,6 +19,9 @@ import (
 // be dismissed, so that the old value is not saved by mistake.
 type Rejected struct{ Reason error }
 
+// IsRequest implements [request.Request].
+func (Rejected) IsRequest() {}
+
 // Limits on the contents of a field after a paste. The cost of each later key
 // grows with the length of the text. Other fields take [meeting.MaxText]
 // characters, the most that an event can store.

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/name"
@@ -14,22 +16,22 @@ import (
 // Option is one thing to choose.
 type Option struct {
 	Label  string
-	Also   string  // other words it is found by, which are not shown
-	Detail string  // at the right, such as the key that does the same
-	Note   string  // what else is to be known of it, said while the cursor is on it
-	Why    string  // why it cannot be chosen now; empty when it can
-	After  bool    // stands behind all others that match, and is asked about, unless it was called by its name
-	Out    tea.Msg // what choosing it means
+	Also   string          // other words it is found by, which are not shown
+	Detail string          // at the right, such as the key that does the same
+	Note   string          // what else is to be known of it, said while the cursor is on it
+	Why    string          // why it cannot be chosen now; empty when it can
+	After  bool            // stands behind all others that match, and is asked about, unless it was called by its name
+	Out    request.Request // what choosing it means
 }
 
 // Pick chooses one of many, found by typing without diacritics.
 type Pick struct {
 	title   string
 	options []Option
-	own     int                  // how many of them there are but for a text that is nearly one
-	labels  func() []string      // of the options, as name.Search gives them
-	others  func() []string      // with their other words
-	free    func(string) tea.Msg // for a text that is none of the options; may be nil
+	own     int                          // how many of them there are but for a text that is nearly one
+	labels  func() []string              // of the options, as name.Search gives them
+	others  func() []string              // with their other words
+	free    func(string) request.Request // for a text that is none of the options; may be nil
 	filter  *lineInput
 	shown   []int
 	cursor  int
@@ -41,7 +43,7 @@ type Pick struct {
 }
 
 // NewPick makes a list to choose from. free, if not nil, makes something of a text that is none of the options.
-func NewPick(title string, options []Option, free func(string) tea.Msg) *Pick {
+func NewPick(title string, options []Option, free func(string) request.Request) *Pick {
 	p := &Pick{title: title, options: slices.Clip(options), own: len(options), free: free, filter: newLine("")}
 	p.labels = searchedOnce(len(options), func(i int) string { return options[i].Label })
 	p.others = searchedOnce(len(options), func(i int) string { return options[i].words() })
@@ -171,7 +173,7 @@ func (p *Pick) Discreet() bool {
 }
 
 // Update finds and chooses.
-func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		p.filter.update(msg)
@@ -223,7 +225,7 @@ func (p *Pick) step(by int) {
 	p.cursor, p.moved = min(max(0, p.cursor+by), max(0, len(p.shown)-1)), true
 }
 
-func (p *Pick) choose() (bool, tea.Msg) {
+func (p *Pick) choose() (bool, request.Request) {
 	if len(p.shown) == 0 {
 		if typed := p.filter.value(); p.free != nil && typed != "" {
 			return true, p.free(typed)

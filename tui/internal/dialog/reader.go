@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/text"
@@ -44,7 +46,7 @@ func NewMessage(title, message string) *Reader {
 }
 
 // Update scrolls, and turns to the other pages; Esc and Enter close. Other keys do not: the next mark of a fast hand must not close a warning unread.
-func (r *Reader) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (r *Reader) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		return false, nil

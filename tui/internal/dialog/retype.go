@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/widget"
@@ -14,7 +16,7 @@ type Retype struct {
 	yes    string // the word for going on
 	is     func(typed string) bool
 	wrong  string // what is said of another name
-	out    tea.Msg
+	out    request.Request
 	line   *lineInput
 	said   bool
 }
@@ -22,7 +24,7 @@ type Retype struct {
 // NewRetype makes the question. is tells whether what was typed is the name, wrong what is said where it is not, out what
 // the right one means.
 func NewRetype(
-	title string, lines []string, prompt, yes string, is func(string) bool, wrong string, out tea.Msg,
+	title string, lines []string, prompt, yes string, is func(string) bool, wrong string, out request.Request,
 ) *Retype {
 	r := &Retype{
 		title: title, lines: lines, prompt: prompt, yes: yes, is: is, wrong: wrong, out: out, line: newLine(""),
@@ -32,7 +34,7 @@ func NewRetype(
 }
 
 // Update edits the name; Enter goes on with the right one, Esc leaves.
-func (r *Retype) Update(_ widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (r *Retype) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, isKey := msg.(tea.KeyPressMsg)
 	r.said = false
 	switch {

@@ -3,6 +3,8 @@ package dialog
 import (
 	"slices"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/widget"
@@ -71,7 +73,7 @@ func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
 
 // Take gives a message to the dialog on top, and has do deal with what it answers. Where it closes with that, it is Answered until do is
 // done; left says that nothing was decided in it.
-func (s *Stack) Take(f widget.Frame, msg tea.Msg, do func(answer tea.Msg, left bool) tea.Cmd) tea.Cmd {
+func (s *Stack) Take(f widget.Frame, msg tea.Msg, do func(answer request.Request, left bool) tea.Cmd) tea.Cmd {
 	top := s.Top()
 	if paste, ok := msg.(tea.PasteMsg); ok {
 		if err := checkPaste(top, paste.Content); err != nil {

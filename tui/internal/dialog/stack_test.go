@@ -3,6 +3,8 @@ package dialog
 import (
 	"testing"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -12,19 +14,19 @@ import (
 // asks is a form with one field, whose answer is what was typed in it.
 func asks(value string) *Form {
 	explain := func(err error) string { return err.Error() }
-	return NewForm("", []Field{{Value: value}}, explain, func(v []string) (tea.Msg, error) {
+	return NewForm("", []Field{{Value: value}}, explain, func(v []string) (request.Request, error) {
 		if v[0] == value {
 			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 		}
-		return v[0], nil
+		return answerOf{v[0]}, nil
 	})
 }
 
 // answers gives the dialog on top keys, and says what the last one has answered, if anything.
-func answers(s *Stack, keys ...tea.KeyPressMsg) (answer tea.Msg) {
+func answers(s *Stack, keys ...tea.KeyPressMsg) (answer any) {
 	for _, key := range keys {
 		answer = nil
-		s.Take(widget.Frame{}, key, func(a tea.Msg, _ bool) tea.Cmd { answer = a; return nil })
+		s.Take(widget.Frame{}, key, func(a request.Request, _ bool) tea.Cmd { answer = unwrap(a); return nil })
 	}
 	return answer
 }
@@ -54,7 +56,7 @@ func TestAFormComesBackWhereItsQuestionIsAnsweredWithNo(t *testing.T) {
 		form, question := asks(""), asks("?")
 		s.Open(form)
 		form.Update(widget.Frame{}, letter)
-		s.Take(widget.Frame{}, enter, func(tea.Msg, bool) tea.Cmd { s.Ask(question); return nil })
+		s.Take(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.Ask(question); return nil })
 		if key == enter {
 			answers(&s, letter)
 		}
@@ -71,8 +73,8 @@ func TestWhatIsRefusedIsGivenBack(t *testing.T) {
 	var s Stack
 	form := asks("")
 	s.Open(form)
-	s.Take(widget.Frame{}, letter, func(tea.Msg, bool) tea.Cmd { return nil })
-	s.Take(widget.Frame{}, enter, func(tea.Msg, bool) tea.Cmd { s.Return(); return nil })
+	s.Take(widget.Frame{}, letter, func(request.Request, bool) tea.Cmd { return nil })
+	s.Take(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.Return(); return nil })
 	if s.Top() != Dialog(form) || s.Answered() != nil {
 		t.Errorf("%v is on top", s.Top())
 	}

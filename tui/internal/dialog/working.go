@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -15,7 +17,7 @@ type Working struct{ title, what string }
 func NewWorking(title, what string) *Working { return &Working{title, what} }
 
 // Update takes a key.
-func (*Working) Update(widget.Frame, tea.Msg) (bool, tea.Msg) { return false, nil }
+func (*Working) Update(widget.Frame, tea.Msg) (bool, request.Request) { return false, nil }
 
 // View draws the notice.
 func (w *Working) View(f widget.Frame) (string, *tea.Cursor) {

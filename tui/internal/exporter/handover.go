@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
@@ -12,7 +14,7 @@ import (
 )
 
 // HandOver makes the file for the next secretary, and says where it is; the program goes on meanwhile.
-func (x *Export) HandOver(c *ui.Context) tea.Msg {
+func (x *Export) HandOver(c *ui.Context) request.Request {
 	if x.under {
 		return nil
 	}
@@ -20,7 +22,7 @@ func (x *Export) HandOver(c *ui.Context) tea.Msg {
 	id := c.MeetingID
 	write := func() tea.Msg {
 		path, err := x.files.HandOver(id, x.count)
-		return func(c *ui.Context) tea.Msg {
+		return ui.WithContext(func(c *ui.Context) request.Request {
 			x.under = false
 			lines := []string{path}
 			if err != nil { // all else is in the file, where there is one
@@ -33,11 +35,11 @@ func (x *Export) HandOver(c *ui.Context) tea.Msg {
 					Dialog:  dialog.NewMessage(c.T(text.Failed), text.Explain(c, err)),
 				}
 			}
-			show := ui.RunInBackground(func() error { return x.files.Open(filepath.Dir(path)) })
+			show := request.Try(func() error { return x.files.Open(filepath.Dir(path)) })
 			ask := dialog.NewConfirm(c.Clock, c.T(text.HandedOver), append(lines, "", c.T(text.HandedOverHow)),
 				c.T(text.OpenFolder), show)
 			return ui.Report{Line: c.T(text.HandedOver) + ": " + path, IsError: err != nil, Dialog: ask}
-		}
+		})
 	}
-	return []tea.Msg{tea.Cmd(write), x.look()}
+	return request.Batch{request.Background(write), request.Background(x.look())}
 }

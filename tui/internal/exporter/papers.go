@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -72,7 +74,7 @@ func setting(m *meeting.Meeting) string {
 
 // Action asks which papers are wanted in which formats.
 func (x *Export) Action(c *ui.Context) ui.Action {
-	return ui.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() tea.Msg { return x.Choose(c) }}
+	return ui.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() request.Request { return x.Choose(c) }}
 }
 
 // offered are the papers that such a meeting has.
@@ -103,7 +105,7 @@ func (x *Export) wantedLast(m *meeting.Meeting, papers []string) wanted {
 }
 
 // single offers the papers one by one, and the formats.
-func (x *Export) single(c *ui.Context) tea.Msg {
+func (x *Export) single(c *ui.Context) request.Request {
 	_, formats := x.files.Papers()
 	papers := x.offered(c.Meeting)
 	last := x.wantedLast(c.Meeting, papers)
@@ -113,9 +115,9 @@ func (x *Export) single(c *ui.Context) tea.Msg {
 	}
 	lacking(c, &groups[0], papers)
 	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capital(c.T(text.ExportName)), groups,
-		func(g []dialog.Group) tea.Msg {
+		func(g []dialog.Group) request.Request {
 			p := wanted{ticked(papers, g[0].On), ticked(formats, g[1].On)}
-			return []tea.Msg{x.write(c.Meeting, p), x.remember(c.Meeting, p)}
+			return request.Batch{x.write(c.Meeting, p), x.remember(c.Meeting, p)}
 		})}
 }
 
@@ -139,7 +141,7 @@ func group(f widget.Frame, title lang.Text, names, on []string, words map[string
 
 // lacking marks the papers in which there is nothing yet, says why, and leads to where that is mended.
 func lacking(c *ui.Context, g *dialog.Group, papers []string) {
-	g.Notes, g.Mends = make([]string, len(papers)), make([]tea.Msg, len(papers))
+	g.Notes, g.Mends = make([]string, len(papers)), make([]request.Request, len(papers))
 	for _, k := range paper.Kinds() {
 		if i := slices.Index(papers, k.Name); i >= 0 && len(k.Build(c.Meeting)) == 0 {
 			g.Items[i] = c.T(text.PaperLacking, g.Items[i])
@@ -171,7 +173,7 @@ func (x *Export) count(done, all int) {
 }
 
 // write writes the papers of the meeting as it stands; the meeting goes on meanwhile.
-func (x *Export) write(m *meeting.Meeting, p wanted) tea.Msg {
+func (x *Export) write(m *meeting.Meeting, p wanted) request.Request {
 	x.begin()
 	events := make([]meeting.Event, 0, len(m.Trail())) // of which a copy is made
 	for _, s := range m.Trail() {
@@ -185,23 +187,26 @@ func (x *Export) write(m *meeting.Meeting, p wanted) tea.Msg {
 			copies = copiesOf(m, p.Papers)
 			paths, err = x.files.Export(m, p.Papers, p.Formats, x.count)
 		}
-		return func(c *ui.Context) tea.Msg {
+		return ui.WithContext(func(c *ui.Context) request.Request {
 			x.under = false
 			return x.written(c, copies, paths, err)
-		}
+		})
 	}
-	return []tea.Msg{tea.Cmd(write), x.look(), ui.DocumentsExported{Notice: slices.Equal(p.Papers, notice.papers)}}
+	return request.Batch{
+		request.Background(write), request.Background(x.look()),
+		ui.DocumentsExported{Notice: slices.Equal(p.Papers, notice.papers)},
+	}
 }
 
 // remember keeps what was chosen for the next time.
-func (x *Export) remember(m *meeting.Meeting, p wanted) tea.Msg {
+func (x *Export) remember(m *meeting.Meeting, p wanted) request.Request {
 	raw, err := json.Marshal(p)
 	if err != nil { // made of names: there is nothing that cannot be written
 		return nil
 	}
 	key := setting(m)
 	x.last[key] = raw
-	return ui.RunInBackground(func() error { return x.files.SaveSetting(key, raw) })
+	return request.Try(func() error { return x.files.SaveSetting(key, raw) })
 }
 
 // look has the program draw how far the papers are, several times a second while they are on their way.
@@ -209,7 +214,7 @@ func (x *Export) look() tea.Cmd {
 	if !x.under || x.after == nil {
 		return nil
 	}
-	return x.after(time.Second/5, func(time.Time) tea.Msg { return x.look })
+	return x.after(time.Second/5, func(time.Time) tea.Msg { return request.Run(x.look) })
 }
 
 // Progress says how far the papers are; empty where none are on their way.
@@ -225,7 +230,7 @@ func (x *Export) Progress(f widget.Frame) string {
 
 // written says where the papers are and how many copies are printed of each, and offers to open their folder, or one of them.
 // If err is only a warning, it shows the warning first.
-func (x *Export) written(c *ui.Context, copies map[string]int, paths []string, err error) tea.Msg {
+func (x *Export) written(c *ui.Context, copies map[string]int, paths []string, err error) request.Request {
 	f := c.Frame
 	if err != nil && !isWarning(err) {
 		whole := text.ExplainAll(f, err)
@@ -239,7 +244,7 @@ func (x *Export) written(c *ui.Context, copies map[string]int, paths []string, e
 		return ui.Report{Line: f.T(text.ExportedNone), IsError: true}
 	}
 	folder := filepath.Dir(paths[0])
-	show := func(path string) tea.Cmd { return ui.RunInBackground(func() error { return x.files.Open(path) }) }
+	show := func(path string) request.Request { return request.Try(func() error { return x.files.Open(path) }) }
 	options := []dialog.Option{{Label: text.Capital(f.T(text.OpenFolder)), Note: folder, Out: show(folder)}}
 	for _, p := range paths {
 		o := dialog.Option{Label: filepath.Base(p), Out: show(p)}

@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/text"
@@ -74,7 +73,7 @@ func (x *Export) formats(m *meeting.Meeting) []string {
 }
 
 // Notice writes the Thông báo kết luận alone.
-func (x *Export) Notice(c *ui.Context) tea.Msg {
+func (x *Export) Notice(c *ui.Context) request.Request {
 	if x.under {
 		return nil
 	}
@@ -82,7 +81,7 @@ func (x *Export) Notice(c *ui.Context) tea.Msg {
 }
 
 // Choose has one of the sets written, opens what the minutes still lack, or leads to the single papers.
-func (x *Export) Choose(c *ui.Context) tea.Msg {
+func (x *Export) Choose(c *ui.Context) request.Request {
 	if x.under {
 		return nil
 	}
@@ -99,18 +98,20 @@ func (x *Export) Choose(c *ui.Context) tea.Msg {
 			names = append(names, c.T(text.PaperNames[name]))
 		}
 		o := dialog.Option{Label: c.T(s.name), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", ")}
-		o.Out = func(c *ui.Context) tea.Msg { return x.write(c.Meeting, wanted{papers, formats}) }
+		o.Out = ui.WithContext(func(c *ui.Context) request.Request {
+			return x.write(c.Meeting, wanted{papers, formats})
+		})
 		if len(papers) == 0 {
 			o.Why = c.T(text.SetEmpty)
 		}
 		options = append(options, o)
 	}
 	options = append(options, dialog.Option{
-		Label: c.T(text.SetSingle), Out: func(c *ui.Context) tea.Msg { return x.single(c) },
+		Label: c.T(text.SetSingle), Out: ui.WithContext(func(c *ui.Context) request.Request { return x.single(c) }),
 	})
 	if aloud := (wanted{[]string{"reading"}, formats}); c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
-		write := func(c *ui.Context) tea.Msg { return x.write(c.Meeting, aloud) }
-		options = append(options, dialog.Option{Label: c.T(text.PaperNames["reading"]), Out: write})
+		write := func(c *ui.Context) request.Request { return x.write(c.Meeting, aloud) }
+		options = append(options, dialog.Option{Label: c.T(text.PaperNames["reading"]), Out: ui.WithContext(write)})
 	}
 	lacks := append(minutes.Omissions(c), minutes.MissingNumber(c)...)
 	if !c.Meeting.Signing.IsZero() {
@@ -118,7 +119,7 @@ func (x *Export) Choose(c *ui.Context) tea.Msg {
 		options = append(options, dialog.Option{
 			Label:  c.T(text.SignedKeep),
 			Detail: c.Meeting.SignedCopy.File,
-			Out:    func(c *ui.Context) tea.Msg { return x.keep(c) },
+			Out:    ui.WithContext(func(c *ui.Context) request.Request { return x.keep(c) }),
 		})
 	}
 	for _, l := range lacks {

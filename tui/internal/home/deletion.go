@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -16,8 +18,8 @@ import (
 
 // deleteAction deletes the meeting under the cursor, after its name has been typed and a backup made.
 func (l *List) deleteAction(c *ui.Context) ui.Action {
-	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() tea.Msg {
-		return []tea.Msg{ui.Notify{Text: c.T(text.MeetingReading)}, l.readDoomed()}
+	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() request.Request {
+		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Background(l.readDoomed())}
 	}}
 	if l.at >= len(l.Meetings) {
 		act.DisabledReason = ui.FixedReason(text.ErrNotOne)
@@ -31,14 +33,14 @@ func (l *List) readDoomed() tea.Cmd {
 	records, id := l.records, l.shown[l.at].ID
 	return func() tea.Msg {
 		m, err := Fold(records, id)
-		return ui.Reply{Do: func(c *ui.Context) tea.Msg {
+		return ui.Reply{Do: func(c *ui.Context) request.Request {
 			f := c.Frame
 			if err != nil {
-				return []tea.Msg{
+				return request.Batch{
 					ui.Notify{}, ui.OpenDialog{Dialog: dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))},
 				}
 			}
-			return []tea.Msg{ui.Notify{}, ui.OpenDialog{Dialog: l.askDeletion(f, id, m)}}
+			return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: l.askDeletion(f, id, m)}}
 		}}
 	}
 }
@@ -75,17 +77,17 @@ func losses(f widget.Frame, m *meeting.Meeting) string {
 }
 
 // delete deletes a meeting; no key does anything until that has ended.
-func (l *List) delete(f widget.Frame, id, title string) tea.Msg {
+func (l *List) delete(f widget.Frame, id, title string) request.Request {
 	records, notice := l.records, dialog.NewWorking(title, f.T(text.DeleteUnder))
 	do := func() tea.Msg {
 		backup, err := records.Delete(id)
-		return ui.Reply{Dialog: notice, Do: func(*ui.Context) tea.Msg {
-			return []tea.Msg{
+		return ui.Reply{Dialog: notice, Do: func(*ui.Context) request.Request {
+			return request.Batch{
 				ui.CloseDialog{Dialog: notice}, ui.OpenDialog{Dialog: l.deleted(f, id, title, backup, err)},
 			}
 		}}
 	}
-	return []tea.Msg{ui.OpenDialog{Dialog: notice}, tea.Cmd(do)}
+	return request.Batch{ui.OpenDialog{Dialog: notice}, request.Background(do)}
 }
 
 // deleted takes the meeting off the list, and says where the backup is and how it brings the meeting back: see tui.Backend.

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -48,6 +50,15 @@ type (
 	// Own leaves the demo for the user's own meetings.
 	Own struct{}
 )
+
+// IsRequest implements [request.Request].
+func (Open) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Demo) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Own) IsRequest() {}
 
 // List is the meetings there are, with the demo and a new meeting below them: never an empty screen.
 type List struct {
@@ -168,7 +179,7 @@ func (l *List) Renew() tea.Cmd {
 	records := l.records
 	return func() tea.Msg {
 		all, err := records.Summaries()
-		return func() {
+		return request.Call(func() {
 			if err != nil { // said where one is opened
 				return
 			}
@@ -178,7 +189,7 @@ func (l *List) Renew() tea.Cmd {
 			} else {
 				l.at += len(all) - len(was)
 			}
-		}
+		})
 	}
 }
 
@@ -225,24 +236,24 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 			Keys:         []string{key},
 			Name:         name,
 			HideFromHelp: true,
-			Do:           func() tea.Msg { l.at = min(max(0, l.at+by), n-1); return nil },
+			Do:           func() request.Request { l.at = min(max(0, l.at+by), n-1); return nil },
 		}
 	}
 	actions := []ui.Action{
-		{Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() tea.Msg { return l.choose(c) }},
-		{Keys: []string{"+"}, Name: text.HomeAdd, Do: func() tea.Msg { return l.New() }},
+		{Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() request.Request { return l.choose(c) }},
+		{Keys: []string{"+"}, Name: text.HomeAdd, Do: func() request.Request { return request.Background(l.New()) }},
 		l.onward(c),
 		step("up", text.Up, -1), step("down", text.Down, 1), step("home", text.First, -n), step("end", text.Last, n),
 		l.searchAction(), l.deleteAction(c),
 	}
 	if l.Demo {
 		actions = append(actions,
-			ui.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() tea.Msg { return Own{} }})
+			ui.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() request.Request { return Own{} }})
 	}
 	return actions
 }
 
-func (l *List) choose(c *ui.Context) tea.Msg {
+func (l *List) choose(c *ui.Context) request.Request {
 	if offer := l.at - len(l.Meetings); offer >= 0 {
 		return l.offers(c)[offer].do()
 	}
@@ -251,10 +262,10 @@ func (l *List) choose(c *ui.Context) tea.Msg {
 
 // onward is what comes next here: a meeting that is not over; else the next one, and for a newcomer the demo.
 func (l *List) onward(c *ui.Context) ui.Action {
-	next := offer{name: text.HomeAfter, do: func() tea.Msg { return l.next(c) }}
+	next := offer{name: text.HomeAfter, do: func() request.Request { return l.next(c) }}
 	if at := slices.IndexFunc(l.shown, func(s meeting.Summary) bool { return s.State == meeting.Planned || s.State == meeting.Running }); at >= 0 {
 		s := l.shown[at]
-		next = offer{name: text.HomeGoTo.With(s.Title), do: func() tea.Msg { return Open{ID: s.ID} }}
+		next = offer{name: text.HomeGoTo.With(s.Title), do: func() request.Request { return Open{ID: s.ID} }}
 	} else if offers := l.offers(c); len(l.shown) == 0 {
 		next = offers[len(offers)-1]
 	}
@@ -265,20 +276,20 @@ func (l *List) onward(c *ui.Context) ui.Action {
 type offer struct {
 	sign string
 	name lang.Text
-	do   func() tea.Msg
+	do   func() request.Request
 }
 
 func (l *List) offers(c *ui.Context) []offer {
 	offers := []offer{
-		{"+", text.HomeNew, func() tea.Msg { return l.New() }},
-		{"+", text.HomeFile, func() tea.Msg { return ui.ImportRoster{} }},
-		{"+", text.HomeAfter, func() tea.Msg { return l.next(c) }},
+		{"+", text.HomeNew, func() request.Request { return request.Background(l.New()) }},
+		{"+", text.HomeFile, func() request.Request { return ui.ImportRoster{} }},
+		{"+", text.HomeAfter, func() request.Request { return l.next(c) }},
 		{"+", text.HomeTakeOver, l.takeOver},
 	}
 	if l.Demo {
-		return append(offers[:len(offers)-1], offer{"‹", text.HomeOwn, func() tea.Msg { return Own{} }}) // nobody's own meeting is taken over here
+		return append(offers[:len(offers)-1], offer{"‹", text.HomeOwn, func() request.Request { return Own{} }}) // nobody's own meeting is taken over here
 	}
-	return append(offers, offer{"›", text.HomeDemo, func() tea.Msg { return Demo{} }})
+	return append(offers, offer{"›", text.HomeDemo, func() request.Request { return Demo{} }})
 }
 
 // countMembers returns the number of members that bodies give to a new meeting.

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -19,7 +21,9 @@ func (l *List) New() tea.Cmd {
 	return func() tea.Msg {
 		kinds, err := l.Kinds()
 		return ui.Reply{
-			Do: func(c *ui.Context) tea.Msg { return []tea.Msg{ui.OpenDialog{Dialog: kinds(c)}, err} },
+			Do: func(c *ui.Context) request.Request {
+				return request.Batch{ui.OpenDialog{Dialog: kinds(c)}, request.Error{Err: err}}
+			},
 		}
 	}
 }
@@ -49,8 +53,8 @@ func (l *List) kinds(c *ui.Context, own []meeting.Template, earlier []byte) dial
 	var options []dialog.Option
 	if b, half := newmeeting.FromLegacyDraft(c, earlier, own); half {
 		records, made := l.records, b.Then
-		b.Then = []tea.Msg{
-			made, ui.RunInBackground(func() error { return records.SaveSetting(newmeeting.LegacyDraftKey, nil) }),
+		b.Then = request.Batch{
+			made, request.Try(func() error { return records.SaveSetting(newmeeting.LegacyDraftKey, nil) }),
 		}
 		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Out: newmeeting.Start{Plan: b}})
 	}
@@ -74,7 +78,7 @@ func (l *List) ofKind(c *ui.Context, t meeting.Template) newmeeting.Plan {
 
 // Begin asks who meets, when and where. A second meeting of the same body about the same year is asked about.
 func (l *List) Begin(c *ui.Context, b newmeeting.Plan) dialog.Dialog {
-	return newmeeting.Form(c.Frame, b, c.Now, func(m ui.CreateMeeting) tea.Msg {
+	return newmeeting.Form(c.Frame, b, c.Now, func(m ui.CreateMeeting) request.Request {
 		twin := meeting.SameYear(m.Bodies[0].(meeting.Created).Info, l.Meetings)
 		if twin == nil {
 			return m

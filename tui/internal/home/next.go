@@ -3,6 +3,8 @@ package home
 import (
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -14,13 +16,13 @@ import (
 )
 
 // next offers the meetings that were held, to begin another from.
-func (l *List) next(c *ui.Context) tea.Msg {
+func (l *List) next(c *ui.Context) request.Request {
 	var options []dialog.Option
 	for i := len(l.Meetings) - 1; i >= 0; i-- {
 		s := l.Meetings[i]
 		if s.State == meeting.Running || s.State == meeting.Ended {
 			options = append(options,
-				dialog.Option{Label: s.Title, Detail: text.DayOf(s), Out: l.follow(s.ID, c.NewID)})
+				dialog.Option{Label: s.Title, Detail: text.DayOf(s), Out: request.Background(l.follow(s.ID, c.NewID))})
 		}
 	}
 	if len(options) == 0 {
@@ -41,9 +43,9 @@ func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
 		if err == nil {
 			bodies, err = meeting.AfterIn(last, local, newID)
 		}
-		return ui.Reply{Do: func(c *ui.Context) tea.Msg {
+		return ui.Reply{Do: func(c *ui.Context) request.Request {
 			if err != nil {
-				return err
+				return request.Error{Err: err}
 			}
 			created := bodies[0].(meeting.Created)
 			summary := strings.TrimSpace(taken(c.Frame, bodies) + " " + text.DeferredItems(c, last.Deferred()))

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -28,11 +30,11 @@ func (l *List) searchAction() ui.Action {
 }
 
 // search opens the dialog at once and reads the meetings into it meanwhile, the newest year first.
-func (l *List) search() tea.Msg {
+func (l *List) search() request.Request {
 	newest := slices.Clone(l.Meetings)
 	slices.SortStableFunc(newest, func(a, b meeting.Summary) int { return cmp.Compare(b.Year, a.Year) })
 	s := &search{all: len(newest), find: dialog.NewLine()}
-	return []tea.Msg{ui.OpenDialog{Dialog: s}, s.read(l.records, newest)}
+	return request.Batch{ui.OpenDialog{Dialog: s}, request.Background(s.read(l.records, newest))}
 }
 
 // read reads the first of these meetings; the next one follows when that is there, so that the dialog shows how far it is.
@@ -45,9 +47,9 @@ func (s *search) read(from Records, left []meeting.Summary) tea.Cmd {
 		if err != nil {
 			m = nil // the list of meetings says which; opening it says why
 		}
-		return ui.Reply{Dialog: s, Do: func(*ui.Context) tea.Msg {
+		return ui.Reply{Dialog: s, Do: func(*ui.Context) request.Request {
 			s.add(left[0].ID, m)
-			return s.read(from, left[1:])
+			return request.Background(s.read(from, left[1:]))
 		}}
 	}
 }
@@ -132,7 +134,7 @@ func says(text, query string) bool {
 }
 
 // Update finds, moves, and opens what is under the cursor.
-func (s *search) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (s *search) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		s.find.Update(msg)
@@ -170,7 +172,7 @@ func (s *search) under() (found, bool) {
 }
 
 // choose opens the meeting of what is under the cursor, and of a unit its history; the search stays open under that.
-func (s *search) choose(f widget.Frame) tea.Msg {
+func (s *search) choose(f widget.Frame) request.Request {
 	x, ok := s.under()
 	switch {
 	case !ok:

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -14,12 +16,12 @@ import (
 )
 
 // takeOver offers the files that may be handed over by another secretary.
-func (l *List) takeOver() tea.Msg {
+func (l *List) takeOver() request.Request {
 	records := l.records
-	return tea.Cmd(func() tea.Msg {
+	return request.Background(func() tea.Msg {
 		paths := records.HandoverFiles()
-		return ui.Reply{Do: func(c *ui.Context) tea.Msg {
-			take := func(path string) tea.Msg { return l.Take(path) }
+		return ui.Reply{Do: func(c *ui.Context) request.Request {
+			take := func(path string) request.Request { return request.Background(l.Take(path)) }
 			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.TakeOverPick, text.TakeOverPickNone, paths, take)}
 		}}
 	})
@@ -38,24 +40,24 @@ func (l *List) Take(path string) tea.Cmd {
 				m, err = nil, unread
 			}
 		}
-		return func(c *ui.Context) tea.Msg {
+		return ui.WithContext(func(c *ui.Context) request.Request {
 			if m == nil {
 				said := text.Explain(c, err)
 				return ui.Report{Line: said, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), said)}
 			}
 			l.Know(id, m)
 			if c.MeetingID != "" { // another meeting was opened meanwhile
-				return []tea.Msg{
+				return request.Batch{
 					ui.ReloadProfiles{}, ui.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
 				}
 			}
-			var before tea.Msg
+			var before request.Request
 			if errors.As(err, new(*meeting.ApartError)) { // one question is about both records
 				before = ui.CloseDialog{Dialog: l.asked}
 			}
 			l.asked = l.taken(c, id, m, err)
-			return []tea.Msg{ui.ReloadProfiles{}, before, ui.OpenDialog{Dialog: l.asked}}
-		}
+			return request.Batch{ui.ReloadProfiles{}, before, ui.OpenDialog{Dialog: l.asked}}
+		})
 	}
 }
 
@@ -78,5 +80,6 @@ func (l *List) taken(c *ui.Context, id string, m *meeting.Meeting, err error) di
 		return dialog.NewConfirm(c.Clock, c.T(text.GoOnTitle), lines, c.T(text.GoOnHere), on)
 	}
 	lines = append(lines, c.T(text.TakenOver, last.Seq, last.Hash.Fingerprint()), "", c.T(text.TakenOverNext))
-	return dialog.NewConfirm(c.Clock, c.T(text.TakenOverTitle), lines, c.T(text.AfterName), l.follow(id, c.NewID))
+	return dialog.NewConfirm(c.Clock, c.T(text.TakenOverTitle), lines, c.T(text.AfterName),
+		request.Background(l.follow(id, c.NewID)))
 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 	"charm.land/lipgloss/v2"
 
@@ -25,7 +27,7 @@ type preview struct {
 	file
 	plan roster.Plan
 	said map[int]text.RosterRow // of each line, by its number
-	take tea.Msg                // nil where there is nothing to take
+	take request.Request        // nil where there is nothing to take
 	why  string                 // then
 	sure bool                   // it has been asked whether what is left out may be
 
@@ -99,7 +101,7 @@ func cell(l roster.Line, c roster.Column) string {
 }
 
 // Update moves, changes the proposal, takes it, or reads anew.
-func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		return false, nil
@@ -132,7 +134,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
 		if v.row < len(v.lines) {
 			read, err := v.decided(k)
 			if err != nil {
-				return false, err
+				return false, request.Error{Err: err}
 			}
 			return false, v.anew(read)
 		}
@@ -196,13 +198,13 @@ func (v *preview) next() {
 const meant = "1234567890d"
 
 // means says what the column under the cursor is. One without a heading cannot be remembered.
-func (v *preview) means(is roster.Meaning) tea.Msg {
+func (v *preview) means(is roster.Meaning) request.Request {
 	if v.column >= len(v.plan.Roster.Columns) || v.plan.Roster.Columns[v.column].Title == "" {
 		return nil
 	}
 	read, err := v.named(v.plan.Roster.Columns[v.column].Title, is)
 	if err != nil {
-		return err
+		return request.Error{Err: err}
 	}
 	return v.anew(read)
 }
@@ -226,8 +228,8 @@ func (v *preview) decided(key string) (file, error) {
 }
 
 // anew shows the list as it is read now. The cursor stays, or goes to the next column that is to be said.
-func (v *preview) anew(read file) tea.Msg {
-	return ui.Reply{MeetingID: v.meeting, Dialog: v, Do: func(c *ui.Context) tea.Msg {
+func (v *preview) anew(read file) request.Request {
+	return ui.Reply{MeetingID: v.meeting, Dialog: v, Do: func(c *ui.Context) request.Request {
 		now := newPreview(c, read, read.plan(c))
 		if v.lines[v.row].Number > now.plan.Roster.Header {
 			now.row = v.row

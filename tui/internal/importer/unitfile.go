@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -52,13 +54,14 @@ func Choose(c *ui.Context, from Files) tea.Cmd {
 	return func() tea.Msg {
 		paths := from.RosterFiles()
 		return ui.Reply{
-			MeetingID: f.meeting, Do: func(c *ui.Context) tea.Msg { return ui.OpenDialog{Dialog: f.offer(c, paths)} },
+			MeetingID: f.meeting,
+			Do:        func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: f.offer(c, paths)} },
 		}
 	}
 }
 
 func (f file) offer(c *ui.Context, paths []string) dialog.Dialog {
-	at := func(path string) tea.Msg {
+	at := func(path string) request.Request {
 		f.path = path
 		return f.read(c.Frame, "", "")
 	}
@@ -70,39 +73,42 @@ func (f file) name() string { return name.Normalize(filepath.Base(strings.Trim(f
 
 // read reads the file, then shows what would be taken of it. A sheet that has been read already is read in the first encoding from
 // that one on in which it reads otherwise, and what was said of it holds.
-func (f file) read(in widget.Frame, encoding, sheet string) tea.Msg {
+func (f file) read(in widget.Frame, encoding, sheet string) request.Request {
 	before, again := f.roster, sheet == f.sheet && len(f.roster.Lines()) > 0
 	f.encoding, f.sheet, f.turned = encoding, sheet, lang.Text{}
-	return []tea.Msg{ui.Notify{Text: in.T(text.RosterReading, name.Normalize(f.path))}, tea.Cmd(func() tea.Msg {
-		f := f // it may be read twice at a time
-		var err error
-		for range f.Encodings() {
-			f.roster, err = f.Roster(f.path, f.encoding, sheet)
-			if again {
-				f.turned = turned(before, f.roster)
+	return request.Batch{
+		ui.Notify{Text: in.T(text.RosterReading, name.Normalize(f.path))},
+		request.Background(func() tea.Msg {
+			f := f // it may be read twice at a time
+			var err error
+			for range f.Encodings() {
+				f.roster, err = f.Roster(f.path, f.encoding, sheet)
+				if again {
+					f.turned = turned(before, f.roster)
+				}
+				if encoding == "" || (err == nil || f.mendable(err)) && f.turned != text.RosterReadsAlike {
+					break
+				}
+				f.encoding = f.nextEncoding() // it is in another
 			}
-			if encoding == "" || (err == nil || f.mendable(err)) && f.turned != text.RosterReadsAlike {
-				break
+			if again && len(f.roster.Lines()) > 0 {
+				f.roster, err = f.roster.Like(before)
+				f.said = f.said.Respelt(before.Columns, f.roster.Columns)
 			}
-			f.encoding = f.nextEncoding() // it is in another
-		}
-		if again && len(f.roster.Lines()) > 0 {
-			f.roster, err = f.roster.Like(before)
-			f.said = f.said.Respelt(before.Columns, f.roster.Columns)
-		}
-		raw, _ := f.Setting(roster.SettingKey) // what is lost is said anew
-		f.headings = roster.ParseNamed(raw).And(f.said)
-		if len(f.headings) > 0 && len(f.roster.Columns) > 0 {
-			f.roster, err = f.roster.Knowing(f.headings)
-		}
-		if f.meeting == "" && (err == nil || f.mendable(err)) {
-			templates, failed := f.Agendas()
-			f.templates, err = templates, errors.Join(err, failed)
-		}
-		return ui.Reply{MeetingID: f.meeting, Do: func(c *ui.Context) tea.Msg {
-			return []tea.Msg{ui.Notify{}, ui.OpenDialog{Dialog: f.show(c, err)}}
-		}}
-	})}
+			raw, _ := f.Setting(roster.SettingKey) // what is lost is said anew
+			f.headings = roster.ParseNamed(raw).And(f.said)
+			if len(f.headings) > 0 && len(f.roster.Columns) > 0 {
+				f.roster, err = f.roster.Knowing(f.headings)
+			}
+			if f.meeting == "" && (err == nil || f.mendable(err)) {
+				templates, failed := f.Agendas()
+				f.templates, err = templates, errors.Join(err, failed)
+			}
+			return ui.Reply{MeetingID: f.meeting, Do: func(c *ui.Context) request.Request {
+				return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: f.show(c, err)}}
+			}}
+		}),
+	}
 }
 
 // turned tells two readings of a sheet apart by a cell: one below the headings, where any differs.
@@ -144,7 +150,7 @@ func (f file) askKind(c *ui.Context, err error) dialog.Dialog {
 			dialog.Option{
 				Label: t.In(c.Lang.String()),
 				After: !t.Form.Persons,
-				Out: ui.Reply{Do: func(c *ui.Context) tea.Msg {
+				Out: ui.Reply{Do: func(c *ui.Context) request.Request {
 					return ui.OpenDialog{Dialog: chosen.show(c, err)}
 				}},
 			})
@@ -232,11 +238,11 @@ func (f file) plan(c *ui.Context) roster.Plan {
 }
 
 // take takes what the meeting would take now: since it was shown, the meeting may have gone on.
-func (f file) take(c *ui.Context) tea.Msg {
+func (f file) take(c *ui.Context) request.Request {
 	if len(f.said) > 0 {
 		taken := f
 		taken.said = nil
-		return []tea.Msg{ui.RunInBackground(f.remember), taken.take(c)}
+		return request.Batch{request.Try(f.remember), taken.take(c)}
 	}
 	plan := f.plan(c)
 	bodies := plan.Bodies()

@@ -6,11 +6,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 )
 
 // An Action is a command that the user can run with a key, or by name from the
@@ -20,10 +19,10 @@ type Action struct {
 	Name lang.Text
 
 	// Do runs the action and returns a request for the application, or nil.
-	Do func() tea.Msg
+	Do func() request.Request
 	// DoKey, if set, replaces Do for an action whose keys differ in meaning,
 	// such as digits.
-	DoKey func(key string) tea.Msg
+	DoKey func(key string) request.Request
 	// DisabledReason returns why the action cannot run now, or nil if it can.
 	// It is called only when needed. If it is nil, the action can always run.
 	DisabledReason func() error
@@ -66,7 +65,7 @@ func FindAction(actions []Action, key string) (Action, bool) {
 
 // Press runs the action for key and returns its request. It does not check
 // whether the action is disabled.
-func (a Action) Press(key string) tea.Msg {
+func (a Action) Press(key string) request.Request {
 	if a.DoKey != nil {
 		return a.DoKey(key)
 	}
@@ -106,7 +105,7 @@ func (c *Context) RecordAction(keys []string, name lang.Text, b meeting.Body) Ac
 		Name:           name,
 		DisabledReason: c.CheckFunc(b),
 		RecordsAtOnce:  true,
-		Do:             func() tea.Msg { return Record{Body: b} },
+		Do:             func() request.Request { return Record{Body: b} },
 	}
 }
 
@@ -124,6 +123,9 @@ func (c *Context) BulkRecordAction(n int, keys []string, name lang.Text, b meeti
 // disabledReason may be nil.
 func DialogAction(keys []string, name lang.Text, disabledReason func() error, build func() dialog.Dialog) Action {
 	return Action{
-		Keys: keys, Name: name, DisabledReason: disabledReason, Do: func() tea.Msg { return OpenDialog{build()} },
+		Keys:           keys,
+		Name:           name,
+		DisabledReason: disabledReason,
+		Do:             func() request.Request { return OpenDialog{build()} },
 	}
 }

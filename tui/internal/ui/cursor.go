@@ -1,10 +1,9 @@
 package ui
 
 import (
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 )
 
@@ -61,7 +60,7 @@ func (cu *Cursor) Clamp(n int) { cu.Index = min(max(0, cu.Index), max(0, n-1)) }
 // rows.
 func (cu *Cursor) MoveActions(c *Context, n int) []Action {
 	step := func(key string, name lang.Text, by int) Action {
-		return Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() tea.Msg {
+		return Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 			cu.Index += by
 			cu.Clamp(n)
 			return nil

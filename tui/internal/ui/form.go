@@ -3,10 +3,9 @@ package ui
 import (
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 )
 
@@ -15,9 +14,9 @@ import (
 // open and shows the error. The optional request then is handled after the
 // event is saved.
 func (c *Context) NewForm(
-	title string, fields []dialog.Field, body func([]string) (meeting.Body, error), then ...tea.Msg,
+	title string, fields []dialog.Field, body func([]string) (meeting.Body, error), then ...request.Request,
 ) *dialog.Form {
-	return dialog.NewForm(title, fields, c.Explain, func(values []string) (tea.Msg, error) {
+	return dialog.NewForm(title, fields, c.Explain, func(values []string) (request.Request, error) {
 		b, err := body(values)
 		if err != nil {
 			return nil, err
@@ -29,7 +28,7 @@ func (c *Context) NewForm(
 // CheckedRecord returns a [Record] request for b, or an error if b cannot be
 // encoded or the meeting rejects it. The optional request then is handled after
 // the event is saved.
-func (c *Context) CheckedRecord(b meeting.Body, then ...tea.Msg) (tea.Msg, error) {
+func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (request.Request, error) {
 	if _, err := meeting.EncodeBody(b); err != nil {
 		return nil, err
 	}

@@ -3,18 +3,17 @@ package ui
 import (
 	"path/filepath"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 )
 
 // FilePicker returns a dialog that offers paths by file name and also accepts a
 // typed path. emptyTitle replaces title if there are no paths. choose returns
 // the request for the chosen path.
 func FilePicker(
-	c *Context, title, emptyTitle lang.Text, paths []string, choose func(path string) tea.Msg,
+	c *Context, title, emptyTitle lang.Text, paths []string, choose func(path string) request.Request,
 ) dialog.Dialog {
 	var options []dialog.Option
 	for _, path := range paths {

@@ -1,19 +1,18 @@
 package ui
 
 import (
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 )
 
 // Record is a request to validate an event, save it and apply it.
 type Record struct {
 	Body     meeting.Body
-	Then     tea.Msg // handled after the event is saved; may be nil
-	Station  string  // the device that enters it; empty for the secretary
-	DraftKey string  // a draft to delete in the same write; may be empty
+	Then     request.Request // handled after the event is saved; may be nil
+	Station  string          // the device that enters it; empty for the secretary
+	DraftKey string          // a draft to delete in the same write; may be empty
 
 	// Rebuild returns the payload to record if another machine has changed the
 	// meeting first. If Rebuild is nil, Body is used again.
@@ -23,13 +22,13 @@ type Record struct {
 // RecordAll is a request to record several events atomically.
 type RecordAll struct {
 	Bodies []meeting.Body
-	Then   tea.Msg // handled after the events are saved; may be nil
+	Then   request.Request // handled after the events are saved; may be nil
 }
 
 // CreateMeeting is a request to create a meeting from its first events.
 type CreateMeeting struct {
 	Bodies        []meeting.Body
-	Then          tea.Msg         // handled after the meeting is saved; may be nil
+	Then          request.Request // handled after the meeting is saved; may be nil
 	PendingTopics []meeting.Topic // the parts that the user has yet to review
 }
 
@@ -53,8 +52,12 @@ type BuildDialog func() dialog.Dialog
 type Reply struct {
 	MeetingID string        // the meeting that must be open; empty for none
 	Dialog    dialog.Dialog // the dialog that must still be open; nil for none
-	Do        func(*Context) tea.Msg
+	Do        func(*Context) request.Request
 }
+
+// WithContext is a request to call the function with the current Context and to
+// handle its result. Unlike a [Reply], it is never dropped.
+type WithContext func(*Context) request.Request
 
 // Report is a request to show the outcome of background work in Dialog. If
 // Dialog is nil, or would intercept keys meant for another dialog or a ballot
@@ -87,9 +90,17 @@ type GoTo struct {
 // the room view follows the meeting.
 type ShowScene struct {
 	Scene        roomview.Scene
-	WinnersShown int     // for a result, the number of winners to reveal
-	Then         tea.Msg // handled afterwards; may be nil
+	WinnersShown int             // for a result, the number of winners to reveal
+	Then         request.Request // handled afterwards; may be nil
 }
+
+// SetRoomChoice is a request to replace the secretary's choice of what the room
+// view shows.
+type SetRoomChoice struct{ Choice roomview.Choice }
+
+// SetCountVisibility is a request to set how much of a secret count the room
+// sees, and to remember that for later counts.
+type SetCountVisibility struct{ Visibility roomview.Sight }
 
 // FollowAgenda is a request to move the agenda and decisions screens to the
 // current agenda item.
@@ -129,6 +140,83 @@ type DocumentsExported struct{ Notice bool }
 // HandOver is a request to write the handover file for the next secretary.
 type HandOver struct{}
 
-// RunInBackground returns a command that calls do and shows any error in the
-// status line.
-func RunInBackground(do func() error) tea.Cmd { return func() tea.Msg { return do() } }
+// IsRequest implements [request.Request].
+func (Record) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (RecordAll) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (CreateMeeting) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SaveDraft) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (OpenDialog) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (CloseDialog) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (BuildDialog) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Reply) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (WithContext) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Report) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Notify) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ClearNotification) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (GoTo) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ShowScene) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SetRoomChoice) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SetCountVisibility) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (FollowAgenda) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (FollowNominations) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (RunNextStep) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SkipStep) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (OpenPalette) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SaveProfile) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ReloadProfiles) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ImportRoster) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ExportDocuments) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (DocumentsExported) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (HandOver) IsRequest() {}

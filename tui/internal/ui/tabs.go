@@ -3,9 +3,8 @@ package ui
 import (
 	"strconv"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -20,7 +19,7 @@ type Tabs struct {
 // They skip tabs whose name is empty.
 func (s *Tabs) MoveActions(names []lang.Text) []Action {
 	step := func(key string, name lang.Text, by int) Action {
-		return Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() tea.Msg {
+		return Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 			for range names {
 				if s.Index = (s.Index + by + len(names)) % len(names); names[s.Index] != (lang.Text{}) {
 					break
@@ -55,7 +54,7 @@ func (s *Tabs) MergeActions(tabs ...[]Action) []Action {
 	for i, part := range tabs {
 		for _, act := range part {
 			do := act.Do
-			act.Do = func() tea.Msg { s.Index = i; return do() }
+			act.Do = func() request.Request { s.Index = i; return do() }
 			out = append(out, act)
 		}
 	}

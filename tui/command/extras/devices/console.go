@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -37,13 +39,13 @@ type host struct {
 
 // Actions let them in, and send them away.
 func (d *console) Actions(c *ui.Context) []ui.Action {
-	let := ui.Action{Name: text.RemoteName, Do: func() tea.Msg {
+	let := ui.Action{Name: text.RemoteName, Do: func() request.Request {
 		if d.server.Address() == "" {
 			return ui.OpenDialog{Dialog: d.chooseAddress(c)}
 		}
 		return ui.OpenDialog{Dialog: d.othersPick(c, d.server.Guests())}
 	}}
-	end := ui.Action{Keys: []string{"ctrl+w"}, Name: text.RemoteEnd, Do: func() tea.Msg { return d.askAway(c) }}
+	end := ui.Action{Keys: []string{"ctrl+w"}, Name: text.RemoteEnd, Do: func() request.Request { return d.askAway(c) }}
 	if d.server.Address() == "" {
 		end.DisabledReason = ui.FixedReason(text.ErrNobodyIn)
 	}
@@ -65,11 +67,11 @@ func (d *console) Waiting(c *ui.Context) (who string, ask dialog.Dialog) {
 
 // Follow ends all of it with the meeting. Before that it listens where it did when the meeting was left, or the program ended, if this
 // machine is still in that network: page and seats come back by themselves.
-func (d *console) Follow(c *ui.Context) tea.Msg {
+func (d *console) Follow(c *ui.Context) request.Request {
 	ended := c.Meeting.Phase() == meeting.Ended
 	if d.host.known {
 		if ended && c.Now.Sub(c.Meeting.Adjourned) >= tui.LastWords {
-			return d.sendAway
+			return ui.WithContext(d.sendAway)
 		}
 		return d.tellPiles(c)
 	}
@@ -78,11 +80,11 @@ func (d *console) Follow(c *ui.Context) tea.Msg {
 	if err != nil || ended || !slices.ContainsFunc(Addresses(), func(x Address) bool { return x.Host == at.Addr() }) {
 		return nil
 	}
-	return d.letIn(c, at, false)
+	return request.Background(d.letIn(c, at, false))
 }
 
 // tellPiles says that a teller is through with a pile, and no longer so where a paper was taken back.
-func (d *console) tellPiles(c *ui.Context) (told tea.Msg) {
+func (d *console) tellPiles(c *ui.Context) (told request.Request) {
 	for _, r := range c.Meeting.Piles() {
 		said, before := vote.RemoteCountSummary(c, r), d.piles[r.ID]
 		d.piles[r.ID] = said
@@ -114,9 +116,9 @@ func (d *console) letIn(c *ui.Context, at netip.AddrPort, asked bool) tea.Cmd {
 	host, id, guests := d.host, c.MeetingID, c.Draft(tui.GuestsKey)
 	return func() tea.Msg {
 		if err := d.server.Open(at, id, guests); err != nil {
-			return err
+			return request.Error{Err: err}
 		}
-		return func(c *ui.Context) (said tea.Msg) {
+		return ui.WithContext(func(c *ui.Context) (said request.Request) {
 			if host != d.host { // the meeting was left meanwhile
 				d.server.Close()
 				return nil
@@ -127,28 +129,28 @@ func (d *console) letIn(c *ui.Context, at netip.AddrPort, asked bool) tea.Cmd {
 			} else if now != at {
 				said = ui.Report{Line: c.T(text.PageMoved, at.Port()) + " " + d.server.Address(), IsError: true}
 			}
-			return []tea.Msg{tui.Share{Others: d.beside}, said, d.watchDoor(c, d.server.Guests())}
-		}
+			return request.Batch{tui.Share{Others: d.beside}, said, d.watchDoor(c, d.server.Guests())}
+		})
 	}
 }
 
 // watchDoor tells who comes and goes, after those who were known before.
-func (d *console) watchDoor(c *ui.Context, before []Guest) tea.Msg {
+func (d *console) watchDoor(c *ui.Context, before []Guest) request.Request {
 	changed := d.server.Changes()
 	now := d.server.Guests()
-	return append(d.tellGuests(c, before, now), tea.Cmd(func() tea.Msg {
+	return append(d.tellGuests(c, before, now), request.Background(func() tea.Msg {
 		<-changed
-		return func(c *ui.Context) tea.Msg {
+		return ui.WithContext(func(c *ui.Context) request.Request {
 			if d.server.Address() == "" {
 				return nil
 			}
 			return d.watchDoor(c, now)
-		}
+		})
 	}))
 }
 
 // tellGuests says in a line what has changed: a question would take the next key of a hand that is at work.
-func (d *console) tellGuests(c *ui.Context, before, now []Guest) (told []tea.Msg) {
+func (d *console) tellGuests(c *ui.Context, before, now []Guest) (told request.Batch) {
 	said := map[Presence]lang.Text{Waiting: text.GuestWaits, Present: text.GuestHere, Away: text.GuestAway}
 	if n, from := d.server.wrongCodes(); n > d.wrong {
 		d.wrong, told = n, append(told, ui.Report{Line: c.T(text.GuestWrong, from, n), IsError: true})
@@ -160,8 +162,8 @@ func (d *console) tellGuests(c *ui.Context, before, now []Guest) (told []tea.Msg
 		}
 		told = append(told, ui.Report{Line: c.T(said[g.Here], g.Name), IsError: g.Here == Away})
 		if way := d.invited; way != nil && g.Here == Waiting { // whoever reads the way in waits for just that
-			told = append(told, ui.Reply{MeetingID: c.MeetingID, Dialog: way, Do: func(c *ui.Context) tea.Msg {
-				return []tea.Msg{ui.CloseDialog{Dialog: way}, ui.OpenDialog{Dialog: d.atTheDoor(c, g)}}
+			told = append(told, ui.Reply{MeetingID: c.MeetingID, Dialog: way, Do: func(c *ui.Context) request.Request {
+				return request.Batch{ui.CloseDialog{Dialog: way}, ui.OpenDialog{Dialog: d.atTheDoor(c, g)}}
 			}})
 		}
 	}
@@ -180,7 +182,7 @@ func (d *console) Helpers() map[string]string {
 }
 
 // sendAway ends all of it for good: whoever comes back needs a new code.
-func (d *console) sendAway(c *ui.Context) tea.Msg {
+func (d *console) sendAway(c *ui.Context) request.Request {
 	for _, g := range d.server.Guests() {
 		d.server.Dismiss(g)
 	}
@@ -189,12 +191,12 @@ func (d *console) sendAway(c *ui.Context) tea.Msg {
 }
 
 // Leave keeps the codes: everybody comes back once the meeting is open again.
-func (d *console) Leave(c *ui.Context) tea.Msg {
+func (d *console) Leave(c *ui.Context) request.Request {
 	d.host = &host{}
 	return d.close(c)
 }
 
-func (d *console) close(c *ui.Context) tea.Msg {
+func (d *console) close(c *ui.Context) request.Request {
 	if d.server.Address() == "" {
 		return nil
 	}

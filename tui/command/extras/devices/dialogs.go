@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -20,7 +19,9 @@ func (d *console) chooseAddress(c *ui.Context) dialog.Dialog {
 	for _, at := range Addresses() {
 		label := cmp.Or(at.Network, c.T(text.RemoteHere))
 		opts = append(opts,
-			dialog.Option{Label: label, Detail: at.Host.String(), Out: d.letIn(c, Usual(at.Host), true)})
+			dialog.Option{
+				Label: label, Detail: at.Host.String(), Out: request.Background(d.letIn(c, Usual(at.Host), true)),
+			})
 	}
 	return dialog.NewPick(c.T(text.RemoteWhere), opts, nil)
 }
@@ -29,7 +30,8 @@ func (d *console) chooseAddress(c *ui.Context) dialog.Dialog {
 func (d *console) atTheDoor(c *ui.Context, g Guest) dialog.Dialog {
 	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.Seats[g.Seat]), g.From)}
 	return door{
-		dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn), func() { d.server.LetIn(g) }),
+		dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn),
+			request.Call(func() { d.server.LetIn(g) })),
 	}
 }
 
@@ -43,13 +45,14 @@ func (q door) Keys() (next dialog.Key, all []dialog.Key) {
 }
 
 // askAway asks before all are sent away: in a text the same key deletes a word.
-func (d *console) askAway(c *ui.Context) tea.Msg {
+func (d *console) askAway(c *ui.Context) request.Request {
 	lines := []string{c.T(text.RemoteEnding)}
 	for _, g := range d.server.Guests() {
 		lines = append(lines, "· "+g.Name+", "+c.T(text.Seats[g.Seat]))
 	}
 	return ui.OpenDialog{
-		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss), d.sendAway),
+		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss),
+			ui.WithContext(d.sendAway)),
 	}
 }
 
@@ -75,14 +78,16 @@ func (d *console) othersPick(c *ui.Context, guests []Guest) dialog.Dialog {
 			Out:    ui.BuildDialog(func() dialog.Dialog { return d.guestPick(c, g) }),
 		})
 	}
-	opts = append(opts, dialog.Option{Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: d.askAway})
+	opts = append(opts, dialog.Option{
+		Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: ui.WithContext(d.askAway),
+	})
 	return dialog.NewPick(text.Capital(c.T(text.RemoteName)), opts, nil)
 }
 
 // guestPick is what can be done about one of them.
 func (d *console) guestPick(c *ui.Context, g Guest) dialog.Dialog {
 	away := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)},
-		c.T(text.GuestDismiss), func() { d.server.Dismiss(g) })
+		c.T(text.GuestDismiss), request.Call(func() { d.server.Dismiss(g) }))
 	switch g.Here {
 	case Present:
 		return away
@@ -109,7 +114,7 @@ func (d *console) inviteForm(c *ui.Context, seat string) dialog.Dialog {
 	explain := func(err error) string { return text.Explain(c.Frame, err) }
 	fields := []dialog.Field{{Label: text.GuestName, Value: who, Hint: c.T(text.GuestHint)}}
 	return dialog.NewForm(c.T(text.InviteSeat, c.T(text.Seats[seat])), fields, explain,
-		func(v []string) (tea.Msg, error) {
+		func(v []string) (request.Request, error) {
 			if v[0] == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}

@@ -87,8 +87,11 @@ func (s *Server) sum(code string) string {
 
 // kept is what is known of a guest the next time that the program runs. It gets into backups, so that Code is a sum.
 type kept struct {
-	Seat, Name, Code, Known string
-	Exact                   bool // not in what an earlier version has kept: see Guest.Early
+	Seat  string `json:"Seat"`
+	Name  string `json:"Name"`
+	Code  string `json:"Code"`
+	Known string `json:"Known"`
+	Exact bool   `json:"Exact"` // not in what an earlier version has kept: see Guest.Early
 }
 
 // Kept is what is to be given to Open, so that those who were here come back; empty where there is nobody.

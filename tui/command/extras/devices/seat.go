@@ -7,11 +7,14 @@ import (
 	"strings"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 	"charm.land/ssh"
 	"charm.land/wish/v2"
 	"charm.land/wish/v2/bubbletea"
 	"github.com/charmbracelet/colorprofile"
+
 	gossh "golang.org/x/crypto/ssh"
 
 	"thuky/meeting/lang"
@@ -253,7 +256,7 @@ func filter(_ tea.Model, msg tea.Msg) tea.Msg {
 		return tea.ResumeMsg{}
 	case tea.PasteMsg:
 		if len(msg.Content) > mostInput || strings.HasSuffix(msg.Content, tooMuch) {
-			return text.ErrTooMuch
+			return request.Error{Err: text.ErrTooMuch}
 		}
 	case tea.WindowSizeMsg:
 		return tea.WindowSizeMsg{Width: min(msg.Width, maxWidth), Height: min(msg.Height, maxHeight)}

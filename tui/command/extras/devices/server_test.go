@@ -18,7 +18,10 @@ import (
 	"testing"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
+
 	gossh "golang.org/x/crypto/ssh"
 
 	"thuky/meeting/lang"
@@ -92,8 +95,8 @@ func (w work) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		w.did <- w.name + " " + msg.String()
 	case tea.PasteMsg:
 		w.did <- fmt.Sprint(w.name, " pasted ", len(msg.Content))
-	case error:
-		w.did <- w.name + " " + msg.Error()
+	case request.Error:
+		w.did <- w.name + " " + msg.Err.Error()
 	case tea.WindowSizeMsg:
 		w.did <- fmt.Sprint(w.name, " ", msg.Width, "×", msg.Height)
 	}

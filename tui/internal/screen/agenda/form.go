@@ -5,12 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -32,7 +31,7 @@ func Form(c *ui.Context) *dialog.Form {
 			return meeting.AgendaPlanned{Items: items}, err
 		})
 	return form.Keep(ui.AgendaDraftKey, c.Draft(ui.AgendaDraftKey)).Proposed(true).
-		Asking(func(decided tea.Msg) tea.Msg {
+		Asking(func(decided request.Request) request.Request {
 			record := decided.(ui.Record)
 			record.DraftKey = ui.AgendaDraftKey
 			planned := record.Body.(meeting.AgendaPlanned).Items
@@ -45,7 +44,7 @@ func Form(c *ui.Context) *dialog.Form {
 
 // confirmItemRemoval returns record, which removes items. If any of them has a
 // note or motions, it returns a request to confirm their loss instead.
-func confirmItemRemoval(c *ui.Context, items []*meeting.Item, record ui.Record) tea.Msg {
+func confirmItemRemoval(c *ui.Context, items []*meeting.Item, record ui.Record) request.Request {
 	var losses []string
 	for _, it := range items {
 		if it.Note != "" {

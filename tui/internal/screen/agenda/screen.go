@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -59,7 +61,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 	if c.Meeting.Phase() == meeting.Planned {
 		moves = append(moves,
-			ui.Action{Name: text.AgendaList, Do: func() tea.Msg { return ui.OpenDialog{Dialog: Form(c)} }})
+			ui.Action{Name: text.AgendaList, Do: func() request.Request { return ui.OpenDialog{Dialog: Form(c)} }})
 	}
 	it := c.Meeting.Items[a.cursor.Index]
 	moves = append(moves, vote.SubmissionActions(c, it)...)
@@ -67,7 +69,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	if it.State() == meeting.ItemRunning {
 		begin = c.RecordAction([]string{"enter"}, text.ItemFinish, meeting.ItemFinished{Item: it.ID})
 		if next := c.Meeting.NextItem(); next != nil {
-			begin.Do = func() tea.Msg {
+			begin.Do = func() request.Request {
 				return ui.Record{Body: meeting.ItemFinished{Item: it.ID}, Then: ui.FollowAgenda{}}
 			}
 		}
@@ -77,7 +79,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	begin.Do = endSpeech(c, begin.Do)
 	removed := meeting.ItemRemoved{Item: it.ID}
 	remove := c.RecordAction([]string{"delete"}, text.ItemRemove, removed)
-	remove.Do = func() tea.Msg { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
+	remove.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
 	return append([]ui.Action{
 		begin,
 		ui.DialogAction(
@@ -102,12 +104,12 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 }
 
 // endSpeech has whoever has the floor in the running item end with it.
-func endSpeech(c *ui.Context, do func() tea.Msg) func() tea.Msg {
+func endSpeech(c *ui.Context, do func() request.Request) func() request.Request {
 	it, speech := c.Meeting.RunningItem(), c.Meeting.Speaking()
 	if it == nil || speech == nil || speech.Item != it.ID {
 		return do
 	}
-	return func() tea.Msg { return ui.Record{Body: meeting.SpeechEnded{Speech: speech.ID}, Then: do()} }
+	return func() request.Request { return ui.Record{Body: meeting.SpeechEnded{Speech: speech.ID}, Then: do()} }
 }
 
 // openMeeting begins the first item, wherever the cursor is.
@@ -118,7 +120,7 @@ func openMeeting(c *ui.Context) ui.Action {
 	}
 	a := c.RecordAction([]string{"enter"}, text.MeetingOpen, meeting.ItemBegun{Item: first.ID})
 	opened := ui.Record{Body: meeting.ItemBegun{Item: first.ID}, Then: ui.FollowAgenda{}}
-	a.Do = func() tea.Msg { return WithTodaysOffset(c, opened) }
+	a.Do = func() request.Request { return WithTodaysOffset(c, opened) }
 	return a
 }
 
@@ -166,7 +168,8 @@ func (a *Screen) skip(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		return nil
 	}
 	return c.NewForm(c.T(text.ItemSkip)+": "+it.Name, []dialog.Field{{Label: text.Reason}},
-		func(v []string) (meeting.Body, error) { return meeting.ItemSkipped{Item: it.ID, Reason: v[0]}, nil }, on)
+		func(v []string) (meeting.Body, error) { return meeting.ItemSkipped{Item: it.ID, Reason: v[0]}, nil },
+		request.Run(on))
 }
 
 func (a *Screen) fields(c *ui.Context, n meeting.NewItem) []dialog.Field {

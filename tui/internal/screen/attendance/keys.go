@@ -4,11 +4,10 @@ import (
 	"slices"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -33,11 +32,11 @@ func (a *Screen) ticks(c *ui.Context, u *meeting.Unit) []ui.Action {
 	case u.Status != meeting.Present:
 		tick = mark(text.MarkPresent, meeting.Present, "space")
 		step := tick.Do
-		tick.Do = func() tea.Msg { a.goOn(c.Meeting.Units); return step() }
+		tick.Do = func() request.Request { a.goOn(c.Meeting.Units); return step() }
 	case c.Meeting.Phase() == meeting.Running && !beingCalled(c, u):
 		tick = left
 		tick.Keys = []string{"space"}
-		tick.Do = func() tea.Msg { return ui.OpenDialog{Dialog: askLeft(c, u, left.Do())} }
+		tick.Do = func() request.Request { return ui.OpenDialog{Dialog: askLeft(c, u, left.Do())} }
 	default:
 		tick = mark(text.MarkUnmarked, meeting.Unmarked, "space")
 	}
@@ -45,7 +44,7 @@ func (a *Screen) ticks(c *ui.Context, u *meeting.Unit) []ui.Action {
 }
 
 // askLeft asks whether a unit has left whose mark was pressed again long after it came: that may mean either, and only one is so.
-func askLeft(c *ui.Context, u *meeting.Unit, out tea.Msg) dialog.Dialog {
+func askLeft(c *ui.Context, u *meeting.Unit, out request.Request) dialog.Dialog {
 	return dialog.NewConfirm(c.Clock, c.T(text.LeftQuestion, u.Name), []string{c.T(text.LeftLine)}, c.T(text.MarkLeft),
 		out)
 }

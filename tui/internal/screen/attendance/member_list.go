@@ -6,14 +6,13 @@ import (
 	"strings"
 	"unicode"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -27,28 +26,29 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 		hint = text.MembersTip
 	}
 	fields := []dialog.Field{{Label: text.NewUnits, Lines: 12, Table: true, Hint: c.T(hint)}}
-	return dialog.NewForm(text.Capital(c.T(text.MembersList)), fields, c.Explain, func(v []string) (tea.Msg, error) {
-		r, err := typedRoster(strings.Split(v[0], "\n"), c.Form.Persons)
-		if err != nil {
-			return nil, err
-		}
-		plan := roster.NewPlan(c.Meeting, r, func() string { return string(c.NewID()) })
-		for _, e := range plan.Entries {
-			if e.State == roster.Refused {
-				return nil, wrongLine(e.Unit, e.Problems[0])
+	return dialog.NewForm(text.Capital(c.T(text.MembersList)), fields, c.Explain,
+		func(v []string) (request.Request, error) {
+			r, err := typedRoster(strings.Split(v[0], "\n"), c.Form.Persons)
+			if err != nil {
+				return nil, err
 			}
-		}
-		bodies := plan.Bodies()
-		if len(bodies) == 0 {
-			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
-		}
-		said := c.T(text.RosterTaken, plan.Count(roster.New), plan.Count(roster.Changed))
-		if len(r.Left) > 0 {
-			said += " " + c.T(text.ListLeft,
-				strings.Join(ui.Labels(r.Left, func(l roster.Left) string { return name.Normalize(l.Text) }), "; "))
-		}
-		return ui.RecordAll{Bodies: bodies, Then: ui.Notify{Text: said}}, nil
-	}).Keep(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).Or("ctrl+o", ui.ImportRoster{})
+			plan := roster.NewPlan(c.Meeting, r, func() string { return string(c.NewID()) })
+			for _, e := range plan.Entries {
+				if e.State == roster.Refused {
+					return nil, wrongLine(e.Unit, e.Problems[0])
+				}
+			}
+			bodies := plan.Bodies()
+			if len(bodies) == 0 {
+				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
+			}
+			said := c.T(text.RosterTaken, plan.Count(roster.New), plan.Count(roster.Changed))
+			if len(r.Left) > 0 {
+				said += " " + c.T(text.ListLeft,
+					strings.Join(ui.Labels(r.Left, func(l roster.Left) string { return name.Normalize(l.Text) }), "; "))
+			}
+			return ui.RecordAll{Bodies: bodies, Then: ui.Notify{Text: said}}, nil
+		}).Keep(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).Or("ctrl+o", ui.ImportRoster{})
 }
 
 // typedRoster reads lines as a roster is read: those of a table by the names of its columns, others as a unit each. The

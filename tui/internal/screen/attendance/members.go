@@ -3,13 +3,12 @@ package attendance
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -152,7 +151,7 @@ func toldApart(c *ui.Context, n meeting.RosterUnit) (called string, renamed []me
 }
 
 // withRenamed records a body and, as one action with it, the names that other members get by it.
-func withRenamed(c *ui.Context, b meeting.Body, renamed []meeting.RosterUnit) (tea.Msg, error) {
+func withRenamed(c *ui.Context, b meeting.Body, renamed []meeting.RosterUnit) (request.Request, error) {
 	decided, err := c.CheckedRecord(b)
 	if err != nil || renamed == nil {
 		return decided, err

@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
@@ -86,8 +85,8 @@ func (a *Screen) unitActions(c *ui.Context) []ui.Action {
 		rest, add, ui.Action{
 			Keys:  []string{ui.AnyLetter},
 			Name:  text.FindName,
-			DoKey: func(key string) tea.Msg { return ui.OpenDialog{Dialog: a.find(c, key)} },
-			Do:    func() tea.Msg { return ui.OpenDialog{Dialog: a.find(c, "")} },
+			DoKey: func(key string) request.Request { return ui.OpenDialog{Dialog: a.find(c, key)} },
+			Do:    func() request.Request { return ui.OpenDialog{Dialog: a.find(c, "")} },
 		},
 		ui.DialogAction(
 			[]string{"ctrl+e"}, text.UnitEdit,
@@ -107,9 +106,9 @@ func (a *Screen) find(c *ui.Context, first string) dialog.Dialog {
 			Label:  u.Label(),
 			Also:   u.Attendee().Name,
 			Detail: ui.JoinParts(people.NamesakeDetail(c, u), c.T(text.Statuses[u.Status])),
-			Out: func() {
+			Out: request.Call(func() {
 				a.units.Index, a.stayed = max(0, slices.Index(people.MemberIDs(c.Meeting.Units), u.ID)), ""
-			},
+			}),
 		}
 	}
 	return dialog.NewPick(c.T(text.FindName), options, nil).Typed(strings.TrimPrefix(first, "shift+"))
@@ -173,7 +172,7 @@ func (a *Screen) unitForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		fields = append(fields, dialog.Field{Label: text.Formerly, Value: n.Formerly, Hint: c.T(text.FormerlyTip)})
 	}
 	return dialog.NewForm(c.T(title), append(fields, ui.Fields(joins)...), c.Explain,
-		func(v []string) (tea.Msg, error) {
+		func(v []string) (request.Request, error) {
 			is := meeting.RosterUnit{ID: n.ID, Phone: phone, Formerly: n.Formerly}
 			if is.Name, is.Representative = read(v); !c.Form.Persons && joins == nil {
 				is.Formerly = v[len(v)-1]

@@ -3,13 +3,12 @@ package decisions
 import (
 	"strconv"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/text"
@@ -239,7 +238,7 @@ func (d *Screen) pledgeActions(c *ui.Context) []ui.Action {
 	rest := people.MemberIDs(c.Meeting.Unsigned())
 	sign := c.RecordAction([]string{"space", "enter"}, text.PledgeSign, meeting.PledgeSigned{Units: []meeting.ID{u.ID}})
 	do := sign.Do
-	sign.Do = func() tea.Msg { d.pledge.Index = min(d.pledge.Index+1, len(c.Meeting.Units)-1); return do() }
+	sign.Do = func() request.Request { d.pledge.Index = min(d.pledge.Index+1, len(c.Meeting.Units)-1); return do() }
 	if u.Signed {
 		sign = c.RecordAction([]string{"space", "enter"}, text.PledgeUnsign, meeting.PledgeStruck{Unit: u.ID})
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -125,7 +127,7 @@ func hexadecimal(query string) string {
 func (h *Dialog) Discreet() bool { return true }
 
 // Update handles the keys that move through, filter and close the list.
-func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, tea.Msg) {
+func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		h.find.Update(msg)

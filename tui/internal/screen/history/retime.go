@@ -3,10 +3,9 @@ package history
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -22,7 +21,7 @@ func RetimeAction(c *ui.Context) ui.Action {
 		}
 		return nil
 	}
-	return ui.Action{Keys: []string{"ctrl+t"}, Name: text.RetimeName, DisabledReason: why, Do: func() tea.Msg {
+	return ui.Action{Keys: []string{"ctrl+t"}, Name: text.RetimeName, DisabledReason: why, Do: func() request.Request {
 		return ui.OpenDialog{Dialog: retimePick(c)}
 	}}
 }

@@ -3,11 +3,10 @@ package history
 import (
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -86,8 +85,8 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 	}
 	act.Name = lang.Same(u.name[c.Lang]) // what somebody typed in it is not worded anew
 	body := u.body
-	act.Do = func() tea.Msg {
-		then := []tea.Msg{ui.Notify{Text: c.T(text.Undone, words(c))}}
+	act.Do = func() request.Request {
+		then := request.Batch{ui.Notify{Text: c.T(text.Undone, words(c))}}
 		switch step.Body.(type) {
 		case meeting.ItemBegun, meeting.ItemFinished, meeting.ItemSkipped:
 			then = append(then, ui.FollowAgenda{}) // what is written next is about the item that runs again
@@ -127,7 +126,7 @@ func RedoAction(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
 	}
 	words := func(c *ui.Context) string { return redoing(c, step) }
 	act.Name = lang.Same(naming(c, text.RedoOf, words)[c.Lang])
-	act.Do = func() tea.Msg {
+	act.Do = func() request.Request {
 		said := ui.Notify{Text: c.T(text.Redone, words(c))}
 		return ui.Record{
 			Body: meeting.Redone{Seq: step.Event.Seq},

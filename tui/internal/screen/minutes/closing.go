@@ -3,12 +3,11 @@ package minutes
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/people"
@@ -23,13 +22,15 @@ import (
 // ask for confirmation.
 func CloseAction(c *ui.Context) ui.Action {
 	if !c.Meeting.Signing.IsZero() {
-		return ui.Action{Keys: []string{"f8"}, Name: text.HandOverName, Do: func() tea.Msg { return ui.HandOver{} }}
+		return ui.Action{
+			Keys: []string{"f8"}, Name: text.HandOverName, Do: func() request.Request { return ui.HandOver{} },
+		}
 	}
 	name, body, line, lacking := text.AdjournName, meeting.Body(meeting.Closed{Draft: true}), text.AdjournLine, text.MissingLater
 	if c.Meeting.Finishing() {
 		name, body, line, lacking = text.SignName, meeting.MinutesSigned{}, text.SignLine, text.MissingWords
 	}
-	return ui.Action{Keys: []string{"f8"}, Name: name, DisabledReason: c.CheckFunc(body), Do: func() tea.Msg {
+	return ui.Action{Keys: []string{"f8"}, Name: name, DisabledReason: c.CheckFunc(body), Do: func() request.Request {
 		lines := []string{c.T(line)}
 		list := func(head lang.Text, missing lacks) {
 			if len(missing) > 0 {
@@ -100,7 +101,7 @@ type Omission struct {
 	// Description names the missing detail.
 	Description string
 	// Fix opens the dialog that adds it.
-	Fix tea.Msg
+	Fix request.Request
 }
 
 // MissingNumber returns an omission if a closed Vietnamese meeting's minutes
@@ -174,7 +175,7 @@ var mends = map[paper.Lack]ui.GoTo{
 // FixRequest returns a request that opens the form or screen where the content
 // that a document lacks is entered. It returns nil if that content can no
 // longer be added.
-func FixRequest(c *ui.Context, lack paper.Lack) tea.Msg {
+func FixRequest(c *ui.Context, lack paper.Lack) request.Request {
 	if lack == paper.NoPledge && c.Meeting.Signing.IsZero() {
 		return ui.BuildDialog(func() dialog.Dialog { return setup.PledgeForm(c) })
 	}

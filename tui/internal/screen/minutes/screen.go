@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -108,17 +107,17 @@ func OffersDocument(m *meeting.Meeting, k paper.Kind) bool {
 // Actions returns the actions that scroll, switch and export documents.
 func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	step := func(key string, name lang.Text, by int) ui.Action {
-		return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() tea.Msg {
+		return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 			s.from = max(0, s.first()+by)
 			return nil
 		}}
 	}
 	page := max(1, c.H-5)
 	turn := func(key string, name lang.Text, by int) ui.Action {
-		return ui.Action{Keys: []string{key}, Name: name, Do: func() tea.Msg { s.turn(c, by); return nil }}
+		return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request { s.turn(c, by); return nil }}
 	}
 	return []ui.Action{
-		{Keys: []string{"enter"}, Name: text.ExportName, Do: func() tea.Msg { return ui.ExportDocuments{} }},
+		{Keys: []string{"enter"}, Name: text.ExportName, Do: func() request.Request { return ui.ExportDocuments{} }},
 		turn("right", text.PaperTurn, 1), turn("left", text.PaperTurnBack, -1),
 		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page),
 		step("pgdown", text.PageDown, page),

@@ -5,11 +5,10 @@ import (
 	"strconv"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -26,7 +25,7 @@ type Plan struct {
 	Organisation  string          // empty if the user has yet to enter it
 	Year          int             // the year that the meeting is about; 0 for the current one
 	PendingTopics []meeting.Topic // the parts to review after creation
-	Then          tea.Msg         // handled after creation; may be nil
+	Then          request.Request // handled after creation; may be nil
 
 	// PreviousStart is when the preceding meeting began, or zero if there is
 	// none. A meeting that follows another takes its organisation and year.
@@ -35,6 +34,9 @@ type Plan struct {
 
 // Start is a request to open the [Form] for a plan and create the meeting.
 type Start struct{ Plan }
+
+// IsRequest implements [request.Request].
+func (Start) IsRequest() {}
 
 // FromTemplate returns the plan for a meeting of the given type. A yearly
 // meeting starts today at 14:00 unless that has passed. Any other starts within
@@ -76,7 +78,7 @@ func lastCity(known []meeting.Summary) string {
 // meeting b. It passes the request that creates the meeting to done, and
 // returns done's result. For a meeting that follows another, it asks for fewer
 // details.
-func Form(f widget.Frame, b Plan, now time.Time, done func(ui.CreateMeeting) tea.Msg) dialog.Dialog {
+func Form(f widget.Frame, b Plan, now time.Time, done func(ui.CreateMeeting) request.Request) dialog.Dialog {
 	i := b.Setup(b.Organisation, cmp.Or(b.Year, now.Year())).Info
 	f.Locale, f.Form = i.Locale, i.Form
 	questions := b.questions(f, i)
@@ -88,28 +90,29 @@ func Form(f widget.Frame, b Plan, now time.Time, done func(ui.CreateMeeting) tea
 		title = text.AfterName
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
-	return dialog.NewForm(text.Capital(f.T(title)), ui.Fields(questions), explain, func(v []string) (tea.Msg, error) {
-		said, err := ui.ParseAnswers(questions, v, i)
-		if err == nil && said.Cluster == "" {
-			err = &dialog.FieldError{Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
-		}
-		if err != nil {
-			return nil, err
-		}
-		zone := meeting.InferZone(i.Start.In(i.Locale.Zone()), now.Location())
-		s := b.Setup(said.Cluster, said.Year)
-		into := &s.Info
-		into.Title, into.Cluster, into.Superior, into.Place, into.City = said.Title, said.Cluster, said.Superior, said.Place, said.City
-		into.Start, into.Locale = meeting.StartIn(said.Start.In(i.Locale.Zone()), i.Locale.Language, zone)
-		if b.PreviousStart.IsZero() && i.Form.Every != meeting.Yearly { // it is about no year but its own
-			into.Year = into.Start.In(into.Locale.Zone()).Year()
-		}
-		bodies := append([]meeting.Body{meeting.Created{Setup: s}}, b.ExtraEvents...)
-		if _, err := meeting.Begin(bodies, now, meeting.SecretarySeat); err != nil {
-			return nil, err
-		}
-		return done(ui.CreateMeeting{Bodies: bodies, PendingTopics: b.PendingTopics, Then: b.Then}), nil
-	}).Needed().InLocale(i.Locale)
+	return dialog.NewForm(text.Capital(f.T(title)), ui.Fields(questions), explain,
+		func(v []string) (request.Request, error) {
+			said, err := ui.ParseAnswers(questions, v, i)
+			if err == nil && said.Cluster == "" {
+				err = &dialog.FieldError{Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
+			}
+			if err != nil {
+				return nil, err
+			}
+			zone := meeting.InferZone(i.Start.In(i.Locale.Zone()), now.Location())
+			s := b.Setup(said.Cluster, said.Year)
+			into := &s.Info
+			into.Title, into.Cluster, into.Superior, into.Place, into.City = said.Title, said.Cluster, said.Superior, said.Place, said.City
+			into.Start, into.Locale = meeting.StartIn(said.Start.In(i.Locale.Zone()), i.Locale.Language, zone)
+			if b.PreviousStart.IsZero() && i.Form.Every != meeting.Yearly { // it is about no year but its own
+				into.Year = into.Start.In(into.Locale.Zone()).Year()
+			}
+			bodies := append([]meeting.Body{meeting.Created{Setup: s}}, b.ExtraEvents...)
+			if _, err := meeting.Begin(bodies, now, meeting.SecretarySeat); err != nil {
+				return nil, err
+			}
+			return done(ui.CreateMeeting{Bodies: bodies, PendingTopics: b.PendingTopics, Then: b.Then}), nil
+		}).Needed().InLocale(i.Locale)
 }
 
 // questions are about who meets, what the meeting is called, and when and where it is.

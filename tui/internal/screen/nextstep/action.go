@@ -4,11 +4,10 @@ import (
 	"slices"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
@@ -65,12 +64,14 @@ func capital(w lang.Text) lang.Text {
 const early = 6 * time.Hour
 
 // duty is what each duty is called, and what its key does. Where that is done on a screen of its own, the key first goes there.
-func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Text, func() tea.Msg) {
-	build := func(form func() dialog.Dialog) func() tea.Msg { return func() tea.Msg { return ui.BuildDialog(form) } }
-	say := func(body meeting.Body, then ...tea.Msg) func() tea.Msg {
-		return func() tea.Msg { return ui.Record{Body: body, Then: then} }
+func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Text, func() request.Request) {
+	build := func(form func() dialog.Dialog) func() request.Request {
+		return func() request.Request { return ui.BuildDialog(form) }
 	}
-	officer := func(r meeting.Role) func() tea.Msg {
+	say := func(body meeting.Body, then ...request.Request) func() request.Request {
+		return func() request.Request { return ui.Record{Body: body, Then: request.Batch(then)} }
+	}
+	officer := func(r meeting.Role) func() request.Request {
 		return build(func() dialog.Dialog { return attendance.NewOfficerForm(c, r) })
 	}
 	switch due.Duty {
@@ -101,20 +102,21 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 	case meeting.WritePledge:
 		return text.DuePledgeText, build(func() dialog.Dialog { return setup.PledgeForm(c) })
 	case meeting.PlanItem:
-		return text.DuePlan, func() tea.Msg { return ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"} }
+		return text.DuePlan, func() request.Request { return ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"} }
 	case meeting.PrintPapers:
-		return text.DuePapers, func() tea.Msg { return ui.ExportDocuments{} }
+		return text.DuePapers, func() request.Request { return ui.ExportDocuments{} }
 	case meeting.PrintNotice:
 		return text.DueNotice, build(func() dialog.Dialog { return setup.NoticeForm(c) })
 	case meeting.PrintMinutes:
-		return text.DueMinutes, func() tea.Msg { return ui.ExportDocuments{} }
+		return text.DueMinutes, func() request.Request { return ui.ExportDocuments{} }
 	case meeting.BeginItem:
 		begin := agenda.WithTodaysOffset(c, ui.Record{
-			Body: meeting.ItemBegun{Item: due.Item.ID}, Then: []tea.Msg{ui.FollowAgenda{}, recordedOn[due.Item.Part]},
+			Body: meeting.ItemBegun{Item: due.Item.ID},
+			Then: request.Batch{ui.FollowAgenda{}, recordedOn[due.Item.Part]},
 		})
-		do := func() tea.Msg { return begin }
+		do := func() request.Request { return begin }
 		if start := c.Meeting.Info.Start; c.Meeting.Phase() == meeting.Planned && start.Sub(c.Now) > early {
-			do = func() tea.Msg {
+			do = func() request.Request {
 				line := c.T(text.OpenEarly, text.Date(c.Lang, c.Locale, start), c.Hour(start))
 				return ui.OpenDialog{
 					Dialog: dialog.NewConfirm(c.Clock, text.Capital(c.T(text.MeetingOpen))+"?", []string{line},
@@ -125,7 +127,7 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		return c.Filled(text.DueItem, due.Item.Number, due.Item.Name), do
 	case meeting.MarkAttendance:
 		if at != ui.AttendanceScreen {
-			return text.DueAttendance, func() tea.Msg { return recordedOn[meeting.RollCall] }
+			return text.DueAttendance, func() request.Request { return recordedOn[meeting.RollCall] }
 		}
 		if rest := people.UnmarkedMembers(c); len(rest) < len(c.Meeting.Units) {
 			return text.DueMarkRest.With(len(rest)), build(func() dialog.Dialog { return markRestPicker(c, rest) })
@@ -149,22 +151,24 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 			}, nil)
 		})
 	case meeting.DeclareElected:
-		return c.Filled(text.DueElected, due.Title.Name), func() tea.Msg {
+		return c.Filled(text.DueElected, due.Title.Name), func() request.Request {
 			return vote.UnopposedActions(c, due.Title)[0].Do()
 		}
 	case meeting.PutMotion:
 		if due.Round != nil {
-			return c.Filled(text.DueAgain, due.Round.Subject), func() tea.Msg { return vote.PutAgain(c, due.Round) }
+			return c.Filled(text.DueAgain, due.Round.Subject), func() request.Request {
+				return vote.PutAgain(c, due.Round)
+			}
 		}
 		if due.Motion != nil {
-			return c.Filled(text.DueMotion, due.Motion.Question), func() tea.Msg {
+			return c.Filled(text.DueMotion, due.Motion.Question), func() request.Request {
 				return vote.PutSubmission(c, due.Item, due.Motion)
 			}
 		}
 		if vote.ItemMotionText(c, due.Item) == "" {
 			return capital(text.MotionOpen), vote.MotionAction(c).Do
 		}
-		return c.Filled(text.DueMotion, vote.ItemMotionText(c, due.Item)), func() tea.Msg {
+		return c.Filled(text.DueMotion, vote.ItemMotionText(c, due.Item)), func() request.Request {
 			return vote.PutItemMotion(c, due.Item)
 		}
 	case meeting.NoteSpeech:
@@ -181,8 +185,8 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		return c.Filled(text.DueGuest, guests[0].Person.Called()),
 			build(func() dialog.Dialog { return speakers.GuestPicker(c, due.Item, guests) })
 	case meeting.QueueSpeaker:
-		return text.DueSpeaker, func() tea.Msg {
-			return []tea.Msg{
+		return text.DueSpeaker, func() request.Request {
+			return request.Batch{
 				ui.GoTo{Screen: ui.SpeakersScreen}, ui.BuildDialog(func() dialog.Dialog { return speakers.Picker(c) }),
 			}
 		}
@@ -196,8 +200,8 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		pick := ui.BuildDialog(func() dialog.Dialog {
 			return nominations.NomineePicker(c, due.Title, ui.RunNextStep{})
 		})
-		return c.Filled(words, due.Title.Name), func() tea.Msg {
-			return []tea.Msg{ui.GoTo{Screen: ui.NominationsScreen, Title: due.Title.ID}, pick}
+		return c.Filled(words, due.Title.Name), func() request.Request {
+			return request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: due.Title.ID}, pick}
 		}
 	case meeting.CloseList:
 		n := len(c.Meeting.Candidates(due.Title))
@@ -206,7 +210,7 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		return c.Filled(text.DueList, due.Title.Name, n), closed
 	case meeting.OpenVote, meeting.SettleSeats:
 		if due.Round != nil {
-			return c.Filled(text.DueSeats, due.Title.Name), func() tea.Msg {
+			return c.Filled(text.DueSeats, due.Title.Name), func() request.Request {
 				return voting.ContinueRound(at, due.Round)
 			}
 		}
@@ -226,7 +230,7 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		if !due.Title.Closed { // its names are those that another vote has chosen
 			return words, say(meeting.NominationsClosed{Title: due.Title.ID}, begin)
 		}
-		return words, func() tea.Msg { return begin }
+		return words, func() request.Request { return begin }
 	case meeting.IssuePapers, meeting.CountVotes, meeting.CompareCounts, meeting.DeclareResult:
 		return vote.CountingStep(c, due, at, voting)
 	case meeting.NameHeads:
@@ -237,7 +241,7 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 			Body: meeting.PledgeSigned{Units: people.MemberIDs(units)}, Then: recordedOn[meeting.Pledging],
 		}
 		if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.Pledging {
-			return text.DuePledge.With(len(units)), func() tea.Msg { return sign }
+			return text.DuePledge.With(len(units)), func() request.Request { return sign }
 		}
 		return missed(c, text.DueUnsigned, text.PledgeRest, units, sign)
 	case meeting.MarkAbsent:
@@ -253,7 +257,7 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 }
 
 // setUp has something of a new meeting entered, or looked at as it is proposed.
-func setUp(c *ui.Context, topic meeting.Topic) func() tea.Msg {
+func setUp(c *ui.Context, topic meeting.Topic) func() request.Request {
 	there, form := ui.GoTo{Screen: ui.AgendaScreen}, func() dialog.Dialog { return agenda.Form(c) }
 	switch topic {
 	case meeting.AskMembers:
@@ -267,16 +271,18 @@ func setUp(c *ui.Context, topic meeting.Topic) func() tea.Msg {
 	case meeting.AskPapers:
 		form = func() dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) }
 	case meeting.AskBallots: // each has a form of its own
-		return func() tea.Msg { return ui.GoTo{Screen: ui.NominationsScreen} }
+		return func() request.Request { return ui.GoTo{Screen: ui.NominationsScreen} }
 	case meeting.AskAgenda:
 	}
-	return func() tea.Msg { return []tea.Msg{there, ui.BuildDialog(form)} }
+	return func() request.Request { return request.Batch{there, ui.BuildDialog(form)} }
 }
 
 // missed asks about something that some have not done, and that is late now: it may be so.
-func missed(c *ui.Context, what, yes lang.Text, units []*meeting.Unit, done ui.Record) (lang.Text, func() tea.Msg) {
+func missed(
+	c *ui.Context, what, yes lang.Text, units []*meeting.Unit, done ui.Record,
+) (lang.Text, func() request.Request) {
 	what = what.With(len(units))
-	return what, func() tea.Msg {
+	return what, func() request.Request {
 		var names []string
 		for _, u := range units {
 			names = append(names, u.Name)

@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"strconv"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -37,7 +36,7 @@ func (n *Screen) many(c *ui.Context, t *meeting.Title) []ui.Action {
 		Keys:           []string{"ctrl+d"},
 		Name:           text.NominateRegistered,
 		DisabledReason: why,
-		Do: func() tea.Msg {
+		Do: func() request.Request {
 			b := meeting.NominatedAll{Title: t.ID}
 			for _, r := range lines {
 				b.Nominees = append(b.Nominees, c.Meeting.Nominate(r, c.NewID()))

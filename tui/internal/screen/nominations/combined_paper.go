@@ -3,10 +3,9 @@ package nominations
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -29,14 +28,14 @@ func CombinedPaperActions(c *ui.Context) []ui.Action {
 			group.Items, group.On = append(group.Items, t.Name), append(group.On, t.Shared || !chosen)
 		}
 		return dialog.NewChecks(text.Capital(c.T(text.SheetChoose)), []dialog.Group{group},
-			func(ticked []dialog.Group) tea.Msg {
+			func(ticked []dialog.Group) request.Request {
 				return share(c, titles, ticked[0].On)
 			})
 	})}
 }
 
 // share records which titles are on the sheet: one alone is on none.
-func share(c *ui.Context, titles []*meeting.Title, on []bool) tea.Msg {
+func share(c *ui.Context, titles []*meeting.Title, on []bool) request.Request {
 	n := len(slices.DeleteFunc(slices.Clone(on), func(ticked bool) bool { return !ticked }))
 	said := ui.Notify{Text: c.T(text.SheetHead, n) + "."}
 	if n < 2 {

@@ -6,12 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/text"
@@ -158,7 +157,7 @@ func (n *Screen) profiles(c *ui.Context, t *meeting.Title) ui.Action {
 func (n *Screen) keepProfile(c *ui.Context, t *meeting.Title) ui.Action {
 	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileKeep, nil, func() dialog.Dialog {
 		fields := []dialog.Field{{Label: text.ProfileName, Value: c.Meeting.Info.Cluster}}
-		return dialog.NewForm(c.T(text.ProfileKeep), fields, c.Explain, func(v []string) (tea.Msg, error) {
+		return dialog.NewForm(c.T(text.ProfileKeep), fields, c.Explain, func(v []string) (request.Request, error) {
 			if v[0] == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
@@ -206,7 +205,7 @@ func (n *Screen) rulings(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) 
 // NomineePicker returns a dialog that nominates a member, or a person whose
 // name is typed, for t. The optional request then is handled after the
 // nomination is saved.
-func NomineePicker(c *ui.Context, t *meeting.Title, then ...tea.Msg) dialog.Dialog {
+func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dialog.Dialog {
 	var opts []dialog.Option
 	scored := scores.RankingByMember(c.Meeting)
 	for _, u := range c.Meeting.Units {
@@ -221,13 +220,13 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...tea.Msg) dialog.Dial
 	if n := len(t.Nominees); n > 0 {
 		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(t.Nominees[n-1]))
 	}
-	return dialog.NewPick(title, opts, func(typed string) tea.Msg {
+	return dialog.NewPick(title, opts, func(typed string) request.Request {
 		return ui.OpenDialog{Dialog: byForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed, then...)}
 	}).OfMembers().FromPossible()
 }
 
 func byForm(
-	c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string, then ...tea.Msg,
+	c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string, then ...request.Request,
 ) dialog.Dialog {
 	held := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
 	fields := []dialog.Field{

@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -15,7 +14,9 @@ import (
 // ImportAction returns the action that imports members, their attendees and
 // their scores from a file. It is disabled once the meeting has closed.
 func ImportAction(c *ui.Context) ui.Action {
-	a := ui.Action{Keys: []string{"ctrl+o"}, Name: text.RosterTake, Do: func() tea.Msg { return ui.ImportRoster{} }}
+	a := ui.Action{
+		Keys: []string{"ctrl+o"}, Name: text.RosterTake, Do: func() request.Request { return ui.ImportRoster{} },
+	}
 	if !c.Meeting.About(meeting.Scores) {
 		a.Name = text.RosterMembers
 	}

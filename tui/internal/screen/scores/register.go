@@ -5,11 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -97,7 +96,7 @@ func registerUnits(c *ui.Context, t *meeting.Title) ui.Action {
 			rest = append(rest, u)
 		}
 	}
-	a := ui.Action{Keys: []string{"ctrl+a"}, Name: text.RegisterUnits, Do: func() tea.Msg {
+	a := ui.Action{Keys: []string{"ctrl+a"}, Name: text.RegisterUnits, Do: func() request.Request {
 		var b meeting.Registered
 		for _, u := range rest {
 			b.Registrations = append(b.Registrations, meeting.NewRegistration{ID: c.NewID(), Title: t.ID, Unit: u.ID})

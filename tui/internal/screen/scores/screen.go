@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -167,7 +166,7 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 		return pointsOr(c, total, ok)
 	}
 	clock := c.Clock
-	sheet.Submit = func(cells [][]string) (tea.Msg, error) {
+	sheet.Submit = func(cells [][]string) (request.Request, error) {
 		var b meeting.ScoresEntered
 		for i, row := range cells {
 			for j, value := range row {

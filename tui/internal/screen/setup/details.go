@@ -7,11 +7,10 @@ import (
 	"strings"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -151,7 +150,7 @@ func DetailsAction(c *ui.Context) ui.Action {
 	return ui.Action{
 		Name:           name,
 		DisabledReason: c.CheckFunc(probe),
-		Do:             func() tea.Msg { return ui.OpenDialog{Dialog: DetailsForm(c)} },
+		Do:             func() request.Request { return ui.OpenDialog{Dialog: DetailsForm(c)} },
 	}
 }
 
@@ -289,7 +288,7 @@ func AmendAction(c *ui.Context) ui.Action {
 		Name:           text.AmendName,
 		DisabledReason: why,
 		TakesText:      true,
-		Do: func() tea.Msg {
+		Do: func() request.Request {
 			if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.LastTime {
 				return ui.OpenDialog{Dialog: correctionNote(c, it)}
 			}

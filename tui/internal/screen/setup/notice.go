@@ -5,11 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -52,15 +51,16 @@ func NoticeForm(c *ui.Context) dialog.Dialog {
 			questions = append(questions, q)
 		}
 	}
-	return dialog.NewForm(c.T(text.DueNotice), ui.Fields(questions), c.Explain, func(v []string) (tea.Msg, error) {
-		i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
-		if err != nil {
-			return nil, err
-		}
-		done, err := c.CheckedRecord(meeting.InfoChanged{Info: i}, ui.ExportDocuments{Notice: true})
-		if errors.Is(err, meeting.ErrNoChange) {
-			return ui.ExportDocuments{Notice: true}, nil
-		}
-		return done, err
-	})
+	return dialog.NewForm(c.T(text.DueNotice), ui.Fields(questions), c.Explain,
+		func(v []string) (request.Request, error) {
+			i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
+			if err != nil {
+				return nil, err
+			}
+			done, err := c.CheckedRecord(meeting.InfoChanged{Info: i}, ui.ExportDocuments{Notice: true})
+			if errors.Is(err, meeting.ErrNoChange) {
+				return ui.ExportDocuments{Notice: true}, nil
+			}
+			return done, err
+		})
 }

@@ -3,6 +3,8 @@ package setup
 import (
 	"path/filepath"
 
+	"thuky/tui/internal/request"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -25,7 +27,7 @@ type PhraseStore interface {
 func PhrasesAction(c *ui.Context, from PhraseStore) ui.Action {
 	read := func() tea.Msg {
 		own, path, made, err := from.Phrases()
-		return func(now *ui.Context) tea.Msg {
+		return ui.WithContext(func(now *ui.Context) request.Request {
 			switch {
 			case now.MeetingID != c.MeetingID: // it was left meanwhile
 				return nil
@@ -33,7 +35,7 @@ func PhrasesAction(c *ui.Context, from PhraseStore) ui.Action {
 				return ui.OpenDialog{Dialog: dialog.NewMessage(now.T(text.Failed), text.Explain(now, err))}
 			case made:
 				folder := filepath.Dir(path)
-				show := ui.RunInBackground(func() error { return from.Open(folder) })
+				show := request.Try(func() error { return from.Open(folder) })
 				return ui.OpenDialog{
 					Dialog: dialog.NewConfirm(now.Clock, now.T(text.PhrasesMade),
 						[]string{path, "", now.T(text.PhrasesHow)},
@@ -41,20 +43,20 @@ func PhrasesAction(c *ui.Context, from PhraseStore) ui.Action {
 				}
 			}
 			return takePhrases(now, own)
-		}
+		})
 	}
-	return ui.Action{Name: text.PhrasesName, Do: func() tea.Msg { return tea.Cmd(read) }}
+	return ui.Action{Name: text.PhrasesName, Do: func() request.Request { return request.Background(read) }}
 }
 
 // takePhrases puts them on the papers; once the minutes are signed as an amendment, with a reason.
-func takePhrases(c *ui.Context, own phrase.Set) tea.Msg {
+func takePhrases(c *ui.Context, own phrase.Set) request.Request {
 	if c.Meeting.Signing.IsZero() {
 		return ui.Record{
 			Body: meeting.PhrasesSet{Phrases: own}, Then: ui.Notify{Text: c.T(text.PhrasesTaken, len(own))},
 		}
 	}
 	if err := c.Meeting.Check(meeting.PhrasesAmended{Phrases: own, Reason: "?", By: "?"}, c.Now); err != nil {
-		return err
+		return request.Error{Err: err}
 	}
 	return ui.OpenDialog{Dialog: c.NewForm(c.T(text.PhrasesAmend), amendingFields,
 		func(v []string) (meeting.Body, error) {

@@ -7,12 +7,11 @@ import (
 	"strings"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -74,7 +73,7 @@ func (s *Screen) turn(c *ui.Context, sp *meeting.Speech) ui.Action {
 	if st := sp.State(); st == meeting.SpeechRunning || st == meeting.SpeechHeld {
 		end := c.RecordAction([]string{"enter"}, text.SpeechEnd, meeting.SpeechEnded{Speech: sp.ID})
 		do := end.Do
-		end.Do = func() tea.Msg { s.next(c); return do() }
+		end.Do = func() request.Request { s.next(c); return do() }
 		return end
 	}
 	return c.RecordAction([]string{"enter"}, text.SpeechBegin, meeting.SpeechBegun{Speech: sp.ID})
@@ -131,7 +130,7 @@ func Picker(c *ui.Context) dialog.Dialog {
 	for _, g := range c.Meeting.Guests {
 		option(g.Person.Called(), g.Person.Office, meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
 	}
-	return dialog.NewPick(c.T(text.SpeechAdd), opts, func(typed string) tea.Msg {
+	return dialog.NewPick(c.T(text.SpeechAdd), opts, func(typed string) request.Request {
 		n := meeting.NewSpeech{ID: c.NewID(), Speaker: typed, Seconds: usual}
 		if c.Meeting.GuestCalled(typed) != nil { // nobody times a guest
 			n.Seconds = 0
@@ -212,7 +211,7 @@ func NoteForm(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
 	return c.NewNoteForm(sp.Speaker, id, dialog.Field{Value: was}, func(s string) (meeting.Body, error) {
 		typed = s
 		return noted(c.Meeting), nil
-	}).Asking(func(decided tea.Msg) tea.Msg {
+	}).Asking(func(decided request.Request) request.Request {
 		r, _ := decided.(ui.Record)
 		r.Rebuild = func(m *meeting.Meeting) (meeting.Body, error) { return noted(m), nil }
 		return r

@@ -7,13 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -77,7 +76,7 @@ func nextPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
 }
 
 // keep saves the paper in hand as a draft. An earlier one is as it was sealed until it is mended.
-func (v *Screen) keep(c *ui.Context, r *meeting.Round, p meeting.Paper) tea.Msg {
+func (v *Screen) keep(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
 	if v.entry.again != nil {
 		v.entry.again = &p
 		return nil
@@ -108,7 +107,9 @@ func (v *Screen) paperActions(c *ui.Context, r *meeting.Round, back ui.Action) [
 // paperKeys are the keys of a ballot paper in every count, whoever enters it: enter is what Enter does with it.
 func (v *Screen) paperKeys(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
 	here := func(name lang.Text, m tally.Mark, keys ...string) ui.Action {
-		return ui.Action{Keys: keys, Name: name, Do: func() tea.Msg { return v.mark(c, r, p, v.entry.Index, m) }}
+		return ui.Action{
+			Keys: keys, Name: name, Do: func() request.Request { return v.mark(c, r, p, v.entry.Index, m) },
+		}
 	}
 	keys := []ui.Action{
 		enter,
@@ -125,18 +126,18 @@ func (v *Screen) paperKeys(c *ui.Context, r *meeting.Round, p meeting.Paper, ent
 		}
 	}
 	if v.entry.number > 0 { // Space only ends that
-		keys[1].Do = func() tea.Msg { return nil }
+		keys[1].Do = func() request.Request { return nil }
 	}
 	keys = append(keys, v.entry.MoveActions(c, len(r.Candidates))[:2]...)
 	for i, a := range keys {
-		keys[i].Do = func() tea.Msg { v.entry.number = 0; return a.Do() }
+		keys[i].Do = func() request.Request { v.entry.number = 0; return a.Do() }
 	}
 	return append(keys, v.numbers(c, r, p))
 }
 
 // mark puts a mark beside a name, or takes it away where it stands there. One paper more than were issued is asked about as it begins.
-func (v *Screen) mark(c *ui.Context, r *meeting.Round, p meeting.Paper, i int, m tally.Mark) tea.Msg {
-	put := func(m tally.Mark) tea.Msg {
+func (v *Screen) mark(c *ui.Context, r *meeting.Round, p meeting.Paper, i int, m tally.Mark) request.Request {
+	put := func(m tally.Mark) request.Request {
 		v.entry.Index, p.Marks[i] = i, m
 		return v.keep(c, r, p)
 	}
@@ -144,10 +145,10 @@ func (v *Screen) mark(c *ui.Context, r *meeting.Round, p meeting.Paper, i int, m
 		line := c.T(text.AskExtra, *r.Issued, p.Number)
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", []string{line},
 			c.T(text.PaperSeal),
-			func(*ui.Context) tea.Msg {
+			ui.WithContext(func(*ui.Context) request.Request {
 				v.entry.extra = true
 				return put(m)
-			})}
+			}))}
 	}
 	switch {
 	case p.Marks[i] != m:
@@ -160,7 +161,9 @@ func (v *Screen) mark(c *ui.Context, r *meeting.Round, p meeting.Paper, i int, m
 		return put(left)
 	}
 	option := func(word lang.Text, m tally.Mark) dialog.Option {
-		return dialog.Option{Label: text.Capital(c.T(word)), Out: func(*ui.Context) tea.Msg { return put(m) }}
+		return dialog.Option{
+			Label: text.Capital(c.T(word)), Out: ui.WithContext(func(*ui.Context) request.Request { return put(m) }),
+		}
 	}
 	options := []dialog.Option{option(text.MarkDisagree, tally.Disagree), option(text.MarkNone, tally.None)}
 	return ui.OpenDialog{Dialog: dialog.NewPick(r.Candidates[i].Name, options, nil)}
@@ -188,11 +191,11 @@ func (v *Screen) numbers(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Ac
 	if r.Rule.Strike { // tellers read out what the voter has done
 		a.Name, mark = text.StrikeName, tally.Disagree
 	}
-	a.DoKey = func(key string) tea.Msg { return v.mark(c, r, p, slices.Index(digits, key), mark) }
+	a.DoKey = func(key string) request.Request { return v.mark(c, r, p, slices.Index(digits, key), mark) }
 	if n <= len(digits) {
 		return a
 	}
-	a.DoKey = func(key string) tea.Msg {
+	a.DoKey = func(key string) request.Request {
 		number := (slices.Index(digits, key) + 1) % len(digits)
 		if open := v.entry.number; open > 0 && 10*open+number <= n {
 			p.Marks[open-1] = v.entry.under
@@ -210,7 +213,7 @@ func (v *Screen) numbers(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Ac
 // markRest marks every name that the paper says nothing of yet: on a paper with two boxes, those that were not chosen commonly bear
 // the other mark.
 func (v *Screen) markRest(c *ui.Context, r *meeting.Round, p meeting.Paper, name lang.Text, rest tally.Mark) ui.Action {
-	a := ui.Action{Keys: []string{"ctrl+a"}, Name: name, Do: func() tea.Msg {
+	a := ui.Action{Keys: []string{"ctrl+a"}, Name: name, Do: func() request.Request {
 		for i, m := range p.Marks {
 			if m == tally.None {
 				p.Marks[i] = rest
@@ -228,7 +231,7 @@ func (v *Screen) markRest(c *ui.Context, r *meeting.Round, p meeting.Paper, name
 func (v *Screen) showResult(r *meeting.Round) ui.Action {
 	return ui.Action{
 		Keys: []string{"ctrl+r"}, Name: text.ResultShow, DisabledReason: func() error { return v.counted(r) },
-		Do: func() tea.Msg { v.result = true; return nil },
+		Do: func() request.Request { v.result = true; return nil },
 	}
 }
 
@@ -246,10 +249,10 @@ func (v *Screen) spoil(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Acti
 		return ui.Action{
 			Keys: []string{"ctrl+x"},
 			Name: text.PaperUnspoil,
-			Do:   func() tea.Msg { p.Spoiled = ""; return v.keep(c, r, p) },
+			Do:   func() request.Request { p.Spoiled = ""; return v.keep(c, r, p) },
 		}
 	}
-	set := func(reason string) tea.Msg {
+	set := func(reason string) request.Request {
 		spoiled := p
 		spoiled.Spoiled = reason
 		return v.seal(c, r, spoiled).Do()
@@ -258,12 +261,12 @@ func (v *Screen) spoil(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Acti
 }
 
 // spoilPick asks why a paper is invalid.
-func spoilPick(c *ui.Context, set func(reason string) tea.Msg) dialog.Dialog {
+func spoilPick(c *ui.Context, set func(reason string) request.Request) dialog.Dialog {
 	var opts []dialog.Option
 	for _, w := range text.SpoilReasons {
 		opts = append(opts, dialog.Option{Label: c.T(w), Out: set(c.Own(w))})
 	}
-	return dialog.NewPick(c.T(text.PaperSpoil), opts, func(typed string) tea.Msg {
+	return dialog.NewPick(c.T(text.PaperSpoil), opts, func(typed string) request.Request {
 		if !ui.LooksLikeReason(typed) {
 			return ui.OpenDialog{Dialog: spoilPick(c, set)}
 		}
@@ -278,7 +281,7 @@ func (v *Screen) turnTo(r *meeting.Round, key string, name lang.Text, by int) ui
 	if v.entry.again != nil {
 		to = v.entry.again.Number + by
 	}
-	a := ui.Action{Keys: []string{key}, Name: name, Do: func() tea.Msg {
+	a := ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
 		if v.entry = (entry{}); to <= n {
 			v.lookAt(r, to)
 		}

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -26,7 +25,7 @@ func handsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 	}
 	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.Explain,
-		func(val []string) (tea.Msg, error) {
+		func(val []string) (request.Request, error) {
 			if seen := val[0]; r.Title == "" && (seen == "+" || seen == "-") {
 				return c.CheckedRecord(meeting.ConsensusAsked{Round: r.ID, Agreed: seen == "+"})
 			}
@@ -50,7 +49,7 @@ func handsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 }
 
 // hands records votes, once it is known how many were against wherever that could change the result.
-func hands(c *ui.Context, r *meeting.Round, votes []tally.Votes) (tea.Msg, error) {
+func hands(c *ui.Context, r *meeting.Round, votes []tally.Votes) (request.Request, error) {
 	for i := range votes {
 		if !r.Certain(i, votes[i]) {
 			return ui.OpenDialog{Dialog: against(c, r, votes, i)}, nil
@@ -74,7 +73,7 @@ func against(c *ui.Context, r *meeting.Round, votes []tally.Votes, i int) dialog
 			}
 			return heard(c, r, i, agree+s)
 		},
-	}}, c.Explain, func(val []string) (tea.Msg, error) {
+	}}, c.Explain, func(val []string) (request.Request, error) {
 		v, err := readHands(r, i, agree+val[0])
 		if err != nil {
 			return nil, err

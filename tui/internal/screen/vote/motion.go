@@ -5,14 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
@@ -88,14 +87,14 @@ func matter(c *ui.Context, x motion) ui.Question[motion] {
 
 // PutItemMotion returns a request that puts the motion proposed by the agenda
 // item it to the vote.
-func PutItemMotion(c *ui.Context, it *meeting.Item) tea.Msg {
+func PutItemMotion(c *ui.Context, it *meeting.Item) request.Request {
 	x := newMotion(c)
 	x.Question = ItemMotionText(c, it)
 	return putMoved(c, x)
 }
 
 // putMoved puts a motion that is worded, and asks only who moved it, where that is recorded and nobody has said so.
-func putMoved(c *ui.Context, x motion) tea.Msg {
+func putMoved(c *ui.Context, x motion) request.Request {
 	if movers := movers(c, x.Motion); movers != nil && x.Mover == "" {
 		return ui.OpenDialog{Dialog: put(c, lang.Same(x.Question), movers, x)}
 	}
@@ -116,7 +115,7 @@ func DueMotionText(c *ui.Context, due meeting.Due) string {
 
 // PutAgain returns a request that repeats the vote r, whose result was declared
 // void, with the same motion and rule.
-func PutAgain(c *ui.Context, r *meeting.Round) tea.Msg {
+func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	x := newMotion(c)
 	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
 	x.rule.Method, x.rule.Rule = r.Method, r.Rule
@@ -331,7 +330,7 @@ func UnopposedActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if c.Locale.Lang() == lang.Vietnamese || c.Meeting.Check(b, c.Now) != nil {
 		return nil
 	}
-	return []ui.Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Do: func() tea.Msg {
+	return []ui.Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Do: func() request.Request {
 		declared := ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
 		next, _ := c.Meeting.NextRound(t) // there is one, or it would be refused
 		if held := nominations.OfficeHolderWarning(c, t, next.Candidates...); held != "" {

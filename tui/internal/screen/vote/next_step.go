@@ -3,10 +3,9 @@ package vote
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -14,7 +13,7 @@ import (
 
 // CountingStep returns the label and the function of the next step in an open
 // vote. at is the number of the current screen.
-func CountingStep(c *ui.Context, due meeting.Due, at int, v *Screen) (lang.Text, func() tea.Msg) {
+func CountingStep(c *ui.Context, due meeting.Due, at int, v *Screen) (lang.Text, func() request.Request) {
 	duty, pile := due.Duty, c.Meeting.Pile(due.Round)
 	if duty == meeting.DeclareResult && v.CheckNoPartialPaper(c, due.Round) != nil {
 		duty = meeting.CountVotes
@@ -32,7 +31,7 @@ func CountingStep(c *ui.Context, due meeting.Due, at int, v *Screen) (lang.Text,
 	if duty == meeting.DeclareResult { // title by title
 		about = due.Round
 	}
-	return c.Filled(words, roomview.Heading(c.Frame, about)), func() tea.Msg {
+	return c.Filled(words, roomview.Heading(c.Frame, about)), func() request.Request {
 		var ask ui.Action
 		switch duty {
 		case meeting.IssuePapers:
@@ -41,7 +40,7 @@ func CountingStep(c *ui.Context, due meeting.Due, at int, v *Screen) (lang.Text,
 			ask = v.declare(c, due.Round)
 		}
 		if ask.Do != nil && ask.Err() == nil {
-			return []tea.Msg{ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}, ask.Do()}
+			return request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}, ask.Do()}
 		}
 		return v.ContinueRound(at, pile)
 	}
@@ -51,12 +50,12 @@ func CountingStep(c *ui.Context, due meeting.Due, at int, v *Screen) (lang.Text,
 // the request does what Enter does, unless that would enter a vote that the
 // user must first read or hear: then it explains how to enter it. at is the
 // number of the current screen.
-func (v *Screen) ContinueRound(at int, r *meeting.Round) tea.Msg {
+func (v *Screen) ContinueRound(at int, r *meeting.Round) request.Request {
 	there := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
 	if at != ui.VoteScreen || !v.shows(r) {
 		return there
 	}
-	press := func(c *ui.Context) tea.Msg {
+	press := func(c *ui.Context) request.Request {
 		if how := v.how(c, r); how != "" {
 			return ui.Notify{Text: how}
 		}
@@ -66,14 +65,14 @@ func (v *Screen) ContinueRound(at int, r *meeting.Round) tea.Msg {
 			act = actions[0]
 		}
 		if why := act.Err(); why != nil {
-			return why
+			return request.Error{Err: why}
 		}
 		return act.Do()
 	}
 	if v.changed(r) { // what was marked on an earlier paper would be lost
-		return press
+		return ui.WithContext(press)
 	}
-	return []tea.Msg{there, press}
+	return request.Batch{there, ui.WithContext(press)}
 }
 
 // how says how the next vote is entered; empty where none is waited for.

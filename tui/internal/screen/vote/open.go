@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -50,7 +49,7 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, wr
 		title, fields[2].Hint = c.T(text.RoundOpen), c.T(text.SheetVoters, q.Members, q.Present)
 		fields = append(fields, sheetField(c, t, sheet))
 	}
-	return dialog.NewForm(title, fields, c.Explain, func(val []string) (_ tea.Msg, err error) {
+	return dialog.NewForm(title, fields, c.Explain, func(val []string) (_ request.Request, err error) {
 		body := body
 		if sheet != nil && val[3] == fields[3].Value {
 			body = sheetOpened(c, sheet)
@@ -92,8 +91,8 @@ func sightField(c *ui.Context, rule meeting.Rule) ([]roomview.Sight, dialog.Fiel
 
 // OpenRound returns a request that opens a vote on t. If there are more
 // candidates than seats, the voting rule may be changed first.
-func OpenRound(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight roomview.Sight) tea.Msg {
-	opened := tea.Msg(func(c *ui.Context) tea.Msg {
+func OpenRound(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight roomview.Sight) request.Request {
+	opened := request.Request(ui.WithContext(func(c *ui.Context) request.Request {
 		r := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}}
 		if !t.Rule.Method.Secret() {
 			return r
@@ -101,8 +100,8 @@ func OpenRound(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight 
 		if sight != roomview.EveryPaper {
 			r.Body = body.Sealed(c.Meeting)
 		}
-		return []tea.Msg{sight, r}
-	})
+		return request.Batch{ui.SetCountVisibility{Visibility: sight}, r}
+	}))
 	for _, part := range append([]meeting.RoundOpened{body}, body.With...) {
 		opened = contested(c, c.Meeting.Title(part.Title), opened)
 	}
@@ -110,13 +109,13 @@ func OpenRound(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight 
 }
 
 // contested changes the rule of a title before its ballot is opened, where that has to be.
-func contested(c *ui.Context, t *meeting.Title, opened tea.Msg) tea.Msg {
+func contested(c *ui.Context, t *meeting.Title, opened request.Request) request.Request {
 	changed := t.NewTitle
 	if changed.Rule = t.Rule.Contested(); c.Meeting.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
 		return opened
 	}
 	return ui.Record{
 		Body: meeting.TitleChanged{NewTitle: changed},
-		Then: []tea.Msg{opened, ui.Notify{Text: c.T(text.RuleContested, t.Name)}},
+		Then: request.Batch{opened, ui.Notify{Text: c.T(text.RuleContested, t.Name)}},
 	}
 }

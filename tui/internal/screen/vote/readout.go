@@ -1,11 +1,10 @@
 package vote
 
 import (
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -13,7 +12,7 @@ import (
 
 // announce declares a result. Several winners are read out, and one before a tie: the hall sees the first, and each of the others as its name
 // comes. It is told so beforehand, lest it sees them all for a moment.
-func announce(r *meeting.Round, body meeting.RoundDeclared) tea.Msg {
+func announce(r *meeting.Round, body meeting.RoundDeclared) request.Request {
 	record := ui.Record{Body: body}
 	if won := len(body.Verdict.Elected); r.Title == "" || won == 0 || won == 1 && body.Verdict.Status != tally.Tied {
 		return record
@@ -31,7 +30,7 @@ func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	names, table := roomview.Scene{Kind: roomview.Result, ID: r.ID}, roomview.Scene{Kind: roomview.Table, ID: r.ID}
 	show := func(name lang.Text, s ui.ShowScene, keys ...string) ui.Action {
-		return ui.Action{Keys: keys, Name: name, Do: func() tea.Msg { return s }}
+		return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return s }}
 	}
 	turn := show(text.ReadTable, ui.ShowScene{Scene: table, WinnersShown: read}, "space")
 	if c.RoomChoice.Shown(c.Meeting) == table {
@@ -75,5 +74,7 @@ func WinnersShown(c *ui.Context, r *meeting.Round) int {
 // unread takes back what the hall was shown last of the winners; there is nothing where none is being read out but the first.
 func unread(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
 	back := ui.ShowScene{Scene: c.RoomChoice.Scene, WinnersShown: WinnersShown(c, r) - 1}
-	return ui.Action{Name: text.UndoOf.With(shown(r, WinnersShown(c, r))), Do: func() tea.Msg { return back }}, back.WinnersShown > 0
+	return ui.Action{Name: text.UndoOf.With(shown(r, WinnersShown(c, r))), Do: func() request.Request {
+		return back
+	}}, back.WinnersShown > 0
 }

@@ -6,13 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -58,7 +57,7 @@ func (v *Screen) recountActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	end.DisabledReason = ui.FirstReason(func() error { return v.CheckNoPartialPaper(c, r) }, end.DisabledReason)
 	if n := len(r.Papers) - len(r.Second.Papers); n > 0 {
 		do := end.Do
-		end.Do = func() tea.Msg {
+		end.Do = func() request.Request {
 			return ui.OpenDialog{
 				Dialog: dialog.NewConfirm(c.Clock, c.T(text.RecountEnd)+"?", []string{c.T(text.RecountShort, n)},
 					c.T(text.RecountEnd), do()),

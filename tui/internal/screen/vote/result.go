@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -47,7 +46,7 @@ func (v *Screen) declare(c *ui.Context, r *meeting.Round) ui.Action {
 			hint := c.T(text.UnbalancedHint, text.Problems(c.Lang, body.Verdict.Problems))
 			fields := []dialog.Field{{Label: text.ChairReason, Hint: hint}}
 			return dialog.NewForm(c.T(text.Declare)+": "+r.Subject, fields, c.Explain,
-				func(val []string) (tea.Msg, error) {
+				func(val []string) (request.Request, error) {
 					body.Reason = val[0]
 					if val[0] == "" {
 						return nil, &meeting.Refusal{Why: meeting.ErrReason}
@@ -148,11 +147,11 @@ func (v *Screen) totalActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		actions = append(actions, ui.Action{
 			Keys: []string{"enter", "ctrl+r"},
 			Name: text.ResultShow,
-			Do:   func() tea.Msg { v.result = true; return nil },
+			Do:   func() request.Request { v.result = true; return nil },
 		})
 	}
 	if r.Counted() && r.Method == meeting.ShowOfHands { // who types the hands anew begins with that key
-		anew := func(key string) tea.Msg {
+		anew := func(key string) request.Request {
 			return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: "space", TypeDigit: key}
 		}
 		actions = append(actions, ui.Action{Keys: append([]string{"*"}, digits...), HideFromHelp: true, DoKey: anew})

@@ -5,13 +5,12 @@ import (
 	"slices"
 	"strconv"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -107,9 +106,9 @@ func (v *Screen) rollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		a := c.RecordAction(keys, word,
 			meeting.AnswerGiven{Round: r.ID, Unit: u.ID, Candidate: r.Candidates[v.roll.on].ID, Mark: mark})
 		do := a.Do
-		a.Do = func() tea.Msg { v.roll.next(r, units, c.Meeting.Head().Seq); return do() }
+		a.Do = func() request.Request { v.roll.next(r, units, c.Meeting.Head().Seq); return do() }
 		if on := r.Candidates[v.roll.on]; r.Recused(u.ID, on) && mark == tally.Agree { // passed over
-			a.DisabledReason, a.Do = nil, func() tea.Msg {
+			a.DisabledReason, a.Do = nil, func() request.Request {
 				v.roll.next(r, units, c.Meeting.Head().Seq)
 				return ui.Notify{
 					Text: text.Explain(c, &meeting.Refusal{Why: meeting.ErrRecused, Details: []any{u.Name}}),
@@ -120,7 +119,7 @@ func (v *Screen) rollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	turn := func(keys []string, word lang.Text, by int) ui.Action {
 		n := len(r.Candidates)
-		return ui.Action{Keys: keys, Name: word, HideFromHelp: true, Do: func() tea.Msg {
+		return ui.Action{Keys: keys, Name: word, HideFromHelp: true, Do: func() request.Request {
 			v.roll = v.roll.turned((v.roll.on + by + n) % n)
 			return nil
 		}}
@@ -140,7 +139,7 @@ func (v *Screen) rollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		answer([]string{"space"}, text.RollNone, tally.None),
 		show,
 		v.void(c, r),
-		{Keys: []string{"ctrl+o"}, Name: text.RollOrder, Do: func() tea.Msg {
+		{Keys: []string{"ctrl+o"}, Name: text.RollOrder, Do: func() request.Request {
 			v.roll = v.roll.again(r.ID)
 			v.roll.alphabetical = !v.roll.alphabetical
 			return nil

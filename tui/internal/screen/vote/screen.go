@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/text"
@@ -216,7 +215,7 @@ func (v *Screen) digits(r *meeting.Round) ui.Action {
 	if r.Method == meeting.ShowOfHands {
 		keys = append([]string{"*", "+", "-"}, digits...)
 	}
-	return ui.Action{Keys: keys, HideFromHelp: true, DoKey: func(key string) tea.Msg {
+	return ui.Action{Keys: keys, HideFromHelp: true, DoKey: func(key string) request.Request {
 		if r.Method == meeting.SecretPapers && r.Issued != nil {
 			return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: key}
 		}
@@ -230,7 +229,7 @@ func (v *Screen) actions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil {
 		return v.listActions(c)
 	}
-	back := ui.Action{Keys: []string{"esc"}, Name: text.BackToVotes, Do: func() tea.Msg {
+	back := ui.Action{Keys: []string{"esc"}, Name: text.BackToVotes, Do: func() request.Request {
 		if v.result && r.State == meeting.Open {
 			v.result = false
 			return nil
@@ -238,10 +237,12 @@ func (v *Screen) actions(c *ui.Context, r *meeting.Round) []ui.Action {
 		return ui.GoTo{Screen: ui.VoteScreen}
 	}}
 	if count := waiting(c.Meeting); r.State != meeting.Open && count != nil { // it was left for this one
-		back.Name, back.Do = text.PaperReturn, func() tea.Msg { return ui.GoTo{Screen: ui.VoteScreen, Round: count.ID} }
+		back.Name, back.Do = text.PaperReturn, func() request.Request {
+			return ui.GoTo{Screen: ui.VoteScreen, Round: count.ID}
+		}
 	}
 	if motion := c.Meeting.Round(r.Amends); r.State != meeting.Open && amendable(motion) {
-		back.Name, back.Do = text.MotionReturn, func() tea.Msg { // the hall reads it as amended
+		back.Name, back.Do = text.MotionReturn, func() request.Request { // the hall reads it as amended
 			return ui.ShowScene{
 				Scene: roomview.Scene{Kind: roomview.Count, ID: motion.ID},
 				Then:  ui.GoTo{Screen: ui.VoteScreen, Round: motion.ID, EnterHands: true},
@@ -263,7 +264,7 @@ func (v *Screen) actions(c *ui.Context, r *meeting.Round) []ui.Action {
 		here := ui.Action{
 			Keys: []string{"ctrl+e"},
 			Name: text.CountHere,
-			Do:   func() tea.Msg { v.LocalRound = cmp.Or(r.Sheet, r.ID); return nil },
+			Do:   func() request.Request { v.LocalRound = cmp.Or(r.Sheet, r.ID); return nil },
 		}
 		return []ui.Action{here, v.showResult(r), v.recountBegin(c, r), v.issue(c, r), v.void(c, r), back}
 	case r.Recounting():
@@ -290,7 +291,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 		show := ui.Action{
 			Keys: []string{"enter"},
 			Name: text.RoundShow,
-			Do:   func() tea.Msg { return ui.GoTo{Screen: ui.VoteScreen, Round: s.round.ID} },
+			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: s.round.ID} },
 		}
 		return slices.Concat([]ui.Action{show, motion, v.void(c, s.round)}, edits(c, s.round), moves)
 	}

@@ -4,12 +4,11 @@ import (
 	"reflect"
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -42,10 +41,10 @@ func (v *Screen) sealOrAsk(c *ui.Context, r *meeting.Round, record ui.Record, p 
 	}
 	if _, first := record.Body.(meeting.PaperSealed); first && untouched(p) && p.Number > issued { // the pile is through
 		return ui.Action{
-			Keys: []string{"enter"}, Name: text.ResultShow, Do: func() tea.Msg { v.result = true; return nil },
+			Keys: []string{"enter"}, Name: text.ResultShow, Do: func() request.Request { v.result = true; return nil },
 		}
 	}
-	a.Do = func() tea.Msg {
+	a.Do = func() request.Request {
 		question := func(lines ...string) *dialog.Confirm {
 			return dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", lines, c.T(text.PaperSeal), record)
 		}
@@ -93,7 +92,7 @@ func (v *Screen) mend(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Actio
 }
 
 // handBack goes from an earlier paper to the one that is being entered.
-func (v *Screen) handBack() tea.Msg {
+func (v *Screen) handBack() request.Request {
 	v.entry = entry{}
 	return nil
 }
@@ -113,7 +112,7 @@ func (v *Screen) LocalUndoAction(c *ui.Context) (ui.Action, bool) {
 	if v.entry.again != nil {
 		return ui.Action{Name: text.PaperReturn, Do: v.handBack}, true
 	}
-	clear := func() tea.Msg { return ui.SaveDraft{Key: handKey(r)} }
+	clear := func() request.Request { return ui.SaveDraft{Key: handKey(r)} }
 	return ui.Action{Name: text.UndoOf.With(text.PaperUnmark.With(p.Number)), Do: clear}, !untouched(p)
 }
 
@@ -243,6 +242,6 @@ func (v *Screen) RequireCountInView(c *ui.Context, act ui.Action, step *meeting.
 		return act
 	}
 	act.Name, act.DisabledReason = text.PaperReturn, nil
-	act.Do = func() tea.Msg { return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID} }
+	act.Do = func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID} }
 	return act
 }

@@ -5,11 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
@@ -41,7 +40,7 @@ func (v *Screen) settle(c *ui.Context, r *meeting.Round) []ui.Action {
 			names := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t, ui.RunNextStep{}) })
 			options[0] = dialog.Option{
 				Label: c.T(text.DueMore, t.Name),
-				Out:   []tea.Msg{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, names},
+				Out:   request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, names},
 			}
 		}
 		ways := c.Meeting.WaysFor(t.Office)
@@ -135,7 +134,7 @@ func (v *Screen) settleForm(c *ui.Context, r *meeting.Round, w meeting.Way) dial
 			b.Witnesses = val[n+1]
 		}
 		return b, nil
-	}).Asking(func(decided tea.Msg) tea.Msg {
+	}).Asking(func(decided request.Request) request.Request {
 		said := text.Capital(countview.SettledBy(c.Frame, r,
 			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
 		lines := []string{

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -31,7 +30,7 @@ func SubmissionActions(c *ui.Context, it *meeting.Item) []ui.Action {
 				Label: s.Question, Note: c.T(text.MotionChange), Out: ui.OpenDialog{Dialog: edit},
 			})
 		}
-		return dialog.NewPick(it.Name, options, func(typed string) tea.Msg { // who types on has another one
+		return dialog.NewPick(it.Name, options, func(typed string) request.Request { // who types on has another one
 			x.Question = typed
 			return ui.OpenDialog{Dialog: submit(c, it, x)}
 		})
@@ -52,7 +51,7 @@ func SubmissionActions(c *ui.Context, it *meeting.Item) []ui.Action {
 		{
 			Name:           text.MotionsTogether.With(len(all)),
 			DisabledReason: c.CheckFunc(together),
-			Do:             func() tea.Msg { return openMotionVote(together) },
+			Do:             func() request.Request { return openMotionVote(together) },
 		},
 	}
 }
@@ -76,14 +75,14 @@ func submit(c *ui.Context, it *meeting.Item, x motion) dialog.Dialog {
 }
 
 // openMotionVote opens one on a motion, and what its hands are entered in.
-func openMotionVote(b meeting.RoundOpened) tea.Msg {
+func openMotionVote(b meeting.RoundOpened) request.Request {
 	return ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID, EnterHands: true}}
 }
 
 // PutSubmission returns a request that puts next, a motion submitted for the
 // item it, to the vote. Before the first of several, it asks whether to vote on
 // them together.
-func PutSubmission(c *ui.Context, it *meeting.Item, next *meeting.Submission) tea.Msg {
+func PutSubmission(c *ui.Context, it *meeting.Item, next *meeting.Submission) request.Request {
 	one, all := putMoved(c, motionOf(meeting.Put(c.NewID(), next))), c.Meeting.Combinable(it)
 	begun := func(r *meeting.Round) bool { return r.Title == "" && r.Item == it.ID && r.State != meeting.Void }
 	if len(all) < 2 || slices.ContainsFunc(c.Meeting.Rounds, begun) {
@@ -119,7 +118,7 @@ func divide(c *ui.Context, r *meeting.Round) []ui.Action {
 			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
 		asks = slices.Insert(asks, 0, out)
 	}
-	next := func(c *ui.Context) tea.Msg {
+	next := func(c *ui.Context) request.Request {
 		done := c.Meeting.Round(r.ID)
 		left := slices.DeleteFunc(slices.Clone(done.Together), func(s *meeting.Submission) bool {
 			return s.ID == done.Division.Out
@@ -131,7 +130,7 @@ func divide(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+d"}, called, c.CheckFunc(b), func() dialog.Dialog {
 		return c.NewForm(text.Capital(c.T(called)), ui.Fields(asks),
-			func(v []string) (meeting.Body, error) { return ui.ParseAnswers(asks, v, b) }, next)
+			func(v []string) (meeting.Body, error) { return ui.ParseAnswers(asks, v, b) }, ui.WithContext(next))
 	})}
 }
 

@@ -3,11 +3,10 @@ package vote
 import (
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -87,7 +86,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 		on := ui.Action{
 			Keys: []string{"enter"},
 			Name: c.Filled(text.SeatNext, next.Subject),
-			Do:   func() tea.Msg { v.round = next.ID; return nil },
+			Do:   func() request.Request { v.round = next.ID; return nil },
 		}
 		actions = append([]ui.Action{on}, actions...)
 	}

@@ -1,0 +1,125 @@
+package tui
+
+import (
+	"errors"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"path/filepath"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/exporter"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/terminal"
+)
+
+// declaredRequests returns the types under this directory, outside tests, that
+// have an IsRequest method. It names them as code in package tui would.
+func declaredRequests(t *testing.T) []string {
+	t.Helper()
+	var names []string
+	err := filepath.WalkDir(".", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+			return err
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+		if err != nil {
+			return err
+		}
+		for _, decl := range file.Decls {
+			if fn, ok := decl.(*ast.FuncDecl); ok && fn.Recv != nil && fn.Name.Name == "IsRequest" {
+				name := file.Name.Name + "." + types.ExprString(fn.Recv.List[0].Type)
+				names = append(names, strings.TrimPrefix(name, "tui."))
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return names
+}
+
+// switchCases returns the case expressions in the source of method.
+func switchCases(t *testing.T, method any) []string {
+	t.Helper()
+	compiled := runtime.FuncForPC(reflect.ValueOf(method).Pointer())
+	path, _ := compiled.FileLine(compiled.Entry())
+	file, err := parser.ParseFile(token.NewFileSet(), filepath.Base(path), nil, parser.SkipObjectResolution)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var cases []string
+	ast.Inspect(file, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.FuncDecl:
+			return strings.HasSuffix(compiled.Name(), "."+node.Name.Name)
+		case *ast.CaseClause:
+			for _, expr := range node.List {
+				cases = append(cases, types.ExprString(expr))
+			}
+		}
+		return true
+	})
+	return cases
+}
+
+func TestHandle_HasCaseForEveryRequest(t *testing.T) {
+	t.Parallel()
+	declared, handled := declaredRequests(t), switchCases(t, (*App).handle)
+	if !slices.Contains(declared, "request.Batch") {
+		t.Fatalf("the request types were not found: got %v", declared)
+	}
+	for _, name := range declared {
+		if !slices.Contains(handled, name) {
+			t.Errorf("App.handle has no case for %s", name)
+		}
+	}
+}
+
+// unknownRequest is a request that App.handle has no case for.
+type unknownRequest struct{}
+
+func (unknownRequest) IsRequest() {}
+
+func TestUpdate_FailsOnUnhandledMessage(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name  string
+		msg   tea.Msg
+		fails bool
+	}{
+		{"unknown request", unknownRequest{}, true},
+		{"unknown request in a batch", request.Batch{nil, unknownRequest{}}, true},
+		{"unknown request from a key press", tea.KeyPressMsg{Code: tea.KeyEnter}, true},
+		{"bare error", errors.New("disk full"), true},
+		{"bare function", func() {}, true},
+		{"bare command", tea.Cmd(tea.Quit), true},
+		{"unused Bubble Tea message", tea.FocusMsg{}, false},
+		{"known request", request.Call(func() {}), false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			a := &App{Terminal: terminal.New("dark"), papers: &exporter.Export{}}
+			a.clock.day = time.Now
+			a.W, a.H = 80, 24
+			a.dialogs.Open(dialog.NewPick("", []dialog.Option{{Label: "a", Out: unknownRequest{}}}, nil))
+			defer func() {
+				cause := recover()
+				if _, failed := cause.(unhandledError); failed != c.fails || !failed && cause != nil {
+					t.Errorf("panic = %v, want an unhandledError: %v", cause, c.fails)
+				}
+			}()
+			a.update(c.msg)
+		})
+	}
+}

@@ -69,9 +69,9 @@ func TestPapersTypedDuringAnOutageAreCountedInTheCopy(t *testing.T) {
 		a := withCopy(t, d, clock)
 		a.Press("5", "enter")
 		a.at.away = errAway
-		a.Hold()
+		a.HoldCommands()
 		a.Press("2", "enter", "1", "enter", "2", "enter")
-		a.Release()
+		a.ReleaseCommands()
 		a.Press("enter") // of the next paper, before she has looked up
 		a.Want("Các phím gõ trước khi")
 		a.Press(answer)
@@ -90,9 +90,9 @@ func TestKeysThatWaitedForAFailedSaveAreSaidToBeDropped(t *testing.T) {
 	a := enter(t, clock, &seat{Desk: d, name: "a"})
 	a.Press("5", "enter")
 	a.at.away = errAway
-	a.Hold()
+	a.HoldCommands()
 	a.Press("2", "enter", "1", "enter")
-	a.Release()
+	a.ReleaseCommands()
 	a.Want("Các phím gõ sau đó chưa được nhận")
 }
 
@@ -102,9 +102,9 @@ func TestKeysThatWaitedForAPaperThatArrivesLateAreSaidToBeDropped(t *testing.T) 
 	a := withCopy(t, d, clock)
 	a.Press("5", "enter", "2")
 	a.at.lose = true
-	a.Hold()
+	a.HoldCommands()
 	a.Press("enter", "1", "enter")
-	a.Release()
+	a.ReleaseCommands()
 	a.Want("/nhà/bản-sao.db")
 	a.at.away = nil
 	a.Want("Các phím gõ sau đó chưa được nhận")

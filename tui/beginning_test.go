@@ -188,7 +188,7 @@ func TestANewMeetingOpensBelowWarnings(t *testing.T) {
 	s.Press("esc")
 	s.Want("the backup")
 	s.Press("enter")
-	s.Row("▸", text.NewBody[lang.Vietnamese])
+	s.Row("▸", text.NewOrganisation[lang.Vietnamese])
 	s.Want("Họp giao ban")
 }
 
@@ -232,7 +232,7 @@ func TestAHalfMadeMeetingIsGoneOnWith(t *testing.T) {
 func TestAKindThatWasAskedForIsNotForGood(t *testing.T) {
 	s := story.On(t, nil, func(o *tui.Options) { o.New, o.Kind = true, "giao-ban" })
 	s.Press("esc", "enter")
-	s.Says(text.KindPick)
+	s.Says(text.MeetingTypePick)
 }
 
 // In a hurry a cluster, a club and a board are each at their first item after the kind, the body's name and four keys.
@@ -296,7 +296,8 @@ func TestSavingAProposalAcceptsIt(t *testing.T) {
 		}
 		s.Press("f4", "ctrl+s", "1")
 		s.WantNot("╭─", due)
-		s.That(!strings.Contains(s.Line("Chưa ghi"), text.Unsaid[string(topic)][lang.Vietnamese]), "%s is not said",
+		s.That(!strings.Contains(s.Line("Chưa ghi"), text.MissingTopics[string(topic)][lang.Vietnamese]),
+			"%s is not said",
 			topic)
 	}
 	s.That(last(s).Head().Seq == before, "something was recorded")

@@ -134,19 +134,19 @@ func benchKeys(b *testing.B, d *story.Desk, now *story.Watch, to, keys []string)
 	term.Run(s.App)
 	term.Want("F4")
 	var painted []time.Duration
-	first := term.Written()
+	first := term.BytesWritten()
 	for i := 0; b.Loop(); i++ {
 		time.Sleep(25 * time.Millisecond) // no hand is faster
-		before, begun := term.Written(), time.Now()
+		before, begun := term.BytesWritten(), time.Now()
 		term.Type(sent(keys[i%len(keys)]))
-		term.Until(func() bool { return term.Written() > before }, "a frame")
+		term.WaitUntil(func() bool { return term.BytesWritten() > before }, "a frame")
 		painted = append(painted, time.Since(begun))
 	}
 	b.ReportMetric(ms(work, 50), "work-p50-ms")
 	b.ReportMetric(ms(work, 99), "work-p99-ms")
 	b.ReportMetric(ms(painted, 50), "painted-p50-ms")
 	b.ReportMetric(ms(painted, 99), "painted-p99-ms")
-	b.ReportMetric(float64(term.Written()-first)/float64(len(painted)), "bytes/key")
+	b.ReportMetric(float64(term.BytesWritten()-first)/float64(len(painted)), "bytes/key")
 }
 
 // sent is what a terminal sends for a key.
@@ -201,14 +201,14 @@ func countedBytes(b *testing.B, view string, marks int) (marked, counted int) {
 	term := teatest.NewTerminal(b, 80, 24)
 	term.Run(seen.App)
 	shown := func() {
-		term.Until(func() bool { return term.Screen() == s.Screen() }, "this:\n"+s.Screen())
+		term.WaitUntil(func() bool { return term.Screen() == s.Screen() }, "this:\n"+s.Screen())
 	}
 	press := func(key string) (bytes int) {
-		before := term.Written()
+		before := term.BytesWritten()
 		s.Program.Press(key)
 		term.Type(sent(key))
 		shown()
-		return term.Written() - before
+		return term.BytesWritten() - before
 	}
 	for _, key := range []string{"5", "end", "up", "enter"} {
 		press(key)
@@ -224,7 +224,7 @@ func countedBytes(b *testing.B, view string, marks int) (marked, counted int) {
 			}
 		}
 		counted += press("enter")
-		before := term.Written()
+		before := term.BytesWritten()
 		for len(frames) > 0 {
 			due := frames
 			frames = nil
@@ -235,7 +235,7 @@ func countedBytes(b *testing.B, view string, marks int) (marked, counted int) {
 			}
 			shown()
 		}
-		counted += term.Written() - before
+		counted += term.BytesWritten() - before
 	}
 	return marked, counted
 }

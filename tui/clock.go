@@ -51,9 +51,9 @@ func (c *clock) warning(f widget.Frame) string {
 		return ""
 	}
 	says, now := c.says(), c.now()
-	show := f.Hour
-	if f.Day(says) != f.Day(now) {
-		show = f.Moment
+	show := f.FormatTime
+	if f.FormatDate(says) != f.FormatDate(now) {
+		show = f.FormatDateTime
 	}
 	return f.T(text.ClockBehind, show(says), show(now))
 }

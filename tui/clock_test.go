@@ -17,8 +17,8 @@ func TestAClockThatIsSetBackGoesOnFromTheRecord(t *testing.T) {
 	begun := s.M().Head().At
 	s.WaitMinutes(-40)
 	s.Press("down")
-	s.Says(text.ClockBehind, text.Hour(meeting.Locale{}, begun.Add(-40*time.Minute)),
-		text.Hour(meeting.Locale{}, begun))
+	s.Says(text.ClockBehind, text.FormatTime(meeting.Locale{}, begun.Add(-40*time.Minute)),
+		text.FormatTime(meeting.Locale{}, begun))
 	s.Wait(20)
 	s.Press("up", "enter") // the speech has ended
 	took := s.M().Speeches[0].Elapsed(s.M().Head().At)

@@ -33,7 +33,7 @@ func (a *App) saveAside() tea.Cmd {
 		}
 	}
 	kept := map[string]string{
-		choiceKey: a.privacy.Save(), seenKey: a.intro.save(), unsaidKey: a.proposal.unsaidWords(),
+		choiceKey: a.privacy.Encode(), seenKey: a.intro.save(), unsaidKey: a.proposal.unsaidWords(),
 		placeKey: strconv.Itoa(a.at) + " " + a.vote.Position(),
 	}
 	maps.Copy(kept, a.opts.Devices.Kept())
@@ -50,5 +50,5 @@ func (a *App) aside(key, value string) tea.Cmd {
 	if a.refused == (ledger.Draft{Key: key, Value: value}) {
 		return nil
 	}
-	return a.send(save{Write: a.ledger.Keep(key, value), aside: true})
+	return a.send(save{Write: a.ledger.PrepareDraft(key, value), aside: true})
 }

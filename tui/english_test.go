@@ -48,7 +48,7 @@ func TestNoScreenSpeaksTwoLanguages(t *testing.T) {
 				t.Parallel()
 				s := v.See(t, l)
 				for _, size := range [][2]int{{80, 24}, {160, 70}} {
-					oneLanguage(t, l, v.Name, s.Frame(size[0], size[1]))
+					oneLanguage(t, l, v.Name, s.LinesAtSize(size[0], size[1]))
 				}
 			})
 		}
@@ -67,7 +67,7 @@ func TestNoCommandSpeaksTwoLanguages(t *testing.T) {
 					s := v.See(t, l).Press("esc", "esc", "f2")
 					s.Press(slices.Repeat([]string{"pgdown"}, n/page)...)
 					s.Press(slices.Repeat([]string{"down"}, n%page)...)
-					at := marked(s.Frame(80, 24))
+					at := marked(s.LinesAtSize(80, 24))
 					if at == last { // the end of the list
 						break
 					}
@@ -75,7 +75,7 @@ func TestNoCommandSpeaksTwoLanguages(t *testing.T) {
 					if strings.Contains(at, "Ctrl+L") { // the other language
 						continue
 					}
-					oneLanguage(t, l, at, s.Press("enter").Frame(160, 70))
+					oneLanguage(t, l, at, s.Press("enter").LinesAtSize(160, 70))
 				}
 			})
 		}
@@ -108,7 +108,7 @@ func TestAnAmericanMeetingIsSpeltSo(t *testing.T) {
 			})
 			m, said := folded(t, bodies), strings.Join(story.Speaking(t, lang.English, bodies).
 				Press(v.Script(lang.English)...).
-				Frame(160, 70),
+				LinesAtSize(160, 70),
 				"\n")
 			for _, k := range paper.Kinds() {
 				for _, d := range k.Build(m) {

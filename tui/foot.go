@@ -30,7 +30,7 @@ func (a *App) noteLines(c *ui.Context) []string {
 			said = widget.Truncate(said, a.W-widget.Width(hint)-8)
 		}
 	}
-	whole, rule := widget.Wrap(said, a.W-2), widget.RuleRight(a.frame(), hint)
+	whole, rule := widget.Wrap(said, a.W-2), widget.DividerRight(a.frame(), hint)
 	switch long := widget.Width(said) + 2; {
 	case said == "":
 		return []string{rule}
@@ -41,7 +41,7 @@ func (a *App) noteLines(c *ui.Context) []string {
 	case hint != "" && long+widget.Width(hint)+6 > a.W:
 		return []string{" " + style.Render(said), rule}
 	default:
-		return []string{" " + style.Render(said) + " " + widget.RuleRight(a.frame().Inner(a.W-long, 1), hint)}
+		return []string{" " + style.Render(said) + " " + widget.DividerRight(a.frame().WithSize(a.W-long, 1), hint)}
 	}
 }
 
@@ -64,11 +64,11 @@ func (a *App) said() (theme.Style, string) {
 		}
 	}
 	if a.opts.Seat != nil && a.ledger.M.Phase() == meeting.Ended {
-		return a.Theme.Warn, a.t(text.SeatEnding, a.frame().Hour(a.ledger.M.Adjourned.Add(LastWords)))
+		return a.Theme.Warn, a.t(text.StationEnding, a.frame().FormatTime(a.ledger.M.Adjourned.Add(LastWords)))
 	}
 	if a.opts.Behind != nil {
 		if since := a.opts.Behind(); !since.IsZero() {
-			return a.Theme.Warn, a.t(text.StandbyBehind, a.frame().Hour(since))
+			return a.Theme.Warn, a.t(text.StandbyBehind, a.frame().FormatTime(since))
 		}
 	}
 	if a.unbacked {
@@ -125,8 +125,8 @@ func (a *App) foot(c *ui.Context) []string {
 	}
 	var next string
 	if s := a.opts.Seat; s != nil {
-		next = widget.Spread(" "+a.Theme.Strong.Render(a.seatLine()),
-			a.Theme.Text.Render(a.t(text.SeatReturn, s.Code))+" ", a.W)
+		next = widget.JoinLeftRight(" "+a.Theme.Strong.Render(a.seatLine()),
+			a.Theme.Text.Render(a.t(text.StationReturn, s.Code))+" ", a.W)
 	} else {
 		next = a.nextLine(a.onward(c).Name)
 	}
@@ -142,28 +142,29 @@ func (a *App) nowLine(c *ui.Context) string {
 			done := min(bar, int(elapsed*bar/max(1, planned)))
 			took = " " + a.Theme.Bar.Render(strings.Repeat("━", done)) +
 				a.Theme.Rule.Render(strings.Repeat("─", bar-done)) + " " +
-				a.Theme.Text.Render(text.Clock(elapsed)+" / "+text.Clock(planned))
+				a.Theme.Text.Render(text.FormatDuration(elapsed)+" / "+text.FormatDuration(planned))
 		}
 		left = a.Theme.Strong.Render("▶ ") + a.Theme.Text.Render(it.Number+" · "+it.Name)
 	} else if c.Meeting.Phase() == meeting.Ended {
-		if left = a.Theme.Strong.Render(a.t(text.StatusEnded, c.Hour(c.Meeting.Adjourned))); c.Meeting.Finishing() {
+		if left = a.Theme.Strong.Render(a.t(text.StatusEnded, c.FormatTime(c.Meeting.Adjourned))); c.Meeting.Finishing() {
 			left += a.Theme.Warn.Render(" · " + a.t(text.StatusDraft))
 		}
 	}
 	const least = 12 // cells of the item's name, which gives way first: its time is what the secretary looks for
 	room := a.W - widget.Width(took) - 4
 	if a.opts.Seat == nil {
-		if sees = a.hallSees(); !a.privacy.One { // else the hall reads it
+		if sees = a.hallSees(); !a.privacy.SingleScreen { // else the hall reads it
 			sees = widget.Truncate(sees, a.W*2/5)
 		}
 		sees = widget.Truncate(sees, room-least)
 	}
-	return widget.Spread(" "+widget.Truncate(left, room-widget.Width(sees))+took, a.Theme.Dim.Render(sees)+" ", a.W)
+	return widget.JoinLeftRight(" "+widget.Truncate(left, room-widget.Width(sees))+took, a.Theme.Dim.Render(sees)+" ",
+		a.W)
 }
 
 // nextLine names what the key for what comes next does: in a dialog, what that says. It is pale where it does no more than say so.
 func (a *App) nextLine(does lang.Text) string {
-	key, field, words := nextstep.Keys[0], a.Theme.Next, a.Theme.Strong
+	key, field, words := nextstep.Keys[0], a.Theme.NextKey, a.Theme.Strong
 	top := a.dialogs.Top()
 	if top != nil {
 		next, _ := top.Keys()
@@ -171,11 +172,11 @@ func (a *App) nextLine(does lang.Text) string {
 			field, words = a.Theme.Dim.Padded(1), a.Theme.Text
 		}
 	}
-	line := " " + field.Render(keyName(key)) + " " + words.Render(text.Capital(name.Normalize(a.t(does))))
+	line := " " + field.Render(keyName(key)) + " " + words.Render(text.Capitalise(name.Normalize(a.t(does))))
 	if top != nil {
 		return line
 	}
-	return a.frame().Mark("key "+key, line)
+	return a.frame().Clickable("key "+key, line)
 }
 
 // placed are the keys that have the same place on every screen and in every dialog, so that a hand finds them where they were.
@@ -199,7 +200,7 @@ func (a *App) offers(actions []ui.Action) (all, last []offer) {
 			all = append(all, named(k.Name, k.Does))
 		}
 		if a.inMeeting() && a.opts.Seat == nil && len(all) < len(placed)+1 {
-			all = append(all, named("f12", text.HallHideKey))
+			all = append(all, named("f12", text.RoomHideKey))
 		}
 		if _, helped := dialogKeys(top); helped != nil {
 			last = append(last, named("f1", text.HelpName))
@@ -209,7 +210,7 @@ func (a *App) offers(actions []ui.Action) (all, last []offer) {
 	for _, act := range actions {
 		if !act.HideFromHelp && len(act.Keys) > 0 && !slices.Contains([]string{"f1", nextstep.Keys[0]}, act.Keys[0]) {
 			o := offer{keys: act.Keys, long: a.t(act.Name), short: a.t(act.Name), pale: act.Err() != nil}
-			if short, ok := text.Short[act.Name]; ok {
+			if short, ok := text.ShortLabels[act.Name]; ok {
 				o.short = a.t(short)
 			}
 			all = append(all, o)
@@ -235,7 +236,7 @@ func (a *App) keyLines(c *ui.Context, actions []ui.Action) []string {
 		if !clicks {
 			return a.keyed(key, does, o.pale)
 		}
-		return a.frame().Mark("key "+key, a.keyed(key, does, o.pale))
+		return a.frame().Clickable("key "+key, a.keyed(key, does, o.pale))
 	}
 	first, free := "", 0 // a long name runs on into the empty places behind it
 	for _, key := range slices.Backward(placed) {
@@ -259,7 +260,7 @@ func (a *App) keyLines(c *ui.Context, actions []ui.Action) []string {
 	}
 	return []string{
 		strings.Repeat(" ", 1+free) + first,
-		widget.Spread(" "+strings.TrimRight(second, " "), end[min(1, len(end)):]+" ", a.W),
+		widget.JoinLeftRight(" "+strings.TrimRight(second, " "), end[min(1, len(end)):]+" ", a.W),
 	}
 }
 

@@ -21,7 +21,7 @@ func TestTheFootSaysWhatCanBeDone(t *testing.T) {
 	for _, v := range story.Sights() {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			s := v.See(t, l)
-			violet, _, _ := strings.Cut(s.App.Theme.Next.Render("F4"), "F4")
+			violet, _, _ := strings.Cut(s.App.Theme.NextKey.Render("F4"), "F4")
 			if len(strings.TrimSpace(s.Next())) < len("F4  Ghi") || strings.Count(s.App.View().Content, violet) > 1 {
 				t.Errorf("%s, %s: what comes next is %q", v.Name, l, s.Next())
 			}
@@ -40,7 +40,7 @@ func TestTheFootSaysWhatCanBeDone(t *testing.T) {
 
 // Every short name has room in its place at 80 columns, behind the longest of the four keys.
 func TestAShortNameIsShort(t *testing.T) {
-	for long, short := range text.Short {
+	for long, short := range text.ShortLabels {
 		for l, words := range short {
 			if ansi.StringWidth(words) > 15 || len(words) > len(long[l]) {
 				t.Errorf("%q is short for %q", words, long[l])
@@ -67,10 +67,10 @@ func TestALongMotionIsReadToItsEnd(t *testing.T) {
 func TestTheStartScreenLeadsANewcomer(t *testing.T) {
 	s := story.On(t, nil)
 	s.Want("▌", "F4  "+text.HomeDemo[lang.Vietnamese])
-	s.App.Console = true
+	s.App.WindowsConsole = true
 	s.That(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"),
 		"a console has not these letters")
-	s.Press("+").Says(text.KindPick)
+	s.Press("+").Says(text.MeetingTypePick)
 	s.Press("esc", "f4")
 	s.That(s.Ended() && s.App.Next() == tui.OpenDemo, "the demo does not follow")
 }
@@ -90,7 +90,7 @@ func TestTodaysMeetingComesFirstWithWhatItLacks(t *testing.T) {
 
 func TestSheSeesWhatTheRoomSees(t *testing.T) {
 	s := story.On(t, story.Nominated(5, 5, 3)).Press("1")
-	pane := "╭─ " + text.HallPane[lang.Vietnamese]
+	pane := "╭─ " + text.RoomPane[lang.Vietnamese]
 	for size, shown := range map[[2]int]bool{{109, 40}: false, {120, 29}: false, {110, 30}: true, {200, 50}: true} {
 		s.Resize(size[0], size[1])
 		s.That(strings.Contains(s.Screen(), pane) == shown, "at %v the corner is shown: %v", size, !shown)

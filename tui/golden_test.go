@@ -28,7 +28,7 @@ func TestPictures(t *testing.T) {
 				s := v.See(t, lang, func(o *tui.Options) { o.Theme = th })
 				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {200, 50}} {
 					s.Resize(size[0], size[1])
-					s.Picture(filepath.Join(*pictures, fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
+					s.WriteSVG(filepath.Join(*pictures, fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
 				}
 			}
 		}

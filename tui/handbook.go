@@ -50,7 +50,7 @@ func handbook(l lang.Lang) []dialog.Page {
 			heading = text.HandbookName.In(l) + " · " + heading
 		}
 		pages = append(pages, dialog.Page{Title: heading, Build: func(f widget.Frame) []string {
-			return widget.Markdown(f, strings.TrimSpace(handbookPicture().ReplaceAllString(content, "")))
+			return widget.RenderMarkdown(f, strings.TrimSpace(handbookPicture().ReplaceAllString(content, "")))
 		}})
 	}
 	return pages

@@ -70,7 +70,7 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 		"an open list":          {listed[:len(listed)-1], "5 enter", meeting.ErrNominationsOpen, "", "4 space", lang.Text{}, text.ListClosed},
 		"a closed list":         {listed, "4 +", meeting.ErrNominationsClosed, "", "4 space", lang.Text{}, text.ListOpen},
 		"tellers":               {append(listed, meeting.OfficerRemoved{Officer: "o2"}), "2 left 5 enter", meeting.ErrNoTellers, "", "2", lang.Text{}, text.OfficerEdit},
-		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.Short[text.ItemFinish]},
+		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.ShortLabels[text.ItemFinish]},
 		"a motion alone":        {story.With(begun, func(s *meeting.Setup) { s.Titles = nil }), "5", text.VotesNone, "", "f5", lang.Text{}, text.Question},
 		"an amendment":          {hands, "f5", text.AmendmentKey, "esc 5 end", "ctrl+e", lang.Text{}, text.AmendmentOpen},
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
@@ -81,7 +81,7 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
 		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "1 -", lang.Text{}, text.Reason},
-		"a lack":                {begun, "f8", text.MendLine, "", "esc f7", lang.Text{}, text.MissingSecretary},
+		"a lack":                {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
 		"scores":                {story.Scored(story.Begun(5, 5))[:4], "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed},
 		"criteria":              {begun, "8", text.ScoresFirst, "", "right +", lang.Text{}, text.CriterionMax},
 		"criteria to score by":  {begun, "8 enter", text.ErrNoCriteria, "right", "8", lang.Text{}, text.CriteriaNone},
@@ -119,7 +119,7 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 func TestTheSecondTellerBeginsAsItSays(t *testing.T) {
 	all := story.On(t, story.Tied(t))
 	s := takes(t, all.Desk, all.Watch, meeting.TellerSeat)
-	s.Says(text.SeatBegin, 5)
+	s.Says(text.StationBegin, 5)
 	s.Press("enter", "enter")
 	s.Says(text.RecountPaper, 1, "Lan")
 }

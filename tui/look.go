@@ -23,16 +23,16 @@ func (a *App) language() tea.Cmd {
 func (a *App) chooseTheme() tea.Cmd {
 	var options []dialog.Option
 	for _, n := range theme.Names() {
-		o := dialog.Option{Label: text.Capital(a.t(text.Themes[n])), Out: request.Run(func() tea.Cmd {
+		o := dialog.Option{Label: text.Capitalise(a.t(text.Themes[n])), Out: request.Run(func() tea.Cmd {
 			a.SetTheme(n)
 			return a.keepLook()
 		})}
-		if n == a.Look {
+		if n == a.ThemeName {
 			o.Detail = "✓"
 		}
 		options = append(options, o)
 	}
-	a.dialogs.Open(dialog.NewPick(text.Capital(a.t(text.ThemeName)), options, nil))
+	a.dialogs.Open(dialog.NewPick(text.Capitalise(a.t(text.ThemeName)), options, nil))
 	return nil
 }
 
@@ -42,7 +42,7 @@ func (a *App) keepLook() tea.Cmd {
 		return nil
 	}
 	a.choosing = true
-	l, t, choose := a.opts.Lang, a.Look, a.opts.Choose
+	l, t, choose := a.opts.Lang, a.ThemeName, a.opts.Choose
 	return func() tea.Msg {
 		err := choose(l, t)
 		return request.Run(func() tea.Cmd { return a.lookKept(l, t, err) })
@@ -52,7 +52,7 @@ func (a *App) keepLook() tea.Cmd {
 func (a *App) lookKept(l lang.Lang, t theme.Name, err error) tea.Cmd {
 	a.choosing = false
 	a.complain(err)
-	if l != a.opts.Lang || t != a.Look {
+	if l != a.opts.Lang || t != a.ThemeName {
 		return a.keepLook()
 	}
 	return nil

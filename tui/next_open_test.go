@@ -130,11 +130,12 @@ func TestWithoutAQuorumThereIsAWayOn(t *testing.T) {
 	s := story.On(t, append(story.Nominated(5, 5, 2), meeting.UnitsMarked{Units: there(3).Units, Status: meeting.Left}))
 	s.Says(text.DueQuorum)
 	s.Press("f4")
-	s.Want("Chưa đủ số đơn vị để họp: cần 4 trên 5, có 2.", text.CountAgain[0], text.Capital(text.AdjournName[0]))
+	s.Want("Chưa đủ số đơn vị để họp: cần 4 trên 5, có 2.", text.CountAgain[0],
+		text.Capitalise(text.CloseMeetingName[0]))
 	s.Press("enter")
 	s.Part("Đơn vị")
 	s.Press("f4", "down", "enter")
-	s.Want(text.Capital(text.AdjournName[0]) + "?")
+	s.Want(text.Capitalise(text.CloseMeetingName[0]) + "?")
 }
 
 // The list on the screen is the one that is added to, by F4 and by +.

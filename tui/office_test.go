@@ -144,7 +144,7 @@ func (s *seat) Follow(ctx context.Context, id string, after uint64) (next func()
 			away = s.away
 			return nil, away
 		case s.deaf || away != nil || len(news) == 0:
-			panic(teatest.ErrNoNews)
+			panic(teatest.ErrWouldBlock)
 		}
 		after += uint64(len(news))
 		return news, nil

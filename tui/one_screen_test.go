@@ -17,7 +17,7 @@ func TestOneScreenSwitchesByItself(t *testing.T) {
 			NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 300},
 		}))
 	s.Find("mot man hinh")
-	s.Says(text.HallVoting)
+	s.Says(text.RoomVoting)
 	s.WantNot("F1") // a vote is up
 	s.Press("f9")   // she wants to see the console
 	s.Want("F1")
@@ -27,34 +27,34 @@ func TestOneScreenSwitchesByItself(t *testing.T) {
 	s.Want("còn 5:00")
 	s.Press("ctrl+n") // a note is written under the cover
 	s.WantNot(text.NoteHint[lang.Vietnamese])
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 	s.Type("riêng")
 	s.WantNot("riêng")
 	s.Press("f9")
 	s.Want("riêng")
 	s.Press("esc", "esc", "f9", "f5") // a question is asked under the cover
 	s.WantNot(text.QuestionExample[lang.Vietnamese], "F1")
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 	s.Press("f9")
 	s.Want(text.QuestionExample[lang.Vietnamese])
 	s.Press("f9")
 	s.WantNot(text.QuestionExample[lang.Vietnamese])
 	s.Press("esc")
-	s.WantNot(text.HallWriting[lang.Vietnamese])
+	s.WantNot(text.RoomWriting[lang.Vietnamese])
 	s.Press("enter") // the keys are those of the screen beneath
 	s.That(s.M().Speaking() == nil, "the speech goes on")
 	s.Want("F1")
-	s.Says(text.HallSeesThis)
+	s.Says(text.RoomSeesThis)
 	s.Press("5", "enter", "1", "2", "enter") // the count again, and what the hand does under it
-	s.Says(text.HallPapers, 1, 5)
-	s.Says(text.HallHand, 1, 2) // of the paper that is finished
+	s.Says(text.RoomPapers, 1, 5)
+	s.Says(text.RoomPaperMarked, 1, 2) // of the paper that is finished
 	s.Press("1", "2", "3")
-	s.Want(text.HallPaper.In(lang.Vietnamese, 2) + " ✎") // and no more of the one that is not
+	s.Want(text.RoomPaper.In(lang.Vietnamese, 2) + " ✎") // and no more of the one that is not
 	s.WantNot("F1", "[✓]", "dấu", "✗")
 	s.Press("3")
 	s.Restart() // the wall does not show the console because the program was started anew
 	s.WantNot("F1")
-	s.Says(text.HallPapers, 1, 5)
+	s.Says(text.RoomPapers, 1, 5)
 	s.Press("f9")
 	s.Want("F1")
 }
@@ -62,16 +62,16 @@ func TestOneScreenSwitchesByItself(t *testing.T) {
 func TestOneScreenCoversWhatIsNotForTheHall(t *testing.T) {
 	s := story.On(t, append(story.Begun(13, 12), meeting.ItemNoted{Item: story.Item(1), Note: "Điều chỉ thư ký biết"}))
 	s.Find("mot man hinh")
-	s.Says(text.HallSeesThis)
+	s.Says(text.RoomSeesThis)
 	s.Press("1", "space", "chưa xong")
 	s.WantNot("chưa xong", "Điều chỉ", "F1")
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 	s.Press("f9")
 	s.Want("chưa xong")
 	s.Press("f9")
 	s.WantNot("chưa xong")
 	s.Press("ctrl+s")
-	s.Want("F1", text.NoteKept[lang.Vietnamese])
+	s.Want("F1", text.NoteSaved[lang.Vietnamese])
 	for key, seen := range map[string]string{"7": "DỰ THẢO", "f3": "Nhật ký Hội nghị"} {
 		s.Press(key)
 		s.WantNot("F1", "Điều chỉ", "chưa xong", seen)
@@ -90,7 +90,7 @@ func TestOneScreenCoversWhatIsNotForTheHall(t *testing.T) {
 	s.Press("f3", "enter") // a row of the history, whole
 	s.WantNot("F1", "Điều chỉ", "Nhật ký Hội nghị")
 	s.Press("esc", "esc", "f5") // a question, which is typed
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 	s.Press("esc")
 	s.Find("mot man hinh")
 	s.Press("7")
@@ -113,7 +113,7 @@ func TestOneScreenIsBareUntilTheHallFills(t *testing.T) {
 			s.Want("Bí mật")
 		} else {
 			s.WantNot("Bí mật")
-			s.Says(text.HallWriting)
+			s.Says(text.RoomWriting)
 		}
 		s.Press("esc", "enter", "7")
 		s.That(strings.Contains(s.Screen(), "F1") == c.bare, "%v before, the draft:\n%s", c.ahead, s.Screen())
@@ -126,7 +126,7 @@ func TestOneScreenIsCoveredUntilTheHallHasLeft(t *testing.T) {
 	s.Press("f8", "enter")
 	s.That(s.M().Phase() == meeting.Ended, "the meeting goes on")
 	s.WantNot("F1")
-	s.Says(text.HallWaiting)
+	s.Says(text.RoomWaiting)
 	s.Press("f9")
 	s.Want("F1", "BIÊN BẢN")
 	s.WaitMinutes(14)
@@ -150,9 +150,9 @@ func TestOneScreenShowsWhatWasChosen(t *testing.T) {
 	s.Want("F1")
 	s.Find("giai lao")
 	s.Press("ctrl+s")
-	s.Says(text.HallBreak)
+	s.Says(text.RoomBreak)
 	s.Press("f9", "f9")
-	s.Says(text.HallBreak)
+	s.Says(text.RoomBreak)
 }
 
 func TestOneScreenCoversANameThatIsBeingTyped(t *testing.T) {
@@ -162,7 +162,7 @@ func TestOneScreenCoversANameThatIsBeingTyped(t *testing.T) {
 	s.Want("› thanh", "Thanh tra Bộ") // one of the list is looked for
 	s.Type("q")
 	s.WantNot("thanhq", "F1")
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 	s.Press("f9")
 	s.Want("› thanhq")
 	s.Type("ế") // uncovered it stays so
@@ -176,7 +176,7 @@ func TestOneScreenCoversTheSearchThatFindsNothingAndTheListOfWhatWasRecorded(t *
 	s.Find("mot man hinh")
 	s.Press("f2", "thanh vien ong A")
 	s.WantNot("ong A", "F1")
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 	s.Press("esc", "ctrl+t")
 	s.WantNot("Sửa giờ", "F1")
 	s.Press("f9")
@@ -189,7 +189,7 @@ func TestOneScreenCoversTheSearchThatFindsNothingAndTheListOfWhatWasRecorded(t *
 func TestOneScreenShowsNoBallotPaper(t *testing.T) {
 	s := story.On(t, story.Nominated(5, 5, 3))
 	s.Find("mot man hinh")
-	s.Press("5", "enter").Says(text.SightLabel)
+	s.Press("5", "enter").Says(text.CountVisibilityLabel)
 	s.Press("up", "left", "ctrl+s", "enter", "enter")
 	for _, key := range []string{
 		"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3", "ctrl+x", "f4", "esc", "ctrl+q", "esc",

@@ -124,7 +124,7 @@ func BenchmarkConsolePaste(b *testing.B) {
 			for b.Loop() {
 				s := onConsole(b, story.Begun(5, 5)).Press("space")
 				for _, letter := range paragraph {
-					s.Burst(string(letter))
+					s.TypeBurst(string(letter))
 					s.View()
 				}
 				for _, alarm := range s.Alarms() {

@@ -17,7 +17,7 @@ func TestAFailedSaveIsNoticedUnderTheRoomView(t *testing.T) {
 	s.WantNot("F1")
 	s.Desk.Fail(story.Fault{Err: story.ErrDisk})
 	s.Press("enter")
-	s.Says(text.HallWaiting)
+	s.Says(text.RoomWaiting)
 	s.WantNot(text.SaveFailed[lang.Vietnamese])
 	s.Press("f9")
 	s.Says(text.SaveFailed)
@@ -30,8 +30,8 @@ func TestADialogAfterADialogIsNoticedUnderTheRoomView(t *testing.T) {
 	s.Press("esc")
 	s.WantNot("F1")
 	s.Press("f2")
-	s.Says(text.HallWaiting)
-	s.WantNot(text.Capital(text.PaletteName[lang.Vietnamese]))
+	s.Says(text.RoomWaiting)
+	s.WantNot(text.Capitalise(text.PaletteName[lang.Vietnamese]))
 }
 
 func TestF12NeverShowsTheConsole(t *testing.T) {
@@ -48,7 +48,7 @@ func TestF12NeverShowsTheConsole(t *testing.T) {
 	// F9 before it stays as it was.
 	s = story.On(t, story.Begun(5, 5)).Press("f9", "f12", "f12")
 	s.WantNot("F1")
-	s.Says(text.HallRoll)
+	s.Says(text.RoomRoll)
 	s.Press("f9")
 	s.Want("F1")
 }
@@ -62,17 +62,17 @@ func TestAPasteDoesNotPassTheTitleSlide(t *testing.T) {
 
 func TestTheSlideIsKeptWhenASaveFails(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
-	s.Hold()
+	s.HoldCommands()
 	s.Press("1", "enter")
 	s.Desk.Fail(story.Fault{Err: story.ErrDisk})
 	s.Press("f12")
-	s.Release()
+	s.ReleaseCommands()
 	s.Screen()
 	s.Desk.Fail()
 	s.Restart()
 	s.WantNot("F1")
 	s.Press("f9")
-	s.Want("■ " + text.HallWould.In(lang.Vietnamese, text.SceneSlide[lang.Vietnamese]))
+	s.Want("■ " + text.RoomWouldSee.In(lang.Vietnamese, text.SceneSlide[lang.Vietnamese]))
 }
 
 // At F12 nothing of the console is seen any more, whatever was open, and everything is there again afterwards.
@@ -89,16 +89,16 @@ func TestTheTitleSlideStandsBeforeEverything(t *testing.T) {
 
 func TestTheTitleSlideComesDuringASave(t *testing.T) {
 	s := story.On(t, story.Begun(13, 12))
-	s.Hold()
+	s.HoldCommands()
 	s.Press("1", "enter", "f12")
 	s.Want("Cụm thi đua số 1\n")
-	s.Release()
+	s.ReleaseCommands()
 	s.Want("Cụm thi đua số 1\n")
 	s.Restart() // the hall sees the slide still: it is not for a start to take it off
 	s.Want("Cụm thi đua số 1\n")
 	s.WantNot("F1")
 	s.Press("f9")
-	s.Want("■ " + text.HallWould.In(lang.Vietnamese, text.SceneSlide[lang.Vietnamese]))
+	s.Want("■ " + text.RoomWouldSee.In(lang.Vietnamese, text.SceneSlide[lang.Vietnamese]))
 }
 
 // F12 brings the title slide, whatever was pressed before: F9 had uncovered the console.
@@ -116,12 +116,12 @@ func TestF12BringsTheSlideBackAfterF9(t *testing.T) {
 // A key that is refused under the cover, or not taken behind the slide, is noticed by her hand.
 func TestARefusedKeyIsNoticedUnderTheCover(t *testing.T) {
 	s := story.On(t, story.Begun(13, 12)).Press("4", "f9", "ctrl+d")
-	s.Says(text.HallRefused)
+	s.Says(text.RoomRefused)
 	s.WantNot("F1")
 	s.Press("f12")
 	s.WantNot("F12")
 	s.Press("x")
-	s.Says(text.HallBehindSlide)
+	s.Says(text.RoomBehindSlide)
 	s.Press("f12", "f9")
 	s.Want("F1")
 }
@@ -132,9 +132,9 @@ func TestTheCoverTellsNothingOfASealedPaper(t *testing.T) {
 		append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
 			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 1}))
 	s.Press("5", "enter", "f9")
-	s.Says(text.HallPaper, 1)
+	s.Says(text.RoomPaper, 1)
 	s.Press("1", "2", "3")
-	s.Want(text.HallPaper.In(lang.Vietnamese, 1) + " ✎")
+	s.Want(text.RoomPaper.In(lang.Vietnamese, 1) + " ✎")
 	s.WantNot("dấu", "✗", "✓")
 	s.Press("enter", "enter") // in, although it has too many marks: it is asked about
 	s.Press("f9")
@@ -149,14 +149,14 @@ func TestASpeakerComesBeforeWhatWasChosen(t *testing.T) {
 		}))
 	s.Find("phong xem gi")
 	s.Press("ky giao uoc", "enter")
-	s.Says(text.HallWould, text.ScenePledge[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
 	s.Press("5", "enter", "1", "2", "enter") // a paper
-	s.Says(text.HallWould, text.ScenePledge[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
 	s.Press("shift+tab", "shift+tab", "enter")
-	s.Says(text.HallWould, text.SceneSpeaker[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.SceneSpeaker[lang.Vietnamese])
 	s.WantNot("■")
 	s.Press("enter") // the speech has ended
-	s.Says(text.HallWould, text.ScenePledge[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
 }
 
 // F9 is kept over a start: the wall does not show the console because the program was killed.
@@ -190,7 +190,7 @@ func TestTheCornerIsSilentAfterASecondCount(t *testing.T) {
 		s := story.On(t, story.SixUnits())
 		s.Issue("6")
 		s.Enter(slices.Repeat([]string{"12"}, papers)...)
-		last := text.HallHand.In(lang.Vietnamese, papers, 2)
+		last := text.RoomPaperMarked.In(lang.Vietnamese, papers, 2)
 		s.Press("f9")
 		s.Want(last)
 		s.Press("f9", "ctrl+k")
@@ -201,21 +201,21 @@ func TestTheCornerIsSilentAfterASecondCount(t *testing.T) {
 		}
 		s.Press("ctrl+k")
 		s.That(s.M().Rounds[0].Second.Ended, "the second count goes on: %+v", s.M().Rounds[0].Second.Papers)
-		s.WantNot(last, text.HallPaper.In(lang.Vietnamese, papers+1))
+		s.WantNot(last, text.RoomPaper.In(lang.Vietnamese, papers+1))
 	}
 }
 
 // A key that means nothing on the screen beneath, and a form that asks whether it is to be left, gave no sign under the cover.
 func TestTheCoverTellsWhatWaitsBeneath(t *testing.T) {
 	s := story.On(t, story.Begun(13, 12)).Press("f9", "ctrl+k")
-	s.Says(text.HallRefused)
+	s.Says(text.RoomRefused)
 	s.Press("f9", "space", "a", "f9")
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 	s.Press("esc")
-	s.Says(text.HallWaiting)
-	s.WantNot(text.HallWriting.In(lang.Vietnamese))
+	s.Says(text.RoomWaiting)
+	s.WantNot(text.RoomWriting.In(lang.Vietnamese))
 	s.Press("b")
-	s.Says(text.HallWriting)
+	s.Says(text.RoomWriting)
 }
 
 // A vote whose tellers are not elected yet is not ready.

@@ -40,7 +40,7 @@ func TestLongNamesAreToldApartOnEveryScreen(t *testing.T) {
 		"result":       story.On(t, count).Press("5", "enter", "ctrl+r"),
 	} {
 		for _, size := range [][2]int{{80, 24}, {120, 36}} {
-			all := ansi.Strip(strings.Join(s.Frame(size[0], size[1]), "\n"))
+			all := ansi.Strip(strings.Join(s.LinesAtSize(size[0], size[1]), "\n"))
 			for i := range 3 {
 				if want := fmt.Sprintf("số %d ", i+1); !strings.Contains(all, want) {
 					t.Errorf("%s at %v does not tell %q apart\n%s", name, size, want, all)
@@ -61,7 +61,7 @@ func TestTheBarsOfAResultHaveOneScale(t *testing.T) {
 	s := story.On(t, story.Counting(13, 11, 3, papers...)).Press("5", "enter", "ctrl+r", "enter", "enter")
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
 		columns := map[int]bool{}
-		lines := s.Frame(size[0], size[1])
+		lines := s.LinesAtSize(size[0], size[1])
 		for _, l := range lines {
 			if before, _, ok := strings.Cut(ansi.Strip(l), "·│"); ok {
 				columns[ansi.StringWidth(before)] = true

@@ -18,8 +18,8 @@ import (
 // sceneActions have the secretary choose what the hall sees, from any screen.
 func sceneActions(c *ui.Context) []ui.Action {
 	return []ui.Action{
-		ui.DialogAction(nil, text.HallShow, nil, func() dialog.Dialog { return hallPick(c) }),
-		ui.DialogAction(nil, text.HallTell, nil, func() dialog.Dialog { return messageForm(c) }),
+		ui.DialogAction(nil, text.RoomShow, nil, func() dialog.Dialog { return hallPick(c) }),
+		ui.DialogAction(nil, text.RoomSendMessage, nil, func() dialog.Dialog { return messageForm(c) }),
 		ui.DialogAction(nil, text.SceneBreak, nil, func() dialog.Dialog { return breakForm(c) }),
 	}
 }
@@ -28,33 +28,33 @@ func sceneActions(c *ui.Context) []ui.Action {
 func hallPick(c *ui.Context) dialog.Dialog {
 	opts := []dialog.Option{
 		{
-			Label:  c.T(text.HallFollow),
-			Detail: sceneName(c.Frame, c.Meeting, roomview.Follow(c.Meeting)),
+			Label:  c.T(text.RoomFollow),
+			Detail: sceneName(c.Frame, c.Meeting, roomview.AutoScene(c.Meeting)),
 			Out:    ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
-		{Label: c.T(text.HallText), Out: ui.OpenDialog{Dialog: messageForm(c)}},
-		{Label: c.T(text.HallPause), Out: ui.OpenDialog{Dialog: breakForm(c)}},
+		{Label: c.T(text.RoomText), Out: ui.OpenDialog{Dialog: messageForm(c)}},
+		{Label: c.T(text.RoomPause), Out: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
-	for _, p := range roomview.Scenes(c.Meeting) {
+	for _, p := range roomview.AvailableScenes(c.Meeting) {
 		opts = append(opts,
 			dialog.Option{
-				Label: text.Capital(sceneName(c.Frame, c.Meeting, p)),
-				Out:   ui.SetRoomChoice{Choice: roomview.Choose(c.Meeting, p)},
+				Label: text.Capitalise(sceneName(c.Frame, c.Meeting, p)),
+				Out:   ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, p)},
 			})
 	}
-	return dialog.NewPick(text.Capital(c.T(text.HallShow)), opts, nil)
+	return dialog.NewPick(text.Capitalise(c.T(text.RoomShow)), opts, nil)
 }
 
 func messageForm(c *ui.Context) dialog.Dialog {
-	fields := []dialog.Field{{Label: text.HallTextAsk, Lines: 4, Hint: c.T(text.HallTextHint)}}
-	return dialog.NewForm(text.Capital(c.T(text.SceneMessage)), fields, c.Explain,
+	fields := []dialog.Field{{Label: text.RoomTextAsk, Lines: 4, Hint: c.T(text.RoomTextHint)}}
+	return dialog.NewForm(text.Capitalise(c.T(text.SceneMessage)), fields, c.Explain,
 		func(v []string) (request.Request, error) {
 			if v[0] == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
 			return ui.SetRoomChoice{
 				Choice: roomview.Choice{
-					Scene: roomview.Scene{Kind: roomview.Message}, Text: v[0], After: c.Meeting.Head().Seq,
+					Scene: roomview.Scene{Kind: roomview.Message}, Text: v[0], ChosenAfter: c.Meeting.Head().Seq,
 				},
 			}, tooLong(v[0])
 		})
@@ -62,9 +62,9 @@ func messageForm(c *ui.Context) dialog.Dialog {
 
 func breakForm(c *ui.Context) dialog.Dialog {
 	const usual, most = "15", 600 // minutes
-	return dialog.NewForm(text.Capital(c.T(text.SceneBreak)), []dialog.Field{
-		{Label: text.HallMinutes, Value: usual},
-		{Label: text.HallWords, Value: c.Own(text.HallBreak)},
+	return dialog.NewForm(text.Capitalise(c.T(text.SceneBreak)), []dialog.Field{
+		{Label: text.RoomMinutes, Value: usual},
+		{Label: text.RoomBreakText, Value: c.InMeetingLanguage(text.RoomBreak)},
 	}, c.Explain, func(v []string) (request.Request, error) {
 		n, err := strconv.Atoi(v[0])
 		if err != nil || n < 1 || n > most {
@@ -72,7 +72,7 @@ func breakForm(c *ui.Context) dialog.Dialog {
 		}
 		until := c.Clock().Add(time.Duration(n) * time.Minute)
 		return ui.SetRoomChoice{Choice: roomview.Choice{
-			Scene: roomview.Scene{Kind: roomview.Break}, Text: v[1], Until: until, After: c.Meeting.Head().Seq,
+			Scene: roomview.Scene{Kind: roomview.Break}, Text: v[1], Until: until, ChosenAfter: c.Meeting.Head().Seq,
 		}}, tooLong(v[1])
 	})
 }
@@ -87,21 +87,21 @@ func tooLong(s string) error {
 	return nil
 }
 
-var sceneNames = map[roomview.Kind]lang.Text{
-	roomview.Slide:      text.SceneSlide,
-	roomview.Item:       text.SceneItem,
-	roomview.Roll:       text.SceneRoll,
-	roomview.Speaker:    text.SceneSpeaker,
-	roomview.Candidates: text.SceneCandidates,
-	roomview.Count:      text.SceneCount,
-	roomview.Result:     text.SceneResult,
-	roomview.Table:      text.SceneTable,
-	roomview.Decision:   text.SceneDecision,
-	roomview.Pledge:     text.ScenePledge,
-	roomview.Scores:     text.SceneScores,
-	roomview.Tasks:      text.SceneTasks,
-	roomview.Message:    text.SceneMessage,
-	roomview.Break:      text.SceneBreak,
+var sceneNames = map[roomview.SceneKind]lang.Text{
+	roomview.Slide:       text.SceneSlide,
+	roomview.Item:        text.SceneItem,
+	roomview.RollCall:    text.SceneRoll,
+	roomview.Speaker:     text.SceneSpeaker,
+	roomview.Candidates:  text.SceneCandidates,
+	roomview.Count:       text.SceneCount,
+	roomview.Result:      text.SceneResult,
+	roomview.ResultTable: text.SceneTable,
+	roomview.Decision:    text.SceneDecision,
+	roomview.Pledge:      text.ScenePledge,
+	roomview.Scores:      text.SceneScores,
+	roomview.Actions:     text.SceneActions,
+	roomview.Message:     text.SceneMessage,
+	roomview.Break:       text.SceneBreak,
 }
 
 // sceneName says what the hall sees of a meeting.
@@ -114,12 +114,12 @@ func sceneName(f widget.Frame, m *meeting.Meeting, p roomview.Scene) string {
 	switch p.Kind {
 	case roomview.Candidates:
 		about = m.Title(p.ID).Name
-	case roomview.Count, roomview.Result, roomview.Table:
+	case roomview.Count, roomview.Result, roomview.ResultTable:
 		r := m.Round(p.ID)
 		if p.Kind == roomview.Count {
 			r = m.Pile(r)
 		}
-		about = roomview.Heading(f, r)
+		about = roomview.VoteHeading(f, r)
 	case roomview.Decision:
 		if n := m.Decision(p.ID).Number; n > 0 {
 			about = strconv.Itoa(n)

@@ -69,7 +69,7 @@ func (r *rules) keep(to Backend, p meeting.Profile) tea.Cmd {
 				return ui.Report{Line: why, IsError: true, Dialog: dialog.NewMessage(c.T(text.SaveFailed), why)}
 			}
 			r.own = own
-			return ui.Notify{Text: c.T(text.ProfileKept)}
+			return ui.Notify{Text: c.T(text.ProfileSaved)}
 		})
 	}
 }

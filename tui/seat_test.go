@@ -96,7 +96,8 @@ func TestTheSecondTellerCountsAnew(t *testing.T) {
 // Whatever keys are pressed at a seat, only what is its own is recorded, and nothing else of the secretary's changes.
 func TestASeatChangesNothingElse(t *testing.T) {
 	t.Parallel()
-	keys := append(slices.Sorted(maps.Keys(teatest.Keys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e", "ctrl+k",
+	keys := append(slices.Sorted(maps.Keys(teatest.NamedKeys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e",
+		"ctrl+k",
 		"ctrl+l", "ctrl+n", "ctrl+o", "ctrl+p", "ctrl+r",
 		"ctrl+s", "ctrl+t", "ctrl+w", "ctrl+x", "ctrl+y", "ctrl+z", "a", "b")
 	entered := 0
@@ -134,5 +135,5 @@ func TestASeatChangesNothingElse(t *testing.T) {
 func TestATellerIsToldOfACountByHand(t *testing.T) {
 	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 		meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
-	takes(t, s.Desk, s.Watch, meeting.CountSeat).Says(text.SeatTotals)
+	takes(t, s.Desk, s.Watch, meeting.CountSeat).Says(text.StationTotals)
 }

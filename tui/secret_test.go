@@ -57,11 +57,11 @@ func (g *guarded) hit(key string) {
 func (g *guarded) frames() (window, covered string) {
 	events, _ := g.Desk.Events(story.ID)
 	for ; g.heard < len(events); g.heard++ {
-		g.window.Update(roomview.News{Event: events[g.heard]})
+		g.window.Update(roomview.FeedItem{Event: events[g.heard]})
 	}
 	if n := len(g.hall.Views); n > 0 {
 		raw, _ := json.Marshal(g.hall.Views[n-1])
-		g.window.Update(roomview.News{View: raw})
+		g.window.Update(roomview.FeedItem{View: raw})
 	}
 	if !g.held {
 		g.Program.Press("f9")
@@ -80,10 +80,10 @@ func (g *guarded) bares() bool {
 	}
 	console := ansi.Strip(g.View().Content)
 	return slices.ContainsFunc([]lang.Text{
-		text.HallCover, text.HallOne, text.HallOneEnd, text.HomeName, text.RehearseEnd,
+		text.RoomCover, text.RoomSingleScreen, text.RoomSingleScreenEnd, text.HomeName, text.RehearseEnd,
 	},
 		func(w lang.Text) bool {
-			return strings.Contains(console, "▸ "+text.Capital(w[lang.Vietnamese]))
+			return strings.Contains(console, "▸ "+text.Capitalise(w[lang.Vietnamese]))
 		})
 }
 
@@ -207,7 +207,7 @@ func TestOneScreenKeepsNotesOffTheConsole(t *testing.T) {
 	s.Want(note, "quá")
 	s.Find("mot man hinh")
 	s.Press("f9") // the console, although a clock runs
-	s.Want("F1", text.NoteKept[lang.Vietnamese])
+	s.Want("F1", text.NoteSaved[lang.Vietnamese])
 	s.WantNot(note, "quá", "05:1")
 	s.Press("1")
 	s.WantNot(note)

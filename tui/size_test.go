@@ -25,7 +25,7 @@ func TestEveryScreenAtEverySize(t *testing.T) {
 				s := v.See(t, lang)
 				for _, w := range story.Unless([]int{60, 80, 160}, widths) {
 					for _, h := range story.Unless([]int{18, 24}, heights) {
-						if err := teatest.WellFormed(s.Frame(w, h), w, h); err != nil {
+						if err := teatest.CheckFrame(s.LinesAtSize(w, h), w, h); err != nil {
 							t.Fatalf("%d×%d: %v", w, h, err)
 						}
 					}
@@ -45,12 +45,12 @@ func TestEveryScreenAtEveryWidthAndHeight(t *testing.T) {
 			t.Parallel()
 			s := v.See(t, lang.Vietnamese)
 			for w := 20; w <= 240; w++ {
-				if err := teatest.WellFormed(s.Frame(w, 24), w, 24); err != nil {
+				if err := teatest.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%d×24: %v", w, err)
 				}
 			}
 			for h := 8; h <= 70; h++ {
-				if err := teatest.WellFormed(s.Frame(80, h), 80, h); err != nil {
+				if err := teatest.CheckFrame(s.LinesAtSize(80, h), 80, h); err != nil {
 					t.Fatalf("80×%d: %v", h, err)
 				}
 			}
@@ -72,7 +72,7 @@ func TestLettersOfSeveralRunesAreNeverTorn(t *testing.T) {
 		} {
 			s := story.On(t, bodies).Press(keys...)
 			for w := 60; w < 130; w += 5 {
-				if err := teatest.WellFormed(s.Frame(w, 24), w, 24); err != nil {
+				if err := teatest.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%v at %d×24: %v", keys, w, err)
 				}
 			}

@@ -22,36 +22,36 @@ func TestALongMessageIsRefusedAndTheSlideAlwaysReachesTheWindow(t *testing.T) {
 	s.Find("phong xem gi")
 	s.Press("down", "enter", "Mời nghỉ", "ctrl+s", "f12")
 	last := h.Views[len(h.Views)-1]
-	s.That(last.Hidden && last.Text == "", "behind the slide the window is told %+v", last)
+	s.That(last.ForceSlide && last.Text == "", "behind the slide the window is told %+v", last)
 }
 
 func TestTheCornerTellsTheTruthInARehearsal(t *testing.T) {
 	h := &story.HallWindow{Open: true}
 	s := story.On(t, story.Begun(5, 5), func(o *tui.Options) { o.Hall = h })
 	s.Find("dien tap")
-	s.Says(text.HallSees, text.SceneRoll[lang.Vietnamese])
+	s.Says(text.RoomSees, text.SceneRoll[lang.Vietnamese])
 	s.Find("mot man hinh")
 	s.Find("ve danh sach")
 	s.Press("enter") // the meeting itself again
 	s.Press("3")
 	left := h.Views[len(h.Views)-2]
-	s.That(left.Hidden, "of a meeting that was left the window was told %+v", left)
-	s.Says(text.HallSees, text.SceneRoll[lang.Vietnamese])
+	s.That(left.ForceSlide, "of a meeting that was left the window was told %+v", left)
+	s.Says(text.RoomSees, text.SceneRoll[lang.Vietnamese])
 }
 
 func TestABreakEndsWithTheNextThingToSee(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("giai lao")
 	s.Press("ctrl+s")
-	s.Says(text.HallWould, text.SceneBreak[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
 	s.Press("1", "space")
 	s.Fill("Ghi trong giờ nghỉ") // nothing for the hall to see
-	s.Says(text.HallWould, text.SceneBreak[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
 	s.Press("down", "enter")
-	s.Says(text.HallWould, text.SceneItem[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.SceneItem[lang.Vietnamese])
 	s.Find("giai lao")
 	s.Press("ctrl+s", "f8", "enter")
-	s.Says(text.HallWould, text.SceneSlide[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.SceneSlide[lang.Vietnamese])
 }
 
 // The mark of what was chosen goes when it is no longer shown.
@@ -61,6 +61,6 @@ func TestTheMarkOfAMessageGoesWithIt(t *testing.T) {
 	s.Press("Mời vào họp", "ctrl+s")
 	s.Want("■")
 	s.Press("1", "enter", "enter") // the first item ends, the next begins
-	s.Says(text.HallWould, text.SceneItem[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.SceneItem[lang.Vietnamese])
 	s.WantNot("■")
 }

@@ -229,7 +229,7 @@ func (a *App) stickResolved(q *stickQuestion, o opening, useTheirs bool) tea.Cmd
 		}
 		cmd := a.goAlong(func() error {
 			if o.m.Head().Seq > a.ledger.M.Head().Seq {
-				a.ledger.Hold(o.m)
+				a.ledger.ReplaceMeeting(o.m)
 			}
 			return nil
 		})
@@ -238,7 +238,7 @@ func (a *App) stickResolved(q *stickQuestion, o opening, useTheirs bool) tea.Cmd
 	}
 	a.home.Know(o.id, o.m)
 	if !useTheirs {
-		a.note = note{text: a.t(text.StickKeptBoth)}
+		a.note = note{text: a.t(text.StickSavedBoth)}
 		return a.retryHeld(q.held, true)
 	}
 	to := home.Open{ID: o.id}

@@ -24,7 +24,8 @@ func onTerminal(t *testing.T, app tea.Model, last string) *teatest.Terminal {
 // What the system writes to all who are logged in would stand on the projector until something else is shown in its place.
 func TestWhatSomebodyElseWroteIsPaintedOver(t *testing.T) {
 	s := story.On(t, story.Created(5))
-	window := roomview.NewWindow(func(bool) (roomview.News, error) { select {} }, roomview.WindowOptions{Now: s.Now})
+	window := roomview.NewWindow(func(bool) (roomview.FeedItem, error) { select {} },
+		roomview.WindowOptions{Now: s.Now})
 	for _, x := range []struct {
 		app              tea.Model
 		last, open, mend string
@@ -43,7 +44,7 @@ func TestWhatSomebodyElseWroteIsPaintedOver(t *testing.T) {
 		_, _ = term.Write([]byte("\r\n" + broadcast))
 		term.Want(broadcast)
 		term.Type(x.mend)
-		term.Until(func() bool { return term.Screen() == before }, "this:\n"+before)
+		term.WaitUntil(func() bool { return term.Screen() == before }, "this:\n"+before)
 	}
 }
 
@@ -60,7 +61,7 @@ func TestAWindowThatGrewWhileItWasDrawnIsWhole(t *testing.T) {
 	} {
 		_, _ = term.Write([]byte("\x1b[1;24r\x1b[2J"))
 		mends()
-		term.Until(func() bool { return term.Screen() == before }, what+" to mend it")
+		term.WaitUntil(func() bool { return term.Screen() == before }, what+" to mend it")
 	}
 }
 
@@ -71,14 +72,14 @@ func TestTheTerminalIsLeftAsItWas(t *testing.T) {
 	term.Want("╭─")
 	term.Type("Thông qua")
 	term.Want("Thông qua")
-	if slices.Contains(term.Changed(), "no cursor") {
+	if slices.Contains(term.ChangedSettings(), "no cursor") {
 		t.Error("nothing is being typed")
 	}
 	term.Send(tea.QuitMsg{})
-	if err := term.Ended(); err != nil {
+	if err := term.WaitForExit(); err != nil {
 		t.Error(err)
 	}
-	if left := term.Changed(); len(left) > 0 {
+	if left := term.ChangedSettings(); len(left) > 0 {
 		t.Errorf("it has still %q", left)
 	}
 }

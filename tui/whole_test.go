@@ -19,7 +19,7 @@ func TestTheCommandsOfEveryPartAreFound(t *testing.T) {
 	} {
 		s := story.On(t, story.Begun(5, 5)).Press("f2")
 		s.Type(want[lang.Vietnamese])
-		s.Want(text.Capital(want[lang.Vietnamese]))
+		s.Want(text.Capitalise(want[lang.Vietnamese]))
 	}
 }
 

@@ -72,7 +72,7 @@ func TestTheConferenceOf2020(t *testing.T) {
 	s.speaker("hop tac quoc te", "các đợt thi đua theo chuyên đề")
 	s.press("home", "enter")
 	s.wait(4 * time.Minute)
-	s.term.Want(text.Clock(4 * time.Minute))
+	s.term.Want(text.FormatDuration(4 * time.Minute))
 	s.press("enter")
 	s.write("ctrl+n", "Phong trào thi đua chưa đều.")
 	s.press("down", "enter")
@@ -81,7 +81,7 @@ func TestTheConferenceOf2020(t *testing.T) {
 	s.wait(time.Minute) // the clock stands
 	s.press("space")
 	s.wait(4*time.Minute - time.Second)
-	s.term.Want(text.ClockOver.In(lang.Vietnamese, text.Clock(time.Minute)))
+	s.term.Want(text.ClockOver.In(lang.Vietnamese, text.FormatDuration(time.Minute)))
 	s.press("enter")
 	if m := s.meeting(); m.Speeches[0].Elapsed(s.now()).Round(time.Minute) != 4*time.Minute ||
 		m.Speeches[1].Elapsed(s.now()).Round(time.Minute) != 6*time.Minute {

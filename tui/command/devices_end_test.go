@@ -280,7 +280,7 @@ func TestADeviceThatIsSentAwayHasItsTerminalBack(t *testing.T) {
 			way.sends(s, server)
 			teller.Want("Thư ký đã ngắt máy này.")
 			_ = teller.conn.Wait()
-			if shown, left := teller.Screen(), teller.Changed(); len(left) > 0 || strings.Contains(shown, "phiếu số 1") {
+			if shown, left := teller.Screen(), teller.ChangedSettings(); len(left) > 0 || strings.Contains(shown, "phiếu số 1") {
 				t.Errorf("the program is still there, and %q:\n%s", left, shown)
 			} else if strings.Contains(shown, "vào bằng mã "+code) != way.back {
 				t.Errorf("the way back is wrong: %s", shown)

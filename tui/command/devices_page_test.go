@@ -30,16 +30,16 @@ var pictures = flag.String("pictures", "", "a folder for pictures of the page in
 // In every state a person reads on the page what the hall is told: all of it, in its order, within the screen, what is largest largest.
 func TestABrowserShowsEveryState(t *testing.T) {
 	t.Parallel()
-	news := make(chan roomview.News)
+	news := make(chan roomview.FeedItem)
 	server := devices.New(devices.Options{
 		Key: filepath.Join(t.TempDir(), "key"), Page: devices.PageOptions{Now: time.Now, NoMotion: true},
 		Feed: func(ctx context.Context, _ string) roomview.Feed {
-			return func(bool) (roomview.News, error) {
+			return func(bool) (roomview.FeedItem, error) {
 				select {
 				case n := <-news:
 					return n, nil
 				case <-ctx.Done():
-					return roomview.News{}, ctx.Err()
+					return roomview.FeedItem{}, ctx.Err()
 				}
 			}
 		},
@@ -55,14 +55,14 @@ func TestABrowserShowsEveryState(t *testing.T) {
 			window, look := &story.HallWindow{}, theme.Names()[1+(i+j)%3]
 			s := v.See(t, l, func(o *tui.Options) { o.Hall, o.Theme = window, look })
 			events, _ := s.Desk.Events(story.ID)
-			news <- roomview.News{Fresh: true}
+			news <- roomview.FeedItem{Reset: true}
 			for _, e := range events {
-				news <- roomview.News{Event: e}
+				news <- roomview.FeedItem{Event: e}
 			}
 			told := window.Views[len(window.Views)-1]
-			told.Now, told.At = s.Now(), time.Now()
+			told.Now, told.SentAt = s.Now(), time.Now()
 			raw, _ := json.Marshal(told)
-			news <- roomview.News{View: raw}
+			news <- roomview.FeedItem{View: raw}
 			p, _ := s.App.Picture()
 			for _, w := range story.Unless(windows[i/4%3:][:1], windows) {
 				b.shows(w, p)
@@ -77,7 +77,7 @@ func (b *browser) shows(w window, p roomview.Picture) {
 	b.t.Helper()
 	p.Clock = "" // which runs
 	seen := b.reads(w, strings.Join(strings.Fields(p.String()), " "))
-	largest, size := append(slices.Clone(p.Names), p.Words), 0.0
+	largest, size := append(slices.Clone(p.Names), p.Sentence), 0.0
 	for _, r := range p.Rows {
 		if p.Names == nil {
 			largest = append(largest, r.Name)

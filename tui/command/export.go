@@ -62,11 +62,11 @@ func (p *program) export() *cobra.Command {
 func (p *program) exportMeeting(office export.Office, m *meeting.Meeting, out string, papers, formats []string) error {
 	progress := showProgress(p.errOut)
 	paths, lacking, err := office.Meeting(m, out, papers, formats, func(paper string, done, all int) {
-		name, left := p.word(text.PaperNames[paper]), all-done-1
+		name, left := p.word(text.DocumentNames[paper]), all-done-1
 		if left == 0 {
 			progress.say(p.word(text.ExportingLast, name))
 		} else {
-			progress.say(p.word(text.ExportingPaper, name, left))
+			progress.say(p.word(text.ExportingDocument, name, left))
 		}
 	})
 	progress.end()
@@ -82,9 +82,9 @@ func (p *program) exportMeeting(office export.Office, m *meeting.Meeting, out st
 	case err != nil:
 		return err
 	case len(paths) == 0:
-		return &text.NothingError{Papers: papers, Lacking: lacking, Over: over}
+		return &text.EmptyExportError{Documents: papers, Empty: lacking, MeetingClosed: over}
 	case len(lacking) > 0: // said on the side
-		_, err = fmt.Fprintln(p.errOut, p.word(text.ExportLacking, text.LackingAll(p.lang, lacking, over)))
+		_, err = fmt.Fprintln(p.errOut, p.word(text.ExportLacking, text.EmptyDocumentReasons(p.lang, lacking, over)))
 	}
 	return err
 }

@@ -66,7 +66,7 @@ func (p *program) follow(c *cobra.Command, args []string) error {
 	ctx, stop := context.WithCancel(c.Context())
 	defer stop()
 	return p.fault(path, roomview.RunWindow(extras.Feed(ctx, live.NewWatch(id, paths...)), roomview.WindowOptions{
-		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, Waits: waits,
+		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, AwaitedFile: waits,
 	}))
 }
 

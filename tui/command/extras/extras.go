@@ -18,11 +18,11 @@ var Screens []func(desk data.Backend, opts *tui.Options) (closed func())
 
 // Feed brings what a running program tells of a meeting to a window of the hall.
 func Feed(ctx context.Context, watch *live.Watch) roomview.Feed {
-	return func(again bool) (roomview.News, error) {
+	return func(again bool) (roomview.FeedItem, error) {
 		if again {
 			watch.Restart()
 		}
 		s, err := watch.Next(ctx)
-		return roomview.News{Fresh: s.Fresh, Event: s.Event, View: s.View}, err
+		return roomview.FeedItem{Reset: s.Fresh, Event: s.Event, View: s.View}, err
 	}
 }

@@ -11,18 +11,18 @@ import (
 )
 
 // GrowthTime is how long a bar takes to reach its new length.
-const Growth = 100 * time.Millisecond
+const GrowthTime = 100 * time.Millisecond
 
 // A Transition is one moment in the animation of the bars from old totals to
 // new ones. The zero Transition shows the new totals.
-type Motion struct {
+type Transition struct {
 	from     []int   // previous votes in favour, in ballot paper order
 	progress float64 // from 0 to 1
 }
 
 // barLength returns the length to draw for bar i, whose new total is votes, in
 // thousandths of a vote.
-func (t Motion) barLength(i, votes int) int {
+func (t Transition) barLength(i, votes int) int {
 	if i >= len(t.from) {
 		return votes * 1000
 	}
@@ -33,7 +33,7 @@ func (t Motion) barLength(i, votes int) int {
 const frameTime = 50 * time.Millisecond
 
 // FrameMsg is the message that requests the next animation frame.
-type Frame struct{}
+type FrameMsg struct{}
 
 // An Animation moves the bars from their previous totals to the current ones.
 // It runs on wall-clock time.
@@ -57,7 +57,7 @@ func NewAnimation(off bool, after func(time.Duration, func(time.Time) tea.Msg) t
 // differ and belong to the same vote. It returns the command for the first
 // frame, or nil if none is needed. The time now is wall-clock time, not the
 // meeting's.
-func (a *Animation) Turn(before, after Standing, now time.Time) tea.Cmd {
+func (a *Animation) Start(before, after Snapshot, now time.Time) tea.Cmd {
 	a.from = nil
 	if a.after == nil || before.Round == "" || before.Round != after.Round {
 		return nil
@@ -74,13 +74,13 @@ func (a *Animation) Turn(before, after Standing, now time.Time) tea.Cmd {
 
 func (a *Animation) scheduleFrame() tea.Cmd {
 	a.running = true
-	return a.after(frameTime, func(time.Time) tea.Msg { return Frame{} })
+	return a.after(frameTime, func(time.Time) tea.Msg { return FrameMsg{} })
 }
 
 // Step handles a FrameMsg. It returns the command for the next frame, or nil if
 // the animation has finished.
-func (a *Animation) Go(now time.Time) tea.Cmd {
-	if _, done := a.At(now); done {
+func (a *Animation) Step(now time.Time) tea.Cmd {
+	if _, done := a.TransitionAt(now); done {
 		a.running = false
 		return nil
 	}
@@ -89,28 +89,28 @@ func (a *Animation) Go(now time.Time) tea.Cmd {
 
 // TransitionAt returns the state of the animation at now, and whether it has
 // finished.
-func (a *Animation) At(now time.Time) (t Motion, done bool) {
-	if elapsed := now.Sub(a.started); a.from != nil && elapsed < Growth {
-		return Motion{from: a.from, progress: float64(elapsed) / float64(Growth)}, false
+func (a *Animation) TransitionAt(now time.Time) (t Transition, done bool) {
+	if elapsed := now.Sub(a.started); a.from != nil && elapsed < GrowthTime {
+		return Transition{from: a.from, progress: float64(elapsed) / float64(GrowthTime)}, false
 	}
-	return Motion{}, true
+	return Transition{}, true
 }
 
 // A Snapshot holds the totals of a vote at one moment.
-type Standing struct {
+type Snapshot struct {
 	Round meeting.ID
 	votes []int // in ballot paper order; nil while the totals are hidden
 }
 
 // TakeSnapshot returns the current totals of the vote id. It returns the zero
 // Snapshot if there is no such vote.
-func Look(m *meeting.Meeting, id meeting.ID) Standing {
+func TakeSnapshot(m *meeting.Meeting, id meeting.ID) Snapshot {
 	r := m.Pile(m.Round(id))
 	if r == nil {
-		return Standing{}
+		return Snapshot{}
 	}
-	snapshot := Standing{Round: r.ID}
-	if r.State != meeting.Open || roomview.Hidden(r) {
+	snapshot := Snapshot{Round: r.ID}
+	if r.State != meeting.Open || roomview.TotalsHidden(r) {
 		return snapshot
 	}
 	v, err := r.Count()

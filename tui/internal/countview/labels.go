@@ -21,7 +21,7 @@ func wrapNames(names []string, w int) [][]string {
 func fitNames(names []string, w, lines int) [][]string {
 	out := wrapNames(names, w)
 	spare := lines - len(names)
-	for i, cut := range widget.Distinguish(names, w) {
+	for i, cut := range widget.TruncateDistinct(names, w) {
 		if more := len(out[i]) - 1; more <= spare {
 			spare -= more
 		} else {
@@ -35,7 +35,9 @@ func flatten(entries [][]string) []string { return slices.Concat(entries...) }
 
 // compactDigits draws s in big digits without their blank bottom line, so that
 // other content can follow directly.
-func compactDigits(s string, scale int) []string { return widget.Digits(s, scale)[:digitHeight(scale)] }
+func compactDigits(s string, scale int) []string {
+	return widget.BigDigits(s, scale)[:digitHeight(scale)]
+}
 
 // digitHeight returns the number of lines that compactDigits uses at scale.
 func digitHeight(scale int) int { return (5*scale + 1) / 2 }

@@ -16,9 +16,9 @@ import (
 
 // OutcomeText returns the sentences of OutcomeSentences as one string, without
 // their symbols.
-func Conclusion(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) string {
+func OutcomeText(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) string {
 	var sentences []string
-	for _, sentence := range Conclusions(f, m, r, v) {
+	for _, sentence := range OutcomeSentences(f, m, r, v) {
 		sentences = append(sentences, strings.TrimLeft(sentence.Text, "✓✗= "))
 	}
 	return strings.Join(sentences, " ")
@@ -26,20 +26,20 @@ func Conclusion(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Ve
 
 // OutcomeSentences describes the outcome of r in sentences, most with a leading
 // symbol. The winners come first.
-func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) (out []widget.Words) {
+func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) (out []widget.Span) {
 	if r.Title == "" {
 		carried, lost := text.MotionCarried, text.MotionLost
 		if r.Amends != "" {
 			carried, lost = text.AmendmentCarried, text.AmendmentLost
 		}
-		outcome := widget.Strong.Say("✗ " + f.T(lost))
+		outcome := widget.Strong.Span("✗ " + f.T(lost))
 		if v.Names[0].Passes {
-			outcome = widget.Good.Say("✓ " + f.T(carried))
+			outcome = widget.Good.Span("✓ " + f.T(carried))
 		}
 		if r.Cast != nil && r.Casting() {
 			outcome.Text += " " + f.T(text.CastingGiven)
 		}
-		return []widget.Words{outcome}
+		return []widget.Span{outcome}
 	}
 	elected := v.Elected
 	if len(r.Declined) > 0 {
@@ -54,22 +54,22 @@ func Conclusions(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.V
 				format = text.ElectedUnopposed
 			}
 		}
-		out = append(out, widget.Good.Say("✓ "+f.T(format, strings.Join(elected, "; "))))
+		out = append(out, widget.Good.Span("✓ "+f.T(format, strings.Join(elected, "; "))))
 	case v.Status != tally.Tied && len(v.Elected) == 0:
-		out = append(out, widget.Strong.Say(f.T(text.ElectedNone)))
+		out = append(out, widget.Strong.Span(f.T(text.ElectedNone)))
 	}
 	switch left := v.Unfilled(r.Rule.Quota); {
 	case v.Status == tally.Tied && r.Settlement != nil: // SettlementSentence describes this
 	case v.Status == tally.Tied:
-		tie := f.T(text.Of(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))
-		out = append(out, widget.Lacks.Say("= "+tie))
+		tie := f.T(text.ForMethod(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))
+		out = append(out, widget.Warning.Span("= "+tie))
 	case r.Rejects(v):
-		out = append(out, widget.Plain.Say(f.T(text.SeatsOpen, left)+" "+f.T(text.Rejected, r.Nobody.Name())))
+		out = append(out, widget.Plain.Span(f.T(text.SeatsOpen, left)+" "+f.T(text.Rejected, r.Nobody.Name())))
 	case left > 0:
-		out = append(out, widget.Plain.Say(f.T(text.SeatsOpen, left)))
+		out = append(out, widget.Plain.Span(f.T(text.SeatsOpen, left)))
 	}
 	if outcome := paper.Declines(f, r); len(outcome) > 0 {
-		out = append(out, widget.Lacks.Say(strings.Join(outcome, " ")))
+		out = append(out, widget.Warning.Span(strings.Join(outcome, " ")))
 	}
 	return out
 }
@@ -87,7 +87,7 @@ func VotersLine(f widget.Frame, r *meeting.Round) string {
 	}
 	s := f.T(format, r.Members+len(r.Interested), voting)
 	if r.Written > 0 {
-		s += f.T(text.Of(r.Method, text.FrozenWritten), r.Written)
+		s += f.T(text.ForMethod(r.Method, text.FrozenWritten), r.Written)
 	}
 	if n := len(r.Interested); n > 0 {
 		s += f.T(text.InterestsOff, n)
@@ -97,10 +97,10 @@ func VotersLine(f widget.Frame, r *meeting.Round) string {
 
 // InvalidReasonsText lists the reasons for invalid ballot papers with their
 // counts, in brackets. It returns "" if there are none.
-func InvalidWords(f widget.Frame, v tally.Verdict) string {
+func InvalidReasonsText(f widget.Frame, v tally.Verdict) string {
 	var out []string
 	for _, p := range slices.Sorted(maps.Keys(v.InvalidReasons)) {
-		out = append(out, text.Reasoned(f.Lang, p)+" "+strconv.Itoa(v.InvalidReasons[p]))
+		out = append(out, text.InvalidPaperReason(f.Lang, p)+" "+strconv.Itoa(v.InvalidReasons[p]))
 	}
 	if len(out) == 0 {
 		return ""
@@ -110,18 +110,18 @@ func InvalidWords(f widget.Frame, v tally.Verdict) string {
 
 // IsTied reports whether name is one of the candidates tied for the remaining
 // seats.
-func Tied(v tally.Verdict, name string) bool { return slices.Contains(v.Tied, name) }
+func IsTied(v tally.Verdict, name string) bool { return slices.Contains(v.Tied, name) }
 
 // inUnsettledTie reports whether name is tied and no winner of the tie has been
 // named.
 func inUnsettledTie(r *meeting.Round, v tally.Verdict, name string) bool {
-	return Tied(v, name) && (r.Settlement == nil || len(r.Settlement.Names) == 0)
+	return IsTied(v, name) && (r.Settlement == nil || len(r.Settlement.Names) == 0)
 }
 
 // TopResultLines returns at most n lines with the votes of the leading names.
 // If some names do not fit, the last line gives their number.
-func Figures(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
-	list := roomview.ByVotes(v)
+func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
+	list := roomview.SortByVotes(v)
 	var out []string
 	for i, x := range list {
 		if i == n-1 && len(list) > n {
@@ -131,7 +131,7 @@ func Figures(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string 
 		if r.Title == "" { // the motion is shown above, and may be long
 			prefix = ""
 		}
-		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.Got(f.Lang, x)
+		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.FormatVotes(f.Lang, x)
 		if r.Title == "" && !r.Method.Secret() { // the votes against are declared too
 			line += ". " + strings.TrimSuffix(otherVotesText(f, r, x), ".")
 		}
@@ -142,17 +142,17 @@ func Figures(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string 
 
 // SettlementSentence describes how the open seats of r were settled. It returns
 // "" if they were not.
-func SettledWords(f widget.Frame, r *meeting.Round) string {
+func SettlementSentence(f widget.Frame, r *meeting.Round) string {
 	if r.Settlement == nil {
 		return ""
 	}
-	return f.T(text.Settled, SettledBy(f, r, r.Settlement), r.Settlement.Reason)
+	return f.T(text.Settled, SettlementDetails(f, r, r.Settlement), r.Settlement.Reason)
 }
 
 // SettlementDetails returns the method of the settlement s, its winners and its
 // witnesses.
-func SettledBy(f widget.Frame, r *meeting.Round, s *meeting.Settlement) string {
-	details := f.T(text.Of(r.Method, text.Ways[s.Way]))
+func SettlementDetails(f widget.Frame, r *meeting.Round, s *meeting.Settlement) string {
+	details := f.T(text.ForMethod(r.Method, text.Ways[s.Way]))
 	if len(s.Names) > 0 {
 		details += ": " + strings.Join(s.Names, "; ")
 	}

@@ -22,8 +22,8 @@ const (
 // total. The rows are as large as the frame allows, down to one line each. If a
 // line is spare, the number of votes needed appears above its marker. The entry
 // is nil unless a ballot paper is being entered.
-func Tally(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *Entry, transition Motion) []string {
-	v = roomview.Ranked(r, v, false)
+func DrawTally(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *PaperEntry, transition Transition) []string {
+	v = roomview.DisplayVerdict(r, v, false)
 	t := newTallyLayout(f, v, entry)
 	lines := t.draw(v, transition)
 	if len(lines) > f.H {
@@ -40,7 +40,7 @@ func Tally(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *Entry, tran
 // A tallyLayout holds the dimensions of the rows that DrawTally draws.
 type tallyLayout struct {
 	widget.Frame
-	entry                                        *Entry
+	entry                                        *PaperEntry
 	fullScale                                    int        // votes that fill a bar
 	digits                                       int        // in the largest possible total
 	scale                                        int        // of the big digits; 0 for ordinary ones
@@ -51,7 +51,7 @@ type tallyLayout struct {
 
 // newTallyLayout chooses the largest layout that fits f. Names that do not fit
 // are truncated so that they still look different.
-func newTallyLayout(f widget.Frame, v tally.Verdict, entry *Entry) tallyLayout {
+func newTallyLayout(f widget.Frame, v tally.Verdict, entry *PaperEntry) tallyLayout {
 	t := tallyLayout{Frame: f, entry: entry, fullScale: 1, height: 1, prefixWidth: 4}
 	var names []string
 	for _, x := range v.Names {
@@ -59,7 +59,7 @@ func newTallyLayout(f widget.Frame, v tally.Verdict, entry *Entry) tallyLayout {
 		names = append(names, x.Name)
 	}
 	if entry != nil {
-		t.prefixWidth = EntryWidth
+		t.prefixWidth = RowPrefixWidth
 	}
 	maxTotal := t.fullScale
 	if v.Issued != nil { // a base that counts ballot papers grows as they are entered
@@ -69,7 +69,7 @@ func newTallyLayout(f widget.Frame, v tally.Verdict, entry *Entry) tallyLayout {
 	t.totalWidth = max(2, t.digits)
 	t.allocateWidths(names)
 	n, free := len(names), f.H
-	_, same := roomview.SameNeed(v)
+	_, same := roomview.CommonThreshold(v)
 	if same {
 		free-- // for the label with the votes needed
 	}
@@ -127,12 +127,12 @@ func (t *tallyLayout) allocateWidths(names []string) {
 }
 
 // draw draws all rows and, if a line is spare, the label with the votes needed.
-func (t tallyLayout) draw(v tally.Verdict, transition Motion) []string {
+func (t tallyLayout) draw(v tally.Verdict, transition Transition) []string {
 	lines := flatten(t.drawRows(v, transition))
 	hasSpace := t.barWidth >= minLabelledBarWidth && len(lines) < t.H
-	if needed, same := roomview.SameNeed(v); same && needed > 0 && hasSpace {
+	if needed, same := roomview.CommonThreshold(v); same && needed > 0 && hasSpace {
 		before := t.prefixWidth + t.nameWidth + 1
-		label := t.T(text.HallNeeded, needed)
+		label := t.T(text.RoomNeeded, needed)
 		x := before + thresholdCell(needed, t.fullScale, t.barWidth) - widget.Width(label)/2
 		indent := strings.Repeat(" ", max(0, min(x, t.W-widget.Width(label))))
 		lines = append([]string{indent + t.Theme.Dim.Render(label)}, lines...)
@@ -141,7 +141,7 @@ func (t tallyLayout) draw(v tally.Verdict, transition Motion) []string {
 }
 
 // drawRows returns the lines of each row, including the gap above it.
-func (t tallyLayout) drawRows(v tally.Verdict, transition Motion) [][]string {
+func (t tallyLayout) drawRows(v tally.Verdict, transition Transition) [][]string {
 	var out [][]string
 	for i, x := range v.Names {
 		row := t.drawRow(i, x, transition.barLength(i, x.Agree))
@@ -172,7 +172,7 @@ func (t tallyLayout) drawRow(i int, x tally.NameResult, length int) []string {
 	style := t.Theme.Text // a tick, not the style, shows whether the candidate passes
 	prefix := style.Render(widget.FitRight(strconv.Itoa(i+1)+".", 3) + " ")
 	if t.entry != nil { // the cursor row is highlighted up to its bar
-		prefix, style = t.entry.Head(t.Frame, i, style)
+		prefix, style = t.entry.RowPrefix(t.Frame, i, style)
 	}
 	label, height := t.labels[i], t.rowHeight(i)
 	total := []string{strconv.Itoa(x.Agree)}

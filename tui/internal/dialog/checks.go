@@ -117,7 +117,7 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 			lines = append(lines, "")
 		}
 		lines = append(lines, f.Theme.Title.Render(f.T(g.Name)))
-		for i, label := range widget.Distinguish(g.Items, f.W-4-6) {
+		for i, label := range widget.TruncateDistinct(g.Items, f.W-4-6) {
 			box, marker, style := "[ ] ", "  ", f.Theme.Text
 			if g.On[i] {
 				box = "[✓] "
@@ -133,7 +133,7 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 		}
 	}
 	if c.mend() != nil {
-		note = f.T(text.ChecksMend) + " · " + note
+		note = f.T(text.ChecksCorrect) + " · " + note
 	}
 	foot := []string{f.Theme.Warn.Render(widget.Fit(note, f.W-4))}
 	if c.why != (lang.Text{}) {
@@ -145,7 +145,7 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 		lines = lines[from : from+room]
 	}
 	lines = append(lines, foot...)
-	return widget.Box(f.Inner(f.W, len(lines)+2), c.title, lines), nil
+	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
 }
 
 // Keys tick, and go on.

@@ -91,13 +91,13 @@ func yesOrNo(yes string) (next Key, all []Key) {
 // View draws the question, leaf after leaf where it is long.
 func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 	f = boxed(f, 78, f.H)
-	inner := f.Inner(f.W-4, f.H-3)
+	inner := f.WithSize(f.W-4, f.H-3)
 	lines := wrapped(c.lines, inner.W)
 	if free := max(0, inner.H-len(lines)); c.above != nil {
 		above := wrapped(c.above(free), inner.W)
 		lines = append(above[:min(free, len(above))], lines...)
 	}
-	lines, _ = widget.Leaf(f, widget.Styled(f.Theme.Text, lines), inner.H, c.leaf)
+	lines, _ = widget.Paginate(f, widget.StyleLines(f.Theme.Text, lines), inner.H, c.leaf)
 	said := ""
 	if c.led {
 		said = f.T(text.ConfirmLed, c.yes)
@@ -105,7 +105,7 @@ func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 	if c.astray {
 		said = f.T(text.ConfirmAstray, c.yes)
 	}
-	return widget.Box(f.Inner(f.W, len(lines)+3), c.title, append(lines, f.Cell(widget.Lacks, said))), nil
+	return widget.Box(f.WithSize(f.W, len(lines)+3), c.title, append(lines, f.RenderTone(widget.Warning, said))), nil
 }
 
 func wrapped(sentences []string, w int) []string {

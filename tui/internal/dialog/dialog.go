@@ -64,4 +64,4 @@ func TakesRows(d Dialog) bool {
 }
 
 // boxed gives the size of a dialog: as large as wanted where there is room.
-func boxed(f widget.Frame, w, h int) widget.Frame { return f.Inner(min(w, f.W-2), min(h, f.H)) }
+func boxed(f widget.Frame, w, h int) widget.Frame { return f.WithSize(min(w, f.W-2), min(h, f.H)) }

@@ -18,7 +18,7 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-var frame = widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.Full)}
+var frame = widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour)}
 
 // look is what a dialog shows, without its styles.
 func look(d Dialog) string {

@@ -145,7 +145,7 @@ func (fm *Form) begin() {
 	fm.to(max(0, slices.IndexFunc(fm.fields, func(fd Field) bool { return !fd.Unasked && !fd.Aside })))
 	switch _, err := fm.submit(fm.values()); {
 	case errors.Is(err, meeting.ErrNoChange):
-		fm.idle = text.KeyKeep
+		fm.idle = text.KeySaveAndContinue
 		return
 	case errors.Is(err, meeting.ErrEmpty):
 		fm.idle = text.KeyPass
@@ -481,8 +481,8 @@ func (fm *Form) Needed() *Form {
 type Typed struct {
 	Values  []string
 	Focus   int
-	Before  string         // the cursor, in the field with the focus
-	Remarks []widget.Words // what is understood of it, or wrong with it
+	Before  string        // the cursor, in the field with the focus
+	Remarks []widget.Span // what is understood of it, or wrong with it
 }
 
 // Inline has the form typed in the body of the screen, which page makes of it.
@@ -496,17 +496,17 @@ func (fm *Form) Page(f widget.Frame) (p widget.Page, inline bool) {
 	if fm.inline == nil {
 		return p, false
 	}
-	said := widget.Faint.Say(fm.fields[fm.focus].Hint)
+	said := widget.Faint.Span(fm.fields[fm.focus].Hint)
 	if heard := fm.heard(); heard != "" {
-		said = widget.Lacks.Say(heard)
+		said = widget.Warning.Span(heard)
 	}
 	if fm.leaving {
-		said = widget.Lacks.Say(f.T(text.FormLeave))
+		said = widget.Warning.Span(f.T(text.FormLeave))
 	} else if fm.why.said != "" {
-		said = widget.Bad.Say("! " + fm.why.in(f))
+		said = widget.Bad.Span("! " + fm.why.in(f))
 	}
 	now := fm.inputs[fm.focus].now()
-	return fm.inline(Typed{fm.values(), fm.focus, string([]rune(now.value)[:now.col]), []widget.Words{said}}), true
+	return fm.inline(Typed{fm.values(), fm.focus, string([]rune(now.value)[:now.col]), []widget.Span{said}}), true
 }
 
 func (fm *Form) heard() string {

@@ -14,10 +14,10 @@ import (
 // Every line of a field is in the theme's colours, also of one that is not being written in.
 func TestEveryLineOfAFieldHasTheThemesColour(t *testing.T) {
 	s := story.On(t, []meeting.Body{story.Conference(5)}).Press("f2", "sua thong tin hoi nghi", "enter")
-	styled := theme.New(theme.Dark, true, theme.Full).Text.Render("x")
+	styled := theme.New(theme.Dark, true, theme.TrueColour).Text.Render("x")
 	want := styled[:strings.Index(styled, "x")]
 	found := false
-	for _, l := range s.Frame(80, 45) {
+	for _, l := range s.LinesAtSize(80, 45) {
 		if i := strings.Index(l, "Lưu: VT"); i >= 0 {
 			found = true
 			if !strings.HasSuffix(l[:i], want) {

@@ -20,7 +20,7 @@ func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	p.title, p.foot = fm.title, fm.foot(f)
 	if fm.subject != "" {
 		const most = 4 // lines
-		p.head = append(widget.Styled(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, most)), "")
+		p.head = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, most)), "")
 	}
 	return p.draw(f)
 }
@@ -38,7 +38,7 @@ const gap = 4
 
 // labels are those of the fields, as wide as the column they stand in, and the room beside it.
 func (fm *Form) labels(f widget.Frame) (names []string, label int, inner widget.Frame) {
-	f = f.Inner(f.W-4, f.H)
+	f = f.WithSize(f.W-4, f.H)
 	names = make([]string, len(fm.fields))
 	for i, fd := range fm.fields {
 		if fd.Unasked {
@@ -48,7 +48,7 @@ func (fm *Form) labels(f widget.Frame) (names []string, label int, inner widget.
 		label = max(label, widget.Width(names[i]))
 	}
 	label = min(label, f.W/2)
-	return widget.Distinguish(names, label), label, f.Inner(f.W-label-gap, f.H)
+	return widget.TruncateDistinct(names, label), label, f.WithSize(f.W-label-gap, f.H)
 }
 
 // body draws the fields for a box of f.W cells: the one with the focus is in sight.
@@ -100,7 +100,7 @@ func (fm *Form) hint(f widget.Frame, fd Field) []string {
 	}
 	if in := fm.inputs[fm.focus]; in != nil && in.lines() == 1 && widget.Width(in.value()) >= f.W { // it is read over before it is saved
 		const most = 10
-		return widget.Styled(f.Theme.Text, widget.FirstLines(in.value(), f.W, most))
+		return widget.StyleLines(f.Theme.Text, widget.FirstLines(in.value(), f.W, most))
 	}
 	said := fd.Hint
 	if fd.Notes != nil {
@@ -109,7 +109,7 @@ func (fm *Form) hint(f widget.Frame, fd Field) []string {
 	if said = cmp.Or(fm.heard(), said); said == "" {
 		return nil
 	}
-	return widget.Styled(f.Theme.Dim, widget.Wrap(said, f.W))
+	return widget.StyleLines(f.Theme.Dim, widget.Wrap(said, f.W))
 }
 
 func (fm *Form) field(f widget.Frame, i int) ([]string, *tea.Cursor) {
@@ -136,7 +136,7 @@ func (fm *Form) field(f widget.Frame, i int) ([]string, *tea.Cursor) {
 	if i != fm.focus {
 		return []string{f.Theme.Text.Render(ends(chosen, room)) + f.Theme.Rule.Render(arrows)}, nil
 	}
-	lines := widget.Styled(f.Theme.Strong, widget.Wrap(chosen, room)) // what one chooses is read to its end
+	lines := widget.StyleLines(f.Theme.Strong, widget.Wrap(chosen, room)) // what one chooses is read to its end
 	lines[0] += f.Theme.Key.Render(arrows)
 	return lines, nil
 }
@@ -178,7 +178,7 @@ func marked(mark, s string, w int) []string {
 func (fm *Form) foot(f widget.Frame) []string {
 	var foot []string
 	if fm.why.said != "" {
-		foot = append(foot, widget.Styled(f.Theme.Bad, marked("! ", fm.why.in(f), f.W-4))...)
+		foot = append(foot, widget.StyleLines(f.Theme.Bad, marked("! ", fm.why.in(f), f.W-4))...)
 	}
 	if fm.leaving {
 		foot = append(foot, f.Theme.Warn.Render(f.T(text.FormLeave)))

@@ -49,11 +49,11 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 	for _, r := range g.sheet.Rows[from:min(from+room, len(g.sheet.Rows))] {
 		names = append(names, r.Name)
 	}
-	for i, name := range widget.Distinguish(names, label) {
+	for i, name := range widget.TruncateDistinct(names, label) {
 		lines = append(lines, g.line(f, from+i, widget.Fit(name, label), left, right, sum > 0))
 	}
 	cursor := g.cursor(label, g.col-left, g.row-from)
-	return widget.Box(f.Inner(f.W, len(lines)+len(foot)+2), g.title, append(lines, foot...)), cursor
+	return widget.Box(f.WithSize(f.W, len(lines)+len(foot)+2), g.title, append(lines, foot...)), cursor
 }
 
 func (g *Grid) line(f widget.Frame, i int, name string, left, right int, sum bool) string {
@@ -94,9 +94,9 @@ func (g *Grid) cursor(label, column, line int) *tea.Cursor {
 // foot says where the cursor is, and what is wrong.
 func (g *Grid) foot(f widget.Frame) []string {
 	where := g.sheet.Rows[g.row].Name + " · " + g.sheet.Cols[g.col].Name
-	foot := append([]string{""}, widget.Styled(f.Theme.Title, widget.Wrap(where, f.W-4))...)
+	foot := append([]string{""}, widget.StyleLines(f.Theme.Title, widget.Wrap(where, f.W-4))...)
 	if g.why != "" {
-		foot = append(foot, widget.Styled(f.Theme.Bad, marked("! ", g.why, f.W-4))...)
+		foot = append(foot, widget.StyleLines(f.Theme.Bad, marked("! ", g.why, f.W-4))...)
 	}
 	if g.leaving {
 		foot = append(foot, f.Theme.Warn.Render(f.T(text.FormLeave)))

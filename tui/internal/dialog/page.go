@@ -36,5 +36,5 @@ func (p page) draw(f widget.Frame) (string, *tea.Cursor) {
 	}
 	all := append(append([]string(nil), p.head...), lines...)
 	all = append(append(all, p.over), p.foot...)
-	return widget.Box(f.Inner(f.W, len(all)+2), p.title, all), cursor
+	return widget.Box(f.WithSize(f.W, len(all)+2), p.title, all), cursor
 }

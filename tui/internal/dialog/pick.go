@@ -243,7 +243,7 @@ func (p *Pick) choose() (bool, request.Request) {
 // row draws an option in w cells: its name has what its own detail leaves, which takes half at the most.
 func (o Option) row(w int) widget.Row {
 	detail := widget.Truncate(o.Detail, max(w/2, w-widget.Width(o.Label)-2))
-	return widget.Row{Cells: []string{widget.Spread(o.Label, detail, w)}, Dim: o.Why != ""}
+	return widget.Row{Cells: []string{widget.JoinLeftRight(o.Label, detail, w)}, Dim: o.Why != ""}
 }
 
 // Keys has the key for what comes next take only what was looked for, and is in no doubt: the first row is nobody's choice. From a list of
@@ -269,32 +269,32 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 		notes = 2
 	}
 	f = boxed(f, 84, min(most, max(1, len(p.options))+5+notes))
-	inner := f.Inner(f.W-4, f.H-5-notes)
+	inner := f.WithSize(f.W-4, f.H-5-notes)
 	count := f.T(text.PickType)
 	if len(p.shown) > inner.H && (p.moved || p.filter.value() != "") {
 		count = f.T(text.PickCount, p.cursor+1, len(p.shown))
 	} else if p.filter.value() != "" {
 		count = ""
 	}
-	input, cursor := p.filter.view(inner.Inner(inner.W-2-widget.Width(count)-1, 1))
+	input, cursor := p.filter.view(inner.WithSize(inner.W-2-widget.Width(count)-1, 1))
 	row := func(i int) widget.Row { return p.options[p.shown[i]].row(inner.W - 3) }
-	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, At: p.cursor}.Draw(inner)
-	said := widget.Faint.Say(f.T(text.PickNone))
+	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}.Draw(inner)
+	said := widget.Faint.Span(f.T(text.PickNone))
 	switch {
 	case p.why != "":
-		said = widget.Bad.Say("! " + p.why)
+		said = widget.Bad.Span("! " + p.why)
 	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].Why != "":
-		said = widget.Lacks.Say("· " + p.options[p.shown[p.cursor]].Why)
+		said = widget.Warning.Span("· " + p.options[p.shown[p.cursor]].Why)
 	case len(p.shown) > 0:
-		said = widget.Plain.Say(p.options[p.shown[p.cursor]].Note)
+		said = widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
 	case p.free != nil && p.filter.value() != "":
 		said.Text = f.T(text.PickFree)
 	}
-	lines := []string{widget.Spread(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
+	lines := []string{widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
 	lines = append(append(lines, list...), make([]string, max(0, inner.H-len(list))+1)...)
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
 	return widget.Box(f, p.title,
-		append(lines, widget.Styled(f.Style(said.Tone), widget.FirstLines(said.Text, inner.W, notes))...)), cursor
+		append(lines, widget.StyleLines(f.Style(said.Tone), widget.FirstLines(said.Text, inner.W, notes))...)), cursor
 }

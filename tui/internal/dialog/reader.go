@@ -41,7 +41,7 @@ func (r *Reader) Then(pages ...Page) *Reader {
 // NewMessage shows a short text.
 func NewMessage(title, message string) *Reader {
 	return NewReader(title, func(f widget.Frame) []string {
-		return widget.Styled(f.Theme.Text, widget.Wrap(message, f.W))
+		return widget.StyleLines(f.Theme.Text, widget.Wrap(message, f.W))
 	})
 }
 
@@ -95,7 +95,7 @@ const readerWidth = 92
 
 // lines are those of the page, and for how many of them there is room.
 func (r *Reader) lines(f widget.Frame) (lines []string, room int) {
-	lines = r.pages[r.at].Build(f.Inner(f.W-4, f.H-2))
+	lines = r.pages[r.at].Build(f.WithSize(f.W-4, f.H-2))
 	if len(lines) <= f.H-2 {
 		return lines, len(lines)
 	}
@@ -113,9 +113,9 @@ func (r *Reader) View(f widget.Frame) (string, *tea.Cursor) {
 	shown := slices.Clone(lines[from : from+room])
 	if room < len(lines) {
 		shown = append(shown,
-			widget.RuleRight(f.Inner(f.W-4, 1), "↑↓ "+f.T(text.LinesOf, from+1, from+room, len(lines))))
+			widget.DividerRight(f.WithSize(f.W-4, 1), "↑↓ "+f.T(text.LinesOf, from+1, from+room, len(lines))))
 	}
-	return widget.Box(f.Inner(f.W, len(shown)+2), title, shown), nil
+	return widget.Box(f.WithSize(f.W, len(shown)+2), title, shown), nil
 }
 
 // Keys close it, and turn its pages: the last one is what is wanted in a hurry.

@@ -55,21 +55,21 @@ func (r *Retype) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 // question, its end.
 func (r *Retype) View(f widget.Frame) (string, *tea.Cursor) {
 	f = boxed(f, 84, f.H)
-	inner := f.Inner(f.W-4, f.H)
-	lines := widget.Styled(f.Theme.Text, wrapped(r.lines, inner.W))
-	lines = append(append(lines, ""), widget.Styled(f.Theme.Strong, widget.Wrap(r.prompt, inner.W))...)
+	inner := f.WithSize(f.W-4, f.H)
+	lines := widget.StyleLines(f.Theme.Text, wrapped(r.lines, inner.W))
+	lines = append(append(lines, ""), widget.StyleLines(f.Theme.Strong, widget.Wrap(r.prompt, inner.W))...)
 	foot := []string{""}
 	if r.said {
 		foot[0] = f.Theme.Bad.Render("! " + r.wrong)
 	}
 	room := max(0, f.H-2-len(foot)-1)
 	lines = lines[max(0, len(lines)-room):]
-	input, cursor := r.line.view(inner.Inner(inner.W-2, 1))
+	input, cursor := r.line.view(inner.WithSize(inner.W-2, 1))
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1+len(lines)
 	}
 	lines = append(append(lines, f.Theme.Key.Render("› ")+input[0]), foot...)
-	return widget.Box(f.Inner(f.W, len(lines)+2), r.title, lines), cursor
+	return widget.Box(f.WithSize(f.W, len(lines)+2), r.title, lines), cursor
 }
 
 // Keys are those of a question.

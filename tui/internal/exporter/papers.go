@@ -110,11 +110,11 @@ func (x *Export) single(c *ui.Context) request.Request {
 	papers := x.offered(c.Meeting)
 	last := x.wantedLast(c.Meeting, papers)
 	groups := []dialog.Group{
-		group(c.Frame, text.PapersGroup, papers, last.Papers, text.PaperNames),
+		group(c.Frame, text.DocumentsGroup, papers, last.Papers, text.DocumentNames),
 		group(c.Frame, text.FormatsGroup, formats, last.Formats, text.FormatNames),
 	}
 	lacking(c, &groups[0], papers)
-	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capital(c.T(text.ExportName)), groups,
+	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(text.ExportName)), groups,
 		func(g []dialog.Group) request.Request {
 			p := wanted{ticked(papers, g[0].On), ticked(formats, g[1].On)}
 			return request.Batch{x.write(c.Meeting, p), x.remember(c.Meeting, p)}
@@ -144,8 +144,8 @@ func lacking(c *ui.Context, g *dialog.Group, papers []string) {
 	g.Notes, g.Mends = make([]string, len(papers)), make([]request.Request, len(papers))
 	for _, k := range paper.Kinds() {
 		if i := slices.Index(papers, k.Name); i >= 0 && len(k.Build(c.Meeting)) == 0 {
-			g.Items[i] = c.T(text.PaperLacking, g.Items[i])
-			g.Notes[i] = text.Capital(text.Lacking(c, k, c.Meeting.Phase() == meeting.Ended))
+			g.Items[i] = c.T(text.DocumentEmpty, g.Items[i])
+			g.Notes[i] = text.Capitalise(text.EmptyDocumentReason(c, k, c.Meeting.Phase() == meeting.Ended))
 			g.Mends[i] = minutes.FixRequest(c, k.Lack)
 		}
 	}
@@ -245,7 +245,7 @@ func (x *Export) written(c *ui.Context, copies map[string]int, paths []string, e
 	}
 	folder := filepath.Dir(paths[0])
 	show := func(path string) request.Request { return request.Try(func() error { return x.files.Open(path) }) }
-	options := []dialog.Option{{Label: text.Capital(f.T(text.OpenFolder)), Note: folder, Out: show(folder)}}
+	options := []dialog.Option{{Label: text.Capitalise(f.T(text.OpenFolder)), Note: folder, Out: show(folder)}}
 	for _, p := range paths {
 		o := dialog.Option{Label: filepath.Base(p), Out: show(p)}
 		if n := copies[strings.TrimSuffix(o.Label, filepath.Ext(p))]; n > 1 {

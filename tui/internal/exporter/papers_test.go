@@ -68,7 +68,7 @@ func TestAfterAdjournmentNoBlankPapersAreTicked(t *testing.T) {
 	singlePapers(s, "f7")
 	s.Want("[✓] Phiếu bầu") // chosen all the same, and so the next time
 	for _, k := range []string{"ballot", "signin", "tally", "blank-count"} {
-		if _, ok := text.PaperNames[k]; !ok || !paper.ByHand(k) {
+		if _, ok := text.DocumentNames[k]; !ok || !paper.ByHand(k) {
 			t.Errorf("%s is no paper to be filled in", k)
 		}
 	}

@@ -35,7 +35,7 @@ var (
 	toSend = set{
 		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"},
 	}
-	notice = set{text.PaperNames["conclusions"], []string{"conclusions"}}
+	notice = set{text.DocumentNames["conclusions"], []string{"conclusions"}}
 )
 
 // sets are in the order in which they are wanted: what is printed before a meeting comes last once it has begun.
@@ -95,7 +95,7 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 	for _, s := range sets(c.Meeting) {
 		papers, names := s.there(c.Meeting, offered), []string(nil)
 		for _, name := range papers {
-			names = append(names, c.T(text.PaperNames[name]))
+			names = append(names, c.T(text.DocumentNames[name]))
 		}
 		o := dialog.Option{Label: c.T(s.name), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", ")}
 		o.Out = ui.WithContext(func(c *ui.Context) request.Request {
@@ -111,13 +111,13 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 	})
 	if aloud := (wanted{[]string{"reading"}, formats}); c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
 		write := func(c *ui.Context) request.Request { return x.write(c.Meeting, aloud) }
-		options = append(options, dialog.Option{Label: c.T(text.PaperNames["reading"]), Out: ui.WithContext(write)})
+		options = append(options, dialog.Option{Label: c.T(text.DocumentNames["reading"]), Out: ui.WithContext(write)})
 	}
 	lacks := append(minutes.Omissions(c), minutes.MissingNumber(c)...)
 	if !c.Meeting.Signing.IsZero() {
 		lacks = minutes.MissingNumber(c)
 		options = append(options, dialog.Option{
-			Label:  c.T(text.SignedKeep),
+			Label:  c.T(text.SignedSave),
 			Detail: c.Meeting.SignedCopy.File,
 			Out:    ui.WithContext(func(c *ui.Context) request.Request { return x.keep(c) }),
 		})
@@ -125,7 +125,7 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 	for _, l := range lacks {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Out: l.Fix})
 	}
-	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capital(c.T(text.ExportName)), options, nil).FromPossible()}
+	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.ExportName)), options, nil).FromPossible()}
 }
 
 // copiesOf is how many of each document are to be printed, by the names of their files.

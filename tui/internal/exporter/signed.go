@@ -14,7 +14,7 @@ import (
 // key does anything until that has ended.
 func (x *Export) keep(c *ui.Context) request.Request {
 	id, m, files := c.MeetingID, c.Meeting, x.files
-	notice := dialog.NewWorking(c.T(text.SignedPick), c.T(text.SignedKeeping))
+	notice := dialog.NewWorking(c.T(text.SignedPick), c.T(text.SignedSaving))
 	take := func(path string) request.Request {
 		copied := func() tea.Msg {
 			kept, err := files.KeepSigned(m, path)
@@ -24,7 +24,7 @@ func (x *Export) keep(c *ui.Context) request.Request {
 				}
 				return request.Batch{
 					ui.CloseDialog{Dialog: notice},
-					ui.Record{Body: kept, Then: ui.Notify{Text: c.T(text.SignedKept, kept.File)}},
+					ui.Record{Body: kept, Then: ui.Notify{Text: c.T(text.SignedSaved, kept.File)}},
 				}
 			}}
 		}

@@ -71,12 +71,12 @@ func TestWithoutABackupNothingIsDeleted(t *testing.T) {
 
 func TestNothingElseIsDoneDuringADeletion(t *testing.T) {
 	s := story.On(t, story.Years()).Press("delete", "Cụm thi đua số 1")
-	s.Hold()
+	s.HoldCommands()
 	s.Press("enter")
 	s.Says(text.DeleteUnder)
 	s.Press("esc", "enter", "down", "ctrl+f", "x")
 	s.Says(text.DeleteUnder)
-	s.Release()
+	s.ReleaseCommands()
 	s.Says(text.DeletedName)
 	s.That(len(s.Ids()) == 2, "%v is left", s.Ids())
 }
@@ -84,11 +84,11 @@ func TestNothingElseIsDoneDuringADeletion(t *testing.T) {
 // What is under the cursor is read first; whoever has gone on meanwhile is not asked about it any more.
 func TestAQuestionThatComesTooLateIsNotAsked(t *testing.T) {
 	s := story.On(t, story.Years())
-	s.Hold()
+	s.HoldCommands()
 	s.Press("delete")
 	s.Says(text.MeetingReading)
 	s.Press("f1")
-	s.Release()
+	s.ReleaseCommands()
 	s.Says(text.HelpTitle)
 	s.WantNot(story.Cut(text.DeleteForGood[lang.Vietnamese], 20))
 }
@@ -105,7 +105,7 @@ func TestARehearsalDeletesNothing(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f2", "xoa hoi nghi")
-	s.WantNot(text.Capital(text.DeleteName[lang.Vietnamese]))
+	s.WantNot(text.Capitalise(text.DeleteName[lang.Vietnamese]))
 	s.Press("esc", "1", "delete")
 	s.That(len(s.Ids()) == 1 && len(s.Desk.Backups) == 0, "something was deleted")
 }

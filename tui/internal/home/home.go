@@ -115,7 +115,7 @@ func (l *List) urgency(s meeting.Summary) int {
 
 // today reports whether a meeting runs, or is to begin today.
 func (l *List) today(s meeting.Summary) bool {
-	return s.State == meeting.Running || s.State == meeting.Planned && text.Day(s.Locale, s.Start) == text.Day(s.Locale, l.now())
+	return s.State == meeting.Running || s.State == meeting.Planned && text.FormatDate(s.Locale, s.Start) == text.FormatDate(s.Locale, l.now())
 }
 
 // rowDetails holds the facts in a row of the list that a summary lacks.
@@ -163,7 +163,7 @@ func (l *List) detailsOf(id string) rowDetails {
 	}
 	if d.forked {
 		for _, in := range []lang.Lang{lang.Vietnamese, lang.English} {
-			d.lastEvent[in] = history.DescribeEvent(widget.Frame{Lang: in}.Of(m), m, int(m.Head().Seq))
+			d.lastEvent[in] = history.DescribeEvent(widget.Frame{Lang: in}.ForMeeting(m), m, int(m.Head().Seq))
 		}
 	}
 	return *d

@@ -32,7 +32,7 @@ func TestTheDemoCanBeLeftForOnesOwnMeetings(t *testing.T) {
 		s.Press("esc")
 		s.Find("danh sach hoi nghi")
 		s.Want(story.Cut(text.HomeInDemo[lang.Vietnamese], 30))
-		s.Want("‹ " + text.Capital(text.HomeOwn[lang.Vietnamese]))
+		s.Want("‹ " + text.Capitalise(text.HomeOwn[lang.Vietnamese]))
 		s.WantNot(text.HomeDemo[lang.Vietnamese])
 		s.Press(keys...)
 		leftForOwn(s)

@@ -69,7 +69,7 @@ func (l *List) kinds(c *ui.Context, own []meeting.Template, earlier []byte) dial
 		}
 		options = append(options, option)
 	}
-	return dialog.NewPick(c.T(text.KindPick), options, nil)
+	return dialog.NewPick(c.T(text.MeetingTypePick), options, nil)
 }
 
 func (l *List) ofKind(c *ui.Context, t meeting.Template) newmeeting.Plan {
@@ -83,7 +83,9 @@ func (l *List) Begin(c *ui.Context, b newmeeting.Plan) dialog.Dialog {
 		if twin == nil {
 			return m
 		}
-		lines := []string{c.T(text.AfterTwin, text.When(*twin), twin.Title, c.T(text.States[string(twin.State)]))}
+		lines := []string{
+			c.T(text.AfterTwin, text.MeetingPeriod(*twin), twin.Title, c.T(text.States[string(twin.State)])),
+		}
 		return ui.OpenDialog{
 			Dialog: dialog.NewConfirm(c.Clock, c.T(text.AfterTwinTitle), lines, c.T(text.AfterTwinYes), m),
 		}

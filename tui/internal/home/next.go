@@ -22,7 +22,9 @@ func (l *List) next(c *ui.Context) request.Request {
 		s := l.Meetings[i]
 		if s.State == meeting.Running || s.State == meeting.Ended {
 			options = append(options,
-				dialog.Option{Label: s.Title, Detail: text.DayOf(s), Out: request.Background(l.follow(s.ID, c.NewID))})
+				dialog.Option{
+					Label: s.Title, Detail: text.YearOrDate(s), Out: request.Background(l.follow(s.ID, c.NewID)),
+				})
 		}
 	}
 	if len(options) == 0 {

@@ -16,17 +16,17 @@ import (
 
 // Page says with which meeting one goes on, and what that still lacks.
 func (l *List) Page(c *ui.Context) widget.Page {
-	p := widget.Page{Head: []widget.Passage{l.banner(c)}, List: l.table(c.Frame)}
+	p := widget.Page{Intro: []widget.Passage{l.banner(c)}, List: l.table(c.Frame)}
 	if l.Demo {
-		p.Head = append(p.Head, widget.Told(widget.Lacks.Say(c.T(text.HomeInDemo))))
+		p.Intro = append(p.Intro, widget.NewPassage(widget.Warning.Span(c.T(text.HomeInDemo))))
 	} else if len(l.shown) == 0 {
-		p.Head = append(p.Head, widget.Told(widget.Plain.Say(c.T(text.HomeWelcome))))
+		p.Intro = append(p.Intro, widget.NewPassage(widget.Plain.Span(c.T(text.HomeWelcome))))
 	}
 	var offers []widget.Row
 	for _, o := range l.offers(c) {
-		offers = append(offers, widget.Row{Cells: []string{o.sign + " " + text.Capital(c.T(o.name))}})
+		offers = append(offers, widget.Row{Cells: []string{o.sign + " " + text.Capitalise(c.T(o.name))}})
 	}
-	p.Pinned = widget.Listed([]widget.Column{{}}, offers, 0)
+	p.Pinned = widget.NewTable([]widget.Column{{}}, offers, 0)
 	if len(l.shown) == 0 {
 		p.Pinned.Title = c.T(text.HomeEmpty)
 		return p
@@ -41,16 +41,17 @@ func (l *List) Page(c *ui.Context) widget.Page {
 func (l *List) banner(c *ui.Context) widget.Passage {
 	const others, beside, measure = 14, 36, 76 // lines, and cells
 	large := func(w int) []string {
-		return widget.Styled(c.Theme.Title, roomview.Large(c.Inner(w, min(7, c.H-others)), c.T(text.Program)))
+		return widget.StyleLines(c.Theme.Title,
+			roomview.LargeText(c.WithSize(w, min(7, c.H-others)), c.T(text.Program)))
 	}
-	said := widget.Told(widget.Strong.Say(c.T(text.HomeTitle)), widget.Plain.Say(c.T(text.HomeMotto)))
+	said := widget.NewPassage(widget.Strong.Span(c.T(text.HomeTitle)), widget.Plain.Span(c.T(text.HomeMotto)))
 	if said.Figure = large(min(c.W, measure) - beside); len(said.Figure) > 0 {
 		return said
 	}
 	if alone := large(min(c.W, measure) - beside/2); len(alone) > 0 { // the dots of a console are twice as wide
 		return widget.Passage{Figure: alone}
 	}
-	return widget.Told(widget.Strong.Say(c.T(text.Program) + " · " + c.T(text.HomeTitle)))
+	return widget.NewPassage(widget.Strong.Span(c.T(text.Program) + " · " + c.T(text.HomeTitle)))
 }
 
 // own is a frame in a meeting's words, and by its clock.
@@ -64,23 +65,23 @@ func (l *List) table(f widget.Frame) widget.Table {
 	var rows []widget.Row
 	for _, s := range l.shown {
 		f := own(f, s)
-		when, state := text.DayOf(s), f.T(text.States[string(s.State)])
+		when, state := text.YearOrDate(s), f.T(text.States[string(s.State)])
 		if l.today(s) && s.State == meeting.Planned {
-			if when = f.T(text.HomeToday, f.Hour(s.Start)); s.Start.After(l.now()) {
+			if when = f.T(text.HomeToday, f.FormatTime(s.Start)); s.Start.After(l.now()) {
 				state = f.T(text.HomeIn, ui.FormatDuration(f, s.Start.Sub(l.now()).Round(time.Minute)))
 			}
 		}
 		rows = append(rows, widget.Row{Cells: []string{s.Title, when, state}, Dim: s.State == meeting.Ended})
 	}
-	t := widget.Listed([]widget.Column{{}, widget.Fitting(rows, 1), widget.Fitting(rows, 2)}, rows, l.at)
-	t.Opens = true
+	t := widget.NewTable([]widget.Column{{}, widget.FitColumn(rows, 1), widget.FitColumn(rows, 2)}, rows, l.at)
+	t.ExpandCursorRow = true
 	shown := l.shown
 	t.Row = func(i int) widget.Row {
 		s, row := shown[i], rows[i]
 		if d := l.detailsOf(s.ID); d.forked { // first, since a title is cut short
 			row.Cells[0] = d.lastEvent[f.Lang] + " · " + s.Title
 		}
-		row.Under = l.about(own(f, s), s)
+		row.SecondLine = l.about(own(f, s), s)
 		return row
 	}
 	return t

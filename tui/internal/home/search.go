@@ -194,15 +194,15 @@ func (s *search) Keys() (next dialog.Key, all []dialog.Key) {
 
 // View draws what answers the query, a row each, and the whole of what is under the cursor.
 func (s *search) View(f widget.Frame) (string, *tea.Cursor) {
-	box := f.Inner(min(130, f.W-2), f.H)
-	in := box.Inner(box.W-4, box.H-2)
-	input, cursor := s.find.View(in.Inner(in.W-2, 1))
+	box := f.WithSize(min(130, f.W-2), f.H)
+	in := box.WithSize(box.W-4, box.H-2)
+	input, cursor := s.find.View(in.WithSize(in.W-2, 1))
 	lines, detail := []string{f.Theme.Key.Render("› ") + input, s.state(in), ""}, s.detail(in)
 	room := max(1, in.H-len(lines)-len(detail))
 	list := widget.Table{
 		Columns: []widget.Column{{Width: 4}, {Width: max(16, in.W/5)}, {}, {Width: max(18, in.W/5)}},
-		Len:     len(s.shown), Row: func(i int) widget.Row { return s.row(f, s.found[s.shown[i]]) }, At: s.at,
-	}.Draw(in.Inner(in.W, room))
+		Len:     len(s.shown), Row: func(i int) widget.Row { return s.row(f, s.found[s.shown[i]]) }, Cursor: s.at,
+	}.Draw(in.WithSize(in.W, room))
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
@@ -232,9 +232,9 @@ func (s *search) row(f widget.Frame, x found) widget.Row {
 func (s *search) detail(f widget.Frame) []string {
 	x, ok := s.under()
 	if !ok || s.find.Value() == "" {
-		return append([]string{""}, widget.Styled(f.Theme.Dim, widget.Wrap(f.T(text.SearchHint), f.W))...)
+		return append([]string{""}, widget.StyleLines(f.Theme.Dim, widget.Wrap(f.T(text.SearchHint), f.W))...)
 	}
-	words := append([]string{""}, widget.Styled(f.Theme.Text, widget.FirstLines(x.what(), f.W, 2))...)
+	words := append([]string{""}, widget.StyleLines(f.Theme.Text, widget.FirstLines(x.what(), f.W, 2))...)
 	return append(words, f.Theme.Dim.Render(widget.Fit(name.Normalize(x.in.m.Info.Title)+" · "+x.result(f), f.W)))
 }
 
@@ -256,7 +256,7 @@ func (x found) what() string {
 
 // result says what became of it.
 func (x found) result(f widget.Frame) string {
-	f = f.Of(x.in.m)
+	f = f.ForMeeting(x.in.m)
 	switch x.Kind {
 	case meeting.FoundHead:
 		return x.About + " " + strconv.Itoa(x.Year)

@@ -59,11 +59,11 @@ func TestWhatIsFoundIsOpenedWhereItStands(t *testing.T) {
 // What is opened is read beside the program, which goes on: who has opened something else meanwhile stays there.
 func TestAMeetingThatComesTooLateIsNotOpened(t *testing.T) {
 	s := story.On(t, story.Years())
-	s.Hold()
+	s.HoldCommands()
 	s.Press("enter")
 	s.Says(text.MeetingReading)
 	s.Press("f1")
-	s.Release()
+	s.ReleaseCommands()
 	s.Says(text.HelpTitle)
 	s.Press("esc", "enter")
 	s.Want("Ổn định tổ chức, điểm danh", "▸")
@@ -110,33 +110,33 @@ func TestARenamedUnitHasItsEarlierYears(t *testing.T) {
 
 func TestASearchIsThereBeforeEverythingIsRead(t *testing.T) {
 	s := story.On(t, story.Years())
-	s.Hold()
+	s.HoldCommands()
 	s.Press("ctrl+f")
 	s.Says(text.SearchReading, 1, 3)
 	s.Type("thanh tra bo")
-	s.Step()
+	s.RunNextHeld()
 	s.Says(text.SearchReading, 2, 3)
 	s.Row("2021 Cụm thi đua số 1  Thanh tra Bộ", "▸")
 	s.WantNot("2020 Cụm")
 	s.Press("enter") // the history is as long as what has been read
 	s.Want("2021 · Hội nghị")
 	s.WantNot("2020 · Hội nghị")
-	s.Step()
+	s.RunNextHeld()
 	s.Want("2020 · Hội nghị")
 	s.Press("esc", "down")
 	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸")
-	s.Release()
+	s.ReleaseCommands()
 	s.Says(text.SearchCount, 15, 3)
 	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸") // where it was
 }
 
 func TestASearchThatIsLeftReadsNoFurther(t *testing.T) {
 	s := story.On(t, story.Years())
-	s.Hold()
+	s.HoldCommands()
 	s.Press("ctrl+f", "esc")
-	s.Step()
+	s.RunNextHeld()
 	s.Says(text.HomeMotto)
-	s.That(!s.Step(), "it reads on")
+	s.That(!s.RunNextHeld(), "it reads on")
 }
 
 func TestASearchGoesPastWhatCannotBeRead(t *testing.T) {

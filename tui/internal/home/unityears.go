@@ -31,7 +31,7 @@ func unitDialog(f widget.Frame, s *search, unit string) dialog.Dialog {
 				lines = append(lines, "")
 			}
 			head := f.T(text.YearMeeting, in.m.Info.Year, name.Normalize(in.m.Info.Title))
-			lines = append(lines, widget.Styled(f.Theme.Title, widget.Wrap(head, f.W))...)
+			lines = append(lines, widget.StyleLines(f.Theme.Title, widget.Wrap(head, f.W))...)
 			lines = append(lines, yearLines(f, in.m, y, unit)...)
 		}
 		return lines
@@ -42,7 +42,7 @@ func unitDialog(f widget.Frame, s *search, unit string) dialog.Dialog {
 // as it is known now.
 func yearLines(f widget.Frame, m *meeting.Meeting, y *meeting.UnitYear, now string) []string {
 	const label = 12
-	f = f.Of(m)
+	f = f.ForMeeting(m)
 	var lines []string
 	fact := func(what lang.Text, says ...string) {
 		for i, s := range says {
@@ -117,7 +117,7 @@ func candidacy(f widget.Frame, c meeting.Candidacy) string {
 	default:
 		votes := f.T(text.YearVotes, c.Result.Agree)
 		if c.Result.Percent != "" {
-			votes += " (" + text.Percent(f.Lang, c.Result) + ")"
+			votes += " (" + text.FormatPercent(f.Lang, c.Result) + ")"
 		}
 		parts = append(parts, votes)
 	}
@@ -135,7 +135,7 @@ func duty(f widget.Frame, d *meeting.Directive) string {
 	}
 	s := f.T(text.Outcomes[state])
 	if d.Due != "" {
-		s += f.T(text.YearDue, text.DayKept(f.Locale, d.Due))
+		s += f.T(text.YearDue, text.FormatISODate(f.Locale, d.Due))
 	}
 	return strings.TrimRight(name.Normalize(d.Text), ".") + " (" + s + ")"
 }

@@ -152,7 +152,7 @@ func (v *preview) title(f widget.Frame) string { return f.T(text.RosterTitle, v.
 
 // head is what is said of the list as a whole.
 func (v *preview) head(f widget.Frame) (lines []string) {
-	for _, h := range append(text.RosterHead(f, v.plan, math.MaxInt), text.RosterDoubts(f, v.plan, math.MaxInt)...) {
+	for _, h := range append(text.RosterHeader(f, v.plan, math.MaxInt), text.RosterDoubts(f, v.plan, math.MaxInt)...) {
 		lines = append(lines, widget.Wrap(h, f.W)...)
 	}
 	return lines
@@ -187,7 +187,7 @@ func (v *preview) next() {
 		if at <= v.row && v.open(0) >= 0 {
 			v.column = v.open(0)
 		}
-		if said := v.said[v.lines[at].Number]; said.Bad || said.Doubt {
+		if said := v.said[v.lines[at].Number]; said.HasProblem || said.Doubtful {
 			v.row = at
 			return
 		}
@@ -245,7 +245,7 @@ func (v *preview) anew(read file) request.Request {
 // taken reports whether a line is proposed as a member's.
 func (v *preview) taken(line int) bool {
 	said, ok := v.said[line]
-	return ok && !said.Out && line > v.plan.Roster.Header
+	return ok && !said.Skipped && line > v.plan.Roster.Header
 }
 
 // role is what is proposed for a column.
@@ -289,8 +289,8 @@ const (
 // View draws the sheet with the roles above it, and what is said of the row under the cursor.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	const number = 5
-	f = f.Inner(f.W-2, f.H)
-	in := f.Inner(f.W-4, f.H-2)
+	f = f.WithSize(f.W-2, f.H)
+	in := f.WithSize(f.W-4, f.H-2)
 	columns, widths := v.shown(in.W - number - len(gap))
 	draw := func(line string, cell func(roster.Column) string, style func(int) theme.Style) string {
 		out := in.Theme.Dim.Render(widget.FitRight(line, number))
@@ -301,7 +301,7 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	}
 	const names = 3
 	lines, foot := []string{}, v.foot(in)
-	for _, head := range text.RosterHead(in, v.plan, names) {
+	for _, head := range text.RosterHeader(in, v.plan, names) {
 		if len(lines)+len(foot)+3 < in.H { // the roles, a row and a rule come first
 			lines = append(lines, in.Theme.Dim.Render(widget.Truncate(head, in.W)))
 		}
@@ -326,8 +326,8 @@ func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	if len(v.lines) > room {
 		where = strconv.Itoa(v.row+1) + "/" + strconv.Itoa(len(v.lines))
 	}
-	lines = append(append(lines, widget.RuleRight(in, where)), foot...)
-	return widget.Box(f.Inner(f.W, len(lines)+2), v.title(f), lines), nil
+	lines = append(append(lines, widget.DividerRight(in, where)), foot...)
+	return widget.Box(f.WithSize(f.W, len(lines)+2), v.title(f), lines), nil
 }
 
 // style is how a cell looks: pale where it is not taken.
@@ -338,9 +338,9 @@ func (v *preview) style(f widget.Frame, row int, c roster.Column) theme.Style {
 		style = f.Theme.Strong
 	case !v.taken(line), c.Field == roster.Ignored, v.plan.Leaves(c):
 		style = f.Theme.Dim
-	case said.Bad:
+	case said.HasProblem:
 		style = f.Theme.Bad
-	case said.Doubt:
+	case said.Doubtful:
 		style = f.Theme.Warn
 	}
 	return style.Underline(row == v.row)
@@ -351,7 +351,7 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 	const most = 3 // lines of a row
 	add := func(style theme.Style, lines ...string) {
 		for _, line := range lines {
-			foot = append(foot, widget.Styled(style, widget.Wrap(line, f.W))...)
+			foot = append(foot, widget.StyleLines(style, widget.Wrap(line, f.W))...)
 		}
 	}
 	if v.row < len(v.lines) {
@@ -398,10 +398,10 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 
 // Keys take the list, and change what is proposed of its rows.
 func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
-	next = dialog.Key{Name: "enter", Does: text.KeyTake}
-	all = []dialog.Key{next, {Name: "+", Does: text.KeyTakeRow}, {Name: "-", Does: text.KeyLeaveRow}, dialog.Cancel}
+	next = dialog.Key{Name: "enter", Does: text.KeyAccept}
+	all = []dialog.Key{next, {Name: "+", Does: text.KeyImportRow}, {Name: "-", Does: text.KeyLeaveRow}, dialog.Cancel}
 	if len(v.plan.Roster.Sheets) > 1 {
-		all = append(all, dialog.Key{Name: "tab", Does: text.KeySheet})
+		all = append(all, dialog.Key{Name: "tab", Does: text.KeyWorksheet})
 	}
 	return next, append(all, []dialog.Key{
 		{Name: "n", Does: text.KeyCheck},

@@ -155,7 +155,7 @@ func (f file) askKind(c *ui.Context, err error) dialog.Dialog {
 				}},
 			})
 	}
-	return dialog.NewPick(c.T(text.KindOfList), options, nil)
+	return dialog.NewPick(c.T(text.MeetingTypeOfList), options, nil)
 }
 
 // mendable reports whether all that is wrong with a list can be said in the preview: which column has the members, or which of the
@@ -246,7 +246,7 @@ func (f file) take(c *ui.Context) request.Request {
 	}
 	plan := f.plan(c)
 	bodies := plan.Bodies()
-	said := c.T(text.RosterTaken, plan.Count(roster.New), plan.Count(roster.Changed))
+	said := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
 	if left := plan.Left(); left != nil {
 		said += " " + text.Explain(c.Lang, left)
 	}

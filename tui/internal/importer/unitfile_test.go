@@ -19,20 +19,20 @@ import (
 
 func TestFilesThatComeLateAreNotOfferedToAnotherMeeting(t *testing.T) {
 	s := story.On(t, story.Created(3), story.Unnamed)
-	s.Hold()
+	s.HoldCommands()
 	s.Press("down", "down", "enter")
-	s.HoldNoMore()
+	s.StopHolding()
 	s.Press("home", "enter") // the meeting that is there, instead
-	s.Release()
+	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")
 	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
 }
 
 func TestTwoListsOfFilesAreNotOpen(t *testing.T) {
 	s := story.On(t, nil)
-	s.Hold()
+	s.HoldCommands()
 	s.Press("down", "enter", "enter")
-	s.Release()
+	s.ReleaseCommands()
 	s.Says(text.RosterPick)
 	s.Press("esc")
 	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
@@ -43,11 +43,11 @@ func TestAListThatComesLateIsNotTakenByAnotherMeeting(t *testing.T) {
 	s := story.On(t, story.Created(3), story.Unnamed)
 	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Đơn vị lạ", "", "", "", ""}))
 	s.Press("down", "down", "enter")
-	s.Hold()
+	s.HoldCommands()
 	s.Press("enter") // for a new meeting
-	s.HoldNoMore()
+	s.StopHolding()
 	s.Press("home", "enter")
-	s.Release()
+	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")
 	s.WantNot("Đơn vị lạ")
 	s.That(len(s.Ids()) == 1 && len(s.M().Units) == 3, "there are %v with %d units", s.Ids(), len(s.M().Units))
@@ -59,13 +59,13 @@ func TestAListIsTakenAsTheMeetingStandsThen(t *testing.T) {
 	s.WithFile("/nhà/a.xlsx",
 		story.List(story.Head, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
 	s.Press("2", "ctrl+o")
-	s.Hold()
+	s.HoldCommands()
 	s.Press("enter", "+", "Thanh tra Bộ", "ctrl+s")
-	s.Step()                       // the list is read
+	s.RunNextHeld()                // the list is read
 	s.Says(text.RosterCount, 1, 1) // it is on its way to the disk still
-	s.Release()
+	s.ReleaseCommands()
 	s.Press("enter")
-	s.Says(text.RosterTaken, 0, 1)
+	s.Says(text.RosterImported, 0, 1)
 	units := s.M().Units
 	s.That(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An",
 		"the units are %+v", units)
@@ -142,11 +142,11 @@ func TestAnotherSheetOfAWorkbookIsTaken(t *testing.T) {
 	}
 	s.Press("2", "ctrl+o")
 	s.Press("enter") // the map has a file for each sheet: the first is the workbook itself
-	s.Says(text.RosterSheets, "Năm 2021")
+	s.Says(text.RosterWorksheets, "Năm 2021")
 	s.Want("+ Thanh tra Bộ")
 	s.Press("tab")
 	s.Want("+ Báo Pháp luật")
-	s.Says(text.RosterSheets, "Năm 2020")
+	s.Says(text.RosterWorksheets, "Năm 2020")
 	s.Press("tab")
 	s.Want("+ Thanh tra Bộ")
 	s.Press("tab", "enter")
@@ -342,7 +342,7 @@ func TestRowsThatWereLeftOutAreToldAfterTaking(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/rộng.csv", wide(1, 1))
 	s.Press("2", "ctrl+o", "enter", "enter", "enter")
-	s.Says(text.RosterTaken, 6, 0)
+	s.Says(text.RosterImported, 6, 0)
 	s.Want("Không lấy: 2 dòng có lỗi.")
 	s.Press("down")
 	s.WantNot("Không lấy: 2 dòng có lỗi")
@@ -351,7 +351,7 @@ func TestRowsThatWereLeftOutAreToldAfterTaking(t *testing.T) {
 	s.WithFile("/nhà/rộng.csv", wide(1, 1))
 	s.Resize(60, 18)
 	s.Press("down", "enter", "enter", "enter", "enter", "Cụm 2", "ctrl+s")
-	s.Says(text.RosterTaken, 6, 0)
+	s.Says(text.RosterImported, 6, 0)
 	s.Want("Không lấy: 2 dòng có lỗi.")
 	s.Press("1")
 	s.WantNot("Không lấy: 2 dòng có lỗi")
@@ -421,7 +421,7 @@ func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
 	s.Press("-")
 	s.WantNot("có thể là đơn vị")
 	s.Press("enter")
-	s.Says(text.RosterTaken, 2, 0)
+	s.Says(text.RosterImported, 2, 0)
 }
 
 // One key leads to an encoding in which the list reads otherwise, and shows by what; all that was said of it holds.

@@ -47,7 +47,7 @@ func TestADoubleClickOpensTheProgram(t *testing.T) {
 	window.resize(100, 5) // too low for letters of dots
 	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
-	window.awaitText(text.HallItem.In(lang.Vietnamese, "1", 13))
+	window.awaitText(text.RoomItem.In(lang.Vietnamese, "1", 13))
 	window.press("\x11") // Ctrl+Q closes it
 	ends(t, window, 0)
 

@@ -20,12 +20,12 @@ func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
 	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
 	window := start(t, program, "--db", db, "room") // before there is anything to show
 	window.resize(100, 5)                           // too low for letters of dots
-	window.awaitText(text.HallGone[lang.Vietnamese])
+	window.awaitText(text.RoomDisconnected[lang.Vietnamese])
 	console := start(t, program, "--db", db, "demo", "--kind", conference)
 	console.awaitText("Ổn định tổ chức")
 	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
-	window.awaitText(text.HallItem.In(lang.Vietnamese, "1", 13))
+	window.awaitText(text.RoomItem.In(lang.Vietnamese, "1", 13))
 	console.press("2\x01") // all are here
 	window.awaitText("13 trên 13")
 
@@ -35,14 +35,14 @@ func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
 		t.Fatalf("the picture is gone with the program:\n%s", screen)
 	}
 	console = start(t, program, "--db", db, "demo", "--kind", conference)
-	console.awaitText(text.HallSees.In(lang.Vietnamese, text.SceneRoll[lang.Vietnamese]))
+	console.awaitText(text.RoomSees.In(lang.Vietnamese, text.SceneRoll[lang.Vietnamese]))
 	console.press("1\x1b[B\r") // the next item
-	window.awaitText(text.HallItem.In(lang.Vietnamese, "2", 13))
+	window.awaitText(text.RoomItem.In(lang.Vietnamese, "2", 13))
 
 	window.kill()
 	window = start(t, program, "--db", db, "room", "2020")
 	window.resize(100, 5) // too low for letters of dots
-	window.awaitText(text.HallItem.In(lang.Vietnamese, "2", 13))
+	window.awaitText(text.RoomItem.In(lang.Vietnamese, "2", 13))
 	window.press("\x11") // Ctrl+Q closes it
 	waitEnded(t, window)
 }

@@ -49,26 +49,26 @@ type Request struct {
 	Bodies []meeting.Body
 	// Rebuild returns the event payload for the updated meeting if another
 	// machine recorded an event first. If it is nil, Bodies is used again.
-	Anew func(*meeting.Meeting) (meeting.Body, error)
-	At   time.Time
-	Seat string // stored as meeting.Event.Seat
+	Rebuild func(*meeting.Meeting) (meeting.Body, error)
+	At      time.Time
+	Device  string // stored as meeting.Event.Seat
 	// Form identifies the dialog in which the request was typed, and KnownSeq
 	// is the number of the last event when that dialog opened. Both are zero if
 	// there was no dialog.
-	In     any
-	Known  uint64
-	Drafts []string // keys of the drafts to delete when the events are saved
-	Failed []*Write // earlier writes that appeared to fail; see ErrRepeated
+	Form     any
+	KnownSeq uint64
+	Drafts   []string // keys of the drafts to delete when the events are saved
+	Failed   []*Write // earlier writes that appeared to fail; see ErrRepeated
 }
 
 // Prepare validates r against the current meeting and returns the Write that
 // saves it. Several events are saved atomically.
-func (l *Ledger) Decide(r Request) (*Write, error) {
+func (l *Ledger) Prepare(r Request) (*Write, error) {
 	w := &Write{id: l.ID, store: l.store, request: r}
-	w.Spent = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool {
+	w.UsedDrafts = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool {
 		return l.Drafts[key] == "" && !l.uncertainDrafts[key]
 	})
-	if err := w.prepare(l.M, r.Known); err != nil {
+	if err := w.prepare(l.M, r.KnownSeq); err != nil {
 		return nil, err
 	}
 	l.writing = true
@@ -80,14 +80,14 @@ func (l *Ledger) Retry(w *Write) { l.writing = w.Steps != nil }
 
 // PrepareDraft returns a Write that saves a draft. An empty value deletes the
 // draft.
-func (l *Ledger) Keep(key, value string) *Write {
+func (l *Ledger) PrepareDraft(key, value string) *Write {
 	return &Write{id: l.ID, store: l.store, Draft: Draft{key, value}}
 }
 
 // Apply updates the ledger with the outcome of running w. It returns an error
 // if w was not saved. The meeting then matches the store, as far as that is
 // known.
-func (l *Ledger) Land(w *Write, o Outcome) error {
+func (l *Ledger) Apply(w *Write, o Outcome) error {
 	if w.Steps == nil {
 		l.uncertainDrafts[w.Draft.Key] = o.Err != nil
 		if o.Err == nil {
@@ -96,10 +96,10 @@ func (l *Ledger) Land(w *Write, o Outcome) error {
 		return o.Err
 	}
 	l.writing = false
-	if o.Held != nil {
-		l.Hold(o.Held)
+	if o.Reloaded != nil {
+		l.ReplaceMeeting(o.Reloaded)
 	}
-	if o.Err != nil && (o.Held == nil || !w.Landed(l.M)) {
+	if o.Err != nil && (o.Reloaded == nil || !w.IsRecordedIn(l.M)) {
 		return o.Err
 	}
 	for _, s := range w.Steps {
@@ -110,17 +110,17 @@ func (l *Ledger) Land(w *Write, o Outcome) error {
 			return err
 		}
 	}
-	l.Spend(w)
+	l.DropUsedDrafts(w)
 	return nil
 }
 
 // ReplaceMeeting overwrites the open meeting with the reloaded meeting m. It
 // copies in place, so existing pointers to l.M see the change.
-func (l *Ledger) Hold(m *meeting.Meeting) { *l.M = *m }
+func (l *Ledger) ReplaceMeeting(m *meeting.Meeting) { *l.M = *m }
 
 // DropUsedDrafts forgets the drafts that w has turned into events.
-func (l *Ledger) Spend(w *Write) {
-	for _, key := range w.Spent {
+func (l *Ledger) DropUsedDrafts(w *Write) {
+	for _, key := range w.UsedDrafts {
 		delete(l.Drafts, key)
 	}
 }
@@ -134,12 +134,14 @@ func (l *Ledger) applyDraft(d Draft) {
 }
 
 // QueueRemoteEvents queues events recorded by other machines for CatchUp.
-func (l *Ledger) Hear(events []meeting.Event) { l.remoteEvents = append(l.remoteEvents, events...) }
+func (l *Ledger) QueueRemoteEvents(events []meeting.Event) {
+	l.remoteEvents = append(l.remoteEvents, events...)
+}
 
 // IsBehind reports whether CatchUp has events to apply. It returns false while
 // a local Write is in progress, because that write may precede the queued
 // events.
-func (l *Ledger) Behind() bool {
+func (l *Ledger) IsBehind() bool {
 	// The queue also receives this machine's own events.
 	l.remoteEvents = slices.DeleteFunc(l.remoteEvents, func(e meeting.Event) bool { return e.Seq <= l.M.Head().Seq })
 	return len(l.remoteEvents) > 0 && !l.writing

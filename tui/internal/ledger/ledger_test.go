@@ -91,14 +91,14 @@ func record(t *testing.T, l *ledger.Ledger, r ledger.Request) error {
 	if r.At.IsZero() {
 		r.At = evening
 	}
-	if r.Seat == "" {
-		r.Seat = meeting.SecretarySeat
+	if r.Device == "" {
+		r.Device = meeting.SecretarySeat
 	}
-	w, err := l.Decide(r)
+	w, err := l.Prepare(r)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return l.Land(w, w.Run())
+	return l.Apply(w, w.Run())
 }
 
 func markPresent(member meeting.ID) meeting.Body {
@@ -124,15 +124,15 @@ func TestApply_OnlyAfterSave(t *testing.T) {
 			d, ledgers := openLedgers(t, 1)
 			l := ledgers[0]
 			original := l.M
-			draft := l.Keep("note", "half")
-			if err := l.Land(draft, ledger.Outcome{}); err != nil || l.Drafts["note"] != "half" {
+			draft := l.PrepareDraft("note", "half")
+			if err := l.Apply(draft, ledger.Outcome{}); err != nil || l.Drafts["note"] != "half" {
 				t.Fatal(err, l.Drafts)
 			}
 			d.errBeforeWrite, d.errAfterWrite, d.errOnRead = c.before, c.after, c.onRead
-			w, err := l.Decide(ledger.Request{
+			w, err := l.Prepare(ledger.Request{
 				Bodies: []meeting.Body{markPresent("ann")},
 				At:     evening,
-				Seat:   meeting.SecretarySeat,
+				Device: meeting.SecretarySeat,
 				Drafts: []string{"note"},
 			})
 			if err != nil {
@@ -142,7 +142,7 @@ func TestApply_OnlyAfterSave(t *testing.T) {
 			if l.M.Present() != 0 {
 				t.Error("the change took effect before it was applied")
 			}
-			if err := l.Land(w, o); (err != nil) != c.wantErr {
+			if err := l.Apply(w, o); (err != nil) != c.wantErr {
 				t.Errorf("error = %v, want an error: %v", err, c.wantErr)
 			}
 			if got := l.M.Present() == 1; got != c.wantApplied || l.M != original {
@@ -187,25 +187,25 @@ func TestRun_RevalidatesAfterConflict(t *testing.T) {
 			recorded: 1,
 		},
 		{name: "no longer valid", first: markPresent("ann"), want: errDisk, recorded: 1, request: ledger.Request{
-			Bodies: []meeting.Body{markPresent("ben")},
-			Anew:   func(*meeting.Meeting) (meeting.Body, error) { return nil, errDisk },
+			Bodies:  []meeting.Body{markPresent("ben")},
+			Rebuild: func(*meeting.Meeting) (meeting.Body, error) { return nil, errDisk },
 		}},
 		{name: "rebuilt as another event", first: markPresent("ann"), recorded: 2, request: ledger.Request{
-			Bodies: []meeting.Body{markPresent("ann")},
-			Anew:   func(*meeting.Meeting) (meeting.Body, error) { return markPresent("ben"), nil },
+			Bodies:  []meeting.Body{markPresent("ann")},
+			Rebuild: func(*meeting.Meeting) (meeting.Body, error) { return markPresent("ben"), nil },
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			d, ledgers := openLedgers(t, 2)
 			before := len(d.events)
-			first := ledger.Request{Bodies: []meeting.Body{c.first}, Seat: "secretary/a"}
+			first := ledger.Request{Bodies: []meeting.Body{c.first}, Device: "secretary/a"}
 			if err := record(t, ledgers[0], first); err != nil {
 				t.Fatal(err)
 			}
-			c.request.Seat = "secretary/b"
+			c.request.Device = "secretary/b"
 			err := record(t, ledgers[1], c.request)
-			_, conflict := errors.AsType[*ledger.OutrunError](err)
+			_, conflict := errors.AsType[*ledger.ConflictError](err)
 			if conflict != (c.want != nil) || !errors.Is(err, c.want) {
 				t.Errorf("error = %v, want %v", err, c.want)
 			}
@@ -227,12 +227,12 @@ func TestRun_RefusesToOverwriteOtherMachine(t *testing.T) {
 	item := ledgers[0].M.Items[0].ID
 	noteRequest := func(note string, known uint64) ledger.Request {
 		return ledger.Request{
-			Bodies: []meeting.Body{meeting.ItemNoted{Item: item, Note: note}}, Seat: "secretary/b", Known: known,
+			Bodies: []meeting.Body{meeting.ItemNoted{Item: item, Note: note}}, Device: "secretary/b", KnownSeq: known,
 		}
 	}
 	known := ledgers[1].M.Head().Seq
 	first := noteRequest("Ann spoke", known)
-	first.Seat = "secretary/a"
+	first.Device = "secretary/a"
 	if err := record(t, ledgers[0], first); err != nil {
 		t.Fatal(err)
 	}
@@ -254,13 +254,13 @@ func TestRun_RecordsRepeatedRequestOnce(t *testing.T) {
 	t.Parallel()
 	d, ledgers := openLedgers(t, 1)
 	l := ledgers[0]
-	request := ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, At: evening, Seat: meeting.SecretarySeat}
+	request := ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, At: evening, Device: meeting.SecretarySeat}
 	d.errAfterWrite, d.errOnRead = errDisk, errDisk
-	lost, err := l.Decide(request)
+	lost, err := l.Prepare(request)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := l.Land(lost, lost.Run()); !errors.Is(err, errDisk) {
+	if err := l.Apply(lost, lost.Run()); !errors.Is(err, errDisk) {
 		t.Fatal(err)
 	}
 	d.errAfterWrite, d.errOnRead = nil, nil
@@ -279,19 +279,19 @@ func TestIsBehind_FalseDuringLocalWrite(t *testing.T) {
 	t.Parallel()
 	d, ledgers := openLedgers(t, 2)
 	a, b := ledgers[0], ledgers[1]
-	w, err := b.Decide(ledger.Request{Bodies: []meeting.Body{markPresent("ben")}, At: evening, Seat: "secretary/b"})
+	w, err := b.Prepare(ledger.Request{Bodies: []meeting.Body{markPresent("ben")}, At: evening, Device: "secretary/b"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	remote := ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, Seat: "secretary/a"}
+	remote := ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, Device: "secretary/a"}
 	if err := record(t, a, remote); err != nil {
 		t.Fatal(err)
 	}
-	b.Hear(d.events[len(d.events)-1:])
-	if b.Behind() {
+	b.QueueRemoteEvents(d.events[len(d.events)-1:])
+	if b.IsBehind() {
 		t.Error("the ledger wants to catch up before its own write is applied")
 	}
-	if err := b.Land(w, w.Run()); err != nil || b.M.Present() != 2 || b.Behind() {
+	if err := b.Apply(w, w.Run()); err != nil || b.M.Present() != 2 || b.IsBehind() {
 		t.Errorf("error %v, %d members present", err, b.M.Present())
 	}
 }
@@ -302,7 +302,7 @@ func TestPrepare_DeletesDraftThatFailedToSave(t *testing.T) {
 	d, ledgers := openLedgers(t, 1)
 	l := ledgers[0]
 	d.drafts["note"] = "half"
-	_ = l.Land(l.Keep("note", "half"), ledger.Outcome{Err: errDisk})
+	_ = l.Apply(l.PrepareDraft("note", "half"), ledger.Outcome{Err: errDisk})
 	err := record(t, l, ledger.Request{Bodies: []meeting.Body{markPresent("ann")}, Drafts: []string{"note"}})
 	if err != nil || len(d.drafts) > 0 {
 		t.Errorf("drafts left: %v, error %v", d.drafts, err)

@@ -13,9 +13,9 @@ type Draft struct{ Key, Value string }
 
 // A Write is a pending change: either the events of one Request, or a draft.
 type Write struct {
-	Steps []meeting.Step // nil for a draft
-	Draft Draft
-	Spent []string // keys of the drafts to delete with the events
+	Steps      []meeting.Step // nil for a draft
+	Draft      Draft
+	UsedDrafts []string // keys of the drafts to delete with the events
 
 	id      string
 	store   Store
@@ -29,19 +29,19 @@ type Outcome struct {
 	// Reloaded is the meeting as read from the store after a failed attempt.
 	// Either another machine wrote first, or there was an error and the write
 	// may have succeeded anyway. ReloadErr is the error if that read failed.
-	Held   *meeting.Meeting
-	Unread error
+	Reloaded  *meeting.Meeting
+	ReloadErr error
 }
 
 // A ConflictError reports that a write was abandoned because another machine
 // wrote first. The request is no longer valid, would overwrite the other
 // machine's change, or is already recorded.
-type OutrunError struct{ Why error }
+type ConflictError struct{ Err error }
 
-func (e *OutrunError) Error() string { return "another machine was faster: " + e.Why.Error() }
+func (e *ConflictError) Error() string { return "another machine was faster: " + e.Err.Error() }
 
 // Unwrap returns the reason why the write was abandoned.
-func (e *OutrunError) Unwrap() error { return e.Why }
+func (e *ConflictError) Unwrap() error { return e.Err }
 
 // ErrRepeated reports that a request repeats an earlier one that appeared to
 // fail but was saved.
@@ -69,20 +69,20 @@ func (w *Write) Run() (o Outcome) {
 			return o
 		}
 		last := w.Steps[0].Event.Seq - 1
-		o.Held, o.Unread = w.reloadMeeting()
-		if o.Unread != nil || !errors.Is(o.Err, meeting.ErrChain) {
+		o.Reloaded, o.ReloadErr = w.reloadMeeting()
+		if o.ReloadErr != nil || !errors.Is(o.Err, meeting.ErrChain) {
 			return o
 		}
-		if w.Landed(o.Held) || o.Held.Head().Seq <= last {
+		if w.IsRecordedIn(o.Reloaded) || o.Reloaded.Head().Seq <= last {
 			return o
 		}
-		savedAfterAll := func(f *Write) bool { return f.Landed(o.Held) && w.Repeats(f) }
+		savedAfterAll := func(f *Write) bool { return f.IsRecordedIn(o.Reloaded) && w.Repeats(f) }
 		if slices.ContainsFunc(w.request.Failed, savedAfterAll) {
-			o.Err = &OutrunError{ErrRepeated}
+			o.Err = &ConflictError{ErrRepeated}
 			return o
 		}
-		if err := w.prepareAgain(o.Held, last); err != nil {
-			o.Err = &OutrunError{err}
+		if err := w.prepareAgain(o.Reloaded, last); err != nil {
+			o.Err = &ConflictError{err}
 			return o
 		}
 	}
@@ -100,7 +100,7 @@ func (w *Write) saveDraft() error {
 // event, by importing the whole record.
 func (w *Write) saveEvents() error {
 	if len(w.Steps) == 1 && len(w.trail) > 0 {
-		return w.store.Append(w.id, w.Steps[0].Event, w.Spent...) //nolint:wrapcheck // store errors need no context
+		return w.store.Append(w.id, w.Steps[0].Event, w.UsedDrafts...) //nolint:wrapcheck // store errors need no context
 	}
 	record := make([]meeting.Event, 0, len(w.trail)+len(w.Steps))
 	for _, s := range slices.Concat(w.trail, w.Steps) {
@@ -124,17 +124,17 @@ func (w *Write) reloadMeeting() (*meeting.Meeting, error) {
 // prepareAgain rebuilds the events of w for m, to which other machines have
 // added events after number after.
 func (w *Write) prepareAgain(m *meeting.Meeting, after uint64) error {
-	if w.request.Known > 0 {
-		w.request.Known = after
+	if w.request.KnownSeq > 0 {
+		w.request.KnownSeq = after
 	}
-	if rebuild := w.request.Anew; rebuild != nil {
+	if rebuild := w.request.Rebuild; rebuild != nil {
 		b, err := rebuild(m)
 		if err != nil {
 			return err
 		}
 		w.request.Bodies = []meeting.Body{b}
 	}
-	return w.prepare(m, w.request.Known)
+	return w.prepare(m, w.request.KnownSeq)
 }
 
 // prepare validates the request against m and sets w.Steps. It returns an
@@ -143,7 +143,7 @@ func (w *Write) prepareAgain(m *meeting.Meeting, after uint64) error {
 func (w *Write) prepare(m *meeting.Meeting, known uint64) error {
 	r := w.request
 	if known > 0 {
-		_, thisMachine := meeting.Event{Seat: r.Seat}.EnteredBy()
+		_, thisMachine := meeting.Event{Seat: r.Device}.EnteredBy()
 		for _, s := range m.Trail()[min(known, m.Head().Seq):] {
 			overwrites := func(b meeting.Body) bool { return meeting.SetsAnew(b, s.Body) }
 			if _, machine := s.Event.EnteredBy(); machine != thisMachine && slices.ContainsFunc(r.Bodies, overwrites) {
@@ -161,23 +161,23 @@ func (w *Write) prepare(m *meeting.Meeting, known uint64) error {
 
 func stepsForRequest(m *meeting.Meeting, r Request) ([]meeting.Step, error) {
 	if len(r.Bodies) > 1 {
-		return m.NextSteps(r.Bodies, r.At, r.Seat) //nolint:wrapcheck // meeting errors need no context
+		return m.NextSteps(r.Bodies, r.At, r.Device) //nolint:wrapcheck // meeting errors need no context
 	}
-	step, err := m.NextStep(r.Bodies[0], r.At, r.At, r.Seat)
+	step, err := m.NextStep(r.Bodies[0], r.At, r.At, r.Device)
 	return []meeting.Step{step}, err //nolint:wrapcheck // meeting errors need no context
 }
 
 func (w *Write) lastEvent() meeting.Event { return w.Steps[len(w.Steps)-1].Event }
 
 // IsRecordedIn reports whether the record of m contains the events of w.
-func (w *Write) Landed(m *meeting.Meeting) bool {
+func (w *Write) IsRecordedIn(m *meeting.Meeting) bool {
 	e, trail := w.lastEvent(), m.Trail()
 	return e.Seq <= uint64(len(trail)) && trail[e.Seq-1].Event.Hash == e.Hash
 }
 
 // SameEvents reports whether w and other have events of the same types and
 // payloads.
-func (w *Write) Same(other *Write) bool {
+func (w *Write) SameEvents(other *Write) bool {
 	return slices.EqualFunc(w.Steps, other.Steps, func(a, b meeting.Step) bool {
 		return a.Event.Kind == b.Event.Kind && bytes.Equal(a.Event.Body, b.Event.Body)
 	})
@@ -188,5 +188,5 @@ func (w *Write) Same(other *Write) bool {
 func (w *Write) Repeats(other *Write) bool {
 	a, b := w.lastEvent(), other.lastEvent()
 	sameEvent := a.Kind == b.Kind && bytes.Equal(a.Body, b.Body)
-	return sameEvent || (w.request.In != nil && w.request.In == other.request.In)
+	return sameEvent || (w.request.Form != nil && w.request.Form == other.request.Form)
 }

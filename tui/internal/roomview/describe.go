@@ -16,11 +16,11 @@ import (
 
 // State holds everything from which Describe builds a Picture.
 type State struct {
-	M         *meeting.Meeting
-	Choice    Choice
-	Sight     Sight
-	Now       time.Time // by the meeting's clock
-	Rehearsal bool      // nothing is being recorded, and the footer says so
+	M          *meeting.Meeting
+	Choice     Choice
+	Visibility CountVisibility
+	Now        time.Time // by the meeting's clock
+	Rehearsal  bool      // nothing is being recorded, and the footer says so
 }
 
 // A pictureBuilder builds the Picture for each type of scene.
@@ -32,21 +32,21 @@ type pictureBuilder struct {
 // Describe returns the Picture that the audience sees in state s, in language
 // l.
 func Describe(l lang.Lang, s State) Picture {
-	n, scene := pictureBuilder{widget.Frame{Lang: l}.Of(s.M), s}, s.Choice.Shown(s.M)
+	n, scene := pictureBuilder{widget.Frame{Lang: l}.ForMeeting(s.M), s}, s.Choice.VisibleScene(s.M)
 	p := n.scenePicture(scene)
-	p.About, p.Words, p.Then = preventBadBreaks(p.About), preventBadBreaks(p.Words), nonBlank(p.Then...)
-	for i, line := range p.Then {
-		p.Then[i] = preventBadBreaks(line)
+	p.Heading, p.Sentence, p.Details = preventBadBreaks(p.Heading), preventBadBreaks(p.Sentence), nonBlank(p.Details...)
+	for i, line := range p.Details {
+		p.Details[i] = preventBadBreaks(line)
 	}
-	p.Foot.Hour = n.Hour(s.Now)
+	p.Footer.Time = n.FormatTime(s.Now)
 	if scene.Kind != Slide {
-		p.Foot.Meeting = strings.Join(nonBlank(s.M.Info.Title, s.M.Info.Cluster), " · ")
+		p.Footer.Meeting = strings.Join(nonBlank(s.M.Info.Title, s.M.Info.Cluster), " · ")
 	}
 	switch {
 	case s.Rehearsal:
-		p.Foot.Notice, p.Foot.Brief = n.T(text.Rehearsal), n.T(text.RehearsalShort)
+		p.Footer.Notice, p.Footer.ShortNotice = n.T(text.Rehearsal), n.T(text.RehearsalShort)
 	case s.M.Info.Notice != "":
-		p.Foot.Notice, p.Foot.Brief = n.T(text.Illustration), n.T(text.IllustrationShort)
+		p.Footer.Notice, p.Footer.ShortNotice = n.T(text.Illustration), n.T(text.IllustrationShort)
 	}
 	return p
 }
@@ -56,13 +56,13 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 	case Item:
 		it := n.M.RunningItem()
 		p := Picture{
-			State: "item",
-			About: n.T(text.HallItem, it.Number, n.M.LastNumber()),
-			Words: it.Name,
-			Then:  []string{it.Who},
+			State:    "item",
+			Heading:  n.T(text.RoomItem, it.Number, n.M.LastNumber()),
+			Sentence: it.Name,
+			Details:  []string{it.Who},
 		}
 		return n.withInterestedMembers(p, n.M.Interested())
-	case Roll:
+	case RollCall:
 		return n.rollCallPicture()
 	case Speaker:
 		return n.speakerPicture(n.M.Speaking())
@@ -75,8 +75,8 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		if s != n.Choice.Scene {
 			return n.resultPicture(n.M.Round(s.ID), 0)
 		}
-		return n.resultPicture(n.M.Round(s.ID), n.Choice.Read)
-	case Table:
+		return n.resultPicture(n.M.Round(s.ID), n.Choice.WinnersRead)
+	case ResultTable:
 		return n.resultTablePicture(n.M.Round(s.ID))
 	case Decision:
 		return n.decisionPicture(n.M.Decision(s.ID))
@@ -84,10 +84,10 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		return n.pledgePicture()
 	case Scores:
 		return n.scoresPicture()
-	case Tasks:
+	case Actions:
 		return n.carriedActionsPicture()
 	case Message:
-		return Picture{State: "message", Words: n.Choice.Text}
+		return Picture{State: "message", Sentence: n.Choice.Text}
 	case Break:
 		return n.breakPicture()
 	}
@@ -102,7 +102,7 @@ func (n pictureBuilder) withInterestedMembers(p Picture, interested []meeting.ID
 		names = append(names, withNoBreakSpaces(n.M.Unit(id).Name))
 	}
 	if names != nil {
-		p.Then = append(p.Then, n.T(text.InterestOf, strings.Join(names, ", ")))
+		p.Details = append(p.Details, n.T(text.InterestOf, strings.Join(names, ", ")))
 	}
 	return p
 }
@@ -110,19 +110,19 @@ func (n pictureBuilder) withInterestedMembers(p Picture, interested []meeting.ID
 func (n pictureBuilder) titleSlidePicture() Picture {
 	info := n.M.Info
 	if n.M.Phase() == meeting.Ended {
-		return Picture{State: "closed", Names: []string{n.T(text.HallEnded)}, Then: []string{info.Title}}
+		return Picture{State: "closed", Names: []string{n.T(text.RoomEnded)}, Details: []string{info.Title}}
 	}
 	separator := ", "
 	if n.Lang != lang.Vietnamese { // after a comma, the place would look like part of the date
 		separator = " · "
 	}
-	date := withNoBreakSpaces(text.Date(n.Lang, n.Locale, info.Start))
+	date := withNoBreakSpaces(text.FormatLongDate(n.Lang, n.Locale, info.Start))
 	placeAndDate := nonBlank(cmp.Or(info.Place, info.City), date)
 	return Picture{
-		State: "title",
-		About: info.Cluster,
-		Words: info.Title,
-		Then:  []string{text.Capital(strings.Join(placeAndDate, separator))},
+		State:    "title",
+		Heading:  info.Cluster,
+		Sentence: info.Title,
+		Details:  []string{text.Capitalise(strings.Join(placeAndDate, separator))},
 	}
 }
 
@@ -132,13 +132,13 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 func (n pictureBuilder) rollCallPicture() Picture {
 	q, it := n.M.Quorum(), n.M.RunningItem()
 	calling := n.M.Counted(meeting.Unmarked) > 0 && (it == nil || it.Part == meeting.RollCall)
-	p := Picture{State: "roll", About: n.T(text.HallRoll), Names: []string{n.T(text.HallHere, q.Present, q.Members)}}
+	p := Picture{State: "roll", Heading: n.T(text.RoomRoll), Names: []string{n.T(text.RoomHere, q.Present, q.Members)}}
 	switch {
 	case n.Form.Concludes():
 	case q.Met:
-		p.Tone, p.Then = Good, []string{n.T(text.HallQuorum)}
+		p.Tone, p.Details = Good, []string{n.T(text.RoomQuorum)}
 	case !calling:
-		p.Then = []string{n.T(text.HallNoQuorum, q.Needed-q.Present)}
+		p.Details = []string{n.T(text.RoomNoQuorum, q.Needed-q.Present)}
 	}
 	const maxNamed = 6
 	missing := q.Members - q.Present
@@ -152,7 +152,7 @@ func (n pictureBuilder) rollCallPicture() Picture {
 			names = append(names, withNoBreakSpaces(u.Name))
 		}
 	}
-	p.Then = append(p.Then, n.T(text.HallMissing, strings.Join(names, ", ")))
+	p.Details = append(p.Details, n.T(text.RoomMissing, strings.Join(names, ", ")))
 	return p
 }
 
@@ -166,11 +166,11 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	if u := n.M.Unit(sp.Unit); u != nil {
 		switch attendee := u.Attendee(); {
 		case n.Form.Persons:
-			p.Then = []string{text.Capital(attendee.Office)}
+			p.Details = []string{text.Capitalise(attendee.Office)}
 		case sp.Speaker == u.Name && attendee.Name != "":
-			p.Names, p.Then = []string{attendee.Name}, []string{u.Name}
+			p.Names, p.Details = []string{attendee.Name}, []string{u.Name}
 		case !strings.Contains(sp.Speaker, u.Name):
-			p.Then = []string{u.Name}
+			p.Details = []string{u.Name}
 		}
 	}
 	left := sp.Limit() - sp.Elapsed(n.Now)
@@ -178,15 +178,18 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	case sp.Limit() == 0:
 	case left <= 0:
 		return Picture{
-			State: "time-up", Tone: Urgent, Names: p.Names, Then: append([]string{n.T(text.HallUp)}, p.Then...),
+			State:   "time-up",
+			Tone:    Urgent,
+			Names:   p.Names,
+			Details: append([]string{n.T(text.RoomTimeUp)}, p.Details...),
 		}
 	default:
-		p.Clock = n.T(text.HallTimeLeft, strings.TrimPrefix(text.Clock(left+time.Second-1), "0"))
+		p.Clock = n.T(text.RoomTimeLeft, strings.TrimPrefix(text.FormatDuration(left+time.Second-1), "0"))
 	}
 	if sp.State() == meeting.SpeechHeld {
-		p.Clock = strings.Join(nonBlank(n.T(text.ClockHeld), p.Clock), ", ")
+		p.Clock = strings.Join(nonBlank(n.T(text.ClockPaused), p.Clock), ", ")
 	}
-	p.Then = append(p.Then, text.Capital(sp.Topic))
+	p.Details = append(p.Details, text.Capitalise(sp.Topic))
 	return p
 }
 
@@ -194,11 +197,11 @@ func guestPicture(person meeting.Person, sp *meeting.Speech) Picture {
 	if person.Name == "" { // the guest was listed by office only
 		person = roster.Person(sp.Speaker)
 	}
-	p := Picture{State: "guest", Tone: Honour, Names: []string{text.Capital(person.Office)}}
+	p := Picture{State: "guest", Tone: Honour, Names: []string{text.Capitalise(person.Office)}}
 	if person.Name != "" {
-		p.About, p.Names, p.Then = text.Capital(person.Honorific), []string{person.Name}, p.Names
+		p.Heading, p.Names, p.Details = text.Capitalise(person.Honorific), []string{person.Name}, p.Names
 	}
-	p.Then = append(p.Then, text.Capital(sp.Topic))
+	p.Details = append(p.Details, text.Capitalise(sp.Topic))
 	return p
 }
 
@@ -208,13 +211,13 @@ func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 	}
 	h := n.M.Heads
 	if !d.Heads || h == nil {
-		return Picture{State: "decision", About: n.T(text.HallDecision, d.Number), Words: d.Text}
+		return Picture{State: "decision", Heading: n.T(text.RoomDecision, d.Number), Sentence: d.Text}
 	}
-	p, office := Picture{State: "heads", Then: []string{n.T(text.HallYear, h.Year)}}, n.M.Info.Head
+	p, office := Picture{State: "heads", Details: []string{n.T(text.RoomYear, h.Year)}}, n.M.Info.Head
 	for _, person := range append([]meeting.Person{h.Head}, h.Deputies...) {
 		if !person.IsZero() {
 			p.Rows = append(p.Rows, Row{
-				Name: cmp.Or(person.Name, text.Capital(person.Office)), Value: text.Capital(office), Tone: Honour,
+				Name: cmp.Or(person.Name, text.Capitalise(person.Office)), Value: text.Capitalise(office), Tone: Honour,
 			})
 		}
 		office = n.M.Info.Deputy
@@ -226,13 +229,13 @@ func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 // by one, it also names the latest.
 func (n pictureBuilder) pledgePicture() Picture {
 	p := Picture{
-		State: "pledge", Words: n.T(text.HallPledge, n.M.Info.Year+1),
-		Then: []string{n.T(text.HallSigned, n.M.Signed(), len(n.M.Signatories()))},
+		State: "pledge", Sentence: n.T(text.RoomPledge, n.M.Info.Year+1),
+		Details: []string{n.T(text.RoomSigned, n.M.Signed(), len(n.M.Signatories()))},
 	}
 	for _, step := range slices.Backward(n.M.InForce()) {
 		if signed, ok := step.Body.(meeting.PledgeSigned); ok {
 			if u := n.M.Unit(signed.Units[0]); len(signed.Units) == 1 && u != nil && u.Signed {
-				p.Then = append(p.Then, n.T(text.HallSignedLast, withNoBreakSpaces(u.Name)))
+				p.Details = append(p.Details, n.T(text.RoomSignedLast, withNoBreakSpaces(u.Name)))
 			}
 			break
 		}
@@ -243,9 +246,9 @@ func (n pictureBuilder) pledgePicture() Picture {
 // scoresPicture lists the members with their points, highest first. A shared
 // rank is marked as tied.
 func (n pictureBuilder) scoresPicture() Picture {
-	p := Picture{State: "scores", About: n.T(text.HallScores)}
+	p := Picture{State: "scores", Heading: n.T(text.RoomScores)}
 	for _, r := range n.M.Ranking() {
-		row := Row{Mark: strconv.Itoa(r.Rank), Name: r.Unit.Name, Value: text.Points(n.Lang, r.Total)}
+		row := Row{Mark: strconv.Itoa(r.Rank), Name: r.Unit.Name, Value: text.FormatPoints(n.Lang, r.Total)}
 		if r.Tied {
 			row.Mark = n.T(text.RankTied, r.Rank)
 		}
@@ -257,12 +260,12 @@ func (n pictureBuilder) scoresPicture() Picture {
 // carriedActionsPicture lists the actions carried over from earlier meetings,
 // with their owners and due dates.
 func (n pictureBuilder) carriedActionsPicture() Picture {
-	p := Picture{State: "tasks", About: n.T(text.HallTasks)}
+	p := Picture{State: "tasks", Heading: n.T(text.RoomActions)}
 	for i, d := range n.M.Carried() {
 		row := Row{
 			Mark:  strconv.Itoa(i + 1),
 			Name:  preventBadBreaks(d.Text),
-			Value: strings.Join(nonBlank(d.Owner, text.DayKept(n.Locale, d.Due)), ", "),
+			Value: strings.Join(nonBlank(d.Owner, text.FormatISODate(n.Locale, d.Due)), ", "),
 		}
 		if d.Done {
 			row.Mark, row.Tone = "✓", Good
@@ -275,15 +278,15 @@ func (n pictureBuilder) carriedActionsPicture() Picture {
 // breakPicture shows when the break ends or, after that time, asks the audience
 // to return.
 func (n pictureBuilder) breakPicture() Picture {
-	label, left := cmp.Or(n.Choice.Text, n.T(text.HallBreak)), n.Choice.Until.Sub(n.Now)
+	label, left := cmp.Or(n.Choice.Text, n.T(text.RoomBreak)), n.Choice.Until.Sub(n.Now)
 	switch {
 	case n.Choice.Until.IsZero():
-		return Picture{State: "break", Words: label}
+		return Picture{State: "break", Sentence: label}
 	case left <= 0:
-		return Picture{State: "break", Names: []string{n.T(text.HallBack)}}
+		return Picture{State: "break", Names: []string{n.T(text.RoomBack)}}
 	}
 	return Picture{
-		State: "break", About: label, Names: []string{n.T(text.HallBackAt, n.Hour(n.Choice.Until))},
-		Clock: n.T(text.HallMinutesLeft, int((left+time.Minute-1)/time.Minute)),
+		State: "break", Heading: label, Names: []string{n.T(text.RoomBackAt, n.FormatTime(n.Choice.Until))},
+		Clock: n.T(text.RoomMinutesLeft, int((left+time.Minute-1)/time.Minute)),
 	}
 }

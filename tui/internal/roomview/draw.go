@@ -19,21 +19,21 @@ func Draw(f widget.Frame, p Picture, shown time.Duration) []string {
 	if f.H < 2 || f.W < 3 {
 		return make([]string, f.H)
 	}
-	l := newLayout(f.Inner(f.W, f.H-1), p, shown)
+	l := newLayout(f.WithSize(f.W, f.H-1), p, shown)
 	l.sizes = letters.Sizes()
 	return append(l.render(l.arrangeBlocks()), l.renderFooter())
 }
 
 // DrawPreview is like Draw, but uses ordinary text and omits the footer. It is
 // for the preview in a corner of the secretary's screen.
-func Outline(f widget.Frame, p Picture, shown time.Duration) []string {
+func DrawPreview(f widget.Frame, p Picture, shown time.Duration) []string {
 	l := newLayout(f, p, shown)
 	return l.render(l.arrangeBlocks())
 }
 
 func newLayout(f widget.Frame, p Picture, shown time.Duration) *layout {
 	dotsPerCell := 2
-	if f.Coarse {
+	if f.NoQuadrants {
 		dotsPerCell = 1
 	}
 	return &layout{
@@ -104,7 +104,7 @@ func (l *layout) placeBlock(rows []screenRow, b block, y int) {
 				continue
 			}
 			if r.tone == Urgent {
-				for y := -r.Up - boxMargin; y < r.Down+boxMargin; y++ {
+				for y := -r.Ascent - boxMargin; y < r.Descent+boxMargin; y++ {
 					for x := -2 * boxMargin; x < r.Width+2*boxMargin; x++ {
 						l.toggleDot(rows, r.x+x, baseline+y, r.tone)
 					}
@@ -142,7 +142,7 @@ func (l *layout) renderRow(r screenRow) string {
 	for _, p := range r.plain {
 		b.WriteString(strings.Repeat(" ", max(0, p.x/l.dotsPerCell-column)))
 		column = max(column, p.x/l.dotsPerCell) + p.Width/l.dotsPerCell
-		if p.bar.Of > 0 {
+		if p.bar.Total > 0 {
 			b.WriteString(p.bar.Draw(l.Frame, p.Width/l.dotsPerCell))
 		} else {
 			b.WriteString(l.toneStyle(p.tone).Reverse(p.tone == Urgent).Render(p.text))
@@ -176,30 +176,30 @@ func (l *layout) toneStyle(tone Tone) theme.Style {
 // renderFooter returns the footer line. The meeting's name, on the left, is
 // truncated to make space for the notice, page number and time.
 func (l *layout) renderFooter() string {
-	notice := l.Foot.Notice
+	notice := l.Footer.Notice
 	if 3*widget.Width(notice) > l.W {
-		notice = l.Foot.Brief
+		notice = l.Footer.ShortNotice
 	}
-	right := l.Theme.Dim.Render(strings.Join(nonBlank(l.pageLabel, l.Foot.Beneath, l.Foot.Hour), "  ")) + " "
+	right := l.Theme.Dim.Render(strings.Join(nonBlank(l.pageLabel, l.Footer.CoveredHint, l.Footer.Time), "  ")) + " "
 	if notice != "" {
 		right = l.Theme.Badge.Render(notice) + " " + right
 	}
 	if widget.Width(right)+2 > l.W {
 		return widget.Fit(right, l.W)
 	}
-	return widget.Spread(" "+l.Theme.Dim.Render(l.Foot.Meeting), right, l.W)
+	return widget.JoinLeftRight(" "+l.Theme.Dim.Render(l.Footer.Meeting), right, l.W)
 }
 
 // LargeText draws s on one line in the largest letters that fit f. It returns
 // nil if no size fits.
-func Large(f widget.Frame, s string) (lines []string) {
+func LargeText(f widget.Frame, s string) (lines []string) {
 	l := newLayout(f, Picture{}, 0)
 	for _, size := range slices.Backward(letters.Sizes()) {
-		typeset, ok := size.Set(s)
-		if ok && typeset.Width <= f.W*l.dotsPerCell && typeset.Up+typeset.Down <= l.height {
-			rows := make([]screenRow, (typeset.Up+typeset.Down+1)/2)
+		typeset, ok := size.Typeset(s)
+		if ok && typeset.Width <= f.W*l.dotsPerCell && typeset.Ascent+typeset.Descent <= l.height {
+			rows := make([]screenRow, (typeset.Ascent+typeset.Descent+1)/2)
 			for x, y := range typeset.Dots() {
-				l.toggleDot(rows, x, typeset.Up+y, "")
+				l.toggleDot(rows, x, typeset.Ascent+y, "")
 			}
 			for _, r := range rows {
 				lines = append(lines, strings.TrimRight(ansi.Strip(l.renderRow(r)), " "))

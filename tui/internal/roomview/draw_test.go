@@ -62,7 +62,7 @@ func BenchmarkDraw(b *testing.B) {
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 33}, {200, 50}} {
 		b.Run(fmt.Sprintf("%d×%d", size[0], size[1]), func(b *testing.B) {
-			f := widget.Frame{W: size[0], H: size[1], Theme: theme.New(theme.Dark, true, theme.Full)}
+			f := widget.Frame{W: size[0], H: size[1], Theme: theme.New(theme.Dark, true, theme.TrueColour)}
 			n, bytes := 0, 0
 			for ; b.Loop(); n++ {
 				bytes += len(strings.Join(roomview.Draw(f, pictures[n%len(pictures)], 0), "\n"))

@@ -13,20 +13,20 @@ import (
 
 // ViewState is everything, apart from the meeting record, that the main program
 // sends to a room view.
-type Notice struct {
+type ViewState struct {
 	Choice
-	Sight     Sight      `json:"sight,omitempty"`
-	Now       time.Time  `json:"now"`  // by the meeting's clock
-	At        time.Time  `json:"at"`   // the wall-clock time that corresponds to Now
-	Lang      string     `json:"lang"` // the meeting's language
-	Theme     theme.Name `json:"theme,omitempty"`
-	Rehearsal bool       `json:"rehearsal,omitempty"`
-	Tried     string     `json:"tried,omitempty"` // events of a rehearsal, encoded one per line
+	Visibility      CountVisibility `json:"sight,omitempty"`
+	Now             time.Time       `json:"now"`  // by the meeting's clock
+	SentAt          time.Time       `json:"at"`   // the wall-clock time that corresponds to Now
+	Lang            string          `json:"lang"` // the meeting's language
+	Theme           theme.Name      `json:"theme,omitempty"`
+	Rehearsal       bool            `json:"rehearsal,omitempty"`
+	RehearsalEvents string          `json:"tried,omitempty"` // events of a rehearsal, encoded one per line
 }
 
 // A FeedItem is one update from the main program to a room view.
-type News struct {
-	Fresh bool            // discard earlier items, which belong to another record
+type FeedItem struct {
+	Reset bool            // discard earlier items, which belong to another record
 	Event meeting.Event   // the next event, or the zero Event if there is none
 	View  json.RawMessage // an encoded ViewState, or nil
 }
@@ -35,12 +35,12 @@ type News struct {
 // that program does not respond, the room view keeps its picture. If resend is
 // true, the feed starts again with the whole record. It returns an error when
 // there will be no more updates.
-type Feed func(again bool) (News, error)
+type Feed func(again bool) (FeedItem, error)
 
 // A Follower keeps a copy of the main program's meeting, for a room view in
 // another window or a browser.
 type Follower struct {
-	Told            Notice
+	ViewState       ViewState
 	record          meeting.Meeting
 	rehearsal       *meeting.Meeting // record plus the rehearsal's events; nil outside a rehearsal
 	rehearsalEvents string           // the encoded rehearsal events applied so far
@@ -49,18 +49,18 @@ type Follower struct {
 // Apply applies one update. If its event does not fit the record, the picture
 // stays as it is and Apply returns true, meaning that the caller must request
 // the whole record again.
-func (f *Follower) Learn(item News) (resend bool) {
-	if item.Fresh {
-		f.record, f.rehearsal, f.Told.Choice, f.Told.Tried = meeting.Meeting{}, nil, Choice{}, ""
+func (f *Follower) Apply(item FeedItem) (resend bool) {
+	if item.Reset {
+		f.record, f.rehearsal, f.ViewState.Choice, f.ViewState.RehearsalEvents = meeting.Meeting{}, nil, Choice{}, ""
 	}
 	if item.Event.Seq > 0 {
 		resend = f.record.Apply(item.Event) != nil
 	}
-	var view Notice
+	var view ViewState
 	if item.View != nil && json.Unmarshal(item.View, &view) == nil { // ignore a format that cannot be parsed
-		f.Told = view
+		f.ViewState = view
 	}
-	f.applyRehearsal(f.Told.Tried)
+	f.applyRehearsal(f.ViewState.RehearsalEvents)
 	return resend
 }
 
@@ -95,17 +95,17 @@ func (f *Follower) applyRehearsal(encoded string) {
 // now to the meeting's clock with the offset that the main program sent.
 func (f *Follower) State(now time.Time) State {
 	s := State{
-		M:         f.rehearsal,
-		Choice:    f.Told.Choice,
-		Sight:     f.Told.Sight,
-		Now:       now,
-		Rehearsal: f.Told.Rehearsal,
+		M:          f.rehearsal,
+		Choice:     f.ViewState.Choice,
+		Visibility: f.ViewState.Visibility,
+		Now:        now,
+		Rehearsal:  f.ViewState.Rehearsal,
 	}
 	if s.M == nil {
 		s.M = &f.record
 	}
-	if !f.Told.At.IsZero() {
-		s.Now = f.Told.Now.Add(now.Sub(f.Told.At))
+	if !f.ViewState.SentAt.IsZero() {
+		s.Now = f.ViewState.Now.Add(now.Sub(f.ViewState.SentAt))
 	}
 	if last := s.M.Head().At; s.Now.Before(last) {
 		s.Now = last
@@ -116,7 +116,7 @@ func (f *Follower) State(now time.Time) State {
 // Lang returns the language that the main program sent, or fallback if it has
 // sent none.
 func (f *Follower) Lang(fallback lang.Lang) lang.Lang {
-	if l, ok := lang.Parse(f.Told.Lang); ok {
+	if l, ok := lang.Parse(f.ViewState.Lang); ok {
 		return l
 	}
 	return fallback
@@ -126,7 +126,7 @@ func (f *Follower) Lang(fallback lang.Lang) lang.Lang {
 // arrives, it is a waiting message.
 func (f *Follower) Picture(l lang.Lang, now time.Time) Picture {
 	if f.record.Head().Seq == 0 {
-		return Picture{State: "waiting", Then: []string{text.HallGone.In(l)}}
+		return Picture{State: "waiting", Details: []string{text.RoomDisconnected.In(l)}}
 	}
 	return Describe(l, f.State(now))
 }

@@ -61,12 +61,12 @@ func (l *layout) captions() (captions []caption) {
 			captions = append(captions, caption{above, l.typesetCaption(s, tone), plainText})
 		}
 	}
-	lines, tone := append(slices.Clone(l.Then), l.Clock), Tone("")
+	lines, tone := append(slices.Clone(l.Details), l.Clock), Tone("")
 	if l.Tone == Urgent {
 		tone = Urgent
 	}
 	add(false, lines[0], tone)
-	add(true, l.About, Faint)
+	add(true, l.Heading, Faint)
 	for _, s := range lines[1:] {
 		add(false, s, Faint)
 	}
@@ -84,7 +84,7 @@ func (l *layout) captions() (captions []caption) {
 // the smallest size in an ordinary window, and grows with a very large one.
 func (l *layout) captionSizeIndex() int {
 	const heightDivisor = 14 // a caption's x-height is at most 1/14 of the height
-	return max(0, slices.IndexFunc(l.sizes, func(s letters.Size) bool { return s.X > l.height/heightDivisor })-1)
+	return max(0, slices.IndexFunc(l.sizes, func(s letters.Size) bool { return s.XHeight > l.height/heightDivisor })-1)
 }
 
 // typesetCaption sets a caption in large letters on one line. It allows two
@@ -117,8 +117,8 @@ func (l *layout) typesetMain(size letters.Size) (entries [][]line) {
 		tone = ""
 	}
 	switch {
-	case l.Words != "":
-		for _, ln := range l.wrap(size, l.Words, tone, l.width) {
+	case l.Sentence != "":
+		for _, ln := range l.wrap(size, l.Sentence, tone, l.width) {
 			entries = append(entries, []line{ln})
 		}
 		return entries
@@ -128,7 +128,7 @@ func (l *layout) typesetMain(size letters.Size) (entries [][]line) {
 	for _, name := range l.Names {
 		entries = append(entries, l.wrap(size, name, tone, l.width))
 	}
-	mayWrap := size.X == 0 || (size.X == l.sizes[0].X && len(l.Names) < 2)
+	mayWrap := size.XHeight == 0 || (size.XHeight == l.sizes[0].XHeight && len(l.Names) < 2)
 	doesNotFit := func(e []line) bool { return len(e) == 0 || (len(e) > 1 && !mayWrap) }
 	if slices.ContainsFunc(entries, doesNotFit) {
 		return nil
@@ -144,12 +144,12 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 	var fitting []block // from the largest size down
 	var xHeights []int
 	for _, size := range slices.Backward(l.sizes) {
-		if (len(l.Rows)+len(l.Names))*size.X > l.height && (l.isList() || len(l.Names) > 1) {
+		if (len(l.Rows)+len(l.Names))*size.XHeight > l.height && (l.isList() || len(l.Names) > 1) {
 			continue
 		}
 		b := block{slices.Concat(l.typesetMain(size)...), l.isList()}
 		if len(b.lines) > 0 && l.withCaptions(b, captions, 0) != nil {
-			fitting, xHeights = append(fitting, b), append(xHeights, size.X)
+			fitting, xHeights = append(fitting, b), append(xHeights, size.XHeight)
 		}
 	}
 	// If the main content has a letter without a glyph, it is ordinary text,
@@ -163,7 +163,7 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 			continue
 		}
 		halved := 2*xHeights[i] <= xHeights[0]
-		asSmallAsCaptions := !l.isList() && xHeights[i] <= l.sizes[l.captionSizeIndex()].X
+		asSmallAsCaptions := !l.isList() && xHeights[i] <= l.sizes[l.captionSizeIndex()].XHeight
 		if i > 0 && (halved || asSmallAsCaptions) {
 			continue
 		}
@@ -171,7 +171,7 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 			n++
 		}
 		// Dim the first caption if its size is close to that of the main content.
-		if n > 0 && l.Tone != Urgent && 5*xHeights[i] < 7*l.sizes[l.captionSizeIndex()].X {
+		if n > 0 && l.Tone != Urgent && 5*xHeights[i] < 7*l.sizes[l.captionSizeIndex()].XHeight {
 			for _, ln := range captions[0].large.lines {
 				ln.runs[0].tone = Faint
 			}
@@ -224,7 +224,7 @@ func (l *layout) arrangeLongList(captions []caption) []block {
 	})
 	entries := l.typesetTable(l.sizes[0], leading)
 	for n := len(entries) - 1; n >= minRows; n-- {
-		summary := l.T(text.HallOthers, len(entries)-n, leading[n].Bar.Votes)
+		summary := l.T(text.RoomOthers, len(entries)-n, leading[n].Bar.Votes)
 		rest := caption{plain: block{lines: l.wrap(plainSize, summary, Faint, l.width)}}
 		leaders := block{slices.Concat(entries[:n]...), true}
 		if blocks := l.withCaptions(leaders, append([]caption{rest}, captions...), 0); blocks != nil {
@@ -271,7 +271,7 @@ func (l *layout) currentPage(pages [][]line) block {
 	index := int(max(0, l.shown)/pageTime) % len(pages)
 	l.pageLabel = ""
 	if len(pages) > 1 {
-		l.pageLabel = l.T(text.HallPage, index+1, len(pages))
+		l.pageLabel = l.T(text.RoomPage, index+1, len(pages))
 	}
 	return block{pages[index], l.isList()}
 }

@@ -17,14 +17,14 @@ import (
 )
 
 func testFrame(w, h int, coarse bool) widget.Frame {
-	return widget.Frame{W: w, H: h, Theme: theme.New(theme.Dark, true, theme.Full), Coarse: coarse}
+	return widget.Frame{W: w, H: h, Theme: theme.New(theme.Dark, true, theme.TrueColour), NoQuadrants: coarse}
 }
 
 // typesetText returns the text that the layout of p contains, over all its
 // pages: first the part in large letters, then all of it.
 func typesetText(f widget.Frame, p Picture) (large, all string) {
 	for page := 0; ; page++ {
-		l := newLayout(f.Inner(f.W, f.H-1), p, time.Duration(page)*pageTime)
+		l := newLayout(f.WithSize(f.W, f.H-1), p, time.Duration(page)*pageTime)
 		l.sizes = letters.Sizes()
 		for _, b := range l.arrangeBlocks() {
 			for _, ln := range b.lines {
@@ -56,28 +56,28 @@ func TestDraw_KeepsMainContentAtEverySize(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f := testFrame(rapid.IntRange(20, 220).Draw(t, "w"), rapid.IntRange(8, 60).Draw(t, "h"),
 			rapid.Bool().Draw(t, "coarse"))
-		p := Picture{About: phrase(8).Draw(t, "about"), Then: rapid.SliceOfN(phrase(12), 0, 3).Draw(t, "then")}
-		p.Foot = Foot{
-			Meeting: phrase(20).Draw(t, "meeting"), Notice: "SỐ LIỆU MINH HỌA", Brief: "MINH HỌA", Hour: "14:00",
+		p := Picture{Heading: phrase(8).Draw(t, "about"), Details: rapid.SliceOfN(phrase(12), 0, 3).Draw(t, "then")}
+		p.Footer = Footer{
+			Meeting: phrase(20).Draw(t, "meeting"), Notice: "SỐ LIỆU MINH HỌA", ShortNotice: "MINH HỌA", Time: "14:00",
 		}
 		content := rapid.SliceOfN(phrase(14), 1, 15).Draw(t, "largest")
 		switch rapid.IntRange(0, 2).Draw(t, "kind") {
 		case 0:
 			p.Names = content
 		case 1:
-			p.Words = strings.Join(content, " ")
+			p.Sentence = strings.Join(content, " ")
 		default:
 			for i, name := range content {
 				p.Rows = append(p.Rows, Row{
 					Mark: fmt.Sprint(i), Name: name, Value: fmt.Sprint(i),
-					Bar: widget.Bar{Votes: i, Need: 7, Of: 15},
+					Bar: widget.Bar{Votes: i, Need: 7, Total: 15},
 				})
 			}
 		}
 		lines := Draw(f, p, 0)
 		shown := ansi.Strip(strings.Join(lines, "\n"))
 		tooWide := slices.ContainsFunc(lines, func(l string) bool { return ansi.StringWidth(l) > f.W })
-		forbiddenQuadrants := f.Coarse && strings.ContainsAny(shown, "▘▝▌▞▛▗▚▐▜▙▟")
+		forbiddenQuadrants := f.NoQuadrants && strings.ContainsAny(shown, "▘▝▌▞▛▗▚▐▜▙▟")
 		if len(lines) != f.H || tooWide || !strings.Contains(shown, "MINH HỌA") || forbiddenQuadrants {
 			t.Fatalf("wrong size, missing notice or unsupported characters:\n%s", shown)
 		}
@@ -102,11 +102,11 @@ func TestLayout_OnlyLineWithUnknownLetterIsPlain(t *testing.T) {
 
 func TestLayout_LongCountShowsLeadersInStablePositions(t *testing.T) {
 	count := func(votes int) Picture {
-		p := Picture{State: "counting", About: "Cờ thi đua", Then: []string{"Đã kiểm 12 trên 13 phiếu"}}
+		p := Picture{State: "counting", Heading: "Cờ thi đua", Details: []string{"Đã kiểm 12 trên 13 phiếu"}}
 		for i := range 9 {
 			p.Rows = append(p.Rows, Row{
 				Name: fmt.Sprintf("Phòng %c", 'A'+i), Value: fmt.Sprint(i),
-				Bar: widget.Bar{Votes: i, Need: 7, Of: 13},
+				Bar: widget.Bar{Votes: i, Need: 7, Total: 13},
 			})
 		}
 		p.Rows[8].Value, p.Rows[8].Bar.Votes = fmt.Sprint(votes), votes

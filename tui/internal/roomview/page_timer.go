@@ -8,7 +8,7 @@ import (
 
 // A PageTimer records when the current picture appeared. A picture with several
 // pages cycles through them from that time.
-type Turn struct {
+type PageTimer struct {
 	Since   time.Time
 	scene   Scene
 	text    string
@@ -17,8 +17,8 @@ type Turn struct {
 
 // Update restarts the timer if the scene or its text has changed, or if an
 // event was recorded. Events during a count do not restart it.
-func (t *Turn) To(m *meeting.Meeting, choice Choice, now time.Time) {
-	next := Turn{now, choice.Shown(m), choice.Text, m.Head().Seq}
+func (t *PageTimer) Update(m *meeting.Meeting, choice Choice, now time.Time) {
+	next := PageTimer{now, choice.VisibleScene(m), choice.Text, m.Head().Seq}
 	if next.scene.Kind == Count { // ballot papers arrive faster than pages turn
 		next.lastSeq = t.lastSeq
 	}

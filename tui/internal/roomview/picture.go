@@ -12,19 +12,19 @@ import (
 // to browsers as JSON, so it must contain nothing that the audience may not
 // see.
 type Picture struct {
-	State string `json:"state"`           // CSS class of the web page, such as "guest" or "winner"
-	About string `json:"about,omitempty"` // context, shown above the main content
+	State   string `json:"state"`           // CSS class of the web page, such as "guest" or "winner"
+	Heading string `json:"about,omitempty"` // context, shown above the main content
 
 	// The main content, drawn largest, is Names or Sentence, or Rows if both
 	// are empty. Each name stays on one line as long as that is legible.
-	Names []string `json:"names,omitempty"`
-	Words string   `json:"words,omitempty"`
-	Rows  []Row    `json:"rows,omitempty"`
+	Names    []string `json:"names,omitempty"`
+	Sentence string   `json:"words,omitempty"`
+	Rows     []Row    `json:"rows,omitempty"`
 
-	Then  []string `json:"then,omitempty"`  // lines below the main content
-	Clock string   `json:"clock,omitempty"` // the last line, which changes while the rest stays
-	Tone  Tone     `json:"tone,omitempty"`
-	Foot  Foot     `json:"foot"`
+	Details []string `json:"then,omitempty"`  // lines below the main content
+	Clock   string   `json:"clock,omitempty"` // the last line, which changes while the rest stays
+	Tone    Tone     `json:"tone,omitempty"`
+	Footer  Footer   `json:"foot"`
 }
 
 // A Row is one entry of a list in a Picture.
@@ -49,26 +49,26 @@ const (
 )
 
 // A Footer is the small bottom line of a Picture.
-type Foot struct {
-	Meeting string `json:"meeting,omitempty"` // name of the meeting; empty on the title slide
-	Notice  string `json:"notice,omitempty"`  // rehearsal or sample-data warning; always shown
-	Brief   string `json:"-"`                 // replaces Notice in a narrow window
-	Hour    string `json:"hour,omitempty"`
-	Beneath string `json:"-"` // on the secretary's terminal, what the picture is covering
+type Footer struct {
+	Meeting     string `json:"meeting,omitempty"` // name of the meeting; empty on the title slide
+	Notice      string `json:"notice,omitempty"`  // rehearsal or sample-data warning; always shown
+	ShortNotice string `json:"-"`                 // replaces Notice in a narrow window
+	Time        string `json:"hour,omitempty"`
+	CoveredHint string `json:"-"` // on the secretary's terminal, what the picture is covering
 }
 
 // String returns the text of p from top to bottom, one element per line,
 // without the footer.
 func (p Picture) String() string {
-	lines := append(append([]string{p.About}, p.Names...), p.Words)
+	lines := append(append([]string{p.Heading}, p.Names...), p.Sentence)
 	for _, r := range p.Rows {
 		lines = append(lines, strings.Join(nonBlank(r.Mark, r.Name, r.Value), " "))
 	}
-	return withPlainSpaces(strings.Join(nonBlank(append(append(lines, p.Then...), p.Clock)...), "\n"))
+	return withPlainSpaces(strings.Join(nonBlank(append(append(lines, p.Details...), p.Clock)...), "\n"))
 }
 
 // isList reports whether Rows is the main content of p.
-func (p Picture) isList() bool { return len(p.Names) == 0 && p.Words == "" }
+func (p Picture) isList() bool { return len(p.Names) == 0 && p.Sentence == "" }
 
 // nonBlank returns lines without those that are empty or only white space. It
 // may modify its argument.

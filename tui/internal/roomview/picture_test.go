@@ -29,7 +29,7 @@ func TestDescribe_EveryState(t *testing.T) {
 				state, _, _ := strings.Cut(strings.Replace(v.Name, "time-up", "time_up", 1), "-")
 				s.Covered(strings.Replace(state, "_", "-", 1))
 				p, _ := s.App.Picture()
-				p.Foot.Hour = ""
+				p.Footer.Time = ""
 				encoded, _ := json.Marshal(p)
 				fmt.Fprintf(&all, "%s\n", encoded)
 			}
@@ -96,18 +96,18 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 	} {
 		s := story.On(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").
 			Press(slices.Repeat([]string{"right"}, presses)...)
-		chosen := strings.TrimSpace(strings.Trim(s.Line(text.SightLabel[lang.Vietnamese]), " │"))
+		chosen := strings.TrimSpace(strings.Trim(s.Line(text.CountVisibilityLabel[lang.Vietnamese]), " │"))
 		s.Press("ctrl+s", "enter", "enter", "1", "enter")
 		s.Restart()
 		s.Hall(want[0], want[1:]...)
 		p, _ := s.App.Picture()
-		s.That(s.M().Rounds[0].Sealed == (presses > 0) && (presses < 2 || len(p.Then) == 0), "the hall sees\n%s", p)
+		s.That(s.M().Rounds[0].Sealed == (presses > 0) && (presses < 2 || len(p.Details) == 0), "the hall sees\n%s", p)
 		// The same visibility is offered for the next vote.
 		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen)
 	}
 	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true })).Press("5", "enter", "up")
 	for range 3 {
-		s.Press("right").WantNot(text.Sights[""][lang.Vietnamese] + " ◂") // the rule forbids this choice
+		s.Press("right").WantNot(text.CountVisibilities[""][lang.Vietnamese] + " ◂") // the rule forbids this choice
 	}
 }
 
@@ -121,7 +121,7 @@ func TestSingleScreen_AskedOnce(t *testing.T) {
 	s.That(s.M().Phase() == meeting.Running, "the meeting has not begun")
 	s.Press("ctrl+z")
 	s.Restart()
-	s.Press("1", "enter").Says(text.HallSeesThis)
+	s.Press("1", "enter").Says(text.RoomSeesThis)
 	s.That(s.M().Phase() == meeting.Running, "it is asked again")
 
 	s = story.On(t, story.Created(5))
@@ -195,7 +195,7 @@ func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s.Declare()
 	s.Hall("winners", story.UnitNames[0], story.UnitNames[1])
 	first := roomview.Describe(lang.Vietnamese, roomview.State{
-		M: s.M(), Choice: roomview.Choose(s.M(), roomview.Scene{Kind: roomview.Result, ID: "r1"}),
+		M: s.M(), Choice: roomview.PinScene(s.M(), roomview.Scene{Kind: roomview.Result, ID: "r1"}),
 	})
 	s.That(first.State == "result", "of the first round the hall sees\n%s", first)
 }

@@ -8,30 +8,30 @@ import (
 )
 
 // A SceneKind is the type of content that a Scene shows.
-type Kind string
+type SceneKind string
 
 // The types of scene.
 const (
-	Slide      Kind = "slide"      // the meeting's title
-	Item       Kind = "item"       // the current agenda item
-	Roll       Kind = "roll"       // attendance and quorum
-	Speaker    Kind = "speaker"    // the speaker and the time left
-	Candidates Kind = "candidates" // the candidates for an election or award
-	Count      Kind = "count"      // a vote being counted
-	Result     Kind = "result"     // the winners of a declared vote
-	Table      Kind = "table"      // a declared vote with the totals for each name
-	Decision   Kind = "decision"
-	Pledge     Kind = "pledge"
-	Scores     Kind = "scores"  // the members ranked by points
-	Message    Kind = "message" // a text typed by the secretary
-	Tasks      Kind = "tasks"   // actions carried over from earlier meetings
-	Break      Kind = "break"   // a break, with its end time
+	Slide       SceneKind = "slide"      // the meeting's title
+	Item        SceneKind = "item"       // the current agenda item
+	RollCall    SceneKind = "roll"       // attendance and quorum
+	Speaker     SceneKind = "speaker"    // the speaker and the time left
+	Candidates  SceneKind = "candidates" // the candidates for an election or award
+	Count       SceneKind = "count"      // a vote being counted
+	Result      SceneKind = "result"     // the winners of a declared vote
+	ResultTable SceneKind = "table"      // a declared vote with the totals for each name
+	Decision    SceneKind = "decision"
+	Pledge      SceneKind = "pledge"
+	Scores      SceneKind = "scores"  // the members ranked by points
+	Message     SceneKind = "message" // a text typed by the secretary
+	Actions     SceneKind = "tasks"   // actions carried over from earlier meetings
+	Break       SceneKind = "break"   // a break, with its end time
 )
 
 // A Scene identifies what the room view shows. ID selects the vote, election or
 // resolution, for the types that need one.
 type Scene struct {
-	Kind Kind       `json:"kind"`
+	Kind SceneKind  `json:"kind"`
 	ID   meeting.ID `json:"id,omitempty"`
 }
 
@@ -42,27 +42,27 @@ type Choice struct {
 	Scene Scene `json:"scene"`
 	// WinnersRead is how many winners of a result have been read out. If it is
 	// 0 or exceeds the number of winners, all of them are shown.
-	Read  int       `json:"read,omitempty"`
-	Text  string    `json:"text,omitempty"` // text of a message or a break
-	Until time.Time `json:"until"`          // end of a break
+	WinnersRead int       `json:"read,omitempty"`
+	Text        string    `json:"text,omitempty"` // text of a message or a break
+	Until       time.Time `json:"until"`          // end of a break
 	// ChosenAfter is the number of the last event when the scene was pinned. A
 	// temporary scene ends at the next event that the audience should see.
-	After  uint64 `json:"after,omitempty"`
-	Over   Scene  `json:"over,omitzero"`    // the automatic scene when Scene was pinned
-	Hidden bool   `json:"hidden,omitempty"` // show the title slide instead of everything else
+	ChosenAfter uint64 `json:"after,omitempty"`
+	Replaced    Scene  `json:"over,omitzero"`    // the automatic scene when Scene was pinned
+	ForceSlide  bool   `json:"hidden,omitempty"` // show the title slide instead of everything else
 }
 
 // PinScene returns a Choice that pins scene, starting from the current state of
 // m.
-func Choose(m *meeting.Meeting, scene Scene) Choice {
-	return Choice{Scene: scene, After: m.Head().Seq, Over: Follow(m)}
+func PinScene(m *meeting.Meeting, scene Scene) Choice {
+	return Choice{Scene: scene, ChosenAfter: m.Head().Seq, Replaced: AutoScene(m)}
 }
 
 // VisibleScene returns the scene that the audience sees. It is the pinned scene
 // while that still exists and has not been superseded, and otherwise the result
 // of AutoScene.
-func (c Choice) Shown(m *meeting.Meeting) Scene {
-	if c.Hidden {
+func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
+	if c.ForceSlide {
 		return Scene{Kind: Slide}
 	}
 	auto, since := autoSceneSince(m)
@@ -71,8 +71,8 @@ func (c Choice) Shown(m *meeting.Meeting) Scene {
 	}
 	// A speech, count or result that began later replaces a pinned scene,
 	// which the secretary may have forgotten.
-	superseded := auto != c.Over && auto.Clears()
-	if since > c.After && (c.isTemporary() || superseded) {
+	superseded := auto != c.Replaced && auto.TakesOverScreen()
+	if since > c.ChosenAfter && (c.isTemporary() || superseded) {
 		return auto
 	}
 	return c.Scene
@@ -82,18 +82,20 @@ func (c Choice) Shown(m *meeting.Meeting) Scene {
 // something new to show. That applies to a message, a break, a result table and
 // winners being read out.
 func (c Choice) isTemporary() bool {
-	return slices.Contains([]Kind{Message, Break, Table}, c.Scene.Kind) || c.Read > 0
+	return slices.Contains([]SceneKind{Message, Break, ResultTable}, c.Scene.Kind) || c.WinnersRead > 0
 }
 
 // TakesOverScreen reports whether the scene is a speaker's clock, a count or a
 // result. In single-screen mode such a scene replaces the secretary's console.
-func (s Scene) Clears() bool { return slices.Contains([]Kind{Speaker, Count, Result, Table}, s.Kind) }
+func (s Scene) TakesOverScreen() bool {
+	return slices.Contains([]SceneKind{Speaker, Count, Result, ResultTable}, s.Kind)
+}
 
 // AutoScene returns the scene for the latest event that the audience should
 // see. A current speaker takes priority, and events during a speech are shown
 // after it ends. A count that continues elsewhere during other agenda items is
 // not shown.
-func Follow(m *meeting.Meeting) Scene {
+func AutoScene(m *meeting.Meeting) Scene {
 	s, _ := autoSceneSince(m)
 	return s
 }
@@ -151,7 +153,7 @@ func sceneForEvent(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
 		return itemScene(m), true
 	case meeting.UnitsMarked, meeting.MembershipChanged:
 		it := m.RunningItem()
-		return Scene{Kind: Roll}, it != nil && it.Part == meeting.RollCall && !hasOpenVote(m, it)
+		return Scene{Kind: RollCall}, it != nil && it.Part == meeting.RollCall && !hasOpenVote(m, it)
 	case meeting.PledgeSigned:
 		return Scene{Kind: Pledge}, true
 	case meeting.MoversCorrected:
@@ -185,7 +187,7 @@ func itemScene(m *meeting.Meeting) Scene {
 	case it.Part == meeting.Scores && len(m.Ranking()) > 0:
 		return Scene{Kind: Scores}
 	case it.Part == meeting.FollowUp && len(m.Carried()) > 0:
-		return Scene{Kind: Tasks}
+		return Scene{Kind: Actions}
 	}
 	return Scene{Kind: Item}
 }
@@ -228,14 +230,14 @@ func sceneExists(m *meeting.Meeting, s Scene) bool {
 		return m.Speaking() != nil
 	case Scores:
 		return len(m.Ranking()) > 0
-	case Tasks:
+	case Actions:
 		return len(m.Carried()) > 0
 	case Candidates:
 		return m.Title(s.ID) != nil
 	case Count:
 		r := m.Round(s.ID)
 		return r != nil && r.State == meeting.Open
-	case Result, Table:
+	case Result, ResultTable:
 		r := m.Round(s.ID)
 		return r != nil && r.State == meeting.Declared
 	case Decision:
@@ -247,12 +249,12 @@ func sceneExists(m *meeting.Meeting, s Scene) bool {
 
 // AvailableScenes returns the scenes of m that can be shown, in the order in
 // which they are offered.
-func Scenes(m *meeting.Meeting) []Scene {
+func AvailableScenes(m *meeting.Meeting) []Scene {
 	out := []Scene{{Kind: Slide}}
 	if m.RunningItem() != nil {
 		out = append(out, Scene{Kind: Item})
 	}
-	out = append(out, Scene{Kind: Roll})
+	out = append(out, Scene{Kind: RollCall})
 	if m.Speaking() != nil {
 		out = append(out, Scene{Kind: Speaker})
 	}
@@ -260,7 +262,7 @@ func Scenes(m *meeting.Meeting) []Scene {
 		out = append(out, Scene{Kind: Scores})
 	}
 	if len(m.Carried()) > 0 {
-		out = append(out, Scene{Kind: Tasks})
+		out = append(out, Scene{Kind: Actions})
 	}
 	for _, t := range m.Titles {
 		out = append(out, Scene{Candidates, t.ID})
@@ -273,8 +275,8 @@ func Scenes(m *meeting.Meeting) []Scene {
 			}
 		case meeting.Declared:
 			out = append(out, Scene{Result, r.ID})
-			if len(Winners(r)) > 0 {
-				out = append(out, Scene{Table, r.ID})
+			if len(DeclaredWinners(r)) > 0 {
+				out = append(out, Scene{ResultTable, r.ID})
 			}
 		}
 	}

@@ -38,7 +38,7 @@ func (l *line) addRun(r textRun, x int) {
 	r.x = x
 	l.runs = append(l.runs, r)
 	l.width = max(l.width, x+r.Width)
-	l.ascent, l.descent = max(l.ascent, r.Up), max(l.descent, r.Down)
+	l.ascent, l.descent = max(l.ascent, r.Ascent), max(l.descent, r.Descent)
 }
 
 // A block is a group of evenly spaced lines.
@@ -98,12 +98,12 @@ type typesetter struct {
 // typesetRun sets text on one line at size. It falls back to ordinary text if a
 // letter has no glyph.
 func (s typesetter) typesetRun(size letters.Size, text string, tone Tone) textRun {
-	if size.X > 0 {
-		if l, ok := size.Set(text); ok {
+	if size.XHeight > 0 {
+		if l, ok := size.Typeset(text); ok {
 			return textRun{Line: l, text: text, large: true, tone: tone}
 		}
 	}
-	bounds := letters.Line{Width: widget.Width(text) * s.dotsPerCell, Up: 2}
+	bounds := letters.Line{Width: widget.Width(text) * s.dotsPerCell, Ascent: 2}
 	return textRun{Line: bounds, text: withPlainSpaces(text), tone: tone}
 }
 
@@ -144,8 +144,8 @@ func (s typesetter) wrap(size letters.Size, text string, tone Tone, width int) (
 func (s typesetter) breakLines(size letters.Size, text string, width int) []string {
 	words, widths := s.splitWords(size, text, " ", width)
 	space := s.dotsPerCell
-	if size.X > 0 {
-		space = size.X*7/8 + 3 // upper bound
+	if size.XHeight > 0 {
+		space = size.XHeight*7/8 + 3 // upper bound
 	}
 	fill := func(width int) (lines []string) {
 		used := 0
@@ -177,11 +177,11 @@ func (s typesetter) breakLines(size letters.Size, text string, width int) []stri
 func (s typesetter) splitWords(size letters.Size, text, separator string, width int) (words []string, widths []int) {
 	for _, word := range nonBlank(strings.Split(text, separator)...) {
 		parts, partWidths := []string{word}, []int{s.typesetRun(size, word, "").Width}
-		switch smallest := size.X == 0 || size.X == s.sizes[0].X; {
+		switch smallest := size.XHeight == 0 || size.XHeight == s.sizes[0].XHeight; {
 		case partWidths[0] <= width:
 		case smallest && separator == " ":
 			parts, partWidths = s.splitWords(size, word, noBreak, width)
-		case size.X == 0:
+		case size.XHeight == 0:
 			parts = strings.Split(ansi.Hardwrap(word, max(1, width/s.dotsPerCell), false), "\n")
 			partWidths = slices.Repeat([]int{width}, len(parts))
 		default:
@@ -200,7 +200,7 @@ func (s typesetter) splitWords(size letters.Size, text, separator string, width 
 // needed, and a long value gets its own line. It returns nil if the rows do not
 // fit at size.
 func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]line) {
-	gap := max(size.X*5/4, s.dotsPerCell)
+	gap := max(size.XHeight*5/4, s.dotsPerCell)
 	columnWidth := func(field func(Row) string) (width int) {
 		for _, r := range rows {
 			if text := field(r); text != "" {
@@ -211,8 +211,8 @@ func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]lin
 	}
 	marks, names := columnWidth(func(r Row) string { return r.Mark }), columnWidth(func(r Row) string { return r.Name })
 	values := columnWidth(func(r Row) string {
-		if r.Bar.Of > 0 { // reserve the full width, so that nothing moves when a total gains a digit
-			return strings.Repeat("0", len(strconv.Itoa(r.Bar.Of)))
+		if r.Bar.Total > 0 { // reserve the full width, so that nothing moves when a total gains a digit
+			return strings.Repeat("0", len(strconv.Itoa(r.Bar.Total)))
 		}
 		return r.Value
 	})
@@ -222,7 +222,7 @@ func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]lin
 	}
 	const minBarWidth, maxBarWidth = 8, 40 // in cells
 	bar := min(s.width-marks-names-values-2*gap, maxBarWidth*s.dotsPerCell)
-	if size.X > 0 || len(rows) == 0 || rows[0].Bar.Of == 0 || bar < minBarWidth*s.dotsPerCell {
+	if size.XHeight > 0 || len(rows) == 0 || rows[0].Bar.Total == 0 || bar < minBarWidth*s.dotsPerCell {
 		bar = 0
 	}
 	end := min(s.width, marks+names+bar+values+2*gap)

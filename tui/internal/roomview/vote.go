@@ -18,10 +18,10 @@ import (
 
 // VoteHeading returns the heading of the vote r. It includes the round number
 // from the second round of an election.
-func Heading(f widget.Frame, r *meeting.Round) string {
+func VoteHeading(f widget.Frame, r *meeting.Round) string {
 	switch {
 	case len(r.Parts()) > 1:
-		return f.T(text.SheetHead, len(r.Parts()))
+		return f.T(text.CombinedPaperHeading, len(r.Parts()))
 	case r.Amends != "":
 		return f.T(text.AmendmentHead, r.Subject)
 	case r.Title == "" || r.Number == 1:
@@ -32,16 +32,16 @@ func Heading(f widget.Frame, r *meeting.Round) string {
 
 // MultilineVoteHeading is like VoteHeading, but puts each part of a motion on
 // its own line.
-func InLines(f widget.Frame, r *meeting.Round) string {
+func MultilineVoteHeading(f widget.Frame, r *meeting.Round) string {
 	if lead, parts := r.Lines(); len(parts) > 0 {
 		return strings.TrimSpace(lead + "\n" + strings.Join(parts, "\n"))
 	}
-	return Heading(f, r)
+	return VoteHeading(f, r)
 }
 
 // ConsentQuestion returns the question that the chair asks in a vote by general
 // consent, where nothing is counted.
-func Question(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
+func ConsentQuestion(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
 	if f.Lang == lang.Vietnamese || r.Title == "" {
 		return paper.Question(m, r)
 	}
@@ -51,7 +51,7 @@ func Question(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
 // DeclaredWinners returns the winners of r in the order in which they are read
 // out: by votes, highest first, then the winners of a settled tie. It returns
 // nil for a motion or an undeclared vote.
-func Winners(r *meeting.Round) []string {
+func DeclaredWinners(r *meeting.Round) []string {
 	if r.Title == "" || r.State != meeting.Declared {
 		return nil
 	}
@@ -59,12 +59,14 @@ func Winners(r *meeting.Round) []string {
 }
 
 // HasUnsettledTie reports whether r ended in a tie that has not been settled.
-func Level(r *meeting.Round) bool { return r.Verdict.Status == tally.Tied && r.Settlement == nil }
+func HasUnsettledTie(r *meeting.Round) bool {
+	return r.Verdict.Status == tally.Tied && r.Settlement == nil
+}
 
 // IsSuccessful reports whether the candidate n was elected in r, by the vote or
 // by the settlement of a tie. For a motion it reports whether the motion was
 // carried.
-func Chosen(r *meeting.Round, n tally.NameResult) bool {
+func IsSuccessful(r *meeting.Round, n tally.NameResult) bool {
 	electedByVote := n.Elected && len(r.Declined) == 0
 	motionCarried := r.Title == "" && n.Passes
 	return electedByVote || slices.Contains(r.Winners(), n.Name) || motionCarried
@@ -72,18 +74,18 @@ func Chosen(r *meeting.Round, n tally.NameResult) bool {
 
 // TotalsHidden reports whether the totals of r must not be shown, because they
 // are sealed until the declaration or a second count is in progress.
-func Hidden(r *meeting.Round) bool {
-	stillSealed := r.Sealed && !Announced(r)
+func TotalsHidden(r *meeting.Round) bool {
+	stillSealed := r.Sealed && !WasDeclared(r)
 	return stillSealed || r.Recounting()
 }
 
 // WasDeclared reports whether the result of r has been declared, even if it was
 // later made void.
-func Announced(r *meeting.Round) bool { return len(r.Verdict.Names) > 0 }
+func WasDeclared(r *meeting.Round) bool { return len(r.Verdict.Names) > 0 }
 
 // SortByVotes returns the results in v by votes in favour, highest first. Equal
 // results keep their order on the ballot paper.
-func ByVotes(v tally.Verdict) []tally.NameResult {
+func SortByVotes(v tally.Verdict) []tally.NameResult {
 	names := slices.Clone(v.Names)
 	slices.SortStableFunc(names, func(a, b tally.NameResult) int { return cmp.Compare(b.Agree, a.Agree) })
 	return names
@@ -94,7 +96,7 @@ func ByVotes(v tally.Verdict) []tally.NameResult {
 // excludes candidates beyond the number of seats or tied for the last one. In a
 // plurality vote no threshold is shown, and candidates pass only if final is
 // true.
-func Ranked(r *meeting.Round, v tally.Verdict, final bool) tally.Verdict {
+func DisplayVerdict(r *meeting.Round, v tally.Verdict, final bool) tally.Verdict {
 	plurality := r.Rule.Threshold.Num == 0
 	if r.Title == "" || (final && !plurality) {
 		return v
@@ -102,7 +104,7 @@ func Ranked(r *meeting.Round, v tally.Verdict, final bool) tally.Verdict {
 	v.Names = slices.Clone(v.Names)
 	for i, n := range v.Names {
 		if plurality {
-			v.Names[i].Needed, v.Names[i].Passes = 0, final && Chosen(r, n)
+			v.Names[i].Needed, v.Names[i].Passes = 0, final && IsSuccessful(r, n)
 		} else {
 			v.Names[i].Passes = n.Elected
 		}
@@ -112,7 +114,7 @@ func Ranked(r *meeting.Round, v tally.Verdict, final bool) tally.Verdict {
 
 // CommonThreshold returns the number of votes needed, and whether it is the
 // same for every name in v. The number is 0 in a plurality vote.
-func SameNeed(v tally.Verdict) (needed int, same bool) {
+func CommonThreshold(v tally.Verdict) (needed int, same bool) {
 	for _, n := range v.Names {
 		otherBase := n.Needed > 0 && n.Base != v.Names[0].Base
 		if n.Needed != v.Names[0].Needed || otherBase {

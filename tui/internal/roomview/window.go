@@ -14,12 +14,12 @@ import (
 
 // WindowOptions holds the command-line settings of a Window.
 type WindowOptions struct {
-	Lang     lang.Lang // used until the main program sends its language
-	KeepLang bool      // ignore the main program's language
-	Waits    string    // shown while waiting, if the user named a file
-	Theme    theme.Name
-	Now      func() time.Time
-	After    func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
+	Lang        lang.Lang // used until the main program sends its language
+	KeepLang    bool      // ignore the main program's language
+	AwaitedFile string    // shown while waiting, if the user named a file
+	Theme       theme.Name
+	Now         func() time.Time
+	After       func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 }
 
 // A Window is the Bubble Tea model of "thuky room". It shows the room view of
@@ -30,7 +30,7 @@ type Window struct {
 	feed      Feed
 	opts      WindowOptions
 	follower  Follower
-	pageTimer Turn
+	pageTimer PageTimer
 }
 
 // NewWindow returns a Window that shows the updates from feed.
@@ -71,19 +71,19 @@ func (w *Window) scheduleTick() tea.Cmd {
 
 // Update handles feed items, clock ticks and keys.
 func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if cmd, handled := w.Hear(msg); handled {
+	if cmd, handled := w.HandleTerminalMsg(msg); handled {
 		return w, cmd
 	}
 	switch msg := msg.(type) {
 	case tickMsg:
-		if s := w.follower.State(w.opts.Now()); Seated(s.M, s.Now) {
+		if s := w.follower.State(w.opts.Now()); AudiencePresent(s.M, s.Now) {
 			terminal.StayAwake()
 		}
 		return w, w.scheduleTick()
-	case News:
-		resend := w.follower.Learn(msg)
+	case FeedItem:
+		resend := w.follower.Apply(msg)
 		s := w.follower.State(w.opts.Now())
-		w.pageTimer.To(s.M, s.Choice, w.opts.Now())
+		w.pageTimer.Update(s.M, s.Choice, w.opts.Now())
 		return w, w.readFeed(resend)
 	case tea.KeyPressMsg:
 		if key := msg.String(); key == "ctrl+c" || key == "ctrl+q" {
@@ -105,13 +105,13 @@ func (w *Window) lang() lang.Lang {
 func (w *Window) Picture() Picture {
 	p := w.follower.Picture(w.lang(), w.opts.Now())
 	if p.State == "waiting" {
-		p.Then = nonBlank(append(p.Then, name.Normalize(w.opts.Waits))...)
+		p.Details = nonBlank(append(p.Details, name.Normalize(w.opts.AwaitedFile))...)
 	}
 	return p
 }
 
 // View draws the current picture.
 func (w *Window) View() tea.View {
-	lines := Draw(w.In(w.lang()), w.Picture(), w.opts.Now().Sub(w.pageTimer.Since))
-	return w.Show(widget.Block(lines, w.W, w.H), nil)
+	lines := Draw(w.NewFrame(w.lang()), w.Picture(), w.opts.Now().Sub(w.pageTimer.Since))
+	return w.NewView(widget.FitBlock(lines, w.W, w.H), nil)
 }

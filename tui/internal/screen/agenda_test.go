@@ -101,7 +101,7 @@ func TestWhatHappensInAnItemIsNoted(t *testing.T) {
 func TestAnItemThatIsOverIsNotSkipped(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("enter")
 	s.Refuses("-", meeting.ErrItemRunning)
-	s.That(strings.Contains(s.Line("!"), text.Capital(text.ItemSkip[lang.Vietnamese])),
+	s.That(strings.Contains(s.Line("!"), text.Capitalise(text.ItemSkip[lang.Vietnamese])),
 		"the reason does not say what it is about")
 }
 

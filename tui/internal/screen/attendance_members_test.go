@@ -78,7 +78,7 @@ func TestAnInterestIsFoundByItsWords(t *testing.T) {
 	s := boardOfSix(t, meeting.Britain)
 	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {
 		s.Find(words)
-		s.Want(text.Capital(text.InterestName[lang.Vietnamese]), "Dan Ellis")
+		s.Want(text.Capitalise(text.InterestName[lang.Vietnamese]), "Dan Ellis")
 		s.Press("esc")
 	}
 }
@@ -291,7 +291,7 @@ func TestTheTellersPapersCountTheMembers(t *testing.T) {
 func TestASheetBetweenItemsSaysWhoVotes(t *testing.T) {
 	declared := meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}
 	s := story.On(t, append(councilOfNine(), declared, meeting.ItemFinished{Item: story.Item(4)}))
-	s.Press("5", "enter").Says(text.SheetVoters, 8, 7)
+	s.Press("5", "enter").Says(text.CombinedPaperVoters, 8, 7)
 }
 
 func TestWhoHasResignedIsNotAskedForThePledge(t *testing.T) {

@@ -180,7 +180,7 @@ func TestWhoHelpsWithAnActionIsNamed(t *testing.T) {
 	s.That(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "it is %+v", d)
 	s.Minute("Thanh tra Bộ")
 	s.Press("6", "enter")
-	s.Row(text.TaskWith[0], "Thanh tra Bộ")
+	s.Row(text.ActionHelpers[0], "Thanh tra Bộ")
 	s.Fill(story.AsItIs, story.AsItIs, "")
 	s.That(s.M().Directives[0].With == "", "it is %+v", s.M().Directives[0])
 	s.Press("ctrl+z")

@@ -35,7 +35,7 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("7")
 	seen := map[string]bool{}
 	for range 40 {
-		for _, w := range text.PaperNames {
+		for _, w := range text.DocumentNames {
 			if strings.Contains(s.Line("←→"), " "+w[lang.Vietnamese]) {
 				seen[w[lang.Vietnamese]] = true
 			}
@@ -45,17 +45,17 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 	for _, k := range []string{
 		"minutes", "ballot", "pledge", "signin", "name-plates", "programme", "runsheet", "tally", "scores",
 	} {
-		if !seen[text.PaperNames[k][lang.Vietnamese]] {
+		if !seen[text.DocumentNames[k][lang.Vietnamese]] {
 			t.Errorf("%s is never shown; seen are %v", k, seen)
 		}
 	}
 	for _, k := range paper.Kinds() {
-		if _, ok := text.PaperNames[k.Name]; !ok {
+		if _, ok := text.DocumentNames[k.Name]; !ok {
 			t.Errorf("%s has no name on the screen", k.Name)
 		}
 	}
 	s.Press("home")
-	for at := ""; !strings.Contains(at, text.PaperNames["programme"][lang.Vietnamese]) || strings.Contains(at, text.PaperNames["runsheet"][lang.Vietnamese]); at = s.Line("←→") {
+	for at := ""; !strings.Contains(at, text.DocumentNames["programme"][lang.Vietnamese]) || strings.Contains(at, text.DocumentNames["runsheet"][lang.Vietnamese]); at = s.Line("←→") {
 		s.Press("left")
 	}
 	s.Want("CHƯƠNG TRÌNH")
@@ -66,7 +66,7 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 func TestOnlyPapersThatAMeetingMayWantAreSeen(t *testing.T) {
 	s := story.On(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).Press("7")
 	for range paper.Kinds() {
-		s.WantNot(text.PaperNames["scores"][lang.English])
+		s.WantNot(text.DocumentNames["scores"][lang.English])
 		s.Press("right")
 	}
 }

@@ -125,7 +125,7 @@ func TestTheGridOfScoresWaitsUnderTheRoomView(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "f9")
 	s.WantNot("F1")
 	s.Press("enter")
-	s.Says(text.HallWaiting)
+	s.Says(text.RoomWaiting)
 	s.WantNot(text.KeyRight[lang.Vietnamese])
 	s.Press("f9")
 	s.Want(text.KeyRight[lang.Vietnamese])

@@ -19,7 +19,7 @@ func TestTheLetterheadIsSettledAfterTheMeeting(t *testing.T) {
 	s.That(s.M().Info.Number == "4" && len(s.M().Amendments) == 0, "%+v", s.M().Amendments)
 	s.Press("ctrl+z")
 	s.Find("phan dau")
-	s.Want(text.Capital(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
+	s.Want(text.Capitalise(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
 	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
 	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.AsItIs, "", "20/12/2020", "",
 		"Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")

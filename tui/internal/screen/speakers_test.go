@@ -72,7 +72,7 @@ func TestTheClockCountsDownWarnsAndStands(t *testing.T) {
 	s.Press("up")
 	s.Clock("00:00") // the room sees no more than that the time is up
 	s.Says(text.ClockOver, "00:33")
-	if digits := strings.Join(widget.Digits("00:33", 2), "\n"); strings.Contains(s.Screen(), digits) {
+	if digits := strings.Join(widget.BigDigits("00:33", 2), "\n"); strings.Contains(s.Screen(), digits) {
 		t.Error("the overtime stands in large digits")
 	}
 	s.Press("enter")
@@ -85,7 +85,7 @@ func TestASpeechIsPaused(t *testing.T) {
 	s.Wait(99)
 	s.Press("space") // at 100 seconds
 	s.Clock("03:20")
-	s.Says(text.ClockHeld)
+	s.Says(text.ClockPaused)
 	s.Wait(500)
 	s.Press("down", "up")
 	s.Clock("03:20")

@@ -60,8 +60,8 @@ func TestTheTimeOfADeclaredResultIsSetBack(t *testing.T) {
 	s.WaitMinutes(20)
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
 	s.Fill("14:10")
-	s.That(text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10", "the result was declared at %s",
-		text.Hour(meeting.Locale{}, s.M().Rounds[0].Ended))
+	s.That(text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10", "the result was declared at %s",
+		text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended))
 }
 
 func TestAfterAdjournmentThereAreAmendmentsAlone(t *testing.T) {
@@ -104,12 +104,12 @@ func TestEveryScreenSaysWhatUndoWouldTakeBack(t *testing.T) {
 			if also != "" {
 				s.Press(also)
 			}
-			frame := ansi.Strip(strings.Join(s.Frame(80, 24), "\n")) + "\n"
+			frame := ansi.Strip(strings.Join(s.LinesAtSize(80, 24), "\n")) + "\n"
 			if !strings.Contains(frame, "▶ ") && !strings.Contains(frame, "có mặt ") || strings.Contains(frame, "╭") { // the list of meetings, or a dialog
 				continue
 			}
 			said := hint.FindStringSubmatch(frame)
-			after := ansi.Strip(strings.Join(s.Press("ctrl+z").Frame(200, 24), "\n"))
+			after := ansi.Strip(strings.Join(s.Press("ctrl+z").LinesAtSize(200, 24), "\n"))
 			_, undone, may := strings.Cut(after, "Đã hoàn tác: ")
 			switch {
 			case said == nil && may:

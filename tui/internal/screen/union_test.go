@@ -87,7 +87,7 @@ func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
 		"f4", "ctrl+s")
 	s.Enter("1", "1", "1", "2", "2", "2")
 	s.Press("f4", "enter", "enter")
-	s.Want(text.Capital(text.Ways[meeting.LeaveOpen][0]))
+	s.Want(text.Capitalise(text.Ways[meeting.LeaveOpen][0]))
 	s.WantNot("Hội đồng")
 	s.Press("esc")
 	s.Minute("trên 1/2 tổng số phiếu thu về", "Căn cứ: "+source)

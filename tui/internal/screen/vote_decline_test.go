@@ -127,7 +127,7 @@ func TestReopenNominationsWinsNoSeat(t *testing.T) {
 		ballot(s, "3", "3", "3", "1", "1", "2")
 		s.Press("f4", "enter")
 		s.That(len(s.M().Winners(s.M().Titles[0])) == 0, "somebody is elected")
-		s.That(strings.Contains(hallReads(s, l), text.HallReopened[l]), "the hall reads %s", hallReads(s, l))
+		s.That(strings.Contains(hallReads(s, l), text.RoomReopened[l]), "the hall reads %s", hallReads(s, l))
 		s.Press([]string{"f4", "enter"}[l]) // both lead to the names
 		if l == lang.English {
 			s.Press("enter")
@@ -158,7 +158,7 @@ func TestASecondOfficeIsPointedOut(t *testing.T) {
 		s.Press("5", "home", "enter", "ctrl+s", "f4", "ctrl+s")
 		s.Enter("1", "1", "1", "1", "2", "2")
 		s.Press("f4", "enter", "4", "right", "+", "Ada")
-		held := text.Holds.In(l, s.M().Titles[0].Name)
+		held := text.AlreadyElected.In(l, s.M().Titles[0].Name)
 		s.Want(held)
 		s.Press("enter")
 		s.Want("Ada Brook " + held)
@@ -190,7 +190,7 @@ func TestTheLineForNobodyIsNoCandidate(t *testing.T) {
 	s.Press("f4")
 	s.Want("2 ứng viên")
 	s.Press("ctrl+s")
-	s.That(strings.Contains(hallReads(s, lang.Vietnamese), text.HallChoose.In(lang.Vietnamese, 1, 2)),
+	s.That(strings.Contains(hallReads(s, lang.Vietnamese), text.RoomChoose.In(lang.Vietnamese, 1, 2)),
 		"the hall reads %s", hallReads(s, lang.Vietnamese))
 	s.Press("f4", "ctrl+s")
 	s.Enter("3", "3", "3", "3", "1", "1")

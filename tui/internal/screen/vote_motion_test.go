@@ -50,7 +50,7 @@ func TestAMotionIsAmendedBeforeItIsVotedOn(t *testing.T) {
 	s.Hands("3 2")
 	s.Says(text.AmendmentCarried)
 	s.Press("enter")
-	s.Says(text.HallWould, text.SceneHands[0]+" · Mu")
+	s.Says(text.RoomWouldSee, text.SceneHands[0]+" · Mu")
 	s.Want("▌ Mua 03 máy tính")
 	s.Hands("5")
 	s.Says(text.MotionCarried)
@@ -149,7 +149,7 @@ func TestTheHallSeesWhatBecameOfAMotion(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s", "esc", "f5", "esc", "ctrl+e",
 		"Mua 03 máy tính", "ctrl+s")
 	s.Hands("3 2")
-	s.Hall("decided", text.HallNext.In(lang.Vietnamese, "Mua 03 máy tính"))
+	s.Hall("decided", text.RoomNext.In(lang.Vietnamese, "Mua 03 máy tính"))
 	s.Press("enter")
 	s.Hands("+")
 	s.Says(text.MotionCarried)

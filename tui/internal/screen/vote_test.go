@@ -128,13 +128,13 @@ func TestPapersAreEnteredOneByOne(t *testing.T) {
 	s.Row("Văn phòng Bộ", "[ ]")
 	s.Press("down", "-", "up", "*")
 	s.Row("Vụ Tổ chức cán bộ", "[–]")
-	s.Says(text.PaperInvalid, text.Reasoned(lang.Vietnamese, tally.ReasonBoth))
+	s.Says(text.PaperInvalid, text.InvalidPaperReason(lang.Vietnamese, tally.ReasonBoth))
 	s.Press("*", "space", "enter")
 	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("ad--")), "the second paper is %v",
 		s.M().Rounds[0].Papers[1].Marks)
 
 	s.Press("1", "2", "3") // more than the two the rule allows
-	s.Says(text.PaperInvalid, text.Reasoned(lang.Vietnamese, tally.ReasonOverMarked))
+	s.Says(text.PaperInvalid, text.InvalidPaperReason(lang.Vietnamese, tally.ReasonOverMarked))
 	s.Press("enter")
 	s.Says(text.PileLine, 5, 3, 2, 1)
 	s.Row("Văn phòng Bộ", "2")
@@ -183,7 +183,7 @@ func TestAnEarlierPaperIsMendedWithAReason(t *testing.T) {
 func TestAResultIsDeclaredAfterAQuestionThatWasRead(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("5", "enter", "ctrl+r")
 	s.Unchanged(func() {
-		s.Burst("\r\r\r") // in one read: the question has just opened
+		s.TypeBurst("\r\r\r") // in one read: the question has just opened
 		s.Says(text.DeclareQuestion)
 		s.Want("Văn phòng Bộ; Vụ Tổ chức cán bộ")
 		s.Press("esc")
@@ -201,7 +201,7 @@ func TestAResultIsDeclaredAfterAQuestionThatWasRead(t *testing.T) {
 func TestPapersThatDoNotBalanceNeedTheChair(t *testing.T) {
 	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 6}))
 	s.Press("5", "enter", "ctrl+r")
-	s.Want(text.Problems(lang.Vietnamese, []string{"issued>members"}))
+	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"issued>members"}))
 	s.Press("enter")
 	s.Unchanged(func() { s.Fill("") })
 	s.Explains(meeting.ErrReason)
@@ -217,7 +217,7 @@ func TestPapersThatDoNotBalanceNeedTheChair(t *testing.T) {
 func TestMorePapersThanWereIssuedStop(t *testing.T) {
 	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 2}))
 	s.Press("5", "enter", "ctrl+r")
-	s.Want(text.Problems(lang.Vietnamese, []string{"returned>issued"}))
+	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"returned>issued"}))
 	s.Refuses("enter", meeting.ErrExtraPapers, 3, 2)
 	s.Press("esc", "ctrl+o")
 	s.Fill("3")

@@ -154,7 +154,7 @@ func TestAnEnterTooManyAnswersForNobody(t *testing.T) {
 // An Enter behind a key that was meant for something else confirms nothing, and she is told how to go on.
 func TestAStrayKeyBeforeAQuestionIsTold(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f8", "6")
-	s.Says(text.ConfirmAstray, text.AdjournName[lang.Vietnamese])
+	s.Says(text.ConfirmAstray, text.CloseMeetingName[lang.Vietnamese])
 	s.Unchanged(func() { s.Press("enter") })
 	s.Press("enter")
 	s.That(!s.M().Adjourned.IsZero(), "it goes on")
@@ -179,7 +179,7 @@ func TestTheNameVotedOnStaysWhoeverComes(t *testing.T) {
 // An open vote stays before the hall while the attendance is taken.
 func TestAnOpenVoteStaysInSight(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
-	s.Says(text.HallWould, text.SceneRoll[lang.Vietnamese])
+	s.Says(text.RoomWouldSee, text.SceneRoll[lang.Vietnamese])
 	voted(s, meeting.RollCallVote)
 	s.Want("F9 phòng xem: biểu quyết")
 	tick(s, 5)

@@ -50,7 +50,7 @@ func TestATieIsSettledByTheWaysThereAre(t *testing.T) {
 			s.Fill(story.AsItIs, "Chủ trì đồng ý cho Văn phòng Bộ")
 		}, "theo phiếu của chủ tọa"},
 		meeting.Council: {
-			func(s *story.Story) { s.Says(text.HallTextHint); s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định",
+			func(s *story.Story) { s.Says(text.RoomTextHint); s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định",
 		},
 		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
 	} {
@@ -191,7 +191,7 @@ func TestARuleIsTakenFromAProfileAndKept(t *testing.T) {
 	s.Want("01/2019/TT-VKSTC")
 	s.Press("ctrl+k")
 	s.Fill("Thể lệ Cụm 1")
-	s.Says(text.ProfileKept)
+	s.Says(text.ProfileSaved)
 	s.Restart()
 	s.Press("4", "right", "ctrl+r")
 	s.Want("Thể lệ Cụm 1")

@@ -73,7 +73,7 @@ func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 		s.T.Fatal(err)
 	}
 	s.App, s.Program = app, teatest.Start(s.T, app, 80, 24)
-	s.Drawn = func() string {
+	s.LargeText = func() string {
 		if p, covers := app.Picture(); covers {
 			return "\n" + p.String()
 		}
@@ -109,7 +109,7 @@ func (s *Story) Ring() {
 func (s *Story) Press(keys ...string) *Story {
 	s.T.Helper()
 	for _, k := range keys {
-		if _, named := teatest.Keys[k]; !named && len([]rune(k)) > 1 && !strings.HasPrefix(k, "ctrl+") && !strings.HasPrefix(k, "shift+") {
+		if _, named := teatest.NamedKeys[k]; !named && len([]rune(k)) > 1 && !strings.HasPrefix(k, "ctrl+") && !strings.HasPrefix(k, "shift+") {
 			s.Type(k)
 			continue
 		}
@@ -336,7 +336,7 @@ func Unless[T any](few, all []T) []T {
 // Clock wants these large digits on the screen.
 func (s *Story) Clock(digits string) {
 	s.T.Helper()
-	for _, l := range widget.Digits(digits, 2) {
+	for _, l := range widget.BigDigits(digits, 2) {
 		s.Want(strings.TrimRight(l, " "))
 	}
 }

@@ -13,12 +13,12 @@ import (
 
 // HallWindow is the hall's own window, fed by a console in the same test.
 type HallWindow struct {
-	Views []roomview.Notice
+	Views []roomview.ViewState
 	Open  bool
 }
 
 func (h *HallWindow) Show(_ string, view json.RawMessage) error {
-	var v roomview.Notice
+	var v roomview.ViewState
 	if err := json.Unmarshal(view, &v); err != nil {
 		return err
 	}
@@ -39,14 +39,14 @@ func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, sees func() room
 		x := roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now})
 		events, _ := s.Desk.Events(ID)
 		for _, e := range events {
-			x.Update(roomview.News{Event: e})
+			x.Update(roomview.FeedItem{Event: e})
 		}
 		for _, v := range h.Views { // one after the other, as they came
 			raw, err := json.Marshal(v)
 			if err != nil {
 				t.Fatal(err)
 			}
-			x.Update(roomview.News{View: raw})
+			x.Update(roomview.FeedItem{View: raw})
 		}
 		return x.Picture()
 	}

@@ -24,7 +24,7 @@ func hasOrphanedMark(line string) bool {
 
 // CheckFrame returns an error unless there are exactly h lines, none is wider
 // than w cells, and no letter is separated from its combining marks.
-func WellFormed(lines []string, w, h int) error {
+func CheckFrame(lines []string, w, h int) error {
 	if len(lines) != h {
 		return fmt.Errorf("%d lines", len(lines))
 	}

@@ -10,7 +10,7 @@ import (
 
 // NamedKeys maps key names to key codes, for the keys that type no text and for
 // the space bar.
-var Keys = map[string]rune{
+var NamedKeys = map[string]rune{
 	"enter":     tea.KeyEnter,
 	"esc":       tea.KeyEscape,
 	"tab":       tea.KeyTab,
@@ -50,7 +50,7 @@ func Key(name string) tea.KeyPressMsg {
 			break
 		}
 	}
-	code, named := Keys[rest]
+	code, named := NamedKeys[rest]
 	if !named {
 		code, _ = utf8.DecodeRuneInString(rest)
 	}

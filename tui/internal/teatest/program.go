@@ -29,7 +29,7 @@ import (
 type Program struct {
 	// LargeText, if set, returns the text that the screen shows in large
 	// letters, so that Want and WantNot can search it.
-	Drawn func() string
+	LargeText func() string
 
 	t        testing.TB
 	model    tea.Model
@@ -58,7 +58,7 @@ func Start(t testing.TB, model tea.Model, width, height int, outside ...string) 
 // for input and the real implementation would block. The command runs again
 // from its start before each message that the test sends and each time the test
 // reads the screen.
-var ErrNoNews = errors.New("there are no news")
+var ErrWouldBlock = errors.New("there are no news")
 
 // Send delivers all of msgs before it runs any resulting command, as happens
 // with keys that are read together.
@@ -128,7 +128,7 @@ func maker(cmd tea.Cmd) string {
 // ErrWouldBlock, it is saved for a retry and the result is nil.
 func (p *Program) runCommand(cmd tea.Cmd) tea.Msg {
 	defer func() {
-		if cause := recover(); cause == ErrNoNews { //nolint:errorlint // never wrapped
+		if cause := recover(); cause == ErrWouldBlock { //nolint:errorlint // never wrapped
 			p.blocked = append(p.blocked, cmd)
 		} else if cause != nil {
 			panic(cause)
@@ -150,14 +150,14 @@ func (p *Program) catchUp() {
 
 // HoldCommands delays all new commands, to simulate a slow disk. Keys are still
 // handled and frames drawn.
-func (p *Program) Hold() { p.holding = true }
+func (p *Program) HoldCommands() { p.holding = true }
 
 // StopHolding lets new commands run again. Commands that are already held stay
 // held.
-func (p *Program) HoldNoMore() { p.holding = false }
+func (p *Program) StopHolding() { p.holding = false }
 
 // RunNextHeld runs the oldest held command. It reports whether there was one.
-func (p *Program) Step() bool {
+func (p *Program) RunNextHeld() bool {
 	for len(p.held) > 0 {
 		cmd := p.held[0]
 		p.held = p.held[1:]
@@ -172,8 +172,8 @@ func (p *Program) Step() bool {
 }
 
 // ReleaseCommands runs all held commands and stops holding new ones.
-func (p *Program) Release() {
-	p.HoldNoMore()
+func (p *Program) ReleaseCommands() {
+	p.StopHolding()
 	p.commands, p.held = p.held, nil
 	p.runCommands()
 }
@@ -200,7 +200,7 @@ func (p *Program) Type(text string) {
 
 // TypeBurst delivers all keys of text before it runs any command, like an input
 // method or a typist who is faster than the disk.
-func (p *Program) Burst(text string) {
+func (p *Program) TypeBurst(text string) {
 	p.t.Helper()
 	var keys []tea.Msg
 	for _, r := range text {
@@ -230,7 +230,7 @@ func (p *Program) View() tea.View {
 
 // LinesAtSize resizes the window and returns the lines of the view, with
 // colours.
-func (p *Program) Frame(width, height int) []string {
+func (p *Program) LinesAtSize(width, height int) []string {
 	p.t.Helper()
 	p.Resize(width, height)
 	return strings.Split(p.View().Content, "\n")
@@ -252,10 +252,10 @@ func trimTrailingSpaces(screen string) string {
 // visibleText returns the screen followed by any text that it shows in large
 // letters.
 func (p *Program) visibleText() string {
-	if p.Drawn == nil {
+	if p.LargeText == nil {
 		return p.Screen()
 	}
-	return p.Screen() + p.Drawn()
+	return p.Screen() + p.LargeText()
 }
 
 // Want fails the test unless the screen contains each text. A text may span

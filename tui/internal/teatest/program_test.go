@@ -21,7 +21,7 @@ func (d *logModel) Init() tea.Cmd { return d.readNews }
 
 func (d *logModel) readNews() tea.Msg {
 	if len(d.news) == 0 {
-		panic(teatest.ErrNoNews)
+		panic(teatest.ErrWouldBlock)
 	}
 	return d.news
 }
@@ -46,15 +46,15 @@ func TestProgram_HoldsCommands(t *testing.T) {
 	p := teatest.Start(t, d, 40, 10)
 	p.Press("a")
 	p.Want("wrote a")
-	p.Hold()
+	p.HoldCommands()
 	p.Type("bc")
 	p.WantNot("wrote b")
-	p.Step()
+	p.RunNextHeld()
 	p.Want("wrote b")
-	p.HoldNoMore()
+	p.StopHolding()
 	p.Press("d")
 	p.WantNot("wrote c")
-	p.Release()
+	p.ReleaseCommands()
 	p.Want("wrote a\nwrote b\nwrote d\nwrote c")
 }
 

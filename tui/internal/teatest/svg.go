@@ -14,7 +14,7 @@ import (
 
 // WriteSVG writes the screen to an SVG file. The file is for people to look at,
 // not for tests to compare.
-func (p *Program) Picture(file string) {
+func (p *Program) WriteSVG(file string) {
 	p.t.Helper()
 	const cellWidth, cellHeight = 10, 20
 	v := p.View()

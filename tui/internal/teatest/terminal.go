@@ -115,7 +115,7 @@ func (x *Terminal) Screen() string {
 }
 
 // BytesWritten returns the number of bytes written to the terminal.
-func (x *Terminal) Written() int {
+func (x *Terminal) BytesWritten() int {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return len(x.written)
@@ -123,7 +123,7 @@ func (x *Terminal) Written() int {
 
 // ChangedSettings returns the names of the modes and colours that differ from
 // those of a new terminal.
-func (x *Terminal) Changed() (names []string) {
+func (x *Terminal) ChangedSettings() (names []string) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	defaults := emulatorSettings(vt.NewEmulator(1, 1))
@@ -154,7 +154,7 @@ func emulatorSettings(e *vt.Emulator) map[string]any {
 
 // WaitUntil waits until condition is true, checking it after each write. After
 // a timeout it fails the test with description.
-func (x *Terminal) Until(condition func() bool, description string) {
+func (x *Terminal) WaitUntil(condition func() bool, description string) {
 	x.t.Helper()
 	for timeout := time.After(waitTimeout); ; {
 		x.mu.Lock()
@@ -175,13 +175,13 @@ func (x *Terminal) Until(condition func() bool, description string) {
 func (x *Terminal) Want(texts ...string) {
 	x.t.Helper()
 	for _, text := range texts {
-		x.Until(func() bool { return strings.Contains(x.Screen(), text) }, text)
+		x.WaitUntil(func() bool { return strings.Contains(x.Screen(), text) }, text)
 	}
 }
 
 // WaitForExit waits until the program has ended and returns its error.
-func (x *Terminal) Ended() error {
+func (x *Terminal) WaitForExit() error {
 	x.t.Helper()
-	x.Until(func() bool { return len(x.ended) > 0 }, "the program to end")
+	x.WaitUntil(func() bool { return len(x.ended) > 0 }, "the program to end")
 	return <-x.ended
 }

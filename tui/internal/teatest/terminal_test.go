@@ -59,6 +59,6 @@ func TestTerminal_ShowsLatestFrame(t *testing.T) {
 			want[i] = strings.TrimRight(ansi.Strip(l), " ")
 		}
 		term.Send(lines)
-		term.Until(func() bool { return term.Screen() == strings.Join(want, "\n") }, strings.Join(want, "\n"))
+		term.WaitUntil(func() bool { return term.Screen() == strings.Join(want, "\n") }, strings.Join(want, "\n"))
 	})
 }

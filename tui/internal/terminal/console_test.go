@@ -18,7 +18,7 @@ import (
 func TestWindowsConsole_ReplacesMissingSymbols(t *testing.T) {
 	checked := 0
 	console := New(theme.Dark)
-	console.Console = true
+	console.WindowsConsole = true
 	check := func(path string, file fs.DirEntry, err error) error {
 		if err != nil || file.IsDir() {
 			return err
@@ -28,7 +28,7 @@ func TestWindowsConsole_ReplacesMissingSymbols(t *testing.T) {
 			return err
 		}
 		checked++
-		screen := console.Show(string(golden), nil).Content
+		screen := console.NewView(string(golden), nil).Content
 		for _, r := range screen {
 			if r > unicode.MaxASCII && !unicode.IsLetter(r) && !strings.ContainsRune(wgl4+quadrantBlocks, r) {
 				t.Errorf("%s has %c, %U", path, r, r)

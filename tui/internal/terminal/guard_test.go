@@ -51,10 +51,10 @@ func TestPanicGuard_RestoresTerminal(t *testing.T) {
 		if key == "v" {
 			term.Type("x") // the next message makes the guard quit
 		}
-		if err := term.Ended(); err != nil {
+		if err := term.WaitForExit(); err != nil {
 			t.Fatalf("%s: %v", key, err)
 		}
-		if left := term.Changed(); len(left) > 0 {
+		if left := term.ChangedSettings(); len(left) > 0 {
 			t.Errorf("%s: terminal settings were not restored: %q", key, left)
 		}
 		if g.crash == nil || g.crash.Cause != want || !strings.Contains(string(g.crash.Stack), "panickingModel") {

@@ -30,7 +30,7 @@ const (
 )
 
 // Pending reports whether the burst is holding back any keys.
-func (b *Burst) Waits() bool { return len(b.keys) > 0 }
+func (b *Burst) Pending() bool { return len(b.keys) > 0 }
 
 // Accepts reports whether key can be the next key of a paste. A tab or a line
 // break can begin one only if takesRows is true.
@@ -39,7 +39,7 @@ func (b *Burst) Accepts(key tea.KeyPressMsg, takesRows bool) bool {
 	if key.Text != "" {
 		return true
 	}
-	return separator && (takesRows || b.Waits())
+	return separator && (takesRows || b.Pending())
 }
 
 // Add holds back a key that the burst accepts. The caller must call End with

@@ -28,12 +28,12 @@ const (
 // A Terminal holds the known properties of a terminal and the theme that suits
 // them.
 type Terminal struct {
-	W, H    int
-	Dark    bool
-	Depth   theme.Depth
-	Look    theme.Name // as chosen by the user; may be theme.Auto
-	Theme   *theme.Theme
-	Console bool // the Windows 10 console, which lacks many symbols
+	W, H           int
+	DarkBackground bool
+	Depth          theme.Depth
+	ThemeName      theme.Name // as chosen by the user; may be theme.Auto
+	Theme          *theme.Theme
+	WindowsConsole bool // the Windows 10 console, which lacks many symbols
 
 	linuxConsole bool // the Linux text console, whose fonts also lack symbols
 }
@@ -41,24 +41,24 @@ type Terminal struct {
 // New returns a Terminal with the given theme. Its size and colours are unknown
 // until HandleTerminalMsg receives them.
 func New(name theme.Name) Terminal {
-	t := Terminal{Dark: true, Console: isWindowsConsole(), linuxConsole: os.Getenv("TERM") == "linux"}
+	t := Terminal{DarkBackground: true, WindowsConsole: isWindowsConsole(), linuxConsole: os.Getenv("TERM") == "linux"}
 	t.SetTheme(name)
 	return t
 }
 
 // SetTheme switches to the named theme.
 func (t *Terminal) SetTheme(name theme.Name) {
-	t.Look = name
+	t.ThemeName = name
 	t.rebuildTheme()
 }
 
 // rebuildTheme updates t.Theme for the current theme name, background and
 // colour depth.
-func (t *Terminal) rebuildTheme() { t.Theme = theme.New(t.Look, t.Dark, t.Depth) }
+func (t *Terminal) rebuildTheme() { t.Theme = theme.New(t.ThemeName, t.DarkBackground, t.Depth) }
 
 // HandleTerminalMsg handles the terminal's size and colour reports, and the
 // redraw key F10. It reports whether it consumed msg.
-func (t *Terminal) Hear(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+func (t *Terminal) HandleTerminalMsg(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		switch msg.String() {
@@ -75,7 +75,7 @@ func (t *Terminal) Hear(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		t.W, t.H = msg.Width, msg.Height
 		return Repaint, true
 	case tea.BackgroundColorMsg:
-		t.Dark = msg.IsDark()
+		t.DarkBackground = msg.IsDark()
 		t.rebuildTheme()
 	case tea.ColorProfileMsg:
 		t.Depth = theme.DepthOf(msg.Profile)
@@ -96,8 +96,8 @@ func Repaint() tea.Msg {
 
 // NewFrame returns a frame that covers the whole terminal, for drawing in the
 // given language.
-func (t *Terminal) In(lang lang.Lang) widget.Frame {
-	return widget.Frame{W: t.W, H: t.H, Theme: t.Theme, Lang: lang, Coarse: t.Console || t.linuxConsole}
+func (t *Terminal) NewFrame(lang lang.Lang) widget.Frame {
+	return widget.Frame{W: t.W, H: t.H, Theme: t.Theme, Lang: lang, NoQuadrants: t.WindowsConsole || t.linuxConsole}
 }
 
 // defaultCursorShape selects the cursor shape that the user has configured.
@@ -107,8 +107,8 @@ const defaultCursorShape tea.CursorShape = -1
 
 // NewView returns a view that shows content on the alternate screen in the
 // theme's colours. The cursor may be nil.
-func (t *Terminal) Show(content string, cursor *tea.Cursor) tea.View {
-	if t.Console {
+func (t *Terminal) NewView(content string, cursor *tea.Cursor) tea.View {
+	if t.WindowsConsole {
 		content = consoleSymbols.Replace(content)
 	}
 	v := tea.NewView(content)

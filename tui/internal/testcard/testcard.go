@@ -98,7 +98,7 @@ func (c *Card) medianLatency() time.Duration {
 // Update handles probe replies and the keys that change the theme or close the
 // card.
 func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if cmd, handled := c.Hear(msg); handled {
+	if cmd, handled := c.HandleTerminalMsg(msg); handled {
 		return c, cmd
 	}
 	switch msg := msg.(type) {
@@ -131,13 +131,13 @@ func (c *Card) cycleTheme(step int) tea.Cmd {
 
 // View draws the card, with a margin if the window is large enough.
 func (c *Card) View() tea.View {
-	f := c.In(c.lang)
+	f := c.NewFrame(c.lang)
 	margin := max(0, (f.W-80)/20)
-	lines := c.draw(f.Inner(f.W-2*margin, f.H-min(margin, 1)))
+	lines := c.draw(f.WithSize(f.W-2*margin, f.H-min(margin, 1)))
 	for i := range lines {
 		lines[i] = strings.Repeat(" ", margin) + lines[i]
 	}
-	return c.Show(widget.Block(append(make([]string, min(margin, 1)), lines...), c.W, c.H), nil)
+	return c.NewView(widget.FitBlock(append(make([]string, min(margin, 1)), lines...), c.W, c.H), nil)
 }
 
 func (c *Card) draw(f widget.Frame) []string {
@@ -162,11 +162,11 @@ func (c *Card) draw(f widget.Frame) []string {
 	}
 	lines := top
 	for _, p := range parts {
-		lines = append(append(append(lines, gap...), widget.Rule(f, f.T(p.label))), p.lines...)
+		lines = append(append(append(lines, gap...), widget.Divider(f, f.T(p.label))), p.lines...)
 	}
-	lines = append(append(lines, gap...), widget.Rule(f, f.T(text.CardHall)))
+	lines = append(append(lines, gap...), widget.Divider(f, f.T(text.CardRoom)))
 	sample := roomview.Picture{Names: []string{f.T(text.CardSample)}}
-	return append(lines, roomview.Draw(f.Inner(f.W, max(0, f.H-len(lines))+1), sample, 0)...)
+	return append(lines, roomview.Draw(f.WithSize(f.W, max(0, f.H-len(lines))+1), sample, 0)...)
 }
 
 // sampleBars draws bars of several lengths, each height lines high, without
@@ -200,16 +200,16 @@ func (c *Card) terminalReport(f widget.Frame) []string {
 	latency, speed := f.T(text.CardWaiting), t.Dim
 	if len(c.roundTrips) == probeCount {
 		ms := float64(c.medianLatency().Microseconds()) / 1000
-		latency, speed = f.T(text.CardLatency, text.Decimal(f.Lang, ms)), t.Good
+		latency, speed = f.T(text.CardLatency, text.FormatDecimal(f.Lang, ms)), t.Good
 		if c.medianLatency() > 100*time.Millisecond {
 			latency, speed = latency+" "+f.T(text.CardSlow), t.Warn
 		}
 	}
 	colours := map[theme.Depth]lang.Text{
-		theme.Full:    text.CardFull,
-		theme.Indexed: text.CardIndexed,
-		theme.Sixteen: text.CardSixteen,
-		theme.None:    text.CardNone,
+		theme.TrueColour: text.CardFull,
+		theme.Colours256: text.CardIndexed,
+		theme.Colours16:  text.CardSixteen,
+		theme.NoColour:   text.CardNone,
 	}[c.Depth]
 	var out []string
 	for _, l := range []struct {
@@ -220,7 +220,7 @@ func (c *Card) terminalReport(f widget.Frame) []string {
 		{t.Text, f.T(text.CardTheme, c.themeLabel(f)) + " · " + f.T(colours) + c.contrastLabel(f)},
 		{speed, latency},
 	} {
-		out = append(out, widget.Styled(l.style, widget.Wrap(l.s, f.W))...)
+		out = append(out, widget.StyleLines(l.style, widget.Wrap(l.s, f.W))...)
 	}
 	return out
 }
@@ -228,19 +228,19 @@ func (c *Card) terminalReport(f widget.Frame) []string {
 // themeLabel returns the name of the theme. For Auto it names the theme that
 // suits the background.
 func (c *Card) themeLabel(f widget.Frame) string {
-	if resolved := c.Look.On(c.Dark); resolved != c.Look {
+	if resolved := c.ThemeName.Resolve(c.DarkBackground); resolved != c.ThemeName {
 		return f.T(text.CardBecame, text.Themes[resolved])
 	}
-	return f.T(text.Themes[c.Look])
+	return f.T(text.Themes[c.ThemeName])
 }
 
 // contrastLabel returns the theme's lowest contrast ratio as text, or a note if
 // the terminal defines the colours.
 func (c *Card) contrastLabel(f widget.Frame) string {
-	switch ratio := theme.Least(c.Look, c.Dark, c.Depth); {
+	switch ratio := theme.MinContrast(c.ThemeName, c.DarkBackground, c.Depth); {
 	case ratio > 0:
-		return " · " + f.T(text.CardContrast, text.Decimal(f.Lang, ratio))
-	case c.Depth == theme.Sixteen:
+		return " · " + f.T(text.CardContrast, text.FormatDecimal(f.Lang, ratio))
+	case c.Depth == theme.Colours16:
 		return " · " + f.T(text.CardOwnColours)
 	}
 	return ""

@@ -28,13 +28,13 @@ func TestCard_Golden(t *testing.T) {
 			for range 5 {
 				card.Send(uv.PrimaryDeviceAttributesEvent{})
 			}
-			card.Want(text.CardLatency.In(lang, text.Decimal(lang, 0))) // the test's clock does not advance
+			card.Want(text.CardLatency.In(lang, text.FormatDecimal(lang, 0))) // the test's clock does not advance
 			card.Golden("80x24")
 			card.Resize(160, 45)
 			card.Golden("160x45")
 			for _, look := range []theme.Name{theme.Dark, theme.Light, theme.Contrast, theme.Auto} {
 				card.Press("space")
-				card.Want(text.CardTheme.In(lang, text.Themes[look.On(true)]))
+				card.Want(text.CardTheme.In(lang, text.Themes[look.Resolve(true)]))
 			}
 			card.Resize(59, 17)
 			card.Want("60×18")
@@ -68,9 +68,9 @@ func TestCard_ReportsMedianLatency(t *testing.T) {
 func TestCard_ReportsDisplayedContrast(t *testing.T) {
 	for p, want := range map[colorprofile.Profile]string{
 		colorprofile.TrueColor: text.CardContrast.In(lang.Vietnamese,
-			text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Full))),
+			text.FormatDecimal(lang.Vietnamese, theme.MinContrast(theme.Light, false, theme.TrueColour))),
 		colorprofile.ANSI256: text.CardContrast.In(lang.Vietnamese,
-			text.Decimal(lang.Vietnamese, theme.Least(theme.Light, false, theme.Indexed))),
+			text.FormatDecimal(lang.Vietnamese, theme.MinContrast(theme.Light, false, theme.Colours256))),
 		colorprofile.ANSI: text.CardOwnColours[lang.Vietnamese],
 	} {
 		c := New(lang.Vietnamese, theme.Auto, time.Now, io.Discard)
@@ -97,7 +97,7 @@ func TestCard_FitsEverySize(t *testing.T) {
 	for _, w := range []int{20, 59, 60, 61, 80, 99, 119, 120, 160, 240} {
 		for _, h := range []int{8, 17, 18, 24, 36, 70} {
 			c.Update(tea.WindowSizeMsg{Width: w, Height: h})
-			if err := teatest.WellFormed(strings.Split(c.View().Content, "\n"), w, h); err != nil {
+			if err := teatest.CheckFrame(strings.Split(c.View().Content, "\n"), w, h); err != nil {
 				t.Fatalf("%d×%d: %v", w, h, err)
 			}
 		}

@@ -24,7 +24,7 @@ var (
 	MoveUp        = lang.Text{"chuyển lên", "move up"}
 	MoveDown      = lang.Text{"chuyển xuống", "move down"}
 	Note          = lang.Text{"Diễn biến", "Note"}
-	NoteKept      = lang.Text{"có ghi chép", "a note is kept"}
+	NoteSaved     = lang.Text{"có ghi chép", "a note is kept"}
 	ForTheMinutes = lang.Text{"Ghi vào biên bản", "For the minutes"}
 	NoteHint      = lang.Text{
 		"Ghi vào biên bản. Enter xuống dòng, Ctrl+S ghi.",
@@ -47,7 +47,7 @@ var (
 	Late           = lang.Text{"chậm %s", "%s late"}
 	HoursMinutes   = lang.Text{"%d giờ %02d phút", "%d h %02d min"}
 	OtherDay       = lang.Text{"ngày đã ghi: %s", "set for %s"}
-	ItemTasks      = lang.Text{
+	ItemActions    = lang.Text{
 		"%d việc, đánh dấu việc đã xong: màn hình 6, phần Ý kiến chỉ đạo",
 		"%d actions; mark what is done: screen 6, Actions",
 	}
@@ -58,7 +58,7 @@ var (
 // previous minutes without corrections. The date is taken from the agenda
 // item's name, such as "Thông qua biên bản ngày 05/11/2026". American minutes
 // are approved "as distributed".
-func Approved(l meeting.Locale, item string) string {
+func MinutesApproved(l meeting.Locale, item string) string {
 	return lastMinutesSentence(l, item, "được thông qua.", "were approved as a correct record.",
 		"were approved as distributed.")
 }
@@ -66,7 +66,7 @@ func Approved(l meeting.Locale, item string) string {
 // MinutesCorrected returns the start of the sentence that records the approval
 // of the previous minutes with a correction. The user types the correction
 // after it.
-func Corrected(l meeting.Locale, item string) string {
+func MinutesCorrected(l meeting.Locale, item string) string {
 	return lastMinutesSentence(l, item, "được thông qua, sau khi sửa: ", "were approved with this correction: ",
 		"were approved as corrected: ")
 }

@@ -17,22 +17,22 @@ var (
 	SectionBack = lang.Text{"phần trước", "previous section"}
 	SectionOn   = lang.Text{"phần sau", "next section"}
 
-	ScreenOn     = lang.Text{"màn hình sau", "next screen"}
-	ScreenBack   = lang.Text{"màn hình trước", "previous screen"}
-	ScreenGo     = lang.Text{"màn hình: %s", "screen: %s"}
-	HelpName     = lang.Text{"trợ giúp", "help"}
-	PaletteName  = lang.Text{"tìm lệnh", "commands"}
-	UndoName     = lang.Text{"hoàn tác", "undo"}
-	RedoName     = lang.Text{"làm lại", "redo"}
-	RetimeName   = lang.Text{"sửa giờ của việc vừa ghi", "correct the time of something recorded"}
-	AmendName    = lang.Text{"đính chính", "correction of the minutes"}
-	AdjournName  = lang.Text{"bế mạc Hội nghị", "close the meeting"}
-	InfoName     = lang.Text{"sửa thông tin Hội nghị", "edit the meeting's details"}
-	LanguageName = lang.Text{"ngôn ngữ: English", "language: Tiếng Việt"}
-	ThemeName    = lang.Text{"giao diện: sáng, tối, tương phản", "theme: light, dark, contrast"}
-	QuitName     = lang.Text{"thoát", "quit"}
-	HomeName     = lang.Text{"về danh sách Hội nghị", "back to the list of meetings"}
-	RehearseName = lang.Text{"diễn tập trên bản sao", "rehearse on a copy"}
+	ScreenOn         = lang.Text{"màn hình sau", "next screen"}
+	ScreenBack       = lang.Text{"màn hình trước", "previous screen"}
+	ScreenGo         = lang.Text{"màn hình: %s", "screen: %s"}
+	HelpName         = lang.Text{"trợ giúp", "help"}
+	PaletteName      = lang.Text{"tìm lệnh", "commands"}
+	UndoName         = lang.Text{"hoàn tác", "undo"}
+	RedoName         = lang.Text{"làm lại", "redo"}
+	RetimeName       = lang.Text{"sửa giờ của việc vừa ghi", "correct the time of something recorded"}
+	AmendName        = lang.Text{"đính chính", "correction of the minutes"}
+	CloseMeetingName = lang.Text{"bế mạc Hội nghị", "close the meeting"}
+	InfoName         = lang.Text{"sửa thông tin Hội nghị", "edit the meeting's details"}
+	LanguageName     = lang.Text{"ngôn ngữ: English", "language: Tiếng Việt"}
+	ThemeName        = lang.Text{"giao diện: sáng, tối, tương phản", "theme: light, dark, contrast"}
+	QuitName         = lang.Text{"thoát", "quit"}
+	HomeName         = lang.Text{"về danh sách Hội nghị", "back to the list of meetings"}
+	RehearseName     = lang.Text{"diễn tập trên bản sao", "rehearse on a copy"}
 
 	Rehearsal         = lang.Text{"DIỄN TẬP · không ghi vào hồ sơ", "REHEARSAL · not in the record"}
 	RehearsalShort    = lang.Text{"DIỄN TẬP", "REHEARSAL"}
@@ -67,9 +67,9 @@ var (
 	RehearseEnd = lang.Text{
 		"kết thúc diễn tập, về danh sách Hội nghị", "end the rehearsal, back to the list of meetings",
 	}
-	BackupPlace  = lang.Text{"nơi sao lưu thứ hai", "a second place for backups"}
-	BackupFolder = lang.Text{"Thư mục", "Folder"}
-	BackupHint   = lang.Text{
+	SecondBackupName = lang.Text{"nơi sao lưu thứ hai", "a second place for backups"}
+	BackupFolder     = lang.Text{"Thư mục", "Folder"}
+	BackupHint       = lang.Text{
 		"Thư mục đã có, như trên USB: hội nghị đang họp và mọi bản sao lưu có cả ở đó. Để trống: không dùng.",
 		"A folder that exists, such as on a USB stick: the running meeting and every backup are kept there too. Empty: none.",
 	}
@@ -93,7 +93,7 @@ var (
 		"Sửa tệp ấy, rồi chọn lại “câu chữ của văn bản” để nạp vào Hội nghị.",
 		"Edit the file, then choose “wording of the papers” again to take it into the meeting.",
 	}
-	PhrasesTaken = lang.Text{
+	PhrasesImported = lang.Text{
 		"Đã nạp %d câu của cơ quan vào Hội nghị.", "%d text(s) of your own taken into the meeting.",
 	}
 	Unbacked = lang.Text{
@@ -134,7 +134,7 @@ var (
 		"Không có quá nửa số máy chủ trả lời: vẫn có thể họp tiếp bằng bản ở máy này.",
 		"No majority of the servers answers: you can carry on in this machine's own copy.",
 	}
-	AwayKept = lang.Text{
+	AwayInputSaved = lang.Text{
 		"Không có quá nửa số máy chủ trả lời; những gì đã nhập vẫn còn.",
 		"No majority of the servers answers; what was typed is kept.",
 	}
@@ -219,22 +219,22 @@ var (
 		"Mọi việc đã ghi. Muốn về các hội nghị của mình thì Esc, F2, gõ cua minh.",
 		"Everything is saved. To go back to your own meetings: Esc, F2, type own.",
 	}
-	HomeNew         = lang.Text{"Lập hội nghị mới", "Make a new meeting"}
-	HomeGoOn        = lang.Text{"Lập tiếp hội nghị đang lập dở", "Go on with the new meeting you began"}
-	HomeOpen        = lang.Text{"mở", "open"}
-	HomeAdd         = lang.Text{"lập hội nghị mới", "new meeting"}
-	HomeGoTo        = lang.Text{"Mở: %s", "Open: %s"}
-	HomeUnits       = lang.Text{"%d đơn vị", "%d member(s)"}
-	NewTitleLabel   = lang.Text{"Tên hội nghị", "Name of the meeting"}
-	NewCluster      = lang.Text{"Tên cụm, khối", "Organisation"}
-	YearOf          = lang.Text{"Năm", "Year it is about"}
-	NewYear         = lang.Text{"Năm tổng kết", "Year it is about"}
-	NewPlace        = lang.Text{"Địa điểm", "Place"}
-	NewCity         = lang.Text{"Địa danh trên văn bản", "Town on the papers"}
-	SuchAs          = lang.Text{"Ví dụ: %s.", "Such as %s."}
-	NewStart        = lang.Text{"Bắt đầu", "Begins"}
-	NewLanguage     = lang.Text{"Ngôn ngữ", "Language"}
-	NewLanguageHint = lang.Text{
+	HomeNew           = lang.Text{"Lập hội nghị mới", "Make a new meeting"}
+	HomeGoOn          = lang.Text{"Lập tiếp hội nghị đang lập dở", "Go on with the new meeting you began"}
+	HomeOpen          = lang.Text{"mở", "open"}
+	HomeAdd           = lang.Text{"lập hội nghị mới", "new meeting"}
+	HomeGoTo          = lang.Text{"Mở: %s", "Open: %s"}
+	HomeUnits         = lang.Text{"%d đơn vị", "%d member(s)"}
+	NewTitleLabel     = lang.Text{"Tên hội nghị", "Name of the meeting"}
+	NewEmulationGroup = lang.Text{"Tên cụm, khối", "Organisation"}
+	YearOf            = lang.Text{"Năm", "Year it is about"}
+	NewYear           = lang.Text{"Năm tổng kết", "Year it is about"}
+	NewPlace          = lang.Text{"Địa điểm", "Place"}
+	NewCity           = lang.Text{"Địa danh trên văn bản", "Town on the papers"}
+	SuchAs            = lang.Text{"Ví dụ: %s.", "Such as %s."}
+	NewStart          = lang.Text{"Bắt đầu", "Begins"}
+	NewLanguage       = lang.Text{"Ngôn ngữ", "Language"}
+	NewLanguageHint   = lang.Text{
 		"Của phòng họp và văn bản; dùng ←→ để chọn.", "Of the hall and the papers; choose with ←→.",
 	}
 	NewClock     = lang.Text{"Múi giờ", "Time zone"}

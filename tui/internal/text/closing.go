@@ -5,7 +5,7 @@ import "thuky/meeting/lang"
 // Texts of the dialogs that close the meeting, mark its minutes as signed, and
 // hand it over. Each message about something missing also says how to fix it.
 var (
-	AdjournLine = lang.Text{
+	CloseMeetingLine = lang.Text{
 		"Mục đang diễn ra kết thúc. Thành phần dự, phiếu, kết quả không đổi được nữa; lời văn của biên bản thì sửa đến khi ký.",
 		"The running item ends. Who came, votes and results are fixed then. The wording of the minutes can be changed until they are signed.",
 	}
@@ -50,8 +50,8 @@ var (
 		"Hai máy đã ghi khác nhau, sau việc này: %s. Bản này có thêm %d bản ghi, bản kia thêm %d. Cả hai còn nguyên, không trộn.",
 		"Two computers went on apart, after this: %s. This record has %d event(s) since, the other %d. Both stay; nothing is merged.",
 	}
-	MissingWords = lang.Text{"Biên bản còn thiếu:", "The minutes still lack:"}
-	Missing      = lang.Text{
+	MissingHeading = lang.Text{"Biên bản còn thiếu:", "The minutes still lack:"}
+	Missing        = lang.Text{
 		"Còn thiếu, sau khi bế mạc không bổ sung được nữa:",
 		"Still missing, and nothing can be added once the meeting has closed:",
 	}
@@ -59,7 +59,7 @@ var (
 		"Biên bản còn thiếu, bổ sung được cả sau khi bế mạc:",
 		"The minutes still lack this; it can be added afterwards:",
 	}
-	MendLine = lang.Text{
+	AddMissingHint = lang.Text{
 		"Bổ sung: Esc, F7, chọn dòng còn thiếu, Enter.", "To add it: Esc, F7, choose what is missing, Enter.",
 	}
 	MissingText = lang.Text{

@@ -17,7 +17,7 @@ import (
 
 // FormatTime formats the time of day of t: "14:05", or "2:05 pm" in an American
 // meeting.
-func Hour(locale meeting.Locale, t time.Time) string {
+func FormatTime(locale meeting.Locale, t time.Time) string {
 	if locale.American() {
 		return t.In(locale.Zone()).Format("3:04 pm")
 	}
@@ -25,7 +25,7 @@ func Hour(locale meeting.Locale, t time.Time) string {
 }
 
 // TimeWidth returns the maximum width in cells of a result of FormatTime.
-func HourWidth(locale meeting.Locale) int {
+func TimeWidth(locale meeting.Locale) int {
 	if locale.American() {
 		return len("12:00 pm")
 	}
@@ -34,13 +34,13 @@ func HourWidth(locale meeting.Locale) int {
 
 // FormatDate formats t as a numeric date: "31/03/2021", or "03/31/2021" in an
 // American meeting.
-func Day(locale meeting.Locale, t time.Time) string {
+func FormatDate(locale meeting.Locale, t time.Time) string {
 	return t.In(locale.Zone()).Format(localDateLayout(locale, "02/01/2006"))
 }
 
 // FormatISODate formats a YYYY-MM-DD date for the locale. It returns s
 // unchanged if s does not parse.
-func DayKept(locale meeting.Locale, s string) string {
+func FormatISODate(locale meeting.Locale, s string) string {
 	t, err := time.Parse(time.DateOnly, s)
 	if err != nil {
 		return s
@@ -50,11 +50,13 @@ func DayKept(locale meeting.Locale, s string) string {
 
 // FormatDateTime formats the time and date of t in a form that ParseDateTime
 // accepts.
-func Moment(locale meeting.Locale, t time.Time) string { return Hour(locale, t) + " " + Day(locale, t) }
+func FormatDateTime(locale meeting.Locale, t time.Time) string {
+	return FormatTime(locale, t) + " " + FormatDate(locale, t)
+}
 
 // FormatLongDate formats t with the month in words, as documents do: "ngày 18
 // tháng 12 năm 2020", "18 December 2020" or "December 18, 2020".
-func Date(l lang.Lang, locale meeting.Locale, t time.Time) string {
+func FormatLongDate(l lang.Lang, locale meeting.Locale, t time.Time) string {
 	if l != locale.Lang() { // the display language differs from the meeting's
 		other := map[lang.Lang]meeting.Language{lang.Vietnamese: meeting.Vietnam, lang.English: meeting.Britain}[l]
 		locale = meeting.LocaleAt(other, t.In(locale.Zone()))
@@ -75,8 +77,8 @@ var weekdays = [7]lang.Text{
 
 // FormatDateWithWeekday is like FormatLongDate, with the weekday first:
 // "Friday, 18 December 2020".
-func Weekday(l lang.Lang, locale meeting.Locale, t time.Time) string {
-	return weekdays[t.In(locale.Zone()).Weekday()].In(l) + ", " + Date(l, locale, t)
+func FormatDateWithWeekday(l lang.Lang, locale meeting.Locale, t time.Time) string {
+	return weekdays[t.In(locale.Zone()).Weekday()].In(l) + ", " + FormatLongDate(l, locale, t)
 }
 
 // localDateLayout swaps the day and month of a day-first layout if the locale
@@ -129,10 +131,10 @@ func parseCalendarDate(locale meeting.Locale, s string, yearOptional bool) (time
 // DocumentDate rewrites a typed date as documents write it: "5/12/2020" becomes
 // "05 tháng 12 năm 2020". Other words are returned unchanged. It returns an
 // error for numbers that are not a date, and for a date that does not exist.
-func PaperDay(locale meeting.Locale, s string) (string, error) {
+func DocumentDate(locale meeting.Locale, s string) (string, error) {
 	t, err := parseCalendarDate(locale, s, false)
 	if err == nil {
-		return strings.TrimPrefix(Date(locale.Lang(), locale, t), "ngày "), nil
+		return strings.TrimPrefix(FormatLongDate(locale.Lang(), locale, t), "ngày "), nil
 	}
 	return acceptFreeText(s, err)
 }
@@ -150,7 +152,7 @@ func acceptFreeText(s string, parseErr error) (string, error) {
 // ParseDate parses a date such as "31/3/2021" or "31/3" and returns it as
 // YYYY-MM-DD. Without a year, it picks the next such date, or the previous one
 // if that was within the last six weeks. It returns "" for empty input.
-func ReadDay(locale meeting.Locale, s string, now time.Time) (string, error) {
+func ParseDate(locale meeting.Locale, s string, now time.Time) (string, error) {
 	const recent = 6 * 7 // days
 	if s == "" {
 		return "", nil
@@ -173,8 +175,8 @@ func ReadDay(locale meeting.Locale, s string, now time.Time) (string, error) {
 
 // ParseDueDate parses a deadline: either a date, as ParseDate does, or free
 // text such as "first quarter of 2021".
-func ReadDue(locale meeting.Locale, s string, now time.Time) (string, error) {
-	day, err := ReadDay(locale, s, now)
+func ParseDueDate(locale meeting.Locale, s string, now time.Time) (string, error) {
+	day, err := ParseDate(locale, s, now)
 	if err != nil {
 		return acceptFreeText(s, err)
 	}
@@ -183,13 +185,13 @@ func ReadDue(locale meeting.Locale, s string, now time.Time) (string, error) {
 
 // DescribeDueDate shows how the deadline s is understood: its date and weekday,
 // and whether it has passed. It returns "" if s is not a date.
-func Due(l lang.Lang, locale meeting.Locale, s string, now time.Time) string {
-	day, err := ReadDay(locale, s, now)
+func DescribeDueDate(l lang.Lang, locale meeting.Locale, s string, now time.Time) string {
+	day, err := ParseDate(locale, s, now)
 	t, dayErr := time.ParseInLocation(time.DateOnly, day, locale.Zone())
 	if err != nil || dayErr != nil {
 		return ""
 	}
-	description := Weekday(l, locale, t)
+	description := FormatDateWithWeekday(l, locale, t)
 	if day < now.In(locale.Zone()).Format(time.DateOnly) {
 		description += lang.Text{" (đã qua)", " (has passed)"}.In(l)
 	}
@@ -217,7 +219,7 @@ func parseTimeOfDay(s string) (time.Time, bool) {
 }
 
 // ParseTime parses a time of day and returns that time on the date of near.
-func ReadHour(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
+func ParseTime(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
 	t, ok := parseTimeOfDay(s)
 	if !ok {
 		return time.Time{}, parseErrorWithExample(locale, ErrHour, s)
@@ -230,9 +232,9 @@ func ReadHour(locale meeting.Locale, s string, near time.Time) (time.Time, error
 // original. A time without a date is on the day of original, unless it is
 // within six hours of original on the other side of midnight. Dates are read as
 // by [ParseDateTimeNear].
-func ReadCorrection(locale meeting.Locale, s string, original time.Time) (time.Time, error) {
+func ParseCorrectedTime(locale meeting.Locale, s string, original time.Time) (time.Time, error) {
 	const window = 6 * time.Hour
-	t, hourErr := ReadHour(locale, s, original)
+	t, hourErr := ParseTime(locale, s, original)
 	if hourErr == nil {
 		for _, days := range []int{-1, 1} {
 			if other := t.AddDate(0, 0, days); other.Sub(original).Abs() <= window {
@@ -241,7 +243,7 @@ func ReadCorrection(locale meeting.Locale, s string, original time.Time) (time.T
 		}
 		return t, nil
 	}
-	t, err := MomentNear(locale, s, original)
+	t, err := ParseDateTimeNear(locale, s, original)
 	if err != nil && !strings.ContainsAny(s, "/-") && !errors.Is(err, ErrNoDay) {
 		return t, hourErr // no date was typed
 	}
@@ -250,7 +252,7 @@ func ReadCorrection(locale meeting.Locale, s string, original time.Time) (time.T
 
 // ParseDateTime parses a time and a date in either order, such as "14:00
 // 18/12/2020", "8h30 18-12-2020" or "18/12/2020 8 giờ 30".
-func ReadMoment(locale meeting.Locale, s string) (time.Time, error) {
+func ParseDateTime(locale meeting.Locale, s string) (time.Time, error) {
 	words, failure := strings.Fields(strings.ReplaceAll(s, ",", " ")), parseErrorWithExample(locale, ErrStart, s)
 	for i := range words {
 		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
@@ -271,22 +273,22 @@ func ReadMoment(locale meeting.Locale, s string) (time.Time, error) {
 // ParseDateTimeNear is like ParseDateTime, but takes the missing parts from
 // near. A time alone is on the date of near, and a date alone keeps its time. A
 // date without a year is completed as by ParseDate.
-func MomentNear(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
-	t, err := ReadMoment(locale, s)
+func ParseDateTimeNear(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
+	t, err := ParseDateTime(locale, s)
 	if err == nil {
 		return t, nil
 	}
-	if hour, hourErr := ReadHour(locale, s, near); hourErr == nil {
+	if hour, hourErr := ParseTime(locale, s, near); hourErr == nil {
 		return hour, nil
 	}
 	words := strings.Fields(strings.ReplaceAll(s, ",", " "))
 	for i := range words {
 		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
 		for _, parts := range [][2]string{{first, last}, {last, first}} {
-			isoDate, _ := ReadDay(locale, parts[1], near) // empty if this is not a date
+			isoDate, _ := ParseDate(locale, parts[1], near) // empty if this is not a date
 			day, dayErr := time.ParseInLocation(time.DateOnly, isoDate, locale.Zone())
 			typedTime := cmp.Or(parts[0], near.In(locale.Zone()).Format("15:04"))
-			if hour, hourErr := ReadHour(locale, typedTime, day); dayErr == nil && hourErr == nil {
+			if hour, hourErr := ParseTime(locale, typedTime, day); dayErr == nil && hourErr == nil {
 				return hour, nil
 			}
 		}
@@ -297,31 +299,31 @@ func MomentNear(locale meeting.Locale, s string, near time.Time) (time.Time, err
 // parseErrorWithExample returns an error for the input s that includes an
 // example of the locale's format.
 func parseErrorWithExample(locale meeting.Locale, cause error, s string) error {
-	_, day, _ := strings.Cut(DayExample(locale), ", ")
-	hour := Hour(locale, time.Date(2020, time.December, 18, 14, 0, 0, 0, locale.Zone()))
-	examples := map[error]string{ErrDay: day, ErrHour: hour, ErrStart: MomentExample(locale)}
+	_, day, _ := strings.Cut(DateExample(locale), ", ")
+	hour := FormatTime(locale, time.Date(2020, time.December, 18, 14, 0, 0, 0, locale.Zone()))
+	examples := map[error]string{ErrDay: day, ErrHour: hour, ErrStart: DateTimeExample(locale)}
 	return &meeting.Refusal{Why: cause, Details: []any{s, examples[cause]}}
 }
 
 // DateTimeExample returns a sample time and date in the locale's format.
-func MomentExample(locale meeting.Locale) string {
-	return Moment(locale, time.Date(2020, time.December, 18, 14, 0, 0, 0, locale.Zone()))
+func DateTimeExample(locale meeting.Locale) string {
+	return FormatDateTime(locale, time.Date(2020, time.December, 18, 14, 0, 0, 0, locale.Zone()))
 }
 
 // DateExample returns a sample date in the locale's format, without and with
 // its year.
-func DayExample(locale meeting.Locale) string {
+func DateExample(locale meeting.Locale) string {
 	day := time.Date(2021, time.March, 31, 0, 0, 0, 0, locale.Zone())
 	return day.Format(localDateLayout(locale, "2/1")) + ", " + day.Format(localDateLayout(locale, "2/1/2006"))
 }
 
 // FormatUTCOffset returns the offset of t's time zone from UTC, such as
 // "+07:00".
-func Offset(t time.Time) string { return t.Format("-07:00") }
+func FormatUTCOffset(t time.Time) string { return t.Format("-07:00") }
 
 // ParseUTCOffset parses an offset such as "+07:00", "-5" or "UTC+5:30" and
 // returns it in minutes.
-func ReadOffset(s string) (int, error) {
+func ParseUTCOffset(s string) (int, error) {
 	offset := strings.TrimLeft(strings.ToUpper(strings.ReplaceAll(s, " ", "")), "UTCGM")
 	hours, minutes, _ := strings.Cut(strings.TrimLeft(offset, "+-−"), ":")
 	if len(hours) == 4 && minutes == "" {

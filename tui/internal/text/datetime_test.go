@@ -34,12 +34,12 @@ func TestParseDate_Formats(t *testing.T) {
 		"ngày 15 tháng 12":     "2020-12-15",
 		"31/3":                 "2021-03-31",
 	} {
-		if got, err := ReadDay(vietnam, in, today); err != nil || got != want {
+		if got, err := ParseDate(vietnam, in, today); err != nil || got != want {
 			t.Errorf("%q is read as %q, %v; want %q", in, got, err, want)
 		}
 	}
 	for _, in := range []string{"mai", "1/13/2021", "31", "31/3/21/1", "31/3/", " ", "٣١/٣"} {
-		if got, err := ReadDay(vietnam, in, today); !errors.Is(err, ErrDay) {
+		if got, err := ParseDate(vietnam, in, today); !errors.Is(err, ErrDay) {
 			t.Errorf("%q is read as %q, %v", in, got, err)
 		}
 	}
@@ -59,24 +59,24 @@ func TestParseDueDate_RejectsImpossibleDates(t *testing.T) {
 		{british, "31 Feb"},
 		{british, "February 30, 2027"},
 	} {
-		if got, err := ReadDue(c.locale, c.input, today); !errors.Is(err, ErrNoDay) {
+		if got, err := ParseDueDate(c.locale, c.input, today); !errors.Is(err, ErrNoDay) {
 			t.Errorf("%q is read as %q, %v", c.input, got, err)
 		}
-		if got, err := PaperDay(c.locale, c.input+" 2027"); c.input == "31 Feb" && !errors.Is(err, ErrNoDay) {
+		if got, err := DocumentDate(c.locale, c.input+" 2027"); c.input == "31 Feb" && !errors.Is(err, ErrNoDay) {
 			t.Errorf("%q is written as %q, %v", c.input, got, err)
 		}
 	}
 	for _, input := range []string{"Quý I năm 2021", "tháng 12 năm 2026", "trước ngày 15 tháng 1", ""} {
-		if got, err := ReadDue(vietnam, input, today); err != nil || got != input {
+		if got, err := ParseDueDate(vietnam, input, today); err != nil || got != input {
 			t.Errorf("%q is read as %q, %v", input, got, err)
 		}
 	}
-	got := Due(lang.Vietnamese, vietnam, "15/12", today)
+	got := DescribeDueDate(lang.Vietnamese, vietnam, "15/12", today)
 	if got != "Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)" {
 		t.Error(got)
 	}
-	got = Due(lang.English, british, "31 March", today) +
-		Due(lang.English, british, "soon", today)
+	got = DescribeDueDate(lang.English, british, "31 March", today) +
+		DescribeDueDate(lang.English, british, "soon", today)
 	if got != "Wednesday, 31 March 2021" {
 		t.Error(got)
 	}
@@ -84,11 +84,11 @@ func TestParseDueDate_RejectsImpossibleDates(t *testing.T) {
 
 // If the current year has no 29 February, the next leap year is meant.
 func TestParseDate_LeapDay(t *testing.T) {
-	got, err := ReadDay(vietnam, "29/2", time.Date(2022, 1, 10, 8, 0, 0, 0, meeting.Zone))
+	got, err := ParseDate(vietnam, "29/2", time.Date(2022, 1, 10, 8, 0, 0, 0, meeting.Zone))
 	if err != nil || got != "2024-02-29" {
 		t.Errorf("29/2 is read as %s, %v", got, err)
 	}
-	got, err = ReadDay(vietnam, "29/2", time.Date(2024, 1, 10, 8, 0, 0, 0, meeting.Zone))
+	got, err = ParseDate(vietnam, "29/2", time.Date(2024, 1, 10, 8, 0, 0, 0, meeting.Zone))
 	if err != nil || got != "2024-02-29" {
 		t.Errorf("29/2 is read as %s, %v", got, err)
 	}
@@ -112,13 +112,13 @@ func TestParseTime_Formats(t *testing.T) {
 		"0:00":           "00:00:00",
 		" 9 : 15 ":       "09:15:00",
 	} {
-		got, err := ReadHour(vietnam, in, today)
+		got, err := ParseTime(vietnam, in, today)
 		if err != nil || got.In(meeting.Zone).Format(time.DateTime) != "2020-12-18 "+want {
 			t.Errorf("%q is read as %v, %v; want %s", in, got, err, want)
 		}
 	}
 	for _, in := range []string{"", "24:00", "25:00", "14:60", "hai giờ", "14:00:60", "-1:00", "14:00 chiều"} {
-		if got, err := ReadHour(vietnam, in, today); !errors.Is(err, ErrHour) {
+		if got, err := ParseTime(vietnam, in, today); !errors.Is(err, ErrHour) {
 			t.Errorf("%q is read as %v, %v", in, got, err)
 		}
 	}
@@ -127,7 +127,7 @@ func TestParseTime_Formats(t *testing.T) {
 // The date is taken in the meeting's time zone, whatever the zone of near is.
 func TestParseTime_UsesMeetingTimeZone(t *testing.T) {
 	near := time.Date(2020, 12, 17, 23, 30, 0, 0, time.UTC) // 06:30 on the 18th in Vietnam
-	got, err := ReadHour(vietnam, "6:00", near)
+	got, err := ParseTime(vietnam, "6:00", near)
 	if err != nil || !got.Equal(time.Date(2020, 12, 17, 23, 0, 0, 0, time.UTC)) {
 		t.Errorf("%v, %v", got, err)
 	}
@@ -143,15 +143,15 @@ func TestFormat_DurationsTimesAndDates(t *testing.T) {
 		100*time.Hour + time.Second:   "100:00:01",
 		59*time.Minute + 59*time.Second + 999*time.Millisecond: "59:59",
 	} {
-		if got := Clock(d); got != want {
+		if got := FormatDuration(d); got != want {
 			t.Errorf("%v is shown as %s", d, got)
 		}
 	}
-	if got := Hour(vietnam, time.Date(2020, 12, 18, 7, 5, 0, 0, time.UTC)); got != "14:05" {
+	if got := FormatTime(vietnam, time.Date(2020, 12, 18, 7, 5, 0, 0, time.UTC)); got != "14:05" {
 		t.Error(got)
 	}
 	for in, want := range map[string]string{"2021-03-31": "31/03/2021", "": "", "quý I": "quý I"} {
-		if got := DayKept(vietnam, in); got != want {
+		if got := FormatISODate(vietnam, in); got != want {
 			t.Errorf("%q is shown as %q", in, got)
 		}
 	}
@@ -164,12 +164,12 @@ func FuzzParseDate(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, s string, after int64) {
 		now := today.Add(time.Duration(after) % (50 * 365 * 24 * time.Hour))
-		day, err := ReadDay(vietnam, s, now)
+		day, err := ParseDate(vietnam, s, now)
 		if err != nil {
 			return
 		}
-		if again, err := ReadDay(vietnam, DayKept(vietnam, day), now); err != nil || again != day {
-			t.Errorf("%q is %q, and %q is %q, %v", s, day, DayKept(vietnam, day), again, err)
+		if again, err := ParseDate(vietnam, FormatISODate(vietnam, day), now); err != nil || again != day {
+			t.Errorf("%q is %q, and %q is %q, %v", s, day, FormatISODate(vietnam, day), again, err)
 		}
 	})
 }
@@ -179,14 +179,14 @@ func FuzzParseTime(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		at, err := ReadHour(vietnam, s, today)
+		at, err := ParseTime(vietnam, s, today)
 		if err != nil {
 			return
 		}
 		if y, m, d := at.In(meeting.Zone).Date(); y != 2020 || m != 12 || d != 18 {
 			t.Errorf("%q is on another day: %v", s, at)
 		}
-		again, err := ReadHour(vietnam, at.In(meeting.Zone).Format("15:04:05"), today)
+		again, err := ParseTime(vietnam, at.In(meeting.Zone).Format("15:04:05"), today)
 		if err != nil || !again.Equal(at) {
 			t.Errorf("%q is %v and then %v, %v", s, at, again, err)
 		}
@@ -220,18 +220,18 @@ func TestParseDateTime_EachLocale(t *testing.T) {
 			},
 		},
 	} {
-		for _, s := range append(c.inputs, Moment(c.locale, want)) {
-			if got, err := ReadMoment(c.locale, s); err != nil || !got.Equal(want) {
+		for _, s := range append(c.inputs, FormatDateTime(c.locale, want)) {
+			if got, err := ParseDateTime(c.locale, s); err != nil || !got.Equal(want) {
 				t.Errorf("%s: %q is read as %v, %v", c.locale.Language, s, got, err)
 			}
 		}
 	}
 	for _, s := range []string{"", "19:30", "3/4/2026", "19:30 3 April", "noon 3/4/2026", "13 pm 3/4/2026"} {
-		if got, err := ReadMoment(london, s); !errors.Is(err, ErrStart) {
+		if got, err := ParseDateTime(london, s); !errors.Is(err, ErrStart) {
 			t.Errorf("%q is read as %v, %v", s, got, err)
 		}
 	}
-	if got, err := ReadMoment(london, "31/4/2026 19:30"); !errors.Is(err, ErrNoDay) {
+	if got, err := ParseDateTime(london, "31/4/2026 19:30"); !errors.Is(err, ErrNoDay) {
 		t.Errorf("it is read as %v, %v", got, err)
 	}
 	for s, moment := range map[string]string{
@@ -239,17 +239,17 @@ func TestParseDateTime_EachLocale(t *testing.T) {
 		"8h 12/23": "08:00 2026-12-23", "2h chieu 12/26": "14:00 2026-12-26", "7h30 tối": "19:30 2026-04-03",
 		"1/9, 7 pm": "19:00 2027-01-09", "4/5": "14:30 2026-04-05",
 	} { // missing parts come from want
-		if got, err := MomentNear(boston, s, want); err != nil || got.Format("15:04 2006-01-02") != moment {
+		if got, err := ParseDateTimeNear(boston, s, want); err != nil || got.Format("15:04 2006-01-02") != moment {
 			t.Errorf("%q is read as %v, %v", s, got, err)
 		}
 	}
-	day, err := ReadDay(boston, "4/3", want)
-	if err != nil || day != "2026-04-03" || DayKept(boston, day) != "04/03/2026" {
+	day, err := ParseDate(boston, "4/3", want)
+	if err != nil || day != "2026-04-03" || FormatISODate(boston, day) != "04/03/2026" {
 		t.Errorf("4/3 is %s, %v", day, err)
 	}
-	got := Date(lang.English, london, want) +
-		Date(lang.English, boston, want) +
-		Date(lang.Vietnamese, vietnam, want)
+	got := FormatLongDate(lang.English, london, want) +
+		FormatLongDate(lang.English, boston, want) +
+		FormatLongDate(lang.Vietnamese, vietnam, want)
 	if got != "3 April 2026April 3, 2026ngày 04 tháng 4 năm 2026" {
 		t.Error(got)
 	}
@@ -262,7 +262,7 @@ func TestParseUTCOffset_Formats(t *testing.T) {
 		"UTC+7": 420, "GMT -3": -180, "0": 0,
 		"UTC": invalid, "": invalid, "+15": invalid, "+7:60": invalid, "+7:0:0": invalid, "Hanoi": invalid,
 	} {
-		got, err := ReadOffset(s)
+		got, err := ParseUTCOffset(s)
 		if err != nil {
 			got = invalid
 		}

@@ -19,27 +19,27 @@ var (
 		"Ở đây sẽ là các quyết định. Kết quả đã công bố tự thành quyết định.",
 		"The resolutions will stand here. A declared result becomes one by itself.",
 	}
-	TaskGive        = lang.Text{"giao việc", "assign"}
-	TaskWith        = lang.Text{"Phối hợp", "With"}
-	TaskWithHint    = lang.Text{"Ai cùng làm; có thể để trống.", "Who helps; may be empty."}
-	StruckBecause   = lang.Text{"(đã bỏ: %s)", "(struck: %s)"}
-	StruckAgain     = lang.Text{"(đã công bố lại)", "(announced again)"}
-	HeadsAnnounce   = lang.Text{"công bố Trưởng, Phó năm sau", "announce who leads next year"}
-	HeadsNow        = lang.Text{"Trưởng, Phó năm nay", "who leads this year"}
-	HeadOf          = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
-	HeadsYear       = lang.Text{"Năm", "Year"}
-	TermHonorific   = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
-	TermName        = lang.Text{"%s: họ tên", "%s: name"}
-	TermOffice      = lang.Text{"%s: chức vụ", "%s: office"}
-	PaperNumber     = lang.Text{"Số Quyết định", "Appointed by letter no."}
-	PaperNumberHint = lang.Text{
+	ActionAssign      = lang.Text{"giao việc", "assign"}
+	ActionHelpers     = lang.Text{"Phối hợp", "With"}
+	ActionHelpersHint = lang.Text{"Ai cùng làm; có thể để trống.", "Who helps; may be empty."}
+	StruckBecause     = lang.Text{"(đã bỏ: %s)", "(struck: %s)"}
+	StruckAgain       = lang.Text{"(đã công bố lại)", "(announced again)"}
+	HeadsAnnounce     = lang.Text{"công bố Trưởng, Phó năm sau", "announce who leads next year"}
+	HeadsNow          = lang.Text{"Trưởng, Phó năm nay", "who leads this year"}
+	HeadOf            = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
+	HeadsYear         = lang.Text{"Năm", "Year"}
+	TermHonorific     = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
+	TermName          = lang.Text{"%s: họ tên", "%s: name"}
+	TermOffice        = lang.Text{"%s: chức vụ", "%s: office"}
+	LetterNumber      = lang.Text{"Số Quyết định", "Appointed by letter no."}
+	LetterNumberHint  = lang.Text{
 		"Để trống thì biên bản chừa chỗ điền tay.", "Left empty, the minutes leave a gap to fill in by hand.",
 	}
-	PaperDate     = lang.Text{"Ngày Quyết định", "Letter dated"}
-	PaperDateHint = lang.Text{
+	LetterDate     = lang.Text{"Ngày Quyết định", "Letter dated"}
+	LetterDateHint = lang.Text{
 		"%s; để trống thì biên bản chừa chỗ điền tay.", "%s; left empty, the minutes leave a gap.",
 	}
-	PaperSigner        = lang.Text{"Người ký", "Signed by"}
+	LetterSigner       = lang.Text{"Người ký", "Signed by"}
 	PledgeWrite        = lang.Text{"giao ước: nhập nội dung", "pledge: enter the text"}
 	PledgeSign         = lang.Text{"ký giao ước", "mark the pledge as signed"}
 	PledgeUnsign       = lang.Text{"bỏ đánh dấu ký", "take the signature back"}

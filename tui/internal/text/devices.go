@@ -19,40 +19,40 @@ var (
 
 // Texts on the screen of a helper's device.
 var (
-	SeatReturn = lang.Text{"mất kết nối thì vào lại bằng mã %s", "after a cut link come back with code %s"}
-	SeatLeave  = lang.Text{"rời chỗ này", "leave this seat"}
-	SeatEnding = lang.Text{
+	StationReturn = lang.Text{"mất kết nối thì vào lại bằng mã %s", "after a cut link come back with code %s"}
+	StationLeave  = lang.Text{"rời chỗ này", "leave this seat"}
+	StationEnding = lang.Text{
 		"Hội nghị đã bế mạc. Ghi cho xong: đến %s máy này được ngắt.",
 		"The meeting has closed. Finish what you write: at %s this device is let go.",
 	}
-	SeatNoCount = lang.Text{
+	StationNoCount = lang.Text{
 		"Lúc này không có phiếu để kiểm. Khi thư ký ghi số phiếu phát ra, phiếu hiện ở đây.",
 		"There are no papers to count now. They come up here once the secretary has recorded how many were issued.",
 	}
-	SeatNoFirst = lang.Text{
+	StationNoFirst = lang.Text{
 		"Chưa có phiếu để kiểm: chờ kiểm xong lần một.",
 		"No papers to count yet: wait until the first count is through.",
 	}
-	SeatTotals = lang.Text{
+	StationTotals = lang.Text{
 		"Phiếu kiểm bằng tay: giao số tổng hợp cho thư ký.", "It is counted by hand: give the secretary the totals.",
 	}
-	SeatBoth = lang.Text{
+	StationBoth = lang.Text{
 		"Đã kiểm xong hai lần: chờ thư ký công bố.", "Both counts are through: wait for the secretary to declare.",
 	}
-	SeatAgain = lang.Text{
+	StationAgain = lang.Text{
 		"Đã kiểm lại đủ %d phiếu: Enter giao cho thư ký", "All %d papers are in again: Enter tells the secretary",
 	}
-	SeatBegin = lang.Text{
+	StationBegin = lang.Text{
 		"%d phiếu đã kiểm xong lần một. Nhận tập phiếu rồi bấm Enter để kiểm lần hai.",
 		"%d paper(s) have been counted once. Take the pile, then press Enter to count it again.",
 	}
-	SeatFirst = lang.Text{
+	StationFirst = lang.Text{
 		"Đang kiểm lần một: %d trên %d phiếu. Thiếu phiếu thì báo thư ký bắt đầu lần hai.",
 		"The first count is under way: %d of %d paper(s). If papers are missing, have the secretary begin the second.",
 	}
-	SeatNext   = lang.Text{"kiểm tiếp: %s", "go on with: %s"}
-	SeatAll    = lang.Text{"Đã nhập đủ %d phiếu: chờ thư ký", "All %d papers are in: wait for the secretary"}
-	SeatSecond = lang.Text{
+	StationNext   = lang.Text{"kiểm tiếp: %s", "go on with: %s"}
+	StationAll    = lang.Text{"Đã nhập đủ %d phiếu: chờ thư ký", "All %d papers are in: wait for the secretary"}
+	StationSecond = lang.Text{
 		"Người thứ hai đang kiểm lại tập phiếu này.", "The second teller is counting this pile again.",
 	}
 )
@@ -70,7 +70,7 @@ var (
 	RemotePage    = lang.Text{"Trang cho phòng họp", "The hall's page"}
 	RemoteViewers = lang.Text{"%d màn hình", "%d screen(s)"}
 
-	InviteSeat    = lang.Text{"Mời %s", "Invite as %s"}
+	InviteAsRole  = lang.Text{"Mời %s", "Invite as %s"}
 	InviteCommand = lang.Text{
 		"Ở máy kia, mở cửa sổ dòng lệnh (Windows: gõ cmd trong menu Start) và gõ:",
 		"On the other device open a terminal (on Windows type cmd in the Start menu), and type:",

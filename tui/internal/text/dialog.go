@@ -28,11 +28,11 @@ var (
 		"Không có trong danh sách. Nhấn Enter để dùng nội dung vừa gõ.",
 		"Not in the list. Press Enter to use what you typed.",
 	}
-	FaultyEntry = lang.Text{
+	CrashInAction = lang.Text{
 		"Chương trình có lỗi ở thao tác vừa rồi (%v). Nhấn Enter để làm tiếp.",
 		"The program has a fault in what you just did (%v). Press Enter to go on.",
 	}
-	FaultyView = lang.Text{
+	CrashInView = lang.Text{
 		"Chương trình có lỗi, không vẽ được chỗ này (%v). Những gì đã ghi vẫn còn. Nhấn Esc hoặc Tab để sang chỗ khác.",
 		"The program has a fault and cannot draw this (%v). What was recorded is kept. Press Esc or Tab to go elsewhere.",
 	}
@@ -46,40 +46,40 @@ var (
 
 // Texts of a dialog with checkboxes.
 var (
-	ChecksMend = lang.Text{"→ bổ sung", "→ go there"}
-	ChecksNone = lang.Text{"Mỗi nhóm cần ít nhất một mục.", "At least one of each group is needed."}
+	ChecksCorrect = lang.Text{"→ bổ sung", "→ go there"}
+	ChecksNone    = lang.Text{"Mỗi nhóm cần ít nhất một mục.", "At least one of each group is needed."}
 )
 
 // Labels for the keys of dialogs, as shown in the footer.
 var (
-	KeySave     = lang.Text{"ghi", "save"}
-	KeyKeep     = lang.Text{"giữ như vậy, làm tiếp", "keep it, and go on"}
-	KeyPass     = lang.Text{"để sau, làm tiếp", "leave it, and go on"}
-	KeyNobody   = lang.Text{"không còn ai, làm tiếp", "nobody else: go on"}
-	KeyField    = lang.Text{"ô sau", "next field"}
-	KeyLine     = lang.Text{"xuống dòng", "new line"}
-	KeyChoose   = lang.Text{"chọn", "choose"}
-	KeyMove     = lang.Text{"đổi dòng", "move"}
-	KeyClose    = lang.Text{"đóng", "close"}
-	KeyOn       = lang.Text{"nhận", "go on"}
-	KeyTick     = lang.Text{"đánh dấu", "tick"}
-	KeyGroup    = lang.Text{"cả nhóm", "whole group"}
-	KeyRight    = lang.Text{"sang phải", "right"}
-	KeyPaste    = lang.Text{"dán", "paste"}
-	KeyEmpty    = lang.Text{"xóa ô", "empty"}
-	KeyPages    = lang.Text{"trang khác", "other pages"}
-	KeyTrouble  = lang.Text{"khi có sự cố", "trouble"}
-	KeyWhole    = lang.Text{"xem cả", "read whole"}
-	KeyKind     = lang.Text{"loại việc", "kind"}
-	KeyTake     = lang.Text{"lấy", "take"}
-	KeyMore     = lang.Text{"thêm", "more"}
-	KeyYears    = lang.Text{"các năm", "over the years"}
-	KeyTakeRow  = lang.Text{"lấy dòng", "take row"}
-	KeyLeaveRow = lang.Text{"bỏ dòng", "leave out"}
-	KeyCheck    = lang.Text{"chỗ cần xem", "next to check"}
-	KeyHeadings = lang.Text{"tên cột đây", "headings here"}
-	KeySheet    = lang.Text{"trang khác", "sheet"}
-	KeyEncoding = lang.Text{"bảng mã", "encoding"}
+	KeySave            = lang.Text{"ghi", "save"}
+	KeySaveAndContinue = lang.Text{"giữ như vậy, làm tiếp", "keep it, and go on"}
+	KeyPass            = lang.Text{"để sau, làm tiếp", "leave it, and go on"}
+	KeyNobody          = lang.Text{"không còn ai, làm tiếp", "nobody else: go on"}
+	KeyField           = lang.Text{"ô sau", "next field"}
+	KeyLine            = lang.Text{"xuống dòng", "new line"}
+	KeyChoose          = lang.Text{"chọn", "choose"}
+	KeyMove            = lang.Text{"đổi dòng", "move"}
+	KeyClose           = lang.Text{"đóng", "close"}
+	KeyOn              = lang.Text{"nhận", "go on"}
+	KeyTick            = lang.Text{"đánh dấu", "tick"}
+	KeyGroup           = lang.Text{"cả nhóm", "whole group"}
+	KeyRight           = lang.Text{"sang phải", "right"}
+	KeyPaste           = lang.Text{"dán", "paste"}
+	KeyEmpty           = lang.Text{"xóa ô", "empty"}
+	KeyPages           = lang.Text{"trang khác", "other pages"}
+	KeyTrouble         = lang.Text{"khi có sự cố", "trouble"}
+	KeyWhole           = lang.Text{"xem cả", "read whole"}
+	KeyKind            = lang.Text{"loại việc", "kind"}
+	KeyAccept          = lang.Text{"lấy", "take"}
+	KeyMore            = lang.Text{"thêm", "more"}
+	KeyYears           = lang.Text{"các năm", "over the years"}
+	KeyImportRow       = lang.Text{"lấy dòng", "take row"}
+	KeyLeaveRow        = lang.Text{"bỏ dòng", "leave out"}
+	KeyCheck           = lang.Text{"chỗ cần xem", "next to check"}
+	KeyHeadings        = lang.Text{"tên cột đây", "headings here"}
+	KeyWorksheet       = lang.Text{"trang khác", "sheet"}
+	KeyEncoding        = lang.Text{"bảng mã", "encoding"}
 )
 
 // Descriptions of the keys of dialogs, as shown in the help.
@@ -95,7 +95,7 @@ var (
 	FormEsc     = lang.Text{"bỏ", "cancel"}
 	PickFind    = lang.Text{"tìm, không cần dấu", "find"}
 	PickMove    = lang.Text{"chọn dòng", "move"}
-	PickTake    = lang.Text{"nhận dòng đang chọn", "take the row under the cursor"}
+	PickChoose  = lang.Text{"nhận dòng đang chọn", "take the row under the cursor"}
 	FieldOn     = lang.Text{"ô sau", "the next field"}
 	FieldBack   = lang.Text{"ô trước", "the field before"}
 	FieldChoose = lang.Text{

@@ -15,10 +15,10 @@ var (
 	DeclineHint  = lang.Text{
 		"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.", "As your rules say. The others stay elected.",
 	}
-	Holds       = lang.Text{"đã được bầu: %s", "is already elected: %s"}
-	NobodySet   = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
-	NobodyLabel = lang.Text{"Dòng cuối phiếu", "Below the names"}
-	NobodyHint  = lang.Text{
+	AlreadyElected = lang.Text{"đã được bầu: %s", "is already elected: %s"}
+	NobodySet      = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
+	NobodyLabel    = lang.Text{"Dòng cuối phiếu", "Below the names"}
+	NobodyHint     = lang.Text{
 		"Phải nhiều phiếu hơn dòng này mới được chọn.", "It wins no seat, and a name needs more votes than it has.",
 	}
 	MethodSet     = lang.Text{"hình thức: từng phiếu, số tổng hợp, giơ tay", "method: paper by paper, totals, hands"}
@@ -27,7 +27,7 @@ var (
 	MarkingBoxes  = lang.Text{"đánh dấu vào ô", "boxes"}
 	MarkingStrike = lang.Text{"gạch tên người không chọn", "by striking names out"}
 	NobodyNone    = lang.Text{"không có", "nothing"}
-	HallReopened  = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}
+	RoomReopened  = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}
 	NobodyStands  = lang.Text{"phiếu có dòng “%s”", "“%s” stands too"}
 	Rejected      = lang.Text{"Không còn ai nhiều phiếu hơn “%s”.", "Nobody left has more votes than “%s”."}
 )

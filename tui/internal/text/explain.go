@@ -12,55 +12,55 @@ import (
 // Errors in user input that are detected before the meeting validates it.
 // Explain turns them into sentences.
 var (
-	ErrNumber      = errors.New("not a whole number")
-	ErrYear        = errors.New("not a year")
-	ErrPaste       = errors.New("too long a text for a line")
-	ErrPasteSize   = errors.New("paste has too many characters")
-	ErrPasteLines  = errors.New("paste has too many lines")
-	ErrPasteChoice = errors.New("paste into a choice")
-	ErrPasteScreen = errors.New("paste outside a field")
-	ErrSeveral     = errors.New("part of several names")
-	ErrNoMember    = errors.New("no member is called so")
-	ErrNotThere    = errors.New("a member who is not marked as present")
-	ErrLetters     = errors.New("a name without letters")
-	ErrStands      = errors.New("a name on the ballot")
-	ErrFraction    = errors.New("not a fraction")
-	ErrVotes       = errors.New("not numbers of votes")
-	ErrVotesMany   = errors.New("more votes than voters")
-	ErrVotesStruck = errors.New("a name is left or struck out on each valid paper")
-	ErrDay         = errors.New("not a date")
-	ErrNoDay       = errors.New("no day of the calendar")
-	ErrHour        = errors.New("not a time of day")
-	ErrStart       = errors.New("not an hour and a date")
-	ErrProfiles    = errors.New("the kept rule profiles cannot be read")
-	ErrHalfMarked  = errors.New("a paper is half marked")
-	ErrNoPaper     = errors.New("no such paper")
-	ErrExtraPaper  = errors.New("more papers than were issued")
-	ErrPaperUnder  = errors.New("others have entered papers on top of it")
-	ErrRehearsal   = errors.New("not in a rehearsal")
-	ErrNobodyIn    = errors.New("no other device gets in")
-	ErrSeats       = errors.New("no more seats")
-	ErrTooMuch     = errors.New("more than a device may send")
-	ErrByHand      = errors.New("not by a click")
-	ErrMended      = errors.New("papers were entered or corrected meanwhile")
-	ErrWritten     = errors.New("more units vote in writing than are absent")
-	ErrReasons     = errors.New("not reasons with their numbers")
-	ErrTooLong     = errors.New("too long for the hall to read")
-	ErrEdge        = errors.New("at the end of the list")
-	ErrOutside     = errors.New("a pasted block that is larger than the table")
-	ErrNoCriteria  = errors.New("no criteria to score by")
-	ErrNoUnits     = errors.New("no units yet")
-	ErrUnscored    = errors.New("no scores yet")
-	ErrAllOn       = errors.New("all of them are nominated")
-	ErrMarked      = errors.New("marked present just now")
-	ErrHands       = errors.New("hands that are not as many as vote")
-	ErrPhone       = errors.New("no telephone number")
-	ErrItemLine    = errors.New("no item of an agenda")
-	ErrNoTitles    = errors.New("no titles yet")
-	ErrUnit        = errors.New("no unit of the meeting")
-	ErrNoVotes     = errors.New("no votes were typed")
-	ErrNoMeetings  = errors.New("there is no meeting yet")
-	ErrNotOne      = errors.New("no meeting is under the cursor")
+	ErrNumber         = errors.New("not a whole number")
+	ErrYear           = errors.New("not a year")
+	ErrPaste          = errors.New("too long a text for a line")
+	ErrPasteSize      = errors.New("paste has too many characters")
+	ErrPasteLines     = errors.New("paste has too many lines")
+	ErrPasteChoice    = errors.New("paste into a choice")
+	ErrPasteScreen    = errors.New("paste outside a field")
+	ErrSeveral        = errors.New("part of several names")
+	ErrNoMember       = errors.New("no member is called so")
+	ErrNotThere       = errors.New("a member who is not marked as present")
+	ErrLetters        = errors.New("a name without letters")
+	ErrStands         = errors.New("a name on the ballot")
+	ErrFraction       = errors.New("not a fraction")
+	ErrVotes          = errors.New("not numbers of votes")
+	ErrVotesMany      = errors.New("more votes than voters")
+	ErrVotesStruck    = errors.New("a name is left or struck out on each valid paper")
+	ErrDay            = errors.New("not a date")
+	ErrNoDay          = errors.New("no day of the calendar")
+	ErrHour           = errors.New("not a time of day")
+	ErrStart          = errors.New("not an hour and a date")
+	ErrProfiles       = errors.New("the kept rule profiles cannot be read")
+	ErrHalfMarked     = errors.New("a paper is half marked")
+	ErrNoPaper        = errors.New("no such paper")
+	ErrExtraPaper     = errors.New("more papers than were issued")
+	ErrPaperUnder     = errors.New("others have entered papers on top of it")
+	ErrRehearsal      = errors.New("not in a rehearsal")
+	ErrNobodyIn       = errors.New("no other device gets in")
+	ErrTooManyDevices = errors.New("no more seats")
+	ErrTooMuch        = errors.New("more than a device may send")
+	ErrByHand         = errors.New("not by a click")
+	ErrPapersChanged  = errors.New("papers were entered or corrected meanwhile")
+	ErrWritten        = errors.New("more units vote in writing than are absent")
+	ErrReasons        = errors.New("not reasons with their numbers")
+	ErrTooLong        = errors.New("too long for the hall to read")
+	ErrEdge           = errors.New("at the end of the list")
+	ErrOutside        = errors.New("a pasted block that is larger than the table")
+	ErrNoCriteria     = errors.New("no criteria to score by")
+	ErrNoUnits        = errors.New("no units yet")
+	ErrUnscored       = errors.New("no scores yet")
+	ErrAllOn          = errors.New("all of them are nominated")
+	ErrMarked         = errors.New("marked present just now")
+	ErrHands          = errors.New("hands that are not as many as vote")
+	ErrPhone          = errors.New("no telephone number")
+	ErrItemLine       = errors.New("no item of an agenda")
+	ErrNoTitles       = errors.New("no titles yet")
+	ErrUnit           = errors.New("no unit of the meeting")
+	ErrNoVotes        = errors.New("no votes were typed")
+	ErrNoMeetings     = errors.New("there is no meeting yet")
+	ErrNotOne         = errors.New("no meeting is under the cursor")
 )
 
 // errorSentences holds the sentences for input errors, for errors of package
@@ -164,15 +164,15 @@ var errorSentences = map[error]lang.Text{
 		"“%v” không phải là đơn vị của Hội nghị: chọn từ danh sách, hoặc để trống.",
 		"“%v” is no member: choose one of the list, or leave it empty.",
 	},
-	ErrNoVotes:    {"Hãy gõ số đồng ý trước, như 12, rồi ↓ và số không đồng ý.", "First type how many are in favour, such as 12, then ↓ and those against."},
-	ErrNoMeetings: {"Chưa có hội nghị nào.", "There is no meeting yet."},
-	ErrNotOne:     {"Chọn một hội nghị trong danh sách trước.", "Choose a meeting of the list first."},
-	ErrByHand:     {"Chuột không ghi việc này: hãy nhấn phím.", "No click records this: press the key."},
-	ErrMended:     {"Vừa có phiếu được nhập hoặc sửa ở máy khác: xem lại rồi công bố.", "Ballot papers were entered or corrected at another device just now: look again, then declare."},
-	ErrNobodyIn:   {"Chưa mời máy khác.", "No other device has been invited."},
-	ErrSeats:      {"Đủ người rồi. Cho bớt một người ra trước.", "There are no more seats: send somebody away first."},
-	ErrTooMuch:    {"Đoạn dán quá dài nên đã bỏ: dán đoạn ngắn hơn.", "That paste is too long, and was left out: paste a shorter part."},
-	ErrRehearsal:  {"Đang diễn tập: về danh sách Hội nghị trước.", "This is a rehearsal: go back to the list of meetings first."},
+	ErrNoVotes:        {"Hãy gõ số đồng ý trước, như 12, rồi ↓ và số không đồng ý.", "First type how many are in favour, such as 12, then ↓ and those against."},
+	ErrNoMeetings:     {"Chưa có hội nghị nào.", "There is no meeting yet."},
+	ErrNotOne:         {"Chọn một hội nghị trong danh sách trước.", "Choose a meeting of the list first."},
+	ErrByHand:         {"Chuột không ghi việc này: hãy nhấn phím.", "No click records this: press the key."},
+	ErrPapersChanged:  {"Vừa có phiếu được nhập hoặc sửa ở máy khác: xem lại rồi công bố.", "Ballot papers were entered or corrected at another device just now: look again, then declare."},
+	ErrNobodyIn:       {"Chưa mời máy khác.", "No other device has been invited."},
+	ErrTooManyDevices: {"Đủ người rồi. Cho bớt một người ra trước.", "There are no more seats: send somebody away first."},
+	ErrTooMuch:        {"Đoạn dán quá dài nên đã bỏ: dán đoạn ngắn hơn.", "That paste is too long, and was left out: paste a shorter part."},
+	ErrRehearsal:      {"Đang diễn tập: về danh sách Hội nghị trước.", "This is a rehearsal: go back to the list of meetings first."},
 
 	meeting.ErrNotRunning: {"Hội nghị chưa khai mạc (màn hình 1, Enter).", "The meeting has not begun (screen 1, Enter)."},
 	meeting.ErrAdjourned: {
@@ -267,7 +267,7 @@ func refusalDetails(l lang.Lang, err error, n int) []any {
 			args[i] = refusal.Details[i]
 		}
 		if p, ok := args[i].(meeting.Points); ok {
-			args[i] = Points(l, p)
+			args[i] = FormatPoints(l, p)
 		}
 	}
 	return args
@@ -275,7 +275,7 @@ func refusalDetails(l lang.Lang, err error, n int) []any {
 
 // InvalidPaperReason translates a reason from package tally for which a ballot
 // paper is invalid. A reason typed by the tellers is returned unchanged.
-func Reasoned(l lang.Lang, reason string) string {
+func InvalidPaperReason(l lang.Lang, reason string) string {
 	switch reason {
 	case tally.ReasonBoth:
 		return lang.Text{"đánh cả hai ô", "both boxes marked"}.In(l)
@@ -294,7 +294,7 @@ func Reasoned(l lang.Lang, reason string) string {
 // FormatImbalances describes the ways in which the numbers of ballot papers do
 // not balance. For example, "returned>issued" becomes "returned more than
 // issued".
-func Problems(l lang.Lang, problems []string) string {
+func FormatImbalances(l lang.Lang, problems []string) string {
 	labels := map[string]lang.Text{
 		"members":  {"thành viên", "members"},
 		"present":  {"có mặt", "present"},

@@ -139,22 +139,22 @@ func TestFormatImbalances_TranslatesProblemsAndReasons(t *testing.T) {
 	for _, small := range []string{"present", "voters", "issued", "returned"} {
 		for _, large := range []string{"members", "present", "voters", "issued"} {
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-				got := Problems(l, []string{small + ">" + large})
+				got := FormatImbalances(l, []string{small + ">" + large})
 				if strings.ContainsAny(got, "><") || strings.HasPrefix(got, " ") || strings.HasSuffix(got, " ") {
 					t.Errorf("%s>%s: %q", small, large, got)
 				}
 			}
 		}
 	}
-	if got := Problems(lang.Vietnamese, nil); got != "" {
+	if got := FormatImbalances(lang.Vietnamese, nil); got != "" {
 		t.Error(got)
 	}
 	for _, reason := range []string{tally.ReasonBoth, tally.ReasonOverMarked, tally.ReasonBlank} {
-		if Reasoned(lang.Vietnamese, reason) == reason {
+		if InvalidPaperReason(lang.Vietnamese, reason) == reason {
 			t.Errorf("%s is not translated", reason)
 		}
 	}
-	if Reasoned(lang.English, "bị rách") != "bị rách" {
+	if InvalidPaperReason(lang.English, "bị rách") != "bị rách" {
 		t.Error("a reason typed by the tellers was changed")
 	}
 }

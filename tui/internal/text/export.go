@@ -10,40 +10,40 @@ import (
 
 // Texts for exporting documents.
 var (
-	PapersGroup  = lang.Text{"Văn bản", "Papers"}
-	FormatsGroup = lang.Text{"Định dạng", "Formats"}
-	SetBefore    = lang.Text{"In trước hội nghị", "To print before the meeting"}
-	SetSign      = lang.Text{"Để ký", "To sign"}
-	SetSend      = lang.Text{"Để gửi", "To send"}
-	SetSingle    = lang.Text{"Chọn từng văn bản, định dạng…", "Choose papers and formats…"}
-	SetCount     = lang.Text{"%d loại văn bản", "%d kind(s) of papers"}
-	SetEmpty     = lang.Text{"Chưa có văn bản nào trong bộ này.", "There is nothing yet in these papers."}
-	SetLacks     = lang.Text{"+ Bổ sung: %s", "+ To add: %s"}
-	SignedKeep   = lang.Text{"Giữ bản đã ký (tệp quét, ảnh)…", "Keep the signed minutes (scan, photograph)…"}
-	SignedPick   = lang.Text{
+	DocumentsGroup = lang.Text{"Văn bản", "Papers"}
+	FormatsGroup   = lang.Text{"Định dạng", "Formats"}
+	SetBefore      = lang.Text{"In trước hội nghị", "To print before the meeting"}
+	SetSign        = lang.Text{"Để ký", "To sign"}
+	SetSend        = lang.Text{"Để gửi", "To send"}
+	SetSingle      = lang.Text{"Chọn từng văn bản, định dạng…", "Choose papers and formats…"}
+	SetCount       = lang.Text{"%d loại văn bản", "%d kind(s) of papers"}
+	SetEmpty       = lang.Text{"Chưa có văn bản nào trong bộ này.", "There is nothing yet in these papers."}
+	SetLacks       = lang.Text{"+ Bổ sung: %s", "+ To add: %s"}
+	SignedSave     = lang.Text{"Giữ bản đã ký (tệp quét, ảnh)…", "Keep the signed minutes (scan, photograph)…"}
+	SignedPick     = lang.Text{
 		"Chọn tệp quét hoặc ảnh của biên bản đã ký", "Choose the scan or photograph of the signed minutes",
 	}
 	SignedPickNone = lang.Text{"Gõ đường dẫn của tệp quét (PDF, JPG, PNG)", "Type the path of the scan (PDF, JPG, PNG)"}
-	SignedKeeping  = lang.Text{"Đang chép tệp…", "Copying the file…"}
-	SignedKept     = lang.Text{
+	SignedSaving   = lang.Text{"Đang chép tệp…", "Copying the file…"}
+	SignedSaved    = lang.Text{
 		"Đã giữ bản đã ký bên cạnh các văn bản: %s.", "The signed minutes are kept beside the papers: %s.",
 	}
-	Copies         = lang.Text{"in %d bản", "print %d"}
-	ExportingOf    = lang.Text{"Đang xuất văn bản: %d trên %d tệp…", "Exporting: %d of %d files…"}
-	ExportingPaper = lang.Text{"Đang ghi: %s; sau đó còn %d loại văn bản…", "Writing: %s; %d kinds of papers to go…"}
-	ExportingLast  = lang.Text{"Đang ghi: %s…", "Writing: %s…"}
-	ExportedNone   = lang.Text{
+	Copies            = lang.Text{"in %d bản", "print %d"}
+	ExportingOf       = lang.Text{"Đang xuất văn bản: %d trên %d tệp…", "Exporting: %d of %d files…"}
+	ExportingDocument = lang.Text{"Đang ghi: %s; sau đó còn %d loại văn bản…", "Writing: %s; %d kinds of papers to go…"}
+	ExportingLast     = lang.Text{"Đang ghi: %s…", "Writing: %s…"}
+	ExportedNone      = lang.Text{
 		"Chưa có gì để xuất trong các văn bản đã chọn.", "There is nothing yet in the papers chosen.",
 	}
 	ExportLacking = lang.Text{
 		"Không ghi, vì chưa có nội dung: %s.", "Not written, since there is nothing in them: %s.",
 	}
-	PaperLacking  = lang.Text{"%s · chưa có", "%s · nothing yet"}
-	PaperBlank    = lang.Text{"danh sách để trống", "names left blank"}
-	PaperTurn     = lang.Text{"văn bản sau", "next paper"}
-	PaperTurnBack = lang.Text{"văn bản trước", "paper before"}
-	PaperOf       = lang.Text{" %d/%d", " %d/%d"}
-	OpenFolder    = lang.Text{"mở thư mục", "open the folder"}
+	DocumentEmpty      = lang.Text{"%s · chưa có", "%s · nothing yet"}
+	DocumentNamesBlank = lang.Text{"danh sách để trống", "names left blank"}
+	DocumentNext       = lang.Text{"văn bản sau", "next paper"}
+	DocumentPrevious   = lang.Text{"văn bản trước", "paper before"}
+	DocumentPosition   = lang.Text{" %d/%d", " %d/%d"}
+	OpenFolder         = lang.Text{"mở thư mục", "open the folder"}
 
 	ExportedWithWarning = lang.Text{"Đã xuất, có cảnh báo", "Exported with a warning"}
 	ShowFiles           = lang.Text{"xem các tệp", "show the files"}
@@ -51,7 +51,7 @@ var (
 
 // DocumentNames maps the command-line name of each document type to its display
 // name.
-var PaperNames = map[string]lang.Text{
+var DocumentNames = map[string]lang.Text{
 	"minutes":     {"Biên bản Hội nghị", "Minutes"},
 	"count":       {"Biên bản kiểm phiếu", "Tellers' report"},
 	"log":         {"Nhật ký nhập phiếu", "Record of ballot papers"},
@@ -150,7 +150,7 @@ var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 
 // EmptyDocumentReason explains why a document of type k has no content. Unless
 // the meeting is closed, it adds what to do about that.
-func Lacking(l lang.Speaker, k paper.Kind, closed bool) string {
+func EmptyDocumentReason(l lang.Speaker, k paper.Kind, closed bool) string {
 	texts := emptyDocumentTexts[k.Lack]
 	if closed {
 		return l.T(texts.reason)
@@ -160,35 +160,35 @@ func Lacking(l lang.Speaker, k paper.Kind, closed bool) string {
 
 // EmptyDocumentReasons joins the EmptyDocumentReason of several document types,
 // each after its command-line name, as in "pledge: the pledge has no text (…)".
-func LackingAll(l lang.Speaker, kinds []paper.Kind, closed bool) string {
+func EmptyDocumentReasons(l lang.Speaker, kinds []paper.Kind, closed bool) string {
 	reasons := make([]string, len(kinds))
 	for i, k := range kinds {
-		reasons[i] = k.Name + ": " + Lacking(l, k, closed)
+		reasons[i] = k.Name + ": " + EmptyDocumentReason(l, k, closed)
 	}
 	return strings.Join(reasons, "; ")
 }
 
 // An EmptyExportError reports that an export wrote no files.
-type NothingError struct {
-	Papers  []string     // the requested documents; empty if all were requested
-	Lacking []paper.Kind // types without content; the others have none in the requested formats
-	Over    bool         // omit the advice, which can no longer be followed
+type EmptyExportError struct {
+	Documents     []string     // the requested documents; empty if all were requested
+	Empty         []paper.Kind // types without content; the others have none in the requested formats
+	MeetingClosed bool         // omit the advice, which can no longer be followed
 }
 
-func (e *NothingError) Error() string { return e.Sentence()[lang.English] }
+func (e *EmptyExportError) Error() string { return e.Sentence()[lang.English] }
 
 // Sentence returns the error as a sentence for the user.
-func (e *NothingError) Sentence() lang.Text {
+func (e *EmptyExportError) Sentence() lang.Text {
 	var sentence lang.Text
 	for i := range sentence {
 		l := lang.Lang(i)
-		documents := cmp.Or(strings.Join(e.Papers, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
-		if len(e.Lacking) == 0 {
+		documents := cmp.Or(strings.Join(e.Documents, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
+		if len(e.Empty) == 0 {
 			sentence[l] = lang.Text{
 				"%s không có bảng để ghi ở định dạng đã chọn.", "There is no table in %s for the formats chosen.",
 			}.In(l, documents)
 		} else {
-			reasons := LackingAll(l, e.Lacking, e.Over)
+			reasons := EmptyDocumentReasons(l, e.Empty, e.MeetingClosed)
 			sentence[l] = lang.Text{
 				"Chưa có gì để ghi vào %s: %s.", "There is nothing yet in %s: %s.",
 			}.In(l, documents, reasons)

@@ -14,8 +14,8 @@ func TestEmptyDocumentReason_CoversEveryType(t *testing.T) {
 			t.Errorf("%s: %v", k.Name, got)
 		}
 	}
-	got := (&NothingError{
-		Papers: []string{"pledge"}, Lacking: []paper.Kind{{Name: "pledge", Lack: paper.NoPledge}}, Over: true,
+	got := (&EmptyExportError{
+		Documents: []string{"pledge"}, Empty: []paper.Kind{{Name: "pledge", Lack: paper.NoPledge}}, MeetingClosed: true,
 	}).Error()
 	if want := "There is nothing yet in pledge: pledge: the pledge has no text."; got != want {
 		t.Errorf("%q, want %q", got, want)

@@ -10,52 +10,52 @@ import (
 
 // Texts of the history dialog.
 var (
-	HistoryName  = lang.Text{"Nhật ký Hội nghị", "History"}
-	HistoryOpen  = lang.Text{"nhật ký Hội nghị", "history"}
-	HistoryAll   = lang.Text{"mọi việc", "everything"}
-	HistoryCount = lang.Text{"%d trên %d", "%d of %d"}
-	HistoryTaken = lang.Text{"đã hoàn tác", "taken back"}
-	HistoryWhen  = lang.Text{"lúc %s", "at %s"}
-	HistoryAt    = lang.Text{"xảy ra %s, ghi %s", "happened %s, recorded %s"}
-	HistoryNext  = lang.Text{"Ctrl+Z sẽ hoàn tác", "Ctrl+Z would undo"}
-	HistoryBy    = lang.Text{"người ghi: %s", "by the %s"}
-	SeatOn       = lang.Text{"%s, máy %s", "%s, on %s"}
-	Fingerprint  = lang.Text{"%d bản ghi, mã %s", "%d event(s), code %s"}
-	EventNumber  = lang.Text{"Việc số %d", "Event no. %d"}
-	EventCode    = lang.Text{"mã %s", "code %s"}
-	UndoOf       = lang.Text{"hoàn tác: %s", "undo: %s"}
-	RedoOf       = lang.Text{"làm lại: %s", "redo: %s"}
+	HistoryName      = lang.Text{"Nhật ký Hội nghị", "History"}
+	HistoryOpen      = lang.Text{"nhật ký Hội nghị", "history"}
+	HistoryAll       = lang.Text{"mọi việc", "everything"}
+	HistoryCount     = lang.Text{"%d trên %d", "%d of %d"}
+	HistoryUndone    = lang.Text{"đã hoàn tác", "taken back"}
+	HistoryWhen      = lang.Text{"lúc %s", "at %s"}
+	HistoryAt        = lang.Text{"xảy ra %s, ghi %s", "happened %s, recorded %s"}
+	HistoryNext      = lang.Text{"Ctrl+Z sẽ hoàn tác", "Ctrl+Z would undo"}
+	HistoryBy        = lang.Text{"người ghi: %s", "by the %s"}
+	RoleOnMachine    = lang.Text{"%s, máy %s", "%s, on %s"}
+	Fingerprint      = lang.Text{"%d bản ghi, mã %s", "%d event(s), code %s"}
+	EventNumber      = lang.Text{"Việc số %d", "Event no. %d"}
+	EventFingerprint = lang.Text{"mã %s", "code %s"}
+	UndoOf           = lang.Text{"hoàn tác: %s", "undo: %s"}
+	RedoOf           = lang.Text{"làm lại: %s", "redo: %s"}
 )
 
 // Texts that describe the details of an event.
 var (
-	About        = lang.Text{"%s: %s", "%s: %s"}
-	ToldPaper    = lang.Text{"%s %d", "%s %d"}
-	ToldEnds     = lang.Text{"%s (kết thúc mục %s)", "%s (ends %s)"}
-	ToldUnits    = lang.Text{"%d đơn vị (%s)", "%d members (%s)"}
-	ToldNames    = lang.Text{"%d tên (%s)", "%d names (%s)"}
-	ToldCriteria = lang.Text{"%d tiêu chí (%s)", "%d criteria (%s)"}
-	ToldTasks    = lang.Text{"%d việc (%s)", "%d actions (%s)"}
-	ToldPhrases  = lang.Text{"%d câu", "%d text(s)"}
-	ToldSetup    = lang.Text{"%d đơn vị, %d mục, %d danh hiệu", "%d member(s), %d item(s), %d ballot(s)"}
-	ToldPlain    = lang.Text{"%d đơn vị, %d mục", "%d member(s), %d item(s)"}
-	ToldBefore   = lang.Text{"trước %s", "before %s"}
-	ToldLast     = lang.Text{"ở cuối", "at the end"}
-	ToldWas      = lang.Text{"Trước đó", "Before"}
-	ToldNew      = lang.Text{"Mới", "New"}
-	ToldCleared  = lang.Text{"(xóa ghi chép)", "(note cleared)"}
-	ToldOf       = lang.Text{"%s (%s)", "%s (%s)"}
-	ToldVotes    = lang.Text{
+	About          = lang.Text{"%s: %s", "%s: %s"}
+	DetailPaper    = lang.Text{"%s %d", "%s %d"}
+	DetailEnds     = lang.Text{"%s (kết thúc mục %s)", "%s (ends %s)"}
+	DetailMembers  = lang.Text{"%d đơn vị (%s)", "%d members (%s)"}
+	DetailNames    = lang.Text{"%d tên (%s)", "%d names (%s)"}
+	DetailCriteria = lang.Text{"%d tiêu chí (%s)", "%d criteria (%s)"}
+	DetailActions  = lang.Text{"%d việc (%s)", "%d actions (%s)"}
+	DetailPhrases  = lang.Text{"%d câu", "%d text(s)"}
+	DetailSetup    = lang.Text{"%d đơn vị, %d mục, %d danh hiệu", "%d member(s), %d item(s), %d ballot(s)"}
+	DetailPlain    = lang.Text{"%d đơn vị, %d mục", "%d member(s), %d item(s)"}
+	DetailBefore   = lang.Text{"trước %s", "before %s"}
+	DetailLast     = lang.Text{"ở cuối", "at the end"}
+	DetailPrevious = lang.Text{"Trước đó", "Before"}
+	DetailNew      = lang.Text{"Mới", "New"}
+	DetailCleared  = lang.Text{"(xóa ghi chép)", "(note cleared)"}
+	DetailOf       = lang.Text{"%s (%s)", "%s (%s)"}
+	DetailVotes    = lang.Text{
 		"%s: %d đồng ý, %d không đồng ý, %d không ý kiến", "%s: %d in favour, %d against, %d abstained",
 	}
-	ToldAgree = lang.Text{"%s: %d đồng ý, không đếm %d", "%s: %d in favour, %d not counted"}
-	ToldScore = lang.Text{"%s, %s (%s): %s", "%s, %s (%s): %s"}
-	TaskDone  = lang.Text{"đã xong", "done"}
-	TaskOpen  = lang.Text{"chưa xong", "not done"}
+	DetailAgree   = lang.Text{"%s: %d đồng ý, không đếm %d", "%s: %d in favour, %d not counted"}
+	DetailScore   = lang.Text{"%s, %s (%s): %s", "%s, %s (%s): %s"}
+	ActionDone    = lang.Text{"đã xong", "done"}
+	ActionNotDone = lang.Text{"chưa xong", "not done"}
 )
 
 // DeviceRoles names the role of each device that can enter events.
-var Seats = map[string]lang.Text{
+var DeviceRoles = map[string]lang.Text{
 	meeting.SecretarySeat: {"thư ký", "secretary"},
 	meeting.TellerSeat:    {"người kiểm lần hai", "second teller"},
 	meeting.CountSeat:     {"người kiểm phiếu", "teller"},
@@ -67,11 +67,11 @@ var Seats = map[string]lang.Text{
 // write the record, it also names the machine.
 func EnteredBy(l lang.Speaker, e meeting.Event) string {
 	seat, machine := e.EnteredBy()
-	who := l.T(Seats[seat])
+	who := l.T(DeviceRoles[seat])
 	if machine == "" {
 		return who
 	}
-	return l.T(SeatOn, who, machine)
+	return l.T(RoleOnMachine, who, machine)
 }
 
 // Answers names a member's possible answers in a roll-call vote.
@@ -113,7 +113,7 @@ var eventGroups = []struct {
 }
 
 // EventGroups returns the names of the groups of event types.
-func StepGroups() []lang.Text {
+func EventGroups() []lang.Text {
 	out := make([]lang.Text, len(eventGroups))
 	for i, g := range eventGroups {
 		out[i] = g.name
@@ -123,7 +123,7 @@ func StepGroups() []lang.Text {
 
 // EventGroupIndex returns the index in EventGroups of the group that contains
 // the event type kind, or -1 if the type is unknown.
-func StepGroup(kind string) int {
+func EventGroupIndex(kind string) int {
 	for i, g := range eventGroups {
 		if _, ok := g.names[withoutVersion(kind)]; ok {
 			return i
@@ -134,9 +134,9 @@ func StepGroup(kind string) int {
 
 // EventName returns the display name of the event with payload b. For an
 // unknown type it returns the stored type name.
-func Step(l lang.Speaker, b meeting.Body) string {
+func EventName(l lang.Speaker, b meeting.Body) string {
 	kind := meeting.ListedKind(b.Kind())
-	if i := StepGroup(kind); i >= 0 {
+	if i := EventGroupIndex(kind); i >= 0 {
 		return l.T(eventGroups[i].names[withoutVersion(kind)])
 	}
 	return kind

@@ -4,11 +4,11 @@ import "thuky/meeting/lang"
 
 // Texts about the letterheads and signatures of documents.
 var (
-	PaperNo          = lang.Text{"Số biên bản", "Number of the minutes"}
-	PaperNoHint      = lang.Text{"Để trống: chừa chỗ ghi tay.", "Left empty: room to write it in by hand."}
-	ProposalNo       = lang.Text{"Số Tờ trình", "Number of the proposal"}
-	ProposalDate     = lang.Text{"Ngày Tờ trình", "Date of the proposal"}
-	ProposalDateHint = lang.Text{
+	MinutesNumber     = lang.Text{"Số biên bản", "Number of the minutes"}
+	MinutesNumberHint = lang.Text{"Để trống: chừa chỗ ghi tay.", "Left empty: room to write it in by hand."}
+	ProposalNo        = lang.Text{"Số Tờ trình", "Number of the proposal"}
+	ProposalDate      = lang.Text{"Ngày Tờ trình", "Date of the proposal"}
+	ProposalDateHint  = lang.Text{
 		"Như %s; để trống thì ghi tay khi ký.", "Such as %s; empty, it is written in by hand.",
 	}
 	ProposalSubject = lang.Text{"Trích yếu Tờ trình", "Subject of the proposal"}

@@ -14,6 +14,6 @@ var (
 	Attached     = lang.Text{"Tài liệu kèm theo", "Attached, one to a line"}
 	AbsentName   = lang.Text{"nêu tên người vắng hay không", "name the absent, or only count them"}
 	AbsentOnes   = lang.Text{"Người vắng", "The absent"}
-	AbsentTold   = map[bool]lang.Text{false: {"nêu tên", "are named"}, true: {"chỉ ghi số lượng", "are only counted"}}
+	AbsentStyles = map[bool]lang.Text{false: {"nêu tên", "are named"}, true: {"chỉ ghi số lượng", "are only counted"}}
 	AbsentHint   = lang.Text{"Trong biên bản, cả những lần họp sau.", "In these minutes, and in those that follow."}
 )

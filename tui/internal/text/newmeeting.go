@@ -10,17 +10,17 @@ import (
 
 // Texts of the steps that create a meeting.
 var (
-	KindPick   = lang.Text{"Hội nghị loại nào?", "What kind of meeting?"}
-	KindOfList = lang.Text{"Những người trong danh sách họp gì?", "What do the people on this list meet for?"}
-	NewBody    = lang.Text{"Cơ quan, tổ chức", "Organisation"}
-	QuorumHint = lang.Text{
+	MeetingTypePick   = lang.Text{"Hội nghị loại nào?", "What kind of meeting?"}
+	MeetingTypeOfList = lang.Text{"Những người trong danh sách họp gì?", "What do the people on this list meet for?"}
+	NewOrganisation   = lang.Text{"Cơ quan, tổ chức", "Organisation"}
+	QuorumHint        = lang.Text{
 		"2/3; > 1/2 (quá nửa); 5 (người); 1/5, ít nhất 10.",
 		"1/2; > 1/2 (more than half); 5 (members); 1/5, at least 10.",
 	}
-	BodyTip = lang.Text{
+	OrganisationTip = lang.Text{
 		"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "As the papers are to name it, such as Riverside Chess Club.",
 	}
-	ClusterTip = lang.Text{
+	EmulationGroupTip = lang.Text{
 		"Như Cụm thi đua số 1, Khối thi đua các sở, ngành.",
 		"As the papers are to name it, such as Riverside Chess Club.",
 	}
@@ -50,20 +50,20 @@ var (
 
 // MeetingPeriod returns a phrase such as "for 2021" for a yearly meeting, and
 // one with the date for any other.
-func When(s meeting.Summary) lang.Text {
+func MeetingPeriod(s meeting.Summary) lang.Text {
 	if s.Form.Every == meeting.Yearly {
 		return lang.Text{"Năm %d", "for %d"}.With(s.Year)
 	}
-	return lang.Text{"Ngày %s", "on %s"}.With(DayOf(s))
+	return lang.Text{"Ngày %s", "on %s"}.With(YearOrDate(s))
 }
 
 // YearOrDate returns the year of a yearly meeting and the date of any other. It
 // distinguishes meetings with the same name.
-func DayOf(s meeting.Summary) string {
+func YearOrDate(s meeting.Summary) string {
 	if s.Form.Every == meeting.Yearly {
 		return strconv.Itoa(s.Year)
 	}
-	return Day(s.Locale, s.Start)
+	return FormatDate(s.Locale, s.Start)
 }
 
 // Outdated describes why the regulation that a rule comes from is out of date.
@@ -95,38 +95,38 @@ var (
 	RosterPick  = lang.Text{
 		"Chọn tệp, hoặc dán đường dẫn rồi Enter", "Choose a file, or paste its path and press Enter",
 	}
-	RosterTake     = lang.Text{"lấy danh sách đơn vị, điểm từ tệp", "take members and scores from a file"}
+	RosterImport   = lang.Text{"lấy danh sách đơn vị, điểm từ tệp", "take members and scores from a file"}
 	RosterMembers  = lang.Text{"lấy danh sách đơn vị từ tệp", "take members from a file"}
 	RosterReading  = lang.Text{"Đang đọc %s…", "Reading %s…"}
 	RosterQuestion = lang.Text{"Lấy các dòng không có lỗi? [c/K]", "Take the rows without problems? [y/N]"}
 	RosterNothing  = lang.Text{
 		"Tệp không có gì mới so với hội nghị.", "The file says nothing that the meeting does not have.",
 	}
-	RosterTaken = lang.Text{"Đã lấy %d đơn vị mới, cập nhật %d.", "%d member(s) taken, %d updated."}
-	RosterInto  = lang.Text{
+	RosterImported = lang.Text{"Đã lấy %d đơn vị mới, cập nhật %d.", "%d member(s) taken, %d updated."}
+	RosterInto     = lang.Text{
 		"Cập nhật hội nghị đang chuẩn bị: %s", "This updates the meeting that is being prepared: %s",
 	}
-	RosterMakes     = lang.Text{"Lập hội nghị mới: %s", "This makes a new meeting: %s"}
-	RosterCount     = lang.Text{"%d dòng: %d lấy", "%d row(s): %d taken"}
-	RosterUpdated   = lang.Text{"%d cập nhật", "%d updated"}
-	RosterSame      = lang.Text{"%d như cũ", "%d unchanged"}
-	RosterOut       = lang.Text{"%d bỏ (%s)", "%d left out (%s)"}
-	RosterFaulty    = lang.Text{"có lỗi", "with problems"}
-	RosterSource    = lang.Text{"trang “%s”", "sheet “%s”"}
-	RosterSheets    = lang.Text{"các trang khác có danh sách: %s", "other sheets with a list: %s"}
-	RosterUnread    = lang.Text{"trang không có cột đơn vị: %s", "sheets without a column of members: %s"}
-	RosterUnseen    = lang.Text{"trang ẩn, không lấy: %s", "hidden sheets, not taken: %s"}
-	RosterHidden    = lang.Text{"cột ẩn, không lấy: %s", "hidden columns, not taken: %s"}
-	RosterSheetFlag = lang.Text{"Chọn trang khác: --sheet TÊN-TRANG", "To take another sheet: --sheet NAME"}
-	RosterBare      = lang.Text{
+	RosterMakes         = lang.Text{"Lập hội nghị mới: %s", "This makes a new meeting: %s"}
+	RosterCount         = lang.Text{"%d dòng: %d lấy", "%d row(s): %d taken"}
+	RosterUpdated       = lang.Text{"%d cập nhật", "%d updated"}
+	RosterSame          = lang.Text{"%d như cũ", "%d unchanged"}
+	RosterOut           = lang.Text{"%d bỏ (%s)", "%d left out (%s)"}
+	RosterInvalid       = lang.Text{"có lỗi", "with problems"}
+	RosterSource        = lang.Text{"trang “%s”", "sheet “%s”"}
+	RosterWorksheets    = lang.Text{"các trang khác có danh sách: %s", "other sheets with a list: %s"}
+	RosterUnread        = lang.Text{"trang không có cột đơn vị: %s", "sheets without a column of members: %s"}
+	RosterUnseen        = lang.Text{"trang ẩn, không lấy: %s", "hidden sheets, not taken: %s"}
+	RosterHidden        = lang.Text{"cột ẩn, không lấy: %s", "hidden columns, not taken: %s"}
+	RosterWorksheetFlag = lang.Text{"Chọn trang khác: --sheet TÊN-TRANG", "To take another sheet: --sheet NAME"}
+	RosterBare          = lang.Text{
 		"%d dòng chỉ có tên, lấy làm đơn vị: %s", "%d row(s) with a name alone, taken for members: %s",
 	}
-	RosterBareMark = lang.Text{"(chỉ có tên)", "(a name alone)"}
-	RosterDoubtful = lang.Text{"%d dòng %s, không lấy: %s", "%d row(s) not taken (%s): %s"}
-	RosterMeans    = lang.Text{"←→ cột này là:", "←→ this column is:"}
-	RosterSure     = lang.Text{"Enter lần nữa: lấy phần còn lại.", "Enter again takes the rest."}
-	RosterCode     = lang.Text{"bảng mã %s, như “%s”", "encoding %s, as in “%s”"}
-	RosterComputed = lang.Text{
+	RosterBareMark       = lang.Text{"(chỉ có tên)", "(a name alone)"}
+	RosterDoubtful       = lang.Text{"%d dòng %s, không lấy: %s", "%d row(s) not taken (%s): %s"}
+	RosterMeans          = lang.Text{"←→ cột này là:", "←→ this column is:"}
+	RosterSure           = lang.Text{"Enter lần nữa: lấy phần còn lại.", "Enter again takes the rest."}
+	RosterEncodingSample = lang.Text{"bảng mã %s, như “%s”", "encoding %s, as in “%s”"}
+	RosterComputed       = lang.Text{
 		"%d ô là công thức, lấy kết quả đã lưu trong tệp",
 		"%d cell(s) with a formula, taken as the value saved in the file",
 	}
@@ -137,8 +137,8 @@ var (
 		"điểm lấy ở cột “%s”; dòng nào trống ở đó thì lấy ở %s",
 		"the score is that in “%s”, and where that is empty, in %s",
 	}
-	RosterMaxHeld = lang.Text{"“%s”: giữ mức của hội nghị, %s", "“%s”: as the meeting has it, %s"}
-	RosterRounded = lang.Text{
+	RosterMaxUnchanged = lang.Text{"“%s”: giữ mức của hội nghị, %s", "“%s”: as the meeting has it, %s"}
+	RosterRounded      = lang.Text{
 		"%d điểm có hơn hai số lẻ, làm tròn đến hai số lẻ", "%d score(s) rounded to two decimals",
 	}
 	RosterLeftOut = lang.Text{"✗ không lấy cột “%s”", "✗ column not taken: “%s”"}
@@ -146,16 +146,16 @@ var (
 		"Chưa biết cột nào là tên đơn vị: đến cột ấy, nhấn 1.",
 		"No column is known as the members': go to it and press 1.",
 	}
-	RosterAdds  = lang.Text{"Thêm tiêu chí mới: %s", "New criteria: %s"}
-	RosterNoMax = lang.Text{"không có mức tối đa", "no maximum"}
-	RosterMax   = lang.Text{"tối đa %s", "at most %s"}
-	RosterKept  = lang.Text{"giữ nguyên, không có trong tệp: %s", "kept, not in the file: %s"}
-	RosterMoved = lang.Text{
+	RosterAdds      = lang.Text{"Thêm tiêu chí mới: %s", "New criteria: %s"}
+	RosterNoMax     = lang.Text{"không có mức tối đa", "no maximum"}
+	RosterMax       = lang.Text{"tối đa %s", "at most %s"}
+	RosterNotInFile = lang.Text{"giữ nguyên, không có trong tệp: %s", "kept, not in the file: %s"}
+	RosterMoved     = lang.Text{
 		"thứ tự đơn vị trong tệp khác hội nghị: giữ thứ tự của hội nghị",
 		"the file lists the members in another order: that of the meeting stays",
 	}
-	RosterHeld = lang.Text{"(hội nghị ghi “%s”, giữ nguyên)", "(“%s” in the meeting, which stays)"}
-	RosterLike = lang.Text{
+	RosterExistingName = lang.Text{"(hội nghị ghi “%s”, giữ nguyên)", "(“%s” in the meeting, which stays)"}
+	RosterLike         = lang.Text{
 		"cùng điện thoại hoặc người đại diện với “%s”, không có trong tệp: nếu là đơn vị ấy đổi tên thì bỏ, sửa tên trước",
 		"the same telephone or representative as “%s”, which is not in the file: if that is the same member under a new name, leave, and rename it first",
 	}

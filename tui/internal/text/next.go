@@ -7,7 +7,7 @@ import (
 
 // Labels for the next step that the program suggests to the secretary.
 var (
-	NotSaid        = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
+	NotEntered     = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
 	DuePlace       = lang.Text{"Ghi địa điểm họp", "Say where the meeting is"}
 	DueChair       = lang.Text{"Ghi người chủ trì", "Name the chair"}
 	DueSecretary   = lang.Text{"Ghi thư ký", "Name the secretary"}
@@ -24,39 +24,39 @@ var (
 	DueNote        = lang.Text{
 		"Ghi biên bản lần trước được thông qua thế nào", "Note how the last minutes were approved",
 	}
-	DueDirective  = lang.Text{"Ghi ý kiến chỉ đạo", "Note what the meeting is told to do"}
-	DueMore       = lang.Text{"Đề cử thêm: %s", "Nominate another: %s"}
-	DuePapers     = lang.Text{"In phiếu, danh sách ký", "Print ballots, attendance sheet"}
-	DueQuorum     = lang.Text{"Chưa đủ số để họp", "No quorum"}
-	DueAgain      = lang.Text{"Bỏ phiếu lại: %s", "Vote again: %s"}
-	DueAgainMark  = lang.Text{"%s (nhắc lại)", "%s (once more)"}
-	DueElected    = lang.Text{"Công bố trúng cử, không bỏ phiếu: %s", "Declare elected unopposed: %s"}
-	CountAgain    = lang.Text{"Điểm danh lại", "Count again who is here"}
-	DueItem       = lang.Text{"Bắt đầu mục %s: %s", "Begin item %s: %s"}
-	DueAttendance = lang.Text{"Điểm danh", "Take the attendance"}
-	DueAll        = lang.Text{"Cả %d đơn vị có mặt", "All %d are present"}
-	DueMotion     = lang.Text{"Biểu quyết: %s", "Put the motion: %s"}
-	DueSpeechNote = lang.Text{"Ghi ý kiến của %s", "Note what %s says"}
-	DueSpeechEnd  = lang.Text{"%s nói xong", "%s has finished"}
-	DueSpeech     = lang.Text{"Mời %s phát biểu", "Invite %s to speak"}
-	DueNominate   = lang.Text{"Đề cử %s", "Nominate for %s"}
-	DueList       = lang.Text{"Chốt danh sách %s: %d", "Close the list for %s: %d"}
-	DueVote       = lang.Text{"Bỏ phiếu %s", "Open the vote on %s"}
-	DueSeats      = lang.Text{"Xử lý chỉ tiêu còn lại của %s", "Settle the open seats for %s"}
-	DueIssue      = lang.Text{"Phát phiếu: %s", "Give out the papers: %s"}
-	DueCount      = lang.Text{"Kiểm phiếu: %s", "Count: %s"}
-	DueVotes      = lang.Text{"Ghi biểu quyết: %s", "Enter the votes: %s"}
-	DueCompare    = lang.Text{"So hai lần kiểm: %s", "Compare the two counts: %s"}
-	DueResult     = lang.Text{"Công bố kết quả: %s", "Declare the result: %s"}
-	DueHeads      = lang.Text{"Ghi Trưởng, Phó năm sau", "Name next year's heads"}
-	DuePledge     = lang.Text{"%d đơn vị ký giao ước", "%d sign the pledge"}
-	DueUnsigned   = lang.Text{"Giao ước: %d đơn vị chưa ký", "The pledge: %d have not signed"}
-	DueAbsent     = lang.Text{"%d đơn vị chưa điểm danh", "%d are not marked as present or absent"}
-	DueClose      = lang.Text{"Bế mạc", "Close the meeting"}
-	DueNotice     = lang.Text{"In thông báo kết luận để ký", "Print the conclusions to sign"}
-	DueMinutes    = lang.Text{"In biên bản để ký", "Print the minutes to sign"}
-	DueSign       = lang.Text{"Biên bản đã ký", "The minutes are signed"}
-	DueHandOver   = lang.Text{"Bàn giao", "Hand over"}
+	DueDirective      = lang.Text{"Ghi ý kiến chỉ đạo", "Note what the meeting is told to do"}
+	DueMore           = lang.Text{"Đề cử thêm: %s", "Nominate another: %s"}
+	DuePrintDocuments = lang.Text{"In phiếu, danh sách ký", "Print ballots, attendance sheet"}
+	DueQuorum         = lang.Text{"Chưa đủ số để họp", "No quorum"}
+	DueAgain          = lang.Text{"Bỏ phiếu lại: %s", "Vote again: %s"}
+	DueAgainMark      = lang.Text{"%s (nhắc lại)", "%s (once more)"}
+	DueElected        = lang.Text{"Công bố trúng cử, không bỏ phiếu: %s", "Declare elected unopposed: %s"}
+	CountAgain        = lang.Text{"Điểm danh lại", "Count again who is here"}
+	DueItem           = lang.Text{"Bắt đầu mục %s: %s", "Begin item %s: %s"}
+	DueAttendance     = lang.Text{"Điểm danh", "Take the attendance"}
+	DueAll            = lang.Text{"Cả %d đơn vị có mặt", "All %d are present"}
+	DueMotion         = lang.Text{"Biểu quyết: %s", "Put the motion: %s"}
+	DueSpeechNote     = lang.Text{"Ghi ý kiến của %s", "Note what %s says"}
+	DueSpeechEnd      = lang.Text{"%s nói xong", "%s has finished"}
+	DueSpeech         = lang.Text{"Mời %s phát biểu", "Invite %s to speak"}
+	DueNominate       = lang.Text{"Đề cử %s", "Nominate for %s"}
+	DueList           = lang.Text{"Chốt danh sách %s: %d", "Close the list for %s: %d"}
+	DueVote           = lang.Text{"Bỏ phiếu %s", "Open the vote on %s"}
+	DueSeats          = lang.Text{"Xử lý chỉ tiêu còn lại của %s", "Settle the open seats for %s"}
+	DueIssue          = lang.Text{"Phát phiếu: %s", "Give out the papers: %s"}
+	DueCount          = lang.Text{"Kiểm phiếu: %s", "Count: %s"}
+	DueVotes          = lang.Text{"Ghi biểu quyết: %s", "Enter the votes: %s"}
+	DueCompare        = lang.Text{"So hai lần kiểm: %s", "Compare the two counts: %s"}
+	DueResult         = lang.Text{"Công bố kết quả: %s", "Declare the result: %s"}
+	DueHeads          = lang.Text{"Ghi Trưởng, Phó năm sau", "Name next year's heads"}
+	DuePledge         = lang.Text{"%d đơn vị ký giao ước", "%d sign the pledge"}
+	DueUnsigned       = lang.Text{"Giao ước: %d đơn vị chưa ký", "The pledge: %d have not signed"}
+	DueAbsent         = lang.Text{"%d đơn vị chưa điểm danh", "%d are not marked as present or absent"}
+	DueClose          = lang.Text{"Bế mạc", "Close the meeting"}
+	DueNotice         = lang.Text{"In thông báo kết luận để ký", "Print the conclusions to sign"}
+	DueMinutes        = lang.Text{"In biên bản để ký", "Print the minutes to sign"}
+	DueSign           = lang.Text{"Biên bản đã ký", "The minutes are signed"}
+	DueHandOver       = lang.Text{"Bàn giao", "Hand over"}
 )
 
 // DueSetUp holds the next-step label for each setup topic of a new meeting.
@@ -70,7 +70,7 @@ var (
 		meeting.AskBallots: {"Xem, sửa danh hiệu, thể lệ", "Look over what is voted on"},
 		meeting.AskPapers:  {"Xem, sửa phần đầu văn bản", "Look over quorum and papers"},
 	}
-	Unsaid = map[string]lang.Text{
+	MissingTopics = map[string]lang.Text{
 		string(meeting.AskMembers):    {"đơn vị", "members"},
 		string(meeting.AskPeople):     {"khách mời", "guests"},
 		string(meeting.AskAgenda):     {"nghị trình", "agenda"},

@@ -129,7 +129,7 @@ var (
 	ClockLeft    = lang.Text{"Thời gian còn lại", "Time left"}
 	ClockWarn    = lang.Text{"Sắp hết thời gian", "Time is nearly up"}
 	ClockOver    = lang.Text{"(quá %s)", "(over by %s)"}
-	ClockHeld    = lang.Text{"Tạm dừng", "Paused"}
+	ClockPaused  = lang.Text{"Tạm dừng", "Paused"}
 )
 
 // SpeechStates names the states of a speech.

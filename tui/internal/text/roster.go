@@ -17,10 +17,10 @@ import (
 // A RosterRow is one entry in the preview of a member list that is about to be
 // imported.
 type RosterRow struct {
-	Line  int  // line in the file; 0 if the entry is not about a row
-	Bad   bool // the row, or one of its cells, cannot be imported
-	Out   bool // the row is skipped because it is not a member
-	Doubt bool // it is uncertain whether the row is a member
+	Line       int  // line in the file; 0 if the entry is not about a row
+	HasProblem bool // the row, or one of its cells, cannot be imported
+	Skipped    bool // the row is skipped because it is not a member
+	Doubtful   bool // it is uncertain whether the row is a member
 
 	// Text returns a line about the row, then an indented line for each change
 	// or problem. The text of a whole list can be far larger than its file, so
@@ -34,7 +34,7 @@ func fixedText(lines ...string) func() []string { return func() []string { retur
 // RosterHeader returns the first lines of the import preview: where the members
 // were found and how each column is used. Each list in it shows at most
 // maxNames names, then the number of the rest.
-func RosterHead(l lang.Speaker, p roster.Plan, maxNames int) []string {
+func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	list := func(names []string, separator string) string { return joinAtMost(l, names, maxNames, separator) }
 	r := p.Roster
 	var facts []string
@@ -44,7 +44,7 @@ func RosterHead(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	}
 	others := slices.DeleteFunc(slices.Clone(r.Sheets), func(s string) bool { return s == r.Sheet })
 	if len(others) > 0 {
-		add(RosterSheets, list(others, ", "))
+		add(RosterWorksheets, list(others, ", "))
 	}
 	for _, l := range []struct {
 		format lang.Text
@@ -55,7 +55,7 @@ func RosterHead(l lang.Speaker, p roster.Plan, maxNames int) []string {
 		}
 	}
 	if word := firstAccentedWord(r); word != "" && r.Encoding != "" && r.Encoding != "utf-8" {
-		add(RosterCode, r.Encoding, word)
+		add(RosterEncodingSample, r.Encoding, word)
 	}
 	if r.Computed > 0 {
 		add(RosterComputed, r.Computed)
@@ -93,9 +93,9 @@ func RosterHead(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	for _, m := range p.Maxima {
 		maximum := l.T(RosterNoMax)
 		if m.Held > 0 {
-			maximum = l.T(RosterMax, Points(l.Speaks(), m.Held))
+			maximum = l.T(RosterMax, FormatPoints(l.Speaks(), m.Held))
 		}
-		add(RosterMaxHeld, m.Title, maximum)
+		add(RosterMaxUnchanged, m.Title, maximum)
 	}
 	rounded := 0
 	for _, e := range p.Entries {
@@ -108,11 +108,11 @@ func RosterHead(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	if rounded > 0 {
 		add(RosterRounded, rounded)
 	}
-	header := []string{Capital(strings.Join(facts, " · "))}
+	header := []string{Capitalise(strings.Join(facts, " · "))}
 	if added := p.Added(); len(added) > 0 {
 		var names []string
 		for _, c := range added {
-			names = append(names, CriterionAdded(l, c))
+			names = append(names, DescribeNewCriterion(l, c))
 		}
 		header = append(header, l.T(RosterAdds, list(names, "; ")))
 	}
@@ -152,7 +152,7 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 			reasons = append(reasons, reason)
 		}
 	}
-	skip(l.T(RosterFaulty), p.Count(roster.Refused))
+	skip(l.T(RosterInvalid), p.Count(roster.Refused))
 	for _, left := range p.Roster.Left {
 		skip(l.T(left.Why.Words()), 1)
 	}
@@ -208,10 +208,10 @@ func joinAtMost(l lang.Speaker, names []string, maxNames int, separator string) 
 
 // DescribeNewCriterion returns the name, type and maximum of a scoring
 // criterion that an import will add.
-func CriterionAdded(l lang.Speaker, c meeting.Criterion) string {
+func DescribeNewCriterion(l lang.Speaker, c meeting.Criterion) string {
 	maximum := l.T(RosterNoMax)
 	if c.Max > 0 {
-		maximum = l.T(RosterMax, Points(l.Speaks(), c.Max))
+		maximum = l.T(RosterMax, FormatPoints(l.Speaks(), c.Max))
 	}
 	return c.Name + " (" + l.T(CriterionKinds[c.Kind]) + ", " + maximum + ")"
 }
@@ -219,10 +219,10 @@ func CriterionAdded(l lang.Speaker, c meeting.Criterion) string {
 // RosterPreview yields the whole preview line by line, and whether each line is
 // about something that is not imported. It names the flag for another
 // worksheet.
-func RosterPage(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
-	head := RosterHead(l, p, math.MaxInt)
+func RosterPreview(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
+	head := RosterHeader(l, p, math.MaxInt)
 	if len(p.Roster.Sheets) > 1 {
-		head = append(head, l.T(RosterSheetFlag))
+		head = append(head, l.T(RosterWorksheetFlag))
 	}
 	foot := append(RosterDoubts(l, p, math.MaxInt), RosterCounts(l, p))
 	rows := slices.Concat(
@@ -231,7 +231,7 @@ func RosterPage(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 	return func(yield func(string, bool) bool) {
 		for _, row := range rows {
 			for _, line := range row.Text() {
-				if !yield(line, row.Bad) {
+				if !yield(line, row.HasProblem) {
 					return
 				}
 			}
@@ -246,40 +246,40 @@ func RosterPage(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	var out []RosterRow
 	for _, c := range p.LeftOut {
-		lines := fixedText(Capital(l.T(RosterLeftOut, c.Title)), "    "+l.T(c.Why.Words()))
-		out = append(out, RosterRow{Text: lines, Bad: true})
+		lines := fixedText(Capitalise(l.T(RosterLeftOut, c.Title)), "    "+l.T(c.Why.Words()))
+		out = append(out, RosterRow{Text: lines, HasProblem: true})
 	}
 	for i, e := range p.Entries {
 		lines := func() []string { return entryLines(l, &p, p.Entries[i], public) }
-		out = append(out, RosterRow{Line: e.Line, Text: lines, Bad: len(e.Problems) > 0, Doubt: e.Bare})
+		out = append(out, RosterRow{Line: e.Line, Text: lines, HasProblem: len(e.Problems) > 0, Doubtful: e.Bare})
 	}
 	for _, left := range p.Roster.Left {
-		lines := []string{Capital(RosterLeftLine(l, left))}
+		lines := []string{Capitalise(RosterSkippedLine(l, left))}
 		if left.Differs != nil {
 			lines = append(lines, "    "+l.T(left.Differs.Words()))
 		}
 		row := RosterRow{
 			Line: left.Line, Text: fixedText(lines...),
-			Bad: left.Differs != nil, Out: true, Doubt: slices.Contains(roster.Doubtful, left.Why),
+			HasProblem: left.Differs != nil, Skipped: true, Doubtful: slices.Contains(roster.Doubtful, left.Why),
 		}
 		if left.Why != roster.Blank {
 			out = append(out, row)
 		}
 	}
 	slices.SortStableFunc(out, func(a, b RosterRow) int { return a.Line - b.Line })
-	add := func(text string) { out = append(out, RosterRow{Text: fixedText(Capital(text))}) }
+	add := func(text string) { out = append(out, RosterRow{Text: fixedText(Capitalise(text))}) }
 	if p.Moved {
 		add(l.T(RosterMoved))
 	}
 	for _, unit := range p.Kept {
-		add(l.T(RosterKept, unit))
+		add(l.T(RosterNotInFile, unit))
 	}
 	return out
 }
 
 // RosterSkippedLine describes a row that is not a member, and what it appears
 // to be instead.
-func RosterLeftLine(l lang.Speaker, left roster.Left) string {
+func RosterSkippedLine(l lang.Speaker, left roster.Left) string {
 	return l.T(RosterLeft, left.Line, name.Normalize(left.Text), left.Why.Words())
 }
 
@@ -326,7 +326,7 @@ func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bo
 		label = e.Representative.Honorific + " " + label
 	}
 	if e.Held != "" && e.Held != e.Unit {
-		label += " " + l.T(RosterHeld, e.Held)
+		label += " " + l.T(RosterExistingName, e.Held)
 	}
 	summary := label
 	if representative := e.Representative.String(); representative != "" {
@@ -358,7 +358,7 @@ func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bo
 	parts := []string{summary}
 	for _, s := range e.Scores {
 		if c := p.Roster.Columns[s.Column]; !p.Leaves(c) {
-			parts = append(parts, scoreHeading(c)+" "+Points(l.Speaks(), s.Points))
+			parts = append(parts, scoreHeading(c)+" "+FormatPoints(l.Speaks(), s.Points))
 		}
 	}
 	summary = strings.Join(parts, " · ")

@@ -13,8 +13,8 @@ import (
 // FormatRule describes a voting rule in full: method, threshold, seats and
 // source. It uses the wording of the minutes, with numbers formatted for the
 // screen.
-func RuleLine(l lang.Speaker, r meeting.Rule) string {
-	s := l.T(Methods[r.Method]) + ": " + RuleShort(l, r.Method, r.Rule)
+func FormatRule(l lang.Speaker, r meeting.Rule) string {
+	s := l.T(Methods[r.Method]) + ": " + FormatRuleShort(l, r.Method, r.Rule)
 	if r.Nobody != "" {
 		s += "; " + l.T(NobodyStands, r.Nobody.Name())
 	}
@@ -29,35 +29,35 @@ func RuleLine(l lang.Speaker, r meeting.Rule) string {
 
 // FormatRuleShort describes only the threshold, base and seats of a voting
 // rule.
-func RuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {
+func FormatRuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {
 	return paper.RuleWords(l, m, r, strconv.Itoa)
 }
 
 // VotesNeededSentence returns the sentence that states how many votes the
 // candidate n needs.
-func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult) string {
+func VotesNeededSentence(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult) string {
 	return paper.Needed(l, m, r, n, strconv.Itoa)
 }
 
 // OutcomeSentence returns the sentence that states the votes of n and whether
 // they are enough. In paper.Arithmetic it follows the votes needed.
-func Outcome(l lang.Speaker, r tally.Rule, n tally.NameResult) string {
+func OutcomeSentence(l lang.Speaker, r tally.Rule, n tally.NameResult) string {
 	return paper.Got(l, r, n, strconv.Itoa)
 }
 
 // FormatVotes returns the votes of n with their percentage and no full stop, as
 // in "9 votes (69.23%)".
-func Got(l lang.Lang, n tally.NameResult) string {
+func FormatVotes(l lang.Lang, n tally.NameResult) string {
 	s := HasVotes.In(l, n.Agree)
 	if n.Percent != "" {
-		s += " (" + Percent(l, n) + ")"
+		s += " (" + FormatPercent(l, n) + ")"
 	}
 	return s
 }
 
 // FormatPercent returns the share of n with the language's decimal separator:
 // "69,23%" or "69.23%".
-func Percent(l lang.Lang, n tally.NameResult) string {
+func FormatPercent(l lang.Lang, n tally.NameResult) string {
 	s := string(n.Percent)
 	if l == lang.English {
 		s = strings.Replace(s, ",", ".", 1)
@@ -66,7 +66,7 @@ func Percent(l lang.Lang, n tally.NameResult) string {
 }
 
 // FormatPoints returns p with the language's separators: "97,5" or "97.5".
-func Points(l lang.Lang, p meeting.Points) string {
+func FormatPoints(l lang.Lang, p meeting.Points) string {
 	s := p.String()
 	if l == lang.English {
 		s = strings.NewReplacer(",", ".", ".", ",").Replace(s)
@@ -83,7 +83,7 @@ var openVoteReplacer = strings.NewReplacer(
 
 // ForMethod adapts a text about a vote to the voting method m. For an open
 // vote, the Vietnamese text must not mention ballot papers.
-func Of(m meeting.Method, w lang.Text) lang.Text {
+func ForMethod(m meeting.Method, w lang.Text) lang.Text {
 	if !m.Secret() {
 		w[lang.Vietnamese] = openVoteReplacer.Replace(w[lang.Vietnamese])
 	}
@@ -92,7 +92,7 @@ func Of(m meeting.Method, w lang.Text) lang.Text {
 
 // ForElection adapts a text about the winners of an award to an election, by
 // replacing "chosen" with "elected".
-func Elected(w lang.Text) lang.Text {
+func ForElection(w lang.Text) lang.Text {
 	w[lang.Vietnamese] = strings.Replace(w[lang.Vietnamese], "đạt", "trúng cử", 1)
 	w[lang.English] = strings.Replace(w[lang.English], "chosen", "elected", 1)
 	return w

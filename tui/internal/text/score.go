@@ -71,11 +71,11 @@ var (
 	RegisterNone = lang.Text{
 		"Ở đây sẽ là những đơn vị đã đăng ký danh hiệu.", "Those who have entered for an award will stand here.",
 	}
-	RegisterStands = lang.Text{"✓ đủ điều kiện", "✓ eligible"}
-	RegisterStruck = lang.Text{"✗ bị loại", "✗ ruled out"}
-	FunnelLine     = lang.Text{"%d đăng ký · %d bị loại · còn %d", "%d entered · %d ruled out · %d remain"}
-	FunnelReason   = lang.Text{"%s\u00a0(%d)", "%s\u00a0(%d)"} // keeps the number on the same line
-	FunnelWhole    = lang.Text{"cả %d danh hiệu: %s", "all %d together: %s"}
+	RegisterEligible = lang.Text{"✓ đủ điều kiện", "✓ eligible"}
+	RegisterStruck   = lang.Text{"✗ bị loại", "✗ ruled out"}
+	FunnelLine       = lang.Text{"%d đăng ký · %d bị loại · còn %d", "%d entered · %d ruled out · %d remain"}
+	FunnelReason     = lang.Text{"%s\u00a0(%d)", "%s\u00a0(%d)"} // keeps the number on the same line
+	FunnelWhole      = lang.Text{"cả %d danh hiệu: %s", "all %d together: %s"}
 )
 
 // Texts for using scores and entries in nominations and tie-breaks.

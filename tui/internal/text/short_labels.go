@@ -4,7 +4,7 @@ import "thuky/meeting/lang"
 
 // ShortLabels maps action names that are too long for the footer to shorter
 // ones. The help and the command palette use the full names.
-var Short = map[lang.Text]lang.Text{
+var ShortLabels = map[lang.Text]lang.Text{
 	SearchName:         {"tìm", "search"},
 	DeleteName:         {"xóa", "delete"},
 	MeetingOpen:        {"khai mạc", "open meeting"},
@@ -22,7 +22,7 @@ var Short = map[lang.Text]lang.Text{
 	MarkRest:           {"còn lại", "the others"},
 	UnitEdit:           {"sửa", "edit"},
 	UnitRemove:         {"xóa", "remove"},
-	RosterTake:         {"lấy từ tệp", "from a file"},
+	RosterImport:       {"lấy từ tệp", "from a file"},
 	RosterMembers:      {"lấy từ tệp", "from a file"},
 	GuestAdd:           {"thêm khách", "add guest"},
 	GuestRemove:        {"bỏ khách", "remove"},
@@ -43,7 +43,7 @@ var Short = map[lang.Text]lang.Text{
 	NominateTop:        {"theo điểm", "by score"},
 	NominateRegistered: {"theo đăng ký", "those entered"},
 	ProfilePick:        {"thể lệ mẫu", "take a rule"},
-	ProfileKeep:        {"lưu thể lệ", "keep rule"},
+	ProfileSave:        {"lưu thể lệ", "keep rule"},
 	SpeechAdd:          {"đăng ký", "add speaker"},
 	SpeechEnd:          {"nói xong", "end speech"},
 	SpeechPause:        {"tạm dừng", "pause clock"},

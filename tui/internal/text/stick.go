@@ -33,7 +33,7 @@ var (
 	}
 	StickUseTheirs = lang.Text{"dùng bản trên USB", "use the stick's record"}
 	StickUseOurs   = lang.Text{"dùng bản ở máy này", "use this computer's record"}
-	StickKeptBoth  = lang.Text{
+	StickSavedBoth = lang.Text{
 		"Bản của máy kia nằm trong danh sách Hội nghị.", "The other computer's record is in the list of meetings.",
 	}
 

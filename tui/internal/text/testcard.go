@@ -9,7 +9,7 @@ var (
 	CardLetters = lang.Text{"mỗi chữ một ô, dấu không bị cắt", "a cell a letter, no mark cut"}
 	CardBars    = lang.Text{"thanh liền nhau, không có khe", "bars without gaps"}
 	CardColours = lang.Text{"đọc được từ cuối phòng", "legible from the back of the hall"}
-	CardHall    = lang.Text{
+	CardRoom    = lang.Text{
 		"chữ lớn cho phòng họp: nét liền, dấu rõ", "the room’s large letters: no gaps, clear accents",
 	}
 	CardSample = lang.Text{"Đã thông qua", "It is carried"}

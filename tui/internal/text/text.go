@@ -13,7 +13,7 @@ import (
 
 // FormatDuration formats d like a timer, as in "05:09" or "1:05:09". A negative
 // duration is shown as zero.
-func Clock(d time.Duration) string {
+func FormatDuration(d time.Duration) string {
 	d = max(0, d).Truncate(time.Second)
 	h, m, s := int(d/time.Hour), int(d%time.Hour/time.Minute), int(d%time.Minute/time.Second)
 	if h > 0 {
@@ -24,7 +24,7 @@ func Clock(d time.Duration) string {
 
 // FormatDecimal formats v with one decimal place. Vietnamese uses a decimal
 // comma, as in "8,0".
-func Decimal(l lang.Lang, v float64) string {
+func FormatDecimal(l lang.Lang, v float64) string {
 	s := strconv.FormatFloat(v, 'f', 1, 64)
 	if l == lang.Vietnamese {
 		return strings.Replace(s, ".", ",", 1)
@@ -34,7 +34,7 @@ func Decimal(l lang.Lang, v float64) string {
 
 // Capitalise returns s with its first letter in upper case. Most texts are
 // stored as they would appear in the middle of a line.
-func Capital(s string) string {
+func Capitalise(s string) string {
 	r, n := utf8.DecodeRuneInString(s)
 	if n == 0 {
 		return s

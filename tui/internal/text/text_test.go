@@ -110,7 +110,7 @@ func TestEventGroups_NameEveryEventType(t *testing.T) {
 	kinds := map[string]bool{}
 	for _, kind := range meeting.Kinds() {
 		kinds[withoutVersion(kind)] = true
-		if StepGroup(kind) < 0 {
+		if EventGroupIndex(kind) < 0 {
 			t.Errorf("%s has no name", kind)
 		}
 	}
@@ -148,7 +148,7 @@ func TestTexts_FormattingBasics(t *testing.T) {
 	for in, want := range map[string]string{
 		"đơn vị": "Đơn vị", "": "", "ủy quyền": "Ủy quyền", "ABC": "ABC", "▶ x": "▶ x",
 	} {
-		if got := Capital(in); got != want {
+		if got := Capitalise(in); got != want {
 			t.Errorf("Capitalise(%q) = %q", in, got)
 		}
 	}
@@ -199,12 +199,12 @@ func TestFormatRule_NoLeadingZeros(t *testing.T) {
 	r := tally.Default(tally.Cast)
 	r.Quota = 3
 	for _, method := range meeting.Methods() {
-		got := RuleLine(lang.Vietnamese, meeting.Rule{Method: method, Rule: r}) +
+		got := FormatRule(lang.Vietnamese, meeting.Rule{Method: method, Rule: r}) +
 			paper.Arithmetic(lang.Vietnamese, method, r,
 				tally.NameResult{Agree: 9, Base: 8, Needed: 5, Recused: 1, Passes: true}, strconv.Itoa)
 		r.Threshold = tally.Fraction{Den: 1}
-		got += RuleShort(lang.Vietnamese, method, r)
-		got += Needed(lang.Vietnamese, method, r, tally.NameResult{Needed: 1})
+		got += FormatRuleShort(lang.Vietnamese, method, r)
+		got += VotesNeededSentence(lang.Vietnamese, method, r, tally.NameResult{Needed: 1})
 		if zero := regexp.MustCompile(`\b0[1-9]`).FindString(got); zero != "" {
 			t.Errorf("%s: %s in %q", method, zero, got)
 		}

@@ -106,16 +106,16 @@ var (
 		"Phân số, như 1/5; vượt thì chỉ nhắc, không chặn. Để trống nếu không có.",
 		"A fraction such as 1/5; going above it is a warning, never a bar. Empty for none.",
 	}
-	CeilingSource = lang.Text{"Căn cứ mức khuyến nghị", "Source of the ceiling"}
-	ProfilePick   = lang.Text{"chọn thể lệ mẫu", "take over a rule"}
-	ProfileKeep   = lang.Text{"lưu thể lệ này làm mẫu", "keep this rule for other meetings"}
-	ProfileKept   = lang.Text{"Đã lưu thể lệ mẫu.", "The rule is kept."}
-	ProfileTaken  = lang.Text{"Đã lấy thể lệ %s", "Rule taken: %s"}
-	ChangedLine   = lang.Text{"%s: %s → %s", "%s: %s → %s"}
-	ProfileYear   = lang.Text{"%s (%d)", "%s (%d)"}
-	ProfileName   = lang.Text{"Tên thể lệ mẫu", "Name of the rule"}
-	SourceLabel   = lang.Text{"Căn cứ", "Source of the rule"}
-	SourceHint    = lang.Text{
+	CeilingSource  = lang.Text{"Căn cứ mức khuyến nghị", "Source of the ceiling"}
+	ProfilePick    = lang.Text{"chọn thể lệ mẫu", "take over a rule"}
+	ProfileSave    = lang.Text{"lưu thể lệ này làm mẫu", "keep this rule for other meetings"}
+	ProfileSaved   = lang.Text{"Đã lưu thể lệ mẫu.", "The rule is kept."}
+	ProfileApplied = lang.Text{"Đã lấy thể lệ %s", "Rule taken: %s"}
+	ChangedLine    = lang.Text{"%s: %s → %s", "%s: %s → %s"}
+	ProfileYear    = lang.Text{"%s (%d)", "%s (%d)"}
+	ProfileName    = lang.Text{"Tên thể lệ mẫu", "Name of the rule"}
+	SourceLabel    = lang.Text{"Căn cứ", "Source of the rule"}
+	SourceHint     = lang.Text{
 		"Quy chế, hướng dẫn quy định thể lệ này.", "Where the rule is written, such as By-law 12.",
 	}
 )
@@ -260,8 +260,8 @@ var (
 	IssuedLabel      = lang.Text{"Số phiếu phát ra", "Ballot papers issued"}
 	IssuedHint       = lang.Text{"%d đơn vị tham gia bỏ phiếu.", "Members voting: %d."}
 	PaperSeal        = lang.Text{"ghi phiếu", "count the paper"}
-	PaperMend        = lang.Text{"sửa phiếu", "fix paper"}
-	MendHint         = lang.Text{"Bản ghi cũ của phiếu vẫn được lưu.", "What stood there before is kept."}
+	PaperCorrect     = lang.Text{"sửa phiếu", "fix paper"}
+	PaperCorrectHint = lang.Text{"Bản ghi cũ của phiếu vẫn được lưu.", "What stood there before is kept."}
 	MarkAgree        = lang.Text{"đồng ý", "in favour"}
 	MarkDisagree     = lang.Text{"không đồng ý", "against"}
 	MarkBoth         = lang.Text{"đánh cả hai ô", "both boxes"}

@@ -45,7 +45,7 @@ var zones = []struct {
 }
 
 // ZoneNames returns the names of the time zones that can be chosen.
-func Zones(l lang.Lang) []string {
+func ZoneNames(l lang.Lang) []string {
 	names := make([]string, len(zones))
 	for i, z := range zones {
 		names[i] = z.name.In(l)
@@ -55,7 +55,7 @@ func Zones(l lang.Lang) []string {
 
 // FindZone returns the time zone whose name, in either language, matches s
 // completely or in part. It returns nil unless exactly one matches.
-func ZoneNamed(s string) *time.Location {
+func FindZone(s string) *time.Location {
 	file, query := "", name.Search(s)
 	for _, z := range zones {
 		matches := func(zoneName string) bool {

@@ -23,15 +23,15 @@ func TestFindZone_ByPartOfName(t *testing.T) {
 		"":         "",
 	} {
 		got := ""
-		if zone := ZoneNamed(query); zone != nil {
+		if zone := FindZone(query); zone != nil {
 			got = zone.String()
 		}
 		if got != want {
 			t.Errorf("%q is %q", query, got)
 		}
 	}
-	for _, zoneName := range Zones(lang.English) {
-		if ZoneNamed(zoneName) == nil {
+	for _, zoneName := range ZoneNames(lang.English) {
+		if FindZone(zoneName) == nil {
 			t.Errorf("%s is not found by its own name", zoneName)
 		}
 	}

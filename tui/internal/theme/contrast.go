@@ -11,8 +11,8 @@ import (
 // theme n, as a terminal of depth d shows it. The highest WCAG level requires
 // 7. If the theme keeps the terminal's background, a typical one is assumed.
 // The result is 0 if the terminal defines all the colours.
-func Least(n Name, dark bool, d Depth) float64 {
-	if d == Sixteen || d == None {
+func MinContrast(n Name, dark bool, d Depth) float64 {
+	if d == Colours16 || d == NoColour {
 		return 0
 	}
 	lowest := math.Inf(1)
@@ -25,7 +25,7 @@ func Least(n Name, dark bool, d Depth) float64 {
 // displayedColour returns the palette colour c as a terminal of depth d shows
 // it.
 func (d Depth) displayedColour(c string) color.Color {
-	if d == Indexed {
+	if d == Colours256 {
 		return colorprofile.ANSI256.Convert(parseColour(c))
 	}
 	return parseColour(c)

@@ -30,7 +30,7 @@ type Theme struct {
 	Bar      Style // the filled part of a bar, until it reaches its target
 	Badge    Style // a boxed label, such as REHEARSAL or DRAFT
 	Tab      Style // the open screen's name
-	Next     Style // only for the key that performs the next step
+	NextKey  Style // only for the key that performs the next step
 	Band     Style // background of the header and footer lines
 
 	// Background and Foreground apply to the whole terminal. They are nil if
@@ -54,7 +54,7 @@ func Names() []Name { return []Name{Auto, Dark, Light, Contrast} }
 
 // Resolve returns Dark or Light for Auto, depending on whether the terminal's
 // background is dark. It returns any other name unchanged.
-func (n Name) On(dark bool) Name {
+func (n Name) Resolve(dark bool) Name {
 	switch {
 	case n != Auto:
 		return n
@@ -70,10 +70,10 @@ type Depth int
 // The colour depths. With Colours256 the nearest colour is used. With Colours16
 // the terminal defines the colours.
 const (
-	Full Depth = iota
-	Indexed
-	Sixteen
-	None
+	TrueColour Depth = iota
+	Colours256
+	Colours16
+	NoColour
 )
 
 // DepthOf returns the Depth for a colour profile, which the terminal or
@@ -81,13 +81,13 @@ const (
 func DepthOf(p colorprofile.Profile) Depth {
 	switch p {
 	case colorprofile.TrueColor, colorprofile.Unknown:
-		return Full
+		return TrueColour
 	case colorprofile.ANSI256:
-		return Indexed
+		return Colours256
 	case colorprofile.ANSI:
-		return Sixteen
+		return Colours16
 	}
-	return None
+	return NoColour
 }
 
 // themeCache holds the themes built so far. New is called again each time a
@@ -109,12 +109,12 @@ func New(n Name, dark bool, d Depth) *Theme {
 func buildTheme(n Name, dark bool, d Depth) *Theme {
 	p := themePalette(n, dark)
 	switch d {
-	case None:
+	case NoColour:
 		return monochromeTheme()
-	case Sixteen:
-		return themeFromPalette(sixteenColourPalette(n.On(dark) == Light), func(t *Theme) {
+	case Colours16:
+		return themeFromPalette(sixteenColourPalette(n.Resolve(dark) == Light), func(t *Theme) {
 			t.Selected, t.Tab, t.Badge = boldReversed(t.Text), boldReversed(t.Text), boldReversed(t.Warn).Padded(1)
-			t.Next, t.Band = boldReversed(t.Text).Padded(1), newStyle(lipgloss.NewStyle())
+			t.NextKey, t.Band = boldReversed(t.Text).Padded(1), newStyle(lipgloss.NewStyle())
 			t.Key, t.Bad, t.Warn = t.Key.Underline(true), t.Bad.Bold(true), t.Warn.Bold(true)
 		})
 	}
@@ -138,7 +138,7 @@ type palette struct {
 }
 
 func themePalette(n Name, dark bool) palette {
-	switch n.On(dark) {
+	switch n.Resolve(dark) {
 	case Contrast:
 		return palette{
 			back:    "#000000",
@@ -225,7 +225,7 @@ func themeFromPalette(p palette, finish func(*Theme)) *Theme {
 		Bar:      fg(p.bar),
 		Badge:    boldOn(p.badgeFg, p.warn).Padded(1),
 		Tab:      boldOn(p.selFg, p.selBg),
-		Next:     boldOn(p.badgeFg, p.key).Padded(1),
+		NextKey:  boldOn(p.badgeFg, p.key).Padded(1),
 		Band:     newStyle(lipgloss.NewStyle().Background(parseColour(p.band))),
 	}
 	finish(t)
@@ -250,7 +250,7 @@ func monochromeTheme() *Theme {
 		Bar:      text,
 		Badge:    boldReversed(bold).Padded(1),
 		Tab:      boldReversed(bold),
-		Next:     boldReversed(bold).Padded(1),
+		NextKey:  boldReversed(bold).Padded(1),
 		Band:     text,
 	}
 }

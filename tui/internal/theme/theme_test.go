@@ -11,7 +11,7 @@ import (
 func TestContrast_MeetsWCAG(t *testing.T) {
 	for _, n := range Names() {
 		for _, dark := range []bool{true, false} {
-			for _, d := range []Depth{Full, Indexed} {
+			for _, d := range []Depth{TrueColour, Colours256} {
 				p := themePalette(n, dark)
 				for _, x := range p.textColourPairs() {
 					if c := contrastRatio(d.displayedColour(x.fg), d.displayedColour(x.bg)); c < 7 {
@@ -23,15 +23,15 @@ func TestContrast_MeetsWCAG(t *testing.T) {
 						t.Errorf("%s, dark %v, depth %d: a %s has a contrast of only %.1f:1", n, dark, d, name, c)
 					}
 				}
-				if Least(n, dark, d) < 7 {
-					t.Errorf("%s, dark %v, depth %d: the minimum contrast is %.1f", n, dark, d, Least(n, dark, d))
+				if MinContrast(n, dark, d) < 7 {
+					t.Errorf("%s, dark %v, depth %d: the minimum contrast is %.1f", n, dark, d, MinContrast(n, dark, d))
 				}
 			}
 		}
 	}
 	// Auto keeps the terminal's background, so check the common ones too.
 	for _, back := range []string{"#000000", "#1E1E1E", "#0C0C0C", "#300A24"} {
-		for _, d := range []Depth{Full, Indexed} {
+		for _, d := range []Depth{TrueColour, Colours256} {
 			for _, x := range themePalette(Auto, true).textColourPairs()[:8] {
 				if c := contrastRatio(d.displayedColour(x.fg), parseColour(back)); c < 7 {
 					t.Errorf("on %s, %s has a contrast of only %.1f:1", back, x.name, c)
@@ -98,17 +98,17 @@ func TestPalette_OneMeaningPerColour(t *testing.T) {
 // With few or no colours, the cursor row, the tab and badges use reverse video.
 func TestNew_FewOrNoColours(t *testing.T) {
 	for p, want := range map[colorprofile.Profile]Depth{
-		colorprofile.TrueColor: Full,
-		colorprofile.ANSI256:   Indexed,
-		colorprofile.ANSI:      Sixteen,
-		colorprofile.ASCII:     None,
-		colorprofile.NoTTY:     None,
+		colorprofile.TrueColor: TrueColour,
+		colorprofile.ANSI256:   Colours256,
+		colorprofile.ANSI:      Colours16,
+		colorprofile.ASCII:     NoColour,
+		colorprofile.NoTTY:     NoColour,
 	} {
 		if got := DepthOf(p); got != want {
 			t.Errorf("%v is %v", p, got)
 		}
 	}
-	for _, d := range []Depth{Sixteen, None} {
+	for _, d := range []Depth{Colours16, NoColour} {
 		for _, n := range Names() {
 			th := New(n, true, d)
 			for name, s := range map[string]Style{"selected": th.Selected, "tab": th.Tab, "badge": th.Badge} {
@@ -126,7 +126,7 @@ func TestNew_FewOrNoColours(t *testing.T) {
 			}
 		}
 	}
-	if th := New(Light, true, Full); th.Background == nil {
+	if th := New(Light, true, TrueColour); th.Background == nil {
 		t.Error("the light theme keeps a dark terminal background")
 	}
 }

@@ -37,9 +37,9 @@ type Context struct {
 	RoomChoice roomview.Choice
 	// CountVisibility is how much of a secret count the secretary last chose
 	// to show the room.
-	CountVisibility roomview.Sight
+	CountVisibility roomview.CountVisibility
 	// Animation is the state of the vote bars as they move to new totals.
-	Animation countview.Motion
+	Animation countview.Transition
 	// PendingTopics lists the parts of a new meeting that nobody has reviewed.
 	PendingTopics []meeting.Topic
 

@@ -12,21 +12,21 @@ import (
 // NotePassage returns a passage that shows the note for the minutes, subject to
 // [Context.PrivateNote].
 func (c *Context) NotePassage(note string) widget.Passage {
-	return widget.Passage{Title: c.T(text.ForTheMinutes), Lines: []widget.Words{widget.Plain.Say(c.PrivateNote(note))}}
+	return widget.Passage{Title: c.T(text.ForTheMinutes), Lines: []widget.Span{widget.Plain.Span(c.PrivateNote(note))}}
 }
 
 // PrivateNote returns note, or a placeholder if note is not empty and the room
 // can see this screen.
 func (c *Context) PrivateNote(note string) string {
 	if c.VisibleToRoom && note != "" {
-		return c.T(text.NoteKept)
+		return c.T(text.NoteSaved)
 	}
 	return note
 }
 
 // EmptyPage returns p with a message that describes its empty state.
 func (c *Context) EmptyPage(p widget.Page, message lang.Text, args ...any) widget.Page {
-	p.Head = append(p.Head, widget.Told(widget.Plain.Say(c.T(message, args...))))
+	p.Intro = append(p.Intro, widget.NewPassage(widget.Plain.Span(c.T(message, args...))))
 	return p
 }
 
@@ -37,13 +37,13 @@ func (c *Context) ChairScript(words string) widget.Passage {
 	if c.VisibleToRoom || c.Station != "" || c.Meeting.Phase() == meeting.Ended {
 		return widget.Passage{}
 	}
-	return widget.Passage{Title: c.T(text.ChairSays), Aloud: words}
+	return widget.Passage{Title: c.T(text.ChairSays), ReadAloud: words}
 }
 
 // NumberColumn returns a right-aligned column that is wide enough to number n
 // rows.
 func NumberColumn(n int) widget.Column {
-	return widget.Column{Width: max(2, len(strconv.Itoa(n))), Right: true}
+	return widget.Column{Width: max(2, len(strconv.Itoa(n))), AlignRight: true}
 }
 
 // MarkerColumn is a one-cell column for a status symbol before a name.

@@ -100,7 +100,7 @@ type SetRoomChoice struct{ Choice roomview.Choice }
 
 // SetCountVisibility is a request to set how much of a secret count the room
 // sees, and to remember that for later counts.
-type SetCountVisibility struct{ Visibility roomview.Sight }
+type SetCountVisibility struct{ Visibility roomview.CountVisibility }
 
 // FollowAgenda is a request to move the agenda and decisions screens to the
 // current agenda item.

@@ -41,13 +41,13 @@ func ThinBar(value, total, w int) string {
 type Bar struct {
 	Votes int  `json:"votes"`          // length of the filled part
 	Need  int  `json:"need,omitempty"` // position of the marker; 0 for none
-	Of    int  `json:"of"`             // length of the whole bar
+	Total int  `json:"of"`             // length of the whole bar
 	Good  bool `json:"-"`              // use the theme's Good style
 }
 
 // Draw draws b as a thin bar of w cells.
 func (b Bar) Draw(f Frame, w int) string {
-	votes, need, total, style := b.Votes, b.Need, b.Of, f.Theme.Bar
+	votes, need, total, style := b.Votes, b.Need, b.Total, f.Theme.Bar
 	if b.Good {
 		style = f.Theme.Good
 	}

@@ -12,7 +12,7 @@ var digitGlyphs = map[rune][3]string{
 
 // BigDigits draws s in characters that are 3*scale lines high. It skips
 // everything except digits, spaces and the characters : / -.
-func Digits(s string, scale int) []string {
+func BigDigits(s string, scale int) []string {
 	scale = max(1, scale)
 	lines := make([]string, 3)
 	for _, c := range s {

@@ -12,17 +12,17 @@ import (
 // A Frame holds what every drawing function needs: the available size, the
 // theme, the language, and the settings that format times and dates.
 type Frame struct {
-	W, H   int // size in cells
-	Theme  *theme.Theme
-	Lang   lang.Lang
-	Locale meeting.Locale // locale of the meeting being drawn
-	Form   meeting.Form   // settings of the meeting being drawn
-	Coarse bool           // the terminal lacks the quadrant block characters
-	Marked bool           // Clickable embeds click targets in its output
+	W, H        int // size in cells
+	Theme       *theme.Theme
+	Lang        lang.Lang
+	Locale      meeting.Locale // locale of the meeting being drawn
+	Form        meeting.Form   // settings of the meeting being drawn
+	NoQuadrants bool           // the terminal lacks the quadrant block characters
+	MarkClicks  bool           // Clickable embeds click targets in its output
 }
 
 // ForMeeting returns a copy of f with the locale and settings of m.
-func (f Frame) Of(m *meeting.Meeting) Frame {
+func (f Frame) ForMeeting(m *meeting.Meeting) Frame {
 	f.Locale, f.Form = m.Info.Locale, m.Info.Form
 	return f
 }
@@ -42,7 +42,7 @@ func (f Frame) T(w lang.Text, args ...any) string {
 // Literal formats w immediately and returns the result as a Text that is the
 // same in both languages. Use it instead of Text.With if args contain user
 // input, in which T would otherwise substitute the meeting's terms.
-func (f Frame) Filled(w lang.Text, args ...any) lang.Text { return lang.Same(f.T(w, args...)) }
+func (f Frame) Literal(w lang.Text, args ...any) lang.Text { return lang.Same(f.T(w, args...)) }
 
 // Speaks returns the frame's language. Together with T it implements
 // lang.Speaker.
@@ -51,22 +51,22 @@ func (f Frame) Speaks() lang.Lang { return f.Lang }
 // InMeetingLanguage formats a text of the program in the meeting's language
 // instead of the frame's. Use it for text that is recorded or shown to the
 // audience.
-func (f Frame) Own(w lang.Text, args ...any) string {
+func (f Frame) InMeetingLanguage(w lang.Text, args ...any) string {
 	w, args = f.Locale.Spell(w, args)
 	return f.Form.Say(f.Locale.Lang(), w, args...)
 }
 
 // FormatTime formats the time of day of t in the meeting's time zone.
-func (f Frame) Hour(t time.Time) string { return text.Hour(f.Locale, t) }
+func (f Frame) FormatTime(t time.Time) string { return text.FormatTime(f.Locale, t) }
 
 // FormatDate formats t as a numeric date in the meeting's time zone.
-func (f Frame) Day(t time.Time) string { return text.Day(f.Locale, t) }
+func (f Frame) FormatDate(t time.Time) string { return text.FormatDate(f.Locale, t) }
 
 // FormatDateTime formats the time and date of t in the meeting's time zone.
-func (f Frame) Moment(t time.Time) string { return text.Moment(f.Locale, t) }
+func (f Frame) FormatDateTime(t time.Time) string { return text.FormatDateTime(f.Locale, t) }
 
 // WithSize returns a copy of f that is w by h cells. A negative size becomes 0.
-func (f Frame) Inner(w, h int) Frame {
+func (f Frame) WithSize(w, h int) Frame {
 	f.W, f.H = max(0, w), max(0, h)
 	return f
 }

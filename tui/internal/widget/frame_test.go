@@ -31,12 +31,12 @@ func TestFrame_UsesMeetingTerms(t *testing.T) {
 		{board, lang.Vietnamese, "Thành viên"},
 		{&meeting.Meeting{}, lang.Vietnamese, "Đơn vị"},
 	} {
-		f := widget.Frame{Lang: c.l}.Of(c.m)
+		f := widget.Frame{Lang: c.l}.ForMeeting(c.m)
 		if got := f.T(text.UnitsSection); got != c.want {
 			t.Errorf("in %s: %s, want %s", c.l, got, c.want)
 		}
 	}
-	got := widget.Frame{Lang: lang.English}.Of(council).Own(text.QuestionExample)
+	got := widget.Frame{Lang: lang.English}.ForMeeting(council).InMeetingLanguage(text.QuestionExample)
 	if got != "Thông qua chương trình phiên họp." {
 		t.Errorf("in the meeting's language: %q", got)
 	}

@@ -23,7 +23,7 @@ func Truncate(s string, w int) string {
 // cells, and appends an ellipsis if it drops anything. The result may still be
 // wider than w. It avoids measuring thousands of member names to show one line
 // of them. A string with escape sequences is returned unchanged.
-func Beginning(s string, w int) string {
+func RoughTruncate(s string, w int) string {
 	const maxBytesPerCell = 64 // upper bound, including combining marks
 	maxBytes := max(0, w) * maxBytesPerCell
 	if len(s) <= maxBytes || strings.ContainsRune(s, ansi.ESC) {
@@ -57,7 +57,7 @@ func FitRight(s string, w int) string {
 // truncateAndMeasure truncates s to w cells. It also returns the number of
 // cells left unused.
 func truncateAndMeasure(s string, w int) (short string, unused int) {
-	short = Beginning(s, w)
+	short = RoughTruncate(s, w)
 	unused = w - Width(short)
 	if unused >= 0 {
 		return short, unused
@@ -68,7 +68,7 @@ func truncateAndMeasure(s string, w int) (short string, unused int) {
 
 // JoinLeftRight returns a line of w cells with left and right at its two ends.
 // It truncates left to make space, and omits right if even that does not fit.
-func Spread(left, right string, w int) string {
+func JoinLeftRight(left, right string, w int) string {
 	rw := Width(right)
 	if rw+2 > w {
 		return Fit(left, w)
@@ -115,7 +115,7 @@ func wrapParagraph(s string, w int) []string {
 }
 
 // StyleLines returns lines with style applied to each.
-func Styled(style theme.Style, lines []string) []string {
+func StyleLines(style theme.Style, lines []string) []string {
 	out := make([]string, len(lines))
 	for i, l := range lines {
 		out[i] = style.Render(l)
@@ -125,14 +125,14 @@ func Styled(style theme.Style, lines []string) []string {
 
 // StyleNested applies style to text that already has styled parts. The outer
 // style resumes after each part.
-func Within(style theme.Style, text string) string {
+func StyleNested(style theme.Style, text string) string {
 	begin, end, _ := strings.Cut(style.Render("x"), "x")
 	return begin + strings.ReplaceAll(text, ansi.ResetStyle, ansi.ResetStyle+begin) + end
 }
 
 // Divider returns a horizontal line across the frame, with an optional label
 // near its left end.
-func Rule(f Frame, label string) string {
+func Divider(f Frame, label string) string {
 	if label == "" {
 		return f.Theme.Rule.Render(strings.Repeat("─", max(0, f.W)))
 	}
@@ -144,9 +144,9 @@ func Rule(f Frame, label string) string {
 
 // DividerRight returns a horizontal line across the frame, with an optional
 // label near its right end.
-func RuleRight(f Frame, label string) string {
+func DividerRight(f Frame, label string) string {
 	if label == "" {
-		return Rule(f, "")
+		return Divider(f, "")
 	}
 	label = ansi.Truncate(label, max(0, f.W-6), "…")
 	rest := max(0, f.W-Width(label)-4)
@@ -156,7 +156,7 @@ func RuleRight(f Frame, label string) string {
 
 // FitBlock truncates or pads lines to exactly w by h cells and joins them with
 // newlines.
-func Block(lines []string, w, h int) string {
+func FitBlock(lines []string, w, h int) string {
 	out := make([]string, h)
 	for i := range out {
 		if i < len(lines) {
@@ -169,7 +169,7 @@ func Block(lines []string, w, h int) string {
 }
 
 // JoinHorizontal places two multi-line blocks side by side, aligned at the top.
-func Beside(left, right string) string {
+func JoinHorizontal(left, right string) string {
 	return lipgloss.JoinHorizontal(lipgloss.Top, left, right)
 }
 
@@ -185,13 +185,13 @@ func Center(lines []string, w int) []string {
 // Box draws a border and a title around lines. The box fills the frame.
 func Box(f Frame, title string, lines []string) string {
 	iw, ih := max(0, f.W-4), max(0, f.H-2)
-	title = text.Capital(title)
+	title = text.Capitalise(title)
 	b := f.Theme.Rule
 	title = ansi.Truncate(title, max(0, iw-2), "…")
 	top := b.Render("╭─ ") + f.Theme.Title.Render(title) +
 		b.Render(" "+strings.Repeat("─", max(0, f.W-5-Width(title)))+"╮")
 	out, side := []string{top}, b.Render("│")
-	for _, l := range strings.Split(Block(lines, iw, ih), "\n") {
+	for _, l := range strings.Split(FitBlock(lines, iw, ih), "\n") {
 		out = append(out, side+" "+l+" "+side)
 	}
 	return strings.Join(append(out, b.Render("╰"+strings.Repeat("─", max(0, f.W-2))+"╯")), "\n")
@@ -203,7 +203,7 @@ func FirstLines(s string, w, maxLines int) []string {
 	if s == "" {
 		return nil
 	}
-	lines := Wrap(Beginning(s, maxLines*w), w)
+	lines := Wrap(RoughTruncate(s, maxLines*w), w)
 	if len(lines) > maxLines {
 		lines = append(lines[:maxLines-1], Fit(lines[maxLines-1], w-1)+"…")
 	}

@@ -11,13 +11,13 @@ import (
 
 // RenderMarkdown draws a page of the handbook. It supports headings,
 // paragraphs, lists and two-column tables.
-func Markdown(f Frame, page string) []string {
+func RenderMarkdown(f Frame, page string) []string {
 	var out []string
 	for _, b := range splitMarkdownBlocks(page) {
 		mark := listMarkerPattern().FindString(b)
 		switch {
 		case strings.HasPrefix(b, "#"):
-			out = append(out, Styled(f.Theme.Title, Wrap(strings.TrimLeft(b, "# "), f.W))...)
+			out = append(out, StyleLines(f.Theme.Title, Wrap(strings.TrimLeft(b, "# "), f.W))...)
 		case strings.HasPrefix(b, "|"):
 			out = append(out, drawMarkdownTable(f, strings.Split(b, "\n"))...)
 		default:
@@ -77,7 +77,7 @@ func styleInlineMarkup(f Frame, s string) string {
 				style = f.Theme.Strong
 			}
 			words := strings.Split(strings.ReplaceAll(part, "*", ""), " ")
-			out.WriteString(strings.Join(Styled(style, words), " "))
+			out.WriteString(strings.Join(StyleLines(style, words), " "))
 		}
 	}
 	return out.String()
@@ -115,7 +115,7 @@ func drawMarkdownTable(f Frame, rows []string) []string {
 		}
 		lines := wrapHanging("  "+Fit(left[i], w)+"  ", right[i], f.W)
 		if i == 0 {
-			lines = Styled(f.Theme.Dim, strings.Split(ansi.Strip(strings.Join(lines, "\n")), "\n"))
+			lines = StyleLines(f.Theme.Dim, strings.Split(ansi.Strip(strings.Join(lines, "\n")), "\n"))
 		}
 		out = append(out, lines...)
 	}

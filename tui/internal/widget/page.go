@@ -8,8 +8,8 @@ type Page struct {
 	Tabs []string // names of the screen's sections, if it has several; "" is omitted
 	Tab  int      // index of the selected tab
 
-	Answer Answer
-	Head   []Passage // text above the list
+	Summary Summary
+	Intro   []Passage // text above the list
 
 	List Table
 	// Pinned follows List and stays visible however long List is. A cursor
@@ -17,51 +17,51 @@ type Page struct {
 	Pinned Table
 	// DrawBody, if set, draws content that is not a list, such as a ballot
 	// paper, in place of the list.
-	Board func(Frame) []string
-	Tall  int // preferred number of lines for DrawBody
+	DrawBody   func(Frame) []string
+	BodyHeight int // preferred number of lines for DrawBody
 	// Remarks are totals or problems shown below the list. They take priority
 	// over the other parts, and use up to half of the page.
-	Remarks []Words
-	Least   int // minimum width of the list's column, in cells
+	Remarks      []Span
+	MinListWidth int // minimum width of the list's column, in cells
 
 	// RowName is the full name of the row under the cursor. In a narrow window
 	// it appears only if the row truncates the name.
-	Name   string
-	Detail []Passage // shown below the list, or beside it in a wide window
-	Below  int       // lines reserved for Detail below a long list, so that rows do not jump
+	RowName      string
+	Detail       []Passage // shown below the list, or beside it in a wide window
+	DetailHeight int       // lines reserved for Detail below a long list, so that rows do not jump
 
-	Room Room
-	Leaf int // index of the page to show of a text that is too long to fit
+	RoomPreview RoomPreview
+	TextPage    int // index of the page to show of a text that is too long to fit
 }
 
 // A Summary is the line at the top of a Page that gives its most important
 // fact, such as the number of members present.
-type Answer struct {
-	Verdict Words  // shown first, in reverse video
-	Says    string // the main text
-	More    string // secondary text, which may move to the next line
+type Summary struct {
+	Badge   Span   // shown first, in reverse video
+	Text    string // the main text
+	Extra   string // secondary text, which may move to the next line
 	Bar     Bar
-	Outcome Words // shown last; reports whether a count is sufficient
+	Outcome Span // shown last; reports whether a count is sufficient
 }
 
 // A Passage is a block of text on a Page, with an optional title.
 type Passage struct {
-	Title  string
-	Aloud  string   // text to read aloud: never cut or dimmed, one sentence per line
-	Figure []string // lines of large digits, drawn beside the text
-	Lines  []Words
-	Aside  bool // show only in the side panel of a wide window
+	Title     string
+	ReadAloud string   // text to read aloud: never cut or dimmed, one sentence per line
+	Figure    []string // lines of large digits, drawn beside the text
+	Lines     []Span
+	WideOnly  bool // show only in the side panel of a wide window
 }
 
 // A RoomPreview draws a small copy of the room view in a corner of a Page. If
 // Draw is nil, there is no preview.
-type Room struct {
+type RoomPreview struct {
 	Title string
 	Draw  func(Frame) []string
 }
 
 // A Span is a text with a tone.
-type Words struct {
+type Span struct {
 	Text string
 	Tone Tone
 }
@@ -73,19 +73,19 @@ type Tone int
 
 // The tones.
 const (
-	Plain  Tone = iota
-	Strong      // the most important text
-	Faint       // finished items, units of measure and hints
-	Good        // a successful outcome
-	Lacks       // something is missing
+	Plain   Tone = iota
+	Strong       // the most important text
+	Faint        // finished items, units of measure and hints
+	Good         // a successful outcome
+	Warning      // something is missing
 	Bad
 )
 
 // Span returns text as a Span in the tone t.
-func (t Tone) Say(text string) Words { return Words{text, t} }
+func (t Tone) Span(text string) Span { return Span{text, t} }
 
 // NewPassage returns a Passage of lines without a title.
-func Told(lines ...Words) Passage { return Passage{Lines: lines} }
+func NewPassage(lines ...Span) Passage { return Passage{Lines: lines} }
 
 // Style returns the theme's style for the tone t.
 func (f Frame) Style(t Tone) theme.Style {
@@ -94,7 +94,7 @@ func (f Frame) Style(t Tone) theme.Style {
 
 // RenderTone returns text styled in the tone t, for example for a table cell.
 // It returns "" if text is empty.
-func (f Frame) Cell(t Tone, text string) string {
+func (f Frame) RenderTone(t Tone, text string) string {
 	if text == "" {
 		return ""
 	}

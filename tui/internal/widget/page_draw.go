@@ -26,13 +26,13 @@ const (
 // Draw lays out p in at most f.H lines. It also returns the number of pages
 // that its text is split into; see Page.TextPage.
 func (p Page) Draw(f Frame) (lines []string, pageCount int) {
-	hasSidePanel := p.Name != "" || p.Detail != nil || p.Room.Draw != nil
+	hasSidePanel := p.RowName != "" || p.Detail != nil || p.RoomPreview.Draw != nil
 	if f.W < twoColumnWidth || !hasSidePanel {
 		f.W = min(f.W, twoColumnWidth)
-		return p.drawMainColumn(f, p.drawDetailBelow(f), p.Below)
+		return p.drawMainColumn(f, p.drawDetailBelow(f), p.DetailHeight)
 	}
-	left := f.Inner(max(p.Least, min(f.W*55/100, f.W-minPreviewWidth-11)), f.H)
-	right := f.Inner(f.W-left.W-2, f.H)
+	left := f.WithSize(max(p.MinListWidth, min(f.W*55/100, f.W-minPreviewWidth-11)), f.H)
+	right := f.WithSize(f.W-left.W-2, f.H)
 	lines, pageCount = p.drawMainColumn(left, nil, 0)
 	panel, panelPageCount := p.drawSidePanel(right)
 	lines, panel = append(lines, make([]string, f.H)...), append(panel, make([]string, f.H)...)
@@ -46,15 +46,15 @@ func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 // drawDetailBelow draws the detail for the single-column layout, in which it
 // follows the list.
 func (p Page) drawDetailBelow(f Frame) []string {
-	detail := slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.Aside })
-	cursor := p.List.At
+	detail := slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.WideOnly })
+	cursor := p.List.Cursor
 	hasCursorRow := cursor >= 0 && cursor < p.List.Len
-	if p.Name != "" && hasCursorRow && p.List.truncatesName(p.List.Row(cursor), p.List.columnWidths(f.W)) {
-		detail = append([]Passage{Told(Plain.Say(p.Name))}, detail...)
+	if p.RowName != "" && hasCursorRow && p.List.truncatesName(p.List.Row(cursor), p.List.columnWidths(f.W)) {
+		detail = append([]Passage{NewPassage(Plain.Span(p.RowName))}, detail...)
 	}
 	const headerHeight = 6 // lines of the tabs and the summary, including spacing
 	spaced := drawPassages(f, detail, true)
-	if headerHeight+len(drawPassages(f, p.Head, false))+max(p.List.Len, p.Tall)+len(spaced) <= f.H {
+	if headerHeight+len(drawPassages(f, p.Intro, false))+max(p.List.Len, p.BodyHeight)+len(spaced) <= f.H {
 		return spaced
 	}
 	return drawPassages(f, detail, false)
@@ -64,15 +64,15 @@ func (p Page) drawDetailBelow(f Frame) []string {
 // and below it the room preview if the detail leaves enough space.
 func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
 	const minHeight = 23 // for the preview: the page height in a 30-line window
-	detail := drawPassages(f, append([]Passage{Told(Strong.Say(p.Name))}, p.Detail...), true)
-	lines, pageCount = Leaf(f, detail, f.H-1, p.Leaf)
+	detail := drawPassages(f, append([]Passage{NewPassage(Strong.Span(p.RowName))}, p.Detail...), true)
+	lines, pageCount = Paginate(f, detail, f.H-1, p.TextPage)
 	lines = append([]string{""}, lines...)
-	box := f.Inner(f.W-1, min(f.H-len(lines)-1, max(minPreviewHeight+4, f.H*2/5)))
-	if p.Room.Draw == nil || f.H < minHeight || box.H < minPreviewHeight || box.W < minPreviewWidth {
+	box := f.WithSize(f.W-1, min(f.H-len(lines)-1, max(minPreviewHeight+4, f.H*2/5)))
+	if p.RoomPreview.Draw == nil || f.H < minHeight || box.H < minPreviewHeight || box.W < minPreviewWidth {
 		return lines, pageCount
 	}
 	lines = append(lines, make([]string, f.H-len(lines)-box.H)...)
-	preview := Box(box, p.Room.Title, p.Room.Draw(box.Inner(box.W-4, box.H-2)))
+	preview := Box(box, p.RoomPreview.Title, p.RoomPreview.Draw(box.WithSize(box.W-4, box.H-2)))
 	for l := range strings.SplitSeq(preview, "\n") {
 		lines = append(lines, " "+l)
 	}
@@ -83,17 +83,17 @@ func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
 // the lines of detail. It reserves at least detailHeight lines for the detail.
 // Blank lines separate the parts only if the list leaves space for them.
 func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (lines []string, pageCount int) {
-	tabs, summary, intro := p.drawTabs(f), p.Answer.draw(f), drawPassages(f, p.Head, false)
+	tabs, summary, intro := p.drawTabs(f), p.Summary.draw(f), drawPassages(f, p.Intro, false)
 	pinnedTable := p.Pinned
-	pinnedTable.At = p.List.At - p.List.Len
-	remarks := drawPassages(f, []Passage{Told(p.Remarks...)}, false)
+	pinnedTable.Cursor = p.List.Cursor - p.List.Len
+	remarks := drawPassages(f, []Passage{NewPassage(p.Remarks...)}, false)
 	if len(remarks) > f.H/2 {
 		remarks = append(remarks[:f.H/2-1], indent+"…")
 	}
 	footer := append(pinnedTable.Draw(f), remarks...)
 	rows, footerHeight := p.List.Len+p.List.extraLines(), len(footer)
-	if p.Board != nil {
-		rows = max(p.Tall, minListRows)
+	if p.DrawBody != nil {
+		rows = max(p.BodyHeight, minListRows)
 	}
 	detailHeight = max(detailHeight, len(detail))
 	if len(tabs) > 0 && len(summary) == 1 && len(tabs)+1+len(intro)+rows+footerHeight+detailHeight+2 > f.H {
@@ -104,9 +104,9 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (lines 
 	if len(intro)+len(detail) > free {
 		if 2*len(intro) > free {
 			intro, detail, detailHeight = append(intro, detail...), nil, 0
-			intro, pageCount = Leaf(f, intro, free, p.Leaf)
+			intro, pageCount = Paginate(f, intro, free, p.TextPage)
 		} else {
-			detail, pageCount = Leaf(f, detail, free-len(intro), p.Leaf)
+			detail, pageCount = Paginate(f, detail, free-len(intro), p.TextPage)
 		}
 	}
 	detailHeight = min(detailHeight, max(0, free-len(intro)))
@@ -131,9 +131,9 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (lines 
 	overIntro := blankLine(len(intro) > 0 && len(tabs)+len(summary) > 0)
 	top := blankLine(true)
 	overSummary := blankLine(len(tabs) > 0 && len(summary) > 0)
-	list := p.List.Draw(f.Inner(f.W, space))
-	if p.Board != nil {
-		list = p.Board(f.Inner(f.W, space))
+	list := p.List.Draw(f.WithSize(f.W, space))
+	if p.DrawBody != nil {
+		list = p.DrawBody(f.WithSize(f.W, space))
 	}
 	return slices.Concat(
 		top, tabs, overSummary, summary, overIntro, intro, overList, list, overFooter, footer, overDetail, detail,
@@ -143,10 +143,10 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (lines 
 // mergeTabsAndSummary moves a short form of the summary onto the line of the
 // tabs. It returns its arguments unchanged if both do not fit on one line.
 func (p Page) mergeTabsAndSummary(f Frame, tabs, summary []string) (_, _ []string) {
-	brief := p.Answer
-	brief.Bar, brief.More = Bar{}, ""
+	brief := p.Summary
+	brief.Bar, brief.Extra = Bar{}, ""
 	if line := brief.line(f); Width(tabs[0]+line)+2 <= f.W {
-		return []string{Spread(tabs[0], line, f.W)}, nil
+		return []string{JoinLeftRight(tabs[0], line, f.W)}, nil
 	}
 	return tabs, summary
 }
@@ -154,7 +154,7 @@ func (p Page) mergeTabsAndSummary(f Frame, tabs, summary []string) (_, _ []strin
 // Paginate splits text into pages of height lines and returns the page with the
 // given index, which wraps around, and the page count. If there are several
 // pages, the last line of each is a PgDn hint with the page number.
-func Leaf(f Frame, text []string, height, index int) (shown []string, pageCount int) {
+func Paginate(f Frame, text []string, height, index int) (shown []string, pageCount int) {
 	if len(text) <= height || height < 2 {
 		return text[:min(len(text), max(0, height))], 1
 	}
@@ -190,34 +190,34 @@ func (p Page) drawTabs(f Frame) []string {
 }
 
 // line formats the summary without its bar, as a single line of any width.
-func (s Answer) line(f Frame) string {
+func (s Summary) line(f Frame) string {
 	badge := ""
-	if s.Verdict.Text != "" {
-		badge = f.Style(s.Verdict.Tone).Bold(true).Reverse(true).Render(" " + s.Verdict.Text + " ")
+	if s.Badge.Text != "" {
+		badge = f.Style(s.Badge.Tone).Bold(true).Reverse(true).Render(" " + s.Badge.Text + " ")
 	}
 	parts := []string{
 		badge,
-		f.Cell(Strong, s.Says),
-		f.Cell(Plain, s.More),
-		f.Cell(s.Outcome.Tone, s.Outcome.Text),
+		f.RenderTone(Strong, s.Text),
+		f.RenderTone(Plain, s.Extra),
+		f.RenderTone(s.Outcome.Tone, s.Outcome.Text),
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "   ")
 }
 
 // draw draws the summary, with its bar if there is space. If the line is too
 // long, Extra moves to the following lines.
-func (s Answer) draw(f Frame) []string {
+func (s Summary) draw(f Frame) []string {
 	const minBarWidth, maxBarWidth = 10, 40 // bar width in cells
 	switch free := f.W - len(indent) - 3 - Width(s.line(f)); {
-	case s == Answer{}:
+	case s == Summary{}:
 		return nil
-	case free >= minBarWidth && s.Bar.Of > 0:
+	case free >= minBarWidth && s.Bar.Total > 0:
 		return []string{indent + s.line(f) + "   " + s.Bar.Draw(f, min(free, maxBarWidth))}
-	case free >= -3 || s.More == "":
+	case free >= -3 || s.Extra == "":
 		return []string{indent + s.line(f)}
 	}
-	extra := drawPassages(f, []Passage{Told(Plain.Say(s.More))}, false)
-	s.More = ""
+	extra := drawPassages(f, []Passage{NewPassage(Plain.Span(s.Extra))}, false)
+	s.Extra = ""
 	return append(s.draw(f), extra...)
 }
 
@@ -225,7 +225,7 @@ func (s Answer) draw(f Frame) []string {
 // line separates them.
 func drawPassages(f Frame, passages []Passage, spaced bool) (lines []string) {
 	for _, p := range passages {
-		drawn := p.draw(f.Inner(min(f.W-len(indent), maxTextWidth), f.H))
+		drawn := p.draw(f.WithSize(min(f.W-len(indent), maxTextWidth), f.H))
 		spaceBefore := spaced || (p.Title != "" && f.H > 20)
 		if len(drawn) > 0 && len(lines) > 0 && spaceBefore {
 			lines = append(lines, "")
@@ -243,23 +243,23 @@ func (p Passage) draw(f Frame) (lines []string) {
 		figureWidth = max(figureWidth, Width(l)+3)
 	}
 	f.W -= figureWidth
-	if p.Aloud != "" {
+	if p.ReadAloud != "" {
 		bar = f.Theme.Title.Render("▌") + " "
 	}
-	for _, sentence := range Sentences(p.Aloud) {
+	for _, sentence := range SplitSentences(p.ReadAloud) {
 		for _, l := range Wrap(sentence, f.W-2) {
 			lines = append(lines, bar+f.Theme.Strong.Render(l))
 		}
 	}
 	for _, span := range p.Lines {
 		if span.Text != "" {
-			lines = append(lines, Styled(f.Style(span.Tone), Wrap(span.Text, f.W))...)
+			lines = append(lines, StyleLines(f.Style(span.Tone), Wrap(span.Text, f.W))...)
 		}
 	}
 	if figureWidth > 0 {
 		lines = append(make([]string, max(0, len(p.Figure)-len(lines))/2), lines...)
-		figure := Block(p.Figure, figureWidth, len(p.Figure))
-		lines = strings.Split(Beside(figure, strings.Join(lines, "\n")), "\n")
+		figure := FitBlock(p.Figure, figureWidth, len(p.Figure))
+		lines = strings.Split(JoinHorizontal(figure, strings.Join(lines, "\n")), "\n")
 	}
 	if p.Title != "" && lines != nil {
 		lines = append([]string{bar + f.Theme.Title.Render(strings.ToUpper(p.Title))}, lines...)
@@ -276,7 +276,7 @@ var abbreviationPattern = lazy.Regexp(
 // SplitSentences splits text into sentences for reading aloud. It does not
 // split after an abbreviation such as "Mr." or "TS.", or before a lower-case
 // letter or a digit.
-func Sentences(text string) (sentences []string) {
+func SplitSentences(text string) (sentences []string) {
 	for line := range strings.Lines(text) {
 		words, from := strings.Fields(line), 0
 		for i, word := range words {

@@ -11,43 +11,43 @@ import (
 // A Table is a scrolling list of rows in columns, with a cursor. Only the
 // visible rows are built.
 type Table struct {
-	Title   string
-	Columns []Column
-	Len     int           // number of rows
-	Row     func(int) Row // builds the row with the given index
-	Opens   bool          // show the cursor row's second line even if the others have no space
-	At      int           // index of the cursor row; out of range for no cursor
+	Title           string
+	Columns         []Column
+	Len             int           // number of rows
+	Row             func(int) Row // builds the row with the given index
+	ExpandCursorRow bool          // show the cursor row's second line even if the others have no space
+	Cursor          int           // index of the cursor row; out of range for no cursor
 }
 
 // A Column describes one column of a Table. A column with neither Width nor
 // WidthDivisor takes the remaining space. The first such column is the name
 // column.
 type Column struct {
-	Head  string // set only if the content is not self-explanatory
-	Width int    // fixed width in cells
-	Share int    // width as a fraction of the table: 4 means a quarter
-	Right bool
-	Bar   bool // the column shows each row's Bar
-	Spare bool // hide the column if the names would be cramped
+	Header       string // set only if the content is not self-explanatory
+	Width        int    // fixed width in cells
+	WidthDivisor int    // width as a fraction of the table: 4 means a quarter
+	AlignRight   bool
+	Bar          bool // the column shows each row's Bar
+	Optional     bool // hide the column if the names would be cramped
 }
 
 // A Row is one entry of a Table.
 type Row struct {
-	Cells []string
-	Under string // shown only if every row has space for two lines
-	Bar   Bar
-	Dim   bool // the row is less important
+	Cells      []string
+	SecondLine string // shown only if every row has space for two lines
+	Bar        Bar
+	Dim        bool // the row is less important
 }
 
 // NewTable returns a Table of the given rows, with the cursor on the row at
 // index cursor.
-func Listed(columns []Column, rows []Row, cursor int) Table {
-	return Table{Columns: columns, Len: len(rows), Row: func(i int) Row { return rows[i] }, At: cursor}
+func NewTable(columns []Column, rows []Row, cursor int) Table {
+	return Table{Columns: columns, Len: len(rows), Row: func(i int) Row { return rows[i] }, Cursor: cursor}
 }
 
 // RowTarget is the click target of a table row. A space and the row's offset
 // from the cursor follow it.
-const RowMark = "row"
+const RowTarget = "row"
 
 const cursorWidth = 2
 
@@ -64,16 +64,16 @@ func (t Table) Draw(f Frame) []string {
 	if t.hasHeader() {
 		var header Row
 		for _, c := range t.Columns {
-			header.Cells = append(header.Cells, c.Head)
+			header.Cells = append(header.Cells, c.Header)
 		}
 		lines = append(lines, f.Theme.Dim.Render("  "+t.formatRow(f, widths, header)))
 	}
 	height := max(1, f.H-len(lines))
 	twoLines := t.showsSecondLines(height)
-	if t.Opens && !twoLines {
+	if t.ExpandCursorRow && !twoLines {
 		height = max(1, height-1)
 	}
-	from := min(max(0, t.At-height/2), max(0, t.Len-height))
+	from := min(max(0, t.Cursor-height/2), max(0, t.Len-height))
 	var rows []Row
 	for i := from; i < min(t.Len, from+height); i++ {
 		rows = append(rows, t.Row(i))
@@ -83,7 +83,7 @@ func (t Table) Draw(f Frame) []string {
 	for i, r := range rows {
 		cursor, style, secondStyle := "  ", f.Theme.Text, f.Theme.Dim
 		drawn := t.formatRow(f, widths, r)
-		if from+i == t.At {
+		if from+i == t.Cursor {
 			cursor, style, secondStyle, drawn = "▸ ", f.Theme.Selected, f.Theme.Selected.Bold(false), ansi.Strip(drawn)
 		} else if r.Dim {
 			style = f.Theme.Dim
@@ -91,24 +91,24 @@ func (t Table) Draw(f Frame) []string {
 		if twoLines && i > 0 && 3*t.Len-1 <= height {
 			lines = append(lines, "")
 		}
-		target := RowMark + " " + strconv.Itoa(from+i-t.At)
-		lines = append(lines, f.Mark(target, Within(style, Fit(cursor+drawn, f.W))))
-		expanded := t.Opens && from+i == t.At
+		target := RowTarget + " " + strconv.Itoa(from+i-t.Cursor)
+		lines = append(lines, f.Clickable(target, StyleNested(style, Fit(cursor+drawn, f.W))))
+		expanded := t.ExpandCursorRow && from+i == t.Cursor
 		if twoLines || expanded {
-			lines = append(lines, f.Mark(target, secondStyle.Render(Fit(indent+r.Under, f.W))))
+			lines = append(lines, f.Clickable(target, secondStyle.Render(Fit(indent+r.SecondLine, f.W))))
 		}
 	}
 	return lines
 }
 
 func (t Table) hasHeader() bool {
-	return slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Head != "" })
+	return slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Header != "" })
 }
 
 // extraLines returns the number of lines that the table needs in addition to
 // one per row.
 func (t Table) extraLines() (n int) {
-	for _, has := range []bool{t.Title != "", t.hasHeader(), t.Opens} {
+	for _, has := range []bool{t.Title != "", t.hasHeader(), t.ExpandCursorRow} {
 		if has && t.Len > 0 {
 			n++
 		}
@@ -118,7 +118,7 @@ func (t Table) extraLines() (n int) {
 
 // FitColumn returns a Column as wide as the widest cell at index column in
 // rows.
-func Fitting(rows []Row, column int) (c Column) {
+func FitColumn(rows []Row, column int) (c Column) {
 	c.Width = 1
 	for _, r := range rows {
 		c.Width = max(c.Width, Width(r.Cells[column]))
@@ -130,7 +130,7 @@ func Fitting(rows []Row, column int) (c Column) {
 // in height at two lines each.
 func (t Table) showsSecondLines(height int) bool {
 	for i := 0; i < t.Len && 2*t.Len <= height; i++ {
-		if t.Row(i).Under != "" {
+		if t.Row(i).SecondLine != "" {
 			return true
 		}
 	}
@@ -140,7 +140,7 @@ func (t Table) showsSecondLines(height int) bool {
 // nameColumn returns the index of the first column without a set width, or -1
 // if there is none.
 func (t Table) nameColumn() int {
-	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Width == 0 && c.Share == 0 })
+	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Width == 0 && c.WidthDivisor == 0 })
 }
 
 // gapAfter returns the number of spaces after column i. The gap is smaller
@@ -169,20 +169,20 @@ func (t Table) columnWidths(w int) []int {
 	remaining := w - cursorWidth + 1 // one cell stays free at the end
 	for i, c := range t.Columns {
 		widths[i] = c.Width
-		if c.Share > 0 {
-			widths[i] = w / c.Share
+		if c.WidthDivisor > 0 {
+			widths[i] = w / c.WidthDivisor
 		} else if c.Width == 0 {
 			flexible++
 		}
 		remaining -= widths[i] + t.gapAfter(i)
 	}
 	for i, c := range slices.Backward(t.Columns) {
-		if c.Spare && remaining < minNameWidth {
+		if c.Optional && remaining < minNameWidth {
 			remaining, widths[i] = remaining+widths[i]+t.gapAfter(i), 0
 		}
 	}
 	for i, c := range t.Columns {
-		if c.Width == 0 && c.Share == 0 {
+		if c.Width == 0 && c.WidthDivisor == 0 {
 			widths[i] = max(1, remaining/flexible)
 			remaining, flexible = remaining-widths[i], flexible-1
 		}
@@ -200,9 +200,9 @@ func (t Table) formatRow(f Frame, widths []int, r Row) string {
 		switch {
 		case widths[i] == 0:
 			continue
-		case c.Bar && r.Bar.Of > 0:
+		case c.Bar && r.Bar.Total > 0:
 			b.WriteString(r.Bar.Draw(f, widths[i]))
-		case c.Right:
+		case c.AlignRight:
 			b.WriteString(FitRight(cell, widths[i]))
 		default:
 			b.WriteString(Fit(cell, widths[i]))
@@ -225,7 +225,7 @@ func (t Table) truncateNames(rows []Row, widths []int) {
 	for _, r := range rows {
 		names = append(names, ansi.Strip(r.Cells[column]))
 	}
-	for i, short := range Distinguish(names, widths[column]) {
+	for i, short := range TruncateDistinct(names, widths[column]) {
 		if t.truncatesName(rows[i], widths) {
 			rows[i].Cells = slices.Clone(rows[i].Cells)
 			rows[i].Cells[column] = short
@@ -236,5 +236,5 @@ func (t Table) truncateNames(rows []Row, widths []int) {
 // truncatesName reports whether the name in r is wider than its column.
 func (t Table) truncatesName(r Row, widths []int) bool {
 	column := t.nameColumn()
-	return column >= 0 && Width(Beginning(r.Cells[column], widths[column])) > widths[column]
+	return column >= 0 && Width(RoughTruncate(r.Cells[column], widths[column])) > widths[column]
 }

@@ -14,16 +14,16 @@ import (
 // randomTable generates a table of up to maxRows rows. Each row's name contains
 // its number.
 func randomTable(t *rapid.T, maxRows int) Table {
-	columns := []Column{{Width: 2, Right: true}, {}, {Width: rapid.IntRange(0, 6).Draw(t, "width")}}
+	columns := []Column{{Width: 2, AlignRight: true}, {}, {Width: rapid.IntRange(0, 6).Draw(t, "width")}}
 	if rapid.Bool().Draw(t, "head") {
-		columns[1].Head = "Nội dung"
+		columns[1].Header = "Nội dung"
 	}
 	rows := make([]Row, rapid.IntRange(1, maxRows).Draw(t, "rows"))
 	secondLine := rapid.SampledFrom([]string{"", "ai đó"}).Draw(t, "under")
 	for i := range rows {
-		rows[i] = Row{Cells: []string{"", "mục " + strconv.Itoa(i+1) + ";", "đủ"}, Under: secondLine}
+		rows[i] = Row{Cells: []string{"", "mục " + strconv.Itoa(i+1) + ";", "đủ"}, SecondLine: secondLine}
 	}
-	return Listed(columns, rows, rapid.IntRange(0, len(rows)-1).Draw(t, "cursor"))
+	return NewTable(columns, rows, rapid.IntRange(0, len(rows)-1).Draw(t, "cursor"))
 }
 
 // cursorLines returns the lines that start with the cursor symbol.
@@ -34,19 +34,19 @@ func cursorLines(lines []string) []string {
 func TestTable_KeepsCursorVisible(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		table := randomTable(t, 40)
-		f := testFrame.Inner(rapid.IntRange(30, 100).Draw(t, "w"), rapid.IntRange(2, 30).Draw(t, "h"))
+		f := testFrame.WithSize(rapid.IntRange(30, 100).Draw(t, "w"), rapid.IntRange(2, 30).Draw(t, "h"))
 		lines := table.Draw(f)
 		if len(lines) > f.H || slices.ContainsFunc(lines, func(l string) bool { return ansi.StringWidth(l) > f.W }) {
 			t.Fatalf("more than %d×%d:\n%s", f.W, f.H, strings.Join(lines, "\n"))
 		}
-		if at := cursorLines(lines); len(at) != 1 || !strings.Contains(at[0], table.Row(table.At).Cells[1]) {
-			t.Fatalf("the cursor of row %d is on %q", table.At+1, at)
+		if at := cursorLines(lines); len(at) != 1 || !strings.Contains(at[0], table.Row(table.Cursor).Cells[1]) {
+			t.Fatalf("the cursor of row %d is on %q", table.Cursor+1, at)
 		}
 	})
 }
 
 func TestTable_WithoutCursor(t *testing.T) {
-	lines := Listed([]Column{{}}, []Row{{Cells: []string{"một"}}}, -1).Draw(testFrame)
+	lines := NewTable([]Column{{}}, []Row{{Cells: []string{"một"}}}, -1).Draw(testFrame)
 	if len(lines) != 1 || len(cursorLines(lines)) > 0 {
 		t.Errorf("the table is %q", lines)
 	}
@@ -57,26 +57,26 @@ func TestTable_WithoutCursor(t *testing.T) {
 // once and in order.
 func TestPage_ShowsAllReadAloudText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		f := testFrame.Inner(rapid.IntRange(58, 198).Draw(t, "w"), rapid.IntRange(11, 43).Draw(t, "h"))
+		f := testFrame.WithSize(rapid.IntRange(58, 198).Draw(t, "w"), rapid.IntRange(11, 43).Draw(t, "h"))
 		words := make([]string, rapid.IntRange(1, 300).Draw(t, "words"))
 		for i := range words {
 			words[i] = "W" + strconv.Itoa(i) + rapid.SampledFrom([]string{"", "", "", "", "ngắn.", "?"}).Draw(t, "end")
 		}
 		p := Page{
-			List:   randomTable(t, 30),
-			Answer: Answer{Says: "12 / 13"},
-			Below:  rapid.IntRange(0, 4).Draw(t, "below"),
+			List:         randomTable(t, 30),
+			Summary:      Summary{Text: "12 / 13"},
+			DetailHeight: rapid.IntRange(0, 4).Draw(t, "below"),
 		}
-		passages := []Passage{{Title: "lời", Aloud: strings.Join(words, " ")}}
+		passages := []Passage{{Title: "lời", ReadAloud: strings.Join(words, " ")}}
 		p.Detail = passages
 		if rapid.Bool().Draw(t, "above") {
-			p.Head, p.Detail = passages, nil
+			p.Intro, p.Detail = passages, nil
 		}
 		if rapid.Bool().Draw(t, "tabs") {
 			p.Tabs = []string{"một", "hai"}
 		}
 		var seen []string
-		for pageCount := 1; p.Leaf < pageCount; p.Leaf++ {
+		for pageCount := 1; p.TextPage < pageCount; p.TextPage++ {
 			var lines []string
 			lines, pageCount = p.Draw(f)
 			screen := ansi.Strip(strings.Join(lines, "\n"))
@@ -85,8 +85,8 @@ func TestPage_ShowsAllReadAloudText(t *testing.T) {
 				t.Fatalf("more than %d×%d:\n%s", f.W, f.H, screen)
 			case strings.Count(screen, ";") < min(minListRows, p.List.Len), len(cursorLines(lines)) != 1:
 				t.Fatalf("list rows or the cursor are missing:\n%s", screen)
-			case pageCount > 1 && !strings.Contains(screen, fmt.Sprintf("PgDn %d/%d", p.Leaf+1, pageCount)):
-				t.Fatalf("page %d of %d has no page number:\n%s", p.Leaf+1, pageCount, screen)
+			case pageCount > 1 && !strings.Contains(screen, fmt.Sprintf("PgDn %d/%d", p.TextPage+1, pageCount)):
+				t.Fatalf("page %d of %d has no page number:\n%s", p.TextPage+1, pageCount, screen)
 			}
 			isOther := func(w string) bool { return w[0] != 'W' }
 			seen = append(seen, slices.DeleteFunc(strings.Fields(screen), isOther)...)
@@ -106,7 +106,7 @@ func TestSplitSentences_AbbreviationsAndNumbers(t *testing.T) {
 		"1. Báo cáo năm 2021. Kính mời.":                   "1. Báo cáo năm 2021.|Kính mời.",
 		"Any objection? None is heard.\nIt is so decided.": "Any objection?|None is heard.|It is so decided.",
 	} {
-		if got := strings.Join(Sentences(text), "|"); got != want {
+		if got := strings.Join(SplitSentences(text), "|"); got != want {
 			t.Errorf("%q is split as %q", text, got)
 		}
 	}

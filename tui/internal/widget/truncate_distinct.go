@@ -11,7 +11,7 @@ import (
 // that different names still look different. It normally cuts the end of a
 // name. If that would make two names equal, it cuts their common prefix
 // instead.
-func Distinguish(names []string, w int) []string {
+func TruncateDistinct(names []string, w int) []string {
 	shown := make([]string, len(names))
 	for i, n := range names {
 		shown[i] = ansi.Truncate(n, w, "…")

@@ -21,7 +21,7 @@ func TestTruncateDistinct_LongCommonPrefix(t *testing.T) {
 			fmt.Sprintf("Ban Quản lý khu vực đồng bằng sông Cửu Long và các tỉnh duyên hải số %d", i+1))
 	}
 	for w, want := range map[int]string{40: "Ban Quản lý khu vực đồng b…duyên hải số 7", 80: names[7]} {
-		shown := Distinguish(names, w)
+		shown := TruncateDistinct(names, w)
 		wronglyCut := w == 80 && shown[7] != want
 		if wronglyCut || !strings.HasSuffix(shown[7], "số 7") {
 			t.Errorf("in %d cells: %q", w, shown[7])
@@ -37,7 +37,7 @@ func TestTruncateDistinct_LongCommonPrefix(t *testing.T) {
 		"Trường Đại học Kinh tế và Quản trị kinh doanh phía Bắc, khoa Luật hình sự của Đại học Quốc gia",
 		"Trường Đại học Kinh tế và Quản trị kinh doanh phía Nam, khoa Luật hình sự của Đại học Quốc gia",
 	}
-	shown := Distinguish(names, 32)
+	shown := TruncateDistinct(names, 32)
 	for i, want := range []string{"dân sự", "hình sự", "phía Nam"} {
 		if !strings.Contains(shown[i], want) {
 			t.Errorf("%q does not contain %q", shown[i], want)
@@ -57,7 +57,7 @@ func TestTruncateDistinct_RandomNames(t *testing.T) {
 		names := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) string {
 			return strings.Join(strings.Fields(strings.Join(rapid.SliceOfN(part, 1, 14).Draw(t, "parts"), "")), " ")
 		}), 1, 13).Draw(t, "names")
-		shown := Distinguish(names, w)
+		shown := TruncateDistinct(names, w)
 		for i := range names {
 			if ansi.StringWidth(shown[i]) > w {
 				t.Fatalf("%q is wider than %d", shown[i], w)

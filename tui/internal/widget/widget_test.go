@@ -13,7 +13,7 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-var testFrame = Frame{W: 40, H: 10, Theme: theme.New(theme.Dark, true, theme.Full)}
+var testFrame = Frame{W: 40, H: 10, Theme: theme.New(theme.Dark, true, theme.TrueColour)}
 
 // screenTextGen generates mostly Vietnamese text, including words that are
 // longer than a line.
@@ -33,8 +33,8 @@ func TestFit_HasExactWidth(t *testing.T) {
 		for name, got := range map[string]string{
 			"Fit":           Fit(s, w),
 			"FitRight":      FitRight(s, w),
-			"JoinLeftRight": Spread(s, "12:00", w),
-			"Divider":       Rule(testFrame.Inner(w, 1), s),
+			"JoinLeftRight": JoinLeftRight(s, "12:00", w),
+			"Divider":       Divider(testFrame.WithSize(w, 1), s),
 		} {
 			if name == "Divider" && w < 8 {
 				continue // too narrow for a label
@@ -145,7 +145,7 @@ func TestBigDigits_Rectangular(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := rapid.StringOfN(rapid.SampledFrom([]rune("0123456789:/- đ")), 0, 8, -1).Draw(t, "s")
 		scale := rapid.IntRange(-1, 4).Draw(t, "scale")
-		lines := Digits(s, scale)
+		lines := BigDigits(s, scale)
 		if len(lines) != 3*max(1, scale) {
 			t.Fatalf("%d lines at scale %d", len(lines), scale)
 		}
@@ -162,17 +162,17 @@ func TestBigDigits_DistinctAtEveryScale(t *testing.T) {
 	for scale := 1; scale <= 3; scale++ {
 		seen := map[string]rune{}
 		for c := range digitGlyphs {
-			drawn := strings.Join(Digits(string(c), scale), "\n")
+			drawn := strings.Join(BigDigits(string(c), scale), "\n")
 			if other, ok := seen[drawn]; ok {
 				t.Errorf("%q and %q look alike", c, other)
 			}
 			seen[drawn] = c
 		}
 	}
-	if got := strings.Join(Digits("12", 1), "\n"); got != "▀█  ▀▀█\n █  █▀▀\n▀▀▀ ▀▀▀" {
+	if got := strings.Join(BigDigits("12", 1), "\n"); got != "▀█  ▀▀█\n █  █▀▀\n▀▀▀ ▀▀▀" {
 		t.Errorf("12 is\n%s", got)
 	}
-	if got := strings.Join(Digits("1", 2), "\n"); got != "████  \n  ██  \n  ██  \n  ██  \n██████\n      " {
+	if got := strings.Join(BigDigits("1", 2), "\n"); got != "████  \n  ██  \n  ██  \n  ██  \n██████\n      " {
 		t.Errorf("a large 1 is\n%s", got)
 	}
 }
@@ -188,9 +188,9 @@ func TestFitBlock_HasExactSize(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		lines := strings.Split(screenTextGen().Draw(t, "s"), "\n")
 		w, h := rapid.IntRange(1, 60).Draw(t, "w"), rapid.IntRange(1, 12).Draw(t, "h")
-		checkBlockSize(t, Block(lines, w, h), w, h)
+		checkBlockSize(t, FitBlock(lines, w, h), w, h)
 		if w >= 6 && h >= 3 {
-			checkBlockSize(t, Box(testFrame.Inner(w, h), lines[0], lines), w, h)
+			checkBlockSize(t, Box(testFrame.WithSize(w, h), lines[0], lines), w, h)
 		}
 	})
 }

@@ -28,7 +28,7 @@ func (d *console) chooseAddress(c *ui.Context) dialog.Dialog {
 
 // atTheDoor asks about a device whose code was right.
 func (d *console) atTheDoor(c *ui.Context, g Guest) dialog.Dialog {
-	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.Seats[g.Seat]), g.From)}
+	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.DeviceRoles[g.Seat]), g.From)}
 	return door{
 		dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn),
 			request.Call(func() { d.server.LetIn(g) })),
@@ -48,7 +48,7 @@ func (q door) Keys() (next dialog.Key, all []dialog.Key) {
 func (d *console) askAway(c *ui.Context) request.Request {
 	lines := []string{c.T(text.RemoteEnding)}
 	for _, g := range d.server.Guests() {
-		lines = append(lines, "· "+g.Name+", "+c.T(text.Seats[g.Seat]))
+		lines = append(lines, "· "+g.Name+", "+c.T(text.DeviceRoles[g.Seat]))
 	}
 	return ui.OpenDialog{
 		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss),
@@ -67,21 +67,21 @@ func (d *console) othersPick(c *ui.Context, guests []Guest) dialog.Dialog {
 	}
 	for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat, meeting.ObserverSeat} {
 		opts = append(opts, dialog.Option{
-			Label: c.T(text.InviteSeat, c.T(text.Seats[seat])),
+			Label: c.T(text.InviteAsRole, c.T(text.DeviceRoles[seat])),
 			Out:   ui.BuildDialog(func() dialog.Dialog { return d.inviteForm(c, seat) }),
 		})
 	}
 	for _, g := range guests {
 		opts = append(opts, dialog.Option{
-			Label:  g.Name + " · " + c.T(text.Seats[g.Seat]),
+			Label:  g.Name + " · " + c.T(text.DeviceRoles[g.Seat]),
 			Detail: c.T(text.Presences[int(g.Here)]),
 			Out:    ui.BuildDialog(func() dialog.Dialog { return d.guestPick(c, g) }),
 		})
 	}
 	opts = append(opts, dialog.Option{
-		Label: text.Capital(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: ui.WithContext(d.askAway),
+		Label: text.Capitalise(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: ui.WithContext(d.askAway),
 	})
-	return dialog.NewPick(text.Capital(c.T(text.RemoteName)), opts, nil)
+	return dialog.NewPick(text.Capitalise(c.T(text.RemoteName)), opts, nil)
 }
 
 // guestPick is what can be done about one of them.
@@ -96,7 +96,7 @@ func (d *console) guestPick(c *ui.Context, g Guest) dialog.Dialog {
 	}
 	opts := []dialog.Option{
 		{Label: c.T(text.GuestCode), Out: ui.BuildDialog(func() dialog.Dialog { return d.invite(c, g.Seat, g.Name) })},
-		{Label: text.Capital(c.T(text.GuestDismiss)), Out: ui.OpenDialog{Dialog: away}},
+		{Label: text.Capitalise(c.T(text.GuestDismiss)), Out: ui.OpenDialog{Dialog: away}},
 	}
 	return dialog.NewPick(g.Name, opts, nil)
 }
@@ -113,7 +113,7 @@ func (d *console) inviteForm(c *ui.Context, seat string) dialog.Dialog {
 	}
 	explain := func(err error) string { return text.Explain(c.Frame, err) }
 	fields := []dialog.Field{{Label: text.GuestName, Value: who, Hint: c.T(text.GuestHint)}}
-	return dialog.NewForm(c.T(text.InviteSeat, c.T(text.Seats[seat])), fields, explain,
+	return dialog.NewForm(c.T(text.InviteAsRole, c.T(text.DeviceRoles[seat])), fields, explain,
 		func(v []string) (request.Request, error) {
 			if v[0] == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
@@ -134,7 +134,7 @@ func (d *console) invite(c *ui.Context, seat, who string) dialog.Dialog {
 
 // invitation is what to do at the other device.
 func (d *console) invitation(c *ui.Context, g Guest) dialog.Dialog {
-	return private{dialog.NewReader(g.Name+" · "+c.T(text.Seats[g.Seat]), func(f widget.Frame) []string {
+	return private{dialog.NewReader(g.Name+" · "+c.T(text.DeviceRoles[g.Seat]), func(f widget.Frame) []string {
 		command, print := d.server.Command()
 		lines := widget.Wrap(f.T(text.InviteCommand), f.W)
 		lines = append(lines, "", "    "+f.Theme.Strong.Render(command), "")
@@ -143,7 +143,7 @@ func (d *console) invitation(c *ui.Context, g Guest) dialog.Dialog {
 		hints := append(widget.Wrap(f.T(text.InvitePrint, print), f.W), widget.Wrap(f.T(text.InviteChanged), f.W)...)
 		port, host, _ := strings.Cut(strings.TrimPrefix(command, "ssh -p "), " ")
 		hints = append(hints, `    ssh-keygen -R "[`+host+"]:"+port+`"`) // Windows knows no single quotes
-		return append(lines, widget.Styled(f.Theme.Dim, hints)...)
+		return append(lines, widget.StyleLines(f.Theme.Dim, hints)...)
 	})}
 }
 

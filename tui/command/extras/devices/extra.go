@@ -48,7 +48,7 @@ func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
 	feed := func(ctx context.Context, id string) roomview.Feed {
 		return extras.Feed(ctx, live.NewWatch(id, file.Path()).Aside())
 	}
-	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.On(true), NoMotion: opts.NoMotion, Now: time.Now}
+	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoMotion, Now: time.Now}
 	server := New(Options{
 		Key: key, Feed: feed, Page: page,
 		Work: func(ctx context.Context, id string, g Guest) (tea.Model, error) {

@@ -59,7 +59,7 @@ func (s *Server) Invite(seat, who string) (Guest, error) {
 	case g != nil && g.Here == Present:
 		return *g, nil
 	case g == nil && len(s.guests) >= mostSeats:
-		return Guest{}, text.ErrSeats
+		return Guest{}, text.ErrTooManyDevices
 	case g == nil:
 		g = &Guest{Seat: seat, Name: who}
 		s.guests = append(s.guests, g)

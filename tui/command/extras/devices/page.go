@@ -88,7 +88,7 @@ func (p *page) follow(ctx context.Context, feed roomview.Feed, opts PageOptions)
 				return
 			}
 			mu.Lock()
-			again = f.Learn(news)
+			again = f.Apply(news)
 			mu.Unlock()
 			select {
 			case learnt <- struct{}{}:
@@ -99,7 +99,7 @@ func (p *page) follow(ctx context.Context, feed roomview.Feed, opts PageOptions)
 	for second := time.Tick(time.Second); ; {
 		mu.Lock()
 		l := f.Lang(opts.Lang)
-		p.show(message{f.Picture(l, opts.Now()), cmp.Or(f.Told.Theme, opts.Theme), l.String(), !opts.NoMotion})
+		p.show(message{f.Picture(l, opts.Now()), cmp.Or(f.ViewState.Theme, opts.Theme), l.String(), !opts.NoMotion})
 		mu.Unlock()
 		select {
 		case <-ctx.Done():

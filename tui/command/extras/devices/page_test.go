@@ -165,7 +165,7 @@ func (s slow) Write(p []byte) (int, error) {
 func TestASlowViewerEndsAtTheNewestPicture(t *testing.T) {
 	t.Parallel()
 	p := newPage(source)
-	show := func(n int) { p.show(message{Picture: roomview.Picture{Words: fmt.Sprint("picture ", n)}}) }
+	show := func(n int) { p.show(message{Picture: roomview.Picture{Sentence: fmt.Sprint("picture ", n)}}) }
 	show(0)
 	s := slow{httptest.NewRecorder(), make(chan struct{}, 9), make(chan string)}
 	go p.stream(s, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody))
@@ -198,9 +198,9 @@ func TestTheHallHasRoomForSoMany(t *testing.T) {
 	if more := h.watches(elsewhere); more.status != http.StatusServiceUnavailable {
 		t.Errorf("one more is answered with %d", more.status)
 	}
-	h.news <- roomview.News{View: json.RawMessage(`{"lang":"vi"}`)}
+	h.news <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
 	for _, v := range viewers {
-		v.sees(text.HallGone[lang.Vietnamese])
+		v.sees(text.RoomDisconnected[lang.Vietnamese])
 	}
 	_ = viewers[0].body.Close()
 	for end := time.Now().Add(late); h.watches(elsewhere).status != http.StatusOK; {

@@ -40,23 +40,23 @@ const here, elsewhere = "127.0.0.1", "127.0.0.2"
 type house struct {
 	*Server
 	t      *testing.T
-	news   chan roomview.News
+	news   chan roomview.FeedItem
 	seated chan Guest
 	did    chan string // what somebody at a seat has done
 }
 
 func newHouse(t *testing.T, changes ...func(*Server)) *house {
 	t.Helper()
-	h := &house{t: t, news: make(chan roomview.News), seated: make(chan Guest, 9), did: make(chan string, 999)}
+	h := &house{t: t, news: make(chan roomview.FeedItem), seated: make(chan Guest, 9), did: make(chan string, 999)}
 	h.Server = New(Options{
 		Key: filepath.Join(t.TempDir(), "key"),
 		Feed: func(ctx context.Context, _ string) roomview.Feed {
-			return func(bool) (roomview.News, error) {
+			return func(bool) (roomview.FeedItem, error) {
 				select {
 				case n := <-h.news:
 					return n, nil
 				case <-ctx.Done():
-					return roomview.News{}, ctx.Err()
+					return roomview.FeedItem{}, ctx.Err()
 				}
 			}
 		},
@@ -387,10 +387,10 @@ func TestAFloodTakesNothingFromTheOthers(t *testing.T) {
 		}
 	}
 
-	h.news <- roomview.News{View: json.RawMessage(`{"lang":"vi"}`)}
-	viewer.sees(text.HallGone[lang.Vietnamese])
+	h.news <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
+	viewer.sees(text.RoomDisconnected[lang.Vietnamese])
 	another := h.watches(here)
-	another.sees(text.HallGone[lang.Vietnamese])
+	another.sees(text.RoomDisconnected[lang.Vietnamese])
 	_, _ = io.WriteString(device.keys, "x")
 	h.hears("Lan x")
 

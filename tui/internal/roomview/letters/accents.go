@@ -51,7 +51,7 @@ func (s Size) composeLetter(base rune, marks []rune) (letter []shape, g glyph, o
 		g, ok = s.glyphs[hornedLetters[base]]
 		marks = marks[1:]
 	}
-	form := min(1, s.X/s.scale/9) // the large form, from an x-height of nine dots
+	form := min(1, s.XHeight/s.scale/9) // the large form, from an x-height of nine dots
 	letter = []shape{g.shape}
 	top, circumflexShape := g.y, (*shape)(nil)
 	for _, mark := range marks {

@@ -28,9 +28,9 @@ var glyphTable []byte
 
 // A Size is the set of letters at one size.
 type Size struct {
-	X      int // in dots
-	scale  int // factor by which the glyphs are enlarged
-	glyphs map[rune]glyph
+	XHeight int // in dots
+	scale   int // factor by which the glyphs are enlarged
+	glyphs  map[rune]glyph
 }
 
 // A shape is a bitmap with a position.
@@ -56,7 +56,7 @@ var Sizes = sync.OnceValue(func() (all []Size) {
 		return int(v)
 	}
 	for len(rest) > 0 {
-		s := Size{X: next(), scale: 1, glyphs: map[rune]glyph{}}
+		s := Size{XHeight: next(), scale: 1, glyphs: map[rune]glyph{}}
 		for range next() {
 			r := rune(next()) //nolint:gosec // the table stores a rune here
 			g := glyph{
@@ -70,8 +70,8 @@ var Sizes = sync.OnceValue(func() (all []Size) {
 		all = append(all, s)
 	}
 	for _, s := range all {
-		s.X, s.scale = 2*s.X, 2
-		if s.X > all[len(all)-1].X*9/8 {
+		s.XHeight, s.scale = 2*s.XHeight, 2
+		if s.XHeight > all[len(all)-1].XHeight*9/8 {
 			all = append(all, s)
 		}
 	}
@@ -80,22 +80,22 @@ var Sizes = sync.OnceValue(func() (all []Size) {
 
 // A Line is a typeset line of text. Its measurements are in dots.
 type Line struct {
-	Width    int
-	Up, Down int // extent above and below the baseline
-	shapes   []shape
-	left     int // x of the leftmost dot, which may be negative
-	scale    int
+	Width           int
+	Ascent, Descent int // extent above and below the baseline
+	shapes          []shape
+	left            int // x of the leftmost dot, which may be negative
+	scale           int
 }
 
 // Typeset lays out text on one line. It returns false if any letter has no
 // glyph, so that text never appears with gaps.
-func (s Size) Set(text string) (l Line, ok bool) {
+func (s Size) Typeset(text string) (l Line, ok bool) {
 	end, reach := 0, 0 // right edge of the last letter, without and with accents
 	spacing, afterSpace := 0, false
 	l.shapes = make([]shape, 0, len(text))
 	for base, marks := range lettersWithMarks(text) {
 		if unicode.IsSpace(base) {
-			spacing, afterSpace = spacing+5*s.X/s.scale, true // a little more than half the x-height
+			spacing, afterSpace = spacing+5*s.XHeight/s.scale, true // a little more than half the x-height
 			continue
 		}
 		letter, g, ok := s.composeLetter(base, marks)
@@ -116,12 +116,12 @@ func (s Size) Set(text string) (l Line, ok bool) {
 			part.x += at
 			l.shapes, reach = append(l.shapes, part), max(reach, part.x+part.width)
 			l.left = min(l.left, part.x)
-			l.Up, l.Down = max(l.Up, -part.y), max(l.Down, part.y+len(part.rows))
+			l.Ascent, l.Descent = max(l.Ascent, -part.y), max(l.Descent, part.y+len(part.rows))
 		}
 		end, spacing, afterSpace = at+g.width, g.after, false
 	}
 	l.scale = s.scale
-	l.Width, l.Up, l.Down = (reach-l.left)*s.scale, l.Up*s.scale, l.Down*s.scale
+	l.Width, l.Ascent, l.Descent = (reach-l.left)*s.scale, l.Ascent*s.scale, l.Descent*s.scale
 	return l, true
 }
 

@@ -10,13 +10,13 @@ import (
 
 func typesetDots(t *testing.T, size letters.Size, text string) (all [][2]int) {
 	t.Helper()
-	l, ok := size.Set(text)
+	l, ok := size.Typeset(text)
 	if !ok {
-		t.Fatalf("%q cannot be set at x-height %d", text, size.X)
+		t.Fatalf("%q cannot be set at x-height %d", text, size.XHeight)
 	}
 	for x, y := range l.Dots() {
-		if x < 0 || x >= l.Width || y < -l.Up || y >= l.Down {
-			t.Fatalf("at x-height %d, %q has a dot at %d, %d, outside its bounds", size.X, text, x, y)
+		if x < 0 || x >= l.Width || y < -l.Ascent || y >= l.Descent {
+			t.Fatalf("at x-height %d, %q has a dot at %d, %d, outside its bounds", size.XHeight, text, x, y)
 		}
 		all = append(all, [2]int{x, y})
 	}
@@ -35,7 +35,7 @@ func TestTypeset_LettersLookDifferent(t *testing.T) {
 		for _, r := range all {
 			look := fmt.Sprint(typesetDots(t, size, string(r)))
 			if other, known := seen[look]; known {
-				t.Errorf("at x-height %d, %c looks like %c", size.X, r, other)
+				t.Errorf("at x-height %d, %c looks like %c", size.XHeight, r, other)
 			}
 			seen[look] = r
 		}
@@ -50,7 +50,7 @@ func TestTypeset_LettersDoNotOverlap(t *testing.T) {
 			seen := map[[2]int]bool{}
 			for _, dot := range typesetDots(t, size, word) {
 				if seen[dot] {
-					t.Errorf("at x-height %d, two letters of %q share a dot", size.X, word)
+					t.Errorf("at x-height %d, two letters of %q share a dot", size.XHeight, word)
 				}
 				seen[dot] = true
 			}
@@ -60,7 +60,7 @@ func TestTypeset_LettersDoNotOverlap(t *testing.T) {
 
 func TestTypeset_RejectsMissingGlyphs(t *testing.T) {
 	for _, text := range []string{"Ông 中村", "Ольга", "a\u0361b", "e\u031b"} {
-		if _, ok := letters.Sizes()[0].Set(text); ok {
+		if _, ok := letters.Sizes()[0].Typeset(text); ok {
 			t.Errorf("%q was typeset despite a missing glyph", text)
 		}
 	}

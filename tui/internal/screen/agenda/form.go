@@ -25,7 +25,7 @@ func Form(c *ui.Context) *dialog.Form {
 		Hint:  c.T(text.AgendaTip),
 		Row:   itemLine,
 	}
-	form := c.NewForm(text.Capital(c.T(text.AgendaList)), []dialog.Field{field},
+	form := c.NewForm(text.Capitalise(c.T(text.AgendaList)), []dialog.Field{field},
 		func(v []string) (meeting.Body, error) {
 			items, err := Parse(ui.NonBlankLines(v[0]), c.Meeting.Items, c.NewID)
 			return meeting.AgendaPlanned{Items: items}, err

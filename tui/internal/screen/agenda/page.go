@@ -16,7 +16,9 @@ import (
 // Page returns the list of items and the details of the selected one.
 func (a *Screen) Page(c *ui.Context) widget.Page {
 	p := widget.Page{
-		Answer: a.answer(c), Head: []widget.Passage{widget.Told(widget.Lacks.Say(setup.PendingSummary(c)))}, Below: 5,
+		Summary:      a.answer(c),
+		Intro:        []widget.Passage{widget.NewPassage(widget.Warning.Span(setup.PendingSummary(c)))},
+		DetailHeight: 5,
 	}
 	if len(c.Meeting.Items) == 0 {
 		return c.EmptyPage(p, text.AgendaNone)
@@ -26,47 +28,47 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 		state, at, long := it.State(), "", strconv.Itoa(it.Minutes)+"'"
 		switch took := it.Elapsed(c.Now); {
 		case len(it.Spans) > 0:
-			if at = c.Hour(it.Spans[0].From); state == meeting.ItemDone && !c.VisibleToRoom {
+			if at = c.FormatTime(it.Spans[0].From); state == meeting.ItemDone && !c.VisibleToRoom {
 				long = strconv.Itoa(int(took.Round(time.Minute)/time.Minute)) + "'"
 			}
 		case state == meeting.ItemPending && c.Meeting.Phase() != meeting.Ended:
-			at, next = c.Hour(next), next.Add(time.Duration(it.Minutes)*time.Minute)
+			at, next = c.FormatTime(next), next.Add(time.Duration(it.Minutes)*time.Minute)
 		}
 		mark := map[meeting.ItemState]string{
 			meeting.ItemRunning: "▶", meeting.ItemDone: "✓", meeting.ItemSkippedOver: "–",
 		}[state]
 		number.Width = max(number.Width, len(it.Number))
 		rows[i] = widget.Row{
-			Cells: []string{mark, it.Number, it.Name, at, long}, Under: it.Who,
+			Cells: []string{mark, it.Number, it.Name, at, long}, SecondLine: it.Who,
 			Dim: state == meeting.ItemDone || state == meeting.ItemSkippedOver || c.Meeting.Phase() == meeting.Ended,
 		}
 	}
 	columns := []widget.Column{
-		ui.MarkerColumn, number, {}, {Width: text.HourWidth(c.Locale), Right: true}, {Width: 4, Right: true},
+		ui.MarkerColumn, number, {}, {Width: text.TimeWidth(c.Locale), AlignRight: true}, {Width: 4, AlignRight: true},
 	}
 	it := c.Meeting.Items[a.cursor.Index]
-	p.List, p.Name, p.Detail = widget.Listed(columns, rows, a.cursor.Index), it.Name, a.detail(c, it)
+	p.List, p.RowName, p.Detail = widget.NewTable(columns, rows, a.cursor.Index), it.Name, a.detail(c, it)
 	return p
 }
 
 // answer is which item runs, and when the meeting will end.
-func (a *Screen) answer(c *ui.Context) widget.Answer {
-	planned, ends := c.Hour(c.Meeting.PlannedEnd()), c.Hour(c.Meeting.ExpectedEnd(c.Now))
+func (a *Screen) answer(c *ui.Context) widget.Summary {
+	planned, ends := c.FormatTime(c.Meeting.PlannedEnd()), c.FormatTime(c.Meeting.ExpectedEnd(c.Now))
 	switch it := c.Meeting.RunningItem(); {
 	case c.Meeting.Phase() == meeting.Ended:
-		return widget.Answer{
-			Says: text.Capital(c.T(text.StatusEnded, c.Hour(c.Meeting.Adjourned))),
-			More: c.T(text.EndedPlanned, planned),
+		return widget.Summary{
+			Text:  text.Capitalise(c.T(text.StatusEnded, c.FormatTime(c.Meeting.Adjourned))),
+			Extra: c.T(text.EndedPlanned, planned),
 		}
 	case c.Meeting.Phase() == meeting.Planned:
-		return widget.Answer{
-			Says: text.Capital(c.T(text.NotBegun)), More: c.Moment(c.Meeting.Info.Start) + " – " + planned,
+		return widget.Summary{
+			Text: text.Capitalise(c.T(text.NotBegun)), Extra: c.FormatDateTime(c.Meeting.Info.Start) + " – " + planned,
 		}
 	case it == nil:
-		return widget.Answer{More: text.Capital(c.T(text.EndPlanned, ends, planned))}
+		return widget.Summary{Extra: text.Capitalise(c.T(text.EndPlanned, ends, planned))}
 	default:
-		return widget.Answer{
-			Says: c.T(text.ItemOf, it.Number, c.Meeting.LastNumber()), More: c.T(text.EndPlanned, ends, planned),
+		return widget.Summary{
+			Text: c.T(text.ItemOf, it.Number, c.Meeting.LastNumber()), Extra: c.T(text.EndPlanned, ends, planned),
 		}
 	}
 }
@@ -79,24 +81,24 @@ func (a *Screen) detail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	}
 	for _, s := range it.Spans {
 		if s.To.IsZero() {
-			when = append(when, c.Hour(s.From)+" – …")
+			when = append(when, c.FormatTime(s.From)+" – …")
 		} else {
-			when = append(when, c.Hour(s.From)+" – "+c.Hour(s.To))
+			when = append(when, c.FormatTime(s.From)+" – "+c.FormatTime(s.To))
 		}
 	}
 	if it.Skipped {
 		todo = append(todo, c.T(text.SkippedBecause, it.Reason))
 	}
 	if n := len(c.Meeting.Carried()); n > 0 && it.Part == meeting.FollowUp && it.State() == meeting.ItemRunning {
-		todo = append(todo, c.T(text.ItemTasks, n))
+		todo = append(todo, c.T(text.ItemActions, n))
 	}
 	var cue widget.Passage
 	if state := it.State(); state == meeting.ItemPending || state == meeting.ItemRunning {
 		cue = c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: it}))
 	}
 	return []widget.Passage{
-		widget.Told(widget.Faint.Say(ui.JoinParts(when...))),
-		widget.Told(widget.Plain.Say(ui.JoinParts(todo...))), cue, vote.SubmissionsPassage(c, it),
+		widget.NewPassage(widget.Faint.Span(ui.JoinParts(when...))),
+		widget.NewPassage(widget.Plain.Span(ui.JoinParts(todo...))), cue, vote.SubmissionsPassage(c, it),
 		c.NotePassage(it.Note),
 	}
 }
@@ -119,7 +121,7 @@ func DelayText(c *ui.Context) string {
 	switch d := c.Meeting.Delay(c.Now).Round(time.Minute); {
 	case c.Meeting.Phase() != meeting.Running || c.VisibleToRoom:
 	case d.Abs() >= 24*time.Hour: // its date is of another meeting, or mistyped
-		return c.T(text.OtherDay, c.Day(c.Meeting.Info.Start))
+		return c.T(text.OtherDay, c.FormatDate(c.Meeting.Info.Start))
 	case d >= 5*time.Minute:
 		return c.T(text.Late, ui.FormatDuration(c.Frame, d))
 	}

@@ -144,7 +144,7 @@ var probe = meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}
 func NoteForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	usual := ""
 	if it.Part == meeting.LastTime {
-		usual = text.Approved(c.Locale, it.Name)
+		usual = text.MinutesApproved(c.Locale, it.Name)
 	}
 	return NoteFormWithDefault(c, it, usual)
 }

@@ -26,7 +26,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 		hint = text.MembersTip
 	}
 	fields := []dialog.Field{{Label: text.NewUnits, Lines: 12, Table: true, Hint: c.T(hint)}}
-	return dialog.NewForm(text.Capital(c.T(text.MembersList)), fields, c.Explain,
+	return dialog.NewForm(text.Capitalise(c.T(text.MembersList)), fields, c.Explain,
 		func(v []string) (request.Request, error) {
 			r, err := typedRoster(strings.Split(v[0], "\n"), c.Form.Persons)
 			if err != nil {
@@ -42,7 +42,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 			if len(bodies) == 0 {
 				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 			}
-			said := c.T(text.RosterTaken, plan.Count(roster.New), plan.Count(roster.Changed))
+			said := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
 			if len(r.Left) > 0 {
 				said += " " + c.T(text.ListLeft,
 					strings.Join(ui.Labels(r.Left, func(l roster.Left) string { return name.Normalize(l.Text) }), "; "))
@@ -113,7 +113,7 @@ func noUnit(left roster.Left) error {
 // sentence is an error that says so, its first letter large.
 func sentence(said lang.Text) error {
 	for l, s := range said {
-		said[l] = text.Capital(s)
+		said[l] = text.Capitalise(s)
 	}
 	return lang.Errorf(nil, said)
 }

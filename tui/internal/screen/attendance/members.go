@@ -47,7 +47,7 @@ func memberPick(
 			options[i].Why = c.Explain(err)
 		}
 	}
-	return dialog.NewPick(text.Capital(c.T(title)), options, nil).FromPossible()
+	return dialog.NewPick(text.Capitalise(c.T(title)), options, nil).FromPossible()
 }
 
 func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
@@ -75,13 +75,14 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		{Label: text.InterestItem, Choices: names, Value: names[now]},
 		{Label: text.InterestNature, Value: was.Nature, Hint: c.T(text.ForMinutes), Aside: true},
 	}
-	return c.NewForm(text.Capital(c.T(text.InterestName))+": "+u.Name, fields, func(v []string) (meeting.Body, error) {
-		b := meeting.InterestDeclared{
-			Unit: u.ID, Item: items[ui.ChoiceIndex(names, v[1])].ID, Leaves: v[0] == how[1], Nature: v[2],
-		}
-		b.Over = v[0] == c.T(text.InterestOver)
-		return b, nil
-	})
+	return c.NewForm(text.Capitalise(c.T(text.InterestName))+": "+u.Name, fields,
+		func(v []string) (meeting.Body, error) {
+			b := meeting.InterestDeclared{
+				Unit: u.ID, Item: items[ui.ChoiceIndex(names, v[1])].ID, Leaves: v[0] == how[1], Nature: v[2],
+			}
+			b.Over = v[0] == c.T(text.InterestOver)
+			return b, nil
+		})
 }
 
 // removal takes a unit off the list; while they meet it resigns. Found by its name, that asks who does.
@@ -106,9 +107,10 @@ func removal(c *ui.Context, u *meeting.Unit) ui.Action {
 
 func resignForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	fields := []dialog.Field{{Label: text.Reason, Hint: c.T(text.ResignHint)}}
-	return c.NewForm(text.Capital(c.T(text.MemberResign))+": "+u.Name, fields, func(v []string) (meeting.Body, error) {
-		return meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned, Reason: v[0]}, nil
-	})
+	return c.NewForm(text.Capitalise(c.T(text.MemberResign))+": "+u.Name, fields,
+		func(v []string) (meeting.Body, error) {
+			return meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned, Reason: v[0]}, nil
+		})
 }
 
 // joinQuestions are asked of who becomes a member while they meet.

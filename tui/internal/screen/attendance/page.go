@@ -29,59 +29,61 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	if slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool {
 		return u.Status == meeting.Left || !over.IsZero() && u.Arrived().After(over)
 	}) {
-		columns[2], p.Least = widget.Column{Width: 5 + text.HourWidth(c.Locale), Spare: true}, min(76, c.W-40)
+		columns[2], p.MinListWidth = widget.Column{Width: 5 + text.TimeWidth(c.Locale), Optional: true}, min(76, c.W-40)
 	}
 	row := func(i int) widget.Row { return unitRow(c, i, c.Meeting.Units[i]) }
 	u := c.Meeting.Units[a.units.Index]
-	p.Answer, p.List = quorum(c), widget.Table{Columns: columns, Len: len(c.Meeting.Units), Row: row, At: a.units.Index}
-	who := widget.Told(widget.Plain.Say(ui.JoinParts(sitting(c, u), people.PhoneLabel(c, u))))
-	p.Name, p.Detail, p.Below = u.Label(), []widget.Passage{who, missing(c), quorate(c)}, 1
+	p.Summary, p.List = quorum(c), widget.Table{
+		Columns: columns, Len: len(c.Meeting.Units), Row: row, Cursor: a.units.Index,
+	}
+	who := widget.NewPassage(widget.Plain.Span(ui.JoinParts(sitting(c, u), people.PhoneLabel(c, u))))
+	p.RowName, p.Detail, p.DetailHeight = u.Label(), []widget.Passage{who, missing(c), quorate(c)}, 1
 	return p
 }
 
 // quorum is how many are there, and whether they are enough.
-func quorum(c *ui.Context) widget.Answer {
+func quorum(c *ui.Context) widget.Summary {
 	q := c.Meeting.Quorum()
-	said := widget.Answer{Says: c.T(text.QuorumLine, q.Present, q.Members)}
+	said := widget.Summary{Text: c.T(text.QuorumLine, q.Present, q.Members)}
 	if c.Form.Concludes() { // a staff has none
 		return said
 	}
-	said.Bar = widget.Bar{Votes: q.Present, Need: q.Needed, Of: q.Members, Good: q.Met}
-	said.More, said.Outcome = c.T(text.QuorumNeeds, q.Needed, c.Meeting.Info.QuorumRule().Words()), widget.Good.Say(c.T(text.QuorumMet))
+	said.Bar = widget.Bar{Votes: q.Present, Need: q.Needed, Total: q.Members, Good: q.Met}
+	said.Extra, said.Outcome = c.T(text.QuorumNeeds, q.Needed, c.Meeting.Info.QuorumRule().Words()), widget.Good.Span(c.T(text.QuorumMet))
 	if !q.Met {
-		said.Outcome = widget.Lacks.Say(c.T(text.QuorumMissing, q.Needed-q.Present))
+		said.Outcome = widget.Warning.Span(c.T(text.QuorumMissing, q.Needed-q.Present))
 	}
 	return said
 }
 
 // statusSigns tell a status without its colour.
-var statusSigns = map[meeting.Status]widget.Words{
-	meeting.Unmarked: widget.Lacks.Say("?"),
-	meeting.Present:  widget.Faint.Say("✓"),
-	meeting.Excused:  widget.Plain.Say("○"),
-	meeting.Absent:   widget.Bad.Say("✗"),
-	meeting.Left:     widget.Lacks.Say("→"),
+var statusSigns = map[meeting.Status]widget.Span{
+	meeting.Unmarked: widget.Warning.Span("?"),
+	meeting.Present:  widget.Faint.Span("✓"),
+	meeting.Excused:  widget.Plain.Span("○"),
+	meeting.Absent:   widget.Bad.Span("✗"),
+	meeting.Left:     widget.Warning.Span("→"),
 }
 
 func unitRow(c *ui.Context, i int, u *meeting.Unit) widget.Row {
 	times, status := "", statusSigns[u.Status]
 	switch {
 	case u.Status == meeting.Left:
-		times = c.T(text.LeftAt, c.Hour(u.Moves[len(u.Moves)-1].At))
+		times = c.T(text.LeftAt, c.FormatTime(u.Moves[len(u.Moves)-1].At))
 	case c.Meeting.Late(u):
-		times = c.T(text.ArrivedAt, c.Hour(u.Arrived()))
+		times = c.T(text.ArrivedAt, c.FormatTime(u.Arrived()))
 	case c.Meeting.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // nobody is missing yet
-		status = widget.Faint.Say("·")
+		status = widget.Faint.Span("·")
 	}
 	is, counts := text.Statuses[u.Status], u.Status == meeting.Present
 	switch {
 	case u.Resigned != nil:
-		is, status = text.Passages[meeting.Resigned], widget.Faint.Say("–")
+		is, status = text.Passages[meeting.Resigned], widget.Faint.Span("–")
 	case counts && slices.Contains(c.Meeting.Interested(), u.ID):
-		is, status, counts = text.InterestStatus, widget.Plain.Say("–"), false
+		is, status, counts = text.InterestStatus, widget.Plain.Span("–"), false
 	}
-	cells := []string{strconv.Itoa(i + 1), u.Label(), times, c.Cell(status.Tone, status.Text+" "+c.T(is))}
-	return widget.Row{Cells: cells, Under: sitting(c, u), Dim: counts}
+	cells := []string{strconv.Itoa(i + 1), u.Label(), times, c.RenderTone(status.Tone, status.Text+" "+c.T(is))}
+	return widget.Row{Cells: cells, SecondLine: sitting(c, u), Dim: counts}
 }
 
 // sitting is who sits for a unit; a person is named in her row.
@@ -98,10 +100,10 @@ func sitting(c *ui.Context, u *meeting.Unit) string {
 // missing are the last few of whom nobody has said whether they are here.
 func missing(c *ui.Context) widget.Passage {
 	const few = 6
-	p := widget.Passage{Title: c.T(text.StillMissing), Aside: true}
+	p := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
 	if n := c.Meeting.Counted(meeting.Unmarked); n <= few && n < len(c.Meeting.Units) {
 		for _, u := range people.UnmarkedMembers(c) {
-			p.Lines = append(p.Lines, widget.Lacks.Say("? "+u.Name))
+			p.Lines = append(p.Lines, widget.Warning.Span("? "+u.Name))
 		}
 	}
 	return p
@@ -113,8 +115,8 @@ func quorate(c *ui.Context) widget.Passage {
 	if it == nil || it.Part != meeting.RollCall || !q.Met || c.Form.Concludes() {
 		return widget.Passage{}
 	}
-	said := c.ChairScript(c.Own(text.CueQuorum, q.Present, q.Members))
-	said.Aside = c.H < len(c.Meeting.Units)+6 // the names come first
+	said := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))
+	said.WideOnly = c.H < len(c.Meeting.Units)+6 // the names come first
 	return said
 }
 
@@ -126,15 +128,15 @@ func (a *Screen) guestPage(c *ui.Context, p widget.Page) widget.Page {
 	for i, g := range c.Meeting.Guests {
 		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), g.Person.String()}})
 	}
-	p.List, p.Name = widget.Listed([]widget.Column{ui.NumberColumn(len(rows)), {}}, rows, a.guests.Index), rows[a.guests.Index].Cells[1]
+	p.List, p.RowName = widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}}, rows, a.guests.Index), rows[a.guests.Index].Cells[1]
 	return p
 }
 
 func (a *Screen) officerPage(c *ui.Context, p widget.Page) widget.Page {
 	for _, h := range c.Meeting.Headships() {
 		if h.Year == c.Meeting.Info.Year {
-			p.Head = append(p.Head,
-				widget.Told(widget.Plain.Say(c.T(text.HeadOf, h.Post, strconv.Itoa(h.Year), h.Person))))
+			p.Intro = append(p.Intro,
+				widget.NewPassage(widget.Plain.Span(c.T(text.HeadOf, h.Post, strconv.Itoa(h.Year), h.Person))))
 		}
 	}
 	var rows []widget.Row
@@ -144,6 +146,6 @@ func (a *Screen) officerPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(rows) == 0 {
 		return c.EmptyPage(p, text.OfficersNone)
 	}
-	p.List, p.Name = widget.Listed([]widget.Column{{Width: 22}, {}}, rows, a.officers.Index), rows[a.officers.Index].Cells[1]
+	p.List, p.RowName = widget.NewTable([]widget.Column{{Width: 22}, {}}, rows, a.officers.Index), rows[a.officers.Index].Cells[1]
 	return p
 }

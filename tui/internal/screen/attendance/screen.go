@@ -122,7 +122,7 @@ func (a *Screen) statusPick(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	} {
 		body := meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s}
 		opts = append(opts, dialog.Option{
-			Label: text.Capital(c.T(text.Statuses[s])),
+			Label: text.Capitalise(c.T(text.Statuses[s])),
 			Also:  c.T(text.StatusAlso[s]),
 			Why:   c.RefusalText(body),
 			Out:   ui.Record{Body: body},
@@ -130,7 +130,7 @@ func (a *Screen) statusPick(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	}
 	if !u.Arrived().IsZero() && c.Meeting.Phase() == meeting.Running {
 		opts = append(opts, dialog.Option{
-			Label: text.Capital(c.T(text.StayEdit)), Out: ui.OpenDialog{Dialog: a.stayForm(c, u)},
+			Label: text.Capitalise(c.T(text.StayEdit)), Out: ui.OpenDialog{Dialog: a.stayForm(c, u)},
 		})
 	}
 	opts = append(opts, dialog.Option{

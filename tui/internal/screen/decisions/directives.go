@@ -141,7 +141,7 @@ func directiveFields(c *ui.Context, n meeting.NewDirective, with string) []dialo
 		{Label: text.DirectiveText, Value: n.Text, Lines: 4, Hint: c.T(text.DirectiveTextHint)},
 		people.OwnersField(c,
 			dialog.Field{Label: text.DirectiveOwner, Value: n.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
-		people.OwnersField(c, dialog.Field{Label: text.TaskWith, Value: with, Hint: c.T(text.TaskWithHint)}),
+		people.OwnersField(c, dialog.Field{Label: text.ActionHelpers, Value: with, Hint: c.T(text.ActionHelpersHint)}),
 		dueField(c, n.Due),
 		people.NameField(c, dialog.Field{Label: text.DirectiveBy, Value: n.By}),
 	}
@@ -150,14 +150,14 @@ func directiveFields(c *ui.Context, n meeting.NewDirective, with string) []dialo
 func dueField(c *ui.Context, due string) dialog.Field {
 	return dialog.Field{
 		Label: text.DirectiveDue,
-		Value: text.DayKept(c.Locale, due),
-		Hint:  c.T(text.DirectiveDueHint, text.DayExample(c.Locale)),
-		Heard: func(s string) string { return text.Due(c.Lang, c.Locale, s, c.Now) },
+		Value: text.FormatISODate(c.Locale, due),
+		Hint:  c.T(text.DirectiveDueHint, text.DateExample(c.Locale)),
+		Heard: func(s string) string { return text.DescribeDueDate(c.Lang, c.Locale, s, c.Now) },
 	}
 }
 
 func readDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.NewDirective, error) {
-	due, err := text.ReadDue(c.Locale, v[3], c.Now)
+	due, err := text.ParseDueDate(c.Locale, v[3], c.Now)
 	if err == nil {
 		n.Text, n.Owner, n.Due, n.By = v[0], v[1], due, v[4]
 	}
@@ -170,9 +170,9 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		return c.EmptyPage(p, text.DirectivesNone)
 	}
 	var rows []widget.Row
-	open, vague, lacking := 0, 0, c.Cell(widget.Lacks, "?")
+	open, vague, lacking := 0, 0, c.RenderTone(widget.Warning, "?")
 	for i, x := range c.Meeting.Directives {
-		mark, owner, due := "✓", x.Owner, text.DayKept(c.Locale, x.Due)
+		mark, owner, due := "✓", x.Owner, text.FormatISODate(c.Locale, x.Due)
 		if !x.Done {
 			if open++; owner == "" || due == "" {
 				vague++
@@ -183,21 +183,22 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 			Cells: []string{mark, strconv.Itoa(i + 1), name.Normalize(x.Text), owner, due}, Dim: x.Done,
 		})
 	}
-	if p.Answer.Says = c.T(text.ActionsOpen, open, len(rows)); vague > 0 {
-		p.Answer.Outcome = widget.Lacks.Say("! " + c.T(text.ActionsVague, vague))
+	if p.Summary.Text = c.T(text.ActionsOpen, open, len(rows)); vague > 0 {
+		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ActionsVague, vague))
 	}
 	columns := []widget.Column{
 		ui.MarkerColumn, ui.NumberColumn(len(rows)),
 		{},
-		{Head: c.T(text.DirectiveOwner), Share: 4},
-		{Head: c.T(text.DirectiveDue), Width: 10},
+		{Header: c.T(text.DirectiveOwner), WidthDivisor: 4},
+		{Header: c.T(text.DirectiveDue), Width: 10},
 	}
 	x := c.Meeting.Directives[d.directives.Index]
-	lines := []widget.Words{
-		widget.Plain.Say(ui.JoinParts(x.Owner, x.With, text.DayKept(c.Locale, x.Due))), widget.Faint.Say(source(c, x)),
+	lines := []widget.Span{
+		widget.Plain.Span(ui.JoinParts(x.Owner, x.With, text.FormatISODate(c.Locale, x.Due))),
+		widget.Faint.Span(source(c, x)),
 	}
-	p.List, p.Detail, p.Below = widget.Listed(columns, rows, d.directives.Index), []widget.Passage{
-		{Aloud: x.Text, Lines: lines},
+	p.List, p.Detail, p.DetailHeight = widget.NewTable(columns, rows, d.directives.Index), []widget.Passage{
+		{ReadAloud: x.Text, Lines: lines},
 	}, 4
 	return p
 }

@@ -60,7 +60,7 @@ func CurrentHeadsActions(c *ui.Context) []ui.Action {
 		ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: now.Head.Name + "?"}},
 	}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+o"}, text.HeadsNow, c.CheckFunc(probe), func() dialog.Dialog {
-		return c.NewForm(text.Capital(c.T(text.HeadsNow)), appendHeadFields(c, nil, now.Head, now.Deputies),
+		return c.NewForm(text.Capitalise(c.T(text.HeadsNow)), appendHeadFields(c, nil, now.Head, now.Deputies),
 			func(v []string) (meeting.Body, error) {
 				head, deputies := readHeads(v, now.Head, now.Deputies)
 				return meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{Head: head, Deputies: deputies}}, nil

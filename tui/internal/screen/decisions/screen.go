@@ -136,7 +136,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 						return meeting.DecisionChanged{Decision: x.ID, Text: v[0]}, nil
 					})
 			}),
-		ui.DialogAction([]string{"enter"}, text.TaskGive, c.CheckFunc(task(c, x)), func() dialog.Dialog {
+		ui.DialogAction([]string{"enter"}, text.ActionAssign, c.CheckFunc(task(c, x)), func() dialog.Dialog {
 			return taskForm(c, x)
 		}),
 		ui.DialogAction([]string{"-"}, text.DecisionStrike,
@@ -161,9 +161,11 @@ func NextHeadsForm(c *ui.Context) dialog.Dialog {
 	fields := appendHeadFields(c, []dialog.Field{{Label: text.HeadsYear, Value: strconv.Itoa(h.Year)}}, h.Head,
 		h.Deputies)
 	fields = append(fields,
-		dialog.Field{Label: text.PaperNumber, Value: h.Number, Hint: c.T(text.PaperNumberHint)},
-		dialog.Field{Label: text.PaperDate, Value: h.Date, Hint: c.T(text.PaperDateHint, c.Day(c.Meeting.Info.Start))},
-		dialog.Field{Label: text.PaperSigner, Value: h.Signer})
+		dialog.Field{Label: text.LetterNumber, Value: h.Number, Hint: c.T(text.LetterNumberHint)},
+		dialog.Field{
+			Label: text.LetterDate, Value: h.Date, Hint: c.T(text.LetterDateHint, c.FormatDate(c.Meeting.Info.Start)),
+		},
+		dialog.Field{Label: text.LetterSigner, Value: h.Signer})
 	return c.NewForm(c.T(text.HeadsAnnounce), fields, func(v []string) (meeting.Body, error) {
 		year, err := setup.ParseYear(v[0])
 		if err != nil {
@@ -171,7 +173,7 @@ func NextHeadsForm(c *ui.Context) dialog.Dialog {
 		}
 		next := meeting.Heads{ID: h.ID, Year: year, Number: v[7], Signer: v[9]}
 		next.Head, next.Deputies = readHeads(v[1:], h.Head, h.Deputies)
-		next.Date, err = text.PaperDay(c.Locale, v[8])
+		next.Date, err = text.DocumentDate(c.Locale, v[8])
 		return meeting.HeadsAnnounced{Heads: next}, err
 	})
 }
@@ -189,16 +191,16 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 			return struckWords(c, x)
 		}
 		if t := c.Meeting.Task(x.ID); t != nil {
-			return "→ " + ui.JoinParts(t.Owner, t.With, text.DayKept(c.Locale, t.Due))
+			return "→ " + ui.JoinParts(t.Owner, t.With, text.FormatISODate(c.Locale, t.Due))
 		}
 		return ""
 	}
 	row := func(i int) widget.Row {
 		x := c.Meeting.Decisions[i]
 		return widget.Row{
-			Cells: []string{decisionNumber(x), name.Normalize(paper.DecisionText(c.Meeting, x))},
-			Under: follows(x),
-			Dim:   x.Struck != "",
+			Cells:      []string{decisionNumber(x), name.Normalize(paper.DecisionText(c.Meeting, x))},
+			SecondLine: follows(x),
+			Dim:        x.Struck != "",
 		}
 	}
 	x := c.Meeting.Decisions[d.decisions.Index]
@@ -206,10 +208,10 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 		Columns: []widget.Column{ui.NumberColumn(len(c.Meeting.Decisions)), {}},
 		Len:     len(c.Meeting.Decisions),
 		Row:     row,
-		At:      d.decisions.Index,
+		Cursor:  d.decisions.Index,
 	}
-	p.Detail, p.Below = []widget.Passage{
-		{Aloud: paper.DecisionText(c.Meeting, x), Lines: []widget.Words{widget.Plain.Say(follows(x))}},
+	p.Detail, p.DetailHeight = []widget.Passage{
+		{ReadAloud: paper.DecisionText(c.Meeting, x), Lines: []widget.Span{widget.Plain.Span(follows(x))}},
 	}, 4
 	return p
 }
@@ -254,24 +256,24 @@ func (d *Screen) pledgePage(c *ui.Context, p widget.Page) widget.Page {
 		return c.EmptyPage(p, text.UnitsNone)
 	}
 	row := func(i int) widget.Row {
-		u, state := c.Meeting.Units[i], c.Cell(widget.Lacks, "? "+c.T(text.PledgeNot))
+		u, state := c.Meeting.Units[i], c.RenderTone(widget.Warning, "? "+c.T(text.PledgeNot))
 		if u.Signed {
 			state = "✓ " + c.T(text.PledgeDone)
 		}
-		return widget.Row{Cells: []string{strconv.Itoa(i + 1), u.Name, state}, Under: u.SignedBy, Dim: u.Signed}
+		return widget.Row{Cells: []string{strconv.Itoa(i + 1), u.Name, state}, SecondLine: u.SignedBy, Dim: u.Signed}
 	}
 	u, n, of := c.Meeting.Units[d.pledge.Index], len(c.Meeting.Units), len(c.Meeting.Signatories())
-	p.Answer = widget.Answer{
-		Says: c.T(text.PledgeCount, c.Meeting.Signed(), of), Bar: widget.Bar{Votes: c.Meeting.Signed(), Of: of},
+	p.Summary = widget.Summary{
+		Text: c.T(text.PledgeCount, c.Meeting.Signed(), of), Bar: widget.Bar{Votes: c.Meeting.Signed(), Total: of},
 	}
-	p.List, p.Name = widget.Table{
-		Columns: []widget.Column{ui.NumberColumn(n), {}, {Width: 12}}, Len: n, Row: row, At: d.pledge.Index,
+	p.List, p.RowName = widget.Table{
+		Columns: []widget.Column{ui.NumberColumn(n), {}, {Width: 12}}, Len: n, Row: row, Cursor: d.pledge.Index,
 	}, u.Name
-	if p.Below = 1; u.SignedBy != "" {
-		p.Detail = []widget.Passage{widget.Told(widget.Plain.Say(c.T(text.PledgeBy) + ": " + u.SignedBy))}
+	if p.DetailHeight = 1; u.SignedBy != "" {
+		p.Detail = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.T(text.PledgeBy) + ": " + u.SignedBy))}
 	}
 	p.Detail = append(p.Detail,
-		widget.Passage{Title: c.T(text.PledgeSection), Aloud: c.Meeting.Info.Pledge, Aside: true})
+		widget.Passage{Title: c.T(text.PledgeSection), ReadAloud: c.Meeting.Info.Pledge, WideOnly: true})
 	return p
 }
 

@@ -24,13 +24,14 @@ func taskForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 	if given := c.Meeting.Task(d.ID); given != nil {
 		t = *given
 	}
-	return c.NewForm(c.T(text.TaskGive), []dialog.Field{
+	return c.NewForm(c.T(text.ActionAssign), []dialog.Field{
 		people.OwnersField(c,
 			dialog.Field{Label: text.DirectiveOwner, Value: t.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
-		people.OwnersField(c, dialog.Field{Label: text.TaskWith, Value: t.With, Hint: c.T(text.TaskWithHint)}),
+		people.OwnersField(c,
+			dialog.Field{Label: text.ActionHelpers, Value: t.With, Hint: c.T(text.ActionHelpersHint)}),
 		dueField(c, t.Due),
 	}, func(v []string) (meeting.Body, error) {
-		due, err := text.ReadDue(c.Locale, v[2], c.Now)
+		due, err := text.ParseDueDate(c.Locale, v[2], c.Now)
 		return meeting.TaskGiven{ID: t.ID, Decision: d.ID, Owner: v[0], With: v[1], Due: due}, err
 	}).Of(paper.DecisionText(c.Meeting, d))
 }

@@ -15,14 +15,14 @@ import (
 
 func (d describer) task(x meeting.NewDirective) string {
 	return ui.JoinParts(d.labelled(text.DirectiveBy, x.By), d.labelled(text.DirectiveOwner, x.Owner),
-		d.labelled(text.DirectiveDue, text.DayKept(d.Locale, x.Due)))
+		d.labelled(text.DirectiveDue, text.FormatISODate(d.Locale, x.Due)))
 }
 
 // note is what was written, for the secretary's eyes.
 func (d describer) note(note string) string {
 	switch {
 	case note == "":
-		return d.T(text.ToldCleared)
+		return d.T(text.DetailCleared)
 	case !d.private:
 		return ""
 	}
@@ -32,9 +32,9 @@ func (d describer) note(note string) string {
 // place says before what something was put.
 func (d describer) place(before string) string {
 	if before == "" {
-		return d.T(text.ToldLast)
+		return d.T(text.DetailLast)
 	}
-	return d.T(text.ToldBefore, before)
+	return d.T(text.DetailBefore, before)
 }
 
 func (d describer) limit(seconds int) string {
@@ -60,9 +60,9 @@ func (d describer) totals(was *meeting.Meeting, b meeting.TotalsEntered) string 
 	}
 	var said []string
 	for i, v := range b.Totals.Names {
-		line := d.T(text.ToldVotes, r.Candidates[i].Name, v.Agree, v.Disagree, v.None)
+		line := d.T(text.DetailVotes, r.Candidates[i].Name, v.Agree, v.Disagree, v.None)
 		if v.Uncounted > 0 {
-			line = d.T(text.ToldAgree, r.Candidates[i].Name, v.Agree, v.Uncounted)
+			line = d.T(text.DetailAgree, r.Candidates[i].Name, v.Agree, v.Uncounted)
 		}
 		if r.Title == "" { // the motion has been named
 			line = strings.TrimPrefix(line, r.Candidates[i].Name+": ")
@@ -89,10 +89,10 @@ func (d describer) opened(b meeting.RoundOpened, was func() *meeting.Meeting) ac
 		}
 		q := was().Quorum()
 		voters := &meeting.Round{Members: q.Members, Present: q.Present, Written: b.Written, Method: b.Rule.Method}
-		rule := text.RuleLine(d, *b.Rule)
+		rule := text.FormatRule(d, *b.Rule)
 		for _, part := range b.With {
 			part = part.InFull(was())
-			rule = ui.JoinParts(rule, d.candidates(part.Candidates), text.RuleLine(d, *part.Rule))
+			rule = ui.JoinParts(rule, d.candidates(part.Candidates), text.FormatRule(d, *part.Rule))
 		}
 		return ui.JoinParts(d.labelled(text.AmendedText, b.Reads), d.labelled(text.MovedBy, b.Mover),
 			d.labelled(text.SecondedBy, b.Seconder),
@@ -102,8 +102,8 @@ func (d describer) opened(b meeting.RoundOpened, was func() *meeting.Meeting) ac
 
 // announced is who leads the cluster besides its head, in which year, and by which decision.
 func (d describer) announced(was *meeting.Meeting, h meeting.Heads) string {
-	return ui.JoinParts(strconv.Itoa(h.Year), d.deputies(was, h.Deputies), d.labelled(text.PaperNumber, h.Number),
-		d.labelled(text.PaperDate, text.DayKept(d.Locale, h.Date)), d.labelled(text.PaperSigner, h.Signer))
+	return ui.JoinParts(strconv.Itoa(h.Year), d.deputies(was, h.Deputies), d.labelled(text.LetterNumber, h.Number),
+		d.labelled(text.LetterDate, text.FormatISODate(d.Locale, h.Date)), d.labelled(text.LetterSigner, h.Signer))
 }
 
 // deputies names them, by the cluster's own term.
@@ -146,10 +146,10 @@ func (d describer) roster(was *meeting.Meeting, b meeting.RosterTaken) string {
 			d.phone(u.Phone, n.Phone), d.changed(text.Formerly, u.Formerly, n.Formerly),
 		)
 		if c != "" {
-			mended = append(mended, d.T(text.ToldOf, u.Name, c))
+			mended = append(mended, d.T(text.DetailOf, u.Name, c))
 		}
 	}
-	return ui.JoinParts(d.labelled(text.ToldNew, strings.Join(fresh, ", ")), strings.Join(mended, ", "))
+	return ui.JoinParts(d.labelled(text.DetailNew, strings.Join(fresh, ", ")), strings.Join(mended, ", "))
 }
 
 // phone is nothing that the hall sees.
@@ -161,22 +161,22 @@ func (d describer) phone(was, is string) string {
 }
 
 func (d describer) criterion(x meeting.Criterion) string {
-	return d.T(text.ToldOf, x.Name, ui.JoinParts(d.T(text.CriterionKinds[x.Kind]), text.Points(d.Lang, x.Max)))
+	return d.T(text.DetailOf, x.Name, ui.JoinParts(d.T(text.CriterionKinds[x.Kind]), text.FormatPoints(d.Lang, x.Max)))
 }
 
 // score says what was entered, and what stood there.
 func (d describer) score(was *meeting.Meeting, s meeting.Score) string {
 	var old, now string
 	if p, ok := was.Score(s.Unit, s.Criterion, s.Stage); ok {
-		old = text.Points(d.Lang, p)
+		old = text.FormatPoints(d.Lang, p)
 	}
 	if s.Points != nil {
-		now = text.Points(d.Lang, *s.Points)
+		now = text.FormatPoints(d.Lang, *s.Points)
 	}
 	if old != "" || now == "" {
 		now = d.turned(old, now)
 	}
-	return d.T(text.ToldScore, ui.OrZero(was.Unit(s.Unit)).Name, ui.OrZero(was.Criterion(s.Criterion)).Name,
+	return d.T(text.DetailScore, ui.OrZero(was.Unit(s.Unit)).Name, ui.OrZero(was.Criterion(s.Criterion)).Name,
 		d.T(text.Stages[s.Stage]), now)
 }
 
@@ -202,9 +202,10 @@ func (d describer) fields(was, is []dialog.Field) string {
 
 // stay says how the times of a unit changed.
 func (d describer) stay(u *meeting.Unit, b meeting.StayCorrected) string {
-	said := d.changed(text.CameLabel, d.Hour(u.Arrived()), d.Hour(b.Came))
+	said := d.changed(text.CameLabel, d.FormatTime(u.Arrived()), d.FormatTime(b.Came))
 	if !b.Left.IsZero() {
-		said = ui.JoinParts(said, d.changed(text.LeftLabel, d.Hour(u.Moves[len(u.Moves)-1].At), d.Hour(b.Left)))
+		said = ui.JoinParts(said,
+			d.changed(text.LeftLabel, d.FormatTime(u.Moves[len(u.Moves)-1].At), d.FormatTime(b.Left)))
 	}
 	return said
 }

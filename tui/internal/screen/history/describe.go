@@ -65,7 +65,7 @@ func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (said string) 
 	m.Replay(func(before *meeting.Meeting, s meeting.Step) {
 		if s.Event.Seq == uint64(event) {
 			d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, now: m}
-			said = ui.JoinParts(text.Capital(d.short(s)), f.Hour(s.Event.Occurred))
+			said = ui.JoinParts(text.Capitalise(d.short(s)), f.FormatTime(s.Event.Occurred))
 		}
 	})
 	return said
@@ -80,7 +80,7 @@ func undoing(c *ui.Context, s *meeting.Step, before func() *meeting.Meeting) str
 		return d.T(text.About, words, d.short(trail[a.of-1]))
 	}
 	for _, with := range c.Meeting.Together(s)[1:] { // taken back with it
-		words += ", " + text.Step(c, with.Body)
+		words += ", " + text.EventName(c, with.Body)
 	}
 	return words
 }
@@ -98,12 +98,12 @@ func (d describer) short(s meeting.Step) string { return d.named(s.Body, d.accou
 
 // named is short of an event whose account has been given.
 func (d describer) named(b meeting.Body, a account) string {
-	words := text.Step(d, b)
+	words := text.EventName(d, b)
 	if a.how != "" {
 		words += ", " + a.how
 	}
 	if a.paper > 0 {
-		if words = d.T(text.ToldPaper, words, a.paper); d.brief {
+		if words = d.T(text.DetailPaper, words, a.paper); d.brief {
 			return words // a paper's number is enough while its vote is on
 		}
 	}
@@ -116,7 +116,7 @@ func (d describer) named(b meeting.Body, a account) string {
 // secret reports whether what was entered in a round is not to be read here: while its totals are hidden, and by the hall.
 func (d describer) secret(id meeting.ID) bool {
 	r := d.now.Round(id)
-	return !d.private || r != nil && roomview.Hidden(r)
+	return !d.private || r != nil && roomview.TotalsHidden(r)
 }
 
 // labelled is a value with what it is; nothing where there is none.
@@ -153,5 +153,6 @@ func DescribeLatest(c *ui.Context) string {
 	for at > 0 && !moves(trail[at].Body) && len(c.Meeting.Together(&trail[at])) == 0 { // it goes with the one before it
 		at--
 	}
-	return text.Capital(text.EnteredBy(c.Frame, trail[at].Event)) + ": " + undoing(c, &trail[at], c.Meeting.WithoutLast)
+	return text.Capitalise(text.EnteredBy(c.Frame, trail[at].Event)) + ": " +
+		undoing(c, &trail[at], c.Meeting.WithoutLast)
 }

@@ -49,7 +49,7 @@ func OpenAction(c *ui.Context) ui.Action {
 func newHistory(c *ui.Context) dialog.Dialog {
 	h := &Dialog{
 		find:   dialog.NewLine(),
-		groups: append([]lang.Text{text.HistoryAll}, text.StepGroups()...),
+		groups: append([]lang.Text{text.HistoryAll}, text.EventGroups()...),
 		day:    c.Meeting.Info.Start,
 	}
 	inForce := map[uint64]bool{}
@@ -70,7 +70,7 @@ func newHistory(c *ui.Context) dialog.Dialog {
 		case next[t.Event.Seq]:
 			r.mark = text.HistoryNext
 		case !inForce[t.Event.Seq] && !moves(t.Body):
-			r.mark, r.taken = text.HistoryTaken, true
+			r.mark, r.taken = text.HistoryUndone, true
 		}
 		h.rows = append(h.rows, r)
 	}
@@ -94,7 +94,7 @@ func (h *Dialog) filter(f widget.Frame) {
 	words, code := name.Search(query), hexadecimal(query)
 	for i := range h.rows {
 		r := &h.rows[i]
-		if h.group > 0 && text.StepGroup(r.Event.Kind) != h.group-1 {
+		if h.group > 0 && text.EventGroupIndex(r.Event.Kind) != h.group-1 {
 			continue
 		}
 		if words == "" || r.bears(f, words) || code != "" && strings.HasPrefix(r.Event.Hash.String(), code) {
@@ -106,7 +106,8 @@ func (h *Dialog) filter(f widget.Frame) {
 // bears reports whether words are in the row, in its time or in its number.
 func (r *row) bears(f widget.Frame, words string) bool {
 	if r.searched == "" {
-		r.searched = name.Search(r.whole + " " + f.Moment(r.Event.Occurred) + " " + strconv.FormatUint(r.Event.Seq, 10))
+		r.searched = name.Search(r.whole + " " + f.FormatDateTime(r.Event.Occurred) + " " +
+			strconv.FormatUint(r.Event.Seq, 10))
 	}
 	return name.RankSearched(r.searched, words) >= 0
 }
@@ -170,10 +171,10 @@ func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 
 // View draws the list and the details of the selected event.
 func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
-	box := f.Inner(f.W-2, f.H)
-	in := box.Inner(box.W-4, box.H-2)
-	input, cursor := h.find.View(in.Inner(in.W-2, 1))
-	group, count := f.Theme.Tab.Render(text.Capital(f.T(h.groups[h.group]))), f.T(text.HistoryCount, len(h.shown),
+	box := f.WithSize(f.W-2, f.H)
+	in := box.WithSize(box.W-4, box.H-2)
+	input, cursor := h.find.View(in.WithSize(in.W-2, 1))
+	group, count := f.Theme.Tab.Render(text.Capitalise(f.T(h.groups[h.group]))), f.T(text.HistoryCount, len(h.shown),
 		len(h.rows))
 	lines := []string{
 		f.Theme.Key.Render("› ") + input,
@@ -182,9 +183,11 @@ func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 	}
 	detail := h.detail(in)
 	room := max(1, in.H-len(lines)-len(detail))
-	cols := []widget.Column{{Width: len(strconv.Itoa(len(h.rows))), Right: true}, {Width: text.HourWidth(f.Locale)}, {}}
+	cols := []widget.Column{
+		{Width: len(strconv.Itoa(len(h.rows))), AlignRight: true}, {Width: text.TimeWidth(f.Locale)}, {},
+	}
 	row := func(i int) widget.Row { return h.row(f, h.rows[h.shown[i]]) }
-	list := widget.Table{Columns: cols, Len: len(h.shown), Row: row, At: h.at}.Draw(in.Inner(in.W, room))
+	list := widget.Table{Columns: cols, Len: len(h.shown), Row: row, Cursor: h.at}.Draw(in.WithSize(in.W, room))
 	for len(list) < room {
 		list = append(list, "")
 	}
@@ -203,12 +206,12 @@ func (h *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
 }
 
 func (h *Dialog) row(f widget.Frame, r row) widget.Row {
-	words := widget.Beginning(r.whole, 4*f.W) // a list of 10,000 units is long; rows are told apart by less
+	words := widget.RoughTruncate(r.whole, 4*f.W) // a list of 10,000 units is long; rows are told apart by less
 	if r.mark != (lang.Text{}) {
 		words = ui.JoinParts(f.T(r.mark), words)
 	}
-	at := f.Hour(r.Event.Occurred)
-	if d := f.Day(r.Event.Occurred); d != f.Day(h.day) {
+	at := f.FormatTime(r.Event.Occurred)
+	if d := f.FormatDate(r.Event.Occurred); d != f.FormatDate(h.day) {
 		at = d[:len("31/12")] // the year is below
 	}
 	return widget.Row{Cells: []string{strconv.FormatUint(r.Event.Seq, 10), at, words}, Dim: r.taken}
@@ -222,14 +225,14 @@ func (h *Dialog) detail(f widget.Frame) []string {
 	}
 	r := h.rows[h.shown[h.at]]
 	words := widget.FirstLines(r.whole, f.W, max(2, f.H/6))
-	facts := append(facts(f, r.Event), f.T(text.EventCode, r.Event.Hash.Fingerprint()))
-	return append(append([]string{""}, widget.Styled(f.Theme.Text, words)...),
-		widget.Styled(f.Theme.Dim, widget.Wrap(strings.Join(facts, " · "), f.W))...)
+	facts := append(facts(f, r.Event), f.T(text.EventFingerprint, r.Event.Hash.Fingerprint()))
+	return append(append([]string{""}, widget.StyleLines(f.Theme.Text, words)...),
+		widget.StyleLines(f.Theme.Dim, widget.Wrap(strings.Join(facts, " · "), f.W))...)
 }
 
 // facts say when an event happened, when it was recorded, and by whom.
 func facts(f widget.Frame, e meeting.Event) []string {
-	occurred, recorded := f.Moment(e.Occurred), f.Moment(e.At)
+	occurred, recorded := f.FormatDateTime(e.Occurred), f.FormatDateTime(e.At)
 	at := f.T(text.HistoryWhen, occurred)
 	if recorded != occurred {
 		at = f.T(text.HistoryAt, occurred, recorded)
@@ -240,11 +243,12 @@ func facts(f widget.Frame, e meeting.Event) []string {
 // whole shows an event with all its words, with its code in full.
 func whole(f widget.Frame, r row) dialog.Dialog {
 	return dialog.NewReader(f.T(text.EventNumber, r.Event.Seq), func(f widget.Frame) []string {
-		lines := widget.Styled(f.Theme.Text, widget.Wrap(text.Capital(r.whole), f.W))
+		lines := widget.StyleLines(f.Theme.Text, widget.Wrap(text.Capitalise(r.whole), f.W))
 		lines = append(lines, "")
 		lines = append(lines,
-			widget.Styled(f.Theme.Dim, widget.Wrap(text.Capital(strings.Join(facts(f, r.Event), " · ")), f.W))...)
+			widget.StyleLines(f.Theme.Dim, widget.Wrap(text.Capitalise(strings.Join(facts(f, r.Event), " · ")), f.W))...)
 		return append(lines,
-			widget.Styled(f.Theme.Dim, widget.Wrap(text.Capital(f.T(text.EventCode, r.Event.Hash.String())), f.W))...)
+			widget.StyleLines(f.Theme.Dim,
+				widget.Wrap(text.Capitalise(f.T(text.EventFingerprint, r.Event.Hash.String())), f.W))...)
 	})
 }

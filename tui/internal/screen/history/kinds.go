@@ -36,9 +36,9 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.Created:
 		return account{about: b.Info.Title, says: func() string {
 			if len(b.Titles) == 0 {
-				return d.T(text.ToldPlain, len(b.Units), len(b.Items))
+				return d.T(text.DetailPlain, len(b.Units), len(b.Items))
 			}
-			return d.T(text.ToldSetup, len(b.Units), len(b.Items), len(b.Titles))
+			return d.T(text.DetailSetup, len(b.Units), len(b.Items), len(b.Titles))
 		}}
 	case meeting.InfoChanged:
 		return account{says: func() string {
@@ -58,10 +58,12 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.Retimed:
 		return account{of: b.Seq, says: func() string {
 			it := first(was().Actions(), func(s meeting.Step) bool { return s.Event.Seq == b.Seq })
-			return d.turned(d.Hour(it.Event.Occurred), d.Hour(b.Occurred))
+			return d.turned(d.FormatTime(it.Event.Occurred), d.FormatTime(b.Occurred))
 		}}
 	case meeting.PhrasesSet:
-		return account{about: d.T(text.ToldPhrases, len(b.Phrases)), says: func() string { return d.phrases(was(), b) }}
+		return account{
+			about: d.T(text.DetailPhrases, len(b.Phrases)), says: func() string { return d.phrases(was(), b) },
+		}
 	case meeting.Amended:
 		return account{
 			about: d.note(b.Text),
@@ -81,7 +83,7 @@ func (d describer) account(s meeting.Step) account {
 		return account{
 			about: d.note(b.Reason),
 			says: func() string {
-				return ui.JoinParts(d.T(text.ToldPhrases, len(b.Phrases)), d.labelled(text.AmendBy, b.By))
+				return ui.JoinParts(d.T(text.DetailPhrases, len(b.Phrases)), d.labelled(text.AmendBy, b.By))
 			},
 		}
 
@@ -89,7 +91,7 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.ItemBegun:
 		about := ui.OrZero(m.Item(b.Item)).Name
 		if now := was().RunningItem(); now != nil { // beginning an item ends the one before: taking it back lets that go on
-			about = d.T(text.ToldEnds, about, now.Name)
+			about = d.T(text.DetailEnds, about, now.Name)
 		}
 		return account{about: about}
 	case meeting.ItemNoted:
@@ -130,7 +132,7 @@ func (d describer) account(s meeting.Step) account {
 				d.changed(text.Formerly, u.Formerly, b.Formerly))
 		}}
 	case meeting.RosterTaken:
-		names := listed(d, text.ToldUnits, b.Units, func(u meeting.RosterUnit) string { return u.Name })
+		names := listed(d, text.DetailMembers, b.Units, func(u meeting.RosterUnit) string { return u.Name })
 		return account{about: names, says: func() string { return d.roster(was(), b) }}
 	case meeting.UnitsMarked:
 		return account{
@@ -173,7 +175,7 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.GuestChanged:
 		return account{
 			about: b.Person.String(),
-			says:  func() string { return d.labelled(text.ToldWas, guest(was(), b.ID).Person.String()) },
+			says:  func() string { return d.labelled(text.DetailPrevious, guest(was(), b.ID).Person.String()) },
 		}
 	case meeting.GuestMoved:
 		return account{
@@ -224,12 +226,12 @@ func (d describer) account(s meeting.Step) account {
 
 	// Titles, nominations and scores
 	case meeting.TitleAdded:
-		return account{about: b.Name, says: func() string { return text.RuleLine(d, b.Rule) }}
+		return account{about: b.Name, says: func() string { return text.FormatRule(d, b.Rule) }}
 	case meeting.TitleChanged:
 		return account{about: b.Name, says: func() string {
 			c, old := &ui.Context{Frame: d.Frame, Meeting: was()}, ui.OrZero(was().Title(b.ID)).NewTitle
 			if old.Shared != b.Shared {
-				return d.T(text.SheetOrOwn[b.Shared])
+				return d.T(text.CombinedPaperOrOwn[b.Shared])
 			}
 			return d.fields(ui.Fields(nominations.TitleQuestions(c, old)),
 				ui.Fields(nominations.TitleQuestions(c, b.NewTitle)))
@@ -239,7 +241,7 @@ func (d describer) account(s meeting.Step) account {
 			return ui.JoinParts(ui.OrZero(was().Title(b.Title)).Name, d.labelled(text.NominatedBy, b.By))
 		}}
 	case meeting.NominatedAll:
-		names := listed(d, text.ToldNames, b.Nominees, func(n meeting.NewNominee) string {
+		names := listed(d, text.DetailNames, b.Nominees, func(n meeting.NewNominee) string {
 			return m.NomineeName(&meeting.Nominee{NewNominee: n})
 		})
 		return account{about: names, says: func() string { return ui.OrZero(was().Title(b.Title)).Name }}
@@ -269,7 +271,7 @@ func (d describer) account(s meeting.Step) account {
 			says:  func() string { return d.candidates(was().Candidates(was().Title(b.Title))) },
 		}
 	case meeting.Registered:
-		names := listed(d, text.ToldNames, b.Registrations, func(n meeting.NewRegistration) string {
+		names := listed(d, text.DetailNames, b.Registrations, func(n meeting.NewRegistration) string {
 			return m.RegisteredName(&meeting.Registration{NewRegistration: n})
 		})
 		return account{about: names, says: func() string {
@@ -293,7 +295,7 @@ func (d describer) account(s meeting.Step) account {
 		r := ui.OrZero(was().Registration(b.Registration))
 		return account{about: was().RegisteredName(&r)}
 	case meeting.CriteriaSet:
-		names := listed(d, text.ToldCriteria, b.Criteria, func(x meeting.Criterion) string { return x.Name })
+		names := listed(d, text.DetailCriteria, b.Criteria, func(x meeting.Criterion) string { return x.Name })
 		return account{about: names, says: func() string {
 			return d.changed(text.CriteriaSection, ui.JoinNames(was().Criteria, d.criterion),
 				ui.JoinNames(b.Criteria, d.criterion))
@@ -398,7 +400,7 @@ func (d describer) account(s meeting.Step) account {
 		}}
 	case meeting.RoundDeclared:
 		return account{about: d.round(b.Round), says: func() string {
-			return ui.JoinParts(countview.Conclusion(d.Frame, was(), was().Round(b.Round), b.Verdict),
+			return ui.JoinParts(countview.OutcomeText(d.Frame, was(), was().Round(b.Round), b.Verdict),
 				d.labelled(text.ChairReason, b.Reason))
 		}}
 	case meeting.SeatDeclined:
@@ -420,7 +422,7 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.DecisionChanged:
 		return account{
 			about: b.Text,
-			says:  func() string { return d.labelled(text.ToldWas, ui.OrZero(was().Decision(b.Decision)).Text) },
+			says:  func() string { return d.labelled(text.DetailPrevious, ui.OrZero(was().Decision(b.Decision)).Text) },
 		}
 	case meeting.HeadsAnnounced:
 		return account{about: b.Head.String(), says: func() string { return d.announced(was(), b.Heads) }}
@@ -433,30 +435,33 @@ func (d describer) account(s meeting.Step) account {
 	case meeting.DirectiveGiven:
 		return account{
 			about: b.Text,
-			says:  func() string { return ui.JoinParts(d.task(b.NewDirective), d.labelled(text.TaskWith, b.With)) },
+			says: func() string {
+				return ui.JoinParts(d.task(b.NewDirective), d.labelled(text.ActionHelpers, b.With))
+			},
 		}
 	case meeting.DirectiveChanged:
 		return account{about: b.Text, says: func() string {
 			old := directive(was(), b.ID)
 			return ui.JoinParts(d.changed(text.DirectiveText, old.Text, b.Text),
 				d.changed(text.DirectiveBy, old.By, b.By),
-				d.changed(text.DirectiveOwner, old.Owner, b.Owner), d.changed(text.TaskWith, old.With, b.With),
-				d.changed(text.DirectiveDue, text.DayKept(d.Locale, old.Due), text.DayKept(d.Locale, b.Due)))
+				d.changed(text.DirectiveOwner, old.Owner, b.Owner), d.changed(text.ActionHelpers, old.With, b.With),
+				d.changed(text.DirectiveDue, text.FormatISODate(d.Locale, old.Due),
+					text.FormatISODate(d.Locale, b.Due)))
 		}}
 	case meeting.TaskGiven:
 		return account{about: d.decision(b.Decision), says: func() string {
-			return ui.JoinParts(d.labelled(text.DirectiveOwner, b.Owner), d.labelled(text.TaskWith, b.With),
-				d.labelled(text.DirectiveDue, text.DayKept(d.Locale, b.Due)))
+			return ui.JoinParts(d.labelled(text.DirectiveOwner, b.Owner), d.labelled(text.ActionHelpers, b.With),
+				d.labelled(text.DirectiveDue, text.FormatISODate(d.Locale, b.Due)))
 		}}
 	case meeting.DirectiveDone:
-		how := text.TaskOpen
+		how := text.ActionNotDone
 		if b.Done {
-			how = text.TaskDone
+			how = text.ActionDone
 		}
 		return account{how: d.T(how), about: directive(m, b.Directive).Text}
 	case meeting.FollowUpsCarried:
 		return account{
-			about: listed(d, text.ToldTasks, b.FollowUps, func(f meeting.CarriedFollowUp) string { return f.Text }),
+			about: listed(d, text.DetailActions, b.FollowUps, func(f meeting.CarriedFollowUp) string { return f.Text }),
 		}
 	}
 	return account{

@@ -54,7 +54,7 @@ func TestEveryKindIsTold(t *testing.T) {
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 			fmt.Fprintf(&all, "%s, %s\n", strings.TrimSuffix(filepath.Base(file), ".jsonl"), lang)
 			c := &ui.Context{
-				Frame:   widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.Full), Lang: lang},
+				Frame:   widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang},
 				Meeting: m,
 			}
 			for _, s := range tell(c) {

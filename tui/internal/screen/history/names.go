@@ -187,10 +187,10 @@ func listed[T any](d describer, counted lang.Text, list []T, called func(T) stri
 
 // units names units.
 func (d describer) units(ids []meeting.ID) string {
-	return listed(d, text.ToldUnits, ids, func(id meeting.ID) string { return people.MemberName(d.m, id) })
+	return listed(d, text.DetailMembers, ids, func(id meeting.ID) string { return people.MemberName(d.m, id) })
 }
 
 // candidates names them.
 func (d describer) candidates(list []meeting.Candidate) string {
-	return listed(d, text.ToldNames, list, func(c meeting.Candidate) string { return c.Name })
+	return listed(d, text.DetailNames, list, func(c meeting.Candidate) string { return c.Name })
 }

@@ -38,19 +38,19 @@ func retimePick(c *ui.Context) dialog.Dialog {
 		}
 		of := words[s.Event.Seq-1].short
 		opts = append(opts, dialog.Option{
-			Label: of, Detail: c.Hour(s.Event.Occurred), Out: ui.OpenDialog{Dialog: retimeForm(c, s, of)},
+			Label: of, Detail: c.FormatTime(s.Event.Occurred), Out: ui.OpenDialog{Dialog: retimeForm(c, s, of)},
 		})
 	}
-	return dialog.NewPick(text.Capital(c.T(text.RetimeName)), opts, nil).Private()
+	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName)), opts, nil).Private()
 }
 
 // retimeForm sets right when an action happened; of says which one.
 func retimeForm(c *ui.Context, s meeting.Step, of string) dialog.Dialog {
-	was := c.Hour(s.Event.Occurred)
-	hint := c.T(text.RetimeHint, c.Moment(s.Event.Occurred), c.Hour(s.Event.At))
+	was := c.FormatTime(s.Event.Occurred)
+	hint := c.T(text.RetimeHint, c.FormatDateTime(s.Event.Occurred), c.FormatTime(s.Event.At))
 	fields := []dialog.Field{{Label: text.RetimeLabel, Value: was, Hint: hint}}
 	return c.NewForm(of, fields, func(v []string) (meeting.Body, error) {
-		at, err := text.ReadCorrection(c.Locale, v[0], s.Event.Occurred)
+		at, err := text.ParseCorrectedTime(c.Locale, v[0], s.Event.Occurred)
 		if err != nil {
 			return nil, err
 		}

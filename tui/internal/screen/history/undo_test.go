@@ -27,7 +27,7 @@ type machine struct {
 
 func (x *machine) context() *ui.Context {
 	return &ui.Context{
-		Frame:   widget.Frame{W: 120, H: 40, Theme: theme.New(theme.Dark, true, theme.Full), Lang: lang.English},
+		Frame:   widget.Frame{W: 120, H: 40, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang.English},
 		Meeting: x.m, Machine: x.name, Now: x.m.Head().At.Add(time.Minute),
 	}
 }

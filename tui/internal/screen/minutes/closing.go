@@ -26,9 +26,9 @@ func CloseAction(c *ui.Context) ui.Action {
 			Keys: []string{"f8"}, Name: text.HandOverName, Do: func() request.Request { return ui.HandOver{} },
 		}
 	}
-	name, body, line, lacking := text.AdjournName, meeting.Body(meeting.Closed{Draft: true}), text.AdjournLine, text.MissingLater
+	name, body, line, lacking := text.CloseMeetingName, meeting.Body(meeting.Closed{Draft: true}), text.CloseMeetingLine, text.MissingLater
 	if c.Meeting.Finishing() {
-		name, body, line, lacking = text.SignName, meeting.MinutesSigned{}, text.SignLine, text.MissingWords
+		name, body, line, lacking = text.SignName, meeting.MinutesSigned{}, text.SignLine, text.MissingHeading
 	}
 	return ui.Action{Keys: []string{"f8"}, Name: name, DisabledReason: c.CheckFunc(body), Do: func() request.Request {
 		lines := []string{c.T(line)}
@@ -42,7 +42,7 @@ func CloseAction(c *ui.Context) ui.Action {
 		}
 		list(lacking, unsaid(c))
 		done := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.MinutesScreen}}
-		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, text.Capital(c.T(name))+"?", lines, c.T(name), done)}
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)}
 	}}
 }
 
@@ -91,7 +91,7 @@ func unsaid(c *ui.Context) (l lacks) {
 		l.add(true, x.Description)
 	}
 	if len(l) > 0 {
-		l = append(l, c.T(text.MendLine))
+		l = append(l, c.T(text.AddMissingHint))
 	}
 	return l
 }
@@ -131,7 +131,9 @@ func Omissions(c *ui.Context) []Omission {
 				return paper.ToldUnder(c.Meeting, d) == it.ID
 			})
 			lack(it.Note == "" && !decided,
-				func() dialog.Dialog { return agenda.NoteFormWithDefault(c, it, text.Approved(c.Locale, it.Name)) },
+				func() dialog.Dialog {
+					return agenda.NoteFormWithDefault(c, it, text.MinutesApproved(c.Locale, it.Name))
+				},
 				text.MissingApproval,
 				it.Name)
 		}

@@ -31,7 +31,7 @@ func DetailActions(c *ui.Context) []ui.Action {
 
 func chairForm(c *ui.Context) dialog.Dialog {
 	fields := []dialog.Field{people.KnownNameField(c, dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})}
-	return c.NewForm(text.Capital(c.T(text.ChairHand)), fields, func(v []string) (meeting.Body, error) {
+	return c.NewForm(text.Capitalise(c.T(text.ChairHand)), fields, func(v []string) (meeting.Body, error) {
 		return meeting.ChairTaken{Who: v[0]}, nil
 	})
 }
@@ -39,7 +39,7 @@ func chairForm(c *ui.Context) dialog.Dialog {
 // DetailQuestions returns the questions about whether absent members are named
 // and what is attached.
 func DetailQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
-	told := func(unnamed bool) string { return f.T(text.AbsentTold[unnamed]) }
+	told := func(unnamed bool) string { return f.T(text.AbsentStyles[unnamed]) }
 	return []ui.Question[meeting.Info]{
 		ui.ChoiceQuestion(text.AbsentOnes, f.T(text.AbsentHint), []bool{false, true}, i.Form.AbsentUnnamed, told,
 			func(i *meeting.Info, unnamed bool) { i.Form.AbsentUnnamed = unnamed }),
@@ -49,8 +49,9 @@ func DetailQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info]
 
 func absentForm(c *ui.Context) dialog.Dialog {
 	questions := DetailQuestions(c.Frame, c.Meeting.Info)[:1]
-	return c.NewForm(text.Capital(c.T(text.AbsentName)), ui.Fields(questions), func(v []string) (meeting.Body, error) {
-		i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
-		return meeting.InfoChanged{Info: i}, err
-	})
+	return c.NewForm(text.Capitalise(c.T(text.AbsentName)), ui.Fields(questions),
+		func(v []string) (meeting.Body, error) {
+			i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
+			return meeting.InfoChanged{Info: i}, err
+		})
 }

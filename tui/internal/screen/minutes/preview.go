@@ -13,7 +13,7 @@ import (
 func page(f widget.Frame, d paper.Document) []string {
 	w := min(f.W, 100)
 	margin := strings.Repeat(" ", (f.W-w)/2)
-	inner := f.Inner(w, f.H)
+	inner := f.WithSize(w, f.H)
 	var out []string
 	add := func(lines ...string) {
 		for _, l := range lines {
@@ -24,12 +24,12 @@ func page(f widget.Frame, d paper.Document) []string {
 	if d.Draft {
 		add(widget.Center([]string{f.Theme.Warn.Render(paper.DraftMark.In(d.Lang))}, w)...)
 	}
-	add(widget.Center(widget.Styled(f.Theme.Title, widget.Wrap(d.Heading, w-4)), w)...)
+	add(widget.Center(widget.StyleLines(f.Theme.Title, widget.Wrap(d.Heading, w-4)), w)...)
 	for _, s := range d.Subject {
-		add(widget.Center(widget.Styled(f.Theme.Strong, widget.Wrap(s, w-4)), w)...)
+		add(widget.Center(widget.StyleLines(f.Theme.Strong, widget.Wrap(s, w-4)), w)...)
 	}
 	if d.Notice != "" {
-		add(widget.Center(widget.Styled(f.Theme.Warn, widget.Wrap(d.Notice, w-4)), w)...)
+		add(widget.Center(widget.StyleLines(f.Theme.Warn, widget.Wrap(d.Notice, w-4)), w)...)
 	}
 	add("")
 	for _, b := range d.Body {
@@ -50,7 +50,7 @@ func letterhead(f widget.Frame, d paper.Document, w int) []string {
 	var out []string
 	add := func(style theme.Style, s string) {
 		if s != "" {
-			out = append(out, widget.Center(widget.Styled(style, widget.Wrap(s, w-4)), w)...)
+			out = append(out, widget.Center(widget.StyleLines(style, widget.Wrap(s, w-4)), w)...)
 		}
 	}
 	add(f.Theme.Text, h.Superior)
@@ -68,15 +68,16 @@ func stateLetterhead(f widget.Frame, h paper.Letterhead, w int) []string {
 	if h.Agency != "" {
 		half := w / 2
 		left := widget.Center(append(append(widget.Wrap(h.Superior, half-2),
-			widget.Styled(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...),
+			widget.StyleLines(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...),
 			h.Number),
 			half)
 		right := widget.Center(append(
-			widget.Styled(f.Theme.Strong, widget.Wrap("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", w-half)),
+			widget.StyleLines(f.Theme.Strong, widget.Wrap("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", w-half)),
 			f.Theme.Strong.Render("Độc lập - Tự do - Hạnh phúc"),
 		), w-half)
 		high := max(len(left), len(right))
-		out = append(strings.Split(widget.Beside(widget.Block(left, half, high), widget.Block(right, w-half, high)),
+		out = append(strings.Split(widget.JoinHorizontal(widget.FitBlock(left, half, high),
+			widget.FitBlock(right, w-half, high)),
 			"\n"),
 			"")
 	}
@@ -118,7 +119,7 @@ func block(f widget.Frame, b paper.Block) []string {
 		return append([]string{""}, styled(f, style.Render, b.Text, "")...)
 	case paper.Paragraph:
 		if b.Center {
-			return widget.Center(widget.Styled(f.Theme.Text, widget.Wrap(runs(b.Runs), f.W)), f.W)
+			return widget.Center(widget.StyleLines(f.Theme.Text, widget.Wrap(runs(b.Runs), f.W)), f.W)
 		}
 		return styled(f, f.Theme.Text.Render, runs(b.Runs), "    ")
 	case paper.Item:
@@ -128,9 +129,9 @@ func block(f widget.Frame, b paper.Block) []string {
 	case paper.Sheet:
 		return sheet(f, b)
 	case paper.Plate:
-		lines := widget.Styled(f.Theme.Title, widget.Wrap(b.Name, f.W))
+		lines := widget.StyleLines(f.Theme.Title, widget.Wrap(b.Name, f.W))
 		if b.Below != "" {
-			lines = append(lines, widget.Styled(f.Theme.Text, widget.Wrap(b.Below, f.W))...)
+			lines = append(lines, widget.StyleLines(f.Theme.Text, widget.Wrap(b.Below, f.W))...)
 		}
 		return append(widget.Center(lines, f.W), "")
 	case paper.Break:

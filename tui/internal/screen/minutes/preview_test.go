@@ -37,7 +37,10 @@ func TestAPaperIsSeenInItsOwnLanguage(t *testing.T) {
 	} {
 		d.Lang = l
 		for _, console := range []lang.Lang{lang.Vietnamese, lang.English} {
-			lines := page(widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.Full), Lang: console}, d)
+			lines := page(widget.Frame{
+				W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: console,
+			},
+				d)
 			for i, line := range lines {
 				lines[i] = strings.TrimSpace(ansi.Strip(line))
 			}

@@ -62,7 +62,7 @@ func (s *Screen) look(c *ui.Context) {
 // in are the lines of the document in the room there is.
 func (d *drawn) in(f widget.Frame) []string {
 	if d.high, f.H = f.H-1, 0; d.lines == nil || d.frame != f {
-		d.frame, d.lines = f, page(f.Inner(f.W-2, 0), d.docs[d.doc])
+		d.frame, d.lines = f, page(f.WithSize(f.W-2, 0), d.docs[d.doc])
 	}
 	return d.lines
 }
@@ -118,7 +118,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 	return []ui.Action{
 		{Keys: []string{"enter"}, Name: text.ExportName, Do: func() request.Request { return ui.ExportDocuments{} }},
-		turn("right", text.PaperTurn, 1), turn("left", text.PaperTurnBack, -1),
+		turn("right", text.DocumentNext, 1), turn("left", text.DocumentPrevious, -1),
 		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page),
 		step("pgdown", text.PageDown, page),
 		step("space", text.PageDown, page), step("home", text.First, -1<<20), step("end", text.Last, 1<<20),
@@ -137,37 +137,42 @@ func (s *Screen) first() int {
 func (s *Screen) Page(c *ui.Context) widget.Page {
 	s.look(c)
 	d := &s.drawn
-	label := c.T(text.PaperNames[paper.Kinds()[d.kind].Name])
+	label := c.T(text.DocumentNames[paper.Kinds()[d.kind].Name])
 	switch doc := d.docs[d.doc]; {
 	case doc.Blank:
-		label += " · " + c.T(text.PaperBlank)
+		label += " · " + c.T(text.DocumentNamesBlank)
 	case doc.Draft:
 		label += " · " + c.T(text.MinutesDraft)
 	case d.kind == 0:
 		label += " · " + c.T(text.MinutesFinal)
 	}
 	if len(d.docs) > 1 {
-		label += c.T(text.PaperOf, d.doc+1, len(d.docs))
+		label += c.T(text.DocumentPosition, d.doc+1, len(d.docs))
 	}
-	p := widget.Page{Tabs: []string{label, ""}, Least: 78, Tall: c.H, Board: func(f widget.Frame) (shown []string) {
-		lines := d.in(f)
-		from, to := s.first(), min(len(lines), s.first()+d.high)
-		for _, l := range lines[from:to] {
-			shown = append(shown, " "+l)
-		}
-		return append(shown, widget.RuleRight(f, c.T(text.LinesOf, from+1, to, len(lines))))
-	}}
-	lacks := widget.Passage{Title: c.T(text.StillMissing), Aside: true}
+	p := widget.Page{
+		Tabs:         []string{label, ""},
+		MinListWidth: 78,
+		BodyHeight:   c.H,
+		DrawBody: func(f widget.Frame) (shown []string) {
+			lines := d.in(f)
+			from, to := s.first(), min(len(lines), s.first()+d.high)
+			for _, l := range lines[from:to] {
+				shown = append(shown, " "+l)
+			}
+			return append(shown, widget.DividerRight(f, c.T(text.LinesOf, from+1, to, len(lines))))
+		},
+	}
+	lacks := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
 	var said []string
 	for _, x := range Omissions(c) {
 		said = append(said, x.Description)
-		lacks.Lines = append(lacks.Lines, widget.Lacks.Say("! "+x.Description))
+		lacks.Lines = append(lacks.Lines, widget.Warning.Span("! "+x.Description))
 	}
 	if len(lacks.Lines) > 0 {
-		p.Answer.Outcome = widget.Lacks.Say(widget.Truncate("! "+strings.Join(said, ", "),
+		p.Summary.Outcome = widget.Warning.Span(widget.Truncate("! "+strings.Join(said, ", "),
 			max(20, 68-widget.Width(label))))
 	}
-	code := widget.Faint.Say(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
-	p.Detail = []widget.Passage{lacks, {Lines: []widget.Words{code}, Aside: true}}
+	code := widget.Faint.Span(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
+	p.Detail = []widget.Passage{lacks, {Lines: []widget.Span{code}, WideOnly: true}}
 	return p
 }

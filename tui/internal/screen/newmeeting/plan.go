@@ -90,7 +90,7 @@ func Form(f widget.Frame, b Plan, now time.Time, done func(ui.CreateMeeting) req
 		title = text.AfterName
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
-	return dialog.NewForm(text.Capital(f.T(title)), ui.Fields(questions), explain,
+	return dialog.NewForm(text.Capitalise(f.T(title)), ui.Fields(questions), explain,
 		func(v []string) (request.Request, error) {
 			said, err := ui.ParseAnswers(questions, v, i)
 			if err == nil && said.Cluster == "" {
@@ -119,11 +119,12 @@ func Form(f widget.Frame, b Plan, now time.Time, done func(ui.CreateMeeting) req
 func (b Plan) questions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
 	const body, superior, year, place = 0, 2, 3, 5 // their places
 	follows, vietnamese := !b.PreviousStart.IsZero(), i.Locale.Lang() == lang.Vietnamese
-	who := ui.TextQuestion(text.NewCluster, b.Organisation, f.T(text.ClusterTip), func(i *meeting.Info) *string {
-		return &i.Cluster
-	})
+	who := ui.TextQuestion(text.NewEmulationGroup, b.Organisation, f.T(text.EmulationGroupTip),
+		func(i *meeting.Info) *string {
+			return &i.Cluster
+		})
 	if i.Form.Persons {
-		who.Label, who.Hint = text.NewBody, f.T(text.BodyTip)
+		who.Label, who.Hint = text.NewOrganisation, f.T(text.OrganisationTip)
 	}
 	if who.Unasked = follows; follows {
 		who.Value = i.Cluster

@@ -44,7 +44,7 @@ func IsReadingOut(c *ui.Context) bool { return nextName(c) != nil }
 // nextName has the hall see the next of them; nil where there is none.
 func nextName(c *ui.Context) *ui.Action {
 	r := c.Meeting.Round(c.RoomChoice.Scene.ID)
-	if r == nil || vote.WinnersShown(c, r) == 0 || c.RoomChoice.Shown(c.Meeting) != (roomview.Scene{Kind: roomview.Result, ID: r.ID}) {
+	if r == nil || vote.WinnersShown(c, r) == 0 || c.RoomChoice.VisibleScene(c.Meeting) != (roomview.Scene{Kind: roomview.Result, ID: r.ID}) {
 		return nil
 	}
 	if next := vote.ReadOutActions(c, r)[0]; slices.Contains(next.Keys, "enter") {
@@ -55,7 +55,7 @@ func nextName(c *ui.Context) *ui.Action {
 
 func capital(w lang.Text) lang.Text {
 	for l := range w {
-		w[l] = text.Capital(w[l])
+		w[l] = text.Capitalise(w[l])
 	}
 	return w
 }
@@ -97,14 +97,14 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		if due.Title != nil {
 			words = text.DueStanding
 		}
-		return c.Filled(words, due.Officer.Person.Called()),
+		return c.Literal(words, due.Officer.Person.Called()),
 			build(func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, due.Officer) })
 	case meeting.WritePledge:
 		return text.DuePledgeText, build(func() dialog.Dialog { return setup.PledgeForm(c) })
 	case meeting.PlanItem:
 		return text.DuePlan, func() request.Request { return ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"} }
 	case meeting.PrintPapers:
-		return text.DuePapers, func() request.Request { return ui.ExportDocuments{} }
+		return text.DuePrintDocuments, func() request.Request { return ui.ExportDocuments{} }
 	case meeting.PrintNotice:
 		return text.DueNotice, build(func() dialog.Dialog { return setup.NoticeForm(c) })
 	case meeting.PrintMinutes:
@@ -117,14 +117,14 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		do := func() request.Request { return begin }
 		if start := c.Meeting.Info.Start; c.Meeting.Phase() == meeting.Planned && start.Sub(c.Now) > early {
 			do = func() request.Request {
-				line := c.T(text.OpenEarly, text.Date(c.Lang, c.Locale, start), c.Hour(start))
+				line := c.T(text.OpenEarly, text.FormatLongDate(c.Lang, c.Locale, start), c.FormatTime(start))
 				return ui.OpenDialog{
-					Dialog: dialog.NewConfirm(c.Clock, text.Capital(c.T(text.MeetingOpen))+"?", []string{line},
+					Dialog: dialog.NewConfirm(c.Clock, text.Capitalise(c.T(text.MeetingOpen))+"?", []string{line},
 						c.T(text.MeetingOpen), begin),
 				}
 			}
 		}
-		return c.Filled(text.DueItem, due.Item.Number, due.Item.Name), do
+		return c.Literal(text.DueItem, due.Item.Number, due.Item.Name), do
 	case meeting.MarkAttendance:
 		if at != ui.AttendanceScreen {
 			return text.DueAttendance, func() request.Request { return recordedOn[meeting.RollCall] }
@@ -145,44 +145,46 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 			return dialog.NewPick(why, []dialog.Option{
 				{
 					Label: c.T(text.CountAgain),
-					Out:   ui.ShowScene{Scene: roomview.Scene{Kind: roomview.Roll}, Then: recordedOn[meeting.RollCall]},
+					Out: ui.ShowScene{
+						Scene: roomview.Scene{Kind: roomview.RollCall}, Then: recordedOn[meeting.RollCall],
+					},
 				},
-				{Label: text.Capital(c.T(text.AdjournName)), Out: minutes.CloseAction(c).Do()},
+				{Label: text.Capitalise(c.T(text.CloseMeetingName)), Out: minutes.CloseAction(c).Do()},
 			}, nil)
 		})
 	case meeting.DeclareElected:
-		return c.Filled(text.DueElected, due.Title.Name), func() request.Request {
+		return c.Literal(text.DueElected, due.Title.Name), func() request.Request {
 			return vote.UnopposedActions(c, due.Title)[0].Do()
 		}
 	case meeting.PutMotion:
 		if due.Round != nil {
-			return c.Filled(text.DueAgain, due.Round.Subject), func() request.Request {
+			return c.Literal(text.DueAgain, due.Round.Subject), func() request.Request {
 				return vote.PutAgain(c, due.Round)
 			}
 		}
 		if due.Motion != nil {
-			return c.Filled(text.DueMotion, due.Motion.Question), func() request.Request {
+			return c.Literal(text.DueMotion, due.Motion.Question), func() request.Request {
 				return vote.PutSubmission(c, due.Item, due.Motion)
 			}
 		}
 		if vote.ItemMotionText(c, due.Item) == "" {
 			return capital(text.MotionOpen), vote.MotionAction(c).Do
 		}
-		return c.Filled(text.DueMotion, vote.ItemMotionText(c, due.Item)), func() request.Request {
+		return c.Literal(text.DueMotion, vote.ItemMotionText(c, due.Item)), func() request.Request {
 			return vote.PutItemMotion(c, due.Item)
 		}
 	case meeting.NoteSpeech:
-		return c.Filled(text.DueSpeechNote, due.Speech.Speaker),
+		return c.Literal(text.DueSpeechNote, due.Speech.Speaker),
 			build(func() dialog.Dialog { return speakers.NoteForm(c, due.Speech) })
 	case meeting.EndSpeech:
-		return c.Filled(text.DueSpeechEnd, due.Speech.Speaker),
+		return c.Literal(text.DueSpeechEnd, due.Speech.Speaker),
 			say(meeting.SpeechEnded{Speech: due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
 	case meeting.InviteSpeaker:
-		return c.Filled(text.DueSpeech, due.Speech.Speaker),
+		return c.Literal(text.DueSpeech, due.Speech.Speaker),
 			say(meeting.SpeechBegun{Speech: due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
 	case meeting.HonourGuest:
 		guests := c.Meeting.GuestsFor(due.Item)
-		return c.Filled(text.DueGuest, guests[0].Person.Called()),
+		return c.Literal(text.DueGuest, guests[0].Person.Called()),
 			build(func() dialog.Dialog { return speakers.GuestPicker(c, due.Item, guests) })
 	case meeting.QueueSpeaker:
 		return text.DueSpeaker, func() request.Request {
@@ -200,17 +202,17 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		pick := ui.BuildDialog(func() dialog.Dialog {
 			return nominations.NomineePicker(c, due.Title, ui.RunNextStep{})
 		})
-		return c.Filled(words, due.Title.Name), func() request.Request {
+		return c.Literal(words, due.Title.Name), func() request.Request {
 			return request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: due.Title.ID}, pick}
 		}
 	case meeting.CloseList:
 		n := len(c.Meeting.Candidates(due.Title))
 		closed := say(meeting.NominationsClosed{Title: due.Title.ID},
 			ui.GoTo{Screen: ui.NominationsScreen, Title: due.Title.ID}, ui.FollowNominations{})
-		return c.Filled(text.DueList, due.Title.Name, n), closed
+		return c.Literal(text.DueList, due.Title.Name, n), closed
 	case meeting.OpenVote, meeting.SettleSeats:
 		if due.Round != nil {
-			return c.Filled(text.DueSeats, due.Title.Name), func() request.Request {
+			return c.Literal(text.DueSeats, due.Title.Name), func() request.Request {
 				return voting.ContinueRound(at, due.Round)
 			}
 		}
@@ -218,9 +220,9 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 		if slices.ContainsFunc(c.Meeting.Rounds, func(r *meeting.Round) bool { return r.Title == due.Title.ID }) { // its result was declared void
 			words = text.DueAgain
 		}
-		words = c.Filled(words, due.Title.Name)
+		words = c.Literal(words, due.Title.Name)
 		if sheet := c.Meeting.SheetOf(due.Title); sheet != nil {
-			words = text.DueSheet.With(len(sheet))
+			words = text.DueCombinedPaper.With(len(sheet))
 		}
 		body := meeting.RoundOpened{ID: c.NewID(), Title: due.Title.ID}
 		begin := vote.OpenRound(c, due.Title, body, c.CountVisibility)

@@ -54,7 +54,7 @@ func (n *Screen) many(c *ui.Context, t *meeting.Title) []ui.Action {
 func topForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	return c.NewForm(c.T(text.NominateTop)+": "+t.Name, []dialog.Field{
 		{Label: text.NominateTopCount, Value: strconv.Itoa(t.Rule.Quota), Hint: c.T(text.NominateTopHint)},
-		people.NameField(c, dialog.Field{Label: text.NominatedBy, Value: c.Own(text.ByScore)}),
+		people.NameField(c, dialog.Field{Label: text.NominatedBy, Value: c.InMeetingLanguage(text.ByScore)}),
 	}, func(v []string) (meeting.Body, error) {
 		n, err := ui.ParseInt(v[0])
 		if err != nil {
@@ -75,7 +75,7 @@ func scoreWords(c *ui.Context, scored map[meeting.ID]meeting.Ranked, unit meetin
 	if !ok {
 		return ""
 	}
-	return c.T(text.ScoreRank, text.Points(c.Lang, r.Total), r.Rank)
+	return c.T(text.ScoreRank, text.FormatPoints(c.Lang, r.Total), r.Rank)
 }
 
 // knownOf is what there is to know of a unit before it is nominated: that it was struck out, else its points.

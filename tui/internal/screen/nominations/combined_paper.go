@@ -20,14 +20,15 @@ func CombinedPaperActions(c *ui.Context) []ui.Action {
 	if len(titles) < 2 || c.Meeting.Phase() == meeting.Ended {
 		return nil
 	}
-	return []ui.Action{ui.DialogAction(nil, text.SheetChoose, nil, func() dialog.Dialog {
-		group, chosen := dialog.Group{Name: text.SheetWhich}, slices.ContainsFunc(titles, func(t *meeting.Title) bool {
-			return t.Shared
-		})
+	return []ui.Action{ui.DialogAction(nil, text.CombinedPaperChoose, nil, func() dialog.Dialog {
+		group, chosen := dialog.Group{Name: text.CombinedPaperWhich}, slices.ContainsFunc(titles,
+			func(t *meeting.Title) bool {
+				return t.Shared
+			})
 		for _, t := range titles {
 			group.Items, group.On = append(group.Items, t.Name), append(group.On, t.Shared || !chosen)
 		}
-		return dialog.NewChecks(text.Capital(c.T(text.SheetChoose)), []dialog.Group{group},
+		return dialog.NewChecks(text.Capitalise(c.T(text.CombinedPaperChoose)), []dialog.Group{group},
 			func(ticked []dialog.Group) request.Request {
 				return share(c, titles, ticked[0].On)
 			})
@@ -37,9 +38,9 @@ func CombinedPaperActions(c *ui.Context) []ui.Action {
 // share records which titles are on the sheet: one alone is on none.
 func share(c *ui.Context, titles []*meeting.Title, on []bool) request.Request {
 	n := len(slices.DeleteFunc(slices.Clone(on), func(ticked bool) bool { return !ticked }))
-	said := ui.Notify{Text: c.T(text.SheetHead, n) + "."}
+	said := ui.Notify{Text: c.T(text.CombinedPaperHeading, n) + "."}
 	if n < 2 {
-		said.Text = text.Capital(c.T(text.SheetOrOwn[false])) + "."
+		said.Text = text.Capitalise(c.T(text.CombinedPaperOrOwn[false])) + "."
 	}
 	var bodies []meeting.Body
 	for i, t := range titles {

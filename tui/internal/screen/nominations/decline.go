@@ -37,7 +37,7 @@ func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Titl
 			{Label: text.DeclineWho, Choices: names, Value: names[max(0, slices.Index(names, who))], Hint: goes.Hint},
 			goes,
 		}
-		return c.NewForm(text.Capital(c.T(text.Decline, t.Name)), fields, func(v []string) (meeting.Body, error) {
+		return c.NewForm(text.Capitalise(c.T(text.Decline, t.Name)), fields, func(v []string) (meeting.Body, error) {
 			return meeting.SeatDeclined{
 				Round:   r.ID,
 				Nominee: winners[ui.ChoiceIndex(names, v[0])].ID,
@@ -64,6 +64,6 @@ func held(c *ui.Context, t *meeting.Title, x meeting.Candidate) string {
 	if t == nil || len(c.Meeting.Holds(t, x)) == 0 {
 		return ""
 	}
-	return c.T(text.Holds,
+	return c.T(text.AlreadyElected,
 		strings.Join(ui.Labels(c.Meeting.Holds(t, x), func(o *meeting.Title) string { return o.Name }), ", "))
 }

@@ -39,12 +39,12 @@ func ruleName(f widget.Frame, p meeting.Profile) string {
 
 // ruleNote is what a rule says, and where it is from.
 func ruleNote(f widget.Frame, p meeting.Profile) string {
-	said, source := text.Capital(text.RuleShort(f, p.Rule.Method, p.Rule.Rule))+".", p.Rule.Source
+	said, source := text.Capitalise(text.FormatRuleShort(f, p.Rule.Method, p.Rule.Rule))+".", p.Rule.Source
 	if p.Year > 0 {
 		source = f.T(text.ProfileYear, source, p.Year)
 	}
 	if source = cmp.Or(ruleAge(f, p), source); source != "" {
-		said += " " + text.Capital(source) + "."
+		said += " " + text.Capitalise(source) + "."
 	}
 	return said
 }

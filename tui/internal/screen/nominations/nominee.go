@@ -37,7 +37,7 @@ func (n *Screen) edits(c *ui.Context, t *meeting.Title) ui.Action {
 		return nomination
 	}
 	return ui.DialogAction(keys, text.NominationsEdit, nil, func() dialog.Dialog {
-		return dialog.NewPick(text.Capital(c.T(text.NominationsEdit)), []dialog.Option{
+		return dialog.NewPick(text.Capitalise(c.T(text.NominationsEdit)), []dialog.Option{
 			{
 				Label:  c.Meeting.NomineeName(nom),
 				Detail: c.T(text.NomineeEdit),
@@ -66,7 +66,7 @@ func nomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dialog.D
 	if !fixed {
 		fields = append(fields, people.KnownNameField(c, dialog.Field{Label: text.ColNominee, Value: who}))
 	}
-	return c.NewForm(text.Capital(c.T(text.NomineeEdit))+": "+who, fields, func(v []string) (meeting.Body, error) {
+	return c.NewForm(text.Capitalise(c.T(text.NomineeEdit))+": "+who, fields, func(v []string) (meeting.Body, error) {
 		b := meeting.NomineeChanged{Title: t.ID, NewNominee: nom.NewNominee, Reason: nom.Reason}
 		b.By = v[0]
 		if !stands {

@@ -201,12 +201,13 @@ func tieField(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		if w == anyWay {
 			return c.T(text.TiesAny)
 		}
-		return c.T(text.Of(r.Method, text.Ways[w]))
+		return c.T(text.ForMethod(r.Method, text.Ways[w]))
 	}
 	offered := slices.DeleteFunc(meeting.Ways(), func(w meeting.Way) bool {
 		return w != now && !slices.Contains(c.Meeting.WaysFor(n.Office), w)
 	})
-	return ui.ChoiceQuestion(text.Of(r.Method, text.TiesLabel), "", append([]meeting.Way{anyWay}, offered...), now,
+	return ui.ChoiceQuestion(text.ForMethod(r.Method, text.TiesLabel), "", append([]meeting.Way{anyWay}, offered...),
+		now,
 		name,
 		func(n *meeting.NewTitle, w meeting.Way) {
 			n.Rule.Ties = nil

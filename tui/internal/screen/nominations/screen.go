@@ -97,7 +97,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		removed := meeting.NomineeRemoved{Title: t.ID, Nominee: selected.ID}
 		actions = append(actions, n.rulings(c, t, selected)...)
 		actions = append(actions,
-			c.RecordAction([]string{"delete"}, c.Filled(text.NomineeRemove, c.Meeting.NomineeName(selected)), removed))
+			c.RecordAction([]string{"delete"}, c.Literal(text.NomineeRemove, c.Meeting.NomineeName(selected)), removed))
 	}
 	titles := []ui.Action{newTitle, n.edits(c, t)}
 	if c.Meeting.Phase() == meeting.Planned { // what is voted on comes before who stands
@@ -138,7 +138,7 @@ func (n *Screen) profiles(c *ui.Context, t *meeting.Title) ui.Action {
 				taken := p.On(t.NewTitle)
 				body := meeting.TitleChanged{NewTitle: taken}
 				told := ui.OpenDialog{
-					Dialog: dialog.NewMessage(c.T(text.ProfileTaken, p.Name),
+					Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name),
 						t.Name+"\n\n"+strings.Join(titleChanges(c, t.NewTitle, taken), "\n")),
 				}
 				opts = append(opts, dialog.Option{
@@ -155,9 +155,9 @@ func (n *Screen) profiles(c *ui.Context, t *meeting.Title) ui.Action {
 
 // keepProfile keeps the title's rule for other titles and meetings.
 func (n *Screen) keepProfile(c *ui.Context, t *meeting.Title) ui.Action {
-	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileKeep, nil, func() dialog.Dialog {
+	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileSave, nil, func() dialog.Dialog {
 		fields := []dialog.Field{{Label: text.ProfileName, Value: c.Meeting.Info.Cluster}}
-		return dialog.NewForm(c.T(text.ProfileKeep), fields, c.Explain, func(v []string) (request.Request, error) {
+		return dialog.NewForm(c.T(text.ProfileSave), fields, c.Explain, func(v []string) (request.Request, error) {
 			if v[0] == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
@@ -250,24 +250,24 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 		counts = append(counts, len(c.Meeting.Candidates(x)))
 	}
 	p, standing := n.part.Page(c, titleNames(c.Meeting), counts...), counts[n.part.Index]
-	p.Answer = widget.Answer{Says: c.T(text.Standing, standing), Outcome: widget.Plain.Say(c.T(text.ListOpen))}
+	p.Summary = widget.Summary{Text: c.T(text.Standing, standing), Outcome: widget.Plain.Span(c.T(text.ListOpen))}
 	if t.Rule.Quota > 0 {
-		p.Answer.Says = c.T(text.StandingFor, standing, t.Rule.Quota)
+		p.Summary.Text = c.T(text.StandingFor, standing, t.Rule.Quota)
 	}
 	// While names are taken the chair's words come before the rule.
-	rule, cue := widget.Told(widget.Faint.Say(text.Capital(text.RuleLine(c, t.Rule)))), widget.Passage{}
+	rule, cue := widget.NewPassage(widget.Faint.Span(text.Capitalise(text.FormatRule(c, t.Rule)))), widget.Passage{}
 	switch {
 	case c.Meeting.LastRound(t) != nil && t.Closed:
-		p.Answer.Outcome.Text = c.T(text.ListFrozen)
+		p.Summary.Outcome.Text = c.T(text.ListFrozen)
 	case t.Closed:
-		p.Answer.Outcome = widget.Good.Say(c.T(text.ListClosed))
+		p.Summary.Outcome = widget.Good.Span(c.T(text.ListClosed))
 	case c.Meeting.Phase() == meeting.Running && standing > 0:
-		cue = c.ChairScript(c.Own(text.CueList, standing))
+		cue = c.ChairScript(c.InMeetingLanguage(text.CueList, standing))
 	case c.Meeting.Phase() == meeting.Running && t.From == "":
 		cue = c.ChairScript(paper.Cue(c.Meeting,
 			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
 	}
-	rule.Aside = cue.Aloud != "" && len(t.Nominees)+9 > c.H
+	rule.WideOnly = cue.ReadAloud != "" && len(t.Nominees)+9 > c.H
 	p.Detail = []widget.Passage{cue, rule}
 	switch source := c.Meeting.Title(t.From); {
 	case source != nil && len(t.Nominees) == 0:
@@ -275,11 +275,11 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	case len(t.Nominees) == 0:
 		return c.EmptyPage(p, text.NomineesNone)
 	case source != nil:
-		p.Head = []widget.Passage{widget.Told(widget.Faint.Say(c.T(text.DrawnFrom, source.Name)))}
+		p.Intro = []widget.Passage{widget.NewPassage(widget.Faint.Span(c.T(text.DrawnFrom, source.Name)))}
 	}
 	nominee := t.Nominees[n.names.Index]
-	p.List, p.Name = n.table(c, t), c.Meeting.NomineeName(nominee)
-	p.Detail = append([]widget.Passage{widget.Told(widget.Plain.Say(remark(c, t, nominee)))}, p.Detail...)
+	p.List, p.RowName = n.table(c, t), c.Meeting.NomineeName(nominee)
+	p.Detail = append([]widget.Passage{widget.NewPassage(widget.Plain.Span(remark(c, t, nominee)))}, p.Detail...)
 	return p
 }
 
@@ -287,14 +287,14 @@ func (n *Screen) table(c *ui.Context, t *meeting.Title) widget.Table {
 	scored, standings := scores.RankingByMember(c.Meeting), 0
 	var rows []widget.Row
 	for i, x := range t.Nominees {
-		standing, score := c.Cell(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
+		standing, score := c.RenderTone(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
 		if x.Standing != meeting.Eligible {
 			standing = "✗ " + c.T(text.Standings[x.Standing])
 		} else if c.Meeting.HasDeclined(t, x.ID) {
 			standing = "✗ " + c.T(text.Outcomes[meeting.Declined])
 		}
 		if r, ok := scored[x.Unit]; ok {
-			score = c.T(text.ScoreAndRank, text.Points(c.Lang, r.Total), scores.FormatRank(c, r))
+			score = c.T(text.ScoreAndRank, text.FormatPoints(c.Lang, r.Total), scores.FormatRank(c, r))
 		}
 		standings = max(standings, widget.Width(standing))
 		rows = append(rows, widget.Row{
@@ -304,9 +304,9 @@ func (n *Screen) table(c *ui.Context, t *meeting.Title) widget.Table {
 	}
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: standings}}
 	if len(scored) > 0 {
-		columns = append(columns, widget.Column{Width: 20, Right: true, Spare: true})
+		columns = append(columns, widget.Column{Width: 20, AlignRight: true, Optional: true})
 	}
-	return widget.Listed(columns, rows, n.names.Index)
+	return widget.NewTable(columns, rows, n.names.Index)
 }
 
 // remark is who has put a name forward, and why it does not stand.
@@ -316,7 +316,7 @@ func remark(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
 		by = c.T(text.NominatedBy) + ": " + x.By
 	}
 	if struck := c.Meeting.StruckFrom(t.ID, x.Unit); struck != nil && reason == "" {
-		reason = text.Capital(c.T(text.StruckOut, struck.Reason))
+		reason = text.Capitalise(c.T(text.StruckOut, struck.Reason))
 	}
 	return ui.JoinParts(OfficeHolderWarning(c, t, meeting.Candidate{Name: c.Meeting.NomineeName(x), Unit: x.Unit}), by,
 		c.PrivateNote(reason))

@@ -56,7 +56,7 @@ func folded(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []Titl
 	bare := n.Rule.Rule
 	bare.Quota = 0 // which is asked for beside it
 	tip := c.T(text.RuleDetailsTip)
-	rules, names, notes := []meeting.Profile{{}}, []string{text.RuleShort(c, n.Rule.Method, bare)}, []string{tip}
+	rules, names, notes := []meeting.Profile{{}}, []string{text.FormatRuleShort(c, n.Rule.Method, bare)}, []string{tip}
 	for _, p := range c.Meeting.Offered(c.Profiles()) {
 		if reflect.DeepEqual(p.On(n).Rule, n.Rule) {
 			names[0], notes[0] = ruleName(c.Frame, p), ruleNote(c.Frame, p)+" "+tip

@@ -15,7 +15,7 @@ import (
 // their scores from a file. It is disabled once the meeting has closed.
 func ImportAction(c *ui.Context) ui.Action {
 	a := ui.Action{
-		Keys: []string{"ctrl+o"}, Name: text.RosterTake, Do: func() request.Request { return ui.ImportRoster{} },
+		Keys: []string{"ctrl+o"}, Name: text.RosterImport, Do: func() request.Request { return ui.ImportRoster{} },
 	}
 	if !c.Meeting.About(meeting.Scores) {
 		a.Name = text.RosterMembers

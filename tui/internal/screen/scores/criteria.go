@@ -71,7 +71,7 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 	return c.NewForm(c.T(title), []dialog.Field{
 		{Label: text.CriterionName, Value: old.Name, Lines: lines, Table: true},
 		{Label: text.CriterionKind, Choices: kinds, Value: c.T(text.CriterionKinds[old.Kind])},
-		{Label: text.CriterionMax, Value: text.Points(c.Lang, old.Max), Hint: c.T(text.CriterionMaxTip)},
+		{Label: text.CriterionMax, Value: text.FormatPoints(c.Lang, old.Max), Hint: c.T(text.CriterionMaxTip)},
 	}, func(v []string) (meeting.Body, error) {
 		most, err := meeting.ParsePoints(v[2])
 		if err != nil {
@@ -122,7 +122,7 @@ func (s *Screen) criteriaPage(c *ui.Context, p widget.Page) widget.Page {
 	for i, x := range c.Meeting.Criteria {
 		most := c.T(text.NoMax)
 		if x.Max > 0 {
-			most = text.Points(c.Lang, x.Max)
+			most = text.FormatPoints(c.Lang, x.Max)
 		}
 		if x.Kind == meeting.Basic {
 			basic += x.Max
@@ -132,12 +132,12 @@ func (s *Screen) criteriaPage(c *ui.Context, p widget.Page) widget.Page {
 		})
 	}
 	if basic > 0 { // else none of them has a maximum
-		p.Answer.Says = c.T(text.MaxSum, text.Points(c.Lang, basic))
+		p.Summary.Text = c.T(text.MaxSum, text.FormatPoints(c.Lang, basic))
 	}
 	columns := []widget.Column{
-		ui.NumberColumn(len(rows)), {}, {Width: 12}, {Head: c.T(text.ColMax), Width: 15, Right: true},
+		ui.NumberColumn(len(rows)), {}, {Width: 12}, {Header: c.T(text.ColMax), Width: 15, AlignRight: true},
 	}
-	p.List, p.Name = widget.Listed(columns, rows, s.criteria.Index), c.Meeting.Criteria[s.criteria.Index].Name
+	p.List, p.RowName = widget.NewTable(columns, rows, s.criteria.Index), c.Meeting.Criteria[s.criteria.Index].Name
 	return p
 }
 

@@ -167,14 +167,14 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 		return c.EmptyPage(p, text.RegisterNone)
 	}
 	t := s.registerTitle(c, lines)
-	funnel := widget.Told(widget.Strong.Say(t.Name + ": " + funnelWords(c, c.Meeting.Funnel(t.ID))))
+	funnel := widget.NewPassage(widget.Strong.Span(t.Name + ": " + funnelWords(c, c.Meeting.Funnel(t.ID))))
 	if w := c.Meeting.WholeFunnel(); len(c.Meeting.Titles) > 1 {
 		whole := c.T(text.FunnelWhole, len(c.Meeting.Titles), c.T(text.FunnelLine, w.Registered, w.Struck, w.Remaining))
-		funnel.Lines = append(funnel.Lines, widget.Faint.Say(text.Capital(whole)))
+		funnel.Lines = append(funnel.Lines, widget.Faint.Span(text.Capitalise(whole)))
 	}
 	var rows []widget.Row
 	for i, r := range lines {
-		state := c.T(text.RegisterStands)
+		state := c.T(text.RegisterEligible)
 		if r.Struck {
 			state = c.T(text.RegisterStruck)
 		}
@@ -184,9 +184,9 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 		})
 	}
 	r := lines[s.register.Index]
-	p.List = widget.Listed([]widget.Column{ui.NumberColumn(len(rows)), {}, {Share: 3}, {Width: 14}}, rows,
+	p.List = widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}, {WidthDivisor: 3}, {Width: 14}}, rows,
 		s.register.Index)
-	p.Head, p.Name = []widget.Passage{funnel}, c.Meeting.RegisteredName(r)
-	p.Detail, p.Below = []widget.Passage{widget.Told(widget.Plain.Say(c.PrivateNote(r.Reason)))}, 1
+	p.Intro, p.RowName = []widget.Passage{funnel}, c.Meeting.RegisteredName(r)
+	p.Detail, p.DetailHeight = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.PrivateNote(r.Reason)))}, 1
 	return p
 }

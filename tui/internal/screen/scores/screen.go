@@ -114,7 +114,7 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 	for i, x := range m.Criteria {
 		most := c.T(text.NoMax)
 		if x.Max > 0 {
-			most = text.Points(c.Lang, x.Max)
+			most = text.FormatPoints(c.Lang, x.Max)
 		}
 		hint := c.T(text.MaxOf, x.Name+" ("+c.T(text.CriterionKinds[x.Kind])+")", most)
 		sheet.Cols = append(sheet.Cols, dialog.Axis{Key: string(x.ID), Name: hint, Head: criterionHead(i, x)})
@@ -125,7 +125,7 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 		for _, x := range m.Criteria {
 			cell := ""
 			if p, ok := m.Score(u.ID, x.ID, stage); ok {
-				cell = text.Points(c.Lang, p)
+				cell = text.FormatPoints(c.Lang, p)
 			}
 			cells = append(cells, cell)
 		}
@@ -198,7 +198,7 @@ func pointsOr(c *ui.Context, p meeting.Points, ok bool) string {
 	if !ok {
 		return "·"
 	}
-	return text.Points(c.Lang, p)
+	return text.FormatPoints(c.Lang, p)
 }
 
 // RankingByMember returns the rank of each member that has a total, keyed by
@@ -237,15 +237,17 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 			units = append(units, u)
 		}
 	}
-	if p.Answer.Says = c.T(text.ScoresOf, len(ranking), len(units)); len(ranking) < len(units) {
-		p.Answer.Outcome = widget.Lacks.Say("! " + c.T(text.ScoresLack, len(units)-len(ranking)))
+	if p.Summary.Text = c.T(text.ScoresOf, len(ranking), len(units)); len(ranking) < len(units) {
+		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ScoresLack, len(units)-len(ranking)))
 	}
-	points := func(head lang.Text) widget.Column { return widget.Column{Head: c.T(head), Width: 8, Right: true} }
+	points := func(head lang.Text) widget.Column {
+		return widget.Column{Header: c.T(head), Width: 8, AlignRight: true}
+	}
 	columns := []widget.Column{
-		{Head: c.T(text.ColRank), Width: 5, Right: true}, {}, points(text.ColSelf), points(text.ColTotal),
+		{Header: c.T(text.ColRank), Width: 5, AlignRight: true}, {}, points(text.ColSelf), points(text.ColTotal),
 	}
-	p.List = widget.Table{Columns: columns, Len: len(units), At: s.ranking.Index, Row: func(i int) widget.Row {
-		u, place := units[i], c.Cell(widget.Lacks, "?")
+	p.List = widget.Table{Columns: columns, Len: len(units), Cursor: s.ranking.Index, Row: func(i int) widget.Row {
+		u, place := units[i], c.RenderTone(widget.Warning, "?")
 		if r, ok := scored[u.ID]; ok {
 			place = FormatRank(c, r)
 		}
@@ -261,11 +263,13 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 			given, ok = c.Meeting.Score(u.ID, x.ID, meeting.SelfScored)
 		}
 		if sign := map[meeting.CriterionKind]string{meeting.Bonus: "+", meeting.Penalty: "−"}[x.Kind]; ok {
-			each = append(each, x.Name+":\u00a0"+sign+text.Points(c.Lang, given))
+			each = append(each, x.Name+":\u00a0"+sign+text.FormatPoints(c.Lang, given))
 		}
 	}
-	used := widget.Passage{Lines: []widget.Words{widget.Faint.Say(c.T(text.ScoresUsed))}, Aside: true}
-	p.Name, p.Detail, p.Below = u.Name, []widget.Passage{widget.Told(widget.Plain.Say(ui.JoinParts(each...))), used}, 2
+	used := widget.Passage{Lines: []widget.Span{widget.Faint.Span(c.T(text.ScoresUsed))}, WideOnly: true}
+	p.RowName, p.Detail, p.DetailHeight = u.Name, []widget.Passage{
+		widget.NewPassage(widget.Plain.Span(ui.JoinParts(each...))), used,
+	}, 2
 	return p
 }
 

@@ -21,7 +21,7 @@ import (
 func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Question[meeting.Info] {
 	return append([]ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title }),
-		ui.TextQuestion(text.NewCluster, i.Cluster, "", func(i *meeting.Info) *string { return &i.Cluster }),
+		ui.TextQuestion(text.NewEmulationGroup, i.Cluster, "", func(i *meeting.Info) *string { return &i.Cluster }),
 		ui.ParsedQuestion(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) {
 			i.Year, err = ParseYear(s)
 			return err
@@ -50,7 +50,7 @@ func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Questio
 // current time zone.
 func StartQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 	return ui.Question[meeting.Info]{Field: startField(f, i), Parse: func(s string, into *meeting.Info) error {
-		start, err := text.MomentNear(i.Locale, s, i.Start)
+		start, err := text.ParseDateTimeNear(i.Locale, s, i.Start)
 		into.Start = start.UTC()
 		return err
 	}}
@@ -60,14 +60,14 @@ func StartQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 func startField(f widget.Frame, i meeting.Info) dialog.Field {
 	return dialog.Field{
 		Label: text.NewStart,
-		Value: text.Moment(i.Locale, i.Start),
-		Hint:  f.T(text.SuchAs, text.MomentExample(i.Locale)),
+		Value: text.FormatDateTime(i.Locale, i.Start),
+		Hint:  f.T(text.SuchAs, text.DateTimeExample(i.Locale)),
 		Heard: func(s string) string {
-			start, err := text.MomentNear(i.Locale, s, i.Start)
+			start, err := text.ParseDateTimeNear(i.Locale, s, i.Start)
 			if err != nil {
 				return ""
 			}
-			return text.Weekday(f.Lang, i.Locale, start)
+			return text.FormatDateWithWeekday(f.Lang, i.Locale, start)
 		},
 	}
 }
@@ -75,7 +75,7 @@ func startField(f widget.Frame, i meeting.Info) dialog.Field {
 // clockQuestion asks by which clock the hour is meant that startQuestion has read.
 func clockQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[meeting.Info] {
 	return ui.Question[meeting.Info]{
-		Field: clockField(f, text.Offset(i.Start.In(i.Locale.Zone())), now),
+		Field: clockField(f, text.FormatUTCOffset(i.Start.In(i.Locale.Zone())), now),
 		Parse: func(s string, into *meeting.Info) error {
 			zone, err := ParseZone(s, i.Start.In(now.Location()))
 			if err != nil {
@@ -89,7 +89,7 @@ func clockQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[me
 
 // clockField asks for a clock, and says what time it is by that.
 func clockField(f widget.Frame, value string, now time.Time) dialog.Field {
-	zones := text.Zones(f.Lang)
+	zones := text.ZoneNames(f.Lang)
 	return dialog.Field{
 		Label:   text.NewClock,
 		Value:   value,
@@ -102,7 +102,7 @@ func clockField(f widget.Frame, value string, now time.Time) dialog.Field {
 			if err != nil {
 				return ""
 			}
-			return f.T(text.NewClockNow, now.In(zone).Format("15:04"), text.Offset(now.In(zone)))
+			return f.T(text.NewClockNow, now.In(zone).Format("15:04"), text.FormatUTCOffset(now.In(zone)))
 		},
 	}
 }
@@ -120,10 +120,10 @@ func languageQuestion(f widget.Frame, l meeting.Locale) ui.Question[meeting.Info
 // ParseZone parses a time zone name or a UTC offset. For an offset, it infers
 // the zone from then, a time in the machine's own zone.
 func ParseZone(s string, then time.Time) (*time.Location, error) {
-	if zone := text.ZoneNamed(s); zone != nil {
+	if zone := text.FindZone(s); zone != nil {
 		return zone, nil
 	}
-	minutes, err := text.ReadOffset(s)
+	minutes, err := text.ParseUTCOffset(s)
 	return meeting.InferZone(then.In(time.FixedZone("", minutes*60)), then.Location()), err
 }
 
@@ -197,7 +197,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 }
 
 // ofPersons are the labels that are others where the members are persons.
-var ofPersons = map[lang.Text]lang.Text{text.NewCluster: text.NewBody, text.NewYear: text.YearOf}
+var ofPersons = map[lang.Text]lang.Text{text.NewEmulationGroup: text.NewOrganisation, text.NewYear: text.YearOf}
 
 // fitting are the questions that make sense of such a meeting.
 func fitting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Question[meeting.Info] {
@@ -262,7 +262,7 @@ func AddresseeForm(c *ui.Context) dialog.Dialog {
 
 // NumberForm returns a form that edits the document number of the minutes.
 func NumberForm(c *ui.Context) dialog.Dialog {
-	return SingleDetailForm(c, dialog.Field{Label: text.PaperNo, Hint: c.T(text.PaperNoHint)},
+	return SingleDetailForm(c, dialog.Field{Label: text.MinutesNumber, Hint: c.T(text.MinutesNumberHint)},
 		func(i *meeting.Info) *string {
 			return &i.Number
 		})
@@ -299,7 +299,7 @@ func AmendAction(c *ui.Context) ui.Action {
 
 // correctionNote asks what is corrected in the minutes of the last meeting.
 func correctionNote(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	begun := text.Corrected(c.Locale, it.Name)
+	begun := text.MinutesCorrected(c.Locale, it.Name)
 	return c.NewNoteForm(it.Name, it.ID, dialog.Field{Value: cmp.Or(it.Note, begun)},
 		func(s string) (meeting.Body, error) {
 			if strings.TrimSpace(s) == strings.TrimSpace(begun) {

@@ -16,7 +16,7 @@ func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.I
 	return []ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NewSuperior, i.Superior, "", func(i *meeting.Info) *string { return &i.Superior }),
 		ui.TextQuestion(text.NewAgency, i.Agency, "", func(i *meeting.Info) *string { return &i.Agency }),
-		ui.TextQuestion(text.PaperNo, i.Number, f.T(text.PaperNoHint), func(i *meeting.Info) *string {
+		ui.TextQuestion(text.MinutesNumber, i.Number, f.T(text.MinutesNumberHint), func(i *meeting.Info) *string {
 			return &i.Number
 		}),
 		ui.TextQuestion(text.NewSymbol, i.Symbol, "", func(i *meeting.Info) *string { return &i.Symbol }),
@@ -25,13 +25,13 @@ func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.I
 			return nil
 		}).
 			WithLines(4),
-		ui.TextQuestion(text.ProposalNo, i.ProposalNumber, f.T(text.PaperNoHint), func(i *meeting.Info) *string {
+		ui.TextQuestion(text.ProposalNo, i.ProposalNumber, f.T(text.MinutesNumberHint), func(i *meeting.Info) *string {
 			return &i.ProposalNumber
 		}),
-		ui.ParsedQuestion(text.ProposalDate, text.DayKept(i.Locale, i.ProposalDate),
-			f.T(text.ProposalDateHint, text.DayExample(i.Locale)), func(i *meeting.Info, s string) (err error) {
+		ui.ParsedQuestion(text.ProposalDate, text.FormatISODate(i.Locale, i.ProposalDate),
+			f.T(text.ProposalDateHint, text.DateExample(i.Locale)), func(i *meeting.Info, s string) (err error) {
 				if i.ProposalDate = ""; s != "" {
-					i.ProposalDate, err = text.ReadDay(i.Locale, s, i.Start)
+					i.ProposalDate, err = text.ParseDate(i.Locale, s, i.Start)
 				}
 				return err
 			}),

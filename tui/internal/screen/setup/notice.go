@@ -16,13 +16,14 @@ import (
 
 // noticeQuestions are about what each Thông báo kết luận has of its own.
 func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
-	day, hint := text.DayKept(i.Locale, i.Conclusions.Date), f.T(text.NoticeDateHint, text.DayExample(i.Locale))
+	day, hint := text.FormatISODate(i.Locale, i.Conclusions.Date), f.T(text.NoticeDateHint, text.DateExample(i.Locale))
 	return []ui.Question[meeting.Info]{
-		ui.TextQuestion(text.NoticeNo, i.Conclusions.Number, f.T(text.PaperNoHint), func(i *meeting.Info) *string {
-			return &i.Conclusions.Number
-		}),
+		ui.TextQuestion(text.NoticeNo, i.Conclusions.Number, f.T(text.MinutesNumberHint),
+			func(i *meeting.Info) *string {
+				return &i.Conclusions.Number
+			}),
 		ui.ParsedQuestion(text.NoticeDate, day, hint, func(i *meeting.Info, s string) (err error) {
-			i.Conclusions.Date, err = text.ReadDay(i.Locale, s, i.Start)
+			i.Conclusions.Date, err = text.ParseDate(i.Locale, s, i.Start)
 			return err
 		}),
 	}

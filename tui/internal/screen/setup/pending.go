@@ -28,7 +28,7 @@ func PendingSummary(c *ui.Context) string {
 func FormatPending(f widget.Frame, dues []meeting.Due) string {
 	var what []string
 	for _, due := range dues {
-		what = append(what, f.T(text.Unsaid[cmp.Or(string(due.Topic), string(due.Duty))]))
+		what = append(what, f.T(text.MissingTopics[cmp.Or(string(due.Topic), string(due.Duty))]))
 	}
-	return f.T(text.NotSaid, strings.Join(what, ", "))
+	return f.T(text.NotEntered, strings.Join(what, ", "))
 }

@@ -52,7 +52,7 @@ func PhrasesAction(c *ui.Context, from PhraseStore) ui.Action {
 func takePhrases(c *ui.Context, own phrase.Set) request.Request {
 	if c.Meeting.Signing.IsZero() {
 		return ui.Record{
-			Body: meeting.PhrasesSet{Phrases: own}, Then: ui.Notify{Text: c.T(text.PhrasesTaken, len(own))},
+			Body: meeting.PhrasesSet{Phrases: own}, Then: ui.Notify{Text: c.T(text.PhrasesImported, len(own))},
 		}
 	}
 	if err := c.Meeting.Check(meeting.PhrasesAmended{Phrases: own, Reason: "?", By: "?"}, c.Now); err != nil {

@@ -148,7 +148,7 @@ func GuestPicker(c *ui.Context, it *meeting.Item, guests []meeting.Guest) dialog
 		speaks := ui.RecordAll{
 			Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}},
 		}
-		opts = append(opts, dialog.Option{Label: text.Capital(g.Person.String()), Out: speaks})
+		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Out: speaks})
 	}
 	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
 }
@@ -244,27 +244,27 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 		if len(sp.Spans) > 0 {
 			long = ElapsedText(c, sp)
 		} else if sp.Seconds > 0 && !honoured(c, sp) {
-			long = text.Clock(sp.Limit())
+			long = text.FormatDuration(sp.Limit())
 		}
 		if next == nil && state == meeting.SpeechQueuedUp {
 			next = sp
 		}
 		rows = append(rows, widget.Row{
-			Cells: []string{strconv.Itoa(i + 1), sp.Speaker, c.T(text.SpeechStates[state]), long}, Under: sp.Topic,
+			Cells: []string{strconv.Itoa(i + 1), sp.Speaker, c.T(text.SpeechStates[state]), long}, SecondLine: sp.Topic,
 			Dim: state == meeting.SpeechOver || state == meeting.SpeechDropped,
 		})
 	}
 	sp, columns := c.Meeting.Speeches[s.cursor.Index], []widget.Column{
-		ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, Right: true},
+		ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, AlignRight: true},
 	}
-	p := widget.Page{List: widget.Listed(columns, rows, s.cursor.Index), Name: sp.Speaker, Below: 2}
-	p.List.Opens, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
+	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker, DetailHeight: 2}
+	p.List.ExpandCursorRow, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
 	if next != nil {
 		p.Detail = append(p.Detail,
 			c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Duty: meeting.InviteSpeaker, Speech: next})))
 	}
 	if now := c.Meeting.Speaking(); now != nil {
-		p.Head = []widget.Passage{speaking(c, now)}
+		p.Intro = []widget.Passage{speaking(c, now)}
 	}
 	return p
 }
@@ -272,7 +272,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 // speaking is who has the floor, beside the time that is left or, without a limit, taken. At the limit the clock stands at zero: by how
 // much it was passed is for the secretary alone.
 func speaking(c *ui.Context, sp *meeting.Speech) widget.Passage {
-	p := widget.Told(widget.Strong.Say(sp.Speaker), widget.Faint.Say(sp.Topic))
+	p := widget.NewPassage(widget.Strong.Span(sp.Speaker), widget.Faint.Span(sp.Topic))
 	if honoured(c, sp) {
 		return p
 	}
@@ -282,16 +282,16 @@ func speaking(c *ui.Context, sp *meeting.Speech) widget.Passage {
 	}
 	switch {
 	case sp.State() == meeting.SpeechHeld:
-		word = c.T(text.ClockHeld)
+		word = c.T(text.ClockPaused)
 	case limit > 0 && shown <= 0:
 		if word, tone = c.T(text.ClockDone), widget.Bad; !c.VisibleToRoom && shown < 0 {
-			word += "  " + c.T(text.ClockOver, text.Clock(-shown))
+			word += "  " + c.T(text.ClockOver, text.FormatDuration(-shown))
 		}
 	case limit > 0 && shown <= min(time.Minute, limit/5):
-		word, tone = c.T(text.ClockWarn), widget.Lacks
+		word, tone = c.T(text.ClockWarn), widget.Warning
 	}
-	p.Figure, p.Lines = widget.Styled(c.Style(tone), widget.Digits(text.Clock(shown), 1+min(1, c.H/17))), append(p.Lines,
-		tone.Say(word))
+	p.Figure, p.Lines = widget.StyleLines(c.Style(tone), widget.BigDigits(text.FormatDuration(shown), 1+min(1, c.H/17))), append(p.Lines,
+		tone.Span(word))
 	return p
 }
 
@@ -306,7 +306,7 @@ func ElapsedText(c *ui.Context, sp *meeting.Speech) string {
 	case c.VisibleToRoom && limit > 0:
 		took = min(took, limit)
 	}
-	return text.Clock(took)
+	return text.FormatDuration(took)
 }
 
 // honoured reports whether a speaker is not to be timed on this screen: a guest, where the hall sees it.

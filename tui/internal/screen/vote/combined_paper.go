@@ -17,9 +17,12 @@ func sheetField(c *ui.Context, t *meeting.Title, sheet []*meeting.Title) dialog.
 	for _, o := range sheet {
 		names = append(names, o.Name)
 	}
-	choices := []string{c.T(text.SheetHead, len(sheet)), c.T(text.SheetAlone, t.Name)}
+	choices := []string{c.T(text.CombinedPaperHeading, len(sheet)), c.T(text.CombinedPaperAlone, t.Name)}
 	return dialog.Field{
-		Label: text.SheetLabel, Choices: choices, Value: choices[0], Notes: []string{strings.Join(names, "; "), ""},
+		Label:   text.CombinedPaperLabel,
+		Choices: choices,
+		Value:   choices[0],
+		Notes:   []string{strings.Join(names, "; "), ""},
 	}
 }
 
@@ -36,7 +39,8 @@ func sheetOpened(c *ui.Context, sheet []*meeting.Title) meeting.RoundOpened {
 func ruleAt(c *ui.Context, r *meeting.Round, line int) widget.Passage {
 	for _, part := range r.Parts() {
 		if line -= len(part.Candidates); line < 0 && part != r {
-			return widget.Told(widget.Faint.Say(part.Subject + ": " + text.RuleShort(c, part.Method, part.Rule) + "."))
+			return widget.NewPassage(widget.Faint.Span(part.Subject + ": " +
+				text.FormatRuleShort(c, part.Method, part.Rule) + "."))
 		}
 	}
 	return rule(c, r)
@@ -46,7 +50,7 @@ func ruleAt(c *ui.Context, r *meeting.Round, line int) widget.Passage {
 func spoiledPart(c *ui.Context, r *meeting.Round, p meeting.Paper) (said string) {
 	for part, marks := range r.Split(p.Marks) {
 		if why := part.Invalid(meeting.Paper{Marks: marks}); why != "" && (said == "" || why != tally.ReasonBlank) {
-			said = part.Subject + ": " + text.Reasoned(c.Lang, why)
+			said = part.Subject + ": " + text.InvalidPaperReason(c.Lang, why)
 		}
 	}
 	return said

@@ -162,7 +162,7 @@ func (v *Screen) mark(c *ui.Context, r *meeting.Round, p meeting.Paper, i int, m
 	}
 	option := func(word lang.Text, m tally.Mark) dialog.Option {
 		return dialog.Option{
-			Label: text.Capital(c.T(word)), Out: ui.WithContext(func(*ui.Context) request.Request { return put(m) }),
+			Label: text.Capitalise(c.T(word)), Out: ui.WithContext(func(*ui.Context) request.Request { return put(m) }),
 		}
 	}
 	options := []dialog.Option{option(text.MarkDisagree, tally.Disagree), option(text.MarkNone, tally.None)}
@@ -264,7 +264,7 @@ func (v *Screen) spoil(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Acti
 func spoilPick(c *ui.Context, set func(reason string) request.Request) dialog.Dialog {
 	var opts []dialog.Option
 	for _, w := range text.SpoilReasons {
-		opts = append(opts, dialog.Option{Label: c.T(w), Out: set(c.Own(w))})
+		opts = append(opts, dialog.Option{Label: c.T(w), Out: set(c.InMeetingLanguage(w))})
 	}
 	return dialog.NewPick(c.T(text.PaperSpoil), opts, func(typed string) request.Request {
 		if !ui.LooksLikeReason(typed) {
@@ -326,7 +326,7 @@ func (v *Screen) issue(c *ui.Context, r *meeting.Round) ui.Action {
 func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 	p := v.inHand(c, r)
 	verdict, err := r.Count()
-	hand := &countview.Entry{Marks: p.Marks, Cursor: v.entry.Index, Typing: v.entry.number > 0}
+	hand := &countview.PaperEntry{Marks: p.Marks, Cursor: v.entry.Index, Typing: v.entry.number > 0}
 	if !untouched(p) {
 		hand.Marks = r.Whole(p).Marks
 	}
@@ -334,23 +334,23 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 		hand = nil
 	}
 	rule := ruleAt(c, r, v.entry.Index)
-	rule.Aside = true
+	rule.WideOnly = true
 	const most = 2 // lines of a motion, which was read before: the paper in hand comes first
-	subject := widget.Told(widget.Strong.Say(strings.Join(widget.FirstLines(roomview.Heading(c.Frame, r),
+	subject := widget.NewPassage(widget.Strong.Span(strings.Join(widget.FirstLines(roomview.VoteHeading(c.Frame, r),
 		min(c.W, 75)-2, most),
 		"\n")))
 	return widget.Page{
-		Head:   []widget.Passage{subject},
-		Detail: []widget.Passage{rule},
-		Least:  75,
-		Tall:   c.H - 1,
-		Board: func(f widget.Frame) []string {
+		Intro:        []widget.Passage{subject},
+		Detail:       []widget.Passage{rule},
+		MinListWidth: 75,
+		BodyHeight:   c.H - 1,
+		DrawBody: func(f widget.Frame) []string {
 			top := v.paperHead(c, f, r, p, verdict)
-			switch rest := f.Inner(f.W-1, f.H-len(top)); {
+			switch rest := f.WithSize(f.W-1, f.H-len(top)); {
 			case err != nil:
 				return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
-			case !roomview.Hidden(r):
-				return append(top, countview.Tally(rest, r, verdict, hand, c.Animation)...)
+			case !roomview.TotalsHidden(r):
+				return append(top, countview.DrawTally(rest, r, verdict, hand, c.Animation)...)
 			case hand != nil:
 				return append(top, handRows(rest, r, hand)...)
 			}
@@ -366,7 +366,7 @@ func (v *Screen) paperHead(
 	head, entered := c.T(text.PaperNext, p.Number), verdict.Returned
 	switch {
 	case recounted(r, p) && c.Station != "":
-		head, entered = c.Theme.Warn.Render(c.T(text.SeatAgain, len(r.Second.Papers))), len(r.Second.Papers)
+		head, entered = c.Theme.Warn.Render(c.T(text.StationAgain, len(r.Second.Papers))), len(r.Second.Papers)
 	case recounted(r, p) && remoteTeller(c, r) == "":
 		head, entered = c.Theme.Warn.Render(c.T(text.RecountAll, len(r.Second.Papers))), len(r.Second.Papers)
 	case r.Recounting() && remoteTeller(c, r) != "":
@@ -378,7 +378,7 @@ func (v *Screen) paperHead(
 	case remoteTeller(c, r) != "":
 		head = c.T(text.PaperElsewhere, remoteTeller(c, r))
 	case allIn(r, p) && c.Station != "":
-		head = c.T(text.SeatAll, *r.Issued)
+		head = c.T(text.StationAll, *r.Issued)
 	case allIn(r, p):
 		head = c.T(text.PaperAll, *r.Issued)
 	}
@@ -386,12 +386,12 @@ func (v *Screen) paperHead(
 	pileStyle := c.Theme.Text
 	switch {
 	case !verdict.Balanced:
-		pile, pileStyle = "! "+text.Problems(c.Lang, verdict.Problems), c.Theme.Bad
-	case roomview.Hidden(r):
+		pile, pileStyle = "! "+text.FormatImbalances(c.Lang, verdict.Problems), c.Theme.Bad
+	case roomview.TotalsHidden(r):
 		pile = c.T(text.SealedNote)
 	}
 	var lines []string
-	numbers := widget.Digits(strconv.Itoa(entered)+"/"+strconv.Itoa(*r.Issued), 1)
+	numbers := widget.BigDigits(strconv.Itoa(entered)+"/"+strconv.Itoa(*r.Issued), 1)
 	say := []string{c.Theme.Strong.Render(head), paperJudgement(c, r, p), pileStyle.Render(pile)}
 	if allIn(r, p) || recounted(r, p) || remoteTeller(c, r) != "" {
 		say[1] = ""
@@ -406,12 +406,12 @@ func (v *Screen) paperHead(
 		say[1] = c.Theme.Warn.Render(c.T(text.PaperHow))
 	}
 	for i, n := range numbers {
-		lines = append(lines, widget.Spread("  "+say[i], c.Theme.Strong.Render(n)+" ", f.W))
+		lines = append(lines, widget.JoinLeftRight("  "+say[i], c.Theme.Strong.Render(n)+" ", f.W))
 	}
 	if len(r.Candidates) > f.H-len(lines)-1 { // rather all names than a rule
 		return lines
 	}
-	return append(lines, widget.Rule(f, ""))
+	return append(lines, widget.Divider(f, ""))
 }
 
 // allIn reports whether every paper issued has been entered, and none is in hand.
@@ -429,7 +429,7 @@ func paperJudgement(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 		}
 	}
 	if reason := r.Invalid(p); reason != "" {
-		return c.Theme.Bad.Render("✗ " + c.T(text.PaperInvalid, text.Reasoned(c.Lang, reason)))
+		return c.Theme.Bad.Render("✗ " + c.T(text.PaperInvalid, text.InvalidPaperReason(c.Lang, reason)))
 	}
 	if spoiled := spoiledPart(c, r, p); spoiled != "" {
 		return c.Theme.Bad.Render("✗ " + spoiled)
@@ -445,14 +445,14 @@ func paperJudgement(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 }
 
 // handRows draws the candidates with the boxes of the paper in hand alone.
-func handRows(f widget.Frame, r *meeting.Round, hand *countview.Entry) []string {
+func handRows(f widget.Frame, r *meeting.Round, hand *countview.PaperEntry) []string {
 	var names, lines []string
 	for _, cand := range r.Candidates {
 		names = append(names, cand.Name)
 	}
-	for i, name := range widget.Distinguish(names, f.W-countview.EntryWidth) {
-		head, style := hand.Head(f, i, f.Theme.Text)
-		lines = append(lines, head+style.Render(widget.Fit(name, f.W-countview.EntryWidth)))
+	for i, name := range widget.TruncateDistinct(names, f.W-countview.RowPrefixWidth) {
+		head, style := hand.RowPrefix(f, i, f.Theme.Text)
+		lines = append(lines, head+style.Render(widget.Fit(name, f.W-countview.RowPrefixWidth)))
 	}
 	from := max(0, min(hand.Cursor-f.H/2, len(lines)-f.H))
 	return lines[from:min(len(lines), from+f.H)]

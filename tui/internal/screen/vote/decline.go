@@ -13,7 +13,7 @@ import (
 func declines(c *ui.Context) (all []ui.Action) {
 	for _, t := range slices.Backward(c.Meeting.Titles) {
 		if t.Office != meeting.Award && len(c.Meeting.Winners(t)) > 0 {
-			all = append(all, nominations.DeclineAction(c, nil, c.Filled(text.Decline, t.Name), t, ""))
+			all = append(all, nominations.DeclineAction(c, nil, c.Literal(text.Decline, t.Name), t, ""))
 		}
 	}
 	return all

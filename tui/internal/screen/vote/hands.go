@@ -86,7 +86,7 @@ func against(c *ui.Context, r *meeting.Round, votes []tally.Votes, i int) dialog
 		return hands(c, r, all)
 	}).Inline(func(typed dialog.Typed) widget.Page {
 		all := dialog.Typed{
-			Focus: i, Before: agree, Remarks: append([]widget.Words{widget.Strong.Say(question)}, typed.Remarks...),
+			Focus: i, Before: agree, Remarks: append([]widget.Span{widget.Strong.Span(question)}, typed.Remarks...),
 		}
 		for _, v := range votes {
 			all.Values = append(all.Values, votesText(v))

@@ -55,7 +55,7 @@ func MotionAction(c *ui.Context) ui.Action {
 		if x.Question = ""; c.Meeting.RunningItem() != nil {
 			x.Question = ItemMotionText(c, c.Meeting.RunningItem())
 		}
-		hint := c.T(text.QuestionHint, c.Own(text.QuestionExample))
+		hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
 		if slices.ContainsFunc(c.Meeting.Rounds, amendable) { // it may be an amendment that is to be put
 			hint = c.T(text.AmendmentKey)
 		}
@@ -236,7 +236,7 @@ func majorityName(c *ui.Context, p meeting.Profile) string {
 	}
 	said := p.Name
 	if said == "" || c.Lang != lang.English {
-		said = text.RuleShort(c, p.Rule.Method, p.Rule.Rule)
+		said = text.FormatRuleShort(c, p.Rule.Method, p.Rule.Rule)
 	}
 	if len(p.Rule.Ties) > 0 {
 		return c.T(text.MajorityCasting, said)
@@ -277,7 +277,7 @@ func edits(c *ui.Context, r *meeting.Round) []ui.Action {
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+e"}, text.MoversEdit, c.CheckFunc(probe), func() dialog.Dialog {
 		asks := moved(c, r.Motion)
-		return c.NewForm(text.Capital(c.T(text.MoversEdit))+": "+r.Subject, ui.Fields(asks),
+		return c.NewForm(text.Capitalise(c.T(text.MoversEdit))+": "+r.Subject, ui.Fields(asks),
 			func(v []string) (meeting.Body, error) {
 				x, err := ui.ParseAnswers(asks, v, motion{})
 				return meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder}, err
@@ -299,7 +299,7 @@ func left(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	return c.NewForm(c.T(text.MotionEnd)+": "+r.Subject, []dialog.Field{
 		{Label: text.MotionEnd, Choices: names, Value: names[0]},
 		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), Asked: when(1)},
-		{Label: text.Reason, Hint: c.T(text.Of(r.Method, text.VoidHint)), Asked: when(2)},
+		{Label: text.Reason, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), Asked: when(2)},
 	}, func(v []string) (meeting.Body, error) {
 		switch state := states[ui.ChoiceIndex(names, v[0])]; state {
 		case meeting.Dropped:
@@ -350,7 +350,7 @@ func ItemMotionText(c *ui.Context, it *meeting.Item) string {
 	if words := name.Search(asks) + " "; strings.HasPrefix(words, "bau ") {
 		asks += elected(c, words)
 	}
-	return text.Capital(asks)
+	return text.Capitalise(asks)
 }
 
 // electing are the words by which an item elects those who run the meeting. Whoever else is elected is not known before.

@@ -31,7 +31,7 @@ func CountingStep(c *ui.Context, due meeting.Due, at int, v *Screen) (lang.Text,
 	if duty == meeting.DeclareResult { // title by title
 		about = due.Round
 	}
-	return c.Filled(words, roomview.Heading(c.Frame, about)), func() request.Request {
+	return c.Literal(words, roomview.VoteHeading(c.Frame, about)), func() request.Request {
 		var ask ui.Action
 		switch duty {
 		case meeting.IssuePapers:

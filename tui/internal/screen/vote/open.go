@@ -38,15 +38,21 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, wr
 		sight,
 		{
 			Label:   text.Reason,
-			Value:   strings.TrimSuffix(c.Own(why.With(next.Seats)), "."),
+			Value:   strings.TrimSuffix(c.InMeetingLanguage(why.With(next.Seats)), "."),
 			Hint:    hint,
 			Unasked: !further,
 		},
-		{Label: text.Of(t.Rule.Method, text.WrittenLabel), Value: "0", Hint: hint, Unasked: !writing, Public: true},
+		{
+			Label:   text.ForMethod(t.Rule.Method, text.WrittenLabel),
+			Value:   "0",
+			Hint:    hint,
+			Unasked: !writing,
+			Public:  true,
+		},
 	}
-	title := c.T(text.Of(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
+	title := c.T(text.ForMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
 	if sheet != nil {
-		title, fields[2].Hint = c.T(text.RoundOpen), c.T(text.SheetVoters, q.Members, q.Present)
+		title, fields[2].Hint = c.T(text.RoundOpen), c.T(text.CombinedPaperVoters, q.Members, q.Present)
 		fields = append(fields, sheetField(c, t, sheet))
 	}
 	return dialog.NewForm(title, fields, c.Explain, func(val []string) (_ request.Request, err error) {
@@ -75,15 +81,17 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, wr
 }
 
 // sightField offers what a rule lets the hall see of a count, and proposes what was chosen last.
-func sightField(c *ui.Context, rule meeting.Rule) ([]roomview.Sight, dialog.Field) {
-	sights := []roomview.Sight{roomview.EveryPaper, roomview.PapersOnly, roomview.NothingYet}
+func sightField(c *ui.Context, rule meeting.Rule) ([]roomview.CountVisibility, dialog.Field) {
+	sights := []roomview.CountVisibility{roomview.EveryPaper, roomview.PaperCountOnly, roomview.NothingUntilDeclared}
 	if rule.Sealed {
 		sights = sights[1:]
 	}
-	field := dialog.Field{Label: text.SightLabel, Hint: c.T(text.SightHint), Unasked: !rule.Method.Secret()}
+	field := dialog.Field{
+		Label: text.CountVisibilityLabel, Hint: c.T(text.CountVisibilityHint), Unasked: !rule.Method.Secret(),
+	}
 	for _, s := range sights {
-		if field.Choices = append(field.Choices, c.T(text.Sights[string(s)])); s == c.CountVisibility {
-			field.Value = c.T(text.Sights[string(s)])
+		if field.Choices = append(field.Choices, c.T(text.CountVisibilities[string(s)])); s == c.CountVisibility {
+			field.Value = c.T(text.CountVisibilities[string(s)])
 		}
 	}
 	return sights, field
@@ -91,7 +99,9 @@ func sightField(c *ui.Context, rule meeting.Rule) ([]roomview.Sight, dialog.Fiel
 
 // OpenRound returns a request that opens a vote on t. If there are more
 // candidates than seats, the voting rule may be changed first.
-func OpenRound(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight roomview.Sight) request.Request {
+func OpenRound(
+	c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight roomview.CountVisibility,
+) request.Request {
 	opened := request.Request(ui.WithContext(func(c *ui.Context) request.Request {
 		r := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}}
 		if !t.Rule.Method.Secret() {

@@ -52,7 +52,8 @@ func (v *Screen) listPage(c *ui.Context) widget.Page {
 	for i, s := range list {
 		name, state, _ := listed(c, s)
 		rows[i] = widget.Row{
-			Cells: []string{strconv.Itoa(i + 1), name, c.Cell(state.Tone, state.Text)}, Dim: state.Tone == widget.Faint,
+			Cells: []string{strconv.Itoa(i + 1), name, c.RenderTone(state.Tone, state.Text)},
+			Dim:   state.Tone == widget.Faint,
 		}
 		if s.round != nil && s.round.State != meeting.Open {
 			decided++
@@ -60,23 +61,23 @@ func (v *Screen) listPage(c *ui.Context) widget.Page {
 	}
 	_, _, detail := listed(c, list[v.list.Index])
 	return widget.Page{
-		Answer: widget.Answer{Says: c.T(text.VotesHead), More: c.T(text.VotesOver, decided, len(list))},
-		Detail: detail,
-		Below:  4,
-		List: widget.Listed([]widget.Column{ui.NumberColumn(len(rows)), {}, widget.Fitting(rows, 2)}, rows,
+		Summary:      widget.Summary{Text: c.T(text.VotesHead), Extra: c.T(text.VotesOver, decided, len(list))},
+		Detail:       detail,
+		DetailHeight: 4,
+		List: widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}, widget.FitColumn(rows, 2)}, rows,
 			v.list.Index),
 	}
 }
 
 // listed is a line of the list of votes: what it is on, how far it is, and the rest.
-func listed(c *ui.Context, s subject) (name string, state widget.Words, detail []widget.Passage) {
+func listed(c *ui.Context, s subject) (name string, state widget.Span, detail []widget.Passage) {
 	r := s.round
 	if r == nil {
 		next, err := c.Meeting.NextRound(s.title)
 		if err == nil { // nor without tellers, where papers are counted
 			err = c.Meeting.Check(meeting.RoundOpened{ID: "next", Title: s.title.ID}, c.Now)
 		}
-		state, said := widget.Plain.Say("› "+c.T(text.RoundReady, contenders(s.title, next), next.Seats)), text.Capital(text.RuleLine(c,
+		state, said := widget.Plain.Span("› "+c.T(text.RoundReady, contenders(s.title, next), next.Seats)), text.Capitalise(text.FormatRule(c,
 			s.title.Rule))
 		if next.Seats == 0 {
 			state.Text = "› " + c.T(text.RoundReadyAll, contenders(s.title, next))
@@ -85,34 +86,35 @@ func listed(c *ui.Context, s subject) (name string, state widget.Words, detail [
 			state.Text, said = "· "+c.T(text.RoundNotYet), text.Explain(c, err)
 		}
 		return s.title.Name, state,
-			[]widget.Passage{widget.Told(widget.Strong.Say(s.title.Name), widget.Plain.Say(said))}
+			[]widget.Passage{widget.NewPassage(widget.Strong.Span(s.title.Name), widget.Plain.Span(said))}
 	}
-	state, detail = widget.Faint.Say("✗ "+roundState(c, r)), []widget.Passage{subjectPassage(c, r)}
+	state, detail = widget.Faint.Span("✗ "+roundState(c, r)), []widget.Passage{subjectPassage(c, r)}
 	switch r.State {
 	case meeting.Open:
-		if state = widget.Lacks.Say("▶ " + roundState(c, r)); r.Method == meeting.SecretPapers && r.Issued != nil {
+		if state = widget.Warning.Span("▶ " + roundState(c, r)); r.Method == meeting.SecretPapers && r.Issued != nil {
 			state.Text += "  " + c.T(text.PapersOf, len(r.Papers), *r.Issued)
 		}
 	case meeting.Declared:
-		state, detail = widget.Good.Say("✓ "+outcome(c, r)), append(detail,
-			widget.Told(countview.Conclusions(c.Frame, c.Meeting, r, r.Verdict)...))
+		state, detail = widget.Good.Span("✓ "+outcome(c, r)), append(detail,
+			widget.NewPassage(countview.OutcomeSentences(c.Frame, c.Meeting, r, r.Verdict)...))
 		if r.Title == "" && !r.Verdict.Names[0].Passes {
-			state = widget.Plain.Say("✗ " + outcome(c, r))
+			state = widget.Plain.Span("✗ " + outcome(c, r))
 		}
 	}
-	return roomview.Heading(c.Frame, r), state, detail
+	return roomview.VoteHeading(c.Frame, r), state, detail
 }
 
 // subjectPassage is what a round is on: a title, or a motion as it is read out, with who has moved it.
 func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 	if r.Title != "" {
-		return widget.Told(widget.Strong.Say(roomview.Heading(c.Frame, r)))
+		return widget.NewPassage(widget.Strong.Span(roomview.VoteHeading(c.Frame, r)))
 	}
 	p := widget.Passage{
-		Aloud: roomview.InLines(c.Frame, r), Lines: []widget.Words{widget.Faint.Say(movedBy(c, r.Motion))},
+		ReadAloud: roomview.MultilineVoteHeading(c.Frame, r),
+		Lines:     []widget.Span{widget.Faint.Span(movedBy(c, r.Motion))},
 	}
 	for _, divide := range divide(c, r) {
-		p.Lines = append(p.Lines, widget.Faint.Say("Ctrl+D "+c.T(divide.Name)))
+		p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+D "+c.T(divide.Name)))
 	}
 	return p
 }
@@ -129,17 +131,17 @@ func movedBy(c *ui.Context, m meeting.Motion) string {
 
 // rule says how a round is decided, and by how many.
 func rule(c *ui.Context, r *meeting.Round) widget.Passage {
-	how := text.Capital(c.T(text.Methods[r.Method])) + ". "
+	how := text.Capitalise(c.T(text.Methods[r.Method])) + ". "
 	if r.Method != meeting.Consensus && len(r.Parts()) == 1 { // on a sheet each title has its own
-		how += text.Capital(text.RuleShort(c, r.Method, r.Rule)) + ". "
+		how += text.Capitalise(text.FormatRuleShort(c, r.Method, r.Rule)) + ". "
 	}
-	return widget.Told(widget.Faint.Say(how + countview.VotersLine(c.Frame, r) + "."))
+	return widget.NewPassage(widget.Faint.Span(how + countview.VotersLine(c.Frame, r) + "."))
 }
 
 // votesPage is a round whose votes are still to be told: hands are typed in its boxes, one for each side of a motion or for each name.
 func votesPage(c *ui.Context, r *meeting.Round, typed dialog.Typed) widget.Page {
 	p := widget.Page{
-		Head: []widget.Passage{subjectPassage(c, r)}, Remarks: typed.Remarks, Detail: []widget.Passage{rule(c, r)},
+		Intro: []widget.Passage{subjectPassage(c, r)}, Remarks: typed.Remarks, Detail: []widget.Passage{rule(c, r)},
 	}
 	var labels []string
 	for _, x := range r.Candidates {
@@ -152,7 +154,7 @@ func votesPage(c *ui.Context, r *meeting.Round, typed dialog.Typed) widget.Page 
 	case r.Method.Secret():
 		wide = 1
 	case r.Title == "":
-		labels, wide = []string{text.Capital(c.T(text.MarkAgree)), c.T(text.HandsAgainst), c.T(text.HandsNeither)}, 6
+		labels, wide = []string{text.Capitalise(c.T(text.MarkAgree)), c.T(text.HandsAgainst), c.T(text.HandsNeither)}, 6
 		boxes = append(votesTyped(typed.Values[0]), "", "", "")
 		if typed.Values[0] == "-" { // which parts numbers too
 			boxes[0] = "-"
@@ -162,39 +164,41 @@ func votesPage(c *ui.Context, r *meeting.Round, typed dialog.Typed) widget.Page 
 		if typed.Focus < 0 {
 			at = -1
 		}
-		asks := c.ChairScript(c.Own(text.CueHands))
+		asks := c.ChairScript(c.InMeetingLanguage(text.CueHands))
 		asks.Title = c.T(text.ChairAsks)
 		p.Detail = append([]widget.Passage{asks}, p.Detail...)
 	}
-	p.Tall, p.Board = len(labels), func(f widget.Frame) []string { return countview.Boxes(f, labels, boxes, wide, at) }
+	p.BodyHeight, p.DrawBody = len(labels), func(f widget.Frame) []string {
+		return countview.DrawVoteInputs(f, labels, boxes, wide, at)
+	}
 	return p
 }
 
 // resultPage has the names from most votes to fewest, or the sides of a motion, and what they come to.
 func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
-	p, verdict, err := widget.Page{Head: []widget.Passage{subjectPassage(c, r)}}, r.Verdict, error(nil)
+	p, verdict, err := widget.Page{Intro: []widget.Passage{subjectPassage(c, r)}}, r.Verdict, error(nil)
 	if r.State == meeting.Open {
 		verdict, err = r.Count()
 	}
-	p.Answer.Says = text.Capital(roundState(c, r))
+	p.Summary.Text = text.Capitalise(roundState(c, r))
 	final := !provisional(r, verdict) && r.State != meeting.Void
-	var said []widget.Words
+	var said []widget.Span
 	switch {
 	case err != nil:
-		p.Head = append(p.Head, widget.Told(widget.Bad.Say(text.Explain(c, err))))
+		p.Intro = append(p.Intro, widget.NewPassage(widget.Bad.Span(text.Explain(c, err))))
 		return p
-	case roomview.Hidden(r) && r.State == meeting.Open:
+	case roomview.TotalsHidden(r) && r.State == meeting.Open:
 		return c.EmptyPage(p, text.SealedNote)
 	case r.State == meeting.Void:
-		p.Head = append(p.Head, widget.Told(widget.Bad.Say(c.T(text.VoidBecause, r.VoidReason))))
+		p.Intro = append(p.Intro, widget.NewPassage(widget.Bad.Span(c.T(text.VoidBecause, r.VoidReason))))
 	case r.State == meeting.Open && r.Cast == nil && r.Casting(): // it is not lost yet
-		said = []widget.Words{widget.Lacks.Say(c.T(text.CastingWait))}
+		said = []widget.Span{widget.Warning.Span(c.T(text.CastingWait))}
 	case !final:
-		p.Answer.Says = c.T(text.Provisional, verdict.Returned, *r.Issued)
+		p.Summary.Text = c.T(text.Provisional, verdict.Returned, *r.Issued)
 	case len(verdict.Names) > 0:
-		said = countview.Conclusions(c.Frame, c.Meeting, r, verdict)
-		if p.Answer.Verdict = verdictPassage(c, r, verdict); r.State == meeting.Open {
-			p.Answer.Says = c.T(text.NotDeclared)
+		said = countview.OutcomeSentences(c.Frame, c.Meeting, r, verdict)
+		if p.Summary.Badge = verdictPassage(c, r, verdict); r.State == meeting.Open {
+			p.Summary.Text = c.T(text.NotDeclared)
 		}
 	}
 	if len(verdict.Names) == 0 { // it has ended before there was a result
@@ -202,49 +206,53 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 	}
 	if !r.Uncounted() {
 		var arithmetic string
-		p.List, arithmetic = countview.Result(c.Frame, r, verdict, final, v.list.Index)
-		p.Detail = []widget.Passage{widget.Told(widget.Plain.Say(arithmetic))}
+		p.List, arithmetic = countview.ResultTable(c.Frame, r, verdict, final, v.list.Index)
+		p.Detail = []widget.Passage{widget.NewPassage(widget.Plain.Span(arithmetic))}
 	}
 	if !verdict.Balanced {
 		said = slices.Insert(said, 0,
-			widget.Bad.Say("! "+c.T(text.Unbalanced, text.Problems(c.Lang, verdict.Problems))))
+			widget.Bad.Span("! "+c.T(text.Unbalanced, text.FormatImbalances(c.Lang, verdict.Problems))))
 	}
-	p.Remarks = append(said, widget.Good.Say(countview.SettledWords(c.Frame, r)),
-		widget.Lacks.Say(ceilingWarning(c, r)))
-	p.Head = append(p.Head, grounds(c, r, verdict))
+	p.Remarks = append(said, widget.Good.Span(countview.SettlementSentence(c.Frame, r)),
+		widget.Warning.Span(ceilingWarning(c, r)))
+	p.Intro = append(p.Intro, grounds(c, r, verdict))
 	return p
 }
 
 // verdictPassage is what a vote comes to, in a word or two.
-func verdictPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Words {
+func verdictPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span {
 	switch {
 	case r.Title == "" && v.Names[0].Passes:
-		return widget.Good.Say("✓ " + strings.ToUpper(c.T(text.Carried)))
+		return widget.Good.Span("✓ " + strings.ToUpper(c.T(text.Carried)))
 	case r.Title == "":
-		return widget.Strong.Say("✗ " + strings.ToUpper(c.T(text.Lost)))
+		return widget.Strong.Span("✗ " + strings.ToUpper(c.T(text.Lost)))
 	case v.Status == tally.Tied && r.Settlement == nil:
-		return widget.Lacks.Say("= " + strings.ToUpper(strings.TrimSuffix(c.T(text.Of(r.Method, text.TiedName)), ".")))
+		return widget.Warning.Span("= " + strings.ToUpper(strings.TrimSuffix(c.T(text.ForMethod(r.Method,
+			text.TiedName)),
+			".")))
 	}
-	return widget.Words{}
+	return widget.Span{}
 }
 
 // grounds says what a result rests on: who voted, the papers, what is needed.
 func grounds(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Passage {
 	voters, papers := countview.VotersLine(c.Frame, r), ""
 	if r.Method.Secret() && r.Issued != nil {
-		papers = c.T(text.PileLine, *r.Issued, v.Returned, v.Valid, v.Invalid) + countview.InvalidWords(c.Frame, v)
+		papers = c.T(text.PileLine, *r.Issued, v.Returned, v.Valid, v.Invalid) +
+			countview.InvalidReasonsText(c.Frame, v)
 	}
 	if r.Second != nil && len(r.Differences()) == 0 {
 		voters = ui.JoinParts(voters, c.T(text.RecountAgreed, len(r.Second.Papers)))
 	} else if r.Second != nil {
 		voters = ui.JoinParts(voters, c.T(text.RecountDone, len(r.Second.Papers), len(r.Differences())))
 	}
-	p := widget.Told(widget.Faint.Say(voters), widget.Plain.Say(papers), widget.Plain.Say(leftWords(c, r, v.Returned)))
+	p := widget.NewPassage(widget.Faint.Span(voters), widget.Plain.Span(papers),
+		widget.Plain.Span(leftWords(c, r, v.Returned)))
 	if r.Reason != "" {
-		p.Lines = append(p.Lines, widget.Lacks.Say(c.T(text.ChairReason)+": "+r.Reason))
+		p.Lines = append(p.Lines, widget.Warning.Span(c.T(text.ChairReason)+": "+r.Reason))
 	}
 	if !r.Uncounted() {
-		p.Lines = append(p.Lines, widget.Plain.Say(countview.NeededWords(c.Frame, r, v)))
+		p.Lines = append(p.Lines, widget.Plain.Span(countview.ThresholdText(c.Frame, r, v)))
 	}
 	return p
 }

@@ -24,16 +24,18 @@ func announce(r *meeting.Round, body meeting.RoundDeclared) request.Request {
 // the room: each winner as the chair reads them out, then all winners, or the
 // table of figures.
 func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	won, read := len(roomview.Winners(r)), WinnersShown(c, r)
+	won, read := len(roomview.DeclaredWinners(r)), WinnersShown(c, r)
 	if won == 0 {
 		return nil
 	}
-	names, table := roomview.Scene{Kind: roomview.Result, ID: r.ID}, roomview.Scene{Kind: roomview.Table, ID: r.ID}
+	names, table := roomview.Scene{Kind: roomview.Result, ID: r.ID}, roomview.Scene{
+		Kind: roomview.ResultTable, ID: r.ID,
+	}
 	show := func(name lang.Text, s ui.ShowScene, keys ...string) ui.Action {
 		return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return s }}
 	}
 	turn := show(text.ReadTable, ui.ShowScene{Scene: table, WinnersShown: read}, "space")
-	if c.RoomChoice.Shown(c.Meeting) == table {
+	if c.RoomChoice.VisibleScene(c.Meeting) == table {
 		back := ui.ShowScene{} // to what the meeting has come to
 		if read > 0 {
 			back = ui.ShowScene{Scene: names, WinnersShown: read}
@@ -41,7 +43,7 @@ func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		turn = show(text.ReadNames, back, "space")
 	}
 	switch {
-	case won == 1 && !roomview.Level(r):
+	case won == 1 && !roomview.HasUnsettledTie(r):
 		return []ui.Action{turn}
 	case read == 0 || read > won:
 		return []ui.Action{turn, show(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}
@@ -54,9 +56,9 @@ func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // shown names the step that has brought the reading as far: another name, or after the last all of them.
 func shown(r *meeting.Round, read int) lang.Text {
 	switch {
-	case read <= len(roomview.Winners(r)):
+	case read <= len(roomview.DeclaredWinners(r)):
 		return text.ReadNext.With(read)
-	case roomview.Level(r):
+	case roomview.HasUnsettledTie(r):
 		return text.ReadTie
 	}
 	return text.ReadAll
@@ -68,7 +70,7 @@ func WinnersShown(c *ui.Context, r *meeting.Round) int {
 	if c.RoomChoice.Scene.ID != r.ID {
 		return 0
 	}
-	return c.RoomChoice.Read
+	return c.RoomChoice.WinnersRead
 }
 
 // unread takes back what the hall was shown last of the winners; there is nothing where none is being read out but the first.

@@ -183,13 +183,15 @@ func (v *Screen) differPage(c *ui.Context, r *meeting.Round) widget.Page {
 		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(d.Number), first, second}})
 	}
 	columns := []widget.Column{
-		{Width: 3, Right: true}, {Head: text.Capital(c.T(text.DifferFirst, ""))}, {Head: c.T(text.DifferSecond, "")},
+		{Width: 3, AlignRight: true},
+		{Header: text.Capitalise(c.T(text.DifferFirst, ""))},
+		{Header: c.T(text.DifferSecond, "")},
 	}
 	d := differences[v.list.Index]
-	both := widget.Told(widget.Plain.Say(c.T(text.DifferFirst, DescribePaper(c, r, d.First))),
-		widget.Plain.Say(c.T(text.DifferSecond, DescribePaper(c, r, d.Second))))
+	both := widget.NewPassage(widget.Plain.Span(c.T(text.DifferFirst, DescribePaper(c, r, d.First))),
+		widget.Plain.Span(c.T(text.DifferSecond, DescribePaper(c, r, d.Second))))
 	return widget.Page{
-		Head: []widget.Passage{subjectPassage(c, r), widget.Told(widget.Lacks.Say(c.T(text.DifferHead)))},
-		List: widget.Listed(columns, rows, v.list.Index), Detail: []widget.Passage{both}, Below: 4,
+		Intro: []widget.Passage{subjectPassage(c, r), widget.NewPassage(widget.Warning.Span(c.T(text.DifferHead)))},
+		List:  widget.NewTable(columns, rows, v.list.Index), Detail: []widget.Passage{both}, DetailHeight: 4,
 	}
 }

@@ -43,7 +43,7 @@ func (v *Screen) declare(c *ui.Context, r *meeting.Round) ui.Action {
 		probe := body
 		probe.Reason = "?"
 		return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(probe), func() dialog.Dialog {
-			hint := c.T(text.UnbalancedHint, text.Problems(c.Lang, body.Verdict.Problems))
+			hint := c.T(text.UnbalancedHint, text.FormatImbalances(c.Lang, body.Verdict.Problems))
 			fields := []dialog.Field{{Label: text.ChairReason, Hint: hint}}
 			return dialog.NewForm(c.T(text.Declare)+": "+r.Subject, fields, c.Explain,
 				func(val []string) (request.Request, error) {
@@ -51,7 +51,7 @@ func (v *Screen) declare(c *ui.Context, r *meeting.Round) ui.Action {
 					if val[0] == "" {
 						return nil, &meeting.Refusal{Why: meeting.ErrReason}
 					}
-					lines := []string{roomview.Heading(c.Frame, r), "", c.T(text.ChairReason) + ": " + val[0], ""}
+					lines := []string{roomview.VoteHeading(c.Frame, r), "", c.T(text.ChairReason) + ": " + val[0], ""}
 					lines = append(lines, warned(c, r, mayWin(r, body.Verdict), c.T(text.DeclareWarning))...)
 					return ui.OpenDialog{
 						Dialog: dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare),
@@ -62,14 +62,15 @@ func (v *Screen) declare(c *ui.Context, r *meeting.Round) ui.Action {
 	}
 	return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(body), func() dialog.Dialog {
 		lines := declareWarnings(c, r, body.Verdict)
-		if !roomview.Hidden(r) { // the box covers the result: it says it again
-			lines = append([]string{countview.Conclusion(c.Frame, c.Meeting, r, body.Verdict), ""}, lines...)
+		if !roomview.TotalsHidden(r) { // the box covers the result: it says it again
+			lines = append([]string{countview.OutcomeText(c.Frame, c.Meeting, r, body.Verdict), ""}, lines...)
 		}
 		above := func(n int) []string {
 			const figures = 3 // lines that a long motion leaves
-			said := widget.FirstLines(strings.Join(widget.Sentences(roomview.InLines(c.Frame, r)), "\n"),
+			said := widget.FirstLines(strings.Join(widget.SplitSentences(roomview.MultilineVoteHeading(c.Frame, r)),
+				"\n"),
 				min(74, c.W-4), max(1, n-figures))
-			if !roomview.Hidden(r) {
+			if !roomview.TotalsHidden(r) {
 				said = append(append(said, arithmetic(c, r, body.Verdict, n-len(said)-1)...), "")
 			}
 			return said
@@ -100,7 +101,7 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict) []string 
 
 // mayWin are those who are about to be declared elected; all who stand, where nobody is to know that yet.
 func mayWin(r *meeting.Round, v tally.Verdict) []string {
-	if roomview.Hidden(r) {
+	if roomview.TotalsHidden(r) {
 		return meeting.Names(r.Candidates)
 	}
 	return v.Elected
@@ -112,11 +113,11 @@ func arithmetic(c *ui.Context, r *meeting.Round, v tally.Verdict, n int) []strin
 		return nil
 	}
 	var lines []string
-	if needed := countview.NeededWords(c.Frame, r, v); needed != "" {
+	if needed := countview.ThresholdText(c.Frame, r, v); needed != "" {
 		lines = append(lines, needed)
 	}
 	const fewest = 2
-	return append(lines, countview.Figures(c.Frame, r, v, max(fewest, n-len(lines)))...)
+	return append(lines, countview.TopResultLines(c.Frame, r, v, max(fewest, n-len(lines)))...)
 }
 
 // provisional reports whether papers that were issued are still to be entered: nothing is concluded from the others.

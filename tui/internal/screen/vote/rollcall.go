@@ -155,21 +155,22 @@ func (v *Screen) rollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 func (v *Screen) rollPage(c *ui.Context, r *meeting.Round) widget.Page {
 	on, asked := r.Candidates[v.roll.on], len(r.Called(v.roll.on))
 	verdict, _ := r.Count() // answers are never wrong
-	x := roomview.Ranked(r, verdict, false).Names[v.roll.on]
+	x := roomview.DisplayVerdict(r, verdict, false).Names[v.roll.on]
 	p := widget.Page{
-		Head:   []widget.Passage{subjectPassage(c, r)},
+		Intro:  []widget.Passage{subjectPassage(c, r)},
 		Detail: []widget.Passage{rule(c, r)},
-		Answer: widget.Answer{
-			Says: c.T(text.HallInFavour, x.Agree), More: c.T(text.RollProgress, asked-r.UnansweredOn(v.roll.on), asked),
-			Bar: widget.Bar{Votes: x.Agree, Need: x.Needed, Of: max(1, x.Base, x.Agree), Good: x.Passes},
+		Summary: widget.Summary{
+			Text:  c.T(text.RoomInFavour, x.Agree),
+			Extra: c.T(text.RollProgress, asked-r.UnansweredOn(v.roll.on), asked),
+			Bar:   widget.Bar{Votes: x.Agree, Need: x.Needed, Total: max(1, x.Base, x.Agree), Good: x.Passes},
 		},
 	}
 	if r.Title != "" {
-		p.Head = append(p.Head, widget.Told(widget.Strong.Say("◂ "+c.T(text.RollFor, on.Name)+" ▸")))
+		p.Intro = append(p.Intro, widget.NewPassage(widget.Strong.Span("◂ "+c.T(text.RollFor, on.Name)+" ▸")))
 	}
 	units := v.called(c, r)
 	p.List = widget.Table{
-		Columns: []widget.Column{ui.NumberColumn(len(units)), {}, {Width: 26}}, Len: len(units), At: v.roll.Index,
+		Columns: []widget.Column{ui.NumberColumn(len(units)), {}, {Width: 26}}, Len: len(units), Cursor: v.roll.Index,
 	}
 	p.List.Row = func(i int) widget.Row {
 		return widget.Row{Cells: []string{strconv.Itoa(i + 1), units[i].Name, v.answer(c, r, units[i], on)}}
@@ -210,16 +211,16 @@ func (v *Screen) askActions(c *ui.Context, r *meeting.Round) []ui.Action {
 
 // askPage is the chair's question where nobody is counted, and what the hall has answered.
 func askPage(c *ui.Context, r *meeting.Round) widget.Page {
-	question := widget.Passage{Title: c.T(text.ChairAsks), Aloud: roomview.Question(c.Frame, c.Meeting, r)}
-	answer := widget.Told(widget.Plain.Say(c.T(text.AskWait)))
+	question := widget.Passage{Title: c.T(text.ChairAsks), ReadAloud: roomview.ConsentQuestion(c.Frame, c.Meeting, r)}
+	answer := widget.NewPassage(widget.Plain.Span(c.T(text.AskWait)))
 	if r.Consensus != nil {
-		if answer.Lines[0] = widget.Good.Say("✓ " + c.T(text.AskYes)); !*r.Consensus {
-			answer.Lines[0] = widget.Bad.Say("✗ " + c.T(text.AskNo))
+		if answer.Lines[0] = widget.Good.Span("✓ " + c.T(text.AskYes)); !*r.Consensus {
+			answer.Lines[0] = widget.Bad.Span("✗ " + c.T(text.AskNo))
 		}
 		verdict, _ := r.Count() // an answer is never wrong
-		answer.Lines = append(answer.Lines, countview.Conclusions(c.Frame, c.Meeting, r, verdict)...)
+		answer.Lines = append(answer.Lines, countview.OutcomeSentences(c.Frame, c.Meeting, r, verdict)...)
 	}
 	return widget.Page{
-		Head: []widget.Passage{subjectPassage(c, r), question, answer}, Detail: []widget.Passage{rule(c, r)},
+		Intro: []widget.Passage{subjectPassage(c, r), question, answer}, Detail: []widget.Passage{rule(c, r)},
 	}
 }

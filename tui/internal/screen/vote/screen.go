@@ -297,7 +297,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 	}
 	id := c.NewID()
 	body := meeting.RoundOpened{ID: id, Title: s.title.ID}
-	begin := ui.DialogAction([]string{"enter"}, text.Of(s.title.Rule.Method, text.RoundOpen), c.CheckFunc(body),
+	begin := ui.DialogAction([]string{"enter"}, text.ForMethod(s.title.Rule.Method, text.RoundOpen), c.CheckFunc(body),
 		func() dialog.Dialog {
 			return OpenRoundForm(c, s.title, body, true)
 		})
@@ -305,7 +305,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 }
 
 func (v *Screen) void(c *ui.Context, r *meeting.Round) ui.Action {
-	name := text.Of(r.Method, text.RoundVoid)
+	name := text.ForMethod(r.Method, text.RoundVoid)
 	switch { // before there is a result it is the vote that is given up
 	case r.State == meeting.Declared, r.State == meeting.Void:
 	case r.Title == "" && !r.Counted():
@@ -320,14 +320,14 @@ func (v *Screen) void(c *ui.Context, r *meeting.Round) ui.Action {
 			if r.Title == "" && r.State == meeting.Open && !r.Counted() {
 				return left(c, r)
 			}
-			hint := text.Of(r.Method, text.VoidHint)
+			hint := text.ForMethod(r.Method, text.VoidHint)
 			if r.Title == "" && r.State == meeting.Open {
 				hint = text.VotedHint
 			}
 			fields := []dialog.Field{{Label: text.Reason, Hint: c.T(hint)}}
 			subject := r.Subject
 			if r.State == meeting.Open { // all that is on its paper ends with it
-				subject = roomview.Heading(c.Frame, c.Meeting.Pile(r))
+				subject = roomview.VoteHeading(c.Frame, c.Meeting.Pile(r))
 			}
 			return c.NewForm(c.T(name)+": "+subject, fields, func(val []string) (meeting.Body, error) {
 				return meeting.RoundVoided{Round: r.ID, Reason: val[0]}, nil
@@ -352,9 +352,9 @@ func outcome(c *ui.Context, r *meeting.Round) string {
 	v := r.Verdict
 	said := func(w lang.Text, n ...any) string {
 		if t := c.Meeting.Title(r.Title); t != nil && t.Office != meeting.Award {
-			w = text.Elected(w)
+			w = text.ForElection(w)
 		}
-		return c.T(text.Of(r.Method, w), n...)
+		return c.T(text.ForMethod(r.Method, w), n...)
 	}
 	switch {
 	case r.Title == "" && v.Names[0].Passes:

@@ -79,9 +79,9 @@ func (v *Screen) mend(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Actio
 	body := meeting.PaperMended{Round: r.ID, Paper: p.Number, Marks: r.Whole(p).Marks, Spoiled: p.Spoiled}
 	probe := body
 	probe.Reason = "?" // asked for in the form
-	name := lang.Same("%s %d").With(text.PaperMend, body.Paper)
+	name := lang.Same("%s %d").With(text.PaperCorrect, body.Paper)
 	return ui.DialogAction([]string{"enter"}, name, c.CheckFunc(probe), func() dialog.Dialog {
-		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Hint: c.T(text.MendHint)}},
+		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Hint: c.T(text.PaperCorrectHint)}},
 			func(val []string) (meeting.Body, error) {
 				if body.Reason = val[0]; !ui.LooksLikeReason(body.Reason) {
 					return nil, &meeting.Refusal{Why: meeting.ErrReason}
@@ -200,22 +200,22 @@ func (v *Screen) PaperStatus(c *ui.Context) string {
 	}
 	r := v.open(c)
 	p := v.inHand(c, r)
-	if r.Sealed && c.CountVisibility == roomview.NothingYet { // nor how many papers there are
-		return c.T(text.HallWriting)
+	if r.Sealed && c.CountVisibility == roomview.NothingUntilDeclared { // nor how many papers there are
+		return c.T(text.RoomWriting)
 	}
 	if !untouched(p) {
-		return c.T(text.HallPaper, p.Number) + " ✎"
+		return c.T(text.RoomPaper, p.Number) + " ✎"
 	}
 	through := r.Issued != nil && p.Number > *r.Issued
 	switch n := len(r.Papers); {
 	case r.Second != nil && r.Second.Ended: // both piles have been told
 		return ""
-	case n > 0 && p.Number == n+1 && !roomview.Hidden(r):
+	case n > 0 && p.Number == n+1 && !roomview.TotalsHidden(r):
 		return sealed(c, r, r.Papers[n-1])
 	case through:
 		return ""
 	}
-	return c.T(text.HallPaper, p.Number)
+	return c.T(text.RoomPaper, p.Number)
 }
 
 func sealed(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
@@ -229,7 +229,7 @@ func sealed(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	if r.Invalid(p) != "" {
 		sign = "✗"
 	}
-	return c.T(text.HallHand, p.Number, marked) + " " + sign
+	return c.T(text.RoomPaperMarked, p.Number, marked) + " " + sign
 }
 
 // RequireCountInView returns act, which undoes or redoes step, unless step

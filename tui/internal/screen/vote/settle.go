@@ -31,7 +31,7 @@ func (v *Screen) settle(c *ui.Context, r *meeting.Round) []ui.Action {
 		}
 		options := []dialog.Option{
 			{
-				Label: text.Capital(c.T(text.Of(t.Rule.Method, label))),
+				Label: text.Capitalise(c.T(text.ForMethod(t.Rule.Method, label))),
 				Why:   c.RefusalText(again),
 				Out:   ui.OpenDialog{Dialog: OpenRoundForm(c, t, again, true)},
 			},
@@ -53,7 +53,7 @@ func (v *Screen) settle(c *ui.Context, r *meeting.Round) []ui.Action {
 			if w == meeting.RunOff {
 				continue
 			}
-			name := text.Capital(c.T(text.Of(r.Method, text.Ways[w])))
+			name := text.Capitalise(c.T(text.ForMethod(r.Method, text.Ways[w])))
 			options = append(options,
 				dialog.Option{
 					Label: name,
@@ -91,7 +91,7 @@ func seats(r *meeting.Round, w meeting.Way) int {
 func tiedIDs(r *meeting.Round) []meeting.ID {
 	var out []meeting.ID
 	for _, c := range r.Candidates {
-		if countview.Tied(r.Verdict, c.Name) {
+		if countview.IsTied(r.Verdict, c.Name) {
 			out = append(out, c.ID)
 		}
 	}
@@ -117,11 +117,11 @@ func (v *Screen) settleForm(c *ui.Context, r *meeting.Round, w meeting.Way) dial
 			Label: text.SettleSeat.With(i + 1), Choices: choices, Value: names[i], Hint: c.T(text.SettleHint),
 		})
 	}
-	fields = append(fields, dialog.Field{Label: text.Reason, Value: reason, Hint: c.T(text.HallTextHint)})
+	fields = append(fields, dialog.Field{Label: text.Reason, Value: reason, Hint: c.T(text.RoomTextHint)})
 	if w == meeting.Lot {
 		fields = append(fields, people.OwnersField(c, dialog.Field{Label: text.SettleWitness}))
 	}
-	return c.NewForm(c.T(text.Of(r.Method, text.Ways[w])), fields, func(val []string) (meeting.Body, error) {
+	return c.NewForm(c.T(text.ForMethod(r.Method, text.Ways[w])), fields, func(val []string) (meeting.Body, error) {
 		b.Chosen, names = nil, val[:n]
 		for i, chosen := range val[:n] {
 			if chosen == "" {
@@ -135,10 +135,11 @@ func (v *Screen) settleForm(c *ui.Context, r *meeting.Round, w meeting.Way) dial
 		}
 		return b, nil
 	}).Asking(func(decided request.Request) request.Request {
-		said := text.Capital(countview.SettledBy(c.Frame, r,
+		said := text.Capitalise(countview.SettlementDetails(c.Frame, r,
 			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
 		lines := []string{
-			roomview.Heading(c.Frame, r), "", said, "", c.T(text.Reason) + ": " + b.Reason, "", c.T(text.SettleWarning),
+			roomview.VoteHeading(c.Frame, r), "", said, "", c.T(text.Reason) + ": " + b.Reason, "",
+			c.T(text.SettleWarning),
 		}
 		return ui.OpenDialog{
 			Dialog: dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), warned(c, r, names, lines...),
@@ -159,7 +160,7 @@ func byScore(c *ui.Context, r *meeting.Round) (names []string, reason string) {
 	var all []scored
 	totals := scores.RankingByMember(c.Meeting)
 	for _, cand := range r.Candidates {
-		if !countview.Tied(r.Verdict, cand.Name) {
+		if !countview.IsTied(r.Verdict, cand.Name) {
 			continue
 		}
 		total, ok := totals[cand.Unit]
@@ -175,9 +176,9 @@ func byScore(c *ui.Context, r *meeting.Round) (names []string, reason string) {
 	var said []string
 	for _, s := range all {
 		names = append(names, s.name)
-		said = append(said, s.name+" "+text.Points(c.Locale.Lang(), s.total))
+		said = append(said, s.name+" "+text.FormatPoints(c.Locale.Lang(), s.total))
 	}
-	return names, c.Own(text.ScoreReason, strings.Join(said, "; "))
+	return names, c.InMeetingLanguage(text.ScoreReason, strings.Join(said, "; "))
 }
 
 // ceilingWarning says that a title's winners are more than is recommended; empty when they are not.
@@ -187,7 +188,7 @@ func ceilingWarning(c *ui.Context, r *meeting.Round) string {
 		return ""
 	}
 	pending := 0
-	if v, err := r.Count(); err == nil && r.State == meeting.Open && !roomview.Hidden(r) {
+	if v, err := r.Count(); err == nil && r.State == meeting.Open && !roomview.TotalsHidden(r) {
 		pending = len(v.Elected)
 	}
 	winners, of, above := c.Meeting.AboveCeiling(t, pending)

@@ -66,8 +66,8 @@ func (x motion) submission(it *meeting.Item) meeting.MotionSubmitted {
 }
 
 func submit(c *ui.Context, it *meeting.Item, x motion) dialog.Dialog {
-	asks := motionQuestions(c, x, c.T(text.QuestionHint, c.Own(text.QuestionExample)), moved(c, x.Motion))
-	return c.NewForm(text.Capital(c.T(text.MotionSubmit))+": "+it.Name, ui.Fields(asks),
+	asks := motionQuestions(c, x, c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample)), moved(c, x.Motion))
+	return c.NewForm(text.Capitalise(c.T(text.MotionSubmit))+": "+it.Name, ui.Fields(asks),
 		func(v []string) (meeting.Body, error) {
 			said, err := ui.ParseAnswers(asks, v, x)
 			return said.submission(it), err
@@ -91,7 +91,7 @@ func PutSubmission(c *ui.Context, it *meeting.Item, next *meeting.Submission) re
 	options := []dialog.Option{
 		{Label: c.T(text.MotionsInTurn), Out: one},
 		{
-			Label: text.Capital(c.T(text.MotionsTogether, len(all))),
+			Label: text.Capitalise(c.T(text.MotionsTogether, len(all))),
 			Note:  c.T(text.MotionsTogetherHint),
 			Out:   openMotionVote(meeting.Put(c.NewID(), all...)),
 		},
@@ -129,7 +129,7 @@ func divide(c *ui.Context, r *meeting.Round) []ui.Action {
 		return openMotionVote(meeting.Put(c.NewID(), left...))
 	}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+d"}, called, c.CheckFunc(b), func() dialog.Dialog {
-		return c.NewForm(text.Capital(c.T(called)), ui.Fields(asks),
+		return c.NewForm(text.Capitalise(c.T(called)), ui.Fields(asks),
 			func(v []string) (meeting.Body, error) { return ui.ParseAnswers(asks, v, b) }, ui.WithContext(next))
 	})}
 }
@@ -139,7 +139,7 @@ func divide(c *ui.Context, r *meeting.Round) []ui.Action {
 func SubmissionsPassage(c *ui.Context, it *meeting.Item) widget.Passage {
 	p := widget.Passage{Title: c.T(text.MotionsWaiting)}
 	for _, s := range c.Meeting.Waiting(it) {
-		p.Lines = append(p.Lines, widget.Plain.Say(s.Question), widget.Faint.Say(movedBy(c, s.Motion)))
+		p.Lines = append(p.Lines, widget.Plain.Span(s.Question), widget.Faint.Span(movedBy(c, s.Motion)))
 	}
 	return p
 }

@@ -70,7 +70,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog {
 				loose := begin
 				loose.Loose = true
-				return dialog.NewPick(text.Capital(c.T(text.RecountBegin))+": "+r.Subject, []dialog.Option{
+				return dialog.NewPick(text.Capitalise(c.T(text.RecountBegin))+": "+r.Subject, []dialog.Option{
 					{Label: c.T(text.PapersLoose), Detail: c.T(text.PapersBearHint), Out: ui.Record{Body: loose}},
 					{Label: c.T(text.PapersNumbered), Out: ui.Record{Body: begin}},
 				}, nil)
@@ -85,7 +85,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 	if next := s.next(c.Meeting, s.works); done && next != nil {
 		on := ui.Action{
 			Keys: []string{"enter"},
-			Name: c.Filled(text.SeatNext, next.Subject),
+			Name: c.Literal(text.StationNext, next.Subject),
 			Do:   func() request.Request { v.round = next.ID; return nil },
 		}
 		actions = append([]ui.Action{on}, actions...)
@@ -98,15 +98,15 @@ func (s *TellerScreen) idle(m *meeting.Meeting) lang.Text {
 	for _, r := range m.Piles() {
 		switch {
 		case r.Method == meeting.SecretTotals:
-			return text.SeatTotals
+			return text.StationTotals
 		case r.Second != nil && r.Second.Ended:
-			return text.SeatBoth
+			return text.StationBoth
 		}
 	}
 	if s.SecondCount {
-		return text.SeatNoFirst
+		return text.StationNoFirst
 	}
-	return text.SeatNoCount
+	return text.StationNoCount
 }
 
 // Page returns the current ballot paper, or a message about what the teller is
@@ -122,15 +122,15 @@ func (s *TellerScreen) Page(c *ui.Context) widget.Page {
 	case s.SecondCount && r.Sheet != "":
 		waits = lang.Same(c.Explain(meeting.ErrSheetOnce))
 	case s.SecondCount && len(r.Papers) >= *r.Issued:
-		waits = text.SeatBegin.With(len(r.Papers))
+		waits = text.StationBegin.With(len(r.Papers))
 	case s.SecondCount:
-		waits = text.SeatFirst.With(len(r.Papers), *r.Issued)
+		waits = text.StationFirst.With(len(r.Papers), *r.Issued)
 	default:
-		waits = text.SeatSecond
+		waits = text.StationSecond
 	}
 	var p widget.Page
 	if r != nil {
-		p.Head = []widget.Passage{subjectPassage(c, r)}
+		p.Intro = []widget.Passage{subjectPassage(c, r)}
 	}
 	return c.EmptyPage(p, waits)
 }

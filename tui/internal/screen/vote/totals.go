@@ -81,7 +81,7 @@ func leftOrStruck(v tally.Votes, typed int) (tally.Votes, error) {
 
 // known are the totals of a round that may be seen; they have no names where there are none.
 func known(r *meeting.Round) tally.Totals {
-	if r.Totals == nil || roomview.Hidden(r) {
+	if r.Totals == nil || roomview.TotalsHidden(r) {
 		return tally.Totals{}
 	}
 	return *r.Totals

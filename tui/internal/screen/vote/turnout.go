@@ -121,7 +121,7 @@ const paperKey = "Ctrl+N"
 func LatePaperActions(c *ui.Context, rounds ...*meeting.Round) []ui.Action {
 	for _, r := range rounds {
 		if late := c.Meeting.Unserved(r); len(late) > 0 {
-			name := c.Filled(text.PaperHand, late[0].Name)
+			name := c.Literal(text.PaperHand, late[0].Name)
 			return []ui.Action{
 				c.RecordAction([]string{strings.ToLower(paperKey)}, name,
 					meeting.PaperHanded{Round: r.ID, Unit: late[0].ID}),

@@ -2,15 +2,19 @@ package main
 
 import (
 	"encoding/binary"
+	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,29 +22,35 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+	"github.com/xuri/excelize/v2"
 	"go.etcd.io/bbolt"
 
 	"thuky/data"
 	"thuky/data/archive"
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/data/live"
 	"thuky/data/locale"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/roster"
 )
 
-// TestMain lets the scripts run the program as a process of its own, and more of them beside each other than there are processors:
-// some wait for a database that is in use.
+// TestMain lets the scripts run the program and two helpers as separate
+// processes. It runs more tests in parallel than there are processors, because
+// some scripts spend their time waiting for a locked database.
 func TestMain(m *testing.M) {
 	_ = flag.Set("test.parallel", strconv.Itoa(2*runtime.GOMAXPROCS(0)))
 	if os.Getenv("GORACE") == "" {
-		_ = os.Setenv("GORACE", "atexit_sleep_ms=0") // else each of hundreds of processes lingers for a second
+		_ = os.Setenv("GORACE", "atexit_sleep_ms=0") // otherwise each of hundreds of processes sleeps for a second
 	}
-	testscript.Main(m, map[string]func(){"thuky": main, "hold": hold, "explorer": explorer})
+	testscript.Main(m, map[string]func(){"thuky": main, "hold": holdDatabase, "explorer": fakeExplorer})
 }
 
-// hold keeps a database open until it is killed, and makes a file once it has it: hold DATABASE FILE [served].
-func hold() {
+// holdDatabase implements "hold DATABASE FILE [served]". It opens DATABASE,
+// creates FILE to signal that, and waits to be killed. With "served", it also
+// serves the database to other processes.
+func holdDatabase() {
 	store, err := data.Open(os.Args[1])
 	if err == nil && len(os.Args) > 3 {
 		_, err = live.Serve(store)
@@ -55,15 +65,17 @@ func hold() {
 	time.Sleep(time.Hour)
 }
 
-// explorer starts a program as its child: explorer PROGRAM ARGS... On Windows a program knows its parent by that name.
-func explorer() {
+// fakeExplorer implements "explorer PROGRAM ARGS...", which runs PROGRAM as its
+// child. On Windows, a parent of that name looks like a double click.
+func fakeExplorer() {
 	child := exec.Command(os.Args[1], os.Args[2:]...)
 	child.Stdin, child.Stdout, child.Stderr = os.Stdin, os.Stdout, os.Stderr
-	_ = child.Run() // its exit status tells
+	_ = child.Run() // the exit status is passed on below
 	os.Exit(child.ProcessState.ExitCode())
 }
 
-// The command line is told in tui/command/testdata/script: a file for each command, and for each kind of mistake.
+// TestScripts runs the scripts in tui/command/testdata/script. There is one for
+// each command and for each type of mistake.
 func TestScripts(t *testing.T) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
@@ -76,52 +88,64 @@ func TestScripts(t *testing.T) {
 				env.Setenv(name, home)
 			}
 			env.Setenv("GORACE", os.Getenv("GORACE"))
-			kept, err := filepath.Abs("data/archive/testdata")
+			archives, err := filepath.Abs("data/archive/testdata")
 			if err != nil {
 				return err
 			}
-			env.Setenv("DATA", kept)
+			env.Setenv("DATA", archives)
 			env.Setenv("LONG", strings.Repeat("a", 10_000))
 			return os.Mkdir(home, 0o700)
 		},
 		Condition: func(name string) (bool, error) {
 			switch name {
-			case "superuser": // whom no permission stops
+			case "superuser": // file permissions do not apply
 				return os.Geteuid() == 0, nil
-			case "vietnam": // which this machine's keyboard or time zone may tell
+			case "vietnam": // this machine's keyboard or time zone suggests Vietnamese
 				return locale.Lang() == lang.Vietnamese, nil
-			case "sockets": // which Wine has not
+			case "sockets": // Unix sockets work, which they do not under Wine
 				err := live.Dial("thuky.db")
 				return !errors.Is(err, fault.ErrNoSockets), nil
 			}
 			return false, fmt.Errorf("no condition %q", name)
 		},
-		Cmds: commands,
+		Cmds: scriptCommands,
 	})
 }
 
-// commands are those that the scripts have besides the usual ones.
-var commands = map[string]func(*testscript.TestScript, bool, []string){
-	"fails": fails, "written": taking(0, written), "await": taking(1, await),
-	"change": taking(3, change), "forge": taking(3, forge), "rename": taking(2, rename), "schema": taking(2, schema),
+// A scriptCommand is a custom command for test scripts. neg is set if the
+// script put "!" before it.
+type scriptCommand = func(ts *testscript.TestScript, neg bool, args []string)
+
+// scriptCommands holds the commands that scripts can use besides the standard
+// ones.
+var scriptCommands = map[string]scriptCommand{
+	"fails":   wantFailure,
+	"written": withArgCount(0, wantFilesWritten),
+	"await":   withArgCount(1, awaitFile),
+	"change":  withArgCount(3, replaceInFile),
+	"forge":   withArgCount(3, forgeArchive),
+	"rename":  withArgCount(2, changeArchiveID),
+	"schema":  withArgCount(2, setSchemaVersion),
 }
 
-// taking is a command that is given so many arguments.
-func taking(n int, do func(ts *testscript.TestScript, args []string)) func(*testscript.TestScript, bool, []string) {
+// withArgCount returns a command that calls do. It requires exactly n arguments
+// and cannot be negated.
+func withArgCount(n int, do func(ts *testscript.TestScript, args []string)) scriptCommand {
 	return func(ts *testscript.TestScript, neg bool, args []string) {
 		if neg || len(args) != n {
-			ts.Fatalf("it takes %d argument(s), and no “!”", n)
+			ts.Fatalf("the command takes %d argument(s) and cannot be negated", n)
 		}
 		do(ts, args)
 	}
 }
 
-// vietnamese finds what no sentence in English has.
-var vietnamese = regexp.MustCompile(`[à-ỹđĐ]`)
+// vietnameseLetter matches letters that do not occur in English messages.
+var vietnameseLetter = regexp.MustCompile(`[à-ỹđĐ]`)
 
-// fails STATUS PROGRAM ARGS...: the program ends with that status, "any" but 0, after one line on standard error and
-// nothing on standard output.
-func fails(ts *testscript.TestScript, neg bool, args []string) {
+// wantFailure implements "fails STATUS PROGRAM ARGS...". The program must exit
+// with STATUS, where "any" means any status but 0. Its only output must be one
+// sentence on standard error, in the requested language.
+func wantFailure(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
 		ts.Fatalf("usage: fails STATUS PROGRAM ARGS...")
 	}
@@ -132,18 +156,23 @@ func fails(ts *testscript.TestScript, neg bool, args []string) {
 	if got := strconv.Itoa(exit.ExitCode()); got != args[0] && args[0] != "any" {
 		ts.Fatalf("exit status %s, not %s", got, args[0])
 	}
-	said, out := ts.ReadFile("stderr"), ts.ReadFile("stdout")
-	if line, ok := strings.CutSuffix(said, "\n"); !ok || strings.TrimSpace(line) == "" || strings.ContainsAny(line, "\n\x1b") || out != "" {
-		ts.Fatalf("not one line on standard error, and nothing besides")
+	stderr, stdout := ts.ReadFile("stderr"), ts.ReadFile("stdout")
+	line, terminated := strings.CutSuffix(stderr, "\n")
+	onePlainLine := terminated && strings.TrimSpace(line) != "" && !strings.ContainsAny(line, "\n\x1b")
+	if !onePlainLine || stdout != "" {
+		ts.Fatalf("want one line on standard error and no other output")
 	}
-	english := slices.Contains(args, "en") || slices.Contains(args, "--lang=en") || strings.Contains(args[len(args)-1], "--lang en")
-	if foreign := vietnamese.MatchString(said) == english; foreign || !strings.HasSuffix(said, ".\n") {
-		ts.Fatalf("not a sentence in the language asked for")
+	wantEnglish := slices.Contains(args, "en") || slices.Contains(args, "--lang=en") ||
+		strings.Contains(args[len(args)-1], "--lang en")
+	wrongLanguage := vietnameseLetter.MatchString(stderr) == wantEnglish
+	if wrongLanguage || !strings.HasSuffix(stderr, ".\n") {
+		ts.Fatalf("want a sentence in the requested language")
 	}
 }
 
-// written: every line of standard output names a file that is there, and not empty.
-func written(ts *testscript.TestScript, _ []string) {
+// wantFilesWritten implements "written". Each line of standard output must name
+// a file that exists and is not empty.
+func wantFilesWritten(ts *testscript.TestScript, _ []string) {
 	for _, path := range strings.Split(strings.TrimSuffix(ts.ReadFile("stdout"), "\n"), "\n") {
 		if len(ts.ReadFile(path)) == 0 {
 			ts.Fatalf("%s is empty", path)
@@ -151,23 +180,25 @@ func written(ts *testscript.TestScript, _ []string) {
 	}
 }
 
-// change FILE OLD NEW: replaces the first OLD in a file.
-func change(ts *testscript.TestScript, args []string) {
+// replaceInFile implements "change FILE OLD NEW", which replaces the first OLD
+// in FILE.
+func replaceInFile(ts *testscript.TestScript, args []string) {
 	before := ts.ReadFile(args[0])
 	after := strings.Replace(before, args[1], args[2], 1)
 	if after == before {
-		ts.Fatalf("%s does not hold %q", args[0], args[1])
+		ts.Fatalf("%s does not contain %q", args[0], args[1])
 	}
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(after), 0o600))
 }
 
-// forge FILE OLD NEW: replaces the first OLD in an archive, and makes the chain hold again.
-func forge(ts *testscript.TestScript, args []string) {
+// forgeArchive implements "forge FILE OLD NEW". It replaces the first OLD in
+// the archive's event payloads and recomputes the hash chain.
+func forgeArchive(ts *testscript.TestScript, args []string) {
 	a, err := archive.ReadFile(ts.MkAbs(args[0]))
 	ts.Check(err)
 	at := slices.IndexFunc(a.Events, func(e meeting.Event) bool { return strings.Contains(string(e.Body), args[1]) })
 	if at < 0 {
-		ts.Fatalf("%s does not hold %q", args[0], args[1])
+		ts.Fatalf("%s does not contain %q", args[0], args[1])
 	}
 	a.Events[at].Body = json.RawMessage(strings.Replace(string(a.Events[at].Body), args[1], args[2], 1))
 	var last meeting.Event
@@ -179,16 +210,18 @@ func forge(ts *testscript.TestScript, args []string) {
 	ts.Check(archive.WriteFile(ts.MkAbs(args[0]), a.ID, a.Events))
 }
 
-// rename FILE ID: writes an archive again under another id.
-func rename(ts *testscript.TestScript, args []string) {
+// changeArchiveID implements "rename FILE ID", which rewrites an archive with
+// another meeting ID.
+func changeArchiveID(ts *testscript.TestScript, args []string) {
 	a, err := archive.ReadFile(ts.MkAbs(args[0]))
 	ts.Check(err)
 	ts.Check(os.Remove(ts.MkAbs(args[0])))
 	ts.Check(archive.WriteFile(ts.MkAbs(args[0]), args[1], a.Events))
 }
 
-// schema FILE NUMBER: makes a database say that it is of that schema.
-func schema(ts *testscript.TestScript, args []string) {
+// setSchemaVersion implements "schema FILE NUMBER", which overwrites the schema
+// version of a database.
+func setSchemaVersion(ts *testscript.TestScript, args []string) {
 	n, err := strconv.ParseUint(args[1], 10, 64)
 	ts.Check(err)
 	db, err := bbolt.Open(ts.MkAbs(args[0]), 0o600, nil)
@@ -199,13 +232,117 @@ func schema(ts *testscript.TestScript, args []string) {
 	ts.Check(errors.Join(err, db.Close()))
 }
 
-// await FILE: until it is there.
-func await(ts *testscript.TestScript, args []string) {
+// awaitFile implements "await FILE", which waits until FILE exists.
+func awaitFile(ts *testscript.TestScript, args []string) {
 	for range 1000 {
 		if _, err := os.Stat(ts.MkAbs(args[0])); err == nil {
 			return
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
-	ts.Fatalf("%s does not come", args[0])
+	ts.Fatalf("timed out waiting for %s", args[0])
+}
+
+// writeWideList writes a member list in which every column but the first holds
+// scores, and returns its path. The format is "csv" or "xlsx".
+func writeWideList(tb testing.TB, format string, rows, columns int) string {
+	tb.Helper()
+	table := [][]string{{"Member"}}
+	for column := 1; column < columns; column++ {
+		table[0] = append(table[0], fmt.Sprintf("Criterion %d (maximum 10)", column))
+	}
+	for row := range rows {
+		cells := []string{"Branch " + strconv.Itoa(row+1)}
+		for column := 1; column < columns; column++ {
+			cells = append(cells, strconv.Itoa((row+column)%10))
+		}
+		table = append(table, cells)
+	}
+	path := filepath.Join(tb.TempDir(), "members."+format)
+	file, err := os.Create(path)
+	fixture.Must(tb, err)
+	if format == "csv" {
+		err = csv.NewWriter(file).WriteAll(table)
+	} else {
+		err = writeWorkbook(file, table)
+	}
+	fixture.Must(tb, errors.Join(err, file.Close()))
+	return path
+}
+
+// writeWorkbook writes table as an XLSX file, with digits as numeric cells.
+func writeWorkbook(w io.Writer, table [][]string) error {
+	book := excelize.NewFile()
+	sheet, err := book.NewStreamWriter("Sheet1")
+	if err != nil {
+		return err
+	}
+	for i, cells := range table {
+		values := make([]any, len(cells))
+		for j, cell := range cells {
+			values[j] = cell
+			if n, err := strconv.Atoi(cell); err == nil {
+				values[j] = n
+			}
+		}
+		if err := sheet.SetRow("A"+strconv.Itoa(i+1), values); err != nil {
+			return err
+		}
+	}
+	return errors.Join(sheet.Flush(), book.Write(w), book.Close())
+}
+
+// importList runs "thuky new --from list" on a new database, in a process of
+// its own. It returns the peak resident memory of that process in megabytes.
+// It skips the test on systems other than Linux.
+func importList(tb testing.TB, list string) (peakMB float64) {
+	tb.Helper()
+	if runtime.GOOS != "linux" {
+		tb.Skip("measures memory only on Linux")
+	}
+	cmd := exec.Command("thuky", "new", "--from", list, "--yes", "--db", filepath.Join(tb.TempDir(), "thuky.db"))
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
+	// Linux counts the peak of this process in that of its child, so reset it.
+	debug.FreeOSMemory()
+	_ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0) // On failure the result is too high, never too low.
+	if err := cmd.Run(); err != nil {
+		tb.Fatalf("%v: %s", err, stderr.String())
+	}
+	// Reflection lets this file compile on Windows, whose Rusage has no Maxrss.
+	peakKiB := reflect.ValueOf(cmd.ProcessState.SysUsage()).Elem().FieldByName("Maxrss").Int()
+	return float64(peakKiB) * 1024 / 1e6
+}
+
+func TestImport_LargestListsFitInOneGigabyte(t *testing.T) {
+	if !*fixture.Long {
+		t.Skip("imports millions of scores; use -long")
+	}
+	for _, format := range []string{"csv", "xlsx"} {
+		for _, rows := range []int{roster.MaxImportedCells / roster.MaxColumns, roster.MaxLines - 1} {
+			columns := roster.MaxImportedCells / rows
+			peak := importList(t, writeWideList(t, format, rows, columns))
+			t.Logf("%s, %d rows, %d columns: %.0f MB", format, rows, columns, peak)
+			if peak > 1000 {
+				t.Error("the import took more than 1 GB")
+			}
+		}
+	}
+}
+
+// BenchmarkImportWideList measures "thuky new --from" with a list of 3,000 rows
+// and 200 columns, and with a tenth of its rows or of its columns.
+func BenchmarkImportWideList(b *testing.B) {
+	for _, format := range []string{"csv", "xlsx"} {
+		for _, size := range []struct{ rows, columns int }{{300, 200}, {3_000, 20}, {3_000, 200}} {
+			b.Run(fmt.Sprintf("%s/%dx%d", format, size.rows, size.columns), func(b *testing.B) {
+				list := writeWideList(b, format, size.rows, size.columns)
+				peak := 0.0
+				for b.Loop() {
+					peak = max(peak, importList(b, list))
+				}
+				b.ReportMetric(peak, "peak-MB")
+			})
+		}
+	}
 }

@@ -13,13 +13,15 @@ import (
 	"testing"
 )
 
-// walls say what a part of the module may not know. A path stands for itself and everything below it.
-var walls = []struct {
-	in, notIn string // folders of the module; "" is all of it, or none
-	imports   []string
-	except    string   // an import that is allowed nevertheless
-	calls     []string // package.Function
-	why       string
+// importRules lists the imports and calls that parts of the module may not use.
+// Each path also covers everything below it.
+var importRules = []struct {
+	in      string   // the folder or file that the rule applies to; empty for the whole module
+	notIn   string   // a folder or file that is exempt, if any
+	imports []string // the forbidden imports
+	except  string   // an import that is allowed despite imports
+	calls   []string // the forbidden functions, as package.Function
+	reason  string
 }{
 	{
 		in: "meeting",
@@ -33,49 +35,54 @@ var walls = []struct {
 			"time.Now", "time.Since", "time.Until", "time.Sleep", "time.After", "time.AfterFunc", "time.Tick",
 			"time.NewTimer", "time.NewTicker",
 		},
-		why: "the domain knows no terminal, file or clock: times and identities come in as arguments",
+		reason: "the domain does no I/O and reads no clock: times and IDs are passed in",
 	},
 	{
 		in:      "meeting/name",
 		imports: []string{"thuky/meeting/tally", "thuky/meeting/paper"},
-		why:     "name is the leaf that everyone may import",
+		reason:  "name is a leaf package that any other may import",
 	},
-	{in: "meeting/tally", imports: []string{"thuky/meeting/paper"}, why: "the calculator knows nothing of meetings"},
+	{
+		in:      "meeting/tally",
+		imports: []string{"thuky/meeting/paper"},
+		reason:  "the vote calculator is independent of meetings",
+	},
 	{
 		in:      "tui",
 		notIn:   "tui/command",
 		imports: []string{"thuky/data", "go.etcd.io"},
-		why:     "the screen saves through an interface of its own",
+		reason:  "the UI saves through its own Backend interface",
 	},
-	{in: "data", imports: []string{"thuky/tui"}, why: "what is stored does not depend on how it is shown"},
+	{in: "data", imports: []string{"thuky/tui"}, reason: "storage is independent of the UI"},
 	{
 		in:      "main.go",
 		imports: []string{"thuky/data"},
 		except:  "thuky/data/etcd",
-		why:     "only tui/command joins the screen to the files",
+		reason:  "only tui/command connects the UI to storage",
 	},
 	{
 		in:      "tui",
 		notIn:   "tui/command",
 		imports: []string{"thuky/tui/command"},
-		why:     "the command line starts everything else",
+		reason:  "the command line starts everything else",
 	},
 	{
 		notIn:   "main.go",
 		imports: []string{"thuky/tui/command/extras/devices", "thuky/data/etcd"},
-		why:     "an extra can be taken out",
+		reason:  "optional features must stay removable",
 	},
 	{
 		notIn:   "tui",
 		imports: []string{"charm.land/bubbletea", "charm.land/bubbles", "github.com/charmbracelet/bubbletea"},
-		why:     "only the screen imports Bubble Tea",
+		reason:  "only tui may import Bubble Tea",
 	},
 }
 
-// TestImportsPointOneWay reads the imports of every file of the module, tests aside.
-func TestImportsPointOneWay(t *testing.T) {
+// TestImports_FollowRules checks every non-test file of the module against
+// importRules.
+func TestImports_FollowRules(t *testing.T) {
 	t.Parallel()
-	files, err := sources("..")
+	files, err := listSourceFiles("..")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,14 +95,15 @@ func TestImportsPointOneWay(t *testing.T) {
 			t.Error(err)
 			continue
 		}
-		for _, breach := range breaches(file, parsed) {
-			t.Error(breach)
+		for _, violation := range findImportViolations(file, parsed) {
+			t.Error(violation)
 		}
 	}
 }
 
-// sources lists the module's Go files but for tests, by their paths within it.
-func sources(root string) ([]string, error) {
+// listSourceFiles returns the paths, relative to root, of the module's non-test
+// Go files.
+func listSourceFiles(root string) ([]string, error) {
 	var files []string
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -114,23 +122,25 @@ func sources(root string) ([]string, error) {
 	return files, err
 }
 
-// breaches are what file may not import or call.
-func breaches(file string, parsed *ast.File) []string {
+// findImportViolations returns a message for each import or call in file that
+// breaks one of importRules.
+func findImportViolations(file string, parsed *ast.File) []string {
 	var found []string
-	for _, wall := range walls {
-		if !below(file, wall.in) || (wall.notIn != "" && below(file, wall.notIn)) {
+	for _, rule := range importRules {
+		if !isWithin(file, rule.in) || (rule.notIn != "" && isWithin(file, rule.notIn)) {
 			continue
 		}
 		for _, spec := range parsed.Imports {
-			path, _ := strconv.Unquote(spec.Path.Value) // the parser has read it
-			if path != wall.except && slices.ContainsFunc(wall.imports, func(p string) bool { return below(path, p) }) {
-				found = append(found, fmt.Sprintf("%s imports %s: %s", file, path, wall.why))
+			path, _ := strconv.Unquote(spec.Path.Value) // the parser has validated the literal
+			forbidden := slices.ContainsFunc(rule.imports, func(p string) bool { return isWithin(path, p) })
+			if forbidden && path != rule.except {
+				found = append(found, fmt.Sprintf("%s imports %s: %s", file, path, rule.reason))
 			}
 		}
 		ast.Inspect(parsed, func(n ast.Node) bool {
 			if sel, ok := n.(*ast.SelectorExpr); ok {
-				if pkg, ok := sel.X.(*ast.Ident); ok && slices.Contains(wall.calls, pkg.Name+"."+sel.Sel.Name) {
-					found = append(found, fmt.Sprintf("%s uses %s.%s: %s", file, pkg.Name, sel.Sel.Name, wall.why))
+				if pkg, ok := sel.X.(*ast.Ident); ok && slices.Contains(rule.calls, pkg.Name+"."+sel.Sel.Name) {
+					found = append(found, fmt.Sprintf("%s uses %s.%s: %s", file, pkg.Name, sel.Sel.Name, rule.reason))
 				}
 			}
 			return true
@@ -139,16 +149,16 @@ func breaches(file string, parsed *ast.File) []string {
 	return found
 }
 
-// below reports whether path is that folder or in it.
-func below(path, folder string) bool {
+// isWithin reports whether path is folder or is below it. An empty folder
+// contains every path.
+func isWithin(path, folder string) bool {
 	return folder == "" || path == folder || strings.HasPrefix(path, folder+"/")
 }
 
-// TestTheImportLintSees what it forbids.
-func TestTheImportLintSees(t *testing.T) {
+func TestFindImportViolations_DetectsForbiddenUse(t *testing.T) {
 	for _, c := range []struct {
 		file, source string
-		breaches     int
+		want         int
 	}{
 		{"meeting/x.go", `import "os"`, 1},
 		{"meeting/paper/x.go", `import "os/exec"; import "net/http"`, 2},
@@ -172,8 +182,8 @@ func TestTheImportLintSees(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if found := breaches(c.file, parsed); len(found) != c.breaches {
-			t.Errorf("%s with %s: %q, want %d", c.file, c.source, found, c.breaches)
+		if found := findImportViolations(c.file, parsed); len(found) != c.want {
+			t.Errorf("%s with %s: %q, want %d", c.file, c.source, found, c.want)
 		}
 	}
 }

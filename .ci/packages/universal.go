@@ -10,9 +10,12 @@ import (
 	"os"
 )
 
-// page is the largest page size of these processors, as a power of two. Each
-// program starts on a page boundary.
-const page = 14
+// pageShift is the base-2 logarithm of the largest page size of these
+// processors. Each program starts on a page boundary.
+const pageShift = 14
+
+// Sizes in bytes of the file header and of the entry for each program.
+const headerSize, entrySize = 8, 20
 
 func main() {
 	var programs [][]byte
@@ -23,24 +26,24 @@ func main() {
 		}
 		programs = append(programs, b)
 	}
-	var all bytes.Buffer
-	write := func(numbers ...uint32) { _ = binary.Write(&all, binary.BigEndian, numbers) } // a Buffer cannot fail
-	align := func(at int) int { return (at + 1<<page - 1) >> page << page }
+	var out bytes.Buffer
+	write := func(numbers ...uint32) { _ = binary.Write(&out, binary.BigEndian, numbers) } // a Buffer cannot fail
+	align := func(offset int) int { return (offset + 1<<pageShift - 1) >> pageShift << pageShift }
 	write(macho.MagicFat, uint32(len(programs)))
-	at := align(8 + 20*len(programs))
+	offset := align(headerSize + entrySize*len(programs))
 	for _, b := range programs {
 		f, err := macho.NewFile(bytes.NewReader(b))
 		if err != nil {
 			log.Fatal(err)
 		}
-		write(uint32(f.Cpu), f.SubCpu, uint32(at), uint32(len(b)), page)
-		at = align(at + len(b))
+		write(uint32(f.Cpu), f.SubCpu, uint32(offset), uint32(len(b)), pageShift)
+		offset = align(offset + len(b))
 	}
 	for _, b := range programs {
-		all.Write(make([]byte, align(all.Len())-all.Len()))
-		all.Write(b)
+		out.Write(make([]byte, align(out.Len())-out.Len()))
+		out.Write(b)
 	}
-	if err := os.WriteFile(os.Args[1], all.Bytes(), 0o755); err != nil {
+	if err := os.WriteFile(os.Args[1], out.Bytes(), 0o755); err != nil {
 		log.Fatal(err)
 	}
 }

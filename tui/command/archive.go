@@ -10,23 +10,25 @@ import (
 	"thuky/meeting/lang"
 )
 
-func (p *program) archive() *cobra.Command {
+// archiveCommand returns the command that writes a meeting record to an archive
+// file.
+func (p *program) archiveCommand() *cobra.Command {
 	var out string
 	c := &cobra.Command{
-		Use:   p.word(lang.Text{"archive [HỘI-NGHỊ]", "archive [MEETING]"}),
-		Short: p.word(lang.Text{"Ghi một hội nghị thành tệp lưu trữ", "Write a meeting's record to an archive"}),
-		Long: p.word(lang.Text{
+		Use:   p.translate(lang.Text{"archive [HỘI-NGHỊ]", "archive [MEETING]"}),
+		Short: p.translate(lang.Text{"Ghi một hội nghị thành tệp lưu trữ", "Write a meeting's record to an archive"}),
+		Long: p.translate(lang.Text{
 			"Ghi cả hồ sơ của một hội nghị thành một tệp mang đi được. Chỉ ghi đè lên bản cũ của chính hồ sơ ấy.",
 			"Writes the whole record of a meeting to one file, to carry. Only an older copy of the same record is replaced.",
 		}),
-		Example: p.word(lang.Text{
+		Example: p.translate(lang.Text{
 			"thuky archive\nthuky archive 2020 --out luu-tru.jsonl",
 			"thuky archive\nthuky archive 2020 --out archive.jsonl",
 		}),
-		Args: arguments(0, 1),
+		Args: argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			return p.read(args, func(from data.Source, id string) error {
-				events, err := from.Events(id)
+			return p.withMeeting(args, func(source data.Source, id string) error {
+				events, err := source.Events(id)
 				if err != nil {
 					return err
 				}
@@ -37,13 +39,13 @@ func (p *program) archive() *cobra.Command {
 				if err := archive.WriteFile(path, id, events); err != nil {
 					return err
 				}
-				p.out.line(path)
+				p.out.printLine(path)
 				return nil
 			})
 		},
 	}
-	p.takesMeeting(c)
-	c.Flags().StringVar(&out, "out", "", p.word(lang.Text{
+	p.addMeetingArgument(c)
+	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"tệp, không ghi là mã hội nghị và .jsonl; - là đầu ra chuẩn",
 		"file, without it the meeting's id and .jsonl; - is standard output",
 	}))

@@ -7,24 +7,25 @@ import (
 	"thuky/meeting/lang"
 )
 
-func (p *program) backup() *cobra.Command {
+// backupCommand returns the command that copies the whole database to a file.
+func (p *program) backupCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: p.word(lang.Text{"backup TỆP", "backup FILE"}),
-		Short: p.word(lang.Text{
+		Use: p.translate(lang.Text{"backup TỆP", "backup FILE"}),
+		Short: p.translate(lang.Text{
 			"Sao lưu cả cơ sở dữ liệu, kể cả khi đang họp", "Back the whole database up, during a meeting too",
 		}),
-		Long: p.word(lang.Text{
+		Long: p.translate(lang.Text{
 			"Ghi cả cơ sở dữ liệu thành một tệp. Chỉ ghi đè lên bản sao lưu cũ của chính cơ sở dữ liệu ấy.",
 			"Writes the whole database to one file. Only an older backup of the same database is replaced.",
 		}),
-		Example: p.word(lang.Text{"thuky backup sao-luu.db", "thuky backup backup.db"}),
-		Args:    arguments(1, 1),
+		Example: p.translate(lang.Text{"thuky backup sao-luu.db", "thuky backup backup.db"}),
+		Args:    argsBetween(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			return p.source(func(from data.Source) error {
-				if err := data.BackupFile(from, args[0]); err != nil {
+			return p.withSource(func(source data.Source) error {
+				if err := data.BackupFile(source, args[0]); err != nil {
 					return err
 				}
-				p.out.line(args[0])
+				p.out.printLine(args[0])
 				return nil
 			})
 		},

@@ -7,26 +7,28 @@ import (
 	"thuky/tui/internal/testcard"
 )
 
-func (p *program) checkScreen() *cobra.Command {
+// checkScreenCommand returns the command that shows a test card for the
+// projector.
+func (p *program) checkScreenCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "check-screen",
-		Short: p.word(lang.Text{"Bảng thử màn hình, máy chiếu", "A test card for the projector"}),
-		Long: p.word(lang.Text{
+		Short: p.translate(lang.Text{"Bảng thử màn hình, máy chiếu", "A test card for the projector"}),
+		Long: p.translate(lang.Text{
 			"Hiện chữ Việt, thanh, chữ số, màu của từng giao diện, kích thước cửa sổ và độ trễ: xem từ cuối phòng trước khi họp.",
 			"Shows Vietnamese letters, bars, figures, the colours of each theme, the window's size and its latency: " +
 				"look from the back of the hall before the meeting.",
 		}),
 		Example: "thuky check-screen\nthuky check-screen --theme contrast",
-		Args:    arguments(0, 0),
+		Args:    argsBetween(0, 0),
 		RunE: func(*cobra.Command, []string) error {
-			if !onTerminal() {
-				return noTerminal()
+			if !hasTerminal() {
+				return noTerminalError()
 			}
-			path, err := p.path()
+			path, err := p.databasePath()
 			if err != nil {
 				return err
 			}
-			return p.fault(path, testcard.Run(p.lang, p.theme))
+			return p.reportCrash(path, testcard.Run(p.lang, p.theme))
 		},
 	}
 }

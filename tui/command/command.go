@@ -1,5 +1,3 @@
-// Package command is the command line. Each command is one file, with its flags, its help in both languages and what it does;
-// root.go lists them. It is the one package that joins the screen to the files.
 package command
 
 import (
@@ -20,64 +18,72 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// program is what every command knows: what the flags of all decide, what was chosen before, and where to say what.
+// A program holds the state that all commands share: the global flags, the
+// saved preferences and the output streams.
 type program struct {
-	lang     lang.Lang
-	guessed  bool // the language, from the system
-	theme    theme.Name
-	kept     place.Preferences
-	db       string
-	noMotion bool
-	out      *output
-	errOut   io.Writer
+	lang        lang.Lang
+	langGuessed bool // lang comes from the system, not from the user
+	theme       theme.Name
+	prefs       place.Preferences
+	db          string // the value of --db; empty for the default database
+	noMotion    bool   // turn animations off
+	out         *output
+	errOut      io.Writer
 }
 
-// Run runs one command line and gives its exit status; an error is one sentence on errOut.
+// Run runs the command line args, which excludes the program name, and returns
+// the exit status. It prints an error as one sentence on errOut.
 func Run(args []string, out, errOut io.Writer) int {
-	p := &program{kept: place.ReadPreferences(), out: &output{to: out}, errOut: errOut}
-	p.lang, p.guessed = language(args, isTerminal(out), p.kept.Lang, locale.Lang)
-	root := p.root()
+	p := &program{prefs: place.ReadPreferences(), out: &output{w: out}, errOut: errOut}
+	p.lang, p.langGuessed = chooseLanguage(args, isTerminal(out), p.prefs.Lang, locale.Lang)
+	root := p.rootCommand()
 	root.SetArgs(args)
-	root.SetOut(helpTo(out, p.lang))
+	root.SetOut(newHelpWriter(out, p.lang))
 	root.SetErr(errOut)
-	say := func(w io.Writer, _ fang.Styles, err error) {
-		if !errors.Is(err, errSaid) {
-			fmt.Fprintln(w, p.sentence(err))
+	printError := func(w io.Writer, _ fang.Styles, err error) {
+		if !errors.Is(err, errReported) {
+			fmt.Fprintln(w, p.errorMessage(err))
 		}
 	}
-	status := exitStatus(fang.Execute(context.Background(), root, fang.WithErrorHandler(say),
-		fang.WithVersion(p.version()), fang.WithoutManpage()))
-	if status != exitDone && byDoubleClick() {
-		p.awaitEnter()
+	status := exitStatus(fang.Execute(context.Background(), root, fang.WithErrorHandler(printError),
+		fang.WithVersion(p.versionString()), fang.WithoutManpage()))
+	if status != exitOK && startedByDoubleClick() {
+		p.waitForEnter()
 	}
 	return status
 }
 
-// version is the one that a package was built as; .ci/package sets it.
+// version is the release version. .ci/package sets it through the linker.
 var version string
 
-// version is that of the program: of its package, else the one that Go finds in the repository it was built from.
-func (p *program) version() string {
+// versionString returns the release version, or else the module version in the
+// build information, or else a note that the program was built from source.
+func (p *program) versionString() string {
 	if version != "" {
 		return version
 	}
 	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
 		return strings.TrimPrefix(info.Main.Version, "v")
 	}
-	return p.word(lang.Text{"(bản tự dựng)", "(built from source)"})
+	return p.translate(lang.Text{"(bản tự dựng)", "(built from source)"})
 }
 
-// word says something in the language of the console.
-func (p *program) word(w lang.Text, args ...any) string { return w.In(p.lang, args...) }
+// translate formats text with args in the language of the command line.
+func (p *program) translate(text lang.Text, args ...any) string { return text.In(p.lang, args...) }
 
-// sentence says an error in the language of the console, one that nobody foresaw with what to do about it.
-func (p *program) sentence(err error) string {
-	said := text.Explain(p.lang, err)
-	if said == err.Error() && (p.lang != lang.English || !strings.HasSuffix(said, ".") && !strings.HasSuffix(said, "?")) {
-		said = p.word(lang.Text{
+// errorMessage returns err as a sentence in the language of the command line.
+// An unexpected error, which has no message for users, is quoted in a sentence
+// that suggests a remedy.
+func (p *program) errorMessage(err error) string {
+	message := text.Explain(p.lang, err)
+	// The Error method of an expected error already returns its English sentence.
+	isSentence := strings.HasSuffix(message, ".") || strings.HasSuffix(message, "?")
+	explained := message != err.Error() || (p.lang == lang.English && isSentence)
+	if !explained {
+		message = p.translate(lang.Text{
 			"Có lỗi ngoài dự kiến (%s): làm lại, nếu vẫn lỗi thì giữ nguyên tệp và báo lại dòng này.",
 			"Something unforeseen went wrong (%s): do it again, and if it stays so keep the file and report this line.",
-		}, said)
+		}, message)
 	}
-	return name.Normalize(said)
+	return name.Normalize(message)
 }

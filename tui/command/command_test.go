@@ -12,13 +12,12 @@ import (
 	"thuky/meeting/lang"
 )
 
-var vietnamese = regexp.MustCompile(`[à-ỹđĐ]`)
+var vietnameseLetter = regexp.MustCompile(`[à-ỹđĐ]`)
 
-// TestMain lets no test run in another language but the one it asks for, whatever the console of this machine speaks, and none
-// write into the data folder of whoever runs it.
+// TestMain isolates the tests from the user's language setting and data folder.
 func TestMain(m *testing.M) {
 	home, err := os.MkdirTemp("", "thuky-data")
-	if err = errors.Join(err, os.Unsetenv(variable), os.Setenv("XDG_DATA_HOME", home)); err != nil {
+	if err = errors.Join(err, os.Unsetenv(langEnvVar), os.Setenv("XDG_DATA_HOME", home)); err != nil {
 		panic(err)
 	}
 	status := fixture.Run(m)
@@ -26,77 +25,81 @@ func TestMain(m *testing.M) {
 	os.Exit(status)
 }
 
-// thuky runs a command line, and gives its standard output and its exit status; an error must not be said.
-func thuky(t *testing.T, args ...string) (string, int) {
+// runThuky runs a command line and returns its standard output and exit status.
+// It fails the test if the command fails with a message on standard error.
+func runThuky(t *testing.T, args ...string) (string, int) {
 	t.Helper()
-	var out, said strings.Builder
-	status := Run(args, &out, &said)
-	if said.Len() > 0 && status != exitDone { // what there was nothing to say in a paper is said beside the papers
-		t.Errorf("thuky %q: %s", args, said.String())
+	var out, errOut strings.Builder
+	status := Run(args, &out, &errOut)
+	if errOut.Len() > 0 && status != exitOK { // a successful export may warn about empty documents
+		t.Errorf("thuky %q: %s", args, errOut.String())
 	}
 	return out.String(), status
 }
 
-// Whatever opens a damaged database names the backup that holds, and where what could be read was written: one sentence,
-// in the language asked for.
-func TestADamagedDatabaseIsSaidWithWhatThereIsToGoOnFrom(t *testing.T) {
+// A command that opens a damaged database prints one sentence in the requested
+// language. It names the newest valid backup and the file with the salvaged
+// events.
+func TestRun_DamagedDatabaseNamesBackupAndRescueFile(t *testing.T) {
 	dir := t.TempDir()
 	db, backup := filepath.Join(dir, "a.db"), filepath.Join(dir, "backups", "a-000001-20201218T080000-opening.db")
-	thuky(t, "--db", db, "demo", "--finished")
+	runThuky(t, "--db", db, "demo", "--finished")
 	if err := os.Mkdir(filepath.Dir(backup), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	thuky(t, "--db", db, "backup", backup)
-	damaged := read(t, db)
-	clear(damaged[:2*os.Getpagesize()]) // both head pages
+	runThuky(t, "--db", db, "backup", backup)
+	damaged := readFile(t, db)
+	clear(damaged[:2*os.Getpagesize()]) // both meta pages
 	if err := os.WriteFile(db, damaged, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
 		args   []string
 		status int
-		say    string
+		want   string
 	}{
 		{
 			[]string{"demo"},
 			exitFailed,
 			"giữ lại tệp hỏng dưới tên khác rồi chép vào chỗ ấy bản sao lưu tốt gần nhất " + backup,
 		},
-		{[]string{"verify"}, exitNotHeld, "demo-2020-cuu-duoc.jsonl ("},
-		{[]string{"verify", "--lang", "en"}, exitNotHeld, "copy the newest good backup " + backup},
+		{[]string{"verify"}, exitCheckFailed, "demo-2020-cuu-duoc.jsonl ("},
+		{[]string{"verify", "--lang", "en"}, exitCheckFailed, "copy the newest good backup " + backup},
 	} {
 		var out, errOut strings.Builder
 		status := Run(append([]string{"--db", db}, c.args...), &out, &errOut)
-		said := errOut.String()
-		if status != c.status || !strings.Contains(said, c.say) || strings.Count(said, "\n") != 1 || out.Len() > 0 {
-			t.Errorf("%q: exit status %d, %s", c.args, status, said)
+		message := errOut.String()
+		oneLine := strings.Count(message, "\n") == 1 && out.Len() == 0
+		if status != c.status || !strings.Contains(message, c.want) || !oneLine {
+			t.Errorf("%q: exit status %d, %s", c.args, status, message)
 		}
 	}
 	names, err := filepath.Glob(filepath.Join(dir, "*.jsonl"))
 	if err != nil || len(names) != 1 {
 		t.Errorf("rescued: %q, %v", names, err)
 	}
-	if got, status := thuky(t, "--db", filepath.Join(dir, "new.db"), "restore", names[0]); status != exitDone {
+	if got, status := runThuky(t, "--db", filepath.Join(dir, "new.db"), "restore", names[0]); status != exitOK {
 		t.Errorf("%s: exit status %d", got, status)
 	}
 }
 
-func TestWhatNobodyForesawIsStillASentence(t *testing.T) {
+func TestErrorMessage_WrapsUnexpectedError(t *testing.T) {
 	t.Parallel()
 	for l, want := range []string{
 		"Có lỗi ngoài dự kiến (connection reset): ", "Something unforeseen went wrong (connection reset): ",
 	} {
 		p := &program{lang: lang.Lang(l)}
-		if got := p.sentence(errors.New("connection reset")); !strings.HasPrefix(got, want) || !strings.HasSuffix(got, ".") {
+		got := p.errorMessage(errors.New("connection reset"))
+		if !strings.HasPrefix(got, want) || !strings.HasSuffix(got, ".") {
 			t.Errorf("%v: %q", p.lang, got)
 		}
 	}
-	if got := (&program{lang: lang.English}).sentence(errors.New("Said.")); got != "Said." {
+	if got := (&program{lang: lang.English}).errorMessage(errors.New("Said.")); got != "Said." {
 		t.Errorf("%q", got)
 	}
 }
 
-func read(t *testing.T, path string) []byte {
+func readFile(t *testing.T, path string) []byte {
 	t.Helper()
 	b, err := os.ReadFile(path)
 	if err != nil {

@@ -37,7 +37,7 @@ func TestCommandsPage_MatchesHelp(t *testing.T) {
 
 // commandReference returns the English help of every command as Markdown.
 func commandReference() string {
-	root := (&program{lang: lang.English}).root()
+	root := (&program{lang: lang.English}).rootCommand()
 	root.InitDefaultHelpCmd()
 	// Optional stores add to the help of --db. The page is the same without them.
 	database := root.Flag("db")

@@ -1,20 +1,25 @@
 package command
 
 import (
+	"strings"
+
 	"github.com/spf13/cobra"
 
+	"thuky/data"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 )
 
-func (p *program) completion() *cobra.Command {
-	var plain bool
+// completionCommand returns the command that prints a shell completion script.
+func (p *program) completionCommand() *cobra.Command {
+	var noDescriptions bool
 	shells := []string{"bash", "fish", "powershell", "zsh"}
 	c := &cobra.Command{
 		Use: "completion SHELL",
-		Short: p.word(lang.Text{
+		Short: p.translate(lang.Text{
 			"Để phím Tab điền nốt lệnh, hội nghị, văn bản", "Let the Tab key complete commands, meetings, papers",
 		}),
-		Long: p.word(lang.Text{
+		Long: p.translate(lang.Text{
 			"In tập lệnh để shell điền nốt lệnh, tùy chọn, hội nghị, văn bản, định dạng khi nhấn Tab.\n" +
 				"SHELL là bash (cần gói bash-completion), zsh, fish hoặc powershell.",
 			"Prints the script with which a shell completes commands, flags, meetings, papers and formats when Tab is pressed.\n" +
@@ -24,7 +29,7 @@ func (p *program) completion() *cobra.Command {
 			"thuky completion zsh > \"${fpath[1]}/_thuky\"\n" +
 			"thuky completion fish > ~/.config/fish/completions/thuky.fish\n" +
 			"thuky completion powershell | Out-String | Invoke-Expression",
-		Args:      arguments(0, 1),
+		Args:      argsBetween(0, 1),
 		ValidArgs: shells,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -33,22 +38,65 @@ func (p *program) completion() *cobra.Command {
 			root := c.Root()
 			switch shell := args[0]; {
 			case shell == "bash":
-				return root.GenBashCompletionV2(p.out, !plain)
+				return root.GenBashCompletionV2(p.out, !noDescriptions)
 			case shell == "fish":
-				return root.GenFishCompletion(p.out, !plain)
-			case shell == "powershell" && plain:
+				return root.GenFishCompletion(p.out, !noDescriptions)
+			case shell == "powershell" && noDescriptions:
 				return root.GenPowerShellCompletion(p.out)
 			case shell == "powershell":
 				return root.GenPowerShellCompletionWithDesc(p.out)
-			case shell == "zsh" && plain:
+			case shell == "zsh" && noDescriptions:
 				return root.GenZshCompletionNoDesc(p.out)
 			case shell == "zsh":
 				return root.GenZshCompletion(p.out)
 			}
-			return unknownValue("completion", args[0], shells)
+			return unknownValueError("completion", args[0], shells)
 		},
 	}
-	c.Flags().BoolVar(&plain, "no-descriptions", false,
-		p.word(lang.Text{"không kèm giải thích", "without what each of them is"}))
+	c.Flags().BoolVar(&noDescriptions, "no-descriptions", false,
+		p.translate(lang.Text{"không kèm giải thích", "without what each of them is"}))
 	return c
+}
+
+// addMeetingArgument explains the MEETING argument in the help of c, and sets
+// up its completion. The shell may also offer files, which some commands accept
+// in place of a meeting.
+func (p *program) addMeetingArgument(c *cobra.Command) {
+	c.Long += "\n" + p.translate(lang.Text{
+		"HỘI-NGHỊ là phần đầu của mã, năm, hoặc một chữ trong tên; chỉ có một hội nghị thì không cần ghi.",
+		"MEETING is the beginning of an id, a year, or a word of the title; it may be left out where there is only one.",
+	})
+	c.ValidArgsFunction = func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		completions, _ := completeFrom(p.meetingCompletions)(c, args, typed)
+		return completions, cobra.ShellCompDirectiveDefault
+	}
+}
+
+// meetingCompletions returns the ID and title of each meeting, separated by a
+// tab. It ignores database errors, which completion has no place to show.
+func (p *program) meetingCompletions() (completions []string) {
+	_ = p.withSource(func(source data.Source) error {
+		summaries, err := data.List(source)
+		for _, s := range summaries {
+			completions = append(completions, s.ID+"\t"+name.Normalize(s.Title))
+		}
+		return err
+	})
+	return completions
+}
+
+// completeFrom returns a completion function that offers the result of values.
+// In a comma-separated list, it completes the last element.
+func completeFrom(values func() []string) cobra.CompletionFunc {
+	return func(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
+		prefix := typed[:strings.LastIndex(typed, ",")+1]
+		var completions []string
+		for _, value := range values() {
+			completions = append(completions, prefix+value)
+		}
+		return completions, cobra.ShellCompDirectiveNoFileComp
+	}
 }

@@ -17,7 +17,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// The units whose names the story needs.
+// Members of the demo conference that the tests refer to.
 const (
 	danSu      = "Vụ Pháp luật dân sự - kinh tế"
 	keHoach    = "Cục Kế hoạch - Tài chính"
@@ -28,73 +28,74 @@ const (
 	khenThuong = "Vụ Thi đua - Khen thưởng"
 )
 
-// welcome is what the minutes say of the opening.
-const welcome = "Đơn vị Trưởng Cụm tuyên bố lý do, giới thiệu đồng chí Phan Chí Hiếu."
+// openingNote is the note on the opening item, which the minutes must include.
+const openingNote = "Đơn vị Trưởng Cụm tuyên bố lý do, giới thiệu đồng chí Phan Chí Hiếu."
 
-// The whole conference of 18 December 2020, by nothing but keys. In the middle of the count the program is killed.
-func TestTheConferenceOf2020(t *testing.T) {
+// The test runs the whole conference of 18 December 2020 from the keyboard,
+// with a simulated crash in the middle of the count.
+func TestConference_RunsByKeyboard(t *testing.T) {
 	t.Parallel()
-	s := atTheTable(t, 13, 50)
+	s := newSecretary(t, 13, 50)
 
-	// The roll call: one is excused, one is not there yet.
+	// In the roll call, one member is excused and one has not arrived yet.
 	s.press("2", "home")
-	s.times(7, "space") // each unit present, and on to the next
-	s.choose("enter", "vang co ly do")
+	s.pressTimes(7, "space") // mark a member present and move to the next
+	s.pickFromList("enter", "vang co ly do")
 	s.press("down", "space", "space", "down", "space", "space")
-	s.present(11)
+	s.wantPresent(11)
 
-	s.at(14, 0)
-	s.begin("Ổn định tổ chức")
-	s.at(14, 6)
-	s.begin("Tuyên bố lý do")
-	s.write("space", welcome)
+	s.setClock(14, 0)
+	s.beginItem("Ổn định tổ chức")
+	s.setClock(14, 6)
+	s.beginItem("Tuyên bố lý do")
+	s.writeNote("space", openingNote)
 
-	s.at(14, 10)
-	s.begin("thông qua chương trình")
-	s.motion("Thông qua chương trình Hội nghị", "11")
+	s.setClock(14, 10)
+	s.beginItem("thông qua chương trình")
+	s.carryMotion("Thông qua chương trình Hội nghị", "11")
 
-	s.at(14, 17)
-	s.begin("Báo cáo tổng kết")
-	s.at(14, 21)
+	s.setClock(14, 17)
+	s.beginItem("Báo cáo tổng kết")
+	s.setClock(14, 21)
 	s.press("2", "home")
-	s.times(10, "down")
+	s.pressTimes(10, "down")
 	s.press("space")
-	s.present(12)
-	if m := s.meeting(); !m.Late(unit(m, congNghe)) || unit(m, phiaNam).Status != meeting.Excused {
-		t.Errorf("%+v, %+v", unit(m, congNghe), unit(m, phiaNam))
+	s.wantPresent(12)
+	if m := s.savedMeeting(); !m.Late(memberNamed(m, congNghe)) || memberNamed(m, phiaNam).Status != meeting.Excused {
+		t.Errorf("%+v, %+v", memberNamed(m, congNghe), memberNamed(m, phiaNam))
 	}
 
 	// Two speakers, five minutes each. The second runs over and is interrupted.
-	s.at(14, 36)
-	s.begin("Thảo luận")
+	s.setClock(14, 36)
+	s.beginItem("Thảo luận")
 	s.press("3")
-	s.speaker("to chuc can bo", "phong trào thi đua giữa các đơn vị")
-	s.speaker("hop tac quoc te", "các đợt thi đua theo chuyên đề")
+	s.addSpeaker("to chuc can bo", "phong trào thi đua giữa các đơn vị")
+	s.addSpeaker("hop tac quoc te", "các đợt thi đua theo chuyên đề")
 	s.press("home", "enter")
-	s.wait(4 * time.Minute)
+	s.advanceClock(4 * time.Minute)
 	s.term.Want(text.FormatDuration(4 * time.Minute))
 	s.press("enter")
-	s.write("ctrl+n", "Phong trào thi đua chưa đều.")
+	s.writeNote("ctrl+n", "Phong trào thi đua chưa đều.")
 	s.press("down", "enter")
-	s.wait(2 * time.Minute)
+	s.advanceClock(2 * time.Minute)
 	s.press("space")
-	s.wait(time.Minute) // the clock stands
+	s.advanceClock(time.Minute) // the speaker's timer is paused
 	s.press("space")
-	s.wait(4*time.Minute - time.Second)
+	s.advanceClock(4*time.Minute - time.Second)
 	s.term.Want(text.ClockOver.In(lang.Vietnamese, text.FormatDuration(time.Minute)))
 	s.press("enter")
-	if m := s.meeting(); m.Speeches[0].Elapsed(s.now()).Round(time.Minute) != 4*time.Minute ||
+	if m := s.savedMeeting(); m.Speeches[0].Elapsed(s.now()).Round(time.Minute) != 4*time.Minute ||
 		m.Speeches[1].Elapsed(s.now()).Round(time.Minute) != 6*time.Minute {
 		t.Errorf("speeches: %v", m.Speeches)
 	}
 
-	s.at(15, 0)
-	s.begin("bảng điểm")
-	s.motion("Thông qua bảng điểm tự chấm, chấm chéo", "10 1")
+	s.setClock(15, 0)
+	s.beginItem("bảng điểm")
+	s.carryMotion("Thông qua bảng điểm tự chấm, chấm chéo", "10 1")
 
-	// Six are nominated, one withdraws, the list is closed.
-	s.at(15, 10)
-	s.begin("Đề cử")
+	// Six members are nominated, one withdraws, and nominations close.
+	s.setClock(15, 10)
+	s.beginItem("Đề cử")
 	s.press("4", "home")
 	s.nominate("dan su", "")
 	s.nominate("ke hoach", "Văn phòng Bộ")
@@ -103,137 +104,145 @@ func TestTheConferenceOf2020(t *testing.T) {
 	s.nominate("hop tac quoc te", "")
 	s.nominate("khen thuong", "Thanh tra Bộ")
 	s.press("home", "down", "down", "-")
-	s.typed("để tập trung suy tôn các đơn vị khác")
+	s.typeText("để tập trung suy tôn các đơn vị khác")
 	s.press("enter", "space")
-	m := s.meeting()
-	if got := names(m.Candidates(m.Titles[0])); !slices.Equal(got, []string{danSu, keHoach, quocTe, hopTac, khenThuong}) {
-		t.Fatalf("on the paper: %q", got)
+	m := s.savedMeeting()
+	candidates := candidateNames(m.Candidates(m.Titles[0]))
+	if !slices.Equal(candidates, []string{danSu, keHoach, quocTe, hopTac, khenThuong}) {
+		t.Fatalf("on the paper: %q", candidates)
 	}
 	if n := m.Titles[0].Nominees; len(n) != 6 || n[2].Standing != meeting.Withdrawn {
 		t.Errorf("%d nominees, the third %s", len(n), n[2].Standing)
 	}
 
-	s.at(15, 20)
-	s.begin("Bầu Tổ kiểm phiếu")
-	s.motion("Thông qua danh sách Tổ kiểm phiếu", "12")
+	s.setClock(15, 20)
+	s.beginItem("Bầu Tổ kiểm phiếu")
+	s.carryMotion("Thông qua danh sách Tổ kiểm phiếu", "12")
 
 	// The secret ballot. While the tellers count in another room, the Deputy Minister speaks.
-	s.at(15, 27)
-	s.begin("Bỏ phiếu")
-	s.press("5", "home", "enter", "enter") // the first title; nobody votes in writing
-	s.issue("12")
-	s.papers("1235", "1235")
-	s.at(15, 35)
+	s.setClock(15, 27)
+	s.beginItem("Bỏ phiếu")
+	s.press("5", "home", "enter", "enter") // the first award, with no written votes
+	s.issuePapers("12")
+	s.enterPapers("1235", "1235")
+	s.setClock(15, 35)
 	s.press("esc")
-	s.begin("Phát biểu chỉ đạo")
+	s.beginItem("Phát biểu chỉ đạo")
 	s.press("5", "home", "enter")
-	s.papers("2345", "1235")
-	s.press("enter", "enter", "ctrl+z") // a blank paper, which is asked about, entered by mistake all the same
-	s.papers("123")
+	s.enterPapers("2345", "1235")
+	s.press("enter", "enter", "ctrl+z") // confirm a blank ballot paper by mistake, then undo it
+	s.enterPapers("123")
 
-	// The sixth paper is half marked, and the program is gone.
-	s.press("2", "3", "up", "up") // the hand back on the first name
-	was := s.term.Screen()
-	s = s.killedAndStartedAgain()
-	if is := s.term.Screen(); is != was {
-		t.Fatalf("before:\n%s\n\nafter:\n%s", was, is)
+	// The program crashes while the sixth ballot paper is half marked.
+	s.press("2", "3", "up", "up") // move the cursor back to the first name
+	before := s.term.Screen()
+	s = s.crashAndRestart()
+	if after := s.term.Screen(); after != before {
+		t.Fatalf("before:\n%s\n\nafter:\n%s", before, after)
 	}
-	m = s.meeting()
+	m = s.savedMeeting()
 	if r := m.OpenRounds()[0]; m.RunningItem().Part != meeting.Directing || len(r.Papers) != 5 || *r.Issued != 12 {
 		t.Fatalf("item %s, %d papers of %d", m.RunningItem().Name, len(r.Papers), *r.Issued)
 	}
 
-	s.papers("5") // the sixth agrees to 2, 3 and 5
-	s.papers("1235", "12345", "1234", "1234", "1235", "1245")
-	s.declare("ctrl+r")
-	s.elected(keHoach, quocTe, danSu, khenThuong)
-	m = s.meeting()
+	s.enterPapers("5") // completes the sixth ballot paper: 2, 3 and 5
+	s.enterPapers("1235", "12345", "1234", "1234", "1235", "1245")
+	s.declareResult("ctrl+r")
+	s.wantElected(keHoach, quocTe, danSu, khenThuong)
+	m = s.savedMeeting()
 	if v := m.LastRound(m.Titles[0]).Verdict; v.Returned != 12 || v.InvalidReasons[tally.ReasonOverMarked] != 1 {
-		t.Errorf("of the first title: %+v", v)
+		t.Errorf("result for the first award: %+v", v)
 	}
 
-	// Its winners are the candidates of the second title, in the order of the result.
-	s.at(15, 49)
+	// The winners become the candidates for the second award, in order of
+	// votes.
+	s.setClock(15, 49)
 	s.press("4", "right", "space", "1")
-	s.begin("Bỏ phiếu")
+	s.beginItem("Bỏ phiếu")
 	s.press("5", "home", "down", "enter", "enter")
-	if got := names(s.meeting().OpenRounds()[0].Candidates); !slices.Equal(got, []string{keHoach, quocTe, danSu, khenThuong}) {
+	got := candidateNames(s.savedMeeting().OpenRounds()[0].Candidates)
+	if !slices.Equal(got, []string{keHoach, quocTe, danSu, khenThuong}) {
 		t.Fatalf("on the second paper: %q", got)
 	}
-	s.issue("12")
-	s.papers("23", "23", "12", "23", "24", "23", "23", "14", "23", "3", "12", "23")
-	s.declare("ctrl+r")
-	s.elected(quocTe, danSu)
+	s.issuePapers("12")
+	s.enterPapers("23", "23", "12", "23", "24", "23", "23", "14", "23", "3", "12", "23")
+	s.declareResult("ctrl+r")
+	s.wantElected(quocTe, danSu)
 
-	s.at(16, 11)
-	s.begin("Công bố Quyết định")
+	s.setClock(16, 11)
+	s.beginItem("Công bố Quyết định")
 	s.press("6", "ctrl+o", "shift+tab") // the form begins at the name
-	s.fields("ông", "Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn",
+	s.fillForm("ông", "Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn",
 		"Cục trưởng Cục Kế hoạch - Tài chính")
-	if h := s.meeting().Heads; h == nil || h.Head.Name != "Bạch Quốc An" || h.Deputies[0].Name != "Phan Anh Tuấn" {
+	if h := s.savedMeeting().Heads; h == nil || h.Head.Name != "Bạch Quốc An" || h.Deputies[0].Name != "Phan Anh Tuấn" {
 		t.Fatalf("heads: %+v", h)
 	}
 
-	s.at(16, 16)
-	s.begin("Ký giao ước")
+	s.setClock(16, 16)
+	s.beginItem("Ký giao ước")
 	s.press("6", "right", "ctrl+a")
-	if m := s.meeting(); m.Signed() != 12 || unit(m, phiaNam).Signed {
+	if m := s.savedMeeting(); m.Signed() != 12 || memberNamed(m, phiaNam).Signed {
 		t.Errorf("%d have signed", m.Signed())
 	}
 
-	s.at(16, 24)
-	s.begin("Phát biểu chỉ đạo")
+	s.setClock(16, 24)
+	s.beginItem("Phát biểu chỉ đạo")
 	s.press("6", "right", "+")
-	s.fields("Phát hiện và nhân rộng các điển hình tiên tiến", "Các đơn vị thuộc Cụm", "", "31/3/2021")
-	if d := s.meeting().Directives[0]; d.Owner != "Các đơn vị thuộc Cụm" || d.Due != "2021-03-31" || d.By != "" { // nobody had the floor
-		t.Errorf("directive: %+v", d)
+	s.fillForm("Phát hiện và nhân rộng các điển hình tiên tiến", "Các đơn vị thuộc Cụm", "", "31/3/2021")
+	action := s.savedMeeting().Directives[0] // By is empty because nobody had the floor
+	if action.Owner != "Các đơn vị thuộc Cụm" || action.Due != "2021-03-31" || action.By != "" {
+		t.Errorf("action: %+v", action)
 	}
 
-	s.at(16, 40)
-	s.begin("Thông qua biên bản")
-	s.motion("Thông qua biên bản Hội nghị", "12")
-	s.at(16, 50)
+	s.setClock(16, 40)
+	s.beginItem("Thông qua biên bản")
+	s.carryMotion("Thông qua biên bản Hội nghị", "12")
+	s.setClock(16, 50)
 	s.press("f8", "enter")
-	if m := s.meeting(); m.Phase() != meeting.Ended {
+	if m := s.savedMeeting(); m.Phase() != meeting.Ended {
 		t.Fatalf("the meeting is %s", m.Phase())
 	}
 
-	s.press("f7", "t", "u", "n", "g", "enter", "end", "ctrl+a", "enter") // every paper, in every format
-	markdown, docx := s.exported("md"), wordsOf(t, s.exported("docx"))
-	told(t, "Markdown", string(read(t, markdown)))
-	told(t, "DOCX", docx)
-	s.counted(markdown, docx, 0, map[string]int{danSu: 9, keHoach: 11, quocTe: 10, hopTac: 4, khenThuong: 8})
-	s.counted(markdown, docx, 1, map[string]int{keHoach: 3, quocTe: 10, danSu: 8, khenThuong: 2})
+	s.press("f7", "t", "u", "n", "g", "enter", "end", "ctrl+a", "enter") // export every document in every format
+	markdown, docx := s.exportedMinutesPath("md"), docxText(t, s.exportedMinutesPath("docx"))
+	checkConferenceMinutes(t, "Markdown", string(readFile(t, markdown)))
+	checkConferenceMinutes(t, "DOCX", docx)
+	s.wantVoteCounts(markdown, docx, 0, map[string]int{danSu: 9, keHoach: 11, quocTe: 10, hopTac: 4, khenThuong: 8})
+	s.wantVoteCounts(markdown, docx, 1, map[string]int{keHoach: 3, quocTe: 10, danSu: 8, khenThuong: 2})
 }
 
-// told checks what the minutes say of the whole conference.
-func told(t *testing.T, paper, said string) {
+// checkConferenceMinutes checks that the text of the minutes has the main facts
+// of the conference. format is used in failure messages.
+func checkConferenceMinutes(t *testing.T, format, minutes string) {
 	t.Helper()
 	for _, want := range []string{
-		welcome, "có mặt 12", congNghe, "14 giờ 21", "xin rút", "Phong trào thi đua chưa đều.",
+		openingNote, "có mặt 12", congNghe, "14 giờ 21", "xin rút", "Phong trào thi đua chưa đều.",
 		"Đồng ý: 11; không đồng ý: 0; không ý kiến: 0", "Đồng ý: 10; không đồng ý: 01; không ý kiến: 01",
 		"phát ra: 12; thu về: 12; hợp lệ: 11; không hợp lệ: 01", "phát ra: 12; thu về: 12; hợp lệ: 12; không hợp lệ: 0",
 		"Bạch Quốc An", "Phan Anh Tuấn", "12 trên 13", "ngày 31 tháng 3 năm 2021", "16 giờ 50",
 		"04 đơn vị: " + strings.Join([]string{keHoach, quocTe, danSu, khenThuong}, "; "),
 		"02 đơn vị: " + quocTe + "; " + danSu,
 	} {
-		if !strings.Contains(said, want) {
-			t.Errorf("the minutes as %s do not say %q", paper, want)
+		if !strings.Contains(minutes, want) {
+			t.Errorf("the minutes as %s do not say %q", format, want)
 		}
 	}
 }
 
-func (s *secretary) present(n int) {
+// wantPresent checks that n of the 13 members are present, and that they form a
+// quorum.
+func (s *secretary) wantPresent(n int) {
 	s.t.Helper()
-	if q := s.meeting().Quorum(); q.Present != n || q.Members != 13 || !q.Met {
+	if q := s.savedMeeting().Quorum(); q.Present != n || q.Members != 13 || !q.Met {
 		s.t.Fatalf("quorum %+v\n%s", q, s.term.Screen())
 	}
 }
 
-// elected checks the last result, from most agreements to fewest, on the disk and on the screen.
-func (s *secretary) elected(want ...string) {
+// wantElected checks the winners of the last vote, in descending order of
+// votes, both in the database and on the screen.
+func (s *secretary) wantElected(want ...string) {
 	s.t.Helper()
-	m := s.meeting()
+	m := s.savedMeeting()
 	v := m.Rounds[len(m.Rounds)-1].Verdict
 	if !slices.Equal(v.Elected, want) || v.Status != tally.Decided || !v.Balanced {
 		s.t.Fatalf("elected %q, %s", v.Elected, v.Status)
@@ -241,25 +250,28 @@ func (s *secretary) elected(want ...string) {
 	s.term.Want(want...)
 }
 
-// exported finds the minutes of that kind, of which one must have been written.
-func (s *secretary) exported(extension string) string {
+// exportedMinutesPath returns the path of the exported minutes with the given
+// extension. It fails the test unless there is exactly one such file.
+func (s *secretary) exportedMinutesPath(extension string) string {
 	s.t.Helper()
-	found, err := filepath.Glob(filepath.Join(s.out, "*", "bien-ban-hoi-nghi."+extension))
+	found, err := filepath.Glob(filepath.Join(s.exportDir, "*", "bien-ban-hoi-nghi."+extension))
 	if err != nil || len(found) != 1 {
 		s.t.Fatalf("%q, %v\n%s", found, err, s.term.Screen())
 	}
 	return found[0]
 }
 
-// counted checks the votes for each name in one of the tables of results, in both forms of the minutes.
-func (s *secretary) counted(markdown, docx string, table int, want map[string]int) {
+// wantVoteCounts checks each candidate's votes in the results table with the
+// given index. markdown is the path of the Markdown minutes, and docx is the
+// text of the DOCX minutes.
+func (s *secretary) wantVoteCounts(markdown, docx string, table int, want map[string]int) {
 	s.t.Helper()
-	page := string(read(s.t, markdown))
-	heads := regexp.MustCompile(`(?m)^\|.*\| Đồng ý \|.*$`).FindAllStringIndex(page, -1)
-	if len(heads) <= table {
-		s.t.Fatalf("%d tables of results", len(heads))
+	page := string(readFile(s.t, markdown))
+	headers := regexp.MustCompile(`(?m)^\|.*\| Đồng ý \|.*$`).FindAllStringIndex(page, -1)
+	if len(headers) <= table {
+		s.t.Fatalf("%d tables of results", len(headers))
 	}
-	rows, _, _ := strings.Cut(page[heads[table][0]:], "\n\n")
+	rows, _, _ := strings.Cut(page[headers[table][0]:], "\n\n")
 	for name, votes := range want {
 		row := regexp.MustCompile(`(?m)^\| \d+ \| ` + regexp.QuoteMeta(name) + ` \| (\d+) \|`).FindStringSubmatch(rows)
 		if row == nil || row[1] != strconv.Itoa(votes) {
@@ -271,12 +283,12 @@ func (s *secretary) counted(markdown, docx string, table int, want map[string]in
 	}
 }
 
-func unit(m *meeting.Meeting, name string) *meeting.Unit {
+func memberNamed(m *meeting.Meeting, name string) *meeting.Unit {
 	i := slices.IndexFunc(m.Units, func(u *meeting.Unit) bool { return u.Name == name })
 	return m.Units[i]
 }
 
-func names(list []meeting.Candidate) []string {
+func candidateNames(list []meeting.Candidate) []string {
 	var out []string
 	for _, c := range list {
 		out = append(out, c.Name)
@@ -284,8 +296,9 @@ func names(list []meeting.Candidate) []string {
 	return out
 }
 
-// wordsOf gives what a DOCX says, without its markup; a paragraph is a line.
-func wordsOf(t *testing.T, path string) string {
+// docxText returns the text of the DOCX file at path, with one line for each
+// paragraph.
+func docxText(t *testing.T, path string) string {
 	t.Helper()
 	z, err := zip.OpenReader(path)
 	if err != nil {

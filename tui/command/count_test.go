@@ -9,8 +9,9 @@ import (
 	"testing"
 )
 
-// Every case that an independent program answered, through the command: what it prints, and whether the papers balance.
-func TestCountCases(t *testing.T) {
+// The expected results come from an independent program. The exit status must
+// show whether the numbers of ballot papers balance.
+func TestCount_MatchesReferenceResults(t *testing.T) {
 	t.Parallel()
 	rules, err := filepath.Glob("../../data/ballots/testdata/count/*.rule.json")
 	if err != nil || len(rules) != 60 {
@@ -19,20 +20,21 @@ func TestCountCases(t *testing.T) {
 	statuses := map[int]int{}
 	for _, rule := range rules {
 		stem := strings.TrimSuffix(rule, ".rule.json")
-		out, status := thuky(t, "count", stem+".csv", "--rule", rule, "--json")
+		out, status := runThuky(t, "count", stem+".csv", "--rule", rule, "--json")
 		var got, want map[string]any
-		if err := errors.Join(json.Unmarshal([]byte(out), &got), json.Unmarshal(read(t, stem+".want.json"), &want)); err != nil {
+		wantJSON := readFile(t, stem+".want.json")
+		if err := errors.Join(json.Unmarshal([]byte(out), &got), json.Unmarshal(wantJSON, &want)); err != nil {
 			t.Fatalf("%s: %v", stem, err)
 		}
 		if !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: got\n%v\nwant\n%v", stem, got, want)
 		}
-		if wantStatus := map[any]int{true: exitDone, false: exitNotHeld}[want["balanced"]]; status != wantStatus {
+		if wantStatus := map[any]int{true: exitOK, false: exitCheckFailed}[want["balanced"]]; status != wantStatus {
 			t.Errorf("%s: exit status %d, want %d", stem, status, wantStatus)
 		}
 		statuses[status]++
 	}
-	if statuses[exitDone] == 0 || statuses[exitNotHeld] == 0 {
+	if statuses[exitOK] == 0 || statuses[exitCheckFailed] == 0 {
 		t.Errorf("only one kind of case: %v", statuses)
 	}
 }

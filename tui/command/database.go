@@ -12,16 +12,20 @@ import (
 	"thuky/tui"
 )
 
-// path is where the database is that --db names, or the user's own where it names none.
-func (p *program) path() (string, error) {
+// databasePath returns the value of --db, or the path of the user's default
+// database if the flag is not set.
+func (p *program) databasePath() (string, error) {
 	if p.db != "" {
 		return p.db, nil
 	}
 	return place.DefaultPath()
 }
 
-// open opens the database at path for what is to be done with it. Once it is closed again, it shows what a screen has asked for.
-func (p *program) open(path string, do func(data.Keeper) (tui.Next, error)) error {
+// withDatabase opens the database at path for writing, calls do and closes the
+// database. If do asks for the demo or for the user's own meetings,
+// withDatabase then opens those. If the database is damaged, it salvages the
+// readable records and returns an error that says where they are.
+func (p *program) withDatabase(path string, do func(data.Keeper) (tui.Next, error)) error {
 	keeper, err := data.OpenKeeper(path)
 	if err != nil {
 		return backup.Rescue(err)
@@ -31,56 +35,63 @@ func (p *program) open(path string, do func(data.Keeper) (tui.Next, error)) erro
 	case err != nil:
 		return err
 	case next == tui.OpenDemo:
-		return p.openDemo("", p.firstDemo()) // not among the user's own meetings
+		return p.openDemo("", p.defaultDemo()) // in the scratch database, apart from the user's meetings
 	case next == tui.OpenOwn:
-		return p.openOwn(func(own data.Keeper) (tui.Next, error) { return p.screen(own, tui.Options{}) })
+		return p.withUserDatabase(func(own data.Keeper) (tui.Next, error) { return p.runUI(own, tui.Options{}) })
 	}
 	return nil
 }
 
-// openOwn opens the user's own database, whose meetings may tell that she speaks Vietnamese. Of the one that needs no --db that
-// is kept, for the commands that speak before any database is open.
-func (p *program) openOwn(do func(data.Keeper) (tui.Next, error)) error {
-	path, err := p.path()
+// withUserDatabase calls withDatabase for the path that databasePath returns.
+//
+// If the language was guessed from the system and the database has a Vietnamese
+// meeting, it switches to Vietnamese. For the default database it also saves
+// that language, because some commands print before they open a database.
+func (p *program) withUserDatabase(do func(data.Keeper) (tui.Next, error)) error {
+	path, err := p.databasePath()
 	if err != nil {
 		return err
 	}
-	return p.open(path, func(keeper data.Keeper) (tui.Next, error) {
-		if p.guessed && keeper.Vietnamese() {
+	return p.withDatabase(path, func(keeper data.Keeper) (tui.Next, error) {
+		if p.langGuessed && keeper.Vietnamese() {
 			p.lang = lang.Vietnamese
 			if p.db == "" {
-				p.kept.Lang = p.lang.String()
-				_ = p.kept.Save() // else they tell it again the next time
+				p.prefs.Lang = p.lang.String()
+				_ = p.prefs.Save() // on failure, the next run infers the language again
 			}
 		}
 		return do(keeper)
 	})
 }
 
-// read opens a database for reading, through the running program where one holds it, and finds the meeting.
-func (p *program) read(args []string, do func(from data.Source, id string) error) error {
-	return p.source(func(from data.Source) error {
-		id, err := data.Find(from, cmp.Or(append(args, "")...))
+// withMeeting opens the database for reading and calls do with the ID of the
+// meeting that args[0] identifies. args may be empty if there is only one
+// meeting.
+func (p *program) withMeeting(args []string, do func(source data.Source, id string) error) error {
+	return p.withSource(func(source data.Source) error {
+		id, err := data.Find(source, cmp.Or(append(args, "")...))
 		if err != nil {
 			return err
 		}
-		return do(from, id)
+		return do(source, id)
 	})
 }
 
-func (p *program) source(do func(data.Source) error) error {
-	path, err := p.path()
+// withSource opens the database for reading, calls do and closes the database.
+// If a running program has the database open, it reads through that program.
+func (p *program) withSource(do func(data.Source) error) error {
+	path, err := p.databasePath()
 	if err != nil {
 		return err
 	}
-	from, closer, err := data.OpenSource(path)
+	source, closer, err := data.OpenSource(path)
 	if err != nil {
 		return err
 	}
-	if store, ok := from.(*data.Store); ok { // what is read may not be all there was
+	if store, ok := source.(*data.Store); ok { // warn if the file may have lost data
 		for _, w := range store.Warnings() {
-			fmt.Fprintln(p.errOut, p.sentence(w))
+			fmt.Fprintln(p.errOut, p.errorMessage(w))
 		}
 	}
-	return errors.Join(do(from), closer.Close())
+	return errors.Join(do(source), closer.Close())
 }

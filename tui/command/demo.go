@@ -10,43 +10,50 @@ import (
 	"thuky/tui"
 )
 
-// trial is which demo is wanted, and from where on.
-type trial struct {
-	kind            string // empty: on a terminal both are offered, elsewhere it is the conference
-	finished, again bool
+// demoOptions holds the flags of the demo command.
+type demoOptions struct {
+	// kind selects a demo. If it is empty, a terminal offers both demos, and
+	// without a terminal the conference is used.
+	kind     string
+	finished bool // load the meeting as it was when it closed
+	again    bool // discard any progress and start again
 }
 
-func (p *program) demo() *cobra.Command {
-	var wanted trial
+// demoCommand returns the command that opens a sample meeting.
+func (p *program) demoCommand() *cobra.Command {
+	var flags demoOptions
 	c := &cobra.Command{
 		Use: "demo",
-		Short: p.word(lang.Text{
+		Short: p.translate(lang.Text{
 			"Một hội nghị để xem thử, trong cơ sở dữ liệu riêng", "A meeting to try, in a database of its own",
 		}),
-		Long: p.word(lang.Text{
+		Long: p.translate(lang.Text{
 			"Cho chọn hội nghị năm 2020 của một cụm thi đua, hoặc đại hội thường niên của một câu lạc bộ (tiếng Anh);\n" +
 				"cuộc nào đang dở thì tiếp tục. Không có terminal thì chỉ lập cơ sở dữ liệu, in đường dẫn và mã hội nghị.",
 			"Offers the annual meeting of a club and a Vietnamese conference of 2020, or goes on with the one that is running.\n" +
 				"Without a terminal it only makes the database, with the conference unless --kind is given, and prints its path and the meeting's id.",
 		}),
 		Example: "thuky demo\nthuky demo --kind annual\nthuky --db demo.db demo --finished",
-		Args:    arguments(0, 0),
-		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, wanted) },
+		Args:    argsBetween(0, 0),
+		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, flags) },
 	}
-	c.Flags().StringVar(&wanted.kind, "kind", "", p.word(lang.Text{
+	c.Flags().StringVar(&flags.kind, "kind", "", p.translate(lang.Text{
 		"mở ngay bản này; --again và --finished không đụng đến bản kia",
 		"open this one at once; --again and --finished leave the other alone",
 	}))
-	choices(c, "kind", demo.Kinds(p.lang))
-	c.Flags().BoolVar(&wanted.finished, "finished", false,
-		p.word(lang.Text{"hội nghị đã kết thúc", "the meeting when it was over"}))
-	c.Flags().BoolVar(&wanted.again, "again", false, p.word(lang.Text{"làm lại từ đầu", "from the beginning again"}))
+	setFlagChoices(c, "kind", demo.Kinds(p.lang))
+	c.Flags().BoolVar(&flags.finished, "finished", false,
+		p.translate(lang.Text{"hội nghị đã kết thúc", "the meeting when it was over"}))
+	c.Flags().BoolVar(&flags.again, "again", false,
+		p.translate(lang.Text{"làm lại từ đầu", "from the beginning again"}))
 	return c
 }
 
-// openDemo opens a demo in the database at path, or in the scratch one where path is empty: from there the way leads back to the
-// user's own meetings.
-func (p *program) openDemo(path string, wanted trial) error {
+// openDemo opens a demo in the database at path. If path is empty, it uses the
+// scratch database, and the user interface offers a way back to the user's own
+// meetings. Without a terminal, it only imports the demo and prints its
+// location.
+func (p *program) openDemo(path string, choice demoOptions) error {
 	opts := tui.Options{Demo: path == ""}
 	if opts.Demo {
 		var err error
@@ -54,45 +61,49 @@ func (p *program) openDemo(path string, wanted trial) error {
 			return err
 		}
 	}
-	return p.open(path, func(keeper data.Keeper) (tui.Next, error) {
-		if !onTerminal() {
-			record := demo.Of(wanted.kind, p.lang)
-			err := wanted.setUp(keeper, record)
+	return p.withDatabase(path, func(keeper data.Keeper) (tui.Next, error) {
+		if !hasTerminal() {
+			record := demo.Of(choice.kind, p.lang)
+			err := choice.importDemo(keeper, record)
 			if err == nil {
-				p.out.line(keeper.Path(), string(record))
+				p.out.printLine(keeper.Path(), string(record))
 			}
 			return tui.Quit, err
 		}
-		return p.showDemo(keeper, opts, wanted)
+		return p.runDemoUI(keeper, opts, choice)
 	})
 }
 
-// showDemo shows the demos in the language of the console, which may be another when they are asked for again.
-func (p *program) showDemo(keeper data.Keeper, opts tui.Options, wanted trial) (tui.Next, error) {
-	opts, err := wanted.offer(keeper, opts, p.lang)
+// runDemoUI runs the user interface on the demos in the current language. If
+// the user asks for the demo again, it starts over, because the language may
+// have changed.
+func (p *program) runDemoUI(keeper data.Keeper, opts tui.Options, choice demoOptions) (tui.Next, error) {
+	opts, err := choice.prepareDemos(keeper, opts, p.lang)
 	if err != nil {
 		return tui.Quit, err
 	}
-	next, err := p.screen(keeper, opts)
+	next, err := p.runUI(keeper, opts)
 	if err != nil || next != tui.OpenDemo {
 		return next, err
 	}
-	return p.showDemo(keeper, opts, p.firstDemo())
+	return p.runDemoUI(keeper, opts, p.defaultDemo())
 }
 
-// firstDemo is the one that a newcomer is shown by one key.
-func (p *program) firstDemo() trial { return trial{kind: demo.Kinds(p.lang)[0]} }
+// defaultDemo returns the options for the demo that the start screen opens with
+// one key.
+func (p *program) defaultDemo() demoOptions { return demoOptions{kind: demo.Kinds(p.lang)[0]} }
 
-// offer has the screen open the demo that is wanted; where none is named, list both.
-func (t trial) offer(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Options, error) {
+// prepareDemos imports the selected demo and returns opts set up to open it. If
+// no demo is selected, it imports both and sets opts up to list them.
+func (d demoOptions) prepareDemos(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Options, error) {
 	kinds := demo.Kinds(l)
 	opts.Meeting, opts.Offered = "", nil
-	if t.kind != "" {
-		kinds, opts.Meeting = []string{t.kind}, string(demo.Of(t.kind, l))
+	if d.kind != "" {
+		kinds, opts.Meeting = []string{d.kind}, string(demo.Of(d.kind, l))
 	}
 	for _, kind := range kinds {
 		record := demo.Of(kind, l)
-		if err := t.setUp(keeper, record); err != nil {
+		if err := d.importDemo(keeper, record); err != nil {
 			return opts, err
 		}
 		opts.Offered = append(opts.Offered, string(record))
@@ -100,14 +111,15 @@ func (t trial) offer(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Opt
 	return opts, nil
 }
 
-// setUp puts a demo into the database: one that is there stays, unless it is to be made again, or finished.
-func (t trial) setUp(keeper data.Keeper, record demo.Record) error {
+// importDemo saves record in the database. It replaces an existing copy only if
+// d.finished or d.again is set.
+func (d demoOptions) importDemo(keeper data.Keeper, record demo.Record) error {
 	events, err := record.Planned()
-	if t.finished {
+	if d.finished {
 		events, err = record.Finished()
 	}
 	if err != nil {
 		return err
 	}
-	return keeper.Put(string(record), events, t.finished || t.again)
+	return keeper.Put(string(record), events, d.finished || d.again)
 }

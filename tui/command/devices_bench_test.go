@@ -22,91 +22,98 @@ import (
 	"thuky/tui/internal/teatest"
 )
 
-// audience are browsers that read the page's stream as fast as it comes.
+// An audience is a group of simulated browsers that read the room page's stream
+// as fast as it arrives.
 type audience struct {
-	size    int
-	leave   context.CancelFunc
-	reading sync.WaitGroup
-	seated  chan error
-	marks   chan mark
+	size      int
+	cancel    context.CancelFunc
+	readers   sync.WaitGroup
+	connected chan error
+	updates   chan pageUpdate
 }
 
-// mark is how the roll says to one of them whether a unit is there.
-type mark struct {
-	sign string
-	at   time.Time
+// A pageUpdate records when a browser received an attendance figure.
+type pageUpdate struct {
+	attendance string
+	at         time.Time
 }
 
-const here, gone = "13 trên 13", "12 trên 13"
+const allPresent, oneAbsent = "13 trên 13", "12 trên 13"
 
-// gather returns when all of them have the picture.
-func gather(b *testing.B, address string, size int) *audience {
+// connectAudience connects size browsers to address and waits until each has
+// received the first picture.
+func connectAudience(b *testing.B, address string, size int) *audience {
 	b.Helper()
-	ctx, leave := context.WithCancel(b.Context())
-	a := &audience{size: size, leave: leave, seated: make(chan error, size), marks: make(chan mark, size)}
+	ctx, cancel := context.WithCancel(b.Context())
+	a := &audience{size: size, cancel: cancel, connected: make(chan error, size), updates: make(chan pageUpdate, size)}
 	for range size {
-		a.reading.Go(func() { a.watch(ctx, address+"/picture") })
+		a.readers.Go(func() { a.readStream(ctx, address+"/picture") })
 	}
 	for range size {
-		if err := <-a.seated; err != nil {
+		if err := <-a.connected; err != nil {
 			b.Fatal(err)
 		}
 	}
 	return a
 }
 
-// watch is one of them, until it leaves.
-func (a *audience) watch(ctx context.Context, address string) {
-	question, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+// readStream acts as one browser until ctx ends.
+func (a *audience) readStream(ctx context.Context, address string) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
-		a.seated <- err
+		a.connected <- err
 		return
 	}
-	answer, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(question)
+	response, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(request)
 	if err != nil {
-		a.seated <- err
+		a.connected <- err
 		return
 	}
-	defer func() { _ = answer.Body.Close() }()
-	lines := bufio.NewReaderSize(answer.Body, 64<<10)
+	defer func() { _ = response.Body.Close() }()
+	lines := bufio.NewReaderSize(response.Body, 64<<10)
 	_, err = lines.ReadSlice('\n')
-	for a.seated <- err; err == nil; {
+	a.connected <- err
+	for err == nil {
 		var line []byte
 		line, err = lines.ReadSlice('\n')
-		for _, sign := range []string{here, gone} {
-			if bytes.Contains(line, []byte(sign)) {
-				a.marks <- mark{sign, time.Now()}
+		for _, attendance := range []string{allPresent, oneAbsent} {
+			if bytes.Contains(line, []byte(attendance)) {
+				a.updates <- pageUpdate{attendance, time.Now()}
 			}
 		}
 	}
 }
 
-// all is when the last of them had a mark.
-func (a *audience) all(b *testing.B, sign string) (last time.Time) {
+// awaitUpdate waits until every browser has received the attendance figure, and
+// returns the time at which the last one did.
+func (a *audience) awaitUpdate(b *testing.B, attendance string) (last time.Time) {
 	b.Helper()
-	late := time.After(15 * time.Second)
+	timeout := time.After(15 * time.Second)
 	for range a.size {
 		select {
-		case m := <-a.marks:
-			if m.sign != sign {
-				b.Fatalf("a browser has %s, not %s", m.sign, sign)
+		case m := <-a.updates:
+			if m.attendance != attendance {
+				b.Fatalf("a browser has %s, not %s", m.attendance, attendance)
 			}
 			if m.at.After(last) {
 				last = m.at
 			}
-		case <-late:
-			b.Fatalf("a browser does not get %s", sign)
+		case <-timeout:
+			b.Fatalf("a browser does not get %s", attendance)
 		}
 	}
 	return last
 }
 
-// BenchmarkAKeyBesideBrowsers has the secretary mark a unit as gone, and take that back, while nobody and while 200 browsers watch, in
-// turn. It measures how long a key takes until its event is on the disk ("saved"), until the console is drawn anew as well ("drawn"), and
-// until the last of the browsers, which run in this process too, has the new picture.
-func BenchmarkAKeyBesideBrowsers(b *testing.B) {
+// BenchmarkKeyPressWithBrowsers marks a member absent and present again,
+// alternately with no browsers and with 200 connected. It measures the time
+// from the key press until the event is on disk ("saved"), until the screen is
+// redrawn ("drawn"), and until the last browser has the new picture. The
+// browsers run in the same process.
+func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 	const browsers, turns, keys = 200, 5, 10
-	const pace = 60 * time.Millisecond // no hand is faster, and no browser is still held back by the picture before
+	// Nobody types faster than this, and it lets the browsers finish the previous picture.
+	const pace = 60 * time.Millisecond
 	store, err := data.Open(filepath.Join(b.TempDir(), "thuky.db"))
 	if err != nil {
 		b.Fatal(err)
@@ -116,18 +123,18 @@ func BenchmarkAKeyBesideBrowsers(b *testing.B) {
 	if err := errors.Join(err, store.Put(demo.ID, events, false)); err != nil {
 		b.Fatal(err)
 	}
-	served, err := live.Serve(store)
+	liveServer, err := live.Serve(store)
 	if err != nil {
 		b.Skip("this system has no sockets: ", err)
 	}
-	b.Cleanup(func() { _ = served.Close() })
-	var clock atomic.Int64 // a second a key: a key that comes faster is held down
+	b.Cleanup(func() { _ = liveServer.Close() })
+	var clock atomic.Int64 // advances a second per key, because faster keys count as auto-repeat
 	clock.Store(time.Now().Unix())
-	desk := data.Backend{Keeper: backup.Keep(store), Out: b.TempDir()}
-	opts := tui.Options{Meeting: demo.ID, Now: func() time.Time { return time.Unix(clock.Load(), 0) }, Hall: served}
-	server := devices.Serve(desk, &opts, filepath.Join(b.TempDir(), "key"))
+	backend := data.Backend{Keeper: backup.Keep(store), Out: b.TempDir()}
+	opts := tui.Options{Meeting: demo.ID, Now: func() time.Time { return time.Unix(clock.Load(), 0) }, Hall: liveServer}
+	server := devices.Serve(backend, &opts, filepath.Join(b.TempDir(), "key"))
 	b.Cleanup(func() { <-server.Close() })
-	app, err := tui.New(desk, opts)
+	app, err := tui.New(backend, opts)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -145,14 +152,14 @@ func BenchmarkAKeyBesideBrowsers(b *testing.B) {
 	term.Type("chi may nay")
 	press("enter")
 	term.Await("http://127.0.0.1:")
-	press("esc", "1", "home", "enter", "enter", "2", "ctrl+a", "end") // the roll is called, and all are there
+	press("esc", "1", "home", "enter", "enter", "2", "ctrl+a", "end") // start the roll call and mark everyone present
 
 	took := map[string][]time.Duration{}
-	round := func(beside string, a *audience) {
+	measure := func(label string, a *audience) {
 		for i := range keys {
-			key, sign := "-", gone
+			key, attendance := "-", oneAbsent
 			if i%2 == 1 {
-				key, sign = "space", here
+				key, attendance = "space", allPresent
 			}
 			before, _ := store.Head(demo.ID)
 			time.Sleep(pace)
@@ -164,22 +171,21 @@ func BenchmarkAKeyBesideBrowsers(b *testing.B) {
 			if head, err := store.Head(demo.ID); err != nil || head.Seq != before.Seq+1 {
 				b.Fatalf("event %d follows %d, %v\n%s", head.Seq, before.Seq, err, term.Screen())
 			}
-			took["saved-"+beside], took["drawn-"+beside] = append(took["saved-"+beside], saved), append(took["drawn-"+
-				beside],
-				drawn)
+			took["saved-"+label] = append(took["saved-"+label], saved)
+			took["drawn-"+label] = append(took["drawn-"+label], drawn)
 			if a != nil {
-				took["last-browser"] = append(took["last-browser"], a.all(b, sign).Sub(begun))
+				took["last-browser"] = append(took["last-browser"], a.awaitUpdate(b, attendance).Sub(begun))
 			}
 		}
 	}
 	for b.Loop() {
 		for range turns {
-			round("alone", nil)
-			time.Sleep(pace) // the page shows the last key
-			a := gather(b, server.Address(), browsers)
-			round("beside-200", a)
-			a.leave()
-			a.reading.Wait()
+			measure("alone", nil)
+			time.Sleep(pace) // let the page catch up with the last key
+			a := connectAudience(b, server.Address(), browsers)
+			measure("beside-200", a)
+			a.cancel()
+			a.readers.Wait()
 		}
 	}
 	median := func(what string) float64 {

@@ -28,89 +28,96 @@ import (
 	"thuky/meeting/seeded"
 )
 
-// TestTheManualSetsAClusterUp types the commands of the cluster's manual on four clean machines, each a folder and an address of the
-// loopback. The servers are Debian's, started as its unit says and as its user.
-func TestTheManualSetsAClusterUp(t *testing.T) {
+// TestEtcdManual_SetsUpCluster runs the commands of the etcd manual on four
+// simulated machines, each with its own folder and loopback address. The
+// servers are Debian's, started with the settings and user of its systemd unit.
+func TestEtcdManual_SetsUpCluster(t *testing.T) {
 	if !*seeded.Long {
 		t.Skip("with -long")
 	}
-	runtime.LockOSThread() // the servers end with the thread that started them
-	s := newSite(t)
-	manual := string(read(t, "../docs/etcd.md"))
+	runtime.LockOSThread() // the servers are killed when the thread that started them exits
+	s := newTestNetwork(t)
+	manual := string(readFile(t, "../docs/etcd.md"))
 	var address, config, makeRoom string
 	for _, block := range regexp.MustCompile("(?ms)^```(.*?)\n(.*?)^```$").FindAllStringSubmatch(manual, -1) {
-		switch where, text := block[1], block[2]; {
-		case where == "":
-			address = strings.Fields(s.yours.mapped(text))[2]
-		case where == "toml etcd.toml":
-			config = s.yours.mapped(text)
+		switch label, text := block[1], block[2]; {
+		case label == "":
+			address = strings.Fields(s.admin.localize(text))[2]
+		case label == "toml etcd.toml":
+			config = s.admin.localize(text)
 		case strings.Contains(text, "defrag"):
 			makeRoom = text
-		case where == "sh yours":
-			s.yours.types(text)
-		case where == "sh server":
+		case label == "sh yours":
+			s.admin.runShellBlock(text)
+		case label == "sh server":
 			for i, server := range s.servers {
-				server.types(strings.Replace(text, "me=10.0.0.1", fmt.Sprint("me=10.0.0.", i+1), 1))
+				server.runShellBlock(strings.Replace(text, "me=10.0.0.1", fmt.Sprint("me=10.0.0.", i+1), 1))
 			}
-			s.await()
+			s.awaitServers()
 		default:
-			t.Fatalf("nobody types this: %s", block[0])
+			t.Fatalf("the test does not know where to run this block: %s", block[0])
 		}
 	}
-	// Debian's unit does not wait for the network, and does not try again where etcd cannot listen.
+	// Debian's unit does not wait for the network, and does not retry if etcd
+	// cannot listen.
 	if own := regexp.MustCompile(`LISTEN_\w+=https://[^0].*`).FindString(manual); own != "" {
-		t.Errorf("at boot this address may not be there yet: %s", own)
+		t.Errorf("this address may not be available yet at boot: %s", own)
 	}
 
 	local, archive := filepath.Join(t.TempDir(), "demo.db"), filepath.Join(t.TempDir(), "demo.jsonl")
-	thuky(t, "--db", local, "demo", "--finished")
-	thuky(t, "--db", local, "archive", "--out", archive)
-	answers := func(status int, want string, args ...string) {
+	runThuky(t, "--db", local, "demo", "--finished")
+	runThuky(t, "--db", local, "archive", "--out", archive)
+	wantOutput := func(status int, want string, args ...string) {
 		t.Helper()
-		var said strings.Builder
-		got := Run(append([]string{"--lang", "en", "--db", address}, args...), &said, &said)
-		if got != status || !strings.Contains(said.String(), want) {
-			t.Fatalf("thuky %q: exit status %d, %s", args, got, said.String())
+		var output strings.Builder
+		got := Run(append([]string{"--lang", "en", "--db", address}, args...), &output, &output)
+		if got != status || !strings.Contains(output.String(), want) {
+			t.Fatalf("thuky %q: exit status %d, %s", args, got, output.String())
 		}
 	}
-	s.secretary(regexp.MustCompile(`(?m)^(user|password).*`).ReplaceAllString(config, ""))
-	answers(exitFailed, "password", "list")
-	s.secretary(config)
-	answers(exitDone, "", "restore", archive)
-	answers(exitDone, demo.ID, "list")
+	s.configureClient(regexp.MustCompile(`(?m)^(user|password).*`).ReplaceAllString(config, ""))
+	wantOutput(exitFailed, "password", "list")
+	s.configureClient(config)
+	wantOutput(exitOK, "", "restore", archive)
+	wantOutput(exitOK, demo.ID, "list")
 
 	for _, server := range s.servers {
-		server.stop() // the power is cut
+		server.stopService() // simulate a power cut
 	}
 	for _, server := range s.servers {
-		server.start()
+		server.startService()
 	}
-	s.await()
-	answers(exitDone, "", "verify", demo.ID)
-	answers(exitDone, "", "new", "--after", demo.ID, "--yes")
-	answers(exitDone, "2021", "list")
+	s.awaitServers()
+	wantOutput(exitOK, "", "verify", demo.ID)
+	wantOutput(exitOK, "", "new", "--after", demo.ID, "--yes")
+	wantOutput(exitOK, "2021", "list")
 
 	const waste = 8 << 20 // bytes
-	s.fill(waste)
-	answers(exitFailed, "full", "new", "--after", demo.ID, "--yes")
-	s.yours.types(makeRoom)
+	s.fillCluster(waste)
+	wantOutput(exitFailed, "full", "new", "--after", demo.ID, "--yes")
+	s.admin.runShellBlock(makeRoom)
 	for _, server := range s.servers {
 		file, err := os.Stat(filepath.Join(server.root, "var/lib/etcd/thuky/member/snap/db"))
-		if fixture.Must(t, err); file.Size() > waste/2 {
+		fixture.Must(t, err)
+		if file.Size() > waste/2 {
 			t.Errorf("%s still has %d bytes", server.address, file.Size())
 		}
 	}
-	answers(exitDone, "", "new", "--after", demo.ID, "--yes")
-	answers(exitDone, "", "verify", demo.ID)
+	wantOutput(exitOK, "", "new", "--after", demo.ID, "--yes")
+	wantOutput(exitOK, "", "verify", demo.ID)
 }
 
-// standIns are the programs that would change this machine or reach another. They leave it to the test to start a service, as the
-// package's postinst and systemctl would. etcdctl is the real one, but never asks at its default address.
-var standIns = map[string]string{
-	"sudo":      `exec "$@"`,
-	"systemctl": `[ "$*" = "restart --no-block etcd" ]; touch "$ROOT/start"`, // without --no-block the first waits for a majority
+// fakePrograms holds shell scripts that replace the programs which would change
+// this machine or contact another. Where the package's postinst or systemctl
+// would start the service, they create the file "start" for the test to act on.
+// The etcdctl script runs the real program, but never with its default address.
+var fakePrograms = map[string]string{
+	"sudo": `exec "$@"`,
+	// Without --no-block, the first server would wait for a majority.
+	"systemctl": `[ "$*" = "restart --no-block etcd" ]; touch "$ROOT/start"`,
 	"scp":       `to=${!#}; cp "${@:1:$#-1}" "$ROOT/../${to%:}/home"`,
-	"etcdctl":   `grep -qw etcd-client "$ROOT/installed"; [[ $ETCDCTL_ENDPOINTS = https://127.* ]]; exec /usr/bin/etcdctl "$@"`,
+	"etcdctl": `grep -qw etcd-client "$ROOT/installed"; [[ $ETCDCTL_ENDPOINTS = https://127.* ]]
+		exec /usr/bin/etcdctl "$@"`,
 	"apt": `echo "$@" >>"$ROOT/installed"
 		[[ $* = *etcd-server* ]] || exit 0
 		mkdir -p "$ROOT/etc/default" "$ROOT/var/lib"
@@ -118,49 +125,53 @@ var standIns = map[string]string{
 		touch "$ROOT/etc/default/etcd" "$ROOT/start"`,
 }
 
-// site is the machines of the manual.
-type site struct {
-	t            *testing.T
-	bin, unit    string
-	client, peer string // the ports, with their colon
-	yours        *debian
-	servers      []*debian
+// A testNetwork simulates the machines in the etcd manual.
+type testNetwork struct {
+	t                    *testing.T
+	bin                  string      // the folder of fakePrograms
+	unit                 string      // the text of etcd's systemd unit
+	clientPort, peerPort string      // each with a leading colon
+	admin                *debianHost // the computer that the manual calls "yours"
+	servers              []*debianHost
 }
 
-// debian is one of them.
-type debian struct {
-	*site
+// A debianHost is one simulated machine, with its files under root.
+type debianHost struct {
+	*testNetwork
 	root, address string
 	service       *exec.Cmd
 	log           *serviceLog
 }
 
-func newSite(t *testing.T) *site {
+func newTestNetwork(t *testing.T) *testNetwork {
 	t.Helper()
 	unit, err := os.ReadFile("/lib/systemd/system/etcd.service")
-	if _, client := os.Stat("/usr/bin/etcdctl"); err != nil || client != nil || os.Getuid() != 0 {
+	if _, clientErr := os.Stat("/usr/bin/etcdctl"); err != nil || clientErr != nil || os.Getuid() != 0 {
 		t.Skip("as root on Debian, after apt install etcd-server etcd-client openssl")
 	}
 	dir := t.TempDir()
-	for _, open := range []string{filepath.Dir(dir), dir} { // to the user of the service
+	for _, open := range []string{filepath.Dir(dir), dir} { // the service's user must be able to enter them
 		fixture.Must(t, os.Chmod(open, 0o711))
 	}
-	s := &site{t: t, bin: t.TempDir(), unit: string(unit), client: freePort(15000), peer: freePort(23000)}
-	for name, script := range standIns {
+	s := &testNetwork{
+		t: t, bin: t.TempDir(), unit: string(unit), clientPort: freePort(15000), peerPort: freePort(23000),
+	}
+	for name, script := range fakePrograms {
 		fixture.Must(t, os.WriteFile(filepath.Join(s.bin, name), []byte("#!/bin/bash -eu\n"+script+"\n"), 0o700))
 	}
 	for i := range 4 {
-		d := &debian{site: s, address: fmt.Sprint("127.0.0.", i+1)}
+		d := &debianHost{testNetwork: s, address: fmt.Sprint("127.0.0.", i+1)}
 		d.root = filepath.Join(dir, d.address)
 		fixture.Must(t, os.MkdirAll(filepath.Join(d.root, "home"), 0o755))
-		t.Cleanup(d.stop)
+		t.Cleanup(d.stopService)
 		s.servers = append(s.servers, d)
 	}
-	s.servers, s.yours = s.servers[:3], s.servers[3]
+	s.servers, s.admin = s.servers[:3], s.servers[3]
 	return s
 }
 
-// freePort is below those that the system gives to connections that go out.
+// freePort returns a free port, with a leading colon, among the 8,000 that
+// start at from. These should be below the range of ephemeral ports.
 func freePort(from int) string {
 	for {
 		port := fmt.Sprint(":", from+rand.IntN(8000))
@@ -170,57 +181,63 @@ func freePort(from int) string {
 	}
 }
 
-// mapped is text of the manual or the unit with this machine's folders and addresses. It lets no others through.
-func (d *debian) mapped(text string) string {
+// localize replaces the paths and addresses in text, which comes from the
+// manual or the unit, with those of d. It fails the test if any other path or
+// address remains.
+func (d *debianHost) localize(text string) string {
 	d.t.Helper()
 	mapped := strings.NewReplacer("/etc/", d.root+"/etc/", "/var/", d.root+"/var/",
-		"10.0.0.", "127.0.0.", "//0.0.0.0", "//"+d.address, ":2379", d.client, ":2380", d.peer).Replace(text)
-	for _, m := range regexp.MustCompile(`[\s=<>"'](/\w+/\S*)|(\d+(?:\.\d+){3}|localhost)`).FindAllStringSubmatch(mapped, -1) {
+		"10.0.0.", "127.0.0.", "//0.0.0.0", "//"+d.address, ":2379", d.clientPort, ":2380", d.peerPort).Replace(text)
+	pathOrHost := regexp.MustCompile(`[\s=<>"'](/\w+/\S*)|(\d+(?:\.\d+){3}|localhost)`)
+	for _, m := range pathOrHost.FindAllStringSubmatch(mapped, -1) {
 		if !strings.HasPrefix(m[1], d.root) && !strings.HasPrefix(m[2], "127.0.0.") {
-			d.t.Fatalf("%s is not the test's own", m[0])
+			d.t.Fatalf("%s is outside the test's folders and addresses", m[0])
 		}
 	}
 	return mapped
 }
 
-// types has a new shell run a block, each line of which must succeed: bash -e alone overlooks what fails before an &&.
-func (d *debian) types(block string) {
+// runShellBlock runs block in a new shell, and restarts the service if the
+// block asked for that. Every command must succeed, so it splits && lists, in
+// which bash -e ignores a failure.
+func (d *debianHost) runShellBlock(block string) {
 	d.t.Helper()
-	shell := exec.Command("bash", "-euo", "pipefail", "-c", strings.ReplaceAll(d.mapped(block), " && ", "; "))
+	shell := exec.Command("bash", "-euo", "pipefail", "-c", strings.ReplaceAll(d.localize(block), " && ", "; "))
 	shell.Dir = filepath.Join(d.root, "home")
 	shell.Env = []string{"PATH=" + d.bin + ":/usr/bin:/bin", "HOME=" + shell.Dir, "ROOT=" + d.root}
-	if said, err := shell.CombinedOutput(); err != nil {
-		d.t.Fatalf("on %s:\n%s\n%s%v", d.address, block, said, err)
+	if output, err := shell.CombinedOutput(); err != nil {
+		d.t.Fatalf("on %s:\n%s\n%s%v", d.address, block, output, err)
 	}
 	if os.Remove(filepath.Join(d.root, "start")) == nil {
-		d.stop()
-		d.start()
+		d.stopService()
+		d.startService()
 	}
 }
 
-// says is what the unit has for a key.
-func (d *debian) says(key string) (values []string) {
+// unitValues returns the values of key in the systemd unit.
+func (d *debianHost) unitValues(key string) (values []string) {
 	for _, m := range regexp.MustCompile(`(?m)^`+key+`=-?(.*)`).FindAllStringSubmatch(d.unit, -1) {
 		values = append(values, strings.NewReplacer("%H", "debian", "%p", "etcd").Replace(m[1]))
 	}
 	return values
 }
 
-// start starts the service as the unit says. The addresses come first, in the place of etcd's own defaults.
-func (d *debian) start() {
+// startService starts etcd as the systemd unit specifies. It first sets the
+// host's own addresses, so that etcd never uses its default ones.
+func (d *debianHost) startService() {
 	d.t.Helper()
-	env := d.mapped(`ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379 ETCD_ADVERTISE_CLIENT_URLS=http://0.0.0.0:2379
+	env := d.localize(`ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379 ETCD_ADVERTISE_CLIENT_URLS=http://0.0.0.0:2379
 		ETCD_LISTEN_PEER_URLS=http://0.0.0.0:2380 ETCD_INITIAL_ADVERTISE_PEER_URLS=http://0.0.0.0:2380
-		ETCD_UNSUPPORTED_ARCH=arm64 ` + strings.Join(d.says("Environment"), " "))
-	account, err := user.Lookup(d.says("User")[0])
+		ETCD_UNSUPPORTED_ARCH=arm64 ` + strings.Join(d.unitValues("Environment"), " "))
+	account, err := user.Lookup(d.unitValues("User")[0])
 	fixture.Must(d.t, err)
 	uid, err := strconv.ParseUint(account.Uid, 10, 32)
 	fixture.Must(d.t, err)
 	gid, err := strconv.ParseUint(account.Gid, 10, 32)
 	fixture.Must(d.t, err)
 	d.log = &serviceLog{ready: make(chan struct{})}
-	service := exec.Command("sh", "-c", "exec "+d.says("ExecStart")[0])
-	service.Env = strings.Fields(env + " " + string(read(d.t, d.mapped(d.says("EnvironmentFile")[0]))))
+	service := exec.Command("sh", "-c", "exec "+d.unitValues("ExecStart")[0])
+	service.Env = strings.Fields(env + " " + string(readFile(d.t, d.localize(d.unitValues("EnvironmentFile")[0]))))
 	service.Dir, service.Stderr = d.root, d.log
 	service.SysProcAttr = &syscall.SysProcAttr{
 		Pdeathsig: syscall.SIGKILL, Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)},
@@ -229,33 +246,36 @@ func (d *debian) start() {
 	d.service = service
 }
 
-func (d *debian) stop() {
+func (d *debianHost) stopService() {
 	if d.service == nil {
 		return
 	}
-	_ = d.service.Process.Kill() // it may have ended
+	_ = d.service.Process.Kill() // it may have exited already
 	_ = d.service.Wait()
-	if d.service = nil; d.t.Failed() {
-		d.t.Logf("%s said: %s", d.address, d.log.said[max(0, len(d.log.said)-1500):])
+	d.service = nil
+	if d.t.Failed() {
+		d.t.Logf("log of %s: %s", d.address, d.log.text[max(0, len(d.log.text)-1500):])
 	}
 }
 
-// serviceLog is what a server says; ready is closed once it serves.
+// A serviceLog collects the log of a server. It closes ready once the server
+// accepts requests.
 type serviceLog struct {
-	said   string
-	serves bool
-	ready  chan struct{}
+	text    string
+	serving bool
+	ready   chan struct{}
 }
 
 func (l *serviceLog) Write(b []byte) (int, error) {
-	if l.said += string(b); !l.serves && strings.Contains(l.said, "ready to serve client requests") {
-		l.serves = true
+	l.text += string(b)
+	if !l.serving && strings.Contains(l.text, "ready to serve client requests") {
+		l.serving = true
 		close(l.ready)
 	}
 	return len(b), nil
 }
 
-func (s *site) await() {
+func (s *testNetwork) awaitServers() {
 	s.t.Helper()
 	for _, server := range s.servers {
 		select {
@@ -266,36 +286,39 @@ func (s *site) await() {
 	}
 }
 
-// kept is a file that the manual has made on your computer.
-func (s *site) kept(name string) string {
-	return strings.TrimSpace(string(read(s.t, filepath.Join(s.yours.root, "home/thuky-cluster", name))))
+// readAdminFile returns the contents of a file that the manual's commands
+// created on the administrator's computer.
+func (s *testNetwork) readAdminFile(name string) string {
+	return strings.TrimSpace(string(readFile(s.t, filepath.Join(s.admin.root, "home/thuky-cluster", name))))
 }
 
-// secretary sets this process up as the manual says of a machine that runs the program.
-func (s *site) secretary(config string) {
+// configureClient sets up this process as the manual describes for a machine
+// that runs thuky.
+func (s *testNetwork) configureClient(config string) {
 	s.t.Setenv("XDG_DATA_HOME", s.t.TempDir())
 	path, err := etcd.ConfigPath()
 	fixture.Must(s.t, err)
 	for file, text := range map[string]string{
-		path:                                strings.Replace(config, "…", s.kept("thuky.password"), 1),
-		s.yours.mapped("/etc/thuky/ca.pem"): s.kept("ca.pem"),
+		path:                                  strings.Replace(config, "…", s.readAdminFile("thuky.password"), 1),
+		s.admin.localize("/etc/thuky/ca.pem"): s.readAdminFile("ca.pem"),
 	} {
 		fixture.Must(s.t, os.MkdirAll(filepath.Dir(file), 0o700))
 		fixture.Write(s.t, file, []byte(text))
 	}
 }
 
-// fill leaves so many bytes of older values on every server, and raises the alarm of a cluster that is full.
-func (s *site) fill(bytes int) {
-	secure, err := transport.TLSInfo{TrustedCAFile: s.yours.mapped("/etc/thuky/ca.pem")}.ClientConfig()
+// fillCluster leaves the given number of bytes of old revisions on every
+// server, and raises etcd's out-of-space alarm.
+func (s *testNetwork) fillCluster(bytes int) {
+	secure, err := transport.TLSInfo{TrustedCAFile: s.admin.localize("/etc/thuky/ca.pem")}.ClientConfig()
 	fixture.Must(s.t, err)
 	ctx, cancel := context.WithTimeout(s.t.Context(), time.Minute)
 	defer cancel()
 	client, err := clientv3.New(clientv3.Config{
-		Endpoints: []string{"https://127.0.0.1" + s.client},
+		Endpoints: []string{"https://127.0.0.1" + s.clientPort},
 		TLS:       secure,
 		Username:  "root",
-		Password:  s.kept("root.password"),
+		Password:  s.readAdminFile("root.password"),
 		Context:   ctx,
 		Logger:    zap.NewNop(),
 	})

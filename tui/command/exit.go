@@ -12,36 +12,39 @@ import (
 	"thuky/meeting/roster"
 )
 
-// The exit statuses, as the help of the program tells them.
+// Exit statuses. The help of the root command lists them.
 const (
-	exitDone     = 0
-	exitFailed   = 1
-	exitBadInput = 2
-	exitNotHeld  = 3
-	exitInUse    = 4
-	exitPartial  = 5
+	exitOK          = 0
+	exitFailed      = 1
+	exitBadInput    = 2 // wrong usage or invalid input
+	exitCheckFailed = 3 // a check failed, or an import left something out
+	exitInUse       = 4 // another program has the database open
+	exitPartial     = 5 // a file is a salvaged record with gaps
 )
 
-// How a command ends that did what it was asked to.
 var (
-	errCheck = errors.New("did not hold") // a check, or not all was taken
-	errSaid  = errors.New("said already") // the answer itself was printed: the status alone tells
+	// errCheckFailed means that a command ran to its end, but a check failed or
+	// an import left something out.
+	errCheckFailed = errors.New("did not hold")
+	// errReported means that the command's output already shows the problem, so
+	// Run sets the exit status without printing an error.
+	errReported = errors.New("said already")
 )
 
-// exitStatus is the exit status of a command that ended with err.
+// exitStatus returns the exit status for a command that returned err.
 func exitStatus(err error) int {
 	var unknown *export.UnknownError
 	var file *export.FileError
 	switch {
 	case err == nil:
-		return exitDone
-	case errors.Is(err, errCheck):
-		return exitNotHeld
+		return exitOK
+	case errors.Is(err, errCheckFailed):
+		return exitCheckFailed
 	case errors.Is(err, fault.ErrInUse):
 		return exitInUse
 	case archive.Partial(err):
 		return exitPartial
-	case errors.Is(err, errUse), errors.As(err, &unknown), errors.As(err, &file) && file.InTheWay(),
+	case errors.Is(err, errUsage), errors.As(err, &unknown), errors.As(err, &file) && file.InTheWay(),
 		errors.Is(err, ballots.ErrInput), errors.Is(err, roster.ErrInput), errors.Is(err, templates.ErrInput),
 		errors.Is(err, meeting.ErrNotHeld),
 		fault.Misused(err):

@@ -15,76 +15,83 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func (p *program) export() *cobra.Command {
+// exportCommand returns the command that writes the minutes and other documents
+// of a meeting.
+func (p *program) exportCommand() *cobra.Command {
 	var out string
-	var papers, formats []string
+	var documents, formats []string
 	c := &cobra.Command{
-		Use:   p.word(lang.Text{"export [HỘI-NGHỊ]", "export [MEETING]"}),
-		Short: p.word(lang.Text{"Ghi biên bản và các văn bản", "Write the minutes and the other papers"}),
-		Long: p.word(lang.Text{
+		Use:   p.translate(lang.Text{"export [HỘI-NGHỊ]", "export [MEETING]"}),
+		Short: p.translate(lang.Text{"Ghi biên bản và các văn bản", "Write the minutes and the other papers"}),
+		Long: p.translate(lang.Text{
 			"Ghi các văn bản của một hội nghị, bằng ngôn ngữ của hội nghị ấy, vào một thư mục mang tên hội nghị ấy, và in tên các tệp đã ghi.",
 			"Writes the papers of a meeting, in its own language, into a folder named after it, and prints the names of the files.",
 		}),
-		Example: p.word(lang.Text{
+		Example: p.translate(lang.Text{
 			"thuky export\nthuky export 2020 --out bien-ban --paper minutes --format docx",
 			"thuky export\nthuky export 2020 --out papers --paper minutes --format docx",
 		}),
-		Args: arguments(0, 1),
+		Args: argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			return p.read(args, func(from data.Source, id string) error {
-				m, err := data.Fold(from, id)
+			return p.withMeeting(args, func(source data.Source, id string) error {
+				m, err := data.Fold(source, id)
 				if err != nil {
 					return err
 				}
-				logo, err := templates.OwnLogo(filepath.Dir(from.Path()))
+				logo, err := templates.OwnLogo(filepath.Dir(source.Path()))
 				if err != nil {
-					fmt.Fprintln(p.errOut, p.sentence(err))
+					fmt.Fprintln(p.errOut, p.errorMessage(err))
 				}
 				office := export.Office{Logo: logo, FontDirs: export.SystemFontDirs()}
-				return p.exportMeeting(office, m, out, papers, formats)
+				return p.exportMeeting(office, m, out, documents, formats)
 			})
 		},
 	}
-	p.takesMeeting(c)
-	c.Flags().StringVar(&out, "out", ".",
-		p.word(lang.Text{"thư mục để ghi vào, lập mới nếu chưa có", "folder to write into, made where there is none"}))
-	c.Flags().StringSliceVar(&papers, "paper", nil, p.word(lang.Text{
+	p.addMeetingArgument(c)
+	c.Flags().StringVar(&out, "out", ".", p.translate(lang.Text{
+		"thư mục để ghi vào, lập mới nếu chưa có", "folder to write into, made where there is none",
+	}))
+	c.Flags().StringSliceVar(&documents, "paper", nil, p.translate(lang.Text{
 		"văn bản, không ghi là các loại đứng trước draft; tất cả", "papers, without it those before draft; all of them",
 	}))
-	choices(c, "paper", export.Papers())
+	setFlagChoices(c, "paper", export.Papers())
 	c.Flags().StringSliceVar(&formats, "format", nil,
-		p.word(lang.Text{"định dạng, không ghi là tất cả", "formats, without it all of them"}))
-	choices(c, "format", export.Formats())
+		p.translate(lang.Text{"định dạng, không ghi là tất cả", "formats, without it all of them"}))
+	setFlagChoices(c, "format", export.Formats())
 	return c
 }
 
-// exportMeeting writes papers, says how far it is, and which there was nothing to say in.
-func (p *program) exportMeeting(office export.Office, m *meeting.Meeting, out string, papers, formats []string) error {
-	progress := showProgress(p.errOut)
-	paths, lacking, err := office.Meeting(m, out, papers, formats, func(paper string, done, all int) {
-		name, left := p.word(text.DocumentNames[paper]), all-done-1
-		if left == 0 {
-			progress.say(p.word(text.ExportingLast, name))
+// exportMeeting writes the documents of m to a folder in out and prints their
+// paths. It shows its progress, and names any empty documents, on standard
+// error. It returns an error if every document was empty.
+func (p *program) exportMeeting(
+	office export.Office, m *meeting.Meeting, out string, documents, formats []string,
+) error {
+	progress := startProgress(p.errOut)
+	paths, lacking, err := office.Meeting(m, out, documents, formats, func(document string, done, total int) {
+		name, remaining := p.translate(text.DocumentNames[document]), total-done-1
+		if remaining == 0 {
+			progress.update(p.translate(text.ExportingLast, name))
 		} else {
-			progress.say(p.word(text.ExportingDocument, name, left))
+			progress.update(p.translate(text.ExportingDocument, name, remaining))
 		}
 	})
-	progress.end()
+	progress.stop()
 	for _, path := range paths {
-		p.out.line(path)
+		p.out.printLine(path)
 	}
 	if warning, ok := errors.AsType[*export.GlyphError](err); ok {
-		fmt.Fprintln(p.errOut, p.word(warning.Sentence()))
+		fmt.Fprintln(p.errOut, p.translate(warning.Sentence()))
 		err = nil
 	}
-	over := m.Phase() == meeting.Ended
+	closed := m.Phase() == meeting.Ended
 	switch {
 	case err != nil:
 		return err
 	case len(paths) == 0:
-		return &text.EmptyExportError{Documents: papers, Empty: lacking, MeetingClosed: over}
-	case len(lacking) > 0: // said on the side
-		_, err = fmt.Fprintln(p.errOut, p.word(text.ExportLacking, text.EmptyDocumentReasons(p.lang, lacking, over)))
+		return &text.EmptyExportError{Documents: documents, Empty: lacking, MeetingClosed: closed}
+	case len(lacking) > 0: // only a warning, because other documents were written
+		_, err = fmt.Fprintln(p.errOut, p.translate(text.ExportLacking, text.EmptyDocumentReasons(p.lang, lacking, closed)))
 	}
 	return err
 }

@@ -28,7 +28,7 @@ import (
 func mustRun(tb testing.TB, db string, args ...string) {
 	tb.Helper()
 	var stderr strings.Builder
-	if status := Run(append(args, "--db", db), io.Discard, &stderr); status != exitDone {
+	if status := Run(append(args, "--db", db), io.Discard, &stderr); status != exitOK {
 		tb.Fatalf("thuky %q: exit status %d: %s", args, status, stderr.String())
 	}
 }
@@ -156,10 +156,10 @@ func BenchmarkManyMeetings(b *testing.B) {
 	}
 }
 
-// allocations returns the number of heap allocations that do makes. Unlike
+// countAllocations returns the number of heap allocations that do makes. Unlike
 // time, it does not depend on the load of the machine. The calling test must
 // not run in parallel.
-func allocations(do func()) float64 { return testing.AllocsPerRun(1, do) }
+func countAllocations(do func()) float64 { return testing.AllocsPerRun(1, do) }
 
 func TestManyMeetings_CommandsDoNotReplay(t *testing.T) {
 	finished, err := demo.Conference(lang.English).Finished()
@@ -172,9 +172,9 @@ func TestManyMeetings_CommandsDoNotReplay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fixture.UseCacheDir(t)
 			db := newDatabase(t, test.record, test.count)
-			limit := allocations(func() { mustRun(t, db, "verify") }) / 5
+			limit := countAllocations(func() { mustRun(t, db, "verify") }) / 5
 			check := func(what string, do func()) {
-				if got := allocations(do); got > limit {
+				if got := countAllocations(do); got > limit {
 					t.Errorf("%s made %v allocations, want at most %v", what, got, limit)
 				}
 			}
@@ -202,7 +202,7 @@ func TestList_ReportsDamageDespiteCache(t *testing.T) {
 	fixture.Spoil(t, db, record[10])
 	var stdout, stderr strings.Builder
 	status := Run([]string{"list", "--db", db, "--lang", "en"}, &stdout, &stderr)
-	if status == exitDone || stdout.Len() > 0 || !strings.Contains(stderr.String(), "damaged") {
+	if status == exitOK || stdout.Len() > 0 || !strings.Contains(stderr.String(), "damaged") {
 		t.Errorf("exit status %d, output %q, error %q", status, stdout.String(), stderr.String())
 	}
 }

@@ -14,10 +14,11 @@ import (
 
 var handbooks = map[string]string{"en": "../docs/handbook.md", "vi": "../docs/huong-dan.md"}
 
-// Two pages hold some 900 words. Whether these fit is seen with -long.
-func TestTheHandbookBeginsWithTenShortSteps(t *testing.T) {
+// About 900 words fit on two pages. TestHandbook_TenStepsFitTwoPages checks the
+// actual layout, but runs only with -long.
+func TestHandbook_BeginsWithTenShortSteps(t *testing.T) {
 	for _, file := range handbooks {
-		parts := strings.Split(string(read(t, file)), "\n## ")
+		parts := strings.Split(string(readFile(t, file)), "\n## ")
 		steps := regexp.MustCompile(`(?m)^### \d+\. `).FindAllString(parts[1], -1)
 		if words := len(strings.Fields(parts[0] + parts[1])); len(steps) != 10 || words > 900 {
 			t.Errorf("%s begins with %d steps in %d words", file, len(steps), words)
@@ -25,7 +26,7 @@ func TestTheHandbookBeginsWithTenShortSteps(t *testing.T) {
 	}
 }
 
-func TestTheTenStepsArePrintedOnTwoPages(t *testing.T) {
+func TestHandbook_TenStepsFitTwoPages(t *testing.T) {
 	if !*seeded.Long {
 		t.Skip("with -long")
 	}
@@ -41,22 +42,25 @@ func TestTheTenStepsArePrintedOnTwoPages(t *testing.T) {
 		}
 		local := strings.ReplaceAll(string(html), `href="https:`, "")
 		for _, link := range regexp.MustCompile(`(?:href|src)="([^"]*)"`).FindAllStringSubmatch(local, -1) {
-			if to, _ := url.PathUnescape(link[1]); !strings.Contains(string(html), `id="`+strings.TrimPrefix(to, "#")+`"`) {
-				t.Errorf("%s: %s leads nowhere", file, to)
+			target, _ := url.PathUnescape(link[1])
+			if !strings.Contains(string(html), `id="`+strings.TrimPrefix(target, "#")+`"`) {
+				t.Errorf("%s: broken link to %s", file, target)
 			}
 		}
-		next, _, _ := strings.Cut(strings.Split(string(read(t, file)), "\n## ")[2], "\n")
-		pages := printedPages(t, html)
+		next, _, _ := strings.Cut(strings.Split(string(readFile(t, file)), "\n## ")[2], "\n")
+		pages := printToPages(t, html)
 		if len(pages) < 3 || !strings.Contains(pages[1], "\n10. ") || !strings.HasPrefix(pages[2], next) {
 			t.Errorf("%s: the third page does not begin with %q:\n%s", file, next, strings.Join(pages, "\n-----\n"))
 		}
 	}
 }
 
-// printedPages are the words on each sheet when a browser prints a page.
-func printedPages(t *testing.T, html []byte) []string {
+// printToPages prints html with Chromium and returns the text of each page.
+func printToPages(t *testing.T, html []byte) []string {
 	t.Helper()
-	dir, err := os.MkdirTemp("", "thuky-chromium-") // t.TempDir would fail the test for what a part of the browser writes last
+	// Chromium's child processes may still write here after it exits, which
+	// would make the clean-up of t.TempDir fail the test.
+	dir, err := os.MkdirTemp("", "thuky-chromium-")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,10 +74,10 @@ func printedPages(t *testing.T, html []byte) []string {
 		"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
 	}
 	if os.Geteuid() == 0 {
-		flags = append(flags, "--no-sandbox") // which root cannot have
+		flags = append(flags, "--no-sandbox") // Chromium's sandbox does not work as root
 	}
-	if said, err := exec.Command("chromium", append(flags, page)...).CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, said)
+	if output, err := exec.Command("chromium", append(flags, page)...).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, output)
 	}
 	words, err := exec.Command("pdftotext", pdf, "-").Output()
 	if err != nil {

@@ -13,32 +13,38 @@ import (
 	"thuky/meeting/lang"
 )
 
-// help is given the root, which it is not yet a part of.
-func (p *program) help(root *cobra.Command) *cobra.Command {
+// helpCommand returns the command that prints the help of another command. It
+// takes root as an argument because it has not been added to root yet.
+func (p *program) helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
-		Use:     p.word(lang.Text{"help [LỆNH]", "help [COMMAND]"}),
-		Short:   p.word(lang.Text{"Hướng dẫn về một lệnh", "Help about a command"}),
+		Use:     p.translate(lang.Text{"help [LỆNH]", "help [COMMAND]"}),
+		Short:   p.translate(lang.Text{"Hướng dẫn về một lệnh", "Help about a command"}),
 		Example: "thuky help export",
-		Args:    arguments(0, 1),
+		Args:    argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			c, rest, err := root.Find(args)
 			if err != nil || len(rest) > 0 {
-				return unknownCommand(root, args[0])
+				return unknownCommandError(root, args[0])
 			}
-			c.InitDefaultHelpFlag() // which also gives it the flags of every command
+			c.InitDefaultHelpFlag() // this also merges in the global flags
 			return c.Help()
 		},
 	}
 }
 
-// titles are those of the help that fang lays out; it knows no language but English.
-var titles = map[string]string{"USAGE": "CÁCH GỌI", "EXAMPLES": "VÍ DỤ", "COMMANDS": "CÁC LỆNH", "FLAGS": "TÙY CHỌN"}
+// vietnameseHeadings translates the headings of the help. The fang library,
+// which lays out the help, writes them only in English.
+var vietnameseHeadings = map[string]string{
+	"USAGE": "CÁCH GỌI", "EXAMPLES": "VÍ DỤ", "COMMANDS": "CÁC LỆNH", "FLAGS": "TÙY CHỌN",
+}
 
-// inLine are its words within a line: as wide as they were, since they stand in a frame.
-var inLine = strings.NewReplacer("[command]", "[lệnh...]", "[--flags]", "[--chọn…]")
+// placeholderReplacer translates fang's placeholders into Vietnamese. Each
+// translation is as wide as the original, because it appears inside a frame.
+var placeholderReplacer = strings.NewReplacer("[command]", "[lệnh...]", "[--flags]", "[--chọn…]")
 
-// helpTo writes the help that fang lays out to out, with its own words put into a language.
-func helpTo(out io.Writer, l lang.Lang) io.Writer {
+// newHelpWriter returns a writer that translates fang's own words into l and
+// writes the result to out.
+func newHelpWriter(out io.Writer, l lang.Lang) io.Writer {
 	if l == lang.English {
 		return out
 	}
@@ -48,20 +54,23 @@ func helpTo(out io.Writer, l lang.Lang) io.Writer {
 	return helpWriter{out}
 }
 
-// helpFile is a helpWriter that can be asked whether it is a terminal. It has none of the other ways to write to a file.
+// A helpFile is a helpWriter for a file, so that fang can still detect a
+// terminal. It embeds term.File instead of *os.File, whose other write methods
+// would bypass the translation.
 type helpFile struct{ term.File }
 
 func (h helpFile) Write(p []byte) (int, error) { return helpWriter{h.File}.Write(p) }
 
+// A helpWriter translates fang's headings and placeholders into Vietnamese.
 type helpWriter struct{ io.Writer }
 
-// Write gets a line or more at a time.
+// Write translates p, which must consist of whole lines, and writes it.
 func (w helpWriter) Write(p []byte) (int, error) {
-	said := inLine.Replace(string(p))
-	if title := string(bytes.TrimSpace([]byte(ansi.Strip(said)))); titles[title] != "" {
-		said = strings.Replace(said, title, titles[title], 1)
+	text := placeholderReplacer.Replace(string(p))
+	if heading := string(bytes.TrimSpace([]byte(ansi.Strip(text)))); vietnameseHeadings[heading] != "" {
+		text = strings.Replace(text, heading, vietnameseHeadings[heading], 1)
 	}
-	if _, err := io.WriteString(w.Writer, said); err != nil {
+	if _, err := io.WriteString(w.Writer, text); err != nil {
 		return 0, err
 	}
 	return len(p), nil

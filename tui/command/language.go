@@ -10,41 +10,50 @@ import (
 	"thuky/meeting/lang"
 )
 
-// variable is that of the environment which says what language the console speaks.
-const variable = "THUKY_LANG"
+// langEnvVar is the environment variable that selects the language.
+const langEnvVar = "THUKY_LANG"
 
-// language is the language that the console speaks: the one of --lang, else of THUKY_LANG, else, on a terminal, the one
-// chosen before or else the system's, which is a guess. What is piped is Vietnamese unless told otherwise, but for what only
-// people read.
-func language(args []string, terminal bool, chosen string, system func() lang.Lang) (l lang.Lang, guessed bool) {
-	if !terminal && !forPeople(args) {
-		chosen, system = lang.Vietnamese.String(), nil
+// chooseLanguage returns the language of the command line. It uses the first
+// valid value among --lang, THUKY_LANG and savedLang. If there is none, it
+// returns the system's language and sets guessed.
+//
+// Output that does not go to a terminal may be read by a program, so it ignores
+// savedLang and the system, and defaults to Vietnamese. Help and completion are
+// exempt, because only people read them.
+func chooseLanguage(
+	args []string, terminal bool, savedLang string, systemLang func() lang.Lang,
+) (l lang.Lang, guessed bool) {
+	if !terminal && !isHelpOrCompletion(args) {
+		savedLang, systemLang = lang.Vietnamese.String(), nil
 	}
-	for _, code := range []string{asked(args), os.Getenv(variable), chosen} {
+	for _, code := range []string{langFlagValue(args), os.Getenv(langEnvVar), savedLang} {
 		if l, ok := lang.Parse(code); ok {
 			return l, false
 		}
 	}
-	return system(), true
+	return systemLang(), true
 }
 
-// forPeople reports whether a command line asks for help, or for what a shell shows to complete a line.
-func forPeople(args []string) bool {
+// isHelpOrCompletion reports whether args asks for help or for shell
+// completions.
+func isHelpOrCompletion(args []string) bool {
 	for i := 0; i < len(args); i++ {
 		switch arg := args[i]; {
 		case slices.Contains([]string{"--db", "--lang", "--theme"}, arg):
-			i++ // its value is no command
+			i++ // skip the flag's value
 		case arg == "help", strings.HasPrefix(arg, cobra.ShellCompRequestCmd):
 			return true
 		case !strings.HasPrefix(arg, "-"):
-			i = len(args)
+			i = len(args) // another command: stop looking
 		}
 	}
 	return slices.Contains(args, "--help") || slices.Contains(args, "-h")
 }
 
-// asked finds the language that a command line asks for before its flags are read: a mistake in one must not hide another.
-func asked(args []string) (code string) {
+// langFlagValue returns the value of the last --lang in args, or "" if there is
+// none. It works before the flags are parsed, so that an error in another flag
+// is reported in the right language.
+func langFlagValue(args []string) (code string) {
 	for i, arg := range args {
 		if value, ok := strings.CutPrefix(arg, "--lang="); ok {
 			code = value

@@ -12,37 +12,39 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-func (p *program) list() *cobra.Command {
+// listCommand returns the command that lists the meetings in the database.
+func (p *program) listCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "list",
-		Short: p.word(lang.Text{"Các hội nghị trong cơ sở dữ liệu", "The meetings in the database"}),
-		Long: p.word(lang.Text{
+		Short: p.translate(lang.Text{"Các hội nghị trong cơ sở dữ liệu", "The meetings in the database"}),
+		Long: p.translate(lang.Text{
 			"Mỗi hội nghị một dòng: mã, năm, tình trạng, số đơn vị, tên.",
 			"A line for each meeting: id, year, state, number of members, title.",
 		}),
 		Example: "thuky list\nthuky list --json",
-		Args:    arguments(0, 0),
+		Args:    argsBetween(0, 0),
 		RunE: func(*cobra.Command, []string) error {
-			return p.source(func(from data.Source) error {
-				list, err := data.List(from)
+			return p.withSource(func(source data.Source) error {
+				list, err := data.List(source)
 				if err != nil {
 					return err
 				}
 				if asJSON {
-					return p.out.json(list)
+					return p.out.printJSON(list)
 				}
 				for _, s := range list {
-					own := widget.Frame{Lang: p.lang, Locale: s.Locale, Form: s.Form} // whose members are units, or persons
-					said := text.States[string(s.State)]
-					said[lang.English] = string(s.State) // which other programs read
-					state, units := own.T(said), own.T(text.HomeUnits, s.Units)
-					fmt.Fprintf(p.out, "%s\t%d\t%s\t%s\t%s\n", s.ID, s.Year, state, units, name.Normalize(s.Title))
+					// The frame applies the meeting's own term for its members.
+					frame := widget.Frame{Lang: p.lang, Locale: s.Locale, Form: s.Form}
+					stateText := text.States[string(s.State)]
+					stateText[lang.English] = string(s.State) // other programs parse this value
+					state, members := frame.T(stateText), frame.T(text.HomeUnits, s.Units)
+					fmt.Fprintf(p.out, "%s\t%d\t%s\t%s\t%s\n", s.ID, s.Year, state, members, name.Normalize(s.Title))
 				}
 				return nil
 			})
 		},
 	}
-	c.Flags().BoolVar(&asJSON, "json", false, p.word(lang.Text{"dạng JSON", "as JSON"}))
+	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "as JSON"}))
 	return c
 }

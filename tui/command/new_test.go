@@ -12,8 +12,8 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// BenchmarkNewFromTenThousand takes a list of 10,000 units in as the command line does: read, understood, shown row by row,
-// decided and on the disk.
+// BenchmarkNewFromTenThousand measures "thuky new --from" with a list of 10,000
+// members, including parsing, the preview, validation and saving.
 func BenchmarkNewFromTenThousand(b *testing.B) {
 	var csv strings.Builder
 	book := excelize.NewFile()
@@ -29,15 +29,18 @@ func BenchmarkNewFromTenThousand(b *testing.B) {
 		}
 	}
 	list := filepath.Join(b.TempDir(), "list")
-	if err := errors.Join(book.SaveAs(list+".xlsx"), book.Close(), os.WriteFile(list+".csv", []byte(csv.String()), 0o600)); err != nil {
+	err := errors.Join(book.SaveAs(list+".xlsx"), book.Close(), os.WriteFile(list+".csv", []byte(csv.String()), 0o600))
+	if err != nil {
 		b.Fatal(err)
 	}
-	for _, kind := range []string{".xlsx", ".csv"} {
-		b.Run(kind[1:], func(b *testing.B) {
+	for _, extension := range []string{".xlsx", ".csv"} {
+		b.Run(extension[1:], func(b *testing.B) {
 			for b.Loop() {
-				var said strings.Builder
-				if status := Run([]string{"new", "--from", list + kind, "--yes", "--db", filepath.Join(b.TempDir(), "thuky.db")}, io.Discard, &said); status != exitDone {
-					b.Fatal(status, said.String())
+				var stderr strings.Builder
+				db := filepath.Join(b.TempDir(), "thuky.db")
+				args := []string{"new", "--from", list + extension, "--yes", "--db", db}
+				if status := Run(args, io.Discard, &stderr); status != exitOK {
+					b.Fatal(status, stderr.String())
 				}
 			}
 		})

@@ -13,18 +13,19 @@ import (
 	"thuky/meeting/lang"
 )
 
-// output is standard output, which keeps the first error of writing: none of the commands need look.
+// An output wraps standard output and remembers the first write error. The root
+// command returns that error, so other commands need not check their writes.
 type output struct {
-	to      io.Writer
+	w       io.Writer
 	err     error
-	profile *colorprofile.Profile // nil until red has detected it, which is slow
+	profile *colorprofile.Profile // detected on first use, because detection is slow
 }
 
 func (o *output) Write(p []byte) (int, error) {
 	if o.err != nil {
 		return 0, o.err
 	}
-	n, err := o.to.Write(p)
+	n, err := o.w.Write(p)
 	if err != nil {
 		e := lang.Errorf(nil, lang.Text{
 			"Chưa ghi hết được ra đầu ra chuẩn (%v): kiểm tra nơi nhận.",
@@ -35,18 +36,20 @@ func (o *output) Write(p []byte) (int, error) {
 	return n, o.err
 }
 
-// red writes a line in red where the terminal has colours and NO_COLOR is not set, plainly elsewhere.
-func (o *output) red(line string) {
+// printRedLine prints line in red, or without colour if the terminal has none
+// or NO_COLOR is set.
+func (o *output) printRedLine(line string) {
 	if o.profile == nil {
-		o.profile = new(colorprofile.Detect(o.to, os.Environ()))
+		o.profile = new(colorprofile.Detect(o.w, os.Environ()))
 	}
 	w := colorprofile.Writer{Forward: o, Profile: *o.profile}
-	_, _ = fmt.Fprintf(&w, "\x1b[31m%s\x1b[m\n", line) // err keeps it
+	_, _ = fmt.Fprintf(&w, "\x1b[31m%s\x1b[m\n", line) // o.err records a failure
 }
 
-// line writes a line of fields, such as the path of what was written: a name may hold what moves the cursor of a terminal,
-// of which only a question mark is shown.
-func (o *output) line(fields ...string) {
+// printLine prints fields on one line, separated by tabs. It replaces control
+// characters with question marks, because a file name could otherwise move the
+// terminal's cursor.
+func (o *output) printLine(fields ...string) {
 	visible := func(r rune) rune {
 		if unicode.IsControl(r) {
 			return '?'
@@ -56,11 +59,11 @@ func (o *output) line(fields ...string) {
 	for i, field := range fields {
 		fields[i] = strings.Map(visible, field)
 	}
-	_, _ = io.WriteString(o, strings.Join(fields, "\t")+"\n") // err keeps it
+	_, _ = io.WriteString(o, strings.Join(fields, "\t")+"\n") // o.err records a failure
 }
 
-// json writes v for programs, and for people who look.
-func (o *output) json(v any) error {
+// printJSON prints v as indented JSON.
+func (o *output) printJSON(v any) error {
 	enc := json.NewEncoder(o)
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", "  ")

@@ -8,68 +8,72 @@ import (
 	"unicode/utf8"
 )
 
-// unseen is how long something takes before anybody is told how far it is.
-const unseen = time.Second / 2
+// progressDelay is how long a task runs before its progress appears.
+const progressDelay = time.Second / 2
 
-// progress is a line on a terminal that says how far something is which takes longer than half a second. What is no
-// terminal is left alone.
+// A progress is a status line on a terminal for a task that takes longer than
+// progressDelay. The zero value prints nothing.
 type progress struct {
-	mu    sync.Mutex
-	to    io.Writer // nil: nobody looks, or it is over
-	line  string
-	shown int // the width of what stands there
-	due   bool
+	mu          sync.Mutex
+	terminal    io.Writer // nil if there is no terminal, or after stop
+	line        string
+	drawnWidth  int // the width of the line that is on the terminal
+	delayPassed bool
 }
 
-// showProgress begins such a line on to, if that is a terminal. Whoever begins it ends it.
-func showProgress(to io.Writer) *progress {
-	if !isTerminal(to) {
+// startProgress returns a progress that draws on w, or prints nothing if w is
+// not a terminal. The caller must call stop.
+func startProgress(w io.Writer) *progress {
+	if !isTerminal(w) {
 		return &progress{}
 	}
-	return progressOn(to)
+	return newProgress(w)
 }
 
-func progressOn(terminal io.Writer) *progress {
-	p := &progress{to: terminal}
-	time.AfterFunc(unseen, func() {
+// newProgress returns a progress that starts to draw on terminal after
+// progressDelay.
+func newProgress(terminal io.Writer) *progress {
+	p := &progress{terminal: terminal}
+	time.AfterFunc(progressDelay, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.due = true
+		p.delayPassed = true
 		p.draw()
 	})
 	return p
 }
 
-// say says how far it is now, on one line.
-func (p *progress) say(line string) {
+// update replaces the text of the status line.
+func (p *progress) update(line string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.line = line
 	p.draw()
 }
 
-// end takes the line off the terminal.
-func (p *progress) end() {
+// stop erases the status line. Later calls to update and stop print nothing.
+func (p *progress) stop() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.to == nil {
+	if p.terminal == nil {
 		return
 	}
 	p.line = ""
-	if p.shown > 0 {
+	if p.drawnWidth > 0 {
 		p.draw()
-		_, _ = io.WriteString(p.to, "\r")
+		_, _ = io.WriteString(p.terminal, "\r")
 	}
-	p.to = nil
+	p.terminal = nil
 }
 
-// draw writes the line over the one before. It does without the codes that not every terminal knows; that it could not
-// is no reason to stop what is under way.
+// draw overwrites the previous line. It avoids escape sequences, which some
+// terminals lack, and ignores write errors, which should not stop the task. The
+// caller must hold p.mu.
 func (p *progress) draw() {
-	if p.to == nil || !p.due {
+	if p.terminal == nil || !p.delayPassed {
 		return
 	}
 	width := utf8.RuneCountInString(p.line)
-	_, _ = io.WriteString(p.to, "\r"+p.line+strings.Repeat(" ", max(0, p.shown-width)))
-	p.shown = width
+	_, _ = io.WriteString(p.terminal, "\r"+p.line+strings.Repeat(" ", max(0, p.drawnWidth-width)))
+	p.drawnWidth = width
 }

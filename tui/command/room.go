@@ -17,73 +17,81 @@ import (
 	"thuky/tui/internal/roomview"
 )
 
-func (p *program) room() *cobra.Command {
+// roomCommand returns the command that shows the room view in a second
+// terminal.
+func (p *program) roomCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: p.word(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
-		Short: p.word(lang.Text{
+		Use: p.translate(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
+		Short: p.translate(lang.Text{
 			"Cửa sổ cho phòng họp, theo chương trình đang chạy", "The hall's window, which follows the running program",
 		}),
-		Long: p.word(lang.Text{
+		Long: p.translate(lang.Text{
 			"Chạy trong một cửa sổ dòng lệnh thứ hai, kéo sang máy chiếu: hiện những gì phòng họp cần thấy của hội nghị đang mở,\n" +
 				"và chờ khi chương trình chưa chạy. Ctrl+Q đóng cửa sổ, phím khác vẽ lại cả cửa sổ.",
 			"Run it in a second terminal and drag that onto the projector: it shows what the hall needs to see of the meeting\n" +
 				"that is open, and waits while the program does not run. Ctrl+Q closes it, any other key paints it anew.",
 		}),
 		Example: "thuky room\nthuky --db 2020.db room",
-		Args:    arguments(0, 1),
-		RunE:    p.follow,
+		Args:    argsBetween(0, 1),
+		RunE:    p.runRoomView,
 	}
-	p.takesMeeting(c)
+	p.addMeetingArgument(c)
 	return c
 }
 
-// follow shows the hall's window, which waits while no program runs.
-func (p *program) follow(c *cobra.Command, args []string) error {
-	if !onTerminal() {
-		return noTerminal()
+// runRoomView shows the room view of the running program. If no program is
+// running, it waits for one.
+func (p *program) runRoomView(c *cobra.Command, args []string) error {
+	if !hasTerminal() {
+		return noTerminalError()
 	}
-	path, err := p.path()
+	path, err := p.databasePath()
 	if err == nil {
 		path, err = data.LocalPath(path)
 	}
 	if err != nil {
 		return err
 	}
-	if err := live.Dial(path); errors.Is(err, fault.ErrNoSockets) { // it would wait for ever
+	if err := live.Dial(path); errors.Is(err, fault.ErrNoSockets) { // without sockets, the view would wait for ever
 		return err
 	}
-	paths, waits := []string{path}, filepath.Base(path)
-	if p.db == "" { // the demo has a database of its own
-		waits = ""
+	paths, waitingFor := []string{path}, filepath.Base(path)
+	if p.db == "" { // also watch the scratch database, which holds the demo
+		waitingFor = ""
 		if scratch, err := place.ScratchPath(); err == nil {
 			paths = append(paths, scratch)
 		}
 	}
-	id, err := p.among(paths, args)
+	id, err := p.findMeetingID(paths, args)
 	if err != nil {
 		return err
 	}
 	ctx, stop := context.WithCancel(c.Context())
 	defer stop()
-	return p.fault(path, roomview.RunWindow(extras.Feed(ctx, live.NewWatch(id, paths...)), roomview.WindowOptions{
-		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, AwaitedFile: waits,
+	feed := extras.RoomFeed(ctx, live.NewWatch(id, paths...))
+	return p.reportCrash(path, roomview.RunWindow(feed, roomview.WindowOptions{
+		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, AwaitedFile: waitingFor,
 	}))
 }
 
-// among finds the meeting that the arguments name, if they do, in the first of the databases that has it. The error is the
-// first one's.
-func (p *program) among(paths, args []string) (id string, err error) {
+// findMeetingID returns the ID of the meeting that args identifies, in the
+// first database of paths that has it. If none has it, it returns the error
+// from the first database. It returns "" if args is empty.
+func (p *program) findMeetingID(paths, args []string) (id string, err error) {
 	if len(args) == 0 {
 		return "", nil
 	}
 	for _, path := range paths {
-		at := *p
-		at.db = path
-		wrong := at.read(args, func(_ data.Source, found string) error { id = found; return nil })
+		reader := *p
+		reader.db = path
+		findErr := reader.withMeeting(args, func(_ data.Source, found string) error {
+			id = found
+			return nil
+		})
 		if id != "" {
 			return id, nil
 		}
-		err = cmp.Or(err, wrong)
+		err = cmp.Or(err, findErr)
 	}
 	return "", err
 }

@@ -13,27 +13,29 @@ import (
 	"thuky/tui"
 )
 
-func init() { cobra.MousetrapHelpText = "" } // else cobra refuses a double click
+// By default, cobra refuses to run a program that was started by a double click.
+func init() { cobra.MousetrapHelpText = "" }
 
-// checkFlags refuses wrong use before a command makes anything.
+// checkFlags rejects invalid flag values before a command creates any file.
 func (p *program) checkFlags(c *cobra.Command, args []string) error {
-	for _, at := range data.Places {
-		if err := at.Meant(p.db); err != nil {
+	for _, place := range data.Places {
+		if err := place.Meant(p.db); err != nil {
 			return err
 		}
 	}
-	return checkChoices(c, args)
+	return checkFlagChoices(c, args)
 }
 
-// root is the program itself, with the flags of every command.
-func (p *program) root() *cobra.Command {
+// rootCommand returns the thuky command, with the global flags and all
+// subcommands. Without a subcommand, it runs the user interface.
+func (p *program) rootCommand() *cobra.Command {
 	var showLicenses bool
 	c := &cobra.Command{
 		Use: "thuky",
-		Short: p.word(lang.Text{
+		Short: p.translate(lang.Text{
 			"Thư ký hội nghị: điều hành, biểu quyết, biên bản", "A meeting's secretary: agenda, votes, minutes",
 		}),
-		Long: p.word(lang.Text{
+		Long: p.translate(lang.Text{
 			"thuky điều hành một hội nghị từ terminal: chương trình, điểm danh, đề cử, bỏ phiếu, quyết định, biên bản.\n" +
 				"Không có lệnh con: mở hội nghị đang diễn ra, hoặc danh sách hội nghị.\n" +
 				"Ghi ra tệp hay cho chương trình khác (không kể hướng dẫn) thì bằng tiếng Việt, trừ khi --lang hoặc THUKY_LANG chọn khác.\n" +
@@ -47,31 +49,31 @@ func (p *program) root() *cobra.Command {
 		}),
 		Example: "thuky demo\nthuky --db 2020.db\nthuky --db 2020.db export --format docx",
 		Args: func(c *cobra.Command, args []string) error {
-			if len(args) == 1 && handover.Named(args[0]) { // it was double-clicked
+			if len(args) == 1 && handover.Named(args[0]) { // the user double-clicked a handover file
 				return nil
 			}
-			return arguments(0, 0)(c, args)
+			return argsBetween(0, 0)(c, args)
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			if showLicenses {
 				return licenses.Write(p.out)
 			}
-			if !onTerminal() { // before anything is made
-				return noTerminal()
+			if !hasTerminal() { // check before the database is created
+				return noTerminalError()
 			}
 			var opts tui.Options
 			if len(args) == 1 {
 				opts.Take = args
 			}
-			err := p.openOwn(func(keeper data.Keeper) (tui.Next, error) { return p.screen(keeper, opts) })
-			switch running := errors.Is(err, fault.ErrInUse); {
-			case running && len(args) == 1:
+			err := p.withUserDatabase(func(keeper data.Keeper) (tui.Next, error) { return p.runUI(keeper, opts) })
+			switch inUse := errors.Is(err, fault.ErrInUse); {
+			case inUse && len(args) == 1:
 				return lang.Errorf(err, lang.Text{
 					"Thuky đang mở: ở đó, chọn “Nhận bàn giao” ở danh sách hội nghị, hoặc đóng lại rồi mở tệp này.",
 					"Thuky is open: choose “Take over a meeting” in its list of meetings, or close it and open this file again.",
 				})
-			case running && byDoubleClick():
-				return p.follow(c, nil)
+			case inUse && startedByDoubleClick():
+				return p.runRoomView(c, nil)
 			}
 			return err
 		},
@@ -79,47 +81,49 @@ func (p *program) root() *cobra.Command {
 		PersistentPostRunE:         func(*cobra.Command, []string) error { return p.out.err },
 		SuggestionsMinimumDistance: 2,
 	}
-	c.SetFlagErrorFunc(wrongFlag)
+	c.SetFlagErrorFunc(translateFlagError)
 	c.SetVersionTemplate("{{.Name}} {{.Version}}\n")
-	c.Flags().BoolP("version", "v", false, p.word(lang.Text{"phiên bản", "version"}))
+	c.Flags().BoolP("version", "v", false, p.translate(lang.Text{"phiên bản", "version"}))
 	c.Flags().BoolVar(&showLicenses, "licenses", false,
-		p.word(lang.Text{"giấy phép của các thư viện đã dùng", "licenses of the libraries used"}))
-	all := c.PersistentFlags()
-	all.BoolP("help", "h", false, p.word(lang.Text{"hướng dẫn", "help"}))
-	database := p.word(lang.Text{
+		p.translate(lang.Text{"giấy phép của các thư viện đã dùng", "licenses of the libraries used"}))
+	global := c.PersistentFlags()
+	global.BoolP("help", "h", false, p.translate(lang.Text{"hướng dẫn", "help"}))
+	database := p.translate(lang.Text{
 		"tệp cơ sở dữ liệu; không ghi thì là tệp trong thư mục dữ liệu của người dùng",
 		"database file; without it, the one in the user's data folder",
 	})
-	for _, at := range data.Places {
-		database += "; " + p.word(at.Usage)
+	for _, place := range data.Places {
+		database += "; " + p.translate(place.Usage)
 	}
-	all.StringVar(&p.db, "db", "", database)
-	all.String("lang", "", p.word(lang.Text{ // language has read it
+	global.StringVar(&p.db, "db", "", database)
+	global.String("lang", "", p.translate(lang.Text{ // chooseLanguage reads the value directly from args
 		"ngôn ngữ; không ghi thì theo THUKY_LANG, lần trước, hệ thống",
 		"language; without it that of THUKY_LANG, the last choice, the system",
 	}))
-	choices(c, "lang", lang.Codes())
-	all.StringVar((*string)(&p.theme), "theme", p.keptTheme(), p.word(lang.Text{"giao diện", "colours of the screen"}))
-	choices(c, "theme", themes())
-	all.BoolVar(&p.noMotion, "no-motion", false, p.word(lang.Text{"không chuyển động", "nothing moves on the screen"}))
+	setFlagChoices(c, "lang", lang.Codes())
+	global.StringVar((*string)(&p.theme), "theme", p.savedTheme(),
+		p.translate(lang.Text{"giao diện", "colours of the screen"}))
+	setFlagChoices(c, "theme", themeNames())
+	global.BoolVar(&p.noMotion, "no-motion", false,
+		p.translate(lang.Text{"không chuyển động", "nothing moves on the screen"}))
 
-	c.SetHelpCommand(p.help(c))
+	c.SetHelpCommand(p.helpCommand(c))
 	c.AddCommand(
-		p.archive(),
-		p.backup(),
-		p.checkScreen(),
-		p.completion(),
-		p.count(),
-		p.demo(),
-		p.export(),
-		p.list(),
-		p.man(),
-		p.new(),
-		p.restore(),
-		p.room(),
-		p.summary(),
-		p.template(),
-		p.verify(),
+		p.archiveCommand(),
+		p.backupCommand(),
+		p.checkScreenCommand(),
+		p.completionCommand(),
+		p.countCommand(),
+		p.demoCommand(),
+		p.exportCommand(),
+		p.listCommand(),
+		p.manCommand(),
+		p.newCommand(),
+		p.restoreCommand(),
+		p.roomCommand(),
+		p.summaryCommand(),
+		p.templateCommand(),
+		p.verifyCommand(),
 	)
 	return c
 }

@@ -22,53 +22,58 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// shared is a database that other machines write too, and whose clock they all go by.
-type shared interface {
+// A sharedKeeper is a database that several machines write to. They all use its
+// clock.
+type sharedKeeper interface {
 	tui.Others
 	tui.Copy
 	Now() time.Time
 }
 
-// screen runs the screen on a database, which it serves to other processes meanwhile and backs up before and after.
-func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, err error) {
+// runUI runs the user interface on keeper and returns what the user asked to
+// open next. It backs the database up before and afterwards. Meanwhile, it
+// serves the database to other processes and keeps the second backup location
+// up to date.
+func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.Next, err error) {
 	file := keeper.File()
-	if server, err := live.Serve(file); err == nil { // where no socket can be made, the meeting is held without it
+	if server, err := live.Serve(file); err == nil { // the meeting can go ahead without a socket
 		defer func() { _ = server.Close() }()
 		opts.Hall = server
 	}
-	if others, ok := keeper.(shared); ok {
+	if others, ok := keeper.(sharedKeeper); ok {
 		opts.Others, opts.Copy, opts.Now = others, others, others.Now
 	}
 	opts.NoMotion = p.noMotion
 	opts.Warnings = keeper.Warnings()
-	desk := data.Backend{Keeper: keeper, Lang: p.lang}
-	_ = desk.Aside() // with nothing to bring yet: from here on no backup waits for the stick
-	if err := desk.Backup("opening"); err != nil {
-		opts.Warnings = append(opts.Warnings, err) // a meeting is held even where no backup can be made
+	backend := data.Backend{Keeper: keeper, Lang: p.lang}
+	_ = backend.Aside() // copies nothing yet, but stops later backups from waiting for the USB stick
+	if err := backend.Backup("opening"); err != nil {
+		opts.Warnings = append(opts.Warnings, err) // the meeting can go ahead without a backup
 	}
 	if opts.Offered == nil && !opts.New && opts.Meeting == "" && len(opts.Take) == 0 {
 		var answered bool
-		if opts.Take, answered = standby.Look(desk.Ahead); !answered {
+		opts.Take, answered = standby.Look(backend.Ahead)
+		if !answered {
 			opts.Warnings = append(opts.Warnings, lang.Errorf(fault.ErrAway, text.StandbySilent))
 		}
 	}
-	mirror := data.NewMirror(desk, place.Drives)
-	second := standby.Keep(file.Changes, mirror.Sync)
-	opts.Stick, opts.Behind, opts.Places = mirror, second.Behind, place.WritableSticks
-	desk = mirror.Backend() // helpers at other devices record through it too
+	mirror := data.NewMirror(backend, place.Drives)
+	syncer := standby.Keep(file.Changes, mirror.Sync)
+	opts.Stick, opts.Behind, opts.Places = mirror, syncer.Behind, place.WritableSticks
+	backend = mirror.Backend() // other devices also record through the mirror
 	go func() {
 		if folder, _ := backup.Locate(keeper, place.Drives); folder != "" {
-			_ = backup.BringProgram(folder) // the one there may be an older version
+			_ = backup.BringProgram(folder) // the copy in folder may be an older version
 		}
 	}()
-	var choosing sync.Mutex
+	var prefsMu sync.Mutex
 	opts.Lang, opts.Theme = p.lang, p.theme
 	opts.Choose = func(l lang.Lang, t theme.Name) error {
-		choosing.Lock()
-		defer choosing.Unlock()
-		return p.choose(l, t)
+		prefsMu.Lock()
+		defer prefsMu.Unlock()
+		return p.savePreferences(l, t)
 	}
-	var clocks sync.Map // by meeting: those who help at other devices go by the same
+	var clocks sync.Map // one demo clock per meeting ID, shared with other devices
 	opts.Clock = func(id string, m *meeting.Meeting) func() time.Time {
 		if !demo.Is(id) {
 			return nil
@@ -79,47 +84,56 @@ func (p *program) screen(keeper data.Keeper, opts tui.Options) (next tui.Next, e
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
-	for _, extra := range extras.Screens {
-		defer extra(desk, &opts)()
+	for _, extra := range extras.UIHooks {
+		defer extra(backend, &opts)()
 	}
-	next, err = tui.Run(desk, opts)
-	choosing.Lock() // for good: the last choice is kept, and none comes after the screen
+	next, err = tui.Run(backend, opts)
+	// Wait for a save in progress. The lock is never released, so that no save
+	// starts after the user interface has closed.
+	prefsMu.Lock()
 	if err != nil {
-		second.Close()
-		return tui.Quit, p.fault(file.Path(), err)
+		syncer.Close()
+		return tui.Quit, p.reportCrash(file.Path(), err)
 	}
-	err = errors.Join(file.InPlace(), desk.Backup("closing"))
-	if since := second.Close(); !since.IsZero() {
+	err = errors.Join(file.InPlace(), backend.Backup("closing"))
+	if since := syncer.Close(); !since.IsZero() {
 		err = errors.Join(err, lang.Errorf(fault.ErrAway, text.StandbyBehind, since.Format("15:04")))
 	}
 	return next, err
 }
 
-// fault leaves a report beside the database where the program itself has a fault; other errors stay as they are.
-func (p *program) fault(database string, err error) error {
+// reportCrash writes a crash report next to the database if err is a crash, and
+// returns an error that tells the user so. It returns any other error
+// unchanged.
+func (p *program) reportCrash(database string, err error) error {
 	if crash, ok := errors.AsType[*terminal.Crash](err); ok {
-		return data.ReportFault(database, time.Now(), p.version(), crash, crash.Stack)
+		return data.ReportFault(database, time.Now(), p.versionString(), crash, crash.Stack)
 	}
 	return err
 }
 
-// choose keeps what was changed on the screen for the next start; what a flag decided is for this one alone.
-func (p *program) choose(l lang.Lang, t theme.Name) error {
+// savePreferences saves a language or theme that the user changed in the user
+// interface. It does not save an unchanged value, because a flag applies to one
+// run only.
+func (p *program) savePreferences(l lang.Lang, t theme.Name) error {
 	if l != p.lang {
-		p.lang, p.kept.Lang = l, l.String()
+		p.lang, p.prefs.Lang = l, l.String()
 	}
 	if t != p.theme {
-		p.theme, p.kept.Theme = t, string(t)
+		p.theme, p.prefs.Theme = t, string(t)
 	}
-	return p.kept.Save()
+	return p.prefs.Save()
 }
 
-func themes() (all []string) {
+func themeNames() (names []string) {
 	for _, n := range theme.Names() {
-		all = append(all, string(n))
+		names = append(names, string(n))
 	}
-	return all
+	return names
 }
 
-// keptTheme is the theme chosen before; the first, which follows the terminal, where there is none.
-func (p *program) keptTheme() string { return themes()[max(0, slices.Index(themes(), p.kept.Theme))] }
+// savedTheme returns the theme in the preferences. If that is missing or
+// unknown, it returns the first theme, which follows the terminal's colours.
+func (p *program) savedTheme() string {
+	return themeNames()[max(0, slices.Index(themeNames(), p.prefs.Theme))]
+}

@@ -10,8 +10,8 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// setHome gives a test a user of its own, who has nothing yet.
-func setHome(t *testing.T) {
+// useTempHome gives the test an empty home folder and data folder.
+func useTempHome(t *testing.T) {
 	t.Helper()
 	home := t.TempDir()
 	for _, variable := range []string{"XDG_DATA_HOME", "HOME", "LocalAppData"} {
@@ -19,9 +19,10 @@ func setHome(t *testing.T) {
 	}
 }
 
-// What is changed on the screen is kept for the next start; what a flag decided was for that one.
-func TestWhatIsChosenOnTheScreenIsKept(t *testing.T) {
-	setHome(t)
+// A change in the user interface is saved for the next start. A value from a
+// flag is not.
+func TestSavePreferences_SavesOnlyChangedValues(t *testing.T) {
+	useTempHome(t)
 	p := &program{lang: lang.English, theme: theme.Dark} // thuky --lang en --theme dark
 	for _, c := range []struct {
 		lang  lang.Lang
@@ -32,43 +33,47 @@ func TestWhatIsChosenOnTheScreenIsKept(t *testing.T) {
 		{lang.Vietnamese, theme.Light, place.Preferences{Lang: "vi", Theme: "light"}},
 		{lang.English, theme.Auto, place.Preferences{Lang: "en", Theme: "auto"}},
 	} {
-		if err := p.choose(c.lang, c.theme); err != nil || place.ReadPreferences() != c.kept || p.lang != c.lang || p.theme != c.theme {
-			t.Errorf("%+v: %+v is kept, %v", c, place.ReadPreferences(), err)
+		err := p.savePreferences(c.lang, c.theme)
+		if err != nil || place.ReadPreferences() != c.kept || p.lang != c.lang || p.theme != c.theme {
+			t.Errorf("%+v: saved %+v, %v", c, place.ReadPreferences(), err)
 		}
 	}
 	for chosen, want := range map[string]string{"": "auto", "contrast": "contrast", "pink": "auto"} {
-		if got := (&program{kept: place.Preferences{Theme: chosen}}).keptTheme(); got != want {
+		if got := (&program{prefs: place.Preferences{Theme: chosen}}).savedTheme(); got != want {
 			t.Errorf("the theme %q is %q at the next start", chosen, got)
 		}
 	}
 }
 
-// A system that speaks English may be that of an office whose meetings are Vietnamese. What was asked for stays; what the
-// user's own database tells is kept, but not what one tells that was opened by --db.
-func TestMeetingsTellWhatTheSystemDoesNot(t *testing.T) {
-	setHome(t)
+// An organisation may hold Vietnamese meetings on an English system. The
+// meetings override a guessed language, but not an explicit one. The result is
+// saved only for the default database, not for one that --db names.
+func TestWithUserDatabase_InfersVietnameseFromMeetings(t *testing.T) {
+	useTempHome(t)
 	db, err := place.DefaultPath()
 	if err != nil {
 		t.Fatal(err)
 	}
-	spoken := func(db string, guessed bool) lang.Lang {
-		p := &program{db: db, lang: lang.English, guessed: guessed}
-		if err := p.openOwn(func(data.Keeper) (tui.Next, error) { return tui.Quit, nil }); err != nil {
+	langAfterOpening := func(db string, guessed bool) lang.Lang {
+		p := &program{db: db, lang: lang.English, langGuessed: guessed}
+		if err := p.withUserDatabase(func(data.Keeper) (tui.Next, error) { return tui.Quit, nil }); err != nil {
 			t.Fatal(err)
 		}
 		return p.lang
 	}
-	if got := spoken(db, true); got != lang.English {
+	if got := langAfterOpening(db, true); got != lang.English {
 		t.Errorf("without a meeting: %v", got)
 	}
-	thuky(t, "--db", db, "demo")
-	if guessed, asked := spoken(db, true), spoken(db, false); guessed != lang.Vietnamese || asked != lang.English {
-		t.Errorf("%v where the system was asked, %v where English was asked for", guessed, asked)
+	runThuky(t, "--db", db, "demo")
+	guessed, explicit := langAfterOpening(db, true), langAfterOpening(db, false)
+	if guessed != lang.Vietnamese || explicit != lang.English {
+		t.Errorf("got %v if English was guessed, and %v if it was requested", guessed, explicit)
 	}
-	if kept := place.ReadPreferences(); kept.Lang != "" {
-		t.Errorf("another's database is kept as a choice: %+v", kept)
+	if prefs := place.ReadPreferences(); prefs.Lang != "" {
+		t.Errorf("the language of a --db database was saved: %+v", prefs)
 	}
-	if spoken("", true); place.ReadPreferences().Lang != "vi" {
-		t.Error("the next command does not know it")
+	langAfterOpening("", true)
+	if place.ReadPreferences().Lang != "vi" {
+		t.Error("the language of the default database was not saved")
 	}
 }

@@ -21,31 +21,34 @@ import (
 	"thuky/tui/internal/teatest"
 )
 
-// secretary sits at the table with a database, a clock and the program on a terminal.
+// A secretary drives the user interface in a test, with a real database, a fake
+// clock and a simulated terminal.
 type secretary struct {
-	t     *testing.T
-	store *data.Store
-	clock *atomic.Int64 // Unix seconds
-	term  *teatest.Program
-	out   string // where papers go
-	key   string // the file of the key by which other devices know this one
+	t           *testing.T
+	store       *data.Store
+	clock       *atomic.Int64 // Unix seconds
+	term        *teatest.Program
+	exportDir   string
+	hostKeyFile string // the SSH host key; empty for a new one at each start
 }
 
-// atTheTable opens the demo, ready to begin, at that time of the conference's day.
-func atTheTable(t *testing.T, hour, minute int) *secretary {
+// newSecretary opens the planned demo conference at the given time on the day
+// of the meeting.
+func newSecretary(t *testing.T, hour, minute int) *secretary {
 	t.Helper()
-	s := &secretary{t: t, clock: &atomic.Int64{}, out: t.TempDir()}
-	s.at(hour, minute)
-	s.open(filepath.Join(t.TempDir(), "thuky.db"))
+	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
+	s.setClock(hour, minute)
+	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
 	events, err := demo.Planned()
-	if err := errors.Join(err, s.store.Put(demo.ID, events, false), s.store.SaveSetting("one-screen", []byte("off"))); err != nil {
+	err = errors.Join(err, s.store.Put(demo.ID, events, false), s.store.SaveSetting("one-screen", []byte("off")))
+	if err != nil {
 		t.Fatal(err)
 	}
-	s.start()
+	s.startUI()
 	return s
 }
 
-func (s *secretary) open(path string) {
+func (s *secretary) openDatabase(path string) {
 	s.t.Helper()
 	store, err := data.Open(path)
 	if err != nil {
@@ -59,9 +62,9 @@ func (s *secretary) open(path string) {
 	s.store = store
 }
 
-func (s *secretary) start() {
+func (s *secretary) startUI() {
 	s.t.Helper()
-	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.out},
+	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir},
 		tui.Options{Meeting: demo.ID, Now: s.now})
 	if err != nil {
 		s.t.Fatal(err)
@@ -69,23 +72,25 @@ func (s *secretary) start() {
 	s.term = teatest.Start(s.t, app, 80, 24)
 }
 
-// killedAndStartedAgain is what a secretary meets after the battery is gone: nothing but what was on the disk.
-func (s *secretary) killedAndStartedAgain() *secretary {
+// crashAndRestart simulates a power cut. It returns a new secretary whose
+// program runs on a copy of the database file as it is now.
+func (s *secretary) crashAndRestart() *secretary {
 	s.t.Helper()
-	rest := filepath.Join(s.t.TempDir(), "thuky.db")
-	if err := os.WriteFile(rest, read(s.t, s.store.Path()), 0o600); err != nil {
+	copyPath := filepath.Join(s.t.TempDir(), "thuky.db")
+	if err := os.WriteFile(copyPath, readFile(s.t, s.store.Path()), 0o600); err != nil {
 		s.t.Fatal(err)
 	}
-	again := &secretary{t: s.t, clock: s.clock, out: s.out}
-	again.open(rest)
-	again.start()
-	return again
+	restarted := &secretary{t: s.t, clock: s.clock, exportDir: s.exportDir}
+	restarted.openDatabase(copyPath)
+	restarted.startUI()
+	return restarted
 }
 
 func (s *secretary) now() time.Time { return time.Unix(s.clock.Load(), 0) }
 
-// at sets the clock; it never goes back.
-func (s *secretary) at(hour, minute int) {
+// setClock sets the time of day. It fails the test if that would turn the clock
+// back.
+func (s *secretary) setClock(hour, minute int) {
 	s.t.Helper()
 	to := time.Date(2020, 12, 18, hour, minute, 0, 0, meeting.Zone)
 	if to.Before(s.now()) {
@@ -94,14 +99,14 @@ func (s *secretary) at(hour, minute int) {
 	s.clock.Store(to.Unix())
 }
 
-// wait lets time go by, and the screen see it.
-func (s *secretary) wait(d time.Duration) {
+// advanceClock moves the clock forward by d and updates the screen.
+func (s *secretary) advanceClock(d time.Duration) {
 	s.t.Helper()
 	s.clock.Add(int64(d / time.Second))
 	s.term.Send(request.Batch{})
 }
 
-// press presses keys, a second apart, each after a look at the screen.
+// press presses keys one second apart, and draws the screen before each key.
 func (s *secretary) press(keys ...string) {
 	s.t.Helper()
 	for _, key := range keys {
@@ -111,98 +116,103 @@ func (s *secretary) press(keys ...string) {
 	}
 }
 
-func (s *secretary) times(n int, key string) {
+func (s *secretary) pressTimes(n int, key string) {
 	s.t.Helper()
 	for range n {
 		s.press(key)
 	}
 }
 
-// typed types Vietnamese as some input methods do, letter and marks apart.
-func (s *secretary) typed(words string) {
+// typeText types words with separate combining marks, as some Vietnamese input
+// methods do.
+func (s *secretary) typeText(words string) {
 	s.t.Helper()
 	s.term.Type(norm.NFD.String(words))
 }
 
-// choose opens a list and takes what is found without diacritics.
-func (s *secretary) choose(key, query string) {
+// pickFromList presses key to open a list, searches it for query and selects
+// the first match.
+func (s *secretary) pickFromList(key, query string) {
 	s.t.Helper()
 	s.press(key)
 	s.term.Type(query)
 	s.press("enter")
 }
 
-// write opens a note and writes it.
-func (s *secretary) write(key, note string) {
+// writeNote presses key to open a note, types the note and saves it.
+func (s *secretary) writeNote(key, note string) {
 	s.t.Helper()
 	s.press(key)
-	s.typed(note)
+	s.typeText(note)
 	s.press("ctrl+s")
 }
 
-// fields fills a form from the field with the focus on, in place of what stands there, and submits it.
-func (s *secretary) fields(values ...string) {
+// fillForm replaces the contents of consecutive fields with values, starting at
+// the focused field, and submits the form.
+func (s *secretary) fillForm(values ...string) {
 	s.t.Helper()
 	for i, value := range values {
 		if i > 0 {
 			s.press("tab")
 		}
 		s.press("ctrl+u")
-		s.typed(value)
+		s.typeText(value)
 	}
 	s.press("ctrl+s")
 }
 
-// begin begins the item whose name has these words, from the agenda.
-func (s *secretary) begin(words string) {
+// beginItem starts the first agenda item whose name contains words.
+func (s *secretary) beginItem(words string) {
 	s.t.Helper()
-	items := s.meeting().Items
+	items := s.savedMeeting().Items
 	at := slices.IndexFunc(items, func(it *meeting.Item) bool { return strings.Contains(it.Name, words) })
 	s.press("1", "home")
-	s.times(at, "down")
+	s.pressTimes(at, "down")
 	s.press("enter")
-	if it := s.meeting().RunningItem(); it == nil || it.ID != items[at].ID {
-		s.t.Fatalf("%q does not run, but %+v\n%s", words, it, s.term.Screen())
+	if it := s.savedMeeting().RunningItem(); it == nil || it.ID != items[at].ID {
+		s.t.Fatalf("the running item is not %q but %+v\n%s", words, it, s.term.Screen())
 	}
 }
 
-// motion puts a question to a show of hands and declares it carried: votes are those for and those against.
-func (s *secretary) motion(question, votes string) {
+// carryMotion puts question to a show of hands, declares the result and checks
+// that the motion passed. votes holds the numbers for and against, as typed.
+func (s *secretary) carryMotion(question, votes string) {
 	s.t.Helper()
 	s.press("f5")
-	s.fields(question)
+	s.fillForm(question)
 	s.press("enter")
-	s.typed(votes)
+	s.typeText(votes)
 	s.press("enter")
-	s.declare("enter")
-	m := s.meeting()
+	s.declareResult("enter")
+	m := s.savedMeeting()
 	if r := m.Rounds[len(m.Rounds)-1]; r.Subject != question || !r.Verdict.Names[0].Passes {
 		s.t.Fatalf("%q: %+v", question, r)
 	}
 }
 
-func (s *secretary) speaker(query, topic string) {
+func (s *secretary) addSpeaker(query, topic string) {
 	s.t.Helper()
-	s.choose("+", query)
-	s.fields(topic)
+	s.pickFromList("+", query)
+	s.fillForm(topic)
 }
 
 func (s *secretary) nominate(query, by string) {
 	s.t.Helper()
-	s.choose("+", query)
-	s.typed(by)
+	s.pickFromList("+", query)
+	s.typeText(by)
 	s.press("enter")
 }
 
-// issue says how many papers were given out.
-func (s *secretary) issue(n string) {
+// issuePapers records that n ballot papers were handed out.
+func (s *secretary) issuePapers(n string) {
 	s.t.Helper()
 	s.press("enter")
-	s.fields(n)
+	s.fillForm(n)
 }
 
-// papers enters papers of the pile: the numbers of the names that each agrees to.
-func (s *secretary) papers(pile ...string) {
+// enterPapers enters ballot papers. Each string holds the numbers of the
+// candidates that one paper votes for.
+func (s *secretary) enterPapers(pile ...string) {
 	s.t.Helper()
 	for _, paper := range pile {
 		for _, name := range paper {
@@ -212,17 +222,18 @@ func (s *secretary) papers(pile ...string) {
 	}
 }
 
-// declare shows the result of the round on the screen and announces it.
-func (s *secretary) declare(show string) {
+// declareResult presses the key show to display the result of the open vote,
+// then declares it.
+func (s *secretary) declareResult(show string) {
 	s.t.Helper()
 	s.press(show, "enter", "enter")
-	if n := len(s.meeting().OpenRounds()); n != 0 {
+	if n := len(s.savedMeeting().OpenRounds()); n != 0 {
 		s.t.Fatalf("%d rounds are open\n%s", n, s.term.Screen())
 	}
 }
 
-// meeting is what the disk says.
-func (s *secretary) meeting() *meeting.Meeting {
+// savedMeeting returns the meeting as replayed from the database.
+func (s *secretary) savedMeeting() *meeting.Meeting {
 	s.t.Helper()
 	m, err := data.Fold(s.store, demo.ID)
 	if err != nil {

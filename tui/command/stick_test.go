@@ -42,7 +42,7 @@ func (l *stickLaptop) must(err error) {
 	}
 }
 
-func (l *stickLaptop) open() {
+func (l *stickLaptop) startUI() {
 	opts := tui.Options{Now: l.Now, Theme: "dark", Meeting: story.ID, Stick: l.mirror, NoMotion: true}
 	l.WithLater(&opts)
 	l.Run(l.backend, opts)
@@ -53,7 +53,7 @@ func (l *stickLaptop) sync() {
 	l.must(err)
 }
 
-func (l *stickLaptop) meeting(id string) *meeting.Meeting {
+func (l *stickLaptop) savedMeeting(id string) *meeting.Meeting {
 	events, err := l.backend.Events(id)
 	l.must(err)
 	m, err := meeting.Fold(events)
@@ -63,7 +63,7 @@ func (l *stickLaptop) meeting(id string) *meeting.Meeting {
 
 func (l *stickLaptop) wantPapers(id string, want int) {
 	l.T.Helper()
-	got := len(l.meeting(id).OpenRounds()[0].Papers)
+	got := len(l.savedMeeting(id).OpenRounds()[0].Papers)
 	l.That(got == want, "%s has %d ballot papers, want %d", id, got, want)
 }
 
@@ -73,19 +73,20 @@ func startOnStick(t *testing.T, bodies []meeting.Body) (l *stickLaptop, stick st
 	l.must(l.backend.Import(story.ID, story.On(t, bodies).Desk.Records[story.ID]))
 	l.must(l.backend.ChooseSecondPlace(stick))
 	l.sync()
-	l.open()
+	l.startUI()
 	l.Ring()
 	return l, stick
 }
 
-// carryOnFrom has a second laptop take the meeting from stick and do some work. The first one sleeps meanwhile.
+// carryOnFrom makes a second laptop take over the meeting from stick and call
+// work. The first laptop sleeps meanwhile.
 func carryOnFrom(t *testing.T, stick string, work func(*stickLaptop)) {
 	l := newStickLaptop(t)
 	files, err := filepath.Glob(filepath.Join(stick, "*.thuky"))
 	l.must(err)
 	_, err = l.backend.TakeOver(files[0])
 	l.must(err)
-	l.open()
+	l.startUI()
 	work(l)
 	l.sync()
 	time.Sleep(time.Hour) // on the fake clock
@@ -96,7 +97,8 @@ func enterTwoPapers(l *stickLaptop) {
 	l.Enter("2", "2")
 }
 
-// startCount returns a laptop on which the second ballot paper of a count is in hand.
+// startCount returns a laptop that is ready to enter the second ballot paper of
+// a count, and its stick.
 func startCount(t *testing.T) (l *stickLaptop, stick string) {
 	l, stick = startOnStick(t, story.Counting(9, 9, 2, "a-"))
 	l.Press("5", "enter")
@@ -112,13 +114,13 @@ func TestStick_OffersToCatchUpAfterSleep(t *testing.T) {
 		l.Says(text.StickAheadTitle)
 		l.Says(text.StickAheadBadge)
 		l.WantNot(text.AllSaved[lang.Vietnamese])
-		l.Program.Press("enter", "esc") // already on their way
+		l.Program.Press("enter", "esc") // keys typed before the user saw the question are ignored
 		l.Says(text.StickAheadTitle)
 		l.Press("enter")
 		l.wantPapers(story.ID, 3)
 		l.Want("Đang nhập phiếu số 4", text.AllSaved[lang.Vietnamese])
 		l.Enter("2")
-		papers := l.meeting(story.ID).OpenRounds()[0].Papers
+		papers := l.savedMeeting(story.ID).OpenRounds()[0].Papers
 		l.That(len(papers) == 4 && papers[3].Marks[0] == papers[2].Marks[0], "the papers are %v", papers)
 	})
 }
@@ -152,9 +154,9 @@ func TestStick_WarnsBeforeOpenFormReplacesImportedText(t *testing.T) {
 		l.Want("typed here")
 		l.Press("ctrl+s")
 		l.Want(story.Cut(text.StickOverwrites[lang.Vietnamese], 30))
-		l.That(l.meeting(story.ID).RunningItem().Note == "typed there", "the other note was replaced")
+		l.That(l.savedMeeting(story.ID).RunningItem().Note == "typed there", "the other note was replaced")
 		l.Press("ctrl+s")
-		l.That(l.meeting(story.ID).RunningItem().Note == "typed here", "the note was not saved")
+		l.That(l.savedMeeting(story.ID).RunningItem().Note == "typed here", "the note was not saved")
 	})
 }
 

@@ -14,91 +14,90 @@ import (
 	"thuky/meeting/paper"
 )
 
-func (p *program) summary() *cobra.Command {
+// summaryCommand returns the command that lists the award proposals of all
+// meetings.
+func (p *program) summaryCommand() *cobra.Command {
 	var out string
 	var year int
 	var asJSON bool
 	c := &cobra.Command{
-		Use: p.word(lang.Text{"summary [THƯ-MỤC]", "summary [FOLDER]"}),
-		Short: p.word(lang.Text{
+		Use: p.translate(lang.Text{"summary [THƯ-MỤC]", "summary [FOLDER]"}),
+		Short: p.translate(lang.Text{
 			"Tổng hợp đề nghị khen thưởng của mọi hội nghị", "Whom all meetings propose for awards",
 		}),
-		Long: p.word(lang.Text{
+		Long: p.translate(lang.Text{
 			"Một bảng: ai được đề nghị danh hiệu nào, bao nhiêu phiếu, theo thể lệ nào, thứ mấy. Lấy từ mọi hội nghị trong cơ sở dữ liệu,\n" +
 				"hoặc từ các tệp lưu trữ và tệp bàn giao trong một thư mục. Mỗi hồ sơ được kiểm tra trước; hồ sơ không đúng được nêu tên và bỏ ra, mã kết thúc 3.",
 			"One table: who is proposed for what, with how many votes, by which rule, and in which place. It is made of all meetings of the database,\n" +
 				"or of the archives and the files handed over in a folder. Each record is verified first; one that does not hold is named and left out, exit status 3.",
 		}),
 		Example: "thuky summary --year 2026\nthuky summary D:\\2026 --out 2026.xlsx",
-		Args:    arguments(0, 1),
+		Args:    argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			refused := 0
-			left := func(err error) {
-				refused++
-				fmt.Fprintln(p.errOut, p.sentence(err))
+			skipped := 0
+			skip := func(err error) {
+				skipped++
+				fmt.Fprintln(p.errOut, p.errorMessage(err))
 			}
 			var rows []paper.Proposed
 			var err error
 			if len(args) > 0 {
-				rows, err = data.ProposedIn(args[0], year, left)
+				rows, err = data.ProposedIn(args[0], year, skip)
 			} else {
-				err = p.source(func(from data.Source) (err error) {
-					rows, err = data.Proposed(from, year, left)
+				err = p.withSource(func(source data.Source) (err error) {
+					rows, err = data.Proposed(source, year, skip)
 					return err
 				})
 			}
 			if err == nil {
-				err = p.summarize(rows, out, asJSON)
+				err = p.writeSummary(rows, out, asJSON)
 			}
-			if err == nil && refused > 0 {
-				err = fmt.Errorf("%w: %w", errCheck,
-					lang.Errorf(nil,
-						lang.Text{
-							"%d hồ sơ không đúng, không có trong bảng.",
-							"%d record(s) do not hold, and are not in the table.",
-						},
-						refused))
+			if err == nil && skipped > 0 {
+				message := lang.Text{
+					"%d hồ sơ không đúng, không có trong bảng.",
+					"%d record(s) do not hold, and are not in the table.",
+				}
+				err = fmt.Errorf("%w: %w", errCheckFailed, lang.Errorf(nil, message, skipped))
 			}
 			return err
 		},
 	}
-	c.Flags().StringVar(&out, "out", "",
-		p.word(lang.Text{
-			"tệp .xlsx hoặc .csv; không ghi thì in ra", "a file, .xlsx or .csv; without it the table is printed",
-		}))
+	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
+		"tệp .xlsx hoặc .csv; không ghi thì in ra", "a file, .xlsx or .csv; without it the table is printed",
+	}))
 	c.Flags().IntVar(&year, "year", 0,
-		p.word(lang.Text{"năm tổng kết; không ghi là mọi năm", "year summed up; without it every year"}))
-	c.Flags().BoolVar(&asJSON, "json", false, p.word(lang.Text{"dạng JSON", "as JSON"}))
+		p.translate(lang.Text{"năm tổng kết; không ghi là mọi năm", "year summed up; without it every year"}))
+	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "as JSON"}))
 	return c
 }
 
-// summarize writes the table where it is wanted.
-func (p *program) summarize(rows []paper.Proposed, out string, asJSON bool) error {
+// writeSummary writes rows to the XLSX or CSV file out. If out is empty, it
+// prints them as a table or as JSON.
+func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) error {
 	d := paper.Summary(p.lang, rows)
 	table := d.Body[0].(paper.Table)
 	switch format := strings.ToLower(filepath.Ext(out)); {
 	case asJSON && out != "":
-		return wrong(lang.Text{"Chọn một: --json hoặc --out", "Choose one: --json or --out"})
+		return usageError(lang.Text{"Chọn một: --json hoặc --out", "Choose one: --json or --out"})
 	case asJSON && out == "":
 		if rows == nil {
 			rows = []paper.Proposed{}
 		}
-		return p.out.json(rows)
+		return p.out.printJSON(rows)
 	case out == "" && len(rows) == 0:
-		fmt.Fprintln(p.errOut,
-			p.word(lang.Text{
-				"Chưa hội nghị nào có kết quả đề nghị khen thưởng.",
-				"No meeting has proposed anybody for an award yet.",
-			}))
+		fmt.Fprintln(p.errOut, p.translate(lang.Text{
+			"Chưa hội nghị nào có kết quả đề nghị khen thưởng.",
+			"No meeting has proposed anybody for an award yet.",
+		}))
 		return nil
 	case out == "":
 		var headings []string
 		for _, c := range table.Columns {
 			headings = append(headings, c.Title)
 		}
-		p.out.line(headings...)
+		p.out.printLine(headings...)
 		for _, row := range table.Rows {
-			p.out.line(row...)
+			p.out.printLine(row...)
 		}
 		return nil
 	case format == ".xlsx", format == ".csv":
@@ -108,10 +107,10 @@ func (p *program) summarize(rows []paper.Proposed, out string, asJSON bool) erro
 		}
 		path, err := export.Write(filepath.Dir(out), filepath.Base(out), render)
 		if err == nil {
-			p.out.line(path)
+			p.out.printLine(path)
 		}
 		return err
 	}
-	return wrong(lang.Text{"--out: %q không phải là tệp .xlsx hay .csv", "--out: %q is no .xlsx or .csv file"},
+	return usageError(lang.Text{"--out: %q không phải là tệp .xlsx hay .csv", "--out: %q is no .xlsx or .csv file"},
 		filepath.Base(out))
 }

@@ -7,14 +7,16 @@ import (
 	"thuky/meeting/lang"
 )
 
-func (p *program) template() *cobra.Command {
+// templateCommand returns the command that writes the sample member list and
+// the configuration files to a folder.
+func (p *program) templateCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: p.word(lang.Text{"template THƯ-MỤC", "template DIR"}),
-		Short: p.word(lang.Text{
+		Use: p.translate(lang.Text{"template THƯ-MỤC", "template DIR"}),
+		Short: p.translate(lang.Text{
 			"Ghi các tệp mẫu: danh sách thành viên, các loại hội nghị, thể lệ, câu chữ",
 			"Write the templates: list of members, kinds of meeting, rules, wording",
 		}),
-		Long: p.word(lang.Text{
+		Long: p.translate(lang.Text{
 			"Danh sách điền vào rồi đọc bằng “thuky new --from”. Muốn có loại họp của riêng mình thì chép một loại trong agenda.toml rồi sửa.\n" +
 				"agenda.toml, rules.toml, phrases.toml sửa xong thì chép vào\n" +
 				"thư mục của cơ sở dữ liệu (ghi trong phần trợ giúp, F1). Tệp đã có thì không ghi đè.",
@@ -22,12 +24,12 @@ func (p *program) template() *cobra.Command {
 				"change it. agenda.toml, rules.toml and phrases.toml are edited and put into\n" +
 				"the folder of the database (the help screen, F1, tells it). Nothing that is there is overwritten.",
 		}),
-		Example: p.word(lang.Text{"thuky template mau", "thuky template templates"}),
-		Args:    arguments(1, 1),
+		Example: p.translate(lang.Text{"thuky template mau", "thuky template templates"}),
+		Args:    argsBetween(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			paths, err := templates.Write(args[0], p.lang)
 			for _, path := range paths {
-				p.out.line(path)
+				p.out.printLine(path)
 			}
 			return err
 		},

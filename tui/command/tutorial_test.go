@@ -17,25 +17,25 @@ import (
 
 func TestTutorial_LeadsToQuotedMinutes(t *testing.T) {
 	t.Parallel()
-	s := &secretary{t: t, clock: &atomic.Int64{}, out: t.TempDir()}
-	s.at(14, 0)
-	s.open(filepath.Join(t.TempDir(), "practice.db"))
-	backend := data.Backend{Keeper: backup.Keep(s.store), Out: s.out, Lang: lang.English}
+	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
+	s.setClock(14, 0)
+	s.openDatabase(filepath.Join(t.TempDir(), "practice.db"))
+	backend := data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir, Lang: lang.English}
 	app, err := tui.New(backend, tui.Options{Lang: lang.English, Now: s.now})
 	fixture.Must(t, err)
 	s.term = teatest.Start(t, app, 80, 24)
 
 	page := string(fixture.Read(t, "../docs/tutorial.md"))
 	for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*)").FindAllStringSubmatch(page, -1) {
-		s.follow(row[1])
+		s.followTableRow(row[1])
 	}
 
 	s.term.Want("FINAL")
-	files, err := filepath.Glob(filepath.Join(s.out, "*", "minutes.docx"))
+	files, err := filepath.Glob(filepath.Join(s.exportDir, "*", "minutes.docx"))
 	if err != nil || len(files) != 1 {
 		t.Fatalf("the minutes are %q, %v", files, err)
 	}
-	minutes := wordsOf(t, files[0])
+	minutes := docxText(t, files[0])
 	quoted := regexp.MustCompile(`(?m)^> (.*)`).FindStringSubmatch(page)[1]
 	for _, want := range []string{quoted, "The library", "a balance of £840", "Cleo Marsh, next meeting"} {
 		if !strings.Contains(minutes, want) {

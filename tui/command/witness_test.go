@@ -17,33 +17,40 @@ import (
 	"thuky/tui/internal/story"
 )
 
-// A witness sits beside the secretary, sees which keys she presses, and notes on paper what she means: names, numbers and hours, nothing
-// that the program says. After the meeting the papers are held against the notes.
+// A witness runs a random meeting from the keyboard, and keeps its own notes of
+// the intended names, numbers and times. The notes do not depend on the
+// program's results, so the documents can be checked against them.
 type witness struct {
 	*story.Story
-	r    *rand.Rand
-	next bool // the meeting is held by F4 wherever that offers what is meant
+	random *rand.Rand
+	useF4  bool // use F4 whenever it offers the intended step
 
-	members []*member
-	motions []motion
-	listed  []nominee
-	ballot  []string // who stood, in the order of the papers
-	papers  [][]string
-	lot     []string // who won the lot, where one was drawn
+	members    []*member
+	motions    []motion
+	nominees   []nominee
+	candidates []string   // in the order of the ballot paper
+	papers     [][]string // the names marked on each ballot paper
+	lotWinners []string   // the winners of a tie that was settled by lot
 }
 
+// A member is the witness's note of one member's attendance. came and left are
+// times, and absent is the status of an absent member. Each may be empty.
 type member struct{ name, came, left, absent string }
 
+// A motion is the witness's note of one motion.
 type motion struct {
 	text, mover string
-	hands       string // as they were counted
+	hands       string // the count, as findSubmatches should find it in the minutes
 	carried     bool
 }
 
+// A nominee is the witness's note of one nomination. withdrew is the reason for
+// withdrawing, or empty.
 type nominee struct{ name, by, withdrew string }
 
-// Minutes, resolutions, tellers' report and data say what was meant, and no other name or number of these kinds.
-func TestThePapersSayWhatWasMeant(t *testing.T) {
+// The minutes, resolutions, tellers' report and JSON export must have exactly
+// the names and numbers in the witness's notes.
+func TestDocuments_MatchRandomMeetings(t *testing.T) {
 	meetings := 12
 	if *story.Long {
 		meetings = 600
@@ -51,90 +58,93 @@ func TestThePapersSayWhatWasMeant(t *testing.T) {
 	for seed := range meetings {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			w := &witness{
-				Story: story.On(t, story.Created(5+seed%5)),
-				r:     rand.New(rand.NewPCG(uint64(seed), 0)),
-				next:  seed%2 == 1,
+				Story:  story.On(t, story.Created(5+seed%5)),
+				random: rand.New(rand.NewPCG(uint64(seed), 0)),
+				useF4:  seed%2 == 1,
 			}
-			w.arrive()
-			w.put()
-			w.late()
-			w.step("Bắt đầu mục 4: Bỏ phiếu", "1", "home", "down", "down", "down", "enter")
-			w.nominate()
-			w.vote()
-			w.leave()
-			w.put()
+			w.takeAttendance()
+			w.voteOnMotion()
+			w.admitLatecomer()
+			w.performStep("Bắt đầu mục 4: Bỏ phiếu", "1", "home", "down", "down", "down", "enter")
+			w.nominateCandidates()
+			w.holdElection()
+			w.recordDeparture()
+			w.voteOnMotion()
 			w.Press("f8", "enter")
-			w.read()
+			w.checkDocuments()
 		})
 	}
 }
 
-// step does what she means by its keys, or by F4 once the line of that says just this; what it offers before is done, or left with Esc.
-func (w *witness) step(means string, keys ...string) {
+// performStep presses keys or, if w.useF4 is set, presses F4 once it offers
+// label. Steps that F4 offers earlier are carried out or cancelled with Esc.
+func (w *witness) performStep(label string, keys ...string) {
 	w.T.Helper()
-	if !w.next {
+	if !w.useF4 {
 		w.Press(keys...)
 		return
 	}
 	for range 9 {
-		if strings.Contains(w.Next(), "F4  "+means+" ") {
+		if strings.Contains(w.Next(), "F4  "+label+" ") {
 			w.Press("f4")
 			return
 		}
 		w.Press("f4", "esc")
 	}
-	w.T.Fatalf("F4 never offers %q\n%s", means, w.Screen())
+	w.T.Fatalf("F4 never offers %q\n%s", label, w.Screen())
 }
 
-// hour is as the minutes write it.
-func (w *witness) hour() string { return w.Now().Format("15 giờ 04") }
+// clockText returns the current time as the minutes write it.
+func (w *witness) clockText() string { return w.Now().Format("15 giờ 04") }
 
-// two digits are what Vietnamese papers write.
-func two(n int) string {
+// formatCount formats n as Vietnamese documents do: with at least two digits,
+// except for zero.
+func formatCount(n int) string {
 	if n == 0 {
 		return "0"
 	}
 	return fmt.Sprintf("%02d", n)
 }
 
-// there are who can vote now.
-func (w *witness) there() (all []*member) {
+// presentMembers returns the members who can vote now.
+func (w *witness) presentMembers() (present []*member) {
 	for _, m := range w.members {
 		if m.absent == "" && m.left == "" {
-			all = append(all, m)
+			present = append(present, m)
 		}
 	}
-	return all
+	return present
 }
 
-func (w *witness) somebody() string {
-	all := w.there()
-	return all[w.r.IntN(len(all))].name
+func (w *witness) randomPresentMember() string {
+	present := w.presentMembers()
+	return present[w.random.IntN(len(present))].name
 }
 
-// to goes to a line of the attendance.
-func (w *witness) to(at int) {
+// selectAttendanceRow opens the attendance screen and moves the cursor to row.
+func (w *witness) selectAttendanceRow(row int) {
 	w.Press("2", "home")
-	for range at {
+	for range row {
 		w.Press("down")
 	}
 }
 
-// arrive marks who is there, and at most a third as excused: there is a quorum. By F4 all are there.
-func (w *witness) arrive() {
-	if w.next {
+// takeAttendance marks the members present or excused. It excuses at most a
+// third, to keep a quorum. With F4, all are present.
+func (w *witness) takeAttendance() {
+	if w.useF4 {
 		for _, u := range w.M().Units {
 			w.members = append(w.members, &member{name: u.Name})
 		}
-		w.step("Bắt đầu mục 1: Ổn định tổ chức, điểm danh")
-		w.step(fmt.Sprintf("Cả %d đơn vị có mặt", len(w.members)))
+		w.performStep("Bắt đầu mục 1: Ổn định tổ chức, điểm danh")
+		w.performStep(fmt.Sprintf("Cả %d đơn vị có mặt", len(w.members)))
 		return
 	}
 	for i, u := range w.M().Units {
 		m := &member{name: u.Name}
 		w.members = append(w.members, m)
-		w.to(i)
-		if w.r.IntN(4) == 0 && (len(w.members)-len(w.there())+1)*3 <= len(w.M().Units) {
+		w.selectAttendanceRow(i)
+		if w.random.IntN(4) == 0 && (len(w.members)-len(w.presentMembers())+1)*3 <= len(w.M().Units) {
 			w.Press("enter", "down", "enter")
 			m.absent = "Vắng có lý do"
 			continue
@@ -144,52 +154,57 @@ func (w *witness) arrive() {
 	w.Press("1", "home", "enter")
 }
 
-// late lets one of the absent in.
-func (w *witness) late() {
-	w.WaitMinutes(10 + w.r.IntN(10))
+// admitLatecomer may mark one random absent member as present.
+func (w *witness) admitLatecomer() {
+	w.WaitMinutes(10 + w.random.IntN(10))
 	for i, m := range w.members {
-		if m.absent != "" && w.r.IntN(2) == 0 {
-			w.to(i)
+		if m.absent != "" && w.random.IntN(2) == 0 {
+			w.selectAttendanceRow(i)
 			w.Press("space")
-			m.absent, m.came = "", w.hour()
+			m.absent, m.came = "", w.clockText()
 			return
 		}
 	}
 }
 
-func (w *witness) leave() {
+// recordDeparture may record that a random member leaves, if the quorum allows
+// it.
+func (w *witness) recordDeparture() {
 	w.WaitMinutes(5)
-	i := w.r.IntN(len(w.members))
-	if m := w.members[i]; m.absent == "" && (len(w.there())-1)*3 >= len(w.members)*2 { // there is still a quorum
-		w.to(i)
+	i := w.random.IntN(len(w.members))
+	keepsQuorum := (len(w.presentMembers())-1)*3 >= len(w.members)*2
+	if m := w.members[i]; m.absent == "" && keepsQuorum {
+		w.selectAttendanceRow(i)
 		w.Press("space", "enter")
-		m.left = w.hour()
+		m.left = w.clockText()
 	}
 }
 
-// put puts a motion to the hands.
-func (w *witness) put() {
-	m := motion{text: "Mua " + strconv.Itoa(10+w.r.IntN(80)) + " máy tính", mover: w.somebody()}
-	voters := len(w.there())
-	agree := w.r.IntN(voters + 1)
-	against := w.r.IntN(voters - agree + 1)
+// voteOnMotion puts a random motion to a show of hands.
+func (w *witness) voteOnMotion() {
+	m := motion{text: "Mua " + strconv.Itoa(10+w.random.IntN(80)) + " máy tính", mover: w.randomPresentMember()}
+	voters := len(w.presentMembers())
+	agree := w.random.IntN(voters + 1)
+	against := w.random.IntN(voters - agree + 1)
 	typed := fmt.Sprintf("%d %d %d", agree, against, voters-agree-against)
-	m.hands = fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: %s", two(agree), two(against), two(voters-agree-against))
-	switch w.r.IntN(4) {
-	case 0: // the third number follows
+	m.hands = fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: %s",
+		formatCount(agree), formatCount(against), formatCount(voters-agree-against))
+	switch w.random.IntN(4) {
+	case 0: // the program works out the abstentions
 		typed = fmt.Sprintf("%d %d", agree, against)
-	case 1: // only who was against is counted
+	case 1: // only the votes against are counted
 		agree = voters - against
-		typed, m.hands = fmt.Sprintf("* %d", against), fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: 0", two(agree),
-			two(against))
-	case 2: // only who was in favour is
-		if typed = strconv.Itoa(agree); agree < voters {
-			m.hands = fmt.Sprintf("%s|không đếm: %s", two(agree), two(voters-agree))
+		typed = fmt.Sprintf("* %d", against)
+		m.hands = fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: 0", formatCount(agree), formatCount(against))
+	case 2: // only the votes in favour are counted
+		typed = strconv.Itoa(agree)
+		if agree < voters {
+			m.hands = fmt.Sprintf("%s|không đếm: %s", formatCount(agree), formatCount(voters-agree))
 		}
 	}
 	m.carried = agree*2 > voters
 	w.Press("f5", m.text+" | "+m.mover, "ctrl+s")
-	if w.next {
+	if w.useF4 {
 		w.Press(typed, "f4", "enter")
 	} else {
 		w.Hands(typed)
@@ -198,52 +213,55 @@ func (w *witness) put() {
 	w.motions = append(w.motions, m)
 }
 
-func (w *witness) nominate() {
-	w.step("Đề cử Cờ thi đua Ngành", "4", "home", "+")
-	for _, i := range w.r.Perm(len(w.members))[:3+w.r.IntN(3)] {
-		n := nominee{name: w.members[i].name, by: w.somebody()}
+func (w *witness) nominateCandidates() {
+	w.performStep("Đề cử Cờ thi đua Ngành", "4", "home", "+")
+	for _, i := range w.random.Perm(len(w.members))[:3+w.random.IntN(3)] {
+		n := nominee{name: w.members[i].name, by: w.randomPresentMember()}
 		w.Press(n.name, "enter")
 		w.Fill(n.by)
-		if w.listed = append(w.listed, n); !w.next {
+		w.nominees = append(w.nominees, n)
+		if !w.useF4 {
 			w.Press("+")
 		}
 	}
 	w.Press("esc", "home")
-	for i := range w.listed {
-		if n := &w.listed[i]; i > 1 && w.r.IntN(3) == 0 {
+	for i := range w.nominees {
+		n := &w.nominees[i]
+		if i > 1 && w.random.IntN(3) == 0 {
 			n.withdrew = "bận việc số " + strconv.Itoa(i)
 			w.Press("-")
 			w.Fill(n.withdrew)
 		} else {
-			w.ballot = append(w.ballot, n.name)
+			w.candidates = append(w.candidates, n.name)
 		}
 		w.Press("down")
 	}
-	w.step(fmt.Sprintf("Chốt danh sách Cờ thi đua Ngành: %d", len(w.ballot)), "space")
+	w.performStep(fmt.Sprintf("Chốt danh sách Cờ thi đua Ngành: %d", len(w.candidates)), "space")
 }
 
-// vote counts a paper for each who is there, two names at most on it. A tie for the last place is settled by lot.
-func (w *witness) vote() {
-	w.step("Bỏ phiếu Cờ thi đua Ngành", "5", "enter", "0", "ctrl+s")
-	w.step("Phát phiếu: Cờ thi đua Ngành", "enter")
-	w.Fill(strconv.Itoa(len(w.there())))
-	for range w.there() {
+// holdElection enters a ballot paper with at most two marks for each member
+// present. A tie for the last seat is settled by lot.
+func (w *witness) holdElection() {
+	w.performStep("Bỏ phiếu Cờ thi đua Ngành", "5", "enter", "0", "ctrl+s")
+	w.performStep("Phát phiếu: Cờ thi đua Ngành", "enter")
+	w.Fill(strconv.Itoa(len(w.presentMembers())))
+	for range w.presentMembers() {
 		var marked []string
-		marks := w.r.Perm(len(w.ballot))[:w.r.IntN(3)]
+		marks := w.random.Perm(len(w.candidates))[:w.random.IntN(3)]
 		for _, i := range marks {
-			marked = append(marked, w.ballot[i])
+			marked = append(marked, w.candidates[i])
 			w.Press(strconv.Itoa(i + 1))
 		}
 		if len(marks) == 0 {
-			w.Press("enter", "enter") // it is blank indeed
+			w.Press("enter", "enter") // confirm that the ballot paper is blank
 		} else {
-			w.step("Kiểm phiếu: Cờ thi đua Ngành", "enter")
+			w.performStep("Kiểm phiếu: Cờ thi đua Ngành", "enter")
 		}
 		w.papers = append(w.papers, marked)
 	}
-	w.step("Công bố kết quả: Cờ thi đua Ngành", "enter", "enter")
+	w.performStep("Công bố kết quả: Cờ thi đua Ngành", "enter", "enter")
 	w.Press("enter")
-	won, tied := w.elected()
+	won, tied := w.expectedResult()
 	if len(tied) == 0 {
 		w.Press("esc")
 		return
@@ -255,16 +273,16 @@ func (w *witness) vote() {
 	w.Press("enter")
 	for range 2 - len(won) {
 		w.Press("right", "tab")
-		w.lot = append(w.lot, tied[len(w.lot)])
-		for range w.lot[1:] {
+		w.lotWinners = append(w.lotWinners, tied[len(w.lotWinners)])
+		for range w.lotWinners[1:] {
 			w.Press("shift+tab", "right", "tab")
 		}
 	}
 	w.Press("bằng phiếu", "tab", "Lê Thị Chứng", "ctrl+s", "enter", "esc")
 }
 
-// votes is how many papers have a name.
-func (w *witness) votes(name string) (n int) {
+// votesFor returns the number of ballot papers on which name is marked.
+func (w *witness) votesFor(name string) (n int) {
 	for _, p := range w.papers {
 		if slices.Contains(p, name) {
 			n++
@@ -273,33 +291,35 @@ func (w *witness) votes(name string) (n int) {
 	return n
 }
 
-// elected are those of more than half of all members, for two places, and who tie for the last of them.
-func (w *witness) elected() (won, tied []string) {
-	ranked := slices.Clone(w.ballot)
-	slices.SortStableFunc(ranked, func(a, b string) int { return w.votes(b) - w.votes(a) })
-	ranked = slices.DeleteFunc(ranked, func(n string) bool { return w.votes(n)*2 <= len(w.members) })
+// expectedResult returns the winners of the two seats, who need the votes of
+// more than half of all members, and the candidates who tie for the last seat.
+func (w *witness) expectedResult() (won, tied []string) {
+	ranked := slices.Clone(w.candidates)
+	slices.SortStableFunc(ranked, func(a, b string) int { return w.votesFor(b) - w.votesFor(a) })
+	ranked = slices.DeleteFunc(ranked, func(n string) bool { return w.votesFor(n)*2 <= len(w.members) })
 	if len(ranked) <= 2 {
 		return ranked, nil
 	}
-	last := w.votes(ranked[1])
-	if w.votes(ranked[2]) < last {
+	last := w.votesFor(ranked[1])
+	if w.votesFor(ranked[2]) < last {
 		return ranked[:2], nil
 	}
 	for _, n := range ranked {
-		if w.votes(n) > last {
+		if w.votesFor(n) > last {
 			won = append(won, n)
 		}
 	}
-	for _, n := range w.ballot {
-		if w.votes(n) == last {
+	for _, n := range w.candidates {
+		if w.votesFor(n) == last {
 			tied = append(tied, n)
 		}
 	}
 	return won, tied
 }
 
-// found are the first groups of all matches.
-func found(pattern, text string) []string {
+// findSubmatches returns one string for each match of pattern in text: its
+// groups, joined by "|".
+func findSubmatches(pattern, text string) []string {
 	out := []string{}
 	for _, m := range regexp.MustCompile("(?m)"+pattern).FindAllStringSubmatch(text, -1) {
 		out = append(out, strings.Join(m[1:], "|"))
@@ -307,24 +327,24 @@ func found(pattern, text string) []string {
 	return out
 }
 
-func (w *witness) read() {
+// checkDocuments compares the meeting's documents with the witness's notes.
+func (w *witness) checkDocuments() {
 	m := w.M()
 	minutes := export.Text(paper.Minutes(m))
 	report := export.Text(paper.Counts(m)[0])
 	resolutions := export.Text(paper.Conclusions(m)[0])
-	same := func(what string, got, want []string) {
+	wantSame := func(what string, got, want []string) {
 		w.T.Helper()
 		if !slices.Equal(got, want) {
-			w.T.Errorf("%s: on paper\n\t%s\nbut it was\n\t%s", what, strings.Join(got, "\n\t"),
-				strings.Join(want, "\n\t"))
+			w.T.Errorf("%s: got\n\t%s\nwant\n\t%s", what, strings.Join(got, "\n\t"), strings.Join(want, "\n\t"))
 		}
 	}
-	var who []string
+	var attendance []string
 	for _, x := range w.members {
-		said, remark := "Có mặt", ""
+		want, remark := "Có mặt", ""
 		switch {
 		case x.absent != "":
-			said = x.absent
+			want = x.absent
 		case x.came != "" && x.left != "":
 			remark = "Đến lúc " + x.came + "; ra về lúc " + x.left
 		case x.came != "":
@@ -332,60 +352,63 @@ func (w *witness) read() {
 		case x.left != "":
 			remark = "Ra về lúc " + x.left
 		}
-		who = append(who, x.name+"|"+said+"|"+remark)
+		attendance = append(attendance, x.name+"|"+want+"|"+remark)
 	}
-	same("attendance", found(`^\d+\t([^\t\n]+)\t[^\t\n]*\t([^\t\n]+)(?:\t([^\t\n]*))?$`, minutes), who)
+	wantSame("attendance",
+		findSubmatches(`^\d+\t([^\t\n]+)\t[^\t\n]*\t([^\t\n]+)(?:\t([^\t\n]*))?$`, minutes), attendance)
 
-	var put, movers, carried []string
+	var hands, movers, carried []string
 	for _, x := range w.motions {
-		put = append(put, x.hands)
+		hands = append(hands, x.hands)
 		movers = append(movers, x.mover)
 		if x.carried {
 			carried = append(carried, x.text)
 		}
 	}
-	same("hands", found(`Đồng ý: (\d+); ([^.]+)\.`, minutes), put)
-	same("movers", found(`Người đề xuất: ([^.]+)\.`, minutes), movers)
-	same("carried", found(`^\d+\. Thông qua: ([^.]+)\.$`, resolutions), carried)
+	wantSame("hands", findSubmatches(`Đồng ý: (\d+); ([^.]+)\.`, minutes), hands)
+	wantSame("movers", findSubmatches(`Người đề xuất: ([^.]+)\.`, minutes), movers)
+	wantSame("carried", findSubmatches(`^\d+\. Thông qua: ([^.]+)\.$`, resolutions), carried)
 
 	var listed []string
-	for _, x := range w.listed {
-		said := x.name + " (" + x.by + " đề cử)"
+	for _, x := range w.nominees {
+		want := x.name + " (" + x.by + " đề cử)"
 		if x.by == x.name {
-			said = x.name + " (tự đăng ký)"
+			want = x.name + " (tự đăng ký)"
 		}
 		if x.withdrew != "" {
-			said += ", xin rút (lý do: " + x.withdrew + ")"
+			want += ", xin rút (lý do: " + x.withdrew + ")"
 		}
-		listed = append(listed, said)
+		listed = append(listed, want)
 	}
-	same("nominations", found(`^- (.* \(.*(?:đề cử|tự đăng ký)\).*)[;.]$`, minutes), listed)
+	wantSame("nominations", findSubmatches(`^- (.* \(.*(?:đề cử|tự đăng ký)\).*)[;.]$`, minutes), listed)
 
-	won, tied := w.elected()
+	won, tied := w.expectedResult()
 	var table, numbers []string
-	for _, name := range w.ballot {
-		said := "Không đạt"
+	for _, name := range w.candidates {
+		want := "Không đạt"
 		switch {
 		case slices.Contains(won, name):
-			said = "Đạt"
-		case slices.Contains(w.lot, name):
-			said = "Được chọn, bốc thăm"
+			want = "Đạt"
+		case slices.Contains(w.lotWinners, name):
+			want = "Được chọn, bốc thăm"
 		case slices.Contains(tied, name):
-			said = "Không được chọn"
-		case w.votes(name)*2 > len(w.members):
-			said = "Đạt, ngoài số lượng"
+			want = "Không được chọn"
+		case w.votesFor(name)*2 > len(w.members):
+			want = "Đạt, ngoài số lượng"
 		}
-		table = append(table, fmt.Sprintf("%s|%d|0|%d|%s", name, w.votes(name), len(w.papers)-w.votes(name), said))
-		numbers = append(numbers, fmt.Sprintf("%s|%d", name, w.votes(name)))
+		votes := w.votesFor(name)
+		table = append(table, fmt.Sprintf("%s|%d|0|%d|%s", name, votes, len(w.papers)-votes, want))
+		numbers = append(numbers, fmt.Sprintf("%s|%d", name, votes))
 	}
 	for _, text := range []string{minutes, report} {
-		same("votes", found(`^\d+\t([^\t\n]+)\t(\d+)\t(\d+)\t(\d+)\t[^\t\n]+\t([^\t\n]+)$`, text), table)
+		wantSame("votes", findSubmatches(`^\d+\t([^\t\n]+)\t(\d+)\t(\d+)\t(\d+)\t[^\t\n]+\t([^\t\n]+)$`, text), table)
 	}
 	winners := []string{}
-	if all := append(won, w.lot...); len(all) > 0 {
+	if all := append(won, w.lotWinners...); len(all) > 0 {
 		winners = []string{fmt.Sprintf("%02d|%s", len(all), strings.Join(all, "; "))}
 	}
-	same("winners", found(`^\d+\. Đề nghị tặng Cờ thi đua Ngành cho (\d+) đơn vị: ([^.]+)\.`, resolutions), winners)
+	wantSame("winners",
+		findSubmatches(`^\d+\. Đề nghị tặng Cờ thi đua Ngành cho (\d+) đơn vị: ([^.]+)\.`, resolutions), winners)
 
 	var data struct {
 		Units  []struct{ Name, Status string }
@@ -416,5 +439,5 @@ func (w *witness) read() {
 			}
 		}
 	}
-	same("data", counted, numbers)
+	wantSame("data", counted, numbers)
 }

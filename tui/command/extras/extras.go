@@ -1,6 +1,14 @@
-// Package extras is where the parts lie that the program can do without, a folder each. One is part of the program by its line in main.go;
-// to take it out, delete that line, its folder, and the tests elsewhere whose names begin with the folder's. Nothing outside this folder
-// may import an extra, and no extra another. Kinds of events stay in meeting: every build reads every record.
+// Package extras connects optional features to the program. UIHooks lets a
+// feature extend the user interface, and RoomFeed lets it follow a meeting.
+//
+// Each feature is a folder below this one, except for the etcd store in
+// data/etcd. A blank import in main.go includes it. To remove a feature, delete
+// that import, its folder, and the test files elsewhere whose names start with
+// the folder's name.
+//
+// Only main.go may import a feature, and features may not import each other.
+// This package may import data and tui, but not tui/command. Event types always
+// belong in package meeting, so that every build can read every record.
 package extras
 
 import (
@@ -12,17 +20,19 @@ import (
 	"thuky/tui/internal/roomview"
 )
 
-// Screens are called before the secretary's screen opens, to add to its options; what they return is called once it has closed. An
-// extra that is another place for records adds itself to data.Places instead.
-var Screens []func(desk data.Backend, opts *tui.Options) (closed func())
+// UIHooks are called before the user interface starts, and may change its
+// options. The function that a hook returns is called after the interface has
+// closed. A feature that provides storage registers in data.Places instead.
+var UIHooks []func(backend data.Backend, opts *tui.Options) (cleanup func())
 
-// Feed brings what a running program tells of a meeting to a window of the hall.
-func Feed(ctx context.Context, watch *live.Watch) roomview.Feed {
-	return func(again bool) (roomview.FeedItem, error) {
-		if again {
+// RoomFeed returns a feed that passes the updates from watch to a room view
+// until ctx ends.
+func RoomFeed(ctx context.Context, watch *live.Watch) roomview.Feed {
+	return func(resend bool) (roomview.FeedItem, error) {
+		if resend {
 			watch.Restart()
 		}
-		s, err := watch.Next(ctx)
-		return roomview.FeedItem{Reset: s.Fresh, Event: s.Event, View: s.View}, err
+		update, err := watch.Next(ctx)
+		return roomview.FeedItem{Reset: update.Fresh, Event: update.Event, View: update.View}, err
 	}
 }

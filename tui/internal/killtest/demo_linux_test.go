@@ -9,16 +9,17 @@ import (
 	"thuky/meeting/lang"
 )
 
-// conference is the kind of the demo with which these tests count.
-var conference = demo.Kinds(lang.Vietnamese)[0]
+// conferenceKind is the value of --kind for the demo that these tests use.
+var conferenceKind = demo.Kinds(lang.Vietnamese)[0]
 
-// On a terminal both demos are offered, first the one that a speaker of the language knows. One that runs is gone on with.
-func TestBothDemosAreOffered(t *testing.T) {
+// On a terminal, both demos are offered, starting with the one that suits the
+// language. A demo in progress is resumed.
+func TestDemo_OffersBothAndResumes(t *testing.T) {
 	t.Parallel()
 	const club = "Annual General Meeting 2026"
-	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
+	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
 	inOrder := func(language, first, second string) *terminal {
-		x := start(t, program, "--db", db, "--lang", language, "demo")
+		x := startOnTerminal(t, program, "--db", db, "--lang", language, "demo")
 		x.await("both demos", func(screen string) bool {
 			_, rest, _ := strings.Cut(screen, "▸ "+first)
 			return strings.Contains(rest, second)
@@ -34,5 +35,5 @@ func TestBothDemosAreOffered(t *testing.T) {
 	x.press("only\r")
 	x.awaitText("Ctrl+Z")
 	x.kill()
-	start(t, program, "--db", db, "--lang", "en", "demo").awaitText("▶ 1 · Attendance")
+	startOnTerminal(t, program, "--db", db, "--lang", "en", "demo").awaitText("▶ 1 · Attendance")
 }

@@ -13,65 +13,69 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// doubleClicked is the program as Explorer starts it: one more file in it says so.
-func doubleClicked(t *testing.T) string {
+// buildDoubleClickProgram builds a thuky that behaves as if Explorer had
+// started it, and returns its path. A build overlay adds a file that replaces
+// startedByDoubleClick.
+func buildDoubleClickProgram(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
-	says, overlay := filepath.Join(dir, "says.go"), filepath.Join(dir, "overlay.json")
-	must(t,
-		os.WriteFile(says, []byte("package command\n\nfunc init() { byDoubleClick = func() bool { return true } }\n"),
-			0o600))
-	added, err := filepath.Abs("../../command/says.go")
+	source, overlay := filepath.Join(dir, "doubleclick.go"), filepath.Join(dir, "overlay.json")
+	const code = "package command\n\nfunc init() { startedByDoubleClick = func() bool { return true } }\n"
+	must(t, os.WriteFile(source, []byte(code), 0o600))
+	added, err := filepath.Abs("../../command/doubleclick.go")
 	must(t, err)
-	replace, err := json.Marshal(map[string]map[string]string{"Replace": {added: says}})
+	replace, err := json.Marshal(map[string]map[string]string{"Replace": {added: source}})
 	must(t, err)
 	must(t, os.WriteFile(overlay, replace, 0o600))
 	program := filepath.Join(dir, "thuky")
-	if out, err := exec.Command("go", "build", "-overlay", overlay, "-o", program, "thuky").CombinedOutput(); err != nil {
+	build := exec.Command("go", "build", "-overlay", overlay, "-o", program, "thuky")
+	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	return program
 }
 
-// The first double click opens the program, the second the hall's window, and what goes wrong can be read before the window
-// closes. On a command line the second start is an error, which waits for nobody.
-func TestADoubleClickOpensTheProgram(t *testing.T) {
+// The first double click opens the program, and the second opens the room view.
+// An error stays visible until the user presses Enter. From a shell, a second
+// start fails without waiting.
+func TestDoubleClick_OpensProgramThenRoomView(t *testing.T) {
 	if !*fixture.Long {
 		t.Skip("it builds a program of its own: with -long")
 	}
 	t.Parallel()
-	program, db := doubleClicked(t), filepath.Join(t.TempDir(), "thuky.db")
-	console := start(t, program, "--db", db, "demo", "--kind", conference)
+	program, db := buildDoubleClickProgram(t), filepath.Join(t.TempDir(), "thuky.db")
+	console := startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	console.awaitText("Ổn định tổ chức")
-	window := start(t, program, "--db", db)
-	window.resize(100, 5) // too low for letters of dots
+	window := startOnTerminal(t, program, "--db", db)
+	window.resize(100, 5) // too short for large letters
 	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
 	window.awaitText(text.RoomItem.In(lang.Vietnamese, "1", 13))
 	window.press("\x11") // Ctrl+Q closes it
-	ends(t, window, 0)
+	wantExitStatus(t, window, 0)
 
-	wrong := start(t, program, "nope")
-	wrong.awaitText("Nhấn Enter để đóng cửa sổ này.")
+	misused := startOnTerminal(t, program, "nope")
+	misused.awaitText("Nhấn Enter để đóng cửa sổ này.")
 	select {
-	case <-wrong.ended:
+	case <-misused.outputDone:
 		t.Error("the window closes before it can be read")
 	default:
 	}
-	wrong.press("\r")
-	ends(t, wrong, 2)
+	misused.press("\r")
+	wantExitStatus(t, misused, 2)
 
-	typed := start(t, self(t), "--db", db)
-	typed.awaitText("đang được một chương trình khác mở")
-	ends(t, typed, 4)
-	if screen := typed.screen(); strings.Contains(screen, "Enter") {
-		t.Errorf("the second start says:\n%s", screen)
+	fromShell := startOnTerminal(t, testBinary(t), "--db", db)
+	fromShell.awaitText("đang được một chương trình khác mở")
+	wantExitStatus(t, fromShell, 4)
+	if screen := fromShell.screen(); strings.Contains(screen, "Enter") {
+		t.Errorf("a start from the shell waits for Enter:\n%s", screen)
 	}
 }
 
-func ends(t *testing.T, x *terminal, status int) {
+// wantExitStatus waits for the program to exit and checks its status.
+func wantExitStatus(t *testing.T, x *terminal, status int) {
 	t.Helper()
-	waitEnded(t, x)
+	waitForExit(t, x)
 	if got := x.cmd.ProcessState.ExitCode(); got != status {
 		t.Errorf("exit status %d, not %d:\n%s", got, status, x.screen())
 	}

@@ -1,4 +1,3 @@
-// Package killtest kills the program itself, on a terminal, in the middle of a count.
 package killtest
 
 import (
@@ -17,101 +16,110 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 )
 
 var times, must = fixture.Times, fixture.Must
 
-// pile is what the tellers read out: the numbers of the names that each paper agrees to.
+// pile holds the ballot papers to enter. Each string has the numbers of the
+// candidates that one paper votes for.
 var pile = []string{"1235", "234", "2345", "1", "123", "235", "1235", "45", "1234", "24", "135", "1245"}
 
-// The program is killed with SIGKILL at random moments of a count. Each time it comes back at the same item, the same
-// round and the same half-marked paper, with all that it had shown before and nothing that was not typed. The teller
-// goes on from what is on the screen, and in the end every paper has been entered once; then another count begins.
-func TestKilledInTheMiddleOfACount(t *testing.T) {
+// The program is killed with SIGKILL at random moments of a count. Each time,
+// it must resume at the same agenda item, vote and half-marked ballot paper,
+// with everything that it had shown and nothing that was not typed. The teller
+// continues from the screen, and in the end each paper must be recorded once.
+// Counts are repeated until there have been enough kills.
+func TestCount_ResumesAfterRandomKills(t *testing.T) {
 	t.Parallel()
-	program := self(t)
+	program := testBinary(t)
 	const seed = 20201218
 	random := rand.New(rand.NewPCG(seed, 3))
 	kills, counts := 0, 0
 	for kills < times(8, 300) {
-		c := &count{t: t, program: program, db: filepath.Join(t.TempDir(), "thuky.db")}
-		c.prepare()
-		c.plugIn()
-		kills += c.killed(random)
-		c.entered()
+		c := &countFixture{t: t, program: program, db: filepath.Join(t.TempDir(), "thuky.db")}
+		c.prepareDatabase()
+		c.attachStick()
+		kills += c.enterPileWithKills(random)
+		c.wantWholePileSaved()
 		counts++
 	}
 	t.Logf("%d kills in %d counts (seed %d)", kills, counts, seed)
 }
 
-// killed enters the whole pile in a program that is killed again and again, and says how often it was.
-func (c *count) killed(random *rand.Rand) (kills int) {
+// enterPileWithKills enters the whole pile while it repeatedly kills and
+// restarts the program. It returns the number of kills.
+func (c *countFixture) enterPileWithKills(random *rand.Rand) (kills int) {
 	c.t.Helper()
-	x := c.start()
-	x.awaitText(c.title) // what comes next names it; keys of before the first screen may be lost
+	x := c.startProgram()
+	x.awaitText(c.title) // wait for the first screen, because earlier keys may be lost
 	x.press("5\r")
-	at := c.resumed(x)
+	at := c.awaitResumed(x)
 	for at.papers < len(pile) {
-		if at.papers >= 5 && c.running() != elsewhere {
-			c.begin(x, elsewhere)
-			at = c.resumed(x)
+		if at.papers >= 5 && c.runningItemName() != otherItem {
+			c.beginItem(x, otherItem)
+			at = c.awaitResumed(x)
 		}
-		keys := keysFrom(at, 1+random.IntN(3))
-		enough := kills >= times(8, 300) // then the rest of the pile is entered in a few lives
+		keys := nextKeys(at, 1+random.IntN(3))
+		enough := kills >= times(8, 300) // if so, finish the pile with few restarts
 		if enough {
-			keys = keysFrom(at, 16)
+			keys = nextKeys(at, 16)
 		}
 		for _, key := range keys {
 			x.press(string(key))
 			time.Sleep(time.Duration(random.IntN(3)) * time.Millisecond)
 		}
 		time.Sleep(time.Duration(random.IntN(25_000)) * time.Microsecond)
-		least := place{papers: c.returned(x.screen())}
-		if enough || random.IntN(3) == 0 { // let it finish: then all that is on the screen must come back
-			least = c.place(x.await("the paper", func(screen string) bool {
-				return c.draws(screen) && (!enough || c.place(screen) == at.after(keys))
+		earliest := position{papers: c.readPaperCount(x.screen())}
+		if enough || random.IntN(3) == 0 { // let the screen settle; all that it shows must survive
+			earliest = c.readPosition(x.await("the paper", func(screen string) bool {
+				return c.showsBallotPaper(screen) && (!enough || c.readPosition(screen) == at.afterKeys(keys))
 			}))
 		}
 		x.kill()
 		kills++
-		c.standby()
-		most := at.after(keys)
-		x = c.start()
-		at = c.resumed(x)
-		if at.before(least) || most.before(at) {
-			c.t.Fatalf("kill %d: %+v had been shown, %+v typed, %+v came back\n%s", kills, least, most, at, x.screen())
+		c.checkStickCopy()
+		latest := at.afterKeys(keys)
+		x = c.startProgram()
+		at = c.awaitResumed(x)
+		if at.isBefore(earliest) || latest.isBefore(at) {
+			c.t.Fatalf("kill %d: shown %+v, typed %+v, resumed at %+v\n%s", kills, earliest, latest, at, x.screen())
 		}
 	}
 	x.kill()
 	return kills + 1
 }
 
-// elsewhere is the item that runs while the tellers count in another room.
-const elsewhere = "Phát biểu chỉ đạo"
+// otherItem is the agenda item that runs while the tellers count in another
+// room.
+const otherItem = "Phát biểu chỉ đạo"
 
-// place is how far the pile has been entered: the papers sealed, and the marks on the one in hand.
-type place struct {
+// A position is the progress through the pile: the number of completed ballot
+// papers, and the marks on the current one.
+type position struct {
 	papers int
 	marks  string
 }
 
-func (p place) before(q place) bool {
-	return p.papers < q.papers || p.papers == q.papers && len(p.marks) < len(q.marks)
+func (p position) isBefore(q position) bool {
+	if p.papers != q.papers {
+		return p.papers < q.papers
+	}
+	return len(p.marks) < len(q.marks)
 }
 
-// keysFrom gives the next n keys that the teller types: the marks that are missing on the paper in hand, and Enter.
-func keysFrom(p place, n int) string {
-	all := strings.Join(append(slices.Clone(pile[p.papers:]), ""), "\r")
-	return all[len(p.marks):min(len(all), len(p.marks)+n)]
+// nextKeys returns up to n keys that continue the pile from p: the remaining
+// marks of each ballot paper, followed by Enter.
+func nextKeys(p position, n int) string {
+	keys := strings.Join(append(slices.Clone(pile[p.papers:]), ""), "\r")
+	return keys[len(p.marks):min(len(keys), len(p.marks)+n)]
 }
 
-// after is where keys lead from p.
-func (p place) after(keys string) place {
+// afterKeys returns the position that typing keys at p leads to.
+func (p position) afterKeys(keys string) position {
 	for _, key := range keys {
 		if key == '\r' {
-			p = place{papers: p.papers + 1}
+			p = position{papers: p.papers + 1}
 		} else {
 			p.marks += string(key)
 		}
@@ -119,17 +127,19 @@ func (p place) after(keys string) place {
 	return p
 }
 
-// count is a database in which the conference has come to its first secret ballot, and the program that opens it.
-type count struct {
+// A countFixture is a database in which the demo conference has reached its
+// first secret ballot, and the program that opens it.
+type countFixture struct {
 	t           *testing.T
 	program, db string
-	stick       string // the second place; empty: none
-	title       string
+	stick       string // the second backup location, or empty
+	title       string // the subject of the vote
 	candidates  []string
 }
 
-// prepare holds the conference up to the moment when the papers have been given out.
-func (c *count) prepare() {
+// prepareDatabase records the conference up to the point where the ballot
+// papers have been issued.
+func (c *countFixture) prepareDatabase() {
 	c.t.Helper()
 	events, err := demo.Planned()
 	must(c.t, err)
@@ -155,54 +165,57 @@ func (c *count) prepare() {
 	}
 }
 
-func (c *count) start() *terminal {
-	return start(c.t, c.program, "--db", c.db, "demo", "--kind", conference)
+func (c *countFixture) startProgram() *terminal {
+	return startOnTerminal(c.t, c.program, "--db", c.db, "demo", "--kind", conferenceKind)
 }
 
-// resumed waits for the paper in hand, and checks that the screen is that of what is on the disk: the item, the round,
-// and the papers, which are those of the pile.
-func (c *count) resumed(x *terminal) place {
+// awaitResumed waits for the current ballot paper and returns the position on
+// the screen. It checks that the agenda item, vote and paper count match the
+// database, and that the saved papers match the pile.
+func (c *countFixture) awaitResumed(x *terminal) position {
 	c.t.Helper()
-	screen := x.await("the paper", c.draws)
-	at, m := c.place(screen), c.meeting()
+	screen := x.await("the paper", c.showsBallotPaper)
+	at, m := c.readPosition(screen), c.savedMeeting()
 	r := m.OpenRounds()[0]
-	if item := m.RunningItem().Name; !runs(screen, item) {
-		c.t.Fatalf("%q runs\n%s", item, screen)
+	if item := m.RunningItem().Name; !showsRunningItem(screen, item) {
+		c.t.Fatalf("the screen does not show %q as running\n%s", item, screen)
 	}
 	if !strings.Contains(screen, c.title) || at.papers != len(r.Papers) {
 		c.t.Fatalf("%d papers of %q are on the disk\n%s", len(r.Papers), r.Subject, screen)
 	}
-	c.compare(r)
+	c.wantPapersMatchPile(r)
 	if at.papers < len(pile) && !strings.HasPrefix(pile[at.papers], at.marks) {
-		c.t.Fatalf("paper %d was to be marked %q\n%s", at.papers+1, pile[at.papers], screen)
+		c.t.Fatalf("the marks on paper %d do not match %q\n%s", at.papers+1, pile[at.papers], screen)
 	}
-	time.Sleep(250 * time.Millisecond) // no hand presses Enter again as soon as a key that is held down comes again
+	time.Sleep(250 * time.Millisecond) // an earlier Enter would be taken for auto-repeat
 	return at
 }
 
-// draws reports whether the paper in hand is on the screen, with every name.
-func (c *count) draws(screen string) bool {
+// showsBallotPaper reports whether screen shows a ballot paper with every
+// candidate.
+func (c *countFixture) showsBallotPaper(screen string) bool {
 	for _, name := range c.candidates {
-		if boxOf(screen, name) == "" {
+		if markFor(screen, name) == "" {
 			return false
 		}
 	}
-	return c.returned(screen) >= 0
+	return c.readPaperCount(screen) >= 0
 }
 
-// place reads the screen.
-func (c *count) place(screen string) place {
-	p := place{papers: c.returned(screen)}
+// readPosition returns the position that screen shows.
+func (c *countFixture) readPosition(screen string) position {
+	p := position{papers: c.readPaperCount(screen)}
 	for i, name := range c.candidates {
-		if boxOf(screen, name) != " " {
+		if markFor(screen, name) != " " {
 			p.marks += strconv.Itoa(i + 1)
 		}
 	}
 	return p
 }
 
-// boxOf is what stands in the box before a name, or "" where there is none.
-func boxOf(screen, name string) string {
+// markFor returns the character in the check box before name, or "" if screen
+// has no such box.
+func markFor(screen, name string) string {
 	found := regexp.MustCompile(`\[(.)\] ` + regexp.QuoteMeta(name)).FindStringSubmatch(screen)
 	if found == nil {
 		return ""
@@ -210,11 +223,13 @@ func boxOf(screen, name string) string {
 	return found[1]
 }
 
-var pileLine = regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(text.PileLine[lang.Vietnamese]), "%d", `(\d+)`))
+var paperCountPattern = regexp.MustCompile(
+	strings.ReplaceAll(regexp.QuoteMeta(text.PileLine[lang.Vietnamese]), "%d", `(\d+)`))
 
-// returned is how many papers the screen says have been entered, or -1.
-func (c *count) returned(screen string) int {
-	found := pileLine.FindStringSubmatch(screen)
+// readPaperCount returns the number of entered ballot papers that screen shows,
+// or -1 if it shows none.
+func (c *countFixture) readPaperCount(screen string) int {
+	found := paperCountPattern.FindStringSubmatch(screen)
 	if found == nil {
 		return -1
 	}
@@ -223,8 +238,9 @@ func (c *count) returned(screen string) int {
 	return n
 }
 
-// meeting is what the program that holds the database says is on the disk.
-func (c *count) meeting() *meeting.Meeting {
+// savedMeeting returns the meeting as replayed from the database. It reads
+// through the program if that is running.
+func (c *countFixture) savedMeeting() *meeting.Meeting {
 	c.t.Helper()
 	from, closer, err := data.OpenSource(c.db)
 	must(c.t, err)
@@ -234,40 +250,36 @@ func (c *count) meeting() *meeting.Meeting {
 	return m
 }
 
-func (c *count) running() string {
+func (c *countFixture) runningItemName() string {
 	c.t.Helper()
-	return c.meeting().RunningItem().Name
+	return c.savedMeeting().RunningItem().Name
 }
 
-// begin begins an item, and goes back to the paper in hand.
-func (c *count) begin(x *terminal, item string) {
+// beginItem starts the named agenda item and returns to the ballot paper.
+func (c *countFixture) beginItem(x *terminal, item string) {
 	c.t.Helper()
-	x.press("\x1b") // Esc, and a pause: else it would be Alt
-	x.await("the list", func(screen string) bool { return !c.draws(screen) })
-	at := slices.IndexFunc(c.meeting().Items, func(it *meeting.Item) bool { return it.Name == item })
+	x.press("\x1b") // Esc; wait before the next key, or the two would be read as Alt+key
+	x.await("the list", func(screen string) bool { return !c.showsBallotPaper(screen) })
+	at := slices.IndexFunc(c.savedMeeting().Items, func(it *meeting.Item) bool { return it.Name == item })
 	x.press("1\x1b[H" + strings.Repeat("\x1b[B", at) + "\r")
-	x.await(item, func(screen string) bool { return runs(screen, item) })
+	x.await(item, func(screen string) bool { return showsRunningItem(screen, item) })
 	x.press("5\x1b[H\r")
 }
 
-// compare checks that the papers on the disk are the first of the pile, each once.
-func (c *count) compare(r *meeting.Round) {
+// wantPapersMatchPile checks that the ballot papers of r are the first ones of
+// the pile, in order.
+func (c *countFixture) wantPapersMatchPile(r *meeting.Round) {
 	c.t.Helper()
 	for i, p := range r.Papers {
-		marked := ""
-		for j, mark := range p.Marks {
-			if mark == tally.Agree {
-				marked += strconv.Itoa(j + 1)
-			}
-		}
-		if marked != pile[i] {
-			c.t.Fatalf("paper %d is %q, and was read as %q", i+1, marked, pile[i])
+		if marked := agreedNumbers(p.Marks); marked != pile[i] {
+			c.t.Fatalf("paper %d is %q, want %q", i+1, marked, pile[i])
 		}
 	}
 }
 
-// entered checks what is left when all has been done: the whole pile, in a record that holds.
-func (c *count) entered() {
+// wantWholePileSaved checks that the database opens without warnings and has
+// the whole pile in a valid record.
+func (c *countFixture) wantWholePileSaved() {
 	c.t.Helper()
 	store, err := data.OpenReadOnly(c.db)
 	must(c.t, err)
@@ -275,14 +287,15 @@ func (c *count) entered() {
 		c.t.Error(w)
 	}
 	must(c.t, store.Close())
-	r := c.opened()
+	r := c.verifiedRound()
 	if len(r.Papers) != len(pile) {
 		c.t.Errorf("%d papers of %d", len(r.Papers), len(pile))
 	}
 }
 
-// opened reads the round from a database that nobody holds, whose record must hold.
-func (c *count) opened() *meeting.Round {
+// verifiedRound verifies the record and returns its open vote. No program may
+// have the database open.
+func (c *countFixture) verifiedRound() *meeting.Round {
 	c.t.Helper()
 	store, err := data.Open(c.db)
 	must(c.t, err)
@@ -294,11 +307,11 @@ func (c *count) opened() *meeting.Round {
 	m, err := meeting.Fold(events)
 	must(c.t, err)
 	r := m.OpenRounds()[0]
-	c.compare(r)
+	c.wantPapersMatchPile(r)
 	return r
 }
 
-// runs reports whether the foot says that of an item.
-func runs(screen, item string) bool {
+// showsRunningItem reports whether the footer of screen shows item as running.
+func showsRunningItem(screen, item string) bool {
 	return regexp.MustCompile(`▶ \d+ · ` + regexp.QuoteMeta(item)).MatchString(screen)
 }

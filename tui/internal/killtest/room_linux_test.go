@@ -13,46 +13,47 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// TestTheRoomSurvivesTheRestartOfEitherSide: a second process in a terminal of its own shows what the running program has
-// saved, keeps its picture while that program is down, and finds it again; started anew itself it shows the same.
-func TestTheRoomSurvivesTheRestartOfEitherSide(t *testing.T) {
+// The room view, in a second process, shows what the main program has saved. It
+// keeps its picture while that program is down, and reconnects when it returns.
+// After its own restart, it shows the same picture.
+func TestRoomView_SurvivesRestartOfEitherProcess(t *testing.T) {
 	t.Parallel()
-	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
-	window := start(t, program, "--db", db, "room") // before there is anything to show
-	window.resize(100, 5)                           // too low for letters of dots
+	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
+	window := startOnTerminal(t, program, "--db", db, "room") // before there is anything to show
+	window.resize(100, 5)                                     // too short for large letters
 	window.awaitText(text.RoomDisconnected[lang.Vietnamese])
-	console := start(t, program, "--db", db, "demo", "--kind", conference)
+	console := startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	console.awaitText("Ổn định tổ chức")
 	window.awaitText("Cụm thi đua số 1")
 	console.press("\r") // the first item
 	window.awaitText(text.RoomItem.In(lang.Vietnamese, "1", 13))
-	console.press("2\x01") // all are here
+	console.press("2\x01") // mark everyone present
 	window.awaitText("13 trên 13")
 
 	console.kill()
 	time.Sleep(300 * time.Millisecond) // longer than it takes the window to notice
 	if screen := window.screen(); !strings.Contains(screen, "13 trên 13") {
-		t.Fatalf("the picture is gone with the program:\n%s", screen)
+		t.Fatalf("the room view lost its picture when the program died:\n%s", screen)
 	}
-	console = start(t, program, "--db", db, "demo", "--kind", conference)
+	console = startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	console.awaitText(text.RoomSees.In(lang.Vietnamese, text.SceneRoll[lang.Vietnamese]))
 	console.press("1\x1b[B\r") // the next item
 	window.awaitText(text.RoomItem.In(lang.Vietnamese, "2", 13))
 
 	window.kill()
-	window = start(t, program, "--db", db, "room", "2020")
-	window.resize(100, 5) // too low for letters of dots
+	window = startOnTerminal(t, program, "--db", db, "room", "2020")
+	window.resize(100, 5) // too short for large letters
 	window.awaitText(text.RoomItem.In(lang.Vietnamese, "2", 13))
 	window.press("\x11") // Ctrl+Q closes it
-	waitEnded(t, window)
+	waitForExit(t, window)
 }
 
-// TestATerminalThatGoesAwayLosesNothing: the window is closed, or the connection lost, in the middle of a paper. The
-// program ends in order, and on a new terminal goes on from there.
-func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
+// The window closes, or the connection drops, while the user types a note. The
+// program must exit cleanly, and resume the note on a new terminal.
+func TestHangUp_LosesNothing(t *testing.T) {
 	t.Parallel()
-	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
-	x := start(t, program, "--db", db, "demo", "--kind", conference)
+	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
+	x := startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	x.awaitText("Ổn định tổ chức")
 	x.press("\r")
 	x.awaitText(text.MirrorAsk[lang.Vietnamese])
@@ -65,11 +66,11 @@ func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
 	x.press("Đại biểu đến đủ")
 	x.awaitText("Đại biểu đến đủ")
 	x.hangUp()
-	waitEnded(t, x)
+	waitForExit(t, x)
 	if code := x.cmd.ProcessState.ExitCode(); code != 0 {
 		t.Errorf("it ended with status %d", code)
 	}
-	store, err := data.Open(db) // nobody holds it
+	store, err := data.Open(db) // the program has released it
 	must(t, err)
 	events, err := store.Events(demo.ID)
 	must(t, err)
@@ -77,19 +78,19 @@ func TestATerminalThatGoesAwayLosesNothing(t *testing.T) {
 	must(t, err)
 	must(t, store.Close())
 	if m.Present() != 13 {
-		t.Errorf("%d units are present", m.Present())
+		t.Errorf("%d members are present, want 13", m.Present())
 	}
-	x = start(t, program, "--db", db, "demo", "--kind", conference)
+	x = startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	x.awaitText("Ổn định tổ chức")
 	x.press("1 ")
 	x.awaitText("Đại biểu đến đủ")
 }
 
-// TestManyResizesEndWellDrawn: a storm of new sizes, and then the picture of the last.
-func TestManyResizesEndWellDrawn(t *testing.T) {
+// After a burst of size changes, the screen must be drawn for the last size.
+func TestResize_DrawsLastOfManySizes(t *testing.T) {
 	t.Parallel()
-	program, db := self(t), filepath.Join(t.TempDir(), "thuky.db")
-	x := start(t, program, "--db", db, "demo", "--kind", conference)
+	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
+	x := startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	x.awaitText("Ổn định tổ chức")
 	for i := range 300 {
 		x.resize(20+i*7%200, 8+i*5%60)
@@ -100,17 +101,17 @@ func TestManyResizesEndWellDrawn(t *testing.T) {
 	})
 }
 
-// waitEnded waits for a program to end by itself.
-func waitEnded(t *testing.T, x *terminal) {
+// waitForExit waits for the program to exit by itself.
+func waitForExit(t *testing.T, x *terminal) {
 	t.Helper()
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		_ = x.cmd.Wait() // how it ended is for the test to look at
+		_ = x.cmd.Wait() // the caller checks the exit status
 	}()
 	select {
 	case <-done:
-	case <-time.After(patience):
-		t.Fatalf("it does not end:\n%s", x.screen())
+	case <-time.After(timeout):
+		t.Fatalf("the program did not exit:\n%s", x.screen())
 	}
 }

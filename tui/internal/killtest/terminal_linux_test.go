@@ -16,23 +16,25 @@ import (
 
 const width, height = 120, 36
 
-// patience is how long anything may take before the test fails.
-const patience = time.Minute
+// timeout is how long a test waits for the program before it fails.
+const timeout = time.Minute
 
-// terminal is a process on a pseudo-terminal, with an emulator that shows what it draws.
+// A terminal is a process on a pseudo-terminal, with an emulator that renders
+// its output.
 type terminal struct {
 	t   *testing.T
 	cmd *exec.Cmd
 	pty *os.File
 
-	mu    sync.Mutex
-	shown *vt.Emulator
-	last  time.Time // when something was drawn last
-	ended chan struct{}
+	mu         sync.Mutex
+	emulator   *vt.Emulator
+	lastOutput time.Time
+	outputDone chan struct{}
 }
 
-// start runs a program on a terminal of its own. It is killed at the end of the test at the latest.
-func start(t *testing.T, name string, args ...string) *terminal {
+// startOnTerminal runs a program on a new pseudo-terminal. The program is
+// killed when the test ends, if it is still running.
+func startOnTerminal(t *testing.T, name string, args ...string) *terminal {
 	t.Helper()
 	pty, tty := openPTY(t)
 	cmd := exec.Command(name, args...)
@@ -41,9 +43,9 @@ func start(t *testing.T, name string, args ...string) *terminal {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
 	must(t, cmd.Start())
 	must(t, tty.Close())
-	x := &terminal{t: t, cmd: cmd, pty: pty, shown: vt.NewEmulator(width, height), ended: make(chan struct{})}
-	go x.draw()
-	go x.reply()
+	x := &terminal{t: t, cmd: cmd, pty: pty, emulator: vt.NewEmulator(width, height), outputDone: make(chan struct{})}
+	go x.copyOutput()
+	go x.copyReplies()
 	t.Cleanup(x.kill)
 	return x
 }
@@ -64,15 +66,16 @@ func openPTY(t *testing.T) (pty, tty *os.File) {
 	return pty, tty
 }
 
-// draw shows what the program writes, until it has ended.
-func (x *terminal) draw() {
-	defer close(x.ended)
+// copyOutput feeds the program's output to the emulator until the program
+// exits.
+func (x *terminal) copyOutput() {
+	defer close(x.outputDone)
 	buf := make([]byte, 64<<10)
 	for {
 		n, err := x.pty.Read(buf)
 		x.mu.Lock()
-		_, _ = x.shown.Write(buf[:n])
-		x.last = time.Now()
+		_, _ = x.emulator.Write(buf[:n])
+		x.lastOutput = time.Now()
 		x.mu.Unlock()
 		if err != nil {
 			return
@@ -80,71 +83,73 @@ func (x *terminal) draw() {
 	}
 }
 
-// reply answers the program's questions to the terminal.
-func (x *terminal) reply() {
+// copyReplies sends the emulator's answers to terminal queries back to the
+// program.
+func (x *terminal) copyReplies() {
 	buf := make([]byte, 4096)
 	for {
-		n, err := x.shown.Read(buf)
+		n, err := x.emulator.Read(buf)
 		if err != nil {
 			return
 		}
-		_, _ = x.pty.Write(buf[:n]) // a program that has ended hears nothing
+		_, _ = x.pty.Write(buf[:n]) // fails only if the program has exited
 	}
 }
 
 func (x *terminal) screen() string {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return x.shown.String()
+	return x.emulator.String()
 }
 
-// press presses keys, as bytes.
+// press sends keys to the program as raw bytes.
 func (x *terminal) press(keys string) {
 	x.t.Helper()
 	_, err := x.pty.WriteString(keys)
 	must(x.t, err)
 }
 
-// await returns the screen once ok holds and nothing has been drawn for a moment.
+// await returns the screen once ok accepts it and the output has paused. what
+// describes the screen in the failure message.
 func (x *terminal) await(what string, ok func(screen string) bool) string {
 	x.t.Helper()
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(2 * time.Millisecond) {
+	for deadline := time.Now().Add(timeout); time.Now().Before(deadline); time.Sleep(2 * time.Millisecond) {
 		x.mu.Lock()
-		screen, quiet := x.shown.String(), time.Since(x.last) > 30*time.Millisecond
+		screen, quiet := x.emulator.String(), time.Since(x.lastOutput) > 30*time.Millisecond
 		x.mu.Unlock()
 		if quiet && ok(screen) {
 			return screen
 		}
 	}
-	x.t.Fatalf("waited in vain for %s:\n%s", what, x.screen())
+	x.t.Fatalf("timed out waiting for %s:\n%s", what, x.screen())
 	return ""
 }
 
-// awaitText waits for a text on the screen.
+// awaitText waits until the screen contains text.
 func (x *terminal) awaitText(text string) {
 	x.t.Helper()
 	x.await(text, func(screen string) bool { return strings.Contains(screen, text) })
 }
 
-// kill ends the program as the system does, which asks nobody.
+// kill stops the program with SIGKILL, which gives it no chance to clean up.
 func (x *terminal) kill() {
 	if x.cmd.ProcessState != nil {
 		return
 	}
-	_ = x.cmd.Process.Signal(syscall.SIGKILL) // it may have ended
-	_ = x.cmd.Wait()                          // killed: that is no news
-	<-x.ended
+	_ = x.cmd.Process.Signal(syscall.SIGKILL) // it may have exited already
+	_ = x.cmd.Wait()                          // the error only reports the signal
+	<-x.outputDone
 	_ = x.pty.Close()
 }
 
-// hangUp takes the terminal away, as a closed window or a lost connection does.
+// hangUp closes the terminal, as a closed window or a lost connection does.
 func (x *terminal) hangUp() { _ = x.pty.Close() }
 
-// resize gives the terminal another size.
+// resize changes the terminal's size to w columns and h rows.
 func (x *terminal) resize(w, h int) {
 	x.t.Helper()
 	x.mu.Lock()
-	x.shown.Resize(w, h)
+	x.emulator.Resize(w, h)
 	x.mu.Unlock()
 	must(x.t, unix.IoctlSetWinsize(int(x.pty.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: uint16(h), Col: uint16(w)}))
 }

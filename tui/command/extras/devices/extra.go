@@ -18,7 +18,7 @@ import (
 )
 
 func init() {
-	extras.Screens = append(extras.Screens, func(desk data.Backend, opts *tui.Options) func() {
+	extras.UIHooks = append(extras.UIHooks, func(desk data.Backend, opts *tui.Options) func() {
 		if opts.Hall == nil { // the system does not let this program be asked
 			return func() {}
 		}
@@ -46,7 +46,7 @@ func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
 		return data.Seat{Store: file, Name: machine}
 	}
 	feed := func(ctx context.Context, id string) roomview.Feed {
-		return extras.Feed(ctx, live.NewWatch(id, file.Path()).Aside())
+		return extras.RoomFeed(ctx, live.NewWatch(id, file.Path()).Aside())
 	}
 	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoMotion, Now: time.Now}
 	server := New(Options{

@@ -18,8 +18,9 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// The tables under these headings are followed to the letter, from `thuky demo` on.
-func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
+// The test presses exactly the keys that the guides list under these headings,
+// starting from "thuky demo".
+func TestDemo_FiveMinuteGuideLeadsToMinutes(t *testing.T) {
 	for _, c := range []struct {
 		l             lang.Lang
 		page, heading string
@@ -40,24 +41,27 @@ func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
 	} {
 		t.Run(c.l.String(), func(t *testing.T) {
 			t.Parallel()
-			s, record := inTheDemo(t, c.l, c.kind)
-			_, section, _ := strings.Cut(string(read(t, c.page)), c.heading)
+			s, record := startDemo(t, c.l, c.kind)
+			_, section, _ := strings.Cut(string(readFile(t, c.page)), c.heading)
 			section, _, _ = strings.Cut(section, "\n## ")
 			for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*)").FindAllStringSubmatch(section, -1) {
-				s.follow(row[1])
+				s.followTableRow(row[1])
 			}
 			m, err := data.Fold(s.store, string(record))
-			if err != nil || m.Phase() != meeting.Ended || len(m.Winners(m.Titles[0])) == 0 || len(m.Winners(m.Titles[1])) == 0 {
+			closed := err == nil && m.Phase() == meeting.Ended
+			if !closed || len(m.Winners(m.Titles[0])) == 0 || len(m.Winners(m.Titles[1])) == 0 {
 				t.Fatalf("the meeting has not closed with both results (%v):\n%s", err, s.term.Screen())
 			}
 			s.term.WantNot(text.StatusDraft[c.l])
-			found, _ := filepath.Glob(filepath.Join(s.out, "*", c.minutes+".*"))
-			if len(found) != 2 || filepath.Ext(found[1]) != ".pdf" || !strings.Contains(section, filepath.Base(found[1])) {
+			found, _ := filepath.Glob(filepath.Join(s.exportDir, "*", c.minutes+".*"))
+			hasPDF := len(found) == 2 && filepath.Ext(found[1]) == ".pdf"
+			if !hasPDF || !strings.Contains(section, filepath.Base(found[1])) {
 				t.Fatalf("the minutes are %q", found)
 			}
-			words := wordsOf(t, found[0])
+			words := docxText(t, found[0])
+			isDraft := strings.Contains(words, "DRAFT") || strings.Contains(words, "DỰ THẢO")
 			for _, want := range c.elected {
-				if !strings.Contains(words, want) || strings.Contains(words, "DRAFT") || strings.Contains(words, "DỰ THẢO") {
+				if !strings.Contains(words, want) || isDraft {
 					t.Errorf("the minutes are a draft, or lack %q:\n%s", want, words)
 				}
 			}
@@ -65,15 +69,15 @@ func TestFiveMinutesInTheDemoLeadToTheMinutes(t *testing.T) {
 	}
 }
 
-func TestTheDemosAreOfferedWhileAnotherMeetingRuns(t *testing.T) {
+func TestDemo_IsOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	t.Parallel()
 	s := &secretary{t: t, clock: &atomic.Int64{}}
-	s.open(filepath.Join(t.TempDir(), "own.db"))
+	s.openDatabase(filepath.Join(t.TempDir(), "own.db"))
 	keeper := backup.Keep(s.store)
 	events, err := demo.Finished()
 	fixture.Must(t, err)
 	fixture.Must(t, keeper.Put("own", events[:2], false))
-	opts, err := trial{}.offer(keeper, tui.Options{Lang: lang.English, Now: s.now}, lang.English)
+	opts, err := demoOptions{}.prepareDemos(keeper, tui.Options{Lang: lang.English, Now: s.now}, lang.English)
 	fixture.Must(t, err)
 	app, err := tui.New(data.Backend{Keeper: keeper, Lang: lang.English}, opts)
 	fixture.Must(t, err)
@@ -82,13 +86,14 @@ func TestTheDemosAreOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	}
 }
 
-// inTheDemo is a newcomer who has typed `thuky demo`, and the demo that is offered first.
-func inTheDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record) {
+// startDemo starts the program as "thuky demo" does, and also returns the demo
+// that it offers first.
+func startDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record) {
 	t.Helper()
-	s := &secretary{t: t, clock: &atomic.Int64{}, out: t.TempDir()}
-	s.open(filepath.Join(t.TempDir(), "demo.db"))
+	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
+	s.openDatabase(filepath.Join(t.TempDir(), "demo.db"))
 	keeper := backup.Keep(s.store)
-	opts, err := trial{kind: kind}.offer(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
+	opts, err := demoOptions{kind: kind}.prepareDemos(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +102,7 @@ func inTheDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record)
 		t.Fatal(err)
 	}
 	s.clock.Store(m.Info.Start.Unix())
-	app, err := tui.New(data.Backend{Keeper: keeper, Out: s.out, Lang: l}, opts)
+	app, err := tui.New(data.Backend{Keeper: keeper, Out: s.exportDir, Lang: l}, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,15 +110,17 @@ func inTheDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record)
 	return s, demo.Record(opts.Offered[0])
 }
 
-// follow does what a row says. A key before words in italics is pressed until the foot has them; ↵ is Enter.
-func (s *secretary) follow(row string) {
+// followTableRow presses the keys in a row of a guide's table. If italic text
+// follows a key, it repeats the key until the footer offers that text. ↵ means
+// Enter.
+func (s *secretary) followTableRow(row string) {
 	s.t.Helper()
 	for _, step := range regexp.MustCompile("`([^`]+)`(?:[^`*]*\\*([^*]+)\\*)?").FindAllStringSubmatch(row, -1) {
 		switch key, until := step[1], step[2]; {
 		case until != "":
 			for n := 0; !strings.Contains(s.term.Screen(), " F4  "+until); n++ {
 				if n == 12 {
-					s.t.Fatalf("%s: that never comes:\n%s", step[0], s.term.Screen())
+					s.t.Fatalf("%s: the footer never offers this step:\n%s", step[0], s.term.Screen())
 				}
 				s.press(strings.ToLower(key))
 			}

@@ -1,0 +1,224 @@
+package command
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+)
+
+// A keyCounter is a secretary that records the keys it presses. Text typed into
+// fields does not count.
+type keyCounter struct {
+	*secretary
+	keys []string
+}
+
+func (h *keyCounter) press(keys ...string) {
+	h.t.Helper()
+	h.keys = append(h.keys, keys...)
+	h.secretary.press(keys...)
+}
+
+// pressF4 presses the next-step key the given number of times.
+func (h *keyCounter) pressF4(times int) {
+	h.t.Helper()
+	for range times {
+		h.press("f4")
+	}
+}
+
+// fillForm types values into consecutive fields and submits the form with F4.
+func (h *keyCounter) fillForm(values ...string) {
+	h.t.Helper()
+	for i, value := range values {
+		if i > 0 {
+			h.press("down")
+		}
+		h.typeText(value)
+	}
+	h.pressF4(1)
+}
+
+// voteOnMotion puts the suggested motion to a show of hands and declares the
+// result.
+func (h *keyCounter) voteOnMotion(votes string) {
+	h.t.Helper()
+	h.pressF4(1) // accept the suggested wording
+	h.typeText(votes)
+	h.declareResult()
+}
+
+func (h *keyCounter) enterPapers(pile ...string) {
+	h.t.Helper()
+	for _, paper := range pile {
+		for _, name := range paper {
+			h.press(string(name))
+		}
+		h.press("enter")
+	}
+}
+
+// The test runs the same conference as TestConference_RunsByKeyboard, for a
+// user who knows only F4, Enter, the arrows and the keys for marks and text.
+func TestConference_RunsByF4(t *testing.T) {
+	t.Parallel()
+	h := &keyCounter{secretary: newSecretary(t, 13, 50)}
+
+	// In the roll call, one member is excused and one has not arrived yet.
+	h.pressF4(2)
+	h.pressTimes(7, "down")
+	h.press("enter")
+	h.typeText("vang co ly do")
+	h.press("enter", "down", "down", "down", "space")
+	h.wantPresent(11)
+	h.setClock(14, 6)
+	h.pressF4(1)
+	h.press("enter") // the late member stays unmarked
+	h.pressF4(1)
+	h.press("space")
+	h.fillForm(openingNote)
+	h.setClock(14, 10)
+	h.pressF4(1)
+	h.voteOnMotion("11")
+	h.setClock(14, 17)
+	h.pressF4(1)
+	h.setClock(14, 21)
+	h.press("right", "space")
+	h.wantPresent(12)
+
+	// Two members speak. The second speaker's timer is paused for a minute.
+	h.setClock(14, 36)
+	h.pressF4(1)
+	for i, speaker := range [][2]string{
+		{"to chuc can bo", "phong trào thi đua giữa các đơn vị"}, {"hop tac quoc te", "các đợt thi đua theo chuyên đề"},
+	} {
+		h.press([]string{"f4", "+"}[i])
+		h.typeText(speaker[0])
+		h.press("enter")
+		h.fillForm(speaker[1])
+	}
+	h.pressF4(1)
+	h.advanceClock(4 * time.Minute)
+	h.pressF4(1)
+	h.fillForm("Phong trào thi đua chưa đều.")
+	h.pressF4(2)
+	h.advanceClock(2 * time.Minute)
+	h.press("space")
+	h.advanceClock(time.Minute)
+	h.press("space")
+	h.advanceClock(4 * time.Minute)
+	h.press("enter")
+
+	h.setClock(15, 0)
+	h.pressF4(1)
+	h.voteOnMotion("10 1")
+
+	// Six members are nominated, and one withdraws.
+	h.setClock(15, 10)
+	h.pressF4(2)
+	h.nominate("dan su", "")
+	h.nominate("ke hoach", "Văn phòng Bộ")
+	h.nominate("phap luat quoc te", "")
+	h.nominate("hop tac quoc te", "")
+	h.nominate("khen thuong", "Thanh tra Bộ")
+	h.nominate("van de chung", "Vụ Tổ chức cán bộ")
+	h.press("esc", "-")
+	h.typeText("để tập trung suy tôn các đơn vị khác")
+	h.press("enter")
+	h.pressF4(1)
+
+	h.setClock(15, 20)
+	h.pressF4(1)
+	h.voteOnMotion("12")
+
+	// The program crashes in the middle of the count.
+	h.setClock(15, 27)
+	h.holdElection("1235", "1235", "2345", "1235", "123")
+	h.secretary = h.crashAndRestart()
+	h.enterPapers("235", "1235", "12345", "1234", "1234", "1235", "1245")
+	h.declareResult()
+	h.wantElected(keHoach, quocTe, danSu, khenThuong)
+	h.setClock(15, 49)
+	h.holdElection("23", "23", "12", "23", "24", "23", "23", "14", "23", "3", "12", "23")
+	h.declareResult()
+	h.wantElected(quocTe, danSu)
+	h.pressF4(2) // reveal the second winner, then show both
+
+	h.setClock(16, 11)
+	h.pressF4(2)
+	h.fillForm("Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn",
+		"Cục trưởng Cục Kế hoạch - Tài chính")
+	h.setClock(16, 16)
+	h.pressF4(2)
+	h.setClock(16, 24)
+	h.pressF4(2) // the Deputy Minister is suggested as the speaker
+	h.press("enter")
+	h.pressF4(1)
+	h.fillForm("Phát hiện và nhân rộng các điển hình tiên tiến", "Các đơn vị thuộc Cụm", "", "31/3/2021")
+	h.setClock(16, 40)
+	h.pressF4(2)
+	h.voteOnMotion("12")
+	h.setClock(16, 50)
+	h.pressF4(1)
+	h.press("enter")
+	h.pressF4(1)
+	h.press("enter") // export the documents to sign
+	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
+
+	t.Logf("%d keys: %s", len(h.keys), strings.Join(h.keys, " "))
+	if most := 207; len(h.keys) > most {
+		t.Errorf("%d keys, more than %d", len(h.keys), most)
+	}
+	m := h.savedMeeting()
+	nominees, action := len(m.Titles[0].Nominees), m.Directives[0]
+	if m.Phase() != meeting.Ended || m.Signed() != 12 || nominees != 6 || action.Owner != "Các đơn vị thuộc Cụm" {
+		t.Errorf("%s, %d signed, %d nominees, %+v", m.Phase(), m.Signed(), nominees, action)
+	}
+	if !m.Late(memberNamed(m, congNghe)) || memberNamed(m, phiaNam).Status != meeting.Excused {
+		t.Errorf("%+v, %+v", memberNamed(m, congNghe), memberNamed(m, phiaNam))
+	}
+	first, second := m.Speeches[0].Elapsed(h.now()), m.Speeches[1].Elapsed(h.now())
+	if first.Round(time.Minute) != 4*time.Minute || second.Round(time.Minute) != 6*time.Minute {
+		t.Errorf("they spoke %s and %s", first, second)
+	}
+}
+
+func (h *keyCounter) nominate(query, by string) {
+	h.t.Helper()
+	h.typeText(query)
+	h.press("enter")
+	h.typeText(by)
+	h.press("enter")
+}
+
+// declareResult asks for the result and confirms it.
+func (h *keyCounter) declareResult() {
+	h.t.Helper()
+	h.pressF4(1)
+	h.press("enter")
+}
+
+// holdElection opens the next vote, issues 12 ballot papers and enters pile.
+func (h *keyCounter) holdElection(pile ...string) {
+	h.t.Helper()
+	const most = 8 // F4 may first start an item, open a form or reveal earlier winners
+	for i := 0; len(h.savedMeeting().OpenRounds()) == 0; i++ {
+		if i == most {
+			h.t.Fatalf("no vote is open\n%s", h.term.Screen())
+		}
+		h.pressF4(1)
+	}
+	h.pressF4(1)
+	h.typeText("12")
+	h.pressF4(1)
+	h.enterPapers(pile...)
+}
+
+func (h *keyCounter) pressTimes(n int, key string) {
+	h.t.Helper()
+	for range n {
+		h.press(key)
+	}
+}

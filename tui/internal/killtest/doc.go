@@ -1,0 +1,8 @@
+// Package killtest runs the whole program as a separate process on a
+// pseudo-terminal. Its tests kill, disconnect and restart the program, often in
+// the middle of a count, and check that nothing is lost.
+//
+// The package has only tests, which run on Linux. The type terminal drives the
+// process, and countFixture prepares a count. The tests may import any package
+// of the module.
+package killtest

@@ -91,7 +91,8 @@ func (p *program) exportMeeting(
 	case len(paths) == 0:
 		return &text.EmptyExportError{Documents: documents, Empty: lacking, MeetingClosed: closed}
 	case len(lacking) > 0: // only a warning, because other documents were written
-		_, err = fmt.Fprintln(p.errOut, p.translate(text.ExportLacking, text.EmptyDocumentReasons(p.lang, lacking, closed)))
+		reasons := text.EmptyDocumentReasons(p.lang, lacking, closed)
+		_, err = fmt.Fprintln(p.errOut, p.translate(text.ExportLacking, reasons))
 	}
 	return err
 }

@@ -16,10 +16,10 @@ func (p *program) archiveCommand() *cobra.Command {
 	var out string
 	c := &cobra.Command{
 		Use:   p.translate(lang.Text{"archive [HỘI-NGHỊ]", "archive [MEETING]"}),
-		Short: p.translate(lang.Text{"Ghi một hội nghị thành tệp lưu trữ", "Write a meeting's record to an archive"}),
+		Short: p.translate(lang.Text{"Ghi một hội nghị thành tệp lưu trữ", "Save a meeting as an archive"}),
 		Long: p.translate(lang.Text{
 			"Ghi cả hồ sơ của một hội nghị thành một tệp mang đi được. Chỉ ghi đè lên bản cũ của chính hồ sơ ấy.",
-			"Writes the whole record of a meeting to one file, to carry. Only an older copy of the same record is replaced.",
+			"Writes the meeting's record to one file. An existing file is replaced only if it is an older copy of that record.",
 		}),
 		Example: p.translate(lang.Text{
 			"thuky archive\nthuky archive 2020 --out luu-tru.jsonl",
@@ -47,7 +47,7 @@ func (p *program) archiveCommand() *cobra.Command {
 	p.addMeetingArgument(c)
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"tệp, không ghi là mã hội nghị và .jsonl; - là đầu ra chuẩn",
-		"file, without it the meeting's id and .jsonl; - is standard output",
+		"output file, or - for standard output (default: the meeting's ID plus .jsonl)",
 	}))
 	return c
 }

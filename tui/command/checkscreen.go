@@ -12,11 +12,11 @@ import (
 func (p *program) checkScreenCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "check-screen",
-		Short: p.translate(lang.Text{"Bảng thử màn hình, máy chiếu", "A test card for the projector"}),
+		Short: p.translate(lang.Text{"Bảng thử màn hình, máy chiếu", "Show a test card for the projector"}),
 		Long: p.translate(lang.Text{
 			"Hiện chữ Việt, thanh, chữ số, màu của từng giao diện, kích thước cửa sổ và độ trễ: xem từ cuối phòng trước khi họp.",
-			"Shows Vietnamese letters, bars, figures, the colours of each theme, the window's size and its latency: " +
-				"look from the back of the hall before the meeting.",
+			"Shows Vietnamese letters, bars, figures, each theme's colours, and the window's size and latency. " +
+				"Check it from the back of the room before the meeting.",
 		}),
 		Example: "thuky check-screen\nthuky check-screen --theme contrast",
 		Args:    argsBetween(0, 0),

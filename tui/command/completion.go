@@ -17,13 +17,13 @@ func (p *program) completionCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "completion SHELL",
 		Short: p.translate(lang.Text{
-			"Để phím Tab điền nốt lệnh, hội nghị, văn bản", "Let the Tab key complete commands, meetings, papers",
+			"Để phím Tab điền nốt lệnh, hội nghị, văn bản", "Generate shell completions",
 		}),
 		Long: p.translate(lang.Text{
 			"In tập lệnh để shell điền nốt lệnh, tùy chọn, hội nghị, văn bản, định dạng khi nhấn Tab.\n" +
 				"SHELL là bash (cần gói bash-completion), zsh, fish hoặc powershell.",
-			"Prints the script with which a shell completes commands, flags, meetings, papers and formats when Tab is pressed.\n" +
-				"SHELL is bash (with its package bash-completion), zsh, fish or powershell.",
+			"Prints a script that lets Tab complete commands, flags, meetings, documents and formats.\n" +
+				"SHELL is bash (which needs the bash-completion package), zsh, fish or powershell.",
 		}),
 		Example: "source <(thuky completion bash)\n" +
 			"thuky completion zsh > \"${fpath[1]}/_thuky\"\n" +
@@ -54,7 +54,7 @@ func (p *program) completionCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&noDescriptions, "no-descriptions", false,
-		p.translate(lang.Text{"không kèm giải thích", "without what each of them is"}))
+		p.translate(lang.Text{"không kèm giải thích", "omit descriptions"}))
 	return c
 }
 
@@ -64,7 +64,7 @@ func (p *program) completionCommand() *cobra.Command {
 func (p *program) addMeetingArgument(c *cobra.Command) {
 	c.Long += "\n" + p.translate(lang.Text{
 		"HỘI-NGHỊ là phần đầu của mã, năm, hoặc một chữ trong tên; chỉ có một hội nghị thì không cần ghi.",
-		"MEETING is the beginning of an id, a year, or a word of the title; it may be left out where there is only one.",
+		"MEETING is the start of an ID, a year, or a word from the title. You can omit it if there is only one meeting.",
 	})
 	c.ValidArgsFunction = func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {

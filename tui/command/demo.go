@@ -25,13 +25,13 @@ func (p *program) demoCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "demo",
 		Short: p.translate(lang.Text{
-			"Một hội nghị để xem thử, trong cơ sở dữ liệu riêng", "A meeting to try, in a database of its own",
+			"Một hội nghị để xem thử, trong cơ sở dữ liệu riêng", "Try a sample meeting in a separate database",
 		}),
 		Long: p.translate(lang.Text{
 			"Cho chọn hội nghị năm 2020 của một cụm thi đua, hoặc đại hội thường niên của một câu lạc bộ (tiếng Anh);\n" +
 				"cuộc nào đang dở thì tiếp tục. Không có terminal thì chỉ lập cơ sở dữ liệu, in đường dẫn và mã hội nghị.",
-			"Offers the annual meeting of a club and a Vietnamese conference of 2020, or goes on with the one that is running.\n" +
-				"Without a terminal it only makes the database, with the conference unless --kind is given, and prints its path and the meeting's id.",
+			"Offers a club's annual meeting and a Vietnamese conference from 2020, or resumes the demo in progress.\n" +
+				"Without a terminal, it creates the database and prints its path and the meeting's ID. The default is then the conference.",
 		}),
 		Example: "thuky demo\nthuky demo --kind annual\nthuky --db demo.db demo --finished",
 		Args:    argsBetween(0, 0),
@@ -39,13 +39,13 @@ func (p *program) demoCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&flags.kind, "kind", "", p.translate(lang.Text{
 		"mở ngay bản này; --again và --finished không đụng đến bản kia",
-		"open this one at once; --again and --finished leave the other alone",
+		"open this demo, and apply --again or --finished only to it",
 	}))
 	setFlagChoices(c, "kind", demo.Kinds(p.lang))
 	c.Flags().BoolVar(&flags.finished, "finished", false,
-		p.translate(lang.Text{"hội nghị đã kết thúc", "the meeting when it was over"}))
+		p.translate(lang.Text{"hội nghị đã kết thúc", "open the completed meeting"}))
 	c.Flags().BoolVar(&flags.again, "again", false,
-		p.translate(lang.Text{"làm lại từ đầu", "from the beginning again"}))
+		p.translate(lang.Text{"làm lại từ đầu", "restart the demo"}))
 	return c
 }
 

@@ -22,10 +22,10 @@ func (p *program) exportCommand() *cobra.Command {
 	var documents, formats []string
 	c := &cobra.Command{
 		Use:   p.translate(lang.Text{"export [HỘI-NGHỊ]", "export [MEETING]"}),
-		Short: p.translate(lang.Text{"Ghi biên bản và các văn bản", "Write the minutes and the other papers"}),
+		Short: p.translate(lang.Text{"Ghi biên bản và các văn bản", "Export the minutes and other documents"}),
 		Long: p.translate(lang.Text{
 			"Ghi các văn bản của một hội nghị, bằng ngôn ngữ của hội nghị ấy, vào một thư mục mang tên hội nghị ấy, và in tên các tệp đã ghi.",
-			"Writes the papers of a meeting, in its own language, into a folder named after it, and prints the names of the files.",
+			"Writes the documents, in the meeting's language, to a folder named after the meeting, and prints their paths.",
 		}),
 		Example: p.translate(lang.Text{
 			"thuky export\nthuky export 2020 --out bien-ban --paper minutes --format docx",
@@ -49,14 +49,14 @@ func (p *program) exportCommand() *cobra.Command {
 	}
 	p.addMeetingArgument(c)
 	c.Flags().StringVar(&out, "out", ".", p.translate(lang.Text{
-		"thư mục để ghi vào, lập mới nếu chưa có", "folder to write into, made where there is none",
+		"thư mục để ghi vào, lập mới nếu chưa có", "output folder, which is created if necessary",
 	}))
 	c.Flags().StringSliceVar(&documents, "paper", nil, p.translate(lang.Text{
-		"văn bản, không ghi là các loại đứng trước draft; tất cả", "papers, without it those before draft; all of them",
+		"văn bản, không ghi là các loại đứng trước draft; tất cả", "documents to export (default: those listed before draft)",
 	}))
 	setFlagChoices(c, "paper", export.Papers())
 	c.Flags().StringSliceVar(&formats, "format", nil,
-		p.translate(lang.Text{"định dạng, không ghi là tất cả", "formats, without it all of them"}))
+		p.translate(lang.Text{"định dạng, không ghi là tất cả", "formats (default: all)"}))
 	setFlagChoices(c, "format", export.Formats())
 	return c
 }

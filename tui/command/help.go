@@ -18,7 +18,7 @@ import (
 func (p *program) helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
 		Use:     p.translate(lang.Text{"help [LỆNH]", "help [COMMAND]"}),
-		Short:   p.translate(lang.Text{"Hướng dẫn về một lệnh", "Help about a command"}),
+		Short:   p.translate(lang.Text{"Hướng dẫn về một lệnh", "Show help for a command"}),
 		Example: "thuky help export",
 		Args:    argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {

@@ -17,10 +17,10 @@ func (p *program) listCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "list",
-		Short: p.translate(lang.Text{"Các hội nghị trong cơ sở dữ liệu", "The meetings in the database"}),
+		Short: p.translate(lang.Text{"Các hội nghị trong cơ sở dữ liệu", "List meetings"}),
 		Long: p.translate(lang.Text{
 			"Mỗi hội nghị một dòng: mã, năm, tình trạng, số đơn vị, tên.",
-			"A line for each meeting: id, year, state, number of members, title.",
+			"Prints each meeting's ID, year, state, number of members and title.",
 		}),
 		Example: "thuky list\nthuky list --json",
 		Args:    argsBetween(0, 0),
@@ -45,6 +45,6 @@ func (p *program) listCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "as JSON"}))
+	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "print JSON"}))
 	return c
 }

@@ -15,10 +15,10 @@ import (
 func (p *program) manCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "man",
-		Short: p.translate(lang.Text{"Trang hướng dẫn cho lệnh man", "The manual page"}),
+		Short: p.translate(lang.Text{"Trang hướng dẫn cho lệnh man", "Print the manual page"}),
 		Long: p.translate(lang.Text{
 			"In trang hướng dẫn đủ mọi lệnh và tùy chọn: đọc bằng man, hoặc ghi vào nơi man tìm.",
-			"Prints the manual page, with every command and flag: read it with man, or put it where man looks.",
+			"The page describes every command and flag. Pipe it to man, or install it on your man path.",
 		}),
 		Example: p.translate(lang.Text{
 			"thuky man | man -l -\nthuky man > ~/.local/share/man/man1/thuky.1",

@@ -16,14 +16,14 @@ import (
 func (p *program) restoreCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   p.translate(lang.Text{"restore TỆP", "restore FILE"}),
-		Short: p.translate(lang.Text{"Đưa tệp lưu trữ vào cơ sở dữ liệu", "Take an archive into the database"}),
+		Short: p.translate(lang.Text{"Đưa tệp lưu trữ vào cơ sở dữ liệu", "Import a meeting from an archive"}),
 		Long: p.translate(lang.Text{
 			"Kiểm tra tệp lưu trữ rồi đưa cả hồ sơ vào cơ sở dữ liệu; hồ sơ đã có thì chỉ thêm phần còn thiếu.\n" +
 				"Không ghi gì, mã kết thúc 2: khi tệp hỏng, khi đã có bản khác, hoặc khi hồ sơ đã có dài hơn tệp.\n" +
 				"Tệp là phần cứu được từ cơ sở dữ liệu hỏng: đưa vào đến chỗ thiếu đầu tiên, mã kết thúc 5.",
-			"Verifies an archive and takes its record into the database; to a record that is there, what it lacks is added.\n" +
-				"Nothing is written, exit status 2: when the file is damaged, or another or a longer record is there.\n" +
-				"Of what was salvaged from a damaged database the events before the first gap are taken, exit status 5.",
+			"Verifies the archive and imports it. If the meeting already exists, the missing events are appended.\n" +
+				"Exits with status 2, changing nothing, if the file is damaged or the database has a different or longer record.\n" +
+				"If a recovered file has gaps, imports the events before the first gap and exits with status 5.",
 		}),
 		Example: p.translate(lang.Text{
 			"thuky --db moi.db restore luu-tru.jsonl", "thuky --db new.db restore archive.jsonl",

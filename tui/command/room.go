@@ -23,13 +23,13 @@ func (p *program) roomCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: p.translate(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
 		Short: p.translate(lang.Text{
-			"Cửa sổ cho phòng họp, theo chương trình đang chạy", "The hall's window, which follows the running program",
+			"Cửa sổ cho phòng họp, theo chương trình đang chạy", "Open the room view for a projector",
 		}),
 		Long: p.translate(lang.Text{
 			"Chạy trong một cửa sổ dòng lệnh thứ hai, kéo sang máy chiếu: hiện những gì phòng họp cần thấy của hội nghị đang mở,\n" +
 				"và chờ khi chương trình chưa chạy. Ctrl+Q đóng cửa sổ, phím khác vẽ lại cả cửa sổ.",
-			"Run it in a second terminal and drag that onto the projector: it shows what the hall needs to see of the meeting\n" +
-				"that is open, and waits while the program does not run. Ctrl+Q closes it, any other key paints it anew.",
+			"Run this in a second terminal and move the window to the projector. It follows the open meeting,\n" +
+				"and waits if thuky is not running. Ctrl+Q closes it, and any other key redraws it.",
 		}),
 		Example: "thuky room\nthuky --db 2020.db room",
 		Args:    argsBetween(0, 1),

@@ -33,7 +33,7 @@ func (p *program) rootCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "thuky",
 		Short: p.translate(lang.Text{
-			"Thư ký hội nghị: điều hành, biểu quyết, biên bản", "A meeting's secretary: agenda, votes, minutes",
+			"Thư ký hội nghị: điều hành, biểu quyết, biên bản", "Run a meeting, count its votes and write its minutes",
 		}),
 		Long: p.translate(lang.Text{
 			"thuky điều hành một hội nghị từ terminal: chương trình, điểm danh, đề cử, bỏ phiếu, quyết định, biên bản.\n" +
@@ -43,9 +43,9 @@ func (p *program) rootCommand() *cobra.Command {
 				"4 cơ sở dữ liệu đang được mở; 5 tệp là phần cứu được, còn thiếu.",
 			"thuky runs a formal meeting from a terminal: agenda, roll call, nominations, ballots, decisions, minutes.\n" +
 				"Without a command it opens the meeting in progress, or the list of meetings.\n" +
-				"Papers are in their meeting's language. For English in output that is piped, give --lang en or set THUKY_LANG=en.\n" +
-				"Exit status: 0 done; 1 failed; 2 wrong use or bad input; 3 a check did not hold, or rows of a list were left out; " +
-				"4 the database is in use; 5 a file is a salvage with gaps.",
+				"Documents use their meeting's language. For English in piped output, use --lang en or set THUKY_LANG=en.\n" +
+				"Exit status: 0 done; 1 failed; 2 invalid usage or input; 3 a check failed, or an import skipped data; " +
+				"4 the database is in use; 5 a recovered file is incomplete.",
 		}),
 		Example: "thuky demo\nthuky --db 2020.db\nthuky --db 2020.db export --format docx",
 		Args: func(c *cobra.Command, args []string) error {
@@ -83,14 +83,14 @@ func (p *program) rootCommand() *cobra.Command {
 	}
 	c.SetFlagErrorFunc(translateFlagError)
 	c.SetVersionTemplate("{{.Name}} {{.Version}}\n")
-	c.Flags().BoolP("version", "v", false, p.translate(lang.Text{"phiên bản", "version"}))
+	c.Flags().BoolP("version", "v", false, p.translate(lang.Text{"phiên bản", "print the version"}))
 	c.Flags().BoolVar(&showLicenses, "licenses", false,
-		p.translate(lang.Text{"giấy phép của các thư viện đã dùng", "licenses of the libraries used"}))
+		p.translate(lang.Text{"giấy phép của các thư viện đã dùng", "print the licences of the libraries"}))
 	global := c.PersistentFlags()
-	global.BoolP("help", "h", false, p.translate(lang.Text{"hướng dẫn", "help"}))
+	global.BoolP("help", "h", false, p.translate(lang.Text{"hướng dẫn", "show help"}))
 	database := p.translate(lang.Text{
 		"tệp cơ sở dữ liệu; không ghi thì là tệp trong thư mục dữ liệu của người dùng",
-		"database file; without it, the one in the user's data folder",
+		"database file (default: thuky.db in your data folder)",
 	})
 	for _, place := range data.Places {
 		database += "; " + p.translate(place.Usage)
@@ -98,14 +98,14 @@ func (p *program) rootCommand() *cobra.Command {
 	global.StringVar(&p.db, "db", "", database)
 	global.String("lang", "", p.translate(lang.Text{ // chooseLanguage reads the value directly from args
 		"ngôn ngữ; không ghi thì theo THUKY_LANG, lần trước, hệ thống",
-		"language; without it that of THUKY_LANG, the last choice, the system",
+		"language (default: THUKY_LANG, your last choice, or the system's)",
 	}))
 	setFlagChoices(c, "lang", lang.Codes())
 	global.StringVar((*string)(&p.theme), "theme", p.savedTheme(),
-		p.translate(lang.Text{"giao diện", "colours of the screen"}))
+		p.translate(lang.Text{"giao diện", "colour theme"}))
 	setFlagChoices(c, "theme", themeNames())
 	global.BoolVar(&p.noMotion, "no-motion", false,
-		p.translate(lang.Text{"không chuyển động", "nothing moves on the screen"}))
+		p.translate(lang.Text{"không chuyển động", "disable animations"}))
 
 	c.SetHelpCommand(p.helpCommand(c))
 	c.AddCommand(

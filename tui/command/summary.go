@@ -23,13 +23,13 @@ func (p *program) summaryCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: p.translate(lang.Text{"summary [THƯ-MỤC]", "summary [FOLDER]"}),
 		Short: p.translate(lang.Text{
-			"Tổng hợp đề nghị khen thưởng của mọi hội nghị", "Whom all meetings propose for awards",
+			"Tổng hợp đề nghị khen thưởng của mọi hội nghị", "List those proposed for awards across meetings",
 		}),
 		Long: p.translate(lang.Text{
 			"Một bảng: ai được đề nghị danh hiệu nào, bao nhiêu phiếu, theo thể lệ nào, thứ mấy. Lấy từ mọi hội nghị trong cơ sở dữ liệu,\n" +
 				"hoặc từ các tệp lưu trữ và tệp bàn giao trong một thư mục. Mỗi hồ sơ được kiểm tra trước; hồ sơ không đúng được nêu tên và bỏ ra, mã kết thúc 3.",
-			"One table: who is proposed for what, with how many votes, by which rule, and in which place. It is made of all meetings of the database,\n" +
-				"or of the archives and the files handed over in a folder. Each record is verified first; one that does not hold is named and left out, exit status 3.",
+			"Prints each name with its award, votes, voting rule and rank. The table covers all meetings in the database,\n" +
+				"or the archives and .thuky files in FOLDER. A record that fails verification is reported and omitted, and the exit status is 3.",
 		}),
 		Example: "thuky summary --year 2026\nthuky summary D:\\2026 --out 2026.xlsx",
 		Args:    argsBetween(0, 1),
@@ -63,11 +63,11 @@ func (p *program) summaryCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
-		"tệp .xlsx hoặc .csv; không ghi thì in ra", "a file, .xlsx or .csv; without it the table is printed",
+		"tệp .xlsx hoặc .csv; không ghi thì in ra", "write the table to this .xlsx or .csv file",
 	}))
 	c.Flags().IntVar(&year, "year", 0,
-		p.translate(lang.Text{"năm tổng kết; không ghi là mọi năm", "year summed up; without it every year"}))
-	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "as JSON"}))
+		p.translate(lang.Text{"năm tổng kết; không ghi là mọi năm", "include only this year"}))
+	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "print JSON"}))
 	return c
 }
 

@@ -14,15 +14,15 @@ func (p *program) templateCommand() *cobra.Command {
 		Use: p.translate(lang.Text{"template THƯ-MỤC", "template DIR"}),
 		Short: p.translate(lang.Text{
 			"Ghi các tệp mẫu: danh sách thành viên, các loại hội nghị, thể lệ, câu chữ",
-			"Write the templates: list of members, kinds of meeting, rules, wording",
+			"Write templates for members, meeting types, rules and wording",
 		}),
 		Long: p.translate(lang.Text{
 			"Danh sách điền vào rồi đọc bằng “thuky new --from”. Muốn có loại họp của riêng mình thì chép một loại trong agenda.toml rồi sửa.\n" +
 				"agenda.toml, rules.toml, phrases.toml sửa xong thì chép vào\n" +
 				"thư mục của cơ sở dữ liệu (ghi trong phần trợ giúp, F1). Tệp đã có thì không ghi đè.",
-			"The list of members is filled in and read by “thuky new --from”. For a kind of meeting of your own copy one in agenda.toml and\n" +
-				"change it. agenda.toml, rules.toml and phrases.toml are edited and put into\n" +
-				"the folder of the database (the help screen, F1, tells it). Nothing that is there is overwritten.",
+			"Fill in the member list and import it with “thuky new --from”. To add a meeting type, copy one in agenda.toml.\n" +
+				"To use your edited agenda.toml, rules.toml or phrases.toml, put it in the same folder\n" +
+				"as the database, whose path F1 shows. This command never overwrites a file.",
 		}),
 		Example: p.translate(lang.Text{"thuky template mau", "thuky template templates"}),
 		Args:    argsBetween(1, 1),

@@ -11,13 +11,14 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// sheetField proposes the sheet as its ballot opens; a title may be voted on alone all the same.
-func sheetField(c *ui.Context, t *meeting.Title, sheet []*meeting.Title) dialog.Field {
+// combinedPaperField returns a field that offers to vote on titles with one
+// combined ballot paper, which is the default, or on t alone.
+func combinedPaperField(c *ui.Context, t *meeting.Title, titles []*meeting.Title) dialog.Field {
 	var names []string
-	for _, o := range sheet {
+	for _, o := range titles {
 		names = append(names, o.Name)
 	}
-	choices := []string{c.T(text.CombinedPaperHeading, len(sheet)), c.T(text.CombinedPaperAlone, t.Name)}
+	choices := []string{c.T(text.CombinedPaperHeading, len(titles)), c.T(text.CombinedPaperAlone, t.Name)}
 	return dialog.Field{
 		Label:   text.CombinedPaperLabel,
 		Choices: choices,
@@ -26,32 +27,42 @@ func sheetField(c *ui.Context, t *meeting.Title, sheet []*meeting.Title) dialog.
 	}
 }
 
-// sheetOpened opens the ballot on all titles of a sheet.
-func sheetOpened(c *ui.Context, sheet []*meeting.Title) meeting.RoundOpened {
-	body := meeting.RoundOpened{ID: c.NewID(), Title: sheet[0].ID}
-	for _, t := range sheet[1:] {
+// combinedPaperOpenedEvent returns the event payload that opens a vote on each
+// of titles, all on one ballot paper.
+func combinedPaperOpenedEvent(c *ui.Context, titles []*meeting.Title) meeting.RoundOpened {
+	body := meeting.RoundOpened{ID: c.NewID(), Title: titles[0].ID}
+	for _, t := range titles[1:] {
 		body.With = append(body.With, meeting.RoundOpened{ID: c.NewID(), Title: t.ID})
 	}
 	return body
 }
 
-// ruleAt says how a line of a paper is decided: on a sheet, by the rule of its title.
-func ruleAt(c *ui.Context, r *meeting.Round, line int) widget.Passage {
+// rulePassageForRow returns a passage with the voting rule for the candidate in
+// the given row. On a combined ballot paper, that is the rule of their election.
+func rulePassageForRow(c *ui.Context, r *meeting.Round, row int) widget.Passage {
 	for _, part := range r.Parts() {
-		if line -= len(part.Candidates); line < 0 && part != r {
+		row -= len(part.Candidates)
+		if row < 0 && part != r {
 			return widget.NewPassage(widget.Faint.Span(part.Subject + ": " +
 				text.FormatRuleShort(c, part.Method, part.Rule) + "."))
 		}
 	}
-	return rule(c, r)
+	return rulePassage(c, r)
 }
 
-// spoiledPart names a title for which a sheet would not count, and why: rather one that is marked wrongly than one not marked yet.
-func spoiledPart(c *ui.Context, r *meeting.Round, p meeting.Paper) (said string) {
+// describeInvalidPart names an election for which the combined ballot paper p
+// is invalid, and gives the reason. It prefers a wrongly marked part to one that
+// is still blank. It returns "" if every part is valid.
+func describeInvalidPart(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+	description := ""
 	for part, marks := range r.Split(p.Marks) {
-		if why := part.Invalid(meeting.Paper{Marks: marks}); why != "" && (said == "" || why != tally.ReasonBlank) {
-			said = part.Subject + ": " + text.InvalidPaperReason(c.Lang, why)
+		reason := part.Invalid(meeting.Paper{Marks: marks})
+		if reason == "" {
+			continue
+		}
+		if description == "" || reason != tally.ReasonBlank {
+			description = part.Subject + ": " + text.InvalidPaperReason(c.Lang, reason)
 		}
 	}
-	return said
+	return description
 }

@@ -13,46 +13,50 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// handsForm asks how many hands were counted: for every candidate agree and disagree. Of a motion the Chair may say what hands were
-// more, without counting them.
-func handsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+// showOfHandsForm returns the form for the hands counted for and against each
+// candidate or the motion of r. For a motion, + or - records the chair's
+// judgement of the majority without a count.
+func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	r = c.Meeting.Asked(r)
-	fields := votes(c, r, known(r))
+	fields := candidateVoteFields(c, r, visibleTotals(r))
 	for i := range fields {
-		fields[i].Heard = func(s string) string { return heard(c, r, i, s) }
+		fields[i].Heard = func(s string) string { return handCountFeedback(c, r, i, s) }
 		if r.Title == "" {
 			fields[i].Hint = c.T(text.HandsHint)
 		}
 	}
-	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.Explain,
-		func(val []string) (request.Request, error) {
-			if seen := val[0]; r.Title == "" && (seen == "+" || seen == "-") {
-				return c.CheckedRecord(meeting.ConsensusAsked{Round: r.ID, Agreed: seen == "+"})
+	submit := func(val []string) (request.Request, error) {
+		if sign := val[0]; r.Title == "" && (sign == "+" || sign == "-") {
+			return c.CheckedRecord(meeting.ConsensusAsked{Round: r.ID, Agreed: sign == "+"})
+		}
+		if i := slices.Index(val, ""); i >= 0 {
+			return nil, &dialog.FieldError{Field: i, Err: text.ErrNoVotes}
+		}
+		votes := make([]tally.Votes, len(val))
+		for i, s := range val {
+			var err error
+			if votes[i], err = parseHandCount(r, i, s); err != nil {
+				return nil, err
 			}
-			if at := slices.Index(val, ""); at >= 0 {
-				return nil, &dialog.FieldError{Field: at, Err: text.ErrNoVotes}
-			}
-			votes := make([]tally.Votes, len(val))
-			for i, s := range val {
-				var err error
-				if votes[i], err = readHands(r, i, s); err != nil {
-					return nil, err
-				}
-			}
-			return hands(c, r, votes)
-		}).Inline(func(typed dialog.Typed) widget.Page { return votesPage(c, r, typed) }).Needed().
+		}
+		return recordHandCounts(c, r, votes)
+	}
+	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.Explain, submit).
+		Inline(func(typed dialog.Typed) widget.Page { return voteInputPage(c, r, typed) }).
+		Needed().
 		Or("f2", ui.OpenPalette{})
-	for _, divide := range divide(c, r) {
+	for _, divide := range divideMotionActions(c, r) {
 		form.Or(divide.Keys[0], divide.Do())
 	}
 	return form
 }
 
-// hands records votes, once it is known how many were against wherever that could change the result.
-func hands(c *ui.Context, r *meeting.Round, votes []tally.Votes) (request.Request, error) {
+// recordHandCounts returns a request that records votes as the totals of r. If
+// uncounted votes against could change an outcome, it asks for those first.
+func recordHandCounts(c *ui.Context, r *meeting.Round, votes []tally.Votes) (request.Request, error) {
 	for i := range votes {
 		if !r.Certain(i, votes[i]) {
-			return ui.OpenDialog{Dialog: against(c, r, votes, i)}, nil
+			return ui.OpenDialog{Dialog: votesAgainstForm(c, r, votes, i)}, nil
 		}
 	}
 	return c.CheckedRecord(meeting.TotalsEntered{
@@ -60,8 +64,9 @@ func hands(c *ui.Context, r *meeting.Round, votes []tally.Votes) (request.Reques
 	})
 }
 
-// against asks how many were against a candidate of whom only those in favour were counted.
-func against(c *ui.Context, r *meeting.Round, votes []tally.Votes, i int) dialog.Dialog {
+// votesAgainstForm returns a form that asks for the votes against candidate i,
+// for whom only the votes in favour were counted.
+func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i int) dialog.Dialog {
 	agree := strconv.Itoa(votes[i].Agree) + " "
 	question := c.T(text.AgainstAsk)
 	return dialog.NewForm(question, []dialog.Field{{
@@ -71,35 +76,38 @@ func against(c *ui.Context, r *meeting.Round, votes []tally.Votes, i int) dialog
 			if s == "" {
 				return ""
 			}
-			return heard(c, r, i, agree+s)
+			return handCountFeedback(c, r, i, agree+s)
 		},
 	}}, c.Explain, func(val []string) (request.Request, error) {
-		v, err := readHands(r, i, agree+val[0])
+		v, err := parseHandCount(r, i, agree+val[0])
 		if err != nil {
 			return nil, err
 		}
 		if v.Uncounted > 0 {
 			return nil, &meeting.Refusal{Why: meeting.ErrUncounted}
 		}
-		all := slices.Clone(votes)
-		all[i] = v
-		return hands(c, r, all)
+		updated := slices.Clone(votes)
+		updated[i] = v
+		return recordHandCounts(c, r, updated)
 	}).Inline(func(typed dialog.Typed) widget.Page {
-		all := dialog.Typed{
+		updated := dialog.Typed{
 			Focus: i, Before: agree, Remarks: append([]widget.Span{widget.Strong.Span(question)}, typed.Remarks...),
 		}
 		for _, v := range votes {
-			all.Values = append(all.Values, votesText(v))
+			updated.Values = append(updated.Values, formatVotes(v))
 		}
-		all.Values[i] = agree + typed.Values[0]
-		return votesPage(c, r, all)
+		updated.Values[i] = agree + typed.Values[0]
+		return voteInputPage(c, r, updated)
 	}).Needed()
 }
 
-// heard says what becomes of those who were not counted, before Enter takes it.
-func heard(c *ui.Context, r *meeting.Round, i int, s string) string {
-	v, err := readHands(r, i, s)
-	switch typed := votesTyped(s); {
+// handCountFeedback returns a message that says how the input s for candidate i
+// will treat the voters whom it does not count. It is shown while the user
+// types, and is empty if s is invalid or counts everyone.
+func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string {
+	v, err := parseHandCount(r, i, s)
+	typed := splitVoteNumbers(s)
+	switch {
 	case err != nil:
 	case v.Computed == tally.Agree:
 		return c.T(text.HeardAgree, v.Agree)
@@ -115,17 +123,20 @@ func heard(c *ui.Context, r *meeting.Round, i int, s string) string {
 	return ""
 }
 
-// readHands reads votes as readVotes does. One number is of those in favour alone: of the others nothing is known.
-func readHands(r *meeting.Round, i int, s string) (tally.Votes, error) {
-	v, err := readVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
+// parseHandCount parses the hands for candidate i as [parseVotes] does, except
+// that a single number leaves the other voters uncounted instead of abstaining.
+// It returns an error if the figures do not add up to the number of voters.
+func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
+	v, err := parseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
 	if err != nil {
 		return v, err
 	}
-	if len(votesTyped(s)) == 1 {
+	if len(splitVoteNumbers(s)) == 1 {
 		v.None, v.Uncounted = 0, v.None
 	}
-	if all := v.Agree + v.Disagree + v.None + v.Recused + v.Uncounted; all != r.Voters() { // no papers are spoken of
-		return v, &meeting.Refusal{Why: text.ErrHands, Details: []any{all, r.Voters()}}
+	// Check here, because the meeting's own error would mention ballot papers.
+	if total := v.Agree + v.Disagree + v.None + v.Recused + v.Uncounted; total != r.Voters() {
+		return v, &meeting.Refusal{Why: text.ErrHands, Details: []any{total, r.Voters()}}
 	}
 	return v, nil
 }

@@ -18,14 +18,15 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// motion is one that is being put to the vote.
-type motion struct {
+// motionInput collects the answers in a form that proposes a motion.
+type motionInput struct {
 	meeting.RoundOpened
-	rule  meeting.Rule
-	other bool // the rule is none of those on offer
+	rule       meeting.Rule
+	customRule bool // the user chose to define a rule instead of picking one
 }
 
-func (x motion) body() meeting.RoundOpened {
+// openedEvent returns the event payload that opens the vote on x.
+func (x motionInput) openedEvent() meeting.RoundOpened {
 	x.Rule = &x.rule
 	if x.Amends == "" {
 		x.About = cmp.Or(x.About, meeting.MatterOf(x.Question))
@@ -33,16 +34,24 @@ func (x motion) body() meeting.RoundOpened {
 	return x.RoundOpened
 }
 
-// newMotion is the next one, by the rule that is usual here: the Chair has a casting vote where there was one before.
-func newMotion(c *ui.Context) motion {
+// defaultMotion returns a motion with a new ID, placeholder text and the rule
+// that this meeting is likely to use. For example, the chair has a casting vote
+// if an earlier motion allowed one.
+func defaultMotion(c *ui.Context) motionInput {
 	rules := meeting.MotionRules(c.Locale.Lang())
-	x := motion{RoundOpened: meeting.RoundOpened{ID: c.NewID(), Question: "?"}, rule: rules[0].Rule}
-	if slices.ContainsFunc(c.Meeting.Rounds, func(r *meeting.Round) bool { return r.Title == "" && slices.Contains(r.Ties, meeting.ChairWay) }) {
+	x := motionInput{RoundOpened: meeting.RoundOpened{ID: c.NewID(), Question: "?"}, rule: rules[0].Rule}
+	allowedCastingVote := func(r *meeting.Round) bool {
+		return r.Title == "" && slices.Contains(r.Ties, meeting.ChairWay)
+	}
+	if slices.ContainsFunc(c.Meeting.Rounds, allowedCastingVote) {
 		x.rule = rules[1].Rule
 	}
-	if c.Form.Persons && slices.ContainsFunc(c.Meeting.Titles, func(t *meeting.Title) bool { return t.Office != meeting.Award && t.Rule.Base == tally.Members }) {
-		at := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Rule.Base == tally.Members })
-		x.rule = rules[max(0, at)].Rule // whoever is elected by all members has motions carried by them: a đại hội
+	// A meeting that elects by a majority of all its members, such as a congress
+	// (đại hội), carries motions by the same majority.
+	electedByAll := func(t *meeting.Title) bool { return t.Office != meeting.Award && t.Rule.Base == tally.Members }
+	if c.Form.Persons && slices.ContainsFunc(c.Meeting.Titles, electedByAll) {
+		i := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Rule.Base == tally.Members })
+		x.rule = rules[max(0, i)].Rule
 	}
 	return x
 }
@@ -50,55 +59,63 @@ func newMotion(c *ui.Context) motion {
 // MotionAction returns the action that puts a motion to the vote. It is
 // available on every screen.
 func MotionAction(c *ui.Context) ui.Action {
-	x := newMotion(c)
-	ask := ui.DialogAction([]string{"f5"}, text.MotionOpen, c.CheckFunc(x.body()), func() dialog.Dialog {
-		if x.Question = ""; c.Meeting.RunningItem() != nil {
-			x.Question = ItemMotionText(c, c.Meeting.RunningItem())
+	x := defaultMotion(c)
+	action := ui.DialogAction([]string{"f5"}, text.MotionOpen, c.CheckFunc(x.openedEvent()), func() dialog.Dialog {
+		x.Question = ""
+		if item := c.Meeting.RunningItem(); item != nil {
+			x.Question = ItemMotionText(c, item)
 		}
 		hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
-		if slices.ContainsFunc(c.Meeting.Rounds, amendable) { // it may be an amendment that is to be put
+		if slices.ContainsFunc(c.Meeting.Rounds, isAmendable) { // the user may mean to move an amendment
 			hint = c.T(text.AmendmentKey)
 		}
-		return put(c, text.MotionOpen, motionQuestions(c, x, hint, movers(c, x.Motion)), x)
+		return putMotionForm(c, text.MotionOpen, motionQuestions(c, x, hint, moverQuestionsIfUsed(c, x.Motion)), x)
 	})
-	ask.TakesText = true
-	return ask
+	action.TakesText = true
+	return action
 }
 
-// motionQuestions ask for all that is said of a motion.
-func motionQuestions(c *ui.Context, x motion, hint string, movers []ui.Question[motion]) []ui.Question[motion] {
-	said := ui.ParsedQuestion(text.Question, x.Question, hint, func(x *motion, s string) error {
-		return readMotion(c, x, s)
+// motionQuestions returns the questions of a full motion form: the text, the
+// given questions about its movers, the voting rule and the type of motion.
+func motionQuestions(
+	c *ui.Context, x motionInput, hint string, movers []ui.Question[motionInput],
+) []ui.Question[motionInput] {
+	wording := ui.ParsedQuestion(text.Question, x.Question, hint, func(x *motionInput, s string) error {
+		return parseMotionText(c, x, s)
 	})
-	return slices.Concat([]ui.Question[motion]{said}, movers, majority(c, x, 1+len(movers)),
-		[]ui.Question[motion]{matter(c, x)})
+	return slices.Concat([]ui.Question[motionInput]{wording}, movers, votingRuleQuestions(c, x, 1+len(movers)),
+		[]ui.Question[motionInput]{matterQuestion(c, x)})
 }
 
-// matter asks what a motion is about where its words, the form's first, seem to be about procedure.
-func matter(c *ui.Context, x motion) ui.Question[motion] {
-	called := ui.LabelFunc(c, text.Matters)
+// matterQuestion returns the question about the type of a motion. It is asked
+// only if the motion's text, which must be the form's first field, looks
+// procedural.
+func matterQuestion(c *ui.Context, x motionInput) ui.Question[motionInput] {
+	label := ui.LabelFunc(c, text.Matters)
 	q := ui.ChoiceQuestion(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(),
-		cmp.Or(x.About, meeting.MatterOf(x.Question)), called,
-		func(x *motion, m meeting.Matter) { x.About = m })
-	q.Follows = func(values []string) string { return called(meeting.MatterOf(values[0])) }
+		cmp.Or(x.About, meeting.MatterOf(x.Question)), label,
+		func(x *motionInput, m meeting.Matter) { x.About = m })
+	q.Follows = func(values []string) string { return label(meeting.MatterOf(values[0])) }
 	q.Asked = func(values []string) bool { return meeting.MatterOf(values[0]) != meeting.Business }
 	return q
 }
 
-// PutItemMotion returns a request that puts the motion proposed by the agenda
-// item it to the vote.
-func PutItemMotion(c *ui.Context, it *meeting.Item) request.Request {
-	x := newMotion(c)
-	x.Question = ItemMotionText(c, it)
-	return putMoved(c, x)
+// PutItemMotion returns a request that puts the motion proposed by an agenda
+// item to the vote.
+func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
+	x := defaultMotion(c)
+	x.Question = ItemMotionText(c, item)
+	return putMotionAskingMover(c, x)
 }
 
-// putMoved puts a motion that is worded, and asks only who moved it, where that is recorded and nobody has said so.
-func putMoved(c *ui.Context, x motion) request.Request {
-	if movers := movers(c, x.Motion); movers != nil && x.Mover == "" {
-		return ui.OpenDialog{Dialog: put(c, lang.Same(x.Question), movers, x)}
+// putMotionAskingMover returns a request that opens the vote on x, whose text
+// is final. It first asks for the mover and seconder if this meeting records
+// them and x has no mover.
+func putMotionAskingMover(c *ui.Context, x motionInput) request.Request {
+	if movers := moverQuestionsIfUsed(c, x.Motion); movers != nil && x.Mover == "" {
+		return ui.OpenDialog{Dialog: putMotionForm(c, lang.Same(x.Question), movers, x)}
 	}
-	return openMotionVote(x.body())
+	return openMotionVote(x.openedEvent())
 }
 
 // DueMotionText returns the text of the motion that due asks to put to the
@@ -116,190 +133,208 @@ func DueMotionText(c *ui.Context, due meeting.Due) string {
 // PutAgain returns a request that repeats the vote r, whose result was declared
 // void, with the same motion and rule.
 func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
-	x := newMotion(c)
+	x := defaultMotion(c)
 	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
 	x.rule.Method, x.rule.Rule = r.Method, r.Rule
-	return openMotionVote(x.body())
+	return openMotionVote(x.openedEvent())
 }
 
-// put asks about a motion, and opens the vote on it.
-func put(c *ui.Context, title lang.Text, asks []ui.Question[motion], x motion) dialog.Dialog {
-	return c.NewForm(c.T(title), ui.Fields(asks), func(v []string) (meeting.Body, error) {
-		put, err := ui.ParseAnswers(asks, v, x)
-		return put.body(), err
+// putMotionForm returns a form that completes x with the answers to questions
+// and opens the vote on it.
+func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motionInput], x motionInput) dialog.Dialog {
+	return c.NewForm(c.T(title), ui.Fields(questions), func(v []string) (meeting.Body, error) {
+		answered, err := ui.ParseAnswers(questions, v, x)
+		return answered.openedEvent(), err
 	}, ui.GoTo{Screen: ui.VoteScreen, Round: x.ID, EnterHands: true})
 }
 
-// readMotion takes the text of a motion. Who moved and who seconded it may follow behind “|”, where nobody asks for them; what names
-// nobody of the meeting is part of the text.
-func readMotion(c *ui.Context, x *motion, s string) error {
-	const parts = 3
-	said := append(ui.ColumnSeparator().Split(s, parts), "", "")
-	nobody := func(part string) bool { // a name, or whole words of one, with or without a form of address
+// parseMotionText stores the typed motion s in x. The mover and seconder may
+// follow the text, separated by "|", for meetings whose form does not ask for
+// them. If either is not a name known to the meeting, all of s is the text.
+func parseMotionText(c *ui.Context, x *motionInput, s string) error {
+	const maxParts = 3
+	fields := append(ui.ColumnSeparator().Split(s, maxParts), "", "")
+	// Match a full name or whole words of one, with or without a form of address.
+	isUnknownName := func(part string) bool {
 		words := func(s string) string { return " " + name.Search(s) + " " }
 		return part != "" && !slices.ContainsFunc(people.KnownNames(c), func(known string) bool {
 			return strings.Contains(words(known), words(part)) || strings.Contains(words(part), words(known))
 		})
 	}
-	if slices.ContainsFunc(said[1:], nobody) {
-		said = []string{s, "", ""}
+	if slices.ContainsFunc(fields[1:], isUnknownName) {
+		fields = []string{s, "", ""}
 	}
-	x.Question, x.Mover, x.Seconder = said[0], said[1], said[2]
+	x.Question, x.Mover, x.Seconder = fields[0], fields[1], fields[2]
 	return nil
 }
 
-// movers ask who moves a motion and who seconds it: in English, and where somebody has said so before.
-func movers(c *ui.Context, now meeting.Motion) []ui.Question[motion] {
-	if c.Locale.Lang() != lang.English && !slices.ContainsFunc(c.Meeting.Rounds, func(r *meeting.Round) bool { return r.Mover != "" || r.Seconder != "" }) {
+// moverQuestionsIfUsed returns [moverQuestions] if the meeting is held in
+// English or an earlier motion named a mover or seconder, and otherwise nil.
+func moverQuestionsIfUsed(c *ui.Context, current meeting.Motion) []ui.Question[motionInput] {
+	hasMovers := func(r *meeting.Round) bool { return r.Mover != "" || r.Seconder != "" }
+	if c.Locale.Lang() != lang.English && !slices.ContainsFunc(c.Meeting.Rounds, hasMovers) {
 		return nil
 	}
-	asks := moved(c, now)
-	for i, ask := range asks {
-		asks[i].Parse = func(s string, into *motion) error {
-			if s == "" { // it may stand behind the text
+	questions := moverQuestions(c, current)
+	for i, question := range questions {
+		questions[i].Parse = func(s string, into *motionInput) error {
+			if s == "" { // keep a name that was typed after the motion's text
 				return nil
 			}
-			return ask.Parse(s, into)
+			return question.Parse(s, into)
 		}
 	}
-	return asks
+	return questions
 }
 
-// moved are the questions who moves a motion and who seconds it, as far as that is known.
-func moved(c *ui.Context, now meeting.Motion) []ui.Question[motion] {
-	asks := []ui.Question[motion]{
-		ui.TextQuestion(text.MovedBy, now.Mover, "", func(x *motion) *string { return &x.Mover }),
-		ui.TextQuestion(text.SecondedBy, now.Seconder, "", func(x *motion) *string { return &x.Seconder }),
+// moverQuestions returns the questions for a motion's mover and seconder,
+// filled in from current.
+func moverQuestions(c *ui.Context, current meeting.Motion) []ui.Question[motionInput] {
+	questions := []ui.Question[motionInput]{
+		ui.TextQuestion(text.MovedBy, current.Mover, "", func(x *motionInput) *string { return &x.Mover }),
+		ui.TextQuestion(text.SecondedBy, current.Seconder, "", func(x *motionInput) *string { return &x.Seconder }),
 	}
-	for i := range asks {
-		asks[i].Field = people.PresentMemberField(c, asks[i].Field)
-		asks[i].Aside = true
+	for i := range questions {
+		questions[i].Field = people.PresentMemberField(c, questions[i].Field)
+		questions[i].Aside = true
 	}
-	return asks
+	return questions
 }
 
-// majority asks how a motion is voted on, and by which rule: one on offer, or another. It stands behind so many other questions.
-func majority(c *ui.Context, x motion, behind int) []ui.Question[motion] {
-	rules := append(meeting.MotionRules(c.Locale.Lang()), meeting.Profile{}) // the last stands for another
-	places := make([]int, len(rules))
-	now := 0
+// votingRuleQuestions returns the questions for a motion's voting method and
+// rule. The rule is a predefined one, or a custom one that takes three more
+// questions. offset is the number of questions before these in the form.
+func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question[motionInput] {
+	rules := append(meeting.MotionRules(c.Locale.Lang()), meeting.Profile{}) // the empty profile selects a custom rule
+	indexes := make([]int, len(rules))
+	selected := 0
 	for i, p := range rules {
-		places[i] = i
+		indexes[i] = i
 		if slices.Equal(p.Rule.Ties, x.rule.Ties) && p.Rule.Rule == x.rule.Rule {
-			now = i
+			selected = i
 		}
 	}
 	methods := []meeting.Method{meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus}
-	rule := ui.ChoiceQuestion(text.MajorityLabel, "", places, now,
-		func(i int) string { return majorityName(c, rules[i]) },
-		func(x *motion, i int) {
-			if x.other = i == len(rules)-1; !x.other {
+	rule := ui.ChoiceQuestion(text.MajorityLabel, "", indexes, selected,
+		func(i int) string { return votingRuleLabel(c, rules[i]) },
+		func(x *motionInput, i int) {
+			x.customRule = i == len(rules)-1
+			if !x.customRule {
 				method := x.rule.Method
 				x.rule = rules[i].Rule
 				x.rule.Method = method
 			}
 		})
-	other := func(q ui.Question[motion]) ui.Question[motion] {
-		read := q.Parse
-		q.Parse = func(s string, into *motion) error {
-			if !into.other {
+	ifCustom := func(q ui.Question[motionInput]) ui.Question[motionInput] {
+		parse := q.Parse
+		q.Parse = func(s string, into *motionInput) error {
+			if !into.customRule {
 				return nil
 			}
-			return read(s, into)
+			return parse(s, into)
 		}
-		q.Asked = func(values []string) bool { return values[behind+1] == c.T(text.MajorityOther) }
+		q.Asked = func(values []string) bool { return values[offset+1] == c.T(text.MajorityOther) }
 		return q
 	}
-	of := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
-	return []ui.Question[motion]{
+	bases := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
+	return []ui.Question[motionInput]{
 		ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, ui.LabelFunc(c, text.Methods),
-			func(x *motion, m meeting.Method) { x.rule.Method = m }),
+			func(x *motionInput, m meeting.Method) { x.rule.Method = m }),
 		rule,
-		other(ui.ChoiceQuestion(text.BaseLabel, "", of, x.rule.Base, ui.LabelFunc(c, text.Bases),
-			func(x *motion, b tally.Base) {
+		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, x.rule.Base, ui.LabelFunc(c, text.Bases),
+			func(x *motionInput, b tally.Base) {
 				x.rule.Base, x.rule.Ties = b, nil
 			})),
-		other(ui.ChoiceQuestion(text.StrictLabel, "", ui.BoolChoices, !x.rule.Strict,
+		ifCustom(ui.ChoiceQuestion(text.StrictLabel, "", ui.BoolChoices, !x.rule.Strict,
 			ui.BoolLabelFunc(c, text.MoreThan, text.AtLeast),
-			func(x *motion, least bool) { x.rule.Strict = !least })),
-		other(ui.ParsedQuestion(text.ThresholdLabel, x.rule.Threshold.String(), c.T(text.ThresholdHint),
-			func(x *motion, s string) error {
+			func(x *motionInput, least bool) { x.rule.Strict = !least })),
+		ifCustom(ui.ParsedQuestion(text.ThresholdLabel, x.rule.Threshold.String(), c.T(text.ThresholdHint),
+			func(x *motionInput, s string) error {
 				return nominations.ParseFraction(s, &x.rule.Threshold)
 			})),
 	}
 }
 
-// majorityName is a rule for motions by its name, or by what it says.
-func majorityName(c *ui.Context, p meeting.Profile) string {
+// votingRuleLabel returns the label of a rule for motions: its name in English,
+// and otherwise a short description. The empty profile is labelled as the
+// custom rule.
+func votingRuleLabel(c *ui.Context, p meeting.Profile) string {
 	if p.Rule.Base == "" {
 		return c.T(text.MajorityOther)
 	}
-	said := p.Name
-	if said == "" || c.Lang != lang.English {
-		said = text.FormatRuleShort(c, p.Rule.Method, p.Rule.Rule)
+	label := p.Name
+	if label == "" || c.Lang != lang.English {
+		label = text.FormatRuleShort(c, p.Rule.Method, p.Rule.Rule)
 	}
 	if len(p.Rule.Ties) > 0 {
-		return c.T(text.MajorityCasting, said)
+		return c.T(text.MajorityCasting, label)
 	}
-	return said
+	return label
 }
 
-// amend puts an amendment to a motion before the meeting: the motion is worded as it would then read, and what that changes is
-// what is voted on.
-func amend(c *ui.Context, r *meeting.Round) ui.Action {
-	x := newMotion(c)
+// amendAction returns the action that moves an amendment to the motion r. The
+// user edits the motion into its amended form, and the difference is put to the
+// vote.
+func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
+	x := defaultMotion(c)
 	x.rule.Method, x.Amends, x.Reads = r.Method, r.ID, "?"
-	ask := ui.DialogAction([]string{"ctrl+e"}, text.AmendmentOpen, c.CheckFunc(x.body()), func() dialog.Dialog {
-		reads := ui.ParsedQuestion(text.AmendedText, r.Subject, c.T(text.AmendedHint), func(x *motion, s string) error {
-			x.Reads, x.Question = s, paper.Difference(c.Locale.Lang(), r.Subject, s)
-			if s != "" && x.Question == "" {
-				return &meeting.Refusal{Why: meeting.ErrNoChange}
+	action := ui.DialogAction([]string{"ctrl+e"}, text.AmendmentOpen, c.CheckFunc(x.openedEvent()),
+		func() dialog.Dialog {
+			parse := func(x *motionInput, s string) error {
+				x.Reads, x.Question = s, paper.Difference(c.Locale.Lang(), r.Subject, s)
+				if s != "" && x.Question == "" {
+					return &meeting.Refusal{Why: meeting.ErrNoChange}
+				}
+				return nil
 			}
-			return nil
+			amendedText := ui.ParsedQuestion(text.AmendedText, r.Subject, c.T(text.AmendedHint), parse)
+			questions := append([]ui.Question[motionInput]{amendedText}, moverQuestionsIfUsed(c, x.Motion)...)
+			return putMotionForm(c, text.AmendmentOpen, questions, x)
 		})
-		return put(c, text.AmendmentOpen, append([]ui.Question[motion]{reads}, movers(c, x.Motion)...), x)
-	})
-	ask.TakesText = true
-	return ask
+	action.TakesText = true
+	return action
 }
 
-// edits is what can be changed of a motion: its text by an amendment, before it is voted on, and after that who moved it, as the
-// minutes have it.
-func edits(c *ui.Context, r *meeting.Round) []ui.Action {
+// editMotionActions returns the actions that change the motion r. Before the
+// vote, they amend or divide it. Afterwards, they correct the mover and
+// seconder for the minutes. It returns nil if r is nil or an election.
+func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	switch {
 	case r == nil || r.Title != "":
 		return nil
-	case amendable(r) && len(r.Together) > 0: // one is taken out to be amended
-		return divide(c, r)
-	case amendable(r):
-		return append(divide(c, r), amend(c, r))
+	case isAmendable(r) && len(r.Together) > 0: // a motion must leave a joint vote before it is amended
+		return divideMotionActions(c, r)
+	case isAmendable(r):
+		return append(divideMotionActions(c, r), amendAction(c, r))
 	}
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+e"}, text.MoversEdit, c.CheckFunc(probe), func() dialog.Dialog {
-		asks := moved(c, r.Motion)
-		return c.NewForm(text.Capitalise(c.T(text.MoversEdit))+": "+r.Subject, ui.Fields(asks),
+		questions := moverQuestions(c, r.Motion)
+		return c.NewForm(text.Capitalise(c.T(text.MoversEdit))+": "+r.Subject, ui.Fields(questions),
 			func(v []string) (meeting.Body, error) {
-				x, err := ui.ParseAnswers(asks, v, motion{})
+				x, err := ui.ParseAnswers(questions, v, motionInput{})
 				return meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder}, err
 			})
 	})}
 }
 
-// amendable reports whether a motion is before the meeting, and may be amended.
-func amendable(r *meeting.Round) bool {
-	return r != nil && r.Title == "" && r.Amends == "" && r.State == meeting.Open && !r.Counted()
+// isAmendable reports whether r is an open main motion for which no votes have
+// been entered. r may be nil.
+func isAmendable(r *meeting.Round) bool {
+	isMainMotion := r != nil && r.Title == "" && r.Amends == ""
+	return isMainMotion && r.State == meeting.Open && !r.Counted()
 }
 
-// left asks what becomes of a motion that is not voted on: the mover withdraws it, it is put off, or the vote is called off for a
-// reason.
-func left(c *ui.Context, r *meeting.Round) dialog.Dialog {
+// abandonMotionForm returns a form that ends the motion r without a vote: it is
+// withdrawn, postponed, or cancelled for a given reason.
+func abandonMotionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	states := []meeting.RoundState{meeting.Dropped, meeting.PutOff, meeting.Void}
 	names := ui.Labels(states, func(s meeting.RoundState) string { return c.T(text.MotionEnds[s]) })
-	when := func(s int) func([]string) bool { return func(v []string) bool { return v[0] == names[s] } }
+	ifChosen := func(s int) func([]string) bool { return func(v []string) bool { return v[0] == names[s] } }
 	return c.NewForm(c.T(text.MotionEnd)+": "+r.Subject, []dialog.Field{
 		{Label: text.MotionEnd, Choices: names, Value: names[0]},
-		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), Asked: when(1)},
-		{Label: text.Reason, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), Asked: when(2)},
+		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), Asked: ifChosen(1)},
+		{Label: text.Reason, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), Asked: ifChosen(2)},
 	}, func(v []string) (meeting.Body, error) {
 		switch state := states[ui.ChoiceIndex(names, v[0])]; state {
 		case meeting.Dropped:
@@ -311,8 +346,9 @@ func left(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	})
 }
 
-// casting are the keys of the Chair's vote on a motion for which and against which as many have voted.
-func casting(c *ui.Context, r *meeting.Round) []ui.Action {
+// castingVoteActions returns the actions that record the chair's casting vote
+// on the tied motion r, or nil if the chair has none to give.
+func castingVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r.State != meeting.Open || !r.Casting() {
 		return nil
 	}
@@ -322,39 +358,20 @@ func casting(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 }
 
-// UnopposedActions returns the action that declares the candidates for t
-// elected when there are no more of them than seats. It returns nil if that is
-// not allowed, and for Vietnamese meetings, which vote even then.
-func UnopposedActions(c *ui.Context, t *meeting.Title) []ui.Action {
-	b := meeting.UnopposedDeclared{ID: c.NewID(), Title: t.ID}
-	if c.Locale.Lang() == lang.Vietnamese || c.Meeting.Check(b, c.Now) != nil {
-		return nil
+// ItemMotionText returns the motion that an agenda item proposes, including the
+// names of any persons that it elects.
+func ItemMotionText(c *ui.Context, item *meeting.Item) string {
+	proposal := c.Meeting.Proposed(item)
+	if words := name.Search(proposal) + " "; strings.HasPrefix(words, "bau ") { // "bầu" means "elect"
+		proposal += officerNamesSuffix(c, words)
 	}
-	return []ui.Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Do: func() request.Request {
-		declared := ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
-		next, _ := c.Meeting.NextRound(t) // there is one, or it would be refused
-		if held := nominations.OfficeHolderWarning(c, t, next.Candidates...); held != "" {
-			return ui.OpenDialog{
-				Dialog: dialog.NewConfirm(c.Clock, c.T(text.DueElected, t.Name)+"?", []string{held}, c.T(text.Declare),
-					declared),
-			}
-		}
-		return declared
-	}}}
+	return text.Capitalise(proposal)
 }
 
-// ItemMotionText returns the motion that the agenda item it proposes, including
-// the names of any persons that it elects.
-func ItemMotionText(c *ui.Context, it *meeting.Item) string {
-	asks := c.Meeting.Proposed(it)
-	if words := name.Search(asks) + " "; strings.HasPrefix(words, "bau ") {
-		asks += elected(c, words)
-	}
-	return text.Capitalise(asks)
-}
-
-// electing are the words by which an item elects those who run the meeting. Whoever else is elected is not known before.
-var electing = []struct {
+// officerKeywords maps the Vietnamese names of a meeting's officers, without
+// diacritics, to their roles. Only these officers are known before the vote
+// that elects them.
+var officerKeywords = []struct {
 	words string
 	roles []meeting.Role
 }{
@@ -367,10 +384,12 @@ var electing = []struct {
 	{" kiem phieu ", []meeting.Role{meeting.HeadTeller, meeting.Teller}},
 }
 
-// elected are those who are named as what such words elect: "gồm ông An, bà Bình".
-func elected(c *ui.Context, words string) string {
+// officerNamesSuffix returns a Vietnamese phrase that lists the officers whom a
+// motion elects, as in " gồm ông An, bà Bình", or "" if none are known. words
+// is the motion as normalised by [name.Search].
+func officerNamesSuffix(c *ui.Context, words string) string {
 	var names []string
-	for _, e := range electing {
+	for _, e := range officerKeywords {
 		if !strings.Contains(words, e.words) {
 			continue
 		}

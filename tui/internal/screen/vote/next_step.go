@@ -12,87 +12,88 @@ import (
 )
 
 // CountingStep returns the label and the function of the next step in an open
-// vote. at is the number of the current screen.
-func CountingStep(c *ui.Context, due meeting.Due, at int, v *Screen) (lang.Text, func() request.Request) {
+// vote. currentScreen is the number of the screen that is shown.
+func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) (lang.Text, func() request.Request) {
 	duty, pile := due.Duty, c.Meeting.Pile(due.Round)
 	if duty == meeting.DeclareResult && v.CheckNoPartialPaper(c, due.Round) != nil {
 		duty = meeting.CountVotes
 	}
-	words := map[meeting.Duty]lang.Text{
+	label := map[meeting.Duty]lang.Text{
 		meeting.IssuePapers:   text.DueIssue,
 		meeting.CountVotes:    text.DueCount,
 		meeting.CompareCounts: text.DueCompare,
 		meeting.DeclareResult: text.DueResult,
 	}[duty]
 	if duty == meeting.CountVotes && !due.Round.Method.Secret() {
-		words = text.DueVotes
+		label = text.DueVotes
 	}
-	about := pile
-	if duty == meeting.DeclareResult { // title by title
-		about = due.Round
+	round := pile
+	if duty == meeting.DeclareResult { // each vote on a combined ballot paper is declared separately
+		round = due.Round
 	}
-	return c.Literal(words, roomview.VoteHeading(c.Frame, about)), func() request.Request {
-		var ask ui.Action
+	return c.Literal(label, roomview.VoteHeading(c.Frame, round)), func() request.Request {
+		var action ui.Action
 		switch duty {
 		case meeting.IssuePapers:
-			ask = v.issue(c, due.Round)
+			action = v.papersIssuedAction(c, due.Round)
 		case meeting.DeclareResult:
-			ask = v.declare(c, due.Round)
+			action = v.declareAction(c, due.Round)
 		}
-		if ask.Do != nil && ask.Err() == nil {
-			return request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}, ask.Do()}
+		if action.Do != nil && action.Err() == nil {
+			return request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}, action.Do()}
 		}
-		return v.ContinueRound(at, pile)
+		return v.ContinueRound(currentScreen, pile)
 	}
 }
 
 // ContinueRound returns a request that shows the vote r. If r is already shown,
 // the request does what Enter does, unless that would enter a vote that the
-// user must first read or hear: then it explains how to enter it. at is the
-// number of the current screen.
-func (v *Screen) ContinueRound(at int, r *meeting.Round) request.Request {
-	there := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
-	if at != ui.VoteScreen || !v.shows(r) {
-		return there
+// user must first read or hear: then it explains how to enter it. currentScreen
+// is the number of the screen that is shown.
+func (v *Screen) ContinueRound(currentScreen int, r *meeting.Round) request.Request {
+	show := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
+	if currentScreen != ui.VoteScreen || !v.isShowing(r) {
+		return show
 	}
-	press := func(c *ui.Context) request.Request {
-		if how := v.how(c, r); how != "" {
-			return ui.Notify{Text: how}
+	pressEnter := func(c *ui.Context) request.Request {
+		if hint := v.entryHint(c, r); hint != "" {
+			return ui.Notify{Text: hint}
 		}
 		actions := v.Actions(c)
 		act, found := ui.FindAction(actions, "enter")
-		if !found { // nobody is left to be called
+		if !found { // a roll call has nobody left to call
 			act = actions[0]
 		}
-		if why := act.Err(); why != nil {
-			return request.Error{Err: why}
+		if err := act.Err(); err != nil {
+			return request.Error{Err: err}
 		}
 		return act.Do()
 	}
-	if v.changed(r) { // what was marked on an earlier paper would be lost
-		return ui.WithContext(press)
+	if v.hasUnsavedCorrection(r) { // showing r afresh would discard the correction
+		return ui.WithContext(pressEnter)
 	}
-	return request.Batch{there, ui.WithContext(press)}
+	return request.Batch{show, ui.WithContext(pressEnter)}
 }
 
-// how says how the next vote is entered; empty where none is waited for.
-func (v *Screen) how(c *ui.Context, r *meeting.Round) string {
+// entryHint returns a message that explains how to enter the next answer or
+// ballot paper of r, or "" if none is expected.
+func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 	switch {
 	case r.State != meeting.Open:
 	case r.Method == meeting.Consensus && r.Consensus == nil:
 		return c.T(text.AskWait)
 	case r.Method == meeting.RollCallVote:
-		if units := v.called(c, r); slices.ContainsFunc(units, v.roll.waits(r)) {
-			return c.T(text.RollWait, units[v.roll.Index].Name)
+		if members := v.rollCallMembers(c, r); slices.ContainsFunc(members, v.rollCall.awaitsAnswerFunc(r)) {
+			return c.T(text.RollWait, members[v.rollCall.Index].Name)
 		}
 	case v.IsMarkingPaper(c):
-		switch p := v.inHand(c, r); {
-		case !untouched(p), allIn(r, p), recounted(r, p):
-		case r.Rule.Strike && len(p.Marks) > len(digits):
+		switch p := v.currentPaper(c, r); {
+		case !isUnmarked(p), allPapersEntered(r, p), allPapersRecounted(r, p):
+		case r.Rule.Strike && len(p.Marks) > len(digitKeys):
 			return c.T(text.StrikeNumbers, p.Number)
 		case r.Rule.Strike:
 			return c.T(text.StrikeMark, p.Number)
-		case len(p.Marks) > len(digits):
+		case len(p.Marks) > len(digitKeys):
 			return c.T(text.PaperNumbers, p.Number)
 		default:
 			return c.T(text.PaperMark, p.Number)

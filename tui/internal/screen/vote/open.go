@@ -16,29 +16,36 @@ import (
 
 // OpenRoundForm returns a form that opens a vote on t. As needed, it asks how
 // much of a secret count the room sees, why a further round is held, and how
-// many absent members vote in writing. writing forces the last question.
-func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, writing bool) dialog.Dialog {
-	next, _ := c.Meeting.NextRound(t)                                                                        // the action is refused where there is none
-	q, further := c.Meeting.Voting(), c.Meeting.LastRound(t) != nil && !c.Meeting.LastRound(t).Renominates() // which is its reason
-	hint := c.T(text.RoundOpenHint, q.Members, q.Present, contenders(t, next), next.Seats)
+// many absent members vote in writing. askWritten forces the last question.
+func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, askWritten bool) dialog.Dialog {
+	next, _ := c.Meeting.NextRound(t) // callers disable their action if this fails
+	q := c.Meeting.Voting()
+	last := c.Meeting.LastRound(t)
+	// A further round needs a reason, unless it follows new nominations.
+	further := last != nil && !last.Renominates()
+	hint := c.T(text.RoundOpenHint, q.Members, q.Present, candidateCount(t, next), next.Seats)
 	if next.Seats == 0 {
-		hint = c.T(text.RoundOpenAll, q.Members, q.Present, contenders(t, next))
+		hint = c.T(text.RoundOpenAll, q.Members, q.Present, candidateCount(t, next))
 	}
-	sheet, rule := c.Meeting.SheetOf(t), t.Rule
-	for _, o := range sheet { // where all members count, those who are absent are asked in writing
-		rule.Sealed, writing = rule.Sealed || o.Rule.Sealed, writing || o.Rule.Base == tally.Members && q.Present < q.Members
+	combined, rule := c.Meeting.SheetOf(t), t.Rule
+	for _, title := range combined {
+		rule.Sealed = rule.Sealed || title.Rule.Sealed
+		// If the majority is of all members, absent ones may vote in writing.
+		if title.Rule.Base == tally.Members && q.Present < q.Members {
+			askWritten = true
+		}
 	}
-	sights, sight := sightField(c, rule)
-	sight.Aside = writing
-	why := text.SeatsOpen
-	if further && paper.Tie(c.Meeting.LastRound(t).Verdict) {
-		why = text.SeatsTied
+	visibilities, visibilityField := countVisibilityField(c, rule)
+	visibilityField.Aside = askWritten
+	reason := text.SeatsOpen
+	if further && paper.Tie(last.Verdict) {
+		reason = text.SeatsTied
 	}
 	fields := []dialog.Field{
-		sight,
+		visibilityField,
 		{
 			Label:   text.Reason,
-			Value:   strings.TrimSuffix(c.InMeetingLanguage(why.With(next.Seats)), "."),
+			Value:   strings.TrimSuffix(c.InMeetingLanguage(reason.With(next.Seats)), "."),
 			Hint:    hint,
 			Unasked: !further,
 		},
@@ -46,22 +53,24 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, wr
 			Label:   text.ForMethod(t.Rule.Method, text.WrittenLabel),
 			Value:   "0",
 			Hint:    hint,
-			Unasked: !writing,
+			Unasked: !askWritten,
 			Public:  true,
 		},
 	}
 	title := c.T(text.ForMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
-	if sheet != nil {
-		title, fields[2].Hint = c.T(text.RoundOpen), c.T(text.CombinedPaperVoters, q.Members, q.Present)
-		fields = append(fields, sheetField(c, t, sheet))
+	if combined != nil {
+		title = c.T(text.RoundOpen)
+		fields[2].Hint = c.T(text.CombinedPaperVoters, q.Members, q.Present)
+		fields = append(fields, combinedPaperField(c, t, combined))
 	}
 	return dialog.NewForm(title, fields, c.Explain, func(val []string) (_ request.Request, err error) {
 		body := body
-		if sheet != nil && val[3] == fields[3].Value {
-			body = sheetOpened(c, sheet)
+		if combined != nil && val[3] == fields[3].Value {
+			body = combinedPaperOpenedEvent(c, combined)
 		}
-		if further { // the chair has decided so
-			if body.Reason = val[1]; body.Reason == "" {
+		if further { // record why the chair decided on another round
+			body.Reason = val[1]
+			if body.Reason == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrReason}
 			}
 		}
@@ -76,56 +85,69 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, wr
 		if _, err := c.CheckedRecord(body); err != nil {
 			return nil, err
 		}
-		return OpenRound(c, t, body, sights[slices.Index(sight.Choices, val[0])]), nil
+		return OpenRound(c, t, body, visibilities[slices.Index(visibilityField.Choices, val[0])]), nil
 	})
 }
 
-// sightField offers what a rule lets the hall see of a count, and proposes what was chosen last.
-func sightField(c *ui.Context, rule meeting.Rule) ([]roomview.CountVisibility, dialog.Field) {
-	sights := []roomview.CountVisibility{roomview.EveryPaper, roomview.PaperCountOnly, roomview.NothingUntilDeclared}
+// countVisibilityField returns the settings that rule allows for how much of a
+// count the room sees, and a field that offers them in the same order. The
+// field defaults to the user's last choice.
+func countVisibilityField(c *ui.Context, rule meeting.Rule) ([]roomview.CountVisibility, dialog.Field) {
+	allowed := []roomview.CountVisibility{roomview.EveryPaper, roomview.PaperCountOnly, roomview.NothingUntilDeclared}
 	if rule.Sealed {
-		sights = sights[1:]
+		allowed = allowed[1:]
 	}
 	field := dialog.Field{
 		Label: text.CountVisibilityLabel, Hint: c.T(text.CountVisibilityHint), Unasked: !rule.Method.Secret(),
 	}
-	for _, s := range sights {
-		if field.Choices = append(field.Choices, c.T(text.CountVisibilities[string(s)])); s == c.CountVisibility {
-			field.Value = c.T(text.CountVisibilities[string(s)])
+	for _, visibility := range allowed {
+		label := c.T(text.CountVisibilities[string(visibility)])
+		field.Choices = append(field.Choices, label)
+		if visibility == c.CountVisibility {
+			field.Value = label
 		}
 	}
-	return sights, field
+	return allowed, field
 }
 
 // OpenRound returns a request that opens a vote on t. If there are more
 // candidates than seats, the voting rule may be changed first.
 func OpenRound(
-	c *ui.Context, t *meeting.Title, body meeting.RoundOpened, sight roomview.CountVisibility,
+	c *ui.Context, t *meeting.Title, body meeting.RoundOpened, visibility roomview.CountVisibility,
 ) request.Request {
 	opened := request.Request(ui.WithContext(func(c *ui.Context) request.Request {
-		r := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}}
+		record := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}}
 		if !t.Rule.Method.Secret() {
-			return r
+			return record
 		}
-		if sight != roomview.EveryPaper {
-			r.Body = body.Sealed(c.Meeting)
+		if visibility != roomview.EveryPaper {
+			record.Body = body.Sealed(c.Meeting)
 		}
-		return request.Batch{ui.SetCountVisibility{Visibility: sight}, r}
+		return request.Batch{ui.SetCountVisibility{Visibility: visibility}, record}
 	}))
 	for _, part := range append([]meeting.RoundOpened{body}, body.With...) {
-		opened = contested(c, c.Meeting.Title(part.Title), opened)
+		opened = withContestedRule(c, c.Meeting.Title(part.Title), opened)
 	}
 	return opened
 }
 
-// contested changes the rule of a title before its ballot is opened, where that has to be.
-func contested(c *ui.Context, t *meeting.Title, opened request.Request) request.Request {
+// withContestedRule returns a request that adapts the rule of t with
+// [meeting.Rule.Contested] and then runs opened. It returns opened unchanged if
+// the rule needs no change or t has already had a round.
+func withContestedRule(c *ui.Context, t *meeting.Title, opened request.Request) request.Request {
 	changed := t.NewTitle
-	if changed.Rule = t.Rule.Contested(); c.Meeting.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
+	changed.Rule = t.Rule.Contested()
+	if c.Meeting.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
 		return opened
 	}
 	return ui.Record{
 		Body: meeting.TitleChanged{NewTitle: changed},
 		Then: request.Batch{opened, ui.Notify{Text: c.T(text.RuleContested, t.Name)}},
 	}
+}
+
+// candidateCount returns the number of candidates in the next round of t, not
+// counting a "none of these" option.
+func candidateCount(t *meeting.Title, next meeting.Next) int {
+	return len((&meeting.Round{Title: t.ID, Candidates: next.Candidates}).Standing())
 }

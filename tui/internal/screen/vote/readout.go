@@ -10,11 +10,15 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// announce declares a result. Several winners are read out, and one before a tie: the hall sees the first, and each of the others as its name
-// comes. It is told so beforehand, lest it sees them all for a moment.
-func announce(r *meeting.Round, body meeting.RoundDeclared) request.Request {
+// declareResultRequest returns a request that records the declaration body. If
+// an election has several winners, or one winner and a tie, the room view
+// reveals them one by one as they are read out. It is set to the first winner
+// before the event is recorded, so that the rest do not appear for a moment.
+func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.Request {
 	record := ui.Record{Body: body}
-	if won := len(body.Verdict.Elected); r.Title == "" || won == 0 || won == 1 && body.Verdict.Status != tally.Tied {
+	winners := len(body.Verdict.Elected)
+	soleWinner := winners == 1 && body.Verdict.Status != tally.Tied
+	if r.Title == "" || winners == 0 || soleWinner {
 		return record
 	}
 	return ui.ShowScene{Scene: roomview.Scene{Kind: roomview.Result, ID: r.ID}, WinnersShown: 1, Then: record}
@@ -24,40 +28,41 @@ func announce(r *meeting.Round, body meeting.RoundDeclared) request.Request {
 // the room: each winner as the chair reads them out, then all winners, or the
 // table of figures.
 func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	won, read := len(roomview.DeclaredWinners(r)), WinnersShown(c, r)
-	if won == 0 {
+	winners, revealed := len(roomview.DeclaredWinners(r)), WinnersShown(c, r)
+	if winners == 0 {
 		return nil
 	}
-	names, table := roomview.Scene{Kind: roomview.Result, ID: r.ID}, roomview.Scene{
-		Kind: roomview.ResultTable, ID: r.ID,
-	}
+	names := roomview.Scene{Kind: roomview.Result, ID: r.ID}
+	table := roomview.Scene{Kind: roomview.ResultTable, ID: r.ID}
 	show := func(name lang.Text, s ui.ShowScene, keys ...string) ui.Action {
 		return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return s }}
 	}
-	turn := show(text.ReadTable, ui.ShowScene{Scene: table, WinnersShown: read}, "space")
+	toggle := show(text.ReadTable, ui.ShowScene{Scene: table, WinnersShown: revealed}, "space")
 	if c.RoomChoice.VisibleScene(c.Meeting) == table {
-		back := ui.ShowScene{} // to what the meeting has come to
-		if read > 0 {
-			back = ui.ShowScene{Scene: names, WinnersShown: read}
+		back := ui.ShowScene{} // let the room view follow the meeting
+		if revealed > 0 {
+			back = ui.ShowScene{Scene: names, WinnersShown: revealed}
 		}
-		turn = show(text.ReadNames, back, "space")
+		toggle = show(text.ReadNames, back, "space")
 	}
 	switch {
-	case won == 1 && !roomview.HasUnsettledTie(r):
-		return []ui.Action{turn}
-	case read == 0 || read > won:
-		return []ui.Action{turn, show(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}
+	case winners == 1 && !roomview.HasUnsettledTie(r):
+		return []ui.Action{toggle}
+	case revealed == 0 || revealed > winners:
+		return []ui.Action{toggle, show(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}
 	}
-	next := show(shown(r, read+1), ui.ShowScene{Scene: names, WinnersShown: read + 1}, "enter")
+	next := show(revealStepLabel(r, revealed+1), ui.ShowScene{Scene: names, WinnersShown: revealed + 1}, "enter")
 	next.RecordsAtOnce = true
-	return []ui.Action{next, turn}
+	return []ui.Action{next, toggle}
 }
 
-// shown names the step that has brought the reading as far: another name, or after the last all of them.
-func shown(r *meeting.Round, read int) lang.Text {
+// revealStepLabel returns the label of a step in reading out the result of r,
+// counted from 1. Each step reveals one winner. The step after the last winner
+// shows the tie, if there is one, or else all the winners.
+func revealStepLabel(r *meeting.Round, revealed int) lang.Text {
 	switch {
-	case read <= len(roomview.DeclaredWinners(r)):
-		return text.ReadNext.With(read)
+	case revealed <= len(roomview.DeclaredWinners(r)):
+		return text.ReadNext.With(revealed)
 	case roomview.HasUnsettledTie(r):
 		return text.ReadTie
 	}
@@ -73,10 +78,14 @@ func WinnersShown(c *ui.Context, r *meeting.Round) int {
 	return c.RoomChoice.WinnersRead
 }
 
-// unread takes back what the hall was shown last of the winners; there is nothing where none is being read out but the first.
-func unread(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
+// undoRevealAction returns the action that reverses the last step in reading
+// out the result of r. It reports false unless more than the first winner has
+// been revealed.
+func undoRevealAction(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
 	back := ui.ShowScene{Scene: c.RoomChoice.Scene, WinnersShown: WinnersShown(c, r) - 1}
-	return ui.Action{Name: text.UndoOf.With(shown(r, WinnersShown(c, r))), Do: func() request.Request {
-		return back
-	}}, back.WinnersShown > 0
+	action := ui.Action{
+		Name: text.UndoOf.With(revealStepLabel(r, WinnersShown(c, r))),
+		Do:   func() request.Request { return back },
+	}
+	return action, back.WinnersShown > 0
 }

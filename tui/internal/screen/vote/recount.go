@@ -18,25 +18,29 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// recountBegin starts the second, independent count.
-func (v *Screen) recountBegin(c *ui.Context, r *meeting.Round) ui.Action {
-	half := func() error { return v.CheckNoPartialPaper(c, r) }
-	may := c.CheckFunc(meeting.RecountBegun{Round: r.ID, Teller: "?"})
-	return ui.DialogAction([]string{"ctrl+k"}, text.RecountBegin, ui.FirstReason(may, half), func() dialog.Dialog {
+// beginRecountAction returns the action that starts the independent second
+// count of r. It asks who counts and whether the ballot papers are numbered.
+func (v *Screen) beginRecountAction(c *ui.Context, r *meeting.Round) ui.Action {
+	checkNoPartial := func() error { return v.CheckNoPartialPaper(c, r) }
+	checkAllowed := c.CheckFunc(meeting.RecountBegun{Round: r.ID, Teller: "?"})
+	disabledReason := ui.FirstReason(checkAllowed, checkNoPartial)
+	return ui.DialogAction([]string{"ctrl+k"}, text.RecountBegin, disabledReason, func() dialog.Dialog {
 		teller := ""
 		if t := c.Meeting.With(meeting.HeadTeller, meeting.Teller); len(t) > 0 {
 			teller = t[len(t)-1].Person.Called()
 		}
 		loose := c.T(text.PapersLoose)
-		who := people.OfficerField(c, people.NameField(c, dialog.Field{Label: text.RecountTeller, Value: teller}))
-		who.Doubt = func(called string) error {
-			if slices.ContainsFunc(r.Candidates, func(x meeting.Candidate) bool { return name.Equal(x.Name, called) }) {
-				return &meeting.Refusal{Why: text.ErrStands, Details: []any{called}}
+		tellerField := people.OfficerField(c,
+			people.NameField(c, dialog.Field{Label: text.RecountTeller, Value: teller}))
+		tellerField.Doubt = func(typed string) error {
+			isTeller := func(x meeting.Candidate) bool { return name.Equal(x.Name, typed) }
+			if slices.ContainsFunc(r.Candidates, isTeller) {
+				return &meeting.Refusal{Why: text.ErrStands, Details: []any{typed}}
 			}
 			return nil
 		}
 		fields := []dialog.Field{
-			who,
+			tellerField,
 			{
 				Label:   text.PapersBear,
 				Value:   loose,
@@ -50,9 +54,10 @@ func (v *Screen) recountBegin(c *ui.Context, r *meeting.Round) ui.Action {
 	})
 }
 
-// recountActions enter the pile again, without going back or totals.
+// recountActions returns the actions for the second count of r. Unlike the
+// first count, it offers no way to earlier ballot papers or to the result.
 func (v *Screen) recountActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	p := v.inHand(c, r)
+	p := v.currentPaper(c, r)
 	end := c.RecordAction([]string{"ctrl+k"}, text.RecountEnd, meeting.RecountEnded{Round: r.ID})
 	end.DisabledReason = ui.FirstReason(func() error { return v.CheckNoPartialPaper(c, r) }, end.DisabledReason)
 	if n := len(r.Papers) - len(r.Second.Papers); n > 0 {
@@ -64,81 +69,94 @@ func (v *Screen) recountActions(c *ui.Context, r *meeting.Round) []ui.Action {
 			}
 		}
 	}
-	enter := v.seal(c, r, p)
-	if recounted(r, p) {
+	enter := v.submitPaperAction(c, r, p)
+	if allPapersRecounted(r, p) {
 		enter = end
 		enter.Keys = []string{"enter"}
 	}
-	return append(v.paperKeys(c, r, p, enter), end, v.void(c, r))
+	return append(v.markingActions(c, r, p, enter), end, v.voidAction(c, r))
 }
 
-// recounted reports whether the second count has as many papers as the first, and none is in hand.
-func recounted(r *meeting.Round, p meeting.Paper) bool {
-	return r.Recounting() && untouched(p) && len(r.Second.Papers) >= len(r.Papers)
+// allPapersRecounted reports whether the running second count of r has as many
+// ballot papers as the first, and the current ballot paper p is unmarked.
+func allPapersRecounted(r *meeting.Round, p meeting.Paper) bool {
+	return r.Recounting() && isUnmarked(p) && len(r.Second.Papers) >= len(r.Papers)
 }
 
-// differActions settle the papers that the two counts read differently.
-func (v *Screen) differActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	differ := r.Differences()
-	moves := v.list.MoveActions(c, len(differ))
-	d := differ[v.list.Index]
+// differenceActions returns the actions for the list of ballot papers on which
+// the two counts of r disagree.
+func (v *Screen) differenceActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	differences := r.Differences()
+	moves := v.cursor.MoveActions(c, len(differences))
+	d := differences[v.cursor.Index]
 	settle := ui.DialogAction([]string{"enter"}, text.DifferSettleIt, nil, func() dialog.Dialog {
-		return v.differPick(c, r, d)
+		return v.differencePicker(c, r, d)
 	})
-	return append([]ui.Action{settle, v.void(c, r)}, moves...)
+	return append([]ui.Action{settle, v.voidAction(c, r)}, moves...)
 }
 
-func (v *Screen) differPick(c *ui.Context, r *meeting.Round, d meeting.Difference) dialog.Dialog {
-	option := func(word lang.Text, read string, p *meeting.Paper) dialog.Option {
+// differencePicker returns a dialog that asks which count read the ballot paper
+// of d correctly, and then for a reason.
+func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Difference) dialog.Dialog {
+	option := func(word lang.Text, reading string, p *meeting.Paper) dialog.Option {
 		b := meeting.DifferenceSettled{Round: r.ID, Paper: d.Number, Absent: p == nil}
 		if p != nil {
 			b.Marks, b.Spoiled = p.Marks, p.Spoiled
 		}
 		probe := b
 		probe.Reason = "?"
-		why := c.NewForm(c.T(text.DifferSettle, d.Number), []dialog.Field{{Label: text.Reason}},
+		reasonForm := c.NewForm(c.T(text.DifferSettle, d.Number), []dialog.Field{{Label: text.Reason}},
 			func(val []string) (meeting.Body, error) {
 				b.Reason = val[0]
 				return b, nil
 			})
-		return dialog.Option{Label: c.T(word, read), Why: c.RefusalText(probe), Out: ui.OpenDialog{Dialog: why}}
+		return dialog.Option{
+			Label: c.T(word, reading), Why: c.RefusalText(probe), Out: ui.OpenDialog{Dialog: reasonForm},
+		}
 	}
-	first, second := readings(c, r, d)
-	options := []dialog.Option{option(text.DifferFirst, first, d.First), option(text.DifferSecond, second, d.Second)}
+	first, second := formatBothReadings(c, r, d)
+	options := []dialog.Option{
+		option(text.DifferFirst, first, d.First),
+		option(text.DifferSecond, second, d.Second),
+	}
 	return dialog.NewPick(c.T(text.DifferSettle, d.Number), options, nil)
 }
 
-// readings say what each count read on a paper, by the names' numbers on the ballot: "1 2 5" and "1 2 6". Names that it is not for are told
-// only where the two counts do not read the same of all of them.
-func readings(c *ui.Context, r *meeting.Round, d meeting.Difference) (first, second string) {
+// formatBothReadings formats the marks that each count read on the ballot paper
+// of d as candidate numbers, such as "1 2 5" and "1 2 6". It omits the
+// candidates who got no vote if both counts gave them all the same mark.
+func formatBothReadings(c *ui.Context, r *meeting.Round, d meeting.Difference) (first, second string) {
 	brief := false
 	if d.First != nil && d.Second != nil {
-		one, alike := unvoted(d.First.Marks, -1)
-		other, too := unvoted(d.Second.Marks, -1)
-		brief = alike && too && one == other
+		firstMark, firstUniform := commonNonVoteMark(d.First.Marks, -1)
+		secondMark, secondUniform := commonNonVoteMark(d.Second.Marks, -1)
+		brief = firstUniform && secondUniform && firstMark == secondMark
 	}
-	say := func(p *meeting.Paper) string {
+	format := func(p *meeting.Paper) string {
 		if p == nil {
 			return c.T(text.DifferNone)
 		}
-		if r.Rule.Strike { // as the tellers typed it
-			return ui.JoinParts(cmp.Or(numbered(c.T(text.StrikeSign), p.Marks, tally.Disagree), c.T(text.StrikeNone)),
-				p.Spoiled)
+		if r.Rule.Strike { // list the names struck out, as the tellers typed them
+			struck := formatMarkedNumbers(c.T(text.StrikeSign), p.Marks, tally.Disagree)
+			return ui.JoinParts(cmp.Or(struck, c.T(text.StrikeNone)), p.Spoiled)
 		}
-		said := []string{numbered("", p.Marks, tally.Agree)}
+		parts := []string{formatMarkedNumbers("", p.Marks, tally.Agree)}
 		if !brief {
-			said = append(said, numbered("– ", p.Marks, tally.Disagree), numbered("✱ ", p.Marks, tally.BothBoxes))
+			parts = append(parts,
+				formatMarkedNumbers("– ", p.Marks, tally.Disagree),
+				formatMarkedNumbers("✱ ", p.Marks, tally.BothBoxes))
 		}
-		return ui.JoinParts(cmp.Or(ui.JoinParts(said...), c.T(text.DifferBlank)), p.Spoiled)
+		return ui.JoinParts(cmp.Or(ui.JoinParts(parts...), c.T(text.DifferBlank)), p.Spoiled)
 	}
-	return say(d.First), say(d.Second)
+	return format(d.First), format(d.Second)
 }
 
-// numbered are the numbers of the names with a mark, after its sign; empty where there are none.
-func numbered(sign string, marks tally.Marks, m tally.Mark) string {
+// formatMarkedNumbers returns sign followed by the numbers of the candidates
+// who have the mark m, or "" if none has.
+func formatMarkedNumbers(sign string, marks tally.Marks, m tally.Mark) string {
 	var numbers []string
-	for i, at := range marks {
-		if at == m {
+	for i, mark := range marks {
+		if mark == m {
 			numbers = append(numbers, strconv.Itoa(i+1))
 		}
 	}
@@ -174,12 +192,13 @@ func DescribePaper(c *ui.Context, r *meeting.Round, p *meeting.Paper) string {
 	return strings.Join(names, ", ")
 }
 
-// differPage lists the papers that the two counts have read differently.
-func (v *Screen) differPage(c *ui.Context, r *meeting.Round) widget.Page {
+// differencesPage returns the page that lists the ballot papers on which the
+// two counts of r disagree.
+func (v *Screen) differencesPage(c *ui.Context, r *meeting.Round) widget.Page {
 	var rows []widget.Row
 	differences := r.Differences()
 	for _, d := range differences {
-		first, second := readings(c, r, d)
+		first, second := formatBothReadings(c, r, d)
 		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(d.Number), first, second}})
 	}
 	columns := []widget.Column{
@@ -187,11 +206,11 @@ func (v *Screen) differPage(c *ui.Context, r *meeting.Round) widget.Page {
 		{Header: text.Capitalise(c.T(text.DifferFirst, ""))},
 		{Header: c.T(text.DifferSecond, "")},
 	}
-	d := differences[v.list.Index]
-	both := widget.NewPassage(widget.Plain.Span(c.T(text.DifferFirst, DescribePaper(c, r, d.First))),
+	d := differences[v.cursor.Index]
+	readings := widget.NewPassage(widget.Plain.Span(c.T(text.DifferFirst, DescribePaper(c, r, d.First))),
 		widget.Plain.Span(c.T(text.DifferSecond, DescribePaper(c, r, d.Second))))
 	return widget.Page{
 		Intro: []widget.Passage{subjectPassage(c, r), widget.NewPassage(widget.Warning.Span(c.T(text.DifferHead)))},
-		List:  widget.NewTable(columns, rows, v.list.Index), Detail: []widget.Passage{both}, DetailHeight: 4,
+		List:  widget.NewTable(columns, rows, v.cursor.Index), Detail: []widget.Passage{readings}, DetailHeight: 4,
 	}
 }

@@ -5,36 +5,43 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
-// resultActions are the keys while a round's result is shown; back leaves it.
+// resultActions returns the actions for the result page of r. back is the
+// action that leaves the page.
 func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	if r.State != meeting.Open {
-		return slices.Concat(ReadOutActions(c, r), v.settle(c, r), []ui.Action{v.void(c, r), back},
-			v.list.MoveActions(c, len(r.Candidates)))
+		return slices.Concat(ReadOutActions(c, r), v.settleSeatsActions(c, r), []ui.Action{v.voidAction(c, r), back},
+			v.cursor.MoveActions(c, len(r.Candidates)))
 	}
-	declare, void := v.declare(c, r), v.void(c, r)
-	if verdict, err := r.Count(); err == nil && provisional(r, verdict) {
-		// Papers may never come back, so that it can be done; but the others are to be entered first.
+	declare, void := v.declareAction(c, r), v.voidAction(c, r)
+	if verdict, err := r.Count(); err == nil && isProvisional(r, verdict) {
+		// Some ballot papers may never be returned, so declaring is allowed. It
+		// is listed last, because the user should enter the rest first.
 		declare.Name = text.DeclareShort
-		return append([]ui.Action{back, void, declare}, v.list.MoveActions(c, len(r.Candidates))...)
+		return append([]ui.Action{back, void, declare}, v.cursor.MoveActions(c, len(r.Candidates))...)
 	}
-	return slices.Concat(casting(c, r), []ui.Action{declare, void, back}, v.list.MoveActions(c, len(r.Candidates)))
+	return slices.Concat(castingVoteActions(c, r), []ui.Action{declare, void, back},
+		v.cursor.MoveActions(c, len(r.Candidates)))
 }
 
-// declare announces the result after a question; papers that do not balance need the chair's reason.
-func (v *Screen) declare(c *ui.Context, r *meeting.Round) ui.Action {
+// declareAction returns the action that declares the result of r after a
+// confirmation. If the count does not balance, it first asks for the chair's
+// reason.
+func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 	body, err := c.Meeting.Declare(r, "")
-	if half := v.CheckNoPartialPaper(c, r); half != nil {
-		err = half
+	if partialErr := v.CheckNoPartialPaper(c, r); partialErr != nil {
+		err = partialErr
 	}
 	if err != nil {
 		return ui.Action{Keys: []string{"enter"}, Name: text.Declare, DisabledReason: ui.FixedReason(err)}
@@ -43,72 +50,88 @@ func (v *Screen) declare(c *ui.Context, r *meeting.Round) ui.Action {
 		probe := body
 		probe.Reason = "?"
 		return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(probe), func() dialog.Dialog {
-			hint := c.T(text.UnbalancedHint, text.FormatImbalances(c.Lang, body.Verdict.Problems))
-			fields := []dialog.Field{{Label: text.ChairReason, Hint: hint}}
-			return dialog.NewForm(c.T(text.Declare)+": "+r.Subject, fields, c.Explain,
-				func(val []string) (request.Request, error) {
-					body.Reason = val[0]
-					if val[0] == "" {
-						return nil, &meeting.Refusal{Why: meeting.ErrReason}
-					}
-					lines := []string{roomview.VoteHeading(c.Frame, r), "", c.T(text.ChairReason) + ": " + val[0], ""}
-					lines = append(lines, warned(c, r, mayWin(r, body.Verdict), c.T(text.DeclareWarning))...)
-					return ui.OpenDialog{
-						Dialog: dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare),
-							announce(r, body)),
-					}, nil
-				})
+			return declareUnbalancedForm(c, r, body)
 		})
 	}
 	return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(body), func() dialog.Dialog {
-		lines := declareWarnings(c, r, body.Verdict)
-		if !roomview.TotalsHidden(r) { // the box covers the result: it says it again
-			lines = append([]string{countview.OutcomeText(c.Frame, c.Meeting, r, body.Verdict), ""}, lines...)
-		}
-		above := func(n int) []string {
-			const figures = 3 // lines that a long motion leaves
-			said := widget.FirstLines(strings.Join(widget.SplitSentences(roomview.MultilineVoteHeading(c.Frame, r)),
-				"\n"),
-				min(74, c.W-4), max(1, n-figures))
-			if !roomview.TotalsHidden(r) {
-				said = append(append(said, arithmetic(c, r, body.Verdict, n-len(said)-1)...), "")
-			}
-			return said
-		}
-		return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), announce(r, body)).
-			Above(above)
+		return confirmDeclarationDialog(c, r, body)
 	})
 }
 
-// declareWarnings are what is to be thought of before a result is declared.
+// declareUnbalancedForm returns a form that asks for the chair's reason for
+// declaring a count that does not balance, and then for confirmation.
+func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
+	hint := c.T(text.UnbalancedHint, text.FormatImbalances(c.Lang, body.Verdict.Problems))
+	fields := []dialog.Field{{Label: text.ChairReason, Hint: hint}}
+	title := c.T(text.Declare) + ": " + r.Subject
+	return dialog.NewForm(title, fields, c.Explain, func(val []string) (request.Request, error) {
+		body.Reason = val[0]
+		if body.Reason == "" {
+			return nil, &meeting.Refusal{Why: meeting.ErrReason}
+		}
+		lines := []string{roomview.VoteHeading(c.Frame, r), "", c.T(text.ChairReason) + ": " + body.Reason, ""}
+		warnings := withOfficeHolderWarning(c, r, possibleWinners(r, body.Verdict), c.T(text.DeclareWarning))
+		confirm := dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), append(lines, warnings...),
+			c.T(text.Declare), declareResultRequest(r, body))
+		return ui.OpenDialog{Dialog: confirm}, nil
+	})
+}
+
+// confirmDeclarationDialog returns a dialog that asks whether to declare the
+// result of r. Because it covers the result page, it repeats the outcome and
+// the figures, unless they must stay hidden.
+func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
+	lines := declareWarnings(c, r, body.Verdict)
+	if !roomview.TotalsHidden(r) {
+		lines = append([]string{countview.OutcomeText(c.Frame, c.Meeting, r, body.Verdict), ""}, lines...)
+	}
+	drawSummary := func(height int) []string {
+		const figureLines = 3 // reserved even if the motion is long
+		heading := strings.Join(widget.SplitSentences(roomview.MultilineVoteHeading(c.Frame, r)), "\n")
+		summary := widget.FirstLines(heading, min(74, c.W-4), max(1, height-figureLines))
+		if !roomview.TotalsHidden(r) {
+			summary = append(summary, resultFigureLines(c, r, body.Verdict, height-len(summary)-1)...)
+			summary = append(summary, "")
+		}
+		return summary
+	}
+	declare := declareResultRequest(r, body)
+	return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), declare).Above(drawSummary)
+}
+
+// declareWarnings returns the warnings that the user should read before
+// declaring the result v of r, such as missing ballot papers.
 func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
-	lines := warned(c, r, mayWin(r, v))
-	if w := ceilingWarning(c, r); w != "" {
+	lines := withOfficeHolderWarning(c, r, possibleWinners(r, v))
+	if w := tooManyWinnersWarning(c, r); w != "" {
 		lines = append(lines, w, "")
 	}
 	if r.Issued != nil && v.Returned < *r.Issued {
-		lines = append(lines,
-			strings.TrimSpace(c.T(text.DeclareFewer, v.Returned, *r.Issued)+" "+leftWords(c, r, v.Returned)), "")
+		missing := c.T(text.DeclareFewer, v.Returned, *r.Issued) + " " + departedVotersNote(c, r, v.Returned)
+		lines = append(lines, strings.TrimSpace(missing), "")
 	}
 	if n := r.Unanswered(); r.Method == meeting.RollCallVote && n > 0 {
 		lines = append(lines, c.T(text.DeclareUncalled, n), "")
 	}
-	if teller := remoteTeller(c, r); teller != "" {
+	if teller := remoteTellerName(c, r); teller != "" {
 		lines = append(lines, c.T(text.DeclareTeller, teller), "")
 	}
 	return append(lines, c.T(text.DeclareWarning))
 }
 
-// mayWin are those who are about to be declared elected; all who stand, where nobody is to know that yet.
-func mayWin(r *meeting.Round, v tally.Verdict) []string {
+// possibleWinners returns the names of the candidates whom v elects. While the
+// totals of r are hidden, it returns all candidates, so as to reveal nothing.
+func possibleWinners(r *meeting.Round, v tally.Verdict) []string {
 	if roomview.TotalsHidden(r) {
 		return meeting.Names(r.Candidates)
 	}
 	return v.Elected
 }
 
-// arithmetic says what is declared in n lines, or in a few: what is needed, and what each name has.
-func arithmetic(c *ui.Context, r *meeting.Round, v tally.Verdict, n int) []string {
+// resultFigureLines returns the votes needed in r and the votes of the leading
+// candidates. It aims for maxLines lines, but allows the candidates at least
+// two. It returns nil for a vote without a count.
+func resultFigureLines(c *ui.Context, r *meeting.Round, v tally.Verdict, maxLines int) []string {
 	if r.Uncounted() {
 		return nil
 	}
@@ -116,30 +139,32 @@ func arithmetic(c *ui.Context, r *meeting.Round, v tally.Verdict, n int) []strin
 	if needed := countview.ThresholdText(c.Frame, r, v); needed != "" {
 		lines = append(lines, needed)
 	}
-	const fewest = 2
-	return append(lines, countview.TopResultLines(c.Frame, r, v, max(fewest, n-len(lines)))...)
+	const minLines = 2
+	return append(lines, countview.TopResultLines(c.Frame, r, v, max(minLines, maxLines-len(lines)))...)
 }
 
-// provisional reports whether papers that were issued are still to be entered: nothing is concluded from the others.
-func provisional(r *meeting.Round, v tally.Verdict) bool {
+// isProvisional reports whether some ballot papers issued for the open vote r
+// have not been entered, so that v must not be shown as an outcome.
+func isProvisional(r *meeting.Round, v tally.Verdict) bool {
 	return r.State == meeting.Open && r.Method == meeting.SecretPapers && r.Issued != nil && v.Returned < *r.Issued
 }
 
-// totalActions are the keys of a round whose numbers are entered as totals.
-func (v *Screen) totalActions(c *ui.Context, r *meeting.Round) []ui.Action {
+// totalsEntryActions returns the actions for a vote that is entered as totals.
+// For a secret vote, they first ask how many ballot papers were issued.
+func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	var actions []ui.Action
 	if r.Method.Secret() && r.Issued == nil {
-		issue := v.issue(c, r)
+		issue := v.papersIssuedAction(c, r)
 		issue.Keys = append([]string{"enter"}, issue.Keys...)
-		return []ui.Action{issue, v.void(c, r)}
+		return []ui.Action{issue, v.voidAction(c, r)}
 	}
 	enter := ui.DialogAction([]string{"space", "+"}, text.TotalsEnter, nil, func() dialog.Dialog {
 		if r.Method.Secret() {
 			return totalsForm(c, r)
 		}
-		return handsForm(c, r)
+		return showOfHandsForm(c, r)
 	})
-	if r.Method == meeting.ShowOfHands && !r.Counted() { // a sign is the first that is typed there
+	if r.Method == meeting.ShowOfHands && !r.Counted() { // "+" is input for the form: see startEntryAction
 		enter.Keys = []string{"space"}
 	}
 	if !r.Counted() {
@@ -148,18 +173,71 @@ func (v *Screen) totalActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		actions = append(actions, ui.Action{
 			Keys: []string{"enter", "ctrl+r"},
 			Name: text.ResultShow,
-			Do:   func() request.Request { v.result = true; return nil },
+			Do:   func() request.Request { v.showingResult = true; return nil },
 		})
 	}
-	if r.Counted() && r.Method == meeting.ShowOfHands { // who types the hands anew begins with that key
-		anew := func(key string) request.Request {
+	if r.Counted() && r.Method == meeting.ShowOfHands { // typing a number starts the entry again
+		retype := func(key string) request.Request {
 			return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: "space", TypeDigit: key}
 		}
-		actions = append(actions, ui.Action{Keys: append([]string{"*"}, digits...), HideFromHelp: true, DoKey: anew})
+		actions = append(actions,
+			ui.Action{Keys: append([]string{"*"}, digitKeys...), HideFromHelp: true, DoKey: retype})
 	}
 	actions = append(actions, enter)
 	if r.Method.Secret() {
-		actions = append(actions, v.issue(c, r))
+		actions = append(actions, v.papersIssuedAction(c, r))
 	}
-	return append(actions, v.void(c, r))
+	return append(actions, v.voidAction(c, r))
+}
+
+// withOfficeHolderWarning prepends a warning to the lines of a confirmation if
+// any of names, who are about to be declared elected in r, already holds an
+// office.
+func withOfficeHolderWarning(c *ui.Context, r *meeting.Round, names []string, lines ...string) []string {
+	elected := slices.DeleteFunc(slices.Clone(r.Candidates), func(x meeting.Candidate) bool {
+		return !slices.Contains(names, x.Name)
+	})
+	if warning := nominations.OfficeHolderWarning(c, c.Meeting.Title(r.Title), elected...); warning != "" {
+		return append([]string{warning, ""}, lines...)
+	}
+	return lines
+}
+
+// tooManyWinnersWarning returns a warning if the election or award of r has
+// more winners than its recommended ceiling, and otherwise "". It includes the
+// undeclared winners of r unless its totals are hidden.
+func tooManyWinnersWarning(c *ui.Context, r *meeting.Round) string {
+	t := c.Meeting.Title(r.Title)
+	if t == nil || r.State == meeting.Void {
+		return ""
+	}
+	pending := 0
+	if v, err := r.Count(); err == nil && r.State == meeting.Open && !roomview.TotalsHidden(r) {
+		pending = len(v.Elected)
+	}
+	winners, base, above := c.Meeting.AboveCeiling(t, pending)
+	if !above {
+		return ""
+	}
+	return c.T(text.CeilingWarning, winners, base, t.Ceiling.Share, t.Ceiling.Source)
+}
+
+// UnopposedActions returns the action that declares the candidates for t
+// elected when there are no more of them than seats. It returns nil if that is
+// not allowed, and for Vietnamese meetings, which vote even then.
+func UnopposedActions(c *ui.Context, t *meeting.Title) []ui.Action {
+	b := meeting.UnopposedDeclared{ID: c.NewID(), Title: t.ID}
+	if c.Locale.Lang() == lang.Vietnamese || c.Meeting.Check(b, c.Now) != nil {
+		return nil
+	}
+	return []ui.Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Do: func() request.Request {
+		declared := ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
+		next, _ := c.Meeting.NextRound(t) // cannot fail after the check above
+		if warning := nominations.OfficeHolderWarning(c, t, next.Candidates...); warning != "" {
+			question := c.T(text.DueElected, t.Name) + "?"
+			confirm := dialog.NewConfirm(c.Clock, question, []string{warning}, c.T(text.Declare), declared)
+			return ui.OpenDialog{Dialog: confirm}
+		}
+		return declared
+	}}}
 }

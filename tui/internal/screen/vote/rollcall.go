@@ -9,7 +9,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/countview"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
@@ -17,210 +16,225 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// roll is where the hand stands in a roll call.
-type roll struct {
+// rollCallCursor is the position in a roll call: the member who is being
+// called, and the candidate on whom they vote.
+type rollCallCursor struct {
 	ui.Cursor
-	round        meeting.ID
-	on           int          // the candidate being voted on
-	listed       []meeting.ID // the units when they were looked at last; none: the hand begins anew
-	last         meeting.ID   // the unit that answered last
-	since        uint64       // and the event before its answer
-	alphabetical bool         // the order of calling
+	roundID         meeting.ID
+	candidate       int          // the index of the candidate being voted on
+	memberIDs       []meeting.ID // the rows at the last refresh; empty after a reset
+	lastAnswered    meeting.ID   // the member whose answer was entered last
+	seqBeforeAnswer uint64       // the sequence number of the event before that answer
+	alphabetical    bool         // call members in alphabetical order
 }
 
-// again is where a roll call goes on that was left: at the same name. Another one begins with the first.
-func (ro *roll) again(round meeting.ID) roll {
-	if round != "" && round != ro.round {
-		return roll{round: round}
+// resetForRound returns a cursor for the vote round with no member selected. It
+// keeps the candidate and the calling order if round is the same vote or is
+// empty, so that an interrupted roll call can resume.
+func (ro *rollCallCursor) resetForRound(round meeting.ID) rollCallCursor {
+	if round != "" && round != ro.roundID {
+		return rollCallCursor{roundID: round}
 	}
-	return roll{round: ro.round, on: ro.on, alphabetical: ro.alphabetical}
+	return rollCallCursor{roundID: ro.roundID, candidate: ro.candidate, alphabetical: ro.alphabetical}
 }
 
-// turned is the same roll call at another name.
-func (ro *roll) turned(on int) roll {
-	next := ro.again(ro.round)
-	next.on = on
+// resetForCandidate returns a cursor for the same roll call that is at the
+// given candidate, with no member selected.
+func (ro *rollCallCursor) resetForCandidate(candidate int) rollCallCursor {
+	next := ro.resetForRound(ro.roundID)
+	next.candidate = candidate
 	return next
 }
 
-// place puts the hand on the first unit that has not answered; from then on it stays on its unit, whoever comes or leaves, and
-// goes back to one whose answer was taken back.
-func (ro *roll) place(r *meeting.Round, units []*meeting.Unit, head uint64) {
-	stays := func(u *meeting.Unit) bool { return ro.Index < len(ro.listed) && u.ID == ro.listed[ro.Index] }
-	if back := ro.last; back != "" && head > ro.since && !r.Answered(back, ro.on) {
-		ro.last, stays = "", func(u *meeting.Unit) bool { return u.ID == back }
+// syncSelection updates the selection for the current list of members. After a
+// reset, it selects the first member who has not answered. From then on it
+// follows the selected member as others arrive or leave, and returns to the
+// last one called if their answer is undone. headSeq is the sequence number of
+// the latest event.
+func (ro *rollCallCursor) syncSelection(r *meeting.Round, members []*meeting.Unit, headSeq uint64) {
+	isTarget := func(u *meeting.Unit) bool { return ro.Index < len(ro.memberIDs) && u.ID == ro.memberIDs[ro.Index] }
+	if last := ro.lastAnswered; last != "" && headSeq > ro.seqBeforeAnswer && !r.Answered(last, ro.candidate) {
+		ro.lastAnswered = ""
+		isTarget = func(u *meeting.Unit) bool { return u.ID == last }
 	}
-	if len(ro.listed) == 0 {
-		ro.Index, stays = 0, func(u *meeting.Unit) bool { return !r.Answered(u.ID, ro.on) }
+	if len(ro.memberIDs) == 0 {
+		ro.Index = 0
+		isTarget = func(u *meeting.Unit) bool { return !r.Answered(u.ID, ro.candidate) }
 	}
-	if at := slices.IndexFunc(units, stays); at >= 0 {
+	if at := slices.IndexFunc(members, isTarget); at >= 0 {
 		ro.Index = at
 	}
-	ro.listed = ro.listed[:0]
-	for _, u := range units {
-		ro.listed = append(ro.listed, u.ID)
+	ro.memberIDs = ro.memberIDs[:0]
+	for _, u := range members {
+		ro.memberIDs = append(ro.memberIDs, u.ID)
 	}
 }
 
-// next goes on to the next unit that has not answered, from the last one to whom was passed over or has come meanwhile. Where all
-// have, it stays.
-func (ro *roll) next(r *meeting.Round, units []*meeting.Unit, head uint64) {
-	ro.last, ro.since = units[ro.Index].ID, head
-	for i := 1; i < len(units); i++ {
-		if at := (ro.Index + i) % len(units); ro.waits(r)(units[at]) {
+// advanceToUnanswered selects the next member who has not answered. It wraps
+// around to reach those who were skipped or arrived late, and stays put if
+// there are none. headSeq is the sequence number of the latest event.
+func (ro *rollCallCursor) advanceToUnanswered(r *meeting.Round, members []*meeting.Unit, headSeq uint64) {
+	ro.lastAnswered, ro.seqBeforeAnswer = members[ro.Index].ID, headSeq
+	for i := 1; i < len(members); i++ {
+		if at := (ro.Index + i) % len(members); ro.awaitsAnswerFunc(r)(members[at]) {
 			ro.Index = at
 			return
 		}
 	}
 }
 
-// waits tells which units have not answered on the name being voted on.
-func (ro *roll) waits(r *meeting.Round) func(*meeting.Unit) bool {
-	return func(u *meeting.Unit) bool { return !r.Answered(u.ID, ro.on) && !r.Recused(u.ID, r.Candidates[ro.on]) }
+// awaitsAnswerFunc returns a function that reports whether a member has yet to
+// answer on the current candidate. A recused member need not answer.
+func (ro *rollCallCursor) awaitsAnswerFunc(r *meeting.Round) func(*meeting.Unit) bool {
+	return func(u *meeting.Unit) bool {
+		return !r.Answered(u.ID, ro.candidate) && !r.Recused(u.ID, r.Candidates[ro.candidate])
+	}
 }
 
-// called lists the units in the order in which they are called on the name being voted on.
-func (v *Screen) called(c *ui.Context, r *meeting.Round) []*meeting.Unit {
-	var units []*meeting.Unit
+// rollCallMembers returns the members who may answer on the current candidate
+// of r, in calling order.
+func (v *Screen) rollCallMembers(c *ui.Context, r *meeting.Round) []*meeting.Unit {
+	var members []*meeting.Unit
 	for _, u := range c.Meeting.Units {
-		if c.Meeting.MayAnswer(r, u.ID, v.roll.on) {
-			units = append(units, u)
+		if c.Meeting.MayAnswer(r, u.ID, v.rollCall.candidate) {
+			members = append(members, u)
 		}
 	}
-	if v.roll.alphabetical {
-		slices.SortStableFunc(units, func(a, b *meeting.Unit) int {
+	if v.rollCall.alphabetical {
+		slices.SortStableFunc(members, func(a, b *meeting.Unit) int {
 			return cmp.Compare(name.Alphabetical(a.Name, b.Name), 0)
 		})
 	}
-	return units
+	return members
 }
 
-func (v *Screen) rollActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	units := v.called(c, r)
-	moves := v.roll.MoveActions(c, len(units))
-	if len(units) == 0 {
-		return append([]ui.Action{v.void(c, r)}, moves...)
+// rollCallActions returns the actions that record the selected member's answer
+// and move between members and candidates.
+func (v *Screen) rollCallActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	members := v.rollCallMembers(c, r)
+	moves := v.rollCall.MoveActions(c, len(members))
+	if len(members) == 0 {
+		return append([]ui.Action{v.voidAction(c, r)}, moves...)
 	}
-	u := units[v.roll.Index]
-	answer := func(keys []string, word lang.Text, mark tally.Mark) ui.Action {
-		a := c.RecordAction(keys, word,
-			meeting.AnswerGiven{Round: r.ID, Unit: u.ID, Candidate: r.Candidates[v.roll.on].ID, Mark: mark})
-		do := a.Do
-		a.Do = func() request.Request { v.roll.next(r, units, c.Meeting.Head().Seq); return do() }
-		if on := r.Candidates[v.roll.on]; r.Recused(u.ID, on) && mark == tally.Agree { // passed over
-			a.DisabledReason, a.Do = nil, func() request.Request {
-				v.roll.next(r, units, c.Meeting.Head().Seq)
-				return ui.Notify{
-					Text: text.Explain(c, &meeting.Refusal{Why: meeting.ErrRecused, Details: []any{u.Name}}),
-				}
-			}
-		}
-		return a
+	answer := func(keys []string, label lang.Text, mark tally.Mark) ui.Action {
+		return v.recordAnswerAction(c, r, members, keys, label, mark)
 	}
-	turn := func(keys []string, word lang.Text, by int) ui.Action {
+	changeCandidate := func(keys []string, label lang.Text, offset int) ui.Action {
 		n := len(r.Candidates)
-		return ui.Action{Keys: keys, Name: word, HideFromHelp: true, Do: func() request.Request {
-			v.roll = v.roll.turned((v.roll.on + by + n) % n)
+		return ui.Action{Keys: keys, Name: label, HideFromHelp: true, Do: func() request.Request {
+			v.rollCall = v.rollCall.resetForCandidate((v.rollCall.candidate + offset + n) % n)
 			return nil
 		}}
 	}
-	yes, show, on := []string{"enter", "+"}, v.showResult(r), turn([]string{"right"}, text.RollNextName, 1)
-	if !slices.ContainsFunc(units, v.roll.waits(r)) { // the key that went from one to the next must not change the last one's vote
-		yes = []string{"+"}
+	yesKeys := []string{"enter", "+"}
+	showResult := v.showResultAction(r)
+	nextCandidate := changeCandidate([]string{"right"}, text.RollNextName, 1)
+	// Once everyone has answered, Enter moves on. Otherwise one press too many
+	// would change the last member's vote.
+	if !slices.ContainsFunc(members, v.rollCall.awaitsAnswerFunc(r)) {
+		yesKeys = []string{"+"}
 		if r.Unanswered() == 0 {
-			show.Keys = append([]string{"enter"}, show.Keys...)
+			showResult.Keys = append([]string{"enter"}, showResult.Keys...)
 		} else {
-			on.Keys, on.HideFromHelp = append([]string{"enter"}, on.Keys...), false
+			nextCandidate.Keys = append([]string{"enter"}, nextCandidate.Keys...)
+			nextCandidate.HideFromHelp = false
 		}
 	}
 	actions := []ui.Action{
-		answer(yes, text.RollYes, tally.Agree),
+		answer(yesKeys, text.RollYes, tally.Agree),
 		answer([]string{"-"}, text.RollNo, tally.Disagree),
 		answer([]string{"space"}, text.RollNone, tally.None),
-		show,
-		v.void(c, r),
+		showResult,
+		v.voidAction(c, r),
 		{Keys: []string{"ctrl+o"}, Name: text.RollOrder, Do: func() request.Request {
-			v.roll = v.roll.again(r.ID)
-			v.roll.alphabetical = !v.roll.alphabetical
+			v.rollCall = v.rollCall.resetForRound(r.ID)
+			v.rollCall.alphabetical = !v.rollCall.alphabetical
 			return nil
 		}},
 	}
 	if len(r.Candidates) > 1 {
-		actions = append([]ui.Action{on, turn([]string{"left"}, text.RollLastName, -1)}, actions...)
+		previousCandidate := changeCandidate([]string{"left"}, text.RollLastName, -1)
+		actions = append([]ui.Action{nextCandidate, previousCandidate}, actions...)
 	}
 	return append(actions, moves...)
 }
 
-// rollPage calls the units one by one, under what has come of it so far.
-func (v *Screen) rollPage(c *ui.Context, r *meeting.Round) widget.Page {
-	on, asked := r.Candidates[v.roll.on], len(r.Called(v.roll.on))
-	verdict, _ := r.Count() // answers are never wrong
-	x := roomview.DisplayVerdict(r, verdict, false).Names[v.roll.on]
+// recordAnswerAction returns the action that records mark as the answer of the
+// member who is selected in members, and selects the next one. For a recused
+// member, the action for a vote in favour skips them with a message instead.
+func (v *Screen) recordAnswerAction(
+	c *ui.Context, r *meeting.Round, members []*meeting.Unit, keys []string, label lang.Text, mark tally.Mark,
+) ui.Action {
+	member, candidate := members[v.rollCall.Index], r.Candidates[v.rollCall.candidate]
+	body := meeting.AnswerGiven{Round: r.ID, Unit: member.ID, Candidate: candidate.ID, Mark: mark}
+	action := c.RecordAction(keys, label, body)
+	do := action.Do
+	if r.Recused(member.ID, candidate) && mark == tally.Agree {
+		action.DisabledReason = nil
+		do = func() request.Request {
+			err := &meeting.Refusal{Why: meeting.ErrRecused, Details: []any{member.Name}}
+			return ui.Notify{Text: text.Explain(c, err)}
+		}
+	}
+	action.Do = func() request.Request {
+		v.rollCall.advanceToUnanswered(r, members, c.Meeting.Head().Seq)
+		return do()
+	}
+	return action
+}
+
+// rollCallPage returns the page that lists the members and their answers under
+// the running total.
+func (v *Screen) rollCallPage(c *ui.Context, r *meeting.Round) widget.Page {
+	candidate, asked := r.Candidates[v.rollCall.candidate], len(r.Called(v.rollCall.candidate))
+	verdict, _ := r.Count() // cannot fail for a roll call
+	result := roomview.DisplayVerdict(r, verdict, false).Names[v.rollCall.candidate]
 	p := widget.Page{
 		Intro:  []widget.Passage{subjectPassage(c, r)},
-		Detail: []widget.Passage{rule(c, r)},
+		Detail: []widget.Passage{rulePassage(c, r)},
 		Summary: widget.Summary{
-			Text:  c.T(text.RoomInFavour, x.Agree),
-			Extra: c.T(text.RollProgress, asked-r.UnansweredOn(v.roll.on), asked),
-			Bar:   widget.Bar{Votes: x.Agree, Need: x.Needed, Total: max(1, x.Base, x.Agree), Good: x.Passes},
+			Text:  c.T(text.RoomInFavour, result.Agree),
+			Extra: c.T(text.RollProgress, asked-r.UnansweredOn(v.rollCall.candidate), asked),
+			Bar: widget.Bar{
+				Votes: result.Agree, Need: result.Needed, Total: max(1, result.Base, result.Agree), Good: result.Passes,
+			},
 		},
 	}
 	if r.Title != "" {
-		p.Intro = append(p.Intro, widget.NewPassage(widget.Strong.Span("◂ "+c.T(text.RollFor, on.Name)+" ▸")))
+		p.Intro = append(p.Intro, widget.NewPassage(widget.Strong.Span("◂ "+c.T(text.RollFor, candidate.Name)+" ▸")))
 	}
-	units := v.called(c, r)
+	members := v.rollCallMembers(c, r)
 	p.List = widget.Table{
-		Columns: []widget.Column{ui.NumberColumn(len(units)), {}, {Width: 26}}, Len: len(units), Cursor: v.roll.Index,
+		Columns: []widget.Column{ui.NumberColumn(len(members)), {}, {Width: 26}},
+		Len:     len(members),
+		Cursor:  v.rollCall.Index,
 	}
 	p.List.Row = func(i int) widget.Row {
-		return widget.Row{Cells: []string{strconv.Itoa(i + 1), units[i].Name, v.answer(c, r, units[i], on)}}
+		answer := v.rollCallAnswerLabel(c, r, members[i], candidate)
+		return widget.Row{Cells: []string{strconv.Itoa(i + 1), members[i].Name, answer}}
 	}
 	return p
 }
 
-// answer is what a unit said of a candidate.
-func (v *Screen) answer(c *ui.Context, r *meeting.Round, u *meeting.Unit, on meeting.Candidate) string {
-	at := slices.Index(r.Candidates, on)
+// rollCallAnswerLabel returns a styled label with the answer of member u on
+// candidate, or with the reason why there is none.
+func (v *Screen) rollCallAnswerLabel(
+	c *ui.Context, r *meeting.Round, u *meeting.Unit, candidate meeting.Candidate,
+) string {
+	index := slices.Index(r.Candidates, candidate)
 	switch {
-	case r.Recused(u.ID, on):
+	case r.Recused(u.ID, candidate):
 		return c.Theme.Warn.Render("○ " + c.T(text.RollRecused))
-	case !r.Answered(u.ID, at) && !slices.Contains(r.Called(at), u.ID):
+	case !r.Answered(u.ID, index) && !slices.Contains(r.Called(index), u.ID):
 		return c.Theme.Dim.Render("· " + c.T(text.RollLate))
-	case !r.Answered(u.ID, at):
+	case !r.Answered(u.ID, index):
 		return c.Theme.Dim.Render("· " + c.T(text.RollWaiting))
 	}
-	switch r.Vote(u.ID).Marks[at] {
+	switch r.Vote(u.ID).Marks[index] {
 	case tally.Agree:
 		return c.Theme.Good.Render("✓ " + c.T(text.RollYes))
 	case tally.Disagree:
 		return c.Theme.Bad.Render("✗ " + c.T(text.RollNo))
 	}
 	return c.Theme.Text.Render("– " + c.T(text.RollNone))
-}
-
-// askActions are the keys of a consensus: the hall's answer, then the result is there to be declared.
-func (v *Screen) askActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	yes := c.RecordAction([]string{"enter", "+"}, text.AskYes, meeting.ConsensusAsked{Round: r.ID, Agreed: true})
-	no := c.RecordAction([]string{"-"}, text.AskNo, meeting.ConsensusAsked{Round: r.ID, Agreed: false})
-	if r.Consensus == nil {
-		return []ui.Action{yes, no, v.void(c, r)}
-	}
-	yes.Keys = []string{"+"}
-	return []ui.Action{v.declare(c, r), yes, no, v.showResult(r), v.void(c, r)}
-}
-
-// askPage is the chair's question where nobody is counted, and what the hall has answered.
-func askPage(c *ui.Context, r *meeting.Round) widget.Page {
-	question := widget.Passage{Title: c.T(text.ChairAsks), ReadAloud: roomview.ConsentQuestion(c.Frame, c.Meeting, r)}
-	answer := widget.NewPassage(widget.Plain.Span(c.T(text.AskWait)))
-	if r.Consensus != nil {
-		if answer.Lines[0] = widget.Good.Span("✓ " + c.T(text.AskYes)); !*r.Consensus {
-			answer.Lines[0] = widget.Bad.Span("✗ " + c.T(text.AskNo))
-		}
-		verdict, _ := r.Count() // an answer is never wrong
-		answer.Lines = append(answer.Lines, countview.OutcomeSentences(c.Frame, c.Meeting, r, verdict)...)
-	}
-	return widget.Page{
-		Intro: []widget.Passage{subjectPassage(c, r), question, answer}, Detail: []widget.Passage{rule(c, r)},
-	}
 }

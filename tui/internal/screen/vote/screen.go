@@ -20,28 +20,38 @@ import (
 // vote's ballot papers or totals, or its result.
 type Screen struct {
 	LocalRound meeting.ID // see [ui.Context.LocalRound]
-	list       ui.Cursor  // in the list of votes, of papers that differ, or of the names of a result
-	kept       ui.Cursor  // where it stood in the list of votes
-	left       meeting.ID // the round that was shown before the list
-	round      meeting.ID // the round shown; empty: the list
-	result     bool       // its result is shown, not the entry of papers
-	entry      entry
-	roll       roll
+
+	// cursor is the selected row of whichever list is visible: the votes, the
+	// differences between two counts, or the candidates in a result.
+	cursor ui.Cursor
+	// savedListCursor is the selection in the list of votes while one vote is
+	// shown instead.
+	savedListCursor ui.Cursor
+
+	previousID    meeting.ID // the vote just left, which the list is to select
+	roundID       meeting.ID // the vote that is shown; empty for the list
+	showingResult bool       // an open vote's result is shown instead of its entry
+	entry         paperEntry
+	rollCall      rollCallCursor
 }
 
 // ShowRound opens the vote id, or the list of votes if id is empty.
 func (v *Screen) ShowRound(id meeting.ID) {
-	if id == "" && v.round != "" {
-		v.left = v.round
+	if id == "" && v.roundID != "" {
+		v.previousID = v.roundID
 	}
-	v.round, v.result, v.entry, v.roll, v.list = id, false, entry{}, v.roll.again(id), v.listAt(id)
+	v.cursor = v.switchCursor(id)
+	v.roundID = id
+	v.showingResult = false
+	v.entry = paperEntry{}
+	v.rollCall = v.rollCall.resetForRound(id)
 }
 
 // Position encodes which vote is open and whether its result is shown, for
 // [Screen.RestorePosition].
 func (v *Screen) Position() string {
-	position := string(v.round)
-	if v.result {
+	position := string(v.roundID)
+	if v.showingResult {
 		position += " result"
 	}
 	return position
@@ -52,43 +62,53 @@ func (v *Screen) Position() string {
 func (v *Screen) RestorePosition(position string) {
 	if f := strings.Fields(position); !strings.HasPrefix(position, " ") && len(f) > 0 {
 		v.ShowRound(meeting.ID(f[0]))
-		v.result = f[len(f)-1] == "result"
+		v.showingResult = f[len(f)-1] == "result"
 	}
 }
 
-// listAt keeps the cursor's place in the list of votes while that is what is shown; a list within a round starts anew.
-func (v *Screen) listAt(id meeting.ID) ui.Cursor {
+// switchCursor returns the cursor to use when the screen switches to the vote
+// id, or to the list of votes if id is empty. The list's cursor is saved on
+// leaving it and restored on return. A list within a vote starts at the top.
+func (v *Screen) switchCursor(id meeting.ID) ui.Cursor {
 	if id == "" {
-		return v.kept
+		return v.savedListCursor
 	}
-	if v.round == "" {
-		v.kept = v.list
+	if v.roundID == "" {
+		v.savedListCursor = v.cursor
 	}
 	return ui.Cursor{}
 }
 
 // CurrentRound returns the ID of the vote that is shown, or "" if the list is
 // shown.
-func (v *Screen) CurrentRound() meeting.ID { return v.round }
+func (v *Screen) CurrentRound() meeting.ID { return v.roundID }
 
 // IsMarkingPaper reports whether a ballot paper is being entered here, so that
 // digit keys mark candidates.
 func (v *Screen) IsMarkingPaper(c *ui.Context) bool {
-	r := c.Meeting.Round(v.round)
-	return r != nil && remoteTeller(c, r) == "" && !v.result && r.State == meeting.Open && r.Method == meeting.SecretPapers && r.Issued != nil
+	r := c.Meeting.Round(v.roundID)
+	return r != nil && isCountingPapers(r) && remoteTellerName(c, r) == "" && !v.showingResult
+}
+
+// isCountingPapers reports whether r is an open secret vote that is counted
+// one ballot paper at a time, and whose ballot papers have been issued.
+func isCountingPapers(r *meeting.Round) bool {
+	return r.State == meeting.Open && r.Method == meeting.SecretPapers && r.Issued != nil
 }
 
 // CapturesDigits reports whether digit keys enter marks or totals for the vote
 // that is shown, instead of switching screens.
 func (v *Screen) CapturesDigits(c *ui.Context) bool {
-	r := c.Meeting.Round(v.round)
-	return r != nil && r.State == meeting.Open && remoteTeller(c, r) == ""
+	r := c.Meeting.Round(v.roundID)
+	return r != nil && r.State == meeting.Open && remoteTellerName(c, r) == ""
 }
 
-// remoteTeller is who enters a round's papers at another device now; empty: they are entered here.
-func remoteTeller(c *ui.Context, r *meeting.Round) string {
+// remoteTellerName returns the name of the teller who is entering the ballot
+// papers of r on another device, or "" if they are entered on this one.
+func remoteTellerName(c *ui.Context, r *meeting.Round) string {
+	enteredHere := c.Station != "" || cmp.Or(r.Sheet, r.ID) == c.LocalRound
 	switch {
-	case c.Station != "" || cmp.Or(r.Sheet, r.ID) == c.LocalRound || r.State != meeting.Open || r.Method != meeting.SecretPapers || r.Issued == nil:
+	case enteredHere || !isCountingPapers(r):
 		return ""
 	case r.Recounting():
 		return c.Helpers[meeting.TellerSeat]
@@ -99,10 +119,11 @@ func remoteTeller(c *ui.Context, r *meeting.Round) string {
 // RemoteCountSummary returns a message that a count of r on another device has
 // finished, or "" if none has.
 func RemoteCountSummary(c *ui.Context, r *meeting.Round) string {
-	switch again := c.Helpers[meeting.TellerSeat]; {
-	case r.Second == nil && remoteTeller(c, r) != "" && len(r.Papers) >= *r.Issued:
-		return c.T(text.PileThrough, remoteTeller(c, r), len(r.Papers), r.Subject)
-	case r.Second != nil && r.Second.Ended && again != "":
+	secondTeller := c.Helpers[meeting.TellerSeat]
+	switch {
+	case r.Second == nil && remoteTellerName(c, r) != "" && len(r.Papers) >= *r.Issued:
+		return c.T(text.PileThrough, remoteTellerName(c, r), len(r.Papers), r.Subject)
+	case r.Second != nil && r.Second.Ended && secondTeller != "":
 		return c.T(text.AgainThrough, r.Second.Teller, r.Subject)
 	}
 	return ""
@@ -114,50 +135,60 @@ func WaitsForDevice(c *ui.Context, due meeting.Due) bool {
 	r := due.Round
 	switch due.Duty {
 	case meeting.CountVotes:
-		return remoteTeller(c, r) != ""
-	case meeting.DeclareResult: // the pile is to be counted once more
-		return r.Method == meeting.SecretPapers && r.Second == nil && r.Sheet == "" && c.Helpers[meeting.TellerSeat] != ""
+		return remoteTellerName(c, r) != ""
+	case meeting.DeclareResult: // wait for the second count
+		canRecount := r.Method == meeting.SecretPapers && r.Second == nil && r.Sheet == ""
+		return canRecount && c.Helpers[meeting.TellerSeat] != ""
 	}
 	return false
 }
 
-// open is the round shown, or nil for the list; a round that was taken back is not shown any longer.
-// While papers are entered it is their pile, with all that stands on them.
-func (v *Screen) open(c *ui.Context) *meeting.Round {
-	r := c.Meeting.Round(v.round)
-	if r != nil && r.State == meeting.Open && !v.result {
+// shownRound returns the vote that is shown, or nil if the list is shown or the
+// vote's opening has been undone. During entry, the result covers every vote on
+// the same ballot paper (see [meeting.Meeting.Pile]).
+func (v *Screen) shownRound(c *ui.Context) *meeting.Round {
+	r := c.Meeting.Round(v.roundID)
+	if r != nil && r.State == meeting.Open && !v.showingResult {
 		return c.Meeting.Pile(r)
 	}
 	return r
 }
 
-// shows reports whether the round shown is this one, or a part of this pile.
-func (v *Screen) shows(r *meeting.Round) bool {
-	return slices.ContainsFunc(r.Parts(), func(part *meeting.Round) bool { return part.ID == v.round })
+// isShowing reports whether the screen shows r or, if r is a combined ballot
+// paper, one of its votes.
+func (v *Screen) isShowing(r *meeting.Round) bool {
+	return slices.ContainsFunc(r.Parts(), func(part *meeting.Round) bool { return part.ID == v.roundID })
 }
 
-// subject is a line of the list: a title without a standing round, or a round.
-type subject struct {
-	title *meeting.Title
-	round *meeting.Round
+// A listItem is a row in the list of votes: a vote, or an election that is
+// waiting for its next round.
+type listItem struct {
+	title *meeting.Title // nil for a motion
+	round *meeting.Round // nil if the next round has not opened
 }
 
-// subjects lists every round under its title, then the motions; a title that can be voted on (again) has a line of its own.
-func (v *Screen) subjects(c *ui.Context) []subject {
-	var out []subject
+// listItems returns the rows of the list of votes: the rounds of each election,
+// then the motions. An election that needs a first or further round gets an
+// extra row for it.
+func (v *Screen) listItems(c *ui.Context) []listItem {
+	var out []listItem
 	for _, t := range c.Meeting.Titles {
 		for _, r := range c.Meeting.Rounds {
 			if r.Title == t.ID {
-				out = append(out, subject{t, r})
+				out = append(out, listItem{t, r})
 			}
 		}
-		if last := c.Meeting.LastRound(t); last == nil || last.State == meeting.Declared && last.Unsettled() || last.Renominates() {
-			out = append(out, subject{title: t})
+		last := c.Meeting.LastRound(t)
+		unsettled := last != nil && last.State == meeting.Declared && last.Unsettled()
+		if last == nil || unsettled || last.Renominates() {
+			out = append(out, listItem{title: t})
 		}
 	}
 	for _, r := range c.Meeting.Rounds {
-		if r.Title == "" && r.Division.Out == "" { // else its motions stand in the votes that followed
-			out = append(out, subject{round: r})
+		// Omit a joint vote from which a motion was taken out: its motions
+		// appear in the votes that followed.
+		if r.Title == "" && r.Division.Out == "" {
+			out = append(out, listItem{round: r})
 		}
 	}
 	return out
@@ -166,54 +197,57 @@ func (v *Screen) subjects(c *ui.Context) []subject {
 // Refresh updates the cursor and the current ballot paper after the meeting has
 // changed.
 func (v *Screen) Refresh(c *ui.Context) {
-	r := v.open(c)
+	r := v.shownRound(c)
 	switch {
 	case r == nil:
 		v.refreshList(c)
 	case r.State != meeting.Open:
-	case v.result && !r.Counted(): // that was taken back
-		v.result = false
+	case v.showingResult && !r.Counted(): // the count was undone
+		v.showingResult = false
 	case len(r.Differences()) > 0:
-		v.list.Clamp(len(r.Differences()))
+		v.cursor.Clamp(len(r.Differences()))
 	case r.Method == meeting.RollCallVote:
-		v.roll.on = min(v.roll.on, len(r.Candidates)-1)
-		v.roll.place(r, v.called(c, r), c.Meeting.Head().Seq)
+		v.rollCall.candidate = min(v.rollCall.candidate, len(r.Candidates)-1)
+		v.rollCall.syncSelection(r, v.rollCallMembers(c, r), c.Meeting.Head().Seq)
 	case r.Method == meeting.SecretPapers:
 		v.refreshPaper(c, r)
 	}
 }
 
-// refreshList puts the cursor on the round that was left, or on the motion that its amendment leads back to.
+// refreshList selects the vote that the user has just left. If that was an
+// amendment and has ended, it selects the main motion instead.
 func (v *Screen) refreshList(c *ui.Context) {
-	list := v.subjects(c)
-	if done := c.Meeting.Round(v.left); done != nil && done.State != meeting.Open && amendable(c.Meeting.Round(done.Amends)) {
-		v.left = done.Amends // which is voted on next
+	list := v.listItems(c)
+	previous := c.Meeting.Round(v.previousID)
+	if previous != nil && previous.State != meeting.Open && isAmendable(c.Meeting.Round(previous.Amends)) {
+		v.previousID = previous.Amends // the main motion is voted on next
 	}
 	for i, s := range list {
-		if s.round != nil && s.round.ID == v.left {
-			v.list.Index = i
+		if s.round != nil && s.round.ID == v.previousID {
+			v.cursor.Index = i
 		}
 	}
-	v.left = ""
-	v.list.Clamp(len(list))
+	v.previousID = ""
+	v.cursor.Clamp(len(list))
 }
 
 // Actions returns the actions for the list or vote that is shown.
 func (v *Screen) Actions(c *ui.Context) []ui.Action {
-	r := v.open(c)
-	actions := slices.Concat(v.actions(c, r), edits(c, r), declines(c))
-	if r != nil && v.CapturesDigits(c) && awaits(r) && !v.IsMarkingPaper(c) {
-		actions = append(actions, v.digits(r))
+	r := v.shownRound(c)
+	actions := slices.Concat(v.viewActions(c, r), editMotionActions(c, r), declineSeatActions(c))
+	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
+		actions = append(actions, v.startEntryAction(r))
 	}
 	return actions
 }
 
-// digits bring the hand to where the round's papers or numbers are entered, and are the first of them. So are the signs by which hands are
-// told without counting them all.
-func (v *Screen) digits(r *meeting.Round) ui.Action {
-	keys := digits
+// startEntryAction returns the action that lets a digit start the count of r:
+// it goes to the entry of ballot papers or totals and types the digit there. In
+// a show of hands, so do *, + and -, which give a result without a full count.
+func (v *Screen) startEntryAction(r *meeting.Round) ui.Action {
+	keys := digitKeys
 	if r.Method == meeting.ShowOfHands {
-		keys = append([]string{"*", "+", "-"}, digits...)
+		keys = append([]string{"*", "+", "-"}, digitKeys...)
 	}
 	return ui.Action{Keys: keys, HideFromHelp: true, DoKey: func(key string) request.Request {
 		if r.Method == meeting.SecretPapers && r.Issued != nil {
@@ -223,90 +257,113 @@ func (v *Screen) digits(r *meeting.Round) ui.Action {
 	}}
 }
 
-var digits = []string{"1", "2", "3", "4", "5", "6", "7", "8", "9", "0"}
+// digitKeys lists the digit keys in keyboard order, so that 0 is the tenth.
+var digitKeys = []string{"1", "2", "3", "4", "5", "6", "7", "8", "9", "0"}
 
-func (v *Screen) actions(c *ui.Context, r *meeting.Round) []ui.Action {
+// viewActions returns the actions for the current stage of the vote r, or for
+// the list of votes if r is nil.
+func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil {
 		return v.listActions(c)
 	}
+	back := v.backAction(c, r)
+	switch {
+	case r.State == meeting.Open && len(r.Differences()) > 0:
+		return append(v.differenceActions(c, r), back)
+	case v.showingResult || r.State != meeting.Open:
+		switch {
+		case r.State == meeting.Open:
+			back.Keys, back.Name = []string{"esc", "ctrl+r"}, text.BackToEntry
+		case r.Title == "": // a decided motion needs nothing more, so Enter leaves too
+			back.Keys = []string{"enter", "esc"}
+		}
+		return v.resultActions(c, r, back)
+	case remoteTellerName(c, r) != "":
+		countHere := ui.Action{
+			Keys: []string{"ctrl+e"},
+			Name: text.CountHere,
+			Do:   func() request.Request { v.LocalRound = cmp.Or(r.Sheet, r.ID); return nil },
+		}
+		return []ui.Action{
+			countHere, v.showResultAction(r), v.beginRecountAction(c, r), v.papersIssuedAction(c, r),
+			v.voidAction(c, r), back,
+		}
+	case r.Recounting():
+		return append(v.recountActions(c, r), back)
+	case r.Method == meeting.RollCallVote:
+		return append(v.rollCallActions(c, r), back)
+	case r.Method == meeting.Consensus:
+		return append(v.consensusActions(c, r), back)
+	case r.Method == meeting.SecretPapers && r.Issued != nil:
+		return withLatePaperAction(c, r, v.firstCountActions(c, r, back))
+	}
+	return append(withLatePaperAction(c, r, v.totalsEntryActions(c, r)), back)
+}
+
+// backAction returns the action for Esc on the vote r. From the result of an
+// open vote, it returns to the entry. From a vote that has ended, it returns to
+// the main motion of an amendment, or else to a count that was interrupted. In
+// all other cases it returns to the list.
+func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
 	back := ui.Action{Keys: []string{"esc"}, Name: text.BackToVotes, Do: func() request.Request {
-		if v.result && r.State == meeting.Open {
-			v.result = false
+		if v.showingResult && r.State == meeting.Open {
+			v.showingResult = false
 			return nil
 		}
 		return ui.GoTo{Screen: ui.VoteScreen}
 	}}
-	if count := waiting(c.Meeting); r.State != meeting.Open && count != nil { // it was left for this one
-		back.Name, back.Do = text.PaperReturn, func() request.Request {
-			return ui.GoTo{Screen: ui.VoteScreen, Round: count.ID}
-		}
+	if r.State == meeting.Open {
+		return back
 	}
-	if motion := c.Meeting.Round(r.Amends); r.State != meeting.Open && amendable(motion) {
-		back.Name, back.Do = text.MotionReturn, func() request.Request { // the hall reads it as amended
-			return ui.ShowScene{
+	if count := soleCountInProgress(c.Meeting); count != nil {
+		back.Name = text.PaperReturn
+		back.Do = func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: count.ID} }
+	}
+	if motion := c.Meeting.Round(r.Amends); isAmendable(motion) {
+		back.Name = text.MotionReturn
+		back.Do = func() request.Request {
+			return ui.ShowScene{ // show the room the motion as amended
 				Scene: roomview.Scene{Kind: roomview.Count, ID: motion.ID},
 				Then:  ui.GoTo{Screen: ui.VoteScreen, Round: motion.ID, EnterHands: true},
 			}
 		}
 	}
-	switch {
-	case r.State == meeting.Open && len(r.Differences()) > 0:
-		return append(v.differActions(c, r), back)
-	case v.result || r.State != meeting.Open:
-		switch {
-		case r.State == meeting.Open:
-			back.Keys, back.Name = []string{"esc", "ctrl+r"}, text.BackToEntry
-		case r.Title == "": // of a motion that has been decided there is no more to be done here
-			back.Keys = []string{"enter", "esc"}
-		}
-		return v.resultActions(c, r, back)
-	case remoteTeller(c, r) != "":
-		here := ui.Action{
-			Keys: []string{"ctrl+e"},
-			Name: text.CountHere,
-			Do:   func() request.Request { v.LocalRound = cmp.Or(r.Sheet, r.ID); return nil },
-		}
-		return []ui.Action{here, v.showResult(r), v.recountBegin(c, r), v.issue(c, r), v.void(c, r), back}
-	case r.Recounting():
-		return append(v.recountActions(c, r), back)
-	case r.Method == meeting.RollCallVote:
-		return append(v.rollActions(c, r), back)
-	case r.Method == meeting.Consensus:
-		return append(v.askActions(c, r), back)
-	case r.Method == meeting.SecretPapers && r.Issued != nil:
-		return offerPaper(c, r, v.paperActions(c, r, back))
-	}
-	return append(offerPaper(c, r, v.totalActions(c, r)), back)
+	return back
 }
 
+// listActions returns the actions for the list of votes and its selected row.
 func (v *Screen) listActions(c *ui.Context) []ui.Action {
-	list := v.subjects(c)
-	moves := append(nominations.CombinedPaperActions(c), v.list.MoveActions(c, len(list))...)
+	list := v.listItems(c)
+	moves := append(nominations.CombinedPaperActions(c), v.cursor.MoveActions(c, len(list))...)
 	motion := MotionAction(c)
 	if len(list) == 0 {
 		return append([]ui.Action{motion}, moves...)
 	}
-	s := list[v.list.Index]
-	if s.round != nil {
+	item := list[v.cursor.Index]
+	if item.round != nil {
 		show := ui.Action{
 			Keys: []string{"enter"},
 			Name: text.RoundShow,
-			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: s.round.ID} },
+			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
 		}
-		return slices.Concat([]ui.Action{show, motion, v.void(c, s.round)}, edits(c, s.round), moves)
+		actions := []ui.Action{show, motion, v.voidAction(c, item.round)}
+		return slices.Concat(actions, editMotionActions(c, item.round), moves)
 	}
 	id := c.NewID()
-	body := meeting.RoundOpened{ID: id, Title: s.title.ID}
-	begin := ui.DialogAction([]string{"enter"}, text.ForMethod(s.title.Rule.Method, text.RoundOpen), c.CheckFunc(body),
-		func() dialog.Dialog {
-			return OpenRoundForm(c, s.title, body, true)
-		})
-	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, s.title), []ui.Action{motion}, moves)
+	body := meeting.RoundOpened{ID: id, Title: item.title.ID}
+	name := text.ForMethod(item.title.Rule.Method, text.RoundOpen)
+	begin := ui.DialogAction([]string{"enter"}, name, c.CheckFunc(body), func() dialog.Dialog {
+		return OpenRoundForm(c, item.title, body, true)
+	})
+	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title), []ui.Action{motion}, moves)
 }
 
-func (v *Screen) void(c *ui.Context, r *meeting.Round) ui.Action {
+// voidAction returns the action that cancels the vote r or voids its declared
+// result, after asking for a reason. A motion with no votes entered can be
+// withdrawn or postponed instead.
+func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	name := text.ForMethod(r.Method, text.RoundVoid)
-	switch { // before there is a result it is the vote that is given up
+	switch { // an open vote is stopped rather than voided
 	case r.State == meeting.Declared, r.State == meeting.Void:
 	case r.Title == "" && !r.Counted():
 		name = text.MotionLeave
@@ -318,7 +375,7 @@ func (v *Screen) void(c *ui.Context, r *meeting.Round) ui.Action {
 	return ui.DialogAction([]string{"delete"}, name, c.CheckFunc(meeting.RoundVoided{Round: r.ID, Reason: "?"}),
 		func() dialog.Dialog {
 			if r.Title == "" && r.State == meeting.Open && !r.Counted() {
-				return left(c, r)
+				return abandonMotionForm(c, r)
 			}
 			hint := text.ForMethod(r.Method, text.VoidHint)
 			if r.Title == "" && r.State == meeting.Open {
@@ -326,7 +383,7 @@ func (v *Screen) void(c *ui.Context, r *meeting.Round) ui.Action {
 			}
 			fields := []dialog.Field{{Label: text.Reason, Hint: c.T(hint)}}
 			subject := r.Subject
-			if r.State == meeting.Open { // all that is on its paper ends with it
+			if r.State == meeting.Open { // every vote on a combined ballot paper ends with it
 				subject = roomview.VoteHeading(c.Frame, c.Meeting.Pile(r))
 			}
 			return c.NewForm(c.T(name)+": "+subject, fields, func(val []string) (meeting.Body, error) {
@@ -335,8 +392,9 @@ func (v *Screen) void(c *ui.Context, r *meeting.Round) ui.Action {
 		})
 }
 
-// roundState says how far a round is: a vote by hands is not a ballot, and papers that are read are being counted.
-func roundState(c *ui.Context, r *meeting.Round) string {
+// roundStateLabel returns the label for the state of r. An open vote has
+// different labels if it is not secret, or if counting has begun.
+func roundStateLabel(c *ui.Context, r *meeting.Round) string {
 	switch {
 	case r.State != meeting.Open:
 	case !r.Method.Secret():
@@ -347,10 +405,11 @@ func roundState(c *ui.Context, r *meeting.Round) string {
 	return c.T(text.RoundStates[r.State])
 }
 
-// outcome is a round's result in a few words, for the list.
-func outcome(c *ui.Context, r *meeting.Round) string {
+// outcomeSummary returns the declared result of r in a few words, for the list
+// of votes.
+func outcomeSummary(c *ui.Context, r *meeting.Round) string {
 	v := r.Verdict
-	said := func(w lang.Text, n ...any) string {
+	format := func(w lang.Text, n ...any) string {
 		if t := c.Meeting.Title(r.Title); t != nil && t.Office != meeting.Award {
 			w = text.ForElection(w)
 		}
@@ -362,9 +421,45 @@ func outcome(c *ui.Context, r *meeting.Round) string {
 	case r.Title == "":
 		return c.T(text.Lost)
 	case r.Settlement != nil:
-		return said(text.SettledShort, len(r.Winners()))
+		return format(text.SettledShort, len(r.Winners()))
 	case v.Status == tally.Tied:
-		return said(text.TiedShort, len(v.Elected), v.Open)
+		return format(text.TiedShort, len(v.Elected), v.Open)
 	}
-	return said(text.ElectedShort, len(r.Winners()))
+	return format(text.ElectedShort, len(r.Winners()))
+}
+
+// CurrentOpenRound returns the ID of the vote that is shown if it is still
+// open, and otherwise "".
+func (v *Screen) CurrentOpenRound(m *meeting.Meeting) meeting.ID {
+	if r := m.Round(v.roundID); r != nil && r.State == meeting.Open {
+		return r.ID
+	}
+	return ""
+}
+
+// soleCountInProgress returns the vote whose ballot papers are being counted,
+// or nil unless there is exactly one.
+func soleCountInProgress(m *meeting.Meeting) (found *meeting.Round) {
+	for _, r := range m.Piles() {
+		if r.Method != meeting.SecretPapers || r.Issued == nil || !awaitsEntry(r) {
+			continue
+		}
+		if found != nil {
+			return nil
+		}
+		found = r
+	}
+	return found
+}
+
+// awaitsEntry reports whether ballot papers or totals of r have yet to be
+// entered.
+func awaitsEntry(r *meeting.Round) bool {
+	switch r.Method {
+	case meeting.SecretPapers:
+		return r.Issued == nil || len(r.Papers) < *r.Issued || r.Recounting()
+	case meeting.SecretTotals, meeting.ShowOfHands:
+		return !r.Counted()
+	}
+	return false
 }

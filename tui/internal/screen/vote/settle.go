@@ -17,78 +17,93 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// settle offers the ways in which the rule deals with the seats a round left open: a further round, or a settlement.
-func (v *Screen) settle(c *ui.Context, r *meeting.Round) []ui.Action {
+// settleSeatsActions returns the action that deals with the seats that the
+// declared round r left open. It returns nil if there are none, or if r is not
+// the latest round of its election.
+func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	t := c.Meeting.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || !r.Unsettled() || c.Meeting.LastRound(t) != r {
 		return nil
 	}
 	return []ui.Action{ui.DialogAction([]string{"enter"}, text.SettleName, nil, func() dialog.Dialog {
-		again := meeting.RoundOpened{ID: c.NewID(), Title: t.ID}
-		label := text.RoundAgain
-		if len(r.Verdict.Tied) > 0 {
-			label = text.RunOffOpen
-		}
-		options := []dialog.Option{
-			{
-				Label: text.Capitalise(c.T(text.ForMethod(t.Rule.Method, label))),
-				Why:   c.RefusalText(again),
-				Out:   ui.OpenDialog{Dialog: OpenRoundForm(c, t, again, true)},
-			},
-		}
-		if !t.Closed { // names come before a further ballot
-			names := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t, ui.RunNextStep{}) })
-			options[0] = dialog.Option{
-				Label: c.T(text.DueMore, t.Name),
-				Out:   request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, names},
-			}
-		}
-		ways := c.Meeting.WaysFor(t.Office)
-		for _, w := range r.Ties { // what the rule says is on offer
-			if !slices.Contains(ways, w) {
-				ways = append(ways, w)
-			}
-		}
-		for _, w := range ways {
-			if w == meeting.RunOff {
-				continue
-			}
-			name := text.Capitalise(c.T(text.ForMethod(r.Method, text.Ways[w])))
-			options = append(options,
-				dialog.Option{
-					Label: name,
-					Why:   c.RefusalText(v.probeWay(c, r, w)),
-					Out:   ui.OpenDialog{Dialog: v.settleForm(c, r, w)},
-				})
-		}
-		return dialog.NewPick(c.T(text.SettleName)+": "+r.Subject, options, nil).FromPossible()
+		return v.settlementPicker(c, t, r)
 	})}
 }
 
-// probeWay asks whether a way could be taken at all: with the first of the tied, or the best of them, in the open seats.
-func (v *Screen) probeWay(c *ui.Context, r *meeting.Round, w meeting.Way) meeting.RoundSettled {
-	chosen := tiedIDs(r)
+// settlementPicker returns a dialog that offers the ways to deal with the seats
+// that the round r of t left open: a further round, or a settlement such as
+// drawing lots.
+func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.Dialog {
+	nextRound := meeting.RoundOpened{ID: c.NewID(), Title: t.ID}
+	label := text.RoundAgain
+	if len(r.Verdict.Tied) > 0 {
+		label = text.RunOffOpen
+	}
+	options := []dialog.Option{{
+		Label: text.Capitalise(c.T(text.ForMethod(t.Rule.Method, label))),
+		Why:   c.RefusalText(nextRound),
+		Out:   ui.OpenDialog{Dialog: OpenRoundForm(c, t, nextRound, true)},
+	}}
+	if !t.Closed { // nominations are open, and come before a further round
+		nominate := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t, ui.RunNextStep{}) })
+		options[0] = dialog.Option{
+			Label: c.T(text.DueMore, t.Name),
+			Out:   request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, nominate},
+		}
+	}
+	ways := c.Meeting.WaysFor(t.Office)
+	for _, w := range r.Ties { // always offer the ways that the rule names
+		if !slices.Contains(ways, w) {
+			ways = append(ways, w)
+		}
+	}
+	for _, w := range ways {
+		if w == meeting.RunOff {
+			continue
+		}
+		options = append(options, dialog.Option{
+			Label: text.Capitalise(c.T(text.ForMethod(r.Method, text.Ways[w]))),
+			Why:   c.RefusalText(v.trialSettlement(c, r, w)),
+			Out:   ui.OpenDialog{Dialog: v.settlementForm(c, r, w)},
+		})
+	}
+	return dialog.NewPick(c.T(text.SettleName)+": "+r.Subject, options, nil).FromPossible()
+}
+
+// trialSettlement returns a placeholder event payload for checking whether r
+// can be settled in the way w. It gives the open seats to the first of the tied
+// candidates or, if scores decide, to the best.
+func (v *Screen) trialSettlement(c *ui.Context, r *meeting.Round, w meeting.Way) meeting.RoundSettled {
+	chosen := tiedCandidateIDs(r)
 	if w == meeting.HigherScore {
-		names, _ := byScore(c, r)
+		names, _ := rankTiedByScore(c, r)
 		chosen = nil
 		for _, n := range names {
-			chosen = append(chosen, tiedIDs(r)[ui.ChoiceIndex(r.Verdict.Tied, n)])
+			chosen = append(chosen, tiedCandidateIDs(r)[ui.ChoiceIndex(r.Verdict.Tied, n)])
 		}
 	}
 	return meeting.RoundSettled{
-		ID: "probe", Round: r.ID, Way: w, Chosen: chosen[:min(seats(r, w), len(chosen))], Reason: "?", Witnesses: "?",
+		ID:        "probe",
+		Round:     r.ID,
+		Way:       w,
+		Chosen:    chosen[:min(seatsToFill(r, w), len(chosen))],
+		Reason:    "?",
+		Witnesses: "?",
 	}
 }
 
-// seats is how many must be chosen in a way.
-func seats(r *meeting.Round, w meeting.Way) int {
+// seatsToFill returns how many candidates must be chosen to settle r in the way
+// w.
+func seatsToFill(r *meeting.Round, w meeting.Way) int {
 	if w == meeting.Council || w == meeting.LeaveOpen {
 		return 0
 	}
 	return r.Verdict.Open
 }
 
-func tiedIDs(r *meeting.Round) []meeting.ID {
+// tiedCandidateIDs returns the IDs of the tied candidates of r, in ballot paper
+// order.
+func tiedCandidateIDs(r *meeting.Round) []meeting.ID {
 	var out []meeting.ID
 	for _, c := range r.Candidates {
 		if countview.IsTied(r.Verdict, c.Name) {
@@ -98,17 +113,18 @@ func tiedIDs(r *meeting.Round) []meeting.ID {
 	return out
 }
 
-// settleForm asks who gets the seats, why, and who witnessed a lot. Nobody is proposed but by the scores. What is then
-// announced is asked about first.
-func (v *Screen) settleForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialog {
+// settlementForm returns a form that settles r in the way w. It asks who gets
+// the open seats, why, and who witnessed any drawing of lots, and then asks for
+// confirmation. It suggests winners only if scores decide.
+func (v *Screen) settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialog {
 	b := meeting.RoundSettled{ID: c.NewID(), Round: r.ID, Way: w}
-	ids := tiedIDs(r)
-	n := min(seats(r, w), len(ids))
+	ids := tiedCandidateIDs(r)
+	n := min(seatsToFill(r, w), len(ids))
 	var fields []dialog.Field
 	names, reason := make([]string, n), ""
 	if w == meeting.HigherScore {
-		if best, why := byScore(c, r); why != "" {
-			names, reason = best, why
+		if best, scoreReason := rankTiedByScore(c, r); scoreReason != "" {
+			names, reason = best, scoreReason
 		}
 	}
 	choices := append([]string{""}, r.Verdict.Tied...)
@@ -135,29 +151,28 @@ func (v *Screen) settleForm(c *ui.Context, r *meeting.Round, w meeting.Way) dial
 		}
 		return b, nil
 	}).Asking(func(decided request.Request) request.Request {
-		said := text.Capitalise(countview.SettlementDetails(c.Frame, r,
+		details := text.Capitalise(countview.SettlementDetails(c.Frame, r,
 			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
 		lines := []string{
-			roomview.VoteHeading(c.Frame, r), "", said, "", c.T(text.Reason) + ": " + b.Reason, "",
+			roomview.VoteHeading(c.Frame, r), "", details, "", c.T(text.Reason) + ": " + b.Reason, "",
 			c.T(text.SettleWarning),
 		}
-		return ui.OpenDialog{
-			Dialog: dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), warned(c, r, names, lines...),
-				c.T(text.Declare),
-				decided),
-		}
+		lines = withOfficeHolderWarning(c, r, names, lines...)
+		confirm := dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided)
+		return ui.OpenDialog{Dialog: confirm}
 	})
 }
 
-// byScore are the names that tie in a round, the higher score first, and those scores as a reason. Where one of them has
-// none, or two at the edge of the seats have the same, the scores decide nothing: the names stand as they did, without a
-// reason.
-func byScore(c *ui.Context, r *meeting.Round) (names []string, reason string) {
+// rankTiedByScore returns the tied candidates of r in descending order of
+// score, and a reason that lists the scores. If a candidate has no score, or
+// the scores tie for the last seat, it returns the names in their original
+// order and an empty reason.
+func rankTiedByScore(c *ui.Context, r *meeting.Round) (names []string, reason string) {
 	type scored struct {
 		name  string
 		total meeting.Points
 	}
-	var all []scored
+	var tied []scored
 	totals := scores.RankingByMember(c.Meeting)
 	for _, cand := range r.Candidates {
 		if !countview.IsTied(r.Verdict, cand.Name) {
@@ -167,33 +182,28 @@ func byScore(c *ui.Context, r *meeting.Round) (names []string, reason string) {
 		if !ok {
 			return r.Verdict.Tied, ""
 		}
-		all = append(all, scored{cand.Name, total.Total})
+		tied = append(tied, scored{cand.Name, total.Total})
 	}
-	slices.SortStableFunc(all, func(a, b scored) int { return cmp.Compare(b.total, a.total) })
-	if n := seats(r, meeting.HigherScore); n < len(all) && all[n-1].total == all[n].total {
+	slices.SortStableFunc(tied, func(a, b scored) int { return cmp.Compare(b.total, a.total) })
+	if n := seatsToFill(r, meeting.HigherScore); n < len(tied) && tied[n-1].total == tied[n].total {
 		return r.Verdict.Tied, ""
 	}
-	var said []string
-	for _, s := range all {
+	var parts []string
+	for _, s := range tied {
 		names = append(names, s.name)
-		said = append(said, s.name+" "+text.FormatPoints(c.Locale.Lang(), s.total))
+		parts = append(parts, s.name+" "+text.FormatPoints(c.Locale.Lang(), s.total))
 	}
-	return names, c.InMeetingLanguage(text.ScoreReason, strings.Join(said, "; "))
+	return names, c.InMeetingLanguage(text.ScoreReason, strings.Join(parts, "; "))
 }
 
-// ceilingWarning says that a title's winners are more than is recommended; empty when they are not.
-func ceilingWarning(c *ui.Context, r *meeting.Round) string {
-	t := c.Meeting.Title(r.Title)
-	if t == nil || r.State == meeting.Void {
-		return ""
+// declineSeatActions returns, for each office that has a winner, the action
+// that records that a winner declines it. The last office comes first. This is
+// rare, so the actions have no keys and appear only in the command palette.
+func declineSeatActions(c *ui.Context) (actions []ui.Action) {
+	for _, t := range slices.Backward(c.Meeting.Titles) {
+		if t.Office != meeting.Award && len(c.Meeting.Winners(t)) > 0 {
+			actions = append(actions, nominations.DeclineAction(c, nil, c.Literal(text.Decline, t.Name), t, ""))
+		}
 	}
-	pending := 0
-	if v, err := r.Count(); err == nil && r.State == meeting.Open && !roomview.TotalsHidden(r) {
-		pending = len(v.Elected)
-	}
-	winners, of, above := c.Meeting.AboveCeiling(t, pending)
-	if !above {
-		return ""
-	}
-	return c.T(text.CeilingWarning, winners, of, t.Ceiling.Share, t.Ceiling.Source)
+	return actions
 }

@@ -15,131 +15,157 @@ import (
 )
 
 // SubmissionActions returns the actions that add and edit motions submitted in
-// advance for the agenda item it.
-func SubmissionActions(c *ui.Context, it *meeting.Item) []ui.Action {
-	x := newMotion(c)
-	hand := ui.DialogAction([]string{"ctrl+o"}, text.MotionSubmit, c.CheckFunc(x.submission(it)), func() dialog.Dialog {
-		waiting := c.Meeting.Waiting(it)
-		if x.Question = ""; len(waiting) == 0 {
-			return submit(c, it, x)
-		}
-		options := []dialog.Option{{Label: c.T(text.MotionAnother), Out: ui.OpenDialog{Dialog: submit(c, it, x)}}}
-		for _, s := range waiting {
-			edit := submit(c, it, motionOf(meeting.Put(s.ID, s)))
-			options = append(options, dialog.Option{
-				Label: s.Question, Note: c.T(text.MotionChange), Out: ui.OpenDialog{Dialog: edit},
-			})
-		}
-		return dialog.NewPick(it.Name, options, func(typed string) request.Request { // who types on has another one
-			x.Question = typed
-			return ui.OpenDialog{Dialog: submit(c, it, x)}
-		})
+// advance for an agenda item, and that put them to the vote together.
+func SubmissionActions(c *ui.Context, item *meeting.Item) []ui.Action {
+	x := defaultMotion(c)
+	check := c.CheckFunc(x.submittedEvent(item))
+	submit := ui.DialogAction([]string{"ctrl+o"}, text.MotionSubmit, check, func() dialog.Dialog {
+		return submissionDialog(c, item, x)
 	})
-	if hand.TakesText = true; len(it.Submissions) == 0 { // found by its name, and not in the foot of a meeting that has none
-		return []ui.Action{
-			{Name: hand.Name, DisabledReason: hand.DisabledReason, Do: hand.Do},
-			{Keys: hand.Keys, Name: hand.Name, DisabledReason: hand.DisabledReason, Do: hand.Do, HideFromHelp: true},
-		}
+	submit.TakesText = true
+	if len(item.Submissions) == 0 {
+		// Keep the key and the palette command, but stay out of the help line.
+		command := ui.Action{Name: submit.Name, DisabledReason: submit.DisabledReason, Do: submit.Do}
+		key := command
+		key.Keys, key.HideFromHelp = submit.Keys, true
+		return []ui.Action{command, key}
 	}
-	all := c.Meeting.Combinable(it)
-	if len(all) < 2 || len(it.Spans) == 0 {
-		return []ui.Action{hand}
+	combinable := c.Meeting.Combinable(item)
+	if len(combinable) < 2 || len(item.Spans) == 0 {
+		return []ui.Action{submit}
 	}
-	together := meeting.Put(c.NewID(), all...)
+	together := meeting.Put(c.NewID(), combinable...)
 	return []ui.Action{
-		hand,
+		submit,
 		{
-			Name:           text.MotionsTogether.With(len(all)),
+			Name:           text.MotionsTogether.With(len(combinable)),
 			DisabledReason: c.CheckFunc(together),
 			Do:             func() request.Request { return openMotionVote(together) },
 		},
 	}
 }
 
-func motionOf(b meeting.RoundOpened) motion { return motion{RoundOpened: b, rule: *b.Rule} }
+// submissionDialog returns the form that submits the new motion x for item. If
+// motions are already waiting, it returns a picker that also offers to edit
+// them.
+func submissionDialog(c *ui.Context, item *meeting.Item, x motionInput) dialog.Dialog {
+	x.Question = ""
+	waiting := c.Meeting.Waiting(item)
+	if len(waiting) == 0 {
+		return submitMotionForm(c, item, x)
+	}
+	options := []dialog.Option{
+		{Label: c.T(text.MotionAnother), Out: ui.OpenDialog{Dialog: submitMotionForm(c, item, x)}},
+	}
+	for _, s := range waiting {
+		edit := submitMotionForm(c, item, motionFromEvent(meeting.Put(s.ID, s)))
+		options = append(options, dialog.Option{
+			Label: s.Question, Note: c.T(text.MotionChange), Out: ui.OpenDialog{Dialog: edit},
+		})
+	}
+	return dialog.NewPick(item.Name, options, func(typed string) request.Request {
+		x.Question = typed // typed text starts a new motion
+		return ui.OpenDialog{Dialog: submitMotionForm(c, item, x)}
+	})
+}
 
-func (x motion) submission(it *meeting.Item) meeting.MotionSubmitted {
-	b := x.body()
+// motionFromEvent returns the form input for the motion that b opens. b.Rule
+// must not be nil.
+func motionFromEvent(b meeting.RoundOpened) motionInput {
+	return motionInput{RoundOpened: b, rule: *b.Rule}
+}
+
+// submittedEvent returns the event payload that submits x in advance for item.
+func (x motionInput) submittedEvent(item *meeting.Item) meeting.MotionSubmitted {
+	b := x.openedEvent()
 	return meeting.MotionSubmitted{
-		Item: it.ID, Submission: meeting.Submission{ID: b.ID, Question: b.Question, Rule: x.rule, Motion: b.Motion},
+		Item: item.ID, Submission: meeting.Submission{ID: b.ID, Question: b.Question, Rule: x.rule, Motion: b.Motion},
 	}
 }
 
-func submit(c *ui.Context, it *meeting.Item, x motion) dialog.Dialog {
-	asks := motionQuestions(c, x, c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample)), moved(c, x.Motion))
-	return c.NewForm(text.Capitalise(c.T(text.MotionSubmit))+": "+it.Name, ui.Fields(asks),
+// submitMotionForm returns a form, filled in from x, that submits a motion in
+// advance for item.
+func submitMotionForm(c *ui.Context, item *meeting.Item, x motionInput) dialog.Dialog {
+	hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
+	questions := motionQuestions(c, x, hint, moverQuestions(c, x.Motion))
+	return c.NewForm(text.Capitalise(c.T(text.MotionSubmit))+": "+item.Name, ui.Fields(questions),
 		func(v []string) (meeting.Body, error) {
-			said, err := ui.ParseAnswers(asks, v, x)
-			return said.submission(it), err
+			answered, err := ui.ParseAnswers(questions, v, x)
+			return answered.submittedEvent(item), err
 		})
 }
 
-// openMotionVote opens one on a motion, and what its hands are entered in.
+// openMotionVote returns a request that records b and shows the new vote. For a
+// show of hands, it also opens the entry form.
 func openMotionVote(b meeting.RoundOpened) request.Request {
 	return ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID, EnterHands: true}}
 }
 
-// PutSubmission returns a request that puts next, a motion submitted for the
-// item it, to the vote. Before the first of several, it asks whether to vote on
-// them together.
-func PutSubmission(c *ui.Context, it *meeting.Item, next *meeting.Submission) request.Request {
-	one, all := putMoved(c, motionOf(meeting.Put(c.NewID(), next))), c.Meeting.Combinable(it)
-	begun := func(r *meeting.Round) bool { return r.Title == "" && r.Item == it.ID && r.State != meeting.Void }
-	if len(all) < 2 || slices.ContainsFunc(c.Meeting.Rounds, begun) {
-		return one
+// PutSubmission returns a request that puts next, a motion submitted for item,
+// to the vote. Before the first of several, it asks whether to vote on them
+// together.
+func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) request.Request {
+	putAlone := putMotionAskingMover(c, motionFromEvent(meeting.Put(c.NewID(), next)))
+	combinable := c.Meeting.Combinable(item)
+	isItemVote := func(r *meeting.Round) bool { return r.Title == "" && r.Item == item.ID && r.State != meeting.Void }
+	if len(combinable) < 2 || slices.ContainsFunc(c.Meeting.Rounds, isItemVote) {
+		return putAlone
 	}
 	options := []dialog.Option{
-		{Label: c.T(text.MotionsInTurn), Out: one},
+		{Label: c.T(text.MotionsInTurn), Out: putAlone},
 		{
-			Label: text.Capitalise(c.T(text.MotionsTogether, len(all))),
+			Label: text.Capitalise(c.T(text.MotionsTogether, len(combinable))),
 			Note:  c.T(text.MotionsTogetherHint),
-			Out:   openMotionVote(meeting.Put(c.NewID(), all...)),
+			Out:   openMotionVote(meeting.Put(c.NewID(), combinable...)),
 		},
 	}
-	if strings.Contains(name.Search(it.Name), "consent") {
+	if strings.Contains(name.Search(item.Name), "consent") { // a consent agenda is usually voted on as a whole
 		slices.Reverse(options)
 	}
-	return ui.OpenDialog{Dialog: dialog.NewPick(it.Name, options, nil)}
+	return ui.OpenDialog{Dialog: dialog.NewPick(item.Name, options, nil)}
 }
 
-// divide has the clauses of a motion voted on one by one, or takes one out of several that were put together. The next vote opens at once.
-func divide(c *ui.Context, r *meeting.Round) []ui.Action {
+// divideMotionActions returns the action that splits the motion r into a vote
+// on each clause, or takes one motion out of a joint vote. The next vote then
+// opens at once. It returns nil if r cannot be divided.
+func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if _, parts := r.Lines(); len(parts) == 0 || r.State != meeting.Open || r.Counted() {
 		return nil
 	}
-	b, called := meeting.MotionDivided{Round: r.ID}, text.MotionDivide
+	b, label := meeting.MotionDivided{Round: r.ID}, text.MotionDivide
 	by := ui.TextQuestion(text.DivideBy, "", "", func(b *meeting.MotionDivided) *string { return &b.By })
 	by.Field, by.Aside = people.PresentMemberField(c, by.Field), len(r.Together) > 0
-	asks := []ui.Question[meeting.MotionDivided]{by}
+	questions := []ui.Question[meeting.MotionDivided]{by}
 	if len(r.Together) > 0 {
-		b.Out, called = r.Together[0].ID, text.MotionTakeOut
+		b.Out, label = r.Together[0].ID, text.MotionTakeOut
 		words := func(s *meeting.Submission) string { return s.Question }
 		out := ui.ChoiceQuestion(text.Question, "", r.Together, r.Together[0], words,
 			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
-		asks = slices.Insert(asks, 0, out)
+		questions = slices.Insert(questions, 0, out)
 	}
-	next := func(c *ui.Context) request.Request {
-		done := c.Meeting.Round(r.ID)
-		left := slices.DeleteFunc(slices.Clone(done.Together), func(s *meeting.Submission) bool {
-			return s.ID == done.Division.Out
+	openNext := func(c *ui.Context) request.Request {
+		divided := c.Meeting.Round(r.ID)
+		remaining := slices.DeleteFunc(slices.Clone(divided.Together), func(s *meeting.Submission) bool {
+			return s.ID == divided.Division.Out
 		})
-		if len(left) == 0 {
-			left = append(left, &done.Division.Clauses[0])
+		if len(remaining) == 0 {
+			remaining = append(remaining, &divided.Division.Clauses[0])
 		}
-		return openMotionVote(meeting.Put(c.NewID(), left...))
+		return openMotionVote(meeting.Put(c.NewID(), remaining...))
 	}
-	return []ui.Action{ui.DialogAction([]string{"ctrl+d"}, called, c.CheckFunc(b), func() dialog.Dialog {
-		return c.NewForm(text.Capitalise(c.T(called)), ui.Fields(asks),
-			func(v []string) (meeting.Body, error) { return ui.ParseAnswers(asks, v, b) }, ui.WithContext(next))
+	return []ui.Action{ui.DialogAction([]string{"ctrl+d"}, label, c.CheckFunc(b), func() dialog.Dialog {
+		return c.NewForm(text.Capitalise(c.T(label)), ui.Fields(questions),
+			func(v []string) (meeting.Body, error) { return ui.ParseAnswers(questions, v, b) },
+			ui.WithContext(openNext))
 	})}
 }
 
-// SubmissionsPassage returns a passage that lists the motions submitted for the
-// item it that have not yet been put to the vote.
-func SubmissionsPassage(c *ui.Context, it *meeting.Item) widget.Passage {
+// SubmissionsPassage returns a passage that lists the motions submitted for
+// item that have not yet been put to the vote.
+func SubmissionsPassage(c *ui.Context, item *meeting.Item) widget.Passage {
 	p := widget.Passage{Title: c.T(text.MotionsWaiting)}
-	for _, s := range c.Meeting.Waiting(it) {
-		p.Lines = append(p.Lines, widget.Plain.Span(s.Question), widget.Faint.Span(movedBy(c, s.Motion)))
+	for _, s := range c.Meeting.Waiting(item) {
+		p.Lines = append(p.Lines, widget.Plain.Span(s.Question), widget.Faint.Span(formatMovers(c, s.Motion)))
 	}
 	return p
 }

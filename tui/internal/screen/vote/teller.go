@@ -23,48 +23,64 @@ type TellerScreen struct {
 }
 
 // Refresh selects the vote to count. It stays on the current vote until this
-// teller has finished it, then takes the first one that has work or is expected
-// to.
+// teller has finished it. It then selects the first vote with ballot papers to
+// enter, or else the first whose counting is unfinished.
 func (s *TellerScreen) Refresh(c *ui.Context) {
-	if r := s.Screen.open(c); r == nil || r.State != meeting.Open || !s.works(r) && (s.SecondCount || r.Second != nil) {
-		next := s.next(c.Meeting, s.works)
-		if s.Screen.round = ""; next == nil { // the one in hand may be waited for still
-			next = s.next(c.Meeting, func(r *meeting.Round) bool { return r.Second == nil || r.Recounting() })
+	if s.needsOtherCount(s.Screen.shownRound(c)) {
+		next := s.findOtherCount(c.Meeting, s.hasPapersToEnter)
+		s.Screen.roundID = "" // so that the search below can find the current vote too
+		if next == nil {
+			unfinished := func(r *meeting.Round) bool { return r.Second == nil || r.Recounting() }
+			next = s.findOtherCount(c.Meeting, unfinished)
 		}
 		if next != nil {
-			s.Screen.round = next.ID
+			s.Screen.roundID = next.ID
 		}
 	}
 	s.Screen.Refresh(c)
 }
 
-// next is the first open round of papers, but for the one in hand, of which something holds; nil where there is none.
-func (s *TellerScreen) next(m *meeting.Meeting, is func(*meeting.Round) bool) *meeting.Round {
+// needsOtherCount reports whether the teller should move on from the vote r,
+// which may be nil. A teller of the first count stays on a fully entered vote
+// until its second count begins.
+func (s *TellerScreen) needsOtherCount(r *meeting.Round) bool {
+	if r == nil || r.State != meeting.Open {
+		return true
+	}
+	return !s.hasPapersToEnter(r) && (s.SecondCount || r.Second != nil)
+}
+
+// findOtherCount returns the first open vote with issued ballot papers that
+// satisfies match and is not already shown, or nil if there is none.
+func (s *TellerScreen) findOtherCount(m *meeting.Meeting, match func(*meeting.Round) bool) *meeting.Round {
 	for _, r := range m.Piles() {
-		if r.Method == meeting.SecretPapers && r.Issued != nil && !s.Screen.shows(r) && is(r) {
+		if r.Method == meeting.SecretPapers && r.Issued != nil && !s.Screen.isShowing(r) && match(r) {
 			return r
 		}
 	}
 	return nil
 }
 
-// works reports whether a round has papers for this seat.
-func (s *TellerScreen) works(r *meeting.Round) bool {
+// hasPapersToEnter reports whether this teller can enter ballot papers of r. A
+// second count must wait until the first is complete, and is not possible for a
+// combined ballot paper.
+func (s *TellerScreen) hasPapersToEnter(r *meeting.Round) bool {
 	if s.SecondCount {
-		return r.Recounting() || r.Second == nil && r.Sheet == "" && len(r.Papers) >= *r.Issued
+		canBegin := r.Second == nil && r.Sheet == "" && len(r.Papers) >= *r.Issued
+		return r.Recounting() || canBegin
 	}
 	return r.Second == nil && len(r.Papers) < *r.Issued
 }
 
 // Actions returns the actions that enter ballot papers.
 func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
-	v, r := s.Screen, s.Screen.open(c)
+	v, r := s.Screen, s.Screen.shownRound(c)
 	switch {
 	case r == nil:
 		return nil
 	case s.SecondCount && r.Recounting():
 		return v.recountActions(c, r)
-	case s.SecondCount && s.works(r):
+	case s.SecondCount && s.hasPapersToEnter(r):
 		begin := meeting.RecountBegun{Round: r.ID, Teller: s.Teller}
 		return []ui.Action{ui.DialogAction([]string{"enter"}, text.RecountBegin, c.CheckFunc(begin),
 			func() dialog.Dialog {
@@ -78,23 +94,28 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 	case s.SecondCount, r.Recounting():
 		return nil
 	}
-	done, turned := allIn(r, v.inHand(c, r)), v.entry.again != nil
-	actions := slices.DeleteFunc(v.paperActions(c, r, ui.Action{Keys: []string{"esc"}}), func(a ui.Action) bool {
-		return slices.Contains(a.Keys, "ctrl+r") || done && slices.Contains(a.Keys, "enter") || !turned && slices.Contains(a.Keys, "esc")
-	})
-	if next := s.next(c.Meeting, s.works); done && next != nil {
-		on := ui.Action{
+	done := allPapersEntered(r, v.currentPaper(c, r))
+	// A teller cannot see the result, and Esc only leaves an earlier ballot paper.
+	unavailable := func(a ui.Action) bool {
+		showsResult := slices.Contains(a.Keys, "ctrl+r") || (done && slices.Contains(a.Keys, "enter"))
+		leavesCount := v.entry.earlier == nil && slices.Contains(a.Keys, "esc")
+		return showsResult || leavesCount
+	}
+	actions := slices.DeleteFunc(v.firstCountActions(c, r, ui.Action{Keys: []string{"esc"}}), unavailable)
+	if next := s.findOtherCount(c.Meeting, s.hasPapersToEnter); done && next != nil {
+		goToNext := ui.Action{
 			Keys: []string{"enter"},
 			Name: c.Literal(text.StationNext, next.Subject),
-			Do:   func() request.Request { v.round = next.ID; return nil },
+			Do:   func() request.Request { v.roundID = next.ID; return nil },
 		}
-		actions = append([]ui.Action{on}, actions...)
+		actions = append([]ui.Action{goToNext}, actions...)
 	}
 	return actions
 }
 
-// idle is what is waited for while no pile is for this seat.
-func (s *TellerScreen) idle(m *meeting.Meeting) lang.Text {
+// idleMessage returns the message that explains why this teller has no ballot
+// papers to enter.
+func (s *TellerScreen) idleMessage(m *meeting.Meeting) lang.Text {
 	for _, r := range m.Piles() {
 		switch {
 		case r.Method == meeting.SecretTotals:
@@ -112,25 +133,25 @@ func (s *TellerScreen) idle(m *meeting.Meeting) lang.Text {
 // Page returns the current ballot paper, or a message about what the teller is
 // waiting for.
 func (s *TellerScreen) Page(c *ui.Context) widget.Page {
-	r := s.Screen.open(c)
-	var waits lang.Text
+	r := s.Screen.shownRound(c)
+	var message lang.Text
 	switch {
 	case r == nil:
-		waits = s.idle(c.Meeting)
+		message = s.idleMessage(c.Meeting)
 	case s.SecondCount && r.Recounting(), !s.SecondCount && !r.Recounting():
 		return s.Screen.paperPage(c, r)
 	case s.SecondCount && r.Sheet != "":
-		waits = lang.Same(c.Explain(meeting.ErrSheetOnce))
+		message = lang.Same(c.Explain(meeting.ErrSheetOnce))
 	case s.SecondCount && len(r.Papers) >= *r.Issued:
-		waits = text.StationBegin.With(len(r.Papers))
+		message = text.StationBegin.With(len(r.Papers))
 	case s.SecondCount:
-		waits = text.StationFirst.With(len(r.Papers), *r.Issued)
+		message = text.StationFirst.With(len(r.Papers), *r.Issued)
 	default:
-		waits = text.StationSecond
+		message = text.StationSecond
 	}
 	var p widget.Page
 	if r != nil {
 		p.Intro = []widget.Passage{subjectPassage(c, r)}
 	}
-	return c.EmptyPage(p, waits)
+	return c.EmptyPage(p, message)
 }

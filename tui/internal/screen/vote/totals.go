@@ -15,17 +15,23 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// totalsForm asks for what the tellers hand over: how many papers there are, and for every candidate agree and disagree; the rest bore
-// no mark.
+// totalsForm returns the form for the tellers' totals of the secret vote r: the
+// numbers of ballot papers, and the votes for and against each candidate. The
+// remaining valid ballot papers count as having no mark for that candidate.
 func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	old := known(r)
+	old := visibleTotals(r)
 	if old.Names == nil {
 		old.Returned = *r.Issued
 	}
 	fields := []dialog.Field{
 		{Label: text.ReturnedLabel, Value: strconv.Itoa(old.Returned)},
 		{Label: text.InvalidLabel, Value: strconv.Itoa(old.Invalid)},
-		{Label: text.InvalidReasons, Aside: true, Value: reasonsText(old.Reasons), Hint: c.T(text.InvalidReasonsHint)},
+		{
+			Label: text.InvalidReasons,
+			Aside: true,
+			Value: formatInvalidReasons(old.Reasons),
+			Hint:  c.T(text.InvalidReasonsHint),
+		},
 		{
 			Label:   text.BlankPapers,
 			Value:   strconv.Itoa(old.Blank),
@@ -33,8 +39,8 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			Unasked: r.Rule.Strike,
 		},
 	}
-	heads := len(fields)
-	return c.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, append(fields, votes(c, r, old)...),
+	headerFields := len(fields)
+	return c.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, append(fields, candidateVoteFields(c, r, old)...),
 		func(val []string) (meeting.Body, error) {
 			t := tally.Totals{}
 			for _, asked := range []struct {
@@ -49,13 +55,13 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			}
 			t.Valid = t.Returned - t.Invalid
 			var err error
-			if t.Reasons, err = readReasons(val[2]); err != nil {
+			if t.Reasons, err = parseInvalidReasons(val[2]); err != nil {
 				return nil, err
 			}
-			for i, s := range val[heads:] {
-				votes, err := readVotes(s, t.Valid, r.Recusals(r.Candidates[i]))
+			for i, s := range val[headerFields:] {
+				votes, err := parseVotes(s, t.Valid, r.Recusals(r.Candidates[i]))
 				if err == nil && r.Rule.Strike {
-					votes, err = leftOrStruck(votes, len(votesTyped(s)))
+					votes, err = completeStrikeVotes(votes, len(splitVoteNumbers(s)))
 				}
 				if err != nil {
 					return nil, err
@@ -66,9 +72,12 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		})
 }
 
-// leftOrStruck are the votes on a name that each valid paper leaves or strikes out, of which so many numbers were typed.
-func leftOrStruck(v tally.Votes, typed int) (tally.Votes, error) {
-	if typed == 1 {
+// completeStrikeVotes completes v for a vote in which every valid ballot paper
+// either leaves a name or strikes it out. If only one number was typed, the
+// remaining ballot papers count against. It returns an error if any are left
+// unaccounted for.
+func completeStrikeVotes(v tally.Votes, numbersTyped int) (tally.Votes, error) {
+	if numbersTyped == 1 {
 		v.Disagree, v.None, v.Computed = v.None, 0, tally.Disagree
 	}
 	if v.None > 0 {
@@ -79,16 +88,18 @@ func leftOrStruck(v tally.Votes, typed int) (tally.Votes, error) {
 	return v, nil
 }
 
-// known are the totals of a round that may be seen; they have no names where there are none.
-func known(r *meeting.Round) tally.Totals {
+// visibleTotals returns the totals entered for r, or the zero value if there
+// are none or they must stay hidden.
+func visibleTotals(r *meeting.Round) tally.Totals {
 	if r.Totals == nil || roomview.TotalsHidden(r) {
 		return tally.Totals{}
 	}
 	return *r.Totals
 }
 
-// votes are the fields for the votes on every candidate.
-func votes(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
+// candidateVoteFields returns a form field for the votes of each candidate of
+// r, filled in from old.
+func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
 		fields[i] = dialog.Field{Label: lang.Same(cand.Name), Hint: c.T(text.VotesHint)}
@@ -99,23 +110,25 @@ func votes(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
 			fields[i].Label = text.VotesLabel
 		}
 		if old.Names != nil {
-			fields[i].Value = votesText(old.Names[i])
+			fields[i].Value = formatVotes(old.Names[i])
 		}
 	}
 	return fields
 }
 
-// reasonsText writes the reasons of invalid papers the way they are typed: "rách 2; gạch xóa 1".
-func reasonsText(reasons map[string]int) string {
+// formatInvalidReasons formats the number of invalid ballot papers for each
+// reason as the user types it, such as "torn 2; defaced 1".
+func formatInvalidReasons(reasons map[string]int) string {
 	var parts []string
-	for _, why := range slices.Sorted(maps.Keys(reasons)) {
-		parts = append(parts, why+" "+strconv.Itoa(reasons[why]))
+	for _, reason := range slices.Sorted(maps.Keys(reasons)) {
+		parts = append(parts, reason+" "+strconv.Itoa(reasons[reason]))
 	}
 	return strings.Join(parts, "; ")
 }
 
-// readReasons reads what reasonsText writes; nothing is no reasons.
-func readReasons(s string) (map[string]int, error) {
+// parseInvalidReasons parses the format of [formatInvalidReasons]. It returns
+// nil if s is blank.
+func parseInvalidReasons(s string) (map[string]int, error) {
 	if strings.TrimSpace(s) == "" {
 		return nil, nil
 	}
@@ -135,8 +148,8 @@ func readReasons(s string) (map[string]int, error) {
 	return out, nil
 }
 
-// votesText writes votes the way they are typed.
-func votesText(v tally.Votes) string {
+// formatVotes formats v as the user types it, such as "9 3 1" or "* 2 0".
+func formatVotes(v tally.Votes) string {
 	agree, disagree := strconv.Itoa(v.Agree), strconv.Itoa(v.Disagree)
 	switch {
 	case v.Uncounted > 0:
@@ -149,16 +162,19 @@ func votesText(v tally.Votes) string {
 	return agree + " " + disagree + " " + strconv.Itoa(v.None)
 }
 
-// votesTyped are the numbers of votes that somebody typed.
-func votesTyped(s string) []string {
+// splitVoteNumbers splits typed votes at spaces, hyphens, slashes, commas and
+// semicolons.
+func splitVoteNumbers(s string) []string {
 	return strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" -/,;", c) })
 }
 
-// readVotes reads "9", "9 3" or "9 3 1": agree, disagree, and neither. What is left out of the first two is none
-// of the former and the rest of the latter. A star in the place of agree or disagree is the majority that was not
-// counted: it is computed from the others, and labelled so.
-func readVotes(s string, valid, recused int) (tally.Votes, error) {
-	fields := votesTyped(s)
+// parseVotes parses "9", "9 3" or "9 3 1" as the votes for, the votes against
+// and the abstentions among valid votes. Omitted votes against are zero, and
+// omitted abstentions are the remainder. A "*" in place of the votes for or
+// against is an uncounted majority, which is computed from the other numbers
+// and marked as computed.
+func parseVotes(s string, valid, recused int) (tally.Votes, error) {
+	fields := splitVoteNumbers(s)
 	if len(fields) == 0 || len(fields) > 3 {
 		return tally.Votes{}, &meeting.Refusal{Why: text.ErrVotes, Details: []any{s}}
 	}

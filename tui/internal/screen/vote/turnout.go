@@ -33,46 +33,50 @@ func DescribeTurnoutChange(f widget.Frame, m *meeting.Meeting, b meeting.Body, a
 		b = meeting.UnitsMarked{Units: []meeting.ID{changed.Unit}}
 	}
 	if declared, ok := b.(meeting.InterestDeclared); ok {
-		return turnouts(f, m, meeting.UnitsMarked{Units: []meeting.ID{declared.Unit}}, true)
+		return describeTurnoutInOpenVotes(f, m, meeting.UnitsMarked{Units: []meeting.ID{declared.Unit}}, true)
 	}
 	marked, ok := b.(meeting.UnitsMarked)
 	if !ok {
 		return ""
 	}
-	var said []string
+	var parts []string
 	for _, id := range marked.Units {
 		if o := people.AbsentOfficer(m, m.Unit(id)); o != nil {
-			said = append(said, f.T(text.OfficerAway, o.Person.Name, text.Roles[o.Role], people.ReplaceOfficerKey))
+			parts = append(parts, f.T(text.OfficerAway, o.Person.Name, text.Roles[o.Role], people.ReplaceOfficerKey))
 		}
 	}
-	if votes := turnouts(f, m, marked, alreadyNamed); votes != "" {
-		said = append(said, votes)
+	if votes := describeTurnoutInOpenVotes(f, m, marked, alreadyNamed); votes != "" {
+		parts = append(parts, votes)
 	}
-	return strings.Join(said, " · ")
+	return strings.Join(parts, " · ")
 }
 
-// turnouts says what marking units has done to the votes that are open.
-func turnouts(f widget.Frame, m *meeting.Meeting, marked meeting.UnitsMarked, told bool) string {
+// describeTurnoutInOpenVotes describes the effect of the attendance change
+// marked on each open vote, or returns "" if there are none. Unless
+// alreadyNamed is true, it starts with who came or left.
+func describeTurnoutInOpenVotes(
+	f widget.Frame, m *meeting.Meeting, marked meeting.UnitsMarked, alreadyNamed bool,
+) string {
 	rounds := m.Piles()
 	if len(rounds) == 0 {
 		return ""
 	}
 	u := m.Unit(marked.Units[0])
-	var said []string
+	var parts []string
 	for _, r := range rounds {
-		words := turnout(f, m, r, u)
+		description := describeTurnout(f, m, r, u)
 		if len(rounds) > 1 {
-			words = r.Subject + ": " + words
+			description = r.Subject + ": " + description
 		}
-		said = append(said, words)
+		parts = append(parts, description)
 	}
-	words := strings.Join(said, "; ")
-	if told {
-		return words
+	description := strings.Join(parts, "; ")
+	if alreadyNamed {
+		return description
 	}
-	who := u.Name
+	members := u.Name
 	if n := len(marked.Units); n > 1 {
-		who = f.T(text.TurnoutUnits, n)
+		members = f.T(text.TurnoutUnits, n)
 	}
 	change := text.TurnoutAway
 	switch u.Status {
@@ -81,40 +85,46 @@ func turnouts(f widget.Frame, m *meeting.Meeting, marked meeting.UnitsMarked, to
 	case meeting.Left:
 		change = text.TurnoutLeft
 	}
-	return f.T(change, who) + ": " + words
+	return f.T(change, members) + ": " + description
 }
 
-// turnout says how many vote in a round now that a unit has come or gone, and how many are needed.
-func turnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *meeting.Unit) string {
-	here, votes := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID), slices.Contains(r.Electorate,
-		u.ID)
-	words := f.T(text.TurnoutVoting, r.Voters())
-	if n := needed(r); n > 0 {
-		words = f.T(text.TurnoutNeeded, n, r.Voters())
+// describeTurnout formats the number of voters in r and the votes needed, now
+// that u has arrived or left. It adds a note if u is present but cannot vote,
+// or is absent but still counts.
+func describeTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *meeting.Unit) string {
+	present := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID)
+	isVoter := slices.Contains(r.Electorate, u.ID)
+	summary := f.T(text.TurnoutVoting, r.Voters())
+	if n := votesNeeded(r); n > 0 {
+		summary = f.T(text.TurnoutNeeded, n, r.Voters())
 	}
 	switch {
-	case here && slices.Contains(m.Unserved(r), u):
-		return f.T(text.TurnoutUnserved, paperKey)
-	case here == votes:
-		return words
-	case votes: // it has a paper, has answered, or its hand was counted
-		return f.T(text.TurnoutStays) + "; " + words
+	case present && slices.Contains(m.Unserved(r), u):
+		return f.T(text.TurnoutUnserved, latePaperKey)
+	case present == isVoter:
+		return summary
+	case isVoter: // u already has a ballot paper, has answered or was counted
+		return f.T(text.TurnoutStays) + "; " + summary
 	case r.Method == meeting.RollCallVote:
-		return f.T(text.TurnoutUncalled) + "; " + words
+		return f.T(text.TurnoutUncalled) + "; " + summary
 	}
-	return f.T(text.TurnoutLate) + "; " + words
+	return f.T(text.TurnoutLate) + "; " + summary
 }
 
-// needed is how many must agree, where that is known before anything is counted; else 0.
-func needed(r *meeting.Round) int {
-	of := map[tally.Base]int{tally.Members: r.Members, tally.Present: r.Present, tally.Voters: r.Voters()}[r.Rule.Base]
-	if of == 0 || r.Recuse || r.Method == meeting.Consensus || r.Rule.Threshold.Num == 0 {
+// votesNeeded returns the number of votes in favour that r needs, or 0 if that
+// is not known before the count.
+func votesNeeded(r *meeting.Round) int {
+	bases := map[tally.Base]int{tally.Members: r.Members, tally.Present: r.Present, tally.Voters: r.Voters()}
+	base := bases[r.Rule.Base]
+	if base == 0 || r.Recuse || r.Method == meeting.Consensus || r.Rule.Threshold.Num == 0 {
 		return 0
 	}
-	return r.Rule.Needed(of)
+	return r.Rule.Needed(base)
 }
 
-const paperKey = "Ctrl+N"
+// latePaperKey is the key that hands a ballot paper to a late arrival, as it is
+// written in messages.
+const latePaperKey = "Ctrl+N"
 
 // LatePaperActions returns the action that hands a ballot paper to the first
 // member who arrived after those of rounds were issued, or nil if nobody did.
@@ -123,7 +133,7 @@ func LatePaperActions(c *ui.Context, rounds ...*meeting.Round) []ui.Action {
 		if late := c.Meeting.Unserved(r); len(late) > 0 {
 			name := c.Literal(text.PaperHand, late[0].Name)
 			return []ui.Action{
-				c.RecordAction([]string{strings.ToLower(paperKey)}, name,
+				c.RecordAction([]string{strings.ToLower(latePaperKey)}, name,
 					meeting.PaperHanded{Round: r.ID, Unit: late[0].ID}),
 			}
 		}
@@ -131,18 +141,21 @@ func LatePaperActions(c *ui.Context, rounds ...*meeting.Round) []ui.Action {
 	return nil
 }
 
-// offerPaper puts handPaper among the actions of a ballot: in sight until papers are counted.
-func offerPaper(c *ui.Context, r *meeting.Round, actions []ui.Action) []ui.Action {
-	const usual = 3 // keys that keep their places
+// withLatePaperAction inserts [LatePaperActions] into actions. Until counting
+// begins, they go near the front, so that the help line shows them.
+func withLatePaperAction(c *ui.Context, r *meeting.Round, actions []ui.Action) []ui.Action {
+	const leadingActions = 3 // these keep their usual positions
 	at := len(actions)
 	if !r.Counted() {
-		at = min(at, usual)
+		at = min(at, leadingActions)
 	}
 	return slices.Insert(actions, at, LatePaperActions(c, r)...)
 }
 
-// leftWords names the voters who had left by the attendance, where papers are missing; the program cannot know whose are.
-func leftWords(c *ui.Context, r *meeting.Round, returned int) string {
+// departedVotersNote returns a note that names the voters who have left, if
+// fewer ballot papers of r were returned than issued, and otherwise "". It is
+// only a hint: the program cannot know whose ballot papers are missing.
+func departedVotersNote(c *ui.Context, r *meeting.Round, returned int) string {
 	if r.Issued == nil || returned >= *r.Issued || len(r.Left) == 0 {
 		return ""
 	}
@@ -150,10 +163,10 @@ func leftWords(c *ui.Context, r *meeting.Round, returned int) string {
 	for i, id := range r.Left {
 		names[i] = c.Meeting.Unit(id).Name
 	}
-	const most = 3
-	said := strings.Join(names[:min(most, len(names))], ", ")
-	if more := len(names) - most; more > 0 {
-		said += " " + c.T(text.OtherUnits, more)
+	const maxNames = 3
+	list := strings.Join(names[:min(maxNames, len(names))], ", ")
+	if more := len(names) - maxNames; more > 0 {
+		list += " " + c.T(text.OtherUnits, more)
 	}
-	return c.T(text.LeftBefore, said)
+	return c.T(text.LeftBefore, list)
 }

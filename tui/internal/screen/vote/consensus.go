@@ -1,0 +1,40 @@
+package vote
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/countview"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// consensusActions returns the actions that record whether the room agrees to
+// r. Once that is recorded, Enter declares the result.
+func (v *Screen) consensusActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	yes := c.RecordAction([]string{"enter", "+"}, text.AskYes, meeting.ConsensusAsked{Round: r.ID, Agreed: true})
+	no := c.RecordAction([]string{"-"}, text.AskNo, meeting.ConsensusAsked{Round: r.ID, Agreed: false})
+	if r.Consensus == nil {
+		return []ui.Action{yes, no, v.voidAction(c, r)}
+	}
+	yes.Keys = []string{"+"}
+	return []ui.Action{v.declareAction(c, r), yes, no, v.showResultAction(r), v.voidAction(c, r)}
+}
+
+// consensusPage returns the page for a decision by consensus: the chair's
+// question and the room's answer.
+func consensusPage(c *ui.Context, r *meeting.Round) widget.Page {
+	question := widget.Passage{Title: c.T(text.ChairAsks), ReadAloud: roomview.ConsentQuestion(c.Frame, c.Meeting, r)}
+	answer := widget.NewPassage(widget.Plain.Span(c.T(text.AskWait)))
+	if r.Consensus != nil {
+		answer.Lines[0] = widget.Good.Span("✓ " + c.T(text.AskYes))
+		if !*r.Consensus {
+			answer.Lines[0] = widget.Bad.Span("✗ " + c.T(text.AskNo))
+		}
+		verdict, _ := r.Count() // cannot fail for a consensus
+		answer.Lines = append(answer.Lines, countview.OutcomeSentences(c.Frame, c.Meeting, r, verdict)...)
+	}
+	return widget.Page{
+		Intro: []widget.Passage{subjectPassage(c, r), question, answer}, Detail: []widget.Passage{rulePassage(c, r)},
+	}
+}

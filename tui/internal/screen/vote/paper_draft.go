@@ -1,0 +1,100 @@
+package vote
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/ui"
+)
+
+// firstCountDraftKey returns the key of the draft that autosaves the marks on
+// the current ballot paper in the first count of r.
+func firstCountDraftKey(r *meeting.Round) string { return "paper/" + string(r.ID) }
+
+// recountDraftKey returns the key of the draft that autosaves the marks on the
+// current ballot paper in the second count of r.
+func recountDraftKey(r *meeting.Round) string { return firstCountDraftKey(r) + "/second" }
+
+// currentDraftKey returns the draft key for the running count of r, whether
+// that is the first or the second.
+func currentDraftKey(r *meeting.Round) string {
+	if r.Recounting() {
+		return recountDraftKey(r)
+	}
+	return firstCountDraftKey(r)
+}
+
+// DraftKeys returns the keys of the drafts of partly marked ballot papers of r.
+func DraftKeys(r *meeting.Round) []string { return []string{firstCountDraftKey(r), recountDraftKey(r)} }
+
+// nextPaper returns the next ballot paper in the running count of r, with any
+// marks from its draft.
+func nextPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
+	p := meeting.Paper{Number: len(r.Papers) + 1, Marks: make(tally.Marks, len(r.Candidates))}
+	if r.Recounting() {
+		p.Number = len(r.Second.Papers) + 1
+	}
+	draft := strings.Fields(c.Draft(currentDraftKey(r)))
+	if len(draft) < 2 {
+		return p
+	}
+	// Ignore the draft of a ballot paper that has been recorded. Older versions
+	// stamped a draft with the number of its ballot paper.
+	if stamp := draft[0]; isDraftStampCurrent(c, r, stamp) || stamp == strconv.Itoa(p.Number) {
+		var marks tally.Marks
+		if marks.UnmarshalText([]byte(draft[1])) == nil && len(marks) == len(r.Candidates) {
+			p.Marks = marks
+		}
+	}
+	return p
+}
+
+// saveMarks returns a request that autosaves the marks of p as a draft. Changes
+// to an earlier ballot paper are only held in memory until the correction is
+// recorded, so for those it returns nil.
+func (v *Screen) saveMarks(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
+	if v.entry.earlier != nil {
+		v.entry.earlier = &p
+		return nil
+	}
+	marks, _ := p.Marks.MarshalText() // cannot fail: every mark is valid
+	return ui.SaveDraft{Key: currentDraftKey(r), Value: draftStamp(c, r) + " " + string(marks)}
+}
+
+// draftStamp returns the stamp, "author@sequence", that ties a draft to the
+// current ballot paper. It names this device or machine and the last event in
+// which it entered a ballot paper of r. The number of the ballot paper would
+// not do, because it changes when other tellers enter theirs.
+func draftStamp(c *ui.Context, r *meeting.Round) string {
+	author := cmp.Or(c.Station, "/"+c.Machine)
+	return author + "@" + lastPaperEventBy(c, r, author)
+}
+
+// isDraftStampCurrent reports whether a draft with the given [draftStamp] is of
+// a ballot paper that has not been recorded yet. The stamp may be another
+// machine's, so that this one can continue its work.
+func isDraftStampCurrent(c *ui.Context, r *meeting.Round, stamp string) bool {
+	author, last, found := strings.Cut(stamp, "@")
+	return found && lastPaperEventBy(c, r, author) == last
+}
+
+// lastPaperEventBy returns the sequence number of the last event in which
+// author entered a ballot paper of r, or "" if there is none. Corrections do
+// not count. author is a device, or "/" followed by the name of a machine.
+func lastPaperEventBy(c *ui.Context, r *meeting.Round, author string) string {
+	round := c.Meeting.Round(r.ID)
+	for _, s := range slices.Backward(c.Meeting.InForce()) {
+		_, machine := s.Event.EnteredBy()
+		_, isCorrection := s.Body.(meeting.PaperMended)
+		byAuthor := s.Event.Seat == author || "/"+machine == author
+		if !isCorrection && byAuthor && RoundOfPaperEvent(c, s.Body) == round {
+			return strconv.FormatUint(s.Event.Seq, 10)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,217 @@
+package vote
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/countview"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// paperPage returns the page for entering ballot papers. Each candidate has a
+// row, with their mark on the current ballot paper on the left and their
+// running total on the right.
+func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
+	p := v.currentPaper(c, r)
+	verdict, err := r.Count()
+	entry := &countview.PaperEntry{Marks: p.Marks, Cursor: v.entry.Index, Typing: v.entry.typedNumber > 0}
+	if !isUnmarked(p) {
+		entry.Marks = r.Whole(p).Marks
+	}
+	if remoteTellerName(c, r) != "" {
+		entry = nil
+	}
+	rule := rulePassageForRow(c, r, v.entry.Index)
+	rule.WideOnly = true
+	// A motion has already been read out, so the ballot paper gets the space.
+	const maxHeadingLines = 2
+	heading := widget.FirstLines(roomview.VoteHeading(c.Frame, r), min(c.W, 75)-2, maxHeadingLines)
+	subject := widget.NewPassage(widget.Strong.Span(strings.Join(heading, "\n")))
+	return widget.Page{
+		Intro:        []widget.Passage{subject},
+		Detail:       []widget.Passage{rule},
+		MinListWidth: 75,
+		BodyHeight:   c.H - 1,
+		DrawBody: func(f widget.Frame) []string {
+			top := v.paperPageHeader(c, f, r, p, verdict)
+			rest := f.WithSize(f.W-1, f.H-len(top))
+			switch {
+			case err != nil:
+				return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
+			case !roomview.TotalsHidden(r):
+				return append(top, countview.DrawTally(rest, r, verdict, entry, c.Animation)...)
+			case entry != nil:
+				return append(top, drawPaperWithoutTally(rest, r, entry)...)
+			}
+			return top
+		},
+	}
+}
+
+// paperPageHeader draws the lines above the candidates: the number of the
+// current ballot paper p, whether it is valid, and the progress of the count.
+func (v *Screen) paperPageHeader(
+	c *ui.Context, f widget.Frame, r *meeting.Round, p meeting.Paper, verdict tally.Verdict,
+) []string {
+	entered := verdict.Returned
+	if r.Recounting() {
+		entered = len(r.Second.Papers)
+	}
+	progress := widget.BigDigits(strconv.Itoa(entered)+"/"+strconv.Itoa(*r.Issued), 1)
+	heading := v.paperHeading(c, r, p)
+	left := []string{c.Theme.Strong.Render(heading), paperValidityLine(c, r, p), countStatusLine(c, r, verdict)}
+	switch {
+	case remoteTellerName(c, r) != "":
+		// There may be several tellers with long names, so allow two lines.
+		left[1] = ""
+		for i, line := range widget.FirstLines(heading, f.W-widget.Width(progress[0])-4, 2) {
+			left[i] = c.Theme.Strong.Render(line)
+		}
+	case allPapersEntered(r, p) || allPapersRecounted(r, p):
+		left[1] = ""
+	case isUnmarked(p) && r.Rule.Strike:
+		// Repeat this hint on every ballot paper: typing the names that were
+		// not struck out would reverse the vote.
+		left[1] = c.Theme.Warn.Render(c.T(text.StrikeHow))
+	case isUnmarked(p) && p.Number == 1 && entered == 0:
+		left[1] = c.Theme.Warn.Render(c.T(text.PaperHow))
+	}
+	var lines []string
+	for i, digits := range progress {
+		lines = append(lines, widget.JoinLeftRight("  "+left[i], c.Theme.Strong.Render(digits)+" ", f.W))
+	}
+	if len(r.Candidates) > f.H-len(lines)-1 { // drop the divider to fit more candidates
+		return lines
+	}
+	return append(lines, widget.Divider(f, ""))
+}
+
+// paperHeading returns the line that identifies the current ballot paper p, or
+// says that the count is complete or is running on another device.
+func (v *Screen) paperHeading(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+	teller := remoteTellerName(c, r)
+	switch {
+	case allPapersRecounted(r, p) && c.Station != "":
+		return c.Theme.Warn.Render(c.T(text.StationAgain, len(r.Second.Papers)))
+	case allPapersRecounted(r, p) && teller == "":
+		return c.Theme.Warn.Render(c.T(text.RecountAll, len(r.Second.Papers)))
+	case r.Recounting() && teller != "":
+		return c.T(text.PaperElsewhere, teller)
+	case r.Recounting():
+		return c.Theme.Warn.Render(c.T(text.RecountPaper, p.Number, r.Second.Teller))
+	case v.entry.earlier != nil:
+		return c.Theme.Warn.Render(c.T(text.PaperAgain, p.Number))
+	case teller != "":
+		return c.T(text.PaperElsewhere, teller)
+	case allPapersEntered(r, p) && c.Station != "":
+		return c.T(text.StationAll, *r.Issued)
+	case allPapersEntered(r, p):
+		return c.T(text.PaperAll, *r.Issued)
+	}
+	return c.T(text.PaperNext, p.Number)
+}
+
+// countStatusLine returns a styled line with the numbers of issued, returned,
+// valid and invalid ballot papers of r. If the figures do not balance or must
+// stay hidden, the line says so instead.
+func countStatusLine(c *ui.Context, r *meeting.Round, verdict tally.Verdict) string {
+	switch {
+	case !verdict.Balanced:
+		return c.Theme.Bad.Render("! " + text.FormatImbalances(c.Lang, verdict.Problems))
+	case roomview.TotalsHidden(r):
+		return c.Theme.Text.Render(c.T(text.SealedNote))
+	}
+	return c.Theme.Text.Render(c.T(text.PileLine, *r.Issued, verdict.Returned, verdict.Valid, verdict.Invalid))
+}
+
+// paperValidityLine returns a styled line that says whether p would be valid as
+// marked, with its number of votes or the reason why it is invalid.
+func paperValidityLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+	p = r.Whole(p)
+	marked := 0
+	for _, m := range p.Marks {
+		if m == tally.Agree {
+			marked++
+		}
+	}
+	if reason := r.Invalid(p); reason != "" {
+		return c.Theme.Bad.Render("✗ " + c.T(text.PaperInvalid, text.InvalidPaperReason(c.Lang, reason)))
+	}
+	if spoiled := describeInvalidPart(c, r, p); spoiled != "" {
+		return c.Theme.Bad.Render("✗ " + spoiled)
+	}
+	valid := c.T(text.PaperValid, marked)
+	switch {
+	case r.Rule.Strike:
+		valid = c.T(text.StrikeValid, len(p.Marks)-marked, marked)
+	case r.Rule.Marks > 0:
+		valid = c.T(text.PaperValidOf, marked, r.Rule.Marks)
+	}
+	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(valid)
+}
+
+// drawPaperWithoutTally draws the candidates of r with their marks on the
+// current ballot paper, for a count whose running totals are hidden.
+func drawPaperWithoutTally(f widget.Frame, r *meeting.Round, entry *countview.PaperEntry) []string {
+	var names, lines []string
+	for _, cand := range r.Candidates {
+		names = append(names, cand.Name)
+	}
+	for i, name := range widget.TruncateDistinct(names, f.W-countview.RowPrefixWidth) {
+		head, style := entry.RowPrefix(f, i, f.Theme.Text)
+		lines = append(lines, head+style.Render(widget.Fit(name, f.W-countview.RowPrefixWidth)))
+	}
+	from := max(0, min(entry.Cursor-f.H/2, len(lines)-f.H))
+	return lines[from:min(len(lines), from+f.H)]
+}
+
+// PaperStatus describes the progress of the count for a secretary whose screen
+// is covered by the room view. It gives the number of the current ballot paper
+// and whether it has marks, but not the marks themselves. If it has none and
+// totals may be shown, it summarises the previous ballot paper. It returns ""
+// if no ballot paper is being entered.
+func (v *Screen) PaperStatus(c *ui.Context) string {
+	if !v.IsMarkingPaper(c) {
+		return ""
+	}
+	r := v.shownRound(c)
+	p := v.currentPaper(c, r)
+	if r.Sealed && c.CountVisibility == roomview.NothingUntilDeclared { // even the number of ballot papers is secret
+		return c.T(text.RoomWriting)
+	}
+	if !isUnmarked(p) {
+		return c.T(text.RoomPaper, p.Number) + " ✎"
+	}
+	pastLast := r.Issued != nil && p.Number > *r.Issued
+	switch n := len(r.Papers); {
+	case r.Second != nil && r.Second.Ended: // both counts are complete
+		return ""
+	case n > 0 && p.Number == n+1 && !roomview.TotalsHidden(r):
+		return recordedPaperSummary(c, r, r.Papers[n-1])
+	case pastLast:
+		return ""
+	}
+	return c.T(text.RoomPaper, p.Number)
+}
+
+// recordedPaperSummary returns a line with the number of the ballot paper p,
+// how many names the voter marked or struck out, and a sign for whether it is
+// valid.
+func recordedPaperSummary(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+	marked := 0
+	for _, m := range p.Marks {
+		if m != tally.None && (m != tally.Agree || !r.Rule.Strike) {
+			marked++
+		}
+	}
+	sign := "✓"
+	if r.Invalid(p) != "" {
+		sign = "✗"
+	}
+	return c.T(text.RoomPaperMarked, p.Number, marked) + " " + sign
+}

@@ -1,0 +1,141 @@
+package vote
+
+import (
+	"reflect"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// isUnmarked reports whether p has no marks and has not been declared invalid.
+func isUnmarked(p meeting.Paper) bool {
+	return p.Spoiled == "" && !slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None })
+}
+
+// submitPaperAction returns the action for Enter on the ballot paper p. It
+// records p in the running count or, if p is an earlier ballot paper, records a
+// correction.
+func (v *Screen) submitPaperAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
+	marks := r.Whole(p).Marks
+	record := ui.Record{
+		Body:     meeting.PaperSealed{Round: r.ID, Marks: marks, Spoiled: p.Spoiled},
+		DraftKey: currentDraftKey(r),
+	}
+	switch {
+	case r.Recounting():
+		record.Body = meeting.PaperRecounted{Round: r.ID, Marks: marks, Spoiled: p.Spoiled}
+		record.Station = meeting.TellerSeat
+	case v.entry.earlier != nil:
+		return v.correctPaperAction(c, r, p)
+	}
+	return v.recordPaperAction(c, r, record, p)
+}
+
+// recordPaperAction returns the action that submits record, the request for the
+// new ballot paper p. It asks first if p is unmarked or exceeds the number
+// issued, so that an accidental second Enter cannot add a vote. When the first
+// count is complete, the action shows the result instead.
+func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Record, p meeting.Paper) ui.Action {
+	issued := *r.Issued
+	a := ui.Action{
+		Keys: []string{"enter"}, Name: text.PaperSeal, DisabledReason: c.CheckFunc(record.Body), RecordsAtOnce: true,
+	}
+	_, firstCount := record.Body.(meeting.PaperSealed)
+	if firstCount && isUnmarked(p) && p.Number > issued {
+		return ui.Action{
+			Keys: []string{"enter"},
+			Name: text.ResultShow,
+			Do:   func() request.Request { v.showingResult = true; return nil },
+		}
+	}
+	a.Do = func() request.Request {
+		question := func(lines ...string) *dialog.Confirm {
+			return dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", lines, c.T(text.PaperSeal), record)
+		}
+		switch {
+		case isUnmarked(p):
+			// Enter may have been pressed twice, so let the next mark dismiss the
+			// question and apply to this ballot paper.
+			return ui.BuildDialog(func() dialog.Dialog {
+				return question(unmarkedPaperQuestion(c, r, p)...).Passing()
+			})
+		case p.Number > issued && !v.entry.extraConfirmed:
+			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskExtra, issued, p.Number)) })
+		}
+		guarded := record
+		// If other tellers record theirs first, this one may be one too many.
+		guarded.Rebuild = func(m *meeting.Meeting) (meeting.Body, error) {
+			if r := m.Round(r.ID); r != nil && !r.Recounting() && r.Issued != nil && len(r.Papers) >= *r.Issued {
+				return nil, &meeting.Refusal{Why: text.ErrExtraPaper, Details: []any{*r.Issued, len(r.Papers) + 1}}
+			}
+			return record.Body, nil
+		}
+		return guarded
+	}
+	return a
+}
+
+// unmarkedPaperQuestion returns the lines that ask whether p really has no
+// marks. If voters strike out names, it adds whether p is valid, because too
+// many names may remain.
+func unmarkedPaperQuestion(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
+	if !r.Rule.Strike {
+		return []string{c.T(text.AskBlank, p.Number)}
+	}
+	return []string{c.T(text.StrikeAsk, p.Number), paperValidityLine(c, r, p)}
+}
+
+// correctPaperAction returns the action that asks for a reason, records p as
+// the correction of an earlier ballot paper, and resumes the count.
+func (v *Screen) correctPaperAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
+	body := meeting.PaperMended{Round: r.ID, Paper: p.Number, Marks: r.Whole(p).Marks, Spoiled: p.Spoiled}
+	probe := body
+	probe.Reason = "?" // the form asks for the real reason
+	name := lang.Same("%s %d").With(text.PaperCorrect, body.Paper)
+	return ui.DialogAction([]string{"enter"}, name, c.CheckFunc(probe), func() dialog.Dialog {
+		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Hint: c.T(text.PaperCorrectHint)}},
+			func(val []string) (meeting.Body, error) {
+				body.Reason = val[0]
+				if !ui.LooksLikeReason(body.Reason) {
+					return nil, &meeting.Refusal{Why: meeting.ErrReason}
+				}
+				return body, nil
+			}, ui.GoTo{Screen: ui.VoteScreen, Round: r.ID})
+	})
+}
+
+// leaveEarlierPaper discards any changes to an earlier ballot paper and returns
+// to the next one in the count. Its request is always nil.
+func (v *Screen) leaveEarlierPaper() request.Request {
+	v.entry = paperEntry{}
+	return nil
+}
+
+// CheckNoPartialPaper returns an error if a ballot paper of r has marks that
+// are not yet recorded. A result must not be declared until they are.
+func (v *Screen) CheckNoPartialPaper(c *ui.Context, r *meeting.Round) error {
+	if r.Method != meeting.SecretPapers || r.State != meeting.Open {
+		return nil
+	}
+	r = c.Meeting.Pile(r)
+	p := nextPaper(c, r)
+	if v.hasUnsavedCorrection(r) {
+		p = *v.entry.earlier
+	} else if isUnmarked(p) {
+		return nil
+	}
+	return &meeting.Refusal{Why: text.ErrHalfMarked, Details: []any{p.Number}}
+}
+
+// hasUnsavedCorrection reports whether the user has gone back to an earlier
+// ballot paper of r and changed it.
+func (v *Screen) hasUnsavedCorrection(r *meeting.Round) bool {
+	earlier := v.entry.earlier
+	return v.isShowing(r) && earlier != nil && !reflect.DeepEqual(r.Whole(*earlier), r.Whole(v.entry.original))
+}

@@ -13,13 +13,16 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-func (d describer) task(x meeting.NewDirective) string {
-	return ui.JoinParts(d.labelled(text.DirectiveBy, x.By), d.labelled(text.DirectiveOwner, x.Owner),
-		d.labelled(text.DirectiveDue, text.FormatISODate(d.Locale, x.Due)))
+// formatDirective formats who assigned the action x, who is responsible for it
+// and when it is due.
+func (d describer) formatDirective(x meeting.NewDirective) string {
+	return ui.JoinParts(d.formatLabelled(text.DirectiveBy, x.By), d.formatLabelled(text.DirectiveOwner, x.Owner),
+		d.formatLabelled(text.DirectiveDue, text.FormatISODate(d.Locale, x.Due)))
 }
 
-// note is what was written, for the secretary's eyes.
-func (d describer) note(note string) string {
+// formatNote returns note on one line, or "" if others than the secretary may
+// read the description. An empty note is described as cleared.
+func (d describer) formatNote(note string) string {
 	switch {
 	case note == "":
 		return d.T(text.DetailCleared)
@@ -29,183 +32,209 @@ func (d describer) note(note string) string {
 	return strings.ReplaceAll(note, "\n", " ")
 }
 
-// place says before what something was put.
-func (d describer) place(before string) string {
+// formatPosition describes a position in a list: before the entry with the
+// given name, or last if before is empty.
+func (d describer) formatPosition(before string) string {
 	if before == "" {
 		return d.T(text.DetailLast)
 	}
 	return d.T(text.DetailBefore, before)
 }
 
-func (d describer) limit(seconds int) string {
+// formatTimeLimit formats a speaker's time limit in minutes, rounded up. It
+// returns "" if there is no limit.
+func (d describer) formatTimeLimit(seconds int) string {
 	if seconds == 0 {
 		return ""
 	}
 	return d.T(text.Minutes, (seconds+59)/60)
 }
 
-// marks says what was read on a paper.
-func (d describer) marks(was *meeting.Meeting, id meeting.ID, marks tally.Marks, spoiled string) string {
-	r := was.Pile(was.Round(id))
-	if r == nil || d.secret(id) || len(marks) != len(r.Candidates) {
+// formatMarks describes the marks on a ballot paper of the vote id. It returns
+// "" if they must stay hidden or do not match the vote's candidates.
+func (d describer) formatMarks(before *meeting.Meeting, id meeting.ID, marks tally.Marks, spoiled string) string {
+	r := before.Pile(before.Round(id))
+	if r == nil || d.hidesVotes(id) || len(marks) != len(r.Candidates) {
 		return ""
 	}
 	return vote.DescribePaper(&ui.Context{Frame: d.Frame}, r, &meeting.Paper{Marks: marks, Spoiled: spoiled})
 }
 
-func (d describer) totals(was *meeting.Meeting, b meeting.TotalsEntered) string {
-	r := was.Round(b.Round)
-	if r == nil || d.secret(b.Round) || len(b.Totals.Names) != len(r.Candidates) {
+// formatTotals formats the votes that b entered for each candidate. It returns
+// "" if they must stay hidden or do not match the vote's candidates.
+func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered) string {
+	r := before.Round(b.Round)
+	if r == nil || d.hidesVotes(b.Round) || len(b.Totals.Names) != len(r.Candidates) {
 		return ""
 	}
-	var said []string
+	var parts []string
 	for i, v := range b.Totals.Names {
 		line := d.T(text.DetailVotes, r.Candidates[i].Name, v.Agree, v.Disagree, v.None)
 		if v.Uncounted > 0 {
 			line = d.T(text.DetailAgree, r.Candidates[i].Name, v.Agree, v.Uncounted)
 		}
-		if r.Title == "" { // the motion has been named
+		if r.Title == "" { // the summary already names the motion
 			line = strings.TrimPrefix(line, r.Candidates[i].Name+": ")
 		}
-		said = append(said, line)
+		parts = append(parts, line)
 	}
-	return strings.Join(said, "; ")
+	return strings.Join(parts, "; ")
 }
 
-func candidate(m *meeting.Meeting, round, id meeting.ID) string {
-	return first(ui.OrZero(m.Round(round)).Candidates, func(c meeting.Candidate) bool { return c.ID == id }).Name
+// candidateName returns the name of the candidate id in the vote round, or ""
+// if there is none.
+func candidateName(m *meeting.Meeting, round, id meeting.ID) string {
+	return findOrZero(ui.OrZero(m.Round(round)).Candidates, func(c meeting.Candidate) bool { return c.ID == id }).Name
 }
 
-// opened tells of a round on whom it was opened and by which rule, of a motion also who moved it.
-func (d describer) opened(b meeting.RoundOpened, was func() *meeting.Meeting) account {
-	about := d.opening(b.Question, b.Title, b.ID)
+// roundOpenedDetails returns the details of the opening of a vote: its subject,
+// candidates, rule and voters, and the mover and seconder of a motion.
+func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meeting.Meeting) eventDetails {
+	subject := d.openedRoundName(b.Question, b.Title, b.ID)
 	for _, part := range b.With {
-		about += "; " + d.opening("", part.Title, part.ID)
+		subject += "; " + d.openedRoundName("", part.Title, part.ID)
 	}
-	return account{about: about, says: func() string {
-		b, names := b.InFull(was()), ""
+	return eventDetails{subject: subject, extra: func() string {
+		b, names := b.InFull(before()), ""
 		if b.Title != "" {
-			names = d.candidates(b.Candidates)
+			names = d.formatCandidateNames(b.Candidates)
 		}
-		q := was().Quorum()
+		q := before().Quorum()
 		voters := &meeting.Round{Members: q.Members, Present: q.Present, Written: b.Written, Method: b.Rule.Method}
 		rule := text.FormatRule(d, *b.Rule)
 		for _, part := range b.With {
-			part = part.InFull(was())
-			rule = ui.JoinParts(rule, d.candidates(part.Candidates), text.FormatRule(d, *part.Rule))
+			part = part.InFull(before())
+			rule = ui.JoinParts(rule, d.formatCandidateNames(part.Candidates), text.FormatRule(d, *part.Rule))
 		}
-		return ui.JoinParts(d.labelled(text.AmendedText, b.Reads), d.labelled(text.MovedBy, b.Mover),
-			d.labelled(text.SecondedBy, b.Seconder),
-			names, rule, countview.VotersLine(d.Frame, voters), d.labelled(text.Reason, b.Reason))
+		return ui.JoinParts(
+			d.formatLabelled(text.AmendedText, b.Reads),
+			d.formatLabelled(text.MovedBy, b.Mover),
+			d.formatLabelled(text.SecondedBy, b.Seconder),
+			names, rule, countview.VotersLine(d.Frame, voters),
+			d.formatLabelled(text.Reason, b.Reason),
+		)
 	}}
 }
 
-// announced is who leads the cluster besides its head, in which year, and by which decision.
-func (d describer) announced(was *meeting.Meeting, h meeting.Heads) string {
-	return ui.JoinParts(strconv.Itoa(h.Year), d.deputies(was, h.Deputies), d.labelled(text.LetterNumber, h.Number),
-		d.labelled(text.LetterDate, text.FormatISODate(d.Locale, h.Date)), d.labelled(text.LetterSigner, h.Signer))
+// formatAnnouncedHeads formats the year and the deputies in h, and the number,
+// date and signer of the decision that appoints them.
+func (d describer) formatAnnouncedHeads(before *meeting.Meeting, h meeting.Heads) string {
+	return ui.JoinParts(strconv.Itoa(h.Year), d.formatDeputies(before, h.Deputies),
+		d.formatLabelled(text.LetterNumber, h.Number),
+		d.formatLabelled(text.LetterDate, text.FormatISODate(d.Locale, h.Date)),
+		d.formatLabelled(text.LetterSigner, h.Signer))
 }
 
-// deputies names them, by the cluster's own term.
-func (d describer) deputies(was *meeting.Meeting, people []meeting.Person) string {
+// formatDeputies lists people under the organisation's own term for a deputy
+// head. It returns "" if there are none.
+func (d describer) formatDeputies(before *meeting.Meeting, people []meeting.Person) string {
 	if len(people) == 0 {
 		return ""
 	}
-	return d.T(text.About, was.Info.Deputy, ui.JoinNames(people, meeting.Person.String))
+	return d.T(text.About, before.Info.Deputy, ui.JoinNames(people, meeting.Person.String))
 }
 
-// statuses says what those units were before that were anything.
-func (d describer) statuses(was *meeting.Meeting, b meeting.UnitsMarked) string {
-	var said []string
+// formatAttendanceChanges formats the old and new attendance of each member in
+// b. It omits members who had not been marked before.
+func (d describer) formatAttendanceChanges(before *meeting.Meeting, b meeting.UnitsMarked) string {
+	var parts []string
 	for _, id := range b.Units {
-		u := was.Unit(id)
+		u := before.Unit(id)
 		if u == nil || u.Status == meeting.Unmarked {
 			continue
 		}
-		turned := d.turned(d.T(text.Statuses[u.Status]), d.T(text.Statuses[b.Status]))
+		change := d.formatOldAndNew(d.T(text.Statuses[u.Status]), d.T(text.Statuses[b.Status]))
 		if len(b.Units) > 1 {
-			turned = d.T(text.About, u.Name, turned)
+			change = d.T(text.About, u.Name, change)
 		}
-		said = append(said, turned)
+		parts = append(parts, change)
 	}
-	return strings.Join(said, ", ")
+	return strings.Join(parts, ", ")
 }
 
-// roster says which units of a list are new, and what of the others was set right.
-func (d describer) roster(was *meeting.Meeting, b meeting.RosterTaken) string {
-	var fresh, mended []string
+// formatRosterChanges lists the members that the import b added, and its
+// corrections to existing members.
+func (d describer) formatRosterChanges(before *meeting.Meeting, b meeting.RosterTaken) string {
+	var added, corrected []string
 	for _, n := range b.Units {
-		u := was.Unit(n.ID)
+		u := before.Unit(n.ID)
 		if u == nil {
-			fresh = append(fresh, n.Name)
+			added = append(added, n.Name)
 			continue
 		}
-		c := ui.JoinParts(
-			d.changed(text.UnitNameLabel, u.Name, n.Name),
-			d.changed(text.ColAttendee, u.Representative.String(), n.Representative.String()),
-			d.phone(u.Phone, n.Phone), d.changed(text.Formerly, u.Formerly, n.Formerly),
+		changes := ui.JoinParts(
+			d.formatFieldChange(text.UnitNameLabel, u.Name, n.Name),
+			d.formatFieldChange(text.ColAttendee, u.Representative.String(), n.Representative.String()),
+			d.formatPhoneChange(u.Phone, n.Phone), d.formatFieldChange(text.Formerly, u.Formerly, n.Formerly),
 		)
-		if c != "" {
-			mended = append(mended, d.T(text.DetailOf, u.Name, c))
+		if changes != "" {
+			corrected = append(corrected, d.T(text.DetailOf, u.Name, changes))
 		}
 	}
-	return ui.JoinParts(d.labelled(text.DetailNew, strings.Join(fresh, ", ")), strings.Join(mended, ", "))
+	return ui.JoinParts(d.formatLabelled(text.DetailNew, strings.Join(added, ", ")), strings.Join(corrected, ", "))
 }
 
-// phone is nothing that the hall sees.
-func (d describer) phone(was, is string) string {
-	if !d.private || is == "" {
+// formatPhoneChange formats a change of phone number. It returns "" if there is
+// no new number, or if others than the secretary may read the description.
+func (d describer) formatPhoneChange(from, to string) string {
+	if !d.private || to == "" {
 		return ""
 	}
-	return d.changed(text.Phone, was, is)
+	return d.formatFieldChange(text.Phone, from, to)
 }
 
-func (d describer) criterion(x meeting.Criterion) string {
+// formatCriterion formats the name, type and maximum points of a scoring
+// criterion.
+func (d describer) formatCriterion(x meeting.Criterion) string {
 	return d.T(text.DetailOf, x.Name, ui.JoinParts(d.T(text.CriterionKinds[x.Kind]), text.FormatPoints(d.Lang, x.Max)))
 }
 
-// score says what was entered, and what stood there.
-func (d describer) score(was *meeting.Meeting, s meeting.Score) string {
-	var old, now string
-	if p, ok := was.Score(s.Unit, s.Criterion, s.Stage); ok {
+// formatScoreChange formats the score s with its member, criterion and stage,
+// and with the score that it replaced, if any.
+func (d describer) formatScoreChange(before *meeting.Meeting, s meeting.Score) string {
+	var old, entered string
+	if p, ok := before.Score(s.Unit, s.Criterion, s.Stage); ok {
 		old = text.FormatPoints(d.Lang, p)
 	}
 	if s.Points != nil {
-		now = text.FormatPoints(d.Lang, *s.Points)
+		entered = text.FormatPoints(d.Lang, *s.Points)
 	}
-	if old != "" || now == "" {
-		now = d.turned(old, now)
+	if old != "" || entered == "" {
+		entered = d.formatOldAndNew(old, entered)
 	}
-	return d.T(text.DetailScore, ui.OrZero(was.Unit(s.Unit)).Name, ui.OrZero(was.Criterion(s.Criterion)).Name,
-		d.T(text.Stages[s.Stage]), now)
+	return d.T(text.DetailScore, ui.OrZero(before.Unit(s.Unit)).Name, ui.OrZero(before.Criterion(s.Criterion)).Name,
+		d.T(text.Stages[s.Stage]), entered)
 }
 
-// phrases says which sentences of the papers were worded anew.
-func (d describer) phrases(was *meeting.Meeting, b meeting.PhrasesSet) string {
-	var said []string
-	for _, c := range meeting.PhraseChanges(was.Phrases, b.Phrases) {
-		said = append(said,
+// formatPhraseChanges formats the old and new wording of each document phrase
+// that b changed.
+func (d describer) formatPhraseChanges(before *meeting.Meeting, b meeting.PhrasesSet) string {
+	var parts []string
+	for _, c := range meeting.PhraseChanges(before.Phrases, b.Phrases) {
+		parts = append(parts,
 			d.T(text.About, strings.TrimPrefix(c.Field, "phrases."),
-				strings.ReplaceAll(d.turned(c.Was, c.Now), "\n", " ")))
+				strings.ReplaceAll(d.formatOldAndNew(c.Was, c.Now), "\n", " ")))
 	}
-	return strings.Join(said, " · ")
+	return strings.Join(parts, " · ")
 }
 
-// fields says what differs between two fillings of a form.
-func (d describer) fields(was, is []dialog.Field) string {
-	var said []string
-	for _, c := range ui.ChangedFields(was, is) {
-		said = append(said, d.labelled(c.Label, d.turned(c.Old, c.New)))
+// formatFormChanges formats the old and new value of each field that differs
+// between two versions of a form.
+func (d describer) formatFormChanges(before, after []dialog.Field) string {
+	var parts []string
+	for _, c := range ui.ChangedFields(before, after) {
+		parts = append(parts, d.formatLabelled(c.Label, d.formatOldAndNew(c.Old, c.New)))
 	}
-	return ui.JoinParts(said...)
+	return ui.JoinParts(parts...)
 }
 
-// stay says how the times of a unit changed.
-func (d describer) stay(u *meeting.Unit, b meeting.StayCorrected) string {
-	said := d.changed(text.CameLabel, d.FormatTime(u.Arrived()), d.FormatTime(b.Came))
+// formatStayCorrection formats the changes that b makes to the arrival and
+// departure times of the member u.
+func (d describer) formatStayCorrection(u *meeting.Unit, b meeting.StayCorrected) string {
+	changes := d.formatFieldChange(text.CameLabel, d.FormatTime(u.Arrived()), d.FormatTime(b.Came))
 	if !b.Left.IsZero() {
-		said = ui.JoinParts(said,
-			d.changed(text.LeftLabel, d.FormatTime(u.Moves[len(u.Moves)-1].At), d.FormatTime(b.Left)))
+		changes = ui.JoinParts(changes,
+			d.formatFieldChange(text.LeftLabel, d.FormatTime(u.Moves[len(u.Moves)-1].At), d.FormatTime(b.Left)))
 	}
-	return said
+	return changes
 }

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"strings"
 
 	"thuky/meeting"
@@ -11,47 +12,49 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// describer puts events into words: in short what each did and to what, which anybody may read, and all that it says.
+// A describer formats events as text. Each event has a short summary of its
+// type and subject, which anyone may read, and a full description.
 type describer struct {
 	widget.Frame
-	m       *meeting.Meeting        // in which things are found by their identity
-	before  func() *meeting.Meeting // as it stood before the event
-	done    bool                    // m is what came of the event, or of later ones
-	now     *meeting.Meeting        // as it stands
-	private bool                    // only the secretary reads it
-	brief   bool                    // of a list the first names are enough
+	m       *meeting.Meeting        // the state in which IDs are looked up
+	before  func() *meeting.Meeting // returns the state before the event
+	applied bool                    // m includes the event, and perhaps later ones
+	current *meeting.Meeting        // the latest state
+	private bool                    // only the secretary reads the text
+	brief   bool                    // shorten lists to their first names
 }
 
-// described is an event in words.
-type described struct {
+// A describedEvent is an event with its descriptions.
+type describedEvent struct {
 	meeting.Step
-	short string // "ghi phiếu 12: Cờ thi đua Ngành"
-	whole string // the same with all that it says: old and new, reasons, marks
+	short string // the summary, such as "attendance, present: North Ward"
+	full  string // the summary plus old and new values, reasons and marks
 }
 
-// tell puts the whole record into words, oldest first: each event as the meeting stood when it happened, so that what is
-// gone since still has its name.
-func tell(c *ui.Context) []described {
-	rows := make([]described, 0, len(c.Meeting.Trail()))
+// describeAllEvents describes every event in the meeting record, oldest first.
+// It uses the state of the meeting at each event, so that things that were
+// later removed still have their names.
+func describeAllEvents(c *ui.Context) []describedEvent {
+	rows := make([]describedEvent, 0, len(c.Meeting.Trail()))
 	c.Meeting.Replay(func(before *meeting.Meeting, s meeting.Step) {
 		d := describer{
 			Frame:   c.Frame,
 			m:       before,
 			before:  func() *meeting.Meeting { return before },
-			now:     c.Meeting,
+			current: c.Meeting,
 			private: !c.VisibleToRoom,
 			brief:   true,
 		}
-		row := described{Step: s, short: d.short(s)}
+		row := describedEvent{Step: s, short: d.summarise(s)}
 		d.brief = false
-		a := d.account(s)
-		row.whole = d.named(s.Body, a)
-		if a.of > 0 && a.of <= uint64(len(rows)) { // the first event is number 1
-			row.short = d.T(text.About, row.short, rows[a.of-1].short)
-			row.whole = d.T(text.About, row.whole, rows[a.of-1].whole)
+		details := d.detailsOf(s)
+		row.full = d.formatSummary(s.Body, details)
+		if details.targetSeq > 0 && details.targetSeq <= uint64(len(rows)) { // sequence numbers start at 1
+			row.short = d.T(text.About, row.short, rows[details.targetSeq-1].short)
+			row.full = d.T(text.About, row.full, rows[details.targetSeq-1].full)
 		}
-		if a.says != nil {
-			row.whole = ui.JoinParts(row.whole, a.says())
+		if details.extra != nil {
+			row.full = ui.JoinParts(row.full, details.extra())
 		}
 		rows = append(rows, row)
 	})
@@ -60,99 +63,108 @@ func tell(c *ui.Context) []described {
 
 // DescribeEvent returns a short description of the event with the given
 // sequence number, followed by its time.
-func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (said string) {
-	f.Locale = m.Info.Locale // its clock may be another than that of the list of meetings
+func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description string) {
+	f.Locale = m.Info.Locale // the meeting's time format may differ from the start screen's
 	m.Replay(func(before *meeting.Meeting, s meeting.Step) {
 		if s.Event.Seq == uint64(event) {
-			d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, now: m}
-			said = ui.JoinParts(text.Capitalise(d.short(s)), f.FormatTime(s.Event.Occurred))
+			d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, current: m}
+			description = ui.JoinParts(text.Capitalise(d.summarise(s)), f.FormatTime(s.Event.Occurred))
 		}
 	})
-	return said
+	return description
 }
 
-// undoing says in short what taking an action back takes back. before gives the meeting as it would stand then.
-func undoing(c *ui.Context, s *meeting.Step, before func() *meeting.Meeting) string {
-	d := describer{Frame: c.Frame, m: c.Meeting, before: before, done: true, now: c.Meeting, brief: true}
-	a := d.account(*s)
-	words := d.named(s.Body, a)
-	if trail := c.Meeting.Trail(); a.of > 0 && a.of <= uint64(len(trail)) { // a time set right
-		return d.T(text.About, words, d.short(trail[a.of-1]))
+// describeUndo returns the summary of the step s, which is in force, for the
+// undo action. before returns the state of the meeting without s.
+func describeUndo(c *ui.Context, s *meeting.Step, before func() *meeting.Meeting) string {
+	d := describer{Frame: c.Frame, m: c.Meeting, before: before, applied: true, current: c.Meeting, brief: true}
+	details := d.detailsOf(*s)
+	summary := d.formatSummary(s.Body, details)
+	trail := c.Meeting.Trail()
+	if details.targetSeq > 0 && details.targetSeq <= uint64(len(trail)) { // s retimes another event
+		return d.T(text.About, summary, d.summarise(trail[details.targetSeq-1]))
 	}
-	for _, with := range c.Meeting.Together(s)[1:] { // taken back with it
-		words += ", " + text.EventName(c, with.Body)
+	for _, companion := range c.Meeting.Together(s)[1:] { // these are undone with s
+		summary += ", " + text.EventName(c, companion.Body)
 	}
-	return words
+	return summary
 }
 
-// redoing says in short what doing it again does.
-func redoing(c *ui.Context, s *meeting.Step) string {
+// describeRedo returns the summary of the undone step s, for the redo action.
+func describeRedo(c *ui.Context, s *meeting.Step) string {
 	d := describer{
-		Frame: c.Frame, m: c.Meeting, before: func() *meeting.Meeting { return c.Meeting }, now: c.Meeting, brief: true,
+		Frame:   c.Frame,
+		m:       c.Meeting,
+		before:  func() *meeting.Meeting { return c.Meeting },
+		current: c.Meeting,
+		brief:   true,
 	}
-	return d.short(*s)
+	return d.summarise(*s)
 }
 
-// short names what a step recorded, and what it was about: "điểm danh, có mặt: Văn phòng Bộ".
-func (d describer) short(s meeting.Step) string { return d.named(s.Body, d.account(s)) }
+// summarise returns the summary of s, such as "attendance, present: North
+// Ward".
+func (d describer) summarise(s meeting.Step) string { return d.formatSummary(s.Body, d.detailsOf(s)) }
 
-// named is short of an event whose account has been given.
-func (d describer) named(b meeting.Body, a account) string {
-	words := text.EventName(d, b)
-	if a.how != "" {
-		words += ", " + a.how
+// formatSummary returns the summary of the event payload b, given its details.
+func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
+	summary := text.EventName(d, b)
+	if details.qualifier != "" {
+		summary += ", " + details.qualifier
 	}
-	if a.paper > 0 {
-		if words = d.T(text.DetailPaper, words, a.paper); d.brief {
-			return words // a paper's number is enough while its vote is on
+	if details.paperNumber > 0 {
+		summary = d.T(text.DetailPaper, summary, details.paperNumber)
+		if d.brief {
+			return summary // during a count, the number identifies the ballot paper
 		}
 	}
-	if a.about != "" {
-		return d.T(text.About, words, a.about)
+	if details.subject != "" {
+		return d.T(text.About, summary, details.subject)
 	}
-	return words
+	return summary
 }
 
-// secret reports whether what was entered in a round is not to be read here: while its totals are hidden, and by the hall.
-func (d describer) secret(id meeting.ID) bool {
-	r := d.now.Round(id)
-	return !d.private || r != nil && roomview.TotalsHidden(r)
+// hidesVotes reports whether the marks and totals of the vote id must be left
+// out, because others than the secretary may read the text or the vote's totals
+// are still hidden.
+func (d describer) hidesVotes(id meeting.ID) bool {
+	if !d.private {
+		return true
+	}
+	r := d.current.Round(id)
+	return r != nil && roomview.TotalsHidden(r)
 }
 
-// labelled is a value with what it is; nothing where there is none.
-func (d describer) labelled(label lang.Text, value string) string {
+// formatLabelled returns "label: value" on one line, or "" if value is empty.
+func (d describer) formatLabelled(label lang.Text, value string) string {
 	if value == "" {
 		return ""
 	}
 	return d.T(text.About, d.T(label), strings.ReplaceAll(value, "\n", " "))
 }
 
-// changed is the old value and the new one; nothing where they are the same.
-func (d describer) changed(label lang.Text, was, is string) string {
-	if was == is {
+// formatFieldChange returns "label: from → to", or "" if the values are equal.
+func (d describer) formatFieldChange(label lang.Text, from, to string) string {
+	if from == to {
 		return ""
 	}
-	return d.labelled(label, d.turned(was, is))
+	return d.formatLabelled(label, d.formatOldAndNew(from, to))
 }
 
-// turned is what became of what.
-func (d describer) turned(was, is string) string {
-	for _, s := range []*string{&was, &is} {
-		if *s == "" {
-			*s = "–"
-		}
-	}
-	return was + " → " + is
+// formatOldAndNew returns "from → to", with a dash in place of an empty value.
+func (d describer) formatOldAndNew(from, to string) string {
+	return cmp.Or(from, "–") + " → " + cmp.Or(to, "–")
 }
 
 // DescribeLatest returns a short description of the latest change and of who
 // made it, for users on other devices.
 func DescribeLatest(c *ui.Context) string {
 	trail := c.Meeting.Trail()
-	at := len(trail) - 1
-	for at > 0 && !moves(trail[at].Body) && len(c.Meeting.Together(&trail[at])) == 0 { // it goes with the one before it
-		at--
+	i := len(trail) - 1
+	// Go back to the first event of the latest user action.
+	for i > 0 && !isUndoOrRedo(trail[i].Body) && len(c.Meeting.Together(&trail[i])) == 0 {
+		i--
 	}
-	return text.Capitalise(text.EnteredBy(c.Frame, trail[at].Event)) + ": " +
-		undoing(c, &trail[at], c.Meeting.WithoutLast)
+	return text.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " +
+		describeUndo(c, &trail[i], c.Meeting.WithoutLast)
 }

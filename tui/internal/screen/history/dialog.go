@@ -6,14 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -22,64 +21,65 @@ import (
 // Dialog lists every event of the meeting record with its time, newest first.
 // The list can be filtered by event type, text or fingerprint.
 type Dialog struct {
-	rows   []row // the newest first
-	shown  []int // rows that match
-	groups []lang.Text
-	group  int // 0: all
-	find   *dialog.Line
-	at     int
-	day    time.Time // on which the meeting is held
+	rows       []eventRow  // newest first
+	matches    []int       // the indexes of the rows that pass the filter
+	groups     []lang.Text // the names of the groups of event types
+	group      int         // the selected index in groups; 0 shows all events
+	search     *dialog.Line
+	selected   int       // an index in matches
+	meetingDay time.Time // events on other days show their date instead of their time
 }
 
-// row is an event as the history shows it.
-type row struct {
-	described
-	mark     lang.Text // what has become of it, or will with the next key
-	taken    bool      // taken back since
-	searched string    // what it is found by, once it has been looked for
+// An eventRow is an event in the history dialog.
+type eventRow struct {
+	describedEvent
+	status     lang.Text // says that the event was undone, or is next to be undone
+	undone     bool
+	searchText string // the normalised text to search, cached on first use
 }
 
 // OpenAction returns the action that opens the history. It is available on
 // every screen.
 func OpenAction(c *ui.Context) ui.Action {
-	return ui.DialogAction([]string{"f3"}, text.HistoryOpen, nil, func() dialog.Dialog { return newHistory(c) })
+	return ui.DialogAction([]string{"f3"}, text.HistoryOpen, nil, func() dialog.Dialog { return newDialog(c) })
 }
 
-// newHistory shows the record of a meeting as it stands.
-func newHistory(c *ui.Context) dialog.Dialog {
+// newDialog returns the history dialog for the open meeting.
+func newDialog(c *ui.Context) dialog.Dialog {
 	h := &Dialog{
-		find:   dialog.NewLine(),
-		groups: append([]lang.Text{text.HistoryAll}, text.EventGroups()...),
-		day:    c.Meeting.Info.Start,
+		search:     dialog.NewLine(),
+		groups:     append([]lang.Text{text.HistoryAll}, text.EventGroups()...),
+		meetingDay: c.Meeting.Info.Start,
 	}
 	inForce := map[uint64]bool{}
 	for _, s := range c.Meeting.InForce() {
 		inForce[s.Event.Seq] = true
 	}
-	next := map[uint64]bool{} // an action may be of several events
+	nextToUndo := map[uint64]bool{} // one user action may consist of several events
 	if last, err := c.Meeting.LastActionAt(c.Machine); err == nil {
 		if _, err := c.Meeting.TakeBack(last); err == nil {
 			for _, s := range c.Meeting.Together(last) {
-				next[s.Event.Seq] = true
+				nextToUndo[s.Event.Seq] = true
 			}
 		}
 	}
-	for _, t := range slices.Backward(tell(c)) {
-		r := row{described: t}
+	for _, event := range slices.Backward(describeAllEvents(c)) {
+		r := eventRow{describedEvent: event}
 		switch {
-		case next[t.Event.Seq]:
-			r.mark = text.HistoryNext
-		case !inForce[t.Event.Seq] && !moves(t.Body):
-			r.mark, r.taken = text.HistoryUndone, true
+		case nextToUndo[event.Event.Seq]:
+			r.status = text.HistoryNext
+		case !inForce[event.Event.Seq] && !isUndoOrRedo(event.Body):
+			r.status, r.undone = text.HistoryUndone, true
 		}
 		h.rows = append(h.rows, r)
 	}
-	h.filter(c.Frame)
+	h.applyFilter(c.Frame)
 	return h
 }
 
-// moves reports whether an event only takes back or does again, and so is never taken back itself.
-func moves(b meeting.Body) bool {
+// isUndoOrRedo reports whether b undoes or redoes another event. Such an event
+// is never undone itself.
+func isUndoOrRedo(b meeting.Body) bool {
 	switch b.(type) {
 	case meeting.Undone, meeting.UndoneAlone, meeting.Redone:
 		return true
@@ -87,40 +87,46 @@ func moves(b meeting.Body) bool {
 	return false
 }
 
-// filter finds the rows that match the group and the text.
-func (h *Dialog) filter(f widget.Frame) {
-	h.shown, h.at = h.shown[:0], 0
-	query := h.find.Value()
-	words, code := name.Search(query), hexadecimal(query)
+// applyFilter finds the rows that match the selected group and the search text,
+// and selects the first.
+func (h *Dialog) applyFilter(f widget.Frame) {
+	h.matches, h.selected = h.matches[:0], 0
+	query := h.search.Value()
+	words, hashPrefix := name.Search(query), parseHashPrefix(query)
+	matchesHash := func(r *eventRow) bool {
+		return hashPrefix != "" && strings.HasPrefix(r.Event.Hash.String(), hashPrefix)
+	}
 	for i := range h.rows {
 		r := &h.rows[i]
 		if h.group > 0 && text.EventGroupIndex(r.Event.Kind) != h.group-1 {
 			continue
 		}
-		if words == "" || r.bears(f, words) || code != "" && strings.HasPrefix(r.Event.Hash.String(), code) {
-			h.shown = append(h.shown, i)
+		if words == "" || r.matchesSearch(f, words) || matchesHash(r) {
+			h.matches = append(h.matches, i)
 		}
 	}
 }
 
-// bears reports whether words are in the row, in its time or in its number.
-func (r *row) bears(f widget.Frame, words string) bool {
-	if r.searched == "" {
-		r.searched = name.Search(r.whole + " " + f.FormatDateTime(r.Event.Occurred) + " " +
+// matchesSearch reports whether words occur in the event's description, time or
+// sequence number. words must be normalised by [name.Search].
+func (r *eventRow) matchesSearch(f widget.Frame, words string) bool {
+	if r.searchText == "" {
+		r.searchText = name.Search(r.full + " " + f.FormatDateTime(r.Event.Occurred) + " " +
 			strconv.FormatUint(r.Event.Seq, 10))
 	}
-	return name.RankSearched(r.searched, words) >= 0
+	return name.RankSearched(r.searchText, words) >= 0
 }
 
-// hexadecimal gives the digits of a code that somebody looks for, as a hash is written; empty for what is none, and for
-// what is too short to tell one from a word.
-func hexadecimal(query string) string {
-	const least = 4
-	code := strings.ToLower(strings.ReplaceAll(query, " ", ""))
-	if len(code) < least || strings.Trim(code, "0123456789abcdef") != "" {
+// parseHashPrefix returns query as lower-case hexadecimal digits without
+// spaces. It returns "" if query is not hexadecimal, or is too short to be told
+// from a word.
+func parseHashPrefix(query string) string {
+	const minDigits = 4
+	prefix := strings.ToLower(strings.ReplaceAll(query, " ", ""))
+	if len(prefix) < minDigits || strings.Trim(prefix, "0123456789abcdef") != "" {
 		return ""
 	}
-	return code
+	return prefix
 }
 
 // Discreet reports that the dialog must be hidden from the room, even though it
@@ -131,40 +137,40 @@ func (h *Dialog) Discreet() bool { return true }
 func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
-		h.find.Update(msg)
-		h.filter(f)
+		h.search.Update(msg)
+		h.applyFilter(f)
 		return false, nil
 	}
 	page := max(1, f.H-9)
-	to := func(at int) { h.at = min(max(0, at), max(0, len(h.shown)-1)) }
+	moveTo := func(index int) { h.selected = min(max(0, index), max(0, len(h.matches)-1)) }
 	switch key.String() {
 	case "esc", "f3":
 		return true, nil
 	case "enter":
-		if len(h.shown) > 0 {
-			return false, ui.OpenDialog{Dialog: whole(f, h.rows[h.shown[h.at]])}
+		if len(h.matches) > 0 {
+			return false, ui.OpenDialog{Dialog: fullEventDialog(f, h.rows[h.matches[h.selected]])}
 		}
 	case "up":
-		to(h.at - 1)
+		moveTo(h.selected - 1)
 	case "down":
-		to(h.at + 1)
+		moveTo(h.selected + 1)
 	case "pgup":
-		to(h.at - page)
+		moveTo(h.selected - page)
 	case "pgdown":
-		to(h.at + page)
+		moveTo(h.selected + page)
 	case "home":
-		to(0)
+		moveTo(0)
 	case "end":
-		to(len(h.shown))
+		moveTo(len(h.matches))
 	case "left", "shift+tab":
 		h.group = (h.group + len(h.groups) - 1) % len(h.groups)
-		h.filter(f)
+		h.applyFilter(f)
 	case "right", "tab":
 		h.group = (h.group + 1) % len(h.groups)
-		h.filter(f)
+		h.applyFilter(f)
 	default:
-		h.find.Update(msg)
-		h.filter(f)
+		h.search.Update(msg)
+		h.applyFilter(f)
 	}
 	return false, nil
 }
@@ -172,23 +178,24 @@ func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 // View draws the list and the details of the selected event.
 func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 	box := f.WithSize(f.W-2, f.H)
-	in := box.WithSize(box.W-4, box.H-2)
-	input, cursor := h.find.View(in.WithSize(in.W-2, 1))
-	group, count := f.Theme.Tab.Render(text.Capitalise(f.T(h.groups[h.group]))), f.T(text.HistoryCount, len(h.shown),
-		len(h.rows))
+	inner := box.WithSize(box.W-4, box.H-2)
+	input, cursor := h.search.View(inner.WithSize(inner.W-2, 1))
+	group := f.Theme.Tab.Render(text.Capitalise(f.T(h.groups[h.group])))
+	count := f.T(text.HistoryCount, len(h.matches), len(h.rows))
 	lines := []string{
 		f.Theme.Key.Render("› ") + input,
 		f.Theme.Key.Render("◂ ▸ ") + group + f.Theme.Dim.Render("  "+count),
 		"",
 	}
-	detail := h.detail(in)
-	room := max(1, in.H-len(lines)-len(detail))
+	detail := h.drawSelectedDetails(inner)
+	listHeight := max(1, inner.H-len(lines)-len(detail))
 	cols := []widget.Column{
 		{Width: len(strconv.Itoa(len(h.rows))), AlignRight: true}, {Width: text.TimeWidth(f.Locale)}, {},
 	}
-	row := func(i int) widget.Row { return h.row(f, h.rows[h.shown[i]]) }
-	list := widget.Table{Columns: cols, Len: len(h.shown), Row: row, Cursor: h.at}.Draw(in.WithSize(in.W, room))
-	for len(list) < room {
+	row := func(i int) widget.Row { return h.tableRow(f, h.rows[h.matches[i]]) }
+	table := widget.Table{Columns: cols, Len: len(h.matches), Row: row, Cursor: h.selected}
+	list := table.Draw(inner.WithSize(inner.W, listHeight))
+	for len(list) < listHeight {
 		list = append(list, "")
 	}
 	lines = slices.Concat(lines, list, detail)
@@ -205,33 +212,36 @@ func (h *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
 	}
 }
 
-func (h *Dialog) row(f widget.Frame, r row) widget.Row {
-	words := widget.RoughTruncate(r.whole, 4*f.W) // a list of 10,000 units is long; rows are told apart by less
-	if r.mark != (lang.Text{}) {
-		words = ui.JoinParts(f.T(r.mark), words)
+// tableRow returns the cells for r: its sequence number, time and description.
+func (h *Dialog) tableRow(f widget.Frame, r eventRow) widget.Row {
+	// A description can list 10,000 members, but only its start is visible.
+	description := widget.RoughTruncate(r.full, 4*f.W)
+	if r.status != (lang.Text{}) {
+		description = ui.JoinParts(f.T(r.status), description)
 	}
 	at := f.FormatTime(r.Event.Occurred)
-	if d := f.FormatDate(r.Event.Occurred); d != f.FormatDate(h.day) {
-		at = d[:len("31/12")] // the year is below
+	if d := f.FormatDate(r.Event.Occurred); d != f.FormatDate(h.meetingDay) {
+		at = d[:len("31/12")] // the details below the list give the year
 	}
-	return widget.Row{Cells: []string{strconv.FormatUint(r.Event.Seq, 10), at, words}, Dim: r.taken}
+	return widget.Row{Cells: []string{strconv.FormatUint(r.Event.Seq, 10), at, description}, Dim: r.undone}
 }
 
-// detail says of the row under the cursor, in a few lines, what its line cuts, when it was recorded, by whom, and its
-// code.
-func (h *Dialog) detail(f widget.Frame) []string {
-	if len(h.shown) == 0 {
+// drawSelectedDetails draws the lines below the list: more of the selected
+// event's description, its times, its author and its fingerprint.
+func (h *Dialog) drawSelectedDetails(f widget.Frame) []string {
+	if len(h.matches) == 0 {
 		return []string{f.Theme.Dim.Render(f.T(text.PickNone))}
 	}
-	r := h.rows[h.shown[h.at]]
-	words := widget.FirstLines(r.whole, f.W, max(2, f.H/6))
-	facts := append(facts(f, r.Event), f.T(text.EventFingerprint, r.Event.Hash.Fingerprint()))
+	r := h.rows[h.matches[h.selected]]
+	words := widget.FirstLines(r.full, f.W, max(2, f.H/6))
+	facts := append(timeAndAuthorParts(f, r.Event), f.T(text.EventFingerprint, r.Event.Hash.Fingerprint()))
 	return append(append([]string{""}, widget.StyleLines(f.Theme.Text, words)...),
 		widget.StyleLines(f.Theme.Dim, widget.Wrap(strings.Join(facts, " · "), f.W))...)
 }
 
-// facts say when an event happened, when it was recorded, and by whom.
-func facts(f widget.Frame, e meeting.Event) []string {
+// timeAndAuthorParts returns two phrases: when e occurred, with the time of
+// recording if that differs, and who entered it.
+func timeAndAuthorParts(f widget.Frame, e meeting.Event) []string {
 	occurred, recorded := f.FormatDateTime(e.Occurred), f.FormatDateTime(e.At)
 	at := f.T(text.HistoryWhen, occurred)
 	if recorded != occurred {
@@ -240,15 +250,16 @@ func facts(f widget.Frame, e meeting.Event) []string {
 	return []string{at, f.T(text.HistoryBy, text.EnteredBy(f, e))}
 }
 
-// whole shows an event with all its words, with its code in full.
-func whole(f widget.Frame, r row) dialog.Dialog {
+// fullEventDialog returns a dialog that shows the full description and the
+// complete hash of an event.
+func fullEventDialog(f widget.Frame, r eventRow) dialog.Dialog {
 	return dialog.NewReader(f.T(text.EventNumber, r.Event.Seq), func(f widget.Frame) []string {
-		lines := widget.StyleLines(f.Theme.Text, widget.Wrap(text.Capitalise(r.whole), f.W))
-		lines = append(lines, "")
-		lines = append(lines,
-			widget.StyleLines(f.Theme.Dim, widget.Wrap(text.Capitalise(strings.Join(facts(f, r.Event), " · ")), f.W))...)
-		return append(lines,
-			widget.StyleLines(f.Theme.Dim,
-				widget.Wrap(text.Capitalise(f.T(text.EventFingerprint, r.Event.Hash.String())), f.W))...)
+		paragraph := func(s string) []string { return widget.Wrap(text.Capitalise(s), f.W) }
+		return slices.Concat(
+			widget.StyleLines(f.Theme.Text, paragraph(r.full)),
+			[]string{""},
+			widget.StyleLines(f.Theme.Dim, paragraph(strings.Join(timeAndAuthorParts(f, r.Event), " · "))),
+			widget.StyleLines(f.Theme.Dim, paragraph(f.T(text.EventFingerprint, r.Event.Hash.String()))),
+		)
 	})
 }

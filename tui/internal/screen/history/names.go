@@ -14,125 +14,136 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// first is the first of a list that is looked for; an empty one where there is none.
-func first[T any](list []T, is func(T) bool) (found T) {
-	if at := slices.IndexFunc(list, is); at >= 0 {
+// findOrZero returns the first element of list that satisfies match, or the
+// zero value if there is none.
+func findOrZero[T any](list []T, match func(T) bool) (found T) {
+	if at := slices.IndexFunc(list, match); at >= 0 {
 		found = list[at]
 	}
 	return found
 }
 
-func guest(m *meeting.Meeting, id meeting.ID) meeting.Guest {
-	return first(m.Guests, func(g meeting.Guest) bool { return g.ID == id })
+func guestByID(m *meeting.Meeting, id meeting.ID) meeting.Guest {
+	return findOrZero(m.Guests, func(g meeting.Guest) bool { return g.ID == id })
 }
 
-func officer(m *meeting.Meeting, id meeting.ID) meeting.Officer {
-	return first(m.Officers, func(o meeting.Officer) bool { return o.ID == id })
+func officerByID(m *meeting.Meeting, id meeting.ID) meeting.Officer {
+	return findOrZero(m.Officers, func(o meeting.Officer) bool { return o.ID == id })
 }
 
-func speech(m *meeting.Meeting, id meeting.ID) meeting.Speech {
-	return ui.OrZero(first(m.Speeches, func(s *meeting.Speech) bool { return s.ID == id }))
+func speechByID(m *meeting.Meeting, id meeting.ID) meeting.Speech {
+	return ui.OrZero(findOrZero(m.Speeches, func(s *meeting.Speech) bool { return s.ID == id }))
 }
 
-func directive(m *meeting.Meeting, id meeting.ID) meeting.Directive {
-	return ui.OrZero(first(m.Directives, func(d *meeting.Directive) bool { return d.ID == id }))
+func directiveByID(m *meeting.Meeting, id meeting.ID) meeting.Directive {
+	return ui.OrZero(findOrZero(m.Directives, func(d *meeting.Directive) bool { return d.ID == id }))
 }
 
-// value is the text in a field of a body; empty where it has no such field.
-func value(b meeting.Body, field string) string {
+// stringField returns the value of the named field of the event payload b, or
+// "" if b has no such string field.
+func stringField(b meeting.Body, field string) string {
 	if v := reflect.ValueOf(b).FieldByName(field); v.Kind() == reflect.String {
 		return v.String()
 	}
 	return ""
 }
 
-// things are called so, each by the field in which a body identifies it.
-var things = []struct {
+// subjectFields lists the payload fields that can hold the ID of an event's
+// subject, in order of preference, each with a function that returns its name.
+var subjectFields = []struct {
 	field  string
-	called func(describer, meeting.ID) string
+	nameOf func(describer, meeting.ID) string
 }{
 	{"Item", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Item(id)).Name }},
-	{"Speech", func(d describer, id meeting.ID) string { return speech(d.m, id).Speaker }},
-	{"Round", describer.round},
+	{"Speech", func(d describer, id meeting.ID) string { return speechByID(d.m, id).Speaker }},
+	{"Round", describer.roundName},
 	{"Title", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Title(id)).Name }},
 	{"Decision", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Decision(id)).Text }},
-	{"Directive", func(d describer, id meeting.ID) string { return directive(d.m, id).Text }},
-	{"Guest", func(d describer, id meeting.ID) string { return guest(d.m, id).Person.String() }},
+	{"Directive", func(d describer, id meeting.ID) string { return directiveByID(d.m, id).Text }},
+	{"Guest", func(d describer, id meeting.ID) string { return guestByID(d.m, id).Person.String() }},
 	{"Unit", func(d describer, id meeting.ID) string { return ui.OrZero(d.m.Unit(id)).Name }},
 }
 
-// subject is what an event was about as its body says it: what it made, or the thing that it names.
-func (d describer) subject(b meeting.Body) string {
-	if made := cmp.Or(value(b, "Name"), value(b, "Text")); made != "" {
-		return made
+// defaultSubject returns the subject of the event payload b, found by
+// reflection: its Name or Text field, or else the name of the thing that one of
+// [subjectFields] refers to. It returns "" if b has none of these.
+func (d describer) defaultSubject(b meeting.Body) string {
+	if created := cmp.Or(stringField(b, "Name"), stringField(b, "Text")); created != "" {
+		return created
 	}
-	for _, thing := range things {
-		id := meeting.ID(value(b, thing.field))
+	for _, ref := range subjectFields {
+		id := meeting.ID(stringField(b, ref.field))
 		if id == "" {
 			continue
 		}
-		if name := thing.called(d, id); name != "" {
+		if name := ref.nameOf(d, id); name != "" {
 			return name
 		}
-		d.m = d.before() // it has taken the thing away
-		return thing.called(d, id)
+		d.m = d.before() // the event removed its subject
+		return ref.nameOf(d, id)
 	}
 	return ""
 }
 
-// round names a round.
-func (d describer) round(id meeting.ID) string {
+// roundName returns the subject of the vote id. For an election, it adds the
+// number of any round after the first.
+func (d describer) roundName(id meeting.ID) string {
 	r := ui.OrZero(d.m.Round(id))
 	if r.Title == "" {
 		return r.Subject
 	}
-	return d.numbered(r.Subject, r.Number)
+	return d.withRoundNumber(r.Subject, r.Number)
 }
 
-// pile names all that stands on the ballot paper of a round.
-func (d describer) pile(id meeting.ID) string {
+// ballotPaperName returns the name of the ballot paper of the vote id. The name
+// of a combined ballot paper covers all its votes.
+func (d describer) ballotPaperName(id meeting.ID) string {
 	if r := d.m.Round(id); r != nil && r.Sheet != "" {
 		return d.m.Pile(r).Subject
 	}
-	return d.round(id)
+	return d.roundName(id)
 }
 
-// decision is what a decision says.
-func (d describer) decision(id meeting.ID) string {
+// decisionText returns the wording of the decision id, or "" if there is none.
+func (d describer) decisionText(id meeting.ID) string {
 	if x := d.m.Decision(id); x != nil {
 		return paper.DecisionText(d.m, x)
 	}
 	return ""
 }
 
-// opening names the round that an event opens, or has opened.
-func (d describer) opening(question string, title, round meeting.ID) string {
+// openedRoundName returns the name of the vote that an event opens, whether or
+// not d.m includes it yet: question for a motion, and otherwise the election
+// with its round number.
+func (d describer) openedRoundName(question string, title, round meeting.ID) string {
 	number := 1
 	for _, r := range d.m.Rounds {
 		if r.Title == title && r.ID != round {
 			number++
 		}
 	}
-	return cmp.Or(question, d.numbered(ui.OrZero(d.m.Title(title)).Name, number))
+	return cmp.Or(question, d.withRoundNumber(ui.OrZero(d.m.Title(title)).Name, number))
 }
 
-// numbered names a round of a title; the first needs no number.
-func (d describer) numbered(title string, number int) string {
+// withRoundNumber appends the round number to the name of an election, unless
+// it is the first round.
+func (d describer) withRoundNumber(title string, number int) string {
 	if number < 2 {
 		return title
 	}
 	return title + ", " + d.T(text.RoundNumber, number)
 }
 
-// entered is which paper of a count a step entered: the next one, or of those that stand there the one before all that
-// were entered later.
-func (d describer) entered(s meeting.Step, round meeting.ID, second bool) int {
+// enteredPaperNumber returns the number of the ballot paper that s entered in
+// the first count of round, or in the second if recount is true. If d.m already
+// includes s, it counts back over the ballot papers entered later.
+func (d describer) enteredPaperNumber(s meeting.Step, round meeting.ID, recount bool) int {
 	r := ui.OrZero(d.m.Round(round))
 	n := len(r.Papers)
-	if second {
+	if recount {
 		n = len(ui.OrZero(r.Second).Papers)
 	}
-	if !d.done {
+	if !d.applied {
 		return n + 1
 	}
 	for _, later := range slices.Backward(d.m.InForce()) {
@@ -141,11 +152,11 @@ func (d describer) entered(s meeting.Step, round meeting.ID, second bool) int {
 		}
 		switch b := later.Body.(type) {
 		case meeting.PaperSealed:
-			if b.Round == round && !second {
+			if b.Round == round && !recount {
 				n--
 			}
 		case meeting.PaperRecounted:
-			if b.Round == round && second {
+			if b.Round == round && recount {
 				n--
 			}
 		}
@@ -153,8 +164,8 @@ func (d describer) entered(s meeting.Step, round meeting.ID, second bool) int {
 	return n
 }
 
-// scored are the units that scores are of, each once.
-func scored(scores []meeting.Score) []meeting.ID {
+// scoredMemberIDs returns the IDs of the members in scores, without duplicates.
+func scoredMemberIDs(scores []meeting.Score) []meeting.ID {
 	var ids []meeting.ID
 	seen := map[meeting.ID]bool{}
 	for _, s := range scores {
@@ -165,32 +176,34 @@ func scored(scores []meeting.Score) []meeting.ID {
 	return ids
 }
 
-// few is how many names are said in short.
-const few = 3
+// maxBriefNames is the number of names that a list has in a summary.
+const maxBriefNames = 3
 
-// listed lists what things are called; of more than a few it says how many they are, in short with the first of them.
-func listed[T any](d describer, counted lang.Text, list []T, called func(T) string) string {
+// formatNameList joins the names of the elements of list. If there are more
+// than [maxBriefNames], it adds their number with the format withCount and, if
+// d.brief is set, omits the later names.
+func formatNameList[T any](d describer, withCount lang.Text, list []T, nameOf func(T) string) string {
 	var names []string
 	for _, x := range list {
-		if d.brief && len(names) == few {
+		if d.brief && len(names) == maxBriefNames {
 			names = append(names, "…")
 			break
 		}
-		names = append(names, called(x))
+		names = append(names, nameOf(x))
 	}
-	all := strings.Join(names, ", ")
-	if len(list) > few {
-		return d.T(counted, len(list), all)
+	joined := strings.Join(names, ", ")
+	if len(list) > maxBriefNames {
+		return d.T(withCount, len(list), joined)
 	}
-	return all
+	return joined
 }
 
-// units names units.
-func (d describer) units(ids []meeting.ID) string {
-	return listed(d, text.DetailMembers, ids, func(id meeting.ID) string { return people.MemberName(d.m, id) })
+// formatMemberNames lists the names of the members ids with [formatNameList].
+func (d describer) formatMemberNames(ids []meeting.ID) string {
+	return formatNameList(d, text.DetailMembers, ids, func(id meeting.ID) string { return people.MemberName(d.m, id) })
 }
 
-// candidates names them.
-func (d describer) candidates(list []meeting.Candidate) string {
-	return listed(d, text.DetailNames, list, func(c meeting.Candidate) string { return c.Name })
+// formatCandidateNames lists the names of candidates with [formatNameList].
+func (d describer) formatCandidateNames(list []meeting.Candidate) string {
+	return formatNameList(d, text.DetailNames, list, func(c meeting.Candidate) string { return c.Name })
 }

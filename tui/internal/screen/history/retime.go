@@ -12,44 +12,53 @@ import (
 
 // RetimeAction returns the action that corrects the time of a recent event.
 func RetimeAction(c *ui.Context) ui.Action {
-	why := func() error {
+	disabledReason := func() error {
 		switch {
 		case c.Meeting.Phase() == meeting.Ended:
 			return meeting.ErrAdjourned
-		case len(c.Meeting.InForce()) <= 1: // the first has set the meeting up
+		case len(c.Meeting.InForce()) <= 1: // the first event only creates the meeting
 			return meeting.ErrNothingToUndo
 		}
 		return nil
 	}
-	return ui.Action{Keys: []string{"ctrl+t"}, Name: text.RetimeName, DisabledReason: why, Do: func() request.Request {
-		return ui.OpenDialog{Dialog: retimePick(c)}
-	}}
+	return ui.Action{
+		Keys:           []string{"ctrl+t"},
+		Name:           text.RetimeName,
+		DisabledReason: disabledReason,
+		Do: func() request.Request {
+			return ui.OpenDialog{Dialog: retimeEventPicker(c)}
+		},
+	}
 }
 
-// retimePick offers the actions whose time may be set right, the newest first.
-func retimePick(c *ui.Context) dialog.Dialog {
-	const most = 500 // further back it is looked for in vain
-	words := tell(c)
-	steps := c.Meeting.Actions()[1:] // the first has set the meeting up
+// retimeEventPicker returns a dialog that offers the events whose time can be
+// corrected, newest first.
+func retimeEventPicker(c *ui.Context) dialog.Dialog {
+	const maxEvents = 500 // nobody searches further back
+	events := describeAllEvents(c)
+	steps := c.Meeting.Actions()[1:] // skip the creation of the meeting
 	var opts []dialog.Option
-	for _, s := range slices.Backward(steps[max(0, len(steps)-most):]) {
+	for _, s := range slices.Backward(steps[max(0, len(steps)-maxEvents):]) {
 		if _, ok := s.Body.(meeting.Retimed); ok {
 			continue
 		}
-		of := words[s.Event.Seq-1].short
+		summary := events[s.Event.Seq-1].short
 		opts = append(opts, dialog.Option{
-			Label: of, Detail: c.FormatTime(s.Event.Occurred), Out: ui.OpenDialog{Dialog: retimeForm(c, s, of)},
+			Label:  summary,
+			Detail: c.FormatTime(s.Event.Occurred),
+			Out:    ui.OpenDialog{Dialog: retimeForm(c, s, summary)},
 		})
 	}
 	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName)), opts, nil).Private()
 }
 
-// retimeForm sets right when an action happened; of says which one.
-func retimeForm(c *ui.Context, s meeting.Step, of string) dialog.Dialog {
-	was := c.FormatTime(s.Event.Occurred)
+// retimeForm returns a form that corrects the time at which the event s
+// occurred.
+func retimeForm(c *ui.Context, s meeting.Step, title string) dialog.Dialog {
+	current := c.FormatTime(s.Event.Occurred)
 	hint := c.T(text.RetimeHint, c.FormatDateTime(s.Event.Occurred), c.FormatTime(s.Event.At))
-	fields := []dialog.Field{{Label: text.RetimeLabel, Value: was, Hint: hint}}
-	return c.NewForm(of, fields, func(v []string) (meeting.Body, error) {
+	fields := []dialog.Field{{Label: text.RetimeLabel, Value: current, Hint: hint}}
+	return c.NewForm(title, fields, func(v []string) (meeting.Body, error) {
 		at, err := text.ParseCorrectedTime(c.Locale, v[0], s.Event.Occurred)
 		if err != nil {
 			return nil, err

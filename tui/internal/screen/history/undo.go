@@ -16,30 +16,33 @@ import (
 // validity and outcome for each state of the record, because computing them for
 // a large meeting is too slow for every key press.
 type Undo struct {
-	head meeting.Hash
-	body meeting.Body // which takes it back
-	why  error        // it may not be: what others recorded since needs it
-	left *meeting.Meeting
-	name lang.Text
+	head        meeting.Hash     // the state of the record that the cache is for
+	body        meeting.Body     // the event payload that performs the undo
+	err         error            // set if later events of others depend on the action
+	undoneState *meeting.Meeting // the meeting after the undo; nil until needed
+	name        lang.Text
 }
 
-// unsignable is how long after the minutes were marked as signed that may have been a wrong key.
-const unsignable = 5 * time.Minute
+// signedUndoWindow is how long marking the minutes as signed can be undone, in
+// case it was a slip of the finger.
+const signedUndoWindow = 5 * time.Minute
 
-// without is the meeting as it would stand without that action.
-func (u *Undo) without(m *meeting.Meeting, action *meeting.Step) *meeting.Meeting {
-	if u.left == nil {
-		u.left = m.Without(action)
+// meetingWithout returns the state that m would have without action. The result
+// is cached.
+func (u *Undo) meetingWithout(m *meeting.Meeting, action *meeting.Step) *meeting.Meeting {
+	if u.undoneState == nil {
+		u.undoneState = m.Without(action)
 	}
-	return u.left
+	return u.undoneState
 }
 
-// naming is an action's name with what it is about, in both languages.
-func naming(c *ui.Context, about lang.Text, words func(*ui.Context) string) lang.Text {
+// bilingualActionName returns the name of an action in both languages. It calls
+// describe once for each, and inserts the result into format.
+func bilingualActionName(c *ui.Context, format lang.Text, describe func(*ui.Context) string) lang.Text {
 	in := func(l lang.Lang) string {
-		speaking := *c
-		speaking.Lang = l
-		return about.In(l, words(&speaking))
+		translated := *c
+		translated.Lang = l
+		return format.In(l, describe(&translated))
 	}
 	return lang.Text{in(lang.Vietnamese), in(lang.English)}
 }
@@ -55,86 +58,90 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 			return own
 		}
 	}
-	step, why := c.Meeting.LastActionAt(c.Machine)
-	if why == nil && c.Station != "" && step.Event.Seat != c.Station {
-		why = meeting.ErrNothingHere
+	step, err := c.Meeting.LastActionAt(c.Machine)
+	if err == nil && c.Station != "" && step.Event.Seat != c.Station {
+		err = meeting.ErrNothingHere
 	}
-	if why == nil && !c.Meeting.Signing.IsZero() && c.Now.Sub(step.Event.At) > unsignable {
-		why = meeting.ErrAdjourned // what was signed stays so
+	if err == nil && !c.Meeting.Signing.IsZero() && c.Now.Sub(step.Event.At) > signedUndoWindow {
+		err = meeting.ErrAdjourned // signed minutes are final
 	}
-	if why != nil {
-		act.DisabledReason = ui.FixedReason(why)
+	if err != nil {
+		act.DisabledReason = ui.FixedReason(err)
 		return act
 	}
 	if head := c.Meeting.Head().Hash; u.head != head {
 		*u = Undo{head: head}
-		u.body, u.why = c.Meeting.TakeBack(step)
+		u.body, u.err = c.Meeting.TakeBack(step)
 	}
-	if u.why != nil { // there is no telling what would be left
-		act.DisabledReason = ui.FixedReason(u.why)
+	if u.err != nil { // without a valid state to describe, keep the generic name
+		act.DisabledReason = ui.FixedReason(u.err)
 		if _, paper := step.Body.(meeting.PaperSealed); paper {
 			act.DisabledReason = ui.FixedReason(text.ErrPaperUnder)
 		}
 		return act
 	}
-	words := func(c *ui.Context) string {
-		return undoing(c, step, func() *meeting.Meeting { return u.without(c.Meeting, step) })
+	describe := func(c *ui.Context) string {
+		return describeUndo(c, step, func() *meeting.Meeting { return u.meetingWithout(c.Meeting, step) })
 	}
 	if u.name == (lang.Text{}) {
-		u.name = naming(c, text.UndoOf, words)
+		u.name = bilingualActionName(c, text.UndoOf, describe)
 	}
-	act.Name = lang.Same(u.name[c.Lang]) // what somebody typed in it is not worded anew
+	act.Name = lang.Same(u.name[c.Lang]) // so that the user's own words in it are not reworded
 	body := u.body
-	act.Do = func() request.Request {
-		then := request.Batch{ui.Notify{Text: c.T(text.Undone, words(c))}}
-		switch step.Body.(type) {
-		case meeting.ItemBegun, meeting.ItemFinished, meeting.ItemSkipped:
-			then = append(then, ui.FollowAgenda{}) // what is written next is about the item that runs again
-		case meeting.PaperSealed:
-			then = append(then, ui.Notify{Text: c.T(text.Undone, words(c)) + ". " + c.T(text.PaperAnew)})
-		}
-		undone := ui.Record{Body: body, Then: then, Rebuild: func(m *meeting.Meeting) (meeting.Body, error) {
-			step, err := m.LastActionAt(c.Machine)
-			if err != nil {
-				return nil, err //nolint:wrapcheck // the meeting's own
-			}
-			return m.TakeBack(step)
-		}}
-		if _, signed := step.Body.(meeting.MinutesSigned); signed {
-			return ui.OpenDialog{
-				Dialog: dialog.NewConfirm(c.Clock, c.T(text.UnsignTitle), []string{c.T(text.UnsignLine)},
-					c.T(text.UnsignYes),
-					undone),
-			}
-		}
-		return undone
-	}
+	act.Do = func() request.Request { return undoRequest(c, step, body, describe(c)) }
 	return voting.RequireCountInView(c, act, step, shown)
+}
+
+// undoRequest returns a request that undoes step by recording body, and then
+// reports summary as undone. It asks first if step marked the minutes as signed.
+func undoRequest(c *ui.Context, step *meeting.Step, body meeting.Body, summary string) request.Request {
+	message := c.T(text.Undone, summary)
+	then := request.Batch{ui.Notify{Text: message}}
+	switch step.Body.(type) {
+	case meeting.ItemBegun, meeting.ItemFinished, meeting.ItemSkipped:
+		then = append(then, ui.FollowAgenda{}) // the next note belongs to the item that resumes
+	case meeting.PaperSealed:
+		then = append(then, ui.Notify{Text: message + ". " + c.T(text.PaperAnew)})
+	}
+	record := ui.Record{Body: body, Then: then, Rebuild: func(m *meeting.Meeting) (meeting.Body, error) {
+		step, err := m.LastActionAt(c.Machine)
+		if err != nil {
+			return nil, err //nolint:wrapcheck // the meeting's error is shown to the user as it is
+		}
+		return m.TakeBack(step)
+	}}
+	if _, signed := step.Body.(meeting.MinutesSigned); signed {
+		lines := []string{c.T(text.UnsignLine)}
+		confirm := dialog.NewConfirm(c.Clock, c.T(text.UnsignTitle), lines, c.T(text.UnsignYes), record)
+		return ui.OpenDialog{Dialog: confirm}
+	}
+	return record
 }
 
 // RedoAction returns the action for Ctrl+Y, which redoes the change that this
 // machine undid last. shown reports whether voting is the current screen.
 func RedoAction(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
 	act := ui.Action{Keys: []string{"ctrl+y"}, Name: text.RedoName}
-	step, why := c.Meeting.NextActionAt(c.Machine)
-	if why != nil {
-		act.DisabledReason = ui.FixedReason(why)
+	step, err := c.Meeting.NextActionAt(c.Machine)
+	if err != nil {
+		act.DisabledReason = ui.FixedReason(err)
 		return act
 	}
 	if r := vote.RoundOfPaperEvent(c, step.Body); r != nil {
-		act.DisabledReason = func() error { return voting.CheckNoPartialPaper(c, r) } // another paper is in hand
+		// Do not redo a ballot paper while another is partly marked.
+		act.DisabledReason = func() error { return voting.CheckNoPartialPaper(c, r) }
 	}
-	words := func(c *ui.Context) string { return redoing(c, step) }
-	act.Name = lang.Same(naming(c, text.RedoOf, words)[c.Lang])
+	describe := func(c *ui.Context) string { return describeRedo(c, step) }
+	act.Name = lang.Same(bilingualActionName(c, text.RedoOf, describe)[c.Lang])
 	act.Do = func() request.Request {
-		said := ui.Notify{Text: c.T(text.Redone, words(c))}
+		notice := ui.Notify{Text: c.T(text.Redone, describe(c))}
 		return ui.Record{
 			Body: meeting.Redone{Seq: step.Event.Seq},
-			Then: said,
+			Then: notice,
 			Rebuild: func(m *meeting.Meeting) (meeting.Body, error) {
 				next, err := m.NextActionAt(c.Machine)
 				if err != nil {
-					return nil, err //nolint:wrapcheck // the meeting's own
+					return nil, err //nolint:wrapcheck // the meeting's error is shown to the user as it is
 				}
 				return meeting.Redone{Seq: next.Event.Seq}, nil
 			},

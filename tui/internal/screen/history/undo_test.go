@@ -17,10 +17,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// machine is one of several that write one record.
+// A machine is one of several computers that write to the same meeting record.
 type machine struct {
 	t    *testing.T
-	m    *meeting.Meeting // the others have it too
+	m    *meeting.Meeting // shared with the other machines
 	name string
 	undo Undo
 }
@@ -32,8 +32,8 @@ func (x *machine) context() *ui.Context {
 	}
 }
 
-// records what is done here.
-func (x *machine) records(b meeting.Body) {
+// record adds an event with the payload b, entered on this machine.
+func (x *machine) record(b meeting.Body) {
 	x.t.Helper()
 	c := x.context()
 	e, err := x.m.Decide(b, c.Now, c.Now, meeting.SecretarySeat+"/"+x.name)
@@ -45,8 +45,9 @@ func (x *machine) records(b meeting.Body) {
 	}
 }
 
-// presses does an action of Ctrl+Z or Ctrl+Y, and gives its name.
-func (x *machine) presses(act func(*ui.Context) ui.Action) string {
+// runAction runs the undo or redo action that act builds, records its event and
+// returns the action's name.
+func (x *machine) runAction(act func(*ui.Context) ui.Action) string {
 	x.t.Helper()
 	c := x.context()
 	a := act(c)
@@ -57,54 +58,58 @@ func (x *machine) presses(act func(*ui.Context) ui.Action) string {
 	if !ok {
 		x.t.Fatalf("%s records nothing", c.T(a.Name))
 	}
-	x.records(r.Body)
+	x.record(r.Body)
 	return c.T(a.Name)
 }
 
-func (x *machine) takesBack(c *ui.Context) ui.Action { return x.undo.Action(c, &vote.Screen{}, false) }
+func (x *machine) undoAction(c *ui.Context) ui.Action { return x.undo.Action(c, &vote.Screen{}, false) }
 
-func (x *machine) doesAgain(c *ui.Context) ui.Action { return RedoAction(c, &vote.Screen{}, false) }
+func (x *machine) redoAction(c *ui.Context) ui.Action { return RedoAction(c, &vote.Screen{}, false) }
 
-// TestEachMachineTakesBackItsOwn: one keeps the agenda, the other takes the attendance at the door.
-func TestEachMachineTakesBackItsOwn(t *testing.T) {
-	m := kept(t, "../../../../meeting/testdata/every-machine.jsonl")
+// TestUndo_AffectsOnlyOwnMachine has one machine write notes while another
+// takes the attendance at the door.
+func TestUndo_AffectsOnlyOwnMachine(t *testing.T) {
+	m := loadRecord(t, "../../../../meeting/testdata/every-machine.jsonl")
 	desk, door := &machine{t: t, m: m, name: "desk"}, &machine{t: t, m: m, name: "door"}
-	refused := func(act ui.Action, why error) {
+	wantDisabled := func(act ui.Action, want error) {
 		t.Helper()
-		if err := act.Err(); !errors.Is(err, why) {
-			t.Errorf("%s: %v, want %v", act.Name, err, why)
+		if err := act.Err(); !errors.Is(err, want) {
+			t.Errorf("%s: %v, want %v", act.Name, err, want)
 		}
 	}
-	named := func(got, want string) {
+	wantName := func(got, want string) {
 		t.Helper()
 		if got != want {
-			t.Errorf("the key was for %q, not %q", got, want)
+			t.Errorf("action name = %q, want %q", got, want)
 		}
 	}
-	refused(door.takesBack(door.context()), meeting.ErrNothingHere)
+	wantDisabled(door.undoAction(door.context()), meeting.ErrNothingHere)
 
-	door.records(meeting.UnitsMarked{Units: []meeting.ID{"u3"}, Status: meeting.Present})
-	door.records(meeting.UnitsMarked{Units: []meeting.ID{"u4"}, Status: meeting.Present})
-	desk.records(meeting.ItemNoted{Item: "i1", Note: "Hai đơn vị đến muộn"})
-	named(door.presses(door.takesBack), "undo: attendance, present: Thanh tra Bộ")
-	if m.Unit("u4").Status != meeting.Unmarked || m.Unit("u3").Status != meeting.Present || m.Item("i1").Note != "Hai đơn vị đến muộn" {
-		t.Error("not that alone was taken back")
+	door.record(meeting.UnitsMarked{Units: []meeting.ID{"u3"}, Status: meeting.Present})
+	door.record(meeting.UnitsMarked{Units: []meeting.ID{"u4"}, Status: meeting.Present})
+	desk.record(meeting.ItemNoted{Item: "i1", Note: "Hai đơn vị đến muộn"})
+	wantName(door.runAction(door.undoAction), "undo: attendance, present: Thanh tra Bộ")
+	othersIntact := m.Unit("u3").Status == meeting.Present && m.Item("i1").Note == "Hai đơn vị đến muộn"
+	if m.Unit("u4").Status != meeting.Unmarked || !othersIntact {
+		t.Error("undo did not reverse exactly the door's last event")
 	}
-	refused(door.doesAgain(door.context()), meeting.ErrNothingToRedo)
+	wantDisabled(door.redoAction(door.context()), meeting.ErrNothingToRedo)
 
-	named(desk.presses(desk.takesBack), "undo: note written: Điểm danh")
-	refused(door.doesAgain(door.context()), meeting.ErrNothingToRedo) // it was not taken back there
-	named(desk.presses(desk.doesAgain), "redo: note written: Điểm danh")
+	wantName(desk.runAction(desk.undoAction), "undo: note written: Điểm danh")
+	wantDisabled(door.redoAction(door.context()), meeting.ErrNothingToRedo) // the desk undid it, not the door
+	wantName(desk.runAction(desk.redoAction), "redo: note written: Điểm danh")
 
-	desk.records(meeting.UnitsMarked{Units: []meeting.ID{"u3"}, Status: meeting.Left})
-	refused(door.takesBack(door.context()), meeting.ErrFollowed)
+	desk.record(meeting.UnitsMarked{Units: []meeting.ID{"u3"}, Status: meeting.Left})
+	wantDisabled(door.undoAction(door.context()), meeting.ErrFollowed)
 }
 
-// TestTheHistoryNamesTheMachine of each event, and marks what Ctrl+Z takes back at this one.
-func TestTheHistoryNamesTheMachine(t *testing.T) {
-	here := &machine{t: t, m: kept(t, "../../../../meeting/testdata/every-machine.jsonl"), name: "laptop-1"}
+// TestDialog_ShowsMachineAndNextUndo checks that the history names the machine
+// that entered an event, and marks the event that Ctrl+Z would undo on this
+// one.
+func TestDialog_ShowsMachineAndNextUndo(t *testing.T) {
+	here := &machine{t: t, m: loadRecord(t, "../../../../meeting/testdata/every-machine.jsonl"), name: "laptop-1"}
 	c := here.context()
-	view, _ := newHistory(c).View(c.Frame)
+	view, _ := newDialog(c).View(c.Frame)
 	shown := ansi.Strip(view)
 	for _, want := range []string{
 		"by the secretary, on laptop-2", c.T(text.HistoryNext) + " · attendance, present: Văn phòng Bộ",
@@ -114,9 +119,9 @@ func TestTheHistoryNamesTheMachine(t *testing.T) {
 		}
 	}
 	if got := text.EnteredBy(lang.Vietnamese, here.m.Head()); got != "thư ký, máy laptop-2" {
-		t.Errorf("%q", got)
+		t.Errorf("author of the last event = %q, want the secretary on laptop-2", got)
 	}
 	if got := text.EnteredBy(lang.Vietnamese, here.m.Trail()[0].Event); got != "thư ký" {
-		t.Errorf("%q", got)
+		t.Errorf("author of the first event = %q, want the secretary without a machine", got)
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// kept gives a record that is kept for ever.
-func kept(t *testing.T, file string) *meeting.Meeting {
+// loadRecord returns the meeting whose events are in the given JSON Lines file.
+func loadRecord(t *testing.T, file string) *meeting.Meeting {
 	t.Helper()
 	raw, err := os.ReadFile(file)
 	if err != nil {
@@ -39,37 +39,38 @@ func kept(t *testing.T, file string) *meeting.Meeting {
 	return m
 }
 
-// TestEveryKindIsTold keeps what the history says of every kind of event there ever was, in both languages. Write it anew
-// with -update, and read what has changed.
-func TestEveryKindIsTold(t *testing.T) {
+// TestDescribeAllEvents_EveryEventType compares the description of every event
+// type, including obsolete ones, with a golden file in both languages.
+// Regenerate the file with -update, and review the differences.
+func TestDescribeAllEvents_EveryEventType(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob("../../../../meeting/testdata/*.jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var all strings.Builder
+	var out strings.Builder
 	seen := map[string]bool{}
 	for _, file := range files {
-		m := kept(t, file)
+		m := loadRecord(t, file)
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
-			fmt.Fprintf(&all, "%s, %s\n", strings.TrimSuffix(filepath.Base(file), ".jsonl"), lang)
+			fmt.Fprintf(&out, "%s, %s\n", strings.TrimSuffix(filepath.Base(file), ".jsonl"), lang)
 			c := &ui.Context{
 				Frame:   widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang},
 				Meeting: m,
 			}
-			for _, s := range tell(c) {
+			for _, s := range describeAllEvents(c) {
 				seen[s.Event.Kind] = true
-				fmt.Fprintf(&all, "%4d %s\n", s.Event.Seq, s.whole)
-				if strings.ContainsAny(s.whole, "\n\t") {
-					t.Errorf("%q is more than a line", s.whole)
+				fmt.Fprintf(&out, "%4d %s\n", s.Event.Seq, s.full)
+				if strings.ContainsAny(s.full, "\n\t") {
+					t.Errorf("description %q contains a newline or tab", s.full)
 				}
 			}
 		}
 	}
 	for _, kind := range meeting.Kinds() {
 		if !seen[kind] {
-			t.Errorf("%s is in no record", kind)
+			t.Errorf("no test record has an event of type %s", kind)
 		}
 	}
-	golden.RequireEqual(t, all.String())
+	golden.RequireEqual(t, out.String())
 }

@@ -11,31 +11,35 @@ import (
 // the same row when the meeting changes.
 type Cursor struct {
 	Index int
-	rows  int // when it was looked at last; none before the first time
 	Anchor
+
+	lastLen int  // the number of rows at the last call of SyncGrowing
+	synced  bool // SyncGrowing has been called, so lastLen is valid
 }
 
 // Anchor remembers the ID of a selected row, so that the selection can follow
 // the row when the list changes.
 type Anchor struct {
-	place int // when it was looked at last
-	of    meeting.ID
+	lastIndex int        // the selected index after the last call of Track
+	lastID    meeting.ID // the ID of the row at lastIndex
 }
 
 // Track updates *index for a list of n rows, whose IDs id returns. If the user
 // has not moved the selection since the last call, it follows the remembered
 // row. The result is clamped to the list.
 func (a *Anchor) Track(index *int, n int, id func(int) meeting.ID) {
-	if *index == a.place && (*index >= n || id(*index) != a.of) { // else the hand has left it, or it stands where it stood
+	userMoved := *index != a.lastIndex
+	if !userMoved && (*index >= n || id(*index) != a.lastID) {
 		for i := range n {
-			if id(i) == a.of {
+			if id(i) == a.lastID {
 				*index = i
 				break
 			}
 		}
 	}
-	if *index = min(max(0, *index), max(0, n-1)); *index < n {
-		*a = Anchor{*index, id(*index)}
+	*index = min(max(0, *index), max(0, n-1))
+	if *index < n {
+		*a = Anchor{lastIndex: *index, lastID: id(*index)}
 	}
 }
 
@@ -46,10 +50,10 @@ func (cu *Cursor) Sync(n int, id func(int) meeting.ID) { cu.Track(&cu.Index, n, 
 // SyncGrowing is like [Cursor.Sync], but moves the cursor to the last row
 // if this machine has just appended it.
 func (cu *Cursor) SyncGrowing(c *Context, n int, id func(int) meeting.ID) {
-	if cu.rows > 0 && n == cu.rows && c.LastEventIsLocal() { // counted from 1, so that an empty list is known too
+	if cu.synced && n == cu.lastLen+1 && c.LastEventIsLocal() {
 		cu.Index = n - 1
 	}
-	cu.rows = n + 1
+	cu.lastLen, cu.synced = n, true
 	cu.Sync(n, id)
 }
 
@@ -68,8 +72,8 @@ func (cu *Cursor) MoveActions(c *Context, n int) []Action {
 	}
 	page := max(1, c.H-4)
 	return []Action{
-		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page),
-		step("pgdown", text.PageDown, page),
+		step("up", text.Up, -1), step("down", text.Down, 1),
+		step("pgup", text.PageUp, -page), step("pgdown", text.PageDown, page),
 		step("home", text.First, -n), step("end", text.Last, n),
 	}
 }
@@ -82,9 +86,9 @@ func (cu *Cursor) ReorderActions(
 	c *Context, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
 ) []Action {
 	move := func(key string, name lang.Text, by int) Action {
-		before, ok := neighbour(n, cu.Index, by, id)
+		before, ok := moveTarget(n, cu.Index, by, id)
 		a := c.RecordAction([]string{"ctrl+" + key, "shift+" + key}, name, body(before))
-		a.RecordsAtOnce = false // a row goes on while the key is held down
+		a.RecordsAtOnce = false // holding the key down keeps moving the row
 		if !ok {
 			a.DisabledReason = FixedReason(text.ErrEdge)
 		}
@@ -93,15 +97,17 @@ func (cu *Cursor) ReorderActions(
 	return []Action{move("up", text.MoveUp, -1), move("down", text.MoveDown, 1)}
 }
 
-// neighbour gives the identity before which a row goes when it moves by one up or down.
-func neighbour(n, at, by int, id func(int) meeting.ID) (before meeting.ID, ok bool) {
+// moveTarget returns the ID of the row that will follow the row at index after
+// it moves up (by is -1) or down (by is 1) in a list of n rows. The ID is empty
+// if the row becomes the last. ok is false if the row would leave the list.
+func moveTarget(n, index, by int, id func(int) meeting.ID) (before meeting.ID, ok bool) {
 	switch {
-	case at+by < 0 || at+by >= n:
+	case index+by < 0 || index+by >= n:
 		return "", false
 	case by < 0:
-		return id(at - 1), true
-	case at+2 < n:
-		return id(at + 2), true
+		return id(index - 1), true
+	case index+2 < n:
+		return id(index + 2), true
 	}
 	return "", true
 }

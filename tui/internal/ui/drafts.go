@@ -10,21 +10,23 @@ const AgendaDraftKey = "agenda"
 // MembersDraftKey is the key of the draft of the member list form.
 const MembersDraftKey = "members"
 
-// DirectiveDraftKey is the key of the draft of a new directive.
+// DirectiveDraftKey is the key of the draft of a new directive (an assigned
+// action).
 const DirectiveDraftKey = "directive"
 
-// noteKey is under which a note about a thing is saved while it is typed.
-func noteKey(id meeting.ID) string { return "note/" + string(id) }
+// noteDraftKey returns the key of the draft of the note about the agenda item
+// or speech id.
+func noteDraftKey(id meeting.ID) string { return "note/" + string(id) }
 
 // DraftKeys returns the keys of all drafts that forms may have saved for m,
 // except those of scores and ballot papers.
 func DraftKeys(m *meeting.Meeting) []string {
 	keys := []string{DirectiveDraftKey, MembersDraftKey, AgendaDraftKey}
 	for _, it := range m.Items {
-		keys = append(keys, noteKey(it.ID))
+		keys = append(keys, noteDraftKey(it.ID))
 	}
 	for _, s := range m.Speeches {
-		keys = append(keys, noteKey(s.ID))
+		keys = append(keys, noteDraftKey(s.ID))
 	}
 	return keys
 }

@@ -9,10 +9,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// NewForm returns a form that converts its values to an event payload with body
-// and records it. If body or the meeting rejects the values, the form stays
-// open and shows the error. The optional request then is handled after the
-// event is saved.
+// NewForm returns a form that calls body to convert its values to an event
+// payload, and records the event. If body or the meeting rejects the values,
+// the form stays open and shows the error. If a request is passed in then, it
+// is handled after the event is saved.
 func (c *Context) NewForm(
 	title string, fields []dialog.Field, body func([]string) (meeting.Body, error), then ...request.Request,
 ) *dialog.Form {
@@ -26,8 +26,8 @@ func (c *Context) NewForm(
 }
 
 // CheckedRecord returns a [Record] request for b, or an error if b cannot be
-// encoded or the meeting rejects it. The optional request then is handled after
-// the event is saved.
+// encoded or the meeting rejects it. If a request is passed in then, it is
+// handled after the event is saved.
 func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (request.Request, error) {
 	if _, err := meeting.EncodeBody(b); err != nil {
 		return nil, err
@@ -55,10 +55,12 @@ func (c *Context) NewNoteForm(
 	value := field.Value
 	field.Label, field.Lines, field.Hint = text.Note, 8, c.T(text.NoteHint)
 	form := c.NewForm(title, []dialog.Field{field}, func(v []string) (meeting.Body, error) { return body(v[0]) })
-	draft := c.Draft(noteKey(id))
+	draft := c.Draft(noteDraftKey(id))
 	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""
-	if shared && draft != "" && !strings.Contains(draft, value) { // another machine has written there since: neither text is lost
+	if shared && draft != "" && !strings.Contains(draft, value) {
+		// Another machine has edited the note since the draft was saved.
+		// Keep both texts.
 		draft = value + "\n" + draft
 	}
-	return form.Keep(noteKey(id), draft)
+	return form.Keep(noteDraftKey(id), draft)
 }

@@ -49,9 +49,9 @@ func OrZero[T any](p *T) T {
 // NonBlankLines splits s into trimmed lines and drops the empty ones.
 func NonBlankLines(s string) []string {
 	var out []string
-	for _, l := range strings.Split(s, "\n") {
-		if l = strings.TrimSpace(l); l != "" {
-			out = append(out, l)
+	for _, line := range strings.Split(s, "\n") {
+		if trimmed := strings.TrimSpace(line); trimmed != "" {
+			out = append(out, trimmed)
 		}
 	}
 	return out

@@ -10,6 +10,7 @@ import (
 // of the given type.
 func ScreenForFinding(kind meeting.FindingKind) int { return findingScreens[kind] }
 
+// findingScreens maps each type of search result to the screen that shows it.
 var findingScreens = map[meeting.FindingKind]int{
 	meeting.FoundUnit:         AttendanceScreen,
 	meeting.FoundPerson:       AttendanceScreen,

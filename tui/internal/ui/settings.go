@@ -16,15 +16,15 @@ type SettingStore interface {
 // UpdateSetting saves the value returned by update under key. It first calls
 // update with nil. If another machine has changed the setting meanwhile, it
 // calls update again with the current value and retries.
-func UpdateSetting(store SettingStore, key string, update func(now []byte) ([]byte, error)) error {
+func UpdateSetting(store SettingStore, key string, update func(current []byte) ([]byte, error)) error {
 	value, err := update(nil)
 	for err == nil {
 		if err = store.SaveSetting(key, value); !errors.Is(err, meeting.ErrChain) {
-			return err //nolint:wrapcheck // the backend's own
+			return err
 		}
-		var now []byte
-		if now, err = store.Setting(key); err == nil {
-			value, err = update(now)
+		var current []byte
+		if current, err = store.Setting(key); err == nil {
+			value, err = update(current)
 		}
 	}
 	return err

@@ -21,7 +21,8 @@ func (s *Tabs) MoveActions(names []lang.Text) []Action {
 	step := func(key string, name lang.Text, by int) Action {
 		return Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 			for range names {
-				if s.Index = (s.Index + by + len(names)) % len(names); names[s.Index] != (lang.Text{}) {
+				s.Index = (s.Index + by + len(names)) % len(names)
+				if names[s.Index] != (lang.Text{}) {
 					break
 				}
 			}
@@ -39,8 +40,8 @@ type Tabbed interface {
 	AllActions(*Context) []Action
 }
 
-// SelectTab shows the tab of s with the given index, counted from 0. It does nothing
-// if s is not [Tabbed].
+// SelectTab shows the tab of s with the given index, counted from 0. It does
+// nothing if s is not [Tabbed].
 func SelectTab(s Screen, index int) {
 	if tabbed, ok := s.(Tabbed); ok {
 		tabbed.SelectTab(index)
@@ -51,8 +52,8 @@ func SelectTab(s Screen, index int) {
 // returned actions first selects its tab.
 func (s *Tabs) MergeActions(tabs ...[]Action) []Action {
 	var out []Action
-	for i, part := range tabs {
-		for _, act := range part {
+	for i, actions := range tabs {
+		for _, act := range actions {
 			do := act.Do
 			act.Do = func() request.Request { s.Index = i; return do() }
 			out = append(out, act)

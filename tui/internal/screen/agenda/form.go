@@ -23,7 +23,7 @@ func Form(c *ui.Context) *dialog.Form {
 		Lines: 13,
 		Table: true,
 		Hint:  c.T(text.AgendaTip),
-		Row:   itemLine,
+		Row:   normalisePastedItem,
 	}
 	form := c.NewForm(text.Capitalise(c.T(text.AgendaList)), []dialog.Field{field},
 		func(v []string) (meeting.Body, error) {
@@ -31,8 +31,8 @@ func Form(c *ui.Context) *dialog.Form {
 			return meeting.AgendaPlanned{Items: items}, err
 		})
 	return form.Keep(ui.AgendaDraftKey, c.Draft(ui.AgendaDraftKey)).Proposed(true).
-		Asking(func(decided request.Request) request.Request {
-			record := decided.(ui.Record)
+		Asking(func(submitted request.Request) request.Request {
+			record := submitted.(ui.Record)
 			record.DraftKey = ui.AgendaDraftKey
 			planned := record.Body.(meeting.AgendaPlanned).Items
 			dropped := slices.DeleteFunc(slices.Clone(c.Meeting.Items), func(it *meeting.Item) bool {
@@ -68,12 +68,15 @@ func formatItemLine(it *meeting.Item) string {
 	return strings.TrimSpace(strconv.Itoa(it.Minutes) + " | " + it.Name + " | " + it.Who)
 }
 
-// itemNumber stands before an item of an agenda that was written for people: "1. ", "2) ", a bullet.
-var itemNumber = lazy.Regexp(`^(\d{1,3}[.)]|[-•*+])\s+`)
+// itemNumberPattern matches the number or bullet, such as "1. " or "2) ",
+// before an item of a pasted agenda.
+var itemNumberPattern = lazy.Regexp(`^(\d{1,3}[.)]|[-•*+])\s+`)
 
-// itemLine is a pasted line without its number; where it has no minutes, ten are proposed.
-func itemLine(line string) string {
-	line = itemNumber().ReplaceAllString(line, "")
+// normalisePastedItem converts a pasted line to a line of the agenda form. It
+// removes the item's number, and adds a duration of ten minutes if the line has
+// none.
+func normalisePastedItem(line string) string {
+	line = itemNumberPattern().ReplaceAllString(line, "")
 	if _, err := Parse([]string{line}, nil, func() meeting.ID { return "" }); err != nil {
 		return "10 | " + line
 	}
@@ -104,7 +107,7 @@ func Parse(lines []string, known []*meeting.Item, newID func() meeting.ID) ([]me
 			continue
 		}
 		item.ID, item.Part = old.ID, old.Part
-		if old.Part == meeting.PartOf(old.Name) { // the type came from the name, and follows it
+		if old.Part == meeting.PartOf(old.Name) { // the type was guessed from the name, so guess again
 			item.Part = meeting.PartOf(item.Name)
 		}
 	}
@@ -114,18 +117,18 @@ func Parse(lines []string, known []*meeting.Item, newID func() meeting.ID) ([]me
 // matchItems returns, for each edited item, the known item that it continues,
 // or nil. Equal names match first, then the most similar of the remaining ones.
 func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item {
-	matches, left := make([]*meeting.Item, len(edited)), slices.Clone(known)
+	matches, unmatched := make([]*meeting.Item, len(edited)), slices.Clone(known)
 	for i, item := range edited {
-		if at := slices.IndexFunc(left, func(it *meeting.Item) bool { return it.Name == item.Name }); at >= 0 {
-			matches[i] = left[at]
-			left = slices.Delete(left, at, at+1)
+		if at := slices.IndexFunc(unmatched, func(it *meeting.Item) bool { return it.Name == item.Name }); at >= 0 {
+			matches[i] = unmatched[at]
+			unmatched = slices.Delete(unmatched, at, at+1)
 		}
 	}
 	words := make([][]string, len(edited))
 	for i, item := range edited {
 		words[i] = strings.Fields(name.Search(item.Name))
 	}
-	for _, old := range left {
+	for _, old := range unmatched {
 		oldWords := strings.Fields(name.Search(old.Name))
 		best, bestShared := -1, 0
 		for i := range edited {

@@ -7,15 +7,18 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// selectableParts are those that an item of such a meeting may be about; now is what it is about already.
-func selectableParts(c *ui.Context, now meeting.Part) []meeting.Part {
+// selectableParts returns the types of agenda item to offer for this meeting.
+// It omits rare types that the meeting does not use, unless current is one.
+func selectableParts(c *ui.Context, current meeting.Part) []meeting.Part {
 	return slices.DeleteFunc(meeting.Parts(), func(p meeting.Part) bool {
-		return p.Rare() && p != now && !c.Meeting.About(p)
+		return p.Rare() && p != current && !c.Meeting.About(p)
 	})
 }
 
-// partOf is what an item is about for which nobody has said it: scores are known by their name, since few bodies are asked about them.
-func partOf(n meeting.NewItem) meeting.Part {
+// inferItemPart returns the type of the agenda item n. An item of type Other
+// whose name refers to scores gets the type Scores, because the form offers
+// that type to few meetings.
+func inferItemPart(n meeting.NewItem) meeting.Part {
 	if n.Part == meeting.Other && meeting.PartOf(n.Name) == meeting.Scores {
 		return meeting.Scores
 	}

@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -37,9 +36,9 @@ func (a *Screen) SelectCurrent(m *meeting.Meeting) {
 // IsOnCurrent reports whether [Screen.SelectCurrent] would leave the cursor
 // where it is.
 func (a *Screen) IsOnCurrent(m *meeting.Meeting) bool {
-	then := *a
-	then.SelectCurrent(m)
-	return then.cursor.Index == a.cursor.Index
+	moved := *a
+	moved.SelectCurrent(m)
+	return moved.cursor.Index == a.cursor.Index
 }
 
 // Refresh keeps the cursor on its item.
@@ -52,10 +51,8 @@ func itemID(c *ui.Context, i int) meeting.ID { return c.Meeting.Items[i].ID }
 // Actions returns the actions for the agenda and the selected item.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
-	insert := ui.DialogAction([]string{"+"}, text.ItemInsert, c.CheckFunc(meeting.ItemInserted{NewItem: probe}),
-		func() dialog.Dialog {
-			return a.insert(c)
-		})
+	insert := ui.DialogAction([]string{"+"}, text.ItemInsert, c.CheckFunc(meeting.ItemInserted{NewItem: probeItem}),
+		func() dialog.Dialog { return a.insertItemForm(c) })
 	if len(c.Meeting.Items) == 0 {
 		return append([]ui.Action{insert}, moves...)
 	}
@@ -65,46 +62,47 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 	it := c.Meeting.Items[a.cursor.Index]
 	moves = append(moves, vote.SubmissionActions(c, it)...)
-	begin := c.RecordAction([]string{"enter"}, text.ItemBegin, meeting.ItemBegun{Item: it.ID})
+	removed := meeting.ItemRemoved{Item: it.ID}
+	remove := c.RecordAction([]string{"delete"}, text.ItemRemove, removed)
+	remove.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
+	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
+	actions := []ui.Action{
+		beginOrFinishAction(c, it),
+		ui.DialogAction([]string{"space", "ctrl+n"}, text.ItemNote, canEdit,
+			func() dialog.Dialog { return NoteForm(c, it) }),
+		insert,
+		ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
+			func() dialog.Dialog { return a.skipItemForm(c, it) }),
+		ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
+			func() dialog.Dialog { return a.editItemForm(c, it) }),
+		remove,
+	}
+	reorder := a.cursor.ReorderActions(c, len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) },
+		func(before meeting.ID) meeting.Body { return meeting.ItemMoved{Item: it.ID, Before: before} })
+	return slices.Concat(actions, reorder, moves)
+}
+
+// beginOrFinishAction returns the action that begins the item it, or finishes
+// it if it is running. Before the meeting, the action opens the meeting.
+func beginOrFinishAction(c *ui.Context, it *meeting.Item) ui.Action {
+	action := c.RecordAction([]string{"enter"}, text.ItemBegin, meeting.ItemBegun{Item: it.ID})
 	if it.State() == meeting.ItemRunning {
-		begin = c.RecordAction([]string{"enter"}, text.ItemFinish, meeting.ItemFinished{Item: it.ID})
-		if next := c.Meeting.NextItem(); next != nil {
-			begin.Do = func() request.Request {
+		action = c.RecordAction([]string{"enter"}, text.ItemFinish, meeting.ItemFinished{Item: it.ID})
+		if c.Meeting.NextItem() != nil {
+			action.Do = func() request.Request {
 				return ui.Record{Body: meeting.ItemFinished{Item: it.ID}, Then: ui.FollowAgenda{}}
 			}
 		}
 	} else if c.Meeting.Phase() == meeting.Planned {
-		begin = openMeeting(c)
+		action = openMeetingAction(c)
 	}
-	begin.Do = endSpeech(c, begin.Do)
-	removed := meeting.ItemRemoved{Item: it.ID}
-	remove := c.RecordAction([]string{"delete"}, text.ItemRemove, removed)
-	remove.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
-	return append([]ui.Action{
-		begin,
-		ui.DialogAction(
-			[]string{"space", "ctrl+n"}, text.ItemNote,
-			c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."}),
-			func() dialog.Dialog { return NoteForm(c, it) },
-		),
-		insert,
-		ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
-			func() dialog.Dialog {
-				return a.skip(c, it)
-			}),
-		ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit,
-			c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."}),
-			func() dialog.Dialog { return a.edit(c, it) }),
-		remove,
-	},
-		append(a.cursor.ReorderActions(c, len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) },
-			func(before meeting.ID) meeting.Body {
-				return meeting.ItemMoved{Item: it.ID, Before: before}
-			}), moves...)...)
+	action.Do = endSpeechBefore(c, action.Do)
+	return action
 }
 
-// endSpeech has whoever has the floor in the running item end with it.
-func endSpeech(c *ui.Context, do func() request.Request) func() request.Request {
+// endSpeechBefore wraps do so that it first ends the current speech. It returns
+// do unchanged if nobody is speaking under the running item.
+func endSpeechBefore(c *ui.Context, do func() request.Request) func() request.Request {
 	it, speech := c.Meeting.RunningItem(), c.Meeting.Speaking()
 	if it == nil || speech == nil || speech.Item != it.ID {
 		return do
@@ -112,10 +110,11 @@ func endSpeech(c *ui.Context, do func() request.Request) func() request.Request 
 	return func() request.Request { return ui.Record{Body: meeting.SpeechEnded{Speech: speech.ID}, Then: do()} }
 }
 
-// openMeeting begins the first item, wherever the cursor is.
-func openMeeting(c *ui.Context) ui.Action {
+// openMeetingAction returns the action that opens the meeting by beginning its
+// first pending item, whichever item is selected.
+func openMeetingAction(c *ui.Context) ui.Action {
 	first := c.Meeting.Items[0]
-	if next := c.Meeting.NextItem(); next != nil { // nil: all are skipped
+	if next := c.Meeting.NextItem(); next != nil { // nil if every item is skipped
 		first = next
 	}
 	a := c.RecordAction([]string{"enter"}, text.MeetingOpen, meeting.ItemBegun{Item: first.ID})
@@ -136,31 +135,33 @@ func WithTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 	return ui.Record{Body: meeting.InfoChanged{Info: info}, Then: opening}
 }
 
-// probe stands for something not yet typed, to ask whether it may be added at all.
-var probe = meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}
+// probeItem is a placeholder for checking whether an item can be added, before
+// the user has typed one.
+var probeItem = meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}
 
-// NoteForm returns a form that edits the note for the minutes about it. For the
-// item that approves the previous minutes, it suggests the usual wording.
+// NoteForm returns a form that edits an agenda item's note for the minutes. For
+// the item that approves the previous minutes, it suggests the usual wording.
 func NoteForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	usual := ""
+	defaultNote := ""
 	if it.Part == meeting.LastTime {
-		usual = text.MinutesApproved(c.Locale, it.Name)
+		defaultNote = text.MinutesApproved(c.Locale, it.Name)
 	}
-	return NoteFormWithDefault(c, it, usual)
+	return NoteFormWithDefault(c, it, defaultNote)
 }
 
-// NoteFormWithDefault returns a form that edits the note for the minutes about
-// it. If there is no note yet, the form suggests defaultNote.
+// NoteFormWithDefault returns a form that edits an agenda item's note for the
+// minutes. If there is no note yet, the form suggests defaultNote.
 func NoteFormWithDefault(c *ui.Context, it *meeting.Item, defaultNote string) dialog.Dialog {
-	said := dialog.Field{Value: cmp.Or(it.Note, defaultNote), Usual: it.Note == ""}
-	return c.NewNoteForm(it.Name, it.ID, said, func(s string) (meeting.Body, error) {
+	field := dialog.Field{Value: cmp.Or(it.Note, defaultNote), Usual: it.Note == ""}
+	return c.NewNoteForm(it.Name, it.ID, field, func(s string) (meeting.Body, error) {
 		return meeting.ItemNoted{Item: it.ID, Note: s}, nil
 	})
 }
 
-// skip passes over an item. The cursor goes on to the next that is still to come.
-func (a *Screen) skip(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	on := func() tea.Cmd {
+// skipItemForm returns a form that asks for a reason and skips the item. The
+// cursor then moves to the next pending item.
+func (a *Screen) skipItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	selectNextPending := func() tea.Cmd {
 		next := slices.IndexFunc(c.Meeting.Items[a.cursor.Index:], func(x *meeting.Item) bool {
 			return x.State() == meeting.ItemPending && x.ID != it.ID
 		})
@@ -169,10 +170,12 @@ func (a *Screen) skip(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}
 	return c.NewForm(c.T(text.ItemSkip)+": "+it.Name, []dialog.Field{{Label: text.Reason}},
 		func(v []string) (meeting.Body, error) { return meeting.ItemSkipped{Item: it.ID, Reason: v[0]}, nil },
-		request.Run(on))
+		request.Run(selectNextPending))
 }
 
-func (a *Screen) fields(c *ui.Context, n meeting.NewItem) []dialog.Field {
+// itemFields returns the fields for the name, presenter, duration and type of
+// n.
+func (a *Screen) itemFields(c *ui.Context, n meeting.NewItem) []dialog.Field {
 	var parts []string
 	chosen := ""
 	for _, p := range selectableParts(c, n.Part) {
@@ -189,7 +192,8 @@ func (a *Screen) fields(c *ui.Context, n meeting.NewItem) []dialog.Field {
 	}
 }
 
-func (a *Screen) read(c *ui.Context, n meeting.NewItem, v []string) (meeting.NewItem, error) {
+// parseItemFields returns n updated with the values v of itemFields.
+func (a *Screen) parseItemFields(c *ui.Context, n meeting.NewItem, v []string) (meeting.NewItem, error) {
 	var err error
 	n.Name, n.Who = v[0], v[1]
 	if n.Minutes, err = ui.ParseInt(v[2]); err != nil {
@@ -200,21 +204,22 @@ func (a *Screen) read(c *ui.Context, n meeting.NewItem, v []string) (meeting.New
 			n.Part = p
 		}
 	}
-	n.Part = partOf(n)
+	n.Part = inferItemPart(n)
 	return n, nil
 }
 
-func (a *Screen) edit(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	return c.NewForm(c.T(text.ItemEdit), a.fields(c, it.NewItem), func(v []string) (meeting.Body, error) {
-		n, err := a.read(c, it.NewItem, v)
+// editItemForm returns a form that edits an agenda item.
+func (a *Screen) editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	return c.NewForm(c.T(text.ItemEdit), a.itemFields(c, it.NewItem), func(v []string) (meeting.Body, error) {
+		n, err := a.parseItemFields(c, it.NewItem, v)
 		return meeting.ItemChanged{NewItem: n}, err
 	})
 }
 
-// insert returns a form that adds an item after the selected one. During the
-// meeting it goes behind the items that were added there before and are still
-// waiting, so that 4b follows 4a.
-func (a *Screen) insert(c *ui.Context) dialog.Dialog {
+// insertItemForm returns a form that adds an item after the selected one.
+// During the meeting, the item goes after any pending items that were inserted
+// there earlier, so that 4b follows 4a.
+func (a *Screen) insertItemForm(c *ui.Context) dialog.Dialog {
 	n := meeting.NewItem{ID: c.NewID(), Part: meeting.Other, Minutes: 10}
 	before := meeting.ID("")
 	for _, it := range c.Meeting.Items[min(a.cursor.Index+1, len(c.Meeting.Items)):] {
@@ -224,8 +229,8 @@ func (a *Screen) insert(c *ui.Context) dialog.Dialog {
 		}
 	}
 	planned := c.Meeting.Phase() == meeting.Planned
-	return c.NewForm(c.T(text.ItemInsert), a.fields(c, n), func(v []string) (meeting.Body, error) {
-		n, err := a.read(c, n, v)
+	return c.NewForm(c.T(text.ItemInsert), a.itemFields(c, n), func(v []string) (meeting.Body, error) {
+		n, err := a.parseItemFields(c, n, v)
 		return meeting.ItemInserted{NewItem: n, Before: before, Planned: planned}, err
 	})
 }

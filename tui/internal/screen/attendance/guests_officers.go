@@ -14,8 +14,7 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// The guests and officers of the attendance screen.
-
+// guestActions returns the actions of the guests tab.
 func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 	id := func(i int) meeting.ID { return c.Meeting.Guests[i].ID }
 	moves := a.guests.MoveActions(c, len(c.Meeting.Guests))
@@ -26,22 +25,21 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 		return append([]ui.Action{add}, moves...)
 	}
 	g := c.Meeting.Guests[a.guests.Index]
-	return append([]ui.Action{
-		add,
-		c.RecordAction([]string{"-"}, text.GuestRemove, meeting.GuestRemoved{Guest: g.ID}),
-		ui.DialogAction([]string{"ctrl+e"}, text.GuestEdit,
-			c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}}),
-			func() dialog.Dialog {
-				return c.NewForm(c.T(text.GuestEdit), people.PersonFields(c, 0, g.Person),
-					func(v []string) (meeting.Body, error) {
-						return meeting.GuestChanged{
-							Guest: meeting.Guest{ID: g.ID, Person: people.ParsePerson(g.Person, v)},
-						}, nil
-					})
-			}),
-	}, append(a.guests.ReorderActions(c, len(c.Meeting.Guests), id, func(before meeting.ID) meeting.Body {
+	remove := c.RecordAction([]string{"-"}, text.GuestRemove, meeting.GuestRemoved{Guest: g.ID})
+	canEdit := c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}})
+	edit := ui.DialogAction([]string{"ctrl+e"}, text.GuestEdit, canEdit,
+		func() dialog.Dialog { return editGuestForm(c, g) })
+	reorder := a.guests.ReorderActions(c, len(c.Meeting.Guests), id, func(before meeting.ID) meeting.Body {
 		return meeting.GuestMoved{Guest: g.ID, Before: before}
-	}), moves...)...)
+	})
+	return slices.Concat([]ui.Action{add, remove, edit}, reorder, moves)
+}
+
+// editGuestForm returns a form that edits the name and office of g.
+func editGuestForm(c *ui.Context, g meeting.Guest) dialog.Dialog {
+	return c.NewForm(c.T(text.GuestEdit), people.PersonFields(c, 0, g.Person), func(v []string) (meeting.Body, error) {
+		return meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: people.ParsePerson(g.Person, v)}}, nil
+	})
 }
 
 // GuestForm returns a form that adds a guest.
@@ -55,6 +53,7 @@ func GuestForm(c *ui.Context) dialog.Dialog {
 	})
 }
 
+// officerActions returns the actions of the officers tab.
 func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 	roles := c.Meeting.Roles()
 	sorted := c.Meeting.With(roles...)
@@ -65,9 +64,10 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 		c.CheckFunc(meeting.OfficerAdded{
 			Officer: meeting.Officer{ID: "probe", Role: meeting.Chair, Person: meeting.Person{Name: "?"}},
 		}),
-		func() dialog.Dialog { return NewOfficerForm(c, vacant(c.Meeting)) },
+		func() dialog.Dialog { return NewOfficerForm(c, firstVacantRole(c.Meeting)) },
 	)
-	for _, r := range append([]meeting.Role{vacant(c.Meeting)}, roles...) { // the first of several that are meant is the one that nobody has
+	// List the vacant role first, so that it wins if a search matches several.
+	for _, r := range append([]meeting.Role{firstVacantRole(c.Meeting)}, roles...) {
 		add.Variants = append(add.Variants,
 			ui.DialogAction(add.Keys, text.OfficerName.With(text.Roles[r]), add.DisabledReason, func() dialog.Dialog {
 				return NewOfficerForm(c, r)
@@ -82,7 +82,7 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 		ui.DialogAction(
 			[]string{"enter", "ctrl+e"}, text.OfficerEdit,
 			c.CheckFunc(meeting.OfficerChanged{Officer: meeting.Officer{ID: o.ID, Role: o.Role, Person: probePerson}}),
-			func() dialog.Dialog { return officerForm(c, o) },
+			func() dialog.Dialog { return editOfficerForm(c, o) },
 		),
 		c.RecordAction([]string{"-"}, text.OfficerRemove, meeting.OfficerRemoved{Officer: o.ID}),
 	}, decisions.CurrentHeadsActions(c),
@@ -91,11 +91,13 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 		}), moves)
 }
 
-// probePerson stands for a name not yet typed.
+// probePerson is a placeholder for checking whether a change is allowed, before
+// the user has typed a name.
 var probePerson = meeting.Person{Name: "?"}
 
-// replace is that key, where the unit under the cursor is such an officer.
-func (a *Screen) replace(c *ui.Context, u *meeting.Unit) []ui.Action {
+// replaceOfficerActions returns the action that appoints a replacement for u.
+// It returns nil unless u is an absent chair or secretary.
+func (a *Screen) replaceOfficerActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	o := people.AbsentOfficer(c.Meeting, u)
 	if o == nil {
 		return nil
@@ -111,11 +113,12 @@ func (a *Screen) replace(c *ui.Context, u *meeting.Unit) []ui.Action {
 // ReplaceOfficerForm returns a form that names another person for the role of
 // o.
 func ReplaceOfficerForm(c *ui.Context, o *meeting.Officer) dialog.Dialog {
-	return officerForm(c, meeting.Officer{ID: o.ID, Role: o.Role})
+	return editOfficerForm(c, meeting.Officer{ID: o.ID, Role: o.Role})
 }
 
-// vacant is the first role that nobody has yet; of tellers there may be many.
-func vacant(m *meeting.Meeting) meeting.Role {
+// firstVacantRole returns the first role that has no officer. If all are filled
+// it returns Teller, because there can be several tellers.
+func firstVacantRole(m *meeting.Meeting) meeting.Role {
 	for _, r := range m.Roles() {
 		if len(m.With(r)) == 0 {
 			return r
@@ -126,52 +129,58 @@ func vacant(m *meeting.Meeting) meeting.Role {
 
 // NewOfficerForm returns a form that appoints a person to role.
 func NewOfficerForm(c *ui.Context, role meeting.Role) dialog.Dialog {
-	o := meeting.Officer{ID: c.NewID(), Role: role, Person: likely(c, role)}
-	return askOfficer(c, text.OfficerAdd, o, func(o meeting.Officer) meeting.Body {
+	o := meeting.Officer{ID: c.NewID(), Role: role, Person: suggestOfficer(c, role)}
+	return officerForm(c, text.OfficerAdd, o, func(o meeting.Officer) meeting.Body {
 		return meeting.OfficerAdded{Officer: o}
 	})
 }
 
-// likely is who may chair, or keep the minutes, as the offices of members tell: who bears that of the body's head or the secretary, and else
-// the first with another office chairs. It is nobody where somebody has the role.
-func likely(c *ui.Context, role meeting.Role) (chair meeting.Person) {
-	if !c.Form.Persons || len(c.Meeting.With(role)) > 0 || role != meeting.Chair && role != meeting.Secretary {
+// suggestOfficer guesses the chair or the secretary from the members' offices.
+// It picks the member whose office is that of the organisation's head or
+// secretary. Failing that, the first member with any other office chairs.
+//
+// It returns the zero Person for other roles, for a role that is filled, and if
+// the members are organisations.
+func suggestOfficer(c *ui.Context, role meeting.Role) (chair meeting.Person) {
+	guessable := role == meeting.Chair || role == meeting.Secretary
+	if !c.Form.Persons || len(c.Meeting.With(role)) > 0 || !guessable {
 		return chair
 	}
-	writes := " " + name.Search(text.Roles[meeting.Secretary].In(c.Locale.Lang())) + " "
+	secretaryWord := " " + name.Search(text.Roles[meeting.Secretary].In(c.Locale.Lang())) + " "
 	for _, u := range c.Meeting.Units {
-		who := u.Attendee()
-		secretary := strings.Contains(" "+name.Search(who.Office)+" ", writes)
+		attendee := u.Attendee()
+		isSecretary := strings.Contains(" "+name.Search(attendee.Office)+" ", secretaryWord)
 		switch {
-		case who.Office == "":
-		case role == meeting.Secretary && secretary,
-			role == meeting.Chair && name.Equal(who.Office, c.Meeting.Info.Head):
-			return who
-		case role == meeting.Chair && !secretary && chair.IsZero():
-			chair = who
+		case attendee.Office == "":
+		case role == meeting.Secretary && isSecretary,
+			role == meeting.Chair && name.Equal(attendee.Office, c.Meeting.Info.Head):
+			return attendee
+		case role == meeting.Chair && !isSecretary && chair.IsZero():
+			chair = attendee
 		}
 	}
 	return chair
 }
 
-// officerForm edits an officer.
-func officerForm(c *ui.Context, o meeting.Officer) dialog.Dialog {
-	return askOfficer(c, text.OfficerEdit, o, func(o meeting.Officer) meeting.Body {
+// editOfficerForm returns a form that changes the role or the person of o.
+func editOfficerForm(c *ui.Context, o meeting.Officer) dialog.Dialog {
+	return officerForm(c, text.OfficerEdit, o, func(o meeting.Officer) meeting.Body {
 		return meeting.OfficerChanged{Officer: o}
 	})
 }
 
-func askOfficer(
+// officerForm returns a form for the role and the person of o. body converts
+// the edited officer to the event payload.
+func officerForm(
 	c *ui.Context, title lang.Text, o meeting.Officer, body func(meeting.Officer) meeting.Body,
 ) dialog.Dialog {
 	roles := c.Meeting.Roles()
 	names := ui.Labels(roles, func(r meeting.Role) string { return c.T(text.Roles[r]) })
-	fields := append([]dialog.Field{
-		{Label: text.Role, Choices: names, Value: c.T(text.Roles[o.Role]), Aside: title == text.OfficerAdd},
-	},
-		people.PersonFields(c, 1, o.Person)...)
-	const who = 2 // the place of the name
-	fields[who] = people.OfficerField(c, fields[who])
+	role := dialog.Field{Label: text.Role, Choices: names, Value: c.T(text.Roles[o.Role])}
+	role.Aside = title == text.OfficerAdd
+	fields := append([]dialog.Field{role}, people.PersonFields(c, 1, o.Person)...)
+	const nameIndex = 2
+	fields[nameIndex] = people.OfficerField(c, fields[nameIndex])
 	return c.NewForm(c.T(title), fields, func(v []string) (meeting.Body, error) {
 		return body(meeting.Officer{
 			ID: o.ID, Role: roles[ui.ChoiceIndex(names, v[0])], Person: people.ParsePerson(o.Person, v[1:]),

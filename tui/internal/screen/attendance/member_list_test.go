@@ -9,26 +9,27 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Whatever is typed, a unit stands in the line that it is said to stand in, and what is wrong is said in both languages.
-func FuzzTypedUnits(f *testing.F) {
+// For any input, each member appears in the line that its row reports, and an
+// error has a message in both languages.
+func FuzzParseTypedRoster(f *testing.F) {
 	f.Add("DANH SÁCH\nSTT\tĐơn vị\tĐiện thoại\nI\tKHỐI VỤ\t\n1\tVụ A\t024 1080\n\tTổng cộng\t")
 	f.Add("I. Khối vụ\n1. Vụ A | ông Nguyễn Văn A, Vụ trưởng | 0912 345 678\n- Vụ B\n\n| bà C\n12\n|")
 	f.Add("Đơn vị\nVụ A\nVụ A")
 	f.Add("Tổng cộng")
 	f.Fuzz(func(t *testing.T, typed string) {
 		lines := strings.Split(name.CleanText(typed), "\n")
-		r, err := typedRoster(lines, false)
+		r, err := parseTypedRoster(lines, false)
 		if err != nil {
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 				if text.Explain(l, err) == "" {
-					t.Error("nothing is said")
+					t.Errorf("error has no message in %v", l)
 				}
 			}
 			return
 		}
 		for _, row := range r.Rows {
 			if row.Line < 1 || row.Line > len(lines) || !strings.Contains(lines[row.Line-1], row.Unit) {
-				t.Errorf("line %d is said to hold %q of %q", row.Line, row.Unit, lines)
+				t.Errorf("member %q is not in line %d of %q", row.Unit, row.Line, lines)
 			}
 		}
 	})

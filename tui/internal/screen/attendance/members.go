@@ -14,27 +14,31 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// joining is what the meeting is asked to know whether anybody can join it now.
-var joining = meeting.MembershipChanged{Unit: "probe", How: meeting.CoOpted, Name: "?", Status: meeting.Present}
+// joinProbe is a placeholder event payload for checking whether the membership
+// can change now.
+var joinProbe = meeting.MembershipChanged{Unit: "probe", How: meeting.CoOpted, Name: "?", Status: meeting.Present}
 
 // InterestAction returns the action that records a member's conflict of
 // interest. It is available on every screen, so that an open vote stays in
 // view.
 func InterestAction(c *ui.Context) ui.Action {
-	return ui.DialogAction(nil, text.InterestName, c.CheckFunc(joining), func() dialog.Dialog {
-		return memberPick(c, text.InterestName, func(u *meeting.Unit) dialog.Dialog { return interestForm(c, u) },
-			func(u *meeting.Unit) error {
-				if u.Status != meeting.Present {
-					return &meeting.Refusal{Why: meeting.ErrUnitAway, Details: []any{u.Name}}
-				}
-				return nil
-			})
+	checkPresent := func(u *meeting.Unit) error {
+		if u.Status != meeting.Present {
+			return &meeting.Refusal{Why: meeting.ErrUnitAway, Details: []any{u.Name}}
+		}
+		return nil
+	}
+	form := func(u *meeting.Unit) dialog.Dialog { return interestForm(c, u) }
+	return ui.DialogAction(nil, text.InterestName, c.CheckFunc(joinProbe), func() dialog.Dialog {
+		return memberPicker(c, text.InterestName, form, checkPresent)
 	})
 }
 
-// memberPick asks whom a form is about.
-func memberPick(
-	c *ui.Context, title lang.Text, form func(*meeting.Unit) dialog.Dialog, why func(*meeting.Unit) error,
+// memberPicker returns a dialog that asks for a member and then opens that
+// member's form. A member for which disabledReason returns an error cannot be
+// chosen.
+func memberPicker(
+	c *ui.Context, title lang.Text, form func(*meeting.Unit) dialog.Dialog, disabledReason func(*meeting.Unit) error,
 ) dialog.Dialog {
 	options := make([]dialog.Option, len(c.Meeting.Units))
 	for i, u := range c.Meeting.Units {
@@ -43,68 +47,75 @@ func memberPick(
 			Detail: people.NamesakeDetail(c, u),
 			Out:    ui.BuildDialog(func() dialog.Dialog { return form(u) }),
 		}
-		if err := why(u); err != nil {
+		if err := disabledReason(u); err != nil {
 			options[i].Why = c.Explain(err)
 		}
 	}
 	return dialog.NewPick(text.Capitalise(c.T(title)), options, nil).FromPossible()
 }
 
+// interestForm returns a form that records, changes or ends the conflict of
+// interest of u in the current or a later agenda item.
 func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	items := slices.DeleteFunc(slices.Clone(c.Meeting.Items), func(it *meeting.Item) bool {
 		return !c.Meeting.Ahead(it)
 	})
 	names := ui.Labels(items, func(it *meeting.Item) string { return it.Number + ". " + it.Name })
-	between := c.Meeting.RunningItem() == nil && len(c.Meeting.OpenRounds()) == 0 // then the next one is meant
-	now := max(0, slices.IndexFunc(items, func(it *meeting.Item) bool { return (len(it.Spans) == 0) == between }))
-	was, how := ui.OrZero(c.Meeting.Interest(items[now].ID, u.ID)), []string{
-		c.T(text.InterestStays), c.T(text.InterestLeaves),
+	// Preselect the current item or, between items, the next one.
+	betweenItems := c.Meeting.RunningItem() == nil && len(c.Meeting.OpenRounds()) == 0
+	selected := max(0, slices.IndexFunc(items, func(it *meeting.Item) bool {
+		return (len(it.Spans) == 0) == betweenItems
+	}))
+	declared := ui.OrZero(c.Meeting.Interest(items[selected].ID, u.ID))
+	stays, leaves := c.T(text.InterestStays), c.T(text.InterestLeaves)
+	participation := dialog.Field{Label: text.InterestPart, Choices: []string{stays, leaves}, Value: stays}
+	if declared.Unit != "" {
+		participation.Choices = append(participation.Choices, c.T(text.InterestOver))
 	}
-	if was.Unit != "" {
-		how = append(how, c.T(text.InterestOver))
-	}
-	part := dialog.Field{Label: text.InterestPart, Choices: how, Value: how[0]}
-	if was.Leaves {
-		part.Value = how[1]
+	if declared.Leaves {
+		participation.Value = leaves
 	}
 	if slices.ContainsFunc(c.Meeting.OpenRounds(), func(r *meeting.Round) bool { return r.Issued != nil }) {
-		part.Hint = c.T(text.InterestPaper)
+		participation.Hint = c.T(text.InterestPaper)
 	}
 	fields := []dialog.Field{
-		part,
-		{Label: text.InterestItem, Choices: names, Value: names[now]},
-		{Label: text.InterestNature, Value: was.Nature, Hint: c.T(text.ForMinutes), Aside: true},
+		participation,
+		{Label: text.InterestItem, Choices: names, Value: names[selected]},
+		{Label: text.InterestNature, Value: declared.Nature, Hint: c.T(text.ForMinutes), Aside: true},
 	}
 	return c.NewForm(text.Capitalise(c.T(text.InterestName))+": "+u.Name, fields,
 		func(v []string) (meeting.Body, error) {
 			b := meeting.InterestDeclared{
-				Unit: u.ID, Item: items[ui.ChoiceIndex(names, v[1])].ID, Leaves: v[0] == how[1], Nature: v[2],
+				Unit: u.ID, Item: items[ui.ChoiceIndex(names, v[1])].ID, Leaves: v[0] == leaves, Nature: v[2],
 			}
 			b.Over = v[0] == c.T(text.InterestOver)
 			return b, nil
 		})
 }
 
-// removal takes a unit off the list; while they meet it resigns. Found by its name, that asks who does.
-func removal(c *ui.Context, u *meeting.Unit) ui.Action {
+// removeMemberAction returns the action that removes u from the member list.
+// During the meeting it records a resignation instead, and its palette version
+// first asks who resigns.
+func removeMemberAction(c *ui.Context, u *meeting.Unit) ui.Action {
 	keys := []string{"delete"}
 	if c.Meeting.Phase() != meeting.Running {
 		return c.RecordAction(keys, text.UnitRemove, meeting.UnitRemoved{Unit: u.ID})
 	}
-	why := func(u *meeting.Unit) error {
+	canResign := func(u *meeting.Unit) error {
 		return c.CheckFunc(meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned})()
 	}
-	a := ui.DialogAction(keys, text.MemberResign, func() error { return why(u) }, func() dialog.Dialog {
+	a := ui.DialogAction(keys, text.MemberResign, func() error { return canResign(u) }, func() dialog.Dialog {
 		return resignForm(c, u)
 	})
 	a.Variants = []ui.Action{
-		ui.DialogAction(nil, a.Name, c.CheckFunc(joining), func() dialog.Dialog {
-			return memberPick(c, a.Name, func(u *meeting.Unit) dialog.Dialog { return resignForm(c, u) }, why)
+		ui.DialogAction(nil, a.Name, c.CheckFunc(joinProbe), func() dialog.Dialog {
+			return memberPicker(c, a.Name, func(u *meeting.Unit) dialog.Dialog { return resignForm(c, u) }, canResign)
 		}),
 	}
 	return a
 }
 
+// resignForm returns a form that records the resignation of u, with a reason.
 func resignForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	fields := []dialog.Field{{Label: text.Reason, Hint: c.T(text.ResignHint)}}
 	return c.NewForm(text.Capitalise(c.T(text.MemberResign))+": "+u.Name, fields,
@@ -113,7 +124,8 @@ func resignForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		})
 }
 
-// joinQuestions are asked of who becomes a member while they meet.
+// joinQuestions returns the extra questions for a member who joins during the
+// meeting: how they join and whether they are present.
 func joinQuestions(c *ui.Context) []ui.Question[meeting.MembershipChanged] {
 	return []ui.Question[meeting.MembershipChanged]{
 		ui.ChoiceQuestion(text.JoinsHow, "", []meeting.Passage{meeting.CoOpted, meeting.Admitted}, meeting.CoOpted,
@@ -126,37 +138,42 @@ func joinQuestions(c *ui.Context) []ui.Question[meeting.MembershipChanged] {
 	}
 }
 
-// toldApart gives a person who is entered the name that tells her from members of the same, and those of them that had none theirs.
-func toldApart(c *ui.Context, n meeting.RosterUnit) (called string, renamed []meeting.RosterUnit, err error) {
-	var all []meeting.RosterUnit
+// disambiguateName returns a name for the person n that differs from those of
+// members with the same name. renamed lists the namesakes who need a qualifier
+// too. It returns an error if n cannot be told apart from them.
+func disambiguateName(
+	c *ui.Context, n meeting.RosterUnit,
+) (uniqueName string, renamed []meeting.RosterUnit, err error) {
+	var namesakes []meeting.RosterUnit
 	for _, u := range c.Meeting.Units {
 		if c.Form.Persons && u.ID != n.ID && name.Equal(name.Bare(u.Name), n.Name) {
-			all = append(all, meeting.RosterUnit{
+			namesakes = append(namesakes, meeting.RosterUnit{
 				ID: u.ID, Name: u.Name, Representative: u.Representative, Phone: u.Phone, Formerly: u.Formerly,
 			})
 		}
 	}
-	if all == nil || ui.OrZero(c.Meeting.Unit(n.ID)).Name == n.Name {
+	if namesakes == nil || ui.OrZero(c.Meeting.Unit(n.ID)).Name == n.Name {
 		return n.Name, nil, nil
 	}
-	names := roster.TellApart(append(all, n))
+	names := roster.TellApart(append(namesakes, n))
 	if names == nil {
 		return "", nil, &meeting.Refusal{Why: meeting.ErrNamesake, Details: []any{n.Name}}
 	}
-	for i, u := range all {
+	for i, u := range namesakes {
 		if u.Name == name.Bare(u.Name) && c.Meeting.Phase() != meeting.Ended {
 			u.Name = names[i]
 			renamed = append(renamed, u)
 		}
 	}
-	return names[len(all)], renamed, nil
+	return names[len(namesakes)], renamed, nil
 }
 
-// withRenamed records a body and, as one action with it, the names that other members get by it.
-func withRenamed(c *ui.Context, b meeting.Body, renamed []meeting.RosterUnit) (request.Request, error) {
-	decided, err := c.CheckedRecord(b)
+// recordWithRenames returns a request that records b together with the new
+// names of the members in renamed, so that one undo reverses both.
+func recordWithRenames(c *ui.Context, b meeting.Body, renamed []meeting.RosterUnit) (request.Request, error) {
+	record, err := c.CheckedRecord(b)
 	if err != nil || renamed == nil {
-		return decided, err
+		return record, err
 	}
 	return ui.RecordAll{Bodies: []meeting.Body{b, meeting.RosterTaken{Units: renamed, With: true}}}, nil
 }

@@ -13,51 +13,63 @@ import (
 
 // Page returns the content of the selected tab.
 func (a *Screen) Page(c *ui.Context) widget.Page {
-	p := a.part.Page(c, attendanceSections, len(c.Meeting.Units), len(c.Meeting.Guests),
+	p := a.tabs.Page(c, tabNames, len(c.Meeting.Units), len(c.Meeting.Guests),
 		len(c.Meeting.With(c.Meeting.Roles()...)))
-	switch a.part.Index {
-	case 1:
+	switch a.tabs.Index {
+	case guestsTab:
 		return a.guestPage(c, p)
-	case 2:
+	case officersTab:
 		return a.officerPage(c, p)
 	}
+	return a.memberPage(c, p)
+}
+
+// memberPage returns p with the list of members and the state of the quorum.
+func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Units) == 0 {
 		return c.EmptyPage(p, text.UnitsNone)
 	}
 	columns := []widget.Column{ui.NumberColumn(len(c.Meeting.Units)), {}, {Width: 1}, {Width: 16}}
-	over := c.Meeting.RollCalled()
-	if slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool {
-		return u.Status == meeting.Left || !over.IsZero() && u.Arrived().After(over)
-	}) {
-		columns[2], p.MinListWidth = widget.Column{Width: 5 + text.TimeWidth(c.Locale), Optional: true}, min(76, c.W-40)
+	rollCallEnd := c.Meeting.RollCalled()
+	needsTimes := slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool {
+		late := !rollCallEnd.IsZero() && u.Arrived().After(rollCallEnd)
+		return late || u.Status == meeting.Left
+	})
+	if needsTimes {
+		columns[2] = widget.Column{Width: 5 + text.TimeWidth(c.Locale), Optional: true}
+		p.MinListWidth = min(76, c.W-40)
 	}
-	row := func(i int) widget.Row { return unitRow(c, i, c.Meeting.Units[i]) }
-	u := c.Meeting.Units[a.units.Index]
-	p.Summary, p.List = quorum(c), widget.Table{
-		Columns: columns, Len: len(c.Meeting.Units), Row: row, Cursor: a.units.Index,
-	}
-	who := widget.NewPassage(widget.Plain.Span(ui.JoinParts(sitting(c, u), people.PhoneLabel(c, u))))
-	p.RowName, p.Detail, p.DetailHeight = u.Label(), []widget.Passage{who, missing(c), quorate(c)}, 1
+	row := func(i int) widget.Row { return memberRow(c, i, c.Meeting.Units[i]) }
+	p.Summary = quorumSummary(c)
+	p.List = widget.Table{Columns: columns, Len: len(c.Meeting.Units), Row: row, Cursor: a.members.Index}
+
+	u := c.Meeting.Units[a.members.Index]
+	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(attendeeLabel(c, u), people.PhoneLabel(c, u))))
+	p.RowName, p.DetailHeight = u.Label(), 1
+	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c)}
 	return p
 }
 
-// quorum is how many are there, and whether they are enough.
-func quorum(c *ui.Context) widget.Summary {
+// quorumSummary returns how many members are present and whether they make a
+// quorum.
+func quorumSummary(c *ui.Context) widget.Summary {
 	q := c.Meeting.Quorum()
-	said := widget.Summary{Text: c.T(text.QuorumLine, q.Present, q.Members)}
-	if c.Form.Concludes() { // a staff has none
-		return said
+	summary := widget.Summary{Text: c.T(text.QuorumLine, q.Present, q.Members)}
+	if c.Form.Concludes() { // a staff meeting has no quorum
+		return summary
 	}
-	said.Bar = widget.Bar{Votes: q.Present, Need: q.Needed, Total: q.Members, Good: q.Met}
-	said.Extra, said.Outcome = c.T(text.QuorumNeeds, q.Needed, c.Meeting.Info.QuorumRule().Words()), widget.Good.Span(c.T(text.QuorumMet))
+	summary.Bar = widget.Bar{Votes: q.Present, Need: q.Needed, Total: q.Members, Good: q.Met}
+	summary.Extra = c.T(text.QuorumNeeds, q.Needed, c.Meeting.Info.QuorumRule().Words())
+	summary.Outcome = widget.Good.Span(c.T(text.QuorumMet))
 	if !q.Met {
-		said.Outcome = widget.Warning.Span(c.T(text.QuorumMissing, q.Needed-q.Present))
+		summary.Outcome = widget.Warning.Span(c.T(text.QuorumMissing, q.Needed-q.Present))
 	}
-	return said
+	return summary
 }
 
-// statusSigns tell a status without its colour.
-var statusSigns = map[meeting.Status]widget.Span{
+// statusSymbols holds a symbol for each attendance status, so that the status
+// does not depend on colour alone.
+var statusSymbols = map[meeting.Status]widget.Span{
 	meeting.Unmarked: widget.Warning.Span("?"),
 	meeting.Present:  widget.Faint.Span("✓"),
 	meeting.Excused:  widget.Plain.Span("○"),
@@ -65,29 +77,32 @@ var statusSigns = map[meeting.Status]widget.Span{
 	meeting.Left:     widget.Warning.Span("→"),
 }
 
-func unitRow(c *ui.Context, i int, u *meeting.Unit) widget.Row {
-	times, status := "", statusSigns[u.Status]
+// memberRow returns the table row of u, the member at index i. The row is
+// dimmed if u counts as present.
+func memberRow(c *ui.Context, i int, u *meeting.Unit) widget.Row {
+	times, symbol := "", statusSymbols[u.Status]
 	switch {
 	case u.Status == meeting.Left:
 		times = c.T(text.LeftAt, c.FormatTime(u.Moves[len(u.Moves)-1].At))
 	case c.Meeting.Late(u):
 		times = c.T(text.ArrivedAt, c.FormatTime(u.Arrived()))
-	case c.Meeting.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // nobody is missing yet
-		status = widget.Faint.Span("·")
+	case c.Meeting.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // no warning before the meeting
+		symbol = widget.Faint.Span("·")
 	}
-	is, counts := text.Statuses[u.Status], u.Status == meeting.Present
+	label, counted := text.Statuses[u.Status], u.Status == meeting.Present
 	switch {
 	case u.Resigned != nil:
-		is, status = text.Passages[meeting.Resigned], widget.Faint.Span("–")
-	case counts && slices.Contains(c.Meeting.Interested(), u.ID):
-		is, status, counts = text.InterestStatus, widget.Plain.Span("–"), false
+		label, symbol = text.Passages[meeting.Resigned], widget.Faint.Span("–")
+	case counted && slices.Contains(c.Meeting.Interested(), u.ID):
+		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
-	cells := []string{strconv.Itoa(i + 1), u.Label(), times, c.RenderTone(status.Tone, status.Text+" "+c.T(is))}
-	return widget.Row{Cells: cells, SecondLine: sitting(c, u), Dim: counts}
+	cells := []string{strconv.Itoa(i + 1), u.Label(), times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
+	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: counted}
 }
 
-// sitting is who sits for a unit; a person is named in her row.
-func sitting(c *ui.Context, u *meeting.Unit) string {
+// attendeeLabel returns the substitute or representative who attends for u. It
+// returns "" if u is a person without a substitute, whom the row already names.
+func attendeeLabel(c *ui.Context, u *meeting.Unit) string {
 	switch {
 	case !u.Substitute.IsZero():
 		return c.T(text.ByAuthority) + " " + u.Attendee().String()
@@ -97,11 +112,12 @@ func sitting(c *ui.Context, u *meeting.Unit) string {
 	return u.Attendee().String()
 }
 
-// missing are the last few of whom nobody has said whether they are here.
-func missing(c *ui.Context) widget.Passage {
-	const few = 6
+// unmarkedMembersPassage lists the members whose attendance is not recorded,
+// once the roll call has started and only a few remain.
+func unmarkedMembersPassage(c *ui.Context) widget.Passage {
+	const maxListed = 6
 	p := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
-	if n := c.Meeting.Counted(meeting.Unmarked); n <= few && n < len(c.Meeting.Units) {
+	if n := c.Meeting.Counted(meeting.Unmarked); n <= maxListed && n < len(c.Meeting.Units) {
 		for _, u := range people.UnmarkedMembers(c) {
 			p.Lines = append(p.Lines, widget.Warning.Span("? "+u.Name))
 		}
@@ -109,17 +125,19 @@ func missing(c *ui.Context) widget.Passage {
 	return p
 }
 
-// quorate is what the chair says of it during the roll call.
-func quorate(c *ui.Context) widget.Passage {
+// quorumScript returns the words with which the chair announces the quorum. The
+// passage is empty outside the roll call and if there is no quorum to announce.
+func quorumScript(c *ui.Context) widget.Passage {
 	q, it := c.Meeting.Quorum(), c.Meeting.RunningItem()
 	if it == nil || it.Part != meeting.RollCall || !q.Met || c.Form.Concludes() {
 		return widget.Passage{}
 	}
-	said := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))
-	said.WideOnly = c.H < len(c.Meeting.Units)+6 // the names come first
-	return said
+	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))
+	script.WideOnly = c.H < len(c.Meeting.Units)+6 // the member list has priority for space
+	return script
 }
 
+// guestPage returns p with the list of guests.
 func (a *Screen) guestPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Guests) == 0 {
 		return c.EmptyPage(p, text.GuestsNone)
@@ -128,10 +146,13 @@ func (a *Screen) guestPage(c *ui.Context, p widget.Page) widget.Page {
 	for i, g := range c.Meeting.Guests {
 		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), g.Person.String()}})
 	}
-	p.List, p.RowName = widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}}, rows, a.guests.Index), rows[a.guests.Index].Cells[1]
+	p.List = widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}}, rows, a.guests.Index)
+	p.RowName = rows[a.guests.Index].Cells[1]
 	return p
 }
 
+// officerPage returns p with the list of officers, below the organisation's
+// head and deputies for the meeting's year.
 func (a *Screen) officerPage(c *ui.Context, p widget.Page) widget.Page {
 	for _, h := range c.Meeting.Headships() {
 		if h.Year == c.Meeting.Info.Year {
@@ -146,6 +167,7 @@ func (a *Screen) officerPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(rows) == 0 {
 		return c.EmptyPage(p, text.OfficersNone)
 	}
-	p.List, p.RowName = widget.NewTable([]widget.Column{{Width: 22}, {}}, rows, a.officers.Index), rows[a.officers.Index].Cells[1]
+	p.List = widget.NewTable([]widget.Column{{Width: 22}, {}}, rows, a.officers.Index)
+	p.RowName = rows[a.officers.Index].Cells[1]
 	return p
 }

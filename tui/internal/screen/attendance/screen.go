@@ -18,9 +18,12 @@ import (
 // Screen is the attendance screen. Its tabs show the members, the guests and
 // the officers.
 type Screen struct {
-	part                    ui.Tabs
-	units, guests, officers ui.Cursor
-	stayed                  meeting.ID // the unit it marked, where the cursor did not go on
+	tabs                      ui.Tabs
+	members, guests, officers ui.Cursor
+
+	// justMarked is the member whom Space last marked as present, if the cursor
+	// stayed on that member.
+	justMarked meeting.ID
 }
 
 var (
@@ -28,11 +31,18 @@ var (
 	_ ui.Tabbed = (*Screen)(nil)
 )
 
-var attendanceSections = []lang.Text{text.UnitsSection, text.GuestsSection, text.OfficersSection}
+// Indexes of the screen's tabs.
+const (
+	membersTab = iota
+	guestsTab
+	officersTab
+)
+
+var tabNames = []lang.Text{text.UnitsSection, text.GuestsSection, text.OfficersSection}
 
 // Refresh keeps each tab's cursor on its row.
 func (a *Screen) Refresh(c *ui.Context) {
-	a.units.Sync(len(c.Meeting.Units), func(i int) meeting.ID { return c.Meeting.Units[i].ID })
+	a.members.Sync(len(c.Meeting.Units), func(i int) meeting.ID { return c.Meeting.Units[i].ID })
 	a.guests.SyncGrowing(c, len(c.Meeting.Guests), func(i int) meeting.ID { return c.Meeting.Guests[i].ID })
 	officers := c.Meeting.With(c.Meeting.Roles()...)
 	a.officers.Sync(len(officers), func(i int) meeting.ID { return officers[i].ID })
@@ -40,66 +50,73 @@ func (a *Screen) Refresh(c *ui.Context) {
 
 // Actions returns the actions of the selected tab.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
-	moves := a.part.MoveActions(attendanceSections)
-	switch a.part.Index {
-	case 1:
+	moves := a.tabs.MoveActions(tabNames)
+	switch a.tabs.Index {
+	case guestsTab:
 		return append(a.guestActions(c), moves...)
-	case 2:
+	case officersTab:
 		return append(a.officerActions(c), moves...)
 	}
-	return append(a.unitActions(c), moves...)
+	return append(a.memberActions(c), moves...)
 }
 
 // SelectTab shows the tab with the given index.
-func (a *Screen) SelectTab(index int) { a.part.Index = index }
+func (a *Screen) SelectTab(index int) { a.tabs.Index = index }
 
 // AllActions returns the actions of every tab.
 func (a *Screen) AllActions(c *ui.Context) []ui.Action {
-	return a.part.MergeActions(a.unitActions(c), a.guestActions(c), a.officerActions(c))
+	return a.tabs.MergeActions(a.memberActions(c), a.guestActions(c), a.officerActions(c))
 }
 
-func (a *Screen) unitActions(c *ui.Context) []ui.Action {
-	moves := a.units.MoveActions(c, len(c.Meeting.Units))
-	listed := c.CheckFunc(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "probe", Name: "?"}})
-	add := ui.DialogAction([]string{"+"}, text.UnitAdd, listed, func() dialog.Dialog { return a.unitForm(c, nil) })
+// memberActions returns the actions of the members tab.
+func (a *Screen) memberActions(c *ui.Context) []ui.Action {
+	moves := a.members.MoveActions(c, len(c.Meeting.Units))
+	canAdd := c.CheckFunc(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "probe", Name: "?"}})
+	add := ui.DialogAction([]string{"+"}, text.UnitAdd, canAdd, func() dialog.Dialog { return a.memberForm(c, nil) })
 	if c.Meeting.Phase() == meeting.Running {
-		add.DisabledReason = c.CheckFunc(joining)
+		add.DisabledReason = c.CheckFunc(joinProbe)
 	}
-	take, list := people.ImportAction(c), ui.DialogAction(nil, text.MembersList, listed, func() dialog.Dialog {
-		return MemberListForm(c)
-	})
+	importFile := people.ImportAction(c)
+	typeList := ui.DialogAction(nil, text.MembersList, canAdd, func() dialog.Dialog { return MemberListForm(c) })
 	if len(c.Meeting.Units) == 0 {
-		return append([]ui.Action{add, take, list}, moves...)
+		return append([]ui.Action{add, importFile, typeList}, moves...)
 	}
-	u := c.Meeting.Units[a.units.Index]
+
+	u := c.Meeting.Units[a.members.Index]
 	unmarked := people.MemberIDs(people.UnmarkedMembers(c))
-	rest := c.BulkRecordAction(len(unmarked), []string{"ctrl+a"}, text.MarkRest,
+	markRest := c.BulkRecordAction(len(unmarked), []string{"ctrl+a"}, text.MarkRest,
 		meeting.UnitsMarked{Units: unmarked, Status: meeting.Present})
-	other := ui.DialogAction(
+	chooseStatus := ui.DialogAction(
 		[]string{"enter"}, text.MarkOther,
-		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: meeting.Person{Name: "?"}}),
-		func() dialog.Dialog { return a.statusPick(c, u) },
+		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: probePerson}),
+		func() dialog.Dialog { return a.statusPicker(c, u) },
 	)
-	usual := append(a.ticks(c, u), other) // what is rare comes after them, so that they keep their places
-	return append(append(slices.Concat(usual, a.replace(c, u), vote.LatePaperActions(c, c.Meeting.OpenRounds()...)),
-		rest, add, ui.Action{
-			Keys:  []string{ui.AnyLetter},
-			Name:  text.FindName,
-			DoKey: func(key string) request.Request { return ui.OpenDialog{Dialog: a.find(c, key)} },
-			Do:    func() request.Request { return ui.OpenDialog{Dialog: a.find(c, "")} },
-		},
-		ui.DialogAction(
-			[]string{"ctrl+e"}, text.UnitEdit,
-			c.CheckFunc(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
-			func() dialog.Dialog { return a.unitForm(c, u) },
-		),
-		take, list,
-		removal(c, u),
-	), moves...)
+	find := ui.Action{
+		Keys:  []string{ui.AnyLetter},
+		Name:  text.FindName,
+		DoKey: func(key string) request.Request { return ui.OpenDialog{Dialog: a.findMemberPicker(c, key)} },
+		Do:    func() request.Request { return ui.OpenDialog{Dialog: a.findMemberPicker(c, "")} },
+	}
+	edit := ui.DialogAction(
+		[]string{"ctrl+e"}, text.UnitEdit,
+		c.CheckFunc(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
+		func() dialog.Dialog { return a.memberForm(c, u) },
+	)
+	// The occasional actions follow the common ones, which therefore keep
+	// their places in the help line.
+	return slices.Concat(
+		append(a.markActions(c, u), chooseStatus),
+		a.replaceOfficerActions(c, u),
+		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
+		[]ui.Action{markRest, add, find, edit, importFile, typeList, removeMemberAction(c, u)},
+		moves,
+	)
 }
 
-// find goes to the unit whose name is typed, or that of whom it has sent.
-func (a *Screen) find(c *ui.Context, first string) dialog.Dialog {
+// findMemberPicker returns a dialog that moves the cursor to a member, found by
+// its own or its attendee's name. firstKey, if not empty, is the letter key
+// that starts the search.
+func (a *Screen) findMemberPicker(c *ui.Context, firstKey string) dialog.Dialog {
 	options := make([]dialog.Option, len(c.Meeting.Units))
 	for i, u := range c.Meeting.Units {
 		options[i] = dialog.Option{
@@ -107,15 +124,16 @@ func (a *Screen) find(c *ui.Context, first string) dialog.Dialog {
 			Also:   u.Attendee().Name,
 			Detail: ui.JoinParts(people.NamesakeDetail(c, u), c.T(text.Statuses[u.Status])),
 			Out: request.Call(func() {
-				a.units.Index, a.stayed = max(0, slices.Index(people.MemberIDs(c.Meeting.Units), u.ID)), ""
+				a.members.Index, a.justMarked = max(0, slices.Index(people.MemberIDs(c.Meeting.Units), u.ID)), ""
 			}),
 		}
 	}
-	return dialog.NewPick(c.T(text.FindName), options, nil).Typed(strings.TrimPrefix(first, "shift+"))
+	return dialog.NewPick(c.T(text.FindName), options, nil).Typed(strings.TrimPrefix(firstKey, "shift+"))
 }
 
-// statusPick offers every status, and the substitute.
-func (a *Screen) statusPick(c *ui.Context, u *meeting.Unit) dialog.Dialog {
+// statusPicker returns a dialog that sets the attendance status of u, corrects
+// its arrival and departure times, or changes its substitute.
+func (a *Screen) statusPicker(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	var opts []dialog.Option
 	for _, s := range []meeting.Status{
 		meeting.Present, meeting.Excused, meeting.Absent, meeting.Left, meeting.Unmarked,
@@ -130,7 +148,7 @@ func (a *Screen) statusPick(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	}
 	if !u.Arrived().IsZero() && c.Meeting.Phase() == meeting.Running {
 		opts = append(opts, dialog.Option{
-			Label: text.Capitalise(c.T(text.StayEdit)), Out: ui.OpenDialog{Dialog: a.stayForm(c, u)},
+			Label: text.Capitalise(c.T(text.StayEdit)), Out: ui.OpenDialog{Dialog: a.correctTimesForm(c, u)},
 		})
 	}
 	opts = append(opts, dialog.Option{
@@ -144,6 +162,8 @@ func (a *Screen) statusPick(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	return dialog.NewPick(u.Name, opts, nil).FromPossible()
 }
 
+// substituteForm returns a form that names a substitute for u and the document
+// that authorises them.
 func (a *Screen) substituteForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	authority := dialog.Field{Label: text.Authority, Value: u.Authority, Hint: c.T(text.AuthorityHint)}
 	fields := append(people.PersonFields(c, 0, u.Substitute), authority)
@@ -152,64 +172,69 @@ func (a *Screen) substituteForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	})
 }
 
-func (a *Screen) unitForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
+// memberForm returns a form that edits the member u, or adds a member if u is
+// nil. It omits the telephone number if the room can see this screen.
+func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	n, title, phone := meeting.NewUnit{ID: c.NewID()}, text.UnitAdd, ""
 	if u != nil {
 		n, title, phone = u.NewUnit, text.UnitEdit, u.Phone
 	}
-	fields, read := unitFields(c, n)
+	fields, parse := organisationMemberFields(c, n)
 	if c.Form.Persons {
-		fields, read = memberFields(c, n)
+		fields, parse = personMemberFields(c, n)
 	}
-	called := len(fields)
+	phoneIndex := len(fields)
 	if !c.VisibleToRoom {
 		fields = append(fields, dialog.Field{Label: text.Phone, Value: phone})
 	}
-	var joins []ui.Question[meeting.MembershipChanged]
+	var joining []ui.Question[meeting.MembershipChanged]
 	if u == nil && c.Meeting.Phase() == meeting.Running {
-		joins = joinQuestions(c)
+		joining = joinQuestions(c)
 	} else if !c.Form.Persons {
 		fields = append(fields, dialog.Field{Label: text.Formerly, Value: n.Formerly, Hint: c.T(text.FormerlyTip)})
 	}
-	return dialog.NewForm(c.T(title), append(fields, ui.Fields(joins)...), c.Explain,
-		func(v []string) (request.Request, error) {
-			is := meeting.RosterUnit{ID: n.ID, Phone: phone, Formerly: n.Formerly}
-			if is.Name, is.Representative = read(v); !c.Form.Persons && joins == nil {
-				is.Formerly = v[len(v)-1]
+	submit := func(v []string) (request.Request, error) {
+		member := meeting.RosterUnit{ID: n.ID, Phone: phone, Formerly: n.Formerly}
+		member.Name, member.Representative = parse(v)
+		if !c.Form.Persons && joining == nil {
+			member.Formerly = v[len(v)-1]
+		}
+		if !c.VisibleToRoom && v[phoneIndex] != phone {
+			var ok bool
+			if member.Phone, ok = roster.Telephone(v[phoneIndex]); !ok {
+				return nil, &meeting.Refusal{Why: text.ErrPhone, Details: []any{v[phoneIndex]}}
 			}
-			if !c.VisibleToRoom && v[called] != phone {
-				var ok bool
-				if is.Phone, ok = roster.Telephone(v[called]); !ok {
-					return nil, &meeting.Refusal{Why: text.ErrPhone, Details: []any{v[called]}}
-				}
+		}
+		uniqueName, renamed, err := disambiguateName(c, member)
+		if err != nil {
+			return nil, err
+		}
+		member.Name = uniqueName
+		entered := meeting.NewUnit{
+			ID: member.ID, Name: member.Name, Representative: member.Representative, Formerly: member.Formerly,
+		}
+		var b meeting.Body = meeting.UnitChanged{NewUnit: entered}
+		switch {
+		case joining != nil:
+			joined := meeting.MembershipChanged{
+				Unit: member.ID, Name: member.Name, Representative: member.Representative, Phone: member.Phone,
 			}
-			apart, renamed, err := toldApart(c, is)
-			if is.Name = apart; err != nil {
-				return nil, err
-			}
-			entered := meeting.NewUnit{
-				ID: is.ID, Name: is.Name, Representative: is.Representative, Formerly: is.Formerly,
-			}
-			var b meeting.Body = meeting.UnitChanged{NewUnit: entered}
-			switch {
-			case joins != nil:
-				who := meeting.MembershipChanged{
-					Unit: is.ID, Name: is.Name, Representative: is.Representative, Phone: is.Phone,
-				}
-				b, _ = ui.ParseAnswers(joins, v[len(fields):], who) // no choice is wrong
-			case is.Phone != phone:
-				b = meeting.RosterTaken{Units: []meeting.RosterUnit{is}}
-			case u == nil:
-				b = meeting.UnitAdded{NewUnit: entered}
-			}
-			return withRenamed(c, b, renamed)
-		})
+			b, _ = ui.ParseAnswers(joining, v[len(fields):], joined) // choices always parse
+		case member.Phone != phone:
+			b = meeting.RosterTaken{Units: []meeting.RosterUnit{member}}
+		case u == nil:
+			b = meeting.UnitAdded{NewUnit: entered}
+		}
+		return recordWithRenames(c, b, renamed)
+	}
+	return dialog.NewForm(c.T(title), append(fields, ui.Fields(joining)...), c.Explain, submit)
 }
 
-// unitFields ask for a unit and whom it sends; read gives them.
-func unitFields(
+// organisationMemberFields returns the fields for a member that is an
+// organisation. parse converts their values to its name and representative.
+func organisationMemberFields(
 	c *ui.Context, n meeting.NewUnit,
-) (fields []dialog.Field, read func([]string) (string, meeting.Person)) {
+) (fields []dialog.Field, parse func([]string) (string, meeting.Person)) {
 	fields = append([]dialog.Field{{Label: text.UnitNameLabel, Value: n.Name}},
 		people.PersonFields(c, 1, n.Representative)...)
 	return fields, func(v []string) (string, meeting.Person) {
@@ -217,16 +242,19 @@ func unitFields(
 	}
 }
 
-// memberFields ask for a member who is a person, and represents herself.
-func memberFields(
+// personMemberFields returns the fields for a member who is a person. parse
+// converts their values to the member's name and a Person with only the
+// honorific and office.
+func personMemberFields(
 	c *ui.Context, n meeting.NewUnit,
-) (fields []dialog.Field, read func([]string) (string, meeting.Person)) {
-	was := n.Representative
-	was.Name = n.Name
-	fields = people.PersonFields(c, 0, was)
-	fields[0].Follows, fields[1].Known, fields[2].Follows = nil, nil, nil // she is who is being named: no other is meant
+) (fields []dialog.Field, parse func([]string) (string, meeting.Person)) {
+	previous := n.Representative
+	previous.Name = n.Name
+	fields = people.PersonFields(c, 0, previous)
+	// The form defines this person, so it must not fill in anyone else's details.
+	fields[0].Follows, fields[1].Known, fields[2].Follows = nil, nil, nil
 	return fields, func(v []string) (string, meeting.Person) {
-		p := people.ParsePerson(was, v)
+		p := people.ParsePerson(previous, v)
 		return p.Name, meeting.Person{Honorific: p.Honorific, Office: p.Office}
 	}
 }
@@ -234,11 +262,11 @@ func memberFields(
 // Seek moves the cursor to the search result f.
 func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 	switch {
-	case ui.SeekID(&a.units, m.Units, func(u *meeting.Unit) meeting.ID { return u.ID }, f.ID):
-		a.part.Index = 0
+	case ui.SeekID(&a.members, m.Units, func(u *meeting.Unit) meeting.ID { return u.ID }, f.ID):
+		a.tabs.Index = membersTab
 	case ui.SeekID(&a.guests, m.Guests, func(g meeting.Guest) meeting.ID { return g.ID }, f.ID):
-		a.part.Index = 1
+		a.tabs.Index = guestsTab
 	case ui.SeekID(&a.officers, m.With(m.Roles()...), func(o meeting.Officer) meeting.ID { return o.ID }, f.ID):
-		a.part.Index = 2
+		a.tabs.Index = officersTab
 	}
 }

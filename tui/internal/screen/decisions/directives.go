@@ -15,29 +15,31 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// The directives of the decisions' screen, and all else that is followed up: commitments, and what earlier meetings left.
-
+// directiveActions returns the actions of the directives tab. The tab lists all
+// assigned work, including commitments and work left by earlier meetings.
 func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	moves := d.directives.MoveActions(c, len(c.Meeting.Directives))
-	why := func() error {
+	canAdd := func() error {
 		probe := meeting.NewDirective{ID: "probe", Text: "?"}
-		if c.Meeting.Check(carriedFollowUp(probe, "?"), c.Now) == nil {
-			return nil // before the meeting begins, what was left to do can be entered
+		if c.Meeting.Check(carryOverPayload(probe, "?"), c.Now) == nil {
+			return nil // carried-over work can be entered before the meeting
 		}
 		return c.Meeting.Check(meeting.DirectiveGiven{NewDirective: probe}, c.Now)
 	}
-	add := ui.DialogAction([]string{"+"}, text.DirectiveAdd, why, func() dialog.Dialog { return NewDirectiveForm(c) })
+	add := ui.DialogAction([]string{"+"}, text.DirectiveAdd, canAdd, func() dialog.Dialog {
+		return NewDirectiveForm(c)
+	})
 	if len(c.Meeting.Directives) == 0 {
 		return append([]ui.Action{add}, moves...)
 	}
 	x := c.Meeting.Directives[d.directives.Index]
 	changed := x.NewDirective
 	changed.Text += "."
-	may, form := c.CheckFunc(meeting.DirectiveChanged{NewDirective: changed}), func() dialog.Dialog {
-		return directiveForm(c, x)
-	}
-	if d := c.Meeting.Decision(x.Decision); d != nil {
-		may, form = c.CheckFunc(task(c, d)), func() dialog.Dialog { return taskForm(c, d) }
+	canEdit := c.CheckFunc(meeting.DirectiveChanged{NewDirective: changed})
+	form := func() dialog.Dialog { return editDirectiveForm(c, x) }
+	if decision := c.Meeting.Decision(x.Decision); decision != nil {
+		canEdit = c.CheckFunc(assignmentProbe(c, decision))
+		form = func() dialog.Dialog { return assignDecisionForm(c, decision) }
 	}
 	done := c.RecordAction([]string{"space"}, text.DirectiveFinish,
 		meeting.DirectiveDone{Directive: x.ID, Done: !x.Done})
@@ -46,14 +48,15 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	}
 	return append([]ui.Action{
 		add,
-		ui.DialogAction([]string{"enter", "ctrl+e"}, text.DirectiveEdit, may, form),
+		ui.DialogAction([]string{"enter", "ctrl+e"}, text.DirectiveEdit, canEdit, form),
 		done,
 		c.RecordAction([]string{"-"}, text.DirectiveRemove, meeting.DirectiveStruck{Directive: x.ID}),
 	}, moves...)
 }
 
-// source is who gave something to do and, where that was not this meeting, at which it was given.
-func source(c *ui.Context, x *meeting.Directive) string {
+// formatDirectiveSource returns who gave x, whether it is a commitment, and the
+// earlier meeting, if any, from which it was carried over.
+func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 	var parts []string
 	if x.By != "" {
 		parts = append(parts, x.By)
@@ -70,42 +73,44 @@ func source(c *ui.Context, x *meeting.Directive) string {
 // NewDirectiveForm returns a form that adds a directive, a commitment, or an
 // action carried over from an earlier meeting.
 func NewDirectiveForm(c *ui.Context) dialog.Dialog {
-	n, origin := meeting.NewDirective{ID: c.NewID(), By: directing(c.Meeting)}, ""
+	n, origin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting)}, ""
 	if last := len(c.Meeting.Directives) - 1; last >= 0 {
 		origin = c.Meeting.Directives[last].Origin
 	}
 	given, pledged, carried := c.T(text.SortDirective), c.T(text.SortPledge), c.T(text.SortCarried)
-	sorts := []string{given, pledged, carried}
+	types := []string{given, pledged, carried}
 	if !c.Meeting.About(meeting.Pledging) {
-		sorts = []string{given, carried}
+		types = []string{given, carried}
 	}
-	first := given
+	defaultType := given
 	if c.Meeting.Phase() == meeting.Planned {
-		first = carried
+		defaultType = carried
 	}
-	const with, sort, from = 2, 5, 6 // the places of fields
-	fields := append(directiveFields(c, n, ""), dialog.Field{Label: text.DirectiveSort, Choices: sorts, Value: first},
+	const helpersIndex, typeIndex, originIndex = 2, 5, 6 // positions in fields
+	fields := append(directiveFields(c, n, ""),
+		dialog.Field{Label: text.DirectiveSort, Choices: types, Value: defaultType},
 		dialog.Field{Label: text.DirectiveOrigin, Value: origin, Hint: c.T(text.DirectiveOriginTip)})
-	fields[with].Asked = func(v []string) bool { return v[sort] == given }
-	fields[from].Asked = func(v []string) bool { return v[sort] == carried }
+	fields[helpersIndex].Asked = func(v []string) bool { return v[typeIndex] == given }
+	fields[originIndex].Asked = func(v []string) bool { return v[typeIndex] == carried }
 	return c.NewForm(c.T(text.DirectiveAdd), fields, func(v []string) (meeting.Body, error) {
-		n, err := readDirective(c, n, v)
-		switch v[sort] {
+		n, err := parseDirective(c, n, v)
+		switch v[typeIndex] {
 		case pledged:
 			return meeting.PledgeGiven{NewDirective: n}, err
 		case carried:
-			if err == nil && v[from] == "" {
-				err = &dialog.FieldError{Field: from, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
+			if err == nil && v[originIndex] == "" {
+				err = &dialog.FieldError{Field: originIndex, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
 			}
-			return carriedFollowUp(n, v[from]), err
+			return carryOverPayload(n, v[originIndex]), err
 		}
-		return meeting.DirectiveGiven{NewDirective: n, With: v[with]}, err
+		return meeting.DirectiveGiven{NewDirective: n, With: v[helpersIndex]}, err
 	}).Keep(ui.DirectiveDraftKey, c.Draft(ui.DirectiveDraftKey))
 }
 
-// directing is who had the floor last in the item for directives; empty where nobody had, and once a congress has gone on to give
-// tasks of its own.
-func directing(m *meeting.Meeting) string {
+// lastDirectiveSpeaker returns who spoke last during an agenda item for
+// directives, or "" if nobody has. It also returns "" at a congress outside
+// such an item, because the congress itself then assigns the work.
+func lastDirectiveSpeaker(m *meeting.Meeting) string {
 	if it := m.RunningItem(); m.Info.Form.Congress() && (it == nil || it.Part != meeting.Directing) {
 		return ""
 	}
@@ -123,31 +128,38 @@ func directing(m *meeting.Meeting) string {
 	return by
 }
 
-// carriedFollowUp is one thing that an earlier meeting left to do.
-func carriedFollowUp(n meeting.NewDirective, origin string) meeting.FollowUpsCarried {
+// carryOverPayload returns the event payload that carries n over from the
+// earlier meeting named origin.
+func carryOverPayload(n meeting.NewDirective, origin string) meeting.FollowUpsCarried {
 	return meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: n, Origin: origin}}}
 }
 
-func directiveForm(c *ui.Context, x *meeting.Directive) dialog.Dialog {
+// editDirectiveForm returns a form that edits x.
+func editDirectiveForm(c *ui.Context, x *meeting.Directive) dialog.Dialog {
 	return c.NewForm(c.T(text.DirectiveEdit), directiveFields(c, x.NewDirective, x.With),
 		func(v []string) (meeting.Body, error) {
-			n, err := readDirective(c, x.NewDirective, v)
+			n, err := parseDirective(c, x.NewDirective, v)
 			return meeting.DirectiveChanged{NewDirective: n, With: v[2]}, err
 		})
 }
 
-func directiveFields(c *ui.Context, n meeting.NewDirective, with string) []dialog.Field {
+// directiveFields returns the fields for a directive's text, owner, helpers,
+// due date and author, in that order.
+func directiveFields(c *ui.Context, n meeting.NewDirective, helpers string) []dialog.Field {
 	return []dialog.Field{
 		{Label: text.DirectiveText, Value: n.Text, Lines: 4, Hint: c.T(text.DirectiveTextHint)},
 		people.OwnersField(c,
 			dialog.Field{Label: text.DirectiveOwner, Value: n.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
-		people.OwnersField(c, dialog.Field{Label: text.ActionHelpers, Value: with, Hint: c.T(text.ActionHelpersHint)}),
-		dueField(c, n.Due),
+		people.OwnersField(c,
+			dialog.Field{Label: text.ActionHelpers, Value: helpers, Hint: c.T(text.ActionHelpersHint)}),
+		dueDateField(c, n.Due),
 		people.NameField(c, dialog.Field{Label: text.DirectiveBy, Value: n.By}),
 	}
 }
 
-func dueField(c *ui.Context, due string) dialog.Field {
+// dueDateField returns the field for a due date, initially due (YYYY-MM-DD).
+// Its hint shows how the typed text is understood.
+func dueDateField(c *ui.Context, due string) dialog.Field {
 	return dialog.Field{
 		Label: text.DirectiveDue,
 		Value: text.FormatISODate(c.Locale, due),
@@ -156,7 +168,9 @@ func dueField(c *ui.Context, due string) dialog.Field {
 	}
 }
 
-func readDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.NewDirective, error) {
+// parseDirective returns n updated with the values v of directiveFields. The
+// helpers are not part of n, so the caller must read them.
+func parseDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.NewDirective, error) {
 	due, err := text.ParseDueDate(c.Locale, v[3], c.Now)
 	if err == nil {
 		n.Text, n.Owner, n.Due, n.By = v[0], v[1], due, v[4]
@@ -164,27 +178,31 @@ func readDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.N
 	return n, err
 }
 
-// directivePage lists what is to be done, and points at what has no name or no date.
+// directivePage returns p with the list of directives. It flags open ones that
+// have no owner or no due date.
 func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Directives) == 0 {
 		return c.EmptyPage(p, text.DirectivesNone)
 	}
 	var rows []widget.Row
-	open, vague, lacking := 0, 0, c.RenderTone(widget.Warning, "?")
+	open, incomplete := 0, 0
+	placeholder := c.RenderTone(widget.Warning, "?")
 	for i, x := range c.Meeting.Directives {
 		mark, owner, due := "✓", x.Owner, text.FormatISODate(c.Locale, x.Due)
 		if !x.Done {
-			if open++; owner == "" || due == "" {
-				vague++
+			open++
+			if owner == "" || due == "" {
+				incomplete++
 			}
-			mark, owner, due = "", cmp.Or(owner, lacking), cmp.Or(due, lacking)
+			mark, owner, due = "", cmp.Or(owner, placeholder), cmp.Or(due, placeholder)
 		}
 		rows = append(rows, widget.Row{
 			Cells: []string{mark, strconv.Itoa(i + 1), name.Normalize(x.Text), owner, due}, Dim: x.Done,
 		})
 	}
-	if p.Summary.Text = c.T(text.ActionsOpen, open, len(rows)); vague > 0 {
-		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ActionsVague, vague))
+	p.Summary.Text = c.T(text.ActionsOpen, open, len(rows))
+	if incomplete > 0 {
+		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ActionsVague, incomplete))
 	}
 	columns := []widget.Column{
 		ui.MarkerColumn, ui.NumberColumn(len(rows)),
@@ -195,11 +213,10 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	x := c.Meeting.Directives[d.directives.Index]
 	lines := []widget.Span{
 		widget.Plain.Span(ui.JoinParts(x.Owner, x.With, text.FormatISODate(c.Locale, x.Due))),
-		widget.Faint.Span(source(c, x)),
+		widget.Faint.Span(formatDirectiveSource(c, x)),
 	}
-	p.List, p.Detail, p.DetailHeight = widget.NewTable(columns, rows, d.directives.Index), []widget.Passage{
-		{ReadAloud: x.Text, Lines: lines},
-	}, 4
+	p.List = widget.NewTable(columns, rows, d.directives.Index)
+	p.Detail, p.DetailHeight = []widget.Passage{{ReadAloud: x.Text, Lines: lines}}, 4
 	return p
 }
 

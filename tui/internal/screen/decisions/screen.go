@@ -19,7 +19,7 @@ import (
 // Screen is the decisions screen. Its tabs show the resolutions, the signatures
 // of the pledge, and the directives.
 type Screen struct {
-	part                          ui.Tabs
+	tabs                          ui.Tabs
 	decisions, pledge, directives ui.Cursor
 }
 
@@ -28,13 +28,21 @@ var (
 	_ ui.Tabbed = (*Screen)(nil)
 )
 
-// sections are its parts: the pledge only where there is one to be signed.
-func (d *Screen) sections(c *ui.Context) []lang.Text {
-	parts := []lang.Text{text.DecisionsSection, text.PledgeSection, text.DirectivesSection}
+// Indexes of the screen's tabs.
+const (
+	decisionsTab = iota
+	pledgeTab
+	directivesTab
+)
+
+// tabNames returns the names of the tabs. The name of the pledge tab is empty,
+// which hides it, if the meeting has no pledge.
+func (d *Screen) tabNames(c *ui.Context) []lang.Text {
+	names := []lang.Text{text.DecisionsSection, text.PledgeSection, text.DirectivesSection}
 	if !c.Meeting.About(meeting.Pledging) {
-		parts[1] = lang.Text{}
+		names[pledgeTab] = lang.Text{}
 	}
-	return parts
+	return names
 }
 
 // FollowAgenda selects the tab that the running agenda item is about, if there
@@ -43,11 +51,11 @@ func (d *Screen) FollowAgenda(m *meeting.Meeting) {
 	if it := m.RunningItem(); it != nil {
 		switch it.Part {
 		case meeting.NewHeads:
-			d.part.Index = 0
+			d.tabs.Index = decisionsTab
 		case meeting.Pledging:
-			d.part.Index = 1
+			d.tabs.Index = pledgeTab
 		case meeting.Directing:
-			d.part.Index = 2
+			d.tabs.Index = directivesTab
 		}
 	}
 }
@@ -61,63 +69,59 @@ func (d *Screen) Refresh(c *ui.Context) {
 
 // Actions returns the actions of the selected tab.
 func (d *Screen) Actions(c *ui.Context) []ui.Action {
-	moves := d.part.MoveActions(d.sections(c))
-	switch d.part.Index {
-	case 1:
+	moves := d.tabs.MoveActions(d.tabNames(c))
+	switch d.tabs.Index {
+	case pledgeTab:
 		return append(d.pledgeActions(c), moves...)
-	case 2:
+	case directivesTab:
 		return append(d.directiveActions(c), moves...)
 	}
 	return append(d.decisionActions(c), moves...)
 }
 
 // SelectTab shows the tab with the given index.
-func (d *Screen) SelectTab(index int) { d.part.Index = index }
+func (d *Screen) SelectTab(index int) { d.tabs.Index = index }
 
 // AllActions returns the actions of every tab.
 func (d *Screen) AllActions(c *ui.Context) []ui.Action {
 	decisions, pledge := d.decisionActions(c), []ui.Action(nil)
 	if c.Meeting.About(meeting.Pledging) {
 		pledge = d.pledgeActions(c)
-	} else if !c.Form.Persons { // it has no part of its own yet, nor a key
+	} else if !c.Form.Persons {
+		// The pledge has no tab yet, so it can be written only from the palette.
 		write := setup.PledgeAction(c)
 		write.Keys = nil
 		decisions = append(decisions, write)
 	}
-	return d.part.MergeActions(decisions, pledge, d.directiveActions(c))
+	return d.tabs.MergeActions(decisions, pledge, d.directiveActions(c))
 }
 
 // Page returns the content of the selected tab.
 func (d *Screen) Page(c *ui.Context) widget.Page {
-	p := d.part.Page(c, d.sections(c), len(c.Meeting.Decisions), 0, len(c.Meeting.Directives))
-	switch d.part.Index {
-	case 1:
+	p := d.tabs.Page(c, d.tabNames(c), len(c.Meeting.Decisions), 0, len(c.Meeting.Directives))
+	switch d.tabs.Index {
+	case pledgeTab:
 		return d.pledgePage(c, p)
-	case 2:
+	case directivesTab:
 		return d.directivePage(c, p)
 	}
 	return d.decisionPage(c, p)
 }
 
+// decisionActions returns the actions of the decisions tab.
 func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 	moves := d.decisions.MoveActions(c, len(c.Meeting.Decisions))
 	probe := meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "probe", Year: 2000, Head: meeting.Person{Name: "?"}}}
-	if now := c.Meeting.Heads; now != nil {
-		probe.Heads = *now
+	if current := c.Meeting.Heads; current != nil {
+		probe.Heads = *current
 		probe.ID = "probe"
 	}
 	heads := ui.DialogAction([]string{"ctrl+o"}, text.HeadsAnnounce, c.CheckFunc(probe), func() dialog.Dialog {
 		return NextHeadsForm(c)
 	})
+	canAdd := c.CheckFunc(meeting.DecisionMade{ID: "probe", Text: "?"})
 	actions := []ui.Action{
-		ui.DialogAction([]string{"+"}, text.DecisionAdd, c.CheckFunc(meeting.DecisionMade{ID: "probe", Text: "?"}),
-			func() dialog.Dialog {
-				id := c.NewID()
-				return c.NewForm(c.T(text.DecisionAdd), []dialog.Field{{Label: text.DecisionText, Lines: 5}},
-					func(v []string) (meeting.Body, error) {
-						return meeting.DecisionMade{ID: id, Text: v[0]}, nil
-					})
-			}),
+		ui.DialogAction([]string{"+"}, text.DecisionAdd, canAdd, func() dialog.Dialog { return addDecisionForm(c) }),
 	}
 	if c.Meeting.About(meeting.NewHeads) {
 		actions = append(actions, heads)
@@ -126,27 +130,43 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 		return append(actions, moves...)
 	}
 	x := c.Meeting.Decisions[d.decisions.Index]
-	return append(append(actions,
-		ui.DialogAction([]string{"ctrl+e"}, text.DecisionEdit,
-			c.CheckFunc(meeting.DecisionChanged{Decision: x.ID, Text: x.Text + "."}),
-			func() dialog.Dialog {
-				return c.NewForm(c.T(text.DecisionEdit),
-					[]dialog.Field{{Label: text.DecisionText, Value: x.Text, Lines: 5}},
-					func(v []string) (meeting.Body, error) {
-						return meeting.DecisionChanged{Decision: x.ID, Text: v[0]}, nil
-					})
-			}),
-		ui.DialogAction([]string{"enter"}, text.ActionAssign, c.CheckFunc(task(c, x)), func() dialog.Dialog {
-			return taskForm(c, x)
-		}),
-		ui.DialogAction([]string{"-"}, text.DecisionStrike,
-			c.CheckFunc(meeting.DecisionStruck{Decision: x.ID, Reason: "?"}),
-			func() dialog.Dialog {
-				return c.NewForm(c.T(text.DecisionStrike), []dialog.Field{{Label: text.Reason}},
-					func(v []string) (meeting.Body, error) {
-						return meeting.DecisionStruck{Decision: x.ID, Reason: v[0]}, nil
-					})
-			})), moves...)
+	canEdit := c.CheckFunc(meeting.DecisionChanged{Decision: x.ID, Text: x.Text + "."})
+	canAssign := c.CheckFunc(assignmentProbe(c, x))
+	canStrike := c.CheckFunc(meeting.DecisionStruck{Decision: x.ID, Reason: "?"})
+	actions = append(actions,
+		ui.DialogAction([]string{"ctrl+e"}, text.DecisionEdit, canEdit,
+			func() dialog.Dialog { return editDecisionForm(c, x) }),
+		ui.DialogAction([]string{"enter"}, text.ActionAssign, canAssign,
+			func() dialog.Dialog { return assignDecisionForm(c, x) }),
+		ui.DialogAction([]string{"-"}, text.DecisionStrike, canStrike,
+			func() dialog.Dialog { return strikeDecisionForm(c, x) }),
+	)
+	return append(actions, moves...)
+}
+
+// addDecisionForm returns a form that records a decision made without a vote.
+func addDecisionForm(c *ui.Context) dialog.Dialog {
+	id := c.NewID()
+	fields := []dialog.Field{{Label: text.DecisionText, Lines: 5}}
+	return c.NewForm(c.T(text.DecisionAdd), fields, func(v []string) (meeting.Body, error) {
+		return meeting.DecisionMade{ID: id, Text: v[0]}, nil
+	})
+}
+
+// editDecisionForm returns a form that edits the text of d.
+func editDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
+	fields := []dialog.Field{{Label: text.DecisionText, Value: d.Text, Lines: 5}}
+	return c.NewForm(c.T(text.DecisionEdit), fields, func(v []string) (meeting.Body, error) {
+		return meeting.DecisionChanged{Decision: d.ID, Text: v[0]}, nil
+	})
+}
+
+// strikeDecisionForm returns a form that asks for a reason and strikes out d.
+func strikeDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
+	fields := []dialog.Field{{Label: text.Reason}}
+	return c.NewForm(c.T(text.DecisionStrike), fields, func(v []string) (meeting.Body, error) {
+		return meeting.DecisionStruck{Decision: d.ID, Reason: v[0]}, nil
+	})
 }
 
 // NextHeadsForm returns a form that names the organisation's head and deputies
@@ -158,8 +178,8 @@ func NextHeadsForm(c *ui.Context) dialog.Dialog {
 		h = *old
 		h.ID = id
 	}
-	fields := appendHeadFields(c, []dialog.Field{{Label: text.HeadsYear, Value: strconv.Itoa(h.Year)}}, h.Head,
-		h.Deputies)
+	fields := []dialog.Field{{Label: text.HeadsYear, Value: strconv.Itoa(h.Year)}}
+	fields = appendHeadFields(c, fields, h.Head, h.Deputies)
 	fields = append(fields,
 		dialog.Field{Label: text.LetterNumber, Value: h.Number, Hint: c.T(text.LetterNumberHint)},
 		dialog.Field{
@@ -172,12 +192,14 @@ func NextHeadsForm(c *ui.Context) dialog.Dialog {
 			return nil, err
 		}
 		next := meeting.Heads{ID: h.ID, Year: year, Number: v[7], Signer: v[9]}
-		next.Head, next.Deputies = readHeads(v[1:], h.Head, h.Deputies)
+		next.Head, next.Deputies = parseHeads(v[1:], h.Head, h.Deputies)
 		next.Date, err = text.DocumentDate(c.Locale, v[8])
 		return meeting.HeadsAnnounced{Heads: next}, err
 	})
 }
 
+// decisionPage returns p with the list of decisions. Under each, it shows why
+// it was struck out or who must carry it out.
 func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 	switch {
 	case len(c.Meeting.Decisions) > 0:
@@ -186,9 +208,9 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 	default:
 		return c.EmptyPage(p, text.DecisionsNone)
 	}
-	follows := func(x *meeting.Decision) string {
+	secondLine := func(x *meeting.Decision) string {
 		if x.Struck != "" {
-			return struckWords(c, x)
+			return formatStrikeReason(c, x)
 		}
 		if t := c.Meeting.Task(x.ID); t != nil {
 			return "→ " + ui.JoinParts(t.Owner, t.With, text.FormatISODate(c.Locale, t.Due))
@@ -199,7 +221,7 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 		x := c.Meeting.Decisions[i]
 		return widget.Row{
 			Cells:      []string{decisionNumber(x), name.Normalize(paper.DecisionText(c.Meeting, x))},
-			SecondLine: follows(x),
+			SecondLine: secondLine(x),
 			Dim:        x.Struck != "",
 		}
 	}
@@ -210,13 +232,15 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 		Row:     row,
 		Cursor:  d.decisions.Index,
 	}
-	p.Detail, p.DetailHeight = []widget.Passage{
-		{ReadAloud: paper.DecisionText(c.Meeting, x), Lines: []widget.Span{widget.Plain.Span(follows(x))}},
-	}, 4
+	p.DetailHeight = 4
+	p.Detail = []widget.Passage{
+		{ReadAloud: paper.DecisionText(c.Meeting, x), Lines: []widget.Span{widget.Plain.Span(secondLine(x))}},
+	}
 	return p
 }
 
-// decisionNumber is a decision's number; what was announced has none, nor has the approval of minutes.
+// decisionNumber returns the number of d, or a dot if it has none.
+// Announcements and the approval of minutes are not numbered.
 func decisionNumber(d *meeting.Decision) string {
 	if d.Number == 0 {
 		return "·"
@@ -224,33 +248,36 @@ func decisionNumber(d *meeting.Decision) string {
 	return strconv.Itoa(d.Number)
 }
 
-func struckWords(c *ui.Context, d *meeting.Decision) string {
+// formatStrikeReason returns a phrase that says why d was struck out.
+func formatStrikeReason(c *ui.Context, d *meeting.Decision) string {
 	if d.Struck == meeting.Superseded {
 		return c.T(text.StruckAgain)
 	}
 	return c.T(text.StruckBecause, d.Struck)
 }
 
+// pledgeActions returns the actions of the pledge tab. Recording a member's
+// signature moves the cursor to the next member.
 func (d *Screen) pledgeActions(c *ui.Context) []ui.Action {
 	moves := d.pledge.MoveActions(c, len(c.Meeting.Units))
 	if len(c.Meeting.Units) == 0 {
 		return append([]ui.Action{setup.PledgeAction(c)}, moves...)
 	}
 	u := c.Meeting.Units[d.pledge.Index]
-	rest := people.MemberIDs(c.Meeting.Unsigned())
+	unsigned := people.MemberIDs(c.Meeting.Unsigned())
 	sign := c.RecordAction([]string{"space", "enter"}, text.PledgeSign, meeting.PledgeSigned{Units: []meeting.ID{u.ID}})
 	do := sign.Do
 	sign.Do = func() request.Request { d.pledge.Index = min(d.pledge.Index+1, len(c.Meeting.Units)-1); return do() }
 	if u.Signed {
 		sign = c.RecordAction([]string{"space", "enter"}, text.PledgeUnsign, meeting.PledgeStruck{Unit: u.ID})
 	}
-	return append([]ui.Action{
-		sign, c.BulkRecordAction(len(rest), []string{"ctrl+a"}, text.PledgeRest, meeting.PledgeSigned{Units: rest}),
-		setup.PledgeAction(c),
-	},
-		moves...)
+	signRest := c.BulkRecordAction(len(unsigned), []string{"ctrl+a"}, text.PledgeRest,
+		meeting.PledgeSigned{Units: unsigned})
+	return append([]ui.Action{sign, signRest, setup.PledgeAction(c)}, moves...)
 }
 
+// pledgePage returns p with the list of members and whether each has signed the
+// pledge.
 func (d *Screen) pledgePage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Units) == 0 {
 		return c.EmptyPage(p, text.UnitsNone)
@@ -262,14 +289,15 @@ func (d *Screen) pledgePage(c *ui.Context, p widget.Page) widget.Page {
 		}
 		return widget.Row{Cells: []string{strconv.Itoa(i + 1), u.Name, state}, SecondLine: u.SignedBy, Dim: u.Signed}
 	}
-	u, n, of := c.Meeting.Units[d.pledge.Index], len(c.Meeting.Units), len(c.Meeting.Signatories())
-	p.Summary = widget.Summary{
-		Text: c.T(text.PledgeCount, c.Meeting.Signed(), of), Bar: widget.Bar{Votes: c.Meeting.Signed(), Total: of},
-	}
-	p.List, p.RowName = widget.Table{
+	signed, total := c.Meeting.Signed(), len(c.Meeting.Signatories())
+	p.Summary = widget.Summary{Text: c.T(text.PledgeCount, signed, total), Bar: widget.Bar{Votes: signed, Total: total}}
+	n := len(c.Meeting.Units)
+	p.List = widget.Table{
 		Columns: []widget.Column{ui.NumberColumn(n), {}, {Width: 12}}, Len: n, Row: row, Cursor: d.pledge.Index,
-	}, u.Name
-	if p.DetailHeight = 1; u.SignedBy != "" {
+	}
+	u := c.Meeting.Units[d.pledge.Index]
+	p.RowName, p.DetailHeight = u.Name, 1
+	if u.SignedBy != "" {
 		p.Detail = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.T(text.PledgeBy) + ": " + u.SignedBy))}
 	}
 	p.Detail = append(p.Detail,
@@ -281,8 +309,8 @@ func (d *Screen) pledgePage(c *ui.Context, p widget.Page) widget.Page {
 func (d *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 	switch {
 	case ui.SeekID(&d.decisions, m.Decisions, func(x *meeting.Decision) meeting.ID { return x.ID }, f.ID):
-		d.part.Index = 0
+		d.tabs.Index = decisionsTab
 	case ui.SeekID(&d.directives, m.Directives, func(x *meeting.Directive) meeting.ID { return x.ID }, f.ID):
-		d.part.Index = 2
+		d.tabs.Index = directivesTab
 	}
 }

@@ -26,37 +26,41 @@ func CloseAction(c *ui.Context) ui.Action {
 			Keys: []string{"f8"}, Name: text.HandOverName, Do: func() request.Request { return ui.HandOver{} },
 		}
 	}
-	name, body, line, lacking := text.CloseMeetingName, meeting.Body(meeting.Closed{Draft: true}), text.CloseMeetingLine, text.MissingLater
+	var body meeting.Body = meeting.Closed{Draft: true}
+	name, intro, omissionsHeading := text.CloseMeetingName, text.CloseMeetingLine, text.MissingLater
 	if c.Meeting.Finishing() {
-		name, body, line, lacking = text.SignName, meeting.MinutesSigned{}, text.SignLine, text.MissingHeading
+		body = meeting.MinutesSigned{}
+		name, intro, omissionsHeading = text.SignName, text.SignLine, text.MissingHeading
 	}
 	return ui.Action{Keys: []string{"f8"}, Name: name, DisabledReason: c.CheckFunc(body), Do: func() request.Request {
-		lines := []string{c.T(line)}
-		list := func(head lang.Text, missing lacks) {
-			if len(missing) > 0 {
-				lines = append(append(lines, "", c.T(head)), missing...)
+		lines := []string{c.T(intro)}
+		addSection := func(heading lang.Text, items bulletList) {
+			if len(items) > 0 {
+				lines = append(append(lines, "", c.T(heading)), items...)
 			}
 		}
 		if !c.Meeting.Finishing() {
-			list(text.Missing, happened(c))
+			addSection(text.Missing, unfinishedBusiness(c))
 		}
-		list(lacking, unsaid(c))
+		addSection(omissionsHeading, omissionList(c))
 		done := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.MinutesScreen}}
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)}
 	}}
 }
 
-// lacks are sentences on what is missing, each with what to do about it.
-type lacks []string
+// bulletList holds the lines of a list in a confirmation dialog.
+type bulletList []string
 
-func (l *lacks) add(missing bool, what string) {
-	if missing {
-		*l = append(*l, "- "+what)
+// addIf appends item with a bullet if cond is true.
+func (l *bulletList) addIf(cond bool, item string) {
+	if cond {
+		*l = append(*l, "- "+item)
 	}
 }
 
-// happened is what has not happened, and cannot once the meeting has closed.
-func happened(c *ui.Context) (l lacks) {
+// unfinishedBusiness lists the business that is still open and cannot be
+// completed once the meeting has closed.
+func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	pending := 0
 	for _, it := range c.Meeting.Items {
 		if it.State() == meeting.ItemPending {
@@ -64,31 +68,34 @@ func happened(c *ui.Context) (l lacks) {
 		}
 	}
 	unsigned := len(c.Meeting.Unsigned())
-	l.add((c.Meeting.Info.Pledge != "" || c.Meeting.Signed() > 0) && unsigned > 0, c.T(text.MissingSignatures, c.Meeting.Present()-unsigned, c.Meeting.Present()))
+	hasPledge := c.Meeting.Info.Pledge != "" || c.Meeting.Signed() > 0
+	l.addIf(hasPledge && unsigned > 0, c.T(text.MissingSignatures, c.Meeting.Present()-unsigned, c.Meeting.Present()))
 	for _, t := range c.Meeting.Titles {
 		r := c.Meeting.LastRound(t)
-		unvoted := r == nil || r.Renominates() && !r.Unsettled()
-		l.add(unvoted && t.Closed, c.T(text.MissingVote, t.Name))
-		l.add(unvoted && !t.Closed, c.T(text.MissingDecision, t.Name))
+		renominating := r != nil && r.Renominates() && !r.Unsettled()
+		unvoted := r == nil || renominating
+		l.addIf(unvoted && t.Closed, c.T(text.MissingVote, t.Name))
+		l.addIf(unvoted && !t.Closed, c.T(text.MissingDecision, t.Name))
 		if r != nil && r.Unsettled() {
-			l.add(true, c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
+			l.addIf(true, c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
 		}
 	}
 	for _, due := range c.Meeting.Dues() {
 		if due.Duty == meeting.PutMotion {
-			l.add(true, c.T(text.MissingMotion, vote.DueMotionText(c, due)))
+			l.addIf(true, c.T(text.MissingMotion, vote.DueMotionText(c, due)))
 		}
 	}
-	l.add(pending > 0, c.T(text.MissingItems, pending))
+	l.addIf(pending > 0, c.T(text.MissingItems, pending))
 	unmarked := c.Meeting.Counted(meeting.Unmarked)
-	l.add(unmarked > 0, c.T(text.MissingMarks, unmarked))
+	l.addIf(unmarked > 0, c.T(text.MissingMarks, unmarked))
 	return l
 }
 
-// unsaid is what the minutes do not say yet, and where that is added.
-func unsaid(c *ui.Context) (l lacks) {
+// omissionList lists the [Omissions], followed by a hint on how to add them. It
+// returns nil if there are none.
+func omissionList(c *ui.Context) (l bulletList) {
 	for _, x := range Omissions(c) {
-		l.add(true, x.Description)
+		l.addIf(true, x.Description)
 	}
 	if len(l) > 0 {
 		l = append(l, c.T(text.AddMissingHint))
@@ -117,48 +124,49 @@ func MissingNumber(c *ui.Context) []Omission {
 // Omissions returns the missing details that can be added until the minutes are
 // signed.
 func Omissions(c *ui.Context) []Omission {
-	var all []Omission
-	lack := func(missing bool, mend func() dialog.Dialog, said lang.Text, args ...any) {
+	var omissions []Omission
+	addIf := func(missing bool, fix func() dialog.Dialog, description lang.Text, args ...any) {
 		if missing {
-			all = append(all, Omission{c.T(said, args...), ui.BuildDialog(mend)})
+			omissions = append(omissions, Omission{c.T(description, args...), ui.BuildDialog(fix)})
 		}
 	}
 	signed, pledging := c.Meeting.Signed(), false
 	for _, it := range c.Meeting.Items {
-		pledging = pledging || it.Part == meeting.Pledging && !it.Skipped
+		if it.Part == meeting.Pledging && !it.Skipped {
+			pledging = true
+		}
 		if it.Part == meeting.LastTime && len(it.Spans) > 0 {
 			decided := slices.ContainsFunc(c.Meeting.Decisions, func(d *meeting.Decision) bool {
 				return paper.ToldUnder(c.Meeting, d) == it.ID
 			})
-			lack(it.Note == "" && !decided,
-				func() dialog.Dialog {
-					return agenda.NoteFormWithDefault(c, it, text.MinutesApproved(c.Locale, it.Name))
-				},
-				text.MissingApproval,
-				it.Name)
+			approvalForm := func() dialog.Dialog {
+				return agenda.NoteFormWithDefault(c, it, text.MinutesApproved(c.Locale, it.Name))
+			}
+			addIf(it.Note == "" && !decided, approvalForm, text.MissingApproval, it.Name)
 		}
 	}
-	lack(c.Meeting.Info.Pledge == "" && signed > 0, func() dialog.Dialog { return setup.PledgeForm(c) },
-		text.MissingText, signed)
-	lack(c.Meeting.Info.Pledge == "" && signed == 0 && pledging, func() dialog.Dialog { return setup.PledgeForm(c) },
-		text.MissingPledge)
+	pledgeForm := func() dialog.Dialog { return setup.PledgeForm(c) }
+	addIf(c.Meeting.Info.Pledge == "" && signed > 0, pledgeForm, text.MissingText, signed)
+	addIf(c.Meeting.Info.Pledge == "" && signed == 0 && pledging, pledgeForm, text.MissingPledge)
 	officer := func(r meeting.Role) func() dialog.Dialog {
 		return func() dialog.Dialog { return attendance.NewOfficerForm(c, r) }
 	}
-	lack(len(c.Meeting.With(meeting.Chair)) == 0, officer(meeting.Chair), text.MissingChair)
-	lack(len(c.Meeting.With(meeting.Secretary)) == 0, officer(meeting.Secretary), text.MissingSecretary)
+	addIf(len(c.Meeting.With(meeting.Chair)) == 0, officer(meeting.Chair), text.MissingChair)
+	addIf(len(c.Meeting.With(meeting.Secretary)) == 0, officer(meeting.Secretary), text.MissingSecretary)
 	for _, u := range c.Meeting.Units {
 		if o := people.AbsentOfficer(c.Meeting, u); o != nil {
-			lack(true, func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, o) }, text.MissingPresence,
+			addIf(true, func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, o) }, text.MissingPresence,
 				o.Person.Name)
 		}
 	}
-	lack(c.Meeting.Info.Place == "", func() dialog.Dialog { return setup.PlaceForm(c) }, text.MissingPlace)
-	return all
+	addIf(c.Meeting.Info.Place == "", func() dialog.Dialog { return setup.PlaceForm(c) }, text.MissingPlace)
+	return omissions
 }
 
-// mends are the screens on which what a paper lacks comes about. The pledge's text has no screen of its own.
-var mends = map[paper.Lack]ui.GoTo{
+// screenForLack maps the content that a document lacks to the screen where it
+// is entered. The text of the pledge is not listed, because it is entered in a
+// form.
+var screenForLack = map[paper.Lack]ui.GoTo{
 	paper.NoPile:      {Screen: ui.VoteScreen},
 	paper.NoBallot:    {Screen: ui.VoteScreen},
 	paper.NoProposed:  {Screen: ui.VoteScreen},
@@ -181,9 +189,10 @@ func FixRequest(c *ui.Context, lack paper.Lack) request.Request {
 	if lack == paper.NoPledge && c.Meeting.Signing.IsZero() {
 		return ui.BuildDialog(func() dialog.Dialog { return setup.PledgeForm(c) })
 	}
-	possible := c.Meeting.Phase() != meeting.Ended || lack == paper.NoDirective && c.Meeting.Finishing()
-	if there, ok := mends[lack]; ok && possible && ui.HasScreen(c.Meeting, there.Screen) {
-		return there
+	lateDirective := lack == paper.NoDirective && c.Meeting.Finishing()
+	possible := c.Meeting.Phase() != meeting.Ended || lateDirective
+	if goTo, ok := screenForLack[lack]; ok && possible && ui.HasScreen(c.Meeting, goTo.Screen) {
+		return goTo
 	}
 	return nil
 }

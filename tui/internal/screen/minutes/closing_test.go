@@ -9,18 +9,21 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Where a paper lacks something, a key leads to it: once the meeting is over, only to what can still be written.
-func TestAPaperLeadsToWhatItLacks(t *testing.T) {
+// FixRequest leads to any content that a document lacks. After the meeting has
+// closed, it leads only to content that can still be added.
+func TestFixRequest_LeadsToMissingContent(t *testing.T) {
 	planned := &ui.Context{
 		Meeting: &meeting.Meeting{Items: []*meeting.Item{{NewItem: meeting.NewItem{Part: meeting.Scores}}}},
 	}
-	over := &ui.Context{Meeting: &meeting.Meeting{Adjourned: time.Unix(2, 0)}}
+	closed := &ui.Context{Meeting: &meeting.Meeting{Adjourned: time.Unix(2, 0)}}
 	for _, k := range paper.Kinds() {
-		if (FixRequest(planned, k.Lack) != nil) != (k.Lack != paper.Nothing) {
-			t.Errorf("%s: before the end", k.Name)
+		want := k.Lack != paper.Nothing
+		if got := FixRequest(planned, k.Lack) != nil; got != want {
+			t.Errorf("%s before closing: has a fix = %v, want %v", k.Name, got, want)
 		}
-		if (FixRequest(over, k.Lack) != nil) != (k.Lack == paper.NoPledge || k.Lack == paper.NoDirective) {
-			t.Errorf("%s: after the end", k.Name)
+		want = k.Lack == paper.NoPledge || k.Lack == paper.NoDirective
+		if got := FixRequest(closed, k.Lack) != nil; got != want {
+			t.Errorf("%s after closing: has a fix = %v, want %v", k.Name, got, want)
 		}
 	}
 }

@@ -15,21 +15,20 @@ import (
 func DetailActions(c *ui.Context) []ui.Action {
 	changed := c.Meeting.Info
 	changed.Attached += "."
-	may := c.CheckFunc(meeting.InfoChanged{Info: changed})
+	canEdit := c.CheckFunc(meeting.InfoChanged{Info: changed})
 	return []ui.Action{
 		ui.DialogAction(nil, text.ChairHand, c.CheckFunc(meeting.ChairTaken{Who: c.Meeting.Presiding() + "?"}),
-			func() dialog.Dialog { return chairForm(c) }),
-		ui.DialogAction(nil, text.AttachedName, may, func() dialog.Dialog {
+			func() dialog.Dialog { return changeChairForm(c) }),
+		ui.DialogAction(nil, text.AttachedName, canEdit, func() dialog.Dialog {
 			return setup.SingleDetailForm(c, dialog.Field{Label: text.Attached, Lines: 5},
-				func(i *meeting.Info) *string {
-					return &i.Attached
-				})
+				func(i *meeting.Info) *string { return &i.Attached })
 		}),
-		ui.DialogAction(nil, text.AbsentName, may, func() dialog.Dialog { return absentForm(c) }),
+		ui.DialogAction(nil, text.AbsentName, canEdit, func() dialog.Dialog { return absenteeNamingForm(c) }),
 	}
 }
 
-func chairForm(c *ui.Context) dialog.Dialog {
+// changeChairForm returns a form that records who takes over the chair.
+func changeChairForm(c *ui.Context) dialog.Dialog {
 	fields := []dialog.Field{people.KnownNameField(c, dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})}
 	return c.NewForm(text.Capitalise(c.T(text.ChairHand)), fields, func(v []string) (meeting.Body, error) {
 		return meeting.ChairTaken{Who: v[0]}, nil
@@ -39,15 +38,17 @@ func chairForm(c *ui.Context) dialog.Dialog {
 // DetailQuestions returns the questions about whether absent members are named
 // and what is attached.
 func DetailQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
-	told := func(unnamed bool) string { return f.T(text.AbsentStyles[unnamed]) }
+	label := func(unnamed bool) string { return f.T(text.AbsentStyles[unnamed]) }
 	return []ui.Question[meeting.Info]{
-		ui.ChoiceQuestion(text.AbsentOnes, f.T(text.AbsentHint), []bool{false, true}, i.Form.AbsentUnnamed, told,
+		ui.ChoiceQuestion(text.AbsentOnes, f.T(text.AbsentHint), []bool{false, true}, i.Form.AbsentUnnamed, label,
 			func(i *meeting.Info, unnamed bool) { i.Form.AbsentUnnamed = unnamed }),
 		ui.TextQuestion(text.Attached, i.Attached, "", func(i *meeting.Info) *string { return &i.Attached }),
 	}
 }
 
-func absentForm(c *ui.Context) dialog.Dialog {
+// absenteeNamingForm returns a form that sets whether the minutes name the
+// absent members.
+func absenteeNamingForm(c *ui.Context) dialog.Dialog {
 	questions := DetailQuestions(c.Frame, c.Meeting.Info)[:1]
 	return c.NewForm(text.Capitalise(c.T(text.AbsentName)), ui.Fields(questions),
 		func(v []string) (meeting.Body, error) {

@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// page draws a document in the middle of the frame, as wide as is good to read.
-func page(f widget.Frame, d paper.Document) []string {
+// renderDocument returns the lines of d, centred in f and at most 100 columns
+// wide so that they are easy to read.
+func renderDocument(f widget.Frame, d paper.Document) []string {
 	w := min(f.W, 100)
 	margin := strings.Repeat(" ", (f.W-w)/2)
 	inner := f.WithSize(w, f.H)
@@ -20,7 +21,7 @@ func page(f widget.Frame, d paper.Document) []string {
 			out = append(out, margin+l)
 		}
 	}
-	add(letterhead(f, d, w)...)
+	add(renderLetterhead(f, d, w)...)
 	if d.Draft {
 		add(widget.Center([]string{f.Theme.Warn.Render(paper.DraftMark.In(d.Lang))}, w)...)
 	}
@@ -33,19 +34,19 @@ func page(f widget.Frame, d paper.Document) []string {
 	}
 	add("")
 	for _, b := range d.Body {
-		add(block(inner, b)...)
+		add(renderBlock(inner, b)...)
 	}
 	add("")
-	add(signatures(inner, d.Signatures)...)
-	add(receivers(f, d)...)
+	add(renderSignatures(inner, d.Signatures)...)
+	add(renderRecipients(f, d)...)
 	return out
 }
 
-// letterhead draws the head of a paper: the body's name, in Vietnamese beside that of the state.
-func letterhead(f widget.Frame, d paper.Document, w int) []string {
+// renderLetterhead returns the letterhead of d, w columns wide.
+func renderLetterhead(f widget.Frame, d paper.Document, w int) []string {
 	h := d.Letterhead
 	if d.Lang == lang.Vietnamese {
-		return stateLetterhead(f, h, w)
+		return renderVietnameseLetterhead(f, h, w)
 	}
 	var out []string
 	add := func(style theme.Style, s string) {
@@ -63,23 +64,23 @@ func letterhead(f widget.Frame, d paper.Document, w int) []string {
 	return out
 }
 
-func stateLetterhead(f widget.Frame, h paper.Letterhead, w int) []string {
+// renderVietnameseLetterhead returns a two-column letterhead, with the
+// organisation on the left and the name and motto of the state on the right,
+// followed by the place and date.
+func renderVietnameseLetterhead(f widget.Frame, h paper.Letterhead, w int) []string {
 	var out []string
 	if h.Agency != "" {
 		half := w / 2
-		left := widget.Center(append(append(widget.Wrap(h.Superior, half-2),
-			widget.StyleLines(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...),
-			h.Number),
-			half)
-		right := widget.Center(append(
-			widget.StyleLines(f.Theme.Strong, widget.Wrap("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", w-half)),
-			f.Theme.Strong.Render("Độc lập - Tự do - Hạnh phúc"),
-		), w-half)
-		high := max(len(left), len(right))
-		out = append(strings.Split(widget.JoinHorizontal(widget.FitBlock(left, half, high),
-			widget.FitBlock(right, w-half, high)),
-			"\n"),
-			"")
+		left := widget.Wrap(h.Superior, half-2)
+		left = append(left, widget.StyleLines(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...)
+		left = widget.Center(append(left, h.Number), half)
+
+		right := widget.StyleLines(f.Theme.Strong, widget.Wrap("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", w-half))
+		right = widget.Center(append(right, f.Theme.Strong.Render("Độc lập - Tự do - Hạnh phúc")), w-half)
+
+		height := max(len(left), len(right))
+		columns := widget.JoinHorizontal(widget.FitBlock(left, half, height), widget.FitBlock(right, w-half, height))
+		out = append(strings.Split(columns, "\n"), "")
 	}
 	if h.PlaceDate != "" {
 		out = append(out, f.Theme.Dim.Render(widget.FitRight(h.PlaceDate, w)), "")
@@ -87,8 +88,9 @@ func stateLetterhead(f widget.Frame, h paper.Letterhead, w int) []string {
 	return out
 }
 
-// receivers lists who gets the paper, in Vietnamese with the marks of a list.
-func receivers(f widget.Frame, d paper.Document) []string {
+// renderRecipients returns the list of those who receive a copy of d. A
+// Vietnamese list has dashes and closing punctuation.
+func renderRecipients(f widget.Frame, d paper.Document) []string {
 	if len(d.Receivers) == 0 {
 		return nil
 	}
@@ -109,25 +111,26 @@ func receivers(f widget.Frame, d paper.Document) []string {
 	return out
 }
 
-func block(f widget.Frame, b paper.Block) []string {
+// renderBlock returns the lines of one block of a document's body.
+func renderBlock(f widget.Frame, b paper.Block) []string {
 	switch b := b.(type) {
 	case paper.Heading:
 		style := f.Theme.Title
 		if b.Level > 1 {
 			style = f.Theme.Strong
 		}
-		return append([]string{""}, styled(f, style.Render, b.Text, "")...)
+		return append([]string{""}, wrapStyled(f, style.Render, b.Text, "")...)
 	case paper.Paragraph:
 		if b.Center {
-			return widget.Center(widget.StyleLines(f.Theme.Text, widget.Wrap(runs(b.Runs), f.W)), f.W)
+			return widget.Center(widget.StyleLines(f.Theme.Text, widget.Wrap(joinRuns(b.Runs), f.W)), f.W)
 		}
-		return styled(f, f.Theme.Text.Render, runs(b.Runs), "    ")
+		return wrapStyled(f, f.Theme.Text.Render, joinRuns(b.Runs), "    ")
 	case paper.Item:
-		return styled(f, f.Theme.Text.Render, "- "+runs(b.Runs), "      ")
+		return wrapStyled(f, f.Theme.Text.Render, "- "+joinRuns(b.Runs), "      ")
 	case paper.Table:
-		return table(f, b)
+		return renderTable(f, b)
 	case paper.Sheet:
-		return sheet(f, b)
+		return renderPrintedPage(f, b)
 	case paper.Plate:
 		lines := widget.StyleLines(f.Theme.Title, widget.Wrap(b.Name, f.W))
 		if b.Below != "" {
@@ -140,23 +143,25 @@ func block(f widget.Frame, b paper.Block) []string {
 	return nil
 }
 
-// sheet draws the papers of a sheet one below the other, parted by the lines to cut along.
-func sheet(f widget.Frame, s paper.Sheet) []string {
-	var one []string
+// renderPrintedPage returns the ballot papers of a printed page one below the
+// other, separated by cutting lines.
+func renderPrintedPage(f widget.Frame, s paper.Sheet) []string {
+	var ballot []string
 	for _, b := range s.Paper {
-		one = append(one, block(f, b)...)
+		ballot = append(ballot, renderBlock(f, b)...)
 	}
 	out := []string{f.Theme.Rule.Render(strings.Repeat("═", f.W)), ""}
 	for n := range s.Across * s.Down {
 		if n > 0 {
 			out = append(out, "", f.Theme.Rule.Render(strings.Repeat("- ", f.W/2)), "")
 		}
-		out = append(out, one...)
+		out = append(out, ballot...)
 	}
 	return append(out, "")
 }
 
-func runs(rs []paper.Run) string {
+// joinRuns returns the text of rs without its formatting.
+func joinRuns(rs []paper.Run) string {
 	var b strings.Builder
 	for _, r := range rs {
 		b.WriteString(r.Text)
@@ -164,7 +169,8 @@ func runs(rs []paper.Run) string {
 	return b.String()
 }
 
-func styled(f widget.Frame, style func(string) string, s, indent string) []string {
+// wrapStyled wraps indent+s to the width of f and applies style to each line.
+func wrapStyled(f widget.Frame, style func(string) string, s, indent string) []string {
 	var out []string
 	for _, l := range widget.Wrap(indent+s, f.W) {
 		out = append(out, style(l))
@@ -172,24 +178,31 @@ func styled(f widget.Frame, style func(string) string, s, indent string) []strin
 	return out
 }
 
-// table draws a table, its cells wrapped.
-func table(f widget.Frame, t paper.Table) []string {
+// columnWidths divides the width of f among columns in proportion to their
+// relative widths, leaving space for the separators.
+func columnWidths(f widget.Frame, columns []paper.Column) []int {
 	sum := 0
-	for _, c := range t.Columns {
+	for _, c := range columns {
 		sum += c.Width
 	}
-	w := make([]int, len(t.Columns))
-	left := f.W - 3*(len(t.Columns)-1)
-	for i, c := range t.Columns {
-		w[i] = max(3, left*c.Width/max(1, sum))
+	widths := make([]int, len(columns))
+	available := f.W - 3*(len(columns)-1)
+	for i, c := range columns {
+		widths[i] = max(3, available*c.Width/max(1, sum))
 	}
-	out := []string{""} // parted from the sentence before it
-	text, head, lines := f.Theme.Text, f.Theme.Strong, f.Theme.Rule
-	between := lines.Render(" │ ")
-	row := func(cells []string, in theme.Style, h int) {
+	return widths
+}
+
+// renderTable returns the lines of t, with the text of its cells wrapped.
+func renderTable(f widget.Frame, t paper.Table) []string {
+	widths := columnWidths(f, t.Columns)
+	out := []string{""} // a blank line after the preceding text
+	text, head, ruleStyle := f.Theme.Text, f.Theme.Strong, f.Theme.Rule
+	separator := ruleStyle.Render(" │ ")
+	addRow := func(cells []string, style theme.Style, h int) {
 		wrapped := make([][]string, len(cells))
 		for i, cell := range cells {
-			wrapped[i] = widget.Wrap(cell, w[i])
+			wrapped[i] = widget.Wrap(cell, widths[i])
 			h = max(h, len(wrapped[i]))
 		}
 		for y := range h {
@@ -201,56 +214,58 @@ func table(f widget.Frame, t paper.Table) []string {
 				}
 				switch t.Columns[i].Align {
 				case paper.Right:
-					s = widget.FitRight(s, w[i])
+					s = widget.FitRight(s, widths[i])
 				case paper.Center:
-					s = widget.Fit(strings.Repeat(" ", max(0, (w[i]-widget.Width(s))/2))+s, w[i])
+					s = widget.Fit(strings.Repeat(" ", max(0, (widths[i]-widget.Width(s))/2))+s, widths[i])
 				default:
-					s = widget.Fit(s, w[i])
+					s = widget.Fit(s, widths[i])
 				}
 				if strings.TrimSpace(s) != "" { // blanks look the same in any style
-					s = in.Render(s)
+					s = style.Render(s)
 				}
 				parts = append(parts, s)
 			}
-			out = append(out, strings.Join(parts, between))
+			out = append(out, strings.Join(parts, separator))
 		}
 	}
 	if t.Caption != "" {
 		out = append(out, widget.Center([]string{f.Theme.Strong.Render(t.Caption)}, f.W)...)
 	}
-	var heads []string
+	var headers []string
 	for _, c := range t.Columns {
-		heads = append(heads, c.Title)
+		headers = append(headers, c.Title)
 	}
 	rule := func(cross string) string {
-		parts := make([]string, len(w))
-		for i := range w {
-			parts[i] = strings.Repeat("─", w[i])
+		parts := make([]string, len(widths))
+		for i := range widths {
+			parts[i] = strings.Repeat("─", widths[i])
 		}
-		return lines.Render(strings.Join(parts, "─"+cross+"─"))
+		return ruleStyle.Render(strings.Join(parts, "─"+cross+"─"))
 	}
 	out = append(out, rule("┬"))
-	row(heads, head, 1)
+	addRow(headers, head, 1)
 	out = append(out, rule("┼"))
 	for _, r := range t.Rows {
-		row(r, text, max(1, int(t.Tall)))
+		addRow(r, text, max(1, int(t.Tall)))
 	}
 	return append(out, rule("┴"))
 }
 
-func signatures(f widget.Frame, sigs []paper.Signature) []string {
+// renderSignatures returns the signature blocks side by side, or nil if there
+// are none.
+func renderSignatures(f widget.Frame, sigs []paper.Signature) []string {
 	if len(sigs) == 0 {
 		return nil
 	}
 	w := f.W / len(sigs)
-	above := 0 // a line for the authority, where somebody signs by one
+	authorityLines := 0 // 1 if anyone signs on behalf of another, else 0
 	for _, s := range sigs {
-		above = max(above, min(1, len(s.Authority)))
+		authorityLines = max(authorityLines, min(1, len(s.Authority)))
 	}
-	out := make([]string, 5+above)
+	out := make([]string, 5+authorityLines)
 	for _, s := range sigs {
 		lines := []string{f.Theme.Strong.Render(s.Authority)}
-		lines = append(lines[:above], f.Theme.Strong.Render(s.Office), f.Theme.Dim.Render(s.Hint), "")
+		lines = append(lines[:authorityLines], f.Theme.Strong.Render(s.Office), f.Theme.Dim.Render(s.Hint), "")
 		for i, l := range append(lines, f.Theme.Strong.Render(s.Post), f.Theme.Strong.Render(s.Name)) {
 			out[i] += widget.Fit(widget.Center([]string{l}, w)[0], w)
 		}

@@ -12,8 +12,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A paper is seen as it will be printed, in its own language whatever that of the console.
-func TestAPaperIsSeenInItsOwnLanguage(t *testing.T) {
+// A preview uses the document's language, whatever the language of the UI.
+func TestRenderDocument_UsesDocumentLanguage(t *testing.T) {
 	d := paper.Document{
 		Draft:   true,
 		Heading: "MINUTES",
@@ -23,8 +23,8 @@ func TestAPaperIsSeenInItsOwnLanguage(t *testing.T) {
 		Receivers: []string{"Members;", "File"},
 	}
 	for l, want := range map[lang.Lang]struct {
-		says []string
-		not  string
+		suffix []string
+		absent string
 	}{
 		lang.English: {
 			[]string{
@@ -36,17 +36,16 @@ func TestAPaperIsSeenInItsOwnLanguage(t *testing.T) {
 		lang.Vietnamese: {[]string{"DỰ THẢO", "MINUTES", "", "", "", "Nơi nhận:", "- Members;", "- File."}, "Copies"},
 	} {
 		d.Lang = l
-		for _, console := range []lang.Lang{lang.Vietnamese, lang.English} {
-			lines := page(widget.Frame{
-				W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: console,
-			},
-				d)
+		for _, uiLang := range []lang.Lang{lang.Vietnamese, lang.English} {
+			frame := widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: uiLang}
+			lines := renderDocument(frame, d)
 			for i, line := range lines {
 				lines[i] = strings.TrimSpace(ansi.Strip(line))
 			}
-			seen := strings.Join(lines, "\n")
-			if !strings.HasSuffix(seen, strings.Join(want.says, "\n")) || strings.Contains(seen, want.not) {
-				t.Errorf("%v on a console in %v:\n%s", l, console, seen)
+			got := strings.Join(lines, "\n")
+			if !strings.HasSuffix(got, strings.Join(want.suffix, "\n")) || strings.Contains(got, want.absent) {
+				t.Errorf("document in %v, UI in %v: want suffix %q and no %q, got:\n%s",
+					l, uiLang, want.suffix, want.absent, got)
 			}
 		}
 	}

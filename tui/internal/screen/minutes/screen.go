@@ -16,37 +16,43 @@ import (
 // Screen is the minutes screen. It previews the current minutes, and every
 // other document, as they would be exported.
 type Screen struct {
-	from  int // may lie behind the last page, which is shown then
-	kind  int // of the papers there are
-	doc   int // of that kind's documents; below 0: the last one
-	drawn drawn
+	scroll int // the first line to show; may lie beyond the last page
+	kind   int // the selected document type, an index into paper.Kinds
+	doc    int // the selected document of that type; negative for the last
+	cache  previewCache
 }
 
-// drawn is a page kept until the record or the room for it changes: a large meeting's takes longer than a key may.
-type drawn struct {
-	head      meeting.Hash
-	frame     widget.Frame
-	asked     int // the kind that was turned to
-	kind, doc int // what there is of it
-	docs      []paper.Document
-	lines     []string
-	high      int // of which so many are seen at once
+// previewCache holds the rendered document until the record, the selection or
+// the frame changes. Rendering a large meeting is too slow to repeat for every
+// key.
+type previewCache struct {
+	head          meeting.Hash     // the latest event when docs were built
+	frame         widget.Frame     // the frame that lines were rendered for, without its height
+	requestedKind int              // the document type that the user selected
+	kind, doc     int              // the type and index of the document that is shown
+	docs          []paper.Document // all documents of that type
+	lines         []string         // docs[doc] as rendered; nil if out of date
+	visibleLines  int              // how many lines fit on the screen
 }
 
 // Refresh does nothing, because the screen has no cursor.
 func (*Screen) Refresh(*ui.Context) {}
 
-// look makes what is drawn, where something has changed. A kind of which there is no document now gives way to the
-// minutes, which are always there.
-func (s *Screen) look(c *ui.Context) {
-	d := &s.drawn
+// updateCache rebuilds the cached documents if the record or the selection has
+// changed. If the selected type has no documents, it falls back to the minutes,
+// which always exist.
+func (s *Screen) updateCache(c *ui.Context) {
+	d := &s.cache
 	kinds := paper.Kinds()
-	if head := c.Meeting.Head().Hash; d.docs == nil || d.head != head || d.asked != s.kind {
-		d.head, d.asked, d.kind, d.lines = head, s.kind, s.kind, nil
-		if d.docs = kinds[d.kind].Build(c.Meeting); len(d.docs) == 0 {
+	if head := c.Meeting.Head().Hash; d.docs == nil || d.head != head || d.requestedKind != s.kind {
+		d.head, d.requestedKind, d.kind, d.lines = head, s.kind, s.kind, nil
+		d.docs = kinds[d.kind].Build(c.Meeting)
+		if len(d.docs) == 0 {
 			d.kind, d.docs = 0, kinds[0].Build(c.Meeting)
 		}
-		if d.kind == 0 && c.Meeting.Finishing() { // they are read as a draft; what is exported is to be signed
+		if d.kind == 0 && c.Meeting.Finishing() {
+			// Preview unsigned minutes as a draft. The exported copy has no
+			// draft mark, because it is the one to sign.
 			d.docs[0].Draft = true
 		}
 	}
@@ -59,26 +65,34 @@ func (s *Screen) look(c *ui.Context) {
 	}
 }
 
-// in are the lines of the document in the room there is.
-func (d *drawn) in(f widget.Frame) []string {
-	if d.high, f.H = f.H-1, 0; d.lines == nil || d.frame != f {
-		d.frame, d.lines = f, page(f.WithSize(f.W-2, 0), d.docs[d.doc])
+// linesFor returns the lines of the selected document at the width of f,
+// rendering them if needed. It also updates visibleLines.
+func (d *previewCache) linesFor(f widget.Frame) []string {
+	d.visibleLines = f.H - 1
+	f.H = 0 // a change of height needs no new rendering
+	if d.lines == nil || d.frame != f {
+		d.frame, d.lines = f, renderDocument(f.WithSize(f.W-2, 0), d.docs[d.doc])
 	}
 	return d.lines
 }
 
-// turn goes to the document after the one shown, or before it; after the last come the minutes again.
-func (s *Screen) turn(c *ui.Context, by int) {
-	s.look(c)
-	s.from, s.kind = 0, s.drawn.kind
-	if to := s.drawn.doc + by; to >= 0 && to < len(s.drawn.docs) {
+// switchDocument selects the next document if by is 1, or the previous one if
+// by is -1. It skips types that are empty or not offered, and wraps around to
+// the minutes.
+func (s *Screen) switchDocument(c *ui.Context, by int) {
+	s.updateCache(c)
+	s.scroll, s.kind = 0, s.cache.kind
+	if to := s.cache.doc + by; to >= 0 && to < len(s.cache.docs) {
 		s.doc = to
 		return
 	}
 	kinds := paper.Kinds()
 	for {
 		s.kind = (s.kind + by + len(kinds)) % len(kinds)
-		if s.kind == 0 || len(kinds[s.kind].Build(c.Meeting)) > 0 && OffersDocument(c.Meeting, kinds[s.kind]) {
+		if s.kind == 0 {
+			break
+		}
+		if k := kinds[s.kind]; len(k.Build(c.Meeting)) > 0 && OffersDocument(c.Meeting, k) {
 			break
 		}
 	}
@@ -106,37 +120,45 @@ func OffersDocument(m *meeting.Meeting, k paper.Kind) bool {
 
 // Actions returns the actions that scroll, switch and export documents.
 func (s *Screen) Actions(c *ui.Context) []ui.Action {
-	step := func(key string, name lang.Text, by int) ui.Action {
+	scrollAction := func(key string, name lang.Text, by int) ui.Action {
 		return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
-			s.from = max(0, s.first()+by)
+			s.scroll = max(0, s.firstVisibleLine()+by)
 			return nil
 		}}
 	}
 	page := max(1, c.H-5)
-	turn := func(key string, name lang.Text, by int) ui.Action {
-		return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request { s.turn(c, by); return nil }}
+	switchAction := func(key string, name lang.Text, by int) ui.Action {
+		return ui.Action{
+			Keys: []string{key}, Name: name, Do: func() request.Request { s.switchDocument(c, by); return nil },
+		}
 	}
 	return []ui.Action{
 		{Keys: []string{"enter"}, Name: text.ExportName, Do: func() request.Request { return ui.ExportDocuments{} }},
-		turn("right", text.DocumentNext, 1), turn("left", text.DocumentPrevious, -1),
-		step("up", text.Up, -1), step("down", text.Down, 1), step("pgup", text.PageUp, -page),
-		step("pgdown", text.PageDown, page),
-		step("space", text.PageDown, page), step("home", text.First, -1<<20), step("end", text.Last, 1<<20),
+		switchAction("right", text.DocumentNext, 1),
+		switchAction("left", text.DocumentPrevious, -1),
+		scrollAction("up", text.Up, -1),
+		scrollAction("down", text.Down, 1),
+		scrollAction("pgup", text.PageUp, -page),
+		scrollAction("pgdown", text.PageDown, page),
+		scrollAction("space", text.PageDown, page),
+		scrollAction("home", text.First, -1<<20),
+		scrollAction("end", text.Last, 1<<20),
 	}
 }
 
-// first is the first line that is shown.
-func (s *Screen) first() int {
-	if s.drawn.lines == nil { // the keys were faster than the screen
-		return s.from
+// firstVisibleLine returns the scroll position, limited to the start of the
+// document's last page.
+func (s *Screen) firstVisibleLine() int {
+	if s.cache.lines == nil { // a key arrived before the document was drawn
+		return s.scroll
 	}
-	return min(s.from, max(0, len(s.drawn.lines)-s.drawn.high))
+	return min(s.scroll, max(0, len(s.cache.lines)-s.cache.visibleLines))
 }
 
 // Page returns the visible part of the selected document.
 func (s *Screen) Page(c *ui.Context) widget.Page {
-	s.look(c)
-	d := &s.drawn
+	s.updateCache(c)
+	d := &s.cache
 	label := c.T(text.DocumentNames[paper.Kinds()[d.kind].Name])
 	switch doc := d.docs[d.doc]; {
 	case doc.Blank:
@@ -154,25 +176,25 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 		MinListWidth: 78,
 		BodyHeight:   c.H,
 		DrawBody: func(f widget.Frame) (shown []string) {
-			lines := d.in(f)
-			from, to := s.first(), min(len(lines), s.first()+d.high)
+			lines := d.linesFor(f)
+			from, to := s.firstVisibleLine(), min(len(lines), s.firstVisibleLine()+d.visibleLines)
 			for _, l := range lines[from:to] {
 				shown = append(shown, " "+l)
 			}
 			return append(shown, widget.DividerRight(f, c.T(text.LinesOf, from+1, to, len(lines))))
 		},
 	}
-	lacks := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
-	var said []string
+	omissions := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
+	var descriptions []string
 	for _, x := range Omissions(c) {
-		said = append(said, x.Description)
-		lacks.Lines = append(lacks.Lines, widget.Warning.Span("! "+x.Description))
+		descriptions = append(descriptions, x.Description)
+		omissions.Lines = append(omissions.Lines, widget.Warning.Span("! "+x.Description))
 	}
-	if len(lacks.Lines) > 0 {
-		p.Summary.Outcome = widget.Warning.Span(widget.Truncate("! "+strings.Join(said, ", "),
+	if len(omissions.Lines) > 0 {
+		p.Summary.Outcome = widget.Warning.Span(widget.Truncate("! "+strings.Join(descriptions, ", "),
 			max(20, 68-widget.Width(label))))
 	}
-	code := widget.Faint.Span(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
-	p.Detail = []widget.Passage{lacks, {Lines: []widget.Span{code}, WideOnly: true}}
+	fingerprint := widget.Faint.Span(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
+	p.Detail = []widget.Passage{omissions, {Lines: []widget.Span{fingerprint}, WideOnly: true}}
 	return p
 }

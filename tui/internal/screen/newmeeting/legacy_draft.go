@@ -21,104 +21,140 @@ import (
 // is in use.
 const LegacyDraftKey = "new-meeting"
 
-// earlier is what was typed in those steps, by step and field; nil where it was as proposed.
-type earlier [][]*string
+// wizardAnswers holds the text typed into the old wizard, indexed by step and
+// field. An element is nil if the user kept the default.
+type wizardAnswers [][]*string
 
+// The steps of the old wizard, in order.
 const (
-	earlierKind = iota
-	earlierPlace
-	earlierMembers
-	earlierPeople
-	earlierAgenda
-	earlierTitles
-	earlierPapers
-	earlierSteps
+	typeStep = iota
+	placeStep
+	membersStep
+	peopleStep
+	agendaStep
+	electionsStep
+	documentsStep
+	stepCount
 )
 
 // FromLegacyDraft returns the plan for the unfinished meeting in saved, the
 // value of [LegacyDraftKey]. It reports whether saved contains one.
-func FromLegacyDraft(c *ui.Context, saved []byte, own []meeting.Template) (b Plan, there bool) {
-	var kept struct {
-		Typed earlier `json:"typed"`
-		Lang  string  `json:"lang"`
+func FromLegacyDraft(c *ui.Context, saved []byte, own []meeting.Template) (plan Plan, ok bool) {
+	var draft struct {
+		Typed wizardAnswers `json:"typed"`
+		Lang  string        `json:"lang"`
 	}
-	if json.Unmarshal(saved, &kept) != nil || len(kept.Typed) != earlierSteps {
-		return b, false
+	if json.Unmarshal(saved, &draft) != nil || len(draft.Typed) != stepCount {
+		return plan, false
 	}
-	e := kept.Typed.laid()
-	begun, _ := lang.Parse(kept.Lang)
-	kinds := meeting.TemplatesIn(begun, own, c.Now)
-	if language := e.said(earlierKind, 1); language != "" {
-		kinds = meeting.TemplatesOf(meeting.Language(language), own)
+	answers := draft.Typed.migrateLayout()
+	uiLang, _ := lang.Parse(draft.Lang)
+	templates := meeting.TemplatesIn(uiLang, own, c.Now)
+	if language := answers.answer(typeStep, 1); language != "" {
+		templates = meeting.TemplatesOf(meeting.Language(language), own)
 	}
 	now := c.Now
-	if zone, err := setup.ParseZone(e.said(earlierKind, 3), now); err == nil && e.said(earlierKind, 3) != "" {
+	if zone, err := setup.ParseZone(answers.answer(typeStep, 3), now); err == nil && answers.answer(typeStep, 3) != "" {
 		now = now.In(zone)
 	}
-	b = FromTemplate(meeting.TemplateOf(e.said(earlierKind, 0), kinds), nil, now, c.NewID)
-	proposed := b.Setup
-	b.Setup = func(body string, year int) meeting.Setup { return e.into(c, proposed(body, year)) }
-	b.Organisation = e.said(earlierPlace, 1)
-	b.Year, _ = setup.ParseYear(e.said(earlierKind, 2))
+	plan = FromTemplate(meeting.TemplateOf(answers.answer(typeStep, 0), templates), nil, now, c.NewID)
+	proposed := plan.Setup
+	plan.Setup = func(organisation string, year int) meeting.Setup {
+		return answers.applyTo(c, proposed(organisation, year))
+	}
+	plan.Organisation = answers.answer(placeStep, 1)
+	plan.Year, _ = setup.ParseYear(answers.answer(typeStep, 2))
 	topics := map[meeting.Topic]int{
-		meeting.AskMembers: earlierMembers,
-		meeting.AskPeople:  earlierPeople,
-		meeting.AskAgenda:  earlierAgenda,
-		meeting.AskBallots: earlierTitles,
-		meeting.AskPapers:  earlierPapers,
+		meeting.AskMembers: membersStep,
+		meeting.AskPeople:  peopleStep,
+		meeting.AskAgenda:  agendaStep,
+		meeting.AskBallots: electionsStep,
+		meeting.AskPapers:  documentsStep,
 	}
-	b.PendingTopics = slices.DeleteFunc(b.PendingTopics, func(t meeting.Topic) bool { return e[topics[t]] != nil })
-	if typed := e.said(earlierMembers, 0); typed != "" {
-		b.PendingTopics = append(b.PendingTopics, meeting.AskMembers) // whose list is there still
-		b.Then = ui.SaveDraft{Key: ui.MembersDraftKey, Value: typed}
+	plan.PendingTopics = slices.DeleteFunc(plan.PendingTopics, func(t meeting.Topic) bool {
+		return answers[topics[t]] != nil
+	})
+	if typed := answers.answer(membersStep, 0); typed != "" {
+		// Keep the step pending, so that the user sees the typed list again.
+		plan.PendingTopics = append(plan.PendingTopics, meeting.AskMembers)
+		plan.Then = ui.SaveDraft{Key: ui.MembersDraftKey, Value: typed}
 	}
-	return b, true
+	return plan, true
 }
 
-// laid has the fields where the last of those versions had them.
-func (e earlier) laid() earlier {
-	kind := e[earlierKind]
-	if len(kind) == 2 { // kind and year were all
-		kind = []*string{kind[0], nil, kind[1], nil}
+// migrateLayout moves the answers saved by older versions of the wizard to the
+// positions that its last version used. It modifies and returns e.
+func (e wizardAnswers) migrateLayout() wizardAnswers {
+	fields := e[typeStep]
+	if len(fields) == 2 { // only the meeting type and the year were asked for
+		fields = []*string{fields[0], nil, fields[1], nil}
 	}
-	if len(kind) == 4 && (kind[0] != nil && slices.Contains(meeting.Languages(), meeting.Language(*kind[0])) ||
-		kind[1] != nil && !slices.Contains(meeting.Languages(), meeting.Language(*kind[1]))) { // the language was asked for first
-		kind[0], kind[1] = kind[1], kind[0]
+	if len(fields) == 4 && isLanguageFirst(fields[0], fields[1]) {
+		fields[0], fields[1] = fields[1], fields[0]
 	}
-	e[earlierKind] = kind
+	e[typeStep] = fields
 	superior := []*string{nil}
-	if len(e[earlierPapers]) == 10 { // it was asked for with the papers
-		superior, e[earlierPapers] = e[earlierPapers][:1], e[earlierPapers][1:]
+	if len(e[documentsStep]) == 10 { // the parent organisation was asked for in this step
+		superior, e[documentsStep] = e[documentsStep][:1], e[documentsStep][1:]
 	}
-	if len(e[earlierPlace]) == 5 {
-		e[earlierPlace] = slices.Insert(e[earlierPlace], 2, superior...)
+	if len(e[placeStep]) == 5 {
+		e[placeStep] = slices.Insert(e[placeStep], 2, superior...)
 	}
 	return e
 }
 
-func (e earlier) said(step, field int) string {
+// isLanguageFirst reports whether the first two answers of the first step come
+// from a version that asked for the language before the meeting type.
+func isLanguageFirst(first, second *string) bool {
+	isLanguage := func(s string) bool { return slices.Contains(meeting.Languages(), meeting.Language(s)) }
+	if first != nil && isLanguage(*first) {
+		return true
+	}
+	return second != nil && !isLanguage(*second)
+}
+
+// answer returns the text typed into a field of a step, or "" if there is none.
+func (e wizardAnswers) answer(step, field int) string {
 	if field >= len(e[step]) || e[step][field] == nil {
 		return ""
 	}
 	return *e[step][field]
 }
 
-// into puts what was typed in the place of what is proposed. What cannot be read is asked for again.
-func (e earlier) into(c *ui.Context, s meeting.Setup) meeting.Setup {
-	answer := func(step int, labels ...lang.Text) {
-		for _, q := range setup.DetailQuestions(widget.Frame{}, s.Info, c.Now) {
-			info := s.Info
-			if at := slices.Index(labels, q.Label); at >= 0 && e.said(step, at) != "" && q.Parse(e.said(step, at), &info) == nil {
-				s.Info = info
-			}
+// applyTo returns s with its defaults replaced by the typed answers. It ignores
+// answers that do not parse, which the user then has to enter again.
+func (e wizardAnswers) applyTo(c *ui.Context, s meeting.Setup) meeting.Setup {
+	e.applyDetails(c, &s, placeStep,
+		text.NewTitleLabel, lang.Text{}, text.NewSuperior, text.NewStart, text.NewPlace, text.NewCity)
+	e.applyDetails(c, &s, documentsStep,
+		text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm,
+		text.NewReceivers, text.NewPledge, text.Addressee, text.SignsBy)
+	e.applyPeople(c, &s)
+	e.applyAgenda(c, &s)
+	e.applyElections(c, &s)
+	return s
+}
+
+// applyDetails stores the answers of one step in s.Info. labels names the
+// step's fields in order, and an empty label skips a field.
+func (e wizardAnswers) applyDetails(c *ui.Context, s *meeting.Setup, step int, labels ...lang.Text) {
+	for _, q := range setup.DetailQuestions(widget.Frame{}, s.Info, c.Now) {
+		field := slices.Index(labels, q.Label)
+		if field < 0 || e.answer(step, field) == "" {
+			continue
+		}
+		info := s.Info
+		if q.Parse(e.answer(step, field), &info) == nil {
+			s.Info = info
 		}
 	}
-	answer(earlierPlace, text.NewTitleLabel, lang.Text{}, text.NewSuperior, text.NewStart, text.NewPlace, text.NewCity)
-	answer(earlierPapers, text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm,
-		text.NewReceivers, text.NewPledge,
-		text.Addressee, text.SignsBy)
+}
+
+// applyPeople adds the typed officers and guests to s. The first teller becomes
+// the head teller.
+func (e wizardAnswers) applyPeople(c *ui.Context, s *meeting.Setup) {
 	for field, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
-		for _, line := range ui.NonBlankLines(e.said(earlierPeople, field)) {
+		for _, line := range ui.NonBlankLines(e.answer(peopleStep, field)) {
 			s.Officers = append(s.Officers, meeting.Officer{
 				ID: c.NewID(), Role: role, Person: roster.Person(ui.ListPrefix().ReplaceAllString(line, "")),
 			})
@@ -127,34 +163,46 @@ func (e earlier) into(c *ui.Context, s meeting.Setup) meeting.Setup {
 			}
 		}
 	}
-	for _, line := range ui.NonBlankLines(e.said(earlierPeople, 3)) {
+	for _, line := range ui.NonBlankLines(e.answer(peopleStep, 3)) {
 		s.Guests = append(s.Guests,
 			meeting.Guest{ID: c.NewID(), Person: roster.Person(ui.ListPrefix().ReplaceAllString(line, ""))})
 	}
+}
+
+// applyAgenda replaces the agenda of s with the typed one, if that is valid and
+// not empty.
+func (e wizardAnswers) applyAgenda(c *ui.Context, s *meeting.Setup) {
 	known := make([]*meeting.Item, len(s.Items))
 	for i, item := range s.Items {
 		known[i] = &meeting.Item{NewItem: item}
 	}
-	if items, err := agenda.Parse(ui.NonBlankLines(e.said(earlierAgenda, 0)), known, c.NewID); err == nil && len(items) > 0 {
+	items, err := agenda.Parse(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
+	if err == nil && len(items) > 0 {
 		s.Items = items
 	}
+}
+
+// applyElections updates and extends the elections of s. Each has three
+// answers: its name, seats and voting rule. Elections without a name are
+// dropped.
+func (e wizardAnswers) applyElections(c *ui.Context, s *meeting.Setup) {
 	rules := nominations.ProfilesForLanguage(s.Info.Locale.Lang(), c.Profiles())
-	for i := range len(e[earlierTitles]) / 3 {
+	for i := range len(e[electionsStep]) / 3 {
 		if i == len(s.Titles) {
 			s.Titles = append(s.Titles,
 				meeting.NewTitle{ID: c.NewID(), Rule: meeting.ElectionRule(s.Info.Locale.Language).Rule})
 		}
 		t := &s.Titles[i]
-		if called := e.said(earlierTitles, 3*i); called != "" {
-			t.Name = called
+		if name := e.answer(electionsStep, 3*i); name != "" {
+			t.Name = name
 		}
-		if at := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Name == e.said(earlierTitles, 3*i+2) }); at >= 0 {
+		ruleName := e.answer(electionsStep, 3*i+2)
+		if at := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Name == ruleName }); at >= 0 {
 			*t = rules[at].On(*t)
 		}
-		if n, err := strconv.Atoi(e.said(earlierTitles, 3*i+1)); err == nil {
+		if n, err := strconv.Atoi(e.answer(electionsStep, 3*i+1)); err == nil {
 			t.Rule = nominations.WithQuota(t.Rule, n)
 		}
 	}
 	s.Titles = slices.DeleteFunc(s.Titles, func(t meeting.NewTitle) bool { return t.Name == "" })
-	return s
 }

@@ -28,23 +28,27 @@ var Keys = []string{"f4", "ctrl+b"}
 
 // Action returns the action that performs due, as far as it can without the
 // user's input. Its name describes the step. While winners are being read out,
-// it reveals the next one instead. at is the number of the current screen.
-func Action(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) ui.Action {
-	if name := nextName(c); name != nil {
-		return ui.Action{Keys: Keys, Name: capital(name.Name), Do: name.Do}
+// it reveals the next one instead. screen is the number of the current screen.
+func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.Action {
+	if reveal := revealWinnerAction(c); reveal != nil {
+		return ui.Action{Keys: Keys, Name: capitalise(reveal.Name), Do: reveal.Do}
 	}
-	words, do := duty(c, due, at, voting)
-	return ui.Action{Keys: Keys, Name: words, Do: do}
+	label, do := stepForDue(c, due, screen, voting)
+	return ui.Action{Keys: Keys, Name: label, Do: do}
 }
 
 // IsReadingOut reports whether some winners of the result in the room view have
 // not been revealed yet.
-func IsReadingOut(c *ui.Context) bool { return nextName(c) != nil }
+func IsReadingOut(c *ui.Context) bool { return revealWinnerAction(c) != nil }
 
-// nextName has the hall see the next of them; nil where there is none.
-func nextName(c *ui.Context) *ui.Action {
+// revealWinnerAction returns the action that reveals the next winner in the
+// room view, or nil if no winners are being read out.
+func revealWinnerAction(c *ui.Context) *ui.Action {
 	r := c.Meeting.Round(c.RoomChoice.Scene.ID)
-	if r == nil || vote.WinnersShown(c, r) == 0 || c.RoomChoice.VisibleScene(c.Meeting) != (roomview.Scene{Kind: roomview.Result, ID: r.ID}) {
+	if r == nil || vote.WinnersShown(c, r) == 0 {
+		return nil
+	}
+	if c.RoomChoice.VisibleScene(c.Meeting) != (roomview.Scene{Kind: roomview.Result, ID: r.ID}) {
 		return nil
 	}
 	if next := vote.ReadOutActions(c, r)[0]; slices.Contains(next.Keys, "enter") {
@@ -53,203 +57,124 @@ func nextName(c *ui.Context) *ui.Action {
 	return nil
 }
 
-func capital(w lang.Text) lang.Text {
-	for l := range w {
-		w[l] = text.Capitalise(w[l])
+// capitalise returns t with an upper-case first letter in every language.
+func capitalise(t lang.Text) lang.Text {
+	for l := range t {
+		t[l] = text.Capitalise(t[l])
 	}
-	return w
+	return t
 }
 
-// early is how long before its hour nobody opens a meeting but by mistake.
-const early = 6 * time.Hour
+// A handler runs a step when its key is pressed. It becomes [ui.Action.Do].
+type handler = func() request.Request
 
-// duty is what each duty is called, and what its key does. Where that is done on a screen of its own, the key first goes there.
-func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Text, func() request.Request) {
-	build := func(form func() dialog.Dialog) func() request.Request {
-		return func() request.Request { return ui.BuildDialog(form) }
-	}
-	say := func(body meeting.Body, then ...request.Request) func() request.Request {
-		return func() request.Request { return ui.Record{Body: body, Then: request.Batch(then)} }
-	}
-	officer := func(r meeting.Role) func() request.Request {
-		return build(func() dialog.Dialog { return attendance.NewOfficerForm(c, r) })
+// requestHandler returns a handler that returns r.
+func requestHandler(r request.Request) handler {
+	return func() request.Request { return r }
+}
+
+// dialogHandler returns a handler that opens the dialog returned by build.
+func dialogHandler(build func() dialog.Dialog) handler { return requestHandler(ui.BuildDialog(build)) }
+
+// recordHandler returns a handler that records body. The requests in then are
+// handled after the event is saved.
+func recordHandler(body meeting.Body, then ...request.Request) handler {
+	return requestHandler(ui.Record{Body: body, Then: request.Batch(then)})
+}
+
+// stepForDue returns the label and the handler of the step that performs due.
+// If the step belongs to a screen, the handler also switches to that screen.
+// screen is the number of the current one.
+func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) (lang.Text, handler) {
+	appoint := func(r meeting.Role) handler {
+		return dialogHandler(func() dialog.Dialog { return attendance.NewOfficerForm(c, r) })
 	}
 	switch due.Duty {
 	case meeting.SetUp:
-		return text.DueSetUp[due.Topic], setUp(c, due.Topic)
+		return text.DueSetUp[due.Topic], reviewTopicHandler(c, due.Topic)
 	case meeting.NamePlace:
-		return text.DuePlace, build(func() dialog.Dialog { return setup.PlaceForm(c) })
+		return text.DuePlace, dialogHandler(func() dialog.Dialog { return setup.PlaceForm(c) })
 	case meeting.NameChair:
-		return text.DueChair, officer(meeting.Chair)
+		return text.DueChair, appoint(meeting.Chair)
 	case meeting.NameSecretary:
-		return text.DueSecretary, officer(meeting.Secretary)
+		return text.DueSecretary, appoint(meeting.Secretary)
 	case meeting.NameTellers:
 		if due.Another {
-			return text.DueMoreTellers, officer(meeting.Teller)
+			return text.DueMoreTellers, appoint(meeting.Teller)
 		}
-		return text.DueTellers, officer(meeting.HeadTeller)
+		return text.DueTellers, appoint(meeting.HeadTeller)
 	case meeting.NameAddressee:
-		return text.DueAddressee, build(func() dialog.Dialog { return setup.AddresseeForm(c) })
+		return text.DueAddressee, dialogHandler(func() dialog.Dialog { return setup.AddresseeForm(c) })
 	case meeting.NameCredentials:
-		return text.DueCredentials, officer(meeting.Credentials)
+		return text.DueCredentials, appoint(meeting.Credentials)
 	case meeting.ReplaceTeller:
-		words := text.DueTeller
+		label := text.DueTeller
 		if due.Title != nil {
-			words = text.DueStanding
+			label = text.DueStanding
 		}
-		return c.Literal(words, due.Officer.Person.Called()),
-			build(func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, due.Officer) })
+		return c.Literal(label, due.Officer.Person.Called()),
+			dialogHandler(func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, due.Officer) })
 	case meeting.WritePledge:
-		return text.DuePledgeText, build(func() dialog.Dialog { return setup.PledgeForm(c) })
+		return text.DuePledgeText, dialogHandler(func() dialog.Dialog { return setup.PledgeForm(c) })
 	case meeting.PlanItem:
-		return text.DuePlan, func() request.Request { return ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"} }
+		return text.DuePlan, requestHandler(ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"})
 	case meeting.PrintPapers:
-		return text.DuePrintDocuments, func() request.Request { return ui.ExportDocuments{} }
+		return text.DuePrintDocuments, requestHandler(ui.ExportDocuments{})
 	case meeting.PrintNotice:
-		return text.DueNotice, build(func() dialog.Dialog { return setup.NoticeForm(c) })
+		return text.DueNotice, dialogHandler(func() dialog.Dialog { return setup.NoticeForm(c) })
 	case meeting.PrintMinutes:
-		return text.DueMinutes, func() request.Request { return ui.ExportDocuments{} }
+		return text.DueMinutes, requestHandler(ui.ExportDocuments{})
 	case meeting.BeginItem:
-		begin := agenda.WithTodaysOffset(c, ui.Record{
-			Body: meeting.ItemBegun{Item: due.Item.ID},
-			Then: request.Batch{ui.FollowAgenda{}, recordedOn[due.Item.Part]},
-		})
-		do := func() request.Request { return begin }
-		if start := c.Meeting.Info.Start; c.Meeting.Phase() == meeting.Planned && start.Sub(c.Now) > early {
-			do = func() request.Request {
-				line := c.T(text.OpenEarly, text.FormatLongDate(c.Lang, c.Locale, start), c.FormatTime(start))
-				return ui.OpenDialog{
-					Dialog: dialog.NewConfirm(c.Clock, text.Capitalise(c.T(text.MeetingOpen))+"?", []string{line},
-						c.T(text.MeetingOpen), begin),
-				}
-			}
-		}
-		return c.Literal(text.DueItem, due.Item.Number, due.Item.Name), do
+		return beginItemStep(c, due.Item)
 	case meeting.MarkAttendance:
-		if at != ui.AttendanceScreen {
-			return text.DueAttendance, func() request.Request { return recordedOn[meeting.RollCall] }
-		}
-		if rest := people.UnmarkedMembers(c); len(rest) < len(c.Meeting.Units) {
-			return text.DueMarkRest.With(len(rest)), build(func() dialog.Dialog { return markRestPicker(c, rest) })
-		}
-		return text.DueAll.With(len(c.Meeting.Units)),
-			say(meeting.UnitsMarked{Units: people.MemberIDs(c.Meeting.Units), Status: meeting.Present},
-				recordedOn[meeting.RollCall])
+		return attendanceStep(c, screen)
 	case meeting.NoteItem:
-		return text.DueNote, build(func() dialog.Dialog { return agenda.NoteForm(c, due.Item) })
+		return text.DueNote, dialogHandler(func() dialog.Dialog { return agenda.NoteForm(c, due.Item) })
 	case meeting.MeetQuorum:
-		q := c.Meeting.Quorum()
-		why := text.Explain(c,
-			&meeting.Refusal{Why: meeting.ErrNoQuorum, Details: []any{q.Needed, q.Members, q.Present}})
-		return text.DueQuorum, build(func() dialog.Dialog {
-			return dialog.NewPick(why, []dialog.Option{
-				{
-					Label: c.T(text.CountAgain),
-					Out: ui.ShowScene{
-						Scene: roomview.Scene{Kind: roomview.RollCall}, Then: recordedOn[meeting.RollCall],
-					},
-				},
-				{Label: text.Capitalise(c.T(text.CloseMeetingName)), Out: minutes.CloseAction(c).Do()},
-			}, nil)
-		})
+		return noQuorumStep(c)
 	case meeting.DeclareElected:
 		return c.Literal(text.DueElected, due.Title.Name), func() request.Request {
 			return vote.UnopposedActions(c, due.Title)[0].Do()
 		}
 	case meeting.PutMotion:
-		if due.Round != nil {
-			return c.Literal(text.DueAgain, due.Round.Subject), func() request.Request {
-				return vote.PutAgain(c, due.Round)
-			}
-		}
-		if due.Motion != nil {
-			return c.Literal(text.DueMotion, due.Motion.Question), func() request.Request {
-				return vote.PutSubmission(c, due.Item, due.Motion)
-			}
-		}
-		if vote.ItemMotionText(c, due.Item) == "" {
-			return capital(text.MotionOpen), vote.MotionAction(c).Do
-		}
-		return c.Literal(text.DueMotion, vote.ItemMotionText(c, due.Item)), func() request.Request {
-			return vote.PutItemMotion(c, due.Item)
-		}
+		return putMotionStep(c, due)
 	case meeting.NoteSpeech:
 		return c.Literal(text.DueSpeechNote, due.Speech.Speaker),
-			build(func() dialog.Dialog { return speakers.NoteForm(c, due.Speech) })
+			dialogHandler(func() dialog.Dialog { return speakers.NoteForm(c, due.Speech) })
 	case meeting.EndSpeech:
 		return c.Literal(text.DueSpeechEnd, due.Speech.Speaker),
-			say(meeting.SpeechEnded{Speech: due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
+			recordHandler(meeting.SpeechEnded{Speech: due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
 	case meeting.InviteSpeaker:
 		return c.Literal(text.DueSpeech, due.Speech.Speaker),
-			say(meeting.SpeechBegun{Speech: due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
+			recordHandler(meeting.SpeechBegun{Speech: due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
 	case meeting.HonourGuest:
 		guests := c.Meeting.GuestsFor(due.Item)
 		return c.Literal(text.DueGuest, guests[0].Person.Called()),
-			build(func() dialog.Dialog { return speakers.GuestPicker(c, due.Item, guests) })
+			dialogHandler(func() dialog.Dialog { return speakers.GuestPicker(c, due.Item, guests) })
 	case meeting.QueueSpeaker:
-		return text.DueSpeaker, func() request.Request {
-			return request.Batch{
-				ui.GoTo{Screen: ui.SpeakersScreen}, ui.BuildDialog(func() dialog.Dialog { return speakers.Picker(c) }),
-			}
-		}
+		pick := ui.BuildDialog(func() dialog.Dialog { return speakers.Picker(c) })
+		return text.DueSpeaker, requestHandler(request.Batch{ui.GoTo{Screen: ui.SpeakersScreen}, pick})
 	case meeting.NoteDirective:
-		return text.DueDirective, build(func() dialog.Dialog { return decisions.NewDirectiveForm(c) })
+		return text.DueDirective, dialogHandler(func() dialog.Dialog { return decisions.NewDirectiveForm(c) })
 	case meeting.Nominate:
-		words := text.DueNominate
-		if len(due.Title.Nominees) > 0 {
-			words = text.DueMore
-		}
-		pick := ui.BuildDialog(func() dialog.Dialog {
-			return nominations.NomineePicker(c, due.Title, ui.RunNextStep{})
-		})
-		return c.Literal(words, due.Title.Name), func() request.Request {
-			return request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: due.Title.ID}, pick}
-		}
+		return nominateStep(c, due.Title)
 	case meeting.CloseList:
-		n := len(c.Meeting.Candidates(due.Title))
-		closed := say(meeting.NominationsClosed{Title: due.Title.ID},
-			ui.GoTo{Screen: ui.NominationsScreen, Title: due.Title.ID}, ui.FollowNominations{})
-		return c.Literal(text.DueList, due.Title.Name, n), closed
+		return closeNominationsStep(c, due.Title)
 	case meeting.OpenVote, meeting.SettleSeats:
-		if due.Round != nil {
-			return c.Literal(text.DueSeats, due.Title.Name), func() request.Request {
-				return voting.ContinueRound(at, due.Round)
-			}
+		if due.Round == nil {
+			return openVoteStep(c, due.Title)
 		}
-		words := text.DueVote
-		if slices.ContainsFunc(c.Meeting.Rounds, func(r *meeting.Round) bool { return r.Title == due.Title.ID }) { // its result was declared void
-			words = text.DueAgain
+		return c.Literal(text.DueSeats, due.Title.Name), func() request.Request {
+			return voting.ContinueRound(screen, due.Round)
 		}
-		words = c.Literal(words, due.Title.Name)
-		if sheet := c.Meeting.SheetOf(due.Title); sheet != nil {
-			words = text.DueCombinedPaper.With(len(sheet))
-		}
-		body := meeting.RoundOpened{ID: c.NewID(), Title: due.Title.ID}
-		begin := vote.OpenRound(c, due.Title, body, c.CountVisibility)
-		if due.Title.Rule.Method.Secret() {
-			begin = ui.BuildDialog(func() dialog.Dialog { return vote.OpenRoundForm(c, due.Title, body, false) })
-		}
-		if !due.Title.Closed { // its names are those that another vote has chosen
-			return words, say(meeting.NominationsClosed{Title: due.Title.ID}, begin)
-		}
-		return words, func() request.Request { return begin }
 	case meeting.IssuePapers, meeting.CountVotes, meeting.CompareCounts, meeting.DeclareResult:
-		return vote.CountingStep(c, due, at, voting)
+		return vote.CountingStep(c, due, screen, voting)
 	case meeting.NameHeads:
-		return text.DueHeads, build(func() dialog.Dialog { return decisions.NextHeadsForm(c) })
+		return text.DueHeads, dialogHandler(func() dialog.Dialog { return decisions.NextHeadsForm(c) })
 	case meeting.SignPledge:
-		units := c.Meeting.Unsigned()
-		sign := ui.Record{
-			Body: meeting.PledgeSigned{Units: people.MemberIDs(units)}, Then: recordedOn[meeting.Pledging],
-		}
-		if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.Pledging {
-			return text.DuePledge.With(len(units)), func() request.Request { return sign }
-		}
-		return missed(c, text.DueUnsigned, text.PledgeRest, units, sign)
+		return signPledgeStep(c)
 	case meeting.MarkAbsent:
-		units := people.UnmarkedMembers(c)
-		return missed(c, text.DueAbsent, text.Statuses[meeting.Absent], units,
-			ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(units), Status: meeting.Absent}})
+		return markAbsentStep(c)
 	case meeting.SignMinutes:
 		return text.DueSign, minutes.CloseAction(c).Do
 	case meeting.HandOver:
@@ -258,38 +183,172 @@ func duty(c *ui.Context, due meeting.Due, at int, voting *vote.Screen) (lang.Tex
 	return text.DueClose, minutes.CloseAction(c).Do
 }
 
-// setUp has something of a new meeting entered, or looked at as it is proposed.
-func setUp(c *ui.Context, topic meeting.Topic) func() request.Request {
-	there, form := ui.GoTo{Screen: ui.AgendaScreen}, func() dialog.Dialog { return agenda.Form(c) }
-	switch topic {
-	case meeting.AskMembers:
-		there, form = ui.GoTo{Screen: ui.AttendanceScreen, Tab: 1}, func() dialog.Dialog {
-			return attendance.MemberListForm(c)
-		}
-	case meeting.AskPeople:
-		there, form = ui.GoTo{Screen: ui.AttendanceScreen, Tab: 2}, func() dialog.Dialog {
-			return attendance.GuestForm(c)
-		}
-	case meeting.AskPapers:
-		form = func() dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) }
-	case meeting.AskBallots: // each has a form of its own
-		return func() request.Request { return ui.GoTo{Screen: ui.NominationsScreen} }
-	case meeting.AskAgenda:
+// earlyOpeningMargin is how long before its planned start a meeting can be
+// opened without confirmation. Opening it earlier is probably a mistake.
+const earlyOpeningMargin = 6 * time.Hour
+
+// beginItemStep returns the step that begins the agenda item. It asks for
+// confirmation if that would open the meeting long before its planned start.
+func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
+	label := c.Literal(text.DueItem, item.Number, item.Name)
+	begin := agenda.WithTodaysOffset(c, ui.Record{
+		Body: meeting.ItemBegun{Item: item.ID},
+		Then: request.Batch{ui.FollowAgenda{}, screenForPart[item.Part]},
+	})
+	start := c.Meeting.Info.Start
+	if c.Meeting.Phase() != meeting.Planned || start.Sub(c.Now) <= earlyOpeningMargin {
+		return label, requestHandler(begin)
 	}
-	return func() request.Request { return request.Batch{there, ui.BuildDialog(form)} }
+	return label, func() request.Request {
+		title := text.Capitalise(c.T(text.MeetingOpen)) + "?"
+		line := c.T(text.OpenEarly, text.FormatLongDate(c.Lang, c.Locale, start), c.FormatTime(start))
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, title, []string{line}, c.T(text.MeetingOpen), begin)}
+	}
 }
 
-// missed asks about something that some have not done, and that is late now: it may be so.
-func missed(
-	c *ui.Context, what, yes lang.Text, units []*meeting.Unit, done ui.Record,
-) (lang.Text, func() request.Request) {
-	what = what.With(len(units))
-	return what, func() request.Request {
-		var names []string
-		for _, u := range units {
-			names = append(names, u.Name)
+// attendanceStep returns the next step of the roll call. From another screen,
+// it only switches to the attendance screen. There it marks everyone present,
+// or asks about the remaining members if some are marked already.
+func attendanceStep(c *ui.Context, screen int) (lang.Text, handler) {
+	if screen != ui.AttendanceScreen {
+		return text.DueAttendance, requestHandler(screenForPart[meeting.RollCall])
+	}
+	if rest := people.UnmarkedMembers(c); len(rest) < len(c.Meeting.Units) {
+		return text.DueMarkRest.With(len(rest)), dialogHandler(func() dialog.Dialog { return markRestPicker(c, rest) })
+	}
+	allPresent := meeting.UnitsMarked{Units: people.MemberIDs(c.Meeting.Units), Status: meeting.Present}
+	return text.DueAll.With(len(c.Meeting.Units)), recordHandler(allPresent, screenForPart[meeting.RollCall])
+}
+
+// noQuorumStep returns the step for a meeting without a quorum. It offers to
+// take attendance again or to close the meeting.
+func noQuorumStep(c *ui.Context) (lang.Text, handler) {
+	q := c.Meeting.Quorum()
+	title := text.Explain(c, &meeting.Refusal{Why: meeting.ErrNoQuorum, Details: []any{q.Needed, q.Members, q.Present}})
+	return text.DueQuorum, dialogHandler(func() dialog.Dialog {
+		rollCall := ui.ShowScene{Scene: roomview.Scene{Kind: roomview.RollCall}, Then: screenForPart[meeting.RollCall]}
+		return dialog.NewPick(title, []dialog.Option{
+			{Label: c.T(text.CountAgain), Out: rollCall},
+			{Label: text.Capitalise(c.T(text.CloseMeetingName)), Out: minutes.CloseAction(c).Do()},
+		}, nil)
+	})
+}
+
+// putMotionStep returns the step that puts a motion to the vote: an earlier one
+// again, a submitted one, or the agenda item's own. If there is none of these,
+// the step asks for the wording.
+func putMotionStep(c *ui.Context, due meeting.Due) (lang.Text, handler) {
+	if due.Round != nil {
+		return c.Literal(text.DueAgain, due.Round.Subject), func() request.Request {
+			return vote.PutAgain(c, due.Round)
 		}
-		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, c.T(what), names, c.T(yes), done)}
+	}
+	if due.Motion != nil {
+		return c.Literal(text.DueMotion, due.Motion.Question), func() request.Request {
+			return vote.PutSubmission(c, due.Item, due.Motion)
+		}
+	}
+	question := vote.ItemMotionText(c, due.Item)
+	if question == "" {
+		return capitalise(text.MotionOpen), vote.MotionAction(c).Do
+	}
+	return c.Literal(text.DueMotion, question), func() request.Request { return vote.PutItemMotion(c, due.Item) }
+}
+
+// nominateStep returns the step that nominates a candidate for t and then runs
+// the next step.
+func nominateStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
+	label := text.DueNominate
+	if len(t.Nominees) > 0 {
+		label = text.DueMore
+	}
+	show := ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}
+	pick := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t, ui.RunNextStep{}) })
+	return c.Literal(label, t.Name), requestHandler(request.Batch{show, pick})
+}
+
+// closeNominationsStep returns the step that closes the nominations for t.
+func closeNominationsStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
+	show := ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}
+	return c.Literal(text.DueList, t.Name, len(c.Meeting.Candidates(t))),
+		recordHandler(meeting.NominationsClosed{Title: t.ID}, show, ui.FollowNominations{})
+}
+
+// openVoteStep returns the step that opens the vote on t. A secret ballot
+// starts with a form.
+func openVoteStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
+	label := text.DueVote
+	if slices.ContainsFunc(c.Meeting.Rounds, func(r *meeting.Round) bool { return r.Title == t.ID }) {
+		label = text.DueAgain // the earlier result was declared void
+	}
+	label = c.Literal(label, t.Name)
+	if combined := c.Meeting.SheetOf(t); combined != nil {
+		label = text.DueCombinedPaper.With(len(combined))
+	}
+	body := meeting.RoundOpened{ID: c.NewID(), Title: t.ID}
+	open := vote.OpenRound(c, t, body, c.CountVisibility)
+	if t.Rule.Method.Secret() {
+		open = ui.BuildDialog(func() dialog.Dialog { return vote.OpenRoundForm(c, t, body, false) })
+	}
+	if !t.Closed { // the candidates come from another vote, so nobody closed the list
+		return label, recordHandler(meeting.NominationsClosed{Title: t.ID}, open)
+	}
+	return label, requestHandler(open)
+}
+
+// signPledgeStep returns the step that records the missing signatures on the
+// pledge. Outside the pledge's agenda item, it asks for confirmation.
+func signPledgeStep(c *ui.Context) (lang.Text, handler) {
+	members := c.Meeting.Unsigned()
+	sign := ui.Record{
+		Body: meeting.PledgeSigned{Units: people.MemberIDs(members)},
+		Then: screenForPart[meeting.Pledging],
+	}
+	if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.Pledging {
+		return text.DuePledge.With(len(members)), requestHandler(sign)
+	}
+	return confirmBulkStep(c, text.DueUnsigned, text.PledgeRest, members, sign)
+}
+
+// markAbsentStep returns the step that marks all unmarked members as absent,
+// after confirmation.
+func markAbsentStep(c *ui.Context) (lang.Text, handler) {
+	members := people.UnmarkedMembers(c)
+	mark := ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(members), Status: meeting.Absent}}
+	return confirmBulkStep(c, text.DueAbsent, text.Statuses[meeting.Absent], members, mark)
+}
+
+// reviewTopicHandler returns the handler that opens the screen and form where
+// the user enters or reviews one topic of a new meeting.
+func reviewTopicHandler(c *ui.Context, topic meeting.Topic) handler {
+	screen := ui.GoTo{Screen: ui.AgendaScreen}
+	form := func() dialog.Dialog { return agenda.Form(c) }
+	switch topic {
+	case meeting.AskMembers:
+		screen = ui.GoTo{Screen: ui.AttendanceScreen, Tab: 1}
+		form = func() dialog.Dialog { return attendance.MemberListForm(c) }
+	case meeting.AskPeople:
+		screen = ui.GoTo{Screen: ui.AttendanceScreen, Tab: 2}
+		form = func() dialog.Dialog { return attendance.GuestForm(c) }
+	case meeting.AskPapers:
+		form = func() dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) }
+	case meeting.AskBallots: // no single form covers all elections
+		return requestHandler(ui.GoTo{Screen: ui.NominationsScreen})
+	case meeting.AskAgenda:
+	}
+	return requestHandler(request.Batch{screen, ui.BuildDialog(form)})
+}
+
+// confirmBulkStep returns a step that lists members and asks for confirmation
+// before it records an event about them all. It serves overdue steps, where the
+// gap in the record may be correct. label takes the number of members.
+func confirmBulkStep(
+	c *ui.Context, label, confirmLabel lang.Text, members []*meeting.Unit, record ui.Record,
+) (lang.Text, handler) {
+	label = label.With(len(members))
+	return label, func() request.Request {
+		names := ui.Labels(members, func(u *meeting.Unit) string { return u.Name })
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, c.T(label), names, c.T(confirmLabel), record)}
 	}
 }
 
@@ -314,8 +373,9 @@ func markRestPicker(c *ui.Context, rest []*meeting.Unit) dialog.Dialog {
 	return picker
 }
 
-// recordedOn is where what an item is about is recorded; of the others that is the agenda.
-var recordedOn = map[meeting.Part]ui.GoTo{
+// screenForPart maps a type of agenda item to the screen where its business is
+// recorded. Other types yield the zero value, which is the agenda screen.
+var screenForPart = map[meeting.Part]ui.GoTo{
 	meeting.RollCall:   {Screen: ui.AttendanceScreen, Tab: 1},
 	meeting.Discussion: {Screen: ui.SpeakersScreen},
 	meeting.Nomination: {Screen: ui.NominationsScreen},

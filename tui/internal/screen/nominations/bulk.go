@@ -12,14 +12,17 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// many are the ways to put several names forward as one action: the best by score, and those who registered.
-func (n *Screen) many(c *ui.Context, t *meeting.Title) []ui.Action {
+// bulkNominationActions returns the actions that nominate several candidates
+// for t at once: the top scorers, or everyone in the register of awards. It
+// returns nil if the meeting does not use scores.
+func (n *Screen) bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if !c.Meeting.About(meeting.Scores) {
 		return nil
 	}
-	why := c.CheckFunc(meeting.NominatedAll{Title: t.ID, Nominees: []meeting.NewNominee{{ID: "probe", Name: "?"}}})
+	probe := meeting.NominatedAll{Title: t.ID, Nominees: []meeting.NewNominee{{ID: "probe", Name: "?"}}}
+	canNominate := c.CheckFunc(probe)
 	top, _ := c.Meeting.TopByScore(t, len(c.Meeting.Units))
-	none := func() error {
+	anyScoredLeft := func() error {
 		switch {
 		case len(c.Meeting.Ranking()) == 0:
 			return text.ErrUnscored
@@ -28,30 +31,31 @@ func (n *Screen) many(c *ui.Context, t *meeting.Title) []ui.Action {
 		}
 		return nil
 	}
-	byScore := ui.DialogAction([]string{"ctrl+n"}, text.NominateTop, ui.FirstReason(why, none), func() dialog.Dialog {
-		return topForm(c, t)
-	})
-	lines := c.Meeting.RegisteredFor(t)
+	byScore := ui.DialogAction([]string{"ctrl+n"}, text.NominateTop, ui.FirstReason(canNominate, anyScoredLeft),
+		func() dialog.Dialog { return nominateTopScorersForm(c, t) })
+	registrations := c.Meeting.RegisteredFor(t)
 	registered := ui.Action{
 		Keys:           []string{"ctrl+d"},
 		Name:           text.NominateRegistered,
-		DisabledReason: why,
+		DisabledReason: canNominate,
 		Do: func() request.Request {
 			b := meeting.NominatedAll{Title: t.ID}
-			for _, r := range lines {
+			for _, r := range registrations {
 				b.Nominees = append(b.Nominees, c.Meeting.Nominate(r, c.NewID()))
 			}
-			return ui.Record{Body: b, Then: ui.Notify{Text: c.T(text.NominatedMany, len(lines))}}
+			return ui.Record{Body: b, Then: ui.Notify{Text: c.T(text.NominatedMany, len(registrations))}}
 		},
 	}
-	if len(lines) == 0 {
-		registered.DisabledReason = ui.FirstReason(why, ui.FixedReason(text.ErrAllOn))
+	if len(registrations) == 0 {
+		registered.DisabledReason = ui.FirstReason(canNominate, ui.FixedReason(text.ErrAllOn))
 	}
 	return []ui.Action{byScore, registered}
 }
 
-// topForm asks how many of the best are nominated: at first as many as the title has places.
-func topForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
+// nominateTopScorersForm returns a form that asks how many of the
+// highest-scoring members to nominate for t. The default is the number of
+// seats.
+func nominateTopScorersForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	return c.NewForm(c.T(text.NominateTop)+": "+t.Name, []dialog.Field{
 		{Label: text.NominateTopCount, Value: strconv.Itoa(t.Rule.Quota), Hint: c.T(text.NominateTopHint)},
 		people.NameField(c, dialog.Field{Label: text.NominatedBy, Value: c.InMeetingLanguage(text.ByScore)}),
@@ -69,8 +73,9 @@ func topForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
-// scoreWords are a unit's points and place, empty where it has none.
-func scoreWords(c *ui.Context, scored map[meeting.ID]meeting.Ranked, unit meeting.ID) string {
+// formatScoreAndRank formats a member's total score and rank. It returns "" if
+// the member has no score.
+func formatScoreAndRank(c *ui.Context, scored map[meeting.ID]meeting.Ranked, unit meeting.ID) string {
 	r, ok := scored[unit]
 	if !ok {
 		return ""
@@ -78,11 +83,15 @@ func scoreWords(c *ui.Context, scored map[meeting.ID]meeting.Ranked, unit meetin
 	return c.T(text.ScoreRank, text.FormatPoints(c.Lang, r.Total), r.Rank)
 }
 
-// knownOf is what there is to know of a unit before it is nominated: that it was struck out, else its points.
-func knownOf(c *ui.Context, t *meeting.Title, scored map[meeting.ID]meeting.Ranked, unit meeting.ID) string {
+// nomineePickerDetail returns the text beside a member in the [NomineePicker].
+// That is the first that applies of: why the member was struck off the register
+// for t, the other offices it has won, and its score.
+func nomineePickerDetail(
+	c *ui.Context, t *meeting.Title, scored map[meeting.ID]meeting.Ranked, unit meeting.ID,
+) string {
 	if struck := c.Meeting.StruckFrom(t.ID, unit); struck != nil {
 		return c.T(text.StruckOut, c.PrivateNote(struck.Reason))
 	}
-	return cmp.Or(held(c, t, meeting.Candidate{Name: people.MemberName(c.Meeting, unit), Unit: unit}),
-		scoreWords(c, scored, unit))
+	candidate := meeting.Candidate{Name: people.MemberName(c.Meeting, unit), Unit: unit}
+	return cmp.Or(formatOfficesHeld(c, t, candidate), formatScoreAndRank(c, scored, unit))
 }

@@ -21,36 +21,37 @@ func CombinedPaperActions(c *ui.Context) []ui.Action {
 		return nil
 	}
 	return []ui.Action{ui.DialogAction(nil, text.CombinedPaperChoose, nil, func() dialog.Dialog {
-		group, chosen := dialog.Group{Name: text.CombinedPaperWhich}, slices.ContainsFunc(titles,
-			func(t *meeting.Title) bool {
-				return t.Shared
-			})
+		// Until the user has chosen, all elections are ticked.
+		anyShared := slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Shared })
+		group := dialog.Group{Name: text.CombinedPaperWhich}
 		for _, t := range titles {
-			group.Items, group.On = append(group.Items, t.Name), append(group.On, t.Shared || !chosen)
+			group.Items = append(group.Items, t.Name)
+			group.On = append(group.On, t.Shared || !anyShared)
 		}
 		return dialog.NewChecks(text.Capitalise(c.T(text.CombinedPaperChoose)), []dialog.Group{group},
-			func(ticked []dialog.Group) request.Request {
-				return share(c, titles, ticked[0].On)
-			})
+			func(ticked []dialog.Group) request.Request { return combinedPaperRequest(c, titles, ticked[0].On) })
 	})}
 }
 
-// share records which titles are on the sheet: one alone is on none.
-func share(c *ui.Context, titles []*meeting.Title, on []bool) request.Request {
-	n := len(slices.DeleteFunc(slices.Clone(on), func(ticked bool) bool { return !ticked }))
-	said := ui.Notify{Text: c.T(text.CombinedPaperHeading, n) + "."}
+// combinedPaperRequest returns the request that puts the selected elections on
+// a combined ballot paper and takes the others off it. If fewer than two are
+// selected, every election gets its own ballot paper.
+func combinedPaperRequest(c *ui.Context, titles []*meeting.Title, selected []bool) request.Request {
+	n := len(slices.DeleteFunc(slices.Clone(selected), func(ticked bool) bool { return !ticked }))
+	notice := ui.Notify{Text: c.T(text.CombinedPaperHeading, n) + "."}
 	if n < 2 {
-		said.Text = text.Capitalise(c.T(text.CombinedPaperOrOwn[false])) + "."
+		notice.Text = text.Capitalise(c.T(text.CombinedPaperOrOwn[false])) + "."
 	}
 	var bodies []meeting.Body
 	for i, t := range titles {
 		changed := t.NewTitle
-		if changed.Shared = on[i] && n > 1; changed.Shared != t.Shared {
+		changed.Shared = selected[i] && n > 1
+		if changed.Shared != t.Shared {
 			bodies = append(bodies, meeting.TitleChanged{NewTitle: changed})
 		}
 	}
 	if bodies == nil {
-		return said
+		return notice
 	}
-	return ui.RecordAll{Bodies: bodies, Then: said}
+	return ui.RecordAll{Bodies: bodies, Then: notice}
 }

@@ -18,49 +18,52 @@ func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Titl
 	r, winners := c.Meeting.LastRound(t), c.Meeting.Winners(t)
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
 	return ui.DialogAction(keys, name, c.CheckFunc(probe), func() dialog.Dialog {
-		names, ways, next := meeting.Names(winners), meeting.Successions(), c.Meeting.RunnerUp(r)
-		goes := dialog.Field{
+		names, ways, runnerUp := meeting.Names(winners), meeting.Successions(), c.Meeting.RunnerUp(r)
+		succession := dialog.Field{
 			Label:   text.DeclineThen,
 			Choices: ui.Labels(ways, ui.LabelFunc(c, text.Successions)),
 			Hint:    c.T(text.DeclineHint),
 		}
-		goes.Choices[0] += ": " + next.Name
-		if next.ID == "" {
-			ways, goes.Choices, goes.Hint = ways[1:], goes.Choices[1:], c.Explain(&meeting.Refusal{
-				Why: meeting.ErrNobodyNext,
-			})
-		} else if held := OfficeHolderWarning(c, t, next); held != "" {
-			goes.Hint = held
+		succession.Choices[0] += ": " + runnerUp.Name
+		if runnerUp.ID == "" { // drop the first choice, which gives the seat to the runner-up
+			ways, succession.Choices = ways[1:], succession.Choices[1:]
+			succession.Hint = c.Explain(&meeting.Refusal{Why: meeting.ErrNobodyNext})
+		} else if warning := OfficeHolderWarning(c, t, runnerUp); warning != "" {
+			succession.Hint = warning
 		}
-		goes.Value = goes.Choices[0]
+		succession.Value = succession.Choices[0]
+		winner := names[max(0, slices.Index(names, who))]
 		fields := []dialog.Field{
-			{Label: text.DeclineWho, Choices: names, Value: names[max(0, slices.Index(names, who))], Hint: goes.Hint},
-			goes,
+			{Label: text.DeclineWho, Choices: names, Value: winner, Hint: succession.Hint},
+			succession,
 		}
+		// Resetting the room view ends the reading out of the winners.
+		showResult := ui.ShowScene{Then: ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}}
 		return c.NewForm(text.Capitalise(c.T(text.Decline, t.Name)), fields, func(v []string) (meeting.Body, error) {
 			return meeting.SeatDeclined{
 				Round:   r.ID,
 				Nominee: winners[ui.ChoiceIndex(names, v[0])].ID,
-				Then:    ways[ui.ChoiceIndex(goes.Choices, v[1])],
+				Then:    ways[ui.ChoiceIndex(succession.Choices, v[1])],
 			}, nil
-		}, ui.ShowScene{Then: ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}}) // which ends the reading out of names
+		}, showResult)
 	})
 }
 
 // OfficeHolderWarning returns a warning about those candidates who have already
 // been elected to an office other than t, or "" if there are none.
 func OfficeHolderWarning(c *ui.Context, t *meeting.Title, candidates ...meeting.Candidate) string {
-	var said []string
+	var warnings []string
 	for _, x := range candidates {
-		if held := held(c, t, x); held != "" {
-			said = append(said, "! "+x.Name+" "+held+".")
+		if offices := formatOfficesHeld(c, t, x); offices != "" {
+			warnings = append(warnings, "! "+x.Name+" "+offices+".")
 		}
 	}
-	return strings.Join(said, " ")
+	return strings.Join(warnings, " ")
 }
 
-// held names those offices of one candidate.
-func held(c *ui.Context, t *meeting.Title, x meeting.Candidate) string {
+// formatOfficesHeld returns a phrase that names the offices other than t to
+// which x has been elected. It returns "" if there are none or t is nil.
+func formatOfficesHeld(c *ui.Context, t *meeting.Title, x meeting.Candidate) string {
 	if t == nil || len(c.Meeting.Holds(t, x)) == 0 {
 		return ""
 	}

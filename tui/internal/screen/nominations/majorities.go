@@ -14,43 +14,49 @@ import (
 // ProfilesForLanguage returns the voting rule profiles to offer a meeting held
 // in l. For English it replaces the built-in Vietnamese profiles with the usual
 // majorities. A user's own profile overrides a majority of the same name.
-func ProfilesForLanguage(l lang.Lang, all []meeting.Profile) []meeting.Profile {
+func ProfilesForLanguage(l lang.Lang, profiles []meeting.Profile) []meeting.Profile {
 	if l == lang.Vietnamese {
-		return all
+		return profiles
 	}
-	own := without(all, meeting.Profiles())
-	return append(without(meeting.Majorities(), own), own...)
+	own := excludeProfilesByName(profiles, meeting.Profiles())
+	return append(excludeProfilesByName(meeting.Majorities(), own), own...)
 }
 
-// without gives the rules that are called like none of the others.
-func without(rules, others []meeting.Profile) []meeting.Profile {
-	return slices.DeleteFunc(slices.Clone(rules), func(p meeting.Profile) bool {
+// excludeProfilesByName returns a copy of profiles without those that have the
+// same name as one of others.
+func excludeProfilesByName(profiles, others []meeting.Profile) []meeting.Profile {
+	return slices.DeleteFunc(slices.Clone(profiles), func(p meeting.Profile) bool {
 		return slices.ContainsFunc(others, func(o meeting.Profile) bool { return name.Equal(o.Name, p.Name) })
 	})
 }
 
-// ruleName names a rule, with how much it asks for: what tells rules apart stands in one line.
-func ruleName(f widget.Frame, p meeting.Profile) string {
-	if share := ruleShare(f, p); share != "" {
+// profileLabel returns the name of p followed by its threshold, so that voting
+// rules can be told apart in one line.
+func profileLabel(f widget.Frame, p meeting.Profile) string {
+	if share := formatThreshold(f, p); share != "" {
 		return p.Name + ": " + share
 	}
 	return p.Name
 }
 
-// ruleNote is what a rule says, and where it is from.
-func ruleNote(f widget.Frame, p meeting.Profile) string {
-	said, source := text.Capitalise(text.FormatRuleShort(f, p.Rule.Method, p.Rule.Rule))+".", p.Rule.Source
+// describeProfile returns a summary of the voting rule of p, followed by its
+// source or by a warning that the source is outdated.
+func describeProfile(f widget.Frame, p meeting.Profile) string {
+	description := text.Capitalise(text.FormatRuleShort(f, p.Rule.Method, p.Rule.Rule)) + "."
+	source := p.Rule.Source
 	if p.Year > 0 {
 		source = f.T(text.ProfileYear, source, p.Year)
 	}
-	if source = cmp.Or(ruleAge(f, p), source); source != "" {
-		said += " " + text.Capitalise(source) + "."
+	source = cmp.Or(outdatedRuleWarning(f, p), source)
+	if source != "" {
+		description += " " + text.Capitalise(source) + "."
 	}
-	return said
+	return description
 }
 
-// ruleShare is how much of all there are a rule asks for; of the most votes its name says it.
-func ruleShare(f widget.Frame, p meeting.Profile) string {
+// formatThreshold formats the share of the votes that p requires. It returns ""
+// if the most votes win, because the profile's name already says so.
+func formatThreshold(f widget.Frame, p meeting.Profile) string {
 	switch {
 	case p.Rule.Threshold.Num == 0:
 		return ""

@@ -9,16 +9,18 @@ import (
 	"thuky/meeting/tally"
 )
 
-// An English meeting is offered the usual majorities, the user's own of the same name in their place, and none of those that
-// Vietnamese texts have written down.
-func TestRulesInEnglish(t *testing.T) {
+// An English meeting is offered the usual majorities but no built-in Vietnamese
+// profile. The user's own profile replaces a majority of the same name.
+func TestProfilesForLanguage_EnglishGetsMajorities(t *testing.T) {
 	ours := meeting.Profile{Name: "absolute majority", Rule: meeting.Rule{Rule: tally.Default(tally.Members)}}
 	all := append([]meeting.Profile{ours}, meeting.Profiles()...)
 	rules := ProfilesForLanguage(lang.English, all)
-	if n := len(meeting.Majorities()); len(rules) != n || rules[0].Name != "Most votes" || rules[n-1].Rule.Base != tally.Members {
-		t.Errorf("%+v", rules)
+	n := len(meeting.Majorities())
+	if len(rules) != n || rules[0].Name != "Most votes" || rules[n-1].Rule.Base != tally.Members {
+		t.Errorf("English profiles = %+v, want the majorities with the user's own last", rules)
 	}
-	if rules := ProfilesForLanguage(lang.Vietnamese, all); !slices.EqualFunc(rules, all, func(a, b meeting.Profile) bool { return a.Name == b.Name }) {
-		t.Errorf("%+v", rules)
+	rules = ProfilesForLanguage(lang.Vietnamese, all)
+	if !slices.EqualFunc(rules, all, func(a, b meeting.Profile) bool { return a.Name == b.Name }) {
+		t.Errorf("Vietnamese profiles = %+v, want them unchanged", rules)
 	}
 }

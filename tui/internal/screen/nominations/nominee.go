@@ -11,37 +11,36 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// edits corrects the nomination under the cursor or, before it is voted on, the title and its rule: whichever can be, else
-// it asks which.
-func (n *Screen) edits(c *ui.Context, t *meeting.Title) ui.Action {
+// editAction returns the action that edits the selected nomination or, before
+// the vote, the election t and its rule. If both can be edited, the action asks
+// which.
+func (n *Screen) editAction(c *ui.Context, t *meeting.Title) ui.Action {
 	keys := []string{"ctrl+e"}
 	changed := t.NewTitle
 	changed.Name += "."
-	title := ui.DialogAction(keys, text.TitleEdit, c.CheckFunc(meeting.TitleChanged{NewTitle: changed}),
-		func() dialog.Dialog {
-			return titleForm(c, t)
-		})
+	editTitle := ui.DialogAction(keys, text.TitleEdit, c.CheckFunc(meeting.TitleChanged{NewTitle: changed}),
+		func() dialog.Dialog { return titleForm(c, t) })
 	if len(t.Nominees) == 0 {
-		return title
+		return editTitle
 	}
-	nom := t.Nominees[n.names.Index]
+	nom := t.Nominees[n.cursor.Index]
 	probe := meeting.NomineeChanged{Title: t.ID, NewNominee: nom.NewNominee, Reason: nom.Reason}
 	probe.By += "."
-	nomination := ui.DialogAction(keys, text.NomineeEdit, c.CheckFunc(probe), func() dialog.Dialog {
-		return nomineeForm(c, t, nom)
+	editNomination := ui.DialogAction(keys, text.NomineeEdit, c.CheckFunc(probe), func() dialog.Dialog {
+		return editNomineeForm(c, t, nom)
 	})
 	switch {
-	case nomination.Err() != nil:
-		return title
-	case title.Err() != nil:
-		return nomination
+	case editNomination.Err() != nil:
+		return editTitle
+	case editTitle.Err() != nil:
+		return editNomination
 	}
 	return ui.DialogAction(keys, text.NominationsEdit, nil, func() dialog.Dialog {
 		return dialog.NewPick(text.Capitalise(c.T(text.NominationsEdit)), []dialog.Option{
 			{
 				Label:  c.Meeting.NomineeName(nom),
 				Detail: c.T(text.NomineeEdit),
-				Out:    ui.BuildDialog(func() dialog.Dialog { return nomineeForm(c, t, nom) }),
+				Out:    ui.BuildDialog(func() dialog.Dialog { return editNomineeForm(c, t, nom) }),
 			},
 			{
 				Label:  t.Name,
@@ -52,29 +51,33 @@ func (n *Screen) edits(c *ui.Context, t *meeting.Title) ui.Action {
 	})
 }
 
-// nomineeForm corrects what the minutes say of a nomination and, as long as the list is open, who was nominated.
-func nomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dialog.Dialog {
-	who := c.Meeting.NomineeName(nom)
+// editNomineeForm returns a form that corrects who proposed nom and, if nom is
+// no longer eligible, the reason. While nominations are open, it can also
+// change who was nominated.
+func editNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dialog.Dialog {
+	oldName := c.Meeting.NomineeName(nom)
 	fields := []dialog.Field{
 		people.PresentMemberField(c,
 			dialog.Field{Label: text.NominatedBy, Value: nom.By, Hint: c.T(text.NominatedByHint)}),
 	}
-	stands, fixed := nom.Standing == meeting.Eligible, t.Closed || c.Meeting.LastRound(t) != nil
-	if !stands {
+	eligible, listClosed := nom.Standing == meeting.Eligible, t.Closed || c.Meeting.LastRound(t) != nil
+	if !eligible {
 		fields = append(fields, dialog.Field{Label: text.Reason, Value: nom.Reason})
 	}
-	if !fixed {
-		fields = append(fields, people.KnownNameField(c, dialog.Field{Label: text.ColNominee, Value: who}))
+	if !listClosed {
+		fields = append(fields, people.KnownNameField(c, dialog.Field{Label: text.ColNominee, Value: oldName}))
 	}
-	return c.NewForm(text.Capitalise(c.T(text.NomineeEdit))+": "+who, fields, func(v []string) (meeting.Body, error) {
+	title := text.Capitalise(c.T(text.NomineeEdit)) + ": " + oldName
+	return c.NewForm(title, fields, func(v []string) (meeting.Body, error) {
 		b := meeting.NomineeChanged{Title: t.ID, NewNominee: nom.NewNominee, Reason: nom.Reason}
 		b.By = v[0]
-		if !stands {
+		if !eligible {
 			b.Reason = v[1]
 		}
-		if is := v[len(v)-1]; !fixed && is != who {
-			b.Unit, b.Name = "", is
-			if at := slices.IndexFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return name.Equal(u.Name, is) }); at >= 0 {
+		if newName := v[len(v)-1]; !listClosed && newName != oldName {
+			b.Unit, b.Name = "", newName
+			at := slices.IndexFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return name.Equal(u.Name, newName) })
+			if at >= 0 {
 				b.Unit, b.Name = c.Meeting.Units[at].ID, ""
 			}
 		}

@@ -22,10 +22,11 @@ func WithQuota(r meeting.Rule, quota int) meeting.Rule {
 	return r
 }
 
-// titleChanges say, a line each, how a title and its rule differ from what they were: as the form asks for them.
-func titleChanges(c *ui.Context, was, is meeting.NewTitle) []string {
+// describeTitleChanges returns a line for each field of the election form whose
+// value differs between before and after.
+func describeTitleChanges(c *ui.Context, before, after meeting.NewTitle) []string {
 	var out []string
-	for _, f := range ui.ChangedFields(ui.Fields(TitleQuestions(c, was)), ui.Fields(TitleQuestions(c, is))) {
+	for _, f := range ui.ChangedFields(ui.Fields(TitleQuestions(c, before)), ui.Fields(TitleQuestions(c, after))) {
 		out = append(out, c.T(text.ChangedLine, c.T(f.Label), cmp.Or(f.Old, "–"), cmp.Or(f.New, "–")))
 	}
 	return out
@@ -38,21 +39,25 @@ var bases = tally.Bases()
 func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	blank := ui.BoolLabelFunc(c, text.BlankCounts, text.BlankDoesNot)
 	r := n.Rule
-	const method, office, marking = 3, 14, 20       // their places
-	papers := func(f TitleQuestion) TitleQuestion { // only they can be marked
+	// The positions in the result of the questions that others depend on.
+	const methodIndex, officeIndex, markingIndex = 3, 14, 20
+	// Questions about marking apply only to a vote with ballot papers.
+	ifSecret := func(f TitleQuestion) TitleQuestion {
 		f.Asked = func(values []string) bool {
-			return meeting.Methods()[ui.ChoiceIndex(ui.Labels(meeting.Methods(), ui.LabelFunc(c, text.Methods)),
-				values[method])].Secret()
+			labels := ui.Labels(meeting.Methods(), ui.LabelFunc(c, text.Methods))
+			return meeting.Methods()[ui.ChoiceIndex(labels, values[methodIndex])].Secret()
 		}
 		return f
 	}
-	boxes := func(f TitleQuestion) TitleQuestion { // a paper with names to strike out has none
-		secret := papers(f).Asked
-		f.Asked = func(values []string) bool { return secret(values) && values[marking] == c.T(text.MarkingBoxes) }
+	// Questions about boxes do not apply if voters strike out names instead.
+	ifBoxes := func(f TitleQuestion) TitleQuestion {
+		secret := ifSecret(f).Asked
+		f.Asked = func(values []string) bool { return secret(values) && values[markingIndex] == c.T(text.MarkingBoxes) }
 		return f
 	}
-	award := func(f TitleQuestion) TitleQuestion { // offices have no ceiling
-		f.Asked = func(values []string) bool { return values[office] == c.T(text.Offices[meeting.Award]) }
+	// Only awards have a type of recipient and a ceiling.
+	ifAward := func(f TitleQuestion) TitleQuestion {
+		f.Asked = func(values []string) bool { return values[officeIndex] == c.T(text.Offices[meeting.Award]) }
 		return f
 	}
 	return []TitleQuestion{
@@ -61,33 +66,29 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 			return nil
 		}),
 		ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),
-			func(n *meeting.NewTitle, s string) error {
-				return readNumber(s, &n.Rule.Quota)
-			}),
+			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Quota) }),
 		ui.ParsedQuestion(text.OfficialName, n.Official, c.T(text.OfficialHint),
 			func(n *meeting.NewTitle, s string) error {
 				n.Official = s
 				return nil
 			}),
-		methodField(c, r),
+		methodQuestion(c, r),
 		ui.ChoiceQuestion(text.BaseLabel, c.T(text.BaseHint), bases, r.Base, ui.LabelFunc(c, text.Bases),
 			func(n *meeting.NewTitle, b tally.Base) { n.Rule.Base = b }),
 		ui.ChoiceQuestion(text.StrictLabel, "", ui.BoolChoices, !r.Strict,
 			ui.BoolLabelFunc(c, text.MoreThan, text.AtLeast),
 			func(n *meeting.NewTitle, least bool) { n.Rule.Strict = !least }),
 		ui.ParsedQuestion(text.ThresholdLabel, r.Threshold.String(), c.T(text.ThresholdHint),
-			func(n *meeting.NewTitle, s string) error {
-				return ParseFraction(s, &n.Rule.Threshold)
-			}),
-		papers(ui.ParsedQuestion(
+			func(n *meeting.NewTitle, s string) error { return ParseFraction(s, &n.Rule.Threshold) }),
+		ifSecret(ui.ParsedQuestion(
 			text.MarksLabel, strconv.Itoa(r.Marks), c.T(text.MarksHint),
-			func(n *meeting.NewTitle, s string) error { return readNumber(s, &n.Rule.Marks) },
+			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Marks) },
 		)),
-		boxes(ui.ChoiceQuestion(text.BlankLabel, "", ui.BoolChoices, r.Blank == tally.BlankInvalid, blank,
+		ifBoxes(ui.ChoiceQuestion(text.BlankLabel, "", ui.BoolChoices, r.Blank == tally.BlankInvalid, blank,
 			func(n *meeting.NewTitle, invalid bool) {
 				n.Rule.Blank = map[bool]tally.Blank{false: tally.BlankValid, true: tally.BlankInvalid}[invalid]
 			})),
-		boxes(ui.ChoiceQuestion(text.BothLabel, "", ui.BoolChoices, r.Both == tally.BothName,
+		ifBoxes(ui.ChoiceQuestion(text.BothLabel, "", ui.BoolChoices, r.Both == tally.BothName,
 			ui.BoolLabelFunc(c, text.BothSpoils, text.BothNoMark),
 			func(n *meeting.NewTitle, name bool) {
 				n.Rule.Both = map[bool]tally.Both{false: tally.BothPaper, true: tally.BothName}[name]
@@ -98,12 +99,12 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		ui.ChoiceQuestion(text.RecuseLabel, "", ui.BoolChoices, r.Recuse,
 			ui.BoolLabelFunc(c, text.RecuseNo, text.RecuseYes),
 			func(n *meeting.NewTitle, yes bool) { n.Rule.Recuse = yes }),
-		tieField(c, n),
-		fromField(c, n),
+		tieBreakQuestion(c, n),
+		candidateSourceQuestion(c, n),
 		ui.ChoiceQuestion(text.OfficeLabel, "", offices, n.Office, ui.LabelFunc(c, text.Offices),
 			func(n *meeting.NewTitle, o meeting.Office) { n.Office = o }),
-		award(recipientsField(c, n)),
-		award(ui.ParsedQuestion(text.CeilingLabel, ceilingText(n.Ceiling), c.T(text.CeilingHint),
+		ifAward(recipientsQuestion(c, n)),
+		ifAward(ui.ParsedQuestion(text.CeilingLabel, formatCeiling(n.Ceiling), c.T(text.CeilingHint),
 			func(n *meeting.NewTitle, s string) error {
 				if s == "" {
 					n.Ceiling = meeting.Ceiling{}
@@ -111,7 +112,7 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 				}
 				return ParseFraction(s, &n.Ceiling.Share)
 			})),
-		award(ui.ParsedQuestion(text.CeilingSource, n.Ceiling.Source, "", func(n *meeting.NewTitle, s string) error {
+		ifAward(ui.ParsedQuestion(text.CeilingSource, n.Ceiling.Source, "", func(n *meeting.NewTitle, s string) error {
 			if n.Ceiling != (meeting.Ceiling{}) {
 				n.Ceiling.Source = s
 			}
@@ -121,59 +122,63 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 			n.Rule.Source = s
 			return nil
 		}),
-		nobodyField(c, r),
-		papers(markingField(c, r)),
+		noneOfTheseQuestion(c, r),
+		ifSecret(markingQuestion(c, r)),
 	}
 }
 
 var offices = []meeting.Office{meeting.Award, meeting.HeadOffice, meeting.DeputyOffice}
 
-// recipientsField asks who may get an award. Until that is stored it proposes what the name tells.
-func recipientsField(c *ui.Context, n meeting.NewTitle) TitleQuestion {
-	all, called := []meeting.Recipients{meeting.Anybody, meeting.Individuals, meeting.Collectives}, ui.LabelFunc(c,
-		text.Recipients)
-	q := ui.ChoiceQuestion(text.RecipientsLabel, "", all, n.Recipients(), called,
+// recipientsQuestion returns the question about who may receive an award. For a
+// new award, the default is guessed from the name as it is typed.
+func recipientsQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
+	choices := []meeting.Recipients{meeting.Anybody, meeting.Individuals, meeting.Collectives}
+	label := ui.LabelFunc(c, text.Recipients)
+	q := ui.ChoiceQuestion(text.RecipientsLabel, "", choices, n.Recipients(), label,
 		func(n *meeting.NewTitle, r meeting.Recipients) { n.For = r })
 	if n.Name == "" {
-		q.Follows = func(values []string) string { return called(meeting.RecipientsOf(values[0])) }
+		q.Follows = func(values []string) string { return label(meeting.RecipientsOf(values[0])) }
 	}
 	return q
 }
 
-// nobodyField asks what stands below the names of a ballot.
-func nobodyField(c *ui.Context, r meeting.Rule) TitleQuestion {
-	called := func(n meeting.Nobody) string {
+// noneOfTheseQuestion returns the question about which "none of these" option,
+// if any, is printed below the candidates on the ballot paper.
+func noneOfTheseQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
+	label := func(n meeting.Nobody) string {
 		if n == "" {
 			return c.T(text.NobodyNone)
 		}
 		return c.T(n.Name())
 	}
-	return ui.ChoiceQuestion(text.NobodyLabel, c.T(text.NobodyHint),
-		append([]meeting.Nobody{""}, meeting.Nobodies()...), r.Nobody,
-		called,
+	choices := append([]meeting.Nobody{""}, meeting.Nobodies()...)
+	return ui.ChoiceQuestion(text.NobodyLabel, c.T(text.NobodyHint), choices, r.Nobody, label,
 		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line })
 }
 
-func methodField(c *ui.Context, r meeting.Rule) TitleQuestion {
+// methodQuestion returns the question about the voting method.
+func methodQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	return ui.ChoiceQuestion(text.MethodLabel, "", meeting.Methods(), r.Method, ui.LabelFunc(c, text.Methods),
 		func(n *meeting.NewTitle, m meeting.Method) { n.Rule.Method = m })
 }
 
-// markingField asks whether a paper has boxes.
-func markingField(c *ui.Context, r meeting.Rule) TitleQuestion {
+// markingQuestion returns the question about whether voters tick boxes or
+// strike out names.
+func markingQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	return ui.ChoiceQuestion(text.MarkingLabel, "", ui.BoolChoices, r.Strike,
 		ui.BoolLabelFunc(c, text.MarkingBoxes, text.MarkingStrike),
 		func(n *meeting.NewTitle, strike bool) { n.Rule.Strike = strike })
 }
 
-// askAlone asks one thing of a title's rule. It has no key: F2 finds it by its name.
-func askAlone(
-	c *ui.Context, t *meeting.Title, name lang.Text, field func(*ui.Context, meeting.Rule) TitleQuestion,
+// singleQuestionAction returns a palette action that edits one setting of the
+// voting rule of t, in a form with only that question.
+func singleQuestionAction(
+	c *ui.Context, t *meeting.Title, name lang.Text, question func(*ui.Context, meeting.Rule) TitleQuestion,
 ) ui.Action {
 	changed := t.NewTitle
 	changed.Name += "."
 	return ui.DialogAction(nil, name, c.CheckFunc(meeting.TitleChanged{NewTitle: changed}), func() dialog.Dialog {
-		q := field(c, t.Rule)
+		q := question(c, t.Rule)
 		return c.NewForm(t.Name, []dialog.Field{q.Field}, func(v []string) (meeting.Body, error) {
 			b := meeting.TitleChanged{NewTitle: t.NewTitle}
 			err := q.Parse(v[0], &b.NewTitle)
@@ -182,20 +187,23 @@ func askAlone(
 	})
 }
 
-func ceilingText(c meeting.Ceiling) string {
+// formatCeiling formats the share of an award's ceiling, or returns "" if it
+// has no ceiling.
+func formatCeiling(c meeting.Ceiling) string {
 	if c == (meeting.Ceiling{}) {
 		return ""
 	}
 	return c.Share.String()
 }
 
-// tieField asks which way a tie is settled: one of them, or any.
-func tieField(c *ui.Context, n meeting.NewTitle) TitleQuestion {
+// tieBreakQuestion returns the question about how a tie is settled: in one
+// particular way, or in any.
+func tieBreakQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 	r := n.Rule
 	const anyWay = meeting.Way("")
-	now := anyWay
+	current := anyWay
 	if len(r.Ties) > 0 {
-		now = r.Ties[0]
+		current = r.Ties[0]
 	}
 	name := func(w meeting.Way) string {
 		if w == anyWay {
@@ -204,11 +212,10 @@ func tieField(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		return c.T(text.ForMethod(r.Method, text.Ways[w]))
 	}
 	offered := slices.DeleteFunc(meeting.Ways(), func(w meeting.Way) bool {
-		return w != now && !slices.Contains(c.Meeting.WaysFor(n.Office), w)
+		return w != current && !slices.Contains(c.Meeting.WaysFor(n.Office), w)
 	})
-	return ui.ChoiceQuestion(text.ForMethod(r.Method, text.TiesLabel), "", append([]meeting.Way{anyWay}, offered...),
-		now,
-		name,
+	choices := append([]meeting.Way{anyWay}, offered...)
+	return ui.ChoiceQuestion(text.ForMethod(r.Method, text.TiesLabel), "", choices, current, name,
 		func(n *meeting.NewTitle, w meeting.Way) {
 			n.Rule.Ties = nil
 			if w != anyWay {
@@ -217,8 +224,10 @@ func tieField(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		})
 }
 
-// fromField asks whose winners are the candidates: a title that stands before this one, or nobody's.
-func fromField(c *ui.Context, n meeting.NewTitle) TitleQuestion {
+// candidateSourceQuestion returns the question about which election, if any,
+// supplies its winners as the candidates for n. Only elections listed before n
+// are offered.
+func candidateSourceQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 	sources := []meeting.ID{""}
 	for _, t := range c.Meeting.Titles {
 		if t.ID == n.ID {
@@ -233,9 +242,7 @@ func fromField(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		return c.T(text.FromNowhere)
 	}
 	return ui.ChoiceQuestion(text.FromLabel, c.T(text.FromHint), sources, n.From, name,
-		func(n *meeting.NewTitle, id meeting.ID) {
-			n.From = id
-		})
+		func(n *meeting.NewTitle, id meeting.ID) { n.From = id })
 }
 
 // ParseFraction parses a fraction or a whole percentage and stores it in into.
@@ -251,14 +258,18 @@ func ParseFraction(s string, into *tally.Fraction) error {
 	return nil
 }
 
-func readNumber(s string, into *int) error {
+// parseIntInto parses a whole number and stores it in into. It stores 0 if it
+// returns an error.
+func parseIntInto(s string, into *int) error {
 	n, err := ui.ParseInt(s)
 	*into = n
 	return err
 }
 
-// ruleAge says how old the text of a rule is where it may hold no more; empty where nothing of the kind is known.
-func ruleAge(f widget.Frame, p meeting.Profile) string {
+// outdatedRuleWarning returns a warning that the regulation behind p may no
+// longer apply, with its year or source. It returns "" if the regulation is not
+// known to be outdated.
+func outdatedRuleWarning(f widget.Frame, p meeting.Profile) string {
 	if p.Outdated == "" {
 		return ""
 	}

@@ -21,10 +21,10 @@ import (
 // Screen is the nominations screen. It has a tab of candidates for each
 // election or award.
 type Screen struct {
-	part   ui.Tabs
-	titles int // when they were looked at last
-	on     ui.Anchor
-	names  ui.Cursor
+	tabs         ui.Tabs
+	lastTabCount int // the number of tabs at the last call of Refresh
+	tabAnchor    ui.Anchor
+	cursor       ui.Cursor
 }
 
 var _ ui.Seeker = (*Screen)(nil)
@@ -33,33 +33,33 @@ var _ ui.Seeker = (*Screen)(nil)
 // candidate.
 func (n *Screen) Refresh(c *ui.Context) {
 	rows := len(c.Meeting.Titles)
-	if n.titles > 0 && rows == n.titles+1 && c.LastEventIsLocal() {
-		n.part.Index = rows - 1
+	if n.lastTabCount > 0 && rows == n.lastTabCount+1 && c.LastEventIsLocal() {
+		n.tabs.Index = rows - 1
 	}
-	n.titles = rows
-	n.on.Track(&n.part.Index, rows, func(i int) meeting.ID { return c.Meeting.Titles[i].ID })
-	if t := n.title(c); t != nil {
-		n.names.SyncGrowing(c, len(t.Nominees), func(i int) meeting.ID { return t.Nominees[i].ID })
+	n.lastTabCount = rows
+	n.tabAnchor.Track(&n.tabs.Index, rows, func(i int) meeting.ID { return c.Meeting.Titles[i].ID })
+	if t := n.SelectedTitle(c.Meeting); t != nil {
+		n.cursor.SyncGrowing(c, len(t.Nominees), func(i int) meeting.ID { return t.Nominees[i].ID })
 	}
 }
-
-func (n *Screen) title(c *ui.Context) *meeting.Title { return n.SelectedTitle(c.Meeting) }
 
 // SelectedTitle returns the election or award whose tab is selected, or nil if
 // there is none.
 func (n *Screen) SelectedTitle(m *meeting.Meeting) *meeting.Title {
-	if n.part.Index >= len(m.Titles) {
+	if n.tabs.Index >= len(m.Titles) {
 		return nil
 	}
-	return m.Titles[n.part.Index]
+	return m.Titles[n.tabs.Index]
 }
 
 // SelectTitle selects the tab of the election or award id, or the first tab if
 // m has no such ID.
 func (n *Screen) SelectTitle(m *meeting.Meeting, id meeting.ID) {
-	n.part.Index = max(0, slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == id }))
+	n.tabs.Index = max(0, slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == id }))
 }
 
+// titleNames returns the names of the elections and awards of m, for use as tab
+// names.
 func titleNames(m *meeting.Meeting) []lang.Text {
 	names := make([]lang.Text, len(m.Titles))
 	for i, t := range m.Titles {
@@ -75,42 +75,43 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		c.CheckFunc(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "probe", Name: "?", Rule: meeting.MotionRule()}}),
 		func() dialog.Dialog { return titleForm(c, nil) },
 	)
-	t := n.title(c)
+	t := n.SelectedTitle(c.Meeting)
 	if t == nil {
 		newTitle.Keys = []string{"+", "ctrl+o"}
 		return []ui.Action{newTitle}
 	}
 	probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
-	moves := append(n.names.MoveActions(c, len(t.Nominees)), n.part.MoveActions(titleNames(c.Meeting))...)
-	lock := c.RecordAction([]string{"space"}, text.NominationsClose, meeting.NominationsClosed{Title: t.ID})
+	moves := append(n.cursor.MoveActions(c, len(t.Nominees)), n.tabs.MoveActions(titleNames(c.Meeting))...)
+	toggleList := c.RecordAction([]string{"space"}, text.NominationsClose, meeting.NominationsClosed{Title: t.ID})
 	if t.Closed {
-		lock = c.RecordAction([]string{"space"}, text.NominationsReopen, meeting.NominationsReopened{Title: t.ID})
+		toggleList = c.RecordAction([]string{"space"}, text.NominationsReopen, meeting.NominationsReopened{Title: t.ID})
 	}
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), func() dialog.Dialog {
 			return NomineePicker(c, t)
 		}),
-		lock,
+		toggleList,
 	}
 	if len(t.Nominees) > 0 {
-		selected := t.Nominees[n.names.Index]
+		selected := t.Nominees[n.cursor.Index]
 		removed := meeting.NomineeRemoved{Title: t.ID, Nominee: selected.ID}
-		actions = append(actions, n.rulings(c, t, selected)...)
+		actions = append(actions, n.eligibilityActions(c, t, selected)...)
 		actions = append(actions,
 			c.RecordAction([]string{"delete"}, c.Literal(text.NomineeRemove, c.Meeting.NomineeName(selected)), removed))
 	}
-	titles := []ui.Action{newTitle, n.edits(c, t)}
-	if c.Meeting.Phase() == meeting.Planned { // what is voted on comes before who stands
-		actions = append(titles, append(actions, n.many(c, t)...)...)
+	titleActions := []ui.Action{newTitle, n.editAction(c, t)}
+	if c.Meeting.Phase() == meeting.Planned { // before the meeting, defining elections comes first
+		actions = append(titleActions, append(actions, n.bulkNominationActions(c, t)...)...)
 	} else {
-		actions = slices.Concat(actions, n.many(c, t), titles)
+		actions = slices.Concat(actions, n.bulkNominationActions(c, t), titleActions)
 	}
-	actions = append(actions, n.profiles(c, t), n.keepProfile(c, t), removeTitleAction(c, t))
-	paper := []ui.Action{
-		askAlone(c, t, text.NobodySet, nobodyField), askAlone(c, t, text.MarkingSet, markingField),
-		askAlone(c, t, text.MethodSet, methodField),
+	actions = append(actions, n.applyProfileAction(c, t), n.saveProfileAction(c, t), removeTitleAction(c, t))
+	ruleActions := []ui.Action{
+		singleQuestionAction(c, t, text.NobodySet, noneOfTheseQuestion),
+		singleQuestionAction(c, t, text.MarkingSet, markingQuestion),
+		singleQuestionAction(c, t, text.MethodSet, methodQuestion),
 	}
-	return slices.Concat(actions, CombinedPaperActions(c), paper, moves)
+	return slices.Concat(actions, CombinedPaperActions(c), ruleActions, moves)
 }
 
 // removeTitleAction returns the command that removes an election or award with
@@ -127,34 +128,38 @@ func removeTitleAction(c *ui.Context, t *meeting.Title) ui.Action {
 	})
 }
 
-// profiles offers the rules that are ready to take over, and says what has changed by the one that was taken.
-func (n *Screen) profiles(c *ui.Context, t *meeting.Title) ui.Action {
+// applyProfileAction returns the action that replaces the voting rule of t with
+// a predefined or saved one.
+func (n *Screen) applyProfileAction(c *ui.Context, t *meeting.Title) ui.Action {
 	changed := t.NewTitle
 	changed.Name += "."
 	return ui.DialogAction([]string{"ctrl+r"}, text.ProfilePick, c.CheckFunc(meeting.TitleChanged{NewTitle: changed}),
-		func() dialog.Dialog {
-			var opts []dialog.Option
-			for _, p := range c.Meeting.Offered(c.Profiles()) {
-				taken := p.On(t.NewTitle)
-				body := meeting.TitleChanged{NewTitle: taken}
-				told := ui.OpenDialog{
-					Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name),
-						t.Name+"\n\n"+strings.Join(titleChanges(c, t.NewTitle, taken), "\n")),
-				}
-				opts = append(opts, dialog.Option{
-					Label:  p.Name,
-					Detail: ruleShare(c.Frame, p),
-					Note:   ruleNote(c.Frame, p),
-					Why:    c.RefusalText(body),
-					Out:    ui.Record{Body: body, Then: told},
-				})
-			}
-			return dialog.NewPick(c.T(text.ProfilePick), opts, nil)
-		})
+		func() dialog.Dialog { return profilePicker(c, t) })
 }
 
-// keepProfile keeps the title's rule for other titles and meetings.
-func (n *Screen) keepProfile(c *ui.Context, t *meeting.Title) ui.Action {
+// profilePicker returns a dialog that applies a voting rule profile to t and
+// then reports which settings have changed.
+func profilePicker(c *ui.Context, t *meeting.Title) dialog.Dialog {
+	var opts []dialog.Option
+	for _, p := range c.Meeting.Offered(c.Profiles()) {
+		applied := p.On(t.NewTitle)
+		body := meeting.TitleChanged{NewTitle: applied}
+		changes := t.Name + "\n\n" + strings.Join(describeTitleChanges(c, t.NewTitle, applied), "\n")
+		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name), changes)}
+		opts = append(opts, dialog.Option{
+			Label:  p.Name,
+			Detail: formatThreshold(c.Frame, p),
+			Note:   describeProfile(c.Frame, p),
+			Why:    c.RefusalText(body),
+			Out:    ui.Record{Body: body, Then: report},
+		})
+	}
+	return dialog.NewPick(c.T(text.ProfilePick), opts, nil)
+}
+
+// saveProfileAction returns the action that saves the voting rule of t as a
+// profile for other elections and meetings.
+func (n *Screen) saveProfileAction(c *ui.Context, t *meeting.Title) ui.Action {
 	return ui.DialogAction([]string{"ctrl+k"}, text.ProfileSave, nil, func() dialog.Dialog {
 		fields := []dialog.Field{{Label: text.ProfileName, Value: c.Meeting.Info.Cluster}}
 		return dialog.NewForm(c.T(text.ProfileSave), fields, c.Explain, func(v []string) (request.Request, error) {
@@ -162,22 +167,25 @@ func (n *Screen) keepProfile(c *ui.Context, t *meeting.Title) ui.Action {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
 			rule := t.Rule
-			rule.Quota, rule.Marks = 0, 0 // each title's own
+			rule.Quota, rule.Marks = 0, 0 // these differ from one election to the next
 			return ui.SaveProfile{Profile: meeting.Profile{Name: v[0], Rule: rule, Ceiling: t.Ceiling}}, nil
 		})
 	})
 }
 
-// rulings are what can be said of the nominee under the cursor.
-func (n *Screen) rulings(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) []ui.Action {
+// eligibilityActions returns the actions that change whether nom stands for t.
+// An eligible nominee can withdraw or be barred, and any other can be restored.
+// The winner of an office can only decline it.
+func (n *Screen) eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) []ui.Action {
 	ruling := func(keys []string, name lang.Text, st meeting.Standing) ui.Action {
-		why := c.CheckFunc(meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: nom.Reason + "?"})
+		probe := meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: nom.Reason + "?"}
+		disabledReason := c.CheckFunc(probe)
 		if nom.Standing == st {
-			why = ui.FixedReason(&meeting.Refusal{
+			disabledReason = ui.FixedReason(&meeting.Refusal{
 				Why: meeting.ErrStatusTwice, Details: []any{c.Meeting.NomineeName(nom)},
 			})
 		}
-		return ui.DialogAction(keys, name, why, func() dialog.Dialog {
+		return ui.DialogAction(keys, name, disabledReason, func() dialog.Dialog {
 			return c.NewForm(c.T(name)+": "+c.Meeting.NomineeName(nom), []dialog.Field{{Label: text.Reason}},
 				func(v []string) (meeting.Body, error) {
 					if st == meeting.Ineligible && !ui.LooksLikeReason(v[0]) {
@@ -187,7 +195,8 @@ func (n *Screen) rulings(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) 
 				})
 		})
 	}
-	if slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID }) && t.Office != meeting.Award {
+	won := slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID })
+	if won && t.Office != meeting.Award {
 		return []ui.Action{DeclineAction(c, []string{"-"}, text.DeclineShort, t, c.Meeting.NomineeName(nom))}
 	}
 	if nom.Standing != meeting.Eligible {
@@ -203,7 +212,7 @@ func (n *Screen) rulings(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) 
 }
 
 // NomineePicker returns a dialog that nominates a member, or a person whose
-// name is typed, for t. The optional request then is handled after the
+// name is typed, for t. If a request is passed in then, it is handled after the
 // nomination is saved.
 func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dialog.Dialog {
 	var opts []dialog.Option
@@ -211,9 +220,9 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dia
 	for _, u := range c.Meeting.Units {
 		nom := meeting.NewNominee{ID: c.NewID(), Unit: u.ID}
 		opts = append(opts, dialog.Option{
-			Label: u.Name, Detail: ui.JoinParts(people.NamesakeDetail(c, u), knownOf(c, t, scored, u.ID)),
+			Label: u.Name, Detail: ui.JoinParts(people.NamesakeDetail(c, u), nomineePickerDetail(c, t, scored, u.ID)),
 			Why: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
-			Out: ui.BuildDialog(func() dialog.Dialog { return byForm(c, t, nom, u.Name, then...) }),
+			Out: ui.BuildDialog(func() dialog.Dialog { return proposerForm(c, t, nom, u.Name, then...) }),
 		})
 	}
 	title := c.T(text.Nominate) + ": " + t.Name
@@ -221,17 +230,20 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dia
 		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(t.Nominees[n-1]))
 	}
 	return dialog.NewPick(title, opts, func(typed string) request.Request {
-		return ui.OpenDialog{Dialog: byForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed, then...)}
+		return ui.OpenDialog{Dialog: proposerForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed, then...)}
 	}).OfMembers().FromPossible()
 }
 
-func byForm(
+// proposerForm returns a form that asks who proposes nom for t, and records the
+// nomination. label is the nominee's name. The form warns if the nominee has
+// already won another office.
+func proposerForm(
 	c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string, then ...request.Request,
 ) dialog.Dialog {
-	held := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
+	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
 	fields := []dialog.Field{
 		people.PresentMemberField(c,
-			dialog.Field{Label: text.NominatedBy, Hint: cmp.Or(held, c.T(text.NominatedByHint))}),
+			dialog.Field{Label: text.NominatedBy, Hint: cmp.Or(warning, c.T(text.NominatedByHint))}),
 	}
 	return c.NewForm(c.T(text.Nominate)+": "+label, fields, func(v []string) (meeting.Body, error) {
 		nom.By = v[0]
@@ -241,7 +253,7 @@ func byForm(
 
 // Page returns the list of candidates for the selected election.
 func (n *Screen) Page(c *ui.Context) widget.Page {
-	t := n.title(c)
+	t := n.SelectedTitle(c.Meeting)
 	if t == nil {
 		return c.EmptyPage(widget.Page{}, text.TitlesNone)
 	}
@@ -249,20 +261,21 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	for _, x := range c.Meeting.Titles {
 		counts = append(counts, len(c.Meeting.Candidates(x)))
 	}
-	p, standing := n.part.Page(c, titleNames(c.Meeting), counts...), counts[n.part.Index]
-	p.Summary = widget.Summary{Text: c.T(text.Standing, standing), Outcome: widget.Plain.Span(c.T(text.ListOpen))}
+	p, candidates := n.tabs.Page(c, titleNames(c.Meeting), counts...), counts[n.tabs.Index]
+	p.Summary = widget.Summary{Text: c.T(text.Standing, candidates), Outcome: widget.Plain.Span(c.T(text.ListOpen))}
 	if t.Rule.Quota > 0 {
-		p.Summary.Text = c.T(text.StandingFor, standing, t.Rule.Quota)
+		p.Summary.Text = c.T(text.StandingFor, candidates, t.Rule.Quota)
 	}
-	// While names are taken the chair's words come before the rule.
+	// During nominations, the chair's script takes priority over the voting
+	// rule.
 	rule, cue := widget.NewPassage(widget.Faint.Span(text.Capitalise(text.FormatRule(c, t.Rule)))), widget.Passage{}
 	switch {
 	case c.Meeting.LastRound(t) != nil && t.Closed:
 		p.Summary.Outcome.Text = c.T(text.ListFrozen)
 	case t.Closed:
 		p.Summary.Outcome = widget.Good.Span(c.T(text.ListClosed))
-	case c.Meeting.Phase() == meeting.Running && standing > 0:
-		cue = c.ChairScript(c.InMeetingLanguage(text.CueList, standing))
+	case c.Meeting.Phase() == meeting.Running && candidates > 0:
+		cue = c.ChairScript(c.InMeetingLanguage(text.CueList, candidates))
 	case c.Meeting.Phase() == meeting.Running && t.From == "":
 		cue = c.ChairScript(paper.Cue(c.Meeting,
 			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
@@ -277,40 +290,43 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	case source != nil:
 		p.Intro = []widget.Passage{widget.NewPassage(widget.Faint.Span(c.T(text.DrawnFrom, source.Name)))}
 	}
-	nominee := t.Nominees[n.names.Index]
-	p.List, p.RowName = n.table(c, t), c.Meeting.NomineeName(nominee)
-	p.Detail = append([]widget.Passage{widget.NewPassage(widget.Plain.Span(remark(c, t, nominee)))}, p.Detail...)
+	nominee := t.Nominees[n.cursor.Index]
+	p.List, p.RowName = n.nomineeTable(c, t), c.Meeting.NomineeName(nominee)
+	p.Detail = append([]widget.Passage{widget.NewPassage(widget.Plain.Span(nomineeDetail(c, t, nominee)))}, p.Detail...)
 	return p
 }
 
-func (n *Screen) table(c *ui.Context, t *meeting.Title) widget.Table {
-	scored, standings := scores.RankingByMember(c.Meeting), 0
+// nomineeTable returns the table of the nominees for t, with their status and
+// any scores.
+func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
+	scored, statusWidth := scores.RankingByMember(c.Meeting), 0
 	var rows []widget.Row
 	for i, x := range t.Nominees {
-		standing, score := c.RenderTone(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
+		status, score := c.RenderTone(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
 		if x.Standing != meeting.Eligible {
-			standing = "✗ " + c.T(text.Standings[x.Standing])
+			status = "✗ " + c.T(text.Standings[x.Standing])
 		} else if c.Meeting.HasDeclined(t, x.ID) {
-			standing = "✗ " + c.T(text.Outcomes[meeting.Declined])
+			status = "✗ " + c.T(text.Outcomes[meeting.Declined])
 		}
 		if r, ok := scored[x.Unit]; ok {
 			score = c.T(text.ScoreAndRank, text.FormatPoints(c.Lang, r.Total), scores.FormatRank(c, r))
 		}
-		standings = max(standings, widget.Width(standing))
+		statusWidth = max(statusWidth, widget.Width(status))
 		rows = append(rows, widget.Row{
-			Cells: []string{strconv.Itoa(i + 1), c.Meeting.NomineeName(x), standing, score},
+			Cells: []string{strconv.Itoa(i + 1), c.Meeting.NomineeName(x), status, score},
 			Dim:   x.Standing != meeting.Eligible,
 		})
 	}
-	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: standings}}
+	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: statusWidth}}
 	if len(scored) > 0 {
 		columns = append(columns, widget.Column{Width: 20, AlignRight: true, Optional: true})
 	}
-	return widget.NewTable(columns, rows, n.names.Index)
+	return widget.NewTable(columns, rows, n.cursor.Index)
 }
 
-// remark is who has put a name forward, and why it does not stand.
-func remark(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
+// nomineeDetail returns the detail line for x: other offices that x has won,
+// who proposed x, and why x does not stand.
+func nomineeDetail(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
 	by, reason := "", x.Reason
 	if x.By != "" {
 		by = c.T(text.NominatedBy) + ": " + x.By
@@ -318,14 +334,15 @@ func remark(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
 	if struck := c.Meeting.StruckFrom(t.ID, x.Unit); struck != nil && reason == "" {
 		reason = text.Capitalise(c.T(text.StruckOut, struck.Reason))
 	}
-	return ui.JoinParts(OfficeHolderWarning(c, t, meeting.Candidate{Name: c.Meeting.NomineeName(x), Unit: x.Unit}), by,
-		c.PrivateNote(reason))
+	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: c.Meeting.NomineeName(x), Unit: x.Unit})
+	return ui.JoinParts(warning, by, c.PrivateNote(reason))
 }
 
 // Seek moves the cursor to the search result f.
 func (n *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 	at := slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == f.Title })
-	if at >= 0 && ui.SeekID(&n.names, m.Titles[at].Nominees, func(x *meeting.Nominee) meeting.ID { return x.ID }, f.ID) {
-		n.part.Index = at
+	nomineeID := func(x *meeting.Nominee) meeting.ID { return x.ID }
+	if at >= 0 && ui.SeekID(&n.cursor, m.Titles[at].Nominees, nomineeID, f.ID) {
+		n.tabs.Index = at
 	}
 }

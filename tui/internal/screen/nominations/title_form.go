@@ -13,7 +13,8 @@ import (
 // TitleQuestion is a question about an election or award.
 type TitleQuestion = ui.Question[meeting.NewTitle]
 
-// titleForm edits a title with its rule, or makes a new one.
+// titleForm returns a form that edits the election or award t and its voting
+// rule. If t is nil, the form adds a new one.
 func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	name := text.TitleEdit
 	n := meeting.NewTitle{ID: c.NewID(), Rule: c.Meeting.ElectionRule().Rule}
@@ -21,26 +22,33 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	if t != nil {
 		n = t.NewTitle
 	} else {
-		name, n.Shared = text.TitleAdd, len(c.Meeting.Titles) > 0 && !slices.ContainsFunc(c.Meeting.Titles,
-			func(o *meeting.Title) bool { return !o.Shared })
+		name = text.TitleAdd
+		// Join the combined ballot paper if all other elections are on it.
+		anySeparate := slices.ContainsFunc(c.Meeting.Titles, func(o *meeting.Title) bool { return !o.Shared })
+		n.Shared = len(c.Meeting.Titles) > 0 && !anySeparate
 	}
-	questions := folded(c, n, TitleQuestions(c, n))
+	questions := insertProfileQuestion(c, n, TitleQuestions(c, n))
 	return c.NewForm(c.T(name), ui.Fields(questions), func(values []string) (meeting.Body, error) {
 		answer := n
 		for i, f := range questions {
-			if values[i] == f.Value || f.Asked != nil && !f.Asked(values) { // several ways of a tie stay several while nobody chooses one
+			// Parsing an unchanged answer could lose data: a rule may allow
+			// several ways to settle a tie, but the form shows only the first.
+			if values[i] == f.Value {
+				continue
+			}
+			if f.Asked != nil && !f.Asked(values) {
 				continue
 			}
 			if err := f.Parse(values[i], &answer); err != nil {
 				return nil, err
 			}
 		}
-		if answer.Rule.Marks == n.Rule.Marks { // nobody has set them apart
+		if answer.Rule.Marks == n.Rule.Marks { // not edited, so let it follow the seats
 			answer.Rule.Marks = WithQuota(n.Rule, answer.Rule.Quota).Marks
 		}
 		answer.Rule = answer.Rule.Contested()
 		if t == nil {
-			if answer.Office == n.Office { // the name tells
+			if answer.Office == n.Office { // not edited, so guess it from the name
 				answer.Office = c.Meeting.Info.OfficeOf(answer.Name, answer.Rule.Quota)
 			}
 			return meeting.TitleAdded{NewTitle: answer.WithRecipients()}, nil
@@ -49,38 +57,48 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
-// folded has a title asked for by its name, its seats and a rule; all else about it is asked only where that is chosen in the place
-// of a rule.
-func folded(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
-	const rule = 2 // its place
-	bare := n.Rule.Rule
-	bare.Quota = 0 // which is asked for beside it
+// insertProfileQuestion inserts a choice of voting rule profiles after the
+// questions about the name and seats of n. It hides all later questions unless
+// the user chooses to edit the rule's details instead of picking a profile.
+func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
+	const ruleIndex = 2 // the position of the inserted question
+	withoutSeats := n.Rule.Rule
+	withoutSeats.Quota = 0 // the seats have their own field
 	tip := c.T(text.RuleDetailsTip)
-	rules, names, notes := []meeting.Profile{{}}, []string{text.FormatRuleShort(c, n.Rule.Method, bare)}, []string{tip}
+	// The first choice keeps the current rule.
+	profiles := []meeting.Profile{{}}
+	names := []string{text.FormatRuleShort(c, n.Rule.Method, withoutSeats)}
+	notes := []string{tip}
 	for _, p := range c.Meeting.Offered(c.Profiles()) {
 		if reflect.DeepEqual(p.On(n).Rule, n.Rule) {
-			names[0], notes[0] = ruleName(c.Frame, p), ruleNote(c.Frame, p)+" "+tip
+			names[0], notes[0] = profileLabel(c.Frame, p), describeProfile(c.Frame, p)+" "+tip
 			continue
 		}
-		rules, names, notes = append(rules, p), append(names, ruleName(c.Frame, p)), append(notes, ruleNote(c.Frame, p))
+		profiles = append(profiles, p)
+		names = append(names, profileLabel(c.Frame, p))
+		notes = append(notes, describeProfile(c.Frame, p))
 	}
 	details := c.T(text.RuleDetails)
 	names, notes = append(names, details), append(notes, tip)
-	for i := range questions[rule:] {
-		q := &questions[rule+i]
+	for i := range questions[ruleIndex:] {
+		q := &questions[ruleIndex+i]
 		asked := q.Asked
 		q.Asked = func(values []string) bool {
-			return values[rule] == details && (asked == nil || asked(slices.Delete(slices.Clone(values), rule, rule+1)))
+			if values[ruleIndex] != details {
+				return false
+			}
+			// The original condition expects the values without the inserted one.
+			return asked == nil || asked(slices.Delete(slices.Clone(values), ruleIndex, ruleIndex+1))
 		}
 	}
 	field := dialog.Field{Label: text.RuleN, Choices: names, Value: names[0], Notes: notes}
-	return slices.Insert(questions, rule,
+	return slices.Insert(questions, ruleIndex,
 		TitleQuestion{Field: field, Parse: func(s string, into *meeting.NewTitle) error {
 			if s == details {
 				return nil
 			}
 			seats := into.Rule.Quota
-			*into = rules[slices.Index(names, s)].On(*into)
+			*into = profiles[slices.Index(names, s)].On(*into)
 			if seats != n.Rule.Quota {
 				into.Rule = WithQuota(into.Rule, seats)
 			}

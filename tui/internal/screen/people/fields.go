@@ -16,13 +16,13 @@ import (
 // offset is the number of fields before them in the form. Entering a known name
 // fills in that person's office.
 func PersonFields(c *ui.Context, offset int, p meeting.Person) []dialog.Field {
-	named := dialog.Field{Label: text.PersonName, Value: p.Name, Known: personNames(c), Who: true}
-	named.Within = func(typed string) string { return ParsePerson(meeting.Person{}, []string{"", typed, ""}).Name }
-	if c.Form.Persons { // then a part of a member's name means her
-		named.Units, named.Persons = len(named.Known), true
+	nameField := dialog.Field{Label: text.PersonName, Value: p.Name, Known: knownPersonNames(c), Who: true}
+	nameField.Within = func(typed string) string { return ParsePerson(meeting.Person{}, []string{"", typed, ""}).Name }
+	if c.Form.Persons { // part of a name is enough to select a person
+		nameField.Units, nameField.Persons = len(nameField.Known), true
 	}
-	is := func(values []string) meeting.Person { return inPlaceOf(c, p, values[offset+1]) }
-	needsName := func(v []string) error { // an honorific alone would be dropped
+	resolved := func(values []string) meeting.Person { return resolvePerson(c, p, values[offset+1]) }
+	requireName := func(v []string) error { // an honorific without a name would be dropped
 		if v[offset] != "" && v[offset+1] == "" && v[offset+2] == "" {
 			return &dialog.FieldError{Field: offset + 1, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
 		}
@@ -30,29 +30,31 @@ func PersonFields(c *ui.Context, offset int, p meeting.Person) []dialog.Field {
 	}
 	return []dialog.Field{
 		{
-			Label: text.Honorific, Value: p.Honorific, Aside: true, Check: needsName,
-			Follows: func(v []string) string { return is(v).Honorific },
+			Label: text.Honorific, Value: p.Honorific, Aside: true, Check: requireName,
+			Follows: func(v []string) string { return resolved(v).Honorific },
 		},
-		named,
-		{Label: text.Office, Value: p.Office, Follows: func(v []string) string { return is(v).Office }},
+		nameField,
+		{Label: text.Office, Value: p.Office, Follows: func(v []string) string { return resolved(v).Office }},
 	}
 }
 
-// inPlaceOf is who is named where somebody else stood, or nobody: as the list of members has her, or another list. One who is not known
-// is the same person by another name.
-func inPlaceOf(c *ui.Context, was meeting.Person, called string) meeting.Person {
-	if name.Equal(called, was.Name) {
-		return was
+// resolvePerson returns the details of the person whose name was typed over
+// that of previous. It prefers a member to an officer or guest of the same
+// name. If the name is unchanged or unknown, it returns previous, because an
+// unknown name is taken as a correction.
+func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) meeting.Person {
+	if name.Equal(typedName, previous.Name) {
+		return previous
 	}
-	for _, who := range slices.Backward(KnownPersons(c)) { // members are its last
-		if who.Name != "" && name.Equal(who.Name, called) {
-			if was.Name == "" {
-				who.Honorific = cmp.Or(who.Honorific, was.Honorific)
+	for _, known := range slices.Backward(KnownPersons(c)) { // backwards, so that members come first
+		if known.Name != "" && name.Equal(known.Name, typedName) {
+			if previous.Name == "" {
+				known.Honorific = cmp.Or(known.Honorific, previous.Honorific)
 			}
-			return who
+			return known
 		}
 	}
-	return was
+	return previous
 }
 
 // ParsePerson returns the person described by the values v of [PersonFields].
@@ -60,31 +62,31 @@ func inPlaceOf(c *ui.Context, was meeting.Person, called string) meeting.Person 
 // in full, such as "ông Nguyễn Văn An, Vụ trưởng", is split into
 // honorific, name and office.
 func ParsePerson(previous meeting.Person, v []string) meeting.Person {
-	p, said := meeting.Person{Honorific: v[0], Name: v[1], Office: v[2]}, roster.Person(v[1])
-	if p.Name == previous.Name || said.Honorific == "" || said.Name == "" {
+	p, parsed := meeting.Person{Honorific: v[0], Name: v[1], Office: v[2]}, roster.Person(v[1])
+	if p.Name == previous.Name || parsed.Honorific == "" || parsed.Name == "" {
 		return p
 	}
-	if said.Office == "" || p.Office != previous.Office {
-		said.Office = p.Office
+	if parsed.Office == "" || p.Office != previous.Office {
+		parsed.Office = p.Office
 	}
-	return said
+	return parsed
 }
 
 // KnownNames returns the names of all members and known persons, without
 // duplicates, for completion.
 func KnownNames(c *ui.Context) []string {
 	var out []string
-	members := map[string]bool{} // who is one herself is named once
+	isMember := map[string]bool{} // so that a person who is a member is listed once
 	for _, u := range c.Meeting.Units {
 		out = append(out, u.Name)
-		members[u.Name] = true
+		isMember[u.Name] = true
 	}
 	for _, p := range KnownPersons(c) {
-		if !members[p.Name] {
+		if !isMember[p.Name] {
 			out = append(out, p.Called())
 		}
 	}
-	return distinct(out)
+	return uniqueNames(out)
 }
 
 // NameField returns fd set up to complete the name of a member or person.
@@ -112,10 +114,10 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 		return fd
 	}
 	m := c.Meeting
-	fd.Doubt = func(called string) error {
-		u := MemberByName(m, called)
+	fd.Doubt = func(typedName string) error {
+		u := MemberByName(m, typedName)
 		if u != nil && m.Phase() != meeting.Planned && u.Status != meeting.Present {
-			return &meeting.Refusal{Why: text.ErrNotThere, Details: []any{called}}
+			return &meeting.Refusal{Why: text.ErrNotThere, Details: []any{typedName}}
 		}
 		return nil
 	}
@@ -140,13 +142,14 @@ func OwnersField(c *ui.Context, fd dialog.Field) dialog.Field {
 	return fd
 }
 
-// personNames are the names of persons alone, without their offices.
-func personNames(c *ui.Context) []string {
+// knownPersonNames returns the distinct names of the [KnownPersons], without
+// honorifics or offices.
+func knownPersonNames(c *ui.Context) []string {
 	var out []string
 	for _, p := range KnownPersons(c) {
 		out = append(out, p.Name)
 	}
-	return distinct(out)
+	return uniqueNames(out)
 }
 
 // KnownPersons returns the guests, the officers and the members' attendees, in
@@ -165,12 +168,12 @@ func KnownPersons(c *ui.Context) []meeting.Person {
 	return out
 }
 
-// distinct gives each name once, in the order in which they come.
-func distinct(names []string) []string {
+// uniqueNames removes empty and repeated names in place, keeping their order.
+func uniqueNames(names []string) []string {
 	seen := map[string]bool{"": true}
 	return slices.DeleteFunc(names, func(s string) bool {
-		was := seen[s]
+		duplicate := seen[s]
 		seen[s] = true
-		return was
+		return duplicate
 	})
 }

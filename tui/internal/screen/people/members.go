@@ -48,7 +48,8 @@ func PhoneLabel(c *ui.Context, u *meeting.Unit) string {
 // AbsentOfficer returns the chair or secretary role held by u if u is a person
 // who is marked absent or excused, and otherwise nil.
 func AbsentOfficer(m *meeting.Meeting, u *meeting.Unit) *meeting.Officer {
-	if !m.Info.Form.Persons || u.Status != meeting.Excused && u.Status != meeting.Absent {
+	away := u.Status == meeting.Excused || u.Status == meeting.Absent
+	if !m.Info.Form.Persons || !away {
 		return nil
 	}
 	for _, o := range m.With(meeting.Chair, meeting.Secretary) {
@@ -65,11 +66,11 @@ const ReplaceOfficerKey = "Ctrl+K"
 
 // MemberByName returns the member that has the given name or whose attendee has
 // it, or nil if there is none.
-func MemberByName(m *meeting.Meeting, called string) *meeting.Unit {
+func MemberByName(m *meeting.Meeting, wanted string) *meeting.Unit {
 	for _, u := range m.Units {
-		who := u.Attendee()
-		names := []string{u.Name, who.Name, who.Called(), who.String()}
-		if slices.ContainsFunc(names, func(s string) bool { return name.Equal(s, called) }) {
+		attendee := u.Attendee()
+		names := []string{u.Name, attendee.Name, attendee.Called(), attendee.String()}
+		if slices.ContainsFunc(names, func(s string) bool { return name.Equal(s, wanted) }) {
 			return u
 		}
 	}

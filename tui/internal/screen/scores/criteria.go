@@ -12,40 +12,40 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// The criteria of the scores' screen: the whole list is set anew with every change.
-
+// criteriaActions returns the actions of the criteria tab. Each of them records
+// the whole new list of criteria.
 func (s *Screen) criteriaActions(c *ui.Context) []ui.Action {
 	n := len(c.Meeting.Criteria)
-	id := func(i int) meeting.ID { return c.Meeting.Criteria[i].ID }
 	moves := s.criteria.MoveActions(c, n)
 	probe := append(slices.Clone(c.Meeting.Criteria), meeting.Criterion{ID: "probe", Name: "?"})
 	add := ui.DialogAction([]string{"+"}, text.CriterionAdd, c.CheckFunc(meeting.CriteriaSet{Criteria: probe}),
-		func() dialog.Dialog {
-			return criterionForm(c, n)
-		})
+		func() dialog.Dialog { return criterionForm(c, n) })
 	if n == 0 {
 		return append([]ui.Action{add}, moves...)
 	}
-	at := s.criteria.Index
+
+	index := s.criteria.Index
 	changed := slices.Clone(c.Meeting.Criteria)
-	changed[at].Name += "."
-	return append(append([]ui.Action{
-		add,
-		ui.DialogAction(
-			[]string{"enter", "ctrl+e"}, text.CriterionEdit, c.CheckFunc(meeting.CriteriaSet{Criteria: changed}),
-			func() dialog.Dialog { return criterionForm(c, at) },
-		),
-		c.RecordAction([]string{"-", "delete"}, text.CriterionRemove,
-			meeting.CriteriaSet{Criteria: slices.Delete(slices.Clone(c.Meeting.Criteria), at, at+1)}),
-	}, s.criteria.ReorderActions(c, n, id, func(before meeting.ID) meeting.Body {
-		return meeting.CriteriaSet{Criteria: movedCriterion(c.Meeting.Criteria, at, before)}
-	})...), moves...)
+	changed[index].Name += "."
+	edit := ui.DialogAction(
+		[]string{"enter", "ctrl+e"}, text.CriterionEdit, c.CheckFunc(meeting.CriteriaSet{Criteria: changed}),
+		func() dialog.Dialog { return criterionForm(c, index) },
+	)
+	remove := c.RecordAction([]string{"-", "delete"}, text.CriterionRemove,
+		meeting.CriteriaSet{Criteria: slices.Delete(slices.Clone(c.Meeting.Criteria), index, index+1)})
+	id := func(i int) meeting.ID { return c.Meeting.Criteria[i].ID }
+	reorder := s.criteria.ReorderActions(c, n, id, func(before meeting.ID) meeting.Body {
+		return meeting.CriteriaSet{Criteria: moveCriterion(c.Meeting.Criteria, index, before)}
+	})
+	return slices.Concat([]ui.Action{add, edit, remove}, reorder, moves)
 }
 
-// movedCriterion puts the criterion at an index before another, or last.
-func movedCriterion(all []meeting.Criterion, at int, before meeting.ID) []meeting.Criterion {
-	moved := all[at]
-	out := slices.Delete(slices.Clone(all), at, at+1)
+// moveCriterion returns a copy of criteria in which the element at index
+// precedes the criterion with the ID before, or comes last if there is no such
+// ID.
+func moveCriterion(criteria []meeting.Criterion, index int, before meeting.ID) []meeting.Criterion {
+	moved := criteria[index]
+	out := slices.Delete(slices.Clone(criteria), index, index+1)
 	to := slices.IndexFunc(out, func(c meeting.Criterion) bool { return c.ID == before })
 	if to < 0 {
 		to = len(out)
@@ -55,17 +55,18 @@ func movedCriterion(all []meeting.Criterion, at int, before meeting.ID) []meetin
 
 var criterionKinds = []meeting.CriterionKind{meeting.Basic, meeting.Bonus, meeting.Penalty}
 
-// criterionForm edits the criterion at an index, or adds one or several at the end: each line is one, with its maximum
-// behind it where it has one of its own.
+// criterionForm returns a form that edits the criterion with the index at. If
+// at equals the number of criteria, the form appends one criterion per line
+// instead. A line may end with its own maximum score.
 func criterionForm(c *ui.Context, at int) dialog.Dialog {
 	title, old := text.CriterionAdd, meeting.Criterion{ID: c.NewID()}
-	adds := at == len(c.Meeting.Criteria)
-	if !adds {
+	adding := at == len(c.Meeting.Criteria)
+	if !adding {
 		title, old = text.CriterionEdit, c.Meeting.Criteria[at]
 	}
 	kinds := ui.Labels(criterionKinds, func(k meeting.CriterionKind) string { return c.T(text.CriterionKinds[k]) })
 	lines := 1
-	if adds {
+	if adding {
 		lines = 4
 	}
 	return c.NewForm(c.T(title), []dialog.Field{
@@ -73,18 +74,18 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		{Label: text.CriterionKind, Choices: kinds, Value: c.T(text.CriterionKinds[old.Kind])},
 		{Label: text.CriterionMax, Value: text.FormatPoints(c.Lang, old.Max), Hint: c.T(text.CriterionMaxTip)},
 	}, func(v []string) (meeting.Body, error) {
-		most, err := meeting.ParsePoints(v[2])
+		maxPoints, err := meeting.ParsePoints(v[2])
 		if err != nil {
 			return nil, err
 		}
-		all, kind := slices.Clone(c.Meeting.Criteria), criterionKinds[ui.ChoiceIndex(kinds, v[1])]
-		if !adds {
-			at := criterionAt(c.Meeting, old.ID) // another machine may have moved it
+		criteria, kind := slices.Clone(c.Meeting.Criteria), criterionKinds[ui.ChoiceIndex(kinds, v[1])]
+		if !adding {
+			at := criterionIndex(c.Meeting, old.ID) // another machine may have moved the criterion
 			if at < 0 {
 				return nil, &meeting.Refusal{Why: meeting.ErrUnknown, Details: []any{old.Name}}
 			}
-			all[at].Name, all[at].Kind, all[at].Max = v[0], kind, most
-			return meeting.CriteriaSet{Criteria: all}, nil
+			criteria[at].Name, criteria[at].Kind, criteria[at].Max = v[0], kind, maxPoints
+			return meeting.CriteriaSet{Criteria: criteria}, nil
 		}
 		names := ui.NonBlankLines(v[0])
 		if len(names) == 0 {
@@ -92,47 +93,50 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		}
 		for i, line := range names {
 			x := meeting.Criterion{ID: old.ID + meeting.ID("-"+strconv.Itoa(i)), Kind: kind}
-			x.Name, x.Max = ownMaximum(ui.ListPrefix().ReplaceAllString(line, ""), most)
-			all = append(all, x)
+			x.Name, x.Max = parseCriterionLine(ui.ListPrefix().ReplaceAllString(line, ""), maxPoints)
+			criteria = append(criteria, x)
 		}
-		return meeting.CriteriaSet{Criteria: all}, nil
+		return meeting.CriteriaSet{Criteria: criteria}, nil
 	})
 }
 
-// ownMax is a maximum behind a criterion's name: "Công tác chuyên môn (60 điểm)", "… (tối đa 60)", "… : 60", "… | 60".
-var ownMax = lazy.Regexp(`^(.*?)[\s:|–-]*(?:\(\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?\s*\)|[:|]\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?)$`)
+// maxSuffixPattern matches a criterion's name followed by its maximum score, as
+// in "Công tác chuyên môn (60 điểm)", "… (tối đa 60)", "… : 60" and "… | 60".
+var maxSuffixPattern = lazy.Regexp(`^(.*?)[\s:|–-]*(?:` +
+	`\(\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?\s*\)|` +
+	`[:|]\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?)$`)
 
-func ownMaximum(line string, most meeting.Points) (string, meeting.Points) {
-	found := ownMax().FindStringSubmatch(line)
-	if found == nil || found[1] == "" {
-		return line, most
+// parseCriterionLine splits line into a criterion's name and maximum score. It
+// returns the whole line and defaultMax if line does not end with a maximum.
+func parseCriterionLine(line string, defaultMax meeting.Points) (string, meeting.Points) {
+	match := maxSuffixPattern().FindStringSubmatch(line)
+	if match == nil || match[1] == "" {
+		return line, defaultMax
 	}
-	if own, err := meeting.ParsePoints(found[2] + found[3]); err == nil {
-		return found[1], own
+	if maxPoints, err := meeting.ParsePoints(match[2] + match[3]); err == nil {
+		return match[1], maxPoints
 	}
-	return line, most
+	return line, defaultMax
 }
 
+// criteriaPage returns p with the list of criteria and the sum of the basic
+// criteria's maximum scores.
 func (s *Screen) criteriaPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Criteria) == 0 {
 		return c.EmptyPage(p, text.CriteriaNone)
 	}
 	var rows []widget.Row
-	var basic meeting.Points
+	var basicTotal meeting.Points
 	for i, x := range c.Meeting.Criteria {
-		most := c.T(text.NoMax)
-		if x.Max > 0 {
-			most = text.FormatPoints(c.Lang, x.Max)
-		}
 		if x.Kind == meeting.Basic {
-			basic += x.Max
+			basicTotal += x.Max
 		}
 		rows = append(rows, widget.Row{
-			Cells: []string{strconv.Itoa(i + 1), x.Name, c.T(text.CriterionKinds[x.Kind]), most},
+			Cells: []string{strconv.Itoa(i + 1), x.Name, c.T(text.CriterionKinds[x.Kind]), formatMaxPoints(c, x)},
 		})
 	}
-	if basic > 0 { // else none of them has a maximum
-		p.Summary.Text = c.T(text.MaxSum, text.FormatPoints(c.Lang, basic))
+	if basicTotal > 0 {
+		p.Summary.Text = c.T(text.MaxSum, text.FormatPoints(c.Lang, basicTotal))
 	}
 	columns := []widget.Column{
 		ui.NumberColumn(len(rows)), {}, {Width: 12}, {Header: c.T(text.ColMax), Width: 15, AlignRight: true},
@@ -141,11 +145,15 @@ func (s *Screen) criteriaPage(c *ui.Context, p widget.Page) widget.Page {
 	return p
 }
 
-func criterionAt(m *meeting.Meeting, id meeting.ID) int {
-	for i, c := range m.Criteria {
-		if c.ID == id {
-			return i
-		}
+// formatMaxPoints formats the maximum score of x, or says that it has none.
+func formatMaxPoints(c *ui.Context, x meeting.Criterion) string {
+	if x.Max > 0 {
+		return text.FormatPoints(c.Lang, x.Max)
 	}
-	return -1
+	return c.T(text.NoMax)
+}
+
+// criterionIndex returns the index of the criterion id in m, or -1.
+func criterionIndex(m *meeting.Meeting, id meeting.ID) int {
+	return slices.IndexFunc(m.Criteria, func(x meeting.Criterion) bool { return x.ID == id })
 }

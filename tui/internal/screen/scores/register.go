@@ -14,10 +14,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// The register of titles of the scores' screen: who registered for what, and who was struck out.
-
-// registerLines are the lines of the register, title by title.
-func registerLines(m *meeting.Meeting) []*meeting.Registration {
+// allRegistrations returns the entries of the register of awards, grouped by
+// award. It includes those that were struck off.
+func allRegistrations(m *meeting.Meeting) []*meeting.Registration {
 	var out []*meeting.Registration
 	for _, t := range m.Titles {
 		out = append(out, m.Registrations(t.ID)...)
@@ -25,47 +24,47 @@ func registerLines(m *meeting.Meeting) []*meeting.Registration {
 	return out
 }
 
+// registerActions returns the actions of the register tab, which add, strike
+// off, restore and remove entries.
 func (s *Screen) registerActions(c *ui.Context) []ui.Action {
-	lines := registerLines(c.Meeting)
-	moves := s.register.MoveActions(c, len(lines))
-	t := s.registerTitle(c, lines)
+	entries := allRegistrations(c.Meeting)
+	moves := s.register.MoveActions(c, len(entries))
+	t := s.selectedAward(c, entries)
 	if t == nil {
-		return append([]ui.Action{
-			{Keys: []string{"+"}, Name: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoTitles)},
-		},
-			moves...)
+		add := ui.Action{Keys: []string{"+"}, Name: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoTitles)}
+		return append([]ui.Action{add}, moves...)
 	}
 	probe := meeting.Registered{Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Name: "?"}}}
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.RegisterAdd, c.CheckFunc(probe), func() dialog.Dialog {
-			return registerForm(c, t)
+			return registrationForm(c, t)
 		}),
-		registerUnits(c, t),
+		registerAllMembersAction(c, t),
 	}
-	if len(lines) == 0 {
+	if len(entries) == 0 {
 		return append(actions, moves...)
 	}
-	r := lines[s.register.Index]
+	r := entries[s.register.Index]
 	ruling := c.RecordAction([]string{"enter"}, text.RegisterRestore, meeting.RegistrationRuled{Registration: r.ID})
 	if !r.Struck {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
 		ruling = ui.DialogAction([]string{"enter"}, text.RegisterStrike, c.CheckFunc(strike), func() dialog.Dialog {
-			fields := []dialog.Field{{Label: text.Reason, Known: reasonsGiven(c.Meeting)}}
+			fields := []dialog.Field{{Label: text.Reason, Known: previousStrikeOffReasons(c.Meeting)}}
 			return c.NewForm(c.T(text.RegisterStrike)+": "+c.Meeting.RegisteredName(r), fields,
 				func(v []string) (meeting.Body, error) {
 					return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: v[0]}, nil
 				})
 		})
 	}
-	return append(append(actions, ruling,
-		c.RecordAction([]string{"delete"}, text.RegisterRemove, meeting.RegistrationRemoved{Registration: r.ID})),
-		moves...)
+	remove := c.RecordAction([]string{"delete"}, text.RegisterRemove, meeting.RegistrationRemoved{Registration: r.ID})
+	return slices.Concat(actions, []ui.Action{ruling, remove}, moves)
 }
 
-// registerTitle is the title of the line under the cursor, else the first.
-func (s *Screen) registerTitle(c *ui.Context, lines []*meeting.Registration) *meeting.Title {
-	if len(lines) > 0 {
-		return c.Meeting.Title(lines[s.register.Index].Title)
+// selectedAward returns the award of the selected entry. If entries is empty,
+// it returns the meeting's first award, or nil if there is none.
+func (s *Screen) selectedAward(c *ui.Context, entries []*meeting.Registration) *meeting.Title {
+	if len(entries) > 0 {
+		return c.Meeting.Title(entries[s.register.Index].Title)
 	}
 	if len(c.Meeting.Titles) > 0 {
 		return c.Meeting.Titles[0]
@@ -73,8 +72,9 @@ func (s *Screen) registerTitle(c *ui.Context, lines []*meeting.Registration) *me
 	return nil
 }
 
-// reasonsGiven are the reasons for which others were struck out: mostly it is one of them again.
-func reasonsGiven(m *meeting.Meeting) []string {
+// previousStrikeOffReasons returns the reasons for which entries have been
+// struck off. They are offered for completion because they tend to recur.
+func previousStrikeOffReasons(m *meeting.Meeting) []string {
 	var out []string
 	for _, r := range m.WholeFunnel().Reasons {
 		out = append(out, r.Reason)
@@ -82,48 +82,51 @@ func reasonsGiven(m *meeting.Meeting) []string {
 	return out
 }
 
-// registerUnits registers every unit that is not in a title's register yet.
-func registerUnits(c *ui.Context, t *meeting.Title) ui.Action {
-	in := map[meeting.ID]bool{}
+// registerAllMembersAction returns the action that registers every member that
+// is not yet registered for the award t.
+func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
+	registered := map[meeting.ID]bool{}
 	for _, r := range c.Meeting.Registrations(t.ID) {
 		if r.Name == "" {
-			in[r.Unit] = true
+			registered[r.Unit] = true
 		}
 	}
-	var rest []*meeting.Unit
+	var unregistered []*meeting.Unit
 	for _, u := range c.Meeting.Units {
-		if !in[u.ID] {
-			rest = append(rest, u)
+		if !registered[u.ID] {
+			unregistered = append(unregistered, u)
 		}
 	}
 	a := ui.Action{Keys: []string{"ctrl+a"}, Name: text.RegisterUnits, Do: func() request.Request {
 		var b meeting.Registered
-		for _, u := range rest {
+		for _, u := range unregistered {
 			b.Registrations = append(b.Registrations, meeting.NewRegistration{ID: c.NewID(), Title: t.ID, Unit: u.ID})
 		}
 		return ui.Record{Body: b}
 	}}
-	if len(rest) == 0 {
+	if len(unregistered) == 0 {
 		a.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
 	} else {
 		a.DisabledReason = c.CheckFunc(meeting.Registered{
-			Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Unit: rest[0].ID}},
+			Registrations: []meeting.NewRegistration{{ID: "probe", Title: t.ID, Unit: unregistered[0].ID}},
 		})
 	}
 	return a
 }
 
-// registerForm enters a unit itself, or people and collectives by name, for a title.
-func registerForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
-	offered := slices.Clone(c.Meeting.Titles) // another machine may change the order
-	titles := ui.Labels(offered, func(t *meeting.Title) string { return t.Name })
+// registrationForm returns a form that registers named persons or collectives
+// for an award, initially t. If no names are entered, it registers the member
+// itself.
+func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
+	awards := slices.Clone(c.Meeting.Titles) // a copy, because another machine may reorder them
+	titles := ui.Labels(awards, func(t *meeting.Title) string { return t.Name })
 	units := ui.Labels(c.Meeting.Units, func(u *meeting.Unit) string { return u.Name })
 	return c.NewForm(c.T(text.RegisterAdd), []dialog.Field{
 		{Label: text.TitleNameLabel, Choices: titles, Value: t.Name},
 		{Label: text.RegisterUnit, Known: units, Units: len(units)},
 		{Label: text.RegisterNames, Lines: 4, Table: true, Hint: c.T(text.RegisterHint)},
 	}, func(v []string) (meeting.Body, error) {
-		title, unit := offered[ui.ChoiceIndex(titles, v[0])].ID, meeting.ID("")
+		title, unit := awards[ui.ChoiceIndex(titles, v[0])].ID, meeting.ID("")
 		if v[1] != "" {
 			at := slices.IndexFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return name.Equal(u.Name, v[1]) })
 			if at < 0 {
@@ -145,35 +148,39 @@ func registerForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
-// funnelWords say how many registered, were struck out and remain.
-func funnelWords(c *ui.Context, f meeting.Funnel) string {
-	words := c.T(text.FunnelLine, f.Registered, f.Struck, f.Remaining)
+// formatRegisterSummary returns a line with the numbers of entries that were
+// registered, were struck off and remain. It adds the reasons for striking off
+// unless the room can see this screen.
+func formatRegisterSummary(c *ui.Context, f meeting.Funnel) string {
+	summary := c.T(text.FunnelLine, f.Registered, f.Struck, f.Remaining)
 	var reasons []string
 	for _, r := range f.Reasons {
 		reasons = append(reasons, c.T(text.FunnelReason, r.Reason, len(r.Struck)))
 	}
-	if c.VisibleToRoom { // why somebody was struck out is not for the hall
+	if c.VisibleToRoom {
 		reasons = nil
 	}
 	if len(reasons) > 0 {
-		words += ": " + strings.Join(reasons, "; ")
+		summary += ": " + strings.Join(reasons, "; ")
 	}
-	return words
+	return summary
 }
 
+// registerPage returns p with the register of awards and its summary.
 func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
-	lines := registerLines(c.Meeting)
-	if len(lines) == 0 {
+	entries := allRegistrations(c.Meeting)
+	if len(entries) == 0 {
 		return c.EmptyPage(p, text.RegisterNone)
 	}
-	t := s.registerTitle(c, lines)
-	funnel := widget.NewPassage(widget.Strong.Span(t.Name + ": " + funnelWords(c, c.Meeting.Funnel(t.ID))))
-	if w := c.Meeting.WholeFunnel(); len(c.Meeting.Titles) > 1 {
+	t := s.selectedAward(c, entries)
+	funnel := widget.NewPassage(widget.Strong.Span(t.Name + ": " + formatRegisterSummary(c, c.Meeting.Funnel(t.ID))))
+	if len(c.Meeting.Titles) > 1 {
+		w := c.Meeting.WholeFunnel()
 		whole := c.T(text.FunnelWhole, len(c.Meeting.Titles), c.T(text.FunnelLine, w.Registered, w.Struck, w.Remaining))
 		funnel.Lines = append(funnel.Lines, widget.Faint.Span(text.Capitalise(whole)))
 	}
 	var rows []widget.Row
-	for i, r := range lines {
+	for i, r := range entries {
 		state := c.T(text.RegisterEligible)
 		if r.Struck {
 			state = c.T(text.RegisterStruck)
@@ -183,9 +190,9 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 			Dim:   r.Struck,
 		})
 	}
-	r := lines[s.register.Index]
-	p.List = widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}, {WidthDivisor: 3}, {Width: 14}}, rows,
-		s.register.Index)
+	r := entries[s.register.Index]
+	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {WidthDivisor: 3}, {Width: 14}}
+	p.List = widget.NewTable(columns, rows, s.register.Index)
 	p.Intro, p.RowName = []widget.Passage{funnel}, c.Meeting.RegisteredName(r)
 	p.Detail, p.DetailHeight = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.PrivateNote(r.Reason)))}, 1
 	return p

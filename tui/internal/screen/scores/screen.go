@@ -17,7 +17,7 @@ import (
 // Screen is the scores screen. Its tabs show the members' ranking, the scoring
 // criteria and the register of awards.
 type Screen struct {
-	part                        ui.Tabs
+	tabs                        ui.Tabs
 	ranking, criteria, register ui.Cursor
 }
 
@@ -26,53 +26,61 @@ var (
 	_ ui.Tabbed = (*Screen)(nil)
 )
 
-var scoreSections = []lang.Text{text.RankingSection, text.CriteriaSection, text.RegisterSection}
+// Indexes of the screen's tabs.
+const (
+	rankingTab = iota
+	criteriaTab
+	registerTab
+)
+
+var tabNames = []lang.Text{text.RankingSection, text.CriteriaSection, text.RegisterSection}
 
 // Refresh keeps each tab's cursor on its row.
 func (s *Screen) Refresh(c *ui.Context) {
 	s.ranking.Clamp(len(c.Meeting.Units))
 	s.criteria.SyncGrowing(c, len(c.Meeting.Criteria), func(i int) meeting.ID { return c.Meeting.Criteria[i].ID })
-	lines := registerLines(c.Meeting)
-	s.register.Sync(len(lines), func(i int) meeting.ID { return lines[i].ID })
+	entries := allRegistrations(c.Meeting)
+	s.register.Sync(len(entries), func(i int) meeting.ID { return entries[i].ID })
 }
 
 // Actions returns the actions of the selected tab.
 func (s *Screen) Actions(c *ui.Context) []ui.Action {
-	moves := s.part.MoveActions(scoreSections)
-	switch s.part.Index {
-	case 1:
+	moves := s.tabs.MoveActions(tabNames)
+	switch s.tabs.Index {
+	case criteriaTab:
 		return append(s.criteriaActions(c), moves...)
-	case 2:
+	case registerTab:
 		return append(s.registerActions(c), moves...)
 	}
 	return append(s.rankingActions(c), moves...)
 }
 
 // SelectTab shows the tab with the given index.
-func (s *Screen) SelectTab(index int) { s.part.Index = index }
+func (s *Screen) SelectTab(index int) { s.tabs.Index = index }
 
 // AllActions returns the actions of every tab.
 func (s *Screen) AllActions(c *ui.Context) []ui.Action {
-	return s.part.MergeActions(s.rankingActions(c), s.criteriaActions(c), s.registerActions(c))
+	return s.tabs.MergeActions(s.rankingActions(c), s.criteriaActions(c), s.registerActions(c))
 }
 
 // Page returns the content of the selected tab.
 func (s *Screen) Page(c *ui.Context) widget.Page {
-	p := s.part.Page(c, scoreSections, 0, len(c.Meeting.Criteria), len(registerLines(c.Meeting)))
-	switch s.part.Index {
-	case 1:
+	p := s.tabs.Page(c, tabNames, 0, len(c.Meeting.Criteria), len(allRegistrations(c.Meeting)))
+	switch s.tabs.Index {
+	case criteriaTab:
 		return s.criteriaPage(c, p)
-	case 2:
+	case registerTab:
 		return s.registerPage(c, p)
 	}
 	return s.rankingPage(c, p)
 }
 
+// rankingActions returns the actions of the ranking tab, which enter and import
+// scores.
 func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
+	canEnter := func() error { return checkCanEnterScores(c) }
 	enter := func(key string, name lang.Text, stage meeting.Stage) ui.Action {
-		return ui.DialogAction([]string{key}, name, func() error { return scorable(c) }, func() dialog.Dialog {
-			return scoreGrid(c, name, stage)
-		})
+		return ui.DialogAction([]string{key}, name, canEnter, func() dialog.Dialog { return scoreGrid(c, name, stage) })
 	}
 	return append([]ui.Action{
 		enter("enter", text.ScoresCrossed, meeting.CrossChecked),
@@ -81,8 +89,9 @@ func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 	}, s.ranking.MoveActions(c, len(c.Meeting.Units))...)
 }
 
-// scorable is why no scores can be entered, or nil.
-func scorable(c *ui.Context) error {
+// checkCanEnterScores returns the reason why scores cannot be entered now, or
+// nil if they can.
+func checkCanEnterScores(c *ui.Context) error {
 	switch {
 	case len(c.Meeting.Units) == 0:
 		return text.ErrNoUnits
@@ -94,44 +103,27 @@ func scorable(c *ui.Context) error {
 		Unit: c.Meeting.Units[0].ID, Criterion: c.Meeting.Criteria[0].ID, Stage: meeting.SelfScored, Points: &points,
 	}
 	if old, ok := c.Meeting.Score(probe.Unit, probe.Criterion, probe.Stage); ok && old == 0 {
-		probe.Points = nil
+		probe.Points = nil // the probe must differ from the stored score
 	}
 	return c.Meeting.Check(meeting.ScoresEntered{Scores: []meeting.Score{probe}}, c.Now)
 }
 
-// scoresKey is under which the scores of a stage are kept while they are typed.
-func scoresKey(stage meeting.Stage) string { return "scores/" + string(stage) }
+// scoresDraftKey returns the key of the draft of the score grid for stage.
+func scoresDraftKey(stage meeting.Stage) string { return "scores/" + string(stage) }
 
 // DraftKeys returns the keys of the drafts of the score grids.
 func DraftKeys() []string {
-	return []string{scoresKey(meeting.SelfScored), scoresKey(meeting.CrossChecked)}
+	return []string{scoresDraftKey(meeting.SelfScored), scoresDraftKey(meeting.CrossChecked)}
 }
 
-// scoreGrid enters the scores of one stage, each checked as it is typed, all of them as one action.
+// scoreGrid returns a grid, with a row per member and a column per criterion,
+// in which the scores of one stage are entered. It checks each score as it is
+// typed and records all changes as one event.
 func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog {
 	m := c.Meeting
-	sheet := dialog.Sheet{Total: text.ColTotal, Explain: c.Explain}
-	for i, x := range m.Criteria {
-		most := c.T(text.NoMax)
-		if x.Max > 0 {
-			most = text.FormatPoints(c.Lang, x.Max)
-		}
-		hint := c.T(text.MaxOf, x.Name+" ("+c.T(text.CriterionKinds[x.Kind])+")", most)
-		sheet.Cols = append(sheet.Cols, dialog.Axis{Key: string(x.ID), Name: hint, Head: criterionHead(i, x)})
-	}
-	for _, u := range m.Units {
-		sheet.Rows = append(sheet.Rows, dialog.Axis{Key: string(u.ID), Name: u.Name})
-		var cells []string
-		for _, x := range m.Criteria {
-			cell := ""
-			if p, ok := m.Score(u.ID, x.ID, stage); ok {
-				cell = text.FormatPoints(c.Lang, p)
-			}
-			cells = append(cells, cell)
-		}
-		sheet.Cells = append(sheet.Cells, cells)
-	}
-	// Units and criteria are known by the keys of rows and columns: another machine may have moved them since.
+	sheet := storedScoresTable(c, stage)
+	// Identify members and criteria by key, not by position, because another
+	// machine may reorder them while the grid is open.
 	score := func(row, col int, value string) (meeting.Score, error) {
 		out := meeting.Score{
 			Unit: meeting.ID(sheet.Rows[row].Key), Criterion: meeting.ID(sheet.Cols[col].Key), Stage: stage,
@@ -145,8 +137,11 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 	}
 	sheet.Check = func(row, col int, value string) error {
 		s, err := score(row, col, value)
-		if old, ok := m.Score(s.Unit, s.Criterion, stage); err != nil || ok && old == *s.Points {
+		if err != nil {
 			return err
+		}
+		if old, ok := m.Score(s.Unit, s.Criterion, stage); ok && old == *s.Points {
+			return nil
 		}
 		return m.Check(meeting.ScoresEntered{Scores: []meeting.Score{s}}, c.Now)
 	}
@@ -163,7 +158,7 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 			}
 			return 0, false
 		})
-		return pointsOr(c, total, ok)
+		return formatOptionalPoints(c, total, ok)
 	}
 	clock := c.Clock
 	sheet.Submit = func(cells [][]string) (request.Request, error) {
@@ -185,16 +180,41 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 		}
 		return ui.Record{Body: b}, m.Check(b, clock())
 	}
-	return dialog.NewGrid(c.T(name), sheet, scoresKey(stage), c.Draft(scoresKey(stage)))
+	return dialog.NewGrid(c.T(name), sheet, scoresDraftKey(stage), c.Draft(scoresDraftKey(stage)))
 }
 
-// criterionHead stands for a criterion where there is no room for its name: its number, and how it counts.
-func criterionHead(i int, c meeting.Criterion) string {
+// storedScoresTable returns the rows, columns and initial cells of the score
+// grid for stage.
+func storedScoresTable(c *ui.Context, stage meeting.Stage) dialog.Sheet {
+	m := c.Meeting
+	sheet := dialog.Sheet{Total: text.ColTotal, Explain: c.Explain}
+	for i, x := range m.Criteria {
+		hint := c.T(text.MaxOf, x.Name+" ("+c.T(text.CriterionKinds[x.Kind])+")", formatMaxPoints(c, x))
+		sheet.Cols = append(sheet.Cols, dialog.Axis{Key: string(x.ID), Name: hint, Head: criterionHeader(i, x)})
+	}
+	for _, u := range m.Units {
+		sheet.Rows = append(sheet.Rows, dialog.Axis{Key: string(u.ID), Name: u.Name})
+		var cells []string
+		for _, x := range m.Criteria {
+			cell := ""
+			if p, ok := m.Score(u.ID, x.ID, stage); ok {
+				cell = text.FormatPoints(c.Lang, p)
+			}
+			cells = append(cells, cell)
+		}
+		sheet.Cells = append(sheet.Cells, cells)
+	}
+	return sheet
+}
+
+// criterionHeader returns a short column header for the criterion c at index i:
+// its number, and a sign if it is a bonus or a penalty.
+func criterionHeader(i int, c meeting.Criterion) string {
 	return strconv.Itoa(i+1) + map[meeting.CriterionKind]string{meeting.Bonus: " (+)", meeting.Penalty: " (−)"}[c.Kind]
 }
 
-// pointsOr shows points, or that there are none.
-func pointsOr(c *ui.Context, p meeting.Points, ok bool) string {
+// formatOptionalPoints formats p, or returns a dot if ok is false.
+func formatOptionalPoints(c *ui.Context, p meeting.Points, ok bool) string {
 	if !ok {
 		return "·"
 	}
@@ -219,7 +239,9 @@ func FormatRank(c *ui.Context, r meeting.Ranked) string {
 	return strconv.Itoa(r.Rank)
 }
 
-// rankingPage lists the units from high to low, then those without a score, and of the one under the cursor the points by criterion.
+// rankingPage returns p with the members from the highest total to the lowest,
+// followed by those without scores. The detail area shows the selected member's
+// points for each criterion.
 func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 	ranking := c.Meeting.Ranking()
 	switch {
@@ -237,7 +259,8 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 			units = append(units, u)
 		}
 	}
-	if p.Summary.Text = c.T(text.ScoresOf, len(ranking), len(units)); len(ranking) < len(units) {
+	p.Summary.Text = c.T(text.ScoresOf, len(ranking), len(units))
+	if len(ranking) < len(units) {
 		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ScoresLack, len(units)-len(ranking)))
 	}
 	points := func(head lang.Text) widget.Column {
@@ -247,35 +270,45 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 		{Header: c.T(text.ColRank), Width: 5, AlignRight: true}, {}, points(text.ColSelf), points(text.ColTotal),
 	}
 	p.List = widget.Table{Columns: columns, Len: len(units), Cursor: s.ranking.Index, Row: func(i int) widget.Row {
-		u, place := units[i], c.RenderTone(widget.Warning, "?")
+		u, rank := units[i], c.RenderTone(widget.Warning, "?")
 		if r, ok := scored[u.ID]; ok {
-			place = FormatRank(c, r)
+			rank = FormatRank(c, r)
 		}
 		self, hasSelf := c.Meeting.SelfTotal(u.ID)
 		total, hasTotal := c.Meeting.Total(u.ID)
-		return widget.Row{Cells: []string{place, u.Name, pointsOr(c, self, hasSelf), pointsOr(c, total, hasTotal)}}
+		return widget.Row{Cells: []string{
+			rank, u.Name, formatOptionalPoints(c, self, hasSelf), formatOptionalPoints(c, total, hasTotal),
+		}}
 	}}
-	var each []string
 	u := units[s.ranking.Index]
+	p.RowName, p.DetailHeight = u.Name, 2
+	p.Detail = []widget.Passage{
+		widget.NewPassage(widget.Plain.Span(formatPointsByCriterion(c, u))),
+		{Lines: []widget.Span{widget.Faint.Span(c.T(text.ScoresUsed))}, WideOnly: true},
+	}
+	return p
+}
+
+// formatPointsByCriterion lists the points of u for each scored criterion. A
+// cross-checked score takes precedence over the member's own.
+func formatPointsByCriterion(c *ui.Context, u *meeting.Unit) string {
+	var parts []string
 	for _, x := range c.Meeting.Criteria {
-		given, ok := c.Meeting.Score(u.ID, x.ID, meeting.CrossChecked)
+		points, ok := c.Meeting.Score(u.ID, x.ID, meeting.CrossChecked)
 		if !ok {
-			given, ok = c.Meeting.Score(u.ID, x.ID, meeting.SelfScored)
+			points, ok = c.Meeting.Score(u.ID, x.ID, meeting.SelfScored)
 		}
-		if sign := map[meeting.CriterionKind]string{meeting.Bonus: "+", meeting.Penalty: "−"}[x.Kind]; ok {
-			each = append(each, x.Name+":\u00a0"+sign+text.FormatPoints(c.Lang, given))
+		if ok {
+			sign := map[meeting.CriterionKind]string{meeting.Bonus: "+", meeting.Penalty: "−"}[x.Kind]
+			parts = append(parts, x.Name+":\u00a0"+sign+text.FormatPoints(c.Lang, points))
 		}
 	}
-	used := widget.Passage{Lines: []widget.Span{widget.Faint.Span(c.T(text.ScoresUsed))}, WideOnly: true}
-	p.RowName, p.Detail, p.DetailHeight = u.Name, []widget.Passage{
-		widget.NewPassage(widget.Plain.Span(ui.JoinParts(each...))), used,
-	}, 2
-	return p
+	return ui.JoinParts(parts...)
 }
 
 // Seek moves the cursor to the search result f.
 func (s *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
-	if ui.SeekID(&s.register, registerLines(m), func(r *meeting.Registration) meeting.ID { return r.ID }, f.ID) {
-		s.part.Index = 2
+	if ui.SeekID(&s.register, allRegistrations(m), func(r *meeting.Registration) meeting.ID { return r.ID }, f.ID) {
+		s.tabs.Index = registerTab
 	}
 }

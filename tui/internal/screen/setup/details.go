@@ -27,7 +27,7 @@ func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Questio
 			return err
 		}),
 		StartQuestion(f, i),
-		clockQuestion(f, i, now),
+		zoneQuestion(f, i, now),
 		languageQuestion(f, i.Locale),
 		ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }),
 		ui.TextQuestion(text.NewCity, i.City, "", func(i *meeting.Info) *string { return &i.City }),
@@ -56,7 +56,8 @@ func StartQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 	}}
 }
 
-// startField asks for an hour and a day, and says which weekday that is.
+// startField returns the field for the meeting's start time and date. Its hint
+// shows the weekday of the typed date.
 func startField(f widget.Frame, i meeting.Info) dialog.Field {
 	return dialog.Field{
 		Label: text.NewStart,
@@ -72,10 +73,11 @@ func startField(f widget.Frame, i meeting.Info) dialog.Field {
 	}
 }
 
-// clockQuestion asks by which clock the hour is meant that startQuestion has read.
-func clockQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[meeting.Info] {
+// zoneQuestion returns the question about the meeting's time zone. It must come
+// after [StartQuestion], whose time of day it reinterprets in the new zone.
+func zoneQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[meeting.Info] {
 	return ui.Question[meeting.Info]{
-		Field: clockField(f, text.FormatUTCOffset(i.Start.In(i.Locale.Zone())), now),
+		Field: zoneField(f, text.FormatUTCOffset(i.Start.In(i.Locale.Zone())), now),
 		Parse: func(s string, into *meeting.Info) error {
 			zone, err := ParseZone(s, i.Start.In(now.Location()))
 			if err != nil {
@@ -87,8 +89,9 @@ func clockQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[me
 	}
 }
 
-// clockField asks for a clock, and says what time it is by that.
-func clockField(f widget.Frame, value string, now time.Time) dialog.Field {
+// zoneField returns a field for a time zone or UTC offset. Its hint shows the
+// current time in the typed zone.
+func zoneField(f widget.Frame, value string, now time.Time) dialog.Field {
 	zones := text.ZoneNames(f.Lang)
 	return dialog.Field{
 		Label:   text.NewClock,
@@ -107,24 +110,26 @@ func clockField(f widget.Frame, value string, now time.Time) dialog.Field {
 	}
 }
 
-// languageQuestion asks for the language of the hall and the papers.
+// languageQuestion returns the question about the language of the room view and
+// the documents.
 func languageQuestion(f widget.Frame, l meeting.Locale) ui.Question[meeting.Info] {
 	name := func(l meeting.Language) string { return text.Languages[l] }
-	is := cmp.Or(l.Language, meeting.Vietnam)
-	return ui.ChoiceQuestion(text.NewLanguage, f.T(text.NewLanguageHint), meeting.Languages(), is, name,
+	current := cmp.Or(l.Language, meeting.Vietnam)
+	return ui.ChoiceQuestion(text.NewLanguage, f.T(text.NewLanguageHint), meeting.Languages(), current, name,
 		func(i *meeting.Info, l meeting.Language) {
 			_, i.Locale = meeting.StartIn(i.Start.In(i.Locale.Zone()), l, i.Locale.Zone())
 		})
 }
 
-// ParseZone parses a time zone name or a UTC offset. For an offset, it infers
-// the zone from then, a time in the machine's own zone.
-func ParseZone(s string, then time.Time) (*time.Location, error) {
+// ParseZone parses a time zone name or a UTC offset. If s is the offset that
+// local has, it returns the location of local, which also knows about summer
+// time.
+func ParseZone(s string, local time.Time) (*time.Location, error) {
 	if zone := text.FindZone(s); zone != nil {
 		return zone, nil
 	}
 	minutes, err := text.ParseUTCOffset(s)
-	return meeting.InferZone(then.In(time.FixedZone("", minutes*60)), then.Location()), err
+	return meeting.InferZone(local.In(time.FixedZone("", minutes*60)), local.Location()), err
 }
 
 // ParseYear parses a year between 1900 and 9999.
@@ -141,11 +146,11 @@ func ParseYear(s string) (int, error) {
 func DetailsAction(c *ui.Context) ui.Action {
 	changed := c.Meeting.Info
 	changed.Agency += "."
-	name, probe := text.InfoName, meeting.Body(meeting.InfoChanged{Info: changed})
+	name := text.InfoName
+	var probe meeting.Body = meeting.InfoChanged{Info: changed}
 	if !c.Meeting.Signing.IsZero() {
-		name, probe = text.LetterheadAmend, meeting.LetterheadAmended{
-			Letterhead: changed.Letterhead, Reason: "?", By: "?",
-		}
+		name = text.LetterheadAmend
+		probe = meeting.LetterheadAmended{Letterhead: changed.Letterhead, Reason: "?", By: "?"}
 	}
 	return ui.Action{
 		Name:           name,
@@ -166,67 +171,83 @@ var DocumentFields = []lang.Text{
 // that amends the letterhead instead.
 func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	if !c.Meeting.Signing.IsZero() {
-		return letterheadForm(c)
+		return amendLetterheadForm(c)
 	}
-	questions := fitting(c, DetailQuestions(c.Frame, c.Meeting.Info, c.Now))
+	questions := adaptToMeeting(c, DetailQuestions(c.Frame, c.Meeting.Info, c.Now))
 	for i, q := range questions {
-		questions[i].Unasked = q.Unasked || len(labels) > 0 && !slices.Contains(labels, q.Label)
+		if len(labels) > 0 && !slices.Contains(labels, q.Label) {
+			questions[i].Unasked = true
+		}
 	}
-	why := slices.IndexFunc(questions, func(q ui.Question[meeting.Info]) bool { return q.Label == text.NewQuorum }) + 1
+
+	// Changing the quorum of a running meeting needs a reason.
+	quorumIndex := questionIndex(questions, text.NewQuorum)
+	reasonIndex := quorumIndex + 1
 	reason := ui.ParsedQuestion(text.QuorumWhy, "", c.T(text.QuorumWhyHint), func(*meeting.Info, string) error {
 		return nil
 	})
 	reason.Asked = func(v []string) bool {
-		r, ok := meeting.ParseQuorum(v[why-1])
+		r, ok := meeting.ParseQuorum(v[quorumIndex])
 		return ok && r != c.Meeting.Info.QuorumRule() && c.Meeting.Phase() == meeting.Running
 	}
-	questions = slices.Insert(questions, why, reason)
+	questions = slices.Insert(questions, reasonIndex, reason)
+
 	return c.NewForm(c.T(text.InfoName), ui.Fields(questions), func(v []string) (meeting.Body, error) {
 		i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
-		if i.Form.Every != meeting.Yearly { // it is about no year but its own
+		if i.Form.Every != meeting.Yearly { // only a yearly meeting can review another year
 			i.Year = i.Start.In(i.Locale.Zone()).Year()
 		}
 		b := c.Meeting.ChangeInfo(i)
 		if err == nil && reason.Asked(v) {
-			if b.Reason = v[why]; b.Reason == "" {
-				err = &dialog.FieldError{Field: why, Err: &meeting.Refusal{Why: meeting.ErrReason}}
+			b.Reason = v[reasonIndex]
+			if b.Reason == "" {
+				err = &dialog.FieldError{Field: reasonIndex, Err: &meeting.Refusal{Why: meeting.ErrReason}}
 			}
 		}
 		return b, err
 	}).Proposed(len(labels) > 0)
 }
 
-// ofPersons are the labels that are others where the members are persons.
-var ofPersons = map[lang.Text]lang.Text{text.NewEmulationGroup: text.NewOrganisation, text.NewYear: text.YearOf}
+// questionIndex returns the index of the question with the given label, or -1.
+func questionIndex(questions []ui.Question[meeting.Info], label lang.Text) int {
+	return slices.IndexFunc(questions, func(q ui.Question[meeting.Info]) bool { return q.Label == label })
+}
 
-// fitting are the questions that make sense of such a meeting.
-func fitting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Question[meeting.Info] {
-	proposes, over := c.Meeting.Awards(), c.Meeting.Phase() == meeting.Ended
-	signs := proposes || over && c.Meeting.Info.Form.Concludes()
-	pointless := map[lang.Text]bool{
-		text.NewYear:         over || c.Meeting.Info.Form.Every != meeting.Yearly,
-		text.NewStart:        over,
-		text.NewClock:        over,
-		text.NewLanguage:     over,
+// personLabels maps a question's label to the one used if the members are
+// persons rather than organisations.
+var personLabels = map[lang.Text]lang.Text{text.NewEmulationGroup: text.NewOrganisation, text.NewYear: text.YearOf}
+
+// adaptToMeeting hides the questions that do not apply to the meeting's type or
+// phase, and adjusts their labels to its members. It modifies and returns
+// questions.
+func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Question[meeting.Info] {
+	hasAwards, closed := c.Meeting.Awards(), c.Meeting.Phase() == meeting.Ended
+	hasNotice := closed && c.Meeting.Info.Form.Concludes() // the notice of conclusions
+	needsSigner := hasAwards || hasNotice
+	hidden := map[lang.Text]bool{
+		text.NewYear:         closed || c.Meeting.Info.Form.Every != meeting.Yearly,
+		text.NewStart:        closed,
+		text.NewClock:        closed,
+		text.NewLanguage:     closed,
 		text.NewPledge:       !c.Meeting.About(meeting.Pledging),
-		text.ProposalNo:      !proposes,
-		text.ProposalDate:    !proposes,
-		text.ProposalSubject: !proposes,
-		text.Addressee:       !proposes,
-		text.NewHeadTerm:     over,
-		text.NewDeputyTerm:   over,
-		text.NewQuorum:       over || c.Meeting.Info.Form.Concludes(),
-		text.SignsBy:         !signs,
-		text.Signatory:       !signs,
-		text.Signer:          !signs,
+		text.ProposalNo:      !hasAwards,
+		text.ProposalDate:    !hasAwards,
+		text.ProposalSubject: !hasAwards,
+		text.Addressee:       !hasAwards,
+		text.NewHeadTerm:     closed,
+		text.NewDeputyTerm:   closed,
+		text.NewQuorum:       closed || c.Meeting.Info.Form.Concludes(),
+		text.SignsBy:         !needsSigner,
+		text.Signatory:       !needsSigner,
+		text.Signer:          !needsSigner,
 		text.NoticeNo:        true,
 		text.NoticeDate:      true,
 	}
 	for i := range questions {
 		q := &questions[i]
-		q.Unasked = pointless[q.Label]
-		if is, differs := ofPersons[q.Label]; differs && c.Meeting.Info.Form.Persons {
-			q.Label = is
+		q.Unasked = hidden[q.Label]
+		if label, ok := personLabels[q.Label]; ok && c.Meeting.Info.Form.Persons {
+			q.Label = label
 		}
 	}
 	return questions
@@ -262,10 +283,8 @@ func AddresseeForm(c *ui.Context) dialog.Dialog {
 
 // NumberForm returns a form that edits the document number of the minutes.
 func NumberForm(c *ui.Context) dialog.Dialog {
-	return SingleDetailForm(c, dialog.Field{Label: text.MinutesNumber, Hint: c.T(text.MinutesNumberHint)},
-		func(i *meeting.Info) *string {
-			return &i.Number
-		})
+	field := dialog.Field{Label: text.MinutesNumber, Hint: c.T(text.MinutesNumberHint)}
+	return SingleDetailForm(c, field, func(i *meeting.Info) *string { return &i.Number })
 }
 
 // SingleDetailForm returns a form with one field, which edits the string that
@@ -282,40 +301,43 @@ func SingleDetailForm(c *ui.Context, field dialog.Field, detail func(*meeting.In
 // AmendAction returns the action that corrects minutes: those of the previous
 // meeting while their agenda item is running, and otherwise this meeting's.
 func AmendAction(c *ui.Context) ui.Action {
-	why := c.CheckFunc(meeting.Amended{Amendment: meeting.Amendment{Text: "?", Reason: "?", By: "?"}})
+	disabledReason := c.CheckFunc(meeting.Amended{Amendment: meeting.Amendment{Text: "?", Reason: "?", By: "?"}})
 	return ui.Action{
 		Keys:           []string{"f6"},
 		Name:           text.AmendName,
-		DisabledReason: why,
+		DisabledReason: disabledReason,
 		TakesText:      true,
 		Do: func() request.Request {
 			if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.LastTime {
-				return ui.OpenDialog{Dialog: correctionNote(c, it)}
+				return ui.OpenDialog{Dialog: previousMinutesCorrectionForm(c, it)}
 			}
-			return ui.OpenDialog{Dialog: amendForm(c)}
+			return ui.OpenDialog{Dialog: amendmentForm(c)}
 		},
 	}
 }
 
-// correctionNote asks what is corrected in the minutes of the last meeting.
-func correctionNote(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	begun := text.MinutesCorrected(c.Locale, it.Name)
-	return c.NewNoteForm(it.Name, it.ID, dialog.Field{Value: cmp.Or(it.Note, begun)},
+// previousMinutesCorrectionForm returns a form that notes corrections to the
+// previous meeting's minutes under the agenda item it. It supplies the opening
+// words of the note and rejects a note that adds nothing to them.
+func previousMinutesCorrectionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	prefix := text.MinutesCorrected(c.Locale, it.Name)
+	return c.NewNoteForm(it.Name, it.ID, dialog.Field{Value: cmp.Or(it.Note, prefix)},
 		func(s string) (meeting.Body, error) {
-			if strings.TrimSpace(s) == strings.TrimSpace(begun) {
+			if strings.TrimSpace(s) == strings.TrimSpace(prefix) {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
 			return meeting.ItemNoted{Item: it.ID, Note: s}, nil
 		})
 }
 
-// amendForm records an amendment.
-func amendForm(c *ui.Context) dialog.Dialog {
+// amendmentForm returns a form that records an amendment to this meeting's
+// minutes. The text, the reason and the author are all required.
+func amendmentForm(c *ui.Context) dialog.Dialog {
 	fields := []dialog.Field{{Label: text.AmendText, Lines: 4}, {Label: text.Reason}, {Label: text.AmendBy}}
 	return c.NewForm(c.T(text.AmendName), fields, func(v []string) (meeting.Body, error) {
-		for i, why := range []error{meeting.ErrEmpty, meeting.ErrReason, meeting.ErrEmpty} {
+		for i, errEmpty := range []error{meeting.ErrEmpty, meeting.ErrReason, meeting.ErrEmpty} {
 			if v[i] == "" {
-				return nil, &dialog.FieldError{Field: i, Err: &meeting.Refusal{Why: why}}
+				return nil, &dialog.FieldError{Field: i, Err: &meeting.Refusal{Why: errEmpty}}
 			}
 		}
 		return meeting.Amended{Amendment: meeting.Amendment{Text: v[0], Reason: v[1], By: v[2]}}, nil

@@ -23,14 +23,14 @@ func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.I
 		ui.ParsedQuestion(text.NewReceivers, strings.Join(i.Receiver, "\n"), "", func(i *meeting.Info, s string) error {
 			i.Receiver = ui.NonBlankLines(s)
 			return nil
-		}).
-			WithLines(4),
+		}).WithLines(4),
 		ui.TextQuestion(text.ProposalNo, i.ProposalNumber, f.T(text.MinutesNumberHint), func(i *meeting.Info) *string {
 			return &i.ProposalNumber
 		}),
 		ui.ParsedQuestion(text.ProposalDate, text.FormatISODate(i.Locale, i.ProposalDate),
 			f.T(text.ProposalDateHint, text.DateExample(i.Locale)), func(i *meeting.Info, s string) (err error) {
-				if i.ProposalDate = ""; s != "" {
+				i.ProposalDate = ""
+				if s != "" {
 					i.ProposalDate, err = text.ParseDate(i.Locale, s, i.Start)
 				}
 				return err
@@ -53,34 +53,38 @@ func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.I
 	}
 }
 
-// letterheadForm amends it, with a reason; a number that is only given now needs none.
-func letterheadForm(c *ui.Context) dialog.Dialog {
-	questions := fitting(c, LetterheadQuestions(c.Frame, c.Meeting.Info))
+// amendLetterheadForm returns a form that amends the letterhead of signed
+// minutes. It requires a reason and an author, unless the only change is to
+// fill in a missing document number.
+func amendLetterheadForm(c *ui.Context) dialog.Dialog {
+	questions := adaptToMeeting(c, LetterheadQuestions(c.Frame, c.Meeting.Info))
 	n := len(questions)
-	return c.NewForm(c.T(text.LetterheadAmend), append(ui.Fields(questions), amendingFields...),
+	return c.NewForm(c.T(text.LetterheadAmend), append(ui.Fields(questions), amendmentFields...),
 		func(v []string) (meeting.Body, error) {
 			i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
 			if err != nil {
 				return nil, err
 			}
-			if numbered := (meeting.InfoChanged{Info: i}); c.CheckFunc(numbered)() == nil { // that is no correction
+			if numbered := (meeting.InfoChanged{Info: i}); c.CheckFunc(numbered)() == nil {
+				// The meeting accepts the change without an amendment.
 				return numbered, nil
 			}
 			b := meeting.LetterheadAmended{Letterhead: i.Letterhead, Reason: v[n], By: v[n+1]}
-			return b, amending(n, b.Reason, b.By)
+			return b, checkAmendmentFields(n, b.Reason, b.By)
 		})
 }
 
-// amendingFields ask why, and by whom, something is amended.
-var amendingFields = []dialog.Field{{Label: text.Reason}, {Label: text.AmendBy}}
+// amendmentFields are the fields for the reason and the author of an amendment.
+var amendmentFields = []dialog.Field{{Label: text.Reason}, {Label: text.AmendBy}}
 
-// amending says which of them, that begin at a field, is empty.
-func amending(field int, reason, by string) error {
+// checkAmendmentFields returns a [dialog.FieldError] if reason or by is empty.
+// offset is the index in the form of the first of the amendmentFields.
+func checkAmendmentFields(offset int, reason, by string) error {
 	switch {
 	case reason == "":
-		return &dialog.FieldError{Field: field, Err: &meeting.Refusal{Why: meeting.ErrReason}}
+		return &dialog.FieldError{Field: offset, Err: &meeting.Refusal{Why: meeting.ErrReason}}
 	case by == "":
-		return &dialog.FieldError{Field: field + 1, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
+		return &dialog.FieldError{Field: offset + 1, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
 	}
 	return nil
 }

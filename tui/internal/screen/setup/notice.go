@@ -2,7 +2,6 @@ package setup
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -14,15 +13,15 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// noticeQuestions are about what each Thông báo kết luận has of its own.
+// noticeQuestions returns the questions about the number and date of the notice
+// of conclusions (Thông báo kết luận).
 func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
-	day, hint := text.FormatISODate(i.Locale, i.Conclusions.Date), f.T(text.NoticeDateHint, text.DateExample(i.Locale))
+	date := text.FormatISODate(i.Locale, i.Conclusions.Date)
+	hint := f.T(text.NoticeDateHint, text.DateExample(i.Locale))
 	return []ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NoticeNo, i.Conclusions.Number, f.T(text.MinutesNumberHint),
-			func(i *meeting.Info) *string {
-				return &i.Conclusions.Number
-			}),
-		ui.ParsedQuestion(text.NoticeDate, day, hint, func(i *meeting.Info, s string) (err error) {
+			func(i *meeting.Info) *string { return &i.Conclusions.Number }),
+		ui.ParsedQuestion(text.NoticeDate, date, hint, func(i *meeting.Info, s string) (err error) {
 			i.Conclusions.Date, err = text.ParseDate(i.Locale, s, i.Start)
 			return err
 		}),
@@ -43,9 +42,9 @@ func NoticeForm(c *ui.Context) dialog.Dialog {
 				}
 				return nil
 			}))
-		all := DetailQuestions(c.Frame, c.Meeting.Info, c.Now)
+		details := DetailQuestions(c.Frame, c.Meeting.Info, c.Now)
 		for _, label := range []lang.Text{text.NewCity, text.SignsBy, text.Signatory, text.Signer, text.NewReceivers} {
-			q := all[slices.IndexFunc(all, func(q ui.Question[meeting.Info]) bool { return q.Label == label })]
+			q := details[questionIndex(details, label)]
 			if label == text.Signatory || label == text.Signer {
 				q.Hint = c.T(text.NoticeSignerHint)
 			}
@@ -58,10 +57,10 @@ func NoticeForm(c *ui.Context) dialog.Dialog {
 			if err != nil {
 				return nil, err
 			}
-			done, err := c.CheckedRecord(meeting.InfoChanged{Info: i}, ui.ExportDocuments{Notice: true})
+			record, err := c.CheckedRecord(meeting.InfoChanged{Info: i}, ui.ExportDocuments{Notice: true})
 			if errors.Is(err, meeting.ErrNoChange) {
 				return ui.ExportDocuments{Notice: true}, nil
 			}
-			return done, err
+			return record, err
 		})
 }

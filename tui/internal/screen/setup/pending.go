@@ -16,7 +16,8 @@ import (
 // or the room can see this screen.
 func PendingSummary(c *ui.Context) string {
 	dues := slices.DeleteFunc(c.Meeting.Dues(c.PendingTopics...), func(due meeting.Due) bool {
-		return !due.Prepares() || due.Duty == meeting.NamePlace // the place was asked for as it was made
+		// The form that created the meeting has already asked for the place.
+		return !due.Prepares() || due.Duty == meeting.NamePlace
 	})
 	if len(dues) == 0 || c.VisibleToRoom || c.Meeting.Phase() != meeting.Planned {
 		return ""
@@ -26,9 +27,9 @@ func PendingSummary(c *ui.Context) string {
 
 // FormatPending returns a short line that lists the preparation steps in dues.
 func FormatPending(f widget.Frame, dues []meeting.Due) string {
-	var what []string
+	var steps []string
 	for _, due := range dues {
-		what = append(what, f.T(text.MissingTopics[cmp.Or(string(due.Topic), string(due.Duty))]))
+		steps = append(steps, f.T(text.MissingTopics[cmp.Or(string(due.Topic), string(due.Duty))]))
 	}
-	return f.T(text.NotEntered, strings.Join(what, ", "))
+	return f.T(text.NotEntered, strings.Join(steps, ", "))
 }

@@ -3,13 +3,12 @@ package setup
 import (
 	"path/filepath"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/phrase"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -17,39 +16,43 @@ import (
 // PhraseStore gives access to the file of the organisation's own wording for
 // documents. tui.Backend implements it.
 type PhraseStore interface {
-	Phrases() (own phrase.Set, path string, made bool, err error)
+	// Phrases reads the file and returns its wording and path. created is true
+	// if the file did not exist and has been written with the standard wording.
+	Phrases() (own phrase.Set, path string, created bool, err error)
+	// Open opens path in the system's default application.
 	Open(path string) error
 }
 
 // PhrasesAction returns the action that imports the organisation's own wording
 // into the meeting. If its file does not exist, the action creates it with the
 // standard wording for the user to edit.
-func PhrasesAction(c *ui.Context, from PhraseStore) ui.Action {
+func PhrasesAction(c *ui.Context, store PhraseStore) ui.Action {
 	read := func() tea.Msg {
-		own, path, made, err := from.Phrases()
-		return ui.WithContext(func(now *ui.Context) request.Request {
+		own, path, created, err := store.Phrases()
+		return ui.WithContext(func(current *ui.Context) request.Request {
 			switch {
-			case now.MeetingID != c.MeetingID: // it was left meanwhile
+			case current.MeetingID != c.MeetingID: // the user has since left the meeting
 				return nil
 			case err != nil:
-				return ui.OpenDialog{Dialog: dialog.NewMessage(now.T(text.Failed), text.Explain(now, err))}
-			case made:
+				return ui.OpenDialog{Dialog: dialog.NewMessage(current.T(text.Failed), text.Explain(current, err))}
+			case created:
 				folder := filepath.Dir(path)
-				show := request.Try(func() error { return from.Open(folder) })
-				return ui.OpenDialog{
-					Dialog: dialog.NewConfirm(now.Clock, now.T(text.PhrasesMade),
-						[]string{path, "", now.T(text.PhrasesHow)},
-						now.T(text.OpenFolder), show),
-				}
+				openFolder := request.Try(func() error { return store.Open(folder) })
+				lines := []string{path, "", current.T(text.PhrasesHow)}
+				return ui.OpenDialog{Dialog: dialog.NewConfirm(
+					current.Clock, current.T(text.PhrasesMade), lines, current.T(text.OpenFolder), openFolder,
+				)}
 			}
-			return takePhrases(now, own)
+			return importPhrases(current, own)
 		})
 	}
 	return ui.Action{Name: text.PhrasesName, Do: func() request.Request { return request.Background(read) }}
 }
 
-// takePhrases puts them on the papers; once the minutes are signed as an amendment, with a reason.
-func takePhrases(c *ui.Context, own phrase.Set) request.Request {
+// importPhrases returns the request that makes the meeting's documents use the
+// wording own. Once the minutes are signed, that is an amendment, so the
+// request opens a form for its reason and author.
+func importPhrases(c *ui.Context, own phrase.Set) request.Request {
 	if c.Meeting.Signing.IsZero() {
 		return ui.Record{
 			Body: meeting.PhrasesSet{Phrases: own}, Then: ui.Notify{Text: c.T(text.PhrasesImported, len(own))},
@@ -58,8 +61,8 @@ func takePhrases(c *ui.Context, own phrase.Set) request.Request {
 	if err := c.Meeting.Check(meeting.PhrasesAmended{Phrases: own, Reason: "?", By: "?"}, c.Now); err != nil {
 		return request.Error{Err: err}
 	}
-	return ui.OpenDialog{Dialog: c.NewForm(c.T(text.PhrasesAmend), amendingFields,
+	return ui.OpenDialog{Dialog: c.NewForm(c.T(text.PhrasesAmend), amendmentFields,
 		func(v []string) (meeting.Body, error) {
-			return meeting.PhrasesAmended{Phrases: own, Reason: v[0], By: v[1]}, amending(0, v[0], v[1])
+			return meeting.PhrasesAmended{Phrases: own, Reason: v[0], By: v[1]}, checkAmendmentFields(0, v[0], v[1])
 		})}
 }

@@ -21,8 +21,8 @@ import (
 // Screen is the speakers screen. It shows the queue and times the current
 // speaker.
 type Screen struct {
-	cursor ui.Cursor
-	spoke  meeting.ID // who had the floor when this was looked at last
+	cursor     ui.Cursor
+	lastSpeech meeting.ID // the latest speech that Refresh moved the cursor to
 }
 
 var _ ui.Seeker = (*Screen)(nil)
@@ -30,9 +30,9 @@ var _ ui.Seeker = (*Screen)(nil)
 // Refresh updates the cursor after the queue has changed.
 func (s *Screen) Refresh(c *ui.Context) {
 	s.cursor.SyncGrowing(c, len(c.Meeting.Speeches), func(i int) meeting.ID { return speechID(c, i) })
-	if now := c.Meeting.Speaking(); now != nil && now.ID != s.spoke {
+	if current := c.Meeting.Speaking(); current != nil && current.ID != s.lastSpeech {
 		s.SelectCurrent(c.Meeting)
-		s.spoke = now.ID
+		s.lastSpeech = current.ID
 	}
 }
 
@@ -50,37 +50,36 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		return append([]ui.Action{add}, moves...)
 	}
 	sp := c.Meeting.Speeches[s.cursor.Index]
-	return append([]ui.Action{
-		s.turn(c, sp), s.pause(c, sp), add,
-		ui.DialogAction(
-			[]string{"ctrl+n"}, text.SpeechNote, c.CheckFunc(meeting.SpeechNoted{Speech: sp.ID, Note: sp.Note + "."}),
-			func() dialog.Dialog { return NoteForm(c, sp) },
-		),
+	canEdit := c.CheckFunc(meeting.SpeechNoted{Speech: sp.ID, Note: sp.Note + "."})
+	actions := []ui.Action{
+		s.beginOrEndAction(c, sp),
+		s.pauseOrResumeAction(c, sp),
+		add,
+		ui.DialogAction([]string{"ctrl+n"}, text.SpeechNote, canEdit, func() dialog.Dialog { return NoteForm(c, sp) }),
 		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}),
-		ui.DialogAction(
-			[]string{"ctrl+e"}, text.SpeechEdit, c.CheckFunc(meeting.SpeechNoted{Speech: sp.ID, Note: sp.Note + "."}),
-			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) },
-		),
-	},
-		append(s.cursor.ReorderActions(c, len(c.Meeting.Speeches), func(i int) meeting.ID { return speechID(c, i) },
-			func(before meeting.ID) meeting.Body {
-				return meeting.SpeechMoved{Speech: sp.ID, Before: before}
-			}), moves...)...)
+		ui.DialogAction([]string{"ctrl+e"}, text.SpeechEdit, canEdit,
+			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }),
+	}
+	reorder := s.cursor.ReorderActions(c, len(c.Meeting.Speeches), func(i int) meeting.ID { return speechID(c, i) },
+		func(before meeting.ID) meeting.Body { return meeting.SpeechMoved{Speech: sp.ID, Before: before} })
+	return slices.Concat(actions, reorder, moves)
 }
 
-// turn gives the floor to the speaker under the cursor, or ends the speech.
-func (s *Screen) turn(c *ui.Context, sp *meeting.Speech) ui.Action {
+// beginOrEndAction returns the action that begins the speech sp. If sp is
+// running or paused, the action ends it and selects the next speaker.
+func (s *Screen) beginOrEndAction(c *ui.Context, sp *meeting.Speech) ui.Action {
 	if st := sp.State(); st == meeting.SpeechRunning || st == meeting.SpeechHeld {
 		end := c.RecordAction([]string{"enter"}, text.SpeechEnd, meeting.SpeechEnded{Speech: sp.ID})
 		do := end.Do
-		end.Do = func() request.Request { s.next(c); return do() }
+		end.Do = func() request.Request { s.selectNextQueued(c); return do() }
 		return end
 	}
 	return c.RecordAction([]string{"enter"}, text.SpeechBegin, meeting.SpeechBegun{Speech: sp.ID})
 }
 
-// next puts the cursor on whoever speaks next.
-func (s *Screen) next(c *ui.Context) {
+// selectNextQueued moves the cursor to the first speaker who is waiting, if
+// there is one.
+func (s *Screen) selectNextQueued(c *ui.Context) {
 	for i, sp := range c.Meeting.Speeches {
 		if sp.State() == meeting.SpeechQueuedUp {
 			s.cursor.Index = i
@@ -95,10 +94,11 @@ func (s *Screen) SelectCurrent(m *meeting.Meeting) {
 	s.cursor.Index = max(0, slices.Index(m.Speeches, m.Speaking()))
 }
 
-// pause stops and starts the clock of whoever has the floor.
-func (s *Screen) pause(c *ui.Context, sp *meeting.Speech) ui.Action {
-	if now := c.Meeting.Speaking(); now != nil {
-		sp = now
+// pauseOrResumeAction returns the action that pauses or resumes the current
+// speech, or sp if nobody is speaking.
+func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Action {
+	if current := c.Meeting.Speaking(); current != nil {
+		sp = current
 	}
 	if sp.State() == meeting.SpeechHeld {
 		return c.RecordAction([]string{"space"}, text.SpeechResume, meeting.SpeechBegun{Speech: sp.ID})
@@ -109,30 +109,31 @@ func (s *Screen) pause(c *ui.Context, sp *meeting.Speech) ui.Action {
 // Picker returns a dialog that adds a speaker to the queue. It offers the
 // members, or their substitutes, and the guests, and accepts any typed name.
 func Picker(c *ui.Context) dialog.Dialog {
-	const usual = 300 // seconds: five minutes, the usual limit of a contribution
+	const defaultSeconds = 300 // five minutes, the usual limit of a speech
 	var opts []dialog.Option
-	option := func(label, also string, n meeting.NewSpeech) {
+	addOption := func(label, detail string, n meeting.NewSpeech) {
 		out := ui.BuildDialog(func() dialog.Dialog { return speechForm(c, n, false) })
-		opts = append(opts, dialog.Option{Label: label, Also: also, Detail: also, Out: out})
+		opts = append(opts, dialog.Option{Label: label, Also: detail, Detail: detail, Out: out})
 	}
 	for _, u := range c.Meeting.Units {
-		n, also := meeting.NewSpeech{ID: c.NewID(), Unit: u.ID, Speaker: u.Name, Seconds: usual}, ""
-		switch who := u.Attendee(); {
+		n, detail := meeting.NewSpeech{ID: c.NewID(), Unit: u.ID, Speaker: u.Name, Seconds: defaultSeconds}, ""
+		attendee := u.Attendee()
+		switch {
 		case !c.Form.Persons:
-			also = who.Called()
+			detail = attendee.Called()
 		case u.Substitute.IsZero():
-			also = people.NamesakeDetail(c, u)
+			detail = people.NamesakeDetail(c, u)
 		default:
-			n.Speaker, also = who.Called(), c.T(text.ByAuthority)+" "+u.Name
+			n.Speaker, detail = attendee.Called(), c.T(text.ByAuthority)+" "+u.Name
 		}
-		option(n.Speaker, also, n)
+		addOption(n.Speaker, detail, n)
 	}
 	for _, g := range c.Meeting.Guests {
-		option(g.Person.Called(), g.Person.Office, meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
+		addOption(g.Person.Called(), g.Person.Office, meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
 	}
 	return dialog.NewPick(c.T(text.SpeechAdd), opts, func(typed string) request.Request {
-		n := meeting.NewSpeech{ID: c.NewID(), Speaker: typed, Seconds: usual}
-		if c.Meeting.GuestCalled(typed) != nil { // nobody times a guest
+		n := meeting.NewSpeech{ID: c.NewID(), Speaker: typed, Seconds: defaultSeconds}
+		if c.Meeting.GuestCalled(typed) != nil { // guests have no time limit
 			n.Seconds = 0
 		}
 		return ui.OpenDialog{Dialog: speechForm(c, n, false)}
@@ -145,17 +146,20 @@ func GuestPicker(c *ui.Context, it *meeting.Item, guests []meeting.Guest) dialog
 	var opts []dialog.Option
 	for _, g := range guests {
 		n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String(), Topic: it.Name}
-		speaks := ui.RecordAll{
+		queueAndBegin := ui.RecordAll{
 			Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}},
 		}
-		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Out: speaks})
+		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Out: queueAndBegin})
 	}
 	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
 }
 
-func speechForm(c *ui.Context, n meeting.NewSpeech, known bool) dialog.Dialog {
+// speechForm returns a form for the speaker, topic and time limit of n. It
+// changes the existing speech if editing is true, and otherwise adds n to the
+// queue.
+func speechForm(c *ui.Context, n meeting.NewSpeech, editing bool) dialog.Dialog {
 	title := text.SpeechAdd
-	if known {
+	if editing {
 		title = text.SpeechEdit
 	}
 	return c.NewForm(c.T(title), []dialog.Field{
@@ -171,20 +175,21 @@ func speechForm(c *ui.Context, n meeting.NewSpeech, known bool) dialog.Dialog {
 		if err != nil {
 			return nil, &meeting.Refusal{Why: text.ErrNumber, Details: []any{v[2]}}
 		}
-		n.Unit = speaksFor(c, n, v[0])
+		n.Unit = memberForSpeaker(c, n, v[0])
 		n.Speaker, n.Topic, n.Seconds = v[0], v[1], int(math.Round(limit*60))
-		if known {
+		if editing {
 			return meeting.SpeechChanged{NewSpeech: n}, nil
 		}
 		return meeting.SpeechQueued{NewSpeech: n}, nil
 	})
 }
 
-// speaksFor is the unit for which a speaker speaks who is called by another name now: that unit, or whoever sits for it, or a
-// guest, who speaks for none. Anybody else is of the unit that had the floor.
-func speaksFor(c *ui.Context, was meeting.NewSpeech, speaker string) meeting.ID {
-	if speaker == was.Speaker {
-		return was.Unit
+// memberForSpeaker returns the member that a speech belongs to after its
+// speaker is changed. That is the member whose name or attendee matches
+// speaker, or "" for a guest. An unknown name keeps the previous member.
+func memberForSpeaker(c *ui.Context, previous meeting.NewSpeech, speaker string) meeting.ID {
+	if speaker == previous.Speaker {
+		return previous.Unit
 	}
 	if u := people.MemberByName(c.Meeting, speaker); u != nil {
 		return u.ID
@@ -194,36 +199,38 @@ func speaksFor(c *ui.Context, was meeting.NewSpeech, speaker string) meeting.ID 
 			return ""
 		}
 	}
-	return was.Unit
+	return previous.Unit
 }
 
 // NoteForm returns a form that edits the note of the speech sp. If someone else
 // edits the note meanwhile, both texts are kept.
 func NoteForm(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
-	id, was, typed := sp.ID, sp.Note, ""
-	noted := func(m *meeting.Meeting) meeting.Body {
+	id, original, typed := sp.ID, sp.Note, ""
+	payload := func(m *meeting.Meeting) meeting.Body {
 		b := meeting.SpeechNoted{Speech: id, Note: typed}
-		if at := slices.IndexFunc(m.Speeches, func(x *meeting.Speech) bool { return x.ID == id && x.Note != was }); at >= 0 {
-			b.Note = bothNotes(was, m.Speeches[at].Note, typed)
+		at := slices.IndexFunc(m.Speeches, func(x *meeting.Speech) bool { return x.ID == id && x.Note != original })
+		if at >= 0 {
+			b.Note = mergeNotes(original, m.Speeches[at].Note, typed)
 		}
 		return b
 	}
-	return c.NewNoteForm(sp.Speaker, id, dialog.Field{Value: was}, func(s string) (meeting.Body, error) {
+	return c.NewNoteForm(sp.Speaker, id, dialog.Field{Value: original}, func(s string) (meeting.Body, error) {
 		typed = s
-		return noted(c.Meeting), nil
-	}).Asking(func(decided request.Request) request.Request {
-		r, _ := decided.(ui.Record)
-		r.Rebuild = func(m *meeting.Meeting) (meeting.Body, error) { return noted(m), nil }
+		return payload(c.Meeting), nil
+	}).Asking(func(submitted request.Request) request.Request {
+		r, _ := submitted.(ui.Record)
+		r.Rebuild = func(m *meeting.Meeting) (meeting.Body, error) { return payload(m), nil }
 		return r
 	})
 }
 
-// bothNotes are two that were written at once, each beginning with what stood there: theirs, then the lines that mine adds.
-func bothNotes(was, theirs, mine string) string {
-	if added, goesOn := strings.CutPrefix(mine, was); goesOn && strings.IndexAny(added, " \n") == 0 {
+// mergeNotes merges two concurrent edits of the note original. It returns
+// theirs, followed by the lines that only mine adds.
+func mergeNotes(original, theirs, mine string) string {
+	if added, extends := strings.CutPrefix(mine, original); extends && strings.IndexAny(added, " \n") == 0 {
 		mine = strings.TrimSpace(added)
 	}
-	known := strings.Split(was+"\n"+theirs, "\n")
+	known := strings.Split(original+"\n"+theirs, "\n")
 	own := slices.DeleteFunc(strings.Split(mine, "\n"), func(line string) bool { return slices.Contains(known, line) })
 	return strings.TrimSpace(theirs + "\n" + strings.Join(own, "\n"))
 }
@@ -232,7 +239,7 @@ func bothNotes(was, theirs, mine string) string {
 func (s *Screen) Page(c *ui.Context) widget.Page {
 	switch {
 	case len(c.Meeting.Speeches) > 0:
-	case c.Station != "": // who only notes what is said
+	case c.Station != "": // a helper takes notes but cannot add speakers
 		return c.EmptyPage(widget.Page{}, text.SpeechesWait)
 	default:
 		return c.EmptyPage(widget.Page{}, text.SpeechesNone)
@@ -240,77 +247,81 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	var rows []widget.Row
 	var next *meeting.Speech
 	for i, sp := range c.Meeting.Speeches {
-		state, long := sp.State(), ""
+		state, duration := sp.State(), ""
 		if len(sp.Spans) > 0 {
-			long = ElapsedText(c, sp)
-		} else if sp.Seconds > 0 && !honoured(c, sp) {
-			long = text.FormatDuration(sp.Limit())
+			duration = ElapsedText(c, sp)
+		} else if sp.Seconds > 0 && !isTimerHidden(c, sp) {
+			duration = text.FormatDuration(sp.Limit())
 		}
 		if next == nil && state == meeting.SpeechQueuedUp {
 			next = sp
 		}
 		rows = append(rows, widget.Row{
-			Cells: []string{strconv.Itoa(i + 1), sp.Speaker, c.T(text.SpeechStates[state]), long}, SecondLine: sp.Topic,
-			Dim: state == meeting.SpeechOver || state == meeting.SpeechDropped,
+			Cells:      []string{strconv.Itoa(i + 1), sp.Speaker, c.T(text.SpeechStates[state]), duration},
+			SecondLine: sp.Topic,
+			Dim:        state == meeting.SpeechOver || state == meeting.SpeechDropped,
 		})
 	}
-	sp, columns := c.Meeting.Speeches[s.cursor.Index], []widget.Column{
-		ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, AlignRight: true},
-	}
+	sp := c.Meeting.Speeches[s.cursor.Index]
+	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, AlignRight: true}}
 	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker, DetailHeight: 2}
 	p.List.ExpandCursorRow, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
 	if next != nil {
 		p.Detail = append(p.Detail,
 			c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Duty: meeting.InviteSpeaker, Speech: next})))
 	}
-	if now := c.Meeting.Speaking(); now != nil {
-		p.Intro = []widget.Passage{speaking(c, now)}
+	if current := c.Meeting.Speaking(); current != nil {
+		p.Intro = []widget.Passage{speechTimerPassage(c, current)}
 	}
 	return p
 }
 
-// speaking is who has the floor, beside the time that is left or, without a limit, taken. At the limit the clock stands at zero: by how
-// much it was passed is for the secretary alone.
-func speaking(c *ui.Context, sp *meeting.Speech) widget.Passage {
+// speechTimerPassage returns the current speaker's name beside a large timer.
+// The timer shows the time left, or the time elapsed if there is no limit. It
+// stops at zero, and overtime appears only if the room cannot see this screen.
+func speechTimerPassage(c *ui.Context, sp *meeting.Speech) widget.Passage {
 	p := widget.NewPassage(widget.Strong.Span(sp.Speaker), widget.Faint.Span(sp.Topic))
-	if honoured(c, sp) {
+	if isTimerHidden(c, sp) {
 		return p
 	}
-	limit, shown, word, tone := sp.Limit(), sp.Elapsed(c.Now), c.T(text.ClockUp), widget.Strong
+	limit, shown := sp.Limit(), sp.Elapsed(c.Now)
+	caption, tone := c.T(text.ClockUp), widget.Strong
 	if limit > 0 {
-		shown, word = limit-shown, c.T(text.ClockLeft)
+		shown, caption = limit-shown, c.T(text.ClockLeft)
 	}
 	switch {
 	case sp.State() == meeting.SpeechHeld:
-		word = c.T(text.ClockPaused)
+		caption = c.T(text.ClockPaused)
 	case limit > 0 && shown <= 0:
-		if word, tone = c.T(text.ClockDone), widget.Bad; !c.VisibleToRoom && shown < 0 {
-			word += "  " + c.T(text.ClockOver, text.FormatDuration(-shown))
+		caption, tone = c.T(text.ClockDone), widget.Bad
+		if !c.VisibleToRoom && shown < 0 {
+			caption += "  " + c.T(text.ClockOver, text.FormatDuration(-shown))
 		}
 	case limit > 0 && shown <= min(time.Minute, limit/5):
-		word, tone = c.T(text.ClockWarn), widget.Warning
+		caption, tone = c.T(text.ClockWarn), widget.Warning
 	}
-	p.Figure, p.Lines = widget.StyleLines(c.Style(tone), widget.BigDigits(text.FormatDuration(shown), 1+min(1, c.H/17))), append(p.Lines,
-		tone.Span(word))
+	scale := 1 + min(1, c.H/17)
+	p.Figure = widget.StyleLines(c.Style(tone), widget.BigDigits(text.FormatDuration(shown), scale))
+	p.Lines = append(p.Lines, tone.Span(caption))
 	return p
 }
 
 // ElapsedText formats how long the speech sp has lasted. If the room can see
-// this screen, the time stops at the limit. It returns "" for a guest of
-// honour.
+// this screen, the time stops at the limit, and the result is "" for a guest.
 func ElapsedText(c *ui.Context, sp *meeting.Speech) string {
-	took := sp.Elapsed(c.Now)
+	elapsed := sp.Elapsed(c.Now)
 	switch limit := sp.Limit(); {
-	case honoured(c, sp):
+	case isTimerHidden(c, sp):
 		return ""
 	case c.VisibleToRoom && limit > 0:
-		took = min(took, limit)
+		elapsed = min(elapsed, limit)
 	}
-	return text.FormatDuration(took)
+	return text.FormatDuration(elapsed)
 }
 
-// honoured reports whether a speaker is not to be timed on this screen: a guest, where the hall sees it.
-func honoured(c *ui.Context, sp *meeting.Speech) bool {
+// isTimerHidden reports whether the time of sp must be hidden, because the
+// speaker is a guest and the room can see this screen.
+func isTimerHidden(c *ui.Context, sp *meeting.Speech) bool {
 	return c.VisibleToRoom && c.Meeting.GuestCalled(sp.Speaker) != nil
 }
 

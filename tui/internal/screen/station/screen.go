@@ -17,9 +17,16 @@ type Screen struct {
 
 // Actions returns the allowed actions of the wrapped screen. Navigation is
 // always allowed.
-func (b Screen) Actions(c *ui.Context) []ui.Action {
-	return slices.DeleteFunc(b.Screen.Actions(c), func(a ui.Action) bool {
-		kept := a.HideFromHelp || b.AllowedKeys == nil || slices.ContainsFunc(a.Keys, func(key string) bool { return slices.Contains(b.AllowedKeys, key) })
-		return !kept || errors.Is(a.Err(), meeting.ErrSeat)
+func (s Screen) Actions(c *ui.Context) []ui.Action {
+	return slices.DeleteFunc(s.Screen.Actions(c), func(a ui.Action) bool {
+		return !s.allowsKeyOf(a) || errors.Is(a.Err(), meeting.ErrSeat)
 	})
+}
+
+// allowsKeyOf reports whether a is a navigation action or has an allowed key.
+func (s Screen) allowsKeyOf(a ui.Action) bool {
+	if a.HideFromHelp || s.AllowedKeys == nil {
+		return true
+	}
+	return slices.ContainsFunc(a.Keys, func(key string) bool { return slices.Contains(s.AllowedKeys, key) })
 }

@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// stayForm sets right when a unit came and, where it has left, when it did.
-func (a *Screen) stayForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
+// correctTimesForm returns a form that corrects when u arrived and, if u has
+// left, when u left.
+func (a *Screen) correctTimesForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	came, left := u.Arrived(), time.Time{}
 	fields := []dialog.Field{{Label: text.CameLabel, Value: c.FormatTime(came)}}
 	if u.Status == meeting.Left {
@@ -20,7 +21,7 @@ func (a *Screen) stayForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	return c.NewForm(text.Capitalise(c.T(text.StayEdit))+": "+u.Name, fields, func(v []string) (meeting.Body, error) {
 		b := meeting.StayCorrected{Unit: u.ID, Came: came, Left: left}
 		for i, at := range []*time.Time{&b.Came, &b.Left}[:len(v)] {
-			if v[i] == c.FormatTime(*at) { // as it was, to the second
+			if v[i] == c.FormatTime(*at) { // unchanged, so keep the seconds
 				continue
 			}
 			typed, err := text.ParseCorrectedTime(c.Locale, v[i], *at)

@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// task is what is tried to see whether a decision can be given to somebody, or to another than now.
-func task(c *ui.Context, d *meeting.Decision) meeting.TaskGiven {
+// assignmentProbe returns a placeholder event payload for checking whether d
+// can be assigned, or reassigned, to someone.
+func assignmentProbe(c *ui.Context, d *meeting.Decision) meeting.TaskGiven {
 	probe := meeting.TaskGiven{ID: "probe", Decision: d.ID, Owner: "?"}
 	if t := c.Meeting.Task(d.ID); t != nil {
 		probe.ID = t.ID
@@ -18,8 +19,9 @@ func task(c *ui.Context, d *meeting.Decision) meeting.TaskGiven {
 	return probe
 }
 
-// taskForm asks who carries a decision out, with whom and by when.
-func taskForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
+// assignDecisionForm returns a form that asks who must carry out d, who helps,
+// and by when.
+func assignDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 	t := meeting.Directive{NewDirective: meeting.NewDirective{ID: c.NewID()}}
 	if given := c.Meeting.Task(d.ID); given != nil {
 		t = *given
@@ -29,7 +31,7 @@ func taskForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 			dialog.Field{Label: text.DirectiveOwner, Value: t.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
 		people.OwnersField(c,
 			dialog.Field{Label: text.ActionHelpers, Value: t.With, Hint: c.T(text.ActionHelpersHint)}),
-		dueField(c, t.Due),
+		dueDateField(c, t.Due),
 	}, func(v []string) (meeting.Body, error) {
 		due, err := text.ParseDueDate(c.Locale, v[2], c.Now)
 		return meeting.TaskGiven{ID: t.ID, Decision: d.ID, Owner: v[0], With: v[1], Due: due}, err

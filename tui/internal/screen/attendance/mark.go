@@ -1,0 +1,105 @@
+package attendance
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// markActions returns the two actions that mark the attendance of u. Space
+// marks u as present, or reverses that mark. Minus marks u as having left.
+func (a *Screen) markActions(c *ui.Context, u *meeting.Unit) []ui.Action {
+	mark := func(name lang.Text, s meeting.Status, keys ...string) ui.Action {
+		return c.RecordAction(keys, name, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s})
+	}
+	left := mark(text.MarkLeft, meeting.Left, "-")
+	if c.Meeting.Phase() == meeting.Planned { // nobody can leave yet, so clear the mark instead
+		left = mark(text.MarkUnmarked, meeting.Unmarked, "-")
+	}
+	var toggle ui.Action
+	switch last := undoableMark(c, u); {
+	case last != nil && u.Status == meeting.Present && a.justMarked == u.ID:
+		// The cursor did not advance, so this press is probably one too many.
+		toggle = mark(text.MarkPresent, meeting.Present, "space")
+		toggle.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: text.ErrMarked, Details: []any{u.Name}})
+		return []ui.Action{toggle, left}
+	case last != nil:
+		toggle = c.RecordAction([]string{"space"}, text.MarkUnmarked, meeting.Undone{Seq: last.Event.Seq})
+	case u.Status != meeting.Present:
+		toggle = mark(text.MarkPresent, meeting.Present, "space")
+		record := toggle.Do
+		toggle.Do = func() request.Request { a.advanceAfterMark(c.Meeting.Units); return record() }
+	case c.Meeting.Phase() == meeting.Running && !markedInCurrentRollCall(c, u):
+		toggle = left
+		toggle.Keys = []string{"space"}
+		toggle.Do = func() request.Request { return ui.OpenDialog{Dialog: confirmLeftDialog(c, u, left.Do())} }
+	default:
+		toggle = mark(text.MarkUnmarked, meeting.Unmarked, "space")
+	}
+	return []ui.Action{toggle, left}
+}
+
+// confirmLeftDialog returns a dialog that asks whether u has left. Space on a
+// member who was marked present long ago could mean either a departure or a
+// correction.
+func confirmLeftDialog(c *ui.Context, u *meeting.Unit, onConfirm request.Request) dialog.Dialog {
+	return dialog.NewConfirm(c.Clock, c.T(text.LeftQuestion, u.Name), []string{c.T(text.LeftLine)}, c.T(text.MarkLeft),
+		onConfirm)
+}
+
+// advanceAfterMark moves the cursor to the next member if that member is
+// unmarked. Otherwise the cursor stays, so that an extra key press cannot
+// change a member who is marked already.
+func (a *Screen) advanceAfterMark(units []*meeting.Unit) {
+	at := a.members.Index
+	a.justMarked = units[at].ID
+	if at+1 < len(units) && units[at+1].Status == meeting.Unmarked {
+		a.members.Index, a.justMarked = at+1, ""
+	}
+}
+
+// rollCallWindow is how long after a member is marked the roll call is assumed
+// to be still in progress.
+const rollCallWindow = 5 * time.Minute
+
+// undoableMark returns the latest event if it marked only u, as present or as
+// having left, on this machine and within rollCallWindow. Otherwise it returns
+// nil.
+func undoableMark(c *ui.Context, u *meeting.Unit) *meeting.Step {
+	last, err := c.Meeting.LastAction()
+	if err != nil || c.Now.Sub(last.Event.At) > rollCallWindow {
+		return nil
+	}
+	if own, err := c.Meeting.LastActionAt(c.Machine); err != nil || own.Event.Seq != last.Event.Seq {
+		return nil // another machine recorded the event
+	}
+	b, ok := last.Body.(meeting.UnitsMarked)
+	if !ok || !slices.Equal(b.Units, []meeting.ID{u.ID}) {
+		return nil
+	}
+	if b.Status != meeting.Present && b.Status != meeting.Left {
+		return nil
+	}
+	return last
+}
+
+// markedInCurrentRollCall reports whether u was marked within rollCallWindow
+// and only attendance has been recorded since.
+func markedInCurrentRollCall(c *ui.Context, u *meeting.Unit) bool {
+	for _, s := range slices.Backward(c.Meeting.InForce()) {
+		b, ok := s.Body.(meeting.UnitsMarked)
+		if !ok || c.Now.Sub(s.Event.At) > rollCallWindow {
+			return false
+		}
+		if slices.Contains(b.Units, u.ID) {
+			return true
+		}
+	}
+	return false
+}

@@ -33,7 +33,7 @@ type Context struct {
 	// VisibleToRoom is true if the audience can see this screen, which must
 	// then hide notes and overtime.
 	VisibleToRoom bool
-	// RoomChoice is what the secretary has chosen for the room view.
+	// RoomChoice holds the secretary's settings for the room view.
 	RoomChoice roomview.Choice
 	// CountVisibility is how much of a secret count the secretary last chose
 	// to show the room.

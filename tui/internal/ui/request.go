@@ -94,8 +94,8 @@ type ShowScene struct {
 	Then         request.Request // handled afterwards; may be nil
 }
 
-// SetRoomChoice is a request to replace the secretary's choice of what the room
-// view shows.
+// SetRoomChoice is a request to replace the secretary's settings for the room
+// view.
 type SetRoomChoice struct{ Choice roomview.Choice }
 
 // SetCountVisibility is a request to set how much of a secret count the room

@@ -36,7 +36,7 @@ func changeChairForm(c *ui.Context) dialog.Dialog {
 }
 
 // DetailQuestions returns the questions about whether absent members are named
-// and what is attached.
+// and about the list of attachments.
 func DetailQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
 	label := func(unnamed bool) string { return f.T(text.AbsentStyles[unnamed]) }
 	return []ui.Question[meeting.Info]{

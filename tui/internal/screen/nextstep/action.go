@@ -340,8 +340,9 @@ func reviewTopicHandler(c *ui.Context, topic meeting.Topic) handler {
 }
 
 // confirmBulkStep returns a step that lists members and asks for confirmation
-// before it records an event about them all. It serves overdue steps, where the
-// gap in the record may be correct. label takes the number of members.
+// before it records an event about them all. It asks because the step is
+// overdue and may have been omitted on purpose. label is formatted with the
+// number of members.
 func confirmBulkStep(
 	c *ui.Context, label, confirmLabel lang.Text, members []*meeting.Unit, record ui.Record,
 ) (lang.Text, handler) {

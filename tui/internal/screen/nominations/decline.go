@@ -12,9 +12,9 @@ import (
 )
 
 // DeclineAction returns the action that records that a winner of t declines the
-// office, and what happens to the seat. who is the winner to preselect. t must
-// have a winner.
-func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Title, who string) ui.Action {
+// office, and how the seat is then filled. The form preselects the winner named
+// winnerName. t must have a winner.
+func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Title, winnerName string) ui.Action {
 	r, winners := c.Meeting.LastRound(t), c.Meeting.Winners(t)
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
 	return ui.DialogAction(keys, name, c.CheckFunc(probe), func() dialog.Dialog {
@@ -32,7 +32,7 @@ func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Titl
 			succession.Hint = warning
 		}
 		succession.Value = succession.Choices[0]
-		winner := names[max(0, slices.Index(names, who))]
+		winner := names[max(0, slices.Index(names, winnerName))]
 		fields := []dialog.Field{
 			{Label: text.DeclineWho, Choices: names, Value: winner, Hint: succession.Hint},
 			succession,

@@ -114,7 +114,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	return slices.Concat(actions, CombinedPaperActions(c), ruleActions, moves)
 }
 
-// removeTitleAction returns the command that removes an election or award with
+// removeTitleAction returns the action that removes an election or award with
 // its nominations. It has no key, and asks first.
 func removeTitleAction(c *ui.Context, t *meeting.Title) ui.Action {
 	removed := meeting.TitleRemoved{Title: t.ID}
@@ -325,7 +325,7 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 }
 
 // nomineeDetail returns the detail line for x: other offices that x has won,
-// who proposed x, and why x does not stand.
+// the proposer, and any reason why x is not eligible.
 func nomineeDetail(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
 	by, reason := "", x.Reason
 	if x.By != "" {

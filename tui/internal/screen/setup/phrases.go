@@ -13,7 +13,7 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// PhraseStore gives access to the file of the organisation's own wording for
+// PhraseStore reads and opens the file of the organisation's own wording for
 // documents. tui.Backend implements it.
 type PhraseStore interface {
 	// Phrases reads the file and returns its wording and path. created is true

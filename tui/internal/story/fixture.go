@@ -14,28 +14,14 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Watch is the clock of a story: it stands until the story sets it on.
-type Watch struct{ Passed time.Duration }
-
-// Now is what it says.
-func (w *Watch) Now() time.Time { return Start.Add(w.Passed) }
-
-// Wait sets it on by seconds.
-func (w *Watch) Wait(seconds int) { w.Moment(time.Duration(seconds) * time.Second) }
-
-// WaitMinutes sets it on by minutes.
-func (w *Watch) WaitMinutes(n int) { w.Wait(60 * n) }
-
-// Moment sets it on by less than a second, or as long as one likes.
-func (w *Watch) Moment(d time.Duration) { w.Passed += d }
-
-// Start is when the meeting of the fixture is planned to begin.
+// StartTime is the planned start of the [Conference], and the time at which
+// every Clock starts.
 var Start = time.Date(2020, 12, 18, 14, 0, 0, 0, meeting.Zone)
 
-// ID is under which the desk keeps it.
+// MeetingID is the ID of a test's meeting in the Backend.
 const ID = "2020-thu"
 
-// UnitNames are what the units of the conference are called.
+// MemberNames lists the names of the members of the [Conference], in order.
 var UnitNames = []string{
 	"Văn phòng Bộ", "Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế", "Thanh tra Bộ", "Cục Công nghệ thông tin",
 	"Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật dân sự - kinh tế", "Vụ Các vấn đề chung về xây dựng pháp luật",
@@ -43,20 +29,25 @@ var UnitNames = []string{
 	"Văn phòng Đảng - Đoàn thể",
 }
 
-// The identities of the fixture's titles.
+// The IDs of the two awards that the [Conference] votes on.
 const (
 	Ministry   meeting.ID = "t-nganh"
 	Government meeting.ID = "t-chinh-phu"
 )
 
-// Unit is a unit of the conference, counted from one.
+// MemberID returns the ID of the ith member of the [Conference], counting from
+// 1.
 func Unit(i int) meeting.ID { return meeting.ID("u" + strconv.Itoa(i)) }
 
-// Item is an item of its agenda.
+// ItemID returns the ID of the ith agenda item of the [Conference], counting
+// from 1.
 func Item(i int) meeting.ID { return meeting.ID("i" + strconv.Itoa(i)) }
 
-// Conference sets up a meeting of n units, its people known by their offices: two titles by secret ballot, paper by
-// paper, the second drawn from the winners of the first.
+// Conference returns the event that creates the standard test meeting: a
+// Vietnamese conference of n members, at most 13, with five agenda items.
+// People have job titles but no names. There are two awards, each decided by a
+// secret ballot that is entered paper by paper. The winners of the first are
+// the candidates for the second.
 func Conference(n int) meeting.Created {
 	office := func(s string) meeting.Person { return meeting.Person{Office: s} }
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
@@ -109,27 +100,30 @@ func Conference(n int) meeting.Created {
 	return meeting.Created{Setup: s}
 }
 
-// Created has nothing behind it but that the conference was set up.
+// Created returns the events of a [Conference] of n members that has not begun.
 func Created(n int) []meeting.Body { return []meeting.Body{Conference(n)} }
 
-// With is what has happened at a meeting that was set up otherwise.
+// WithSetup returns a copy of bodies in which change has edited the meeting's
+// set-up. Slices in the set-up are shared with the original.
 func With(bodies []meeting.Body, change func(*meeting.Setup)) []meeting.Body {
 	created := bodies[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
 	change(&created.Setup)
 	return append([]meeting.Body{created}, bodies[1:]...)
 }
 
-// Begun is where the first item runs and the first of the units are there.
+// Begun returns the events of a [Conference] of n members whose first item is
+// running. The members numbered 1 to present are marked as present.
 func Begun(n, present int) []meeting.Body {
-	var there []meeting.ID
+	var attendees []meeting.ID
 	for i := range present {
-		there = append(there, Unit(i+1))
+		attendees = append(attendees, Unit(i+1))
 	}
 	return append(Created(n), meeting.ItemBegun{Item: Item(1)},
-		meeting.UnitsMarked{Units: there, Status: meeting.Present})
+		meeting.UnitsMarked{Units: attendees, Status: meeting.Present})
 }
 
-// Nominated is where the first units stand for the ministry's flag, and the list is closed.
+// Nominated extends [Begun] to the voting item. The members numbered 1 to
+// nominees are candidates for [MinistryAward], and nominations are closed.
 func Nominated(n, present, nominees int) []meeting.Body {
 	out := append(Begun(n, present), meeting.ItemBegun{Item: Item(4)})
 	for i := range nominees {
@@ -139,7 +133,9 @@ func Nominated(n, present, nominees int) []meeting.Body {
 	return append(out, meeting.NominationsClosed{Title: Ministry})
 }
 
-// Counting is where a round is open, and these papers have been entered, each a string of "a", "d" and "-" in ballot order.
+// Counting extends [Nominated] with an open vote, "r1", in which each member
+// present was issued a ballot paper. The given papers, in the notation of
+// [Marks], have been entered.
 func Counting(n, present, nominees int, papers ...string) []meeting.Body {
 	out := append(Nominated(n, present, nominees), meeting.RoundOpened{ID: "r1", Title: Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: present})
@@ -149,7 +145,8 @@ func Counting(n, present, nominees int, papers ...string) []meeting.Body {
 	return out
 }
 
-// Marks are those of a paper: "a" is in favour, "d" against, "b" both, "-" neither.
+// Marks parses the marks of a ballot paper, one letter for each candidate: "a"
+// for agree, "d" for disagree, "b" for both boxes and "-" for neither.
 func Marks(s string) tally.Marks {
 	var out tally.Marks
 	for _, c := range s {
@@ -159,7 +156,9 @@ func Marks(s string) tally.Marks {
 	return out
 }
 
-// Scored adds criteria with scores of the first five units, and a register in which one line is struck out.
+// WithScores returns bodies followed by four criteria, scores for the first
+// five members, and four registrations for awards. The registration "g-2" is
+// struck out.
 func Scored(bodies []meeting.Body) []meeting.Body {
 	points := func(p meeting.Points) *meeting.Points { return &p }
 	var scores meeting.ScoresEntered
@@ -188,7 +187,8 @@ func Scored(bodies []meeting.Body) []meeting.Body {
 		meeting.RegistrationRuled{Registration: "g-2", Struck: true, Reason: "chậm nộp báo cáo quá 30 ngày"})
 }
 
-// List is a list of units as it is read from a file.
+// Roster returns the member list that a spreadsheet with these rows would be
+// imported as.
 func List(lines ...[]string) roster.Roster {
 	sheet := roster.Sheet{Name: "Sheet1"}
 	for i, cells := range lines {
@@ -196,16 +196,18 @@ func List(lines ...[]string) roster.Roster {
 	}
 	r, err := roster.Find([]roster.Sheet{sheet}, "")
 	if err != nil && !errors.Is(err, roster.ErrNoHeader) && !errors.Is(err, roster.ErrNoRows) {
-		panic(err) // a fault of the test
+		panic(err) // a bug in the test
 	}
 	return r
 }
 
-// Head is that of a list of units.
+// RosterHeader is the header row of a Vietnamese member list.
 var Head = []string{"STT", "Đơn vị", "Người đại diện", "Chức vụ", "Điện thoại", "Tổng điểm"}
 
-// fileLines are lists of units by where people keep them: of two units one is wrong in it, and a new one.
-var fileLines = map[string][][]string{
+// rosterRows holds the rows of the sample member lists, by path. In the first
+// list, two members have an invalid cell each, and one member is not in the
+// [Conference].
+var rosterRows = map[string][][]string{
 	"/nhà/Danh sách đơn vị 2020.xlsx": {
 		Head,
 		{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "Chánh Văn phòng", "024 1080", "97,5"},
@@ -217,65 +219,70 @@ var fileLines = map[string][][]string{
 	"/nhà/tải về/danh-sach-cu.csv": {Head, {"1", "Văn phòng Bộ", "", "", "", ""}},
 }
 
-// someFiles are those lists as they are read, unless a story has its own.
-func someFiles() map[string]roster.Roster { return maps.Clone(readFiles()) }
+// sampleRosters returns the default value of Backend.Rosters, as a new map.
+func sampleRosters() map[string]roster.Roster { return maps.Clone(parsedRosters()) }
 
-var readFiles = sync.OnceValue(func() map[string]roster.Roster {
+// parsedRosters parses rosterRows once for all tests.
+var parsedRosters = sync.OnceValue(func() map[string]roster.Roster {
 	out := map[string]roster.Roster{}
-	for path, lines := range fileLines {
+	for path, lines := range rosterRows {
 		out[path] = List(lines...)
 	}
 	return out
 })
 
-// SixUnits is a cluster of six at which four fifths of the members decide: one flag by secret ballot for which three
-// stand, and one commendation by roll call on which a unit does not vote on itself.
+// SixMembers returns the events of a conference of six, at which a candidate
+// needs the votes of four fifths of the members. One award has three candidates
+// and a secret ballot. Another has one candidate and a roll call, in which the
+// candidate may not vote.
 func SixUnits() []meeting.Body {
-	flag := Conference(6).Titles[0]
-	flag.Rule.Threshold, flag.Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
-	flag.Rule.Quota, flag.Rule.Marks = 1, 2
-	open := meeting.NewTitle{ID: "t-open", Name: "Tập thể Lao động tiên tiến", Rule: flag.Rule}
-	open.Rule.Method, open.Rule.Recuse, open.Rule.Marks = meeting.RollCallVote, true, 0
-	return append(Nominated(6, 6, 3), meeting.TitleChanged{NewTitle: flag}, meeting.TitleAdded{NewTitle: open},
+	secret := Conference(6).Titles[0]
+	secret.Rule.Threshold, secret.Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
+	secret.Rule.Quota, secret.Rule.Marks = 1, 2
+	rollCall := meeting.NewTitle{ID: "t-open", Name: "Tập thể Lao động tiên tiến", Rule: secret.Rule}
+	rollCall.Rule.Method, rollCall.Rule.Recuse, rollCall.Rule.Marks = meeting.RollCallVote, true, 0
+	return append(Nominated(6, 6, 3), meeting.TitleChanged{NewTitle: secret}, meeting.TitleAdded{NewTitle: rollCall},
 		meeting.Nominated{Title: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: Unit(1)}},
 		meeting.NominationsClosed{Title: "t-open"})
 }
 
-// GiaoBan is a staff meeting of four persons as its kind has it, before it begins.
+// StaffMeeting returns the events of a monthly staff meeting of four people,
+// created from its standard meeting type. The meeting has not begun.
 func GiaoBan(tb testing.TB) []meeting.Body {
 	tb.Helper()
 	n := 0
 	id := func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("t-%d", n)) }
-	for _, kind := range meeting.Templates() {
-		if kind.Key != "giao-ban-thang" {
+	for _, template := range meeting.Templates() {
+		if template.Key != "giao-ban-thang" {
 			continue
 		}
-		set := kind.For("Sở Ngoại vụ").Setup(2020, Start, id)
-		set.Info.Title, set.Info.Start, set.Info.Place = "Họp giao ban tháng 12", Start, "Phòng họp tầng 2"
+		setup := template.For("Sở Ngoại vụ").Setup(2020, Start, id)
+		setup.Info.Title, setup.Info.Start, setup.Info.Place = "Họp giao ban tháng 12", Start, "Phòng họp tầng 2"
 		for _, p := range []meeting.Person{
 			{Honorific: "ông", Name: "Trần Văn An", Office: "Giám đốc"},
 			{Honorific: "bà", Name: "Nguyễn Thị Hạnh", Office: "Trưởng phòng Tổ chức"},
 			{Honorific: "ông", Name: "Lê Văn Bình", Office: "Trưởng phòng Kế hoạch"},
 			{Honorific: "bà", Name: "Hồ Thị Giang", Office: "Chuyên viên"},
 		} {
-			set.Units = append(set.Units, meeting.NewUnit{
+			setup.Units = append(setup.Units, meeting.NewUnit{
 				ID: id(), Name: p.Name, Representative: meeting.Person{Honorific: p.Honorific, Office: p.Office},
 			})
 		}
-		set.Officers = []meeting.Officer{
+		setup.Officers = []meeting.Officer{
 			{
 				ID:     id(),
 				Role:   meeting.Chair,
 				Person: meeting.Person{Honorific: "ông", Name: "Trần Văn An", Office: "Giám đốc"},
 			},
 		}
-		return []meeting.Body{meeting.Created{Setup: set}}
+		return []meeting.Body{meeting.Created{Setup: setup}}
 	}
-	tb.Fatal("there is no staff meeting")
+	tb.Fatal("the meeting type giao-ban-thang does not exist")
 	return nil
 }
 
-// Queued is where two units are in the queue for five minutes and for one.
+// SpeakersQueued returns the events of a conference at its discussion item. Two
+// members are waiting to speak, for five minutes and for one.
 func Queued() []meeting.Body {
 	return append(Begun(5, 5),
 		meeting.ItemBegun{Item: Item(3)},
@@ -289,7 +296,9 @@ func Queued() []meeting.Body {
 		})
 }
 
-// Honoured is where a deputy minister, who is a guest, is to speak; his topic and a limit stand in the queue.
+// GuestQueued returns the events of a conference at its discussion item. A
+// guest, who is a deputy minister, is waiting to speak, with a topic and a time
+// limit.
 func Honoured() []meeting.Body {
 	return append(Begun(5, 5),
 		meeting.GuestAdded{
@@ -309,7 +318,9 @@ func Honoured() []meeting.Body {
 		})
 }
 
-// Ruled is a meeting of five at which three stand for the ministry's flag under a rule changed so.
+// WithRule returns the events of a conference of five, with three candidates
+// for the single seat of [MinistryAward]. The change function edits the voting
+// rule.
 func Ruled(change func(*meeting.Rule)) []meeting.Body {
 	title := Conference(5).Titles[0]
 	title.Rule.Quota, title.Rule.Marks = 1, 2
@@ -317,7 +328,8 @@ func Ruled(change func(*meeting.Rule)) []meeting.Body {
 	return append(Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title})
 }
 
-// Tied is a counted round at which the first two of three have four votes each for one seat.
+// Tied returns the events of a ballot that is counted but not declared. The
+// first two of three candidates have four votes each, and there is one seat.
 func Tied(t testing.TB) []meeting.Body {
 	t.Helper()
 	bodies := append(Ruled(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Title: Ministry},
@@ -328,14 +340,14 @@ func Tied(t testing.TB) []meeting.Body {
 	return bodies
 }
 
-// Committee is a British one of five persons, of whom the first are there.
+// Committee is like [Begun], but for a British committee of five people.
 func Committee(present int) []meeting.Body {
 	return With(Begun(5, present), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
-		for i, called := range []string{
+		for i, name := range []string{
 			"Ruth Pemberton", "Priya Nair", "Peter Ashdown", "Helen Carter", "Joan Whitby",
 		} {
-			s.Units[i].Name, s.Units[i].Representative = called, meeting.Person{}
+			s.Units[i].Name, s.Units[i].Representative = name, meeting.Person{}
 		}
 	})
 }

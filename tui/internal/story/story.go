@@ -1,4 +1,3 @@
-// Package story opens the program on a meeting as it stands, presses keys and reads the screen. The tests of every screen are told by it.
 package story
 
 import (
@@ -20,7 +19,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Story is somebody at the keyboard: a program, a desk under it and a clock on the wall.
+// A Story is one user's session with the program, on a fake backend and a fake
+// clock.
 type Story struct {
 	*teatest.Program
 	T    testing.TB
@@ -28,12 +28,13 @@ type Story struct {
 	Desk *Desk
 	*Watch
 
-	Presses, Letters int // so far
+	Presses, Letters int // keys pressed and characters typed so far
 
-	later []tea.Msg // what was to be sent after a while
+	timers []tea.Msg // messages of the timers that have not fired; see ManualTimers
 }
 
-// On opens the program on a desk on which this has happened.
+// Open records an event for each of bodies on a new Backend, and starts the
+// program on it.
 func On(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
 	t.Helper()
 	s := &Story{T: t, Desk: NewDesk(), Watch: &Watch{}}
@@ -42,17 +43,19 @@ func On(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Sto
 	return s
 }
 
-// Speaking is on, with a program that speaks a language and finds lists of units in it.
+// OpenIn is like [Open], but sets the language of the UI. In English, the
+// member lists to import are English too.
 func Speaking(t testing.TB, l lang.Lang, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
 	t.Helper()
 	s := On(t, bodies, append(options, func(o *tui.Options) { o.Lang = l })...)
 	if l == lang.English {
-		s.Desk.Rosters = englishFiles()
+		s.Desk.Rosters = englishRosters()
 	}
 	return s
 }
 
-// Restart kills the program as the power does, and starts it on the same desk.
+// Restart abandons the running program without warning, as a power cut would,
+// and starts a new one on the same Backend.
 func (s *Story) Restart(options ...func(*tui.Options)) {
 	s.T.Helper()
 	opts := tui.Options{Now: s.Now, Theme: "dark"}
@@ -65,7 +68,7 @@ func (s *Story) Restart(options ...func(*tui.Options)) {
 	s.Run(s.Desk, opts)
 }
 
-// Run runs the program on what it reads and writes.
+// Run starts the program on backend, in a window of 80 by 24 cells.
 func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 	s.T.Helper()
 	app, err := tui.New(backend, opts)
@@ -81,22 +84,23 @@ func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 	}
 }
 
-// WithLater gives the program a clock whose alarms the story rings itself.
+// ManualTimers is an option for Restart that collects the program's timers, so
+// that the test can fire them with FireTimers.
 func (s *Story) WithLater(o *tui.Options) {
 	o.After = func(_ time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
-		s.later = append(s.later, msg(s.Now()))
+		s.timers = append(s.timers, msg(s.Now()))
 		return nil
 	}
 }
 
-// Alarms takes what was to be sent after a while.
+// TakeTimers removes the pending timers and returns their messages.
 func (s *Story) Alarms() []tea.Msg {
-	out := s.later
-	s.later = nil
-	return out
+	msgs := s.timers
+	s.timers = nil
+	return msgs
 }
 
-// Ring sends what was to be sent after a while.
+// FireTimers sends the messages of all pending timers to the program.
 func (s *Story) Ring() {
 	s.T.Helper()
 	for _, msg := range s.Alarms() {
@@ -104,12 +108,16 @@ func (s *Story) Ring() {
 	}
 }
 
-// Press is a person's, who has seen the screen before each key, a second ago. Some of what a key does depends on that. What is no key is a
-// text to type.
+// Press presses each named key, such as "enter" or "ctrl+s". It advances the
+// clock by a second before each, because some keys only act once the user has
+// had time to see the screen. An argument that is not a key name is typed as
+// text.
 func (s *Story) Press(keys ...string) *Story {
 	s.T.Helper()
 	for _, k := range keys {
-		if _, named := teatest.NamedKeys[k]; !named && len([]rune(k)) > 1 && !strings.HasPrefix(k, "ctrl+") && !strings.HasPrefix(k, "shift+") {
+		_, named := teatest.NamedKeys[k]
+		modified := strings.HasPrefix(k, "ctrl+") || strings.HasPrefix(k, "shift+")
+		if !named && !modified && len([]rune(k)) > 1 {
 			s.Type(k)
 			continue
 		}
@@ -120,20 +128,21 @@ func (s *Story) Press(keys ...string) *Story {
 	return s
 }
 
-// Type counts the letters.
-func (s *Story) Type(words string) {
+// Type types input without advancing the clock, and adds its length to Letters.
+func (s *Story) Type(input string) {
 	s.T.Helper()
-	s.Letters += len([]rune(words))
-	s.Program.Type(words)
+	s.Letters += len([]rune(input))
+	s.Program.Type(input)
 }
 
-// First goes to the first field of a form, from wherever it stands: above that is the edge of the box, or a free line.
+// FirstField moves the focus to the first field of the open form. It recognises
+// that field by the border or blank line above it.
 func (s *Story) First() {
 	s.T.Helper()
 	for {
 		lines := strings.Split(s.Screen(), "\n")
 		row := slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, "│ ▸ ") })
-		if row < 0 && strings.Contains(s.Screen(), "Ctrl+S") { // it is typed in the body
+		if row < 0 && strings.Contains(s.Screen(), "Ctrl+S") { // a multi-line text area has the focus
 			return
 		}
 		s.That(row > 0, "there is no form")
@@ -144,8 +153,9 @@ func (s *Story) First() {
 	}
 }
 
-// Fill types values into a form, a field each, in place of what they say at first, and saves it. It begins with the first
-// field, or with the one that is refused.
+// Fill replaces the text of successive form fields with values, then submits
+// the form. It starts at the first field, or at the invalid one if the form
+// shows an error. Pass [Keep] to leave a field unchanged.
 func (s *Story) Fill(values ...string) {
 	s.T.Helper()
 	if !strings.Contains(s.Screen(), "│ ! ") {
@@ -164,56 +174,61 @@ func (s *Story) Fill(values ...string) {
 	s.Press("ctrl+s")
 }
 
-// Make makes a new meeting, of which all else is as it is proposed.
-func (s *Story) Make(name, cluster string) {
+// CreateMeeting creates a meeting from the start screen, with the default for
+// everything except its title and organisation.
+func (s *Story) Make(title, organisation string) {
 	s.T.Helper()
 	s.Press("enter", "enter")
-	s.Fill(cluster, name)
+	s.Fill(organisation, title)
 }
 
-// AsItIs leaves a field of a form as it is.
+// Keep is the value that makes [Story.Fill] leave a field unchanged.
 const AsItIs = "\x00"
 
-// Find runs the command that this text finds in the palette.
-func (s *Story) Find(words string) {
+// Find searches the command palette for query and runs the first match.
+func (s *Story) Find(query string) {
 	s.T.Helper()
 	s.Press("f2")
-	s.Type(words)
+	s.Type(query)
 	s.Press("enter")
 }
 
-// M is the meeting as it is on disk.
+// M returns the meeting [MeetingID], rebuilt from its saved events.
 func (s *Story) M() *meeting.Meeting { s.T.Helper(); return s.Desk.Fold(s.T, ID) }
 
-// Says wants words on the screen, in Vietnamese, whatever they are; arguments fill the one word given.
+// WantText fails the test unless the screen shows the Vietnamese form of w,
+// formatted with args.
 func (s *Story) Says(w lang.Text, args ...any) {
 	s.T.Helper()
 	s.Want(w.In(lang.Vietnamese, args...))
 }
 
-// Explains wants the reason why something cannot be, as much of it as fits a line.
-func (s *Story) Explains(why error, details ...any) {
+// WantError fails the test unless the screen shows the Vietnamese message for
+// err, formatted with details. It checks only the first 24 characters, because
+// the rest may be wrapped.
+func (s *Story) Explains(err error, details ...any) {
 	s.T.Helper()
 	if len(details) > 0 {
-		why = &meeting.Refusal{Why: why, Details: details}
+		err = &meeting.Refusal{Why: err, Details: details}
 	}
-	s.Want(Cut(text.Explain(lang.Vietnamese, why), 24))
+	s.Want(Cut(text.Explain(lang.Vietnamese, err), 24))
 }
 
-// Refuses wants a key to put nothing on disk, and the reason.
-func (s *Story) Refuses(key string, why error, details ...any) {
+// WantRefused presses key, and fails the test unless the program saves no event
+// and shows the message for err.
+func (s *Story) Refuses(key string, err error, details ...any) {
 	s.T.Helper()
 	s.Unchanged(func() { s.Press(key) })
-	s.Explains(why, details...)
+	s.Explains(err, details...)
 }
 
-// Cut gives the first letters of words, as many as there are or n.
-func Cut(words string, n int) string {
-	letters := []rune(words)
-	return string(letters[:min(len(letters), n)])
+// Truncate returns the first n runes of s, or all of s if it is shorter.
+func Cut(s string, n int) string {
+	runes := []rune(s)
+	return string(runes[:min(len(runes), n)])
 }
 
-// Unchanged fails the test where do puts something on disk.
+// WantNoEvents calls do, and fails the test if that saves an event.
 func (s *Story) Unchanged(do func()) {
 	s.T.Helper()
 	before := s.Desk.Count()
@@ -223,7 +238,8 @@ func (s *Story) Unchanged(do func()) {
 	}
 }
 
-// That fails the test where a fact does not hold.
+// Assert stops the test if ok is false. It prints the formatted message and the
+// screen.
 func (s *Story) That(ok bool, format string, args ...any) {
 	s.T.Helper()
 	if !ok {
@@ -231,51 +247,59 @@ func (s *Story) That(ok bool, format string, args ...any) {
 	}
 }
 
-// Line is the line of the screen on which something stands, but for the one that proposes what to do with it.
-func (s *Story) Line(of string) string {
+// LineWith returns the first line of the screen that contains substr, and fails
+// the test if there is none. It ignores the F4 suggestion, which often repeats
+// the text of a row, and the "all saved" indicator.
+func (s *Story) Line(substr string) string {
 	s.T.Helper()
-	for _, l := range strings.Split(s.Screen(), "\n") {
-		if l = strings.Replace(l, text.AllSaved[lang.Vietnamese], "", 1); strings.Contains(l, of) && !strings.Contains(l, "F4  ") {
-			return l
+	for _, line := range strings.Split(s.Screen(), "\n") {
+		line = strings.Replace(line, text.AllSaved[lang.Vietnamese], "", 1)
+		if strings.Contains(line, substr) && !strings.Contains(line, "F4  ") {
+			return line
 		}
 	}
-	s.T.Fatalf("the screen does not show %q\n%s", of, s.Screen())
+	s.T.Fatalf("the screen does not show %q\n%s", substr, s.Screen())
 	return ""
 }
 
-// Row wants all of these parts on the line of the screen that has of.
-func (s *Story) Row(of string, parts ...string) {
+// WantRow fails the test unless the first line that contains label also
+// contains each of parts.
+func (s *Story) Row(label string, parts ...string) {
 	s.T.Helper()
-	l := s.Line(of)
-	for _, p := range parts {
-		if !strings.Contains(l, p) {
-			s.T.Fatalf("the line of %q does not show %q\n%s", of, p, s.Screen())
+	line := s.Line(label)
+	for _, part := range parts {
+		if !strings.Contains(line, part) {
+			s.T.Fatalf("the line with %q does not show %q\n%s", label, part, s.Screen())
 		}
 	}
 }
 
-// MinutesRead is what the minutes' screen says from its first line to its last, its white space made one.
+// MinutesText opens the minutes screen and returns its whole text, with each
+// run of white space replaced by one space. The UI must be in Vietnamese. The
+// window is 80 by 24 cells afterwards.
 func (s *Story) MinutesRead() string {
 	s.T.Helper()
 	s.Find(text.ScreenGo.With(text.MinutesName)[lang.Vietnamese])
-	s.Resize(109, 250) // in one column
-	read := strings.Join(strings.Fields(s.Screen()), " ")
+	s.Resize(109, 250) // narrow enough for a single column
+	minutes := strings.Join(strings.Fields(s.Screen()), " ")
 	s.Resize(80, 24)
-	return read
+	return minutes
 }
 
-// Minute wants sentences in the minutes.
+// WantMinutes opens the minutes screen, and fails the test unless the minutes
+// contain each of sentences.
 func (s *Story) Minute(sentences ...string) {
 	s.T.Helper()
-	read := s.MinutesRead()
+	minutes := s.MinutesRead()
 	for _, want := range sentences {
-		if !strings.Contains(read, want) {
-			s.T.Fatalf("the minutes do not say %q\n%s", want, read)
+		if !strings.Contains(minutes, want) {
+			s.T.Fatalf("the minutes do not contain %q\n%s", want, minutes)
 		}
 	}
 }
 
-// Enter marks a paper by the numbers of the names and seals it.
+// EnterPapers enters ballot papers in the open count. Each string lists the
+// numbers of the marked candidates, so "13" marks the first and the third.
 func (s *Story) Enter(papers ...string) {
 	s.T.Helper()
 	for _, p := range papers {
@@ -286,46 +310,50 @@ func (s *Story) Enter(papers ...string) {
 	}
 }
 
-// Issue opens the first vote, in which nobody votes in writing, and says how many papers are issued.
-func (s *Story) Issue(papers string) {
+// IssuePapers opens the first vote with no absentee voters, and enters count as
+// the number of ballot papers issued.
+func (s *Story) Issue(count string) {
 	s.T.Helper()
 	s.Press("5", "enter", "ctrl+s", "enter")
-	s.Fill(papers)
+	s.Fill(count)
 }
 
-// Hands counts them, and declares the result.
+// CountHands enters the votes of a show of hands, such as "4 1" for four in
+// favour and one against, and declares the result.
 func (s *Story) Hands(votes string) {
 	s.T.Helper()
 	s.Type(votes)
 	s.Press("enter", "enter", "enter", "enter")
 }
 
-// Ids are the meetings on the desk.
+// MeetingIDs returns the IDs of all saved meetings, oldest first.
 func (s *Story) Ids() []string {
 	ids, _ := s.Desk.IDs() // never fails
 	return ids
 }
 
-// Unnamed opens the list of meetings.
+// StartAtHome is an option that shows the start screen instead of opening a
+// meeting.
 func Unnamed(o *tui.Options) { o.Meeting = "" }
 
-// WithFile puts a file where people keep theirs.
+// SetRosterFile makes r, at path, the only member list that can be imported.
 func (s *Story) WithFile(path string, r roster.Roster) {
 	s.Desk.Rosters = map[string]roster.Roster{path: r}
 }
 
-// Long is given where there is time.
+// Long is the -long flag, which enables the slow versions of tests.
 var Long = seeded.Long
 
-// Times is how often a random test repeats itself.
-func Times(short, longer uint64) uint64 {
+// Repeats returns the number of times to repeat a random test: long with the
+// -long flag, and short without it.
+func Times(short, long uint64) uint64 {
 	if *Long {
-		return longer
+		return long
 	}
 	return short
 }
 
-// Unless gives all there is with -long, and a few of them else.
+// Cases returns the cases to test: all with the -long flag, and few without it.
 func Unless[T any](few, all []T) []T {
 	if *Long {
 		return all
@@ -333,7 +361,8 @@ func Unless[T any](few, all []T) []T {
 	return few
 }
 
-// Clock wants these large digits on the screen.
+// WantClock fails the test unless the screen shows digits, such as "05:00", in
+// large type.
 func (s *Story) Clock(digits string) {
 	s.T.Helper()
 	for _, l := range widget.BigDigits(digits, 2) {
@@ -341,23 +370,24 @@ func (s *Story) Clock(digits string) {
 	}
 }
 
-// Declare opens the round's result and announces it.
+// Declare opens the result of the current vote and declares it.
 func (s *Story) Declare() { s.Press("ctrl+r", "enter", "enter") }
 
-// Part wants a part of the screen to be the one that is shown.
+// WantTab fails the test unless the tab with this name is selected.
 func (s *Story) Part(name string) {
 	s.T.Helper()
-	begin, _, _ := strings.Cut(s.App.Theme.Tab.Render(" "+name), name)
-	s.That(strings.Contains(s.App.View().Content, begin+name), "the part that is shown is not %s", name)
+	style, _, _ := strings.Cut(s.App.Theme.Tab.Render(" "+name), name)
+	s.That(strings.Contains(s.App.View().Content, style+name), "the selected tab is not %s", name)
 }
 
-// Keys are the two lines that name them.
-func (s *Story) Keys() string { return strings.Join(s.last(2), "\n") }
+// KeyHints returns the last two lines of the screen, which list the keys.
+func (s *Story) Keys() string { return strings.Join(s.lastLines(2), "\n") }
 
-// Next is the line that names what comes next.
-func (s *Story) Next() string { return s.last(3)[0] }
+// NextStepLine returns the line of the screen that says what F4 does next.
+func (s *Story) Next() string { return s.lastLines(3)[0] }
 
-func (s *Story) last(n int) []string {
+// lastLines returns the last n lines of the screen, without colours.
+func (s *Story) lastLines(n int) []string {
 	lines := strings.Split(ansi.Strip(s.App.View().Content), "\n")
 	return lines[len(lines)-n:]
 }

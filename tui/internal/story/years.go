@@ -7,11 +7,12 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Years are the meetings of one cluster: two that were held, and this year's, which has not begun.
+// ThreeYears returns the events of three annual meetings of one organisation.
+// Those of 2019 and 2020 are closed, and that of 2021 has not begun.
 func Years() []meeting.Body {
-	out := heldIn(2019, 12,
+	out := closedMeeting(2019, 12,
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Thực hiện nhiệm vụ", Max: 100_00}}},
-		pointsOf(97_50, 96_00, 96_00, 99_00, 91_25),
+		firstCriterionScores(97_50, 96_00, 96_00, 99_00, 91_25),
 		meeting.Registered{
 			Registrations: []meeting.NewRegistration{
 				{ID: "q1", Title: Ministry, Unit: Unit(4)},
@@ -22,7 +23,7 @@ func Years() []meeting.Body {
 		meeting.NomineeRuled{Title: Ministry, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn"},
 		meeting.NominationsClosed{Title: Ministry},
 		meeting.RoundOpened{ID: "r1", Title: Ministry},
-		agreed(12, 12, 3, 11, 7), meeting.RoundDeclared{Round: "r1"},
+		handTotals(12, 12, 3, 11, 7), meeting.RoundDeclared{Round: "r1"},
 		meeting.HeadsAnnounced{
 			Heads: meeting.Heads{
 				ID:   "h1",
@@ -42,7 +43,7 @@ func Years() []meeting.Body {
 		},
 		meeting.DirectiveDone{Directive: "k1", Done: true},
 	)
-	out = append(out, heldIn(2020, 11,
+	out = append(out, closedMeeting(2020, 11,
 		meeting.SubstituteNamed{
 			Unit: Unit(4), Person: meeting.Person{Honorific: "bà", Name: "Trần Thị Hoa", Office: "Phó Chánh Thanh tra"},
 		},
@@ -53,13 +54,14 @@ func Years() []meeting.Body {
 		},
 		meeting.NominationsClosed{Title: Ministry},
 		meeting.RoundOpened{ID: "r1", Title: Ministry},
-		agreed(11, 2, 9, 11, 4, 5), meeting.RoundDeclared{Round: "r1"},
+		handTotals(11, 2, 9, 11, 4, 5), meeting.RoundDeclared{Round: "r1"},
 	)...)
-	return append(out, conferenceOf(2021))
+	return append(out, conferenceInYear(2021))
 }
 
-// conferenceOf is the fixture's conference in another year, with titles that are voted on by hands.
-func conferenceOf(year int) meeting.Created {
+// conferenceInYear returns the [Conference] moved to year, with its awards
+// decided by a show of hands.
+func conferenceInYear(year int) meeting.Created {
 	c := Conference(13)
 	c.Info.Year, c.Info.Start = year, Start.AddDate(year-2020, 0, 0)
 	c.Info.Title = "Hội nghị tổng kết thi đua năm " + strconv.Itoa(year)
@@ -69,25 +71,27 @@ func conferenceOf(year int) meeting.Created {
 	return c
 }
 
-// heldIn is a meeting held in a year: units 1, 2, 4, 10 and 12 stand for the ministry's flag, then comes what else is
-// told, then the end. A declaration without a verdict gets that of its round.
-func heldIn(year, present int, told ...meeting.Body) []meeting.Body {
-	all := Begun(13, present)
-	all[0] = conferenceOf(year)
-	all = append(all, meeting.ItemBegun{Item: Item(4)})
+// closedMeeting returns the events of a whole conference in year. Members 1, 2,
+// 4, 10 and 12 are nominated for MinistryAward, then business follows, and then
+// the meeting closes. Each RoundDeclared in business is given the result that
+// its votes produce.
+func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
+	bodies := Begun(13, present)
+	bodies[0] = conferenceInYear(year)
+	bodies = append(bodies, meeting.ItemBegun{Item: Item(4)})
 	for i, u := range []int{1, 2, 4, 10, 12} {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
-		all = append(all, meeting.Nominated{Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(u)}})
+		bodies = append(bodies, meeting.Nominated{Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(u)}})
 	}
-	all = append(append(all, told...), meeting.Closed{})
+	bodies = append(append(bodies, business...), meeting.Closed{})
 	m := &meeting.Meeting{}
-	for i, b := range all {
+	for i, b := range bodies {
 		if d, ok := b.(meeting.RoundDeclared); ok {
 			declared, err := m.Declare(m.Round(d.Round), "")
 			if err != nil {
 				panic(err)
 			}
-			b, all[i] = declared, declared
+			b, bodies[i] = declared, declared
 		}
 		e, err := m.Decide(b, Start, Start, "secretary")
 		if err == nil {
@@ -97,11 +101,12 @@ func heldIn(year, present int, told ...meeting.Body) []meeting.Body {
 			panic(err)
 		}
 	}
-	return all
+	return bodies
 }
 
-// pointsOf are the points of the first units.
-func pointsOf(points ...meeting.Points) meeting.ScoresEntered {
+// firstCriterionScores returns an event that gives members 1, 2 and so on these
+// cross-checked scores for the criterion "c1".
+func firstCriterionScores(points ...meeting.Points) meeting.ScoresEntered {
 	var out meeting.ScoresEntered
 	for i := range points {
 		out.Scores = append(out.Scores, meeting.Score{
@@ -111,11 +116,12 @@ func pointsOf(points ...meeting.Points) meeting.ScoresEntered {
 	return out
 }
 
-// agreed are the hands raised for each candidate of r1, of so many.
-func agreed(of int, votes ...int) meeting.TotalsEntered {
-	t := tally.Totals{Returned: of, Valid: of}
+// handTotals returns the totals of a show of hands in the vote "r1". Each of
+// votes is the number in favour of one candidate; the other voters are against.
+func handTotals(voters int, votes ...int) meeting.TotalsEntered {
+	t := tally.Totals{Returned: voters, Valid: voters}
 	for _, n := range votes {
-		t.Names = append(t.Names, tally.Votes{Agree: n, Disagree: of - n})
+		t.Names = append(t.Names, tally.Votes{Agree: n, Disagree: voters - n})
 	}
 	return meeting.TotalsEntered{Round: "r1", Totals: t}
 }

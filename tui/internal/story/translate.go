@@ -8,14 +8,15 @@ import (
 	"thuky/meeting/roster"
 )
 
-// InWords is what has happened with other words in it.
-func InWords(tb testing.TB, bodies []meeting.Body, words *strings.Replacer) []meeting.Body {
+// ReplaceText returns a copy of bodies with replacer applied to the JSON
+// encoding of each payload.
+func InWords(tb testing.TB, bodies []meeting.Body, replacer *strings.Replacer) []meeting.Body {
 	tb.Helper()
 	out := make([]meeting.Body, len(bodies))
 	for i, b := range bodies {
 		raw, err := meeting.EncodeBody(b)
 		if err == nil {
-			out[i], err = meeting.DecodeBody(meeting.Event{Kind: b.Kind(), Body: []byte(words.Replace(string(raw)))})
+			out[i], err = meeting.DecodeBody(meeting.Event{Kind: b.Kind(), Body: []byte(replacer.Replace(string(raw)))})
 		}
 		if err != nil {
 			tb.Fatal(err)
@@ -24,20 +25,23 @@ func InWords(tb testing.TB, bodies []meeting.Body, words *strings.Replacer) []me
 	return out
 }
 
-// OfPersons is the meeting of a council whose members are persons, of which nobody typed a word of a conference of units.
+// AsCouncil converts the events of a conference of organisations to those of a
+// council of people. It also replaces the words for a conference in the user's
+// own texts, so that any such word on screen must come from the program.
 func OfPersons(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	tb.Helper()
-	typed := strings.NewReplacer("Cụm", "Hội đồng", "CỤM", "HỘI ĐỒNG", "CTĐ", "HĐ", "Hội nghị", "Phiên họp", "Đơn vị",
+	replacer := strings.NewReplacer("Cụm", "Hội đồng", "CỤM", "HỘI ĐỒNG", "CTĐ", "HĐ", "Hội nghị", "Phiên họp", "Đơn vị",
 		"Phòng", "đơn vị", "phòng", "Đại diện ", "")
-	out := InWords(tb, bodies, typed)
-	set := out[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
-	set.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
-	out[0] = set
+	out := InWords(tb, bodies, replacer)
+	created := out[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
+	created.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
+	out[0] = created
 	return out
 }
 
-// englishWords are the fixture's names and texts in English, each before the shorter ones within it.
-var englishWords = strings.NewReplacer(
+// toEnglish translates the names and texts of the fixtures. A phrase must come
+// before any shorter phrase that it contains.
+var toEnglish = strings.NewReplacer(
 	"Hội nghị tổng kết thi đua năm", "Annual Conference", "Cụm thi đua số 1", "Riverside Federation",
 	"CỤM THI ĐUA SỐ 1", "RIVERSIDE FEDERATION", "BỘ TƯ PHÁP", "THE LEAGUE",
 	"BB-CTĐ1", "RF", "Như thành phần dự", "All members", "Lưu: VT", "File", "Hội trường", "Village Hall", "Hà Nội",
@@ -89,19 +93,20 @@ var englishWords = strings.NewReplacer(
 	"/home/old/members.csv",
 )
 
-// InEnglish is what has happened at an English meeting: the same, with names of its own.
+// InEnglish converts the events of a Vietnamese fixture to those of a British
+// meeting with English names and texts.
 func InEnglish(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	tb.Helper()
 	out := make([]meeting.Body, len(bodies))
 	for i, b := range bodies {
-		if set, ok := b.(meeting.Created); ok {
-			set.Info.Locale = meeting.Locale{Language: meeting.Britain, Offset: 7 * 60}
-			b = set
+		if created, ok := b.(meeting.Created); ok {
+			created.Info.Locale = meeting.Locale{Language: meeting.Britain, Offset: 7 * 60}
+			b = created
 		}
 		raw, err := meeting.EncodeBody(b)
 		if err == nil {
 			out[i], err = meeting.DecodeBody(meeting.Event{
-				Kind: b.Kind(), Body: []byte(englishWords.Replace(string(raw))),
+				Kind: b.Kind(), Body: []byte(toEnglish.Replace(string(raw))),
 			})
 		}
 		if err != nil {
@@ -111,17 +116,17 @@ func InEnglish(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	return out
 }
 
-// englishFiles are someFiles as an English club has them.
-func englishFiles() map[string]roster.Roster {
+// englishRosters returns the sample member lists, translated into English.
+func englishRosters() map[string]roster.Roster {
 	out := map[string]roster.Roster{}
-	for path, lines := range fileLines {
-		said := make([][]string, len(lines))
+	for path, lines := range rosterRows {
+		translated := make([][]string, len(lines))
 		for i, cells := range lines {
 			for _, cell := range cells {
-				said[i] = append(said[i], englishWords.Replace(cell))
+				translated[i] = append(translated[i], toEnglish.Replace(cell))
 			}
 		}
-		out[englishWords.Replace(path)] = List(said...)
+		out[toEnglish.Replace(path)] = List(translated...)
 	}
 	return out
 }

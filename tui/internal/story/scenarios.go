@@ -11,17 +11,18 @@ import (
 	"thuky/tui"
 )
 
-// Sight is something to be seen: what has happened, and the keys that lead there.
+// A Scenario describes how to reach one state of the UI.
 type Sight struct {
-	Name   string
-	Bodies []meeting.Body
-	Keys   []string
+	Name   string         // also names the folder of its golden files
+	Bodies []meeting.Body // the events to record before the program starts
+	Keys   []string       // the keys to press, as for Story.Press
 }
 
-// Sights are all the screens and the dialogs, in the states that look different.
+// Scenarios returns a scenario for each visibly different state of every screen
+// and dialog, except those of the room view.
 func Sights() []Sight { return slices.Concat(Lists(), Files(), Screens(), Frames()) }
 
-// Lists are those without a meeting.
+// HomeScenarios returns the scenarios of the start screen and its dialogs.
 func Lists() []Sight {
 	return []Sight{
 		{"home-empty", nil, nil},
@@ -36,32 +37,34 @@ func Lists() []Sight {
 	}
 }
 
-// Files are those of a list that is taken from a file.
+// ImportScenarios returns the scenarios of importing a member list.
 func Files() []Sight {
 	return []Sight{
-		{"roster-files", late(), []string{"2", "ctrl+o"}},
-		{"roster-preview", late(), []string{"2", "ctrl+o", "enter"}},
+		{"roster-files", inProgress(), []string{"2", "ctrl+o"}},
+		{"roster-preview", inProgress(), []string{"2", "ctrl+o", "enter"}},
 		{"roster-new", nil, []string{"down", "enter", "enter"}},
 	}
 }
 
-// Frames are those in which a new meeting is begun, and of what stands around every screen.
+// AppScenarios returns the scenarios of creating a meeting, and of features
+// that all screens share, such as help and the command palette.
 func Frames() []Sight {
 	return []Sight{
 		{"new-kind", nil, []string{"enter"}},
 		{"new-beginning", nil, []string{"enter", "enter"}},
 		{"new-meeting", nil, []string{"enter", "enter", "Riverside", "f4"}},
 		{"new-members", nil, []string{"enter", "enter", "Riverside", "f4", "f4"}},
-		{"help", late(), []string{"f1"}},
-		{"palette", late(), []string{"f2"}},
-		{"palette-none", late(), []string{"f2", "x", "q", "z"}},
+		{"help", inProgress(), []string{"f1"}},
+		{"palette", inProgress(), []string{"f2"}},
+		{"palette-none", inProgress(), []string{"f2", "x", "q", "z"}},
 		{"refused", Created(13), []string{"2", "ctrl+z"}},
-		{"quit", late(), []string{"ctrl+c"}},
+		{"quit", inProgress(), []string{"ctrl+c"}},
 	}
 }
 
-// late is a meeting of which the third item was skipped.
-func late() []meeting.Body {
+// inProgress returns the events of a conference at its second item. It has a
+// note, a substitute, a late arrival, an early departure and a skipped item.
+func inProgress() []meeting.Body {
 	return append(Begun(13, 12),
 		meeting.ItemNoted{
 			Item: Item(1),
@@ -78,26 +81,27 @@ func late() []meeting.Body {
 		meeting.ItemSkipped{Item: Item(3), Reason: "không có đăng ký phát biểu"})
 }
 
-// Screens are those of a meeting.
+// ScreenScenarios returns the scenarios of the screens of an open meeting.
 func Screens() []Sight {
 	voting := Counting(13, 12, 13, "aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------",
 		"-------------")
-	tied := append(Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"),
+	corrected := append(Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"),
 		meeting.PaperMended{Round: "r1", Paper: 5, Marks: Marks("d--"), Reason: "đọc nhầm"})
-	level := Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")
+	tied := Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")
 	hands := append(Begun(13, 12),
 		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
-	casting := meeting.MotionRules(lang.Vietnamese)[1].Rule
-	even := append(Begun(13, 12),
-		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &casting},
+	castingVoteRule := meeting.MotionRules(lang.Vietnamese)[1].Rule
+	tiedMotion := append(Begun(13, 12),
+		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &castingVoteRule},
 		meeting.TotalsEntered{
 			Round: "m1", Totals: tally.Totals{Returned: 12, Valid: 12, Names: []tally.Votes{{Agree: 6, Disagree: 6}}},
 		})
-	late := late()
+	running := inProgress()
 	decided := append(Begun(13, 12),
 		meeting.DecisionMade{
-			ID:   "d1",
-			Text: "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm, gắn với nhiệm vụ chính trị của từng đơn vị.",
+			ID: "d1",
+			Text: "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm, " +
+				"gắn với nhiệm vụ chính trị của từng đơn vị.",
 		},
 		meeting.HeadsAnnounced{
 			Heads: meeting.Heads{
@@ -117,25 +121,31 @@ func Screens() []Sight {
 				Due:   "2021-03-31",
 			},
 		})
-	prepared := Scored(Begun(13, 12))
+	scored := Scored(Begun(13, 12))
+	nominatedByScore := append(slices.Clip(scored), meeting.NominatedAll{
+		Title: Ministry,
+		Nominees: []meeting.NewNominee{
+			{ID: "x1", Unit: Unit(2)}, {ID: "x2", Unit: Unit(1)}, {ID: "x3", Name: "Phòng Tổng hợp"},
+		},
+	})
 	return []Sight{
-		{"scores", prepared, []string{"8"}},
+		{"scores", scored, []string{"8"}},
 		{"scores-none", Begun(13, 12), []string{"8"}},
-		{"scores-grid", prepared, []string{"8", "enter", "down", "right", "9"}},
-		{"criteria", prepared, []string{"8", "right"}},
-		{"criterion-form", prepared, []string{"8", "right", "+"}},
-		{"register", prepared, []string{"8", "left", "down"}},
-		{"register-form", prepared, []string{"8", "left", "+"}},
-		{"nominations-scored", append(prepared[:len(prepared):len(prepared)], meeting.NominatedAll{Title: Ministry, Nominees: []meeting.NewNominee{{ID: "x1", Unit: Unit(2)}, {ID: "x2", Unit: Unit(1)}, {ID: "x3", Name: "Phòng Tổng hợp"}}}), []string{"4"}},
-		{"nominations-pick", prepared, []string{"4", "+"}},
+		{"scores-grid", scored, []string{"8", "enter", "down", "right", "9"}},
+		{"criteria", scored, []string{"8", "right"}},
+		{"criterion-form", scored, []string{"8", "right", "+"}},
+		{"register", scored, []string{"8", "left", "down"}},
+		{"register-form", scored, []string{"8", "left", "+"}},
+		{"nominations-scored", nominatedByScore, []string{"4"}},
+		{"nominations-pick", scored, []string{"4", "+"}},
 		{"agenda-planned", Created(13), nil},
-		{"agenda", late, nil},
-		{"agenda-form", late, []string{"+"}},
-		{"agenda-note", late, []string{"up", "space"}},
-		{"attendance", late, []string{"2", "down"}},
-		{"attendance-pick", late, []string{"2", "enter"}},
-		{"guests", late, []string{"2", "right"}},
-		{"officers", late, []string{"2", "left"}},
+		{"agenda", running, nil},
+		{"agenda-form", running, []string{"+"}},
+		{"agenda-note", running, []string{"up", "space"}},
+		{"attendance", running, []string{"2", "down"}},
+		{"attendance-pick", running, []string{"2", "enter"}},
+		{"guests", running, []string{"2", "right"}},
+		{"officers", running, []string{"2", "left"}},
 		{"speakers-empty", Begun(13, 12), []string{"3"}},
 		{"speakers", Queued(), []string{"3", "enter"}},
 		{"nominations", Nominated(13, 12, 6), []string{"4"}},
@@ -144,39 +154,40 @@ func Screens() []Sight {
 		{"votes", voting, []string{"5"}},
 		{"paper", voting, []string{"5", "enter", "1", "space", "2", "space"}},
 		{"paper-few", Counting(5, 5, 3, "aa-", "a-a", "aa-"), []string{"5", "enter", "1"}},
-		{"paper-all", tied, []string{"5", "enter"}},
+		{"paper-all", corrected, []string{"5", "enter"}},
 		{"result", voting, []string{"5", "enter", "ctrl+r"}},
-		{"result-tied", level, []string{"5", "enter", "ctrl+r"}},
-		{"declare", tied, []string{"5", "enter", "ctrl+r", "enter"}},
-		{"declared", tied, []string{"5", "enter", "ctrl+r", "enter", "enter"}},
+		{"result-tied", tied, []string{"5", "enter", "ctrl+r"}},
+		{"declare", corrected, []string{"5", "enter", "ctrl+r", "enter"}},
+		{"declared", corrected, []string{"5", "enter", "ctrl+r", "enter", "enter"}},
 		{"hands", hands, []string{"5", "end", "enter"}},
 		{"hands-form", hands, []string{"5", "end", "enter", "enter"}},
 		{"motion-form", Begun(13, 12), []string{"f5"}},
 		{"amendment-form", hands, []string{"5", "end", "enter", "ctrl+e"}},
-		{"motion-tied", even, []string{"5", "end", "enter", "enter"}},
+		{"motion-tied", tiedMotion, []string{"5", "end", "enter", "enter"}},
 		{"decisions", decided, []string{"6"}},
 		{"heads-form", decided, []string{"6", "ctrl+o"}},
 		{"pledge", decided, []string{"6", "right"}},
 		{"directives", decided, []string{"6", "left"}},
 		{"directive-form", decided, []string{"6", "left", "+"}},
-		{"minutes", late, []string{"7"}},
-		{"minutes-end", late, []string{"7", "end"}},
-		{"history", tied, []string{"f3"}},
-		{"history-event", tied, []string{"f3", "end", "up", "up", "enter"}},
-		{"undone", tied, []string{"5", "enter", "ctrl+z"}},
-		{"retime", late, []string{"ctrl+t"}},
+		{"minutes", running, []string{"7"}},
+		{"minutes-end", running, []string{"7", "end"}},
+		{"history", corrected, []string{"f3"}},
+		{"history-event", corrected, []string{"f3", "end", "up", "up", "enter"}},
+		{"undone", corrected, []string{"5", "enter", "ctrl+z"}},
+		{"retime", running, []string{"ctrl+t"}},
 		{"adjourned", append(Begun(13, 12), meeting.Closed{}), []string{"f6"}},
 	}
 }
 
-// HandsRule is that of a vote by hands.
+// HandsRule returns the default rule for a motion, which is a show of hands.
 func HandsRule() *meeting.Rule {
 	r := meeting.MotionRule()
 	return &r
 }
 
-// scripts are the English keys of the sights that are led to by words.
-var scripts = map[string][]string{
+// englishKeys replaces the keys of scenarios that type Vietnamese text, by
+// scenario name.
+var englishKeys = map[string][]string{
 	"search":        {"ctrl+f", "canoe"},
 	"search-person": {"ctrl+f", "alan baker"},
 	"unit-years":    {"ctrl+f", "judo", "enter"},
@@ -186,61 +197,64 @@ var scripts = map[string][]string{
 	"break":         {"f2", "what the room sees", "enter", "down", "down", "enter", "ctrl+s", "f9"},
 }
 
-// Script are the keys that lead to a sight in a language.
-func (v Sight) Script(l lang.Lang) []string {
-	if keys, ok := scripts[strings.TrimPrefix(v.Name, "room-")]; ok && l == lang.English {
+// KeysFor returns the keys that reach the scenario in language l.
+func (sc Sight) Script(l lang.Lang) []string {
+	if keys, ok := englishKeys[strings.TrimPrefix(sc.Name, "room-")]; ok && l == lang.English {
 		return keys
 	}
-	return v.Keys
+	return sc.Keys
 }
 
-// told is what has happened: in English at a meeting that speaks it.
-func (v Sight) told(tb testing.TB, l lang.Lang) []meeting.Body {
+// eventsFor returns the scenario's events, translated if l is English.
+func (sc Sight) eventsFor(tb testing.TB, l lang.Lang) []meeting.Body {
 	tb.Helper()
 	if l == lang.English {
-		return InEnglish(tb, v.Bodies)
+		return InEnglish(tb, sc.Bodies)
 	}
-	return v.Bodies
+	return sc.Bodies
 }
 
-// See leads to a sight.
-func (v Sight) See(tb testing.TB, l lang.Lang, options ...func(*tui.Options)) *Story {
+// Open starts the program in language l on the scenario's events, and presses
+// its keys.
+func (sc Sight) See(tb testing.TB, l lang.Lang, options ...func(*tui.Options)) *Story {
 	tb.Helper()
-	return Speaking(tb, l, v.told(tb, l), options...).Press(v.Script(l)...)
+	return Speaking(tb, l, sc.eventsFor(tb, l), options...).Press(sc.Script(l)...)
 }
 
-// KeepLooks keeps how screens look, in both languages, in the smallest usual window and in a large one. Write them anew with -update, and
-// read what has changed.
-func KeepLooks(t *testing.T, all []Sight) {
+// CheckGoldens compares each scenario's screen with its golden files: in both
+// languages at 80 by 24 cells, and in Vietnamese at 160 by 45. Run go test
+// -update to rewrite the files, and review the differences.
+func KeepLooks(t *testing.T, scenarios []Sight) {
 	t.Helper()
-	for _, v := range all {
-		t.Run(v.Name, func(t *testing.T) {
+	for _, sc := range scenarios {
+		t.Run(sc.Name, func(t *testing.T) {
 			t.Parallel()
-			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
-				s := v.See(t, lang)
-				s.Golden(lang.String() + "-80x24")
-				if lang.String() == "vi" { // in English the large window says nothing new
+			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+				s := sc.See(t, l)
+				s.Golden(l.String() + "-80x24")
+				if l == lang.Vietnamese { // a large English window would show nothing new
 					s.Resize(160, 45)
-					s.Golden(lang.String() + "-160x45")
+					s.Golden(l.String() + "-160x45")
 				}
 			}
 		})
 	}
 }
 
-// HallSights are all the pictures that the hall can see, each over the console. A name begins with the picture's state.
+// RoomScenarios returns a scenario for each picture of the room view, shown on
+// top of the secretary's screen. Each name starts with the picture's state.
 func HallSights(t testing.TB) []Sight {
 	t.Helper()
-	seven := []string{
+	papers := []string{
 		"aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------", "-------------",
 	}
-	voting := Counting(13, 12, 13, seven...)
-	all := Counting(13, 12, 13,
+	voting := Counting(13, 12, 13, papers...)
+	allCounted := Counting(13, 12, 13,
 		append(slices.Repeat([]string{"aa-----------"}, 7), "-aa----------", "aaa----------", "-------------",
 			"a------------", "a------------")...)
-	few := Counting(5, 5, 3, "aa-", "a-a", "aa-")
-	two := Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a--")
-	declared := func(keys ...string) []string {
+	partlyCounted := Counting(5, 5, 3, "aa-", "a-a", "aa-")
+	twoWinners := Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a--")
+	declareThen := func(keys ...string) []string {
 		return append([]string{"5", "enter", "ctrl+r", "enter", "enter"}, keys...)
 	}
 	hands := append(Begun(13, 12),
@@ -261,58 +275,59 @@ func HallSights(t testing.TB) []Sight {
 	})
 	sealed := append(Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
-	item := func(part meeting.Part) []meeting.Body {
+	beginItem := func(part meeting.Part) []meeting.Body {
 		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
 		return []meeting.Body{meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}}
 	}
-	task := meeting.NewDirective{
+	action := meeting.NewDirective{
 		ID: "k1", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31",
 	}
-	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, Origin: "2019"}}}
-	asked := HandsRule()
-	asked.Method = meeting.Consensus
+	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: action, Origin: "2019"}}}
+	consensus := HandsRule()
+	consensus.Method = meeting.Consensus
 	decision := "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm."
-	sights := []Sight{
+	scenarios := []Sight{
 		{"title", Created(13), nil},
 		{"roll", Begun(13, 11), nil},
 		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: Item(2)}), nil},
 		{"guest", append(Honoured(), meeting.SpeechBegun{Speech: "s1"}), nil},
 		{"member", Queued(), []string{"3", "enter"}},
-		{"time-up", Queued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)}, // a key a second
+		{"time-up", Queued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)}, // each key takes a second
 		{"nominees", Nominated(13, 12, 4), nil},
 		{"nominees-many", Nominated(13, 12, 13), nil},
 		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: Ministry}), nil},
-		{"counting", few, nil},
+		{"counting", partlyCounted, nil},
 		{"counting-many", voting, nil},
 		{"sealed", sealed, nil},
 		{"unseen", Nominated(5, 5, 3), []string{"5", "enter", "up", "left", "ctrl+s", "enter", "enter", "1", "enter"}},
 		{"question", append(Begun(13, 12),
-			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: asked}), nil},
+			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: consensus}), nil},
 		{"motion", hands, nil},
 		{"motion-counted", counted, nil},
 		{"decided", counted, []string{"5", "end", "enter", "ctrl+r", "enter", "enter"}},
-		{"winner", two, declared("enter")},
-		{"winners", two, declared("enter", "enter")},
-		{"result", two, declared("space")},
-		{"result-many", all, declared("space")},
-		{"tie", Tied(t), declared()},
+		{"winner", twoWinners, declareThen("enter")},
+		{"winners", twoWinners, declareThen("enter", "enter")},
+		{"result", twoWinners, declareThen("space")},
+		{"result-many", allCounted, declareThen("space")},
+		{"tie", Tied(t), declareThen()},
 		{"decision", append(Begun(13, 12), meeting.DecisionMade{ID: "d1", Text: decision}), nil},
 		{"heads", heads, nil},
 		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{Unit(1)}},
 			meeting.PledgeSigned{Units: []meeting.ID{Unit(2)}}), nil},
-		{"scores", append(Scored(Begun(13, 12)), item(meeting.Scores)...), nil},
-		{"tasks", append(append(Begun(13, 12), carried), item(meeting.FollowUp)...), nil},
+		{"scores", append(Scored(Begun(13, 12)), beginItem(meeting.Scores)...), nil},
+		{"tasks", append(append(Begun(13, 12), carried), beginItem(meeting.FollowUp)...), nil},
 		{"break", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "down", "enter", "ctrl+s"}},
 		{"message", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "enter", "Mời họp", "ctrl+s"}},
 		{"closed", append(Begun(13, 12), meeting.Closed{}), nil},
 	}
-	for i := range sights {
-		sights[i].Keys = append(sights[i].Keys, "f9")
+	for i := range scenarios {
+		scenarios[i].Keys = append(scenarios[i].Keys, "f9")
 	}
-	return sights
+	return scenarios
 }
 
-// HallPictures are the hall's sights by names of their own.
+// PrefixedRoomScenarios returns [RoomScenarios] with "room-" before each name,
+// so that the names differ from those in [Scenarios].
 func HallPictures(t testing.TB) []Sight {
 	out := HallSights(t)
 	for i := range out {

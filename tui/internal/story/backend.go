@@ -1,0 +1,367 @@
+package story
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/phrase"
+	"thuky/meeting/roster"
+)
+
+// Backend is an in-memory fake of [tui.Backend]. Like a database, it outlives a
+// restart of the program. Use Fail and the error fields to simulate disk
+// failures.
+type Desk struct {
+	Order    []string                   // meeting IDs, oldest first
+	Records  map[string][]meeting.Event // by meeting ID
+	Drafts   map[string][]byte          // by meeting ID + "/" + key
+	Settings map[string][]byte
+
+	Exported []*meeting.Meeting // the meeting of each call to Export
+	Wanted   []string           // the documents, then the formats, of the last export
+	Shown    []string           // the path of each call to Open
+	Backups  []string           // the reason of each call to Backup
+
+	BackupErr error // returned by Backup
+	ExportErr error // returned by Export
+
+	OwnWords   phrase.Set // contents of the phrases file; nil if there is no file yet
+	WordsErr   error      // returned by Phrases
+	MorePapers []string   // documents that Papers lists after the standard two
+
+	Handed map[string][]meeting.Event // records in handover files, by meeting ID
+	Apart  *meeting.ApartError        // if set, TakeOver fails with it because the records have diverged
+
+	Rosters map[string]roster.Roster // member lists, by path + encoding + worksheet
+
+	lastID int // number of the last ID that NewID returned
+
+	appendFailure, draftFailure, readFailure Fault
+}
+
+// NewBackend returns a Backend with no meetings and two member lists to import.
+func NewDesk() *Desk {
+	return &Desk{
+		Records:  map[string][]meeting.Event{},
+		Drafts:   map[string][]byte{},
+		Settings: map[string][]byte{"one-screen": []byte("off")},
+		Handed:   map[string][]meeting.Event{},
+		Rosters:  sampleRosters(),
+	}
+}
+
+// IDs returns the IDs of all meetings, oldest first. It never fails.
+func (b *Desk) IDs() ([]string, error) {
+	return slices.Clone(b.Order), nil
+}
+
+// Summaries returns a summary of each meeting, oldest first.
+func (b *Desk) Summaries() ([]meeting.Summary, error) {
+	ids, err := b.IDs()
+	return meeting.Summaries(ids, b.Events), err
+}
+
+// Events returns a copy of a meeting's record.
+func (b *Desk) Events(id string) ([]meeting.Event, error) {
+	return slices.Clone(b.Records[id]), b.readFailure.Err
+}
+
+// Append adds e to a meeting's record and deletes the drafts with the given
+// keys.
+func (b *Desk) Append(id string, e meeting.Event, drafts ...string) error {
+	written, err := b.appendFailure.next()
+	if !written {
+		return err
+	}
+	if _, ok := b.Records[id]; !ok {
+		b.Order = append(b.Order, id)
+	}
+	b.Records[id] = append(b.Records[id], e)
+	for _, key := range drafts {
+		delete(b.Drafts, id+"/"+key)
+	}
+	return err
+}
+
+// Import stores events as the whole record of a meeting.
+func (b *Desk) Import(id string, events []meeting.Event) error {
+	written, err := b.appendFailure.next()
+	if !written {
+		return err
+	}
+	if _, ok := b.Records[id]; !ok {
+		b.Order = append(b.Order, id)
+	}
+	b.Records[id] = slices.Clone(events)
+	return err
+}
+
+// SaveDraft stores a draft, or deletes it if value is nil.
+func (b *Desk) SaveDraft(id, key string, value []byte) error {
+	written, err := b.draftFailure.next()
+	if !written {
+		return err
+	}
+	if value == nil {
+		delete(b.Drafts, id+"/"+key)
+	} else {
+		b.Drafts[id+"/"+key] = slices.Clone(value)
+	}
+	return err
+}
+
+// Draft returns a stored draft, or nil if there is none.
+func (b *Desk) Draft(id, key string) ([]byte, error) {
+	return b.Drafts[id+"/"+key], nil
+}
+
+// Setting returns a stored setting, or nil if there is none.
+func (b *Desk) Setting(key string) ([]byte, error) {
+	return b.Settings[key], nil
+}
+
+// SaveSetting stores a setting.
+func (b *Desk) SaveSetting(key string, value []byte) error {
+	b.Settings[key] = slices.Clone(value)
+	return nil
+}
+
+// Papers returns the names of the documents and formats that can be exported.
+func (b *Desk) Papers() (papers, formats []string) {
+	return append([]string{"minutes", "ballot"}, b.MorePapers...), []string{"docx", "pdf", "md"}
+}
+
+// Export notes its arguments, reports progress once and returns two fixed
+// paths. It writes no files.
+func (b *Desk) Export(m *meeting.Meeting, documents, formats []string, progress func(int, int)) ([]string, error) {
+	b.Exported = append(b.Exported, m)
+	b.Wanted = append(documents, formats...)
+	progress(1, 2)
+	return []string{"giấy/bien-ban.docx", "giấy/bien-ban.pdf"}, b.ExportErr
+}
+
+// Phrases returns CustomPhrases and a fixed path. If CustomPhrases is nil, it
+// reports that it has just created the file.
+func (b *Desk) Phrases() (custom phrase.Set, path string, created bool, err error) {
+	return b.OwnWords, "nhà/phrases.toml", b.OwnWords == nil, b.WordsErr
+}
+
+// Agendas returns the standard meeting types.
+func (b *Desk) Agendas() ([]meeting.Template, error) { return meeting.Templates(), nil }
+
+// Rules returns the standard voting rules.
+func (b *Desk) Rules() ([]meeting.Profile, error) { return meeting.Profiles(), nil }
+
+// Open adds path to Opened instead of starting another program.
+func (b *Desk) Open(path string) error {
+	b.Shown = append(b.Shown, path)
+	return nil
+}
+
+// Backup adds reason to Backups and returns BackupErr.
+func (b *Desk) Backup(reason string) error {
+	b.Backups = append(b.Backups, reason)
+	return b.BackupErr
+}
+
+// ChooseSecondPlace tests path with a backup, then saves it as the second
+// backup location. An empty path turns that location off.
+func (b *Desk) ChooseSecondPlace(path string) error {
+	if path != "" {
+		if err := b.Backup("place"); err != nil {
+			return err
+		}
+	}
+	return b.SaveSetting("backup-folder", []byte(path))
+}
+
+// Delete deletes a meeting and returns a fixed backup path. Like the real
+// database, it deletes nothing if the backup fails.
+func (b *Desk) Delete(id string) (string, error) {
+	if err := b.Backup("deleting"); err != nil {
+		return "", err
+	}
+	b.Order = slices.DeleteFunc(b.Order, func(other string) bool { return other == id })
+	delete(b.Records, id)
+	return "nhà/backups/thuky-000007-deleting.db", nil
+}
+
+// NewID returns the next ID in the sequence n1, n2, n3.
+func (b *Desk) NewID() meeting.ID {
+	b.lastID++
+	return meeting.ID("n" + strconv.Itoa(b.lastID))
+}
+
+// Path returns a fixed name for the database file.
+func (b *Desk) Path() string { return "thuky.db" }
+
+// HandOver copies a meeting's record to Handovers and returns the path of the
+// simulated handover file.
+func (b *Desk) HandOver(id string, _ func(done, all int)) (string, error) {
+	b.Handed[id] = slices.Clone(b.Records[id])
+	return "giấy/" + id + ".thuky", nil
+}
+
+// TakeOver imports the record that HandOver stored for path, and returns the
+// meeting's ID.
+func (b *Desk) TakeOver(path string) (string, error) {
+	id := strings.TrimSuffix(filepath.Base(path), ".thuky")
+	if b.Apart != nil {
+		return id, b.Apart
+	}
+	return id, b.Import(id, b.Handed[id])
+}
+
+// KeepSigned returns an event that records path as the signed minutes, with a
+// fixed checksum. It copies no file.
+func (b *Desk) KeepSigned(_ *meeting.Meeting, path string) (meeting.SignedCopyKept, error) {
+	return meeting.SignedCopyKept{File: filepath.Base(path), Sum: strings.Repeat("0f", 32)}, nil
+}
+
+// SignedFiles returns the path of one simulated scan of the signed minutes.
+func (b *Desk) SignedFiles() []string { return []string{"tải về/quét.pdf"} }
+
+// HandoverFiles returns a path for each record in Handovers.
+func (b *Desk) HandoverFiles() []string {
+	var files []string
+	for id := range b.Handed {
+		files = append(files, "giấy/"+id+".thuky")
+	}
+	return files
+}
+
+// EventCount returns the number of saved events of the meeting [MeetingID].
+func (b *Desk) Count() int {
+	return len(b.Records[ID])
+}
+
+// Replay rebuilds a meeting from its saved events, regardless of what the
+// screen shows. It fails the test if the record is invalid.
+func (b *Desk) Fold(tb testing.TB, id string) *meeting.Meeting {
+	tb.Helper()
+	m, err := meeting.Fold(b.Records[id])
+	if err != nil {
+		tb.Fatalf("cannot replay the record of %s: %v", id, err)
+	}
+	return m
+}
+
+// Record validates and appends an event for each payload, without going through
+// the UI. It advances clock by ten seconds before each event. It also marks the
+// screens' introductions as seen, so that they do not appear in tests.
+func (b *Desk) Held(tb testing.TB, id string, clock *Watch, bodies ...meeting.Body) {
+	tb.Helper()
+	b.Drafts[id+"/introduced"] = []byte("0 1 2 3 4 5 6 7")
+	m, key := b.Fold(tb, id), sha256.New()
+	err := json.NewEncoder(key).Encode([]any{m.Head().Hash, clock.Passed, bodies})
+	for _, body := range bodies {
+		key.Write([]byte(body.Kind()))
+	}
+	cached, _ := eventCache.Load(string(key.Sum(nil)))
+	events, _ := cached.([]meeting.Event)
+	for i, body := range bodies {
+		clock.Wait(10)
+		if cached == nil {
+			e, decideErr := m.Decide(body, clock.Now(), clock.Now(), "secretary")
+			events = append(events, e)
+			err = cmp.Or(err, decideErr, m.Apply(e))
+		}
+		if err = cmp.Or(err, b.Append(id, events[i])); err != nil {
+			tb.Fatalf("%s: %v", body.Kind(), err)
+		}
+	}
+	eventCache.Store(string(key.Sum(nil)), events)
+}
+
+// eventCache maps a hash of the inputs of Record to the events that it created.
+// It saves time, because thousands of tests share about a hundred set-ups.
+var eventCache sync.Map
+
+// AddMeetings records one or more meetings, each starting at a
+// [meeting.Created] in bodies. A single meeting gets the ID [MeetingID]. If
+// there are several, each ID is the meeting's year followed by "-thu".
+func (b *Desk) Shelve(tb testing.TB, clock *Watch, bodies ...meeting.Body) {
+	tb.Helper()
+	var starts []int
+	for i, body := range bodies {
+		if _, ok := body.(meeting.Created); ok {
+			starts = append(starts, i)
+		}
+	}
+	if len(starts) < 2 {
+		b.Held(tb, ID, clock, bodies...)
+		return
+	}
+	for i, from := range starts {
+		to := len(bodies)
+		if i+1 < len(starts) {
+			to = starts[i+1]
+		}
+		created := bodies[from].(meeting.Created) //nolint:forcetypeassert // checked above
+		b.Held(tb, strconv.Itoa(created.Info.Year)+"-thu", clock, bodies[from:to]...)
+	}
+}
+
+// HasOnlyFixture reports whether [MeetingID] is the only meeting. If so,
+// [Story.Restart] opens it instead of the start screen.
+func (b *Desk) Only() bool {
+	return len(b.Order) == 1 && b.Order[0] == ID
+}
+
+// A Failure describes how one type of Backend operation fails. The zero value
+// never fails.
+type Fault struct {
+	Err   error // the error to return
+	Lands bool  // the write takes effect despite the error
+	After int   // number of writes that succeed before the first failure
+}
+
+// next reports whether the next write takes effect, and the error it returns.
+func (f *Fault) next() (written bool, err error) {
+	if f.After > 0 {
+		f.After--
+		return true, nil
+	}
+	return f.Lands || f.Err == nil, f.Err
+}
+
+// ErrDisk is the error of a simulated disk failure.
+var ErrDisk = errors.New("the disk does not answer")
+
+// Fail sets how appends, draft saves and reads fail from now on, in that order.
+// Operations without an argument succeed, so Fail() ends all failures.
+func (b *Desk) Fail(failures ...Fault) {
+	padded := append(failures, Fault{}, Fault{}, Fault{})
+	b.appendFailure, b.draftFailure, b.readFailure = padded[0], padded[1], padded[2]
+}
+
+// Roster returns a member list from Rosters. It returns [roster.ErrUndetected]
+// if the list needs the TCVN3 encoding and none was given, and [ErrDisk] if
+// there is no such list.
+func (b *Desk) Roster(path, encoding, sheet string) (roster.Roster, error) {
+	if r, ok := b.Rosters[path+encoding+sheet]; ok {
+		return r, nil
+	}
+	if _, readable := b.Rosters[path+"tcvn3"]; readable && encoding == "" {
+		return roster.Roster{}, roster.ErrUndetected
+	}
+	return roster.Roster{}, ErrDisk
+}
+
+// RosterFiles returns the sorted keys of Rosters.
+func (b *Desk) RosterFiles() []string {
+	return slices.Sorted(maps.Keys(b.Rosters))
+}
+
+// Encodings returns a fixed list of text encodings.
+func (b *Desk) Encodings() []string { return []string{"auto", "utf-8", "tcvn3"} }

@@ -1,0 +1,81 @@
+package story
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui"
+	"thuky/tui/internal/roomview"
+)
+
+// RoomRecorder is a fake [tui.Hall] that records the updates which the program
+// sends to a separate room view window.
+type HallWindow struct {
+	Views []roomview.ViewState // the updates so far, oldest first
+	Open  bool                 // whether to report that a window is open
+}
+
+// Show decodes view and adds it to Views.
+func (r *HallWindow) Show(_ string, view json.RawMessage) error {
+	var v roomview.ViewState
+	if err := json.Unmarshal(view, &v); err != nil {
+		return err
+	}
+	r.Views = append(r.Views, v)
+	return nil
+}
+
+// Watched returns the Open field.
+func (r *HallWindow) Watched(string) bool { return r.Open }
+
+// OpenWithRoom is like [Open], but also simulates a separate room view window.
+// The roomPicture function returns what that window currently shows.
+func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, roomPicture func() roomview.Picture) {
+	t.Helper()
+	recorder := &HallWindow{Open: true}
+	s = On(t, bodies, func(o *tui.Options) { o.Hall = recorder })
+	return s, func() roomview.Picture {
+		t.Helper()
+		s.Screen() // wait for pending commands
+		window := roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now})
+		events, _ := s.Desk.Events(ID)
+		for _, e := range events {
+			window.Update(roomview.FeedItem{Event: e})
+		}
+		for _, v := range recorder.Views { // replay the updates in order
+			raw, err := json.Marshal(v)
+			if err != nil {
+				t.Fatal(err)
+			}
+			window.Update(roomview.FeedItem{View: raw})
+		}
+		return window.Picture()
+	}
+}
+
+// WantRoom fails the test unless the room view is in the given state and
+// contains each of lines as a whole line, in order.
+func (s *Story) Hall(state string, lines ...string) {
+	s.T.Helper()
+	p, _ := s.App.Picture()
+	rest := strings.Split(p.String(), "\n")
+	for _, line := range lines {
+		at := slices.Index(rest, line)
+		s.That(at >= 0, "the room view lacks the line %q:\n%s", line, p)
+		rest = rest[at+1:]
+	}
+	s.That(p.State == state, "the room view is in state %s, want %s:\n%s", p.State, state, p)
+}
+
+// WantRoomOnTop is like WantRoom, but also requires the room view to cover the
+// secretary's screen in this terminal.
+func (s *Story) Covered(state string, lines ...string) {
+	s.T.Helper()
+	s.Hall(state, lines...)
+	s.WantNot("F1 ")
+	_, covers := s.App.Picture()
+	s.That(covers, "the room view does not cover the secretary's screen")
+}

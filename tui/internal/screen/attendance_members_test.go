@@ -15,14 +15,15 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// boardOfSix is one of six persons, all present, at its second item; half of them are a quorum.
-func boardOfSix(t *testing.T, l meeting.Language) *story.Story {
+// openBoardOfSix opens a meeting of six people in language l, at its second
+// item. All are present, and the quorum is half.
+func openBoardOfSix(t *testing.T, l meeting.Language) *story.Story {
 	t.Helper()
 	bodies := story.With(story.Begun(6, 6), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Info.Quorum, s.Info.Locale = true, tally.Fraction{Num: 1, Den: 2}, meeting.LocaleAt(l,
 			story.Start.In(meeting.Zone))
-		for i, called := range []string{"Ann Abbot", "Ben Brook", "Cara Cole", "Dan Ellis", "Eve Ford", "Fay Grant"} {
-			s.Units[i].Name, s.Units[i].Representative = called, meeting.Person{}
+		for i, name := range []string{"Ann Abbot", "Ben Brook", "Cara Cole", "Dan Ellis", "Eve Ford", "Fay Grant"} {
+			s.Units[i].Name, s.Units[i].Representative = name, meeting.Person{}
 		}
 	})
 	s := story.On(t, bodies)
@@ -32,40 +33,46 @@ func boardOfSix(t *testing.T, l meeting.Language) *story.Story {
 	return s
 }
 
-// inEachLanguage tells a story once for each of the minutes' languages, and reads its sentences there.
-func inEachLanguage(t *testing.T, tell func(*story.Story), minutes map[meeting.Language][]string) {
+// checkMinutesByLanguage runs a subtest for each language in want. Each opens a
+// board of six, calls steps, and checks that the minutes contain that
+// language's sentences.
+func checkMinutesByLanguage(t *testing.T, steps func(*story.Story), want map[meeting.Language][]string) {
 	t.Helper()
-	for l, sentences := range minutes {
+	for l, sentences := range want {
 		t.Run(string(l), func(t *testing.T) {
-			s := boardOfSix(t, l)
-			tell(s)
+			s := openBoardOfSix(t, l)
+			steps(s)
 			s.Minute(sentences...)
 		})
 	}
 }
 
-func declares(s *story.Story, who string, keys ...string) {
+// declareInterest records a conflict of interest for the member that query
+// finds. It presses keys in the form before submitting it.
+func declareInterest(s *story.Story, query string, keys ...string) {
 	s.T.Helper()
 	s.Find("recuse")
-	s.Press(who, "enter").Press(keys...).Press("ctrl+s")
+	s.Press(query, "enter").Press(keys...).Press("ctrl+s")
 }
 
-func TestWhoHasAnInterestTakesNoPart(t *testing.T) {
+func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 	t.Parallel()
-	inEachLanguage(t, func(s *story.Story) {
-		declares(s, "dan", "tab", "tab", "Ellis and Son")
+	checkMinutesByLanguage(t, func(s *story.Story) {
+		declareInterest(s, "dan", "tab", "tab", "Ellis and Son")
 		s.Press("2").Row("Dan Ellis", text.InterestStatus[lang.Vietnamese])
 		s.Says(text.QuorumLine, 5, 5)
 		s.Press("f5", "That the contract be renewed", "ctrl+s")
 		s.Want("không tính 1")
-		seen := roomview.Describe(lang.English, roomview.State{M: s.M(), Now: s.Now()}).String()
-		s.That(strings.Contains(seen, ": Dan Ellis"), "the hall sees %s", seen)
+		roomText := roomview.Describe(lang.English, roomview.State{M: s.M(), Now: s.Now()}).String()
+		s.That(strings.Contains(roomText, ": Dan Ellis"), "the room view shows %s", roomText)
 		s.Hands("3 2")
 		n := s.M().Rounds[0].Verdict.Names[0]
 		s.That(n.Passes && n.Base == 5 && n.None == 0, "the result is %+v", n)
-		s.Press("1", "enter", "2").Says(text.QuorumLine, 6, 6) // it has ended with the item
+		s.Press("1", "enter", "2").Says(text.QuorumLine, 6, 6) // the exclusion ends with the item
 	}, map[meeting.Language][]string{
-		meeting.Britain: {"Dan Ellis declared an interest (Ellis and Son) and took no part in this item. A quorum remained: 5 of the other 5 members."},
+		meeting.Britain: {
+			"Dan Ellis declared an interest (Ellis and Son) and took no part in this item. A quorum remained: 5 of the other 5 members.",
+		},
 		meeting.America: {"Dan Ellis declared an interest (Ellis and Son) and took no part in this item."},
 		meeting.Vietnam: {
 			"Dan Ellis báo cáo có lợi ích liên quan (Ellis and Son) và không tham gia biểu quyết nội dung này.",
@@ -74,8 +81,8 @@ func TestWhoHasAnInterestTakesNoPart(t *testing.T) {
 	})
 }
 
-func TestAnInterestIsFoundByItsWords(t *testing.T) {
-	s := boardOfSix(t, meeting.Britain)
+func TestInterest_CommandFoundBySynonyms(t *testing.T) {
+	s := openBoardOfSix(t, meeting.Britain)
 	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {
 		s.Find(words)
 		s.Want(text.Capitalise(text.InterestName[lang.Vietnamese]), "Dan Ellis")
@@ -83,53 +90,53 @@ func TestAnInterestIsFoundByItsWords(t *testing.T) {
 	}
 }
 
-func TestAnInterestIsDeclaredWhileTheRollIsCalled(t *testing.T) {
+func TestInterest_DeclaredDuringRollCall(t *testing.T) {
 	rule := meeting.Rule{Method: meeting.RollCallVote, Rule: tally.Default(tally.Members)}
 	s := story.On(t,
 		append(story.Committee(5), meeting.RoundOpened{ID: "r1", Question: "That it be renewed", Rule: &rule})).
 		Press("5", "end", "enter", "+")
-	declares(s, "ruth")
+	declareInterest(s, "ruth")
 	s.Explains(meeting.ErrHasVoted, "Ruth Pemberton")
 	s.Press("esc")
-	declares(s, "peter", "right")
+	declareInterest(s, "peter", "right")
 	s.WantNot("Peter Ashdown  ")
 	s.Press("+", "+", "-")
 	s.Declare()
-	s.That(s.M().Rounds[0].State == meeting.Declared, "it is not declared")
+	s.That(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	n := s.M().Rounds[0].Verdict.Names[0]
 	s.That(n.Passes && n.Base == 4 && n.None == 0, "the result is %+v", n)
-	read := s.MinutesRead()
-	at := strings.Index(read, "Peter Ashdown declared an interest, left the room and took no part in this item.")
-	s.That(at > 0 && at < strings.Index(read, "be renewed") && !strings.Contains(read, "No answer"),
-		"the minutes are %s", read)
+	minutes := s.MinutesRead()
+	at := strings.Index(minutes, "Peter Ashdown declared an interest, left the room and took no part in this item.")
+	s.That(at > 0 && at < strings.Index(minutes, "be renewed") && !strings.Contains(minutes, "No answer"),
+		"the minutes are %s", minutes)
 }
 
-func TestAnInterestTakesABallotPaperBack(t *testing.T) {
+func TestInterest_WithdrawsBallotPaper(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3)).Press("5", "enter")
-	declares(s, "thanh tra")
+	declareInterest(s, "thanh tra")
 	r := s.M().Rounds[0]
 	s.That(*r.Issued == 4 && r.Members == 4 && r.Present == 4 && len(s.M().Unserved(r)) == 0, "the ballot is %+v", r)
 	s.Press("ctrl+z")
-	s.That(*s.M().Rounds[0].Issued == 5, "the paper is not out again")
+	s.That(*s.M().Rounds[0].Issued == 5, "undo did not reissue the ballot paper")
 	s.Press("ctrl+y")
 	s.Enter("1", "1", "1", "2")
 	s.Declare()
 	s.Minute("Không tính Thanh tra Bộ do có lợi ích liên quan.")
 }
 
-func TestInterestsCostAnItemItsQuorum(t *testing.T) {
+func TestInterest_CanLoseQuorumForItem(t *testing.T) {
 	s := story.On(t, story.With(story.Committee(4), func(s *meeting.Setup) { s.Info.Form.Least = 3 }))
-	declares(s, "ruth", "tab", "right") // in the next item
-	declares(s, "priya", "tab", "right")
+	declareInterest(s, "ruth", "tab", "right") // for the next item
+	declareInterest(s, "priya", "tab", "right")
 	s.That(s.M().Quorum().Met, "the quorum is lost before that item")
 	s.Press("1", "enter", "enter", "f5", "That it be sold", "ctrl+s").Says(lang.Same("cần 3 trên 3, có 2"))
 	s.Press("esc", "esc")
 	s.Minute("No quorum remained: 2 of the other 3 members.")
 }
 
-func TestMembersJoinAndResignWhileTheyMeet(t *testing.T) {
+func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 	t.Parallel()
-	inEachLanguage(t, func(s *story.Story) {
+	checkMinutesByLanguage(t, func(s *story.Story) {
 		s.Press("f5", "That Gwen Hall be co-opted", "ctrl+s").Hands("6 0")
 		s.Press("2", "+", "Gwen Hall", "ctrl+s").Says(text.QuorumLine, 7, 7)
 		s.Press("f5", "That a van be bought", "ctrl+s").Hands("4 3")
@@ -167,39 +174,40 @@ func TestMembersJoinAndResignWhileTheyMeet(t *testing.T) {
 	})
 }
 
-func TestWhoIsAdmittedDuringABallotIsHandedAPaper(t *testing.T) {
+func TestMembers_AdmittedDuringBallotGetsPaper(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3)).
 		Press("2", "+", "Báo Pháp luật", "shift+tab", "shift+tab", "right", "ctrl+s")
-	s.That(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted, "she counts without a paper")
+	s.That(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted, "want the new member admitted but not yet in the ballot")
 	s.Press("ctrl+n")
 	r := s.M().Rounds[0]
 	s.That(r.Members == 6 && r.Present == 6 && *r.Issued == 6, "the ballot is %+v", r)
 }
 
-func TestTwoOfOneNameAreToldApart(t *testing.T) {
+func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 	t.Parallel()
-	inEachLanguage(t, func(s *story.Story) {
+	checkMinutesByLanguage(t, func(s *story.Story) {
 		s.Press("2", "+", "Dan Ellis", "ctrl+s").Explains(meeting.ErrNamesake, "Dan Ellis")
 		s.Press("esc", "esc", "+", "Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
 		s.Want("Dan Ellis (1)", "Dan Ellis (North Ward)")
 		s.Press("ctrl+z").That(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis",
-			"one key has not taken all of it back")
+			"a single undo did not restore the members")
 		s.Press("ctrl+y", "4", "+", "dan").Row("Dan Ellis (North Ward)", "345 678")
 		s.Press("down", "enter", "ctrl+s")
-		s.That(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)", "another one stands")
-		read := s.MinutesRead()
-		s.That(!strings.Contains(read, "345") && !strings.Contains(read, "Ward), North"), "the minutes are %s", read)
+		s.That(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)", "the wrong namesake was nominated")
+		minutes := s.MinutesRead()
+		s.That(!strings.Contains(minutes, "345") && !strings.Contains(minutes, "Ward), North"), "the minutes are %s", minutes)
 	}, map[meeting.Language][]string{
 		meeting.Britain: {"Dan Ellis (1)", "Dan Ellis (North Ward) was co-opted"},
 		meeting.Vietnam: {"Dan Ellis (North Ward) được bổ sung"},
 	})
 }
 
-func TestAListTellsTwoOfOneNameApart(t *testing.T) {
+func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 	s := story.On(t, story.Committee(0)[:1])
 	for _, list := range []string{
 		"Name | Ward | Telephone\nAnn Lee | North | \nAnn Lee | South | \nBo Ray | East | 0912345678\nBo Ray | East | 0987654321",
-		"Name | Ward | Telephone\nBo Ray | East | 0987654321\nBo Ray | East | 0912345678\nAnn Lee | South | 0911111111", // the same once more
+		// The same people again, in a different order.
+		"Name | Ward | Telephone\nBo Ray | East | 0987654321\nBo Ray | East | 0912345678\nAnn Lee | South | 0911111111",
 	} {
 		s.Find(s.M().Info.Form.Say(lang.Vietnamese, text.MembersList))
 		s.Paste(list)
@@ -214,8 +222,9 @@ func TestAListTellsTwoOfOneNameApart(t *testing.T) {
 	s.That(s.M().Units[6].Phone != "" && strings.HasSuffix(s.M().Units[7].Phone, "678"), "the telephones are mixed up")
 }
 
-// typesQuorum types one into the meeting's details.
-func typesQuorum(s *story.Story, rule string) {
+// typeQuorum opens the meeting details and types rule into the quorum field. It
+// does not submit the form.
+func typeQuorum(s *story.Story, rule string) {
 	s.T.Helper()
 	s.Find("túc số địa điểm")
 	s.First()
@@ -228,10 +237,10 @@ func typesQuorum(s *story.Story, rule string) {
 	s.Press("ctrl+u").Type(rule)
 }
 
-func TestAQuorumIsANumberThatStays(t *testing.T) {
+func TestQuorum_FixedNumberIgnoresNewMembers(t *testing.T) {
 	t.Parallel()
 	s := story.On(t, story.Created(13))
-	typesQuorum(s, "năm sáu")
+	typeQuorum(s, "năm sáu")
 	s.Press("ctrl+s").Explains(text.ErrQuorum, "năm sáu")
 	s.Press("ctrl+u", "5")
 	s.WantNot(text.QuorumWhy[lang.Vietnamese])
@@ -239,18 +248,18 @@ func TestAQuorumIsANumberThatStays(t *testing.T) {
 	s.Minute("khi có mặt ít nhất 05 đơn vị: cần 05 trên 14 đơn vị.")
 }
 
-func TestAQuorumThatChangesIsMinutedWithTheReason(t *testing.T) {
+func TestQuorum_ChangeNeedsReasonAndIsMinuted(t *testing.T) {
 	t.Parallel()
-	inEachLanguage(t, func(s *story.Story) {
-		typesQuorum(s, "one fifth, at least 10")
+	checkMinutesByLanguage(t, func(s *story.Story) {
+		typeQuorum(s, "one fifth, at least 10")
 		s.Press("ctrl+s").Explains(meeting.ErrReason)
 		s.Press("rule 12", "ctrl+s", "2").Says(text.QuorumNeeds, 10, "1/5, ít nhất 10")
 		n := 0
 		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.Unit(n) })
 		s.That(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(),
-			"the next meeting has another: %v", err)
+			"the next meeting has a different quorum (error: %v)", err)
 		s.Press("ctrl+z").Says(text.QuorumNeeds, 3, "1/2")
-		typesQuorum(s, "một phần năm, ít nhất 10")
+		typeQuorum(s, "một phần năm, ít nhất 10")
 		s.Press("tab", "rule 12", "ctrl+s")
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
@@ -261,85 +270,93 @@ func TestAQuorumThatChangesIsMinutedWithTheReason(t *testing.T) {
 	})
 }
 
-func resigns(unit int) meeting.Body {
-	return meeting.MembershipChanged{Unit: story.Unit(unit), How: meeting.Resigned}
+// resignation returns an event in which the member with this number resigns.
+func resignation(member int) meeting.Body {
+	return meeting.MembershipChanged{Unit: story.Unit(member), How: meeting.Resigned}
 }
 
-func TestWhoResignedByLetterIsNotMissedAtTheRollCall(t *testing.T) {
+func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
 	bodies := story.With(story.Committee(3), func(s *meeting.Setup) { s.Info.Quorum = tally.Fraction{Num: 2, Den: 3} })
 	away := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(4), story.Unit(5)}, Status: meeting.Excused}
-	s := story.On(t, append(bodies, away, resigns(5)))
+	s := story.On(t, append(bodies, away, resignation(5)))
 	s.WaitMinutes(5)
 	s.Press("1", "enter", "enter").That(s.M().Quorum().Met, "there is no quorum")
 	s.Minute("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
 }
 
-func TestTheNewsCountsThoseOfTheRollCall(t *testing.T) {
-	s := boardOfSix(t, meeting.Britain)
+func TestNews_CountsMembersAtRollCall(t *testing.T) {
+	s := openBoardOfSix(t, meeting.Britain)
 	s.Press("2", "delete", "ctrl+s", "+", "Gwen Hall", "ctrl+s")
-	onPaper(t, paper.News(s.M()), "6 of 6 members attended.")
+	wantOnceInDocument(t, paper.News(s.M()), "6 of 6 members attended.")
 }
 
-func TestTheTellersPapersCountTheMembers(t *testing.T) {
+func TestBlankCounts_ExcludeResignedAndInterestedMembers(t *testing.T) {
 	s := story.On(t,
-		append(councilOfNine(), resigns(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
-	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+		append(councilOfNine(), resignation(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
+	wantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 	s.Press("f4", "ctrl+s")
-	onPaper(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+	wantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 }
 
-func TestASheetBetweenItemsSaysWhoVotes(t *testing.T) {
+func TestCombinedPaper_ShowsVotersBetweenItems(t *testing.T) {
 	declared := meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}
 	s := story.On(t, append(councilOfNine(), declared, meeting.ItemFinished{Item: story.Item(4)}))
 	s.Press("5", "enter").Says(text.CombinedPaperVoters, 8, 7)
 }
 
-func TestWhoHasResignedIsNotAskedForThePledge(t *testing.T) {
+func TestPledge_ExcludesResignedMember(t *testing.T) {
 	signed := meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}}
-	s := story.On(t, append(story.Begun(3, 3), resigns(3), signed))
+	s := story.On(t, append(story.Begun(3, 3), resignation(3), signed))
 	s.Minute("02 trên 02")
 }
 
-func TestAnInterestIsFoundWhileHandsAreAwaited(t *testing.T) {
-	s := boardOfSix(t, meeting.Britain)
+func TestInterest_DeclaredDuringShowOfHands(t *testing.T) {
+	s := openBoardOfSix(t, meeting.Britain)
 	s.Press("f5", "That the contract be renewed", "ctrl+s")
-	declares(s, "dan")
+	declareInterest(s, "dan")
 	s.That(len(s.M().Rounds[0].Interested) == 1, "nobody has an interest")
 	s.Press("enter").Hands("3 2")
 	s.That(s.M().Rounds[0].Verdict.Names[0].Base == 5, "the vote is %+v", s.M().Rounds[0])
 }
 
-func TestANamesakeHasOneBracket(t *testing.T) {
-	s := boardOfSix(t, meeting.Britain)
+func TestMinutes_MergeQualifierAndJoiningNote(t *testing.T) {
+	s := openBoardOfSix(t, meeting.Britain)
 	s.Press("2", "+", "Dan Ellis", "tab", "North Ward", "ctrl+s")
 	s.Press("+", "Eve Ford", "tab", "tab", "0912 345 678", "ctrl+s")
 	s.Minute("Dan Ellis (North Ward; co-opted at 2.10 pm)", "Eve Ford (2; co-opted at 2.10 pm)")
 }
 
-func TestARetimedInterestLeavesTheQuorumOfAll(t *testing.T) {
-	s := boardOfSix(t, meeting.Britain)
-	declares(s, "dan")
-	declares(s, "eve")
+func TestInterest_QuorumCountsAllAfterRetiming(t *testing.T) {
+	s := openBoardOfSix(t, meeting.Britain)
+	declareInterest(s, "dan")
+	declareInterest(s, "eve")
 	m := s.M()
 	m.Interests[1].At = m.Interests[0].At.Add(-time.Minute)
-	onPaper(t, []paper.Document{paper.Minutes(m)}, "4 of the other 4")
+	wantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "4 of the other 4")
 }
 
-// An item may have several motions, and an interest is often in one of them.
-func TestWhoHadAnInterestTakesPartAgain(t *testing.T) {
-	inEachLanguage(t, func(s *story.Story) {
-		declares(s, "Dan")
+// An item may have several motions, and an interest often concerns only one of
+// them.
+func TestInterest_EndsWithinItem(t *testing.T) {
+	checkMinutesByLanguage(t, func(s *story.Story) {
+		declareInterest(s, "Dan")
 		s.Press("f5", "Ellis and Son", "ctrl+s")
 		s.Hands("3 2")
 		s.WaitMinutes(5)
-		declares(s, "Dan", "left")
+		declareInterest(s, "Dan", "left")
 		s.Press("f5", "The picnic", "ctrl+s")
 		s.Hands("6 0")
 		first, second := s.M().Rounds[0], s.M().Rounds[1]
-		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes are of %d and %d",
+		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes have %d and %d members",
 			first.Members, second.Members)
 	}, map[meeting.Language][]string{
-		meeting.Vietnam: {"không tham gia biểu quyết việc sau đây. Có mặt 05 trên 05", "Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15."},
-		meeting.Britain: {"Dan Ellis declared an interest and did not vote on the following business.", "Dan Ellis took part again from 2.15 pm."},
+		meeting.Vietnam: {
+			"không tham gia biểu quyết việc sau đây. Có mặt 05 trên 05",
+			"Dan Ellis tham gia biểu quyết trở lại từ 14 giờ 15.",
+		},
+		meeting.Britain: {
+			"Dan Ellis declared an interest and did not vote on the following business.",
+			"Dan Ellis took part again from 2.15 pm.",
+		},
 	})
 }

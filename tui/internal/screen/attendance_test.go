@@ -11,33 +11,33 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestUnitsAreTickedAndTheQuorumFollows(t *testing.T) {
+func TestAttendance_MarkingUpdatesQuorum(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2")
 	quorum := func(present int) string {
 		return text.QuorumLine.In(lang.Vietnamese, present, 5) + "   cần 4 (2/3)   "
 	}
 	s.Want(quorum(0) + text.QuorumMissing.In(lang.Vietnamese, 4))
-	s.Press("space", "space", "space") // each goes on to the next unit
+	s.Press("space", "space", "space") // each press moves to the next member
 	s.Want(quorum(3) + text.QuorumMissing.In(lang.Vietnamese, 1))
 	s.Press("ctrl+a")
 	s.Want(quorum(5) + text.QuorumMet[lang.Vietnamese])
 	s.That(s.M().Present() == 5, "not all are present")
 	s.Refuses("ctrl+a", meeting.ErrNoChange)
 
-	s.Press("home", "space") // before the meeting a tick is simply taken off
-	s.That(s.M().Units[0].Status == meeting.Unmarked, "the first unit is %q", s.M().Units[0].Status)
+	s.Press("home", "space") // before the meeting, Space just clears the mark
+	s.That(s.M().Units[0].Status == meeting.Unmarked, "the first member is %q", s.M().Units[0].Status)
 	s.Want(quorum(4) + text.QuorumMet[lang.Vietnamese])
 }
 
-func TestAUnitIsExcused(t *testing.T) {
+func TestAttendance_ExcusesMember(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "down", "enter", "down", "enter")
-	s.That(s.M().Units[1].Status == meeting.Excused, "the unit is %q", s.M().Units[1].Status)
+	s.That(s.M().Units[1].Status == meeting.Excused, "the member is %q", s.M().Units[1].Status)
 	s.Row("Vụ Tổ chức cán bộ", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
-	s.Press("enter", "down", "down", "down") // who never came cannot leave
+	s.Press("enter", "down", "down", "down") // a member who never arrived cannot leave
 	s.Refuses("enter", meeting.ErrUnitAway, "Vụ Tổ chức cán bộ")
 }
 
-func TestOneComesLateAndOneLeavesEarly(t *testing.T) {
+func TestAttendance_LateArrivalAndEarlyDeparture(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
 	s.WaitMinutes(12)
 	s.Press("enter") // the roll call is over at 14:12
@@ -45,7 +45,7 @@ func TestOneComesLateAndOneLeavesEarly(t *testing.T) {
 	s.Press("2", "end", "space")
 	s.Row("Cục Công nghệ thông tin", text.ArrivedAt.In(lang.Vietnamese, "14:20"))
 	s.WaitMinutes(30)
-	s.Unchanged(func() { s.Press("home", "space", "esc") }) // who is there and stays there
+	s.Unchanged(func() { s.Press("home", "space", "esc") }) // cancel the question, so the member stays
 	s.Press("space")
 	s.Want("Văn phòng Bộ đã ra về?")
 	s.Press("enter")
@@ -53,14 +53,15 @@ func TestOneComesLateAndOneLeavesEarly(t *testing.T) {
 	m := s.M()
 	s.That(m.Units[0].Status == meeting.Left && m.Late(m.Units[4]) && m.Present() == 4, "attendance is wrong")
 
-	// It was a quarter to three, and is written down so.
+	// Correct the time of departure.
 	s.Press("ctrl+t", "enter")
 	s.Fill("14:45")
 	s.Row("Văn phòng Bộ", text.LeftAt.In(lang.Vietnamese, "14:45"))
 }
 
-// Several were marked at once, and one of them had come later; another had never left.
-func TestWhenAUnitCameIsCorrected(t *testing.T) {
+// All members were marked present at once, but one had arrived later. Another
+// is marked as leaving and returning, but had never left.
+func TestAttendance_CorrectsArrivalTime(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.WaitMinutes(12)
 	s.Press("enter") // the roll call is over at 14:12
@@ -76,7 +77,7 @@ func TestWhenAUnitCameIsCorrected(t *testing.T) {
 	s.WantNot("Ra về", "trở lại")
 }
 
-func TestASubstituteSitsForAUnit(t *testing.T) {
+func TestAttendance_NamesSubstitute(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "enter", "end", "uy quyen", "enter")
 	s.Fill("", "", "Phó Vụ trưởng", "Giấy ủy quyền số 05")
 	u := s.M().Units[0]
@@ -85,7 +86,7 @@ func TestASubstituteSitsForAUnit(t *testing.T) {
 	s.Want(text.ByAuthority[lang.Vietnamese] + " Phó Vụ trưởng")
 }
 
-func TestGuestsStandInProtocolOrder(t *testing.T) {
+func TestGuests_AddReorderAndRemove(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "right", "+")
 	s.Fill(story.AsItIs, "", "Đại diện Văn phòng Chính phủ")
 	s.That(len(s.M().Guests) == 3, "no guest was added")
@@ -94,13 +95,13 @@ func TestGuestsStandInProtocolOrder(t *testing.T) {
 	s.Press("ctrl+up")
 	s.Explains(text.ErrEdge)
 	s.Press("end", "-")
-	s.That(len(s.M().Guests) == 2, "the guest who did not come is still there")
-	s.That(s.M().Quorum().Members == 5, "a guest counts")
+	s.That(len(s.M().Guests) == 2, "the guest was not removed")
+	s.That(s.M().Quorum().Members == 5, "a guest counts towards the quorum")
 }
 
-func TestOfficersAreNamed(t *testing.T) {
+func TestOfficers_AddAndRemove(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "left", "+")
-	s.Want(text.Roles[meeting.Secretary][lang.Vietnamese]) // the one who is still missing
+	s.Want(text.Roles[meeting.Secretary][lang.Vietnamese]) // the form suggests the role that is still vacant
 	s.First()
 	s.Press("right", "right") // teller
 	s.Fill(story.AsItIs, "", "", "Đại diện Vụ Hợp tác quốc tế")
@@ -110,21 +111,21 @@ func TestOfficersAreNamed(t *testing.T) {
 	s.That(len(s.M().With(meeting.Teller)) == 0, "the teller is still there")
 }
 
-func TestUnitsAreEditedBeforeTheMeeting(t *testing.T) {
+func TestMembers_AddEditAndRemoveBeforeMeeting(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "+")
-	s.Fill("thanh  tra bộ") // it is there already, spelt otherwise
+	s.Fill("thanh  tra bộ") // an existing member, with different case and spacing
 	s.Explains(meeting.ErrSameName, "Thanh tra Bộ")
 	s.Fill("Cục Bổ trợ tư pháp")
-	s.That(len(s.M().Units) == 6, "no unit was added")
+	s.That(len(s.M().Units) == 6, "no member was added")
 	s.Press("end", "ctrl+e")
 	s.Fill(story.AsItIs, "", "", "Cục trưởng")
 	s.That(s.M().Units[5].Representative.Office == "Cục trưởng", "the representative is %+v",
 		s.M().Units[5].Representative)
 	s.Press("delete")
-	s.That(len(s.M().Units) == 5, "the unit was not removed")
+	s.That(len(s.M().Units) == 5, "the member was not removed")
 }
 
-func TestGuestsAndOfficersAreCorrectedAndOrdered(t *testing.T) {
+func TestAttendance_EditsGuestsAndOfficers(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("2", "right", "ctrl+e")
 	s.Fill("đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp")
 	s.Want("đồng chí Phan Chí Hiếu, Thứ trưởng Bộ Tư pháp")
@@ -137,32 +138,33 @@ func TestGuestsAndOfficersAreCorrectedAndOrdered(t *testing.T) {
 	s.That(s.M().Trail()[len(s.M().Trail())-1].Body.Kind() == "officer-moved/1", "nothing was moved")
 }
 
-// Space once too often sends nobody home: it takes back what it has just done, and does not reach who is there already.
-func TestSpaceOnceTooOftenSendsNobodyHome(t *testing.T) {
+// An extra press of Space undoes the previous one or is refused. It never marks
+// a member who was already present as having left.
+func TestAttendance_ExtraSpaceMarksNobodyAsLeft(t *testing.T) {
 	s := story.On(t, story.Begun(5, 3))
 	status := func(i int) meeting.Status { return s.M().Units[i].Status }
 	s.WaitMinutes(10)
-	s.Press("enter", "2", "end", "space") // the last has come
-	s.That(status(4) == meeting.Present, "it is %q", status(4))
+	s.Press("enter", "2", "end", "space") // the last member arrives
+	s.That(status(4) == meeting.Present, "the status is %q", status(4))
 	s.Refuses("space", text.ErrMarked, "Cục Công nghệ thông tin")
-	s.Press("up", "space") // this one is there too, and the one below is there already
+	s.Press("up", "space") // the fourth arrives; the fifth is already present
 	s.Unchanged(func() { s.Press("space", "space") })
-	s.That(status(3) == meeting.Present && status(4) == meeting.Present, "they are %q and %q", status(3), status(4))
+	s.That(status(3) == meeting.Present && status(4) == meeting.Present, "the statuses are %q and %q", status(3), status(4))
 
-	s.Press("home", "-") // who came a while ago has left
-	s.That(status(0) == meeting.Left, "it is %q", status(0))
+	s.Press("home", "-") // the first member leaves
+	s.That(status(0) == meeting.Left, "the status is %q", status(0))
 	s.Press("space")
-	s.That(status(0) == meeting.Present && len(s.M().Units[0].Moves) == 1, "it is %q", status(0))
+	s.That(status(0) == meeting.Present && len(s.M().Units[0].Moves) == 1, "the status is %q", status(0))
 	s.Press("-")
-	s.That(status(0) == meeting.Left, "it is %q", status(0))
+	s.That(status(0) == meeting.Left, "the status is %q", status(0))
 	s.That(status(1) == meeting.Present && status(2) == meeting.Present, "others left too")
 
-	s.Press("ctrl+a", "end", "up", "space") // all the others are there, but for one
-	s.That(status(3) == meeting.Unmarked && status(4) == meeting.Present, "they are %q and %q", status(3), status(4))
+	s.Press("ctrl+a", "end", "up", "space") // mark everyone present, then unmark the fourth
+	s.That(status(3) == meeting.Unmarked && status(4) == meeting.Present, "the statuses are %q and %q", status(3), status(4))
 }
 
-// A key that is held down comes again and again: it marks what it was pressed for, and at the most the next.
-func TestAKeyHeldDownDoesNotRunThroughTheList(t *testing.T) {
+// A held key repeats. It may change the selected member and at most one more.
+func TestAttendance_HeldKeyDoesNotMarkWholeList(t *testing.T) {
 	s := story.On(t, story.Created(13))
 	hold := func() {
 		s.Press("space")
@@ -180,21 +182,23 @@ func TestAKeyHeldDownDoesNotRunThroughTheList(t *testing.T) {
 	s.That(s.M().Present() >= 12, "%d are present", s.M().Present())
 }
 
-// An American looks for who is excused.
-func TestAStatusIsFoundByOtherWords(t *testing.T) {
+// British English calls the status "apologies", but an American user searches
+// for "excused".
+func TestAttendance_FindsStatusBySynonym(t *testing.T) {
 	s := story.On(t, story.InEnglish(t, story.Created(5)), func(o *tui.Options) { o.Lang = lang.English }).
 		Press("2", "enter", "exc", "enter")
-	s.That(s.M().Units[0].Status == meeting.Excused, "it is %q", s.M().Units[0].Status)
+	s.That(s.M().Units[0].Status == meeting.Excused, "the status is %q", s.M().Units[0].Status)
 }
 
-// Whom to call is typed with the unit, and seen by the secretary alone.
-func TestTheTelephoneIsTheSecretarysAlone(t *testing.T) {
+// A member's phone number must not appear while the room shares the secretary's
+// screen.
+func TestMembers_PhoneHiddenOnSharedScreen(t *testing.T) {
 	s := story.On(t, story.Begun(3, 3)).Press("2", "ctrl+e")
 	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "hỏi văn thư")
 	s.Explains(text.ErrPhone, "hỏi văn thư")
 	s.Press("ctrl+u", "024 1080", "ctrl+s")
 	u := s.M().Units[0]
-	s.That(u.Phone == "024 1080" && u.Name == "Văn phòng Bộ" && u.Status == meeting.Present, "the unit is %+v", u)
+	s.That(u.Phone == "024 1080" && u.Name == "Văn phòng Bộ" && u.Status == meeting.Present, "the member is %+v", u)
 	s.Says(text.PhoneOf, "024 1080")
 	s.Find("mot man hinh")
 	s.WantNot("024 1080")

@@ -11,9 +11,11 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// What cannot happen any more once the meeting has closed is told in the question that closes it, and what its minutes still lack in
-// the one that says they are signed, each with what to do. Until then it is set down as before; after that with a reason.
-func TestWhatWasForgottenIsFinishedUntilTheMinutesAreSigned(t *testing.T) {
+// The dialog that closes the meeting lists unfinished business, and the dialog
+// that signs the minutes lists missing details, each with a remedy. Until the
+// minutes are signed, details can be added freely. After that, a change needs a
+// reason.
+func TestClosing_DetailsCanBeAddedUntilSigned(t *testing.T) {
 	bodies := story.With(story.Begun(5, 4), func(s *meeting.Setup) { s.Info.Pledge, s.Info.Place = "", "" })
 	s := story.On(t, append(bodies, meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}})).
 		Press("f8")
@@ -44,29 +46,30 @@ func TestWhatWasForgottenIsFinishedUntilTheMinutesAreSigned(t *testing.T) {
 	s.Press("f8")
 	s.WantNot(text.MissingHeading[lang.Vietnamese])
 	s.Press("enter")
-	s.That(!s.M().Signing.IsZero() && len(s.M().Amendments) == 0, "it is not signed: %+v", s.M().Amendments)
+	s.That(!s.M().Signing.IsZero() && len(s.M().Amendments) == 0, "want signed minutes with no corrections, got %+v", s.M().Amendments)
 	s.Unchanged(func() { s.Press("1", "space") })
 	s.Explains(meeting.ErrAdjourned)
-	s.Press("ctrl+z") // it was not signed after all
+	s.Press("ctrl+z") // undo the signing
 	s.Says(text.UnsignTitle)
 	s.Press("enter")
-	s.That(s.M().Finishing(), "it is signed")
+	s.That(s.M().Finishing(), "the minutes are still signed")
 }
 
-// An English meeting has a pledge once it has a text.
-func TestAPledgeIsWrittenInEnglishToo(t *testing.T) {
+// An English meeting has no pledge tab until the pledge has a text.
+func TestPledge_AvailableInEnglish(t *testing.T) {
 	bodies := story.With(story.InEnglish(t, story.Begun(5, 4)), func(s *meeting.Setup) { s.Info.Pledge = "" })
 	s := story.On(t, bodies, func(o *tui.Options) { o.Lang = lang.English })
 	s.Find("pledge")
 	s.Press("We share what we learn.", "ctrl+s")
 	s.That(s.M().Info.Pledge == "We share what we learn.", "the pledge is %q", s.M().Info.Pledge)
-	s.Press("6", "right", "ctrl+e") // it has a part of its own now
+	s.Press("6", "right", "ctrl+e") // the pledge now has its own tab
 	s.Want("We share what we learn.")
 }
 
-// Five things were forgotten. The conference is closed, finished, signed and corrected once; then next year's secretary takes it over on
-// another computer, and begins the next one from it.
-func TestFromTheGavelToTheNextSecretary(t *testing.T) {
+// A conference closes with five details missing. They are added, and the
+// minutes are signed and corrected once. Next year's secretary then imports the
+// record on another computer and creates the next meeting from it.
+func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	bodies := story.With(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Info.Pledge, s.Info.Place, s.Info.Number = "", "", ""
 	})
@@ -75,16 +78,16 @@ func TestFromTheGavelToTheNextSecretary(t *testing.T) {
 			Units: []meeting.ID{story.Unit(1), story.Unit(2), story.Unit(3), story.Unit(4), story.Unit(5)},
 		}))
 	s.Press("f8", "enter")
-	mend := func(words string, values ...string) {
+	addDetail := func(query string, values ...string) {
 		s.Press("f7")
-		s.Type(words)
+		s.Type(query)
 		s.Press("enter")
 		s.Fill(values...)
 	}
-	mend("nội dung", "Các đơn vị thi đua lập thành tích.")           // the text of the pledge
-	mend("thư ký", story.AsItIs, "Bà", "Lê Thị Minh", "Chuyên viên") // who writes the minutes
-	mend("địa điểm", "Phòng họp 2")
-	mend("có số", "05")
+	addDetail("nội dung", "Các đơn vị thi đua lập thành tích.")           // the text of the pledge
+	addDetail("thư ký", story.AsItIs, "Bà", "Lê Thị Minh", "Chuyên viên") // the secretary
+	addDetail("địa điểm", "Phòng họp 2")
+	addDetail("có số", "05")
 	s.Press("1", "home", "space", "Ổn định chỗ ngồi.", "ctrl+s", "6", "left", "+")
 	s.Fill("Báo cáo quý I", "Các đơn vị")
 	s.Press("f8")
@@ -93,30 +96,30 @@ func TestFromTheGavelToTheNextSecretary(t *testing.T) {
 	s.Fill("Tên đúng là Vụ Tổ chức.", "ghi nhầm", "Chủ tọa")
 	m := s.M()
 	s.That(len(m.Amendments) == 1 && m.Info.Number == "05" && m.Info.Place == "Phòng họp 2" && len(m.Directives) == 1,
-		"the minutes are of %+v", m.Info)
+		"the meeting is %+v", m.Info)
 	s.Press("f7", "bản đã ký", "enter", "enter")
-	s.That(s.M().SignedCopy.File == "quét.pdf", "no copy of the signed minutes is kept")
+	s.That(s.M().SignedCopy.File == "quét.pdf", "the signed minutes were not recorded")
 	m = s.M()
 	s.Press("f8")
 	s.Says(text.HandedOver)
 
-	there := story.On(t, nil)
-	there.Desk.Handed = s.Desk.Handed
-	there.Press("down", "down", "down", "enter")
-	there.Says(text.TakeOverPick)
-	there.Press("enter")
-	there.Says(text.TakenOverTitle)
-	there.Want("kiểm tra đúng", m.Head().Hash.Fingerprint())
-	there.Press("enter", "ctrl+s")
-	all := there.Ids()
-	s.That(len(all) == 2, "there are %v", all)
-	next := there.Desk.Fold(t, all[1])
-	s.That(next.Info.Year == 2021 && len(next.Units) == 5 && len(next.Carried()) == 1, "the next one is %+v", next.Info)
+	successor := story.On(t, nil)
+	successor.Desk.Handed = s.Desk.Handed
+	successor.Press("down", "down", "down", "enter")
+	successor.Says(text.TakeOverPick)
+	successor.Press("enter")
+	successor.Says(text.TakenOverTitle)
+	successor.Want("kiểm tra đúng", m.Head().Hash.Fingerprint())
+	successor.Press("enter", "ctrl+s")
+	ids := successor.Ids()
+	s.That(len(ids) == 2, "the meetings are %v", ids)
+	next := successor.Desk.Fold(t, ids[1])
+	s.That(next.Info.Year == 2021 && len(next.Units) == 5 && len(next.Carried()) == 1, "the next meeting is %+v", next.Info)
 }
 
-// A chair who is excused does not chair: it is told at once, with the key that names another, and where nobody minded it the question
-// that closes the meeting lists it.
-func TestAnOfficerWhoIsAwayIsReplaced(t *testing.T) {
+// Excusing the chair shows a warning at once, with the key that names a
+// replacement. If it is ignored, the dialog that closes the meeting repeats it.
+func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
 	s := story.On(t, story.GiaoBan(t)).Press("1", "enter", "2", "home", "enter", "down", "enter")
 	s.Want("Trần Văn An vắng, mà đang được ghi là Chủ trì: Ctrl+K ở dòng ấy")
 	s.Press("f8")
@@ -126,10 +129,8 @@ func TestAnOfficerWhoIsAwayIsReplaced(t *testing.T) {
 	s.Press("esc", "ctrl+k", "hanh", "ctrl+s")
 	s.WantNot("Ctrl+K")
 	chair := s.M().With(meeting.Chair)
-	s.That(len(chair) == 1 && chair[0].Person == meeting.Person{
-		Honorific: "bà", Name: "Nguyễn Thị Hạnh", Office: "Trưởng phòng Tổ chức",
-	},
-		"the chair is %+v", chair)
+	want := meeting.Person{Honorific: "bà", Name: "Nguyễn Thị Hạnh", Office: "Trưởng phòng Tổ chức"}
+	s.That(len(chair) == 1 && chair[0].Person == want, "the chair is %+v", chair)
 	s.Press("f8")
 	s.WantNot("Trần Văn An vắng")
 }

@@ -11,7 +11,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestDecisionsAreNumberedWordedAndStruck(t *testing.T) {
+func TestDecisions_AddEditAndStrikeOut(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Thống nhất phát động phong trào thi đua chuyên đề.")
 	s.Press("+")
@@ -30,14 +30,14 @@ func TestDecisionsAreNumberedWordedAndStruck(t *testing.T) {
 	s.Minute("Thống nhất phát động phong trào thi đua chuyên đề.")
 }
 
-func TestADeclaredResultIsNotWordedAnew(t *testing.T) {
+func TestDecisions_DeclaredResultCannotBeEdited(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).Press("5", "enter", "ctrl+r", "enter", "enter", "6")
 	for _, k := range []string{"ctrl+e", "-"} {
 		s.Refuses(k, meeting.ErrDeclaredFinal)
 	}
 }
 
-func TestTheHeadsOfNextYearAreAnnounced(t *testing.T) {
+func TestHeads_AnnouncedForNextYear(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "ctrl+o")
 	s.Fill("2021", "", "", "Vụ trưởng Vụ Hợp tác quốc tế", "", "", "Chánh Văn phòng Bộ", "05/QĐ-CTĐ1",
 		"ngày 15 tháng 12 năm 2020")
@@ -45,7 +45,7 @@ func TestTheHeadsOfNextYearAreAnnounced(t *testing.T) {
 	s.That(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1",
 		"the heads are %+v", h)
 	s.Want("05/QĐ-CTĐ1")
-	s.Press("ctrl+o") // again, with what is known filled in: the last announcement holds
+	s.Press("ctrl+o") // the form is prefilled, and the new announcement replaces the old
 	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, "Chánh Thanh tra Bộ")
 	m := s.M()
 	s.That(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1" && m.Decisions[0].Struck != "",
@@ -53,19 +53,19 @@ func TestTheHeadsOfNextYearAreAnnounced(t *testing.T) {
 	s.Minute("Chánh Thanh tra Bộ", "05/QĐ-CTĐ1")
 }
 
-func TestThePledgeIsSigned(t *testing.T) {
+func TestPledge_SignedByMembersPresent(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4)).Press("6", "right", "space")
 	s.Says(text.PledgeCount, 1, 5)
 	s.Press("ctrl+a")
 	s.Says(text.PledgeCount, 4, 5)
-	s.That(!s.M().Units[4].Signed, "a unit signed that is not there")
+	s.That(!s.M().Units[4].Signed, "an absent member signed")
 	s.Refuses("ctrl+a", meeting.ErrNoChange)
 	s.Press("home", "space")
 	s.Says(text.PledgeCount, 3, 5)
 }
 
-// A decision that somebody must carry out is given to them by one key, and is followed up from then on.
-func TestADecisionIsGivenToWhoCarriesItOut(t *testing.T) {
+// Enter assigns a decision to an owner, which creates an action to follow up.
+func TestDecisions_AssignedAsAction(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Mua hai máy tính.")
 	s.Press("enter")
@@ -80,33 +80,34 @@ func TestADecisionIsGivenToWhoCarriesItOut(t *testing.T) {
 	s.Row("Mua ba máy tính", "Văn phòng Bộ", "31/03/2021")
 	s.Press("enter")
 	s.Fill("Cục Kế hoạch – Tài chính")
-	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính", "it is as it was: %+v",
+	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính", "the owner did not change: %+v",
 		s.M().Directives[0])
 	s.Press("ctrl+z", "ctrl+z")
-	s.That(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the task is %+v", s.M().Directives[0])
+	s.That(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the action is %+v", s.M().Directives[0])
 }
 
-func TestDirectivesSayWhoMustDoWhatByWhen(t *testing.T) {
+func TestActions_AddEditAndComplete(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
 	s.Fill("Nâng cao nhận thức về công tác thi đua.", "Các đơn vị", "", "30/2/2021")
 	s.Explains(text.ErrNoDay, "30/2/2021")
 	s.Press("shift+tab", "ctrl+u", "tab", "ctrl+u", "31/3", "ctrl+s")
 	d := s.M().Directives[0]
-	s.That(d.Due == "2021-03-31" && d.By == "", "the directive is %+v", d)
+	s.That(d.Due == "2021-03-31" && d.By == "", "the action is %+v", d)
 	s.Row("Nâng cao nhận thức", "31/03/2021")
 	s.Press("enter")
 	s.Fill(story.AsItIs, "Văn phòng Bộ")
 	s.Row("Nâng cao nhận thức", "Văn phòng Bộ")
 	s.Press("space")
-	s.That(s.M().Directives[0].Done, "the directive is not done")
+	s.That(s.M().Directives[0].Done, "the action is not done")
 	s.Row("Nâng cao nhận thức", "✓")
 	s.Press("space")
-	s.That(!s.M().Directives[0].Done, "the directive is done for ever")
+	s.That(!s.M().Directives[0].Done, "the action was not reopened")
 	s.Minute("Nâng cao nhận thức về công tác thi đua", "thực hiện: Văn phòng Bộ", "ngày 31 tháng 3 năm 2021")
 }
 
-// Nobody is told to have given a directive but who had the floor for that.
-func TestADirectiveIsFromWhoDirected(t *testing.T) {
+// An action is attributed to a speaker only if they spoke during an item for
+// giving directions.
+func TestActions_AttributedOnlyToDirectingSpeaker(t *testing.T) {
 	speech := func(id meeting.ID, by string) []meeting.Body {
 		return []meeting.Body{
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: by}},
@@ -119,14 +120,14 @@ func TestADirectiveIsFromWhoDirected(t *testing.T) {
 	bodies := append(story.Begun(5, 5), meeting.ItemChanged{NewItem: directing}, meeting.ItemBegun{Item: story.Item(3)})
 	bodies = append(bodies, speech("s1", "Thanh tra Bộ")...)
 	s := story.On(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
-	s.That(s.M().Directives[0].By == "", "it is from %q", s.M().Directives[0].By)
+	s.That(s.M().Directives[0].By == "", "the action is from %q", s.M().Directives[0].By)
 
 	bodies = append(append(bodies, meeting.ItemBegun{Item: story.Item(5)}), speech("s2", "đồng chí Phan Chí Hiếu")...)
 	s = story.On(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
-	s.That(s.M().Directives[0].By == "đồng chí Phan Chí Hiếu", "it is from %q", s.M().Directives[0].By)
+	s.That(s.M().Directives[0].By == "đồng chí Phan Chí Hiếu", "the action is from %q", s.M().Directives[0].By)
 }
 
-func TestBeforeTheMeetingNothingIsDecided(t *testing.T) {
+func TestDecisions_RefusedBeforeMeeting(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("6")
 	for _, k := range []string{"+", "ctrl+o"} {
 		s.Refuses(k, meeting.ErrNotRunning)
@@ -135,8 +136,9 @@ func TestBeforeTheMeetingNothingIsDecided(t *testing.T) {
 	s.Refuses("space", meeting.ErrNotRunning)
 }
 
-// Who follows the deputy that is taken out stays, however often the form is refused before.
-func TestTheOtherDeputiesStay(t *testing.T) {
+// Clearing the first deputy must keep the second, even if the form is rejected
+// before it is accepted.
+func TestHeads_RemovingDeputyKeepsOthers(t *testing.T) {
 	two := []meeting.Person{{Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}}
 	s := story.On(t,
 		append(story.Begun(5, 5), meeting.HeadsAnnounced{
@@ -149,8 +151,9 @@ func TestTheOtherDeputiesStay(t *testing.T) {
 	s.That(h.Date != "" && len(h.Deputies) == 1 && h.Deputies[0] == two[1], "the heads are %+v", h)
 }
 
-// A date without its year is said in full while it is typed: a few days ago it is overdue, and no slip into next year.
-func TestADueDateIsSaidInFull(t *testing.T) {
+// The form spells out a date as it is typed. A date without a year that was a
+// few days ago is overdue; it does not move to next year.
+func TestActions_DueDateShownInFull(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Mua máy tính")
 	s.Press("enter")
@@ -159,11 +162,10 @@ func TestADueDateIsSaidInFull(t *testing.T) {
 	s.Press("ctrl+u", "15/12")
 	s.Want("Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)")
 	s.Press("ctrl+s")
-	s.That(s.M().Directives[0].Due == "2020-12-15", "it is due %+v", s.M().Directives[0])
+	s.That(s.M().Directives[0].Due == "2020-12-15", "the action is %+v", s.M().Directives[0])
 }
 
-// Above the fields of a task stands what is to be done.
-func TestATaskIsGivenUnderTheWordsOfItsDecision(t *testing.T) {
+func TestActions_FormShowsDecisionText(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Thay máy chiếu ở Hội trường")
 	s.Press("enter")
@@ -172,23 +174,25 @@ func TestATaskIsGivenUnderTheWordsOfItsDecision(t *testing.T) {
 	s.Want("Thay máy chiếu ở Hội trường.", "→ Thanh tra Bộ")
 }
 
-// An action has who helps its owner as a decision's task does, and the papers name both.
-func TestWhoHelpsWithAnActionIsNamed(t *testing.T) {
+// Any action can have helpers, like one that comes from a decision, and the
+// minutes name them.
+func TestActions_NameHelpers(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
 	s.Fill("Tổng kết chuyên đề", "Văn phòng Bộ", "Thanh tra Bộ", "31/3/21")
 	d := s.M().Directives[0]
-	s.That(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "it is %+v", d)
+	s.That(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "the action is %+v", d)
 	s.Minute("Thanh tra Bộ")
 	s.Press("6", "enter")
 	s.Row(text.ActionHelpers[0], "Thanh tra Bộ")
 	s.Fill(story.AsItIs, story.AsItIs, "")
-	s.That(s.M().Directives[0].With == "", "it is %+v", s.M().Directives[0])
+	s.That(s.M().Directives[0].With == "", "the action is %+v", s.M().Directives[0])
 	s.Press("ctrl+z")
-	s.That(s.M().Directives[0].With == "Thanh tra Bộ", "it is %+v", s.M().Directives[0])
+	s.That(s.M().Directives[0].With == "Thanh tra Bộ", "the action is %+v", s.M().Directives[0])
 }
 
-// What an earlier meeting left to do says so among the directives, and so does what was pledged.
-func TestWhatAnEarlierMeetingLeftSaysSo(t *testing.T) {
+// A carried-over action names the meeting it came from, and whether it was part
+// of that meeting's pledge.
+func TestActions_CarriedOverShowOrigin(t *testing.T) {
 	s := story.On(t, append(story.Begun(5, 5), meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
 			NewDirective: meeting.NewDirective{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"},
@@ -206,24 +210,26 @@ func TestWhatAnEarlierMeetingLeftSaysSo(t *testing.T) {
 	s.Want("Mỗi đơn vị một mô hình", "Giao ước thi đua; Hội nghị năm 2019")
 }
 
-// A commitment and what an earlier meeting left are entered as a directive is; the latter before the meeting too.
-func TestWhatIsToBeFollowedUpIsEntered(t *testing.T) {
+// Pledge commitments and carried-over actions use the same form as other
+// actions. A carried-over action can be added before the meeting begins.
+func TestActions_AddCommitmentsAndCarriedOver(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("6", "left", "+")
 	s.Fill("Kiện toàn Hội đồng", "Văn phòng Bộ", "31/3", "", story.AsItIs, "Hội nghị năm 2019")
 	d := s.M().Directives[0]
-	s.That(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the follow-up is %+v", d)
+	s.That(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the action is %+v", d)
 
 	s = story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
 	s.Fill("Mỗi đơn vị một mô hình", story.AsItIs, story.AsItIs, story.AsItIs)
-	s.That(s.M().Directives[0].Own(), "it is no directive")
+	s.That(s.M().Directives[0].Own(), "the action does not belong to this meeting")
 	s.Press("+", "Nộp báo cáo đúng hạn", "tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
-	s.That(s.M().Directives[1].Pledge, "it is no commitment: %+v", s.M().Directives[1])
+	s.That(s.M().Directives[1].Pledge, "the action is not a pledge commitment: %+v", s.M().Directives[1])
 	s.Press("+", "Kiện toàn Hội đồng", "tab", "tab", "tab", "tab", "tab", "left")
 	s.Refuses("ctrl+s", meeting.ErrEmpty)
 }
 
-// The chair goes on to a motion and an election while the secretary has not left the roll call: both are resolutions all the same.
-func TestWhatIsDecidedInAnyItemIsAResolution(t *testing.T) {
+// The chair moves on to a motion and an election while the secretary is still
+// on the roll call item. Both results must appear as resolutions.
+func TestConclusions_IncludeVotesOfAnyItem(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s")
 	s.Hands("5 0")
 	s.Press("4", "+", "Thanh tra Bộ", "enter", "ctrl+s", "space", "5", "home", "enter")
@@ -232,8 +238,8 @@ func TestWhatIsDecidedInAnyItemIsAResolution(t *testing.T) {
 	s.Fill("5")
 	s.Enter("1", "1", "1", "1", "1")
 	s.Declare()
-	said := strings.Join(strings.Fields(fmt.Sprint(paper.Conclusions(s.M()))), " ")
-	s.That(strings.Contains(said, "Thông qua: Mua 02 máy tính") && strings.Contains(said,
-		"cho 01 đơn vị: Thanh tra Bộ"),
-		"the resolutions are %s", said)
+	conclusions := strings.Join(strings.Fields(fmt.Sprint(paper.Conclusions(s.M()))), " ")
+	hasMotion := strings.Contains(conclusions, "Thông qua: Mua 02 máy tính")
+	hasAward := strings.Contains(conclusions, "cho 01 đơn vị: Thanh tra Bộ")
+	s.That(hasMotion && hasAward, "the resolutions are %s", conclusions)
 }

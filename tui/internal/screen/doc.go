@@ -10,7 +10,7 @@
 //   - scores: scores, criteria and the register of awards
 //   - nominations: candidates and voting rules
 //   - vote: motions, counting and results
-//   - decisions: resolutions, the pledge and directives
+//   - decisions: resolutions, the pledge and actions
 //   - agenda: agenda items
 //   - speakers: the queue of speakers
 //   - attendance: members, guests and officers

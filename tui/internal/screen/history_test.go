@@ -9,7 +9,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestTheHistoryTellsEveryEventInWords(t *testing.T) {
+func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("2", "ctrl+e", "esc", "1", "space")
 	s.Fill("Điểm danh xong")
 	s.Press("ctrl+z", "f3")
@@ -17,9 +17,9 @@ func TestTheHistoryTellsEveryEventInWords(t *testing.T) {
 	s.Says(text.HistoryCount, n, n)
 	s.Want("hoàn tác: ghi diễn biến: Bỏ phiếu", "đã hoàn tác", "ghi phiếu 1: Cờ thi đua Ngành · ✓ Văn",
 		"đề cử: Văn phòng Bộ")
-	s.Type("ghi phieu co") // by text, without diacritics
+	s.Type("ghi phieu co") // filter by text, without diacritics
 	s.Says(text.HistoryCount, 1, n)
-	s.Press("ctrl+u", "right", "right") // by kind: attendance
+	s.Press("ctrl+u", "right", "right") // filter by type: attendance
 	s.Want("Điểm danh", "điểm danh, có mặt: 5 đơn vị (Văn phòng Bộ")
 	s.WantNot("ghi phiếu")
 	s.Press("left", "end")
@@ -28,15 +28,15 @@ func TestTheHistoryTellsEveryEventInWords(t *testing.T) {
 	s.WantNot("Nhật ký")
 }
 
-func TestUndoTellsBeforehandWhatItTakesBack(t *testing.T) {
+func TestUndo_HelpAndPaletteNameTheEvent(t *testing.T) {
 	s := story.On(t, story.Begun(5, 3)).Press("f1", "pgdown")
 	s.Want("Hoàn tác: điểm danh, có mặt: Văn phòng Bộ")
 	s.Press("esc", "ctrl+z", "f2", "lam lai")
 	s.Want("Làm lại: điểm danh, có mặt: Văn phòng Bộ")
 }
 
-// Whoever holds a printed code finds the event it is of; a word is no code.
-func TestTheHistoryIsSearchedByTheCode(t *testing.T) {
+// The printed fingerprint, the full hash and a prefix of it all find the event.
+func TestHistory_SearchesByFingerprint(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-"))
 	events, _ := s.Desk.Events(story.ID)
 	n := len(events)
@@ -49,18 +49,17 @@ func TestTheHistoryIsSearchedByTheCode(t *testing.T) {
 	}
 }
 
-func TestAnEventIsReadWhole(t *testing.T) {
+func TestHistory_ShowsEventDetails(t *testing.T) {
 	s := story.On(t, story.Begun(13, 13)).Press("f3", "enter")
 	s.Want("Việc số 3", "có mặt: 13 đơn vị", "Văn phòng Đảng - Đoàn thể", s.M().Head().Hash.String()[:60])
 	s.Press("esc")
-	s.Want(text.HistoryName[lang.Vietnamese]) // it is back in the list
+	s.Want(text.HistoryName[lang.Vietnamese]) // back in the list
 	s.WantNot("Việc số 3")
 	s.Resize(240, 30)
 	s.Want("Văn phòng Bộ, Vụ Tổ chức cán bộ, Vụ Hợp tác quốc tế, Thanh tra Bộ, Cục Công nghệ thông tin, Vụ Pháp luật hình sự")
 }
 
-// What was removed, or is named otherwise now, is told by the name it had.
-func TestTheHistoryKnowsWhatIsGone(t *testing.T) {
+func TestHistory_UsesOldNamesOfRemovedAndRenamedMembers(t *testing.T) {
 	changed := meeting.NewUnit{
 		ID: story.Unit(2), Name: "Vụ Tổ chức", Representative: meeting.Person{Office: "Đại diện Vụ Tổ chức cán bộ"},
 	}
@@ -70,8 +69,9 @@ func TestTheHistoryKnowsWhatIsGone(t *testing.T) {
 	s.Want("xóa đơn vị: Văn phòng Bộ", "Vụ Tổ chức cán bộ → Vụ Tổ chức")
 }
 
-// While totals are hidden no paper's marks are in the history, and no console that the hall sees shows any, or a note.
-func TestTheHistoryKeepsSecrets(t *testing.T) {
+// The history hides the marks on ballot papers while the totals are sealed. It
+// hides both marks and notes while the room shares the secretary's screen.
+func TestHistory_HidesMarksAndNotes(t *testing.T) {
 	sealed := append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: story.Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
@@ -86,21 +86,21 @@ func TestTheHistoryKeepsSecrets(t *testing.T) {
 	s.Press("esc")
 	s.Find("mot man hinh")
 	s.Press("f9", "f3")
-	s.WantNot(note, "✓", "ghi diễn biến") // it opens under the room view
+	s.WantNot(note, "✓", "ghi diễn biến") // the history opens underneath the room view
 	s.Press("f9")
 	s.Want("ghi diễn biến")
 	s.WantNot(note, "· ✓")
 }
 
-// Nothing in the Vietnamese history is English.
-func TestTheHistoryNamesWhoEnteredIt(t *testing.T) {
+func TestHistory_TranslatesAuthor(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("f3")
 	s.Want("người ghi: thư ký")
 	s.WantNot("secretary")
 }
 
-// The list was made days before: its rows tell the day, and below it stands the year too.
-func TestTheHistoryTellsTheDay(t *testing.T) {
+// If the events span several days, a row shows its day and the details below
+// show the year too.
+func TestHistory_ShowsDateAcrossDays(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	s.WaitMinutes(24 * 60)
 	s.Press("2", "space", "f3")

@@ -11,17 +11,17 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestTheMinutesAreCurrentAndScroll(t *testing.T) {
+func TestMinutes_ScrollAndStayUpToDate(t *testing.T) {
 	s := story.On(t, story.Begun(13, 13)).Press("7")
 	s.Want("CỤM THI ĐUA SỐ 1", "BIÊN BẢN", text.MinutesDraft[lang.Vietnamese])
 	s.WantNot("THƯ KÝ")
 	s.Press("end")
 	s.Want("THƯ KÝ", "CHỦ TỌA", "Nơi nhận:")
 	last := s.Screen()
-	s.Press("down", "pgdown", "space") // there is no more
-	s.That(strings.Split(s.Screen(), "\n")[8] == strings.Split(last, "\n")[8], "it scrolled beyond the end")
+	s.Press("down", "pgdown", "space") // already at the end
+	s.That(strings.Split(s.Screen(), "\n")[8] == strings.Split(last, "\n")[8], "the minutes scrolled beyond the end")
 	s.Press("up")
-	s.That(strings.Split(s.Screen(), "\n")[9] == strings.Split(last, "\n")[8], "one up is not one line")
+	s.That(strings.Split(s.Screen(), "\n")[9] == strings.Split(last, "\n")[8], "Up did not scroll by one line")
 	s.Press("home")
 	s.Want("BIÊN BẢN")
 
@@ -29,8 +29,7 @@ func TestTheMinutesAreCurrentAndScroll(t *testing.T) {
 	s.Minute("Ghi sau cùng.")
 }
 
-// Every paper that would be exported can be read first, as it stands.
-func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
+func TestPreview_ShowsEveryDocument(t *testing.T) {
 	t.Parallel()
 	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("7")
 	seen := map[string]bool{}
@@ -46,7 +45,7 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 		"minutes", "ballot", "pledge", "signin", "name-plates", "programme", "runsheet", "tally", "scores",
 	} {
 		if !seen[text.DocumentNames[k][lang.Vietnamese]] {
-			t.Errorf("%s is never shown; seen are %v", k, seen)
+			t.Errorf("%s is never shown; saw %v", k, seen)
 		}
 	}
 	for _, k := range paper.Kinds() {
@@ -55,15 +54,19 @@ func TestEveryPaperIsReadBeforeItIsExported(t *testing.T) {
 		}
 	}
 	s.Press("home")
-	for at := ""; !strings.Contains(at, text.DocumentNames["programme"][lang.Vietnamese]) || strings.Contains(at, text.DocumentNames["runsheet"][lang.Vietnamese]); at = s.Line("←→") {
+	programme := text.DocumentNames["programme"][lang.Vietnamese]
+	runSheet := text.DocumentNames["runsheet"][lang.Vietnamese]
+	for {
 		s.Press("left")
+		if tabs := s.Line("←→"); strings.Contains(tabs, programme) && !strings.Contains(tabs, runSheet) {
+			break
+		}
 	}
 	s.Want("CHƯƠNG TRÌNH")
 	s.Press("pgdown").Want("Ổn định tổ chức")
 }
 
-// An English meeting without scores turns past the table of scores, which would be empty.
-func TestOnlyPapersThatAMeetingMayWantAreSeen(t *testing.T) {
+func TestPreview_SkipsEmptyScoreTable(t *testing.T) {
 	s := story.On(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).Press("7")
 	for range paper.Kinds() {
 		s.WantNot(text.DocumentNames["scores"][lang.English])

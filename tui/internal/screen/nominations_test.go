@@ -11,7 +11,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestUnitsAreNominatedAndTheListIsClosed(t *testing.T) {
+func TestNominations_AddCloseAndReopen(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "enter")
 	s.Fill("Thanh tra Bộ")
 	s.Press("+", "to chuc", "enter")
@@ -21,7 +21,7 @@ func TestUnitsAreNominatedAndTheListIsClosed(t *testing.T) {
 		"the nominees are %+v", nominees)
 	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 
-	s.Press("+", "pgup", "enter") // the first again
+	s.Press("+", "pgup", "enter") // nominate the first member again
 	s.Explains(meeting.ErrSameName, "Văn phòng Bộ")
 	s.Press("esc", "space")
 	s.That(s.M().Title(story.Ministry).Closed, "the list is open")
@@ -31,21 +31,22 @@ func TestUnitsAreNominatedAndTheListIsClosed(t *testing.T) {
 	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 }
 
-func TestAPersonIsNominated(t *testing.T) {
+func TestNominations_AcceptNonMember(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "Chuyên viên Phòng Thi đua", "enter", "enter")
 	s.Fill("Văn phòng Bộ")
 	n := s.M().Title(story.Ministry).Nominees[0]
 	s.That(n.Name == "Chuyên viên Phòng Thi đua" && n.Unit == "", "the nominee is %+v", n)
 }
 
-// One Enter too many after a nomination asks why that unit is not eligible; the next nomination is no reason.
-func TestTheNextNominationIsNoReason(t *testing.T) {
+// An extra Enter after a nomination asks why the candidate is ineligible. The
+// keys for the next nomination must not be accepted as the reason.
+func TestNominations_StrayKeysRejectedAsReason(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "enter", "enter", "enter")
 	s.Unchanged(func() { s.Type("+thanh tra"); s.Press("enter") })
 	s.Explains(meeting.ErrReason)
 }
 
-func TestNomineesWithdrawAndAreFoundNotEligible(t *testing.T) {
+func TestNominations_WithdrawAndRuleIneligible(t *testing.T) {
 	s := story.On(t, story.Nominated(5, 5, 3)).Press("4")
 	s.Refuses("-", meeting.ErrNominationsClosed)
 	s.Press("space", "-")
@@ -58,12 +59,12 @@ func TestNomineesWithdrawAndAreFoundNotEligible(t *testing.T) {
 	s.Row("Vụ Tổ chức cán bộ", "✗", text.Standings[meeting.Ineligible][lang.Vietnamese])
 	s.Want("có đơn thư đang giải quyết")
 	s.Row(text.ListOpen[lang.Vietnamese], "1 ứng viên")
-	s.Press("enter") // it was a mistake
+	s.Press("enter") // reverse the ruling
 	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
-	s.That(s.M().Title(story.Ministry).Nominees[1].Standing == meeting.Eligible, "the nominee does not stand again")
+	s.That(s.M().Title(story.Ministry).Nominees[1].Standing == meeting.Eligible, "the nominee is still ineligible")
 }
 
-func TestTheListIsFrozenOnceVotingHasOpened(t *testing.T) {
+func TestNominations_FrozenOnceVotingOpens(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3)).Press("4")
 	s.Row(text.ListFrozen[lang.Vietnamese], "3 ứng viên")
 	for _, k := range []string{"+", "-", "space"} {
@@ -71,13 +72,14 @@ func TestTheListIsFrozenOnceVotingHasOpened(t *testing.T) {
 	}
 }
 
-// What the minutes say of a nomination can be set right at any time, who was nominated as long as the list is open.
-func TestANominationIsCorrected(t *testing.T) {
+// The nominator can be corrected at any time. The candidate can be corrected
+// only while nominations are open.
+func TestNominations_Corrected(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3)).Press("4", "down", "ctrl+e")
 	s.Fill("Thanh tra Bộ")
 	s.Minute("Vụ Tổ chức cán bộ (Thanh tra Bộ đề cử)")
 	s.Press("ctrl+z")
-	s.That(s.M().Title(story.Ministry).Nominees[1].By != "Thanh tra Bộ", "it cannot be taken back")
+	s.That(s.M().Title(story.Ministry).Nominees[1].By != "Thanh tra Bộ", "the correction was not undone")
 
 	s = story.On(t, story.Begun(5, 5)).Press("4", "+", "enter")
 	s.Fill("")
@@ -88,11 +90,11 @@ func TestANominationIsCorrected(t *testing.T) {
 	n := s.M().Title(story.Ministry).Nominees[0]
 	s.That(n.Unit == story.Unit(3) && n.Name == "", "the nominee is %+v", n)
 	s.Minute("Vụ Hợp tác quốc tế (tự ứng cử)")
-	s.Press("4", "ctrl+e", "down", "enter") // the title is edited there too
+	s.Press("4", "ctrl+e", "down", "enter") // the same key also edits the award
 	s.Says(text.TitleNameLabel)
 }
 
-func TestCandidatesAreDrawnFromTheWinnersOfAnotherTitle(t *testing.T) {
+func TestNominations_DrawnFromWinnersOfAnotherAward(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("4", "right")
 	s.Says(text.NomineesWait, "Cờ thi đua Ngành")
 	s.Refuses("+", meeting.ErrDrawn)
@@ -105,63 +107,70 @@ func TestCandidatesAreDrawnFromTheWinnersOfAnotherTitle(t *testing.T) {
 	s.That(s.M().Title(story.Government).Closed, "the drawn list is not closed")
 }
 
-// inDetail chooses the last of a form's rules, which opens all that can be set.
-const inDetail = "-"
+// customRule, typed in the form's rule field, selects the last choice. That
+// choice reveals the fields for every setting of the rule.
+const customRule = "-"
 
-// A small body elects by a name and a number of seats, or by another rule; nothing else is asked.
-func TestAnOfficeIsAddedByNameAndSeats(t *testing.T) {
-	set := story.Conference(7)
-	set.Titles, set.Info.Locale = nil, meeting.Locale{Language: meeting.Britain}
-	s := story.On(t, story.InEnglish(t, []meeting.Body{set}), func(o *tui.Options) { o.Lang = lang.English }).
+// For a small organisation, the form asks only for a name, the number of seats
+// and a rule.
+func TestElection_AddedByNameAndSeats(t *testing.T) {
+	created := story.Conference(7)
+	created.Titles, created.Info.Locale = nil, meeting.Locale{Language: meeting.Britain}
+	s := story.On(t, story.InEnglish(t, []meeting.Body{created}), func(o *tui.Options) { o.Lang = lang.English }).
 		Press("4", "+")
 	s.Row(text.RuleN[lang.English], "Most votes")
 	s.WantNot(text.MethodLabel[lang.English], text.CeilingLabel[lang.English], text.SourceLabel[lang.English])
 	s.Fill("Board", "3")
 	title := s.M().Titles[0]
-	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 3 && title.Rule.Threshold.Num == 0 && title.Office == meeting.DeputyOffice,
-		"it is %+v", title)
+	threeSeats := title.Rule.Quota == 3 && title.Rule.Marks == 3
+	s.That(threeSeats && title.Rule.Threshold.Num == 0 && title.Office == meeting.DeputyOffice,
+		"the election is %+v", title)
 	s.Press("ctrl+e")
 	s.Fill(story.AsItIs, story.AsItIs, "+") // the next rule
 	rule := s.M().Titles[0].Rule
 	s.That(rule.Quota == 3 && rule.Threshold == meeting.Majorities()[1].Rule.Threshold, "the rule is %+v", rule)
 }
 
-func TestATitleAndItsRuleAreAdded(t *testing.T) {
+func TestAward_AddedWithCustomRuleAndRemoved(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+o")
-	s.Fill("Bằng khen", "3", inDetail, "Bằng khen của Bộ trưởng", story.AsItIs, story.AsItIs, story.AsItIs, "sáu phần",
+	s.Fill("Bằng khen", "3", customRule, "Bằng khen của Bộ trưởng", story.AsItIs, story.AsItIs, story.AsItIs, "sáu phần",
 		"0")
 	s.Explains(text.ErrFraction, "sáu phần")
-	s.Type("6/10")                          // the cursor is where it is wrong
-	s.Press("shift+tab", "right", "ctrl+s") // from … upwards
-	s.That(len(s.M().Titles) == 3, "no title was added")
+	s.Type("6/10")                          // the invalid field has the focus
+	s.Press("shift+tab", "right", "ctrl+s") // "at least" instead of "more than"
+	s.That(len(s.M().Titles) == 3, "no award was added")
 	r := s.M().Titles[2].Rule
 	s.That(r.Threshold.String() == "6/10" && !r.Strict && r.Quota == 3 && r.Marks == 0, "the rule is %+v", r)
-	s.Want("6/10", " Bằng khen  ←→") // the title just added is shown
+	s.Want("6/10", " Bằng khen  ←→") // the new award is selected
 	s.Find("xoa danh hieu")
 	s.Press("enter")
-	s.That(len(s.M().Titles) == 2, "the title was not removed")
-	s.Unchanged(func() { s.Press("left").Find("xoa danh hieu") }) // the government's draws from it
+	s.That(len(s.M().Titles) == 2, "the award was not removed")
+	s.Unchanged(func() { s.Press("left").Find("xoa danh hieu") }) // another award draws its candidates from this one
 }
 
-// In the United States each of the elected needs a majority; the rule that is proposed says so.
-func TestAnAmericanOfficeNeedsAMajority(t *testing.T) {
-	set := story.Conference(7)
-	set.Titles = nil
-	set.Info.Locale = meeting.Locale{Language: meeting.America}
-	s := story.On(t, []meeting.Body{set}).Press("4", "+")
+// In the United States each winner needs a majority, so that is the default
+// rule.
+func TestElection_AmericanDefaultNeedsMajority(t *testing.T) {
+	created := story.Conference(7)
+	created.Titles = nil
+	created.Info.Locale = meeting.Locale{Language: meeting.America}
+	s := story.On(t, []meeting.Body{created}).Press("4", "+")
 	s.Fill("Treasurer")
 	s.That(s.M().Titles[0].Rule.Threshold == tally.Fraction{Num: 1, Den: 2}, "the rule is %+v", s.M().Titles[0].Rule)
 }
 
-// A title may have been prepared by a rule that would elect whoever has a vote: its ballot is held by the valid papers.
-func TestABallotIsNotHeldByVotesAgainst(t *testing.T) {
+// On a ballot, a share of the votes cast would elect anyone with a single vote.
+// An award that was prepared with that rule uses the valid papers as its base
+// instead.
+func TestBallot_UsesValidPapersInsteadOfVotesCast(t *testing.T) {
 	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Base = tally.Cast })).Press("5", "enter", "enter")
 	r := s.M().Rounds[0]
-	s.That(r.Rule.Base == tally.Valid && r.Rule.Blank == tally.BlankInvalid, "it is held by %+v", r.Rule)
+	s.That(r.Rule.Base == tally.Valid && r.Rule.Blank == tally.BlankInvalid, "the rule is %+v", r.Rule)
 }
 
-// Rules whose names begin alike are told apart in the list and in a form, by how much they ask for; the one at hand is said in full.
-func TestRulesAreToldApart(t *testing.T) {
+// Rules with similar names are distinguished by their thresholds. The selected
+// rule is described in full.
+func TestRuleList_ShowsThresholds(t *testing.T) {
 	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Source = "Nghị định 98/2023/NĐ-CP, Điều 30" })).
 		Press("4", "ctrl+r")
 	s.Row("cờ và cấp cơ sở", "từ 4/5")
@@ -169,20 +178,20 @@ func TestRulesAreToldApart(t *testing.T) {
 	s.Want("Đạt từ 4/5 tổng số đơn vị thành viên trở lên.")
 }
 
-// A slip of the fingers makes no new candidate unasked: whoever is nearly called so is offered below the name as it was typed.
-func TestAMisspeltCandidateIsFound(t *testing.T) {
+// A typing error must not silently create a new candidate. Members with similar
+// names are offered below the typed name.
+func TestNominations_SuggestMemberForMisspeltName(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "Thanh ta Bộ")
 	s.Want("▸ “Thanh ta Bộ”")
 	s.Press("enter")
 	s.Says(text.PickNearly, "Thanh tra Bộ")
 	s.Press("down", "enter", "enter")
-	s.That(s.M().Titles[0].Nominees[0].Unit == story.Unit(4), "nominated was %+v", s.M().Titles[0].Nominees[0])
+	s.That(s.M().Titles[0].Nominees[0].Unit == story.Unit(4), "the nominee is %+v", s.M().Titles[0].Nominees[0])
 	s.Press("+", "Phòng Hành chinh", "enter", "enter", "enter")
-	s.That(s.M().Titles[0].Nominees[1].Name == "Phòng Hành chinh", "nominated was %+v", s.M().Titles[0].Nominees[1])
+	s.That(s.M().Titles[0].Nominees[1].Name == "Phòng Hành chinh", "the nominee is %+v", s.M().Titles[0].Nominees[1])
 }
 
-// Several put forward at once are seen by the hall as one is.
-func TestTheHallTurnsToThoseNominatedTogether(t *testing.T) {
+func TestRoomView_ShowsCandidatesNominatedTogether(t *testing.T) {
 	s := story.On(t,
 		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.Item(4)},
 			meeting.NominatedAll{Title: story.Ministry, Nominees: []meeting.NewNominee{

@@ -1,6 +1,7 @@
 package screen_test
 
 import (
+	"slices"
 	"testing"
 
 	"thuky/meeting"
@@ -10,7 +11,7 @@ import (
 )
 
 // Criteria are pasted as a list, each with its own maximum, and the scores typed down a column.
-func TestScoresAreTypedInAGrid(t *testing.T) {
+func TestScores_TypedInGrid(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("8")
 	s.Says(text.ScoresFirst)
 	s.Refuses("enter", text.ErrNoCriteria)
@@ -25,22 +26,24 @@ func TestScoresAreTypedInAGrid(t *testing.T) {
 	s.Press("left", "enter", "58,5", "enter", "61", "enter")
 	s.Explains(meeting.ErrScore, "Vụ Tổ chức cán bộ")
 	s.Press("backspace", "backspace", "60", "tab", "39.25")
-	s.Press("up") // takes it, and goes on
+	s.Press("up") // an arrow key also accepts the value
 	s.Press("40", "enter")
 	s.Want("98,5", "99,25")
 	s.Unchanged(func() { s.Press("esc") })
 	s.Says(text.FormLeave)
 	s.Press("ctrl+s")
 	ranking := s.M().Ranking()
-	s.That(len(ranking) == 2 && ranking[0].Unit.ID == story.Unit(2) && ranking[0].Total == 9925 && ranking[1].Total == 9850,
+	s.That(len(ranking) == 2, "the ranking is %+v", ranking)
+	s.That(ranking[0].Unit.ID == story.Unit(2) && ranking[0].Total == 9925 && ranking[1].Total == 9850,
 		"the ranking is %+v", ranking)
 	s.Row("Vụ Tổ chức cán bộ", "1", "99,25")
-	s.Press("ctrl+z") // all that was typed is one action
-	s.That(len(s.M().Ranking()) == 0, "there are scores still")
+	s.Press("ctrl+z") // one undo removes all the scores
+	s.That(len(s.M().Ranking()) == 0, "some scores remain")
 }
 
-// Where there is no room for a column of every criterion, the rest stands in one, so that what is shown adds up.
-func TestEveryRowOfTheBoardAddsUp(t *testing.T) {
+// The figures shown for a member must add up to the total, even if there is no
+// space for a column for each criterion.
+func TestScores_ShownFiguresAddUpToTotal(t *testing.T) {
 	points := func(p meeting.Points) *meeting.Points { return &p }
 	s := story.On(t, append(story.Begun(2, 2), meeting.CriteriaSet{Criteria: []meeting.Criterion{
 		{ID: "c1", Name: "Nhiệm vụ", Max: 6000},
@@ -65,9 +68,9 @@ func TestEveryRowOfTheBoardAddsUp(t *testing.T) {
 	s.Row("Vi phạm", "58,25", "38", "−2", "Phong trào", "3")
 }
 
-// Scores come out of a file under the meeting's own criteria; before anything is written it is said what is refused, which
-// criterion is added, and what is left out.
-func TestAFileOfScoresIsTakenUnderTheCriteria(t *testing.T) {
+// Imported scores are matched to the meeting's criteria. Before anything is
+// saved, the preview lists invalid scores, new criteria and skipped rows.
+func TestScores_ImportedUnderExistingCriteria(t *testing.T) {
 	s := story.On(t, append(story.Begun(3, 3), meeting.CriteriaSet{Criteria: []meeting.Criterion{
 		{ID: "c1", Name: "Nhiệm vụ chính trị", Max: 4000}, {ID: "c2", Name: "Sáng kiến", Kind: meeting.Bonus, Max: 500},
 	}}))
@@ -79,20 +82,19 @@ func TestAFileOfScoresIsTakenUnderTheCriteria(t *testing.T) {
 	s.Unchanged(func() { s.Press("ctrl+o", "enter") })
 	s.Says(text.RosterAdds, "Vi phạm (điểm trừ, không có mức tối đa)")
 	s.Want("2 dòng: 0 lấy, 1 cập nhật, 1 bỏ (có lỗi)", "45 điểm vượt mức tối đa 40")
-	s.Unchanged(func() { s.Press("enter") }) // which asks about the row that is left out
+	s.Unchanged(func() { s.Press("enter") }) // asks for confirmation to skip the invalid row
 	s.Press("enter")
 	m := s.M()
 	points, _ := m.Score(story.Unit(1), "c1", meeting.CrossChecked)
 	bonus, _ := m.Score(story.Unit(1), "c2", meeting.CrossChecked)
 	total, _ := m.Total(story.Unit(1))
-	s.That(points == 3850 && bonus == 200 && total == 3950 && len(m.Criteria) == 3, "%v, %v, %v under %+v", points,
+	s.That(points == 3850 && bonus == 200 && total == 3950 && len(m.Criteria) == 3, "points %v, bonus %v, total %v, criteria %+v", points,
 		bonus, total, m.Criteria)
 	_, given := m.Score(story.Unit(2), "c1", meeting.CrossChecked)
-	s.That(!given, "a score above the maximum is taken")
+	s.That(!given, "a score above the maximum was imported")
 }
 
-// A block that was copied out of a spreadsheet is taken as a whole or not at all.
-func TestABlockOfASpreadsheetIsPastedIntoTheGrid(t *testing.T) {
+func TestScoreGrid_PastesWholeBlockOrNothing(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "ctrl+e")
 	s.Paste("59\t38\n58,5\t37,5\n60\t99")
 	s.Explains(meeting.ErrScore, "Vụ Hợp tác quốc tế")
@@ -107,8 +109,7 @@ func TestABlockOfASpreadsheetIsPastedIntoTheGrid(t *testing.T) {
 	s.Explains(text.ErrOutside)
 }
 
-// What was typed into the grid before the power failed stands in it again.
-func TestTheGridSurvivesAPowerCut(t *testing.T) {
+func TestScoreGrid_DraftSurvivesRestart(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "enter", "57", "enter")
 	s.Restart()
 	s.Press("8", "enter")
@@ -116,12 +117,13 @@ func TestTheGridSurvivesAPowerCut(t *testing.T) {
 	s.Press("ctrl+s")
 	p, _ := s.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
 	s.That(p == 5700, "the score is %v", p)
-	s.Press("enter", "esc") // nothing is left of it
+	s.Press("enter", "esc") // the draft is gone, so Esc asks nothing
 	s.Row("Văn phòng Bộ", "95")
 }
 
-// The grid takes keys, so it is seen: under the room view too, which comes back after it.
-func TestTheGridOfScoresWaitsUnderTheRoomView(t *testing.T) {
+// A grid that opens underneath the room view is announced there. F9 switches
+// between the two.
+func TestScoreGrid_WaitsUnderRoomView(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "f9")
 	s.WantNot("F1")
 	s.Press("enter")
@@ -137,55 +139,57 @@ func TestTheGridOfScoresWaitsUnderTheRoomView(t *testing.T) {
 	s.That(p == 5700, "the score is %v", p)
 }
 
-// What could not be saved is kept as it was typed, beside the record, until it is saved.
-func TestScoresThatCouldNotBeSavedAreNotLost(t *testing.T) {
+func TestScoreGrid_DraftSurvivesFailedSave(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5)))
-	const kept = story.ID + "/scores/" + string(meeting.CrossChecked)
+	const draftKey = story.ID + "/scores/" + string(meeting.CrossChecked)
 	s.Press("8", "enter", "57", "enter")
 	s.Desk.Fail(story.Fault{Err: story.ErrDisk})
 	s.Press("ctrl+s")
 	s.Says(text.SaveFailed)
-	s.That(len(s.Desk.Drafts[kept]) > 0, "the draft went with the save: %q", s.Desk.Drafts)
+	s.That(len(s.Desk.Drafts[draftKey]) > 0, "the failed save deleted the draft: %q", s.Desk.Drafts)
 	s.Restart()
 	s.Press("8", "enter")
 	s.Row("Văn phòng Bộ", "57")
-	s.Press("ctrl+s") // it fails again, and is tried once more
+	s.Press("ctrl+s") // the save fails again
 	s.Desk.Fail()
 	s.Press("esc")
 	s.Row("Văn phòng Bộ", "57")
 	s.Press("ctrl+s")
 	p, _ := s.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
-	s.That(p == 5700 && len(s.Desk.Drafts[kept]) == 0, "the score is %v, the draft %q", p, s.Desk.Drafts[kept])
+	s.That(p == 5700 && len(s.Desk.Drafts[draftKey]) == 0, "the score is %v, the draft %q", p, s.Desk.Drafts[draftKey])
 }
 
-// A value that was being typed when the power failed, with no key after it, is there again.
-func TestAScoreIsKeptWhileItIsTyped(t *testing.T) {
+func TestScoreGrid_HalfTypedValueSurvivesRestart(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "enter", "57")
 	s.Restart()
 	s.Press("8", "enter")
 	s.Row("Văn phòng Bộ", "57")
 }
 
-// The best are nominated as one action; of a tie for the last place all are.
-func TestTheBestAreNominatedByTheirScores(t *testing.T) {
+// The top scorers are nominated in a single event, including all who tie for
+// the last place on the list.
+func TestNominations_TopScorersIncludeTies(t *testing.T) {
 	s := story.On(t, append(story.Scored(story.Begun(5, 5)), meeting.RegistrationRuled{Registration: "g-2"})).
 		Press("4", "ctrl+n")
 	s.Fill("2")
 	nominees := s.M().Title(story.Ministry).Nominees
-	s.That(len(nominees) == 3 && nominees[0].Unit == story.Unit(1) && nominees[1].Unit == story.Unit(2) && nominees[2].Unit == story.Unit(3),
-		"the nominees are %+v", nominees)
-	s.That(nominees[0].By == text.ByScore[lang.Vietnamese], "nobody registered itself: %+v", nominees[0])
+	s.That(len(nominees) == 3, "the nominees are %+v", nominees)
+	for i, nominee := range nominees {
+		s.That(nominee.Unit == story.Unit(i+1), "the nominees are %+v", nominees)
+	}
+	s.That(nominees[0].By == text.ByScore[lang.Vietnamese], "the nominator is wrong: %+v", nominees[0])
 	s.Row("Vụ Tổ chức cán bộ", "97", "1")
 	s.Row("Văn phòng Bộ", "97", "1")
 	s.Minute("Văn phòng Bộ (chủ trì căn cứ kết quả chấm điểm đề cử)")
 	s.Press("4", "ctrl+z")
-	s.That(len(s.M().Title(story.Ministry).Nominees) == 0, "one action is taken back")
+	s.That(len(s.M().Title(story.Ministry).Nominees) == 0, "a single undo left some nominees")
 	s.Press("+")
 	s.Says(text.ScoreRank, meeting.Points(9700), 1)
 }
 
-// Who was struck out of the register is not among the best, and whoever nominates it all the same is told.
-func TestWhoWasStruckOutIsNotAmongTheBest(t *testing.T) {
+// A member who was struck out of the register is not among the top scorers.
+// Nominating that member by hand shows a warning.
+func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("4", "ctrl+n")
 	s.Fill("2")
 	nominees := s.M().Title(story.Ministry).Nominees
@@ -199,8 +203,7 @@ func TestWhoWasStruckOutIsNotAmongTheBest(t *testing.T) {
 	s.Want("Bị loại khi đăng ký: chậm nộp báo cáo quá 30 ngày")
 }
 
-// Who remains in the register is nominated as one action.
-func TestTheRegisteredAreNominated(t *testing.T) {
+func TestNominations_FromRegister(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("4", "ctrl+d")
 	nominees := s.M().Title(story.Ministry).Nominees
 	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ",
@@ -208,7 +211,7 @@ func TestTheRegisteredAreNominated(t *testing.T) {
 	s.Refuses("ctrl+d", text.ErrAllOn)
 }
 
-func TestTheRegisterIsKept(t *testing.T) {
+func TestRegister_AddStrikeOutAndRestore(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("8", "left", "ctrl+a")
 	s.Says(text.FunnelLine, 5, 0, 5)
 	s.Press("down", "enter")
@@ -220,14 +223,13 @@ func TestTheRegisterIsKept(t *testing.T) {
 	s.Press("ctrl+s")
 	s.Says(text.FunnelLine, 7, 1, 6)
 	s.Want("Nguyễn Văn An, Thanh tra Bộ")
-	s.Press("enter") // the second may stand after all
+	s.Press("enter") // restore the second registration
 	s.Says(text.FunnelLine, 7, 0, 7)
 	s.Press("+", "Cục Không Có", "ctrl+s")
 	s.Explains(text.ErrUnit, "Cục Không Có")
 }
 
-// Why somebody was struck out is not for the hall, where the hall sees the console.
-func TestReasonsOfTheRegisterAreNotShownToTheHall(t *testing.T) {
+func TestRegister_HidesReasonsOnSharedScreen(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("8", "left")
 	s.Want("còn 2: chậm nộp báo cáo")
 	s.Find("mot man hinh")
@@ -240,9 +242,9 @@ func TestReasonsOfTheRegisterAreNotShownToTheHall(t *testing.T) {
 	s.Says(text.RegisterStruck)
 }
 
-// A tie that is settled by the higher score is proposed from the scores, which are its reason. Scores that tie too propose
-// nothing.
-func TestATieIsSettledByTheScores(t *testing.T) {
+// To settle a tie by the higher score, the form suggests the winner and gives
+// the scores as the reason. If the scores are equal too, it shows an error.
+func TestTie_SettledByHigherScore(t *testing.T) {
 	points := meeting.Points(5975)
 	better := meeting.ScoresEntered{
 		Scores: []meeting.Score{{Unit: story.Unit(2), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points}},
@@ -259,8 +261,8 @@ func TestATieIsSettledByTheScores(t *testing.T) {
 	s.Row("▸", "Vụ Tổ chức cán bộ")
 	s.Press("ctrl+s", "enter")
 	got := s.M().Rounds[0].Settlement
-	s.That(got != nil && len(got.Names) == 1 && got.Names[0] == "Vụ Tổ chức cán bộ" && got.Reason == "Điểm: Vụ Tổ chức cán bộ 97,25; Văn phòng Bộ 97.",
-		"the settlement is %+v", got)
+	s.That(got != nil && slices.Equal(got.Names, []string{"Vụ Tổ chức cán bộ"}), "the settlement is %+v", got)
+	s.That(got.Reason == "Điểm: Vụ Tổ chức cán bộ 97,25; Văn phòng Bộ 97.", "the reason is %q", got.Reason)
 	s.Minute("Vụ Tổ chức cán bộ 97,25")
 
 	s = settle(story.Scored(story.Tied(t)))

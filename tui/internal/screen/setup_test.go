@@ -10,12 +10,13 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// The office settles after the meeting what its papers are headed and signed with: with a reason, by whom, and nothing
-// else of the meeting can be reached that way.
-func TestTheLetterheadIsSettledAfterTheMeeting(t *testing.T) {
+// After the minutes are signed, the letterhead and the phrases can still be
+// changed. A change needs a reason and an author, and the form offers no other
+// meeting details.
+func TestLetterhead_AmendedAfterSigning(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f8", "enter", "f8", "enter")
 	s.Find("phan dau")
-	s.Fill(story.AsItIs, story.AsItIs, "4") // a number that was open is no correction
+	s.Fill(story.AsItIs, story.AsItIs, "4") // filling in a blank number is not a correction
 	s.That(s.M().Info.Number == "4" && len(s.M().Amendments) == 0, "%+v", s.M().Amendments)
 	s.Press("ctrl+z")
 	s.Find("phan dau")
@@ -23,10 +24,10 @@ func TestTheLetterheadIsSettledAfterTheMeeting(t *testing.T) {
 	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
 	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.AsItIs, "", "20/12/2020", "",
 		"Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")
-	s.Explains(meeting.ErrReason) // and the field has the focus
+	s.Explains(meeting.ErrReason) // the reason field now has the focus
 	s.Fill("văn thư cấp số")
 	s.That(s.M().Info.Number == "5" && len(s.M().Amendments) == 1, "%+v", s.M().Info.Letterhead)
-	s.Minute("05/BB-CTĐ1") // a line that was open is filled in
+	s.Minute("05/BB-CTĐ1") // the blank number is filled in
 	s.Find("phan dau")
 	s.Fill(story.AsItIs, story.AsItIs, "6", story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs,
 		story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "văn thư cấp lại", "Thư ký")
@@ -42,13 +43,14 @@ func TestTheLetterheadIsSettledAfterTheMeeting(t *testing.T) {
 	})
 }
 
-// The office's own words come from their file: first it is made, then read, and what is wrong in it is said.
-func TestTheWordsOfThePapersComeFromTheirFile(t *testing.T) {
+// The command first creates the phrases file. Later it loads the file, or
+// reports what is wrong with it.
+func TestPhrases_CreatedThenLoadedFromFile(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("cau chu")
 	s.Want("nhà/phrases.toml", "Sửa tệp ấy")
 	s.Press("enter")
-	s.That(len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "nhà", "shown: %v", s.Desk.Shown)
+	s.That(len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "nhà", "opened %v", s.Desk.Shown)
 
 	s.Desk.WordsErr = &phrase.Error{
 		Kind: phrase.ErrPlaceholder, Key: "minutes.ended", What: "giờ", Has: []string{"thời gian"},

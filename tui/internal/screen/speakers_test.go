@@ -10,16 +10,16 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-func TestSpeakersQueueUp(t *testing.T) {
+func TestSpeakers_AddReorderAndWithdraw(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("3", "+", "hop tac", "enter")
 	s.Fill(story.AsItIs, "Hội nhập quốc tế", "7,5")
 	sp := s.M().Speeches[0]
-	s.That(sp.Unit == story.Unit(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế", "queued was %+v",
+	s.That(sp.Unit == story.Unit(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế", "the speech is %+v",
 		sp.NewSpeech)
 	s.Row("Vụ Hợp tác quốc tế", "07:30")
 
 	s.Press("+")
-	s.Type("Đại diện Sở Tư pháp") // is neither unit nor guest
+	s.Type("Đại diện Sở Tư pháp") // neither a member nor a guest
 	s.Press("enter", "enter")
 	s.Fill()
 	s.That(len(s.M().Speeches) == 2 && s.M().Speeches[1].Unit == "", "no guest speaker")
@@ -30,9 +30,10 @@ func TestSpeakersQueueUp(t *testing.T) {
 	s.Refuses("enter", meeting.ErrSpeechDone, "Đại diện Sở Tư pháp")
 }
 
-// A deputy minister's speech ran against a clock before the whole hall. Who is a guest is known from their list, however the
-// name came into the queue.
-func TestAGuestWhoSpeaksHasNoClockInTheHall(t *testing.T) {
+// The room must not see a clock running against a guest, such as a deputy
+// minister. A speaker is recognised from the guest list, however the name was
+// entered.
+func TestSpeakers_RoomViewHidesClockForGuest(t *testing.T) {
 	for name, keys := range map[string]func(s *story.Story){
 		"found by the office": func(s *story.Story) { s.Type("thu truong"); s.Press("enter"); s.Fill() },
 		"typed": func(s *story.Story) {
@@ -41,17 +42,18 @@ func TestAGuestWhoSpeaksHasNoClockInTheHall(t *testing.T) {
 		},
 	} {
 		bodies := story.Honoured()
-		s, sees := story.WithWindow(t, bodies[:len(bodies)-1])
+		s, roomPicture := story.WithWindow(t, bodies[:len(bodies)-1])
 		s.Press("3", "+")
 		keys(s)
 		s.WaitMinutes(3)
 		s.Press("enter")
 		s.Wait(99)
 		s.Press("up")
-		honoured := strings.HasPrefix(sees().String(), "Đồng chí\nPhan Chí Hiếu\nThứ trưởng Bộ Tư pháp") && sees().Clock == ""
-		s.That(honoured, "%s: the hall sees\n%s", name, sees())
-		s.Want("▶ đang nói", "01:4") // the secretary sees how long
-		s.Find("mot man hinh")       // and so would the hall
+		picture := roomPicture()
+		named := strings.HasPrefix(picture.String(), "Đồng chí\nPhan Chí Hiếu\nThứ trưởng Bộ Tư pháp")
+		s.That(named && picture.Clock == "", "%s: the room view shows\n%s", name, picture)
+		s.Want("▶ đang nói", "01:4") // the secretary sees the elapsed time
+		s.Find("mot man hinh")       // but not once the room shares the screen
 		s.Press("f9")
 		s.Want("F1", "Phan Chí Hiếu")
 		s.WantNot("01:4", "05:00")
@@ -60,7 +62,7 @@ func TestAGuestWhoSpeaksHasNoClockInTheHall(t *testing.T) {
 	}
 }
 
-func TestTheClockCountsDownWarnsAndStands(t *testing.T) {
+func TestSpeechClock_CountsDownWarnsAndStopsAtZero(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "enter")
 	s.Clock("05:00")
 	s.Says(text.ClockLeft)
@@ -70,17 +72,17 @@ func TestTheClockCountsDownWarnsAndStands(t *testing.T) {
 	s.Says(text.ClockWarn)
 	s.Wait(60 + 33 - 1)
 	s.Press("up")
-	s.Clock("00:00") // the room sees no more than that the time is up
+	s.Clock("00:00") // the large digits, which the room can see, hide the overtime
 	s.Says(text.ClockOver, "00:33")
 	if digits := strings.Join(widget.BigDigits("00:33", 2), "\n"); strings.Contains(s.Screen(), digits) {
-		t.Error("the overtime stands in large digits")
+		t.Error("the overtime appears in large digits")
 	}
 	s.Press("enter")
 	s.That(s.M().Speeches[0].Over, "the speech is not over")
 	s.Row("✓", "Văn phòng Bộ", "05:34")
 }
 
-func TestASpeechIsPaused(t *testing.T) {
+func TestSpeechClock_Pauses(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "enter")
 	s.Wait(99)
 	s.Press("space") // at 100 seconds
@@ -93,20 +95,21 @@ func TestASpeechIsPaused(t *testing.T) {
 	s.Wait(20)
 	s.Press("down")
 	s.Clock("02:59")
-	s.Refuses("enter", meeting.ErrSpeaking, "Văn phòng Bộ") // the second must wait
+	s.Refuses("enter", meeting.ErrSpeaking, "Văn phòng Bộ") // the second speaker must wait
 	s.Press("1")
-	s.Want("02:0") // 121 or so seconds gone, in the line at the foot of every other screen
+	s.Want("02:0") // other screens show the elapsed time, about 121 seconds, in the footer
 }
 
-func TestWhatWasSaidIsNoted(t *testing.T) {
+func TestSpeakers_SavesNote(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "enter", "ctrl+n", "Đề nghị nhân rộng mô hình.", "ctrl+s")
 	s.That(s.M().Speeches[0].Note == "Đề nghị nhân rộng mô hình.", "the note is %q", s.M().Speeches[0].Note)
 	s.Want("Đề nghị nhân rộng mô hình.")
 	s.Minute("phát biểu về phong trào chuyên đề: Đề nghị nhân rộng mô hình.")
 }
 
-// Somebody else had the floor than was written down, and somebody had not had it at all.
-func TestWhoSpokeIsCorrected(t *testing.T) {
+// The wrong speaker was recorded. Then it turns out that the speech did not
+// take place at all.
+func TestSpeakers_CorrectAndDropFinishedSpeech(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "home", "enter")
 	s.Wait(20)
 	s.Press("enter", "home", "ctrl+e")
@@ -114,16 +117,16 @@ func TestWhoSpokeIsCorrected(t *testing.T) {
 	s.That(s.M().Speeches[0].Unit == story.Unit(4), "the speech is %+v", s.M().Speeches[0])
 	s.Minute("Thanh tra Bộ phát biểu về kỷ luật.")
 	s.Press("3", "home", "-")
-	s.That(s.M().Speeches[0].State() == meeting.SpeechDropped, "the speech stays")
+	s.That(s.M().Speeches[0].State() == meeting.SpeechDropped, "the speech was not dropped")
 	s.Press("7", "end")
 	s.WantNot("phát biểu về kỷ luật")
 }
 
-func TestALimitIsANumberOfMinutes(t *testing.T) {
+func TestSpeakers_ParseTimeLimitInMinutes(t *testing.T) {
 	for _, typed := range []string{"", "năm", "-1", "NaN", "1e9", "Inf"} {
 		s := story.On(t, story.Queued()).Press("3", "ctrl+e")
 		s.Unchanged(func() { s.Fill(story.AsItIs, story.AsItIs, typed) })
-		s.That(strings.Contains(s.Screen(), "! "), "%q was taken for a limit", typed)
+		s.That(strings.Contains(s.Screen(), "! "), "%q was accepted as a time limit", typed)
 	}
 	for typed, seconds := range map[string]int{"2,5": 150, "1.15": 69, "0": 0, "0,35": 21} {
 		s := story.On(t, story.Queued()).Press("3", "ctrl+e")
@@ -132,51 +135,53 @@ func TestALimitIsANumberOfMinutes(t *testing.T) {
 	}
 }
 
-func TestAfterASpeechTheNextSpeakerIsAtHand(t *testing.T) {
+func TestSpeakers_EndingSpeechSelectsNext(t *testing.T) {
 	s := story.On(t,
 		append(story.Queued(),
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s9", Speaker: "Đại diện Sở Nội vụ"}}))
 	s.Press("3", "home", "enter", "enter", "enter")
-	s.That(s.M().Speaking() != nil && s.M().Speaking().ID != "s1", "nobody else was called up: %+v", s.M().Speaking())
+	s.That(s.M().Speaking() != nil && s.M().Speaking().ID != "s1", "the next speech did not begin: %+v", s.M().Speaking())
 }
 
-func TestWhoSpeaksIsNotSaidToHaveFinished(t *testing.T) {
+func TestSpeakers_RefusesToDropCurrentSpeaker(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "enter")
 	sp := s.M().Speaking()
 	s.Press("-")
 	s.Explains(meeting.ErrSpeaking, sp.Speaker)
 }
 
-// After a start the cursor is on whoever has the floor: Enter ends the speech.
-func TestTheCursorIsOnWhoHasTheFloorAfterAStart(t *testing.T) {
+// After a restart the current speaker is selected, so Enter ends the speech.
+func TestSpeakers_RestartSelectsCurrentSpeaker(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "down", "enter")
-	s.That(s.M().Speaking() != nil, "nobody speaks")
+	s.That(s.M().Speaking() != nil, "nobody is speaking")
 	s.Restart()
 	s.Press("3", "enter")
-	s.That(s.M().Speaking() == nil, "the speech goes on")
+	s.That(s.M().Speaking() == nil, "the speech did not end")
 }
 
-// A guest who was invited by the office alone is called by the name that is known once somebody speaks.
-func TestWhoSpeaksForAnOfficeIsNamed(t *testing.T) {
-	_, sees := story.WithWindow(t, append(story.Begun(5, 5),
+// A guest may be invited by job title alone. The room view also shows the name
+// that is entered when they speak.
+func TestSpeakers_RoomViewNamesGuestInvitedByJobTitle(t *testing.T) {
+	_, roomPicture := story.WithWindow(t, append(story.Begun(5, 5),
 		meeting.SpeechQueued{
 			NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "đồng chí Phan Chí Hiếu, Lãnh đạo Bộ Tư pháp"},
 		},
 		meeting.SpeechBegun{Speech: "s1"}))
-	got := strings.Join(strings.Fields(sees().String()), " ")
+	got := strings.Join(strings.Fields(roomPicture().String()), " ")
 	if !strings.Contains(got, "Phan Chí Hiếu") || !strings.Contains(got, "Lãnh đạo Bộ Tư pháp") {
 		t.Error(got)
 	}
 }
 
-// Nobody ends the last speech by hand when the chair goes on: it is over with the item it belongs to. One that began before its item
-// did goes on.
-func TestASpeechEndsWithItsItem(t *testing.T) {
+// Secretaries do not end the last speech when the chair moves on, so a speech
+// ends with its item. A speech that began before an item continues when that
+// item begins.
+func TestSpeakers_SpeechEndsWithItem(t *testing.T) {
 	s := story.On(t, story.Queued()).Press("3", "home", "enter", "1", "enter")
 	s.That(s.M().Speaking() == nil && s.M().RunningItem() == nil && s.M().Speeches[0].State() == meeting.SpeechOver,
-		"the speech goes on: %+v", s.M().Speeches[0])
+		"the speech did not end: %+v", s.M().Speeches[0])
 	s.Press("3", "end", "enter")
 	s.That(s.M().Speaking() != nil, "the next speaker has not got the floor")
 	s.Press("1", "enter")
-	s.That(s.M().Speaking() != nil && s.M().RunningItem() != nil, "a speech ended with an item that only began")
+	s.That(s.M().Speaking() != nil && s.M().RunningItem() != nil, "beginning an item ended the speech")
 }

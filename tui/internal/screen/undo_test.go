@@ -14,7 +14,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestTheLastActionsAreTakenBackAndDoneAgain(t *testing.T) {
+func TestUndo_ThenRedo(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	s.Refuses("ctrl+z", meeting.ErrNothingToUndo)
 	s.Press("2", "space", "space", "ctrl+z")
@@ -28,7 +28,7 @@ func TestTheLastActionsAreTakenBackAndDoneAgain(t *testing.T) {
 	s.Refuses("ctrl+y", meeting.ErrNothingToRedo)
 }
 
-func TestAPaperIsTakenBackFromTheCount(t *testing.T) {
+func TestUndo_RemovesBallotPaperFromCount(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 4, "aa--", "aa--")).Press("5", "enter", "1", "enter")
 	s.Row("Văn phòng Bộ", "3")
 	s.Press("ctrl+z")
@@ -36,11 +36,11 @@ func TestAPaperIsTakenBackFromTheCount(t *testing.T) {
 	s.Says(text.PaperNext, 3)
 }
 
-func TestTheTimeOfAnActionIsSetBack(t *testing.T) {
+func TestRetime_EarlierEvent(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	s.WaitMinutes(7)
 	s.Press("enter", "2", "space")
-	s.Press("ctrl+t", "down", "enter") // not the last action, but the one before
+	s.Press("ctrl+t", "down", "enter") // choose the second most recent event
 	s.Fill("14 giờ")
 	s.That(s.M().Began().Equal(story.Start), "the meeting began at %s", s.M().Began())
 	s.Press("1")
@@ -49,13 +49,13 @@ func TestTheTimeOfAnActionIsSetBack(t *testing.T) {
 	s.Press("ctrl+t", "enter")
 	s.Fill("25:00")
 	s.Explains(text.ErrHour, "25:00")
-	s.Fill("14:30") // it is 14:07
+	s.Fill("14:30") // the time is now 14:07
 	s.Explains(meeting.ErrFuture)
-	s.Press("esc", "esc", "ctrl+z") // setting back is an action like others
+	s.Press("esc", "esc", "ctrl+z") // a change of time can be undone too
 	s.That(s.M().Began().After(story.Start), "the meeting began at %s", s.M().Began())
 }
 
-func TestTheTimeOfADeclaredResultIsSetBack(t *testing.T) {
+func TestRetime_DeclaredResult(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-"))
 	s.WaitMinutes(20)
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
@@ -64,10 +64,10 @@ func TestTheTimeOfADeclaredResultIsSetBack(t *testing.T) {
 		text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended))
 }
 
-func TestAfterAdjournmentThereAreAmendmentsAlone(t *testing.T) {
+func TestClosing_SignedMinutesAllowOnlyAmendments(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f8", "enter")
-	s.That(s.M().Phase() == meeting.Ended, "the meeting goes on")
-	s.Want(text.MinutesDraft[lang.Vietnamese], text.StatusDraft[lang.Vietnamese]) // it shows the minutes
+	s.That(s.M().Phase() == meeting.Ended, "the meeting has not closed")
+	s.Want(text.MinutesDraft[lang.Vietnamese], text.StatusDraft[lang.Vietnamese]) // closing opens the minutes screen
 	s.Press("f8", "enter")
 	s.Want(text.MinutesFinal[lang.Vietnamese])
 	s.Unchanged(func() {
@@ -76,13 +76,13 @@ func TestAfterAdjournmentThereAreAmendmentsAlone(t *testing.T) {
 	})
 	s.Press("esc", "f6")
 	s.Fill("Số đơn vị có mặt là 04.", "", "Chủ trì")
-	s.Explains(meeting.ErrReason) // and the field has the focus
+	s.Explains(meeting.ErrReason) // the reason field now has the focus
 	s.Fill("đếm nhầm")
 	s.That(len(s.M().Amendments) == 1 && s.M().Amendments[0].After, "the amendments are %+v", s.M().Amendments)
 	s.Minute("Số đơn vị có mặt là 04.", "đếm nhầm")
 }
 
-func TestAdjourningAsksFirst(t *testing.T) {
+func TestClosing_NeedsConfirmationAndRunningMeeting(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Unchanged(func() { s.Send(teatest.Key("f8"), teatest.Key("enter")); s.Press("esc") })
 	s.That(s.M().Phase() == meeting.Running, "the meeting is over")
@@ -92,38 +92,43 @@ func TestAdjourningAsksFirst(t *testing.T) {
 	s.Explains(meeting.ErrNotRunning)
 }
 
-// TestEveryScreenSaysWhatUndoWouldTakeBack before Ctrl+Z is pressed, in the smallest usual window too and beside
-// whatever else is said; and Ctrl+Z then takes back what was named.
-func TestEveryScreenSaysWhatUndoWouldTakeBack(t *testing.T) {
+// Every screen must say what Ctrl+Z would undo, even in a small window and next
+// to other messages. Ctrl+Z must then undo exactly that.
+func TestUndo_EveryScreenNamesTheEvent(t *testing.T) {
 	t.Parallel()
-	hint := regexp.MustCompile(`Ctrl\+Z (?:hoàn tác: )?([^─\n]*?)…?(?: ──| +\n|  | · )`)
-	marks := regexp.MustCompile(`^(dấu (phiếu \d+|p\S*)|về phiếu đ.*)$`) // of the paper in hand, whose name may be cut: they go without a word
+	hintPattern := regexp.MustCompile(`Ctrl\+Z (?:hoàn tác: )?([^─\n]*?)…?(?: ──| +\n|  | · )`)
+	// These hints, which may be truncated, concern the ballot paper being
+	// entered. Undoing its marks shows no message.
+	silentUndo := regexp.MustCompile(`^(dấu (phiếu \d+|p\S*)|về phiếu đ.*)$`)
 	for _, v := range story.Sights() {
-		for _, also := range []string{"", "ctrl+w", "f5"} { // a key that does nothing, and one that is refused at times
+		// Ctrl+W does nothing, and F5 is sometimes refused with a message.
+		for _, extraKey := range []string{"", "ctrl+w", "f5"} {
 			s := story.On(t, v.Bodies).Press(v.Keys...)
-			if also != "" {
-				s.Press(also)
+			if extraKey != "" {
+				s.Press(extraKey)
 			}
 			frame := ansi.Strip(strings.Join(s.LinesAtSize(80, 24), "\n")) + "\n"
-			if !strings.Contains(frame, "▶ ") && !strings.Contains(frame, "có mặt ") || strings.Contains(frame, "╭") { // the list of meetings, or a dialog
+			inMeeting := strings.Contains(frame, "▶ ") || strings.Contains(frame, "có mặt ")
+			dialogOpen := strings.Contains(frame, "╭")
+			if !inMeeting || dialogOpen {
 				continue
 			}
-			said := hint.FindStringSubmatch(frame)
+			hint := hintPattern.FindStringSubmatch(frame)
 			after := ansi.Strip(strings.Join(s.Press("ctrl+z").LinesAtSize(200, 24), "\n"))
-			_, undone, may := strings.Cut(after, "Đã hoàn tác: ")
+			_, undone, didUndo := strings.Cut(after, "Đã hoàn tác: ")
 			switch {
-			case said == nil && may:
-				t.Errorf("%s %s: undo came unannounced\n%s", v.Name, also, frame)
-			case said != nil && may && !strings.HasPrefix(undone, strings.TrimSpace(said[1])):
-				t.Errorf("%s %s: %q was announced\n%s", v.Name, also, said[1], after)
-			case said != nil && !may && !marks.MatchString(strings.TrimSpace(said[1])):
-				t.Errorf("%s %s: %q was announced, and not done\n%s", v.Name, also, said[1], after)
+			case hint == nil && didUndo:
+				t.Errorf("%s %s: an event was undone without a hint\n%s", v.Name, extraKey, frame)
+			case hint != nil && didUndo && !strings.HasPrefix(undone, strings.TrimSpace(hint[1])):
+				t.Errorf("%s %s: the hint was %q, but another event was undone\n%s", v.Name, extraKey, hint[1], after)
+			case hint != nil && !didUndo && !silentUndo.MatchString(strings.TrimSpace(hint[1])):
+				t.Errorf("%s %s: the hint was %q, but nothing was undone\n%s", v.Name, extraKey, hint[1], after)
 			}
 		}
 	}
 }
 
-func TestUndoNamesWhatGoesWithIt(t *testing.T) {
+func TestUndo_HintIncludesDetails(t *testing.T) {
 	s := story.On(t, append(story.Begun(13, 12), meeting.ItemBegun{Item: story.Item(2)}))
 	s.Resize(160, 45)
 	s.Want("Ctrl+Z hoàn tác: bắt đầu mục: Báo cáo tổng kết (kết thúc mục Ổn định tổ chức, điểm danh)")
@@ -138,7 +143,7 @@ func TestUndoNamesWhatGoesWithIt(t *testing.T) {
 	s.Want("Ctrl+Z sẽ hoàn tác · ghi phiếu 2")
 }
 
-func TestUndoingTheLastItemOnAWideScreenDoesNotEndTheProgram(t *testing.T) {
+func TestUndo_LastItemOnWideScreenDoesNotCrash(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Resize(160, 45)
 	s.Press("end", "+", "Chụp ảnh lưu niệm", "ctrl+s", "end", "ctrl+z")

@@ -14,8 +14,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// congress is one of six delegates as its kind has it, all of them there, at an item.
-func congress(item int) []meeting.Body {
+// unionCongress returns the events of a trade union congress, created from its
+// standard meeting type. All six delegates are present, and the given item,
+// counting from 1, is running.
+func unionCongress(item int) []meeting.Body {
 	n := 0
 	s := meeting.TemplateOf("cong-doan", meeting.Templates()).For("Công đoàn Công ty Mẫu").
 		Setup(2020, story.Start, func() meeting.ID {
@@ -23,12 +25,12 @@ func congress(item int) []meeting.Body {
 			return meeting.ID(fmt.Sprint("t", n))
 		})
 	s.Info.Superior = "Công đoàn phường Mẫu"
-	var all []meeting.ID
-	for i, called := range []string{
+	var delegates []meeting.ID
+	for i, name := range []string{
 		"Lê Văn An", "Vũ Thị Bình", "Đỗ Văn Cường", "Hồ Thị Dung", "Mai Văn Em", "Tạ Thị Gấm",
 	} {
-		s.Units, all = append(s.Units, meeting.NewUnit{ID: story.Unit(i + 1), Name: called}), append(all,
-			story.Unit(i+1))
+		s.Units = append(s.Units, meeting.NewUnit{ID: story.Unit(i + 1), Name: name})
+		delegates = append(delegates, story.Unit(i+1))
 	}
 	for i, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
 		s.Officers = append(s.Officers, meeting.Officer{
@@ -37,14 +39,14 @@ func congress(item int) []meeting.Body {
 	}
 	return []meeting.Body{
 		meeting.Created{Setup: s},
-		meeting.UnitsMarked{Units: all, Status: meeting.Present},
+		meeting.UnitsMarked{Units: delegates, Status: meeting.Present},
 		meeting.ItemBegun{Item: s.Items[item-1].ID},
 	}
 }
 
-func TestAUnionElectsItsPanels(t *testing.T) {
-	inBoth(t, func(t *testing.T, l lang.Lang) {
-		s := story.Speaking(t, l, congress(3))
+func TestUnion_ElectsPanels(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
+		s := story.Speaking(t, l, unionCongress(3))
 		for range 2 {
 			s.Press("f4")
 			s.Hands("6")
@@ -52,25 +54,25 @@ func TestAUnionElectsItsPanels(t *testing.T) {
 		s.Want(text.DueCredentials[l])
 		s.Press("f4", "Lê Văn An", "ctrl+s", "f4")
 		s.Hands("6")
-		minuted(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.",
+		wantMinutesIn(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.",
 			"Ban thẩm tra tư cách đại biểu: Lê Văn An.",
 			"Ban bầu cử: Tạ Thị Gấm (Trưởng ban).", "Ban thẩm tra tư cách đại biểu gồm Lê Văn An")
 	})
 }
 
-func TestATaskTypedLateIsNotPutInTheSuperiorsMouth(t *testing.T) {
-	bodies := congress(10)
+func TestUnion_LaterActionNotAttributedToEarlierSpeaker(t *testing.T) {
+	bodies := unionCongress(10)
 	speech := meeting.NewSpeech{ID: "s1", Speaker: "Hồ Văn Khôi"}
 	s := story.On(t, append(bodies, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s1"},
 		meeting.SpeechEnded{Speech: "s1"}, meeting.ItemBegun{Item: bodies[0].(meeting.Created).Items[13].ID}))
 	s.Find("giao việc")
 	s.Press("Gửi hồ sơ bầu cử", "ctrl+s")
-	given := s.M().Directives
-	s.That(len(given) == 1 && given[0].By == "", "given: %+v", given)
+	actions := s.M().Directives
+	s.That(len(actions) == 1 && actions[0].By == "", "the actions are %+v", actions)
 }
 
-func TestTellersAreAskedForUntilNobodyIsLeft(t *testing.T) {
-	s := story.On(t, story.With(congress(12), func(s *meeting.Setup) { s.Officers = s.Officers[:2] }))
+func TestUnion_AsksForMoreTellersUntilCancelled(t *testing.T) {
+	s := story.On(t, story.With(unionCongress(12), func(s *meeting.Setup) { s.Officers = s.Officers[:2] }))
 	s.Press("f4", "Lê Văn An", "ctrl+s")
 	s.Want("F4  Ghi thêm người vào Ban bầu cử")
 	s.Press("f4", "Vũ Thị Bình", "f4", "Tạ Thị Gấm", "f4", "esc")
@@ -78,9 +80,9 @@ func TestTellersAreAskedForUntilNobodyIsLeft(t *testing.T) {
 	s.Minute("Ban bầu cử: Lê Văn An (Trưởng ban); Vũ Thị Bình; Tạ Thị Gấm.")
 }
 
-func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
+func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 	const source = "Điều lệ Công đoàn Việt Nam khóa XII, năm 2020"
-	s := story.On(t, congress(13)).Press("4", "right", "ctrl+r")
+	s := story.On(t, unionCongress(13)).Press("4", "right", "ctrl+r")
 	s.Want("Đại hội công đoàn")
 	s.WantNot("Hội đồng", "Kiểm sát")
 	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s",
@@ -94,15 +96,15 @@ func TestAUnionIsOfferedWhatItKnows(t *testing.T) {
 	s.That(!meeting.Outlived(source, story.Start.AddDate(50, 0, 0)), "later minutes would not name the source")
 }
 
-func TestARuleThatWasReplacedIsNotOffered(t *testing.T) {
+func TestRuleList_OmitsSupersededRules(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r")
 	s.Want("Kiểm sát")
 	s.WantNot("Hội đồng Thi đua", "Đại hội công đoàn")
 	_, found := meeting.ProfileNamed("Tòa án", nil)
-	s.That(found, "a file that names it can no longer be read")
+	s.That(found, "a file that names the superseded rule can no longer be read")
 }
 
-func TestACouncilIsOfferedItsOwnRules(t *testing.T) {
+func TestRuleList_CouncilGetsOnlyCouncilRules(t *testing.T) {
 	council := meeting.Templates()[slices.IndexFunc(meeting.Templates(), func(k meeting.Template) bool {
 		return k.Key == "hoi-dong"
 	})]
@@ -112,17 +114,18 @@ func TestACouncilIsOfferedItsOwnRules(t *testing.T) {
 	}
 	for _, b := range council.Ballots {
 		if !slices.Contains(offered, b.Rule.Name) || b.Rule.Outdated != "" {
-			t.Errorf("%s is voted on by %+v", b.Name, b.Rule)
+			t.Errorf("%s has the rule %+v", b.Name, b.Rule)
 		}
 	}
-	if all := strings.Join(offered, "; "); regexp.MustCompile("Kiểm sát|Tòa án|Kiểm toán|Giáo dục|công đoàn").MatchString(all) {
-		t.Errorf("a council is offered %s", all)
+	otherSectors := regexp.MustCompile("Kiểm sát|Tòa án|Kiểm toán|Giáo dục|công đoàn")
+	if names := strings.Join(offered, "; "); otherSectors.MatchString(names) {
+		t.Errorf("a council is offered %s", names)
 	}
 }
 
-func TestATitleKeepsItsWordsInWhatComesNext(t *testing.T) {
-	inBoth(t, func(t *testing.T, l lang.Lang) {
-		bodies := congress(11)
+func TestNextStep_KeepsElectionNameUnchanged(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
+		bodies := unionCongress(11)
 		first := bodies[0].(meeting.Created).Titles[0].ID
 		s := story.Speaking(t, l, append(bodies,
 			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}},
@@ -131,9 +134,9 @@ func TestATitleKeepsItsWordsInWhatComesNext(t *testing.T) {
 	})
 }
 
-func TestACandidateIsNotLeftToCountThePapers(t *testing.T) {
-	inBoth(t, func(t *testing.T, l lang.Lang) {
-		bodies := congress(12)
+func TestNextStep_ReplacesTellerWhoIsCandidate(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
+		bodies := unionCongress(12)
 		first := bodies[0].(meeting.Created).Titles[0].ID
 		s := story.Speaking(t, l,
 			append(bodies,
@@ -144,9 +147,9 @@ func TestACandidateIsNotLeftToCountThePapers(t *testing.T) {
 	})
 }
 
-func TestATitleWithoutALimitIsNotForNobody(t *testing.T) {
-	inBoth(t, func(t *testing.T, l lang.Lang) {
-		bodies := congress(13)
+func TestVoteList_ShowsUnlimitedSeats(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
+		bodies := unionCongress(13)
 		title := &bodies[0].(meeting.Created).Titles[0]
 		title.Rule.Quota, title.Rule.Marks = 0, 0
 		s := story.Speaking(t, l, append(bodies,
@@ -156,10 +159,11 @@ func TestATitleWithoutALimitIsNotForNobody(t *testing.T) {
 	})
 }
 
-// threeStand has three stand for the two seats of a union's committee, with the list still open.
-func threeStand(t *testing.T) *story.Story {
+// openUnionElection opens the nominations screen of a union congress. Three
+// candidates stand for two committee seats, and nominations are still open.
+func openUnionElection(t *testing.T) *story.Story {
 	t.Helper()
-	bodies := congress(13)
+	bodies := unionCongress(13)
 	title := &bodies[0].(meeting.Created).Titles[0]
 	title.Rule.Quota, title.Rule.Marks = 2, 2
 	for i := 1; i <= 3; i++ {
@@ -170,28 +174,30 @@ func threeStand(t *testing.T) *story.Story {
 	return story.On(t, bodies).Press("4")
 }
 
-func printed(s *story.Story, papers []paper.Document, words ...string) {
-	said := fmt.Sprint(papers)
-	for _, want := range words {
-		s.That(strings.Contains(said, want), "%q is not in %s", want, said)
+// wantUnionDocuments fails the test unless documents contain each of texts. If
+// voters strike out names, the documents must not mention marking boxes.
+func wantUnionDocuments(s *story.Story, documents []paper.Document, texts ...string) {
+	content := fmt.Sprint(documents)
+	for _, want := range texts {
+		s.That(strings.Contains(content, want), "%q is not in %s", want, content)
 	}
-	boxes := strings.Contains(strings.ToLower(said), "đánh dấu")
-	s.That(!boxes || !s.M().Titles[0].Rule.Strike, "boxes are marked in %s", said)
+	mentionsBoxes := strings.Contains(strings.ToLower(content), "đánh dấu")
+	s.That(!mentionsBoxes || !s.M().Titles[0].Rule.Strike, "marking boxes is mentioned in %s", content)
 }
 
-func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
-	s := threeStand(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
+	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
 	ballots := paper.Ballots(s.M())[:1]
-	printed(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
+	wantUnionDocuments(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
 	s.That(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
-	printed(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())), "tên bị gạch là Không đồng ý",
+	wantUnionDocuments(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())), "tên bị gạch là Không đồng ý",
 		"tên không bị gạch tính là đồng ý")
 	s.Want("gõ số các tên BỊ GẠCH", "Space gạch tên")
 	s.WantNot("Space đồng ý")
 	s.Press("f4").WantNot("được đồng ý")
 	s.Press("3").Want("hợp lệ, gạch 1, để lại 2")
 	s.Press("enter").Want("gõ số các tên BỊ GẠCH")
-	s.Press("1", "1", "3", "enter") // the first was a slip
+	s.Press("1", "1", "3", "enter") // the second 1 cancels the first
 	s.Enter("3", "23")
 	s.Press("1", "2", "3").Want("gạch hết các tên")
 	s.Press("enter")
@@ -201,35 +207,35 @@ func TestAUnionsBallotIsEnteredAsItIsStruckOut(t *testing.T) {
 	s.Press("3", "enter", "đọc sót", "enter")
 	s.Press("f4", "enter", "enter").WantNot("đánh dấu")
 	for _, papers := range [][]paper.Document{{paper.Minutes(s.M())}, paper.Counts(s.M())[:1]} {
-		printed(s, papers, "Lê Văn An 5 0 83,33%", "Vũ Thị Bình 4 1 66,67%", "Đỗ Văn Cường 0 5 0",
+		wantUnionDocuments(s, papers, "Lê Văn An 5 0 83,33%", "Vũ Thị Bình 4 1 66,67%", "Đỗ Văn Cường 0 5 0",
 			"gạch hết các tên: 01")
 	}
-	printed(s, paper.Logs(s.M()), "K là không đồng ý (tên bị gạch)")
+	wantUnionDocuments(s, paper.Logs(s.M()), "K là không đồng ý (tên bị gạch)")
 }
 
-func TestOfNamesThatAreStruckOutOneNumberIsEnough(t *testing.T) {
-	s := threeStand(t).Press("f2", "so tong hop", "enter", "right", "ctrl+s")
+func TestStrikeOutBallot_TotalsNeedOneNumberPerName(t *testing.T) {
+	s := openUnionElection(t).Press("f2", "so tong hop", "enter", "right", "ctrl+s")
 	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s", "f4")
 	s.WantNot("Phiếu trắng")
 	s.Press("6", "tab", "4 1", "tab", "2", "ctrl+s").Want("cộng lại là 5, phải bằng 6")
 	s.Press("shift+tab", "ctrl+u", "1", "shift+tab", "ctrl+u", "1", "ctrl+s").Want("ít hơn số phiếu hợp lệ")
 	s.Press("ctrl+u", "6", "tab", "ctrl+u", "4 2", "ctrl+s", "f4", "enter", "enter")
-	printed(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 (*) ", "Vũ Thị Bình 4 2 6", "Đỗ Văn Cường 2 4 (*) ",
+	wantUnionDocuments(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 (*) ", "Vũ Thị Bình 4 2 6", "Đỗ Văn Cường 2 4 (*) ",
 		"không đếm riêng")
 }
 
-func TestTwoCountsAreComparedByWhatIsStruckOut(t *testing.T) {
-	s := threeStand(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+func TestStrikeOutBallot_RecountComparesStruckNames(t *testing.T) {
+	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
 	s.Enter("123", "3", "3", "3", "3", "3")
 	s.Press("pgup", "ctrl+x", "rach", "enter", "nhập sót", "enter", "ctrl+k", "ctrl+s")
 	s.Enter("12", "3", "3", "3", "3")
 	s.Press("3", "ctrl+x", "rach", "enter", "enter")
 	s.Want("gạch 1 2 3", "gạch 1 2 ")
-	s.That(len(s.M().Rounds[0].Differences()) == 1, "they differ in %+v", s.M().Rounds[0].Differences())
+	s.That(len(s.M().Rounds[0].Differences()) == 1, "the counts differ in %+v", s.M().Rounds[0].Differences())
 }
 
-func TestAUnionMayHaveBoxes(t *testing.T) {
-	s := threeStand(t).Press("f2", "cach ghi phieu", "enter", "left", "ctrl+s")
+func TestUnion_CanUseBallotWithBoxes(t *testing.T) {
+	s := openUnionElection(t).Press("f2", "cach ghi phieu", "enter", "left", "ctrl+s")
 	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s").Want("Space đồng ý", "- không đồng ý")
-	printed(s, paper.Ballots(s.M())[:1], "{Đồng ý ", "{Không đồng ý ")
+	wantUnionDocuments(s, paper.Ballots(s.M())[:1], "{Đồng ý ", "{Không đồng ý ")
 }

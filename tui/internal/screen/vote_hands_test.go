@@ -11,8 +11,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// counted puts a motion to the vote by a rule on offer, and types the votes.
-func counted(t *testing.T, members, rule int, typed string) *story.Story {
+// typeHandCount opens a meeting with all members present, puts a motion to a
+// show of hands, and types the votes without submitting them. The rule argument
+// is an index into meeting.MotionRules.
+func typeHandCount(t *testing.T, members, rule int, typed string) *story.Story {
 	t.Helper()
 	s := story.On(t, story.Begun(members, members)).Press("f5", "Tăng gấp đôi hội phí", "tab", "tab")
 	for range rule {
@@ -23,66 +25,68 @@ func counted(t *testing.T, members, rule int, typed string) *story.Story {
 	return s
 }
 
-// votes are those on the motion, as they are on the disk.
-func votes(s *story.Story) tally.Votes {
+// savedVotes returns the saved totals of the first motion.
+func savedVotes(s *story.Story) tally.Votes {
 	s.T.Helper()
 	r := s.M().Rounds[0]
 	s.That(r.Totals != nil, "no votes are recorded")
 	return r.Totals.Names[0]
 }
 
-// cast is the place of the rule by which a share is of the votes cast, among those on offer.
-func cast(t *testing.T) int {
+// votesCastRuleIndex returns the index in meeting.MotionRules of the rule that
+// needs a majority of the votes cast and has no casting vote.
+func votesCastRuleIndex(t *testing.T) int {
 	t.Helper()
 	for i, p := range meeting.MotionRules(lang.Vietnamese) {
 		if p.Rule.Base == tally.Cast && p.Rule.Threshold == (tally.Fraction{Num: 1, Den: 2}) && len(p.Rule.Ties) == 0 {
 			return i
 		}
 	}
-	t.Fatal("no rule is by the votes cast")
+	t.Fatal("no rule is based on the votes cast")
 	return 0
 }
 
-// Thirteen are there and six hands are for it: that is enough only if no more than five were against, which is asked.
-func TestHowManyWereAgainstIsAskedWhereItDecides(t *testing.T) {
-	s := counted(t, 13, cast(t), "6")
+// Six of thirteen vote in favour. That carries the motion only if at most five
+// vote against, so the form asks for that number.
+func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
+	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
 	s.Says(text.HeardAsked, 7)
 	s.Unchanged(func() { s.Press("enter") })
 	s.Says(text.AgainstHint, 6, 7)
 	s.Refuses("enter", meeting.ErrUncounted)
 	s.Type("55")
 	s.Unchanged(func() { s.Press("enter") })
-	s.Type("5") // in its place
+	s.Type("5") // replaces the rejected 55
 	s.Says(text.HeardNone, 2)
 	s.Press("enter")
-	s.That(votes(s) == tally.Votes{Agree: 6, Disagree: 5, None: 2}, "the votes are %+v", votes(s))
+	s.That(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 5, None: 2}, "the votes are %+v", savedVotes(s))
 	s.Declare()
 	s.Says(text.MotionCarried)
 	s.Minute("Đồng ý: 06; không đồng ý: 05; không ý kiến: 02.")
 }
 
-// Or the rest were against: one key says so.
-func TestTheRestWereAgainst(t *testing.T) {
-	s := counted(t, 13, cast(t), "6")
+func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
+	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
 	s.Press("enter")
 	s.Type("*")
 	s.Says(text.HeardDisagree, 7)
 	s.Press("enter")
-	s.That(votes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree}, "the votes are %+v", votes(s))
+	s.That(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree}, "the votes are %+v", savedVotes(s))
 	s.Declare()
 	s.Says(text.MotionLost)
 	s.Want("Không đồng ý 7, không ý kiến 0. Còn lại không")
 	s.Minute("Số không đồng ý là số còn lại, không đếm riêng.")
 }
 
-// Where no answer could change the result nobody is asked about the others, and nothing is said of them but that.
-func TestWhoWasNotCountedHasNotAbstained(t *testing.T) {
-	s := counted(t, 13, cast(t), "11")
+// If the remaining votes cannot change the result, the form does not ask for
+// them. They are reported as not counted, not as abstentions.
+func TestHands_UncountedAreNotAbstentions(t *testing.T) {
+	s := typeHandCount(t, 13, votesCastRuleIndex(t), "11")
 	s.Says(text.HeardUncounted, 11, 2)
 	s.Press("enter")
-	s.That(votes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", votes(s))
+	s.That(savedVotes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", savedVotes(s))
 	p, _ := s.App.Picture()
-	s.That(strings.HasSuffix(p.String(), "\n11 trên 13 đơn vị đồng ý"), "the hall sees\n%s", p)
+	s.That(strings.HasSuffix(p.String(), "\n11 trên 13 đơn vị đồng ý"), "the room view shows\n%s", p)
 	s.Declare()
 	s.Says(text.OthersUncounted, 2)
 	s.Says(text.MotionCarried)
@@ -93,8 +97,9 @@ func TestWhoWasNotCountedHasNotAbstained(t *testing.T) {
 	s.Want("11 đồng ý, không đếm 2")
 }
 
-// Of several names one is sure without a count of the others: of that no number needed is known.
-func TestNothingIsNeededOfAnUnknownNumber(t *testing.T) {
+// If a candidate passes without the other votes being counted, the number of
+// votes needed is unknown and must not appear as 0.
+func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
 	s := story.On(t,
 		append(story.Ruled(func(r *meeting.Rule) { r.Method, r.Base, r.Marks = meeting.ShowOfHands, tally.Cast, 0 }),
 			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
@@ -106,8 +111,9 @@ func TestNothingIsNeededOfAnUnknownNumber(t *testing.T) {
 	s.WantNot("Cần 0.")
 }
 
-// In English minutes nobody has said no then, and it is not said that nobody has.
-func TestWhoWasNotCountedMayHaveBeenAgainst(t *testing.T) {
+// English minutes must not say "nem. con." if uncounted members may have voted
+// against.
+func TestHands_UncountedIsNotNemCon(t *testing.T) {
 	s := story.On(t, story.Committee(5))
 	for _, typed := range []string{"4", "* 1", "4 0"} {
 		s.Press("f5")
@@ -119,9 +125,9 @@ func TestWhoWasNotCountedMayHaveBeenAgainst(t *testing.T) {
 		"Carried nem. con.")
 }
 
-// Six of thirteen present are too few, whoever was against.
-func TestTooFewAreTooFewUncounted(t *testing.T) {
-	s := counted(t, 13, 0, "6")
+// Six votes of thirteen present lose the motion, however the others voted.
+func TestHands_LostWithoutCountingTheRest(t *testing.T) {
+	s := typeHandCount(t, 13, 0, "6")
 	s.Says(text.HeardUncounted, 6, 7)
 	s.Press("enter")
 	s.Declare()
@@ -129,17 +135,17 @@ func TestTooFewAreTooFewUncounted(t *testing.T) {
 	s.Minute("Đồng ý: 06; không đếm: 07. Cần trên 1/2 tổng số 13", "Được 06 (46,15%). Hội nghị không thông qua.")
 }
 
-// Who neither was for it nor against it is proposed to have abstained, and one key takes that.
-func TestTheThirdNumberIsProposed(t *testing.T) {
-	s := counted(t, 13, 0, "9 3")
+func TestHands_RemainderDefaultsToAbstentions(t *testing.T) {
+	s := typeHandCount(t, 13, 0, "9 3")
 	s.Says(text.HeardNone, 1)
 	s.Press("enter")
-	s.That(votes(s) == tally.Votes{Agree: 9, Disagree: 3, None: 1}, "the votes are %+v", votes(s))
+	s.That(savedVotes(s) == tally.Votes{Agree: 9, Disagree: 3, None: 1}, "the votes are %+v", savedVotes(s))
 }
 
-// Once hands were counted, the room has seen them: a mover who then withdraws has the vote called off, and the minutes give the count.
-func TestAMotionThatWasVotedOnIsNotWithdrawn(t *testing.T) {
-	s := counted(t, 6, 0, "2 4")
+// Once the room has seen the hands, the motion cannot simply be withdrawn. The
+// vote is voided with a reason, and the minutes give the count.
+func TestHands_CountedMotionIsVoidedNotWithdrawn(t *testing.T) {
+	s := typeHandCount(t, 6, 0, "2 4")
 	s.Press("enter", "enter", "delete")
 	s.Says(text.VotedHint)
 	s.WantNot(text.MotionEnds[meeting.Dropped][lang.Vietnamese])
@@ -149,8 +155,9 @@ func TestAMotionThatWasVotedOnIsNotWithdrawn(t *testing.T) {
 	s.Minute("Người đề xuất rút. Trước đó đã đếm: đồng ý: 02; không đồng ý: 04; không ý kiến: 0.")
 }
 
-// A sign that is typed before its box is open is the first of it, as a digit is.
-func TestASignTypedTooEarlyIsTheVotes(t *testing.T) {
+// Like a digit, an asterisk opens the form for the votes and becomes its first
+// character.
+func TestHands_TypingOpensForm(t *testing.T) {
 	for typed, want := range map[string]tally.Votes{
 		"* 2": {Agree: 7, Disagree: 2, Computed: tally.Agree},
 		"5 4": {Agree: 5, Disagree: 4},
@@ -158,13 +165,12 @@ func TestASignTypedTooEarlyIsTheVotes(t *testing.T) {
 		s := story.On(t, story.Begun(9, 9)).Press("f5", "Tăng gấp đôi hội phí", "ctrl+s", "esc")
 		s.Type(typed)
 		s.Press("enter")
-		s.That(votes(s) == want, "%s is %+v", typed, votes(s))
+		s.That(savedVotes(s) == want, "%s is %+v", typed, savedVotes(s))
 	}
 }
 
-// Votes that were taken back have no result.
-func TestACountThatWasTakenBackHasNoResult(t *testing.T) {
-	s := counted(t, 9, 0, "7 2")
+func TestHands_UndoClearsResult(t *testing.T) {
+	s := typeHandCount(t, 9, 0, "7 2")
 	s.Press("enter", "enter")
 	s.Says(text.MotionCarried)
 	s.Press("ctrl+z")

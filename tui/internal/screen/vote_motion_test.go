@@ -10,20 +10,20 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Who knows nothing of amendments is asked for nothing more than the text and the hands.
-func TestAPlainMotionTakesItsTextAndTheHands(t *testing.T) {
+// Support for amendments must not add steps to a simple motion.
+func TestMotion_NeedsOnlyTextAndVotes(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "ctrl+s")
 	s.Hands("4 1")
 	s.Says(text.MotionCarried)
 	s.That(s.Presses == 6, "it took %d keys", s.Presses)
 	s.Press("f5")
 	s.WantNot(text.AmendedText[0])
-	s.Press("esc", "enter") // as when it had been read
+	s.Press("esc", "enter") // Enter on the declared result opens no new vote
 	s.That(len(s.M().Rounds) == 1, "the rounds are %+v", s.M().Rounds)
 }
 
-func TestABarInAMotionLosesNothing(t *testing.T) {
-	inBoth(t, func(t *testing.T, l lang.Lang) {
+func TestMotion_KeepsVerticalBarsInText(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		for _, typed := range []string{"That x | # h", "That a | b | c | d be bought", "That x | ?"} {
 			s := story.Speaking(t, l, story.Begun(5, 5)).Press("f5", typed, "ctrl+s")
 			r := s.M().Rounds[0]
@@ -32,16 +32,16 @@ func TestABarInAMotionLosesNothing(t *testing.T) {
 	})
 }
 
-func TestAMotionIsAmendedBeforeItIsVotedOn(t *testing.T) {
+func TestMotion_AmendedBeforeVote(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5")
-	s.WantNot(text.MovedBy[0]) // nobody asks a cluster who moved a motion
+	s.WantNot(text.MovedBy[0]) // this meeting type does not ask for a mover
 	s.Press("Mua 02 máy tính cho Văn phòng | Vụ Tổ chức cán bộ", "ctrl+s", "esc", "f5")
 	s.Says(text.AmendmentKey)
 	s.Press("esc", "ctrl+e")
-	s.Refuses("ctrl+s", meeting.ErrNoChange) // there is no amendment yet
-	s.Says(text.MovedBy)                     // since it was said of the motion
+	s.Refuses("ctrl+s", meeting.ErrNoChange) // the text has not been changed yet
+	s.Says(text.MovedBy)                     // shown because the motion has a mover
 	s.Press("Mua 03 máy tính cho Văn phòng Cụm", "ctrl+s")
-	s.Press("esc", "esc", "up") // the motion waits
+	s.Press("esc", "esc", "up") // select the motion, which waits for the amendment
 	s.Row("▸", "Mua 02")
 	s.Press("enter", "enter")
 	s.Type("5")
@@ -62,7 +62,7 @@ func TestAMotionIsAmendedBeforeItIsVotedOn(t *testing.T) {
 		"“Mua 03 máy tính cho Văn phòng Cụm”", "Đồng ý: 05", "1. Thông qua: Mua 03 máy tính cho Văn phòng Cụm.")
 }
 
-func TestAMotionIsWithdrawnOrPutOff(t *testing.T) {
+func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	for way := range 2 {
 		s.Press("f5", "Đổi tên Cụm", "ctrl+s", "esc")
@@ -79,10 +79,10 @@ func TestAMotionIsWithdrawnOrPutOff(t *testing.T) {
 	s.Minute("Nội dung đưa ra Hội nghị: “Đổi tên Cụm”. Người đề xuất đã rút nội dung này.",
 		"Hội nghị hoãn nội dung này đến Hội nghị sơ kết.")
 	s.Press("ctrl+z")
-	s.That(s.M().Rounds[1].State == meeting.Open, "it cannot be taken back")
+	s.That(s.M().Rounds[1].State == meeting.Open, "the postponement was not undone")
 }
 
-func TestTheChairDecidesATie(t *testing.T) {
+func TestMotion_ChairHasCastingVote(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "tab", "tab", "right", "ctrl+s", "2 2", "enter",
 		"enter")
 	s.Says(text.CastingWait)
@@ -92,11 +92,11 @@ func TestTheChairDecidesATie(t *testing.T) {
 	r := s.M().Rounds[0]
 	s.That(r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 2, "the motion is %+v", r.Verdict)
 	s.Minute("Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: đồng ý. Hội nghị thông qua.")
-	s.Press("f5") // the next motion is by the same rule
+	s.Press("f5") // the next motion defaults to the same rule
 	s.Want("bằng nhau: chủ trì ◂ ▸")
 }
 
-func TestHandsAreSeenAndNotCounted(t *testing.T) {
+func TestHands_VisibleMajorityWithoutCount(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "ctrl+s")
 	s.Hands("+")
 	s.Says(text.MotionCarried)
@@ -105,8 +105,9 @@ func TestHandsAreSeenAndNotCounted(t *testing.T) {
 	s.Want("không đếm, đa số giơ tay đồng ý: Đổi tên Cụm")
 }
 
-// Of a council all members vote, those away in writing: there are more votes than members in the room.
-func TestVotesOutnumberThosePresent(t *testing.T) {
+// In a council, absent members vote in writing, so there can be more votes than
+// members in the room.
+func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 	bodies := story.Nominated(13, 9, 2)
 	title := story.Conference(13).Titles[0]
 	title.Rule.Threshold, title.Rule.Strict = tally.Fraction{Num: 9, Den: 10}, false
@@ -123,8 +124,9 @@ func TestVotesOutnumberThosePresent(t *testing.T) {
 		"Số phiếu phát ra: 12; thu về: 12")
 }
 
-// Who is elected to an office is not proposed for it, whether the kind of title was said or its name tells.
-func TestWhoIsElectedIsElected(t *testing.T) {
+// The winner of an office is reported as elected, not as recommended for an
+// award. Here the program infers from the name that it is an office.
+func TestElection_WinnerReportedAsElected(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+o")
 	s.Fill("Ban Chấp hành")
 	for _, who := range []string{"van phong bo", "thanh tra"} {
@@ -139,13 +141,14 @@ func TestWhoIsElectedIsElected(t *testing.T) {
 	s.Declare()
 	s.Says(text.ElectedOffice, "Văn phòng Bộ")
 	s.Minute("Hội nghị bầu 01 đơn vị giữ nhiệm vụ thành viên Ban Chấp hành: Văn phòng Bộ")
-	s.That(s.M().NextHeads() == nil, "a committee heads the cluster: %+v", s.M().NextHeads())
+	s.That(s.M().NextHeads() == nil, "the committee was recorded as next year's heads: %+v", s.M().NextHeads())
 	s.Press("5")
 	s.Row("Ban Chấp hành   ", "1 trúng cử")
 }
 
-// The hall sees what it votes on next, and no numbers where nobody was counted.
-func TestTheHallSeesWhatBecameOfAMotion(t *testing.T) {
+// After an amendment, the room view shows the text to be voted on next. It
+// shows no numbers for a vote that was not counted.
+func TestRoomView_ShowsMotionOutcome(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s", "esc", "f5", "esc", "ctrl+e",
 		"Mua 03 máy tính", "ctrl+s")
 	s.Hands("3 2")
@@ -154,31 +157,32 @@ func TestTheHallSeesWhatBecameOfAMotion(t *testing.T) {
 	s.Hands("+")
 	s.Says(text.MotionCarried)
 	p, _ := s.App.Picture()
-	s.That(p.String() == "Mua 03 máy tính\nĐã thông qua", "the hall sees\n%s", p)
+	s.That(p.String() == "Mua 03 máy tính\nĐã thông qua", "the room view shows\n%s", p)
 }
 
-// A member of a body of persons is found by a part of her name, as people write names; nobody seconds her own motion, and a count
-// is no name.
-func TestWhoMovesAMotionIsAMember(t *testing.T) {
+// In a meeting of people, part of a name is enough to find a member. The mover
+// cannot be the seconder, and a number is not accepted as a name.
+func TestMotion_MoverAndSeconderMatchMembers(t *testing.T) {
 	s := story.On(t, story.Committee(5)).Press("f5")
-	moved := func(mover, seconder string) {
+	submit := func(mover, seconder string) {
 		s.First()
 		s.Fill("That the rent be raised", mover, seconder)
 	}
-	s.Unchanged(func() { moved("Ruth", "pemberton") })
+	s.Unchanged(func() { submit("Ruth", "pemberton") })
 	s.Explains(meeting.ErrSeconder, "Ruth Pemberton")
-	s.Unchanged(func() { moved("Ruth", "6") })
-	moved("Ruth", "Nair")
+	s.Unchanged(func() { submit("Ruth", "6") })
+	submit("Ruth", "Nair")
 	r := s.M().Rounds[0]
 	s.That(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover,
 		r.Seconder)
 }
 
-// A name that no member has is a slip as a rule: whose it may be is offered. A guest may move a motion all the same, and so is it
-// with who is not there.
-func TestAMoverWhoIsNoMemberIsToldOf(t *testing.T) {
+// A name that matches no member is usually a typing error, so the form suggests
+// a member. The user can still confirm the name, because a guest may move a
+// motion. An absent member causes a warning too.
+func TestMotion_WarnsOfUnknownOrAbsentMover(t *testing.T) {
 	s := story.On(t, story.Committee(4)).Press("f5", "That the rent be raised", "tab", "Peter Ahsdown", "tab", "whitby")
-	s.Unchanged(func() { s.Press("ctrl+s") }) // the seconder, typed without a look, has not taken the mover's place
+	s.Unchanged(func() { s.Press("ctrl+s") }) // the mover is checked even though the focus has moved on
 	s.Want("Chưa thấy ai tên “Peter Ahsdown”", "→ Peter Ashdown")
 	s.Press("right")
 	s.Refuses("ctrl+s", text.ErrNotThere, "Joan Whitby")
@@ -187,18 +191,19 @@ func TestAMoverWhoIsNoMemberIsToldOf(t *testing.T) {
 	s.Press("enter", "ctrl+s")
 	r := s.M().Rounds[0]
 	s.That(r.Mover == "Peter Ashdown" && r.Seconder == "The Mayor", "moved by %q, seconded by %q", r.Mover, r.Seconder)
-	s.Press("esc", "esc", "4", "+", "enter") // and so it is with who nominates
+	s.Press("esc", "esc", "4", "+", "enter") // a nominator is checked in the same way
 	s.Type("Prya Nair")
 	s.Unchanged(func() { s.Press("enter") })
 	s.Want("→ Priya Nair")
-	s.Type("Whitby Harbour Board") // what is typed next does not run into the name
+	s.Type("Whitby Harbour Board") // typing replaces the rejected name
 	s.Press("enter", "enter")
 	by := s.M().Titles[0].Nominees[0].By
 	s.That(by == "Whitby Harbour Board", "nominated by %q", by)
 }
 
-// A motion that was put off is on the agenda of the next meeting, and is put there as it was worded.
-func TestTheNextMeetingTakesUpWhatWasPutOff(t *testing.T) {
+// A postponed motion becomes an item of the next meeting, where F5 suggests its
+// original text.
+func TestMotion_PostponedReturnsAtNextMeeting(t *testing.T) {
 	const moved = "That the accounts for 2020 be approved"
 	rule := meeting.MotionRule()
 	s := story.On(t,
@@ -214,8 +219,9 @@ func TestTheNextMeetingTakesUpWhatWasPutOff(t *testing.T) {
 	s.That(len(m.Rounds) == 1 && m.Rounds[0].Subject == moved, "the motions are %+v", m.Rounds)
 }
 
-// Who moved a motion and who seconded it is set right after the result, and the minutes say it as if it had always stood there.
-func TestWhoMovedAMotionIsCorrected(t *testing.T) {
+// The mover and seconder can be changed after the result. The minutes show the
+// new names without mentioning a correction.
+func TestMotion_MoverCorrectedAfterResult(t *testing.T) {
 	s := story.On(t, story.Committee(5)).Press("f5")
 	s.Fill("That the rent be raised", "Peter", "Nair")
 	s.Hands("4 1")
@@ -223,17 +229,16 @@ func TestWhoMovedAMotionIsCorrected(t *testing.T) {
 	s.Row(text.MovedBy[0], "Peter Ashdown")
 	s.Fill("Helen")
 	s.Minute("RESOLVED: That the rent be raised. Proposed Helen Carter, seconded Priya Nair.")
-	s.That(len(s.M().Amendments) == 0, "it is told as a correction")
+	s.That(len(s.M().Amendments) == 0, "the change was recorded as a correction")
 	s.Press("ctrl+z")
 	s.Minute("Proposed Peter Ashdown")
-	s.Press("5", "esc", "ctrl+e") // from the list too
+	s.Press("5", "esc", "ctrl+e") // this also works from the list of votes
 	s.Fill("Ruth", "")
 	s.Press("f3")
 	s.Want("Ashdown → Ruth Pemberton")
 }
 
-// Where nobody was counted there is no number to be seen, on the secretary's screen either.
-func TestNobodySeesACountThatWasNotTaken(t *testing.T) {
+func TestHands_NoBarsWithoutCount(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua báo cáo")
 	s.Press("enter")
@@ -243,16 +248,16 @@ func TestNobodySeesACountThatWasNotTaken(t *testing.T) {
 	s.WantNot("████", "····")
 }
 
-// Hands that do not add up are told of as hands.
-func TestHandsThatDoNotAddUp(t *testing.T) {
+func TestHands_RefusesWrongTotal(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua báo cáo")
 	s.Press("enter", "2 1 1")
 	s.Refuses("enter", text.ErrHands, 4, 5)
 }
 
-// An item proposes what is decided in it, once, with those who are named for it.
-func TestAnItemProposesItsMotion(t *testing.T) {
+// F5 suggests each motion in the item's name once, with the names of the
+// officers that it would elect.
+func TestMotion_SuggestedByItemWithOfficers(t *testing.T) {
 	it := story.Conference(5).Items[1]
 	it.Name = "Khai mạc; bầu Tổ kiểm phiếu, phổ biến thể lệ; thông qua chương trình"
 	s := story.On(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
@@ -264,7 +269,7 @@ func TestAnItemProposesItsMotion(t *testing.T) {
 	s.Want("Thông qua chương trình")
 	s.Press("esc")
 
-	// Whom a ballot is to elect, nobody knows yet.
+	// The winners of a ballot are not known in advance.
 	it.Name = "Bầu Ban Chấp hành"
 	s = story.On(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
 		Press("f5")
@@ -272,8 +277,10 @@ func TestAnItemProposesItsMotion(t *testing.T) {
 	s.WantNot(" gồm ")
 }
 
-// The words only propose what a motion is about: a programme of work is business, though it reads like the meeting's agenda.
-func TestWhatAMotionIsAboutIsSaid(t *testing.T) {
+// The text only suggests the type of a motion, and the user can change it. A
+// work programme is ordinary business, although it reads like the meeting's own
+// agenda.
+func TestMotion_TypeCanBeOverridden(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua máy")
 	s.WantNot(text.MatterLabel[0])
 	s.Press("esc", "esc", "f5", "Thông qua chương trình công tác năm 2021")
@@ -283,16 +290,16 @@ func TestWhatAMotionIsAboutIsSaid(t *testing.T) {
 	s.Press("f5", "Thông qua chương trình Hội nghị", "ctrl+s")
 	s.Hands("5")
 	m := s.M()
-	s.That(m.Rounds[0].About == meeting.Business && m.Rounds[1].About == meeting.OwnAgenda, "they are %+v, %+v",
+	s.That(m.Rounds[0].About == meeting.Business && m.Rounds[1].About == meeting.OwnAgenda, "the votes are %+v, %+v",
 		m.Rounds[0], m.Rounds[1])
-	s.That(!m.Procedural(m.Decisions[0]) && m.Procedural(m.Decisions[1]), "the text has decided, not what was stored")
+	s.That(!m.Procedural(m.Decisions[0]) && m.Procedural(m.Decisions[1]), "Procedural ignores the stored type of the motion")
 }
 
-func TestWhoMayGetAnAwardIsStoredAsItIsMade(t *testing.T) {
+func TestAward_RecipientTypeSurvivesRenaming(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+o", "Chiến sĩ thi đua cơ sở", "tab", "tab", "left")
 	s.Press("shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab")
 	s.Row(text.RecipientsLabel[0], "cá nhân")
 	s.Press("ctrl+s", "ctrl+e", "Giải thưởng của Cụm", "ctrl+s")
-	made := s.M().Titles[len(s.M().Titles)-1]
-	s.That(made.Name == "Giải thưởng của Cụm" && made.For == meeting.Individuals, "it is %+v", made.NewTitle)
+	award := s.M().Titles[len(s.M().Titles)-1]
+	s.That(award.Name == "Giải thưởng của Cụm" && award.For == meeting.Individuals, "the award is %+v", award.NewTitle)
 }

@@ -11,10 +11,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Whoever enters a pile, and however often, a paper has the same keys.
-func TestAPaperHasTheSameKeysInTheSecondCount(t *testing.T) {
+func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "a--"))
-	paper := []string{"1", "ctrl+a", "*", "enter"} // the first name agreed to, the others not, and both boxes of the first marked
+	// Mark the first name for, the others against, then both boxes of the first.
+	paper := []string{"1", "ctrl+a", "*", "enter"}
 	s.Press("5", "enter")
 	s.Press(paper...)
 	s.Press("ctrl+k", "ctrl+s", "1", "enter")
@@ -25,8 +25,9 @@ func TestAPaperHasTheSameKeysInTheSecondCount(t *testing.T) {
 		"the counts read %v and %v", first, second)
 }
 
-// Above ten names a number may have two digits. Space ends it; after an arrow it marks the row.
-func TestNumbersAboveTenMeanOneName(t *testing.T) {
+// With more than ten candidates, a number may have two digits. Space ends the
+// number, but after an arrow key it marks the selected row.
+func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 	for _, c := range []struct {
 		keys  string
 		marks string
@@ -62,8 +63,9 @@ func TestNumbersAboveTenMeanOneName(t *testing.T) {
 	s.That(got[11] == tally.Agree && got[12] == tally.Agree, "the marks are %v", got)
 }
 
-// All papers are in. A digit that was meant for something else begins no other one.
-func TestOnePaperMoreIsAskedAboutAsItBegins(t *testing.T) {
+// Once all issued papers are entered, a stray digit asks for confirmation
+// before it starts another.
+func TestPaperEntry_AsksBeforeExtraPaper(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Press("5", "enter", "1")
 	s.Says(text.AskExtra, 5, 6)
 	s.Press("esc")
@@ -74,8 +76,10 @@ func TestOnePaperMoreIsAskedAboutAsItBegins(t *testing.T) {
 	s.That(len(s.M().Round("r1").Papers) == 6, "the papers are %v", s.M().Round("r1").Papers)
 }
 
-// Somebody misread a paper on which all other names bore the other mark: the one taken off bears it too. Where that cannot be known, it is asked.
-func TestAMarkTakenOffAnEarlierPaper(t *testing.T) {
+// When a vote in favour is removed from an earlier paper, that name gets the
+// mark that the other unchosen names share. If there is no such mark, the
+// program asks.
+func TestPaperCorrection_InfersReplacementMark(t *testing.T) {
 	for _, c := range []struct {
 		paper, want string
 		keys        []string
@@ -93,9 +97,10 @@ func TestAMarkTakenOffAnEarlierPaper(t *testing.T) {
 	}
 }
 
-// A pile is turned over on the way to the second teller. Where its papers bear numbers, their places tell which is which.
-func TestAPileReadFromTheOtherEndIsTheSame(t *testing.T) {
-	again := func(s *story.Story, papers ...string) {
+// The pile may be turned over on its way to the second teller, so order does
+// not matter. Numbered papers, however, are compared by position.
+func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
+	recount := func(s *story.Story, papers ...string) {
 		for _, p := range papers {
 			s.Press(strings.Split(p, "")...)
 			s.Press("enter")
@@ -104,23 +109,23 @@ func TestAPileReadFromTheOtherEndIsTheSame(t *testing.T) {
 	}
 	pile := []string{"aa--", "-aa-", "a---", "a--a"}
 	s := story.On(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
-	again(s, "14", "1", "23", "12")
+	recount(s, "14", "1", "23", "12")
 	s.Press("ctrl+r")
 	s.Says(text.RecountAgreed, 4)
 
 	s = story.On(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
-	again(s, "14", "1", "23", "13") // one paper was read otherwise
+	recount(s, "14", "1", "23", "13") // one paper is read differently
 	s.Row("▸", "1 2", "1 3")
 	s.Press("enter", "enter")
 	s.Fill("Đọc lại phiếu")
 	s.Press("ctrl+r")
 	s.Says(text.RecountAgreed, 4)
 	s.Press("enter", "enter")
-	onPaper(t, paper.Logs(s.M()), "lần thứ nhất đồng ý, lần thứ hai không đánh dấu, thống nhất là đồng ý")
+	wantOnceInDocument(t, paper.Logs(s.M()), "lần thứ nhất đồng ý, lần thứ hai không đánh dấu, thống nhất là đồng ý")
 
 	s = story.On(t, story.Counting(5, 4, 4, pile...))
-	s.Press("5", "enter", "ctrl+k", "tab", "right", "ctrl+s") // they bear numbers
-	again(s, "14", "1", "23", "12")
+	s.Press("5", "enter", "ctrl+k", "tab", "right", "ctrl+s") // the papers are numbered
+	recount(s, "14", "1", "23", "12")
 	s.Says(text.DifferHead)
 	s.That(len(s.M().Round("r1").Differences()) == 4, "%d papers differ", len(s.M().Round("r1").Differences()))
 }

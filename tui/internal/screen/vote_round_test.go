@@ -10,7 +10,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestTheListOpensOnTheRoundThatWasLeft(t *testing.T) {
+func TestVoteList_SelectsVoteJustLeft(t *testing.T) {
 	s := story.On(t,
 		append(story.Begun(5, 5),
 			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình", Rule: story.HandsRule()}))
@@ -18,13 +18,13 @@ func TestTheListOpensOnTheRoundThatWasLeft(t *testing.T) {
 	s.Want("▸  3 Thông qua chương trình")
 }
 
-func TestARollCallAsksNameByName(t *testing.T) {
+func TestRollCall_GoesCandidateByCandidate(t *testing.T) {
 	s := story.On(t,
 		append(story.Ruled(func(r *meeting.Rule) { r.Method, r.Marks = meeting.RollCallVote, 0 }),
 			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
 	s.Press("5", "enter", "enter", "enter", "enter", "enter", "enter")
 	s.Says(text.RollProgress, 5, 5)
-	s.Press("right") // the second name: nobody has been asked
+	s.Press("right") // nobody has voted on the second candidate yet
 	s.Says(text.RollProgress, 0, 5)
 	s.Says(text.RollWaiting)
 	s.Press("ctrl+r", "enter")
@@ -34,7 +34,7 @@ func TestARollCallAsksNameByName(t *testing.T) {
 	s.That(s.M().Rounds[0].UnansweredOn(1) == 4, "%d answers are missing", s.M().Rounds[0].UnansweredOn(1))
 }
 
-func TestAFurtherRoundSaysWhy(t *testing.T) {
+func TestFurtherRound_NeedsReason(t *testing.T) {
 	bodies := append(story.Tied(t), meeting.ItemNoted{Item: story.Item(1), Note: "."})
 	s := story.On(t, bodies).Press("5", "enter")
 	s.Declare()
@@ -43,7 +43,7 @@ func TestAFurtherRoundSaysWhy(t *testing.T) {
 	s.Explains(meeting.ErrReason)
 	s.Press("Chủ trì kết luận bỏ phiếu lại", "ctrl+s")
 	s.Minute("Lý do: Chủ trì kết luận bỏ phiếu lại.")
-	s.Press("5", "enter", "enter", "enter") // its result is not declared under the first round's name
+	s.Press("5", "enter", "enter", "enter") // the declaration must name the second round
 	for range 5 {
 		s.Press("1", "enter")
 	}
@@ -52,7 +52,7 @@ func TestAFurtherRoundSaysWhy(t *testing.T) {
 	s.Says(text.DeclareQuestion)
 }
 
-func TestTotalsSayWhyPapersAreInvalid(t *testing.T) {
+func TestTotals_NeedCountedReasonsForInvalidPapers(t *testing.T) {
 	s := story.On(t,
 		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
@@ -65,7 +65,7 @@ func TestTotalsSayWhyPapersAreInvalid(t *testing.T) {
 	s.Minute("rách", "gạch xóa")
 }
 
-func TestTotalsBeginWithTheFirstName(t *testing.T) {
+func TestTotals_TypingStartsAtFirstCandidate(t *testing.T) {
 	s := story.On(t,
 		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
@@ -75,7 +75,7 @@ func TestTotalsBeginWithTheFirstName(t *testing.T) {
 		"the totals are %+v", got)
 }
 
-func TestTheCeilingWarnsBeforeTheResultIsDeclared(t *testing.T) {
+func TestCeiling_WarnsBeforeDeclaration(t *testing.T) {
 	title := story.Conference(5).Titles[0]
 	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "hướng dẫn"}
 	s := story.On(t,
@@ -92,7 +92,7 @@ func TestTheCeilingWarnsBeforeTheResultIsDeclared(t *testing.T) {
 	s.Want("1/5", "hướng dẫn")
 }
 
-func TestVoidingASealedRoundTellsNoTotals(t *testing.T) {
+func TestVoid_SealedVoteRevealsNoTotals(t *testing.T) {
 	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true }))
 	s.Issue("5")
 	s.Enter("1", "1", "1")
@@ -103,7 +103,7 @@ func TestVoidingASealedRoundTellsNoTotals(t *testing.T) {
 	s.WantNot("60%", "hợp lệ 3", "3 trên 5")
 }
 
-func TestARoundVoidedBeforeItsPapersWereIssuedSaysWhy(t *testing.T) {
+func TestVoid_BeforePapersIssuedShowsReason(t *testing.T) {
 	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.Ministry})).
 		Press("5", "enter", "delete")
 	s.Fill("Nhầm danh sách")
@@ -111,12 +111,11 @@ func TestARoundVoidedBeforeItsPapersWereIssuedSaysWhy(t *testing.T) {
 	s.Want("Cờ thi đua Ngành")
 }
 
-// What was typed as the question of a vote was put behind the one that the item proposes.
-func TestAQuestionThatIsTypedTakesThePlaceOfTheProposedOne(t *testing.T) {
+func TestMotion_TypingReplacesSuggestedText(t *testing.T) {
 	bodies := story.Created(5)
-	set := bodies[0].(meeting.Created) //nolint:forcetypeassert // the only one
-	set.Items[0].Name = "Thông qua chương trình"
-	s := story.On(t, append([]meeting.Body{set}, story.Begun(5, 5)[1:]...)).Press("f5")
+	created := bodies[0].(meeting.Created) //nolint:forcetypeassert // the only event
+	created.Items[0].Name = "Thông qua chương trình"
+	s := story.On(t, append([]meeting.Body{created}, story.Begun(5, 5)[1:]...)).Press("f5")
 	s.Want("Thông qua chương trình")
 	s.Press("Cử Ban Thư ký", "ctrl+s")
 	s.That(s.M().Rounds[0].Subject == "Cử Ban Thư ký", "the question is %q", s.M().Rounds[0].Subject)

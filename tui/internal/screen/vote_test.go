@@ -11,11 +11,12 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestSixUnitsCountEveryWay(t *testing.T) {
+func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	s := story.On(t, story.SixUnits())
 	s.Issue("6")
 
-	// Five papers for both, one with a name too many; one entered wrongly is taken back and entered again.
+	// Five papers choose the first two candidates, and one has too many marks.
+	// One paper is entered wrongly, undone and entered again.
 	s.Enter("12", "12", "1")
 	s.Press("ctrl+z")
 	s.Enter("12", "12", "12", "123")
@@ -33,10 +34,11 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 	s.Says(text.DifferHead)
 	s.That(s.M().Check(meeting.RoundDeclared{Round: first.ID, Calculator: 1}, s.Now()) != nil,
 		"a result can be declared while the counts differ")
-	s.Press("enter", "enter") // as the first count read it
+	s.Press("enter", "enter") // accept the first count's reading
 	s.Fill("Đọc lại phiếu")
 
-	// Both have five of six: a tie for one seat, which goes to a run-off.
+	// Both candidates have five votes of six. The tie for one seat goes to a
+	// run-off.
 	s.Press("ctrl+r")
 	s.Says(text.RecountAgreed, 6)
 	s.Press("enter", "enter")
@@ -45,7 +47,7 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 	s.Fill("0")
 	s.Press("enter")
 	s.Fill("6")
-	s.Enter("1", "1", "1", "1", "1", "") // the last is blank, and is asked about
+	s.Enter("1", "1", "1", "1", "1", "") // the last paper is blank, which needs confirmation
 	s.Press("enter")
 	s.Declare()
 	second := s.M().Rounds[1]
@@ -53,78 +55,81 @@ func TestSixUnitsCountEveryWay(t *testing.T) {
 		"the run-off is %+v", second)
 	s.Says(text.ElectedAre, "Văn phòng Bộ")
 
-	// The roll call: the unit itself is not asked, so four of five are enough.
+	// In the roll call the candidate may not vote, so four votes of five are
+	// enough.
 	s.Press("esc", "end", "enter")
 	s.Fill("0")
 	s.Refuses("enter", meeting.ErrRecused, "Văn phòng Bộ")
-	s.Press("enter", "enter", "enter", "enter", "-") // Enter has passed the recused unit over
+	s.Press("enter", "enter", "enter", "enter", "-") // Enter has moved past the recused member
 	s.Press("ctrl+r", "enter", "enter")
 	roll := s.M().Rounds[2].Verdict.Names[0]
-	s.That(roll.Recused == 1 && roll.Base == 5 && roll.Needed == 4 && roll.Agree == 4 && roll.Elected,
-		"the roll call came to %+v", roll)
+	s.That(roll.Recused == 1 && roll.Base == 5 && roll.Needed == 4, "the roll call's threshold is wrong: %+v", roll)
+	s.That(roll.Agree == 4 && roll.Elected, "the roll call's result is %+v", roll)
 
-	// The minutes tell all of it.
+	// The minutes report every step.
 	s.Minute("80%", "đánh dấu quá số lượng", "bằng phiếu", "Đại diện Thanh tra Bộ",
 		"không biểu quyết về chính đơn vị mình", "83,33%")
 }
 
-func TestAQuestionIsVotedOnByHands(t *testing.T) {
+func TestHands_MotionWithCustomMajority(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
 	s.Press("f5") // from any screen
 	s.Type("Thông qua chương trình Hội nghị")
-	s.Press("tab", "tab", "left") // another rule than those on offer
+	s.Press("tab", "tab", "left") // choose a custom rule
 	s.Says(text.MajorityOther)
 	s.Press("tab", "tab", "tab", "ctrl+u", "2/3", "ctrl+s")
 	s.That(s.M().Rounds[0].Rule.Threshold == tally.Fraction{Num: 2, Den: 3}, "the rule is %+v", s.M().Rounds[0].Rule)
 	s.Says(text.CueHands)
 	s.Press("enter")
-	s.Fill("3 2") // more than are there
+	s.Fill("3 2") // more votes than members present
 	s.Explains(text.ErrVotesMany, 5, 4)
 	s.Press("ctrl+u")
 	s.Fill("3 1")
 	r := s.M().Rounds[0]
 	s.That(r.Totals != nil && r.Totals.Names[0] == tally.Votes{Agree: 3, Disagree: 1}, "the hands are %+v", r.Totals)
-	s.Press("enter", "enter", "enter") // the result, the question whether to declare it, yes
+	s.Press("enter", "enter", "enter") // open the result, ask to declare it, confirm
 	s.Says(text.MotionCarried)
 	s.That(s.M().Rounds[0].State == meeting.Declared && len(s.M().Decisions) == 1, "nothing was declared")
 	s.Minute("Thông qua chương trình Hội nghị")
 }
 
-func TestATitleIsVotedOnByTotals(t *testing.T) {
+func TestTotals_EnteredForAward(t *testing.T) {
 	bodies := story.Nominated(5, 5, 3)
-	rule := story.Conference(5).Titles[0]
-	rule.Rule.Method = meeting.SecretTotals
-	bodies = append(bodies, meeting.TitleChanged{NewTitle: rule})
+	award := story.Conference(5).Titles[0]
+	award.Rule.Method = meeting.SecretTotals
+	bodies = append(bodies, meeting.TitleChanged{NewTitle: award})
 	s := story.On(t, bodies).Press("5", "enter")
 	s.Fill("0")
 	s.Want("Enter " + text.IssueEdit[lang.Vietnamese])
 	s.Press("enter")
 	s.Fill("5")
 	s.Press("enter")
-	s.Fill("5", "1", "rách 1", "0", "3 1", "4 0", "1 2 2") // 5 and 1: valid are 4, and the last name adds up to 5
+	// Four of the five papers are valid, but the last candidate's votes add up to five.
+	s.Fill("5", "1", "rách 1", "0", "3 1", "4 0", "1 2 2")
 	s.Want("Vụ Hợp tác quốc tế: ")
 	s.Fill("1 2")
 	s.Want("4", "3", "1")
 	got := s.M().Rounds[0].Totals
-	s.That(got.Returned == 5 && got.Invalid == 1 && got.Valid == 4 && got.Reasons["rách"] == 1 && got.Names[2] == tally.Votes{Agree: 1, Disagree: 2, None: 1},
-		"the totals are %+v", got)
+	s.That(got.Returned == 5 && got.Invalid == 1 && got.Valid == 4, "the totals are %+v", got)
+	s.That(got.Reasons["rách"] == 1, "the reasons are %v", got.Reasons)
+	s.That(got.Names[2] == tally.Votes{Agree: 1, Disagree: 2, None: 1}, "the votes are %+v", got.Names)
 	s.Press("ctrl+r")
 	s.Want("✓ Vụ Tổ chức cán bộ", "✓ Văn phòng Bộ")
 }
 
-func TestPapersAreEnteredOneByOne(t *testing.T) {
+func TestPaperEntry_MarksAndCountsPapers(t *testing.T) {
 	s := story.On(t, story.Nominated(5, 5, 4))
 	s.Issue("5")
 	s.Says(text.PaperNext, 1)
 
 	s.Press("1", "3")
-	s.Row("Văn phòng Bộ", "[✓]", "0") // marked, and not counted yet
+	s.Row("Văn phòng Bộ", "[✓]", "0") // marked, but not counted yet
 	s.Row("Vụ Hợp tác quốc tế", "[✓]", "0")
 	s.Press("enter")
 	s.Says(text.PaperNext, 2)
 	s.Row("Văn phòng Bộ", "[ ]", "1")
 
-	s.Press("1", "1") // there and away again
+	s.Press("1", "1") // mark and unmark
 	s.Row("Văn phòng Bộ", "[ ]")
 	s.Press("down", "-", "up", "*")
 	s.Row("Vụ Tổ chức cán bộ", "[–]")
@@ -140,50 +145,50 @@ func TestPapersAreEnteredOneByOne(t *testing.T) {
 	s.Row("Văn phòng Bộ", "2")
 }
 
-func TestAPaperIsSetAside(t *testing.T) {
+func TestPaperEntry_SpoiltPaper(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "1", "ctrl+x", "rach")
-	s.Press("enter") // and the next paper is in hand
+	s.Press("enter") // moves on to the next paper
 	s.Says(text.PaperNext, 3)
 	s.Row("Văn phòng Bộ", "[ ]")
 	s.That(s.M().Rounds[0].Papers[1].Spoiled == "bị rách", "the paper is %+v", s.M().Rounds[0].Papers[1])
-	s.Press("ctrl+z") // no, it can be read
+	s.Press("ctrl+z") // the paper is readable after all
 	s.Says(text.PaperNext, 2)
 	s.Press("ctrl+x")
-	s.Unchanged(func() { s.Press("2", "enter") }) // a mark of the next paper is no reason
+	s.Unchanged(func() { s.Press("2", "enter") }) // a mark meant for the next paper is not accepted as a reason
 	s.Says(text.SpoilReasons[0])
 	s.Press("có hai phiếu gấp chung", "enter")
 	s.That(s.M().Rounds[0].Papers[1].Spoiled == "có hai phiếu gấp chung", "the paper is %+v", s.M().Rounds[0].Papers[1])
 	s.Says(text.PileLine, 5, 2, 1, 1)
-	s.Press("pgup", "ctrl+x", "1", "enter") // it is valid after all
+	s.Press("pgup", "ctrl+x", "1", "enter") // make the paper valid again
 	s.Fill("xem lại")
 	s.That(s.M().Rounds[0].Papers[1].Spoiled == "", "the paper is %+v", s.M().Rounds[0].Papers[1])
 }
 
-func TestAnEarlierPaperIsMendedWithAReason(t *testing.T) {
+func TestPaperCorrection_NeedsReason(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 4, "aa--", "a-a-", "-aa-")).Press("5", "enter", "pgup", "pgup")
 	s.Says(text.PaperAgain, 2)
 	s.Row("Vụ Hợp tác quốc tế", "[✓]", "2")
 	s.Refuses("enter", meeting.ErrNoChange)
 	s.Press("3", "2")
-	s.Row("Vụ Hợp tác quốc tế", "[ ]", "2") // the tally is that of what is sealed
+	s.Row("Vụ Hợp tác quốc tế", "[ ]", "2") // the tally counts only saved marks
 	s.Press("enter")
-	s.Press("1", "enter") // a mark of the next paper is no reason
+	s.Press("1", "enter") // a mark meant for the next paper is not accepted as a reason
 	s.Explains(meeting.ErrReason)
 	s.Fill("đọc nhầm")
 	p := s.M().Rounds[0].Papers[1]
 	s.That(slices.Equal(p.Marks, story.Marks("aa--")) && len(p.Mends) == 1 && p.Mends[0].Reason == "đọc nhầm",
 		"the paper is %+v", p)
 	s.Row("Vụ Hợp tác quốc tế", "1")
-	s.Says(text.PaperNext, 4) // the hand is back
+	s.Says(text.PaperNext, 4) // back at the next new paper
 	s.Refuses("pgdown", text.ErrNoPaper)
 	s.Press("pgup", "pgup", "pgup", "pgup")
 	s.Says(text.PaperAgain, 1)
 }
 
-func TestAResultIsDeclaredAfterAQuestionThatWasRead(t *testing.T) {
+func TestDeclare_IgnoresTypedAheadEnter(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("5", "enter", "ctrl+r")
 	s.Unchanged(func() {
-		s.TypeBurst("\r\r\r") // in one read: the question has just opened
+		s.TypeBurst("\r\r\r") // all in one read, so the user cannot have seen the question
 		s.Says(text.DeclareQuestion)
 		s.Want("Văn phòng Bộ; Vụ Tổ chức cán bộ")
 		s.Press("esc")
@@ -194,27 +199,28 @@ func TestAResultIsDeclaredAfterAQuestionThatWasRead(t *testing.T) {
 	r := s.M().Rounds[0]
 	s.That(r.State == meeting.Declared && len(r.Verdict.Elected) == 2, "the round is %s, %v", r.State,
 		r.Verdict.Elected)
-	s.That(len(s.M().Decisions) == 1, "the result is no decision")
+	s.That(len(s.M().Decisions) == 1, "the result was not recorded as a decision")
 	s.Refuses("ctrl+z", meeting.ErrDeclaredFinal)
 }
 
-func TestPapersThatDoNotBalanceNeedTheChair(t *testing.T) {
+func TestDeclare_UnbalancedPapersNeedReason(t *testing.T) {
 	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 6}))
 	s.Press("5", "enter", "ctrl+r")
 	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"issued>members"}))
 	s.Press("enter")
 	s.Unchanged(func() { s.Fill("") })
 	s.Explains(meeting.ErrReason)
-	s.Unchanged(func() { s.Fill("Phát nhầm cho khách mời") }) // the last question is asked here too
+	s.Unchanged(func() { s.Fill("Phát nhầm cho khách mời") }) // the final confirmation still follows
 	s.Says(text.DeclareQuestion)
-	s.Press("esc") // one more look: the reason is kept
+	s.Press("esc") // going back keeps the reason
 	s.Want("Phát nhầm cho khách mời")
 	s.Press("enter", "enter")
 	s.That(s.M().Rounds[0].Reason == "Phát nhầm cho khách mời", "the round is %+v", s.M().Rounds[0])
 }
 
-// More papers than were issued are a mistake to be found, which no reason of the chair's makes good.
-func TestMorePapersThanWereIssuedStop(t *testing.T) {
+// Counting more papers than were issued is a mistake that must be found. No
+// reason from the chair can override it.
+func TestDeclare_RefusedWithMorePapersThanIssued(t *testing.T) {
 	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 2}))
 	s.Press("5", "enter", "ctrl+r")
 	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"returned>issued"}))
@@ -225,27 +231,29 @@ func TestMorePapersThanWereIssuedStop(t *testing.T) {
 	s.That(s.M().Rounds[0].State == meeting.Declared, "the round is %+v", s.M().Rounds[0])
 }
 
-func TestATieGoesToARunOff(t *testing.T) {
-	// One seat is sure, two names have three votes each for the other.
+func TestTie_GoesToRunOff(t *testing.T) {
+	// One candidate wins a seat outright, and two tie for the other.
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a-a", "--a")).Press("5", "enter", "ctrl+o")
 	s.Fill("6")
 	s.Press("ctrl+r")
 	s.Want("= Vụ Tổ chức cán bộ", "= Vụ Hợp tác quốc tế", "✓ Văn phòng Bộ")
 	s.Press("enter")
-	s.Fill("Một đơn vị nhận hai phiếu") // six papers of five units
+	s.Fill("Một đơn vị nhận hai phiếu") // six papers from five members
 	s.Press("enter")
 	s.That(slices.Equal(s.M().Rounds[0].Verdict.Tied, []string{"Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế"}),
-		"tied are %v", s.M().Rounds[0].Verdict.Tied)
-	s.Press("enter", "enter", "enter") // the hall sees the tie; of the ways to settle it the first is a further round
+		"the tied candidates are %v", s.M().Rounds[0].Verdict.Tied)
+	s.Press("enter", "enter", "enter") // show the tie to the room, then choose the first remedy: another round
 	s.Press("ctrl+s")
 	m := s.M()
-	s.That(len(m.Rounds) == 2 && len(m.Rounds[1].Candidates) == 2 && m.Rounds[1].Rule.Quota == 1 && m.Rounds[1].Rule.Marks == 1,
-		"the run-off is %+v", m.Rounds[1])
+	s.That(len(m.Rounds) == 2, "the rounds are %+v", m.Rounds)
+	runOff := m.Rounds[1]
+	s.That(len(runOff.Candidates) == 2 && runOff.Rule.Quota == 1 && runOff.Rule.Marks == 1,
+		"the run-off is %+v", runOff)
 	s.Want(text.RoundNumber.In(lang.Vietnamese, 2))
-	s.That(m.Rounds[1].Again == "Bằng phiếu cho 1 chỉ tiêu còn lại", "its reason is %q", m.Rounds[1].Again)
+	s.That(runOff.Again == "Bằng phiếu cho 1 chỉ tiêu còn lại", "the reason for the run-off is %q", runOff.Again)
 }
 
-func TestARoundIsVoidedAndHeldAgain(t *testing.T) {
+func TestVoid_ThenVoteAgain(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "delete")
 	s.Unchanged(func() { s.Fill("") })
 	s.Explains(meeting.ErrReason)
@@ -253,22 +261,22 @@ func TestARoundIsVoidedAndHeldAgain(t *testing.T) {
 	s.That(s.M().Rounds[0].State == meeting.Void, "the round is %s", s.M().Rounds[0].State)
 	s.Says(text.VoidBecause, "phát nhầm mẫu phiếu")
 	s.Minute("phát nhầm mẫu phiếu")
-	s.Press("4", "5", "down", "enter") // below the voided round stands the title, ready for another
+	s.Press("4", "5", "down", "enter") // the award appears below the void vote, ready for another
 	s.Fill("0")
 	s.That(len(s.M().Rounds) == 2 && s.M().Rounds[1].Number == 2, "there is no second round")
 }
 
-func TestARoundStaysOpenWhileAnotherItemRuns(t *testing.T) {
+func TestVote_StaysOpenDuringAnotherItem(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-"))
-	s.Press("1", "home", "down", "enter") // the report, while the tellers count elsewhere
-	s.That(s.M().RunningItem().ID == story.Item(2) && len(s.M().OpenRounds()) == 1, "item and round do not both run")
+	s.Press("1", "home", "down", "enter") // begin the report while the tellers count
+	s.That(s.M().RunningItem().ID == story.Item(2) && len(s.M().OpenRounds()) == 1, "want a running item and an open vote")
 	s.Says(text.StatusRounds, 1)
 	s.Refuses("f8", meeting.ErrRoundsOpen)
 	s.Press("5", "enter", "1", "enter")
 	s.That(len(s.M().Rounds[0].Papers) == 2 && s.M().Rounds[0].Item == story.Item(4), "the paper went elsewhere")
 }
 
-func TestVotingNeedsAQuorumTellersAndAClosedList(t *testing.T) {
+func TestVote_NeedsQuorumTellersAndClosedNominations(t *testing.T) {
 	s := story.On(t, story.Begun(5, 3)).Press("5")
 	s.Refuses("enter", meeting.ErrNoQuorum, 4, 5, 3)
 
@@ -279,17 +287,18 @@ func TestVotingNeedsAQuorumTellersAndAClosedList(t *testing.T) {
 	s.Refuses("enter", meeting.ErrNoTellers)
 }
 
-// While papers are missing the footer leads back to them; declaring stays possible, under a name of its own.
-func TestAResultThatIsNotFinishedIsNotOfferedFirst(t *testing.T) {
+// While papers are missing, the first key hint leads back to the count.
+// Declaring is still possible, but its label warns of the missing papers.
+func TestDeclare_WarnsOfMissingPapers(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "ctrl+r")
 	s.Want("Esc về nhập phiếu ", "Enter công bố dù còn thiếu phiếu")
 	s.Press("enter")
 	s.Says(text.DeclareFewer, 2, 5)
 }
 
-// The question covers the result: it says again what is needed and what each name has. At 80×24 it had the numbers of two
-// names only, whatever room there was.
-func TestWhatIsDeclaredIsSaidInTheQuestion(t *testing.T) {
+// The confirmation covers the result, so it repeats the threshold and the votes
+// of as many candidates as fit. It hides the votes if the totals are sealed.
+func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 	s := story.On(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).
 		Press("5", "enter", "ctrl+r", "enter")
 	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)",
@@ -306,12 +315,11 @@ func TestWhatIsDeclaredIsSaidInTheQuestion(t *testing.T) {
 	s.WantNot("Được 1")
 }
 
-// After a motion has been declared Enter leads on, to what else there is to vote on.
-func TestEnterLeadsOnFromADeclaredMotion(t *testing.T) {
+func TestMotion_EnterAfterDeclarationOpensVoteList(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "ctrl+s")
 	s.Type("5")
 	s.Press("enter", "enter", "enter", "enter")
-	s.That(s.M().Rounds[0].State == meeting.Declared, "it is not declared")
+	s.That(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	s.Press("enter")
 	s.Says(text.VotesHead)
 }

@@ -12,8 +12,9 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// voted is a motion put to a vote in one of the ways a room votes: by hands, by name, or all as one.
-func voted(s *story.Story, method meeting.Method) {
+// putMotion opens a vote on a motion by a show of hands, a roll call or
+// consensus.
+func putMotion(s *story.Story, method meeting.Method) {
 	s.T.Helper()
 	s.Press("f5", "Thông qua báo cáo", "tab")
 	for range map[meeting.Method]int{meeting.RollCallVote: 1, meeting.Consensus: 2}[method] {
@@ -23,25 +24,26 @@ func voted(s *story.Story, method meeting.Method) {
 	s.That(s.M().Rounds[0].Method == method, "the vote is by %s", s.M().Rounds[0].Method)
 }
 
-// tick changes whether a unit is there, on the screen of the attendance.
-func tick(s *story.Story, unit int) {
+// toggleAttendance opens the attendance screen and marks the member with this
+// number as having left or, if absent, as present.
+func toggleAttendance(s *story.Story, member int) {
 	s.T.Helper()
-	s.Press("shift+tab", "2", "home") // digits are the vote's where it is shown
-	for range unit - 1 {
+	s.Press("shift+tab", "2", "home") // leave the vote screen first, because it takes digits as input
+	for range member - 1 {
 		s.Press("down")
 	}
-	if s.M().Units[unit-1].Status == meeting.Present {
+	if s.M().Units[member-1].Status == meeting.Present {
 		s.Press("-")
 		return
 	}
 	s.Press("space")
 }
 
-func TestHandsAreCountedAmongThoseWhoAreStillThere(t *testing.T) {
+func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
-	voted(s, meeting.ShowOfHands)
+	putMotion(s, meeting.ShowOfHands)
 	s.Press("esc", "esc")
-	tick(s, 5)
+	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin về: cần 3 trên 4")
 	s.Press("ctrl+z")
 	s.Want("cần 3 trên 5")
@@ -52,21 +54,21 @@ func TestHandsAreCountedAmongThoseWhoAreStillThere(t *testing.T) {
 	s.Fill("* 2")
 	s.Press("enter")
 	s.Want("5 đơn vị thành viên, 4 biểu quyết", "Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
-	tick(s, 1)
-	s.Want("Văn phòng Bộ về: vẫn được tính; cần 3 trên 4") // the hands were up
+	toggleAttendance(s, 1)
+	s.Want("Văn phòng Bộ về: vẫn được tính; cần 3 trên 4") // the hands were already counted
 	s.Press("5", "+", "ctrl+u")
-	s.Fill("2 1") // counted once more, of the three who are left
+	s.Fill("2 1") // count again, among the three who remain
 	s.Declare()
 	s.Says(text.MotionCarried)
 	s.Minute("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. Đồng ý: 02; không đồng ý: 01",
 		"Hội nghị thông qua")
 }
 
-func TestWhoComesWhileHandsAreAwaitedIsCounted(t *testing.T) {
+func TestTurnout_HandsIncludeLateArrival(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
-	voted(s, meeting.ShowOfHands)
+	putMotion(s, meeting.ShowOfHands)
 	s.Press("esc", "esc", "ctrl+l")
-	tick(s, 5)
+	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin came: 3 of 5 needed")
 	s.Press("5", "end", "enter", "enter")
 	s.Fill("5 0")
@@ -74,68 +76,69 @@ func TestWhoComesWhileHandsAreAwaitedIsCounted(t *testing.T) {
 	s.Press("ctrl+l")
 }
 
-func TestAConsensusIsOneStepFromItsResult(t *testing.T) {
+func TestTurnout_ConsensusFixedOnceAgreed(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
-	voted(s, meeting.Consensus)
-	tick(s, 5)
+	putMotion(s, meeting.Consensus)
+	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: 5 biểu quyết")
-	s.Press("5", "enter") // the hall agrees
+	s.Press("5", "enter") // the room agrees
 	s.Says(text.AskYes)
 	s.Says(text.MotionCarried)
 	s.Want("5 biểu quyết")
-	tick(s, 1)
-	s.Press("5", "enter") // the result is there
+	toggleAttendance(s, 1)
+	s.Press("5", "enter") // the result is already showing
 	s.Says(text.DeclareQuestion)
 	s.Press("enter")
 	r := s.M().Rounds[0]
 	s.That(r.State == meeting.Declared && r.Present == 5, "the round is %+v", r)
 }
 
-// The hand stays on its unit while others come and go; who left before its call is not in the vote, who came is called.
-func TestARollCallFollowsTheAttendance(t *testing.T) {
+// The cursor stays on its member while others come and go. A member who leaves
+// before being called is out of the vote, and one who arrives is called.
+func TestTurnout_RollCallFollowsAttendance(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
-	voted(s, meeting.RollCallVote)
-	s.Press("enter", "-") // the first two
-	tick(s, 3)
+	putMotion(s, meeting.RollCallVote)
+	s.Press("enter", "-") // the first two members answer
+	toggleAttendance(s, 3)
 	s.Want("Vụ Hợp tác quốc tế về: cần 2 trên 3")
-	tick(s, 2)
-	s.Want("Vụ Tổ chức cán bộ về: vẫn được tính; cần 2 trên 3") // it has answered
-	tick(s, 5)
+	toggleAttendance(s, 2)
+	s.Want("Vụ Tổ chức cán bộ về: vẫn được tính; cần 2 trên 3") // this member has already answered
+	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: gọi tên thì mới tính; cần 2 trên 3")
 	s.Press("5")
-	s.Row("▸", "Thanh tra Bộ") // the first that has not answered
+	s.Row("▸", "Thanh tra Bộ") // the first member who has not answered
 	s.WantNot("Vụ Hợp tác quốc tế")
 	s.Says(text.RollProgress, 2, 3)
 	s.Press("enter", "-", "enter")
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Không đồng ý 2, không ý kiến 0")
 	s.Press("enter", "enter")
 	s.Minute("Đồng ý: 02; không đồng ý: 02; không ý kiến: 0", "Hội nghị không thông qua")
-	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "who had left is said to have given no answer")
+	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "a member who left is listed as not answering")
 }
 
-// Who comes after all have answered may be called too; if it is not, nothing changes.
-func TestALateArrivalThatIsNotCalledChangesNothing(t *testing.T) {
+// A member who arrives after everyone has answered may be called too, but
+// counts only if called.
+func TestTurnout_LateArrivalCountsOnlyIfCalled(t *testing.T) {
 	s := story.On(t, story.Begun(4, 3))
-	voted(s, meeting.RollCallVote)
+	putMotion(s, meeting.RollCallVote)
 	s.Press("enter", "enter", "-")
-	tick(s, 4)
+	toggleAttendance(s, 4)
 	s.Press("5")
 	s.Row("Thanh tra Bộ", text.RollLate[lang.Vietnamese])
 	s.Says(text.RollProgress, 3, 3)
 	s.Press("ctrl+r")
 	s.Want("Cần trên 1/2 tổng số 3 đơn vị có mặt", "Được 2 (66,67%)", "không ý kiến 0")
-	s.Press("esc", "-") // it is called after all
+	s.Press("esc", "-") // call the member after all
 	s.Press("enter")
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	s.Press("ctrl+z", "enter", "enter")
 	s.That(s.M().Rounds[0].Verdict.Names[0].Passes, "the motion is lost")
 	s.Minute("có mặt khi biểu quyết: 03. Không được gọi tên: Thanh tra Bộ. Đồng ý: 02; không đồng ý: 01; không ý kiến: 0")
-	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "who was not called is said to have given no answer")
+	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "an uncalled member is listed as not answering")
 }
 
-// The Enter that opened a vote, pressed twice, answers for nobody.
-func TestAnEnterTooManyAnswersForNobody(t *testing.T) {
-	for _, method := range []int{1, 2} { // by name, all as one
+func TestVote_DoubledEnterRecordsNoAnswer(t *testing.T) {
+	for _, method := range []int{1, 2} { // roll call, consensus
 		s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "tab")
 		for range method {
 			s.Press("right")
@@ -147,28 +150,28 @@ func TestAnEnterTooManyAnswersForNobody(t *testing.T) {
 			s.Program.Press("enter")
 		})
 		s.Press("enter")
-		s.That(s.M().Rounds[0].Counted(), "nothing is answered")
+		s.That(s.M().Rounds[0].Counted(), "no answer was recorded")
 	}
 }
 
-// An Enter behind a key that was meant for something else confirms nothing, and she is told how to go on.
-func TestAStrayKeyBeforeAQuestionIsTold(t *testing.T) {
+// After a stray key in a confirmation, the next Enter does not confirm. The
+// dialog says how to continue.
+func TestConfirmation_IgnoresEnterAfterStrayKey(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f8", "6")
 	s.Says(text.ConfirmAstray, text.CloseMeetingName[lang.Vietnamese])
 	s.Unchanged(func() { s.Press("enter") })
 	s.Press("enter")
-	s.That(!s.M().Adjourned.IsZero(), "it goes on")
+	s.That(!s.M().Adjourned.IsZero(), "the meeting has not closed")
 }
 
-// The hand goes back to the name that was being voted on.
-func TestTheNameVotedOnStaysWhoeverComes(t *testing.T) {
+func TestRollCall_KeepsCandidateWhenAttendanceChanges(t *testing.T) {
 	s := story.On(t,
 		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
 			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
 	s.Press("5", "enter", "enter", "enter", "enter", "enter", "-", "enter", "-")
 	s.Says(text.RollProgress, 1, 5)
-	tick(s, 5)
-	tick(s, 5)
+	toggleAttendance(s, 5)
+	toggleAttendance(s, 5)
 	s.Press("5")
 	s.Says(text.RollProgress, 1, 5)
 	s.Row("▸", story.UnitNames[1])
@@ -176,18 +179,18 @@ func TestTheNameVotedOnStaysWhoeverComes(t *testing.T) {
 	s.Says(text.RollProgress, 1, 5)
 }
 
-// An open vote stays before the hall while the attendance is taken.
-func TestAnOpenVoteStaysInSight(t *testing.T) {
+func TestRoomView_KeepsOpenVoteWhenAttendanceChanges(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4))
 	s.Says(text.RoomWouldSee, text.SceneRoll[lang.Vietnamese])
-	voted(s, meeting.RollCallVote)
+	putMotion(s, meeting.RollCallVote)
 	s.Want("F9 phòng xem: biểu quyết")
-	tick(s, 5)
+	toggleAttendance(s, 5)
 	s.Want("F9 phòng xem: biểu quyết")
 }
 
-// What is typed for a box that did not open acts on nothing under it.
-func TestWhatIsTypedForARefusedBoxDoesNothing(t *testing.T) {
+// Keys that were meant for a form that refused to open must not act on the
+// screen underneath.
+func TestRefusedForm_SwallowsTypedAheadKeys(t *testing.T) {
 	s := story.On(t, story.Begun(5, 2)).Press("2", "end")
 	s.Unchanged(func() {
 		s.Press("f5")
@@ -198,8 +201,9 @@ func TestWhatIsTypedForARefusedBoxDoesNothing(t *testing.T) {
 	s.That(s.M().Present() == 3, "%d are present", s.M().Present())
 }
 
-// Each name is begun at its first unit: by its key, or by the one that went from unit to unit.
-func TestTheNextNameIsCalledFromTheFirstUnitOn(t *testing.T) {
+// Both Right and Enter move to the next candidate and start again at the first
+// member.
+func TestRollCall_NextCandidateStartsAtFirstMember(t *testing.T) {
 	for _, key := range []string{"right", "enter"} {
 		s := story.On(t,
 			append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
@@ -211,42 +215,45 @@ func TestTheNextNameIsCalledFromTheFirstUnitOn(t *testing.T) {
 		s.Want("▸  1 Văn phòng Bộ")
 		s.Press("-")
 		r := s.M().Rounds[0]
-		s.That(r.Vote(story.Unit(1)).Marks[1] == tally.Disagree && r.Vote(story.Unit(5)).Marks[0] == tally.Disagree && r.UnansweredOn(1) == 4,
-			"the answers are %+v", r.Votes)
+		firstAgainst := r.Vote(story.Unit(1)).Marks[1] == tally.Disagree
+		lastAgainst := r.Vote(story.Unit(5)).Marks[0] == tally.Disagree
+		s.That(firstAgainst && lastAgainst && r.UnansweredOn(1) == 4, "the answers are %+v", r.Votes)
 	}
 }
 
-// After an answer that was taken back or set right the hand is where it was: at whom is to answer.
-func TestACorrectedAnswerIsThatUnits(t *testing.T) {
+// After an answer is undone or corrected, the cursor returns to the next member
+// to be called.
+func TestRollCall_CursorReturnsAfterCorrection(t *testing.T) {
 	s := story.On(t,
 		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
 			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
-	said := func(want string) {
+	symbols := map[tally.Mark]string{tally.Agree: "+", tally.Disagree: "-", tally.None: "0"}
+	wantAnswers := func(want string) {
 		t.Helper()
 		var got strings.Builder
 		for i := range 5 {
 			mark := "."
 			if r := s.M().Rounds[0]; r.Answered(story.Unit(i+1), 0) {
-				mark = map[tally.Mark]string{tally.Agree: "+", tally.Disagree: "-", tally.None: "0"}[r.Vote(story.Unit(i + 1)).Marks[0]]
+				mark = symbols[r.Vote(story.Unit(i + 1)).Marks[0]]
 			}
 			got.WriteString(mark)
 		}
 		s.That(got.String() == want, "the answers are %s, not %s", got.String(), want)
 	}
 	s.Press("5", "enter", "enter", "enter", "-")
-	said("++-..")
+	wantAnswers("++-..")
 	s.Press("ctrl+z", "space")
-	said("++0..")
-	s.Press("-", "up", "up", "up", "-", "enter") // the second had said no
-	said("+-0-+")
+	wantAnswers("++0..")
+	s.Press("-", "up", "up", "up", "-", "enter") // correct the second member's answer to "against"
+	wantAnswers("+-0-+")
 }
 
-func TestWhoComesLateIsOfferedAPaper(t *testing.T) {
+func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	s := story.On(t, story.Counting(5, 4, 3))
-	tick(s, 5)
+	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: Ctrl+N để phát phiếu", "Ctrl+N phát phiếu cho Cục Công nghệ")
 	s.Press("ctrl+n")
-	tick(s, 4)
+	toggleAttendance(s, 4)
 	s.Want("Thanh tra Bộ về: vẫn được tính; cần 3 trên 5")
 	r := s.M().Rounds[0]
 	s.That(*r.Issued == 5 && r.Present == 5, "the round is %+v", r)

@@ -14,7 +14,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestASealedCountIsHiddenUntilDeclared(t *testing.T) {
+func TestSealedCount_HiddenUntilDeclared(t *testing.T) {
 	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true }))
 	s.Issue("5")
 	s.Enter("1", "1", "1", "1", "2")
@@ -23,13 +23,13 @@ func TestASealedCountIsHiddenUntilDeclared(t *testing.T) {
 	s.Press("ctrl+r")
 	s.Says(text.SealedNote)
 	s.WantNot("80%", "Đề nghị tặng")
-	s.Press("enter") // the question does not tell the result either
+	s.Press("enter") // the confirmation does not reveal the result either
 	s.WantNot("Đề nghị tặng")
 	s.Press("enter")
 	s.Want("Đề nghị tặng: Văn phòng Bộ", "80%")
 }
 
-func TestATieIsSettledByTheWaysThereAre(t *testing.T) {
+func TestTie_SettledByEachMethod(t *testing.T) {
 	for way, c := range map[meeting.Way]struct {
 		choose func(s *story.Story)
 		words  string
@@ -71,8 +71,9 @@ func TestATieIsSettledByTheWaysThereAre(t *testing.T) {
 	}
 }
 
-// A body of persons that scores nobody, and has none above it, is offered neither to settle a tie.
-func TestATieIsNotSettledByWhatThereIsNot(t *testing.T) {
+// A council with no scores and no superior is not offered the higher score or a
+// referral as a way to settle a tie.
+func TestTie_OffersOnlyApplicableMethods(t *testing.T) {
 	s := story.On(t, story.With(story.OfPersons(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
 		Press("5", "enter")
 	s.Declare()
@@ -81,9 +82,9 @@ func TestATieIsNotSettledByWhatThereIsNot(t *testing.T) {
 	s.WantNot("điểm cao hơn", "Chuyển Hội đồng")
 }
 
-// Who reads the table alone finds who has the place.
-func TestTheTableSaysWhoWonTheLot(t *testing.T) {
-	s := drawing(t)
+// The table of results must show who won the seat, without the text around it.
+func TestLot_WinnerAppearsInResultTable(t *testing.T) {
+	s := openLotForm(t)
 	s.Press("right", "right")
 	s.Fill(story.AsItIs, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
 	s.Press("enter")
@@ -95,14 +96,14 @@ func TestTheTableSaysWhoWonTheLot(t *testing.T) {
 			if !ok || len(t.Rows) != 3 {
 				return false
 			}
-			said := func(row int) string { return t.Rows[row][len(t.Rows[row])-1] }
-			return said(0) == "Không được chọn" && said(1) == "Được chọn, bốc thăm"
+			outcome := func(row int) string { return t.Rows[row][len(t.Rows[row])-1] }
+			return outcome(0) == "Không được chọn" && outcome(1) == "Được chọn, bốc thăm"
 		}), "%s does not say who won", d.Heading)
 	}
 }
 
-// drawing is where a tie has been declared, and a lot is to settle it.
-func drawing(t *testing.T) *story.Story {
+// openLotForm declares a tied result and opens the form that settles it by lot.
+func openLotForm(t *testing.T) *story.Story {
 	t.Helper()
 	s := story.On(t, story.Tied(t)).Press("5", "enter")
 	s.Declare()
@@ -110,17 +111,17 @@ func drawing(t *testing.T) *story.Story {
 	return s
 }
 
-func TestALotNeedsItsWitnesses(t *testing.T) {
-	s := drawing(t)
+func TestLot_NeedsWitnesses(t *testing.T) {
+	s := openLotForm(t)
 	s.Press("right")
 	s.Unchanged(func() { s.Fill(story.AsItIs, "Bốc thăm tại chỗ") })
 	s.Explains(meeting.ErrWitness)
 }
 
-// Who won a lot is not known before it is drawn: nobody is proposed, and what was entered is read once more before the hall
-// sees it.
-func TestALotHasNoWinnerBeforeItIsDrawn(t *testing.T) {
-	s := drawing(t)
+// The form suggests no winner, because a lot cannot be known in advance. The
+// entry must be confirmed before the room sees it.
+func TestLot_HasNoDefaultWinner(t *testing.T) {
+	s := openLotForm(t)
 	s.Row("▸", "Chỉ tiêu 1")
 	s.Says(text.SettleHint)
 	s.WantNot("Văn phòng Bộ ◂", "Vụ Tổ chức cán bộ ◂")
@@ -130,14 +131,14 @@ func TestALotHasNoWinnerBeforeItIsDrawn(t *testing.T) {
 	s.Press("right", "right")
 	s.Unchanged(func() { s.Press("ctrl+s") })
 	s.Want(": Vụ Tổ chức cán bộ (", "Lý do: Bốc thăm tại chỗ")
-	s.Press("esc", "left") // it was the other one; what was typed is there still
+	s.Press("esc", "left") // choose the other candidate; the typed text is kept
 	s.Want("Bốc thăm tại chỗ")
 	s.Press("ctrl+s", "enter")
 	got := s.M().Rounds[0].Settlement
 	s.That(got != nil && len(got.Names) == 1 && got.Names[0] == "Văn phòng Bộ", "the settlement is %+v", got)
 }
 
-func TestOnlyTheMinorityIsCounted(t *testing.T) {
+func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua chương trình")
 	s.Press("enter")
@@ -149,7 +150,7 @@ func TestOnlyTheMinorityIsCounted(t *testing.T) {
 	s.Minute("Số đồng ý là số còn lại, không đếm riêng.")
 }
 
-func TestAUnitChangesItsVoteBeforeTheCallIsClosed(t *testing.T) {
+func TestRollCall_MemberChangesVote(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
 	r := s.M().Rounds[0]
 	s.That(r.Method == meeting.RollCallVote && len(r.Electorate) == 4, "the round is %+v", r)
@@ -160,18 +161,19 @@ func TestAUnitChangesItsVoteBeforeTheCallIsClosed(t *testing.T) {
 	s.Minute("Đổi ý kiến 01 lần")
 }
 
-// Enter once more after the last unit made a yes of its no.
-func TestEnterAfterTheLastOfARollCallChangesNothing(t *testing.T) {
+// An extra Enter after the last member must not change that member's vote from
+// against to for.
+func TestRollCall_ExtraEnterKeepsLastAnswer(t *testing.T) {
 	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "enter",
 		"enter", "enter", "-")
 	s.Unchanged(func() { s.Press("enter") })
-	s.Says(text.Declare) // the result
+	s.Says(text.Declare) // the result is showing
 	s.Press("esc", "end", "+")
 	v := s.M().Rounds[0].Votes[3]
-	s.That(v.Marks[0] == tally.Agree && v.Changes == 1, "the last has %+v", v)
+	s.That(v.Marks[0] == tally.Agree && v.Changes == 1, "the last member's vote is %+v", v)
 }
 
-func TestTheHallAgreesWithoutACount(t *testing.T) {
+func TestConsensus_PassesWithoutCount(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "right", "ctrl+s")
 	s.Says(text.AskWait)
 	s.Press("enter", "enter", "enter", "enter")
@@ -182,7 +184,7 @@ func TestTheHallAgreesWithoutACount(t *testing.T) {
 	s.Minute("nhất trí")
 }
 
-func TestARuleIsTakenFromAProfileAndKept(t *testing.T) {
+func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
 	rule := s.M().Titles[0].Rule
 	s.That(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2, "the rule is %+v", rule)
@@ -197,25 +199,26 @@ func TestARuleIsTakenFromAProfileAndKept(t *testing.T) {
 	s.Want("Thể lệ Cụm 1")
 }
 
-// A rule of the office's own file has its quota, its marks and its ceiling too; all of it is taken, and said.
-func TestAllOfAProfileIsTaken(t *testing.T) {
+// A user's own profile also has seats, marks and a ceiling. All of them are
+// applied, and the changes are listed.
+func TestRuleProfile_AppliesEveryField(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	rule := s.M().Titles[0].Rule
 	rule.Quota, rule.Marks = 3, 4
-	kept, err := json.Marshal([]meeting.Profile{
+	profiles, err := json.Marshal([]meeting.Profile{
 		{Name: "Cụm 1", Rule: rule, Ceiling: meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "Quy chế"}},
 	})
 	s.That(err == nil, "%v", err)
-	s.Desk.Settings["profiles"] = kept
+	s.Desk.Settings["profiles"] = profiles
 	s.Restart()
 	s.Press("4", "ctrl+r", "cum 1", "enter")
 	title := s.M().Titles[0]
-	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế", "the title is %+v",
+	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế", "the award is %+v",
 		title)
 	s.Want("Chỉ tiêu: 2 → 3", "Số được chọn mỗi phiếu: 2 → 4", "Mức khuyến nghị: – → 1/5")
 }
 
-func TestUnitsAreCalledInTheOrderOfTheListOrOfTheAlphabet(t *testing.T) {
+func TestRollCall_SwitchesToAlphabeticalOrder(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
 	s.Row("▸", "Văn phòng Bộ")
 	s.Press("ctrl+o")
@@ -224,7 +227,7 @@ func TestUnitsAreCalledInTheOrderOfTheListOrOfTheAlphabet(t *testing.T) {
 	s.That(s.M().Rounds[0].Votes[0].Unit == story.Unit(5), "the votes are %+v", s.M().Rounds[0].Votes)
 }
 
-func TestTheCeilingIsSaidAndBlocksNothing(t *testing.T) {
+func TestCeiling_WarnsWithoutBlocking(t *testing.T) {
 	bodies := story.Ruled(func(*meeting.Rule) {})
 	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
 	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 10}, Source: "quy định thử"}
@@ -234,10 +237,10 @@ func TestTheCeilingIsSaidAndBlocksNothing(t *testing.T) {
 	s.Declare()
 	s.Want("Đề nghị tặng: Văn phòng Bộ", "1 trên 5", "quy định thử", "không chặn")
 	s.Minute("Đề nghị tặng Cờ thi đua")
-	s.That(!strings.Contains(s.MinutesRead(), "quy định thử"), "the remark is in a paper that is signed")
+	s.That(!strings.Contains(s.MinutesRead(), "quy định thử"), "the warning appears in the minutes")
 }
 
-func TestAnElectedHeadIsNextYearsHead(t *testing.T) {
+func TestElection_WinnerBecomesNextYearsHead(t *testing.T) {
 	bodies := story.Ruled(func(*meeting.Rule) {})
 	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
 	title.Name, title.Office = "Trưởng Cụm năm 2021", meeting.HeadOffice
@@ -251,7 +254,7 @@ func TestAnElectedHeadIsNextYearsHead(t *testing.T) {
 	s.Minute("bầu")
 }
 
-func TestAbsentUnitsThatVoteInWritingAreVoters(t *testing.T) {
+func TestBallot_CountsAbsenteeVoters(t *testing.T) {
 	bodies := story.Begun(6, 4)
 	bodies = append(bodies, story.Nominated(6, 4, 2)[len(bodies):]...)
 	s := story.On(t, bodies).Press("5", "enter")
@@ -262,11 +265,12 @@ func TestAbsentUnitsThatVoteInWritingAreVoters(t *testing.T) {
 	s.Press("enter")
 	s.Want("6") // as many papers as there are voters
 	s.Press("ctrl+s")
-	s.That(*s.M().Rounds[0].Issued == 6, "issued are %d", *s.M().Rounds[0].Issued)
+	s.That(*s.M().Rounds[0].Issued == 6, "%d papers were issued", *s.M().Rounds[0].Issued)
 }
 
-// What is put to the vote is at first what the running item asks for, and nothing where it asks for nothing.
-func TestAQuestionIsProposedByItsItem(t *testing.T) {
+// The text of a motion defaults to the decision in the running item's name. It
+// is empty if the name contains none.
+func TestMotion_SuggestedByItemName(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	for name, want := range map[string]string{
 		"Giới thiệu chủ trì, thư ký; thông qua chương trình": "Nội dung   Thông qua chương trình",
@@ -281,9 +285,9 @@ func TestAQuestionIsProposedByItsItem(t *testing.T) {
 	}
 }
 
-// A slip in the name of a witness is asked about; the tellers together are witnesses too.
-func TestAWitnessIsNoSlip(t *testing.T) {
-	s := drawing(t)
+// A misspelt witness is queried, but the tellers as a group are accepted.
+func TestLot_ChecksWitnessName(t *testing.T) {
+	s := openLotForm(t)
 	s.Press("right", "enter", "Bốc thăm tại chỗ", "enter", "Thanh tra Bọo")
 	s.Refuses("ctrl+s", text.ErrNoMember, "Thanh tra Bọo")
 	s.Press("Tổ kiểm phiếu", "ctrl+s")

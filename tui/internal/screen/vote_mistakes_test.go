@@ -14,22 +14,23 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// The slips of a hand that enters papers in front of a hall.
+// These tests cover the mistakes of a secretary who enters ballot papers in a
+// hurry, in front of the room.
 
-func TestAFullPileGoesToTheResultAndOneMoreIsAskedAbout(t *testing.T) {
+func TestPaperEntry_CompleteCountOpensResult(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Press("5", "enter")
-	s.Unchanged(func() { s.Press("enter") }) // "done": not a sixth, blank paper
+	s.Unchanged(func() { s.Press("enter") }) // Enter means "done", not a sixth, blank paper
 	s.Want("Đề nghị tặng: Văn phòng Bộ")
-	s.Press("ctrl+r") // and back to the papers
+	s.Press("ctrl+r") // back to entering papers
 	s.Says(text.PaperAll, 5)
 	s.Unchanged(func() { s.Press("1") })
 	s.Says(text.AskExtra, 5, 6)
 	s.Press("enter", "enter")
 	s.That(len(s.M().Rounds[0].Papers) == 6, "the papers are %v", s.M().Rounds[0].Papers)
-	s.Want("! ") // the head of the screen says that the papers do not balance
+	s.Want("! ") // the header warns that the papers do not balance
 }
 
-func TestNothingIsDeclaredOverAHalfMarkedPaper(t *testing.T) {
+func TestDeclare_RefusedWithHalfMarkedPaper(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-")).Press("5", "enter", "2", "ctrl+r")
 	s.Refuses("enter", text.ErrHalfMarked, 5)
 	s.Press("esc", "enter")
@@ -37,7 +38,7 @@ func TestNothingIsDeclaredOverAHalfMarkedPaper(t *testing.T) {
 	s.That(s.M().Rounds[0].State == meeting.Declared, "nothing was declared")
 }
 
-func TestANoteBeingTypedSurvivesAKill(t *testing.T) {
+func TestAgenda_NoteDraftSurvivesRestart(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("space", "Trưởng Cụm báo cáo kết quả")
 	s.Restart()
 	s.Press("space")
@@ -46,25 +47,26 @@ func TestANoteBeingTypedSurvivesAKill(t *testing.T) {
 	s.That(s.M().Items[0].Note == "Trưởng Cụm báo cáo kết quả, nêu ba hạn chế", "the note is %q", s.M().Items[0].Note)
 	s.Restart()
 	s.Press("space")
-	s.Press("esc") // nothing is left unsaved
+	s.Press("esc") // there are no unsaved changes
 	s.WantNot(text.FormLeave[lang.Vietnamese])
 }
 
-// A number typed before its box is open is the number all the same, and leads to no other screen.
-func TestADigitTypedTooEarlyIsTheVotes(t *testing.T) {
+// A digit that is typed before its form is open goes into that form. It does
+// not switch screens.
+func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s := story.On(t, story.Nominated(5, 5, 3))
-	s.Press("5", "enter", "enter", "4", "enter") // "Enter" for the box of the papers issued was forgotten
+	s.Press("5", "enter", "enter", "4", "enter") // no Enter to open the form for the number issued
 	s.That(*s.M().Rounds[0].Issued == 4, "%d papers were issued", *s.M().Rounds[0].Issued)
 	s.Says(text.PaperNext, 1)
 
 	s.Press("f5", "Thông qua chương trình")
-	s.Press("tab", "right", "ctrl+s") // by roll call, where hands were meant
+	s.Press("tab", "right", "ctrl+s") // a roll call, chosen by mistake for a show of hands
 	s.Unchanged(func() { s.Press("1", "3") })
 	s.Says(text.RollProgress, 0, 5)
-	s.Press("esc", "2", "5", "home", "enter", "1", "2", "enter") // from the list a digit leads elsewhere
+	s.Press("esc", "2", "5", "home", "enter", "1", "2", "enter") // in the list of votes, a digit does switch screens
 	s.That(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aa-")), "the paper is %+v",
 		s.M().Rounds[0].Papers)
-	s.That(s.M().RunningItem().ID == story.Item(4) && s.M().Present() == 5, "something else has begun or ended")
+	s.That(s.M().RunningItem().ID == story.Item(4) && s.M().Present() == 5, "the digits changed the agenda or the attendance")
 
 	s = story.On(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua chương trình")
@@ -73,8 +75,9 @@ func TestADigitTypedTooEarlyIsTheVotes(t *testing.T) {
 		s.M().Rounds[0].Totals)
 }
 
-// Enter pressed twice is no blank paper where the next marks follow; and what follows a question is no answer to it.
-func TestAFastHandAnswersNoQuestion(t *testing.T) {
+// A doubled Enter does not record a blank paper if more marks follow. Keys that
+// are typed blindly into a question do not answer it.
+func TestPaperEntry_FastTypingAnswersNoQuestion(t *testing.T) {
 	s := story.On(t, story.Counting(3, 3, 3)).Press("5", "enter")
 	s.Enter("1", "", "2", "", "13")
 	p := s.M().Rounds[0].Papers
@@ -89,12 +92,13 @@ func TestAFastHandAnswersNoQuestion(t *testing.T) {
 		"the papers are %+v", s.M().Rounds[0].Papers)
 }
 
-// A key that is held down is pressed once: Enter enters one paper, and no blank ones after it, nor does it go through the agenda.
-func TestAKeyThatIsHeldDownIsPressedOnce(t *testing.T) {
+// Holding Enter records one ballot paper, with no blank ones after it. On the
+// agenda it ends only one item.
+func TestHeldKey_ActsOnce(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3))
 	hold := func(key string) {
 		s.Press(key)
-		for range 20 { // no second goes by
+		for range 20 { // the clock does not advance
 			s.Program.Press(key)
 		}
 	}
@@ -107,35 +111,37 @@ func TestAKeyThatIsHeldDownIsPressedOnce(t *testing.T) {
 	s.That(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil, "the agenda is at %+v",
 		s.M().RunningItem())
 	s.Press("space", "Phiếu số 2 bị rách.")
-	hold("esc") // what was typed is not thrown away
+	hold("esc") // must not discard the typed note
 	s.Says(text.FormLeave)
 }
 
-// What Ctrl+Z takes back of the pile is in sight; what Ctrl+Y would push aside is kept.
-func TestUndoBringsTheHandBackFirst(t *testing.T) {
+// Ctrl+Z first returns to the count, so that the user sees the paper that it
+// would undo. Ctrl+Y refuses to overwrite a half-marked paper.
+func TestPaperEntry_UndoReturnsToCountFirst(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a-a"))
-	papers := func(n int) {
+	wantPapers := func(n int) {
 		t.Helper()
 		s.That(len(s.M().Rounds[0].Papers) == n, "there are %d papers", len(s.M().Rounds[0].Papers))
 	}
 	s.Press("ctrl+z") // on the agenda
 	s.Says(text.PaperNext, 3)
-	papers(2)
+	wantPapers(2)
 	s.Press("pgup", "3", "ctrl+z")
 	s.Says(text.PaperNext, 3)
-	papers(2)
+	wantPapers(2)
 	s.Press("ctrl+z")
 	s.Says(text.PaperNext, 2)
-	papers(1)
+	wantPapers(1)
 	s.Press("3")
 	s.Refuses("ctrl+y", text.ErrHalfMarked, 2)
 	s.Row("Vụ Hợp tác quốc tế", "[✓]")
 	s.Press("3", "ctrl+y")
-	papers(2)
+	wantPapers(2)
 }
 
-// A command of another screen is done from the count without leaving it; a motion is left for it.
-func TestASideStepLeadsBackToTheCount(t *testing.T) {
+// A command from another screen runs without leaving the count. After a motion,
+// Esc returns to the count.
+func TestPaperEntry_ResumesAfterOtherCommands(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "2")
 	s.Find("ghi dien bien")
 	s.Fill("Tổ kiểm phiếu làm việc")
@@ -147,7 +153,7 @@ func TestASideStepLeadsBackToTheCount(t *testing.T) {
 	s.Press("esc")
 	s.Says(text.PaperNext, 2)
 	s.Row("Vụ Tổ chức cán bộ", "[✓]")
-	s.Find("xuat") // papers that are ready do not come between two marks
+	s.Find("xuat") // a finished export does not interrupt the paper being marked
 	s.Press("enter")
 	s.Says(text.Exported)
 	s.Press("enter")
@@ -155,51 +161,57 @@ func TestASideStepLeadsBackToTheCount(t *testing.T) {
 		s.M().Rounds[0].Papers)
 }
 
-// sheet is a paper as it was typed.
-type sheet struct {
+// typedPaper is a ballot paper as the test typed it.
+type typedPaper struct {
 	marks   [3]tally.Mark
 	invalid bool
 }
 
-// counter is a hand that enters papers, and what it has typed so far.
-type counter struct {
+// randomTeller enters ballot papers at random, and tracks what the program
+// should have recorded.
+type randomTeller struct {
 	*story.Story
-	rand *rand.Rand
-	pile []sheet
-	hand sheet     // the paper that is being marked
-	done [][]sheet // the pile before each thing that Ctrl+Z would take back
+	rand      *rand.Rand
+	pile      []typedPaper   // the papers entered so far
+	current   typedPaper     // the paper that is being marked
+	undoStack [][]typedPaper // the pile before each event that Ctrl+Z can undo
 }
 
-const issued = 9
+const papersIssued = 9
 
-// mark presses the number of a name.
-func (c *counter) mark(p *sheet) {
+// toggleRandomMark presses the number of a random candidate, and updates p to
+// match.
+func (c *randomTeller) toggleRandomMark(p *typedPaper) {
 	i := c.rand.IntN(len(p.marks))
 	c.Press(strconv.Itoa(i + 1))
 	if p.marks[i] != tally.Agree {
 		p.marks[i] = tally.Agree
 		return
 	}
-	all := p.marks == [3]tally.Mark{tally.Agree, tally.Agree, tally.Agree}
-	if p.marks[i] = tally.None; all && p != &c.hand { // the other names do not tell what this one has now
+	allAgreed := p.marks == [3]tally.Mark{tally.Agree, tally.Agree, tally.Agree}
+	p.marks[i] = tally.None
+	// On an earlier paper with every name marked, the program cannot infer the
+	// new mark from the other names, so it asks.
+	if allAgreed && p != &c.current {
 		c.Press("down", "enter")
 	}
 }
 
-// decide notes that something is recorded from here on.
-func (c *counter) decide() { c.done = append(c.done, slices.Clone(c.pile)) }
+// pushUndo remembers the pile before an action that records an event.
+func (c *randomTeller) pushUndo() { c.undoStack = append(c.undoStack, slices.Clone(c.pile)) }
 
-// seal enters the paper in hand, a blank one after the question.
-func (c *counter) seal() {
-	c.decide()
-	if c.Press("enter"); c.hand == (sheet{}) {
+// submitPaper enters the current paper, and confirms it if it is blank.
+func (c *randomTeller) submitPaper() {
+	c.pushUndo()
+	c.Press("enter")
+	if c.current == (typedPaper{}) {
 		c.Press("enter")
 	}
-	c.pile, c.hand = append(c.pile, c.hand), sheet{}
+	c.pile, c.current = append(c.pile, c.current), typedPaper{}
 }
 
-// back turns to an earlier paper.
-func (c *counter) back() int {
+// openEarlierPaper turns back to a random paper and returns its index.
+func (c *randomTeller) openEarlierPaper() int {
 	at := c.rand.IntN(len(c.pile))
 	for range len(c.pile) - at {
 		c.Press("pgup")
@@ -207,12 +219,13 @@ func (c *counter) back() int {
 	return at
 }
 
-// aside does something else, which leads back to the paper in hand.
-func (c *counter) aside() {
-	if len(c.pile) > 0 && c.rand.IntN(2) == 0 { // an earlier paper, on which a mark is left at times
-		p := c.pile[c.back()]
+// takeDetour does something unrelated at random, and then returns to the
+// current paper.
+func (c *randomTeller) takeDetour() {
+	if len(c.pile) > 0 && c.rand.IntN(2) == 0 { // view an earlier paper, and sometimes abandon a change to it
+		p := c.pile[c.openEarlierPaper()]
 		for range c.rand.IntN(2) {
-			c.mark(&p)
+			c.toggleRandomMark(&p)
 		}
 		c.Press([]string{"esc", "ctrl+z"}[c.rand.IntN(2)])
 		return
@@ -228,7 +241,7 @@ func (c *counter) aside() {
 		if len(c.pile) > 0 {
 			c.Press("ctrl+r", "esc")
 		}
-	case 4: // another screen, where Ctrl+Z takes no paper
+	case 4: // another screen, where Ctrl+Z returns to the count and undoes no paper
 		c.Press([]string{"tab", "shift+tab"}[c.rand.IntN(2)])
 		if step, err := c.M().LastAction(); err == nil && strings.HasPrefix(step.Body.Kind(), "paper-") {
 			c.Press("ctrl+z")
@@ -236,65 +249,69 @@ func (c *counter) aside() {
 			c.Press("5")
 		}
 	case 5:
-		c.decide()
+		c.pushUndo()
 		c.Find("ghi dien bien")
-		c.Fill("Kiểm phiếu, lần " + strconv.Itoa(len(c.done)))
+		c.Fill("Kiểm phiếu, lần " + strconv.Itoa(len(c.undoStack)))
 	}
 }
 
-// Papers, invalid ones, corrections, side steps and undo, in any order: the pile is the one that was typed, and the hand is at the
-// paper it was entering, with its marks.
-func TestThePileIsTheOneThatWasTyped(t *testing.T) {
+// The test mixes valid and invalid papers, corrections, detours and undo at
+// random. After each step, the saved papers must be those that were typed, and
+// the screen must show the current paper with its marks.
+func TestPaperEntry_RandomSessionsMatchModel(t *testing.T) {
 	t.Parallel()
 	const steps = 40
 	for seed := range story.Times(2, 100) {
-		c := &counter{Story: story.On(t, story.Counting(issued, issued, 3)), rand: rand.New(rand.NewPCG(seed, 0))}
+		c := &randomTeller{Story: story.On(t, story.Counting(papersIssued, papersIssued, 3)), rand: rand.New(rand.NewPCG(seed, 0))}
 		c.Press("5", "enter")
 		for range steps {
-			full := len(c.pile) == issued
-			switch what := c.rand.IntN(8); {
-			case what == 0 && c.hand != (sheet{}):
+			full := len(c.pile) == papersIssued
+			choice := c.rand.IntN(8)
+			correctEarlier := choice == 2 && len(c.pile) > 0
+			switch {
+			case choice == 0 && c.current != (typedPaper{}):
 				c.Press("ctrl+z")
-				c.hand = sheet{}
-			case what == 0 && len(c.done) > 0:
+				c.current = typedPaper{}
+			case choice == 0 && len(c.undoStack) > 0:
 				c.Press("ctrl+z")
-				n := len(c.done) - 1
-				c.pile, c.done = c.done[n], c.done[:n]
-			case what == 1:
-				c.aside()
-			case what == 2 && len(c.pile) > 0 || full:
-				at := c.back()
-				c.decide()
-				c.mark(&c.pile[at])
+				n := len(c.undoStack) - 1
+				c.pile, c.undoStack = c.undoStack[n], c.undoStack[:n]
+			case choice == 1:
+				c.takeDetour()
+			case correctEarlier || full:
+				at := c.openEarlierPaper()
+				c.pushUndo()
+				c.toggleRandomMark(&c.pile[at])
 				c.Press("enter")
 				c.Fill("đọc nhầm")
-			case what == 3:
-				c.hand.invalid = true
-				c.decide()
+			case choice == 3:
+				c.current.invalid = true
+				c.pushUndo()
 				c.Press("ctrl+x", "enter")
-				c.pile, c.hand = append(c.pile, c.hand), sheet{}
-			case what < 6:
-				c.mark(&c.hand)
+				c.pile, c.current = append(c.pile, c.current), typedPaper{}
+			case choice < 6:
+				c.toggleRandomMark(&c.current)
 			default:
-				c.seal()
+				c.submitPaper()
 			}
-			c.check(seed)
+			c.wantModelState(seed)
 		}
 	}
 }
 
-// check compares the record and the screen with what was typed.
-func (c *counter) check(seed uint64) {
+// wantModelState fails the test unless the record and the screen match what was
+// typed.
+func (c *randomTeller) wantModelState(seed uint64) {
 	c.T.Helper()
-	var held []sheet
+	var saved []typedPaper
 	for _, p := range c.M().Rounds[0].Papers {
-		held = append(held, sheet{[3]tally.Mark(p.Marks), p.Spoiled != ""})
+		saved = append(saved, typedPaper{[3]tally.Mark(p.Marks), p.Spoiled != ""})
 	}
-	c.That(slices.Equal(held, c.pile), "hand %d: the pile is %v, and %v was typed", seed, held, c.pile)
-	if len(c.pile) < issued {
+	c.That(slices.Equal(saved, c.pile), "seed %d: the saved papers are %v, but %v was typed", seed, saved, c.pile)
+	if len(c.pile) < papersIssued {
 		c.Says(text.PaperNext, len(c.pile)+1)
 	}
-	for i, m := range c.hand.marks {
+	for i, m := range c.current.marks {
 		box := "[ ]"
 		if m == tally.Agree {
 			box = "[✓]"

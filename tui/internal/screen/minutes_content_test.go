@@ -8,8 +8,8 @@ import (
 	"thuky/tui/internal/story"
 )
 
-func TestTheChairIsHandedOver(t *testing.T) {
-	inEachLanguage(t, func(s *story.Story) {
+func TestMinutes_RecordChangeOfChair(t *testing.T) {
+	checkMinutesByLanguage(t, func(s *story.Story) {
 		s.Find("chuyen quyen dieu hanh")
 		s.Press("Ben Brook", "ctrl+s")
 		s.That(s.M().Presiding() == "Ben Brook", "%q presides", s.M().Presiding())
@@ -19,8 +19,8 @@ func TestTheChairIsHandedOver(t *testing.T) {
 	})
 }
 
-func TestWhatIsAttachedIsListed(t *testing.T) {
-	inEachLanguage(t, func(s *story.Story) {
+func TestMinutes_ListAttachments(t *testing.T) {
+	checkMinutesByLanguage(t, func(s *story.Story) {
 		s.Find("tai lieu kem theo")
 		s.Press("Accounts 2020", "ctrl+s")
 	}, map[meeting.Language][]string{
@@ -28,12 +28,12 @@ func TestWhatIsAttachedIsListed(t *testing.T) {
 	})
 }
 
-func TestTheAbsentAreOnlyCounted(t *testing.T) {
-	s := boardOfSix(t, meeting.Britain)
+func TestMinutes_AbsentUnnamedSettingCanBeUndone(t *testing.T) {
+	s := openBoardOfSix(t, meeting.Britain)
 	s.Find("neu ten nguoi vang")
 	s.Press("right", "ctrl+s")
 	s.That(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"), "recorded as %s",
 		s.M().Head().Kind)
 	s.Press("ctrl+z", "enter")
-	s.That(!s.M().Info.Form.AbsentUnnamed, "it is not taken back")
+	s.That(!s.M().Info.Form.AbsentUnnamed, "the setting was not undone")
 }

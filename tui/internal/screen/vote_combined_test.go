@@ -14,12 +14,14 @@ import (
 	"thuky/tui/internal/story"
 )
 
-// standing is a meeting at its ballot, with closed lists of so many of its members for each title.
-func standing(begun []meeting.Body, titles []meeting.NewTitle, names ...int) []meeting.Body {
+// withCandidates extends begun to the voting item, with titles as its
+// elections. Election i has candidateCounts[i] candidates, starting at member
+// i+1, and its nominations are closed.
+func withCandidates(begun []meeting.Body, titles []meeting.NewTitle, candidateCounts ...int) []meeting.Body {
 	bodies := append(story.With(begun, func(s *meeting.Setup) { s.Titles = titles }),
 		meeting.ItemBegun{Item: story.Item(4)})
 	for i, t := range titles {
-		for n := range names[i] {
+		for n := range candidateCounts[i] {
 			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(t.ID, "-", n)), Unit: story.Unit(i + n + 1)}
 			bodies = append(bodies, meeting.Nominated{Title: t.ID, NewNominee: nominee})
 		}
@@ -28,49 +30,63 @@ func standing(begun []meeting.Body, titles []meeting.NewTitle, names ...int) []m
 	return bodies
 }
 
-// councilOfNine has six cases for three titles, and one member away.
+// councilOfNine returns the events of a council with one of nine members
+// absent. Six candidates for three awards share a combined ballot paper.
 func councilOfNine() []meeting.Body {
 	title := func(id meeting.ID, name string, share tally.Fraction) meeting.NewTitle {
 		rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 		rule.Threshold, rule.Strict = share, false
 		return meeting.NewTitle{ID: id, Name: name, Rule: rule, Shared: true}
 	}
-	return standing(story.Begun(9, 8), []meeting.NewTitle{
+	return withCandidates(story.Begun(9, 8), []meeting.NewTitle{
 		title("a", "Cờ thi đua", tally.Fraction{Num: 4, Den: 5}),
 		title("b", "Huân chương", tally.Fraction{Num: 9, Den: 10}),
 		title("c", "Bằng khen", tally.Fraction{Num: 1, Den: 2}),
 	}, 3, 1, 2)
 }
 
-// onPaper wants one document that says each of these once.
-func onPaper(t *testing.T, documents []paper.Document, once ...string) {
+// wantOnceInDocument fails the test unless there is exactly one document, and
+// it contains each of texts exactly once.
+func wantOnceInDocument(t *testing.T, documents []paper.Document, texts ...string) {
 	t.Helper()
 	if len(documents) != 1 {
-		t.Fatalf("%d documents", len(documents))
+		t.Fatalf("got %d documents, want 1", len(documents))
 	}
 	body := documents[0].Body
-	if sheet, cut := body[0].(paper.Sheet); cut {
+	if sheet, ok := body[0].(paper.Sheet); ok {
 		body = sheet.Paper
 	}
-	said := fmt.Sprint(body)
-	for _, words := range once {
-		if n := strings.Count(said, words); n != 1 {
-			t.Errorf("%q stands %d times in\n%s", words, n, said)
+	content := fmt.Sprint(body)
+	for _, want := range texts {
+		if n := strings.Count(content, want); n != 1 {
+			t.Errorf("%q appears %d times in\n%s", want, n, content)
 		}
 	}
 }
 
-func TestACouncilOfNineDecidesSixCasesWithNinePapers(t *testing.T) {
+// declareOpenVotes presses F4, and confirms any dialog, until no vote is open.
+// It gives up once the test has pressed 200 keys in all.
+func declareOpenVotes(s *story.Story) {
+	s.T.Helper()
+	for len(s.M().OpenRounds()) > 0 && s.Presses < 200 {
+		s.Press("f4")
+		if strings.Contains(s.Screen(), "╭") {
+			s.Press("enter")
+		}
+	}
+}
+
+func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 	s := story.On(t, councilOfNine())
-	onPaper(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ", "6 Bằng khen: Thanh tra Bộ",
+	wantOnceInDocument(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ", "6 Bằng khen: Thanh tra Bộ",
 		"Mỗi nội dung được kiểm riêng")
-	onPaper(t, paper.BlankCounts(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
-	onPaper(t, paper.TallySheets(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
+	wantOnceInDocument(t, paper.BlankCounts(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
+	wantOnceInDocument(t, paper.TallySheets(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
 	s.Want("Bỏ phiếu chung cho 3 nội dung")
 	s.Press("f4")
 	s.Want("9 đơn vị thành viên, 8 có mặt.")
 	s.Press("1", "f4")
-	s.That(!strings.Contains(s.Screen(), "Đạt trên"), "the sheet has a rule of its own")
+	s.That(!strings.Contains(s.Screen(), "Đạt trên"), "the combined paper has a rule of its own")
 	s.Press("f4", "enter")
 	s.Enter("123456", "123456", "123456", "123456", "12345", "1235")
 	s.Press("ctrl+z")
@@ -89,24 +105,20 @@ func TestACouncilOfNineDecidesSixCasesWithNinePapers(t *testing.T) {
 	s.Press("f9")
 	s.Want("Phiếu chung cho 3 nội dung", "Huân chương: Vụ Tổ chức cán bộ")
 	s.Press("f9")
-	for len(s.M().OpenRounds()) > 0 && s.Presses < 200 {
-		if s.Press("f4"); strings.Contains(s.Screen(), "╭") {
-			s.Press("enter")
-		}
-	}
+	declareOpenVotes(s)
 	m := s.M()
 	won := fmt.Sprint(len(m.Winners(m.Titles[0])), len(m.Winners(m.Titles[1])), len(m.Winners(m.Titles[2])))
-	s.That(won == "2 0 1", "the titles have %s winners", won)
+	s.That(won == "2 0 1", "the awards have %s winners", won)
 	once := []string{
 		"chung trên một phiếu cho 03 nội dung: Cờ thi đua; Huân chương; Bằng khen.",
 		"Số phiếu phát ra: 09; thu về: 09.", "bằng văn bản: 01",
 	}
-	onPaper(t, paper.Counts(m), append(once, "đọc sót")...)
-	onPaper(t, []paper.Document{paper.Minutes(m)}, once...)
+	wantOnceInDocument(t, paper.Counts(m), append(once, "đọc sót")...)
+	wantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, once...)
 	s.Minute("Ở nội dung này, số phiếu hợp lệ: 09")
 }
 
-func TestAClubElectsOnOnePaperAndATieGoesOnAlone(t *testing.T) {
+func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	office := func(id meeting.ID, name string, seats int) meeting.NewTitle {
 		n := meeting.NewTitle{
 			ID: id, Name: name, Office: meeting.DeputyOffice, Rule: meeting.ElectionRule(meeting.Britain).Rule,
@@ -114,27 +126,23 @@ func TestAClubElectsOnOnePaperAndATieGoesOnAlone(t *testing.T) {
 		n.Rule.Quota, n.Rule.Marks = seats, seats
 		return n
 	}
-	s := story.Speaking(t, lang.English, standing(story.Committee(5),
+	s := story.Speaking(t, lang.English, withCandidates(story.Committee(5),
 		[]meeting.NewTitle{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2, 2, 3))
 	s.Want("Open the vote on Chair")
 	s.Press("4")
 	s.Find("one ballot paper")
 	s.Press("enter")
-	onPaper(t, paper.Ballots(s.M()), "7 Committee: Joan Whitby", "Committee: vote for no more than 2.")
+	wantOnceInDocument(t, paper.Ballots(s.M()), "7 Committee: Joan Whitby", "Committee: vote for no more than 2.")
 	s.Press("f4", "f4", "f4", "enter")
 	s.Enter("1356", "1356", "1457")
 	s.Press("1", "2", "4", "5", "6")
 	s.Want("✗ Chair: ")
 	s.Press("enter", "ctrl+x", "enter")
-	for len(s.M().OpenRounds()) > 0 && s.Presses < 200 {
-		if s.Press("f4"); strings.Contains(s.Screen(), "╭") {
-			s.Press("enter")
-		}
-	}
+	declareOpenVotes(s)
 	m := s.M()
 	chair, treasurer := m.Rounds[0].Verdict, m.Rounds[1].Verdict
 	s.That(chair.Invalid == 2 && treasurer.Invalid == 1 && treasurer.Status == tally.Tied, "%+v, %+v", chair, treasurer)
-	onPaper(t, []paper.Document{paper.Minutes(m)},
+	wantOnceInDocument(t, []paper.Document{paper.Minutes(m)},
 		"One ballot paper was used for 3 votes, each counted separately: Chair; Treasurer; Committee.",
 		"Papers issued 5, returned 5.", "Papers for this vote: valid 3, spoilt 2", "Ruth Pemberton was elected")
 	s.Press("5", "esc", "home", "down", "down", "enter", "ctrl+s")
@@ -142,22 +150,22 @@ func TestAClubElectsOnOnePaperAndATieGoesOnAlone(t *testing.T) {
 	s.That(again.Number == 2 && again.Sheet == "" && len(again.Candidates) == 2, "%+v", again)
 }
 
-func TestATellerEntersWholeSheetsAndASecondOneIsToldWhyNot(t *testing.T) {
+func TestCombinedPaper_DeviceCountsButCannotRecount(t *testing.T) {
 	opened := meeting.RoundOpened{
 		ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}, {ID: "r3", Title: "c"}},
 	}
-	seat := func(of string) func(*tui.Options) {
-		return func(o *tui.Options) { o.Seat = &tui.Seat{Of: of, Name: "Lan"} }
+	asDevice := func(role string) func(*tui.Options) {
+		return func(o *tui.Options) { o.Seat = &tui.Seat{Of: role, Name: "Lan"} }
 	}
 	s := story.On(t, append(councilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}),
-		seat(meeting.CountSeat))
+		asDevice(meeting.CountSeat))
 	s.Enter("146", "2")
 	s.Press("ctrl+z")
 	s.Enter("25")
-	s.Press("enter") // the other titles are no further piles
+	s.Press("enter") // the other awards need no separate count
 	m := s.M()
 	papers := m.Pile(m.Round("r1")).Papers
 	s.That(len(papers) == 2 && slices.Equal(papers[1].Marks, story.Marks("-a--a-")), "the pile is %v", papers)
-	s.Restart(seat(meeting.TellerSeat))
+	s.Restart(asDevice(meeting.TellerSeat))
 	s.Explains(meeting.ErrSheetOnce)
 }

@@ -11,52 +11,60 @@ import (
 	"thuky/tui/internal/text"
 )
 
-const clauses = "That the club\n1. raises the fee to 12 pounds;\n2. asks the Treasurer to report in June; and\n3. thanks the volunteers.\n"
+const motionWithClauses = "That the club\n" +
+	"1. raises the fee to 12 pounds;\n" +
+	"2. asks the Treasurer to report in June; and\n" +
+	"3. thanks the volunteers.\n"
 
-// lines are the paragraphs of a paper, each between bars.
-func lines(d paper.Document) string {
-	all := "|"
+// joinParagraphs returns the text of each paragraph and list item of d, with
+// "|" before and after each.
+func joinParagraphs(d paper.Document) string {
+	joined := "|"
 	for _, b := range d.Body {
 		p, _ := b.(paper.Paragraph)
 		if item, ok := b.(paper.Item); ok {
 			p.Runs = item.Runs
 		}
 		for _, r := range p.Runs {
-			all += r.Text
+			joined += r.Text
 		}
-		all += "|"
+		joined += "|"
 	}
-	return all
+	return joined
 }
 
-func wantLines(t *testing.T, d paper.Document, want ...string) {
+// wantParagraphs fails the test unless d contains the paragraphs want in a row.
+// The last of them need only be a prefix.
+func wantParagraphs(t *testing.T, d paper.Document, want ...string) {
 	t.Helper()
-	if got := lines(d); !strings.Contains(got, "|"+strings.Join(want, "|")) {
+	if got := joinParagraphs(d); !strings.Contains(got, "|"+strings.Join(want, "|")) {
 		t.Errorf("want the lines %q in\n%s", want, strings.ReplaceAll(got, "|", "\n"))
 	}
 }
 
-func american(bodies []meeting.Body) []meeting.Body {
+// asAmerican returns bodies with the meeting's language set to American
+// English.
+func asAmerican(bodies []meeting.Body) []meeting.Body {
 	return story.With(bodies, func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America })
 }
 
-func TestClausesStandOnLinesOfTheirOwn(t *testing.T) {
+func TestClauses_PrintedOnSeparateLines(t *testing.T) {
 	s := story.Speaking(t, lang.English, story.Committee(5)).Press("f5")
-	s.Paste(clauses)
+	s.Paste(motionWithClauses)
 	s.Press("tab", "Priya Nair", "ctrl+s")
 	s.Want("▌ 2. asks the Treasurer to report in June; and")
 	s.Hands("4 1")
-	set := []string{
+	clauses := []string{
 		"1. raises the fee to 12 pounds;", "2. asks the Treasurer to report in June; and", "3. thanks the volunteers.",
 	}
-	wantLines(t, paper.Minutes(s.M()),
-		append(append([]string{"RESOLVED: That the club"}, set...), "Proposed Priya Nair. Carried, 4 for, 1 against.")...)
-	wantLines(t, paper.Conclusions(s.M())[0], append([]string{"1. RESOLVED: That the club"}, set...)...)
+	wantParagraphs(t, paper.Minutes(s.M()),
+		append(append([]string{"RESOLVED: That the club"}, clauses...), "Proposed Priya Nair. Carried, 4 for, 1 against.")...)
+	wantParagraphs(t, paper.Conclusions(s.M())[0], append([]string{"1. RESOLVED: That the club"}, clauses...)...)
 }
 
-func TestClausesAreVotedOnOneByOne(t *testing.T) {
-	s := story.On(t, american(story.Committee(5))).Press("f5")
-	s.Paste(clauses)
+func TestClauses_VotedOnSeparately(t *testing.T) {
+	s := story.On(t, asAmerican(story.Committee(5))).Press("f5")
+	s.Paste(motionWithClauses)
 	s.Press("tab", "Priya Nair", "ctrl+s")
 	s.Want("Ctrl+D biểu quyết từng khoản")
 	s.Press("ctrl+d", "Helen", "enter")
@@ -72,7 +80,7 @@ func TestClausesAreVotedOnOneByOne(t *testing.T) {
 		"“That the club thanks the volunteers.”")
 }
 
-func TestClausesAreTypedAmendedAndDividedInVietnamese(t *testing.T) {
+func TestClauses_AmendedAndDividedInVietnamese(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f5", "Cụm thống nhất: a) lập quỹ; b) họp hằng quý.", "ctrl+s", "esc",
 		"ctrl+e")
 	s.Press("Cụm thống nhất: a) lập quỹ; b) họp hằng tháng.", "ctrl+s")
@@ -80,9 +88,9 @@ func TestClausesAreTypedAmendedAndDividedInVietnamese(t *testing.T) {
 	s.Press("enter")
 	s.Hands("5 0")
 	minutes := paper.Minutes(s.M())
-	wantLines(t, minutes, "Nội dung đưa ra Hội nghị: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng quý.", "Lúc")
-	wantLines(t, minutes, "Nội dung đưa ra biểu quyết: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.", "Lúc")
-	wantLines(t, minutes, "1. Thông qua: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.")
+	wantParagraphs(t, minutes, "Nội dung đưa ra Hội nghị: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng quý.", "Lúc")
+	wantParagraphs(t, minutes, "Nội dung đưa ra biểu quyết: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.", "Lúc")
+	wantParagraphs(t, minutes, "1. Thông qua: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.")
 	s.Press("f5", "Sửa Quy chế như sau: a) họp mỗi quý; b) bỏ Điều 5.", "ctrl+s", "ctrl+d", "enter")
 	s.Hands("5 0")
 	s.Minute("Thông qua: Sửa Quy chế như sau: a) họp mỗi quý.")
@@ -92,36 +100,41 @@ func TestClausesAreTypedAmendedAndDividedInVietnamese(t *testing.T) {
 	s.Want("Giao Văn phòng sửa mái")
 }
 
-// handedIn is a meeting for whose first item three motions were handed in before it began, and which has come to that item.
-func handedIn(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, motions ...string) *story.Story {
+// submitMotions opens a meeting that has not begun, with five members present,
+// and submits motions for its first item. It then restarts the program. Only
+// the first of bodies is used.
+func submitMotions(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, motions ...string) *story.Story {
 	t.Helper()
 	s := story.Speaking(t, l,
 		append(bodies[:1:1],
 			meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
-	for i, words := range motions {
+	for i, motion := range motions {
 		if i == 0 && l == lang.English {
 			s.Find("hand in")
-		} else if s.Press("ctrl+o"); i > 0 {
-			s.Press("enter") // another
+		} else {
+			s.Press("ctrl+o")
+			if i > 0 {
+				s.Press("enter") // choose to add another motion
+			}
 		}
-		s.Press(words, "tab", mover, "ctrl+s")
-		s.Want(words)
+		s.Press(motion, "tab", mover, "ctrl+s")
+		s.Want(motion)
 	}
 	s.Restart()
 	return s
 }
 
-func TestMotionsThatWereHandedInArePutByWhatComesNext(t *testing.T) {
-	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sodl",
+func TestSubmittedMotions_EditedAndPutByNextStep(t *testing.T) {
+	s := submitMotions(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sodl",
 		"That a typo be made")
 	s.Press("ctrl+o", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab",
 		"right", "right", "ctrl+s")
 	s.Press("ctrl+o", "typo", "enter", "backspace", "ctrl+s")
-	wantLines(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.", "Proposed Priya Nair.",
+	wantParagraphs(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.", "Proposed Priya Nair.",
 		"Motion under item 1: That the van be sold.", "Proposed Priya Nair, seconded Joan Whitby.|")
 	s.Press("enter")
 	for range 2 {
-		s.Press("f4") // with another majority each has its vote
+		s.Press("f4") // motions with different rules get separate votes
 		s.Hands("5 0")
 	}
 	s.Minute("RESOLVED: That nets be bought. Proposed Priya Nair. Carried",
@@ -130,8 +143,8 @@ func TestMotionsThatWereHandedInArePutByWhatComesNext(t *testing.T) {
 		"the rounds are %+v", s.M().Rounds)
 }
 
-func TestSeveralMotionsGoInOneVoteAndOneIsTakenOut(t *testing.T) {
-	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold",
+func TestJointVote_OneMotionTakenOut(t *testing.T) {
+	s := submitMotions(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold",
 		"That Ann be thanked")
 	s.Press("enter", "f4", "down", "enter")
 	s.Want("▌ - That the van be sold")
@@ -140,32 +153,32 @@ func TestSeveralMotionsGoInOneVoteAndOneIsTakenOut(t *testing.T) {
 	s.Hands("5 0")
 	s.Press("f4")
 	s.Hands("2 3")
-	wantLines(t, paper.Minutes(s.M()),
+	wantParagraphs(t, paper.Minutes(s.M()),
 		"“That the van be sold” was taken out for a separate vote at the request of Helen Carter.",
 		"RESOLVED, in one vote:", "That nets be bought (proposed Priya Nair).",
 		"That Ann be thanked (proposed Priya Nair).",
 		"Carried unanimously (5 votes). Present at")
-	wantLines(t, paper.Minutes(s.M()), "MOTION: That the van be sold. Proposed Priya Nair. Lost")
+	wantParagraphs(t, paper.Minutes(s.M()), "MOTION: That the van be sold. Proposed Priya Nair. Lost")
 }
 
-func TestAmericanMinutesSpeakOfAConsentAgenda(t *testing.T) {
-	s := handedIn(t, lang.English, american(story.Committee(5)), "Priya Nair", "That nets be bought", "That it be sold",
+func TestJointVote_CalledConsentAgendaInAmerica(t *testing.T) {
+	s := submitMotions(t, lang.English, asAmerican(story.Committee(5)), "Priya Nair", "That nets be bought", "That it be sold",
 		"That Ann be thanked")
 	s.Press("enter", "f4", "down", "enter", "ctrl+d", "right", "tab", "enter").Hands("5 0")
 	s.Minute("“That it be sold” was removed from the consent agenda.", "taken up as a consent agenda:",
 		"The consent agenda was adopted")
 }
 
-func TestTheMoverOfADividedMotionIsNamedOnce(t *testing.T) {
+func TestClauses_MoverNamedOnce(t *testing.T) {
 	s := story.Speaking(t, lang.English, story.Committee(5)).Press("f5")
-	s.Paste(clauses)
+	s.Paste(motionWithClauses)
 	s.Press("tab", "Priya Nair", "ctrl+s", "ctrl+d", "enter").Hands("5 0")
-	wantLines(t, paper.Minutes(s.M()), "Proposed Priya Nair. The clauses were voted on separately.",
+	wantParagraphs(t, paper.Minutes(s.M()), "Proposed Priya Nair. The clauses were voted on separately.",
 		"RESOLVED: That the club raises the fee to 12 pounds. Carried")
 }
 
-func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
-	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua phương hướng",
+func TestJointVote_MinutedInVietnamese(t *testing.T) {
+	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua phương hướng",
 		"Thông qua quy chế")
 	s.Press("enter", "f4")
 	s.Want("Biểu quyết chung một lần cả 3 nội dung")
@@ -173,7 +186,7 @@ func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
 	s.Hands("5 0")
 	s.Press("1")
 	s.Find("ghi san noi dung")
-	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8") // the list takes another as it is typed
+	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8") // typing in the list starts another motion
 	s.Says(text.MissingMotion, "Bán xe")
 	s.Says(text.MissingMotion, "Mua máy")
 	s.Press("enter")
@@ -181,32 +194,32 @@ func TestAllThreeAreAdoptedInOneVote(t *testing.T) {
 		"Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
 }
 
-func TestMotionsThatAreCarriedTogetherAreAdoptedOnce(t *testing.T) {
-	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
+func TestJointVote_CarriedAsOneResolution(t *testing.T) {
+	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")
 	s.Hands("5 0")
-	wantLines(t, paper.Conclusions(s.M())[0], "1. Thông qua các nội dung sau:", "Báo cáo.", "Quy chế.")
+	wantParagraphs(t, paper.Conclusions(s.M())[0], "1. Thông qua các nội dung sau:", "Báo cáo.", "Quy chế.")
 }
 
-func TestMotionsThatAreLostTogetherDoNotReadAsAdopted(t *testing.T) {
-	s := handedIn(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
+func TestJointVote_LostIsNotWordedAsAdopted(t *testing.T) {
+	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")
 	s.Hands("1 4")
-	wantLines(t, paper.Conclusions(s.M())[0], "1. Không thông qua các nội dung biểu quyết chung sau:",
+	wantParagraphs(t, paper.Conclusions(s.M())[0], "1. Không thông qua các nội dung biểu quyết chung sau:",
 		"Thông qua báo cáo")
 }
 
-func TestMotionsOfAVoidVoteAreOfferedTogetherAgain(t *testing.T) {
-	s := handedIn(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold")
+func TestJointVote_OfferedAgainAfterVoiding(t *testing.T) {
+	s := submitMotions(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold")
 	s.Press("enter", "f4", "down", "enter")
 	s.Hands("4 1")
 	s.Press("delete", "Miscounted", "ctrl+s", "f4", "down", "enter")
 	s.Hands("5 0")
 	s.That(len(s.M().Rounds) == 2 && len(s.M().Rounds[1].Together) == 2, "the rounds are %+v", s.M().Rounds)
-	wantLines(t, paper.News(s.M())[0], "The meeting resolved:")
+	wantParagraphs(t, paper.News(s.M())[0], "The meeting resolved:")
 }
 
-func TestAMotionOfAnItemThatWasNotReachedIsMinuted(t *testing.T) {
+func TestSubmittedMotions_MinutedIfNotReached(t *testing.T) {
 	motion := meeting.Submission{ID: "m1", Question: "Mua máy", Rule: meeting.MotionRule()}
 	s := story.On(t,
 		append(story.Begun(5, 5), meeting.MotionSubmitted{Item: story.Item(4), Submission: motion}, meeting.Closed{}))

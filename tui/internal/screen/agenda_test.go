@@ -90,7 +90,8 @@ func TestAgenda_RemovesItemOnlyBeforeMeeting(t *testing.T) {
 
 func TestAgenda_SavesNote(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("space", "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.", "ctrl+s")
-	s.That(s.M().Items[0].Note == "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.", "the note is %q", s.M().Items[0].Note)
+	s.That(s.M().Items[0].Note == "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.",
+		"the note is %q", s.M().Items[0].Note)
 	s.Want("Hội nghị nghe báo cáo.", "Các đơn vị nhất trí.")
 
 	s.Press("space", " Thêm.")
@@ -133,8 +134,8 @@ func TestAgenda_SkipSelectsNextItem(t *testing.T) {
 	s.Fill("gửi văn bản")
 	s.Row("▸", "Thảo luận")
 	s.Press("enter")
-	s.That(s.M().RunningItem().ID == story.Item(3) && s.M().Item(story.Item(2)).Skipped, "the running item is %s",
-		s.M().RunningItem().Name)
+	s.That(s.M().RunningItem().ID == story.Item(3) && s.M().Item(story.Item(2)).Skipped,
+		"the running item is %s", s.M().RunningItem().Name)
 }
 
 // atPreviousMinutes returns the events of a meeting whose running item is the

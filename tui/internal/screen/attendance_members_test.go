@@ -147,7 +147,8 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 		s.Press("f5", "That the van be sold", "ctrl+s").Hands("4 2")
 		for i, members := range []int{6, 7, 6} {
 			r := s.M().Rounds[i]
-			s.That(r.Members == members && r.Present == members && r.Verdict.Names[0].Passes, "vote %d is %+v", i+1, r)
+			s.That(r.Members == members && r.Present == members && r.Verdict.Names[0].Passes,
+				"vote %d is %+v", i+1, r)
 		}
 		n := 0
 		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.Unit(n) })
@@ -177,7 +178,8 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 func TestMembers_AdmittedDuringBallotGetsPaper(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3)).
 		Press("2", "+", "Báo Pháp luật", "shift+tab", "shift+tab", "right", "ctrl+s")
-	s.That(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted, "want the new member admitted but not yet in the ballot")
+	s.That(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted,
+		"want the new member admitted but not yet in the ballot")
 	s.Press("ctrl+n")
 	r := s.M().Rounds[0]
 	s.That(r.Members == 6 && r.Present == 6 && *r.Issued == 6, "the ballot is %+v", r)
@@ -193,9 +195,11 @@ func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 			"a single undo did not restore the members")
 		s.Press("ctrl+y", "4", "+", "dan").Row("Dan Ellis (North Ward)", "345 678")
 		s.Press("down", "enter", "ctrl+s")
-		s.That(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)", "the wrong namesake was nominated")
+		s.That(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)",
+			"the wrong namesake was nominated")
 		minutes := s.MinutesRead()
-		s.That(!strings.Contains(minutes, "345") && !strings.Contains(minutes, "Ward), North"), "the minutes are %s", minutes)
+		s.That(!strings.Contains(minutes, "345") && !strings.Contains(minutes, "Ward), North"),
+			"the minutes are %s", minutes)
 	}, map[meeting.Language][]string{
 		meeting.Britain: {"Dan Ellis (1)", "Dan Ellis (North Ward) was co-opted"},
 		meeting.Vietnam: {"Dan Ellis (North Ward) được bổ sung"},
@@ -219,7 +223,8 @@ func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 		s.That(slices.Equal(names, []string{"Ann Lee (North)", "Ann Lee (South)", "Bo Ray (1)", "Bo Ray (2)"}),
 			"the members are %q", names)
 	}
-	s.That(s.M().Units[6].Phone != "" && strings.HasSuffix(s.M().Units[7].Phone, "678"), "the telephones are mixed up")
+	s.That(s.M().Units[6].Phone != "" && strings.HasSuffix(s.M().Units[7].Phone, "678"),
+		"the telephones are mixed up")
 }
 
 // typeQuorum opens the meeting details and types rule into the quorum field. It
@@ -276,7 +281,9 @@ func resignation(member int) meeting.Body {
 }
 
 func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
-	bodies := story.With(story.Committee(3), func(s *meeting.Setup) { s.Info.Quorum = tally.Fraction{Num: 2, Den: 3} })
+	bodies := story.With(story.Committee(3), func(s *meeting.Setup) {
+		s.Info.Quorum = tally.Fraction{Num: 2, Den: 3}
+	})
 	away := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(4), story.Unit(5)}, Status: meeting.Excused}
 	s := story.On(t, append(bodies, away, resignation(5)))
 	s.WaitMinutes(5)
@@ -292,7 +299,8 @@ func TestNews_CountsMembersAtRollCall(t *testing.T) {
 
 func TestBlankCounts_ExcludeResignedAndInterestedMembers(t *testing.T) {
 	s := story.On(t,
-		append(councilOfNine(), resignation(8), meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
+		append(councilOfNine(), resignation(8),
+			meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
 	wantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 	s.Press("f4", "ctrl+s")
 	wantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
@@ -347,8 +355,8 @@ func TestInterest_EndsWithinItem(t *testing.T) {
 		s.Press("f5", "The picnic", "ctrl+s")
 		s.Hands("6 0")
 		first, second := s.M().Rounds[0], s.M().Rounds[1]
-		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6, "the votes have %d and %d members",
-			first.Members, second.Members)
+		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6,
+			"the votes have %d and %d members", first.Members, second.Members)
 	}, map[meeting.Language][]string{
 		meeting.Vietnam: {
 			"không tham gia biểu quyết việc sau đây. Có mặt 05 trên 05",

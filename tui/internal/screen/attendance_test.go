@@ -81,8 +81,8 @@ func TestAttendance_NamesSubstitute(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("2", "enter", "end", "uy quyen", "enter")
 	s.Fill("", "", "Phó Vụ trưởng", "Giấy ủy quyền số 05")
 	u := s.M().Units[0]
-	s.That(u.Substitute.Office == "Phó Vụ trưởng" && u.Authority == "Giấy ủy quyền số 05", "the substitute is %+v",
-		u.Substitute)
+	s.That(u.Substitute.Office == "Phó Vụ trưởng" && u.Authority == "Giấy ủy quyền số 05",
+		"the substitute is %+v", u.Substitute)
 	s.Want(text.ByAuthority[lang.Vietnamese] + " Phó Vụ trưởng")
 }
 
@@ -119,8 +119,8 @@ func TestMembers_AddEditAndRemoveBeforeMeeting(t *testing.T) {
 	s.That(len(s.M().Units) == 6, "no member was added")
 	s.Press("end", "ctrl+e")
 	s.Fill(story.AsItIs, "", "", "Cục trưởng")
-	s.That(s.M().Units[5].Representative.Office == "Cục trưởng", "the representative is %+v",
-		s.M().Units[5].Representative)
+	s.That(s.M().Units[5].Representative.Office == "Cục trưởng",
+		"the representative is %+v", s.M().Units[5].Representative)
 	s.Press("delete")
 	s.That(len(s.M().Units) == 5, "the member was not removed")
 }
@@ -149,7 +149,8 @@ func TestAttendance_ExtraSpaceMarksNobodyAsLeft(t *testing.T) {
 	s.Refuses("space", text.ErrMarked, "Cục Công nghệ thông tin")
 	s.Press("up", "space") // the fourth arrives; the fifth is already present
 	s.Unchanged(func() { s.Press("space", "space") })
-	s.That(status(3) == meeting.Present && status(4) == meeting.Present, "the statuses are %q and %q", status(3), status(4))
+	s.That(status(3) == meeting.Present && status(4) == meeting.Present,
+		"the statuses are %q and %q", status(3), status(4))
 
 	s.Press("home", "-") // the first member leaves
 	s.That(status(0) == meeting.Left, "the status is %q", status(0))
@@ -160,7 +161,8 @@ func TestAttendance_ExtraSpaceMarksNobodyAsLeft(t *testing.T) {
 	s.That(status(1) == meeting.Present && status(2) == meeting.Present, "others left too")
 
 	s.Press("ctrl+a", "end", "up", "space") // mark everyone present, then unmark the fourth
-	s.That(status(3) == meeting.Unmarked && status(4) == meeting.Present, "the statuses are %q and %q", status(3), status(4))
+	s.That(status(3) == meeting.Unmarked && status(4) == meeting.Present,
+		"the statuses are %q and %q", status(3), status(4))
 }
 
 // A held key repeats. It may change the selected member and at most one more.

@@ -46,7 +46,8 @@ func TestClosing_DetailsCanBeAddedUntilSigned(t *testing.T) {
 	s.Press("f8")
 	s.WantNot(text.MissingHeading[lang.Vietnamese])
 	s.Press("enter")
-	s.That(!s.M().Signing.IsZero() && len(s.M().Amendments) == 0, "want signed minutes with no corrections, got %+v", s.M().Amendments)
+	s.That(!s.M().Signing.IsZero() && len(s.M().Amendments) == 0,
+		"want signed minutes with no corrections, got %+v", s.M().Amendments)
 	s.Unchanged(func() { s.Press("1", "space") })
 	s.Explains(meeting.ErrAdjourned)
 	s.Press("ctrl+z") // undo the signing
@@ -75,7 +76,9 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	})
 	s := story.On(t,
 		append(bodies, meeting.PledgeSigned{
-			Units: []meeting.ID{story.Unit(1), story.Unit(2), story.Unit(3), story.Unit(4), story.Unit(5)},
+			Units: []meeting.ID{
+				story.Unit(1), story.Unit(2), story.Unit(3), story.Unit(4), story.Unit(5),
+			},
 		}))
 	s.Press("f8", "enter")
 	addDetail := func(query string, values ...string) {
@@ -114,7 +117,8 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	ids := successor.Ids()
 	s.That(len(ids) == 2, "the meetings are %v", ids)
 	next := successor.Desk.Fold(t, ids[1])
-	s.That(next.Info.Year == 2021 && len(next.Units) == 5 && len(next.Carried()) == 1, "the next meeting is %+v", next.Info)
+	s.That(next.Info.Year == 2021 && len(next.Units) == 5 && len(next.Carried()) == 1,
+		"the next meeting is %+v", next.Info)
 }
 
 // Excusing the chair shows a warning at once, with the key that names a

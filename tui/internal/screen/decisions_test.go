@@ -31,7 +31,8 @@ func TestDecisions_AddEditAndStrikeOut(t *testing.T) {
 }
 
 func TestDecisions_DeclaredResultCannotBeEdited(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).Press("5", "enter", "ctrl+r", "enter", "enter", "6")
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).
+		Press("5", "enter", "ctrl+r", "enter", "enter", "6")
 	for _, k := range []string{"ctrl+e", "-"} {
 		s.Refuses(k, meeting.ErrDeclaredFinal)
 	}
@@ -48,8 +49,9 @@ func TestHeads_AnnouncedForNextYear(t *testing.T) {
 	s.Press("ctrl+o") // the form is prefilled, and the new announcement replaces the old
 	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, "Chánh Thanh tra Bộ")
 	m := s.M()
-	s.That(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1" && m.Decisions[0].Struck != "",
+	s.That(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1",
 		"the heads are %+v", m.Heads)
+	s.That(m.Decisions[0].Struck != "", "the first announcement was not struck out")
 	s.Minute("Chánh Thanh tra Bộ", "05/QĐ-CTĐ1")
 }
 
@@ -75,13 +77,14 @@ func TestDecisions_AssignedAsAction(t *testing.T) {
 	s.Want("Mua hai máy tính", "→ Văn phòng Bộ")
 	s.Press("ctrl+e")
 	s.Fill("Mua ba máy tính.")
-	s.Minute("Mua ba máy tính. Thực hiện: Văn phòng Bộ; phối hợp: Thanh tra Bộ; thời hạn: ngày 31 tháng 3 năm 2021.")
+	s.Minute("Mua ba máy tính. Thực hiện: Văn phòng Bộ; phối hợp: Thanh tra Bộ; " +
+		"thời hạn: ngày 31 tháng 3 năm 2021.")
 	s.Press("6", "left")
 	s.Row("Mua ba máy tính", "Văn phòng Bộ", "31/03/2021")
 	s.Press("enter")
 	s.Fill("Cục Kế hoạch – Tài chính")
-	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính", "the owner did not change: %+v",
-		s.M().Directives[0])
+	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính",
+		"the owner did not change: %+v", s.M().Directives[0])
 	s.Press("ctrl+z", "ctrl+z")
 	s.That(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the action is %+v", s.M().Directives[0])
 }
@@ -117,7 +120,8 @@ func TestActions_AttributedOnlyToDirectingSpeaker(t *testing.T) {
 	}
 	directing := story.Conference(5).Items[4]
 	directing.Part = meeting.Directing
-	bodies := append(story.Begun(5, 5), meeting.ItemChanged{NewItem: directing}, meeting.ItemBegun{Item: story.Item(3)})
+	bodies := append(story.Begun(5, 5), meeting.ItemChanged{NewItem: directing},
+		meeting.ItemBegun{Item: story.Item(3)})
 	bodies = append(bodies, speech("s1", "Thanh tra Bộ")...)
 	s := story.On(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
 	s.That(s.M().Directives[0].By == "", "the action is from %q", s.M().Directives[0].By)

@@ -56,7 +56,8 @@ func TestHistory_ShowsEventDetails(t *testing.T) {
 	s.Want(text.HistoryName[lang.Vietnamese]) // back in the list
 	s.WantNot("Việc số 3")
 	s.Resize(240, 30)
-	s.Want("Văn phòng Bộ, Vụ Tổ chức cán bộ, Vụ Hợp tác quốc tế, Thanh tra Bộ, Cục Công nghệ thông tin, Vụ Pháp luật hình sự")
+	s.Want("Văn phòng Bộ, Vụ Tổ chức cán bộ, Vụ Hợp tác quốc tế, Thanh tra Bộ, " +
+		"Cục Công nghệ thông tin, Vụ Pháp luật hình sự")
 }
 
 func TestHistory_UsesOldNamesOfRemovedAndRenamedMembers(t *testing.T) {

@@ -32,8 +32,8 @@ func TestMinutes_AbsentUnnamedSettingCanBeUndone(t *testing.T) {
 	s := openBoardOfSix(t, meeting.Britain)
 	s.Find("neu ten nguoi vang")
 	s.Press("right", "ctrl+s")
-	s.That(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"), "recorded as %s",
-		s.M().Head().Kind)
+	s.That(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"),
+		"recorded as %s", s.M().Head().Kind)
 	s.Press("ctrl+z", "enter")
 	s.That(!s.M().Info.Form.AbsentUnnamed, "the setting was not undone")
 }

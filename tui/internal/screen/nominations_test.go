@@ -61,7 +61,8 @@ func TestNominations_WithdrawAndRuleIneligible(t *testing.T) {
 	s.Row(text.ListOpen[lang.Vietnamese], "1 ứng viên")
 	s.Press("enter") // reverse the ruling
 	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
-	s.That(s.M().Title(story.Ministry).Nominees[1].Standing == meeting.Eligible, "the nominee is still ineligible")
+	s.That(s.M().Title(story.Ministry).Nominees[1].Standing == meeting.Eligible,
+		"the nominee is still ineligible")
 }
 
 func TestNominations_FrozenOnceVotingOpens(t *testing.T) {
@@ -133,8 +134,8 @@ func TestElection_AddedByNameAndSeats(t *testing.T) {
 
 func TestAward_AddedWithCustomRuleAndRemoved(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+o")
-	s.Fill("Bằng khen", "3", customRule, "Bằng khen của Bộ trưởng", story.AsItIs, story.AsItIs, story.AsItIs, "sáu phần",
-		"0")
+	s.Fill("Bằng khen", "3", customRule, "Bằng khen của Bộ trưởng", story.AsItIs, story.AsItIs, story.AsItIs,
+		"sáu phần", "0")
 	s.Explains(text.ErrFraction, "sáu phần")
 	s.Type("6/10")                          // the invalid field has the focus
 	s.Press("shift+tab", "right", "ctrl+s") // "at least" instead of "more than"

@@ -19,8 +19,8 @@ func TestScores_TypedInGrid(t *testing.T) {
 	s.Paste("1. Chuyên môn (tối đa 60 điểm)\n2\tĐoàn thể\t40\n")
 	s.Press("ctrl+s")
 	criteria := s.M().Criteria
-	s.That(len(criteria) == 2 && criteria[0].Name == "Chuyên môn" && criteria[0].Max == 6000 && criteria[1].Max == 4000,
-		"the criteria are %+v", criteria)
+	s.That(len(criteria) == 2 && criteria[0].Name == "Chuyên môn", "the criteria are %+v", criteria)
+	s.That(criteria[0].Max == 6000 && criteria[1].Max == 4000, "the criteria are %+v", criteria)
 	s.Says(text.MaxSum, "100")
 
 	s.Press("left", "enter", "58,5", "enter", "61", "enter")
@@ -88,8 +88,8 @@ func TestScores_ImportedUnderExistingCriteria(t *testing.T) {
 	points, _ := m.Score(story.Unit(1), "c1", meeting.CrossChecked)
 	bonus, _ := m.Score(story.Unit(1), "c2", meeting.CrossChecked)
 	total, _ := m.Total(story.Unit(1))
-	s.That(points == 3850 && bonus == 200 && total == 3950 && len(m.Criteria) == 3, "points %v, bonus %v, total %v, criteria %+v", points,
-		bonus, total, m.Criteria)
+	s.That(points == 3850 && bonus == 200 && total == 3950 && len(m.Criteria) == 3,
+		"points %v, bonus %v, total %v, criteria %+v", points, bonus, total, m.Criteria)
 	_, given := m.Score(story.Unit(2), "c1", meeting.CrossChecked)
 	s.That(!given, "a score above the maximum was imported")
 }
@@ -156,7 +156,8 @@ func TestScoreGrid_DraftSurvivesFailedSave(t *testing.T) {
 	s.Row("Văn phòng Bộ", "57")
 	s.Press("ctrl+s")
 	p, _ := s.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
-	s.That(p == 5700 && len(s.Desk.Drafts[draftKey]) == 0, "the score is %v, the draft %q", p, s.Desk.Drafts[draftKey])
+	s.That(p == 5700 && len(s.Desk.Drafts[draftKey]) == 0,
+		"the score is %v, the draft %q", p, s.Desk.Drafts[draftKey])
 }
 
 func TestScoreGrid_HalfTypedValueSurvivesRestart(t *testing.T) {
@@ -206,8 +207,8 @@ func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
 func TestNominations_FromRegister(t *testing.T) {
 	s := story.On(t, story.Scored(story.Begun(5, 5))).Press("4", "ctrl+d")
 	nominees := s.M().Title(story.Ministry).Nominees
-	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1) && nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ",
-		"the nominees are %+v", nominees)
+	s.That(len(nominees) == 2 && nominees[0].Unit == story.Unit(1), "the nominees are %+v", nominees)
+	s.That(nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ", "the nominees are %+v", nominees)
 	s.Refuses("ctrl+d", text.ErrAllOn)
 }
 
@@ -247,7 +248,9 @@ func TestRegister_HidesReasonsOnSharedScreen(t *testing.T) {
 func TestTie_SettledByHigherScore(t *testing.T) {
 	points := meeting.Points(5975)
 	better := meeting.ScoresEntered{
-		Scores: []meeting.Score{{Unit: story.Unit(2), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points}},
+		Scores: []meeting.Score{
+			{Unit: story.Unit(2), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points},
+		},
 	}
 	settle := func(bodies []meeting.Body) *story.Story {
 		s := story.On(t, bodies).Press("5", "enter")

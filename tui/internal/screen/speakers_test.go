@@ -14,8 +14,8 @@ func TestSpeakers_AddReorderAndWithdraw(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("3", "+", "hop tac", "enter")
 	s.Fill(story.AsItIs, "Hội nhập quốc tế", "7,5")
 	sp := s.M().Speeches[0]
-	s.That(sp.Unit == story.Unit(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế", "the speech is %+v",
-		sp.NewSpeech)
+	s.That(sp.Unit == story.Unit(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế",
+		"the speech is %+v", sp.NewSpeech)
 	s.Row("Vụ Hợp tác quốc tế", "07:30")
 
 	s.Press("+")
@@ -140,7 +140,8 @@ func TestSpeakers_EndingSpeechSelectsNext(t *testing.T) {
 		append(story.Queued(),
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s9", Speaker: "Đại diện Sở Nội vụ"}}))
 	s.Press("3", "home", "enter", "enter", "enter")
-	s.That(s.M().Speaking() != nil && s.M().Speaking().ID != "s1", "the next speech did not begin: %+v", s.M().Speaking())
+	s.That(s.M().Speaking() != nil && s.M().Speaking().ID != "s1",
+		"the next speech did not begin: %+v", s.M().Speaking())
 }
 
 func TestSpeakers_RefusesToDropCurrentSpeaker(t *testing.T) {

@@ -60,8 +60,8 @@ func TestRetime_DeclaredResult(t *testing.T) {
 	s.WaitMinutes(20)
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "ctrl+t", "enter")
 	s.Fill("14:10")
-	s.That(text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10", "the result was declared at %s",
-		text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended))
+	s.That(text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended) == "14:10",
+		"the result was declared at %s", text.FormatTime(meeting.Locale{}, s.M().Rounds[0].Ended))
 }
 
 func TestClosing_SignedMinutesAllowOnlyAmendments(t *testing.T) {

@@ -168,7 +168,8 @@ func openUnionElection(t *testing.T) *story.Story {
 	title.Rule.Quota, title.Rule.Marks = 2, 2
 	for i := 1; i <= 3; i++ {
 		bodies = append(bodies, meeting.Nominated{
-			Title: title.ID, NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.Unit(i)},
+			Title:      title.ID,
+			NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.Unit(i)},
 		})
 	}
 	return story.On(t, bodies).Press("4")
@@ -190,7 +191,8 @@ func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
 	ballots := paper.Ballots(s.M())[:1]
 	wantUnionDocuments(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
 	s.That(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
-	wantUnionDocuments(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())), "tên bị gạch là Không đồng ý",
+	wantUnionDocuments(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())),
+		"tên bị gạch là Không đồng ý",
 		"tên không bị gạch tính là đồng ý")
 	s.Want("gõ số các tên BỊ GẠCH", "Space gạch tên")
 	s.WantNot("Space đồng ý")

@@ -58,7 +58,8 @@ func TestClauses_PrintedOnSeparateLines(t *testing.T) {
 		"1. raises the fee to 12 pounds;", "2. asks the Treasurer to report in June; and", "3. thanks the volunteers.",
 	}
 	wantParagraphs(t, paper.Minutes(s.M()),
-		append(append([]string{"RESOLVED: That the club"}, clauses...), "Proposed Priya Nair. Carried, 4 for, 1 against.")...)
+		append(append([]string{"RESOLVED: That the club"}, clauses...),
+			"Proposed Priya Nair. Carried, 4 for, 1 against.")...)
 	wantParagraphs(t, paper.Conclusions(s.M())[0], append([]string{"1. RESOLVED: That the club"}, clauses...)...)
 }
 
@@ -89,7 +90,8 @@ func TestClauses_AmendedAndDividedInVietnamese(t *testing.T) {
 	s.Hands("5 0")
 	minutes := paper.Minutes(s.M())
 	wantParagraphs(t, minutes, "Nội dung đưa ra Hội nghị: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng quý.", "Lúc")
-	wantParagraphs(t, minutes, "Nội dung đưa ra biểu quyết: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.", "Lúc")
+	wantParagraphs(t, minutes, "Nội dung đưa ra biểu quyết: Cụm thống nhất:",
+		"a) lập quỹ;", "b) họp hằng tháng.", "Lúc")
 	wantParagraphs(t, minutes, "1. Thông qua: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.")
 	s.Press("f5", "Sửa Quy chế như sau: a) họp mỗi quý; b) bỏ Điều 5.", "ctrl+s", "ctrl+d", "enter")
 	s.Hands("5 0")
@@ -162,8 +164,8 @@ func TestJointVote_OneMotionTakenOut(t *testing.T) {
 }
 
 func TestJointVote_CalledConsentAgendaInAmerica(t *testing.T) {
-	s := submitMotions(t, lang.English, asAmerican(story.Committee(5)), "Priya Nair", "That nets be bought", "That it be sold",
-		"That Ann be thanked")
+	s := submitMotions(t, lang.English, asAmerican(story.Committee(5)), "Priya Nair",
+		"That nets be bought", "That it be sold", "That Ann be thanked")
 	s.Press("enter", "f4", "down", "enter", "ctrl+d", "right", "tab", "enter").Hands("5 0")
 	s.Minute("“That it be sold” was removed from the consent agenda.", "taken up as a consent agenda:",
 		"The consent agenda was adopted")
@@ -178,15 +180,16 @@ func TestClauses_MoverNamedOnce(t *testing.T) {
 }
 
 func TestJointVote_MinutedInVietnamese(t *testing.T) {
-	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua phương hướng",
-		"Thông qua quy chế")
+	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ",
+		"Thông qua báo cáo", "Thông qua phương hướng", "Thông qua quy chế")
 	s.Press("enter", "f4")
 	s.Want("Biểu quyết chung một lần cả 3 nội dung")
 	s.Press("down", "enter")
 	s.Hands("5 0")
 	s.Press("1")
 	s.Find("ghi san noi dung")
-	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8") // typing in the list starts another motion
+	// Typing in the list of submitted motions starts another one.
+	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8")
 	s.Says(text.MissingMotion, "Bán xe")
 	s.Says(text.MissingMotion, "Mua máy")
 	s.Press("enter")

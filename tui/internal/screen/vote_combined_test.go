@@ -95,8 +95,8 @@ func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 	s.Restart()
 	s.Row("Cờ thi đua: Vụ Tổ chức cán bộ", "[✓]")
 	for _, r := range s.M().Rounds {
-		s.That(len(r.Papers) == 6 && r.Written == 1, "%s has %d papers, %d in writing", r.Subject, len(r.Papers),
-			r.Written)
+		s.That(len(r.Papers) == 6 && r.Written == 1,
+			"%s has %d papers, %d in writing", r.Subject, len(r.Papers), r.Written)
 	}
 	s.Enter("4", "124", "2")
 	s.Press("pgup", "1", "enter")
@@ -141,7 +141,8 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	declareOpenVotes(s)
 	m := s.M()
 	chair, treasurer := m.Rounds[0].Verdict, m.Rounds[1].Verdict
-	s.That(chair.Invalid == 2 && treasurer.Invalid == 1 && treasurer.Status == tally.Tied, "%+v, %+v", chair, treasurer)
+	s.That(chair.Invalid == 2 && treasurer.Invalid == 1 && treasurer.Status == tally.Tied,
+		"%+v, %+v", chair, treasurer)
 	wantOnceInDocument(t, []paper.Document{paper.Minutes(m)},
 		"One ballot paper was used for 3 votes, each counted separately: Chair; Treasurer; Committee.",
 		"Papers issued 5, returned 5.", "Papers for this vote: valid 3, spoilt 2", "Ruth Pemberton was elected")

@@ -94,7 +94,8 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 		s := openDeclineForm(t, l)
 		s.Press("ctrl+s")
 		roomText := roomViewText(s, l)
-		s.That(strings.Contains(roomText, "Ben Cole\nCora Dunn\nDan Eyre\nAda Brook"), "the room view shows %s", roomText)
+		s.That(strings.Contains(roomText, "Ben Cole\nCora Dunn\nDan Eyre\nAda Brook"),
+			"the room view shows %s", roomText)
 		wantMinutesIn(s, l, lang.Text{
 			"Ada Brook trúng cử nhưng xin không nhận nhiệm vụ. Dan Eyre có số phiếu cao liền kề, trúng cử thay.",
 			"were elected. Ada Brook declined to serve. The place went to Dan Eyre, who was next in votes. The meeting closed",
@@ -135,7 +136,8 @@ func TestReopenNominations_WinsNoSeat(t *testing.T) {
 		countNextBallot(s, "3", "3", "3", "1", "1", "2")
 		s.Press("f4", "enter")
 		s.That(len(s.M().Winners(s.M().Titles[0])) == 0, "somebody is elected")
-		s.That(strings.Contains(roomViewText(s, l), text.RoomReopened[l]), "the room view shows %s", roomViewText(s, l))
+		s.That(strings.Contains(roomViewText(s, l), text.RoomReopened[l]),
+			"the room view shows %s", roomViewText(s, l))
 		s.Press([]string{"f4", "enter"}[l]) // either key leads to the nominations
 		if l == lang.English {
 			s.Press("enter")
@@ -155,8 +157,10 @@ func TestNoneOfThese_CanDefeatOnlyCandidate(t *testing.T) {
 		s := openElection(t, l, meeting.NoneOfThese, 1, 1)
 		countNextBallot(s, "2", "2", "2", "2", "1", "1")
 		s.Press("f4", "enter")
-		s.That(s.M().Titles[0].Closed && len(s.M().Winners(s.M().Titles[0])) == 0, "the election is %+v", s.M().Titles[0])
-		wantMinutesIn(s, l, lang.Text{"nhiều phiếu hơn dòng “Không chọn ai”.", "had more votes than “None of these”."}[l])
+		s.That(s.M().Titles[0].Closed && len(s.M().Winners(s.M().Titles[0])) == 0,
+			"the election is %+v", s.M().Titles[0])
+		wantMinutesIn(s, l,
+			lang.Text{"nhiều phiếu hơn dòng “Không chọn ai”.", "had more votes than “None of these”."}[l])
 	})
 }
 

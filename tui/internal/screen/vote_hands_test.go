@@ -71,7 +71,8 @@ func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
 	s.Type("*")
 	s.Says(text.HeardDisagree, 7)
 	s.Press("enter")
-	s.That(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree}, "the votes are %+v", savedVotes(s))
+	s.That(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree},
+		"the votes are %+v", savedVotes(s))
 	s.Declare()
 	s.Says(text.MotionLost)
 	s.Want("Không đồng ý 7, không ý kiến 0. Còn lại không")

@@ -64,15 +64,16 @@ func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s.Unchanged(func() { s.Press("1", "3") })
 	s.Says(text.RollProgress, 0, 5)
 	s.Press("esc", "2", "5", "home", "enter", "1", "2", "enter") // in the list of votes, a digit does switch screens
-	s.That(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aa-")), "the paper is %+v",
-		s.M().Rounds[0].Papers)
-	s.That(s.M().RunningItem().ID == story.Item(4) && s.M().Present() == 5, "the digits changed the agenda or the attendance")
+	s.That(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aa-")),
+		"the paper is %+v", s.M().Rounds[0].Papers)
+	s.That(s.M().RunningItem().ID == story.Item(4) && s.M().Present() == 5,
+		"the digits changed the agenda or the attendance")
 
 	s = story.On(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua chương trình")
 	s.Press("esc", "4 1", "enter")
-	s.That(s.M().Rounds[0].Totals.Names[0] == tally.Votes{Agree: 4, Disagree: 1}, "the hands are %+v",
-		s.M().Rounds[0].Totals)
+	s.That(s.M().Rounds[0].Totals.Names[0] == tally.Votes{Agree: 4, Disagree: 1},
+		"the hands are %+v", s.M().Rounds[0].Totals)
 }
 
 // A doubled Enter does not record a blank paper if more marks follow. Keys that
@@ -81,7 +82,8 @@ func TestPaperEntry_FastTypingAnswersNoQuestion(t *testing.T) {
 	s := story.On(t, story.Counting(3, 3, 3)).Press("5", "enter")
 	s.Enter("1", "", "2", "", "13")
 	p := s.M().Rounds[0].Papers
-	s.That(len(p) == 3 && slices.Equal(p[1].Marks, story.Marks("-a-")) && slices.Equal(p[2].Marks, story.Marks("a-a")),
+	s.That(len(p) == 3, "the papers are %+v", p)
+	s.That(slices.Equal(p[1].Marks, story.Marks("-a-")) && slices.Equal(p[2].Marks, story.Marks("a-a")),
 		"the papers are %+v", p)
 	s.Press("1") // one more than were issued
 	s.Says(text.AskExtra, 3, 4)
@@ -108,8 +110,8 @@ func TestHeldKey_ActsOnce(t *testing.T) {
 	s.Press("tab", "1")
 	running := s.M().RunningItem().ID
 	hold("enter")
-	s.That(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil, "the agenda is at %+v",
-		s.M().RunningItem())
+	s.That(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil,
+		"the agenda is at %+v", s.M().RunningItem())
 	s.Press("space", "Phiếu số 2 bị rách.")
 	hold("esc") // must not discard the typed note
 	s.Says(text.FormLeave)
@@ -157,8 +159,8 @@ func TestPaperEntry_ResumesAfterOtherCommands(t *testing.T) {
 	s.Press("enter")
 	s.Says(text.Exported)
 	s.Press("enter")
-	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("-a-")), "the papers are %+v",
-		s.M().Rounds[0].Papers)
+	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("-a-")),
+		"the papers are %+v", s.M().Rounds[0].Papers)
 }
 
 // typedPaper is a ballot paper as the test typed it.
@@ -262,7 +264,9 @@ func TestPaperEntry_RandomSessionsMatchModel(t *testing.T) {
 	t.Parallel()
 	const steps = 40
 	for seed := range story.Times(2, 100) {
-		c := &randomTeller{Story: story.On(t, story.Counting(papersIssued, papersIssued, 3)), rand: rand.New(rand.NewPCG(seed, 0))}
+		c := &randomTeller{
+			Story: story.On(t, story.Counting(papersIssued, papersIssued, 3)), rand: rand.New(rand.NewPCG(seed, 0)),
+		}
 		c.Press("5", "enter")
 		for range steps {
 			full := len(c.pile) == papersIssued

@@ -173,15 +173,16 @@ func TestMotion_MoverAndSeconderMatchMembers(t *testing.T) {
 	s.Unchanged(func() { submit("Ruth", "6") })
 	submit("Ruth", "Nair")
 	r := s.M().Rounds[0]
-	s.That(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover,
-		r.Seconder)
+	s.That(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair",
+		"moved by %q, seconded by %q", r.Mover, r.Seconder)
 }
 
 // A name that matches no member is usually a typing error, so the form suggests
 // a member. The user can still confirm the name, because a guest may move a
 // motion. An absent member causes a warning too.
 func TestMotion_WarnsOfUnknownOrAbsentMover(t *testing.T) {
-	s := story.On(t, story.Committee(4)).Press("f5", "That the rent be raised", "tab", "Peter Ahsdown", "tab", "whitby")
+	s := story.On(t, story.Committee(4)).
+		Press("f5", "That the rent be raised", "tab", "Peter Ahsdown", "tab", "whitby")
 	s.Unchanged(func() { s.Press("ctrl+s") }) // the mover is checked even though the focus has moved on
 	s.Want("Chưa thấy ai tên “Peter Ahsdown”", "→ Peter Ashdown")
 	s.Press("right")
@@ -190,7 +191,8 @@ func TestMotion_WarnsOfUnknownOrAbsentMover(t *testing.T) {
 	s.Unchanged(func() { s.Press("ctrl+s", "ctrl+s", "f4") })
 	s.Press("enter", "ctrl+s")
 	r := s.M().Rounds[0]
-	s.That(r.Mover == "Peter Ashdown" && r.Seconder == "The Mayor", "moved by %q, seconded by %q", r.Mover, r.Seconder)
+	s.That(r.Mover == "Peter Ashdown" && r.Seconder == "The Mayor",
+		"moved by %q, seconded by %q", r.Mover, r.Seconder)
 	s.Press("esc", "esc", "4", "+", "enter") // a nominator is checked in the same way
 	s.Type("Prya Nair")
 	s.Unchanged(func() { s.Press("enter") })
@@ -290,9 +292,10 @@ func TestMotion_TypeCanBeOverridden(t *testing.T) {
 	s.Press("f5", "Thông qua chương trình Hội nghị", "ctrl+s")
 	s.Hands("5")
 	m := s.M()
-	s.That(m.Rounds[0].About == meeting.Business && m.Rounds[1].About == meeting.OwnAgenda, "the votes are %+v, %+v",
-		m.Rounds[0], m.Rounds[1])
-	s.That(!m.Procedural(m.Decisions[0]) && m.Procedural(m.Decisions[1]), "Procedural ignores the stored type of the motion")
+	s.That(m.Rounds[0].About == meeting.Business && m.Rounds[1].About == meeting.OwnAgenda,
+		"the votes are %+v, %+v", m.Rounds[0], m.Rounds[1])
+	s.That(!m.Procedural(m.Decisions[0]) && m.Procedural(m.Decisions[1]),
+		"Procedural ignores the stored type of the motion")
 }
 
 func TestAward_RecipientTypeSurvivesRenaming(t *testing.T) {
@@ -301,5 +304,6 @@ func TestAward_RecipientTypeSurvivesRenaming(t *testing.T) {
 	s.Row(text.RecipientsLabel[0], "cá nhân")
 	s.Press("ctrl+s", "ctrl+e", "Giải thưởng của Cụm", "ctrl+s")
 	award := s.M().Titles[len(s.M().Titles)-1]
-	s.That(award.Name == "Giải thưởng của Cụm" && award.For == meeting.Individuals, "the award is %+v", award.NewTitle)
+	s.That(award.Name == "Giải thưởng của Cụm" && award.For == meeting.Individuals,
+		"the award is %+v", award.NewTitle)
 }

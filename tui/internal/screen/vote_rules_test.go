@@ -50,7 +50,8 @@ func TestTie_SettledByEachMethod(t *testing.T) {
 			s.Fill(story.AsItIs, "Chủ trì đồng ý cho Văn phòng Bộ")
 		}, "theo phiếu của chủ tọa"},
 		meeting.Council: {
-			func(s *story.Story) { s.Says(text.RoomTextHint); s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định",
+			func(s *story.Story) { s.Says(text.RoomTextHint); s.Fill("Hội đồng quyết định") },
+			"Hội đồng quyết định",
 		},
 		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
 	} {
@@ -74,7 +75,8 @@ func TestTie_SettledByEachMethod(t *testing.T) {
 // A council with no scores and no superior is not offered the higher score or a
 // referral as a way to settle a tie.
 func TestTie_OffersOnlyApplicableMethods(t *testing.T) {
-	s := story.On(t, story.With(story.OfPersons(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
+	s := story.On(t,
+		story.With(story.OfPersons(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
 		Press("5", "enter")
 	s.Declare()
 	s.Press("enter")
@@ -187,7 +189,8 @@ func TestConsensus_PassesWithoutCount(t *testing.T) {
 func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
 	rule := s.M().Titles[0].Rule
-	s.That(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2, "the rule is %+v", rule)
+	s.That(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2,
+		"the rule is %+v", rule)
 	s.Want("Đã lấy thể lệ Kiểm sát", "Tỷ lệ: 1/2 → 4/5", "Căn cứ: – → ")
 	s.Press("esc")
 	s.Want("01/2019/TT-VKSTC")
@@ -213,8 +216,8 @@ func TestRuleProfile_AppliesEveryField(t *testing.T) {
 	s.Restart()
 	s.Press("4", "ctrl+r", "cum 1", "enter")
 	title := s.M().Titles[0]
-	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế", "the award is %+v",
-		title)
+	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế",
+		"the award is %+v", title)
 	s.Want("Chỉ tiêu: 2 → 3", "Số được chọn mỗi phiếu: 2 → 4", "Mức khuyến nghị: – → 1/5")
 }
 

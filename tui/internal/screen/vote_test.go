@@ -21,8 +21,8 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	s.Press("ctrl+z")
 	s.Enter("12", "12", "12", "123")
 	first := s.M().Rounds[0]
-	s.That(len(first.Papers) == 6 && first.Invalid(first.Papers[5]) == tally.ReasonOverMarked, "the papers are %+v",
-		first.Papers)
+	s.That(len(first.Papers) == 6 && first.Invalid(first.Papers[5]) == tally.ReasonOverMarked,
+		"the papers are %+v", first.Papers)
 
 	// The second teller reads the third paper differently, and sees no totals meanwhile.
 	s.Press("ctrl+k")
@@ -135,8 +135,8 @@ func TestPaperEntry_MarksAndCountsPapers(t *testing.T) {
 	s.Row("Vụ Tổ chức cán bộ", "[–]")
 	s.Says(text.PaperInvalid, text.InvalidPaperReason(lang.Vietnamese, tally.ReasonBoth))
 	s.Press("*", "space", "enter")
-	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("ad--")), "the second paper is %v",
-		s.M().Rounds[0].Papers[1].Marks)
+	s.That(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("ad--")),
+		"the second paper is %v", s.M().Rounds[0].Papers[1].Marks)
 
 	s.Press("1", "2", "3") // more than the two the rule allows
 	s.Says(text.PaperInvalid, text.InvalidPaperReason(lang.Vietnamese, tally.ReasonOverMarked))
@@ -157,7 +157,8 @@ func TestPaperEntry_SpoiltPaper(t *testing.T) {
 	s.Unchanged(func() { s.Press("2", "enter") }) // a mark meant for the next paper is not accepted as a reason
 	s.Says(text.SpoilReasons[0])
 	s.Press("có hai phiếu gấp chung", "enter")
-	s.That(s.M().Rounds[0].Papers[1].Spoiled == "có hai phiếu gấp chung", "the paper is %+v", s.M().Rounds[0].Papers[1])
+	s.That(s.M().Rounds[0].Papers[1].Spoiled == "có hai phiếu gấp chung",
+		"the paper is %+v", s.M().Rounds[0].Papers[1])
 	s.Says(text.PileLine, 5, 2, 1, 1)
 	s.Press("pgup", "ctrl+x", "1", "enter") // make the paper valid again
 	s.Fill("xem lại")
@@ -197,14 +198,15 @@ func TestDeclare_IgnoresTypedAheadEnter(t *testing.T) {
 	})
 	s.Press("enter", "enter")
 	r := s.M().Rounds[0]
-	s.That(r.State == meeting.Declared && len(r.Verdict.Elected) == 2, "the round is %s, %v", r.State,
-		r.Verdict.Elected)
+	s.That(r.State == meeting.Declared && len(r.Verdict.Elected) == 2,
+		"the round is %s, %v", r.State, r.Verdict.Elected)
 	s.That(len(s.M().Decisions) == 1, "the result was not recorded as a decision")
 	s.Refuses("ctrl+z", meeting.ErrDeclaredFinal)
 }
 
 func TestDeclare_UnbalancedPapersNeedReason(t *testing.T) {
-	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 6}))
+	s := story.On(t,
+		append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 6}))
 	s.Press("5", "enter", "ctrl+r")
 	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"issued>members"}))
 	s.Press("enter")
@@ -221,7 +223,8 @@ func TestDeclare_UnbalancedPapersNeedReason(t *testing.T) {
 // Counting more papers than were issued is a mistake that must be found. No
 // reason from the chair can override it.
 func TestDeclare_RefusedWithMorePapersThanIssued(t *testing.T) {
-	s := story.On(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 2}))
+	s := story.On(t,
+		append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 2}))
 	s.Press("5", "enter", "ctrl+r")
 	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"returned>issued"}))
 	s.Refuses("enter", meeting.ErrExtraPapers, 3, 2)
@@ -269,7 +272,8 @@ func TestVoid_ThenVoteAgain(t *testing.T) {
 func TestVote_StaysOpenDuringAnotherItem(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 3, "aa-"))
 	s.Press("1", "home", "down", "enter") // begin the report while the tellers count
-	s.That(s.M().RunningItem().ID == story.Item(2) && len(s.M().OpenRounds()) == 1, "want a running item and an open vote")
+	s.That(s.M().RunningItem().ID == story.Item(2) && len(s.M().OpenRounds()) == 1,
+		"want a running item and an open vote")
 	s.Says(text.StatusRounds, 1)
 	s.Refuses("f8", meeting.ErrRoundsOpen)
 	s.Press("5", "enter", "1", "enter")

@@ -60,7 +60,8 @@ func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
 	s.Fill("2 1") // count again, among the three who remain
 	s.Declare()
 	s.Says(text.MotionCarried)
-	s.Minute("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. Đồng ý: 02; không đồng ý: 01",
+	s.Minute("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. "+
+		"Đồng ý: 02; không đồng ý: 01",
 		"Hội nghị thông qua")
 }
 
@@ -133,7 +134,8 @@ func TestTurnout_LateArrivalCountsOnlyIfCalled(t *testing.T) {
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	s.Press("ctrl+z", "enter", "enter")
 	s.That(s.M().Rounds[0].Verdict.Names[0].Passes, "the motion is lost")
-	s.Minute("có mặt khi biểu quyết: 03. Không được gọi tên: Thanh tra Bộ. Đồng ý: 02; không đồng ý: 01; không ý kiến: 0")
+	s.Minute("có mặt khi biểu quyết: 03. Không được gọi tên: Thanh tra Bộ. " +
+		"Đồng ý: 02; không đồng ý: 01; không ý kiến: 0")
 	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "an uncalled member is listed as not answering")
 }
 
@@ -267,7 +269,7 @@ func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	s.Says(text.DeclareFewer, 4, 5)
 	s.Want("Thanh tra Bộ")
 	s.Press("enter") // no reason is asked for
-	s.That(s.M().Rounds[0].State == meeting.Declared && s.M().Rounds[0].Reason == "", "the round is %+v",
-		s.M().Rounds[0])
+	s.That(s.M().Rounds[0].State == meeting.Declared && s.M().Rounds[0].Reason == "",
+		"the round is %+v", s.M().Rounds[0])
 	s.Minute("Số phiếu phát ra: 05; thu về: 04", "Theo điểm danh, ra về trước khi có kết quả: Thanh tra Bộ.")
 }

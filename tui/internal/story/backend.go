@@ -245,8 +245,8 @@ func (b *Desk) Count() int {
 	return len(b.Records[ID])
 }
 
-// Replay rebuilds a meeting from its saved events, regardless of what the
-// screen shows. It fails the test if the record is invalid.
+// Replay rebuilds a meeting from its saved events, independently of the
+// screen. It fails the test if the record is invalid.
 func (b *Desk) Fold(tb testing.TB, id string) *meeting.Meeting {
 	tb.Helper()
 	m, err := meeting.Fold(b.Records[id])

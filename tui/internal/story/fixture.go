@@ -128,7 +128,9 @@ func Nominated(n, present, nominees int) []meeting.Body {
 	out := append(Begun(n, present), meeting.ItemBegun{Item: Item(4)})
 	for i := range nominees {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
-		out = append(out, meeting.Nominated{Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(i + 1)}})
+		out = append(out, meeting.Nominated{
+			Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(i + 1)},
+		})
 	}
 	return append(out, meeting.NominationsClosed{Title: Ministry})
 }

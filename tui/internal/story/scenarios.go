@@ -20,7 +20,9 @@ type Sight struct {
 
 // Scenarios returns a scenario for each visibly different state of every screen
 // and dialog, except those of the room view.
-func Sights() []Sight { return slices.Concat(Lists(), Files(), Screens(), Frames()) }
+func Sights() []Sight {
+	return slices.Concat(Lists(), Files(), Screens(), Frames())
+}
 
 // HomeScenarios returns the scenarios of the start screen and its dialogs.
 func Lists() []Sight {
@@ -273,7 +275,8 @@ func HallSights(t testing.TB) []Sight {
 			Number: "05/QĐ-BTP",
 		},
 	})
-	sealed := append(Ruled(func(r *meeting.Rule) { r.Sealed = true }), meeting.RoundOpened{ID: "r1", Title: Ministry},
+	sealed := append(Ruled(func(r *meeting.Rule) { r.Sealed = true }),
+		meeting.RoundOpened{ID: "r1", Title: Ministry},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
 	beginItem := func(part meeting.Part) []meeting.Body {
 		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
@@ -292,7 +295,8 @@ func HallSights(t testing.TB) []Sight {
 		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: Item(2)}), nil},
 		{"guest", append(Honoured(), meeting.SpeechBegun{Speech: "s1"}), nil},
 		{"member", Queued(), []string{"3", "enter"}},
-		{"time-up", Queued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)}, // each key takes a second
+		// Each key takes a second, so the time runs out.
+		{"time-up", Queued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)},
 		{"nominees", Nominated(13, 12, 4), nil},
 		{"nominees-many", Nominated(13, 12, 13), nil},
 		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: Ministry}), nil},

@@ -383,7 +383,7 @@ func (s *Story) Part(name string) {
 // KeyHints returns the last two lines of the screen, which list the keys.
 func (s *Story) Keys() string { return strings.Join(s.lastLines(2), "\n") }
 
-// NextStepLine returns the line of the screen that says what F4 does next.
+// NextStepLine returns the line of the screen that names the next step, F4.
 func (s *Story) Next() string { return s.lastLines(3)[0] }
 
 // lastLines returns the last n lines of the screen, without colours.

@@ -30,8 +30,10 @@ func InWords(tb testing.TB, bodies []meeting.Body, replacer *strings.Replacer) [
 // own texts, so that any such word on screen must come from the program.
 func OfPersons(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	tb.Helper()
-	replacer := strings.NewReplacer("Cụm", "Hội đồng", "CỤM", "HỘI ĐỒNG", "CTĐ", "HĐ", "Hội nghị", "Phiên họp", "Đơn vị",
-		"Phòng", "đơn vị", "phòng", "Đại diện ", "")
+	replacer := strings.NewReplacer(
+		"Cụm", "Hội đồng", "CỤM", "HỘI ĐỒNG", "CTĐ", "HĐ", "Hội nghị", "Phiên họp",
+		"Đơn vị", "Phòng", "đơn vị", "phòng", "Đại diện ", "",
+	)
 	out := InWords(tb, bodies, replacer)
 	created := out[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
 	created.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}

@@ -20,7 +20,9 @@ func Years() []meeting.Body {
 			},
 		},
 		meeting.RegistrationRuled{Registration: "q2", Struck: true, Reason: "chưa đủ hai năm"},
-		meeting.NomineeRuled{Title: Ministry, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn"},
+		meeting.NomineeRuled{
+			Title: Ministry, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn",
+		},
 		meeting.NominationsClosed{Title: Ministry},
 		meeting.RoundOpened{ID: "r1", Title: Ministry},
 		handTotals(12, 12, 3, 11, 7), meeting.RoundDeclared{Round: "r1"},
@@ -45,7 +47,8 @@ func Years() []meeting.Body {
 	)
 	out = append(out, closedMeeting(2020, 11,
 		meeting.SubstituteNamed{
-			Unit: Unit(4), Person: meeting.Person{Honorific: "bà", Name: "Trần Thị Hoa", Office: "Phó Chánh Thanh tra"},
+			Unit:   Unit(4),
+			Person: meeting.Person{Honorific: "bà", Name: "Trần Thị Hoa", Office: "Phó Chánh Thanh tra"},
 		},
 		meeting.SpeechQueued{
 			NewSpeech: meeting.NewSpeech{
@@ -81,7 +84,9 @@ func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 	bodies = append(bodies, meeting.ItemBegun{Item: Item(4)})
 	for i, u := range []int{1, 2, 4, 10, 12} {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
-		bodies = append(bodies, meeting.Nominated{Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(u)}})
+		bodies = append(bodies, meeting.Nominated{
+			Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(u)},
+		})
 	}
 	bodies = append(append(bodies, business...), meeting.Closed{})
 	m := &meeting.Meeting{}

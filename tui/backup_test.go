@@ -12,8 +12,8 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// A backup is made at each declared result and at the adjournment, without a word; that it failed is said in passing.
-func TestWhatMustNotBeLostIsBackedUp(t *testing.T) {
+// A successful backup is silent. A failure appears on the status line.
+func TestBackup_RunsOnDeclarationAndClosing(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("5", "enter")
 	s.Declare()
 	s.That(slices.Equal(s.Desk.Backups, []string{"declared"}), "the backups are %v", s.Desk.Backups)
@@ -24,8 +24,8 @@ func TestWhatMustNotBeLostIsBackedUp(t *testing.T) {
 	s.Want("chưa sao lưu được")
 }
 
-// What does not fit on a line is not cut: it says what to do at its end.
-func TestAFailedBackupIsSaidInFull(t *testing.T) {
+// A long error must not be truncated, because the remedy comes at its end.
+func TestBackup_ShowsLongErrorInFull(t *testing.T) {
 	s := story.On(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("5", "enter")
 	s.Desk.BackupErr = fmt.Errorf("không thấy nơi sao lưu thứ hai %s: %w", strings.Repeat("/thư mục", 20),
 		errors.New("cắm lại USB"))
@@ -34,7 +34,7 @@ func TestAFailedBackupIsSaidInFull(t *testing.T) {
 	s.Want("cắm lại USB")
 	s.Press("esc")
 	s.WantNot("cắm lại USB")
-	s.Want(text.Unbacked[lang.Vietnamese]) // until one has succeeded
+	s.Want(text.Unbacked[lang.Vietnamese]) // stays until a backup succeeds
 	s.Desk.BackupErr = nil
 	s.Find("noi sao luu")
 	s.Fill("/media/usb")
@@ -42,7 +42,7 @@ func TestAFailedBackupIsSaidInFull(t *testing.T) {
 	s.WantNot(text.Unbacked[lang.Vietnamese])
 }
 
-func TestASecondPlaceForBackupsIsSet(t *testing.T) {
+func TestSecondBackup_IsSetAndCleared(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("noi sao luu")
 	s.Fill("/media/usb")
@@ -51,5 +51,5 @@ func TestASecondPlaceForBackupsIsSet(t *testing.T) {
 	s.Find("noi sao luu")
 	s.Want("/media/usb")
 	s.Fill("")
-	s.That(len(s.Desk.Settings["backup-folder"]) == 0 && len(s.Desk.Backups) == 1, "it is still set")
+	s.That(len(s.Desk.Settings["backup-folder"]) == 0 && len(s.Desk.Backups) == 1, "the location is still set")
 }

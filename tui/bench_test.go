@@ -18,8 +18,9 @@ import (
 	"thuky/tui/internal/teatest"
 )
 
-// thousands is a congress: n delegates, each of them ticked, and rounds of papers until the record has so many events.
-func thousands(n, events int) []meeting.Body {
+// largeCongress returns the given number of events for a congress. All n
+// delegates are marked present, and ballot papers make up the rest.
+func largeCongress(n, events int) []meeting.Body {
 	c := story.Conference(5)
 	c.Units = nil
 	var all []meeting.ID
@@ -58,8 +59,9 @@ func thousands(n, events int) []meeting.Body {
 	}
 }
 
-// recorded puts a long record on a desk, with its hashes, much faster than deciding each event would.
-func recorded(tb testing.TB, bodies []meeting.Body) (*story.Desk, *story.Watch) {
+// storeUnchecked stores bodies with valid hashes. It is fast because it does
+// not validate them.
+func storeUnchecked(tb testing.TB, bodies []meeting.Body) (*story.Desk, *story.Watch) {
 	tb.Helper()
 	d, now := story.NewDesk(), &story.Watch{}
 	var last meeting.Event
@@ -77,16 +79,17 @@ func recorded(tb testing.TB, bodies []meeting.Body) (*story.Desk, *story.Watch) 
 	return d, now
 }
 
-// copied is the desk as it is now, to be written on.
-func copied(d *story.Desk) *story.Desk {
+// cloneBackend returns a copy of d that can be written to.
+func cloneBackend(d *story.Desk) *story.Desk {
 	c := story.NewDesk()
 	c.Order, c.Records, c.Drafts = d.Order, maps.Clone(d.Records), maps.Clone(d.Drafts)
 	return c
 }
 
-// BenchmarkKey measures how long a key takes until its frame is on the virtual terminal: on each screen with the cursor
-// going up and down, and while papers are marked and entered. "work" is what a key makes of the state and the frame,
-// without the terminal.
+// BenchmarkKey measures the time from a key press until its frame is on the
+// virtual terminal. It moves the cursor on each screen, and enters ballot
+// papers. The "work" metrics cover only the update and the drawing, without the
+// terminal.
 func BenchmarkKey(b *testing.B) {
 	for _, size := range []struct{ units, events int }{{13, 200}, {5000, 100_000}} {
 		b.Run(fmt.Sprintf("units=%d/events=%d", size.units, size.events), func(b *testing.B) {
@@ -96,9 +99,9 @@ func BenchmarkKey(b *testing.B) {
 					meeting.ItemNoted{Item: story.Item(1), Note: "lần " + strconv.Itoa(len(bodies))})
 			}
 			if size.units > 13 {
-				bodies = thousands(size.units, size.events)
+				bodies = largeCongress(size.units, size.events)
 			}
-			d, now := recorded(b, bodies)
+			d, now := storeUnchecked(b, bodies)
 			for _, at := range []struct {
 				name string
 				to   []string
@@ -110,19 +113,21 @@ func BenchmarkKey(b *testing.B) {
 				{"papers", []string{"5", "end", "up", "enter"}, []string{"1", "2", "enter"}},
 				{"minutes", []string{"7"}, []string{"down", "up"}},
 			} {
-				b.Run(at.name, func(b *testing.B) { benchKeys(b, copied(d), now, at.to, at.keys) })
+				b.Run(at.name, func(b *testing.B) { benchKeys(b, cloneBackend(d), now, at.to, at.keys) })
 			}
 		})
 	}
 }
 
-func benchKeys(b *testing.B, d *story.Desk, now *story.Watch, to, keys []string) {
-	// The program's own work: what a key makes of the state, and the frame.
+// benchKeys presses the keys in setup, and then measures those in keys
+// repeatedly.
+func benchKeys(b *testing.B, d *story.Desk, now *story.Watch, setup, keys []string) {
+	// Measure the update and the drawing alone.
 	s := &story.Story{T: b, Desk: d, Watch: now}
 	s.Restart()
-	s.Press(to...)
+	s.Press(setup...)
 	var work []time.Duration
-	for i := range 198 { // whole rounds of keys
+	for i := range 198 { // a multiple of every len(keys)
 		k := keys[i%len(keys)]
 		s.Wait(1)
 		begun := time.Now()
@@ -136,39 +141,42 @@ func benchKeys(b *testing.B, d *story.Desk, now *story.Watch, to, keys []string)
 	var painted []time.Duration
 	first := term.BytesWritten()
 	for i := 0; b.Loop(); i++ {
-		time.Sleep(25 * time.Millisecond) // no hand is faster
+		time.Sleep(25 * time.Millisecond) // faster than anyone types
 		before, begun := term.BytesWritten(), time.Now()
-		term.Type(sent(keys[i%len(keys)]))
+		term.Type(keySequence(keys[i%len(keys)]))
 		term.WaitUntil(func() bool { return term.BytesWritten() > before }, "a frame")
 		painted = append(painted, time.Since(begun))
 	}
-	b.ReportMetric(ms(work, 50), "work-p50-ms")
-	b.ReportMetric(ms(work, 99), "work-p99-ms")
-	b.ReportMetric(ms(painted, 50), "painted-p50-ms")
-	b.ReportMetric(ms(painted, 99), "painted-p99-ms")
+	b.ReportMetric(percentileMillis(work, 50), "work-p50-ms")
+	b.ReportMetric(percentileMillis(work, 99), "work-p99-ms")
+	b.ReportMetric(percentileMillis(painted, 50), "painted-p50-ms")
+	b.ReportMetric(percentileMillis(painted, 99), "painted-p99-ms")
 	b.ReportMetric(float64(term.BytesWritten()-first)/float64(len(painted)), "bytes/key")
 }
 
-// sent is what a terminal sends for a key.
-func sent(key string) string {
-	return cmp.Or(map[string]string{"up": "\x1b[A", "down": "\x1b[B", "end": "\x1b[F", "enter": "\r", "f9": "\x1b[20~"}[key],
-		key)
+// keySequence returns the bytes that a terminal sends for key.
+func keySequence(key string) string {
+	sequences := map[string]string{"up": "\x1b[A", "down": "\x1b[B", "end": "\x1b[F", "enter": "\r", "f9": "\x1b[20~"}
+	return cmp.Or(sequences[key], key)
 }
 
-func ms(d []time.Duration, percent int) float64 {
+// percentileMillis sorts d and returns its given percentile in milliseconds.
+func percentileMillis(d []time.Duration, percent int) float64 {
 	slices.Sort(d)
 	return float64(d[min(len(d)-1, len(d)*percent/100)]) / float64(time.Millisecond)
 }
 
-// BenchmarkPaper counts the bytes that a paper sends to the terminal at 80×24 when it is counted, all frames of the growing bars
-// included, over a whole vote of 13 papers on 13 names: on the console and in the room view, with so many names marked.
-func BenchmarkPaper(b *testing.B) {
+// BenchmarkBallotPaper measures the bytes sent to an 80×24 terminal for each
+// ballot paper, including the animation of the bars. It counts 13 papers for 13
+// candidates, on the console and in the room view, with various numbers of
+// marks.
+func BenchmarkBallotPaper(b *testing.B) {
 	for _, view := range []string{"console", "room"} {
 		for _, marks := range []int{1, 2, 4} {
 			b.Run(fmt.Sprintf("%s/marks=%d", view, marks), func(b *testing.B) {
 				marked, counted, papers := 0, 0, 0
 				for b.Loop() {
-					m, c := countedBytes(b, view, marks)
+					m, c := measureCountOutput(b, view, marks)
 					marked, counted, papers = marked+m, counted+c, papers+13
 				}
 				b.ReportMetric(float64(counted)/float64(papers), "bytes/paper")
@@ -178,9 +186,10 @@ func BenchmarkPaper(b *testing.B) {
 	}
 }
 
-// countedBytes enters 13 papers: what marking them sends, and what counting them does, until every bar stands still. Each key is pressed
-// in a program without a terminal too, whose screen is the one that is waited for.
-func countedBytes(b *testing.B, view string, marks int) (marked, counted int) {
+// measureCountOutput enters 13 ballot papers. It returns the bytes sent while
+// marking them, and while counting them until the bars stop. It also presses
+// each key in a program with no terminal, whose screen shows what to wait for.
+func measureCountOutput(b *testing.B, view string, marks int) (marked, counted int) {
 	title := story.Conference(13).Titles[0]
 	title.Rule.Marks, title.Rule.Quota = 4, 4
 	bodies := append(story.Nominated(13, 13, 13), meeting.TitleChanged{NewTitle: title},
@@ -189,25 +198,27 @@ func countedBytes(b *testing.B, view string, marks int) (marked, counted int) {
 	s := story.On(b, bodies)
 	s.Restart(func(o *tui.Options) {
 		o.After = func(d time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
-			if d < 100*time.Millisecond { // a frame; not the clock
+			if d < 100*time.Millisecond { // an animation frame, not a clock tick
 				frames = append(frames, msg(s.Now()))
 			}
 			return nil
 		}
 	})
-	seen := story.On(b, bodies)
-	seen.Watch = s.Watch
-	seen.Restart(func(o *tui.Options) { o.After = func(time.Duration, func(time.Time) tea.Msg) tea.Cmd { return nil } })
+	mirror := story.On(b, bodies)
+	mirror.Watch = s.Watch
+	mirror.Restart(func(o *tui.Options) {
+		o.After = func(time.Duration, func(time.Time) tea.Msg) tea.Cmd { return nil }
+	})
 	term := teatest.NewTerminal(b, 80, 24)
-	term.Run(seen.App)
-	shown := func() {
+	term.Run(mirror.App)
+	awaitScreen := func() {
 		term.WaitUntil(func() bool { return term.Screen() == s.Screen() }, "this:\n"+s.Screen())
 	}
 	press := func(key string) (bytes int) {
 		before := term.BytesWritten()
 		s.Program.Press(key)
-		term.Type(sent(key))
-		shown()
+		term.Type(keySequence(key))
+		awaitScreen()
 		return term.BytesWritten() - before
 	}
 	for _, key := range []string{"5", "end", "up", "enter"} {
@@ -218,8 +229,8 @@ func countedBytes(b *testing.B, view string, marks int) (marked, counted int) {
 	}
 	for paper := range 13 {
 		for i := range marks {
-			name := strconv.Itoa((paper*3+i*(2+paper%2))%10 + 1) // now one, now another
-			for _, key := range name + " " {                     // which ends the number
+			name := strconv.Itoa((paper*3+i*(2+paper%2))%10 + 1) // vary the candidates
+			for _, key := range name + " " {                     // the space ends the number
 				marked += press(string(key))
 			}
 		}
@@ -233,7 +244,7 @@ func countedBytes(b *testing.B, view string, marks int) (marked, counted int) {
 				s.Send(msg)
 				term.Send(msg)
 			}
-			shown()
+			awaitScreen()
 		}
 		counted += term.BytesWritten() - before
 	}

@@ -8,52 +8,57 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// clock is that of a meeting. It never falls behind the record: where the machine's was set back, or had been fast before, it goes on
-// from the last event, so that speeches and items are timed as they should be, and the secretary is told until she has put it right.
-type clock struct {
-	day    func() time.Time // the time of day
-	own    func() time.Time // a meeting's own; nil: that
-	behind time.Duration    // the record
+// A meetingClock tells the time without ever falling behind the meeting record.
+// If the system clock is set back, or was fast earlier, it continues from the
+// last event, so that speeches and agenda items are still timed correctly. The
+// secretary sees a warning until the system clock is corrected.
+type meetingClock struct {
+	system   func() time.Time // the system clock
+	override func() time.Time // replaces system for this meeting; may be nil
+	lag      time.Duration    // how far the raw time is behind the record
 }
 
-// says is what it says, right or wrong.
-func (c *clock) says() time.Time {
-	if c.own != nil {
-		return c.own()
+// rawNow returns the current time without the correction for lag.
+func (c *meetingClock) rawNow() time.Time {
+	if c.override != nil {
+		return c.override()
 	}
-	return c.day()
+	return c.system()
 }
 
-// now is the time by the meeting's clock.
-func (c *clock) now() time.Time { return c.says().Add(c.behind) }
+// now returns the current time, which is never before the last event.
+func (c *meetingClock) now() time.Time { return c.rawNow().Add(c.lag) }
 
-// follow finds out how far it is behind a record; nil: there is none.
-func (c *clock) follow(m *meeting.Meeting) {
+// updateLag measures how far the raw time is behind the last event of m, which
+// may be nil.
+func (c *meetingClock) updateLag(m *meeting.Meeting) {
 	if m == nil {
-		c.behind = 0
+		c.lag = 0
 		return
 	}
 	last := m.Head().At
-	switch now := c.says(); {
+	switch now := c.rawNow(); {
 	case !now.Before(last):
-		c.behind = 0
-	case now.Add(c.behind).Before(last):
-		c.behind = last.Sub(now)
+		c.lag = 0
+	case now.Add(c.lag).Before(last):
+		c.lag = last.Sub(now)
 	}
 }
 
-// tolerable is how far behind a clock is told of: less is a matter of seconds that computers keep among themselves.
-const tolerable = 10 * time.Second
+// clockTolerance is the smallest clock error that causes a warning. Smaller
+// differences between computers are normal.
+const clockTolerance = 10 * time.Second
 
-// warning says that it is behind the record; empty where it is not.
-func (c *clock) warning(f widget.Frame) string {
-	if c.behind < tolerable {
+// lagWarning returns a warning that the clock is behind the meeting record, or
+// "" if it is not.
+func (c *meetingClock) lagWarning(f widget.Frame) string {
+	if c.lag < clockTolerance {
 		return ""
 	}
-	says, now := c.says(), c.now()
-	show := f.FormatTime
-	if f.FormatDate(says) != f.FormatDate(now) {
-		show = f.FormatDateTime
+	raw, now := c.rawNow(), c.now()
+	format := f.FormatTime
+	if f.FormatDate(raw) != f.FormatDate(now) {
+		format = f.FormatDateTime
 	}
-	return f.T(text.ClockBehind, show(says), show(now))
+	return f.T(text.ClockBehind, format(raw), format(now))
 }

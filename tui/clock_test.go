@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// A clock that is set back stops neither the speaker's clock nor the record, and it is said until it is put right.
-func TestAClockThatIsSetBackGoesOnFromTheRecord(t *testing.T) {
+// The speaker's timer keeps running, and a warning shows until the clock is
+// corrected.
+func TestClock_ContinuesFromRecordWhenSetBack(t *testing.T) {
 	s := story.On(t, story.Queued())
 	s.WaitMinutes(60)
 	s.Press("3", "enter")
@@ -23,7 +24,7 @@ func TestAClockThatIsSetBackGoesOnFromTheRecord(t *testing.T) {
 	s.Press("up", "enter") // the speech has ended
 	took := s.M().Speeches[0].Elapsed(s.M().Head().At)
 	s.That(took >= 20*time.Second && took < 30*time.Second, "the speech took %s", took)
-	s.Restart() // a start finds it too
+	s.Restart() // the warning survives a restart
 	s.Want("hãy chỉnh giờ máy")
 	s.WaitMinutes(60)
 	s.Press("up")

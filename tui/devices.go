@@ -3,56 +3,66 @@ package tui
 import (
 	"time"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/ui"
 )
 
-// Devices lets other devices in the building take part in the meeting that is open. What it returns is handled as a screen's answer is.
+// Devices lets other devices in the building take part in the open meeting. App
+// handles the requests that it returns like those from a screen.
 type Devices interface {
-	// Actions work on every screen, but not in a rehearsal.
+	// Actions returns commands for every screen. They are disabled during a
+	// rehearsal.
 	Actions(*ui.Context) []ui.Action
-	// Follow is called after every message while a meeting is open for the record, and Leave once it no longer is.
+	// Follow is called after every message while a meeting is open, except
+	// during a rehearsal.
 	Follow(*ui.Context) request.Request
+	// Leave is called when the user leaves the meeting or starts a rehearsal.
 	Leave(*ui.Context) request.Request
-	// Waiting is who is yet to be let in, and the question whether to; nil where nobody is.
+	// WaitingGuest returns the name of a person who is waiting to join, and a
+	// dialog that asks whether to admit them. The dialog is nil if nobody is
+	// waiting.
 	Waiting(*ui.Context) (who string, ask dialog.Dialog)
-	// Helpers names who enters something there now, by their seats.
+	// Helpers returns the names of the assistants who are now entering data,
+	// keyed by station.
 	Helpers() map[string]string
-	// Connected says who is here, for the header; empty where nobody gets in.
+	// ConnectedText returns the header's list of connected people, or "" if
+	// no device can connect.
 	Connected(*ui.Context) string
-	// Kept is what is to stand beside the record, under HostKey and GuestsKey.
+	// Drafts returns the values to save under HostDraftKey and GuestsDraftKey.
 	Kept() map[string]string
 }
 
-// The drafts of Devices.
+// The keys of the drafts that [Devices] saves.
 const (
 	HostKey   = "host"
 	GuestsKey = "guests"
 )
 
-// LastWords is how long after the meeting a note may still be finished at another device.
+// NoteGracePeriod is how long after a meeting closes an assistant may still
+// finish a note on another device.
 const LastWords = 5 * time.Minute
 
-// Share makes this machine one of several that write the record, unless it is already. It stays so: what a device has sent may still come
-// once that has gone.
+// ShareRecord is a request to start following other writers of the meeting
+// record, unless App already does. It cannot be undone, because an event may
+// still arrive after the device that sent it has disconnected.
 type Share struct{ Others }
 
 // IsRequest implements [request.Request].
 func (Share) IsRequest() {}
 
-// followDevices has them follow the meeting, and keeps what has changed of them.
-func (a *App) followDevices() tea.Cmd {
+// syncDevices lets the other devices follow the meeting, and saves their drafts
+// if those have changed.
+func (a *App) syncDevices() tea.Cmd {
 	if !a.inMeeting() || a.rehearsal != nil || a.opts.Devices == (noDevices{}) {
 		return nil
 	}
-	return tea.Batch(a.handle(a.opts.Devices.Follow(a.context())), a.saveAside())
+	return tea.Batch(a.handle(a.opts.Devices.Follow(a.screenContext())), a.autosave())
 }
 
-// noDevices stands in where none can take part.
+// noDevices is the Devices that App uses if no device can take part.
 type noDevices struct{}
 
 func (noDevices) Actions(*ui.Context) []ui.Action             { return nil }

@@ -3,25 +3,25 @@ package tui
 import (
 	"slices"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/nextstep"
 )
 
-// answer gives a key or a paste to the dialog on top, and does what comes of it.
-func (a *App) answer(msg tea.Msg) tea.Cmd {
+// sendToDialog passes a key press or paste to the top dialog and handles the
+// resulting request. F1 opens the dialog's help instead, if it has any.
+func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 	top := a.dialogs.Top()
 	key, _ := msg.(tea.KeyPressMsg)
-	if name, keys := dialogKeys(top); key.String() == "f1" && keys != nil {
-		a.helpWith(a.t(name), keys, nil)
+	if name, keys := dialogHelp(top); key.String() == "f1" && keys != nil {
+		a.openHelpFor(a.t(name), keys, nil)
 		return nil
 	}
-	_, form := top.(*dialog.Form)
-	onward := form && a.inMeeting() && slices.Contains(nextstep.Keys, key.String())
+	_, isForm := top.(*dialog.Form)
+	viaNextKey := isForm && a.inMeeting() && slices.Contains(nextstep.Keys, key.String())
 	return a.dialogs.Take(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {
-		return a.handle(a.afterAnswer(top, answer, left, onward))
+		return a.handle(a.chainNextStep(top, answer, left, viaNextKey))
 	})
 }

@@ -14,12 +14,13 @@ import (
 
 func TestFrames(t *testing.T) { story.KeepLooks(t, story.Frames()) }
 
-var pictures = flag.String("pictures", "", "a folder to draw every screen into, as SVG: to be looked at")
+var picturesDir = flag.String("pictures", "", "folder in which to save every screen as SVG")
 
-// TestPictures draws every screen for the eye: go test ./tui -run TestPictures -pictures DIR.
+// TestPictures saves every screen as SVG for review. Run it with "go test ./tui
+// -run TestPictures -pictures DIR".
 func TestPictures(t *testing.T) {
 	t.Parallel()
-	if *pictures == "" {
+	if *picturesDir == "" {
 		t.Skip("no -pictures")
 	}
 	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
@@ -28,7 +29,7 @@ func TestPictures(t *testing.T) {
 				s := v.See(t, lang, func(o *tui.Options) { o.Theme = th })
 				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {200, 50}} {
 					s.Resize(size[0], size[1])
-					s.WriteSVG(filepath.Join(*pictures, fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
+					s.WriteSVG(filepath.Join(*picturesDir, fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
 				}
 			}
 		}

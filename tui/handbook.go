@@ -12,7 +12,8 @@ import (
 )
 
 // The pages that F1 shows. They may use only the Markdown that
-// [widget.Markdown] draws: no code blocks, and no tables with a third column.
+// [widget.RenderMarkdown] draws: no code blocks, and no tables with a third
+// column.
 var (
 	//go:embed docs/huong-dan.md
 	handbookVietnamese string
@@ -40,9 +41,9 @@ func handbookChapters(l lang.Lang) []string {
 	return append(strings.Split(handbookEnglish, "\n## "), keysPage, projectorPage, backupsPage, troubleshootingPage)
 }
 
-// handbook returns a dialog page for each chapter of the handbook in language
+// handbookPages returns a dialog page for each chapter of the handbook in language
 // l, without its pictures.
-func handbook(l lang.Lang) []dialog.Page {
+func handbookPages(l lang.Lang) []dialog.Page {
 	var pages []dialog.Page
 	for i, chapter := range handbookChapters(l) {
 		heading, content, _ := strings.Cut(strings.TrimPrefix(chapter, "# "), "\n")

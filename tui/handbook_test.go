@@ -12,7 +12,7 @@ func TestHandbook_EndsWithTroubleshooting(t *testing.T) {
 		lang.English:    "Handbook · Troubleshooting",
 		lang.Vietnamese: "Sổ tay · Khi có sự cố",
 	} {
-		pages := handbook(l)
+		pages := handbookPages(l)
 		if got := pages[len(pages)-1].Title; got != want {
 			t.Errorf("the last page is %q, want %q", got, want)
 		}

@@ -109,17 +109,19 @@ func TestUpdate_FailsOnUnhandledMessage(t *testing.T) {
 		{"known request", request.Call(func() {}), false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := &App{Terminal: terminal.New("dark"), papers: &exporter.Export{}}
-			a.clock.day = time.Now
+			a := &App{Terminal: terminal.New("dark"), exporter: &exporter.Export{}}
+			a.clock.system = time.Now
 			a.W, a.H = 80, 24
 			a.dialogs.Open(dialog.NewPick("", []dialog.Option{{Label: "a", Out: unknownRequest{}}}, nil))
 			defer func() {
 				cause := recover()
-				if _, failed := cause.(unhandledError); failed != c.fails || !failed && cause != nil {
+				_, failed := cause.(unhandledError)
+				otherPanic := !failed && cause != nil
+				if failed != c.fails || otherPanic {
 					t.Errorf("panic = %v, want an unhandledError: %v", cause, c.fails)
 				}
 			}()
-			a.update(c.msg)
+			a.routeMessage(c.msg)
 		})
 	}
 }

@@ -15,19 +15,20 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// hint is a text that names keys as a way on.
-type hint struct {
-	bodies []meeting.Body
-	at     string // the keys that lead to where it is read
-	says   any    // a word, or the reason why something cannot be
-	there  string // the keys that lead to the row it speaks of, or close the box it stands in
-	press  string // the keys that it names
-	typed  lang.Text
-	leads  lang.Text // what these keys open
+// hintCase describes a message that tells the user which keys to press.
+type hintCase struct {
+	bodies  []meeting.Body
+	reach   string    // the keys that reach the message
+	message any       // the message: a lang.Text or an error
+	prepare string    // keys that select the row it means, or close its dialog
+	press   string    // the keys that it names
+	typed   lang.Text // text to type afterwards, if any
+	want    lang.Text // text that must then appear
 }
 
-// letters leaves out what a line's end or a box's edge puts into a text.
-func letters(words string) string {
+// lettersOnly returns the letters and digits of words in lower case, which
+// removes line breaks and borders.
+func lettersOnly(words string) string {
 	return strings.ToLower(strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
 			return r
@@ -36,20 +37,20 @@ func letters(words string) string {
 	}, words))
 }
 
-// shows reports whether a text is on the screen: its longest part that is the same whatever is filled in.
-func shows(s *story.Story, words string) bool {
-	parts := regexp.MustCompile(`%\S|\?`).Split(words, -1)
-	return strings.Contains(letters(s.Screen()),
-		letters(slices.MaxFunc(parts, func(a, b string) int { return cmp.Compare(len(a), len(b)) })))
+// showsText reports whether the screen has the longest literal part of format.
+func showsText(s *story.Story, format string) bool {
+	parts := regexp.MustCompile(`%\S|\?`).Split(format, -1)
+	return strings.Contains(lettersOnly(s.Screen()),
+		lettersOnly(slices.MaxFunc(parts, func(a, b string) int { return cmp.Compare(len(a), len(b)) })))
 }
 
-// Whoever presses what a hint says comes to where it says.
-func TestAHintLeadsWhereItSays(t *testing.T) {
-	begun, none := story.Begun(5, 5), func(change func(*meeting.Setup)) []meeting.Body {
+func TestHints_LeadWhereTheySay(t *testing.T) {
+	begun, createdWith := story.Begun(5, 5), func(change func(*meeting.Setup)) []meeting.Body {
 		return story.With(story.Created(5), change)
 	}
-	noTitles, noUnits := none(func(s *meeting.Setup) { s.Titles = nil }), none(func(s *meeting.Setup) { s.Units = nil })
-	bare := none(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
+	noTitles := createdWith(func(s *meeting.Setup) { s.Titles = nil })
+	noUnits := createdWith(func(s *meeting.Setup) { s.Units = nil })
+	bare := createdWith(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
 	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})
 	hands := append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Mua máy tính", Rule: story.HandsRule()})
 	pledging := story.With(begun, func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
@@ -58,7 +59,11 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 	for _, paper := range []string{"aa-", "aa-", "aa-", "a--", "--a"} {
 		again = append(again, meeting.PaperRecounted{Round: "r1", Marks: story.Marks(paper)})
 	}
-	for name, h := range map[string]hint{
+	noTellers := append(listed, meeting.OfficerRemoved{Officer: "o2"})
+	motionsOnly := story.With(begun, func(s *meeting.Setup) { s.Titles = nil })
+	recounted := append(again, meeting.RecountEnded{Round: "r1"})
+	unscored := story.Scored(story.Begun(5, 5))[:4]
+	for name, h := range map[string]hintCase{
 		"members":               {noUnits, "8 enter", text.ErrNoUnits, "", "2", lang.Text{}, text.UnitAdd},
 		"guests":                {bare, "2 right", text.GuestsNone, "", "+", lang.Text{}, text.GuestAdd},
 		"officers":              {bare, "2 left", text.OfficersNone, "", "+", lang.Text{}, text.OfficerAdd},
@@ -69,20 +74,20 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate},
 		"an open list":          {listed[:len(listed)-1], "5 enter", meeting.ErrNominationsOpen, "", "4 space", lang.Text{}, text.ListClosed},
 		"a closed list":         {listed, "4 +", meeting.ErrNominationsClosed, "", "4 space", lang.Text{}, text.ListOpen},
-		"tellers":               {append(listed, meeting.OfficerRemoved{Officer: "o2"}), "2 left 5 enter", meeting.ErrNoTellers, "", "2", lang.Text{}, text.OfficerEdit},
+		"tellers":               {noTellers, "2 left 5 enter", meeting.ErrNoTellers, "", "2", lang.Text{}, text.OfficerEdit},
 		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.ShortLabels[text.ItemFinish]},
-		"a motion alone":        {story.With(begun, func(s *meeting.Setup) { s.Titles = nil }), "5", text.VotesNone, "", "f5", lang.Text{}, text.Question},
+		"a motion alone":        {motionsOnly, "5", text.VotesNone, "", "f5", lang.Text{}, text.Question},
 		"an amendment":          {hands, "f5", text.AmendmentKey, "esc 5 end", "ctrl+e", lang.Text{}, text.AmendmentOpen},
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
 		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
-		"two counts":            {append(again, meeting.RecountEnded{Round: "r1"}), "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
+		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
 		"open seats":            {story.Tied(t), "5 enter ctrl+r enter enter f8", text.MissingSeats, "esc", "5 enter", lang.Text{}, text.SettleSeat},
 		"resolutions":           {begun, "6", text.DecisionsNone, "", "+", lang.Text{}, text.DecisionText},
 		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
 		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "1 -", lang.Text{}, text.Reason},
-		"a lack":                {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
-		"scores":                {story.Scored(story.Begun(5, 5))[:4], "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed},
+		"a missing detail":      {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
+		"scores":                {unscored, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed},
 		"criteria":              {begun, "8", text.ScoresFirst, "", "right +", lang.Text{}, text.CriterionMax},
 		"criteria to score by":  {begun, "8 enter", text.ErrNoCriteria, "right", "8", lang.Text{}, text.CriteriaNone},
 		"entries":               {begun, "8 left", text.RegisterNone, "", "+", lang.Text{}, text.RegisterNames},
@@ -93,32 +98,32 @@ func TestAHintLeadsWhereItSays(t *testing.T) {
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(name+"/"+l.String(), func(t *testing.T) {
-				s := story.Speaking(t, l, h.bodies).Press(strings.Fields(h.at)...)
-				said := ""
-				switch says := h.says.(type) {
+				s := story.Speaking(t, l, h.bodies).Press(strings.Fields(h.reach)...)
+				message := ""
+				switch says := h.message.(type) {
 				case lang.Text:
-					said = says[l]
+					message = says[l]
 				case error:
-					said = text.Explain(l, says)
+					message = text.Explain(l, says)
 				}
-				s.That(shows(s, said), "it does not say %q", said)
+				s.That(showsText(s, message), "it does not say %q", message)
 				for _, key := range strings.Fields(h.press) {
-					s.That(said == "" || strings.Contains(said+s.Keys(), tui.KeyName(key)), "neither %q nor the foot names %s", said, key)
+					named := strings.Contains(message+s.Keys(), tui.KeyName(key))
+					s.That(message == "" || named, "neither %q nor the footer names %s", message, key)
 				}
-				s.Press(strings.Fields(h.there)...).Press(strings.Fields(h.press)...)
+				s.Press(strings.Fields(h.prepare)...).Press(strings.Fields(h.press)...)
 				if h.typed[l] != "" {
 					s.Press(h.typed[l], "enter")
 				}
-				s.That(shows(s, h.leads[l]), "it does not lead to %q", h.leads[l])
+				s.That(showsText(s, h.want[l]), "it does not lead to %q", h.want[l])
 			})
 		}
 	}
 }
 
-// The second teller begins with the key that her device names.
-func TestTheSecondTellerBeginsAsItSays(t *testing.T) {
+func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
 	all := story.On(t, story.Tied(t))
-	s := takes(t, all.Desk, all.Watch, meeting.TellerSeat)
+	s := startStation(t, all.Desk, all.Watch, meeting.TellerSeat)
 	s.Says(text.StationBegin, 5)
 	s.Press("enter", "enter")
 	s.Says(text.RecountPaper, 1, "Lan")

@@ -6,8 +6,9 @@ import (
 	"thuky/tui/internal/story"
 )
 
-// A screen explains itself when it first opens in a meeting: until the next key, once, and not to the hall.
-func TestAScreenExplainsItselfOnce(t *testing.T) {
+// An introduction lasts until the next key, and never appears on a single
+// screen.
+func TestIntro_AppearsOncePerScreen(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	delete(s.Desk.Drafts, story.ID+"/introduced")
 	s.Restart()

@@ -8,20 +8,22 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// hand presses keys after one another, and says which of them are taken.
-func hand(key string, inDialog bool, pauses ...time.Duration) (taken int) {
+// countAccepted presses key after each of pauses, and returns how many presses
+// were accepted.
+func countAccepted(key string, inDialog bool, pauses ...time.Duration) (accepted int) {
 	var k keyboard
 	now := time.Date(2026, time.March, 3, 8, 0, 0, 0, time.UTC)
 	for _, pause := range pauses {
 		now = now.Add(pause)
-		if !k.press(key, inDialog, now) {
-			taken++
+		if !k.filterRepeat(key, inDialog, now) {
+			accepted++
 		}
 	}
-	return taken
+	return accepted
 }
 
-func every(pause time.Duration, n int) []time.Duration {
+// repeatPause returns n copies of pause.
+func repeatPause(pause time.Duration, n int) []time.Duration {
 	all := make([]time.Duration, n)
 	for i := range all {
 		all[i] = pause
@@ -29,8 +31,8 @@ func every(pause time.Duration, n int) []time.Duration {
 	return all
 }
 
-func TestAKeyHeldDownIsToldFromOnePressedTwice(t *testing.T) {
-	held := append([]time.Duration{0, 500 * time.Millisecond}, every(33*time.Millisecond, 60)...)
+func TestFilterRepeat_TellsHeldKeyFromTaps(t *testing.T) {
+	held := append([]time.Duration{0, 500 * time.Millisecond}, repeatPause(33*time.Millisecond, 60)...)
 	for _, c := range []struct {
 		name     string
 		key      string
@@ -39,23 +41,23 @@ func TestAKeyHeldDownIsToldFromOnePressedTwice(t *testing.T) {
 		taken    int
 	}{
 		{"F4 held for two and a half seconds", "f4", false, held, 1},
-		{"F4 twice a second, for three seconds", "f4", false, every(500*time.Millisecond, 6), 3},
-		{"F4 tapped eight times a second, for three seconds", "f4", false, every(125*time.Millisecond, 24), 4},
-		{"F4 once a second", "f4", false, every(time.Second, 5), 5},
-		{"Enter held on a screen", "enter", false, every(33*time.Millisecond, 30), 1},
-		{"Enter held in a text of several lines", "enter", true, every(33*time.Millisecond, 30), 30},
-		{"Enter five times a second", "enter", false, every(200*time.Millisecond, 10), 10},
-		{"Esc held in a form", "esc", true, every(33*time.Millisecond, 30), 1},
-		{"an arrow held", "down", false, every(33*time.Millisecond, 30), 30},
+		{"F4 twice a second, for three seconds", "f4", false, repeatPause(500*time.Millisecond, 6), 3},
+		{"F4 tapped eight times a second, for three seconds", "f4", false, repeatPause(125*time.Millisecond, 24), 4},
+		{"F4 once a second", "f4", false, repeatPause(time.Second, 5), 5},
+		{"Enter held on a screen", "enter", false, repeatPause(33*time.Millisecond, 30), 1},
+		{"Enter held in a text of several lines", "enter", true, repeatPause(33*time.Millisecond, 30), 30},
+		{"Enter five times a second", "enter", false, repeatPause(200*time.Millisecond, 10), 10},
+		{"Esc held in a form", "esc", true, repeatPause(33*time.Millisecond, 30), 1},
+		{"an arrow held", "down", false, repeatPause(33*time.Millisecond, 30), 30},
 	} {
-		if got := hand(c.key, c.inDialog, c.pauses...); got != c.taken {
-			t.Errorf("%s: %d are taken, not %d", c.name, got, c.taken)
+		if got := countAccepted(c.key, c.inDialog, c.pauses...); got != c.taken {
+			t.Errorf("%s: %d presses were accepted, want %d", c.name, got, c.taken)
 		}
 	}
 }
 
-// A key that decides something does it only if the hand could see what it had come to mean.
-func TestAKeyDecidesOnlyWhatWasInSight(t *testing.T) {
+// A key records something only if the user had time to see what it would do.
+func TestFilterDoublePress_IgnoresUnseenAction(t *testing.T) {
 	begin := ui.Action{Name: lang.Text{"bắt đầu", "begin"}, RecordsAtOnce: true}
 	end := ui.Action{Name: lang.Text{"kết thúc", "end"}, RecordsAtOnce: true}
 	show := ui.Action{Name: lang.Text{"xem", "show"}}
@@ -63,7 +65,7 @@ func TestAKeyDecidesOnlyWhatWasInSight(t *testing.T) {
 		name          string
 		first, second ui.Action
 		pause, disk   time.Duration
-		passed        bool
+		ignored       bool
 	}{
 		{"pressed twice", begin, end, 200 * time.Millisecond, 0, true},
 		{"pressed again after a look", begin, end, 400 * time.Millisecond, 0, false},
@@ -75,17 +77,17 @@ func TestAKeyDecidesOnlyWhatWasInSight(t *testing.T) {
 		var k keyboard
 		now := time.Date(2026, time.March, 3, 8, 0, 0, 0, time.UTC)
 		press := func(act ui.Action) bool {
-			k.press("space", false, now)
-			k.take("space", nil, now)
-			return k.doubled(act, now)
+			k.filterRepeat("space", false, now)
+			k.filterDialogOpener("space", nil, now)
+			return k.filterDoublePress(act, now)
 		}
 		if press(c.first) {
-			t.Errorf("%s: the first is passed over", c.name)
+			t.Errorf("%s: the first press was ignored", c.name)
 		}
-		k.saved(now.Add(c.disk))
+		k.markSaved(now.Add(c.disk))
 		now = now.Add(c.pause)
-		if got := press(c.second); got != c.passed {
-			t.Errorf("%s: passed over: %v", c.name, got)
+		if got := press(c.second); got != c.ignored {
+			t.Errorf("%s: second press ignored = %v", c.name, got)
 		}
 	}
 }

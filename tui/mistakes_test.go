@@ -158,8 +158,8 @@ func TestAgendaForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
 	s.That(len(items) == 2 && items[1].Who == "Cleo Marsh", "the agenda has %d items", len(items))
 }
 
-func TestConsole_AgendaIsPastedOnTheScreen(t *testing.T) {
-	s := onConsole(t, story.Created(5))
-	burst(s, "Welcome and apologies\rAny other business\r")
+func TestWindowsConsole_AgendaIsPastedOnTheScreen(t *testing.T) {
+	s := onWindowsConsole(t, story.Created(5))
+	sendBurst(s, "Welcome and apologies\rAny other business\r")
 	s.Want("10 | Welcome and apologies", "10 | Any other business")
 }

@@ -10,21 +10,23 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// club is an English meeting of these persons and two more, all present.
-func club(names ...string) []meeting.Body {
-	return story.With(members(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...),
+// clubOf returns an English meeting of five people, all present. It adds
+// default names to the given ones as needed.
+func clubOf(names ...string) []meeting.Body {
+	return story.With(meetingOfPeople(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...),
 		func(s *meeting.Setup) {
 			s.Info.Locale = meeting.Locale{Language: meeting.Britain}
 		})
 }
 
-// Who chairs, keeps the minutes or counts is somebody known, in whatever spelling, or was asked about: a guest may do it.
-func TestWhoRunsTheMeetingIsSomebodyKnown(t *testing.T) {
-	persons := members("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")
+// An officer is a known person, however spelt. An unknown name needs
+// confirmation, because it may be a guest.
+func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
+	persons := meetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")
 	units := story.With(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Officers, s.Guests = nil, nil
-		for i, called := range []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"} {
-			s.Units[i].Representative = meeting.Person{Name: called}
+		for i, fullName := range []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"} {
+			s.Units[i].Representative = meeting.Person{Name: fullName}
 		}
 	})
 	for _, met := range [][]meeting.Body{persons, units} {
@@ -36,7 +38,7 @@ func TestWhoRunsTheMeetingIsSomebodyKnown(t *testing.T) {
 		s.Want("→ Hoàng Minh Long")
 		s.Press("Phan Chí Hiếu")
 		s.Refuses("f4", text.ErrNoMember, "Phan Chí Hiếu")
-		s.Press("enter", "ctrl+s", "+", "bà Vũ Yến, Kế toán", "ctrl+s") // as one says it
+		s.Press("enter", "ctrl+s", "+", "bà Vũ Yến, Kế toán", "ctrl+s") // with honorific and job title
 		var names []string
 		for _, o := range s.M().Officers {
 			names = append(names, o.Person.Name)
@@ -46,9 +48,10 @@ func TestWhoRunsTheMeetingIsSomebodyKnown(t *testing.T) {
 	}
 }
 
-// An owner is often an office: only a slip for a known name is asked about. Two names never run together.
-func TestASlipInAnOwnerIsAskedAbout(t *testing.T) {
-	s := story.Speaking(t, lang.English, club("Nora Quinn", "Ha Nguyen"))
+// An owner is often a department, so only a near miss of a known name is
+// queried. Two names are always separated.
+func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
+	s := story.Speaking(t, lang.English, clubOf("Nora Quinn", "Ha Nguyen"))
 	give := func(owner ...string) string {
 		s.Press("6", "+", "Write to the council.", "tab")
 		s.Press(owner...)
@@ -80,10 +83,9 @@ func TestASlipInAnOwnerIsAskedAbout(t *testing.T) {
 	s.That(last.Owner == "Joan Whitby, Nora Quinn", "it is given to %q", last.Owner)
 }
 
-// A number is no name, and who stands in a vote does not count it unasked.
-func TestASecondTellerIsSomebody(t *testing.T) {
+func TestSecondTeller_RejectsNumberAndQueriesCandidate(t *testing.T) {
 	s := story.On(t,
-		append(members("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
+		append(meetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
 			story.Counting(5, 5, 3, "a--")[len(story.Begun(5, 5)):]...))
 	s.Press("5", "enter", "ctrl+k", "13")
 	s.Refuses("enter", text.ErrLetters, "13")

@@ -105,10 +105,10 @@ func TestNewMeeting_KeepsEnglishSpelling(t *testing.T) {
 	s.That(organisation == "Friends of Þingvellir, Suðurland", "the organisation is %q", organisation)
 }
 
-func TestConsole_LongBurstIsOnePaste(t *testing.T) {
-	s := onConsole(t, story.Begun(5, 5)).Press("space")
+func TestWindowsConsole_LongBurstIsOnePaste(t *testing.T) {
+	s := onWindowsConsole(t, story.Begun(5, 5)).Press("space")
 	paragraph := strings.Repeat("word ", 800)
-	burst(s, paragraph)
+	sendBurst(s, paragraph)
 	s.Press("ctrl+z") // a typed paragraph would lose only its last word
 	s.WantNot("word")
 	s.Press("ctrl+y", "ctrl+s")
@@ -122,7 +122,7 @@ func BenchmarkConsolePaste(b *testing.B) {
 		b.Run(strconv.Itoa(size), func(b *testing.B) {
 			paragraph := strings.Repeat("word ", size/5)
 			for b.Loop() {
-				s := onConsole(b, story.Begun(5, 5)).Press("space")
+				s := onWindowsConsole(b, story.Begun(5, 5)).Press("space")
 				for _, letter := range paragraph {
 					s.TypeBurst(string(letter))
 					s.View()

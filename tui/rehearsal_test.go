@@ -10,12 +10,12 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestARehearsalLeavesTheRecordUntouched(t *testing.T) {
+func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
 	s := story.On(t, story.Nominated(5, 5, 3)).Press("5")
 	before := len(s.Desk.Drafts)
 	s.Find("dien tap")
 	s.Unchanged(func() {
-		s.Press("1", "home", "enter", "2", "end", "-", "5", "enter") // the last unit leaves
+		s.Press("1", "home", "enter", "2", "end", "-", "5", "enter") // the last member leaves
 		s.Fill("0")
 		s.Press("enter")
 		s.Fill("4")
@@ -24,7 +24,7 @@ func TestARehearsalLeavesTheRecordUntouched(t *testing.T) {
 	})
 	s.That(len(s.Desk.Drafts) == before, "the drafts are %v", s.Desk.Drafts)
 
-	s.Find("danh sach hoi nghi") // it is forgotten
+	s.Find("danh sach hoi nghi") // discards the rehearsal
 	s.Press("enter")
 	s.WantNot(text.Rehearsal[lang.Vietnamese])
 	s.Press("5")
@@ -32,8 +32,7 @@ func TestARehearsalLeavesTheRecordUntouched(t *testing.T) {
 	s.WantNot(text.RoundStates[meeting.Declared][lang.Vietnamese])
 }
 
-// Under the cover a rehearsal begins without showing the hall the console.
-func TestARehearsalBeginsUnderTheCover(t *testing.T) {
+func TestRehearsal_KeepsConsoleCovered(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("f9")
 	s.Find("dien tap")
 	s.Says(text.RehearsalShort)
@@ -42,7 +41,7 @@ func TestARehearsalBeginsUnderTheCover(t *testing.T) {
 	s.Want("F1 ")
 }
 
-func TestARehearsalSaysSoOnEveryScreen(t *testing.T) {
+func TestRehearsal_ShowsBadgeOnEveryScreen(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	for i := range 7 {
@@ -53,7 +52,7 @@ func TestARehearsalSaysSoOnEveryScreen(t *testing.T) {
 	s.Want(text.Rehearsal[lang.English])
 }
 
-func TestARehearsalNeedsNoDisk(t *testing.T) {
+func TestRehearsal_NeedsNoDisk(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Desk.Fail(story.Fault{Err: story.ErrDisk}, story.Fault{Err: story.ErrDisk})
@@ -62,23 +61,23 @@ func TestARehearsalNeedsNoDisk(t *testing.T) {
 	s.Want(text.Statuses[meeting.Left][lang.Vietnamese])
 }
 
-// The papers of a rehearsal would lie where those of the meeting lie.
-func TestARehearsalExportsNothing(t *testing.T) {
+// Its documents would overwrite the real ones.
+func TestRehearsal_RefusesExport(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f7")
 	s.That(len(s.Desk.Exported) == 0, "the minutes of a rehearsal were written")
 }
 
-func TestARehearsalIsNotRehearsed(t *testing.T) {
+func TestRehearsal_CannotBeNested(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f2", "dien tap", "enter")
 	s.Want("! ", "▸") // the palette says why not
 }
 
-// What was rehearsed is not handed over: its papers would take the place of the meeting's own.
-func TestARehearsalIsNotHandedOver(t *testing.T) {
+// A handover exports documents, which would overwrite the real ones.
+func TestRehearsal_RefusesHandover(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f8", "enter", "f8", "enter", "f8")

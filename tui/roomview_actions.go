@@ -15,37 +15,38 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// sceneActions have the secretary choose what the hall sees, from any screen.
+// sceneActions returns the actions that choose what the room view shows.
 func sceneActions(c *ui.Context) []ui.Action {
 	return []ui.Action{
-		ui.DialogAction(nil, text.RoomShow, nil, func() dialog.Dialog { return hallPick(c) }),
-		ui.DialogAction(nil, text.RoomSendMessage, nil, func() dialog.Dialog { return messageForm(c) }),
+		ui.DialogAction(nil, text.RoomShow, nil, func() dialog.Dialog { return scenePicker(c) }),
+		ui.DialogAction(nil, text.RoomSendMessage, nil, func() dialog.Dialog { return roomMessageForm(c) }),
 		ui.DialogAction(nil, text.SceneBreak, nil, func() dialog.Dialog { return breakForm(c) }),
 	}
 }
 
-// hallPick offers what can be shown to the hall.
-func hallPick(c *ui.Context) dialog.Dialog {
+// scenePicker returns a list of everything that the room view can show.
+func scenePicker(c *ui.Context) dialog.Dialog {
 	opts := []dialog.Option{
 		{
 			Label:  c.T(text.RoomFollow),
 			Detail: sceneName(c.Frame, c.Meeting, roomview.AutoScene(c.Meeting)),
 			Out:    ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
-		{Label: c.T(text.RoomText), Out: ui.OpenDialog{Dialog: messageForm(c)}},
+		{Label: c.T(text.RoomText), Out: ui.OpenDialog{Dialog: roomMessageForm(c)}},
 		{Label: c.T(text.RoomPause), Out: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
-	for _, p := range roomview.AvailableScenes(c.Meeting) {
+	for _, scene := range roomview.AvailableScenes(c.Meeting) {
 		opts = append(opts,
 			dialog.Option{
-				Label: text.Capitalise(sceneName(c.Frame, c.Meeting, p)),
-				Out:   ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, p)},
+				Label: text.Capitalise(sceneName(c.Frame, c.Meeting, scene)),
+				Out:   ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, scene)},
 			})
 	}
 	return dialog.NewPick(text.Capitalise(c.T(text.RoomShow)), opts, nil)
 }
 
-func messageForm(c *ui.Context) dialog.Dialog {
+// roomMessageForm returns a form for a message to show in the room view.
+func roomMessageForm(c *ui.Context) dialog.Dialog {
 	fields := []dialog.Field{{Label: text.RoomTextAsk, Lines: 4, Hint: c.T(text.RoomTextHint)}}
 	return dialog.NewForm(text.Capitalise(c.T(text.SceneMessage)), fields, c.Explain,
 		func(v []string) (request.Request, error) {
@@ -56,33 +57,37 @@ func messageForm(c *ui.Context) dialog.Dialog {
 				Choice: roomview.Choice{
 					Scene: roomview.Scene{Kind: roomview.Message}, Text: v[0], ChosenAfter: c.Meeting.Head().Seq,
 				},
-			}, tooLong(v[0])
+			}, checkRoomMessageLength(v[0])
 		})
 }
 
+// breakForm returns a form that announces a break of some minutes in the room
+// view.
 func breakForm(c *ui.Context) dialog.Dialog {
-	const usual, most = "15", 600 // minutes
+	const defaultMinutes, maxMinutes = "15", 600 // minutes
 	return dialog.NewForm(text.Capitalise(c.T(text.SceneBreak)), []dialog.Field{
-		{Label: text.RoomMinutes, Value: usual},
+		{Label: text.RoomMinutes, Value: defaultMinutes},
 		{Label: text.RoomBreakText, Value: c.InMeetingLanguage(text.RoomBreak)},
 	}, c.Explain, func(v []string) (request.Request, error) {
 		n, err := strconv.Atoi(v[0])
-		if err != nil || n < 1 || n > most {
+		if err != nil || n < 1 || n > maxMinutes {
 			return nil, &meeting.Refusal{Why: text.ErrNumber, Details: []any{v[0]}}
 		}
 		until := c.Clock().Add(time.Duration(n) * time.Minute)
 		return ui.SetRoomChoice{Choice: roomview.Choice{
 			Scene: roomview.Scene{Kind: roomview.Break}, Text: v[1], Until: until, ChosenAfter: c.Meeting.Head().Seq,
-		}}, tooLong(v[1])
+		}}, checkRoomMessageLength(v[1])
 	})
 }
 
-// longest is how long a message to the hall may be, in letters: as much as can be read.
-const longest = 600
+// maxRoomMessageLength is the most characters that an audience can read in one
+// message.
+const maxRoomMessageLength = 600
 
-func tooLong(s string) error {
-	if n := utf8.RuneCountInString(s); n > longest {
-		return &meeting.Refusal{Why: text.ErrTooLong, Details: []any{n, longest}}
+// checkRoomMessageLength returns an error if s is too long for the room view.
+func checkRoomMessageLength(s string) error {
+	if n := utf8.RuneCountInString(s); n > maxRoomMessageLength {
+		return &meeting.Refusal{Why: text.ErrTooLong, Details: []any{n, maxRoomMessageLength}}
 	}
 	return nil
 }
@@ -104,29 +109,30 @@ var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Break:       text.SceneBreak,
 }
 
-// sceneName says what the hall sees of a meeting.
-func sceneName(f widget.Frame, m *meeting.Meeting, p roomview.Scene) string {
-	name := f.T(sceneNames[p.Kind])
-	if r := m.Round(p.ID); p.Kind == roomview.Count && r != nil && !r.Method.Secret() {
+// sceneName returns a short description of scene, including the vote, election
+// or resolution that it concerns.
+func sceneName(f widget.Frame, m *meeting.Meeting, scene roomview.Scene) string {
+	name := f.T(sceneNames[scene.Kind])
+	if r := m.Round(scene.ID); scene.Kind == roomview.Count && r != nil && !r.Method.Secret() {
 		name = f.T(text.SceneHands)
 	}
-	about := ""
-	switch p.Kind {
+	subject := ""
+	switch scene.Kind {
 	case roomview.Candidates:
-		about = m.Title(p.ID).Name
+		subject = m.Title(scene.ID).Name
 	case roomview.Count, roomview.Result, roomview.ResultTable:
-		r := m.Round(p.ID)
-		if p.Kind == roomview.Count {
+		r := m.Round(scene.ID)
+		if scene.Kind == roomview.Count {
 			r = m.Pile(r)
 		}
-		about = roomview.VoteHeading(f, r)
+		subject = roomview.VoteHeading(f, r)
 	case roomview.Decision:
-		if n := m.Decision(p.ID).Number; n > 0 {
-			about = strconv.Itoa(n)
+		if n := m.Decision(scene.ID).Number; n > 0 {
+			subject = strconv.Itoa(n)
 		}
 	}
-	if about != "" {
-		name += " · " + about
+	if subject != "" {
+		name += " · " + subject
 	}
 	return name
 }

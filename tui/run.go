@@ -9,18 +9,20 @@ import (
 	"thuky/tui/internal/terminal"
 )
 
-// Next is what the program is to do after the screen has closed.
+// An ExitAction tells the caller how to continue after the interface closes.
 type Next int
 
-// What can come next.
+// The exit actions.
 const (
 	Quit     Next = iota
-	OpenDemo      // the demo, in its own database
-	OpenOwn       // the user's own meetings, from the demo
+	OpenDemo      // open the demo, which has its own database
+	OpenOwn       // return from the demo to the user's own meetings
 )
 
-// Run shows the screen on this terminal until the user leaves it, or the terminal goes away. Its clock ticks; where
-// opts has no Now it shows the time of day. Errors are those of New, a *terminal.Crash, and of a terminal that cannot be used.
+// Run shows the interface on this terminal until the user quits or the terminal
+// closes. It sets opts.After and opts.Clipboard, and opts.Now defaults to
+// [time.Now]. It returns an error from [New], a [*terminal.Crash], or an error
+// if the terminal cannot be used.
 func Run(backend Backend, opts Options) (Next, error) {
 	if opts.Now == nil {
 		opts.Now = time.Now
@@ -30,6 +32,6 @@ func Run(backend Backend, opts Options) (Next, error) {
 	if err != nil {
 		return Quit, err
 	}
-	err = terminal.Run(app) // first: it decides what comes next
+	err = terminal.Run(app) // must run before the exit action is read
 	return app.Next(), err
 }

@@ -17,7 +17,7 @@ var (
 	heights = []int{8, 17, 18, 24, 36, 70}
 )
 
-func TestEveryScreenAtEverySize(t *testing.T) {
+func TestScreens_FitEverySize(t *testing.T) {
 	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(v.Name+"/"+lang.String(), func(t *testing.T) {
@@ -35,8 +35,7 @@ func TestEveryScreenAtEverySize(t *testing.T) {
 	}
 }
 
-// Every screen at every width from the smallest to the largest, and at every height.
-func TestEveryScreenAtEveryWidthAndHeight(t *testing.T) {
+func TestScreens_FitEveryWidthAndHeight(t *testing.T) {
 	if !*story.Long {
 		t.Skip("twenty thousand frames")
 	}
@@ -58,15 +57,15 @@ func TestEveryScreenAtEveryWidthAndHeight(t *testing.T) {
 	}
 }
 
-// Some letters have no code of their own and stay several runes, in NFC too.
-func TestLettersOfSeveralRunesAreNeverTorn(t *testing.T) {
+// Some letters have no precomposed form, so they are several runes even in NFC.
+func TestScreens_NeverSplitCombiningSequence(t *testing.T) {
 	t.Parallel()
 	for i := range 4 {
 		bodies := story.Begun(5, 4)
-		set := bodies[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
+		setup := bodies[0].(meeting.Created) //nolint:forcetypeassert // the first event creates the meeting
 		name := norm.NFC.String(strings.Repeat("o", i+1) + strings.Repeat(" Q̣uản tr̂̃ị M̃ẫu g̃", 4))
-		set.Units[0].Name, set.Items[0].Name, set.Items[0].Who, set.Info.Title = name, name, name, name
-		bodies[0] = set
+		setup.Units[0].Name, setup.Items[0].Name, setup.Items[0].Who, setup.Info.Title = name, name, name, name
+		bodies[0] = setup
 		for _, keys := range [][]string{
 			nil, {"2"}, {"2", "enter"}, {"3", "+"}, {"4", "+"}, {"6", "right"}, {"7"}, {"ctrl+e"},
 		} {

@@ -12,7 +12,8 @@ import (
 	"thuky/tui/internal/teatest"
 )
 
-// onTerminal runs a program on a terminal, and waits for its first whole screen.
+// onTerminal runs app on a virtual terminal, and waits until it has drawn last,
+// the end of its first screen.
 func onTerminal(t *testing.T, app tea.Model, last string) *teatest.Terminal {
 	t.Helper()
 	x := teatest.NewTerminal(t, 80, 24)
@@ -21,14 +22,15 @@ func onTerminal(t *testing.T, app tea.Model, last string) *teatest.Terminal {
 	return x
 }
 
-// What the system writes to all who are logged in would stand on the projector until something else is shown in its place.
-func TestWhatSomebodyElseWroteIsPaintedOver(t *testing.T) {
+// A system broadcast would otherwise stay on the projector until that part of
+// the screen changes.
+func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	window := roomview.NewWindow(func(bool) (roomview.FeedItem, error) { select {} },
 		roomview.WindowOptions{Now: s.Now})
 	for _, x := range []struct {
-		app              tea.Model
-		last, open, mend string
+		app                 tea.Model
+		last, open, repaint string
 	}{
 		{s.App, "F2 tìm lệnh", "", "\x1b[21~"},                                     // a screen, and F10
 		{story.On(t, story.Created(5)).App, "F2 tìm lệnh", "\x1b[15~", "\x1b[21~"}, // a dialog
@@ -43,43 +45,45 @@ func TestWhatSomebodyElseWroteIsPaintedOver(t *testing.T) {
 		before := term.Screen()
 		_, _ = term.Write([]byte("\r\n" + broadcast))
 		term.Want(broadcast)
-		term.Type(x.mend)
+		term.Type(x.repaint)
 		term.WaitUntil(func() bool { return term.Screen() == before }, "this:\n"+before)
 	}
 }
 
-// A window that grows while lines are scrolled on it would go on with the height it had, and leave its last lines empty.
-func TestAWindowThatGrewWhileItWasDrawnIsWhole(t *testing.T) {
+// A window that grows during a scroll keeps its old scrolling region, which
+// would leave its last lines empty.
+func TestTerminal_RepaintsAfterGrowing(t *testing.T) {
 	term := onTerminal(t, story.On(t, story.Created(5)).App, "F2 tìm lệnh")
 	term.Resize(80, 50)
 	term.Type("\x1bOP") // F1: all lines are full
 	term.Want("Trợ giúp")
 	before := term.Screen()
-	for what, mends := range map[string]func(){
+	for what, repaint := range map[string]func(){
 		"its new size": func() { term.Resize(80, 50) },
 		"F10":          func() { term.Type("\x1b[21~") },
 	} {
 		_, _ = term.Write([]byte("\x1b[1;24r\x1b[2J"))
-		mends()
-		term.WaitUntil(func() bool { return term.Screen() == before }, what+" to mend it")
+		repaint()
+		term.WaitUntil(func() bool { return term.Screen() == before }, what+" to repaint the screen")
 	}
 }
 
-// Also where the program is told to end while something is being typed, in colours of its own.
-func TestTheTerminalIsLeftAsItWas(t *testing.T) {
+// The program is ended during text input, with a theme that changes the
+// terminal's colours.
+func TestTerminal_IsRestoredOnExit(t *testing.T) {
 	term := onTerminal(t, story.On(t, story.Begun(5, 5), func(o *tui.Options) { o.Theme = "light" }).App, "F2 tìm lệnh")
 	term.Type("\x1b[15~") // F5
 	term.Want("╭─")
 	term.Type("Thông qua")
 	term.Want("Thông qua")
 	if slices.Contains(term.ChangedSettings(), "no cursor") {
-		t.Error("nothing is being typed")
+		t.Error("the cursor is hidden during input")
 	}
 	term.Send(tea.QuitMsg{})
 	if err := term.WaitForExit(); err != nil {
 		t.Error(err)
 	}
 	if left := term.ChangedSettings(); len(left) > 0 {
-		t.Errorf("it has still %q", left)
+		t.Errorf("these settings were not restored: %q", left)
 	}
 }

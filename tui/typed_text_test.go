@@ -80,7 +80,8 @@ func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldP
 		for row, picker := 0, true; picker && row < rows; row++ {
 			var form *dialog.Form
 			path, s := formPath{command, row}, start()
-			if form, picker = path.open(s); form == nil {
+			form, picker = path.open(s)
+			if form == nil {
 				continue
 			}
 			fields := visibleFields(s, form)
@@ -184,7 +185,8 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string) {
 	fold := func(s string) string { return strings.ToUpper(name.Normalize(s)) }
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(m) {
-			if !strings.Contains(fold(fmt.Sprint(d.Letterhead, d.Heading, d.Subject, d.Notice, d.Body, d.Signatures, d.Receivers)), fold(marker)) {
+			content := fmt.Sprint(d.Letterhead, d.Heading, d.Subject, d.Notice, d.Body, d.Signatures, d.Receivers)
+			if !strings.Contains(fold(content), fold(marker)) {
 				continue
 			}
 			for format, text := range renderedText(t, d) {

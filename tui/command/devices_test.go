@@ -46,7 +46,7 @@ func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Others) *de
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.term = teatest.Start(s.t, app, 80, 24, "watchDoor", "hear")
+	s.term = teatest.Start(s.t, app, 80, 24, "watchDoor", "awaitRemoteEvents")
 	return server
 }
 

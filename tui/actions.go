@@ -1,0 +1,158 @@
+package tui
+
+import (
+	"strconv"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/home"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/history"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// appAction returns an action that calls do. It is for commands that App
+// performs itself, rather than a screen.
+func appAction(name lang.Text, do func() tea.Cmd, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return request.Run(do) }}
+}
+
+// globalActions returns the actions that work on every screen of a meeting.
+func (a *App) globalActions(c *ui.Context) []ui.Action {
+	if a.opts.Seat != nil {
+		return a.stationActions(c)
+	}
+	onVoteScreen := a.screenIndex == ui.VoteScreen
+	out := []ui.Action{
+		appAction(text.HelpName, a.openHelp, "f1", "?"),
+		a.nextStepAction(c),
+		appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p"),
+		a.undo.Action(c, a.vote, onVoteScreen), history.RedoAction(c, a.vote, onVoteScreen), history.RetimeAction(c),
+		history.OpenAction(c),
+		vote.MotionAction(c), setup.AmendAction(c),
+		a.disableInRehearsal(a.exporter.Action(c)),
+		minutes.CloseAction(c),
+	}
+	forward, back := []string{"tab"}, []string{"shift+tab"}
+	// These screens have no tabs for the arrows to select.
+	if a.screenIndex == ui.AgendaScreen || a.screenIndex == ui.SpeakersScreen {
+		forward, back = append(forward, "right"), append(back, "left")
+	}
+	out = append(out, appAction(text.ScreenOn, a.screenStepper(1), forward...),
+		appAction(text.ScreenBack, a.screenStepper(-1), back...))
+	voting := a.voteCapturesDigits(c)
+	for i, name := range ui.ScreenNames {
+		if !ui.HasScreen(a.ledger.M, i) {
+			continue
+		}
+		show := appAction(text.ScreenGo.With(name), func() tea.Cmd {
+			a.switchScreen(i, a.vote.CurrentOpenRound(a.ledger.M))
+			return nil
+		})
+		if !voting {
+			show.Keys = []string{strconv.Itoa(i + 1)}
+		}
+		out = append(out, show)
+	}
+	out = append(out, a.roomActions(c)...)
+	for _, act := range a.opts.Devices.Actions(c) {
+		out = append(out, a.disableInRehearsal(act))
+	}
+	out = append(out, setup.DetailsAction(c), attendance.InterestAction(c))
+	out = append(out, minutes.DetailActions(c)...)
+	if a.opts.Demo {
+		out = append(out, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.Own{} }})
+	}
+	return append(out,
+		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
+		appAction(text.ThemeName, a.chooseTheme), appAction(a.toggleMouseLabel(), a.toggleMouse),
+		a.disableInRehearsal(appAction(text.RehearseName, a.startRehearsal)),
+		a.disableInRehearsal(appAction(text.SecondBackupName, a.askSecondBackupDir)),
+		a.disableInRehearsal(setup.PhrasesAction(c, a.backend)), a.disableInRehearsal(a.nextMeetingAction()),
+		appAction(a.leaveMeetingLabel(), a.leaveMeeting),
+		appAction(text.QuitName, a.confirmQuit, "ctrl+c", "ctrl+q"),
+	)
+}
+
+// screenStepper returns a function that switches to the next available screen
+// if by is 1, or to the previous one if by is -1.
+func (a *App) screenStepper(by int) func() tea.Cmd {
+	return func() tea.Cmd {
+		to := (a.screenIndex + by + len(a.screens)) % len(a.screens)
+		for !a.hasScreen(to) {
+			to = (to + by + len(a.screens)) % len(a.screens)
+		}
+		a.switchScreen(to, a.vote.CurrentRound())
+		return nil
+	}
+}
+
+// nextMeetingAction returns the action that creates the next meeting from this
+// one, as the list of meetings can. It is disabled until this meeting has
+// closed.
+func (a *App) nextMeetingAction() ui.Action {
+	act := appAction(text.AfterName, func() tea.Cmd {
+		id := a.ledger.ID
+		return tea.Batch(a.leaveMeeting(), a.home.After(id, a.backend.NewID))
+	})
+	if a.ledger.M.Phase() != meeting.Ended {
+		act.DisabledReason = ui.FixedReason(meeting.ErrNotHeld)
+	}
+	return act
+}
+
+// homeActions returns the actions of the start screen.
+func (a *App) homeActions() []ui.Action {
+	switchLanguage := appAction(text.LanguageName, a.switchLanguage, "ctrl+l")
+	switchLanguage.HideFromHelp = true // the header already names it
+	return append(a.home.Actions(a.screenContext()),
+		appAction(text.HelpName, a.openHelp, "f1", "?"),
+		switchLanguage,
+		appAction(text.QuitName, func() tea.Cmd { return tea.Quit }, "ctrl+c", "ctrl+q"),
+	)
+}
+
+// voteCapturesDigits reports whether digit keys enter votes instead of
+// switching screens.
+func (a *App) voteCapturesDigits(c *ui.Context) bool {
+	return a.screenIndex == ui.VoteScreen && a.vote.CapturesDigits(c)
+}
+
+// isMarkingPaper reports whether a ballot paper is being entered, so that the
+// next key would mark it.
+func (a *App) isMarkingPaper(c *ui.Context) bool {
+	return a.inMeeting() && a.screenIndex == ui.VoteScreen && a.vote.IsMarkingPaper(c)
+}
+
+// confirmQuit asks whether to quit, and warns of anything that is not saved or
+// not backed up.
+func (a *App) confirmQuit() tea.Cmd {
+	line := a.t(text.QuitLine)
+	if a.opts.Demo {
+		line = a.t(text.QuitDemo)
+	}
+	if a.isOffline() {
+		line = a.t(text.QuitBehind) + " " + a.t(text.AloneBack)
+	}
+	if a.opts.Behind != nil {
+		if since := a.opts.Behind(); !since.IsZero() {
+			line = a.t(text.QuitBehind) + " " + a.t(text.StandbyBehind, a.consoleFrame().FormatTime(since))
+		}
+	}
+	if a.rehearsal != nil {
+		line = a.t(text.QuitRehearsal)
+	} else if a.saveFailure != "" {
+		line = a.t(text.QuitUnsaved, a.saveFailure)
+	}
+	a.dialogs.Open(dialog.NewConfirm(a.clock.now, a.t(text.QuitQuestion), []string{line}, a.t(text.QuitName),
+		request.Background(tea.Quit)))
+	return nil
+}

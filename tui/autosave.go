@@ -1,0 +1,60 @@
+package tui
+
+import (
+	"maps"
+	"strconv"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/ledger"
+)
+
+// positionDraftKey is the key of the draft that holds the current screen and
+// the position on the voting screen.
+const positionDraftKey = "place"
+
+// viewDraftKeys are the keys of the drafts that hold display state, in the
+// order in which they are saved.
+var viewDraftKeys = []string{
+	roomChoiceDraftKey, introsDraftKey, pendingTopicsDraftKey, HostKey, GuestsKey, positionDraftKey,
+}
+
+// autosave saves the first draft that has changed, so that the next start can
+// restore it. Text in a dialog comes before display state. It is called again
+// after each save, until nothing is left to save.
+func (a *App) autosave() tea.Cmd {
+	if a.saving != nil || a.ledger.M == nil {
+		return nil
+	}
+	if key := a.dialogs.Left(); a.ledger.Drafts[key] != "" {
+		return a.autosaveDraft(key, "")
+	}
+	if d, ok := a.dialogs.Top().(dialog.Drafted); ok {
+		if key, text := d.Draft(); key != "" && text != a.ledger.Drafts[key] {
+			return a.autosaveDraft(key, text)
+		}
+	}
+	current := map[string]string{
+		roomChoiceDraftKey:    a.privacy.Encode(),
+		introsDraftKey:        a.intro.encode(),
+		pendingTopicsDraftKey: a.nextStep.encodePendingTopics(),
+		positionDraftKey:      strconv.Itoa(a.screenIndex) + " " + a.vote.Position(),
+	}
+	maps.Copy(current, a.opts.Devices.Kept())
+	for _, key := range viewDraftKeys {
+		if value, known := current[key]; known && value != a.ledger.Drafts[key] {
+			return a.autosaveDraft(key, value)
+		}
+	}
+	return nil
+}
+
+// autosaveDraft saves a draft whose loss would be tolerable. It does not retry
+// a value that has already failed to save.
+func (a *App) autosaveDraft(key, value string) tea.Cmd {
+	if a.failedDraft == (ledger.Draft{Key: key, Value: value}) {
+		return nil
+	}
+	return a.startSave(pendingSave{Write: a.ledger.PrepareDraft(key, value), automatic: true})
+}

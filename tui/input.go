@@ -1,0 +1,114 @@
+package tui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// receiveInput handles a key press or paste, or queues it if a save is in
+// progress. The room view keys are never queued.
+func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
+	key, pressed := msg.(tea.KeyPressMsg)
+	switch {
+	case pressed && a.keyboard.filterRepeat(key.String(), a.dialogs.Top() != nil, a.clock.now()):
+		return nil
+	case a.handleRoomKey(msg):
+		return a.autosave()
+	case a.isWindowTooSmall() && !a.isConsoleCovered(): // the user could not see the effect
+		return nil
+	case a.saving != nil:
+		a.keyboard.enqueue(msg)
+		return nil
+	}
+	return tea.Batch(a.routeInput(msg), a.autosave())
+}
+
+// routeInput passes a key press or paste to the top dialog or the current
+// screen.
+func (a *App) routeInput(msg tea.Msg) tea.Cmd {
+	defer a.recoverInputPanic(msg, a.dialogs.Clone())
+	a.status, a.intro.visible = statusMessage{}, false
+	key, pressed := msg.(tea.KeyPressMsg)
+	if pressed && a.keyboard.filterDialogOpener(key.String(), a.dialogs.Top(), a.clock.now()) {
+		return nil
+	}
+	switch {
+	case pressed && key.String() == "ctrl+v":
+		return a.pasteClipboard()
+	case a.turnTextPage(key.String()):
+		return nil
+	case a.dialogs.Top() != nil:
+		return a.sendToDialog(msg)
+	case !pressed:
+		return a.pasteOnScreen(msg)
+	}
+	return tea.Batch(a.dispatchKey(key.String()), a.refreshMeetingList())
+}
+
+// recoverInputPanic is deferred by routeInput so that a panic loses only one
+// key. It restores dialogs, with their text, and shows an error message on top.
+// If the key was Esc, it also closes the top dialog. Nothing has been recorded,
+// because starting a save is the last step in handling a key.
+func (a *App) recoverInputPanic(msg tea.Msg, dialogs dialog.Stack) {
+	cause := recover()
+	if cause == nil {
+		return
+	}
+	if _, ok := cause.(unhandledError); ok { // only in tests, which must fail
+		panic(cause)
+	}
+	if key, _ := msg.(tea.KeyPressMsg); key.Code == tea.KeyEscape {
+		dialogs.Close(dialogs.Top())
+	}
+	a.dialogs, a.saving = dialogs, nil
+	a.dialogs.Open(dialog.NewMessage(a.t(text.Failed), a.t(text.CrashInAction, cause)))
+}
+
+// dispatchKey runs the current screen's action for key. It builds the global
+// actions only if the screen has no such action.
+func (a *App) dispatchKey(key string) tea.Cmd {
+	a.textPage = 0
+	if a.ledger.M == nil {
+		return a.runActionForKey(key, a.homeActions())
+	}
+	c := a.screenContext()
+	if act, found := ui.FindAction(a.screens[a.screenIndex].Actions(c), key); found {
+		return a.runAction(key, act)
+	}
+	return a.runActionForKey(key, a.globalActions(c))
+}
+
+// runActionForKey runs the action that key selects, or reports that there is
+// none.
+func (a *App) runActionForKey(key string, actions []ui.Action) tea.Cmd {
+	if act, found := ui.FindAction(actions, key); found {
+		return a.runAction(key, act)
+	}
+	a.status = statusMessage{a.t(text.NoSuchKey, keyName(key)), true}
+	return nil
+}
+
+// runAction runs act, which key selected, or reports why it is disabled. It
+// ignores the key if its meaning changed too recently for the user to notice.
+func (a *App) runAction(key string, act ui.Action) tea.Cmd {
+	if err := act.Err(); err != nil {
+		name, reason := text.Capitalise(a.t(act.Name)), text.Explain(a.consoleFrame(), err)
+		if act.TakesText {
+			a.dialogs.Open(dialog.NewMessage(name, reason))
+		} else {
+			a.status = statusMessage{a.t(text.CannotNow, name, reason), true}
+		}
+		return nil
+	}
+	switch {
+	case a.keyboard.filterRebound(key, act, a.opts.Now()):
+		a.status = statusMessage{a.t(text.KeyTurned, a.peers.lastMessage, keyName(key), a.t(act.Name)), true}
+		return nil
+	case a.keyboard.filterDoublePress(act, a.clock.now()):
+		return nil
+	}
+	return a.handle(act.Press(key))
+}

@@ -1,0 +1,149 @@
+package tui_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// On every screen and dialog, F4 has a label and the only violet badge. The
+// fixed keys are in their slots, at least one is shown, and no label is
+// truncated.
+func TestFooter_ShowsKeysOnEveryScreen(t *testing.T) {
+	t.Parallel()
+	for _, v := range story.Sights() {
+		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+			s := v.See(t, l)
+			violet, _, _ := strings.Cut(s.App.Theme.NextKey.Render("F4"), "F4")
+			if len(strings.TrimSpace(s.Next())) < len("F4  Ghi") || strings.Count(s.App.View().Content, violet) > 1 {
+				t.Errorf("%s, %s: the next step is %q", v.Name, l, s.Next())
+			}
+			first, second, _ := strings.Cut(s.Keys(), "\n")
+			for i, key := range []string{" Enter ", " Space ", " + ", " - "} {
+				before, _, named := strings.Cut(first, key)
+				inWrongSlot := named && ansi.StringWidth(before) != 19*i
+				if inWrongSlot || strings.Contains(second, key) {
+					t.Errorf("%s, %s:%sis out of its place:\n%s", v.Name, l, key, s.Keys())
+				}
+			}
+			labels := strings.NewReplacer(s.App.LabelWithEllipsis(), "", "a…z", "").Replace(s.Keys())
+			if strings.TrimSpace(first) == "" || strings.Contains(labels, "…") {
+				t.Errorf("%s, %s: the keys are\n%s", v.Name, l, s.Keys())
+			}
+		}
+	}
+}
+
+// At 80 columns, each short label must fit after the longest fixed key.
+func TestShortLabels_FitTheirSlot(t *testing.T) {
+	for long, short := range text.ShortLabels {
+		for l, words := range short {
+			if ansi.StringWidth(words) > 15 || len(words) > len(long[l]) {
+				t.Errorf("%q is too long to abbreviate %q", words, long[l])
+			}
+		}
+	}
+}
+
+func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
+	motion := strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa năm tới. ", 14) + "Báo cáo lại vào kỳ sau."
+	s := story.On(t,
+		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: motion, Rule: story.HandsRule()}))
+	s.Press("5", "end", "enter", "3")
+	s.Want("▌ Đề nghị sửa mái nhà kho trước mùa mưa năm tới.", "PgDn 1/2", "3_")
+	s.WantNot("▌ Báo cáo lại")
+	s.Press("pgdown").Want("▌ Báo cáo lại vào kỳ sau.", "PgDn 2/2", "3_")
+	s.Press("pgdown").Want("PgDn 1/2")
+	s.Resize(120, 40)
+	s.Want("▌ Báo cáo lại vào kỳ sau.")
+	s.WantNot("PgDn")
+}
+
+// The program's name is drawn large if there is space, even on the Windows
+// console.
+func TestStartScreen_OffersDemoAndNewMeeting(t *testing.T) {
+	s := story.On(t, nil)
+	s.Want("▌", "F4  "+text.HomeDemo[lang.Vietnamese])
+	s.App.WindowsConsole = true
+	s.That(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"),
+		"the logo is missing or uses glyphs that the console lacks")
+	s.Press("+").Says(text.MeetingTypePick)
+	s.Press("esc", "f4")
+	s.That(s.Ended() && s.App.Next() == tui.OpenDemo, "the demo was not requested")
+}
+
+func TestStartScreen_ListsTodaysMeetingFirst(t *testing.T) {
+	s := story.On(t, story.Years())
+	s.Desk.Held(t, "2020-som", s.Watch, story.With(story.Created(5), func(made *meeting.Setup) {
+		made.Info.Title, made.Info.Start = "Họp hôm nay", s.Now().Add(35*time.Minute)
+	})...)
+	s.Desk.Held(t, "2020-toi", s.Watch,
+		story.With(story.Created(5), func(made *meeting.Setup) { made.Info.Start = s.Now().Add(5 * time.Hour) })...)
+	s.Restart(story.Unnamed)
+	s.Row("▸", "Họp hôm nay", "hôm nay, 14:", "sau 35 phút")
+	s.Want("! Chưa ghi: thư ký", "F4  Mở: Họp hôm nay")
+	s.Press("f4").Want("Chưa khai mạc", "F4  Ghi thư ký")
+}
+
+func TestRoomPreview_AppearsInLargeWindow(t *testing.T) {
+	s := story.On(t, story.Nominated(5, 5, 3)).Press("1")
+	pane := "╭─ " + text.RoomPane[lang.Vietnamese]
+	for size, shown := range map[[2]int]bool{{109, 40}: false, {120, 29}: false, {110, 30}: true, {200, 50}: true} {
+		s.Resize(size[0], size[1])
+		s.That(strings.Contains(s.Screen(), pane) == shown, "at %v the preview is shown: %v", size, !shown)
+	}
+	s.Resize(120, 33)
+	picture, _ := s.App.Picture()
+	_, corner, _ := strings.Cut(s.Screen(), pane)
+	s.That(strings.Contains(corner, picture.Rows[2].Name), "the preview does not have %v", picture.Rows)
+	s.Find("mot man hinh")
+	s.WantNot(pane)
+}
+
+func TestAttendance_FindsMemberByTyping(t *testing.T) {
+	s := story.On(t, story.Created(13)).Press("enter", "2")
+	s.Type("phia nam")
+	s.Press("enter").Row("▸", "Cục Công tác phía Nam")
+	s.Press("space")
+	s.That(s.M().Present() == 1 && s.M().Unit(story.Unit(11)).Status == meeting.Present, "%d are present",
+		s.M().Present())
+}
+
+// An error in the fields must be visible even beside a very long motion.
+func TestShowOfHands_FieldsBehaveLikeForm(t *testing.T) {
+	long := meeting.RoundOpened{
+		ID:       "m1",
+		Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.",
+		Rule:     story.HandsRule(),
+	}
+	s := story.On(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
+	s.Explains(text.ErrNoVotes)
+	s.Press("12", "down").Row("▸", "Không đồng ý")
+	s.Press("5", "enter").Want("! Tổng cộng 17", "PgDn 1/3")
+	s.Press("up").Row("▸", "Đồng ý", "12")
+	s.Press("tab", "backspace", "1", "enter")
+	s.Row("Không đồng ý", "1")
+	s.Press("space", "ctrl+u", "down", "2", "enter") // start again, and enter only the minority
+	votes := s.M().Round("m1").Totals.Names[0]
+	s.That(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
+	s.Press("f4").Want("Được 11", "Cần trên")
+}
+
+// F4 neither picks the first row of a list nor confirms an unknown name.
+func TestNextStep_NeverPicksForUser(t *testing.T) {
+	s := story.On(t, story.Begun(5, 5))
+	for _, keys := range [][]string{{"2", "enter"}, {"4", "+", "Nguyễn Văn Lạ"}} {
+		s.Unchanged(func() { s.Press(keys...).Press("f4", "f4", "f4") })
+		s.Press("esc")
+	}
+	s.Press("+", "thanh tra", "f4", "f4")
+	s.That(len(s.M().Titles[0].Nominees) == 1, "the member that was searched for is not nominated")
+}

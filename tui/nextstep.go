@@ -1,0 +1,266 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// nextStepState tracks which suggested steps the user has skipped, and which
+// one is in progress. A step is identified by [App.stepKey].
+type nextStepState struct {
+	skips         map[string]int  // how often each step's dialog was left unanswered
+	dialog        dialog.Dialog   // the dialog that F4 opened last
+	step          string          // the key of that dialog's step
+	mandatory     bool            // leaving that dialog does not skip the step
+	topic         meeting.Topic   // the setup topic of that dialog, if any
+	pendingTopics []meeting.Topic // setup topics that the user has not yet reviewed
+}
+
+// pendingTopicsDraftKey is the key of the draft that lists the setup topics
+// that the user has not yet reviewed.
+const pendingTopicsDraftKey = "unsaid"
+
+// encodePendingTopics returns the value to save under pendingTopicsDraftKey.
+func (p *nextStepState) encodePendingTopics() string {
+	words := make([]string, len(p.pendingTopics))
+	for i, topic := range p.pendingTopics {
+		words[i] = string(topic)
+	}
+	return strings.Join(words, " ")
+}
+
+// restorePendingTopics adds the topics in a result of encodePendingTopics.
+func (p *nextStepState) restorePendingTopics(encoded string) {
+	for _, topic := range strings.Fields(encoded) {
+		p.pendingTopics = append(p.pendingTopics, meeting.Topic(topic))
+	}
+}
+
+// markReviewed removes topic from the pending topics.
+func (p *nextStepState) markReviewed(topic meeting.Topic) {
+	p.pendingTopics = slices.DeleteFunc(slices.Clone(p.pendingTopics), func(t meeting.Topic) bool { return t == topic })
+}
+
+// printCutoff is how long before a meeting App stops suggesting that documents
+// be printed. By then the secretary is at the venue.
+const printCutoff = time.Hour
+
+// nextDue returns the first step that the user has not skipped. A decision that
+// was skipped once is offered again before its agenda item ends.
+func (a *App) nextDue(c *ui.Context) meeting.Due {
+	dues := a.ledger.M.Dues(a.nextStep.pendingTopics...)
+	if a.screenIndex == ui.NominationsScreen { // prefer the election on screen
+		shown := a.nominations.SelectedTitle(a.ledger.M)
+		isNomination := func(d meeting.Due) bool { return d.Duty == meeting.Nominate || d.Duty == meeting.CloseList }
+		if first := slices.IndexFunc(dues, isNomination); first >= 0 {
+			slices.SortStableFunc(dues[first:], func(x, y meeting.Due) int {
+				return compareTrueFirst(isNomination(x) && x.Title == shown, isNomination(y) && y.Title == shown)
+			})
+		}
+	}
+	var skippedDecisions []meeting.Due
+	for _, d := range dues {
+		skips := a.nextStep.skips[a.stepKey(d)]
+		switch {
+		case vote.WaitsForDevice(c, d),
+			d.Duty == meeting.PrintPapers && !a.clock.now().Before(a.ledger.M.Info.Start.Add(-printCutoff)):
+		case skips == 1 && d.Decides():
+			skippedDecisions = append(skippedDecisions, d)
+		case skips > 0:
+		case d.Leaves() && len(skippedDecisions) > 0:
+			return skippedDecisions[0]
+		default:
+			return d
+		}
+	}
+	return dues[len(dues)-1]
+}
+
+// compareTrueFirst is a comparison function that sorts true before false.
+func compareTrueFirst(x, y bool) int {
+	switch {
+	case x == y:
+		return 0
+	case x:
+		return -1
+	}
+	return 1
+}
+
+// stepKey returns a string that distinguishes d from every other step of the
+// meeting.
+func (a *App) stepKey(d meeting.Due) string {
+	switch {
+	case d.Duty == meeting.SetUp:
+		return fmt.Sprint(d.Duty, " ", d.Topic)
+	case d.Duty == meeting.PrintMinutes: // a new step after every change
+		return fmt.Sprint(d.Duty, " ", a.ledger.M.Head().Seq)
+	case d.Another && d.Title != nil:
+		return fmt.Sprint(d.Duty, " another ", d.Title.ID)
+	case d.Motion != nil:
+		return fmt.Sprint(d.Duty, " ", d.Motion.ID)
+	case d.Item != nil:
+		return fmt.Sprint(d.Duty, " ", d.Item.ID)
+	case d.Round != nil:
+		return fmt.Sprint(d.Duty, " ", d.Round.ID)
+	case d.Officer != nil:
+		return fmt.Sprint(d.Duty, " ", d.Officer.ID)
+	case d.Title != nil:
+		return fmt.Sprint(d.Duty, " ", d.Title.ID)
+	case d.Speech != nil:
+		return fmt.Sprint(d.Duty, " ", d.Speech.ID)
+	}
+	return string(d.Duty)
+}
+
+// suggestedAction returns the action that performs the step from nextDue.
+func (a *App) suggestedAction(c *ui.Context) ui.Action {
+	due := a.nextDue(c)
+	act := nextstep.Action(c, due, a.screenIndex, a.vote)
+	if a.nextStep.skips[a.stepKey(due)] == 1 && due.Decides() {
+		act.Name = c.Literal(text.DueAgainMark, act.Name)
+	}
+	do := act.Do
+	act.Do = func() request.Request {
+		return request.Run(func() tea.Cmd {
+			cmd := a.handle(do())
+			if top := a.dialogs.Top(); top != nil {
+				// A vote on a motion and the attendance must be finished.
+				votingOnMotion := due.Round != nil && due.Title == nil
+				a.nextStep.mandatory = votingOnMotion || due.Duty == meeting.MarkAttendance
+				a.nextStep.dialog, a.nextStep.step, a.nextStep.topic = top, a.stepKey(due), due.Topic
+			} else {
+				a.nextStep.markReviewed(due.Topic) // showing a topic counts as reviewing it
+			}
+			return cmd
+		})
+	}
+	return act
+}
+
+// nextStepAction returns the action of F4. It offers to admit a waiting guest,
+// unless the user has just skipped that, and otherwise returns suggestedAction.
+func (a *App) nextStepAction(c *ui.Context) ui.Action {
+	guest, question := a.opts.Devices.Waiting(c)
+	step := fmt.Sprint("guest ", guest, " ", a.ledger.M.Head().Seq) // ask again after the next event
+	if question == nil || a.nextStep.skips[step] > 0 {
+		return a.suggestedAction(c)
+	}
+	return ui.Action{Keys: nextstep.Keys, Name: text.GuestNext.With(guest), Do: func() request.Request {
+		a.nextStep.dialog, a.nextStep.step, a.nextStep.mandatory, a.nextStep.topic = question, step, false, ""
+		return ui.OpenDialog{Dialog: question}
+	}}
+}
+
+// skipStepOfDialog skips the suggested step if left, a dialog that was closed
+// without an answer, belongs to it.
+func (a *App) skipStepOfDialog(left dialog.Dialog) {
+	if left == a.nextStep.dialog && !a.nextStep.mandatory {
+		a.nextStep.skip(a.nextStep.step)
+		a.selectDueElection()
+	}
+}
+
+// selectDueElection makes the nominations screen show the election that the
+// next step concerns, so that + and F4 add to the same list.
+func (a *App) selectDueElection() {
+	due := a.nextDue(a.screenContext())
+	nominating := due.Duty == meeting.Nominate || due.Duty == meeting.CloseList
+	if a.screenIndex == ui.NominationsScreen && nominating {
+		a.nominations.SelectTitle(a.ledger.M, due.Title.ID)
+	}
+}
+
+// skip counts one more skip of the step with the given key.
+func (p *nextStepState) skip(key string) {
+	if p.skips == nil {
+		p.skips = map[string]int{}
+	}
+	p.skips[key]++
+}
+
+// skipPrintStep moves past a printing step once its documents are being
+// exported. The meeting record has no event to show that they were printed.
+func (a *App) skipPrintStep(p ui.DocumentsExported) {
+	duty := meeting.PrintMinutes
+	if p.Notice {
+		duty = meeting.PrintNotice
+	}
+	if due := a.nextDue(a.screenContext()); due.Duty == meeting.PrintPapers || due.Duty == duty {
+		a.nextStep.skip(a.stepKey(due))
+	}
+}
+
+// chainNextStep returns the request to handle after the dialog top was answered
+// or left, and updates the state of the suggested step. If viaNextKey is true,
+// F4 closed the dialog, and the request also starts the next step in two cases:
+// to declare the vote whose totals were just saved, and to continue preparing
+// the meeting. Leaving a setup dialog with F4 accepts its suggested values.
+func (a *App) chainNextStep(top dialog.Dialog, answer request.Request, left, viaNextKey bool) request.Request {
+	suggested := top == a.nextStep.dialog
+	leftByNextKey := left && viaNextKey
+	if suggested && (answer != nil || leftByNextKey) {
+		a.nextStep.markReviewed(a.nextStep.topic)
+	}
+	if left {
+		a.skipStepOfDialog(top)
+	}
+	stillOpen := answer == nil && !left
+	if !viaNextKey || stillOpen {
+		return answer
+	}
+	runNext := func() tea.Cmd {
+		c := a.screenContext()
+		due := a.nextDue(c)
+		record, isRecord := answer.(ui.Record)
+		entered, _ := record.Body.(meeting.TotalsEntered)
+		preparing := due.Prepares() || due.Duty == meeting.NameTellers
+		continuesSetup := suggested && preparing
+		declaresVote := isRecord && due.Duty == meeting.DeclareResult && due.Round.ID == entered.Round
+		if continuesSetup || declaresVote {
+			return a.handle(a.suggestedAction(c).Do())
+		}
+		return nil
+	}
+	switch r := answer.(type) {
+	case nil:
+		return request.Run(runNext)
+	case ui.Record:
+		r.Then = request.Batch{r.Then, request.Run(runNext)}
+		return r
+	case ui.RecordAll:
+		r.Then = request.Batch{r.Then, request.Run(runNext)}
+		return r
+	}
+	return answer
+}
+
+// nextStepHelp returns the first lines of the help: the next step, what the
+// chair says to begin it, and the current screen's introduction.
+func (a *App) nextStepHelp(f widget.Frame) (lines []string) {
+	if !a.inMeeting() || a.opts.Seat != nil {
+		return nil
+	}
+	c := a.screenContext()
+	lines = widget.StyleLines(f.Theme.Strong,
+		widget.Wrap(keyName(nextstep.Keys[0])+" "+name.Normalize(a.t(a.nextStepAction(c).Name)), f.W))
+	if cue := paper.Cue(a.ledger.M, a.nextDue(c)); cue != "" {
+		lines = append(lines, widget.Wrap("  “"+cue+"”", f.W)...)
+	}
+	return append(append(lines, widget.Wrap(a.t(ui.ScreenIntros[a.screenIndex]), f.W)...), "")
+}

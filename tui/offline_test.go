@@ -1,0 +1,115 @@
+package tui_test
+
+import (
+	"errors"
+	"testing"
+
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// fakeLocalCopy is a LocalCopy that goes offline by making its machine's
+// storage work again.
+type fakeLocalCopy struct {
+	backend *peerBackend
+	offline bool
+}
+
+func (*fakeLocalCopy) IsUnreachable(err error) bool { return errors.Is(err, errUnreachable) }
+func (c *fakeLocalCopy) GoOffline()                 { c.offline, c.backend.outage = true, nil }
+func (c *fakeLocalCopy) Offline() bool              { return c.offline }
+func (*fakeLocalCopy) LocalCopyPath() string        { return "/nhà/bản-sao.db" }
+
+// startWithLocalCopy starts machine "a" on d with a fakeLocalCopy.
+func startWithLocalCopy(t *testing.T, d *story.Desk, clock *story.Watch) *machine {
+	t.Helper()
+	backend := &peerBackend{Desk: d, name: "a"}
+	return startMachine(t, clock, backend, func(o *tui.Options) { o.Copy = &fakeLocalCopy{backend: backend} })
+}
+
+func TestLocalCopy_SavesTypedNoteOnEnter(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Begun(5, 5)...)
+	a := startWithLocalCopy(t, d, clock)
+	a.backend.outage = errUnreachable
+	a.Want("Không có quá nửa số máy chủ trả lời")
+	a.Press("space", "Hội nghị vỗ tay", "ctrl+s")
+	a.Want("/nhà/bản-sao.db", "Khi các máy chủ chạy lại")
+	a.Press("esc") // decline, and wait for the servers
+	a.Want("Hội nghị vỗ tay")
+	a.WantNot(text.StatusAlone[0])
+	first := clock.Now()
+	a.WaitMinutes(1)
+	a.Press("ctrl+s", "enter")
+	a.That(!a.M().Head().At.After(first), "the saved event is not that of the first attempt")
+	a.That(a.M().Items[0].Note == "Hội nghị vỗ tay", "the note is %q", a.M().Items[0].Note)
+	a.WantNot("Ctrl+S", "quá nửa")
+	a.Press("down")
+	a.Says(text.StatusAlone)
+	a.Press("ctrl+q")
+	a.Want("Khi các máy chủ chạy lại")
+}
+
+func TestLocalCopy_KeepsHalfMarkedBallotPaper(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	a := startWithLocalCopy(t, d, clock)
+	a.Press("5", "enter", "1")
+	a.backend.outage = errUnreachable
+	a.Press("2", "enter")
+	a.Want(" 1. [✓]", " 2. [✓]")
+	a.Press("enter")
+	a.Want("thu về 1")
+}
+
+// The secretary keeps typing while the first mark waits for the servers.
+func TestLocalCopy_CountsPapersTypedDuringOutage(t *testing.T) {
+	for answer, counted := range map[string]string{"enter": ".1. 1.. .1. ", "esc": ""} {
+		d, clock := story.NewDesk(), &story.Watch{}
+		d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+		a := startWithLocalCopy(t, d, clock)
+		a.Press("5", "enter")
+		a.backend.outage = errUnreachable
+		a.HoldCommands()
+		a.Press("2", "enter", "1", "enter", "2", "enter")
+		a.ReleaseCommands()
+		a.Press("enter") // meant for the next paper, typed without looking
+		a.Want("Các phím gõ trước khi")
+		a.Press(answer)
+		papers := ""
+		for _, p := range a.M().OpenRounds()[0].Papers {
+			marked, _ := p.Marks.MarshalText()
+			papers += string(marked) + " "
+		}
+		a.That(papers == counted, "after %s the papers are %q", answer, papers)
+	}
+}
+
+func TestFailedSave_ReportsDroppedKeys(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	a := startMachine(t, clock, &peerBackend{Desk: d, name: "a"})
+	a.Press("5", "enter")
+	a.backend.outage = errUnreachable
+	a.HoldCommands()
+	a.Press("2", "enter", "1", "enter")
+	a.ReleaseCommands()
+	a.Want("Các phím gõ sau đó chưa được nhận")
+}
+
+func TestLateSave_ReportsDroppedKeys(t *testing.T) {
+	d, clock := story.NewDesk(), &story.Watch{}
+	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	a := startWithLocalCopy(t, d, clock)
+	a.Press("5", "enter", "2")
+	a.backend.loseReply = true
+	a.HoldCommands()
+	a.Press("enter", "1", "enter")
+	a.ReleaseCommands()
+	a.Want("/nhà/bản-sao.db")
+	a.backend.outage = nil
+	a.Want("Các phím gõ sau đó chưa được nhận")
+	a.Press("esc")
+	a.Want("thu về 1")
+}

@@ -1,0 +1,171 @@
+package tui
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/home"
+	"thuky/tui/internal/ledger"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/scores"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// A loadedMeeting is a meeting and its drafts, as read from the backend.
+type loadedMeeting struct {
+	id        string
+	m         *meeting.Meeting
+	drafts    map[string]string
+	draftErrs []error // errors from drafts that could not be read
+	err       error   // set if the meeting record could not be read
+}
+
+// loadMeeting reads the meeting id and its drafts.
+func loadMeeting(backend Backend, id string) loadedMeeting {
+	loaded := loadedMeeting{id: id, drafts: map[string]string{}}
+	loaded.m, loaded.err = home.Fold(backend, id)
+	if loaded.err != nil {
+		return loaded
+	}
+	keys := slices.Clone(viewDraftKeys)
+	keys = append(append(keys, ui.DraftKeys(loaded.m)...), scores.DraftKeys()...)
+	for _, r := range loaded.m.OpenRounds() {
+		keys = append(keys, vote.DraftKeys(r)...)
+	}
+	for _, key := range keys {
+		value, err := backend.Draft(id, key)
+		if err != nil {
+			loaded.draftErrs = append(loaded.draftErrs, err)
+		} else if len(value) > 0 {
+			loaded.drafts[key] = string(value)
+		}
+	}
+	return loaded
+}
+
+// openMeeting loads a meeting in the background and then shows it.
+func (a *App) openMeeting(req home.Open) tea.Cmd {
+	backend := a.backend
+	a.openRequests++
+	number := a.openRequests
+	a.status = statusMessage{text: a.t(text.MeetingReading)}
+	return func() tea.Msg {
+		loaded := loadMeeting(backend, req.ID)
+		return request.Call(func() {
+			if number == a.openRequests { // nothing else was opened meanwhile
+				a.finishOpening(loaded, req)
+			}
+		})
+	}
+}
+
+// finishOpening shows a loaded meeting at the place that req names, unless the
+// user has moved on while it was loading.
+func (a *App) finishOpening(loaded loadedMeeting, req home.Open) {
+	over, found := req.Over, req.Found
+	if a.ledger.M != nil || a.dialogs.Top() != over {
+		return
+	}
+	a.status = statusMessage{}
+	if loaded.err != nil {
+		a.dialogs.Open(dialog.NewMessage(a.t(text.Failed), text.Explain(a.opts.Lang, loaded.err)))
+		return
+	}
+	a.resumeMeeting(loaded)
+	if req.Round != "" {
+		a.switchScreen(ui.VoteScreen, req.Round)
+	}
+	if found.Kind != "" {
+		a.switchScreen(ui.ScreenForFinding(found.Kind), a.vote.CurrentRound())
+		ui.Seek(a.screens[a.screenIndex], a.ledger.M, found)
+	}
+}
+
+// resumeMeeting shows a loaded meeting at the screen, vote and half-marked
+// ballot paper where it was left. It warns of unreadable drafts and continues
+// without them.
+func (a *App) resumeMeeting(loaded loadedMeeting) {
+	a.enterMeeting(loaded.id, loaded.m, loaded.drafts)
+	a.showWarnings(loaded.draftErrs)
+	screen, position, _ := strings.Cut(a.ledger.Drafts[positionDraftKey], " ")
+	if n, err := strconv.Atoi(screen); err == nil && n >= 0 && n < len(a.screens) && a.hasScreen(n) {
+		a.screenIndex = n
+		a.vote.RestorePosition(position)
+	}
+	a.restoreIntros()
+}
+
+// enterMeeting makes m the open meeting and creates its screens.
+func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]string) {
+	a.ledger, a.clock.override, a.nextStep = ledger.New(a.backend, id, m, drafts), nil, nextStepState{}
+	if a.opts.Clock != nil {
+		a.clock.override = a.opts.Clock(id, m)
+	}
+	a.agenda, a.vote = &agenda.Screen{}, &vote.Screen{}
+	a.decisions, a.nominations = &decisions.Screen{}, &nominations.Screen{}
+	speakers := &speakers.Screen{}
+	a.screens = []ui.Screen{
+		a.agenda, &attendance.Screen{}, speakers, a.nominations, a.vote, a.decisions, &minutes.Screen{},
+		&scores.Screen{},
+	}
+	a.screenIndex = 0
+	a.dialogs.Clear()
+	a.restrictToStation()
+	a.intro = introState{seen: strings.Fields(a.ledger.Drafts[introsDraftKey])}
+	a.showIntroOnce()
+	a.nextStep.restorePendingTopics(a.ledger.Drafts[pendingTopicsDraftKey])
+	a.agenda.SelectCurrent(m)
+	speakers.SelectCurrent(m)
+	a.restoreRoomView()
+	a.clock.updateLag(m)
+}
+
+// leaveMeetingLabel returns the name of the command that calls leaveMeeting.
+func (a *App) leaveMeetingLabel() lang.Text {
+	if a.rehearsal != nil {
+		return text.RehearseEnd
+	}
+	return text.HomeName
+}
+
+// leaveMeeting returns to the list of meetings. It discards any rehearsal.
+func (a *App) leaveMeeting() tea.Cmd {
+	a.resetRoomWindow()
+	a.handle(a.opts.Devices.Leave(a.screenContext()))
+	if r := a.rehearsal; r != nil {
+		a.backend, a.privacy.SingleScreen, a.rehearsal = r.Backend, r.singleScreen, nil
+	} else {
+		a.home.Know(a.ledger.ID, a.ledger.M)
+	}
+	a.ledger.M, a.clock.override = nil, nil
+	a.dialogs.Clear()
+	return a.refreshMeetingList()
+}
+
+// createMeeting saves the first events of a new meeting, which opens once they
+// are on disk.
+func (a *App) createMeeting(req ui.CreateMeeting) tea.Cmd {
+	info := req.Bodies[0].(meeting.Created).Info
+	a.enterMeeting(strconv.Itoa(info.Year)+"-"+string(a.backend.NewID()), &meeting.Meeting{}, nil)
+	a.nextStep.pendingTopics = req.PendingTopics
+	a.nextStep.skip(string(meeting.NamePlace)) // the form has just asked for the venue
+	cmd := a.recordEvents(ui.RecordAll{Bodies: req.Bodies, Then: req.Then})
+	if cmd == nil {
+		a.ledger.M = nil
+	}
+	return cmd
+}

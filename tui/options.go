@@ -1,0 +1,72 @@
+package tui
+
+import (
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/theme"
+)
+
+// Options configure an App. The command line sets most of them.
+type Options struct {
+	// Meeting is the meeting to open. If it is empty, App opens the meeting in
+	// progress, or else the list of meetings.
+	Meeting string
+	// Offered holds the IDs of meetings for the user to choose from. The first
+	// heads the list. If Offered is not nil, a meeting in progress opens
+	// automatically only if it is one of them.
+	Offered []string
+	// New starts with the dialog that creates a meeting.
+	New bool
+	// Take holds the paths of files from other computers to import at startup.
+	Take []string
+	// Demo marks the meetings as samples, and adds a command that returns to the
+	// user's own.
+	Demo bool
+	// Kind is the key of the type to suggest for a new meeting. The default is
+	// the first type.
+	Kind string
+	// Clock returns a meeting's own clock, or nil if it uses Now. The demo uses
+	// it to run on the day of its sample meeting. It may be nil.
+	Clock func(id string, m *meeting.Meeting) func() time.Time
+	Lang  lang.Lang
+	Theme theme.Name
+	// Choose saves the user's language and theme for the next start. If it is
+	// nil, they are not saved.
+	Choose func(lang.Lang, theme.Name) error
+	Now    func() time.Time
+	// Seat restricts the App to an assistant's work. It is nil for the
+	// secretary, who has every screen.
+	Seat *Seat
+	// Others connects to the other machines that write to the same records. It
+	// is nil if there are none.
+	Others Others
+	// Copy lets a meeting continue while the shared records are unreachable. It
+	// may be nil.
+	Copy Copy
+	// Devices lets other devices in the building take part. It may be nil.
+	Devices Devices
+	// Hall feeds the room view's window. It is nil if there can be no window.
+	Hall RoomPublisher
+	// NoMotion turns off the animation of vote bars.
+	NoMotion bool
+	// Behind returns the time since which the second backup location has been
+	// missing events, or zero if it is up to date. It may be nil.
+	Behind func() time.Time
+	// Stick watches the second backup location for events from another computer.
+	// It may be nil.
+	Stick Stick
+	// Places lists folders on removable drives to propose as the second backup
+	// location. If it is nil, none is proposed.
+	Places func() []string
+	// Warnings appear at startup. A failed backup is one example.
+	Warnings []error
+	// Clipboard returns the text in the clipboard. It may be nil.
+	Clipboard func() (string, error)
+	// After sends a message after a delay, as [tea.Tick] does. If it is nil, as
+	// in most tests, no timers run.
+	After func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
+}

@@ -1,0 +1,80 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// openPalette opens the command palette, which lists the actions of all screens
+// by name.
+func (a *App) openPalette() tea.Cmd {
+	var opts []dialog.Option
+	seen := map[string]bool{}
+	var add func(screen int, actions []ui.Action)
+	add = func(screen int, actions []ui.Action) {
+		for _, act := range actions {
+			if act.Variants != nil {
+				add(screen, act.Variants)
+				continue
+			}
+			label := text.Capitalise(a.t(act.Name))
+			if act.HideFromHelp || seen[label] {
+				continue
+			}
+			seen[label] = true
+			o := dialog.Option{Label: label, After: actsImmediately(act)}
+			if !o.After {
+				synonyms := text.Synonyms[act.Name]
+				o.Also = strings.Join(synonyms[:], ", ")
+			}
+			if len(act.Keys) > 0 {
+				o.Detail = keyName(act.Keys[0])
+			}
+			if screen >= 0 && screen != a.screenIndex {
+				o.Detail = a.t(ui.ScreenNames[screen]) + " · " + o.Detail
+			}
+			if err := act.Err(); err != nil {
+				o.Why = text.Explain(a.opts.Lang, err)
+			}
+			o.Out = request.Run(func() tea.Cmd { return a.runOnScreen(screen, act) })
+			opts = append(opts, o)
+		}
+	}
+	c := a.screenContext()
+	add(a.screenIndex, a.screens[a.screenIndex].Actions(c)) // the current tab comes first
+	add(a.screenIndex, ui.AllActions(a.screens[a.screenIndex], c))
+	add(-1, a.globalActions(c))
+	for i, s := range a.screens {
+		if i != a.screenIndex && ui.HasScreen(a.ledger.M, i) {
+			add(i, ui.AllActions(s, c))
+		}
+	}
+	a.dialogs.Open(dialog.NewPick(text.Capitalise(a.t(text.PaletteName)), opts, nil))
+	return nil
+}
+
+// actsImmediately reports whether act changes the record or ends something as
+// soon as it is chosen. The palette finds such an action only by its name and
+// lists it last, so that Enter does not run it by accident.
+func actsImmediately(act ui.Action) bool {
+	return act.RecordsAtOnce || slices.ContainsFunc(act.Keys, func(k string) bool {
+		return slices.Contains([]string{nextstep.Keys[0], "ctrl+z", "ctrl+y", "ctrl+w", "delete", "-"}, k)
+	})
+}
+
+// runOnScreen switches to the screen at index and runs act. It does not switch
+// if index is negative or a ballot paper is being marked.
+func (a *App) runOnScreen(index int, act ui.Action) tea.Cmd {
+	if index >= 0 && !a.isMarkingPaper(a.screenContext()) {
+		a.screenIndex = index
+	}
+	return a.handle(act.Do())
+}

@@ -1,0 +1,212 @@
+package tui_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// savePicture saves the screen as SVG if the -pictures flag is set.
+func savePicture(s *story.Story, name string) {
+	if *picturesDir != "" {
+		s.Resize(120, 36)
+		s.WriteSVG(filepath.Join(*picturesDir, name+".svg"))
+		s.Resize(80, 24)
+	}
+}
+
+func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
+	s := story.On(t, story.GiaoBan(t)).Press("2")
+	s.Want("Nguyễn Thị Hạnh, Trưởng phòng Tổ chức")
+
+	s.Press("+") // add a member, with honorific and job title
+	savePicture(s, "person-form")
+	s.Fill(story.AsItIs, "bà Đỗ Thị Dung, Chánh Văn phòng")
+	s.Press("end", "ctrl+e") // correct the job title
+	s.Fill(story.AsItIs, story.AsItIs, "Phó Chánh Văn phòng")
+	s.Want("Đỗ Thị Dung, Phó Chánh Văn phòng")
+	u := s.M().Units[4]
+	want := meeting.Person{Honorific: "bà", Office: "Phó Chánh Văn phòng"}
+	s.That(u.Name == "Đỗ Thị Dung" && u.Representative == want, "the member is %+v", u.NewUnit)
+
+	s.Press("1", "enter", "2", "home", "down", "down", "enter", "down", "enter") // Lê Văn Bình is excused
+	s.Row("Lê Văn Bình, Trưởng phòng Kế hoạch", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
+	s.Press("end", "enter", "du thay")
+	savePicture(s, "stand-in")
+	s.Press("enter")
+	s.Fill("ông", "Vũ Văn Em", "Chuyên viên")
+	s.Press("ctrl+a")
+	s.Want("(dự thay) ông Vũ Văn Em, Chuyên viên")
+	savePicture(s, "attendance")
+	s.Press("f9")
+	s.Want("Có mặt 4 trên 5")
+	savePicture(s, "room-roll")
+	s.Press("f9")
+
+	s.Press("3", "+", "hanh", "enter", "ctrl+s", "enter", "f9")
+	s.Want("Nguyễn Thị Hạnh", "Trưởng phòng Tổ chức")
+	savePicture(s, "room-speaker")
+	s.Press("f9")
+	s.WaitMinutes(3)
+	s.Press("enter", "f8", "enter", "7")
+	s.Minute("Có mặt 04 trên 05 thành viên:", "Ông Trần Văn An, Giám đốc",
+		"Ông Vũ Văn Em, Chuyên viên (dự thay bà Đỗ Thị Dung)", "Vắng có lý do: Ông Lê Văn Bình, Trưởng phòng Kế hoạch.",
+		"Bà Nguyễn Thị Hạnh phát biểu.", "Cuộc họp kết thúc vào")
+	savePicture(s, "minutes")
+}
+
+func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
+	s := story.On(t, story.GiaoBan(t))
+	conference := regexp.MustCompile(`(?i)danh hiệu|giao ước|tờ trình|trưởng, phó|cấp phó năm|bảng điểm|` +
+		`năm tổng kết|khai mạc|bế mạc|quyết định|chỉ đạo|dự họp`)
+	checkScreens := func(keys string) {
+		s.Resize(160, 70)
+		for _, key := range strings.Fields(keys) {
+			s.Press(key)
+			checkNoMatch(t, conference, key, s.Screen())
+		}
+		s.Resize(80, 24)
+	}
+	checkScreens("1 2 left 3 4 5 esc 6 right 7 8 f2 esc")
+	s.Find("sua thong tin")
+	checkScreens("end")
+	s.Says(text.NewOrganisation)
+	s.Press("esc", "1", "enter")
+	checkScreens("6 + esc") // the form for an action
+	s.Press("left", "+")
+	s.Fill("Họp vào sáng thứ Hai")
+	s.Find("phong xem gi")
+	s.Press("ket luan", "enter")
+	checkScreens("f9")
+	s.Want("Kết luận số 1")
+	checkScreens("f9 1 tab tab tab tab tab tab")
+	s.Want("BIÊN BẢN")
+	s.Press("tab") // there is no scores screen
+	s.Says(text.ShortLabels[text.ItemFinish])
+
+	s.Press("+") // an item for scoring adds that screen
+	s.Press("Chấm điểm thi đua", "tab", "tab", "tab")
+	for range meeting.Parts() {
+		s.Press("right")
+		checkNoMatch(t, conference, "the parts of an agenda", s.Line("▸"))
+	}
+	s.Press("esc", "esc", "+", "Chấm điểm thi đua", "ctrl+s", "8")
+	s.Says(text.ScoresFirst)
+}
+
+// setupWithFivePeople returns a meeting of the given type with five individual
+// members.
+func setupWithFivePeople(kind meeting.Template) meeting.Setup {
+	n := 0
+	setup := kind.Setup(2020, story.Start, func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("t-%d", n)) })
+	for i, office := range []string{"Giám đốc", "Trưởng phòng", "", "Chuyên viên", "Treasurer"} {
+		setup.Units = append(setup.Units, meeting.NewUnit{
+			ID:             story.Unit(i + 1),
+			Name:           "Person " + string(rune('A'+i)),
+			Representative: meeting.Person{Office: office},
+		})
+	}
+	setup.Officers = []meeting.Officer{
+		{ID: "o1", Role: meeting.Chair, Person: meeting.Person{Name: "Person A"}},
+		{ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Person D"}},
+		{ID: "o3", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Person C"}},
+	}
+	return setup
+}
+
+// Each meeting type with individual members uses its own terms on every screen,
+// in the room view and in its documents.
+func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
+	templates := map[lang.Lang][]meeting.Template{
+		lang.Vietnamese: meeting.Templates(), lang.English: meeting.EnglishTemplates(),
+	}
+	for l, kinds := range templates {
+		for _, kind := range kinds {
+			if !kind.Form.Persons {
+				continue
+			}
+			t.Run(kind.Key, func(t *testing.T) {
+				t.Parallel()
+				forbidden := regexp.MustCompile(`(?i)đơn vị|cụm|đại diện|trưởng, phó`)
+				switch {
+				case l == lang.English:
+					forbidden = regexp.MustCompile(`(?i)\bunits?\b|cluster|represent|emulation|award|\bleads\b|` +
+						`ceiling|pledge|proposal\b|scores?\b`)
+				case kind.Form.Called != "":
+					forbidden = conferencePattern
+				}
+				created := meeting.Created{Setup: setupWithFivePeople(kind)}
+				s := story.On(t, []meeting.Body{created}, func(o *tui.Options) { o.Lang = l })
+				checkScreens := func(at string) {
+					s.Resize(160, 70)
+					const tour = "1 2 left left left 3 4 5 esc 6 right right right 7 8 " +
+						"f1 esc f2 esc f3 esc f5 esc f7 esc f9 f9"
+					for _, key := range strings.Fields(tour) {
+						s.Press(key)
+						checkNoMatch(t, forbidden, at+" "+key, s.Screen())
+					}
+					s.Resize(80, 24)
+					if !*story.Long { // meeting/paper also tests these documents
+						return
+					}
+					for _, k := range paper.Kinds() {
+						for _, d := range k.Build(s.M()) {
+							checkNoMatch(t, forbidden, at+" "+k.Name, fmt.Sprintf("%+v", d))
+						}
+					}
+				}
+				if *story.Long {
+					checkScreens("before")
+				}
+				s.Press("2", "ctrl+a", "1", "enter", "3", "+", "Person B", "enter", "ctrl+s", "enter", "enter", "f5")
+				s.Fill("X")
+				s.Press("4 1", "enter", "enter", "enter", "enter")
+				votes := 1
+				if len(s.M().Titles) > 0 {
+					votes = 2
+					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "space", "5", "esc", "home",
+						"enter", "enter", "enter", "enter")
+					for range 5 { // papers
+						s.Press("1", "enter", "f9")
+						checkNoMatch(t, forbidden, "count", s.Screen())
+						s.Press("f9")
+						checkNoMatch(t, forbidden, "papers", s.Screen())
+					}
+					s.Press("enter", "enter", "enter")
+				}
+				checkScreens("while it lasts")
+				s.Press("f8", "enter")
+				checkScreens("after it")
+				m := s.M()
+				s.That(m.Phase() == meeting.Ended && len(m.Speeches) == 1 && len(m.Rounds) == votes &&
+					m.Rounds[votes-1].State == meeting.Declared,
+					"the meeting is incomplete: %d speeches, %d votes", len(m.Speeches), len(m.Rounds))
+			})
+		}
+	}
+}
+
+// Signing warns of an absent chair. The replacement is found by part of a name,
+// with the job title.
+func TestAbsentChair_IsReportedAndReplaced(t *testing.T) {
+	s := story.On(t, story.GiaoBan(t))
+	m := s.M()
+	s.Desk.Held(t, story.ID, s.Watch, meeting.UnitsMarked{Units: []meeting.ID{m.Units[0].ID}, Status: meeting.Excused},
+		meeting.UnitsMarked{Units: []meeting.ID{m.Units[1].ID, m.Units[2].ID}, Status: meeting.Present},
+		meeting.ItemBegun{Item: m.Items[0].ID})
+	s.Restart()
+	s.Press("f8", "enter", "f8") // close the meeting, then try to sign
+	s.Says(text.MissingPresence, "Trần Văn An")
+	s.Press("esc", "2", "left", "enter", "tab", "tab", "ctrl+u", "hạnh", "tab", "ctrl+s")
+	chair := s.M().With(meeting.Chair)[0].Person
+	s.That(chair.Name == "Nguyễn Thị Hạnh" && chair.Office == "Trưởng phòng Tổ chức", "in the chair is %+v", chair)
+}

@@ -1,0 +1,102 @@
+package tui_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// threeWinners returns a count that elects three of four candidates. By votes,
+// their order is the second, the first and the third.
+func threeWinners() []meeting.Body {
+	return story.With(story.Counting(5, 5, 4, "aaa-", "aaa-", "aaa-", "aa--", "-a--"), func(s *meeting.Setup) {
+		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 3, 3
+	})
+}
+
+// The awardName of threeWinners, and its winners in order of votes.
+const (
+	awardName = "Cờ thi đua Ngành"
+	winner1   = "Vụ Tổ chức cán bộ"
+	winner2   = "Văn phòng Bộ"
+	winner3   = "Vụ Hợp tác quốc tế"
+)
+
+// The room view shows each winner as the chair reads the name, then all of
+// them. Space shows the table.
+func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
+	s, sees := story.WithWindow(t, threeWinners())
+	checkRoom := func(lines ...string) {
+		t.Helper()
+		s.That(sees().String() == strings.Join(append([]string{awardName}, lines...), "\n"), "the room view shows\n%s",
+			sees())
+	}
+	s.Press("5", "enter", "ctrl+r", "enter", "enter")
+	checkRoom(winner1)
+	s.Press("enter")
+	checkRoom(winner2, "1 "+winner1)
+	s.Unchanged(func() { s.Press("ctrl+z") }) // undoes the name, not the result
+	checkRoom(winner1)
+	s.Press("enter", "enter")
+	checkRoom(winner3, "1 "+winner1, "2 "+winner2)
+	s.Press("enter")
+	s.Unchanged(func() { s.Press("enter") }) // once too often
+	checkRoom(winner1, winner2, winner3)
+	s.Press("space")
+	checkRoom("✓ "+winner1+" 5", "✓ "+winner2+" 4", "✓ "+winner3+" 3", "Thanh tra Bộ 0", "5 phiếu hợp lệ trên 5, cần 3")
+	s.Press("space")
+	checkRoom(winner1, winner2, winner3)
+	s.Find("doc lai")
+	checkRoom(winner1)
+}
+
+// The reading survives the table and a restart. Leaving the screen shows all
+// the winners.
+func TestReadOut_ResumesWhereItWas(t *testing.T) {
+	s := story.On(t, threeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "space")
+	s.Hall("result")
+	s.Press("enter").Hall("winner", winner3)
+	s.Press("ctrl+z")
+	s.Restart()
+	s.Hall("winner", winner2)
+	s.Says(text.ReadNext, 3)
+	s.Press("1").Hall("winners", winner1, winner2, winner3)
+}
+
+func TestReadOut_WorksOnSingleScreen(t *testing.T) {
+	s := story.On(t, threeWinners())
+	s.Find("mot man hinh")
+	s.Press("5", "enter", "ctrl+r", "enter", "enter").Covered("winner", winner1)
+	s.Press("enter").Covered("winner", winner2)
+	s.Press("enter", "enter").Covered("winners", winner3)
+	s.Press("space").Covered("result")
+	s.Press("f9").Want("F1")
+}
+
+func TestReadOut_LeadsToSettlingTie(t *testing.T) {
+	bodies := threeWinners()
+	bodies = append(bodies[:len(bodies)-5], meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-a")},
+		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-a")},
+		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aaa-")},
+		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aaa-")},
+		meeting.PaperSealed{Round: "r1", Marks: story.Marks("--aa")})
+	s := story.On(t, bodies).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s.Hall("winner", winner2)
+	s.Press("enter", "enter").Hall("tie", "Bằng phiếu, còn 1 chỉ tiêu", "= "+winner3, "= Thanh tra Bộ")
+	s.Press("enter").Want(text.Capitalise(text.SettleName[lang.Vietnamese]))
+	s.Press("ket luan", "enter", "right")
+	s.Fill(story.AsItIs, "có sáng kiến được nhân rộng")
+	s.Press("enter").Hall("winner", winner3) // the winner of the tie is read out too
+	s.Press("enter").Hall("winners", winner2, winner1, winner3, "Chủ trì kết luận")
+}
+
+func TestReadOut_ShowsSingleWinnerBeforeTie(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).
+		Press("5", "enter", "ctrl+r", "enter", "enter")
+	s.Hall("winner", winner2)
+	s.Press("f4").Hall("tie", "= "+winner1, "= "+winner3)
+}

@@ -1,0 +1,121 @@
+package tui
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+	"strconv"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/history"
+	"thuky/tui/internal/screen/station"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// A Station is the device of one of the secretary's assistants. An App at a
+// station has only the screens for that assistant's role.
+type Seat struct {
+	Of   string // limits what may be entered; see meeting.MayEnter
+	Name string // the assistant's name
+	Code string // lets the device rejoin after a lost connection
+	// LegacyName marks a station that an earlier version admitted. That version
+	// identified assistants by their ASCII letters alone, so the record does
+	// too.
+	Early bool
+}
+
+// Machine returns the station's name in the meeting record, which is the
+// assistant's name reduced to ASCII. If that loses information, a hash is
+// appended to keep similar names distinct.
+func (s Seat) Machine() string {
+	isSeparator := func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') }
+	words := strings.FieldsFunc(name.Search(s.Name), isSeparator)
+	plain, full := strings.Join(words, "-"), name.Fold(s.Name)
+	switch {
+	case s.Early:
+		return cmp.Or(plain, "guest")
+	case plain == strings.ReplaceAll(full, " ", "-"):
+		return plain
+	}
+	sum := sha256.Sum256([]byte(full))
+	return strings.TrimPrefix(plain+"-"+hex.EncodeToString(sum[:3]), "-")
+}
+
+// eventSource returns the value of [meeting.Event.Seat] for events entered at
+// s.
+func (s Seat) eventSource() string { return s.Of + "/" + s.Machine() }
+
+// stationScreens returns the indexes of the screens for the station's role.
+func (a *App) stationScreens() []int {
+	if a.opts.Seat.Of == meeting.NotesSeat {
+		return []int{ui.SpeakersScreen, ui.DecisionsScreen}
+	}
+	return []int{ui.VoteScreen}
+}
+
+// hasScreen reports whether the screen at index is available, given the station
+// or the meeting type.
+func (a *App) hasScreen(index int) bool {
+	if a.opts.Seat != nil {
+		return slices.Contains(a.stationScreens(), index)
+	}
+	return ui.HasScreen(a.ledger.M, index)
+}
+
+// restrictToStation replaces a station's screens with versions that allow only
+// the work of its role. It does nothing for the secretary.
+func (a *App) restrictToStation() {
+	if a.opts.Seat == nil {
+		return
+	}
+	restrict := func(index int, screen ui.Screen, keys ...string) {
+		a.screens[index] = station.Screen{Screen: screen, AllowedKeys: keys}
+	}
+	if a.opts.Seat.Of == meeting.NotesSeat {
+		restrict(ui.SpeakersScreen, a.screens[ui.SpeakersScreen], "ctrl+n")
+		restrict(ui.DecisionsScreen, decisions.DirectivesScreen{Screen: a.decisions}, "+", "enter")
+	} else {
+		count := &vote.TellerScreen{
+			Screen: a.vote, SecondCount: a.opts.Seat.Of == meeting.TellerSeat, Teller: a.opts.Seat.Name,
+		}
+		restrict(ui.VoteScreen, count)
+	}
+	a.screenIndex = a.stationScreens()[0]
+}
+
+// stationActions returns the actions that work on every screen of a station.
+func (a *App) stationActions(c *ui.Context) []ui.Action {
+	onVoteScreen := a.screenIndex == ui.VoteScreen
+	out := []ui.Action{
+		appAction(text.HelpName, a.openHelp, "f1", "?"), a.undo.Action(c, a.vote, onVoteScreen),
+		history.RedoAction(c, a.vote, onVoteScreen),
+	}
+	if screens := a.stationScreens(); len(screens) > 1 {
+		out = append(out, appAction(text.ScreenOn, a.screenStepper(1), "tab"),
+			appAction(text.ScreenBack, a.screenStepper(-1), "shift+tab"))
+		for _, index := range screens {
+			show := func() tea.Cmd { a.switchScreen(index, ""); return nil }
+			out = append(out, appAction(text.ScreenGo.With(ui.ScreenNames[index]), show, strconv.Itoa(index+1)))
+		}
+	}
+	return append(out,
+		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"), appAction(text.ThemeName, a.chooseTheme),
+		// Ctrl+C does not quit here, because people press it to copy the code.
+		appAction(text.StationLeave, func() tea.Cmd { return tea.Quit }, "ctrl+q"),
+	)
+}
+
+// stationLabel returns the station's role and the assistant's name, for the
+// footer.
+func (a *App) stationLabel() string {
+	s := a.opts.Seat
+	return text.Capitalise(a.t(text.DeviceRoles[s.Of])) + " · " + name.Normalize(s.Name)
+}

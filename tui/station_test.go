@@ -1,0 +1,144 @@
+package tui_test
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+	"pgregory.net/rapid"
+
+	"thuky/meeting"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/text"
+)
+
+// startStation starts the program at a station with the given role.
+func startStation(t testing.TB, d *story.Desk, now *story.Watch, role string) *story.Story {
+	t.Helper()
+	station := tui.Seat{Of: role, Name: "Lan", Code: "12345678"}
+	s := &story.Story{T: t, Desk: d, Watch: now}
+	s.Run(tui.Seated(d, station), tui.Options{Meeting: story.ID, Seat: &station, Now: now.Now, Theme: "dark"})
+	s.Resize(120, 40)
+	return s
+}
+
+// stationViews returns the text of every screen that a new station with the
+// given role can reach.
+func stationViews(t testing.TB, d *story.Desk, now *story.Watch, role string) string {
+	t.Helper()
+	s := startStation(t, d, now, role)
+	frame := s.View().Content
+	for _, key := range []string{"tab", "f1", "right"} { // its other screen, and the help
+		s.Press(key)
+		frame += "\n" + s.View().Content
+	}
+	return ansi.Strip(frame)
+}
+
+// After random keys from the secretary, no station shows private text or the
+// totals of a sealed vote. The note-taker may see notes on speeches and
+// actions.
+func TestStation_ShowsNoSecrets(t *testing.T) {
+	t.Parallel()
+	keys := []string{
+		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right",
+		"tab", "esc", "esc",
+		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+z", "f2", "f4", "f5", secret, secret, secret,
+		"2",
+	}
+	rapid.Check(t, func(rt *rapid.T) {
+		g := newWatchedSession(t)
+		trail := rapid.SampledFrom([][]string{
+			nil,
+			{"1", "space", secret},
+			{"3", "enter", "ctrl+n", secret, "ctrl+s"},
+			{"5", "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
+		}).Draw(rt, "begin")
+		for _, k := range slices.Concat(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 20).Draw(rt, "keys")) {
+			g.pressOrType(k)
+		}
+		m := g.Desk.Fold(t, story.ID)
+		for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {
+			frame := stationViews(t, g.Desk, g.Watch, seat)
+			allowed := isPublic(m, secret) || (seat == meeting.NotesSeat && notesContainSecret(m))
+			if strings.Contains(strings.ToLower(frame), secret) && !allowed {
+				rt.Fatalf("%s sees what was typed\n%s", seat, frame)
+			}
+			if what := findSealedTotal(m, frame); what != "" {
+				rt.Fatalf("%s sees %s\n%s", seat, what, frame)
+			}
+		}
+	})
+}
+
+// notesContainSecret reports whether secret is in a note on a speech or in an
+// action.
+func notesContainSecret(m *meeting.Meeting) bool {
+	return slices.ContainsFunc(m.Speeches, func(s *meeting.Speech) bool { return strings.Contains(s.Note, secret) }) ||
+		slices.ContainsFunc(m.Directives, func(d *meeting.Directive) bool {
+			return strings.Contains(d.Text+d.Owner+d.Due+d.By+d.With+d.Origin, secret)
+		})
+}
+
+// The two counts must be independent.
+func TestStation_HidesFirstCountFromSecondTeller(t *testing.T) {
+	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a--"))
+	const bars = "█"
+	if first := stationViews(t, s.Desk, s.Watch, meeting.CountSeat); !strings.Contains(first, bars) {
+		t.Errorf("the first teller sees no count\n%s", first)
+	}
+	again := stationViews(t, s.Desk, s.Watch, meeting.TellerSeat)
+	if strings.Contains(again, bars) || !strings.Contains(again, "2 trên 5") {
+		t.Errorf("the second teller sees\n%s", again)
+	}
+}
+
+func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
+	t.Parallel()
+	keys := append(slices.Sorted(maps.Keys(teatest.NamedKeys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e",
+		"ctrl+k", "ctrl+l", "ctrl+n", "ctrl+o", "ctrl+p", "ctrl+r", "ctrl+s", "ctrl+t", "ctrl+w", "ctrl+x", "ctrl+y",
+		"ctrl+z", "a", "b")
+	entered := 0
+	rapid.Check(t, func(rt *rapid.T) {
+		d, now := story.NewDesk(), &story.Watch{}
+		d.Held(t, story.ID, now, append(story.Counting(5, 5, 3, "aa-", "a--"),
+			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}},
+			meeting.SpeechBegun{Speech: "s1"})...)
+		before, saved := len(d.Records[story.ID]), maps.Clone(d.Drafts)
+		seat := rapid.SampledFrom([]string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat}).Draw(rt, "seat")
+		s := startStation(t, d, now, seat)
+		for _, key := range rapid.SliceOfN(rapid.SampledFrom(keys), 20, 60).Draw(rt, "keys") {
+			s.Program.Press(key)
+		}
+		for _, e := range d.Records[story.ID][before:] {
+			body, err := meeting.DecodeBody(e)
+			entered++
+			if err != nil || e.Seat != seat+"/lan" || meeting.MayEnter(seat, body) != nil {
+				rt.Fatalf("%s entered %s as %s", seat, e.Kind, e.Seat)
+			}
+		}
+		maps.DeleteFunc(d.Drafts, func(key string, _ []byte) bool { return strings.Contains(key, "/seat/"+seat) })
+		if !reflect.DeepEqual(d.Drafts, saved) {
+			rt.Fatalf("%s left %q", seat, slices.Collect(maps.Keys(d.Drafts)))
+		}
+		sideEffects := len(d.Exported) + len(d.Shown) + len(d.Backups) + len(d.Handed)
+		if !reflect.DeepEqual(d.Settings, story.NewDesk().Settings) || sideEffects > 0 {
+			rt.Fatalf("%s changed more than the record", seat)
+		}
+	})
+	if entered == 0 {
+		t.Error("no event was entered, so nothing was tested")
+	}
+}
+
+// A teller must not be told to wait for ballot papers that will not come.
+func TestStation_ExplainsCountByTotals(t *testing.T) {
+	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
+		meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	startStation(t, s.Desk, s.Watch, meeting.CountSeat).Says(text.StationTotals)
+}

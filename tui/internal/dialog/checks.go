@@ -3,41 +3,43 @@ package dialog
 import (
 	"slices"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// Group is a set of things of which some are chosen: at least one.
+// A Group is a list of checkboxes in a [Checks] dialog. The user must tick at
+// least one of them.
 type Group struct {
 	Name  lang.Text
-	Items []string          // their labels
-	On    []bool            // as many: which are chosen
-	Notes []string          // as many, or none: a remark on each, said while the cursor is on it
-	Mends []request.Request // as many, or none: what → does about that
+	Items []string          // the label of each checkbox
+	On    []bool            // whether each item is ticked
+	Notes []string          // optional: a remark on each item, shown while the cursor is on it
+	Mends []request.Request // optional: for each item, the request by which Right resolves its note
 }
 
-// Checks asks which things of several groups are wanted.
+// Checks is a dialog with one or more groups of checkboxes.
 type Checks struct {
-	title  string
-	groups []Group
-	at     int // counts through all groups
-	out    func([]Group) request.Request
-	why    lang.Text
+	title   string
+	groups  []Group
+	cursor  int // an index into the items of all groups, in order
+	submit  func([]Group) request.Request
+	errText lang.Text
 }
 
-// NewChecks makes the question; out is what the groups as chosen mean.
-func NewChecks(title string, groups []Group, out func([]Group) request.Request) *Checks {
-	return &Checks{title: title, groups: groups, out: out}
+// NewChecks returns a dialog with the given groups of checkboxes. When the user
+// presses Enter, submit converts the groups into the dialog's result.
+func NewChecks(title string, groups []Group, submit func([]Group) request.Request) *Checks {
+	return &Checks{title: title, groups: groups, submit: submit}
 }
 
-// place is the group and the item under the cursor.
-func (c *Checks) place() (group, item int) {
-	at := c.at
+// cursorPosition returns the indexes of the group and the item under the
+// cursor.
+func (c *Checks) cursorPosition() (group, item int) {
+	at := c.cursor
 	for g := range c.groups {
 		if n := len(c.groups[g].Items); at < n {
 			return g, at
@@ -48,15 +50,16 @@ func (c *Checks) place() (group, item int) {
 	return 0, 0
 }
 
-// mend is what can be done about what the remark under the cursor says.
-func (c *Checks) mend() request.Request {
-	if g, i := c.place(); i < len(c.groups[g].Mends) {
+// selectedFix returns the request that resolves the note of the item under the
+// cursor, or nil if there is none.
+func (c *Checks) selectedFix() request.Request {
+	if g, i := c.cursorPosition(); i < len(c.groups[g].Mends) {
 		return c.groups[g].Mends[i]
 	}
 	return nil
 }
 
-func (c *Checks) count() int {
+func (c *Checks) itemCount() int {
 	n := 0
 	for _, g := range c.groups {
 		n += len(g.Items)
@@ -64,15 +67,16 @@ func (c *Checks) count() int {
 	return n
 }
 
-// Update moves and ticks; Enter takes what is ticked, where there is something in every group.
+// Update implements [Dialog]. Enter submits only if every group has a ticked
+// item.
 func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
-	if !ok || c.count() == 0 {
+	if !ok || c.itemCount() == 0 {
 		return ok, nil
 	}
-	c.why = lang.Text{}
-	move := func(by int) { c.at = min(max(0, c.at+by), c.count()-1) }
-	g, i := c.place()
+	c.errText = lang.Text{}
+	move := func(by int) { c.cursor = min(max(0, c.cursor+by), c.itemCount()-1) }
+	g, i := c.cursorPosition()
 	switch key.String() {
 	case "esc":
 		return true, nil
@@ -81,37 +85,38 @@ func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case "down":
 		move(1)
 	case "pgup", "home":
-		move(-c.count())
+		move(-c.itemCount())
 	case "pgdown", "end":
-		move(c.count())
+		move(c.itemCount())
 	case "space", "+", "-":
 		c.groups[g].On[i] = !c.groups[g].On[i]
 	case "ctrl+a":
-		all := !slices.Contains(c.groups[g].On, false)
+		allChecked := !slices.Contains(c.groups[g].On, false)
 		for j := range c.groups[g].On {
-			c.groups[g].On[j] = !all
+			c.groups[g].On[j] = !allChecked
 		}
 	case "right":
-		if mend := c.mend(); mend != nil {
-			return true, mend
+		if fix := c.selectedFix(); fix != nil {
+			return true, fix
 		}
 	case "enter":
 		for _, g := range c.groups {
 			if !slices.Contains(g.On, true) {
-				c.why = text.ChecksNone
+				c.errText = text.ChecksNone
 				return false, nil
 			}
 		}
-		return true, c.out(c.groups)
+		return true, c.submit(c.groups)
 	}
 	return false, nil
 }
 
-// View draws the groups one below the other; the cursor stays in sight.
+// View implements [Dialog]. It lists the groups vertically and scrolls to keep
+// the cursor visible.
 func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
-	f = boxed(f, 76, f.H)
+	f = dialogFrame(f, 76, f.H)
 	var lines []string
-	at, n, note := 0, 0, ""
+	cursorLine, n, note := 0, 0, ""
 	for _, g := range c.groups {
 		if len(lines) > 0 {
 			lines = append(lines, "")
@@ -122,8 +127,8 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 			if g.On[i] {
 				box = "[✓] "
 			}
-			if n == c.at {
-				marker, style, at = "▸ ", f.Theme.Selected, len(lines)
+			if n == c.cursor {
+				marker, style, cursorLine = "▸ ", f.Theme.Selected, len(lines)
 				if i < len(g.Notes) {
 					note = g.Notes[i]
 				}
@@ -132,23 +137,23 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 			n++
 		}
 	}
-	if c.mend() != nil {
+	if c.selectedFix() != nil {
 		note = f.T(text.ChecksCorrect) + " · " + note
 	}
-	foot := []string{f.Theme.Warn.Render(widget.Fit(note, f.W-4))}
-	if c.why != (lang.Text{}) {
-		foot[0] = f.Theme.Bad.Render("! " + f.T(c.why))
+	footer := []string{f.Theme.Warn.Render(widget.Fit(note, f.W-4))}
+	if c.errText != (lang.Text{}) {
+		footer[0] = f.Theme.Bad.Render("! " + f.T(c.errText))
 	}
-	room := max(1, f.H-2-len(foot))
-	if len(lines) > room {
-		from := min(max(0, at-room/2), len(lines)-room)
-		lines = lines[from : from+room]
+	height := max(1, f.H-2-len(footer))
+	if len(lines) > height {
+		from := min(max(0, cursorLine-height/2), len(lines)-height)
+		lines = lines[from : from+height]
 	}
-	lines = append(lines, foot...)
+	lines = append(lines, footer...)
 	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
 }
 
-// Keys tick, and go on.
+// Keys implements [Dialog].
 func (c *Checks) Keys() (next Key, all []Key) {
 	next = Key{"enter", text.KeyOn}
 	return next, []Key{next, {"space", text.KeyTick}, Cancel, {"ctrl+a", text.KeyGroup}, Move}

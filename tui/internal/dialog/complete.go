@@ -15,268 +15,312 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// shortest is how many letters must be typed before a name is offered.
-const shortest = 2
+// minQueryLength is the number of letters that must be typed before a name is
+// suggested.
+const minQueryLength = 2
 
-// offers are the names that may be meant in a field, ready to be searched with every letter.
-type offers struct {
-	known    []string
-	members  int             // of known, the first
-	persons  bool            // so these are: one answers to a part of the name, also with a capital
-	who      bool            // a person is asked for: a new one is typed with capitals
-	several  bool            // names may stand in the field, one behind the other
-	searched func() []string // known, as name.Search gives them: once there is something to be found
-	typed    string          // what was searched last
-	found    meaning         // what that gave
-	told     string          // of what was typed it has been said what speaks against it
-	kept     string          // what Enter has kept all the same
+// A nameMatcher resolves the text of one form field against the field's known
+// names. It runs on every key press, so it caches its last result.
+type nameMatcher struct {
+	known             []string
+	memberCount       int             // the number of members at the start of known
+	membersArePersons bool            // members are people, so a capitalised part of a name identifies one
+	isName            bool            // see Field.IsName; a new person's name is typed with capitals
+	multipleNames     bool            // the field may contain a list of names
+	searchKeys        func() []string // returns name.Search of each known name, computed on first use
+	lastQuery         string
+	lastMatch         nameMatch // the result for lastQuery
+	warnedAbout       string    // the text that the user was last warned about
+	accepted          string    // the text that the user confirmed with Enter despite a warning
 }
 
-// meaning is what a text comes to where names are known.
-type meaning struct {
-	full  string   // the text with the name that it means, or with the nearest of them; empty where nobody is known
-	sure  bool     // only one can be meant
-	which error    // several can be: it is asked which
-	none  []string // of the names that were typed those that are nobody's
+// A nameMatch is the result of resolving typed text against the known names.
+type nameMatch struct {
+	completed string   // the text with its best match filled in; empty if nothing matches
+	certain   bool     // completed is the only possible reading
+	ambiguity error    // set if several members match; asks the user which is meant
+	unknown   []string // the typed names that match no known name
 }
 
-func newOffers(f Field) *offers {
+func newNameMatcher(f Field) *nameMatcher {
 	known := f.Known
-	searched := searchedOnce(len(known), func(i int) string { return known[i] })
-	return &offers{
-		known: known, members: f.Units, persons: f.Persons, several: f.Several, who: f.Who, searched: searched,
+	keys := lazySearchKeys(len(known), func(i int) string { return known[i] })
+	return &nameMatcher{
+		known: known, memberCount: f.Units, membersArePersons: f.Persons,
+		multipleNames: f.Several, isName: f.Who, searchKeys: keys,
 	}
 }
 
-// searchedOnce gives n names as name.Search does, made when they are first asked for: of thousands only where somebody types.
-func searchedOnce(n int, of func(int) string) func() []string {
+// lazySearchKeys returns a function that returns [name.Search] of each of n
+// names. The keys are computed on the first call, because a list may have
+// thousands of names and the user may never type.
+func lazySearchKeys(n int, nameAt func(int) string) func() []string {
 	return sync.OnceValue(func() []string {
-		searched := make([]string, n)
-		for i := range searched {
-			searched[i] = name.Search(of(i))
+		keys := make([]string, n)
+		for i := range keys {
+			keys[i] = name.Search(nameAt(i))
 		}
-		return searched
+		return keys
 	})
 }
 
-// of tells who is meant by what was typed, with or without its diacritics.
-func (o *offers) of(typed string) meaning {
-	if typed != o.typed {
-		o.typed = typed
-		if o.several && (between().MatchString(typed) || o.parted(typed) != typed) {
-			o.found = o.each(typed)
+// match resolves typed, which may omit diacritics, to one known name or to a
+// list of them.
+func (nm *nameMatcher) match(typed string) nameMatch {
+	if typed != nm.lastQuery {
+		nm.lastQuery = typed
+		if nm.multipleNames && (nameSeparator().MatchString(typed) || nm.separateJoinedNames(typed) != typed) {
+			nm.lastMatch = nm.matchList(typed)
 		} else {
-			o.found = o.one(typed)
+			nm.lastMatch = nm.matchOne(typed)
 		}
 	}
-	return o.found
+	return nm.lastMatch
 }
 
-// one tells it of a single name. Members come before others who are known.
-func (o *offers) one(typed string) meaning {
-	nobody := meaning{none: []string{typed}}
-	if utf8.RuneCountInString(typed) < shortest && !slices.Contains(o.known, typed) {
-		return nobody
+// matchOne resolves a single name. Members take priority over other known
+// names.
+func (nm *nameMatcher) matchOne(typed string) nameMatch {
+	noMatch := nameMatch{unknown: []string{typed}}
+	if utf8.RuneCountInString(typed) < minQueryLength && !slices.Contains(nm.known, typed) {
+		return noMatch
 	}
-	who := name.Meant(o.known, o.searched(), typed)
-	isMember := func(i int) bool { return i < o.members }
-	if slices.ContainsFunc(who, isMember) {
-		who = slices.DeleteFunc(slices.Clone(who), func(i int) bool { return !isMember(i) })
+	matches := name.Meant(nm.known, nm.searchKeys(), typed)
+	isMember := func(i int) bool { return i < nm.memberCount }
+	if slices.ContainsFunc(matches, isMember) {
+		matches = slices.DeleteFunc(slices.Clone(matches), func(i int) bool { return !isMember(i) })
 	}
-	if len(who) == 0 {
-		return nobody
+	if len(matches) == 0 {
+		return noMatch
 	}
-	m := meaning{full: o.known[who[0]]}
+	m := nameMatch{completed: nm.known[matches[0]]}
 	switch {
-	case len(who) == 1 && name.Equal(m.full, typed):
-		m.sure = true
-	case o.members == 0: // somebody new may be named
-		m.sure = len(who) == 1 && (o.searched()[who[0]] == name.Search(typed) || o.who && partOf(typed, o.searched()[who[0]]))
-	case len(who) > 1:
-		m.which = &meeting.Refusal{Why: text.ErrSeveral, Details: []any{typed, len(who)}}
+	case len(matches) == 1 && name.Equal(m.completed, typed):
+		m.certain = true
+	case nm.memberCount == 0: // The user may be naming somebody new.
+		key := nm.searchKeys()[matches[0]]
+		wholeName := key == name.Search(typed)
+		partOfName := nm.isName && isLowerCasePartOf(typed, key)
+		m.certain = len(matches) == 1 && (wholeName || partOfName)
+	case len(matches) > 1:
+		m.ambiguity = &meeting.Refusal{Why: text.ErrSeveral, Details: []any{typed, len(matches)}}
 	default:
-		m.sure = o.persons || !isMember(who[0]) || !givenName(typed)
+		m.certain = nm.membersArePersons || !isMember(matches[0]) || !looksLikeGivenName(typed)
 	}
 	return m
 }
 
-// partOf reports whether some whole words of a name were typed, in small letters.
-func partOf(typed, searched string) bool {
-	return typed == strings.ToLower(typed) && strings.Contains(" "+searched+" ", " "+name.Search(typed)+" ")
+// isLowerCasePartOf reports whether typed is in lower case and consists of
+// consecutive whole words of searchKey.
+func isLowerCasePartOf(typed, searchKey string) bool {
+	return typed == strings.ToLower(typed) && strings.Contains(" "+searchKey+" ", " "+name.Search(typed)+" ")
 }
 
-// between parts names that stand one behind the other.
-var between = lazy.Regexp(`(?i)\s*[,;]\s*|\s+(?:và|and|&)\s+`)
+// nameSeparator matches the punctuation or conjunction between names in a list.
+var nameSeparator = lazy.Regexp(`(?i)\s*[,;]\s*|\s+(?:và|and|&)\s+`)
 
-// parted puts a comma between known names that the keys have run together.
-func (o *offers) parted(typed string) string {
-	whole := func(s string) bool { return slices.Contains(o.searched(), name.Search(s)) }
-	if whole(typed) {
+// separateJoinedNames inserts commas between known names that were typed
+// without a separator.
+func (nm *nameMatcher) separateJoinedNames(typed string) string {
+	isKnown := func(s string) bool { return slices.Contains(nm.searchKeys(), name.Search(s)) }
+	if isKnown(typed) {
 		return typed
 	}
 	for at, first := range typed {
 		head, rest := typed[:at], strings.TrimSpace(typed[at:])
-		if head == "" || rest == "" || !whole(head) {
+		if head == "" || rest == "" || !isKnown(head) {
 			continue
 		}
-		glued := unicode.IsUpper(first) && !strings.HasSuffix(head, " ")
-		if parted := o.parted(rest); parted != rest || whole(rest) || glued && o.one(rest).sure {
-			return strings.TrimSpace(head) + ", " + parted
+		joined := unicode.IsUpper(first) && !strings.HasSuffix(head, " ")
+		separated := nm.separateJoinedNames(rest)
+		restIsKnown := separated != rest || isKnown(rest)
+		if !restIsKnown && joined {
+			restIsKnown = nm.matchOne(rest).certain
+		}
+		if restIsKnown {
+			return strings.TrimSpace(head) + ", " + separated
 		}
 	}
 	return typed
 }
 
-// each tells it of several names: those that are sure are taken, the others stay as they were typed.
-func (o *offers) each(typed string) (all meaning) {
+// matchList resolves a list of names. It completes each name whose match is
+// certain and leaves the others as typed.
+func (nm *nameMatcher) matchList(typed string) (result nameMatch) {
 	from := 0
-	for gaps := append(between().FindAllStringIndex(typed, -1), []int{len(typed), len(typed)}); len(gaps) > 0; {
+	separators := append(nameSeparator().FindAllStringIndex(typed, -1), []int{len(typed), len(typed)})
+	for len(separators) > 0 {
+		// A name may itself contain a separator, so find the longest such name.
 		end := 0
-		for i, gap := range gaps { // a name may have such words itself
-			called := typed[from:gap[0]]
-			if m := o.one(called); m.sure && between().MatchString(m.full) && strings.Contains(name.Search(m.full), name.Search(called)) {
+		for i, sep := range separators {
+			part := typed[from:sep[0]]
+			m := nm.matchOne(part)
+			hasSeparator := m.certain && nameSeparator().MatchString(m.completed)
+			if hasSeparator && strings.Contains(name.Search(m.completed), name.Search(part)) {
 				end = i
 			}
 		}
-		gap, called := gaps[end], typed[from:gaps[end][0]]
-		m := o.one(called)
-		if parted := o.parted(called); parted != called {
-			m = o.each(parted)
+		sep, part := separators[end], typed[from:separators[end][0]]
+		m := nm.matchOne(part)
+		if separated := nm.separateJoinedNames(part); separated != part {
+			m = nm.matchList(separated)
 		}
-		if all.which == nil {
-			all.which = m.which
+		if result.ambiguity == nil {
+			result.ambiguity = m.ambiguity
 		}
-		all.none = append(all.none, m.none...)
-		if m.sure {
-			called, all.sure = m.full, true
+		result.unknown = append(result.unknown, m.unknown...)
+		if m.certain {
+			part, result.certain = m.completed, true
 		}
-		all.full += called + typed[gap[0]:gap[1]]
-		from, gaps = gap[1], gaps[end+1:]
+		result.completed += part + typed[sep[0]:sep[1]]
+		from, separators = sep[1], separators[end+1:]
 	}
-	return all
+	return result
 }
 
-// givenName reports whether a text may be what somebody is called: one word with a capital.
-func givenName(s string) bool {
+// looksLikeGivenName reports whether s is a single capitalised word.
+func looksLikeGivenName(s string) bool {
 	first, _ := utf8.DecodeRuneInString(s)
 	return unicode.IsUpper(first) && !strings.Contains(s, " ")
 }
 
-// offered is the name that Right would complete in the field with the focus: the cursor stands at the end of its line.
-func (fm *Form) offered() string {
-	in, known := fm.inputs[fm.focus], fm.offers[fm.focus]
-	if in == nil || known == nil || fm.fresh {
+// suggestion returns the text that Right would complete the focused field to.
+// It returns "" if there is none or the cursor is not at the end of its line.
+func (fm *Form) suggestion() string {
+	in, matcher := fm.inputs[fm.focus], fm.matchers[fm.focus]
+	if in == nil || matcher == nil || fm.selected {
 		return ""
 	}
-	now := in.now()
-	line := now.line()
-	if now.col < len([]rune(line)) {
+	state := in.state()
+	line := state.cursorLine()
+	if state.col < len([]rune(line)) {
 		return ""
 	}
 	typed := name.Normalize(line)
-	if full := known.of(typed).full; full != typed {
+	if full := matcher.match(typed).completed; full != typed {
 		return full
 	}
 	return ""
 }
 
-// meant reports whether the name offered is taken without a key of its own, once the field is left.
-func (fm *Form) meant() bool {
-	return fm.offered() != "" && fm.offers[fm.focus].found.sure && fm.values()[fm.focus] != fm.fields[fm.focus].Value
+// suggestionIsAutomatic reports whether leaving the focused field would accept
+// the suggestion, without the user pressing Right.
+func (fm *Form) suggestionIsAutomatic() bool {
+	if fm.suggestion() == "" {
+		return false
+	}
+	return fm.matchers[fm.focus].lastMatch.certain && fm.values()[fm.focus] != fm.fields[fm.focus].Value
 }
 
-// asks says what speaks against the name in a field, before that is confirmed or saved, until Enter has kept it all the same.
-func (fm *Form) asks(at int, key string) bool {
-	known := fm.offers[at]
-	if known == nil || fm.fields[at].Unasked || fm.values()[at] == fm.fields[at].Value {
+// warnAboutName shows a warning about the changed name in the field with index
+// at, and reports whether it did. key is the key that tried to confirm the
+// field or save the form. Pressing Enter after the warning accepts the name,
+// unless the name has no letters.
+func (fm *Form) warnAboutName(at int, key string) bool {
+	matcher := fm.matchers[at]
+	if matcher == nil || fm.fields[at].Unasked || fm.values()[at] == fm.fields[at].Value {
 		return false
 	}
 	if at == fm.focus {
-		fm.settle()
+		fm.acceptAutomaticSuggestion()
 	}
-	typed := name.Normalize(fm.inputs[at].now().line())
-	if typed == "" || typed == known.kept {
+	typed := name.Normalize(fm.inputs[at].state().cursorLine())
+	if typed == "" || typed == matcher.accepted {
 		return false
 	}
-	why := fm.doubt(at, typed)
-	if why == nil {
+	warning := fm.nameWarning(at, typed)
+	if warning == nil {
 		return false
 	}
-	if key == "enter" && known.told == typed && !errors.Is(why, text.ErrLetters) {
-		known.kept = typed
+	if key == "enter" && matcher.warnedAbout == typed && !errors.Is(warning, text.ErrLetters) {
+		matcher.accepted = typed
 		return false
 	}
 	if at != fm.focus {
-		fm.to(at)
+		fm.focusField(at)
 	}
-	known.told, fm.why, fm.fresh, fm.asked = typed, fault{said: fm.explain(why)}, false, true
+	matcher.warnedAbout = typed
+	fm.failure = formError{message: fm.explain(warning)}
+	fm.selected, fm.rejected = false, true
 	return true
 }
 
-// unclear asks about the first name that nobody has kept.
-func (fm *Form) unclear() bool {
-	fm.settle()
+// warnAboutAnyName shows a warning about the first doubtful name that the user
+// has not accepted, and reports whether there was one.
+func (fm *Form) warnAboutAnyName() bool {
+	fm.acceptAutomaticSuggestion()
 	for at := range fm.fields {
-		if fm.asks(at, "ctrl+s") {
+		if fm.warnAboutName(at, "ctrl+s") {
 			return true
 		}
 	}
 	return false
 }
 
-// doubt is what speaks against a name: several may be meant; it is a slip for another, which is offered; it has no letters; or, where the
-// field has doubts, nobody is called so, or what it has against whoever is meant.
-func (fm *Form) doubt(at int, typed string) error {
-	known, fd := fm.offers[at], fm.fields[at]
-	is := known.of(typed)
-	if is.which != nil || !fd.Who {
-		return is.which
+// nameWarning returns the warning for the name typed in the field with index
+// at, or nil. It warns if the name is ambiguous, has no letters, or is a
+// misspelling of a known name, which then becomes the suggestion. If the field
+// has a NameWarning function, it also warns about an unknown name and passes a
+// known one to that function.
+func (fm *Form) nameWarning(at int, typed string) error {
+	matcher, fd := fm.matchers[at], fm.fields[at]
+	match := matcher.match(typed)
+	if match.ambiguity != nil || !fd.Who {
+		return match.ambiguity
 	}
-	if fd.Within != nil && slices.ContainsFunc(known.known, func(s string) bool { return name.Equal(s, fd.Within(typed)) }) {
-		return nil
-	}
-	for _, called := range is.none {
-		if !strings.ContainsFunc(called, unicode.IsLetter) {
-			return &meeting.Refusal{Why: text.ErrLetters, Details: []any{called}}
+	if fd.Within != nil {
+		isTypedName := func(known string) bool { return name.Equal(known, fd.Within(typed)) }
+		if slices.ContainsFunc(matcher.known, isTypedName) {
+			return nil
 		}
-		near := known.nearly(called)
-		if near == "" && fd.Doubt == nil {
+	}
+	for _, unknown := range match.unknown {
+		if !strings.ContainsFunc(unknown, unicode.IsLetter) {
+			return &meeting.Refusal{Why: text.ErrLetters, Details: []any{unknown}}
+		}
+		corrected := matcher.correctTypo(unknown)
+		if corrected == "" && fd.Doubt == nil {
 			continue
 		}
-		if near != "" {
-			known.found.full, known.found.sure = strings.Replace(cmp.Or(is.full, typed), called, near, 1), false
+		if corrected != "" {
+			matcher.lastMatch.completed = strings.Replace(cmp.Or(match.completed, typed), unknown, corrected, 1)
+			matcher.lastMatch.certain = false
 		}
-		return &meeting.Refusal{Why: text.ErrNoMember, Details: []any{called}}
+		return &meeting.Refusal{Why: text.ErrNoMember, Details: []any{unknown}}
 	}
 	switch {
 	case fd.Doubt == nil:
 		return nil
-	case is.sure:
-		return fd.Doubt(is.full)
+	case match.certain:
+		return fd.Doubt(match.completed)
 	}
 	return &meeting.Refusal{Why: text.ErrNoMember, Details: []any{typed}}
 }
 
-// nearly is the known name of which this is a slip, if it is one.
-func (o *offers) nearly(typed string) string {
+// correctTypo returns the first known name of which typed is a misspelling, or
+// "" if there is none.
+func (nm *nameMatcher) correctTypo(typed string) string {
 	query := name.Search(typed)
-	if at := slices.IndexFunc(o.searched(), func(known string) bool { return name.Slipped(known, query) }); at >= 0 {
-		return o.known[at]
+	isMisspelt := func(known string) bool { return name.Slipped(known, query) }
+	if at := slices.IndexFunc(nm.searchKeys(), isMisspelt); at >= 0 {
+		return nm.known[at]
 	}
 	return ""
 }
 
-// complete takes the name offered.
-func (fm *Form) complete() {
-	in, full := fm.inputs[fm.focus], fm.offered()
-	fm.past[fm.focus].before(in.now(), nil)
-	in.restore(in.now().with(full))
-	fm.follow()
+// acceptSuggestion replaces the cursor's line in the focused field with the
+// suggestion. The change can be undone.
+func (fm *Form) acceptSuggestion() {
+	in, full := fm.inputs[fm.focus], fm.suggestion()
+	fm.histories[fm.focus].record(in.state(), nil)
+	in.restore(in.state().withCursorLine(full))
+	fm.updateDerivedValues()
 }
 
-// settle takes the name that is meant, before the field is left.
-func (fm *Form) settle() {
-	if fm.meant() {
-		fm.complete()
+// acceptAutomaticSuggestion accepts the suggestion if it is certain. Call it
+// before the focus leaves a field.
+func (fm *Form) acceptAutomaticSuggestion() {
+	if fm.suggestionIsAutomatic() {
+		fm.acceptSuggestion()
 	}
 }

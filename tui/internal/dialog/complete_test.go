@@ -8,57 +8,59 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// A name that is known is completed from a few letters, without its diacritics too, and only when it is asked for.
-func TestKnownNamesAreCompleted(t *testing.T) {
+// A few letters without diacritics suggest a known name, but only Right accepts
+// it.
+func TestForm_CompletesKnownNames(t *testing.T) {
 	known := []string{"Văn phòng Bộ", "Vụ Pháp luật quốc tế", "Văn phòng Đảng - Đoàn thể"}
-	fm := NewForm("", []Field{{Known: known}, {}}, nil, taken)
+	fm := NewForm("", []Field{{Known: known}, {}}, nil, acceptAnything)
 	right := tea.KeyPressMsg{Code: tea.KeyRight}
 	press := func(msgs ...tea.Msg) {
 		for _, m := range msgs {
 			fm.Update(frame, m)
 		}
 	}
-	press(typed("v")...)
-	if got := fm.offered(); got != "" {
-		t.Errorf("one letter offers %q", got)
+	press(keyPresses("v")...)
+	if got := fm.suggestion(); got != "" {
+		t.Errorf("one letter suggests %q, want no suggestion", got)
 	}
-	press(typed("an phong d")...)
+	press(keyPresses("an phong d")...)
 	box, _ := fm.View(frame)
-	if got := fm.offered(); got != known[2] || !strings.Contains(ansi.Strip(box), "→ "+known[2]) {
-		t.Errorf("it offers %q\n%s", got, ansi.Strip(box))
+	if got := fm.suggestion(); got != known[2] || !strings.Contains(ansi.Strip(box), "→ "+known[2]) {
+		t.Errorf("the suggestion is %q\n%s", got, ansi.Strip(box))
 	}
 	if got := fm.values()[0]; got != "van phong d" {
-		t.Errorf("it is %q before it is asked for", got)
+		t.Errorf("the value is %q before the suggestion is accepted", got)
 	}
 	press(right)
-	if got := fm.values()[0]; got != known[2] || fm.offered() != "" {
-		t.Errorf("it is %q, and offers %q", got, fm.offered())
+	if got := fm.values()[0]; got != known[2] || fm.suggestion() != "" {
+		t.Errorf("after Right the value is %q and the suggestion %q", got, fm.suggestion())
 	}
 	press(tea.KeyPressMsg{Code: 'z', Mod: tea.ModCtrl})
 	if got := fm.values()[0]; got != "van phong d" {
-		t.Errorf("taken back it is %q", got)
+		t.Errorf("after undo the value is %q", got)
 	}
-	press(tea.KeyPressMsg{Code: tea.KeyLeft}, right) // within the word the arrow only moves
+	press(tea.KeyPressMsg{Code: tea.KeyLeft}, right) // Inside the text, Right only moves the cursor.
 	if got := fm.values()[0]; got != "van phong d" {
-		t.Errorf("moving made it %q", got)
+		t.Errorf("moving the cursor changed the value to %q", got)
 	}
-	press(typed("zzz")...)
-	if got := fm.offered(); got != "" {
-		t.Errorf("nonsense offers %q", got)
+	press(keyPresses("zzz")...)
+	if got := fm.suggestion(); got != "" {
+		t.Errorf("an unknown name suggests %q", got)
 	}
 }
 
-// What parts several names stands in some names too, and nobody need type these to the end.
-func TestANameThatHasACommaIsOne(t *testing.T) {
+// A name that contains a comma or "và" is matched as one name, even if only
+// part of it is typed.
+func TestNameMatcher_NameContainingSeparator(t *testing.T) {
 	known := []string{"Sở Văn hóa, Thể thao và Du lịch", "Sở Lao động - Thương binh và Xã hội", "Sở Y tế"}
-	o := newOffers(Field{Known: known, Units: len(known), Several: true})
-	for said, want := range map[string]string{
+	matcher := newNameMatcher(Field{Known: known, Units: len(known), Several: true})
+	for query, want := range map[string]string{
 		"sở văn hóa, thể thao":                        known[0],
 		"lao động - thương binh và xã hội và sở y tế": known[1] + " và " + known[2],
 		"y tế, văn hóa":                               known[2] + ", " + known[0],
 	} {
-		if got := o.of(said); got.full != want || !got.sure {
-			t.Errorf("%q means %q, %t", said, got.full, got.sure)
+		if got := matcher.match(query); got.completed != want || !got.certain {
+			t.Errorf("%q matches %q, certain = %t", query, got.completed, got.certain)
 		}
 	}
 }

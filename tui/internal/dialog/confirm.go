@@ -3,40 +3,42 @@ package dialog
 import (
 	"time"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// Grace is how long a question takes no answer after it has opened, and after an answer that it did not take: a key already on
-// its way, or held down, must not confirm what nobody has read.
+// GracePeriod is how long a [Confirm] ignores Enter after it opens, and again
+// after each ignored Enter. A key that was typed ahead or is held down must not
+// confirm a question that nobody has read.
 const Grace = 250 * time.Millisecond
 
-// Confirm asks before something that cannot be undone.
+// Confirm is a yes-or-no dialog, shown before a step that cannot be undone.
 type Confirm struct {
-	title  string
-	above  func(lines int) []string // nil: nothing
-	lines  []string
-	yes    string
-	out    request.Request
-	opened time.Time
-	now    func() time.Time
-	leaf   int  // of a long one
-	passes bool // another key closes it, and goes to what lies under it
-	led    bool // the key for what comes next was pressed again
-	astray bool // another key came since: the Enter after it was not meant for this question either
+	title          string
+	preamble       func(lines int) []string // may be nil; see WithPreamble
+	lines          []string
+	yesLabel       string
+	onYes          request.Request
+	graceStart     time.Time
+	now            func() time.Time
+	pageIndex      int  // the page shown if the text is long
+	forwardKeys    bool // see ForwardOtherKeys
+	nextKeyPressed bool // the next-step key was pressed while the dialog was open
+	strayKey       bool // an unrelated key was pressed, so the next Enter is probably unrelated too
 }
 
-// NewConfirm makes a question; yes is the word for going on, out what that means.
-func NewConfirm(now func() time.Time, title string, lines []string, yes string, out request.Request) *Confirm {
-	return &Confirm{title: title, lines: lines, yes: yes, out: out, opened: now(), now: now}
+// NewConfirm returns a dialog that shows lines and asks for confirmation.
+// yesLabel describes the effect of Enter, and onYes is the result if the user
+// presses it. now is the clock for [GracePeriod].
+func NewConfirm(now func() time.Time, title string, lines []string, yesLabel string, onYes request.Request) *Confirm {
+	return &Confirm{title: title, lines: lines, yesLabel: yesLabel, onYes: onYes, graceStart: now(), now: now}
 }
 
-// Update takes Enter for yes and Esc for no.
+// Update implements [Dialog]. Enter confirms and Esc cancels.
 func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
@@ -45,72 +47,80 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	switch key.String() {
 	case "esc":
 		return true, nil
-	case "f4", "ctrl+b": // which led here: only Enter decides, and it is said so
-		c.led = true
+	case "f4", "ctrl+b": // The next-step keys only show a reminder to press Enter.
+		c.nextKeyPressed = true
 	case "pgdown":
-		c.leaf++
+		c.pageIndex++
 	case "enter":
-		if !c.astray && c.now().Sub(c.opened) >= Grace {
-			return true, c.out
+		if !c.strayKey && c.now().Sub(c.graceStart) >= Grace {
+			return true, c.onYes
 		}
-		c.astray, c.opened = false, c.now()
+		c.strayKey, c.graceStart = false, c.now()
 	default:
-		if c.passes {
+		if c.forwardKeys {
 			return true, request.ForwardKey{Key: key}
 		}
-		c.astray = true
+		c.strayKey = true
 	}
 	return false, nil
 }
 
-// Passing lets any key but the two answers close the question and act under it.
+// ForwardOtherKeys makes any key that the dialog does not use close it and act
+// on whatever is underneath. It returns c.
 func (c *Confirm) Passing() *Confirm {
-	c.passes = true
+	c.forwardKeys = true
 	return c
 }
 
-// Sudden is for a question that opens while she types: it takes no answer until she can have seen it.
-func (c *Confirm) Sudden(unseen time.Duration) *Confirm {
-	c.opened = c.opened.Add(unseen)
+// DelayAnswer extends the initial grace period by delay and returns c. Use it
+// for a dialog that may open while the user is typing.
+func (c *Confirm) Sudden(delay time.Duration) *Confirm {
+	c.graceStart = c.graceStart.Add(delay)
 	return c
 }
 
-// Above puts what above says in so many lines before the question's sentences: as many as those leave free.
-func (c *Confirm) Above(above func(lines int) []string) *Confirm {
-	c.above = above
+// WithPreamble adds text above the question and returns c. preamble is called
+// with the number of lines that the question leaves free; any excess is cut.
+func (c *Confirm) Above(preamble func(lines int) []string) *Confirm {
+	c.preamble = preamble
 	return c
 }
 
-// Keys are its two answers. Only Enter says yes: the key for what comes next has led here, and may be pressed once too often.
-func (c *Confirm) Keys() (next Key, all []Key) { return yesOrNo(c.yes) }
+// Keys implements [Dialog]. The next-step key does not confirm, because it may
+// have opened the dialog and is easily pressed once too often.
+func (c *Confirm) Keys() (next Key, all []Key) { return yesNoKeys(c.yesLabel) }
 
-func yesOrNo(yes string) (next Key, all []Key) {
-	return Key{Does: text.ConfirmLed.With(yes)}, []Key{{"enter", lang.Same(yes)}, {"esc", text.No}}
+// yesNoKeys returns the keys of a dialog that only Enter can confirm.
+func yesNoKeys(yesLabel string) (next Key, all []Key) {
+	return Key{Does: text.ConfirmLed.With(yesLabel)}, []Key{{"enter", lang.Same(yesLabel)}, {"esc", text.No}}
 }
 
-// View draws the question, leaf after leaf where it is long.
+// View implements [Dialog]. A long text is split into pages.
 func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
-	f = boxed(f, 78, f.H)
+	f = dialogFrame(f, 78, f.H)
 	inner := f.WithSize(f.W-4, f.H-3)
-	lines := wrapped(c.lines, inner.W)
-	if free := max(0, inner.H-len(lines)); c.above != nil {
-		above := wrapped(c.above(free), inner.W)
-		lines = append(above[:min(free, len(above))], lines...)
+	lines := wrapAll(c.lines, inner.W)
+	if c.preamble != nil {
+		free := max(0, inner.H-len(lines))
+		preamble := wrapAll(c.preamble(free), inner.W)
+		lines = append(preamble[:min(free, len(preamble))], lines...)
 	}
-	lines, _ = widget.Paginate(f, widget.StyleLines(f.Theme.Text, lines), inner.H, c.leaf)
-	said := ""
-	if c.led {
-		said = f.T(text.ConfirmLed, c.yes)
+	lines, _ = widget.Paginate(f, widget.StyleLines(f.Theme.Text, lines), inner.H, c.pageIndex)
+	warning := ""
+	if c.nextKeyPressed {
+		warning = f.T(text.ConfirmLed, c.yesLabel)
 	}
-	if c.astray {
-		said = f.T(text.ConfirmAstray, c.yes)
+	if c.strayKey {
+		warning = f.T(text.ConfirmAstray, c.yesLabel)
 	}
-	return widget.Box(f.WithSize(f.W, len(lines)+3), c.title, append(lines, f.RenderTone(widget.Warning, said))), nil
+	lines = append(lines, f.RenderTone(widget.Warning, warning))
+	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
 }
 
-func wrapped(sentences []string, w int) []string {
+// wrapAll wraps each paragraph to w cells and returns all the lines.
+func wrapAll(paragraphs []string, w int) []string {
 	var lines []string
-	for _, s := range sentences {
+	for _, s := range paragraphs {
 		lines = append(lines, widget.Wrap(s, w)...)
 	}
 	return lines

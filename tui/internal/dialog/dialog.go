@@ -1,42 +1,45 @@
-// Package dialog holds what opens over a screen: forms, lists to choose from, questions, pages to read.
 package dialog
 
 import (
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// Dialog takes all keys while it is open.
+// A Dialog is a modal box over a screen. It receives all keys while it is open.
 type Dialog interface {
-	// Update takes a message. When done is true the dialog closes, and out, if not nil, is what was decided.
-	Update(f widget.Frame, msg tea.Msg) (done bool, out request.Request)
-	// View draws the dialog as a box of at most f.W × f.H cells. The cursor, if any, is relative to the box.
+	// Update handles a key or a paste. If done is true, the dialog closes. A
+	// non-nil result is a request for the application to carry out; closing
+	// without one means that the user cancelled.
+	Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request)
+	// View draws the dialog as a box of at most f.W × f.H cells. The cursor, if
+	// any, is relative to the box.
 	View(f widget.Frame) (box string, cursor *tea.Cursor)
-	// Keys are named at the foot of the screen. Next is the one that the key for what comes next stands for; without a name, it does
-	// no more than its words say.
+	// Keys returns the keys to list at the foot of the screen. The next-step
+	// key (F4 or Ctrl+B) acts as next. If next has no Name, its description is
+	// only a hint and the next-step key reaches Update unchanged.
 	Keys() (next Key, all []Key)
 }
 
-// Key is a key of a dialog, with what it does.
+// A Key describes a key of a dialog for the foot of the screen.
 type Key struct {
-	Name string // "enter", "ctrl+s"
+	Name string // such as "enter" or "ctrl+s"
 	Does lang.Text
 }
 
-// The keys that many have.
+// Keys that many dialogs have.
 var (
 	Cancel = Key{"esc", text.FormEsc}
 	Close  = Key{"esc", text.KeyClose}
 	Move   = Key{"↑↓", text.KeyMove}
 )
 
-// press is a key as if it were pressed.
-func (k Key) press() tea.KeyPressMsg {
+// keyPressMsg returns the message for a press of k. It supports only Enter, Esc
+// and Ctrl+S.
+func (k Key) keyPressMsg() tea.KeyPressMsg {
 	return map[string]tea.KeyPressMsg{
 		"enter": {Code: tea.KeyEnter}, "esc": {Code: tea.KeyEscape}, "ctrl+s": {Code: 's', Mod: tea.ModCtrl},
 	}[k.Name]
@@ -51,8 +54,8 @@ func TakesText(d Dialog) bool {
 	return false
 }
 
-// TakesRows reports whether rows of a spreadsheet can be pasted as they are into a dialog as it stands: into a table, or into a
-// list that stands in a field of several lines.
+// TakesRows reports whether d currently accepts spreadsheet rows as a paste.
+// That is true of a grid, and of a form whose focused field has several lines.
 func TakesRows(d Dialog) bool {
 	switch d := d.(type) {
 	case *Grid:
@@ -63,5 +66,7 @@ func TakesRows(d Dialog) bool {
 	return false
 }
 
-// boxed gives the size of a dialog: as large as wanted where there is room.
-func boxed(f widget.Frame, w, h int) widget.Frame { return f.WithSize(min(w, f.W-2), min(h, f.H)) }
+// dialogFrame returns a frame of w × h cells for a dialog, reduced to fit in f.
+func dialogFrame(f widget.Frame, w, h int) widget.Frame {
+	return f.WithSize(min(w, f.W-2), min(h, f.H))
+}

@@ -7,12 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
@@ -20,32 +19,32 @@ import (
 
 var frame = widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour)}
 
-// look is what a dialog shows, without its styles.
-func look(d Dialog) string {
+// plainView returns the view of d without styles.
+func plainView(d Dialog) string {
 	box, _ := d.View(frame)
 	return ansi.Strip(box)
 }
 
-func key(code rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: code} }
+func keyPress(code rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: code} }
 
-func ctrl(letter rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: letter, Mod: tea.ModCtrl} }
+func ctrlKey(letter rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: letter, Mod: tea.ModCtrl} }
 
-// answerOf is a request that carries any value that a test wants a dialog to
+// testAnswer is a request that carries any value that a test wants a dialog to
 // return.
-type answerOf struct{ value any }
+type testAnswer struct{ value any }
 
-func (answerOf) IsRequest() {}
+func (testAnswer) IsRequest() {}
 
-// unwrap returns the value of an answerOf, and any other request unchanged.
+// unwrap returns the value of a testAnswer, and any other request unchanged.
 func unwrap(r request.Request) any {
-	if answer, ok := r.(answerOf); ok {
+	if answer, ok := r.(testAnswer); ok {
 		return answer.value
 	}
 	return r
 }
 
-// give presses keys and returns the last answer.
-func give(d Dialog, msgs ...tea.Msg) (done bool, out any) {
+// sendAll sends msgs to d and returns the results of the last update.
+func sendAll(d Dialog, msgs ...tea.Msg) (done bool, out any) {
 	var last request.Request
 	for _, msg := range msgs {
 		done, last = d.Update(frame, msg)
@@ -53,42 +52,43 @@ func give(d Dialog, msgs ...tea.Msg) (done bool, out any) {
 	return done, unwrap(last)
 }
 
-func TestAQuestionTakesNoAnswerBeforeItCanBeRead(t *testing.T) {
+func TestConfirm_IgnoresEnterDuringGracePeriod(t *testing.T) {
 	now := time.Date(2020, 12, 18, 14, 0, 0, 0, time.UTC)
 	c := NewConfirm(func() time.Time { return now }, "Bế mạc?", []string{"Sau đó chỉ còn đính chính."}, "bế mạc",
-		answerOf{"yes"})
-	if done, _ := give(c, key(tea.KeyEnter), typed("y")[0]); done {
-		t.Fatal("it was answered at once")
+		testAnswer{"yes"})
+	if done, _ := sendAll(c, keyPress(tea.KeyEnter), keyPresses("y")[0]); done {
+		t.Fatal("the dialog was confirmed immediately")
 	}
 	now = now.Add(Grace - time.Millisecond)
-	if done, _ := give(c, key(tea.KeyEnter)); done {
-		t.Fatal("it was answered within its grace")
+	if done, _ := sendAll(c, keyPress(tea.KeyEnter)); done {
+		t.Fatal("the dialog was confirmed during the grace period")
 	}
-	for range 30 { // held down
+	for range 30 { // Enter is held down.
 		now = now.Add(Grace / 8)
-		if done, _ := give(c, key(tea.KeyEnter)); done {
-			t.Fatal("a key that is held down answered it")
+		if done, _ := sendAll(c, keyPress(tea.KeyEnter)); done {
+			t.Fatal("holding Enter down confirmed the dialog")
 		}
 	}
 	now = now.Add(Grace)
-	if done, out := give(c, key(tea.KeyEnter)); !done || out != "yes" {
-		t.Errorf("it is not answered: %t, %v", done, out)
+	if done, out := sendAll(c, keyPress(tea.KeyEnter)); !done || out != "yes" {
+		t.Errorf("Enter after the grace period: done = %t, result = %v", done, out)
 	}
-	if done, out := give(c, key(tea.KeyEscape)); !done || out != nil {
-		t.Errorf("no is %t, %v", done, out)
+	if done, out := sendAll(c, keyPress(tea.KeyEscape)); !done || out != nil {
+		t.Errorf("Esc: done = %t, result = %v", done, out)
 	}
-	if done, _ := give(c, tea.PasteMsg{Content: "\r"}); done {
-		t.Error("a paste answered it")
+	if done, _ := sendAll(c, tea.PasteMsg{Content: "\r"}); done {
+		t.Error("a paste closed the dialog")
 	}
 }
 
-// taken takes whatever a form says.
-func taken([]string) (request.Request, error) { return nil, nil }
+// acceptAnything is a submit function that never fails.
+func acceptAnything([]string) (request.Request, error) { return nil, nil }
 
 var errName = errors.New("no name")
 
-// person is a form of three fields, one of them chosen, one of several lines.
-func person() *Form {
+// newPersonForm returns a form with a name, a choice, a text area and an
+// office. The focus is on the name.
+func newPersonForm() *Form {
 	fields := []Field{
 		{Label: text.PersonName, Value: "Thư ký"},
 		{Label: text.Role, Value: "hai", Choices: []string{"một", "hai", "ba"}, Hint: "một trong ba"},
@@ -99,77 +99,76 @@ func person() *Form {
 		if v[0] == "" {
 			return nil, errName
 		}
-		return answerOf{v}, nil
+		return testAnswer{v}, nil
 	})
-	give(fm, key(tea.KeyUp), key(tea.KeyUp)) // it stands in the first empty field
+	sendAll(fm, keyPress(tea.KeyUp), keyPress(tea.KeyUp)) // The focus starts in the first empty field.
 	return fm
 }
 
-func TestAFormIsFilledFieldByField(t *testing.T) {
-	fm := person()
-	give(fm, append([]tea.Msg{key(tea.KeyEnd)}, typed(" đoàn ")...)...)
-	give(fm, key(tea.KeyEnter), key(tea.KeyRight), key(tea.KeyRight), key(tea.KeyTab)) // three, then one again
-	give(fm, append(typed("a"), key(tea.KeyEnter))...)                                 // a line of its own
-	give(fm, append(typed("b"), key(tea.KeyUp), key(tea.KeyTab))...)                   // the arrows stay in the text
-	done, out := give(fm, append(typed("Phó"), key(tea.KeyEnter))...)
+func TestForm_FillsFieldsInOrder(t *testing.T) {
+	fm := newPersonForm()
+	sendAll(fm, append([]tea.Msg{keyPress(tea.KeyEnd)}, keyPresses(" đoàn ")...)...)
+	sendAll(fm, enter, right, right, tab)            // wraps to the first choice
+	sendAll(fm, append(keyPresses("a"), enter)...)   // adds a line
+	sendAll(fm, append(keyPresses("b"), up, tab)...) // Up stays in the text area.
+	done, out := sendAll(fm, append(keyPresses("Phó"), keyPress(tea.KeyEnter))...)
 	got, _ := out.([]string)
 	if !done || !slices.Equal(got, []string{"Thư ký đoàn", "một", "a\nb", "Phó"}) {
-		t.Errorf("%t, %q", done, out)
+		t.Errorf("done = %t, result = %q", done, out)
 	}
 }
 
-func TestAFormIsSentFromAnyFieldAndSaysWhatIsWrong(t *testing.T) {
-	fm := person()
-	give(fm, ctrl('u'))
-	if done, _ := give(fm, ctrl('s')); done || !strings.Contains(look(fm), "! no name") {
-		t.Fatalf("it was sent, or says nothing:\n%s", look(fm))
+func TestForm_SubmitsFromAnyFieldAndShowsError(t *testing.T) {
+	fm := newPersonForm()
+	sendAll(fm, ctrlKey('u'))
+	if done, _ := sendAll(fm, ctrlKey('s')); done || !strings.Contains(plainView(fm), "! no name") {
+		t.Fatalf("the invalid form was submitted or shows no error:\n%s", plainView(fm))
 	}
-	give(fm, typed("Thư ký")...)
-	if done, out := give(fm, ctrl('s')); !done || out == nil {
-		t.Errorf("%t, %v", done, out)
-	}
-}
-
-func TestAChangedFormIsNotLeftByOneKey(t *testing.T) {
-	if done, _ := give(person(), key(tea.KeyEscape)); !done {
-		t.Error("an unchanged form stays")
-	}
-	fm := person()
-	give(fm, typed("!")...)
-	if done, _ := give(fm, key(tea.KeyEscape)); done || !strings.Contains(look(fm), text.FormLeave[lang.Vietnamese]) {
-		t.Fatal("it closed without a word")
-	}
-	if done, _ := give(fm, typed("!")[0], key(tea.KeyEscape)); done {
-		t.Error("a key in between was forgotten")
-	}
-	if done, out := give(fm, key(tea.KeyEscape)); !done || out != nil {
-		t.Errorf("%t, %v", done, out)
+	sendAll(fm, keyPresses("Thư ký")...)
+	if done, out := sendAll(fm, ctrlKey('s')); !done || out == nil {
+		t.Errorf("done = %t, result = %v", done, out)
 	}
 }
 
-func TestTheCursorStandsBehindWhatIsTyped(t *testing.T) {
-	fm := person()
-	for _, msgs := range [][]tea.Msg{nil, {key(tea.KeyTab), key(tea.KeyTab)}, {key(tea.KeyTab)}} {
-		give(fm, msgs...)
-		give(fm, typed("Ngọc")...)
+func TestForm_CancellingChangesNeedsEscTwice(t *testing.T) {
+	if done, _ := sendAll(newPersonForm(), keyPress(tea.KeyEscape)); !done {
+		t.Error("Esc did not close an unchanged form")
+	}
+	fm := newPersonForm()
+	sendAll(fm, keyPresses("!")...)
+	if done, _ := sendAll(fm, escape); done || !strings.Contains(plainView(fm), text.FormLeave[lang.Vietnamese]) {
+		t.Fatal("the first Esc closed a changed form or showed no prompt")
+	}
+	if done, _ := sendAll(fm, keyPresses("!")[0], keyPress(tea.KeyEscape)); done {
+		t.Error("Esc closed the form although another key followed the first Esc")
+	}
+	if done, out := sendAll(fm, keyPress(tea.KeyEscape)); !done || out != nil {
+		t.Errorf("done = %t, result = %v", done, out)
+	}
+}
+
+func TestForm_CursorFollowsTypedText(t *testing.T) {
+	fm := newPersonForm()
+	for _, msgs := range [][]tea.Msg{nil, {keyPress(tea.KeyTab), keyPress(tea.KeyTab)}, {keyPress(tea.KeyTab)}} {
+		sendAll(fm, msgs...)
+		sendAll(fm, keyPresses("Ngọc")...)
 		box, cursor := fm.View(frame)
 		if cursor == nil {
 			t.Fatal("there is no cursor")
 		}
 		line := strings.Split(ansi.Strip(box), "\n")[cursor.Y]
 		if before := ansi.Truncate(line, cursor.X, ""); !strings.HasSuffix(before, "Ngọc") {
-			t.Errorf("the cursor stands behind %q", before)
+			t.Errorf("the text before the cursor is %q", before)
 		}
 	}
 }
 
-// The field with the focus is in sight however low the window is.
-func TestTheFocusStaysInSight(t *testing.T) {
+func TestForm_FocusedFieldStaysVisible(t *testing.T) {
 	low := frame
 	low.H = 9
-	fm := person()
+	fm := newPersonForm()
 	for range 9 {
-		give(fm, key(tea.KeyTab))
+		sendAll(fm, keyPress(tea.KeyTab))
 		box, cursor := fm.View(low)
 		lines := strings.Split(ansi.Strip(box), "\n")
 		if len(lines) > low.H || !strings.Contains(box, "▸") {
@@ -181,37 +180,40 @@ func TestTheFocusStaysInSight(t *testing.T) {
 	}
 }
 
-func units() *Pick {
+func newMemberPick() *Pick {
 	return NewPick("Đơn vị", []Option{
-		{Label: "Văn phòng Bộ", Out: answerOf{"vp"}},
-		{Label: "Thanh tra Bộ", Out: answerOf{"tt"}},
-		{Label: "Vụ Tổ chức cán bộ", Out: answerOf{"tc"}, Why: "đã có"},
-	}, func(s string) request.Request { return answerOf{"new: " + s} })
+		{Label: "Văn phòng Bộ", Out: testAnswer{"vp"}},
+		{Label: "Thanh tra Bộ", Out: testAnswer{"tt"}},
+		{Label: "Vụ Tổ chức cán bộ", Out: testAnswer{"tc"}, Why: "đã có"},
+	}, func(s string) request.Request { return testAnswer{"new: " + s} })
 }
 
-func TestOneOfManyIsFoundAndChosen(t *testing.T) {
-	for keys, want := range map[string]string{"thanh": "tt", "TRA BO": "tt", "phòng": "vp", "ngoài": "new: ngoài", "Hòa An": "new: Hòa An", "An Bộ": "new: An Bộ"} {
-		if done, out := give(units(), append(typed(keys), key(tea.KeyEnter))...); !done || out != want {
+func TestPick_FiltersAndChooses(t *testing.T) {
+	for keys, want := range map[string]string{
+		"thanh": "tt", "TRA BO": "tt", "phòng": "vp",
+		"ngoài": "new: ngoài", "Hòa An": "new: Hòa An", "An Bộ": "new: An Bộ",
+	} {
+		if done, out := sendAll(newMemberPick(), append(keyPresses(keys), enter)...); !done || out != want {
 			t.Errorf("%q chooses %v", keys, out)
 		}
 	}
-	p := units()
-	if done, _ := give(p, key(tea.KeyEnd), key(tea.KeyPgDown), key(tea.KeyEnter)); done || !strings.Contains(look(p), "! đã có") {
-		t.Errorf("what may not be chosen was, or says nothing:\n%s", look(p))
+	p := newMemberPick()
+	if done, _ := sendAll(p, toEnd, keyPress(tea.KeyPgDown), enter); done || !strings.Contains(plainView(p), "! đã có") {
+		t.Errorf("the disabled option was chosen or shows no reason:\n%s", plainView(p))
 	}
-	if done, out := give(p, key(tea.KeyPgUp), key(tea.KeyUp), key(tea.KeyDown), key(tea.KeyEnter)); !done || out != "tt" {
+	if done, out := sendAll(p, keyPress(tea.KeyPgUp), up, down, enter); !done || out != "tt" {
 		t.Errorf("the arrows choose %v", out)
 	}
-	if done, out := give(units(), typed("x")[0], key(tea.KeyEscape)); !done || out != nil {
+	if done, out := sendAll(newMemberPick(), keyPresses("x")[0], keyPress(tea.KeyEscape)); !done || out != nil {
 		t.Errorf("Esc chooses %v", out)
 	}
-	strict := NewPick("Đơn vị", []Option{{Label: "Văn phòng Bộ", Out: answerOf{"vp"}}}, nil)
-	if done, _ := give(strict, append(typed("xyz"), key(tea.KeyEnter))...); done {
-		t.Error("something that is not there was chosen")
+	strict := NewPick("Đơn vị", []Option{{Label: "Văn phòng Bộ", Out: testAnswer{"vp"}}}, nil)
+	if done, _ := sendAll(strict, append(keyPresses("xyz"), keyPress(tea.KeyEnter))...); done {
+		t.Error("free text was accepted without a freeText function")
 	}
 }
 
-func TestAPageScrollsToItsEndAndNoFurther(t *testing.T) {
+func TestReader_ScrollingStopsAtEnd(t *testing.T) {
 	r := NewReader("Trợ giúp", func(widget.Frame) []string {
 		var out []string
 		for i := range 50 {
@@ -219,38 +221,39 @@ func TestAPageScrollsToItsEndAndNoFurther(t *testing.T) {
 		}
 		return append(out, "hết")
 	})
-	if strings.Contains(look(r), "hết") {
-		t.Fatal("the end is in sight at once")
+	if strings.Contains(plainView(r), "hết") {
+		t.Fatal("the last line is visible before scrolling")
 	}
-	give(r, key(tea.KeyEnd))
-	end := look(r)
+	sendAll(r, keyPress(tea.KeyEnd))
+	end := plainView(r)
 	if !strings.Contains(end, "hết") {
-		t.Fatalf("the end is not in sight:\n%s", end)
+		t.Fatalf("the last line is not visible after End:\n%s", end)
 	}
-	give(r, key(tea.KeyDown), key(tea.KeyPgDown), key(tea.KeySpace))
-	if look(r) != end {
-		t.Error("it scrolls on")
+	sendAll(r, keyPress(tea.KeyDown), keyPress(tea.KeyPgDown), keyPress(tea.KeySpace))
+	if plainView(r) != end {
+		t.Error("the reader scrolled past the end")
 	}
-	give(r, key(tea.KeyUp))
-	if look(r) == end {
-		t.Error("one up is not one up")
+	sendAll(r, keyPress(tea.KeyUp))
+	if plainView(r) == end {
+		t.Error("Up did not scroll back from the end")
 	}
-	if done, _ := give(r, key(tea.KeyHome), key(tea.KeyEscape)); !done {
-		t.Error("it does not close")
+	if done, _ := sendAll(r, keyPress(tea.KeyHome), keyPress(tea.KeyEscape)); !done {
+		t.Error("Esc did not close the reader")
 	}
 }
 
-// Names that differ in their last letters were labels that read alike.
-func TestLongLabelsAreToldApart(t *testing.T) {
+// Long labels that differ only at the end must not be truncated to the same
+// text.
+func TestForm_TruncatedLabelsStayDistinct(t *testing.T) {
 	label := func(s string) lang.Text {
 		long := "Ban Quản lý khu vực đồng bằng sông Cửu Long và các tỉnh duyên hải số " + s
 		return lang.Text{long, long}
 	}
-	form := NewForm("Nhập số liệu", []Field{{Label: label("1")}, {Label: label("2")}}, nil, taken)
-	drawn := look(form)
+	form := NewForm("Nhập số liệu", []Field{{Label: label("1")}, {Label: label("2")}}, nil, acceptAnything)
+	drawn := plainView(form)
 	for _, want := range []string{"số 1 ", "số 2 "} {
 		if !strings.Contains(drawn, want) {
-			t.Errorf("%q is not to be seen in\n%s", want, drawn)
+			t.Errorf("%q is missing from\n%s", want, drawn)
 		}
 	}
 }

@@ -5,96 +5,132 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// Field is one question of a form.
+// A Field describes one input of a [Form].
 type Field struct {
-	Label   lang.Text
-	Hint    string   // shown under the field while it has the focus
-	Value   string   // at first
-	Lines   int      // above 1: several lines with word wrap
-	Known   []string // names that may be meant: offered from a few letters, taken with Right
-	Persons bool     // the units are persons
-	Units   int      // so many of them, the first, are units: then a name is taken without it where only one can be meant
-	Several bool     // more than one of them may stand there, parted by commas
-	Who     bool     // a unit or a person is named: a name has letters, and a slip for one of them is asked about
-	Choices []string // one of these, chosen with the arrows; Value is the one chosen
-	Notes   []string // of the choices: stands under the one that is chosen, in the place of Hint; else nil
-	Public  bool     // the hall may read what is typed there
-	Aside   bool     // is seldom what a form is opened for: it does not begin there
-	Table   bool     // its lines have columns, which a paste from a spreadsheet keeps
-	Usual   bool     // Value is only proposed, as a whole: what is typed takes its place in several lines too
-	Unasked bool     // is not shown: what was typed in it stays there until it is asked for again
-	// Doubt says what speaks against whoever is named, or nil; where there is one, a name that is none of the known is asked about too.
+	Label lang.Text
+	Hint  string // shown under the field while it has the focus
+	Value string // the initial value
+	Lines int    // if above 1, the height of a text area with word wrap
+
+	// KnownNames are suggested after a few letters. Right accepts a suggestion.
+	Known []string
+	// MembersArePersons is true if members are people, not organisations.
+	Persons bool
+	// MemberCount is the number of members at the start of KnownNames. If it is
+	// positive, an unambiguous match is accepted without pressing Right.
+	Units int
+	// MultipleNames allows a list of names, separated by commas.
+	Several bool
+	// IsName is true if the value names a member or a person. The form then
+	// requires letters and warns about a misspelling of a known name.
+	Who bool
+
+	// Choices, if not nil, makes the field a selection that is changed with the
+	// arrow keys. Value is the initial choice.
+	Choices []string
+	// ChoiceNotes, if not nil, has a note for each choice. The note of the
+	// current choice replaces Hint.
+	Notes []string
+
+	// Public is true if the audience may read what is typed in the field.
+	Public bool
+	// SkipInitialFocus marks a field that is rarely the reason for opening the
+	// form, so the focus does not start there.
+	Aside bool
+	// Tabular is true if each line has columns. A paste from a spreadsheet then
+	// keeps its cells apart.
+	Table bool
+	// ValueIsDefault is true if Value is only a proposal. Typing then replaces
+	// all of it, even in a text area.
+	Usual bool
+	// Hidden hides the field. It keeps its value in case it is shown again.
+	Unasked bool
+
+	// NameWarning, if set, returns a warning about a known name, or nil. Setting
+	// it also makes the form warn about a name that is not in KnownNames.
 	Doubt func(name string) error
-	// Within is the name in what was typed, which may have a title and an office with it; nil: all of it is the name.
+	// ExtractName, if set, returns the name within a text that may also have an
+	// honorific and an office. By default the whole text is the name.
 	Within func(typed string) string
-	// Asked says by the values of all fields whether this one is shown; nil: Unasked does.
+	// ShowIf, if set, decides from the values of all fields whether this field
+	// is shown. It overrides Hidden.
 	Asked func(values []string) bool
-	// Follows proposes a value by those of the other fields, as long as nobody has typed one. Nil: Value stays.
+	// DeriveValue, if set, computes the value from those of the other fields
+	// until the user edits this one.
 	Follows func(values []string) string
-	// Row writes a pasted line as this table has them. Rows that are pasted take the place of Value while that is unchanged, and else
-	// begin a line of their own. Nil: they go where the cursor is.
+	// FormatRow, if set, converts each line of a pasted table to the format of
+	// this field. The rows then replace Value if it is unchanged, and otherwise
+	// start on a new line. By default a paste is inserted at the cursor.
 	Row func(pasted string) string
 	// Check validates this field against the values of all fields before the
 	// form is submitted. It runs only if the user has changed the field.
 	Check func(values []string) error
-	// Heard says what is understood of the value, in the place of Hint; empty where that is nothing. Nil: never.
+	// Interpret, if set, describes how the value will be understood. A non-empty
+	// result replaces Hint.
 	Heard func(value string) string
 }
 
-// Form asks for several values at once.
+// Form is a dialog with one or more fields that are submitted together.
 type Form struct {
-	title    string
-	subject  string // what it is about, said above the fields; may be empty
-	fields   []Field
-	inputs   []input // nil where the field is a choice
-	past     []past
-	offers   []*offers // nil where no names are known
-	chosen   []int
-	focus    int
-	submit   func(values []string) (request.Request, error)
-	first    func(decided request.Request) request.Request // see Asking
-	why      fault                                         // what was wrong when it was last submitted
-	explain  func(error) string
-	leaving  bool                       // Esc was pressed once with changes
-	fresh    bool                       // the value of the field with the focus is selected: see replaces
-	asked    bool                       // so is what was just refused or asked about, but for the keys that correct it
-	others   map[string]request.Request // see Or
-	idle     lang.Text                  // how one goes on from it where it cannot be saved as it was opened
-	needed   bool                       // see Needed
-	inline   func(Typed) widget.Page    // see Inline
-	proposed bool                       // see Proposed
-	locale   *meeting.Locale            // see InLocale
-	key      string                     // under which the text of the first field is saved while it is typed; empty: it is not
+	title   string
+	subject string // see WithSubject
+	fields  []Field
+	submit  func(values []string) (request.Request, error)
+	explain func(error) string
+
+	// These slices have one element for each field.
+	inputs    []input // nil for a field with choices
+	histories []undoHistory
+	matchers  []*nameMatcher // nil for a field without known names
+	chosen    []int          // an index into the field's choices
+
+	focus         int
+	failure       formError // the error or warning being shown
+	cancelPending bool      // Esc was pressed once in a changed form
+	selected      bool      // the focused value is selected; see replacesSelection
+	rejected      bool      // the focused value was just rejected: typing replaces it, but Backspace edits it
+	skipLabel     lang.Text // the next-step hint if the initial values cannot be saved
+
+	confirm         func(result request.Request) request.Request // see ConfirmWith
+	alternatives    map[string]request.Request                   // see WithAlternative
+	required        bool                                         // see Required
+	inline          func(Typed) widget.Page                      // see Inline
+	acceptUnchanged bool                                         // see AcceptUnchanged
+	locale          *meeting.Locale                              // see InLocale
+	draftKey        string                                       // see WithDraft
 }
 
-// NewForm makes a form. submit turns the values, which are clean, into what is decided; an error is shown by
-// explain, and the form stays open.
+// NewForm returns a form with the given fields. submit converts their
+// normalised values into the dialog's result. If it returns an error, the form
+// stays open and shows the text from explain.
+//
+// The form also calls submit to probe values that the user has not submitted,
+// so submit must have no side effects.
 func NewForm(
 	title string, fields []Field, explain func(error) string, submit func([]string) (request.Request, error),
 ) *Form {
 	fm := &Form{
-		title:   title,
-		fields:  fields,
-		submit:  submit,
-		explain: explain,
-		inputs:  make([]input, len(fields)),
-		past:    make([]past, len(fields)),
-		offers:  make([]*offers, len(fields)),
-		chosen:  make([]int, len(fields)),
+		title:     title,
+		fields:    fields,
+		submit:    submit,
+		explain:   explain,
+		inputs:    make([]input, len(fields)),
+		histories: make([]undoHistory, len(fields)),
+		matchers:  make([]*nameMatcher, len(fields)),
+		chosen:    make([]int, len(fields)),
 	}
 	for i, fd := range fields {
 		if len(fd.Known) > 0 {
-			fm.offers[i] = newOffers(fd)
+			fm.matchers[i] = newNameMatcher(fd)
 		}
 		switch {
 		case fd.Choices != nil:
@@ -104,18 +140,18 @@ func NewForm(
 				}
 			}
 		case fd.Lines > 1:
-			fm.inputs[i] = newArea(fd.Value, fd.Lines, fd.Table)
+			fm.inputs[i] = newAreaInput(fd.Value, fd.Lines, fd.Table)
 		default:
-			fm.inputs[i] = newLine(fd.Value)
+			fm.inputs[i] = newLineInput(fd.Value)
 		}
 	}
-	fm.ask()
-	fm.begin()
+	fm.updateVisibility()
+	fm.focusInitialField()
 	return fm
 }
 
-// ask shows the fields that what is chosen in others calls for.
-func (fm *Form) ask() {
+// updateVisibility shows or hides each field that has a ShowIf function.
+func (fm *Form) updateVisibility() {
 	for i, fd := range fm.fields {
 		if fd.Asked != nil {
 			fm.fields[i].Unasked = !fd.Asked(fm.values())
@@ -123,79 +159,89 @@ func (fm *Form) ask() {
 	}
 }
 
-// follow proposes anew what follows from other fields.
-func (fm *Form) follow() {
+// updateDerivedValues recomputes each derived field that is neither focused nor
+// edited, and then updates which fields are shown.
+func (fm *Form) updateDerivedValues() {
 	for i, fd := range fm.fields {
 		if fd.Follows == nil || i == fm.focus || fm.values()[i] != fd.Value {
 			continue
 		}
 		fm.fields[i].Value = fd.Follows(fm.values())
 		if fd.Choices == nil {
-			fm.inputs[i].set(fm.fields[i].Value)
+			fm.inputs[i].setValue(fm.fields[i].Value)
 		} else {
 			fm.chosen[i] = max(0, slices.Index(fd.Choices, fm.fields[i].Value))
 		}
 	}
-	fm.ask()
+	fm.updateVisibility()
 }
 
-// begin goes to the first field in which nothing stands yet. It is the first one of all where none is free, and where
-// something that is there is edited: what is free in that was left so.
-func (fm *Form) begin() {
-	fm.to(max(0, slices.IndexFunc(fm.fields, func(fd Field) bool { return !fd.Unasked && !fd.Aside })))
+// focusInitialField focuses the first empty field, or the first field if none
+// is empty. A form that edits existing data always starts at the first field,
+// because its empty fields were left empty on purpose. Fields with Hidden or
+// SkipInitialFocus are passed over.
+//
+// It also sets skipLabel if the initial values cannot be saved.
+func (fm *Form) focusInitialField() {
+	fm.focusField(max(0, slices.IndexFunc(fm.fields, func(fd Field) bool { return !fd.Unasked && !fd.Aside })))
 	switch _, err := fm.submit(fm.values()); {
 	case errors.Is(err, meeting.ErrNoChange):
-		fm.idle = text.KeySaveAndContinue
+		fm.skipLabel = text.KeySaveAndContinue
 		return
 	case errors.Is(err, meeting.ErrEmpty):
-		fm.idle = text.KeyPass
+		fm.skipLabel = text.KeyPass
 	}
 	for i, value := range fm.values() {
 		if fd := fm.fields[i]; !fd.Unasked && !fd.Aside && value == "" {
-			fm.to(i)
+			fm.focusField(i)
 			return
 		}
 	}
 }
 
-// move goes on to the next field that is asked for, or back.
-func (fm *Form) move(by int) {
-	fm.settle()
+// moveFocus focuses the next (1) or previous (-1) visible field, wrapping
+// around.
+func (fm *Form) moveFocus(by int) {
+	fm.acceptAutomaticSuggestion()
 	n := len(fm.fields)
 	at := (fm.focus + by + n) % n
 	for fm.fields[at].Unasked {
 		at = (at + by + n) % n
 	}
-	fm.to(at)
+	fm.focusField(at)
 }
 
-// to goes to a field. What stands in its one line is selected, and what is proposed; another text of several lines is gone on with.
-func (fm *Form) to(at int) {
+// focusField focuses the field with index at. It selects the value of a
+// one-line field and the default text of a text area. Typing in any other text
+// area adds to its text.
+func (fm *Form) focusField(at int) {
 	if in := fm.inputs[fm.focus]; in != nil {
-		in.focus(false)
+		in.setFocus(false)
 	}
-	fm.focus, fm.fresh, fm.asked = at, false, false
+	fm.focus, fm.selected, fm.rejected = at, false, false
 	if in := fm.inputs[at]; in != nil {
-		in.focus(true)
+		in.setFocus(true)
 		fd := fm.fields[at]
-		fm.fresh = in.value() != "" && (fd.Lines <= 1 || fd.Usual && in.value() == fd.Value)
+		isDefault := fd.Usual && in.value() == fd.Value
+		fm.selected = in.value() != "" && (fd.Lines <= 1 || isDefault)
 	}
 }
 
-// Keep has the text of the first field saved under key while it is typed. What was saved there by an earlier form
-// that never ended stands in it again.
+// WithDraft makes the text of the first field a draft, which the application
+// saves under key while the user types. A non-empty saved is the draft of an
+// earlier, unfinished form and is restored. It returns fm.
 func (fm *Form) Keep(key, saved string) *Form {
-	fm.key = key
+	fm.draftKey = key
 	if saved != "" {
-		fm.inputs[0].set(saved)
-		fm.to(fm.focus)
+		fm.inputs[0].setValue(saved)
+		fm.focusField(fm.focus)
 	}
 	return fm
 }
 
-// Of has the form say above its fields what they are about.
-func (fm *Form) Of(what string) *Form {
-	fm.subject = what
+// WithSubject shows subject above the fields and returns fm.
+func (fm *Form) Of(subject string) *Form {
+	fm.subject = subject
 	return fm
 }
 
@@ -206,45 +252,54 @@ func (fm *Form) InLocale(locale meeting.Locale) *Form {
 	return fm
 }
 
-// Asking has a question come before what is decided here is done: first makes what opens it of that.
-func (fm *Form) Asking(first func(decided request.Request) request.Request) *Form {
-	fm.first = first
+// ConfirmWith makes the form ask for confirmation after a successful submit.
+// confirm receives the form's result and returns the request that replaces it,
+// which usually opens a [Confirm]. It returns fm.
+func (fm *Form) Asking(confirm func(result request.Request) request.Request) *Form {
+	fm.confirm = confirm
 	return fm
 }
 
-// Proposed has saving the form as it stands accept it, with nothing to record, where another says that nothing has changed.
-func (fm *Form) Proposed(is bool) *Form {
-	fm.proposed = is
+// AcceptUnchanged sets whether the user may save the form without changing it.
+// The form then closes with a result that does nothing, instead of showing
+// [meeting.ErrNoChange]. It returns fm.
+func (fm *Form) Proposed(accept bool) *Form {
+	fm.acceptUnchanged = accept
 	return fm
 }
 
-// Or has a key leave the form for another way to say the same, unless what was typed would be lost.
-func (fm *Form) Or(key string, way request.Request) *Form {
-	if fm.others == nil {
-		fm.others = map[string]request.Request{}
+// WithAlternative makes key close the form with the result alternative, which
+// offers another way to enter the same data. If the form has changes that no
+// draft preserves, the key has its usual effect instead. It returns fm.
+func (fm *Form) Or(key string, alternative request.Request) *Form {
+	if fm.alternatives == nil {
+		fm.alternatives = map[string]request.Request{}
 	}
-	fm.others[key] = way
+	fm.alternatives[key] = alternative
 	return fm
 }
 
-// Draft gives the key of Keep, and the text that is to be saved there: none while nothing has been changed.
+// Draft implements [Drafter]. It returns the key given to [Form.WithDraft] and
+// the text of the first field, which is empty if that field is unchanged.
 func (fm *Form) Draft() (key, text string) {
-	if text = fm.values()[0]; text == fm.fields[0].Value {
+	text = fm.values()[0]
+	if text == fm.fields[0].Value {
 		text = ""
 	}
-	return fm.key, text
+	return fm.draftKey, text
 }
 
-// Said is all that its fields say now.
+// AllText returns the current values of all fields, joined by line breaks.
 func (fm *Form) Said() string { return strings.Join(fm.values(), "\n") }
 
-// Discreet reports whether something is written here, which nobody else is to read before it is done.
+// Discreet reports whether the form shows a text field that the audience may
+// not read.
 func (fm *Form) Discreet() bool {
 	return slices.ContainsFunc(fm.fields, func(f Field) bool { return f.Choices == nil && !f.Unasked && !f.Public })
 }
 
 // HasPrivateText reports whether a field that the audience may not read
-// contains text other than a proposal.
+// contains text other than its default.
 func (fm *Form) HasPrivateText() bool {
 	for i, value := range fm.values() {
 		field := fm.fields[i]
@@ -261,10 +316,11 @@ func (fm *Form) HasPrivateText() bool {
 func (fm *Form) Focused() (int, Field) { return fm.focus, fm.fields[fm.focus] }
 
 // Failed reports whether the last attempt to save the form was refused.
-func (fm *Form) Failed() bool { return fm.why.said != "" }
+func (fm *Form) Failed() bool { return fm.failure.message != "" }
 
-// Leaving reports whether Esc was pressed, and waits to be pressed again.
-func (fm *Form) Leaving() bool { return fm.leaving }
+// CancelPending reports whether the form is waiting for a second Esc before it
+// discards its changes.
+func (fm *Form) Leaving() bool { return fm.cancelPending }
 
 func (fm *Form) values() []string {
 	out := make([]string, len(fm.fields))
@@ -278,160 +334,179 @@ func (fm *Form) values() []string {
 	return out
 }
 
-// submits reports whether Enter ends the form: it stands in the last field, which has one line.
-func (fm *Form) submits() bool { return fm.last() && fm.fields[fm.focus].Lines <= 1 }
+// enterSubmits reports whether Enter submits the form, which it does in the
+// last field unless that is a text area.
+func (fm *Form) enterSubmits() bool { return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 }
 
-// last reports whether no other field is asked for behind the one with the focus.
-func (fm *Form) last() bool {
+// onLastField reports whether no visible field follows the focused one.
+func (fm *Form) onLastField() bool {
 	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Unasked })
 }
 
-// listed reports whether Enter leaves a list, though a line could still follow: the one with the cursor is empty.
-func (fm *Form) listed() bool {
-	return fm.fields[fm.focus].Table && !fm.last() && fm.inputs[fm.focus].now().line() == ""
+// enterLeavesTable reports whether Enter moves to the next field instead of
+// adding a line. It does so on an empty line of a tabular field.
+func (fm *Form) enterLeavesTable() bool {
+	return fm.fields[fm.focus].Table && !fm.onLastField() && fm.inputs[fm.focus].state().cursorLine() == ""
 }
 
-func (fm *Form) changed() bool {
+func (fm *Form) isChanged() bool {
 	return !slices.EqualFunc(fm.values(), fm.fields, func(value string, fd Field) bool { return value == fd.Value })
 }
 
-// Update moves between the fields, edits, submits or leaves. Leaving a changed form takes Esc twice.
+// Update implements [Dialog]. Cancelling a changed form takes two presses of
+// Esc.
 func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
-	_, _, inner := fm.labels(boxed(f, formWidth, f.H))
+	_, _, inner := fm.layOutLabels(dialogFrame(f, formWidth, f.H))
 	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
-		in.fit(inner)
+		in.resize(inner)
 	}
 	key, isKey := msg.(tea.KeyPressMsg)
-	fm.why = fault{}
+	fm.failure = formError{}
 	if !isKey {
-		fm.edit(msg)
+		fm.editField(msg)
 		return false, nil
 	}
-	leaving := fm.leaving
-	fm.leaving = false
-	area := fm.fields[fm.focus].Lines > 1
-	choice := fm.fields[fm.focus].Choices
+	cancelPending := fm.cancelPending
+	fm.cancelPending = false
+	multiline := fm.fields[fm.focus].Lines > 1
+	choices := fm.fields[fm.focus].Choices
 	switch k := key.String(); {
-	case fm.others[k] != nil && (fm.key != "" || !fm.changed()):
-		return true, fm.others[k]
-	case k == "esc" && (leaving || !fm.changed()):
+	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
+		return true, fm.alternatives[k]
+	case k == "esc" && (cancelPending || !fm.isChanged()):
 		return true, nil
 	case k == "esc":
-		fm.leaving = true
-	case k == "enter" && fm.asks(fm.focus, k): // who goes on by Tab types the next value, and is asked as it is saved
+		fm.cancelPending = true
+	case k == "enter" && fm.warnAboutName(fm.focus, k):
+		// Only Enter warns here. After Tab the user is already typing the next
+		// value, so the warning waits until the form is saved.
 	case fm.inline != nil && len(fm.fields) == 1 && slices.Contains([]string{"tab", "down", "shift+tab", "up"}, k):
-		fm.nextBox(k == "tab" || k == "down")
-	case k == "tab", k == "down" && fm.leaves(1):
-		fm.move(1)
-	case k == "shift+tab", k == "up" && fm.leaves(-1):
-		fm.move(-1)
-	case k == "ctrl+s", k == "enter" && fm.submits():
-		return fm.send()
-	case k == "enter" && (!area || fm.listed()):
-		fm.move(1)
+		fm.moveToVoteBox(k == "tab" || k == "down")
+	case k == "tab", k == "down" && fm.arrowLeavesField(1):
+		fm.moveFocus(1)
+	case k == "shift+tab", k == "up" && fm.arrowLeavesField(-1):
+		fm.moveFocus(-1)
+	case k == "ctrl+s", k == "enter" && fm.enterSubmits():
+		return fm.trySubmit()
+	case k == "enter" && (!multiline || fm.enterLeavesTable()):
+		fm.moveFocus(1)
 	case k == "enter":
-		fm.settle()
-		fm.edit(msg)
-	case k == "right" && fm.offered() != "":
-		fm.complete()
-	case choice != nil && (k == "left" || k == "-"):
-		fm.choose(-1)
-	case choice != nil && (k == "right" || k == "+"):
-		fm.choose(1)
+		fm.acceptAutomaticSuggestion()
+		fm.editField(msg)
+	case k == "right" && fm.suggestion() != "":
+		fm.acceptSuggestion()
+	case choices != nil && (k == "left" || k == "-"):
+		fm.cycleChoice(-1)
+	case choices != nil && (k == "right" || k == "+"):
+		fm.cycleChoice(1)
 	default:
-		fm.edit(msg)
+		fm.editField(msg)
 	}
 	return false, nil
 }
 
-// nextBox moves the cursor in a field whose three numbers stand in a box each: to the end of the next, or of the one before. A first
-// box that is left empty has the rest, which is a star.
-func (fm *Form) nextBox(on bool) {
-	now := fm.inputs[0].now()
-	numbers := append(strings.Fields(now.value), "")
-	if numbers[0] == "" && on {
+// moveToVoteBox moves the cursor to the end of the next or previous number in
+// an inline field whose three vote counts are drawn as separate boxes. Moving
+// forward from an empty first box fills it with "*", which stands for all
+// remaining votes.
+func (fm *Form) moveToVoteBox(forward bool) {
+	state := fm.inputs[0].state()
+	numbers := append(strings.Fields(state.value), "")
+	if numbers[0] == "" && forward {
 		numbers = []string{"*", ""}
 	}
-	box := len(strings.Fields(string([]rune(now.value)[:now.col])+"x")) - 1
-	if on {
+	box := len(strings.Fields(string([]rune(state.value)[:state.col])+"x")) - 1
+	if forward {
 		box = min(box+1, len(numbers)-1, 2)
 	} else {
 		box = max(box-1, 0)
 	}
 	col := len([]rune(strings.Join(numbers[:box+1], " ")))
-	fm.inputs[0].restore(moment{value: strings.Join(numbers[:max(box+1, len(numbers)-1)], " "), col: col})
-	fm.fresh, fm.asked = false, false
+	fm.inputs[0].restore(inputState{value: strings.Join(numbers[:max(box+1, len(numbers)-1)], " "), col: col})
+	fm.selected, fm.rejected = false, false
 }
 
-func (fm *Form) choose(by int) {
+// cycleChoice selects the next (1) or previous (-1) choice of the focused
+// field, wrapping around.
+func (fm *Form) cycleChoice(by int) {
 	n := len(fm.fields[fm.focus].Choices)
 	fm.chosen[fm.focus] = (fm.chosen[fm.focus] + by + n) % n
-	fm.ask()
+	fm.updateVisibility()
 }
 
-// leaves reports whether an arrow up (-1) or down (1) goes to another field: from every line but one within a text.
-func (fm *Form) leaves(by int) bool {
+// arrowLeavesField reports whether Up (-1) or Down (1) moves to another field.
+// It does unless the cursor can move that way within a text area.
+func (fm *Form) arrowLeavesField(by int) bool {
 	in := fm.inputs[fm.focus]
-	return in == nil || in.edge(by)
+	return in == nil || in.atEdge(by)
 }
 
-func (fm *Form) edit(msg tea.Msg) {
+// editField applies a key or a paste to the focused field and records the
+// change for undo.
+func (fm *Form) editField(msg tea.Msg) {
 	in := fm.inputs[fm.focus]
 	if in == nil {
 		return
 	}
 	key, isKey := msg.(tea.KeyPressMsg)
 	if isKey && (key.String() == "ctrl+z" || key.String() == "ctrl+y") {
-		fm.takeBack(in, key.String() == "ctrl+y")
+		fm.undoOrRedo(in, key.String() == "ctrl+y")
 		return
 	}
-	if fm.marked() && isKey && key.Text == " " { // no value begins with one: what stands there is not lost by it
+	// No value starts with a space, so a space must not erase the selection.
+	if fm.typingReplacesValue() && isKey && key.Text == " " {
 		return
 	}
-	before := in.now()
-	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].Row != nil && isRows(p.Content) {
-		msg = fm.rows(p.Content)
-	} else if fm.fresh && replaces(msg) {
-		in.set("")
-	} else if fm.asked && writes(msg) { // of several lines the one that was asked about
-		in.restore(in.now().with(""))
+	before := in.state()
+	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].Row != nil && hasRowsOrCells(p.Content) {
+		msg = fm.prepareRowPaste(p.Content)
+	} else if fm.selected && replacesSelection(msg) {
+		in.setValue("")
+	} else if fm.rejected && insertsText(msg) {
+		// In a text area, replace only the line that was rejected.
+		in.restore(in.state().withCursorLine(""))
 	}
-	fm.fresh, fm.asked = false, false
+	fm.selected, fm.rejected = false, false
 	in.update(msg)
-	if in.now().value != before.value {
-		fm.past[fm.focus].before(before, msg)
-		fm.follow()
+	if in.state().value != before.value {
+		fm.histories[fm.focus].record(before, msg)
+		fm.updateDerivedValues()
 	}
 }
 
-// rows makes room for those that are pasted, and gives them as the field has them.
-func (fm *Form) rows(paste string) tea.PasteMsg {
+// prepareRowPaste returns paste with each non-empty line converted by the
+// focused field's FormatRow. To make way for the rows, it clears an unchanged
+// field or else moves the cursor to an empty line.
+func (fm *Form) prepareRowPaste(paste string) tea.PasteMsg {
 	fd, in := fm.fields[fm.focus], fm.inputs[fm.focus]
 	var rows []string
-	if now := in.now(); now.value == fd.Value {
-		in.set("")
-	} else if now.line() != "" {
-		in.restore(moment{now.with(now.line() + "\n").value, now.row + 1, 0})
+	if state := in.state(); state.value == fd.Value {
+		in.setValue("")
+	} else if state.cursorLine() != "" {
+		in.restore(inputState{state.withCursorLine(state.cursorLine() + "\n").value, state.row + 1, 0})
 	}
-	for line := range strings.Lines(pasted(paste)) {
-		if line = strings.TrimSpace(line); line != "" {
+	for line := range strings.Lines(cleanPaste(paste)) {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			rows = append(rows, fd.Row(line))
 		}
 	}
 	return tea.PasteMsg{Content: strings.Join(rows, "\n")}
 }
 
-// marked reports whether what is typed takes the place of the value.
-func (fm *Form) marked() bool { return fm.fresh || fm.asked }
+// typingReplacesValue reports whether the next letter replaces the value of the
+// focused field.
+func (fm *Form) typingReplacesValue() bool { return fm.selected || fm.rejected }
 
-// replaces reports whether what is selected gives way to a message: to a letter, a paste, or a deletion.
-func replaces(msg tea.Msg) bool {
+// replacesSelection reports whether msg overwrites a selected value, as a
+// letter, a paste or a deletion does.
+func replacesSelection(msg tea.Msg) bool {
 	key, _ := msg.(tea.KeyPressMsg)
-	return writes(msg) || key.Code == tea.KeyBackspace || key.Code == tea.KeyDelete
+	return insertsText(msg) || key.Code == tea.KeyBackspace || key.Code == tea.KeyDelete
 }
 
-// writes reports whether a message is a letter or a paste.
-func writes(msg tea.Msg) bool {
+// insertsText reports whether msg is a printable key or a non-empty paste.
+func insertsText(msg tea.Msg) bool {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		return msg.Text != ""
@@ -441,77 +516,86 @@ func writes(msg tea.Msg) bool {
 	return false
 }
 
-// takeBack goes one change back in the field with the focus, or on again.
-func (fm *Form) takeBack(in input, again bool) {
-	step := fm.past[fm.focus].back
-	if again {
-		step = fm.past[fm.focus].again
+// undoOrRedo undoes or redoes one change in the focused field, whose input is
+// in.
+func (fm *Form) undoOrRedo(in input, redo bool) {
+	step := fm.histories[fm.focus].undoFrom
+	if redo {
+		step = fm.histories[fm.focus].redoFrom
 	}
-	if m, ok := step(in.now()); ok {
+	if m, ok := step(in.state()); ok {
 		in.restore(m)
 	}
 }
 
-// Keys has the key for what comes next save the form, or go on from one in which nothing was typed and nothing could be saved.
+// Keys implements [Dialog]. The next-step key saves the form. It skips the form
+// instead if the form is unchanged, cannot be saved that way and is not
+// required.
 func (fm *Form) Keys() (next Key, all []Key) {
 	next, enter := Key{"ctrl+s", text.KeySave}, Key{"enter", text.KeyField}
 	switch {
-	case fm.submits():
+	case fm.enterSubmits():
 		enter.Does = text.KeySave
-	case fm.fields[fm.focus].Lines > 1 && !fm.listed():
+	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTable():
 		enter.Does = text.KeyLine
 	}
 	all = []Key{enter, Cancel, next}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
 	}
-	if fm.idle != (lang.Text{}) && !fm.needed && !fm.changed() {
-		next = Key{"esc", fm.idle}
+	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {
+		next = Key{"esc", fm.skipLabel}
 	}
 	return next, all
 }
 
-// Needed is a form that nothing can go on without.
+// Required stops the next-step key from skipping the form. It returns fm.
 func (fm *Form) Needed() *Form {
-	fm.needed = true
+	fm.required = true
 	return fm
 }
 
-// Typed is what stands in a form, for one that is typed in the body of a screen.
+// InlineState is the current input of an inline form, from which a screen draws
+// it. See [Form.Inline].
 type Typed struct {
 	Values  []string
 	Focus   int
-	Before  string        // the cursor, in the field with the focus
-	Remarks []widget.Span // what is understood of it, or wrong with it
+	Before  string        // the text before the cursor in the focused field
+	Remarks []widget.Span // the hint, interpretation, warning or error to show
 }
 
-// Inline has the form typed in the body of the screen, which page makes of it.
+// Inline makes the form appear in the body of the screen instead of in a box.
+// page builds that body. It returns fm.
 func (fm *Form) Inline(page func(Typed) widget.Page) *Form {
 	fm.inline = page
 	return fm
 }
 
-// Page is that body, if it is such a form.
+// InlinePage returns the screen body of an inline form. It reports false if the
+// form is not inline.
 func (fm *Form) Page(f widget.Frame) (p widget.Page, inline bool) {
 	if fm.inline == nil {
 		return p, false
 	}
-	said := widget.Faint.Span(fm.fields[fm.focus].Hint)
-	if heard := fm.heard(); heard != "" {
-		said = widget.Warning.Span(heard)
+	remark := widget.Faint.Span(fm.fields[fm.focus].Hint)
+	if interpretation := fm.interpretation(); interpretation != "" {
+		remark = widget.Warning.Span(interpretation)
 	}
-	if fm.leaving {
-		said = widget.Warning.Span(f.T(text.FormLeave))
-	} else if fm.why.said != "" {
-		said = widget.Bad.Span("! " + fm.why.in(f))
+	if fm.cancelPending {
+		remark = widget.Warning.Span(f.T(text.FormLeave))
+	} else if fm.failure.message != "" {
+		remark = widget.Bad.Span("! " + fm.failure.format(f))
 	}
-	now := fm.inputs[fm.focus].now()
-	return fm.inline(Typed{fm.values(), fm.focus, string([]rune(now.value)[:now.col]), []widget.Span{said}}), true
+	state := fm.inputs[fm.focus].state()
+	beforeCursor := string([]rune(state.value)[:state.col])
+	return fm.inline(Typed{fm.values(), fm.focus, beforeCursor, []widget.Span{remark}}), true
 }
 
-func (fm *Form) heard() string {
-	if heard := fm.fields[fm.focus].Heard; heard != nil {
-		return heard(fm.values()[fm.focus])
+// interpretation returns the result of the focused field's Interpret function,
+// or "" if it has none.
+func (fm *Form) interpretation() string {
+	if interpret := fm.fields[fm.focus].Heard; interpret != nil {
+		return interpret(fm.values()[fm.focus])
 	}
 	return ""
 }
@@ -530,24 +614,25 @@ func (fm *Form) checkFields() error {
 	return nil
 }
 
-func (fm *Form) send() (bool, request.Request) {
-	if fm.unclear() {
+// trySubmit validates and submits the form. It returns the results for Update.
+func (fm *Form) trySubmit() (bool, request.Request) {
+	if fm.warnAboutAnyName() {
 		return false, nil
 	}
 	if err := fm.checkFields(); err != nil {
-		fm.refuse(err)
+		fm.showError(err)
 		return false, nil
 	}
-	out, err := fm.submit(fm.values())
-	if fm.proposed && errors.Is(err, meeting.ErrNoChange) {
-		return true, request.Call(func() {}) // an answer all the same: it was not left
+	result, err := fm.submit(fm.values())
+	if fm.acceptUnchanged && errors.Is(err, meeting.ErrNoChange) {
+		return true, request.Call(func() {}) // A nil result would mean that the user cancelled.
 	}
 	if err != nil {
-		fm.refuse(err)
+		fm.showError(err)
 		return false, nil
 	}
-	if fm.first != nil {
-		out = fm.first(out)
+	if fm.confirm != nil {
+		result = fm.confirm(result)
 	}
-	return true, out
+	return true, result
 }

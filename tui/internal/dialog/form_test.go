@@ -11,8 +11,7 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// Every line of a field is in the theme's colours, also of one that is not being written in.
-func TestEveryLineOfAFieldHasTheThemesColour(t *testing.T) {
+func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {
 	s := story.On(t, []meeting.Body{story.Conference(5)}).Press("f2", "sua thong tin hoi nghi", "enter")
 	styled := theme.New(theme.Dark, true, theme.TrueColour).Text.Render("x")
 	want := styled[:strings.Index(styled, "x")]
@@ -26,36 +25,35 @@ func TestEveryLineOfAFieldHasTheThemesColour(t *testing.T) {
 		}
 	}
 	if !found {
-		t.Error("the receivers are not on the screen")
+		t.Error("the recipients are not on the screen")
 	}
 }
 
-// Only papers can bear marks: where there are none, the form of a rule does not ask about them.
-func TestARuleWithoutPapersAsksNothingAboutThem(t *testing.T) {
+func TestForm_HidesBallotPaperFieldsForShowOfHands(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+e", "tab", "tab", "left")
 	s.Want(text.MarksLabel[lang.Vietnamese])
-	s.Press("tab", "tab", "right", "right") // by hands
+	s.Press("tab", "tab", "right", "right") // show of hands
 	s.WantNot(text.MarksLabel[lang.Vietnamese], text.BlankLabel[lang.Vietnamese], text.BothLabel[lang.Vietnamese])
 	s.Press("ctrl+s")
 	s.That(s.M().Titles[0].Rule.Method == meeting.ShowOfHands && s.M().Titles[0].Rule.Marks == 2, "the rule is %+v",
 		s.M().Titles[0].Rule)
 }
 
-func TestAFormBeginsWhereSomethingIsMissing(t *testing.T) {
+func TestForm_StartsAtFirstEmptyField(t *testing.T) {
 	s := story.On(t, story.Created(5))
-	s.Press("2", "right", "+") // how a guest is addressed is proposed
+	s.Press("2", "right", "+") // The honorific has a default.
 	s.Press("Phan Chí Hiếu", "ctrl+s")
 	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu"}, "the guest is %+v",
 		s.M().Guests[2])
 	s.Press("ctrl+e")
-	s.Type("bà Lê Thị Bình, Vụ trưởng") // as it is said, in the one field
+	s.Type("bà Lê Thị Bình, Vụ trưởng") // honorific, name and office in one field
 	s.Press("ctrl+s")
 	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "bà", Name: "Lê Thị Bình", Office: "Vụ trưởng"},
 		"the guest is %+v", s.M().Guests[2])
 	s.Press("ctrl+e")
-	s.Type("ông Ông Văn Bưởi, Phó Vụ trưởng") // somebody else, with another office
+	s.Type("ông Ông Văn Bưởi, Phó Vụ trưởng") // another person with another office
 	s.Press("ctrl+s", "ctrl+e", "tab")
-	s.Type("Vụ trưởng") // whose name stays
+	s.Type("Vụ trưởng") // changes only the office
 	s.Press("ctrl+s")
 	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "ông", Name: "Ông Văn Bưởi", Office: "Vụ trưởng"},
 		"the guest is %+v", s.M().Guests[2])
@@ -63,10 +61,11 @@ func TestAFormBeginsWhereSomethingIsMissing(t *testing.T) {
 	s.That(s.M().Guests[2].Person.Office == "Phó Vụ trưởng", "the guest is %+v", s.M().Guests[2])
 }
 
-// What a form says is replaced by typing, and kept by the arrows: in every field of one line, also where something is edited.
-func TestTypingReplacesWhatIsEdited(t *testing.T) {
+// Typing replaces the value of a one-line field, also in a form that edits
+// existing data. Moving the cursor first keeps the value.
+func TestForm_TypingReplacesSelectedValue(t *testing.T) {
 	s := story.On(t, story.Created(5))
-	s.Press("ctrl+e") // nothing is missing of it
+	s.Press("ctrl+e") // No field of this item is empty.
 	s.Says(text.FormSelected)
 	s.Press(" Điểm danh", "tab", "end")
 	s.WantNot(text.FormSelected[lang.Vietnamese])
@@ -77,10 +76,10 @@ func TestTypingReplacesWhatIsEdited(t *testing.T) {
 	s.That(it.Name == "Điểm danh" && it.Who == "Thư ký Cụm" && it.Minutes == 7, "the item is %+v", it.NewItem)
 }
 
-func TestARefusalNamesWhatIsMissing(t *testing.T) {
+func TestForm_ErrorNamesEmptyField(t *testing.T) {
 	s := story.On(t, story.Created(5)).Press("+", "tab", "Chủ trì", "ctrl+s")
 	s.Row("! ", text.ItemNameLabel[lang.Vietnamese])
-	s.Type("Chào cờ") // the cursor stands there
+	s.Type("Chào cờ") // The error moved the focus to this field.
 	s.Press("tab", "tab", "mười", "shift+tab", "ctrl+s")
 	s.Explains(text.ErrNumber, "mười")
 	s.Press("10", "ctrl+s")
@@ -91,17 +90,18 @@ func TestARefusalNamesWhatIsMissing(t *testing.T) {
 	s.Row("│ ! ", text.Reason[lang.Vietnamese])
 }
 
-// Who has proposed a name is the one who is known where what was typed can be no other; anybody else is asked about, and stays as typed.
-func TestAProposerIsTheUnitThatIsMeant(t *testing.T) {
+// An unambiguous match becomes the known name. Any other text causes a warning
+// and is then kept as typed.
+func TestForm_ResolvesProposerName(t *testing.T) {
 	for typed, want := range map[string]string{
 		"thanh tra":      "Thanh tra Bộ",
 		"hợp tác":        "Vụ Hợp tác quốc tế",
-		"Thanh":          "Thanh",         // somebody's given name
+		"Thanh":          "Thanh",         // may be a given name
 		"lê thị":         "Lê Thị Bình",   // the secretary
-		"phòng thanh":    "phòng thanh",   // no unit
-		"thanh tra Bộ":   "Thanh tra Bộ",  // but for a letter
-		"Văn phòng Bộ":   "Văn phòng Bộ",  // as it is
-		"ông Thanh tra ": "ông Thanh tra", // more than its name
+		"phòng thanh":    "phòng thanh",   // matches no member
+		"thanh tra Bộ":   "Thanh tra Bộ",  // differs only in case
+		"Văn phòng Bộ":   "Văn phòng Bộ",  // exact
+		"ông Thanh tra ": "ông Thanh tra", // has more words than the member's name
 	} {
 		s := story.On(t,
 			append(story.Begun(5, 5), meeting.OfficerAdded{
@@ -112,7 +112,7 @@ func TestAProposerIsTheUnitThatIsMeant(t *testing.T) {
 		s.Press("4", "+", "enter")
 		s.Type(typed)
 		if want != typed && want != strings.TrimSpace(typed) {
-			s.Row("Enter", want) // seen before it is taken
+			s.Row("Enter", want) // The match is shown before it is accepted.
 		}
 		s.Press("enter")
 		if want == strings.TrimSpace(typed) && want != "Văn phòng Bộ" {
@@ -120,25 +120,26 @@ func TestAProposerIsTheUnitThatIsMeant(t *testing.T) {
 			s.Press("enter")
 		}
 		by := s.M().Title(story.Ministry).Nominees[0].By
-		s.That(by == want, "%q was taken for %q", typed, by)
+		s.That(by == want, "%q was resolved to %q", typed, by)
 	}
 
-	s := story.On(t, story.Begun(5, 5)) // where several can be meant, that is said before it is taken as it was typed
+	s := story.On(t, story.Begun(5, 5)) // An ambiguous name causes a warning first.
 	s.Press("4", "+", "enter", "vu")
 	s.Refuses("enter", text.ErrSeveral, "vu", 2)
 	s.Press("enter")
-	s.That(s.M().Title(story.Ministry).Nominees[0].By == "vu", "it was taken for a unit")
+	s.That(s.M().Title(story.Ministry).Nominees[0].By == "vu", "the text was resolved to a member")
 
-	s = story.On(t, story.Begun(5, 5)) // an arrow keeps what was typed
+	s = story.On(t, story.Begun(5, 5)) // Moving the cursor keeps the text as typed.
 	s.Press("4", "+", "enter", "thanh tra", "left", "enter")
-	s.That(s.M().Title(story.Ministry).Nominees[0].By == "thanh tra", "it was taken for a unit")
+	s.That(s.M().Title(story.Ministry).Nominees[0].By == "thanh tra", "the text was resolved to a member")
 	s.Press("3", "+", "enter", "up", "thanh tra")
-	s.Press("tab") // in other fields too, once they are left
+	s.Press("tab") // Leaving any other name field also accepts the match.
 	s.Row("Thanh tra Bộ", text.Speaker[lang.Vietnamese])
 }
 
-// A text of several lines never takes the place of a name, and a refused number gives way to the next.
-func TestWhatIsMarkedGivesWayToWhatFits(t *testing.T) {
+// A paste of several lines must not replace a one-line value. Typing replaces a
+// number that was just rejected.
+func TestForm_ReplacesSelectionOnlyWithSuitableInput(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	title := s.M().Info.Title
 	s.Find("sua thong tin")
@@ -149,7 +150,7 @@ func TestWhatIsMarkedGivesWayToWhatFits(t *testing.T) {
 	s.Want(title)
 	s.Paste("Hội nghị tổng kết\n")
 	s.Press("ctrl+s")
-	s.That(s.M().Info.Title == "Hội nghị tổng kết", "its name is %q", s.M().Info.Title)
+	s.That(s.M().Info.Title == "Hội nghị tổng kết", "the meeting's title is %q", s.M().Info.Title)
 
 	s.Press("f5")
 	s.Fill("Thông qua chương trình")

@@ -13,31 +13,35 @@ import (
 
 const formWidth = 92
 
-// View draws the labels at the left where there is room, the field with the focus marked.
+// View implements [Dialog]. It draws the labels on the left and marks the
+// focused field.
 func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
-	f = boxed(f, formWidth, f.H)
-	p := fm.body(f)
-	p.title, p.foot = fm.title, fm.foot(f)
+	f = dialogFrame(f, formWidth, f.H)
+	p := fm.drawFields(f)
+	p.title, p.footer = fm.title, fm.footerLines(f)
 	if fm.subject != "" {
-		const most = 4 // lines
-		p.head = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, most)), "")
+		const maxSubjectLines = 4
+		p.header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")
 	}
 	return p.draw(f)
 }
 
-// selected says what becomes of a value that is selected: a colour alone may not be seen.
-func (fm *Form) selected(f widget.Frame) string {
-	if !fm.marked() {
+// selectionNotice returns a line that warns that typing replaces the value, or
+// "" if it does not. The highlight alone may not be visible.
+func (fm *Form) selectionNotice(f widget.Frame) string {
+	if !fm.typingReplacesValue() {
 		return ""
 	}
 	return f.Theme.Text.Render(widget.Fit(f.T(text.FormSelected), f.W-4))
 }
 
-// gap is the mark before a label, and what parts it from its value.
-const gap = 4
+// labelPadding is the width of the focus mark before a label plus the gap after
+// it.
+const labelPadding = 4
 
-// labels are those of the fields, as wide as the column they stand in, and the room beside it.
-func (fm *Form) labels(f widget.Frame) (names []string, label int, inner widget.Frame) {
+// layOutLabels returns the label of each field, truncated to fit, the width of
+// the label column, and the frame that remains for the values.
+func (fm *Form) layOutLabels(f widget.Frame) (names []string, labelWidth int, inner widget.Frame) {
 	f = f.WithSize(f.W-4, f.H)
 	names = make([]string, len(fm.fields))
 	for i, fd := range fm.fields {
@@ -45,31 +49,32 @@ func (fm *Form) labels(f widget.Frame) (names []string, label int, inner widget.
 			continue
 		}
 		names[i] = f.T(fd.Label)
-		label = max(label, widget.Width(names[i]))
+		labelWidth = max(labelWidth, widget.Width(names[i]))
 	}
-	label = min(label, f.W/2)
-	return widget.TruncateDistinct(names, label), label, f.WithSize(f.W-label-gap, f.H)
+	labelWidth = min(labelWidth, f.W/2)
+	return widget.TruncateDistinct(names, labelWidth), labelWidth, f.WithSize(f.W-labelWidth-labelPadding, f.H)
 }
 
-// body draws the fields for a box of f.W cells: the one with the focus is in sight.
-func (fm *Form) body(f widget.Frame) page {
-	p := page{over: fm.selected(f)}
-	names, label, inner := fm.labels(f)
+// drawFields draws the visible fields for a box f.W cells wide, and notes the
+// lines of the focused field so that they stay in view.
+func (fm *Form) drawFields(f widget.Frame) scrollBox {
+	p := scrollBox{status: fm.selectionNotice(f)}
+	names, labelWidth, inner := fm.layOutLabels(f)
 	for i, fd := range fm.fields {
 		if fd.Unasked {
 			continue
 		}
 		mark, style := " ", f.Theme.Dim
 		if i == fm.focus {
-			mark, style, p.at = "▸", f.Theme.Key, len(p.lines)
+			mark, style, p.focusStart = "▸", f.Theme.Key, len(p.lines)
 		}
-		value, cur := fm.field(inner, i)
+		value, cur := fm.drawValue(inner, i)
 		for j, v := range value {
 			name := ""
 			if j == 0 {
 				name = names[i]
 			}
-			p.lines = append(p.lines, style.Render(mark+" "+widget.Fit(name, label))+"  "+leader(inner, v))
+			p.lines = append(p.lines, style.Render(mark+" "+widget.Fit(name, labelWidth))+"  "+padWithDots(inner, v))
 			mark = " "
 		}
 		if i != fm.focus {
@@ -77,52 +82,58 @@ func (fm *Form) body(f widget.Frame) page {
 		}
 		if cur != nil {
 			c := *cur
-			c.X, c.Y = c.X+label+gap, c.Y+p.at
+			c.X, c.Y = c.X+labelWidth+labelPadding, c.Y+p.focusStart
 			p.cursor = &c
 		}
-		for _, h := range fm.hint(inner, fd) {
-			p.lines = append(p.lines, strings.Repeat(" ", label+gap)+h)
+		for _, h := range fm.hintLines(inner, fd) {
+			p.lines = append(p.lines, strings.Repeat(" ", labelWidth+labelPadding)+h)
 		}
-		p.end = len(p.lines)
+		p.focusEnd = len(p.lines)
 	}
 	return p
 }
 
-// hint is what stands under the field with the focus: the name that may be meant, or what the field asks for.
-func (fm *Form) hint(f widget.Frame, fd Field) []string {
-	if full := fm.offered(); full != "" {
+// hintLines returns the lines under the focused field fd: a suggested name, the
+// full text of a value that does not fit, or else the field's hint.
+func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
+	if full := fm.suggestion(); full != "" {
 		key, how := "→", f.T(text.OfferKey)
-		if fm.meant() {
+		if fm.suggestionIsAutomatic() {
 			key, how = "Enter", ""
 		}
 		full += f.Theme.Dim.Render(how)
 		return []string{f.Theme.Key.Render(key) + " " + f.Theme.Text.Render(widget.Fit(full, f.W-1-widget.Width(key)))}
 	}
-	if in := fm.inputs[fm.focus]; in != nil && in.lines() == 1 && widget.Width(in.value()) >= f.W { // it is read over before it is saved
-		const most = 10
-		return widget.StyleLines(f.Theme.Text, widget.FirstLines(in.value(), f.W, most))
+	// Show an overlong value in full so that it can be checked before saving.
+	if in := fm.inputs[fm.focus]; in != nil && in.height() == 1 && widget.Width(in.value()) >= f.W {
+		const maxValueLines = 10
+		return widget.StyleLines(f.Theme.Text, widget.FirstLines(in.value(), f.W, maxValueLines))
 	}
-	said := fd.Hint
+	hint := fd.Hint
 	if fd.Notes != nil {
-		said = fd.Notes[fm.chosen[fm.focus]]
+		hint = fd.Notes[fm.chosen[fm.focus]]
 	}
-	if said = cmp.Or(fm.heard(), said); said == "" {
+	hint = cmp.Or(fm.interpretation(), hint)
+	if hint == "" {
 		return nil
 	}
-	return widget.StyleLines(f.Theme.Dim, widget.Wrap(said, f.W))
+	return widget.StyleLines(f.Theme.Dim, widget.Wrap(hint, f.W))
 }
 
-func (fm *Form) field(f widget.Frame, i int) ([]string, *tea.Cursor) {
+// drawValue draws the text or current choice of the field with index i.
+func (fm *Form) drawValue(f widget.Frame, i int) ([]string, *tea.Cursor) {
 	if in := fm.inputs[i]; in != nil {
-		if in.lines() > 1 && i == fm.focus && fm.fresh {
-			look := *f.Theme
-			look.Strong, f.Theme = look.Selected, &look
+		if in.height() > 1 && i == fm.focus && fm.selected {
+			highlighted := *f.Theme
+			highlighted.Strong, f.Theme = highlighted.Selected, &highlighted
 		}
 		lines, cursor := in.view(f)
-		if in.lines() > 1 || i == fm.focus && !fm.marked() {
+		editing := i == fm.focus && !fm.typingReplacesValue()
+		if in.height() > 1 || editing {
 			return lines, cursor
 		}
-		value, style := ansi.Truncate(in.value(), f.W-1, "…"), f.Theme.Text // what is not being edited is read from its beginning
+		// A value that is not being edited is shown from its start.
+		value, style := ansi.Truncate(in.value(), f.W-1, "…"), f.Theme.Text
 		if i == fm.focus {
 			style = f.Theme.Selected
 		}
@@ -131,28 +142,30 @@ func (fm *Form) field(f widget.Frame, i int) ([]string, *tea.Cursor) {
 		}
 		return []string{style.Render(value)}, cursor
 	}
-	const arrows = " ◂ ▸" // which stay in sight
-	chosen, room := fm.fields[i].Choices[fm.chosen[i]], f.W-widget.Width(arrows)
+	const arrows = " ◂ ▸" // never truncated
+	chosen, width := fm.fields[i].Choices[fm.chosen[i]], f.W-widget.Width(arrows)
 	if i != fm.focus {
-		return []string{f.Theme.Text.Render(ends(chosen, room)) + f.Theme.Rule.Render(arrows)}, nil
+		return []string{f.Theme.Text.Render(truncateMiddle(chosen, width)) + f.Theme.Rule.Render(arrows)}, nil
 	}
-	lines := widget.StyleLines(f.Theme.Strong, widget.Wrap(chosen, room)) // what one chooses is read to its end
+	lines := widget.StyleLines(f.Theme.Strong, widget.Wrap(chosen, width)) // The focused choice is shown in full.
 	lines[0] += f.Theme.Key.Render(arrows)
 	return lines, nil
 }
 
-// ends is a text of which the middle gives way where it has more than w cells: what tells choices apart may stand at either end.
-func ends(s string, w int) string {
-	long := widget.Width(s)
-	if long <= w {
+// truncateMiddle shortens s to w cells by replacing its middle with an
+// ellipsis, because choices may differ at either end.
+func truncateMiddle(s string, w int) string {
+	width := widget.Width(s)
+	if width <= w {
 		return s
 	}
 	head := w / 2
-	return ansi.Truncate(s, head, "") + ansi.TruncateLeft(s, long-(w-head-1), "…")
+	return ansi.Truncate(s, head, "") + ansi.TruncateLeft(s, width-(w-head-1), "…")
 }
 
-// leader fills the rest of a field's line with dots, as a printed form does: where something can be written is seen.
-func leader(f widget.Frame, line string) string {
+// padWithDots fills the rest of a field's line with dots, as on a printed form,
+// to show where the user can type. It leaves a choice unchanged.
+func padWithDots(f widget.Frame, line string) string {
 	text := strings.TrimRight(ansi.Strip(line), " ")
 	if strings.HasSuffix(text, " ▸") {
 		return line
@@ -164,24 +177,26 @@ func leader(f widget.Frame, line string) string {
 	return ansi.Truncate(line+" ", min(w, f.W), "") + f.Theme.Rule.Render(strings.Repeat(".", max(0, f.W-w)))
 }
 
-// marked wraps a text into lines of w cells, a mark before the first.
-func marked(mark, s string, w int) []string {
-	lines := widget.Wrap(s, w-len([]rune(mark)))
+// wrapWithPrefix wraps s to w cells. It puts prefix before the first line and
+// indents the others to match.
+func wrapWithPrefix(prefix, s string, w int) []string {
+	lines := widget.Wrap(s, w-len([]rune(prefix)))
 	for i := range lines {
-		lines[i] = mark + lines[i]
-		mark = strings.Repeat(" ", len([]rune(mark)))
+		lines[i] = prefix + lines[i]
+		prefix = strings.Repeat(" ", len([]rune(prefix)))
 	}
 	return lines
 }
 
-// foot says what went wrong.
-func (fm *Form) foot(f widget.Frame) []string {
-	var foot []string
-	if fm.why.said != "" {
-		foot = append(foot, widget.StyleLines(f.Theme.Bad, marked("! ", fm.why.in(f), f.W-4))...)
+// footerLines returns the form's error and the prompt to press Esc again, if
+// either applies.
+func (fm *Form) footerLines(f widget.Frame) []string {
+	var footer []string
+	if fm.failure.message != "" {
+		footer = append(footer, widget.StyleLines(f.Theme.Bad, wrapWithPrefix("! ", fm.failure.format(f), f.W-4))...)
 	}
-	if fm.leaving {
-		foot = append(foot, f.Theme.Warn.Render(f.T(text.FormLeave)))
+	if fm.cancelPending {
+		footer = append(footer, f.Theme.Warn.Render(f.T(text.FormLeave)))
 	}
-	return foot
+	return footer
 }

@@ -4,59 +4,61 @@ import (
 	"encoding/json"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// Sheet is what a Grid asks for: a value for each row under each column.
+// A GridSpec defines the rows, columns, values and validation of a [Grid].
 type Sheet struct {
 	Rows, Cols []Axis
-	Cells      [][]string // at first, by row and column
-	Total      lang.Text  // head of the sums; unused where Sum is nil
+	Cells      [][]string // the initial values, by row and then column
+	Total      lang.Text  // heading of the column of sums; unused if Sum is nil
 	Sum        func(row int, cells []string) string
-	Check      func(row, col int, value string) error // what is wrong with a value; an empty one is never asked about
+	Check      func(row, col int, value string) error // validates a cell; never called for an empty value
 	Submit     func(cells [][]string) (request.Request, error)
 	Explain    func(error) string
 }
 
-// Axis names a row or a column of a Sheet.
+// A GridHeader names a row or a column of a [GridSpec].
 type Axis struct {
-	Key  string // by which it is known again; unique
+	Key  string // unique; identifies the row or column in a draft
 	Name string
-	Head string // of a column: as short as its values
+	Head string // for a column, a heading that is about as short as its values
 }
 
-// Grid enters many values in one table, as a spreadsheet does: typing replaces a value, Tab goes to the right, Enter down, to
-// where the row was begun, a block that was copied out of a spreadsheet is pasted from the cursor on. All of it is submitted at once.
+// Grid is a dialog that edits a table of values like a spreadsheet. Typing
+// replaces a value, Tab moves right, and Enter moves down to the column in
+// which the row was started. A block copied from a spreadsheet is pasted at the
+// cursor. All cells are submitted together.
 type Grid struct {
-	title    string
-	sheet    Sheet
-	cells    [][]string
-	row, col int
-	began    int        // the column from which Tab has led along the row
-	typing   *lineInput // nil while no value is being typed
-	undo     [][][]string
-	redo     [][][]string
-	why      string
-	leaving  bool
-	key      string
+	title         string
+	spec          Sheet
+	cells         [][]string
+	row, col      int
+	startCol      int        // the column in which the current run of Tab presses started
+	editor        *lineInput // nil unless a cell is being edited
+	undo          [][][]string
+	redo          [][][]string
+	errText       string
+	cancelPending bool
+	draftKey      string
 }
 
-// NewGrid makes a grid. What is typed is saved under key meanwhile; saved is what an earlier one that never ended has
-// left there.
-func NewGrid(title string, sheet Sheet, key, saved string) *Grid {
-	g := &Grid{title: title, sheet: sheet, cells: copied(sheet.Cells), key: key}
+// NewGrid returns a grid whose changes the application saves as a draft under
+// draftKey. saved is the draft of an earlier, unfinished grid, which is
+// restored if it is valid.
+func NewGrid(title string, spec Sheet, draftKey, saved string) *Grid {
+	g := &Grid{title: title, spec: spec, cells: cloneCells(spec.Cells), draftKey: draftKey}
 	var changes map[string]map[string]string
 	if saved == "" || json.Unmarshal([]byte(saved), &changes) != nil {
 		return g
 	}
-	for i, r := range sheet.Rows {
-		for j, c := range sheet.Cols {
+	for i, r := range spec.Rows {
+		for j, c := range spec.Cols {
 			if value, ok := changes[r.Key][c.Key]; ok {
 				g.cells[i][j] = value
 			}
@@ -65,7 +67,7 @@ func NewGrid(title string, sheet Sheet, key, saved string) *Grid {
 	return g
 }
 
-func copied(cells [][]string) [][]string {
+func cloneCells(cells [][]string) [][]string {
 	out := make([][]string, len(cells))
 	for i, row := range cells {
 		out[i] = append([]string(nil), row...)
@@ -73,19 +75,20 @@ func copied(cells [][]string) [][]string {
 	return out
 }
 
-// Draft gives the key, and what has been changed by row and column, with the value that is being typed as far as it is
-// one: nothing while all is as it was.
+// Draft implements [Drafter]. The text is a JSON object of the changed cells by
+// row key and column key, including a valid value that is still being typed. It
+// is empty if nothing has changed.
 func (g *Grid) Draft() (key, text string) {
 	changes := map[string]map[string]string{}
-	for i, r := range g.sheet.Rows {
-		for j, c := range g.sheet.Cols {
+	for i, r := range g.spec.Rows {
+		for j, c := range g.spec.Cols {
 			value := g.cells[i][j]
-			if g.typing != nil && i == g.row && j == g.col {
-				if typed := g.typing.value(); typed != "" && g.sheet.Check(i, j, typed) == nil {
+			if g.editor != nil && i == g.row && j == g.col {
+				if typed := g.editor.value(); typed != "" && g.spec.Check(i, j, typed) == nil {
 					value = typed
 				}
 			}
-			if value == g.sheet.Cells[i][j] {
+			if value == g.spec.Cells[i][j] {
 				continue
 			}
 			if changes[r.Key] == nil {
@@ -95,17 +98,18 @@ func (g *Grid) Draft() (key, text string) {
 		}
 	}
 	if len(changes) == 0 {
-		return g.key, ""
+		return g.draftKey, ""
 	}
-	said, _ := json.Marshal(changes) // strings alone are always said
-	return g.key, string(said)
+	encoded, _ := json.Marshal(changes) // Maps of strings always encode.
+	return g.draftKey, string(encoded)
 }
 
-// Update moves, types, submits or leaves. Leaving a changed grid takes Esc twice.
+// Update implements [Dialog]. Cancelling a changed grid takes two presses of
+// Esc.
 func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
-	g.why = ""
-	leaving := g.leaving
-	g.leaving = false
+	g.errText = ""
+	cancelPending := g.cancelPending
+	g.cancelPending = false
 	if paste, ok := msg.(tea.PasteMsg); ok {
 		if err := g.paste(paste.Content); err != nil {
 			return false, Rejected{err}
@@ -116,41 +120,42 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	if !ok {
 		return false, nil
 	}
-	if g.typing != nil {
-		if done := g.typed(key); !done {
+	if g.editor != nil {
+		if done := g.handleEditKey(key); !done {
 			return false, nil
 		}
 	}
-	_, changed := g.Draft()
+	_, draft := g.Draft()
 	switch k := key.String(); k {
 	case "esc":
-		if leaving || changed == "" {
+		if cancelPending || draft == "" {
 			return true, nil
 		}
-		g.leaving = true
+		g.cancelPending = true
 	case "ctrl+s":
-		out, err := g.sheet.Submit(copied(g.cells))
+		result, err := g.spec.Submit(cloneCells(g.cells))
 		if err != nil {
-			g.why = g.sheet.Explain(err)
+			g.errText = g.spec.Explain(err)
 			return false, nil
 		}
-		return true, out
+		return true, result
 	case "ctrl+z":
-		g.step(&g.undo, &g.redo)
+		g.restoreFrom(&g.undo, &g.redo)
 	case "ctrl+y":
-		g.step(&g.redo, &g.undo)
+		g.restoreFrom(&g.redo, &g.undo)
 	case "delete", "backspace", "ctrl+u":
-		g.put(map[[2]int]string{{g.row, g.col}: ""})
+		g.setCells(map[[2]int]string{{g.row, g.col}: ""})
 	case "f2":
-		g.begin(g.cells[g.row][g.col])
+		g.startEdit(g.cells[g.row][g.col])
 	default:
-		g.move(f, key)
+		g.moveOrStartEdit(f, key)
 	}
 	return false, nil
 }
 
-// move follows the keys that move, and begins to type with any other that says something.
-func (g *Grid) move(f widget.Frame, key tea.KeyPressMsg) {
+// moveOrStartEdit moves the cursor for a navigation key. A printable key starts
+// to edit the cell instead.
+func (g *Grid) moveOrStartEdit(f widget.Frame, key tea.KeyPressMsg) {
 	row, col := g.row, g.col
 	switch key.String() {
 	case "up":
@@ -164,67 +169,68 @@ func (g *Grid) move(f widget.Frame, key tea.KeyPressMsg) {
 	case "home":
 		col = 0
 	case "end":
-		col = len(g.sheet.Cols) - 1
+		col = len(g.spec.Cols) - 1
 	case "pgup":
 		row -= max(1, f.H-10)
 	case "pgdown":
 		row += max(1, f.H-10)
 	default:
 		if key.Text != "" {
-			g.begin("")
-			g.typing.update(key)
+			g.startEdit("")
+			g.editor.update(key)
 		}
 		return
 	}
-	along := key.String() == "tab"
+	alongRow := key.String() == "tab"
 	switch {
-	case key.String() == "enter" && g.began < g.col:
-		col = g.began
-	case key.String() == "enter" && row == len(g.sheet.Rows) && col+1 < len(g.sheet.Cols):
-		row, col = 0, col+1 // at the foot of a column the next one begins
-	case along && col == len(g.sheet.Cols) && row+1 < len(g.sheet.Rows):
-		row, col, along = row+1, 0, false
+	case key.String() == "enter" && g.startCol < g.col:
+		col = g.startCol
+	case key.String() == "enter" && row == len(g.spec.Rows) && col+1 < len(g.spec.Cols):
+		row, col = 0, col+1 // Wrap to the top of the next column.
+	case alongRow && col == len(g.spec.Cols) && row+1 < len(g.spec.Rows):
+		row, col, alongRow = row+1, 0, false
 	}
-	g.row = min(max(0, row), len(g.sheet.Rows)-1)
-	g.col = min(max(0, col), len(g.sheet.Cols)-1)
-	if !along {
-		g.began = g.col
+	g.row = min(max(0, row), len(g.spec.Rows)-1)
+	g.col = min(max(0, col), len(g.spec.Cols)-1)
+	if !alongRow {
+		g.startCol = g.col
 	}
 }
 
-func (g *Grid) begin(value string) {
-	g.typing = newLine(value)
-	g.typing.focus(true)
+func (g *Grid) startEdit(value string) {
+	g.editor = newLineInput(value)
+	g.editor.setFocus(true)
 }
 
-// typed gives a key to the value being typed, whose cursor stays at its end. It is done, and the key is still to be
-// followed, when the key leads away.
-func (g *Grid) typed(key tea.KeyPressMsg) (done bool) {
+// handleEditKey passes key to the cell editor, whose cursor stays at the end of
+// the value. A key that leaves the cell or saves the grid commits a valid
+// value. done is then true, and the caller must still act on the key.
+func (g *Grid) handleEditKey(key tea.KeyPressMsg) (done bool) {
 	switch key.String() {
 	case "esc":
-		g.typing = nil
+		g.editor = nil
 		return false
 	case "enter", "tab", "shift+tab", "up", "down", "left", "right", "home", "end", "pgup", "pgdown", "ctrl+s":
 	default:
-		g.typing.update(key)
-		g.typing.m.CursorEnd()
+		g.editor.update(key)
+		g.editor.m.CursorEnd()
 		return false
 	}
-	value := g.typing.value()
+	value := g.editor.value()
 	if value != "" {
-		if err := g.sheet.Check(g.row, g.col, value); err != nil {
-			g.why = g.sheet.Explain(err)
+		if err := g.spec.Check(g.row, g.col, value); err != nil {
+			g.errText = g.spec.Explain(err)
 			return false
 		}
 	}
-	g.typing = nil
-	g.put(map[[2]int]string{{g.row, g.col}: value})
+	g.editor = nil
+	g.setCells(map[[2]int]string{{g.row, g.col}: value})
 	return true
 }
 
-// put changes cells as one step of undo.
-func (g *Grid) put(values map[[2]int]string) {
-	before := copied(g.cells)
+// setCells changes cells, given by row and column, as a single undo step.
+func (g *Grid) setCells(values map[[2]int]string) {
+	before := cloneCells(g.cells)
 	changed := false
 	for at, value := range values {
 		cell := &g.cells[at[0]][at[1]]
@@ -233,11 +239,13 @@ func (g *Grid) put(values map[[2]int]string) {
 	}
 	if changed {
 		g.undo, g.redo = append(g.undo, before), nil
-		g.undo = g.undo[max(0, len(g.undo)-most):]
+		g.undo = g.undo[max(0, len(g.undo)-maxUndoSteps):]
 	}
 }
 
-func (g *Grid) step(from, to *[][][]string) {
+// restoreFrom pops the cells from one of the undo and redo stacks and pushes
+// the current cells onto the other. It does nothing if from is empty.
+func (g *Grid) restoreFrom(from, to *[][][]string) {
 	n := len(*from)
 	if n == 0 {
 		return
@@ -246,30 +254,32 @@ func (g *Grid) step(from, to *[][][]string) {
 	g.cells, *from = (*from)[n-1], (*from)[:n-1]
 }
 
-// paste takes a block of lines and tabs from the cursor on: all of it, or nothing.
+// paste writes a block of tab-separated rows into the grid at the cursor. It
+// changes no cell if the block does not fit or has an invalid value. A single
+// value goes to the cell editor if that is open.
 func (g *Grid) paste(content string) error {
-	if g.typing != nil && !strings.ContainsAny(content, "\t\r\n") {
-		g.typing.update(tea.PasteMsg{Content: content})
+	if g.editor != nil && !strings.ContainsAny(content, "\t\r\n") {
+		g.editor.update(tea.PasteMsg{Content: content})
 		return nil
 	}
-	g.typing = nil // a block takes its place
+	g.editor = nil // A block replaces the value being typed.
 	values := map[[2]int]string{}
-	lines := strings.Split(strings.TrimRight(breaks.Replace(content), "\n"), "\n")
+	lines := strings.Split(strings.TrimRight(lineBreakReplacer.Replace(content), "\n"), "\n")
 	for i, line := range lines {
 		for j, value := range strings.Split(line, "\t") {
 			row, col := g.row+i, g.col+j
 			value = strings.TrimSpace(value)
 			switch {
-			case row >= len(g.sheet.Rows) || col >= len(g.sheet.Cols):
+			case row >= len(g.spec.Rows) || col >= len(g.spec.Cols):
 				return text.ErrOutside
 			case value != "":
-				if err := g.sheet.Check(row, col, value); err != nil {
+				if err := g.spec.Check(row, col, value); err != nil {
 					return err
 				}
 			}
 			values[[2]int{row, col}] = value
 		}
 	}
-	g.put(values)
+	g.setCells(values)
 	return nil
 }

@@ -7,20 +7,20 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
 var errTooMuch = errors.New("at most 99")
 
-// table is a grid of three rows and three columns, of which a value is at most 99; what it submits are its cells.
-func table(saved string) *Grid {
+// newTestGrid returns a 3 × 3 grid that accepts numbers up to 99 and submits
+// its cells. saved is a draft to restore.
+func newTestGrid(saved string) *Grid {
 	axis := func(names ...string) (out []Axis) {
 		for _, n := range names {
 			out = append(out, Axis{Key: n, Name: n, Head: n})
@@ -36,21 +36,23 @@ func table(saved string) *Grid {
 			}
 			return nil
 		},
-		Submit:  func(cells [][]string) (request.Request, error) { return answerOf{cells}, nil },
+		Submit:  func(cells [][]string) (request.Request, error) { return testAnswer{cells}, nil },
 		Explain: func(err error) string { return text.Explain(lang.Vietnamese, err) },
 	}, "bảng", saved)
 }
 
-// at fails the test where the grid's cursor is not on a row and a column, or a value is being typed.
-func (g *Grid) at(t *testing.T, row, col int) {
+// wantCursor fails the test unless the cursor is at row and col and no cell is
+// being edited.
+func (g *Grid) wantCursor(t *testing.T, row, col int) {
 	t.Helper()
-	if g.row != row || g.col != col || g.typing != nil {
-		t.Fatalf("the cursor is on %d, %d, typing %v; want %d, %d", g.row, g.col, g.typing != nil, row, col)
+	if g.row != row || g.col != col || g.editor != nil {
+		t.Fatalf("the cursor is on %d, %d, typing %v; want %d, %d", g.row, g.col, g.editor != nil, row, col)
 	}
 }
 
-// says fails the test where the cells are not these, row by row: "11 12 ·".
-func (g *Grid) says(t *testing.T, rows ...string) {
+// wantRows fails the test unless the first rows of the grid are as given. A row
+// is written like "11 12 ·", with a dot for an empty cell.
+func (g *Grid) wantRows(t *testing.T, rows ...string) {
 	t.Helper()
 	for i, want := range rows {
 		shown := slices.Clone(g.cells[i])
@@ -66,14 +68,15 @@ func (g *Grid) says(t *testing.T, rows ...string) {
 }
 
 var (
-	enter, tab, backTab   = key(tea.KeyEnter), key(tea.KeyTab), tea.KeyPressMsg{Code: tea.KeyTab, Mod: tea.ModShift}
-	left, right, up, down = key(tea.KeyLeft), key(tea.KeyRight), key(tea.KeyUp), key(tea.KeyDown)
-	toHome, toEnd         = key(tea.KeyHome), key(tea.KeyEnd)
-	f2, escape            = key(tea.KeyF2), key(tea.KeyEscape)
+	enter, tab            = keyPress(tea.KeyEnter), keyPress(tea.KeyTab)
+	backTab               = tea.KeyPressMsg{Code: tea.KeyTab, Mod: tea.ModShift}
+	left, right, up, down = keyPress(tea.KeyLeft), keyPress(tea.KeyRight), keyPress(tea.KeyUp), keyPress(tea.KeyDown)
+	toHome, toEnd         = keyPress(tea.KeyHome), keyPress(tea.KeyEnd)
+	f2, escape            = keyPress(tea.KeyF2), keyPress(tea.KeyEscape)
 )
 
-func TestTheGridIsWalkedAsASpreadsheet(t *testing.T) {
-	g := table("")
+func TestGrid_Navigation(t *testing.T) {
+	g := newTestGrid("")
 	for i, step := range []struct {
 		key      tea.KeyPressMsg
 		row, col int
@@ -91,45 +94,45 @@ func TestTheGridIsWalkedAsASpreadsheet(t *testing.T) {
 		{down, 2, 0},
 		{enter, 0, 1},
 		{enter, 1, 1},
-		{key(tea.KeyPgDown), 2, 1},
+		{keyPress(tea.KeyPgDown), 2, 1},
 		{enter, 0, 2},
-		{key(tea.KeyPgDown), 2, 2},
+		{keyPress(tea.KeyPgDown), 2, 2},
 		{enter, 2, 2},
 		{tab, 2, 2},
-		{key(tea.KeyPgUp), 0, 2},
+		{keyPress(tea.KeyPgUp), 0, 2},
 		{left, 0, 1},
 	} {
-		give(g, step.key)
+		sendAll(g, step.key)
 		if g.row != step.row || g.col != step.col {
 			t.Fatalf("step %d, %s: the cursor is on %d, %d", i, step.key, g.row, g.col)
 		}
 	}
 	if _, draft := g.Draft(); draft != "" {
-		t.Errorf("walking has changed %s", draft)
+		t.Errorf("navigation changed cells: %s", draft)
 	}
 }
 
-// Enter goes to the next row where this one was begun, however far Tab has led; an arrow begins anew.
-func TestEnterReturnsToWhereTheRowWasBegun(t *testing.T) {
-	g := table("")
-	for range 3 { // rows as they are read out: two values each, and Enter
-		give(g, typed("5")...)
-		give(g, tab)
-		give(g, typed("6")...)
-		give(g, enter)
+// Enter returns to the column in which the run of Tab presses started. An arrow
+// key starts a new run.
+func TestGrid_EnterReturnsToStartColumn(t *testing.T) {
+	g := newTestGrid("")
+	for range 3 { // Enter two values in each row.
+		sendAll(g, keyPresses("5")...)
+		sendAll(g, tab)
+		sendAll(g, keyPresses("6")...)
+		sendAll(g, enter)
 	}
-	g.says(t, "5 6 ·", "5 6 ·", "5 6 33")
-	g.at(t, 2, 0)
-	give(g, up, up, right, tab, enter)
-	g.at(t, 1, 1)
-	give(g, tab, left, right, enter)
-	g.at(t, 2, 2)
-	give(g, up, tab, tab, enter) // from one row into the next, which is begun at its first column
-	g.at(t, 2, 0)
+	g.wantRows(t, "5 6 ·", "5 6 ·", "5 6 33")
+	g.wantCursor(t, 2, 0)
+	sendAll(g, up, up, right, tab, enter)
+	g.wantCursor(t, 1, 1)
+	sendAll(g, tab, left, right, enter)
+	g.wantCursor(t, 2, 2)
+	sendAll(g, up, tab, tab, enter) // Tab wraps to the next row, which then starts in column 0.
+	g.wantCursor(t, 2, 0)
 }
 
-// A key that leads away takes the value that was being typed along: the arrows to the sides and Home and End too.
-func TestWhatLeadsAwayTakesTheValue(t *testing.T) {
+func TestGrid_MovingCommitsEdit(t *testing.T) {
 	for _, step := range []struct {
 		key      tea.KeyPressMsg
 		row, col int
@@ -143,126 +146,127 @@ func TestWhatLeadsAwayTakesTheValue(t *testing.T) {
 		{enter, 2, 1},
 		{tab, 1, 2},
 		{backTab, 1, 0},
-		{key(tea.KeyPgUp), 0, 1},
-		{key(tea.KeyPgDown), 2, 1},
+		{keyPress(tea.KeyPgUp), 0, 1},
+		{keyPress(tea.KeyPgDown), 2, 1},
 	} {
-		g := table("")
-		give(g, down, right)
-		give(g, typed("57")...)
-		give(g, step.key)
-		g.at(t, step.row, step.col)
-		g.says(t, "11 12 ·", "21 57 ·", "· · 33")
+		g := newTestGrid("")
+		sendAll(g, down, right)
+		sendAll(g, keyPresses("57")...)
+		sendAll(g, step.key)
+		g.wantCursor(t, step.row, step.col)
+		g.wantRows(t, "11 12 ·", "21 57 ·", "· · 33")
 	}
 }
 
-// What is no value keeps the cursor where it is, and what was typed.
-func TestWhatIsNoValueIsNotTaken(t *testing.T) {
-	g := table("")
-	give(g, typed("100")...)
-	for _, k := range []tea.KeyPressMsg{right, toEnd, enter, ctrl('s')} {
-		if done, _ := give(g, k); done || g.typing == nil || g.typing.value() != "100" || g.col != 0 || !strings.Contains(look(g), errTooMuch.Error()) {
-			t.Fatalf("%s takes it\n%s", k, look(g))
+// An invalid value stays in the editor, and the cursor does not move.
+func TestGrid_RejectsInvalidValue(t *testing.T) {
+	g := newTestGrid("")
+	sendAll(g, keyPresses("100")...)
+	for _, k := range []tea.KeyPressMsg{right, toEnd, enter, ctrlKey('s')} {
+		done, _ := sendAll(g, k)
+		stillEditing := g.editor != nil && g.editor.value() == "100" && g.col == 0
+		if done || !stillEditing || !strings.Contains(plainView(g), errTooMuch.Error()) {
+			t.Fatalf("%s accepted the invalid value\n%s", k, plainView(g))
 		}
 	}
-	give(g, backspace, enter)
-	g.says(t, "10 12 ·")
-	g.at(t, 1, 0)
-	give(g, typed("5")...)
-	give(g, escape) // the value alone is given up
-	g.says(t, "10 12 ·", "21 · ·")
+	sendAll(g, backspace, enter)
+	g.wantRows(t, "10 12 ·")
+	g.wantCursor(t, 1, 0)
+	sendAll(g, keyPresses("5")...)
+	sendAll(g, escape) // cancels only the edit
+	g.wantRows(t, "10 12 ·", "21 · ·")
 }
 
-// The cursor stands at the end of the value, whatever is pressed in it.
-func TestTheCursorStandsAtTheValuesEnd(t *testing.T) {
-	g := table("")
-	give(g, right, f2)
+func TestGrid_CursorStaysAtEndOfValue(t *testing.T) {
+	g := newTestGrid("")
+	sendAll(g, right, f2)
 	_, before := g.View(frame)
-	give(g, ctrl('a'), ctrl('b'), tea.KeyPressMsg{Code: tea.KeyLeft, Mod: tea.ModCtrl},
+	sendAll(g, ctrlKey('a'), ctrlKey('b'), tea.KeyPressMsg{Code: tea.KeyLeft, Mod: tea.ModCtrl},
 		tea.KeyPressMsg{Code: 'b', Mod: tea.ModAlt})
-	give(g, backspace)
-	give(g, typed("9")...)
+	sendAll(g, backspace)
+	sendAll(g, keyPresses("9")...)
 	box, after := g.View(frame)
 	line := []rune(strings.Split(ansi.Strip(box), "\n")[after.Y])
 	if before == nil || before.X != after.X || string(line[after.X-2:after.X]) != "19" {
 		t.Errorf("the cursor is at %d, then at %d\n%s", before.X, after.X, ansi.Strip(box))
 	}
-	give(g, enter)
-	g.says(t, "11 19 ·") // F2 goes on with the value there was
-	give(g, toHome, up)
-	give(g, typed("7")...) // a letter replaces it
-	give(g, enter)
-	g.says(t, "7 19 ·")
+	sendAll(g, enter)
+	g.wantRows(t, "11 19 ·") // F2 edits the existing value.
+	sendAll(g, toHome, up)
+	sendAll(g, keyPresses("7")...) // Typing replaces it.
+	sendAll(g, enter)
+	g.wantRows(t, "7 19 ·")
 }
 
-// A block is pasted from the cursor on: all of it, or nothing.
-func TestABlockIsPastedAsAWholeOrNotAtAll(t *testing.T) {
-	g := table("")
-	give(g, down, right, tea.PasteMsg{Content: "1\t 2 \r\n3\t\r\n"})
-	g.says(t, "11 12 ·", "21 1 2", "· 3 ·")
+func TestGrid_PasteIsAtomic(t *testing.T) {
+	g := newTestGrid("")
+	sendAll(g, down, right, tea.PasteMsg{Content: "1\t 2 \r\n3\t\r\n"})
+	g.wantRows(t, "11 12 ·", "21 1 2", "· 3 ·")
 	for _, large := range []string{"4\t5\t6", "4\n5\n6", "4\t5\t\n"} {
 		_, out := g.Update(widget.Frame{}, tea.PasteMsg{Content: large})
-		g.says(t, "11 12 ·", "21 1 2", "· 3 ·")
+		g.wantRows(t, "11 12 ·", "21 1 2", "· 3 ·")
 		if out != (Rejected{text.ErrOutside}) {
 			t.Errorf("pasting %q returned %v, want a rejection", large, out)
 		}
 	}
-	give(g, tea.PasteMsg{Content: "4\t100"})
-	g.says(t, "11 12 ·", "21 1 2", "· 3 ·")
-	give(g, ctrl('z')) // the block is one step
-	g.says(t, "11 12 ·", "21 · ·", "· · 33")
-	give(g, typed("4")...)
-	give(g, tea.PasteMsg{Content: "2"}, enter) // into the value being typed
-	g.says(t, "11 12 ·", "21 42 ·")
+	sendAll(g, tea.PasteMsg{Content: "4\t100"})
+	g.wantRows(t, "11 12 ·", "21 1 2", "· 3 ·")
+	sendAll(g, ctrlKey('z')) // The block is one undo step.
+	g.wantRows(t, "11 12 ·", "21 · ·", "· · 33")
+	sendAll(g, keyPresses("4")...)
+	sendAll(g, tea.PasteMsg{Content: "2"}, enter) // goes into the open editor
+	g.wantRows(t, "11 12 ·", "21 42 ·")
 }
 
-func TestTheGridIsUndoneStepByStep(t *testing.T) {
-	g := table("")
-	give(g, key(tea.KeyDelete), down, backspace, down, right, right, ctrl('u'))
-	g.says(t, "· 12 ·", "· · ·", "· · ·")
-	give(g, key(tea.KeyDelete)) // nothing is there any more: no step
-	give(g, ctrl('z'))
-	g.says(t, "· 12 ·", "· · ·", "· · 33")
-	give(g, ctrl('z'), ctrl('z'), ctrl('z'))
-	g.says(t, "11 12 ·", "21 · ·", "· · 33")
-	give(g, ctrl('y'), ctrl('y'), ctrl('y'), ctrl('y'))
-	g.says(t, "· 12 ·", "· · ·", "· · ·")
-	give(g, ctrl('z'))
-	give(g, typed("5")...)
-	give(g, enter, ctrl('y')) // something else has been typed since
-	g.says(t, "· 12 ·", "· · ·", "· · 5")
-	if done, out := give(g, ctrl('s')); !done || out.([][]string)[2][2] != "5" {
-		t.Errorf("it submits %v", out)
+func TestGrid_UndoAndRedo(t *testing.T) {
+	g := newTestGrid("")
+	sendAll(g, keyPress(tea.KeyDelete), down, backspace, down, right, right, ctrlKey('u'))
+	g.wantRows(t, "· 12 ·", "· · ·", "· · ·")
+	sendAll(g, keyPress(tea.KeyDelete)) // The cell is already empty, so this adds no undo step.
+	sendAll(g, ctrlKey('z'))
+	g.wantRows(t, "· 12 ·", "· · ·", "· · 33")
+	sendAll(g, ctrlKey('z'), ctrlKey('z'), ctrlKey('z'))
+	g.wantRows(t, "11 12 ·", "21 · ·", "· · 33")
+	sendAll(g, ctrlKey('y'), ctrlKey('y'), ctrlKey('y'), ctrlKey('y'))
+	g.wantRows(t, "· 12 ·", "· · ·", "· · ·")
+	sendAll(g, ctrlKey('z'))
+	sendAll(g, keyPresses("5")...)
+	sendAll(g, enter, ctrlKey('y')) // A new edit clears the redo stack.
+	g.wantRows(t, "· 12 ·", "· · ·", "· · 5")
+	if done, out := sendAll(g, ctrlKey('s')); !done || out.([][]string)[2][2] != "5" {
+		t.Errorf("the grid submitted %v", out)
 	}
 }
 
-// What was typed stands in the next grid again, the value that was under way too, where it is one.
-func TestTheDraftOfAGrid(t *testing.T) {
-	g := table("")
-	give(g, key(tea.KeyDelete), right)
-	give(g, typed("57")...)
+// The draft includes a value that is still being typed, provided that it is
+// valid.
+func TestGrid_SavesAndRestoresDraft(t *testing.T) {
+	g := newTestGrid("")
+	sendAll(g, keyPress(tea.KeyDelete), right)
+	sendAll(g, keyPresses("57")...)
 	name, draft := g.Draft()
 	if name != "bảng" || draft != `{"một":{"a":"","b":"57"}}` {
 		t.Fatalf("the draft is %s: %s", name, draft)
 	}
-	table(draft).says(t, "· 57 ·", "21 · ·")
-	give(g, typed("0")...) // no value
+	newTestGrid(draft).wantRows(t, "· 57 ·", "21 · ·")
+	sendAll(g, keyPresses("0")...) // 570 is invalid.
 	if _, half := g.Draft(); half != `{"một":{"a":""}}` {
-		t.Errorf("with no value being typed the draft is %s", half)
+		t.Errorf("with an invalid value in the editor, the draft is %s", half)
 	}
-	again := table(draft)
-	give(again, typed("11")...)
-	give(again, right)
-	give(again, typed("12")...)
+	again := newTestGrid(draft)
+	sendAll(again, keyPresses("11")...)
+	sendAll(again, right)
+	sendAll(again, keyPresses("12")...)
 	if _, same := again.Draft(); same != "" {
-		t.Errorf("all is as it was, and the draft is %s", same)
+		t.Errorf("no cell has changed, but the draft is %s", same)
 	}
 	for _, broken := range []string{"{", `{"ai":{"a":"1"}}`, `{"một":{"z":"1"}}`} {
-		table(broken).says(t, "11 12 ·", "21 · ·", "· · 33")
+		newTestGrid(broken).wantRows(t, "11 12 ·", "21 · ·", "· · 33")
 	}
-	if done, _ := give(table(draft), escape); done {
-		t.Error("it is left at once")
+	if done, _ := sendAll(newTestGrid(draft), escape); done {
+		t.Error("one Esc closed a changed grid")
 	}
-	if done, out := give(table(draft), escape, escape); !done || out != nil {
-		t.Error("it is not left")
+	if done, out := sendAll(newTestGrid(draft), escape, escape); !done || out != nil {
+		t.Error("two presses of Esc did not cancel the grid")
 	}
 }

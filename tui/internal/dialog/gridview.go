@@ -8,55 +8,58 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// The widths of a grid, in cells.
+// Column widths, in terminal cells.
 const (
-	gridLabel  = 26
-	gridColumn = 8
+	gridLabelWidth  = 26
+	gridColumnWidth = 8
 )
 
-// View draws the table; the cursor's row and column stay in sight, and below it stands what they are.
+// View implements [Dialog]. It scrolls to keep the cursor's cell visible and
+// names its row and column below the table.
 func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
-	label := min(gridLabel, max(8, f.W/3))
+	labelWidth := min(gridLabelWidth, max(8, f.W/3))
 	if f.W > 110 {
-		label += 14
+		labelWidth += 14
 	}
-	sum := 0
-	if g.sheet.Sum != nil {
-		sum = gridColumn + 1
+	sumWidth := 0
+	if g.spec.Sum != nil {
+		sumWidth = gridColumnWidth + 1
 	}
-	f = boxed(f, label+2+(gridColumn+1)*len(g.sheet.Cols)+sum+4, f.H)
-	fits := max(1, (f.W-4-label-2-sum)/(gridColumn+1))
-	left := min(max(0, g.col-fits/2), max(0, len(g.sheet.Cols)-fits))
-	right := min(left+fits, len(g.sheet.Cols))
+	f = dialogFrame(f, labelWidth+2+(gridColumnWidth+1)*len(g.spec.Cols)+sumWidth+4, f.H)
+	visibleCols := max(1, (f.W-4-labelWidth-2-sumWidth)/(gridColumnWidth+1))
+	left := min(max(0, g.col-visibleCols/2), max(0, len(g.spec.Cols)-visibleCols))
+	right := min(left+visibleCols, len(g.spec.Cols))
 
-	head := widget.Fit("", label+2)
+	header := widget.Fit("", labelWidth+2)
 	for j := left; j < right; j++ {
-		name := widget.FitRight(g.sheet.Cols[j].Head, gridColumn)
+		name := widget.FitRight(g.spec.Cols[j].Head, gridColumnWidth)
 		if j == g.col {
-			head += " " + f.Theme.Strong.Render(name)
+			header += " " + f.Theme.Strong.Render(name)
 		} else {
-			head += " " + f.Theme.Dim.Render(name)
+			header += " " + f.Theme.Dim.Render(name)
 		}
 	}
-	if sum > 0 {
-		head += " " + f.Theme.Title.Render(widget.FitRight(f.T(g.sheet.Total), gridColumn))
+	if sumWidth > 0 {
+		header += " " + f.Theme.Title.Render(widget.FitRight(f.T(g.spec.Total), gridColumnWidth))
 	}
-	foot := g.foot(f)
-	room := max(1, f.H-2-1-len(foot))
-	from := min(max(0, g.row-room/2), max(0, len(g.sheet.Rows)-room))
-	lines := []string{head}
+	footer := g.footerLines(f)
+	height := max(1, f.H-2-1-len(footer))
+	from := min(max(0, g.row-height/2), max(0, len(g.spec.Rows)-height))
+	lines := []string{header}
 	var names []string
-	for _, r := range g.sheet.Rows[from:min(from+room, len(g.sheet.Rows))] {
+	for _, r := range g.spec.Rows[from:min(from+height, len(g.spec.Rows))] {
 		names = append(names, r.Name)
 	}
-	for i, name := range widget.TruncateDistinct(names, label) {
-		lines = append(lines, g.line(f, from+i, widget.Fit(name, label), left, right, sum > 0))
+	for i, name := range widget.TruncateDistinct(names, labelWidth) {
+		lines = append(lines, g.drawRow(f, from+i, widget.Fit(name, labelWidth), left, right, sumWidth > 0))
 	}
-	cursor := g.cursor(label, g.col-left, g.row-from)
-	return widget.Box(f.WithSize(f.W, len(lines)+len(foot)+2), g.title, append(lines, foot...)), cursor
+	cursor := g.editorCursor(labelWidth, g.col-left, g.row-from)
+	return widget.Box(f.WithSize(f.W, len(lines)+len(footer)+2), g.title, append(lines, footer...)), cursor
 }
 
-func (g *Grid) line(f widget.Frame, i int, name string, left, right int, sum bool) string {
+// drawRow draws row i with its name, the columns from left up to but excluding
+// right, and optionally its sum.
+func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right int, showSum bool) string {
 	mark, style := "  ", f.Theme.Text
 	if i == g.row {
 		mark, style = "▸ ", f.Theme.Strong
@@ -69,47 +72,50 @@ func (g *Grid) line(f widget.Frame, i int, name string, left, right int, sum boo
 		}
 		if i == g.row && j == g.col {
 			style = f.Theme.Selected
-			if g.typing != nil {
-				value = ansi.TruncateLeft(g.typing.value(), max(0, widget.Width(g.typing.value())-gridColumn+1), "") +
-					" "
+			if g.editor != nil {
+				typed := g.editor.value()
+				value = ansi.TruncateLeft(typed, max(0, widget.Width(typed)-gridColumnWidth+1), "") + " "
 			}
 		}
-		line += " " + style.Render(widget.FitRight(value, gridColumn))
+		line += " " + style.Render(widget.FitRight(value, gridColumnWidth))
 	}
-	if sum {
-		line += " " + f.Theme.Title.Render(widget.FitRight(g.sheet.Sum(i, g.cells[i]), gridColumn))
+	if showSum {
+		line += " " + f.Theme.Title.Render(widget.FitRight(g.spec.Sum(i, g.cells[i]), gridColumnWidth))
 	}
 	return line
 }
 
-// cursor is the terminal's own cursor while a value is typed: at its end, where an input method opens its window.
-func (g *Grid) cursor(label, column, line int) *tea.Cursor {
-	if g.typing == nil {
+// editorCursor returns the terminal cursor at the end of the value being typed,
+// which is where an input method opens its window. It returns nil if no cell is
+// being edited.
+func (g *Grid) editorCursor(labelWidth, column, line int) *tea.Cursor {
+	if g.editor == nil {
 		return nil
 	}
-	c := tea.NewCursor(2+label+2+(column+1)*(gridColumn+1)-1, line+2)
-	return c
+	return tea.NewCursor(2+labelWidth+2+(column+1)*(gridColumnWidth+1)-1, line+2)
 }
 
-// foot says where the cursor is, and what is wrong.
-func (g *Grid) foot(f widget.Frame) []string {
-	where := g.sheet.Rows[g.row].Name + " · " + g.sheet.Cols[g.col].Name
-	foot := append([]string{""}, widget.StyleLines(f.Theme.Title, widget.Wrap(where, f.W-4))...)
-	if g.why != "" {
-		foot = append(foot, widget.StyleLines(f.Theme.Bad, marked("! ", g.why, f.W-4))...)
+// footerLines returns the names of the cursor's row and column, followed by any
+// error or prompt.
+func (g *Grid) footerLines(f widget.Frame) []string {
+	position := g.spec.Rows[g.row].Name + " · " + g.spec.Cols[g.col].Name
+	footer := append([]string{""}, widget.StyleLines(f.Theme.Title, widget.Wrap(position, f.W-4))...)
+	if g.errText != "" {
+		footer = append(footer, widget.StyleLines(f.Theme.Bad, wrapWithPrefix("! ", g.errText, f.W-4))...)
 	}
-	if g.leaving {
-		foot = append(foot, f.Theme.Warn.Render(f.T(text.FormLeave)))
+	if g.cancelPending {
+		footer = append(footer, f.Theme.Warn.Render(f.T(text.FormLeave)))
 	}
-	return foot
+	return footer
 }
 
-// Keys are those of a spreadsheet.
+// Keys implements [Dialog].
 func (g *Grid) Keys() (next Key, all []Key) {
 	next = Key{"ctrl+s", text.KeySave}
 	return next, []Key{
 		{"enter", text.Down},
-		Cancel, next,
+		Cancel,
+		next,
 		{"tab", text.KeyRight},
 		{"ctrl+v", text.KeyPaste},
 		{"delete", text.KeyEmpty},

@@ -12,26 +12,29 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// input edits one value: a line, or several with word wrap. What is typed is kept in NFC at every step, since
-// input methods send combining marks one by one.
+// An input edits one value, either on one line or in a text area with word
+// wrap. It normalises its text to NFC after every key, because input methods
+// send combining marks separately.
 type input interface {
 	update(tea.Msg)
 	value() string
-	set(string)
-	focus(bool)
+	setValue(string)
+	setFocus(bool)
 	view(f widget.Frame) (lines []string, cursor *tea.Cursor)
-	lines() int
-	edge(by int) bool // the cursor is in the first line (-1), or in the last (1)
-	now() moment
-	restore(moment)
+	height() int
+	atEdge(by int) bool // whether the cursor is on the first (-1) or last (1) line
+	state() inputState
+	restore(inputState)
 }
 
-// cells keeps the columns of a spreadsheet apart in a text, where a tab would become a space.
-var cells = strings.NewReplacer("\t", " | ")
+// tabsToBars keeps the cells of a pasted spreadsheet row apart. A text area
+// would turn each tab into a space.
+var tabsToBars = strings.NewReplacer("\t", " | ")
 
+// lineInput is an input of one line.
 type lineInput struct{ m textinput.Model }
 
-func newLine(value string) *lineInput {
+func newLineInput(value string) *lineInput {
 	m := textinput.New()
 	m.Prompt = ""
 	m.SetVirtualCursor(false)
@@ -40,8 +43,9 @@ func newLine(value string) *lineInput {
 	return &lineInput{m}
 }
 
-// whole is deferred where an input is edited: a fault in that leaves the value as it was.
-func whole(in input, before moment) {
+// restoreOnPanic, when deferred, restores in to before if an edit panics. It
+// then continues the panic.
+func restoreOnPanic(in input, before inputState) {
 	if cause := recover(); cause != nil {
 		in.restore(before)
 		panic(cause)
@@ -49,7 +53,7 @@ func whole(in input, before moment) {
 }
 
 func (in *lineInput) update(msg tea.Msg) {
-	defer whole(in, in.now())
+	defer restoreOnPanic(in, in.state())
 	if p, ok := msg.(tea.PasteMsg); ok {
 		msg = tea.PasteMsg{Content: pasteForLine(p.Content)}
 	}
@@ -58,18 +62,18 @@ func (in *lineInput) update(msg tea.Msg) {
 	if norm.NFC.IsNormalString(value) {
 		return
 	}
-	// The cursor stands after as many letters as the text before it comes to once composed.
+	// Keep the cursor after the same text, which may have fewer runes in NFC.
 	before := []rune(value)[:in.m.Position()]
 	at := len([]rune(norm.NFC.String(string(before))))
 	in.m.SetValue(norm.NFC.String(value))
 	in.m.SetCursor(at)
 }
 
-func (in *lineInput) value() string { return name.Normalize(in.m.Value()) }
-func (in *lineInput) set(s string)  { in.m.SetValue(s); in.m.CursorEnd() }
-func (in *lineInput) lines() int    { return 1 }
+func (in *lineInput) value() string     { return name.Normalize(in.m.Value()) }
+func (in *lineInput) setValue(s string) { in.m.SetValue(s); in.m.CursorEnd() }
+func (in *lineInput) height() int       { return 1 }
 
-func (in *lineInput) focus(on bool) {
+func (in *lineInput) setFocus(on bool) {
 	if on {
 		in.m.Focus()
 	} else {
@@ -78,9 +82,11 @@ func (in *lineInput) focus(on bool) {
 }
 
 func (in *lineInput) view(f widget.Frame) ([]string, *tea.Cursor) {
-	m := in.m // which has no width, and all of its text in sight
+	m := in.m // Set the width on a copy, so that the original never scrolls.
 	m.SetWidth(max(1, f.W-1))
-	for _, at := range []int{len(m.Value()), 0, m.Position() + f.W/3, m.Position()} { // what follows the cursor is in sight too
+	// Moving the cursor scrolls the copy. This order also reveals some of the
+	// text after the cursor.
+	for _, at := range []int{len(m.Value()), 0, m.Position() + f.W/3, m.Position()} {
 		m.SetCursor(at)
 	}
 	s := m.Styles()
@@ -89,27 +95,29 @@ func (in *lineInput) view(f widget.Frame) ([]string, *tea.Cursor) {
 	return []string{m.View()}, m.Cursor()
 }
 
-func (in *lineInput) edge(int) bool { return true }
-func (in *lineInput) now() moment   { return moment{value: in.m.Value(), col: in.m.Position()} }
+func (in *lineInput) atEdge(int) bool   { return true }
+func (in *lineInput) state() inputState { return inputState{value: in.m.Value(), col: in.m.Position()} }
 
-func (in *lineInput) restore(m moment) {
+func (in *lineInput) restore(m inputState) {
 	in.m.SetValue(m.value)
 	in.m.SetCursor(m.col)
 }
 
-// short is how many lines a text that has fewer may grow to, so that its first one stays in sight.
-const short = 6
+// maxAutoHeight is the height to which a smaller text area grows with its text,
+// so that its first line stays visible.
+const maxAutoHeight = 6
 
+// areaInput is an input of several lines with word wrap.
 type areaInput struct {
-	m      textarea.Model
-	height int
-	table  bool // see Field.Table
+	m         textarea.Model
+	minHeight int
+	table     bool // see Field.Tabular
 }
 
-func newArea(value string, height int, table bool) *areaInput {
+func newAreaInput(value string, height int, table bool) *areaInput {
 	m := textarea.New()
 	m.Prompt, m.ShowLineNumbers = "", false
-	m.CharLimit, m.MaxHeight = 0, 0 // no text is cut: the meeting says what is too long
+	m.CharLimit, m.MaxHeight = 0, 0 // Never truncate; the meeting rejects text that is too long.
 	m.SetVirtualCursor(false)
 	m.SetHeight(height)
 	m.SetWidth(60)
@@ -119,16 +127,16 @@ func newArea(value string, height int, table bool) *areaInput {
 }
 
 func (in *areaInput) update(msg tea.Msg) {
-	defer whole(in, in.now())
+	defer restoreOnPanic(in, in.state())
 	if p, ok := msg.(tea.PasteMsg); ok {
-		content := pasted(p.Content)
+		content := cleanPaste(p.Content)
 		if in.table {
-			content = cells.Replace(content)
+			content = tabsToBars.Replace(content)
 		}
 		msg = tea.PasteMsg{Content: pasteForText(content)}
 	}
 	in.m, _ = in.m.Update(msg)
-	in.m.EndSelection() // an empty one would outlive the line that it stands on
+	in.m.EndSelection() // An empty selection would outlive the deletion of its line.
 	value := in.m.Value()
 	if norm.NFC.IsNormalString(value) {
 		return
@@ -137,10 +145,10 @@ func (in *areaInput) update(msg tea.Msg) {
 	row, col := in.m.Line(), in.m.Column()
 	before := []rune(lines[row])[:col]
 	at := len([]rune(norm.NFC.String(string(before))))
-	in.restore(moment{norm.NFC.String(value), row, at})
+	in.restore(inputState{norm.NFC.String(value), row, at})
 }
 
-func (in *areaInput) edge(by int) bool {
+func (in *areaInput) atEdge(by int) bool {
 	info := in.m.LineInfo()
 	if by < 0 {
 		return in.m.Line() == 0 && info.RowOffset == 0
@@ -148,9 +156,9 @@ func (in *areaInput) edge(by int) bool {
 	return in.m.Line() == in.m.LineCount()-1 && info.RowOffset == info.Height-1
 }
 
-func (in *areaInput) now() moment { return moment{in.m.Value(), in.m.Line(), in.m.Column()} }
+func (in *areaInput) state() inputState { return inputState{in.m.Value(), in.m.Line(), in.m.Column()} }
 
-func (in *areaInput) restore(m moment) {
+func (in *areaInput) restore(m inputState) {
 	in.m.SetValue(m.value)
 	in.m.MoveToBegin()
 	for in.m.Line() < m.row {
@@ -159,11 +167,11 @@ func (in *areaInput) restore(m moment) {
 	in.m.SetCursorColumn(m.col)
 }
 
-func (in *areaInput) value() string { return strings.TrimSpace(name.NormalizeText(in.m.Value())) }
-func (in *areaInput) set(s string)  { in.m.SetValue(s); in.m.MoveToEnd() }
-func (in *areaInput) lines() int    { return in.height }
+func (in *areaInput) value() string     { return strings.TrimSpace(name.NormalizeText(in.m.Value())) }
+func (in *areaInput) setValue(s string) { in.m.SetValue(s); in.m.MoveToEnd() }
+func (in *areaInput) height() int       { return in.minHeight }
 
-func (in *areaInput) focus(on bool) {
+func (in *areaInput) setFocus(on bool) {
 	if on {
 		in.m.Focus()
 	} else {
@@ -171,14 +179,15 @@ func (in *areaInput) focus(on bool) {
 	}
 }
 
-// fit gives the text its room, by which it is wrapped: Up and Down go by what is seen.
-func (in *areaInput) fit(f widget.Frame) {
+// resize fits the text area to f. Up and Down move by wrapped lines, so the
+// size must be set before they are handled.
+func (in *areaInput) resize(f widget.Frame) {
 	in.m.SetWidth(max(1, f.W))
-	in.m.SetHeight(max(in.height, min(short, in.m.LineCount())))
+	in.m.SetHeight(max(in.minHeight, min(maxAutoHeight, in.m.LineCount())))
 }
 
 func (in *areaInput) view(f widget.Frame) ([]string, *tea.Cursor) {
-	in.fit(f)
+	in.resize(f)
 	s := in.m.Styles()
 	s.Focused.Text, s.Blurred.Text = *f.Theme.Strong.Style, *f.Theme.Text.Style
 	s.Focused.CursorLine, s.Focused.Base = *f.Theme.Strong.Style, *f.Theme.Strong.Style

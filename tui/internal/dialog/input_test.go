@@ -13,10 +13,9 @@ import (
 	"thuky/meeting/seeded"
 )
 
-// Input methods reach a terminal program in many ways; these are those of one sentence.
-
-// typed gives each rune as a key of its own, as a terminal sends what is typed or composed.
-func typed(s string) []tea.Msg {
+// keyPresses returns one key press for each rune of s, as a terminal sends
+// typed text.
+func keyPresses(s string) []tea.Msg {
 	var out []tea.Msg
 	for _, r := range s {
 		out = append(out, tea.KeyPressMsg{Code: r, Text: string(r)})
@@ -26,21 +25,22 @@ func typed(s string) []tea.Msg {
 
 var backspace = tea.KeyPressMsg{Code: tea.KeyBackspace}
 
-// telex is what Unikey and its kin send: the plain letter at first, then, when its marks are typed, a backspace for each
-// letter back to the first that changes and all of these anew. Marks come at the end of the syllable.
-func telex(s string) []tea.Msg {
+// telexKeyPresses returns the keys that Unikey and similar input methods send
+// for s. Each syllable arrives without diacritics. Then come backspaces up to
+// the first letter that changes, and the rest of the syllable with diacritics.
+func telexKeyPresses(s string) []tea.Msg {
 	var out []tea.Msg
 	for i, syllable := range strings.Split(norm.NFC.String(s), " ") {
 		if i > 0 {
-			out = append(out, typed(" ")...)
+			out = append(out, keyPresses(" ")...)
 		}
 		plain := []rune(name.Fold(syllable))
 		letters := []rune(syllable)
 		if len(plain) != len(letters) {
-			out = append(out, typed(syllable)...)
+			out = append(out, keyPresses(syllable)...)
 			continue
 		}
-		out = append(out, typed(string(plain))...)
+		out = append(out, keyPresses(string(plain))...)
 		first := 0
 		for first < len(letters) && letters[first] == plain[first] {
 			first++
@@ -48,25 +48,27 @@ func telex(s string) []tea.Msg {
 		for range len(letters) - first {
 			out = append(out, backspace)
 		}
-		out = append(out, typed(string(letters[first:]))...)
+		out = append(out, keyPresses(string(letters[first:]))...)
 	}
 	return out
 }
 
-// ways are the ways a sentence can come in.
-func ways(s string) map[string][]tea.Msg {
+// inputMethods returns the messages by which s can reach a terminal program,
+// keyed by input method.
+func inputMethods(s string) map[string][]tea.Msg {
 	return map[string][]tea.Msg{
-		"NFC":       typed(norm.NFC.String(s)),
-		"NFD":       typed(norm.NFD.String(s)),
-		"telex":     telex(s),
+		"NFC":       keyPresses(norm.NFC.String(s)),
+		"NFD":       keyPresses(norm.NFD.String(s)),
+		"telex":     telexKeyPresses(s),
 		"paste":     {tea.PasteMsg{Content: s}},
 		"paste NFD": {tea.PasteMsg{Content: norm.NFD.String(s)}},
-		"clusters":  clusters(s),
+		"clusters":  clusterKeyPresses(s),
 	}
 }
 
-// clusters gives a letter with its marks as one key, as some terminals do.
-func clusters(s string) []tea.Msg {
+// clusterKeyPresses returns one key press for each letter of s together with
+// its combining marks, as some terminals send them.
+func clusterKeyPresses(s string) []tea.Msg {
 	var out []tea.Msg
 	var it norm.Iter
 	it.InitString(norm.NFD, s)
@@ -82,66 +84,66 @@ var sentences = []string{
 	"M̃ẫu Q̣uản tr̂̃ị",
 }
 
-func TestALineIsTheSameHoweverItIsTyped(t *testing.T) {
+func TestLineInput_SameValueFromEveryInputMethod(t *testing.T) {
 	for _, s := range sentences {
-		for way, msgs := range ways(s) {
-			in := newLine("")
-			in.focus(true)
+		for method, msgs := range inputMethods(s) {
+			in := newLineInput("")
+			in.setFocus(true)
 			for _, msg := range msgs {
 				in.update(msg)
 				if !norm.NFC.IsNormalString(in.m.Value()) {
-					t.Fatalf("%s: on the way it is %q", way, in.m.Value())
+					t.Fatalf("%s: the intermediate value %q is not in NFC", method, in.m.Value())
 				}
 			}
 			if want := norm.NFC.String(s); in.value() != want || in.m.Position() != len([]rune(want)) {
-				t.Errorf("%s: %q with the cursor at %d, want %q", way, in.value(), in.m.Position(), want)
+				t.Errorf("%s: %q with the cursor at %d, want %q", method, in.value(), in.m.Position(), want)
 			}
 		}
 	}
 }
 
-func TestATextIsTheSameHoweverItIsTyped(t *testing.T) {
+func TestAreaInput_SameValueFromEveryInputMethod(t *testing.T) {
 	for _, s := range sentences {
-		for way, msgs := range ways(s) {
-			in := newArea("Dòng trên\n", 5, false)
-			in.focus(true)
+		for method, msgs := range inputMethods(s) {
+			in := newAreaInput("Dòng trên\n", 5, false)
+			in.setFocus(true)
 			for _, msg := range msgs {
 				in.update(msg)
 			}
 			want := norm.NFC.String(s)
 			if in.value() != "Dòng trên\n"+want || in.m.Line() != 1 || in.m.Column() != len([]rune(want)) {
-				t.Errorf("%s: %q with the cursor at %d, %d, want %q", way, in.value(), in.m.Line(), in.m.Column(), want)
+				t.Errorf("%s: %q with the cursor at %d, %d, want %q",
+					method, in.value(), in.m.Line(), in.m.Column(), want)
 			}
 		}
 	}
 }
 
-// Letters are put in where the cursor stands, and it stays behind them.
-func TestLettersInTheMiddleOfALine(t *testing.T) {
-	for way, msgs := range ways("Thị Ngọc") {
-		for _, in := range []input{newLine("Nguyễn Ánh"), newArea("Nguyễn Ánh", 3, false)} {
-			in.focus(true)
+func TestInput_InsertsAtCursor(t *testing.T) {
+	for method, msgs := range inputMethods("Thị Ngọc") {
+		for _, in := range []input{newLineInput("Nguyễn Ánh"), newAreaInput("Nguyễn Ánh", 3, false)} {
+			in.setFocus(true)
 			for range len([]rune("Ánh")) {
 				in.update(tea.KeyPressMsg{Code: tea.KeyLeft})
 			}
-			for _, msg := range append(msgs, typed(" ")...) {
+			for _, msg := range append(msgs, keyPresses(" ")...) {
 				in.update(msg)
 			}
 			in.update(backspace)
-			in.update(typed("!")[0])
+			in.update(keyPresses("!")[0])
 			if got := in.value(); got != "Nguyễn Thị Ngọc!Ánh" {
-				t.Errorf("%s in a %T: %q", way, in, got)
+				t.Errorf("%s in a %T: %q", method, in, got)
 			}
 		}
 	}
 }
 
-func TestAPasteOfSeveralLines(t *testing.T) {
+func TestInput_MultilinePaste(t *testing.T) {
 	for _, breaks := range []string{"\n", "\r", "\r\n"} {
 		pasted := tea.PasteMsg{Content: "  Văn phòng Bộ " + breaks + "Thanh tra Bộ\tông An" + breaks}
-		line, area, table := newLine(""), newArea("", 4, false), newArea("", 4, true)
+		line, area, table := newLineInput(""), newAreaInput("", 4, false), newAreaInput("", 4, true)
 		for _, in := range []input{line, area, table} {
-			in.focus(true)
+			in.setFocus(true)
 			in.update(pasted)
 		}
 		if got := line.value(); got != "Văn phòng Bộ Thanh tra Bộ ông An" {
@@ -156,19 +158,20 @@ func TestAPasteOfSeveralLines(t *testing.T) {
 	}
 }
 
-// Word has a tab between the mark of a list and its text, and bullets that only its own fonts show.
-func TestAListOutOfWord(t *testing.T) {
-	in := newArea("", 4, false)
-	in.focus(true)
+// Word puts a tab between a list marker and its text, and uses bullets from its
+// own symbol fonts.
+func TestAreaInput_PasteOfWordList(t *testing.T) {
+	in := newAreaInput("", 4, false)
+	in.setFocus(true)
 	in.update(tea.PasteMsg{Content: "\uf0b7\tHoàn thành\r1.\tGiao Vụ An\r\ta)\tbáo cáo"})
 	if got := in.value(); got != "• Hoàn thành\n1. Giao Vụ An\na) báo cáo" {
 		t.Errorf("%q", got)
 	}
 }
 
-func TestNothingThatATerminalObeysComesIn(t *testing.T) {
-	for _, in := range []input{newLine(""), newArea("", 4, false)} {
-		in.focus(true)
+func TestInput_StripsControlSequences(t *testing.T) {
+	for _, in := range []input{newLineInput(""), newAreaInput("", 4, false)} {
+		in.setFocus(true)
 		in.update(tea.PasteMsg{Content: "a\x1b[31mđỏ\x1b]0;t\x07\u202ebidi\x00"})
 		if got := in.value(); got != "ađỏbidi" {
 			t.Errorf("a %T has %q", in, got)
@@ -176,31 +179,31 @@ func TestNothingThatATerminalObeysComesIn(t *testing.T) {
 	}
 }
 
-// A text may be long: 200 lines are pasted, and 200 come out, also when it is opened again.
-func TestALongTextIsNotCut(t *testing.T) {
+// A text of 200 lines is kept whole, whether it is pasted or is the initial
+// value.
+func TestAreaInput_KeepsLongText(t *testing.T) {
 	var lines []string
 	for range 200 {
 		lines = append(lines, "Các đơn vị nhất trí.")
 	}
 	long := strings.Join(lines, "\n")
-	pasted := newArea("", 8, false)
-	pasted.focus(true)
+	pasted := newAreaInput("", 8, false)
+	pasted.setFocus(true)
 	pasted.update(tea.PasteMsg{Content: long})
-	for name, in := range map[string]input{"pasted": pasted, "opened": newArea(long, 8, false)} {
+	for name, in := range map[string]input{"pasted": pasted, "opened": newAreaInput(long, 8, false)} {
 		if n := strings.Count(in.value(), "\n") + 1; n != 200 {
 			t.Errorf("%s: %d lines are left", name, n)
 		}
 	}
 	pasted.update(tea.KeyPressMsg{Code: tea.KeyEnter})
-	pasted.update(typed("!")[0])
+	pasted.update(keyPresses("!")[0])
 	if !strings.HasSuffix(pasted.value(), "\n!") {
 		t.Error("no further line can be typed")
 	}
 }
 
-// Whatever keys come in whatever order, the value is in NFC and the cursor within it; and what was typed in NFD is what
-// the same keys in NFC would have made.
-func TestLinesAndTextsStayWhole(t *testing.T) {
+// After any sequence of keys, the value is in NFC and the cursor is within it.
+func TestInput_StaysNormalisedUnderRandomKeys(t *testing.T) {
 	keys := []tea.KeyPressMsg{
 		backspace,
 		{Code: tea.KeyLeft},
@@ -214,9 +217,9 @@ func TestLinesAndTextsStayWhole(t *testing.T) {
 	}
 	letters := []rune("aâeêoơuưdđ \u0301\u0300\u0309\u0303\u0323\u0302\u031b\u0306")
 	rapid.Check(t, func(t *rapid.T) {
-		line, area := newLine(""), newArea("", 4, false)
-		line.focus(true)
-		area.focus(true)
+		line, area := newLineInput(""), newAreaInput("", 4, false)
+		line.setFocus(true)
+		area.setFocus(true)
 		for range rapid.IntRange(0, 30).Draw(t, "n") {
 			var key tea.KeyPressMsg
 			if rapid.Bool().Draw(t, "letter") {
@@ -232,33 +235,35 @@ func TestLinesAndTextsStayWhole(t *testing.T) {
 			if v := line.m.Value(); !norm.NFC.IsNormalString(v) || line.m.Position() > len([]rune(v)) {
 				t.Fatalf("the line is %q, the cursor at %d", v, line.m.Position())
 			}
-			rows := strings.Split(area.m.Value(), "\n")
-			if v := area.m.Value(); !norm.NFC.IsNormalString(v) || area.m.Line() >= len(rows) || area.m.Column() > len([]rune(rows[area.m.Line()])) {
-				t.Fatalf("the text is %q, the cursor at %d, %d", v, area.m.Line(), area.m.Column())
+			v, row, col := area.m.Value(), area.m.Line(), area.m.Column()
+			rows := strings.Split(v, "\n")
+			if !norm.NFC.IsNormalString(v) || row >= len(rows) || col > len([]rune(rows[row])) {
+				t.Fatalf("the text is %q with the cursor at %d, %d", v, row, col)
 			}
 		}
 	})
 }
 
-// An empty selection is forgotten with the line on which it began.
-func TestASelectionOfNothingIsForgotten(t *testing.T) {
-	in := newArea("", 4, false)
-	in.focus(true)
-	for _, msg := range append(typed("ab"),
-		key(tea.KeyEnter), tea.KeyPressMsg{Code: tea.KeyDown, Mod: tea.ModShift}, backspace,
-		tea.KeyPressMsg{Code: tea.KeyRight, Mod: tea.ModShift}, typed("c")[0]) {
+// An empty selection must not survive the deletion of the line on which it
+// began.
+func TestAreaInput_ClearsEmptySelection(t *testing.T) {
+	in := newAreaInput("", 4, false)
+	in.setFocus(true)
+	for _, msg := range append(keyPresses("ab"),
+		keyPress(tea.KeyEnter), tea.KeyPressMsg{Code: tea.KeyDown, Mod: tea.ModShift}, backspace,
+		tea.KeyPressMsg{Code: tea.KeyRight, Mod: tea.ModShift}, keyPresses("c")[0]) {
 		in.update(msg)
 	}
 	if got := in.value(); got != "abc" {
-		t.Errorf("the note has %q", got)
+		t.Errorf("the text area has %q", got)
 	}
 }
 
-func TestTheLastWordIsDeletedFromWithin(t *testing.T) {
+func TestLineInput_DeleteWordForwardInLastWord(t *testing.T) {
 	for _, del := range []tea.KeyPressMsg{{Code: tea.KeyDelete, Mod: tea.ModCtrl}, {Code: 'd', Mod: tea.ModAlt}} {
-		in := newLine("Văn phòng")
-		in.focus(true)
-		in.update(key(tea.KeyLeft))
+		in := newLineInput("Văn phòng")
+		in.setFocus(true)
+		in.update(keyPress(tea.KeyLeft))
 		in.update(del)
 		if got := in.value(); got != "Văn phòn" {
 			t.Errorf("%s leaves %q", del, got)
@@ -266,16 +271,17 @@ func TestTheLastWordIsDeletedFromWithin(t *testing.T) {
 	}
 }
 
-// anyKey is a letter, or any key that moves, deletes or means something with Shift, Ctrl or Alt.
-func anyKey(hand *rand.Rand) tea.KeyPressMsg {
+// randomKey returns a letter, a navigation or deletion key, or a combination
+// with Shift, Ctrl or Alt.
+func randomKey(rng *rand.Rand) tea.KeyPressMsg {
 	letters, commands := []rune("ab đ\u0302"), []rune("abcdefhklnptuvwyz")
 	moves := []rune{
 		tea.KeyLeft, tea.KeyRight, tea.KeyUp, tea.KeyDown, tea.KeyHome, tea.KeyEnd, tea.KeyPgUp, tea.KeyPgDown,
 		tea.KeyBackspace, tea.KeyDelete, tea.KeyEnter,
 	}
 	mods := []tea.KeyMod{tea.ModShift, tea.ModCtrl, tea.ModAlt, tea.ModCtrl | tea.ModShift}
-	letter, move, mod := letters[hand.IntN(len(letters))], moves[hand.IntN(len(moves))], mods[hand.IntN(len(mods))]
-	switch hand.IntN(10) {
+	letter, move, mod := letters[rng.IntN(len(letters))], moves[rng.IntN(len(moves))], mods[rng.IntN(len(mods))]
+	switch rng.IntN(10) {
 	case 0, 1, 2:
 		return tea.KeyPressMsg{Code: letter, Text: string(letter)}
 	case 3, 4, 5:
@@ -283,37 +289,38 @@ func anyKey(hand *rand.Rand) tea.KeyPressMsg {
 	case 6, 7, 8:
 		return tea.KeyPressMsg{Code: move, Mod: mod}
 	}
-	return tea.KeyPressMsg{Code: commands[hand.IntN(len(commands))], Mod: mod}
+	return tea.KeyPressMsg{Code: commands[rng.IntN(len(commands))], Mod: mod}
 }
 
-// No key in a line or a note is a fault, whatever came before it, and the cursor stays within the text.
-func TestNoKeyIsAFault(t *testing.T) {
+// No sequence of keys makes an input panic or moves its cursor outside the
+// text.
+func TestInput_RandomKeysNeverPanic(t *testing.T) {
 	t.Parallel()
 	const keys = 25
-	hands := uint64(200)
+	seeds := uint64(200)
 	if *seeded.Long {
-		hands = 5000
+		seeds = 5000
 	}
-	for seed := range hands {
-		hand := rand.New(rand.NewPCG(seed, 0))
-		for _, in := range []input{newLine("Văn phòng"), newArea("", 3, false)} {
-			in.focus(true)
+	for seed := range seeds {
+		rng := rand.New(rand.NewPCG(seed, 0))
+		for _, in := range []input{newLineInput("Văn phòng"), newAreaInput("", 3, false)} {
+			in.setFocus(true)
 			var trail []string
 			press := func() {
 				defer func() {
 					if cause := recover(); cause != nil {
-						t.Fatalf("hand %d: %v after %q", seed, cause, trail)
+						t.Fatalf("seed %d: %v after %q", seed, cause, trail)
 					}
 				}()
-				pressed := anyKey(hand)
+				pressed := randomKey(rng)
 				trail = append(trail, pressed.String())
 				in.update(pressed)
 			}
 			for range keys {
 				press()
-				at := in.now()
+				at := in.state()
 				if rows := strings.Split(at.value, "\n"); at.row >= len(rows) || at.col > len([]rune(rows[at.row])) {
-					t.Fatalf("after %q the cursor stands at %d, %d of %q", trail, at.row, at.col, at.value)
+					t.Fatalf("after %q the cursor is at %d, %d of %q", trail, at.row, at.col, at.value)
 				}
 			}
 			in.view(frame)

@@ -14,9 +14,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A Rejected message reports that a dialog did not accept a paste. The dialog
-// stays open and unchanged. The application shows Reason in a message that must
-// be dismissed, so that the old value is not saved by mistake.
+// A PasteRejected request reports that a dialog did not accept a paste. The
+// dialog stays open and unchanged. The application shows Reason in a message
+// that must be dismissed, so that the old value is not saved by mistake.
 type Rejected struct{ Reason error }
 
 // IsRequest implements [request.Request].
@@ -27,22 +27,22 @@ func (Rejected) IsRequest() {}
 // characters, the most that an event can store.
 const (
 	maxListChars = 50_000 // in a list of members, an agenda or a grid
-	maxLines     = 5_000  // the text area drops lines above 10,000 in silence
+	maxLines     = 5_000  // the text area silently drops lines above 10,000
 )
 
-// breaks converts the line breaks of a paste to "\n". Terminals send "\r", and
-// clipboards "\r\n" or "\n".
-var breaks = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+// lineBreakReplacer converts the line breaks of a paste to "\n". Terminals send
+// "\r", and clipboards "\r\n" or "\n".
+var lineBreakReplacer = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 
-// pasted returns s with "\n" line breaks. It replaces the characters of Word's
-// symbol fonts, which no other font has, with bullets.
-func pasted(s string) string {
+// cleanPaste returns s with "\n" line breaks. It replaces the characters of
+// Word's symbol fonts, which no other font has, with bullets.
+func cleanPaste(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r >= '\uf020' && r <= '\uf0ff' {
 			return '•'
 		}
 		return r
-	}, breaks.Replace(s))
+	}, lineBreakReplacer.Replace(s))
 }
 
 // pasteForText normalises a paste for a field of several lines. It keeps a
@@ -58,7 +58,7 @@ func pasteForText(s string) string {
 // pasteForLine is pasteForText for a field of one line. Line breaks become
 // spaces.
 func pasteForLine(s string) string {
-	return pasteForText(strings.ReplaceAll(pasted(s), "\n", " "))
+	return pasteForText(strings.ReplaceAll(cleanPaste(s), "\n", " "))
 }
 
 // collapseSpace returns the line breaks in a run of white space, or one space
@@ -91,14 +91,14 @@ func (fm *Form) checkPaste(content string) error {
 	if field.Table {
 		limit = maxListChars
 	}
-	kept := in.now().value
-	if fm.fresh {
+	kept := in.state().value
+	if fm.selected {
 		kept = ""
 	}
 	if err := checkSize(kept+content, limit); err != nil {
 		return err
 	}
-	if field.Lines <= 1 && fm.marked() && exceedsLine(content) {
+	if field.Lines <= 1 && fm.typingReplacesValue() && exceedsLine(content) {
 		return text.ErrPaste
 	}
 	return nil
@@ -107,7 +107,7 @@ func (fm *Form) checkPaste(content string) error {
 // checkSize returns an error if content has more than limit characters or more
 // than maxLines lines.
 func checkSize(content string, limit int) error {
-	content = breaks.Replace(content)
+	content = lineBreakReplacer.Replace(content)
 	if n := utf8.RuneCountInString(content); n > limit {
 		return &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, limit}}
 	}
@@ -121,7 +121,7 @@ func checkSize(content string, limit int) error {
 // line, and so must not replace its value.
 func exceedsLine(paste string) bool {
 	const maxChars = 200
-	paste = strings.TrimSpace(pasted(paste))
+	paste = strings.TrimSpace(cleanPaste(paste))
 	return strings.Contains(paste, "\n") || utf8.RuneCountInString(paste) > maxChars
 }
 
@@ -145,10 +145,10 @@ func repairInput(f widget.Frame, d Dialog, msg tea.Msg) tea.Msg {
 	return msg
 }
 
-// isRows reports whether a paste has several lines or cells. A single cell from
-// a spreadsheet does not count, although it ends with a line break.
-func isRows(paste string) bool {
-	return strings.ContainsAny(strings.TrimSpace(pasted(paste)), "\n\t|")
+// hasRowsOrCells reports whether a paste has several lines or cells. A single
+// cell from a spreadsheet does not count, although it ends with a line break.
+func hasRowsOrCells(paste string) bool {
+	return strings.ContainsAny(strings.TrimSpace(cleanPaste(paste)), "\n\t|")
 }
 
 // PasteRows pastes content as rows into the focused field, even if it is one
@@ -157,6 +157,6 @@ func (fm *Form) PasteRows(content string) error {
 	if err := fm.checkPaste(content); err != nil {
 		return err
 	}
-	fm.inputs[fm.focus].update(fm.rows(content))
+	fm.inputs[fm.focus].update(fm.prepareRowPaste(content))
 	return nil
 }

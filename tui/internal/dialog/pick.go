@@ -4,68 +4,79 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/name"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// Option is one thing to choose.
+// An Option is one entry of a [Pick].
 type Option struct {
 	Label  string
-	Also   string          // other words it is found by, which are not shown
-	Detail string          // at the right, such as the key that does the same
-	Note   string          // what else is to be known of it, said while the cursor is on it
-	Why    string          // why it cannot be chosen now; empty when it can
-	After  bool            // stands behind all others that match, and is asked about, unless it was called by its name
-	Out    request.Request // what choosing it means
+	Also   string // further words that the filter matches; not shown
+	Detail string // shown on the right, such as a shortcut key
+	Note   string // shown below the list while the cursor is on the option
+	Why    string // if not empty, why the option cannot be chosen now
+	// Demoted sorts the option after the other matches and warns before choosing
+	// it, unless the filter text is its name.
+	After bool
+	// Result is the dialog's result if the option is chosen.
+	Out request.Request
 }
 
-// Pick chooses one of many, found by typing without diacritics.
+// Pick is a dialog for choosing one option from a list. Typing filters the
+// list, and diacritics may be omitted.
 type Pick struct {
-	title   string
-	options []Option
-	own     int                          // how many of them there are but for a text that is nearly one
-	labels  func() []string              // of the options, as name.Search gives them
-	others  func() []string              // with their other words
-	free    func(string) request.Request // for a text that is none of the options; may be nil
-	filter  *lineInput
-	shown   []int
-	cursor  int
-	why     string
-	members bool   // they are the options: a text that is none of them is asked about
-	doubted string // the text that was asked about
-	private bool
-	moved   bool // the cursor, by hand
+	title           string
+	options         []Option
+	optionCount     int                          // len(options) without the one that offerTypedText adds
+	labelKeys       func() []string              // returns name.Search of each label
+	keywordKeys     func() []string              // returns name.Search of each label with its keywords
+	freeText        func(string) request.Request // may be nil; see NewPick
+	filter          *lineInput
+	shown           []int // indexes of the matching options, in display order
+	cursor          int   // an index into shown
+	errText         string
+	warnIfNotMember bool   // see WarnIfNotMember
+	warnedAbout     string // the filter text that the user was last warned about
+	private         bool
+	moved           bool // the user has moved the cursor
 }
 
-// NewPick makes a list to choose from. free, if not nil, makes something of a text that is none of the options.
-func NewPick(title string, options []Option, free func(string) request.Request) *Pick {
-	p := &Pick{title: title, options: slices.Clip(options), own: len(options), free: free, filter: newLine("")}
-	p.labels = searchedOnce(len(options), func(i int) string { return options[i].Label })
-	p.others = searchedOnce(len(options), func(i int) string { return options[i].words() })
-	p.filter.focus(true)
-	p.find()
+// NewPick returns a dialog that lists options. If freeText is not nil, the user
+// may also enter text that matches no option, and freeText converts it into the
+// dialog's result.
+func NewPick(title string, options []Option, freeText func(string) request.Request) *Pick {
+	p := &Pick{
+		title: title, options: slices.Clip(options), optionCount: len(options),
+		freeText: freeText, filter: newLineInput(""),
+	}
+	p.labelKeys = lazySearchKeys(len(options), func(i int) string { return options[i].Label })
+	p.keywordKeys = lazySearchKeys(len(options), func(i int) string { return options[i].searchText() })
+	p.filter.setFocus(true)
+	p.applyFilter()
 	return p
 }
 
-// OfMembers has a text asked about that names none of the members, who are the options.
+// WarnIfNotMember declares that the options are members, so that the dialog
+// warns once before it accepts any other name. It returns p.
 func (p *Pick) OfMembers() *Pick {
-	p.members = p.own > 0
+	p.warnIfNotMember = p.optionCount > 0
 	return p
 }
 
-// Typed begins with what was typed before it was open.
-func (p *Pick) Typed(letters string) *Pick {
-	p.filter.set(letters)
-	p.find()
+// WithQuery starts the filter with query, such as a letter typed before the
+// dialog opened. It returns p.
+func (p *Pick) Typed(query string) *Pick {
+	p.filter.setValue(query)
+	p.applyFilter()
 	return p
 }
 
-// FromPossible puts the cursor on the first option that can be chosen.
+// StartAtEnabled puts the cursor on the first option that is not disabled. It
+// returns p.
 func (p *Pick) FromPossible() *Pick {
 	p.cursor = max(0, slices.IndexFunc(p.options, func(o Option) bool { return o.Why == "" }))
 	return p
@@ -77,12 +88,13 @@ func (p *Pick) StartAt(index int) *Pick {
 	return p
 }
 
-// find keeps the options that match what was typed, the nearest first.
-func (p *Pick) find() {
-	defer p.order()
-	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.own]
+// applyFilter lists the options that match the filter text, best match first,
+// and moves the cursor to the top.
+func (p *Pick) applyFilter() {
+	defer p.sortMatches()
+	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.optionCount]
 	typed := p.filter.value()
-	if p.free != nil && strings.ContainsAny(typed, `/\`) { // a path, which is none of the names of files
+	if p.freeText != nil && strings.ContainsAny(typed, `/\`) { // A path must not match the listed file names.
 		return
 	}
 	if typed == "" {
@@ -93,13 +105,15 @@ func (p *Pick) find() {
 	}
 	var byRank [name.Scattered + 1][]int
 	worst := name.Scattered
-	if p.free != nil { // letters found anywhere in a name are no reason to take that for a text of its own
+	if p.freeText != nil { // Letters scattered through a label must not win over free text.
 		worst--
 	}
-	query, others := name.Search(typed), p.others()
-	for i, label := range p.labels() {
+	query, keywordKeys := name.Search(typed), p.keywordKeys()
+	for i, label := range p.labelKeys() {
 		r := name.RankSearched(label, query)
-		if also := name.RankSearched(others[i], query); (r < 0 || r == name.Scattered) && also >= 0 && also < name.Scattered {
+		keywordRank := name.RankSearched(keywordKeys[i], query)
+		weakLabel := r < 0 || r == name.Scattered
+		if weakLabel && keywordRank >= 0 && keywordRank < name.Scattered {
 			r = name.Scattered - 1
 		}
 		if r >= 0 && r <= worst {
@@ -107,153 +121,169 @@ func (p *Pick) find() {
 		}
 	}
 	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
-	if p.free != nil {
-		p.nearly(typed, query)
+	if p.freeText != nil {
+		p.offerTypedText(typed, query)
 	}
 }
 
-// nearly offers the text as it stands where no option is called so, and below it what it may be a slip of the fingers for: of a whole name,
-// or of its marks.
-func (p *Pick) nearly(typed, query string) {
+// offerTypedText handles filter text that may be a misspelling of an option, in
+// its letters or only in its diacritics. It lists the text itself first,
+// followed by the similar options.
+func (p *Pick) offerTypedText(typed, query string) {
 	if len(p.shown) == 0 {
-		for i, label := range p.labels() {
+		for i, label := range p.labelKeys() {
 			if name.Slipped(label, query) {
 				p.shown = append(p.shown, i)
 			}
 		}
-	} else if marked := name.Marked(typed); slices.ContainsFunc(p.shown, func(i int) bool { return marked(p.options[i].words()) }) {
-		return
+	} else {
+		matchesDiacritics := name.Marked(typed)
+		if slices.ContainsFunc(p.shown, func(i int) bool { return matchesDiacritics(p.options[i].searchText()) }) {
+			return
+		}
 	}
 	if len(p.shown) > 0 {
-		p.options = append(p.options, Option{Label: "“" + typed + "”", Out: p.free(typed)})
+		p.options = append(p.options, Option{Label: "“" + typed + "”", Out: p.freeText(typed)})
 		p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
 	}
 }
 
-// order puts who is called as was typed before all others, what has other marks behind them, and at the end what is to stand there.
-func (p *Pick) order() {
+// sortMatches sorts the listed options into four groups, keeping the order
+// within each: exact matches, ordinary matches, matches with other diacritics
+// than those typed, and demoted options.
+func (p *Pick) sortMatches() {
 	typed := p.filter.value()
-	query, marked, places := name.Search(typed), name.Marked(typed), make(map[int]int, len(p.shown))
+	query, matchesDiacritics, groups := name.Search(typed), name.Marked(typed), make(map[int]int, len(p.shown))
 	for _, i := range p.shown {
 		switch o := p.options[i]; {
-		case i >= p.own, name.Equal(o.Label, typed):
-			places[i] = 0
-		case !marked(o.words()):
-			places[i] = 2
-		case o.After && !o.called(query):
-			places[i] = 3
+		case i >= p.optionCount, name.Equal(o.Label, typed):
+			groups[i] = 0
+		case !matchesDiacritics(o.searchText()):
+			groups[i] = 2
+		case o.After && !o.isNamedBy(query):
+			groups[i] = 3
 		default:
-			places[i] = 1
+			groups[i] = 1
 		}
 	}
-	slices.SortStableFunc(p.shown, func(a, b int) int { return places[a] - places[b] })
+	slices.SortStableFunc(p.shown, func(a, b int) int { return groups[a] - groups[b] })
 }
 
-// called reports whether a text, as name.Search gives it, is what an option is called, or most of that. What stands behind a colon is what
-// it is about.
-func (o Option) called(query string) bool {
-	called, _, _ := strings.Cut(o.Label, ": ")
-	called = name.Search(called)
-	return strings.Contains(" "+called, " "+query) && 2*len(query) >= len(called)
+// isNamedBy reports whether query, a result of [name.Search], spells out at
+// least half of the option's name. The name is the label up to any colon; the
+// rest is only its subject.
+func (o Option) isNamedBy(query string) bool {
+	label, _, _ := strings.Cut(o.Label, ": ")
+	label = name.Search(label)
+	return strings.Contains(" "+label, " "+query) && 2*len(query) >= len(label)
 }
 
-// words are all that an option is found by.
-func (o Option) words() string { return o.Label + " " + o.Also }
+// searchText returns the label and keywords that the filter matches against.
+func (o Option) searchText() string { return o.Label + " " + o.Also }
 
-// Private makes the whole list one that is not for everybody's eyes.
+// Private marks the whole list as unsuitable for the audience. It returns p.
 func (p *Pick) Private() *Pick {
 	p.private = true
 	return p
 }
 
-// Discreet reports whether the list is private, or something is being written that is none of its options: nobody else is
-// to read that.
+// Discreet reports whether the audience must not see the dialog, because the
+// list is private or the user is typing text that is not an option.
 func (p *Pick) Discreet() bool {
-	return p.private || p.filter.value() != "" && (len(p.shown) == 0 || len(p.options) > p.own)
+	unlisted := p.filter.value() != "" && (len(p.shown) == 0 || len(p.options) > p.optionCount)
+	return p.private || unlisted
 }
 
-// Update finds and chooses.
+// Update implements [Dialog].
 func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		p.filter.update(msg)
-		p.find()
+		p.applyFilter()
 		return false, nil
 	}
-	p.why = ""
+	p.errText = ""
 	page := max(1, f.H-7)
 	switch key.String() {
 	case "esc":
 		return true, nil
 	case "up":
-		p.step(-1)
+		p.moveCursor(-1)
 	case "down":
-		p.step(1)
+		p.moveCursor(1)
 	case "pgup":
-		p.step(-page)
+		p.moveCursor(-page)
 	case "pgdown":
-		p.step(page)
+		p.moveCursor(page)
 	case "enter":
-		if typed, why := p.filter.value(), p.doubt(f); why != "" && p.doubted != typed { // said once
-			p.doubted, p.why = typed, why
+		typed, warning := p.filter.value(), p.warning(f)
+		if warning != "" && p.warnedAbout != typed { // A second Enter goes ahead.
+			p.warnedAbout, p.errText = typed, warning
 			return false, nil
 		}
-		return p.choose()
+		return p.chooseSelected()
 	default:
 		p.filter.update(msg)
-		p.find()
+		p.applyFilter()
 	}
 	return false, nil
 }
 
-// doubt is what speaks against a text that is none of the options, where that is what Enter would take.
-func (p *Pick) doubt(f widget.Frame) string {
+// warning returns the warning to show before Enter accepts a probable
+// misspelling, a name that is not a member's, or a demoted option. It returns
+// "" if none applies.
+func (p *Pick) warning(f widget.Frame) string {
 	switch typed := p.filter.value(); {
-	case len(p.options) > p.own && p.cursor == 0:
+	case len(p.options) > p.optionCount && p.cursor == 0:
 		return f.T(text.PickNearly, p.options[p.shown[1]].Label)
-	case p.members && len(p.shown) == 0 && typed != "":
+	case p.warnIfNotMember && len(p.shown) == 0 && typed != "":
 		return f.T(text.PickStranger)
 	case typed != "" && len(p.shown) > 0 && p.cursor == 0:
-		if o := p.options[p.shown[0]]; o.After && o.Why == "" && !o.called(name.Search(typed)) {
+		if o := p.options[p.shown[0]]; o.After && o.Why == "" && !o.isNamedBy(name.Search(typed)) {
 			return f.T(text.PickAfter, o.Label)
 		}
 	}
 	return ""
 }
 
-func (p *Pick) step(by int) {
+func (p *Pick) moveCursor(by int) {
 	p.cursor, p.moved = min(max(0, p.cursor+by), max(0, len(p.shown)-1)), true
 }
 
-func (p *Pick) choose() (bool, request.Request) {
+// chooseSelected returns the results of Update for the option under the cursor,
+// or for the filter text if no option matches.
+func (p *Pick) chooseSelected() (bool, request.Request) {
 	if len(p.shown) == 0 {
-		if typed := p.filter.value(); p.free != nil && typed != "" {
-			return true, p.free(typed)
+		if typed := p.filter.value(); p.freeText != nil && typed != "" {
+			return true, p.freeText(typed)
 		}
 		return false, nil
 	}
 	o := p.options[p.shown[p.cursor]]
 	if o.Why != "" {
-		p.why = o.Why
+		p.errText = o.Why
 		return false, nil
 	}
 	return true, o.Out
 }
 
-// row draws an option in w cells: its name has what its own detail leaves, which takes half at the most.
-func (o Option) row(w int) widget.Row {
+// tableRow returns the option as a row of w cells. If label and detail do not
+// both fit, the detail gets at most half of the width.
+func (o Option) tableRow(w int) widget.Row {
 	detail := widget.Truncate(o.Detail, max(w/2, w-widget.Width(o.Label)-2))
 	return widget.Row{Cells: []string{widget.JoinLeftRight(o.Label, detail, w)}, Dim: o.Why != ""}
 }
 
-// Keys has the key for what comes next take only what was looked for, and is in no doubt: the first row is nobody's choice. From a list of
-// members it goes on without one.
+// Keys implements [Dialog]. The next-step key chooses only after the user has
+// typed or moved the cursor and if no warning applies, because the first row is
+// not a deliberate choice. In an untouched list of members, it continues
+// without choosing one.
 func (p *Pick) Keys() (next Key, all []Key) {
 	choose := Key{"enter", text.KeyChoose}
-	switch sought := p.filter.value() != "" || p.moved; {
-	case sought && p.doubt(widget.Frame{}) == "":
+	switch interacted := p.filter.value() != "" || p.moved; {
+	case interacted && p.warning(widget.Frame{}) == "":
 		next = choose
-	case p.members && !sought:
+	case p.warnIfNotMember && !interacted:
 		next = Key{"esc", text.KeyNobody}
 	default:
 		next = Key{Does: text.PickFirst}
@@ -261,15 +291,16 @@ func (p *Pick) Keys() (next Key, all []Key) {
 	return next, []Key{choose, Cancel, Move}
 }
 
-// View draws the text typed, the options that match, and what is to be known of the one under the cursor.
+// View implements [Dialog]. It draws the filter, the matching options and a
+// remark on the option under the cursor.
 func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
-	const most = 30 // lines: more are scrolled
-	notes := 1
+	const maxHeight = 30 // in lines; a longer list scrolls
+	noteLines := 1
 	if slices.ContainsFunc(p.options, func(o Option) bool { return o.Note != "" || o.Why != "" }) {
-		notes = 2
+		noteLines = 2
 	}
-	f = boxed(f, 84, min(most, max(1, len(p.options))+5+notes))
-	inner := f.WithSize(f.W-4, f.H-5-notes)
+	f = dialogFrame(f, 84, min(maxHeight, max(1, len(p.options))+5+noteLines))
+	inner := f.WithSize(f.W-4, f.H-5-noteLines)
 	count := f.T(text.PickType)
 	if len(p.shown) > inner.H && (p.moved || p.filter.value() != "") {
 		count = f.T(text.PickCount, p.cursor+1, len(p.shown))
@@ -277,24 +308,25 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 		count = ""
 	}
 	input, cursor := p.filter.view(inner.WithSize(inner.W-2-widget.Width(count)-1, 1))
-	row := func(i int) widget.Row { return p.options[p.shown[i]].row(inner.W - 3) }
+	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(inner.W - 3) }
 	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}.Draw(inner)
-	said := widget.Faint.Span(f.T(text.PickNone))
+	remark := widget.Faint.Span(f.T(text.PickNone))
 	switch {
-	case p.why != "":
-		said = widget.Bad.Span("! " + p.why)
+	case p.errText != "":
+		remark = widget.Bad.Span("! " + p.errText)
 	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].Why != "":
-		said = widget.Warning.Span("· " + p.options[p.shown[p.cursor]].Why)
+		remark = widget.Warning.Span("· " + p.options[p.shown[p.cursor]].Why)
 	case len(p.shown) > 0:
-		said = widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
-	case p.free != nil && p.filter.value() != "":
-		said.Text = f.T(text.PickFree)
+		remark = widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
+	case p.freeText != nil && p.filter.value() != "":
+		remark.Text = f.T(text.PickFree)
 	}
 	lines := []string{widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
 	lines = append(append(lines, list...), make([]string, max(0, inner.H-len(list))+1)...)
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
-	return widget.Box(f, p.title,
-		append(lines, widget.StyleLines(f.Style(said.Tone), widget.FirstLines(said.Text, inner.W, notes))...)), cursor
+	remarkLines := widget.FirstLines(remark.Text, inner.W, noteLines)
+	lines = append(lines, widget.StyleLines(f.Style(remark.Tone), remarkLines)...)
+	return widget.Box(f, p.title, lines), cursor
 }

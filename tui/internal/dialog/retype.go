@@ -1,76 +1,80 @@
 package dialog
 
 import (
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/widget"
 )
 
-// Retype asks for a name to be typed before something that cannot be undone: no single key, and no habit, gets past it.
+// Retype is a dialog that makes the user type a name to confirm a step that
+// cannot be undone. Unlike [Confirm], it cannot be passed by a single key or by
+// habit.
 type Retype struct {
-	title  string
-	lines  []string
-	prompt string
-	yes    string // the word for going on
-	is     func(typed string) bool
-	wrong  string // what is said of another name
-	out    request.Request
-	line   *lineInput
-	said   bool
+	title        string
+	lines        []string
+	prompt       string
+	yesLabel     string
+	matches      func(typed string) bool
+	mismatchText string
+	onYes        request.Request
+	line         *lineInput
+	mismatched   bool // Enter was just pressed with a wrong name
 }
 
-// NewRetype makes the question. is tells whether what was typed is the name, wrong what is said where it is not, out what
-// the right one means.
+// NewRetype returns a dialog that shows lines and prompt and waits for a name.
+// If matches accepts the name, the result is onYes; otherwise the dialog shows
+// mismatchText. yesLabel describes the effect of Enter.
 func NewRetype(
-	title string, lines []string, prompt, yes string, is func(string) bool, wrong string, out request.Request,
+	title string, lines []string, prompt, yesLabel string,
+	matches func(string) bool, mismatchText string, onYes request.Request,
 ) *Retype {
 	r := &Retype{
-		title: title, lines: lines, prompt: prompt, yes: yes, is: is, wrong: wrong, out: out, line: newLine(""),
+		title: title, lines: lines, prompt: prompt, yesLabel: yesLabel,
+		matches: matches, mismatchText: mismatchText, onYes: onYes, line: newLineInput(""),
 	}
-	r.line.focus(true)
+	r.line.setFocus(true)
 	return r
 }
 
-// Update edits the name; Enter goes on with the right one, Esc leaves.
+// Update implements [Dialog]. Enter confirms if the name matches, and Esc
+// cancels.
 func (r *Retype) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, isKey := msg.(tea.KeyPressMsg)
-	r.said = false
+	r.mismatched = false
 	switch {
 	case isKey && key.String() == "esc":
 		return true, nil
 	case isKey && key.String() == "enter":
-		if r.is(r.line.value()) {
-			return true, r.out
+		if r.matches(r.line.value()) {
+			return true, r.onYes
 		}
-		r.said = true
+		r.mismatched = true
 	default:
 		r.line.update(msg)
 	}
 	return false, nil
 }
 
-// View draws the question, the line to type into, and what was wrong with it; where there is no room for the whole
-// question, its end.
+// View implements [Dialog]. If the text is too tall, it shows only the end.
 func (r *Retype) View(f widget.Frame) (string, *tea.Cursor) {
-	f = boxed(f, 84, f.H)
+	f = dialogFrame(f, 84, f.H)
 	inner := f.WithSize(f.W-4, f.H)
-	lines := widget.StyleLines(f.Theme.Text, wrapped(r.lines, inner.W))
+	lines := widget.StyleLines(f.Theme.Text, wrapAll(r.lines, inner.W))
 	lines = append(append(lines, ""), widget.StyleLines(f.Theme.Strong, widget.Wrap(r.prompt, inner.W))...)
-	foot := []string{""}
-	if r.said {
-		foot[0] = f.Theme.Bad.Render("! " + r.wrong)
+	footer := []string{""}
+	if r.mismatched {
+		footer[0] = f.Theme.Bad.Render("! " + r.mismatchText)
 	}
-	room := max(0, f.H-2-len(foot)-1)
-	lines = lines[max(0, len(lines)-room):]
+	height := max(0, f.H-2-len(footer)-1)
+	lines = lines[max(0, len(lines)-height):]
 	input, cursor := r.line.view(inner.WithSize(inner.W-2, 1))
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1+len(lines)
 	}
-	lines = append(append(lines, f.Theme.Key.Render("› ")+input[0]), foot...)
+	lines = append(append(lines, f.Theme.Key.Render("› ")+input[0]), footer...)
 	return widget.Box(f.WithSize(f.W, len(lines)+2), r.title, lines), cursor
 }
 
-// Keys are those of a question.
-func (r *Retype) Keys() (next Key, all []Key) { return yesOrNo(r.yes) }
+// Keys implements [Dialog].
+func (r *Retype) Keys() (next Key, all []Key) { return yesNoKeys(r.yesLabel) }

@@ -3,42 +3,45 @@ package dialog
 import (
 	"slices"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/widget"
 )
 
-// Stack is the dialogs that are open, one over the other. The one on top takes the keys.
+// Stack holds the open dialogs. The top one receives all input. The zero value
+// is an empty stack.
 type Stack struct {
-	open     []Dialog
-	answered Dialog // has closed with an answer, which is being dealt with
-	led      led
-	closed   string // under which the text is kept that was left last
+	open              []Dialog
+	answered          Dialog // see Answered
+	suspended         suspendedForm
+	cancelledDraftKey string // see TakeCancelledDraftKey
 }
 
-// led is a form, and the question to which its answer has led.
-type led struct {
+// A suspendedForm is a submitted form that reopens if the user cancels the
+// question that followed it.
+type suspendedForm struct {
 	form     *Form
 	question Dialog
 }
 
-// Drafted is a dialog whose text is kept under a key while it is typed.
+// A Drafter is a dialog whose input is saved as a draft while the user types.
+// Draft returns the key of the draft and its current text.
 type Drafted interface{ Draft() (key, text string) }
 
-// Open puts a dialog on top.
+// Open pushes d onto the stack.
 func (s *Stack) Open(d Dialog) { s.open = append(s.open, d) }
 
-// Ask opens the dialog to which an answer has led. A form comes back with what was typed in it where that is answered with no.
+// OpenFollowUp opens d in response to the result of another dialog. If that
+// dialog is a form, it reopens with its input if the user cancels d.
 func (s *Stack) Ask(d Dialog) {
 	if form, ok := s.answered.(*Form); ok {
-		s.led = led{form, d}
+		s.suspended = suspendedForm{form, d}
 	}
 	s.Open(d)
 }
 
-// Top is the dialog that takes the keys; nil where none is open.
+// Top returns the dialog that receives input, or nil if none is open.
 func (s *Stack) Top() Dialog {
 	if len(s.open) == 0 {
 		return nil
@@ -46,86 +49,98 @@ func (s *Stack) Top() Dialog {
 	return s.open[len(s.open)-1]
 }
 
-// Clone is the same dialogs in the same order, whatever is opened and closed later.
-func (s *Stack) Clone() Stack { return Stack{open: s.All(), led: s.led, closed: s.closed} }
-
-// All are the open dialogs, the one on top last.
-func (s *Stack) All() []Dialog { return slices.Clone(s.open) }
-
-// Kept are all dialogs with their text: the open ones, and the one that may come back.
-func (s *Stack) Kept() []Dialog {
-	if s.led.form == nil {
-		return s.All()
-	}
-	return append(s.All(), s.led.form)
+// Clone returns a stack of the same dialogs that is not affected by opening or
+// closing dialogs in s.
+func (s *Stack) Clone() Stack {
+	return Stack{open: s.All(), suspended: s.suspended, cancelledDraftKey: s.cancelledDraftKey}
 }
 
-// Has reports whether a dialog is open.
+// All returns the open dialogs from bottom to top.
+func (s *Stack) All() []Dialog { return slices.Clone(s.open) }
+
+// AllWithSuspended returns every dialog that may hold input: the open ones,
+// followed by any form that is waiting for its follow-up question.
+func (s *Stack) Kept() []Dialog {
+	if s.suspended.form == nil {
+		return s.All()
+	}
+	return append(s.All(), s.suspended.form)
+}
+
+// Has reports whether d is open.
 func (s *Stack) Has(d Dialog) bool { return slices.Contains(s.open, d) }
 
-// Close takes a dialog away, wherever it lies.
+// Close removes d from the stack, even if it is not on top.
 func (s *Stack) Close(d Dialog) {
 	s.open = slices.DeleteFunc(s.open, func(open Dialog) bool { return open == d })
 }
 
-// Clear closes all of them.
+// Clear closes all dialogs.
 func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
 
-// Take gives a message to the dialog on top, and has do deal with what it answers. Where it closes with that, it is Answered until do is
-// done; left says that nothing was decided in it.
-func (s *Stack) Take(f widget.Frame, msg tea.Msg, do func(answer request.Request, left bool) tea.Cmd) tea.Cmd {
+// Dispatch sends msg to the top dialog and passes its answer, which may be nil,
+// to handle. If the dialog closes, [Stack.Answered] returns it while handle
+// runs, and cancelled is true if it closed without an answer. The stack must
+// not be empty.
+func (s *Stack) Take(f widget.Frame, msg tea.Msg, handle func(answer request.Request, cancelled bool) tea.Cmd) tea.Cmd {
 	top := s.Top()
 	if paste, ok := msg.(tea.PasteMsg); ok {
 		if err := checkPaste(top, paste.Content); err != nil {
-			return do(Rejected{err}, false)
+			return handle(Rejected{err}, false)
 		}
 	}
-	done, answer := top.Update(f, repairInput(f, top, meant(top, msg)))
+	done, answer := top.Update(f, repairInput(f, top, translateNextKey(top, msg)))
 	if !done {
-		return do(answer, false)
+		return handle(answer, false)
 	}
 	s.open = s.open[:len(s.open)-1]
-	was, left := s.led, answer == nil
-	if s.led = (led{}); left {
-		if d, ok := top.(Drafted); ok { // a decision ends its draft itself
-			s.closed, _ = d.Draft()
+	suspended, cancelled := s.suspended, answer == nil
+	s.suspended = suspendedForm{}
+	if cancelled {
+		// Only a cancelled draft is noted, because an answer discards its own.
+		if d, ok := top.(Drafted); ok {
+			s.cancelledDraftKey, _ = d.Draft()
 		}
-		if was.form != nil && top == was.question {
-			s.Open(was.form)
+		if suspended.form != nil && top == suspended.question {
+			s.Open(suspended.form)
 		}
 	}
-	return s.During(top, func() tea.Cmd { return do(answer, left) })
+	return s.During(top, func() tea.Cmd { return handle(answer, cancelled) })
 }
 
-// During has something done that a dialog has asked for.
-func (s *Stack) During(asked Dialog, do func() tea.Cmd) tea.Cmd {
-	s.answered = asked
+// WithAnswered calls do and returns its result. During the call,
+// [Stack.Answered] returns d.
+func (s *Stack) During(d Dialog, do func() tea.Cmd) tea.Cmd {
+	s.answered = d
 	defer func() { s.answered = nil }()
 	return do()
 }
 
-// Answered is the dialog whose answer is being dealt with, or nil.
+// Answered returns the dialog whose answer is being handled, or nil.
 func (s *Stack) Answered() Dialog { return s.answered }
 
-// Return opens the dialog once more whose answer is refused, with all that was typed. A question has nothing, and would only be refused
-// again.
+// ReopenAnswered reopens the dialog whose answer is being handled, with its
+// input intact. Call it if the answer is refused. It does not reopen a
+// [Confirm], which has no input to correct and would only be refused again.
 func (s *Stack) Return() {
-	if _, question := s.answered.(*Confirm); s.answered != nil && !question {
+	if _, isConfirm := s.answered.(*Confirm); s.answered != nil && !isConfirm {
 		s.Open(s.answered)
 	}
 }
 
-// Left is under which the text is kept that was left last, said once.
+// TakeCancelledDraftKey returns and forgets the draft key of the dialog that
+// was cancelled last. It returns "" if there is none.
 func (s *Stack) Left() (key string) {
-	key, s.closed = s.closed, ""
+	key, s.cancelledDraftKey = s.cancelledDraftKey, ""
 	return key
 }
 
-// meant is what the key for what comes next means in a dialog.
-func meant(d Dialog, msg tea.Msg) tea.Msg {
+// translateNextKey replaces a press of the next-step key with the key that it
+// stands for in d. It returns any other message unchanged.
+func translateNextKey(d Dialog, msg tea.Msg) tea.Msg {
 	if key, ok := msg.(tea.KeyPressMsg); ok && (key.String() == "f4" || key.String() == "ctrl+b") {
 		if next, _ := d.Keys(); next.Name != "" {
-			return next.press()
+			return next.keyPressMsg()
 		}
 	}
 	return msg

@@ -3,27 +3,28 @@ package dialog
 import (
 	"testing"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/widget"
 )
 
-// asks is a form with one field, whose answer is what was typed in it.
-func asks(value string) *Form {
+// newEchoForm returns a form with one field, whose result is the typed text. It
+// refuses the initial value.
+func newEchoForm(value string) *Form {
 	explain := func(err error) string { return err.Error() }
 	return NewForm("", []Field{{Value: value}}, explain, func(v []string) (request.Request, error) {
 		if v[0] == value {
 			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 		}
-		return answerOf{v[0]}, nil
+		return testAnswer{v[0]}, nil
 	})
 }
 
-// answers gives the dialog on top keys, and says what the last one has answered, if anything.
-func answers(s *Stack, keys ...tea.KeyPressMsg) (answer any) {
+// dispatchKeys sends keys to the top dialog and returns its answer to the last
+// one, or nil.
+func dispatchKeys(s *Stack, keys ...tea.KeyPressMsg) (answer any) {
 	for _, key := range keys {
 		answer = nil
 		s.Take(widget.Frame{}, key, func(a request.Request, _ bool) tea.Cmd { answer = unwrap(a); return nil })
@@ -32,46 +33,50 @@ func answers(s *Stack, keys ...tea.KeyPressMsg) (answer any) {
 }
 
 var (
-	letter = tea.KeyPressMsg{Code: 'x', Text: "x"}
-	escKey = tea.KeyPressMsg{Code: tea.KeyEscape}
-	onward = tea.KeyPressMsg{Code: tea.KeyF4}
+	letter      = tea.KeyPressMsg{Code: 'x', Text: "x"}
+	escKey      = tea.KeyPressMsg{Code: tea.KeyEscape}
+	nextStepKey = tea.KeyPressMsg{Code: tea.KeyF4}
 )
 
-func TestTheDialogOnTopTakesTheKeys(t *testing.T) {
+func TestStack_TopDialogReceivesKeys(t *testing.T) {
 	t.Parallel()
 	var s Stack
-	below, top := asks(""), asks("")
+	below, top := newEchoForm(""), newEchoForm("")
 	s.Open(below)
 	s.Open(top)
-	if got := answers(&s, letter, enter); got != "x" || s.Top() != Dialog(below) || below.Said() != "" {
-		t.Errorf("it answers %v, and %q stands below", got, below.Said())
+	if got := dispatchKeys(&s, letter, enter); got != "x" || s.Top() != Dialog(below) || below.Said() != "" {
+		t.Errorf("the answer is %v, and the lower form contains %q", got, below.Said())
 	}
 }
 
-// A form has led to a question. No to that gives the form back with what was typed in it; yes lets go of it.
-func TestAFormComesBackWhereItsQuestionIsAnsweredWithNo(t *testing.T) {
+// Cancelling the follow-up question reopens the form with its input. Answering
+// it does not.
+func TestStack_ReopensFormIfFollowUpIsCancelled(t *testing.T) {
 	t.Parallel()
 	for key, back := range map[tea.KeyPressMsg]bool{escKey: true, enter: false} {
 		var s Stack
-		form, question := asks(""), asks("?")
+		form, question := newEchoForm(""), newEchoForm("?")
 		s.Open(form)
 		form.Update(widget.Frame{}, letter)
 		s.Take(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.Ask(question); return nil })
 		if key == enter {
-			answers(&s, letter)
+			dispatchKeys(&s, letter)
 		}
-		answers(&s, key)
-		if got := s.Top() == Dialog(form); got != back || back && form.values()[0] != "x" {
-			t.Errorf("after %s the form is there: %v", key, got)
+		dispatchKeys(&s, key)
+		reopened := s.Top() == Dialog(form)
+		lostInput := reopened && form.values()[0] != "x"
+		if reopened != back || lostInput {
+			t.Errorf("after %s: form reopened = %v, input lost = %v", key, reopened, lostInput)
 		}
 	}
 }
 
-// What is refused is given back while its answer is dealt with, and not later.
-func TestWhatIsRefusedIsGivenBack(t *testing.T) {
+// A form can be reopened while its answer is being handled, and is forgotten
+// afterwards.
+func TestStack_ReopensAnsweredForm(t *testing.T) {
 	t.Parallel()
 	var s Stack
-	form := asks("")
+	form := newEchoForm("")
 	s.Open(form)
 	s.Take(widget.Frame{}, letter, func(request.Request, bool) tea.Cmd { return nil })
 	s.Take(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.Return(); return nil })
@@ -80,20 +85,21 @@ func TestWhatIsRefusedIsGivenBack(t *testing.T) {
 	}
 }
 
-// The key for what comes next saves a form, also one that asks whether to leave it, and leaves one in which nothing has changed.
-func TestWhatComesNextInAForm(t *testing.T) {
+// The next-step key saves a changed form, even after one Esc, and skips an
+// unchanged form.
+func TestStack_NextStepKeyInForm(t *testing.T) {
 	t.Parallel()
 	var s Stack
-	s.Open(asks("as it was"))
-	if got := answers(&s, onward); got != nil || s.Top() != nil {
+	s.Open(newEchoForm("as it was"))
+	if got := dispatchKeys(&s, nextStepKey); got != nil || s.Top() != nil {
 		t.Errorf("an untouched form answers %v", got)
 	}
-	s.Open(asks(""))
-	if got := answers(&s, letter, onward); got != "x" || s.Top() != nil {
+	s.Open(newEchoForm(""))
+	if got := dispatchKeys(&s, letter, nextStepKey); got != "x" || s.Top() != nil {
 		t.Errorf("a form answers %v", got)
 	}
-	s.Open(asks(""))
-	if got := answers(&s, letter, escKey, onward); got != "x" || s.Top() != nil {
+	s.Open(newEchoForm(""))
+	if got := dispatchKeys(&s, letter, escKey, nextStepKey); got != "x" || s.Top() != nil {
 		t.Errorf("a form that asks whether to leave it answers %v", got)
 	}
 }

@@ -6,72 +6,82 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// past remembers what a field said before, so that Ctrl+Z in it takes back a run of letters or of deletions, a paste or
-// a word at a time, and Ctrl+Y does it again.
-type past struct {
-	undo, redo []moment
-	run        run
+// An undoHistory holds the earlier states of a field for Ctrl+Z and Ctrl+Y. One
+// step is a word, a run of deletions or a paste.
+type undoHistory struct {
+	undo, redo []inputState
+	lastEdit   editType
 }
 
-// moment is a value with the cursor in it.
-type moment struct {
+// An inputState is the text of an input and the position of its cursor.
+type inputState struct {
 	value    string
 	row, col int
 }
 
-// line is the one that the cursor stands in.
-func (m moment) line() string { return strings.Split(m.value, "\n")[m.row] }
+// cursorLine returns the line that contains the cursor.
+func (m inputState) cursorLine() string { return strings.Split(m.value, "\n")[m.row] }
 
-// with has another line in its place, and the cursor at its end.
-func (m moment) with(line string) moment {
+// withCursorLine returns the state with the cursor's line replaced by line and
+// the cursor at its end.
+func (m inputState) withCursorLine(line string) inputState {
 	lines := strings.Split(m.value, "\n")
 	lines[m.row] = line
-	return moment{strings.Join(lines, "\n"), m.row, len([]rune(line))}
+	return inputState{strings.Join(lines, "\n"), m.row, len([]rune(line))}
 }
 
-// run is what kind of change came last: changes of one kind are taken back together.
-type run int
+// An editType classifies a change. Consecutive insertions or deletions are
+// undone together.
+type editType int
 
 const (
-	fresh run = iota
-	letters
-	deletions
+	otherEdit editType = iota
+	insertion
+	deletion
 )
 
-// most is how far back it goes.
-const most = 200
+// maxUndoSteps limits the undo history of a field or a grid.
+const maxUndoSteps = 200
 
-// before remembers what stood there before a change by msg.
-func (p *past) before(at moment, msg tea.Msg) {
-	kind, word := fresh, false
+// record notes that msg has changed the field, whose previous state was before.
+func (h *undoHistory) record(before inputState, msg tea.Msg) {
+	kind, startsWord := otherEdit, false
 	if key, ok := msg.(tea.KeyPressMsg); ok {
 		switch {
 		case key.Text != "":
-			kind, word = letters, key.Text == " " // a space begins a word
+			kind, startsWord = insertion, key.Text == " "
 		case key.Code == tea.KeyBackspace || key.Code == tea.KeyDelete:
-			kind = deletions
+			kind = deletion
 		}
 	}
-	if kind == fresh || word || kind != p.run {
-		p.undo = append(p.undo, at)
-		p.undo = p.undo[max(0, len(p.undo)-most):]
+	if kind == otherEdit || startsWord || kind != h.lastEdit {
+		h.undo = append(h.undo, before)
+		h.undo = h.undo[max(0, len(h.undo)-maxUndoSteps):]
 	}
-	p.run, p.redo = kind, nil
+	h.lastEdit, h.redo = kind, nil
 }
 
-// back gives what stood there before the last change; now is what stands there.
-func (p *past) back(now moment) (moment, bool) { return p.step(&p.undo, &p.redo, now) }
+// undoFrom returns the state before the last change and saves current for redo.
+// It reports false if there is nothing to undo.
+func (h *undoHistory) undoFrom(current inputState) (inputState, bool) {
+	return h.restoreFrom(&h.undo, &h.redo, current)
+}
 
-// again gives what was taken back last.
-func (p *past) again(now moment) (moment, bool) { return p.step(&p.redo, &p.undo, now) }
+// redoFrom returns the state that was last undone and saves current for undo.
+// It reports false if there is nothing to redo.
+func (h *undoHistory) redoFrom(current inputState) (inputState, bool) {
+	return h.restoreFrom(&h.redo, &h.undo, current)
+}
 
-func (p *past) step(from, to *[]moment, now moment) (moment, bool) {
+// restoreFrom pops a state from one of the undo and redo stacks and pushes
+// current onto the other.
+func (h *undoHistory) restoreFrom(from, to *[]inputState, current inputState) (inputState, bool) {
 	n := len(*from)
 	if n == 0 {
-		return moment{}, false
+		return inputState{}, false
 	}
 	m := (*from)[n-1]
-	*from, *to = (*from)[:n-1], append(*to, now)
-	p.run = fresh
+	*from, *to = (*from)[:n-1], append(*to, current)
+	h.lastEdit = otherEdit
 	return m, true
 }

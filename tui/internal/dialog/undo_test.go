@@ -6,47 +6,48 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// What is typed into a field is taken back there: a word, a run of deletions, a paste at a time.
-func TestTypingIsTakenBackInItsField(t *testing.T) {
+// Undo removes one word, run of deletions or paste at a time.
+func TestForm_UndoWithinField(t *testing.T) {
 	for _, lines := range []int{1, 4} {
-		fm := NewForm("", []Field{{Value: "Vụ", Lines: lines}, {Value: "khác"}}, nil, taken)
+		fm := NewForm("", []Field{{Value: "Vụ", Lines: lines}, {Value: "khác"}}, nil, acceptAnything)
 		press := func(msgs ...tea.Msg) {
 			for _, m := range msgs {
 				fm.Update(frame, m)
 			}
 		}
 		undo, redo := tea.KeyPressMsg{Code: 'z', Mod: tea.ModCtrl}, tea.KeyPressMsg{Code: 'y', Mod: tea.ModCtrl}
-		says := func(want string) {
+		wantValue := func(want string) {
 			t.Helper()
 			if got := fm.values()[0]; got != want {
-				t.Fatalf("the field says %q, not %q", got, want)
+				t.Fatalf("the field contains %q, want %q", got, want)
 			}
 		}
-		press(tea.KeyPressMsg{Code: tea.KeyEnd}) // it is not replaced
-		press(typed(" Pháp luật")...)
+		press(tea.KeyPressMsg{Code: tea.KeyEnd}) // clears the selection
+		press(keyPresses(" Pháp luật")...)
 		press(backspace, backspace, tea.PasteMsg{Content: "t quốc tế"})
-		says("Vụ Pháp lut quốc tế")
+		wantValue("Vụ Pháp lut quốc tế")
 		press(undo)
-		says("Vụ Pháp lu")
+		wantValue("Vụ Pháp lu")
 		press(undo)
-		says("Vụ Pháp luật")
+		wantValue("Vụ Pháp luật")
 		press(undo)
-		says("Vụ Pháp")
+		wantValue("Vụ Pháp")
 		press(undo, undo, undo, undo)
-		says("Vụ")
+		wantValue("Vụ")
 		press(redo)
-		says("Vụ Pháp")
-		press(typed("!")...)
-		press(redo) // something else has been typed since
-		says("Vụ Pháp!")
-		press(tea.KeyPressMsg{Code: tea.KeyTab}, undo) // of the other field there is nothing to take back
-		says("Vụ Pháp!")
+		wantValue("Vụ Pháp")
+		press(keyPresses("!")...)
+		press(redo) // A new edit clears the redo stack.
+		wantValue("Vụ Pháp!")
+		press(tea.KeyPressMsg{Code: tea.KeyTab}, undo) // The other field has nothing to undo.
+		wantValue("Vụ Pháp!")
 	}
 }
 
-// The arrows go from field to field, and within a text from line to line.
-func TestArrowsLeaveATextAtItsEnds(t *testing.T) {
-	fm := NewForm("", []Field{{Value: "một\nhai", Lines: 4}, {Value: "ba"}}, nil, taken)
+// Up and Down move between the lines of a text area and leave it only from its
+// first or last line.
+func TestForm_ArrowsLeaveTextAreaAtEdges(t *testing.T) {
+	fm := NewForm("", []Field{{Value: "một\nhai", Lines: 4}, {Value: "ba"}}, nil, acceptAnything)
 	for i, step := range []struct {
 		key   rune
 		focus int

@@ -1,29 +1,29 @@
 package dialog
 
 import (
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/widget"
 )
 
-// Working says that something is under way that must end before anything else is done: it takes every key and means none
-// by it. Whoever opened it takes it away.
-type Working struct{ title, what string }
+// Working is a notice that blocks all input while an operation runs. The user
+// cannot dismiss it; the code that opened it must close it.
+type Working struct{ title, message string }
 
-// NewWorking makes the notice.
-func NewWorking(title, what string) *Working { return &Working{title, what} }
+// NewWorking returns a blocking notice with a one-line message.
+func NewWorking(title, message string) *Working { return &Working{title, message} }
 
-// Update takes a key.
+// Update implements [Dialog]. It ignores all input.
 func (*Working) Update(widget.Frame, tea.Msg) (bool, request.Request) { return false, nil }
 
-// View draws the notice.
+// View implements [Dialog].
 func (w *Working) View(f widget.Frame) (string, *tea.Cursor) {
-	f = boxed(f, 60, 3)
-	return widget.Box(f, w.title, []string{f.Theme.Warn.Render(w.what)}), nil
+	f = dialogFrame(f, 60, 3)
+	return widget.Box(f, w.title, []string{f.Theme.Warn.Render(w.message)}), nil
 }
 
-// Keys are none.
-func (w *Working) Keys() (next Key, all []Key) { return Key{Does: lang.Same(w.what)}, nil }
+// Keys implements [Dialog]. There are no keys, so the message takes the place
+// of the next-step hint.
+func (w *Working) Keys() (next Key, all []Key) { return Key{Does: lang.Same(w.message)}, nil }

@@ -6,23 +6,23 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Line is a line of text to find something by, for dialogs outside this package.
+// SearchInput is a one-line text input for dialogs defined in other packages.
 type Line struct{ in *lineInput }
 
-// NewLine makes an empty line that takes keys.
+// NewSearchInput returns an empty input that has the focus.
 func NewLine() *Line {
-	l := &Line{newLine("")}
-	l.in.focus(true)
+	l := &Line{newLineInput("")}
+	l.in.setFocus(true)
 	return l
 }
 
-// Update takes a key or a paste.
+// Update handles a key or a paste.
 func (l *Line) Update(msg tea.Msg) { l.in.update(msg) }
 
-// Value is what was typed, in NFC.
+// Value returns the text of the input in NFC.
 func (l *Line) Value() string { return l.in.value() }
 
-// View draws the line; the cursor is relative to it.
+// View draws the input. The cursor is relative to its first cell.
 func (l *Line) View(f widget.Frame) (string, *tea.Cursor) {
 	lines, cursor := l.in.view(f)
 	return lines[0], cursor

@@ -1,0 +1,14 @@
+// Package dialog provides the modal boxes that open over a screen.
+//
+// Each implements [Dialog]. [Form] collects values in fields, [Pick] chooses
+// from a filtered list, [Checks] has checkboxes and [Grid] edits a table.
+// [Confirm] and [Retype] ask for confirmation, [Reader] shows text and
+// [Working] blocks input. A dialog does not change the meeting: it returns a
+// request, which the application carries out. [Stack] holds the open dialogs.
+//
+// The next-step key is F4 or Ctrl+B. Each dialog declares which of its own keys
+// that stands for.
+//
+// It may import the meeting packages, request, text and widget. It must not
+// import ui, a screen package or tui.
+package dialog

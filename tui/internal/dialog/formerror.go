@@ -1,0 +1,107 @@
+package dialog
+
+import (
+	"errors"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A FieldError associates an error with a field of a form, given by its
+// zero-based index. The form moves the focus to that field.
+type FieldError struct {
+	Field int
+	Err   error
+}
+
+func (e *FieldError) Error() string { return e.Err.Error() }
+
+// Unwrap returns the underlying error.
+func (e *FieldError) Unwrap() error { return e.Err }
+
+// A formError is an error as a form displays it.
+type formError struct {
+	message    string
+	emptyField lang.Text // the label of the field at fault, if that field is empty
+}
+
+// format returns the message, preceded by the label of the empty field if there
+// is one.
+func (e formError) format(f widget.Frame) string {
+	if e.emptyField == (lang.Text{}) {
+		return e.message
+	}
+	return f.T(text.FieldMissing, f.T(e.emptyField), e.message)
+}
+
+// showError displays err and focuses the field that caused it, if that can be
+// determined.
+func (fm *Form) showError(err error) {
+	if _, ok := errors.AsType[*FieldError](err); !ok {
+		if at := fm.guessErrorField(err); at >= 0 {
+			err = &FieldError{at, err}
+		}
+	}
+	if at, ok := errors.AsType[*FieldError](err); ok && at.Field < len(fm.fields) {
+		fm.focusField(at.Field)
+	} else if len(fm.fields) == 1 {
+		fm.focusField(0)
+	}
+	fm.failure, fm.selected, fm.rejected = fm.describeError(err), false, fm.selected
+}
+
+// describeError converts err for display. If err concerns an empty field in a
+// form with several fields, the result names that field.
+func (fm *Form) describeError(err error) formError {
+	e := formError{message: fm.explain(err)}
+	at, ok := errors.AsType[*FieldError](err)
+	oneOfSeveral := ok && len(fm.fields) > 1 && at.Field < len(fm.fields)
+	if oneOfSeveral && fm.values()[at.Field] == "" {
+		e.emptyField = fm.fields[at.Field].Label
+	}
+	return e
+}
+
+// guessErrorField returns the index of the field that caused err, or -1 if it
+// cannot tell. It first looks for a field whose value err quotes. If err is
+// about a missing value, it fills each empty field in turn and submits again to
+// see which one removes or changes the error.
+func (fm *Form) guessErrorField(err error) int {
+	values := fm.values()
+	refusal, _ := errors.AsType[*meeting.Refusal](err)
+	if refusal == nil {
+		return -1
+	}
+	for _, detail := range refusal.Details {
+		quoted, ok := detail.(string)
+		if at := slices.IndexFunc(values, func(v string) bool { return ok && name.Equal(v, quoted) }); at >= 0 {
+			return at
+		}
+	}
+	missingValue := errors.Is(err, meeting.ErrEmpty) || errors.Is(err, meeting.ErrReason) ||
+		errors.Is(err, meeting.ErrWitness)
+	if !missingValue {
+		return -1
+	}
+	const placeholder = "1" // valid as a name, a number or a text
+	message, fallback := fm.explain(err), -1
+	for i, v := range values {
+		if v != "" || fm.inputs[i] == nil || fm.fields[i].Unasked {
+			continue
+		}
+		values[i] = placeholder
+		_, retryErr := fm.submit(values)
+		values[i] = ""
+		switch {
+		case retryErr == nil:
+			return i
+		case fallback < 0 && fm.explain(retryErr) != message: // Another value is missing too.
+			fallback = i
+		}
+	}
+	return fallback
+}

@@ -198,7 +198,8 @@ func TestPick_FiltersAndChooses(t *testing.T) {
 		}
 	}
 	p := newMemberPick()
-	if done, _ := sendAll(p, toEnd, keyPress(tea.KeyPgDown), enter); done || !strings.Contains(plainView(p), "! đã có") {
+	done, _ := sendAll(p, toEnd, keyPress(tea.KeyPgDown), enter)
+	if done || !strings.Contains(plainView(p), "! đã có") {
 		t.Errorf("the disabled option was chosen or shows no reason:\n%s", plainView(p))
 	}
 	if done, out := sendAll(p, keyPress(tea.KeyPgUp), up, down, enter); !done || out != "tt" {

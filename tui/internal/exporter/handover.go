@@ -4,28 +4,29 @@ import (
 	"path/filepath"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
-// HandOver makes the file for the next secretary, and says where it is; the program goes on meanwhile.
+// HandOver returns a request that writes the handover file for the next
+// secretary in the background and reports its path. It returns nil if an export
+// is already running.
 func (x *Export) HandOver(c *ui.Context) request.Request {
-	if x.under {
+	if x.busy {
 		return nil
 	}
-	x.begin()
+	x.startProgress()
 	id := c.MeetingID
 	write := func() tea.Msg {
-		path, err := x.files.HandOver(id, x.count)
+		path, err := x.files.HandOver(id, x.setProgress)
 		return ui.WithContext(func(c *ui.Context) request.Request {
-			x.under = false
+			x.busy = false
 			lines := []string{path}
-			if err != nil { // all else is in the file, where there is one
+			if err != nil { // If a file was written, it has everything that err does not name.
 				lines = append(append(lines, ""), strings.Split(text.ExplainAll(c, err), "\n")...)
 			}
 			if path == "" {
@@ -36,10 +37,10 @@ func (x *Export) HandOver(c *ui.Context) request.Request {
 				}
 			}
 			show := request.Try(func() error { return x.files.Open(filepath.Dir(path)) })
-			ask := dialog.NewConfirm(c.Clock, c.T(text.HandedOver), append(lines, "", c.T(text.HandedOverHow)),
+			confirm := dialog.NewConfirm(c.Clock, c.T(text.HandedOver), append(lines, "", c.T(text.HandedOverHow)),
 				c.T(text.OpenFolder), show)
-			return ui.Report{Line: c.T(text.HandedOver) + ": " + path, IsError: err != nil, Dialog: ask}
+			return ui.Report{Line: c.T(text.HandedOver) + ": " + path, IsError: err != nil, Dialog: confirm}
 		})
 	}
-	return request.Batch{request.Background(write), request.Background(x.look())}
+	return request.Batch{request.Background(write), request.Background(x.scheduleRedraw())}
 }

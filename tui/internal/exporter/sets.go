@@ -15,46 +15,49 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// set are papers that are wanted together.
-type set struct {
-	name   lang.Text
-	papers []string
+// A documentSet is a group of documents that are exported together.
+type documentSet struct {
+	name      lang.Text
+	documents []string
 }
 
 var (
-	before = set{
+	preparationSet = documentSet{
 		text.SetBefore,
 		[]string{
 			"invitation", "programme", "signin", "name-plates", "register", "scores", "ballot", "tally", "blank-count",
 			"runsheet",
 		},
 	}
-	toSign = set{
+	signingSet = documentSet{
 		text.SetSign, []string{"minutes", "resolution", "delegates", "count", "log", "pledge", "proposal", "list"},
 	}
-	toSend = set{
+	sendingSet = documentSet{
 		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"},
 	}
-	notice = set{text.DocumentNames["conclusions"], []string{"conclusions"}}
+	conclusionsSet = documentSet{text.DocumentNames["conclusions"], []string{"conclusions"}}
 )
 
-// sets are in the order in which they are wanted: what is printed before a meeting comes last once it has begun.
-func sets(m *meeting.Meeting) []set {
+// orderedSets returns the document sets in menu order. Those printed in
+// preparation come first until the meeting opens, and last afterwards.
+func orderedSets(m *meeting.Meeting) []documentSet {
 	if m.Phase() == meeting.Planned {
-		return []set{before, toSign, toSend}
+		return []documentSet{preparationSet, signingSet, sendingSet}
 	}
-	return []set{toSign, toSend, before}
+	return []documentSet{signingSet, sendingSet, preparationSet}
 }
 
-// there are the papers of a set in which there is something. Minutes are sent as a draft until they are signed.
-func (s set) there(m *meeting.Meeting, offered []string) []string {
-	return slices.DeleteFunc(slices.Clone(s.papers), func(name string) bool {
-		if !slices.Contains(offered, name) {
+// nonEmptyDocuments returns the documents of s that are available and have
+// content. A set with both versions of the minutes uses the draft until they
+// are signed.
+func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) []string {
+	return slices.DeleteFunc(slices.Clone(s.documents), func(name string) bool {
+		if !slices.Contains(available, name) {
 			return true
 		}
 		switch name {
 		case "minutes":
-			return slices.Contains(s.papers, "draft") && m.Signing.IsZero()
+			return slices.Contains(s.documents, "draft") && m.Signing.IsZero()
 		case "draft":
 			return m.Phase() == meeting.Planned || !m.Signing.IsZero()
 		}
@@ -63,76 +66,86 @@ func (s set) there(m *meeting.Meeting, offered []string) []string {
 	})
 }
 
-// formats are those of papers that were wanted last.
-func (x *Export) formats(m *meeting.Meeting) []string {
-	formats := slices.DeleteFunc(x.wantedLast(m, nil).Formats, func(f string) bool { return f == "json" }) // of data, not of papers
+// documentFormats returns the last selected formats, or DOCX and PDF if none of
+// them is a document format.
+func (x *Export) documentFormats(m *meeting.Meeting) []string {
+	// JSON exports the meeting's data, not a document.
+	formats := slices.DeleteFunc(x.previousSelection(m, nil).Formats, func(f string) bool { return f == "json" })
 	if len(formats) == 0 {
 		return []string{"docx", "pdf"}
 	}
 	return formats
 }
 
-// Notice writes the Thông báo kết luận alone.
+// ExportConclusions returns a request that exports only the notice of
+// conclusions (Thông báo kết luận). It returns nil if an export is already
+// running.
 func (x *Export) Notice(c *ui.Context) request.Request {
-	if x.under {
+	if x.busy {
 		return nil
 	}
-	return x.write(c.Meeting, wanted{notice.papers, x.formats(c.Meeting)})
+	return x.writeDocuments(c.Meeting, selection{conclusionsSet.documents, x.documentFormats(c.Meeting)})
 }
 
-// Choose has one of the sets written, opens what the minutes still lack, or leads to the single papers.
+// OpenMenu returns a request that opens the export menu. The menu offers the
+// document sets, the checklist of individual documents, and the details that
+// the minutes still lack. OpenMenu returns nil if an export is already running.
 func (x *Export) Choose(c *ui.Context) request.Request {
-	if x.under {
+	if x.busy {
 		return nil
 	}
-	offered, formats := x.offered(c.Meeting), x.formats(c.Meeting)
+	available, formats := x.availableDocuments(c.Meeting), x.documentFormats(c.Meeting)
 	var options []dialog.Option
-	if c.Form.Concludes() && c.Meeting.Phase() == meeting.Ended && len(notice.there(c.Meeting, offered)) > 0 { // what a staff waits for
+	// After a meeting with conclusions, staff are waiting for the notice.
+	concluded := c.Form.Concludes() && c.Meeting.Phase() == meeting.Ended
+	if concluded && len(conclusionsSet.nonEmptyDocuments(c.Meeting, available)) > 0 {
 		options = append(options, dialog.Option{
-			Label: c.T(notice.name), Out: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
+			Label: c.T(conclusionsSet.name), Out: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
-	for _, s := range sets(c.Meeting) {
-		papers, names := s.there(c.Meeting, offered), []string(nil)
-		for _, name := range papers {
+	for _, s := range orderedSets(c.Meeting) {
+		documents, names := s.nonEmptyDocuments(c.Meeting, available), []string(nil)
+		for _, name := range documents {
 			names = append(names, c.T(text.DocumentNames[name]))
 		}
 		o := dialog.Option{Label: c.T(s.name), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", ")}
 		o.Out = ui.WithContext(func(c *ui.Context) request.Request {
-			return x.write(c.Meeting, wanted{papers, formats})
+			return x.writeDocuments(c.Meeting, selection{documents, formats})
 		})
-		if len(papers) == 0 {
+		if len(documents) == 0 {
 			o.Why = c.T(text.SetEmpty)
 		}
 		options = append(options, o)
 	}
 	options = append(options, dialog.Option{
-		Label: c.T(text.SetSingle), Out: ui.WithContext(func(c *ui.Context) request.Request { return x.single(c) }),
+		Label: c.T(text.SetSingle), Out: ui.WithContext(x.chooseIndividually),
 	})
-	if aloud := (wanted{[]string{"reading"}, formats}); c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
-		write := func(c *ui.Context) request.Request { return x.write(c.Meeting, aloud) }
+	if c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
+		shortMinutes := selection{[]string{"reading"}, formats}
+		write := func(c *ui.Context) request.Request { return x.writeDocuments(c.Meeting, shortMinutes) }
 		options = append(options, dialog.Option{Label: c.T(text.DocumentNames["reading"]), Out: ui.WithContext(write)})
 	}
-	lacks := append(minutes.Omissions(c), minutes.MissingNumber(c)...)
+	omissions := append(minutes.Omissions(c), minutes.MissingNumber(c)...)
 	if !c.Meeting.Signing.IsZero() {
-		lacks = minutes.MissingNumber(c)
+		omissions = minutes.MissingNumber(c)
 		options = append(options, dialog.Option{
 			Label:  c.T(text.SignedSave),
 			Detail: c.Meeting.SignedCopy.File,
-			Out:    ui.WithContext(func(c *ui.Context) request.Request { return x.keep(c) }),
+			Out:    ui.WithContext(func(c *ui.Context) request.Request { return x.chooseSignedCopy(c) }),
 		})
 	}
-	for _, l := range lacks {
+	for _, l := range omissions {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Out: l.Fix})
 	}
 	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.ExportName)), options, nil).FromPossible()}
 }
 
-// copiesOf is how many of each document are to be printed, by the names of their files.
-func copiesOf(m *meeting.Meeting, papers []string) map[string]int {
+// copyCounts returns the number of copies to print of each document, keyed by
+// its file name without the extension.
+func copyCounts(m *meeting.Meeting, documents []string) map[string]int {
 	copies := map[string]int{}
 	for _, k := range paper.Kinds() {
-		if slices.Contains(papers, k.Name) {
+		if slices.Contains(documents, k.Name) {
 			for _, d := range k.Build(m) {
 				copies[d.File] = paper.Copies(m, k.Name)
 			}

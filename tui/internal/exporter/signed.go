@@ -1,39 +1,39 @@
 package exporter
 
 import (
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
-// keep offers files that may be a copy of the signed minutes, keeps the one chosen beside the papers, and its hash in the record. No
-// key does anything until that has ended.
-func (x *Export) keep(c *ui.Context) request.Request {
+// chooseSignedCopy returns a request that lets the user pick a file with the
+// signed minutes. It copies the file next to the exported documents and records
+// its hash. Input is blocked during the copy.
+func (x *Export) chooseSignedCopy(c *ui.Context) request.Request {
 	id, m, files := c.MeetingID, c.Meeting, x.files
 	notice := dialog.NewWorking(c.T(text.SignedPick), c.T(text.SignedSaving))
-	take := func(path string) request.Request {
-		copied := func() tea.Msg {
-			kept, err := files.KeepSigned(m, path)
+	save := func(path string) request.Request {
+		copyFile := func() tea.Msg {
+			event, err := files.KeepSigned(m, path)
 			return ui.Reply{MeetingID: id, Dialog: notice, Do: func(c *ui.Context) request.Request {
 				if err != nil {
 					return request.Batch{ui.CloseDialog{Dialog: notice}, request.Error{Err: err}}
 				}
 				return request.Batch{
 					ui.CloseDialog{Dialog: notice},
-					ui.Record{Body: kept, Then: ui.Notify{Text: c.T(text.SignedSaved, kept.File)}},
+					ui.Record{Body: event, Then: ui.Notify{Text: c.T(text.SignedSaved, event.File)}},
 				}
 			}}
 		}
-		return request.Batch{ui.OpenDialog{Dialog: notice}, request.Background(copied)}
+		return request.Batch{ui.OpenDialog{Dialog: notice}, request.Background(copyFile)}
 	}
 	return request.Background(func() tea.Msg {
 		paths := files.SignedFiles()
 		return ui.Reply{MeetingID: id, Do: func(c *ui.Context) request.Request {
-			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.SignedPick, text.SignedPickNone, paths, take)}
+			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.SignedPick, text.SignedPickNone, paths, save)}
 		}}
 	})
 }

@@ -4,33 +4,34 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
-// deleteAction deletes the meeting under the cursor, after its name has been typed and a backup made.
+// deleteAction returns the action that deletes the selected meeting. The user
+// must type its name, and a backup is made first.
 func (l *List) deleteAction(c *ui.Context) ui.Action {
 	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() request.Request {
-		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Background(l.readDoomed())}
+		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Background(l.loadForDeletion())}
 	}}
-	if l.at >= len(l.Meetings) {
+	if l.cursor >= len(l.Meetings) {
 		act.DisabledReason = ui.FixedReason(text.ErrNotOne)
 	}
 	return act
 }
 
-// readDoomed reads the meeting under the cursor, to say what would be lost with it. What cannot be read is not deleted: nobody could
-// say what it is.
-func (l *List) readDoomed() tea.Cmd {
-	records, id := l.records, l.shown[l.at].ID
+// loadForDeletion returns a command that loads the selected meeting and then
+// asks for confirmation. A meeting that cannot be read is not deleted, because
+// the user could not be told what would be lost.
+func (l *List) loadForDeletion() tea.Cmd {
+	records, id := l.records, l.sorted[l.cursor].ID
 	return func() tea.Msg {
 		m, err := Fold(records, id)
 		return ui.Reply{Do: func(c *ui.Context) request.Request {
@@ -40,68 +41,75 @@ func (l *List) readDoomed() tea.Cmd {
 					ui.Notify{}, ui.OpenDialog{Dialog: dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))},
 				}
 			}
-			return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: l.askDeletion(f, id, m)}}
+			return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: l.deletionDialog(f, id, m)}}
 		}}
 	}
 }
 
-// askDeletion says what will be lost, and asks for the name.
-func (l *List) askDeletion(f widget.Frame, id string, m *meeting.Meeting) dialog.Dialog {
+// deletionDialog returns a dialog that describes what deleting m would lose and
+// asks for its title or the name of its organisation.
+func (l *List) deletionDialog(f widget.Frame, id string, m *meeting.Meeting) dialog.Dialog {
 	lines := []string{
 		m.Info.Title,
 		f.T(text.DeleteState, m.Info.Year, f.T(text.States[string(m.Phase())])),
 		"",
-		f.T(text.DeleteLoses, losses(f, m)),
+		f.T(text.DeleteLoses, describeLosses(f, m)),
 		f.T(text.DeleteBackup, l.records.Path()),
 		f.T(text.DeleteForGood),
 	}
-	is := func(typed string) bool { return name.Equal(typed, m.Info.Title) || name.Equal(typed, m.Info.Cluster) }
+	matches := func(typed string) bool {
+		return name.Equal(typed, m.Info.Title) || name.Equal(typed, m.Info.Cluster)
+	}
 	prompt, yes := f.T(text.DeletePrompt, m.Info.Cluster), f.T(text.DeleteName)
-	return dialog.NewRetype(yes, lines, prompt, yes, is, f.T(text.DeleteWrong), l.delete(f, id, m.Info.Title))
+	onYes := l.deleteMeeting(f, id, m.Info.Title)
+	return dialog.NewRetype(yes, lines, prompt, yes, matches, f.T(text.DeleteWrong), onYes)
 }
 
-// losses say what there is of a meeting.
-func losses(f widget.Frame, m *meeting.Meeting) string {
-	said := []string{f.T(text.DeleteEvents, m.Head().Seq)}
+// describeLosses lists the numbers of events, ballot papers and decisions in m.
+func describeLosses(f widget.Frame, m *meeting.Meeting) string {
+	parts := []string{f.T(text.DeleteEvents, m.Head().Seq)}
 	papers := 0
 	for _, r := range m.Rounds {
 		papers += len(r.Papers)
 	}
 	if papers > 0 {
-		said = append(said, f.T(text.DeletePapers, papers))
+		parts = append(parts, f.T(text.DeletePapers, papers))
 	}
 	if n := len(m.Decisions); n > 0 {
-		said = append(said, f.T(text.DeleteDecided, n))
+		parts = append(parts, f.T(text.DeleteDecided, n))
 	}
-	return strings.Join(said, ", ")
+	return strings.Join(parts, ", ")
 }
 
-// delete deletes a meeting; no key does anything until that has ended.
-func (l *List) delete(f widget.Frame, id, title string) request.Request {
+// deleteMeeting returns a request that deletes a meeting in the background and
+// blocks input until it finishes.
+func (l *List) deleteMeeting(f widget.Frame, id, title string) request.Request {
 	records, notice := l.records, dialog.NewWorking(title, f.T(text.DeleteUnder))
-	do := func() tea.Msg {
+	run := func() tea.Msg {
 		backup, err := records.Delete(id)
 		return ui.Reply{Dialog: notice, Do: func(*ui.Context) request.Request {
 			return request.Batch{
-				ui.CloseDialog{Dialog: notice}, ui.OpenDialog{Dialog: l.deleted(f, id, title, backup, err)},
+				ui.CloseDialog{Dialog: notice}, ui.OpenDialog{Dialog: l.finishDeletion(f, id, title, backup, err)},
 			}
 		}}
 	}
-	return request.Batch{ui.OpenDialog{Dialog: notice}, request.Background(do)}
+	return request.Batch{ui.OpenDialog{Dialog: notice}, request.Background(run)}
 }
 
-// deleted takes the meeting off the list, and says where the backup is and how it brings the meeting back: see tui.Backend.
-func (l *List) deleted(f widget.Frame, id, title, backup string, err error) dialog.Dialog {
+// finishDeletion removes a deleted meeting from the list and returns a message
+// with the path of the backup and the commands that restore it. An empty backup
+// means that nothing was deleted; the message then explains err.
+func (l *List) finishDeletion(f widget.Frame, id, title, backup string, err error) dialog.Dialog {
 	if backup == "" {
 		return dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))
 	}
-	l.set(slices.DeleteFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }))
-	l.at = min(l.at, len(l.Meetings)+1)
+	l.setMeetings(slices.DeleteFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }))
+	l.cursor = min(l.cursor, len(l.Meetings)+1)
 	archive := id + ".jsonl"
-	said := []string{
+	lines := []string{
 		title, "", f.T(text.DeletedBackup), backup, "", f.T(text.DeletedBack) + ":",
 		`thuky --db "` + backup + `" archive ` + id + " --out " + archive,
 		`thuky --db "` + l.records.Path() + `" restore ` + archive,
 	}
-	return dialog.NewMessage(f.T(text.DeletedName), strings.Join(said, "\n"))
+	return dialog.NewMessage(f.T(text.DeletedName), strings.Join(lines, "\n"))
 }

@@ -20,7 +20,7 @@ func (c readCounter) Events(id string) ([]meeting.Event, error) {
 	return c.Desk.Events(id)
 }
 
-func TestList_ReadsOnlyRowsInSight(t *testing.T) {
+func TestList_ReadsOnlyVisibleRows(t *testing.T) {
 	const meetings = 200
 	s := story.On(t, nil)
 	for i := range meetings {
@@ -29,19 +29,19 @@ func TestList_ReadsOnlyRowsInSight(t *testing.T) {
 	desk := readCounter{s.Desk, map[string]bool{}}
 	s.Run(desk, tui.Options{Now: s.Now})
 	s.App.View()
-	inSight := len(desk.read)
-	if inSight == 0 || inSight > meetings/4 {
-		t.Fatalf("%d of %d records were read for the first screen", inSight, meetings)
+	firstScreen := len(desk.read)
+	if firstScreen == 0 || firstScreen > meetings/4 {
+		t.Fatalf("%d of %d records were read for the first screen", firstScreen, meetings)
 	}
 	s.Press("end")
 	s.App.View()
-	if len(desk.read) == inSight {
-		t.Error("no record was read for the rows that came into sight")
+	if len(desk.read) == firstScreen {
+		t.Error("no record was read for the rows that became visible")
 	}
 }
 
-// BenchmarkNextMeetingOnScreen makes the next meeting from the list of
-// meetings, saves it in memory and draws it.
+// BenchmarkNextMeetingOnScreen creates the next meeting from the start screen,
+// saves it in memory and draws it.
 func BenchmarkNextMeetingOnScreen(b *testing.B) {
 	for _, members := range []int{2_000, 20_000} {
 		b.Run(strconv.Itoa(members), func(b *testing.B) {

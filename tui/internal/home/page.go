@@ -14,88 +14,100 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Page says with which meeting one goes on, and what that still lacks.
+// Page returns the start screen: the banner, the meetings and the menu.
 func (l *List) Page(c *ui.Context) widget.Page {
-	p := widget.Page{Intro: []widget.Passage{l.banner(c)}, List: l.table(c.Frame)}
+	p := widget.Page{Intro: []widget.Passage{l.banner(c)}, List: l.meetingTable(c.Frame)}
 	if l.Demo {
 		p.Intro = append(p.Intro, widget.NewPassage(widget.Warning.Span(c.T(text.HomeInDemo))))
-	} else if len(l.shown) == 0 {
+	} else if len(l.sorted) == 0 {
 		p.Intro = append(p.Intro, widget.NewPassage(widget.Plain.Span(c.T(text.HomeWelcome))))
 	}
-	var offers []widget.Row
-	for _, o := range l.offers(c) {
-		offers = append(offers, widget.Row{Cells: []string{o.sign + " " + text.Capitalise(c.T(o.name))}})
+	var rows []widget.Row
+	for _, item := range l.menuItems(c) {
+		rows = append(rows, widget.Row{Cells: []string{item.icon + " " + text.Capitalise(c.T(item.name))}})
 	}
-	p.Pinned = widget.NewTable([]widget.Column{{}}, offers, 0)
-	if len(l.shown) == 0 {
+	p.Pinned = widget.NewTable([]widget.Column{{}}, rows, 0)
+	if len(l.sorted) == 0 {
 		p.Pinned.Title = c.T(text.HomeEmpty)
 		return p
 	}
-	if p.Pinned.Title = strings.ToUpper(c.T(text.HomeOr)); !l.Demo {
+	p.Pinned.Title = strings.ToUpper(c.T(text.HomeOr))
+	if !l.Demo {
 		p.List.Title = strings.ToUpper(c.T(text.HomeYours))
 	}
 	return p
 }
 
-// banner is the program's name, as large as the meetings leave room for, and what it is for where there is room beside that.
+// banner returns the program's name in the largest letters that leave space for
+// the list, with the tagline beside it if that fits.
 func (l *List) banner(c *ui.Context) widget.Passage {
-	const others, beside, measure = 14, 36, 76 // lines, and cells
-	large := func(w int) []string {
+	const (
+		reservedLines = 14 // for the list and the menu
+		textWidth     = 36 // cells for the tagline
+		maxWidth      = 76 // cells for the whole banner
+	)
+	logo := func(w int) []string {
 		return widget.StyleLines(c.Theme.Title,
-			roomview.LargeText(c.WithSize(w, min(7, c.H-others)), c.T(text.Program)))
+			roomview.LargeText(c.WithSize(w, min(7, c.H-reservedLines)), c.T(text.Program)))
 	}
-	said := widget.NewPassage(widget.Strong.Span(c.T(text.HomeTitle)), widget.Plain.Span(c.T(text.HomeMotto)))
-	if said.Figure = large(min(c.W, measure) - beside); len(said.Figure) > 0 {
-		return said
+	passage := widget.NewPassage(widget.Strong.Span(c.T(text.HomeTitle)), widget.Plain.Span(c.T(text.HomeMotto)))
+	passage.Figure = logo(min(c.W, maxWidth) - textWidth)
+	if len(passage.Figure) > 0 {
+		return passage
 	}
-	if alone := large(min(c.W, measure) - beside/2); len(alone) > 0 { // the dots of a console are twice as wide
-		return widget.Passage{Figure: alone}
+	// On the Windows console, the dots of the large letters are twice as wide.
+	if logoOnly := logo(min(c.W, maxWidth) - textWidth/2); len(logoOnly) > 0 {
+		return widget.Passage{Figure: logoOnly}
 	}
 	return widget.NewPassage(widget.Strong.Span(c.T(text.Program) + " · " + c.T(text.HomeTitle)))
 }
 
-// own is a frame in a meeting's words, and by its clock.
-func own(f widget.Frame, s meeting.Summary) widget.Frame {
+// frameForSummary returns f set to the terms, locale and time zone of the
+// meeting s.
+func frameForSummary(f widget.Frame, s meeting.Summary) widget.Frame {
 	f.Locale, f.Form = s.Locale, s.Form
 	return f
 }
 
-// table has the meetings: when each is, and how far.
-func (l *List) table(f widget.Frame) widget.Table {
+// meetingTable returns the table of meetings, with the date and state of each.
+func (l *List) meetingTable(f widget.Frame) widget.Table {
 	var rows []widget.Row
-	for _, s := range l.shown {
-		f := own(f, s)
+	for _, s := range l.sorted {
+		f := frameForSummary(f, s)
 		when, state := text.YearOrDate(s), f.T(text.States[string(s.State)])
-		if l.today(s) && s.State == meeting.Planned {
-			if when = f.T(text.HomeToday, f.FormatTime(s.Start)); s.Start.After(l.now()) {
+		if l.isToday(s) && s.State == meeting.Planned {
+			when = f.T(text.HomeToday, f.FormatTime(s.Start))
+			if s.Start.After(l.now()) {
 				state = f.T(text.HomeIn, ui.FormatDuration(f, s.Start.Sub(l.now()).Round(time.Minute)))
 			}
 		}
 		rows = append(rows, widget.Row{Cells: []string{s.Title, when, state}, Dim: s.State == meeting.Ended})
 	}
-	t := widget.NewTable([]widget.Column{{}, widget.FitColumn(rows, 1), widget.FitColumn(rows, 2)}, rows, l.at)
+	t := widget.NewTable([]widget.Column{{}, widget.FitColumn(rows, 1), widget.FitColumn(rows, 2)}, rows, l.cursor)
 	t.ExpandCursorRow = true
-	shown := l.shown
+	shown := l.sorted
 	t.Row = func(i int) widget.Row {
 		s, row := shown[i], rows[i]
-		if d := l.detailsOf(s.ID); d.forked { // first, since a title is cut short
+		if d := l.detailsOf(s.ID); d.forked { // Put the event first, because a long title is truncated.
 			row.Cells[0] = d.lastEvent[f.Lang] + " · " + s.Title
 		}
-		row.SecondLine = l.about(own(f, s), s)
+		row.SecondLine = l.detailLine(frameForSummary(f, s), s)
 		return row
 	}
 	return t
 }
 
-// about says what a meeting of today lacks, and whose it is.
-func (l *List) about(f widget.Frame, s meeting.Summary) string {
+// detailLine returns the second line of a meeting's row: any preparations that
+// are still needed, then the organisation and number of members. A forked
+// record shows its last event instead of those two.
+func (l *List) detailLine(f widget.Frame, s meeting.Summary) string {
 	facts := []string{name.Normalize(s.Cluster), f.T(text.HomeUnits, s.Units)}
 	d := l.detailsOf(s.ID)
 	if d.forked {
 		facts = []string{f.T(text.RecordedLast, d.lastEvent[f.Lang])}
 	}
-	if len(d.lacks) > 0 {
-		facts = slices.Insert(facts, 0, "! "+setup.FormatPending(f, d.lacks))
+	if len(d.pending) > 0 {
+		facts = slices.Insert(facts, 0, "! "+setup.FormatPending(f, d.pending))
 	}
 	return strings.Join(slices.DeleteFunc(facts, func(s string) bool { return s == "" }), " · ")
 }

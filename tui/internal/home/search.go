@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -15,106 +13,111 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
-// searchAction looks for something in all meetings at once.
+// searchAction returns the action that searches all meetings.
 func (l *List) searchAction() ui.Action {
-	act := ui.Action{Keys: []string{"ctrl+f"}, Name: text.SearchName, Do: l.search}
+	act := ui.Action{Keys: []string{"ctrl+f"}, Name: text.SearchName, Do: l.openSearch}
 	if len(l.Meetings) == 0 {
 		act.DisabledReason = ui.FixedReason(text.ErrNoMeetings)
 	}
 	return act
 }
 
-// search opens the dialog at once and reads the meetings into it meanwhile, the newest year first.
-func (l *List) search() request.Request {
+// openSearch returns a request that opens the search dialog immediately and
+// loads the meetings into it in the background, newest year first.
+func (l *List) openSearch() request.Request {
 	newest := slices.Clone(l.Meetings)
 	slices.SortStableFunc(newest, func(a, b meeting.Summary) int { return cmp.Compare(b.Year, a.Year) })
-	s := &search{all: len(newest), find: dialog.NewLine()}
-	return request.Batch{ui.OpenDialog{Dialog: s}, request.Background(s.read(l.records, newest))}
+	s := &searchDialog{total: len(newest), query: dialog.NewLine()}
+	return request.Batch{ui.OpenDialog{Dialog: s}, request.Background(s.loadNext(l.records, newest))}
 }
 
-// read reads the first of these meetings; the next one follows when that is there, so that the dialog shows how far it is.
-func (s *search) read(from Records, left []meeting.Summary) tea.Cmd {
-	if len(left) == 0 {
+// loadNext returns a command that loads the first of the remaining meetings and
+// then continues with the rest. Loading one at a time lets the dialog show
+// progress.
+func (s *searchDialog) loadNext(records Records, remaining []meeting.Summary) tea.Cmd {
+	if len(remaining) == 0 {
 		return nil
 	}
 	return func() tea.Msg {
-		m, err := Fold(from, left[0].ID)
+		m, err := Fold(records, remaining[0].ID)
 		if err != nil {
-			m = nil // the list of meetings says which; opening it says why
+			m = nil // The list marks it as unreadable, and opening it explains why.
 		}
 		return ui.Reply{Dialog: s, Do: func(*ui.Context) request.Request {
-			s.add(left[0].ID, m)
-			return request.Background(s.read(from, left[1:]))
+			s.addMeeting(remaining[0].ID, m)
+			return request.Background(s.loadNext(records, remaining[1:]))
 		}}
 	}
 }
 
-// search finds something in all meetings: units, who was proposed for what, decisions, people. It is there before they
-// have been read, and shows how far that is.
-type search struct {
-	all      int         // meetings there are
-	unread   int         // that cannot be read
-	meetings []*archived // the newest first
-	found    []found
-	shown    []int // of what was found, what answers the query
-	find     *dialog.Line
-	at       int
+// searchDialog searches the members, nominations, decisions and people of all
+// meetings. It is usable while the meetings are still loading.
+type searchDialog struct {
+	total      int              // the number of meetings to load
+	unreadable int              // the number that failed to load
+	meetings   []*loadedMeeting // newest first
+	results    []searchResult   // everything that can be found
+	shown      []int            // indexes of the results that match the query
+	query      *dialog.Line
+	cursor     int // an index into shown
 }
 
-// archived is a meeting that has been read.
-type archived struct {
+// A loadedMeeting is a meeting that the search has read.
+type loadedMeeting struct {
 	id string
 	m  *meeting.Meeting
 }
 
-// found is a finding and its meeting.
-type found struct {
+// A searchResult is a finding together with its meeting.
+type searchResult struct {
 	meeting.Finding
-	in   *archived
-	said string // what its row says, in both languages, as name.Search gives it
+	source    *loadedMeeting
+	searchKey string // name.Search of the row's text in both languages
 }
 
-// add adds a meeting, nil for one that cannot be read. The row under the cursor stays there.
-func (s *search) add(id string, m *meeting.Meeting) {
+// addMeeting adds the findings of m, keeping the cursor on the same result. A
+// nil m counts as an unreadable meeting.
+func (s *searchDialog) addMeeting(id string, m *meeting.Meeting) {
 	if m == nil {
-		s.unread++
+		s.unreadable++
 		return
 	}
-	in := &archived{id, m}
-	s.meetings = append(s.meetings, in)
+	loaded := &loadedMeeting{id, m}
+	s.meetings = append(s.meetings, loaded)
 	for _, f := range m.Findings() {
-		x := found{Finding: f, in: in}
-		said := x.what() + " " + strconv.Itoa(m.Info.Year)
+		result := searchResult{Finding: f, source: loaded}
+		words := result.description() + " " + strconv.Itoa(m.Info.Year)
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
-			said += " " + x.result(widget.Frame{Lang: lang})
+			words += " " + result.outcome(widget.Frame{Lang: lang})
 		}
-		x.said = name.Search(said)
-		s.found = append(s.found, x)
+		result.searchKey = name.Search(words)
+		s.results = append(s.results, result)
 	}
-	under := -1
-	if s.at > 0 {
-		under = s.shown[s.at]
+	selected := -1
+	if s.cursor > 0 {
+		selected = s.shown[s.cursor]
 	}
 	s.filter()
-	s.at = max(0, slices.Index(s.shown, under))
+	s.cursor = max(0, slices.Index(s.shown, selected))
 }
 
-// filter finds what answers the query, the best first; equals stand by meeting, in the order they were read.
-func (s *search) filter() {
-	s.shown, s.at = s.shown[:0], 0
-	query := name.Search(s.find.Value())
-	ranks := make([]int, len(s.found))
-	for i, f := range s.found {
+// filter lists the results that match the query, best first, and moves the
+// cursor to the top. Equal matches stay in the order in which they were loaded.
+func (s *searchDialog) filter() {
+	s.shown, s.cursor = s.shown[:0], 0
+	query := name.Search(s.query.Value())
+	ranks := make([]int, len(s.results))
+	for i, f := range s.results {
 		ranks[i] = f.Rank(query)
-		if ranks[i] < 0 { // the words of its row count too, after all that is found by what it is
-			if says(f.said, query) {
-				ranks[i] = 1 << 10
-			}
+		// A match in the row's other words ranks below every match of the finding.
+		if ranks[i] < 0 && matchesWordPrefixes(f.searchKey, query) {
+			ranks[i] = 1 << 10
 		}
 		if ranks[i] >= 0 {
 			s.shown = append(s.shown, i)
@@ -123,8 +126,9 @@ func (s *search) filter() {
 	slices.SortStableFunc(s.shown, func(a, b int) int { return ranks[a] - ranks[b] })
 }
 
-// says reports whether every word of a query begins one of a text's, both as name.Search gives them.
-func says(text, query string) bool {
+// matchesWordPrefixes reports whether every word of query is a prefix of a word
+// of text. Both must be results of [name.Search].
+func matchesWordPrefixes(text, query string) bool {
 	for _, word := range strings.Fields(query) {
 		if !strings.Contains(" "+text, " "+word) {
 			return false
@@ -133,138 +137,151 @@ func says(text, query string) bool {
 	return true
 }
 
-// Update finds, moves, and opens what is under the cursor.
-func (s *search) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+// Update implements [dialog.Dialog].
+func (s *searchDialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
-		s.find.Update(msg)
+		s.query.Update(msg)
 		s.filter()
 		return false, nil
 	}
 	page := max(1, f.H-8)
-	to := func(at int) { s.at = min(max(0, at), max(0, len(s.shown)-1)) }
+	moveTo := func(at int) { s.cursor = min(max(0, at), max(0, len(s.shown)-1)) }
 	switch key.String() {
 	case "esc":
 		return true, nil
 	case "enter":
-		return false, s.choose(f)
+		return false, s.openSelected(f)
 	case "up":
-		to(s.at - 1)
+		moveTo(s.cursor - 1)
 	case "down":
-		to(s.at + 1)
+		moveTo(s.cursor + 1)
 	case "pgup":
-		to(s.at - page)
+		moveTo(s.cursor - page)
 	case "pgdown":
-		to(s.at + page)
+		moveTo(s.cursor + page)
 	default:
-		s.find.Update(msg)
+		s.query.Update(msg)
 		s.filter()
 	}
 	return false, nil
 }
 
-// under is what the cursor is on; false where nothing is found.
-func (s *search) under() (found, bool) {
+// selected returns the result under the cursor. It reports false if nothing
+// matches.
+func (s *searchDialog) selected() (searchResult, bool) {
 	if len(s.shown) == 0 {
-		return found{}, false
+		return searchResult{}, false
 	}
-	return s.found[s.shown[s.at]], true
+	return s.results[s.shown[s.cursor]], true
 }
 
-// choose opens the meeting of what is under the cursor, and of a unit its history; the search stays open under that.
-func (s *search) choose(f widget.Frame) request.Request {
-	x, ok := s.under()
+// openSelected returns a request that opens the meeting of the selected result.
+// For a member, it opens the member's history over the search instead.
+func (s *searchDialog) openSelected(f widget.Frame) request.Request {
+	result, ok := s.selected()
 	switch {
 	case !ok:
 		return nil
-	case x.Kind == meeting.FoundUnit:
-		return ui.OpenDialog{Dialog: unitDialog(f, s, x.Name)}
+	case result.Kind == meeting.FoundUnit:
+		return ui.OpenDialog{Dialog: memberHistoryDialog(f, s, result.Name)}
 	}
-	return Open{ID: x.in.id, Over: s, Found: x.Finding}
+	return Open{ID: result.source.id, Over: s, Found: result.Finding}
 }
 
-// Keys open what is under the cursor.
-func (s *search) Keys() (next dialog.Key, all []dialog.Key) {
+// Keys implements [dialog.Dialog].
+func (s *searchDialog) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "enter", Does: text.HomeOpen}
-	if x, ok := s.under(); ok && x.Kind == meeting.FoundUnit {
+	if result, ok := s.selected(); ok && result.Kind == meeting.FoundUnit {
 		next.Does = text.KeyYears
 	}
 	return next, []dialog.Key{next, dialog.Close, dialog.Move}
 }
 
-// View draws what answers the query, a row each, and the whole of what is under the cursor.
-func (s *search) View(f widget.Frame) (string, *tea.Cursor) {
+// View implements [dialog.Dialog]. It draws the query, a row for each match and
+// the details of the selected one.
+func (s *searchDialog) View(f widget.Frame) (string, *tea.Cursor) {
 	box := f.WithSize(min(130, f.W-2), f.H)
-	in := box.WithSize(box.W-4, box.H-2)
-	input, cursor := s.find.View(in.WithSize(in.W-2, 1))
-	lines, detail := []string{f.Theme.Key.Render("› ") + input, s.state(in), ""}, s.detail(in)
-	room := max(1, in.H-len(lines)-len(detail))
+	inner := box.WithSize(box.W-4, box.H-2)
+	input, cursor := s.query.View(inner.WithSize(inner.W-2, 1))
+	lines, detail := []string{f.Theme.Key.Render("› ") + input, s.statusLine(inner), ""}, s.detailLines(inner)
+	height := max(1, inner.H-len(lines)-len(detail))
 	list := widget.Table{
-		Columns: []widget.Column{{Width: 4}, {Width: max(16, in.W/5)}, {}, {Width: max(18, in.W/5)}},
-		Len:     len(s.shown), Row: func(i int) widget.Row { return s.row(f, s.found[s.shown[i]]) }, Cursor: s.at,
-	}.Draw(in.WithSize(in.W, room))
+		Columns: []widget.Column{{Width: 4}, {Width: max(16, inner.W/5)}, {}, {Width: max(18, inner.W/5)}},
+		Len:     len(s.shown),
+		Row:     func(i int) widget.Row { return s.resultRow(f, s.results[s.shown[i]]) },
+		Cursor:  s.cursor,
+	}.Draw(inner.WithSize(inner.W, height))
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
-	return widget.Box(box, f.T(text.SearchName), slices.Concat(lines, list, make([]string, room-len(list)), detail)), cursor
+	lines = slices.Concat(lines, list, make([]string, height-len(list)), detail)
+	return widget.Box(box, f.T(text.SearchName), lines), cursor
 }
 
-// state says how many were found, or how far the reading is.
-func (s *search) state(f widget.Frame) string {
-	if done := len(s.meetings) + s.unread; done < s.all {
-		return f.Theme.Warn.Render(f.T(text.SearchReading, done+1, s.all))
+// statusLine returns the loading progress, or the number of matches once
+// loading has finished.
+func (s *searchDialog) statusLine(f widget.Frame) string {
+	if done := len(s.meetings) + s.unreadable; done < s.total {
+		return f.Theme.Warn.Render(f.T(text.SearchReading, done+1, s.total))
 	}
 	line := f.Theme.Dim.Render(f.T(text.SearchCount, len(s.shown), len(s.meetings)))
-	if s.unread > 0 {
-		line += f.Theme.Warn.Render(" · " + f.T(text.SearchUnread, s.unread))
+	if s.unreadable > 0 {
+		line += f.Theme.Warn.Render(" · " + f.T(text.SearchUnread, s.unreadable))
 	}
 	return line
 }
 
-func (s *search) row(f widget.Frame, x found) widget.Row {
+func (s *searchDialog) resultRow(f widget.Frame, r searchResult) widget.Row {
+	info := r.source.m.Info
 	return widget.Row{
-		Cells: []string{strconv.Itoa(x.in.m.Info.Year), name.Normalize(x.in.m.Info.Cluster), x.what(), x.result(f)},
+		Cells: []string{strconv.Itoa(info.Year), name.Normalize(info.Cluster), r.description(), r.outcome(f)},
 	}
 }
 
-// detail is the whole of what the row under the cursor cuts, in two lines, and its meeting; while nothing has been typed,
-// and where nothing is found, what there is to be found.
-func (s *search) detail(f widget.Frame) []string {
-	x, ok := s.under()
-	if !ok || s.find.Value() == "" {
+// detailLines returns up to two lines of the selected result's text, which its
+// row may truncate, and the title of its meeting. If the query is empty or
+// nothing matches, it returns a hint on what can be searched.
+func (s *searchDialog) detailLines(f widget.Frame) []string {
+	result, ok := s.selected()
+	if !ok || s.query.Value() == "" {
 		return append([]string{""}, widget.StyleLines(f.Theme.Dim, widget.Wrap(f.T(text.SearchHint), f.W))...)
 	}
-	words := append([]string{""}, widget.StyleLines(f.Theme.Text, widget.FirstLines(x.what(), f.W, 2))...)
-	return append(words, f.Theme.Dim.Render(widget.Fit(name.Normalize(x.in.m.Info.Title)+" · "+x.result(f), f.W)))
+	lines := append([]string{""}, widget.StyleLines(f.Theme.Text, widget.FirstLines(result.description(), f.W, 2))...)
+	source := name.Normalize(result.source.m.Info.Title) + " · " + result.outcome(f)
+	return append(lines, f.Theme.Dim.Render(widget.Fit(source, f.W)))
 }
 
-// what says what was found: a decision as the papers do.
-func (x found) what() string {
-	words := strings.TrimRight(x.Name, ".")
-	if d := x.in.m.Decision(x.ID); x.Kind == meeting.FoundDecision && d != nil {
-		words = paper.DecisionText(x.in.m, d)
+// description returns the main text of the result. A decision is worded as in
+// the documents.
+func (r searchResult) description() string {
+	words := strings.TrimRight(r.Name, ".")
+	if d := r.source.m.Decision(r.ID); r.Kind == meeting.FoundDecision && d != nil {
+		words = paper.DecisionText(r.source.m, d)
 	}
 	sep := " · "
-	if x.Kind == meeting.FoundSpeech {
+	if r.Kind == meeting.FoundSpeech {
 		sep = ": "
 	}
-	if about := name.Normalize(x.About); about != "" && x.Kind != meeting.FoundDecision && x.Kind != meeting.FoundHead {
+	showsAbout := r.Kind != meeting.FoundDecision && r.Kind != meeting.FoundHead
+	if about := name.Normalize(r.About); about != "" && showsAbout {
 		words += sep + about
 	}
 	return name.Normalize(words)
 }
 
-// result says what became of it.
-func (x found) result(f widget.Frame) string {
-	f = f.ForMeeting(x.in.m)
-	switch x.Kind {
+// outcome returns the text of the result's last column, such as the outcome of
+// a vote, an attendance status or a role.
+func (r searchResult) outcome(f widget.Frame) string {
+	f = f.ForMeeting(r.source.m)
+	switch r.Kind {
 	case meeting.FoundHead:
-		return x.About + " " + strconv.Itoa(x.Year)
+		return r.About + " " + strconv.Itoa(r.Year)
 	case meeting.FoundUnit:
-		return f.T(text.Statuses[meeting.Status(x.Outcome)])
+		return f.T(text.Statuses[meeting.Status(r.Outcome)])
 	}
-	if role, ok := text.Roles[meeting.Role(x.Outcome)]; ok {
+	if role, ok := text.Roles[meeting.Role(r.Outcome)]; ok {
 		return f.T(role)
 	}
-	return f.T(text.Outcomes[x.Outcome])
+	return f.T(text.Outcomes[r.Outcome])
 }

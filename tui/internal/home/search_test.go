@@ -9,7 +9,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestOneSearchFindsInEveryYear(t *testing.T) {
+func TestSearch_CoversAllMeetings(t *testing.T) {
 	s := story.On(t, story.Years()).Press("ctrl+f")
 	s.Want(story.Cut(text.SearchHint[lang.Vietnamese], 20))
 	s.Type("thanh tra co thi dua nganh")
@@ -30,15 +30,14 @@ func TestOneSearchFindsInEveryYear(t *testing.T) {
 	s.Says(text.HomeMotto)
 }
 
-// What became of something is found by its words too.
-func TestItIsFoundByWhatBecameOfIt(t *testing.T) {
+func TestSearch_MatchesOutcome(t *testing.T) {
 	s := story.On(t, story.Years()).Press("ctrl+f", "xin rut")
 	s.Row("Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
 	s.Press("ctrl+u", "de nghi tang 2020")
 	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
 }
 
-func TestWhatIsFoundIsOpenedWhereItStands(t *testing.T) {
+func TestSearch_OpensMeetingAtResult(t *testing.T) {
 	s := story.On(t, story.Years()).Press("ctrl+f", "2019 thanh tra co thi dua", "enter")
 	s.Want("Hội nghị tổng kết thi đua năm 2019")
 	s.Part("Cờ thi đua Ngành")
@@ -56,8 +55,9 @@ func TestWhatIsFoundIsOpenedWhereItStands(t *testing.T) {
 	s.Row("▸  4", "Thanh tra Bộ")
 }
 
-// What is opened is read beside the program, which goes on: who has opened something else meanwhile stays there.
-func TestAMeetingThatComesTooLateIsNotOpened(t *testing.T) {
+// A meeting loads in the background. If the user opens something else first,
+// the meeting does not open.
+func TestOpen_DropsLateResult(t *testing.T) {
 	s := story.On(t, story.Years())
 	s.HoldCommands()
 	s.Press("enter")
@@ -69,7 +69,7 @@ func TestAMeetingThatComesTooLateIsNotOpened(t *testing.T) {
 	s.Want("Ổn định tổ chức, điểm danh", "▸")
 }
 
-func TestAUnitIsFollowedOverTheYears(t *testing.T) {
+func TestMemberHistory_ListsEveryYear(t *testing.T) {
 	s := story.On(t, story.Years())
 	s.Resize(100, 40)
 	s.Press("ctrl+f", "thanh tra bo", "enter")
@@ -82,14 +82,14 @@ func TestAUnitIsFollowedOverTheYears(t *testing.T) {
 		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "Rà soát quy chế chấm điểm (đã làm xong, hạn 31/03/2020)",
 		"đã ký: Đại diện Thanh tra Bộ")
 	s.Press("esc")
-	s.Want("› thanh tra bo") // the search is still there
+	s.Want("› thanh tra bo") // The search is still open.
 	s.Press("ctrl+u", "to chuc can bo 2019", "enter")
 	s.Want("96 điểm, thứ 3 trên 5 đơn vị (bằng điểm)", "Cờ thi đua Ngành: xin rút, nhường đơn vị bạn")
 }
 
-// A unit that was renamed this year has its earlier years still: whether it was renamed here, or came by its new name in
-// a list and is said to have been called otherwise.
-func TestARenamedUnitHasItsEarlierYears(t *testing.T) {
+// A renamed member keeps its earlier years, whether it was renamed in this
+// meeting or was imported under a new name with its former name recorded.
+func TestMemberHistory_FollowsRenames(t *testing.T) {
 	s := story.On(t, story.Years())
 	s.Press("enter") // 2021
 	s.Press("2", "down", "down", "down", "ctrl+e")
@@ -108,7 +108,7 @@ func TestARenamedUnitHasItsEarlierYears(t *testing.T) {
 	s.Want("99 điểm, thứ 1 trên 5 đơn vị")
 }
 
-func TestASearchIsThereBeforeEverythingIsRead(t *testing.T) {
+func TestSearch_UsableWhileLoading(t *testing.T) {
 	s := story.On(t, story.Years())
 	s.HoldCommands()
 	s.Press("ctrl+f")
@@ -118,7 +118,7 @@ func TestASearchIsThereBeforeEverythingIsRead(t *testing.T) {
 	s.Says(text.SearchReading, 2, 3)
 	s.Row("2021 Cụm thi đua số 1  Thanh tra Bộ", "▸")
 	s.WantNot("2020 Cụm")
-	s.Press("enter") // the history is as long as what has been read
+	s.Press("enter") // The history covers only the meetings loaded so far.
 	s.Want("2021 · Hội nghị")
 	s.WantNot("2020 · Hội nghị")
 	s.RunNextHeld()
@@ -127,19 +127,19 @@ func TestASearchIsThereBeforeEverythingIsRead(t *testing.T) {
 	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸")
 	s.ReleaseCommands()
 	s.Says(text.SearchCount, 15, 3)
-	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸") // where it was
+	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸") // The cursor has not moved.
 }
 
-func TestASearchThatIsLeftReadsNoFurther(t *testing.T) {
+func TestSearch_StopsLoadingWhenClosed(t *testing.T) {
 	s := story.On(t, story.Years())
 	s.HoldCommands()
 	s.Press("ctrl+f", "esc")
 	s.RunNextHeld()
 	s.Says(text.HomeMotto)
-	s.That(!s.RunNextHeld(), "it reads on")
+	s.That(!s.RunNextHeld(), "the closed search continued to load meetings")
 }
 
-func TestASearchGoesPastWhatCannotBeRead(t *testing.T) {
+func TestSearch_SkipsUnreadableMeeting(t *testing.T) {
 	s := story.On(t, story.Years())
 	s.Desk.Records["2020-thu"][0].Kind = "created/9"
 	s.Press("ctrl+f", "thanh tra bo")
@@ -147,7 +147,7 @@ func TestASearchGoesPastWhatCannotBeRead(t *testing.T) {
 	s.Row("2019 Cụm thi đua số 1  Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
 }
 
-func TestWithoutAMeetingThereIsNothingToSearchOrDelete(t *testing.T) {
+func TestList_SearchAndDeleteNeedAMeeting(t *testing.T) {
 	s := story.On(t, nil).Press("ctrl+f")
 	s.Explains(text.ErrNoMeetings)
 	s.Press("delete")

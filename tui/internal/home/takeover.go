@@ -4,82 +4,88 @@ import (
 	"errors"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
-// takeOver offers the files that may be handed over by another secretary.
-func (l *List) takeOver() request.Request {
+// chooseHandoverFile returns a request that lists the files that may be another
+// secretary's handover and imports the chosen one.
+func (l *List) chooseHandoverFile() request.Request {
 	records := l.records
 	return request.Background(func() tea.Msg {
 		paths := records.HandoverFiles()
 		return ui.Reply{Do: func(c *ui.Context) request.Request {
-			take := func(path string) request.Request { return request.Background(l.Take(path)) }
-			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.TakeOverPick, text.TakeOverPickNone, paths, take)}
+			open := func(path string) request.Request { return request.Background(l.Take(path)) }
+			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.TakeOverPick, text.TakeOverPickNone, paths, open)}
 		}}
 	})
 }
 
-// Take takes a meeting from another computer. It goes on here until its minutes are signed; after that the next one is offered.
-// What has come of it is said whatever else is open by then.
+// TakeOver returns a command that imports a meeting from a handover file
+// written on another computer. It then offers to continue the meeting or, if
+// its minutes are signed, to start the next one. The outcome is reported even
+// if the user has opened something else in the meantime.
 func (l *List) Take(path string) tea.Cmd {
 	records := l.records
 	return func() tea.Msg {
 		id, err := records.TakeOver(path)
 		var m *meeting.Meeting
 		if id != "" {
-			var unread error
-			if m, unread = Fold(records, id); unread != nil {
-				m, err = nil, unread
+			var loadErr error
+			m, loadErr = Fold(records, id)
+			if loadErr != nil {
+				m, err = nil, loadErr
 			}
 		}
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			if m == nil {
-				said := text.Explain(c, err)
-				return ui.Report{Line: said, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), said)}
+				message := text.Explain(c, err)
+				return ui.Report{Line: message, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), message)}
 			}
 			l.Know(id, m)
-			if c.MeetingID != "" { // another meeting was opened meanwhile
+			if c.MeetingID != "" { // The user has opened another meeting in the meantime.
 				return request.Batch{
 					ui.ReloadProfiles{}, ui.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
 				}
 			}
-			var before request.Request
-			if errors.As(err, new(*meeting.ApartError)) { // one question is about both records
-				before = ui.CloseDialog{Dialog: l.asked}
+			var closePrevious request.Request
+			if errors.As(err, new(*meeting.ApartError)) { // The new prompt covers both records.
+				closePrevious = ui.CloseDialog{Dialog: l.takeOverPrompt}
 			}
-			l.asked = l.taken(c, id, m, err)
-			return request.Batch{ui.ReloadProfiles{}, before, ui.OpenDialog{Dialog: l.asked}}
+			l.takeOverPrompt = l.takeOverDialog(c, id, m, err)
+			return request.Batch{ui.ReloadProfiles{}, closePrevious, ui.OpenDialog{Dialog: l.takeOverPrompt}}
 		})
 	}
 }
 
-// taken asks what comes next. err is of what could not be taken.
-func (l *List) taken(c *ui.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
+// takeOverDialog returns the dialog that offers the next step after m has been
+// imported. err, if not nil, reports that the record has forked or that part of
+// the handover could not be imported.
+func (l *List) takeOverDialog(c *ui.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
 	lines, last := []string{m.Info.Title, ""}, m.Head()
 	recorded := text.RecordedLast
 	if apart, ok := errors.AsType[*meeting.ApartError](err); ok {
-		lines, recorded = append(lines,
-			c.T(text.WentApart, history.DescribeEvent(c.Frame, m, apart.Shared), apart.There, apart.Here)), text.GoOnWith
-	} else if err != nil { // something beside the record could not be taken
+		shared := history.DescribeEvent(c.Frame, m, apart.Shared)
+		lines = append(lines, c.T(text.WentApart, shared, apart.There, apart.Here))
+		recorded = text.GoOnWith
+	} else if err != nil { // Something that accompanies the record failed to import.
 		lines = append(append(lines, strings.Split(text.ExplainAll(c, err), "\n")...), "")
 	}
 	if m.Signing.IsZero() {
 		lines = append(lines, c.T(recorded, history.DescribeEvent(c.Frame, m, int(last.Seq))))
-		on := Open{ID: id}
-		if open := m.OpenRounds(); len(open) > 0 { // the other computer was in the middle of it
-			on.Round = open[len(open)-1].ID
+		resume := Open{ID: id}
+		if open := m.OpenRounds(); len(open) > 0 { // A vote was in progress on the other computer.
+			resume.Round = open[len(open)-1].ID
 		}
-		return dialog.NewConfirm(c.Clock, c.T(text.GoOnTitle), lines, c.T(text.GoOnHere), on)
+		return dialog.NewConfirm(c.Clock, c.T(text.GoOnTitle), lines, c.T(text.GoOnHere), resume)
 	}
 	lines = append(lines, c.T(text.TakenOver, last.Seq, last.Hash.Fingerprint()), "", c.T(text.TakenOverNext))
 	return dialog.NewConfirm(c.Clock, c.T(text.TakenOverTitle), lines, c.T(text.AfterName),
-		request.Background(l.follow(id, c.NewID)))
+		request.Background(l.After(id, c.NewID)))
 }

@@ -7,80 +7,86 @@ import (
 	"strconv"
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 	"charm.land/lipgloss/v2"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
-// preview shows the sheet as it stands in the file, with what is proposed for each column above it, and pale what is not taken. Whoever
-// looks at it changes the proposal, before anything is taken.
+// preview is the dialog that shows a worksheet before it is imported. Each
+// column is headed by its proposed meaning, and cells that will not be imported
+// are dimmed. The user can change both.
 type preview struct {
-	file
-	plan roster.Plan
-	said map[int]text.RosterRow // of each line, by its number
-	take request.Request        // nil where there is nothing to take
-	why  string                 // then
-	sure bool                   // it has been asked whether what is left out may be
+	importFile
+	plan           roster.Plan
+	rows           map[int]text.RosterRow // the planned outcome of each line, by line number
+	importRequest  request.Request        // nil if there is nothing to import
+	disabledReason string                 // why importRequest is nil
+	warned         bool                   // the user has been warned that some data will be left out
 
-	lines       []roster.Line
-	wide        []int // what each of the plan's columns would take
-	row, column int   // of lines, and of the plan's columns
+	lines        []roster.Line
+	columnWidths []int // the natural width of each of the plan's columns
+	row, column  int   // the cursor: indexes into lines and the plan's columns
 }
 
-// newPreview asks whether a plan for a file is to be taken. The cursor is on what is open first.
-func newPreview(c *ui.Context, read file, p roster.Plan) *preview {
-	v := &preview{file: read, plan: p, said: map[int]text.RosterRow{}, lines: p.Roster.Lines()}
+// newPreview returns a preview of the import plan p for source. The cursor
+// starts at the first column or row that needs attention.
+func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
+	v := &preview{importFile: source, plan: p, rows: map[int]text.RosterRow{}, lines: p.Roster.Lines()}
 	if c.VisibleToRoom {
-		v.lines = withoutPhones(p.Roster)
+		v.lines = maskPhoneNumbers(p.Roster)
 	}
 	for _, row := range text.RosterRows(c, p, c.VisibleToRoom) {
-		v.said[row.Line] = row
+		v.rows[row.Line] = row
 	}
 	switch {
 	case len(p.Entries)+len(p.Roster.Left) == 0:
-		v.why = c.T(text.RosterNoUnit)
+		v.disabledReason = c.T(text.RosterNoUnit)
 	case p.HasChanges():
-		v.take = ui.Reply{MeetingID: c.MeetingID, Do: read.take}
+		v.importRequest = ui.Reply{MeetingID: c.MeetingID, Do: source.importMembers}
 	case p.Count(roster.Refused) == len(p.Entries):
-		v.why = c.T(text.RosterEmpty)
+		v.disabledReason = c.T(text.RosterEmpty)
 	default:
-		v.why = c.T(text.RosterNothing)
+		v.disabledReason = c.T(text.RosterNothing)
 	}
 	for _, column := range p.Roster.Columns {
-		w := lipgloss.Width(v.role(c.Frame, column))
+		w := lipgloss.Width(v.roleLabel(c.Frame, column))
 		for _, l := range v.lines {
 			if l.Number >= p.Roster.Header {
-				w = max(w, lipgloss.Width(cell(l, column)))
+				w = max(w, lipgloss.Width(cellText(l, column)))
 			}
 		}
-		v.wide = append(v.wide, w)
+		v.columnWidths = append(v.columnWidths, w)
 	}
 	first := max(0, slices.IndexFunc(v.lines, func(l roster.Line) bool { return l.Number > p.Roster.Header }))
-	if v.row, v.column = first-1, v.open(0); v.column < 0 {
-		v.column = max(0, v.members())
-		v.next()
+	v.row, v.column = first-1, v.unresolvedColumn(0)
+	if v.column < 0 {
+		v.column = max(0, v.memberColumn())
+		v.moveToNextProblem()
 	}
 	v.row = max(first, v.row)
 	return v
 }
 
-// withoutPhones are the lines as the hall may read them, also where a column is not known to be that of telephones.
-func withoutPhones(r roster.Roster) []roster.Line {
+// maskPhoneNumbers returns the lines of r with phone numbers hidden, for a
+// screen that the audience can see. It hides the phone column and any other
+// cell that looks like a phone number.
+func maskPhoneNumbers(r roster.Roster) []roster.Line {
 	lines := slices.Clone(r.Lines())
 	phones := slices.IndexFunc(r.Columns, func(c roster.Column) bool { return c.Field == roster.Phone })
 	for i, l := range lines {
 		lines[i].Cells = slices.Clone(l.Cells)
 		for at, cell := range l.Cells {
-			if roster.IsTelephone(cell) || phones >= 0 && r.Columns[phones].At == at && l.Number > r.Header && cell != "" {
+			inPhoneColumn := phones >= 0 && r.Columns[phones].At == at && l.Number > r.Header
+			hasPhoneEntry := inPhoneColumn && cell != ""
+			if hasPhoneEntry || roster.IsTelephone(cell) {
 				lines[i].Cells[at] = "…"
 			}
 		}
@@ -88,38 +94,40 @@ func withoutPhones(r roster.Roster) []roster.Line {
 	return lines
 }
 
-// members is the column that names them, -1 where none does.
-func (v *preview) members() int {
+// memberColumn returns the index of the first column of member names, or -1 if
+// there is none.
+func (v *preview) memberColumn() int {
 	return slices.IndexFunc(v.plan.Roster.Columns, func(c roster.Column) bool { return c.Field == roster.Unit })
 }
 
-func cell(l roster.Line, c roster.Column) string {
+func cellText(l roster.Line, c roster.Column) string {
 	if c.At < len(l.Cells) {
 		return l.Cells[c.At]
 	}
 	return ""
 }
 
-// Update moves, changes the proposal, takes it, or reads anew.
+// Update implements [dialog.Dialog]. If some data would be left out, importing
+// takes a second Enter.
 func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		return false, nil
 	}
 	k := key.String()
-	v.turned = lang.Text{}
+	v.encodingNote = lang.Text{}
 	if k != "enter" && k != "ctrl+s" {
-		v.sure = false
+		v.warned = false
 	}
 	switch k {
 	case "esc":
 		return true, nil
 	case "enter", "ctrl+s":
-		if v.take != nil && !v.sure && v.plan.Left() != nil {
-			v.sure = true
+		if v.importRequest != nil && !v.warned && v.plan.Left() != nil {
+			v.warned = true
 			return false, nil
 		}
-		return v.take != nil, v.take
+		return v.importRequest != nil, v.importRequest
 	case "ctrl+e":
 		return true, v.read(f, v.nextEncoding(), v.sheet)
 	case "tab":
@@ -127,38 +135,39 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 			return true, v.read(f, v.encoding, nextSheet(v.plan.Roster))
 		}
 	case "f1":
-		return false, ui.OpenDialog{Dialog: dialog.NewReader(v.title(f), v.head)}
+		return false, ui.OpenDialog{Dialog: dialog.NewReader(v.title(f), v.summaryLines)}
 	case "n":
-		v.next()
+		v.moveToNextProblem()
 	case "space", "+", "-", "h":
 		if v.row < len(v.lines) {
-			read, err := v.decided(k)
+			updated, err := v.applyRowKey(k)
 			if err != nil {
 				return false, request.Error{Err: err}
 			}
-			return false, v.anew(read)
+			return false, v.refresh(updated)
 		}
 	default:
-		if is := strings.Index(meant, k); len(k) == 1 && is >= 0 {
-			return false, v.means(roster.Meanings[is].Meaning)
+		if is := strings.Index(meaningKeys, k); len(k) == 1 && is >= 0 {
+			return false, v.setColumnMeaning(roster.Meanings[is].Meaning)
 		}
-		v.move(k)
+		v.moveCursor(k)
 	}
 	return false, nil
 }
 
-// title names the file.
-func (v *preview) title(f widget.Frame) string { return f.T(text.RosterTitle, v.name()) }
+// title returns the dialog's title, which names the file.
+func (v *preview) title(f widget.Frame) string { return f.T(text.RosterTitle, v.displayName()) }
 
-// head is what is said of the list as a whole.
-func (v *preview) head(f widget.Frame) (lines []string) {
+// summaryLines returns the full description of the file and all doubts about
+// it, which F1 shows.
+func (v *preview) summaryLines(f widget.Frame) (lines []string) {
 	for _, h := range append(text.RosterHeader(f, v.plan, math.MaxInt), text.RosterDoubts(f, v.plan, math.MaxInt)...) {
 		lines = append(lines, widget.Wrap(h, f.W)...)
 	}
 	return lines
 }
 
-func (v *preview) move(key string) {
+func (v *preview) moveCursor(key string) {
 	const page = 10
 	by := map[string]int{
 		"up": -1, "down": 1, "pgup": -page, "pgdown": page, "home": -len(v.lines), "end": len(v.lines),
@@ -167,8 +176,9 @@ func (v *preview) move(key string) {
 	v.column = max(0, min(v.column+map[string]int{"left": -1, "right": 1}[key], len(v.plan.Roster.Columns)-1))
 }
 
-// open is the first column from there on that is still to be said, -1 where there is none.
-func (v *preview) open(from int) int {
+// unresolvedColumn returns the first column at or after from that is left out
+// until the user gives it a meaning. It returns -1 if there is none.
+func (v *preview) unresolvedColumn(from int) int {
 	columns := v.plan.Roster.Columns
 	if at := slices.IndexFunc(columns[min(from, len(columns)):], v.plan.Leaves); at >= 0 {
 		return from + at
@@ -176,100 +186,115 @@ func (v *preview) open(from int) int {
 	return -1
 }
 
-// next goes to what is open: a column, then a row with a problem or in doubt, and after the last the first again.
-func (v *preview) next() {
-	if at := v.open(v.column + 1); at >= 0 {
+// moveToNextProblem moves the cursor to the next unresolved column, or else to
+// the next row that has a problem or is doubtful. It wraps around.
+func (v *preview) moveToNextProblem() {
+	if at := v.unresolvedColumn(v.column + 1); at >= 0 {
 		v.column = at
 		return
 	}
 	for step := range v.lines {
 		at := (v.row + 1 + step) % len(v.lines)
-		if at <= v.row && v.open(0) >= 0 {
-			v.column = v.open(0)
+		if at <= v.row && v.unresolvedColumn(0) >= 0 {
+			v.column = v.unresolvedColumn(0)
 		}
-		if said := v.said[v.lines[at].Number]; said.HasProblem || said.Doubtful {
+		if row := v.rows[v.lines[at].Number]; row.HasProblem || row.Doubtful {
 			v.row = at
 			return
 		}
 	}
 }
 
-// meant are the keys of roster.Meanings, in their order.
-const meant = "1234567890d"
+// meaningKeys has the key for each of [roster.Meanings], in the same order.
+const meaningKeys = "1234567890d"
 
-// means says what the column under the cursor is. One without a heading cannot be remembered.
-func (v *preview) means(is roster.Meaning) request.Request {
+// setColumnMeaning assigns meaning to the column under the cursor and returns
+// the request that refreshes the preview. Meanings are remembered by heading,
+// so it ignores a column without one.
+func (v *preview) setColumnMeaning(meaning roster.Meaning) request.Request {
 	if v.column >= len(v.plan.Roster.Columns) || v.plan.Roster.Columns[v.column].Title == "" {
 		return nil
 	}
-	read, err := v.named(v.plan.Roster.Columns[v.column].Title, is)
+	updated, err := v.withHeadingMeaning(v.plan.Roster.Columns[v.column].Title, meaning)
 	if err != nil {
 		return request.Error{Err: err}
 	}
-	return v.anew(read)
+	return v.refresh(updated)
 }
 
-// decided is the list with the row under the cursor taken or left out, or with the headings there.
-// It returns an error if the list would then be too large to import.
-func (v *preview) decided(key string) (file, error) {
-	read, line := v.file, v.lines[v.row].Number
+// applyRowKey returns the file with the row under the cursor included ("+"),
+// excluded ("-"), toggled ("space") or made the header row ("h"). It returns an
+// error if the list would then be too large to import.
+func (v *preview) applyRowKey(key string) (importFile, error) {
+	updated, line := v.importFile, v.lines[v.row].Number
 	if key == "h" {
-		headed, err := read.roster.Headed(line)
+		headed, err := updated.roster.Headed(line)
 		if errors.Is(err, roster.ErrManyCells) {
-			return read, err
+			return updated, err
 		}
-		if len(headed.Columns) > 1 { // else it names none
-			read.roster = headed
+		if len(headed.Columns) > 1 { // Otherwise the row has no headings.
+			updated.roster = headed
 		}
-	} else { // what was proposed anyway is said now; without any member left it can be taken back still
-		read.roster, _ = read.roster.Deciding(line, key == "+" || key == "space" && !v.taken(line))
+	} else {
+		// The choice is recorded even if it matches the proposal. The error is
+		// ignored so that excluding the last member can still be reversed.
+		toggledOn := key == "space" && !v.isImported(line)
+		updated.roster, _ = updated.roster.Deciding(line, key == "+" || toggledOn)
 	}
-	return read, nil
+	return updated, nil
 }
 
-// anew shows the list as it is read now. The cursor stays, or goes to the next column that is to be said.
-func (v *preview) anew(read file) request.Request {
-	return ui.Reply{MeetingID: v.meeting, Dialog: v, Do: func(c *ui.Context) request.Request {
-		now := newPreview(c, read, read.plan(c))
-		if v.lines[v.row].Number > now.plan.Roster.Header {
-			now.row = v.row
+// refresh returns a request that rebuilds the preview from updated. The cursor
+// stays where it is, unless there is an unresolved column to move to.
+func (v *preview) refresh(updated importFile) request.Request {
+	return ui.Reply{MeetingID: v.meetingID, Dialog: v, Do: func(c *ui.Context) request.Request {
+		fresh := newPreview(c, updated, updated.importPlan(c))
+		if v.lines[v.row].Number > fresh.plan.Roster.Header {
+			fresh.row = v.row
 		}
-		if now.open(0) < 0 {
-			now.column = v.column
+		if fresh.unresolvedColumn(0) < 0 {
+			fresh.column = v.column
 		}
-		*v = *now
+		*v = *fresh
 		return nil
 	}}
 }
 
-// taken reports whether a line is proposed as a member's.
-func (v *preview) taken(line int) bool {
-	said, ok := v.said[line]
-	return ok && !said.Skipped && line > v.plan.Roster.Header
+// isImported reports whether the line with the given number is planned as a
+// member's row.
+func (v *preview) isImported(line int) bool {
+	row, ok := v.rows[line]
+	return ok && !row.Skipped && line > v.plan.Roster.Header
 }
 
-// role is what is proposed for a column.
-func (v *preview) role(f widget.Frame, c roster.Column) string {
+// roleLabel returns the proposed meaning of column c, or "?" if it is
+// unresolved.
+func (v *preview) roleLabel(f widget.Frame, c roster.Column) string {
 	if v.plan.Leaves(c) {
 		return "?"
 	}
 	return f.T(c.Role())
 }
 
-// shown are the columns in sight, with their widths: the members', that of the cursor, and as many before it as there is room for. Of
-// a name in several columns the first stays where there is no room for all.
-func (v *preview) shown(room int) (columns, widths []int) {
-	const least, most = 3, 22
-	unit := v.members()
-	for try := range 2 * len(v.wide) {
-		from, whole := try%len(v.wide), try < len(v.wide)
+// visibleColumns returns the indexes and widths of the columns that fit in
+// width cells. They include the members' names, the cursor's column, and as
+// many columns before the cursor as fit. If a name spans several columns that
+// do not all fit, only the first of them is kept.
+func (v *preview) visibleColumns(width int) (columns, widths []int) {
+	const minWidth, maxWidth = 3, 22
+	memberColumn := v.memberColumn()
+	for try := range 2 * len(v.columnWidths) {
+		from, allNameColumns := try%len(v.columnWidths), try < len(v.columnWidths)
 		columns, widths = nil, nil
-		for i, left := 0, room; i < len(v.wide); i++ {
-			if i < from && i != unit && (!whole || v.plan.Roster.Columns[i].Field != roster.Unit) {
+		for i, remaining := 0, width; i < len(v.columnWidths); i++ {
+			isNameColumn := v.plan.Roster.Columns[i].Field == roster.Unit
+			pinned := i == memberColumn || (allNameColumns && isNameColumn)
+			if i < from && !pinned {
 				continue
 			}
-			w := min(max(v.wide[i], least), most)
-			if left -= w + len(gap); left < 0 {
+			w := min(max(v.columnWidths[i], minWidth), maxWidth)
+			remaining -= w + len(columnGap)
+			if remaining < 0 {
 				break
 			}
 			columns, widths = append(columns, i), append(widths, w)
@@ -282,90 +307,94 @@ func (v *preview) shown(room int) (columns, widths []int) {
 }
 
 const (
-	gap    = "  "
-	margin = 5 + len(gap) // before the first column, where the number of the line stands
+	columnGap        = "  "
+	lineNumberMargin = 5 + len(columnGap) // the width before the first column
 )
 
-// View draws the sheet with the roles above it, and what is said of the row under the cursor.
+// View implements [dialog.Dialog]. It draws the worksheet under the meanings of
+// its columns, and the outcome for the cursor's row below it.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
-	const number = 5
+	const numberWidth = 5
 	f = f.WithSize(f.W-2, f.H)
-	in := f.WithSize(f.W-4, f.H-2)
-	columns, widths := v.shown(in.W - number - len(gap))
-	draw := func(line string, cell func(roster.Column) string, style func(int) theme.Style) string {
-		out := in.Theme.Dim.Render(widget.FitRight(line, number))
+	inner := f.WithSize(f.W-4, f.H-2)
+	columns, widths := v.visibleColumns(inner.W - numberWidth - len(columnGap))
+	drawRow := func(line string, cell func(roster.Column) string, style func(int) theme.Style) string {
+		out := inner.Theme.Dim.Render(widget.FitRight(line, numberWidth))
 		for i, w := range widths {
-			out += gap + style(columns[i]).Render(widget.Fit(cell(v.plan.Roster.Columns[columns[i]]), w))
+			out += columnGap + style(columns[i]).Render(widget.Fit(cell(v.plan.Roster.Columns[columns[i]]), w))
 		}
 		return out
 	}
-	const names = 3
-	lines, foot := []string{}, v.foot(in)
-	for _, head := range text.RosterHeader(in, v.plan, names) {
-		if len(lines)+len(foot)+3 < in.H { // the roles, a row and a rule come first
-			lines = append(lines, in.Theme.Dim.Render(widget.Truncate(head, in.W)))
+	const maxNames = 3
+	lines, footer := []string{}, v.footerLines(inner)
+	for _, head := range text.RosterHeader(inner, v.plan, maxNames) {
+		if len(lines)+len(footer)+3 < inner.H { // The meanings, one row and the divider take priority.
+			lines = append(lines, inner.Theme.Dim.Render(widget.Truncate(head, inner.W)))
 		}
 	}
-	lines = append(lines, draw("", func(c roster.Column) string { return v.role(in, c) }, func(i int) theme.Style {
+	role := func(c roster.Column) string { return v.roleLabel(inner, c) }
+	lines = append(lines, drawRow("", role, func(i int) theme.Style {
 		switch {
 		case i == v.column:
-			return in.Theme.Selected
+			return inner.Theme.Selected
 		case v.plan.Leaves(v.plan.Roster.Columns[i]):
-			return in.Theme.Warn
+			return inner.Theme.Warn
 		}
-		return in.Theme.Key
+		return inner.Theme.Key
 	}))
-	room := max(1, in.H-len(lines)-len(foot)-1)
-	from := max(0, min(v.row-room/2, len(v.lines)-room))
-	for i := from; i < min(from+room, len(v.lines)); i++ {
+	height := max(1, inner.H-len(lines)-len(footer)-1)
+	from := max(0, min(v.row-height/2, len(v.lines)-height))
+	for i := from; i < min(from+height, len(v.lines)); i++ {
 		l := v.lines[i]
-		lines = append(lines, draw(strconv.Itoa(l.Number), func(c roster.Column) string { return cell(l, c) },
-			func(at int) theme.Style { return v.style(in, i, v.plan.Roster.Columns[at]) }))
+		lines = append(lines, drawRow(strconv.Itoa(l.Number), func(c roster.Column) string { return cellText(l, c) },
+			func(at int) theme.Style { return v.cellStyle(inner, i, v.plan.Roster.Columns[at]) }))
 	}
-	where := ""
-	if len(v.lines) > room {
-		where = strconv.Itoa(v.row+1) + "/" + strconv.Itoa(len(v.lines))
+	position := ""
+	if len(v.lines) > height {
+		position = strconv.Itoa(v.row+1) + "/" + strconv.Itoa(len(v.lines))
 	}
-	lines = append(append(lines, widget.DividerRight(in, where)), foot...)
+	lines = append(append(lines, widget.DividerRight(inner, position)), footer...)
 	return widget.Box(f.WithSize(f.W, len(lines)+2), v.title(f), lines), nil
 }
 
-// style is how a cell looks: pale where it is not taken.
-func (v *preview) style(f widget.Frame, row int, c roster.Column) theme.Style {
+// cellStyle returns the style of a cell. A cell that will not be imported is
+// dimmed, and the cursor's row is underlined.
+func (v *preview) cellStyle(f widget.Frame, row int, c roster.Column) theme.Style {
 	line, style := v.lines[row].Number, f.Theme.Text
-	switch said := v.said[line]; {
+	switch info := v.rows[line]; {
 	case line == v.plan.Roster.Header:
 		style = f.Theme.Strong
-	case !v.taken(line), c.Field == roster.Ignored, v.plan.Leaves(c):
+	case !v.isImported(line), c.Field == roster.Ignored, v.plan.Leaves(c):
 		style = f.Theme.Dim
-	case said.HasProblem:
+	case info.HasProblem:
 		style = f.Theme.Bad
-	case said.Doubtful:
+	case info.Doubtful:
 		style = f.Theme.Warn
 	}
 	return style.Underline(row == v.row)
 }
 
-// foot says what becomes of the row and the column under the cursor, how many rows are taken, and what a column may be.
-func (v *preview) foot(f widget.Frame) (foot []string) {
-	const most = 3 // lines of a row
+// footerLines returns the outcome for the cursor's row, the counts of imported
+// rows, any warning, and the keys that assign a meaning to a column.
+func (v *preview) footerLines(f widget.Frame) (footer []string) {
+	const maxRowLines = 3
 	add := func(style theme.Style, lines ...string) {
 		for _, line := range lines {
-			foot = append(foot, widget.StyleLines(style, widget.Wrap(line, f.W))...)
+			footer = append(footer, widget.StyleLines(style, widget.Wrap(line, f.W))...)
 		}
 	}
 	if v.row < len(v.lines) {
-		if said, ok := v.said[v.lines[v.row].Number]; ok {
-			add(f.Theme.Text, said.Text()...)
-			foot = foot[:min(len(foot), most)]
+		if row, ok := v.rows[v.lines[v.row].Number]; ok {
+			add(f.Theme.Text, row.Text()...)
+			footer = footer[:min(len(footer), maxRowLines)]
 		}
 	}
 	var counts []string
 	if len(v.plan.Entries)+len(v.plan.Roster.Left) > 0 {
 		counts = append(counts, text.RosterCounts(f, v.plan))
 	}
-	if seen, _ := v.shown(f.W - margin); len(seen) < len(v.wide) {
-		counts = append(counts, f.T(text.RosterBeyond, len(v.wide)-len(seen)))
+	if visible, _ := v.visibleColumns(f.W - lineNumberMargin); len(visible) < len(v.columnWidths) {
+		counts = append(counts, f.T(text.RosterBeyond, len(v.columnWidths)-len(visible)))
 	}
 	if len(counts) > 0 {
 		add(f.Theme.Strong, strings.Join(counts, " · "))
@@ -373,30 +402,31 @@ func (v *preview) foot(f widget.Frame) (foot []string) {
 	at := slices.IndexFunc(v.plan.LeftOut, func(c roster.LeftColumn) bool {
 		return v.column < len(v.plan.Roster.Columns) && v.plan.Roster.Columns[v.column].At == c.At
 	})
-	switch left := v.plan.Left(); {
-	case v.turned != lang.Text{}:
-		add(f.Theme.Warn, f.T(v.turned))
-	case v.why != "":
-		add(f.Theme.Warn, v.why)
-	case v.sure:
-		add(f.Theme.Warn, text.Explain(f, left)+" "+f.T(text.RosterSure))
+	switch leftOut := v.plan.Left(); {
+	case v.encodingNote != lang.Text{}:
+		add(f.Theme.Warn, f.T(v.encodingNote))
+	case v.disabledReason != "":
+		add(f.Theme.Warn, v.disabledReason)
+	case v.warned:
+		add(f.Theme.Warn, text.Explain(f, leftOut)+" "+f.T(text.RosterSure))
 	case at >= 0:
 		add(f.Theme.Warn, f.T(text.RosterLeftOut, v.plan.LeftOut[at].Title)+": "+f.T(v.plan.LeftOut[at].Why.Words()))
-	case left != nil: // though it is out of sight
-		add(f.Theme.Warn, text.Explain(f, left))
+	case leftOut != nil: // The data that is left out may be off screen.
+		add(f.Theme.Warn, text.Explain(f, leftOut))
 	}
 	var roles []string
 	columns := v.plan.Roster.Columns
 	unused := v.column < len(columns) && columns[v.column].Field == roster.Ignored && at < 0
 	for i, m := range roster.Meanings {
-		if m.Meaning != roster.Meaning(roster.Entered) || unused { // which would take a row from every list
-			roles = append(roles, meant[i:i+1]+" "+f.T(m.Short))
+		// Offering registrations everywhere would cost each preview a line.
+		if m.Meaning != roster.Meaning(roster.Entered) || unused {
+			roles = append(roles, meaningKeys[i:i+1]+" "+f.T(m.Short))
 		}
 	}
-	return append(foot, v.keys(f, f.T(text.RosterMeans), roles)...)
+	return append(footer, v.wrapKeyHints(f, f.T(text.RosterMeans), roles)...)
 }
 
-// Keys take the list, and change what is proposed of its rows.
+// Keys implements [dialog.Dialog].
 func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "enter", Does: text.KeyAccept}
 	all = []dialog.Key{next, {Name: "+", Does: text.KeyImportRow}, {Name: "-", Does: text.KeyLeaveRow}, dialog.Cancel}
@@ -411,15 +441,16 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	}...)
 }
 
-// keys breaks no key from what it does.
-func (v *preview) keys(f widget.Frame, lead string, keys []string) []string {
-	const space = "\u00a0" // at which no line is broken
+// wrapKeyHints wraps prefix and a list of key hints to the frame, without
+// breaking a line inside a hint.
+func (v *preview) wrapKeyHints(f widget.Frame, prefix string, keys []string) []string {
+	const noBreakSpace = "\u00a0"
 	for i, k := range keys {
-		keys[i] = strings.ReplaceAll(k, " ", space)
+		keys[i] = strings.ReplaceAll(k, " ", noBreakSpace)
 	}
-	lines := widget.Wrap(strings.TrimSpace(lead+" "+strings.Join(keys, space+"· ")), f.W)
+	lines := widget.Wrap(strings.TrimSpace(prefix+" "+strings.Join(keys, noBreakSpace+"· ")), f.W)
 	for i, line := range lines {
-		lines[i] = f.Theme.Dim.Render(strings.ReplaceAll(line, space, " "))
+		lines[i] = f.Theme.Dim.Render(strings.ReplaceAll(line, noBreakSpace, " "))
 	}
 	return lines
 }

@@ -8,8 +8,9 @@ import (
 	"thuky/tui/internal/story"
 )
 
-func TestRegistrationsComeWithTheList(t *testing.T) {
-	for l, heading := range map[lang.Lang]string{lang.Vietnamese: "Đăng ký danh hiệu năm 2020", lang.English: "Entered for"} {
+func TestImport_Registrations(t *testing.T) {
+	headings := map[lang.Lang]string{lang.Vietnamese: "Đăng ký danh hiệu năm 2020", lang.English: "Entered for"}
+	for l, heading := range headings {
 		s := story.Speaking(t, l, story.Created(3))
 		first, second := s.M().Titles[0], s.M().Titles[1]
 		s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", heading},
@@ -19,17 +20,17 @@ func TestRegistrationsComeWithTheList(t *testing.T) {
 		s.Press("2", "ctrl+o", "enter")
 		s.Want("“" + first.Name + " hạng nhất”")
 		s.Press("enter", "enter")
-		s.That(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d units, registered: %+v", len(s.M().Units),
+		s.That(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d members, registered: %+v", len(s.M().Units),
 			s.M().Register)
 		s.Press("ctrl+o", "enter", "enter", "enter", "esc")
-		s.That(len(s.M().Register) == 3, "read again, there are %d", len(s.M().Register))
+		s.That(len(s.M().Register) == 3, "after a second import there are %d registrations", len(s.M().Register))
 		s.Press("ctrl+z")
-		s.That(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d units and %d registrations stay",
+		s.That(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d members and %d registrations remain after undo",
 			len(s.M().Units), len(s.M().Register))
 	}
 }
 
-func TestANewMeetingTakesRegistrationsFromAColumnThatSheNames(t *testing.T) {
+func TestImport_RegistrationsFromAssignedColumn(t *testing.T) {
 	award := meeting.Templates()[0].Setup(2020, story.Start, func() meeting.ID { return "t" }).Titles[0].Name
 	s := story.On(t, nil)
 	s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", "Phấn đấu"}, []string{"1", "Báo Mẫu", award}))

@@ -12,7 +12,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestTheFirstRunOffersTheDemoAndANewMeeting(t *testing.T) {
+func TestList_FirstRunOffersDemoAndNewMeeting(t *testing.T) {
 	s := story.On(t, nil)
 	s.Says(text.HomeEmpty)
 	s.Says(text.HomeNew)
@@ -21,11 +21,12 @@ func TestTheFirstRunOffersTheDemoAndANewMeeting(t *testing.T) {
 	s.Says(text.HomeFile)
 	s.Says(text.HomeAfter)
 	s.Press("end", "enter")
-	s.That(s.Ended() && s.App.Next() == tui.OpenDemo, "the demo is not what comes next")
+	s.That(s.Ended() && s.App.Next() == tui.OpenDemo, "the program did not end to open the demo")
 }
 
-// From the demo the way leads back, by Esc, by the list and by a command; what is made there is not taken for one's own.
-func TestTheDemoCanBeLeftForOnesOwnMeetings(t *testing.T) {
+// Esc, the menu and a command all leave the demo. The demo is labelled, so that
+// its meetings are not mistaken for the user's own.
+func TestList_LeavesDemo(t *testing.T) {
 	for _, keys := range [][]string{{"esc"}, {"end", "enter"}} {
 		s := story.On(t, story.Begun(5, 5), func(o *tui.Options) { o.Demo = true }).Press("ctrl+q")
 		s.Want(story.Cut(text.QuitDemo[lang.Vietnamese], 40))
@@ -35,29 +36,30 @@ func TestTheDemoCanBeLeftForOnesOwnMeetings(t *testing.T) {
 		s.Want("‹ " + text.Capitalise(text.HomeOwn[lang.Vietnamese]))
 		s.WantNot(text.HomeDemo[lang.Vietnamese])
 		s.Press(keys...)
-		leftForOwn(s)
+		wantDemoLeft(s)
 	}
 	s := story.On(t, story.Begun(5, 5), func(o *tui.Options) { o.Demo = true })
 	s.Find("cua minh")
-	leftForOwn(s)
+	wantDemoLeft(s)
 }
 
-// leftForOwn wants the program to have ended, with the user's own meetings to come next.
-func leftForOwn(s *story.Story) {
+// wantDemoLeft fails the test unless the program has ended in order to open the
+// user's own meetings.
+func wantDemoLeft(s *story.Story) {
 	s.T.Helper()
-	s.That(s.Ended() && s.App.Next() == tui.OpenOwn, "one's own meetings are not what comes next")
+	s.That(s.Ended() && s.App.Next() == tui.OpenOwn, "the program did not end to open the user's own meetings")
 }
 
-func TestTheMeetingInProgressOpensByItself(t *testing.T) {
+func TestStartup_OpensRunningMeeting(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5), story.Unnamed)
 	s.Want("▶ 1 · Ổn định")
 }
 
-func TestTheListShowsWhatThereIs(t *testing.T) {
+func TestList_ShowsAndOpensMeetings(t *testing.T) {
 	s := story.On(t, story.Created(13), story.Unnamed)
 	s.Desk.Held(t, "2021-a", s.Watch, story.Begun(5, 5)...)
 	s.Desk.Held(t, "2021-b", s.Watch, story.Begun(6, 6)...)
-	s.Restart(story.Unnamed) // two are in progress: none is opened by itself
+	s.Restart(story.Unnamed) // Two meetings are running, so neither opens automatically.
 	s.Row("▸", text.States["running"][lang.Vietnamese])
 	s.Says(text.HomeUnits, 6)
 	s.Row("hôm nay, 14:00", text.States["planned"][lang.Vietnamese])
@@ -69,19 +71,19 @@ func TestTheListShowsWhatThereIs(t *testing.T) {
 	s.Says(text.MeetingOpen)
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+c")
-	s.That(s.Ended(), "it goes on")
+	s.That(s.Ended(), "the program did not quit")
 }
 
-// A secretary of two bodies is told whose meeting she is about to open.
-func TestTheListTellsWhoseMeetingItIs(t *testing.T) {
-	of := func(body string) []meeting.Body {
-		made := story.Conference(5)
-		made.Info.Cluster = body
-		return []meeting.Body{made}
+// A secretary of two organisations must see which one a meeting belongs to.
+func TestList_ShowsOrganisationOfSelectedMeeting(t *testing.T) {
+	meetingOf := func(organisation string) []meeting.Body {
+		created := story.Conference(5)
+		created.Info.Cluster = organisation
+		return []meeting.Body{created}
 	}
-	s := story.On(t, of("Chi bộ 1"), story.Unnamed)
-	s.Desk.Held(t, "2021-mot", s.Watch, of("Chi bộ 1")...)
-	s.Desk.Held(t, "2021-hai", s.Watch, of("Chi bộ 2")...)
+	s := story.On(t, meetingOf("Chi bộ 1"), story.Unnamed)
+	s.Desk.Held(t, "2021-mot", s.Watch, meetingOf("Chi bộ 1")...)
+	s.Desk.Held(t, "2021-hai", s.Watch, meetingOf("Chi bộ 2")...)
 	s.Restart(story.Unnamed)
 	s.Press("home")
 	s.Want("Chi bộ 2")
@@ -90,40 +92,41 @@ func TestTheListTellsWhoseMeetingItIs(t *testing.T) {
 	s.WantNot("Chi bộ 2")
 }
 
-func TestQuittingAsksWhereAMeetingIsOpen(t *testing.T) {
+func TestQuit_ConfirmsIfMeetingIsOpen(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5)).Press("ctrl+q")
 	s.Says(text.QuitQuestion)
 	s.Press("esc")
 	s.WantNot(text.QuitQuestion[lang.Vietnamese])
 	s.Press("ctrl+c", "enter")
-	s.That(s.Ended(), "it goes on")
+	s.That(s.Ended(), "the program did not quit")
 }
 
-// Esc, which leaves whatever lies above the list, does not leave the program: one too many is easily pressed.
-func TestOneEscTooManyDoesNotQuit(t *testing.T) {
+// Esc closes dialogs but never quits, because it is easily pressed once too
+// often.
+func TestList_EscDoesNotQuit(t *testing.T) {
 	s := story.On(t, nil).Press("f1", "esc", "esc", "esc")
 	s.Says(text.HomeEmpty)
 	s.Press("down", "enter")
 	s.Says(text.RosterPick)
 	s.Press("esc", "ctrl+q")
-	s.That(s.Ended(), "it goes on")
+	s.That(s.Ended(), "the program did not quit")
 }
 
-func TestOneDamagedMeetingDoesNotStopTheOthers(t *testing.T) {
+func TestList_ToleratesDamagedMeeting(t *testing.T) {
 	s := story.On(t, story.Created(5))
 	s.Desk.Held(t, "2019-thu", s.Watch, story.Created(6)...)
-	s.Desk.Records["2019-thu"][0].Kind = "created/2" // as a record is of which something has changed
+	s.Desk.Records["2019-thu"][0].Kind = "created/2" // Damage the record.
 	s.Restart(story.Unnamed)
 	s.Want("2019-thu", "năm 2020")
 	s.Row("2019-thu", text.States["unreadable"][lang.Vietnamese])
-	find2019(s)
+	open2019Meeting(s)
 	s.Says(text.Failed)
 	s.Press("esc")
 	s.Says(text.HomeMotto)
 }
 
-// find2019 opens the meeting of 2019, wherever it stands in the list.
-func find2019(s *story.Story) {
+// open2019Meeting moves the cursor to the meeting of 2019 and opens it.
+func open2019Meeting(s *story.Story) {
 	for range 5 {
 		if strings.Contains(s.Line("2019-thu"), "▸") {
 			break
@@ -133,8 +136,7 @@ func find2019(s *story.Story) {
 	s.Press("enter")
 }
 
-// However many meetings there are, what can be begun stands below them in the smallest window.
-func TestTheOffersStandBelowManyMeetings(t *testing.T) {
+func TestList_MenuStaysVisibleBelowManyMeetings(t *testing.T) {
 	s := story.On(t, nil)
 	for i := range 30 {
 		s.Desk.Held(t, fmt.Sprintf("20%02d-thu", i), s.Watch, story.Created(5)...)
@@ -148,8 +150,7 @@ func TestTheOffersStandBelowManyMeetings(t *testing.T) {
 	s.Row("▸", "Hội nghị tổng kết")
 }
 
-// From a meeting that has closed the next one is made by its command, which one that still runs does not have.
-func TestTheNextMeetingIsMadeFromAClosedOne(t *testing.T) {
+func TestNextMeeting_RequiresClosedMeeting(t *testing.T) {
 	s := story.On(t, story.Begun(5, 5))
 	s.Find("ke tiep")
 	s.Explains(meeting.ErrNotHeld)
@@ -157,7 +158,7 @@ func TestTheNextMeetingIsMadeFromAClosedOne(t *testing.T) {
 	s.Find("ke tiep")
 	s.Says(text.AfterName)
 	s.Press("ctrl+s")
-	s.That(len(s.Ids()) == 2 && s.Desk.Fold(t, s.Ids()[1]).Info.Year == 2021, "there are %v", s.Ids())
+	s.That(len(s.Ids()) == 2 && s.Desk.Fold(t, s.Ids()[1]).Info.Year == 2021, "the meetings are %v", s.Ids())
 }
 
-func TestLists(t *testing.T) { story.KeepLooks(t, story.Lists()) }
+func TestList_Golden(t *testing.T) { story.KeepLooks(t, story.Lists()) }

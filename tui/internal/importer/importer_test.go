@@ -15,20 +15,18 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// What is read takes its time, and somebody presses keys meanwhile.
-
-func TestFilesThatComeLateAreNotOfferedToAnotherMeeting(t *testing.T) {
+func TestChooseFile_DropsLateListAfterOpeningMeeting(t *testing.T) {
 	s := story.On(t, story.Created(3), story.Unnamed)
 	s.HoldCommands()
 	s.Press("down", "down", "enter")
 	s.StopHolding()
-	s.Press("home", "enter") // the meeting that is there, instead
+	s.Press("home", "enter") // Open the existing meeting instead.
 	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")
 	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
 }
 
-func TestTwoListsOfFilesAreNotOpen(t *testing.T) {
+func TestChooseFile_OpensOnlyOnePicker(t *testing.T) {
 	s := story.On(t, nil)
 	s.HoldCommands()
 	s.Press("down", "enter", "enter")
@@ -39,51 +37,54 @@ func TestTwoListsOfFilesAreNotOpen(t *testing.T) {
 	s.Says(text.HomeEmpty)
 }
 
-func TestAListThatComesLateIsNotTakenByAnotherMeeting(t *testing.T) {
+func TestImport_DropsLateFileAfterOpeningMeeting(t *testing.T) {
 	s := story.On(t, story.Created(3), story.Unnamed)
 	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Đơn vị lạ", "", "", "", ""}))
 	s.Press("down", "down", "enter")
 	s.HoldCommands()
-	s.Press("enter") // for a new meeting
+	s.Press("enter") // Import into a new meeting.
 	s.StopHolding()
 	s.Press("home", "enter")
 	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")
 	s.WantNot("Đơn vị lạ")
-	s.That(len(s.Ids()) == 1 && len(s.M().Units) == 3, "there are %v with %d units", s.Ids(), len(s.M().Units))
+	s.That(len(s.Ids()) == 1 && len(s.M().Units) == 3,
+		"the meetings are %v, with %d members", s.Ids(), len(s.M().Units))
 }
 
-// A list that was shown before something else was recorded is taken as the meeting stands then.
-func TestAListIsTakenAsTheMeetingStandsThen(t *testing.T) {
+// The import is planned again on Enter, so it sees events that were recorded
+// after the preview opened.
+func TestImport_UsesCurrentMeetingState(t *testing.T) {
 	s := story.On(t, story.Created(3))
 	s.WithFile("/nhà/a.xlsx",
 		story.List(story.Head, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
 	s.Press("2", "ctrl+o")
 	s.HoldCommands()
 	s.Press("enter", "+", "Thanh tra Bộ", "ctrl+s")
-	s.RunNextHeld()                // the list is read
-	s.Says(text.RosterCount, 1, 1) // it is on its way to the disk still
+	s.RunNextHeld()                // Read the file.
+	s.Says(text.RosterCount, 1, 1) // The new member has not been saved yet.
 	s.ReleaseCommands()
 	s.Press("enter")
 	s.Says(text.RosterImported, 0, 1)
 	units := s.M().Units
 	s.That(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An",
-		"the units are %+v", units)
+		"the members are %+v", units)
 }
 
-// A new meeting of several events is made whole or not at all, whichever write fails; tried again, there is one.
-func TestANewMeetingIsAllOrNothing(t *testing.T) {
-	held := append(story.Begun(3, 3),
+// A new meeting that takes several events is created completely or not at all,
+// whichever write fails. A retry creates exactly one meeting.
+func TestNewMeeting_IsAtomic(t *testing.T) {
+	closedMeeting := append(story.Begun(3, 3),
 		meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
 		},
 		meeting.Closed{})
-	for _, way := range []struct {
-		name   string
-		before []meeting.Body
-		to     func(s *story.Story) // the last key
-		key    string
-		whole  func(m *meeting.Meeting) bool
+	for _, tc := range []struct {
+		name    string
+		before  []meeting.Body
+		prepare func(s *story.Story) // presses every key but the last
+		key     string               // the last key, which saves
+		check   func(m *meeting.Meeting) bool
 	}{
 		{
 			"by its name", nil, func(s *story.Story) { s.Press("enter", "enter", "Cụm 2") }, "ctrl+s",
@@ -95,7 +96,7 @@ func TestANewMeetingIsAllOrNothing(t *testing.T) {
 			s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Văn phòng Bộ", "", "", "", "97"}))
 			s.Press("down", "enter", "enter", "enter", "Cụm 2")
 		}, "ctrl+s", func(m *meeting.Meeting) bool { p, ok := m.Total(m.Units[0].ID); return ok && p == 9700 }},
-		{"from last year", held, func(s *story.Story) {
+		{"from last year", closedMeeting, func(s *story.Story) {
 			s.Press("down", "down", "down", "enter", "enter")
 			s.Says(text.NewPlace)
 		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Directives) == 1 }},
@@ -107,41 +108,40 @@ func TestANewMeetingIsAllOrNothing(t *testing.T) {
 			{Err: story.ErrDisk, After: 3},
 			{Err: story.ErrDisk, Lands: true},
 		} {
-			t.Run(way.name, func(t *testing.T) {
-				s := story.On(t, way.before, story.Unnamed)
-				there := len(s.Ids())
-				whole := func() bool {
+			t.Run(tc.name, func(t *testing.T) {
+				s := story.On(t, tc.before, story.Unnamed)
+				existing := len(s.Ids())
+				isComplete := func() bool {
 					ids := s.Ids()
-					return len(ids) == there+1 && way.whole(s.Desk.Fold(t, ids[there]))
+					return len(ids) == existing+1 && tc.check(s.Desk.Fold(t, ids[existing]))
 				}
-				way.to(s)
+				tc.prepare(s)
 				s.Desk.Fail(f)
-				s.Press(way.key)
+				s.Press(tc.key)
 				s.Desk.Fail()
-				s.That(len(s.Ids()) == there || whole(), "part of a meeting was made")
-				if len(s.Ids()) == there {
+				s.That(len(s.Ids()) == existing || isComplete(), "part of a meeting was made")
+				if len(s.Ids()) == existing {
 					s.Says(text.SaveFailed)
-					s.Press("esc", way.key) // what was filled in stands there still
+					s.Press("esc", tc.key) // The form still has its input.
 				}
 				s.Want("Chưa khai mạc")
-				s.That(whole(), "there are %v", s.Ids())
+				s.That(isComplete(), "the meetings are %v", s.Ids())
 			})
 		}
 	}
 }
 
-// Of a workbook with several lists one is shown, and each of the others by a key.
-func TestAnotherSheetOfAWorkbookIsTaken(t *testing.T) {
+func TestPreview_SwitchesWorksheet(t *testing.T) {
 	s := story.On(t, story.Created(1))
-	first, second := story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""}), story.List(story.Head,
-		[]string{"1", "Báo Pháp luật", "", "", "", ""})
+	first := story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""})
+	second := story.List(story.Head, []string{"1", "Báo Pháp luật", "", "", "", ""})
 	first.Sheets, first.Unread = []string{"Năm 2020", "Năm 2021"}, []string{"Ghi chép"}
 	first.Sheet, second.Sheet, second.Sheets = "Năm 2020", "Năm 2021", first.Sheets
 	s.Desk.Rosters = map[string]roster.Roster{
 		"/nhà/a.xlsx": first, "/nhà/a.xlsxNăm 2021": second, "/nhà/a.xlsxNăm 2020": first,
 	}
 	s.Press("2", "ctrl+o")
-	s.Press("enter") // the map has a file for each sheet: the first is the workbook itself
+	s.Press("enter") // The fake lists each worksheet as a file; the first is the workbook.
 	s.Says(text.RosterWorksheets, "Năm 2021")
 	s.Want("+ Thanh tra Bộ")
 	s.Press("tab")
@@ -150,11 +150,12 @@ func TestAnotherSheetOfAWorkbookIsTaken(t *testing.T) {
 	s.Press("tab")
 	s.Want("+ Thanh tra Bộ")
 	s.Press("tab", "enter")
-	s.That(len(s.M().Units) == 2 && s.M().Units[1].Name == "Báo Pháp luật", "the units are %+v", s.M().Units)
+	s.That(len(s.M().Units) == 2 && s.M().Units[1].Name == "Báo Pháp luật", "the members are %+v", s.M().Units)
 }
 
-// In a long list the rows that are not taken are gone to, one after the other; a line that is broken loses nothing.
-func TestTheProblemsOfALongListAreFound(t *testing.T) {
+// The n key visits each row with a problem in turn, and the problem is shown in
+// full even if its line wraps.
+func TestPreview_JumpsToNextProblem(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	lines := [][]string{story.Head}
 	for i := range 200 {
@@ -178,9 +179,9 @@ func TestTheProblemsOfALongListAreFound(t *testing.T) {
 	s.Want("“gọi sau 60”")
 }
 
-// A total that is another than what is taken adds up to is told, and so is a column that is not known: in the rows, by the key
-// that goes from one to the next, and once the list is taken.
-func TestAListThatDoesNotAddUpIsNotTakenInSilence(t *testing.T) {
+// A total that differs from the sum of the imported scores and an unknown
+// column are both reported in the preview and again after the import.
+func TestPreview_WarnsAboutWrongTotalAndUnknownColumn(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", "Tự chấm", "Thẩm định", "Điểm nóng", "Tổng điểm"},
 		[]string{"1", "Vụ A", "90", "91", "1", "91"}, []string{"2", "Vụ B", "80", "81", "1", "81"},
@@ -191,18 +192,18 @@ func TestAListThatDoesNotAddUpIsNotTakenInSilence(t *testing.T) {
 	s.Want("chưa biết cột này")
 	s.Press("n")
 	s.Want("+ Vụ C", "ô F4: tổng trong danh sách là 141, cộng các cột được 71")
-	s.Unchanged(func() { s.Press("enter") }) // that is asked
+	s.Unchanged(func() { s.Press("enter") }) // The first Enter only warns.
 	s.Says(text.RosterSure)
 	s.Press("enter")
 	s.Want("Không lấy: 1 cột. Có 1 tổng không khớp.")
-	s.That(len(s.M().Units) == 4, "the units are %+v", s.M().Units)
+	s.That(len(s.M().Units) == 4, "the members are %+v", s.M().Units)
 	total, _ := s.M().Total(s.M().Units[3].ID)
 	s.That(total == 7100, "the total is %v", total)
 }
 
-// Whether a row is a member's is said by a key where the list leaves it in doubt, or leaves the row out; that holds when it is taken,
-// and for that row alone.
-func TestARowIsTakenOrLeftOutByAKey(t *testing.T) {
+// The +, - and Space keys decide whether a doubtful or skipped row is a member.
+// The choice affects only that row and applies to the import.
+func TestPreview_IncludesAndExcludesRows(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.csv",
 		story.List([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"},
@@ -210,8 +211,8 @@ func TestARowIsTakenOrLeftOutByAKey(t *testing.T) {
 			[]string{"Lê Ký", ""}))
 	s.Press("2", "ctrl+o", "enter")
 	s.Says(text.RosterCount, 7, 4)
-	s.Want("+ KHỐI SỞ (chỉ có tên)") // where the cursor is
-	s.Press("+")                     // it is taken already
+	s.Want("+ KHỐI SỞ (chỉ có tên)") // the row under the cursor
+	s.Press("+")                     // It is already included.
 	s.Says(text.RosterCount, 7, 4)
 	s.Press("-")
 	s.Says(text.RosterCount, 7, 3)
@@ -220,20 +221,21 @@ func TestARowIsTakenOrLeftOutByAKey(t *testing.T) {
 	s.Press("end", "+")
 	s.Want("+ Lê Ký")
 	s.Says(text.RosterCount, 7, 4)
-	s.Press("space") // and back
+	s.Press("space") // Exclude it again.
 	s.Says(text.RosterCount, 7, 3)
 	s.Press("enter")
 	var names []string
 	for _, u := range s.M().Units[1:] {
 		names = append(names, u.Name)
 	}
-	s.That(slices.Equal(names, []string{"Sở A", "Sở B", "Sở C"}), "the units are %q", names)
+	s.That(slices.Equal(names, []string{"Sở A", "Sở B", "Sở C"}), "the members are %q", names)
 	s.Press("ctrl+z")
-	s.That(len(s.M().Units) == 1, "taken back there is %+v", s.M().Units)
+	s.That(len(s.M().Units) == 1, "after undo the members are %+v", s.M().Units)
 }
 
-// A list of which no row was taken is shown all the same: a row is taken by its key.
-func TestAListWithoutMembersIsMended(t *testing.T) {
+// A list in which no member was detected still has a preview, so that the user
+// can include rows by hand.
+func TestPreview_IncludesRowsWhenNoneDetected(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.csv", story.List([]string{"Đơn vị"}, []string{"I. Sở A"}, []string{"II. Sở B"}))
 	s.Press("2", "ctrl+o", "enter")
@@ -241,26 +243,26 @@ func TestAListWithoutMembersIsMended(t *testing.T) {
 	s.Press("enter", "+", "down", "+")
 	s.Says(text.RosterCount, 2, 2)
 	s.Press("enter")
-	s.That(len(s.M().Units) == 3, "the units are %+v", s.M().Units)
+	s.That(len(s.M().Units) == 3, "the members are %+v", s.M().Units)
 }
 
-// A column that is not known gets its meaning by a key, which holds in the next list too; what it lacks without a column of
-// units is told, and mended by the same key.
-func TestAColumnIsGivenItsMeaning(t *testing.T) {
+// A digit assigns a meaning to an unknown column, including a missing column of
+// members. The meaning is remembered for the next import.
+func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.xlsx",
 		story.List([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"},
 			[]string{"Khoa Ngoại", "Trần Thị B", "92"}))
 	s.Press("2", "ctrl+o", "enter")
 	s.Says(text.RosterNoUnit)
-	s.Press("enter") // there is nothing to take yet
+	s.Press("enter") // There is nothing to import yet.
 	s.Says(text.RosterNoUnit)
-	s.Press("1", "2", "6") // the next one to be said is gone to
-	s.That(len(s.Desk.Settings[roster.SettingKey]) == 0, "what is not taken yet is remembered")
+	s.Press("1", "2", "6") // Each digit moves on to the next unresolved column.
+	s.That(len(s.Desk.Settings[roster.SettingKey]) == 0, "the headings were saved before the import")
 	s.Says(text.RosterCount, 2, 2)
 	s.Want("+ Khoa Nội · Nguyễn Văn A · Điểm nóng 91")
 	s.Press("enter")
-	s.That(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the units are %+v",
+	s.That(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the members are %+v",
 		s.M().Units)
 
 	s.WithFile("/nhà/b.xlsx", story.List([]string{"Nhóm", "Cán bộ đi họp"}, []string{"Khoa Sản", "Lê C"}))
@@ -269,9 +271,10 @@ func TestAColumnIsGivenItsMeaning(t *testing.T) {
 	s.Want("+ Khoa Sản · Lê C")
 }
 
-// wide is a list of eight units with that many criteria of long names, each scored in one column or in two; the last two
-// units have more points than there may be.
-func wide(criteria, columns int) roster.Roster {
+// wideRoster returns a list of eight members and the given number of criteria
+// with long names. Each criterion has one or two columns. The scores of the
+// last two members exceed the maximum.
+func wideRoster(criteria, columns int) roster.Roster {
 	names := []string{
 		"Thực hiện nhiệm vụ chính trị được giao trong năm", "Công tác xây dựng Đảng, đoàn thể và đời sống",
 		"Phong trào thi đua và các cuộc vận động lớn", "Công tác cải cách hành chính, chuyển đổi số",
@@ -300,13 +303,13 @@ func wide(criteria, columns int) roster.Roster {
 	return story.List(lines...)
 }
 
-// However many columns a list has, that of the cursor is in sight with its role, and so are the row, what is wrong with it, how many are
-// left out, and the keys.
-func TestWhatTheCursorIsOnIsInSight(t *testing.T) {
+// However many columns a list has, the preview shows the cursor's column with
+// its meaning, the cursor's row with its problem, the counts and the keys.
+func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {60, 18}, {120, 36}} {
 		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
 			s := story.On(t, nil)
-			s.WithFile("/nhà/rộng.csv", wide(10, 2))
+			s.WithFile("/nhà/rộng.csv", wideRoster(10, 2))
 			s.Resize(size[0], size[1])
 			s.Press("down", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
@@ -321,15 +324,14 @@ func TestWhatTheCursorIsOnIsInSight(t *testing.T) {
 			s.Press("f1")
 			s.Resize(size[0], 70)
 			read := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", " ")), " ")
-			for _, c := range wide(10, 2).Columns[3:] {
-				s.That(strings.Contains(read, c.Title), "%q is not told", c.Title)
+			for _, c := range wideRoster(10, 2).Columns[3:] {
+				s.That(strings.Contains(read, c.Title), "the summary omits %q", c.Title)
 			}
 		})
 	}
 }
 
-// The headings may stand on another line than the one that was proposed.
-func TestTheHeadingsAreSaid(t *testing.T) {
+func TestPreview_ChangesHeaderRow(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.csv",
 		story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Đơn vị", "Chức vụ"}, []string{"Sở A", "Giám đốc"}))
@@ -337,10 +339,10 @@ func TestTheHeadingsAreSaid(t *testing.T) {
 	s.Want("+ Sở A · Giám đốc")
 }
 
-// What was left out of a list is said once it is taken, until the next key.
-func TestRowsThatWereLeftOutAreToldAfterTaking(t *testing.T) {
+// The number of skipped rows is shown after the import, until the next key.
+func TestImport_ReportsSkippedRows(t *testing.T) {
 	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/rộng.csv", wide(1, 1))
+	s.WithFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Press("2", "ctrl+o", "enter", "enter", "enter")
 	s.Says(text.RosterImported, 6, 0)
 	s.Want("Không lấy: 2 dòng có lỗi.")
@@ -348,7 +350,7 @@ func TestRowsThatWereLeftOutAreToldAfterTaking(t *testing.T) {
 	s.WantNot("Không lấy: 2 dòng có lỗi")
 
 	s = story.On(t, nil) // a new meeting
-	s.WithFile("/nhà/rộng.csv", wide(1, 1))
+	s.WithFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Resize(60, 18)
 	s.Press("down", "enter", "enter", "enter", "enter", "Cụm 2", "ctrl+s")
 	s.Says(text.RosterImported, 6, 0)
@@ -357,8 +359,7 @@ func TestRowsThatWereLeftOutAreToldAfterTaking(t *testing.T) {
 	s.WantNot("Không lấy: 2 dòng có lỗi")
 }
 
-// In English one unit is one unit, and two are two.
-func TestOneUnitOfAListIsOneUnit(t *testing.T) {
+func TestImport_EnglishPlurals(t *testing.T) {
 	english := func(o *tui.Options) { o.Lang = lang.English }
 	s := story.On(t, nil, english)
 	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""}))
@@ -373,9 +374,9 @@ func TestOneUnitOfAListIsOneUnit(t *testing.T) {
 	s.Want("2 members taken, 1 updated.")
 	s.Press("ctrl+z")
 	s.That(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "",
-		"taken back there is %+v", s.M().Units)
+		"after undo the members are %+v", s.M().Units)
 	s.Press("ctrl+y")
-	s.That(len(s.M().Units) == 3 && len(s.M().Criteria) == 1, "done again there is %+v", s.M().Units)
+	s.That(len(s.M().Units) == 3 && len(s.M().Criteria) == 1, "after redo the members are %+v", s.M().Units)
 
 	s = story.On(t,
 		append(story.Begun(1, 1),
@@ -388,10 +389,11 @@ func TestOneUnitOfAListIsOneUnit(t *testing.T) {
 	s.Want("1 member, 6 items, 2 ballots, 1 action.")
 }
 
-func TestFiles(t *testing.T) { story.KeepLooks(t, story.Files()) }
+func TestImport_Golden(t *testing.T) { story.KeepLooks(t, story.Files()) }
 
-// Where the hall sees the secretary's screen, it reads no telephone in her list.
-func TestTheHallReadsNoTelephoneInAList(t *testing.T) {
+// If the audience can see the secretary's screen, the preview hides phone
+// numbers.
+func TestPreview_MasksPhoneNumbersFromAudience(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.xlsx", story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
 	s.Find("mot man hinh")
@@ -400,8 +402,9 @@ func TestTheHallReadsNoTelephoneInAList(t *testing.T) {
 	s.WantNot("0912345678")
 }
 
-// A column far to the right is asked about beside the whole name, and it is said that others are out of sight.
-func TestTheWholeNameStaysInSight(t *testing.T) {
+// All columns of a name stay visible beside an unresolved column on the far
+// right, and the preview says that other columns are hidden.
+func TestPreview_NameColumnsStayVisible(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.csv", story.List(
 		[]string{"Membership No.", "Title", "First Name", "Surname", "Post", "Mobile no.", "Email", "Handicap"},
@@ -411,8 +414,7 @@ func TestTheWholeNameStaysInSight(t *testing.T) {
 	s.Want("cột bị khuất")
 }
 
-// A row that is left out in doubt is asked about no more once somebody has left it out.
-func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
+func TestPreview_ExcludingDoubtfulRowClearsWarning(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	s.WithFile("/nhà/a.csv",
 		story.List([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
@@ -424,8 +426,9 @@ func TestARowInDoubtIsSettledByLeavingItOut(t *testing.T) {
 	s.Says(text.RosterImported, 2, 0)
 }
 
-// One key leads to an encoding in which the list reads otherwise, and shows by what; all that was said of it holds.
-func TestAnotherEncodingReadsOtherwiseAndKeepsWhatWasSaid(t *testing.T) {
+// Ctrl+E switches to the next encoding that changes the text and quotes a
+// changed cell. The user's choices of rows and columns are kept.
+func TestPreview_ChangingEncodingKeepsChoices(t *testing.T) {
 	s := story.On(t, story.Created(1))
 	list := func(heading, who string) roster.Roster {
 		return story.List([]string{"Member", heading}, []string{"Zoë", "0912345670"}, []string{who, "0912345678"})
@@ -437,7 +440,7 @@ func TestAnotherEncodingReadsOtherwiseAndKeepsWhatWasSaid(t *testing.T) {
 	s.Says(text.RosterReads, "Sến", "Seán")
 	s.Press("enter")
 	units := s.M().Units
-	s.That(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the units are %+v", units)
+	s.That(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the members are %+v", units)
 
 	s.Desk.Rosters["/a.csvtcvn3"] = western
 	s.Press("ctrl+o", "enter", "ctrl+e")

@@ -3,28 +3,27 @@ package home
 import (
 	"strings"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
-// next offers the meetings that were held, to begin another from.
-func (l *List) next(c *ui.Context) request.Request {
+// choosePreviousMeeting returns a request that lets the user pick a running or
+// closed meeting on which to base a new one.
+func (l *List) choosePreviousMeeting(c *ui.Context) request.Request {
 	var options []dialog.Option
 	for i := len(l.Meetings) - 1; i >= 0; i-- {
 		s := l.Meetings[i]
 		if s.State == meeting.Running || s.State == meeting.Ended {
-			options = append(options,
-				dialog.Option{
-					Label: s.Title, Detail: text.YearOrDate(s), Out: request.Background(l.follow(s.ID, c.NewID)),
-				})
+			options = append(options, dialog.Option{
+				Label: s.Title, Detail: text.YearOrDate(s), Out: request.Background(l.After(s.ID, c.NewID)),
+			})
 		}
 	}
 	if len(options) == 0 {
@@ -33,11 +32,9 @@ func (l *List) next(c *ui.Context) request.Request {
 	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.AfterPick), options, nil)}
 }
 
-// After begins the next meeting from one that was held.
-func (l *List) After(id string, newID func() meeting.ID) tea.Cmd { return l.follow(id, newID) }
-
-// follow reads a meeting that was held, to begin the next one from it.
-func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
+// StartNextMeeting returns a command that loads the meeting with the given ID
+// and opens the form for a new meeting based on it.
+func (l *List) After(id string, newID func() meeting.ID) tea.Cmd {
 	records, local := l.records, l.now().Location()
 	return func() tea.Msg {
 		var bodies []meeting.Body
@@ -50,7 +47,8 @@ func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
 				return request.Error{Err: err}
 			}
 			created := bodies[0].(meeting.Created)
-			summary := strings.TrimSpace(taken(c.Frame, bodies) + " " + text.DeferredItems(c, last.Deferred()))
+			carriedOver := describeCarriedOver(c.Frame, bodies)
+			summary := strings.TrimSpace(carriedOver + " " + text.DeferredItems(c, last.Deferred()))
 			return ui.OpenDialog{Dialog: l.Begin(c, newmeeting.Plan{
 				Setup:         func(string, int) meeting.Setup { return created.Setup },
 				ExtraEvents:   bodies[1:],
@@ -61,8 +59,10 @@ func (l *List) follow(id string, newID func() meeting.ID) tea.Cmd {
 	}
 }
 
-// taken counts what the next meeting has from the last one, in its own words.
-func taken(f widget.Frame, bodies []meeting.Body) string {
+// describeCarriedOver returns a sentence that counts the members, agenda items,
+// elections and actions that a new meeting takes over from the previous one. It
+// uses the new meeting's terms.
+func describeCarriedOver(f widget.Frame, bodies []meeting.Body) string {
 	setup, followUps := bodies[0].(meeting.Created), 0
 	for _, b := range bodies {
 		if f, ok := b.(meeting.FollowUpsCarried); ok {

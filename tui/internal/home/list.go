@@ -1,0 +1,343 @@
+package home
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/history"
+	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// Records gives access to the stored meetings. It is a subset of tui.Backend,
+// which documents the methods.
+type Records interface {
+	Summaries() ([]meeting.Summary, error)
+	Events(id string) ([]meeting.Event, error)
+	Delete(id string) (backup string, err error)
+	Path() string
+	Agendas() ([]meeting.Template, error)
+	Setting(key string) ([]byte, error)
+	SaveSetting(key string, value []byte) error
+	TakeOver(path string) (id string, err error)
+	HandoverFiles() []string
+}
+
+// Requests that the start screen sends to the application.
+type (
+	// OpenMeeting opens a meeting. It shows Round or Found if one is set, and
+	// otherwise the screen on which the meeting was left.
+	Open struct {
+		ID    string
+		Over  dialog.Dialog // the dialog that sent the request; nil for the list
+		Round meeting.ID
+		Found meeting.Finding
+	}
+	// OpenDemo switches to the demo meetings.
+	Demo struct{}
+	// LeaveDemo switches from the demo to the user's own meetings.
+	Own struct{}
+)
+
+// IsRequest implements [request.Request].
+func (Open) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Demo) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Own) IsRequest() {}
+
+// List is the start screen: a list of meetings above a menu of ways to begin
+// one. The menu is always present, so the screen is never empty.
+type List struct {
+	Meetings   []meeting.Summary // oldest first
+	Demo       bool              // the meetings are those of the demo
+	Kind       string            // the type of the next new meeting; if empty, the user is asked
+	promotedID string            // see Promote
+	records    Records
+	now        func() time.Time
+	sorted     []meeting.Summary // Meetings in display order; see setMeetings
+	cursor     int               // an index into sorted, continuing into the menu items
+
+	details        map[string]*rowDetails // by meeting ID
+	takeOverPrompt dialog.Dialog          // the dialog opened after the last takeover
+}
+
+// Load returns the list of the meetings in records. The list is usable even if
+// there is an error.
+func Read(records Records, now func() time.Time) (*List, error) {
+	summaries, err := records.Summaries()
+	l := &List{records: records, now: now}
+	l.setMeetings(summaries)
+	l.resetDetails()
+	return l, err
+}
+
+// Promote sorts the meeting with the given ID among the upcoming ones, as if it
+// were planned for today.
+func (l *List) Lead(id string) {
+	l.promotedID = id
+	l.setMeetings(l.Meetings)
+}
+
+// setMeetings replaces the meetings and sorts them for display. Running
+// meetings come first, then upcoming ones, each by earliest start. The others
+// follow, newest first.
+func (l *List) setMeetings(summaries []meeting.Summary) {
+	l.Meetings, l.sorted = summaries, slices.Clone(summaries)
+	slices.Reverse(l.sorted)
+	slices.SortStableFunc(l.sorted, func(a, b meeting.Summary) int {
+		if order := cmp.Compare(l.urgency(b), l.urgency(a)); order != 0 || l.urgency(a) > 0 {
+			return cmp.Or(order, a.Start.Compare(b.Start))
+		}
+		return b.Start.Compare(a.Start)
+	})
+}
+
+// urgency returns 2 for a running meeting, 1 for an upcoming or promoted one,
+// and 0 for any other.
+func (l *List) urgency(s meeting.Summary) int {
+	switch {
+	case s.State == meeting.Running:
+		return 2
+	case l.isToday(s), s.State == meeting.Planned && s.Start.After(l.now()), s.ID == l.promotedID:
+		return 1
+	}
+	return 0
+}
+
+// isToday reports whether a meeting is running or is planned for today.
+func (l *List) isToday(s meeting.Summary) bool {
+	if s.State == meeting.Planned {
+		return text.FormatDate(s.Locale, s.Start) == text.FormatDate(s.Locale, l.now())
+	}
+	return s.State == meeting.Running
+}
+
+// rowDetails holds the facts in a row of the list that a summary lacks.
+type rowDetails struct {
+	today     bool          // the meeting is planned for today
+	forked    bool          // two computers continued the record separately
+	loaded    bool          // the fields below are set
+	pending   []meeting.Due // the preparations that a meeting of today still needs
+	lastEvent lang.Text     // the last event of a forked record, with its time
+}
+
+// resetDetails discards the details of all rows, and notes which rows need any.
+func (l *List) resetDetails() {
+	l.details = make(map[string]*rowDetails, len(l.Meetings))
+	for _, s := range l.Meetings {
+		l.details[s.ID] = &rowDetails{today: s.State == meeting.Planned && l.isToday(s)}
+	}
+	for id, d := range l.details {
+		// A fork has the ID of the original, followed by a number.
+		original, numbered := strings.CutSuffix(strings.TrimRight(id, "0123456789"), "-")
+		if other := l.details[original]; numbered && other != nil {
+			d.forked, other.forked = true, true
+		}
+	}
+}
+
+// detailsOf returns the details of a meeting's row. It reads the record on
+// first use, so that rows that are never visible cost nothing.
+func (l *List) detailsOf(id string) rowDetails {
+	d := l.details[id]
+	if d == nil {
+		return rowDetails{}
+	}
+	needsRecord := d.today || d.forked
+	if d.loaded || !needsRecord {
+		return *d
+	}
+	d.loaded = true
+	m, err := Fold(l.records, id)
+	if err != nil { // Opening the meeting reports the error.
+		d.forked = false
+		return *d
+	}
+	if d.today {
+		d.pending = slices.DeleteFunc(m.Dues(meeting.AskMembers), func(due meeting.Due) bool { return !due.Prepares() })
+	}
+	if d.forked {
+		for _, language := range []lang.Lang{lang.Vietnamese, lang.English} {
+			f := widget.Frame{Lang: language}.ForMeeting(m)
+			d.lastEvent[language] = history.DescribeEvent(f, m, int(m.Head().Seq))
+		}
+	}
+	return *d
+}
+
+// selectMeeting moves the cursor to the meeting with the given ID, or to the
+// top if there is none.
+func (l *List) selectMeeting(id string) {
+	l.cursor = max(0, slices.IndexFunc(l.sorted, func(s meeting.Summary) bool { return s.ID == id }))
+}
+
+// Reload returns a command that reads the list again, for use when other
+// machines can create meetings too. The cursor stays on the same meeting or
+// menu item.
+func (l *List) Renew() tea.Cmd {
+	records := l.records
+	return func() tea.Msg {
+		summaries, err := records.Summaries()
+		return request.Call(func() {
+			if err != nil { // Opening a meeting reports the error.
+				return
+			}
+			previous := l.sorted
+			l.setMeetings(summaries)
+			if l.cursor < len(previous) {
+				l.selectMeeting(previous[l.cursor].ID)
+			} else {
+				l.cursor += len(summaries) - len(previous)
+			}
+		})
+	}
+}
+
+// LoadMeeting reads all events of a meeting and returns its current state.
+func Fold(records Records, id string) (*meeting.Meeting, error) {
+	events, err := records.Events(id)
+	if err != nil {
+		return nil, err
+	}
+	return meeting.Fold(events)
+}
+
+// UpdateMeeting adds or refreshes the row for m, which was just open or
+// imported, and moves the cursor to it.
+func (l *List) Know(id string, m *meeting.Meeting) {
+	if at := slices.IndexFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }); at >= 0 {
+		l.Meetings[at] = meeting.Summarize(id, m)
+	} else {
+		l.Meetings = append(l.Meetings, meeting.Summarize(id, m))
+	}
+	l.setMeetings(l.Meetings)
+	l.selectMeeting(id)
+	l.resetDetails()
+}
+
+// RunningMeetingID returns the ID of the running meeting. It returns "" unless
+// exactly one is running.
+func (l *List) InProgress() string {
+	found := ""
+	for _, s := range l.Meetings {
+		if s.State == meeting.Running {
+			if found != "" {
+				return ""
+			}
+			found = s.ID
+		}
+	}
+	return found
+}
+
+// Actions returns the key bindings of the start screen.
+func (l *List) Actions(c *ui.Context) []ui.Action {
+	n := len(l.Meetings) + len(l.menuItems(c))
+	step := func(key string, name lang.Text, by int) ui.Action {
+		return ui.Action{
+			Keys:         []string{key},
+			Name:         name,
+			HideFromHelp: true,
+			Do:           func() request.Request { l.cursor = min(max(0, l.cursor+by), n-1); return nil },
+		}
+	}
+	actions := []ui.Action{
+		{Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() request.Request { return l.openSelected(c) }},
+		{
+			Keys: []string{"+"},
+			Name: text.HomeAdd,
+			Do:   func() request.Request { return request.Background(l.chooseMeetingType()) },
+		},
+		l.nextStepAction(c),
+		step("up", text.Up, -1),
+		step("down", text.Down, 1),
+		step("home", text.First, -n),
+		step("end", text.Last, n),
+		l.searchAction(),
+		l.deleteAction(c),
+	}
+	if l.Demo {
+		actions = append(actions,
+			ui.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() request.Request { return Own{} }})
+	}
+	return actions
+}
+
+// openSelected returns the request for the meeting or menu item under the
+// cursor.
+func (l *List) openSelected(c *ui.Context) request.Request {
+	if i := l.cursor - len(l.Meetings); i >= 0 {
+		return l.menuItems(c)[i].do()
+	}
+	return Open{ID: l.sorted[l.cursor].ID}
+}
+
+// nextStepAction returns the action of the next-step key. It opens the first
+// meeting that has not closed, or else starts a new meeting from an earlier
+// one. If there are no meetings, it runs the last menu item, which is normally
+// the demo.
+func (l *List) nextStepAction(c *ui.Context) ui.Action {
+	next := menuItem{name: text.HomeAfter, do: func() request.Request { return l.choosePreviousMeeting(c) }}
+	isUnfinished := func(s meeting.Summary) bool { return s.State == meeting.Planned || s.State == meeting.Running }
+	if at := slices.IndexFunc(l.sorted, isUnfinished); at >= 0 {
+		s := l.sorted[at]
+		next = menuItem{name: text.HomeGoTo.With(s.Title), do: func() request.Request { return Open{ID: s.ID} }}
+	} else if len(l.sorted) == 0 {
+		items := l.menuItems(c)
+		next = items[len(items)-1]
+	}
+	return ui.Action{Keys: nextstep.Keys, Name: next.name, Do: next.do}
+}
+
+// A menuItem is an entry of the menu below the meetings.
+type menuItem struct {
+	icon string
+	name lang.Text
+	do   func() request.Request
+}
+
+func (l *List) menuItems(c *ui.Context) []menuItem {
+	items := []menuItem{
+		{"+", text.HomeNew, func() request.Request { return request.Background(l.chooseMeetingType()) }},
+		{"+", text.HomeFile, func() request.Request { return ui.ImportRoster{} }},
+		{"+", text.HomeAfter, func() request.Request { return l.choosePreviousMeeting(c) }},
+		{"+", text.HomeTakeOver, l.chooseHandoverFile},
+	}
+	if l.Demo {
+		// Drop the takeover item: a real meeting must not be imported into the demo.
+		return append(items[:len(items)-1], menuItem{"‹", text.HomeOwn, func() request.Request { return Own{} }})
+	}
+	return append(items, menuItem{"›", text.HomeDemo, func() request.Request { return Demo{} }})
+}
+
+// countMembers returns the number of members that the event payloads of a new
+// meeting add. A very long list does not fit in the first payload.
+func countMembers(bodies []meeting.Body) int {
+	members := map[meeting.ID]bool{}
+	for _, body := range bodies {
+		switch body := body.(type) {
+		case meeting.Created:
+			for _, u := range body.Units {
+				members[u.ID] = true
+			}
+		case meeting.RosterTaken:
+			for _, u := range body.Units {
+				members[u.ID] = true
+			}
+		}
+	}
+	return len(members)
+}

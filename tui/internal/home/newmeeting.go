@@ -1,0 +1,99 @@
+package home
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/newmeeting"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// chooseMeetingType returns a command that loads the meeting types and opens
+// the dialog for choosing one.
+func (l *List) chooseMeetingType() tea.Cmd {
+	return func() tea.Msg {
+		picker, err := l.Kinds()
+		return ui.Reply{
+			Do: func(c *ui.Context) request.Request {
+				return request.Batch{ui.OpenDialog{Dialog: picker(c)}, request.Error{Err: err}}
+			},
+		}
+	}
+}
+
+// LoadTypePicker reads the custom meeting types and any unfinished draft, and
+// returns a function that builds the dialog for choosing a type. The function
+// is usable even if there is an error; it omits what could not be read.
+func (l *List) Kinds() (picker func(*ui.Context) dialog.Dialog, err error) {
+	custom, err := l.records.Agendas()
+	legacyDraft, draftErr := l.records.Setting(newmeeting.LegacyDraftKey)
+	picker = func(c *ui.Context) dialog.Dialog { return l.meetingTypeDialog(c, custom, legacyDraft) }
+	return picker, errors.Join(err, draftErr)
+}
+
+// meetingTypeDialog returns a list of the custom and built-in meeting types,
+// starting with those in the interface language. If l.TemplateKey names a type,
+// it returns the form for that type instead.
+func (l *List) meetingTypeDialog(c *ui.Context, custom []meeting.Template, legacyDraft []byte) dialog.Dialog {
+	templates := meeting.AllTemplates(c.Lang, custom, c.Now)
+	if at := slices.IndexFunc(templates, func(t meeting.Template) bool { return t.Key == l.Kind }); at >= 0 {
+		l.Kind = "" // It applies to one meeting only.
+		return l.Begin(c, l.planFromTemplate(c, templates[at]))
+	}
+	for _, language := range meeting.Languages() { // Add the other regional variants of English.
+		for _, t := range meeting.TemplatesOf(language, custom) {
+			isSame := func(other meeting.Template) bool { return other.Key == t.Key && other.Language == t.Language }
+			if !slices.ContainsFunc(templates, isSame) {
+				templates = append(templates, t)
+			}
+		}
+	}
+	var options []dialog.Option
+	if plan, unfinished := newmeeting.FromLegacyDraft(c, legacyDraft, custom); unfinished {
+		records, then := l.records, plan.Then
+		plan.Then = request.Batch{
+			then, request.Try(func() error { return records.SaveSetting(newmeeting.LegacyDraftKey, nil) }),
+		}
+		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Out: newmeeting.Start{Plan: plan}})
+	}
+	for _, t := range templates {
+		option := dialog.Option{
+			Label: t.In(c.Lang.String()),
+			After: t.Language.Lang() != c.Lang,
+			Out:   newmeeting.Start{Plan: l.planFromTemplate(c, t)},
+		}
+		if t.Language != templates[0].Language {
+			option.Detail = text.Languages[cmp.Or(t.Language, meeting.Vietnam)]
+		}
+		options = append(options, option)
+	}
+	return dialog.NewPick(c.T(text.MeetingTypePick), options, nil)
+}
+
+func (l *List) planFromTemplate(c *ui.Context, t meeting.Template) newmeeting.Plan {
+	return newmeeting.FromTemplate(t, l.Meetings, c.Now, c.NewID)
+}
+
+// NewMeetingForm returns the form that asks for the organisation, time and
+// place of a new meeting. It asks for confirmation if the organisation already
+// has a meeting for the same year.
+func (l *List) Begin(c *ui.Context, plan newmeeting.Plan) dialog.Dialog {
+	return newmeeting.Form(c.Frame, plan, c.Now, func(create ui.CreateMeeting) request.Request {
+		duplicate := meeting.SameYear(create.Bodies[0].(meeting.Created).Info, l.Meetings)
+		if duplicate == nil {
+			return create
+		}
+		state := c.T(text.States[string(duplicate.State)])
+		lines := []string{c.T(text.AfterTwin, text.MeetingPeriod(*duplicate), duplicate.Title, state)}
+		return ui.OpenDialog{
+			Dialog: dialog.NewConfirm(c.Clock, c.T(text.AfterTwinTitle), lines, c.T(text.AfterTwinYes), create),
+		}
+	})
+}

@@ -1,0 +1,11 @@
+// Package importer implements the dialogs that import members, their
+// representatives and their scores from a file, into the open meeting or a new
+// one.
+//
+// ChooseFile starts an import. The user picks a file, which is read through
+// [Files], checks and adjusts a row-by-row preview, and then confirms. Package
+// meeting/roster interprets the rows and plans the changes.
+//
+// It may import the meeting packages, ui, the screen packages and the packages
+// that draw. It must not import tui or the data packages.
+package importer

@@ -1,0 +1,287 @@
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/newmeeting"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// Files finds and reads member lists and stores settings. It is a subset of
+// tui.Backend, which documents the methods.
+type Files interface {
+	Roster(path, encoding, sheet string) (roster.Roster, error)
+	RosterFiles() []string
+	Encodings() []string
+	Agendas() ([]meeting.Template, error)
+	Setting(key string) ([]byte, error)
+	SaveSetting(key string, value []byte) error
+}
+
+// An importFile is a member list that is being imported, with the choices that
+// the user has made about it. An empty encoding or sheet is detected
+// automatically.
+type importFile struct {
+	Files
+	meetingID             string // empty when importing into a new meeting
+	path, encoding, sheet string
+	roster                roster.Roster
+	headings              roster.Named       // the meanings of column headings, saved and new
+	newHeadings           roster.Named       // the meanings assigned in this import; saved when it completes
+	encodingNote          lang.Text          // the effect of the last change of encoding
+	templates             []meeting.Template // the custom meeting types, for a new meeting
+	templateKey           string             // the chosen meeting type; empty for the default
+}
+
+// ChooseFile returns a command that lists the files that may contain members
+// and opens a dialog for choosing one to import.
+func Choose(c *ui.Context, files Files) tea.Cmd {
+	f := importFile{Files: files, meetingID: c.MeetingID}
+	return func() tea.Msg {
+		paths := files.RosterFiles()
+		return ui.Reply{
+			MeetingID: f.meetingID,
+			Do:        func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: f.filePicker(c, paths)} },
+		}
+	}
+}
+
+// filePicker returns a dialog that lists paths and reads the chosen file.
+func (f importFile) filePicker(c *ui.Context, paths []string) dialog.Dialog {
+	readFile := func(path string) request.Request {
+		f.path = path
+		return f.read(c.Frame, "", "")
+	}
+	return ui.FilePicker(c, text.RosterPick, text.RosterPickNone, paths, readFile)
+}
+
+// displayName returns the base name of the file, safe to show on screen.
+func (f importFile) displayName() string {
+	return name.Normalize(filepath.Base(strings.Trim(f.path, `'"`)))
+}
+
+// read returns a request that reads the file in the background and then opens
+// its preview. If the same worksheet has been read before, it tries the
+// encodings from encoding onwards until one gives different text, and keeps the
+// user's choices of rows and columns.
+func (f importFile) read(frame widget.Frame, encoding, sheet string) request.Request {
+	before, rereading := f.roster, sheet == f.sheet && len(f.roster.Lines()) > 0
+	f.encoding, f.sheet, f.encodingNote = encoding, sheet, lang.Text{}
+	return request.Batch{
+		ui.Notify{Text: frame.T(text.RosterReading, name.Normalize(f.path))},
+		request.Background(func() tea.Msg {
+			f := f // Two reads may run at the same time.
+			var err error
+			for range f.Encodings() {
+				f.roster, err = f.Roster(f.path, f.encoding, sheet)
+				if rereading {
+					f.encodingNote = describeEncodingChange(before, f.roster)
+				}
+				readable := err == nil || f.isFixable(err)
+				suitable := readable && f.encodingNote != text.RosterReadsAlike
+				if encoding == "" || suitable {
+					break
+				}
+				f.encoding = f.nextEncoding()
+			}
+			if rereading && len(f.roster.Lines()) > 0 {
+				f.roster, err = f.roster.Like(before)
+				f.newHeadings = f.newHeadings.Respelt(before.Columns, f.roster.Columns)
+			}
+			raw, _ := f.Setting(roster.SettingKey) // On failure, the user assigns the meanings again.
+			f.headings = roster.ParseNamed(raw).And(f.newHeadings)
+			if len(f.headings) > 0 && len(f.roster.Columns) > 0 {
+				f.roster, err = f.roster.Knowing(f.headings)
+			}
+			if f.meetingID == "" && (err == nil || f.isFixable(err)) {
+				templates, templateErr := f.Agendas()
+				f.templates, err = templates, errors.Join(err, templateErr)
+			}
+			return ui.Reply{MeetingID: f.meetingID, Do: func(c *ui.Context) request.Request {
+				return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: f.resultDialog(c, err)}}
+			}}
+		}),
+	}
+}
+
+// describeEncodingChange returns a note that quotes a cell that differs between
+// two readings of a worksheet, preferably below the header. If none differs,
+// the note says so.
+func describeEncodingChange(before, after roster.Roster) lang.Text {
+	const maxWidth = 40
+	note := text.RosterReadsAlike
+	for i, l := range before.Lines()[:min(len(before.Lines()), len(after.Lines()))] {
+		for at, newCell := range after.Lines()[i].Cells {
+			if oldCell := cellText(l, roster.Column{At: at}); oldCell != newCell {
+				note = text.RosterReads.With(widget.Truncate(newCell, maxWidth), widget.Truncate(oldCell, maxWidth))
+				if l.Number > before.Header {
+					return note
+				}
+			}
+		}
+	}
+	return note
+}
+
+// resultDialog returns the dialog to open after reading the file ended with
+// err: the preview, an error message, or a question about the encoding or
+// meeting type.
+func (f importFile) resultDialog(c *ui.Context, err error) dialog.Dialog {
+	switch {
+	case errors.Is(err, roster.ErrUndetected):
+		return f.encodingPicker(c)
+	case err != nil && !f.isFixable(err):
+		return dialog.NewMessage(c.T(text.Failed), text.Explain(c.Lang, err))
+	}
+	if f.meetingID == "" && f.templateKey == "" && f.roster.OfPersons() {
+		return f.meetingTypePicker(c, err)
+	}
+	return newPreview(c, f, f.importPlan(c))
+}
+
+// meetingTypePicker returns a dialog that asks for the type of the new meeting.
+// It is needed for a list of people, because the default type is a meeting of
+// organisations.
+func (f importFile) meetingTypePicker(c *ui.Context, err error) dialog.Dialog {
+	var options []dialog.Option
+	for _, t := range meeting.TemplatesIn(c.Lang, f.templates, c.Now) {
+		chosen := f
+		chosen.templateKey = t.Key
+		options = append(options, dialog.Option{
+			Label: t.In(c.Lang.String()),
+			After: !t.Form.Persons,
+			Out: ui.Reply{Do: func(c *ui.Context) request.Request {
+				return ui.OpenDialog{Dialog: chosen.resultDialog(c, err)}
+			}},
+		})
+	}
+	return dialog.NewPick(c.T(text.MeetingTypeOfList), options, nil)
+}
+
+// isFixable reports whether the user can resolve err in the preview, by
+// choosing the column of members or by including rows that were left out.
+func (f importFile) isFixable(err error) bool {
+	if errors.Is(err, roster.ErrNoHeader) && len(f.roster.Columns) > 0 {
+		return true
+	}
+	mayBeMember := func(l roster.Left) bool { return l.Why != roster.Example && l.Why != roster.Blank }
+	return errors.Is(err, roster.ErrNoRows) && slices.ContainsFunc(f.roster.Left, mayBeMember)
+}
+
+// withHeadingMeaning returns a copy of f in which the column with heading has
+// the given meaning. It returns an error if the list would then be too large to
+// import.
+func (f importFile) withHeadingMeaning(heading string, meaning roster.Meaning) (importFile, error) {
+	f.headings, f.newHeadings = f.headings.With(heading, meaning), f.newHeadings.With(heading, meaning)
+	var err error
+	f.roster, err = f.roster.Knowing(f.headings)
+	if errors.Is(err, roster.ErrManyCells) {
+		return f, err
+	}
+	return f, nil // Even if no member is left, the user can still change the meaning.
+}
+
+// saveHeadings stores the newly assigned meanings of headings for use in later
+// imports.
+func (f importFile) saveHeadings() error {
+	return ui.UpdateSetting(f, roster.SettingKey, func(saved []byte) ([]byte, error) {
+		return roster.ParseNamed(saved).And(f.newHeadings).Encode()
+	})
+}
+
+// encodingPicker returns a dialog that asks for the file's encoding, for use
+// when it cannot be detected.
+func (f importFile) encodingPicker(c *ui.Context) dialog.Dialog {
+	var options []dialog.Option
+	for _, encoding := range f.Encodings()[1:] { // The first entry is automatic detection.
+		if !strings.HasPrefix(encoding, "utf-") { // Unicode would have been detected.
+			options = append(options, dialog.Option{Label: encoding, Out: f.read(c.Frame, encoding, f.sheet)})
+		}
+	}
+	return dialog.NewPick(c.T(text.RosterEncoding, f.displayName()), options, nil)
+}
+
+// nextEncoding returns the encoding to try after the current one, wrapping
+// around.
+func (f importFile) nextEncoding() string {
+	encodings := f.Encodings()
+	return encodings[(max(0, slices.Index(encodings, cmp.Or(f.encoding, f.roster.Encoding)))+1)%len(encodings)]
+}
+
+// nextSheet returns the name of the worksheet after the current one, wrapping
+// around.
+func nextSheet(r roster.Roster) string {
+	return r.Sheets[(slices.Index(r.Sheets, r.Sheet)+1)%len(r.Sheets)]
+}
+
+// newMeetingPlan returns the plan for a new meeting of the chosen type, adapted
+// to the member list.
+func (f importFile) newMeetingPlan(c *ui.Context) newmeeting.Plan {
+	template := meeting.TemplateOf(f.templateKey, meeting.AllTemplates(c.Lang, f.templates, c.Now))
+	plan := newmeeting.FromTemplate(template, nil, c.Now, c.NewID)
+	baseSetup := plan.Setup
+	plan.Setup = func(organisation string, year int) meeting.Setup {
+		s := f.roster.Fit(baseSetup(organisation, year))
+		// The IDs must be the same on every call, because registrations refer to
+		// them before the meeting is created.
+		for i := range s.Titles {
+			s.Titles[i].ID = meeting.ID("title-" + strconv.Itoa(i+1))
+		}
+		return s
+	}
+	return plan
+}
+
+// importPlan returns the changes that the import would make to the open
+// meeting, or to a new one if none is open.
+func (f importFile) importPlan(c *ui.Context) roster.Plan {
+	m := c.Meeting
+	if m == nil {
+		s := f.newMeetingPlan(c).Setup("", c.Now.Year())
+		m = &meeting.Meeting{Info: s.Info}
+		for _, t := range s.Titles {
+			m.Titles = append(m.Titles, &meeting.Title{NewTitle: t})
+		}
+	}
+	return roster.NewPlan(m, f.roster, func() string { return string(c.NewID()) })
+}
+
+// importMembers returns the request that carries out the import. It plans the
+// import again, because the meeting may have changed since the preview opened.
+func (f importFile) importMembers(c *ui.Context) request.Request {
+	if len(f.newHeadings) > 0 {
+		rest := f
+		rest.newHeadings = nil
+		return request.Batch{request.Try(f.saveHeadings), rest.importMembers(c)}
+	}
+	plan := f.importPlan(c)
+	bodies := plan.Bodies()
+	summary := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
+	if leftOut := plan.Left(); leftOut != nil {
+		summary += " " + text.Explain(c.Lang, leftOut)
+	}
+	switch {
+	case c.Meeting == nil:
+		newMeeting := f.newMeetingPlan(c)
+		newMeeting.ExtraEvents, newMeeting.Then = bodies, ui.Notify{Text: summary}
+		return newmeeting.Start{Plan: newMeeting}
+	case len(bodies) == 0:
+		return ui.Notify{Text: c.T(text.RosterNothing)}
+	}
+	return ui.RecordAll{Bodies: bodies, Then: ui.Notify{Text: summary}}
+}

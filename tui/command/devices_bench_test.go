@@ -138,7 +138,7 @@ func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	term := teatest.Start(b, app, 80, 24, "watchDoor", "awaitRemoteEvents")
+	term := teatest.Start(b, app, 80, 24, "watchGuests", "awaitRemoteEvents")
 	press := func(keys ...string) {
 		for _, key := range keys {
 			term.View()

@@ -46,7 +46,7 @@ func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Others) *de
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.term = teatest.Start(s.t, app, 80, 24, "watchDoor", "awaitRemoteEvents")
+	s.term = teatest.Start(s.t, app, 80, 24, "watchGuests", "awaitRemoteEvents")
 	return server
 }
 

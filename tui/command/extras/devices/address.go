@@ -5,26 +5,28 @@ import (
 	"net/netip"
 )
 
-// Address is one at which this machine can be reached, and the network that it is in.
-type Address struct {
-	Network string // as the system calls it: "Wi-Fi"
+// A LocalAddress is an IP address at which this machine can be reached.
+type LocalAddress struct {
+	Network string // the name of the network interface, such as "Wi-Fi"
 	Host    netip.Addr
 }
 
-// Addresses lists them; the last one is for this machine alone.
-func Addresses() []Address {
-	var out []Address
-	networks, _ := net.Interfaces() // without any there is still this machine
+// LocalAddresses returns the IPv4 addresses of the active network interfaces,
+// except link-local ones. The last element is always the loopback address.
+func LocalAddresses() []LocalAddress {
+	var out []LocalAddress
+	networks, _ := net.Interfaces() // On failure, the loopback address remains.
 	for _, n := range networks {
 		if n.Flags&net.FlagUp == 0 || n.Flags&net.FlagLoopback != 0 {
 			continue
 		}
-		all, _ := n.Addrs()
-		for _, a := range all {
-			if p, err := netip.ParsePrefix(a.String()); err == nil && p.Addr().Is4() && !p.Addr().IsLinkLocalUnicast() {
-				out = append(out, Address{n.Name, p.Addr()})
+		addrs, _ := n.Addrs()
+		for _, a := range addrs {
+			p, err := netip.ParsePrefix(a.String())
+			if err == nil && p.Addr().Is4() && !p.Addr().IsLinkLocalUnicast() {
+				out = append(out, LocalAddress{n.Name, p.Addr()})
 			}
 		}
 	}
-	return append(out, Address{Host: netip.AddrFrom4([4]byte{127, 0, 0, 1})})
+	return append(out, LocalAddress{Host: netip.AddrFrom4([4]byte{127, 0, 0, 1})})
 }

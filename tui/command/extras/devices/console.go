@@ -7,196 +7,228 @@ import (
 	"strings"
 	"time"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
-// console is the secretary's side of it: see tui.Devices.
+// console implements [tui.Devices]. It provides the secretary's actions,
+// dialogs and notifications for other devices.
 type console struct {
-	server  *Server
-	beside  tui.Others            // this machine, as one of several that write a record
-	host    *host                 // of the meeting that is open
-	invited dialog.Dialog         // the way in that was shown last
-	wrong   int                   // codes of which she was told
-	piles   map[meeting.ID]string // what she was told last of each
+	server             *Server
+	others             tui.Others            // follows the events that the devices record
+	hosting            *hostingState         // replaced whenever a meeting is left
+	lastInvitation     dialog.Dialog         // the invitation dialog that was opened last
+	reportedWrongCodes int                   // the number of wrong codes already reported
+	pileReports        map[meeting.ID]string // the last report on the pile of each vote
 }
 
-// host is where others get into a meeting.
-type host struct {
-	address   string // empty: nowhere
-	known     bool   // what was kept of it has been looked at
-	listening bool   // since the meeting was opened
+// hostingState describes how the open meeting is served to other devices.
+type hostingState struct {
+	address   string // the web page's host and port; empty if not served
+	restored  bool   // the saved address has been read
+	listening bool   // the server has been started since the meeting was opened
 }
 
-// Actions let them in, and send them away.
+// Actions returns the actions that manage other devices and dismiss all of
+// them.
 func (d *console) Actions(c *ui.Context) []ui.Action {
-	let := ui.Action{Name: text.RemoteName, Do: func() request.Request {
+	manage := ui.Action{Name: text.RemoteName, Do: func() request.Request {
 		if d.server.Address() == "" {
-			return ui.OpenDialog{Dialog: d.chooseAddress(c)}
+			return ui.OpenDialog{Dialog: d.addressPicker(c)}
 		}
-		return ui.OpenDialog{Dialog: d.othersPick(c, d.server.Guests())}
+		return ui.OpenDialog{Dialog: d.devicesMenu(c, d.server.Guests())}
 	}}
-	end := ui.Action{Keys: []string{"ctrl+w"}, Name: text.RemoteEnd, Do: func() request.Request { return d.askAway(c) }}
+	dismiss := ui.Action{
+		Keys: []string{"ctrl+w"},
+		Name: text.RemoteEnd,
+		Do:   func() request.Request { return d.confirmDismissAll(c) },
+	}
 	if d.server.Address() == "" {
-		end.DisabledReason = ui.FixedReason(text.ErrNobodyIn)
+		dismiss.DisabledReason = ui.FixedReason(text.ErrNobodyIn)
 	}
 	if c.Meeting.Phase() == meeting.Ended {
-		let.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrAdjourned})
+		manage.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrAdjourned})
 	}
-	return []ui.Action{let, end}
+	return []ui.Action{manage, dismiss}
 }
 
-// Waiting is somebody whose code was right.
-func (d *console) Waiting(c *ui.Context) (who string, ask dialog.Dialog) {
+// Waiting returns the name of the first guest who is waiting for admission and
+// the dialog that admits them. It returns "" and nil if nobody is waiting.
+func (d *console) Waiting(c *ui.Context) (name string, confirm dialog.Dialog) {
 	for _, g := range d.server.Guests() {
 		if g.Here == Waiting {
-			return g.Name, d.atTheDoor(c, g)
+			return g.Name, d.admissionDialog(c, g)
 		}
 	}
 	return "", nil
 }
 
-// Follow ends all of it with the meeting. Before that it listens where it did when the meeting was left, or the program ended, if this
-// machine is still in that network: page and seats come back by themselves.
+// Follow keeps the server in step with the meeting. On the first call it
+// restarts the server at the saved address, if this machine still has that
+// address, so that browsers and guests can reconnect. Later calls report
+// finished piles and, shortly after the meeting closes, dismiss all devices.
 func (d *console) Follow(c *ui.Context) request.Request {
 	ended := c.Meeting.Phase() == meeting.Ended
-	if d.host.known {
+	if d.hosting.restored {
 		if ended && c.Now.Sub(c.Meeting.Adjourned) >= tui.LastWords {
-			return ui.WithContext(d.sendAway)
+			return ui.WithContext(d.dismissAll)
 		}
-		return d.tellPiles(c)
+		return d.reportPiles(c)
 	}
-	d.host.known, d.host.address = true, c.Draft(tui.HostKey)
-	at, err := netip.ParseAddrPort(d.host.address)
-	if err != nil || ended || !slices.ContainsFunc(Addresses(), func(x Address) bool { return x.Host == at.Addr() }) {
+	d.hosting.restored, d.hosting.address = true, c.Draft(tui.HostKey)
+	at, err := netip.ParseAddrPort(d.hosting.address)
+	if err != nil || ended {
 		return nil
 	}
-	return request.Background(d.letIn(c, at, false))
+	if !slices.ContainsFunc(LocalAddresses(), func(local LocalAddress) bool { return local.Host == at.Addr() }) {
+		return nil
+	}
+	return request.Background(d.startServer(c, at, false))
 }
 
-// tellPiles says that a teller is through with a pile, and no longer so where a paper was taken back.
-func (d *console) tellPiles(c *ui.Context) (told request.Request) {
+// reportPiles returns a notification if a teller has finished a pile of ballot
+// papers. It clears the notification if undoing a paper has reopened the pile,
+// and returns nil if nothing has changed.
+func (d *console) reportPiles(c *ui.Context) (report request.Request) {
 	for _, r := range c.Meeting.Piles() {
-		said, before := vote.RemoteCountSummary(c, r), d.piles[r.ID]
-		d.piles[r.ID] = said
+		summary, before := vote.RemoteCountSummary(c, r), d.pileReports[r.ID]
+		d.pileReports[r.ID] = summary
 		switch {
-		case said == before:
-		case said != "":
-			told = ui.Notify{Text: said}
-		case told == nil:
-			told = ui.ClearNotification{Text: before}
+		case summary == before:
+		case summary != "":
+			report = ui.Notify{Text: summary}
+		case report == nil:
+			report = ui.ClearNotification{Text: before}
 		}
 	}
-	return told
+	return report
 }
 
-// Kept is where others get in, until they are sent away, and who was invited.
+// Kept returns the drafts that restore the server when the meeting is reopened:
+// its address and its guests.
 func (d *console) Kept() map[string]string {
-	kept := map[string]string{}
-	if d.host.known {
-		kept[tui.HostKey] = d.host.address
+	drafts := map[string]string{}
+	if d.hosting.restored {
+		drafts[tui.HostKey] = d.hosting.address
 	}
-	if d.host.listening { // who was sent away needs a new code
-		kept[tui.GuestsKey] = d.server.Kept()
+	if d.hosting.listening { // Saved even if empty, so that dismissed guests need a new code.
+		drafts[tui.GuestsKey] = d.server.EncodeGuests()
 	}
-	return kept
+	return drafts
 }
 
-// letIn begins to listen beside the program: a firewall may ask for an administrator first. Whoever has asked for it is shown the way in.
-func (d *console) letIn(c *ui.Context, at netip.AddrPort, asked bool) tea.Cmd {
-	host, id, guests := d.host, c.MeetingID, c.Draft(tui.GuestsKey)
+// startServer returns a command that starts the server at the address at. It
+// runs in the background because a firewall may first ask for an administrator.
+// If showAddress is true, it then opens the dialog with the web page's address.
+func (d *console) startServer(c *ui.Context, at netip.AddrPort, showAddress bool) tea.Cmd {
+	hosting, id, guests := d.hosting, c.MeetingID, c.Draft(tui.GuestsKey)
 	return func() tea.Msg {
 		if err := d.server.Open(at, id, guests); err != nil {
 			return request.Error{Err: err}
 		}
-		return ui.WithContext(func(c *ui.Context) (said request.Request) {
-			if host != d.host { // the meeting was left meanwhile
+		return ui.WithContext(func(c *ui.Context) (report request.Request) {
+			if hosting != d.hosting { // The user has left the meeting in the meantime.
 				d.server.Close()
 				return nil
 			}
-			now, _ := d.server.At()
-			if host.address, host.listening = now.String(), true; asked {
-				said = ui.BuildDialog(func() dialog.Dialog { return d.pageReader(c) })
-			} else if now != at {
-				said = ui.Report{Line: c.T(text.PageMoved, at.Port()) + " " + d.server.Address(), IsError: true}
+			actual, _ := d.server.At()
+			hosting.address, hosting.listening = actual.String(), true
+			if showAddress {
+				report = ui.BuildDialog(func() dialog.Dialog { return d.webPageDialog(c) })
+			} else if actual != at {
+				report = ui.Report{Line: c.T(text.PageMoved, at.Port()) + " " + d.server.Address(), IsError: true}
 			}
-			return request.Batch{tui.Share{Others: d.beside}, said, d.watchDoor(c, d.server.Guests())}
+			return request.Batch{tui.Share{Others: d.others}, report, d.watchGuests(c, d.server.Guests())}
 		})
 	}
 }
 
-// watchDoor tells who comes and goes, after those who were known before.
-func (d *console) watchDoor(c *ui.Context, before []Guest) request.Request {
+// watchGuests returns a request that reports how the guests differ from before
+// and then waits for the next change, until the server stops.
+func (d *console) watchGuests(c *ui.Context, before []Guest) request.Request {
 	changed := d.server.Changes()
 	now := d.server.Guests()
-	return append(d.tellGuests(c, before, now), request.Background(func() tea.Msg {
+	return append(d.reportGuestChanges(c, before, now), request.Background(func() tea.Msg {
 		<-changed
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			if d.server.Address() == "" {
 				return nil
 			}
-			return d.watchDoor(c, now)
+			return d.watchGuests(c, now)
 		})
 	}))
 }
 
-// tellGuests says in a line what has changed: a question would take the next key of a hand that is at work.
-func (d *console) tellGuests(c *ui.Context, before, now []Guest) (told request.Batch) {
-	said := map[Presence]lang.Text{Waiting: text.GuestWaits, Present: text.GuestHere, Away: text.GuestAway}
-	if n, from := d.server.wrongCodes(); n > d.wrong {
-		d.wrong, told = n, append(told, ui.Report{Line: c.T(text.GuestWrong, from, n), IsError: true})
+// reportGuestChanges returns status messages for wrong codes and for guests
+// whose presence has changed. It avoids opening a dialog, which would capture
+// the keys of a secretary who is typing.
+func (d *console) reportGuestChanges(c *ui.Context, before, now []Guest) (reports request.Batch) {
+	messages := map[Presence]lang.Text{Waiting: text.GuestWaits, Present: text.GuestHere, Away: text.GuestAway}
+	if n, from := d.server.wrongCodes(); n > d.reportedWrongCodes {
+		d.reportedWrongCodes = n
+		reports = append(reports, ui.Report{Line: c.T(text.GuestWrong, from, n), IsError: true})
 	}
 	for _, g := range now {
-		was := slices.IndexFunc(before, func(x Guest) bool { return x.Seat == g.Seat && x.Name == g.Name })
-		if was >= 0 && before[was].Here == g.Here || said[g.Here] == (lang.Text{}) {
+		i := slices.IndexFunc(before, func(x Guest) bool { return x.Role == g.Role && x.Name == g.Name })
+		unchanged := i >= 0 && before[i].Here == g.Here
+		if unchanged || messages[g.Here] == (lang.Text{}) {
 			continue
 		}
-		told = append(told, ui.Report{Line: c.T(said[g.Here], g.Name), IsError: g.Here == Away})
-		if way := d.invited; way != nil && g.Here == Waiting { // whoever reads the way in waits for just that
-			told = append(told, ui.Reply{MeetingID: c.MeetingID, Dialog: way, Do: func(c *ui.Context) request.Request {
-				return request.Batch{ui.CloseDialog{Dialog: way}, ui.OpenDialog{Dialog: d.atTheDoor(c, g)}}
-			}})
+		reports = append(reports, ui.Report{Line: c.T(messages[g.Here], g.Name), IsError: g.Here == Away})
+		// If the invitation is still on screen, the secretary is waiting for this
+		// guest, so replace it with the admission dialog.
+		if invitation := d.lastInvitation; invitation != nil && g.Here == Waiting {
+			replace := func(c *ui.Context) request.Request {
+				return request.Batch{ui.CloseDialog{Dialog: invitation}, ui.OpenDialog{Dialog: d.admissionDialog(c, g)}}
+			}
+			reports = append(reports, ui.Reply{MeetingID: c.MeetingID, Dialog: invitation, Do: replace})
 		}
 	}
-	return told
+	return reports
 }
 
-// Helpers counts a cut link among them: for some minutes it is expected to come back.
+// Helpers returns the names of the connected guests, keyed by role. It includes
+// guests who were disconnected in the last three minutes, because they are
+// expected back.
 func (d *console) Helpers() map[string]string {
-	all := map[string]string{}
+	namesByRole := map[string]string{}
 	for _, g := range d.server.Guests() {
-		if g.Here == Present || g.Here == Away && time.Since(g.lost) < 3*time.Minute {
-			all[g.Seat] = strings.TrimPrefix(all[g.Seat]+", "+g.Name, ", ")
+		expectedBack := g.Here == Away && time.Since(g.disconnectedAt) < 3*time.Minute
+		if g.Here == Present || expectedBack {
+			namesByRole[g.Role] = strings.TrimPrefix(namesByRole[g.Role]+", "+g.Name, ", ")
 		}
 	}
-	return all
+	return namesByRole
 }
 
-// sendAway ends all of it for good: whoever comes back needs a new code.
-func (d *console) sendAway(c *ui.Context) request.Request {
+// dismissAll dismisses every guest and stops the server. A guest who wants to
+// return needs a new code.
+func (d *console) dismissAll(c *ui.Context) request.Request {
 	for _, g := range d.server.Guests() {
 		d.server.Dismiss(g)
 	}
-	d.host.address = ""
-	return d.close(c)
+	d.hosting.address = ""
+	return d.stopServer(c)
 }
 
-// Leave keeps the codes: everybody comes back once the meeting is open again.
+// Leave stops the server when the meeting is left. The guests' codes stay
+// valid, so they can return when it is reopened.
 func (d *console) Leave(c *ui.Context) request.Request {
-	d.host = &host{}
-	return d.close(c)
+	d.hosting = &hostingState{}
+	return d.stopServer(c)
 }
 
-func (d *console) close(c *ui.Context) request.Request {
+// stopServer stops the server and returns a notification, or nil if it was not
+// running.
+func (d *console) stopServer(c *ui.Context) request.Request {
 	if d.server.Address() == "" {
 		return nil
 	}
@@ -204,23 +236,26 @@ func (d *console) close(c *ui.Context) request.Request {
 	return ui.Notify{Text: c.T(text.RemoteEnded)}
 }
 
-// Connected gives their number first: there may be no room for their names.
+// Connected returns the header text that lists the connected devices, or "" if
+// the server is not running. The numbers come first because the names may be
+// truncated.
 func (d *console) Connected(c *ui.Context) string {
 	if d.server.Address() == "" {
 		return ""
 	}
 	var names []string
 	for _, g := range d.server.Guests() {
-		if words := strings.Fields(g.Name); g.Here == Present {
-			if c.Locale.Lang() == lang.Vietnamese { // where one is called by the last word
+		if g.Here == Present {
+			words := strings.Fields(g.Name)
+			if c.Locale.Lang() == lang.Vietnamese { // The given name comes last.
 				slices.Reverse(words)
 			}
 			names = append(names, words[0])
 		}
 	}
-	said := "⇄ " + strconv.Itoa(len(names))
+	status := "⇄ " + strconv.Itoa(len(names))
 	if viewers, _ := d.server.Viewers(); viewers > 0 {
-		said += "+" + c.T(text.RemoteViewers, viewers)
+		status += "+" + c.T(text.RemoteViewers, viewers)
 	}
-	return strings.TrimSpace(said + " " + strings.Join(names, ", "))
+	return strings.TrimSpace(status + " " + strings.Join(names, ", "))
 }

@@ -12,172 +12,184 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// What the secretary is asked, and shown, to let others in.
-
-func (d *console) chooseAddress(c *ui.Context) dialog.Dialog {
+// addressPicker returns a dialog that asks on which network to start the server.
+func (d *console) addressPicker(c *ui.Context) dialog.Dialog {
 	var opts []dialog.Option
-	for _, at := range Addresses() {
+	for _, at := range LocalAddresses() {
 		label := cmp.Or(at.Network, c.T(text.RemoteHere))
-		opts = append(opts,
-			dialog.Option{
-				Label: label, Detail: at.Host.String(), Out: request.Background(d.letIn(c, Usual(at.Host), true)),
-			})
+		start := request.Background(d.startServer(c, DefaultPageAddr(at.Host), true))
+		opts = append(opts, dialog.Option{Label: label, Detail: at.Host.String(), Out: start})
 	}
 	return dialog.NewPick(c.T(text.RemoteWhere), opts, nil)
 }
 
-// atTheDoor asks about a device whose code was right.
-func (d *console) atTheDoor(c *ui.Context, g Guest) dialog.Dialog {
-	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.DeviceRoles[g.Seat]), g.From)}
-	return door{
+// admissionDialog returns a dialog that asks whether to admit the device of g,
+// which has entered a correct code.
+func (d *console) admissionDialog(c *ui.Context, g Guest) dialog.Dialog {
+	lines := []string{c.T(text.GuestDevice, g.Name, c.T(text.DeviceRoles[g.Role]), g.Device)}
+	return admissionConfirm{
 		dialog.NewConfirm(c.Clock, c.T(text.GuestLetIn), lines, c.T(text.GuestLetIn),
-			request.Call(func() { d.server.LetIn(g) })),
+			request.Call(func() { d.server.Admit(g) })),
 	}
 }
 
-// door is that question. The key that has led to it answers it too: whoever was let in can be sent away.
-type door struct{ *dialog.Confirm }
+// admissionConfirm is a confirmation that the next-step key also accepts. That
+// is safe because an admitted guest can be dismissed again.
+type admissionConfirm struct{ *dialog.Confirm }
 
-// Keys say so.
-func (q door) Keys() (next dialog.Key, all []dialog.Key) {
+// Keys implements [dialog.Dialog]. The next-step key stands for Enter.
+func (q admissionConfirm) Keys() (next dialog.Key, all []dialog.Key) {
 	_, all = q.Confirm.Keys()
 	return all[0], all
 }
 
-// askAway asks before all are sent away: in a text the same key deletes a word.
-func (d *console) askAway(c *ui.Context) request.Request {
+// confirmDismissAll returns a request that asks before dismissing all guests.
+// The shortcut is easily pressed by mistake, because in a text field it deletes
+// a word.
+func (d *console) confirmDismissAll(c *ui.Context) request.Request {
 	lines := []string{c.T(text.RemoteEnding)}
 	for _, g := range d.server.Guests() {
-		lines = append(lines, "· "+g.Name+", "+c.T(text.DeviceRoles[g.Seat]))
+		lines = append(lines, "· "+g.Name+", "+c.T(text.DeviceRoles[g.Role]))
 	}
 	return ui.OpenDialog{
 		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RemoteEnd)+"?", lines, c.T(text.GuestDismiss),
-			ui.WithContext(d.sendAway)),
+			ui.WithContext(d.dismissAll)),
 	}
 }
 
-// othersPick lists who is here, whom one can invite, and the page.
-func (d *console) othersPick(c *ui.Context, guests []Guest) dialog.Dialog {
+// devicesMenu returns a menu with the web page, an invitation for each role,
+// the current guests, and the option to dismiss all of them.
+func (d *console) devicesMenu(c *ui.Context, guests []Guest) dialog.Dialog {
 	opts := []dialog.Option{
 		{
 			Label:  c.T(text.RemotePage),
 			Detail: d.server.Address(),
-			Out:    ui.BuildDialog(func() dialog.Dialog { return d.pageReader(c) }),
+			Out:    ui.BuildDialog(func() dialog.Dialog { return d.webPageDialog(c) }),
 		},
 	}
-	for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat, meeting.ObserverSeat} {
+	for _, role := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat, meeting.ObserverSeat} {
 		opts = append(opts, dialog.Option{
-			Label: c.T(text.InviteAsRole, c.T(text.DeviceRoles[seat])),
-			Out:   ui.BuildDialog(func() dialog.Dialog { return d.inviteForm(c, seat) }),
+			Label: c.T(text.InviteAsRole, c.T(text.DeviceRoles[role])),
+			Out:   ui.BuildDialog(func() dialog.Dialog { return d.inviteForm(c, role) }),
 		})
 	}
 	for _, g := range guests {
 		opts = append(opts, dialog.Option{
-			Label:  g.Name + " · " + c.T(text.DeviceRoles[g.Seat]),
+			Label:  g.Name + " · " + c.T(text.DeviceRoles[g.Role]),
 			Detail: c.T(text.Presences[int(g.Here)]),
-			Out:    ui.BuildDialog(func() dialog.Dialog { return d.guestPick(c, g) }),
+			Out:    ui.BuildDialog(func() dialog.Dialog { return d.guestDialog(c, g) }),
 		})
 	}
 	opts = append(opts, dialog.Option{
-		Label: text.Capitalise(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: ui.WithContext(d.askAway),
+		Label: text.Capitalise(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: ui.WithContext(d.confirmDismissAll),
 	})
 	return dialog.NewPick(text.Capitalise(c.T(text.RemoteName)), opts, nil)
 }
 
-// guestPick is what can be done about one of them.
-func (d *console) guestPick(c *ui.Context, g Guest) dialog.Dialog {
-	away := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)},
+// guestDialog returns the dialog for managing g. Depending on the guest's
+// presence, it offers to admit them, dismiss them or issue a new code.
+func (d *console) guestDialog(c *ui.Context, g Guest) dialog.Dialog {
+	confirmDismiss := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)},
 		c.T(text.GuestDismiss), request.Call(func() { d.server.Dismiss(g) }))
 	switch g.Here {
 	case Present:
-		return away
+		return confirmDismiss
 	case Waiting:
-		return d.atTheDoor(c, g)
+		return d.admissionDialog(c, g)
 	}
 	opts := []dialog.Option{
-		{Label: c.T(text.GuestCode), Out: ui.BuildDialog(func() dialog.Dialog { return d.invite(c, g.Seat, g.Name) })},
-		{Label: text.Capitalise(c.T(text.GuestDismiss)), Out: ui.OpenDialog{Dialog: away}},
+		{
+			Label: c.T(text.GuestCode),
+			Out:   ui.BuildDialog(func() dialog.Dialog { return d.invite(c, g.Role, g.Name) }),
+		},
+		{Label: text.Capitalise(c.T(text.GuestDismiss)), Out: ui.OpenDialog{Dialog: confirmDismiss}},
 	}
 	return dialog.NewPick(g.Name, opts, nil)
 }
 
-// inviteForm asks who is to have a seat.
-func (d *console) inviteForm(c *ui.Context, seat string) dialog.Dialog {
-	who := ""
+// inviteForm returns a form that asks whom to invite for role. For a counting
+// role, it proposes one of the tellers.
+func (d *console) inviteForm(c *ui.Context, role string) dialog.Dialog {
+	name := ""
 	switch tellers := c.Meeting.With(meeting.HeadTeller, meeting.Teller); {
 	case len(tellers) == 0:
-	case seat == meeting.CountSeat:
-		who = tellers[0].Person.Called()
-	case seat == meeting.TellerSeat:
-		who = tellers[len(tellers)-1].Person.Called()
+	case role == meeting.CountSeat:
+		name = tellers[0].Person.Called()
+	case role == meeting.TellerSeat:
+		name = tellers[len(tellers)-1].Person.Called()
 	}
 	explain := func(err error) string { return text.Explain(c.Frame, err) }
-	fields := []dialog.Field{{Label: text.GuestName, Value: who, Hint: c.T(text.GuestHint)}}
-	return dialog.NewForm(c.T(text.InviteAsRole, c.T(text.DeviceRoles[seat])), fields, explain,
+	fields := []dialog.Field{{Label: text.GuestName, Value: name, Hint: c.T(text.GuestHint)}}
+	return dialog.NewForm(c.T(text.InviteAsRole, c.T(text.DeviceRoles[role])), fields, explain,
 		func(v []string) (request.Request, error) {
 			if v[0] == "" {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
-			return ui.BuildDialog(func() dialog.Dialog { return d.invite(c, seat, v[0]) }), nil
+			return ui.BuildDialog(func() dialog.Dialog { return d.invite(c, role, v[0]) }), nil
 		})
 }
 
-// invite makes a seat for somebody, or a new code for one who has a seat.
-func (d *console) invite(c *ui.Context, seat, who string) dialog.Dialog {
-	g, err := d.server.Invite(seat, who)
+// invite invites a guest, or issues a new code to an existing one, and returns
+// the dialog with the instructions or the error.
+func (d *console) invite(c *ui.Context, role, name string) dialog.Dialog {
+	g, err := d.server.Invite(role, name)
 	if err != nil {
 		return dialog.NewMessage(c.T(text.Failed), text.Explain(c.Frame, err))
 	}
-	d.invited = d.invitation(c, g)
-	return d.invited
+	d.lastInvitation = d.invitationDialog(c, g)
+	return d.lastInvitation
 }
 
-// invitation is what to do at the other device.
-func (d *console) invitation(c *ui.Context, g Guest) dialog.Dialog {
-	return private{dialog.NewReader(g.Name+" · "+c.T(text.DeviceRoles[g.Seat]), func(f widget.Frame) []string {
-		command, print := d.server.Command()
+// invitationDialog returns the instructions for connecting g's device: the SSH
+// command, the code and the host key fingerprint.
+func (d *console) invitationDialog(c *ui.Context, g Guest) dialog.Dialog {
+	return privateReader{dialog.NewReader(g.Name+" · "+c.T(text.DeviceRoles[g.Role]), func(f widget.Frame) []string {
+		command, fingerprint := d.server.Command()
 		lines := widget.Wrap(f.T(text.InviteCommand), f.W)
 		lines = append(lines, "", "    "+f.Theme.Strong.Render(command), "")
 		lines = append(lines, widget.Wrap(f.T(text.InviteCode), f.W)...)
 		lines = append(lines, "", "    "+f.Theme.Strong.Render(g.Code[:4]+" "+g.Code[4:]), "")
-		hints := append(widget.Wrap(f.T(text.InvitePrint, print), f.W), widget.Wrap(f.T(text.InviteChanged), f.W)...)
+		hints := widget.Wrap(f.T(text.InvitePrint, fingerprint), f.W)
+		hints = append(hints, widget.Wrap(f.T(text.InviteChanged), f.W)...)
 		port, host, _ := strings.Cut(strings.TrimPrefix(command, "ssh -p "), " ")
-		hints = append(hints, `    ssh-keygen -R "[`+host+"]:"+port+`"`) // Windows knows no single quotes
+		hints = append(hints, `    ssh-keygen -R "[`+host+"]:"+port+`"`) // Windows does not accept single quotes.
 		return append(lines, widget.StyleLines(f.Theme.Dim, hints)...)
 	})}
 }
 
-// private is something to read that is not for the hall.
-type private struct{ *dialog.Reader }
+// privateReader is a reader that the audience must not see.
+type privateReader struct{ *dialog.Reader }
 
-// Discreet says so.
-func (private) Discreet() bool { return true }
+// Discreet reports that the dialog must be hidden from the audience.
+func (privateReader) Discreet() bool { return true }
 
-// pageReader shows where the hall's page is, whether another device has reached it, and what to ask for where none does.
-func (d *console) pageReader(c *ui.Context) dialog.Dialog {
+// webPageDialog returns a dialog with the URL and QR code of the web page. It
+// shows whether another device has reached the page, and what to ask the
+// network administrator for if none can.
+func (d *console) webPageDialog(c *ui.Context) dialog.Dialog {
 	return dialog.NewReader(c.T(text.RemotePage), func(f widget.Frame) []string {
 		address := d.server.Address()
 		lines := []string{"  " + f.Theme.Strong.Render(address), ""}
-		now, reached := d.server.Viewers()
-		state, help := f.Theme.Warn.Render(f.T(text.PageUnreached)), f.T(text.PageHelp, d.server.Ports())
+		viewers, reached := d.server.Viewers()
+		status, help := f.Theme.Warn.Render(f.T(text.PageUnreached)), f.T(text.PageHelp, d.server.Ports())
 		if reached {
-			state = f.Theme.Good.Render("✓ " + f.T(text.PageReached, now))
+			status = f.Theme.Good.Render("✓ " + f.T(text.PageReached, viewers))
 		}
 		if strings.Contains(address, "/127.") {
-			state, help = "", f.T(text.PageHere)
+			status, help = "", f.T(text.PageHere)
 		}
 		if at, wanted := d.server.At(); at != wanted {
 			help = f.T(text.PageMoved, wanted.Port()) + "\n\n" + help
 		}
-		code, beside := Code(address), widget.Wrap(help, max(20, f.W-36))
-		beside = append([]string{state, ""}, beside...)
-		for i := range max(len(code), len(beside)) {
-			left, right := strings.Repeat(" ", CodeWidth), ""
+		code, sideText := QRCode(address), widget.Wrap(help, max(20, f.W-36))
+		sideText = append([]string{status, ""}, sideText...)
+		for i := range max(len(code), len(sideText)) {
+			left, right := strings.Repeat(" ", QRCodeWidth), ""
 			if i < len(code) {
 				left = code[i]
 			}
-			if i < len(beside) {
-				right = beside[i]
+			if i < len(sideText) {
+				right = sideText[i]
 			}
 			lines = append(lines, left+"  "+right)
 		}

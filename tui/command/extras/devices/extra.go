@@ -18,17 +18,19 @@ import (
 )
 
 func init() {
-	extras.UIHooks = append(extras.UIHooks, func(desk data.Backend, opts *tui.Options) func() {
-		if opts.Hall == nil { // the system does not let this program be asked
+	extras.UIHooks = append(extras.UIHooks, func(backend data.Backend, opts *tui.Options) func() {
+		if opts.Hall == nil { // The socket that feeds the room view could not be created.
 			return func() {}
 		}
-		server := Serve(desk, opts, keyFile())
+		server := Serve(backend, opts, hostKeyPath())
 		return func() { <-server.Close() }
 	})
 }
 
-// keyFile is where the key lies by which other devices know this computer, whichever database is open.
-func keyFile() string {
+// hostKeyPath returns the path of the SSH host key, or "" if there is no
+// default data folder. The key identifies this computer, so its path does not
+// depend on the open database.
+func hostKeyPath() string {
 	path, err := place.DefaultPath()
 	if err != nil {
 		return ""
@@ -36,12 +38,14 @@ func keyFile() string {
 	return filepath.Join(filepath.Dir(path), "thuky-host-key")
 }
 
-// Serve has a screen let other devices take part in its meetings.
-func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
-	file, others, day := desk.File(), opts.Others, opts.Now
-	beside := func(machine string) tui.Others {
+// Serve sets opts.Devices so that the application can serve its meetings to
+// other devices. keyPath is the file of the SSH host key. The returned server
+// does not listen until the secretary starts it, and the caller must close it.
+func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
+	file, others, now := backend.File(), opts.Others, opts.Now
+	othersFor := func(machine string) tui.Others {
 		if others != nil {
-			return seatAmong{others, machine}
+			return sharedOthers{others, machine}
 		}
 		return data.Seat{Store: file, Name: machine}
 	}
@@ -50,40 +54,45 @@ func Serve(desk data.Backend, opts *tui.Options, key string) *Server {
 	}
 	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoMotion, Now: time.Now}
 	server := New(Options{
-		Key: key, Feed: feed, Page: page,
-		Work: func(ctx context.Context, id string, g Guest) (tea.Model, error) {
-			if g.Seat == meeting.ObserverSeat {
+		Key: keyPath, Feed: feed, Page: page,
+		NewModel: func(ctx context.Context, id string, g Guest) (tea.Model, error) {
+			if g.Role == meeting.ObserverSeat {
 				return roomview.NewWindow(feed(ctx, id),
 					roomview.WindowOptions{Lang: opts.Lang, Theme: theme.Auto, Now: time.Now, After: tea.Tick}), nil
 			}
-			seat := tui.Seat{Of: g.Seat, Name: g.Name, Code: g.Code, Early: g.Early}
-			return tui.New(tui.Seated(desk, seat), tui.Options{
-				Meeting: id, Seat: &seat, Others: linked{beside(seat.Machine()), ctx}, Clock: opts.Clock,
-				Lang: opts.Lang, Now: day, After: tea.Tick, NoMotion: opts.NoMotion,
+			seat := tui.Seat{Of: g.Role, Name: g.Name, Code: g.Code, Early: g.LegacyDeviceName}
+			return tui.New(tui.Seated(backend, seat), tui.Options{
+				Meeting: id, Seat: &seat, Others: sessionOthers{othersFor(seat.Machine()), ctx}, Clock: opts.Clock,
+				Lang: opts.Lang, Now: now, After: tea.Tick, NoMotion: opts.NoMotion,
 			})
 		},
 	})
-	opts.Devices = &console{server: server, beside: beside(""), host: &host{}, piles: map[meeting.ID]string{}}
+	opts.Devices = &console{
+		server: server, others: othersFor(""), hosting: &hostingState{}, pileReports: map[meeting.ID]string{},
+	}
 	return server
 }
 
-// seatAmong is a seat of this machine, where others write the record too.
-type seatAmong struct {
+// sharedOthers is the [tui.Others] of one device when this machine already
+// shares the record with other machines. It gives the device its own name and
+// passes on no notices.
+type sharedOthers struct {
 	tui.Others
 	name string
 }
 
-func (s seatAmong) Machine() string { return s.name }
-func (seatAmong) Notices() []error  { return nil }
+func (s sharedOthers) Machine() string { return s.name }
+func (sharedOthers) Notices() []error  { return nil }
 
-// linked are the others of a seat as long as its link lasts.
-type linked struct {
+// sessionOthers is a [tui.Others] that stops following the record when a
+// device's session ends.
+type sessionOthers struct {
 	tui.Others
-	link context.Context
+	session context.Context
 }
 
-func (l linked) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
-	ctx, end := context.WithCancel(ctx)
-	context.AfterFunc(l.link, end)
+func (l sessionOthers) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
+	ctx, cancel := context.WithCancel(ctx)
+	context.AfterFunc(l.session, cancel)
 	return l.Others.Follow(ctx, id, after)
 }

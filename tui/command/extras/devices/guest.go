@@ -17,67 +17,72 @@ import (
 )
 
 const (
-	mostSeats = 8
-	valid     = 15 * time.Minute // a code that nobody has used
+	maxGuests    = 8
+	codeLifetime = 15 * time.Minute // of an unused invitation code
 )
 
-// Presence says how far somebody has come.
+// Presence is the connection state of a guest.
 type Presence int
 
-// From the invitation to the seat, and away from it where the link was cut.
+// The states of a guest, in their usual order.
 const (
-	Invited Presence = iota
-	Waiting          // at the door: the code was right, and the secretary has yet to say so
-	Present
-	Away
+	Invited Presence = iota // has a code but has not connected
+	Waiting                 // entered a correct code and awaits the secretary's approval
+	Present                 // admitted and connected
+	Away                    // admitted, but the connection was lost
 )
 
-// Guest is somebody who was invited to a seat.
+// A Guest is a person who has been invited to work at another device.
 type Guest struct {
-	Seat string // says what may be entered there: see meeting.MayEnter
-	Name string // the person's
-	From string // the device: who is logged in there, and its address
-	Here Presence
-	Code string // lets a device in, once
-	// Early says that an earlier version of the program gave the seat, by whose rule the record names the device.
-	Early bool
+	Role   string // determines what the guest may enter; see meeting.MayEnter
+	Name   string // the person's name
+	Device string // the SSH user name and address of the guest's device
+	Here   Presence
+	Code   string // lets a device connect once
+	// LegacyDeviceName is true if an earlier version of the program invited the
+	// guest. The record then names the device by that version's rule.
+	LegacyDeviceName bool
 
-	until time.Time     // the code is valid; zero: as long as the server listens
-	lost  time.Time     // its link, the last time
-	known string        // the address of the device that was let in
-	link  *link         // of the seat; nil while there is none
-	door  *link         // that waits to be let in
-	let   chan struct{} // closed once the secretary lets it in
+	codeExpiry     time.Time     // zero if Code is valid as long as the server runs
+	disconnectedAt time.Time     // when the connection was last lost
+	admittedHost   string        // the address of the device that was admitted
+	conn           *deviceConn   // the admitted connection, or nil
+	waitingConn    *deviceConn   // the connection that awaits admission, or nil
+	admitted       chan struct{} // closed when the secretary admits waitingConn
 }
 
-// Invite makes a seat for somebody, and the code that opens it.
-func (s *Server) Invite(seat, who string) (Guest, error) {
+// Invite adds a guest with the given role and name, and returns the guest with
+// a new code. An existing guest gets a new code unless they are connected. It
+// returns an error if there are too many guests.
+func (s *Server) Invite(role, guestName string) (Guest, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	g := s.find(Guest{Seat: seat, Name: who})
+	g := s.findGuest(Guest{Role: role, Name: guestName})
 	switch {
 	case g != nil && g.Here == Present:
 		return *g, nil
-	case g == nil && len(s.guests) >= mostSeats:
+	case g == nil && len(s.guests) >= maxGuests:
 		return Guest{}, text.ErrTooManyDevices
 	case g == nil:
-		g = &Guest{Seat: seat, Name: who}
+		g = &Guest{Role: role, Name: guestName}
 		s.guests = append(s.guests, g)
 	}
-	g.Code, g.until = newCode(), time.Now().Add(valid)
-	s.tell()
+	g.Code, g.codeExpiry = newCode(), time.Now().Add(codeLifetime)
+	s.notifyChange()
 	return *g, nil
 }
 
-// newCode is eight digits, which any keyboard has.
+// newCode returns a random code of eight digits, which any keyboard can type.
 func newCode() string {
-	n, _ := rand.Int(rand.Reader, big.NewInt(1e8)) // it never fails
+	n, _ := rand.Int(rand.Reader, big.NewInt(1e8)) // rand.Reader never fails.
 	return fmt.Sprintf("%08d", n)
 }
 
-// sum is what is kept of a code. Without this computer's key it tells nothing, and with its dash it cannot be typed in the code's place.
-func (s *Server) sum(code string) string {
-	if strings.Contains(code, "-") { // it is one, of the last time
+// hashCode returns the keyed hash under which a code is saved. The hash reveals
+// nothing without this computer's host key. It cannot be typed instead of the
+// code, because it has a dash and dashes are stripped from input.
+func (s *Server) hashCode(code string) string {
+	if strings.Contains(code, "-") { // It is already a hash, restored from an earlier run.
 		return code
 	}
 	mac := hmac.New(sha256.New, s.key)
@@ -85,107 +90,115 @@ func (s *Server) sum(code string) string {
 	return fmt.Sprintf("sum-%x", mac.Sum(nil))
 }
 
-// kept is what is known of a guest the next time that the program runs. It gets into backups, so that Code is a sum.
-type kept struct {
-	Seat  string `json:"Seat"`
-	Name  string `json:"Name"`
-	Code  string `json:"Code"`
-	Known string `json:"Known"`
-	Exact bool   `json:"Exact"` // not in what an earlier version has kept: see Guest.Early
+// A savedGuest is the stored form of a guest. It is included in backups, so
+// Code is a hash.
+type savedGuest struct {
+	Role         string `json:"Seat"`
+	Name         string `json:"Name"`
+	Code         string `json:"Code"`
+	AdmittedHost string `json:"Known"`
+	Exact        bool   `json:"Exact"` // absent from older data; see Guest.LegacyDeviceName
 }
 
-// Kept is what is to be given to Open, so that those who were here come back; empty where there is nobody.
-func (s *Server) Kept() string {
+// EncodeGuests returns the guests in the form that [Server.Open] accepts, so
+// that they can reconnect after a restart. It returns "" if there are none.
+func (s *Server) EncodeGuests() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	var all []kept
+	var saved []savedGuest
 	for _, g := range s.guests {
-		all = append(all, kept{g.Seat, g.Name, s.sum(g.Code), g.known, !g.Early})
+		saved = append(saved, savedGuest{g.Role, g.Name, s.hashCode(g.Code), g.admittedHost, !g.LegacyDeviceName})
 	}
-	if all == nil {
+	if saved == nil {
 		return ""
 	}
-	raw, _ := json.Marshal(all) // texts
+	raw, _ := json.Marshal(saved) // Strings and booleans always encode.
 	return string(raw)
 }
 
-// recall gives the guests that Kept has told.
-func recall(raw string) (guests []*Guest) {
-	var all []kept
-	if raw == "" || json.Unmarshal([]byte(raw), &all) != nil { // they are invited anew
+// decodeGuests parses the result of [Server.EncodeGuests].
+func decodeGuests(raw string) (guests []*Guest) {
+	var saved []savedGuest
+	if raw == "" || json.Unmarshal([]byte(raw), &saved) != nil { // The guests must be invited again.
 		return nil
 	}
-	for _, k := range all[:min(len(all), mostSeats)] {
+	for _, k := range saved[:min(len(saved), maxGuests)] {
 		g := &Guest{
-			Seat: k.Seat, Name: k.Name, Code: k.Code, known: k.Known, Here: Away, Early: !k.Exact, lost: time.Now(),
+			Role: k.Role, Name: k.Name, Code: k.Code, Here: Away, LegacyDeviceName: !k.Exact,
+			admittedHost: k.AdmittedHost, disconnectedAt: time.Now(),
 		}
-		if k.Known == "" {
-			g.Here, g.until = Invited, time.Now().Add(valid)
+		if k.AdmittedHost == "" {
+			g.Here, g.codeExpiry = Invited, time.Now().Add(codeLifetime)
 		}
 		guests = append(guests, g)
 	}
 	return guests
 }
 
-// Guests are all who were invited, as things stand.
-func (s *Server) Guests() (all []Guest) {
+// Guests returns a snapshot of all invited guests.
+func (s *Server) Guests() (guests []Guest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, g := range s.guests {
-		all = append(all, *g)
+		guests = append(guests, *g)
 	}
-	return all
+	return guests
 }
 
-// find gives the guest with a name at a seat.
-func (s *Server) find(g Guest) *Guest {
-	i := slices.IndexFunc(s.guests, func(x *Guest) bool { return x.Seat == g.Seat && name.Equal(x.Name, g.Name) })
+// findGuest returns the guest with g's role and name, or nil. The caller must
+// hold s.mu.
+func (s *Server) findGuest(g Guest) *Guest {
+	i := slices.IndexFunc(s.guests, func(x *Guest) bool { return x.Role == g.Role && name.Equal(x.Name, g.Name) })
 	if i < 0 {
 		return nil
 	}
 	return s.guests[i]
 }
 
-// LetIn lets a device in that waits.
-func (s *Server) LetIn(g Guest) {
+// Admit admits the waiting device of g. It does nothing if g is not waiting.
+func (s *Server) Admit(g Guest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if x := s.find(g); x != nil && x.Here == Waiting {
-		x.Here = Present
-		close(x.let)
-		s.tell()
+	if guest := s.findGuest(g); guest != nil && guest.Here == Waiting {
+		guest.Here = Present
+		close(guest.admitted)
+		s.notifyChange()
 	}
 }
 
-// Dismiss takes a seat away, and its device with it.
+// Dismiss removes g from the guests and disconnects their devices.
 func (s *Server) Dismiss(g Guest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	x := s.find(g)
-	if x == nil {
+	guest := s.findGuest(g)
+	if guest == nil {
 		return
 	}
-	s.guests = slices.DeleteFunc(s.guests, func(y *Guest) bool { return y == x })
-	for _, l := range x.links() {
-		l.part("")
+	s.guests = slices.DeleteFunc(s.guests, func(y *Guest) bool { return y == guest })
+	for _, l := range guest.conns() {
+		l.disconnect("")
 	}
-	s.tell()
+	s.notifyChange()
 }
 
-// links are those of the guest's devices.
-func (g *Guest) links() []*link {
-	return slices.DeleteFunc([]*link{g.link, g.door}, func(l *link) bool { return l == nil })
+// conns returns the guest's admitted and waiting connections, omitting nil
+// ones.
+func (g *Guest) conns() []*deviceConn {
+	return slices.DeleteFunc([]*deviceConn{g.conn, g.waitingConn}, func(l *deviceConn) bool { return l == nil })
 }
 
-// wrongCodes is how many codes were typed that let nobody in, and at which address the last.
-func (s *Server) wrongCodes() (n int, from string) {
+// wrongCodes returns the number of wrong codes entered and the host that sent
+// the last one.
+func (s *Server) wrongCodes() (n int, lastHost string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.wrong, s.wrongAt
+	return s.wrongCodeCount, s.wrongCodeHost
 }
 
-// enter finds whom a code was made for. It is used up by that.
-func (s *Server) enter(typed, from string) (found *Guest) {
+// redeemCode returns the guest to whom the typed code belongs and replaces the
+// code, so that it works only once. For a wrong or expired code, it notes the
+// attempt by host and returns nil.
+func (s *Server) redeemCode(typed, host string) (found *Guest) {
 	code := strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || r == '-' {
 			return -1
@@ -195,39 +208,43 @@ func (s *Server) enter(typed, from string) (found *Guest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, g := range s.guests {
-		if hmac.Equal([]byte(s.sum(code)), []byte(s.sum(g.Code))) && (g.until.IsZero() || time.Now().Before(g.until)) {
+		matches := hmac.Equal([]byte(s.hashCode(code)), []byte(s.hashCode(g.Code)))
+		if matches && (g.codeExpiry.IsZero() || time.Now().Before(g.codeExpiry)) {
 			found = g
 		}
 	}
 	if found == nil {
-		s.wrong, s.wrongAt = s.wrong+1, from
-		s.tell()
+		s.wrongCodeCount, s.wrongCodeHost = s.wrongCodeCount+1, host
+		s.notifyChange()
 		return nil
 	}
-	found.Code, found.until = newCode(), time.Time{} // the next time, after a cut link
+	found.Code, found.codeExpiry = newCode(), time.Time{} // The new code is for reconnecting.
 	return found
 }
 
-// left notes that a link has gone, from the seat or from the door.
-func (s *Server) left(g *Guest, l *link) {
+// noteDisconnect updates g's presence after conn, which was admitted or
+// waiting, has closed.
+func (s *Server) noteDisconnect(g *Guest, conn *deviceConn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	switch l {
-	case g.door:
-		switch g.door = nil; {
-		case g.link != nil:
+	switch conn {
+	case g.waitingConn:
+		g.waitingConn = nil
+		switch {
+		case g.conn != nil:
 			g.Here = Present
-		case g.known != "":
-			g.Here, g.lost = Away, time.Now()
+		case g.admittedHost != "":
+			g.Here, g.disconnectedAt = Away, time.Now()
 		default:
 			g.Here = Invited
 		}
-	case g.link:
-		if g.link = nil; g.door == nil {
-			g.Here, g.lost = Away, time.Now()
+	case g.conn:
+		g.conn = nil
+		if g.waitingConn == nil {
+			g.Here, g.disconnectedAt = Away, time.Now()
 		}
 	default:
 		return
 	}
-	s.tell()
+	s.notifyChange()
 }

@@ -6,53 +6,60 @@ import (
 	"testing"
 )
 
-// Two names that differ in their marks have two seats, however they are written.
-func TestEachNameHasItsOwnSeat(t *testing.T) {
-	h := newHouse(t)
-	hoa := h.invites("Nguyễn Thị Hoa")
-	if other := h.invites("Nguyễn Thị Hòa"); other.Name != "Nguyễn Thị Hòa" || other.Code == hoa.Code || len(h.Guests()) != 2 {
-		t.Errorf("she has the seat of %+v", other)
+// Names that differ in diacritics are different guests. Case and tone placement
+// make no difference.
+func TestInvite_DistinguishesNamesByDiacritics(t *testing.T) {
+	h := newTestServer(t)
+	hoa := h.mustInvite("Nguyễn Thị Hoa")
+	other := h.mustInvite("Nguyễn Thị Hòa")
+	if other.Name != "Nguyễn Thị Hòa" || other.Code == hoa.Code || len(h.Guests()) != 2 {
+		t.Errorf("the second name was given the invitation %+v", other)
 	}
-	if h.invites("nguyễn thị hoà"); len(h.Guests()) != 2 {
+	h.mustInvite("nguyễn thị hoà")
+	if len(h.Guests()) != 2 {
 		t.Errorf("the guests are %+v", h.Guests())
 	}
 }
 
-// Who was seated by an earlier version of the program is still known by its rule, also the time after; who is invited now is not.
-func TestWhoWasSeatedStaysWhoTheyWere(t *testing.T) {
-	h := newHouse(t)
+// A guest saved by an earlier version keeps the legacy device name through
+// repeated saves. A new guest does not get one.
+func TestEncodeGuests_KeepsLegacyDeviceName(t *testing.T) {
+	h := newTestServer(t)
 	kept := `[{"Seat":"count","Name":"Nguyễn Thị Hoa","Code":"12345678","Known":"127.0.0.1"}]`
 	for range 2 {
-		if err := h.Open(Usual(netip.MustParseAddr(here)), "meeting", kept); err != nil {
+		if err := h.Open(DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", kept); err != nil {
 			t.Fatal(err)
 		}
-		h.invites("Nguyễn Thị Hoa")
-		h.invites("Nguyễn Thị Hòa")
-		if all := h.Guests(); len(all) != 2 || !all[0].Early || all[1].Early {
+		h.mustInvite("Nguyễn Thị Hoa")
+		h.mustInvite("Nguyễn Thị Hòa")
+		if all := h.Guests(); len(all) != 2 || !all[0].LegacyDeviceName || all[1].LegacyDeviceName {
 			t.Fatalf("the guests are %+v", all)
 		}
-		kept = h.Kept()
+		kept = h.EncodeGuests()
 	}
 }
 
-// What is kept lets nobody in by itself, nor on another computer. A code that an earlier version has kept as it is works still.
-func TestNoCodeIsKept(t *testing.T) {
-	h, other := newHouse(t), newHouse(t)
+// A saved hash works neither as a code nor on another computer. A plain code
+// saved by an earlier version still works.
+func TestEncodeGuests_StoresNoUsableCode(t *testing.T) {
+	h, other := newTestServer(t), newTestServer(t)
 	const code = "12345678"
-	reopen := func(h *house, guests string) {
-		if err := h.Open(Usual(netip.MustParseAddr(here)), "meeting", guests); err != nil {
+	reopen := func(h *testServer, guests string) {
+		if err := h.Open(DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", guests); err != nil {
 			t.Fatal(err)
 		}
 	}
 	reopen(h, `[{"Seat":"count","Name":"Lan","Code":"`+code+`","Known":"127.0.0.1"}]`)
-	kept := h.Kept()
+	kept := h.EncodeGuests()
 	reopen(h, kept)
-	reopen(h, h.Kept())
+	reopen(h, h.EncodeGuests())
 	reopen(other, kept)
-	if strings.Contains(kept, code) || h.enter(recall(kept)[0].Code, here) != nil || other.enter(code, here) != nil {
-		t.Errorf("%s lets somebody in", kept)
+	hashWorks := h.redeemCode(decodeGuests(kept)[0].Code, localHost) != nil
+	worksElsewhere := other.redeemCode(code, localHost) != nil
+	if strings.Contains(kept, code) || hashWorks || worksElsewhere {
+		t.Errorf("the saved guests %s reveal or accept a code", kept)
 	}
-	if h.enter(code, here) == nil {
-		t.Error("she does not come back")
+	if h.redeemCode(code, localHost) == nil {
+		t.Error("the saved guest cannot reconnect with the original code")
 	}
 }

@@ -9,43 +9,55 @@ import (
 )
 
 const (
-	mostInput = 64 << 10     // bytes in a minute: twice the longest note
-	lull      = time.Second  // by which a paste is known to be over
-	tooMuch   = "<too much>" // ends a paste of which the rest was thrown away: see filter
+	maxInputBytes  = 64 << 10     // per minute; twice the longest note
+	floodPause     = time.Second  // a pause this long ends an oversized paste
+	overflowMarker = "<too much>" // ends a paste whose rest was discarded; see filterMessage
 )
 
-// input is what a device types, within its limit: Bubble Tea gathers a paste until it ends, however long that takes. What is too much is
-// thrown away. The link is not cut for it, since the rest of the paste would then be typed into the shell there.
-type input struct {
+// limitedInput is a device's input, limited to maxInputBytes a minute. The
+// limit is needed because Bubble Tea buffers a paste until it ends, however
+// long that takes. Excess input is discarded. The connection stays open, or the
+// rest of the paste would be typed into the device's shell.
+type limitedInput struct {
 	chunks chan []byte
 	rest   []byte
 }
 
-// take reads ahead of the program: where a terminal pastes as keys, they are known to be too many before it has worked through them.
-func (in *input) take(ctx context.Context, from io.Reader, now func() time.Time) {
+// readFrom copies source to in.chunks until source fails or ctx ends. It reads
+// ahead of the program, so that it detects a flood from a terminal that pastes
+// as separate keys before the program has processed them.
+func (in *limitedInput) readFrom(ctx context.Context, source io.Reader, now func() time.Time) {
 	defer close(in.chunks)
-	var since, last time.Time
-	for got, buffer := 0, make([]byte, 512); ; { // what it has begun with, it works through
-		n, err := from.Read(buffer)
+	var windowStart, lastRead time.Time
+	// Chunks are small because one that the program has started cannot be discarded.
+	buffer := make([]byte, 512)
+	received := 0
+	for {
+		n, err := source.Read(buffer)
 		if err != nil {
 			return
 		}
-		at, over := now(), got > mostInput
-		if over && at.Sub(last) >= lull || !over && at.Sub(since) >= time.Minute {
-			since, got, over = at, 0, false
+		at, overLimit := now(), received > maxInputBytes
+		floodEnded := overLimit && at.Sub(lastRead) >= floodPause
+		windowEnded := !overLimit && at.Sub(windowStart) >= time.Minute
+		if floodEnded || windowEnded {
+			windowStart, received, overLimit = at, 0, false
 		}
-		if last = at; over {
+		lastRead = at
+		if overLimit {
 			continue
 		}
 		chunk := string(buffer[:n])
-		if got += n; got > mostInput {
-			for len(in.chunks) > 0 { // what the program has not read yet
+		received += n
+		if received > maxInputBytes {
+			for len(in.chunks) > 0 { // Discard what the program has not read yet.
 				select {
 				case <-in.chunks:
 				default:
 				}
 			}
-			chunk = ansi.BracketedPasteStart + tooMuch + ansi.BracketedPasteEnd // within a paste a second beginning is passed over
+			// If a paste is already under way, the second start sequence is ignored.
+			chunk = ansi.BracketedPasteStart + overflowMarker + ansi.BracketedPasteEnd
 		}
 		select {
 		case in.chunks <- []byte(chunk):
@@ -55,9 +67,10 @@ func (in *input) take(ctx context.Context, from io.Reader, now func() time.Time)
 	}
 }
 
-func (in *input) Read(p []byte) (int, error) {
+func (in *limitedInput) Read(p []byte) (int, error) {
 	if len(in.rest) == 0 {
-		if in.rest = <-in.chunks; in.rest == nil {
+		in.rest = <-in.chunks
+		if in.rest == nil {
 			return 0, io.EOF
 		}
 	}

@@ -9,27 +9,29 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// The seat is told while the paste still goes on, and keeps its link.
-func TestAPasteThatNeverEndsIsLeftOut(t *testing.T) {
+// The guest's program gets an error while the paste is still arriving, and the
+// connection stays open.
+func TestSession_DiscardsEndlessPaste(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	d := h.comes(here, h.invites("Lan").Code)
-	h.LetIn(h.finds(Waiting))
+	h := newTestServer(t)
+	d := h.connectDevice(localHost, h.mustInvite("Lan").Code)
+	h.Admit(h.waitForGuest(Waiting))
 	_, _ = io.WriteString(d.keys, "\x1b[200~"+strings.Repeat("ệ", 3333)+"\x1b[201~")
-	h.hears("Lan pasted 9999")
+	h.waitForInput("Lan pasted 9999")
 	_, _ = io.WriteString(d.keys, "\x1b[200~"+strings.Repeat("x", 4<<20))
-	h.hears("Lan " + text.ErrTooMuch.Error())
-	h.finds(Present)
+	h.waitForInput("Lan " + text.ErrTooMuch.Error())
+	h.waitForGuest(Present)
 }
 
-// hand sends one piece after the other, each after a time.
-type hand struct {
+// scriptedReader returns one piece for each read and advances a fake clock by
+// that piece's delay.
+type scriptedReader struct {
 	pieces []string
 	after  []time.Duration
 	now    time.Time
 }
 
-func (h *hand) Read(p []byte) (int, error) {
+func (h *scriptedReader) Read(p []byte) (int, error) {
 	if len(h.pieces) == 0 {
 		return 0, io.EOF
 	}
@@ -38,29 +40,30 @@ func (h *hand) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-func (h *hand) sends(times int, piece string, after time.Duration) {
+func (h *scriptedReader) add(times int, piece string, after time.Duration) {
 	for range times {
 		h.pieces, h.after = append(h.pieces, piece), append(h.after, after)
 	}
 }
 
-func (h *hand) arrives(t *testing.T) string {
-	in := &input{chunks: make(chan []byte, 256)}
-	in.take(t.Context(), h, func() time.Time { return h.now })
+// readLimited passes all pieces through a limitedInput and returns its output.
+func (h *scriptedReader) readLimited(t *testing.T) string {
+	in := &limitedInput{chunks: make(chan []byte, 256)}
+	in.readFrom(t.Context(), h, func() time.Time { return h.now })
 	all, _ := io.ReadAll(in)
 	return string(all)
 }
 
-func TestKeysCountAgainAfterTooMuch(t *testing.T) {
+func TestLimitedInput_RecoversAfterFlood(t *testing.T) {
 	page := strings.Repeat("x", 512)
-	var flood, steady hand
-	flood.sends(999, page, lull/5) // for minutes
-	flood.sends(1, "y", lull)
-	if got := flood.arrives(t); got != "\x1b[200~"+tooMuch+"\x1b[201~y" {
+	var flood, steady scriptedReader
+	flood.add(999, page, floodPause/5) // lasts for minutes
+	flood.add(1, "y", floodPause)
+	if got := flood.readLimited(t); got != "\x1b[200~"+overflowMarker+"\x1b[201~y" {
 		t.Errorf("%d bytes arrive: %.99q", len(got), got)
 	}
-	steady.sends(199, page, time.Second)
-	if got := steady.arrives(t); got != strings.Repeat(page, 199) {
-		t.Errorf("%d bytes arrive of who keeps within the limit", len(got))
+	steady.add(199, page, time.Second)
+	if got := steady.readLimited(t); got != strings.Repeat(page, 199) {
+		t.Errorf("only %d bytes arrived from a sender within the limit", len(got))
 	}
 }

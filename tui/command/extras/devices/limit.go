@@ -8,54 +8,58 @@ import (
 	"time"
 )
 
-// limited closes at once what comes beyond its limits, so that a flood takes nothing from those who are in.
-type limited struct {
+// limitedListener is a listener that immediately closes connections beyond its
+// limits, so that a flood does not affect the devices that are connected.
+type limitedListener struct {
 	net.Listener
-	most, each int // connections at a time, of all devices and of one
+	maxTotal, maxPerHost int // simultaneous connections
 
-	mu   sync.Mutex
-	open map[*counted]string // by device; nil once it has ended
-	left chan struct{}       // hears of those who leave
+	mu         sync.Mutex
+	open       map[*countedConn]string // the remote host of each connection; nil after shutdown
+	connClosed chan struct{}           // signalled when a connection closes
 }
 
-func (l *limited) Accept() (net.Conn, error) {
+func (l *limitedListener) Accept() (net.Conn, error) {
 	for {
 		conn, err := l.Listener.Accept()
 		if err != nil {
 			return nil, err
 		}
-		if c := (&counted{conn, l}); l.enter(c) {
+		if c := (&countedConn{conn, l}); l.tryAdd(c) {
 			return c, nil
 		}
 		_ = conn.Close()
 	}
 }
 
-func (l *limited) enter(c *counted) bool {
-	from, same := hostOf(c.RemoteAddr().String()), 0
+// tryAdd registers c and reports true, unless that would exceed a limit or the
+// listener has shut down.
+func (l *limitedListener) tryAdd(c *countedConn) bool {
+	host, sameHost := hostOf(c.RemoteAddr().String()), 0
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, other := range l.open {
-		if other == from {
-			same++
+		if other == host {
+			sameHost++
 		}
 	}
-	if l.open == nil || len(l.open) >= l.most || same >= l.each {
+	if l.open == nil || len(l.open) >= l.maxTotal || sameHost >= l.maxPerHost {
 		return false
 	}
-	l.open[c] = from
+	l.open[c] = host
 	return true
 }
 
-// end closes it, and after some time to leave also all connections that it let in, however far they have come.
-func (l *limited) end(patience time.Duration) {
+// shutdown closes the listener, waits up to timeout for its connections to
+// close, and then closes those that remain, whatever their state.
+func (l *limitedListener) shutdown(timeout time.Duration) {
 	_ = l.Close()
-	late := time.After(patience)
-	for waits := true; waits && l.some(); {
+	deadline := time.After(timeout)
+	for waiting := true; waiting && l.hasConns(); {
 		select {
-		case <-l.left:
-		case <-late:
-			waits = false
+		case <-l.connClosed:
+		case <-deadline:
+			waiting = false
 		}
 	}
 	l.mu.Lock()
@@ -67,49 +71,53 @@ func (l *limited) end(patience time.Duration) {
 	}
 }
 
-// some reports whether anybody is in.
-func (l *limited) some() bool {
+// hasConns reports whether any connection is open.
+func (l *limitedListener) hasConns() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return len(l.open) > 0
 }
 
-// counted is one of them, until it is closed.
-type counted struct {
+// A countedConn counts against the limits of its listener until it is closed.
+type countedConn struct {
 	net.Conn
-	in *limited
+	listener *limitedListener
 }
 
-func (c *counted) Close() error {
-	c.in.mu.Lock()
-	delete(c.in.open, c)
-	c.in.mu.Unlock()
+func (c *countedConn) Close() error {
+	c.listener.mu.Lock()
+	delete(c.listener.open, c)
+	c.listener.mu.Unlock()
 	select {
-	case c.in.left <- struct{}{}:
+	case c.listener.connClosed <- struct{}{}:
 	default:
 	}
 	return c.Conn.Close()
 }
 
-// hello is more than the line with which a client of SSH begins. What it offers follows at once; only then is a person asked anything.
-const hello = 256
+// minGreetingBytes is longer than an SSH client's version line. A real client
+// sends its key exchange offer straight after that line, before it asks its
+// user anything.
+const minGreetingBytes = 256
 
-// greeted is a connection that is closed unless that has come in time.
-type greeted struct {
+// A greetingConn is closed by closeTimer unless it receives more than
+// minGreetingBytes in time.
+type greetingConn struct {
 	net.Conn
-	heard int
-	late  *time.Timer
+	received   int
+	closeTimer *time.Timer
 }
 
-func (c *greeted) Read(p []byte) (int, error) {
+func (c *greetingConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
-	if c.heard += n; c.heard > hello {
-		c.late.Stop()
+	c.received += n
+	if c.received > minGreetingBytes {
+		c.closeTimer.Stop()
 	}
 	return n, err
 }
 
-// hostOf is an address without its port.
+// hostOf returns address without its port.
 func hostOf(address string) string {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
@@ -118,4 +126,4 @@ func hostOf(address string) string {
 	return host
 }
 
-func silent() *log.Logger { return log.New(io.Discard, "", 0) }
+func discardLogger() *log.Logger { return log.New(io.Discard, "", 0) }

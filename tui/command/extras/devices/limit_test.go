@@ -5,14 +5,14 @@ import (
 	"testing"
 )
 
-func TestLinksAreCounted(t *testing.T) {
+func TestLimitedListener_CountsConnections(t *testing.T) {
 	t.Parallel()
-	l := &limited{most: 3, each: 2, open: map[*counted]string{}}
-	link := func(from string) *counted { return &counted{origin{from: from}, l} }
+	l := &limitedListener{maxTotal: 3, maxPerHost: 2, open: map[*countedConn]string{}}
+	link := func(from string) *countedConn { return &countedConn{fakeConn{from: from}, l} }
 	a, b, c := link("10.0.0.1:1"), link("10.0.0.1:2"), link("10.0.0.2:1")
 	for _, step := range []struct {
 		what string
-		link *counted
+		link *countedConn
 		in   bool
 	}{
 		{"the first", a, true},
@@ -21,26 +21,27 @@ func TestLinksAreCounted(t *testing.T) {
 		{"the first of another", c, true},
 		{"one beyond all", link("10.0.0.3:1"), false},
 	} {
-		if l.enter(step.link) != step.in {
-			t.Errorf("%s is let in: %v", step.what, !step.in)
+		if l.tryAdd(step.link) != step.in {
+			t.Errorf("%s: accepted = %v", step.what, !step.in)
 		}
 	}
-	for range 2 { // as servers do
+	for range 2 { // Servers may close a connection twice.
 		_ = a.Close()
 	}
-	if !l.enter(link("10.0.0.1:4")) || l.enter(link("10.0.0.1:5")) || l.enter(link("10.0.0.3:1")) {
-		t.Error("a link that was closed twice leaves room for another than one")
+	oneFits := l.tryAdd(link("10.0.0.1:4"))
+	if !oneFits || l.tryAdd(link("10.0.0.1:5")) || l.tryAdd(link("10.0.0.3:1")) {
+		t.Error("closing a connection twice did not free exactly one slot")
 	}
 }
 
-// origin is a link from an address.
-type origin struct {
+// fakeConn is a connection that has only a remote address.
+type fakeConn struct {
 	net.Conn
 	from string
 }
 
-func (f origin) Close() error { return nil }
-func (f origin) RemoteAddr() net.Addr {
+func (f fakeConn) Close() error { return nil }
+func (f fakeConn) RemoteAddr() net.Addr {
 	at, _ := net.ResolveTCPAddr("tcp", f.from)
 	return at
 }

@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	_ "embed" // the page
+	_ "embed" // for page.html
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
@@ -20,7 +20,8 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// PageOptions say how the page looks until the program has told it more.
+// PageOptions set the appearance of the web page. Lang and Theme apply until
+// the feed supplies others.
 type PageOptions struct {
 	Lang     lang.Lang
 	Theme    theme.Name
@@ -28,20 +29,21 @@ type PageOptions struct {
 	Now      func() time.Time
 }
 
-// page shows what the hall sees in any browser: all of them are sent the same picture, and set it for their own screens.
-type page struct {
+// A webPage shows the room view in browsers. All of them receive the same
+// picture and lay it out for their own screens.
+type webPage struct {
 	html    []byte
-	policy  string // what a browser may load for it: nothing but the picture
-	viewers chan struct{}
+	policy  string        // the Content-Security-Policy, which allows loading only the event stream
+	viewers chan struct{} // a semaphore with one slot for each viewer
 
-	mu      sync.Mutex
-	told    []byte        // the last message
-	changed chan struct{} // closed with the next
-	others  bool          // a browser on another device than this has shown it
+	mu              sync.Mutex
+	latest          []byte        // the last pageUpdate, as JSON
+	changed         chan struct{} // closed when latest changes
+	reachedRemotely bool          // another device has requested the page
 }
 
-// message is what a browser is sent.
-type message struct {
+// A pageUpdate is one event of the stream that browsers receive.
+type pageUpdate struct {
 	Picture roomview.Picture `json:"picture"`
 	Theme   theme.Name       `json:"theme"`
 	Lang    string           `json:"lang"`
@@ -49,49 +51,50 @@ type message struct {
 }
 
 const (
-	mostViewers = 250
-	mostLinks   = 2 * mostViewers       // browsers open a second one before they need it
-	frame       = 40 * time.Millisecond // between two pictures for one browser
-	breath      = 2 * time.Second       // after which a browser hears that the program still runs
+	maxViewers        = 250
+	maxPageConns      = 2 * maxViewers        // browsers open a spare connection in advance
+	minUpdateInterval = 40 * time.Millisecond // between two updates to one browser
+	heartbeatInterval = 2 * time.Second       // after which an unchanged picture is sent again
 )
 
 //go:embed page.html
-var source string
+var pageHTML string
 
-func newPage(source string) *page {
-	source = strings.ReplaceAll(source, "\r\n", "\n") // as a browser does before it compares the hashes
+func newWebPage(source string) *webPage {
+	source = strings.ReplaceAll(source, "\r\n", "\n") // Browsers do this before they check the hashes.
 	hash := func(part string) string {
 		_, inner, _ := strings.Cut(source, "<"+part+">")
 		inner, _, _ = strings.Cut(inner, "</"+part+">")
 		sum := sha256.Sum256([]byte(inner))
 		return part + "-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'; "
 	}
-	return &page{
+	return &webPage{
 		html:    []byte(source),
-		viewers: make(chan struct{}, mostViewers),
-		told:    []byte(`{"picture":{"foot":{}}}`),
+		viewers: make(chan struct{}, maxViewers),
+		latest:  []byte(`{"picture":{"foot":{}}}`),
 		changed: make(chan struct{}),
 		policy: "default-src 'none'; connect-src 'self'; " + hash("style") + hash("script") +
 			"frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
 	}
 }
 
-// follow has the page show what the hall's window would, until the feed ends.
-func (p *page) follow(ctx context.Context, feed roomview.Feed, opts PageOptions) {
+// follow applies the updates from feed and broadcasts the resulting picture,
+// until ctx ends.
+func (p *webPage) follow(ctx context.Context, feed roomview.Feed, opts PageOptions) {
 	var mu sync.Mutex
 	var f roomview.Follower
-	learnt := make(chan struct{}, 1) // a long record comes faster than pictures are made of it
+	updated := make(chan struct{}, 1) // Coalesces updates, which can outpace drawing.
 	go func() {
-		for again := false; ; {
-			news, err := feed(again)
+		for resend := false; ; {
+			item, err := feed(resend)
 			if err != nil {
 				return
 			}
 			mu.Lock()
-			again = f.Apply(news)
+			resend = f.Apply(item)
 			mu.Unlock()
 			select {
-			case learnt <- struct{}{}:
+			case updated <- struct{}{}:
 			default:
 			}
 		}
@@ -99,39 +102,42 @@ func (p *page) follow(ctx context.Context, feed roomview.Feed, opts PageOptions)
 	for second := time.Tick(time.Second); ; {
 		mu.Lock()
 		l := f.Lang(opts.Lang)
-		p.show(message{f.Picture(l, opts.Now()), cmp.Or(f.ViewState.Theme, opts.Theme), l.String(), !opts.NoMotion})
+		picture := f.Picture(l, opts.Now())
+		p.broadcast(pageUpdate{picture, cmp.Or(f.ViewState.Theme, opts.Theme), l.String(), !opts.NoMotion})
 		mu.Unlock()
 		select {
 		case <-ctx.Done():
 			return
-		case <-learnt:
+		case <-updated:
 		case <-second:
 		}
 	}
 }
 
-// show has all browsers see a picture.
-func (p *page) show(m message) {
-	told, _ := json.Marshal(m) // texts and numbers
+// broadcast sends m to all browsers, unless it equals the last update.
+func (p *webPage) broadcast(m pageUpdate) {
+	encoded, _ := json.Marshal(m) // Strings and numbers always encode.
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if !bytes.Equal(told, p.told) {
+	if !bytes.Equal(encoded, p.latest) {
 		close(p.changed)
-		p.told, p.changed = told, make(chan struct{})
+		p.latest, p.changed = encoded, make(chan struct{})
 	}
 }
 
-// last is the last message, and what is closed with the next.
-func (p *page) last() ([]byte, <-chan struct{}) {
+// latestMessage returns the last update and a channel that is closed when there
+// is a newer one.
+func (p *webPage) latestMessage() ([]byte, <-chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.told, p.changed
+	return p.latest, p.changed
 }
 
-func (p *page) serve(w http.ResponseWriter, r *http.Request) {
-	if here, ok := r.Context().Value(http.LocalAddrContextKey).(net.Addr); ok && hostOf(here.String()) != hostOf(r.RemoteAddr) {
+func (p *webPage) serveHTML(w http.ResponseWriter, r *http.Request) {
+	local, ok := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
+	if ok && hostOf(local.String()) != hostOf(r.RemoteAddr) {
 		p.mu.Lock()
-		p.others = true
+		p.reachedRemotely = true
 		p.mu.Unlock()
 	}
 	h := w.Header()
@@ -140,18 +146,21 @@ func (p *page) serve(w http.ResponseWriter, r *http.Request) {
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Cache-Control", "no-store")
-	_, _ = w.Write(p.html) // who has gone needs none
+	_, _ = w.Write(p.html) // It fails only if the browser has gone.
 }
 
-// seen is how many browsers show the page now, and whether one on another device has asked for it.
-func (p *page) seen() (now int, others bool) {
+// viewerCount returns the number of browsers that show the page, and whether
+// another device has ever requested it.
+func (p *webPage) viewerCount() (count int, reachedRemotely bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return len(p.viewers), p.others
+	return len(p.viewers), p.reachedRemotely
 }
 
-// stream sends a browser the newest picture, as long as it listens.
-func (p *page) stream(w http.ResponseWriter, r *http.Request) {
+// serveEvents streams the latest picture to a browser as server-sent events
+// until it disconnects. It responds with status 503 if there are too many
+// viewers.
+func (p *webPage) serveEvents(w http.ResponseWriter, r *http.Request) {
 	select {
 	case p.viewers <- struct{}{}:
 		defer func() { <-p.viewers }()
@@ -162,21 +171,21 @@ func (p *page) stream(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	w.Header().Set("Cache-Control", "no-store")
 	for out := http.NewResponseController(w); ; {
-		told, next := p.last()
-		_ = out.SetWriteDeadline(time.Now().Add(5 * breath)) // it can be set on every connection
-		if _, err := fmt.Fprintf(w, "data: %s\n\n", told); err != nil || out.Flush() != nil {
+		latest, next := p.latestMessage()
+		_ = out.SetWriteDeadline(time.Now().Add(5 * heartbeatInterval)) // Every real connection supports deadlines.
+		if _, err := fmt.Fprintf(w, "data: %s\n\n", latest); err != nil || out.Flush() != nil {
 			return
 		}
 		select {
 		case <-r.Context().Done():
 			return
-		case <-time.After(frame):
+		case <-time.After(minUpdateInterval):
 		}
 		select {
 		case <-r.Context().Done():
 			return
 		case <-next:
-		case <-time.After(breath):
+		case <-time.After(heartbeatInterval):
 		}
 	}
 }

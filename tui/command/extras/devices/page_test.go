@@ -21,70 +21,73 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// browser is one on a device.
-func browser(from string) *http.Client {
+// httpClientFrom returns an HTTP client whose connections come from the given
+// local address.
+func httpClientFrom(from string) *http.Client {
 	dialer := &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}
 	return &http.Client{Transport: &http.Transport{DialContext: dialer.DialContext}}
 }
 
-// status is what a request is answered with.
-func status(t *testing.T, browser *http.Client, method, address string) int {
+// responseStatus sends a request and returns the status code of the response.
+func responseStatus(t *testing.T, browser *http.Client, method, address string) int {
 	t.Helper()
 	r, err := http.NewRequestWithContext(t.Context(), method, address, http.NoBody)
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer, err := browser.Do(r)
+	response, err := browser.Do(r)
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, _ = io.Copy(io.Discard, answer.Body)
-	_ = answer.Body.Close()
-	return answer.StatusCode
+	_, _ = io.Copy(io.Discard, response.Body)
+	_ = response.Body.Close()
+	return response.StatusCode
 }
 
-// viewer is a browser that shows the page.
+// A viewer is a browser that is reading the page's event stream.
 type viewer struct {
 	t      *testing.T
 	status int
 	body   io.ReadCloser
-	told   *bufio.Scanner
+	events *bufio.Scanner
 }
 
-func (h *house) watches(from string) *viewer {
+// openViewer opens the page's event stream from the given local address.
+func (h *testServer) openViewer(from string) *viewer {
 	h.t.Helper()
-	ctx, cancel := context.WithTimeout(h.t.Context(), late)
+	ctx, cancel := context.WithTimeout(h.t.Context(), testTimeout)
 	h.t.Cleanup(cancel)
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, h.Address()+"/picture", http.NoBody)
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	answer, err := browser(from).Do(r)
+	response, err := httpClientFrom(from).Do(r)
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	h.t.Cleanup(func() { _ = answer.Body.Close() })
-	return &viewer{t: h.t, status: answer.StatusCode, body: answer.Body, told: bufio.NewScanner(answer.Body)}
+	h.t.Cleanup(func() { _ = response.Body.Close() })
+	return &viewer{t: h.t, status: response.StatusCode, body: response.Body, events: bufio.NewScanner(response.Body)}
 }
 
-// sees waits until words are on the page.
-func (v *viewer) sees(words string) {
+// waitForText reads events until one contains words.
+func (v *viewer) waitForText(words string) {
 	v.t.Helper()
-	for v.told.Scan() {
-		if strings.Contains(v.told.Text(), words) {
+	for v.events.Scan() {
+		if strings.Contains(v.events.Text(), words) {
 			return
 		}
 	}
-	v.t.Fatal("there is no other picture: ", v.told.Err())
+	v.t.Fatal("the event stream ended: ", v.events.Err())
 }
 
-// The way to the page is a secret: whoever does not know it must not find out that there is any.
-func TestOnlyThePageAnswers(t *testing.T) {
+// The page's path is a secret, so no response to another path may reveal that
+// the page exists.
+func TestWebPage_OnlySecretPathIsServed(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newTestServer(t)
 	page := h.Address()
 	root := page[:strings.LastIndex(page, "/")]
-	browser := browser(here)
+	browser := httpClientFrom(localHost)
 	for _, asked := range []struct {
 		method, address string
 		want            int
@@ -101,21 +104,22 @@ func TestOnlyThePageAnswers(t *testing.T) {
 		{http.MethodPost, page, http.StatusNotFound},
 		{http.MethodOptions, page + "/picture", http.StatusNotFound},
 	} {
-		if got := status(t, browser, asked.method, asked.address); got != asked.want {
+		if got := responseStatus(t, browser, asked.method, asked.address); got != asked.want {
 			t.Errorf("%s %s is answered with %d", asked.method, asked.address, got)
 		}
 	}
-	conn := dial(t, here, strings.TrimPrefix(root, "http://"))
+	conn := dial(t, localHost, strings.TrimPrefix(root, "http://"))
 	_, _ = io.WriteString(conn, "OPTIONS * HTTP/1.1\r\nHost: x\r\n\r\n")
 	if line, err := bufio.NewReader(conn).ReadString('\n'); !strings.Contains(line, "404") {
 		t.Errorf("OPTIONS * is answered with %q, %v", line, err)
 	}
 }
 
-// A browser that follows the policy runs the page's own script, and asks this server alone for anything.
-func TestThePageLoadsNothingFromElsewhere(t *testing.T) {
+// The policy allows only the page's own script and style, and connections only
+// to this server.
+func TestWebPage_ContentSecurityPolicy(t *testing.T) {
 	t.Parallel()
-	r, err := http.Get(newHouse(t).Address())
+	r, err := http.Get(newTestServer(t).Address())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -149,63 +153,67 @@ func TestThePageLoadsNothingFromElsewhere(t *testing.T) {
 	}
 }
 
-// slow is a browser that takes a picture only when it is told to.
-type slow struct {
+// slowResponseWriter blocks each write until the test receives it from
+// pictures.
+type slowResponseWriter struct {
 	*httptest.ResponseRecorder
-	begins   chan struct{} // to take a picture
+	begins   chan struct{} // signalled at the start of each write
 	pictures chan string
 }
 
-func (s slow) Write(p []byte) (int, error) {
+func (s slowResponseWriter) Write(p []byte) (int, error) {
 	s.begins <- struct{}{}
 	s.pictures <- string(p)
 	return len(p), nil
 }
 
-func TestASlowViewerEndsAtTheNewestPicture(t *testing.T) {
+func TestWebPage_SlowViewerSkipsToLatestPicture(t *testing.T) {
 	t.Parallel()
-	p := newPage(source)
-	show := func(n int) { p.show(message{Picture: roomview.Picture{Sentence: fmt.Sprint("picture ", n)}}) }
+	p := newWebPage(pageHTML)
+	show := func(n int) { p.broadcast(pageUpdate{Picture: roomview.Picture{Sentence: fmt.Sprint("picture ", n)}}) }
 	show(0)
-	s := slow{httptest.NewRecorder(), make(chan struct{}, 9), make(chan string)}
-	go p.stream(s, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody))
+	s := slowResponseWriter{httptest.NewRecorder(), make(chan struct{}, 9), make(chan string)}
+	go p.serveEvents(s, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody))
 	<-s.begins
-	for n := range 10 { // while the first waits to be taken
+	for n := range 10 { // The first write is still blocked.
 		show(n)
 	}
-	if first, next := <-s.pictures, <-s.pictures; !strings.Contains(first, "picture 0") || !strings.Contains(next, "picture 9") {
-		t.Errorf("it is sent %s and %s", first, next)
+	first, next := <-s.pictures, <-s.pictures
+	if !strings.Contains(first, "picture 0") || !strings.Contains(next, "picture 9") {
+		t.Errorf("the viewer received %s and %s", first, next)
 	}
 }
 
-// A browser takes the hashes of style and script after it has made all line ends the same.
-func TestThePageIsTheSameWhereItWasBuiltOnWindows(t *testing.T) {
-	if built := newPage(strings.ReplaceAll(source, "\n", "\r\n")); built.policy != newPage(source).policy {
-		t.Errorf("its policy is %s", built.policy)
+// A browser normalises line breaks before it hashes the style and script, so a
+// Windows checkout must give the same policy.
+func TestWebPage_PolicyIgnoresCRLF(t *testing.T) {
+	if built := newWebPage(strings.ReplaceAll(pageHTML, "\n", "\r\n")); built.policy != newWebPage(pageHTML).policy {
+		t.Errorf("with CRLF the policy is %s", built.policy)
 	}
 }
 
-// As many browsers as there may be follow the hall, each with a link to spare; one more is told that there is no room, until one leaves.
-func TestTheHallHasRoomForSoMany(t *testing.T) {
+// The maximum number of browsers can watch, each with a spare connection.
+// Another is refused until one of them leaves.
+func TestWebPage_LimitsViewers(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
+	h := newTestServer(t)
 	page := strings.Split(h.Address(), "/")[2]
 	var viewers []*viewer
-	for range mostViewers {
-		dial(t, here, page)
-		viewers = append(viewers, h.watches(here))
+	for range maxViewers {
+		dial(t, localHost, page)
+		viewers = append(viewers, h.openViewer(localHost))
 	}
-	if more := h.watches(elsewhere); more.status != http.StatusServiceUnavailable {
+	if more := h.openViewer(otherHost); more.status != http.StatusServiceUnavailable {
 		t.Errorf("one more is answered with %d", more.status)
 	}
-	h.news <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
+	h.feed <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
 	for _, v := range viewers {
-		v.sees(text.RoomDisconnected[lang.Vietnamese])
+		v.waitForText(text.RoomDisconnected[lang.Vietnamese])
 	}
 	_ = viewers[0].body.Close()
-	for end := time.Now().Add(late); h.watches(elsewhere).status != http.StatusOK; {
+	for end := time.Now().Add(testTimeout); h.openViewer(otherHost).status != http.StatusOK; {
 		if time.Now().After(end) {
-			t.Fatal("nobody can take the place of one who has left")
+			t.Fatal("a viewer's slot was not freed after it left")
 		}
 	}
 }

@@ -7,25 +7,27 @@ import (
 	"rsc.io/qr"
 )
 
-// CodeWidth is how many cells a code takes: an address has 25 squares at most, and a margin.
-const CodeWidth = 25 + 2*margin
+// QRCodeWidth is the width of a QR code in cells. The page's URL needs at most
+// 25 modules, and there is a margin on each side.
+const QRCodeWidth = 25 + 2*qrMargin
 
-const margin = 2
+const qrMargin = 2
 
-// Code draws an address as a QR code, two squares in a cell. In capitals it needs fewer.
-func Code(address string) (lines []string) {
+// QRCode draws address as a QR code, with two rows of modules in each line. It
+// encodes the address in upper case, which makes the code smaller.
+func QRCode(address string) (lines []string) {
 	code, err := qr.Encode(strings.ToUpper(address), qr.L)
-	if err != nil { // longer than any address
+	if err != nil { // No address is long enough to cause this.
 		return nil
 	}
-	paper := lipgloss.NewStyle().Foreground(lipgloss.Color("#000000")).Background(lipgloss.Color("#ffffff"))
-	signs := map[[2]bool]string{{false, false}: " ", {true, false}: "▀", {false, true}: "▄", {true, true}: "█"}
-	for y := -margin; y < code.Size+margin; y += 2 {
+	style := lipgloss.NewStyle().Foreground(lipgloss.Color("#000000")).Background(lipgloss.Color("#ffffff"))
+	blocks := map[[2]bool]string{{false, false}: " ", {true, false}: "▀", {false, true}: "▄", {true, true}: "█"}
+	for y := -qrMargin; y < code.Size+qrMargin; y += 2 {
 		var b strings.Builder
-		for x := -margin; x < code.Size+margin; x++ {
-			b.WriteString(signs[[2]bool{code.Black(x, y), code.Black(x, y+1)}])
+		for x := -qrMargin; x < code.Size+qrMargin; x++ {
+			b.WriteString(blocks[[2]bool{code.Black(x, y), code.Black(x, y+1)}])
 		}
-		lines = append(lines, paper.Render(b.String()))
+		lines = append(lines, style.Render(b.String()))
 	}
 	return lines
 }

@@ -1,5 +1,3 @@
-// Package devices lets other devices in the building take part in a meeting, with nothing installed on them: any browser shows what the
-// hall sees, and whoever was invited has a seat over SSH.
 package devices
 
 import (
@@ -26,223 +24,243 @@ import (
 	"thuky/tui/internal/roomview"
 )
 
-// The ports that a firewall has to let in; where another program has one of them, the system chooses.
+// The default ports, which a firewall must allow. If one is in use, the system
+// chooses another.
 const (
 	pagePort = 7880
-	seatPort = 7822
+	sshPort  = 7822
 )
 
-// Options are what the server is made of.
+// Options configure a [Server].
 type Options struct {
-	Key string // the file of the key by which devices know this one again; it is made
-	// Feed brings what the hall's window is told of a meeting, until ctx ends.
+	// KeyFile is the path of the SSH host key. It is created if it is missing.
+	Key string
+	// Feed returns the room view's updates for a meeting, until ctx ends.
 	Feed func(ctx context.Context, id string) roomview.Feed
 	Page PageOptions
-	// Work is what somebody at a seat works with, until ctx ends.
-	Work func(ctx context.Context, id string, g Guest) (tea.Model, error)
+	// NewModel returns the program for an admitted guest. ctx ends with the
+	// guest's session.
+	NewModel func(ctx context.Context, id string, g Guest) (tea.Model, error)
 }
 
-// Server listens for other devices from Open to Close, at the address that was chosen and nowhere else.
+// A Server serves one meeting to other devices between calls to Open and Close.
+// It listens only at the address given to Open.
 type Server struct {
-	opts Options
-	// How long a device has to say what it wants, and to say that it is still there.
-	greeting, answer time.Duration
+	opts             Options
+	greetingTimeout  time.Duration // for a new connection to send its request
+	keepAliveTimeout time.Duration // for a device to answer a ping
 
-	mu      sync.Mutex
-	changed chan struct{}
-	open    *opened // nil while nobody gets in
-	guests  []*Guest
-	key     []byte // what the file of the key holds: nobody else has it, and no backup
-	wrong   int    // codes
-	wrongAt string
-	gone    chan struct{} // closed once those who were sent away have gone
+	mu             sync.Mutex
+	changed        chan struct{}  // see Changes
+	running        *runningServer // nil while the server is closed
+	guests         []*Guest
+	key            []byte // the contents of the host key file, which is secret and never backed up
+	wrongCodeCount int
+	wrongCodeHost  string        // the host that sent the last wrong code
+	stopped        chan struct{} // closed once all devices have disconnected after Close
 }
 
-// opened is what listens.
-type opened struct {
-	host       netip.Addr
-	page       *page
-	way        string         // to the page: who does not know it does not see it
-	at, wanted netip.AddrPort // of the page
-	ssh        *ssh.Server
-	door       *limited
-	print      string // of the host's key
-	end        func() // that of the page
-	id         string // of the meeting
+// A runningServer holds the listeners and state of an open [Server].
+type runningServer struct {
+	host        netip.Addr
+	page        *webPage
+	secretPath  string         // the page's path; knowing it is the only access control
+	pageAddr    netip.AddrPort // where the page is served
+	wantedAddr  netip.AddrPort // the address given to Open
+	ssh         *ssh.Server
+	sshListener *limitedListener
+	fingerprint string // of the host key
+	stopPage    func()
+	meetingID   string
 }
 
-// New makes a server, which does not listen yet.
+// New returns a server that is not yet listening. It silences the default
+// loggers of the process.
 func New(opts Options) *Server {
-	log.SetOutput(io.Discard) // the libraries': standard error is the secretary's screen
+	log.SetOutput(io.Discard) // Libraries log to standard error, which is the secretary's screen.
 	slog.SetDefault(slog.New(slog.DiscardHandler))
-	gone := make(chan struct{})
-	close(gone)
-	return &Server{opts: opts, greeting: 5 * time.Second, answer: time.Minute, changed: make(chan struct{}), gone: gone}
+	stopped := make(chan struct{})
+	close(stopped)
+	return &Server{
+		opts: opts, greetingTimeout: 5 * time.Second, keepAliveTimeout: time.Minute,
+		changed: make(chan struct{}), stopped: stopped,
+	}
 }
 
-// Usual is where the page stands as a rule at one of this machine's addresses.
-func Usual(host netip.Addr) netip.AddrPort { return netip.AddrPortFrom(host, pagePort) }
+// DefaultPageAddr returns host with the default port of the web page.
+func DefaultPageAddr(host netip.Addr) netip.AddrPort { return netip.AddrPortFrom(host, pagePort) }
 
-// Open begins to let others into a meeting, with the page at a port if that is free. Whoever was here when guests was told by Kept comes
-// back with the code that was given then.
+// Open starts serving the meeting with the given ID, after closing any earlier
+// one. The web page uses the port of at if it is free. guests is empty or a
+// result of [Server.EncodeGuests]; those guests can reconnect with their
+// existing codes.
 func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	host := at.Addr()
 	<-s.Close()
 	ctx, cancel := context.WithCancel(context.Background())
-	o := &opened{host: host, id: id}
-	each := 16 // tabs of one device
+	run := &runningServer{host: host, meetingID: id}
+	maxPerHost := 16 // enough for the browser tabs of one device
 	if host.IsLoopback() {
-		each = mostLinks
+		maxPerHost = maxPageConns
 	}
-	pages, err := listen(host, int(at.Port()), mostLinks+8, each)
+	pageListener, err := listen(host, int(at.Port()), maxPageConns+8, maxPerHost)
 	if err != nil {
 		cancel()
 		return err
 	}
-	o.end = func() {
+	run.stopPage = func() {
 		cancel()
-		pages.end(0)
+		pageListener.shutdown(0)
 	}
-	if o.door, err = listen(host, seatPort, 4*mostSeats, mostSeats); err == nil {
-		o.ssh, o.print, err = s.seats()
+	if run.sshListener, err = listen(host, sshPort, 4*maxGuests, maxGuests); err == nil {
+		run.ssh, run.fingerprint, err = s.newSSHServer()
 	}
 	if err != nil {
-		o.end()
-		if o.door != nil {
-			o.door.end(0)
+		run.stopPage()
+		if run.sshListener != nil {
+			run.sshListener.shutdown(0)
 		}
 		return err
 	}
-	o.page = newPage(source)
+	run.page = newWebPage(pageHTML)
 	key, err := os.ReadFile(s.opts.Key)
-	if err != nil { // nothing is as it was the last time
+	if err != nil { // Without the key, the page's path and the saved codes change.
 		key = []byte(rand.Text())
 	}
-	o.way = way(key, id)
-	o.at = pages.Addr().(*net.TCPAddr).AddrPort() //nolint:forcetypeassert // so it listens
-	o.at, o.wanted = netip.AddrPortFrom(host, o.at.Port()), at
+	run.secretPath = secretPagePath(key, id)
+	run.pageAddr = pageListener.Addr().(*net.TCPAddr).AddrPort() // The listener is TCP.
+	run.pageAddr, run.wantedAddr = netip.AddrPortFrom(host, run.pageAddr.Port()), at
 	web := &http.Server{
-		Handler:                      http.HandlerFunc(o.answer),
-		ReadHeaderTimeout:            s.greeting,
-		IdleTimeout:                  s.greeting,
+		Handler:                      http.HandlerFunc(run.serveHTTP),
+		ReadHeaderTimeout:            s.greetingTimeout,
+		IdleTimeout:                  s.greetingTimeout,
 		MaxHeaderBytes:               8 << 10,
-		ErrorLog:                     silent(),
+		ErrorLog:                     discardLogger(),
 		BaseContext:                  func(net.Listener) context.Context { return ctx },
 		DisableGeneralOptionsHandler: true,
 	}
-	go func() { _ = web.Serve(pages) }()
-	go func() { _ = o.ssh.Serve(o.door) }()
-	go o.page.follow(ctx, s.opts.Feed(ctx, id), s.opts.Page)
+	go func() { _ = web.Serve(pageListener) }()
+	go func() { _ = run.ssh.Serve(run.sshListener) }()
+	go run.page.follow(ctx, s.opts.Feed(ctx, id), s.opts.Page)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.open, s.guests, s.key = o, recall(guests), key
-	s.tell()
+	s.running, s.guests, s.key = run, decodeGuests(guests), key
+	s.notifyChange()
 	return nil
 }
 
-// way is where the page of a meeting stands: at the same place when the program is opened again, and nobody guesses it.
-func way(key []byte, id string) string {
+// secretPagePath returns the path of a meeting's web page. It cannot be
+// guessed, and stays the same when the program restarts.
+func secretPagePath(key []byte, id string) string {
 	sum := sha256.Sum256([]byte(string(key) + id))
-	return fmt.Sprintf("%X", sum[:5]) // no letter of it is taken for a digit
+	return fmt.Sprintf("%X", sum[:5]) // No hexadecimal letter looks like a digit.
 }
 
-// answer gives a browser the page, and what changes on it, if it knows the way.
-func (o *opened) answer(w http.ResponseWriter, r *http.Request) {
-	if r.ContentLength != 0 { // nothing is to be sent here: it is not waited for
+// serveHTTP serves the web page and its event stream at the secret path. Any
+// other request gets status 404.
+func (run *runningServer) serveHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.ContentLength != 0 { // No request needs a body, so do not wait for one.
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now())
 	}
-	way, picture := strings.CutSuffix(r.URL.Path, "/picture")
-	switch known := subtle.ConstantTimeCompare([]byte(strings.ToUpper(way)), []byte("/"+o.way)) == 1; {
+	path, isStream := strings.CutSuffix(r.URL.Path, "/picture")
+	switch known := subtle.ConstantTimeCompare([]byte(strings.ToUpper(path)), []byte("/"+run.secretPath)) == 1; {
 	case !known || r.Method != http.MethodGet:
 		http.NotFound(w, r)
-	case picture:
-		o.page.stream(w, r)
+	case isStream:
+		run.page.serveEvents(w, r)
 	default:
-		o.page.serve(w, r)
+		run.page.serveHTML(w, r)
 	}
 }
 
-// Close sends everybody away until it is opened again, and listens no more. It gives what is closed once they have gone, which takes no
-// longer than parting.
+// Close stops listening and disconnects all devices, which can reconnect after
+// the next Open. It returns a channel that is closed once they have gone, which
+// takes at most a second.
 func (s *Server) Close() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open == nil {
-		return s.gone
+	if s.running == nil {
+		return s.stopped
 	}
 	for _, g := range s.guests {
-		for _, l := range g.links() {
-			l.part(g.Code)
+		for _, conn := range g.conns() {
+			conn.disconnect(g.Code)
 		}
 	}
-	was, gone := s.open, make(chan struct{})
-	was.end()
-	_ = was.door.Close() // at once: the ports are free for the next time
+	run, stopped := s.running, make(chan struct{})
+	run.stopPage()
+	_ = run.sshListener.Close() // Free the port at once for the next Open.
 	go func() {
-		defer close(gone)
-		was.door.end(parting)
+		defer close(stopped)
+		run.sshListener.shutdown(disconnectGrace)
 	}()
-	s.open, s.guests, s.gone = nil, nil, gone
-	s.tell()
-	return gone
+	s.running, s.guests, s.stopped = nil, nil, stopped
+	s.notifyChange()
+	return stopped
 }
 
-// tell wakes up whoever waits for Changes.
-func (s *Server) tell() {
+// notifyChange wakes the receivers of [Server.Changes]. The caller must hold
+// s.mu.
+func (s *Server) notifyChange() {
 	close(s.changed)
 	s.changed = make(chan struct{})
 }
 
-// Changes is closed with the next change of what the server tells.
+// Changes returns a channel that is closed when the server next opens or
+// closes, a guest changes, or a wrong code is entered.
 func (s *Server) Changes() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.changed
 }
 
-// Address is that of the page; empty while nobody gets in.
+// PageURL returns the URL of the web page, or "" if the server is not running.
 func (s *Server) Address() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open == nil {
+	if s.running == nil {
 		return ""
 	}
-	return "http://" + s.open.at.String() + "/" + s.open.way
+	return "http://" + s.running.pageAddr.String() + "/" + s.running.secretPath
 }
 
-// Ports are those that a firewall has to let in.
+// Ports returns the web and SSH ports that a firewall must allow, as text. It
+// returns "" if the server is not running.
 func (s *Server) Ports() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open == nil {
+	if s.running == nil {
 		return ""
 	}
-	_, door, _ := net.SplitHostPort(s.open.door.Addr().String())
-	return fmt.Sprint(s.open.at.Port(), ", ", door)
+	_, port, _ := net.SplitHostPort(s.running.sshListener.Addr().String())
+	return fmt.Sprint(s.running.pageAddr.Port(), ", ", port)
 }
 
-// At is where the page stands, and where it was to: another program may have that port.
+// PageAddr returns the address of the web page and the one that was given to
+// Open. They differ if another program had that port.
 func (s *Server) At() (at, wanted netip.AddrPort) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open == nil {
+	if s.running == nil {
 		return at, wanted
 	}
-	return s.open.at, s.open.wanted
+	return s.running.pageAddr, s.running.wantedAddr
 }
 
-// Viewers is how many browsers show the page, and whether one on another device has ever done so.
-func (s *Server) Viewers() (now int, others bool) {
+// Viewers returns the number of browsers that show the page, and whether
+// another device has ever requested it.
+func (s *Server) Viewers() (count int, reachedRemotely bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open == nil {
+	if s.running == nil {
 		return 0, false
 	}
-	return s.open.page.seen()
+	return s.running.page.viewerCount()
 }
 
-// listen takes so many connections at a time, of one device fewer: any more are closed at once.
-func listen(host netip.Addr, port, most, each int) (*limited, error) {
+// listen listens on port, or on any free port if that fails. It allows maxTotal
+// simultaneous connections, and maxPerHost from one host.
+func listen(host netip.Addr, port, maxTotal, maxPerHost int) (*limitedListener, error) {
 	l, err := net.Listen("tcp", net.JoinHostPort(host.String(), strconv.Itoa(port)))
 	if err != nil {
 		l, err = net.Listen("tcp", net.JoinHostPort(host.String(), "0"))
@@ -250,5 +268,8 @@ func listen(host netip.Addr, port, most, each int) (*limited, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &limited{Listener: l, most: most, each: each, open: map[*counted]string{}, left: make(chan struct{}, 1)}, nil
+	return &limitedListener{
+		Listener: l, maxTotal: maxTotal, maxPerHost: maxPerHost,
+		open: map[*countedConn]string{}, connClosed: make(chan struct{}, 1),
+	}, nil
 }

@@ -18,42 +18,43 @@ import (
 	"testing"
 	"time"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
-
 	gossh "golang.org/x/crypto/ssh"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
 )
 
-// late is when a test gives up waiting.
-const late = 10 * time.Second
+// testTimeout limits how long a test waits for the server.
+const testTimeout = 10 * time.Second
 
-// Two devices, as far as the server can tell.
-const here, elsewhere = "127.0.0.1", "127.0.0.2"
+// Two loopback addresses, which the server sees as different devices.
+const localHost, otherHost = "127.0.0.1", "127.0.0.2"
 
-// house is a server, and what a test hears of those who take part.
-type house struct {
+// A testServer is a running Server with channels through which a test feeds and
+// observes it.
+type testServer struct {
 	*Server
-	t      *testing.T
-	news   chan roomview.FeedItem
-	seated chan Guest
-	did    chan string // what somebody at a seat has done
+	t        *testing.T
+	feed     chan roomview.FeedItem
+	admitted chan Guest
+	inputs   chan string // the input that the guests' programs have received
 }
 
-func newHouse(t *testing.T, changes ...func(*Server)) *house {
+func newTestServer(t *testing.T, options ...func(*Server)) *testServer {
 	t.Helper()
-	h := &house{t: t, news: make(chan roomview.FeedItem), seated: make(chan Guest, 9), did: make(chan string, 999)}
+	h := &testServer{
+		t: t, feed: make(chan roomview.FeedItem), admitted: make(chan Guest, 9), inputs: make(chan string, 999),
+	}
 	h.Server = New(Options{
 		Key: filepath.Join(t.TempDir(), "key"),
 		Feed: func(ctx context.Context, _ string) roomview.Feed {
 			return func(bool) (roomview.FeedItem, error) {
 				select {
-				case n := <-h.news:
+				case n := <-h.feed:
 					return n, nil
 				case <-ctx.Done():
 					return roomview.FeedItem{}, ctx.Err()
@@ -61,68 +62,70 @@ func newHouse(t *testing.T, changes ...func(*Server)) *house {
 			}
 		},
 		Page: PageOptions{Lang: lang.English, Theme: theme.Dark, NoMotion: true, Now: time.Now},
-		Work: func(_ context.Context, _ string, g Guest) (tea.Model, error) {
-			h.seated <- g
-			return work{g.Name, h.did}, nil
+		NewModel: func(_ context.Context, _ string, g Guest) (tea.Model, error) {
+			h.admitted <- g
+			return recordingModel{g.Name, h.inputs}, nil
 		},
 	})
-	for _, change := range changes {
-		change(h.Server)
+	for _, option := range options {
+		option(h.Server)
 	}
-	h.open()
+	h.mustOpen()
 	t.Cleanup(func() { <-h.Close() })
 	return h
 }
 
-func (h *house) open() {
+func (h *testServer) mustOpen() {
 	h.t.Helper()
-	if err := h.Open(Usual(netip.MustParseAddr(here)), "meeting", ""); err != nil {
+	if err := h.Open(DefaultPageAddr(netip.MustParseAddr(localHost)), "meeting", ""); err != nil {
 		h.t.Fatal(err)
 	}
 }
 
-// work tells what reaches somebody at a seat.
-type work struct {
-	name string
-	did  chan string
+// recordingModel is a guest's program that reports each input it receives.
+type recordingModel struct {
+	name   string
+	inputs chan string
 }
 
-func (w work) Init() tea.Cmd  { return nil }
-func (w work) View() tea.View { return tea.NewView("<" + w.name + ">") }
-func (w work) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+func (w recordingModel) Init() tea.Cmd  { return nil }
+func (w recordingModel) View() tea.View { return tea.NewView("<" + w.name + ">") }
+func (w recordingModel) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
-		w.did <- w.name + " " + msg.String()
+		w.inputs <- w.name + " " + msg.String()
 	case tea.PasteMsg:
-		w.did <- fmt.Sprint(w.name, " pasted ", len(msg.Content))
+		w.inputs <- fmt.Sprint(w.name, " pasted ", len(msg.Content))
 	case request.Error:
-		w.did <- w.name + " " + msg.Err.Error()
+		w.inputs <- w.name + " " + msg.Err.Error()
 	case tea.WindowSizeMsg:
-		w.did <- fmt.Sprint(w.name, " ", msg.Width, "×", msg.Height)
+		w.inputs <- fmt.Sprint(w.name, " ", msg.Width, "×", msg.Height)
 	}
 	return w, nil
 }
 
-// hears waits until somebody at a seat has done something.
-func (h *house) hears(what string) {
+// waitForInput waits until a guest's program reports the input want.
+func (h *testServer) waitForInput(want string) {
 	h.t.Helper()
-	var all []string
-	for end := time.After(late); ; {
+	var seen []string
+	for end := time.After(testTimeout); ; {
 		select {
-		case did := <-h.did:
-			if all = append(all, did); did == what {
+		case input := <-h.inputs:
+			seen = append(seen, input)
+			if input == want {
 				return
 			}
 		case <-end:
-			h.t.Fatalf("nobody did %q, but %q", what, all)
+			h.t.Fatalf("no program received %q; got %q", want, seen)
 		}
 	}
 }
 
-// finds waits until there is one guest, who has come so far.
-func (h *house) finds(p Presence) Guest {
+// waitForGuest waits until there is exactly one guest, with presence p, and
+// returns that guest.
+func (h *testServer) waitForGuest(p Presence) Guest {
 	h.t.Helper()
-	for end := time.After(late); ; {
+	for end := time.After(testTimeout); ; {
 		next, all := h.Changes(), h.Guests()
 		if len(all) == 1 && all[0].Here == p {
 			return all[0]
@@ -135,7 +138,7 @@ func (h *house) finds(p Presence) Guest {
 	}
 }
 
-func (h *house) invites(who string) Guest {
+func (h *testServer) mustInvite(who string) Guest {
 	h.t.Helper()
 	g, err := h.Invite("count", who)
 	if err != nil {
@@ -144,40 +147,43 @@ func (h *house) invites(who string) Guest {
 	return g
 }
 
-// door is where seats are.
-func (h *house) door() string {
+// sshAddr returns the host and port of the SSH server.
+func (h *testServer) sshAddr() string {
 	command, _ := h.Command()
 	f := strings.Fields(command)
 	return net.JoinHostPort(f[3], f[2])
 }
 
-// dial connects one of the devices.
+// dial opens a TCP connection from the local address from. It skips the test if
+// the system has no second loopback address.
 func dial(t *testing.T, from, to string) net.Conn {
 	t.Helper()
-	conn, err := (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}, Timeout: late}).Dial("tcp", to)
-	if err != nil && from == elsewhere {
-		t.Skip("this system has one address for itself: ", err)
+	conn, err := (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}, Timeout: testTimeout}).Dial("tcp", to)
+	if err != nil && from == otherHost {
+		t.Skip("this system has only one loopback address: ", err)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = conn.Close() })
-	_ = conn.SetDeadline(time.Now().Add(late))
+	_ = conn.SetDeadline(time.Now().Add(testTimeout))
 	return conn
 }
 
-// link has a device connect and type a code.
-func (h *house) link(from, code string) (*gossh.Client, error) {
+// dialSSH connects from the local address from and authenticates with code.
+func (h *testServer) dialSSH(from, code string) (*gossh.Client, error) {
 	h.t.Helper()
-	return linkOver(dial(h.t, from, h.door()), code)
+	return sshClientOver(dial(h.t, from, h.sshAddr()), code)
 }
 
-func linkOver(conn net.Conn, code string) (*gossh.Client, error) {
+func sshClientOver(conn net.Conn, code string) (*gossh.Client, error) {
+	typeCode := func(_, _ string, questions []string, _ []bool) ([]string, error) {
+		return []string{code}[:len(questions)], nil
+	}
 	link, channels, requests, err := gossh.NewClientConn(conn, "", &gossh.ClientConfig{
-		User: strings.Repeat("lan", 999), HostKeyCallback: gossh.InsecureIgnoreHostKey(), //nolint:gosec // the test's own
-		Auth: []gossh.AuthMethod{gossh.KeyboardInteractive(func(_, _ string, asks []string, _ []bool) ([]string, error) {
-			return []string{code}[:len(asks)], nil
-		})},
+		User:            strings.Repeat("lan", 999),
+		HostKeyCallback: gossh.InsecureIgnoreHostKey(), //nolint:gosec // The server is the test's own.
+		Auth:            []gossh.AuthMethod{gossh.KeyboardInteractive(typeCode)},
 	})
 	if err != nil {
 		return nil, err
@@ -185,7 +191,8 @@ func linkOver(conn net.Conn, code string) (*gossh.Client, error) {
 	return gossh.NewClient(link, channels, requests), nil
 }
 
-// device is one with a terminal that shows what it is told.
+// A device is an SSH client with a terminal session. It collects the output
+// that it receives.
 type device struct {
 	*gossh.Client
 	*gossh.Session
@@ -197,17 +204,18 @@ type device struct {
 	more  chan struct{}
 }
 
-func (h *house) comes(from, code string) *device {
+// connectDevice authenticates with code and opens an 80 × 24 terminal.
+func (h *testServer) connectDevice(from, code string) *device {
 	h.t.Helper()
-	link, err := h.link(from, code)
+	link, err := h.dialSSH(from, code)
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	return h.sits(link, 80, 24)
+	return h.openTerminal(link, 80, 24)
 }
 
-// sits asks for a terminal.
-func (h *house) sits(link *gossh.Client, width, height int) *device {
+// openTerminal starts a shell session with a terminal of the given size.
+func (h *testServer) openTerminal(link *gossh.Client, width, height int) *device {
 	h.t.Helper()
 	session, err := link.NewSession()
 	if err != nil {
@@ -235,9 +243,9 @@ func (d *device) Write(p []byte) (int, error) {
 	return d.shown.Write(p)
 }
 
-func (d *device) sees(words string) {
+func (d *device) waitForText(words string) {
 	d.t.Helper()
-	for end := time.After(late); ; {
+	for end := time.After(testTimeout); ; {
 		d.mu.Lock()
 		shown := d.shown.String()
 		d.mu.Unlock()
@@ -252,8 +260,8 @@ func (d *device) sees(words string) {
 	}
 }
 
-// ends waits until the server has cut the link.
-func (d *device) ends() {
+// waitForDisconnect waits until the server closes the connection.
+func (d *device) waitForDisconnect() {
 	d.t.Helper()
 	done := make(chan struct{})
 	go func() {
@@ -262,102 +270,105 @@ func (d *device) ends() {
 	}()
 	select {
 	case <-done:
-	case <-time.After(late):
-		d.t.Fatal("the link does not end")
+	case <-time.After(testTimeout):
+		d.t.Fatal("the server did not close the connection")
 	}
 }
 
-// Whoever is in, at the door or about to type a code is sent away, and the ports are free for the next time.
-func TestNobodyIsInAfterTheEnd(t *testing.T) {
-	for _, port := range []int{pagePort, seatPort} { // the system is to choose others, which nobody else wants
-		if l, err := listen(netip.MustParseAddr(here), port, 1, 1); err == nil {
+// Close disconnects guests, viewers and clients that have not authenticated,
+// and frees the ports.
+func TestClose_DisconnectsEveryoneAndFreesPorts(t *testing.T) {
+	// Occupy the default ports, so that the server gets ports that no other test uses.
+	for _, port := range []int{pagePort, sshPort} {
+		if l, err := listen(netip.MustParseAddr(localHost), port, 1, 1); err == nil {
 			defer func() { _ = l.Close() }()
 		}
 	}
-	h := newHouse(t)
-	h.invites("Lan")
-	silent := dial(t, here, h.door())
-	link, err := h.link(here, h.Guests()[0].Code)
+	h := newTestServer(t)
+	h.mustInvite("Lan")
+	silent := dial(t, localHost, h.sshAddr())
+	link, err := h.dialSSH(localHost, h.Guests()[0].Code)
 	if err != nil {
 		t.Fatal(err)
 	}
-	device := h.sits(link, 80, 24)
-	h.LetIn(h.finds(Waiting))
-	device.sees("<Lan>")
-	viewer := h.watches(here)
-	viewer.sees("picture")
-	door, page, way := h.door(), strings.Split(h.Address(), "/")[2], h.Address()
+	device := h.openTerminal(link, 80, 24)
+	h.Admit(h.waitForGuest(Waiting))
+	device.waitForText("<Lan>")
+	viewer := h.openViewer(localHost)
+	viewer.waitForText("picture")
+	sshAddr, page, oldURL := h.sshAddr(), strings.Split(h.Address(), "/")[2], h.Address()
 
 	h.Close()
-	free := func(at string) {
+	wantFree := func(at string) {
 		l, err := net.Listen("tcp", at)
 		if err != nil {
 			t.Fatal("the port is not free: ", err)
 		}
 		_ = l.Close()
 	}
-	free(door)
-	free(page)
-	device.ends()
-	if _, err := io.Copy(io.Discard, silent); isLate(err) {
-		t.Error("a device that has yet to type its code is still linked")
+	wantFree(sshAddr)
+	wantFree(page)
+	device.waitForDisconnect()
+	if _, err := io.Copy(io.Discard, silent); isTimeout(err) {
+		t.Error("an unauthenticated client is still connected")
 	}
-	if _, err := io.Copy(io.Discard, viewer.body); isLate(err) {
-		t.Error("a viewer is still linked")
+	if _, err := io.Copy(io.Discard, viewer.body); isTimeout(err) {
+		t.Error("a viewer is still connected")
 	}
 	if command, _ := h.Command(); command != "" || h.Address() != "" || len(h.Guests()) != 0 {
-		t.Errorf("the server tells of %q, %q and %v", command, h.Address(), h.Guests())
+		t.Errorf("the closed server still reports %q, %q and %v", command, h.Address(), h.Guests())
 	}
 
-	for range 20 { // also where it ends before it has begun
-		h.open()
-		door := h.door()
+	for range 20 { // Close may come before the server has started to accept.
+		h.mustOpen()
+		sshAddr := h.sshAddr()
 		h.Close()
-		free(door)
+		wantFree(sshAddr)
 	}
-	h.open()
-	if h.Address() == way {
-		t.Error("who knew the way to the last meeting's page knows that to the next one's")
+	h.mustOpen()
+	if h.Address() == oldURL {
+		t.Error("the page's URL did not change after reopening")
 	}
-	h.watches(here).sees("picture")
+	h.openViewer(localHost).waitForText("picture")
 }
 
-func isLate(err error) bool {
+func isTimeout(err error) bool {
 	var timeout net.Error
 	return errors.As(err, &timeout) && timeout.Timeout()
 }
 
-// One device does all that it can think of. What it takes from the others is nothing, and what it takes from this machine comes back.
-func TestAFloodTakesNothingFromTheOthers(t *testing.T) {
+// A device that floods both ports does not affect the other devices, and leaks
+// no goroutines.
+func TestServer_FloodDoesNotAffectOtherDevices(t *testing.T) {
 	before := runtime.NumGoroutine()
-	h := newHouse(t)
-	device := h.comes(here, h.invites("Lan").Code)
-	h.LetIn(h.finds(Waiting))
-	device.sees("<Lan>")
-	viewer := h.watches(here)
-	viewer.sees("picture")
+	h := newTestServer(t)
+	device := h.connectDevice(localHost, h.mustInvite("Lan").Code)
+	h.Admit(h.waitForGuest(Waiting))
+	device.waitForText("<Lan>")
+	viewer := h.openViewer(localHost)
+	viewer.waitForText("picture")
 	page := strings.Split(h.Address(), "/")[2]
 
 	long := strings.Repeat("x", 1<<20)
 	var all sync.WaitGroup
 	for what, flood := range map[string]struct{ to, says string }{
-		"noise at the door":      {h.door(), long},
-		"a huge packet":          {h.door(), "SSH-2.0-x\r\n" + strings.Repeat("\xff", 1<<20)},
-		"noise at the page":      {page, long + "\r\n\r\n"},
+		"noise on the SSH port":  {h.sshAddr(), long},
+		"a huge packet":          {h.sshAddr(), "SSH-2.0-x\r\n" + strings.Repeat("\xff", 1<<20)},
+		"noise on the web port":  {page, long + "\r\n\r\n"},
 		"a huge header":          {page, "GET / HTTP/1.1\r\nHost: x\r\nX: " + long + "\r\n\r\n"},
-		"a text that never ends": {page, "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 99\r\n\r\n"},
+		"a body that never ends": {page, "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 99\r\n\r\n"},
 	} {
-		conn := dial(t, elsewhere, flood.to)
-		all.Go(func() { _, _ = io.WriteString(conn, flood.says) }) // until it is closed
+		conn := dial(t, otherHost, flood.to)
+		all.Go(func() { _, _ = io.WriteString(conn, flood.says) }) // until the server closes it
 		all.Go(func() {
-			if _, err := io.Copy(io.Discard, conn); isLate(err) {
-				t.Errorf("%s is listened to", what)
+			if _, err := io.Copy(io.Discard, conn); isTimeout(err) {
+				t.Errorf("the connection with %s was not closed", what)
 			}
 		})
 	}
 	all.Wait()
 	const wrong, ask = 3000, "GET /x HTTP/1.1\r\nHost: x\r\n\r\n"
-	guesses := dial(t, elsewhere, page)
+	guesses := dial(t, otherHost, page)
 	all.Go(func() { _, _ = io.WriteString(guesses, strings.Repeat(ask, wrong)) })
 	answers := bufio.NewReader(guesses)
 	for range wrong {
@@ -368,10 +379,10 @@ func TestAFloodTakesNothingFromTheOthers(t *testing.T) {
 		_, _ = io.Copy(io.Discard, r.Body)
 	}
 	_ = guesses.Close()
-	for at, most := range map[string]int{h.door(): mostSeats, page: mostLinks} {
-		var links []net.Conn // which say nothing
+	for at, most := range map[string]int{h.sshAddr(): maxGuests, page: maxPageConns} {
+		var links []net.Conn // idle connections
 		for range most + 100 {
-			links = append(links, dial(t, elsewhere, at))
+			links = append(links, dial(t, otherHost, at))
 		}
 		open := 0
 		for _, link := range links {
@@ -383,20 +394,20 @@ func TestAFloodTakesNothingFromTheOthers(t *testing.T) {
 			}
 		}
 		if open == 0 || open > most {
-			t.Errorf("one device has %d links to %s", open, at)
+			t.Errorf("one device has %d connections to %s", open, at)
 		}
 	}
 
-	h.news <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
-	viewer.sees(text.RoomDisconnected[lang.Vietnamese])
-	another := h.watches(here)
-	another.sees(text.RoomDisconnected[lang.Vietnamese])
+	h.feed <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
+	viewer.waitForText(text.RoomDisconnected[lang.Vietnamese])
+	another := h.openViewer(localHost)
+	another.waitForText(text.RoomDisconnected[lang.Vietnamese])
 	_, _ = io.WriteString(device.keys, "x")
-	h.hears("Lan x")
+	h.waitForInput("Lan x")
 
 	h.Close()
 	_, _ = viewer.body.Close(), another.body.Close()
-	end := time.Now().Add(late)
+	end := time.Now().Add(testTimeout)
 	for now := range time.Tick(time.Millisecond) {
 		if runtime.NumGoroutine() <= before {
 			break

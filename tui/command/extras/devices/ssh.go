@@ -7,79 +7,82 @@ import (
 	"strings"
 	"time"
 
-	"thuky/tui/internal/request"
-
 	tea "charm.land/bubbletea/v2"
 	"charm.land/ssh"
 	"charm.land/wish/v2"
 	"charm.land/wish/v2/bubbletea"
 	"github.com/charmbracelet/colorprofile"
-
 	gossh "golang.org/x/crypto/ssh"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/terminal"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
 const (
-	typing  = 2 * time.Minute // of the code
-	idle    = 5 * time.Minute // a link that asks for no seat
-	penalty = time.Second     // for a wrong code
+	handshakeTimeout = 2 * time.Minute // includes typing the code
+	idleTimeout      = 5 * time.Minute // for a connection that opens no session
+	wrongCodeDelay   = time.Second
 )
 
-// The largest terminal that is drawn for, and the longest name of a user that is shown: a device may claim to have any.
-const maxWidth, maxHeight, longestUser = 400, 150, 32
+// Limits on the terminal size and on the displayed user name, because a device
+// can claim any values.
+const maxWidth, maxHeight, maxUserWidth = 400, 150, 32
 
-// seats makes the server of the seats, and says by what devices know it.
-func (s *Server) seats() (*ssh.Server, string, error) {
-	srv, err := wish.NewServer(wish.WithHostKeyPath(s.opts.Key), wish.WithIdleTimeout(idle),
-		wish.WithKeyboardInteractiveAuth(s.ask))
+// newSSHServer returns the SSH server and the fingerprint of its host key.
+func (s *Server) newSSHServer() (*ssh.Server, string, error) {
+	srv, err := wish.NewServer(wish.WithHostKeyPath(s.opts.Key), wish.WithIdleTimeout(idleTimeout),
+		wish.WithKeyboardInteractiveAuth(s.authenticate))
 	if err != nil {
 		return nil, "", err
 	}
-	srv.Handler, srv.HandshakeTimeout = s.seat, typing
+	srv.Handler, srv.HandshakeTimeout = s.handleSession, handshakeTimeout
 	srv.ConnCallback = func(_ ssh.Context, conn net.Conn) net.Conn {
-		return &greeted{Conn: conn, late: time.AfterFunc(s.greeting, func() { _ = conn.Close() })}
+		closeTimer := time.AfterFunc(s.greetingTimeout, func() { _ = conn.Close() })
+		return &greetingConn{Conn: conn, closeTimer: closeTimer}
 	}
-	srv.ChannelHandlers = map[string]ssh.ChannelHandler{"session": first}
+	srv.ChannelHandlers = map[string]ssh.ChannelHandler{"session": handleSingleSession}
 	return srv, gossh.FingerprintSHA256(srv.HostSigners[0].PublicKey()), nil
 }
 
-// Command is what is typed at another device to come to a seat, and how that knows this one.
-func (s *Server) Command() (command, print string) {
+// SSHCommand returns the command that connects another device and the
+// fingerprint of the host key. Both are empty if the server is not running.
+func (s *Server) Command() (command, fingerprint string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open == nil {
+	if s.running == nil {
 		return "", ""
 	}
-	_, port, _ := net.SplitHostPort(s.open.door.Addr().String())
-	return "ssh -p " + port + " " + s.open.host.String(), s.open.print
+	_, port, _ := net.SplitHostPort(s.running.sshListener.Addr().String())
+	return "ssh -p " + port + " " + s.running.host.String(), s.running.fingerprint
 }
 
-// What is known of a link: who enters by it, and that a code was wrong.
+// Keys in the context of an SSH connection, for its authenticated guest and for
+// whether it has sent a wrong code.
 type (
-	guestKey struct{}
-	wrongKey struct{}
+	guestKey     struct{}
+	wrongCodeKey struct{}
 )
 
-// ask asks a device for its code.
-func (s *Server) ask(ctx ssh.Context, ask gossh.KeyboardInteractiveChallenge) bool {
-	said := ""
-	if ctx.Value(wrongKey{}) != nil {
-		said = s.t(text.RemoteWrong)
+// authenticate asks a device for its code and reports whether it is correct. It
+// delays its answer to a wrong code.
+func (s *Server) authenticate(ctx ssh.Context, challenge gossh.KeyboardInteractiveChallenge) bool {
+	instruction := ""
+	if ctx.Value(wrongCodeKey{}) != nil {
+		instruction = s.translate(text.RemoteWrong)
 	}
-	answers, err := ask("", said, []string{s.t(text.RemoteCode)}, []bool{true})
+	answers, err := challenge("", instruction, []string{s.translate(text.RemoteCode)}, []bool{true})
 	if err != nil || len(answers) != 1 {
 		return false
 	}
-	g := s.enter(answers[0], hostOf(ctx.RemoteAddr().String()))
+	g := s.redeemCode(answers[0], hostOf(ctx.RemoteAddr().String()))
 	if g == nil {
-		ctx.SetValue(wrongKey{}, true)
+		ctx.SetValue(wrongCodeKey{}, true)
 		select {
-		case <-time.After(penalty):
+		case <-time.After(wrongCodeDelay):
 		case <-ctx.Done():
 		}
 		return false
@@ -88,153 +91,163 @@ func (s *Server) ask(ctx ssh.Context, ask gossh.KeyboardInteractiveChallenge) bo
 	return true
 }
 
-func (s *Server) t(w lang.Text) string { return w.In(s.opts.Page.Lang) }
+func (s *Server) translate(w lang.Text) string { return w.In(s.opts.Page.Lang) }
 
-type firstKey struct{}
+// sessionOpenedKey marks the context of a connection that has opened a session.
+type sessionOpenedKey struct{}
 
-// first lets a link have one session.
-func first(srv *ssh.Server, conn *gossh.ServerConn, session gossh.NewChannel, ctx ssh.Context) {
+// handleSingleSession accepts the first session of a connection and rejects any
+// others.
+func handleSingleSession(srv *ssh.Server, conn *gossh.ServerConn, session gossh.NewChannel, ctx ssh.Context) {
 	ctx.Lock()
-	another := ctx.Value(firstKey{}) != nil
-	ctx.SetValue(firstKey{}, true)
+	another := ctx.Value(sessionOpenedKey{}) != nil
+	ctx.SetValue(sessionOpenedKey{}, true)
 	ctx.Unlock()
 	if another {
 		_ = session.Reject(gossh.Prohibited, "a link has one seat")
 		return
 	}
-	ssh.DefaultSessionHandler(srv, conn, plain{session}, ctx)
+	ssh.DefaultSessionHandler(srv, conn, terminalOnlyChannel{session}, ctx)
 }
 
-// plain is a session for a terminal and nothing else.
-type plain struct{ gossh.NewChannel }
+// terminalOnlyChannel is a session channel that allows only the requests that
+// an interactive terminal needs.
+type terminalOnlyChannel struct{ gossh.NewChannel }
 
-// The most that a device may say of itself: the library keeps all of it.
-const mostVariables, longestVariable = 64, 1 << 10
+// Limits on the environment variables of a device, because the SSH library
+// stores all that it receives.
+const maxEnvVars, maxEnvBytes = 64, 1 << 10
 
-func (p plain) Accept() (gossh.Channel, <-chan *gossh.Request, error) {
-	channel, all, err := p.NewChannel.Accept()
+func (p terminalOnlyChannel) Accept() (gossh.Channel, <-chan *gossh.Request, error) {
+	channel, requests, err := p.NewChannel.Accept()
 	if err != nil {
 		return nil, nil, err
 	}
-	asked := make(chan *gossh.Request)
+	allowed := make(chan *gossh.Request)
 	go func() {
-		defer close(asked)
+		defer close(allowed)
 		variables := 0
-		for r := range all {
-			fits := r.Type == "pty-req" || r.Type == "window-change" || r.Type == "shell"
-			if r.Type == "env" && variables < mostVariables && len(r.Payload) <= longestVariable {
+		for r := range requests {
+			ok := r.Type == "pty-req" || r.Type == "window-change" || r.Type == "shell"
+			if r.Type == "env" && variables < maxEnvVars && len(r.Payload) <= maxEnvBytes {
 				variables++
-				fits = true
+				ok = true
 			}
-			if fits {
-				asked <- r
+			if ok {
+				allowed <- r
 			} else {
 				_ = r.Reply(false, nil)
 			}
 		}
 	}()
-	return channel, asked, nil
+	return channel, allowed, nil
 }
 
-// link is a device's way to its seat.
-type link struct {
+// A deviceConn is the SSH connection of a guest's device.
+type deviceConn struct {
 	gossh.Conn
-	over context.Context // done as soon as the device is to go
-	end  context.CancelFunc
-	back string // the code for another time; empty where there is none
+	ctx        context.Context // done once the device must disconnect
+	cancel     context.CancelFunc
+	returnCode string // the code for reconnecting; empty if it may not
 }
 
-// parting is how long a device has to leave its terminal as it was, before its link is cut.
-const parting = time.Second
+// disconnectGrace is how long a device has to restore its terminal before its
+// connection is closed.
+const disconnectGrace = time.Second
 
-// part sends the device away, and says with what code it may come back. The server is locked.
-func (l *link) part(back string) {
-	l.back = back
-	l.end()
-	time.AfterFunc(parting, func() { _ = l.Close() })
+// disconnect ends the device's session and closes the connection after
+// disconnectGrace. A non-empty returnCode is shown to the guest for
+// reconnecting. The caller must hold the server's lock.
+func (c *deviceConn) disconnect(returnCode string) {
+	c.returnCode = returnCode
+	c.cancel()
+	time.AfterFunc(disconnectGrace, func() { _ = c.Close() })
 }
 
-// probe asks the device now and then whether it is there, and cuts the link where no answer comes. What is drawn for a seat keeps its link
-// from being idle, and TCP tries for a quarter of an hour.
-func (l *link) probe(patience time.Duration) {
+// keepAlive pings the device regularly and closes the connection if a reply
+// takes longer than timeout. The idle timeout cannot detect a lost device,
+// because drawing counts as activity, and TCP retries for a quarter of an hour.
+func (c *deviceConn) keepAlive(timeout time.Duration) {
 	for {
 		select {
-		case <-time.After(patience / 4):
-		case <-l.over.Done():
+		case <-time.After(timeout / 4):
+		case <-c.ctx.Done():
 			return
 		}
-		late := time.AfterFunc(patience, func() { _ = l.Close() })
-		_, _, _ = l.SendRequest("keepalive@openssh.com", true, nil) // a refusal is an answer too
-		late.Stop()
+		closeTimer := time.AfterFunc(timeout, func() { _ = c.Close() })
+		_, _, _ = c.SendRequest("keepalive@openssh.com", true, nil) // A refusal counts as a reply.
+		closeTimer.Stop()
 	}
 }
 
-// seat has a device work at its seat, once the secretary has let it in. One that was there before, and lost its link, goes on.
-func (s *Server) seat(session ssh.Session) {
+// handleSession waits for the guest to be admitted and then runs their program
+// in the session's terminal.
+func (s *Server) handleSession(session ssh.Session) {
 	g, _ := session.Context().Value(guestKey{}).(*Guest)
 	conn, _ := session.Context().Value(ssh.ContextKeyConn).(gossh.Conn)
-	pty, sizes, terminalThere := session.Pty()
-	if g == nil || !terminalThere {
-		wish.Println(session, s.t(text.RemoteRefused))
+	pty, sizes, hasTerminal := session.Pty()
+	if g == nil || !hasTerminal {
+		wish.Println(session, s.translate(text.RemoteRefused))
 		return
 	}
-	over, end := context.WithCancel(session.Context())
-	defer end()
-	l := &link{Conn: conn, over: over, end: end}
-	go l.probe(s.answer)
+	ctx, cancel := context.WithCancel(session.Context())
+	defer cancel()
+	device := &deviceConn{Conn: conn, ctx: ctx, cancel: cancel}
+	go device.keepAlive(s.keepAliveTimeout)
 	environment := append(session.Environ(), "TERM="+pty.Term)
 	options := append(bubbletea.MakeOptions(session),
-		tea.WithColorProfile(colorprofile.Env(environment)), tea.WithoutSignalHandler(), tea.WithFilter(filter),
+		tea.WithColorProfile(colorprofile.Env(environment)), tea.WithoutSignalHandler(), tea.WithFilter(filterMessage),
 		tea.WithWindowSize(min(pty.Window.Width, maxWidth), min(pty.Window.Height, maxHeight)))
-	resized := newest(sizes)
-	defer s.left(g, l)
-	if !s.admit(g, session, l) {
-		wish.Println(session, s.t(text.RemoteRefused))
+	resized := latestSizes(sizes)
+	defer s.noteDisconnect(g, device)
+	if !s.awaitAdmission(g, session, device) {
+		wish.Println(session, s.translate(text.RemoteRefused))
 		return
 	}
 	s.mu.Lock()
 	guest, id := *g, ""
-	if s.open != nil {
-		id = s.open.id
+	if s.running != nil {
+		id = s.running.meetingID
 	}
 	s.mu.Unlock()
-	model, err := s.opts.Work(over, id, guest)
+	model, err := s.opts.NewModel(ctx, id, guest)
 	if err != nil {
 		wish.Println(session, text.Explain(s.opts.Page.Lang, err))
 		return
 	}
-	typed := &input{chunks: make(chan []byte, 256)}
-	go typed.take(over, session, time.Now)
+	typed := &limitedInput{chunks: make(chan []byte, 256)}
+	go typed.readFrom(ctx, session, time.Now)
 	program := terminal.NewProgram(model, append(options, tea.WithInput(typed))...)
 	go func() {
 		defer func() { program.Send(tea.Quit()) }()
 		for {
 			select {
-			case size, there := <-resized:
-				if !there { // the link may stay without its terminal
+			case size, ok := <-resized:
+				if !ok { // The connection may outlive its terminal.
 					return
 				}
 				program.Send(tea.WindowSizeMsg{Width: size.Width, Height: size.Height})
-			case <-over.Done():
+			case <-ctx.Done():
 				return
 			}
 		}
 	}()
-	_, _ = program.Run() // a fault ends it alone
-	if over.Err() != nil {
-		wish.Println(session, s.t(text.RemoteParted))
+	_, _ = program.Run() // A failure ends only this session.
+	if ctx.Err() != nil {
+		wish.Println(session, s.translate(text.RemoteParted))
 		s.mu.Lock()
-		back := l.back // the device may have gone by itself as it was sent away
+		returnCode := device.returnCode // Locked, because the device may have quit during disconnect.
 		s.mu.Unlock()
-		if back != "" {
-			wish.Println(session, s.t(text.RemoteReturn.With(back)))
+		if returnCode != "" {
+			wish.Println(session, s.translate(text.RemoteReturn.With(returnCode)))
 		}
 	}
 }
 
-// newest passes on the last size of a terminal until that closes. A link stands still while a size waits for somebody to take it,
-// and does not even notice that it was cut.
-func newest(sizes <-chan ssh.Window) <-chan ssh.Window {
+// latestSizes forwards the sizes of a terminal until sizes closes, keeping only
+// the latest. The SSH library blocks while a size is unread, and would not even
+// notice a lost connection.
+func latestSizes(sizes <-chan ssh.Window) <-chan ssh.Window {
 	last := make(chan ssh.Window, 1)
 	go func() {
 		defer close(last)
@@ -249,13 +262,14 @@ func newest(sizes <-chan ssh.Window) <-chan ssh.Window {
 	return last
 }
 
-// filter keeps a device from having more drawn than a terminal has or pasting more than it may, and the program from being suspended.
-func filter(_ tea.Model, msg tea.Msg) tea.Msg {
+// filterMessage limits the window size and the length of a paste from a device,
+// and stops the device from suspending the program.
+func filterMessage(_ tea.Model, msg tea.Msg) tea.Msg {
 	switch msg := msg.(type) {
 	case tea.SuspendMsg:
 		return tea.ResumeMsg{}
 	case tea.PasteMsg:
-		if len(msg.Content) > mostInput || strings.HasSuffix(msg.Content, tooMuch) {
+		if len(msg.Content) > maxInputBytes || strings.HasSuffix(msg.Content, overflowMarker) {
 			return request.Error{Err: text.ErrTooMuch}
 		}
 	case tea.WindowSizeMsg:
@@ -264,44 +278,49 @@ func filter(_ tea.Model, msg tea.Msg) tea.Msg {
 	return msg
 }
 
-// admit waits for the secretary's word, where she has not given it to this device before.
-func (s *Server) admit(g *Guest, session ssh.Session, l *link) bool {
+// awaitAdmission waits until the secretary admits conn and reports whether it
+// became g's connection. A device that was admitted before reconnects without
+// waiting.
+func (s *Server) awaitAdmission(g *Guest, session ssh.Session, conn *deviceConn) bool {
 	host := hostOf(session.RemoteAddr().String())
 	s.mu.Lock()
-	if !slices.Contains(s.guests, g) || g.door != nil { // dismissed since the code was typed, or another waits already
+	// The guest may have been dismissed since typing the code, or another of
+	// their devices may be waiting.
+	if !slices.Contains(s.guests, g) || g.waitingConn != nil {
 		s.mu.Unlock()
 		return false
 	}
-	g.From = widget.Truncate(name.Normalize(session.User()), longestUser) + ", " + host
-	known := g.known == host && g.link == nil // nobody takes a seat from who sits there unless she says so
-	if known {
-		g.link = l
+	g.Device = widget.Truncate(name.Normalize(session.User()), maxUserWidth) + ", " + host
+	// Replacing a live connection always needs the secretary's approval.
+	returning := g.admittedHost == host && g.conn == nil
+	if returning {
+		g.conn = conn
 	} else {
-		g.door, g.Here, g.let = l, Waiting, make(chan struct{})
+		g.waitingConn, g.Here, g.admitted = conn, Waiting, make(chan struct{})
 	}
-	let := g.let
-	s.tell()
+	admitted := g.admitted
+	s.notifyChange()
 	s.mu.Unlock()
-	if !known {
-		wish.Println(session, s.t(text.RemoteWait))
+	if !returning {
+		wish.Println(session, s.translate(text.RemoteWait))
 		select {
-		case <-let:
-		case <-l.over.Done():
+		case <-admitted:
+		case <-conn.ctx.Done():
 			return false
 		}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if g.door == l {
-		if g.link != nil {
-			g.link.part("")
+	if g.waitingConn == conn {
+		if g.conn != nil {
+			g.conn.disconnect("")
 		}
-		g.link, g.door = l, nil
+		g.conn, g.waitingConn = conn, nil
 	}
-	if g.link != l {
+	if g.conn != conn {
 		return false
 	}
-	g.Here, g.known, g.until = Present, host, time.Time{} // the code is for a cut link now
-	s.tell()
+	g.Here, g.admittedHost, g.codeExpiry = Present, host, time.Time{} // The code is now for reconnecting.
+	s.notifyChange()
 	return true
 }

@@ -16,31 +16,31 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestACodeWorksOnce(t *testing.T) {
+func TestAuthenticate_RejectsUsedExpiredAndWrongCodes(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	code := h.invites("Lan").Code
-	h.comes(here, " "+code[:4]+" "+code[4:]+"\n") // as it is read from the screen
-	h.finds(Waiting)
+	h := newTestServer(t)
+	code := h.mustInvite("Lan").Code
+	h.connectDevice(localHost, " "+code[:4]+" "+code[4:]+"\n") // spaced as on the screen
+	h.waitForGuest(Waiting)
 
-	old := h.invites("Minh").Code
+	old := h.mustInvite("Minh").Code
 	h.mu.Lock()
-	h.find(Guest{Seat: "count", Name: "Minh"}).until = time.Now()
+	h.findGuest(Guest{Role: "count", Name: "Minh"}).codeExpiry = time.Now()
 	h.mu.Unlock()
 	var all sync.WaitGroup
 	for what, code := range map[string]string{
 		"a code that was used": code,
-		"an old one":           old,
-		"none":                 "",
-		"a part":               code[:7],
-		"a long one":           strings.Repeat(code, 9999),
+		"an expired code":      old,
+		"an empty code":        "",
+		"part of a code":       code[:7],
+		"a long code":          strings.Repeat(code, 9999),
 	} {
 		all.Go(func() {
 			began := time.Now()
-			if _, err := h.link(here, code); err == nil {
-				t.Errorf("%s opens the door", what)
+			if _, err := h.dialSSH(localHost, code); err == nil {
+				t.Errorf("%s was accepted", what)
 			}
-			if time.Since(began) < penalty {
+			if time.Since(began) < wrongCodeDelay {
 				t.Errorf("%s can be tried again at once", what)
 			}
 		})
@@ -48,17 +48,18 @@ func TestACodeWorksOnce(t *testing.T) {
 	all.Wait()
 }
 
-// A right code opens the door, and no more than that.
-func TestTheSecretaryLetsDevicesIn(t *testing.T) {
+// A correct code only lets a device wait. Its program starts when the secretary
+// admits it.
+func TestSession_WaitsForAdmission(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	d := h.comes(here, h.invites("Lan").Code)
-	d.sees(text.RemoteWait[lang.English])
-	g := h.finds(Waiting)
-	if !strings.HasSuffix(g.From, ", "+here) || len(g.From) > 99 {
-		t.Errorf("the device is from %q", g.From)
+	h := newTestServer(t)
+	d := h.connectDevice(localHost, h.mustInvite("Lan").Code)
+	d.waitForText(text.RemoteWait[lang.English])
+	g := h.waitForGuest(Waiting)
+	if !strings.HasSuffix(g.Device, ", "+localHost) || len(g.Device) > 99 {
+		t.Errorf("the device is from %q", g.Device)
 	}
-	for height := range 99 { // as a hand draws the window larger
+	for height := range 99 { // as when dragging the window's edge
 		if err := d.WindowChange(24+height, 1000); err != nil {
 			t.Fatal(err)
 		}
@@ -66,77 +67,79 @@ func TestTheSecretaryLetsDevicesIn(t *testing.T) {
 	if _, _, err := d.Client.SendRequest("keepalive@openssh.com", true, nil); err != nil {
 		t.Fatal(err)
 	}
-	if len(h.seated) > 0 {
-		t.Error("a device that waits has a seat")
+	if len(h.admitted) > 0 {
+		t.Error("the program started before the device was admitted")
 	}
-	h.LetIn(g)
-	d.sees("<Lan>")
-	h.hears("Lan 400×122")
-	h.Dismiss(h.finds(Present))
-	d.ends()
+	h.Admit(g)
+	d.waitForText("<Lan>")
+	h.waitForInput("Lan 400×122")
+	h.Dismiss(h.waitForGuest(Present))
+	d.waitForDisconnect()
 
-	d = h.comes(here, h.invites("Minh").Code)
-	h.Dismiss(h.finds(Waiting))
-	d.ends()
-	if len(h.Guests()) != 0 || len(h.seated) != 1 {
-		t.Errorf("there are %v, and %d more have had a seat", h.Guests(), len(h.seated)-1)
+	d = h.connectDevice(localHost, h.mustInvite("Minh").Code)
+	h.Dismiss(h.waitForGuest(Waiting))
+	d.waitForDisconnect()
+	if len(h.Guests()) != 0 || len(h.admitted) != 1 {
+		t.Errorf("the guests are %v, and %d extra programs were started", h.Guests(), len(h.admitted)-1)
 	}
 }
 
-// Whoever was let in comes back with the code that the seat shows, from the same device.
-func TestACutLinkComesBack(t *testing.T) {
+// An admitted guest reconnects from the same device with the code that their
+// screen shows. Any other connection needs approval again.
+func TestSession_Reconnects(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	first := h.comes(here, h.invites("Lan").Code)
-	h.finds(Waiting)
-	h.invites("Lan") // once more: nobody had looked at the door
-	h.LetIn(h.finds(Waiting))
-	first.sees("<Lan>")
-	if g := h.finds(Present); !g.until.IsZero() {
-		t.Error("the code for a cut link runs out")
+	h := newTestServer(t)
+	first := h.connectDevice(localHost, h.mustInvite("Lan").Code)
+	h.waitForGuest(Waiting)
+	h.mustInvite("Lan") // Invite again before admitting the waiting device.
+	h.Admit(h.waitForGuest(Waiting))
+	first.waitForText("<Lan>")
+	if g := h.waitForGuest(Present); !g.codeExpiry.IsZero() {
+		t.Error("the reconnection code has an expiry time")
 	}
 
-	second := h.comes(here, (<-h.seated).Code) // while the first sits there, or the server has yet to notice that it was cut
-	second.sees(text.RemoteWait[lang.English])
-	h.LetIn(h.finds(Waiting))
-	second.sees("<Lan>")
-	first.ends()
+	// The first device is still connected, as far as the server knows.
+	second := h.connectDevice(localHost, (<-h.admitted).Code)
+	second.waitForText(text.RemoteWait[lang.English])
+	h.Admit(h.waitForGuest(Waiting))
+	second.waitForText("<Lan>")
+	first.waitForDisconnect()
 	_ = second.Client.Close()
-	h.finds(Away)
-	second = h.comes(here, (<-h.seated).Code)
-	second.sees("<Lan>")
+	h.waitForGuest(Away)
+	second = h.connectDevice(localHost, (<-h.admitted).Code)
+	second.waitForText("<Lan>")
 	_ = second.Client.Close()
-	h.finds(Away)
+	h.waitForGuest(Away)
 
-	code := (<-h.seated).Code
-	other := h.comes(elsewhere, code)
-	other.sees(text.RemoteWait[lang.English])
-	h.LetIn(h.finds(Waiting))
-	other.sees("<Lan>")
+	code := (<-h.admitted).Code
+	other := h.connectDevice(otherHost, code)
+	other.waitForText(text.RemoteWait[lang.English])
+	h.Admit(h.waitForGuest(Waiting))
+	other.waitForText("<Lan>")
 
-	_ = other.Session.Close() //nolint:staticcheck // not that of its link, which stays
-	h.finds(Away)
-	link, err := h.link(elsewhere, (<-h.seated).Code)
+	_ = other.Session.Close() // Close the session but not the connection.
+	h.waitForGuest(Away)
+	link, err := h.dialSSH(otherHost, (<-h.admitted).Code)
 	if err != nil {
 		t.Fatal(err)
 	}
-	h.Dismiss(h.finds(Away))
-	h.sits(link, 80, 24).sees(text.RemoteRefused[lang.English])
+	h.Dismiss(h.waitForGuest(Away))
+	h.openTerminal(link, 80, 24).waitForText(text.RemoteRefused[lang.English])
 }
 
-func TestASeatIsATerminalAndNothingElse(t *testing.T) {
+func TestSession_AllowsOnlyATerminal(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t)
-	link, err := h.link(here, h.invites("Lan").Code)
+	h := newTestServer(t)
+	link, err := h.dialSSH(localHost, h.mustInvite("Lan").Code)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := link.Listen("tcp", here+":0"); err == nil {
-		t.Error("the server listens for a device")
+	if _, err := link.Listen("tcp", localHost+":0"); err == nil {
+		t.Error("the server allowed remote port forwarding")
 	}
 	if conn, err := link.Dial("tcp", strings.Split(h.Address(), "/")[2]); err == nil {
 		_ = conn.Close()
-		t.Error("the server connects a device to others")
+		t.Error("the server allowed local port forwarding")
 	}
 	channel, requests, err := link.OpenChannel("session", nil)
 	if err != nil {
@@ -168,80 +171,84 @@ func TestASeatIsATerminalAndNothingElse(t *testing.T) {
 		}
 	}
 	known := 0
-	for i := range 2 * mostVariables {
+	for i := range 2 * maxEnvVars {
 		if ask("env", variable{fmt.Sprint("LC_", i), "vi"}) {
 			known++
 		}
 	}
-	if known != mostVariables {
+	if known != maxEnvVars {
 		t.Errorf("the server keeps %d variables of a device", known)
 	}
 	if !ask("pty-req", size{Term: "xterm", Columns: 100_000, Rows: 100_000}) || !ask("shell", value{}) {
-		t.Fatal("a device has no terminal")
+		t.Fatal("the server refused a terminal")
 	}
-	h.LetIn(h.finds(Waiting))
-	h.hears("Lan 400×150")
+	h.Admit(h.waitForGuest(Waiting))
+	h.waitForInput("Lan 400×150")
 	if _, err := link.NewSession(); err == nil {
-		t.Error("a link has two sessions")
+		t.Error("the server allowed a second session")
 	}
 }
 
-// cable is a connection that can be pulled out: nothing comes in any more, and nobody is told.
-type cable struct {
+// unpluggableConn simulates a pulled cable: once unplugged, it drops incoming
+// data without reporting an error.
+type unpluggableConn struct {
 	net.Conn
-	out atomic.Bool
+	unplugged atomic.Bool
 }
 
-func (c *cable) Read(p []byte) (int, error) {
+func (c *unpluggableConn) Read(p []byte) (int, error) {
 	for {
-		if n, err := c.Conn.Read(p); err != nil || !c.out.Load() {
+		if n, err := c.Conn.Read(p); err != nil || !c.unplugged.Load() {
 			return n, err
 		}
 	}
 }
 
-func TestACutSeatIsGoneAfterMinutes(t *testing.T) {
+func TestHelpers_DropsDisconnectedGuestAfterTimeout(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t, func(s *Server) { s.answer = 400 * time.Millisecond })
-	line := &cable{Conn: dial(t, here, h.door())}
+	h := newTestServer(t, func(s *Server) { s.keepAliveTimeout = 400 * time.Millisecond })
+	line := &unpluggableConn{Conn: dial(t, localHost, h.sshAddr())}
 	_ = line.SetDeadline(time.Time{})
-	link, err := linkOver(line, h.invites("Lan").Code)
+	link, err := sshClientOver(line, h.mustInvite("Lan").Code)
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := h.sits(link, 80, 24)
-	h.LetIn(h.finds(Waiting))
-	d.sees("<Lan>")
-	line.out.Store(true)
-	h.finds(Away)
+	d := h.openTerminal(link, 80, 24)
+	h.Admit(h.waitForGuest(Waiting))
+	d.waitForText("<Lan>")
+	line.unplugged.Store(true)
+	h.waitForGuest(Away)
 	secretary := &console{server: h.Server}
 	if all := secretary.Helpers(); all["count"] != "Lan" {
-		t.Errorf("she waits for %v", all)
+		t.Errorf("just after the disconnection, the helpers are %v", all)
 	}
 	h.mu.Lock()
-	h.guests[0].lost = time.Now().Add(-3 * time.Minute)
+	h.guests[0].disconnectedAt = time.Now().Add(-3 * time.Minute)
 	h.mu.Unlock()
 	if all := secretary.Helpers(); len(all) > 0 {
-		t.Errorf("she still waits for %v", all)
+		t.Errorf("three minutes after the disconnection, the helpers are %v", all)
 	}
 }
 
-// Who says nothing, or no more than a first line, is let go; who has said more is not.
-func TestSilentConnectionsAreLetGo(t *testing.T) {
+// A connection that sends nothing, or only a version line, is closed. One that
+// has completed its handshake stays open.
+func TestServer_ClosesSilentConnections(t *testing.T) {
 	t.Parallel()
-	h := newHouse(t, func(s *Server) { s.greeting = 400 * time.Millisecond })
-	link, err := h.link(here, h.invites("Lan").Code)
+	h := newTestServer(t, func(s *Server) { s.greetingTimeout = 400 * time.Millisecond })
+	link, err := h.dialSSH(localHost, h.mustInvite("Lan").Code)
 	if err != nil {
 		t.Fatal(err)
 	}
 	silent := []net.Conn{
-		dial(t, here, h.door()), dial(t, here, h.door()), dial(t, here, strings.Split(h.Address(), "/")[2]),
+		dial(t, localHost, h.sshAddr()),
+		dial(t, localHost, h.sshAddr()),
+		dial(t, localHost, strings.Split(h.Address(), "/")[2]),
 	}
 	_, _ = io.WriteString(silent[0], "SSH-2.0-x\r\n")
 	for i, conn := range silent {
-		if _, err := io.Copy(io.Discard, conn); isLate(err) {
+		if _, err := io.Copy(io.Discard, conn); isTimeout(err) {
 			t.Errorf("connection %d is still there", i)
 		}
 	}
-	h.sits(link, 100, 30).sees(text.RemoteWait[lang.English])
+	h.openTerminal(link, 100, 30).waitForText(text.RemoteWait[lang.English])
 }

@@ -183,7 +183,8 @@ func (fm *Form) updateDerivedValues() {
 //
 // It also sets skipLabel if the initial values cannot be saved.
 func (fm *Form) focusInitialField() {
-	fm.focusField(max(0, slices.IndexFunc(fm.fields, func(fd Field) bool { return !fd.Unasked && !fd.Aside })))
+	canStartAt := func(fd Field) bool { return !fd.Unasked && !fd.Aside }
+	fm.focusField(max(0, slices.IndexFunc(fm.fields, canStartAt)))
 	switch _, err := fm.submit(fm.values()); {
 	case errors.Is(err, meeting.ErrNoChange):
 		fm.skipLabel = text.KeySaveAndContinue
@@ -192,7 +193,7 @@ func (fm *Form) focusInitialField() {
 		fm.skipLabel = text.KeyPass
 	}
 	for i, value := range fm.values() {
-		if fd := fm.fields[i]; !fd.Unasked && !fd.Aside && value == "" {
+		if canStartAt(fm.fields[i]) && value == "" {
 			fm.focusField(i)
 			return
 		}

@@ -82,7 +82,9 @@ func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
 // to handle. If the dialog closes, [Stack.Answered] returns it while handle
 // runs, and cancelled is true if it closed without an answer. The stack must
 // not be empty.
-func (s *Stack) Take(f widget.Frame, msg tea.Msg, handle func(answer request.Request, cancelled bool) tea.Cmd) tea.Cmd {
+func (s *Stack) Take(
+	f widget.Frame, msg tea.Msg, handle func(answer request.Request, cancelled bool) tea.Cmd,
+) tea.Cmd {
 	top := s.Top()
 	if paste, ok := msg.(tea.PasteMsg); ok {
 		if err := checkPaste(top, paste.Content); err != nil {

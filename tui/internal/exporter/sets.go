@@ -100,7 +100,8 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 	concluded := c.Form.Concludes() && c.Meeting.Phase() == meeting.Ended
 	if concluded && len(conclusionsSet.nonEmptyDocuments(c.Meeting, available)) > 0 {
 		options = append(options, dialog.Option{
-			Label: c.T(conclusionsSet.name), Out: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
+			Label: c.T(conclusionsSet.name),
+			Out:   ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
 	for _, s := range orderedSets(c.Meeting) {
@@ -123,7 +124,9 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 	if c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
 		shortMinutes := selection{[]string{"reading"}, formats}
 		write := func(c *ui.Context) request.Request { return x.writeDocuments(c.Meeting, shortMinutes) }
-		options = append(options, dialog.Option{Label: c.T(text.DocumentNames["reading"]), Out: ui.WithContext(write)})
+		options = append(options, dialog.Option{
+			Label: c.T(text.DocumentNames["reading"]), Out: ui.WithContext(write),
+		})
 	}
 	omissions := append(minutes.Omissions(c), minutes.MissingNumber(c)...)
 	if !c.Meeting.Signing.IsZero() {

@@ -19,7 +19,7 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Records gives access to the stored meetings. It is a subset of tui.Backend,
+// Records reads and changes the stored meetings. It is a subset of tui.Backend,
 // which documents the methods.
 type Records interface {
 	Summaries() ([]meeting.Summary, error)

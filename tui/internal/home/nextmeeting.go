@@ -22,7 +22,9 @@ func (l *List) choosePreviousMeeting(c *ui.Context) request.Request {
 		s := l.Meetings[i]
 		if s.State == meeting.Running || s.State == meeting.Ended {
 			options = append(options, dialog.Option{
-				Label: s.Title, Detail: text.YearOrDate(s), Out: request.Background(l.After(s.ID, c.NewID)),
+				Label:  s.Title,
+				Detail: text.YearOrDate(s),
+				Out:    request.Background(l.After(s.ID, c.NewID)),
 			})
 		}
 	}

@@ -205,7 +205,7 @@ func (v *preview) moveToNextProblem() {
 	}
 }
 
-// meaningKeys has the key for each of [roster.Meanings], in the same order.
+// meaningKeys lists the key for each of [roster.Meanings], in the same order.
 const meaningKeys = "1234567890d"
 
 // setColumnMeaning assigns meaning to the column under the cursor and returns
@@ -429,7 +429,12 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 // Keys implements [dialog.Dialog].
 func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "enter", Does: text.KeyAccept}
-	all = []dialog.Key{next, {Name: "+", Does: text.KeyImportRow}, {Name: "-", Does: text.KeyLeaveRow}, dialog.Cancel}
+	all = []dialog.Key{
+		next,
+		{Name: "+", Does: text.KeyImportRow},
+		{Name: "-", Does: text.KeyLeaveRow},
+		dialog.Cancel,
+	}
 	if len(v.plan.Roster.Sheets) > 1 {
 		all = append(all, dialog.Key{Name: "tab", Does: text.KeyWorksheet})
 	}

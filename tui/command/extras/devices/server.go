@@ -128,7 +128,7 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 		key = []byte(rand.Text())
 	}
 	run.secretPath = secretPagePath(key, id)
-	run.pageAddr = pageListener.Addr().(*net.TCPAddr).AddrPort() // The listener is TCP.
+	run.pageAddr = pageListener.Addr().(*net.TCPAddr).AddrPort() //nolint:forcetypeassert // The listener is TCP.
 	run.pageAddr, run.wantedAddr = netip.AddrPortFrom(host, run.pageAddr.Port()), at
 	web := &http.Server{
 		Handler:                      http.HandlerFunc(run.serveHTTP),

@@ -117,7 +117,7 @@ func TestSession_Reconnects(t *testing.T) {
 	h.Admit(h.waitForGuest(Waiting))
 	other.waitForText("<Lan>")
 
-	_ = other.Session.Close() // Close the session but not the connection.
+	_ = other.Session.Close() //nolint:staticcheck // Close the session but not the connection.
 	h.waitForGuest(Away)
 	link, err := h.dialSSH(otherHost, (<-h.admitted).Code)
 	if err != nil {
